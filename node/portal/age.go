@@ -1,10 +1,12 @@
 package portal
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 	"time"
 
+	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/imports"
 	"github.com/vungxa/vungxa/node/internal/base/fields"
 	"github.com/vungxa/vungxa/node/internal/base/portallists"
@@ -62,16 +64,18 @@ func (p *comparing) dayInCode(code string) int64 {
 
 // proposeReplacements proposes to replace what only lists have written, where this list knows better.
 func (p *Plan) proposeReplacements() {
-	c, isNewest, events := p.list.c, p.untilMS > 0, map[int]int64{}
+	c, isNewest, rows := p.list.c, p.untilMS > 0, map[int]imports.Row{}
 	for _, row := range p.list.rows {
-		events[row.Number] = p.list.latestEvent(row)
+		rows[row.Number] = row
 	}
 	for _, line := range p.Lines {
 		stored := line.Record.Values
-		aheadMS := events[line.Row] - p.list.latestEvent(imports.Row{Key: line.Code, Values: stored})
+		aheadMS := p.list.latestEvent(rows[line.Row]) - p.list.latestEvent(imports.Row{Key: line.Code, Values: stored})
 		for i, change := range line.Changes {
 			take := &line.Changes[i].Take
 			switch {
+			case p.predatesReopening(rows[line.Row], line.Record):
+				*take = *take && !slices.Contains([]string{c.StatusField, c.KPI.Resolved, "NgayTra"}, change.Field)
 			case *take || line.By != ByCode || slices.Contains(p.byHand[line.Record.ID], change.Field):
 			case change.Field == c.KPI.Due && p.followsLists(line.Record):
 				// Of two lists with the same events, the one with the later deadline is taken for the newer.
@@ -85,4 +89,17 @@ func (p *Plan) proposeReplacements() {
 			}
 		}
 	}
+}
+
+// predatesReopening reports whether an officer has reopened a dossier since a row's ending. A reopening within the
+// month has no date of its own, so the dossier's last change stands for it.
+func (p *Plan) predatesReopening(row imports.Row, v *engine.View) bool {
+	c := p.list.c
+	if c.Closed(v.Values) || !c.Closed(row.Values) || v.Values[c.KPI.Resolved] != nil ||
+		!slices.Contains(p.byHand[v.ID], c.KPI.Resolved) {
+		return false
+	}
+	_, reopened := c.ReopeningFields()
+	endedMS := cmp.Or(fields.Number(c.KPI.Resolved).Get(row.Values), p.list.latestEvent(row))
+	return endedMS < cmp.Or(fields.Number(reopened).Get(v.Values), v.UpdatedMS)
 }

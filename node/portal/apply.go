@@ -70,7 +70,12 @@ func (p *Plan) update(ctx context.Context, choices []Choice, wanted map[int]bool
 		if len(values) == 0 {
 			continue
 		}
-		row := imports.Row{Number: line.Row, Key: line.Record.ID.String(), Values: p.splitDeadline(line.Record, values)}
+		row := imports.Row{Number: line.Row, Key: line.Record.ID.String()}
+		if p.restartsTerm(line, values, byHand) {
+			byHand = true
+		} else {
+			row.Values = p.splitDeadline(line.Record, values)
+		}
 		if wanted[line.Row] = false; line.Record.Imported && !byHand {
 			maps.Copy(row.Values, values)
 		} else if len(values) > 0 {

@@ -4,7 +4,6 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/vungxa/vungxa/internal/lazyregexp"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/imports"
 	"github.com/vungxa/vungxa/node/schema"
@@ -26,8 +25,14 @@ var listFields = []string{
 	"DiaChi", "NgayTiepNhan", "NgayHenTra", "NgayKetThucXuLy", "NgayTra", "TrangThaiHoSo",
 }
 
-// unitHeading means a department in an office's own list, but a whole agency in the portal's.
-var unitHeading = lazyregexp.New(`^(?:ten )?(?:co quan|don vi)(?: tiep nhan| thuc hien)?$|^noi tiep nhan$`)
+// preferred settles which of several columns fills a field, the best heading first. Unlike an office's own list, the
+// portal's may have a sender beside the applicant, and a step's deadline beside the promised one. Its unit is an
+// agency, and no department.
+var preferred = map[string]string{
+	"ChuHoSo":    "chuhoso tenchuhoso hotenchuhoso",
+	"NgayHenTra": "ngayhentra ngayhentraketqua hentra hantra",
+	unitField:    "donvitiepnhan coquantiepnhan noitiepnhan donvi tendonvi coquan coquanthuchien donvithuchien",
+}
 
 func checkChoices(chosen imports.Choices) error {
 	isRefused := len(chosen.Values) > 0
@@ -54,7 +59,9 @@ func (p *comparing) revise(columns []imports.Proposal) {
 	}
 	fallBack(p.c.CodeField, hasCodes)
 	fallBack(p.c.KPI.Received, func(c imports.Proposal) bool { return c.Field == handedInField })
-	fallBack(unitField, func(c imports.Proposal) bool { return unitHeading.MatchString(plain(c.Heading)) })
+	for field, headings := range preferred {
+		prefer(columns, field, headings)
+	}
 	for i, c := range columns {
 		if !slices.Contains(listFields, c.Field) || p.isRiskyGuess(c) && p.job.Choices.Sheets == nil {
 			columns[i].Field, columns[i].By = "", ""
@@ -62,10 +69,27 @@ func (p *comparing) revise(columns []imports.Proposal) {
 	}
 }
 
+// prefer gives a field to the column with the first of some headings that the list has.
+func prefer(columns []imports.Proposal, field, headings string) {
+	for heading := range strings.FieldsSeq(headings) {
+		for i, c := range columns {
+			if name, _, _ := strings.Cut(c.Heading, "("); strings.Join(schema.Words(name), "") != heading {
+				continue
+			}
+			for c.Field != field && columnOf(columns, field) >= 0 {
+				columns[columnOf(columns, field)].Field = ""
+			}
+			columns[i].Field, columns[i].By = field, imports.ByName
+			return
+		}
+	}
+}
+
 // isRiskyGuess reports whether a person has to confirm a column. "Trực tiếp" may also be how the result is returned,
-// and a name may be an officer's.
+// and a name or a number may be an officer's.
 func (p *comparing) isRiskyGuess(c imports.Proposal) bool {
-	return c.By == imports.ByContent && (c.Field == channelField || c.Field == p.c.Person.Name)
+	risky := []string{channelField, p.c.Person.Name, p.c.Person.Number, p.c.Person.Phone}
+	return c.By == imports.ByContent && slices.Contains(risky, c.Field)
 }
 
 func columnOf(columns []imports.Proposal, field string) int {

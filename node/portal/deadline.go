@@ -33,6 +33,16 @@ func (p *comparing) deadlineCorrections(theirs, ours map[string]any) (all []Chan
 	return all
 }
 
+// restartsTerm reports whether the taken status ends an officer's wait, or reopens the work of an earlier month. The
+// page's rules then set a deadline, so they have to get the row's.
+func (p *Plan) restartsTerm(line Line, values map[string]any, byHand bool) bool {
+	c, stored := p.list.c, line.Record.Values
+	if values[c.StatusField] == nil || c.Closed(values) || p.wasMisread(line) {
+		return false
+	}
+	return byHand && c.Waiting(stored) || facts.KeepsEnding(c, stored, p.list.job.Now.UnixMilli())
+}
+
 // splitDeadline moves the correction of a deadline that follows the lists out of the values that are taken. It has to
 // be a bulk save, or the next list would take it for an officer's. A dossier that was received here instead keeps its
 // first deadline, unless its clock stands still.

@@ -194,3 +194,21 @@ func TestARowThatAnotherMachineImportedIsNotLeftOut(t *testing.T) {
 	sync()
 	testkit.Equal(t, "after the sync", box.leftOut("2026-11")+laptop.leftOut("2026-11"), 0)
 }
+
+func TestOfTwoHeadingsForAFieldTheLastReleasesChoiceIsRead(t *testing.T) {
+	m, _, _ := newMachines(t)
+	m.apply(m.read("Mã hồ sơ;Thủ tục;Người nộp;Tên chủ hồ sơ;Hạn xử lý;Ngày hẹn trả kết quả\n"+
+		code+";Việc lạ;Lò An;Ma Bé;24/11/2026;25/11/2026\n"), nil)
+	v := m.only().Values
+	testkit.Equal(t, "the dossier", []any{v["ChuHoSo"], m.shown(v["NgayHenTra"])}, "[Ma Bé 25/11 23:59]")
+	for _, units := range []string{"Đơn vị;Cơ quan tiếp nhận", "Mã đơn vị tiếp nhận;TenDonVi", "Tổ;Cơ quan (cấp xã)"} {
+		p := m.read("Mã hồ sơ;" + units + "\nH04.2-261123-0001;P1;UBND xã Bảo Lạc\n")
+		testkit.Equal(t, units, p.Sources[0].Name, "H04.2 UBND xã Bảo Lạc")
+	}
+}
+
+func TestNoNumberIsGuessedToBeTheApplicantsUnasked(t *testing.T) {
+	m, _, _ := newMachines(t)
+	m.apply(m.read("Số máy cán bộ,Người được ủy quyền,"+columns+"0912345678,004080000111,"+working+"\n"), nil)
+	testkit.Equal(t, "the numbers", append(m.column("SoDienThoai"), m.column("MaDoiTuong")...), "[<nil> <nil>]")
+}
