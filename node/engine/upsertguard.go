@@ -92,9 +92,10 @@ func (w *writer) concerns(
 	if t.before.Shown() && wrongMark {
 		return rowmark.Differences(w.comparison(c, t.before.Values, given)), nil
 	}
-	if t.before.Shown() && strings.HasPrefix(row.Key, rowmark.ContentPrefix) &&
-		t.record.Ref.ID() != w.idOfKey(c, row.Key) {
-		if corrections := rowmark.Corrections(w.comparison(c, t.before.Values, given)); corrections != nil {
+	if t.before.Shown() && strings.HasPrefix(row.Key, rowmark.ContentPrefix) {
+		isOwn := t.record.Ref.ID() == w.idOfKey(c, row.Key)
+		corrections := rowmark.Corrections(w.comparison(c, t.before.Values, given), isOwn)
+		if corrections != nil && (!isOwn || row.Cautious) {
 			return corrections, nil
 		}
 	}

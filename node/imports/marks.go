@@ -77,8 +77,8 @@ var risks = map[rowmark.Risk]cause{
 		en: "the row takes the status back; the file may be out of date",
 	},
 	rowmark.Corrects: {
-		vi: "có vẻ dòng này đã nhập trước đây với số khác; ghi theo tệp sẽ sửa mục đó chứ không thêm mục mới",
-		en: "this row seems to have been imported before with another number; applying it corrects that record",
+		vi: "có vẻ dòng này đã nhập trước đây với giá trị khác; ghi theo tệp sẽ sửa mục đó chứ không thêm mục mới",
+		en: "this row seems to have been imported before with another value; applying it corrects that record",
 	},
 	rowmark.Revives: {
 		vi: "hồ sơ mang mã này đã bị xóa, và dòng này sẽ tạo lại hồ sơ đó; có thể tệp đã cũ",

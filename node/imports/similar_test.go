@@ -15,12 +15,16 @@ import (
 
 // onPage imports as the page does when it is told to overwrite newer work, which must release no similar row.
 func (o office) onPage(id, file string, said imports.Decisions) *imports.Report {
+	return o.compared(id, file, said, imports.EngineSink{Overwrite: true})
+}
+
+func (o office) compared(id, file string, said imports.Decisions, sink imports.EngineSink) *imports.Report {
 	job, _ := o.job(id, file, imports.Choices{Sheets: listrows.Choices{}, Similar: &said})
 	testkit.Check(o.t, o.EachPlaced(id, func(r engine.Placed) error { job.Scope = r.Scope; return nil }))
 	job.Stored = func(_ context.Context, c string, f func(crdt.RecordID, map[string]any) error) error {
 		return o.EachRecord(c, func(id crdt.RecordID, _ int64, values map[string]any) error { return f(id, values) })
 	}
-	sink := imports.EngineSink{Engine: o.Node, Officer: "lan", Collection: id, Overwrite: true}
+	sink.Engine, sink.Officer, sink.Collection = o.Node, "lan", id
 	return testkit.Must(job.Run(o.t.Context(), sink))
 }
 
@@ -98,5 +102,27 @@ func TestEachLevelOfGroupsIsOfferedAsAColumn(t *testing.T) {
 			}
 		}
 		testkit.Equal(t, rows, strings.Join(got, " "), want)
+	}
+}
+
+func TestAnOldListUndoesNoCorrectionUnasked(t *testing.T) {
+	first := inHamlets("Hạ")
+	for name, correct := range map[string]func(office){
+		"by an officer": func(o office) {
+			o.Edit("dossiers", o.All("dossiers")[0].ID, map[string]any{"ChuHoSo": "Lò Văn Thứ"})
+		},
+		"by a list": func(o office) {
+			second := strings.Replace(first, "Thử", "Thứ", 1)
+			asked := o.onPage("dossiers", second, imports.Decisions{}).Similar
+			o.onPage("dossiers", second, imports.Decisions{Seen: asked.Version, All: imports.Update})
+		},
+	} {
+		t.Run(name, func(t *testing.T) {
+			o := newOffice(t)
+			o.take("dossiers", first, imports.Choices{})
+			correct(o)
+			r := o.compared("dossiers", first, imports.Decisions{}, imports.EngineSink{Cautious: true})
+			testkit.Equal(t, "held rows and names", []any{r.Held, o.all("dossiers", "ChuHoSo")}, "[1 [Lò Văn Thứ]]")
+		})
 	}
 }

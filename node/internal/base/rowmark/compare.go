@@ -154,14 +154,15 @@ func Losses(row Comparison) (concerns []Concern) {
 const ContentPrefix = "row/"
 
 // Corrections returns all that a row would change in the record that an earlier reading of it has made, if that
-// includes a number. Only a person knows which number is right.
-func Corrections(row Comparison) (concerns []Concern) {
-	changesNumber := false
+// includes a number. Only a person knows which number is right. If the record has the row's own key, any replaced value
+// counts, because the record has been corrected since.
+func Corrections(row Comparison, isOwn bool) (concerns []Concern) {
+	isDoubtful := false
 	for _, f := range row.differing() {
 		concerns = append(concerns, row.concern(Corrects, f))
-		changesNumber = changesNumber || f.Type.IsNumber() && row.Stored[f.Name] != nil
+		isDoubtful = isDoubtful || (isOwn || f.Type.IsNumber()) && row.Stored[f.Name] != nil
 	}
-	if !changesNumber {
+	if !isDoubtful {
 		return nil
 	}
 	return concerns
