@@ -14,7 +14,7 @@ import (
 )
 
 // reopen keeps the ending of work that a save reopens in a later month, and gives the work a new term. A deadline that
-// the officer gives with the save stays.
+// the officer gives with the save stays, but only a leader can give a dossier another one.
 func (s *saving) reopen(context.Context) error {
 	now := s.Desk.Now()
 	if s.id == nil || !facts.KeepsEnding(s.c, s.before, now.UnixMilli()) || s.c.Done(s.after()) {
@@ -27,6 +27,9 @@ func (s *saving) reopen(context.Context) error {
 		}
 		maps.Copy(s.said, term)
 		delete(s.said, "") // A pack needn't have fields for the term and its explanation.
+	} else if s.c.Clock != nil && !s.decides() {
+		return refuse(s.c.KPI.Due, "hồ sơ mở lại sẽ tự có ngày hẹn mới; hãy để như cũ, rồi xin gia hạn nếu cần",
+			"a reopened dossier gets its new date by itself; leave it as it was, and then ask for an extension")
 	}
 	return facts.Reopen(s.c, s.before, s.said, now.UnixMilli())
 }

@@ -239,3 +239,11 @@ func TestAWaitMovesTheNewTermAsItWouldThatOfANewDossier(t *testing.T) {
 	wait(fresh, chairman)
 	r.has(values{"NgayHenTra": fresh.view().Values["NgayHenTra"]})
 }
+
+func TestOnlyALeaderGivesAReopenedDossierAnotherDeadline(t *testing.T) {
+	r, change := signedDossier(t).after(14*day), values{"DiaChi": "Khác", "NgayHenTra": in(90 * day)}
+	testkit.Refused(t, "a clerk's date", r.edit(clerk, change), node.Invalid)
+	testkit.Check(t, r.edit(chairman, change))
+	r.has(change)
+	r.countsIn(november, "received in_time")
+}
