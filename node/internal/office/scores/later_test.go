@@ -36,6 +36,7 @@ func TestReopenedWorkStaysWithTheOfficerWhoEndedIt(t *testing.T) {
 	m.goTo(45)
 	testkit.Equal(t, "December", counts(m.table("head", december)), "[head 0 0 0 0][lan 1 1 0 0][son 0 0 0 0]")
 	testkit.Equal(t, "January", string(m.sheetIn("2027-01", "son").Lines[0].Outcome), "overdue")
+	testkit.Equal(t, "received again", m.table("lan", "2027-01").Rows[0].Received, 0)
 }
 
 func TestEachEndingOfUnassignedWorkIsItsOwnOfficersAndIsNotMarkedAsSelfSet(t *testing.T) {
@@ -81,4 +82,13 @@ func TestFinishingReopenedWorkDoesNotTakeOverItsEarlierEnding(t *testing.T) {
 	m.step("son", c.ID, id, change, steps.Step{Move: "submit"})
 	m.step("son", c.ID, id, values{"TrangThaiHoSo": "9", "NgayKetThucXuLy": day(35)}, steps.Step{Move: "finish"})
 	testkit.Equal(t, "his lines in December", len(m.sheetIn(december, "son").Lines), 0)
+}
+
+func TestTheTableMarksAMonthBeforeTheFirstRecord(t *testing.T) {
+	m := newOffice(t)
+	m.goTo(45)
+	m.task("lan", "", 3, 5, 4)
+	m.node.Figures().Wait()
+	testkit.Equal(t, "November", m.table("chair", "2026-11").RecordsBegin, "2026-12-03")
+	testkit.Equal(t, "a quiet January", m.table("chair", "2027-01").RecordsBegin, "")
 }

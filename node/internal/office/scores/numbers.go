@@ -103,6 +103,7 @@ func (o *Office) read(ctx context.Context, text string) (r *reading, err error) 
 				Key: p.key, Percent: share.Percent, Outcome: share.Outcome, Delays: share.Delays, Extra: share.Extra,
 				Received: share.Received, AsTask: r.countsAsTask(p, share), HandedLate: share.HandedLate,
 			}
+			e.Received = e.Received && !(p.isReopened && share.Officer == p.Holders[0].Officer)
 			code, quantity := p.product(r.staff)
 			r.work[share.Officer] = append(r.work[share.Officer], r.weigh(e, code, quantity))
 		}

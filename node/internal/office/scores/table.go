@@ -2,10 +2,14 @@ package scores
 
 import (
 	"context"
+	"errors"
 	"slices"
+	"time"
 
+	"github.com/vungxa/vungxa/kpi/tally"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
 	"github.com/vungxa/vungxa/node/internal/office/scores/formula"
+	"github.com/vungxa/vungxa/node/views/figures"
 )
 
 // ScoreRow is the summary of a sheet.
@@ -37,6 +41,8 @@ type ScoreRow struct {
 type ScoreTable struct {
 	Rows      []ScoreRow `json:"rows" nullable:"false"`
 	Catalogue string     `json:"catalogue" doc:"Its basis; empty if the period has none."`
+
+	RecordsBegin string `json:"records_begin,omitempty" doc:"The registers know nothing before this day."`
 }
 
 // Table returns a row for each such officer, even if she has done nothing. It needs no catalogue.
@@ -53,7 +59,13 @@ func (o *Office) Table(ctx context.Context, caller route.Caller, path *PeriodPat
 			o.logRead(ctx, r, officer.ID)
 		}
 	}
-	return table, nil
+	day := func(ms int64) tally.Day { return tally.DayOf(time.UnixMilli(ms).In(r.pack.Zone())) }
+	days := tally.Range{From: day(r.span.From), To: day(r.span.To)}
+	table.RecordsBegin, err = o.Unfiltered.Figures().RecordsBegin(figures.Query{Range: days})
+	if errors.Is(err, figures.ErrCounting) { // The scores don't wait for the figures.
+		return table, nil
+	}
+	return table, err
 }
 
 func (r *reading) row(officer Officer) ScoreRow {

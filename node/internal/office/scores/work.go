@@ -32,6 +32,7 @@ type piece struct {
 	tasks    []piece  // those that were made from it, in any month
 	changes  []change // of its holder
 
+	isReopened  bool  // it has ended in an earlier month
 	nextRoundMS int64 // when it was reopened in a later month, or 0
 }
 
@@ -191,7 +192,7 @@ func (o *Office) pieceOf(
 		p.kinds = []string{c.ID + "/" + fields.Text(c.Clock.Procedure).Get(v.Values), c.ID}
 	}
 	state, stored := facts.At(c, v.Values, month.To), facts.Stored(c, v.Values)
-	p.Undated, p.Dropped = stored.Received == nil, stored.Dropped
+	p.Undated, p.Dropped, p.isReopened = stored.Received == nil, stored.Dropped, stored.Reopened != nil
 	p.FirstDue, p.Due, p.Ended = orZero(state.FirstDue), orZero(state.Due), endedAt(c, v)
 	p.Entered, p.Extended = v.CreatedMS, orZero(state.Extended)
 	p.Waits = turns.WaitsOf(c, v.Values)

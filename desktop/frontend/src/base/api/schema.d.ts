@@ -13210,6 +13210,8 @@ export interface components {
             printed?: components["schemas"]["PrintedSlip"][];
             /** @description How much of what came from it is done. In lists that ask for it. */
             progress?: components["schemas"]["LinkProgress"];
+            /** @description Its term runs from a reopening. Not in lists. */
+            reopened?: boolean;
             /** @description A value that would reopen it. Not in lists. */
             reopening?: components["schemas"]["Reopening"];
             /** @description What waits for a leader. Not in lists. */
@@ -15085,6 +15087,8 @@ export interface components {
         ScoreTable: {
             /** @description Its basis; empty if the period has none. */
             catalogue: string;
+            /** @description The registers know nothing before this day. */
+            records_begin?: string;
             rows: components["schemas"]["ScoreRow"][];
         };
         ScoreWorkbook: {

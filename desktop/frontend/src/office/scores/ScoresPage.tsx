@@ -3,7 +3,7 @@ import { Button } from '@mantine/core'
 import { useQuery } from '@tanstack/react-query'
 import { useApi, useNode, useRights } from '../../base/api/queries'
 import { useNow } from '../../base/api/useNow'
-import { openingMonth } from '../../base/format/time'
+import { openingMonth, showDate } from '../../base/format/time'
 import { useWords } from '../../base/i18n'
 import { Note } from '../../base/ui/Note'
 import { Page } from '../../base/ui/Page'
@@ -51,8 +51,9 @@ function Officers({ period }: { period: string }) {
   )
   return (
     <Page title={t('scores.title')} lead={t('scores.evidence')} actions={actions} width="full" query={table}>
-      {({ rows, catalogue }) => (
+      {({ rows, catalogue, records_begin: begin }) => (
         <>
+          {begin !== undefined && <Note tone="wait">{t('scores.recordsBegin', { day: showDate(begin) })}</Note>}
           {catalogue === '' && <Note tone="plain">{t('scores.noCatalogue')}</Note>}
           <Table
             label={`${t('scores.title')} · ${periodName(period, t)}`}

@@ -87,6 +87,7 @@ export default {
     range: 'Enter a number from {{min}} to {{max}}, with at most two decimals.',
     wholeRange: 'Enter a whole number from {{min}} to {{max}}.',
     unheard: 'Work that was entered on these machines may be missing',
+    recordsBegin: 'The registers know nothing of the time before {{day}}.',
     noCatalogue: 'This period has no catalogue of products, so work is counted but not scored.',
     notScored: "This officer isn't scored.",
     outside: 'A body outside the office judges this sheet, so send it the Word file. A leader enters the result here.',

@@ -81,6 +81,7 @@ export const scoresTexts = defineTexts({
     range: 'Hãy ghi một số từ {{min}} đến {{max}}, tối đa hai chữ số thập phân.',
     wholeRange: 'Hãy ghi một số nguyên từ {{min}} đến {{max}}.',
     unheard: 'Phiếu có thể thiếu việc đã ghi trên các máy này',
+    recordsBegin: 'Sổ chưa có số liệu của thời gian trước ngày {{day}}.',
     noCatalogue: 'Kỳ này chưa có danh mục sản phẩm, nên chỉ đếm việc, chưa chấm điểm.',
     notScored: 'Người này không thuộc diện chấm điểm.',
     outside: 'Phiếu này do cơ quan cấp trên đánh giá: hãy tải tệp Word để gửi đi. Lãnh đạo ghi kết quả vào đây khi có.',
