@@ -104,11 +104,11 @@ func (d *Desk) MarkOf(deadline int64) *Mark {
 	late := time.Duration(now-deadline) * time.Millisecond
 	switch n := d.days(now, deadline); {
 	case n < 0:
-		return &Mark{Says: node.Text{VI: fmt.Sprintf("Quá %d ngày", -n), EN: days(-n) + " overdue"}, Late: true}
+		return &Mark{Says: node.Text{VI: fmt.Sprintf("Quá %d ngày", -n), EN: days(-n) + " late"}, Late: true}
 	case late >= time.Hour:
-		return &Mark{Says: node.Textf("Quá %d giờ", "%d h overdue", late/time.Hour), Late: true}
+		return &Mark{Says: node.Textf("Quá %d giờ", "%d h late", late/time.Hour), Late: true}
 	case late > 0:
-		return &Mark{Says: node.Textf("Quá %d phút", "%d min overdue", late/time.Minute), Late: true}
+		return &Mark{Says: node.Textf("Quá %d phút", "%d min late", late/time.Minute), Late: true}
 	case n == 0:
 		at := time.UnixMilli(deadline).In(d.Pack().Zone()).Format("15:04")
 		if at == "23:59" {

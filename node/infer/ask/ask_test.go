@@ -44,7 +44,7 @@ func TestRead(t *testing.T) {
 		"nhiệm vụ của tôi sắp đến hạn":                          "Nhiệm vụ · chưa xong · giao cho tôi · có hạn từ 23/11/2026 đến 26/11/2026",
 		"văn bản đã xong từ 1/10 đến 15/10 của phòng kinh tế":   "Văn bản đến · bộ phận: Phòng Kinh tế · đã xong từ 01/10/2026 đến 15/10/2026",
 		"hồ sơ chờ bổ sung":                                     "Hồ sơ · trạng thái: Yêu cầu bổ sung giấy tờ",
-		"tỷ lệ đúng hạn của hồ sơ quý 3 theo thôn": "Hồ sơ: đúng hạn, tính cả việc quá hạn" +
+		"tỷ lệ đúng hạn của hồ sơ quý 3 theo thôn": "Hồ sơ: đúng hạn, tính cả việc đang trễ" +
 			" · theo thôn · từ 01/07/2026 đến 30/09/2026",
 		"thôn nào có nhiều phản ánh nhất năm nay": "Phản ánh: tiếp nhận · theo thôn · từ 01/01/2026 đến 31/12/2026",
 		"nhiệm vụ của chị Lan":                    "?Nhiệm vụ · người thực hiện: Lò Thị Lan\n?Nhiệm vụ · người thực hiện: Vi Thị Lan",
@@ -60,7 +60,7 @@ func TestRead(t *testing.T) {
 		"hồ sơ hết hạn ngày mai":                  "Hồ sơ · chưa xong · có hạn ngày 24/11/2026",
 		"hồ sơ khai sinh cho trẻ":                 "?Hồ sơ · có chữ “khai sinh cho trẻ”",
 		"hồ sơ của Trần Văn Tôn":                  "?Hồ sơ · có chữ “trần văn tôn”",
-		"tỷ lệ hồ sơ đúng hạn 9 tháng đầu năm": "Hồ sơ: đúng hạn, tính cả việc quá hạn" +
+		"tỷ lệ hồ sơ đúng hạn 9 tháng đầu năm": "Hồ sơ: đúng hạn, tính cả việc đang trễ" +
 			" · từ 01/01/2026 đến 30/09/2026",
 		"số hồ sơ của xã từ tháng 9": "Hồ sơ · nhận từ 01/09/2026 đến 23/11/2026",
 

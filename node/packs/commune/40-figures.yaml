@@ -87,11 +87,11 @@ figures:
   # Rankings use this share, because leaving late work unfinished improves on_time.
   - id: punctual
     of: [dossiers, petitions, tasks, letters, documents, all]
-    label: {vi: "đúng hạn, tính cả việc quá hạn", en: "on time, counting overdue work"}
-    heading: {vi: "{register} đúng hạn, tính cả việc quá hạn", en: "{register} on time, counting overdue work"}
+    label: {vi: "đúng hạn, tính cả việc đang trễ", en: "on time, counting late open work"}
+    heading: {vi: "{register} đúng hạn, tính cả việc đang trễ", en: "{register} on time, counting late open work"}
     note:
-      vi: Số việc xong trong hạn ban đầu, chia cho số việc có hạn đã kết thúc trong kỳ cộng số việc đang quá hạn lúc cuối kỳ. Việc chưa xong mà còn trong hạn không tính.
-      en: What ended by its first deadline, of all that had a deadline and ended in the period or was overdue at its end. Open work that isn't due yet doesn't count.
+      vi: Số việc xong trong hạn ban đầu, chia cho số việc có hạn đã kết thúc trong kỳ cộng số việc đang quá hạn ban đầu lúc cuối kỳ. Việc chưa xong mà còn trong hạn không tính.
+      en: What ended by its first deadline, of all that had a deadline and ended in the period or was open past that deadline at its end. Open work that isn't due yet doesn't count.
     value: share(in_time, in_time + late + overdue)
     rows: behind
     unit: percent
@@ -146,11 +146,15 @@ figures:
      public: {vi: "Số hồ sơ tiếp nhận trong tháng mà xã đã yêu cầu bổ sung giấy tờ.",
        en: "For how many of the month's new dossiers the commune asked for more papers."}}
   - {id: supplement_share, of: [dossiers], label: {vi: tỷ lệ phải bổ sung, en: share asked for more papers}, value: "share(supplemented, received)", rows: supplemented, unit: percent, better: low,
+     note: {vi: "Trong số hồ sơ tiếp nhận trong kỳ, kể cả khi yêu cầu bổ sung sau kỳ.",
+       en: "Of the dossiers received in the period, even if papers were asked for later."},
      public: {vi: "Phần trăm hồ sơ phải bổ sung giấy tờ, trong số hồ sơ tiếp nhận trong tháng.",
        en: "The percentage of the month's new dossiers that needed more papers."}}
   - {id: rated, of: [petitions], label: {vi: có đánh giá, en: rated}, at: resolved, where: has(HaiLong)}
   - {id: satisfied, of: [petitions], label: {vi: được đánh giá hài lòng, en: rated satisfied}, at: resolved, where: HaiLong == "good"}
-  - {id: satisfaction, of: [petitions], label: {vi: tỷ lệ hài lòng, en: satisfaction}, value: "share(satisfied, rated)", rows: rated, unit: percent, better: high}
+  - {id: satisfaction, of: [petitions], label: {vi: tỷ lệ hài lòng, en: satisfaction}, value: "share(satisfied, rated)", rows: rated, unit: percent, better: high,
+     note: {vi: "Trong số phản ánh kết thúc trong kỳ, kể cả khi được đánh giá sau kỳ.",
+       en: "Of the petitions that ended in the period, even if they were rated later."}}
   - {id: received, of: [copies], label: {vi: số việc, en: requests}, at: received,
      public: {vi: "Số lượt chứng thực bản sao trong tháng. Một lượt có thể gồm nhiều bản.",
        en: "How many requests for certified copies were served in the month. One may be for several copies."}}

@@ -1,4 +1,8 @@
 // Package dates reads the dates that people type into lists and forms.
+//
+// [Parse] takes the usual ways of writing a day, such as 31/12/2026, 31-12-26 and 2026-12-31, with or without a time.
+// It leaves the order of day and month and the century to a caller who sees the whole column. [Read] is for a lone
+// date, whose day comes first.
 package dates
 
 import (

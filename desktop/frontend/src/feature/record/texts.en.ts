@@ -156,7 +156,8 @@ export default {
   takeBack: {
     title: 'Take back “{{step}}”',
     status: 'Take back the change of status',
-    explain: '{{who}} took this step at {{at}}. Only the step is undone, and the reason stays in the history.',
+    explain:
+      '{{who}} took this step at {{at}}. The step and what was saved with it are undone, and the reason stays in the history.',
     slip: 'If the citizen was given a slip, tell them.',
     reason: 'Reason',
     needsReason: 'Give a reason.',

@@ -149,7 +149,8 @@ export const recordTexts = defineTexts({
   takeBack: {
     title: 'Thu hồi bước “{{step}}”',
     status: 'Thu hồi lần đổi trạng thái',
-    explain: '{{who}} làm bước này lúc {{at}}. Chỉ riêng bước đó được hoàn tác; lý do được ghi vào lịch sử.',
+    explain:
+      '{{who}} làm bước này lúc {{at}}. Bước đó và những gì lưu cùng nó sẽ được hoàn tác; lý do được ghi vào lịch sử.',
     slip: 'Phiếu đã đưa cho người dân thì cần báo lại cho họ.',
     reason: 'Lý do',
     needsReason: 'Hãy ghi lý do.',
