@@ -117,11 +117,14 @@ type difference struct {
 	theirs, ours float64
 }
 
-func (v verdict) distance() float64 {
+func (v verdict) distance() (sum float64) {
 	if len(v.differences) == 0 {
 		return math.Inf(1)
 	}
-	return math.Abs(v.differences[0].theirs - v.differences[0].ours)
+	for _, d := range v.differences {
+		sum += math.Abs(d.theirs - d.ours)
+	}
+	return sum
 }
 
 // maxDifferences is how many differences are spelled out. One wrong row makes each later total differ.

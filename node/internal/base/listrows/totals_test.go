@@ -33,3 +33,12 @@ func TestNoTotalIsPassedOverInSilence(t *testing.T) {
 		}
 	}
 }
+
+func TestATotalIsComparedWithTheRowsThatComeClosestInAllColumns(t *testing.T) {
+	c := New(Header{Number: 1, Headings: []string{"STT", "Họ và tên", "Trực tiếp", "Trực tuyến", "Bưu chính"}})
+	c.ClassifyAll(rowsOf(2, "I|Thôn Hạ\n1|An|x\n2|Bé||x\nII|Thôn Thượng\n1|Ca|||x\n2|Dư||x\n|Cộng|1|2|1"))
+	c.Omit(6)
+	if got, _, _ := c.compareTotals(); len(got) != 1 || !strings.Contains(got[0].EN, "Bưu chính as 1") {
+		t.Errorf("got %v, want only the omitted row's column", got)
+	}
+}
