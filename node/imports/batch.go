@@ -62,7 +62,7 @@ func (v *converter) produce(ctx context.Context, batches chan<- batch, surveyed 
 func (v *converter) judge(row listrows.Row, mark string, seen map[digest]firstRow) judged {
 	if row.Kind == listrows.Left { // It is read all the same, for the ditto marks below it.
 		j := v.convert(row, mark)
-		v.showRead(j, row.Row)
+		v.showRead(j, row)
 		v.skipped.left[j.Key] = true
 		return judged{Row: Row{Number: row.Number}, fate: passed, findings: []RowError{*leftByChoice.found()}}
 	}
@@ -74,7 +74,7 @@ func (v *converter) judge(row listrows.Row, mark string, seen map[digest]firstRo
 	}
 	j := v.convert(row, mark)
 	if row.Kind != listrows.Struck {
-		v.showRead(j, row.Row)
+		v.showRead(j, row)
 	}
 	if j.fate == taken {
 		v.once(&j, row.Row, seen)
@@ -89,16 +89,19 @@ func (v *converter) judge(row listrows.Row, mark string, seen map[digest]firstRo
 }
 
 // showRead passes a row to Job.Read.
-func (v *converter) showRead(j judged, row sheet.Row) {
+func (v *converter) showRead(j judged, row listrows.Row) {
 	if v.Read == nil {
 		return
 	}
 	if j.read.Cells != nil {
-		row = j.read
+		row.Row = j.read
 	}
 	texts := map[string]string{}
 	for _, c := range v.cells {
-		texts[c.field.Name] = clean(v.gather(c, row).Text)
+		texts[c.field.Name] = clean(v.gather(c, row.Row).Text)
+	}
+	for _, c := range v.implied {
+		texts[c.Field] = c.textOf(row)
 	}
 	v.Read(j.Row, texts)
 }

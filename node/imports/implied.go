@@ -75,7 +75,7 @@ func (c *impliedColumn) addsTo(row listrows.Row) bool {
 // chooseImplied gives the implied columns their fields. Unless the register was made with them, they are guessed only
 // where a person is asked.
 func (v *converter) chooseImplied() error {
-	if v.Sparse || v.table.isExport() {
+	if v.table.isExport() {
 		return nil
 	}
 	rows := v.classifier().ClassifyAll(v.table.sample)
@@ -138,6 +138,9 @@ func (v *converter) isImplied(field string) bool {
 func (v *converter) readImplied(row listrows.Row, j *judged) {
 	for _, c := range v.implied {
 		text := c.textOf(row)
+		if rewrite := v.Rewrite[c.Field]; rewrite != nil {
+			text = rewrite(text)
+		}
 		if c.cell == nil || text == "" {
 			continue
 		}
@@ -149,6 +152,9 @@ func (v *converter) readImplied(row listrows.Row, j *judged) {
 		value, finding := v.value(c.cell, sheet.Cell{Text: text}, false)
 		j.note(finding, c.Heading, text)
 		j.Values[c.Field] = value
+		if v.Sparse { // The heading may name the procedure.
+			j.Defaults = v.defaults(j.Values)
+		}
 		// In any other register, the row keeps the key that earlier imports gave it. The text is hashed as it is
 		// written, because the province lacks the office's lists.
 		if c.isNamed && isContentKey(j.Key) {

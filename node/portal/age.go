@@ -2,6 +2,7 @@ package portal
 
 import (
 	"cmp"
+	"maps"
 	"slices"
 	"strings"
 	"time"
@@ -13,7 +14,7 @@ import (
 	"github.com/vungxa/vungxa/node/schema"
 )
 
-// compareAge dates the list by the latest event of the commune's rows, and compares it with the imported lists.
+// compareAge decides whether the list is newer than the imported ones, which may have been about other dossiers.
 func (p *Plan) compareAge() error {
 	imported, err := portallists.Latest(p.by.Store)
 	if err != nil {
@@ -28,12 +29,36 @@ func (p *Plan) compareAge() error {
 			untilMS = max(untilMS, p.list.latestEvent(row))
 		}
 	}
-	p.Older = 0 < untilMS && untilMS < lastMS
 	if untilMS > lastMS {
 		p.untilMS = untilMS
 	}
-	p.proposeReplacements()
+	isNewest := untilMS > lastMS || p.isAheadOfDossiers()
+	p.mayBeOlder = !isNewest && 0 < untilMS && untilMS < lastMS
+	p.Older = p.mayBeOlder && slices.ContainsFunc(p.Lines, func(line Line) bool { return line.By == ByCode })
+	p.proposeReplacements(isNewest)
 	return nil
+}
+
+// isAheadOfDossiers reports whether the list has a later event than earlier lists gave for one of the office's
+// dossiers, and is behind for none.
+func (p *Plan) isAheadOfDossiers() (isAhead bool) {
+	for _, m := range p.list.shared {
+		latest := func(values map[string]any) int64 {
+			values = maps.Clone(values)
+			for _, field := range p.byHand[m.v.ID] {
+				delete(values, field)
+			}
+			return p.list.latestEvent(imports.Row{Key: m.row.Key, Values: values})
+		}
+		switch theirs, ours := latest(m.row.Values), latest(m.v.Values); {
+		case p.list.same(&schema.Field{Type: schema.Datetime}, theirs, ours):
+		case theirs < ours:
+			return false
+		default:
+			isAhead = true
+		}
+	}
+	return isAhead
 }
 
 // latestEvent returns the last moment that a row tells of, or 0. The day in its code counts, and the future doesn't.
@@ -63,8 +88,8 @@ func (p *comparing) dayInCode(code string) int64 {
 }
 
 // proposeReplacements proposes to replace what only lists have written, where this list knows better.
-func (p *Plan) proposeReplacements() {
-	c, isNewest, rows := p.list.c, p.untilMS > 0, map[int]imports.Row{}
+func (p *Plan) proposeReplacements(isNewest bool) {
+	c, rows := p.list.c, map[int]imports.Row{}
 	for _, row := range p.list.rows {
 		rows[row.Number] = row
 	}

@@ -64,6 +64,9 @@ func (p *comparing) revise(columns []imports.Proposal) {
 	}
 	for i, c := range columns {
 		if !slices.Contains(listFields, c.Field) || p.isRiskyGuess(c) && p.job.Choices.Sheets == nil {
+			if c.By == imports.ByName {
+				p.barred = append(p.barred, c.Letter)
+			}
 			columns[i].Field, columns[i].By = "", ""
 		}
 	}
@@ -108,19 +111,33 @@ func (p *Plan) preview() (err error) {
 		return err
 	}
 	c, columns := p.list.c, p.Preview.Columns
-	var unread []string
+	needed := []string{c.KPI.Received, c.KPI.Due, c.KPI.Resolved, c.StatusField, channelField}
+	var unread, unknown []string
 	var questions []node.Text
 	for _, column := range columns {
 		if column.IsUnread() {
 			unread = append(unread, column.Heading)
+			if !slices.Contains(p.list.barred, column.Letter) || columnOf(columns, c.StatusField) < 0 {
+				unknown = append(unknown, column.Heading)
+			}
+			if column.Letter == "+1" { // These are the groups' headings.
+				needed = append(needed, sectorField)
+			}
 		}
 		if f, ok := c.Field(column.Field); ok && p.list.isRiskyGuess(column) {
 			questions = append(questions, node.Textf("máy đoán cột “%s” là “%s”; nếu sai, hãy chọn lại ở bảng các cột",
 				"the column “%s” is guessed to be “%s”; if it isn't, choose its field below", column.Heading, f.Label))
 		}
 	}
-	for _, name := range []string{c.KPI.Received, c.KPI.Due, c.KPI.Resolved, c.StatusField, channelField} {
-		if f, ok := c.Field(name); ok && unread != nil && columnOf(columns, name) < 0 {
+	for _, name := range needed {
+		switch f, ok := c.Field(name); {
+		case !ok || unread == nil || columnOf(columns, name) >= 0:
+		case unknown != nil && p.list.report.Layout != nil:
+			questions = append(questions, node.Textf(
+				"chưa có cột nào cho “%s”; nếu nó nằm trong các cột chưa đọc (%s), hãy chọn ở bảng các cột",
+				"no column was found for “%s”; if it is among the unread ones (%s), choose its field below",
+				f.Label, strings.Join(unknown, "; ")))
+		default:
 			p.Preview.Lacking = append(p.Preview.Lacking, f.Name)
 		}
 	}

@@ -44,6 +44,8 @@ type comparing struct {
 	rows   []imports.Row  // those of them that the reader has accepted
 	units  map[int]string // each row's receiving unit, by its number
 	words  map[int]string // each row's status as it is written, likewise
+	shared []match        // the rows and dossiers that have the same code
+	barred []string       // the letters of the columns that were recognised, but may not be read
 	stored []storedWord
 	report *imports.Report
 
@@ -64,6 +66,7 @@ func (p *comparing) matchCodes(ctx context.Context) (open []imports.Row, _ error
 			open = append(open, row)
 		}
 		for _, v := range found {
+			p.shared = append(p.shared, match{row: row, v: v})
 			p.add(row, v, ByCode, "", nil)
 		}
 	}

@@ -28,7 +28,8 @@ func (p *comparing) differences(theirs, ours map[string]any) (all []Change) {
 // procedure and sector, and its time of receipt for a dossier that was received earlier.
 func (p *comparing) passedOver(f *schema.Field, ours map[string]any) bool {
 	named := f.Name == p.c.KeyField || f.Name == p.c.CodeField || p.c.Clock != nil && (f.Name == p.c.Clock.Procedure || f.LabelOf == p.c.Clock.Procedure)
-	return named || f.Name == sectorField || f.Name == p.c.KPI.Received && ours[f.Name] != nil
+	needsSector := ours[sectorField] == nil && ours[p.c.Clock.Procedure] == unlisted
+	return named || f.Name == sectorField && !needsSector || f.Name == p.c.KPI.Received && ours[f.Name] != nil
 }
 
 // moment interprets a time of which the list may give only the day. That means the earliest time of the day at which

@@ -121,7 +121,7 @@ func TestAListAddsEachMissingDossierOnce(t *testing.T) {
 	testkit.Equal(t, "its codes", []any{v.Values["MaTrenCong"], v.Values["MaTTHC"]}, []any{code, "1.001193"})
 	testkit.Equal(t, "its deadline", m.shown(v.Values["NgayHenTra"]), "25/11 23:59")
 	before := m.Position()
-	testkit.Equal(t, "the same list again", m.drop(working), "0 added, 0 updated")
+	testkit.Equal(t, "the same list again", m.drop(working, "h"+working[1:], finished), "0 added, 0 updated")
 	testkit.Equal(t, "the log's position", m.Position(), before)
 }
 

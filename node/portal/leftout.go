@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"fmt"
+	"reflect"
 	"slices"
 
 	"github.com/vungxa/vungxa/node/imports"
@@ -23,33 +24,56 @@ func (p *comparing) unread() []imports.Row {
 // noteLeftOut records which of the commune's rows the reports lack after this import, and which they no longer do.
 func (p *Plan) noteLeftOut(ctx context.Context, added []imports.Row, changed map[string]int) error {
 	isLeft, here := p.leftOut(added, changed)
+	kpi, codeless := p.list.c.KPI, map[string]int{}
+	list := portallists.List{IsOlder: p.mayBeOlder, Receipts: map[string]bool{}}
 	var firstMS, lastMS int64
 	for _, row := range p.list.all {
-		if ms := p.list.dayInCode(row.Key); ms != 0 && !p.isForeign(row) {
+		receivedMS := fields.Number(kpi.Received).Get(row.Values)
+		if ms := cmp.Or(p.list.dayInCode(row.Key), receivedMS); ms != 0 && !p.isForeign(row) {
 			firstMS, lastMS = min(cmp.Or(firstMS, ms), ms), max(lastMS, ms, p.list.latestEvent(row))
+			list.Receipts[p.list.receipt(row)] = true
+			list.Receipts[p.list.day(receivedMS)+" 00:00"] = true // An earlier list may have had no times of day.
 		}
 	}
-	kpi, codeless := p.list.c.KPI, map[string]int{}
-	unticked := p.by.Choices.Sheets.Of(p.Preview.Sheet).LeaveRows
-	list := portallists.List{From: p.list.day(firstMS), Until: p.list.day(lastMS), IsOlder: p.Older}
+	list.From, list.Until = p.list.day(firstMS), p.list.day(lastMS)
+	owners := map[string]imports.Row{} // of each code: its accepted row, or else its first
+	for _, row := range slices.Backward(slices.Concat(p.list.rows, p.list.all)) {
+		owners[row.Key] = row
+	}
 	for _, row := range p.list.all {
 		fromMS := cmp.Or(fields.Number(kpi.Received).Get(row.Values), p.list.dayInCode(row.Key), lastMS)
 		untilMS := max(fromMS, cmp.Or(fields.Number(kpi.Resolved).Get(row.Values), lastMS))
-		exists, known := p.exists[row.Key]
+		exists, known := p.held.exists[row.Key]
 		r := portallists.Row{
 			Code: row.Key, From: p.list.day(fromMS), Until: p.list.day(untilMS), HasDossier: exists || here[row.Number],
 			IsSettled: !isLeft[row.Number] || known && !exists || p.isForeign(row),
 		}
-		if p.list.dayInCode(row.Key) == 0 {
-			codeless[r.From]++
-			r.Code = fmt.Sprintf("%s%s/%d", portallists.NoCode, r.From, codeless[r.From])
-			r.IsSettled = lastMS == 0 || slices.Contains(unticked, row.Number)
+		isUnticked := slices.Contains(p.by.Choices.Sheets.Of(p.Preview.Sheet).LeaveRows, row.Number)
+		isRepeat := row.Key != "" && owners[row.Key].Number != row.Number
+		switch {
+		case isRepeat && (p.isForeign(row) || reflect.DeepEqual(owners[row.Key].Values, row.Values)):
+			continue
+		case isRepeat || p.list.dayInCode(row.Key) == 0:
+			when := cmp.Or(p.list.receipt(row), r.From)
+			codeless[when]++
+			r.Code, r.HasDossier = fmt.Sprintf("%s%s/%d", portallists.NoCode, when, codeless[when]), false
+			r.IsSettled = r.IsSettled && !isRepeat || isUnticked || fromMS == 0
+		case isUnticked && !known && p.mayBeUnavailable(row):
+			r.IsSettled = true
 		}
 		if !p.hidden[row.Key] {
 			list.Rows = append(list.Rows, r)
 		}
 	}
 	return portallists.NoteRows(ctx, p.by.Store, p.by.Officer, list)
+}
+
+// receipt returns the minute at which a row was received, or "".
+func (p *comparing) receipt(row imports.Row) string {
+	if ms := p.received(row.Values); ms != nil {
+		return p.at(*ms).Format("2006-01-02 15:04")
+	}
+	return ""
 }
 
 // leftOut returns the numbers of the rows that weren't wholly taken, and of those that have added or changed a dossier.
@@ -60,6 +84,9 @@ func (p *Plan) leftOut(added []imports.Row, changed map[string]int) (isLeft, sav
 	}
 	for _, row := range changed {
 		saved[row] = true
+	}
+	for _, row := range p.Doubtful {
+		isLeft[row.Row] = !saved[row.Row]
 	}
 	for _, line := range p.Lines {
 		isLeft[line.Row] = line.By != ByCode && !saved[line.Row]

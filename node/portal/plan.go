@@ -48,7 +48,7 @@ type Plan struct {
 	Deleted  int  // rows whose dossier was deleted
 	Repeated int  // rows that equal an earlier one
 	Rejected int  // rows that can't be taken; Faults has the first reasons
-	Older    bool // a list with later events has been imported
+	Older    bool // it differs from the dossiers, and a newer list has been imported
 	// Remarks are the first doubtful values that would be taken, and Notes concern the whole file.
 	Remarks []imports.RowError
 	Notes   []node.Text
@@ -58,11 +58,12 @@ type Plan struct {
 
 	by         Importer
 	list       *comparing
+	held       dossiers
+	mayBeOlder bool  // a list with later events has been imported, and no shared dossier shows this one to be newer
 	untilMS    int64 // the list's latest event, if that is later than those of all imported lists
 	byHand     map[crdt.RecordID][]string
 	procedures map[string]string // the codes of the office's dossiers by name, or "" for a name with several
 	unknown    map[int]bool      // the rows whose code no dossier has
-	exists     map[string]bool   // see dossiers
 	hidden     map[string]bool   // the codes of the dossiers that she may not see
 	refused    map[int]bool      // the rows that were read, but can't be saved
 }
@@ -82,17 +83,16 @@ func (im Importer) Plan(ctx context.Context, content []byte, ours map[string]boo
 	if err := p.preview(); err != nil {
 		return nil, err
 	}
-	held, err := p.readDossiers()
-	if err != nil {
+	if p.held, err = p.readDossiers(); err != nil {
 		return nil, err
 	}
-	p.exists, list.followsLists = held.exists, p.followsLists
+	list.followsLists = p.followsLists
 	open, err := list.matchCodes(ctx)
 	if err != nil {
 		return nil, err
 	}
-	open = slices.DeleteFunc(open, func(row imports.Row) bool { return !p.isUnknown(row, held) })
-	missing, err := p.ofCommune(list.propose(open, held.waiting), ours)
+	open = slices.DeleteFunc(open, func(row imports.Row) bool { return !p.isUnknown(row) })
+	missing, err := p.ofCommune(list.propose(open, p.held.waiting), ours)
 	if err != nil {
 		return nil, err
 	}
@@ -100,38 +100,57 @@ func (im Importer) Plan(ctx context.Context, content []byte, ours map[string]boo
 		return nil, err
 	}
 	for _, row := range missing {
-		if p.mayBeUnavailable(row, held) {
+		if p.mayBeUnavailable(row) {
 			p.Doubtful = append(p.Doubtful, list.missing(row))
 		} else {
 			p.Missing = append(p.Missing, list.missing(row))
-			p.checkDates(row)
+			p.checkDates(row.Number, nil, row.Values)
 		}
 	}
 	slices.SortStableFunc(p.Faults, func(a, b imports.RowError) int { return a.Row - b.Row })
 	if err := p.compareAge(); err != nil {
 		return nil, err
 	}
+	for _, line := range p.Lines {
+		after := maps.Clone(line.Record.Values)
+		for _, change := range line.Changes {
+			if change.Take || line.By != ByCode && slices.Contains(line.Safe, change.Field) {
+				after[change.Field] = change.Theirs
+			}
+		}
+		p.checkDates(line.Row, line.Record.Values, after)
+	}
 	p.noteDeadlines()
 	return p, nil
 }
 
-// checkDates points out a new dossier that the figures and reports couldn't count rightly.
-func (p *Plan) checkDates(row imports.Row) {
-	remark := imports.RowError{Row: row.Number, Level: imports.Doubtful}
-	switch received, ended, _ := p.list.c.Fact(row.Values); {
-	case received != nil && *received > p.by.Desk.Now().AddDate(0, 0, 1).UnixMilli():
-		remark.Reason = receivedLater
-	case ended == nil && p.list.c.Closed(row.Values):
-		remark.Reason = noEnding
-	default:
-		return
-	}
-	if len(p.Remarks) < imports.MaxListed {
-		p.Remarks = append(p.Remarks, remark)
+// checkDates points out the doubts that a row would add to a dossier.
+func (p *Plan) checkDates(row int, before, after map[string]any) {
+	for _, why := range p.doubtsAboutDates(after) {
+		if len(p.Remarks) < imports.MaxListed && !slices.Contains(p.doubtsAboutDates(before), why) {
+			p.Remarks = append(p.Remarks, imports.RowError{Row: row, Level: imports.Doubtful, Reason: why})
+		}
 	}
 }
 
-// dossiers describes all that the office has ever held.
+// doubtsAboutDates returns the reasons why the figures and reports couldn't count a dossier rightly.
+func (p *Plan) doubtsAboutDates(values map[string]any) (doubts []node.Text) {
+	c := p.list.c
+	switch received, ended, _ := c.Fact(values); {
+	case received != nil && *received > p.by.Desk.Now().AddDate(0, 0, 1).UnixMilli():
+		return []node.Text{receivedLater}
+	case ended == nil && c.Closed(values):
+		return []node.Text{noEnding}
+	}
+	for _, flag := range c.Flags(values) {
+		if slices.ContainsFunc(c.Checks, func(k schema.Check) bool { return k.ID == flag.Check && len(k.Order) > 0 }) {
+			doubts = append(doubts, flag.Message)
+		}
+	}
+	return doubts
+}
+
+// dossiers describes all that the office has ever p.held.
 type dossiers struct {
 	exists  map[string]bool // by official code; false if the dossier was deleted
 	waiting []*engine.View  // those without a code that a row can be linked to
@@ -177,8 +196,8 @@ func (p *Plan) readDossiers() (dossiers, error) {
 }
 
 // isUnknown reports whether a row has an official code that no dossier has had. It accounts for any other row.
-func (p *Plan) isUnknown(row imports.Row, held dossiers) bool {
-	switch exists, known := held.exists[row.Key]; {
+func (p *Plan) isUnknown(row imports.Row) bool {
+	switch exists, known := p.held.exists[row.Key]; {
 	case schema.TypedOfficialCode(row.Key) == "":
 		p.reject(row.Number, noCode)
 	case exists:
@@ -192,14 +211,14 @@ func (p *Plan) isUnknown(row imports.Row, held dossiers) bool {
 	return p.unknown[row.Number]
 }
 
-func (p *Plan) mayBeUnavailable(row imports.Row, held dossiers) bool {
+func (p *Plan) mayBeUnavailable(row imports.Row) bool {
 	mayMean := func(v *engine.View) bool {
 		_, may := p.list.mayMean(row, v)
 		return may
 	}
 	keys := slices.Concat(p.list.keys(row.Values), p.procedureKeys(row.Values), p.procedureKeys(row.Defaults))
 	return slices.ContainsFunc(keys, func(key string) bool {
-		return slices.ContainsFunc(held.unavailable[key], mayMean)
+		return slices.ContainsFunc(p.held.unavailable[key], mayMean)
 	})
 }
 

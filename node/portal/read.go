@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/vungxa/vungxa/internal/lazyregexp"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/imports"
 	"github.com/vungxa/vungxa/node/internal/base/fields"
@@ -19,6 +20,9 @@ import (
 
 // maxCells bounds a list, all of which is held in memory. It is a busy commune's year: 20,000 rows of 20 columns.
 const maxCells = 400_000
+
+// codeBeforeName matches the beginning of "1.001193 - Đăng ký khai sinh". Its groups are the code and the first letter.
+var codeBeforeName = lazyregexp.New(`^[\[(]?(\d\.\d{6})[.\w]*[\s\pZ\])_:–-]+(\pL)`)
 
 // read converts a list's rows. The import leaves out those that repeat an earlier row's code.
 func read(ctx context.Context, d *reception.Desk, content []byte, chosen imports.Choices) (*comparing, error) {
@@ -40,9 +44,11 @@ func read(ctx context.Context, d *reception.Desk, content []byte, chosen imports
 				return restoredCode(catalogue, naturalkey.NationalCode(text))
 			},
 			c.StatusField: p.asStored,
-			procedureName: p.shortened(procedureName),
-			sectorField:   p.shortened(sectorField),
-			unitField:     func(string) string { return "" }, // It only tells whose row this is.
+			procedureName: func(text string) string {
+				return p.shortened(procedureName)(codeBeforeName.ReplaceAllString(text, "$2"))
+			},
+			sectorField: p.shortened(sectorField),
+			unitField:   func(string) string { return "" }, // It only tells whose row this is.
 		},
 	}
 	if err := cmp.Or(checkChoices(chosen), p.recallWords()); err != nil {
@@ -63,6 +69,9 @@ func read(ctx context.Context, d *reception.Desk, content []byte, chosen imports
 func (p *comparing) noteRow(row imports.Row, texts map[string]string) {
 	row.Key = cmp.Or(row.Key, schema.TypedOfficialCode(texts[p.c.CodeField]))
 	p.all, p.units[row.Number] = append(p.all, row), texts[unitField]
+	if m := codeBeforeName.FindStringSubmatch(texts[procedureName]); m != nil && texts[p.c.Clock.Procedure] == "" {
+		row.Values[p.c.Clock.Procedure] = m[1]
+	}
 	word := texts[p.c.StatusField]
 	if p.words[row.Number] = word; word == "" || len(row.Values) == 0 {
 		return

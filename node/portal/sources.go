@@ -48,7 +48,7 @@ func (p *Plan) ofCommune(rows []imports.Row, answers map[string]bool) ([]imports
 	}
 	readable := len(rows) // The others have a source too, which says whether the commune's reports lack them.
 	for _, row := range p.list.unread() {
-		if _, known := p.exists[row.Key]; !known && p.list.dayInCode(row.Key) != 0 {
+		if _, known := p.held.exists[row.Key]; !known && p.list.dayInCode(row.Key) != 0 {
 			rows = append(rows, row)
 		}
 	}
@@ -86,7 +86,7 @@ func (p *Plan) ofCommune(rows []imports.Row, answers map[string]bool) ([]imports
 
 // isForeign reports whether a row has no dossier here, and is another agency's.
 func (p *Plan) isForeign(row imports.Row) bool {
-	_, known := p.exists[row.Key]
+	_, known := p.held.exists[row.Key]
 	i, found := slices.BinarySearchFunc(p.Sources, p.sourceOf(row), func(s Source, name string) int {
 		return cmp.Compare(s.Name, name)
 	})

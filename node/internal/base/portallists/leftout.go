@@ -22,7 +22,8 @@ var leftOut = fields.Declare[struct {
 	IsSettled  fields.Flag `field:"DaXong"`
 }]("portal_left_out", "portal")
 
-// NoCode begins the Code of a row that has none. The next list that covers its day replaces such a row.
+// NoCode begins the Code of a row that has none of its own. Its time of receipt follows, then a slash and a serial. The
+// next list with that receipt replaces such a row. If only a day follows, any list that covers the day does.
 const NoCode = "?"
 
 // Row is what became of a row of a list. Days are written as 2026-12-31.
@@ -38,6 +39,7 @@ type List struct {
 	From, Until string
 	IsOlder     bool // than another that was imported
 	Rows        []Row
+	Receipts    map[string]bool // of all its rows, as they are written after NoCode
 }
 
 // Store reads and saves an office's records.
@@ -65,7 +67,8 @@ func NoteRows(ctx context.Context, office Store, officer string, list List) erro
 	}
 	after := map[string]Row{}
 	for code, r := range before {
-		if r.IsSettled = strings.HasPrefix(code, NoCode) && list.From <= r.From && r.From <= list.Until; r.IsSettled {
+		when, _, _ := strings.Cut(strings.TrimPrefix(code, NoCode), "/")
+		if r.IsSettled = list.Receipts[when] || when == r.From && list.From <= when && when <= list.Until; r.IsSettled {
 			after[code] = r
 		}
 	}

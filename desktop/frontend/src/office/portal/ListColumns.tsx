@@ -25,7 +25,8 @@ export function ListColumns({ schema, plan, choices, choose, acceptance, disable
   const { preview } = plan
   // The table opens for a question, and stays open once that is answered.
   const [open, setOpen] = useState(false)
-  if (!open && preview.columns.some(({ by, unknown }) => by === 'content' || unknown.length > 0)) setOpen(true)
+  const hasDoubt = preview.columns.some(({ by, unknown }) => by === 'content' || unknown.length > 0)
+  if (!open && (hasDoubt || acceptance.waits)) setOpen(true)
   const dossiers = schema.collections.find(({ fields }) => fields.some(({ name }) => name === officialField))
   if (dossiers === undefined) return null
   const fields = dossiers.fields.filter(({ name }) => plan.fields.includes(name))
