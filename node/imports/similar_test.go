@@ -91,8 +91,10 @@ func TestEachLevelOfGroupsIsOfferedAsAColumn(t *testing.T) {
 		"A;Cầu;\nI;Mố;\n1;Đá;5\nII;Dầm;\n1;Cát;7\nB;Kè;\nI;Chân;\n1;Sỏi;3": "Cầu Cầu Kè Mố Dầm Chân",
 		"Xã Một;;\nThôn Hạ;;\n1;Đá;5\nBản Tây;;\n1;Cát;7\nXã Hai;;\nThôn Bắc;;\n1;Sỏi;3": "Xã Một Xã Một Xã Hai " +
 			"Thôn Hạ Bản Tây Thôn Bắc",
-		";Nà Một;\n1;Đá;5\n2;Vôi;1\n;Cộng;6\n;Nà Hai;\n1;Cát;7\n;Cộng;7": "Nà Một Nà Một Nà Hai",
-		"1;Đá;5\n(đã giao đủ);;\n2;Cát;7":                                "",
+		";Nà Một;\n1;Đá;5\n2;Vôi;1\n;Cộng;6\n;Nà Hai;\n1;Cát;7\n;Cộng;7":  "Nà Một Nà Một Nà Hai",
+		"A;Cầu;\n1;Đá;5\nKè;;\n1;Cát;7\nCống;;\n1;Vôi;1\nB;Đập;\n1;Sỏi;3": "Cầu Kè Cống Đập",
+		"A;Cầu;\n1;Đá;5\nMua thêm;;\n2;Cát;7":                             "Cầu Cầu  Mua thêm",
+		"1;Đá;5\n(đã giao đủ);;\n2;Cát;7":                                 "",
 	} {
 		var got []string
 		list := testkit.Must(imports.ReadList(t.Context(), text("STT;Vật tư;Tiền\n"+rows+"\n"), "", 9))

@@ -12,9 +12,10 @@ import (
 // groups are those that are open at a row, the outermost first. Sections keep a heading such as "Đã chết" open when in
 // doubt. A group's heading becomes a stored value, so it ends at the next one of its level.
 type groups struct {
-	headings []string // Rows share it, so it is replaced and never changed.
-	levels   []groupLevel
-	entries  int // above the last heading
+	headings     []string // Rows share it, so it is replaced and never changed.
+	levels       []groupLevel
+	entries      int  // above the last heading
+	mayBeSibling bool // The last heading has no number, and interrupts the entries of a group that is unlike it.
 }
 
 // groupLevel is how a heading is numbered, and its first word.
@@ -59,8 +60,17 @@ func (g *groups) begin(row sheet.Row, entries int) {
 	word, _, _ := strings.Cut(strings.ToLower(heading), " ")
 	level := groupLevel{mark, word}
 	depth := g.depthOf(level, entries > g.entries)
+	g.mayBeSibling = mark == "" && depth > 0 && depth == len(g.levels) && entries > g.entries
 	g.headings = append(g.headings[:depth:depth], groupSize.ReplaceAllString(heading, ""))
 	g.levels, g.entries = append(g.levels[:depth], level), entries
+}
+
+// enter notes an entry. If the serials begin again under a doubtful heading, that heading has ended the group above it.
+func (g *groups) enter(row sheet.Row) {
+	if n := len(g.headings); g.mayBeSibling && slices.Index(row.Filled(), "1") == 0 {
+		g.headings, g.levels = append(g.headings[:n-2:n-2], g.headings[n-1]), g.levels[:n-1]
+	}
+	g.mayBeSibling = false
 }
 
 // depthOf returns how many of the open groups enclose a new one.

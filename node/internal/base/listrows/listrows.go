@@ -199,6 +199,8 @@ func (c *Classifier) Classify(row sheet.Row, isRecord bool) Row {
 	isNote := kind == Foot
 	if c.isSettled && c.headsGroup(l, texts) {
 		c.groups.begin(row, c.entries)
+	} else if kind == Data || kind == Left {
+		c.groups.enter(row)
 	}
 	switch kind {
 	case Data, Left:
