@@ -47,9 +47,11 @@ func columnsOf(list *imports.List) (columns []column, dropped []string) {
 			}
 		case first.Label != "":
 			implied := newColumn([]string{first.Label}, first.Cells)
-			if implied.heading, implied.options = heading, first.Choices; implied.kindOf() == kindHamlet {
-				implied.label = "Thôn"
+			// Headings of one level are of one kind, even if only some say which.
+			if implied.kindOf() == kindHamlet || slices.ContainsFunc(first.Cells, namesHamlet) {
+				implied = newColumn([]string{"Thôn"}, first.Cells)
 			}
+			implied.heading, implied.options = heading, first.Choices
 			columns = append(columns, implied)
 		case first.Serial, communeColumn.MatchString(words), signature.MatchString(words):
 			dropped = append(dropped, heading)
@@ -61,6 +63,11 @@ func columnsOf(list *imports.List) (columns []column, dropped []string) {
 		rest = rest[n:]
 	}
 	return columns, dropped
+}
+
+// namesHamlet tells "Bản Nà Một" from "Bản vẽ thi công" by its capitals.
+func namesHamlet(c sheet.Cell) bool {
+	return hamletName.MatchString(c.Text) && (isCapitalised(c) || shouts(c.Text) == 1)
 }
 
 // join makes one column of the first of some, and of those after it that an import reads into the same field. It

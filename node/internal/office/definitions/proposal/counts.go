@@ -47,12 +47,16 @@ func countsOf(fields []definitions.Field, kinds []kind) []definitions.Count {
 				Label: "Tỷ lệ " + noun + " " + lowerFirst(f.Label), Kind: definitions.CountShare,
 				Where: []definitions.Condition{{Field: f.ID, Is: definitions.IsYes}},
 			})
-		case k >= kindInteger && sums < maxSums && f.Unit != "%" && !notAdded.MatchString(names.Folded(f.Label)):
+		case k >= kindInteger && sums < maxSums && isAdded(f):
 			sums++
 			add(definitions.Count{Label: sumLabel(f), Kind: definitions.CountSum, Field: f.ID})
 		}
 	}
 	return counts
+}
+
+func isAdded(f definitions.Field) bool {
+	return f.Unit != "%" && !notAdded.MatchString(names.Folded(f.Label))
 }
 
 func sumLabel(f definitions.Field) string {

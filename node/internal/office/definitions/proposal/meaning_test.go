@@ -26,6 +26,7 @@ func importAsProposed(t *testing.T, name string) (imports.Job, *imports.Report, 
 func TestAProposedRegisterKeepsWhatOnlyTheLayoutSays(t *testing.T) {
 	for name, c := range map[string]struct{ label, want string }{
 		"hamlet-only-in-its-heading": {"Thôn", "[Thôn Nà Một Thôn Nà Một Thôn Nà Hai Thôn Nà Hai]"},
+		"hamlets-headed-unalike":     {"Thôn", "[BẢN NÀ MỘT BẢN NÀ MỘT Nà Hai Tiểu khu 3]"},
 		"sex-as-two-columns":         {"Giới tính", "[Nam Nữ Nam]"},
 	} {
 		job, _, rows := importAsProposed(t, name)
@@ -67,4 +68,15 @@ func TestAProposedRegisterHoldsBackACorrectedRow(t *testing.T) {
 func TestCountsOfPupilsBySexAreNoBirths(t *testing.T) {
 	p := proposalOf(t, []byte("STT;Trường;Số học sinh;\n;;Nam;Nữ\n1;Nà Một;12;15\n2;Nà Hai;9;11\n"))
 	testkit.Equal(t, "the last field", p.Definition.Fields[len(p.Definition.Fields)-1].Label, "Số học sinh: Nữ")
+}
+
+func TestAnEmptyColumnSaysWhatItWouldBeWithNumbers(t *testing.T) {
+	p := proposalOf(t, testkit.Must(os.ReadFile("testdata/empty-counts-become-text.xlsx")))
+	for i, want := range []string{"", "", "", "Tổng giảm trong năm: Số lượng", "Tổng giảm trong năm: Nguyên giá"} {
+		testkit.Equal(t, "the sum", []any{p.Sources[i].Countable, p.Sources[i].Sum}, []any{want != "", want})
+	}
+	p = proposalOf(t, []byte("STT;Họ và tên;Mã số thuế;Bệnh;Điểm\n1;Lò Văn Thử;;;\n2;Hà Thị Mẫu;;;\n"))
+	for i, want := range []bool{false, false, false, true} {
+		testkit.Equal(t, p.Definition.Fields[i].Label, []any{p.Sources[i].Countable, p.Sources[i].Sum}, []any{want, ""})
+	}
 }

@@ -143,3 +143,10 @@ func (c column) isPersonal(k kind) bool {
 	}
 	return false
 }
+
+// couldBeCounted reports whether numbers under a column's heading would be amounts that aren't personal.
+func (c column) couldBeCounted() bool {
+	c.cells = []sheet.Cell{{Kind: sheet.Number, Text: "2"}}
+	k := c.kindOf()
+	return k >= kindInteger && !c.isPersonal(k)
+}

@@ -55,6 +55,9 @@ type Source struct {
 	Sample string `json:"sample" doc:"One of its values. It may be personal data."`
 	// Choices lets a person make a choice of a column that was proposed as a text.
 	Choices []definitions.Choice `json:"choices,omitempty" nullable:"false" doc:"Its different values, if they are few."`
+
+	Countable bool   `json:"countable,omitempty" doc:"It is empty, and is personal unless it becomes a number."`
+	Sum       string `json:"sum,omitempty" doc:"The label of the sum that is proposed if it becomes a number."`
 }
 
 var typeOfKind = map[kind]definitions.Type{
@@ -160,6 +163,10 @@ func (p *Proposal) add(c column, k kind) {
 	source := Source{Field: f.ID}
 	if len(cells) > 0 {
 		source.Sample = sampleOf(cells[0])
+	} else if k == kindText && f.Personal && c.couldBeCounted() {
+		if source.Countable = true; isAdded(f) {
+			source.Sum = shorten(sumLabel(f), definitions.MaxLabel)
+		}
 	}
 	if !k.describesPerson() && k != kindHamlet {
 		source.Choices = c.choices()

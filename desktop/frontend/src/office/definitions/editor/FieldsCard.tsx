@@ -7,7 +7,7 @@ import { Card } from '../../../base/ui/Page'
 import { Table, type Column } from '../../../base/ui/Table'
 import { Additions } from './Additions'
 import css from './editor.module.css'
-import { byId, describesPerson, hasChoices, hasRole, nextId, put, retype } from './edits'
+import { byId, describesPerson, hasChoices, hasRole, nextId, put, retypeColumn } from './edits'
 import { FieldDialog } from './FieldDialog'
 import { Problems } from './Problems'
 import type { Editing } from './useEditor'
@@ -105,8 +105,8 @@ export function FieldsCard({ builtIn, guessed, confirm, ...editing }: Props) {
           value={field.type}
           disabled={byId(sent?.fields, field.id) !== undefined}
           onChange={(event) => {
-            const found = dropped?.proposal.sources.find((source) => source.field === field.id)?.choices
-            change(retype(definition, field, event.currentTarget.value as FieldType, found))
+            const found = dropped?.proposal.sources.find((source) => source.field === field.id)
+            change(retypeColumn(definition, field, event.currentTarget.value as FieldType, found))
             confirm(field.id)
           }}
         />

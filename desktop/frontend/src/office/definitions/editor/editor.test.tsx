@@ -6,7 +6,7 @@ import { draw, fakeApi } from '../../../testkit/render'
 import { Additions } from './Additions'
 import { CountDialog } from './CountDialog'
 import { EditorPage } from './EditorPage'
-import { mergeChoice, removeField, retype, splitChoice } from './edits'
+import { mergeChoice, removeField, retype, retypeColumn, splitChoice } from './edits'
 import { FieldDialog } from './FieldDialog'
 import { SendCard } from './SendCard'
 import type { Editing } from './useEditor'
@@ -40,6 +40,18 @@ it('gives a deadline the status that it needs', () => {
   expect(deadline?.personal).toBe(false)
   expect(status).toMatchObject({ id: 3, type: 'status' })
   expect(status?.choices?.at(-1)?.closes).toBe(true)
+})
+
+it('adds up an empty column that becomes a number, and makes it personal again as a text', () => {
+  const field: DefinedField = { id: 3, label: 'Giảm', type: 'text', personal: true }
+  const source = { field: 3, sample: '', countable: true, sum: 'Tổng giảm' }
+  let definition: Definition = { ...houses, fields: [field], counts: [] }
+  expect(retypeColumn(definition, field, 'integer', { field: 3, sample: '' }).fields[0]?.personal).toBe(true)
+  for (const type of ['integer', 'money', 'text'] as const) {
+    definition = retypeColumn(definition, definition.fields[0] as DefinedField, type, source)
+    expect(definition.fields[0]?.personal).toBe(type === 'text')
+    expect(definition.counts).toEqual(type === 'text' ? [] : [{ id: 1, label: 'Tổng giảm', kind: 'sum', field: 3 }])
+  }
 })
 
 it('removes a field with the counts that depend on it, and keeps one that was only split by it', () => {

@@ -1,5 +1,5 @@
 // Changes to a definition. They return a new one, and leave judging it to the node.
-import type { Choice, Count, DefinedField, Definition, FieldType } from './calls'
+import type { Choice, Count, DefinedField, Definition, FieldType, ProposalSource } from './calls'
 
 type Numbered = { id: number }
 
@@ -8,6 +8,9 @@ export const describesPerson = (type: FieldType) => ['name', 'phone', 'identity'
 /** A register has at most one field of such a type, and it stays after an erasure. */
 export const hasRole = (type: FieldType) => ['hamlet', 'officer', 'status', 'deadline'].includes(type)
 export const hasUnit = (type: FieldType) => type === 'integer' || type === 'decimal'
+const isNumber = (type: FieldType) => hasUnit(type) || type === 'money'
+
+const maxCounts = 12
 
 export const nextId = (items: readonly Numbered[]) => Math.max(0, ...items.map(({ id }) => id)) + 1
 
@@ -60,6 +63,16 @@ export function retype(definition: Definition, field: DefinedField, type: FieldT
   if (type === 'deadline' && !fields.some((other) => other.type === 'status' && other.retired !== true))
     fields.push({ id: nextId(fields), label: 'Trạng thái', type: 'status', choices: usualStatuses })
   return { ...definition, fields }
+}
+
+/** An empty column is personal only while it may hold words. As a number, it gets the sum that the node proposes. */
+export function retypeColumn(definition: Definition, field: DefinedField, type: FieldType, source?: ProposalSource) {
+  if (source?.countable !== true || isNumber(type) === isNumber(field.type))
+    return retype(definition, field, type, source?.choices)
+  const counts = definition.counts.filter((count) => count.field !== field.id)
+  if (isNumber(type) && source.sum !== undefined && counts.length < maxCounts)
+    counts.push({ id: nextId(counts), label: source.sum, kind: 'sum', field: field.id })
+  return retype({ ...definition, counts }, { ...field, personal: !isNumber(type) }, type)
 }
 
 const countsField = (count: Count, id: number) =>
