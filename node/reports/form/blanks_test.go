@@ -66,3 +66,16 @@ func TestCountsFormattedAsTextAddUpOnceTheSenderSaysSo(t *testing.T) {
 	chosen := must(Read(content, nil)).Proposed().Retyped(map[string]Type{"column:C4": TypeAmount})
 	shows(t, total(must(ReadStored(content, chosen.Marks())), "C4=12", "C4=30"), "C4=42")
 }
+
+func TestTheFormatTextAloneDoesNotKeepAColumnFromBeingAdded(t *testing.T) {
+	content := sampleForm("counts-formatted-as-text")
+	shows(t, total(asProposed(content), "C4=12|D4=1", "C4=30|D4=2"), "C4=42|D4=3")
+	others := asProposed(drawn("!Việc|Số điện thoại|Số CCCD|Ghi chú\n|Trực|{@}|{@}|{@}"))
+	for _, f := range []*Form{must(Read(content, nil)), others} { // A stored request is read as before.
+		for _, in := range f.Inputs(nil) {
+			if in.Kind != Text {
+				t.Errorf("%s is a %s", in.Name(), in.Kind)
+			}
+		}
+	}
+}

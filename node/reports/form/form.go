@@ -69,6 +69,7 @@ type Input struct {
 	behindRate    bool // it is one of the counts in a row that is named like a rate
 	headsGroup    bool // it is an empty cell of a row that heads other rows
 	textByDefault bool // it is in a list, and nothing says what it holds
+	unformatted   Kind // of a cell with the format Text: what it would be without it
 }
 
 // Name says what an input is in the template's words.

@@ -41,8 +41,11 @@ func (f *Form) Proposed() *Form {
 		}
 	}
 	for _, in := range p.inputs {
-		if in.Mark == "" && in.textByDefault && in.Type == TypeText &&
-			(in.statedUnit().Base != "" || !ofThings[in.Table]) {
+		switch {
+		case in.Mark != "" || in.Type != TypeText:
+		case in.unformatted == Rate:
+			in.setType(TypeRate)
+		case in.unformatted == Number, in.textByDefault && (in.statedUnit().Base != "" || !ofThings[in.Table]):
 			in.setType(TypeAmount)
 		}
 		switch {

@@ -455,7 +455,7 @@ func (s *sheet) newInput(c *cell) *Input {
 		in.Preset = oneLine(c.text)
 	}
 	switch {
-	case len(c.choices) > 0 || c.format == "@" || c.takes == Text:
+	case len(c.choices) > 0 || c.takes == Text:
 		in.Kind = Text
 	case c.dated() || c.takes == Moment:
 		in.Kind = Moment

@@ -118,6 +118,9 @@ var (
 
 // refineType proposes an input's type, once its kind has been read from its format and its place.
 func (in *Input) refineType(c *cell) {
+	if c.format == "@" {
+		in.Kind, in.unformatted = Text, in.Kind
+	}
 	words, own := in.Name()+" "+in.Unit, slices.Concat(last(in.Labels), last(in.Heads))
 	if head := strings.Join(last(in.Heads), ""); in.Kind == Text && remarkHead.MatchString(Plain(head)) {
 		words, own = head, []string{head} // A remark doesn't answer its row's question.
