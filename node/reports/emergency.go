@@ -179,10 +179,14 @@ func (m *merged) emergency(done acknowledged) (e Emergency) {
 	if len(e.Help) > 0 {
 		vi, en = append(vi, "đề nghị hỗ trợ"), append(en, "asks for help")
 	}
+	unsettled := filter(m.cells, func(c *mergedCell) bool { return c.topic.isUrgent() && c.disputed() })
 	if last := m.history[len(m.history)-1]; last.ambiguous && !last.recount {
 		vi, en = append(vi, "có thể thuộc đợt khác"), append(en, "perhaps of another disaster")
-	} else if slices.ContainsFunc(m.cells, func(c *mergedCell) bool { return c.topic.isUrgent() && c.disputed() }) {
+	} else if slices.ContainsFunc(unsettled, func(c *mergedCell) bool { return c.doubted() == 0 }) {
 		vi, en = append(vi, "số liệu chưa thống nhất"), append(en, "the answers differ")
+	} else if len(unsettled) > 0 {
+		vi = append(vi, "người mất tích có thể đã tính trong số người chết")
+		en = append(en, "the missing may be among the dead")
 	}
 	slices.Sort(causes)
 	e.ID = downlink.Digest(fmt.Append(nil, slices.Compact(causes)))

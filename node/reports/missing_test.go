@@ -35,7 +35,7 @@ func TestMissingPeopleWhoMayBeAmongTheDeadAreARangeAtEveryLevel(t *testing.T) {
 		testkit.Equal(t, "the workbook", testkit.Must(file.GetRows("Chưa chốt"))[1][2:], "[2 0 đến 2]")
 	}
 	testkit.Equal(t, "the province's alarm", l.province.alerts(),
-		"3 dead, 0 to 2 missing, the answers differ | = 3 dead, 0 to 2 missing")
+		"3 dead, 0 to 2 missing, the missing may be among the dead | = 3 dead, 0 to 2 missing")
 	testkit.Equal(t, "the centre's alarm", l.centre.alerts(), "3 dead, 0 to 2 missing | = 3 dead, 0 to 2 missing")
 	testkit.Equal(t, "questions", a.questions(), 1)
 	testkit.Equal(t, "the page knows why", a.page(id).Ranges[0].MayBeDead, true)
