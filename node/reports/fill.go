@@ -14,9 +14,11 @@ import (
 	"github.com/vungxa/vungxa/kpi/formula"
 	"github.com/vungxa/vungxa/kpi/tally"
 	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/internal/base/facts"
 	"github.com/vungxa/vungxa/node/internal/feature/downlink"
 	"github.com/vungxa/vungxa/node/reports/form"
 	"github.com/vungxa/vungxa/node/reports/sources"
+	"github.com/vungxa/vungxa/node/schema"
 	"github.com/vungxa/vungxa/node/views"
 	"github.com/vungxa/vungxa/node/views/figures"
 )
@@ -337,4 +339,14 @@ func (d *Desk) Rows(ctx context.Context, id string, cell form.Ref) (rows []Row, 
 		})
 	})
 	return rows, err
+}
+
+// Ending returns when a record's work ended, or nil. It ignores a reopening after a report's period.
+func (d *Desk) Ending(id string, c *schema.Collection, values map[string]any) (*int64, error) {
+	r, err := d.find(id)
+	if err != nil {
+		return nil, err
+	}
+	_, ended, _ := c.Fact(facts.RoundAt(c, values, d.period(r, &sources.Plan{}).Until.UnixMilli()-1))
+	return ended, nil
 }

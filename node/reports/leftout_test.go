@@ -21,6 +21,8 @@ func TestAReportSaysHowManyRowsOfThePortalItLacks(t *testing.T) {
 	w.a.node.Create("dossiers", map[string]any{"MaTTHC": "1.001193", "ChuHoSo": "Người Mẫu", "MaTrenCong": code})
 	w.same("as it was sent", w.page(w.a).LeftOut, 1)
 	w.same("in the total", w.page(w.hub).LeftOut, 1)
+	wantFootnote(t, w.page(w.a), "còn thiếu 1 dòng")
+	wantFootnote(t, w.page(w.hub), "còn thiếu 1 dòng")
 	w.play("a, meet")
 	w.same("after sending it again", w.page(w.hub).LeftOut, 0)
 }

@@ -36,6 +36,8 @@ type ReportPage struct {
 	NoChannel    int64  `json:"no_channel,omitempty" doc:"Dossiers without a channel, which no cell by channel counts."`
 	RecordsBegin string `json:"records_begin,omitempty" doc:"In a draft: the registers know nothing before this day."`
 
+	Footnotes []string `json:"footnotes,omitempty" doc:"In Vietnamese: what the form lacks, and how it counts."`
+
 	Unheard []roster.Colleague `json:"unheard,omitempty" doc:"Machines whose work a draft's counted cells may lack."`
 
 	Coverage *ReportCoverage  `json:"coverage,omitempty" doc:"At the centre."`
@@ -163,6 +165,7 @@ func (p *ReportPage) Workbook() ([]byte, error) {
 	if p.NoTotal != nil {
 		return nil, &node.Error{Code: node.TooLarge, Message: node.Text(*p.NoTotal)}
 	}
+	p.book.SetFootnotes(p.Footnotes)
 	return p.book.Bytes()
 }
 
@@ -170,7 +173,11 @@ func (p *ReportPage) Workbook() ([]byte, error) {
 // commune with the given code. sending, unless it is 0, selects an answer, counted from 1.
 func (d *Desk) Open(ctx context.Context, id, commune string, sending int) (*ReportPage, error) {
 	page, err := d.open(ctx, id, commune, sending)
-	if err == nil && page.Report.Disaster && commune == "" && sending == 0 {
+	if err != nil {
+		return nil, err
+	}
+	page.Footnotes = append(page.shortfalls(), page.Footnotes...)
+	if page.Report.Disaster && commune == "" && sending == 0 {
 		err = d.addDisasterState(ctx, page)
 	}
 	return page, err
@@ -263,8 +270,17 @@ func (d *Desk) draftPage(w *filling) (*ReportPage, error) {
 	if err != nil {
 		return nil, err
 	}
+	if w.plan.Unrecorded {
+		var unknown []form.Ref
+		for _, in := range w.inputs {
+			if w.values[in.Ref] == "" && w.plan.Of(in.Ref) != nil {
+				unknown = append(unknown, in.Ref)
+			}
+		}
+		book.MarkUnknown(unknown)
+	}
 	page := newPage(d.summary(w.report), book, w.cells)
-	page.Editing, page.Version = true, w.version()
+	page.Editing, page.Version, page.Footnotes = true, w.version(), w.options()
 	page.NoChannel, page.RecordsBegin = w.plan.NoChannel(), w.recordsBegin
 	page.Findings = append(page.Findings, w.outliers()...)
 	page.setDifferences(w.differences())

@@ -1,8 +1,15 @@
 package reports_test
 
 import (
+	"bytes"
+	"fmt"
+	"maps"
+	"strings"
 	"testing"
 
+	"github.com/xuri/excelize/v2"
+
+	"github.com/vungxa/vungxa/node/internal/base/facts"
 	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/reports"
 	"github.com/vungxa/vungxa/node/reports/stock"
@@ -67,5 +74,51 @@ func TestAReportIsEmptyBeforeTheFirstRecordAndZeroInAQuietMonth(t *testing.T) {
 	} {
 		page := must(o.desk.Open(t.Context(), id, "", 0))
 		testkit.Equal(t, id, append(textsAt(page, "D7"), page.RecordsBegin), want)
+	}
+}
+
+// wantFootnote checks that a report says something both on its page and on its workbook's first sheet.
+func wantFootnote(t *testing.T, page *reports.ReportPage, want string) {
+	t.Helper()
+	file := must(excelize.OpenReader(bytes.NewReader(must(page.Workbook()))))
+	for _, said := range []any{page.Footnotes, must(file.GetRows(stock.Sheet))} {
+		if strings.Count(fmt.Sprint(said), want) != 1 {
+			t.Errorf("want %q once in %v", want, said)
+		}
+	}
+}
+
+func TestTotalsBeforeTheFirstRecordAreNotZero(t *testing.T) {
+	o := newLoneOffice(t)
+	o.Create("dossiers", birthBy("2", onDay(32, 8)))
+	for name, cell := range map[string]string{"dossiers": "G17", "petitions": "C17", "certification": "C8"} {
+		page := must(o.desk.Open(t.Context(), name+november, "", 0))
+		testkit.Equal(t, name, textsAt(page, cell), "[chưa có số]")
+		testkit.Equal(t, "rows that don't add up", len(page.Doubts), 0)
+		file := must(excelize.OpenReader(bytes.NewReader(must(page.Workbook()))))
+		style := must(file.GetStyle(must(file.GetCellStyle(stock.Sheet, cell))))
+		testkit.Equal(t, "the format of 0", strings.Split(*style.CustomNumFmt, ";")[2], `"chưa có số"`)
+		wantFootnote(t, page, "trước ngày 02/12/2026")
+	}
+}
+
+func TestAFormSaysWhereItCountsOtherwise(t *testing.T) {
+	o := newLoneOffice(t)
+	o.Create("dossiers", birthBy("2", onDay(0, 8)))
+	page := must(o.desk.Open(t.Context(), "dossiers"+november, "", 0))
+	for _, option := range []string{"Việc mở lại", "Việc không có hạn", "Việc chờ bổ sung", "Hồ sơ rút"} {
+		wantFootnote(t, page, option)
+	}
+}
+
+func TestAReopenedRecordHasTheEndingOfTheReportsPeriod(t *testing.T) {
+	o := newLoneOffice(t)
+	c, _ := o.desk.Pack().Collection("dossiers")
+	values := map[string]any{c.KPI.Received: onDay(2, 8), c.KPI.Resolved: onDay(3, 8), c.StatusField: "9"}
+	change := map[string]any{c.KPI.Resolved: onDay(36, 8)}
+	testkit.Check(t, facts.Reopen(c, values, change, onDay(35, 8)))
+	maps.Copy(values, change)
+	for period, day := range map[string]int{november: 3, "_2026-12-01_2026-12-31": 36} {
+		testkit.Equal(t, period, *must(o.desk.Ending("dossiers"+period, c, values)), onDay(day, 8))
 	}
 }

@@ -123,6 +123,14 @@ func (c gapFinder) growsWith(e *expression, i int, at Ref) bool {
 	return false
 }
 
+// MarkUnknown marks the formulas that read some empty cells as incomplete, since those cells don't stand for 0.
+func (b *Book) MarkUnknown(cells []Ref) {
+	for _, r := range cells {
+		b.gaps[r] = atLeast
+	}
+	b.compute()
+}
+
 // LowerBounds returns the address and the text of each number that lacks a part, in reading order.
 func (b *Book) LowerBounds() (cells [][]string) {
 	for _, r := range slices.SortedFunc(maps.Keys(b.gaps), Ref.compare) {

@@ -59,6 +59,15 @@ func (b *Book) Bytes() ([]byte, error) {
 	return b.correctParts(out.Bytes())
 }
 
+// SetFootnotes writes lines under the first visible sheet, and leaves room above them for signatures.
+func (b *Book) SetFootnotes(lines []string) {
+	const room = 5
+	s := b.form.sheets[max(0, slices.IndexFunc(b.form.sheets, func(s *sheet) bool { return !s.hidden }))]
+	for i, line := range lines {
+		b.try(b.file.SetCellStr(s.name, address(b.rowOf(s.index, s.rows+room+i), 1), line))
+	}
+}
+
 // formatTexts keeps Excel from dropping the zeros of a telephone that is typed into a text's cell. Remarks are left
 // alone, because older versions of Excel can't show a long text in that format.
 func (b *Book) formatTexts() {

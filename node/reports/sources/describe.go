@@ -97,7 +97,7 @@ func (p *Plan) describe(s *Source, in func(node.Text) string) string {
 		}
 		parts = append(parts, name(cond.field)+between+strings.Join(labels, ", "))
 	}
-	for _, option := range s.options() {
+	for _, option := range s.Options() {
 		parts = append(parts, in(option))
 	}
 	said := strings.Join(slices.Compact(parts), " · ")

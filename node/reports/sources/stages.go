@@ -9,7 +9,7 @@ import (
 )
 
 // This file sorts records into the columns of a form. Package facts judges them. Official forms have fewer columns
-// than there are cases, and so count some of them otherwise than the figures do. [Source.options] names each of these.
+// than there are cases, and so count some of them otherwise than the figures do. [Source.Options] names each of these.
 
 // at returns how a record stood just before a moment. It remembers the answer, since most cells ask the same.
 func (x *record) at(untilMS int64) facts.State {
@@ -68,14 +68,28 @@ func (c *counter) hasAtEnd(s *Source, cond condition, x *record) bool {
 	return c.has(s.register, cond, x)
 }
 
-// options names the ways in which a source counts otherwise than the figures do.
-func (s *Source) options() (all []node.Text) {
+// Options names the ways in which a source counts otherwise than the figures do.
+func (s *Source) Options() (all []node.Text) {
+	if s == nil || s.register == nil {
+		return nil
+	}
 	c := s.register.collection
 	if endings, _ := c.ReopeningFields(); endings != "" && (s.stage == carried || s.stage == load) {
-		all = append(all, node.Text{VI: "kể cả việc mở lại trong kỳ", EN: "including work reopened in the period"})
+		all = append(all, node.Text{
+			VI: "việc mở lại trong kỳ tính vào số từ kỳ trước",
+			EN: "work reopened in the period counts as carried over",
+		})
 	}
 	if slices.Contains(s.timing, punctual) {
-		all = append(all, node.Text{VI: "kể cả việc không có hạn", EN: "including work without a deadline"})
+		all = append(all, node.Text{
+			VI: "việc không có hạn không tính là quá hạn", EN: "work without a deadline is never late",
+		})
+	}
+	if s.timing != nil && s.stage == open && len(c.Pausing()) > 0 {
+		all = append(all, node.Text{
+			VI: "việc chờ bổ sung tính là trong hạn, trừ khi yêu cầu bổ sung lúc đã quá hạn",
+			EN: "waiting work is in time, unless the papers were asked for late",
+		})
 	}
 	if s.timing != nil && s.stage != open && s.register.Punctual != nil {
 		all = append(all, s.register.PunctualNote)

@@ -46,7 +46,7 @@ func dossierTables() string {
 	return table([]string{
 		"TT|Lĩnh vực|Số hồ sơ tiếp nhận|<|<|<|Số hồ sơ đã giải quyết|<|<|<|Số hồ sơ đang giải quyết|<|<|~Kiểm tra",
 		"^|^|Tổng số|Trong kỳ|<|Từ kỳ trước|Tổng số|Trước hạn|Đúng hạn (gồm cả trả lại, xin rút)|Quá hạn|" +
-			"Tổng số|Trong hạn (gồm cả chờ bổ sung)|Quá hạn|^",
+			"Tổng số|Trong hạn|Quá hạn|^",
 		"^|^|^|Trực tuyến|Trực tiếp, bưu chính|^|^|^|^|^|^|^|^|^",
 	}, []string{
 		"Hộ tịch", "Chứng thực", "Đất đai", "Bảo trợ xã hội", "Người có công", "Hộ kinh doanh", "Quy hoạch, xây dựng",

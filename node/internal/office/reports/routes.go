@@ -365,7 +365,11 @@ func (h Handlers) rows(ctx context.Context, _ route.Caller, in *reportRowsInput)
 			return nil, err
 		}
 		c, _ := h.Pack().Collection(row.Collection)
-		received, resolved, _ := c.Fact(v.Values)
+		received, _, _ := c.Fact(v.Values)
+		resolved, err := h.desk().Ending(in.ID, c, v.Values)
+		if err != nil {
+			return nil, err
+		}
 		t, err := h.TaskOf(ctx, v)
 		if err != nil {
 			return nil, err

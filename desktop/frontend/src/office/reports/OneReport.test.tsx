@@ -82,3 +82,11 @@ it('says that a sent number differs from the list, and credits it neither to the
   await userEvent.click(screen.getByText(/^Lần 1/))
   expect(screen.queryByText('Dùng số của danh sách hộ: 1')).toBeNull()
 })
+
+it('has the node’s footnotes on the sheet that is printed', async () => {
+  const blocks: ReportPage['blocks'] = []
+  const report = { id: 'r', title: 'Hồ sơ', asked_ms: 1, due_ms: 0 }
+  const page = { report, blocks, footnotes: ['Sổ chưa có số liệu.'] } as ReportPage
+  await draw(<OneReport id="r" />, { api: fakeApi({ report: () => Promise.resolve(page) }) })
+  expect((await screen.findByText('Sổ chưa có số liệu.')).closest('[data-sheets]')).not.toBeNull()
+})

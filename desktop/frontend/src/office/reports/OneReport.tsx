@@ -163,12 +163,12 @@ export function OneReport({ id }: { id: string }) {
           <p className={css.caution}>{t('reports.mergedIn', { communes: combined.join(', ') })}</p>
         )}
         {!report.disaster && <Differences page={page} />}
+        {page.left_out !== undefined && (
+          <p className={css.caution}>
+            {t(page.editing ? 'reports.leftOut' : 'reports.sentLeftOut', { n: page.left_out })}
+          </p>
+        )}
       </div>
-      {page.left_out !== undefined && (
-        <p className={css.caution}>
-          {t(page.editing ? 'reports.leftOut' : 'reports.sentLeftOut', { n: page.left_out })}
-        </p>
-      )}
       {page.undecided !== undefined && (
         <p className={css.facts}>
           {t(page.editing ? 'figures.reach.undecided' : 'reports.undecided', { n: page.undecided })}
@@ -177,6 +177,7 @@ export function OneReport({ id }: { id: string }) {
       <div className={css.columns}>
         <Sheets
           blocks={page.blocks}
+          notes={page.footnotes}
           footnote={footnotes.filter(Boolean).join('. ')}
           chosen={chosen}
           marked={[...(page.findings ?? []), ...(page.communes ? [] : (page.differences ?? []))].map(({ ref }) => ref)}

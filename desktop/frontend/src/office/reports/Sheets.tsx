@@ -28,11 +28,13 @@ type Props = Handlers & {
   blocks: ReportBlock[]
   /** Whenever this changes, the first marked cell is scrolled into view. */
   reveal?: string | undefined
+  /** What the form lacks and how it counts, as its workbook says too. */
+  notes?: string[] | null | undefined
   /** A last line that only the paper has. */
   footnote?: string | undefined
 }
 
-export function Sheets({ blocks, reveal, footnote, ...handlers }: Props) {
+export function Sheets({ blocks, reveal, notes, footnote, ...handlers }: Props) {
   const frame = useRef<HTMLElement>(null)
   useEffect(() => {
     if (reveal !== undefined && matchMedia('(min-width: 901px)').matches)
@@ -55,6 +57,11 @@ export function Sheets({ blocks, reveal, footnote, ...handlers }: Props) {
           )}
         </Fragment>
       ))}
+      {notes && (
+        <p lang="vi" className={css.notes}>
+          {notes.join(' ')}
+        </p>
+      )}
       {footnote && <p className={css.onPaper}>{footnote}</p>}
     </section>
   )
