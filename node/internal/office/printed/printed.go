@@ -6,6 +6,7 @@ package printed
 
 import (
 	"cmp"
+	"fmt"
 	"maps"
 	"slices"
 	"strconv"
@@ -13,6 +14,7 @@ import (
 
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/base/facts"
 	"github.com/vungxa/vungxa/node/internal/base/fields"
 	"github.com/vungxa/vungxa/node/internal/base/rowmark"
 	"github.com/vungxa/vungxa/node/internal/base/steplog"
@@ -38,6 +40,7 @@ type Layout struct {
 
 var (
 	withdrawn = node.Text{VI: " (đã thu hồi)", EN: " (withdrawn)"}
+	reopened  = node.Text{VI: " (mở lại ngày %s)", EN: " (reopened on %s)"}
 	erased    = node.Text{VI: "(đã xóa dữ liệu)", EN: "(erased)"}
 	damaged   = node.Text{VI: "(không đọc được)", EN: "(unreadable)"}
 )
@@ -109,9 +112,20 @@ func (l *Layout) Values(v *engine.View) map[string]any {
 		if f.Name == c.TitleField && c.Frozen != nil && v.Values[c.StatusField] == "withdrawn" {
 			value = l.Text(l.readable(f, value)) + l.Say(withdrawn) // Its number stays in the book.
 		}
+		if l.notesReopening(f) {
+			if at := facts.Stored(c, v.Values).Reopened; at != nil {
+				value = l.Text(l.readable(f, value)) + fmt.Sprintf(l.Say(reopened), l.Day(*at))
+			}
+		}
 		values[f.Name] = value
 	}
 	return values
+}
+
+// notesReopening reports whether a field's cell explains a new deadline. That is the status, or else the deadline.
+func (l *Layout) notesReopening(f *schema.Field) bool {
+	c := l.Register
+	return !l.Importable && c.KPI != nil && (f.Name == c.StatusField || f.Name == c.KPI.Due && !l.has(c.StatusField))
 }
 
 func (l *Layout) value(v *engine.View, f *schema.Field) any {

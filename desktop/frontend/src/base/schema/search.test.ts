@@ -8,6 +8,10 @@ it('asks for the first page in the order of the pack', () => {
   expect(toSearch(boats, state())).toEqual({ sort: { field: 'NgayDen', desc: true }, limit: 50 })
 })
 
+it('shows a book oldest first, as its paper has it', () => {
+  expect(toSearch(boats, state({ view: 'register' })).sort).toEqual({ field: 'NgayDen', desc: false })
+})
+
 it('picks the kind of filter by type and list', () => {
   const kinds = boats.fields.filter((f) => f.filter).map((f) => [f.name, filterKind(schema, f)])
   expect(kinds).toEqual([

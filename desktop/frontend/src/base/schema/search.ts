@@ -101,8 +101,9 @@ export function toSearch(collection: Collection, state: ListState): Search {
   const tab = tabOf(collection, state)
   const due = tab === 'all' ? undefined : findField(collection, collection.due ?? '')
   const whose = tab === 'mine' ? 'mine' : state.whose
+  const sort = state.sort ?? (due?.sortable === true ? { field: due.name, desc: false } : collection.sort)
   return {
-    sort: state.sort ?? (due?.sortable === true ? { field: due.name, desc: false } : collection.sort),
+    sort: state.view === 'register' ? { field: (state.sort ?? collection.sort).field, desc: false } : sort,
     limit: pageSize,
     ...(state.text.trim() === '' ? {} : { text: state.text.trim() }),
     ...(filters.length === 0 ? {} : { filters }),

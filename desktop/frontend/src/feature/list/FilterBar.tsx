@@ -171,6 +171,7 @@ function Conditions({ schema, collection, state, set, atProvince }: PartProps) {
   const orders = collection.fields
     .filter(({ sortable }) => sortable)
     .flatMap((field) => [false, true].map((desc) => ({ field, desc, value: `${field.name} ${String(desc)}` })))
+    .filter(({ desc }) => !desc || state.view !== 'register')
   return (
     <div className={css.fieldFilters}>
       <NativeSelect

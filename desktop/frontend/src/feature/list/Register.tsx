@@ -81,7 +81,7 @@ export function RegisterView({ collection, search, skipped }: ViewProps) {
 
 /** Every row that the list's conditions find, oldest first as a book has them. */
 export const bookSearch = (collection: Collection, state: ListState) =>
-  toSearch(collection, { ...state, cursors: [], sort: { field: (state.sort ?? collection.sort).field, desc: false } })
+  toSearch(collection, { ...state, cursors: [], tab: tabOf(collection, state), view: 'register' })
 
 /** Prints a whole list. `scope` says on the sheet what its conditions are. `printing` has to be drawn. */
 export function usePrintRegister({ collection }: CollectionProps, state: ListState, scope?: string) {

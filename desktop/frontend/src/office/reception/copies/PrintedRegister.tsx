@@ -93,7 +93,9 @@ function Book({ collection, fields, printout, span, office, total }: BookProps) 
         <b>{`Cộng: ${totals.join(', ')}.`}</b>
       </p>
       {total.officers.map(({ officer, paid }) => (
-        <p key={officer}>{`${officer || 'Chưa ghi ai thu'} ${paid < 0 ? 'hoàn' : 'thu'} ${inDong(Math.abs(paid))}.`}</p>
+        <p
+          key={officer}
+        >{`${officer || 'Cán bộ (chưa ghi tên)'} ${paid < 0 ? 'hoàn' : 'thu'} ${inDong(Math.abs(paid))}.`}</p>
       ))}
       <div className={css.signatures}>
         <p>

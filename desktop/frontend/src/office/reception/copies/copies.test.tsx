@@ -214,16 +214,21 @@ it('says once who has signed what came back, and adds the fees up by officer', a
 it('prints a day that has only a refund, with the node’s total above the signatures', async () => {
   vi.spyOn(window, 'print').mockReturnValue()
   const volume = '1/2026'
+  const officers = [
+    { officer: 'Lan', paid: -12000 },
+    { officer: '', paid: 2000 },
+  ]
   const printout = {
     title: 'Sổ',
     columns: [{ field: 'Phi', heading: 'Phí' }],
     rows: [{ id: 'a', volume, cells: ['-10.000'] }],
-    totals: [{ volume, entries: 0, copies: 0, paid: -10000, officers: [{ officer: 'Lan', paid: -10000 }] }],
+    totals: [{ volume, entries: 0, copies: 0, paid: -10000, officers }],
     as_of_ms: 0,
   }
   await open({ printedList: () => Promise.resolve(printout) })
   await userEvent.click(await screen.findByRole('button', { name: /^In/ }))
   await userEvent.click((await screen.findAllByRole('menuitem'))[0] as HTMLElement)
-  const paper = (await screen.findByText('Lan hoàn 10.000 đồng.')).closest('section')
+  const paper = (await screen.findByText('Lan hoàn 12.000 đồng.')).closest('section')
+  expect(paper?.textContent).toContain('Cán bộ (chưa ghi tên) thu 2.000 đồng.')
   expect(paper?.textContent).toMatch(/Quyển số 1\/2026.*-10\.000Cộng: 0 số chứng thực, 0 bản sao, -10\.000 đồng/)
 })
