@@ -12715,10 +12715,14 @@ export interface components {
         ProposalSource: {
             /** @description Its different values, if they are few. */
             choices?: components["schemas"]["RegisterChoice"][];
+            /** @description It is empty, and is personal unless it becomes a number. */
+            countable?: boolean;
             /** Format: int64 */
             field: number;
             /** @description One of its values. It may be personal data. */
             sample: string;
+            /** @description The label of the sum that is proposed if it becomes a number. */
+            sum?: string;
         };
         ProposalTrial: {
             counts: components["schemas"]["ProposalResult"][];
@@ -14083,6 +14087,8 @@ export interface components {
             fallen?: string[] | null;
             /** @description Cells that are at odds with the template or with others. */
             findings?: components["schemas"]["ReportFinding"][] | null;
+            /** @description In Vietnamese: what the form lacks, and how it counts. */
+            footnotes?: string[] | null;
             /**
              * Format: int64
              * @description Rows of the portal's lists that its counts lack.
