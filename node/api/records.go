@@ -68,6 +68,8 @@ type recordAnswer struct {
 	Reopened  bool         `json:"reopened,omitempty" doc:"Its term runs from a reopening. Not in lists."`
 	Reopening *reopening   `json:"reopening,omitempty" doc:"A value that would reopen it. Not in lists."`
 
+	EarlierEndings list[string] `json:"earlier_endings,omitempty" doc:"Those that count although it was reopened."`
+
 	Commune string          `json:"commune,omitempty" doc:"At a province: the name of the commune whose record it is."`
 	Whose   string          `json:"whose,omitempty" doc:"Where the title field is a code: the title of the record that this one came from, or its person's name."`
 	Task    *workspace.Task `json:"task,omitempty" doc:"The record as a line of a to-do list, in searches that ask for tasks."`
@@ -432,6 +434,12 @@ func (s *server) recordOf(c *schema.Collection, v *engine.View) recordAnswer {
 		}
 	}
 	r.Locked = v.Locked
+	if rounds := facts.Rounds(c, v.Values); len(rounds) > 1 {
+		ended, _ := c.Field(c.KPI.Resolved)
+		for _, round := range rounds[:len(rounds)-1] {
+			r.EarlierEndings = append(r.EarlierEndings, fmt.Sprint(ended.Present(round[ended.Name])))
+		}
+	}
 	if c.Fee != nil && v.Values[c.Fee.Paid] != nil {
 		r.Paid = new(v.Paid.Total())
 	}

@@ -148,6 +148,8 @@ type record struct {
 			Value any `json:"value"`
 		} `json:"siblings"`
 	} `json:"cells"`
+
+	EarlierEndings []string `json:"earlier_endings"`
 }
 
 // load is what a carrier has on the way.

@@ -281,6 +281,9 @@ func (all recount) add(m *yearMachine) {
 		c := yearRegister{id: id}.collection()
 		for _, r := range m.records(id) {
 			count(id+".received", r.Values[c.KPI.Received], 1.0)
+			for _, ended := range r.EarlierEndings {
+				count(id+".resolved", ended, 1.0)
+			}
 			// Figures go by the date. If one machine has finished a record while another went on with it, the status
 			// that is shown may be an open one until a person decides.
 			isClosed := slices.Contains(c.KPI.Closed, fmt.Sprint(r.Values[c.StatusField]))

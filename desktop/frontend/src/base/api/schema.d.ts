@@ -13180,6 +13180,8 @@ export interface components {
             deleted?: components["schemas"]["Deletion"];
             /** @description How it stands to its due date; absent: nothing is due. */
             due?: components["schemas"]["DueState"];
+            /** @description Those that count although it was reopened. */
+            earlier_endings?: string[];
             /** @description It was deleted by someone who hadn't seen all of it; it is in no list. */
             edited?: boolean;
             /**
