@@ -28,6 +28,11 @@ type Hit struct {
 	Amount int64
 	DateMS *int64 // the date by which it counts: the last, if it counts several times
 
+	*details // behind a pointer, so that hits can be compared
+}
+
+// details are what only this package needs of a hit that has a record.
+type details struct {
 	byKey map[string]int64 // the amount by the keys of the query's dimension
 	row   *tally.Row
 }
@@ -132,7 +137,7 @@ func (f *Figures) hit(tx *store.Tx, q Query, clock tally.Clock, count *schema.Fi
 
 // hitOf adds up what a record's rows add to a figure.
 func (q Query) hitOf(record *views.Record, row *tally.Row, count *schema.Figure, clock tally.Clock) Hit {
-	hit, measure := Hit{Record: record, In: count, byKey: map[string]int64{}, row: row}, count.Measure
+	hit, measure := Hit{Record: record, In: count, details: &details{map[string]int64{}, row}}, count.Measure
 	for _, row := range measure.RowsOf(row) {
 		amount, key := measure.Amount(row, q.Range, clock), ""
 		if q.By != "" {
