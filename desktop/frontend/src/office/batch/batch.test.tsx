@@ -69,13 +69,14 @@ describe('a selection', () => {
 
   it('is all that is printed, and offers no more than that in a register without work', async () => {
     vi.spyOn(window, 'print').mockImplementation(() => undefined)
-    const { api } = await draw(<ListPage schema={schema} collection={boats} />, { api: office() })
+    const printedList = vi.fn(() => Promise.resolve({ title: 'Sổ', columns: [], rows: [], totals: [], as_of_ms: 0 }))
+    await draw(<ListPage schema={schema} collection={boats} />, { api: office({ printedList }) })
     await userEvent.click(await box('b3'))
     expect(screen.queryByRole('button', { name: 'Giao cho' })).toBeNull()
     await press('In, Excel')
     await screen.findByText('Chỉ 1 dòng đã chọn')
     await userEvent.click(screen.getAllByRole('menuitem')[0] as HTMLElement)
-    await waitFor(() => expect(api.search).toHaveBeenCalledWith(boats.id, expect.objectContaining({ ids: ['b3'] })))
+    await waitFor(() => expect(printedList.mock.calls).toMatchObject([[boats.id, { search: { ids: ['b3'] } }]]))
   })
 })
 
