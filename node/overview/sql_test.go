@@ -27,8 +27,13 @@ update r set due = due + 86399999 where (due + 7*3600000) % 86400000 = 0;
 update r set first = first + 86399999 where (first + 7*3600000) % 86400000 = 0;
 update r set extended = first where due isnull or due > first;
 update r set promised = coalesce(first, due);
-update r set promised = iif(waits, null, iif(first < resumed, resumed + first - paused, promised)) where paused <= promised;
-update r set due = null where waits;
+update r set promised = case
+    when ended isnull and (waits or status = '5') then null
+    when waits then promised + max(0, ended - paused)
+    when paused notnull and first < resumed then resumed + first - paused
+    else promised end
+  where paused isnull or paused <= promised;
+update r set due = null, waits = 1 where waits or status = '5';
 update r set closed = 1 where status in ('3','7','8','9','10','refused','forwarded','resolved','confirming','closed',
   'published','done','passed','kept','returned');
 `
@@ -58,6 +63,10 @@ func sqlFigures() map[string]string {
 		"dossiers.online_share":       share("dossiers", "came and v->>'KenhThucHien' notnull", "v->>'KenhThucHien' = '2'"),
 		"dossiers.scanned_share":      share("dossiers", "came", "v->>'TepDinhKem' notnull"),
 		"dossiers.supplement_share":   share("dossiers", "came", "v->>'NgayYeuCauBoSung' notnull"),
+		"dossiers.no_channel":         n("dossiers", "came and v->>'KenhThucHien' isnull"),
+		"dossiers.fees":               "total(iif(v->>'NgayThuPhi' between $from and $to, v->>'Phi', 0))",
+		"signatures.fees":             "0", // These two books stay empty.
+		"transactions.fees":           "0",
 		"dossiers.refused":            n("dossiers", "went and status = '3'"),
 		"dossiers.withdrawn":          n("dossiers", "went and status = '7'"),
 		"dossiers.stopped":            n("dossiers", "went and status = '8'"),
@@ -82,6 +91,7 @@ func sqlFigures() map[string]string {
 	}
 	for _, of := range append([]string{"all"}, registers...) {
 		f[of+".received"], f[of+".resolved"], f[of+".open"], f[of+".overdue"] = n(of, "came"), n(of, "solved"), n(of, "open"), n(of, "blamed and open and promised < $to")
+		f[of+".reopened"] = "0" // Only steps reopen work. The test in testkit/audit takes them.
 		f[of+".on_time"] = share(of, "went and promised notnull", "ended <= promised")
 		f[of+".punctual"] = share(of, "went and promised notnull or blamed and open and promised < $to", "went and ended <= promised")
 		f[of+".extended"] = n(of, "went and extended notnull or open and extended < $to")
@@ -124,8 +134,8 @@ func (o *office) askSQL(questions []question) (answers []map[string]*float64) {
 	script.WriteString(sqlRecords)
 	columns := []string{
 		`(select count(*) from r where began <= $to) as "received so far"`,
-		`(select count(*) from r where began <= $to or ended <= $to or promised <= $to or first <= $to)
-		  as "dated so far"`,
+		`(select count(*) from r where began <= $to or ended <= $to or promised <= $to or first <= $to
+		  or v->>'NgayThuPhi' <= $to) as "dated so far"`,
 	}
 	for id, sql := range sqlFigures() {
 		columns = append(columns, fmt.Sprintf("%s as %q", sql, id))
