@@ -32,6 +32,9 @@ func newCounted(c *Collection) *Counted {
 	if c.Copies != nil {
 		work.Kind, officer = c.Copies.Paper, c.Copies.Officer
 	}
+	if slices.Contains(c.Privacy.Personal, work.Kind) { // The keys of sums are shown widely, and are never erased.
+		work.Kind = ""
+	}
 	return &Counted{Register: tally.Register{ID: c.ID}, Collection: c, Dimensions: [...]string{work.Hamlet, work.Department, work.Kind, officer}}
 }
 

@@ -1,6 +1,7 @@
 package figures_test
 
 import (
+	"slices"
 	"testing"
 	"time"
 
@@ -92,4 +93,12 @@ func TestAnUnknownFigureOrDimensionIsRefused(t *testing.T) {
 	testkit.Refused(t, "an unknown figure", err, node.NotFound)
 	_, err = box.Figures().Values(t.Context(), figures.Query{Range: november, By: "none"}, received)
 	testkit.Refused(t, "an unknown dimension", err, node.Invalid)
+}
+
+func TestNoFigureIsSplitByAKindThatAnErasureRemoves(t *testing.T) {
+	for id, counted := range testkit.Pack(t).Counted {
+		if kind, ok := counted.FieldFor("kind"); ok && slices.Contains(counted.Collection.PersonalFields(), kind) {
+			t.Errorf("the sums of %s are kept by %s", id, kind.Name)
+		}
+	}
 }
