@@ -1,12 +1,18 @@
 package tally
 
-import "slices"
+import (
+	"slices"
+	"strings"
+)
 
 // A change is written as varints and texts: the scope and the register, and then each span that goes or comes, with
 // its measure. The list of spans ends in a zero.
 
+// kindMark parts a register's ID from the record's kind, in one text, so that changes without a kind stay readable.
+const kindMark = "\x00"
+
 // AppendChange appends to b an encoding of how one record's change affects the sums, for [Table.Replay] on a table that
-// keeps no sums by dimension. It has only times and amounts, and nothing that names a record or a person.
+// keeps sums at most by kind. It has only the kind, times and amounts, and nothing that names a record or a person.
 func AppendChange(b []byte, before, after *Row) []byte {
 	w := writer{out: b}
 	for _, part := range before.parts() {
@@ -15,7 +21,8 @@ func AppendChange(b []byte, before, after *Row) []byte {
 	for _, part := range after.parts() {
 		w.move(part, nil, part)
 	}
-	if before != nil && after != nil && before.Register == after.Register && before.Scope == after.Scope {
+	if before != nil && after != nil && before.Register == after.Register && before.Scope == after.Scope &&
+		before.Keys[kindDimension] == after.Keys[kindDimension] {
 		w.move(after, before, after)
 		return w.out
 	}
@@ -30,7 +37,7 @@ func AppendChange(b []byte, before, after *Row) []byte {
 
 func (w *writer) move(of, before, after *Row) {
 	w.text(of.Scope)
-	w.text(of.Register.ID)
+	w.text(of.Register.ID + kindMark + of.Keys[kindDimension])
 	var date int64 // Most spans of a record have the same.
 	write := func(measure int64, s span) {
 		if s.amount == 0 {
@@ -56,12 +63,14 @@ func (w *writer) move(of, before, after *Row) {
 func (t *Table) Replay(changes []byte, registers []*Register) error {
 	r := reader{rest: changes, into: t}
 	for len(r.rest) > 0 && !r.bad {
-		scope, id := r.text(), r.text()
+		scope := r.text()
+		id, kind, _ := strings.Cut(r.text(), kindMark)
 		i := slices.IndexFunc(registers, func(r *Register) bool { return r.ID == id })
 		if i < 0 || t.split {
 			return errState
 		}
 		b, measures := t.book(&Row{Scope: scope, Register: registers[i]}), registers[i].Measures
+		groups := t.appendGroups(nil, b, [len(Dimensions)]string{kindDimension: kind})
 		var s span
 		for measure := r.number(); measure != 0 && !r.bad; measure = r.number() {
 			sign := int64(1)
@@ -77,7 +86,7 @@ func (t *Table) Replay(changes []byte, registers []*Register) error {
 				s.until = s.from + lasts
 			}
 			s.amount = r.number()
-			t.add(b, [][]series{b.Total}, measures[measure-1], s, sign)
+			t.add(b, groups, measures[measure-1], s, sign)
 		}
 	}
 	if r.bad {

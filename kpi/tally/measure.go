@@ -8,7 +8,9 @@ import (
 )
 
 // Dimensions are the ways in which a figure can be split, one at a time.
-var Dimensions = [...]string{"hamlet", "department", "kind", "officer"}
+var Dimensions = [...]string{"hamlet", "department", kindDimension: "kind", "officer"}
+
+const kindDimension = 2
 
 // Register is a kind of record, such as dossiers, with the measures that are computed from those records.
 type Register struct {

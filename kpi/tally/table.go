@@ -18,7 +18,8 @@ import (
 // Table holds daily sums of measures by register and scope, from which a figure is read for any range of days.
 type Table struct {
 	clock   Clock
-	split   bool // sums are kept by dimension too
+	split   bool // sums are kept by every dimension
+	byKind  bool // or at least by kind
 	books   map[bookKey]*book
 	waiting map[Day]map[step]int64
 }
@@ -44,6 +45,13 @@ func New(c Clock, split bool) *Table {
 	return &Table{clock: c, split: split, books: map[bookKey]*book{}, waiting: map[Day]map[step]int64{}}
 }
 
+// NewByKind returns an empty table that keeps sums by kind, and by no other dimension.
+func NewByKind(c Clock) *Table {
+	t := New(c, false)
+	t.byKind = true
+	return t
+}
+
 // Forget removes the sums of a register.
 func (t *Table) Forget(register string) {
 	maps.DeleteFunc(t.books, func(key bookKey, _ *book) bool { return key.register == register })
@@ -52,7 +60,7 @@ func (t *Table) Forget(register string) {
 // Clock returns the moment up to which the table has counted.
 func (t *Table) Clock() Clock { return t.clock }
 
-// Splits reports whether sums are kept by dimension.
+// Splits reports whether sums are kept by every dimension.
 func (t *Table) Splits() bool { return t.split }
 
 // Apply updates the sums for a change to one record. before is nil for a new record, and after for a deleted one.
@@ -96,7 +104,7 @@ func (t *Table) move(of, before, after *Row) {
 func (t *Table) appendGroups(groups [][]series, b *book, keys [len(Dimensions)]string) [][]series {
 	groups = append(groups, b.Total)
 	for d, key := range keys {
-		if key != "" && t.split {
+		if key != "" && (t.split || t.byKind && d == kindDimension) {
 			groups = append(groups, b.group(d, key))
 		}
 	}
@@ -211,21 +219,6 @@ func (t *Table) Sum(m *Measure, r Range, scopes []string) (sum int64) {
 		}
 	}
 	return sum
-}
-
-// SumBy returns a measure's value for each key of a dimension, such as each hamlet. Records without one are under "".
-func (t *Table) SumBy(m *Measure, r Range, scopes []string, dimension int) map[string]int64 {
-	sums := map[string]int64{"": t.Sum(m, r, scopes)}
-	for _, scope := range scopes {
-		if b := t.books[bookKey{scope, m.Register.ID}]; b != nil {
-			for key, group := range b.By[dimension] {
-				n := group[m.Index].sum(m.read(r))
-				sums[key] += n
-				sums[""] -= n
-			}
-		}
-	}
-	return sums
 }
 
 // Days returns, in order, the days on which to look for the records that Sum counts. It may include extra days.

@@ -78,7 +78,7 @@ func (d *Desk) locate(ctx context.Context, q figures.Query, f *schema.Figure) (*
 		return nil, err
 	}
 	earlier := pastPeriods
-	if q.Keys = nil; q.By != "" && q.Scopes == nil && !d.Figures.KeepsSplits() {
+	if q.Keys = nil; q.Scopes == nil && d.Figures.ReadsRecords(q) {
 		earlier = shortestPast // This split reads the records of a whole province.
 		if q.Range.Days() > longestQuarter {
 			earlier = 1

@@ -1,6 +1,7 @@
 package overview
 
 import (
+	"cmp"
 	"context"
 	"maps"
 	"strings"
@@ -106,7 +107,7 @@ func (h *history) grouped(
 	groups = map[string]sums{}
 	for _, count := range counts {
 		if h.read[count] == nil {
-			if h.read[count], err = h.Figures.Series(ctx, h.q, count.ID, h.periods); err != nil {
+			if h.read[count], err = h.Figures.PooledSeries(ctx, h.q, count.ID, h.periods, h.pools()); err != nil {
 				return nil, err
 			}
 		}
@@ -122,6 +123,25 @@ func (h *history) grouped(
 		}
 	}
 	return groups, nil
+}
+
+// isSplit reports whether the history is that of every value of a dimension.
+func (h *history) isSplit() bool { return h.q.By != "" && len(h.q.Keys) == 0 }
+
+// pools lets one complete commune stand for all of them in a split, which only has to tell them from the others.
+// A province would otherwise have a cell for each procedure of each commune.
+func (h *history) pools() map[string]string {
+	if !h.isSplit() {
+		return nil
+	}
+	pools, first := map[string]string{}, ""
+	for _, code := range h.Communes() {
+		if scope := scopePrefix + code; !h.stale[h.communeOf(figures.Cell{Scope: scope})] {
+			first = cmp.Or(first, scope)
+			pools[scope] = first
+		}
+	}
+	return pools
 }
 
 // communeOf returns the code of today's commune that a cell belongs to, or at the centre that of its province.

@@ -10,8 +10,8 @@ import (
 	"github.com/vungxa/vungxa/node/views/figures"
 )
 
-// keyedCounts holds, by count and commune, what the records with a query's keys add up to. A province has to read
-// records for that, so it reads them once for all communes.
+// keyedCounts holds, by count and commune, what the records with a query's keys add up to. A province may have to
+// read records for that, so it counts once for all communes.
 type keyedCounts map[*schema.Figure]map[string]float64
 
 func (d *Desk) countKeyed(ctx context.Context, all figures.Query, counts []*schema.Figure) (keyedCounts, error) {

@@ -153,7 +153,8 @@ func TestEveryFigureEqualsSQL(t *testing.T) {
 	o.now.Add(-480 * hourMS)
 	o.wantSQL("after the clock was set back", overview.Question{Period: "2026-12-09"})
 	o.restart("c/01290")
-	o.wantSQL("with several communes", overview.Question{Period: "2025-05", By: "department", Key: "000"})
+	o.wantSQL("with several communes", overview.Question{Period: "2025-05", By: "department", Key: "000"},
+		overview.Question{Period: "2026-Q2", By: "kind", Key: "1.000894"})
 }
 
 // wantSQL compares all that the overview shows, graphs and the period before included.

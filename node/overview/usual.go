@@ -61,6 +61,11 @@ func (h *history) pastOf(ctx context.Context, f *schema.Figure) (p past, err err
 		}
 	}
 	p.counts = counts
+	if h.isSplit() {
+		if h, err = h.split(""); err != nil {
+			return p, err
+		}
+	}
 	p.units, err = h.grouped(ctx, counts, h.communeOf)
 	return p, err
 }
@@ -147,11 +152,11 @@ func (d *Desk) canJudge(f *schema.Figure) bool {
 	return !d.Figures.Summed() || r.events == nil || r.cases != nil
 }
 
-// addUsual judges each card. A province doesn't for a part, since it would have to read a year of records.
+// addUsual judges each card. It doesn't where it would have to read a year of records.
 func (d *Desk) addUsual(ctx context.Context, q figures.Query, cards []Card) error {
 	if len(q.Keys) == 0 {
 		q.By = ""
-	} else if !d.Figures.KeepsSplits() {
+	} else if d.Figures.ReadsRecords(q) {
 		return nil
 	}
 	h := d.history(q, pastPeriods)

@@ -29,8 +29,18 @@ func afterCrash(t *testing.T, w *testkit.World, province *testkit.Node) (f *figu
 func sameFigures(t *testing.T, got, want *figures.Figures) {
 	t.Helper()
 	testkit.Equal(t, "the sums", testkit.Must(got.DailySums()), testkit.Must(want.DailySums()))
+	sameSplits(t, got, want)
 	testkit.Equal(t, "the monthly figures",
 		testkit.Must(got.Answer(0)).Sets, testkit.Must(want.Answer(0)).Sets)
+}
+
+func sameSplits(t *testing.T, got, want *figures.Figures) {
+	t.Helper()
+	q := figures.Query{Range: november, By: "kind"}
+	for _, id := range []string{received, "petitions.overdue"} {
+		testkit.Equal(t, id+" by kind",
+			testkit.Must(got.Split(t.Context(), q, id)), testkit.Must(want.Split(t.Context(), q, id)))
+	}
 }
 
 func TestAProvinceReadsNoRecordForItsFiguresAfterACrash(t *testing.T) {
@@ -44,6 +54,7 @@ func TestAProvinceReadsNoRecordForItsFiguresAfterACrash(t *testing.T) {
 		box.Edit("petitions", late, map[string]any{"HanGiaiQuyet": w.Now().Add(time.Hour).UnixMilli()})
 		w.Push(box, province)
 		box.Edit("petitions", first, map[string]any{"NgayTiepNhan": w.Now().AddDate(0, 0, -round).UnixMilli()})
+		box.Edit("petitions", late, map[string]any{"LinhVuc": nil})
 		gone := receive(box, "waste", w.Now())
 		w.Push(box, province)
 		box.Write(engine.Change{Collection: "petitions", Record: &gone, Delete: true})
@@ -53,6 +64,7 @@ func TestAProvinceReadsNoRecordForItsFiguresAfterACrash(t *testing.T) {
 		resumed, counted := afterCrash(t, w, province)
 		testkit.Equal(t, "records were counted", counted, false)
 		sameFigures(t, resumed, province.Figures())
+		sameSplits(t, resumed, box.Figures())
 	}
 
 	// An older program changes records without logging that.

@@ -1,7 +1,9 @@
 package figures
 
 import (
+	"cmp"
 	"context"
+	"slices"
 
 	"github.com/vungxa/vungxa/kpi/tally"
 )
@@ -9,38 +11,53 @@ import (
 // Cell is the records of one scope that have one value of a query's dimension. Without a dimension, Key is empty.
 type Cell struct{ Scope, Key string }
 
-// KeepsSplits reports whether sums are kept by dimension. Otherwise each split reads the records.
+// KeepsSplits reports whether sums are kept by every dimension, as they are at an office.
 func (f *Figures) KeepsSplits() bool { return f.splits() && !f.Summed() }
+
+// ReadsRecords reports whether a query's split can't be answered from the sums.
+func (f *Figures) ReadsRecords(q Query) bool {
+	return q.By != "" && q.By != "kind" && q.By != BySector && !f.splits()
+}
 
 // Series returns each cell's sums in several ranges, which replace the query's and must ascend. The figure must be one
 // that counts records. Cells whose sums are all zero are left out.
 func (f *Figures) Series(ctx context.Context, q Query, id string, ranges []tally.Range) (map[Cell][]int64, error) {
+	return f.PooledSeries(ctx, q, id, ranges, nil)
+}
+
+// PooledSeries is like [Figures.Series], but counts each scope that pools has under the scope that it gives.
+func (f *Figures) PooledSeries(
+	ctx context.Context, q Query, id string, ranges []tally.Range, pools map[string]string,
+) (map[Cell][]int64, error) {
 	count, err := f.Find(id)
 	if err != nil {
 		return nil, err
 	}
 	series := map[Cell][]int64{}
-	add := func(cell Cell, i int, n int64) {
-		if n == 0 || !q.takes(cell.Key) {
-			return
+	sumsOf := func(cell Cell) []int64 {
+		cell.Scope = cmp.Or(pools[cell.Scope], cell.Scope)
+		sums := series[cell]
+		if sums == nil {
+			sums = make([]int64, len(ranges))
+			series[cell] = sums
 		}
-		if series[cell] == nil {
-			series[cell] = make([]int64, len(ranges))
-		}
-		series[cell][i] += n
+		return sums
 	}
-	if q.By == "" || f.splits() {
+	if !f.ReadsRecords(q) {
 		return series, f.withTable(q, func(t *tally.Table, scopes []string) {
-			for _, scope := range scopes {
-				q.eachSum(t, count.Measure, scope, ranges, add)
-			}
+			q.eachCell(t, count.Measure, scopes, ranges, func(cell Cell, values []int64) {
+				sums := sumsOf(cell)
+				for i, n := range values {
+					sums[i] += n
+				}
+			})
 		})
 	}
 	for i, r := range ranges {
 		q.Range = r
 		err := f.each(ctx, q, count, func(hit Hit) bool {
 			for key, amount := range hit.byKey {
-				add(Cell{string(hit.Scope), key}, i, amount)
+				sumsOf(Cell{string(hit.Scope), key})[i] += amount
 			}
 			return true
 		})
@@ -51,24 +68,15 @@ func (f *Figures) Series(ctx context.Context, q Query, id string, ranges []tally
 	return series, nil
 }
 
-// eachSum calls add with the sum of each of a scope's cells in each range.
-func (q Query) eachSum(t *tally.Table, m *tally.Measure, scope string, in []tally.Range, add func(Cell, int, int64)) {
-	// A stock is the sum of all steps so far. Carrying it from range to range reads years of steps only once.
-	steps, scopes, sum := *m, []string{scope}, int64(0)
-	steps.Stock = false
-	for i, r := range in {
-		switch {
-		case q.By != "":
-			q.Range = r
-			for key, n := range q.sumBy(t, m, scopes) {
-				add(Cell{scope, key}, i, n)
+// eachCell calls add with the sums in some ranges that belong to each of a query's cells, unless they are all zero.
+// A cell comes once for each key that the query regroups into it.
+func (q Query) eachCell(t *tally.Table, m *tally.Measure, scopes []string, in []tally.Range, add func(Cell, []int64)) {
+	for _, scope := range scopes {
+		wanted := func(key string) bool { return len(q.Keys) == 0 || q.takes(q.group(scope, key)) }
+		for key, values := range t.Split(m, in, scope, q.dimension(), wanted) {
+			if slices.ContainsFunc(values, func(n int64) bool { return n != 0 }) {
+				add(Cell{scope, q.group(scope, key)}, values)
 			}
-			continue
-		case m.Stock && i > 0:
-			sum += t.Sum(&steps, tally.Range{From: in[i-1].To + 1, To: r.To}, scopes)
-		default:
-			sum = t.Sum(m, r, scopes)
 		}
-		add(Cell{Scope: scope}, i, sum)
 	}
 }

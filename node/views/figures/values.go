@@ -33,7 +33,7 @@ type Query struct {
 }
 
 func (q Query) group(scope, key string) string {
-	if q.Regroup == nil {
+	if q.Regroup == nil || q.By == "" {
 		return key
 	}
 	return q.Regroup(scope, key)
@@ -42,11 +42,7 @@ func (q Query) group(scope, key string) string {
 // sumBy adds up a measure over the query's period and the scopes, grouped by the values of the dimension q.By.
 func (q Query) sumBy(t *tally.Table, count *tally.Measure, scopes []string) map[string]int64 {
 	sums := map[string]int64{}
-	for _, scope := range scopes {
-		for key, n := range t.SumBy(count, q.Range, []string{scope}, q.dimension()) {
-			sums[q.group(scope, key)] += n
-		}
-	}
+	q.eachCell(t, count, scopes, []tally.Range{q.Range}, func(c Cell, values []int64) { sums[c.Key] += values[0] })
 	return sums
 }
 
@@ -71,9 +67,13 @@ func (q Query) takes(key string) bool {
 }
 
 func (f *Figures) newTable() *tally.Table {
-	// Sums by hamlet and officer for all of a province's communes would take hundreds of
-	// megabytes, so a province reads the records when it is asked for them.
-	return tally.New(tally.Clock{NowMS: f.of.NowMS(), OffsetMinutes: f.of.Pack.OffsetMinutes}, f.splits())
+	clock := tally.Clock{NowMS: f.of.NowMS(), OffsetMinutes: f.of.Pack.OffsetMinutes}
+	if f.splits() {
+		return tally.New(clock, true)
+	}
+	// Only kinds, such as procedures, mean the same in all of a province's communes. Hamlets, departments and officers
+	// are looked at in one commune at a time, which has few enough records to read them.
+	return tally.NewByKind(clock)
 }
 
 func (f *Figures) splits() bool {
@@ -167,7 +167,7 @@ func (f *Figures) sum(ctx context.Context, q Query, figures []*schema.Figure) (*
 			}
 			if q.By == "" {
 				s.of[count] = map[string]int64{"": t.Sum(count.Measure, q.Range, scopes)}
-			} else if t.Splits() {
+			} else if !f.ReadsRecords(q) {
 				s.of[count] = q.sumBy(t, count.Measure, scopes)
 			}
 		}
