@@ -197,6 +197,8 @@ func (y *year) pages(ctx context.Context) error {
 		{"A search for a name", search, `{"text": "nguyen van"}`},
 		{"The overview", overview, ""},
 		{"Its table of communes", byCommune, ""},
+		{"The share on time by sector", "/figures/dossiers.punctual?period=recent&by=sector", ""},
+		{"The same by procedure", "/figures/dossiers.punctual?period=recent&by=kind", ""},
 		{"50 records behind the figure of overdue dossiers", "/figures/dossiers.overdue/rows", ""},
 		{"50 records behind a rare figure", "/figures/dossiers.supplemented/rows", ""},
 	})

@@ -3,6 +3,8 @@ package loadgen
 import (
 	"fmt"
 	"maps"
+	"math"
+	"math/rand/v2"
 	"slices"
 	"strings"
 	"time"
@@ -10,6 +12,7 @@ import (
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node/internal/base/fields"
 	"github.com/vungxa/vungxa/node/packs"
+	"github.com/vungxa/vungxa/node/procedures"
 	"github.com/vungxa/vungxa/node/sample"
 	"github.com/vungxa/vungxa/node/schema"
 )
@@ -19,6 +22,7 @@ type Dossiers struct {
 	Collection *schema.Collection
 	pack       crdt.Pack
 	samples    []sample.Record
+	procedures []string // all codes of the national list
 }
 
 // NewDossiers generates dossiers of the half year before now.
@@ -28,6 +32,11 @@ func NewDossiers(now time.Time) (*Dossiers, error) {
 		return nil, err
 	}
 	d := &Dossiers{pack: crdt.Pack{ID: pack.ID, Version: pack.Version}}
+	list, err := procedures.All()
+	if err != nil {
+		return nil, err
+	}
+	d.procedures = slices.Sorted(maps.Keys(list.Fields()))
 	d.Collection, _ = pack.Collection("dossiers")
 	for r := range sample.Generate(1, now, pack) {
 		if r.Collection == d.Collection.ID {
@@ -42,6 +51,10 @@ func (d *Dossiers) Values(office, n int) map[string]any {
 	const stride = 97 // Offices begin at different samples.
 	values := maps.Clone(d.samples[(office*stride+n)%len(d.samples)].Values)
 	values["MaHoSo"] = fmt.Sprintf("H29.%03d-%08d", office, n)
+	if n%4 == 3 { // A real commune also has a long tail of rare procedures, each with sums of its own.
+		chance := rand.New(rand.NewPCG(uint64(office), uint64(n)))
+		values["MaTTHC"] = d.procedures[int(math.Pow(float64(len(d.procedures)), chance.Float64()))-1]
+	}
 	return values
 }
 
