@@ -34,7 +34,8 @@ func TestVitest(t *testing.T) {
  {"fullName":"subtracts","status":"failed","failureMessages":["expected 1\n at x"]},
  {"fullName":"divides","status":"pending"}]},
 {"name":"b.test.ts","status":"failed","message":"cannot import x","assertionResults":[]}]}`,
-		Sum{1, 2, []string{"divides"}}, "FAIL a.test.ts: subtracts: expected 1\nFAIL b.test.ts: cannot import x\n")
+		Sum{1, 2, []string{"divides"}},
+		"--- FAIL: a.test.ts: subtracts: expected 1\n--- FAIL: b.test.ts: cannot import x\n")
 }
 
 func TestTAP(t *testing.T) {

@@ -39,14 +39,14 @@ func readVitest(in io.Reader, to io.Writer) (Sum, error) {
 				sum.Passed++
 			case "failed":
 				sum.Failed++
-				fmt.Fprintf(to, "FAIL %s: %s: %s\n", file.Name, t.FullName, firstLine(t.FailureMessages))
+				fmt.Fprintf(to, "--- FAIL: %s: %s: %s\n", file.Name, t.FullName, firstLine(t.FailureMessages))
 			default:
 				sum.Skips = append(sum.Skips, t.FullName)
 			}
 		}
 		if file.Status == "failed" && len(file.AssertionResults) == 0 {
 			sum.Failed++
-			fmt.Fprintf(to, "FAIL %s: %s\n", file.Name, file.Message)
+			fmt.Fprintf(to, "--- FAIL: %s: %s\n", file.Name, file.Message)
 		}
 	}
 	return sum, nil
