@@ -318,6 +318,7 @@ export async function editField(office, label, text) {
   const { page } = office
   await page.locator('main h1').focus()
   await page.keyboard.press('e')
+  await page.locator('main form :focus').waitFor() // The form places the focus just after it is drawn.
   await input(office, label).fill(text)
   await page.keyboard.press('Control+Enter')
   await page.locator('main form').waitFor({ state: 'detached' })

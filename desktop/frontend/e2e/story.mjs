@@ -246,6 +246,7 @@ const story = [
       const { page } = laptop
       await page.locator('main h1').focus()
       await page.keyboard.press('e')
+      await laptop.page.locator('main form :focus').waitFor()
       await as.input(laptop, 'Địa chỉ').fill('Bản Phố 2')
       await page.keyboard.press('Escape')
       await page.getByRole('dialog', { name: 'Bỏ những gì vừa nhập?' }).waitFor()
