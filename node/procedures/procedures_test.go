@@ -191,3 +191,17 @@ func TestPaperIsOptionalIfItsNameSaysSo(t *testing.T) {
 		}
 	}
 }
+
+// A shipped fee has no last day, so the counter would go on showing one that has ended. A rule can have one.
+func TestNoShippedFeeEndsOnADay(t *testing.T) {
+	list, err := All()
+	if err != nil {
+		t.Fatal(err)
+	}
+	for found := range list.Each {
+		p, _, err := list.Get(found.Code)
+		if err != nil || slices.ContainsFunc(p.Fees, func(f Fee) bool { return strings.Contains(f.Text, "đến hết ngày") }) {
+			t.Errorf("the fee of %s ends on a day (%v)", found.Code, err)
+		}
+	}
+}
