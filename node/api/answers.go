@@ -2,7 +2,9 @@ package api
 
 import (
 	"context"
+	"slices"
 
+	"github.com/vungxa/vungxa/node/internal/base/fields"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
 	"github.com/vungxa/vungxa/node/schema"
 )
@@ -34,6 +36,7 @@ type fieldQuestion struct {
 	Label    string `json:"label" doc:"In Vietnamese."`
 	Required bool   `json:"required" doc:"It has to be answered."`
 	Formerly string `json:"formerly,omitempty" doc:"An earlier label, which stored lines may have."`
+	Stored   string `json:"stored,omitempty" doc:"The label that its line has, if that is another."`
 }
 
 type applicantRole struct {
@@ -44,7 +47,7 @@ type applicantRole struct {
 	Sex    string `json:"sex" enum:",female,male" doc:"This person's sex, if the role implies it."`
 }
 
-func answersLayoutOf(c *schema.Collection) *answersLayout {
+func answersLayoutOf(p *schema.Pack, c *schema.Collection) *answersLayout {
 	if c.Answers == nil {
 		return nil
 	}
@@ -56,7 +59,20 @@ func answersLayoutOf(c *schema.Collection) *answersLayout {
 			out.Applicant = append(out.Applicant, applicantRole{labelOf(r.Label), r.Name, r.Number, r.Born, r.Sex})
 		}
 		for _, q := range procedure.Questions {
-			out.Questions = append(out.Questions, fieldQuestion(q))
+			out.Questions = append(out.Questions, fieldQuestion{q.ID, q.Field, q.Label, q.Required, q.Formerly, ""})
+		}
+		layout.Procedures[code] = out
+	}
+	for _, code := range p.Successors.Procedures.Successors() {
+		asked, inherited := p.Successors.AsAsked(c, map[string]any{c.Clock.Procedure: code})
+		if !inherited {
+			continue
+		}
+		out := layout.Procedures[fields.Text(c.Clock.Procedure).Get(asked)]
+		out.Questions = slices.Clone(out.Questions)
+		for i, q := range out.Questions {
+			f, _ := c.Field(q.Field)
+			out.Questions[i].Stored = f.Label.VI
 		}
 		layout.Procedures[code] = out
 	}
@@ -87,7 +103,8 @@ func (s *server) preview(_ context.Context, _ route.Caller, in *createInput) (pr
 	}
 	fee, err := s.desk().Fee(c, values)
 	out := preview{Fee: fee.Amount, FeeBasis: fee.Basis}
-	for _, f := range c.Flags(values) {
+	asked, _ := s.Pack().Successors.AsAsked(c, values)
+	for _, f := range c.Flags(asked) {
 		if f.Advisory {
 			out.Warnings = append(out.Warnings, flag{f.Check, labelOf(f.Message), f.Fields})
 		}

@@ -501,7 +501,7 @@ func collectionOf(p *schema.Pack, c *schema.Collection) collection {
 	if c.Frozen != nil {
 		out.Frozen = &frozenRules{c.Frozen.Statuses, c.Frozen.Except}
 	}
-	out.Hamlet, out.Fee, out.Answers = c.Working().Hamlet, (*feeFields)(c.Fee), answersLayoutOf(c)
+	out.Hamlet, out.Fee, out.Answers = c.Working().Hamlet, (*feeFields)(c.Fee), answersLayoutOf(p, c)
 	for _, f := range c.Fields {
 		if f.KeptBy == "" {
 			described := fieldOf(f)

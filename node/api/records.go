@@ -16,7 +16,6 @@ import (
 	"github.com/vungxa/vungxa/node/internal/feature/route"
 	"github.com/vungxa/vungxa/node/internal/office/saving"
 	"github.com/vungxa/vungxa/node/internal/office/workspace"
-	"github.com/vungxa/vungxa/node/reception"
 	"github.com/vungxa/vungxa/node/registers"
 	"github.com/vungxa/vungxa/node/schema"
 )
@@ -264,7 +263,7 @@ func (s *server) queryOf(c *schema.Collection, b searchBody) (engine.Query, erro
 		if asked.Op == engine.Missing && f.Field == c.AssignedField && registers.IsWork(c) {
 			asked.Op, asked.Value = engine.Unassigned, registers.FormerOfficers(s.Pack(), c)
 		}
-		q.Filters = append(q.Filters, reception.WithFormerCodes(c, asked))
+		q.Filters = append(q.Filters, s.desk().WithFormerCodes(c, asked))
 	}
 	return q.WithPredecessors(s.Pack()), nil
 }

@@ -53,11 +53,12 @@ type packCache struct {
 }
 
 // Pack returns the pack, with the province's and the office's own items in its open code lists, and with the
-// successors of communes and hamlets.
+// successors of communes, hamlets and procedures.
 func (d *Daemon) Pack() *schema.Pack {
 	d.packCache.Lock()
 	defer d.packCache.Unlock()
-	revision := memo.Revision(d.engine, packs.CodeItems, rules.Collection) + mergers.Revision(d.engine.Revision)
+	revision := memo.Revision(d.engine, packs.CodeItems, rules.Collection, rules.Procedures) +
+		mergers.Revision(d.engine.Revision)
 	ownUnits := d.self.Claims.Role != identity.RoleHub // A province holds the units of all its communes.
 	if ownUnits {
 		revision += registers.ItemsRevision(d.engine.Revision, d.pack)
@@ -73,7 +74,11 @@ func (d *Daemon) Pack() *schema.Pack {
 		if err != nil {
 			return nil, err
 		}
-		return mergers.AddTo(d.pack.WithItems(items), d.engine, day, !ownUnits)
+		pack, err := rules.WithReplacements(d.engine, d.pack.WithItems(items), day, !ownUnits)
+		if err != nil {
+			return nil, err
+		}
+		return mergers.AddTo(pack, d.engine, day, !ownUnits)
 	})
 	if err != nil {
 		// The lists without the office's items still take its codes.

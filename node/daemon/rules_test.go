@@ -11,6 +11,7 @@ import (
 	"testing"
 
 	"github.com/vungxa/vungxa/node/daemon"
+	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/rules"
 )
 
@@ -79,6 +80,39 @@ func sendsRules(admin, officer *browser, join func()) {
 	officer.isRefused(404, "province/rules", aRule("own_procedures", "2020-01-01", birthsIn(9)))
 }
 
+func TestAnOfficeThatHearsLateFollowsAChangeOfTheLaw(t *testing.T) {
+	t.Parallel()
+	province, dir := anOffice(t)
+	office := running(t, dir)
+	admin, officer := signIn(t, province), signIn(t, office)
+	for kind, values := range map[string]object{
+		"own_procedures":       {"Ma": "9.000656", "Ten": "Đăng ký khai tử", "ThayCho": "1.000656", "Phi": "9.000 đồng"},
+		"attestation_fees":     {"ChuKy": 15000, "GiaoDich": 1, "SuaDoi": 1, "SuaLoi": 1},
+		"attestation_wordings": {"BanSao": "Lời mới", "ChuKy": "b", "GiaoDich": "c"},
+	} {
+		admin.ask("POST", "province/rules", aRule(kind, "2020-01-01", values))
+	}
+	death := func(code string) object {
+		return object{"values": object{"MaTTHC": code, "ChuHoSo": "Lý Văn Khai", "NgayMat": "2020-01-01"}}
+	}
+	officer.ask("POST", "collections/dossiers/records", death("1.000656"))
+	joinProvince(t, province, office)
+	admin.sees("rules", "rules.0.applied rules.1.applied rules.2.applied", "[01290] | [01290] | [01290]")
+	officer.sees("procedures/1.000656", "replaced_by.code", "9.000656")
+	officer.sees("collections/signatures/next", "attestation_fees.ChuKy attestation_wordings.BanSao", "15000 | Lời mới")
+	officer.sees("collections/signatures/next?day=2019-12-31", "attestation_fees.ChuKy", "10000")
+
+	fee := pluck(officer.ask("POST", "collections/dossiers/preview", death("9.000656")), "fee")
+	testkit.Equal(t, "the fee", fee, "9000")
+	saved := officer.ask("POST", "collections/dossiers/records", death("9.000656"))
+	dossiers := officer.ask("GET", "schema", nil)["collections"].([]any)[0].(map[string]any)
+	asked := dossiers["answers"].(map[string]any)["procedures"].(map[string]any)["9.000656"]
+	testkit.Equal(t, "a question", pluck(asked, "questions.3.label"), "Ngày mất (dương lịch)")
+	testkit.Equal(t, "its line", pluck(saved, "values.NoiDungKhai.0"), pluck(asked, "questions.3.stored")+": 01/01/2020")
+	filter := object{"filters": []object{{"field": "MaTTHC", "op": "eq", "value": "9.000656"}}}
+	testkit.Equal(t, "found", pluck(officer.ask("POST", "collections/dossiers/search", filter), "total"), "2")
+}
+
 // triesRules tries every kind of rule, and sends some that no office could work with.
 func triesRules(t *testing.T, admin *browser) {
 	const wednesday = "2026-12-02"
@@ -94,6 +128,9 @@ func triesRules(t *testing.T, admin *browser) {
 		"pension_rules":  {object{"MucTroCap": 600000}, "3", "540.000 đồng | 600.000 đồng"},
 		"slip_forms":     {object{"Phieu": "receipt", "NoiDung": "<p>Kính gửi {{.V.name}}</p>"}, "0", "<p>Kính gửi Nguyễn Văn Ví Dụ</p>"},
 		"code_items":     {object{"DanhSach": "DonViTiepNhan", "Ma": "a", "TenVI": "Nà Mẫu"}, "0", " | Nà Mẫu"},
+
+		"attestation_fees":     {object{"ChuKy": 15000, "GiaoDich": 1, "SuaDoi": 1, "SuaLoi": 1}, "0", "| 15.000 đồng"},
+		"attestation_wordings": {object{"BanSao": "Lời mới", "ChuKy": "b", "GiaoDich": "c"}, "0", "| Lời mới"},
 	}
 	for _, kind := range rules.Kinds {
 		c := examples[kind.Collection]

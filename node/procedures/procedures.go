@@ -16,7 +16,8 @@
 // procedures are marked with [Procedure.PapersIncomplete]. A test keeps fragments out of the files. The two large
 // files are compressed with `gzip -9n`, to keep the program small.
 //
-// An office can add or correct a procedure, and its version comes first: see [Own].
+// An office can add or correct a procedure, and its version comes first: see [Own]. A rule can replace one: see
+// [InForce].
 package procedures
 
 import (
@@ -181,7 +182,7 @@ type entry struct {
 	words, englishWords      []string
 	said                     [][]string // what people call it; the procedures that are asked for most have some
 	line                     []byte     // of others
-	whole                    *Procedure // of the most used
+	whole                    *Procedure // of the most used, and of successors
 }
 
 // List holds all built-in procedures, the most used first.
@@ -218,9 +219,6 @@ func load() (*List, error) {
 		}
 		for _, p := range top {
 			p.MostUsed, p.Asks = true, asksOf(pack, p.Code)
-			if next, has := l.successors[p.Code]; has {
-				p.Replaced = &next
-			}
 			l.add(entry{code: p.Code, name: p.Name, short: p.Short, field: p.Field, whole: p})
 		}
 	}
@@ -279,6 +277,10 @@ func (l *List) add(e entry) {
 	for _, phrase := range l.said[e.code] {
 		e.said = append(e.said, schema.Words(phrase))
 	}
+	if i, listed := l.byCode[e.code]; listed {
+		l.entries[i] = e
+		return
+	}
 	l.byCode[e.code] = len(l.entries)
 	l.entries = append(l.entries, e)
 }
@@ -326,6 +328,10 @@ func (l *List) Get(code string) (*Procedure, bool, error) {
 		return &Procedure{Code: code, Name: e.name, Field: e.field, Source: source, Replaced: &next}, true, nil
 	}
 	p, err := l.entries[i].read()
+	if next, has := l.successors[code]; has && err == nil {
+		p = new(*p)
+		p.Replaced = &next
+	}
 	return p, err == nil, err
 }
 
@@ -383,8 +389,10 @@ type Found struct {
 }
 
 func (e *entry) found() Found {
-	return Found{Code: e.code, Name: e.name, Short: e.short, Field: e.field, MostUsed: e.whole != nil}
+	return Found{Code: e.code, Name: e.name, Short: e.short, Field: e.field, MostUsed: e.isMostUsed()}
 }
+
+func (e *entry) isMostUsed() bool { return e.whole != nil && e.whole.MostUsed }
 
 // Find returns at most limit procedures whose name or everyday name has all words of a text, ignoring accents and
 // taking the last word as a prefix. The office's own come first, then exact everyday names, then the most used, then
@@ -441,7 +449,7 @@ func (e *entry) match(words []string) (score int, ok bool) {
 	switch {
 	case len(e.said) == 0:
 		score += 2000
-	case e.whole == nil:
+	case !e.isMostUsed():
 		score += 1000
 	}
 	for _, phrase := range e.said {
@@ -449,7 +457,7 @@ func (e *entry) match(words []string) (score int, ok bool) {
 		switch {
 		case len(words) >= len(phrase):
 			at -= 100 // an exact everyday name
-		case e.whole == nil:
+		case !e.isMostUsed():
 			at += 50
 		}
 		at += 10 * (len(phrase) - len(words)) // what was left out may mean something else

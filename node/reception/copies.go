@@ -16,17 +16,10 @@ type CopyFee struct {
 }
 
 // CopyFee returns today's fee for certified copies, from the pack's, the province's and the office's settings.
-func (d *Desk) CopyFee() (fee CopyFee, err error) {
-	today := d.day(d.Now().UnixMilli())
-	words, err := rules.Words(d.Engine, d.Pack(), copyFeesCollection)
-	for _, w := range words {
-		if !w.On(today) {
-			continue
-		}
-		fee = CopyFee{Basis: w.Basis}
-		fee.First = fields.Number("TrangDau").Get(w.Values)
-		fee.More = fields.Number("TrangSau").Get(w.Values)
-		fee.Most = fields.Number("ToiDa").Get(w.Values)
-	}
-	return fee, err
+func (d *Desk) CopyFee() (CopyFee, error) { return d.copyFeeOn(d.day(d.Now().UnixMilli())) }
+
+func (d *Desk) copyFeeOn(day string) (CopyFee, error) {
+	w, err := rules.On(d.Engine, d.Pack(), copyFeesCollection, day)
+	amount := func(name fields.Number) int64 { return name.Get(w.Values) }
+	return CopyFee{First: amount("TrangDau"), More: amount("TrangSau"), Most: amount("ToiDa"), Basis: w.Basis}, err
 }

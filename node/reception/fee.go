@@ -45,8 +45,9 @@ func (d *Desk) Fee(c *schema.Collection, values map[string]any) (Quote, error) {
 	if at, _, _ := c.Fact(values); at != nil {
 		received = *at
 	}
-	code := fields.Text(c.Clock.Procedure).Get(values)
-	rates, err := d.rates(code, d.day(received))
+	day, lineage := d.day(received), d.Pack().Successors.Procedures
+	code := lineage.CurrentOn(day, fields.Text(c.Clock.Procedure).Get(values))
+	rates, err := d.rates(code, day)
 	if err != nil {
 		return Quote{}, err
 	}
@@ -57,8 +58,8 @@ func (d *Desk) Fee(c *schema.Collection, values map[string]any) (Quote, error) {
 	if copies < 1 || copies > maxCopies {
 		return Quote{}, nil
 	}
-	if code == CertifiedCopies {
-		return d.feeByPages(fields.Number(c.Fee.Pages).Get(values), copies)
+	if lineage.Among(code, CertifiedCopies) != "" {
+		return d.feeByPages(day, fields.Number(c.Fee.Pages).Get(values), copies)
 	}
 	for _, rate := range rates {
 		since := c.Moment(rate.Since, values)
@@ -78,7 +79,11 @@ func (d *Desk) Fee(c *schema.Collection, values map[string]any) (Quote, error) {
 // rates returns a procedure's fees in the order in which they are tried. An amount that the province or the office
 // has set replaces the usual one, while the procedure's free period and its charging by the copy stay.
 func (d *Desk) rates(code, day string) ([]procedures.Fee, error) {
-	p, err := d.procedure(code, day)
+	list, own, err := d.inForce(day)
+	if err != nil {
+		return nil, err
+	}
+	p, err := versionOf(list, own, code)
 	if p == nil || err != nil {
 		return nil, err
 	}
@@ -86,7 +91,6 @@ func (d *Desk) rates(code, day string) ([]procedures.Fee, error) {
 		return p.Fees, nil
 	}
 	stated := procedures.Fee{When: p.Fees[0].Text, Amount: amountIn(p.Fees[0].Text)}
-	list, _ := procedures.All() // d.procedure has just read it
 	shipped, known, err := list.Get(code)
 	if !known {
 		return []procedures.Fee{stated}, err
@@ -111,8 +115,8 @@ func amountIn(text string) *int64 {
 	return &amount
 }
 
-func (d *Desk) feeByPages(pages, copies int64) (Quote, error) {
-	rate, err := d.CopyFee()
+func (d *Desk) feeByPages(day string, pages, copies int64) (Quote, error) {
+	rate, err := d.copyFeeOn(day)
 	if err != nil || pages < 1 || pages > maxCopies {
 		return Quote{}, err
 	}

@@ -4,8 +4,8 @@ import (
 	"cmp"
 	"slices"
 
-	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node/internal/base/fields"
+	"github.com/vungxa/vungxa/node/rules"
 	"github.com/vungxa/vungxa/node/schema"
 )
 
@@ -58,7 +58,7 @@ func (d *Desk) quote(c *schema.Collection, values map[string]any) (Quote, error)
 	if copies < 1 || copies > maxCopies {
 		return Quote{}, nil
 	}
-	return d.feeByPages(pages, copies)
+	return d.feeByPages(d.day(d.Now().UnixMilli()), pages, copies)
 }
 
 // attestationFee returns today's fee for a kind of attestation. A kind without a fee is free.
@@ -67,13 +67,6 @@ func (d *Desk) attestationFee(kind string) (Quote, error) {
 	if !ok || len(c.Defaults) == 0 {
 		return Quote{}, nil
 	}
-	fees, since, today := c.Defaults[0], "", d.day(d.Now().UnixMilli())
-	err := d.Engine.EachRecord(c.ID, func(_ crdt.RecordID, _ int64, values map[string]any) error {
-		if from := fields.Text("TuNgay").Get(values); since <= from && from <= today {
-			fees, since = values, from
-		}
-		return nil
-	})
-	amount := fields.Number(kind).Get(fees)
-	return Quote{Amount: &amount}, err
+	fees, err := rules.On(d.Engine, d.Pack(), c.ID, d.day(d.Now().UnixMilli()))
+	return Quote{Amount: new(fields.Number(kind).Get(fees.Values))}, err
 }

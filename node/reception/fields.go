@@ -1,18 +1,13 @@
 package reception
 
-import (
-	"github.com/vungxa/vungxa/node/procedures"
-)
-
 // ProceduresByField returns the codes of all procedures, by the name of their field of work. What the province or the
 // office says about a procedure's field replaces what the program ships.
 func (d *Desk) ProceduresByField() (map[string][]string, error) {
-	list, err := procedures.All()
+	list, own, err := d.inForce(d.day(d.Now().UnixMilli()))
 	if err != nil {
 		return nil, err
 	}
 	fields := list.Fields()
-	own, err := d.OwnProcedures()
 	for _, o := range own {
 		if o.Field != "" {
 			fields[o.Code] = o.Field
@@ -24,5 +19,5 @@ func (d *Desk) ProceduresByField() (map[string][]string, error) {
 			byField[field] = append(byField[field], code)
 		}
 	}
-	return byField, err
+	return byField, nil
 }

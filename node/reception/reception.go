@@ -24,9 +24,8 @@ import (
 
 // Collections of the settings that are read here.
 const (
-	hoursCollection      = "office_hours"
-	daysCollection       = "office_days"
-	proceduresCollection = "own_procedures"
+	hoursCollection = "office_hours"
+	daysCollection  = "office_days"
 )
 
 // Engine is the access to records that this package needs.
@@ -118,7 +117,7 @@ func setHours(week due.Week, values map[string]any) {
 
 // own returns the procedures that the province or the office has defined or changed as of a day, each once.
 func (d *Desk) own(day string) (all []procedures.Own, err error) {
-	words, err := rules.Words(d.Engine, d.Pack(), proceduresCollection)
+	words, err := rules.Words(d.Engine, d.Pack(), rules.Procedures)
 	for _, w := range words {
 		if !w.On(day) {
 			continue
@@ -151,17 +150,38 @@ func (d *Desk) Procedure(code string) (*procedures.Procedure, error) {
 	return d.procedure(code, d.day(d.Now().UnixMilli()))
 }
 
-// procedure returns the version of a procedure that applies to dossiers received on a day.
+// procedure returns the version of a procedure that applies to dossiers received on a day. If a rule has replaced it by
+// then, it has its successor's term and fees.
 func (d *Desk) procedure(code, day string) (*procedures.Procedure, error) {
-	list, err := procedures.All()
+	list, own, err := d.inForce(day)
 	if err != nil {
 		return nil, err
 	}
-	p, _, err := list.Get(code)
-	if err != nil {
-		return nil, err
+	p, err := versionOf(list, own, code)
+	current := d.Pack().Successors.Procedures.CurrentOn(day, code)
+	if p == nil || err != nil || current == code {
+		return p, err
 	}
+	successor, err := versionOf(list, own, current)
+	if successor != nil {
+		p = new(*p)
+		p.Term, p.Fees = successor.Term, successor.Fees
+	}
+	return p, err
+}
+
+// inForce returns the procedures of a day, and the province's and the office's versions of them.
+func (d *Desk) inForce(day string) (*procedures.List, []procedures.Own, error) {
 	own, err := d.own(day)
+	if err != nil {
+		return nil, nil, err
+	}
+	return procedures.InForce(d.Pack(), day, own)
+}
+
+// versionOf returns a procedure with what overrides it, or nil if it is unknown.
+func versionOf(list *procedures.List, own []procedures.Own, code string) (*procedures.Procedure, error) {
+	p, _, err := list.Get(code)
 	if i := slices.IndexFunc(own, func(o procedures.Own) bool { return o.Code == code }); i >= 0 {
 		p = own[i].Over(p)
 	}

@@ -30,7 +30,8 @@ func (d *Desk) Similar(ctx context.Context, c *schema.Collection, values map[str
 		if asked == nil {
 			return nil, nil
 		}
-		q.Filters = []engine.Filter{{Field: c.Clock.Procedure, Op: engine.Equal, Value: asked}}
+		same := engine.Filter{Field: c.Clock.Procedure, Op: engine.Equal, Value: asked}
+		q.Filters = []engine.Filter{d.WithFormerCodes(c, same)}
 	}
 	who := personOf(c, &engine.View{Values: values})
 	byName := c.Person.Number == "" && c.Person.Born == "" // a letter often says no more of its sender

@@ -31,11 +31,7 @@ const (
 
 // Procedures searches the procedures by words, and guesses more from a citizen's own description.
 func (d *Desk) Procedures(words string, limit int) ([]Asked, error) {
-	own, err := d.own(d.day(d.Now().UnixMilli()))
-	if err != nil {
-		return nil, err
-	}
-	list, err := procedures.All()
+	list, own, err := d.inForce(d.day(d.Now().UnixMilli()))
 	if err != nil {
 		return nil, err
 	}
@@ -66,7 +62,7 @@ func (d *Desk) Named(words string) (code, name string) {
 	if err != nil || len(found) == 0 || found[0].Guess != nil || found[0].Unsure {
 		return "", ""
 	}
-	list, _ := procedures.All() // Procedures has just read it
+	list, _ := procedures.Known(d.Pack()) // Procedures has just read it
 	f := found[0].Found
 	action, _ := splitName(f.Name)
 	names := append([]string{f.Name, action, f.Short}, list.Said(f.Code)...)
@@ -114,6 +110,7 @@ func (d *Desk) guess(words string, list *procedures.List, own []procedures.Own) 
 		if best[0].Score < minBest || s.Score < minGuess {
 			break
 		}
+		s.Value = list.Current(s.Value) // The model knows the codes that ship.
 		if f, offered := findByCode(list, own, s.Value); offered {
 			guessed = append(guessed, Asked{Found: f, Guess: &s, Unsure: s.Score < procedure.Sure})
 		}

@@ -64,19 +64,40 @@ func (s *saving) restoreAnswers(ctx context.Context) error {
 	}
 	history, err := s.History(ctx, s.c.ID, *s.id, "", engine.MaxPage)
 	after := s.after()
+	asked, _ := s.Desk.Pack().Successors.AsAsked(s.c, s.before)
 	for _, save := range history.Saves {
 		if replaced(save, s.c.Clock.Procedure) != after[s.c.Clock.Procedure] {
 			continue
 		}
 		lines, _ := replaced(save, s.c.Answers.Lines).([]string)
 		for name, value := range s.c.ReadLines(after, lines) {
-			if s.before[name] == nil && !s.c.Asked(s.before, name) {
+			if s.before[name] == nil && !s.c.Asked(asked, name) {
 				s.fill(name, value)
 			}
 		}
 		break
 	}
 	return err
+}
+
+// completeInherited does for inherited questions what the engine, which knows no rules, does for those of the pack.
+// Answers about the applicant follow her correction, and another procedure clears those that it doesn't ask for.
+func (s *saving) completeInherited(context.Context) error {
+	successors := s.Desk.Pack().Successors
+	after, inherited := successors.AsAsked(s.c, s.after())
+	if !inherited || s.id == nil {
+		return nil
+	}
+	before, _ := successors.AsAsked(s.c, s.before)
+	delete(after, s.c.Answers.Lines)
+	was := maps.Clone(after)
+	s.c.CompleteAnswers(before, after)
+	for _, f := range s.c.Fields {
+		if f.Answer && after[f.Name] != was[f.Name] {
+			s.said[f.Name] = after[f.Name]
+		}
+	}
+	return nil
 }
 
 // replaced returns the value that a save replaced in a field, or nil.

@@ -51,8 +51,8 @@ func (o *Office) Complete(ctx context.Context, c *schema.Collection, change engi
 		s.guardDispute, s.clearDisputedEnd,
 		s.refuseFixed, s.guardFrozen, s.keepRestricted, s.readNames, s.keepCode, s.inherit, s.enter, s.move, s.receive,
 		s.sendBack, s.refuseAccused, s.locate, s.place, s.settlePapers, s.endRequests, s.guardDeadline, s.redate,
-		s.restoreAnswers, s.requote, s.keepFirst, s.date, s.noteExtension, s.reopen, s.markOrigin, s.hide,
-		s.checkTypedNumber, s.keepYear, s.askForNumber, s.seal, s.keepFingerprint,
+		s.restoreAnswers, s.completeInherited, s.requote, s.keepFirst, s.date, s.noteExtension, s.reopen, s.markOrigin,
+		s.hide, s.checkTypedNumber, s.keepYear, s.askForNumber, s.seal, s.keepFingerprint,
 	} {
 		if err := step(ctx); err != nil {
 			return nil, err

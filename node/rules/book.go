@@ -13,6 +13,7 @@ import (
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node/due"
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/base/clockhours"
 	"github.com/vungxa/vungxa/node/internal/base/fields"
 	"github.com/vungxa/vungxa/node/internal/feature/downlink"
 	"github.com/vungxa/vungxa/node/places"
@@ -47,6 +48,8 @@ type Rule struct {
 	FromCentre bool `json:"from_centre,omitempty" doc:"The province has passed it on from the centre."`
 	ClockHours bool `json:"clock_hours,omitempty" doc:"Older programs confirm such a term, but keep their earlier one."`
 
+	Generation uint64 `json:"generation,omitempty" doc:"Machines whose heartbeats report less don't follow it."`
+
 	Everyone bool     `json:"everyone" doc:"It is for the whole province, including offices that join later."`
 	Applied  []string `json:"applied" nullable:"false" doc:"Communes in which a machine has confirmed that it follows the rule as it now stands."`
 	Arrived  []string `json:"arrived" nullable:"false" doc:"Communes that have only signed for it, as a program from before rules does."`
@@ -56,6 +59,9 @@ type Rule struct {
 	Unseen bool   `json:"unseen" doc:"In an office: no officer has looked at it as it now stands."`
 	Record string `json:"record" doc:"In an office: its record."`
 }
+
+// generations has the first generation of the program that knows a stored kind, unless all know it.
+var generations = map[string]uint64{Procedures + replacing: 3, "attestation_fees": 3, "attestation_wordings": 3}
 
 // idOf derives a rule's ID from its content, so that sending it twice makes one rule.
 func idOf(values map[string]any) string {
@@ -114,7 +120,7 @@ func listedID(values map[string]any) string { return idOf(values) + stored.Until
 // waits for a newer program.
 func (b *Book) ruleOf(copies []engine.Placed, own map[string]string) *Rule {
 	first := copies[0]
-	kind, c, ok := b.kind(stored.Kind.Get(first.Values))
+	kind, c, ok := b.kind(collectionOf(first.Values))
 	if !ok {
 		return nil
 	}
@@ -125,6 +131,10 @@ func (b *Book) ruleOf(copies []engine.Placed, own map[string]string) *Rule {
 		Applied: []string{}, Arrived: []string{}, Queued: []string{}, Own: []string{},
 		Unseen: !marked(first, stored.Seen), Record: first.ID.String(), FromCentre: stored.FromCentre.Get(first.Values),
 		ClockHours: due.Unit(fields.Text("DonVi").Get(w.Values)).RunsAtNight(),
+	}
+	r.Generation = generations[stored.Kind.Get(first.Values)]
+	if r.ClockHours {
+		r.Generation = max(r.Generation, clockhours.Generation)
 	}
 	for _, p := range copies {
 		commune := downlink.CommuneOf(p.Scope)

@@ -32,7 +32,7 @@ func (b *Book) Unseen() (int, error) {
 func (b *Book) unmarked(field fields.Text) (changes []engine.Change, err error) {
 	records, err := stored.List(b.Engine)
 	for _, p := range records {
-		if _, _, known := b.kind(stored.Kind.Get(p.Values)); known && !marked(p, field) {
+		if _, _, known := b.kind(collectionOf(p.Values)); known && !marked(p, field) {
 			changes = append(changes, stored.Update(p.ID, field.Set(edition(p))))
 		}
 	}

@@ -2,8 +2,8 @@
 // rules, and the office's own settings.
 //
 // An office's settings are records in certain collections of its pack: procedures, days off, office hours, slips, code
-// list items, fees and the social pension ([Kinds]). A province's rule applies to one of these and has the same fields,
-// so both are read as the same type. That type is [Word]: one party's version of a setting.
+// list items, fees, wordings and the social pension ([Kinds]). A province's rule applies to one of these and has the
+// same fields, so both are read as the same type. That type is [Word]: one party's version of a setting.
 //
 // Words are sorted by increasing precedence, and a reader lets each override those before it. The one with the later
 // start date takes precedence. If the dates are equal the office's does, so that its own additions are kept.

@@ -37,8 +37,8 @@ func (b *Book) Letter(by string, d Draft) (Letter, error) {
 
 // Post sends the rule in l to the communes with the given codes.
 func (b *Book) Post(ctx context.Context, l Letter, communes []string) error {
-	values, err := stored.Parse(b.Pack, stored.Kind.Set(l.Kind), stored.From.Set(l.From), stored.Until.Set(l.Until),
-		stored.Basis.Set(l.Basis), stored.Content.Set(l.Content), stored.By.Set(l.By))
+	values, err := stored.Parse(b.Pack, stored.Kind.Set(storedKind(l.Kind, l.Content)), stored.From.Set(l.From),
+		stored.Until.Set(l.Until), stored.Basis.Set(l.Basis), stored.Content.Set(l.Content), stored.By.Set(l.By))
 	if err != nil {
 		return err
 	}

@@ -19,11 +19,12 @@ func (b *Book) refuseOutranked(d Draft, values map[string]any) error {
 	drafted, _ := kind.ruled(c, values)
 	futureMS := b.Now().Add(time.Hour).UnixMilli()
 	rivals, err := stored.Where(b.Engine, func(p engine.Placed) bool {
-		if p.MadeMS < futureMS || stored.Kind.Get(p.Values) != d.Kind {
+		if p.MadeMS < futureMS || collectionOf(p.Values) != d.Kind {
 			return false
 		}
-		w, stands := kind.ruled(c, p.Values)
-		return stands && w.From == drafted.From && kind.subject("", w.Values) == kind.subject("", drafted.Values) &&
+		w, readable := kind.ruled(c, p.Values)
+		return readable && !w.isWithdrawn() && w.From == drafted.From &&
+			kind.subject("", w.Values) == kind.subject("", drafted.Values) &&
 			idOf(p.Values) != idOf(values) && listedID(p.Values) != d.Replaces &&
 			(len(d.Communes) == 0 || slices.Contains(d.Communes, downlink.CommuneOf(p.Scope)))
 	})

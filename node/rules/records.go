@@ -11,7 +11,7 @@ const (
 // stored is the collection of the province's rules, with one record for each rule and commune.
 var stored = fields.Declare[struct {
 	fields.Collection
-	Kind    fields.Text `field:"Loai"` // the collection of the settings that the rule speaks for
+	Kind    fields.Text `field:"Loai"` // see storedKind
 	From    fields.Text `field:"TuNgay"`
 	Until   fields.Text `field:"DenNgay"` // a day before From means that the rule was withdrawn
 	Basis   fields.Text `field:"CanCu"`

@@ -8,6 +8,7 @@ import (
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/places"
 	"github.com/vungxa/vungxa/node/rules"
@@ -249,4 +250,22 @@ func TestRulesOfAProvinceThatOnceLeaptHaveTodaysDateAndKeepTheirOrder(t *testing
 		sent := all[slices.IndexFunc(all, func(r *rules.Rule) bool { return r.ID == id })]
 		testkit.Equal(t, "sent at", sent.AtMS, f.Now().UnixMilli())
 	}
+}
+
+func TestAReplacementIsStoredUnderAKindThatOlderProgramsIgnore(t *testing.T) {
+	f := newFixture(t)
+	d := rules.Draft{Kind: rules.Procedures, From: "2027-03-01", Basis: "Quyết định 3", Communes: []string{"00002"},
+		Values: map[string]any{"Ma": "9.000001", "Ten": "Khai tử", "ThayCho": "1.000656"}}
+	f.send(d)
+	testkit.Check(t, f.province.Post(t.Context(), testkit.Must(f.province.Letter("Lan", d)), []string{"00001"}))
+	testkit.Equal(t, "one rule, whether or not it goes in waves", f.listed(), []string{"2027-03-01../2"})
+	testkit.Check(t, f.hub.EachPlaced(rules.Collection, func(p engine.Placed) error {
+		testkit.Equal(t, "the stored kind", p.Values["Loai"], any("own_procedures/replacing"))
+		return nil
+	}))
+	f.Sync(f.hub, f.box)
+	testkit.Check(t, f.office.Confirm(t.Context()))
+	f.Sync(f.hub, f.box)
+	r := testkit.Must(f.province.List())[0]
+	testkit.Equal(t, "the rule", fmt.Sprint(r.Kind, r.Applied, r.Generation), "own_procedures[00001] 3")
 }

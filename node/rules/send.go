@@ -48,8 +48,8 @@ func (b *Book) record(d Draft) ([]fields.Value, error) {
 	if err := encoder.Encode(content); err != nil {
 		return nil, err
 	}
-	values, err := stored.Parse(b.Pack, stored.Kind.Set(d.Kind), stored.From.Set(d.From), stored.Until.Set(d.Until),
-		stored.Basis.Set(d.Basis), stored.Content.Set(encoded.String()))
+	values, err := stored.Parse(b.Pack, stored.Kind.Set(storedKind(d.Kind, encoded.String())), stored.From.Set(d.From),
+		stored.Until.Set(d.Until), stored.Basis.Set(d.Basis), stored.Content.Set(encoded.String()))
 	if err != nil {
 		return nil, err
 	}
@@ -146,7 +146,7 @@ func (b *Book) endings(d Draft, successor string) (map[crdt.Scope]engine.Change,
 // lastDayOf returns when a rule that the draft replaces ends. A day off that moves is withdrawn.
 func (d Draft) lastDayOf(old map[string]any) string {
 	last := dayBefore(d.From)
-	if kind, _ := KindOf(stored.Kind.Get(old)); kind.OneDay() {
+	if kind, _ := KindOf(collectionOf(old)); kind.OneDay() {
 		last = dayBefore(stored.From.Get(old))
 	}
 	return min(last, cmp.Or(stored.Until.Get(old), last))

@@ -23,11 +23,13 @@ type Kind struct {
 
 // Kinds lists all kinds of rules, in display order.
 var Kinds = []Kind{
-	{Collection: "own_procedures", Same: []string{"Ma"}, From: "TuNgay", Basis: "CanCu"},
+	{Collection: Procedures, Same: []string{"Ma"}, From: "TuNgay", Basis: "CanCu"},
 	{Collection: "office_days", Same: []string{"Ngay"}, From: "Ngay", Basis: "CanCu"},
 	{Collection: "office_hours", From: "TuNgay"},
 	{Collection: "terms", Same: []string{"So", "LinhVuc"}, From: "TuNgay", Basis: "CanCu"},
 	{Collection: "copy_fees", From: "TuNgay", Basis: "CanCu"},
+	{Collection: "attestation_fees", From: "TuNgay", Basis: "CanCu"},
+	{Collection: "attestation_wordings", From: "TuNgay", Basis: "CanCu"},
 	{Collection: "pension_rules", From: "TuNgay", Basis: "CanCu"},
 	{Collection: "slip_forms", Same: []string{"Phieu"}, From: "TuNgay"},
 	{Collection: "code_items", Same: []string{"DanhSach", "Ma"}, From: "TuNgay", Until: "DenNgay", Basis: "CanCu"},
@@ -81,6 +83,25 @@ type Records interface {
 // Words returns all versions of the settings in a collection, by increasing precedence. It omits rules that were
 // withdrawn before their first day.
 func Words(records Records, pack *schema.Pack, collection string) ([]Word, error) {
+	all, err := allWords(records, pack, collection)
+	return slices.DeleteFunc(all, Word.isWithdrawn), err
+}
+
+// On returns the version that applies on a day, for a collection that has only one setting.
+func On(records Records, pack *schema.Pack, collection, day string) (current Word, err error) {
+	words, err := Words(records, pack, collection)
+	for _, w := range words {
+		if w.On(day) {
+			current = w
+		}
+	}
+	return current, err
+}
+
+func (w Word) isWithdrawn() bool { return w.Province && w.Until != "" && w.Until < w.From }
+
+// allWords is like Words, but includes withdrawn rules.
+func allWords(records Records, pack *schema.Pack, collection string) ([]Word, error) {
 	kind, ok := KindOf(collection)
 	c, known := pack.Collection(collection)
 	if !ok || !known {
@@ -91,7 +112,7 @@ func Words(records Records, pack *schema.Pack, collection string) ([]Word, error
 		all = append(all, kind.own(row, ""))
 	}
 	err := records.EachRecord(Collection, func(id crdt.RecordID, madeMS int64, values map[string]any) error {
-		if stored.Kind.Get(values) != collection {
+		if collectionOf(values) != collection {
 			return nil
 		}
 		if w, ok := kind.ruled(c, values); ok {
@@ -150,7 +171,7 @@ func (k Kind) ruled(c *schema.Collection, values map[string]any) (w Word, ok boo
 			w.Values[field] = v
 		}
 	}
-	return w, w.Until == "" || w.Until >= w.From
+	return w, true
 }
 
 func dayOf(pack *schema.Pack, ms int64) string {

@@ -46,8 +46,8 @@ func (b *Book) ConfirmYear(ctx context.Context, by string, year int, days []Year
 	}
 	kind, c, _ := b.kind(daysCollection)
 	outdated, err := stored.Where(b.Engine, func(p engine.Placed) bool {
-		w, holds := kind.ruled(c, p.Values)
-		return holds && w.WholeYear && holidays.YearOf(w.From) == year && !kept[idOf(p.Values)]
+		w, ok := kind.ruled(c, p.Values)
+		return ok && !w.isWithdrawn() && w.WholeYear && holidays.YearOf(w.From) == year && !kept[idOf(p.Values)]
 	})
 	if err != nil {
 		return err

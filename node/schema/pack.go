@@ -29,7 +29,7 @@ type Pack struct {
 	FigureSets []FigureSet
 	Counted    map[string]*Counted // the collections that figures count, by id
 
-	Successors Successors // of renamed and merged communes and hamlets
+	Successors Successors // of renamed and merged communes and hamlets, and of procedures
 
 	SafeCopies []*Collection // at a province, the confidential collections, which Collections then lacks
 }

@@ -44,8 +44,8 @@ type Beat struct {
 
 // Generation is what this program reports in its heartbeats. Raise it with each new kind of request or rule, so that a
 // province can name the machines that won't understand it. Programs that report 0 answer no requests for checks,
-// and those below 2 count no clock hours.
-const Generation = 2
+// those below 2 count no clock hours, and those below 3 ignore rules that replace procedures or concern attestations.
+const Generation = 3
 
 // VersionMax is the longest version string in a heartbeat, in bytes.
 const VersionMax = 16

@@ -202,9 +202,12 @@ collections:
          hint: {vi: "Số, ngày và cơ quan ban hành", en: "Its number, date and issuer"}}
       - {id: 11, name: TuNgay, label: {vi: Áp dụng từ ngày, en: From}, type: date,
          hint: {vi: "Cho hồ sơ tiếp nhận từ ngày này; để trống: mọi hồ sơ", en: "For what is received from this day on; empty: for all"}}
+      - {id: 12, name: ThayCho, label: {vi: Thay cho mã cũ, en: Replaces the code}, type: text, max: 64,
+         hint: {vi: "Giữ các câu hỏi của thủ tục cũ; ô nào để trống thì theo thủ tục cũ. Cần cập nhật mọi máy.",
+                en: "Its questions carry over, as does whatever is left empty here. All machines must be updated."}}
     sections:
       - label: {vi: Thủ tục, en: Procedure}
-        fields: [Ma, Ten, LinhVuc, DonVi, ThoiHan, GioChot, Phi, GiayTo, Ngung, CanCu, TuNgay]
+        fields: [Ma, Ten, ThayCho, LinhVuc, DonVi, ThoiHan, GioChot, Phi, GiayTo, Ngung, CanCu, TuNgay]
 
   # Which digit the numbers begin with that a machine gives to dossiers. It holds for the
   # machine as it was then: a copy of it, or one that was restored, has none.

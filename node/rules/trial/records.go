@@ -6,10 +6,11 @@ import "github.com/vungxa/vungxa/node/internal/base/fields"
 var (
 	procedureRule = fields.Declare[struct {
 		fields.Collection
-		Code   fields.Text   `field:"Ma"`
-		Amount fields.Number `field:"ThoiHan"`
-		Unit   fields.Text   `field:"DonVi"`
-		Cutoff fields.Text   `field:"GioChot"`
+		Code     fields.Text   `field:"Ma"`
+		Replaces fields.Text   `field:"ThayCho"`
+		Amount   fields.Number `field:"ThoiHan"`
+		Unit     fields.Text   `field:"DonVi"`
+		Cutoff   fields.Text   `field:"GioChot"`
 	}]("own_procedures", "")
 
 	termsRule = fields.Declare[struct {

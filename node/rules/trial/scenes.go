@@ -9,6 +9,7 @@ import (
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/due"
 	"github.com/vungxa/vungxa/node/internal/base/clockhours"
+	"github.com/vungxa/vungxa/node/internal/base/fields"
 	"github.com/vungxa/vungxa/node/internal/people/benefits/pension"
 	"github.com/vungxa/vungxa/node/internal/people/households"
 	"github.com/vungxa/vungxa/node/procedures"
@@ -28,20 +29,25 @@ var scenes = map[string]func(*visit) error{
 	"pension_rules":  (*visit).socialPension,
 	"slip_forms":     (*visit).print,
 	"code_items":     (*visit).codeItem,
+
+	"attestation_fees":     (*visit).setting,
+	"attestation_wordings": (*visit).setting,
 }
 
 func (v *visit) procedure() error {
 	rule := v.draft.Values
 	hasTerm := procedureRule.Amount.Has(rule) || procedureRule.Cutoff.Get(rule) != ""
 	if hasTerm && procedureRule.Unit.Get(rule) == "" {
-		why := node.Text{VI: "Hãy chọn thời hạn tính theo gì.", EN: "choose the unit of the term"}
-		fault := node.FieldError{Field: procedureRule.Unit.Name(), Message: why}
-		return &node.Error{Code: node.Invalid, Message: why, Fields: []node.FieldError{fault}}
+		return refuse(procedureRule.Unit, "Hãy chọn thời hạn tính theo gì.", "choose the unit of the term")
 	}
 	if err := clockhours.Check(procedureRule.Name(), nil, rule, nil); err != nil {
 		return err
 	}
-	code := procedureRule.Code.Get(rule)
+	code, old := procedureRule.Code.Get(rule), procedureRule.Replaces.Get(rule)
+	if old != "" { // The citizen asks for the same thing with the rule and without it.
+		code = v.desk.Pack().Successors.Procedures.CurrentOn(v.Received.Format(time.DateOnly), old)
+		v.tell("Tiếp nhận theo mã", "Received under the code", plain(code))
+	}
 	p, err := v.desk.Procedure(code)
 	if err != nil {
 		return err
@@ -68,6 +74,9 @@ func (v *visit) procedure() error {
 	}
 	v.tell("Phí, lệ phí", "Fee", plain(strings.Join(fees, "\n")))
 	v.tell("Giấy tờ", "Papers", plain(strings.Join(papers, "\n")))
+	if old != "" {
+		v.tell("Số câu hỏi khi tiếp nhận", "Questions at the counter", plain(fmt.Sprint(len(p.Asks))))
+	}
 	return nil
 }
 
@@ -141,6 +150,22 @@ func (v *visit) copyFee() error {
 	}
 	v.tell(fmt.Sprintf("Một bản sao %d trang", v.Pages), fmt.Sprintf("One copy, pages: %d", v.Pages), plain(reception.Money(amount)))
 	v.tell("Căn cứ", "Basis", plain(fee.Basis))
+	return err
+}
+
+// setting shows the amounts or texts of a setting that is replaced as a whole.
+func (v *visit) setting() error {
+	w, err := rules.On(v.desk.Engine, v.desk.Pack(), v.draft.Kind, v.Received.Format(time.DateOnly))
+	kind, _ := rules.KindOf(v.draft.Kind)
+	c, _ := v.desk.Pack().Collection(v.draft.Kind)
+	for _, name := range append(kind.Fields(c), kind.Basis) {
+		text := fields.Text(name).Get(w.Values)
+		if amount, ok := fields.Number(name).Lookup(w.Values); ok {
+			text = reception.Money(amount)
+		}
+		f, _ := c.Field(name)
+		v.tell(f.Label.VI, f.Label.EN, plain(text))
+	}
 	return err
 }
 

@@ -5,11 +5,15 @@ package trial
 import (
 	"cmp"
 	"fmt"
+	"slices"
 	"time"
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/internal/base/fields"
+	"github.com/vungxa/vungxa/node/internal/base/naturalkey"
 	"github.com/vungxa/vungxa/node/places"
+	"github.com/vungxa/vungxa/node/procedures"
 	"github.com/vungxa/vungxa/node/reception"
 	"github.com/vungxa/vungxa/node/rules"
 	"github.com/vungxa/vungxa/node/schema"
@@ -40,6 +44,9 @@ func Try(book *rules.Book, d rules.Draft, e Example) (Result, error) {
 	if err != nil {
 		return Result{}, err
 	}
+	if err := checkReplacement(book.Pack, without, d, e); err != nil {
+		return Result{}, err
+	}
 	if e.Received.IsZero() {
 		e.Received = usualMoment(book.Pack, d)
 	}
@@ -57,6 +64,39 @@ func Try(book *rules.Book, d rules.Draft, e Example) (Result, error) {
 		out.Lines = append(out.Lines, Line{label, before.told[label], after.told[label]})
 	}
 	return out, nil
+}
+
+// checkReplacement refuses a rule that replaces a procedure which the example's commune has never had. Without a
+// commune, the procedures of earlier rules can't be seen.
+func checkReplacement(pack *schema.Pack, records rules.Records, d rules.Draft, e Example) error {
+	old, code := procedureRule.Replaces.Get(d.Values), procedureRule.Code.Get(d.Values)
+	switch {
+	case old == "":
+		return nil
+	case old == code || naturalkey.NationalCode(code) != code:
+		return refuse(procedureRule.Code, "Hãy ghi mã mới, khác mã cũ, theo dạng 1.000656.",
+			"give the new code, which differs from the old one, in the form 1.000656")
+	case e.Commune.Code == "":
+		return nil
+	}
+	list, err := procedures.All()
+	if err != nil {
+		return err
+	}
+	if _, ships := list.Fields()[old]; ships {
+		return nil
+	}
+	words, err := rules.Words(records, pack, d.Kind)
+	defines := func(w rules.Word) bool { return procedureRule.Code.Get(w.Values) == old }
+	if err != nil || slices.ContainsFunc(words, defines) {
+		return err
+	}
+	return refuse(procedureRule.Replaces, "Không có thủ tục mang mã này.", "no procedure has this code")
+}
+
+func refuse(field fields.Text, vi, en string) error {
+	why := node.Text{VI: vi, EN: en}
+	return &node.Error{Code: node.Invalid, Message: why, Fields: []node.FieldError{{Field: field.Name(), Message: why}}}
 }
 
 // usualMoment is nine o'clock on a rule's first day, or on the day before a day off.
@@ -81,6 +121,10 @@ type visit struct {
 }
 
 func play(pack *schema.Pack, records rules.Records, d rules.Draft, e Example) (*visit, error) {
+	pack, err := rules.WithReplacements(records, pack, e.Received.Format(time.DateOnly), false)
+	if err != nil {
+		return nil, err
+	}
 	v := &visit{Example: e, draft: d, told: map[node.Text]node.Text{}, desk: &reception.Desk{
 		Engine: settings{records: records}, Pack: func() *schema.Pack { return pack }, Now: func() time.Time { return e.Received }, Commune: e.Commune.Name,
 	}}

@@ -50,6 +50,9 @@ func TestEveryKindOfRuleHasAnExampleAndTryingSavesNothing(t *testing.T) {
 		"pension_rules":  {"Tuoi": int64(72)},
 		"slip_forms":     {"Phieu": book.Pack.CodeLists["MauPhieu"].Items[0].Code, "NoiDung": "<p>Phiếu thử</p>"},
 		"code_items":     {"DanhSach": "LinhVucPhanAnh", "Ma": "cho-phien", "TenVI": "Chợ phiên"},
+
+		"attestation_fees":     {"ChuKy": int64(1), "GiaoDich": int64(2), "SuaDoi": int64(3), "SuaLoi": int64(4)},
+		"attestation_wordings": {"BanSao": "a", "ChuKy": "b", "GiaoDich": "c"},
 	}
 	for _, kind := range rules.Kinds {
 		result, err := trial.Try(book, draft(kind.Collection, values[kind.Collection]), trial.Example{Commune: commune})
@@ -99,5 +102,20 @@ func TestARuleThatACounterCouldNotWorkWithIsRefused(t *testing.T) {
 	} {
 		_, err := trial.Try(book, d, trial.Example{})
 		testkit.Refused(t, name, err, node.Invalid)
+	}
+}
+
+func TestAReplacementIsComparedWithTheProcedureThatItReplaces(t *testing.T) {
+	_, _, book := newBook(t)
+	try := func(old, code string) (trial.Result, error) {
+		rule := draft(rules.Procedures, map[string]any{"Ma": code, "Ten": "Khai tử", "ThayCho": old})
+		return trial.Try(book, rule, trial.Example{Commune: commune})
+	}
+	result := testkit.Must(try("1.000656", "9.000001"))
+	testkit.Equal(t, "code", change(result, "Received under the code"), "1.000656 -> 9.000001")
+	testkit.Equal(t, "questions", change(result, "Questions at the counter"), "10 -> 10")
+	for _, codes := range [][2]string{{"1.00656", "9.1"}, {"1.000656", "1.000656"}, {"1.000656", "9.000001.000.H14"}} {
+		_, err := try(codes[0], codes[1])
+		testkit.Equal(t, codes[1], node.CodeOf(err), node.Invalid)
 	}
 }

@@ -5,6 +5,7 @@ import (
 	"context"
 	"slices"
 	"strings"
+	"time"
 	"unicode"
 	"unicode/utf8"
 
@@ -134,15 +135,20 @@ type procedureBook struct {
 	shipped *procedures.List
 	own     []procedures.Own
 	copies  reception.CopyFee
+	byPages []string // the procedures that cost what copies do
 }
 
 func (p *Posters) procedureBook() (book procedureBook, err error) {
-	if book.shipped, err = procedures.All(); err != nil {
+	own, err := p.Desk.OwnProcedures()
+	if err != nil {
 		return book, err
 	}
-	if book.own, err = p.Desk.OwnProcedures(); err != nil {
+	pack := p.Desk.Pack()
+	book.shipped, book.own, err = procedures.InForce(pack, p.Desk.Now().In(pack.Zone()).Format(time.DateOnly), own)
+	if err != nil {
 		return book, err
 	}
+	book.byPages = pack.Successors.Procedures.WithSuccessors(reception.CertifiedCopies)
 	book.copies, err = p.Desk.CopyFee()
 	return book, err
 }
@@ -206,7 +212,7 @@ func termLines(term *procedures.Term) []string {
 
 // feeLines follows what the counter charges: a fee that was set replaces the usual one, and free cases stay free.
 func (b procedureBook) feeLines(shipped *procedures.Procedure, own procedures.Own) (lines []string, known bool) {
-	if c := b.copies; shipped.Code == reception.CertifiedCopies && c != (reception.CopyFee{}) {
+	if c := b.copies; slices.Contains(b.byPages, shipped.Code) && c != (reception.CopyFee{}) {
 		lines = []string{
 			"Trang 1 và 2, mỗi trang: " + reception.Money(c.First), "Từ trang 3, mỗi trang: " + reception.Money(c.More),
 		}

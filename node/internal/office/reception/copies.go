@@ -1,10 +1,14 @@
 package reception
 
 import (
+	"cmp"
 	"context"
+	"errors"
 	"strings"
+	"time"
 
 	"github.com/vungxa/vungxa/node/internal/feature/route"
+	"github.com/vungxa/vungxa/node/rules"
 	"github.com/vungxa/vungxa/node/schema"
 )
 
@@ -21,7 +25,8 @@ func (h Handlers) copyRoutes() []route.Route {
 }
 
 type nextInput struct {
-	C string `path:"c" maxLength:"48"`
+	C   string `path:"c" maxLength:"48"`
+	Day string `query:"day" format:"date" doc:"The day of attestation_fees and attestation_wordings. Absent: today."`
 }
 
 type copyFee struct {
@@ -36,6 +41,9 @@ type nextAnswer struct {
 	Fee    copyFee `json:"fee"`
 	Signer string  `json:"signer" doc:"Name and position of who signs for the office; empty: it has set nobody."`
 	Office string  `json:"office" doc:"Its name on paper."`
+
+	Fees     map[string]any `json:"attestation_fees,omitempty" doc:"The values of that setting which are in force."`
+	Wordings map[string]any `json:"attestation_wordings,omitempty" doc:"The values of that setting which are in force."`
 }
 
 func (h Handlers) next(_ context.Context, _ route.Caller, in *nextInput) (nextAnswer, error) {
@@ -47,9 +55,15 @@ func (h Handlers) next(_ context.Context, _ route.Caller, in *nextInput) (nextAn
 	if err != nil {
 		return nextAnswer{}, err
 	}
+	day := cmp.Or(in.Day, h.Desk().Now().In(h.Pack().Zone()).Format(time.DateOnly))
+	fees, feesErr := rules.On(h.Desk().Engine, h.Pack(), "attestation_fees", day)
+	wordings, wordingsErr := rules.On(h.Desk().Engine, h.Pack(), "attestation_wordings", day)
+	if err := errors.Join(feesErr, wordingsErr); err != nil {
+		return nextAnswer{}, err
+	}
 	office, err := h.Desk().Office()
 	signer := strings.Trim(office["signer"]+", "+office["position"], ", ")
-	return nextAnswer{number, copyFee(fee), signer, office["name"]}, err
+	return nextAnswer{number, copyFee(fee), signer, office["name"], fees.Values, wordings.Values}, err
 }
 
 type countOnInput struct {
@@ -63,5 +77,5 @@ func (h Handlers) countOn(ctx context.Context, caller route.Caller, in *countOnI
 	if err := h.Unfiltered.CountOn(in.C, in.Body.Next); err != nil {
 		return nextAnswer{}, err
 	}
-	return h.next(ctx, caller, &nextInput{in.C})
+	return h.next(ctx, caller, &nextInput{C: in.C})
 }

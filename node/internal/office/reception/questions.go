@@ -16,7 +16,6 @@ import (
 	"github.com/vungxa/vungxa/node/internal/office/suggest"
 	"github.com/vungxa/vungxa/node/overview"
 	"github.com/vungxa/vungxa/node/procedures"
-	"github.com/vungxa/vungxa/node/reception"
 	"github.com/vungxa/vungxa/node/registers"
 	"github.com/vungxa/vungxa/node/schema"
 )
@@ -147,7 +146,7 @@ func (r *Reading) refuseAsUnrecorded() {
 // sectors returns the names under which figures count procedures. There the national list decides, so an office's own
 // name for national procedures would count nothing.
 func (h Handlers) sectors() ([]string, error) {
-	list, err := procedures.All()
+	list, err := procedures.Known(h.Pack())
 	if err != nil {
 		return nil, err
 	}
@@ -166,7 +165,7 @@ func (h Handlers) countOf(ctx context.Context, r ask.Reading) (_ *int, err error
 	q := engine.Query{Collection: c.ID, Text: r.Text, Open: r.Open, Overdue: r.Overdue, Limit: 1}
 	for field, value := range r.Equal {
 		asked := engine.Filter{Field: field, Op: engine.Equal, Value: value}
-		q.Filters = append(q.Filters, reception.WithFormerCodes(c, asked))
+		q.Filters = append(q.Filters, h.Desk().WithFormerCodes(c, asked))
 	}
 	if f, dated := c.Field(r.Dated); dated {
 		var from, to any = r.Period.From.String(), r.Period.To.String()

@@ -161,6 +161,9 @@ func (h Handlers) procedure(_ context.Context, _ route.Caller, in *procedureInpu
 	}
 	for _, code := range p.SeenWith {
 		other, err := h.Desk().Procedure(code)
+		if err == nil && other != nil && other.Replaced != nil {
+			other, err = h.Desk().Procedure(other.Replaced.Code)
+		}
 		if err != nil {
 			return procedureAnswer{}, err
 		}

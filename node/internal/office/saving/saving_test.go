@@ -10,6 +10,7 @@ import (
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/auth"
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/base/lineage"
 	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/reception"
 	"github.com/vungxa/vungxa/node/registers"
@@ -210,5 +211,27 @@ func TestACertificationWithoutAnAmountGetsNoFee(t *testing.T) {
 	for _, said := range []values{{}, {"Phi": nil}} {
 		maps.Copy(said, values{"NguoiYeuCau": "Lý Thị Thử", "GiayTo": "Học bạ", "SoBan": int64(2), "SoTrang": int64(1)})
 		testkit.Equal(t, "the fee", testkit.Must(o.create(o.as(clerk), "copies", said)).Values["Phi"], nil)
+	}
+}
+
+func TestInheritedAnswersFollowCorrections(t *testing.T) {
+	o := newOffice(t)
+	pack := *o.desk.Pack()
+	pack.Successors.Procedures = lineage.New([]lineage.Link{{Old: birth, New: "9.1"}, {Old: "1.000656", New: "9.2"}})
+	o.desk.Pack = func() *schema.Pack { return &pack }
+	s := o.as(clerk)
+	s.Office.History = o.History
+	v := testkit.Must(o.dossier(values{"TenMe": "Vàng Thị Thử", "TenTre": "Páo"}))
+	for _, step := range []struct {
+		said values
+		want []any
+	}{
+		{values{"MaTTHC": "9.1"}, []any{"Vàng Thị Thử", "Páo"}},
+		{values{"ChuHoSo": "Vàng Thị Thu"}, []any{"Vàng Thị Thu", "Páo"}},
+		{values{"MaTTHC": "9.2"}, []any{nil, nil}},
+		{values{"MaTTHC": "9.1"}, []any{"Vàng Thị Thu", "Páo"}},
+	} {
+		v = testkit.Must(o.edit(s, v, step.said))
+		testkit.Equal(t, "mother and child", []any{v.Values["TenMe"], v.Values["TenTre"]}, step.want)
 	}
 }

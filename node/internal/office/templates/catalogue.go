@@ -228,8 +228,12 @@ func (c *catalogue) answers(p *page) (items []item) {
 	lines := fields.List(register.Answers.Lines).Get(values)
 	inLines := register.ReadLines(values, lines)
 	asked := map[string]int{} // indexes in items, by the questions' labels
-	for _, q := range register.Questions(values) {
+	asAsked, inherited := c.pack.Successors.AsAsked(register, values)
+	for _, q := range register.Questions(asAsked) {
 		f, _ := register.Field(q.Field)
+		if inherited {
+			q.Formerly = f.Label.VI
+		}
 		from := values
 		if values[f.Name] == nil && values[f.Year] == nil {
 			from = inLines

@@ -13,6 +13,7 @@ import (
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/base/fields"
+	"github.com/vungxa/vungxa/node/internal/base/lineage"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
 	"github.com/vungxa/vungxa/node/internal/feature/visible"
 	"github.com/vungxa/vungxa/node/internal/feature/visible/visibletest"
@@ -292,4 +293,21 @@ type otherFields struct{ visible.Source }
 
 func (otherFields) Get(context.Context, string, crdt.RecordID) (*engine.View, error) {
 	return nil, node.Errorf(node.NotFound, "Không có.", "no such record")
+}
+
+func TestRequestsAndDeathsFollowNewCodesOnceTheRuleArrives(t *testing.T) {
+	m := newOffice(t)
+	id := m.add(resident{Name: "Giàng Thị Mỷ", Born: "1940"})
+	m.Create(dossierCollection, map[string]any{
+		"MaTTHC": "9.2", "ChuHoSo": "Con", "TenNguoiMat": "Giàng Thị Mỷ", "TrangThaiHoSo": "2",
+	})
+	testkit.Equal(t, "dossiers without the rule", len(m.expectWords(Due, "").Dossiers), 0)
+	pack := *m.cfg.Pack()
+	pack.Successors.Procedures = lineage.New([]lineage.Link{
+		{Old: procedureCode, New: "9.1"}, {Old: deathCode, New: "9.2"},
+	})
+	m.cfg.Pack = func() *schema.Pack { return &pack }
+	m.expectWords(Due, "có hồ sơ khai tử")
+	testkit.Equal(t, "the request's code", m.values(dossierCollection, m.prepare(id))["MaTTHC"], any("9.1"))
+	m.expectWords(InHand, "chờ người dân ký")
 }

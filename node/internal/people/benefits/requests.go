@@ -12,6 +12,7 @@ import (
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/base/fields"
+	"github.com/vungxa/vungxa/node/internal/base/lineage"
 	"github.com/vungxa/vungxa/node/internal/base/names"
 	"github.com/vungxa/vungxa/node/internal/people/households"
 	"github.com/vungxa/vungxa/node/reception"
@@ -86,9 +87,9 @@ func noneHidden(request) bool { return false }
 
 func requestOf(pack *schema.Pack, id crdt.RecordID, v map[string]any) (r request, ok bool) {
 	c, _ := pack.Collection(dossierCollection)
-	procedure := dossiers.Procedure.Get(v)
+	procedure := pack.Successors.Procedures.Among(dossiers.Procedure.Get(v), procedureCode, deathCode)
 	_, dropped := c.KPI.Dropped[dossiers.Status.Get(v)]
-	if dropped || procedure != procedureCode && procedure != deathCode {
+	if dropped || procedure == "" {
 		return r, false
 	}
 	name, number, born, year := dossiers.Name, dossiers.Number, dossiers.Born, dossiers.Year
@@ -131,6 +132,7 @@ type requestCache struct {
 	all      []request // those that were finished last come first
 	revision uint64
 	valid    bool
+	lineage  *lineage.Map // by which they were recognized
 
 	onlyPrepared bool // it keeps just the open requests that were prepared for a resident
 }
@@ -138,7 +140,7 @@ type requestCache struct {
 func (rc *requestCache) current(ctx context.Context, e *engine.Engine, pack *schema.Pack) (all []request, err error) {
 	changed, revision, known := e.ChangedSince(dossierCollection, rc.revision)
 	switch {
-	case !rc.valid || !known:
+	case !rc.valid || !known || !rc.lineage.Equal(pack.Successors.Procedures):
 		all, err = rc.search(ctx, e, pack)
 	case len(changed) > 0:
 		all, err = updateRequests(ctx, e, pack, rc.all, changed)
@@ -152,17 +154,18 @@ func (rc *requestCache) current(ctx context.Context, e *engine.Engine, pack *sch
 		all = slices.Clone(slices.DeleteFunc(all, func(r request) bool { return !r.open || r.preparedFor == "" }))
 	}
 	slices.SortFunc(all, func(a, b request) int { return cmp.Or(cmp.Compare(b.finished, a.finished), cmp.Compare(a.ID, b.ID)) })
-	rc.all, rc.revision, rc.valid = all, revision, true
+	rc.all, rc.revision, rc.valid, rc.lineage = all, revision, true, pack.Successors.Procedures
 	return all, nil
 }
 
 func (rc *requestCache) search(ctx context.Context, e *engine.Engine, pack *schema.Pack) (all []request, err error) {
+	codes := pack.Successors.Procedures.WithSuccessors
 	query := engine.Query{Collection: dossierCollection, Limit: engine.MaxPage, Filters: []engine.Filter{
-		{Field: dossiers.Procedure.Name(), Op: search.AnyOf, Value: []string{procedureCode, deathCode}},
+		{Field: dossiers.Procedure.Name(), Op: search.AnyOf, Value: codes(procedureCode, deathCode)},
 	}}
 	if rc.onlyPrepared {
 		query.Filters = []engine.Filter{
-			{Field: dossiers.Procedure.Name(), Op: engine.Equal, Value: procedureCode},
+			{Field: dossiers.Procedure.Name(), Op: search.AnyOf, Value: codes(procedureCode)},
 			{Field: dossiers.Status.Name(), Op: search.AnyOf, Value: openStatuses},
 		}
 	}
@@ -244,7 +247,9 @@ func dossiersOf(requests []request) (all []PensionDossier) {
 // request that she hasn't signed starts no term.
 func (s *Service) newRequest(ctx context.Context, e entitled) (engine.Change, error) {
 	desk := reception.Desk{Engine: s.cfg.Unfiltered, Pack: s.cfg.Pack, Now: s.cfg.Now}
-	procedure, err := desk.Procedure(procedureCode)
+	pack := s.cfg.Pack()
+	code := pack.Successors.Procedures.CurrentOn(s.cfg.Now().In(pack.Zone()).Format(time.DateOnly), procedureCode)
+	procedure, err := desk.Procedure(code)
 	if err != nil {
 		return engine.Change{}, err
 	}
@@ -259,7 +264,7 @@ func (s *Service) newRequest(ctx context.Context, e entitled) (engine.Change, er
 	const inPerson, citizen = "1", "0"
 	d := dossiers
 	values := []fields.Value{
-		d.Procedure.Set(procedureCode), d.ProcedureName.Set(procedure.Name), d.Status.Set(newlyRegistered),
+		d.Procedure.Set(code), d.ProcedureName.Set(procedure.Name), d.Status.Set(newlyRegistered),
 		d.PreparedFor.Set(e.ID.String()), d.Channel.Set(inPerson), d.ApplicantKind.Set(citizen),
 		d.Name.Set(e.Name), d.Number.Set(e.Number), d.Phone.Set(e.Phone), d.Address.Set(address), d.Hamlet.Set(e.Hamlet),
 		d.Beneficiary.Set(e.Name), d.BeneficiaryNumber.Set(e.Number), d.Benefits.Set(strings.Join(benefits, "; ")),

@@ -87,7 +87,7 @@ func (s *Service) Events(ctx context.Context, records *visible.Records, dossier 
 		return all, err
 	}
 	for _, v := range found {
-		event, proposes := eventIn(v), false
+		event, proposes := r.eventIn(v), false
 		d, isDecided := decided[v.ID]
 		if isDecided {
 			err = r.describeDecision(&event, v.ID, d)
@@ -119,8 +119,9 @@ func (r reader) recentDossiers(listDate string, decided decisions, now time.Time
 	if err != nil {
 		return nil, err
 	}
+	codes := r.pack.Successors.Procedures.WithSuccessors(birthProcedure, deathProcedure)
 	q := engine.Query{Collection: dossiers, Limit: engine.MaxPage, Filters: []engine.Filter{
-		{Field: "MaTTHC", Op: search.AnyOf, Value: []string{birthProcedure, deathProcedure}},
+		{Field: "MaTTHC", Op: search.AnyOf, Value: codes},
 		{Field: "NgayKetThucXuLy", Op: engine.From, Value: day.AddDate(0, 0, -listLagDays).UnixMilli()},
 	}}
 	for more := true; more; more = q.Cursor != "" {
@@ -142,12 +143,12 @@ func (r reader) recentDossiers(listDate string, decided decisions, now time.Time
 }
 
 // eventIn returns what a dossier says. Its Kind is empty for any other procedure.
-func eventIn(dossier *engine.View) LifeEvent {
+func (r reader) eventIn(dossier *engine.View) LifeEvent {
 	v := dossier.Values
 	event := LifeEvent{Dossier: dossier.ID.String(), Verdict: Open, Candidates: []ResidentCard{}}
 	event.Code = fields.Text("MaHoSo").Get(v)
 	var whose string // the ending of the fields' names
-	switch fields.Text("MaTTHC").Get(v) {
+	switch r.pack.Successors.Procedures.Among(fields.Text("MaTTHC").Get(v), birthProcedure, deathProcedure) {
 	case birthProcedure:
 		event.Kind, whose = birth, "Tre"
 	case deathProcedure:

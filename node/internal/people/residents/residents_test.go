@@ -10,6 +10,7 @@ import (
 	"github.com/vungxa/vungxa/node/auth"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/base/fields"
+	"github.com/vungxa/vungxa/node/internal/base/lineage"
 	"github.com/vungxa/vungxa/node/internal/base/succession"
 	"github.com/vungxa/vungxa/node/internal/feature/part"
 	"github.com/vungxa/vungxa/node/internal/feature/visible"
@@ -338,4 +339,18 @@ func TestADeathStaysWithItsIdentityNumberWhenAWrongMergeIsUndone(t *testing.T) {
 	found := testkit.Must(o.Find(t.Context(), o.all(), "pao 1952", false))
 	equal(t, "found while they are one", len(found.Residents), 0)
 	equal(t, "the records", []any{o.resident(living).Status, o.resident(o.pao).Status}, []any{"present", "died"})
+}
+
+func TestBirthsAndDeathsUnderNewCodesAreProposedOnceTheRuleArrives(t *testing.T) {
+	o := newOffice(t)
+	o.finished(deathProcedure, values{"TenNguoiMat": pao, "SoDinhDanhNguoiMat": namesakesNumber})
+	o.finished("9.1", values{"TenTre": "Nông Văn Bé", "TenMe": my, "SoDinhDanhMe": mysNumber})
+	died := o.finished("9.2", values{"TenNguoiMat": pao, "SoDinhDanhNguoiMat": paosNumber, "NgayMat": "2026-11-20"})
+	equal(t, "proposals without the rule", len(o.events()), 1)
+	o.pack.Successors.Procedures = lineage.New([]lineage.Link{
+		{Old: birthProcedure, New: "9.1"}, {Old: deathProcedure, New: "9.2"},
+	})
+	equal(t, "proposals with it", len(o.events()), 3)
+	check(t, o.decide(died, Accepted, o.pao))
+	equal(t, "his status", o.resident(o.pao).Status, households.Died)
 }

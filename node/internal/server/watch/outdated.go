@@ -7,7 +7,6 @@ import (
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node/asks"
-	"github.com/vungxa/vungxa/node/internal/base/clockhours"
 	"github.com/vungxa/vungxa/node/internal/base/memo"
 	"github.com/vungxa/vungxa/node/roadmap"
 	"github.com/vungxa/vungxa/node/rules"
@@ -29,11 +28,8 @@ type Outdated struct {
 	counts memo.Cache[outdatedKey, map[crdt.Device]int]
 }
 
-// The values of [fleet.Generation] from which a program understands something.
-const (
-	sinceChecks     = 1 // and every kind of rule
-	sinceClockHours = clockhours.Generation
-)
+// sinceChecks is the value of [fleet.Generation] from which a program answers checks and confirms rules.
+const sinceChecks = 1
 
 // olderMachines holds the machines that run an older program, by commune.
 type olderMachines map[string][]watch.Machine
@@ -107,8 +103,8 @@ func (o *Outdated) countChecks(older olderMachines, counts map[crdt.Device]int) 
 // confirmWithin is far more than an office needs to confirm a rule of a kind that it knows.
 const confirmWithin = time.Hour
 
-// countRules counts the rules that have reached an office, and that none of its machines has confirmed. An older
-// program confirms a term in clock hours without following it, so that counts wherever it was sent.
+// countRules counts the rules that have reached an office, and that none of its machines has confirmed. A rule that
+// needs a newer program counts wherever it was sent, because one machine confirms for its whole office.
 func (o *Outdated) countRules(older olderMachines, now time.Time, counts map[crdt.Device]int) error {
 	all, err := o.Rules()
 	for _, rule := range all {
@@ -116,8 +112,8 @@ func (o *Outdated) countRules(older olderMachines, now time.Time, counts map[crd
 		var unable []crdt.Device
 		switch {
 		case hasEnded:
-		case rule.ClockHours:
-			unable = older.before(sinceClockHours, slices.Concat(rule.Applied, rule.Arrived, rule.Queued)...)
+		case rule.Generation > 0:
+			unable = older.before(rule.Generation, slices.Concat(rule.Applied, rule.Arrived, rule.Queued)...)
 		case now.Sub(time.UnixMilli(rule.AtMS)) >= confirmWithin:
 			unable = older.before(sinceChecks, rule.Arrived...)
 		}

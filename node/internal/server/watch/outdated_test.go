@@ -88,10 +88,10 @@ func TestATermInClockHoursNamesOlderProgramsAtOnceThoughTheyConfirmIt(t *testing
 	o.send(asks.Doctor)
 	here, sentMS := []string{"00001"}, o.Now().UnixMilli()
 	o.rules = []*rules.Rule{
-		{ClockHours: true, AtMS: sentMS, From: "2030-03-01", Applied: here},
-		{ClockHours: true, AtMS: sentMS, From: "2030-03-01", Queued: here},
-		{ClockHours: true, AtMS: sentMS, From: "2030-03-01", Applied: []string{"00002"}},
-		{ClockHours: true, AtMS: sentMS, From: "2030-03-01", Until: "2030-02-28", Applied: here}, // withdrawn
+		{Generation: 2, AtMS: sentMS, From: "2030-03-01", Applied: here},
+		{Generation: 2, AtMS: sentMS, From: "2030-03-01", Queued: here},
+		{Generation: 2, AtMS: sentMS, From: "2030-03-01", Applied: []string{"00002"}},
+		{Generation: 2, AtMS: sentMS, From: "2030-03-01", Until: "2030-02-28", Applied: here}, // withdrawn
 	}
 	testkit.Equal(t, "before its update", o.counts(), "[0 2 0 0]")
 	o.machines[1].Last.Number, o.machines[1].Last.Generation = 2, fleet.Generation

@@ -55,7 +55,9 @@ func goBreaks(archive string, current map[string]*types.Package) ([]string, erro
 			return nil, fmt.Errorf("read today's declarations: %w", err)
 		}
 		for _, change := range apidiff.Changes(was, is).Changes {
-			if !change.Compatible {
+			// That constant is documented to rise with the releases.
+			rises := name == "sync/fleet" && strings.HasPrefix(change.Message, "Generation: value changed")
+			if !change.Compatible && !rises {
 				breaks = append(breaks, name+": "+change.Message)
 			}
 		}
