@@ -149,7 +149,7 @@ func (d *Desk) UnitOf(f *schema.Figure, by, key string) Unit {
 			}
 		}
 	}
-	return Unit{key, cmp.Or(procedureName(by, key), node.Text{VI: key, EN: key})}
+	return Unit{key, cmp.Or(d.procedureName(by, key), node.Text{VI: key, EN: key})}
 }
 
 // Mend returns the fields that an officer has to edit to correct a record that fails a rule.
@@ -171,11 +171,11 @@ func Mend(hit figures.Hit) (fields []string) {
 }
 
 // procedureName returns the name of a dossier's kind, or nothing, in which case its code is shown.
-func procedureName(by, code string) (name node.Text) {
+func (d *Desk) procedureName(by, code string) (name node.Text) {
 	if by != "kind" {
 		return name
 	}
-	if list, err := procedures.All(); err == nil {
+	if list, err := procedures.Known(d.Pack); err == nil {
 		if p, found, err := list.Get(code); found && err == nil {
 			name.VI = cmp.Or(p.Short, p.Name)
 			name.EN = list.English(name.VI)

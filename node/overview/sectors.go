@@ -27,7 +27,7 @@ func (d *Desk) groupSectors(q figures.Query) (figures.Query, error) {
 	if q.By != figures.BySector {
 		return q, nil
 	}
-	list, err := procedures.All()
+	list, err := procedures.Known(d.Pack)
 	if err != nil {
 		return q, err
 	}

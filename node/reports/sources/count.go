@@ -116,7 +116,7 @@ func (p *Plan) Count(records Records, period Period, office string, typed form.V
 }
 
 func (p *Plan) newCounter(records Records, period Period) (*counter, error) {
-	all, err := procedures.All()
+	all, err := procedures.Known(p.pack)
 	p.noChannel = map[crdt.RecordID]bool{}
 	return &counter{
 		Plan: p, records: records, period: period, procedures: all,

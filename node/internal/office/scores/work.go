@@ -189,7 +189,9 @@ func (o *Office) pieceOf(
 	v.Values = facts.RoundAt(c, whole.Values, month.To)
 	p = piece{key: keyOf(c.ID, v.ID), register: c, record: v, kinds: []string{c.ID}, label: c.Label}
 	if c.Clock != nil {
-		p.kinds = []string{c.ID + "/" + fields.Text(c.Clock.Procedure).Get(v.Values), c.ID}
+		for i, code := range o.Pack().Successors.Procedures.Chain(fields.Text(c.Clock.Procedure).Get(v.Values)) {
+			p.kinds = slices.Insert(p.kinds, i, c.ID+"/"+code)
+		}
 	}
 	state, stored := facts.At(c, v.Values, month.To), facts.Stored(c, v.Values)
 	p.Undated, p.Dropped, p.isReopened = stored.Received == nil, stored.Dropped, stored.Reopened != nil
