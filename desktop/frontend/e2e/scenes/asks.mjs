@@ -176,4 +176,48 @@ export const scenes = [
       await page.getByText('cán bộ đã đọc câu trả lời').waitFor()
     },
   ],
+
+  [
+    'the province gives a procedure a new code, and the counter asks the same questions under it',
+    async ({ box, province }) => {
+      const { page } = province
+      await as.toSection(province, 'Quy định')
+      await press(page, 'Thêm quy định')
+      await page.getByRole('menuitem', { name: /^Thủ tục/ }).click()
+      await page.getByLabel('Tìm thủ tục có sẵn').and(page.locator('input')).fill('khai tử')
+      await page.getByRole('option', { name: /1\.000656/ }).click()
+      await press(page, 'Đổi sang mã mới')
+      await page.keyboard.type('9.000656')
+      await field(page, 'Căn cứ').fill('QĐ 13/UBND')
+      await press(page, 'Thử')
+      await page.getByRole('row', { name: 'Tiếp nhận theo mã 1.000656 9.000656' }).waitFor()
+      await press(page, 'Gửi cả tỉnh')
+      await box.page.getByRole('row', { name: 'QĐ 13/UBND' }).waitFor()
+      await as.toSection(box, 'Hôm nay')
+      const saved = box.page.waitForRequest(
+        (sent) => sent.method() === 'POST' && sent.url().endsWith('/dossiers/records'),
+      )
+      await as.receive(box, { what: 'khai tu', name: 'Lý Văn Khai' })
+      const { MaTTHC, NoiDungKhai } = (await saved).postDataJSON().values
+      if (MaTTHC !== '9.000656' || !NoiDungKhai.includes('Ngày mất: để sau'))
+        throw new Error(`${MaTTHC} has asked ${NoiDungKhai}`)
+      await press(page.getByRole('row', { name: 'QĐ 13/UBND' }), 'Ngừng')
+      await press(page, 'Thu hồi')
+    },
+  ],
+
+  [
+    'a rule on the fees of attestations begins with the amounts that ship',
+    async ({ province: { page } }) => {
+      await press(page, 'Thêm quy định')
+      await page.getByRole('menuitem', { name: /^Phí chứng thực chữ ký/ }).click()
+      await page.locator('#field-SuaLoi').fill('35000')
+      await field(page, 'Căn cứ').fill('QĐ 14/UBND')
+      await press(page, 'Thử')
+      await page.getByRole('row', { name: /25\.000 đồng 35\.000 đồng$/ }).waitFor()
+      await press(page, 'Gửi cả tỉnh')
+      await press(page.getByRole('row', { name: 'QĐ 14/UBND' }), 'Ngừng')
+      await press(page, 'Thu hồi')
+    },
+  ],
 ]

@@ -377,6 +377,7 @@ function useAskedFor(asked: string, draft: Draft, set: Props['set'], toPerson: (
     },
     enabled: asked !== '',
     staleTime: Infinity,
+    gcTime: 0, // A rule may replace the procedure before the next reception.
   }).data
   const begun = useRef(false)
   useEffect(() => {

@@ -3,7 +3,14 @@ import type { Collection, Field, Rec, Values } from '../../base/api/types'
 import { readDay } from '../../base/format/time'
 import { findField, fromTyped, toTyped } from '../../base/schema/fields'
 
-export type Question = { id: string; field: Field; label: string; required: boolean; formerly?: string }
+export type Question = {
+  id: string
+  field: Field
+  label: string
+  required: boolean
+  formerly?: string
+  stored?: string
+}
 
 /** Answers as they are typed, by field. */
 export type Said = Record<string, string>
@@ -77,9 +84,9 @@ function linesOf(collection: Collection, values: Values): string[] {
   return Array.isArray(lines) ? lines : []
 }
 
-/** Whether a line belongs to a question, under its present label or an earlier one. */
-function isLineOf({ label, formerly = label }: Question, line: string): boolean {
-  return line.startsWith(`${label}: `) || line.startsWith(`${formerly}: `)
+/** Whether a line belongs to a question, under any of its labels. */
+function isLineOf({ label, formerly = label, stored = label }: Question, line: string): boolean {
+  return [label, formerly, stored].some((name) => line.startsWith(`${name}: `))
 }
 
 /** What a dossier says that no answer holds: text that can't be read as its type, or that belongs to no question. */

@@ -215,8 +215,10 @@ function saidValues(collection: Collection, draft: Draft, nowMs: number): Values
   return {
     ...answerValues(questions, said, nowMs),
     [fields.said]: [
-      ...unreadable(questions, said, nowMs).map(({ label, field }) => `${label}: ${said[field.name] ?? ''}`),
-      ...unanswered(questions, said).map(({ label }) => label + later),
+      ...unreadable(questions, said, nowMs).map(
+        ({ label, stored = label, field }) => `${stored}: ${said[field.name] ?? ''}`,
+      ),
+      ...unanswered(questions, said).map(({ label, stored = label }) => stored + later),
     ],
   }
 }

@@ -60,6 +60,11 @@ export function RuleForm(props: RuleFormProps) {
     form.type('Ma', code)
     form.type('Ten', name)
   }
+  const renumber = () => {
+    form.type('ThayCho', form.draft['Ma'] ?? '')
+    form.type('Ma', '')
+    document.getElementById(inputId('Ma'))?.focus()
+  }
   const title = `${t(form.replaces === '' ? 'rules.new' : 'rules.edit')}: ${kindName(kind.id, t)}`
   return (
     <Page title={title} width="full">
@@ -68,7 +73,18 @@ export function RuleForm(props: RuleFormProps) {
           <DraftNote draft={form.kept} />
           {form.replaces !== '' && <Note tone="plain">{t(kind.one_day ? 'rules.replacesDay' : 'rules.replaces')}</Note>}
           {kind.id === 'own_procedures' && old === null && (
-            <FindProcedure label={t('rules.findProcedure')} hint={t('rules.blankStays')} onPick={fillIn} />
+            <>
+              <FindProcedure label={t('rules.findProcedure')} hint={t('rules.blankStays')} onPick={fillIn} />
+              <div className={css.buttons}>
+                <Button
+                  variant="default"
+                  disabled={!form.draft['Ma'] || Boolean(form.draft['ThayCho'])}
+                  onClick={renumber}
+                >
+                  {t('rules.renumber')}
+                </Button>
+              </div>
+            </>
           )}
           <div className={css.fields}>{form.fields.rule.map(input)}</div>
           <CommunePicker value={form.communes} onChange={form.setCommunes} />

@@ -10,8 +10,8 @@ const communes = [
   { code: '2', name: 'Xã B', needs: [] },
 ]
 
-it('names the machines that confirm a term in clock hours without following it', async () => {
-  const rule: Partial<Rule> = { clock_hours: true, applied: ['1', '2'], arrived: [], queued: [], own: [] }
+it('names the machines that are too old for a rule which their office has confirmed', async () => {
+  const rule: Partial<Rule> = { generation: 3, applied: ['1', '2'], arrived: [], queued: [], own: [] }
   const api = fakeApi({
     joinedCommunes: vi.fn().mockResolvedValue(communes),
     offices: vi.fn().mockResolvedValue({ offices: communes }),

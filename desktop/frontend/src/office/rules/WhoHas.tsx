@@ -16,10 +16,10 @@ import { rulesTexts } from './texts'
 
 const groups = ['outdated', 'queued', 'arrived', 'own', 'applied'] as const
 
-/** The names of the machines that are too old for a rule, by commune. They confirm it all the same. */
+/** The names of the machines that are too old for a rule, by commune. Their office may confirm it all the same. */
 function useOutdated(rule: Rule): Map<string, string[]> {
   const atCentre = useAtCentre()
-  const matters = useRights().may('manage') && rule.clock_hours === true && !atCentre
+  const matters = useRights().may('manage') && rule.generation !== undefined && !atCentre
   const offices = useOffices(matters).data?.offices ?? []
   const sentTo = new Set(matters ? [...rule.applied, ...rule.arrived, ...rule.queued] : [])
   const outdated = new Map<string, string[]>()

@@ -16,6 +16,8 @@ const named = [
   'office_hours',
   'terms',
   'copy_fees',
+  'attestation_fees',
+  'attestation_wordings',
   'pension_rules',
   'slip_forms',
   'code_items',

@@ -51,6 +51,7 @@ export const rulesTexts = defineTexts({
     everyone: 'cả tỉnh',
     some: 'các xã được chọn',
     later: 'Xã tham gia sau sẽ nhận ở lần đồng bộ đầu tiên.',
+    renumber: 'Đổi sang mã mới',
     findProcedure: 'Tìm thủ tục có sẵn',
     blankStays: 'Ô nào để trống thì giữ như hiện nay',
     example: 'Thử trên một ví dụ',
@@ -70,7 +71,7 @@ export const rulesTexts = defineTexts({
     noChange: 'Ví dụ này không thay đổi: có thể ngoài thời gian áp dụng, hoặc đã có quy định riêng hay mới hơn.',
     standing: { holds: 'đang áp dụng', coming: 'sắp áp dụng', over: 'hết hiệu lực', withdrawn: 'đã thu hồi' },
     group: {
-      outdated: 'Có máy chạy chương trình cũ, vẫn tính theo thời hạn trước đó',
+      outdated: 'Có máy chạy chương trình cũ, có thể chưa theo quy định này',
       queued: 'Chờ kết nối',
       arrived: 'Đã nhận, chưa xác nhận áp dụng: có thể cần cập nhật chương trình',
       own: 'Đang áp dụng quy định riêng có hiệu lực sau',

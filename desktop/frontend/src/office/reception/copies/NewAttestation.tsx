@@ -1,5 +1,7 @@
 // The entry that is being made in the book of signatures or of transactions. The pack says what it asks for.
+import { useQuery } from '@tanstack/react-query'
 import { useState } from 'react'
+import { useApi } from '../../../base/api/queries'
 import type { CollectionProps, Rec, Values } from '../../../base/api/types'
 import { useSession } from '../../../base/ui/session'
 import { inputId } from '../../../feature/fields/FieldInput'
@@ -11,7 +13,7 @@ import { Form } from '../../../base/ui/Form'
 import { Card, Loaded } from '../../../base/ui/Page'
 import css from './copies.module.css'
 import type { CopiesFields } from './count'
-import { useDated } from './dated'
+import { copiesCalls } from './calls'
 import { books } from './wording'
 import { WordingDialog } from './WordingDialog'
 
@@ -22,7 +24,12 @@ const kindField = 'Loai'
 
 export function NewAttestation({ onSaved, ...props }: Props) {
   const { schema, collection, fields, today } = props
-  const fees = useDated(schema, 'attestation_fees', today)
+  const api = useApi(copiesCalls)
+  const fees = useQuery({
+    queryKey: ['records', collection.id, 'next', today],
+    queryFn: () => api.nextCopy(collection.id, today),
+    select: (next) => (next.attestation_fees ?? {}) as Values,
+  })
   const [last, setLast] = useState<Rec | null>(null)
   const [printing, setPrinting] = useState(false)
   const saved = (record: Rec) => {

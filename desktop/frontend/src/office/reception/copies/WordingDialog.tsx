@@ -3,7 +3,7 @@ import { Button, Textarea } from '@mantine/core'
 import { useQuery } from '@tanstack/react-query'
 import { useState } from 'react'
 import { useApi } from '../../../base/api/queries'
-import type { CollectionProps, Rec } from '../../../base/api/types'
+import type { CollectionProps, Rec, Values } from '../../../base/api/types'
 import { useKeptDraft } from '../../../base/drafts/useKeptDraft'
 import { useWords } from '../../../base/i18n'
 import { FormDialog } from '../../../base/ui/Form'
@@ -11,7 +11,6 @@ import { Note } from '../../../base/ui/Note'
 import { OnPaper } from '../../../base/ui/Paper'
 import { paths } from '../../../base/ui/router'
 import { shortNumber } from './count'
-import { useDated } from './dated'
 import css from './register.module.css'
 import { books, dayOf, fillWording } from './wording'
 import { copiesCalls } from './calls'
@@ -34,17 +33,21 @@ export function WordingButton(props: Props) {
   )
 }
 
-export function WordingDialog({ schema, collection, record, close }: Props & { close: () => void }) {
+export function WordingDialog({ collection, record, close }: Props & { close: () => void }) {
   const { t, language } = useWords(copiesTexts)
   const api = useApi(copiesCalls)
-  const wordings = useDated(schema, 'attestation_wordings', dayOf(collection, record))
-  const office = useQuery({ queryKey: ['records', collection.id, 'next'], queryFn: () => api.nextCopy(collection.id) })
+  const day = dayOf(collection, record)
+  const office = useQuery({
+    queryKey: ['records', collection.id, 'next', day],
+    queryFn: () => api.nextCopy(collection.id, day),
+  })
+  const wordings = office.data?.attestation_wordings as Values | undefined
   const title = t('copies.wording.title', { number: shortNumber(record.values[collection.code ?? ''], language) })
   const [{ typed }, setTyping, draft] = useKeptDraft<{ typed: string | null }>(
     { typed: null },
     { name: `wording.${record.id}`, register: collection.id, title, address: paths.record(collection.id, record.id) },
   )
-  const wording = wordings.data?.[books[collection.id]?.setting ?? '']
+  const wording = wordings?.[books[collection.id]?.setting ?? '']
   const filled = typeof wording === 'string' && office.data ? fillWording(wording, collection, record, office.data) : ''
   const text = typed ?? filled
   return (
@@ -57,7 +60,7 @@ export function WordingDialog({ schema, collection, record, close }: Props & { c
         draft.saved()
       }}
       draft={draft}
-      error={wordings.error ?? office.error}
+      error={office.error}
       submitLabel={t('copies.wording.submit')}
       submitProps={{ 'data-autofocus': true }}
       cancelLabel={t('copies.wording.close')}
@@ -71,9 +74,9 @@ export function WordingDialog({ schema, collection, record, close }: Props & { c
         value={text}
         onChange={(event) => setTyping({ typed: event.currentTarget.value })}
       />
-      {wordings.data !== undefined && (
+      {wordings !== undefined && (
         <Note tone="plain" title={t('copies.wording.basis')}>
-          {String(wordings.data.CanCu ?? '')}
+          {String(wordings.CanCu ?? '')}
         </Note>
       )}
       <OnPaper>

@@ -42,11 +42,7 @@ const transactions: Collection = {
 }
 const schema = {
   ...boats,
-  collections: [
-    transactions,
-    { ...base, id: 'attestation_fees', defaults: [{ GiaoDich: 50_000, SuaDoi: 30_000 }] },
-    { ...base, id: 'attestation_wordings', defaults: [{ GiaoDich: 'Lời cũ' }] },
-  ],
+  collections: [transactions],
   code_lists: {
     Loai: {
       label: both('Loại'),
@@ -90,13 +86,15 @@ it('fills a wording in by the office’s day, and leaves dots for what is unknow
 
 it('charges a transaction by its kind, and then offers the wording that applied on its day', async () => {
   const create = vi.fn((_: string, values: Values) => Promise.resolve(entry(values)))
-  const own = boat({}, { values: { TuNgay: '2026-04-01', GiaoDich: 'Số {So}: {Ai}', CanCu: 'Văn bản mẫu' } })
-  const search = vi.fn<FakeApi['search']>((collection) => {
-    const items = collection === 'attestation_wordings' ? [own] : []
-    return Promise.resolve({ items, total: items.length, next: null, as_of_ms: nodeState.now_ms })
-  })
-  const nextCopy = () =>
-    Promise.resolve({ number: '7-1/2026', fee: { first: 0, more: 0, most: 0, basis: '' }, ...office })
+  const search = () => Promise.resolve({ items: [], total: 0, next: null, as_of_ms: nodeState.now_ms })
+  const nextCopy: FakeApi['nextCopy'] = (_, day) =>
+    Promise.resolve({
+      number: '7-1/2026',
+      fee: { first: 0, more: 0, most: 0, basis: '' },
+      ...office,
+      attestation_fees: { GiaoDich: 50_000, SuaDoi: 30_000 },
+      attestation_wordings: { GiaoDich: day === '2026-04-21' ? 'Số {So}: {Ai}' : 'Lời khác', CanCu: 'Văn bản mẫu' },
+    })
   const session = { secret: 's', officer: { id: 'o1', name: 'Lò Thị Hòa' }, passwordSet: true, byCode: false }
   await draw(
     <SessionProvider value={{ session, signOut: () => undefined, lock: () => undefined, askPassword: () => undefined }}>
@@ -114,9 +112,6 @@ it('charges a transaction by its kind, and then offers the wording that applied 
   const dialog = within(await screen.findByRole('dialog'))
   await waitFor(() => expect(dialog.getByRole<HTMLTextAreaElement>('textbox').value).toBe('Số 7: Lục Thị Sen'))
   expect(dialog.getByText('Văn bản mẫu')).toBeDefined()
-  expect(search.mock.calls.find(([collection]) => collection === 'attestation_wordings')?.[1].filters).toEqual([
-    { field: 'TuNgay', op: 'to', value: '2026-04-21' },
-  ])
 })
 
 it('keeps an adjusted wording until it is printed', async () => {
