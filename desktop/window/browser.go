@@ -46,7 +46,7 @@ func inBrowser(n child.Node, duties *mainmachine.Duties) error {
 	if runtime.GOOS == "windows" { // Elsewhere, this runs in a terminal.
 		go duties.Run(ctx)
 	}
-	go keeper.Keep(ctx)
+	go keep(ctx, keeper, n.English)
 	select {
 	case <-ctx.Done():
 		return nil

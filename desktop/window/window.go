@@ -31,7 +31,7 @@ var icon []byte
 // inWindow shows the node's page in a window until the program quits. If the program runs already, Wails passes the
 // arguments to that one and exits. With onlyQuit, nothing is left to do otherwise.
 func inWindow(n child.Node, duties *mainmachine.Duties, onlyQuit bool) error {
-	// The system sends SIGTERM when its user signs out. That must end the program, and not just hide it.
+	// Linux sends SIGTERM when its user signs out. That must end the program, and not just hide it.
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
 	defer stop()
 	s := &Shell{duties: duties, ending: ctx.Done(), end: stop}
@@ -44,7 +44,7 @@ func inWindow(n child.Node, duties *mainmachine.Duties, onlyQuit bool) error {
 				stop()
 				return
 			}
-			go s.node.Keep(ctx)
+			go keep(ctx, s.node, n.English)
 			go duties.Run(ctx)
 		})
 		s.loaded(window)

@@ -13,8 +13,9 @@ import (
 
 const startPage = "http://wails.localhost/"
 
-// oldestWebView is the oldest WebView2 that the page works in. With an older one, the browser shows the page.
-const oldestWebView = "111.0.0.0"
+// oldestWebView is the oldest WebView2 that the window uses, because Wails is reported to crash with earlier ones.
+// With those, the browser shows the page.
+const oldestWebView = "118.0.0.0"
 
 // canShow tells whether Windows has the WebView2 that shows a page in a window. Wails
 // would offer to download it.

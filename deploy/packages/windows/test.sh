@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Goes through the life of the Windows program as far as Wine carries it: installs it, starts it
-# without WebView2, founds an office, starts it twice, opens the firewall, removes it, and finds the
-# data still there. It needs root, for a network of its own.
+# without WebView2, founds an office, starts it twice, shuts down, opens the firewall, removes it, and
+# finds the data still there. It needs root, for a network of its own.
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 . deploy/packages/windows/wine.sh
@@ -11,6 +11,8 @@ if [ $# = 0 ]; then
   dir=$(mktemp -d)
   trap 'rm -rf "$dir"' EXIT
   OUT=$dir/built deploy/packages/make.sh windows
+  GOOS=windows GOARCH=amd64 deploy/workshop/go.sh test -tags desktop,production -c -o "$dir/" \
+    ./desktop/window ./desktop/window/internal/shutdown
   unshare --net deploy/packages/windows/test.sh "$dir"
   exit
 fi
@@ -42,6 +44,10 @@ opened() { [ "$(wc -l <"$dir/opened")" = "$1" ]; }
 answers() { curl -fsS "$(tail -n 1 "$dir/opened" | sed 's/#.*//')" | grep -q '<script'; }
 close_box() { wmctrl -c 'Vùng Xa' 2>/dev/null; }
 
+timeout 120 wine "$dir/window.test.exe" -test.run TestARefusedFocus
+timeout 120 wine "$dir/shutdown.test.exe" -test.run TestOnlyAShutdown
+echo "ok: neither a refused focus nor a cancelled shutdown ends the program"
+
 timeout 120 wine "$dir"/built/*-setup.exe /S
 until_true test -e "$program/uninstall.exe"
 echo "ok: installed"
@@ -68,6 +74,15 @@ wait $first
 echo "ok: it starts on its data, and a second start opens the page once more"
 
 office=$local_data/VungXa/office
+timeout 120 wine "$program/VungXa.exe" &
+first=$!
+until_true opened 4
+until_true test -e "$office/control.json"
+timeout 60 wine wineboot --end-session --force --kill --shutdown
+wait $first
+[ ! -e "$office/control.json" ] # A node that is killed leaves it behind.
+echo "ok: a shutdown waits until the node has closed"
+
 vungxa() { timeout 300 wine "$program/vungxa-node.exe" --lang en "$@"; }
 # says WORDS COMMAND...: the command prints these words, whether it succeeds or not.
 says() {

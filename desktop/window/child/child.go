@@ -45,8 +45,8 @@ type Office struct {
 	Unsent      bool `json:"unsent"` // some saves have reached no other machine
 }
 
-// Run runs the node until ctx ends, when it leaves the node to close by itself, or until
-// the node ends before, which is an error that says why.
+// Run runs the node until ctx ends, and then waits until it has closed. The node also closes if the program quits
+// meanwhile. If the node ends before ctx does, the error says why.
 func (n Node) Run(ctx context.Context, told func(Told), answers <-chan string) error {
 	if err := os.MkdirAll(n.Home, 0o700); err != nil {
 		return fmt.Errorf("make the folder for the office: %w", err)
@@ -79,6 +79,7 @@ func (n Node) Run(ctx context.Context, told func(Told), answers <-chan string) e
 		select {
 		case <-ctx.Done():
 			_ = in.Close() // or it has ended already
+			<-ended        // Its log has any error.
 			return nil
 		case answer := <-answers:
 			if _, err := io.WriteString(in, answer+"\n"); err != nil {

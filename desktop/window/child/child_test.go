@@ -42,6 +42,7 @@ func play() int {
 		return 1
 	}
 	_ = call.Close()
+	fmt.Fprint(os.Stderr, "closed")
 	return 0
 }
 
@@ -66,6 +67,9 @@ func TestTheNodeEndsByItselfWhenTheWindowCloses(t *testing.T) {
 	}, answers)
 	if err != nil || !slices.Equal(pages, []string{"http://127.0.0.1:8700/"}) {
 		t.Fatalf("the pages of its own machine: %v, %v", pages, err)
+	}
+	if log, err := os.ReadFile(filepath.Join(n.Home, "log")); !strings.HasPrefix(string(log), "closed") {
+		t.Errorf("Run has returned before the node closed: %q, %v", log, err)
 	}
 	if _, err := closing.Accept(); err != nil { // the test's own limit ends a wait in vain
 		t.Fatal(err)
@@ -181,5 +185,29 @@ func TestWhatDoesNotHelpIsGivenUpAndTold(t *testing.T) {
 	k.Keep(ctx)
 	if lives != tries {
 		t.Errorf("%d lives", lives)
+	}
+}
+
+func TestANodeIsRestartedOnlyIfTheShutdownIsCancelled(t *testing.T) {
+	for cancelled, want := range map[bool]int{false: 1, true: 2} {
+		ctx, stop := context.WithCancel(t.Context())
+		k := NewKeeper(Node{}, time.Now, func(State) {})
+		lives, waits := 0, 0
+		k.Paused = func() bool { return lives == 1 && waits < 10 }
+		k.Wait = func(context.Context, time.Duration) {
+			if waits++; waits == 10 && !cancelled {
+				stop()
+			}
+		}
+		k.Run = func(context.Context, func(Told), <-chan string) error {
+			if lives++; lives == 2 {
+				stop()
+			}
+			return errors.New("ended by the system")
+		}
+		k.Keep(ctx)
+		if lives != want || waits != 10 {
+			t.Errorf("cancelled %t: %d lives after %d waits", cancelled, lives, waits)
+		}
 	}
 }

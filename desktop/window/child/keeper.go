@@ -29,6 +29,8 @@ type Keeper struct {
 	Show func(State)
 	Wait func(ctx context.Context, d time.Duration)
 	Now  func() time.Time
+	// Paused, unless it is nil, reports that the system is shutting down. A node that started then would be killed.
+	Paused func() bool
 
 	answers chan string
 	again   chan struct{}
@@ -79,11 +81,17 @@ const (
 	pause = time.Second
 )
 
-// Keep keeps the node running until ctx ends.
+// Keep keeps the node running until ctx ends, and returns when the node has closed.
 func (k *Keeper) Keep(ctx context.Context) {
 	said := ""
 	for tried := 1; ; tried++ {
 		k.Show(State{Office: k.office})
+		for ctx.Err() == nil && k.Paused != nil && k.Paused() {
+			k.Wait(ctx, pause)
+		}
+		if ctx.Err() != nil {
+			return
+		}
 		began := k.Now()
 		asked, err := k.live(ctx, said)
 		if ctx.Err() != nil {
