@@ -13,6 +13,7 @@ import (
 	"github.com/vungxa/vungxa/node/health"
 	"github.com/vungxa/vungxa/node/internal/base/loop"
 	"github.com/vungxa/vungxa/node/internal/feature/part"
+	"github.com/vungxa/vungxa/node/internal/feature/route"
 	"github.com/vungxa/vungxa/node/internal/machine/auditlog"
 	"github.com/vungxa/vungxa/node/internal/machine/backups"
 	"github.com/vungxa/vungxa/node/internal/machine/heartbeat"
@@ -55,6 +56,10 @@ func (d *Daemon) openHealth() (err error) {
 		return err
 	}
 	d.onClose(d.health.Flush)
+	var ready func(context.Context) (bool, error)
+	if d.kind() == route.Office && !d.isUplink {
+		ready = func(ctx context.Context) (bool, error) { return d.protector.Ready(ctx) }
+	}
 	d.heartbeats = heartbeat.New(heartbeat.Config{
 		Env: d.env(), Device: d.self.Claims.Device, Version: d.opts.Program, Dir: d.dir, Store: d.store,
 		Keeper: d.health, LastBackup: d.backups().LastTime, Peers: d.peerStates,
@@ -65,6 +70,7 @@ func (d *Daemon) openHealth() (err error) {
 		MainLocked:   func() bool { return d.routing.caller.ReportsLocked() },
 		Protected:    d.self.Config.Protected,
 		Troubles:     d.troubles,
+		Ready:        ready,
 	})
 	d.attendance = d.newAttendance()
 	d.watch = d.newWatch()

@@ -44,6 +44,7 @@ func (d *Daemon) newProtection() *protection.Service {
 		Auth:          d.accounts,
 		Administrator: d.administrator, Convert: d.convertRunning, ConvertError: d.opts.convertError,
 		Checks: d.checklist(), Office: d.officeSheet, Collided: d.signIn.Collided,
+		Shown: func(ready bool) { d.heartbeats.NoteReady(ready) },
 	}
 	if d.desk != nil && !d.isCentre() {
 		cfg.Province = &protection.Province{

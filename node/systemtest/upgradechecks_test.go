@@ -206,12 +206,14 @@ func (h officeHealth) hasLostOneFile() bool {
 	return slices.Contains(h.Office.Needs, officeNeed{"files", 1})
 }
 
-// heartbeats expects the province to know which release each office machine runs.
+// heartbeats expects the province to know which release each office machine runs. Their checklists for real
+// data are open, which a province of the last release must not take for an unknown trouble.
 func (u *upgrade) heartbeats() (all []expectation) {
 	for _, m := range u.offices() {
 		want := machineHealth{testkit.Must(daemon.ReadDevice(m.dir)).String(), versionOfProgram(m.program)}
 		check := answerCheck("province/offices/"+m.commune, func(h officeHealth) bool {
-			return slices.Contains(h.Machines, want)
+			isUnknown := func(need officeNeed) bool { return need.Kind == "unknown" }
+			return slices.Contains(h.Machines, want) && !slices.ContainsFunc(h.Office.Needs, isUnknown)
 		})
 		all = append(all, expectation{"the version of " + m.name, isMember, check})
 	}

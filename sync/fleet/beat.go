@@ -40,7 +40,15 @@ type Beat struct {
 
 	// Codes has a bit for each trouble that the machine has found in itself. FORMAT.md says where they are declared.
 	Codes uint64 `json:",omitempty"`
+	// Readiness is [Ready] or [Unready]. It isn't among the Codes, because an older province raises an alarm for those.
+	Readiness uint64 `json:",omitempty"`
 }
+
+// The states of a machine's checklist for real data. Any other value means that it is unknown.
+const (
+	Ready   = 1
+	Unready = 2
+)
 
 // Generation is what this program reports in its heartbeats. Raise it with each new kind of request or rule, so that a
 // province can name the machines that won't understand it. Programs that report 0 answer no requests for checks,
@@ -94,7 +102,7 @@ func (b *Beat) fields() []any {
 		&b.AtMin, &b.UpMin, &b.Starts, &b.Cuts, &b.OffMin, &b.Bye, &b.Unsent, &b.OldestMin, &b.Full, &b.FreeMiB, &b.BackupDay,
 		&b.Keys, &b.Conflicts, &b.Refused, &b.Saves, &b.Version, &b.Single, &b.LostFiles, &b.TimeHeld,
 		&b.MainLocked,
-		&b.Damaged, &b.DailyBackup, &b.Generation, &b.FilesWait, &b.Codes,
+		&b.Damaged, &b.DailyBackup, &b.Generation, &b.FilesWait, &b.Codes, &b.Readiness,
 	}
 }
 

@@ -15,3 +15,12 @@ func TestCodesKeepTheirBeginningAndSurviveAnOlderMember(t *testing.T) {
 		equal(t, "their beginnings", got.CodesSinceMS, want)
 	}
 }
+
+func TestReadinessSurvivesAnOlderMember(t *testing.T) {
+	m, _ := Machine{}.Take(&Run{From: 1, Beats: []Beat{{Readiness: Unready}}}, at(1, 9), true)
+	older := m
+	older.Last.Readiness = 0
+	for _, got := range []Machine{Merge(m, older, nil), Merge(older, m, nil)} {
+		equal(t, "the readiness", got.Last.Readiness, uint64(Unready))
+	}
+}

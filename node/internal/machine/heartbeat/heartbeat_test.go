@@ -106,3 +106,32 @@ func TestOnlyAChangeOfTroublesSendsAHeartbeat(t *testing.T) {
 	}
 	testkit.Equal(t, "the heartbeats' codes", sent, "[2 0]")
 }
+
+func TestHeartbeatsCarryReadinessApartFromTroubles(t *testing.T) {
+	self := testkit.NewAuthority(t).Certify("Box", identity.RoleBox, "c/03646")
+	e := testkit.EngineOf(t, self)
+	keeper := testkit.Must(health.Open(health.Config{
+		Own: self.Claims.Device, Store: e.Store, Claims: self.Directory.ByDevice, Now: testkit.Now, Log: testkit.Log,
+	}))
+	var ready bool
+	var unreadable error
+	var sent [][2]uint64
+	sender := heartbeat.New(heartbeat.Config{
+		Env: part.Env{Unfiltered: e.Engine, Now: testkit.Now, Log: testkit.Log},
+		Dir: t.TempDir(), Store: e.Store, Keeper: keeper,
+		LastBackup: func() (time.Time, bool) { return time.Time{}, false },
+		Peers:      func() []replica.State { return nil },
+		Ready:      func(context.Context) (bool, error) { return ready, unreadable },
+		Announce:   func() { sent = append(sent, [2]uint64{keeper.Last().Readiness, keeper.Last().Codes}) },
+	})
+	send := sender.OfficePart().Loops[0]
+	for _, ready = range []bool{false, false, true, true} {
+		if sender.NoteReady(ready); len(send.Wake) > 0 {
+			<-send.Wake
+			testkit.Check(t, send.Run(t.Context()))
+		}
+	}
+	unreadable = errors.New("the key file is damaged")
+	testkit.Check(t, send.Run(t.Context()))
+	testkit.Equal(t, "readiness and codes", sent, "[[2 0] [1 0] [0 0]]")
+}

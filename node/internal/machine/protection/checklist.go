@@ -32,7 +32,25 @@ type Checklist struct {
 
 const settingsPage = "keys"
 
-func (s *Service) checklist(ctx context.Context, _ route.Caller, _ *struct{}) (list Checklist, err error) {
+func (c Checklist) done() bool {
+	return !slices.ContainsFunc(c.Items, func(item ChecklistItem) bool { return !item.Done })
+}
+
+// Ready reports whether every item of the checklist is done.
+func (s *Service) Ready(ctx context.Context) (bool, error) {
+	list, err := s.runChecks(ctx)
+	return err == nil && list.done(), err
+}
+
+func (s *Service) checklist(ctx context.Context, _ route.Caller, _ *struct{}) (Checklist, error) {
+	list, err := s.runChecks(ctx)
+	if err == nil && s.cfg.Shown != nil {
+		s.cfg.Shown(list.done())
+	}
+	return list, err
+}
+
+func (s *Service) runChecks(ctx context.Context) (list Checklist, err error) {
 	for _, check := range slices.Concat([]Check{s.checkKeys}, s.cfg.Checks) {
 		items, err := check(ctx)
 		if err != nil {

@@ -40,6 +40,8 @@ type Config struct {
 	Convert func(context.Context, Conversion) error
 	// ConvertError is why that has failed, if the node has just opened again.
 	ConvertError error
+	// Shown, unless nil, is told whether the checklist was done each time that the page reads it.
+	Shown func(ready bool)
 	// Checks are other features' items of the checklist, in the order in which they are shown.
 	Checks []Check
 	// Office is what the machine knows of its office's sheet.
