@@ -153,6 +153,7 @@ var localKinds = map[string]LocalKind{
 	"notice-read": {true, Dropped, NoValues}, // without the marks, the notices are only shown again
 	"noted":       {true, Kept, NoValues},
 	"backup":      {true, Kept, NoValues},
+	"mirror":      {true, Kept, NoValues},
 	"token":       {false, Dropped, NoValues}, // an older copy might be from before it was revoked
 	"release":     {false, Kept, NoValues},    // backups have none of its files
 	"journal":     {true, Dropped, NoValues},
