@@ -7,6 +7,7 @@ import (
 	"maps"
 	"slices"
 	"strings"
+	"time"
 
 	"github.com/vungxa/vungxa/node/internal/base/fields"
 	"github.com/vungxa/vungxa/node/internal/base/holidays"
@@ -15,6 +16,7 @@ import (
 	"github.com/vungxa/vungxa/node/internal/feature/route"
 	"github.com/vungxa/vungxa/node/internal/office/workspace"
 	"github.com/vungxa/vungxa/node/rules"
+	"github.com/vungxa/vungxa/node/schema"
 )
 
 func (h Handlers) calendarRoutes() []route.Route {
@@ -43,6 +45,25 @@ type calendarAnswer struct {
 	Known bool                       `json:"known" doc:"The year is announced or confirmed. Otherwise the country's days are proposed."`
 	Days  jsontype.List[calendarDay] `json:"days"`
 	Weeks jsontype.List[OfficeWeek]  `json:"weeks" doc:"The hours that apply today, then those that begin later. Empty at a province."`
+
+	ToConfirm int `json:"to_confirm,omitempty" doc:"The year whose days off the province should confirm now."`
+}
+
+func isKnown(pack *schema.Pack, days []rules.Word, year int) bool {
+	return holidays.Announced(pack, year) ||
+		slices.ContainsFunc(days, func(w rules.Word) bool { return w.WholeYear && holidays.YearOf(w.From) == year })
+}
+
+// YearToConfirm returns the year whose days off should be confirmed now, or 0. days are the settings of office_days.
+// The government announces the next year's in the autumn.
+func YearToConfirm(pack *schema.Pack, days []rules.Word, now time.Time) int {
+	switch year, month, _ := now.In(pack.Zone()).Date(); {
+	case !isKnown(pack, days, year):
+		return year
+	case month >= time.October && !isKnown(pack, days, year+1):
+		return year + 1
+	}
+	return 0
 }
 
 func (h Handlers) calendar(_ context.Context, _ route.Caller, in *calendarInput) (calendarAnswer, error) {
@@ -51,9 +72,9 @@ func (h Handlers) calendar(_ context.Context, _ route.Caller, in *calendarInput)
 	days := map[string]calendarDay{}
 	elsewhere := h.IsProvince() // which holds those of its communes
 	words, err := rules.Words(h.Records, h.Pack(), "office_days")
+	out.ToConfirm = YearToConfirm(h.Pack(), words, h.Now())
 	words = slices.DeleteFunc(words, func(w rules.Word) bool { return !within(w.From) || elsewhere && !w.WholeYear })
-	out.Known = holidays.Announced(h.Pack(), out.Year) ||
-		slices.ContainsFunc(words, func(w rules.Word) bool { return w.WholeYear })
+	out.Known = isKnown(h.Pack(), words, out.Year)
 	national := h.Pack().Days
 	if !out.Known {
 		national = holidays.Propose(h.Pack(), out.Year)

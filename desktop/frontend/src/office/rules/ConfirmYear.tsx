@@ -9,7 +9,7 @@ import { readDay, showDate } from '../../base/format/time'
 import { useKeptDraft } from '../../base/drafts/useKeptDraft'
 import { dotted } from '../../base/format/text'
 import { useWords } from '../../base/i18n'
-import { useOfficeDay, useThisYear } from '../../base/api/settings'
+import { useThisYear } from '../../base/api/settings'
 import { DateField } from '../../base/ui/DateField'
 import { Form } from '../../base/ui/Form'
 import { Icon } from '../../base/ui/icons'
@@ -21,18 +21,12 @@ import { rulesCalls } from './calls'
 import { asksTexts } from '../asks/texts'
 import { rulesTexts } from './texts'
 
-/** The government announces the next year's days off in the autumn. */
-const remindFromMonth = 10
-
 const isOpen = ({ known, days }: Calendar) => !known || days.some(({ from }) => from === 'province')
 
 /** Reminds an administrator of a year whose slips are, or soon will be, provisional. */
 export function YearReminder({ begin }: { begin: (year: number) => void }) {
   const { t } = useWords(rulesTexts)
-  const thisYear = useThisYear()
-  const autumn = Number(useOfficeDay().slice(5, 7)) >= remindFromMonth
-  const calendars = [useCalendar(thisYear).data, useCalendar(autumn ? thisYear + 1 : 0).data]
-  const year = calendars.find((calendar) => calendar?.known === false)?.year
+  const year = useCalendar(useThisYear()).data?.to_confirm
   if (year === undefined) return null
   return (
     <Note tone="wait">

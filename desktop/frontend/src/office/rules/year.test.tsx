@@ -19,7 +19,7 @@ const calendars =
       confidence: '?',
       from: 'country',
     }))
-    return Promise.resolve({ year, known: year <= lastKnown, days, weeks: [] })
+    return Promise.resolve({ year, known: year <= lastKnown, to_confirm: lastKnown + 1, days, weeks: [] })
   }
 
 it('confirms the first open year with the corrected days, once each is in that year and has a basis', async () => {
@@ -66,7 +66,7 @@ it('keeps the corrected days and their basis until the year is confirmed', async
   })
 })
 
-it('reminds in the autumn of a next year that is only proposed', async () => {
+it('reminds of the year that the node wants confirmed', async () => {
   const begin = vi.fn()
   await draw(<YearReminder begin={begin} />, { api: fakeApi({ calendar: calendars(2026) }) })
   await userEvent.click(await screen.findByRole('button', { name: 'Xem và xác nhận' }))
