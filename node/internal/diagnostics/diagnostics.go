@@ -132,6 +132,8 @@ type Live struct {
 	FilesWait func() bool
 	// Others returns the troubles that other parts have found. It may be nil.
 	Others func() ([]trouble.Code, error)
+	// Outages returns what is wrong with the database and the object store. It may be nil.
+	Outages func() ([]trouble.Outage, error)
 	// ReadSelf and ReadKeyFile read again what the node has read at its start. They may be nil.
 	ReadSelf    func() (*home.Self, error)
 	ReadKeyFile func() (keyring.Protection, error)

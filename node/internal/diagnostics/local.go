@@ -351,8 +351,9 @@ func (s *Service) checkLoops() (checks []HealthCheck) {
 		return nil
 	}
 	loops := s.cfg.Live.Loops()
+	checks, explained := s.checkOutages()
 	for _, l := range loops {
-		if l.Failures == 0 {
+		if l.Failures == 0 || slices.Contains(explained, l.Name) {
 			continue
 		}
 		code := trouble.TaskRetried

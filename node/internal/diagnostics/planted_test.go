@@ -47,7 +47,7 @@ const (
 // private must never reach the province.
 var private = node.Text{VI: `D:\Lan`, EN: `D:\Lan`}
 
-// planted has a row for every declared trouble. The codes are spelled out, since they must never change.
+// planted has a row for every trouble but advice. The codes are spelled out, since they must never change.
 var planted = map[trouble.Code]planting{
 	"lost":    {province: func(p *watched) { testkit.Check(p.t, p.ReportLost(p.box(0).Device.String(), true)) }},
 	"replace": {province: func(p *watched) { p.box(0).CutMS = noon.UnixMilli() }},
@@ -118,6 +118,9 @@ var planted = map[trouble.Code]planting{
 	}},
 	"rollback":        {machine: wentBack(rollback.RollbackReport{Finding: &private})},
 	"temporary-codes": {machine: wentBack(rollback.RollbackReport{TemporaryCodes: &private})},
+	"object-store":    {machine: serviceDown("object-store")},
+	"database":        {machine: serviceDown("database")},
+	"mirror":          {machine: serviceDown("mirror")},
 	"view":            {machine: foundElsewhere("view")},
 	"task":            {machine: func(s *situation) { s.loops = []loop.Status{{Name: "scrub", Failures: 3}} }},
 	"task-retried":    {machine: func(s *situation) { s.loops = []loop.Status{{Name: "scrub", Failures: 1}} }},
@@ -169,6 +172,16 @@ var planted = map[trouble.Code]planting{
 
 func foundElsewhere(codes ...trouble.Code) func(*situation) {
 	return func(s *situation) { s.Live.Others = func() ([]trouble.Code, error) { return codes, nil } }
+}
+
+// serviceDown also fails a loop, which must not show as a second trouble.
+func serviceDown(code trouble.Code) func(*situation) {
+	return func(s *situation) {
+		s.loops = []loop.Status{{Name: "move", Failures: 3}}
+		s.Live.Outages = func() ([]trouble.Outage, error) {
+			return []trouble.Outage{{Code: code, Cause: os.ErrDeadlineExceeded, Loop: "move"}}, nil
+		}
+	}
 }
 
 // cluster makes the machine one of three members, of which some make backups.

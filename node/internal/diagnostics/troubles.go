@@ -81,3 +81,18 @@ func (s *Service) checkOthers() (checks []HealthCheck) {
 	}
 	return checks
 }
+
+// checkOutages reports the outages of other services, and returns the loops whose failures they explain.
+func (s *Service) checkOutages() (checks []HealthCheck, loops []string) {
+	if s.cfg.Live.Outages == nil {
+		return nil, nil
+	}
+	outages, err := s.cfg.Live.Outages()
+	if err != nil {
+		checks = unreadable("store", err)
+	}
+	for _, o := range outages {
+		checks, loops = append(checks, declared(o.Code).because(o.Cause)), append(loops, o.Loop)
+	}
+	return checks, loops
+}

@@ -20,8 +20,10 @@ import (
 )
 
 func TestEveryTroubleReachesEachReaderAndClears(t *testing.T) {
-	testkit.Equal(t, "rows", len(planted), len(trouble.All))
-	for _, declared := range trouble.All {
+	isAdvice := func(declared trouble.Trouble) bool { return declared.Gravity == trouble.Advisory }
+	all := slices.DeleteFunc(slices.Clone(trouble.All), isAdvice) // Package server/watch plants those.
+	testkit.Equal(t, "rows", len(planted), len(all))
+	for _, declared := range all {
 		t.Run(string(declared.Code), func(t *testing.T) {
 			row := planted[declared.Code]
 			if row.machine == nil && row.province == nil {

@@ -11,7 +11,9 @@ func (OfficeNeed) TransformSchema(_ huma.Registry, s *huma.Schema) *huma.Schema 
 	kind := s.Properties["kind"]
 	kind.Enum = []any{string(trouble.Unknown)}
 	for _, t := range trouble.All {
-		kind.Enum = append(kind.Enum, string(t.Code))
+		if t.Gravity != trouble.Advisory {
+			kind.Enum = append(kind.Enum, string(t.Code))
+		}
 	}
 	return s
 }

@@ -36,6 +36,9 @@ const (
 	SystemClock    Code = "system-clock"
 	Rollback       Code = "rollback"
 	TemporaryCodes Code = "temporary-codes"
+	ObjectStore    Code = "object-store"
+	Database       Code = "database"
+	Mirror         Code = "mirror"
 	View           Code = "view"
 	Task           Code = "task"
 	TaskRetried    Code = "task-retried"
@@ -59,6 +62,11 @@ const (
 	OutageLine     Code = "outage-line"
 	OutageTogether Code = "outage-together"
 	OutageProvince Code = "outage-province"
+	DaysOff        Code = "days-off"
+	Unused         Code = "unused"
+	NoAdmin        Code = "no-admin"
+	SoleAdmin      Code = "sole-admin"
+	Unready        Code = "unready"
 )
 
 // Unknown stands for the troubles that only a later program declares.

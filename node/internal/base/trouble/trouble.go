@@ -23,10 +23,12 @@ type Code string
 // Gravity says how soon somebody has to act.
 type Gravity string
 
-// The gravities. They are also the results of the checks of vungxa doctor.
+// The gravities. The first two are also the results of the checks of vungxa doctor.
 const (
 	Warning Gravity = "warning" // work goes on, but is at risk
 	Failed  Gravity = "failed"  // something doesn't work now
+	// Advisory is for the province's first page only. Nothing is broken, so it has no Bit and is no office's need.
+	Advisory Gravity = "advisory"
 )
 
 // Mender is who can end a trouble.
@@ -74,6 +76,13 @@ type Trouble struct {
 	Loss bool
 	// AtCentre is set if the centre names it for a province. A province looks after the rest itself.
 	AtCentre bool
+}
+
+// Outage is a trouble of a service outside the node, such as a database.
+type Outage struct {
+	Code  Code
+	Cause error  // only the machine's administrators see it
+	Loop  string // the background loop that fails because of it, if any
 }
 
 // Rank returns a trouble's place by urgency, from 0. Unknown ones come last.

@@ -8,8 +8,8 @@ import (
 func TestBitsKeepTheirMeaning(t *testing.T) {
 	const want = "[copied disk-full cannot-store damage files disk unflushed key-file identity refused clock-early " +
 		"system-clock rollback temporary-codes view task task-retried unreadable drive backup-failed journal " +
-		"sole-backup update firewall unknown]"
-	if got := fmt.Sprint(Set(1<<25 - 1).Codes()); got != want {
+		"sole-backup update firewall object-store database mirror unknown]"
+	if got := fmt.Sprint(Set(1<<28 - 1).Codes()); got != want {
 		t.Errorf("got %s", got)
 	}
 }
@@ -19,6 +19,9 @@ func TestDeclarationsAreDistinctAndCausesComeFirst(t *testing.T) {
 	for i, declared := range All {
 		if Rank(declared.Code) != i || taken&declared.Set() != 0 || declared.Bit > 64 {
 			t.Errorf("%s shares its code or its bit", declared.Code)
+		}
+		if declared.Gravity == Advisory && declared.Bit != 0 {
+			t.Errorf("an older province would raise an alarm for %s", declared.Code)
 		}
 		taken |= declared.Set()
 		for _, cause := range declared.ExplainedBy {
