@@ -202,14 +202,25 @@ func (b bucket) checkMarker(ctx context.Context) error {
 	return explain(err)
 }
 
+// requestError marks the failure of a request to the object store.
+type requestError struct{ error }
+
+func (e requestError) Unwrap() error { return e.error }
+
 // explain turns a failed request into an error that says what to check.
 func explain(err error) error {
-	refusal, refused := errors.AsType[*s3.Error](err)
 	switch {
 	case err == nil:
 		return nil
 	case errors.Is(err, s3.ErrVersioned):
 		return errVersioned
+	}
+	return requestError{withAdvice(err)}
+}
+
+func withAdvice(err error) error {
+	refusal, refused := errors.AsType[*s3.Error](err)
+	switch {
 	case refused && strings.Contains(refusal.Code, "Time"):
 		return node.Errorf(node.Unavailable, "Đồng hồ của máy này lệch với kho đối tượng (%w). Hãy chỉnh lại giờ.",
 			"this machine's clock differs from the object store's (%w); set the time", err)

@@ -31,9 +31,10 @@ type lookup struct {
 
 // Move makes one pass: it deletes erased attachments, uploads new and old ones, and looks for those that other members
 // may have uploaded.
-func (s *Service) Move(ctx context.Context) error {
+func (s *Service) Move(ctx context.Context) (err error) {
 	s.working.Lock()
 	defer s.working.Unlock()
+	defer func() { s.notePass(err) }()
 	b, err := s.bucket()
 	if errors.Is(err, errNoBucket) {
 		return nil
@@ -47,7 +48,7 @@ func (s *Service) Move(ctx context.Context) error {
 			return s.noteOutcome(err)
 		}
 	}
-	return s.noteOutcome(nil)
+	return s.noteOutcome(b.checkMarker(ctx)) // A pass without work has to notice an outage too.
 }
 
 func (s *Service) moveQueued(ctx context.Context, b bucket) error {

@@ -24,6 +24,7 @@ import (
 	"github.com/vungxa/vungxa/node/internal/base/clock"
 	"github.com/vungxa/vungxa/node/internal/base/loop"
 	"github.com/vungxa/vungxa/node/internal/base/s3"
+	"github.com/vungxa/vungxa/node/internal/base/trouble"
 	"github.com/vungxa/vungxa/node/internal/feature/part"
 	"github.com/vungxa/vungxa/node/store"
 	"github.com/vungxa/vungxa/sync/hub"
@@ -45,6 +46,7 @@ const (
 )
 
 const (
+	moveLoop  = "scans.move"
 	passEvery = 30 * time.Second
 	// After a failure, reads fail at once for this long, so that an outage doesn't hold up every sync session.
 	restAfterFailure = 10 * time.Second
@@ -89,6 +91,7 @@ type Service struct {
 	queued   map[attach.Hash]bool
 	failedAt time.Time
 	failure  error
+	outage   error // why the last pass couldn't use the object store
 }
 
 // New returns a Service, and makes the attachments read through to it.
@@ -110,7 +113,7 @@ func (s *Service) Part() part.Part {
 		},
 		Items: []part.Item{{Kind: kindSettings, Apply: s.apply}},
 		Loops: []loop.Loop{{
-			Name: "scans.move", Run: s.Move, Every: passEvery, Wake: s.wake, Backoff: loop.Backoff{Max: passEvery},
+			Name: moveLoop, Run: s.Move, Every: passEvery, Wake: s.wake, Backoff: loop.Backoff{Max: passEvery},
 		}},
 		Close: func() error {
 			s.client.HTTP.CloseIdleConnections()
@@ -285,4 +288,23 @@ func (s *Service) recentFailure() error {
 		return s.failure
 	}
 	return nil
+}
+
+// notePass remembers whether a pass has failed because of the object store, and not of this server or its cluster.
+func (s *Service) notePass(err error) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	if s.outage = nil; errors.As(err, new(requestError)) || errors.Is(err, errNoMarker) {
+		s.outage = err
+	}
+}
+
+// Outages returns the object store's outage, if the last pass has met one.
+func (s *Service) Outages() []trouble.Outage {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	if s.outage == nil {
+		return nil
+	}
+	return []trouble.Outage{{Code: trouble.ObjectStore, Cause: s.outage, Loop: moveLoop}}
 }

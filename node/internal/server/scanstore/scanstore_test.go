@@ -286,3 +286,16 @@ func TestNoMemberCountsAnObjectAsStoredThatAnotherHasDeleted(t *testing.T) {
 	}
 	equal(t, "the file", testkit.Must(second.read(h)), "a scan")
 }
+
+func TestAnIdleServerNoticesAnOutageOfTheBucketAndItsEnd(t *testing.T) {
+	p := newProvince(t, 1)
+	m := p.moveAll()
+	equal(t, "outages at first", len(m.Outages()), 0)
+	p.server.Stop()
+	testkit.Refused(t, "a pass", m.Move(t.Context()), node.Unavailable)
+	outage := m.Outages()[0]
+	equal(t, "the outage", []any{outage.Code, outage.Loop}, []any{"object-store", m.Part().Loops[0].Name})
+	p.server.Start()
+	check(t, m.Move(t.Context()))
+	equal(t, "outages afterwards", len(m.Outages()), 0)
+}
