@@ -74,7 +74,7 @@ service() {
   mkdir -p "$tree/usr/bin"
   node linux "$2" "$tree/usr/bin/vungxa"
   install -D -m 644 node/cmd/vungxa/completion/vungxa.bash "$tree/usr/share/bash-completion/completions/vungxa"
-  install -D -m 644 $here/"$1"/vungxa.service "$tree/usr/lib/systemd/system/vungxa.service"
+  install -D -m 644 -t "$tree/usr/lib/systemd/system" $here/"$1"/*.service
   [ "$1" != server ] || install -D -m 644 deploy/examples/nginx.conf "$tree/usr/share/vungxa/nginx.conf"
   [ "$1" != server ] || install -m 644 deploy/examples/nginx-public.conf "$tree/usr/share/vungxa/"
   deb "$1" "$2" "$tree" ./node/cmd/vungxa

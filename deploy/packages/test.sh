@@ -62,7 +62,7 @@ for kind; do
   case $kind in
     window) window ;;
     box) service box systemd,adduser ;;
-    server) service server systemd,adduser,nginx,curl,openssl,jq ;;
+    server) service server systemd,adduser,nginx,curl,openssl,jq,postgresql ;;
     *) echo "there is no test of $kind; there are: window box server" >&2; exit 2 ;;
   esac
 done

@@ -165,10 +165,19 @@ func (db *database) begin(ctx context.Context, before string) error {
 		return db.failed(err)
 	}
 	if locked := results[len(results)-3]; len(locked.Rows) == 0 {
-		return node.Errorf(node.Unavailable, "Một lệnh xuất khác đang ghi vào %s. Mỗi lúc chỉ một lệnh được ghi, kể cả --rebuild.", "another export is writing to %s; only one writes at a time, --rebuild included", db)
+		return busyError{node.Errorf(node.Unavailable,
+			"Một lệnh xuất khác đang ghi vào %s. Mỗi lúc chỉ một lệnh được ghi, kể cả --rebuild.",
+			"another export is writing to %s; only one writes at a time, --rebuild included", db)}
 	}
 	return nil
 }
+
+type busyError struct{ error }
+
+func (e busyError) Unwrap() error { return e.error }
+
+// IsBusy reports whether an export has failed only because another one is writing to its target.
+func IsBusy(err error) bool { return errors.As(err, new(busyError)) }
 
 func (db *database) query(ctx context.Context, sql string, values ...*string) ([][][]byte, error) {
 	params := make([][]byte, len(values))

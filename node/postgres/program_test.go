@@ -30,7 +30,7 @@ var (
 
 func eventually(t *testing.T, what string, every time.Duration, holds func() bool) {
 	t.Helper()
-	again, late := time.NewTicker(every), time.After(3*time.Minute)
+	again, late := time.NewTicker(every), time.After(5*time.Minute)
 	defer again.Stop()
 	for !holds() {
 		select {
@@ -41,11 +41,19 @@ func eventually(t *testing.T, what string, every time.Duration, holds func() boo
 	}
 }
 
+const password = "only for this test"
+
 func vungxa(t *testing.T, args ...string) string {
+	t.Helper()
+	return typing(t, password, args...)
+}
+
+// typing runs the program with some input, and returns what it prints.
+func typing(t *testing.T, input string, args ...string) string {
 	t.Helper()
 	var said bytes.Buffer
 	cmd := exec.Command(*program, append([]string{"--lang", "en"}, args...)...)
-	cmd.Stdin, cmd.Stderr = strings.NewReader("only for this test\n"), &said
+	cmd.Stdin, cmd.Stderr = strings.NewReader(input+"\n"), &said
 	out, err := cmd.Output()
 	if err != nil {
 		t.Fatalf("vungxa %v: %v\n%s%s", args, err, out, &said)

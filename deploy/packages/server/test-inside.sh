@@ -6,7 +6,7 @@ site=https://$name
 as() { runuser -u vungxa -- "$@"; }
 pid() { systemctl show --property MainPID --value vungxa; }
 say() { echo "ok: $*"; }
-trap 'echo "failed at line $LINENO"; cat /test/answer; journalctl --no-pager --unit vungxa | tail -n 20' ERR
+trap 'echo "failed at line $LINENO"; cat /test/answer; journalctl --no-pager --unit "vungxa*" | tail -n 20' ERR
 touch /test/answer
 
 # eventually COMMAND...: repeats a command until it succeeds, for up to 30 seconds.
@@ -43,7 +43,7 @@ sign_in() {
 dpkg --install /test/after/*.deb >/test/dpkg 2>&1
 grep -q 'There is no province here yet' /test/dpkg
 [ "$(systemctl is-active vungxa)" = inactive ]
-[ -z "$(systemd-analyze verify vungxa.service 2>&1)" ]
+[ -z "$(systemd-analyze verify vungxa.service vungxa-postgres.service 2>&1)" ]
 systemd-analyze security --threshold=20 vungxa.service | tail -n 1
 say "installed, with a valid and hardened unit; it says how a province is founded, and waits"
 
@@ -123,6 +123,24 @@ say "with its sealed credential it starts by itself, also after a crash"
 logged() { journalctl --no-pager --unit vungxa | grep "$1" >/dev/null; }
 eventually logged 'the node has started'
 say "its log is in the journal"
+
+systemctl start postgresql
+sql() { (cd / && runuser -u postgres -- psql --quiet --no-align --tuples-only --command "$1"); }
+eventually sql 'CREATE ROLE vungxa LOGIN; CREATE SCHEMA vungxa; GRANT USAGE, CREATE ON SCHEMA vungxa TO vungxa'
+[ "$(systemctl is-active vungxa-postgres)" = inactive ]
+install -d -m 700 /etc/credstore
+echo 'host=/run/postgresql user=vungxa dbname=postgres' >/etc/credstore/vungxa-postgres
+systemctl start vungxa-postgres
+eventually systemctl is-failed vungxa-postgres
+journalctl --no-pager --unit vungxa-postgres | grep 'vungxa token new postgres' >/dev/null
+jq --raw-output '.recovery_code // empty' /test/protected |
+  as vungxa token new postgres --commands postgres --dir $data >/etc/credstore/vungxa-token 2>/test/answer
+systemctl restart vungxa
+in_step() { [ "$(sql 'SELECT count(in_step) FROM vungxa._vungxa')" = 1 ]; }
+eventually in_step
+systemctl stop vungxa
+[ "$(systemctl is-active vungxa-postgres)" = inactive ]
+say "the export to PostgreSQL asks for its token, and then starts and stops with the server"
 
 dpkg --purge vungxa-server | grep "data are still in: $data" >/dev/null
 dpkg --install /test/after/*.deb >/dev/null

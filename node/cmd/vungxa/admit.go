@@ -7,6 +7,8 @@ import (
 	"fmt"
 	"io"
 	"os"
+	"path/filepath"
+	"strings"
 
 	"golang.org/x/term"
 
@@ -23,6 +25,22 @@ import (
 
 // tokenVariable names the environment variable with a token for commands that run unattended.
 const tokenVariable = "VUNGXA_TOKEN"
+
+// A service of systemd gets its token as a credential instead.
+const credentialsVariable, tokenCredential = "CREDENTIALS_DIRECTORY", "vungxa-token"
+
+// unattendedToken returns the token from the environment or from systemd, or "".
+func unattendedToken() (string, error) {
+	token, dir := os.Getenv(tokenVariable), os.Getenv(credentialsVariable)
+	if token != "" || dir == "" {
+		return token, nil
+	}
+	b, err := readSmall(filepath.Join(dir, tokenCredential))
+	if errors.Is(err, os.ErrNotExist) {
+		return "", nil
+	}
+	return strings.TrimSpace(string(b)), err
+}
 
 // input returns the one reader of standard input, so that no question swallows the answers to later ones.
 func (c *console) input() *bufio.Reader {
@@ -116,8 +134,12 @@ func (c *console) admit(
 	if cmdguard.Continues(job, c.admittedJob) { // A second factor works only once, so don't ask for another.
 		return c.admission, nil
 	}
+	token, err := unattendedToken()
+	if err != nil {
+		return cmdguard.Admission{}, err
+	}
 	r := cmdguard.Request{Job: job}
-	if r.Token = os.Getenv(tokenVariable); r.Token == "" {
+	if r.Token = token; r.Token == "" {
 		r.Password, r.Unlocked = c.typedPassword, true
 	}
 	for {

@@ -27,9 +27,10 @@ import (
 const (
 	exitFailed   = 1
 	exitUsage    = 2
-	exitRowsLeft = 3 // an import whose report names rows that it left out
-	exitDamage   = 4 // a verification that found damage, a repair that left some
-	exitBroken   = 5 // only towards a launcher, or a box's first process
+	exitRowsLeft = 3  // an import whose report names rows that it left out
+	exitDamage   = 4  // a verification that found damage, a repair that left some
+	exitBroken   = 5  // only towards a launcher, or a box's first process
+	exitNoToken  = 77 // only towards systemd, which calls it NOPERM
 )
 
 func main() { os.Exit(run()) }
@@ -109,6 +110,9 @@ func (c *console) end(ctx context.Context, parsed *kong.Context, err error) int 
 	}
 	if s, says := parsed.Selected().Target.Addr().Interface().(stoppable); says && errors.Is(err, context.Canceled) {
 		fmt.Fprintln(os.Stderr, "vungxa:", c.text(s.stopped()))
+	}
+	if errors.As(err, &tokenError{}) {
+		return exitNoToken
 	}
 	if errors.As(err, &broken{}) {
 		return exitBroken

@@ -7,14 +7,16 @@ import (
 	"time"
 
 	"github.com/vungxa/vungxa/node"
-	"github.com/vungxa/vungxa/node/api/client"
 	"github.com/vungxa/vungxa/node/daemon"
+	postgrespart "github.com/vungxa/vungxa/node/internal/machine/postgres"
 	"github.com/vungxa/vungxa/node/postgres"
 )
 
 type exportsCmd struct {
 	File     exportCmd   `cmd:"" default:"withargs" help:"Write a list as an Excel or CSV file. The word file may be left out." vi:"Xuất một danh sách ra tệp Excel hoặc CSV. Có thể bỏ chữ file."`
 	Postgres postgresCmd `cmd:"" help:"Bring a PostgreSQL database up to date, or keep it in step." vi:"Cập nhật một cơ sở dữ liệu PostgreSQL, hoặc giữ nó luôn khớp."`
+
+	ForgetPostgres forgetPostgresCmd `cmd:"" help:"Stop warning of exports to PostgreSQL that no longer run." vi:"Thôi cảnh báo về các lệnh xuất sang PostgreSQL không còn chạy."`
 }
 
 type postgresCmd struct {
@@ -34,15 +36,16 @@ func (p postgresCmd) Run(ctx context.Context, c *console) error {
 		return err
 	}
 	e := &postgres.Export{Target: target, Rebuild: p.Rebuild, Follow: p.Follow, InStep: func(done postgres.Done) { p.tell(c, target, done) }}
-	var door client.Door
-	e.Ask = func(ctx context.Context, o postgres.Order) (postgres.Page, error) {
-		return p.askRunning(ctx, c, &door, o)
+	source := &runningNode{console: c, dir: p.Dir}
+	e.Ask = func(ctx context.Context, o postgres.Order) (page postgres.Page, err error) {
+		err = source.do(ctx, "database", o, &page)
+		return page, err
 	}
 	if p.Follow {
 		if _, err := daemon.ReadConfig(p.Dir); err != nil {
 			return err
 		}
-		return keepInStep(ctx, c, e)
+		return keepInStep(ctx, source, e, time.Now)
 	}
 	running, err := daemon.Running(p.Dir)
 	if err != nil {
@@ -66,30 +69,6 @@ func (p postgresCmd) Run(ctx context.Context, c *console) error {
 	return errors.Join(e.Run(ctx), d.Close())
 }
 
-// askRunning never takes the directory's lock, which would keep the node from starting. It renews door when
-// the node has restarted.
-func (p postgresCmd) askRunning(
-	ctx context.Context, c *console, door *client.Door, o postgres.Order,
-) (page postgres.Page, err error) {
-	running, err := daemon.ReadControl(p.Dir)
-	if err != nil {
-		return page, err
-	}
-	if running != nil && running.Secret != door.Secret {
-		*door, err = c.door(ctx, running, "database")
-	}
-	if running != nil && err == nil {
-		err = door.Do(ctx, "database", o, nil, &page)
-	}
-	if err != nil {
-		*door = client.Door{} // Its grant may expire before the next attempt.
-	}
-	if running == nil || node.CodeOf(err) == node.Unauthenticated { // it has just started, with another secret
-		err = node.Errorf(node.Unavailable, "Nút trong %s không chạy.", "the node in %s is not running", p.Dir)
-	}
-	return page, err
-}
-
 func (p postgresCmd) tell(c *console, target *postgres.Target, done postgres.Done) {
 	if p.JSON {
 		_ = json.NewEncoder(c.out).Encode(done) // the export goes on without a reader
@@ -98,35 +77,19 @@ func (p postgresCmd) tell(c *console, target *postgres.Target, done postgres.Don
 	c.say("%s đã khớp: nạp %d dòng, ghi %d, xóa %d.", "%s is in step: %d rows loaded, %d written, %d removed.", target, done.Loaded, done.Written, done.Removed)
 }
 
-// keepInStep tries again after what may pass, and says each reason once.
-func keepInStep(ctx context.Context, c *console, e *postgres.Export) error {
-	const shortest, longest = time.Second / 2, 30 * time.Second
-	pause, said, tell := shortest, "", e.InStep
-	e.InStep = func(done postgres.Done) {
-		pause, said = shortest, ""
-		tell(done)
-	}
-	for {
-		err := e.Run(ctx)
-		if ctx.Err() != nil {
-			return nil
-		}
-		if code := node.CodeOf(err); code != node.Unavailable && code != node.ReadOnly {
-			return err
-		}
-		if why := explain(c, err); why != said {
-			said = why
-			c.warn("Sẽ thử lại: %s", "Will try again: %s", why)
-		}
-		select {
-		case <-time.After(pause):
-			pause = min(2*pause, longest)
-		case <-ctx.Done():
-			return nil
-		}
-	}
-}
-
 func (postgresCmd) stopped() node.Text {
 	return node.Text{VI: "Đã dừng; cơ sở dữ liệu còn nguyên như ở giao dịch cuối. Hãy chạy lại để tiếp tục.", EN: "stopped; the database is as its last transaction left it. Run it again to go on."}
+}
+
+type forgetPostgresCmd struct {
+	Dir string `required:"" type:"path" help:"The directory of the running node." vi:"Thư mục của nút đang chạy."`
+}
+
+// Run has the node forget its mirrors.
+func (f forgetPostgresCmd) Run(ctx context.Context, c *console) error {
+	err := (&runningNode{console: c, dir: f.Dir}).do(ctx, postgrespart.JobForget, struct{}{}, &struct{}{})
+	if err == nil {
+		c.say("Từ giờ nút chỉ theo dõi các lệnh xuất còn chạy.", "The node now watches only the exports that still run.")
+	}
+	return err
 }

@@ -113,7 +113,7 @@ func (u unlock) environment() (string, error) {
 	if text := os.Getenv(u.KeyEnv); text != "" {
 		return text, nil
 	}
-	dir := os.Getenv("CREDENTIALS_DIRECTORY")
+	dir := os.Getenv(credentialsVariable)
 	if dir == "" {
 		return "", nil
 	}

@@ -55,8 +55,8 @@ var openJobs = []string{
 // commandOfJob names the command of each job that is called differently.
 var commandOfJob = map[string]string{
 	"code-lists": "import", "import-words": "import", "database": "postgres", "invite-words": "invite",
-	"register-overlays": "import",
-	"audit-access":      "audit", "backup-daily": "backup", "backup-stop-daily": "backup", TrustReleases: "update",
+	"register-overlays": "import", "database-report": "postgres", "database-forget": "postgres",
+	"audit-access": "audit", "backup-daily": "backup", "backup-stop-daily": "backup", TrustReleases: "update",
 	"province-letters": "province-invite", "sheet-new": "sheet", "sheet-code": "sheet",
 }
 

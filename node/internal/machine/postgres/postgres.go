@@ -1,6 +1,7 @@
 // Package postgres is the part of a node that feeds a PostgreSQL database.
 //
-// Package node/postgres turns records into rows. This package adds the job through which the command line gets them.
+// Package node/postgres turns records into rows. This package adds the job through which the command line gets them,
+// and notices when a database is no longer kept up to date.
 package postgres
 
 import (
