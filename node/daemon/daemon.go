@@ -42,6 +42,7 @@ import (
 	"github.com/vungxa/vungxa/node/internal/machine/lostfiles"
 	"github.com/vungxa/vungxa/node/internal/machine/officesheet"
 	"github.com/vungxa/vungxa/node/internal/machine/passwords"
+	"github.com/vungxa/vungxa/node/internal/machine/postgres"
 	"github.com/vungxa/vungxa/node/internal/machine/protection"
 	"github.com/vungxa/vungxa/node/internal/machine/rollback"
 	"github.com/vungxa/vungxa/node/internal/machine/signin"
@@ -175,6 +176,7 @@ type Daemon struct {
 	attendance  *attendance.Service
 	vault       *restricted.Vault
 
+	mirrors      *postgres.Mirrors
 	protector    *protection.Service
 	officeSheet  *officesheet.Service
 	passwords    *passwords.Service

@@ -4,6 +4,7 @@ package daemon_test
 
 import (
 	"errors"
+	"fmt"
 	"io"
 	"path/filepath"
 	"strings"
@@ -15,6 +16,7 @@ import (
 	"github.com/vungxa/vungxa/node/daemon"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/base/s3/s3test"
+	"github.com/vungxa/vungxa/node/internal/base/trouble"
 	"github.com/vungxa/vungxa/node/internal/server/scanstore"
 	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/schema"
@@ -60,8 +62,19 @@ func TestAProvinceKeepsItsScansInABucket(t *testing.T) {
 	awaitTrue(t, "the file on the server", province.Attachments().HasLocal, kept)
 	testkit.Equal(t, "the province confirms the file", testkit.Must(province.AtProvince(kept)), false)
 	testkit.Equal(t, "the office has a receipt", testkit.Must(box.AtProvince(kept)), false)
+	wantTroubles := func(want trouble.Set) {
+		patiently(t, "the server's troubles", func() error {
+			about := trouble.SetOf(trouble.ObjectStore, trouble.Task, trouble.TaskRetried)
+			if got := province.Diagnostics().Troubles(t.Context()) & about; got != want {
+				return fmt.Errorf("they are %v", got.Codes())
+			}
+			return nil
+		})
+	}
+	wantTroubles(trouble.SetOf(trouble.ObjectStore))
 	bucket.Start()
 	awaitTrue(t, "the receipt", box.AtProvince, kept)
+	wantTroubles(0)
 
 	id, erased := saveWithScan(t, box.Daemon, "Lò Văn Hai")
 	awaitTrue(t, "the second receipt", box.AtProvince, erased)

@@ -58,7 +58,9 @@ func newTroubledFleet(t *testing.T) *troubledFleet {
 		Province: "04", Officer: "Lò Thị Mẫu", Password: "mật khẩu quản trị", Passphrase: passphrase,
 		HTTP: "127.0.0.1:0", Listen: ownAddress(),
 	}, f.options()))
-	f.province = runningWith(t, dir, f.options())
+	opts := f.options()
+	opts.Roadmap = shippedRoadmap(t)
+	f.province = runningWith(t, dir, opts)
 	testkit.Must(testkit.Must(f.province.Province()).Certify(api.CertifyOrder{Passphrase: passphrase}))
 	return f
 }
@@ -277,4 +279,20 @@ func TestTheProvinceNamesEachTroubleAndLeavesHealthyCommunesAlone(t *testing.T) 
 	testkit.Check(t, os.Rename(unplugged, drive.drive))
 	testkit.Check(t, drive.DoDailyWork(t.Context()))
 	f.wantNeeds(drive, "")
+}
+
+func TestAnOfficeThatGoesBackToPaperGetsAdviceAndStaysWell(t *testing.T) {
+	t.Parallel()
+	f := newTroubledFleet(t)
+	paper, installing := f.backedUpOffice(), f.backedUpOffice()
+	signIn(t, f.province).ask("POST", road, object{"do": "set", "communes": []string{paper.commune}, "phase": 2})
+	f.pass(15)
+	admin, both := signIn(t, f.province), []string{paper.commune, installing.commune}
+	admin.sees("province/advice", "items.0.kind items.0.communes", "unused | ["+paper.commune+"]")
+	admin.sees("province/advice", "items.1.kind items.1.communes", fmt.Sprint("sole-admin | ", both))
+	admin.sees("province/advice", "items.2.kind items.2.communes", fmt.Sprint("unready | ", both))
+	f.wantNeeds(paper, "")
+
+	signIn(t, paper.Daemon).ask("POST", "collections/petitions/records", object{"values": object{"NoiDung": "Đèn hỏng"}})
+	admin.sees("province/advice", "items.0.kind", "sole-admin")
 }

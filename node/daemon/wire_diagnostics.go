@@ -64,6 +64,7 @@ func (d *Daemon) Diagnostics() *diagnostics.Service {
 		cfg.State, cfg.Live = diagnostics.Running, &diagnostics.Live{
 			Page: d.URL, Loops: d.runner.Statuses, ColleaguesBackup: d.colleaguesBackup, Journal: d.journalState(),
 			FilesWait: d.filesWait, Others: d.otherTroubles, IsBackedUp: d.isBackedUpDaily, Identity: &d.identityCache,
+			Outages:     d.outages,
 			ReadSelf:    func() (*home.Self, error) { return home.ReadSelf(d.dir, d.ring.Keys()) },
 			ReadKeyFile: func() (keyring.Protection, error) { return keyring.Read(d.dir) },
 			Update: func() (updates.Standing, error) {

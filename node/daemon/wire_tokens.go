@@ -40,6 +40,11 @@ func (d *Daemon) newPostgres() *postgrespart.Service {
 	return s
 }
 
+func (d *Daemon) newMirrors() *postgrespart.Mirrors {
+	d.mirrors = postgrespart.NewMirrors(d.engine, d.opts.clock.Or(d.opts.Now).Steady)
+	return d.mirrors
+}
+
 // tokenGroup replicates API tokens among a province's members. It adapts the cluster to tokens.Group.
 type tokenGroup struct{ *members.Cluster }
 

@@ -36,6 +36,16 @@ func (d *Daemon) otherTroubles() (codes []trouble.Code, err error) {
 	return codes, err
 }
 
+func (d *Daemon) outages() (all []trouble.Outage, err error) {
+	if d.mirrors != nil {
+		all, err = d.mirrors.Outages()
+	}
+	if d.scans != nil {
+		all = append(all, d.scans.Outages()...)
+	}
+	return all, err
+}
+
 func (d *Daemon) otherMembers() (all []identity.Claims) {
 	for _, peer := range d.cluster.Others() {
 		all = append(all, peer.Claims)

@@ -47,3 +47,11 @@ func (d *Daemon) newNextSteps() *watchpart.Steps {
 		Unfiltered: d.engine, Pack: d.Pack, Monitor: d.watch, EachSignIn: d.accessLog().EachSignIn,
 	}
 }
+
+func (d *Daemon) newAdvisor() *watchpart.Advisor {
+	advisor := &watchpart.Advisor{Env: d.env(), Monitor: d.watch}
+	if d.roadmap != nil {
+		advisor.ExpectingEntries = d.roadmap.ExpectingEntries
+	}
+	return advisor
+}

@@ -139,3 +139,21 @@ func (p *Province) keepPhases(ctx context.Context, m *Map, by string, change fun
 func joined(list []*CommunePhase) []*CommunePhase {
 	return slices.DeleteFunc(list, func(c *CommunePhase) bool { return !c.observed.Joined })
 }
+
+// ExpectingEntries returns the communes that should be entering work, each with the day on which its phase began. That
+// is expected from the first phase whose proof needs a figure above zero.
+func (p *Province) ExpectingEntries() (map[string]string, error) {
+	m, err := p.Map()
+	if err != nil {
+		return nil, err
+	}
+	needsWork := func(c PhaseCheck) bool { return c.Figure != "" && c.AtLeast != nil && *c.AtLeast > 0 }
+	first := 1 + slices.IndexFunc(m.Phases, func(p Phase) bool { return slices.ContainsFunc(p.Proof, needsWork) })
+	since := map[string]string{}
+	return since, p.Engine.EachPlaced(Phases, func(r engine.Placed) error {
+		if first > 0 && int(phaseRecords.Phase.Get(r.Values)) >= first {
+			since[downlink.CommuneOf(r.Scope)] = phaseRecords.Since.Get(r.Values)
+		}
+		return nil
+	})
+}

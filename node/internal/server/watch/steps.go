@@ -28,8 +28,8 @@ type NextSteps struct {
 type NextStep struct {
 	Code     string                `json:"code"`
 	Name     string                `json:"name"`
-	Step     string                `json:"step" enum:"join,protect,backup,sign_in,unknown"`
-	Machines jsontype.List[string] `json:"machines" doc:"Those that aren't protected, or haven't been heard."`
+	Step     string                `json:"step" enum:"join,protect,backup,sign_in,checklist,unknown"`
+	Machines jsontype.List[string] `json:"machines" doc:"Those that aren't protected or ready, or haven't said so."`
 }
 
 // Steps works out the communes' next steps, from their heartbeats and the digests of their access logs.
@@ -57,7 +57,7 @@ func (s *Steps) Routes() []route.Route {
 // List returns the next steps. It leaves out the communes that weren't invited, or were merged into others.
 func (s *Steps) List(ctx context.Context) (all NextSteps, err error) {
 	facts, errFacts := s.Monitor.Facts()
-	staff, errStaff := s.staff()
+	staff, errStaff := staffByScope(s.Unfiltered)
 	if err := errors.Join(errFacts, errStaff); err != nil {
 		return all, err
 	}
@@ -79,10 +79,10 @@ func (s *Steps) List(ctx context.Context) (all NextSteps, err error) {
 	return all, nil
 }
 
-// staff returns the records of each commune's officers.
-func (s *Steps) staff() (map[crdt.Scope][]engine.Placed, error) {
+// staffByScope returns the records of each commune's officers.
+func staffByScope(records fields.Records) (map[crdt.Scope][]engine.Placed, error) {
 	byScope := map[crdt.Scope][]engine.Placed{}
-	return byScope, s.Unfiltered.EachPlaced(officers.Collection, func(record engine.Placed) error {
+	return byScope, records.EachPlaced(officers.Collection, func(record engine.Placed) error {
 		byScope[record.Scope] = append(byScope[record.Scope], record)
 		return nil
 	})
@@ -119,13 +119,35 @@ func (s *Steps) nextOf(ctx context.Context, c watch.Commune, staff []engine.Plac
 		return NextStep{Step: "backup"}, nil
 	}
 	signedIn, known, err := s.hasSignIn(ctx, downlink.ScopeOf(c.Code), staff)
+	unready, unsaid := readiness(c)
 	switch {
 	case known && !signedIn && (unheard == nil || len(staff) == 1):
 		return NextStep{Step: "sign_in"}, err
+	case unready != nil:
+		return NextStep{Step: "checklist", Machines: unready}, err
 	case !known || unheard != nil:
 		return unknown, err
+	case unsaid != nil:
+		return NextStep{Step: "unknown", Machines: unsaid}, err
 	}
 	return NextStep{}, err
+}
+
+// readiness returns the names of the machines in use whose checklist for real data is open, and of those that haven't
+// said, as release 1.0.0 never does.
+func readiness(c watch.Commune) (unready, unsaid []string) {
+	for _, m := range c.Machines {
+		switch {
+		case m.CutMS != 0 || m.NotInUse || m.Last.Readiness == fleet.Ready:
+		case m.Last.Readiness == fleet.Unready:
+			unready = append(unready, m.Name)
+		default:
+			unsaid = append(unsaid, m.Name)
+		}
+	}
+	slices.Sort(unready)
+	slices.Sort(unsaid)
+	return unready, unsaid
 }
 
 // hasSignIn reports whether anyone but an office's founder has signed in, and whether that is known. The founder has

@@ -49,12 +49,17 @@ func (o observed) steps(pack *schema.Pack) *Steps {
 func TestNextStepIsTheFirstThatIsKnownToBeMissing(t *testing.T) {
 	machine := func(name string, keys fleet.Keys, backupDay uint64) (m watch.Machine) {
 		m.Name, m.Last = name, fleet.Heard{Number: 1, Beat: fleet.Beat{Keys: keys, BackupDay: backupDay}}
+		m.Last.Readiness = fleet.Ready
 		return m
 	}
 	ready, bare := machine("ready", fleet.KeysProtectedPassword, 1), machine("bare", fleet.KeysProtectedPassword, 0)
 	open, silent := machine("open", fleet.KeysPassword, 0), watch.Machine{Name: "silent"}
 	revoked := open
 	revoked.CutMS = 1
+	unready, older := ready, ready
+	unready.Name, unready.Last.Readiness, older.Name, older.Last.Readiness = "unready", fleet.Unready, "older", 0
+	spare := unready
+	spare.NotInUse = true
 	type machines = []watch.Machine
 	two := []int64{1, 2}
 	for name, c := range map[string]struct {
@@ -72,6 +77,9 @@ func TestNextStepIsTheFirstThatIsKnownToBeMissing(t *testing.T) {
 		"no digest has come":           {observed{machines{ready}, two, ""}, "unknown []"},
 		"no officer's record has come": {observed{machines{ready}, nil, "b"}, "unknown []"},
 		"one of two founders":          {observed{machines{ready}, []int64{1, 1}, "b b"}, "sign_in []"},
+		"a checklist is open":          {observed{machines{ready, older, unready}, two, ""}, "checklist [unready]"},
+		"only a spare's is open":       {observed{machines{ready, spare}, two, "a b"}, "done"},
+		"a machine runs 1.0.0":         {observed{machines{ready, older}, two, "a b"}, "unknown [older]"},
 		"both founders":                {observed{machines{ready}, []int64{1, 1}, "b a"}, "done"},
 		"a colleague signed in":        {observed{machines{ready, bare, revoked}, two, "a b a"}, "done"},
 	} {

@@ -1,0 +1,159 @@
+package watch
+
+import (
+	"fmt"
+	"testing"
+	"time"
+
+	"github.com/vungxa/vungxa/crdt"
+	"github.com/vungxa/vungxa/node/due"
+	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/base/officestatus"
+	"github.com/vungxa/vungxa/node/internal/feature/part"
+	"github.com/vungxa/vungxa/node/internal/testkit"
+	"github.com/vungxa/vungxa/node/places"
+	"github.com/vungxa/vungxa/node/rules"
+	"github.com/vungxa/vungxa/node/schema"
+	"github.com/vungxa/vungxa/node/watch"
+	"github.com/vungxa/vungxa/sync/fleet"
+)
+
+// advised is a province with one office, which is well.
+type advised struct {
+	*Advisor
+	t           *testing.T
+	world       *testkit.World
+	server, box *testkit.Node
+	office      officestatus.Office
+	machine     watch.Machine
+	daysOff     map[string]bool
+	phaseSince  string // empty if its phase expects no entries
+}
+
+func newAdvised(t *testing.T) *advised {
+	w := testkit.NewWorld(t)
+	p := &advised{t: t, world: w, server: w.Province(testkit.Commune), box: w.Box(testkit.Commune)}
+	p.office = officestatus.Office{Code: testkit.Commune, State: "well", Machines: 1}
+	p.Advisor = &Advisor{
+		Env: part.Env{Unfiltered: p.server.Engine, Now: w.Now, Pack: func() *schema.Pack { return testkit.Pack(t) }},
+		ExpectingEntries: func() (map[string]string, error) {
+			return map[string]string{testkit.Commune: p.phaseSince}, nil
+		},
+		Monitor: p,
+	}
+	return p
+}
+
+func (p *advised) Facts() (watch.Facts, error) {
+	communes := []watch.Commune{{Code: testkit.Commune, Machines: []watch.Machine{p.machine}}}
+	return watch.Facts{Now: p.Now().In(due.Vietnam), DaysOff: p.daysOff, Communes: communes}, nil
+}
+
+func (p *advised) Offices() (officestatus.ProvinceOffices, error) {
+	return officestatus.ProvinceOffices{Offices: []officestatus.Office{p.office}}, nil
+}
+
+// callOn moves to the morning of a day on which the office is in touch.
+func (p *advised) callOn(day string) {
+	morning := testkit.Must(time.ParseInLocation(time.DateOnly, day, due.Vietnam)).Add(6 * time.Hour)
+	p.world.Advance(morning.Sub(p.Now()))
+	p.office.LastMS = new(morning.UnixMilli())
+}
+
+func (p *advised) want(when string, want ...string) {
+	p.t.Helper()
+	p.world.Push(p.box, p.server)
+	p.server.Figures().Wait()
+	var kinds []string
+	for _, item := range testkit.Must(p.List(p.t.Context())).Items {
+		kinds = append(kinds, item.Kind)
+	}
+	testkit.Equal(p.t, when, kinds, want)
+}
+
+func (p *advised) receive() {
+	p.box.Create("petitions", map[string]any{"NoiDung": "Đường hỏng", "NgayTiepNhan": p.Now().UnixMilli()})
+}
+
+func TestAnOfficeIsUnusedOnlyAfterTenWorkingDaysThatAreKnownToBeEmpty(t *testing.T) {
+	p := newAdvised(t)
+	p.phaseSince = "2027-01-04"
+	p.callOn("2027-03-01") // a Monday
+	p.want("it has never entered anything", "unused")
+	p.receive()
+	p.want("on the day of an entry")
+	p.callOn("2027-03-15")
+	p.want("on the tenth working day")
+	p.callOn("2027-03-16")
+	p.want("after it", "unused")
+
+	before := *p
+	for excuse, change := range map[string]func(){
+		"a holiday":                func() { p.daysOff = map[string]bool{"2027-03-08": true} },
+		"a phase without entries":  func() { p.phaseSince = "" },
+		"a new phase":              func() { p.phaseSince = "2027-03-02" },
+		"it is silent":             func() { p.office.State = "explained" },
+		"it last called on Friday": func() { p.office.LastMS = new(p.Now().AddDate(0, 0, -4).UnixMilli()) },
+		"saves are under way":      func() { p.office.Unsent = 1 },
+		"a PC is unheard":          func() { p.office.Needs = []officestatus.OfficeNeed{{Kind: "unheard"}} },
+		"it is revoked":            func() { p.office.Machines = 0 },
+	} {
+		change()
+		p.want(excuse)
+		*p = before
+	}
+	p.receive()
+	p.want("after the next entry")
+}
+
+func TestAdministratorsAreCountedUntilTheyLeave(t *testing.T) {
+	p := newAdvised(t)
+	p.callOn("2027-03-01")
+	p.want("before any officer's record has come")
+	add := func(handle, role, left string) {
+		values := map[string]any{"TenDangNhap": handle, "HoTen": handle, "VaiTro": []string{role}, "NgayThoi": left}
+		testkit.Must(p.box.Save(t.Context(), engine.Save{
+			Officer: "lan", Class: crdt.ClassRecords, Keeper: "officers",
+			Changes: []engine.Change{{Collection: "officers", Values: values}},
+		}))
+	}
+	add("lan", "quan-tri", "2027-03-03")
+	add("mai", "mot-cua", "2030-01-01")
+	p.want("with one and a clerk", "sole-admin")
+	add("hoa", "quan-tri", "2027-03-02")
+	p.want("with two")
+	p.callOn("2027-03-02")
+	p.want("after one has left", "sole-admin")
+	p.callOn("2027-03-03")
+	p.want("after both have left", "no-admin")
+}
+
+func TestOnlyAnOfficeThatSaysSoIsUnready(t *testing.T) {
+	p := newAdvised(t)
+	p.want("with release 1.0.0")
+	p.machine.Last.Readiness = fleet.Unready
+	p.want("with an open checklist", "unready")
+	p.machine.Last.Readiness = fleet.Ready
+	p.want("once it is done")
+}
+
+func TestDaysOffAreATroubleFromOctoberUntilTheyAreConfirmed(t *testing.T) {
+	p := newAdvised(t)
+	book := rules.Book{
+		Engine: p.server, Pack: p.Pack(), SaveIn: p.server.SaveIn, Now: p.Now,
+		Communes: []places.Commune{{Code: testkit.Commune}},
+	}
+	confirm := func(year int) {
+		t.Helper()
+		p.want("before the confirmation", "days-off")
+		testkit.Equal(t, "the text", testkit.Must(p.List(t.Context())).Items[0].Text.EN,
+			fmt.Sprintf("The days off of %d aren't confirmed", year))
+		days := []rules.YearDay{{Day: fmt.Sprint(year, "-01-01"), Name: "Tết Dương lịch"}}
+		testkit.Check(t, book.ConfirmYear(t.Context(), "Lan", year, days, "Thông báo 1"))
+		p.want("after the confirmation")
+	}
+	p.callOn("2035-09-30")
+	confirm(2035)
+	p.callOn("2035-10-01")
+	confirm(2036)
+}
