@@ -46,6 +46,7 @@ const usualAnswers = (): Partial<FakeApi> => ({
   reports: () => Promise.resolve([]),
   previewStaff: () => Promise.resolve({ rows: [] }),
   fromCentre: () => Promise.resolve({ messages: [] }),
+  provinceAdvice: () => Promise.resolve({ items: [] }),
   nextSteps: () => Promise.resolve({ done: 0, communes: [] }),
   emergencies: () => Promise.resolve({ emergencies: [] }),
   centreNotice: () => Promise.resolve({ title: '', joined: false, on: false, acknowledged: false }),

@@ -16,12 +16,13 @@ export function useOrder() {
 }
 
 /** The counts that provinces send to the centre: at the centre all, and at a province its own. */
-export function useProgress() {
+export function useProgress(enabled = true) {
   const api = useApi(roadmapCalls)
   return useQuery({
     queryKey: ['roadmap', 'progress'],
     queryFn: api.roadmapProgress,
     refetchInterval: lookMs,
     staleTime: 0,
+    enabled,
   })
 }

@@ -17,6 +17,7 @@ import { CutDialog, type Lost } from './Lost'
 import css from './offices.module.css'
 import { useProvinceNeeds, type ProvinceNeed } from './provinceNeeds'
 import { needsHand } from './search'
+import { useAdvice } from './useOffices'
 import { adviceText, needText, otherNeeds } from './words'
 import type { OfficeNeed, ProvinceOffices } from './calls'
 import { provincePaths } from '../province/routes'
@@ -32,6 +33,7 @@ export function Needs({ province }: { province: ProvinceOffices }) {
   const { t } = useWords(watchTexts)
   const { offices, now_ms: now } = province
   const own = useProvinceNeeds(province)
+  const advised = (useAdvice().data?.length ?? 0) > 0
   const [whole, setWhole] = useState(false)
   const [lost, setLost] = useState<Lost | null>(null)
   const all = offices
@@ -63,7 +65,7 @@ export function Needs({ province }: { province: ProvinceOffices }) {
     </button>
   )
   if (all.length + helps.length + (own?.length ?? 0) === 0 && lost === null)
-    return own !== null && <p className={css.soft}>{t('offices.noNeeds')}</p>
+    return own !== null && !advised && <p className={css.soft}>{t('offices.noNeeds')}</p>
   return (
     <Card flush title={t('offices.needs')} aside={all.length > 0 && t('offices.needsCount', { n: all.length })}>
       {own !== null && own.length > 0 && <ProvinceRows needs={own} />}

@@ -17,7 +17,7 @@ import { provincePaths } from '../province/routes'
 import { watchPaths } from './routes'
 import { watchTexts } from './texts'
 
-const steps = ['join', 'protect', 'backup', 'sign_in', 'unknown'] as const
+const steps = ['join', 'protect', 'backup', 'sign_in', 'checklist', 'unknown'] as const
 const refetchInterval = 60_000
 
 export function NextSteps({ offices, show }: { offices: Office[]; show: (search: string) => void }) {

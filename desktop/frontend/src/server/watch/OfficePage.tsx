@@ -13,6 +13,7 @@ import { OpenPage } from '../../machine/machines/OpenPage'
 import { Card, Page } from '../../base/ui/Page'
 import { ProblemNote } from '../../base/ui/ProblemNote'
 import { Reading } from '../../base/ui/Reading'
+import { OfficeAdvice } from './Advice'
 import { reasonText } from './columns'
 import { ContractForm } from './ContractForm'
 import { PointGraphs, TimelineGraph, TouchedGraph } from './graphs'
@@ -59,6 +60,7 @@ export function OfficePage({ commune }: { commune: string }) {
   return (
     <Page title={office.name} lead={lead} back={{ to: paths.home, label: t('offices.back') }} width="full">
       {office.needs[0] && <p>{dotted(office.needs[0].machine, adviceText(office.needs[0]))}</p>}
+      <OfficeAdvice commune={commune} />
       <Why commune={commune} />
       <div className={css.columns}>
         <div className={css.left}>

@@ -19,6 +19,7 @@ import { Reading } from '../../base/ui/Reading'
 import { Table } from '../../base/ui/Table'
 import { TableExport } from '../../base/ui/TableExport'
 import { useShown } from './address'
+import { Advice } from './Advice'
 import { byName, officeColumns } from './columns'
 import { UnsentGraph } from './graphs'
 import { Needs } from './Needs'
@@ -29,7 +30,8 @@ import { Quiet } from './Quiet'
 import { isFilter, needsHand, readSearch } from './search'
 import { colourings, Tiles } from './Tiles'
 import { useAtCentre } from '../../feature/network/level'
-import { useOffices } from './useOffices'
+import { useProgress } from '../roadmap/queries'
+import { useAdvice, useOffices } from './useOffices'
 import { heapOf } from './words'
 import type { ProvinceOffices } from './calls'
 import { provincePaths } from '../province/routes'
@@ -135,6 +137,7 @@ function Province({ province }: { province: ProvinceOffices }) {
             {!atCentre && <OutdatedTotals />}
             <FromCentre />
             <Findings />
+            <Advice offices={offices} show={(q) => change({ q })} />
             <NextSteps offices={offices} show={(q) => change({ q })} />
             {!atCentre && <OpenDataReminder />}
             <Quiet province={province} show={(q) => change({ q })} />
@@ -179,6 +182,10 @@ function Sentence({ offices }: { offices: Office[] }) {
   const count = (is: (office: Office) => boolean) => offices.filter(is).length
   const well = count((office) => heapOf(office) === 'well')
   const needs = count(needsHand)
+  const advised = new Set(useAdvice().data?.flatMap(({ communes }) => communes)).size
+  const total = useProgress(useAtCentre()).data?.total
+  const silent = total === undefined ? 0 : total.region_iii.silent + total.others.silent
+  const wellText = t(advised > 0 ? 'offices.machinesWell' : 'offices.well', { n: well })
   const rest = (['explained', 'late', 'new'] as const).flatMap((state) => {
     const n = count((office) => office.state === state && !needsHand(office))
     return n === 0 ? [] : [t(`offices.sum.${state}`, { n })]
@@ -186,8 +193,9 @@ function Sentence({ offices }: { offices: Office[] }) {
   return (
     <p className={css.sentence}>
       {needs > 0 && <b data-heap="bad">{t('offices.sum.needs', { n: needs })}</b>}{' '}
-      {well > 0 && <b>{well === offices.length ? t('offices.allWell') : t('offices.well', { n: well })}</b>}{' '}
-      {rest.join(' ')}
+      {advised > 0 && <b data-heap="wait">{t('offices.sum.advised', { n: advised })} </b>}
+      {silent > 0 && <b data-heap="wait">{t('offices.sum.silentAtCentre', { n: silent })} </b>}
+      {well > 0 && <b>{well === offices.length ? t('offices.allWell') : wellText}</b>} {rest.join(' ')}
     </p>
   )
 }

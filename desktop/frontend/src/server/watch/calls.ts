@@ -5,6 +5,7 @@ import { keyed } from '../../base/api/idempotency'
 export type Notice = Schemas['Notice']
 export type Silence = Schemas['Silence']
 export type Site = Schemas['Site']
+export type AdviceItem = Schemas['AdviceItem']
 export type NextStep = Schemas['NextStep']
 export type ProvinceOffices = Schemas['ProvinceOffices']
 export type OfficeNeed = Schemas['OfficeNeed']
@@ -19,6 +20,7 @@ export const watchCalls = ({ client, run }: Transport) => ({
   importSites: (file: File) => run(client.POST('/api/v0/province/sites', fileBody(file))),
   reportLost: (device: string, lost: boolean) =>
     run(client.PUT('/api/v0/province/machines/{device}/lost', { ...at({ device }), body: { lost } })),
+  provinceAdvice: () => run(client.GET('/api/v0/province/advice')),
   nextSteps: () => run(client.GET('/api/v0/province/next-steps')),
   offices: () => run(client.GET('/api/v0/province/offices')),
   office: (commune: string) => run(client.GET('/api/v0/province/offices/{commune}', at({ commune }))),

@@ -179,3 +179,44 @@ it('does not say that nothing needs a hand before all answers have come', async 
   answer()
   await screen.findByText('Không có việc gì cần xử lý.')
 })
+
+const advice = (kind: string, text: string, ...communes: string[]) => ({
+  kind,
+  text: { vi: text, en: text },
+  advice: { vi: 'Hãy gọi.', en: 'Call.' },
+  communes,
+})
+const calmApi = (more: Partial<FakeApi>) =>
+  fakeApi({
+    offices: () => Promise.resolve({ ...province, offices: [office('Xã Ba', { code: '00003' }), office('Xã Tư')] }),
+    nodeStatus: troubled(),
+    ...more,
+  })
+
+it('leads with the offices that have advice, counts each once, and opens their list', async () => {
+  const items = [advice('unused', 'Không ghi gì', '00003'), advice('sole-admin', 'Một người', '00003')]
+  await draw(<OfficesPage />, { api: calmApi({ provinceAdvice: () => Promise.resolve({ items }) }) })
+  await screen.findByText('1 xã cần hỗ trợ thêm.')
+  expect(screen.queryByText(/cần xử lý\./)).toBeNull()
+  await userEvent.click(within(screen.getByRole('row', { name: /Ba.*Không ghi gì/ })).getByRole('button'))
+  await screen.findByText('Tìm thấy 1 xã')
+})
+
+it('lists unconfirmed days off among the needs of the province itself', async () => {
+  const items = [{ ...advice('days-off', 'Lịch nghỉ năm 2028'), page: '/rules' }]
+  await draw(<OfficesPage />, { api: calmApi({ provinceAdvice: () => Promise.resolve({ items }) }) })
+  const row = await screen.findByRole('row', { name: /Lịch nghỉ năm 2028/ })
+  expect(within(row).getByRole('link').getAttribute('href')).toBe('/rules')
+  expect(screen.queryByText(/cần hỗ trợ thêm/i)).toBeNull()
+})
+
+it('mentions at the centre the silent communes that its roadmap counts', async () => {
+  const counts = { communes: 5, joined: 5, well: 2, silent: 3, phases: [5], lacks: {} }
+  const total = { region_iii: counts, others: { ...counts, silent: 1 }, figures: [] }
+  const api = calmApi({
+    node: () => Promise.resolve({ ...nodeState, scope: 'n' }),
+    roadmapProgress: () => Promise.resolve({ today: '2026-12-23', preview: false, phases: [], provinces: [], total }),
+  })
+  await draw(<OfficesPage />, { api })
+  await screen.findByText('Các tỉnh báo có 4 xã mất liên lạc.')
+})

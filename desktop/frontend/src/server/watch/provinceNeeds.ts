@@ -6,6 +6,7 @@ import { useWords } from '../../base/i18n'
 import { useRollback } from '../../machine/rollback/useRollback'
 import { useAtCentre } from '../../feature/network/level'
 import { useReports } from '../../office/reports/queries'
+import { useAdvice } from './useOffices'
 import { namesText } from './words'
 import { provinceCalls } from '../province/calls'
 import type { ProvinceOffices } from './calls'
@@ -34,7 +35,8 @@ export function useProvinceNeeds({ needs, now_ms: now }: ProvinceOffices): Provi
   const ofProvince = useQuery({ queryKey: ['province'], queryFn: api.province, refetchInterval, enabled })
   const rollback = useRollback()
   const troubles = useTroubles()
-  const loading = troubles.isLoading || ofProvince.isLoading || ofReports.isLoading
+  const advised = useAdvice()
+  const loading = troubles.isLoading || advised.isLoading || ofProvince.isLoading || ofReports.isLoading
   const [who, whole, action] = [t('attention.server'), t('attention.whole'), t('members.steps')]
   const rows: ProvinceNeed[] = (troubles.data ?? []).map(({ code, text, advice, page }) => ({
     id: code,
@@ -54,6 +56,10 @@ export function useProvinceNeeds({ needs, now_ms: now }: ProvinceOffices): Provi
   }
 
   // The rest is work that waits for a person, although nothing is broken.
+  for (const { kind, text, advice, page } of advised.data ?? [])
+    if (page !== undefined)
+      rows.push({ id: kind, who: whole, text: label(text), detail: label(advice), to: page, action: t('offices.open') })
+
   for (const { text, page } of rollback?.checks ?? [])
     if (enabled && page === handbackPaths.handedBack)
       rows.push({ id: text.en, who, text: label(text), to: page, action: t('rollback.open') })

@@ -28,6 +28,7 @@ export default {
       protect: 'Not protected',
       backup: 'No backup',
       sign_in: 'No officer has signed in',
+      checklist: 'Not ready',
       unknown: 'Unknown',
     },
     do: {
@@ -35,7 +36,8 @@ export default {
       protect: 'Turn on protection',
       backup: 'Set up daily backups',
       sign_in: 'Add the officers and help them sign in',
-      unknown: 'Too little was heard; switch the machines on and sync',
+      checklist: 'Finish “Ready for real data” under Settings',
+      unknown: 'Too little was heard; switch the machines on, update them and sync',
     },
   },
   protect: {
@@ -60,9 +62,13 @@ export default {
     sum: {
       needs: '{{n}} {{n, plural(one: commune needs; other: communes need)}} attention.',
       explained: '{{n}} {{n, plural(one: commune is; other: communes are)}} silent for a reason.',
+      advised: '{{n}} {{n, plural(one: commune needs; other: communes need)}} more support.',
+      silentAtCentre: 'The provinces report {{n}} silent {{n, plural(one: commune; other: communes)}}.',
       late: '{{n}} {{n, plural(one: commune is; other: communes are)}} late.',
       new: '{{n}} {{n, plural(one: commune is; other: communes are)}} new.',
     },
+    machinesWell: 'The machines and connections of {{n}} {{n, plural(one: commune; other: communes)}} are well.',
+    advice: 'Needs more support',
     allWell: 'The machines and connections of all communes are well.',
     none: 'No commune has joined yet',
     noneHint: 'Each commune gets a printed letter with a code of its own. Those that have joined appear here.',
@@ -258,6 +264,7 @@ export default {
   },
   atCentre: {
     offices: {
+      allWell: 'The servers of all provinces are in touch.',
       hint: 'a province’s name · silent',
       noteHint: 'Such as: maintenance on Saturday evenings.',
       contractHow: { usual: 'By default, a province’s server is connected day and night.' },

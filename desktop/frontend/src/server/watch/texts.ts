@@ -22,6 +22,7 @@ export const watchTexts = defineTexts({
       protect: 'Chưa bảo vệ',
       backup: 'Chưa sao lưu',
       sign_in: 'Chưa có cán bộ đăng nhập',
+      checklist: 'Chưa sẵn sàng',
       unknown: 'Chưa rõ',
     },
     do: {
@@ -29,7 +30,8 @@ export const watchTexts = defineTexts({
       protect: 'Bật bảo vệ cho máy',
       backup: 'Đặt sao lưu hằng ngày',
       sign_in: 'Thêm cán bộ và giúp họ đăng nhập',
-      unknown: 'Chưa đủ tin từ xã; hãy bật máy và đồng bộ',
+      checklist: 'Làm xong danh sách “Sẵn sàng cho dữ liệu thật” ở Cài đặt',
+      unknown: 'Chưa đủ tin từ xã; hãy bật máy, cập nhật chương trình và đồng bộ',
     },
   },
   protect: { province: { some: '{{n}} trên {{all}} máy', machine: 'đã được bảo vệ', machineNot: 'chưa được bảo vệ' } },
@@ -47,9 +49,13 @@ export const watchTexts = defineTexts({
     sum: {
       needs: '{{n}} xã cần xử lý.',
       explained: '{{n}} xã mất liên lạc, đã rõ lý do.',
+      advised: '{{n}} xã cần hỗ trợ thêm.',
+      silentAtCentre: 'Các tỉnh báo có {{n}} xã mất liên lạc.',
       late: '{{n}} xã trễ lịch kết nối.',
       new: '{{n}} xã mới tham gia.',
     },
+    machinesWell: 'Máy và kết nối của {{n}} xã bình thường.',
+    advice: 'Cần hỗ trợ thêm',
     allWell: 'Máy và kết nối của mọi xã đều bình thường.',
     none: 'Chưa có xã nào tham gia',
     noneHint: 'Mỗi xã nhận một thư mời có mã riêng. Xã đã tham gia sẽ hiện ở đây.',
@@ -236,6 +242,7 @@ export const watchTexts = defineTexts({
   progress: { lateReport: '{{n}} tỉnh chưa trả lời, hạn {{at}}' },
   atCentre: {
     offices: {
+      allWell: 'Máy chủ của mọi tỉnh đều kết nối bình thường.',
       hint: 'tên tỉnh · mất liên lạc',
       noteHint: 'Ví dụ: bảo trì máy chủ tối thứ Bảy.',
       contractHow: { usual: 'Theo lịch mặc định: máy chủ của tỉnh kết nối cả ngày lẫn đêm.' },
