@@ -293,6 +293,7 @@ func TestAnOfficeThatGoesBackToPaperGetsAdviceAndStaysWell(t *testing.T) {
 	admin.sees("province/advice", "items.2.kind items.2.communes", fmt.Sprint("unready | ", both))
 	f.wantNeeds(paper, "")
 
-	signIn(t, paper.Daemon).ask("POST", "collections/petitions/records", object{"values": object{"NoiDung": "Đèn hỏng"}})
+	officer := signIn(t, paper.Daemon)
+	officer.ask("POST", "collections/petitions/records", object{"values": object{"NoiDung": "Đèn hỏng"}})
 	admin.sees("province/advice", "items.0.kind", "sole-admin")
 }

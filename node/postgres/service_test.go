@@ -71,7 +71,8 @@ func TestTheServiceOfAProtectedServerNamesAnOutageAndWhatARestoreNeeds(t *testin
 		testkit.Check(t, os.WriteFile(filepath.Join(credentials, name), []byte(text+"\n"), 0o600))
 	}
 	giveToken := func() {
-		give("vungxa-token", typing(t, secrets.Code, "token", "new", "postgres", "--commands", "postgres", "--dir", dir))
+		token := typing(t, secrets.Code, "token", "new", "postgres", "--commands", "postgres", "--dir", dir)
+		give("vungxa-token", token)
 	}
 	troubles := func() (codes string) {
 		var status struct{ Troubles []struct{ Code string } }

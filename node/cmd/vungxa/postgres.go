@@ -89,7 +89,8 @@ type forgetPostgresCmd struct {
 func (f forgetPostgresCmd) Run(ctx context.Context, c *console) error {
 	err := (&runningNode{console: c, dir: f.Dir}).do(ctx, postgrespart.JobForget, struct{}{}, &struct{}{})
 	if err == nil {
-		c.say("Từ giờ nút chỉ theo dõi các lệnh xuất còn chạy.", "The node now watches only the exports that still run.")
+		c.say("Từ giờ nút chỉ theo dõi các lệnh xuất còn chạy.",
+			"The node now watches only the exports that still run.")
 	}
 	return err
 }
