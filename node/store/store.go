@@ -70,6 +70,8 @@ type Store struct {
 	ids   rowIDs // of index rows that were read
 	merge merge
 
+	onRead atomic.Pointer[func(bytes int)]
+
 	unread     atomic.Pointer[unread] // tables not yet verified against their digests; nil: none
 	behind     <-chan struct{}        // closed when they have been, or stopBehind was called; set by Open
 	stopBehind context.CancelFunc
@@ -119,6 +121,16 @@ func (s *Store) View(f func(*Tx) error) error {
 	ids := s.ids.read()
 	defer ids.end()
 	return s.db.View(func(txn *badger.Txn) error { return f(&Tx{store: s, txn: txn, does: &change{}, ids: ids}) })
+}
+
+// OnRead has f called for each key that a transaction looks up or scans, with the size of the key and its value. It is
+// called by the goroutine that reads, and is for measuring what a piece of work costs.
+func (s *Store) OnRead(f func(bytes int)) { s.onRead.Store(&f) }
+
+func (s *Store) noteRead(bytes int) {
+	if f := s.onRead.Load(); f != nil {
+		(*f)(bytes)
+	}
 }
 
 // Update writes all of f's changes or none; they are durable when it returns, in
@@ -250,6 +262,7 @@ func (t *Tx) Get(key []byte) ([]byte, error) {
 		return err
 	})
 	if errors.Is(err, badger.ErrKeyNotFound) {
+		t.store.noteRead(len(key))
 		return nil, nil
 	}
 	if err != nil {
@@ -287,6 +300,7 @@ func (t *Tx) value(item *badger.Item) ([]byte, error) {
 }
 
 func (t *Tx) opened(item *badger.Item, stored []byte) ([]byte, error) {
+	t.store.noteRead(len(item.Key()) + len(stored))
 	value, ok := t.store.macs.open(item.Key(), stored)
 	switch {
 	case ok:
