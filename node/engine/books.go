@@ -5,6 +5,7 @@ import (
 	"maps"
 	"slices"
 	"sync"
+	"time"
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node/internal/base/closing"
@@ -63,17 +64,25 @@ func (e *Engine) EachBookEntry(c *schema.Collection, f func(closing.Entry), ids 
 		if len(ids) == 0 {
 			return tx.Records(c.ID, visit)
 		}
-		for _, id := range ids {
-			r, err := tx.Record(c.ID, id)
-			if err == nil && r != nil {
-				err = visit(r)
-			}
-			if err != nil {
-				return err
-			}
-		}
-		return nil
+		return eachOf(tx, c, ids, visit)
 	})
+}
+
+// placeInBooks returns a record's BookYear and Written for the index. It goes by the stored writes of the date, since
+// a record that is deleted or hidden now may have been in a closed book.
+func placeInBooks(c *schema.Collection, r *crdt.Record) (year int, written []crdt.Pos) {
+	f, _ := c.Field(c.Book.Date)
+	cell, dated := r.Cells[f.ID]
+	if !dated {
+		return 0, nil
+	}
+	if len(cell.Writes) == 1 && len(cell.Over) == 0 {
+		date, err := f.Decode(cell.Writes[0].Value)
+		if ms := c.Moment(f.Name, map[string]any{f.Name: date}); err == nil && ms != nil {
+			year = time.UnixMilli(*ms).In(c.Zone()).Year()
+		}
+	}
+	return year, r.Known()
 }
 
 // bookEntry describes a record that now has these values. The entry's functions store their first error in failed.

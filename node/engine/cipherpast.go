@@ -9,6 +9,7 @@ import (
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/crdt/wire"
+	"github.com/vungxa/vungxa/node/internal/base/subset"
 	"github.com/vungxa/vungxa/node/schema"
 	"github.com/vungxa/vungxa/node/shown"
 	"github.com/vungxa/vungxa/node/store"
@@ -86,7 +87,7 @@ type Exposed struct {
 // ExposedIn lists the exposed records of a register, deleted ones included.
 func (e *Engine) ExposedIn(c *schema.Collection) (all []Exposed, err error) {
 	err = e.cfg.Store.View(func(tx *store.Tx) error {
-		return tx.Records(c.ID, func(r *crdt.Record) error {
+		return e.eachStored(tx, c, []subset.Subset{subset.Restricted{}}, func(r *crdt.Record) error {
 			x := e.reader(tx, r, e.authorities())
 			v := View{Values: map[string]any{}}
 			if x.readDeleted(&v, c); c.IsSecret(v.Values) && len(x.exposed(c)) > 0 {

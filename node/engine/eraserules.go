@@ -1,6 +1,7 @@
 package engine
 
 import (
+	"context"
 	"errors"
 	"fmt"
 	"slices"
@@ -260,10 +261,15 @@ type Held struct {
 // EachHeld calls f with every record of a collection in a scope, or in all scopes if that is empty. It includes the
 // deleted ones, whose values are still stored.
 func (e *Engine) EachHeld(c *schema.Collection, scope crdt.Scope, f func(Held)) error {
+	return e.EachHeldContext(context.Background(), c, scope, f)
+}
+
+// EachHeldContext is like [Engine.EachHeld], but stops with the context's error when that ends.
+func (e *Engine) EachHeldContext(ctx context.Context, c *schema.Collection, scope crdt.Scope, f func(Held)) error {
 	return e.cfg.Store.View(func(tx *store.Tx) error {
 		return tx.Records(c.ID, func(r *crdt.Record) error {
-			if scope != "" && r.Scope != scope {
-				return nil
+			if err := ctx.Err(); err != nil || scope != "" && r.Scope != scope {
+				return err
 			}
 			held, err := e.readHeld(tx, c, r)
 			if err == nil {

@@ -5,6 +5,7 @@ import (
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node/decisions"
+	"github.com/vungxa/vungxa/node/internal/base/facts/feebook"
 	"github.com/vungxa/vungxa/node/schema"
 	"github.com/vungxa/vungxa/node/store"
 	"github.com/vungxa/vungxa/node/views"
@@ -40,6 +41,14 @@ func (e *Engine) readUnder(tx *store.Tx, r *crdt.Record, under decisions.Authori
 	v := x.reading(c)
 	v.ID, v.Hides = r.Ref.ID(), len(decisions.Hidden(r, under)) > 0
 	v.Disputed = x.isDisputed(c)
+	if c.Fee != nil && !feebook.IsPlain(c, r) {
+		for _, entry := range x.feeBook(c, true).Entries {
+			v.AmendedMS = append(v.AmendedMS, entry.AtMS, entry.SavedMS)
+		}
+	}
+	if c.Book != nil {
+		v.BookYear, v.Written = placeInBooks(c, r)
+	}
 	if v.Existence == crdt.Deleted {
 		v.DeletedMS = deletionKey(r)
 	}

@@ -58,6 +58,10 @@ type Record struct {
 
 	Disputes []disputes.Dispute // without their sides
 	Paid     feebook.Money      // what was paid and refunded, as the cash counts it; even a deleted record may have some
+
+	AmendedMS []int64    // when its fee's entries count and were saved, if it has more than a plain payment
+	Written   []crdt.Pos // how far each log has written it, if it ever had a date in a book
+	BookYear  int        // of that date; 0 if it was changed, so that the record may have been in any year's book
 }
 
 // Shown reports whether the record exists: its creation has arrived, and it isn't deleted.

@@ -19,16 +19,18 @@ func (x *Index) MaybeRestricted(tx *store.Tx, registers []*schema.Collection) (h
 		if err != nil {
 			return nil, err
 		}
-		for _, rows := range []band{
-			s.exact(indexDisputed), s.exact(indexTag, tagKey(schema.TagSecret)),
-			s.band(indexDeleted), s.band(byte(Edited)),
-		} {
+		for _, rows := range s.maybeRestricted() {
 			if hits, err = s.appendHits(hits, rows); err != nil {
 				return nil, err
 			}
 		}
 	}
 	return hits, nil
+}
+
+func (s *search) maybeRestricted() []band {
+	secret := s.exact(indexTag, tagKey(schema.TagSecret))
+	return []band{secret, s.exact(indexDisputed), s.band(indexDeleted), s.band(byte(Edited))}
 }
 
 // WithDerived returns some records, followed by all that came from them by one link or several. Each is listed once.

@@ -152,6 +152,12 @@ func idIn(page []byte, slot uint32) (id crdt.RecordID) {
 	return id
 }
 
+// inSlot returns the record in a slot, or zero if that isn't shown.
+func (s *search) inSlot(slot uint32) (crdt.RecordID, error) {
+	page, err := s.tx.IndexItem(pageName(s.c.ID, slot))
+	return idIn(page, slot), err
+}
+
 // bitmapOf returns the slots of the records that lie in all of some packed bands.
 func (s *search) bitmapOf(bands []band) (all bitmap, err error) {
 	slots, _, err := readNumber(s.tx, itemSlots+s.c.ID)

@@ -159,7 +159,14 @@ func (p *parts) collection(pack *schema.Pack, c *schema.Collection, byScope bool
 		flags = append(flags, c.Signed)
 	}
 	add(flags, indexFlag)
+	if c.Fee != nil {
+		add([]any{all, views.Merging(c)}, indexAmended)
+	}
+	if c.Book != nil && !byScope {
+		add(views.Fields(c, c.Book.Date), indexWritten)
+	}
 	if c.KPI != nil {
+		add(views.Dates(c), indexRounds)
 		add(views.Dates(c), indexOpen)
 		all := views.Fields(c, c.KPI.Received, c.KPI.Resolved, c.KPI.Due, c.KPI.Waits, c.KPI.Complete, c.StatusField, c.OfficialField, c.AssignedField)
 		for _, heap := range []Heap{HeapWaits, HeapOfficial} {

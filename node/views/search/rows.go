@@ -66,6 +66,7 @@ func (x *Index) rowsOf(r *views.Record) (rows [][]byte) {
 	if r.Shown() || len(r.Paid) > 0 {
 		addRare(r, x.rare[c.ID], add)
 	}
+	x.addSubsets(r, add)
 	switch r.Existence {
 	case crdt.Present:
 		addShown(r, add)

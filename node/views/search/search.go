@@ -404,9 +404,24 @@ func (s *search) unassigned(name string, held []crdt.RecordID) ([]crdt.RecordID,
 }
 
 // existing returns, sorted, those of some ids that belong to the collection's listed records.
-func (s *search) existing(ids []crdt.RecordID) ([]crdt.RecordID, error) {
-	listed, err := s.having(s.sortRows(s.by))
-	return those(sorted(slices.Clone(ids)), listed, true), err
+func (s *search) existing(ids []crdt.RecordID) (listed []crdt.RecordID, err error) {
+	if err := s.current(s.band(indexScope).prefix); err != nil { // The slots are valid with this part.
+		return nil, err
+	}
+	for _, id := range ids {
+		var holder crdt.RecordID
+		slot, has, err := readNumber(s.tx, slotName(Hit{s.c.ID, id}))
+		if has {
+			holder, err = s.inSlot(slot)
+		}
+		if err != nil {
+			return nil, err
+		}
+		if has && holder == id {
+			listed = append(listed, id)
+		}
+	}
+	return sorted(listed), nil
 }
 
 func (s *search) cursor() ([]byte, error) {

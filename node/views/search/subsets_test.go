@@ -1,0 +1,66 @@
+package search_test
+
+import (
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/vungxa/vungxa/crdt"
+	"github.com/vungxa/vungxa/node/internal/base/subset"
+	"github.com/vungxa/vungxa/node/internal/testkit"
+)
+
+func TestSubsetsListTheirRecordsAlsoAfterAnIndexWithoutThem(t *testing.T) {
+	pack, box := testkit.Pack(t), testkit.NewWorld(t).Box("00001")
+	c, _ := pack.Collection("dossiers")
+	in := func(year int) int64 { return time.Date(year, time.March, 3, 9, 0, 0, 0, pack.Zone()).UnixMilli() }
+	names := map[crdt.RecordID]string{}
+	add := func(name, procedure string, year int, ended any) crdt.RecordID {
+		id := box.Create(c.ID, map[string]any{
+			"MaTTHC": procedure, "ChuHoSo": name, "NgayTiepNhan": in(year), "NgayKetThucXuLy": ended,
+			"Phi": int64(8000), "NgayThuPhi": in(year),
+		})
+		names[id] = name
+		return id
+	}
+	want := func(of subset.Subset, listed string) {
+		t.Helper()
+		var found []string
+		for _, id := range testkit.Must(box.Candidates(c, of)) {
+			found = append(found, names[id])
+		}
+		slices.Sort(found)
+		testkit.Equal(t, "the candidates", strings.Join(found, " "), listed)
+	}
+	old, long := add("Old", "2.000635", 2023, in(2023)), add("Long", "2.000635", 2024, in(2026))
+	add("Open", "2.000815", 2024, nil)
+	add("New", "2.000815", 2026, in(2026))
+	seen := testkit.Must(box.CloseBook(t.Context(), c, 2020)).Closings[0].Seen
+
+	want(subset.Dated{Field: "NgayTiepNhan", FromMS: in(2024), ToMS: in(2024)}, "Long Open")
+	want(subset.Earliest{Field: "NgayTiepNhan", FromMS: in(2025)}, "New")
+	want(subset.Earliest{Field: "NgayKetThucXuLy", FromMS: in(2027)}, "")
+	want(subset.Equal{Field: "NgayKetThucXuLy"}, "Open")
+	want(subset.Containing{Field: "ChuHoSo", Text: "Old"}, "Old")
+	want(subset.OnePerValue{Field: "MaTTHC"}, "Old Open")
+	want(subset.Active{FromMS: in(2025)}, "Long New Open")
+	want(subset.Amended{FromMS: in(2023), ToMS: in(2023)}, "")
+	want(subset.WrittenBeyond{Year: 2024}, "Long Open")
+	want(subset.WrittenBeyond{Year: 2024, Seen: seen}, "")
+	want(subset.Equal{Field: "MaDoiTuong", Value: "unindexed"}, "Long New Old Open")
+
+	// Like release 1.0.0, this pack defines no rows of books.
+	older, register := *pack, *c
+	older.Collections, register.Book = slices.Clone(pack.Collections), nil
+	older.Collections[slices.Index(pack.Collections, c)] = &register
+	box.RestartWith(&older)
+	want(subset.WrittenBeyond{Year: 2024, Seen: seen}, "Long New Old Open")
+	box.Edit(c.ID, old, map[string]any{"NgayThuPhi": nil})
+	box.Edit(c.ID, long, map[string]any{"NgayTiepNhan": in(2025)})
+	box.RestartWith(pack)
+	testkit.Check(t, box.AwaitIndex(t.Context()))
+	want(subset.Amended{FromMS: in(2023), ToMS: in(2023)}, "Old")
+	want(subset.WrittenBeyond{Year: 2024, Seen: seen}, "Long")
+	want(subset.WrittenBeyond{Year: 2023, Seen: seen}, "Long Old")
+}
