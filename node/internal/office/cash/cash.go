@@ -9,12 +9,10 @@ import (
 	"cmp"
 	"context"
 	"slices"
-	"sync"
 	"time"
 
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/internal/base/facts/feebook"
-	"github.com/vungxa/vungxa/node/internal/base/loop"
 	"github.com/vungxa/vungxa/node/internal/feature/part"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
 	"github.com/vungxa/vungxa/node/schema"
@@ -24,12 +22,7 @@ import (
 const maxDays = 31
 
 // Service answers from the records that the caller may see.
-type Service struct {
-	part.Env
-
-	mu         sync.Mutex            // guards amendments
-	amendments map[string]amendments // by register
-}
+type Service struct{ part.Env }
 
 // Payment is one entry of the cash: a fee that was taken, a refund or a correction. It doesn't name the citizen.
 type Payment struct {
@@ -87,12 +80,6 @@ type Period struct {
 
 // New returns an office's service.
 func New(env part.Env) *Service { return &Service{Env: env} }
-
-// Part returns what the feature adds to a node.
-func (s *Service) Part() part.Part {
-	follow := loop.Loop{Name: "cash.follow", Run: s.follow, Changed: []func() <-chan struct{}{s.Unfiltered.Changed}}
-	return part.Part{Name: "cash", Loops: []loop.Loop{follow}}
-}
 
 // Routes returns the feature's routes.
 func (s *Service) Routes() []route.Route {

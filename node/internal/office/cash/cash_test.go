@@ -104,7 +104,7 @@ func TestCountMarksAPaymentWhoseAmountWasChangedElsewhere(t *testing.T) {
 	testkit.Equal(t, "a conflict after an officer has chosen", conflicts(), false)
 }
 
-func TestTheLoopSparesTheNextCountTheWholeRegister(t *testing.T) {
+func TestCountFindsAPaymentWhoseDateWasRemoved(t *testing.T) {
 	pack, box := testkit.Pack(t), testkit.NewWorld(t).Box("00001")
 	id := box.Create("dossiers", map[string]any{
 		"MaTTHC": "2.000635", "ChuHoSo": "Lò Thị Mai", "Phi": int64(8000), "NgayThuPhi": testkit.Start.UnixMilli(),
@@ -115,13 +115,8 @@ func TestTheLoopSparesTheNextCountTheWholeRegister(t *testing.T) {
 		cash := testkit.Must(service.Count(t.Context(), caller, &Period{From: "2026-11-23"}))
 		return len(cash.Payments)
 	}
-	follow := service.Part().Loops[0].Run
-	testkit.Check(t, follow(t.Context()))
-	testkit.Equal(t, "registers that are read before any count", len(service.amendments), 0)
 	testkit.Equal(t, "the payment", entries(), 1)
 
-	box.Edit("dossiers", id, map[string]any{"NgayThuPhi": nil}) // The index no longer finds it.
-	testkit.Check(t, follow(t.Context()))
-	testkit.Equal(t, "the revision", service.amendments["dossiers"].revision, box.Revision("dossiers"))
+	box.Edit("dossiers", id, map[string]any{"NgayThuPhi": nil})
 	testkit.Equal(t, "the payment and its correction", entries(), 2)
 }
