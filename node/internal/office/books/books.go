@@ -151,7 +151,13 @@ func (s *Service) parseReason(typed string) (string, error) {
 // closingOf returns the event that closes a book, or why it can't be closed.
 func (s *Service) closingOf(c *schema.Collection, b closing.Book, total int) (event closing.Event, _ error) {
 	var seen []crdt.Pos
-	found, err := s.scan(c, b.Year, func(e closing.Entry) { seen = closing.Union(seen, e.Known()) })
+	found, err := scan(c, b.Year, func(f func(closing.Entry)) error {
+		// The positions must also cover the records that have left the year.
+		return s.Unfiltered.EachBookEntry(c, func(e closing.Entry) {
+			seen = closing.Union(seen, e.Known())
+			f(e)
+		})
+	})
 	switch {
 	case err != nil:
 		return event, err

@@ -6,12 +6,14 @@ import (
 	"context"
 	"crypto/sha256"
 	"fmt"
+	"maps"
 	"slices"
 	"strings"
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/internal/base/closing"
+	"github.com/vungxa/vungxa/node/internal/base/subset"
 	"github.com/vungxa/vungxa/node/internal/feature/findings"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
 	"github.com/vungxa/vungxa/node/schema"
@@ -48,20 +50,17 @@ func (s *Service) changes(c *schema.Collection) ([]change, error) {
 	if err != nil || len(closed) == 0 {
 		return nil, err
 	}
-	var stale []crdt.RecordID // none means all
-	if last := s.watches[c.ID]; last != nil {
-		if ids, known := s.staleSince(c, last, all); known {
-			if len(ids) == 0 {
-				return last.changes, nil
-			}
-			stale = ids
-			next.changes = slices.DeleteFunc(slices.Clone(last.changes), func(old change) bool {
-				return slices.Contains(ids, old.id)
-			})
-		}
+	last := s.watches[c.ID]
+	stale, known := s.staleSince(c, last, all)
+	if known {
+		next.changes = slices.DeleteFunc(slices.Clone(last.changes), func(old change) bool {
+			return slices.Contains(stale, old.id)
+		})
+	} else if stale, err = s.touchedSince(c, closed); err != nil {
+		return nil, err
 	}
-	err = s.Unfiltered.EachBookEntry(c, func(e closing.Entry) {
-		for _, b := range closed {
+	err = s.eachEntry(c, stale, func(e closing.Entry) {
+		for _, b := range concerning(e, closed) {
 			_, unlocked := b.Unlocked[e.ID]
 			d, differs := b.Compare(e)
 			reopened := !all[b.Key].Closed()
@@ -72,7 +71,7 @@ func (s *Service) changes(c *schema.Collection) ([]change, error) {
 				next.changes = append(next.changes, change{b.Key, d, e.ID, e.Known(), unlocked, reopened})
 			}
 		}
-	}, stale...)
+	})
 	if err != nil {
 		return nil, err
 	}
@@ -82,6 +81,33 @@ func (s *Service) changes(c *schema.Collection) ([]change, error) {
 	}
 	s.watches[c.ID] = next
 	return next.changes, nil
+}
+
+// concerning returns those of some books in which an entry may ever have been, or is unlocked. Comparing it with each
+// would read its history once for every year.
+func concerning(e closing.Entry, all []closing.Book) []closing.Book {
+	date, _ := e.Register.Field(e.Register.Book.Date)
+	year := closing.YearOf(e.Register, e.Values)
+	if len(all) < 2 || year == 0 || len(e.WritesAfter(date, nil)) != 1 {
+		return all
+	}
+	return slices.DeleteFunc(slices.Clone(all), func(b closing.Book) bool {
+		_, unlocked := b.Unlocked[e.ID]
+		return b.Year != year && !unlocked
+	})
+}
+
+// touchedSince returns the entries of some closed books that were saved or unlocked after a closing.
+func (s *Service) touchedSince(c *schema.Collection, closed []closing.Book) (ids []crdt.RecordID, err error) {
+	var written []subset.Subset
+	for _, b := range closed {
+		ids = slices.AppendSeq(ids, maps.Keys(b.Unlocked))
+		for _, event := range b.Closings {
+			written = append(written, subset.WrittenBeyond{Year: b.Year, Seen: event.Seen})
+		}
+	}
+	saved, err := s.Unfiltered.Candidates(c, written...)
+	return slices.Compact(slices.SortedFunc(slices.Values(append(ids, saved...)), compareIDs)), err
 }
 
 // lastClosed returns a book as if it hadn't been reopened since its last closing.
@@ -113,6 +139,9 @@ func (s *Service) refuseUnconfirmed(c *schema.Collection, key closing.Key) error
 // staleSince returns the entries that were saved, unlocked or accepted since a watch was made. If known is false, any
 // entry may be affected.
 func (s *Service) staleSince(c *schema.Collection, last *watch, all closing.Books) (ids []crdt.RecordID, known bool) {
+	if last == nil {
+		return nil, false
+	}
 	ids, _, knowsRecords := s.Unfiltered.ChangedSince(c.ID, last.records)
 	events, _, knowsEvents := s.Unfiltered.ChangedSince(closing.Collection, last.events)
 	for _, b := range all {

@@ -10,6 +10,7 @@ import (
 	"github.com/vungxa/vungxa/node/internal/base/closing"
 	"github.com/vungxa/vungxa/node/internal/base/facts"
 	"github.com/vungxa/vungxa/node/internal/base/fields"
+	"github.com/vungxa/vungxa/node/internal/base/subset"
 	"github.com/vungxa/vungxa/node/internal/office/printed"
 	"github.com/vungxa/vungxa/node/schema"
 )
@@ -20,8 +21,7 @@ const signerField = "NguoiKy"
 type contents struct {
 	entries     []entry // of the year, in the order of the book
 	unfinished  int
-	uncollected int          // ended, while the result awaits the citizen
-	years       map[int]bool // all that have entries
+	uncollected int // ended, while the result awaits the citizen
 }
 
 // entry is a record's place in its book.
@@ -39,26 +39,63 @@ type scanKey struct {
 	revision uint64
 }
 
-// contentsOf returns a book's contents, which must not be modified. Turning its pages reads the register only once.
+// contentsOf returns a book's contents, which must not be modified. Turning its pages reads the year only once.
 func (s *Service) contentsOf(c *schema.Collection, year int) (contents, error) {
 	s.scanning.Lock()
 	defer s.scanning.Unlock()
 	key := scanKey{closing.Key{Register: c.ID, Year: year}, s.Unfiltered.Revision(c.ID)}
-	return s.scanned.Get(key, func() (contents, error) { return s.scan(c, year, func(closing.Entry) {}) })
+	return s.scanned.Get(key, func() (contents, error) {
+		ids, err := s.Unfiltered.Candidates(c, datedIn(c, year))
+		if err != nil {
+			return contents{}, err
+		}
+		return scan(c, year, func(f func(closing.Entry)) error { return s.eachEntry(c, ids, f) })
+	})
 }
 
-// scan reads a book's contents, and calls visit with the register's records of all years.
-func (s *Service) scan(c *schema.Collection, year int, visit func(closing.Entry)) (contents, error) {
+func datedIn(c *schema.Collection, year int) subset.Dated {
+	first := time.Date(year, time.January, 1, 0, 0, 0, 0, c.Zone())
+	return subset.Dated{Field: c.Book.Date, FromMS: first.UnixMilli(), ToMS: first.AddDate(1, 0, 0).UnixMilli() - 1}
+}
+
+// eachEntry calls f with some records, which may be none.
+func (s *Service) eachEntry(c *schema.Collection, ids []crdt.RecordID, f func(closing.Entry)) error {
+	if len(ids) == 0 {
+		return nil
+	}
+	return s.Unfiltered.EachBookEntry(c, f, ids...)
+}
+
+// yearsOf returns at least those of the years first to last that have entries. It usually reads one record of each.
+func (s *Service) yearsOf(c *schema.Collection, first, last int) (years map[int]bool, err error) {
+	years = map[int]bool{}
+	reached := first - 1
+	note := func(_ crdt.RecordID, _ int64, values map[string]any) error {
+		if ms := c.Moment(c.Book.Date, values); ms != nil {
+			reached = max(reached, time.UnixMilli(*ms).In(c.Zone()).Year())
+		}
+		years[closing.YearOf(c, values)] = true
+		return nil
+	}
+	for year := first; year <= last && err == nil; year = reached + 1 {
+		next := subset.Earliest{Field: c.Book.Date, FromMS: datedIn(c, year).FromMS}
+		if err = s.Unfiltered.EachCandidate(c, []subset.Subset{next}, note); err != nil || reached < year {
+			break
+		}
+		if !years[reached] && reached <= last { // A draft may have a date, but is in no book.
+			err = s.Unfiltered.EachCandidate(c, []subset.Subset{datedIn(c, reached)}, note)
+		}
+	}
+	delete(years, 0)
+	return years, err
+}
+
+// scan finds a book's contents among the records that each yields.
+func scan(c *schema.Collection, year int, each func(func(closing.Entry)) error) (found contents, err error) {
 	severalSeries := c.Numbering != nil && c.Numbering.Kind != ""
 	_, hasSigner := c.Field(signerField)
-	found := contents{years: map[int]bool{}}
-	err := s.Unfiltered.EachBookEntry(c, func(e closing.Entry) {
-		visit(e)
-		its := closing.YearOf(c, e.Values)
-		if its != 0 {
-			found.years[its] = true
-		}
-		if its != year {
+	err = each(func(e closing.Entry) {
+		if closing.YearOf(c, e.Values) != year {
 			return
 		}
 		one := entry{
@@ -87,9 +124,8 @@ func formOf(c *schema.Collection) *schema.Printed { return cmp.Or(c.Book.Printed
 
 // layoutOf lays out one year's book. Paper is in Vietnamese.
 func (s *Service) layoutOf(c *schema.Collection, year int) *printed.Layout {
-	first := time.Date(year, time.January, 1, 0, 0, 0, 0, c.Zone())
+	span := datedIn(c, year)
 	return &printed.Layout{
-		Pack: s.Pack(), Register: c, Columns: formOf(c).Columns,
-		FromMS: first.UnixMilli(), ToMS: first.AddDate(1, 0, 0).UnixMilli() - 1,
+		Pack: s.Pack(), Register: c, Columns: formOf(c).Columns, FromMS: span.FromMS, ToMS: span.ToMS,
 	}
 }

@@ -81,11 +81,9 @@ func (s *Service) read(ctx context.Context, caller route.Caller, key closing.Key
 	if err != nil {
 		return nil, err
 	}
-	years := maps.Clone(found.years)
-	years[key.Year], years[s.now().Year()] = true, true
 	r := &reading{form: s.layoutOf(c, key.Year), cash: s.Cash, entries: found.entries, caller: caller}
 	r.YearBook = YearBook{
-		Title: formOf(c).Title.VI, Year: key.Year, Years: slices.Sorted(maps.Keys(years)),
+		Title: formOf(c).Title.VI, Year: key.Year,
 		Over: key.Year < s.now().Year(), Leads: s.checkLeader(ctx, caller) == nil,
 		Total: len(found.entries), Unfinished: found.unfinished, Headings: r.form.Headings(),
 		Uncollected: found.uncollected,
@@ -191,6 +189,12 @@ func (s *Service) page(ctx context.Context, caller route.Caller, key closing.Key
 	if err != nil {
 		return YearBook{}, err
 	}
+	years, err := s.yearsOf(r.form.Register, 1, 9999)
+	if err != nil {
+		return YearBook{}, err
+	}
+	years[key.Year], years[s.now().Year()] = true, true
+	r.Years = slices.Sorted(maps.Keys(years))
 	if offset+pageRows < r.Total-r.Restricted {
 		r.Next = offset + pageRows
 	}
@@ -227,7 +231,7 @@ func (s *Service) lockOf(
 		return lock, err
 	}
 	err = s.Unfiltered.EachBookEntry(c, func(e closing.Entry) {
-		for _, b := range all {
+		for _, b := range concerning(e, slices.Collect(maps.Values(all))) {
 			if _, unlocked := b.Unlocked[id]; unlocked || b.Register != c.ID || !b.Closed() || b.Year < lock.Year {
 				continue
 			}

@@ -6,15 +6,12 @@ import (
 	"fmt"
 	"maps"
 	"slices"
-	"time"
 
 	"github.com/vungxa/vungxa/node"
-	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/base/closing"
 	"github.com/vungxa/vungxa/node/internal/base/jsontype"
 	"github.com/vungxa/vungxa/node/internal/base/portallists"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
-	"github.com/vungxa/vungxa/node/schema"
 )
 
 // namedUnsigned is how many of a book's entries without a signer are named.
@@ -68,42 +65,15 @@ func (s *Service) due(ctx context.Context, caller route.Caller, _ *struct{}) (Bo
 		if c.Book == nil || all[closing.Key{Register: c.ID, Year: due.Year}].Closed() {
 			continue
 		}
-		has, err := s.hasEntries(ctx, c, due.Year)
+		years, err := s.yearsOf(c, due.Year, due.Year)
 		if err != nil {
 			return due, err
 		}
-		if has {
+		if years[due.Year] {
 			due.Open++
 		}
 	}
 	return due, nil
-}
-
-func (s *Service) hasEntries(ctx context.Context, c *schema.Collection, year int) (bool, error) {
-	date, _ := c.Field(c.Book.Date)
-	if !date.Sortable { // An office's own pack may have no index of the date.
-		found, err := s.contentsOf(c, year)
-		return len(found.entries) > 0, err
-	}
-	bound := func(op engine.Op, at time.Time) engine.Filter {
-		if date.Type == schema.Date {
-			return engine.Filter{Field: date.Name, Op: op, Value: at.Format(time.DateOnly)}
-		}
-		return engine.Filter{Field: date.Name, Op: op, Value: at.UnixMilli()}
-	}
-	start := time.Date(year, 1, 1, 0, 0, 0, 0, c.Zone())
-	q := engine.Query{Collection: c.ID, SortField: date.Name, Limit: 1, Filters: []engine.Filter{
-		bound(engine.From, start), bound(engine.To, start.AddDate(1, 0, 0).Add(-time.Millisecond)),
-	}}
-	for {
-		page, err := s.Unfiltered.Search(ctx, q)
-		// A draft may have a date, but is in no book.
-		has := slices.ContainsFunc(page.Items, func(v *engine.View) bool { return closing.YearOf(c, v.Values) == year })
-		if has || err != nil || page.Next == "" {
-			return has, err
-		}
-		q.Cursor, q.Limit = page.Next, engine.MaxPage
-	}
 }
 
 func (s *Service) yearEnd(ctx context.Context, caller route.Caller, year int) (out YearEnd, err error) {
