@@ -7,8 +7,10 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/base/subset"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
 	"github.com/vungxa/vungxa/node/schema"
 )
@@ -109,9 +111,10 @@ func (s staff) propose(officer Officer) string {
 // proceduresOf returns the names of the procedures that a register has records of, by their codes.
 func (o *Office) proceduresOf(c *schema.Collection) (map[string]node.Text, error) {
 	used := map[string]node.Text{}
-	err := o.Unfiltered.EachPlaced(c.ID, func(record engine.Placed) error {
-		if code, _ := record.Values[c.Clock.Procedure].(string); code != "" {
-			name, _ := record.Values[c.Slips["procedure"]].(string)
+	samples := []subset.Subset{subset.OnePerValue{Field: c.Clock.Procedure}}
+	err := o.Unfiltered.EachCandidate(c, samples, func(_ crdt.RecordID, _ int64, values map[string]any) error {
+		if code, _ := values[c.Clock.Procedure].(string); code != "" {
+			name, _ := values[c.Slips["procedure"]].(string)
 			name = max(name, used[code].VI)
 			used[code] = node.Text{VI: name, EN: name}
 		}
