@@ -159,16 +159,6 @@ func (c *counter) isHamlet(t *tally) bool {
 	return false
 }
 
-func (c *counter) each(r *register, f func(*record)) error {
-	return c.records.EachRecord(r.ID, func(id crdt.RecordID, madeMS int64, values map[string]any) error {
-		if r.collection.IsPrepared(values) {
-			return nil // It was never received, so it can't have been withdrawn or refused either.
-		}
-		f(c.newRecord(r, id, madeMS, values))
-		return nil
-	})
-}
-
 func (c *counter) newRecord(r *register, id crdt.RecordID, madeMS int64, values map[string]any) *record {
 	read := func(values map[string]any) *record {
 		of := r.collection
@@ -185,14 +175,15 @@ func (c *counter) newRecord(r *register, id crdt.RecordID, madeMS int64, values 
 // count adds a register's records to the cells that count it, as their register or their book.
 func (c *counter) count(r *register, cells []*tally) error {
 	var others []*tally
+	var sources []*Source
 	for _, t := range cells {
 		if !c.isFee(r, t.sum) {
-			others = append(others, t)
+			others, sources = append(others, t), append(sources, t.Source)
 		} else if err := c.addFees(r, t); err != nil {
 			return err
 		}
 	}
-	return c.each(r, func(x *record) {
+	return c.each(r, sources, func(x *record) {
 		since := *cmp.Or(x.state.Received, &x.madeMS)
 		c.used[r], c.oldest[r] = true, min(cmp.Or(c.oldest[r], since), since)
 		for _, t := range others {
@@ -390,7 +381,7 @@ func (c *counter) list(t *form.Table, typed form.Values) error {
 	}
 	s := c.Of(columns[0].Ref)
 	var rows []*record
-	err := c.each(s.register, func(x *record) {
+	err := c.each(s.register, []*Source{s}, func(x *record) {
 		if !c.lacksChannel(s, x) && c.times(s, x) > 0 && !s.register.collection.IsSecret(x.values) &&
 			!c.isMergedHamlet(s.register, x.values) {
 			rows = append(rows, x)

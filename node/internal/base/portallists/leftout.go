@@ -10,6 +10,7 @@ import (
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/base/fields"
 	"github.com/vungxa/vungxa/node/internal/base/naturalkey"
+	"github.com/vungxa/vungxa/node/internal/base/subset"
 	"github.com/vungxa/vungxa/node/schema"
 )
 
@@ -93,9 +94,15 @@ func NoteRows(ctx context.Context, office Store, officer string, list List) erro
 	return nil
 }
 
+// Records reads an office's records.
+type Records interface {
+	fields.Records
+	subset.Records
+}
+
 // LeftOut counts the rows that a register lacks between two days. A missing dossier that has since been typed, or
 // imported on another machine, doesn't count.
-func LeftOut(records fields.Records, c *schema.Collection, from, until string) (int, error) {
+func LeftOut(records Records, c *schema.Collection, from, until string) (int, error) {
 	if !naturalkey.HasLists(c) {
 		return 0, nil
 	}
@@ -104,8 +111,15 @@ func LeftOut(records fields.Records, c *schema.Collection, from, until string) (
 	if err != nil || len(rows) == 0 {
 		return 0, err
 	}
-	err = records.EachPlaced(c.ID, func(r engine.Placed) error {
-		if code := naturalkey.DossierOf(c, r.Values).Code; !rows[code].HasDossier {
+	var coded []subset.Subset
+	for code, r := range rows {
+		if !r.HasDossier && !strings.HasPrefix(code, NoCode) {
+			coded = append(coded,
+				subset.Equal{Field: c.OfficialField, Value: code}, subset.Containing{Field: c.CodeField, Text: code})
+		}
+	}
+	err = subset.Each(records, c, coded, func(_ crdt.RecordID, _ int64, values map[string]any) error {
+		if code := naturalkey.DossierOf(c, values).Code; !rows[code].HasDossier {
 			delete(rows, code)
 		}
 		return nil

@@ -5,8 +5,10 @@ import (
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/base/subset"
 	"github.com/vungxa/vungxa/node/internal/feature/visible"
 	"github.com/vungxa/vungxa/node/reports"
+	"github.com/vungxa/vungxa/node/schema"
 )
 
 // unfilteredCounts lets a report count all records, whoever opens it. It reads and saves single records as the caller.
@@ -21,4 +23,8 @@ func (u unfilteredCounts) Get(ctx context.Context, collection string, id crdt.Re
 
 func (u unfilteredCounts) Save(ctx context.Context, save engine.Save) ([]crdt.RecordID, error) {
 	return u.records.Save(ctx, save)
+}
+
+func (u unfilteredCounts) EachCandidate(c *schema.Collection, subsets []subset.Subset, f subset.Visit) error {
+	return subset.Each(u.Engine, c, subsets, f)
 }
