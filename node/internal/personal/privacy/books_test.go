@@ -63,7 +63,7 @@ func TestAReasonThatArrivesAfterTheErasureReopensIt(t *testing.T) {
 	o.meet(laptop)
 	o.wantMissed(1, reason)
 	equal(t, "it is asked at the entry", o.questions()[0].Records[0].ID, o.record(hers).ID)
-	equal(t, "the command finds it", testkit.Must(o.Find(reason))[0].Sure, true)
+	equal(t, "the command finds it", testkit.Must(o.Find(t.Context(), reason))[0].Sure, true)
 	check(t, o.erase("theo đơn", reason))
 	o.wantMissed(0)
 	equal(t, "decisions", o.decisions("dossiers"), "[unlock:]")
@@ -77,11 +77,12 @@ func TestACitizensRequestFindsReasonsExceptThoseOfRestrictedEntries(t *testing.T
 	reason := o.decide(closing.Unlock, book, "Nhầm với "+name)
 	o.decide(closing.Unlock, letter, "Người gửi là "+name)
 	var refs []string
-	for _, candidate := range testkit.Must(o.Holdings(hers, seesAll)) {
+	for _, candidate := range testkit.Must(o.Holdings(t.Context(), hers, seesAll)) {
 		refs = append(refs, candidate.Ref)
 	}
 	equal(t, "found", refs, []string{hers, reason})
-	equal(t, "her extract", testkit.Must(o.Extract(hers, refs, seesAll))[1].Facts[0].Value, "Nhầm với "+name)
+	equal(t, "her extract",
+		testkit.Must(o.Extract(t.Context(), hers, refs, seesAll))[1].Facts[0].Value, "Nhầm với "+name)
 }
 
 func TestNoOrderErasesADecisionAboutABook(t *testing.T) {

@@ -2,6 +2,7 @@ package privacy
 
 import (
 	"cmp"
+	"context"
 	"slices"
 
 	"github.com/vungxa/vungxa/crdt"
@@ -53,7 +54,7 @@ type HeldRegister struct {
 
 // Report returns what a machine held. Every machine holds all of its office's records, so this counts the records
 // that are held here and existed before it was cut off.
-func (s *Service) Report(device string) (LostMachineReport, error) {
+func (s *Service) Report(ctx context.Context, device string) (LostMachineReport, error) {
 	id, err := crdt.ParseDevice(device)
 	m, known := s.cfg.Machine(id)
 	if err != nil || !known {
@@ -68,7 +69,7 @@ func (s *Service) Report(device string) (LostMachineReport, error) {
 		Protection: cmp.Or(m.Protection, Unknown), Unsent: m.Unsent, Registers: []HeldRegister{},
 	}}
 	for _, c := range s.registers() {
-		if err := t.addRegister(s, c, m.Scopes); err != nil {
+		if err := t.addRegister(ctx, s, c, m.Scopes); err != nil {
 			return LostMachineReport{}, err
 		}
 	}
@@ -95,10 +96,10 @@ type tally struct {
 	report   LostMachineReport
 }
 
-func (t *tally) addRegister(s *Service, c *schema.Collection, scopes []crdt.Scope) error {
+func (t *tally) addRegister(ctx context.Context, s *Service, c *schema.Collection, scopes []crdt.Scope) error {
 	held, filled := HeldRegister{Register: c.Label, Kinds: []node.Text{}}, map[string]bool{}
 	personal := c.PersonalFields()
-	err := s.each("", func(other *schema.Collection) bool { return other.ID == c.ID }, func(r record) {
+	err := s.each(ctx, "", func(other *schema.Collection) bool { return other.ID == c.ID }, func(r record) {
 		later := r.MadeMS > t.report.AsOfMS && !r.Deleted // A deleted record's time is that of its deletion.
 		if later || !slices.Contains(scopes, r.Scope) || r.erased() && !t.unobeyed[r.ID] {
 			return

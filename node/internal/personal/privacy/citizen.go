@@ -34,7 +34,7 @@ const (
 type sight func(record) bool
 
 // recordsAbout returns the records that may be about the person of a record.
-func (s *Service) recordsAbout(ref string, sees sight) ([]hit, error) {
+func (s *Service) recordsAbout(ctx context.Context, ref string, sees sight) ([]hit, error) {
 	if err := s.atOffice(); err != nil {
 		return nil, err
 	}
@@ -54,20 +54,20 @@ func (s *Service) recordsAbout(ref string, sees sight) ([]hit, error) {
 			"Hãy mở trang của người dân từ một hồ sơ có ghi tên và không hạn chế người xem.",
 			"open the person's page from a record that names her and isn't restricted")
 	}
-	hits, err := s.recordsOf(anchor.person(her))
+	hits, err := s.recordsOf(ctx, anchor.person(her))
 	for i := range hits {
 		if hits[i].ref() == anchor.ref() {
 			hits[i].match, hits[i].as = matchSame, her
 		}
 	}
 	if err == nil {
-		hits, err = s.withDocuments(anchor.person(her), hits)
+		hits, err = s.withDocuments(ctx, anchor.person(her), hits)
 	}
 	if err == nil {
-		hits, err = s.withMerged(hits, matchSame)
+		hits, err = s.withMerged(ctx, hits, matchSame)
 	}
 	if err == nil {
-		hits, err = s.withHouseholds(anchor.person(her), hits)
+		hits, err = s.withHouseholds(ctx, anchor.person(her), hits)
 	}
 	for i, h := range hits {
 		if h.isStatement() && !sees(h.record) { // Its words might tell of a complaint.
@@ -93,8 +93,8 @@ func (s *Service) recordsAbout(ref string, sees sight) ([]hit, error) {
 }
 
 // Holdings returns the records that may be about the person of a record, for an officer to choose from.
-func (s *Service) Holdings(ref string, sees sight) (all []Candidate, err error) {
-	hits, err := s.recordsAbout(ref, sees)
+func (s *Service) Holdings(ctx context.Context, ref string, sees sight) (all []Candidate, err error) {
+	hits, err := s.recordsAbout(ctx, ref, sees)
 	for _, h := range hits {
 		var details []string
 		for _, fact := range append(s.facts(h.record, h.c.Details(h.as)), h.mentions...) {
@@ -108,8 +108,8 @@ func (s *Service) Holdings(ref string, sees sight) (all []Candidate, err error) 
 }
 
 // chosen returns those of a person's records that an officer has chosen.
-func (s *Service) chosen(ref string, refs []string, sees sight) ([]hit, error) {
-	hits, err := s.recordsAbout(ref, sees)
+func (s *Service) chosen(ctx context.Context, ref string, refs []string, sees sight) ([]hit, error) {
+	hits, err := s.recordsAbout(ctx, ref, sees)
 	hits = slices.DeleteFunc(hits, func(h hit) bool { return !slices.Contains(refs, h.ref()) })
 	if err == nil && (len(hits) == 0 || len(hits) != len(refs)) {
 		err = node.Errorf(node.Conflict, "Danh sách hồ sơ của người này đã thay đổi. Hãy mở lại và chọn lại.",
@@ -134,8 +134,10 @@ type DisclosedFact struct {
 
 // Extract returns what the chosen records hold about a person. Of a record that only mentions her, that is her own
 // details, and of a document the lines that name her.
-func (s *Service) Extract(ref string, refs []string, sees sight) (all []DisclosedRecord, err error) {
-	hits, err := s.chosen(ref, refs, sees)
+func (s *Service) Extract(
+	ctx context.Context, ref string, refs []string, sees sight,
+) (all []DisclosedRecord, err error) {
+	hits, err := s.chosen(ctx, ref, refs, sees)
 	if err != nil {
 		return nil, err
 	}
@@ -207,7 +209,7 @@ func (s *Service) writeOut(f *schema.Field, value any) string {
 
 // PassOn asks the administrators to erase the chosen records of a person.
 func (s *Service) PassOn(ctx context.Context, by auth.Officer, ref string, refs []string, sees sight) error {
-	if _, err := s.chosen(ref, refs, sees); err != nil {
+	if _, err := s.chosen(ctx, ref, refs, sees); err != nil {
 		return err
 	}
 	return s.request(ctx, by, refs)

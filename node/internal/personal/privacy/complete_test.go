@@ -69,7 +69,7 @@ func TestARequestOffersEveryRegistersRecordThatNamesHer(t *testing.T) {
 			her := record{c: &schema.Collection{}}
 			her.Values = map[string]any{"name": name}
 			p := her.person(schema.PersonFields{Name: "name"})
-			for _, h := range testkit.Must(o.withDocuments(p, testkit.Must(o.recordsOf(p)))) {
+			for _, h := range testkit.Must(o.withDocuments(t.Context(), p, testkit.Must(o.recordsOf(t.Context(), p)))) {
 				delete(want, h.ref())
 			}
 			for ref, fields := range want {
@@ -134,11 +134,11 @@ func TestAnIncomingDocumentIsOfferedAndOnlyHerLinesOfMinutesAreShown(t *testing.
 		"BienBan": "Hỗ trợ bà " + name + "\nNhắc nhở ông Vi Văn Khác",
 	}))
 	sure := map[string]bool{}
-	for _, c := range testkit.Must(o.Holdings(dossier, seesAll)) {
+	for _, c := range testkit.Must(o.Holdings(t.Context(), dossier, seesAll)) {
 		sure[c.Ref] = c.Sure
 	}
 	equal(t, "what is offered, and ticked", sure, map[string]bool{dossier: true, document: false, minutes: false})
-	file := asJSON(testkit.Must(o.Extract(dossier, []string{document, minutes}, seesAll)))
+	file := asJSON(testkit.Must(o.Extract(t.Context(), dossier, []string{document, minutes}, seesAll)))
 	for text, there := range map[string]bool{"xác minh": true, "Hỗ trợ": true, "Khác": false} {
 		equal(t, "her file has "+text, strings.Contains(file, text), there)
 	}
@@ -151,7 +151,8 @@ func TestAnOrderFromAnEarlierReleaseErasesTheFingerprintOfWhatWasSigned(t *testi
 	ref := o.dossier(name, "DaKyDuyet", "1 6:abc")
 	target := o.record(ref).target()
 	target.Fields = slices.DeleteFunc(target.Fields, func(field string) bool { return field == "DaKyDuyet" })
-	testkit.Must(o.cfg.Erasures.Order(t.Context(), erasures.Request{Officer: admin.ID, Targets: []erasures.Target{target}}))
+	testkit.Must(o.cfg.Erasures.Order(t.Context(),
+		erasures.Request{Officer: admin.ID, Targets: []erasures.Target{target}}))
 	equal(t, "the fingerprint", o.record(ref).Values["DaKyDuyet"], nil)
 	equal(t, "it counts as erased", o.record(ref).erased(), true)
 }

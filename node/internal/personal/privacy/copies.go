@@ -1,6 +1,7 @@
 package privacy
 
 import (
+	"context"
 	"maps"
 	"slices"
 	"strings"
@@ -15,7 +16,7 @@ import (
 
 // possibleCopies returns the dossiers that may be the same as one that is about to be erased, where one of the
 // two has no portal code. Only the name ties them, so this is the last moment at which they can be found.
-func (s *Service) possibleCopies(planned []record) (copies []RefusedRecord, err error) {
+func (s *Service) possibleCopies(ctx context.Context, planned []record) (copies []RefusedRecord, err error) {
 	key := naturalkey.Key{Kind: naturalkey.Listed}
 	byValue := map[string]map[string][]record{} // by collection first
 	for _, r := range planned {
@@ -29,7 +30,8 @@ func (s *Service) possibleCopies(planned []record) (copies []RefusedRecord, err 
 			byValue[r.c.ID][value] = append(byValue[r.c.ID][value], r)
 		}
 	}
-	err = s.each(s.cfg.OfficeScope, func(c *schema.Collection) bool { return byValue[c.ID] != nil }, func(r record) {
+	hasPlanned := func(c *schema.Collection) bool { return byValue[c.ID] != nil }
+	err = s.each(ctx, s.cfg.OfficeScope, hasPlanned, func(r record) {
 		alike := byValue[r.c.ID][key.Value(r.c, r.Values)]
 		i := slices.IndexFunc(alike, func(other record) bool { return key.Matches(r.c, r.Values, other.Values) })
 		if i < 0 || r.restricted() {

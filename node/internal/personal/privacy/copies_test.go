@@ -29,7 +29,7 @@ func (o *office) listed(code, applicant, procedure string) string {
 func TestACitizensRequestOffersTheImportedCopyOfHerDossier(t *testing.T) {
 	o := newOffice(t)
 	o.listed(portalCode, name, "1.001193")
-	equal(t, "her records", len(testkit.Must(o.Holdings(o.dossier(name), seesAll))), 2)
+	equal(t, "her records", len(testkit.Must(o.Holdings(t.Context(), o.dossier(name), seesAll))), 2)
 }
 
 func TestAnErasureAsksAboutACopyThatWasImportedMeanwhile(t *testing.T) {
@@ -107,7 +107,7 @@ func TestAnErasureWithoutAPortalCodeReadsNoOtherDossier(t *testing.T) {
 
 // staying returns the records that a preview lists as not to be erased.
 func (o *office) staying(chosen ...string) (refs []string) {
-	for _, r := range testkit.Must(o.Plan(chosen)).Refused {
+	for _, r := range testkit.Must(o.Plan(o.t.Context(), chosen)).Refused {
 		refs = append(refs, r.Ref)
 	}
 	return refs
@@ -124,14 +124,14 @@ func TestAPreviewPointsOutAPossibleCopyAndTheOrderLeavesIt(t *testing.T) {
 	equal(t, "beside the copy", o.staying(copied), []string{received})
 	equal(t, "beside both", o.staying(received, copied), "[]")
 	equal(t, "beside a reception 31 days before", o.staying(early), "[]")
-	shown := asJSON(testkit.Must(o.Plan([]string{received})))
+	shown := asJSON(testkit.Must(o.Plan(t.Context(), []string{received})))
 	equal(t, "the preview names her", strings.Contains(shown, name) || strings.Contains(shown, "THI MAU"), false)
 
 	o.box.Write(engine.Change{Collection: "dossiers", Record: new(o.record(copied).ID), Delete: true})
 	equal(t, "once the copy is deleted", o.staying(received), []string{copied})
 	check(t, o.erase("theo đơn", received))
 	equal(t, "erased", []bool{o.record(received).erased(), o.record(copied).erased()}, "[true false]")
-	equal(t, "found by its number", testkit.Must(o.Find(portalCode))[0].Ref, copied)
+	equal(t, "found by its number", testkit.Must(o.Find(t.Context(), portalCode))[0].Ref, copied)
 }
 
 func TestACopyThatArrivesAfterThePreviewStopsTheOrder(t *testing.T) {
@@ -139,7 +139,7 @@ func TestACopyThatArrivesAfterThePreviewStopsTheOrder(t *testing.T) {
 	laptop := o.on(o.Laptop("00001"))
 	refs := []string{o.dossier(name)}
 	laptop.listed(portalCode, name, "1.001193")
-	plan := testkit.Must(o.Plan(refs))
+	plan := testkit.Must(o.Plan(t.Context(), refs))
 	o.meet(laptop)
 	_, err := o.Order(t.Context(), admin, refs, plan.Mark, "theo đơn")
 	refused(t, "the outdated preview", err, node.Conflict)

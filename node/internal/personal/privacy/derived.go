@@ -1,6 +1,7 @@
 package privacy
 
 import (
+	"context"
 	"fmt"
 	"slices"
 
@@ -43,10 +44,10 @@ func (s *Service) origins(r record) (refs []string) {
 }
 
 // derivedRecords returns the records that have an origin, by its reference.
-func (s *Service) derivedRecords() (map[string][]record, error) {
+func (s *Service) derivedRecords(ctx context.Context) (map[string][]record, error) {
 	derived := map[string][]record{}
 	for _, c := range s.derivedRegisters() {
-		err := s.cfg.Unfiltered.EachHeld(c, s.cfg.OfficeScope, func(held engine.Held) {
+		err := s.cfg.Unfiltered.EachHeldContext(ctx, c, s.cfg.OfficeScope, func(held engine.Held) {
 			r := record{Held: held, c: c}
 			for _, origin := range s.origins(r) {
 				derived[origin] = append(derived[origin], r)

@@ -1,6 +1,7 @@
 package privacy
 
 import (
+	"context"
 	"errors"
 	"slices"
 	"strings"
@@ -28,7 +29,7 @@ func mentionFields(c *schema.Collection) []*schema.Field {
 
 // withDocuments adds those documents to a person's records. A document is as surely hers as the record that it was made
 // from, and one that only has her name may be a namesake's. Restricted ones are left out, as in recordsOf.
-func (s *Service) withDocuments(p person, hits []hit) ([]hit, error) {
+func (s *Service) withDocuments(ctx context.Context, p person, hits []hit) ([]hit, error) {
 	origins := map[string]string{}
 	found := map[string]bool{}
 	for _, h := range hits {
@@ -40,7 +41,7 @@ func (s *Service) withDocuments(p person, hits []hit) ([]hit, error) {
 	var failed error
 	clues := p.clues()
 	mayMention := func(c *schema.Collection) bool { return len(mentionFields(c)) > 0 }
-	err := s.each(s.cfg.OfficeScope, mayMention, func(r record) {
+	err := s.each(ctx, s.cfg.OfficeScope, mayMention, func(r record) {
 		if found[r.ref()] || r.restricted() || r.erased() {
 			return
 		}
@@ -133,13 +134,13 @@ func (s *Service) noteFiles(clues []clue, h *hit) error {
 
 // unreadDocuments counts the documents with a PDF whose text this machine lacks. Their synced words may miss a person:
 // a long list loses its numbers there, and a file that no machine has read has none.
-func (s *Service) unreadDocuments() (count int, err error) {
+func (s *Service) unreadDocuments(ctx context.Context) (count int, err error) {
 	var failed error
 	areRead := func(c *schema.Collection) bool {
 		words, _ := filetext.Fields(c)
 		return words != nil
 	}
-	err = s.each(s.cfg.OfficeScope, areRead, func(r record) {
+	err = s.each(ctx, s.cfg.OfficeScope, areRead, func(r record) {
 		texts, err := filetext.Open(s.cfg.Unfiltered.Local, r.ID, reading.PDFs(r.Values))
 		if failed = errors.Join(failed, err); !texts.Whole() {
 			count++

@@ -29,16 +29,16 @@ func TestFileAndErasureCoverHerDocumentsAndLeaveTheirNumbers(t *testing.T) {
 	document(map[string]any{"TrichYeu": "Về bà Lò Thị Mẫun"})
 
 	matches := map[string]string{}
-	for _, c := range testkit.Must(o.Holdings(dossier, seesAll)) {
+	for _, c := range testkit.Must(o.Holdings(t.Context(), dossier, seesAll)) {
 		matches[c.Ref] = c.Match
 	}
 	equal(t, "her records", matches, map[string]string{dossier: matchSame, reply: matchSame, invitation: matchNamesake})
-	equal(t, "found by her identity number", len(testkit.Must(o.Find(number))), 3)
-	file := asJSON(testkit.Must(o.Extract(dossier, []string{reply, invitation}, seesAll)))
+	equal(t, "found by her identity number", len(testkit.Must(o.Find(t.Context(), number))), 3)
+	file := asJSON(testkit.Must(o.Extract(t.Context(), dossier, []string{reply, invitation}, seesAll)))
 	equal(t, "her file has the number", strings.Contains(file, "07/UBND-VP"), true)
 	equal(t, "her file names another addressee", strings.Contains(file, "Khác"), false)
 
-	plan := testkit.Must(o.Plan([]string{dossier}))
+	plan := testkit.Must(o.Plan(t.Context(), []string{dossier}))
 	equal(t, "the reply's files go with the dossier", plan.Records[1].Files, 1)
 	check(t, o.erase("theo đơn", dossier))
 	equal(t, "what stays of the reply", o.record(reply).Values, map[string]any{
@@ -85,16 +85,16 @@ func TestARequestFindsHerInAFileByNameOrNumberAndAsAnAuthor(t *testing.T) {
 		dossier: matchSame, byName: matchNamesake, byNumber: matchMentioned, byPhone: matchMentioned,
 		unread: matchUnread, author: matchNamesake, inSubject: matchMentioned,
 	}
-	equal(t, "what an officer is offered", matchesOf(testkit.Must(o.Holdings(dossier, seesAll))), want)
-	equal(t, "what the administrator is offered", matchesOf(testkit.Must(o.Find(number))), want)
-	file := asJSON(testkit.Must(o.Extract(dossier, []string{byName, author, unread}, seesAll)))
+	equal(t, "what an officer is offered", matchesOf(testkit.Must(o.Holdings(t.Context(), dossier, seesAll))), want)
+	equal(t, "what the administrator is offered", matchesOf(testkit.Must(o.Find(t.Context(), number))), want)
+	file := asJSON(testkit.Must(o.Extract(t.Context(), dossier, []string{byName, author, unread}, seesAll)))
 	disclosed := map[string]bool{"LÒ THỊ MẪU, xóm Trên": true, "Bà " + name: true, "hác": false, "hac": false}
 	for text, there := range disclosed {
 		equal(t, "her file has "+text, strings.Contains(file, text), there)
 	}
 
 	check(t, o.erase("theo đơn", byName, byNumber, byPhone, unread, author, inSubject))
-	equal(t, "what is left", matchesOf(testkit.Must(o.Holdings(dossier, seesAll))),
+	equal(t, "what is left", matchesOf(testkit.Must(o.Holdings(t.Context(), dossier, seesAll))),
 		map[string]string{dossier: matchSame})
 	equal(t, "the author", o.record(author).Values["CoQuan"], nil)
 	equal(t, "documents with a text", len(testkit.Must(filetext.Records(o.box.Store))), 1)
@@ -103,7 +103,7 @@ func TestARequestFindsHerInAFileByNameOrNumberAndAsAnAuthor(t *testing.T) {
 func TestANumberThatOnlyAFileHasIsFound(t *testing.T) {
 	o := newOffice(t)
 	letter := o.letter("Người có số "+number, true)
-	equal(t, "found", matchesOf(testkit.Must(o.Find(number))), map[string]string{letter: matchMentioned})
+	equal(t, "found", matchesOf(testkit.Must(o.Find(t.Context(), number))), map[string]string{letter: matchMentioned})
 }
 
 func TestARequestSaysHowManyDocumentsThisMachineHasNotRead(t *testing.T) {
@@ -113,7 +113,9 @@ func TestARequestSaysHowManyDocumentsThisMachineHasNotRead(t *testing.T) {
 		item := schema.File{Size: 1, Type: "a/b", Name: file}.Item()
 		return o.record(o.add("documents", map[string]any{"TrichYeu": "Danh sách", "TepDinhKem": []string{item}})).ID
 	}
-	notes := func() []node.Text { return testkit.Must(o.candidates(o.Holdings(dossier, seesAll))).Unsearched }
+	notes := func() []node.Text {
+		return o.candidatesOf(dossier).Unsearched
+	}
 	attach("a.xlsx")
 	list := attach("a.pdf")
 	equal(t, "the note has the count", strings.Contains(asJSON(notes()), "Documents: 1."), true)

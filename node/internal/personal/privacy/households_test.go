@@ -42,17 +42,17 @@ func TestAResidentsFileAndErasureCoverHerAndNobodyElse(t *testing.T) {
 	row(name, namesake)
 
 	matches := map[string]string{}
-	for _, c := range testkit.Must(o.Holdings(resident, seesAll)) {
+	for _, c := range testkit.Must(o.Holdings(t.Context(), resident, seesAll)) {
 		matches[c.Ref] = c.Match
 	}
 	equal(t, "her records", matches, map[string]string{
 		resident: matchSame, household: matchSame, confirmed: matchSame, unconfirmed: matchNamesake,
 	})
-	file := asJSON(testkit.Must(o.Extract(resident, []string{resident, household}, seesAll)))
+	file := asJSON(testkit.Must(o.Extract(t.Context(), resident, []string{resident, household}, seesAll)))
 	equal(t, "her file has the class", strings.Contains(file, "2026: Hộ cận nghèo"), true)
 	equal(t, "her file names her son", strings.Contains(file, "Văn Con"), false)
 
-	sure, _, err := o.findAll([]string{number})
+	sure, _, err := o.findAll(t.Context(), []string{number})
 	check(t, err)
 	check(t, o.erase("theo đơn", sure...))
 	for _, ref := range []string{resident, household, confirmed} {
@@ -66,9 +66,9 @@ func TestAResidentsFileAndErasureCoverHerTelephoneAndEthnicity(t *testing.T) {
 	her, _ := o.copied(households.Residents, households.Resident{
 		Name: name, Number: number, Phone: "0900000001", Ethnicity: "07",
 	})
-	file := asJSON(testkit.Must(o.Extract(her, []string{her}, seesAll)))
+	file := asJSON(testkit.Must(o.Extract(t.Context(), her, []string{her}, seesAll)))
 	equal(t, "her file has both", strings.Contains(file, "0900000001") && strings.Contains(file, "Nùng"), true)
-	sure, _, err := o.findAll([]string{number})
+	sure, _, err := o.findAll(t.Context(), []string{number})
 	check(t, err)
 	check(t, o.erase("theo đơn", sure...))
 	equal(t, "what is left", o.record(her).text("SoDienThoai")+o.record(her).text("DanToc"), "")
@@ -79,7 +79,7 @@ func TestAResidentWithoutANumberIsSureOfHerOwnHousehold(t *testing.T) {
 	household, resident, _, _ := o.head("")
 	o.head("")
 	var sure []string
-	for _, c := range testkit.Must(o.Holdings(resident, seesAll)) {
+	for _, c := range testkit.Must(o.Holdings(t.Context(), resident, seesAll)) {
 		if c.Sure {
 			sure = append(sure, c.Ref)
 		}
@@ -91,7 +91,8 @@ func TestAResidentWithoutANumberIsSureOfHerOwnHousehold(t *testing.T) {
 func TestAnOfficerWithoutTheRightGivesNoIncompleteFile(t *testing.T) {
 	o := newOffice(t)
 	o.head(number)
-	_, err := o.Holdings(o.dossier(name, "MaDoiTuong", number), func(r record) bool { return !r.c.Confidential })
+	_, err := o.Holdings(t.Context(), o.dossier(name, "MaDoiTuong", number),
+		func(r record) bool { return !r.c.Confidential })
 	refused(t, "the request", err, node.Forbidden)
 	equal(t, "it names the right", strings.Contains(node.Reason(err).VI, "xem hộ dân"), true)
 }
@@ -105,7 +106,7 @@ func TestAProvinceCountsTheResidentsThatALostMachineHeld(t *testing.T) {
 	o.Sync(o.box, province)
 	cfg := o.cfg
 	cfg.Unfiltered, cfg.OfficeScope, cfg.Pack = province.Engine, "", func() *schema.Pack { return pack }
-	report := testkit.Must(New(cfg).Report(o.box.ID.String()))
+	report := testkit.Must(New(cfg).Report(t.Context(), o.box.ID.String()))
 	equal(t, "registers", len(report.Registers), 2)
 	equal(t, "people", report.People, 1)
 	equal(t, "the report names her", strings.Contains(asJSON(report), name), false)
@@ -149,7 +150,7 @@ func TestAPreparedDossierIsAsSurelyHersAsItsResident(t *testing.T) {
 	}
 	hers, other := prepared(her), prepared(namesake)
 	matches := map[string]string{}
-	for _, c := range testkit.Must(o.Holdings(resident, seesAll)) {
+	for _, c := range testkit.Must(o.Holdings(t.Context(), resident, seesAll)) {
 		matches[c.Ref] = c.Match
 	}
 	equal(t, "hers and her namesake's", []string{matches[hers], matches[other]}, []string{matchSame, matchNamesake})
@@ -180,7 +181,7 @@ func TestAHeadsErasureCoversHerDamageAndLeavesItsNumbers(t *testing.T) {
 		}).String()
 	}
 	hers, namesakes := damage(home), damage(namesakesHome)
-	sure, _, err := o.findAll([]string{number})
+	sure, _, err := o.findAll(t.Context(), []string{number})
 	check(t, err)
 	check(t, o.erase("theo đơn", sure...))
 	left := o.record(hers)

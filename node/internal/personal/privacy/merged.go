@@ -1,6 +1,7 @@
 package privacy
 
 import (
+	"context"
 	"slices"
 
 	"github.com/vungxa/vungxa/node/internal/people/duplicates"
@@ -8,7 +9,7 @@ import (
 
 // withMerged adds the records of everybody whom an officer has merged with a person. Her own records are the hits with
 // the given match, and those that are added are at most as surely hers.
-func (s *Service) withMerged(hits []hit, hers string) ([]hit, error) {
+func (s *Service) withMerged(ctx context.Context, hits []hit, hers string) ([]hit, error) {
 	groups, err := s.cfg.Merges.Groups()
 	if err != nil {
 		return nil, err
@@ -21,7 +22,7 @@ func (s *Service) withMerged(hits []hit, hers string) ([]hit, error) {
 			return hits, nil
 		}
 		done[member] = true
-		more, err := s.recordsOfMember(member)
+		more, err := s.recordsOfMember(ctx, member)
 		if err != nil {
 			return nil, err
 		}
@@ -53,16 +54,16 @@ func nextMember(
 	return duplicates.Ref{}, false
 }
 
-func (s *Service) recordsOfMember(member duplicates.Ref) ([]hit, error) {
+func (s *Service) recordsOfMember(ctx context.Context, member duplicates.Ref) ([]hit, error) {
 	r, err := s.get(member.String())
 	if err != nil {
 		return nil, err
 	}
 	fields := r.c.People()[0]
-	hits, err := s.recordsOf(r.person(fields))
+	hits, err := s.recordsOf(ctx, r.person(fields))
 	if err != nil {
 		return nil, err
 	}
 	hits = slices.DeleteFunc(hits, func(h hit) bool { return h.ref() == r.ref() })
-	return s.withDocuments(r.person(fields), append(hits, hit{record: r, match: matchSame, as: fields}))
+	return s.withDocuments(ctx, r.person(fields), append(hits, hit{record: r, match: matchSame, as: fields}))
 }

@@ -24,7 +24,8 @@ func TestFileAndErasureFindBothOfAMergedPerson(t *testing.T) {
 	}
 	counts := func() []int {
 		seesAll := func(record) bool { return true }
-		return []int{sure(o.Holdings(own, seesAll)), sure(o.Holdings(misspelt, seesAll)), sure(o.Find(number))}
+		return []int{sure(o.Holdings(t.Context(), own, seesAll)),
+			sure(o.Holdings(t.Context(), misspelt, seesAll)), sure(o.Find(t.Context(), number))}
 	}
 	equal(t, "before the merge", counts(), []int{1, 2, 1})
 
@@ -46,9 +47,9 @@ func TestNamesakesWithAFillerForANumberAreNotSurelyOnePerson(t *testing.T) {
 	namesake := o.dossier("Giàng A Sử", "MaDoiTuong", filler)
 	o.dossier("Lò Thị Mai", "MaDoiTuong", filler)
 	sure := map[string]bool{}
-	for _, c := range testkit.Must(o.Holdings(own, seesAll)) {
+	for _, c := range testkit.Must(o.Holdings(t.Context(), own, seesAll)) {
 		sure[c.Ref] = c.Sure
 	}
 	equal(t, "what is offered, and how surely", sure, map[string]bool{own: true, namesake: false})
-	equal(t, "what the filler finds", len(testkit.Must(o.Find(filler))), 0)
+	equal(t, "what the filler finds", len(testkit.Must(o.Find(t.Context(), filler))), 0)
 }

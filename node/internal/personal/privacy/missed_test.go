@@ -45,7 +45,7 @@ func (o *office) answer(choice int) {
 func (o *office) wantMissed(questions int, refs ...string) {
 	o.t.Helper()
 	var got []string
-	for _, order := range testkit.Must(o.Overview()).Orders {
+	for _, order := range testkit.Must(o.Overview(o.t.Context())).Orders {
 		for _, r := range order.Missed {
 			got = append(got, r.Ref)
 		}

@@ -74,7 +74,7 @@ func (r record) refusal() *node.Text {
 
 // Plan returns what an order for some records would erase. It includes the records that were created from them, and
 // the leaders' reasons in books that are about them. A possible copy is pointed out, and stays.
-func (s *Service) Plan(refs []string) (plan ErasurePlan, err error) {
+func (s *Service) Plan(ctx context.Context, refs []string) (plan ErasurePlan, err error) {
 	if err := s.atOffice(); err != nil {
 		return plan, err
 	}
@@ -89,7 +89,7 @@ func (s *Service) Plan(refs []string) (plan ErasurePlan, err error) {
 		}
 		queue = append(queue, r)
 	}
-	derived, err := s.derivedRecords()
+	derived, err := s.derivedRecords(ctx)
 	if err != nil {
 		return plan, err
 	}
@@ -119,7 +119,7 @@ func (s *Service) Plan(refs []string) (plan ErasurePlan, err error) {
 		queue = append(queue, r.namedIn(reasons)...)
 		fmt.Fprintln(mark, r.ref(), r.Version)
 	}
-	copies, err := s.possibleCopies(plan.records)
+	copies, err := s.possibleCopies(ctx, plan.records)
 	if err != nil {
 		return plan, err
 	}
@@ -161,7 +161,7 @@ func (s *Service) Order(
 ) (done ErasureOrdered, err error) {
 	s.ordering.Lock()
 	defer s.ordering.Unlock()
-	plan, err := s.Plan(refs)
+	plan, err := s.Plan(ctx, refs)
 	switch {
 	case err != nil:
 		return done, err

@@ -2,6 +2,7 @@ package privacy
 
 import (
 	"cmp"
+	"context"
 	"slices"
 	"time"
 
@@ -49,14 +50,14 @@ type WaitingMachine struct {
 }
 
 // Overview returns the waiting requests, the retention terms with what is past them, and the orders.
-func (s *Service) Overview() (o ErasureOverview, err error) {
+func (s *Service) Overview(ctx context.Context) (o ErasureOverview, err error) {
 	if err := s.atOffice(); err != nil {
 		return o, err
 	}
 	if o.Requests, err = s.Requests(); err != nil {
 		return o, err
 	}
-	if o.Terms, o.Expired, err = s.retention(); err != nil {
+	if o.Terms, o.Expired, err = s.retention(ctx); err != nil {
 		return o, err
 	}
 	missed, err := s.missed()
@@ -85,12 +86,12 @@ func (s *Service) Overview() (o ErasureOverview, err error) {
 }
 
 // retention returns each register's term, and the oldest records that are past theirs. It only proposes them.
-func (s *Service) retention() (terms []RetentionTerm, expired []RecordSummary, err error) {
+func (s *Service) retention(ctx context.Context) (terms []RetentionTerm, expired []RecordSummary, err error) {
 	terms, expired = []RetentionTerm{}, []RecordSummary{}
 	counts := map[string]int{}
 	hasTerm := func(c *schema.Collection) bool { return c.Privacy.Years > 0 }
 	pack := s.cfg.Pack()
-	err = s.each(s.cfg.OfficeScope, hasTerm, func(r record) {
+	err = s.each(ctx, s.cfg.OfficeScope, hasTerm, func(r record) {
 		if r.expiredAt(s.cfg.Now()) && r.refusal() == nil && !s.cfg.Clock.Or(s.cfg.Now).Doubted() {
 			counts[r.c.ID]++
 			expired = append(expired, s.summary(r))

@@ -2,6 +2,7 @@ package privacy
 
 import (
 	"cmp"
+	"context"
 	"slices"
 	"strings"
 	"unicode"
@@ -84,9 +85,9 @@ func surerFirst(a, b hit) int {
 
 // recordsOf returns the records that may be about a person, the surest first. It leaves out restricted records, so
 // that nobody can find out by a search whether someone has complained.
-func (s *Service) recordsOf(p person) (hits []hit, err error) {
+func (s *Service) recordsOf(ctx context.Context, p person) (hits []hit, err error) {
 	namesPeople := func(c *schema.Collection) bool { return len(c.People()) > 0 }
-	err = s.each(s.cfg.OfficeScope, namesPeople, func(r record) {
+	err = s.each(ctx, s.cfg.OfficeScope, namesPeople, func(r record) {
 		var places []hit
 		for i, fields := range r.c.People() {
 			match := p.compare(r.person(fields))
@@ -121,13 +122,13 @@ func (s *Service) candidate(h hit) Candidate {
 
 // Find returns the records with a number, and those of the person with that identity number, for an administrator.
 // Names aren't searched. If several records have the number, or several names have the identity number, none is sure.
-func (s *Service) Find(text string) (found []Candidate, err error) {
+func (s *Service) Find(ctx context.Context, text string) (found []Candidate, err error) {
 	wanted := compact(text)
 	if err := s.atOffice(); err != nil || wanted == "" {
 		return nil, err
 	}
 	var people []person
-	err = s.each(s.cfg.OfficeScope, everyRegister, func(r record) {
+	err = s.each(ctx, s.cfg.OfficeScope, everyRegister, func(r record) {
 		if r.hasNumber(text) {
 			found = append(found, s.candidate(hit{record: r, match: matchNumber}))
 		}
@@ -158,15 +159,15 @@ func (s *Service) Find(text string) (found []Candidate, err error) {
 	if !oneName {
 		p, hers = person{number: wanted}, matchOtherName
 	}
-	hits, err := s.recordsOf(p)
+	hits, err := s.recordsOf(ctx, p)
 	if err == nil {
-		hits, err = s.withDocuments(p, hits)
+		hits, err = s.withDocuments(ctx, p, hits)
 	}
 	if err == nil {
-		hits, err = s.withMerged(hits, hers)
+		hits, err = s.withMerged(ctx, hits, hers)
 	}
 	if err == nil {
-		hits, err = s.withHouseholds(p, hits)
+		hits, err = s.withHouseholds(ctx, p, hits)
 	}
 	for _, h := range hits {
 		if !slices.ContainsFunc(found, func(c Candidate) bool { return c.Ref == h.ref() }) {

@@ -119,12 +119,14 @@ func (s *Service) get(ref string) (record, error) {
 }
 
 // each calls f with the records of a scope, including deleted ones, in the chosen registers that have personal data.
-func (s *Service) each(scope crdt.Scope, chosen func(*schema.Collection) bool, f func(record)) error {
+func (s *Service) each(
+	ctx context.Context, scope crdt.Scope, chosen func(*schema.Collection) bool, f func(record),
+) error {
 	for _, c := range s.registers() {
 		if len(c.PersonalFields()) == 0 || !chosen(c) {
 			continue
 		}
-		err := s.cfg.Unfiltered.EachHeld(c, scope, func(held engine.Held) { f(record{Held: held, c: c}) })
+		err := s.cfg.Unfiltered.EachHeldContext(ctx, c, scope, func(held engine.Held) { f(record{Held: held, c: c}) })
 		if err != nil {
 			return fmt.Errorf("read %s: %w", c.ID, err)
 		}

@@ -88,7 +88,7 @@ func (o *office) dossier(applicant string, more ...any) string {
 }
 
 func (o *office) erase(reason string, refs ...string) error {
-	_, err := o.Order(o.t.Context(), admin, refs, testkit.Must(o.Plan(refs)).Mark, reason)
+	_, err := o.Order(o.t.Context(), admin, refs, testkit.Must(o.Plan(o.t.Context(), refs)).Mark, reason)
 	return err
 }
 
@@ -107,7 +107,7 @@ func TestAnOrderErasesWhatItsPlanShowsAndLeavesWhatFiguresRead(t *testing.T) {
 		counted := o.cfg.Pack().Counted["dossiers"]
 		return fmt.Sprint(counted.Row("c/00001", schema.Standing{Values: o.record(ref).Values}))
 	}
-	before, plan := row(), testkit.Must(o.Plan([]string{ref}))
+	before, plan := row(), testkit.Must(o.Plan(t.Context(), []string{ref}))
 	equal(t, "fields", asJSON(plan.Records[0].Fields),
 		`[{"vi":"Chủ hồ sơ","en":"Applicant"},{"vi":"Địa chỉ","en":"Address"}]`)
 	equal(t, "files", plan.Records[0].Files, 1)
@@ -168,7 +168,8 @@ func TestOnlyThePersonsOwnRecordsAreSure(t *testing.T) {
 		"NoiDung": "Tố cáo", "Loai": "denunciation", "NguoiGui": name, "SoDienThoai": "0912345678",
 	})
 	var refs []string
-	for _, found := range [][]Candidate{testkit.Must(o.Find(number)), testkit.Must(o.Holdings(own, seesAll))} {
+	for _, found := range [][]Candidate{testkit.Must(o.Find(t.Context(), number)),
+		testkit.Must(o.Holdings(t.Context(), own, seesAll))} {
 		got := map[string]string{}
 		refs = nil
 		for _, c := range found {
@@ -177,15 +178,15 @@ func TestOnlyThePersonsOwnRecordsAreSure(t *testing.T) {
 		}
 		equal(t, "matches", got, want)
 	}
-	extract := asJSON(testkit.Must(o.Extract(own, refs, seesAll)))
+	extract := asJSON(testkit.Must(o.Extract(t.Context(), own, refs, seesAll)))
 	for text, there := range map[string]bool{number: true, "Lò Văn Bé": false, "Vàng A Sử": false, "Tố cáo": false} {
 		equal(t, "the extract has "+text, strings.Contains(extract, text), there)
 	}
-	_, err := o.Holdings(own, func(r record) bool { return r.ref() == own })
+	_, err := o.Holdings(t.Context(), own, func(r record) bool { return r.ref() == own })
 	refused(t, "an officer who doesn't see all of them", err, node.Forbidden)
 
 	o.dossier("Người Khác", "MaDoiTuong", number)
-	for _, c := range testkit.Must(o.Find(number)) {
+	for _, c := range testkit.Must(o.Find(t.Context(), number)) {
 		equal(t, "a number with two names is sure", c.Sure, false)
 	}
 }
@@ -221,20 +222,20 @@ func TestWhatIsPastItsTermIsOnlyProposed(t *testing.T) {
 	o.dossier(name, "TrangThaiHoSo", "4", "NgayKetThucXuLy", nil)
 	o.Advance(6 * 366 * 24 * time.Hour)
 	o.dossier(name)
-	equal(t, "without a term", len(testkit.Must(o.Overview()).Expired), 0)
+	equal(t, "without a term", len(testkit.Must(o.Overview(t.Context())).Expired), 0)
 
 	pack := testkit.Must(packs.Commune(fstest.MapFS{})) // An overlay makes it a pack of its own.
 	dossiers, _ := pack.Collection("dossiers")
 	dossiers.Privacy.Years = 5
 	o.cfg.Pack = func() *schema.Pack { return pack }
-	expired := testkit.Must(o.Overview()).Expired
+	expired := testkit.Must(o.Overview(t.Context())).Expired
 	equal(t, "proposed", []any{len(expired), expired[0].Ref}, []any{1, old})
 	equal(t, "the proposed record", o.record(old).Values["ChuHoSo"], name)
 
 	m := clocktest.New(t, o.cfg.Now())
 	m.SetSystem(m.Now().AddDate(1, 0, 0))
 	o.cfg.Clock = m.Clock
-	equal(t, "proposed while the time is in doubt", len(testkit.Must(o.Overview()).Expired), 0)
+	equal(t, "proposed while the time is in doubt", len(testkit.Must(o.Overview(t.Context())).Expired), 0)
 }
 
 func TestWhatIsPastItsTermIsErasedInAClosedBook(t *testing.T) {
@@ -247,7 +248,7 @@ func TestWhatIsPastItsTermIsErasedInAClosedBook(t *testing.T) {
 	o.cfg.Pack = func() *schema.Pack { return pack }
 	book := testkit.Must(o.box.CloseBook(t.Context(), dossiers, testkit.Start.Year()))
 
-	check(t, o.erase("hết hạn lưu", testkit.Must(o.Overview()).Expired[0].Ref))
+	check(t, o.erase("hết hạn lưu", testkit.Must(o.Overview(t.Context())).Expired[0].Ref))
 	equal(t, "her name", o.record(old).Values["ChuHoSo"], nil)
 	check(t, o.box.EachBookEntry(dossiers, func(e closing.Entry) {
 		_, differs := book.Compare(e)
@@ -265,7 +266,7 @@ func TestTheReportCountsWhatALostMachineHeld(t *testing.T) {
 	o.Advance(2 * time.Hour)
 	o.dossier("Người Đến Sau")
 
-	r := testkit.Must(o.Report(o.box.ID.String()))
+	r := testkit.Must(o.Report(t.Context(), o.box.ID.String()))
 	equal(t, "people, unnamed, protection", []any{r.People, r.Unnamed, r.Protection}, []any{2, 2, Protected})
 	equal(t, "dossiers and restricted letters", []int{r.Registers[0].Records, r.Registers[1].Restricted}, []int{3, 1})
 	equal(t, "the report names her", strings.Contains(asJSON(r), name), false)

@@ -49,9 +49,9 @@ func TestACitizensFileAndAnErasureCoverWhatTheProvinceHasDefined(t *testing.T) {
 	o.reopen(pack)
 	house := o.add("tinh_nha", map[string]any{"tinh_chu": name, "tinh_so": number, "tinh_ha": schema.Fixed(15000)})
 	dossier := o.dossier(name, "MaDoiTuong", number, "tinh_benh", "hen", "tinh_dot", int64(2))
-	equal(t, "found by her number", len(testkit.Must(o.Find(number))), 2)
+	equal(t, "found by her number", len(testkit.Must(o.Find(t.Context(), number))), 2)
 
-	file := asJSON(testkit.Must(o.Extract(house, []string{house, dossier}, seesAll)))
+	file := asJSON(testkit.Must(o.Extract(t.Context(), house, []string{house, dossier}, seesAll)))
 	for _, fact := range []string{`"Diện tích"},"value":"1,5"`, `"Bệnh"},"value":"hen"`} {
 		equal(t, "her file has "+fact, strings.Contains(file, fact), true)
 	}

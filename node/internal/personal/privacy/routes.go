@@ -76,11 +76,11 @@ type (
 	}
 )
 
-func (s *Service) candidates(found []Candidate, err error) (Candidates, error) {
+func (s *Service) candidates(ctx context.Context, found []Candidate, err error) (Candidates, error) {
 	if err != nil {
 		return Candidates{}, err
 	}
-	unsearched, err := s.unsearched()
+	unsearched, err := s.unsearched(ctx)
 	return Candidates{append([]Candidate{}, found...), unsearched}, err
 }
 
@@ -93,18 +93,21 @@ func administratorRoutes(s *Service) []route.Route {
 	return []route.Route{
 		route.New(route.Get("/erasures", schema.Manage, "erasures",
 			"Citizens' requests, retention terms, and the orders to erase with the machines that haven't obeyed."),
-			func(context.Context, route.Caller, *struct{}) (ErasureOverview, error) { return s.Overview() }),
+			func(ctx context.Context, _ route.Caller, _ *struct{}) (ErasureOverview, error) {
+				return s.Overview(ctx)
+			}),
 		route.New(route.Post("/erasures/search", schema.Manage, "erasure-search",
 			"The records with a number, or of the person with an identity number. They name nobody.").
 			With(route.Policy{Access: access.Search}),
-			func(_ context.Context, _ route.Caller, in *searchInput) (Candidates, error) {
-				return s.candidates(s.Find(in.Body.Text))
+			func(ctx context.Context, _ route.Caller, in *searchInput) (Candidates, error) {
+				found, err := s.Find(ctx, in.Body.Text)
+				return s.candidates(ctx, found, err)
 			}),
 		route.New(route.Post("/erasures/plan", schema.Manage, "erasure-plan",
 			"What an order for some records would erase. It changes nothing.").
 			With(route.Policy{Access: access.Search}),
-			func(_ context.Context, _ route.Caller, in *planInput) (ErasurePlan, error) {
-				return s.Plan(in.Body.Records)
+			func(ctx context.Context, _ route.Caller, in *planInput) (ErasurePlan, error) {
+				return s.Plan(ctx, in.Body.Records)
 			}),
 		route.New(route.Post("/erasures", schema.Manage, "erase",
 			"Erase the personal data of some records for good, on every machine."),
@@ -121,8 +124,8 @@ func administratorRoutes(s *Service) []route.Route {
 			}),
 		route.New(route.Get("/machines/{id}/holdings", schema.Manage, "lost-machine-report",
 			"Which kinds of data and how many people a machine held, and whether it was protected."),
-			func(_ context.Context, _ route.Caller, in *idInput) (LostMachineReport, error) {
-				return s.Report(in.ID)
+			func(ctx context.Context, _ route.Caller, in *idInput) (LostMachineReport, error) {
+				return s.Report(ctx, in.ID)
 			}),
 	}
 }
@@ -153,7 +156,8 @@ func officerRoutes(s *Service) []route.Route {
 		route.New(route.Get(person+"/holdings", schema.Read, "person-holdings",
 			"The records that may be about the person of a record, without restricted ones."),
 			func(ctx context.Context, caller route.Caller, in *personInput) (Candidates, error) {
-				return s.candidates(s.Holdings(in.C+"/"+in.ID, sightOf(ctx, caller)))
+				found, err := s.Holdings(ctx, in.C+"/"+in.ID, sightOf(ctx, caller))
+				return s.candidates(ctx, found, err)
 			}),
 		route.New(route.Post(person+"/extract", schema.Read, "person-extract",
 			"What the chosen records hold about her, without other people's data.").
@@ -162,7 +166,7 @@ func officerRoutes(s *Service) []route.Route {
 				if err := needToAnswer(ctx, caller, schema.Export); err != nil {
 					return PersonExtract{}, err
 				}
-				records, err := s.Extract(in.C+"/"+in.ID, in.Body.Records, sightOf(ctx, caller))
+				records, err := s.Extract(ctx, in.C+"/"+in.ID, in.Body.Records, sightOf(ctx, caller))
 				return PersonExtract{records}, err
 			}),
 		route.New(route.Post(person+"/erasure-request", schema.Write, "request-erasure",
@@ -195,15 +199,15 @@ type Answer struct {
 // Run answers a Command. An order takes an administrator's password on every machine, whether it is protected or not.
 func (s *Service) Run(ctx context.Context, c Command) (answer Answer, err error) {
 	if len(c.Find) == 0 {
-		overview, err := s.Overview()
+		overview, err := s.Overview(ctx)
 		return Answer{Overview: &overview}, err
 	}
 	var refs []string
-	if refs, answer.Unsure, err = s.findAll(c.Find); err != nil || len(refs) == 0 {
+	if refs, answer.Unsure, err = s.findAll(ctx, c.Find); err != nil || len(refs) == 0 {
 		return answer, err
 	}
 	if c.Mark == "" {
-		plan, err := s.Plan(refs)
+		plan, err := s.Plan(ctx, refs)
 		answer.Plan = &plan
 		return answer, err
 	}
@@ -225,9 +229,9 @@ func (s *Service) Run(ctx context.Context, c Command) (answer Answer, err error)
 	return Answer{Ordered: &ordered}, err
 }
 
-func (s *Service) findAll(texts []string) (refs []string, unsure []Candidate, err error) {
+func (s *Service) findAll(ctx context.Context, texts []string) (refs []string, unsure []Candidate, err error) {
 	for _, text := range texts {
-		found, err := s.Find(text)
+		found, err := s.Find(ctx, text)
 		if err == nil && len(found) == 0 {
 			err = errNoRecord
 		}

@@ -74,7 +74,7 @@ func (s *Service) inStatements(clues []clue) (hits []hit, err error) {
 }
 
 // unsearched returns what a search for a person can't look into on this machine.
-func (s *Service) unsearched() (notes []node.Text, err error) {
+func (s *Service) unsearched(ctx context.Context) (notes []node.Text, err error) {
 	all, err := s.statements()
 	if slices.ContainsFunc(all, func(r record) bool { return r.locked }) {
 		notes = append(notes, node.Text{
@@ -82,7 +82,7 @@ func (s *Service) unsearched() (notes []node.Text, err error) {
 			EN: "This machine can't read the encrypted score sheets. Search on a marked machine too.",
 		})
 	}
-	unread, unreadErr := s.unreadDocuments()
+	unread, unreadErr := s.unreadDocuments(ctx)
 	if unread > 0 {
 		notes = append(notes, node.Textf(
 			"Có %d văn bản đến mà máy này chưa đọc hết tệp, nên danh sách có thể còn thiếu.",

@@ -37,15 +37,16 @@ func TestARequestFindsAndErasesHerInWorkThatAnOfficerAdded(t *testing.T) {
 	stated := o.step("state", "Thăm hộ bà "+name)
 	o.step("state", "Thăm hộ ông Vi Văn Khác")
 	want := map[string]string{dossier: matchSame, stated: matchNamesake}
-	equal(t, "found by her number", matchesOf(testkit.Must(o.Find(number))), want)
-	equal(t, "found by its reference", matchesOf(testkit.Must(o.Find(stated))), map[string]string{stated: matchNumber})
+	equal(t, "found by her number", matchesOf(testkit.Must(o.Find(t.Context(), number))), want)
+	equal(t, "found by its reference",
+		matchesOf(testkit.Must(o.Find(t.Context(), stated))), map[string]string{stated: matchNumber})
 
 	clerk := func(r record) bool { return !r.restricted() }
 	for who, sees := range map[string]sight{"a leader": seesAll, "a clerk": clerk} {
-		found := testkit.Must(o.Holdings(dossier, sees))
+		found := testkit.Must(o.Holdings(t.Context(), dossier, sees))
 		equal(t, "what "+who+" is offered", matchesOf(found), want)
 		for _, shown := range []string{asJSON(found),
-			asJSON(testkit.Must(o.Extract(dossier, []string{stated}, sees)))} {
+			asJSON(testkit.Must(o.Extract(t.Context(), dossier, []string{stated}, sees)))} {
 			equal(t, who+" sees the words", strings.Contains(shown, "Thăm hộ"), who == "a leader")
 			equal(t, who+" sees whose sheet it is", strings.Contains(shown, `lan"`), false)
 		}
@@ -55,14 +56,15 @@ func TestARequestFindsAndErasesHerInWorkThatAnOfficerAdded(t *testing.T) {
 	equal(t, "requests", len(testkit.Must(o.Requests())), 1)
 	check(t, o.erase("theo đơn", stated))
 	equal(t, "requests afterwards", len(testkit.Must(o.Requests())), 0)
-	equal(t, "what is left", matchesOf(testkit.Must(o.Find(number))), map[string]string{dossier: matchSame})
+	equal(t, "what is left",
+		matchesOf(testkit.Must(o.Find(t.Context(), number))), map[string]string{dossier: matchSame})
 	equal(t, "its history", len(testkit.Must(o.box.EverWritten(scores.StepsCollection, o.record(stated).ID))[7]), 0)
 	equal(t, "the sheet's steps", len(o.box.All(scores.StepsCollection)), 2)
 }
 
 func TestOtherStepsOfASheetCannotBeErased(t *testing.T) {
 	o := newOffice(t)
-	_, err := o.Plan([]string{o.step("confirm", name)})
+	_, err := o.Plan(t.Context(), []string{o.step("confirm", name)})
 	refused(t, "a confirmation", err, node.NotFound)
 }
 
@@ -77,10 +79,15 @@ func (writeOnly) Decrypt(string, []byte) ([]byte, bool)  { return nil, false }
 func TestAnUnmarkedMachineSaysThatItCannotSearchOrEraseEncryptedWork(t *testing.T) {
 	o := newOffice(t)
 	dossier := o.dossier(name)
-	equal(t, "notes at first", len(testkit.Must(o.candidates(o.Holdings(dossier, seesAll))).Unsearched), 0)
+	equal(t, "notes at first", len(o.candidatesOf(dossier).Unsearched), 0)
 	o.box.UseCipher(writeOnly{})
 	stated := o.step("state", "Thăm hộ bà "+name)
-	found := testkit.Must(o.candidates(o.Holdings(dossier, seesAll)))
+	found := o.candidatesOf(dossier)
 	equal(t, "records and notes", []int{len(found.Records), len(found.Unsearched)}, []int{1, 1})
 	refused(t, "the erasure", o.erase("theo đơn", stated), node.Conflict)
+}
+
+func (o *office) candidatesOf(ref string) Candidates {
+	found, err := o.Holdings(o.t.Context(), ref, seesAll)
+	return testkit.Must(o.candidates(o.t.Context(), found, err))
 }

@@ -120,7 +120,7 @@ func TestALostMachinesReportNamesTheKindsOfEncryptedData(t *testing.T) {
 		},
 	})
 	var kinds []string
-	for _, kind := range testkit.Must(reporter.Report(main.id)).Registers[0].Kinds {
+	for _, kind := range testkit.Must(reporter.Report(t.Context(), main.id)).Registers[0].Kinds {
 		kinds = append(kinds, kind.EN)
 	}
 	equal(t, "the kinds of data", kinds, []string{"Sender", "Content"})

@@ -3,6 +3,7 @@ package review
 import (
 	"bytes"
 	"cmp"
+	"context"
 	"fmt"
 	"slices"
 	"strings"
@@ -112,7 +113,9 @@ func unpack(packed string) facts {
 }
 
 // candidates returns the pairs, the likeliest first. It reads only the records that have changed since the last call.
-func (f *finder) candidates(e *engine.Engine, pack *schema.Pack, groups *duplicates.Groups) ([]candidate, error) {
+func (f *finder) candidates(
+	ctx context.Context, e *engine.Engine, pack *schema.Pack, groups *duplicates.Groups,
+) ([]candidate, error) {
 	f.mu.Lock()
 	defer f.mu.Unlock()
 	if f.asked = true; f.registers == nil {
@@ -122,7 +125,7 @@ func (f *finder) candidates(e *engine.Engine, pack *schema.Pack, groups *duplica
 		if !duplicates.Covers(c) || f.residentsOnly && c.ID != duplicates.Residents {
 			continue
 		}
-		if err := f.update(e, c); err != nil {
+		if err := f.update(ctx, e, c); err != nil {
 			return nil, fmt.Errorf("look for duplicates in %s: %w", c.ID, err)
 		}
 	}
@@ -142,14 +145,14 @@ func (f *finder) releaseIfIdle() {
 	f.asked = false
 }
 
-func (f *finder) update(e *engine.Engine, c *schema.Collection) error {
+func (f *finder) update(ctx context.Context, e *engine.Engine, c *schema.Collection) error {
 	p := f.registers[c.ID]
 	if p == nil {
-		return f.readAll(e, c)
+		return f.readAll(ctx, e, c)
 	}
 	changed, now, known := e.ChangedSince(c.ID, p.revision)
 	if !known {
-		return f.readAll(e, c)
+		return f.readAll(ctx, e, c)
 	}
 	for _, id := range changed {
 		held, err := e.GetHeld(c, id)
@@ -174,13 +177,13 @@ func isGone(err error) bool {
 	return node.CodeOf(err) == node.NotFound || node.CodeOf(err) == node.Damaged
 }
 
-func (f *finder) readAll(e *engine.Engine, c *schema.Collection) error {
+func (f *finder) readAll(ctx context.Context, e *engine.Engine, c *schema.Collection) error {
 	p := &projection{revision: e.Revision(c.ID), packed: map[crdt.RecordID]string{}}
 	err := e.EachRecord(c.ID, func(id crdt.RecordID, _ int64, values map[string]any) error {
 		if facts, ok := factsOf(c, id, values); ok {
 			p.packed[id] = facts.pack()
 		}
-		return nil
+		return ctx.Err()
 	})
 	if err == nil {
 		f.registers[c.ID], f.groups = p, nil

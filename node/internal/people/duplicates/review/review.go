@@ -113,7 +113,7 @@ func (s *Service) Pairs(ctx context.Context, caller route.Caller, in *PairsReque
 	if in.Residents {
 		finder = &s.residents
 	}
-	candidates, err := finder.candidates(s.cfg.Unfiltered, v.pack, v.groups)
+	candidates, err := finder.candidates(ctx, s.cfg.Unfiltered, v.pack, v.groups)
 	if err != nil {
 		return out, err
 	}
