@@ -191,7 +191,7 @@ func TestADossierThatWasPreparedAndNeverReceivedIsNotCounted(t *testing.T) {
 	}}
 	c, _ := must(packs.Commune()).Collection("dossiers")
 	n := 0
-	must(0, (&counter{records: records}).each(&register{ID: c.ID, collection: c}, func(*record) { n++ }))
+	must(0, (&counter{records: records}).each(&register{ID: c.ID, collection: c}, nil, func(*record) { n++ }))
 	if n != 1 {
 		t.Errorf("%d dossiers are counted, want only the one that wasn't prepared", n)
 	}
