@@ -7,6 +7,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/decisions/erasure"
 	"github.com/vungxa/vungxa/node/engine"
@@ -327,4 +328,28 @@ func TestClosingAgainWaitsForChangesThatArrivedMeanwhile(t *testing.T) {
 		box.expectWaiting("copies")
 		testkit.Equal(t, "it is noted", strings.Contains(box.page("copies").Events[2].Reason, "sau khi khóa"), true)
 	}
+}
+
+func TestChangesInSeveralClosedYearsAreFoundAfterAStart(t *testing.T) {
+	box, laptop := newOffice(t)
+	const yearMS = 365 * 24 * 60 * 60 * 1000
+	older := func() crdt.RecordID { return box.Create("copies", copyOf(lastYear-2*yearMS)) }
+	edited, moved, undated, deleted, _, _ := older(), older(), older(), older(), older(), box.certify()
+	box.sync(laptop)
+	c, _ := box.service.Pack().Collection("copies")
+	testkit.Must(box.CloseBook(t.Context(), c, 2023))
+	testkit.Must(box.CloseBook(t.Context(), c, 2025))
+	laptop.Edit("copies", edited, values{"SoBan": int64(5)})
+	laptop.Edit("copies", moved, values{"NgayChungThuc": lastYear})
+	laptop.Edit("copies", undated, values{"NgayChungThuc": nil})
+	laptop.Write(engine.Change{Collection: "copies", Record: &deleted, Delete: true})
+	box.sync(laptop)
+
+	years := map[crdt.RecordID][]int{}
+	for _, ch := range testkit.Must(box.service.changes(c)) {
+		years[ch.id] = append(years[ch.id], ch.Year)
+	}
+	testkit.Equal(t, "the books that have changed", years,
+		map[crdt.RecordID][]int{edited: {2023}, moved: {2023, 2025}, undated: {2023}, deleted: {2023}})
+	testkit.Equal(t, "the years on offer", box.page("copies").Years, []int{2023, 2025, 2026})
 }

@@ -9,6 +9,7 @@ import (
 	"maps"
 	"slices"
 	"strings"
+	"time"
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node"
@@ -86,9 +87,13 @@ func (s *Service) changes(c *schema.Collection) ([]change, error) {
 // concerning returns those of some books in which an entry may ever have been, or is unlocked. Comparing it with each
 // would read its history once for every year.
 func concerning(e closing.Entry, all []closing.Book) []closing.Book {
-	date, _ := e.Register.Field(e.Register.Book.Date)
-	year := closing.YearOf(e.Register, e.Values)
-	if len(all) < 2 || year == 0 || len(e.WritesAfter(date, nil)) != 1 {
+	c := e.Register
+	date, _ := c.Field(c.Book.Date)
+	year, writes := 0, 0
+	if ms := c.Moment(date.Name, e.Values); ms != nil {
+		year, writes = time.UnixMilli(*ms).In(c.Zone()).Year(), 1
+	}
+	if len(all) < 2 || len(e.Values) == 0 || len(e.WritesAfter(date, nil)) != writes { // It may have had another date.
 		return all
 	}
 	return slices.DeleteFunc(slices.Clone(all), func(b closing.Book) bool {
