@@ -95,11 +95,11 @@ func (o *ordered) walk(most int, wanted func(crdt.RecordID) (bool, error)) (rows
 			if is {
 				rows = append(rows, bytes.Clone(row))
 			}
-			most--
-			return most > 0 && len(rows) <= o.q.Limit, err
+			most, found = most-1, len(rows) > o.q.Limit || o.some && len(rows) == len(o.matches)
+			return most > 0 && !found, err
 		})
-		if err != nil || most <= 0 || len(rows) > o.q.Limit {
-			return rows, len(rows) > o.q.Limit, err
+		if err != nil || most <= 0 || found {
+			return rows, found, err
 		}
 	}
 	return rows, true, nil

@@ -3,10 +3,12 @@ package search_test
 import (
 	"slices"
 	"strings"
+	"sync/atomic"
 	"testing"
 	"time"
 
 	"github.com/vungxa/vungxa/crdt"
+	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/base/subset"
 	"github.com/vungxa/vungxa/node/internal/testkit"
 )
@@ -63,4 +65,29 @@ func TestSubsetsListTheirRecordsAlsoAfterAnIndexWithoutThem(t *testing.T) {
 	want(subset.Amended{FromMS: in(2023), ToMS: in(2023)}, "Old")
 	want(subset.WrittenBeyond{Year: 2024, Seen: seen}, "Long")
 	want(subset.WrittenBeyond{Year: 2023, Seen: seen}, "Long Old")
+}
+
+func TestAListStopsReadingAtItsLastMatch(t *testing.T) {
+	box, now := testkit.NewWorld(t).Box("00001"), testkit.Start.UnixMilli()
+	reads := func() int64 {
+		var count atomic.Int64
+		box.Figures().Wait()
+		box.Store.OnRead(func(int) { count.Add(1) })
+		page := testkit.Must(box.Search(t.Context(), engine.Query{Collection: "dossiers", Open: true, Limit: 10}))
+		testkit.Equal(t, "open dossiers", len(page.Items), 1)
+		return count.Load()
+	}
+	add := func(received int64, ended any) {
+		box.Create("dossiers", map[string]any{
+			"MaTTHC": "2.000635", "ChuHoSo": "Mai", "NgayTiepNhan": received, "NgayKetThucXuLy": ended,
+		})
+	}
+	add(now, nil)
+	alone := reads()
+	for range 40 {
+		add(now-1000, now)
+	}
+	if among := reads(); among > 2*alone {
+		t.Errorf("it reads %d items among finished dossiers, and %d alone", among, alone)
+	}
 }
