@@ -6,7 +6,7 @@ SEEDS ?= 100
 CUTS ?= 10000
 
 .PHONY: fuzz sim year pairs kill9 powercut update-cuts bitflips cuts submissions lapsed machines crdt-million crdt-explore
-.PHONY: audit forks planted mutate read-documents compare-signatures
+.PHONY: audit growth forks planted mutate read-documents compare-signatures
 
 FUZZTIME ?= 30s
 fuzz: ## fuzz each decoder for FUZZTIME (30s), or those in the folder FUZZIN
@@ -35,6 +35,10 @@ audit: SEEDS = 10
 audit: ## compare every page and paper with three months of work, in SEEDS (10) offices from SEED
 	@$(WORKSHOP)/in-memory.sh go test -tags integration -count=1 -vet=off -timeout 0 -v ./node/internal/testkit/audit \
 	  -audit.seed $(SEED) -audit.seeds $(SEEDS)
+
+growth: ## count what each route (or ONLY some) reads after 2 and 20 years, for every register and figure
+	@$(WORKSHOP)/in-memory.sh go test -tags integration -count=1 -vet=off -timeout 0 -v ./node/daemon \
+	  -run '^TestTenTimesTheYears' -growth.full -growth.only '$(ONLY)'
 
 kill9: ## kill province, box and laptop at random N times (100), from SEED
 	@go test -tags integration -count=1 -timeout 0 -run '^TestKill9$$' -v ./node/systemtest -kills $(N) -seed $(SEED)
