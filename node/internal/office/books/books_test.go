@@ -332,7 +332,7 @@ func TestClosingAgainWaitsForChangesThatArrivedMeanwhile(t *testing.T) {
 
 func TestChangesInSeveralClosedYearsAreFoundAfterAStart(t *testing.T) {
 	box, laptop := newOffice(t)
-	const yearMS = 365 * 24 * 60 * 60 * 1000
+	const yearMS = 366 * 24 * 60 * 60 * 1000
 	older := func() crdt.RecordID { return box.Create("copies", copyOf(lastYear-2*yearMS)) }
 	edited, moved, undated, deleted, _, _ := older(), older(), older(), older(), older(), box.certify()
 	box.sync(laptop)
