@@ -281,19 +281,14 @@ func (i *inspection) readFiles() error {
 		return nil
 	}
 	clear(i.wals)
+	if err := i.removeEmptyWALs(); err != nil {
+		return err
+	}
 	ids, err := walIDs(i.gen)
 	if err != nil {
 		return err
 	}
 	for _, id := range ids {
-		if info, err := os.Stat(walName(i.gen, id)); err == nil && info.Size() == 0 {
-			// A crash left it before Badger gave it its length; Badger would take
-			// it for a failure.
-			if err := os.Remove(walName(i.gen, id)); err != nil {
-				return err
-			}
-			continue
-		}
 		w := &wal{ID: id, sum: i.files.hasher()}
 		if err := w.advance(i.gen, i.buffer()); err != nil {
 			return err
@@ -314,15 +309,27 @@ func ignore(err error, these ...error) error {
 
 // clearValueLog throws Badger's value log away, with the statistics of it: nothing
 // of the store is ever in it, and damage in it would stop Badger.
-func (i *inspection) clearValueLog() error {
-	if !i.opts.keeps(RuleValueLog) {
+func (s *Store) clearValueLog() error {
+	if !s.opts.keeps(RuleValueLog) {
 		return nil
 	}
-	ids, err := fileIDs(i.gen, ".vlog")
+	ids, err := fileIDs(s.gen, ".vlog")
 	for _, id := range ids {
-		err = errors.Join(err, os.Remove(filepath.Join(i.gen, fmt.Sprintf("%06d.vlog", id))))
+		err = errors.Join(err, os.Remove(filepath.Join(s.gen, fmt.Sprintf("%06d.vlog", id))))
 	}
-	return errors.Join(err, ignore(os.Remove(filepath.Join(i.gen, "DISCARD")), fs.ErrNotExist))
+	return errors.Join(err, ignore(os.Remove(filepath.Join(s.gen, "DISCARD")), fs.ErrNotExist))
+}
+
+// removeEmptyWALs removes the write-ahead logs that Badger had yet to fill, or had emptied and couldn't delete. It
+// would fail on them.
+func (s *Store) removeEmptyWALs() error {
+	ids, err := walIDs(s.gen)
+	for _, id := range ids {
+		if info, failed := os.Stat(walName(s.gen, id)); failed == nil && info.Size() == 0 {
+			err = errors.Join(err, os.Remove(walName(s.gen, id)))
+		}
+	}
+	return err
 }
 
 // noteOpening clears the heads file's mark of a clean shutdown, because Badger may now change its files without a frame

@@ -83,10 +83,11 @@ func Open(dir string, opts Options) (*Store, error) {
 // openAs opens a store of the format that the options say.
 func openAs(dir string, opts Options) (*Store, error) {
 	s := &Store{
-		dir: dir, opts: opts, stirs: make(chan struct{}, 1),
+		dir: dir, opts: opts, stirs: make(chan struct{}, 1), stopped: make(chan struct{}),
 		macs:  valueMACs{newDigester(opts.Keys, purposeValue), opts.Keys.StoreID, opts.layout()},
 		files: newDigester(opts.Keys, purposeFile),
 	}
+	s.watchers = map[string][]func(string, []byte){}
 	s.heads = &headsFile{
 		name: s.path(fileHeads), keys: opts.Keys, mac: newDigester(opts.Keys, purposeHeads), sync: syncData,
 		heads: map[crdt.LogID]crdt.Head{},
@@ -156,6 +157,7 @@ func (s *Store) abandon() error {
 	errs = append(errs, s.heads.close())
 	if s.unlock != nil {
 		errs = append(errs, s.unlock())
+		s.unlock = nil
 	}
 	return errors.Join(errs...)
 }

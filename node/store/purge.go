@@ -140,7 +140,7 @@ func (s *Store) flatten() error {
 	for merged, rounds := false, 0; !merged; rounds++ {
 		var err error
 		if merged, err = s.mergeOnce(); s.db != nil {
-			err = errors.Join(err, s.closeBadger())
+			err = errors.Join(err, s.closeBadger(), s.removeOldLogs())
 		}
 		if err == nil && rounds == mergeRounds && !merged {
 			err = fmt.Errorf("badger keeps older versions after %d merges", rounds)

@@ -328,12 +328,20 @@ func (s *Store) change(rest bool) error {
 func (s *Store) shut() error {
 	err := s.db.Close()
 	s.db = nil
-	if err != nil || s.pending {
+	if err == nil && !s.pending {
+		s.wals = nil
+		err = s.noteWithRoom(nil)
+	}
+	if err != nil {
 		return err
 	}
-	s.wals = nil
-	return s.noteWithRoom(nil)
+	return s.removeOldLogs()
 }
+
+// removeOldLogs removes what a closed Badger would otherwise delete when it opens. If another program holds those
+// files, it is better to fail here. A Badger that fails to open keeps its files mapped, and Windows would then refuse
+// to delete them for as long as this process runs.
+func (s *Store) removeOldLogs() error { return errors.Join(s.removeEmptyWALs(), s.clearValueLog()) }
 
 // noteWithRoom is note that also works on a completely full disk. The frame, which is written in place, then describes
 // the previous MANIFEST, as after a crash, and the digests of newer tables are written later.

@@ -60,6 +60,9 @@ type Store struct {
 	lastItems indexItems      // of the last commit
 	recovered Recovered       // set by Open
 
+	watchers map[string][]func(name string, value []byte) // by kind of local item; guarded by write
+	stopped  chan struct{}                                // see Stopped
+
 	state     sync.Mutex // guards what follows
 	damage    []Damage
 	earlier   []Damage // of it, files that were found before this opening, and not again
@@ -96,7 +99,7 @@ func (s *Store) Close() error {
 	s.write.Lock()
 	defer s.write.Unlock()
 	if s.db == nil {
-		return nil // closed before
+		return s.abandon() // It was closed before, or Badger couldn't be reopened.
 	}
 	s.gate.Lock()
 	defer s.gate.Unlock()
@@ -169,6 +172,7 @@ func (s *Store) Update(f func(*Tx) error) error {
 		return s.stop(err)
 	}
 	s.ids.written()
+	s.tellWatchers(tx.does.watched)
 	s.lastItems = tx.does.items
 	if room == nil {
 		s.first = nil
@@ -209,6 +213,7 @@ type change struct {
 	moved map[crdt.LogID]crdt.Head // logs whose heads changed
 	room  error                    // why nothing can be written now
 
+	watched     []localWrite // see WatchLocals
 	generations *Generations // as the transaction has read them; nil if they have to be read
 	items       indexItems   // that it has written
 	lastItems   indexItems   // that the last commit wrote, and it hasn't; nil for a reader
@@ -336,6 +341,7 @@ func (t *Tx) Put(key, value []byte) error {
 	if err := t.txn.Set(key, t.store.macs.seal(key, value)); err != nil {
 		return fmt.Errorf("write the store: %w", refusal(err))
 	}
+	t.noteWatched(key, value)
 	return nil
 }
 
@@ -368,6 +374,7 @@ func (t *Tx) Delete(key []byte) error {
 	if err := t.txn.Delete(key); err != nil {
 		return fmt.Errorf("write the store: %w", refusal(err))
 	}
+	t.noteWatched(key, nil)
 	return nil
 }
 
