@@ -75,10 +75,12 @@ type Store struct {
 	mu     sync.Mutex // guards pinned, and that nothing is pinned while it is removed
 	pinned map[name]struct{}
 	sound  map[name]bool // read whole in this run; guarded by mu
+	ahead  []readAhead   // the oldest first; guarded by mu
 
 	staging  sync.Mutex // guards partial/ and what follows
 	partials map[name]partial
 	touches  uint64
+	resumed  bool // Begun has looked at what an earlier run left
 }
 
 // name is an attachment's file name: a keyed hash, which reveals nothing without the key.
@@ -334,6 +336,9 @@ func (s *Store) Erase(h Hash) error {
 	n := s.name(h)
 	s.staging.Lock()
 	err := s.dropPartial(n)
+	if failed := durable.SyncDir(filepath.Join(s.dir, dirPartial)); !errors.Is(failed, fs.ErrNotExist) {
+		err = errors.Join(err, failed)
+	}
 	s.staging.Unlock()
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -343,6 +348,7 @@ func (s *Store) Erase(h Hash) error {
 
 func (s *Store) remove(n name) error {
 	delete(s.sound, n)
+	s.dropAhead(n)
 	if err := s.damage.set(n, false); err != nil {
 		return fmt.Errorf("remove an attachment: %w", err)
 	}

@@ -1,6 +1,7 @@
 package attach
 
 import (
+	"bytes"
 	"context"
 	"encoding/binary"
 	"errors"
@@ -10,12 +11,13 @@ import (
 	"os"
 	"path/filepath"
 
+	"github.com/vungxa/vungxa/internal/osfile"
 	"github.com/vungxa/vungxa/node/store/durable"
 	"github.com/vungxa/vungxa/node/store/sealed"
 )
 
 // What comes from another device in pieces lies in partial/ until it is whole: a file
-// per content, of pieces that are sealed one by one, each durable when Append returns.
+// per content, of pieces that are sealed one by one, so that whatever a power cut leaves of them can be checked.
 //
 //	length (4 bytes, big endian) | sealed item: total (8 bytes, big endian) | bytes
 
@@ -45,28 +47,40 @@ var (
 type partial struct {
 	have, total uint64 // bytes received and expected
 	touched     uint64 // the higher, the later
+	hash        Hash
+	unsynced    bool // A power cut may take some of it.
 }
 
 func (s *Store) partialPath(n name) string {
 	return filepath.Join(s.dir, dirPartial, fmt.Sprintf("%x", n[:]))
 }
 
-// Have returns how many bytes of a partially received attachment are stored.
+// Have returns how many bytes of a partially received attachment are stored, and makes them durable.
 func (s *Store) Have(h Hash) (uint64, error) {
 	s.staging.Lock()
 	defer s.staging.Unlock()
-	p, err := s.part(s.name(h))
-	return p.have, err
+	n := s.name(h)
+	p, err := s.part(h, n)
+	if err != nil || !p.unsynced {
+		return p.have, err
+	}
+	path := s.partialPath(n)
+	if errors.Join(osfile.SyncFile(path), durable.SyncDir(filepath.Dir(path)), durable.SyncDir(s.dir)) != nil {
+		return 0, s.dropPartial(n) // They have vanished or can't be relied on, so they have to come again.
+	}
+	p.unsynced = false
+	s.partials[n] = p
+	return p.have, nil
 }
 
-// Append durably stores the next piece of an attachment that is total bytes long. With the last piece it verifies the
-// attachment against its hash, stores it as Put does, and reports whole. A piece that is already stored changes
-// nothing.
+// Append stores the next piece of an attachment that is total bytes long. The piece outlasts the program at once, and a
+// power cut once Have has counted it. With the last piece Append verifies the attachment against its hash, stores it
+// durably as Put does, and reports whole. A piece that is already stored changes nothing.
 func (s *Store) Append(h Hash, offset, total uint64, b []byte) (whole bool, err error) {
 	s.staging.Lock()
 	defer s.staging.Unlock()
 	n := s.name(h)
-	p, err := s.part(n)
+	p, err := s.part(h, n)
 	switch {
 	case err != nil:
 		return false, err
@@ -81,6 +95,10 @@ func (s *Store) Append(h Hash, offset, total uint64, b []byte) (whole bool, err 
 	case offset != p.have:
 		return false, ErrPlace
 	}
+	if offset+uint64(len(b)) == total {
+		delete(s.partials, n) // After a failure, the file says what is left.
+		return true, s.complete(h, n, offset, b)
+	}
 	if offset == 0 {
 		if err := s.room(); err != nil {
 			return false, err
@@ -90,15 +108,8 @@ func (s *Store) Append(h Hash, offset, total uint64, b []byte) (whole bool, err 
 		return false, fmt.Errorf("keep a piece of an attachment: %w", err)
 	}
 	s.touches++
-	s.partials[n] = partial{have: offset + uint64(len(b)), total: total, touched: s.touches}
-	if offset+uint64(len(b)) < total {
-		return false, nil
-	}
-	if err := s.complete(h, n); err != nil {
-		delete(s.partials, n) // the last piece is to come again
-		return true, err
-	}
-	return true, nil
+	s.partials[n] = partial{have: offset + uint64(len(b)), total: total, touched: s.touches, hash: h, unsynced: true}
+	return false, nil
 }
 
 func (s *Store) appendPiece(n name, offset, total uint64, b []byte) (err error) {
@@ -117,25 +128,18 @@ func (s *Store) appendPiece(n name, offset, total uint64, b []byte) (err error) 
 		return err
 	}
 	_, err = f.Write(append(binary.BigEndian.AppendUint32(nil, uint32(len(item))), item...))
-	if err == nil {
-		err = f.Sync()
-	}
 	if err = errors.Join(err, f.Close()); err != nil {
 		delete(s.partials, n) // how much of it is there is to be found out
-		return err
 	}
-	if offset > 0 {
-		return nil
-	}
-	return errors.Join(durable.SyncDir(filepath.Join(s.dir, dirPartial)), durable.SyncDir(s.dir))
+	return err
 }
 
 func piecePurpose(n name, offset uint64) string {
 	return fmt.Sprintf("%s %x %d", purposePiece, n[:], offset)
 }
 
-// complete assembles an attachment from its pieces, if they match its hash.
-func (s *Store) complete(h Hash, n name) (err error) {
+// complete assembles an attachment from its stored pieces and the last one, if they match its hash.
+func (s *Store) complete(h Hash, n name, offset uint64, last []byte) (err error) {
 	if err := s.make(); err != nil {
 		return fmt.Errorf("keep an attachment: %w", err)
 	}
@@ -148,7 +152,7 @@ func (s *Store) complete(h Hash, n name) (err error) {
 			err = errors.Join(err, rmErr)
 		}
 	}()
-	got, err := s.gather(f, n)
+	got, err := s.gather(f, n, offset, last)
 	if err = errors.Join(err, f.Close()); err != nil {
 		return fmt.Errorf("keep an attachment: %w", err)
 	}
@@ -164,12 +168,17 @@ func (s *Store) complete(h Hash, n name) (err error) {
 	return s.dropPartial(n)
 }
 
-func (s *Store) gather(to *os.File, n name) (h Hash, err error) {
+func (s *Store) gather(to *os.File, n name, offset uint64, last []byte) (h Hash, err error) {
+	if offset == 0 {
+		h, _, err = s.write(context.Background(), to, bytes.NewReader(last))
+		return h, err
+	}
 	from, err := os.Open(s.partialPath(n))
 	if err != nil {
 		return h, err
 	}
-	h, _, err = s.write(context.Background(), to, &pieces{store: s, name: n, file: from})
+	content := io.MultiReader(&pieces{store: s, name: n, file: from}, bytes.NewReader(last))
+	h, _, err = s.write(context.Background(), to, content)
 	return h, errors.Join(err, from.Close())
 }
 

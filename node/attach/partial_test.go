@@ -30,7 +30,7 @@ func have(t testing.TB, s *Store, h Hash) int {
 	return int(n)
 }
 
-// Pieces are durable one by one: another run goes on where the last one ended, also
+// Pieces are kept one by one: another run goes on where the last one ended, also
 // behind one that was torn; and the whole is what its name says.
 func TestPiecesBecomeAnAttachment(t *testing.T) {
 	dir := t.TempDir()
@@ -176,5 +176,68 @@ func TestNoPieceOfADamagedOne(t *testing.T) {
 	}
 	if _, _, err := s.Piece(Hash{1}, 0, piece); node.CodeOf(err) != node.NotFound {
 		t.Errorf("%v; want that it isn't here", err)
+	}
+}
+
+// Pieces aren't synced one by one, so a power cut can leave a hole before later ones.
+func TestATransferResumesBeforeAHole(t *testing.T) {
+	dir, b := t.TempDir(), content(6*piece)
+	h := put(t, open(t, t.TempDir()), b)
+	_, err := feed(t, open(t, dir), h, b, 0, 5*piece)
+	raw, failed := os.ReadFile(files(t, dir)[0])
+	clear(raw[2*piece+4096:][:4096])
+	if err := errors.Join(err, failed, os.WriteFile(files(t, dir)[0], raw, 0o600)); err != nil {
+		t.Fatal(err)
+	}
+	s := open(t, dir)
+	if n := have(t, s, h); n != 2*piece {
+		t.Fatalf("%d bytes count; want %d", n, 2*piece)
+	}
+	if whole, err := feed(t, s, h, b, 2*piece, len(b)); !whole || err != nil {
+		t.Error(whole, err)
+	}
+}
+
+// Release 1.0.0 stored the last piece too, before it assembled the file.
+func TestAStoredLastPieceIsRequestedAgain(t *testing.T) {
+	s, b := open(t, t.TempDir()), content(100)
+	h := put(t, open(t, t.TempDir()), b)
+	if err := s.appendPiece(s.name(h), 0, 100, b); err != nil || have(t, s, h) != 0 {
+		t.Fatal(have(t, s, h), err)
+	}
+	if whole, err := feed(t, s, h, b, 0, len(b)); !whole || err != nil || len(files(t, s.dir)) != 1 {
+		t.Error(whole, err, files(t, s.dir))
+	}
+}
+
+func TestSizeIsExactAroundTheEndsOfChunks(t *testing.T) {
+	s := open(t, t.TempDir())
+	for _, want := range []int{0, 1, chunkBytes - 1, chunkBytes, chunkBytes + 1, 3 * chunkBytes, 1_000_000} {
+		if got, here, err := s.Size(put(t, s, content(want))); got != int64(want) || !here || err != nil {
+			t.Errorf("%d bytes, %v, %v; want %d", got, here, err, want)
+		}
+	}
+}
+
+func TestReadingAheadServesEachReaderAndEndsWithAnErasure(t *testing.T) {
+	s, b := open(t, t.TempDir()), content(2*aheadBytes+5)
+	h := put(t, s, b)
+	for _, readers := range []int{2, maxAhead + 1} {
+		for i := 0; i*piece < len(b); i++ {
+			for size := piece; size < piece+readers; size++ {
+				got, total, err := s.Piece(h, uint64(i*size), size)
+				want := b[min(i*size, len(b)):min((i+1)*size, len(b))]
+				if err != nil || total != uint64(len(b)) || !bytes.Equal(got, want) || len(s.ahead) > maxAhead {
+					t.Fatalf("piece %d of size %d: %d of %d bytes, %v", i, size, len(got), total, err)
+				}
+			}
+		}
+	}
+	_, _, err := s.Piece(h, 0, piece)
+	if err := errors.Join(err, s.Erase(h)); err != nil {
+		t.Fatal(err)
+	}
+	if _, _, err := s.Piece(h, piece, piece); node.CodeOf(err) != node.NotFound {
+		t.Errorf("after the erasure: %v", err)
 	}
 }

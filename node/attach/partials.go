@@ -1,21 +1,19 @@
 package attach
 
 import (
+	"bytes"
 	"encoding/hex"
 	"errors"
 	"fmt"
-	"io"
 	"io/fs"
 	"os"
 	"path/filepath"
-
-	"github.com/vungxa/vungxa/node/store/durable"
-	"github.com/vungxa/vungxa/node/store/sealed"
+	"slices"
 )
 
 // part returns the progress of a partial attachment. It first truncates a piece torn by a crash, and also the final
-// piece if the attachment wasn't assembled, which then happens when that piece is sent again.
-func (s *Store) part(n name) (partial, error) {
+// piece if an earlier release has left one. The attachment is assembled when that piece is sent again.
+func (s *Store) part(h Hash, n name) (partial, error) {
 	if p, known := s.partials[n]; known {
 		return p, nil
 	}
@@ -40,18 +38,60 @@ func (s *Store) part(n name) (partial, error) {
 	if err == nil {
 		err = f.Truncate(p.at)
 	}
-	if err = errors.Join(err, f.Sync(), f.Close()); err != nil {
+	if err = errors.Join(err, f.Close()); err != nil {
 		return partial{}, fmt.Errorf("look for pieces of an attachment: %w", err)
 	}
+	p.hash, p.unsynced = h, true
 	s.partials[n] = p.partial
 	return p.partial, nil
 }
 
-// room makes room for another partial attachment by evicting the least recently used.
-func (s *Store) room() error {
+// Begun returns the attachments of which some pieces are here. A file's name doesn't reveal its hash, so if an earlier
+// run has left pieces, the first call has wanted list the attachments that they may belong to.
+func (s *Store) Begun(wanted func(each func(Hash)) error) (all []Hash, err error) {
+	s.staging.Lock()
+	defer s.staging.Unlock()
+	if !s.resumed {
+		err = s.resume(wanted)
+		s.resumed = true // Pieces that aren't found now are still used when their attachment's turn comes.
+	}
+	for _, p := range s.partials {
+		all = append(all, p.hash)
+	}
+	slices.SortFunc(all, func(a, b Hash) int { return bytes.Compare(a[:], b[:]) })
+	return all, err
+}
+
+func (s *Store) resume(wanted func(each func(Hash)) error) error {
+	files, err := s.partialFiles()
+	if err != nil || len(files) == 0 {
+		return err
+	}
+	left := map[name]bool{}
+	for _, f := range files {
+		left[nameOf(f.Name())] = true
+	}
+	failed := wanted(func(h Hash) {
+		if n := s.name(h); left[n] && err == nil {
+			_, err = s.part(h, n)
+		}
+	})
+	return errors.Join(failed, err)
+}
+
+func (s *Store) partialFiles() ([]os.DirEntry, error) {
 	files, err := os.ReadDir(filepath.Join(s.dir, dirPartial))
 	if err != nil && !errors.Is(err, fs.ErrNotExist) {
-		return fmt.Errorf("list the pieces of attachments: %w", err)
+		return nil, fmt.Errorf("list the pieces of attachments: %w", err)
+	}
+	return files, nil
+}
+
+// room makes room for another partial attachment by evicting the least recently used.
+func (s *Store) room() error {
+	files, err := s.partialFiles()
+	if err != nil {
+		return err
 	}
 	for len(files) >= MaxPartial {
 		oldest := -1
@@ -89,77 +129,33 @@ func (s *Store) dropPartial(n name) error {
 	if err != nil {
 		return fmt.Errorf("remove pieces of an attachment: %w", err)
 	}
-	return durable.SyncDir(filepath.Join(s.dir, dirPartial))
+	return nil
 }
 
 // HasLocal reports whether a whole attachment is in the directory, and not known to be damaged. It doesn't read it.
 func (s *Store) HasLocal(h Hash) (bool, error) {
+	_, here, err := s.Size(h)
+	return here, err
+}
+
+// An attachment's file has a header, and then the content in chunks, each with a tag. These are their sizes in bytes.
+const (
+	headerBytes = 225
+	chunkBytes  = 64 << 10
+	tagBytes    = 16
+)
+
+// Size is like HasLocal, and also returns the content's size in bytes, which follows from the file's.
+func (s *Store) Size(h Hash) (size int64, here bool, err error) {
 	n := s.name(h)
-	_, err := os.Lstat(s.path(n))
+	info, err := os.Lstat(s.path(n))
 	if errors.Is(err, fs.ErrNotExist) {
-		return false, nil
+		return 0, false, nil
 	}
 	if err != nil {
-		return false, fmt.Errorf("look for an attachment: %w", err)
+		return 0, false, fmt.Errorf("look for an attachment: %w", err)
 	}
-	return !s.damage.has(n), nil
-}
-
-// maxSound bounds the cache of attachments that were verified.
-const maxSound = 4096
-
-// Piece returns up to most bytes of an attachment from an offset, and its total size. The whole attachment is verified
-// the first time that this process reads it. Errors are those of Open.
-func (s *Store) Piece(h Hash, offset uint64, most int) ([]byte, uint64, error) {
-	n := s.name(h)
-	s.mu.Lock()
-	known := s.sound[n]
-	s.mu.Unlock()
-	if !known || s.damage.has(n) {
-		if err := s.check(h); err != nil {
-			return nil, 0, err
-		}
-	}
-	b, total, err := s.piece(n, offset, most)
-	if err != nil { // It has vanished or was damaged since it was checked. The remote may have it.
-		if err = s.check(h); err == nil {
-			b, total, err = s.piece(n, offset, most)
-		}
-	}
-	if err != nil {
-		return nil, 0, fmt.Errorf("read an attachment: %w", err)
-	}
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	if len(s.sound) >= maxSound {
-		clear(s.sound)
-	}
-	s.sound[n] = true
-	return b, total, nil
-}
-
-func (s *Store) piece(n name, offset uint64, most int) (b []byte, total uint64, err error) {
-	f, err := os.Open(s.path(n))
-	if err != nil {
-		return nil, 0, err
-	}
-	defer func() { err = errors.Join(err, f.Close()) }()
-	info, err := f.Stat()
-	if err != nil {
-		return nil, 0, err
-	}
-	r, size, err := sealed.NewReaderAt(f, info.Size(), s.keys, purposeFile)
-	if err != nil {
-		return nil, 0, err
-	}
-	total = uint64(size)
-	if offset >= total {
-		return nil, total, nil
-	}
-	b = make([]byte, min(uint64(most), total-offset))
-	_, err = r.ReadAt(b, int64(offset))
-	if errors.Is(err, io.EOF) {
-		err = nil
-	}
-	return b, total, err
+	body := info.Size() - headerBytes
+	chunks := (body-1)/(chunkBytes+tagBytes) + 1
+	return max(0, body-chunks*tagBytes), !s.damage.has(n), nil
 }

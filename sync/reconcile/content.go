@@ -37,8 +37,9 @@ type Fetch struct {
 	Max    int
 }
 
-// Append asks the driver to store the next piece of an attachment durably and, after the last, to check its hash. It
-// answers with Kept or Declined. After declining with Unavailable, it must not return that attachment to Seek at once.
+// Append asks the driver to store the next piece of an attachment and, after the last, to check its hash and make it
+// durable. It answers with Kept or Declined. After declining with Unavailable, it must not return that attachment to
+// Seek at once.
 type Append struct {
 	Hash          [sha256.Size]byte
 	Offset, Total uint64

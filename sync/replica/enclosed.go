@@ -154,6 +154,7 @@ func (d *drive) keepEnclosed(a reconcile.Append) error {
 	err = d.r.fetching.append(d, files, a)
 	if err == nil {
 		d.pieces++
+		_, _, err = files.Have(a.Hash) // That makes it durable. Asking for it again would take another journey.
 	}
 	return err
 }

@@ -19,8 +19,8 @@ type Files interface {
 	// Piece returns up to most bytes of an attachment from offset, and its total size. It returns no bytes if the
 	// attachment isn't stored, or no record of these scopes refers to it.
 	Piece(scopes []crdt.Scope, hash [32]byte, offset uint64, most int) (b []byte, total uint64, err error)
-	// Append durably stores an attachment's next piece, and checks the hash after the last. A *reconcile.Refusal
-	// refuses the piece without ending the session.
+	// Append stores an attachment's next piece. After the last, it checks the hash and makes the attachment durable.
+	// A *reconcile.Refusal refuses the piece without ending the session.
 	Append(hash [32]byte, offset, total uint64, b []byte) error
 }
 
