@@ -5,7 +5,6 @@ import (
 	"time"
 
 	"github.com/vungxa/vungxa/crdt"
-	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/attach"
 	"github.com/vungxa/vungxa/sync/fleet"
 	"github.com/vungxa/vungxa/sync/identity"
@@ -28,15 +27,12 @@ func (s *Service) backlog() (b AllowanceBacklog, err error) {
 		return b, err
 	}
 	for _, hash := range unconfirmed {
-		file, err := s.Attachments.Open(hash)
-		if code := node.CodeOf(err); code == node.NotFound || code == node.Damaged {
-			continue // This machine can't send it.
-		}
-		if err == nil {
-			b.Uploads, b.UploadBytes, err = b.Uploads+1, b.UploadBytes+file.Size, file.Close()
-		}
+		size, here, err := s.Attachments.Size(hash)
 		if err != nil {
 			return b, err
+		}
+		if here {
+			b.Uploads, b.UploadBytes = b.Uploads+1, b.UploadBytes+size
 		}
 	}
 	if b.Update, err = s.AwaitsUpdate(); err != nil {

@@ -2,6 +2,8 @@ package allowance
 
 import (
 	"crypto/sha256"
+	"os"
+	"path/filepath"
 	"strings"
 	"testing"
 	"time"
@@ -17,10 +19,11 @@ import (
 
 func TestTheBacklogHasTheFilesThatOnlyOneSideHolds(t *testing.T) {
 	office := testkit.NewWorld(t).Box(testkit.Commune)
+	dir := t.TempDir()
 	options := attach.Options{Keys: keyring.Keys{Data: [32]byte{1}}}
 	s := &Service{
 		Index: office.Engine.AttachmentIndex(), Scopes: []crdt.Scope{testkit.CommuneScope},
-		Attachments:  testkit.Must(attach.OpenStore(t.TempDir(), options)),
+		Attachments:  testkit.Must(attach.OpenStore(dir, options)),
 		AwaitsUpdate: func() (bool, error) { return true, nil },
 	}
 	for _, at := range []string{"box", "box too", "province", "box and province", "a PC"} {
@@ -36,6 +39,11 @@ func TestTheBacklogHasTheFilesThatOnlyOneSideHolds(t *testing.T) {
 	}
 	want := AllowanceBacklog{Uploads: 2, UploadBytes: 10, Downloads: 1, Update: true}
 	equal(t, "the backlog", testkit.Must(s.backlog()), want)
+
+	for _, path := range testkit.Must(filepath.Glob(filepath.Join(dir, "??", "*"))) {
+		check(t, os.WriteFile(path, make([]byte, testkit.Must(os.Stat(path)).Size()), 0o600))
+	}
+	equal(t, "the backlog, for which no file is read", testkit.Must(s.backlog()), want)
 }
 
 func TestOnlyTheCommunesLatestMainMachineSaysThatFilesWait(t *testing.T) {
