@@ -21,6 +21,8 @@ type Index struct {
 	Tell  func()      // wakes whoever waits for a change
 	// TellIn, if set, is used instead of Tell for a change that concerns only some scopes.
 	TellIn func(...crdt.Scope)
+
+	backlog backlog
 }
 
 // Kinds of the index's local items: the attachments that a scope's entries refer to, and those that were missing at the
@@ -137,23 +139,10 @@ func putFile(tx *store.Tx, f file) error {
 // Unsure returns up to most attachments that the scopes refer to and that the province isn't known to have.
 // Those that aren't here come last: they may never arrive, and mustn't keep the others from being confirmed.
 func (x *Index) Unsure(scopes []crdt.Scope, most int) (all []attach.Hash, err error) {
-	var absent []attach.Hash
-	err = x.Store.View(func(tx *store.Tx) error {
-		return tx.Locals(KindUnsure, func(name string, _ []byte) error {
-			f, ok := fileNamed(name)
-			if !ok || len(all) >= most || !slices.Contains(scopes, f.scope) {
-				return nil
-			}
-			s, err := stateOf(tx, f)
-			if s.noted || !s.wasHeld {
-				absent = append(absent, f.hash)
-			} else {
-				all = append(all, f.hash)
-			}
-			return err
-		})
-	})
-	return append(all, absent[:min(len(absent), max(0, most-len(all)))]...), err
+	if err := x.load(KindUnsure); err != nil {
+		return nil, err
+	}
+	return x.backlog.unsure(scopes, most), nil
 }
 
 // AtProvince reports whether the province is known to have an attachment that one of the scopes refers to.
@@ -195,13 +184,20 @@ func (x *Index) ArrivedAtProvince(all []attach.Hash) error {
 func (x *Index) settle(kind string, all []attach.Hash) error {
 	x.Write.Lock()
 	defer x.Write.Unlock()
+	if err := x.load(kind); err != nil {
+		return err
+	}
 	var scopes []crdt.Scope
-	err := x.dropLocals(kind, func(f file) bool {
-		settled := slices.Contains(all, f.hash)
-		if settled {
-			scopes = append(scopes, f.scope)
+	err := store.UpdateEach(x.Store, x.backlog.listed(kind, all), func(tx *store.Tx, f file) error {
+		scopes = append(scopes, f.scope)
+		if kind != KindLacked {
+			return tx.DeleteLocal(kind, f.name())
 		}
-		return settled
+		lost, err := tx.Local(kindLost, f.name())
+		if lost != nil {
+			err = tx.DeleteLocal(kindLost, f.name())
+		}
+		return errors.Join(err, tx.DeleteLocal(kind, f.name()))
 	})
 	if x.TellIn == nil || len(scopes) == 0 {
 		x.Tell()
@@ -214,29 +210,35 @@ func (x *Index) settle(kind string, all []attach.Hash) error {
 // Lacked calls f with each attachment that the scopes refer to and that was missing or damaged at the last check, until
 // f returns false.
 func (x *Index) Lacked(scopes []crdt.Scope, f func(h attach.Hash, damaged bool) (more bool, err error)) error {
-	var all []attach.Hash
-	bad := map[attach.Hash]bool{}
-	err := x.Store.View(func(tx *store.Tx) error {
-		return tx.Locals(KindLacked, func(name string, value []byte) error {
-			l, ok := fileNamed(name)
-			if !ok || !slices.Contains(scopes, l.scope) {
-				return nil
-			}
-			all = append(all, l.hash)
-			bad[l.hash] = bad[l.hash] || len(value) > 0 && value[0] == lackedDamaged
-			return nil
-		})
-	})
-	for _, h := range all {
-		if err != nil {
+	return x.LackedPreferring(scopes, nil, f)
+}
+
+// LackedPreferring is like Lacked, but begins with those that are in first. They come again in their usual place.
+func (x *Index) LackedPreferring(
+	scopes []crdt.Scope, first []attach.Hash, f func(h attach.Hash, damaged bool) (more bool, err error),
+) error {
+	if err := x.load(KindLacked); err != nil {
+		return err
+	}
+	b := &x.backlog
+	for _, l := range b.listed(KindLacked, first) {
+		if !slices.Contains(scopes, l.scope) {
+			continue
+		}
+		if more, err := f(l.hash, b.isDamaged(l.hash)); err != nil || !more {
 			return err
 		}
-		more := true
-		if more, err = f(h, bad[h]); !more {
-			break
+	}
+	for _, scope := range scopes {
+		for page := b.nextLacked(scope, nil); len(page) > 0; page = b.nextLacked(scope, page) {
+			for _, l := range page {
+				if more, err := f(l.hash, b.isDamaged(l.hash)); err != nil || !more {
+					return err
+				}
+			}
 		}
 	}
-	return err
+	return nil
 }
 
 // PointsTo reports whether an entry in one of the scopes refers to an attachment.
@@ -256,31 +258,6 @@ func (x *Index) PointsTo(scopes []crdt.Scope, h attach.Hash) (points bool, err e
 
 // Arrived records that attachments are now stored here, so that they are no longer requested.
 func (x *Index) Arrived(all ...attach.Hash) error { return x.settle(KindLacked, all) }
-
-func (x *Index) dropLocals(kind string, gone func(file) bool) error {
-	var names []string
-	err := x.Store.View(func(tx *store.Tx) error {
-		return tx.Locals(kind, func(name string, _ []byte) error {
-			if f, ok := fileNamed(name); !ok || gone(f) {
-				names = append(names, name)
-			}
-			return nil
-		})
-	})
-	if err != nil {
-		return err
-	}
-	return store.UpdateEach(x.Store, names, func(tx *store.Tx, name string) error {
-		if kind != KindLacked {
-			return tx.DeleteLocal(kind, name)
-		}
-		lost, err := tx.Local(kindLost, name)
-		if lost != nil {
-			err = tx.DeleteLocal(kindLost, name)
-		}
-		return errors.Join(err, tx.DeleteLocal(kind, name))
-	})
-}
 
 // Lost notes that an attachment turned out to be damaged, so that it is asked for again.
 func (x *Index) Lost(h attach.Hash) error {

@@ -68,9 +68,16 @@ func (f *Files) Lacks(scopes []crdt.Scope, except map[[32]byte]bool) (*reconcile
 	if shared, err := f.sharedByBucket(scopes); err != nil || shared {
 		return nil, err
 	}
+	index := f.Engine().AttachmentIndex()
+	begun, err := f.Attachments.Begun(func(each func(attach.Hash)) error {
+		return index.Lacked(f.Scopes, func(h attach.Hash, _ bool) (bool, error) { each(h); return true, nil })
+	})
+	if err != nil {
+		return nil, err
+	}
 	var here []attach.Hash
 	var found *reconcile.Content
-	err := f.Engine().Lacked(scopes, func(h attach.Hash, damaged bool) (bool, error) {
+	err = index.LackedPreferring(scopes, begun, func(h attach.Hash, damaged bool) (bool, error) {
 		if except[h] {
 			return true, nil
 		}
@@ -83,10 +90,8 @@ func (f *Files) Lacks(scopes []crdt.Scope, except map[[32]byte]bool) (*reconcile
 			return true, nil
 		}
 		have, err := f.Attachments.Have(h)
-		if found == nil || have > 0 {
-			found = &reconcile.Content{Hash: h, Have: have}
-		}
-		return have == 0, err
+		found = &reconcile.Content{Hash: h, Have: have}
+		return false, err
 	})
 	if err == nil && len(here) > 0 {
 		err = f.Engine().Arrived(here...)

@@ -1,8 +1,6 @@
 package attachsync
 
 import (
-	"math"
-
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node/attach"
 )
@@ -32,13 +30,13 @@ func (f *Files) Unsure(scopes []crdt.Scope, most int) (all [][32]byte, err error
 
 // onlyHere returns the attachments that this member holds and that no other member is known to hold.
 func (f *Files) onlyHere(scopes []crdt.Scope, most int) (all [][32]byte, err error) {
-	unsure, err := f.Engine().Unsure(scopes, math.MaxInt)
+	unsure, err := f.Engine().Unsure(scopes, most) // Those that are here come first.
 	for _, h := range unsure {
 		held := false
 		if held, err = f.isStored(h); held {
 			all = append(all, h)
 		}
-		if err != nil || len(all) == most {
+		if err != nil {
 			break
 		}
 	}
