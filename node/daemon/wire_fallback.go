@@ -42,7 +42,7 @@ func (d *Daemon) fallbackPart() part.Part {
 }
 
 // officeTime returns the time in which a link's permitted hours are given.
-func (d *Daemon) officeTime() time.Time { return d.opts.Now().In(d.Pack().Zone()) }
+func (d *Daemon) officeTime() time.Time { return d.opts.Now().In(d.pack.Zone()) }
 
 func (d *Daemon) withFallback(asides replica.Asides) replica.Asides {
 	switch {

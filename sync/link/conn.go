@@ -122,7 +122,7 @@ func (c *streamConn) fill(b []byte, watchdog *time.Timer) error {
 }
 
 func (c *streamConn) WriteFrames(frames [][]byte) error {
-	var framed []byte
+	framed := make([]byte, 0, len(frames)*(lengthBytes+MaxFrame))
 	for _, b := range frames {
 		if len(b) > MaxFrame {
 			return fmt.Errorf("link: write: %w: %d bytes; at most %d", ErrFrameSize, len(b), MaxFrame)

@@ -473,12 +473,12 @@ func blank(kind uint8, b []byte) message {
 
 // read decodes the elements that m has, and ignores any that follow.
 func read(b []byte, m message) error {
-	var elements []cbor.RawMessage
-	if err := wire.Unmarshal(b, MaxItem, &elements); err != nil {
-		return err
-	}
-	if n := reflect.TypeOf(m).Elem().NumField() - 1; len(elements) > n {
-		var err error
+	if n := reflect.TypeOf(m).Elem().NumField() - 1; int(b[0]&31) > n { // kindOf has checked the array's head.
+		var elements []cbor.RawMessage
+		err := wire.Unmarshal(b, MaxItem, &elements)
+		if err != nil {
+			return err
+		}
 		if b, err = wire.Marshal(elements[:n]); err != nil {
 			return err
 		}

@@ -1,5 +1,7 @@
 package reconcile
 
+import "slices"
+
 func (s *Session) takeFirst(m *firstPart, size int) {
 	if !s.first && m.Lane != laneControl {
 		return // dropped, or out of order, which the first message will show
@@ -16,6 +18,9 @@ func (s *Session) takeFirst(m *firstPart, size int) {
 		return
 	}
 	in.Bytes, in.open = in.Bytes[:m.Offset:m.Offset], true
+	if m.Lane == laneContent { // A piece is small enough to be given all its room at once.
+		in.Bytes = slices.Grow(in.Bytes, int(m.Total-m.Offset))
+	}
 	s.takePart(int(m.Lane), m.Bytes, size)
 }
 

@@ -58,6 +58,7 @@ type drive struct {
 	more     chan struct{} // signals that there may be new attachments to fetch
 	watch    watch
 	received uint64 // bytes of frames
+	counted  uint64 // frames since the hello
 	withHub  bool   // the peer is a hub
 
 	alone             bool             // a bundle is being written or read
@@ -243,7 +244,7 @@ func (d *drive) loop(ctx context.Context) error {
 				d.r.noteHeld(d.p, d.s.Memory())
 				d.r.note(d.p, true, reconcile.Text{}, "")
 			}
-			if known {
+			if known && d.contactIsDue() {
 				d.r.heard(d.p)
 				d.soon()
 			}
@@ -292,6 +293,12 @@ func (d *drive) loop(ctx context.Context) error {
 			limit.Reset(grace)
 		}
 	}
+}
+
+// contactIsDue reports whether a frame is noted as a contact: the session's first, a burst's last, and a few more.
+func (d *drive) contactIsDue() bool {
+	d.counted++
+	return len(d.frames) == 0 || d.counted%framesWaiting == 1
 }
 
 // noteAnswers publishes changes in the logs the peer refuses, and has the memory stored when it confirms checkpoints.
