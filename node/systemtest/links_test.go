@@ -28,6 +28,7 @@ var (
 var (
 	lossyLink = line.Shape{BitsPerSecond: 1e6, Delay: 50 * time.Millisecond, Loss: 0.02, QueueBytes: 64 << 10}
 	fastLink  = line.Shape{BitsPerSecond: 10e6, Delay: 150 * time.Millisecond, QueueBytes: 375_000}
+	localLink = line.Shape{BitsPerSecond: 100e6, Delay: time.Millisecond, QueueBytes: 375_000}
 )
 
 const (
@@ -51,6 +52,9 @@ var courses = []course{
 	{name: "lossy", shape: lossyLink, small: 50, large: 2, largeBytes: 3_000_000, records: 2000},
 	{name: "fast", shape: fastLink, small: 100, large: 7, largeBytes: 4_000_000, records: 2000},
 	{name: "intermittent", shape: fastLink, intermittent: true, small: 100, large: 12, largeBytes: 4_000_000},
+	{name: "large", shape: localLink, large: 25, largeBytes: 4_000_000},
+	{name: "1k", shape: localLink, small: 1000},
+	{name: "10k", shape: localLink, small: 10_000},
 }
 
 // workload is what waits at the office: files or records.
@@ -101,6 +105,8 @@ type contestant interface {
 	arrived() error
 	// verify checks what has arrived.
 	verify()
+	// processorTime returns what the two sides have used so far.
+	processorTime() (sender, receiver time.Duration)
 }
 
 type entrant struct {
@@ -109,7 +115,7 @@ type entrant struct {
 	link *linetest.Emulator
 }
 
-// TestLinks times files and records over four links, beside rsync and Syncthing. The programs run at the same time,
+// TestLinks times files and records over five links, beside rsync and Syncthing. The programs run at the same time,
 // each on its own copy of the link. A time begins with the call, and ends when the receiver has stored everything.
 func TestLinks(t *testing.T) {
 	useShippedProgram(t)
@@ -155,24 +161,29 @@ func (c course) race(t *testing.T, all []entrant, what string, l workload) {
 	for i, e := range all {
 		e.link.Shape(line.Both{Up: c.shape, Down: c.shape}, *seed)
 		before, began := bytesOn(e.link), time.Now()
+		senderBefore, receiverBefore := e.processorTime()
 		e.connect()
 		running.Go(func() {
-			err := within(raceLimit, func() error {
+			err := within(max(raceLimit, time.Duration(c.small)*time.Second/10), func() error {
 				e.link.Cut(c.intermittent && time.Since(began)%(linkUp+linkDown) >= linkUp)
-				<-time.After(50 * time.Millisecond)
+				<-time.After(time.Duration(max(50, c.small/5)) * time.Millisecond) // Looking takes time too.
 				return e.arrived()
 			})
 			outcome := "complete"
 			if finished[i] = err == nil; err != nil {
 				outcome = "unfinished: " + err.Error()
 			}
-			t.Logf("| %s | %s | %s | %.1f s | %.0f KB | %s |",
-				c.name, what, e.name, time.Since(began).Seconds(), (bytesOn(e.link)-before)/1e3, outcome)
+			took := time.Since(began)
+			e.link.Cut(false) // so that rsync can end
+			sender, receiver := e.processorTime()
+			t.Logf("| %s | %s | %s | %.1f s | %.0f KB | processor: %.2f s to send, %.2f s to receive | %s |",
+				c.name, what, e.name, took.Seconds(), (bytesOn(e.link)-before)/1e3,
+				(sender - senderBefore).Seconds(), (receiver - receiverBefore).Seconds(), outcome)
 		})
 	}
 	running.Wait()
 	for i, e := range all {
-		if e.link.Cut(false); finished[i] {
+		if finished[i] {
 			e.verify()
 		}
 	}

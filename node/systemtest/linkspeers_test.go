@@ -10,8 +10,10 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"strconv"
 	"strings"
 	"sync"
+	"sync/atomic"
 	"testing"
 	"time"
 
@@ -75,6 +77,31 @@ func (p *ownPair) verify() {
 	testkit.Equal(p.t, "the province's dossiers", total(p.province), total(p.box))
 }
 
+func (p *ownPair) processorTime() (sender, receiver time.Duration) {
+	return treeProcessorTime(p.box.process.Process.Pid), treeProcessorTime(p.province.process.Process.Pid)
+}
+
+// treeProcessorTime returns the processor time of a process and its descendants, also of those that have ended.
+func treeProcessorTime(pid int) (total time.Duration) {
+	const tick = 10 * time.Millisecond
+	for _, path := range testkit.Must(filepath.Glob("/proc/[0-9]*/stat")) {
+		stat, err := os.ReadFile(path)
+		if err != nil {
+			continue // It has just ended.
+		}
+		id := testkit.Must(strconv.Atoi(filepath.Base(filepath.Dir(path))))
+		fields := strings.Fields(string(stat[strings.LastIndexByte(string(stat), ')')+1:]))
+		if parent := fields[1]; parent == strconv.Itoa(pid) {
+			total += treeProcessorTime(id)
+		} else if id == pid {
+			for _, ticks := range fields[11:15] { // utime, stime, cutime and cstime
+				total += time.Duration(testkit.Must(strconv.Atoi(ticks))) * tick
+			}
+		}
+	}
+	return total
+}
+
 // folders are what a program that copies files works on.
 type folders struct {
 	t        *testing.T
@@ -109,7 +136,7 @@ func (f *folders) verify() { toolOutput(f.t, "", "diff", "-r", "--exclude=.*", f
 
 // serveAt starts a server, and waits until it listens on a port of its namespace's loopback. It gets its own
 // namespace of processes, so that its children end with it.
-func serveAt(t *testing.T, end *linetest.End, port string, command ...string) {
+func serveAt(t *testing.T, end *linetest.End, port string, command ...string) (pid int) {
 	words := append(append(end.Wrap(), "unshare", "--pid", "--kill-child"), command...)
 	server, err := start(exec.Command(words[0], words[1:]...), "")
 	testkit.Check(t, err)
@@ -122,6 +149,7 @@ func serveAt(t *testing.T, end *linetest.End, port string, command ...string) {
 		}
 		return conn.Close()
 	})
+	return server.Process.Pid
 }
 
 // rsyncPair sends to rsync's own server, which doesn't encrypt.
@@ -129,13 +157,16 @@ type rsyncPair struct {
 	folders
 	command []string
 	running sync.WaitGroup
+	server  int          // its process
+	used    atomic.Int64 // the processor time of the senders that have ended
 }
 
 func newRsync(t *testing.T, link *linetest.Emulator, intermittent bool) *rsyncPair {
 	r, config := &rsyncPair{folders: newFolders(t)}, filepath.Join(t.TempDir(), "rsyncd.conf")
 	settings := "reverse lookup = no\n[files]\npath = " + r.to + "\nread only = no\nuid = 0\ngid = 0\n"
 	testkit.Check(t, os.WriteFile(config, []byte(settings), 0o600))
-	serveAt(t, link.B, "873", "rsync", "--daemon", "--no-detach", "--log-file=/dev/null", "--config="+config)
+	r.server = serveAt(t, link.B, "873",
+		"rsync", "--daemon", "--no-detach", "--log-file=/dev/null", "--config="+config)
 	r.command = append(link.A.Wrap(), "rsync", "-rtz", "--fsync", r.from+"/", "rsync://"+link.B.Address+"/files")
 	if seconds := fmt.Sprint(retryEvery.Seconds()); intermittent {
 		r.command = append(r.command, "--partial-dir=.partial", "--timeout="+seconds, "--contimeout="+seconds)
@@ -151,8 +182,16 @@ func (r *rsyncPair) prepare(l workload) {
 
 func (r *rsyncPair) connect() {
 	ctx := r.t.Context()
+	send := func() error {
+		sender := exec.CommandContext(ctx, r.command[0], r.command[1:]...)
+		err := sender.Run()
+		if ended := sender.ProcessState; ended != nil {
+			r.used.Add(int64(ended.UserTime() + ended.SystemTime()))
+		}
+		return err
+	}
 	r.running.Go(func() {
-		for again := time.Tick(retryEvery); exec.CommandContext(ctx, r.command[0], r.command[1:]...).Run() != nil; {
+		for again := time.Tick(retryEvery); send() != nil; {
 			select {
 			case <-again:
 			case <-ctx.Done():
@@ -160,6 +199,13 @@ func (r *rsyncPair) connect() {
 			}
 		}
 	})
+}
+
+func (r *rsyncPair) processorTime() (sender, receiver time.Duration) {
+	if r.arrived() == nil {
+		r.running.Wait()
+	}
+	return time.Duration(r.used.Load()), treeProcessorTime(r.server)
 }
 
 // syncthingConfig turns off everything that would call anybody but the peer.
@@ -187,11 +233,13 @@ const syncthingConfig = `<configuration version="36">
 
 type syncthingPair struct {
 	folders
-	sender *http.Client
+	sender                 *http.Client
+	senderPID, receiverPID int
 }
 
 func newSyncthing(t *testing.T, link *linetest.Emulator) *syncthingPair {
-	s := &syncthingPair{newFolders(t), &http.Client{Transport: &http.Transport{DialContext: link.A.Dial}}}
+	s := &syncthingPair{folders: newFolders(t)}
+	s.sender = &http.Client{Transport: &http.Transport{DialContext: link.A.Dial}}
 	t.Cleanup(s.sender.CloseIdleConnections)
 	generate := func(end *linetest.End) (dir, id string) {
 		dir = t.TempDir()
@@ -199,15 +247,16 @@ func newSyncthing(t *testing.T, link *linetest.Emulator) *syncthingPair {
 		toolOutput(t, "", words[0], words[1:]...)
 		return dir, strings.TrimSpace(toolOutput(t, "", "syncthing", "serve", "--home="+dir, "--device-id"))
 	}
-	serve := func(end *linetest.End, dir, folder, peer, address string) {
+	serve := func(end *linetest.End, dir, folder, peer, address string) int {
 		config := fmt.Appendf(nil, syncthingConfig, folder, peer, address, end.Address, retryEvery.Seconds())
 		testkit.Check(t, os.WriteFile(filepath.Join(dir, "config.xml"), config, 0o600))
-		serveAt(t, end, "8384", "syncthing", "serve", "--home="+dir, "--no-browser", "--no-restart", "--no-upgrade")
+		return serveAt(t, end, "8384",
+			"syncthing", "serve", "--home="+dir, "--no-browser", "--no-restart", "--no-upgrade")
 	}
 	senderDir, sender := generate(link.A)
 	receiverDir, receiver := generate(link.B)
-	serve(link.B, receiverDir, s.to, sender, "dynamic")
-	serve(link.A, senderDir, s.from, receiver, "tcp://"+link.B.Address+":22000")
+	s.receiverPID = serve(link.B, receiverDir, s.to, sender, "dynamic")
+	s.senderPID = serve(link.A, senderDir, s.from, receiver, "tcp://"+link.B.Address+":22000")
 	s.folders.prepare(workload{files: map[string][]byte{"first": {1}}})
 	s.post("db/scan")
 	eventually(t, "Syncthing's first sync", s.arrived)
@@ -231,3 +280,7 @@ func (s *syncthingPair) prepare(l workload) {
 }
 
 func (s *syncthingPair) connect() { s.post("system/resume") }
+
+func (s *syncthingPair) processorTime() (sender, receiver time.Duration) {
+	return treeProcessorTime(s.senderPID), treeProcessorTime(s.receiverPID)
+}
