@@ -150,6 +150,11 @@ func writeProblem(w http.ResponseWriter, r *http.Request, err error) {
 	_, _ = w.Write(append(b, '\n')) // the client may be gone
 }
 
+// Refusing returns a handler that answers every request with an error, for a node that can't be opened just now.
+func Refusing(err error) http.Handler {
+	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) { writeProblem(w, r, err) })
+}
+
 // tongue is the language of a response.
 type tongue bool
 

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/api"
 	"github.com/vungxa/vungxa/node/home"
 	"github.com/vungxa/vungxa/node/store/durable"
 )
@@ -44,16 +45,21 @@ func (d *Daemon) reload(ctx context.Context, change func(dir string) error) erro
 	}
 }
 
-// restart closes the node, applies the change, and opens its successor.
-func (d *Daemon) restart(change func(dir string) error) (next *Daemon, err error) {
+// restart closes the node, applies the change, and opens its successor. It returns no node if ctx ends first.
+func (d *Daemon) restart(ctx context.Context, change func(dir string) error) (next *Daemon, err error) {
 	d.keepsFront = true
 	defer func() {
-		if err != nil {
+		if next == nil {
 			err = errors.Join(err, d.front.close())
 		}
 	}()
-	if err := d.Close(); err != nil {
+	if err := d.Close(); d.storeHasStopped() {
+		d.opts.Log.Warn("the node opens again, because its store has stopped", "closing", err)
+	} else if err != nil {
 		return nil, err
+	}
+	if change == nil {
+		return d.awaitSuccessor(ctx)
 	}
 	before, err := os.ReadFile(filepath.Join(d.dir, home.FileConfig))
 	if err != nil {
@@ -68,7 +74,62 @@ func (d *Daemon) restart(change func(dir string) error) (next *Daemon, err error
 	if err := durable.WriteFile(filepath.Join(d.dir, home.FileConfig), before); err != nil {
 		return nil, err
 	}
-	return d.successor()
+	return d.awaitSuccessor(ctx)
+}
+
+// watchStore returns errStoreStopped when the store has stopped, or nil when ctx ends.
+func (d *Daemon) watchStore(ctx context.Context) error {
+	select {
+	case <-d.store.Stopped():
+		return errStoreStopped
+	case <-ctx.Done():
+		return nil
+	}
+}
+
+func (d *Daemon) storeHasStopped() bool {
+	select {
+	case <-d.store.Stopped():
+		return true
+	default:
+		return false
+	}
+}
+
+var errStoreStopped = node.Errorf(node.Unavailable,
+	"Máy chưa mở lại được kho dữ liệu và đang tự thử lại. Nếu vài phút nữa vẫn vậy, hãy báo người quản trị.",
+	"the machine hasn't been able to reopen its store, and keeps trying; "+
+		"if this lasts more than a few minutes, tell the administrator")
+
+// The pause before each attempt to open a node doubles from firstPause to longestPause. Badger's errors don't tell
+// damage from a file that is in use, so damage is believed only after several minutes.
+const (
+	firstPause     = 250 * time.Millisecond
+	longestPause   = 30 * time.Second
+	damagedRetries = 20
+)
+
+// awaitSuccessor tries to open the node until that works or ctx ends. A virus scanner may hold its files for a while,
+// and ending the program would lose a protected node's key. Lasting damage ends it as it would a normal start, which
+// frees the directory for a repair.
+func (d *Daemon) awaitSuccessor(ctx context.Context) (*Daemon, error) {
+	for pause, damaged := firstPause, 0; ; pause = min(2*pause, longestPause) {
+		select {
+		case <-ctx.Done():
+			return nil, nil
+		case <-time.After(pause):
+		}
+		d.front.removeHandler()
+		next, err := d.successor()
+		if node.CodeOf(err) == node.Damaged {
+			damaged++
+		}
+		if err == nil || damaged > damagedRetries {
+			return next, err
+		}
+		d.opts.Log.Error("the node can't be opened yet, and will try again", "error", err)
+		d.front.setHandler(api.Refusing(errStoreStopped))
+	}
 }
 
 // keepDirectory takes the directory's lock and control.json over from the node, so that they outlast it and its

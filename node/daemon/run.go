@@ -18,28 +18,31 @@ import (
 // Run serves the page, syncs and runs the background loops. It returns nil when ctx ends, or the error that the
 // node can't go on after.
 //
-// After [Daemon.Reopen] it continues with a new Daemon for the same directory, which it closes itself.
+// After [Daemon.Reopen], and when the store has stopped, it continues with a new Daemon for the same directory, which
+// it closes itself.
 func (d *Daemon) Run(ctx context.Context) error {
 	change, err := d.run(ctx)
-	if err != nil || change == nil {
+	goesOn := func(at *Daemon) bool { // Any loop may have failed over a stopped store.
+		return err == nil && change != nil || at.storeHasStopped() && ctx.Err() == nil
+	}
+	if !goesOn(d) {
 		return err
 	}
 	release := d.keepDirectory()
-	for at := d; err == nil && change != nil; {
-		if at, err = at.restart(change); err == nil {
-			change, err = at.run(ctx)
-			if change == nil || err != nil {
-				err = errors.Join(err, at.Close())
-			}
+	for at := d; ; {
+		if at, err = at.restart(ctx, change); at == nil {
+			return errors.Join(err, release())
+		}
+		if change, err = at.run(ctx); !goesOn(at) {
+			return errors.Join(err, at.Close(), release())
 		}
 	}
-	return errors.Join(err, release())
 }
 
 // shutdownTimeout is how long requests under way may take when the node stops.
 const shutdownTimeout = 5 * time.Second
 
-// run serves until ctx ends, a loop fails, or Reopen is called. In the last case it returns the requested change.
+// run serves until ctx ends, a loop fails, the store stops, or Reopen is called, whose change it then returns.
 func (d *Daemon) run(ctx context.Context) (change func(dir string) error, err error) {
 	d.opts.Log.Info("the node has started", "version", d.opts.Program, "device", d.self.Claims.Device, "page", d.URL())
 	defer d.opts.Log.Info("the node has stopped")
@@ -55,6 +58,7 @@ func (d *Daemon) run(ctx context.Context) (change func(dir string) error, err er
 		return nil
 	})
 	group.Go(func() error { return d.runner.Run(downlink.Derived(ctx), d.loops()...) })
+	group.Go(func() error { return d.watchStore(ctx) })
 	d.front.serve()
 	d.front.setHandler(d.page)
 	group.Go(func() error {

@@ -65,7 +65,11 @@ func (n uplinkNode) Run(ctx context.Context) error {
 	n.parts = append(n.parts, n.connectionLogPart(), n.officeMembersPart(), n.officeAddressesPart())
 	n.parts = append(n.parts, n.checkpoints.HandBackPart())
 	runner := loop.Runner{Log: n.opts.Log, Now: n.opts.Now, Records: n.engine}
-	return runner.Run(ctx, append(n.loops(), loop.Service("sync", n.replica.Run))...)
+	loops := append(n.loops(), loop.Service("sync", n.replica.Run), loop.Service("store", n.watchStore))
+	if err := runner.Run(ctx, loops...); !n.storeHasStopped() {
+		return err
+	}
+	return uplink.ErrStoreStopped
 }
 
 // level returns the authority that this node's messages about joining refer to: a province or the centre.

@@ -3,6 +3,7 @@ package uplink
 import (
 	"context"
 	"crypto/ed25519"
+	"errors"
 	"fmt"
 	"path/filepath"
 	"sync"
@@ -114,13 +115,29 @@ func (u *Uplink) open() error {
 	return nil
 }
 
-// runNode runs the node, if there is one. Its failure doesn't stop the server, but lasts until the next start.
+// ErrStoreStopped is what [Node.Run] returns if the node has to be opened again.
+var ErrStoreStopped = errors.New("the uplink's store has stopped, and will be opened again")
+
+// runNode runs the node, if there is one. Its failure doesn't stop the server, but lasts until the next start,
+// unless the node only has to be opened again.
 func (u *Uplink) runNode(ctx context.Context) error {
 	n, err := u.acquire()
 	if n == nil {
 		return err
 	}
-	defer n.release()
+	err = n.run(ctx)
+	n.release()
+	if !errors.Is(err, ErrStoreStopped) {
+		return err
+	}
+	u.changing.Lock()
+	defer u.changing.Unlock()
+	u.opening.Lock()
+	defer u.opening.Unlock()
+	return errors.Join(ErrStoreStopped, u.closeNode()) // The next pass opens it.
+}
+
+func (n *openNode) run(ctx context.Context) error {
 	if n.failure != nil {
 		return n.failure
 	}
