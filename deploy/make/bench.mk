@@ -27,7 +27,7 @@ bench-sync: build ## measure a sync on LAN, 2G, satellite and the traces UP and 
 	@./bin/vungxa bench sync $(if $(UP),--up $(UP) --down $(DOWN))
 
 WITH ?= tcp,rsync,syncthing
-bench-links: ## time files and records beside rsync and Syncthing on every link, or on ONLY; needs root and 15 minutes
+bench-links: ## time files and records beside rsync and Syncthing on every link, or on ONLY; needs root and 30 minutes
 	@bash -c '. $(WORKSHOP)/install.sh && installed rsync syncthing'
 	@go test -tags integration,ondemand -count=1 -vet=off -timeout 0 -v -run '^TestLinks$$/$(ONLY)' ./node/systemtest \
 	  -links-with '$(WITH)' -links-office '$(abspath $(OFFICE_PROGRAM))' -links-province '$(abspath $(PROVINCE_PROGRAM))'
