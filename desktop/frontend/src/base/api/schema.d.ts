@@ -4226,6 +4226,26 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v0/province/advice": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * What deserves a call although nothing is broken, such as an office that enters nothing.
+         * @description Needs the right manage.
+         */
+        get: operations["province-advice"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v0/province/alarms": {
         parameters: {
             query?: never;
@@ -7040,6 +7060,16 @@ export interface components {
             machine: string;
             name: string;
         };
+        AdviceItem: {
+            advice: components["schemas"]["Text"];
+            /** @description Empty if it is the province's own. */
+            communes: string[];
+            /** @description A trouble's code. Later versions add more. */
+            kind: string;
+            /** @description Where the province mends its own. */
+            page?: string;
+            text: components["schemas"]["Text"];
+        };
         AffectedHousehold: {
             /** @description One machine has deleted an entry that another edited. */
             deleted?: boolean;
@@ -7488,6 +7518,11 @@ export interface components {
             days: components["schemas"]["CalendarDay"][];
             /** @description The year is announced or confirmed. Otherwise the country's days are proposed. */
             known: boolean;
+            /**
+             * Format: int64
+             * @description The year whose days off the province should confirm now.
+             */
+            to_confirm?: number;
             /** @description The hours that apply today, then those that begin later. Empty at a province. */
             weeks: components["schemas"]["OfficeWeek"][];
             /** Format: int64 */
@@ -9143,6 +9178,8 @@ export interface components {
             label: string;
             /** @description It has to be answered. */
             required: boolean;
+            /** @description The label that its line has, if that is another. */
+            stored?: string;
         };
         Figure: {
             /**
@@ -10842,6 +10879,14 @@ export interface components {
             code: string;
         };
         Next: {
+            /** @description The values of that setting which are in force. */
+            attestation_fees?: {
+                [key: string]: unknown;
+            };
+            /** @description The values of that setting which are in force. */
+            attestation_wordings?: {
+                [key: string]: unknown;
+            };
             fee: components["schemas"]["CopyFee"];
             /** @description Empty: this machine has no digit, and gives temporary codes. Another officer may take it first: what holds is the saved record's. */
             number: string;
@@ -10852,11 +10897,11 @@ export interface components {
         };
         NextStep: {
             code: string;
-            /** @description Those that aren't protected, or haven't been heard. */
+            /** @description Those that aren't protected or ready, or haven't said so. */
             machines: string[];
             name: string;
             /** @enum {string} */
-            step: "join" | "protect" | "backup" | "sign_in" | "unknown";
+            step: "join" | "protect" | "backup" | "sign_in" | "checklist" | "unknown";
         };
         NextSteps: {
             /** @description All others. */
@@ -11127,7 +11172,7 @@ export interface components {
              * @description A trouble's code. Later versions add more.
              * @enum {string}
              */
-            kind: "unknown" | "lost" | "replace" | "version" | "locked" | "stopped" | "unopened" | "revoked" | "copied" | "disk-full" | "cannot-store" | "silent" | "missing" | "unheard" | "majority" | "removed" | "member-full" | "member" | "centre" | "unreachable" | "disk" | "damage" | "unflushed" | "key-file" | "identity" | "rejected" | "peer-full" | "refused" | "files" | "clock" | "server-clock" | "clock-early" | "system-clock" | "rollback" | "temporary-codes" | "view" | "task" | "task-retried" | "unreadable" | "power" | "backup-failed" | "drive" | "backup" | "no-backup" | "journal" | "sole-backup" | "update" | "outdated" | "firewall" | "unconfirmed" | "joining" | "uncertified" | "offline" | "unsent" | "outage-power" | "outage-line" | "outage-together" | "outage-province";
+            kind: "unknown" | "lost" | "replace" | "version" | "locked" | "stopped" | "unopened" | "revoked" | "copied" | "disk-full" | "cannot-store" | "silent" | "missing" | "unheard" | "majority" | "removed" | "member-full" | "member" | "centre" | "unreachable" | "disk" | "damage" | "unflushed" | "key-file" | "identity" | "rejected" | "peer-full" | "refused" | "files" | "clock" | "server-clock" | "clock-early" | "system-clock" | "rollback" | "temporary-codes" | "object-store" | "database" | "mirror" | "view" | "task" | "task-retried" | "unreadable" | "power" | "backup-failed" | "drive" | "backup" | "no-backup" | "journal" | "sole-backup" | "update" | "outdated" | "firewall" | "unconfirmed" | "joining" | "uncertified" | "offline" | "unsent" | "outage-power" | "outage-line" | "outage-together" | "outage-province";
             /**
              * Format: int64
              * @description When a lost, missing or unheard machine was last in touch, or a locked one was last seen.
@@ -12774,6 +12819,9 @@ export interface components {
             /** @description Why the last attempt to protect it has failed. */
             failure?: components["schemas"]["Text"];
             protected: boolean;
+        };
+        ProvinceAdvice: {
+            items: components["schemas"]["AdviceItem"][];
         };
         ProvinceCommune: {
             /**
@@ -14522,6 +14570,11 @@ export interface components {
             from: string;
             /** @description The province has passed it on from the centre. */
             from_centre?: boolean;
+            /**
+             * Format: int64
+             * @description Machines whose heartbeats report less don't follow it.
+             */
+            generation?: number;
             id: string;
             /** @description The register of the settings whose fields it has. */
             kind: string;
@@ -17725,7 +17778,10 @@ export interface operations {
     };
     next: {
         parameters: {
-            query?: never;
+            query?: {
+                /** @description The day of attestation_fees and attestation_wordings. Absent: today. */
+                day?: string;
+            };
             header?: never;
             path: {
                 c: string;
@@ -24717,6 +24773,35 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["AdmissionState"];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    "province-advice": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["ProvinceAdvice"];
                 };
             };
             /** @description A problem */
