@@ -23,7 +23,7 @@ var (
 
 // What a row of an answer may cost, and the reads below which growth doesn't matter.
 const (
-	itemsPerRow, bytesPerRow = 4, 4 << 10
+	itemsPerRow, bytesPerRow = 10, 4 << 10 // A province looks up the officer of each row.
 	fewItems, fewBytes       = 50, 32 << 10
 )
 
