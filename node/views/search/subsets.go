@@ -74,7 +74,7 @@ func (x *Index) Union(
 func (s *search) inSubset(of subset.Subset) ([]crdt.RecordID, error) {
 	switch of := of.(type) {
 	case subset.Dated:
-		return s.inAny(s.dated(of.Field, of.FromMS, of.ToMS))
+		return s.inPeriod(s.dated(of.Field, of.FromMS, of.ToMS))
 	case subset.Earliest:
 		return s.earliest(s.dated(of.Field, of.FromMS, math.MaxInt64))
 	case subset.Equal:
@@ -91,7 +91,7 @@ func (s *search) inSubset(of subset.Subset) ([]crdt.RecordID, error) {
 		}
 	case subset.Active:
 		if dates := s.c.KPI; dates != nil {
-			return s.inAny(s.band(indexOpen), s.moments(indexRounds, of.FromMS, math.MaxInt64),
+			return s.inPeriod(s.band(indexOpen), s.moments(indexRounds, of.FromMS, math.MaxInt64),
 				s.dated(dates.Received, of.FromMS, math.MaxInt64), s.dated(dates.Resolved, of.FromMS, math.MaxInt64))
 		}
 	case subset.Restricted:
@@ -124,6 +124,31 @@ func (s *search) inAny(bands ...band) (ids []crdt.RecordID, err error) {
 		ids = append(ids, some...)
 	}
 	return ids, nil
+}
+
+// inPeriod is like inAny, and adds the damaged records that the index was built without. They may belong to any
+// period, so a report or a book must not look complete without them.
+func (s *search) inPeriod(bands ...band) ([]crdt.RecordID, error) {
+	ids, err := s.inAny(bands...)
+	if err != nil {
+		return nil, err
+	}
+	damaged, err := s.tx.DamagedRecords()
+	for _, place := range damaged {
+		if store.CollectionOf(place) != s.c.ID {
+			continue
+		}
+		id, err := store.IDOf(place)
+		if err != nil {
+			return nil, err
+		}
+		if _, indexed, err := readNumber(s.tx, slotName(Hit{s.c.ID, id})); err != nil {
+			return nil, err
+		} else if !indexed {
+			ids = append(ids, id)
+		}
+	}
+	return ids, err
 }
 
 func (s *search) moments(kind byte, fromMS, toMS int64) band {

@@ -1,6 +1,7 @@
 package search_test
 
 import (
+	"bytes"
 	"slices"
 	"strings"
 	"sync/atomic"
@@ -8,9 +9,12 @@ import (
 	"time"
 
 	"github.com/vungxa/vungxa/crdt"
+	"github.com/vungxa/vungxa/crdt/wire"
+	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/base/subset"
 	"github.com/vungxa/vungxa/node/internal/testkit"
+	"github.com/vungxa/vungxa/node/store"
 )
 
 func TestSubsetsListTheirRecordsAlsoAfterAnIndexWithoutThem(t *testing.T) {
@@ -65,6 +69,41 @@ func TestSubsetsListTheirRecordsAlsoAfterAnIndexWithoutThem(t *testing.T) {
 	want(subset.Amended{FromMS: in(2023), ToMS: in(2023)}, "Old")
 	want(subset.WrittenBeyond{Year: 2024, Seen: seen}, "Long")
 	want(subset.WrittenBeyond{Year: 2023, Seen: seen}, "Long Old")
+}
+
+func TestAPeriodIsNotCountedWithoutARecordThatWasTooDamagedToIndex(t *testing.T) {
+	pack, box, now := testkit.Pack(t), testkit.NewWorld(t).Box("00001"), testkit.Start.UnixMilli()
+	c, _ := pack.Collection("dossiers")
+	id := box.Create(c.ID, map[string]any{"MaTTHC": "2.000635", "ChuHoSo": "Mai", "NgayTiepNhan": now})
+	testkit.Check(t, box.Store.Update(func(tx *store.Tx) error {
+		var found []byte
+		testkit.Check(t, tx.Scan(store.Scan{}, func(key, _ []byte) (bool, error) {
+			if !bytes.HasSuffix(key, store.Place(c.ID, id)) {
+				return true, nil
+			}
+			if _, err := wire.DecodeRecord(testkit.Must(tx.Get(key))); err == nil {
+				found = bytes.Clone(key)
+			}
+			return found == nil, nil
+		}))
+		return tx.Put(found, []byte("damaged"))
+	}))
+	visit := func(crdt.RecordID, int64, map[string]any) error { return nil }
+	count := func(of subset.Subset) error { return box.EachCandidate(c, []subset.Subset{of}, visit) }
+	today := subset.Dated{Field: "NgayTiepNhan", FromMS: now, ToMS: now}
+	testkit.Equal(t, "its own period", node.CodeOf(count(today)), node.Damaged)
+	testkit.Check(t, count(subset.Dated{Field: "NgayTiepNhan", ToMS: now - 1}))
+
+	updated, register := *pack, *c
+	updated.Collections, register.Book = slices.Clone(pack.Collections), nil
+	updated.Collections[slices.Index(pack.Collections, c)] = &register
+	box.RestartWith(&updated)
+	testkit.Check(t, box.AwaitIndex(t.Context()))
+	for _, of := range []subset.Subset{today, subset.Active{FromMS: now}} {
+		if err := count(of); node.CodeOf(err) != node.Damaged {
+			t.Errorf("%T after the index was rebuilt: got %v, want the damage reported", of, err)
+		}
+	}
 }
 
 func TestAListStopsReadingAtItsLastMatch(t *testing.T) {
