@@ -125,6 +125,9 @@ func (a *Advisor) communesByTrouble(ctx context.Context) (_ map[trouble.Code][]s
 		records := staff[downlink.ScopeOf(o.Code)]
 		admins, errAdmins := a.countAdministrators(records)
 		unused, errUnused := a.isUnused(ctx, facts, o, expectedSince[o.Code])
+		if errors.Is(errUnused, figures.ErrCounting) { // The other advice doesn't wait for the figures.
+			unused, errUnused = false, nil
+		}
 		if err := errors.Join(errAdmins, errUnused); err != nil {
 			return nil, err
 		}
@@ -186,15 +189,21 @@ func (a *Advisor) isUnused(ctx context.Context, facts watch.Facts, o officestatu
 	if first.Format(time.DateOnly) <= since {
 		return false, nil
 	}
-	var counts []string
+	q := figures.Query{Range: days, Scopes: []string{string(downlink.ScopeOf(o.Code))}}
+	values, err := a.Unfiltered.Figures().Values(ctx, q, a.signsOfUse()...)
+	return !slices.ContainsFunc(values, func(v formula.Value) bool { return v.N > 0 }), err
+}
+
+// signsOfUse returns the figures that only an office's own officers can raise. Some books count nothing but fees.
+func (a *Advisor) signsOfUse() (ids []string) {
 	for _, c := range a.Pack().Collections {
-		for _, id := range []string{c.ID + ".received", c.ID + ".resolved"} {
-			if _, err := a.Unfiltered.Figures().Find(id); err == nil { // Not every register has them.
-				counts = append(counts, id)
-			}
+		ids = append(ids, c.ID+".resolved", c.ID+".fees")
+		if c.Numbering == nil || c.Numbering.Sender == "" { // Otherwise other offices deliver into the register.
+			ids = append(ids, c.ID+".received")
 		}
 	}
-	q := figures.Query{Range: days, Scopes: []string{string(downlink.ScopeOf(o.Code))}}
-	values, err := a.Unfiltered.Figures().Values(ctx, q, counts...)
-	return !slices.ContainsFunc(values, func(v formula.Value) bool { return v.N > 0 }), err
+	return slices.DeleteFunc(ids, func(id string) bool {
+		_, err := a.Unfiltered.Figures().Find(id) // Not every register has them.
+		return err != nil
+	})
 }

@@ -106,6 +106,42 @@ func TestAnOfficeIsUnusedOnlyAfterTenWorkingDaysThatAreKnownToBeEmpty(t *testing
 	p.want("after the next entry")
 }
 
+func TestOnlyAnOfficesOwnWorkShowsThatItIsInUse(t *testing.T) {
+	p := newAdvised(t)
+	p.phaseSince = "2027-01-04"
+	p.callOn("2027-03-01")
+	now := p.Now().UnixMilli()
+	circular := engine.Change{Collection: "documents", Key: "circular", Values: map[string]any{
+		"TrichYeu": "Về việc trực Tết", "NgayDen": now,
+	}}
+	testkit.Must(p.server.SaveIn(t.Context(), []engine.Save{{
+		Officer: "lan", Class: crdt.ClassRecords, Keeper: engine.KeeperDelivery, Scope: "c/" + testkit.Commune,
+		Changes: []engine.Change{circular},
+	}}))
+	p.want("after the province has sent it a document", "unused")
+	p.box.Create("signatures", map[string]any{
+		"NguoiYeuCau": "Lò Văn Mẫu", "GiayTo": "Giấy ủy quyền", "NgayChungThuc": now, "Phi": int64(10000),
+	})
+	p.want("after it has attested a signature")
+}
+
+func TestOtherAdviceIsGivenWhileTheFiguresAreCounted(t *testing.T) {
+	p := newAdvised(t)
+	p.phaseSince, p.machine.Last.Readiness = "2027-01-04", fleet.Unready
+	p.callOn("2027-03-01")
+	for range 100 { // Counting these takes longer than advising.
+		p.receive()
+	}
+	p.want("before the count", "unready")
+	for range 5 {
+		p.server.Figures().Renew()
+		advice, err := p.List(t.Context())
+		p.server.Figures().Wait()
+		testkit.Check(t, err)
+		testkit.Equal(t, "pieces of advice", len(advice.Items), 1)
+	}
+}
+
 func TestAdministratorsAreCountedUntilTheyLeave(t *testing.T) {
 	p := newAdvised(t)
 	p.callOn("2027-03-01")
