@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/internal/base/lineage"
 	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/portal"
 	"github.com/vungxa/vungxa/node/reception"
@@ -73,6 +74,20 @@ func TestAMatchIsSureOnlyByNumberProcedureAndDay(t *testing.T) {
 		c := o.compare(code + "," + row + ",")
 		testkit.Equal(t, row, proposed(c), want)
 		testkit.Equal(t, row+" is missing", len(c.Missing) == 1, want == "[]")
+	}
+}
+
+func TestARowUnderANewCodeFindsTheDossierUnderTheOldOne(t *testing.T) {
+	o := newOffice(t)
+	o.receive(nil)
+	pack := *testkit.Pack(t)
+	pack.Successors.Procedures = lineage.New([]lineage.Link{{Old: "1.001193", New: "1.200100"}})
+	o.desk.Pack = func() *schema.Pack { return &pack }
+	for _, procedure := range []string{"1.200100", "1.2001"} { // Excel drops zeros.
+		list := "Mã thủ tục," + headings +
+			procedure + "," + code + ",Nông Văn Mẫu,004090000001,Ghi nhận việc sinh,23/11/2026,"
+		c := testkit.Must(portal.Compare(t.Context(), o.desk, []byte(list)))
+		testkit.Equal(t, procedure, proposed(c), "[number//true]")
 	}
 }
 

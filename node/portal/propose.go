@@ -144,7 +144,8 @@ func (p *comparing) sameProcedure(theirs, ours map[string]any) answer {
 	code := func(values map[string]any) string {
 		return naturalkey.NationalCode(fields.Text(p.c.Clock.Procedure).Get(values))
 	}
-	if a, b := code(theirs), code(ours); a != "" && a != unlisted && a == b {
+	among := p.desk.Pack().Successors.Procedures.Among // One side may have changed to a new code before the other.
+	if a, b := code(theirs), code(ours); a != unlisted && (among(a, b) != "" || among(b, a) != "") {
 		return yes
 	}
 	a, b := plain(p.asked(theirs)), plain(p.asked(ours))

@@ -30,7 +30,7 @@ func read(ctx context.Context, d *reception.Desk, content []byte, chosen imports
 	if !ok || !naturalkey.HasLists(c) {
 		return nil, node.Errorf(node.NotFound, "Mẫu của văn phòng không có hồ sơ.", "the office's pack has no dossiers")
 	}
-	catalogue, err := procedures.All()
+	catalogue, err := procedures.Known(d.Pack())
 	if err != nil {
 		return nil, err
 	}
