@@ -20,13 +20,15 @@ func TestOpenRecoversHeartbeatFieldsThatAnEarlierReleaseDropped(t *testing.T) {
 		testkit.Equal(t, "an older machine's generation", v.reopen(peerID).Machines()[boxID].Last.Generation, 0)
 
 		v.beats(box, 2)
-		testkit.Must(box.Beat(fleet.Beat{Generation: fleet.Generation, LostFiles: 3}))
+		testkit.Must(box.Beat(fleet.Beat{Generation: fleet.Generation, LostFiles: 3, Readiness: fleet.Unready}))
 		v.meet(box, boxID, peer, peerID)
 		stored := peer.Machines()[boxID]
-		stored.Last.Generation, stored.Last.LostFiles = 0, 0
-		testkit.Check(t, v.stores[peerID].Update(func(tx *store.Tx) error {
-			return tx.PutLocal("machine", boxID.String(), testkit.Must(json.Marshal(stored)))
-		}))
-		testkit.Equal(t, "the last heartbeat", v.reopen(peerID).Machines()[boxID].Last.Beat, box.Last())
+		for _, kept := range []fleet.Beat{{}, {Generation: fleet.Generation, LostFiles: 3}} { // before 1.0.0, and by it
+			stored.Last.Generation, stored.Last.LostFiles, stored.Last.Readiness = kept.Generation, kept.LostFiles, 0
+			testkit.Check(t, v.stores[peerID].Update(func(tx *store.Tx) error {
+				return tx.PutLocal("machine", boxID.String(), testkit.Must(json.Marshal(stored)))
+			}))
+			testkit.Equal(t, "the last heartbeat", v.reopen(peerID).Machines()[boxID].Last.Beat, box.Last())
+		}
 	}
 }
