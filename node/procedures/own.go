@@ -3,6 +3,7 @@ package procedures
 import (
 	"cmp"
 	"maps"
+	"slices"
 
 	"github.com/vungxa/vungxa/node/due"
 )
@@ -34,6 +35,7 @@ func (o Own) Then(later Own) Own {
 }
 
 // Over returns the built-in procedure p, which may be nil, overridden by o. What o leaves empty stays as it was.
+// A fee replaces only the usual amounts, and comes after the free period and the exemptions.
 func (o Own) Over(p *Procedure) *Procedure {
 	out := Procedure{Code: o.Code}
 	if p != nil {
@@ -59,7 +61,8 @@ func (o Own) Over(p *Procedure) *Procedure {
 		from("term")
 	}
 	if o.Fee != "" {
-		out.Fees = []Fee{{Text: o.Fee}}
+		isUsual := func(f Fee) bool { return f.WithinDays == 0 && !f.Exemption }
+		out.Fees = append(slices.DeleteFunc(slices.Clone(out.Fees), isUsual), Fee{Text: o.Fee})
 		from("fee")
 	}
 	if len(o.Papers) > 0 {

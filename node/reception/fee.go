@@ -87,17 +87,17 @@ func (d *Desk) rates(code, day string) ([]procedures.Fee, error) {
 	if p == nil || err != nil {
 		return nil, err
 	}
-	if len(p.Fees) != 1 || p.Fees[0].Text == "" {
+	last := len(p.Fees) - 1
+	if last < 0 || p.Fees[last].Text == "" {
 		return p.Fees, nil
 	}
-	stated := procedures.Fee{When: p.Fees[0].Text, Amount: amountIn(p.Fees[0].Text)}
+	stated := procedures.Fee{When: p.Fees[last].Text, Amount: amountIn(p.Fees[last].Text)}
 	shipped, known, err := list.Get(code)
 	if !known {
 		return []procedures.Fee{stated}, err
 	}
 	stated.PerCopy = slices.ContainsFunc(shipped.Fees, func(f procedures.Fee) bool { return f.PerCopy })
-	free := slices.DeleteFunc(slices.Clone(shipped.Fees), func(f procedures.Fee) bool { return f.WithinDays == 0 })
-	return append(free, stated), nil
+	return append(slices.Clone(p.Fees[:last]), stated), nil
 }
 
 // amountIn reads a fee that is one amount, such as "20.000 đồng/tờ khai". It returns nil for anything with conditions.
