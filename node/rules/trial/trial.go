@@ -5,12 +5,13 @@ package trial
 import (
 	"cmp"
 	"fmt"
-	"slices"
+	"strings"
 	"time"
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/internal/base/fields"
+	"github.com/vungxa/vungxa/node/internal/base/lineage"
 	"github.com/vungxa/vungxa/node/internal/base/naturalkey"
 	"github.com/vungxa/vungxa/node/places"
 	"github.com/vungxa/vungxa/node/procedures"
@@ -44,7 +45,7 @@ func Try(book *rules.Book, d rules.Draft, e Example) (Result, error) {
 	if err != nil {
 		return Result{}, err
 	}
-	if err := checkReplacement(book.Pack, without, d, e); err != nil {
+	if err := checkReplacement(book.Pack, with, d, e); err != nil {
 		return Result{}, err
 	}
 	if e.Received.IsZero() {
@@ -66,14 +67,14 @@ func Try(book *rules.Book, d rules.Draft, e Example) (Result, error) {
 	return out, nil
 }
 
-// checkReplacement refuses a rule that replaces a procedure which the example's commune has never had. Without a
-// commune, the procedures of earlier rules can't be seen.
+// checkReplacement refuses a rule that replaces a procedure which the example's commune has never had, or whose new
+// code is taken. records include the draft. Without a commune, the procedures of earlier rules can't be seen.
 func checkReplacement(pack *schema.Pack, records rules.Records, d rules.Draft, e Example) error {
 	old, code := procedureRule.Replaces.Get(d.Values), procedureRule.Code.Get(d.Values)
 	switch {
 	case old == "":
 		return nil
-	case old == code || naturalkey.NationalCode(code) != code:
+	case old == code || naturalkey.NationalCode(code) != code || strings.ContainsAny(code, ", "):
 		return refuse(procedureRule.Code, "Hãy ghi mã mới, khác mã cũ, theo dạng 1.000656.",
 			"give the new code, which differs from the old one, in the form 1.000656")
 	case e.Commune.Code == "":
@@ -83,15 +84,34 @@ func checkReplacement(pack *schema.Pack, records rules.Records, d rules.Draft, e
 	if err != nil {
 		return err
 	}
-	if _, ships := list.Fields()[old]; ships {
-		return nil
-	}
 	words, err := rules.Words(records, pack, d.Kind)
-	defines := func(w rules.Word) bool { return procedureRule.Code.Get(w.Values) == old }
-	if err != nil || slices.ContainsFunc(words, defines) {
+	if err != nil {
 		return err
 	}
-	return refuse(procedureRule.Replaces, "Không có thủ tục mang mã này.", "no procedure has this code")
+	_, known := list.Fields()[old]
+	var links []lineage.Link
+	for _, w := range words {
+		link := lineage.Link{Old: procedureRule.Replaces.Get(w.Values), New: procedureRule.Code.Get(w.Values)}
+		known = known || link.New == old
+		if link.Old == "" {
+			continue
+		}
+		if link.New == code && link.Old != old && (w.Until == "" || w.Until >= d.From) {
+			return refuse(procedureRule.Code, "Mã này đã thay cho "+link.Old+". Mỗi mã chỉ thay cho một thủ tục.",
+				"this code already replaces "+link.Old+", and a code replaces only one procedure")
+		}
+		links = append(links, link)
+	}
+	if !known {
+		return refuse(procedureRule.Replaces, "Không có thủ tục mang mã này.", "no procedure has this code")
+	}
+	// A procedure with questions of its own keeps its meaning, so a death under its code would be no death.
+	other, ships, err := list.Get(code)
+	if !ships || len(other.Asks) == 0 || lineage.New(links).Among(old, append(list.Former(code), code)...) != "" {
+		return err
+	}
+	return refuse(procedureRule.Code, "Đây là mã của thủ tục khác: "+other.Name+".",
+		"this is the code of another procedure: "+other.Name)
 }
 
 func refuse(field fields.Text, vi, en string) error {

@@ -119,3 +119,44 @@ func TestAReplacementIsComparedWithTheProcedureThatItReplaces(t *testing.T) {
 		testkit.Equal(t, codes[1], node.CodeOf(err), node.Invalid)
 	}
 }
+
+func TestACodeCannotReplaceTwoProceduresUnlessTheFirstRuleIsCorrected(t *testing.T) {
+	_, _, book := newBook(t)
+	replacing := func(old string) rules.Draft {
+		return draft(rules.Procedures, map[string]any{"Ma": "9.000001", "Ten": "Hộ tịch", "ThayCho": old})
+	}
+	first := testkit.Must(book.Send(t.Context(), "Lan", replacing("1.000656")))
+	second := replacing("1.001193")
+	_, err := trial.Try(book, second, trial.Example{Commune: commune})
+	testkit.Refused(t, "a second predecessor", err, node.Invalid)
+
+	second.Replaces = first
+	result := testkit.Must(trial.Try(book, second, trial.Example{Commune: commune}))
+	testkit.Equal(t, "a correction", change(result, "Received under the code"), "1.001193 -> 9.000001")
+}
+
+func TestANewCodeMustNotBeThatOfAnotherProcedure(t *testing.T) {
+	_, _, book := newBook(t)
+	replacing := func(old, code string) rules.Draft {
+		return draft(rules.Procedures, map[string]any{"Ma": code, "Ten": "Khai tử", "ThayCho": old})
+	}
+	try := func(old, code string) error {
+		_, err := trial.Try(book, replacing(old, code), trial.Example{Commune: commune})
+		return err
+	}
+	testkit.Refused(t, "the code of births", try("1.000656", "1.001193"), node.Invalid)
+	testkit.Refused(t, "a comma for the point", try("1.000656", "9,000001"), node.Invalid)
+	testkit.Check(t, try("1.001776", "1.116909")) // the successor that ships
+	testkit.Must(book.Send(t.Context(), "Lan", replacing("1.000656", "9.000001")))
+	testkit.Check(t, try("9.000001", "1.000656")) // its own first code
+}
+
+func TestANewFeeIsShownWithTheFreePeriodAndTheExemptions(t *testing.T) {
+	_, _, book := newBook(t)
+	values := map[string]any{"Ma": "9.000001", "Ten": "Khai tử", "ThayCho": "1.000656", "Phi": "20.000 đồng"}
+	result := testkit.Must(trial.Try(book, draft(rules.Procedures, values), trial.Example{Commune: commune}))
+	_, after, _ := strings.Cut(change(result, "Fee"), " -> ")
+	for _, part := range []string{"15 ngày", "nghèo", "20.000 đồng"} {
+		testkit.Equal(t, after+" has "+part, strings.Contains(after, part), true)
+	}
+}
