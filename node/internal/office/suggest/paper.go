@@ -3,6 +3,7 @@ package suggest
 import (
 	"context"
 	"strings"
+	"time"
 
 	"github.com/vungxa/vungxa/node/infer"
 	"github.com/vungxa/vungxa/node/infer/extract"
@@ -48,7 +49,9 @@ func (h Handlers) readPaper(ctx context.Context, _ route.Caller, in *paperInput)
 			return nil, err
 		}
 		if name == extract.Procedure {
-			p, err := h.Desk().Procedure(f.Value)
+			today := h.Now().In(h.Pack().Zone()).Format(time.DateOnly)
+			field.Value = h.Pack().Successors.Procedures.CurrentOn(today, f.Value) // The reader knows no rules.
+			p, err := h.Desk().Procedure(field.Value)
 			if err != nil {
 				return nil, err
 			}
