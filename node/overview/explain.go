@@ -8,7 +8,6 @@ import (
 	"github.com/vungxa/vungxa/kpi/tally"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/internal/base/turns"
-	"github.com/vungxa/vungxa/node/procedures"
 	"github.com/vungxa/vungxa/node/schema"
 	"github.com/vungxa/vungxa/node/views/figures"
 )
@@ -175,7 +174,7 @@ func (d *Desk) procedureName(by, code string) (name node.Text) {
 	if by != "kind" {
 		return name
 	}
-	if list, err := procedures.Known(d.Pack); err == nil {
+	if list, err := d.knownProcedures(); err == nil {
 		if p, found, err := list.Get(code); found && err == nil {
 			name.VI = cmp.Or(p.Short, p.Name)
 			name.EN = list.English(name.VI)

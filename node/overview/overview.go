@@ -15,6 +15,7 @@ import (
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/base/fields"
 	"github.com/vungxa/vungxa/node/internal/base/level"
+	"github.com/vungxa/vungxa/node/procedures"
 	"github.com/vungxa/vungxa/node/schema"
 	"github.com/vungxa/vungxa/node/views/figures"
 )
@@ -39,6 +40,7 @@ type Desk struct {
 	machines []Machine
 	targets  []target
 	unread   uint64
+	known    *procedures.List // made on first use
 }
 
 // Open returns a desk for one request, or figures.ErrCounting until the records have been counted.

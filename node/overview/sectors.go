@@ -21,13 +21,21 @@ func hasSectors(f *schema.Figure) bool {
 	})
 }
 
+// knownProcedures makes the list once for a request, because it is copied as soon as any procedure has been replaced.
+func (d *Desk) knownProcedures() (_ *procedures.List, err error) {
+	if d.known == nil {
+		d.known, err = procedures.Known(d.Pack)
+	}
+	return d.known, err
+}
+
 // groupSectors makes a query by sector count each procedure under the name of its sector. As in reports, the national
 // list decides, and an office's word counts only for a procedure that the list lacks.
 func (d *Desk) groupSectors(q figures.Query) (figures.Query, error) {
 	if q.By != figures.BySector {
 		return q, nil
 	}
-	list, err := procedures.Known(d.Pack)
+	list, err := d.knownProcedures()
 	if err != nil {
 		return q, err
 	}
