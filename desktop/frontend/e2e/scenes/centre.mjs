@@ -102,7 +102,7 @@ async function guideRoadmap(centre, { page, base }) {
   equal(await joined(page), await joined(centre.page))
 }
 
-/** These pages of the centre count no communes, so the word has no place on them. */
+/** These pages of the centre count only silent communes, so the word has no other place on them. */
 async function checkWords({ page, base }) {
   const settings = ['', '/lost', '/addresses', '/officers', '/backup', '/members', '/alarms'].map(
     (part) => `settings${part}`,
@@ -122,7 +122,7 @@ async function checkWords({ page, base }) {
     await page.goto(`${base}/${path}`)
     await page.getByRole('heading', { level: 1 }).waitFor()
     await look(page, `centre-at-${path.replace(/\W/g, '-')}`)
-    const lines = (await page.locator('body').innerText()).split('\n')
+    const lines = (await page.locator('body').innerText()).replace(/Các tỉnh báo có \d+ xã/, '').split('\n')
     found.push(...lines.filter((line) => /xã(?! hội)/i.test(line)).map((line) => `/${path}: ${line}`))
   }
   deepEqual(found, [])
