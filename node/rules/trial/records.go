@@ -11,6 +11,7 @@ var (
 		Amount   fields.Number `field:"ThoiHan"`
 		Unit     fields.Text   `field:"DonVi"`
 		Cutoff   fields.Text   `field:"GioChot"`
+		Fee      fields.Text   `field:"Phi"`
 	}]("own_procedures", "")
 
 	termsRule = fields.Declare[struct {

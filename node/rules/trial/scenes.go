@@ -77,7 +77,28 @@ func (v *visit) procedure() error {
 	if old != "" {
 		v.tell("Số câu hỏi khi tiếp nhận", "Questions at the counter", plain(fmt.Sprint(len(p.Asks))))
 	}
-	return nil
+	return v.charged(p)
+}
+
+// charged shows what the counter makes of a rule's fee, which is free text: for one page, and after any free period.
+func (v *visit) charged(p *procedures.Procedure) error {
+	c, ok := v.desk.Pack().Collection("dossiers")
+	if !ok || c.Clock == nil || c.Fee == nil || procedureRule.Fee.Get(v.draft.Values) == "" {
+		return nil
+	}
+	values := map[string]any{c.Clock.Procedure: p.Code, c.Fee.Pages: int64(1)}
+	for _, f := range p.Fees {
+		if f.WithinDays > 0 {
+			values[f.Since] = v.Received.AddDate(0, 0, -2*f.WithinDays).Format(time.DateOnly)
+		}
+	}
+	quote, err := v.desk.Fee(c, values)
+	amount := node.Text{VI: "không tính được; cán bộ tự ghi", EN: "none; the officer has to type it"}
+	if quote.Amount != nil {
+		amount = plain(reception.Money(*quote.Amount))
+	}
+	v.tell("Mức thu máy tự điền", "Amount that the counter fills in", amount)
+	return err
 }
 
 // offered reports in the result whether an officer finds a procedure at the counter.

@@ -160,3 +160,13 @@ func TestANewFeeIsShownWithTheFreePeriodAndTheExemptions(t *testing.T) {
 		testkit.Equal(t, after+" has "+part, strings.Contains(after, part), true)
 	}
 }
+
+func TestTheExampleSaysWhetherTheCounterCanReadAFee(t *testing.T) {
+	_, _, book := newBook(t)
+	const unread = "none; the officer has to type it"
+	for fee, want := range map[string]string{"30.000": "30.000 đồng", "30.000; trực tuyến giảm một nửa": unread} {
+		rule := draft(rules.Procedures, map[string]any{"Ma": "1.000656", "Ten": "Khai tử", "Phi": fee})
+		result := testkit.Must(trial.Try(book, rule, trial.Example{Commune: commune}))
+		testkit.Equal(t, fee, change(result, "Amount that the counter fills in"), unread+" -> "+want)
+	}
+}
