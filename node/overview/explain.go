@@ -178,6 +178,9 @@ func (d *Desk) procedureName(by, code string) (name node.Text) {
 		if p, found, err := list.Get(code); found && err == nil {
 			name.VI = cmp.Or(p.Short, p.Name)
 			name.EN = list.English(name.VI)
+			if len(d.Pack.Successors.Procedures.Chain(code)) > 1 { // Its predecessor's row has the same name.
+				name = node.Text{VI: name.VI + " (" + code + ")", EN: name.EN + " (" + code + ")"}
+			}
 		}
 	}
 	return name
