@@ -69,7 +69,7 @@ export function FigurePage({ id }: { id: string }) {
             <Graph card={card} periods={figure.periods} large />
             <UsualRange card={card} />
           </div>
-          <Split figure={figure} question={question} whole={whole} ask={ask} />
+          <Split figure={figure} question={question} whole={whole} ask={ask} outdated={explained.isPlaceholderData} />
           {whole && <Communes cards={[card]} only={question} period={figure.period} ask={ask} />}
           <Why figure={figure} question={question} />
         </div>

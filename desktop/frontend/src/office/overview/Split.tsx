@@ -1,7 +1,9 @@
 // A figure's parts, and how much of its change falls to each. A row opens that part's records.
 import { Button } from '@mantine/core'
+import { useState } from 'react'
 import { useRights } from '../../base/api/queries'
 import { dotted } from '../../base/format/text'
+import { Reading } from '../../base/ui/Reading'
 import { Table, type Column } from '../../base/ui/Table'
 import { Value } from './Cards'
 import { roundTogether, sentences, useChangeWords } from './changeWords'
@@ -13,7 +15,7 @@ import { decimals, difference } from './words'
 import { splits, type Breakdown, type Card, type Contribution, type Explanation, type Question } from './calls'
 
 type Row = Explanation['split'][number] & Partial<Contribution>
-type Props = { figure: Explanation; question: Question; whole: boolean; ask: Ask }
+type Props = { figure: Explanation; question: Question; whole: boolean; ask: Ask; outdated?: boolean }
 
 const sign = (n: number) => (n > 0 ? '+' : n < 0 ? '−' : '')
 
@@ -37,12 +39,17 @@ function rowsOf({ card, change, split }: Explanation, total: number): Row[] {
   return change.parts.map((part, i) => ({ ...part, change: rounded[i] ?? 0 }))
 }
 
-/** `whole` says that the figure is a whole province's, in which hamlets and officers of one name would be mixed up. */
-export function Split({ figure, question, whole, ask }: Props) {
+/**
+ * `whole` says that the figure is a whole province's, in which hamlets and officers of one name would be mixed up.
+ * `outdated` says that it answers an earlier question.
+ */
+export function Split({ figure, question, whole, ask, outdated = false }: Props) {
   const { t, label, plain, amount } = useChangeWords()
   const { may } = useRights()
   const { card, change, dimensions } = figure
   const shown = change?.by ?? question.by
+  const [answered, setAnswered] = useState(shown)
+  if (!outdated && answered !== shown) setAnswered(shown)
   const total = totalOf(figure, question)
   const offered = splits.filter(
     (by) => dimensions.includes(by) && (whole ? by === 'sector' || by === 'kind' : by !== 'officer' || may('read')),
@@ -86,7 +93,8 @@ export function Split({ figure, question, whole, ask }: Props) {
     <Panel title={t('figures.split')} aside={<div className={css.sets}>{buttons}</div>}>
       {question.key !== undefined && <p className={css.remark}>{t('figures.changes.allParts')}</p>}
       {change && <Verdict total={total} change={change} card={card} ask={ask} />}
-      {shown !== undefined && (
+      {shown !== answered && <Reading />}
+      {shown === answered && shown !== undefined && (
         <div className={css.scrolls}>
           <Table
             plain

@@ -156,3 +156,12 @@ it.each([
   await draw(<Split figure={figure} question={question} whole={false} ask={() => {}} />, { language: 'en' })
   expect([/about all parts/, /rate and its volume/].map((words) => screen.queryByText(words) !== null)).toEqual(said)
 })
+
+it('shows no rows of one split under the heading of the next', async () => {
+  const split: Explanation['split'] = [{ key: 'Land', label: { vi: 'Đất', en: 'Land' }, now: card(0).now }]
+  const figure = { card: card(0), split, dimensions: ['sector', 'kind'] } as Explanation
+  const { rerender } = await draw(<Split figure={figure} question={{ by: 'sector' }} whole ask={() => {}} />)
+  expect(screen.queryByText('Đất')).not.toBeNull()
+  rerender(<Split figure={figure} question={{ by: 'kind' }} whole ask={() => {}} outdated />)
+  expect(screen.queryByText('Đất')).toBeNull()
+})
