@@ -210,8 +210,13 @@ func (s *search) both(ids []crdt.RecordID, f *found) (out []crdt.RecordID, err e
 	case f.known():
 		return those(ids, sorted(f.others.ids), false), nil
 	}
+	return s.withRow(ids, f.exact)
+}
+
+// withRow returns those of ids that have a row in the exact band with a prefix.
+func (s *search) withRow(ids []crdt.RecordID, prefix []byte) (out []crdt.RecordID, err error) {
 	for _, id := range ids {
-		in, err := s.tx.HasRow(slices.Concat(f.exact, id[:]))
+		in, err := s.tx.HasRow(slices.Concat(prefix, id[:]))
 		if err != nil {
 			return nil, err
 		}

@@ -135,6 +135,7 @@ type search struct {
 
 	byText      [][]crdt.RecordID // for a phrase or a text with a year, one set of the records that it finds, in its place
 	anySpelling []crdt.RecordID   // unless nil, the records that have the text; it replaces the packed words' bands
+	candidates  *found            // unless nil, every match is among them
 }
 
 // search starts a search in the current generation of the index.
@@ -187,6 +188,7 @@ func (s *search) page(found *Found) (ids []crdt.RecordID, err error) {
 	if o.cursor, err = s.cursor(); err != nil {
 		return nil, err
 	}
+	s.candidates = s.queryCandidates(within)
 	sets, without, err := s.setsFor()
 	if err != nil {
 		return nil, err

@@ -12,14 +12,15 @@ const indexTag = 'g'
 
 func tagKey(tag schema.Tag) []byte { return append(wordKey(string(tag)), 0) }
 
-// tagged returns the sorted ids of the records that have any of the tags.
+// tagged returns the sorted ids of the records that have any of the tags. It may leave out those that aren't among the
+// search's candidates, so that a list of open work doesn't read all that an officer has ever held.
 func (s *search) tagged(tags ...schema.Tag) (all []crdt.RecordID, err error) {
 	for _, tag := range tags {
 		rows := s.exact(indexTag, tagKey(tag))
 		if err := s.current(rows.prefix); err != nil {
 			return nil, err
 		}
-		ids, _, err := s.all([]band{rows})
+		ids, err := s.candidatesWith(rows)
 		if err != nil {
 			return nil, err
 		}
@@ -28,7 +29,53 @@ func (s *search) tagged(tags ...schema.Tag) (all []crdt.RecordID, err error) {
 	return sorted(all), nil
 }
 
-// unseen returns the sorted ids of the restricted records that a viewer may not see.
+// candidatesWith looks up a tag for each candidate, or returns all records with the tag if that is quicker.
+func (s *search) candidatesWith(tag band) ([]crdt.RecordID, error) {
+	if s.candidates == nil {
+		return s.having(tag)
+	}
+	first := look(tag)
+	if err := s.readOn(first, firstLook); err != nil || first.done {
+		return first.ids, err
+	}
+	if !s.candidates.done {
+		if err := s.readOn(s.candidates, manyRows); err != nil {
+			return nil, err
+		}
+	}
+	if !s.candidates.done {
+		s.candidates = nil
+		return s.having(tag)
+	}
+	if err := s.readOn(first, lookUp*len(s.candidates.ids)); err != nil || first.done {
+		return first.ids, err
+	}
+	return s.withRow(s.candidates.ids, tag.prefix)
+}
+
+// candidatesIn returns the records in any of some unpacked bands, which are read when they are needed.
+func candidatesIn(bands ...band) *found {
+	f := &found{}
+	for _, r := range bands {
+		f.rows = append(f.rows, look(r).rows...)
+	}
+	return f
+}
+
+// queryCandidates returns the records that meet one condition of the query which old records seldom meet, or nil.
+func (s *search) queryCandidates(within band) *found {
+	switch {
+	case len(s.q.IDs) > 0:
+		return &found{ids: s.q.IDs, done: true}
+	case s.q.Open || s.q.Overdue:
+		return candidatesIn(s.band(indexOpen))
+	case within.bounded():
+		return candidatesIn(within)
+	}
+	return nil
+}
+
+// unseen returns the sorted ids of the restricted records that a viewer may not see. It is exact for the candidates.
 func (s *search) unseen(v *schema.Viewer) ([]crdt.RecordID, error) {
 	if v == nil || s.c.Secret == nil {
 		return nil, nil
@@ -74,6 +121,7 @@ func (s *search) setsFor() (sets [][]crdt.RecordID, without []crdt.RecordID, err
 
 // wanted returns a test for whether a record of a work queue has the query's tags and may be seen by its viewer.
 func (s *search) wanted(w Work) (func(crdt.RecordID) bool, error) {
+	s.candidates = candidatesIn(s.parts(w)...)
 	unseen, err := s.unseen(w.Viewer)
 	if err != nil {
 		return nil, err
