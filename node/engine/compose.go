@@ -147,18 +147,21 @@ type Placed struct {
 
 // EachPlaced calls f with every record of a collection: a province has those of all its communes.
 func (e *Engine) EachPlaced(collection string, f func(Placed) error) error {
-	return e.cfg.Store.View(func(tx *store.Tx) error {
-		return tx.Records(collection, func(r *crdt.Record) error {
-			read, err := e.read(tx, r)
-			if err != nil || !read.Shown() {
-				return err
-			}
-			return f(Placed{
-				ID: r.Ref.ID(), Scope: r.Scope, MadeMS: madeMS(r), Values: read.Values,
-				Arrived: e.arrival.AtOffice(r), Forged: e.isForged(r), Stamp: creation(r).Stamp,
-			})
+	return e.cfg.Store.View(func(tx *store.Tx) error { return tx.Records(collection, e.asPlaced(tx, f)) })
+}
+
+// asPlaced returns a function that reads a stored record, and gives it to f if it is shown.
+func (e *Engine) asPlaced(tx *store.Tx, f func(Placed) error) func(*crdt.Record) error {
+	return func(r *crdt.Record) error {
+		read, err := e.read(tx, r)
+		if err != nil || !read.Shown() {
+			return err
+		}
+		return f(Placed{
+			ID: r.Ref.ID(), Scope: r.Scope, MadeMS: madeMS(r), Values: read.Values,
+			Arrived: e.arrival.AtOffice(r), Forged: e.isForged(r), Stamp: creation(r).Stamp,
 		})
-	})
+	}
 }
 
 // HeldBy returns the office machines whose receipts cover a record's current state.

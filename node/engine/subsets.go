@@ -44,6 +44,15 @@ func (e *Engine) EachCandidate(
 	})
 }
 
+// EachPlacedCandidate is [Engine.EachPlaced] for the [Engine.Candidates] of some subsets of a collection.
+func (e *Engine) EachPlacedCandidate(collection string, subsets []subset.Subset, f func(Placed) error) error {
+	c, known := e.cfg.Pack.Collection(collection)
+	if !known {
+		return e.EachPlaced(collection, f)
+	}
+	return e.cfg.Store.View(func(tx *store.Tx) error { return e.eachStored(tx, c, subsets, e.asPlaced(tx, f)) })
+}
+
 func (e *Engine) eachStored(
 	tx *store.Tx, c *schema.Collection, subsets []subset.Subset, f func(*crdt.Record) error,
 ) error {

@@ -103,7 +103,7 @@ func (d *Desk) BeginDisaster(
 func (d *Desk) BeginDisasterOf(
 	ctx context.Context, officer, kind string, began time.Time, communes []crdt.Scope,
 ) (id string, err error) {
-	all, err := d.all()
+	all, err := d.events()
 	if err != nil {
 		return "", err
 	}

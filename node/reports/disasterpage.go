@@ -78,7 +78,7 @@ var noNumbers = ReportText{VI: "chưa có số liệu", EN: "no figures yet"}
 
 // addDisasterState completes the page of a disaster.
 func (d *Desk) addDisasterState(ctx context.Context, page *ReportPage) error {
-	all, err := d.all()
+	all, err := d.related(page.Report.ID)
 	r := findIn(all, page.Report.ID)
 	if err != nil || r == nil {
 		return err
@@ -150,7 +150,7 @@ type Casualties struct {
 // Casualties adds up the disasters that have one of the emergencies. At the centre it includes those that aren't closed
 // and have a notice or casualties.
 func (d *Desk) Casualties(ctx context.Context, open []Emergency) (out Casualties, err error) {
-	all, err := d.all()
+	all, err := d.disasters()
 	if err != nil {
 		return out, err
 	}

@@ -79,7 +79,7 @@ func (c *mergedCell) urgent() []write {
 
 // Emergencies returns what waits for an acknowledgement, also in reports that are closed.
 func (d *Desk) Emergencies(ctx context.Context) ([]Emergency, error) {
-	all, err := d.all()
+	all, err := d.disasters()
 	if err != nil {
 		return nil, err
 	}

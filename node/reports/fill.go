@@ -161,9 +161,12 @@ func (w *filling) cell(in *form.Input, sent, last string) *ReportInput {
 
 // earlier returns the office's filled-in workbook for the same report in the previous period, or nil if there is none.
 func (d *Desk) earlier(ctx context.Context, r *report) (*form.Book, error) {
-	all, err := d.all()
+	if r.disaster {
+		return nil, nil
+	}
+	all, err := d.predecessors(r, r.own().scope)
 	best := r.predecessor(all, r.own().scope)
-	if err != nil || best == nil || r.disaster {
+	if err != nil || best == nil {
 		return nil, err
 	}
 	return cached(&d.kept, "earlier", fmt.Sprint(best.own().answers), func() (*form.Book, error) {

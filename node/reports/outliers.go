@@ -7,6 +7,7 @@ import (
 	"maps"
 	"slices"
 
+	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/kpi/outlier"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/internal/base/units"
@@ -130,7 +131,11 @@ func usualByCell(f *form.Form, parts map[string]form.Part) map[form.Ref]outlier.
 func (d *Desk) lastValues(
 	ctx context.Context, r *report, f *form.Form, parts map[string]form.Part,
 ) (map[string]form.Values, error) {
-	all, err := d.all()
+	var communes []crdt.Scope
+	for code := range parts {
+		communes = append(communes, downlink.ScopeOf(code))
+	}
+	all, err := d.predecessors(r, communes...)
 	if err != nil {
 		return nil, err
 	}

@@ -28,12 +28,12 @@ func (d *Desk) Recount(ctx context.Context) (again time.Duration, err error) {
 }
 
 func (d *Desk) recountAll(ctx context.Context) (again time.Duration, err error) {
-	all, err := d.all()
+	all, err := d.events()
 	if err != nil {
 		return 0, unlessUnreadable(err)
 	}
 	for _, r := range all {
-		if !r.isEvent() || r.due(r.own()) == 0 || !r.own().followsList() {
+		if r.due(r.own()) == 0 || !r.own().followsList() {
 			continue
 		}
 		postponed, failed := d.recount(ctx, r)

@@ -16,6 +16,7 @@ import (
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/base/fields"
 	"github.com/vungxa/vungxa/node/internal/base/roster"
 	"github.com/vungxa/vungxa/node/internal/base/savetime"
 	"github.com/vungxa/vungxa/node/internal/feature/downlink"
@@ -193,10 +194,10 @@ func requested(copies []engine.Placed) *report {
 	return r
 }
 
-// read returns all reports by their IDs.
-func (d *Desk) read() (map[string]*report, error) {
+// read returns the reports of some requests and answers by their IDs.
+func (d *Desk) read(records fields.Records) (map[string]*report, error) {
 	index := &disasterIndex{folders: map[crdt.Scope]*folder{}, kinds: map[string][]string{}}
-	asked, err := requests.List(d.Engine)
+	asked, err := requests.List(records)
 	if err != nil {
 		return nil, err
 	}
@@ -209,7 +210,7 @@ func (d *Desk) read() (map[string]*report, error) {
 		return nil, err
 	}
 	// The answers are large, so they are read one at a time.
-	err = d.Engine.EachPlaced(answersCollection, func(x engine.Placed) error {
+	err = records.EachPlaced(answersCollection, func(x engine.Placed) error {
 		if r := byID[answers.Report.Get(x.Values)]; !index.addAnswer(x) && r != nil && r.parts[x.Scope] != nil {
 			p := r.parts[x.Scope]
 			if a := readAnswer(x); a.number > 0 {
@@ -230,8 +231,9 @@ func (d *Desk) read() (map[string]*report, error) {
 	return byID, cmp.Or(err, d.addUnconfirmed(disasters))
 }
 
-func (d *Desk) all() ([]*report, error) {
-	byID, err := d.read()
+// reportsIn is like read, but sorts the reports and their answers, and allows for wrong clocks.
+func (d *Desk) reportsIn(records fields.Records) ([]*report, error) {
+	byID, err := d.read(records)
 	nowMS := d.Now().UnixMilli()
 	horizonMS := savetime.Horizon(nowMS)
 	all := slices.SortedFunc(maps.Values(byID), func(a, b *report) int { return cmp.Compare(a.id, b.id) })
@@ -275,7 +277,7 @@ func (d *Desk) find(id string) (*report, error) {
 	if r, err := d.periodic(id); r != nil || err != nil {
 		return r, err
 	}
-	all, err := d.all()
+	all, err := d.related(id)
 	if err != nil {
 		return nil, err
 	}

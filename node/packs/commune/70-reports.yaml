@@ -28,11 +28,11 @@ collections:
       - {id: 2, name: Ten, label: {vi: Tên, en: Title}, type: text, max: 300}
       - {id: 3, name: Mau, label: {vi: Biểu mẫu, en: Template}, type: text}
       - {id: 4, name: Sua, label: {vi: Các ô đã chỉnh, en: Corrected cells}, type: list, max: 8000}
-      - {id: 5, name: Loai, label: {vi: Loại báo cáo, en: Series}, type: text}
+      - {id: 5, name: Loai, label: {vi: Loại báo cáo, en: Series}, type: text, sortable: true}
       - {id: 6, name: Tu, label: {vi: Từ ngày, en: From}, type: date}
-      - {id: 7, name: Den, label: {vi: Đến ngày, en: To}, type: date}
+      - {id: 7, name: Den, label: {vi: Đến ngày, en: To}, type: date, sortable: true}
       - {id: 8, name: Han, label: {vi: Hạn, en: Deadline}, type: datetime}
-      - {id: 9, name: ThienTai, label: {vi: Thiên tai, en: Disaster}, type: bool}
+      - {id: 9, name: ThienTai, label: {vi: Thiên tai, en: Disaster}, type: bool, filter: true}
       - {id: 10, name: Nhac, label: {vi: Nhắc lúc, en: Reminded at}, type: datetime}
       - {id: 11, name: Dong, label: {vi: Đã kết thúc, en: Closed}, type: bool}
       - {id: 12, name: CachDien, label: {vi: Cách điền đã xác nhận, en: Confirmed ties}, type: list, max: 8000}

@@ -81,6 +81,12 @@ func (s *search) inSubset(of subset.Subset) ([]crdt.RecordID, error) {
 		if f, ok := s.c.Field(of.Field); ok {
 			return s.inAny(s.equalRows(f, of.Value))
 		}
+	case subset.Between:
+		if f, ok := s.c.Field(of.Field); ok {
+			rows := s.sortRows(f)
+			rows.narrow(f.SortKey(of.From), after(f.SortKey(of.To)))
+			return s.inAny(rows)
+		}
 	case subset.Containing:
 		if f, ok := s.c.Field(of.Field); ok && f.Search && s.has(s.band(indexToken)) {
 			return s.withWordsOf(f, of.Text)

@@ -29,6 +29,8 @@ type (
 		Field string
 		Value any
 	}
+	// Between has the records whose text in a sortable field lies between two others, both included.
+	Between struct{ Field, From, To string }
 	// Containing has the records with all words of a text in a field.
 	Containing struct{ Field, Text string }
 	// OnePerValue has a record for each value that a field has.
@@ -51,6 +53,7 @@ type (
 func (Dated) isSubset()         {}
 func (Earliest) isSubset()      {}
 func (Equal) isSubset()         {}
+func (Between) isSubset()       {}
 func (Containing) isSubset()    {}
 func (OnePerValue) isSubset()   {}
 func (Active) isSubset()        {}

@@ -5,6 +5,7 @@ import (
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/base/fields"
 	"github.com/vungxa/vungxa/node/internal/base/subset"
 	"github.com/vungxa/vungxa/node/internal/feature/visible"
 	"github.com/vungxa/vungxa/node/reports"
@@ -27,4 +28,8 @@ func (u unfilteredCounts) Save(ctx context.Context, save engine.Save) ([]crdt.Re
 
 func (u unfilteredCounts) EachCandidate(c *schema.Collection, subsets []subset.Subset, f subset.Visit) error {
 	return subset.Each(u.Engine, c, subsets, f)
+}
+
+func (u unfilteredCounts) EachPlacedCandidate(name string, subsets []subset.Subset, f func(engine.Placed) error) error {
+	return fields.Candidates{Of: u.Engine, Subsets: subsets}.EachPlaced(name, f)
 }

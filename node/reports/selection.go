@@ -1,0 +1,112 @@
+package reports
+
+import (
+	"slices"
+	"time"
+
+	"github.com/vungxa/vungxa/crdt"
+	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/base/fields"
+	"github.com/vungxa/vungxa/node/internal/base/subset"
+)
+
+// This file chooses the reports that a caller needs, so that the requests and answers of the others aren't read.
+
+// selection has the requests and answers of some reports. Each report is whole or absent.
+type selection struct {
+	records fields.Records
+	ids     map[string]bool
+	events  bool // also all disasters on the built-in form, since any of them may have been merged into another
+}
+
+// EachPlaced calls f with the selected requests or answers, which name their report in the same field.
+func (s selection) EachPlaced(collection string, f func(engine.Placed) error) error {
+	field, candidates := requests.Report.Name(), fields.Candidates{Of: s.records}
+	for id := range s.ids {
+		candidates.Subsets = append(candidates.Subsets, subset.Between{Field: field, From: id, To: id})
+	}
+	if s.events { // See eventID.
+		candidates.Subsets = append(candidates.Subsets, subset.Between{Field: field, From: "tt", To: "tu"})
+	}
+	return candidates.EachPlaced(collection, func(record engine.Placed) error {
+		if !s.has(requests.Report.Get(record.Values)) {
+			return nil
+		}
+		return f(record)
+	})
+}
+
+func (s selection) has(id string) bool {
+	if _, isEvent := eventOf(id); isEvent {
+		return s.events
+	}
+	return s.ids[id]
+}
+
+func (d *Desk) selected(ids map[string]bool, events bool) ([]*report, error) {
+	s := selection{d.Engine, ids, events}
+	reports, err := d.reportsIn(s)
+	return filter(reports, func(r *report) bool { return s.has(r.id) }), err // A notice alone makes a disaster.
+}
+
+// all returns the reports of all years.
+func (d *Desk) all() ([]*report, error) { return d.reportsIn(d.Engine) }
+
+// related returns the report with an ID, and those with which it can be merged.
+func (d *Desk) related(id string) ([]*report, error) {
+	_, isEvent := eventOf(id)
+	return d.selected(map[string]bool{id: true}, isEvent)
+}
+
+// events returns the disasters on the built-in form.
+func (d *Desk) events() ([]*report, error) { return d.selected(nil, true) }
+
+// disasters returns the disasters on any form.
+func (d *Desk) disasters() ([]*report, error) {
+	ids, err := d.requestedIDs(subset.Equal{Field: requests.Disaster.Name(), Value: true}, requests.Disaster.Get)
+	if err != nil {
+		return nil, err
+	}
+	return d.selected(ids, true)
+}
+
+// requestedIDs returns the IDs of the reports that have a wanted request among the candidates of a subset.
+func (d *Desk) requestedIDs(in subset.Subset, wanted func(map[string]any) bool) (map[string]bool, error) {
+	ids, candidates := map[string]bool{}, fields.Candidates{Of: d.Engine, Subsets: []subset.Subset{in}}
+	return ids, candidates.EachPlaced(requests.Name(), func(request engine.Placed) error {
+		if wanted(request.Values) {
+			ids[requests.Report.Get(request.Values)] = true
+		}
+		return nil
+	})
+}
+
+// predecessors returns some reports that include each commune's [report.predecessor]. It looks back two months, then
+// thirteen, and reads the whole series only if one of the communes has answered none of those.
+func (d *Desk) predecessors(r *report, communes ...crdt.Scope) ([]*report, error) {
+	inSeries := func(in subset.Subset, since string) ([]*report, error) {
+		ids, err := d.requestedIDs(in, func(v map[string]any) bool {
+			return requests.Series.Get(v) == r.series && requests.To.Get(v) >= since
+		})
+		if err != nil {
+			return nil, err
+		}
+		delete(ids, r.id)
+		return d.selected(ids, false)
+	}
+	if r.isEvent() {
+		return d.events()
+	}
+	if end, err := time.ParseInLocation(time.DateOnly, r.to, d.Pack().Zone()); err == nil {
+		for _, months := range []int{2, 13} {
+			since := end.AddDate(0, -months, 0)
+			ended := subset.Dated{Field: requests.To.Name(), FromMS: since.UnixMilli(), ToMS: end.UnixMilli()}
+			recent, err := inSeries(ended, since.Format(time.DateOnly))
+			hasNone := func(commune crdt.Scope) bool { return r.predecessor(recent, commune) == nil }
+			if err != nil || !slices.ContainsFunc(communes, hasNone) {
+				return recent, err
+			}
+		}
+	}
+	return inSeries(subset.Between{Field: requests.Series.Name(), From: r.series, To: r.series}, "")
+}
