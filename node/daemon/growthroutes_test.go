@@ -32,21 +32,26 @@ var stillGrows = map[string]string{
 	"reception.Find":       "One page of each register's matches.",
 	"suggest.each":         "The newest records, from which suggestions are learned.",
 
+	"search.readOn < search.candidatesWith":  "The keys of the open records, and eight of a tag for each.",
+	"search.withRow < search.candidatesWith": "A tag of each open record.",
+
 	// These read a few items for each year.
 	"engine.booksAt":     "Each closing, once after a start.",
 	"books.touchedSince": "A key for each closed book, once after a start.",
 	"books.yearsOf":      "The first entry of each year that a book's page offers.",
 
-	// These break the rule. They need index rows of their own.
-	"search.inSlots":         "Up to 16 bytes for each record, to list the matches of a word or a filter.",
-	"search.tagged":          "A key for each record that is restricted, or that is the officer's.",
-	"engine.RestrictionGaps": "The restricted and the deleted records, once after a start.",
-	"numbering.readAll":      "The numbered documents, once after a start.",
-	"reading.follow":         "The incoming documents, once after a start.",
-	"benefits.search":        "The dossiers about pensions and deaths, once after a start.",
-	"reports.read":           "All requests for reports, and their answers.",
+	// These break the rule. docs/benchmarks.md lists them too.
+	"search.inSlots": "Up to 16 bytes for each record, to list the matches of a word or a filter.",
 
-	"engine.eachStored < engine.ExposedIn": "The restricted and the deleted records.",
+	"search.having < search.candidatesWith": "A key for each restricted or own record, to count a list of all years.",
+	"reports.all < reports.sentDifferently": "An office's reports, since one of any age may have been sent twice.",
+	"engine.eachStored < engine.ExposedIn":  "Restricted and deleted records. No index knows what their logs expose.",
+
+	// These break it once after a start.
+	"engine.RestrictionGaps": "Restricted and deleted records. A gap depends on other records and on the keys held.",
+	"numbering.readAll":      "The numbered documents. Two of any year may share a number, and deleted ones keep theirs.",
+	"reading.follow":         "The incoming documents. An earlier release may have erased one and left its text here.",
+	"benefits.search":        "The dossiers about pensions and deaths. One of any age speaks against a new request.",
 }
 
 // neverAnswered has the reading routes that the aged offices can't answer, and why.
@@ -79,12 +84,13 @@ const (
 )
 
 // growthInputs has the queries, or for a POST the bodies, of the routes for which an empty one isn't enough.
+// A split by hamlet, department or officer reads the period's records, and no page offers it for a whole province.
 var growthInputs = map[string][]string{
 	"GET cash":                  {"from=2049-06-01&to=2049-06-23"},
 	"GET changes":               {"limit=20"},
 	"GET directives":            {"limit=5"},
 	"GET duplicates/comparison": {"a=letters/<letters>&b=dossiers/<dossiers>"},
-	"GET figures/{id}":          {"", "commune=01290"}, // No page splits a province by hamlet or officer.
+	"GET figures/{id}":          {"", "commune=01290", "by=sector", "by=kind"},
 	"GET find":                  {"q=nguyen+van&limit=5"},
 	"GET overview/communes":     {"figures=dossiers.received,dossiers.on_time,petitions.open"},
 	"GET overview/directives":   {"limit=5"},
