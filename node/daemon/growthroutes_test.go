@@ -49,7 +49,7 @@ var stillGrows = map[string]string{
 
 	// These break it once after a start.
 	"engine.RestrictionGaps": "Restricted and deleted records. A gap depends on other records and on the keys held.",
-	"numbering.readAll":      "The numbered documents. Two of any year may share a number, and deleted ones keep theirs.",
+	"numbering.readAll":      "The numbered documents. Two of any year may share a number, even if one is deleted.",
 	"reading.follow":         "The incoming documents. An earlier release may have erased one and left its text here.",
 	"benefits.search":        "The dossiers about pensions and deaths. One of any age speaks against a new request.",
 }
