@@ -177,6 +177,7 @@ type Daemon struct {
 	vault       *restricted.Vault
 
 	mirrors      *postgres.Mirrors
+	daysOffCache daysOffCache
 	protector    *protection.Service
 	officeSheet  *officesheet.Service
 	passwords    *passwords.Service

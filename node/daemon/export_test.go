@@ -182,3 +182,6 @@ func (o Options) WithPositionalIDs(positional bool) Options {
 	o.positionalIDs = positional
 	return o
 }
+
+// DaysOff returns the days off by which machines are judged.
+func (d *Daemon) DaysOff() (map[string]bool, error) { return d.daysOff() }

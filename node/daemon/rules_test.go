@@ -8,6 +8,7 @@ import (
 	"path/filepath"
 	"slices"
 	"strings"
+	"sync/atomic"
 	"testing"
 
 	"github.com/vungxa/vungxa/node/daemon"
@@ -191,4 +192,22 @@ func BenchmarkRules(b *testing.B) {
 		}
 	}
 	b.ReportMetric(float64(sending.Milliseconds())/sent, "ms/send")
+}
+
+func TestALookAtTheFleetKnowsANewDayOffWithoutReadingTheRulesAgain(t *testing.T) {
+	t.Parallel()
+	province, _ := anOffice(t)
+	const day = "2090-03-01"
+	testkit.Equal(t, "off at first", testkit.Must(province.DaysOff())[day], false)
+	signIn(t, province).ask("POST", "province/rules", aRule("office_days", day, object{"Ten": "Lễ hội"}))
+	var reads atomic.Int64
+	province.Store().OnRead(func(int) { reads.Add(1) })
+	eventually(t, "the day off, while no background loop reads", func() error {
+		reads.Store(0)
+		off := testkit.Must(province.DaysOff())[day]
+		if n := reads.Load(); !off || n > 0 {
+			return fmt.Errorf("off is %t after %d reads", off, n)
+		}
+		return nil
+	})
 }

@@ -1,10 +1,13 @@
 package daemon
 
 import (
+	"sync"
 	"time"
 
+	"github.com/vungxa/vungxa/node/internal/base/memo"
 	"github.com/vungxa/vungxa/node/internal/machine/attendance"
 	"github.com/vungxa/vungxa/node/reception"
+	"github.com/vungxa/vungxa/node/rules"
 )
 
 func (d *Daemon) newAttendance() *attendance.Service {
@@ -15,12 +18,25 @@ func (d *Daemon) newAttendance() *attendance.Service {
 	})
 }
 
+// daysOffCache spares each look at the fleet a reading of all rules, of which a province has a copy for every commune.
+type daysOffCache struct {
+	sync.Mutex
+	memo.Cache[memo.Daily, map[string]bool]
+}
+
+// daysOff returns the result of [attendance.DaysOff], which the caller must not change.
 func (d *Daemon) daysOff() (map[string]bool, error) {
-	calendar, err := (&reception.Desk{Engine: d.engine, Pack: d.Pack, Now: d.opts.Now}).Calendar()
-	if err != nil {
-		return nil, err
-	}
-	return attendance.DaysOff(calendar, d.opts.Now()), nil
+	d.daysOffCache.Lock()
+	defer d.daysOffCache.Unlock()
+	now := d.officeTime()
+	key := memo.Daily{Revision: memo.Revision(d.engine, rules.Collection, "office_days"), Day: now.Format(time.DateOnly)}
+	return d.daysOffCache.Get(key, func() (map[string]bool, error) {
+		calendar, err := (&reception.Desk{Engine: d.engine, Pack: d.Pack, Now: d.opts.Now}).Calendar()
+		if err != nil {
+			return nil, err
+		}
+		return attendance.DaysOff(calendar, now), nil
+	})
 }
 
 func (d *Daemon) unheardMachines() (names []string, err error) {
