@@ -283,11 +283,11 @@ func BenchmarkPairs(b *testing.B) {
 		return int64(stats.HeapAlloc)
 	}
 	f, start := &finder{}, time.Now()
-	testkit.Must(f.candidates(t.Context(), box.Engine, pack, groups))
+	testkit.Must(f.candidates(b.Context(), box.Engine, pack, groups))
 	first := time.Since(start)
 	for i := 0; b.Loop(); i++ {
 		box.Edit(duplicates.Residents, edited, map[string]any{"SoDienThoai": fmt.Sprint(900_000_000 + i)})
-		testkit.Must(f.candidates(t.Context(), box.Engine, pack, groups))
+		testkit.Must(f.candidates(b.Context(), box.Engine, pack, groups))
 	}
 	held := heapBytes()
 	f.registers, f.found = nil, nil
