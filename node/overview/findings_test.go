@@ -153,13 +153,15 @@ func TestAPartIsFoundThatTheWholeHidesAlsoEarlyInTheNextMonth(t *testing.T) {
 	}
 }
 
-func TestAProvinceJudgesNoSplitOfMoreThanAQuarter(t *testing.T) {
+func TestAProvinceJudgesASplitOfMoreThanAQuarterOnlyFromSums(t *testing.T) {
 	r := newRegion(t, 2, lateNovember)
 	r.work(0, births, 4, slices.Repeat([]int{1}, 14)...)
-	for period, untested := range map[string]bool{"2026-Q3": false, "2026-H2": true, "2026": true} {
-		b := r.onTime(overview.Question{Period: period, By: "sector"}).Change
-		if (b.Verdict == "untested") != untested || len(b.Parts) != 1 {
-			t.Errorf("%s: %+v", period, b)
+	for period, isLong := range map[string]bool{"2026-Q3": false, "2026-H2": true, "2026": true} {
+		for by, untested := range map[string]bool{"sector": false, "department": isLong} {
+			b := r.onTime(overview.Question{Period: period, By: by}).Change
+			if (b.Verdict == "untested") != untested || len(b.Parts) != 1 {
+				t.Errorf("%s by %s: %+v", period, by, b)
+			}
 		}
 	}
 }
