@@ -56,7 +56,7 @@ test-tools: ## build the tests' runners, and as root install the programs that s
 	$(call step,test-tools,$(MAKE) --silent bin/gotestsum bin/testsum; $(WORKSHOP)/test-tools.sh)
 
 unit: test-tools ## run `go test ./...` without the two slow tests of `tidy` and `compat`; SHORT=-short runs a share
-	$(call step,unit,$(gotest) $(JOBS) $(SHORT) -skip "^Test(House|ReleasedGoNames)$$" ./...)
+	$(call step,unit,$(gotest) $(JOBS) $(SHORT) -timeout 20m -skip "^Test(House|ReleasedGoNames)$$" ./...)
 
 tidy: ## check the layers, purity, comments, names, scripts and links
 	$(call step,tidy,$(gotest) -count=1 -run "^TestHouse$$" ./deploy/tidy)
