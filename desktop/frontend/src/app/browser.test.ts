@@ -15,8 +15,9 @@ test('only a browser that is too old gets a sentence in place of the page', () =
   expect(pageIn('delete Array.prototype.toSorted', true)).toContain('quá cũ')
 })
 
-test('the sentence and the window name the versions that the page is built for', () => {
+test('the sentence names the versions that the page is built for, and the window accepts no older one', () => {
   const [, chrome, firefox] = /'chrome(\d+)'.*'firefox(\d+)'/.exec(readFileSync('vite.config.ts', 'utf8')) ?? []
   expect(pageIn('', false)).toContain(`Edge ${chrome}, Firefox ${firefox}`)
-  expect(readFileSync('../window/window_windows.go', 'utf8')).toContain(`oldestWebView = "${chrome}.`)
+  const [, webView] = /oldestWebView = "(\d+)\./.exec(readFileSync('../window/window_windows.go', 'utf8')) ?? []
+  expect(Number(webView)).toBeGreaterThanOrEqual(Number(chrome))
 })
