@@ -5,6 +5,7 @@ import (
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node/decisions"
+	"github.com/vungxa/vungxa/node/internal/base/claims"
 	"github.com/vungxa/vungxa/node/internal/base/facts/feebook"
 	"github.com/vungxa/vungxa/node/schema"
 	"github.com/vungxa/vungxa/node/store"
@@ -48,6 +49,14 @@ func (e *Engine) readUnder(tx *store.Tx, r *crdt.Record, under decisions.Authori
 	}
 	if c.Book != nil {
 		v.BookYear, v.Written = placeInBooks(c, r)
+	}
+	if claims.Fields(c) != nil {
+		held := View{Values: v.Values}
+		if !v.Shown() {
+			held.Values = map[string]any{}
+			x.readDeleted(&held, c)
+		}
+		v.Claims = claims.Of(c, madeMS(r), held.Values)
 	}
 	if v.Existence == crdt.Deleted {
 		v.DeletedMS = deletionKey(r)

@@ -14,6 +14,7 @@ package views
 import (
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/crdt/wire"
+	"github.com/vungxa/vungxa/node/internal/base/claims"
 	"github.com/vungxa/vungxa/node/internal/base/disputes"
 	"github.com/vungxa/vungxa/node/internal/base/facts/feebook"
 	"github.com/vungxa/vungxa/node/schema"
@@ -62,6 +63,8 @@ type Record struct {
 	AmendedMS []int64    // when its fee's entries count and were saved, if it has more than a plain payment
 	Written   []crdt.Pos // how far each log has written it, if it ever had a date in a book
 	BookYear  int        // of that date; 0 if it was changed, so that the record may have been in any year's book
+
+	Claims []claims.Claim // the numbers that no other record should have; a deleted record keeps them
 }
 
 // Shown reports whether the record exists: its creation has arrived, and it isn't deleted.

@@ -43,6 +43,8 @@ func (p *packer) setRows(slot uint32, rows, unchanged [][]byte, on bool) (err er
 		case containsKey(unchanged, row):
 		case isPacked(row):
 			err = p.setBit(blockName(termOf(row), slot), slot, on)
+		case kindOf(row) == indexClaim:
+			err = setClaim(p.tx, row, on)
 		case on:
 			err = p.tx.PutRow(row)
 		default:

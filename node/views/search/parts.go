@@ -11,6 +11,7 @@ import (
 	"weak"
 
 	"github.com/vungxa/vungxa/crdt/wire"
+	"github.com/vungxa/vungxa/node/internal/base/claims"
 	"github.com/vungxa/vungxa/node/internal/base/collation"
 	"github.com/vungxa/vungxa/node/internal/base/naturalkey"
 	"github.com/vungxa/vungxa/node/schema"
@@ -164,6 +165,9 @@ func (p *parts) collection(pack *schema.Pack, c *schema.Collection, byScope bool
 	}
 	if c.Book != nil && !byScope {
 		add(views.Fields(c, c.Book.Date), indexWritten)
+	}
+	if names := claims.Fields(c); names != nil && !byScope {
+		add([]any{claims.Version, names, views.Fields(c, names...), views.Merging(c), views.Dates(c)}, indexClaim)
 	}
 	if c.KPI != nil {
 		add(views.Dates(c), indexRounds)

@@ -12,6 +12,7 @@ import (
 	"time"
 
 	"github.com/vungxa/vungxa/crdt"
+	"github.com/vungxa/vungxa/node/internal/base/claims"
 	"github.com/vungxa/vungxa/node/internal/base/facts"
 	"github.com/vungxa/vungxa/node/internal/base/subset"
 	"github.com/vungxa/vungxa/node/schema"
@@ -43,6 +44,9 @@ func (x *Index) addSubsets(r *views.Record, add func(kind byte, parts ...[]byte)
 	if !x.cfg.ByScope {
 		for _, p := range r.Written {
 			add(indexWritten, number(uint32(r.BookYear)), logKey(p.Log), binary.BigEndian.AppendUint64(nil, p.Seq))
+		}
+		for _, claim := range r.Claims {
+			add(indexClaim, claimKey(claim))
 		}
 	}
 }
@@ -108,6 +112,12 @@ func (s *search) inSubset(of subset.Subset) ([]crdt.RecordID, error) {
 		dated, errDated := s.writtenBeyond(of.Year, of.Seen)
 		redated, errRedated := s.writtenBeyond(0, of.Seen)
 		return append(dated, redated...), cmp.Or(errDated, errRedated)
+	case subset.Claiming:
+		return s.inPeriod(s.band(indexClaim, claimKey(claims.Claim(of))))
+	case subset.Contested:
+		return s.contested()
+	case subset.Damaged:
+		return s.inPeriod()
 	}
 	return nil, errNotIndexed
 }

@@ -3,6 +3,7 @@ package search_test
 import (
 	"bytes"
 	"slices"
+	"strconv"
 	"strings"
 	"sync/atomic"
 	"testing"
@@ -12,6 +13,7 @@ import (
 	"github.com/vungxa/vungxa/crdt/wire"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/base/claims"
 	"github.com/vungxa/vungxa/node/internal/base/subset"
 	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/store"
@@ -71,6 +73,45 @@ func TestSubsetsListTheirRecordsAlsoAfterAnIndexWithoutThem(t *testing.T) {
 	want(subset.WrittenBeyond{Year: 2023, Seen: seen}, "Long Old")
 }
 
+func TestClaimsListAllTheirHoldersAlsoDeletedOnesAndAfterAnIndexWithoutThem(t *testing.T) {
+	pack, box := testkit.Pack(t), testkit.NewWorld(t).Box("00001")
+	c, _ := pack.Collection("documents")
+	add := func(number string) crdt.RecordID {
+		now := testkit.Start.UnixMilli()
+		return box.Create(c.ID, map[string]any{"TrichYeu": "Thử", "SoDen": number, "NgayDen": now})
+	}
+	seven := subset.Claiming(claims.Printed(testkit.Start.Format("2006"), "7"))
+	want := func(when string, holders, contested int) {
+		t.Helper()
+		testkit.Equal(t, "holders "+when, len(testkit.Must(box.Candidates(c, seven))), holders)
+		testkit.Equal(t, "contested "+when, len(testkit.Must(box.Candidates(c, subset.Contested{}))), contested)
+	}
+	add("8")
+	gone := testkit.Must(box.Get(t.Context(), c.ID, add("07")))
+	box.Write(engine.Change{Collection: c.ID, Record: &gone.ID, Seen: gone.Version, Delete: true})
+	want("of a deleted document", 1, 0)
+	var sharing []crdt.RecordID
+	for range 20 { // More than a natural key holds.
+		sharing = append(sharing, add("7"))
+	}
+	want("of many", 21, 21)
+
+	// Like release 1.0.0, this pack defines no rows of claims.
+	older, register := *pack, *c
+	older.Collections, register.Numbering = slices.Clone(pack.Collections), nil
+	older.Collections[slices.Index(pack.Collections, c)] = &register
+	box.RestartWith(&older)
+	want("without the rows", 22, 22)
+	box.Edit(c.ID, sharing[0], map[string]any{"SoDen": "9"})
+	box.RestartWith(pack)
+	testkit.Check(t, box.AwaitIndex(t.Context()))
+	want("after the rebuild", 20, 20)
+	for i, id := range sharing[1:] {
+		box.Edit(c.ID, id, map[string]any{"SoDen": strconv.Itoa(10 + i)})
+	}
+	want("when all are renumbered", 1, 0)
+}
+
 func TestAPeriodIsNotCountedWithoutARecordThatWasTooDamagedToIndex(t *testing.T) {
 	pack, box, now := testkit.Pack(t), testkit.NewWorld(t).Box("00001"), testkit.Start.UnixMilli()
 	c, _ := pack.Collection("dossiers")
@@ -99,7 +140,7 @@ func TestAPeriodIsNotCountedWithoutARecordThatWasTooDamagedToIndex(t *testing.T)
 	updated.Collections[slices.Index(pack.Collections, c)] = &register
 	box.RestartWith(&updated)
 	testkit.Check(t, box.AwaitIndex(t.Context()))
-	for _, of := range []subset.Subset{today, subset.Active{FromMS: now}} {
+	for _, of := range []subset.Subset{today, subset.Active{FromMS: now}, subset.Damaged{}} {
 		if err := count(of); node.CodeOf(err) != node.Damaged {
 			t.Errorf("%T after the index was rebuilt: got %v, want the damage reported", of, err)
 		}

@@ -7,6 +7,7 @@ package subset
 
 import (
 	"github.com/vungxa/vungxa/crdt"
+	"github.com/vungxa/vungxa/node/internal/base/claims"
 	"github.com/vungxa/vungxa/node/schema"
 )
 
@@ -14,6 +15,8 @@ import (
 type Subset interface{ isSubset() }
 
 type (
+	// All has every stored record, including deleted ones. No row of the index lists it, but the store's keys do.
+	All struct{}
 	// Dated has the records whose date in a field lies between two moments, both included.
 	Dated struct {
 		Field        string
@@ -48,8 +51,15 @@ type (
 		Year int
 		Seen []crdt.Pos
 	}
+	// Claiming has the records with a claim, including deleted ones.
+	Claiming claims.Claim
+	// Contested has the records that share a claim with another, including deleted ones.
+	Contested struct{}
+	// Damaged has the records that were too damaged to be indexed, and so may be missing from another subset.
+	Damaged struct{}
 )
 
+func (All) isSubset()           {}
 func (Dated) isSubset()         {}
 func (Earliest) isSubset()      {}
 func (Equal) isSubset()         {}
@@ -60,6 +70,9 @@ func (Active) isSubset()        {}
 func (Restricted) isSubset()    {}
 func (Amended) isSubset()       {}
 func (WrittenBeyond) isSubset() {}
+func (Claiming) isSubset()      {}
+func (Contested) isSubset()     {}
+func (Damaged) isSubset()       {}
 
 // Visit is called with a record, and the time at which it was made.
 type Visit = func(id crdt.RecordID, madeMS int64, values map[string]any) error
