@@ -7,6 +7,7 @@ import (
 
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/base/claims"
 	"github.com/vungxa/vungxa/node/schema"
 )
 
@@ -33,15 +34,15 @@ func (s *Service) Give(ctx context.Context) error {
 
 func (s *Service) giveIn(ctx context.Context, all []series, sr series) error {
 	c := sr.register
-	found, err := s.indexOf(c)
-	if err != nil || len(found.waiting) == 0 {
+	queue, err := s.queue(c)
+	if err != nil || len(queue) == 0 {
 		return err
 	}
 	counts, err := s.counts()
 	if err != nil {
 		return err
 	}
-	for _, d := range found.queue() {
+	for _, d := range queue {
 		if seriesOf(all, c, d.kind) != sr.id {
 			continue
 		}
@@ -62,10 +63,9 @@ func (s *Service) giveIn(ctx context.Context, all []series, sr series) error {
 		}
 		changes := []engine.Change{{Collection: c.ID, Record: &d.id, Seen: d.version, Values: values}}
 		run := sr.run(year)
-		next := counts[run].last() + 1
-		// A number may have been typed, or given before the last number was corrected.
-		for found.isTaken(printedKey(year, s.format(next, d.symbol)), placeKey(run, next)) {
-			next++
+		next, unread := s.freeNumber(sr, year, d.symbol, counts[run].last()+1)
+		if unread != nil {
+			return errors.Join(err, unread)
 		}
 		if d.number == "" {
 			values[c.Numbering.Number], values[c.Numbering.Series] = s.format(next, d.symbol), run
@@ -82,6 +82,17 @@ func (s *Service) giveIn(ctx context.Context, all []series, sr series) error {
 		}
 	}
 	return err
+}
+
+// freeNumber returns the first number from next on that no document has. One may have been typed, or given before the
+// last number was corrected.
+func (s *Service) freeNumber(sr series, year, symbol string, next int64) (int64, error) {
+	for ; ; next++ {
+		printed := claims.Printed(year, s.format(next, symbol))
+		if taken, err := s.claimants(sr.register, printed, claims.Place(sr.run(year), next)); len(taken) == 0 {
+			return next, err
+		}
+	}
 }
 
 // yearFor returns the year in which a document is numbered, and whether this machine knows that year's last number. An
@@ -104,13 +115,13 @@ func (s *Service) Renumber(ctx context.Context, officer string, v *engine.View, 
 	if !ok || c.Numbering == nil {
 		return node.Errorf(node.NotFound, "Sổ này không có số liên tục.", "this register has no consecutive numbers")
 	}
-	found, err := s.indexOf(c)
+	duplicates, err := s.duplicates(c)
 	if err != nil {
 		return err
 	}
 	d := documentOf(c, engine.Held{ID: v.ID, MadeMS: v.CreatedMS, Values: v.Values})
-	shared := slices.ContainsFunc(found.duplicates(), func(group duplicate) bool {
-		return slices.ContainsFunc(group.documents, func(other document) bool { return other.id == d.id })
+	shared := slices.ContainsFunc(duplicates, func(group DuplicateNumber) bool {
+		return slices.ContainsFunc(group.Documents, func(o NumberedDocument) bool { return o.ID == d.id.String() })
 	})
 	switch {
 	case seen != v.Version:
@@ -122,7 +133,7 @@ func (s *Service) Renumber(ctx context.Context, officer string, v *engine.View, 
 		return node.Errorf(node.Conflict, "Số này đã cấp và không trùng với văn bản nào, nên không đổi được.",
 			"this number was given and no other document has it, so it can't be changed")
 	}
-	values, err := s.renumbering(c, v, d, found, typed)
+	values, err := s.renumbering(c, v, d, typed)
 	if err != nil {
 		return err
 	}
@@ -130,23 +141,24 @@ func (s *Service) Renumber(ctx context.Context, officer string, v *engine.View, 
 }
 
 // renumbering returns the values that Renumber saves.
-func (s *Service) renumbering(
-	c *schema.Collection, v *engine.View, d document, found *index, typed string,
-) (map[string]any, error) {
+func (s *Service) renumbering(c *schema.Collection, v *engine.View, d document, typed string) (map[string]any, error) {
 	n := c.Numbering
 	field, _ := c.Field(n.Number)
 	number, fault := field.Parse(typed)
 	typed, _ = number.(string)
 	values := map[string]any{n.Number: number, n.Series: nil, n.Asked: nil}
 	isOther := func(other document) bool { return other.id != d.id }
+	holders, err := s.claimants(c, claims.Printed(d.year, typed))
 	switch {
+	case err != nil:
+		return nil, err
 	case fault != nil || typed != "" && !schema.BeginsWithNumber(typed):
 		return nil, node.Errorf(node.Invalid, "Hãy ghi số trước, ví dụ 125a hoặc 125a/QĐ-UBND.",
 			"begin with the number, such as 125a or 125a/QĐ-UBND")
-	case typed != "" && slices.ContainsFunc(found.claims[printedKey(d.year, typed)], isOther):
+	case typed != "" && slices.ContainsFunc(holders, isOther):
 		return nil, node.Errorf(node.Conflict, "Một văn bản khác của năm đó đã mang số này.",
 			"another document of that year has this number")
-	case typed != "" && printedKey(d.year, typed) == printedKey(d.year, d.number):
+	case typed != "" && claims.Printed(d.year, typed) == claims.Printed(d.year, d.number):
 		return nil, node.Errorf(node.Invalid, "Văn bản đang mang chính số này.", "the document has this very number")
 	case typed != "":
 		return values, nil

@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/internal/base/claims"
 )
 
 // ExternalHolder is appointed instead of a machine where another system, such as the province's, gives the numbers.
@@ -147,13 +148,13 @@ func (s *Service) checkLast(sr series, run string, said NumberConfirmation) erro
 	if err != nil || said.Last >= counts[run].given {
 		return err
 	}
-	found, err := s.indexOf(sr.register)
+	next, err := s.claimants(sr.register, claims.Place(run, said.Last+1))
 	if err != nil {
 		return err
 	}
 	given := counts[run].given
 	if said.Corrects {
-		if given = said.Last + 1; given <= counts[run].confirmed && !found.isTaken(placeKey(run, given)) {
+		if given = said.Last + 1; given <= counts[run].confirmed && len(next) == 0 {
 			return nil
 		}
 	}

@@ -49,14 +49,13 @@ type NumberingMachine struct {
 type Service struct {
 	cfg Config
 
-	mu      sync.Mutex        // held from reading a count until it is saved; guards indexes
-	indexes map[string]*index // by collection
+	mu sync.Mutex // held from reading a count until it is saved
 }
 
 // New returns a Service.
 func New(cfg Config) *Service {
 	cfg.Clock = cfg.Clock.Or(cfg.Now)
-	return &Service{cfg: cfg, indexes: map[string]*index{}}
+	return &Service{cfg: cfg}
 }
 
 // Part returns what the feature adds to an office's machine.

@@ -2,6 +2,7 @@ package numbering
 
 import (
 	"slices"
+	"sync/atomic"
 	"testing"
 	"time"
 
@@ -199,23 +200,29 @@ func TestDocumentThatArrivesNextYearIsNumberedInThatYear(t *testing.T) {
 	equal(t, "next year", []any{pc.arrival(early), pc.view(incoming, early).Values["DaySo"]}, "[01 documents/2027]")
 }
 
-func TestIndexReadsOnlyWhatHasChangedUnlessThatIsTooMuch(t *testing.T) {
+func TestDuplicatesAreFoundWithoutReadingTheOtherDocuments(t *testing.T) {
 	pc := newOffice(t).add("PC")
 	typed := map[string]any{"TrichYeu": "Thử", "SoDen": "7"}
 	pc.node.Create(incoming, typed)
-	pc.status()
-	first := pc.indexes[incoming]
 	second := pc.node.Create(incoming, typed)
 	equal(t, "duplicates", len(pc.status().Duplicates), 1)
 	pc.node.Edit(incoming, second, map[string]any{"SoDen": "8"})
 	equal(t, "duplicates after an edit", len(pc.status().Duplicates), 0)
-	equal(t, "the index was kept", pc.indexes[incoming] == first, true)
 
 	pc.node.Create(incoming, typed)
+	reads := func() int64 {
+		var count atomic.Int64
+		pc.node.Figures().Wait()
+		pc.node.Store.OnRead(func(int) { count.Add(1) })
+		pc.status()
+		return count.Load()
+	}
+	few := reads()
 	many := slices.Repeat([]engine.Change{{Collection: incoming, Values: map[string]any{"TrichYeu": "Thử"}}}, 520)
 	for some := range slices.Chunk(many, crdt.MaxRecords) {
 		check(t, pc.save(t.Context(), "lan", some...))
 	}
+	equal(t, "reads after many changes", reads(), few)
 	equal(t, "duplicates after many changes", len(pc.status().Duplicates), 1)
 }
 

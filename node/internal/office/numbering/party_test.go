@@ -3,6 +3,7 @@ package numbering
 import (
 	"testing"
 
+	"github.com/vungxa/vungxa/node/internal/base/claims"
 	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/packs"
 	"github.com/vungxa/vungxa/node/schema"
@@ -17,6 +18,7 @@ func TestPartyNumbersHaveADashAndAreClaimedLikeOthers(t *testing.T) {
 	plan := pc.ask(outgoing, map[string]any{"Loai": "KH", "TrichYeu": "Thử", "KyHieu": "KH/ĐU", "TrangThai": "numbering"})
 	equal(t, "the number after a typed one", pc.number(plan), "48-KH/ĐU")
 
-	given := document{year: "2026", number: "48-KH/ĐU", run: "outgoing/2026"}
-	equal(t, "claims", given.claims(), []claim{printedKey("2026", "48-kh/đu"), placeKey("outgoing/2026", 48)})
+	c, _ := party.Collection(outgoing)
+	equal(t, "claims", claims.Of(c, 0, pc.view(outgoing, plan).Values),
+		[]claims.Claim{claims.Printed("2026", "48-kh/đu"), claims.Place("outgoing/2026", 48)})
 }

@@ -69,19 +69,23 @@ func (s *Service) Status() (NumberingStatus, error) {
 		return status, err
 	}
 	for _, sr := range all {
-		found, err := s.indexOf(sr.register)
+		queue, err := s.queue(sr.register)
 		if err != nil {
 			return status, err
 		}
 		described := s.describe(sr, status.Today)
 		described.Last = counts[sr.run(yearOf(status.Today))].last()
-		for _, d := range found.queue() {
+		for _, d := range queue {
 			if seriesOf(all, sr.register, d.kind) == sr.id {
 				described.Waiting = append(described.Waiting, d.id.String())
 			}
 		}
 		if status.Series = append(status.Series, described); sr.isMain() {
-			status.Duplicates = append(status.Duplicates, describeDuplicates(sr.register, found)...)
+			duplicates, err := s.duplicates(sr.register)
+			if err != nil {
+				return status, err
+			}
+			status.Duplicates = append(status.Duplicates, duplicates...)
 		}
 	}
 	return status, nil
@@ -97,17 +101,6 @@ func (s *Service) describe(sr series, today string) NumberSeries {
 		Confirmable: s.heldByDefault(sr) || !sr.external && sr.holder.device() == s.cfg.Device,
 		AsksDay:     sr.clockState(today) != Ready, Doubted: s.cfg.Clock.Doubted(), Waiting: []string{},
 	}
-}
-
-func describeDuplicates(c *schema.Collection, found *index) (all []DuplicateNumber) {
-	for _, group := range found.duplicates() {
-		duplicate := DuplicateNumber{Register: c.ID, Year: group.year}
-		for _, d := range group.documents {
-			duplicate.Documents = append(duplicate.Documents, NumberedDocument{d.id.String(), d.number, d.deleted})
-		}
-		all = append(all, duplicate)
-	}
-	return all
 }
 
 // Routes returns the feature's routes.
