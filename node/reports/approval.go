@@ -208,7 +208,7 @@ func (t *Totals) centreRequests(up *engine.Engine, r *report) ([]*report, error)
 	if up == nil {
 		return nil, errNotFromCentre
 	}
-	all, err := t.deskOf(up).all()
+	all, err := t.deskOf(up).related(r.id)
 	if err != nil {
 		return nil, err
 	}

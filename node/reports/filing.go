@@ -38,7 +38,11 @@ type filingPlan map[crdt.Scope][]engine.Change
 // File saves a decision in the scope of each commune that it concerns, so that their machines follow it. Repeating an
 // interrupted one completes it. It returns the disaster to show next, since this one may have no report left.
 func (d *Desk) File(ctx context.Context, officer, id string, decision Filing) (next Report, err error) {
-	all, err := d.all()
+	ids := map[string]bool{id: true}
+	for _, other := range decision.Others {
+		ids[other] = true
+	}
+	all, err := d.selected(ids, true)
 	if err != nil {
 		return next, err
 	}
@@ -89,7 +93,7 @@ func (d *Desk) File(ctx context.Context, officer, id string, decision Filing) (n
 	if err := d.saveFilings(ctx, officer, r, plan); err != nil {
 		return next, err
 	}
-	if all, err = d.all(); err != nil {
+	if all, err = d.events(); err != nil {
 		return next, err
 	}
 	for _, id := range show {

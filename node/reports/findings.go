@@ -1,6 +1,7 @@
 package reports
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"slices"
@@ -9,6 +10,7 @@ import (
 
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/internal/base/memo"
+	"github.com/vungxa/vungxa/node/internal/base/subset"
 	"github.com/vungxa/vungxa/node/internal/feature/downlink"
 	"github.com/vungxa/vungxa/node/internal/feature/findings"
 	"github.com/vungxa/vungxa/node/internal/people/damages"
@@ -27,10 +29,14 @@ func (d *Desk) Findings(revisions memo.Revisions) findings.Rule {
 }
 
 func (d *Desk) sentDifferently(ctx context.Context) (open []findings.Finding, err error) {
-	all, err := d.all()
-	if err != nil {
+	// Any other report has a question only if two of its answers have one number.
+	disasters, errDisasters := d.disasters()
+	contested, errContested := d.among(answersCollection, subset.Contested{})
+	if err := cmp.Or(errDisasters, errContested); err != nil {
 		return nil, unlessUnreadable(err)
 	}
+	all := append(disasters, filter(contested, func(r *report) bool { return findIn(disasters, r.id) == nil })...)
+	slices.SortFunc(all, func(a, b *report) int { return cmp.Compare(a.id, b.id) })
 	defer d.kept.steps.Clear() // No workbook stays in memory for this.
 	for _, r := range all {
 		question, err := d.questionAbout(ctx, r, all)

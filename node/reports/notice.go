@@ -210,8 +210,8 @@ func (t *Totals) SendNotices(ctx context.Context, up *engine.Engine) error {
 func (t *Totals) dueNotices(
 	ctx context.Context, up *engine.Engine, sent map[string]notice, decided consentsByID,
 ) (map[string]notice, error) {
-	all, errOwn := t.Desk.all()
-	asked, errAsked := t.deskOf(up).all()
+	all, errOwn := t.Desk.disasters()
+	asked, errAsked := t.deskOf(up).disasters()
 	if err := cmp.Or(errOwn, errAsked); err != nil {
 		return nil, err
 	}

@@ -12,6 +12,7 @@ import (
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/base/fields"
+	"github.com/vungxa/vungxa/node/internal/base/subset"
 	"github.com/vungxa/vungxa/node/internal/feature/downlink"
 	"github.com/vungxa/vungxa/node/overview"
 	"github.com/vungxa/vungxa/node/reports/form"
@@ -82,7 +83,7 @@ func (d *Desk) Request(ctx context.Context, officer string, o Order) (id string,
 	if r.marks, r.ties, err = t.encode(); err != nil {
 		return "", err
 	}
-	all, err := d.all()
+	all, err := d.among(requests.Name(), subset.Equal{Field: requests.To.Name(), Value: o.To})
 	if err != nil {
 		return "", err
 	}

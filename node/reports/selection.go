@@ -54,8 +54,10 @@ func (d *Desk) all() ([]*report, error) { return d.reportsIn(d.Engine) }
 
 // related returns the report with an ID, and those with which it can be merged.
 func (d *Desk) related(id string) ([]*report, error) {
-	_, isEvent := eventOf(id)
-	return d.selected(map[string]bool{id: true}, isEvent)
+	if _, isEvent := eventOf(id); isEvent {
+		return d.events()
+	}
+	return d.selected(map[string]bool{id: true}, false)
 }
 
 // events returns the disasters on the built-in form.
@@ -63,29 +65,40 @@ func (d *Desk) events() ([]*report, error) { return d.selected(nil, true) }
 
 // disasters returns the disasters on any form.
 func (d *Desk) disasters() ([]*report, error) {
-	ids, err := d.requestedIDs(subset.Equal{Field: requests.Disaster.Name(), Value: true}, requests.Disaster.Get)
+	marked := subset.Equal{Field: requests.Disaster.Name(), Value: true}
+	ids, err := d.reportIDs(requests.Name(), marked, requests.Disaster.Get)
 	if err != nil {
 		return nil, err
 	}
 	return d.selected(ids, true)
 }
 
-// requestedIDs returns the IDs of the reports that have a wanted request among the candidates of a subset.
-func (d *Desk) requestedIDs(in subset.Subset, wanted func(map[string]any) bool) (map[string]bool, error) {
+// reportIDs returns the reports of the wanted requests or answers among the candidates of a subset.
+func (d *Desk) reportIDs(from string, in subset.Subset, wanted func(map[string]any) bool) (map[string]bool, error) {
 	ids, candidates := map[string]bool{}, fields.Candidates{Of: d.Engine, Subsets: []subset.Subset{in}}
-	return ids, candidates.EachPlaced(requests.Name(), func(request engine.Placed) error {
-		if wanted(request.Values) {
-			ids[requests.Report.Get(request.Values)] = true
+	return ids, candidates.EachPlaced(from, func(record engine.Placed) error {
+		if wanted(record.Values) {
+			ids[requests.Report.Get(record.Values)] = true
 		}
 		return nil
 	})
+}
+
+// among returns at least the reports that have a request or an answer in a subset, except disasters on the built-in
+// form.
+func (d *Desk) among(collection string, in subset.Subset) ([]*report, error) {
+	ids, err := d.reportIDs(collection, in, func(map[string]any) bool { return true })
+	if err != nil {
+		return nil, err
+	}
+	return d.selected(ids, false)
 }
 
 // predecessors returns some reports that include each commune's [report.predecessor]. It looks back two months, then
 // thirteen, and reads the whole series only if one of the communes has answered none of those.
 func (d *Desk) predecessors(r *report, communes ...crdt.Scope) ([]*report, error) {
 	inSeries := func(in subset.Subset, since string) ([]*report, error) {
-		ids, err := d.requestedIDs(in, func(v map[string]any) bool {
+		ids, err := d.reportIDs(requests.Name(), in, func(v map[string]any) bool {
 			return requests.Series.Get(v) == r.series && requests.To.Get(v) >= since
 		})
 		if err != nil {
