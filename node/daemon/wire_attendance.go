@@ -18,7 +18,7 @@ func (d *Daemon) newAttendance() *attendance.Service {
 	})
 }
 
-// daysOffCache spares each look at the fleet a reading of all rules, of which a province has a copy for every commune.
+// daysOffCache spares each look at the fleet a reading of the rules, of which a province has a copy for every commune.
 type daysOffCache struct {
 	sync.Mutex
 	memo.Cache[memo.Daily, map[string]bool]
@@ -31,7 +31,8 @@ func (d *Daemon) daysOff() (map[string]bool, error) {
 	now := d.officeTime()
 	key := memo.Daily{Revision: memo.Revision(d.engine, rules.Collection, "office_days"), Day: now.Format(time.DateOnly)}
 	return d.daysOffCache.Get(key, func() (map[string]bool, error) {
-		calendar, err := (&reception.Desk{Engine: d.engine, Pack: d.Pack, Now: d.opts.Now}).Calendar()
+		desk := &reception.Desk{Engine: d.engine, Pack: d.Pack, Now: d.opts.Now}
+		calendar, err := desk.CalendarSince(now.Year() - 1)
 		if err != nil {
 			return nil, err
 		}

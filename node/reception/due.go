@@ -37,7 +37,11 @@ func (d *Desk) Due(a Ask) (Due, error) {
 	if err != nil || term == nil {
 		return Due{}, err
 	}
-	calendar, err := d.Calendar()
+	start := from
+	if !a.Elsewhere.IsZero() {
+		start = a.Elsewhere
+	}
+	calendar, err := d.CalendarSince(start.Year())
 	if err != nil {
 		return Due{}, err
 	}
@@ -47,9 +51,8 @@ func (d *Desk) Due(a Ask) (Due, error) {
 		steps = append(steps, due.Step{At: from, Says: node.Textf(
 			"Nộp ở nơi khác lúc %s: tính từ khi đến cơ quan giải quyết",
 			"Handed in elsewhere at %s: counted from when it came to the competent office", at)})
-		from = a.Elsewhere
 	}
-	answer, err := due.Compute(*term, from, calendar)
+	answer, err := due.Compute(*term, start, calendar)
 	answer.Steps = append(steps, answer.Steps...)
 	return Due{answer, term}, err
 }

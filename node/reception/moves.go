@@ -319,11 +319,11 @@ func (d *Desk) afterWait(c *schema.Collection, before map[string]any, was, came 
 	if !ok {
 		term = due.Term{Amount: 1, Unit: due.WorkingDays} // by which what was left is counted, however long it was
 	}
-	calendar, err := d.Calendar()
+	at := time.UnixMilli
+	calendar, err := d.CalendarSince(at(min(began, was, paused, came)).Year())
 	if err != nil {
 		return due.Answer{}, err
 	}
-	at := time.UnixMilli
 	return due.Resume(term, at(began), at(was), at(paused), at(came), calendar)
 }
 

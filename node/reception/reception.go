@@ -22,11 +22,7 @@ import (
 	"github.com/vungxa/vungxa/node/schema"
 )
 
-// Collections of the settings that are read here.
-const (
-	hoursCollection = "office_hours"
-	daysCollection  = "office_days"
-)
+const hoursCollection = "office_hours"
 
 // Engine is the access to records that this package needs.
 type Engine interface {
@@ -49,10 +45,14 @@ type Desk struct {
 }
 
 // Calendar returns the office's working calendar, from the pack's, the province's and its own settings.
-func (d *Desk) Calendar() (*due.Calendar, error) {
+func (d *Desk) Calendar() (*due.Calendar, error) { return d.CalendarSince(0) }
+
+// CalendarSince is like [Desk.Calendar], but holds only for the days from a year on. It reads the year before too,
+// so that neither the caller's time zone nor a term's look back over the New Year matters.
+func (d *Desk) CalendarSince(year int) (*due.Calendar, error) {
 	p := d.Pack()
 	c := nationalCalendar(p)
-	days, err := rules.Words(d.Engine, p, daysCollection)
+	days, err := rules.DaysSince(d.Engine, p, year-1)
 	if err != nil {
 		return nil, err
 	}

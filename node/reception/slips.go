@@ -107,7 +107,7 @@ func (d *Desk) markProvisional(c *schema.Collection, values map[string]any, s *s
 		return nil
 	}
 	until, dated := fields.Number(c.Slips["due"]).Lookup(values)
-	calendar, err := d.Calendar()
+	calendar, err := d.CalendarSince(s.Printed.Year())
 	if err != nil || !dated {
 		return err
 	}

@@ -132,7 +132,7 @@ func (o *Office) Propose(link schema.Backlink, origin *engine.View) (map[string]
 	day, found := dateIn(fields.Text(link.Field.Link.DateIn).Get(origin.Values),
 		time.UnixMilli(origin.CreatedMS).In(o.Desk.Pack().Zone()))
 	if found && values[c.KPI.Due] == nil {
-		calendar, err := o.Desk.Calendar()
+		calendar, err := o.Desk.CalendarSince(day.Year())
 		if err != nil {
 			return nil, err
 		}

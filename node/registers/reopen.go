@@ -59,7 +59,7 @@ func (s *saving) newTerm(now time.Time) (map[string]any, error) {
 			return nil, nil
 		}
 	}
-	answer, err := due.Compute(term, now, terms.calendar)
+	answer, err := terms.compute(term, now)
 	if c.Clock != nil {
 		return reception.Due{Answer: answer, Term: &term}.Values(c), err
 	}

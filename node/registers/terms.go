@@ -22,21 +22,34 @@ type term struct{ accept, finish, urgent, soon, head, chairman int }
 
 // terms holds the terms that the pack, the province and the office have set, the most specific last.
 type terms struct {
-	pack     *schema.Pack
-	rows     []rules.Word
-	calendar *due.Calendar
+	pack      *schema.Pack
+	rows      []rules.Word
+	desk      *reception.Desk
+	calendars map[int]*due.Calendar // by the year from which each holds
 }
 
 func (o *Office) terms() (terms, error) { return termsAt(o.Desk) }
 
 func termsAt(desk *reception.Desk) (t terms, err error) {
-	t.pack = desk.Pack()
+	t = terms{pack: desk.Pack(), desk: desk, calendars: map[int]*due.Calendar{}}
 	if t.rows, err = rules.Words(desk.Engine, t.pack, termsCollection); err != nil {
 		return t, err
 	}
 	slices.SortStableFunc(t.rows, func(a, b rules.Word) int { return cmp.Compare(specificity(a), specificity(b)) })
-	t.calendar, err = desk.Calendar()
-	return t, err
+	return t, nil
+}
+
+// compute returns the end of a term by the office's calendar.
+func (t terms) compute(term due.Term, from time.Time) (due.Answer, error) {
+	year := from.Year()
+	if t.calendars[year] == nil {
+		calendar, err := t.desk.CalendarSince(year)
+		if err != nil {
+			return due.Answer{}, err
+		}
+		t.calendars[year] = calendar
+	}
+	return due.Compute(term, from, t.calendars[year])
 }
 
 // specificity ranks a setting of terms: the more specific wins, and any of the office or province beats the default.
@@ -54,7 +67,7 @@ func specificity(w rules.Word) int {
 
 // of returns the term that held for a record on the day it was received.
 func (t terms) of(c *schema.Collection, values map[string]any, received int64) (out term) {
-	day := time.UnixMilli(received).In(t.calendar.Zone).Format(time.DateOnly)
+	day := time.UnixMilli(received).In(t.pack.Zone()).Format(time.DateOnly)
 	hours := map[string]*int{"GioNhan": &out.accept, "GioXong": &out.finish, "SapDenHan": &out.soon, "BaoTruong": &out.head, "BaoChuTich": &out.chairman}
 	hours["GioKhan"] = &out.urgent
 	has := func(field, typed string) bool {
@@ -84,7 +97,7 @@ func (t terms) after(ms int64, hours int) (int64, error) {
 	if hours == 0 {
 		return ms, nil
 	}
-	answer, err := due.Compute(due.Term{Amount: hours, Unit: due.Hours}, time.UnixMilli(ms), t.calendar)
+	answer, err := t.compute(due.Term{Amount: hours, Unit: due.Hours}, time.UnixMilli(ms))
 	return answer.At.UnixMilli(), err
 }
 

@@ -46,7 +46,7 @@ func WithReplacements(records Records, pack *schema.Pack, today string, atProvin
 	if _, ok := pack.Collection(Procedures); !ok {
 		return pack, nil
 	}
-	words, err := allWords(records, pack, Procedures)
+	words, err := allWords(records, pack, Procedures, rulesOf(Procedures)...)
 	if err != nil {
 		return nil, err
 	}

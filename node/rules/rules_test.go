@@ -3,6 +3,7 @@ package rules_test
 import (
 	"fmt"
 	"slices"
+	"sync/atomic"
 	"testing"
 	"time"
 
@@ -268,4 +269,30 @@ func TestAReplacementIsStoredUnderAKindThatOlderProgramsIgnore(t *testing.T) {
 	f.Sync(f.hub, f.box)
 	r := testkit.Must(f.province.List())[0]
 	testkit.Equal(t, "the rule", fmt.Sprint(r.Kind, r.Applied, r.Generation), "own_procedures[00001] 3")
+}
+
+func TestOnlyTheWantedKindAndYearsOfRulesAreRead(t *testing.T) {
+	f := newFixture(t)
+	for _, day := range []string{"2030-12-31", "2031-01-01", "2040-05-01"} {
+		f.send(dayOff(day))
+	}
+	f.send(fee(2000, "2020-01-01"))
+	testkit.Equal(t, "the fee", f.feeOn("2031-01-01"), any(int64(2000)))
+	var days []string
+	for _, w := range testkit.Must(rules.DaysSince(f.box, f.office.Pack, 2031)) {
+		days = append(days, w.From)
+	}
+	testkit.Equal(t, "the days", days, []string{"2031-01-01", "2040-05-01"})
+
+	reads := func() int64 {
+		var count atomic.Int64
+		f.box.Figures().Wait()
+		f.box.Store.OnRead(func(int) { count.Add(1) })
+		testkit.Must(rules.Words(f.box, f.office.Pack, "copy_fees"))
+		return count.Load()
+	}
+	few := reads()
+	f.send(dayOff("2041-05-01"))
+	f.Sync(f.hub, f.box)
+	testkit.Equal(t, "reads for the fees after another day off", reads(), few)
 }

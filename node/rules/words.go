@@ -4,11 +4,13 @@ import (
 	"cmp"
 	"encoding/json"
 	"fmt"
+	"math"
 	"slices"
 	"time"
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node/internal/base/fields"
+	"github.com/vungxa/vungxa/node/internal/base/subset"
 	"github.com/vungxa/vungxa/node/schema"
 )
 
@@ -83,8 +85,24 @@ type Records interface {
 // Words returns all versions of the settings in a collection, by increasing precedence. It omits rules that were
 // withdrawn before their first day.
 func Words(records Records, pack *schema.Pack, collection string) ([]Word, error) {
-	all, err := allWords(records, pack, collection)
+	all, err := allWords(records, pack, collection, rulesOf(collection)...)
 	return slices.DeleteFunc(all, Word.isWithdrawn), err
+}
+
+// DaysSince is [Words] for the days off, of which each year brings a dozen. It may omit those before a year.
+func DaysSince(records Records, pack *schema.Pack, year int) ([]Word, error) {
+	first := time.Date(year, time.January, 1, 0, 0, 0, 0, pack.Zone())
+	since := subset.Dated{Field: stored.From.Name(), FromMS: first.UnixMilli(), ToMS: math.MaxInt64}
+	all, err := allWords(records, pack, daysCollection, since)
+	return slices.DeleteFunc(all, Word.isWithdrawn), err
+}
+
+// rulesOf returns the subsets that have the province's rules for a collection.
+func rulesOf(collection string) []subset.Subset {
+	return []subset.Subset{
+		subset.Equal{Field: stored.Kind.Name(), Value: collection},
+		subset.Equal{Field: stored.Kind.Name(), Value: collection + replacing}, subset.Damaged{},
+	}
 }
 
 // On returns the version that applies on a day, for a collection that has only one setting.
@@ -100,8 +118,8 @@ func On(records Records, pack *schema.Pack, collection, day string) (current Wor
 
 func (w Word) isWithdrawn() bool { return w.Province && w.Until != "" && w.Until < w.From }
 
-// allWords is like Words, but includes withdrawn rules.
-func allWords(records Records, pack *schema.Pack, collection string) ([]Word, error) {
+// allWords is like Words, but includes withdrawn rules. It may omit the rules that are in none of the subsets.
+func allWords(records Records, pack *schema.Pack, collection string, among ...subset.Subset) ([]Word, error) {
 	kind, ok := KindOf(collection)
 	c, known := pack.Collection(collection)
 	if !ok || !known {
@@ -111,7 +129,9 @@ func allWords(records Records, pack *schema.Pack, collection string) ([]Word, er
 	for _, row := range c.Defaults {
 		all = append(all, kind.own(row, ""))
 	}
-	err := records.EachRecord(Collection, func(id crdt.RecordID, madeMS int64, values map[string]any) error {
+	rules, _ := pack.Collection(Collection)
+	rules = cmp.Or(rules, &schema.Collection{ID: Collection}) // A pack may have none.
+	err := subset.Each(records, rules, among, func(id crdt.RecordID, madeMS int64, values map[string]any) error {
 		if collectionOf(values) != collection {
 			return nil
 		}

@@ -12,7 +12,7 @@ collections:
     columns: [TuNgay, Loai, CanCu]
     sort: {field: TuNgay, desc: true}
     fields:
-      - {id: 1, name: Loai, label: {vi: Về, en: About}, type: text, max: 64, required: true}
+      - {id: 1, name: Loai, label: {vi: Về, en: About}, type: text, max: 64, required: true, filter: true}
       - {id: 2, name: TuNgay, label: {vi: Áp dụng từ ngày, en: From}, type: date, required: true, sortable: true}
       - {id: 3, name: DenNgay, label: {vi: Đến hết ngày, en: Until}, type: date,
          hint: {vi: "Nếu sớm hơn ngày bắt đầu: đã thu hồi trước khi áp dụng", en: "Before the first day: taken back, and never held"}}

@@ -80,6 +80,10 @@ var probes = map[string]func(context.Context, *visible.Records, sample) (bool, e
 		err := r.EachRecord(s.c.ID, func(crdt.RecordID, int64, values) error { found = true; return nil })
 		return found || err == nil, nil
 	},
+	"EachCandidate": func(_ context.Context, r *visible.Records, s sample) (found bool, _ error) {
+		err := r.EachCandidate(s.c, nil, func(crdt.RecordID, int64, values) error { found = true; return nil })
+		return found || err == nil, nil
+	},
 	"EachPlaced": func(_ context.Context, r *visible.Records, s sample) (found bool, _ error) {
 		err := r.EachPlaced(s.c.ID, func(engine.Placed) error { found = true; return nil })
 		return found || err == nil, nil
@@ -133,7 +137,9 @@ func TestEveryMethodReachesExactlyWhatTheCallerMaySee(t *testing.T) {
 		"limited":  "petition birth",
 		"token":    "petition",
 	}
-	never := map[string]string{"Work": "resident", "Changes": "complaint", "EachRecord": all, "EachPlaced": all}
+	never := map[string]string{
+		"Work": "resident", "Changes": "complaint", "EachRecord": all, "EachCandidate": all, "EachPlaced": all,
+	}
 	o := newOffice(t)
 	for method, probe := range probes {
 		for who := range viewers {

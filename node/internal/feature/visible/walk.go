@@ -7,6 +7,7 @@ import (
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/base/subset"
 	"github.com/vungxa/vungxa/node/schema"
 )
 
@@ -66,6 +67,14 @@ func (r *Records) EachRecord(
 		return err
 	}
 	return r.cfg.Unfiltered.EachRecord(collection, f)
+}
+
+// EachCandidate is like [Records.EachRecord], and may leave out the records that are in none of some subsets.
+func (r *Records) EachCandidate(c *schema.Collection, subsets []subset.Subset, f subset.Visit) error {
+	if err := r.refuseRegister(c.ID); err != nil {
+		return err
+	}
+	return subset.Each(r.cfg.Unfiltered, c, subsets, f)
 }
 
 // EachPlaced is like [Records.EachRecord], with each record's scope.

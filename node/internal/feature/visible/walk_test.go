@@ -54,7 +54,7 @@ func TestNobodyWalksAnUnlistedCollection(t *testing.T) {
 	records := visibletest.All(nil) // It must not ask the engine.
 	for _, collection := range []string{"credentials", "access", "person_decisions", "twin_decisions", "book_events"} {
 		c, _ := testkit.Pack(t).Collection(collection)
-		for _, method := range []string{"Each", "EachRecord", "EachPlaced"} {
+		for _, method := range []string{"Each", "EachRecord", "EachCandidate", "EachPlaced"} {
 			reached := testkit.Must(probes[method](t.Context(), records, sample{c: c}))
 			testkit.Equal(t, method+" of "+collection, reached, false)
 		}

@@ -71,7 +71,7 @@ func (h Handlers) calendar(_ context.Context, _ route.Caller, in *calendarInput)
 	within := func(day string) bool { return strings.HasPrefix(day, fmt.Sprintf("%04d-", out.Year)) }
 	days := map[string]calendarDay{}
 	elsewhere := h.IsProvince() // which holds those of its communes
-	words, err := rules.Words(h.Records, h.Pack(), "office_days")
+	words, err := rules.DaysSince(h.Records, h.Pack(), min(out.Year, h.Now().In(h.Pack().Zone()).Year()))
 	out.ToConfirm = YearToConfirm(h.Pack(), words, h.Now())
 	words = slices.DeleteFunc(words, func(w rules.Word) bool { return !within(w.From) || elsewhere && !w.WholeYear })
 	out.Known = isKnown(h.Pack(), words, out.Year)

@@ -1,6 +1,7 @@
 package reception
 
 import (
+	"cmp"
 	"context"
 	"slices"
 	"sync"
@@ -47,7 +48,11 @@ func (d *closedDays) findings(ctx context.Context) ([]findings.Finding, error) {
 		return nil, nil
 	}
 	return d.found.Get(revision, func() (all []findings.Finding, err error) {
-		settings, err := rules.Words(d.engine, d.desk.Pack(), "office_days")
+		year, err := d.firstDueYear(ctx, registers)
+		if err != nil {
+			return nil, err
+		}
+		settings, err := rules.DaysSince(d.engine, d.desk.Pack(), year)
 		seen := map[string]bool{}
 		for _, setting := range slices.Backward(settings) { // Only the last setting for a day applies.
 			day := fields.Text("Ngay").Get(setting.Values)
@@ -65,6 +70,24 @@ func (d *closedDays) findings(ctx context.Context) ([]findings.Finding, error) {
 		}
 		return all, err
 	})
+}
+
+// firstDueYear returns a year before which no open record is due.
+func (d *closedDays) firstDueYear(ctx context.Context, registers []*schema.Collection) (int, error) {
+	first := d.desk.Now().UnixMilli()
+	for _, c := range registers {
+		page, err := d.engine.Search(ctx, engine.Query{Collection: c.ID, Open: true, SortField: c.KPI.Due, Limit: 1})
+		if err != nil {
+			return 0, err
+		}
+		for _, v := range page.Items {
+			if v.Damaged {
+				return 0, nil
+			}
+			first = min(first, *cmp.Or(c.Moment(c.KPI.Due, v.Values), &first))
+		}
+	}
+	return time.UnixMilli(first).In(d.desk.Pack().Zone()).Year(), nil
 }
 
 // promisedFor asks about a register's records that are due on a day, if its setting moves them.

@@ -27,7 +27,7 @@ type officeSpan struct {
 
 // workingWeeks returns the week that applies today, followed by those that begin later.
 func (h Handlers) workingWeeks() (jsontype.List[OfficeWeek], error) {
-	calendar, err := h.Desk().Calendar()
+	calendar, err := h.Desk().CalendarSince(h.Now().Year())
 	if err != nil {
 		return nil, err
 	}

@@ -97,7 +97,7 @@ func (a *Advisor) yearToConfirm() (int, error) {
 	now := a.Now().In(a.Pack().Zone())
 	key := memo.Daily{Revision: a.Unfiltered.Revision(rules.Collection), Day: now.Format(time.DateOnly)}
 	return a.toConfirm.Get(key, func() (int, error) {
-		days, err := rules.Words(a.Unfiltered, a.Pack(), "office_days")
+		days, err := rules.DaysSince(a.Unfiltered, a.Pack(), now.Year())
 		return reception.YearToConfirm(a.Pack(), days, now), err
 	})
 }
