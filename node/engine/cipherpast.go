@@ -6,6 +6,7 @@ import (
 	"encoding/base64"
 	"fmt"
 	"slices"
+	"sync"
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/crdt/wire"
@@ -84,10 +85,28 @@ type Exposed struct {
 	Files  []string // all the attachments that it has now, as items of its field of files
 }
 
-// ExposedIn lists the exposed records of a register, deleted ones included.
+// exposureCache has what the last look at each register has found.
+type exposureCache struct {
+	sync.Mutex
+	last map[string]exposure
+}
+
+type exposure struct {
+	revision uint64
+	ids      []crdt.RecordID
+}
+
+// ExposedIn lists the exposed records of a register, deleted ones included. The first call reads its restricted and
+// deleted records. Later ones read those that have changed, and those that were exposed, whose logs may have been
+// erased since.
 func (e *Engine) ExposedIn(c *schema.Collection) (all []Exposed, err error) {
+	e.exposures.Lock()
+	defer e.exposures.Unlock()
+	last, looked := e.exposures.last[c.ID]
+	changed, revision, known := e.ChangedSince(c.ID, last.revision)
+	next := exposure{revision: revision}
 	err = e.cfg.Store.View(func(tx *store.Tx) error {
-		return e.eachStored(tx, c, []subset.Subset{subset.Restricted{}}, func(r *crdt.Record) error {
+		look := func(r *crdt.Record) error {
 			x := e.reader(tx, r, e.authorities())
 			v := View{Values: map[string]any{}}
 			if x.readDeleted(&v, c); c.IsSecret(v.Values) && len(x.exposed(c)) > 0 {
@@ -95,11 +114,23 @@ func (e *Engine) ExposedIn(c *schema.Collection) (all []Exposed, err error) {
 				if f, ok := c.Kept(schema.KeeperFiles); ok {
 					found.Files, _ = v.Values[f.Name].([]string)
 				}
-				all = append(all, found)
+				all, next.ids = append(all, found), append(next.ids, found.ID)
 			}
 			return x.err
-		})
+		}
+		if !looked || !known {
+			return e.eachStored(tx, c, []subset.Subset{subset.Restricted{}}, look)
+		}
+		ids := slices.Concat(last.ids, changed)
+		slices.SortFunc(ids, func(a, b crdt.RecordID) int { return slices.Compare(a[:], b[:]) })
+		return eachOf(tx, c, slices.Compact(ids), look)
 	})
+	if e.exposures.last == nil {
+		e.exposures.last = map[string]exposure{}
+	}
+	if err == nil {
+		e.exposures.last[c.ID] = next
+	}
 	return all, err
 }
 

@@ -130,12 +130,13 @@ type Engine struct {
 	general     uint64              // see Counters.General
 	revisions   map[string]revision // by collection
 
-	views   []views.View // all views, including the two below, which also answer queries
-	search  *search.Index
-	figures *figures.Figures
-	rebuild rebuild
-	gaps    gapCache
-	books   bookCache
+	views     []views.View // all views, including the two below, which also answer queries
+	search    *search.Index
+	figures   *figures.Figures
+	rebuild   rebuild
+	gaps      gapCache
+	exposures exposureCache
+	books     bookCache
 }
 
 // Open starts an engine on a store, and begins to compute the KPIs in the background.

@@ -32,8 +32,7 @@ const (
 // sweep remembers how far the search for readable values has got.
 type sweep struct {
 	mu      sync.Mutex
-	clean   map[string]uint64 // by register, the revision at which it had nothing exposed
-	ordered map[string]bool   // what was ordered erased since the start, so that a failing erasure isn't ordered again
+	ordered map[string]bool // what was ordered erased since the start, so that a failing erasure isn't ordered again
 }
 
 // Part returns the routes, and the loops that follow the lists, share the keys and encrypt what is still readable.
@@ -81,8 +80,8 @@ func (v *Vault) Sweep(ctx context.Context) (err error) {
 	}
 	v.sweep.mu.Lock()
 	defer v.sweep.mu.Unlock()
-	if v.sweep.clean == nil {
-		v.sweep.clean, v.sweep.ordered = map[string]uint64{}, map[string]bool{}
+	if v.sweep.ordered == nil {
+		v.sweep.ordered = map[string]bool{}
 	}
 	err = v.restrictLinked(ctx)
 	for _, c := range v.registers() {
@@ -106,14 +105,7 @@ func (v *Vault) restrictLinked(ctx context.Context) error {
 }
 
 func (v *Vault) sweepRegister(ctx context.Context, c *schema.Collection) error {
-	revision := v.cfg.Unfiltered.Revision(c.ID)
-	if clean, known := v.sweep.clean[c.ID]; known && clean == revision {
-		return nil
-	}
 	exposed, failed := v.cfg.Unfiltered.ExposedIn(c)
-	if failed == nil && len(exposed) == 0 {
-		v.sweep.clean[c.ID] = revision
-	}
 	var targets []erasures.Target
 	for _, record := range exposed {
 		target, err := v.copyRecord(ctx, c, record)
