@@ -10,6 +10,7 @@ import (
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/base/filetext"
+	"github.com/vungxa/vungxa/node/internal/base/subset"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
 )
 
@@ -42,16 +43,15 @@ func (s *Service) follow(ctx context.Context) (err error) {
 	return nil
 }
 
-// everyDocument returns the documents that are listed, and those that have a text here.
+// everyDocument returns the documents that are stored, and those that have a text here. It reads none of them.
 func (s *Service) everyDocument() ([]crdt.RecordID, error) {
 	ids, err := filetext.Records(s.Store)
-	if _, has := s.Pack().Collection(documents.Name()); err != nil || !has {
+	c, has := s.Pack().Collection(documents.Name())
+	if err != nil || !has {
 		return nil, err
 	}
-	err = s.Unfiltered.EachRecord(documents.Name(), func(id crdt.RecordID, _ int64, _ map[string]any) error {
-		ids = append(ids, id)
-		return nil
-	})
+	stored, err := s.Unfiltered.Candidates(c, subset.All{})
+	ids = append(ids, stored...)
 	slices.SortFunc(ids, compareIDs)
 	return slices.Compact(ids), err
 }
