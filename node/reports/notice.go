@@ -122,7 +122,7 @@ type CentreNotice struct {
 
 // Notice returns what the centre is told about a disaster.
 func (t *Totals) Notice(id string) (CentreNotice, error) {
-	all, err := t.Desk.allCached()
+	all, err := t.Desk.related(id)
 	r, up := holderOf(all, id), t.Uplink()
 	if r == nil || err != nil {
 		return CentreNotice{}, cmp.Or(err, error(errNoReport))
