@@ -44,15 +44,24 @@ var stillGrows = map[string]string{
 	"search.inSlots": "Up to 16 bytes for each record, to list the matches of a word or a filter.",
 
 	"search.having < search.candidatesWith": "A key for each restricted or own record, to count a list of all years.",
-	"reports.all < reports.sentDifferently": "An office's reports, since one of any age may have been sent twice.",
-	"engine.eachStored < engine.ExposedIn":  "Restricted and deleted records. No index knows what their logs expose.",
+	"reception.Calendar < suggest.Model":    "The days off, to learn from the newest records, which may be of any age.",
+
+	"reports.events":           allDisasters,
+	"reports.disasters":        allDisasters,
+	"reports.communeEmergency": allDisasters,
+	"rules.unmarked":           "The province's rules. Whether one was seen follows from its stamp, which no row has.",
+	"reception.own":            "The rules about procedures. Each changes only some fields of those before it.",
+	"reception.dayOff":         "The days off, since an open dossier of any age may have to be counted again.",
+	"engine.ExposedIn":         "Restricted records that are readable, and at first the others and the deleted.",
 
 	// These break it once after a start.
 	"engine.RestrictionGaps": "Restricted and deleted records. A gap depends on other records and on the keys held.",
-	"numbering.readAll":      "The numbered documents. Two of any year may share a number, even if one is deleted.",
-	"reading.follow":         "The incoming documents. An earlier release may have erased one and left its text here.",
-	"benefits.search":        "The dossiers about pensions and deaths. One of any age speaks against a new request.",
+	"reading.follow":         "The incoming documents. Only this machine knows which texts it has or must drop.",
+
+	"benefits.search < benefits.current < benefits.read": "Dossiers about pensions and deaths. One of any age counts.",
 }
+
+const allDisasters = "The requests and answers of all disasters. Any two may be merged, and none's news may be missed."
 
 // neverAnswered has the reading routes that the aged offices can't answer, and why.
 var neverAnswered = map[string]string{
@@ -69,7 +78,6 @@ var neverAnswered = map[string]string{
 
 	"GET province/from-centre/template": noCentre,
 	"GET reports/{id}/total":            noCentre,
-	"GET reports/{id}/households":       "It needs a disaster, and these offices have had none.",
 	"GET definitions/{id}/behind":       notRunning,
 	"GET definitions/{id}/handouts":     notRunning,
 
@@ -136,7 +144,7 @@ var growthParameters = map[string][]string{
 	"{year}": {"2048", "2049"}, "{period}": {"2049-05"}, "{officer}": {"dia-chinh"}, "{commune}": {"01290"},
 	"{hash}": {"<hash>"}, "{code}": {"1.001193"}, "{record}": {"<letters>"}, "{register}": {"dossiers"},
 
-	"reports/{id}": {"<report>"}, "directives/{id}": {"<directive>"}, "procedures/{id}": {"1.001193"},
+	"reports/{id}": {"<report>", "<disaster>"}, "directives/{id}": {"<directive>"}, "procedures/{id}": {"1.001193"},
 	"documents/{id}": {"<documents>", "<sent>"}, "incoming/{id}": {"<documents>"}, "outgoing/{id}": {"<outgoing>"},
 	"machines/{id}": {"<machine>"}, "asks/{id}": {"<ask>"}, "days/{id}": {"<day>"},
 	"definitions/{id}": {"tinh_sua_nha"}, "files/{digest}": {"<digest>"}, "templates/{template}": {stock.Declaration},

@@ -29,8 +29,10 @@ import (
 	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/internal/testkit/testbook"
 	"github.com/vungxa/vungxa/node/officers"
+	"github.com/vungxa/vungxa/node/places"
 	"github.com/vungxa/vungxa/node/reports"
 	"github.com/vungxa/vungxa/node/reports/stock"
+	"github.com/vungxa/vungxa/node/rules"
 	"github.com/vungxa/vungxa/node/sample"
 )
 
@@ -135,7 +137,8 @@ func newAgedOffice(t *testing.T, years int) *agedOffice {
 		o.setYear(year)
 		o.closeBooks(year - 1)
 		o.register(fmt.Sprint(year), o.workOfYear())
-		o.lead()
+		o.sendRules()
+		o.askForReports()
 	}
 	o.office.signIn()
 	o.province.signIn()
@@ -268,22 +271,51 @@ func (o *agedOffice) closeBooks(year int) {
 	}
 }
 
-// lead has the province ask for a report and send a document.
-func (o *agedOffice) lead() {
-	year := fmt.Sprint(o.now().Year())
-	order := reports.Order{
-		Title: "Tháng 6", Template: testkit.Must(stock.Monthly(o.now().Year(), time.June)),
-		From: year + "-05-15", To: year + "-06-14", Due: o.now().AddDate(0, 0, 3), Communes: []crdt.Scope{agedScope()},
-	}
+// askForReports has the province ask for four reports and for the damage of a flood. The office answers all but the
+// present year's last report.
+func (o *agedOffice) askForReports() {
+	ctx, now, communes := o.t.Context(), o.now(), []crdt.Scope{agedScope()}
 	desk := &reports.Desk{Engine: o.province.Engine(), Pack: o.province.Pack, Now: o.now, SaveIn: o.province.SaveIn}
-	testkit.Must(desk.Request(o.t.Context(), "Mẫu", order))
-	if o.names["report"] = order.ID(); o.now().Year() < presentYear {
-		testkit.Must(o.office.Engine().Save(o.t.Context(), engine.Save{
-			Officer: "Huệ", Class: crdt.ClassRecords, Keeper: reports.Keeper,
-			Changes: []engine.Change{reports.Answer(order.ID(), 1, nil)},
-		}))
+	o.names["disaster"] = testkit.Must(desk.BeginDisasterOf(ctx, "Mẫu", "flood", now.AddDate(0, 0, -5), communes))
+	var answers []engine.Change
+	for day := range int64(3) {
+		answers = append(answers, reports.Answer(o.names["disaster"], day+1, nil))
 	}
+	template := testkit.Must(stock.Monthly(now.Year(), time.June))
+	for monthsAgo := 9; monthsAgo >= 0; monthsAgo -= 3 {
+		to := now.AddDate(0, -monthsAgo, 14-now.Day())
+		o.names["report"] = testkit.Must(desk.Request(ctx, "Mẫu", reports.Order{
+			Title: to.Format("Tháng 1"), Template: template, Due: now.AddDate(0, 0, 3), Communes: communes,
+			From: to.AddDate(0, -1, 1).Format(time.DateOnly), To: to.Format(time.DateOnly),
+		}))
+		if monthsAgo > 0 || now.Year() < presentYear {
+			answers = append(answers, reports.Answer(o.names["report"], 1, nil))
+		}
+	}
+	testkit.Must(o.office.Engine().Save(ctx, engine.Save{
+		Officer: "Huệ", Class: crdt.ClassRecords, Keeper: reports.Keeper, Changes: answers,
+	}))
 	o.sync()
+}
+
+// sendRules has the province confirm the year's days off, and set a procedure's term. An officer looks at them.
+func (o *agedOffice) sendRules() {
+	ctx, year := o.t.Context(), o.now().Year()
+	book := &rules.Book{
+		Pack: o.province.Pack(), Engine: o.province.Engine(), SaveIn: o.province.SaveIn,
+		Communes: []places.Commune{{Code: founding().Commune}},
+	}
+	var days []rules.YearDay
+	for month := 1; month <= 12; month++ {
+		days = append(days, rules.YearDay{Day: fmt.Sprintf("%d-%02d-02", year, month), Name: "Nghỉ"})
+	}
+	must(o.t, book.ConfirmYear(ctx, "Mẫu", year, days, "TB 1"))
+	testkit.Must(book.Send(ctx, "Mẫu", rules.Draft{
+		Kind: rules.Procedures, From: fmt.Sprint(year, "-01-01"), Basis: "QĐ 12",
+		Values: object{"Ma": "1.001193", "Ten": "Đăng ký khai sinh", "DonVi": "working_days", "ThoiHan": int64(2)},
+	}))
+	o.sync()
+	must(o.t, (&rules.Book{Pack: o.office.Pack(), Engine: o.office.Engine()}).MarkSeen(ctx, "Huệ"))
 }
 
 // addPresent adds what doesn't pile up with the years, and what some routes need for an answer.
