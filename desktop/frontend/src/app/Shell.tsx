@@ -18,8 +18,8 @@ import css from './shell.module.css'
 import { useShortcuts } from '../base/ui/shortcuts'
 import { useSeat } from '../base/api/seat'
 import { TourBar } from './tour/TourBar'
-import { inboxPaths } from '../office/inbox/routes'
-import { todayPaths } from '../office/reception/today/routes'
+import { inboxPaths } from '../office/inbox/paths'
+import { todayPaths } from '../office/reception/today/paths'
 import { appTexts } from './texts'
 
 export function Shell() {

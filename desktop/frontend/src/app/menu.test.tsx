@@ -7,7 +7,7 @@ import { useMenu } from './menu'
 import { paths } from '../base/ui/router'
 import { useMatchedRoute } from './routes'
 import type { FakeApi } from '../testkit/calls'
-import { reportsPaths } from '../office/reports/routes'
+import { reportsPaths } from '../office/reports/paths'
 
 function Menu() {
   const { menu, others } = useMenu({ page: 'kpi' })

@@ -5,9 +5,9 @@ import { gather } from './live'
 import { Link, navigate, paths, useLeaveGuard } from '../base/ui/router'
 import { useMatchedRoute } from './routes'
 import { shortcutFor, useShortcuts } from '../base/ui/shortcuts'
-import { inboxPaths } from '../office/inbox/routes'
-import { overviewPaths } from '../office/overview/routes'
-import { todayPaths } from '../office/reception/today/routes'
+import { inboxPaths } from '../office/inbox/paths'
+import { overviewPaths } from '../office/overview/paths'
+import { todayPaths } from '../office/reception/today/paths'
 import { routeFiles } from './folders'
 
 function routeAt(address: string) {

@@ -37,7 +37,7 @@ import { StatusMoves } from '../../feature/record/StatusMoves'
 import { Fact, Ticks } from '../../feature/record/Facts'
 import { UncertainTime } from '../../feature/record/UncertainTime'
 import { BookLock } from '../../office/books/BookLock'
-import { householdsPaths } from '../../people/households/routes'
+import { householdsPaths } from '../../people/households/paths'
 import { householdsTexts } from '../../people/households/texts'
 import { recordPageTexts } from './texts'
 

@@ -1,7 +1,7 @@
 import { useWords } from '../../base/i18n'
 import type { MenuRow, MenuContext } from '../../base/ui/menu'
 import { useSticks } from './queries'
-import { usbDrivePaths } from './routes'
+import { usbDrivePaths } from './paths'
 import { usbDriveFirstTexts } from './texts.first'
 
 export function useMenuRows({ at, may }: MenuContext): MenuRow[] {

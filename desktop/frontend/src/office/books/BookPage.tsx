@@ -17,8 +17,8 @@ import { Table } from '../../base/ui/Table'
 import { Pager } from '../../feature/list/Pager'
 import { ReasonDialog } from './Dialogs'
 import { type YearBook, booksCalls } from './calls'
-import { inboxPaths } from '../inbox/routes'
-import { booksPaths } from './routes'
+import { inboxPaths } from '../inbox/paths'
+import { booksPaths } from './paths'
 import { booksTexts } from './texts'
 
 /** Without a year it shows the present one, and in January the one that has just ended. */

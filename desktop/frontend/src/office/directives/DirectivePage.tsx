@@ -26,7 +26,7 @@ import { EffectLine } from './EffectLine'
 import { verdict } from './verdict'
 import { type Comparison, type Directive, type DirectiveStep, type Effect, directivesCalls } from './calls'
 import { useDirectives } from './queries'
-import { overviewPaths } from '../overview/routes'
+import { overviewPaths } from '../overview/paths'
 import { relayTexts } from '../../server/relay/texts'
 import { directivesTexts } from './texts'
 

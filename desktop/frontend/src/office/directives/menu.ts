@@ -1,6 +1,6 @@
 import { useWords } from '../../base/i18n'
 import type { MenuRow, MenuContext } from '../../base/ui/menu'
-import { directivesPaths } from './routes'
+import { directivesPaths } from './paths'
 import { directivesFirstTexts } from './texts.first'
 
 export function useMenuRows({ at, open, may, seat }: MenuContext): MenuRow[] {

@@ -17,8 +17,8 @@ import { ReachLine } from './Reach'
 import { Rows } from './Rows'
 import { Awaited, Panel, Sheet } from './Sheet'
 import { Urgent } from './Urgent'
-import { directivesPaths } from '../directives/routes'
-import { overviewPaths } from './routes'
+import { directivesPaths } from '../directives/paths'
+import { overviewPaths } from './paths'
 import { overviewTexts } from './texts'
 
 export function MorningPage() {

@@ -1,6 +1,6 @@
 import { useWords } from '../../base/i18n'
 import type { MenuRow, MenuContext } from '../../base/ui/menu'
-import { overviewPaths } from './routes'
+import { overviewPaths } from './paths'
 import { overviewFirstTexts } from './texts.first'
 
 export function useMenuRows(context: MenuContext): MenuRow[] {

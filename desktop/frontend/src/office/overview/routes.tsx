@@ -5,12 +5,6 @@ const FigurePage = lazyComponent(() => import('./FigurePage'), 'FigurePage')
 export const KpiPage = lazyComponent(() => import('./KpiPage'), 'KpiPage')
 const MorningPage = lazyComponent(() => import('./MorningPage'), 'MorningPage')
 
-export const overviewPaths = {
-  kpi: '/kpi',
-  morning: '/morning',
-  figure: (id: string) => `/figures/${encodeURIComponent(id)}`,
-}
-
 export const routes = [
   route('morning', '/morning', () => <MorningPage />),
   route('kpi', '/kpi', () => <KpiPage />),

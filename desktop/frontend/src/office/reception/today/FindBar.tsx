@@ -23,8 +23,8 @@ import { findByLabel, namesSubject, usePlaces, type Place } from '../../../base/
 import { Passage } from '../../../base/ui/Passage'
 import css from './find.module.css'
 import { type FoundGroup, type FoundItem, todayCalls } from './calls'
-import { receptionPaths } from '../routes'
-import { householdsPaths } from '../../../people/households/routes'
+import { receptionPaths } from '../paths'
+import { householdsPaths } from '../../../people/households/paths'
 import { suggestTexts } from '../../suggest/texts'
 import { todayTexts } from './texts'
 

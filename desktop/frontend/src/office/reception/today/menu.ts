@@ -2,7 +2,7 @@ import { useWords } from '../../../base/i18n'
 import type { MenuRow, MenuContext } from '../../../base/ui/menu'
 import { paths } from '../../../base/ui/router'
 import { useQueue } from './queue'
-import { todayPaths } from './routes'
+import { todayPaths } from './paths'
 import { todayTexts } from './texts'
 
 export function useMenuRows({ at, registers, seat, hasToday, counted }: MenuContext): MenuRow[] {

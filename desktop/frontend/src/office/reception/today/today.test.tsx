@@ -11,7 +11,7 @@ import { FindBar } from './FindBar'
 import { FirstSteps } from './FirstSteps'
 import { RemindersPage } from './Reminders'
 import { TodayPage } from './TodayPage'
-import { todayPaths } from './routes'
+import { todayPaths } from './paths'
 
 const task = (id: string, more: Partial<Task> = {}): Task => ({
   collection: 'boats',

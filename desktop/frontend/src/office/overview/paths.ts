@@ -1,0 +1,5 @@
+export const overviewPaths = {
+  kpi: '/kpi',
+  morning: '/morning',
+  figure: (id: string) => `/figures/${encodeURIComponent(id)}`,
+}

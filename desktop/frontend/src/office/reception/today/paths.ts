@@ -1,0 +1,7 @@
+import type { Heap } from '../../../base/api/types'
+
+export const todayPaths = {
+  today: '/today',
+  reminders: '/reminders',
+  heap: (heap: Heap) => `/today/${heap}`,
+}
