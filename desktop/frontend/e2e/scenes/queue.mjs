@@ -26,7 +26,29 @@ async function expectRowsInSight({ page, base }, rows, name) {
   ok(y + height <= small.height, `row ${rows} ends at ${y + height} px`)
 }
 
+async function expectMenuInSight(office, name) {
+  const { page, base } = office
+  const wide = page.viewportSize()
+  await page.setViewportSize(small)
+  await page.goto(`${base}/other`)
+  const menu = page.locator('nav[aria-busy=false]')
+  for (const language of ['English', 'Tiếng Việt']) {
+    await as.speak(office, language)
+    await menu.getByRole('link', { name: language === 'English' ? 'Other registers' : 'Sổ khác' }).waitFor()
+    if (process.env.PICTURES) await page.screenshot({ path: join(process.env.PICTURES, `${name}-${language}.png`) })
+    equal(await menu.evaluate((nav) => nav.scrollHeight - nav.clientHeight), 0, `${name} scrolls in ${language}`)
+  }
+  await page.setViewportSize(wide)
+}
+
 export const scenes = [
+  [
+    'the longest menus fit in both languages',
+    async ({ box, province }) => {
+      await expectMenuInSight(box, 'menu-office')
+      await expectMenuInSight(province, 'menu-province')
+    },
+  ],
   [
     'a new office shows its work below one banner and one line of set-up',
     async ({ box }) => {

@@ -7,6 +7,9 @@ import { AskHelp } from '../office/asks/AskHelp'
 import { useInOffice } from '../office/asks/queries'
 import { useWords } from '../base/i18n'
 import { NotForRealData } from '../machine/protection/notices'
+import { usbDrivePaths } from '../machine/usbdrive/paths'
+import { useSticks } from '../machine/usbdrive/queries'
+import { usbDriveFirstTexts } from '../machine/usbdrive/texts.first'
 import { Icon } from '../base/ui/icons'
 import { LanguageSwitch } from '../base/ui/LanguageSwitch'
 import { inboxPaths } from '../office/inbox/paths'
@@ -57,6 +60,7 @@ export function Nav({ route, onHelp }: { route: Route; onHelp: () => void }) {
         ))}
       </ul>
       <QueueLink />
+      <DriveLink />
       {node !== undefined && route.page !== 'home' && (
         <div className={css.standing}>
           <Standing node={node} />
@@ -78,6 +82,18 @@ function QueueLink() {
   return (
     <Link to={inboxPaths.inbox} className={css.indicator}>
       <Icon name="bell" /> <span>{t('today.title')}</span> <span className={css.count}>{count}</span>
+    </Link>
+  )
+}
+
+/** It stands with the connection, apart from the entries, while a USB drive is plugged in. */
+function DriveLink() {
+  const { t } = useWords(usbDriveFirstTexts)
+  const drives = useSticks(useRights().may('write')).data?.sticks ?? []
+  if (drives.length === 0) return null
+  return (
+    <Link to={usbDrivePaths.stick} className={css.indicator}>
+      <Icon name="drive" /> <span>{t('other.stick')}</span>
     </Link>
   )
 }

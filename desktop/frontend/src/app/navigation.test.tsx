@@ -8,7 +8,6 @@ import { shortcutFor, useShortcuts } from '../base/ui/shortcuts'
 import { inboxPaths } from '../office/inbox/paths'
 import { overviewPaths } from '../office/overview/paths'
 import { todayPaths } from '../office/reception/today/paths'
-import { routeFiles } from './folders'
 
 function routeAt(address: string) {
   act(() => navigate(address))
@@ -29,8 +28,10 @@ describe('addresses', () => {
   })
 
   type Addresses = Record<string, string | ((...parts: string[]) => string)>
-  const ofFolders = routeFiles.flatMap((file) => Object.entries(file).filter(([name]) => name.endsWith('Paths')))
-  const tables = [paths, ...ofFolders.map(([, table]) => table)] as Addresses[]
+  const files = import.meta.glob<Record<string, Addresses>>('/src/**/paths.ts', { eager: true })
+  const tables = [paths, ...Object.values(files).flatMap((file) => Object.values(file))] as Addresses[]
+
+  it('are found in the folders', () => expect(tables.length).toBeGreaterThan(20))
 
   it.each(tables.flatMap((table) => Object.entries(table)))('of %s lead to a page', (_, path) => {
     const address = typeof path === 'string' ? path : path('mine', 'b', 'c')

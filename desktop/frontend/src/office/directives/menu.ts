@@ -9,7 +9,6 @@ export function useMenuRows({ at, open, may, seat }: MenuContext): MenuRow[] {
     {
       id: 'directives',
       shown: may('figures') && (may('read') || seat !== 'province'),
-      pinned: !may('read'),
       to: directivesPaths.directives,
       label: t('directives.title'),
       hint: t('other.directivesHint'),
