@@ -80,6 +80,7 @@ export const scenes = [
       const { page } = chairman
       await as.signInByLink(chairman)
       await expectRowsInSight(chairman, 1, 'queue-chairman')
+      await page.getByRole('button', { name: 'Hiện thêm' }).click()
       const row = page.locator(`[data-task="${id}"]`)
       await row.getByRole('button', { name: 'Ký duyệt' }).press('Enter')
       await page.getByRole('status').getByText(name).waitFor()

@@ -15,7 +15,7 @@ import { LanguageSwitch } from '../base/ui/LanguageSwitch'
 import { inboxPaths } from '../office/inbox/paths'
 import { useMessages } from '../office/reception/today/queue'
 import { todayTexts } from '../office/reception/today/texts'
-import { useHasToday, useMenu } from './menu'
+import { useHasMorning, useHasToday, useMenu } from './menu'
 import { Link, navigate, paths, type Route } from '../base/ui/router'
 import { useSession } from '../base/ui/session'
 import css from './shell.module.css'
@@ -33,6 +33,8 @@ export function Nav({ route, onHelp }: { route: Route; onHelp: () => void }) {
   const { may, known } = useRights()
   const settled = known && node !== undefined && schema !== undefined
   const whose = node?.commune?.name ?? (node?.role === 'province' && node.province !== '' ? node.province : undefined)
+  const hasMorning = useHasMorning()
+  const pageTellsStanding = route.page === 'home' && (!hasMorning || 'heap' in route)
   useShortcuts(Object.fromEntries(menu.map(({ to }, i) => [String(i + 1), () => navigate(to)])))
   return (
     <nav
@@ -61,7 +63,7 @@ export function Nav({ route, onHelp }: { route: Route; onHelp: () => void }) {
       </ul>
       <QueueLink />
       <DriveLink />
-      {node !== undefined && route.page !== 'home' && (
+      {node !== undefined && !pageTellsStanding && (
         <div className={css.standing}>
           <Standing node={node} />
         </div>

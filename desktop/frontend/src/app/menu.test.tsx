@@ -18,11 +18,13 @@ function Menu() {
   return <p title={[...menu, ...others].map(({ to }) => to).join(' ')}>{labels.join(', ')}</p>
 }
 
-const collections = Object.entries({ dossiers: 'A', copies: 'B', petitions: 'C', tasks: 'D', documents: 'E' }).map(([id, name]) => ({
-  ...boats,
-  id,
-  label: { vi: name, en: name },
-}))
+const collections = Object.entries({ dossiers: 'A', copies: 'B', petitions: 'C', tasks: 'D', documents: 'E' }).map(
+  ([id, name]) => ({
+    ...boats,
+    id,
+    label: { vi: name, en: name },
+  }),
+)
 const as = (roles: string[], ...rights: Right[]): Partial<FakeApi> => ({
   session: () =>
     Promise.resolve({ officer: { id: 'o', name: 'O' }, password_set: true, by_code: false, roles, rights }),
@@ -46,7 +48,7 @@ it.each([
   [
     'a chairman',
     as(['lanh-dao'], 'read', 'write', 'figures', 'residents'),
-    'Sáng nay, Hôm nay, Việc đã giao, Tổng quan, Báo cáo, Sổ khác',
+    'Hôm nay, Việc đã giao, Tổng quan, Báo cáo, Sổ khác',
   ],
   ['an administrator who sees no records', may('manage'), 'Quy định của tỉnh, Cài đặt, Sổ khác'],
   ['a viewer of figures', may('figures'), 'Tổng quan, Chỉ đạo, Sổ khác'],

@@ -19,7 +19,7 @@ import { appTexts } from './texts'
 const menus = {
   officer: ['today', 'c/dossiers', 'c/copies', 'c/petitions', 'documents', 'households', 'reports'],
   specialist: ['today', 'c/dossiers', 'c/petitions', 'documents', 'households', 'reports'],
-  leader: ['morning', 'today', 'c/tasks', 'overview', 'reports'],
+  leader: ['today', 'c/tasks', 'overview', 'reports'],
   apart: ['today', 'c/opinions', 'c/tasks', 'documents', 'c/meetings'],
   province: ['offices', 'reports', 'directives', 'rules', 'overview', 'roadmap', 'sent'],
   withoutRecords: ['offices', 'overview', 'directives', 'rules', 'roadmap', 'settings'],
@@ -43,7 +43,6 @@ const order = [
   '*',
   'overview',
   'sent',
-  'morning',
   'directives',
   'reports',
   'scores',
@@ -75,6 +74,12 @@ export function useHasToday(): boolean | null {
   const { may, known } = useRights()
   const role = useNode().data?.role
   return known && role !== undefined ? may('read') && role !== 'province' : null
+}
+
+/** Whether the first page joins a leader's queue with the office's figures. */
+export function useHasMorning(): boolean {
+  const { may } = useRights()
+  return useSeat() === 'leader' && may('read') && may('figures')
 }
 
 /** Whether the first page shows a province's offices, or the centre's provinces. */

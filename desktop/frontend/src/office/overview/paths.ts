@@ -1,5 +1,4 @@
 export const overviewPaths = {
   kpi: '/kpi',
-  morning: '/morning',
   figure: (id: string) => `/figures/${encodeURIComponent(id)}`,
 }

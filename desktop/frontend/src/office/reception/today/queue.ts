@@ -1,4 +1,4 @@
-// What waits for one officer, from every source. Her first page, a leader's morning and the menu all read it here.
+// What waits for one officer, from every source. Her first page and the menu both read it here.
 import { useNode, useRights } from '../../../base/api/queries'
 import type { Task } from '../../../base/api/types'
 import { showMoment } from '../../../base/format/time'
