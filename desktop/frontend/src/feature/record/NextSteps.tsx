@@ -19,7 +19,7 @@ import { answerField, useWrittenAnswer } from '../../office/outgoing/useWrittenA
 import { printHtml } from '../../base/ui/print'
 import { fields as known, receives } from '../../office/reception/state'
 import { completeDraft, typeIn, type Draft } from '../../base/schema/draft'
-import { findField, fromTyped, isTemporary, listOf, toTyped, worthAsking } from '../../base/schema/fields'
+import { findField, fromTyped, isTemporary, isUrgency, listOf, toTyped, worthAsking } from '../../base/schema/fields'
 import { FormDialog } from '../../base/ui/Form'
 import { MoreMenu } from '../../base/ui/MoreMenu'
 import { Note } from '../../base/ui/Note'
@@ -213,10 +213,11 @@ function StepDialog({ schema, collection, record, move, task, error, saving, go,
     const typed = now === null ? draft : completeDraft(collection, draft, now)
     setEdits(Object.fromEntries(Object.keys(edits).map((name) => [name, typed[name] ?? ''])))
     // What stands there as proposed isn't said: the node knows the time by then, and dates follow from what is said.
-    const answered = fields.filter(
-      ({ name }) => move.asks.includes(name) || (typed[name] ?? '') !== (proposed[name] ?? ''),
+    const isAsked = (name: string) => move.asks.includes(name) || isUrgency(collection, name)
+    const answered = fields.filter(({ name }) => isAsked(name) || (typed[name] ?? '') !== (proposed[name] ?? ''))
+    const read = answered.map(
+      (field) => [field, readField(schema, { ...field, required: isAsked(field.name) }, typed)] as const,
     )
-    const read = answered.map((field) => [field, readField(schema, field, typed, move)] as const)
     const complaints = Object.fromEntries(
       read.flatMap(([{ name }, { complaint }]) => (complaint === undefined ? [] : [[name, complaint]])),
     )
@@ -284,12 +285,8 @@ function NewDeadline({ record, field, ...rest }: ComponentProps<typeof FieldInpu
   return <FieldInput {...rest} field={{ ...field, hint: { vi: hint, en: hint } }} />
 }
 
-function readField(schema: Schema, field: Field, draft: Draft, move: Move) {
-  return fromTyped(
-    { ...field, required: move.asks.includes(field.name) },
-    listOf(schema, field),
-    draft[field.name] ?? '',
-  )
+function readField(schema: Schema, field: Field, draft: Draft) {
+  return fromTyped(field, listOf(schema, field), draft[field.name] ?? '')
 }
 
 /** How the record stands to its due date, beside its status. */

@@ -97,6 +97,7 @@ export default {
   },
   form: {
     checkFields: 'Not saved. These fields need another look:',
+    urgencyNeeded: 'Press 1 if it is urgent, and 2 if it isn’t.',
     feeNeeded: 'Enter the amount, or 0 if it is free.',
     badDate: 'Write dd/mm/yyyy, for example 23/11/2026.',
     noSuchDay: 'The calendar has no such day. Look at day and month again.',
