@@ -66,7 +66,7 @@ export const scenes = [
     },
   ],
   [
-    'the chairman signs from his queue by the keyboard, and is told for whom',
+    'the chairman signs from his queue by the keyboard, is told for whom, and opens what lacks an answer',
     async ({ box }) => {
       const wide = box.page.viewportSize()
       await expectRowsInSight(box, 1, 'queue-clerk').finally(() => box.page.setViewportSize(wide))
@@ -74,6 +74,9 @@ export const scenes = [
       const values = dossierOf(name)
       const { id, version } = await as.post(box, 'collections/dossiers/records', { values })
       await as.post(box, `collections/dossiers/records/${id}/moves/submit`, { version, values: {} })
+      const death = { ...dossierOf('Lù Văn Thiếu'), MaTTHC: '1.000656', TenNguoiMat: 'Lù A Sử' }
+      const undated = await as.post(box, 'collections/dossiers/records', { values: death })
+      await as.post(box, `collections/dossiers/records/${undated.id}/moves/submit`, { version: undated.version })
       const { code } = await as.post(box, 'office/officers/chu-tich/code', {})
       const node = { ...box.node, sign_in: `${box.base}/#code=${code}` }
       const chairman = await as.openOffice(box.page.context().browser(), node)
@@ -86,6 +89,12 @@ export const scenes = [
       await page.getByRole('status').getByText(name).waitFor()
       await row.waitFor({ state: 'detached' })
       equal(await page.locator('[data-next]:focus').count(), 1)
+
+      const unanswered = page.locator(`[data-task="${undated.id}"]`)
+      await unanswered.getByText(/chưa ghi: Ngày mất/).waitFor()
+      await unanswered.locator('[data-next]').press('Enter')
+      await page.locator('[data-open-answers="4"]').waitFor()
+      await page.locator('[data-move="sign"]').waitFor()
       await page.context().close()
     },
   ],

@@ -4,7 +4,6 @@ import { expect, it, vi } from 'vitest'
 import type { Collection, Rec, Schema } from '../../base/api/types'
 import { SavedSorting } from '../../office/suggest/Sorting'
 import { switchesRegister } from '../../office/suggest/switches'
-import type { FakeApi } from '../../testkit/calls'
 import { boat, boats, field, schema } from '../../testkit/pack'
 import { draw, fakeApi } from '../../testkit/render'
 import { NextSteps } from '../record/NextSteps'
@@ -36,7 +35,7 @@ function node(urgent = true) {
     create: vi.fn(saved),
     change: vi.fn(saved),
     move: vi.fn(saved),
-  } as unknown as Partial<FakeApi>)
+  })
 }
 
 const form = (record: Rec | null) => (

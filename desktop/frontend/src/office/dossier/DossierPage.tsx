@@ -124,11 +124,11 @@ function Lead({ collection, record }: { collection: Collection; record: Rec }) {
   )
 }
 
-/** What waits for a leader, and what a leader has just said. */
+/** What waits for a leader, and what a leader has objected. */
 function Remarks({ record }: { record: Rec }) {
   const { t, label } = useWords(dossierTexts)
   const when = useWhen()
-  const last = record.steps?.at(-1)
+  const { objection } = record
   return (
     <>
       {record.requests?.map((request) => (
@@ -140,9 +140,9 @@ function Remarks({ record }: { record: Rec }) {
           {request.details.map(label).join(' · ')}
         </Note>
       ))}
-      {last !== undefined && ['send-back', 'decline-extension'].includes(last.move) && (
-        <Note tone="wait" title={`${label(last.label)} · ${last.officer}`}>
-          {last.note}
+      {objection !== undefined && (
+        <Note tone="wait" title={`${label(objection.label)} · ${objection.officer}`}>
+          {objection.note}
         </Note>
       )}
     </>

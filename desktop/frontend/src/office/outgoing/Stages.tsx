@@ -17,7 +17,7 @@ export function Stages({ record, children }: { record: Rec | null; children: Rea
   const { t } = useWords(outgoingTexts)
   const value = (name: string) => textIn(record?.values, name)
   const current = stageOf[value('TrangThai')] ?? 2
-  const last = record?.steps?.at(-1)
+  const objection = record?.objection
   const signed = current === 2 ? record?.steps?.findLast(({ move }) => move === 'sign') : undefined
   const issued = { number: value('SoDi'), day: showDate(value('NgayBanHanh')) }
   return (
@@ -33,7 +33,7 @@ export function Stages({ record, children }: { record: Rec | null; children: Rea
         <strong>{issued.number === '' ? t('outgoing.noNumber') : t('outgoing.issued', issued)}</strong>
         {issued.number === '' && current < 2 && <small>{t('outgoing.noNumberHint')}</small>}
         {value('TrangThai') === 'withdrawn' && <em>{t('outgoing.withdrawn', { why: value('LyDo') })}</em>}
-        {last?.move === 'return' && <em>{t('outgoing.returned', { who: last.officer, why: last.note ?? '' })}</em>}
+        {objection && <em>{t('outgoing.returned', { who: objection.officer, why: objection.note ?? '' })}</em>}
       </p>
       <div className={css.buttons}>{children}</div>
     </Card>
