@@ -19,8 +19,15 @@ export function UrgencyInput({ id, typed, onType, error }: Props) {
     if (answer !== undefined && !ctrlKey && !metaKey && !altKey) onType(answer.value)
   }
   return (
-    <Radio.Group label={t('urgency.question')} withAsterisk value={typed || null} onChange={onType} error={error}>
-      <Group my={4}>
+    <Radio.Group
+      my={8}
+      label={t('urgency.question')}
+      withAsterisk
+      value={typed || null}
+      onChange={onType}
+      error={error}
+    >
+      <Group mt={4}>
         {answers.map(({ key, value, text }, i) => (
           <Radio
             key={key}
