@@ -6,7 +6,7 @@ import { SavedSorting } from '../../office/suggest/Sorting'
 import { switchesRegister } from '../../office/suggest/switches'
 import { boat, boats, field, schema } from '../../testkit/pack'
 import { draw, fakeApi } from '../../testkit/render'
-import { NextSteps } from '../record/NextSteps'
+import { NextSteps } from '../record/RecordActions'
 import { RecordForm } from '../record/RecordForm'
 
 const collection: Collection = {
@@ -90,7 +90,15 @@ it('asks on the page of a petition that came without an answer', async () => {
 
 it('takes no step that offers the question until it is answered', async () => {
   const api = node()
-  const sort = { id: 'sort', label: { vi: 'Phân loại', en: '' }, asks: [], offers: ['Khan'], values: {}, slip: '' }
+  const sort = {
+    id: 'sort',
+    label: { vi: 'Phân loại', en: '' },
+    asks: [],
+    offers: ['Khan'],
+    values: {},
+    slip: '',
+    next: true,
+  }
   await draw(<NextSteps schema={pack} collection={collection} record={petition({ moves: [sort] })} />, { api })
   await userEvent.click(screen.getByRole('button', { name: 'Phân loại' }))
   const submit = () => userEvent.click(document.querySelector('form [type="submit"]') as Element)

@@ -1,5 +1,4 @@
 // The steps that a record can take as it stands. A step asks for what it needs, and no more.
-import { Button } from '@mantine/core'
 import { useMutation } from '@tanstack/react-query'
 import { useState, type ComponentProps, type MouseEvent } from 'react'
 import { asProblem } from '../../base/api/problem'
@@ -21,7 +20,6 @@ import { fields as known, receives } from '../../office/reception/state'
 import { completeDraft, typeIn, type Draft } from '../../base/schema/draft'
 import { findField, fromTyped, isTemporary, isUrgency, listOf, toTyped, worthAsking } from '../../base/schema/fields'
 import { FormDialog } from '../../base/ui/Form'
-import { MoreMenu } from '../../base/ui/MoreMenu'
 import { Note } from '../../base/ui/Note'
 import { ProblemNote } from '../../base/ui/ProblemNote'
 import { complaintTexts, placeErrors } from './complaints'
@@ -38,39 +36,6 @@ import { recordTexts } from './texts'
 /** What a step is taken with: a record, or a row that stands for one. */
 type Stepping = Pick<Rec, 'collection' | 'id' | 'version'>
 type Props = { schema: Schema; collection: Collection; record: Stepping }
-
-/** With Word, editing, deleting and taking back, a record offers at most six actions before its menu. */
-const mostSteps = 2
-
-export function NextSteps({ record, ...pack }: Props & { record: Rec }) {
-  const { t, label } = useWords(recordTexts)
-  const { take, asking } = useTakeStep({ ...pack, record })
-  const moves = (record.moves ?? []) as Move[]
-  const nextFirst = [...moves.filter(({ next }) => next === true), ...moves.filter(({ next }) => next !== true)]
-  const more = nextFirst.slice(mostSteps)
-  return (
-    <div className={css.moves} role="group" aria-label={t('status.to')}>
-      {moves.length === 0 && <p className={css.small}>{t('status.none')}</p>}
-      {moves
-        .filter((move) => !more.includes(move))
-        .map((move) => (
-          <Button
-            key={move.id}
-            variant={move.next === true ? 'filled' : 'default'}
-            size="compact-sm"
-            fullWidth
-            justify="flex-start"
-            onClick={singleClick(() => take(move))}
-            data-move={move.id}
-          >
-            {label(move.label)}
-          </Button>
-        ))}
-      <MoreMenu actions={more.map((move) => ({ label: label(move.label), run: () => take(move), move: move.id }))} />
-      {asking}
-    </div>
-  )
-}
 
 /** A step's button gives way to that of the next step, which the second half of a double click must not take. */
 export const singleClick = (act: () => void) => (event: MouseEvent) => {
@@ -147,7 +112,7 @@ function useStep(record: Stepping, task: Subject | undefined, done: () => void) 
       const saved = await withReason((more) => {
         const said = { version: record.version, values, ...more }
         return move.id === ''
-          ? api.change(record.collection, record.id, said)
+          ? api.change(record.collection, record.id, { ...said, values: { ...move.values, ...values } })
           : api.move(record.collection, record.id, move.id, said)
       })
       // It is saved: a printer that fails takes nothing back.

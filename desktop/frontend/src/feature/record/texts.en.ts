@@ -70,11 +70,7 @@ export default {
   },
   status: {
     move: 'Change status',
-    to: 'Move to',
-    choose: 'Choose the new status',
-    apply: 'Move',
-    none: 'There is no next step.',
-    moved: 'The status was changed.',
+    to: 'Move to “{{status}}”',
   },
   conflict: {
     mark: 'conflict',

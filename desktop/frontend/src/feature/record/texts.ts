@@ -66,11 +66,7 @@ export const recordTexts = defineTexts({
   },
   status: {
     move: 'Chuyển trạng thái',
-    to: 'Chuyển sang',
-    choose: 'Chọn trạng thái mới',
-    apply: 'Chuyển',
-    none: 'Không có bước tiếp theo.',
-    moved: 'Đã chuyển trạng thái.',
+    to: 'Chuyển sang “{{status}}”',
   },
   conflict: {
     mark: 'xung đột',

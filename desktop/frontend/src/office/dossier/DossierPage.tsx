@@ -18,6 +18,7 @@ import { HistoryPanel } from '../../feature/record/HistoryPanel'
 import { Links } from '../../feature/record/Links'
 import { useProcedure } from '../../feature/record/MissingPapers'
 import { useTakeStep } from '../../feature/record/NextSteps'
+import { RecordActions } from '../../feature/record/RecordActions'
 import shared from '../../feature/record/record.module.css'
 import { SignatureNote } from '../../feature/record/SignatureNote'
 import { Fact, Ticks } from '../../feature/record/Facts'
@@ -25,8 +26,8 @@ import { findField, isTemporary, isConflicted, isEmpty, layout } from '../../bas
 import { SubmissionCard } from '../submit/SubmissionCard'
 import { Note } from '../../base/ui/Note'
 import { Card, Page } from '../../base/ui/Page'
-import { Actions, PrintMenu } from './Actions'
-import { fields, isOpen, momentOf, moves, papersOf, textOf, type DossierProps } from './dossier'
+import { PrintMenu } from './PrintMenu'
+import { fields, isOpen, momentOf, moves, movesOf, papersOf, textOf, type DossierProps } from './dossier'
 import css from './dossier.module.css'
 import { MissingCard, ReceivedCard } from './Papers'
 import { Progress } from './Progress'
@@ -61,7 +62,7 @@ export function DossierPage({ readOnly, ...dossier }: DossierProps & { readOnly:
       actions={
         <>
           <PrintMenu {...dossier} readOnly={readOnly} />
-          {!readOnly && <Actions record={record} take={take} />}
+          {!readOnly && <RecordActions record={record} moves={movesOf(record)} take={take} />}
         </>
       }
     >

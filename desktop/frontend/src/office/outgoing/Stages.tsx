@@ -12,7 +12,7 @@ import { outgoingTexts } from './texts'
 const names = ['draft', 'sign', 'issue'] as const
 const stageOf: Record<string, number> = { '': 0, draft: 0, submitted: 1 }
 
-/** `children` are the buttons. `record` is null for a document that isn't saved yet. */
+/** `children` are the buttons that take no step. `record` is null for a document that isn't saved yet. */
 export function Stages({ record, children }: { record: Rec | null; children: ReactNode }) {
   const { t } = useWords(outgoingTexts)
   const value = (name: string) => textIn(record?.values, name)

@@ -50,6 +50,7 @@ export function SheetPage({ period, officer, show }: Props) {
         <Button
           key={kind}
           variant={kind === 'submit' || kind === 'confirm' ? 'filled' : 'default'}
+          data-move={kind}
           onClick={() => setStep({ kind })}
         >
           {t(`scores.steps.${kind}`)}
