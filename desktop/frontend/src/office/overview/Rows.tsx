@@ -49,8 +49,9 @@ function Row({ schema, collection, row }: { schema: Schema; collection: Collecti
         </span>
       )}
       <div className={css.what}>
+        {/* The name comes first, because a long line is cut at its end. */}
         <Link to={paths.record(task.collection, task.id)}>
-          {[procedureText(task.about), task.who].filter(Boolean).join(', ') || task.code || task.id}
+          {dotted(task.who, procedureText(task.about)) || task.code || task.id}
         </Link>
         <small>
           {dotted(row.commune, label(collection.label), day, task.department, holder, ...row.why.map(label))}
