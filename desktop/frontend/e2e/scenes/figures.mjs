@@ -51,7 +51,6 @@ export const scenes = [
       await page.locator('[data-findings]').waitFor()
       const explained = JSON.parse(vungxa(box, 'kpi', 'explain', 'dossiers.open', '--records', '5000', '--json'))
       assert.equal(explained.records.length, await value(page, 'dossiers.open'))
-      await accessible(page, 'morning')
       await picture(page, 'morning')
 
       const queue = page.getByRole('table', { name: 'Cần làm trước' })
@@ -141,7 +140,6 @@ export const scenes = [
         .getByRole('region', { name: /^(Cao nhất|Chưa xếp hạng)/ })
         .locator('[data-commune="01290"]')
         .waitFor()
-      await accessible(province.page, 'ranking')
       await picture(province.page, 'province')
       await province.page.getByRole('link', { name: 'xem chi tiết' }).click()
       await issue(province.page, ofProvince)

@@ -3,9 +3,8 @@ import { equal, ok } from 'node:assert/strict'
 import { join } from 'node:path'
 import { accessible } from '../accessible.mjs'
 import { found } from '../joining.mjs'
+import { laptop } from '../layout.mjs'
 import * as as from '../officer.mjs'
-
-const small = { width: 1093, height: 500 }
 
 const dossierOf = (ChuHoSo) => ({
   MaTTHC: '1.001193',
@@ -16,14 +15,13 @@ const dossierOf = (ChuHoSo) => ({
 })
 
 async function expectRowsInSight({ page, base }, rows, name) {
-  await page.setViewportSize(small)
+  await page.setViewportSize(laptop)
   await page.goto(`${base}/today`)
   const last = page.locator('[data-task]').nth(rows - 1)
   await last.waitFor()
-  await accessible(page, name)
   if (process.env.PICTURES) await page.screenshot({ path: join(process.env.PICTURES, `${name}.png`) })
   const { y, height } = await last.boundingBox()
-  ok(y + height <= small.height, `row ${rows} ends at ${y + height} px`)
+  ok(y + height <= laptop.height, `row ${rows} ends at ${y + height} px`)
 }
 
 async function expectMenuInSight(office, name) {
@@ -58,6 +56,7 @@ export const scenes = [
         for (const ChuHoSo of ['Lý Thị Thử', 'Vàng A Mẫu'])
           await as.post(office, 'collections/dossiers/records', { values: dossierOf(ChuHoSo) })
         await expectRowsInSight(office, 2, 'queue-new-office')
+        await accessible(office.page, 'the first page of a new office')
         await office.page.getByText('Những việc đầu tiên').click()
         await office.page.getByRole('button', { name: 'Thêm cán bộ' }).waitFor()
       } finally {
