@@ -8,7 +8,10 @@ import { violations } from './accessible.mjs'
 import { layoutFaults, laptop, settled, watchWork } from './layout.mjs'
 import * as as from './officer.mjs'
 
-/** Each is a role of the tour, or an officer of its commune. Who `manages` also tries the unlinked routes. */
+/**
+ * Each is a role of the tour, or an officer of its commune. In the whole test, who `manages` also tries the
+ * unlinked routes.
+ */
 const roles = {
   clerk: { officer: 'van-thu' },
   chairman: { role: 'chairman' },
@@ -164,7 +167,7 @@ export async function checkPages(browser, tour, { whole }) {
       }
     }
     await visit([...menu], true)
-    if (seat.manages)
+    if (whole && seat.manages)
       await visit(
         unlinked().filter((path) => !path.includes(':')),
         false,
