@@ -84,7 +84,11 @@ it.each([
 it('asks on the page of a petition that came without an answer', async () => {
   const api = node()
   await draw(<SavedSorting schema={pack} collection={collection} record={petition()} />, { api })
-  await userEvent.click(screen.getByRole('radio', { name: /^Khẩn/ }))
+  screen.getByRole('radio', { name: /^Khẩn/ }).focus()
+  await userEvent.keyboard('{ArrowDown}')
+  expect(document.activeElement).toBe(screen.getByRole('radio', { name: /^Không khẩn/ }))
+  expect(api.change).not.toHaveBeenCalled()
+  await userEvent.keyboard('1')
   expect(vi.mocked(api.change).mock.calls[0]?.[2].values).toEqual({ Khan: true })
 })
 

@@ -14,7 +14,13 @@ type Props = { id?: string; typed: string; onType: (typed: string) => void; erro
 
 export function UrgencyInput({ id, typed, onType, error }: Props) {
   const { t } = useWords(fieldsTexts)
-  const onKeyDown = ({ key, ctrlKey, metaKey, altKey }: KeyboardEvent) => {
+  const onKeyDown = (event: KeyboardEvent) => {
+    const { key, ctrlKey, metaKey, altKey, currentTarget } = event
+    // An arrow would give the first answer, which a petition's own page saves at once. So it only moves the focus.
+    if (typed === '' && key.startsWith('Arrow')) {
+      event.preventDefault()
+      currentTarget.closest('[role="radiogroup"]')?.querySelector<HTMLElement>('input:not(:focus)')?.focus()
+    }
     const answer = answers.find((one) => one.key === key)
     if (answer !== undefined && !ctrlKey && !metaKey && !altKey) onType(answer.value)
   }
