@@ -1,4 +1,4 @@
-import { screen, waitFor } from '@testing-library/react'
+import { fireEvent, screen, waitFor } from '@testing-library/react'
 import userEvent from '@testing-library/user-event'
 import { expect, it, vi } from 'vitest'
 import type { Move } from '../../base/api/types'
@@ -41,6 +41,20 @@ it("doesn't say that a document is issued when it has only asked for its number"
   await userEvent.click(screen.getByRole('button', { name: label.vi }))
   await screen.findByText('Đã xin cấp số.')
   expect(screen.queryByText(/^Đã thực hiện/)).toBeNull()
+})
+
+it('takes one step while Enter is held down', async () => {
+  const label = { vi: 'Ký duyệt', en: 'Sign' }
+  const record = boat({}, { moves: [{ id: 'sign', label, asks: [], offers: [], values: {}, slip: '', next: true }] })
+  const taken = vi.fn(() => Promise.resolve(record))
+  await draw(<NextSteps schema={schema} collection={boats} record={record} />, { api: fakeApi({ move: taken }) })
+  const button = screen.getByRole('button', { name: label.vi })
+  button.focus()
+  await userEvent.keyboard('{Enter}')
+  await screen.findByText(/^Đã thực hiện/)
+  const isTaken = fireEvent.keyDown(button, { key: 'Enter', repeat: true })
+  expect(isTaken).toBe(false)
+  expect(taken).toHaveBeenCalledOnce()
 })
 
 const words = (text: string) => ({ vi: text, en: text })
