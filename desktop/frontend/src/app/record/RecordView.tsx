@@ -28,6 +28,7 @@ import { DeletedNote } from '../../feature/record/Deletion'
 import { FilesPanel } from '../../feature/record/FilesPanel'
 import { HistoryPanel } from '../../feature/record/HistoryPanel'
 import { ConflictPanel } from '../../feature/record/ConflictPanel'
+import { Objection } from '../../feature/record/Outstanding'
 import { Links } from '../../feature/record/Links'
 import css from '../../feature/record/record.module.css'
 import { PromisedDates } from '../../office/rules/PromisedDates'
@@ -80,6 +81,7 @@ export function RecordView({ schema, collection, record, readOnly }: Props) {
         {!deleted && !locked && (
           <ConflictPanel schema={schema} collection={collection} record={record} readOnly={readOnly} />
         )}
+        {!deleted && <Objection record={record} />}
         {!deleted && <SignatureNote record={record} readOnly={readOnly} />}
         {!deleted && collection.id === 'office_days' && <PromisedDates day={record} />}
         {!deleted && collection.id === 'residents' && <ResidentNote id={record.id} />}

@@ -1,10 +1,11 @@
 // A row's missing papers, open questions and a leader's objection. They are settled on the record's own page, so such
 // a row opens that instead of taking a step. The node decides what is outstanding.
 import { Button } from '@mantine/core'
-import type { Task } from '../../base/api/types'
+import type { Rec, Task } from '../../base/api/types'
 import { dotted } from '../../base/format/text'
 import { useWords } from '../../base/i18n'
 import { procedureText } from '../../base/i18n/procedures'
+import { Note } from '../../base/ui/Note'
 import { navigate, paths } from '../../base/ui/router'
 import { todayTexts } from '../../office/reception/today/texts'
 import { singleClick } from './NextSteps'
@@ -27,6 +28,17 @@ export function Outstanding({ task }: { task: Row | undefined }) {
     <span className={css.outstanding} data-outstanding>
       {dotted(papers && t('today.missing', { papers }), ...(task.outstanding ?? []).map(label))}
     </span>
+  )
+}
+
+/** On a record's own page. */
+export function Objection({ record: { objection } }: { record: Rec }) {
+  const { label } = useWords()
+  if (objection === undefined) return null
+  return (
+    <Note tone="wait" title={`${label(objection.label)} · ${objection.officer}`}>
+      {objection.note}
+    </Note>
   )
 }
 

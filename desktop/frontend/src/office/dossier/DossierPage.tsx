@@ -18,6 +18,7 @@ import { HistoryPanel } from '../../feature/record/HistoryPanel'
 import { Links } from '../../feature/record/Links'
 import { useProcedure } from '../../feature/record/MissingPapers'
 import { useTakeStep } from '../../feature/record/NextSteps'
+import { Objection } from '../../feature/record/Outstanding'
 import { RecordActions } from '../../feature/record/RecordActions'
 import shared from '../../feature/record/record.module.css'
 import { SignatureNote } from '../../feature/record/SignatureNote'
@@ -129,7 +130,6 @@ function Lead({ collection, record }: { collection: Collection; record: Rec }) {
 function Remarks({ record }: { record: Rec }) {
   const { t, label } = useWords(dossierTexts)
   const when = useWhen()
-  const { objection } = record
   return (
     <>
       {record.requests?.map((request) => (
@@ -141,11 +141,7 @@ function Remarks({ record }: { record: Rec }) {
           {request.details.map(label).join(' · ')}
         </Note>
       ))}
-      {objection !== undefined && (
-        <Note tone="wait" title={`${label(objection.label)} · ${objection.officer}`}>
-          {objection.note}
-        </Note>
-      )}
+      <Objection record={record} />
     </>
   )
 }
