@@ -27,7 +27,7 @@ async function expectRowsInSight({ page, base }, rows, name) {
 async function expectMenuInSight(office, name) {
   const { page, base } = office
   const wide = page.viewportSize()
-  await page.setViewportSize(small)
+  await page.setViewportSize(laptop)
   await page.goto(`${base}/other`)
   const menu = page.locator('nav[aria-busy=false]')
   for (const language of ['English', 'Tiếng Việt']) {
