@@ -176,7 +176,7 @@ export function Work({ schema, heap, unfolded = false, approvalsFirst = false, o
       <Loaded query={today}>
         {({ heaps, tasks, total, as_of_ms: nowMs }) => (
           <>
-            {!shares && <Heaps heaps={heaps} shown={heap} />}
+            {!(shares && own) && <Heaps heaps={heaps} shown={heap} />}
             {heap === null && (
               <div className={css.remarks}>
                 <FirstSteps schema={schema} />
