@@ -3,12 +3,11 @@ import { join } from 'node:path'
 import { shareClock } from './clock.mjs'
 
 /** A page that remembers what must not happen: requests to other hosts, errors in the console. */
-export async function openOffice(browser, node, screen = {}) {
+export async function openOffice(browser, node) {
   const context = await browser.newContext({
     viewport: { width: 1366, height: 768 },
     locale: 'vi-VN',
     timezoneId: 'America/New_York',
-    ...screen,
   })
   await shareClock(context)
   await context.addInitScript(() => (globalThis.print = () => undefined)) // as a print dialog that stays open

@@ -1,5 +1,6 @@
 // The papers of deploy/papers, printed from the program.
 import assert from 'node:assert/strict'
+import { accessible } from '../accessible.mjs'
 import * as as from '../officer.mjs'
 
 const readers = {
@@ -25,6 +26,7 @@ export const scenes = [
         )
         assert.deepEqual(sheets, [[210, 297]], reader)
       }
+      await accessible(page, 'papers')
     },
   ],
 ]

@@ -28,6 +28,7 @@ const groups = {
   people: ['households', 'c/households', 'c/residents', 'c/payments', 'c/hamlets', 'duplicates'],
   work: [
     'today',
+    'morning',
     'reminders',
     'overview',
     'scores',

@@ -70,7 +70,11 @@ export default {
   },
   status: {
     move: 'Change status',
-    to: 'Move to “{{status}}”',
+    to: 'Move to',
+    choose: 'Choose the new status',
+    apply: 'Move',
+    none: 'There is no next step.',
+    moved: 'The status was changed.',
   },
   conflict: {
     mark: 'conflict',
@@ -93,7 +97,6 @@ export default {
   },
   form: {
     checkFields: 'Not saved. These fields need another look:',
-    urgencyNeeded: 'Press 1 if it is urgent, and 2 if it isn’t.',
     feeNeeded: 'Enter the amount, or 0 if it is free.',
     badDate: 'Write dd/mm/yyyy, for example 23/11/2026.',
     noSuchDay: 'The calendar has no such day. Look at day and month again.',

@@ -66,7 +66,11 @@ export const recordTexts = defineTexts({
   },
   status: {
     move: 'Chuyển trạng thái',
-    to: 'Chuyển sang “{{status}}”',
+    to: 'Chuyển sang',
+    choose: 'Chọn trạng thái mới',
+    apply: 'Chuyển',
+    none: 'Không có bước tiếp theo.',
+    moved: 'Đã chuyển trạng thái.',
   },
   conflict: {
     mark: 'xung đột',
@@ -87,7 +91,6 @@ export const recordTexts = defineTexts({
   },
   form: {
     checkFields: 'Chưa lưu được. Hãy xem lại các ô sau:',
-    urgencyNeeded: 'Hãy nhấn 1 nếu khẩn, 2 nếu không khẩn.',
     feeNeeded: 'Hãy ghi số tiền. Miễn phí thì ghi 0.',
     badDate: 'Viết dạng nn/tt/nnnn, ví dụ 23/11/2026.',
     noSuchDay: 'Lịch không có ngày này. Hãy xem lại ngày và tháng.',

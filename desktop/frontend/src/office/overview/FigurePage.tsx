@@ -23,7 +23,7 @@ import { Source } from './Source'
 import { Split } from './Split'
 import { useFigureWords } from './words'
 import { type Card, type Explanation, type Question, overviewCalls } from './calls'
-import { overviewPaths } from './paths'
+import { overviewPaths } from './routes'
 
 type Props = { figure: Explanation; question: Question }
 

@@ -13,7 +13,7 @@ import { useFigures, withQuery } from './queries'
 import { Panel } from './Sheet'
 import { meets } from './words'
 import type { Finding, Question } from './calls'
-import { overviewPaths } from './paths'
+import { overviewPaths } from './routes'
 
 export function Findings() {
   const { t } = useChangeWords()

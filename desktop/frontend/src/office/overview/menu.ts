@@ -1,9 +1,10 @@
 import { useWords } from '../../base/i18n'
 import type { MenuRow, MenuContext } from '../../base/ui/menu'
-import { overviewPaths } from './paths'
+import { overviewPaths } from './routes'
 import { overviewFirstTexts } from './texts.first'
 
-export function useMenuRows({ at, may, hasOffices, atCentre }: MenuContext): MenuRow[] {
+export function useMenuRows(context: MenuContext): MenuRow[] {
+  const { at, may, seat, leads, hasOffices, atCentre } = context
   const { t } = useWords(overviewFirstTexts)
   return [
     {
@@ -13,6 +14,14 @@ export function useMenuRows({ at, may, hasOffices, atCentre }: MenuContext): Men
       label: t('app.kpi'),
       hint: t('other.overviewHint'),
       current: at('kpi', 'figure') || (atCentre && !hasOffices && at('home')),
+    },
+    {
+      id: 'morning',
+      shown: leads || (seat === 'province' && may('read')),
+      to: overviewPaths.morning,
+      label: t('figures.morning'),
+      hint: t('other.morningHint'),
+      current: at('morning'),
     },
   ]
 }

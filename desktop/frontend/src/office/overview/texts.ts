@@ -28,8 +28,9 @@ export const overviewTexts = defineTexts({
     machines: 'Số liệu tới {{at}}, của {{n}} trên {{all}} máy.',
   },
   figures: {
-    main: 'Tình hình',
-    queued: 'Không kể {{n}} việc đã có ở mục Cần làm trước.',
+    lastDays: '{{day}} · số liệu 30 ngày qua',
+    waiting: '{{n}} việc đang chờ',
+    noApprovals: 'Không có gì chờ duyệt.',
     firstOf: '{{n}} trên {{all}}',
     overdue: 'Trễ lâu nhất so với hạn ban đầu',
     urgent: 'Việc khẩn',

@@ -111,9 +111,10 @@ export function withRequiredPapers(procedure: Procedure, draft: Draft): Partial<
   return { here: [...draft.here, ...missingPapers(procedure, { ...draft, waived: false })], waived: false }
 }
 
-/** The answers that follow from who the applicant is. */
+/** The answers that follow from who the applicant is. A default role replaces nothing that was typed or emptied. */
 export function knownIn(collection: Collection, draft: Draft): Said {
-  return knownAnswers(roleOf(rolesOf(collection, draft.code), draft), draft.person)
+  const known = knownAnswers(roleOf(rolesOf(collection, draft.code), draft), draft.person)
+  return Object.fromEntries(Object.entries(known).filter(([name]) => draft.role !== null || !(name in draft.said)))
 }
 
 /** All answers to the procedure's questions. A draft that an older program kept has them by the questions' ids. */

@@ -6,9 +6,8 @@ import { useApi, useSaveValues } from '../../base/api/queries'
 import type { CollectionProps, Rec, Value, Values } from '../../base/api/types'
 import { Link, paths } from '../../base/ui/router'
 import { valueText } from '../../feature/fields/FieldValue'
-import { UrgencyInput } from '../../feature/fields/UrgencyInput'
 import { useWords } from '../../base/i18n'
-import { findField, listOf, urgency } from '../../base/schema/fields'
+import { findField, listOf } from '../../base/schema/fields'
 import { Note } from '../../base/ui/Note'
 import { ProblemNote } from '../../base/ui/ProblemNote'
 import css from './ai.module.css'
@@ -36,7 +35,7 @@ type Props = CollectionProps & {
   onAccept: (values: Values) => void
 }
 
-/** Offers values only for fields that are still empty. Of danger it only warns, since the officer has to answer. */
+/** Offers values only for fields that are still empty. */
 export function SortingSuggestion({ schema, collection, id, typed, onAccept }: Props) {
   const { t, label, language } = useWords(fieldsTexts, suggestTexts)
   const [refused, setRefused] = useState(false)
@@ -48,13 +47,11 @@ export function SortingSuggestion({ schema, collection, id, typed, onAccept }: P
     const list = field && listOf(schema, field)
     return list?.records === undefined || list.items.some(({ code }) => code === value)
   }
-  const empty = sorting.fields.filter(({ field, value }) => typed(field) === '' && exists(field, value))
-  const open = empty.filter(({ field }) => field !== urgency)
-  const danger = empty.find(({ field, value }) => field === urgency && value === true)
+  const open = sorting.fields.filter(({ field, value }) => typed(field) === '' && exists(field, value))
+  const worthAsking = open.some(({ value }) => value !== false)
   return (
     <div className={css.stack}>
-      {danger && <small role="status">{dotted(t('ai.mayBeUrgent'), label(danger.suggested.why))}</small>}
-      {open.length > 0 && !refused && (
+      {worthAsking && !refused && (
         <Suggested
           unmarked
           onAccept={() => onAccept(Object.fromEntries(open.map(({ field, value }) => [field, value as Value])))}
@@ -68,8 +65,11 @@ export function SortingSuggestion({ schema, collection, id, typed, onAccept }: P
                   <div key={name} data-suggested-field={name}>
                     <dt>{label(field.label)}</dt>
                     <dd>
-                      <b>{valueText(schema, field, value as Value, language, t)}</b>{' '}
-                      <SuggestionMark score={suggested.score} /> <small>{label(suggested.why)}</small>
+                      <b data-urgent={value === true || undefined}>
+                        {valueText(schema, field, value as Value, language, t)}
+                      </b>{' '}
+                      <SuggestionMark score={suggested.score} />{' '}
+                      {value !== false && <small>{label(suggested.why)}</small>}
                     </dd>
                   </div>
                 )
@@ -125,17 +125,18 @@ function Earlier({ sorting: { people, earlier } }: { sorting: Sorting }) {
   )
 }
 
-/** On the page of an open petition, accepting saves. One from an import or a program still asks for its urgency. */
+/** On the page of an open petition, accepting saves. */
 export function SavedSorting({ record, ...pack }: CollectionProps & { record: Rec }) {
   const { t } = useWords()
   const save = useSaveValues(record)
-  const keep = (values: Values) => !save.isPending && save.mutate(values)
   return (
     <>
-      {(record.values[urgency] ?? null) === null && (
-        <UrgencyInput typed="" onType={(typed) => keep({ [urgency]: typed === 'true' })} />
-      )}
-      <SortingSuggestion {...pack} id={record.id} typed={(name) => String(record.values[name] ?? '')} onAccept={keep} />
+      <SortingSuggestion
+        {...pack}
+        id={record.id}
+        typed={(name) => String(record.values[name] ?? '')}
+        onAccept={(values) => !save.isPending && save.mutate(values)}
+      />
       {save.isError && <ProblemNote error={save.error} title={t('problem.notSaved')} />}
     </>
   )

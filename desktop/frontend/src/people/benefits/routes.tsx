@@ -3,6 +3,10 @@ import { route } from '../../base/ui/routes'
 
 const HouseholdsPage = lazyComponent(() => import('./HouseholdsPage'), 'HouseholdsPage')
 
+export const benefitsPaths = {
+  households: '/households',
+}
+
 export const routes = [route('households', '/households', () => <HouseholdsPage />)]
 
 export const topics = { households: 'officer/households' }

@@ -1,3 +1,0 @@
-export const openDataPaths = {
-  posters: '/posters',
-}

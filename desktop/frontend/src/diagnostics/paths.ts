@@ -1,4 +1,0 @@
-export const diagnosticsPaths = {
-  demo: '/demo',
-  machine: '/machine',
-}

@@ -1,3 +1,0 @@
-export const asksPaths = {
-  asks: '/asks',
-}

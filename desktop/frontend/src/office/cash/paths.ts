@@ -1,3 +1,0 @@
-export const cashPaths = {
-  cash: '/cash',
-}

@@ -1,3 +1,0 @@
-export const directivesPaths = {
-  directives: '/directives',
-}

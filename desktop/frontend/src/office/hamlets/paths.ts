@@ -1,3 +1,0 @@
-export const hamletsPaths = {
-  hamletNotices: '/hamlet-notices',
-}

@@ -1,4 +1,0 @@
-export const inboxPaths = {
-  /** The queue, with its decisions and notices unfolded. */
-  inbox: '/inbox',
-}

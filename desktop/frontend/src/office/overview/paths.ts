@@ -1,4 +1,0 @@
-export const overviewPaths = {
-  kpi: '/kpi',
-  figure: (id: string) => `/figures/${encodeURIComponent(id)}`,
-}

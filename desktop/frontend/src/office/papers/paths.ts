@@ -1,3 +1,0 @@
-export const papersPaths = {
-  papers: '/papers',
-}

@@ -1,3 +1,0 @@
-export const redatingPaths = {
-  redating: '/redating',
-}

@@ -1,3 +1,0 @@
-export const rulesPaths = {
-  rules: '/rules',
-}

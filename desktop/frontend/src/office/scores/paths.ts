@@ -1,3 +1,0 @@
-export const scoresPaths = {
-  scores: (...parts: string[]) => ['/scores', ...parts.map(encodeURIComponent)].join('/'),
-}

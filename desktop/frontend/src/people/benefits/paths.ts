@@ -1,3 +1,0 @@
-export const benefitsPaths = {
-  households: '/households',
-}

@@ -1,3 +1,0 @@
-export const householdListsPaths = {
-  householdsImport: '/households/import',
-}

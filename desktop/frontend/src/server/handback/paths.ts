@@ -1,3 +1,0 @@
-export const handbackPaths = {
-  handedBack: '/handed-back',
-}

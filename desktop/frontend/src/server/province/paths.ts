@@ -1,3 +1,0 @@
-export const provincePaths = {
-  communes: '/communes',
-}
