@@ -51,6 +51,9 @@ func (d *Dossiers) Values(office, n int) map[string]any {
 	const stride = 97 // Offices begin at different samples.
 	values := maps.Clone(d.samples[(office*stride+n)%len(d.samples)].Values)
 	values["MaHoSo"] = fmt.Sprintf("H29.%03d-%08d", office, n)
+	if values["MaTrenCong"] != nil { // Samples come round again, and two dossiers with one code count as a duplicate.
+		values["MaTrenCong"] = fmt.Sprintf("Z99.%03d-%08d", office, n)
+	}
 	if n%4 == 3 { // A real commune also has a long tail of rare procedures, each with sums of its own.
 		chance := rand.New(rand.NewPCG(uint64(office), uint64(n)))
 		values["MaTTHC"] = d.procedures[int(math.Pow(float64(len(d.procedures)), chance.Float64()))-1]
