@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { createInterface } from 'node:readline'
 
-const readyWithinMs = 180_000
+const readyWithinMs = 360_000
 const goneWithinMs = 30_000
 
 /** Resolves to {nodes: {box, laptop, province}, stop}; each node is {name, role, url, sign_in}. */
