@@ -4,7 +4,7 @@ LINT_STEPS := format ui-check vet api tidy compat staticcheck
 # In these two lists the first step is the longest, and the others run beside it.
 TEST_STEPS := unit ui-test smoke
 SLOW_STEPS := system story scenes outside campaigns race cross windows
-.PHONY: fresh ui-install ui-build test-tools coverage races $(LINT_STEPS) $(TEST_STEPS) $(SLOW_STEPS)
+.PHONY: fresh ui-install ui-build test-tools coverage races pages $(LINT_STEPS) $(TEST_STEPS) $(SLOW_STEPS)
 
 # `make test` runs a share of the heavy Go tests, and `make test-slow` runs them whole. Asked for both, as in
 # continuous integration, make runs them once and whole.
@@ -131,6 +131,9 @@ smoke: build bin/testsum ## in a real browser, receive a dossier, edit it apart,
 
 story: build bin/testsum ## run the long end-to-end test in a real browser
 	$(call step,story,$(WORKSHOP)/story.sh)
+
+pages: build bin/testsum ## show each role all its pages on a small laptop's screen; PICTURES=DIR saves them
+	$(call step,pages,$(WORKSHOP)/story.sh pages all-pages.mjs)
 
 SCENES ?= all
 scenes: build bin/testsum ## run each feature's end-to-end tests in a real browser, or only those of SCENES

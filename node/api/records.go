@@ -92,6 +92,9 @@ type recordAnswer struct {
 	Requests list[pendingRequest] `json:"requests,omitempty" doc:"What waits for a leader. Not in lists."`
 	TakeBack *lastStep            `json:"take_back,omitempty" doc:"The step that the officer may take back. Not in lists."`
 
+	Objection  *takenStep   `json:"objection,omitempty" doc:"The step with which a leader has turned it down, while that stands. Not in lists."`
+	Unanswered list[string] `json:"unanswered,omitempty" doc:"The fields of its required questions without an answer. Not in lists."`
+
 	Files   *list[RecordFile]  `json:"files,omitempty" doc:"Its scans and other files, by name. Not in lists; absent where its register keeps none."`
 	Printed *list[PrintedSlip] `json:"printed,omitempty" doc:"Slips that were printed of it, newest first. Not in lists; absent where none is printed of its register."`
 

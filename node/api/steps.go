@@ -59,12 +59,18 @@ func (s *server) takenStepOf(c *schema.Collection, step steps.Step) takenStep {
 // savesSearched is how far back in a record's history its last step is looked for.
 const savesSearched = 100
 
-// addSteps adds to a record's answer its steps, its requests, and the value that would reopen it.
+// addSteps adds to a record's answer its steps, its requests, what is outstanding, and the value that would reopen it.
 func (s *server) addSteps(c *schema.Collection, v *engine.View, out *recordAnswer) {
 	for _, step := range steplog.Standing(c, v) {
 		taken := s.takenStepOf(c, step)
 		taken.Timing = facts.At(c, v.Values, step.AtMS).Timing(c.Zone())
 		out.Steps = append(out.Steps, taken)
+	}
+	if step, m := facts.Objection(c, v.Values); m != nil {
+		out.Objection = new(s.takenStepOf(c, step))
+	}
+	for _, q := range facts.Unanswered(c, v.Values) {
+		out.Unanswered = append(out.Unanswered, q.Field)
 	}
 	state := facts.Stored(c, v.Values)
 	if out.Reopened = state.Reopened != nil; state.Ended != nil {

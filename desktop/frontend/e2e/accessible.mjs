@@ -5,11 +5,19 @@ import axe from 'axe-core'
 const axeSource = `if (!window.axe) {${axe.source}\n}`
 const options = { runOnly: ['wcag2a', 'wcag2aa', 'wcag21a', 'wcag21aa'], resultTypes: ['violations'] }
 
-/** Throws if the page breaks a rule of WCAG A or AA. */
-export async function accessible(page, name) {
-  const { violations } = await new AxeBuilder({ page, axeSource }).setLegacyMode().options(options).analyze()
-  const told = violations.map(
-    ({ id, help, nodes }) => `${name}: ${id}: ${help}: ${nodes.map(({ html }) => html.slice(0, 160)).join(' | ')}`,
+/** The rules of WCAG A and AA that the page breaks, each with its elements. `except` selects what needs no check. */
+export async function violations(page, except = []) {
+  const isLoaded = page.frames().length === 1 && (await page.evaluate(() => 'axe' in globalThis))
+  const builder = new AxeBuilder({ page, axeSource: isLoaded ? ';' : axeSource }).setLegacyMode().options(options)
+  for (const selector of except) builder.exclude(selector)
+  const found = await builder.analyze()
+  return found.violations.map(
+    ({ id, help, nodes }) => `${id}: ${help}: ${nodes.map(({ html }) => html.slice(0, 160)).join(' | ')}`,
   )
+}
+
+/** Throws if the page breaks one. It is for dialogs and states that pages.mjs doesn't reach. */
+export async function accessible(page, name) {
+  const told = (await violations(page)).map((violation) => `${name}: ${violation}`)
   if (told.length > 0) throw new Error(told.join('\n'))
 }

@@ -3,11 +3,12 @@ import { join } from 'node:path'
 import { shareClock } from './clock.mjs'
 
 /** A page that remembers what must not happen: requests to other hosts, errors in the console. */
-export async function openOffice(browser, node) {
+export async function openOffice(browser, node, screen = {}) {
   const context = await browser.newContext({
     viewport: { width: 1366, height: 768 },
     locale: 'vi-VN',
     timezoneId: 'America/New_York',
+    ...screen,
   })
   await shareClock(context)
   await context.addInitScript(() => (globalThis.print = () => undefined)) // as a print dialog that stays open

@@ -22,7 +22,7 @@ var pages = map[string]page{
 	"qd766":       {"Điểm 766 ước tính", "Estimated Decision 766 score", Commune, Centre, schema.Figures, ""},
 	"quality":     {"Chất lượng dữ liệu", "Data quality", Commune, Centre, schema.Figures, ""},
 	"ranking":     {"Xếp hạng", "Ranking", Province, Centre, schema.Figures, ""},
-	"morning":     {"Sáng nay", "This morning", Commune, Commune, schema.Read, "overview"},
+	"morning":     {"Hôm nay", "Today", Commune, Commune, schema.Read, "overview"},
 	"approvals":   {"Hôm nay: việc chờ duyệt", "Today: approvals", Commune, Commune, schema.Read, ""},
 	"reminders":   {"Nhắc việc", "Reminders", Commune, Commune, schema.Read, ""},
 	"meetings":    {"Cuộc họp", "Meetings", Commune, Commune, schema.Read, ""},

@@ -91,7 +91,8 @@ async function leave({ box }) {
 
   await page.goto(`${box.base}/settings/officers`)
   const row = page.locator(`[data-officer="${leaving.id}"]`)
-  await row.getByRole('button', { name: 'Thôi làm việc' }).click()
+  await row.getByRole('button', { name: 'Việc khác' }).click()
+  await page.getByRole('menuitem', { name: 'Thôi làm việc' }).click()
   const dialog = page.getByRole('dialog')
   await dialog.getByLabel('Bàn giao cho').selectOption(staying.id)
   await dialog.getByText(`Sẽ giao 2 việc cho ${staying.name}.`).waitFor()

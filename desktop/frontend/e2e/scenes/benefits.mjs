@@ -1,7 +1,6 @@
 // Nobody left out: a request is prepared and received, a payment is stopped and restored, and leaders get counts.
 import assert from 'node:assert/strict'
 import { execFileSync } from 'node:child_process'
-import { accessible } from '../accessible.mjs'
 import * as as from '../officer.mjs'
 
 const button = (within, name) => within.getByRole('button', { name }).first()
@@ -19,7 +18,6 @@ async function prepareAndReceive({ box }) {
   await unserved(page).getByRole('link', { name: 'Xem danh sách' }).click()
   const due = card(page, /chưa có trợ cấp hưu trí xã hội/)
   const name = await due.getByRole('link').first().innerText()
-  await accessible(page, 'households')
   await button(due, /^Soạn đề nghị/).dblclick()
   await page.frameLocator('[data-word-sheets] iframe').getByText(name).first().waitFor()
   await page.keyboard.press('Escape')

@@ -70,6 +70,10 @@ async function play(centre, { page, base }) {
     ([there, here]) => here !== undefined && there === here,
   )
   await guideRoadmap(centre, { page, base })
+  await as.toSection(centre, 'Các tỉnh')
+  await centre.page.locator('[data-country] [data-figure] [data-state="known"]').first().waitFor()
+  await centre.page.locator('[data-country] [data-gap]').waitFor()
+  await look(centre.page, 'centre-first-page')
   await checkWords(centre)
   deepEqual(centre.faults, [])
 }
@@ -102,7 +106,7 @@ async function guideRoadmap(centre, { page, base }) {
   equal(await joined(page), await joined(centre.page))
 }
 
-/** These pages of the centre count only silent communes, so the word has no other place on them. */
+/** Apart from the country's figures and roadmap, these pages count only silent communes, and name no others. */
 async function checkWords({ page, base }) {
   const settings = ['', '/lost', '/addresses', '/officers', '/backup', '/members', '/alarms'].map(
     (part) => `settings${part}`,
@@ -122,6 +126,7 @@ async function checkWords({ page, base }) {
     await page.goto(`${base}/${path}`)
     await page.getByRole('heading', { level: 1 }).waitFor()
     await look(page, `centre-at-${path.replace(/\W/g, '-')}`)
+    await page.locator('[data-country]').evaluateAll((all) => all.forEach((one) => (one.style.display = 'none')))
     const lines = (await page.locator('body').innerText()).replace(/Các tỉnh báo có \d+ xã/, '').split('\n')
     found.push(...lines.filter((line) => /xã(?! hội)/i.test(line)).map((line) => `/${path}: ${line}`))
   }

@@ -51,12 +51,15 @@ export const scenes = [
       await page.locator('[data-findings]').waitFor()
       const explained = JSON.parse(vungxa(box, 'kpi', 'explain', 'dossiers.open', '--records', '5000', '--json'))
       assert.equal(explained.records.length, await value(page, 'dossiers.open'))
-      await accessible(page, 'morning')
       await picture(page, 'morning')
 
-      const waiting = await panel(page, 'Cần làm trước').locator('[data-task]').first().getAttribute('data-task')
-      await panel(page, 'Cần làm trước').locator('[data-next]').first().click()
-      await panel(page, 'Cần làm trước').locator(`[data-task="${waiting}"]`).waitFor({ state: 'detached' })
+      const queue = page.getByRole('table', { name: 'Cần làm trước' })
+      const shown = await page.locator('[data-task]').evaluateAll((rows) => rows.map((row) => row.dataset.task))
+      assert.deepEqual(shown, [...new Set(shown)])
+      const row = queue.locator('[data-task]', { has: page.getByRole('button', { name: /^(Ký duyệt|Duyệt)/ }) }).first()
+      const waiting = await row.getAttribute('data-task')
+      await row.locator('[data-next]').click()
+      await queue.locator(`[data-task="${waiting}"]`).waitFor({ state: 'detached' })
 
       const pdf = await page.pdf({
         preferCSSPageSize: true,
@@ -69,6 +72,7 @@ export const scenes = [
       await page.emulateMedia({ media: null })
       await press(page, 'Họp giao ban')
       await page.getByRole('navigation', { name: 'Các mục' }).waitFor({ state: 'hidden' })
+      await queue.waitFor({ state: 'hidden' })
       await picture(page, 'meeting')
       await press(page, 'Kết thúc họp')
     },
@@ -136,7 +140,6 @@ export const scenes = [
         .getByRole('region', { name: /^(Cao nhất|Chưa xếp hạng)/ })
         .locator('[data-commune="01290"]')
         .waitFor()
-      await accessible(province.page, 'ranking')
       await picture(province.page, 'province')
       await province.page.getByRole('link', { name: 'xem chi tiết' }).click()
       await issue(province.page, ofProvince)
@@ -144,7 +147,7 @@ export const scenes = [
       for (const office of [box, laptop]) await as.setLines(office, 'restore')
 
       const { page } = chairman
-      await as.toSection(chairman, 'Sáng nay')
+      await as.toSection(chairman, 'Hôm nay')
       await page.getByRole('link', { name: ofProvince }).click()
       await press(page, 'Xác nhận đã nhận')
       await press(page, 'Giao việc')

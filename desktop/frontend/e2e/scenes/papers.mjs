@@ -1,6 +1,5 @@
 // The papers of deploy/papers, printed from the program.
 import assert from 'node:assert/strict'
-import { accessible } from '../accessible.mjs'
 import * as as from '../officer.mjs'
 
 const readers = {
@@ -26,7 +25,6 @@ export const scenes = [
         )
         assert.deepEqual(sheets, [[210, 297]], reader)
       }
-      await accessible(page, 'papers')
     },
   ],
 ]

@@ -70,15 +70,15 @@ async function correctAStatus({ box }) {
   const { page } = box
   const unusual = `Mã hồ sơ;Người nộp;Thủ tục;Ngày tiếp nhận;Tình trạng;Hình thức nộp;Lệ phí
 H14.71-${inCode}-0003;Lý Tả Mẩy;Hỗ trợ xây bể nước;${day};Chờ lãnh đạo;Trực tuyến;0\n`
-  for (const [status, result] of [
-    ['10', '1 và cập nhật 0'],
-    ['4', '0 và cập nhật 1'],
+  for (const [status, button, result] of [
+    ['10', 'Thêm 1 hồ sơ', '1 và cập nhật 0'],
+    ['4', 'Cập nhật 1 hồ sơ', '0 và cập nhật 1'],
   ]) {
     await drop(box, unusual)
     await page.getByText('Các cột không được đọc: Lệ phí.').waitFor()
     if (status === '4') await page.getByText('Các cột và nghĩa của từng chữ').click()
     await page.getByLabel('“Chờ lãnh đạo” nghĩa là').selectOption(status)
-    await page.getByRole('button', { name: `Thêm ${result} hồ sơ` }).click()
+    await page.getByRole('button', { name: button }).click()
     await page.getByText(`Đã thêm ${result} hồ sơ.`).waitFor()
     const [{ values }] = await search(box, 'Lý Tả Mẩy')
     assert.deepEqual([values.TrangThaiHoSo, values.KenhThucHien, values.MaTTHC], [status, '2', 'KHAC'])

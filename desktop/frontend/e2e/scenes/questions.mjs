@@ -13,6 +13,7 @@ export const scenes = [
     'a question about a sector has the count of the page that it opens',
     async ({ box: { page, base } }) => {
       await page.goto(`${base}/morning`)
+      await page.waitForURL(`${base}/kpi`)
       const reading = await ask(page, 'ho so ho tich 90 ngay qua', /lĩnh vực: Hộ tịch/)
       const [count] = /\d+(?=\D*$)/.exec(reading)
       assert.notEqual(count, '0')
@@ -25,7 +26,7 @@ export const scenes = [
   [
     'the keyboard changes a filter of the reading',
     async ({ box: { page, base } }) => {
-      await page.goto(`${base}/morning`)
+      await page.goto(`${base}/kpi`)
       await ask(page, 'Hồ sơ chưa xong', /Hồ sơ: đang giải quyết/)
       for (const key of ['Tab', 'Tab', 'ArrowDown', 'Enter']) await page.keyboard.press(key)
       await page.waitForURL(/figures\/dossiers\.overdue\?period=recent/)
@@ -34,7 +35,7 @@ export const scenes = [
   [
     'a forecast is refused, and unknown words get no count',
     async ({ box: { page, base } }) => {
-      await page.goto(`${base}/morning`)
+      await page.goto(`${base}/kpi`)
       await page.locator('input[name="find"]').fill('Dự báo hồ sơ tháng sau')
       await page.getByText('Máy không dự báo').waitFor()
       assert.match(await ask(page, 'Hồ sơ tàu ngầm quá hạn', /không xét/), /số liệu$/)

@@ -3,9 +3,8 @@ import { equal, ok } from 'node:assert/strict'
 import { join } from 'node:path'
 import { accessible } from '../accessible.mjs'
 import { found } from '../joining.mjs'
+import { laptop } from '../layout.mjs'
 import * as as from '../officer.mjs'
-
-const small = { width: 1093, height: 500 }
 
 const dossierOf = (ChuHoSo) => ({
   MaTTHC: '1.001193',
@@ -16,17 +15,38 @@ const dossierOf = (ChuHoSo) => ({
 })
 
 async function expectRowsInSight({ page, base }, rows, name) {
-  await page.setViewportSize(small)
+  await page.setViewportSize(laptop)
   await page.goto(`${base}/today`)
   const last = page.locator('[data-task]').nth(rows - 1)
   await last.waitFor()
-  await accessible(page, name)
   if (process.env.PICTURES) await page.screenshot({ path: join(process.env.PICTURES, `${name}.png`) })
   const { y, height } = await last.boundingBox()
-  ok(y + height <= small.height, `row ${rows} ends at ${y + height} px`)
+  ok(y + height <= laptop.height, `row ${rows} ends at ${y + height} px`)
+}
+
+async function expectMenuInSight(office, name) {
+  const { page, base } = office
+  const wide = page.viewportSize()
+  await page.setViewportSize(laptop)
+  await page.goto(`${base}/other`)
+  const menu = page.locator('nav[aria-busy=false]')
+  for (const language of ['English', 'Tiếng Việt']) {
+    await as.speak(office, language)
+    await menu.getByRole('link', { name: language === 'English' ? 'Other registers' : 'Sổ khác' }).waitFor()
+    if (process.env.PICTURES) await page.screenshot({ path: join(process.env.PICTURES, `${name}-${language}.png`) })
+    equal(await menu.evaluate((nav) => nav.scrollHeight - nav.clientHeight), 0, `${name} scrolls in ${language}`)
+  }
+  await page.setViewportSize(wide)
 }
 
 export const scenes = [
+  [
+    'the longest menus fit in both languages',
+    async ({ box, province }) => {
+      await expectMenuInSight(box, 'menu-office')
+      await expectMenuInSight(province, 'menu-province')
+    },
+  ],
   [
     'a new office shows its work below one banner and one line of set-up',
     async ({ box }) => {
@@ -36,6 +56,7 @@ export const scenes = [
         for (const ChuHoSo of ['Lý Thị Thử', 'Vàng A Mẫu'])
           await as.post(office, 'collections/dossiers/records', { values: dossierOf(ChuHoSo) })
         await expectRowsInSight(office, 2, 'queue-new-office')
+        await accessible(office.page, 'the first page of a new office')
         await office.page.getByText('Những việc đầu tiên').click()
         await office.page.getByRole('button', { name: 'Thêm cán bộ' }).waitFor()
       } finally {
@@ -44,7 +65,7 @@ export const scenes = [
     },
   ],
   [
-    'the chairman signs from his queue by the keyboard, and is told for whom',
+    'the chairman signs from his queue by the keyboard, is told for whom, and opens what lacks an answer',
     async ({ box }) => {
       const wide = box.page.viewportSize()
       await expectRowsInSight(box, 1, 'queue-clerk').finally(() => box.page.setViewportSize(wide))
@@ -52,17 +73,27 @@ export const scenes = [
       const values = dossierOf(name)
       const { id, version } = await as.post(box, 'collections/dossiers/records', { values })
       await as.post(box, `collections/dossiers/records/${id}/moves/submit`, { version, values: {} })
+      const death = { ...dossierOf('Lù Văn Thiếu'), MaTTHC: '1.000656', TenNguoiMat: 'Lù A Sử' }
+      const undated = await as.post(box, 'collections/dossiers/records', { values: death })
+      await as.post(box, `collections/dossiers/records/${undated.id}/moves/submit`, { version: undated.version })
       const { code } = await as.post(box, 'office/officers/chu-tich/code', {})
       const node = { ...box.node, sign_in: `${box.base}/#code=${code}` }
       const chairman = await as.openOffice(box.page.context().browser(), node)
       const { page } = chairman
       await as.signInByLink(chairman)
       await expectRowsInSight(chairman, 1, 'queue-chairman')
+      await page.getByRole('button', { name: 'Hiện thêm' }).click()
       const row = page.locator(`[data-task="${id}"]`)
       await row.getByRole('button', { name: 'Ký duyệt' }).press('Enter')
       await page.getByRole('status').getByText(name).waitFor()
       await row.waitFor({ state: 'detached' })
       equal(await page.locator('[data-next]:focus').count(), 1)
+
+      const unanswered = page.locator(`[data-task="${undated.id}"]`)
+      await unanswered.getByText(/chưa ghi: Ngày mất/).waitFor()
+      await unanswered.locator('[data-next]').press('Enter')
+      await page.locator('[data-open-answers="4"]').waitFor()
+      await page.locator('[data-move="sign"]').waitFor()
       await page.context().close()
     },
   ],

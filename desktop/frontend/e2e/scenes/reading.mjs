@@ -5,6 +5,7 @@ import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { runnerImport } from 'vite'
 import { accessible } from '../accessible.mjs'
+import { laptop, layoutFaults } from '../layout.mjs'
 import * as as from '../officer.mjs'
 
 const { module: made } = await runnerImport(join(import.meta.dirname, '../../src/testkit/pdf.ts'))
@@ -80,6 +81,15 @@ export const scenes = [
       await page.getByRole('img', { name: 'Trang 1/1' }).waitFor()
       equal(await page.locator('[data-mark]').count(), 5)
       await accessible(page, 'a document beside its form')
+      const wide = page.viewportSize()
+      await page.setViewportSize(laptop)
+      await field(page, 'Han').scrollIntoViewIfNeeded()
+      const sheet = await page.getByRole('img', { name: 'Trang 1/1' }).boundingBox()
+      const input = await field(page, 'Han').boundingBox()
+      const isBeside = sheet.x > input.x + input.width && sheet.y < input.y && input.y < sheet.y + sheet.height
+      equal(isBeside, true, "the document stays beside its form on a laptop's screen")
+      deepEqual(await layoutFaults(page), [])
+      await page.setViewportSize(wide)
       for (let n = 1; n <= 20; n++) {
         await formOf(page, `${n}/20`)
         if (n > 1) await page.getByText(new RegExp(`Vừa lưu ${6999 + n}/SXD-GT, số đến \\d`)).waitFor()

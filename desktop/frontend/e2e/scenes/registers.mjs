@@ -116,6 +116,7 @@ export const scenes = [
         assert.match(left, day(9) === due ? /Còn 9 ngày/ : /Còn [89] ngày/)
       }
       await begin('Phản ánh', { NoiDung: petition, BoPhan: ['Văn phòng'] })
+      await page.getByRole('radio', { name: /^Không khẩn/ }).check()
       await press('Thông tin khác')
       await type({ NgayTiepNhan: day(-45) })
       await save(petition)

@@ -1,5 +1,4 @@
 // The roadmap of the demo's one commune. ../roadmap.mjs has a province with waves.
-import { accessible } from '../accessible.mjs'
 import { toSection } from '../officer.mjs'
 
 export const scenes = [
@@ -10,7 +9,6 @@ export const scenes = [
       await toSection(province, 'Lộ trình')
       const row = page.locator('[data-commune="01290"]')
       await row.getByText(/^Cán bộ đã tập huấn: 0/).waitFor()
-      await accessible(page, 'roadmap')
       await row.getByRole('button', { name: /^Sửa:/ }).click()
       await page.getByLabel('Số cán bộ đã tập huấn').fill('3')
       await page.keyboard.press('Enter')

@@ -56,6 +56,8 @@ export const scenes = [
       await page.locator('[name="NoiDung"]').fill('Đường liên thôn ở thôn Nà Mẫu bị sụt lún, nhiều ổ gà')
       await page.locator('[data-suggested-field="LinhVuc"]', { hasText: 'Đường giao thông' }).waitFor()
       await page.locator('[data-suggested-field="BoPhan"]', { hasText: 'Phòng Kinh tế' }).waitFor()
+      await accessible(page, 'a petition')
+      if (process.env.PICTURES) await page.screenshot({ path: join(process.env.PICTURES, 'petition.png') })
     },
   ],
 

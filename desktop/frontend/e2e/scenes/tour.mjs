@@ -1,9 +1,11 @@
 // A visitor who has only the link of `make run` takes the tour, in each language, and types what it tells her to.
+// The test of every page needs the same demo. It runs first, and changes no record.
 import { deepEqual, equal, ok } from 'node:assert/strict'
 import { join } from 'node:path'
 import { accessible } from '../accessible.mjs'
 import { shareClock } from '../clock.mjs'
 import { startDemo } from '../demo.mjs'
+import { checkPages } from '../pages.mjs'
 
 const words = {
   en: {
@@ -221,6 +223,7 @@ async function visitDemo({ box }) {
   const browser = box.page.context().browser()
   const { tour, stop } = await startDemo(process.env.VUNGXA, ['--tour'])
   try {
+    await checkPages(browser, tour, { whole: false })
     await visit(browser, tour, 'en-GB', (page) => takeTour(page, 'en'))
     await visit(browser, tour, 'vi-VN', (page) => takeTour(page, 'vi'))
     await visit(browser, tour, 'vi-VN', tryRoles)
@@ -230,4 +233,4 @@ async function visitDemo({ box }) {
   }
 }
 
-export const scenes = [['a visitor takes the tour in both languages, and tries each role', visitDemo]]
+export const scenes = [['each kind of page fits a laptop, and a visitor takes the tour and tries each role', visitDemo]]

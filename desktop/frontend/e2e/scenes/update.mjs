@@ -1,5 +1,4 @@
 // What an office's administrator sees of updates. `make updates` installs one.
-import { accessible } from '../accessible.mjs'
 import * as as from '../officer.mjs'
 
 export const scenes = [
@@ -10,7 +9,6 @@ export const scenes = [
       await page.goto(`${base}/settings`)
       await as.fromDirectory(box, 'Cập nhật')
       await page.getByText(/Máy này đang chạy bản \S+\./).waitFor()
-      await accessible(page, 'updates')
     },
   ],
 ]

@@ -7,12 +7,15 @@ import { AskHelp } from '../office/asks/AskHelp'
 import { useInOffice } from '../office/asks/queries'
 import { useWords } from '../base/i18n'
 import { NotForRealData } from '../machine/protection/notices'
+import { usbDrivePaths } from '../machine/usbdrive/paths'
+import { useSticks } from '../machine/usbdrive/queries'
+import { usbDriveFirstTexts } from '../machine/usbdrive/texts.first'
 import { Icon } from '../base/ui/icons'
 import { LanguageSwitch } from '../base/ui/LanguageSwitch'
-import { inboxPaths } from '../office/inbox/routes'
+import { inboxPaths } from '../office/inbox/paths'
 import { useMessages } from '../office/reception/today/queue'
 import { todayTexts } from '../office/reception/today/texts'
-import { useHasToday, useMenu } from './menu'
+import { useHasMorning, useHasToday, useMenu } from './menu'
 import { Link, navigate, paths, type Route } from '../base/ui/router'
 import { useSession } from '../base/ui/session'
 import css from './shell.module.css'
@@ -30,6 +33,8 @@ export function Nav({ route, onHelp }: { route: Route; onHelp: () => void }) {
   const { may, known } = useRights()
   const settled = known && node !== undefined && schema !== undefined
   const whose = node?.commune?.name ?? (node?.role === 'province' && node.province !== '' ? node.province : undefined)
+  const hasMorning = useHasMorning()
+  const pageTellsStanding = route.page === 'home' && (!hasMorning || 'heap' in route)
   useShortcuts(Object.fromEntries(menu.map(({ to }, i) => [String(i + 1), () => navigate(to)])))
   return (
     <nav
@@ -57,7 +62,8 @@ export function Nav({ route, onHelp }: { route: Route; onHelp: () => void }) {
         ))}
       </ul>
       <QueueLink />
-      {node !== undefined && route.page !== 'home' && (
+      <DriveLink />
+      {node !== undefined && !pageTellsStanding && (
         <div className={css.standing}>
           <Standing node={node} />
         </div>
@@ -78,6 +84,18 @@ function QueueLink() {
   return (
     <Link to={inboxPaths.inbox} className={css.indicator}>
       <Icon name="bell" /> <span>{t('today.title')}</span> <span className={css.count}>{count}</span>
+    </Link>
+  )
+}
+
+/** It stands with the connection, apart from the entries, while a USB drive is plugged in. */
+function DriveLink() {
+  const { t } = useWords(usbDriveFirstTexts)
+  const drives = useSticks(useRights().may('write')).data?.sticks ?? []
+  if (drives.length === 0) return null
+  return (
+    <Link to={usbDrivePaths.stick} className={css.indicator}>
+      <Icon name="drive" /> <span>{t('other.stick')}</span>
     </Link>
   )
 }

@@ -28,7 +28,6 @@ const groups = {
   people: ['households', 'c/households', 'c/residents', 'c/payments', 'c/hamlets', 'duplicates'],
   work: [
     'today',
-    'morning',
     'reminders',
     'overview',
     'scores',

@@ -16,10 +16,9 @@ import { navigate, paths, RouteContext, type Route } from '../base/ui/router'
 import { useMatchedRoute } from './routes'
 import css from './shell.module.css'
 import { useShortcuts } from '../base/ui/shortcuts'
-import { useSeat } from '../base/api/seat'
 import { TourBar } from './tour/TourBar'
-import { inboxPaths } from '../office/inbox/routes'
-import { todayPaths } from '../office/reception/today/routes'
+import { inboxPaths } from '../office/inbox/paths'
+import { todayPaths } from '../office/reception/today/paths'
 import { appTexts } from './texts'
 
 export function Shell() {
@@ -28,7 +27,7 @@ export function Shell() {
   const { route, page } = useMatchedRoute()
   const pathname = usePathname()
   const supervises = useSupervises()
-  const bar = useSeat() === 'leader' || supervises ? todayPaths.today : paths.home
+  const bar = supervises ? todayPaths.today : paths.home
   const alerts = useAlerts(useIsLive())
   useCentreWords()
   useShortcuts({

@@ -4,21 +4,27 @@ import type { Right } from '../base/api/types'
 import { boats, nodeState, schema } from '../testkit/pack'
 import { draw, fakeApi } from '../testkit/render'
 import { useMenu } from './menu'
+import { Nav } from './Nav'
 import { paths } from '../base/ui/router'
+import { SessionProvider } from '../base/ui/session'
 import { useMatchedRoute } from './routes'
 import type { FakeApi } from '../testkit/calls'
-import { reportsPaths } from '../office/reports/routes'
+import type { Report } from '../office/reports/calls'
+import { reportsPaths } from '../office/reports/paths'
 
 function Menu() {
   const { menu, others } = useMenu({ page: 'kpi' })
-  return <p title={[...menu, ...others].map(({ to }) => to).join(' ')}>{menu.map(({ label }) => label).join(', ')}</p>
+  const labels = menu.map(({ label, count }) => (count === undefined ? label : `${label} ${count}`))
+  return <p title={[...menu, ...others].map(({ to }) => to).join(' ')}>{labels.join(', ')}</p>
 }
 
-const collections = Object.entries({ dossiers: 'A', copies: 'B', petitions: 'C', tasks: 'D' }).map(([id, name]) => ({
-  ...boats,
-  id,
-  label: { vi: name, en: name },
-}))
+const collections = Object.entries({ dossiers: 'A', copies: 'B', petitions: 'C', tasks: 'D', documents: 'E' }).map(
+  ([id, name]) => ({
+    ...boats,
+    id,
+    label: { vi: name, en: name },
+  }),
+)
 const as = (roles: string[], ...rights: Right[]): Partial<FakeApi> => ({
   session: () =>
     Promise.resolve({ officer: { id: 'o', name: 'O' }, password_set: true, by_code: false, roles, rights }),
@@ -26,43 +32,38 @@ const as = (roles: string[], ...rights: Right[]): Partial<FakeApi> => ({
 const may = (...rights: Right[]) => as([], ...rights)
 const stick = { sticks: [{ path: '/media/usb', label: 'USB', free: 1 }], readers: [], ready: true }
 
+const counter = may('read', 'write', 'figures', 'residents')
+const at = (more: Partial<typeof nodeState>) => ({ node: () => Promise.resolve({ ...nodeState, ...more }) })
+const atProvince = at({ role: 'province', province: '04' })
+const whole = 'Hôm nay, A, B, C, Văn bản, Hộ dân, Báo cáo, Sổ khác'
+
 it.each([
-  ['an officer', may('read', 'write', 'figures'), 'Hôm nay, A, B, C, Báo cáo, Sổ khác'],
-  [
-    'an officer with a stick',
-    { ...may('read', 'write', 'figures'), sticks: () => Promise.resolve(stick) },
-    'Hôm nay, A, B, Báo cáo, Mang bằng USB, Sổ khác',
-  ],
-  [
-    'a chairman',
-    as(['lanh-dao'], 'read', 'write', 'figures'),
-    'Sáng nay, Hôm nay, Việc đã giao, Tổng quan, Báo cáo, Sổ khác',
-  ],
-  [
-    'an officer who sees residents',
-    may('read', 'write', 'figures', 'residents'),
-    'Hôm nay, A, B, Hộ dân, Báo cáo, Sổ khác',
-  ],
+  ['an officer', may('read', 'write', 'figures'), 'Hôm nay, A, B, C, Văn bản, Báo cáo, Sổ khác'],
+  ['an officer who sees residents', counter, whole],
   [
     'a specialist who sees residents',
     as(['chuyen-mon'], 'read', 'write', 'figures', 'residents'),
-    'Hôm nay, A, C, Hộ dân, Báo cáo, Sổ khác',
+    'Hôm nay, A, C, Văn bản, Hộ dân, Báo cáo, Sổ khác',
   ],
-  ['an administrator who sees no records', may('manage'), 'A, B, C, D, Cài đặt, Sổ khác'],
   [
-    'a province',
-    { ...may('read', 'figures'), node: () => Promise.resolve({ ...nodeState, role: 'province' as const }) },
-    'Báo cáo, Chỉ đạo, Quy định, Tổng quan, A, Sổ khác',
+    'a chairman',
+    as(['lanh-dao'], 'read', 'write', 'figures', 'residents'),
+    'Hôm nay, Việc đã giao, Tổng quan, Báo cáo, Sổ khác',
   ],
+  ['an administrator who sees no records', may('manage'), 'Quy định của tỉnh, Cài đặt, Sổ khác'],
+  ['a viewer of figures', may('figures'), 'Tổng quan, Chỉ đạo, Sổ khác'],
+  [
+    'the Fatherland Front',
+    { ...may('read', 'write'), ...at({ commune: { code: '01290/front', name: 'MTTQ' } }) },
+    'Hôm nay, D, Văn bản, Sổ khác',
+  ],
+  ['a province', { ...may('read', 'figures'), ...atProvince }, 'Báo cáo, Chỉ đạo, Quy định, Tổng quan, Sổ khác'],
   [
     "a province's administrator",
-    {
-      ...may('read', 'write', 'figures', 'manage'),
-      node: () => Promise.resolve({ ...nodeState, role: 'province' as const, province: '04' }),
-    },
-    'Các xã, Báo cáo, Chỉ đạo, Quy định, Tổng quan, Sổ khác',
+    { ...may('read', 'write', 'figures', 'manage'), ...atProvince },
+    'Các xã, Báo cáo, Chỉ đạo, Quy định, Tổng quan, Lộ trình, Sổ khác',
   ],
-])('has at most six entries for %s', async (_, answers, want) => {
+])('has the entries of %s', async (_, answers, want) => {
   await draw(<Menu />, { api: fakeApi({ schema: () => Promise.resolve({ ...schema, collections }), ...answers }) })
   const reachable = (await screen.findByText(want)).title.split(' ')
   expect(reachable).toEqual(expect.arrayContaining(['/machine', ...collections.map(({ id }) => `/c/${id}`)]))
@@ -80,58 +81,46 @@ it('counts the reports that are owed among what waits for a leader', async () =>
   expect(await screen.findByText('3')).toBeDefined()
 })
 
-it('keeps the reports and their count in the menu beside a USB drive', async () => {
-  function Count() {
-    return <p>{useMenu({ page: 'kpi' }).menu.map(({ label, count }) => `${label}${count ?? ''};`)}</p>
-  }
+it('keeps its entries with a USB drive, entered documents, owed reports and a new register', async () => {
   const answers = {
-    schema: () => Promise.resolve({ ...schema, collections }),
+    schema: () => Promise.resolve({ ...schema, collections: [{ ...boats, id: 'tinh_boats' }, ...collections] }),
     sticks: () => Promise.resolve(stick),
+    search: () => Promise.resolve({ items: [], total: 1 }),
     reports: () => Promise.resolve([{ missing: 1 }, { missing: 1 }, { missing: 0 }]),
   } as unknown as Partial<FakeApi>
-  await draw(<Count />, { api: fakeApi({ ...may('read', 'write', 'figures'), ...answers }) })
-  expect(await screen.findByText('Hôm nay2;A;B;Báo cáo2;Mang bằng USB;Sổ khác;')).toBeDefined()
+  const session = { secret: '', officer: { id: 'o', name: 'O' }, passwordSet: true, byCode: false }
+  const nav = (
+    <SessionProvider value={{ session, signOut: vi.fn(), lock: vi.fn(), askPassword: vi.fn() }}>
+      <Nav route={{ page: 'kpi' }} onHelp={vi.fn()} />
+    </SessionProvider>
+  )
+  await draw(nav, { api: fakeApi({ ...counter, ...answers }) })
+  expect((await screen.findByRole('link', { name: 'Mang bằng USB' })).getAttribute('href')).toBe('/stick')
+  const entries = () => screen.getAllByRole('listitem').map((entry) => entry.textContent)
+  await waitFor(() => expect(entries().join(', ')).toBe(whole.replace(/Hôm nay|Báo cáo/g, '$&2')))
 })
 
-it('leaves out the pages that a later phase brings', async () => {
+it('leaves out the pages that a later phase brings, even if something waits there', async () => {
   const roadmap = {
     phases: [],
     phase: 2,
     since: '',
     lacks: [],
     news: [],
-    later: ['c/petitions', 'c/tasks', 'overview'],
+    later: ['c/petitions', 'c/tasks', 'c/documents', 'overview', 'reports'],
   }
   const officeAsks = () => Promise.resolve({ asks: [], helps: [], unseen_rules: 0, roadmap })
   await draw(<Menu />, {
     api: fakeApi({
       schema: () => Promise.resolve({ ...schema, collections }),
       officeAsks,
+      reports: () => Promise.resolve([{ missing: 1 }] as Report[]),
       ...may('read', 'write', 'figures'),
     }),
   })
-  const reachable = (await screen.findByText('Hôm nay, A, B, Báo cáo, Sổ khác')).title
+  const reachable = (await screen.findByText('Hôm nay 1, A, B, Sổ khác')).title
   expect(reachable).toContain('/roadmap')
   expect(reachable).not.toMatch(/petitions|tasks|kpi/)
-})
-
-it("has the documents in a specialist's menu, in place of certification", async () => {
-  const all = { ...schema, collections: [...collections, { ...boats, id: 'documents' }] }
-  const api = fakeApi({ schema: () => Promise.resolve(all), ...as(['chuyen-mon'], 'read', 'write', 'figures') })
-  await draw(<Menu />, { api })
-  expect((await screen.findByText('Hôm nay, A, C, Văn bản, Báo cáo, Sổ khác')).title).toContain('/c/copies')
-})
-
-it.each([
-  [0, 'Hôm nay, A, B, Hộ dân, Báo cáo, Sổ khác'],
-  [1, 'Hôm nay, A, B, Văn bản, Báo cáo, Sổ khác'],
-])('has the documents in the menu of an officer once she has entered some: %d', async (total, want) => {
-  const all = { ...schema, collections: [...collections, { ...boats, id: 'documents' }] }
-  const search = vi.fn<FakeApi['search']>(() => Promise.resolve({ items: [], total } as never))
-  const hers = may('read', 'write', 'figures', 'residents')
-  await draw(<Menu />, { api: fakeApi({ schema: () => Promise.resolve(all), search, ...hers }) })
-  await waitFor(() => expect(search.mock.calls[0]?.[1].filters?.[0]?.field).toBe('NguoiVaoSo'))
-  expect(await screen.findByText(want)).toBeDefined()
 })
 
 it("starts a province's supervisor on the first entry of her menu", async () => {

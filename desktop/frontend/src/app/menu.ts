@@ -1,7 +1,7 @@
-// The menu's six entries, chosen by the officer's seat and rights. Everything else is under "other registers".
-import { useNode, useRights, useSchema, useSearchPage, useSignedIn } from '../base/api/queries'
+// The menu follows the officer's role and the office's phase, never data. The rest is under "other registers".
+import { useApart, useNode, useRights, useSchema } from '../base/api/queries'
 import type { Collection } from '../base/api/types'
-import { useSeat, type Seat } from '../base/api/seat'
+import { useSeat } from '../base/api/seat'
 import { useOfficeAsks } from '../office/asks/queries'
 import { useAtCentre } from '../feature/network/level'
 import { useSeesResidents } from '../people/households/rights'
@@ -15,13 +15,23 @@ import { listTexts } from '../feature/list/texts'
 import { outgoingTexts } from '../office/outgoing/texts'
 import { appTexts } from './texts'
 
-const entries = 6
-
-/** The rows that each seat wants in its menu, as far as there is room. Further registers fill what is left. */
-const menus: Record<Seat, string[]> = {
-  officer: ['today', 'c/dossiers', 'c/copies', 'c/petitions', 'documents', 'households', 'reports', 'overview'],
-  leader: ['morning', 'today', 'c/tasks', 'overview', 'reports', 'households'],
+/** The menus, of which an officer gets the rows that her rights show. `apart` is the Party's and the Front's. */
+const menus = {
+  officer: ['today', 'c/dossiers', 'c/copies', 'c/petitions', 'documents', 'households', 'reports'],
+  specialist: ['today', 'c/dossiers', 'c/petitions', 'documents', 'households', 'reports'],
+  leader: ['today', 'c/tasks', 'overview', 'reports'],
+  apart: ['today', 'c/opinions', 'c/tasks', 'documents', 'c/meetings'],
   province: ['offices', 'reports', 'directives', 'rules', 'overview', 'roadmap', 'sent'],
+  withoutRecords: ['offices', 'overview', 'directives', 'rules', 'roadmap', 'settings'],
+}
+
+function useMenuName(): keyof typeof menus {
+  const seat = useSeat()
+  const apart = useApart()
+  const { roles, may } = useRights()
+  if (!may('read')) return 'withoutRecords'
+  if (apart) return 'apart'
+  return seat === 'officer' && roles.includes('chuyen-mon') && !roles.includes('mot-cua') ? 'specialist' : seat
 }
 
 /** The order of the rows. "*" stands for the registers, and a row that isn't named comes last. */
@@ -33,7 +43,6 @@ const order = [
   '*',
   'overview',
   'sent',
-  'morning',
   'directives',
   'reports',
   'scores',
@@ -65,6 +74,12 @@ export function useHasToday(): boolean | null {
   const { may, known } = useRights()
   const role = useNode().data?.role
   return known && role !== undefined ? may('read') && role !== 'province' : null
+}
+
+/** Whether the first page joins a leader's queue with the office's figures. */
+export function useHasMorning(): boolean {
+  const { may } = useRights()
+  return useSeat() === 'leader' && may('read') && may('figures')
 }
 
 /** Whether the first page shows a province's offices, or the centre's provinces. */
@@ -122,37 +137,20 @@ function useRows(route: Route): MenuRow[] {
       label: t('other.settings'),
       hint: t('other.settingsHint'),
       shown: may('manage'),
-      pinned: !may('read'),
       current: at('settings') || (at('home') && seat !== 'province' && !may('read')),
     },
   ]
   return rows
     .filter(({ id, shown }) => shown && (!atCentre || ofCentre.includes(id)))
     .sort((a, b) => rank(a) - rank(b))
-    .map((row) => ({ ...row, later: road?.later.includes(row.id) === true && row.count === undefined }))
+    .map((row) => ({ ...row, later: road?.later.includes(row.id) === true }))
 }
 
-/** What leaves an officer's menu while there is no room, first to last. Petitions also reach her in today's work. */
-const givingWay = ['overview', 'c/petitions', 'households', 'c/copies']
-
-function fitted(wanted: MenuRow[], room: number): MenuRow[] {
-  const leaving = givingWay.filter((id) => wanted.some((row) => row.id === id))
-  const left = leaving.slice(0, Math.max(0, wanted.length - room))
-  return wanted.filter(({ id }) => !left.includes(id))
-}
-
-/** One entry for both registers of documents, if there are any. */
+/** One entry for both registers of documents. It comes with that of the incoming ones. */
 function documentsRow(rows: MenuRow[], label: string): MenuRow[] {
-  const registers = rows.filter(({ collection }) => documentRegisters.includes(collection ?? ''))
-  const current = registers.some((row) => row.current)
-  return registers.slice(0, 1).map(({ to }) => ({ id: 'documents', to, label, shown: true, current }))
-}
-
-/** No role says who keeps the documents. It is whoever has entered one. */
-function useKeepsDocuments(enabled: boolean): boolean {
-  const officer = useSignedIn()?.officer.id
-  const filters = [{ field: 'NguoiVaoSo', op: 'eq' as const, value: officer ?? '' }]
-  return (useSearchPage('documents', { filters, limit: 1 }, enabled).data?.total ?? 0) > 0
+  const current = rows.some((row) => row.current && documentRegisters.includes(row.collection ?? ''))
+  const incoming = rows.filter(({ id }) => id === 'c/documents')
+  return incoming.map(({ to }) => ({ id: 'documents', to, label, shown: true, current }))
 }
 
 export function useMenu(route: Route): { menu: Entry[]; others: Entry[]; later: Entry[]; inSettings: boolean } {
@@ -160,26 +158,11 @@ export function useMenu(route: Route): { menu: Entry[]; others: Entry[]; later: 
   const all = useRows(route)
   const rows = all.filter((row) => row.later !== true)
   const collections = useSchema().data?.collections ?? []
-  const pinned = rows.filter((row) => row.pinned === true)
-  const seat = useSeat()
-  const { roles, may } = useRights()
-  const isOfficer = seat === 'officer'
-  const isSpecialist = isOfficer && roles.includes('chuyen-mon') && !roles.includes('mot-cua')
-  const keepsDocuments = useKeepsDocuments(isOfficer && may('write') && rows.some(({ id }) => id === 'c/documents'))
-  const unwanted: Record<string, boolean> = {
-    households: !useSeesResidents(),
-    documents: !isSpecialist && !keepsDocuments,
-    'c/copies': isSpecialist,
-  }
-  const choice = [...rows, ...documentsRow(rows, t('outgoing.documents'))]
-  const wanted = menus[seat].flatMap((id) => choice.filter((row) => row.id === id && unwanted[id] !== true))
-  const covered = wanted.some(({ id }) => id === 'documents') ? documentRegisters : []
-  const spare = rows.filter(
-    (row) => row.id.startsWith('c/') && !wanted.includes(row) && !covered.includes(row.collection ?? ''),
+  const seesResidents = useSeesResidents()
+  const choice = [...rows, ...documentsRow(rows, t('outgoing.documents'))].filter(
+    ({ id }) => id !== 'households' || seesResidents,
   )
-  // The last entry is "other registers". At the centre it comes on top, since guiding the roadmap is daily work there.
-  const room = entries - (useAtCentre() ? 0 : 1) - pinned.length
-  const menu = [...[...(isOfficer ? fitted(wanted, room) : wanted), ...spare].slice(0, room), ...pinned]
+  const menu = menus[useMenuName()].flatMap((id) => choice.filter((row) => row.id === id))
   const others = rows.filter((row) => !menu.includes(row))
   const current =
     !menu.some((row) => row.id === 'documents' && row.current) &&

@@ -5,10 +5,9 @@ import { gather } from './live'
 import { Link, navigate, paths, useLeaveGuard } from '../base/ui/router'
 import { useMatchedRoute } from './routes'
 import { shortcutFor, useShortcuts } from '../base/ui/shortcuts'
-import { inboxPaths } from '../office/inbox/routes'
-import { overviewPaths } from '../office/overview/routes'
-import { todayPaths } from '../office/reception/today/routes'
-import { routeFiles } from './folders'
+import { inboxPaths } from '../office/inbox/paths'
+import { overviewPaths } from '../office/overview/paths'
+import { todayPaths } from '../office/reception/today/paths'
 
 function routeAt(address: string) {
   act(() => navigate(address))
@@ -29,8 +28,10 @@ describe('addresses', () => {
   })
 
   type Addresses = Record<string, string | ((...parts: string[]) => string)>
-  const ofFolders = routeFiles.flatMap((file) => Object.entries(file).filter(([name]) => name.endsWith('Paths')))
-  const tables = [paths, ...ofFolders.map(([, table]) => table)] as Addresses[]
+  const files = import.meta.glob<Record<string, Addresses>>('/src/**/paths.ts', { eager: true })
+  const tables = [paths, ...Object.values(files).flatMap((file) => Object.values(file))] as Addresses[]
+
+  it('are found in the folders', () => expect(tables.length).toBeGreaterThan(20))
 
   it.each(tables.flatMap((table) => Object.entries(table)))('of %s lead to a page', (_, path) => {
     const address = typeof path === 'string' ? path : path('mine', 'b', 'c')

@@ -5,7 +5,6 @@ import { matchRoute, useRouter, type Parser } from 'wouter'
 import { usePathname } from 'wouter/use-browser-location'
 import { useNode, useRights, useSignedIn } from '../base/api/queries'
 import type { Heap } from '../base/api/types'
-import { useSeat } from '../base/api/seat'
 import { useAtCentre } from '../feature/network/level'
 import { CopiesPage } from '../office/reception/copies/CopiesPage'
 import { useWords } from '../base/i18n'
@@ -18,13 +17,14 @@ import { MessagesPage } from '../office/reception/today/QueueRows'
 import { TodayPage } from '../office/reception/today/TodayPage'
 import { Loaded, Page } from '../base/ui/Page'
 import { Reading } from '../base/ui/Reading'
-import { useHasOffices, useHasToday, useMenu, useSupervises } from './menu'
+import { useHasMorning, useHasOffices, useHasToday, useMenu, useSupervises } from './menu'
 import { OtherPage } from './OtherPage'
 import { navigate, paths, type Route } from '../base/ui/router'
 import { type Params, route, withSchema, NotFound } from '../base/ui/routes'
 import { lazyComponent } from '../base/loading'
 import { DirectivePage, DirectivesPage } from '../office/directives/routes'
-import { KpiPage, overviewPaths } from '../office/overview/routes'
+import { overviewPaths } from '../office/overview/paths'
+import { KpiPage, MorningPage } from '../office/overview/routes'
 import { OfficeRoadmap, CountryRoadmap, RoadmapPage } from '../server/roadmap/routes'
 import { OfficesPage } from '../server/watch/routes'
 import { routeFiles } from './folders'
@@ -36,6 +36,7 @@ const ImportPage = lazyComponent(() => import('../office/imports/ImportPage'), '
 export const routes = [
   route('home', '/', () => <Home />),
   route('home', '/today/:heap?', ({ heap }) => <Home heap={heap} />),
+  route('home', '/morning', () => <Morning />),
   route('home', '/approvals', () => <Queue unfolded={false} />),
   route('inbox', '/inbox', () => <Queue unfolded />),
   route('other', '/other', () => <OtherPage route={{ page: 'other' }} />),
@@ -95,10 +96,10 @@ const heaps: readonly Heap[] = ['today', 'overdue', 'papers', 'ready', 'official
 /** The first page depends on the kind of node and on who has signed in. */
 function Home({ heap }: { heap?: string | undefined }) {
   const atRoot = usePathname() === paths.home
-  const seat = useSeat()
   const atCentre = useAtCentre()
   const hasOffices = useHasOffices()
   const hasToday = useHasToday()
+  const hasMorning = useHasMorning()
   const supervises = useSupervises()
   const { may } = useRights()
   const { t } = useWords(appTexts)
@@ -106,12 +107,12 @@ function Home({ heap }: { heap?: string | undefined }) {
   const known = heaps.find((name) => name === heap) ?? null
   if (heap !== undefined && known === null) return <NotFound />
   if (hasNoRights) return <Page title={t('officerReview.noRights')} lead={t('officerReview.noRightsHint')} />
-  if (seat === 'leader' && atRoot) return <ToMorning />
   if (supervises && atRoot) return <ToFirstEntry />
   if (hasOffices) return <OfficesPage />
   if (atCentre) return <KpiPage />
   if (hasToday === null) return <Reading />
   return withSchema((schema) => {
+    if (hasMorning && known === null) return <MorningPage schema={schema} />
     if (hasToday) return <TodayPage key={known} schema={schema} heap={known} />
     if (may('manage') && !may('read')) return <SettingsPage schema={schema} part={undefined} />
     const [first] = schema.collections
@@ -122,18 +123,27 @@ function Home({ heap }: { heap?: string | undefined }) {
 /** The queue, whatever the officer's first page is. */
 function Queue({ unfolded }: { unfolded: boolean }) {
   const hasToday = useHasToday()
+  const hasMorning = useHasMorning()
   if (hasToday === null) return <Reading />
-  return withSchema((schema) =>
-    hasToday ? (
-      <TodayPage key={String(unfolded)} schema={schema} heap={null} unfolded={unfolded} approvalsFirst={!unfolded} />
-    ) : (
-      <MessagesPage schema={schema} />
-    ),
-  )
+  return withSchema((schema) => {
+    const queue = { schema, unfolded, approvalsFirst: !unfolded }
+    if (hasMorning) return <MorningPage key={String(unfolded)} {...queue} />
+    return hasToday ? <TodayPage key={String(unfolded)} {...queue} heap={null} /> : <MessagesPage schema={schema} />
+  })
+}
+
+/** Another address of a leader's first page. Everybody else finds its figures in the overview. */
+function Morning() {
+  const known = useHasToday() !== null
+  if (useHasMorning()) return <Home />
+  return known ? <Redirect to={overviewPaths.kpi} /> : <Reading />
 }
 
 function ToFirstEntry() {
-  const to = useMenu({ page: 'home' }).menu[0]?.to ?? paths.other
+  return <Redirect to={useMenu({ page: 'home' }).menu[0]?.to ?? paths.other} />
+}
+
+function Redirect({ to }: { to: string }) {
   useEffect(() => navigate(to, { replace: true }), [to])
   return null
 }
@@ -169,9 +179,4 @@ function Roadmap() {
       {({ role }) => (role === 'province' ? <RoadmapPage /> : <OfficeRoadmap later={later} />)}
     </Loaded>
   )
-}
-
-function ToMorning() {
-  useEffect(() => navigate(overviewPaths.morning, { replace: true }), [])
-  return null
 }

@@ -67,6 +67,7 @@ const lookUp = (table: Record<string, string>, key = '') => (Object.hasOwn(table
 export function topicOf({ page, collection, part }: Route, seat: Seat, atCentre = false): string {
   const ofCentre = atCentre ? lookUp(centreTopics, collection ?? page) : undefined
   if (ofCentre !== undefined) return ofCentre
+  if (page === 'home' && seat === 'leader') return 'leader/README'
   if (page === 'record' && collection === 'dossiers') return 'officer/dossiers#work-on-a-dossier'
   const ofServer = seat === 'province' ? lookUp(atProvince, part ?? page) : undefined
   const ofRegister = byPage[page] === anyRegister ? lookUp(byRegister, collection) : undefined

@@ -2,7 +2,7 @@ import { useNode } from '../base/api/queries'
 import { useSeesOnlyFigures } from '../base/api/seat'
 import { useWords } from '../base/i18n'
 import type { MenuRow, MenuContext } from '../base/ui/menu'
-import { diagnosticsPaths } from './routes'
+import { diagnosticsPaths } from './paths'
 import { diagnosticsFirstTexts } from './texts.first'
 
 export function useMenuRows({ at, may }: MenuContext): MenuRow[] {

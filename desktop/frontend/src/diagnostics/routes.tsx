@@ -7,11 +7,6 @@ import { route, NotFound } from '../base/ui/routes'
 const DemoPage = lazyComponent(() => import('./DemoPage'), 'DemoPage')
 const MachinePage = lazyComponent(() => import('./MachinePage'), 'MachinePage')
 
-export const diagnosticsPaths = {
-  demo: '/demo',
-  machine: '/machine',
-}
-
 export const routes = [route('machine', '/machine', () => <Machine />), route('demo', '/demo', () => <Demo />)]
 
 export const topics = { machine: 'office/troubleshooting' }

@@ -5,6 +5,7 @@
 // nothing. Handing over an officer's work is a batch of assignments whose steps say why.
 //
 // Signing, refusing, handing over a result and giving a number need a look at each record, so no batch can do them.
+// Nor does it submit a record with something outstanding, as [facts.Outstanding] defines that.
 package batch
 
 import (
@@ -19,6 +20,7 @@ import (
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/auth"
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/base/facts"
 	"github.com/vungxa/vungxa/node/internal/base/facts/steps"
 	"github.com/vungxa/vungxa/node/internal/office/saving"
 	"github.com/vungxa/vungxa/node/reception"
@@ -162,6 +164,13 @@ func (r Runner) submit(ctx context.Context, c *schema.Collection, v *engine.View
 		return nil, node.Errorf(node.Conflict,
 			"Lúc này bạn không trình được: việc đã trình, chưa đến bước trình, do người khác giữ, hoặc không có ai duyệt.",
 			"you can't submit it now: it is submitted, isn't at that step, is somebody else's, or nobody could approve it")
+	}
+	switch papers, notes := facts.Outstanding(c, v.Values); {
+	case len(notes) > 0:
+		return nil, node.Errorf(node.Conflict, "Hãy mở ra xem (%s).", "look at it first (%s)", notes[0])
+	case len(papers) > 0:
+		return nil, node.Errorf(node.Conflict, "Hãy mở ra xem (thiếu %s).", "look at it first (missing: %s)",
+			strings.Join(papers, ", "))
 	}
 	said := map[string]any{}
 	for _, name := range m.Asks {

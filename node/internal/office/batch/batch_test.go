@@ -234,6 +234,23 @@ func TestSubmitIsOnlyForWhatTheRecordsPageOffers(t *testing.T) {
 	o.has(draft, values{"TrangThai": "draft"})
 }
 
+func TestSubmitLeavesOutRowsWithSomethingOutstanding(t *testing.T) {
+	o := newOffice(t)
+	sentBack := o.run(hoa, BatchRequest{Action: Submit, Rows: []BatchRow{o.add("dossiers", nil)}})[0].BatchRow
+	v := o.view(sentBack)
+	c, _ := o.desk.Pack().Collection("dossiers")
+	remark := engine.Change{Record: &v.ID, Seen: v.Version, Values: values{"YKien": "Sai tên mẹ"}}
+	testkit.Must(o.as(pao).Saver.Move(t.Context(), c, "send-back", remark))
+	sentBack.Version = ""
+	rows := []BatchRow{
+		sentBack, o.add("dossiers", values{"GiayToConThieu": []string{"Giấy chứng sinh"}}),
+		o.add("dossiers", values{"TenTre": "Lò Văn Páo"}), o.add("dossiers", nil),
+	}
+	done := o.run(hoa, BatchRequest{Action: Submit, Rows: rows})
+	refusals(t, done, "Sai tên mẹ", "Giấy chứng sinh", "not answered", "")
+	o.has(sentBack, values{"TrinhKyLuc": nil})
+}
+
 func TestTakeBackSparesRowsThatHaveChanged(t *testing.T) {
 	o := newOffice(t)
 	held, changed := o.add("dossiers", values{"GiaoCho": "pao"}), o.add("dossiers", nil)

@@ -35,6 +35,8 @@ type Task struct {
 	Submission *Submission                      `json:"submission,omitempty" doc:"Its way to the authority; only in the heap official."`
 
 	Approver *TaskApprover `json:"approver,omitempty" doc:"Who answers for it in the holder's place."`
+
+	Outstanding jsontype.List[payload.Label] `json:"outstanding,omitempty" doc:"A leader's objection, and unanswered questions. With these or missing papers, a list should open the record instead of taking a step."`
 }
 
 // Mark says how a task stands to its deadline.
@@ -101,8 +103,10 @@ func (w *Workspace) TaskWords(c *schema.Collection, v *engine.View) Task {
 	if pending := c.Pending(v.Values); len(pending) > 0 {
 		t.Status.Value = new(payload.Label(pending[0].Label))
 	}
-	if state.Phase == facts.Waiting {
-		t.Missing = fields.List(c.Slips["missing"]).Get(v.Values)
+	papers, notes := facts.Outstanding(c, v.Values)
+	t.Missing = papers
+	for _, note := range notes {
+		t.Outstanding = append(t.Outstanding, payload.Label{VI: Beginning(note.VI), EN: Beginning(note.EN)})
 	}
 	if m := w.Desk().Mark(c, v.Values); m != nil {
 		t.Due.Value = &Mark{m.Says.VI, m.Says.EN, m.Late, m.Urgent, m.Done}

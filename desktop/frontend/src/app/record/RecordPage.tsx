@@ -1,5 +1,4 @@
 // One record: seen, edited, moved on, settled. Also the page of a new one.
-import { Button } from '@mantine/core'
 import { useEffect, useState, type ReactNode } from 'react'
 import { useSearch } from 'wouter/use-browser-location'
 import { asProblem } from '../../base/api/problem'
@@ -21,13 +20,12 @@ import { ReadingPage } from '../../office/reading/ReadingPage'
 import { ReceptionPage } from '../../office/reception/ReceptionPage'
 import { receives } from '../../office/reception/state'
 import { shownCode } from '../../base/schema/fields'
-import { Icon } from '../../base/ui/icons'
 import { Note } from '../../base/ui/Note'
 import { Page } from '../../base/ui/Page'
 import { ProblemNote } from '../../base/ui/ProblemNote'
 import { Reading } from '../../base/ui/Reading'
 import { WordButton } from '../../office/templates/WordDialog'
-import { DeleteButton, useFocusAfterDeletion } from '../../feature/record/Deletion'
+import { useFocusAfterDeletion } from '../../feature/record/Deletion'
 import { takePrefill } from '../../feature/record/prefill'
 import { RecordForm } from '../../feature/record/RecordForm'
 import { RecordView } from './RecordView'
@@ -128,7 +126,6 @@ export function RecordPage({ schema, collection, id, editing }: RecordPageProps)
   const readOnly = useReadOnly(collection)
   const onSaved = useSaved()
   const here = paths.record(collection.id, id)
-  const edit = () => navigate(paths.edit(collection.id, id))
   useShortcuts(readOnly || editing ? {} : { n: () => navigate(paths.new(collection.id)) })
   if (record.data === undefined) {
     const missing = record.isError && asProblem(record.error).code === 'not_found'
@@ -168,12 +165,7 @@ export function RecordPage({ schema, collection, id, editing }: RecordPageProps)
       collection={collection}
       title={record.data.title || label(collection.label)}
       about={aboutOf(collection, record.data)}
-      action={
-        <>
-          <WordButton collection={collection} record={record.data} />
-          {!fixed && <Actions edit={edit} record={record.data} />}
-        </>
-      }
+      action={<WordButton collection={collection} record={record.data} />}
     >
       <RecordView schema={schema} collection={collection} record={record.data} readOnly={readOnly} />
     </Frame>
@@ -207,25 +199,6 @@ function EditForm(props: CollectionProps & { record: Rec; onSaved: (record: Rec)
       )}
       <RecordForm {...props} initial={prefill?.values} again={prefill?.again} begun={prefill !== null} />
     </>
-  )
-}
-
-function Actions({ edit, record }: { edit: () => void; record: Rec }) {
-  return (
-    <>
-      <DeleteButton record={record} />
-      <EditButton edit={edit} />
-    </>
-  )
-}
-
-function EditButton({ edit }: { edit: () => void }) {
-  const { t } = useWords()
-  useShortcuts({ e: edit })
-  return (
-    <Button onClick={edit} leftSection={<Icon name="edit" />} aria-keyshortcuts="e">
-      {t('record.edit')}
-    </Button>
   )
 }
 

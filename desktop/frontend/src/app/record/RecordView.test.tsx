@@ -62,9 +62,24 @@ it('offers no change on a page that is for viewing', async () => {
 it('offers the next statuses of the pack and sends the version that was seen', async () => {
   const change = vi.fn(() => Promise.resolve(boat()))
   await draw(view(boat()), { api: fakeApi({ change }) })
-  const moves = within(screen.getByRole('group', { name: 'Chuyển sang' })).getAllByRole('button')
-  expect(moves.map((button) => button.textContent)).toEqual(['→ Đang đỗ', '→ Đã rời'])
-  await userEvent.click(screen.getByRole('button', { name: /Đã rời/ }))
+  expect(screen.getByRole('button', { name: 'Chuyển sang “Đang đỗ”' })).toBeDefined()
+  await userEvent.click(screen.getByRole('button', { name: 'Việc khác' }))
+  await userEvent.click(await screen.findByRole('menuitem', { name: 'Chuyển sang “Đã rời”' }))
+  await waitFor(() =>
+    expect(change).toHaveBeenCalledWith('boats', 'b1', { version: 'v1', values: { TinhTrang: 'roi' } }),
+  )
+})
+
+it('asks for the status where the pack names no order', async () => {
+  const change = vi.fn(() => Promise.resolve(boat()))
+  const unordered = (
+    <RecordView schema={schema} collection={{ ...boats, statuses: null }} record={boat()} readOnly={false} />
+  )
+  await draw(unordered, { api: fakeApi({ change }) })
+  await userEvent.click(screen.getByRole('button', { name: 'Chuyển trạng thái' }))
+  await userEvent.click(await within(screen.getByRole('dialog')).findByRole('combobox'))
+  await userEvent.click(await screen.findByRole('option', { name: 'Đã rời' }))
+  await userEvent.click(within(screen.getByRole('dialog')).getByRole('button', { name: 'Chuyển trạng thái' }))
   await waitFor(() =>
     expect(change).toHaveBeenCalledWith('boats', 'b1', { version: 'v1', values: { TinhTrang: 'roi' } }),
   )

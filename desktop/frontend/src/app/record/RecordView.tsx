@@ -20,7 +20,7 @@ import { provinceDocuments } from '../../office/dispatch/queries'
 import { NumberNote } from '../../office/numbering/Notes'
 import { DossierAnswers } from '../../office/reception/DossierAnswers'
 import { RestrictedNote } from '../../personal/restricted/RestrictedNote'
-import { isConflicted, isEmpty, layout } from '../../base/schema/fields'
+import { findField, isConflicted, isEmpty, layout } from '../../base/schema/fields'
 import { SubmissionCard } from '../../office/submit/SubmissionCard'
 import { Icon } from '../../base/ui/icons'
 import { ErasedNote } from '../../personal/privacy/ErasedNote'
@@ -28,16 +28,20 @@ import { DeletedNote } from '../../feature/record/Deletion'
 import { FilesPanel } from '../../feature/record/FilesPanel'
 import { HistoryPanel } from '../../feature/record/HistoryPanel'
 import { ConflictPanel } from '../../feature/record/ConflictPanel'
+import { Objection } from '../../feature/record/Outstanding'
 import { Links } from '../../feature/record/Links'
 import css from '../../feature/record/record.module.css'
 import { PromisedDates } from '../../office/rules/PromisedDates'
 import { SignatureNote } from '../../feature/record/SignatureNote'
 import { SlipsCard } from '../../office/slips/SlipsCard'
-import { StatusMoves } from '../../feature/record/StatusMoves'
+import { DueWords } from '../../feature/record/NextSteps'
+import { NextSteps } from '../../feature/record/RecordActions'
+import { FieldValue } from '../../feature/fields/FieldValue'
+import { RecordDelay } from '../../office/suggest/Delay'
 import { Fact, Ticks } from '../../feature/record/Facts'
 import { UncertainTime } from '../../feature/record/UncertainTime'
 import { BookLock } from '../../office/books/BookLock'
-import { householdsPaths } from '../../people/households/routes'
+import { householdsPaths } from '../../people/households/paths'
 import { householdsTexts } from '../../people/households/texts'
 import { recordPageTexts } from './texts'
 
@@ -70,12 +74,14 @@ export function RecordView({ schema, collection, record, readOnly }: Props) {
   return (
     <div className={css.view}>
       <div className={css.main}>
+        {!readOnly && !deleted && !locked && <NextSteps schema={schema} collection={collection} record={record} />}
         <BookLock collection={collection} record={record} />
         <ErasedNote record={record} />
         <DeletedNote record={record} readOnly={readOnly} />
         {!deleted && !locked && (
           <ConflictPanel schema={schema} collection={collection} record={record} readOnly={readOnly} />
         )}
+        {!deleted && <Objection record={record} />}
         {!deleted && <SignatureNote record={record} readOnly={readOnly} />}
         {!deleted && collection.id === 'office_days' && <PromisedDates day={record} />}
         {!deleted && collection.id === 'residents' && <ResidentNote id={record.id} />}
@@ -128,7 +134,7 @@ export function RecordView({ schema, collection, record, readOnly }: Props) {
         <ReadersPanel collection={collection} record={record} />
       </div>
       <aside className={css.aside}>
-        {!readOnly && !deleted && !locked && <StatusMoves schema={schema} collection={collection} record={record} />}
+        {!readOnly && !deleted && !locked && <Status schema={schema} collection={collection} record={record} />}
         {!deleted && !locked && isLetter && <Links schema={schema} collection={collection} record={record} brief />}
         {record.submission !== undefined && (
           <SubmissionCard dossier={record} submission={record.submission} readOnly={readOnly} />
@@ -154,6 +160,22 @@ function repeatsTitle(collection: Collection, record: Rec, { name }: Field): boo
     !record.title.includes('\n') &&
     !isConflicted(record, name) &&
     !record.flags.some((flag) => flag.fields.includes(name))
+  )
+}
+
+function Status({ schema, collection, record }: CollectionProps & { record: Rec }) {
+  const { label } = useWords()
+  const field = findField(collection, collection.status ?? '')
+  if (field === undefined) return null
+  return (
+    <section className={css.card} aria-label={label(field.label)}>
+      <h2>{label(field.label)}</h2>
+      <p className={css.status}>
+        <FieldValue schema={schema} field={field} value={record.values[field.name]} />
+        <DueWords record={record} />
+      </p>
+      {record.due?.late === false && <RecordDelay record={record} />}
+    </section>
   )
 }
 

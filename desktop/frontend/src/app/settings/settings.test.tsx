@@ -173,7 +173,8 @@ it('lets who leaves keep their name, from today on', async () => {
   await draw(<SettingsPage schema={office} part="officers" />, {
     api: fakeApi({ officeOfficers: () => Promise.resolve([hoa]), changeOfficer }),
   })
-  await userEvent.click(await screen.findByRole('button', { name: 'Thôi làm việc' }))
+  await userEvent.click(await screen.findByRole('button', { name: 'Việc khác' }))
+  await userEvent.click(await screen.findByRole('menuitem', { name: 'Thôi làm việc' }))
   const dialog = await screen.findByRole('dialog')
   await userEvent.click(within(dialog).getByRole('button', { name: 'Thôi làm việc' }))
   await waitFor(() =>

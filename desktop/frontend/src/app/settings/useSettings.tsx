@@ -8,7 +8,7 @@ import type { DirectoryRow } from '../../base/ui/Directory'
 import { groups, partOfRegister, parts } from './parts'
 import { RegisterState, RulesState } from './states'
 import type { NodeKind } from '../../base/ui/settings'
-import { rulesPaths } from '../../office/rules/routes'
+import { rulesPaths } from '../../office/rules/paths'
 import { settingsTexts } from './texts'
 
 export function useNodeKind(): NodeKind | null {

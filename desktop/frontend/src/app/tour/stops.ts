@@ -1,9 +1,9 @@
 // Where the demo's roles begin, and where its tour stops. A step of the tour has one stop or several.
 import { paths } from '../../base/ui/router'
 import { sentRecords } from '../../feature/network/level'
-import { directivesPaths } from '../../office/directives/routes'
-import { overviewPaths } from '../../office/overview/routes'
-import { benefitsPaths } from '../../people/benefits/routes'
+import { directivesPaths } from '../../office/directives/paths'
+import { overviewPaths } from '../../office/overview/paths'
+import { benefitsPaths } from '../../people/benefits/paths'
 
 /** What node/demo/chooser.go tells of its demo. */
 export type Demo = { dossier: string; lookup_code: string; register: string; passphrase: string }

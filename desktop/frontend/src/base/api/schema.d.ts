@@ -13249,6 +13249,8 @@ export interface components {
             locked?: boolean;
             /** @description Steps that are possible now. Not in lists. */
             moves?: components["schemas"]["PossibleMove"][];
+            /** @description The step with which a leader has turned it down, while that stands. Not in lists. */
+            objection?: components["schemas"]["TakenStep"];
             /** @description At a province, by sign-in name. Not in lists. */
             officer_names?: {
                 [key: string]: string;
@@ -13287,6 +13289,8 @@ export interface components {
             tick: "here" | "office" | "province" | "covered";
             /** @description What people call the record, taken from its register's title field. */
             title: string;
+            /** @description The fields of its required questions without an answer. Not in lists. */
+            unanswered?: string[];
             /** @description The name of the officer or the program that saved it last. */
             updated_by: string;
             /**
@@ -16148,6 +16152,8 @@ export interface components {
             missing: string[];
             /** @description The step that is most likely next; null: there is none, or the officer may take none. With an empty id, the fields that it asks for are saved as any. */
             next: components["schemas"]["PossibleMove"] | null;
+            /** @description A leader's objection, and unanswered questions. With these or missing papers, a list should open the record instead of taking a step. */
+            outstanding?: components["schemas"]["Label"][];
             /** @description The telephone number of the person whom it is about, if it is known. */
             phone: string;
             /** @description Only a few may see it. */

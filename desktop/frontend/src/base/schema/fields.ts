@@ -143,6 +143,11 @@ export function isDayKind(collection: Pick<Collection, 'id'>, field: Field): boo
   return collection.id === 'office_days' && field.name === 'LamViec'
 }
 
+/** The one field that the page never saves unanswered, although programs and imports may leave it out. */
+export const urgency = 'Khan'
+
+export const isUrgency = ({ id }: Pick<Collection, 'id'>, name: string) => id === 'petitions' && name === urgency
+
 /** A field is marked when the record says so, or when its cell does. */
 export function isConflicted(record: Rec, name: string): boolean {
   return record.conflicts.includes(name) || record.cells?.[name]?.conflict === true

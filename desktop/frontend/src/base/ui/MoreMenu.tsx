@@ -1,4 +1,5 @@
 // The menu of a record's further actions. It shows the usual ones, and the rare ones on request.
+// A single action needs no menu, and is a button.
 import { Button, Menu } from '@mantine/core'
 import { useState } from 'react'
 import { useWords } from '../i18n'
@@ -12,7 +13,15 @@ const mostAtFirst = 6
 export function MoreMenu({ actions }: { actions: Action[] }) {
   const { t } = useWords()
   const [whole, setWhole] = useState(false)
-  if (actions.length === 0) return null
+  const [first] = actions
+  if (first === undefined) return null
+  // It may take the place of a button that has just been pressed, so it ignores the second half of a double click.
+  if (actions.length === 1)
+    return (
+      <Button variant="default" data-move={first.move} onClick={({ detail }) => detail <= 1 && first.run()}>
+        {first.label}
+      </Button>
+    )
   const folds = actions.length > mostAtFirst
   const usual = folds ? actions.slice(0, mostAtFirst - 1) : actions
   const rare = actions.slice(usual.length)

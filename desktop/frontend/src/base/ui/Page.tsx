@@ -1,6 +1,7 @@
 // The frame of every page, and the cards that stand in it.
 import { Button } from '@mantine/core'
-import type { ComponentProps, ReactNode } from 'react'
+import { createContext, useContext, useState, type ComponentProps, type ReactNode } from 'react'
+import { createPortal } from 'react-dom'
 import { Link } from './router'
 import { useWords } from '../i18n'
 import { Heading } from './Heading'
@@ -38,26 +39,42 @@ type PageProps = DataAttributes & {
 export function Page<Data>(props: PageProps & Content<Data>) {
   const { title, tabTitle = title, lead, actions, back, width = 'normal', focus = true, className = '' } = props
   const data = Object.fromEntries(Object.entries(props).filter(([name]) => name.startsWith('data-')))
+  const [end, setEnd] = useState<HTMLElement | null>(null)
   return (
     <div className={`${css.page} ${className}`} data-width={width} {...data}>
       <div className={css.head}>
-        {back !== undefined && (
-          <Link to={back.to} className={css.back}>
-            <Icon name="left" /> {back.label}
-          </Link>
-        )}
         <div className={css.title}>
+          {back !== undefined && (
+            <div className={css.back}>
+              <Link to={back.to}>
+                <Icon name="left" /> {back.label}
+              </Link>
+            </div>
+          )}
           <Heading document={tabTitle} focus={focus}>
             {title}
             {Boolean(props.subtitle) && <span className={css.subtitle}> · {props.subtitle}</span>}
           </Heading>
           {Boolean(lead) && <div className={css.lead}>{lead}</div>}
         </div>
-        {Boolean(actions) && <div className={css.actions}>{actions}</div>}
+        <div className={css.actions} data-page-actions>
+          {actions}
+          <div ref={setEnd} className={css.end} />
+        </div>
       </div>
-      {props.query === undefined ? props.children : <Loaded query={props.query}>{props.children}</Loaded>}
+      <EndOfHeading value={end}>
+        {props.query === undefined ? props.children : <Loaded query={props.query}>{props.children}</Loaded>}
+      </EndOfHeading>
     </div>
   )
+}
+
+const EndOfHeading = createContext<HTMLElement | null | undefined>(undefined)
+
+/** Puts buttons from within a page after those of its heading. Outside a page they stay where they are. */
+export function InHeading({ children }: { children: ReactNode }) {
+  const end = useContext(EndOfHeading)
+  return end === undefined ? children : end && createPortal(children, end)
 }
 
 /** Shows a query's data once it is there. Data that was read earlier stays in sight below a later error. */

@@ -4,5 +4,9 @@ import css from './reading.module.css'
 
 export function Reading() {
   const { t } = useWords()
-  return <p className={css.reading}>{t('app.reading')}</p>
+  return (
+    <p className={css.reading} data-reading>
+      {t('app.reading')}
+    </p>
+  )
 }

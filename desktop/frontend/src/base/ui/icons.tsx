@@ -19,6 +19,7 @@ const shapes = {
   calendar: 'M2.500 4h11v9.500h-11zM2.500 7h11M5.500 2v3M10.500 2v3',
   settings: 'M2 5h6.500M12 5h2M2 11h2M7.500 11H14M10.200 3.200v3.600M5.800 9.200v3.600',
   book: 'M8 4 2 3v9l6 1 6-1V3L8 4Zm0 0v9',
+  drive: 'M4.500 6h7v8h-7zM6 6V2h4v4',
   bell: 'M3 12h10l-1.500-2V6.500a3.500 3.500 0 0 0-7 0V10L3 12Zm4 2h2',
   clock: 'M8 14A6 6 0 1 1 8 2a6 6 0 0 1 0 12ZM8 4.500V8l2.5 1.5',
 } as const

@@ -13,8 +13,8 @@ export type Entry = {
   collection?: string
 }
 
-/** A pinned row is in every seat's menu. A later one waits for a later phase of the roadmap, unless it has work. */
-export type MenuRow = Entry & { shown: boolean; pinned?: boolean; later?: boolean }
+/** A `later` row waits for a later phase of the roadmap. */
+export type MenuRow = Entry & { shown: boolean; later?: boolean }
 
 /** What every folder's `useMenuRows` is given. */
 export type MenuContext = {

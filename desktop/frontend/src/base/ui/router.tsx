@@ -11,7 +11,7 @@ export const RouteContext = createContext<Route>({ page: 'home' })
 
 export const useRoute = () => useContext(RouteContext)
 
-/** The addresses of the frame and of any register. A feature's are in its folder's routes.tsx. */
+/** The addresses of the frame and of any register. A feature's are in its folder's paths.ts. */
 export const paths = {
   home: '/',
   other: '/other',

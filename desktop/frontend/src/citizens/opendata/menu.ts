@@ -1,7 +1,7 @@
 import { useApart } from '../../base/api/queries'
 import { useWords } from '../../base/i18n'
 import type { MenuRow, MenuContext } from '../../base/ui/menu'
-import { openDataPaths } from './routes'
+import { openDataPaths } from './paths'
 import { openDataFirstTexts } from './texts.first'
 
 export function useMenuRows({ at, may, hasToday }: MenuContext): MenuRow[] {

@@ -3,10 +3,6 @@ import { route } from '../../base/ui/routes'
 
 const PostersPage = lazyComponent(() => import('./PostersPage'), 'PostersPage')
 
-export const openDataPaths = {
-  posters: '/posters',
-}
-
 export const routes = [route('posters', '/posters', () => <PostersPage />)]
 
 export const topics = { posters: 'officer/registers#the-notice-board' }

@@ -6,7 +6,7 @@ import { useWithheld } from '../../base/api/queries'
 import type { CodeList, Collection, Field } from '../../base/api/types'
 import { hasTyped } from '../../base/format/fold'
 import { pick, useWords } from '../../base/i18n'
-import { dateKind, isDayKind, splitLines } from '../../base/schema/fields'
+import { dateKind, isDayKind, isUrgency, splitLines } from '../../base/schema/fields'
 import { isNumber, unitOf } from '../../base/schema/numbers'
 import { DateField } from '../../base/ui/DateField'
 import { ManyChoices } from '../../base/ui/ManyChoices'
@@ -17,6 +17,7 @@ import { EmptyListOffer } from './FillList'
 import { useSuggestions } from './suggestions'
 import { recordTexts } from '../record/texts'
 import { fieldsTexts } from './texts'
+import { UrgencyInput } from './UrgencyInput'
 
 type FieldInputProps = {
   collection: Collection
@@ -53,6 +54,7 @@ function AnyInput({ onType, ...rest }: FieldInputProps) {
   const props: InputProps = { ...rest, onType: (typed) => onType(field.name, typed) }
   if (field.type === 'date' || field.type === 'datetime') return <DayInput {...props} />
   if (isDayKind(rest.collection, field)) return <DayKindInput {...props} />
+  if (isUrgency(rest.collection, field.name)) return <UrgencyInput {...props} id={inputId(field.name)} />
   if (field.type === 'bool') return <BoolInput {...props} />
   if (field.type === 'list') return <ListInput {...props} />
   if (list === null) return <PlainInput {...props} />

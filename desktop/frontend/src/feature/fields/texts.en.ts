@@ -9,6 +9,7 @@ export default {
     temporaryHint: 'Given by this machine for the time being. The official number comes later.',
     temporaryNew: 'Leave empty to have one assigned',
   },
+  urgency: { question: 'Is this urgent?', yes: 'Urgent', no: 'Not urgent' },
   links: { none: 'None yet.' },
   firstSteps: {
     askAdministrator: 'An administrator adds these in the settings.',

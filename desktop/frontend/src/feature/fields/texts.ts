@@ -9,6 +9,7 @@ export const fieldsTexts = defineTexts({
     temporaryHint: 'Mã do máy này đặt tạm. Số chính thức được cấp sau.',
     temporaryNew: 'Để trống để cấp tự động',
   },
+  urgency: { question: 'Việc này có khẩn không?', yes: 'Khẩn', no: 'Không khẩn' },
   links: { none: 'Chưa có.' },
   firstSteps: {
     askAdministrator: 'Người quản trị thêm trong Cài đặt.',

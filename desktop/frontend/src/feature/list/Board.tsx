@@ -4,10 +4,11 @@ import { useQueries, useQuery } from '@tanstack/react-query'
 import { useState } from 'react'
 import { useApi, useReadOnly } from '../../base/api/queries'
 import type { CollectionProps, Move, Rec, Search } from '../../base/api/types'
-import { Link, paths } from '../../base/ui/router'
+import { Link, navigate, paths } from '../../base/ui/router'
 import { valueText } from '../fields/FieldValue'
 import { useWords } from '../../base/i18n'
 import { useTakeStep } from '../record/NextSteps'
+import { isOutstanding, Outstanding } from '../record/Outstanding'
 import { findField, listOf, shownCode } from '../../base/schema/fields'
 import { toSearch, type ListState } from '../../base/schema/search'
 import { Chip, ProgressChip } from '../../base/ui/Chip'
@@ -39,6 +40,7 @@ export function Board({ schema, collection, state, set, total, onOpen }: Props) 
         ...whole,
         limit: cardsInColumn,
         progress: true,
+        tasks: true,
         filters: [...(whole.filters ?? []), { field: status, op: 'eq', value: code }],
       }
       return {
@@ -124,7 +126,8 @@ function useDrag({ schema, collection }: CollectionProps) {
     const accept = (event: { preventDefault: () => void }) => event.preventDefault()
     const onDrop: typeof accept = (event) => {
       accept(event)
-      take(move)
+      if (isOutstanding(record.task)) navigate(paths.record(collection.id, record.id))
+      else take(move)
     }
     return { 'data-target': true, onDragEnter: accept, onDragOver: accept, onDrop }
   }
@@ -139,6 +142,7 @@ function Card({ schema, collection, record }: CollectionProps & { record: Rec })
     <>
       <p>{record.title}</p>
       <small>{dotted(record.commune, holder, shownCode(collection, record))}</small>
+      <Outstanding task={record.task} />
       <span>
         {record.due !== undefined && <Chip tone={record.due.late ? 'bad' : 'plain'}>{label(record.due)}</Chip>}{' '}
         <ProgressChip progress={record.progress} />

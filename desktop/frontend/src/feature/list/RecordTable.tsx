@@ -12,6 +12,7 @@ import { useNow } from '../../base/api/useNow'
 import { receives } from '../../office/reception/state'
 import { sentRecords } from '../network/level'
 import { useTakeStep } from '../record/NextSteps'
+import { isOutstanding, OpenButton, Outstanding } from '../record/Outstanding'
 import { findField, shownCode } from '../../base/schema/fields'
 import { isNumber } from '../../base/schema/numbers'
 import type { FieldSort } from '../../base/schema/search'
@@ -176,6 +177,7 @@ function Facts({ record, facts, code }: { record: Rec; facts: (string | null)[];
       ))}
       {plain.length > 0 && amiss.length > 0 && ' · '}
       {amiss.length > 0 && <span className={css.amiss}>{amiss.join(' · ')}</span>}
+      <Outstanding task={record.task} />
       <Passage passage={record.passage} />
     </>
   )
@@ -230,6 +232,7 @@ function NextStep({ schema, collection, record }: CollectionProps & { record: Re
   })
   const next = record.task?.next as Move | null | undefined
   if (record.locked === true) return null
+  if (record.task && isOutstanding(record.task)) return <OpenButton task={record.task} />
   // Only a dossier has a step left when its work is done: handing over the result.
   if (!next || (record.task?.due?.done === true && !receives(collection))) return null
   return (

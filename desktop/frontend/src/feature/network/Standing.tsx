@@ -10,7 +10,7 @@ import { ageText } from './age'
 import { hasProvince } from '../../base/api/hasProvince'
 import { useNow } from '../../base/api/useNow'
 import { Link } from '../../base/ui/router'
-import { diagnosticsPaths } from '../../diagnostics/routes'
+import { diagnosticsPaths } from '../../diagnostics/paths'
 import { diagnosticsFirstTexts } from '../../diagnostics/texts.first'
 import { networkTexts } from './texts'
 

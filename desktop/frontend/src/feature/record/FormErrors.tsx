@@ -1,9 +1,9 @@
 // What kept a form from being saved, above it and in the focus: every field is one step away.
-import { useEffect, useRef, type MouseEvent } from 'react'
+import { useEffect, useEffectEvent, useRef, type MouseEvent } from 'react'
 import type { Collection } from '../../base/api/types'
 import { inputId } from '../fields/FieldInput'
 import { useWords } from '../../base/i18n'
-import { findField } from '../../base/schema/fields'
+import { findField, isUrgency, urgency } from '../../base/schema/fields'
 import { Note } from '../../base/ui/Note'
 import { ProblemNote } from '../../base/ui/ProblemNote'
 import css from './record.module.css'
@@ -14,10 +14,14 @@ export function FormErrors({ collection, form }: { collection: Collection; form:
   const { t } = useWords(recordTexts)
   const ref = useRef<HTMLDivElement>(null)
   const { failures } = form
-  useEffect(() => {
-    if (failures > 0) ref.current?.focus()
-  }, [failures])
   const names = Object.keys(form.errors)
+  // One key answers that question, so the focus goes straight to it.
+  const focus = useEffectEvent(() =>
+    (isUrgency(collection, names.join()) ? document.getElementById(inputId(urgency)) : ref.current)?.focus(),
+  )
+  useEffect(() => {
+    if (failures > 0) focus()
+  }, [failures])
   if (names.length === 0 && form.problem === null) return null
   return (
     <div ref={ref} tabIndex={-1} className={css.errors} data-faults>

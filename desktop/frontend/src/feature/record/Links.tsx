@@ -94,7 +94,7 @@ function Child({ schema, record, ordinal, progress }: LinkGroup['children'][numb
   return (
     <li>
       <small>{ordinal > 0 ? `${ordinal}.` : record.code}</small>
-      <Link to={paths.record(record.collection, record.id)}>{record.about}</Link>
+      <Link to={paths.record(record.collection, record.id)}>{dotted(record.who, record.about)}</Link>
       {status !== null && <small>{dotted(holderText(record, t) ?? record.department, label(status))}</small>}
       {due !== null && <Chip tone={due.late ? 'bad' : due.done ? 'ok' : 'plain'}>{label(due)}</Chip>}
       {progress === undefined && targets.length > 0 ? (

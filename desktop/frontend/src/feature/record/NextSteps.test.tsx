@@ -1,11 +1,11 @@
-import { screen, waitFor } from '@testing-library/react'
+import { fireEvent, screen, waitFor } from '@testing-library/react'
 import userEvent from '@testing-library/user-event'
 import { expect, it, vi } from 'vitest'
 import type { Move } from '../../base/api/types'
 import { boat, boats, field, schema } from '../../testkit/pack'
 import { draw, fakeApi } from '../../testkit/render'
 import { DeriveButton } from './Derive'
-import { NextSteps } from './NextSteps'
+import { NextSteps } from './RecordActions'
 import type { FakeApi } from '../../testkit/calls'
 
 it('says of a step only what an officer has changed, so that the node works out the rest', async () => {
@@ -16,6 +16,7 @@ it('says of a step only what an officer has changed, so that the node works out 
     offers: ['GioRoi', 'GhiChu'],
     values: { GioRoi: '2026-11-22T01:00:00Z', GhiChu: null },
     slip: '',
+    next: true,
   }
   const taken = vi.fn(() => Promise.resolve(boat()))
   await draw(<NextSteps schema={schema} collection={boats} record={boat({}, { moves: [move] })} />, {
@@ -32,7 +33,7 @@ it('says of a step only what an officer has changed, so that the node works out 
 
 it("doesn't say that a document is issued when it has only asked for its number", async () => {
   const label = { vi: 'Cấp số, ban hành', en: 'Number and issue' }
-  const move: Move = { id: 'issue', label, asks: [], offers: [], values: {}, slip: '' }
+  const move: Move = { id: 'issue', label, asks: [], offers: [], values: {}, slip: '', next: true }
   const record = boat({}, { collection: 'outgoing', moves: [move] })
   await draw(<NextSteps schema={schema} collection={boats} record={record} />, {
     api: fakeApi({ move: () => Promise.resolve(record) }),
@@ -42,11 +43,34 @@ it("doesn't say that a document is issued when it has only asked for its number"
   expect(screen.queryByText(/^Đã thực hiện/)).toBeNull()
 })
 
+it('takes one step while Enter is held down', async () => {
+  const label = { vi: 'Ký duyệt', en: 'Sign' }
+  const record = boat({}, { moves: [{ id: 'sign', label, asks: [], offers: [], values: {}, slip: '', next: true }] })
+  const taken = vi.fn(() => Promise.resolve(record))
+  await draw(<NextSteps schema={schema} collection={boats} record={record} />, { api: fakeApi({ move: taken }) })
+  const button = screen.getByRole('button', { name: label.vi })
+  button.focus()
+  await userEvent.keyboard('{Enter}')
+  await screen.findByText(/^Đã thực hiện/)
+  const isTaken = fireEvent.keyDown(button, { key: 'Enter', repeat: true })
+  expect(isTaken).toBe(false)
+  expect(taken).toHaveBeenCalledOnce()
+})
+
 const words = (text: string) => ({ vi: text, en: text })
 
 it('says how reopened work counts before it takes the step', async () => {
   const reopening = words('Hạn cũ giữ nguyên.')
-  const move: Move = { id: 'reopen', label: words('Mở lại'), asks: [], offers: [], values: {}, slip: '', reopening }
+  const move: Move = {
+    id: 'reopen',
+    label: words('Mở lại'),
+    asks: [],
+    offers: [],
+    values: {},
+    slip: '',
+    next: true,
+    reopening,
+  }
   const taken = vi.fn(() => Promise.resolve(boat()))
   await draw(<NextSteps schema={schema} collection={boats} record={boat({}, { moves: [move] })} />, {
     api: fakeApi({ move: taken }),
@@ -72,7 +96,7 @@ it.each([
   ['outgoing', field('NgayChuyen', 'date'), '20/11/2026', /sớm hơn ngày văn bản 23\/11\/2026/],
   ['dossiers', field('NgayHenTra', 'datetime'), '1/1/2027', /01\/01\/2027 là ngày nghỉ \(Tết\)/],
 ])('warns once of a doubtful date in a step of %s', async (collection, asked, typed, warning) => {
-  const move: Move = { id: 'go', label: words('Ghi'), asks: [asked.name], offers: [], values: {}, slip: '' }
+  const move: Move = { id: 'go', label: words('Ghi'), asks: [asked.name], offers: [], values: {}, slip: '', next: true }
   const record = boat({ NgayBanHanh: '2026-11-23' }, { collection, moves: [move] })
   const taken = vi.fn(() => Promise.resolve(record))
   const calendar: FakeApi['calendar'] = (year) => {

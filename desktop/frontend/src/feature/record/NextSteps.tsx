@@ -1,7 +1,6 @@
 // The steps that a record can take as it stands. A step asks for what it needs, and no more.
-import { Button } from '@mantine/core'
 import { useMutation } from '@tanstack/react-query'
-import { useState, type ComponentProps, type MouseEvent } from 'react'
+import { useState, type ComponentProps, type KeyboardEvent, type MouseEvent } from 'react'
 import { asProblem } from '../../base/api/problem'
 import { useAcceptRecord, useApi, useRecord, useWithReason } from '../../base/api/queries'
 import type { Collection, Field, Move, Rec, Schema, Task, Values } from '../../base/api/types'
@@ -19,9 +18,8 @@ import { answerField, useWrittenAnswer } from '../../office/outgoing/useWrittenA
 import { printHtml } from '../../base/ui/print'
 import { fields as known, receives } from '../../office/reception/state'
 import { completeDraft, typeIn, type Draft } from '../../base/schema/draft'
-import { findField, fromTyped, isTemporary, listOf, toTyped, worthAsking } from '../../base/schema/fields'
+import { findField, fromTyped, isTemporary, isUrgency, listOf, toTyped, worthAsking } from '../../base/schema/fields'
 import { FormDialog } from '../../base/ui/Form'
-import { MoreMenu } from '../../base/ui/MoreMenu'
 import { Note } from '../../base/ui/Note'
 import { ProblemNote } from '../../base/ui/ProblemNote'
 import { complaintTexts, placeErrors } from './complaints'
@@ -39,43 +37,13 @@ import { recordTexts } from './texts'
 type Stepping = Pick<Rec, 'collection' | 'id' | 'version'>
 type Props = { schema: Schema; collection: Collection; record: Stepping }
 
-/** With Word, editing, deleting and taking back, a record offers at most six actions before its menu. */
-const mostSteps = 2
-
-export function NextSteps({ record, ...pack }: Props & { record: Rec }) {
-  const { t, label } = useWords(recordTexts)
-  const { take, asking } = useTakeStep({ ...pack, record })
-  const moves = (record.moves ?? []) as Move[]
-  const nextFirst = [...moves.filter(({ next }) => next === true), ...moves.filter(({ next }) => next !== true)]
-  const more = nextFirst.slice(mostSteps)
-  return (
-    <div className={css.moves} role="group" aria-label={t('status.to')}>
-      {moves.length === 0 && <p className={css.small}>{t('status.none')}</p>}
-      {moves
-        .filter((move) => !more.includes(move))
-        .map((move) => (
-          <Button
-            key={move.id}
-            variant={move.next === true ? 'filled' : 'default'}
-            size="compact-sm"
-            fullWidth
-            justify="flex-start"
-            onClick={singleClick(() => take(move))}
-            data-move={move.id}
-          >
-            {label(move.label)}
-          </Button>
-        ))}
-      <MoreMenu actions={more.map((move) => ({ label: label(move.label), run: () => take(move), move: move.id }))} />
-      {asking}
-    </div>
-  )
-}
-
 /** A step's button gives way to that of the next step, which the second half of a double click must not take. */
 export const singleClick = (act: () => void) => (event: MouseEvent) => {
   if (event.detail <= 1) act()
 }
+
+/** An Enter that is held down must not go on to take the step that comes next, or to sign the next row. */
+export const singleEnter = (event: KeyboardEvent) => event.repeat && event.key === 'Enter' && event.preventDefault()
 
 const submitsDraft = ({ collection }: Stepping, { id }: Move) => collection === outgoing && id === 'submit'
 
@@ -147,7 +115,7 @@ function useStep(record: Stepping, task: Subject | undefined, done: () => void) 
       const saved = await withReason((more) => {
         const said = { version: record.version, values, ...more }
         return move.id === ''
-          ? api.change(record.collection, record.id, said)
+          ? api.change(record.collection, record.id, { ...said, values: { ...move.values, ...values } })
           : api.move(record.collection, record.id, move.id, said)
       })
       // It is saved: a printer that fails takes nothing back.
@@ -213,10 +181,11 @@ function StepDialog({ schema, collection, record, move, task, error, saving, go,
     const typed = now === null ? draft : completeDraft(collection, draft, now)
     setEdits(Object.fromEntries(Object.keys(edits).map((name) => [name, typed[name] ?? ''])))
     // What stands there as proposed isn't said: the node knows the time by then, and dates follow from what is said.
-    const answered = fields.filter(
-      ({ name }) => move.asks.includes(name) || (typed[name] ?? '') !== (proposed[name] ?? ''),
+    const isAsked = (name: string) => move.asks.includes(name) || isUrgency(collection, name)
+    const answered = fields.filter(({ name }) => isAsked(name) || (typed[name] ?? '') !== (proposed[name] ?? ''))
+    const read = answered.map(
+      (field) => [field, readField(schema, { ...field, required: isAsked(field.name) }, typed)] as const,
     )
-    const read = answered.map((field) => [field, readField(schema, field, typed, move)] as const)
     const complaints = Object.fromEntries(
       read.flatMap(([{ name }, { complaint }]) => (complaint === undefined ? [] : [[name, complaint]])),
     )
@@ -284,12 +253,8 @@ function NewDeadline({ record, field, ...rest }: ComponentProps<typeof FieldInpu
   return <FieldInput {...rest} field={{ ...field, hint: { vi: hint, en: hint } }} />
 }
 
-function readField(schema: Schema, field: Field, draft: Draft, move: Move) {
-  return fromTyped(
-    { ...field, required: move.asks.includes(field.name) },
-    listOf(schema, field),
-    draft[field.name] ?? '',
-  )
+function readField(schema: Schema, field: Field, draft: Draft) {
+  return fromTyped(field, listOf(schema, field), draft[field.name] ?? '')
 }
 
 /** How the record stands to its due date, beside its status. */

@@ -13,7 +13,7 @@ import { questionsOf } from '../../office/reception/answers'
 import { AnswerFields } from '../../office/reception/AnswerFields'
 import { fields, receives } from '../../office/reception/state'
 import { openDraft } from '../../base/schema/draft'
-import { findField, layout, splitLines, worthAsking } from '../../base/schema/fields'
+import { findField, isUrgency, layout, splitLines, worthAsking } from '../../base/schema/fields'
 import { whenUncovered } from '../../base/ui/focus'
 import { Form } from '../../base/ui/Form'
 import { Icon } from '../../base/ui/icons'
@@ -228,42 +228,53 @@ function FoldedParts({ parts, ...props }: FieldsProps & { parts: Layout }) {
 function Section({ schema, collection, record, form, section }: FieldsProps & { section: Layout[number] }) {
   const { label } = useWords()
   const receiving = receives(collection)
+  // The urgency is asked right below the text that it is about.
+  const urgency = collection.fields.find(({ name }) => isUrgency(collection, name))
   return (
     <fieldset className={css.section}>
       {section.label !== null && <legend>{label(section.label)}</legend>}
       <div className={css.grid}>
-        {section.fields.map((field) => (
-          <div
-            key={field.name}
-            data-wide={field.type === 'multiline' || field.type === 'list' || (receiving && field.name === fields.code)}
-          >
-            {receiving && field.name === fields.code ? (
-              <ProcedureInput collection={collection} form={form} reopened={record?.reopened === true} />
-            ) : field.name === fields.said && questionsOf(collection, form.typed(fields.code)).length > 0 ? (
-              <AnswerFields schema={schema} collection={collection} form={form} />
-            ) : receiving && field.name === fields.missing ? (
-              <MissingPapers
-                field={field}
-                code={form.typed(fields.code)}
-                held={splitLines(form.typed(fields.papers))}
-                typed={form.typed(field.name)}
-                onType={form.type}
-                error={form.errors[field.name]}
-              />
-            ) : (
-              <FormField schema={schema} collection={collection} field={field} form={form} />
-            )}
-            {collection.id === petitions.register && field.name === petitions.text && (
-              <SortingSuggestion
-                schema={schema}
-                collection={collection}
-                id={record?.id}
-                typed={form.typed}
-                onAccept={(values) => Object.entries(values).forEach(([name, value]) => form.type(name, String(value)))}
-              />
-            )}
-          </div>
-        ))}
+        {section.fields
+          .filter((field) => field !== urgency)
+          .map((field) => (
+            <div
+              key={field.name}
+              data-wide={
+                field.type === 'multiline' || field.type === 'list' || (receiving && field.name === fields.code)
+              }
+            >
+              {receiving && field.name === fields.code ? (
+                <ProcedureInput collection={collection} form={form} reopened={record?.reopened === true} />
+              ) : field.name === fields.said && questionsOf(collection, form.typed(fields.code)).length > 0 ? (
+                <AnswerFields schema={schema} collection={collection} form={form} />
+              ) : receiving && field.name === fields.missing ? (
+                <MissingPapers
+                  field={field}
+                  code={form.typed(fields.code)}
+                  held={splitLines(form.typed(fields.papers))}
+                  typed={form.typed(field.name)}
+                  onType={form.type}
+                  error={form.errors[field.name]}
+                />
+              ) : (
+                <FormField schema={schema} collection={collection} field={field} form={form} />
+              )}
+              {collection.id === petitions.register && field.name === petitions.text && (
+                <>
+                  {urgency && <FormField schema={schema} collection={collection} field={urgency} form={form} />}
+                  <SortingSuggestion
+                    schema={schema}
+                    collection={collection}
+                    id={record?.id}
+                    typed={form.typed}
+                    onAccept={(values) =>
+                      Object.entries(values).forEach(([name, value]) => form.type(name, String(value)))
+                    }
+                  />
+                </>
+              )}
+            </div>
+          ))}
       </div>
     </fieldset>
   )

@@ -1,5 +1,5 @@
 // Taking back a record's last step, in any register. The reason stays in the history.
-import { Button, TextInput } from '@mantine/core'
+import { TextInput } from '@mantine/core'
 import { useMutation } from '@tanstack/react-query'
 import { useState } from 'react'
 import { useAcceptRecord, useApi } from '../../base/api/queries'
@@ -13,20 +13,6 @@ import { takeBackTitle } from './said'
 import { recordTexts } from './texts'
 
 type Last = NonNullable<Rec['take_back']>
-
-export function TakeBackButton({ record }: { record: Rec }) {
-  const { title, ask, dialog } = useTakeBack(record)
-  return (
-    <>
-      {title !== null && (
-        <Button variant="subtle" size="compact-sm" fullWidth justify="flex-start" title={title} onClick={ask}>
-          {title}
-        </Button>
-      )}
-      {dialog}
-    </>
-  )
-}
 
 /** `title` is null if the officer has no step to take back. `dialog` has to be drawn. */
 export function useTakeBack(record: Rec) {

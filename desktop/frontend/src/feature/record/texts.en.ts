@@ -70,11 +70,7 @@ export default {
   },
   status: {
     move: 'Change status',
-    to: 'Move to',
-    choose: 'Choose the new status',
-    apply: 'Move',
-    none: 'There is no next step.',
-    moved: 'The status was changed.',
+    to: 'Move to “{{status}}”',
   },
   conflict: {
     mark: 'conflict',
@@ -97,6 +93,7 @@ export default {
   },
   form: {
     checkFields: 'Not saved. These fields need another look:',
+    urgencyNeeded: 'Press 1 if it is urgent, and 2 if it isn’t.',
     feeNeeded: 'Enter the amount, or 0 if it is free.',
     badDate: 'Write dd/mm/yyyy, for example 23/11/2026.',
     noSuchDay: 'The calendar has no such day. Look at day and month again.',

@@ -66,11 +66,7 @@ export const recordTexts = defineTexts({
   },
   status: {
     move: 'Chuyển trạng thái',
-    to: 'Chuyển sang',
-    choose: 'Chọn trạng thái mới',
-    apply: 'Chuyển',
-    none: 'Không có bước tiếp theo.',
-    moved: 'Đã chuyển trạng thái.',
+    to: 'Chuyển sang “{{status}}”',
   },
   conflict: {
     mark: 'xung đột',
@@ -91,6 +87,7 @@ export const recordTexts = defineTexts({
   },
   form: {
     checkFields: 'Chưa lưu được. Hãy xem lại các ô sau:',
+    urgencyNeeded: 'Hãy nhấn 1 nếu khẩn, 2 nếu không khẩn.',
     feeNeeded: 'Hãy ghi số tiền. Miễn phí thì ghi 0.',
     badDate: 'Viết dạng nn/tt/nnnn, ví dụ 23/11/2026.',
     noSuchDay: 'Lịch không có ngày này. Hãy xem lại ngày và tháng.',

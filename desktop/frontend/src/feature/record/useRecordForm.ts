@@ -20,6 +20,7 @@ import {
   typeIn,
   type Draft,
 } from '../../base/schema/draft'
+import { isUrgency, urgency } from '../../base/schema/fields'
 import { complaintTexts, placeErrors } from './complaints'
 import { useSecondLook, type Doubt } from './useSecondLook'
 import { numberingTexts } from '../../office/numbering/texts'
@@ -151,6 +152,8 @@ export function useRecordForm(
     // The node accepts a certification without a fee, which would leave the day's cash short.
     const fee = opened.record === null ? (collection.copies?.fee ?? '') : ''
     if (fee !== '' && (reading.values[fee] ?? null) === null) found[fee] ??= t('form.feeNeeded')
+    if (isUrgency(collection, urgency) && typed[urgency] === '' && opened.record?.ended === undefined)
+      found[urgency] = t('form.urgencyNeeded')
     setErrors(found)
     if (Object.keys(found).length > 0) return setFailures((n) => n + 1)
     if (collection.id !== incoming) return save.mutate(reading.values)

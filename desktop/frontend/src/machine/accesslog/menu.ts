@@ -1,7 +1,7 @@
 import { useWords } from '../../base/i18n'
 import type { MenuRow, MenuContext } from '../../base/ui/menu'
 import { useReadsAccessLog } from './columns'
-import { accessLogPaths } from './routes'
+import { accessLogPaths } from './paths'
 import { accessLogFirstTexts } from './texts.first'
 
 export function useMenuRows({ at, may, leads }: MenuContext): MenuRow[] {

@@ -3,10 +3,6 @@ import { route } from '../../base/ui/routes'
 
 const AccessPage = lazyComponent(() => import('./AccessPage'), 'AccessPage')
 
-export const accessLogPaths = {
-  access: '/access',
-}
-
 export const routes = [route('access', '/access', () => <AccessPage />)]
 
 export const topics = { access: 'office/officers#the-access-log' }

@@ -11,6 +11,7 @@ import { useWords, type Translate } from '../../base/i18n'
 import { Dialog } from '../../base/ui/Dialog'
 import { Form } from '../../base/ui/Form'
 import { Icon } from '../../base/ui/icons'
+import { MoreMenu } from '../../base/ui/MoreMenu'
 import { ProblemNote } from '../../base/ui/ProblemNote'
 import { Table, type Column } from '../../base/ui/Table'
 import { OfficerLimits, type Limits } from './OfficerLimits'
@@ -131,6 +132,7 @@ function Officers({ schema, officers, error, open }: OfficersProps) {
     {
       id: 'name',
       header: t('officers.name'),
+      width: '22%',
       value: ({ id, name }) => {
         const collision = collisionOf(id)
         return collision?.undecided === true ? collision.people.map((one) => one.name).join(' / ') : name
@@ -141,8 +143,12 @@ function Officers({ schema, officers, error, open }: OfficersProps) {
         return left === null ? id : t('officers.left', { day: showDate(left) })
       },
     },
-    { id: 'post', header: t('officers.post'), value: ({ post }) => post },
-    { id: 'roles', header: t('officers.roles'), value: (officer) => roles(officer).join(', ') },
+    {
+      id: 'roles',
+      header: t('officers.roles'),
+      value: (officer) => roles(officer).join(', '),
+      detail: ({ post }) => post,
+    },
     {
       id: 'seen',
       header: t('officers.seen'),
@@ -182,6 +188,11 @@ function Actions({ officer, collision, review, open }: ActionsProps) {
   const { t } = useWords(officersTexts, batchTexts)
   const mayHandOver = useMayHandOver()
   const isOrdinary = collision === undefined || !(collision.undecided || collision.retired)
+  const handOver = { label: t('batch.handOver'), run: () => open({ what: 'work', officer }) }
+  const leave = {
+    label: t(officer.left === null ? 'officers.leave' : 'officers.back'),
+    run: () => open({ what: 'leave', officer }),
+  }
   if (review !== undefined)
     return <Button onClick={() => open({ what: 'review', officer, review })}>{t('officerReview.open')}</Button>
   return (
@@ -208,16 +219,7 @@ function Actions({ officer, collision, review, open }: ActionsProps) {
           {t('record.edit')}
         </Button>
       )}
-      {mayHandOver && (
-        <Button variant="default" onClick={() => open({ what: 'work', officer })}>
-          {t('batch.handOver')}
-        </Button>
-      )}
-      {isOrdinary && (
-        <Button variant="default" onClick={() => open({ what: 'leave', officer })}>
-          {t(officer.left === null ? 'officers.leave' : 'officers.back')}
-        </Button>
-      )}
+      <MoreMenu actions={[...(mayHandOver ? [handOver] : []), ...(isOrdinary ? [leave] : [])]} />
     </>
   )
 }

@@ -13,7 +13,7 @@ import { Card } from '../../base/ui/Page'
 import { Link } from '../../base/ui/router'
 import css from './clock.module.css'
 import { type ClockState, timekeeperCalls } from './calls'
-import { diagnosticsPaths } from '../../diagnostics/routes'
+import { diagnosticsPaths } from '../../diagnostics/paths'
 import { calendarFirstTexts } from '../../office/reception/calendar/texts.first'
 import { timekeeperTexts } from './texts'
 

@@ -1,12 +1,10 @@
 import { useWords } from '../../base/i18n'
 import type { MenuRow, MenuContext } from '../../base/ui/menu'
-import { useSticks } from './queries'
-import { usbDrivePaths } from './routes'
+import { usbDrivePaths } from './paths'
 import { usbDriveFirstTexts } from './texts.first'
 
 export function useMenuRows({ at, may }: MenuContext): MenuRow[] {
   const { t } = useWords(usbDriveFirstTexts)
-  const plugged = (useSticks(may('write')).data?.sticks ?? []).length > 0
   return [
     {
       id: 'stick',
@@ -15,7 +13,6 @@ export function useMenuRows({ at, may }: MenuContext): MenuRow[] {
       hint: t('other.stickHint'),
       current: at('stick'),
       shown: may('write'),
-      pinned: plugged,
     },
   ]
 }

@@ -3,10 +3,6 @@ import { route } from '../../base/ui/routes'
 
 const StickPage = lazyComponent(() => import('./StickPage'), 'StickPage')
 
-export const usbDrivePaths = {
-  stick: '/stick',
-}
-
 export const routes = [route('stick', '/stick', () => <StickPage />)]
 
 export const topics = { stick: 'officer/README#send-data-by-usb-drive' }

@@ -18,7 +18,7 @@ import { Due, Replies, Said } from './parts'
 import { useSend } from './queries'
 import { brief, countsText, officeText, replyText, states } from './words'
 import { type Ask, type AskedOffice, asksCalls } from './calls'
-import { watchPaths } from '../../server/watch/routes'
+import { watchPaths } from '../../server/watch/paths'
 import { watchTexts } from '../../server/watch/texts'
 import { asksTexts } from './texts'
 

@@ -10,8 +10,8 @@ import { Due } from './parts'
 import { useOfficeAsks, useSend } from './queries'
 import { brief, isForPeople } from './words'
 import { asksCalls } from './calls'
-import { rulesPaths } from '../rules/routes'
-import { asksPaths } from './routes'
+import { rulesPaths } from '../rules/paths'
+import { asksPaths } from './paths'
 import { asksTexts } from './texts'
 
 export function FromProvince() {

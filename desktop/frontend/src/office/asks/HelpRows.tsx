@@ -14,7 +14,7 @@ import { Said } from './parts'
 import { brief } from './words'
 import { Write } from './Write'
 import { type HelpRequest, asksCalls } from './calls'
-import { watchPaths } from '../../server/watch/routes'
+import { watchPaths } from '../../server/watch/paths'
 import { asksTexts } from './texts'
 
 export function HelpRows({ helps }: { helps: HelpRequest[] }) {

@@ -9,7 +9,7 @@ import css from './asks.module.css'
 import { HelpRows } from './HelpRows'
 import { NewAsk } from './NewAsk'
 import { useProvinceAsks, useWaitingAsks } from './queries'
-import { asksPaths } from './routes'
+import { asksPaths } from './paths'
 import { asksTexts } from './texts'
 
 export function Awaited() {

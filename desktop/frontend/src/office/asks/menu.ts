@@ -1,6 +1,6 @@
 import { useWords } from '../../base/i18n'
 import type { MenuRow, MenuContext } from '../../base/ui/menu'
-import { asksPaths } from './routes'
+import { asksPaths } from './paths'
 import { asksTexts } from './texts'
 
 export function useMenuRows({ at, seat, hasOffices, inProvince }: MenuContext): MenuRow[] {

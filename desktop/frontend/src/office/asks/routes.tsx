@@ -3,10 +3,6 @@ import { route } from '../../base/ui/routes'
 
 const AsksPage = lazyComponent(() => import('./AsksPage'), 'AsksPage')
 
-export const asksPaths = {
-  asks: '/asks',
-}
-
 export const routes = [route('asks', '/asks', () => <AsksPage />)]
 
 export const topics = { asks: 'province/communes#questions' }

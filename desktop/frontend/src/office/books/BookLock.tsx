@@ -8,7 +8,7 @@ import { ProblemNote } from '../../base/ui/ProblemNote'
 import { Link, navigate } from '../../base/ui/router'
 import { useBookLock, useHasBooks } from './useBookLock'
 import { ReasonDialog } from './Dialogs'
-import { booksPaths } from './routes'
+import { booksPaths } from './paths'
 import { booksFirstTexts } from './texts.first'
 
 export function BookButton({ collection }: { collection: Collection }) {

@@ -17,8 +17,8 @@ import { Table } from '../../base/ui/Table'
 import { Pager } from '../../feature/list/Pager'
 import { ReasonDialog } from './Dialogs'
 import { type YearBook, booksCalls } from './calls'
-import { inboxPaths } from '../inbox/routes'
-import { booksPaths } from './routes'
+import { inboxPaths } from '../inbox/paths'
+import { booksPaths } from './paths'
 import { booksTexts } from './texts'
 
 /** Without a year it shows the present one, and in January the one that has just ended. */
@@ -112,7 +112,10 @@ function Book({ register, year }: { register: string; year: number }) {
               columns={data.headings.map((header, i) => ({
                 id: String(i),
                 header,
-                value: ({ cells }: { cells: string[] }) => cells[i] ?? '',
+                // A book has more columns than fit, which would leave a long text one word a line.
+                cell: ({ cells }: { cells: string[] }) => (
+                  <div style={{ minWidth: `${Math.min((cells[i] ?? '').length / 2, 18)}ch` }}>{cells[i]}</div>
+                ),
               }))}
               rowKey={({ id, cells }) => [id, ...cells].join()}
               href={({ id }) => paths.record(register, id)}

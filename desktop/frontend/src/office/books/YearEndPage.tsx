@@ -17,7 +17,7 @@ import { Reading } from '../../base/ui/Reading'
 import { Link, paths } from '../../base/ui/router'
 import { Table, type Column } from '../../base/ui/Table'
 import { booksCalls, type YearEnd } from './calls'
-import { booksPaths } from './routes'
+import { booksPaths } from './paths'
 import { booksTexts } from './texts'
 
 type Book = YearEnd['books'][number]

@@ -1,6 +1,6 @@
 import { useWords } from '../../base/i18n'
 import type { MenuContext, MenuRow } from '../../base/ui/menu'
-import { booksPaths } from './routes'
+import { booksPaths } from './paths'
 import { booksFirstTexts } from './texts.first'
 
 export function useMenuRows({ at, hasToday }: MenuContext): MenuRow[] {

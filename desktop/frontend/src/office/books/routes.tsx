@@ -1,15 +1,8 @@
 import { lazyComponent } from '../../base/loading'
-import { paths } from '../../base/ui/router'
 import { route } from '../../base/ui/routes'
 
 const BookPage = lazyComponent(() => import('./BookPage'), 'BookPage')
 const YearEndPage = lazyComponent(() => import('./YearEndPage'), 'YearEndPage')
-
-export const booksPaths = {
-  yearEnd: (year?: number) => (year === undefined ? '/year-end' : `/year-end/${year}`),
-  book: (collection: string, year?: number | string) =>
-    `${paths.list(collection)}/book${year === undefined ? '' : `/${year}`}`,
-}
 
 export const routes = [
   route('yearEnd', '/year-end/:year?', ({ year }) => <YearEndPage year={year} />),

@@ -3,7 +3,7 @@ import userEvent from '@testing-library/user-event'
 import { expect, it, vi } from 'vitest'
 import { Problem } from '../../base/api/problem'
 import type { Collection, Values } from '../../base/api/types'
-import { NextSteps } from '../../feature/record/NextSteps'
+import { NextSteps } from '../../feature/record/RecordActions'
 import { ReasonQuestion } from '../../feature/record/ReasonQuestion'
 import { boat, boats, nodeState, schema } from '../../testkit/pack'
 import { draw, fakeApi } from '../../testkit/render'
@@ -30,7 +30,9 @@ const refund: Entry = { ...payment, kind: 'refund', amount: -3000, booking: 'R1'
 const node = () => Promise.resolve(nodeState)
 
 async function open(values: Values, entries: Entry[], step = 'withdraw') {
-  const moves = [{ id: step, label: { vi: 'Bước', en: 'Step' }, asks: [], offers: ['Ten'], values: {}, slip: '' }]
+  const moves = [
+    { id: step, label: { vi: 'Bước', en: 'Step' }, asks: [], offers: ['Ten'], values: {}, slip: '', next: true },
+  ]
   const record = { ...boat(values), moves }
   const saved = () => Promise.resolve(record)
   const held = entries.reduce((sum, { amount }) => sum + amount, 0)

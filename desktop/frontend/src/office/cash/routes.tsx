@@ -3,10 +3,6 @@ import { route, withSchema } from '../../base/ui/routes'
 
 const CashPage = lazyComponent(() => import('./CashPage'), 'CashPage')
 
-export const cashPaths = {
-  cash: '/cash',
-}
-
 export const routes = [route('cash', '/cash', () => withSchema((schema) => <CashPage schema={schema} />))]
 
 export const topics = { cash: 'officer/dossiers#fees-and-the-days-cash' }

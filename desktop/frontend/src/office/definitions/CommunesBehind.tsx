@@ -5,7 +5,7 @@ import { Link } from '../../base/ui/router'
 import { useWords } from '../../base/i18n'
 import { Note } from '../../base/ui/Note'
 import { useCommunesBehind } from './queries'
-import { definitionsPaths } from './routes'
+import { definitionsPaths } from './paths'
 import { definitionsFirstTexts } from './texts.first'
 
 /** So many communes are named, and the others are counted. */

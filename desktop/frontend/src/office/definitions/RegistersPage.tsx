@@ -7,7 +7,7 @@ import { Page } from '../../base/ui/Page'
 import { Table, type Column } from '../../base/ui/Table'
 import { useDefinitions } from './queries'
 import type { RegisterSummary } from './calls'
-import { definitionsPaths } from './routes'
+import { definitionsPaths } from './paths'
 import { definitionsTexts } from './texts'
 
 export function RegistersPage() {

@@ -1,6 +1,6 @@
 import { useWords } from '../../base/i18n'
 import type { MenuRow, MenuContext } from '../../base/ui/menu'
-import { definitionsPaths } from './routes'
+import { definitionsPaths } from './paths'
 import { definitionsFirstTexts } from './texts.first'
 
 export function useMenuRows({ at, hasOffices }: MenuContext): MenuRow[] {

@@ -5,14 +5,6 @@ const RegisterPage = lazyComponent(() => import('./RegisterPage'), 'RegisterPage
 const RegistersPage = lazyComponent(() => import('./RegistersPage'), 'RegistersPage')
 const EditorPage = lazyComponent(() => import('./editor/EditorPage'), 'EditorPage')
 
-export const definitionsPaths = {
-  /** The registers that a province has defined: their list, who has one, and its editor. */
-  registers: '/registers',
-  register: (id: string) => `/registers/${encodeURIComponent(id)}`,
-  newRegister: '/registers/new',
-  editRegister: (id: string) => `/registers/${encodeURIComponent(id)}/edit`,
-}
-
 export const routes = [
   route('registers', '/registers', () => <RegistersPage />),
   route('registers', '/registers/new', () => <EditorPage key="" />),

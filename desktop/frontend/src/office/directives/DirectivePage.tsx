@@ -19,14 +19,14 @@ import { useAtCentre } from '../../feature/network/level'
 import { Deliveries } from '../../server/relay/Deliveries'
 import { Links } from '../../feature/record/Links'
 import { Dialog } from '../../base/ui/Dialog'
-import { Card } from '../../base/ui/Page'
+import { Card, InHeading } from '../../base/ui/Page'
 import { ProblemNote } from '../../base/ui/ProblemNote'
 import { Table, type Column } from '../../base/ui/Table'
 import { EffectLine } from './EffectLine'
 import { verdict } from './verdict'
 import { type Comparison, type Directive, type DirectiveStep, type Effect, directivesCalls } from './calls'
 import { useDirectives } from './queries'
-import { overviewPaths } from '../overview/routes'
+import { overviewPaths } from '../overview/paths'
 import { relayTexts } from '../../server/relay/texts'
 import { directivesTexts } from './texts'
 
@@ -52,11 +52,11 @@ export function DirectivePage({ schema, collection, id }: PageProps) {
             : t('directives.title')
       }
       lead={directive && <ReachLine reach={directive.reach} directed />}
-      tools={directive && <Steps directive={directive} />}
     >
       <Awaited query={found} />
       {directive && (
         <>
+          <Steps directive={directive} />
           <Card flush className={css.prose}>
             <b>{directive.text}</b>
             <small>
@@ -113,7 +113,7 @@ function Steps({ directive }: Props) {
     onSettled: () => setAsking(false),
   })
   const button = (name: DirectiveStep) => (
-    <Button disabled={step.isPending} onClick={() => step.mutate(name)}>
+    <Button disabled={step.isPending} data-move={name} onClick={() => step.mutate(name)}>
       {t(`directives.${name}`)}
     </Button>
   )
@@ -121,18 +121,20 @@ function Steps({ directive }: Props) {
   return (
     <>
       {step.isError && <ProblemNote error={step.error} />}
-      {!province && writes && directive.copies[0]?.acknowledged_ms === null && button('acknowledge')}
-      {province &&
-        !atCentre &&
-        own &&
-        !directive.early &&
-        directive.effects.some(({ others }) => others) &&
-        button('share')}
-      {own && (
-        <Button variant="default" onClick={() => setAsking(true)}>
-          {t('directives.withdraw')}
-        </Button>
-      )}
+      <InHeading>
+        {own && (
+          <Button variant="default" onClick={() => setAsking(true)}>
+            {t('directives.withdraw')}
+          </Button>
+        )}
+        {!province && writes && directive.copies[0]?.acknowledged_ms === null && button('acknowledge')}
+        {province &&
+          !atCentre &&
+          own &&
+          !directive.early &&
+          directive.effects.some(({ others }) => others) &&
+          button('share')}
+      </InHeading>
       <Dialog opened={asking} onClose={() => setAsking(false)} title={t('directives.withdrawAsk')}>
         <div className={css.line}>
           {button('withdraw')}

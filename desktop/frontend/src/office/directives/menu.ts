@@ -1,6 +1,6 @@
 import { useWords } from '../../base/i18n'
 import type { MenuRow, MenuContext } from '../../base/ui/menu'
-import { directivesPaths } from './routes'
+import { directivesPaths } from './paths'
 import { directivesFirstTexts } from './texts.first'
 
 export function useMenuRows({ at, open, may, seat }: MenuContext): MenuRow[] {
@@ -9,7 +9,6 @@ export function useMenuRows({ at, open, may, seat }: MenuContext): MenuRow[] {
     {
       id: 'directives',
       shown: may('figures') && (may('read') || seat !== 'province'),
-      pinned: !may('read'),
       to: directivesPaths.directives,
       label: t('directives.title'),
       hint: t('other.directivesHint'),

@@ -4,10 +4,6 @@ import { route } from '../../base/ui/routes'
 export const DirectivePage = lazyComponent(() => import('./DirectivePage'), 'DirectivePage')
 export const DirectivesPage = lazyComponent(() => import('./DirectivesPage'), 'DirectivesPage')
 
-export const directivesPaths = {
-  directives: '/directives',
-}
-
 export const routes = [route('directives', '/directives', () => <DirectivesPage />)]
 
 export const topics = { directives: 'leader/README#figures-and-directives' }

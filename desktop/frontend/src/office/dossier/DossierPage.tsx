@@ -18,6 +18,8 @@ import { HistoryPanel } from '../../feature/record/HistoryPanel'
 import { Links } from '../../feature/record/Links'
 import { useProcedure } from '../../feature/record/MissingPapers'
 import { useTakeStep } from '../../feature/record/NextSteps'
+import { Objection } from '../../feature/record/Outstanding'
+import { RecordActions } from '../../feature/record/RecordActions'
 import shared from '../../feature/record/record.module.css'
 import { SignatureNote } from '../../feature/record/SignatureNote'
 import { Fact, Ticks } from '../../feature/record/Facts'
@@ -25,8 +27,8 @@ import { findField, isTemporary, isConflicted, isEmpty, layout } from '../../bas
 import { SubmissionCard } from '../submit/SubmissionCard'
 import { Note } from '../../base/ui/Note'
 import { Card, Page } from '../../base/ui/Page'
-import { Actions, PrintMenu } from './Actions'
-import { fields, isOpen, momentOf, moves, papersOf, textOf, type DossierProps } from './dossier'
+import { PrintMenu } from './PrintMenu'
+import { fields, isOpen, momentOf, moves, movesOf, papersOf, textOf, type DossierProps } from './dossier'
 import css from './dossier.module.css'
 import { MissingCard, ReceivedCard } from './Papers'
 import { Progress } from './Progress'
@@ -34,7 +36,7 @@ import { Story } from './Story'
 import { useDeadline, useWhen } from './useWhen'
 import { dotted } from '../../base/format/text'
 import { BookLock } from '../books/BookLock'
-import { householdsPaths } from '../../people/households/routes'
+import { householdsPaths } from '../../people/households/paths'
 import { fieldsTexts } from '../../feature/fields/texts'
 import { householdsTexts } from '../../people/households/texts'
 import { dossierTexts } from './texts'
@@ -61,7 +63,7 @@ export function DossierPage({ readOnly, ...dossier }: DossierProps & { readOnly:
       actions={
         <>
           <PrintMenu {...dossier} readOnly={readOnly} />
-          {!readOnly && <Actions record={record} take={take} />}
+          {!readOnly && <RecordActions record={record} moves={movesOf(record)} take={take} />}
         </>
       }
     >
@@ -124,11 +126,10 @@ function Lead({ collection, record }: { collection: Collection; record: Rec }) {
   )
 }
 
-/** What waits for a leader, and what a leader has just said. */
+/** What waits for a leader, and what a leader has objected. */
 function Remarks({ record }: { record: Rec }) {
   const { t, label } = useWords(dossierTexts)
   const when = useWhen()
-  const last = record.steps?.at(-1)
   return (
     <>
       {record.requests?.map((request) => (
@@ -140,11 +141,7 @@ function Remarks({ record }: { record: Rec }) {
           {request.details.map(label).join(' · ')}
         </Note>
       ))}
-      {last !== undefined && ['send-back', 'decline-extension'].includes(last.move) && (
-        <Note tone="wait" title={`${label(last.label)} · ${last.officer}`}>
-          {last.note}
-        </Note>
-      )}
+      <Objection record={record} />
     </>
   )
 }

@@ -100,7 +100,9 @@ it('has one button for the next step, which a double click takes once, and the r
 
 it('asks before handing over with required answers open', async () => {
   const moves = [move('hand-over', 'Trả kết quả', { offers: [fields.collector] })]
-  const api = await open(dossier({ [fields.code]: '1.001193', [fields.said]: ['Họ tên mẹ: để sau'] }, { moves }))
+  const api = await open(
+    dossier({ [fields.code]: '1.001193', [fields.said]: ['Họ tên mẹ: để sau'] }, { moves, unanswered: ['TenMe'] }),
+  )
   await userEvent.click(screen.getByRole('button', { name: 'Trả kết quả' }))
   const dialog = within(await screen.findByRole('dialog'))
   expect((await dialog.findByRole('alert')).textContent).toContain('Họ tên mẹ')
@@ -257,14 +259,19 @@ it('prints a control slip with a row for each handover, as the node has judged i
 })
 
 it.each([
-  ['2', 1],
-  ['3', 0],
-  ['7', 0],
-  ['8', 0],
-])('lists open questions unless dropped: status %s', async (status, notes) => {
-  await open(dossier({ [fields.code]: '1.001193', [fields.said]: ['Họ tên mẹ: để sau'], [fields.status]: status }))
+  [['TenMe'], 1],
+  [[], 0],
+])('lists the questions that the node finds unanswered: %j', async (unanswered, notes) => {
+  await open(dossier({ [fields.code]: '1.001193', [fields.said]: ['Họ tên mẹ: để sau'] }, { unanswered }))
   await screen.findByRole('button', { name: 'Ghi câu trả lời' })
   expect(screen.queryAllByText('Còn phải hỏi')).toHaveLength(notes)
+})
+
+it("shows a leader's objection", async () => {
+  const label = { vi: 'Trả lại để sửa', en: 'Send back' }
+  await open(dossier({}, { objection: { move: 'send-back', label, at_ms: 1, officer: 'Páo', note: 'Sai tên mẹ' } }))
+  screen.getByText('Trả lại để sửa · Páo')
+  screen.getByText('Sai tên mẹ')
 })
 
 it('heads the page with the short name of the procedure', async () => {

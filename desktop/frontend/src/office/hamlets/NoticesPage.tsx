@@ -37,7 +37,7 @@ import {
   type Notice,
 } from './notices'
 import { useCalendar } from '../reception/calendar/useCalendar'
-import { todayPaths } from '../reception/today/routes'
+import { todayPaths } from '../reception/today/paths'
 import { todayTexts } from '../reception/today/texts'
 import { hamletsTexts } from './texts'
 

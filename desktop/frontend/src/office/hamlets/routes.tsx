@@ -3,10 +3,6 @@ import { route, withSchema } from '../../base/ui/routes'
 
 const NoticesPage = lazyComponent(() => import('./NoticesPage'), 'NoticesPage')
 
-export const hamletsPaths = {
-  hamletNotices: '/hamlet-notices',
-}
-
 export const routes = [
   route('hamletNotices', '/hamlet-notices', () => withSchema((schema) => <NoticesPage schema={schema} />)),
 ]

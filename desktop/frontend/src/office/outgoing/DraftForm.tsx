@@ -10,6 +10,9 @@ import { useWords } from '../../base/i18n'
 import { singleClick } from '../../feature/record/NextSteps'
 import { SecondLook, useSecondLook } from '../../feature/record/useSecondLook'
 import { Form } from '../../base/ui/Form'
+import { bringIntoView } from '../../base/ui/Note'
+import { InHeading } from '../../base/ui/Page'
+import { ProblemNote } from '../../base/ui/ProblemNote'
 import { Reading } from '../../base/ui/Reading'
 import { DraftFields } from './DraftFields'
 import { Beside, useOpenInWord } from './Beside'
@@ -22,6 +25,8 @@ type Props = DraftSource & { office: Values | undefined; above?: ReactNode; belo
 
 /** What follows the save: nothing, the Word file, or a move. */
 type Then = 'stay' | 'word' | 'submit' | 'sign'
+
+const leaves = (then: Then) => then === 'submit' || then === 'sign'
 
 export function DraftForm({ above, below, ...props }: Props) {
   const { collection, record } = props
@@ -43,9 +48,8 @@ export function DraftForm({ above, below, ...props }: Props) {
   }
   const act = useMutation({
     mutationFn: async (then: Then) => {
-      const leaves = then === 'submit' || then === 'sign'
-      if (leaves && !(await look.passes(doubts))) return
-      const saved = await form.save(leaves)
+      if (leaves(then) && !(await look.passes(doubts))) return
+      const saved = await form.save(leaves(then))
       if (saved === null) return document.querySelector<HTMLElement>('form [aria-invalid=true]')?.focus()
       await follow(saved, then)
       if (record === null) navigate(paths.record(collection.id, saved.id), { replace: true, unguarded: true })
@@ -54,33 +58,39 @@ export function DraftForm({ above, below, ...props }: Props) {
   const button = (then: Then, text: string) => (
     <Button
       variant={then === 'submit' ? 'filled' : 'default'}
-      data-move={then}
+      data-move={leaves(then) ? then : undefined}
       aria-disabled={act.isPending}
       onClick={singleClick(() => !act.isPending && act.mutate(then))}
     >
       {text}
     </Button>
   )
+  const error = act.error ?? form.saving.error
   if (!form.kept.ready) return <Reading />
   return (
     <Beside record={record} values={form.values}>
+      <InHeading>
+        {record?.moves?.some(({ id }) => id === 'sign') === true && button('sign', moveLabel('sign'))}
+        {button('submit', moveLabel('submit'))}
+      </InHeading>
       {above}
+      {empty && <SecondLook doubts={look.doubts} again={t('outgoing.emptyAgain')} />}
+      {error !== null && (
+        <div ref={bringIntoView}>
+          <ProblemNote error={error} title={t(act.error === null ? 'problem.notSaved' : 'problem.title')} />
+        </div>
+      )}
       <Form
         onSubmit={() => act.mutate('stay')}
         busy={act.isPending}
-        error={act.error ?? form.saving.error}
-        errorTitle={t(act.error === null ? 'problem.notSaved' : 'problem.title')}
         draft={form.kept}
         enterSubmits={false}
         submitLabel={null}
       >
         <DraftFields {...props} form={form} />
-        {empty && <SecondLook doubts={look.doubts} again={t('outgoing.emptyAgain')} />}
         <Stages record={record}>
           {(record === null || form.dirty) && button('stay', t('form.save'))}
           {openInWord.allowed && button('word', t('outgoing.openInWord'))}
-          {record?.moves?.some(({ id }) => id === 'sign') === true && button('sign', moveLabel('sign'))}
-          {button('submit', moveLabel('submit'))}
         </Stages>
       </Form>
       {below}

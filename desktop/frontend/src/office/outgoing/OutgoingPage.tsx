@@ -16,11 +16,12 @@ import { ConflictPanel } from '../../feature/record/ConflictPanel'
 import { DeleteButton } from '../../feature/record/Deletion'
 import { FilesPanel } from '../../feature/record/FilesPanel'
 import { HistoryPanel } from '../../feature/record/HistoryPanel'
-import { singleClick, useTakeStep } from '../../feature/record/NextSteps'
+import { useTakeStep } from '../../feature/record/NextSteps'
+import { StepButtons } from '../../feature/record/RecordActions'
 import { Fact, Ticks } from '../../feature/record/Facts'
 import { RestrictedNote } from '../../personal/restricted/RestrictedNote'
 import { findField, isEmpty, textIn } from '../../base/schema/fields'
-import { Card, Page } from '../../base/ui/Page'
+import { Card, InHeading, Page } from '../../base/ui/Page'
 import { ProblemNote } from '../../base/ui/ProblemNote'
 import { Reading } from '../../base/ui/Reading'
 import { Beside, useOpenInWord } from './Beside'
@@ -128,7 +129,7 @@ function Lead({ record }: { record: Rec }) {
 
 function Steps({ readOnly, ...props }: Props) {
   const { record, collection } = props
-  const { t, label } = useWords(outgoingTexts)
+  const { t } = useWords(outgoingTexts)
   const { take, asking } = useTakeStep(props)
   const word = useOpenInWord()
   const open = useMutation({ mutationFn: () => word.open(record) })
@@ -141,6 +142,9 @@ function Steps({ readOnly, ...props }: Props) {
   const typed = !readOnly && record.steps?.some(({ move }) => move === 'record') === true
   return (
     <>
+      <InHeading>
+        <StepButtons moves={offered.map((move) => ({ ...move, next: isNext(move) }))} take={take} />
+      </InHeading>
       <Stages record={record}>
         {typed && <RenumberButton {...props} />}
         {word.allowed && (record.erased?.length ?? 0) === 0 && (
@@ -148,16 +152,6 @@ function Steps({ readOnly, ...props }: Props) {
             {t('outgoing.openInWord')}
           </Button>
         )}
-        {[...offered.filter((move) => !isNext(move)), ...offered.filter(isNext)].map((move) => (
-          <Button
-            key={move.id}
-            variant={isNext(move) ? 'filled' : 'default'}
-            data-move={move.id}
-            onClick={singleClick(() => take(move))}
-          >
-            {label(move.label)}
-          </Button>
-        ))}
       </Stages>
       {open.isError && <ProblemNote error={open.error} />}
       {asking}

@@ -12,12 +12,12 @@ import { outgoingTexts } from './texts'
 const names = ['draft', 'sign', 'issue'] as const
 const stageOf: Record<string, number> = { '': 0, draft: 0, submitted: 1 }
 
-/** `children` are the buttons. `record` is null for a document that isn't saved yet. */
+/** `children` are the buttons that take no step. `record` is null for a document that isn't saved yet. */
 export function Stages({ record, children }: { record: Rec | null; children: ReactNode }) {
   const { t } = useWords(outgoingTexts)
   const value = (name: string) => textIn(record?.values, name)
   const current = stageOf[value('TrangThai')] ?? 2
-  const last = record?.steps?.at(-1)
+  const objection = record?.objection
   const signed = current === 2 ? record?.steps?.findLast(({ move }) => move === 'sign') : undefined
   const issued = { number: value('SoDi'), day: showDate(value('NgayBanHanh')) }
   return (
@@ -33,7 +33,7 @@ export function Stages({ record, children }: { record: Rec | null; children: Rea
         <strong>{issued.number === '' ? t('outgoing.noNumber') : t('outgoing.issued', issued)}</strong>
         {issued.number === '' && current < 2 && <small>{t('outgoing.noNumberHint')}</small>}
         {value('TrangThai') === 'withdrawn' && <em>{t('outgoing.withdrawn', { why: value('LyDo') })}</em>}
-        {last?.move === 'return' && <em>{t('outgoing.returned', { who: last.officer, why: last.note ?? '' })}</em>}
+        {objection && <em>{t('outgoing.returned', { who: objection.officer, why: objection.note ?? '' })}</em>}
       </p>
       <div className={css.buttons}>{children}</div>
     </Card>

@@ -2,7 +2,7 @@ import { screen, waitFor } from '@testing-library/react'
 import userEvent from '@testing-library/user-event'
 import { expect, it, vi } from 'vitest'
 import type { Move, Rec, Values } from '../../base/api/types'
-import { NextSteps } from '../../feature/record/NextSteps'
+import { NextSteps } from '../../feature/record/RecordActions'
 import { boat, boats, schema } from '../../testkit/pack'
 import { draw, fakeApi } from '../../testkit/render'
 import { lacksText, outgoing } from './proposals'
@@ -16,7 +16,15 @@ it('takes a document for empty unless it has a text, a file or a meeting to quot
 })
 
 async function submit(values: Values) {
-  const step = { id: 'submit', label: { vi: 'Trình ký', en: 'Submit' }, asks: [], offers: [], slip: '', values: {} }
+  const step = {
+    id: 'submit',
+    label: { vi: 'Trình ký', en: 'Submit' },
+    asks: [],
+    offers: [],
+    slip: '',
+    next: true,
+    values: {},
+  }
   const record = { ...boat(), collection: outgoing, values, moves: [step as unknown as Move] }
   const api = fakeApi({ record: () => Promise.resolve(record), move: vi.fn(() => Promise.resolve(record)) })
   await draw(<NextSteps schema={schema} collection={boats} record={record} />, { api })

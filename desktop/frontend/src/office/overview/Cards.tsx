@@ -8,7 +8,7 @@ import css from './kpi.module.css'
 import { withQuery } from './queries'
 import { difference, useFigureWords } from './words'
 import type { About, Amount, Card, Period, Question } from './calls'
-import { overviewPaths } from './routes'
+import { overviewPaths } from './paths'
 
 type ValueProps = { of: About & Partial<Pick<Card, 'target'>>; amount: Amount; bounds?: boolean }
 

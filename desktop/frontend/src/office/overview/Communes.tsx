@@ -20,7 +20,7 @@ import { Panel } from './Sheet'
 import { apartText } from './standing'
 import { useFigureWords } from './words'
 import type { Card, CommuneFigures, Period, Question } from './calls'
-import { overviewPaths } from './routes'
+import { overviewPaths } from './paths'
 import { watchTexts } from '../../server/watch/texts'
 import { overviewTexts } from './texts'
 

@@ -8,7 +8,7 @@ import { Table, type Column } from '../../base/ui/Table'
 import css from './kpi.module.css'
 import { useFigureWords } from './words'
 import type { About, Amount, Gap } from './calls'
-import { watchPaths } from '../../server/watch/routes'
+import { watchPaths } from '../../server/watch/paths'
 import { watchTexts } from '../../server/watch/texts'
 import { overviewTexts } from './texts'
 

@@ -8,7 +8,7 @@ import { Panel } from './Sheet'
 import { apartText } from './standing'
 import { meets, useFigureWords } from './words'
 import type { Card, CommuneFigures, Question } from './calls'
-import { overviewPaths } from './routes'
+import { overviewPaths } from './paths'
 
 /** `index` is the figure's place among each commune's values. */
 type Props = { card: Card; communes: CommuneFigures[]; index: number; question: Question; aside?: ReactNode }

@@ -23,7 +23,7 @@ import { Source } from './Source'
 import { Split } from './Split'
 import { useFigureWords } from './words'
 import { type Card, type Explanation, type Question, overviewCalls } from './calls'
-import { overviewPaths } from './routes'
+import { overviewPaths } from './paths'
 
 type Props = { figure: Explanation; question: Question }
 

@@ -13,7 +13,7 @@ import { useFigures, withQuery } from './queries'
 import { Panel } from './Sheet'
 import { meets } from './words'
 import type { Finding, Question } from './calls'
-import { overviewPaths } from './routes'
+import { overviewPaths } from './paths'
 
 export function Findings() {
   const { t } = useChangeWords()

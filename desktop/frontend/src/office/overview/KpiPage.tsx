@@ -77,7 +77,7 @@ export function KpiPage() {
       tools={data && <PeriodPicker period={data.period} asOfMs={data.reach.as_of_ms} ask={ask} />}
     >
       <AskBar />
-      {/* A chairman has the findings on the morning page. */}
+      {/* A chairman has the findings on his first page. */}
       {(whole || seat !== 'leader') && Object.keys(asked).length === 0 && <Findings />}
       {sets}
       {province && question.commune !== undefined && <OneCommune code={question.commune} ask={ask} />}

@@ -1,74 +1,71 @@
-// The chairman's first page.
+// The chairman's first page: his queue, the main figures, what is overdue the longest, and his directives.
+import { useState } from 'react'
 import { Link } from '../../base/ui/router'
 import { DirectiveList } from '../directives/DirectivesPage'
 import { officeDay } from '../../base/format/time'
 import { Unserved } from '../../people/benefits/Unserved'
 import { AskBar } from '../reception/today/FindBar'
+import { Work, type QueueProps } from '../reception/today/TodayPage'
 import { useWords } from '../../base/i18n'
-import { useAtProvince } from '../../base/api/queries'
-import { QueueHead } from './QueueHead'
-import { Tiles } from './Cards'
-import { besideFinishedShare } from './changeWords'
+import { useNow } from '../../base/api/useNow'
 import { Findings } from './Findings'
 import css from './kpi.module.css'
-import { lengthOf } from './periods'
-import { recent, useFigures, useLeaderRows, withQuery } from './queries'
-import { ReachLine } from './Reach'
+import { MainFigures } from './MainFigures'
+import { recent, useLeaderRows, withQuery } from './queries'
 import { Rows } from './Rows'
-import { Awaited, Panel, Sheet } from './Sheet'
+import { Awaited, Panel, Sheet, useOffDesk } from './Sheet'
 import { Urgent } from './Urgent'
-import { directivesPaths } from '../directives/routes'
-import { overviewPaths } from './routes'
+import { directivesPaths } from '../directives/paths'
+import { overviewPaths } from './paths'
+import { todayTexts } from '../reception/today/texts'
 import { overviewTexts } from './texts'
 
-export function MorningPage() {
-  const { t, language } = useWords(overviewTexts)
-  const province = useAtProvince()
-  const board = useFigures(['set', 'morning'], (api) => api.figureSet('morning', recent))
-  const { data } = board
-  // The answer keeps the shares of finished work for programs. Those that count overdue work stand for them here.
-  const cards = data?.cards.filter((card) => besideFinishedShare(card, 'punctual', data.cards) === undefined) ?? []
-  const day =
-    data &&
-    new Date(officeDay(data.reach.as_of_ms)).toLocaleDateString(language, {
-      weekday: 'long',
-      day: 'numeric',
-      month: 'long',
-      timeZone: 'UTC',
-    })
-  const title = day && lengthOf(data.period) !== 'month' ? t('figures.lastDays', { day }) : day
+const dayFormat = { weekday: 'long', day: 'numeric', month: 'long', timeZone: 'UTC' } as const
+
+export function MorningPage(queue: QueueProps) {
+  const { t, language } = useWords(overviewTexts, todayTexts)
+  const now = useNow()
+  const day = now ? new Date(officeDay(now)).toLocaleDateString(language, dayFormat) : ''
+  const [queued, setQueued] = useState<string[]>([])
+  // His own queue stays off the wall and the paper, so there the other lists leave nothing to it.
+  const offDesk = useOffDesk()
   return (
-    <Sheet
-      title={title ?? t('figures.morning')}
-      lead={data && <ReachLine reach={data.reach} cards={cards} compared={data} />}
-    >
-      <AskBar />
-      <Urgent />
+    <Sheet title={t('today.title')} subtitle={day} focus={false}>
+      <AskBar first />
+      <div className={css.own}>
+        <Work {...queue} heap={null} onListed={setQueued} />
+      </div>
+      {offDesk && <Urgent />}
+      <MainFigures set="morning" title={t('figures.main')} />
       <Findings />
-      <Awaited query={board} />
-      {data && <Tiles cards={cards} periods={data.periods} question={recent} />}
       <div className={css.columns}>
-        <Overdue />
+        <Overdue queued={offDesk ? [] : queued} />
         <div className={css.stack}>
-          {!province && <QueueHead />}
           <DirectiveList limit={3} aside={<Link to={directivesPaths.directives}>{t('directives.all')}</Link>} />
-          <div className={css.screenOnly}>{!province && <Unserved quiet />}</div>
+          <div className={css.screenOnly}>
+            <Unserved quiet />
+          </div>
         </div>
       </div>
     </Sheet>
   )
 }
 
-export function Overdue() {
+/** It leaves out the `queued` records, which the page has already shown, and says how many those are. */
+export function Overdue({ queued = [] }: { queued?: string[] }) {
   const { t } = useWords(overviewTexts)
   const overdue = useLeaderRows('overdue', 7)
+  const all = overdue.data?.rows ?? []
+  const rows = all.filter(({ task }) => !queued.includes(task.id))
+  const above = all.length - rows.length
   return (
     <Panel
       title={t('figures.overdue')}
       aside={<Link to={withQuery(overviewPaths.figure('all.overdue'), recent)}>{t('figures.everyRegister')}</Link>}
     >
       <Awaited query={overdue} />
-      {overdue.data && <Rows rows={overdue.data.rows} empty={t('figures.noOverdue')} />}
+      {overdue.data && (rows.length > 0 || above === 0) && <Rows rows={rows} empty={t('figures.noOverdue')} />}
+      {above > 0 && <p className={css.remark}>{t('figures.queued', { n: above })}</p>}
     </Panel>
   )
 }

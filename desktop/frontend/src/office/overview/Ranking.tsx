@@ -18,7 +18,7 @@ import { Awaited, Panel } from './Sheet'
 import { apartText } from './standing'
 import { meets, useFigureWords } from './words'
 import type { Board, Card, CommuneFigures } from './calls'
-import { overviewPaths } from './routes'
+import { overviewPaths } from './paths'
 import { watchTexts } from '../../server/watch/texts'
 
 export function Ranking({ board, ask }: { board: Board; ask: Ask }) {

@@ -11,6 +11,7 @@ import { useRowStep } from '../reception/today/useRowStep'
 import { Chip } from '../../base/ui/Chip'
 import css from './kpi.module.css'
 import { holderText } from '../../feature/record/holder'
+import { OpenButton, Outstanding, rowSteps } from '../../feature/record/Outstanding'
 import type { LeaderRow } from './calls'
 import { recordTexts } from '../../feature/record/texts'
 import { overviewTexts } from './texts'
@@ -37,6 +38,7 @@ function Row({ schema, collection, row }: { schema: Schema; collection: Collecti
   const { t, label } = useWords(recordTexts, overviewTexts)
   const { task } = row
   const { button, asking } = useRowStep(schema, collection, task)
+  const steps = rowSteps(task, row.steps)
   const day = row.date_ms === null ? '' : showDate(officeDay(row.date_ms))
   const holder = holderText(task, t) ?? (task.due?.done === false ? t('figures.nobody') : '')
   return (
@@ -47,20 +49,23 @@ function Row({ schema, collection, row }: { schema: Schema; collection: Collecti
         </span>
       )}
       <div className={css.what}>
+        {/* The name comes first, because a long line is cut at its end. */}
         <Link to={paths.record(task.collection, task.id)}>
-          {[procedureText(task.about), task.who].filter(Boolean).join(', ') || task.code || task.id}
+          {dotted(task.who, procedureText(task.about)) || task.code || task.id}
         </Link>
         <small>
           {dotted(row.commune, label(collection.label), day, task.department, holder, ...row.why.map(label))}
         </small>
+        <Outstanding task={task} />
         {asking}
       </div>
       {task.secret && <span className={css.veiled}>{t('figures.secret')}</span>}
       <div className={css.tools}>
-        {row.steps.map((step, i) => (
+        {steps.length < row.steps.length && <OpenButton task={task} />}
+        {steps.map((step, i) => (
           <Button
             key={step.id}
-            variant={i === 0 && (row.steps.length > 1 || task.urgent) ? 'filled' : 'default'}
+            variant={i === 0 && (steps.length > 1 || task.urgent) ? 'filled' : 'default'}
             data-move={step.id}
             data-next={i === 0 ? step.id : undefined}
             {...button(step)}

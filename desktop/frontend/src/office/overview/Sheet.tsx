@@ -1,6 +1,8 @@
 // The frame of a leader's pages: on the desk, on the meeting room's wall, and on A4.
 import { Button } from '@mantine/core'
-import { useEffect, useSyncExternalStore, type ReactNode } from 'react'
+import { useWindowEvent } from '@mantine/hooks'
+import { useEffect, useState, useSyncExternalStore, type ReactNode } from 'react'
+import { flushSync } from 'react-dom'
 import { useNode } from '../../base/api/queries'
 import { useShortcuts } from '../../base/ui/shortcuts'
 import { useWords } from '../../base/i18n'
@@ -31,9 +33,24 @@ function endWithFullScreen() {
   if (!document.fullscreenElement) setMeeting(false)
 }
 
-type Props = { title: string; lead?: ReactNode; tools?: ReactNode; children: ReactNode }
+/** Whether the sheet is on the meeting room's wall, or is being printed. */
+export function useOffDesk(): boolean {
+  const [printing, setPrinting] = useState(false)
+  useWindowEvent('beforeprint', () => flushSync(() => setPrinting(true)))
+  useWindowEvent('afterprint', () => setPrinting(false))
+  return useSyncExternalStore(subscribe, () => meeting) || printing
+}
 
-export function Sheet({ title, lead, tools, children }: Props) {
+type Props = {
+  title: string
+  subtitle?: string
+  focus?: boolean
+  lead?: ReactNode
+  tools?: ReactNode
+  children: ReactNode
+}
+
+export function Sheet({ tools, children, ...head }: Props) {
   const { t } = useWords(overviewTexts)
   const node = useNode().data
   const large = useSyncExternalStore(subscribe, () => meeting)
@@ -61,19 +78,16 @@ export function Sheet({ title, lead, tools, children }: Props) {
     </>
   )
   return (
-    <Page title={title} lead={lead} actions={actions} width="full" className={css.page}>
+    <Page {...head} actions={actions} width="full" className={css.page}>
       <p className={css.letterhead}>{node?.commune?.name ?? node?.province}</p>
       {children}
     </Page>
   )
 }
 
-type PanelProps = { title: string; aside?: ReactNode; first?: boolean; children: ReactNode }
-
-/** On a narrow screen, the panel that is `first` stands before the others of its columns. */
-export function Panel({ title, aside, first = false, children }: PanelProps) {
+export function Panel({ title, aside, children }: { title: string; aside?: ReactNode; children: ReactNode }) {
   return (
-    <Card flush title={title} aside={aside} aria-label={title} className={css.panel} data-first={first || undefined}>
+    <Card flush title={title} aside={aside} aria-label={title} className={css.panel}>
       {children}
     </Card>
   )

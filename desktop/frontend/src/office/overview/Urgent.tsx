@@ -1,4 +1,4 @@
-// Open work that is marked as urgent. It stands above everything else, and takes no room while there is none.
+// Open work that is marked as urgent. It heads the meeting's sheet, and takes no room while there is none.
 import { Button } from '@mantine/core'
 import { useState } from 'react'
 import { useWords } from '../../base/i18n'
@@ -10,13 +10,12 @@ import { overviewTexts } from './texts'
 const few = 3
 const most = 200
 
-/** With a collection, only its records are shown. */
-export function Urgent({ collection }: { collection?: string }) {
+export function Urgent() {
   const { t } = useWords(overviewTexts)
   const [all, setAll] = useState(false)
   const urgent = useLeaderRows('urgent', most)
   if (urgent.isError) return <Awaited query={urgent} />
-  const rows = urgent.data?.rows.filter(({ task }) => collection === undefined || task.collection === collection) ?? []
+  const rows = urgent.data?.rows ?? []
   if (rows.length === 0) return null
   const rest = !all && rows.length > few && (
     <Button variant="subtle" size="compact-sm" onClick={() => setAll(true)}>

@@ -1,5 +1,6 @@
 import { screen, waitFor } from '@testing-library/react'
 import { expect, it } from 'vitest'
+import { schema } from '../../testkit/pack'
 import { draw, fakeApi } from '../../testkit/render'
 import { Judged, Tiles } from './Cards'
 import { roundTogether } from './changeWords'
@@ -130,7 +131,10 @@ it("keeps the verdict of a group's card when communes are left out", async () =>
 })
 
 it('shows one share on time for each register in the morning', async () => {
-  await draw(<MorningPage />, withBoard(['dossiers.punctual', 'tasks.on_time', 'dossiers.on_time'].map(share), []))
+  await draw(
+    <MorningPage schema={schema} />,
+    withBoard(['dossiers.punctual', 'tasks.on_time', 'dossiers.on_time'].map(share), []),
+  )
   const tiles = () => Array.from(document.querySelectorAll<HTMLElement>('[data-figure]'), (a) => a.dataset.figure)
   await waitFor(() => expect(tiles()).toEqual(['dossiers.punctual', 'tasks.on_time']))
 })
@@ -142,7 +146,7 @@ it.each([{ unjudged: 9 }, { incomplete: 1 }])('gives no all-clear with %o', asyn
 })
 
 it('keeps the morning’s period in every link to a figure', async () => {
-  await draw(<MorningPage />, withBoard([card(0)], []))
+  await draw(<MorningPage schema={schema} />, withBoard([card(0)], []))
   const queries = () => Array.from(document.querySelectorAll<HTMLAnchorElement>('[href^="/figures/"]'), (a) => a.search)
   await waitFor(() => expect(queries()).toEqual(['?period=recent', '?period=recent']))
 })

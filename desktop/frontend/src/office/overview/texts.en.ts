@@ -3,7 +3,7 @@ import type { overviewTexts } from './texts'
 
 export default {
   app: { kpi: 'Overview' },
-  other: { morningHint: 'A leader’s start of the day', overviewHint: 'Figures and targets' },
+  other: { overviewHint: 'Figures and targets' },
   centre: {
     cover: {
       all: 'Provinces that have sent figures: {{provinces}}, covering {{n}} of {{all}} {{all, plural(one: commune; other: communes)}}; the oldest are as of {{at}}.',
@@ -33,10 +33,8 @@ export default {
     machines: 'As of {{at}}, from {{n}} of {{all}} {{all, plural(one: machine; other: machines)}}.',
   },
   figures: {
-    morning: 'This morning',
-    lastDays: '{{day}} · the last 30 days',
-    waiting: 'Waiting: {{n}}',
-    noApprovals: 'Nothing waits for approval.',
+    main: 'Figures for',
+    queued: 'This leaves out {{n}} already listed under To do first.',
     firstOf: '{{n}} of {{all}}',
     overdue: 'Longest past the first deadline',
     urgent: 'Urgent work',

@@ -28,9 +28,8 @@ export const overviewTexts = defineTexts({
     machines: 'Số liệu tới {{at}}, của {{n}} trên {{all}} máy.',
   },
   figures: {
-    lastDays: '{{day}} · số liệu 30 ngày qua',
-    waiting: '{{n}} việc đang chờ',
-    noApprovals: 'Không có gì chờ duyệt.',
+    main: 'Tình hình',
+    queued: 'Không kể {{n}} việc đã có ở mục Cần làm trước.',
     firstOf: '{{n}} trên {{all}}',
     overdue: 'Trễ lâu nhất so với hạn ban đầu',
     urgent: 'Việc khẩn',

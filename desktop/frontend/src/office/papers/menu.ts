@@ -1,6 +1,6 @@
 import { useWords } from '../../base/i18n'
 import type { MenuRow, MenuContext } from '../../base/ui/menu'
-import { papersPaths } from './routes'
+import { papersPaths } from './paths'
 import { papersTexts } from './texts'
 
 export function useMenuRows({ at }: MenuContext): MenuRow[] {

@@ -3,8 +3,4 @@ import { route } from '../../base/ui/routes'
 
 const PapersPage = lazyComponent(() => import('./PapersPage'), 'PapersPage')
 
-export const papersPaths = {
-  papers: '/papers',
-}
-
 export const routes = [route('papers', '/papers', () => <PapersPage />)]

@@ -5,7 +5,6 @@ import { useState } from 'react'
 import { useRecord } from '../../base/api/queries'
 import type { Schema, Task } from '../../base/api/types'
 import { Link, paths } from '../../base/ui/router'
-import { isDropped } from '../dossier/dossier'
 import { useWords } from '../../base/i18n'
 import { procedureText } from '../../base/i18n/procedures'
 import { openAnswers } from '../reception/answers'
@@ -20,7 +19,7 @@ import { Fields } from './Fields'
 import { useOrder } from './order'
 import css from './portal.module.css'
 import { useToday } from '../reception/today/queries'
-import { todayPaths } from '../reception/today/routes'
+import { todayPaths } from '../reception/today/paths'
 import { receptionTexts } from '../reception/texts'
 import { submitFirstTexts } from '../submit/texts.first'
 import { portalTexts } from './texts'
@@ -97,7 +96,7 @@ function Dossier({ schema, which, order, more, pass }: DossierProps) {
   const collection = schema.collections.find(({ id }) => id === which.collection)
   if (error !== null) return <ProblemNote error={error} />
   if (record === undefined || collection === undefined) return <Reading />
-  const open = isDropped(record) ? [] : openAnswers(collection, record).map(({ label }) => label)
+  const open = openAnswers(collection, record).map(({ label }) => label)
   const says = (name: string | null) => (name === null ? '' : String(record.values[name] ?? ''))
   const asked = collection.fields.find(({ label_of }) => label_of !== null)?.name ?? null
   return (

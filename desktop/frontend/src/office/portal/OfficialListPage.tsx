@@ -15,7 +15,7 @@ import { ImportFrame } from '../imports/ImportFrame'
 import { listContent } from '../imports/listContent'
 import { importsTexts } from '../imports/texts'
 import { useAcceptance, withoutQuestions } from '../imports/useAcceptance'
-import { todayPaths } from '../reception/today/routes'
+import { todayPaths } from '../reception/today/paths'
 import { type ListRequest, type PortalImport, portalCalls } from './calls'
 import { decided, proposed } from './choice'
 import { ListColumns } from './ListColumns'
@@ -113,7 +113,7 @@ export function OfficialListPage({ schema }: { schema: Schema }) {
             data-disabled={waits && !busy}
             onClick={({ detail }) => waits || detail > 1 || save.mutate({ ...request, apply: true, choices, separate })}
           >
-            {busy ? t('portal.taking') : t(added + updated > 0 ? 'portal.take' : 'portal.confirm', { added, updated })}
+            {busy ? t('portal.taking') : t(`portal.${takes(added, updated)}`, { added, updated })}
           </Button>
           {acceptance.waits && <span>{t('layout.questions')}</span>}
           {unanswered > 0 && <span>{t('portal.unanswered', { count: unanswered })}</span>}
@@ -140,6 +140,12 @@ export function OfficialListPage({ schema }: { schema: Schema }) {
       </Page>
     </ImportFrame>
   )
+}
+
+/** The button names only what it will do. */
+function takes(added: number, updated: number) {
+  if (added > 0) return updated > 0 ? 'take' : 'add'
+  return updated > 0 ? 'update' : 'confirm'
 }
 
 function Result({ result: { added, updated, stopped } }: { result: PortalImport }) {

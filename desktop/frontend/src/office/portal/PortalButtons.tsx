@@ -4,7 +4,7 @@ import type { ReactNode } from 'react'
 import { navigate } from '../../base/ui/router'
 import { useWords } from '../../base/i18n'
 import css from './portal.module.css'
-import { portalPaths } from './routes'
+import { portalPaths } from './paths'
 import { portalFirstTexts } from './texts.first'
 
 export function PortalButtons({ waiting, children }: { waiting: boolean; children?: ReactNode }) {

@@ -82,7 +82,7 @@ it('takes over what is proposed and what is ticked, and one dossier alone for a 
   screen.getByText(/^1 dòng có thể trùng/)
   for (const same of screen.getAllByLabelText(/^Đúng là hồ sơ này/)) await user.click(same)
   expect(screen.queryByText(/dòng có thể trùng/)).toBeNull()
-  await user.click(screen.getByRole('button', { name: 'Thêm 0 và cập nhật 2 hồ sơ' }))
+  await user.click(screen.getByRole('button', { name: 'Cập nhật 2 hồ sơ' }))
   await waitFor(() => expect(importPortalList).toHaveBeenCalledTimes(3))
   expect(saves()[0]?.choices).toEqual([
     { row: 1, id: 'a', version: 'v1', fields: ['TinhTrang'] },
@@ -107,6 +107,6 @@ it('keeps her answers when she names her commune, and saves once for a double cl
   await user.click(screen.getByLabelText('Là hồ sơ khác, thêm mới'))
   await user.click(screen.getByLabelText(/Sao Kim/))
   await user.click(screen.getByLabelText('H01.23: 4 hồ sơ'))
-  await user.dblClick(await screen.findByRole('button', { name: 'Thêm 6 và cập nhật 0 hồ sơ' }))
+  await user.dblClick(await screen.findByRole('button', { name: 'Thêm 6 hồ sơ' }))
   expect(saves()).toMatchObject([{ sources: { 'H01.23': true }, separate: [2, 9], choices: [{ fields: [] }] }])
 })

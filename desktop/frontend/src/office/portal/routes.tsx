@@ -4,13 +4,6 @@ import { route, withSchema } from '../../base/ui/routes'
 const CopyPage = lazyComponent(() => import('./CopyPage'), 'CopyPage')
 const OfficialListPage = lazyComponent(() => import('./OfficialListPage'), 'OfficialListPage')
 
-export const portalPaths = {
-  /** Copying to the official system: the next dossier that waits, or one. */
-  portal: '/portal',
-  portalOf: (collection: string, id: string) => `/portal/${encodeURIComponent(collection)}/${encodeURIComponent(id)}`,
-  portalList: '/portal/list',
-}
-
 export const routes = [
   route('portal', '/portal', () => withSchema((schema) => <CopyPage schema={schema} first={undefined} />)),
   route('portalList', '/portal/list', () => withSchema((schema) => <OfficialListPage schema={schema} />)),

@@ -52,6 +52,8 @@ export default {
     },
     empty: 'empty',
     change: '{{field}}: {{ours}} → {{theirs}}',
+    add: 'Add {{added}}',
+    update: 'Update {{updated}}',
     take: 'Add {{added}} and update {{updated}}',
     confirm: 'Note the list as compared',
     taking: 'Working…',

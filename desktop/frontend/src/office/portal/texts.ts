@@ -36,6 +36,8 @@ export const portalTexts = defineTexts({
     },
     empty: 'trống',
     change: '{{field}}: {{ours}} → {{theirs}}',
+    add: 'Thêm {{added}} hồ sơ',
+    update: 'Cập nhật {{updated}} hồ sơ',
     take: 'Thêm {{added}} và cập nhật {{updated}} hồ sơ',
     confirm: 'Ghi nhận đã đối chiếu',
     taking: 'Đang xử lý…',

@@ -6,7 +6,6 @@ import type { Collection, Rec } from '../../base/api/types'
 import { dotted } from '../../base/format/text'
 import { useKeptDraft } from '../../base/drafts/useKeptDraft'
 import { useNotice } from '../../base/ui/notices'
-import { isDropped } from '../dossier/dossier'
 import { codeText } from '../../feature/fields/FieldValue'
 import { useWords } from '../../base/i18n'
 import { useNow } from '../../base/api/useNow'
@@ -40,7 +39,7 @@ export function DossierAnswers({ collection, record, readOnly }: Props) {
   const questions = questionsIn(collection, record.values)
   const unread = unreadLines(collection, record.values)
   if (schema === undefined || questions.length + unread.length === 0) return null
-  const open = isDropped(record) ? [] : openAnswers(collection, record)
+  const open = openAnswers(collection, record)
   const answered = questions.filter(({ field }) => typedAnswer(field, record.values) !== '')
   const warningsOn = ({ field }: Question) =>
     record.flags.filter(({ fields }) => fields[0] === field.name || fields[0] === field.year)

@@ -26,7 +26,7 @@ import { Card, Page } from '../../base/ui/Page'
 import { ProblemNote } from '../../base/ui/ProblemNote'
 import { Reading } from '../../base/ui/Reading'
 import { questionsOf, unanswered, type Said } from './answers'
-import { defaultRole, roleOf, rolesOf } from './applicant'
+import { isReplaced, roleOf, rolesOf } from './applicant'
 import { AsksCard, LaterHint } from './AsksCard'
 import { doubtsAbout, DoubtsHint, DoubtsNote, hasNew, inputOfNew, MissingNote, noDoubts } from './Doubts'
 import { DueCard } from './DueCard'
@@ -79,7 +79,7 @@ export function ReceptionPage({ collection, openWhole }: PageProps) {
     title: ({ person, what }) => dotted(person.name.trim() || title, procedureText(what)),
     worthKeeping: isTyped,
   })
-  const set = useCallback((change: Partial<Draft>) => setDraft((last) => ({ ...last, ...change })), [setDraft])
+  const set = useCallback((change: Partial<Draft>) => setDraft((last) => changed(last, change)), [setDraft])
   if (!kept.ready)
     return (
       <Page title={title} focus={asked.procedure !== ''}>
@@ -311,7 +311,7 @@ function Reception({ collection, begunWith, draft, set: keep, kept, openWhole }:
                 open={stillOpen}
                 warnings={preview?.warnings ?? []}
                 roles={roles}
-                role={draft.role === null && defaultRole(roles) === undefined ? null : role}
+                role={draft.role === null ? null : role}
                 setRole={(name) => set({ role: name })}
               />
             )}
@@ -362,6 +362,12 @@ function Reception({ collection, begunWith, draft, set: keep, kept, openWhole }:
       </Form>
     </Page>
   )
+}
+
+/** A role belongs to the applicant for whom it was chosen. */
+function changed(draft: Draft, change: Partial<Draft>): Draft {
+  const next = { ...draft, ...change }
+  return isReplaced(draft.person, next.person) ? { ...next, role: null } : next
 }
 
 /** What another procedure asks anew. Answers stay, and count again wherever it asks the same. */

@@ -8,7 +8,7 @@ import { boat, boats, field, nodeState, schema } from '../../testkit/pack'
 import { drawPictures } from '../../testkit/pictures'
 import { fakeDrafts, keptDraft, reopen } from '../../testkit/drafts'
 import { draw, fakeApi } from '../../testkit/render'
-import { openAnswers, unreadLines } from './answers'
+import { unreadLines } from './answers'
 import { CashPage } from '../cash/CashPage'
 import { DossierAnswers } from './DossierAnswers'
 import { DossierFee } from './DossierFee'
@@ -160,7 +160,7 @@ it.each([
 ])('warns once of the birth date %s of somebody who applies for herself', async (born, flagged) => {
   const warnings = flagged.map((name) => ({ check: 'date-to-come', message: words(name), fields: [name] }))
   const { saved } = await receive(
-    { code: '1.2', role: null, waived: true, said: {}, person: { ...mother, born } },
+    { code: '1.2', waived: true, said: {}, person: { ...mother, born } },
     { preview: () => Promise.resolve({ warnings, fee: 0, fee_basis: '' }) },
   )
   await userEvent.keyboard(saveKeys)
@@ -178,17 +178,49 @@ async function retype(from: string, to: string) {
 it.each([
   ['TenMe', 'Vàng Thị Do', 'Vàng Thị Dợ'],
   ['SoMe', '004199000998', '004199000999'],
-])('lets %s be emptied and typed again while the role is only the default', async (name, wrong, right) => {
+])('lets %s be emptied and typed again while no role is chosen', async (name, wrong, right) => {
   const { saved } = await receive({ code: '1.2', role: null, waived: true, said: { SinhNgay: '20/11', [name]: wrong } })
   await retype(wrong, right)
   await userEvent.keyboard(saveKeys)
   expect(await saved()).toMatchObject({ [name]: right })
 })
 
-it('fills no emptied answer from a default role', () => {
-  const draft = { ...emptyDraft, code: '1.2', person: mother }
-  expect(saidIn(dossiers, { ...draft, said: { SoMe: '' } }).SoMe).toBe('')
-  expect(saidIn(dossiers, { ...draft, said: { TenMe: '' } })).toMatchObject({ TenMe: '', SoMe: '' })
+it('takes nobody for the person concerned until the officer says so', async () => {
+  const { saved } = await receive({ code: '1.2', role: null, waived: true, said: {} })
+  expect(screen.queryByRole('radio', { checked: true })).toBeNull()
+  await userEvent.keyboard(saveKeys)
+  const values = await saved()
+  expect([values?.Ai, values?.TenMe, values?.SoMe]).toEqual([mother.name, undefined, undefined])
+})
+
+it.each([
+  ['cleared', () => userEvent.click(screen.getByRole('button', { name: 'Người khác' }))],
+  [
+    'typed over',
+    () =>
+      userEvent.type(screen.getByLabelText('Họ tên', { selector: 'input' }), '{Control>}a{/Control}Lò Văn Sơn{Tab}'),
+  ],
+  [
+    'replaced by the card of a namesake',
+    async () => {
+      await userEvent.tripleClick(screen.getByLabelText('Số căn cước'))
+      await userEvent.paste(`004170000456||${mother.name}|14021970|Nữ||02012022`)
+    },
+  ],
+])('asks who the applicant is again when she is %s', async (_, replace) => {
+  await receive({})
+  screen.getByRole('radio', { name: 'Mẹ', checked: true })
+  await replace()
+  expect(screen.queryByRole('radio', { checked: true })).toBeNull()
+  expect(screen.getByLabelText(/^Họ tên mẹ/)).toHaveProperty('value', '')
+})
+
+it('keeps the role while her accents and her number are corrected', async () => {
+  await receive({ person: { ...mother, name: 'Lò Thị Mài' } })
+  await userEvent.tripleClick(screen.getByLabelText('Họ tên', { selector: 'input' }))
+  await userEvent.paste(mother.name)
+  await userEvent.type(screen.getByLabelText('Số căn cước'), '{Backspace}4{Tab}')
+  screen.getByRole('radio', { name: 'Mẹ', checked: true })
 })
 
 it('lets only a chosen role cover a typed answer', () => {
@@ -206,9 +238,10 @@ const stored = boat({
 })
 
 it('shows what is open and what can’t be read, and saves only the answer that was typed', async () => {
-  expect(openAnswers(dossiers, boat({ MaTTHC: '1.1' }))).toEqual([])
   const change = vi.fn<FakeApi['change']>(() => Promise.resolve(stored))
-  await draw(<DossierAnswers collection={dossiers} record={stored} readOnly={false} />, { api: fakeApi({ change }) })
+  await draw(<DossierAnswers collection={dossiers} record={{ ...stored, unanswered: ['TenMe'] }} readOnly={false} />, {
+    api: fakeApi({ change }),
+  })
   await screen.findByText('Trẻ sinh ngày: rằm tháng mười')
   screen.getByText('Bến Hạ')
   screen.getByText('Họ tên mẹ')

@@ -97,15 +97,7 @@ export function unreadLines(collection: Collection, values: Values): string[] {
   )
 }
 
-/**
- * The required questions of a saved dossier that nobody has answered. A dossier that was imported without any answers
- * has none: its questions were asked elsewhere.
- */
-export function openAnswers(collection: Collection, { values }: Pick<Rec, 'values'>): Question[] {
-  const questions = questionsIn(collection, values)
-  const said = Object.fromEntries(questions.map(({ field }) => [field.name, typedAnswer(field, values)]))
-  const asked = linesOf(collection, values).length > 0 || Object.values(said).some((answer) => answer !== '')
-  const unread = unreadLines(collection, values)
-  const isWritten = (question: Question) => unread.some((line) => isLineOf(question, line))
-  return asked ? unanswered(questions, said).filter((question) => !isWritten(question)) : []
+/** The required questions of a saved dossier that nobody has answered. The node decides which those are. */
+export function openAnswers(collection: Collection, { values, unanswered: open }: Rec): Question[] {
+  return questionsIn(collection, values).filter(({ field }) => open?.includes(field.name))
 }

@@ -1,5 +1,6 @@
 // What is known of the applicant isn't asked again: if she is the child's mother, the mother's name is hers.
 import type { Collection } from '../../base/api/types'
+import { nameKey } from '../../base/format/fold'
 import { questionnaireOf, type Said } from './answers'
 import { isNoDay, saysNone, type PersonDraft } from './person'
 
@@ -7,17 +8,14 @@ export type Role = NonNullable<ReturnType<typeof questionnaireOf>>['applicant'][
 
 export const rolesOf = (collection: Collection, code: string) => questionnaireOf(collection, code)?.applicant ?? []
 
-type Applicant = { role: string | null; person: PersonDraft; said: Said }
+/** Nothing but the officer's choice tells a son from his father, so no role holds without it. */
+export const roleOf = (roles: Role[], { role }: { role: string | null }) => roles.find(({ name }) => name === role)
 
-/** The first role that fits anyone. A birth has none, since no name or number tells a father from an uncle. */
-export const defaultRole = (roles: Role[]) => roles.find(({ sex }) => sex === '')
-
-/** The role that the officer has chosen, or else the default, unless she has typed another name for it. */
-export function roleOf(roles: Role[], { role: chosen, person, said }: Applicant): Role | undefined {
-  if (chosen !== null) return roles.find(({ name }) => name === chosen)
-  const role = defaultRole(roles)
-  const typed = role && said[role.name]?.trim()
-  return typed !== undefined && typed !== person.name.trim() ? undefined : role
+/** Whether somebody else has taken the applicant's place. Typing changes one part, and picking a namesake several. */
+export function isReplaced(before: PersonDraft, after: PersonDraft): boolean {
+  const changed = (Object.keys(before) as (keyof PersonDraft)[]).filter((part) => before[part] !== after[part])
+  const isNamesake = before.number !== '' && changed.includes('number') && changed.length > 1
+  return before.name !== '' && (nameKey(before.name) !== nameKey(after.name) || isNamesake)
 }
 
 /** The answers that follow from the applicant's role. */

@@ -111,10 +111,9 @@ export function withRequiredPapers(procedure: Procedure, draft: Draft): Partial<
   return { here: [...draft.here, ...missingPapers(procedure, { ...draft, waived: false })], waived: false }
 }
 
-/** The answers that follow from who the applicant is. A default role replaces nothing that was typed or emptied. */
+/** The answers that follow from who the applicant is. */
 export function knownIn(collection: Collection, draft: Draft): Said {
-  const known = knownAnswers(roleOf(rolesOf(collection, draft.code), draft), draft.person)
-  return Object.fromEntries(Object.entries(known).filter(([name]) => draft.role !== null || !(name in draft.said)))
+  return knownAnswers(roleOf(rolesOf(collection, draft.code), draft), draft.person)
 }
 
 /** All answers to the procedure's questions. A draft that an older program kept has them by the questions' ids. */

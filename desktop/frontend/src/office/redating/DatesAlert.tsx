@@ -6,7 +6,7 @@ import { useWords } from '../../base/i18n'
 import { Alert } from '../../base/ui/alerts'
 import { Link } from '../../base/ui/router'
 import { redatingCalls } from './calls'
-import { redatingPaths } from './routes'
+import { redatingPaths } from './paths'
 import { redatingFirstTexts } from './texts.first'
 
 export function DatesAlert() {

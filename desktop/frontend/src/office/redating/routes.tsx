@@ -3,10 +3,6 @@ import { route, withSchema } from '../../base/ui/routes'
 
 const RedatingPage = lazyComponent(() => import('./RedatingPage'), 'RedatingPage')
 
-export const redatingPaths = {
-  redating: '/redating',
-}
-
 export const routes = [route('redating', '/redating', () => withSchema((schema) => <RedatingPage schema={schema} />))]
 
 export const topics = { redating: 'office/clock#correct-the-dates-of-a-wrong-clock' }

@@ -12,7 +12,7 @@ import { navigate } from '../../base/ui/router'
 import { CommunePicker } from '../../feature/network/CommunePicker'
 import { useKnownDisasters } from './queries'
 import { type DisasterKind, reportsCalls } from './calls'
-import { reportsPaths } from './routes'
+import { reportsPaths } from './paths'
 import { reportsTexts } from './texts'
 
 const kinds = Object.keys(reportsTexts.vi.reports.storm.kinds) as DisasterKind[]

@@ -3,7 +3,7 @@ import { useWords } from '../../base/i18n'
 import { Link } from '../../base/ui/router'
 import css from './reports.module.css'
 import type { ReportCell, ReportChange, ReportPage } from './calls'
-import { reportsPaths } from './routes'
+import { reportsPaths } from './paths'
 import { reportsTexts } from './texts'
 
 type Props = {

@@ -8,7 +8,7 @@ import { Note } from '../../base/ui/Note'
 import { Link } from '../../base/ui/router'
 import { useHasProvince, useOwnDisasters, useReport } from './queries'
 import type { Report } from './calls'
-import { reportsPaths } from './routes'
+import { reportsPaths } from './paths'
 import { reportsFirstTexts } from './texts.first'
 
 /** Stands above an officer's and a leader's first page until the disaster's last report. */

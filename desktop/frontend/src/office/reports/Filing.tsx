@@ -10,7 +10,7 @@ import { navigate } from '../../base/ui/router'
 import { useKnownDisasters } from './queries'
 import css from './reports.module.css'
 import { type DisasterState, type Filing, reportsCalls } from './calls'
-import { reportsPaths } from './routes'
+import { reportsPaths } from './paths'
 import { reportsTexts } from './texts'
 
 type DialogProps = { disaster: DisasterState; close: () => void }

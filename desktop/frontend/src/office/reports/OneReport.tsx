@@ -32,13 +32,13 @@ import { OfficeStep, ServerStep, TollLine } from './NextStep'
 import { periodicId, periodicKindOf, type PeriodicKind } from './periodic'
 import { cellsOf, tally, useReport, useReportChange } from './queries'
 import css from './reports.module.css'
-import { SendButton, Warnings } from './SendButton'
+import { SendButton, Warnings, WrongCell } from './SendButton'
 import { Sheets } from './Sheets'
 import { TakeWorkbook } from './TakeWorkbook'
 import { TotalNotes } from './TotalNotes'
 import { Withheld } from './Withheld'
 import { type Report, type ReportCell, type ReportChange, type ReportPage, type Which, reportsCalls } from './calls'
-import { reportsPaths } from './routes'
+import { reportsPaths } from './paths'
 import { overviewTexts } from '../overview/texts'
 import { reliefTexts } from './relief/texts'
 import { reportsTexts } from './texts'
@@ -174,7 +174,12 @@ export function OneReport({ id }: { id: string }) {
           {t(page.editing ? 'figures.reach.undecided' : 'reports.undecided', { n: page.undecided })}
         </p>
       )}
-      <div className={css.columns}>
+      <div className={css.cards}>
+        {disaster && province && !atCentre && <CentreNotice id={report.id} writes={writes} />}
+        {province && current && report.from_centre && <Approval id={id} />}
+        <TotalNotes id={id} page={page} writes={writes} />
+      </div>
+      <div>
         <Sheets
           blocks={page.blocks}
           notes={page.footnotes}
@@ -189,20 +194,20 @@ export function OneReport({ id }: { id: string }) {
           onChoose={setChosen}
           onType={types ? (typed) => change.mutateAsync(() => api.fillReport(id, { cells: typed })) : undefined}
         />
-        <aside className={css.side}>
-          {disaster && province && !atCentre && <CentreNotice id={report.id} writes={writes} />}
-          {province && current && report.from_centre && <Approval id={id} />}
-          <TotalNotes id={id} page={page} writes={writes} />
-          <Warnings page={page} atCells={report.disaster} />
-          {cells.some(({ text }) => text.startsWith('≥ ')) && <Note tone="plain">{t('reports.atLeast')}</Note>}
+        <aside className={css.atFoot}>
+          {!report.disaster && <WrongCell page={page} />}
           {(report.disaster ? chosenCell?.input?.counts : cells.some(({ input }) => input !== undefined)) && (
             <CellCard id={id} cell={chosenCell} showsLast={editing || !report.disaster} onReset={onReset} />
           )}
-          {disaster && report.households && <FilingCard disaster={disaster} writes={writes} />}
-          <Sendings page={page} shown={which.sending} onOpen={(sending) => setWhich({ ...which, sending })} />
-          <Communes page={page} onOpen={(commune) => setWhich({ commune })} />
-          <Withheld parts={page.withheld} />
         </aside>
+      </div>
+      <div className={css.cards}>
+        <Warnings page={page} atCells={report.disaster} />
+        {cells.some(({ text }) => text.startsWith('≥ ')) && <Note tone="plain">{t('reports.atLeast')}</Note>}
+        {disaster && report.households && <FilingCard disaster={disaster} writes={writes} />}
+        <Sendings page={page} shown={which.sending} onOpen={(sending) => setWhich({ ...which, sending })} />
+        <Communes page={page} onOpen={(commune) => setWhich({ commune })} />
+        <Withheld parts={page.withheld} />
       </div>
       {report.households && !province && <Signers titles={['Người lập biểu', 'Chủ tịch UBND']} />}
     </Page>

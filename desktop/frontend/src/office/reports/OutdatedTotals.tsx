@@ -4,7 +4,7 @@ import { useWords } from '../../base/i18n'
 import { Note } from '../../base/ui/Note'
 import { Link } from '../../base/ui/router'
 import { useReports } from './queries'
-import { reportsPaths } from './routes'
+import { reportsPaths } from './paths'
 import { reportsTexts } from './texts'
 
 export function OutdatedTotals() {

@@ -19,7 +19,7 @@ import { periodicId, periodicKindOf, periodicKinds } from './periodic'
 import { useOwnDisasters, useReports } from './queries'
 import { RequestPage } from './RequestPage'
 import type { Report } from './calls'
-import { reportsPaths } from './routes'
+import { reportsPaths } from './paths'
 import { overviewTexts } from '../overview/texts'
 import { reportsTexts } from './texts'
 

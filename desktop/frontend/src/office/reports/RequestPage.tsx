@@ -29,7 +29,7 @@ import { TrialTotal } from './TrialTotal'
 import { Withheld } from './Withheld'
 import { nextWaiting, useTying, type Template } from './useTying'
 import { type Report, type ReportCell, type ReportLine, type ReportOrder, type Tie, reportsCalls } from './calls'
-import { reportsPaths } from './routes'
+import { reportsPaths } from './paths'
 import { reportsTexts } from './texts'
 
 export function RequestPage() {

@@ -43,6 +43,7 @@ export function SendButton({ id, page, saving }: { id: string; page: ReportPage;
         onSubmit={() => send.mutate(() => api.sendReport(id, page.version ?? '', final))}
       >
         {disaster ? <OpenRanges page={page} /> : <Differences page={page} />}
+        <WrongCell page={page} />
         <Warnings page={page} />
         {inWords.length > 0 && <Note tone="wait">{t('reports.inWords', { n: inWords.length, name: inWords[0] })}</Note>}
         {last > 0 && !disaster && <Note tone="wait">{t('reports.stillLast', { n: last })}</Note>}
@@ -87,14 +88,8 @@ const findingsShown = 3
 /** With `atCells`, it leaves out what the cells themselves say. */
 export function Warnings({ page, atCells = false }: { page: ReportPage; atCells?: boolean }) {
   const { t, label } = useWords(reportsTexts)
-  const wrong = cellsOf(page).find(({ input }) => input?.fault !== undefined)?.input
   return (
     <>
-      {!atCells && wrong?.fault && (
-        <Note tone="bad" alert title={wrong.name}>
-          {label(wrong.fault)}
-        </Note>
-      )}
       {page.records_begin !== undefined && (
         <Note tone="wait">{t('reports.recordsBegin', { day: showDate(page.records_begin) })}</Note>
       )}
@@ -110,5 +105,18 @@ export function Warnings({ page, atCells = false }: { page: ReportPage; atCells?
       {!atCells && page.fallen && <Note tone="wait">{t('reports.fallen', { rows: page.fallen.join('; ') })}</Note>}
       {!page.computable && <Note tone="plain">{t('reports.notComputed')}</Note>}
     </>
+  )
+}
+
+/** What is wrong with the first cell that can't be read. */
+export function WrongCell({ page }: { page: ReportPage }) {
+  const { label } = useWords()
+  const wrong = cellsOf(page).find(({ input }) => input?.fault !== undefined)?.input
+  return (
+    wrong?.fault && (
+      <Note tone="bad" alert title={wrong.name}>
+        {label(wrong.fault)}
+      </Note>
+    )
   )
 }

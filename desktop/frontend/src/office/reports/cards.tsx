@@ -1,4 +1,4 @@
-// What stands beside a report: the records behind a cell, the sendings, the communes.
+// What stands below a report: the records behind a cell, the sendings, the communes.
 import { useInfiniteQuery } from '@tanstack/react-query'
 import { useState } from 'react'
 import { useApi } from '../../base/api/queries'

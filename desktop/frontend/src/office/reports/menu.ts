@@ -2,7 +2,7 @@ import { useWords } from '../../base/i18n'
 import type { MenuRow, MenuContext } from '../../base/ui/menu'
 import { hasPeriodicReport } from './periodic'
 import { useReports } from './queries'
-import { reportsPaths } from './routes'
+import { reportsPaths } from './paths'
 import { reportsFirstTexts } from './texts.first'
 
 /** Whether this officer has reports, and how many of them her office still owes. */

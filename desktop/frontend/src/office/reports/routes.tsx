@@ -4,12 +4,6 @@ import { route, withSchema } from '../../base/ui/routes'
 const ReliefPage = lazyComponent(() => import('./relief/ReliefPage'), 'ReliefPage')
 const ReportsPage = lazyComponent(() => import('./ReportsPage'), 'ReportsPage')
 
-export const reportsPaths = {
-  reports: '/reports',
-  relief: (id: string) => `/reports/${encodeURIComponent(id)}/households`,
-  report: (id: string) => `/reports/${encodeURIComponent(id)}`,
-}
-
 export const routes = [
   route('reports', '/reports/:id/households', ({ id }) =>
     withSchema((schema) => <ReliefPage key={id} schema={schema} id={id} />),

@@ -11,7 +11,7 @@ import { DeliveriesButton } from '../../server/relay/Deliveries'
 import { useJoined } from '../../feature/network/useJoined'
 import { Dialog } from '../../base/ui/Dialog'
 import type { Rule } from './calls'
-import { watchPaths } from '../../server/watch/routes'
+import { watchPaths } from '../../server/watch/paths'
 import { rulesTexts } from './texts'
 
 const groups = ['outdated', 'queued', 'arrived', 'own', 'applied'] as const

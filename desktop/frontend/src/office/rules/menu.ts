@@ -1,6 +1,6 @@
 import { useWords } from '../../base/i18n'
 import type { MenuRow, MenuContext } from '../../base/ui/menu'
-import { rulesPaths } from './routes'
+import { rulesPaths } from './paths'
 import { rulesFirstTexts } from './texts.first'
 
 export function useMenuRows({ at, may, seat, inProvince }: MenuContext): MenuRow[] {

@@ -3,10 +3,6 @@ import { route, withSchema } from '../../base/ui/routes'
 
 const RulesPage = lazyComponent(() => import('./RulesPage'), 'RulesPage')
 
-export const rulesPaths = {
-  rules: '/rules',
-}
-
 export const routes = [route('rules', '/rules', () => withSchema((schema) => <RulesPage schema={schema} />))]
 
 export const topics = { rules: 'province/communes#rules' }

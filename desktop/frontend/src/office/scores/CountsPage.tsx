@@ -12,7 +12,7 @@ import { CatalogueDialog } from './CatalogueDialog'
 import { isYear, periodName, PeriodSelect } from './periods'
 import { grades } from './StepDialog'
 import { type CatalogueFile, type ScoreCount, scoresCalls } from './calls'
-import { scoresPaths } from './routes'
+import { scoresPaths } from './paths'
 import { scoresTexts } from './texts'
 
 export function CountsPage({ period }: { period: string }) {

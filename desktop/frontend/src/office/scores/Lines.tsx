@@ -8,7 +8,7 @@ import { dotted } from '../../base/format/text'
 import { showDay } from '../../base/format/time'
 import { usePoints } from './periods'
 import type { ScoreLine, ScoreRequest, ScoreSheet } from './calls'
-import { scoresPaths } from './routes'
+import { scoresPaths } from './paths'
 import { scoresTexts } from './texts'
 
 export type Step = { kind: ScoreRequest['kind']; line?: ScoreLine }

@@ -15,7 +15,7 @@ import { isYear, periodName, PeriodSelect, scoredMonths, usePoints } from './per
 import { SetupPage } from './SetupPage'
 import { SheetPage } from './SheetPage'
 import { type ScoreRow, scoresCalls } from './calls'
-import { scoresPaths } from './routes'
+import { scoresPaths } from './paths'
 import { scoresTexts } from './texts'
 
 type Props = { period?: string | undefined; officer?: string | undefined; show?: string | undefined }

@@ -12,7 +12,7 @@ import { Card, Page } from '../../base/ui/Page'
 import { CatalogueDialog } from './CatalogueDialog'
 import { productOptions } from './StepDialog'
 import { type ScoreChoice, type ScoreSetup, scoresCalls } from './calls'
-import { scoresPaths } from './routes'
+import { scoresPaths } from './paths'
 import { scoresTexts } from './texts'
 
 export function SetupPage() {

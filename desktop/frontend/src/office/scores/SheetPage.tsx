@@ -18,7 +18,7 @@ import css from './scores.module.css'
 import { headsTerms, StepDialog } from './StepDialog'
 import { useMarkSeen } from './waiting'
 import { type ScoreSheet, scoresCalls } from './calls'
-import { scoresPaths } from './routes'
+import { scoresPaths } from './paths'
 import { scoresTexts } from './texts'
 
 type Props = { period: string; officer: string; show?: string | undefined }
@@ -50,6 +50,7 @@ export function SheetPage({ period, officer, show }: Props) {
         <Button
           key={kind}
           variant={kind === 'submit' || kind === 'confirm' ? 'filled' : 'default'}
+          data-move={kind}
           onClick={() => setStep({ kind })}
         >
           {t(`scores.steps.${kind}`)}

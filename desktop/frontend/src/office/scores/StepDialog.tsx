@@ -13,7 +13,7 @@ import { isYear, monthOf, periodName, usePoints, useThisMonth } from './periods'
 import { PreviewedTotal } from './PreviewedTotal'
 import css from './scores.module.css'
 import { type ScoreProduct, type ScoreRequest, type ScoreSheet, scoresCalls } from './calls'
-import { scoresPaths } from './routes'
+import { scoresPaths } from './paths'
 import { scoresTexts } from './texts'
 
 /** A head's terms d, đ and e. */

@@ -1,7 +1,7 @@
 import { useWords } from '../../base/i18n'
 import type { MenuRow, MenuContext } from '../../base/ui/menu'
 import { useKeepsScores } from './waiting'
-import { scoresPaths } from './routes'
+import { scoresPaths } from './paths'
 import { scoresFirstTexts } from './texts.first'
 
 export function useMenuRows({ at, may, seat, inProvince }: MenuContext): MenuRow[] {

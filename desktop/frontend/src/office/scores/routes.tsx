@@ -4,10 +4,6 @@ import { route } from '../../base/ui/routes'
 const ScoresPage = lazyComponent(() => import('./ScoresPage'), 'ScoresPage')
 const ScoringPage = lazyComponent(() => import('./SetupPage'), 'SetupPage')
 
-export const scoresPaths = {
-  scores: (...parts: string[]) => ['/scores', ...parts.map(encodeURIComponent)].join('/'),
-}
-
 export const routes = [
   route('scores', '/scores/setup', () => <ScoringPage />),
   route('scores', '/scores/:period?/:officer?/:show?', ({ period, officer, show }) => (

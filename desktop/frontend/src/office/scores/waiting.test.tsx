@@ -2,7 +2,7 @@ import { screen } from '@testing-library/react'
 import { expect, it } from 'vitest'
 import { boats, schema } from '../../testkit/pack'
 import { draw, fakeApi } from '../../testkit/render'
-import { QueueHead } from '../overview/QueueHead'
+import { MorningPage } from '../overview/MorningPage'
 import { TodayPage } from '../reception/today/TodayPage'
 
 const text = '2 phiếu chấm điểm chờ bạn xác nhận (Tháng 11/2026)'
@@ -19,8 +19,7 @@ it('reminds a head of the sheets that wait for her, even if nothing else does', 
   expect((await screen.findByRole('link', { name: text })).getAttribute('href')).toBe('/scores/2026-11')
 })
 
-it('counts them on a leader’s morning', async () => {
-  await draw(<QueueHead />, { api: withSheets() })
-  await screen.findByText('1 việc đang chờ')
-  expect(screen.getByRole('link', { name: '1 việc đang chờ' }).getAttribute('href')).toBe('/today')
+it('names them on a leader’s first page', async () => {
+  await draw(<MorningPage schema={schema} />, { api: withSheets() })
+  expect((await screen.findByRole('link', { name: text })).getAttribute('href')).toBe('/scores/2026-11')
 })

@@ -5,7 +5,7 @@ import { useApi, useNode, useRights, useSchema, useSignedIn } from '../../base/a
 import { useWords } from '../../base/i18n'
 import { periodName } from './periods'
 import { scoresCalls } from './calls'
-import { scoresPaths } from './routes'
+import { scoresPaths } from './paths'
 import { scoresFirstTexts } from './texts.first'
 
 export const useKeepsScores = () => useSchema().data?.collections.some(({ id }) => id === 'score_rules') === true

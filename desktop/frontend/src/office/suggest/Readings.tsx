@@ -10,17 +10,17 @@ import { useListMemory } from '../../feature/list/memory'
 import { firstState } from '../../base/schema/search'
 import { SuggestionMark } from './Suggested'
 import type { QuestionReading } from './calls'
-import { asksPaths } from '../asks/routes'
-import { directivesPaths } from '../directives/routes'
-import { overviewPaths } from '../overview/routes'
+import { asksPaths } from '../asks/paths'
+import { directivesPaths } from '../directives/paths'
+import { overviewPaths } from '../overview/paths'
 import { useReports } from '../reports/queries'
-import { reportsPaths } from '../reports/routes'
-import { rulesPaths } from '../rules/routes'
-import { scoresPaths } from '../scores/routes'
-import { todayPaths } from '../reception/today/routes'
-import { benefitsPaths } from '../../people/benefits/routes'
-import { roadmapPaths } from '../../server/roadmap/routes'
-import { watchPaths } from '../../server/watch/routes'
+import { reportsPaths } from '../reports/paths'
+import { rulesPaths } from '../rules/paths'
+import { scoresPaths } from '../scores/paths'
+import { todayPaths } from '../reception/today/paths'
+import { benefitsPaths } from '../../people/benefits/paths'
+import { roadmapPaths } from '../../server/roadmap/paths'
+import { watchPaths } from '../../server/watch/paths'
 import { listTexts } from '../../feature/list/texts'
 import { suggestTexts } from './texts'
 
@@ -34,8 +34,8 @@ const pages: Record<string, [path: string, query?: Record<string, string>]> = {
   ranking: [overviewPaths.kpi],
   coverage: [overviewPaths.kpi],
   unserved: [overviewPaths.kpi],
-  morning: [overviewPaths.morning],
-  approvals: [todayPaths.today],
+  morning: [todayPaths.today],
+  approvals: [todayPaths.approvals],
   reminders: [todayPaths.reminders],
   meetings: [paths.list('meetings')],
   conclusions: [paths.list('conclusions')],

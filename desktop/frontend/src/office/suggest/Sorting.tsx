@@ -6,8 +6,9 @@ import { useApi, useSaveValues } from '../../base/api/queries'
 import type { CollectionProps, Rec, Value, Values } from '../../base/api/types'
 import { Link, paths } from '../../base/ui/router'
 import { valueText } from '../../feature/fields/FieldValue'
+import { UrgencyInput } from '../../feature/fields/UrgencyInput'
 import { useWords } from '../../base/i18n'
-import { findField, listOf } from '../../base/schema/fields'
+import { findField, listOf, urgency } from '../../base/schema/fields'
 import { Note } from '../../base/ui/Note'
 import { ProblemNote } from '../../base/ui/ProblemNote'
 import css from './ai.module.css'
@@ -35,7 +36,7 @@ type Props = CollectionProps & {
   onAccept: (values: Values) => void
 }
 
-/** Offers values only for fields that are still empty. */
+/** Offers values only for fields that are still empty. Of danger it only warns, since the officer has to answer. */
 export function SortingSuggestion({ schema, collection, id, typed, onAccept }: Props) {
   const { t, label, language } = useWords(fieldsTexts, suggestTexts)
   const [refused, setRefused] = useState(false)
@@ -47,11 +48,13 @@ export function SortingSuggestion({ schema, collection, id, typed, onAccept }: P
     const list = field && listOf(schema, field)
     return list?.records === undefined || list.items.some(({ code }) => code === value)
   }
-  const open = sorting.fields.filter(({ field, value }) => typed(field) === '' && exists(field, value))
-  const worthAsking = open.some(({ value }) => value !== false)
+  const empty = sorting.fields.filter(({ field, value }) => typed(field) === '' && exists(field, value))
+  const open = empty.filter(({ field }) => field !== urgency)
+  const danger = empty.find(({ field, value }) => field === urgency && value === true)
   return (
     <div className={css.stack}>
-      {worthAsking && !refused && (
+      {danger && <small role="status">{dotted(t('ai.mayBeUrgent'), label(danger.suggested.why))}</small>}
+      {open.length > 0 && !refused && (
         <Suggested
           unmarked
           onAccept={() => onAccept(Object.fromEntries(open.map(({ field, value }) => [field, value as Value])))}
@@ -65,11 +68,8 @@ export function SortingSuggestion({ schema, collection, id, typed, onAccept }: P
                   <div key={name} data-suggested-field={name}>
                     <dt>{label(field.label)}</dt>
                     <dd>
-                      <b data-urgent={value === true || undefined}>
-                        {valueText(schema, field, value as Value, language, t)}
-                      </b>{' '}
-                      <SuggestionMark score={suggested.score} />{' '}
-                      {value !== false && <small>{label(suggested.why)}</small>}
+                      <b>{valueText(schema, field, value as Value, language, t)}</b>{' '}
+                      <SuggestionMark score={suggested.score} /> <small>{label(suggested.why)}</small>
                     </dd>
                   </div>
                 )
@@ -125,18 +125,17 @@ function Earlier({ sorting: { people, earlier } }: { sorting: Sorting }) {
   )
 }
 
-/** On the page of an open petition, accepting saves. */
+/** On the page of an open petition, accepting saves. One from an import or a program still asks for its urgency. */
 export function SavedSorting({ record, ...pack }: CollectionProps & { record: Rec }) {
   const { t } = useWords()
   const save = useSaveValues(record)
+  const keep = (values: Values) => !save.isPending && save.mutate(values)
   return (
     <>
-      <SortingSuggestion
-        {...pack}
-        id={record.id}
-        typed={(name) => String(record.values[name] ?? '')}
-        onAccept={(values) => !save.isPending && save.mutate(values)}
-      />
+      {(record.values[urgency] ?? null) === null && (
+        <UrgencyInput typed="" onType={(typed) => keep({ [urgency]: typed === 'true' })} />
+      )}
+      <SortingSuggestion {...pack} id={record.id} typed={(name) => String(record.values[name] ?? '')} onAccept={keep} />
       {save.isError && <ProblemNote error={save.error} title={t('problem.notSaved')} />}
     </>
   )

@@ -25,6 +25,7 @@ export default {
     elsewhere: 'This may be outside the commune’s authority.',
     reported_one: '{{count}} person seems to have reported this already',
     reported_other: '{{count}} people seem to have reported this already',
+    mayBeUrgent: 'The machine guesses that this may be urgent, but doesn’t choose for you',
     movesDeadline: 'The deadline may change with the category.',
     typedAlready: 'now “{{typed}}”; tick to replace it',
     paper: 'Read from a document',

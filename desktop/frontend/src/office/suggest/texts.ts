@@ -25,6 +25,7 @@ export const suggestTexts = defineTexts({
     elsewhere: 'Có thể không thuộc thẩm quyền của xã.',
     reported_one: 'Có lẽ đã có {{count}} người báo việc này',
     reported_other: 'Có lẽ đã có {{count}} người báo việc này',
+    mayBeUrgent: 'Máy đoán có thể là việc khẩn, nhưng không chọn thay bạn',
     movesDeadline: 'Hạn giải quyết có thể đổi theo lĩnh vực.',
     typedAlready: 'đã nhập “{{typed}}”; đánh dấu để thay',
     paper: 'Đọc từ giấy tờ',

@@ -13,7 +13,7 @@ import { hasWordFiles, useOffered } from './queries'
 import css from './word.module.css'
 import { PreviewOf, useWordPreview } from './WordPreview'
 import type { WordFile, WordSource } from './calls'
-import { templatesPaths } from './routes'
+import { templatesPaths } from './paths'
 import { templatesFirstTexts } from './texts.first'
 
 const owners = ['office', 'province', 'stock'] as const

@@ -19,7 +19,7 @@ export function WordSheets({ content }: { content: string | Blob }) {
   const { t } = useWords(templatesFirstTexts)
   const { ref, width: room } = useElementSize<HTMLDivElement>()
   const [body, setBody] = useState<HTMLElement | null>(null)
-  const [size, setSize] = useState(a4)
+  const [drawn, setDrawn] = useState<typeof a4 | null>(null)
   const [failed, setFailed] = useState(false)
   useEffect(() => {
     if (body === null) return undefined
@@ -29,7 +29,7 @@ export function WordSheets({ content }: { content: string | Blob }) {
       .then((nodes) => {
         if (!current) return
         body.replaceChildren(...nodes)
-        setSize({ width: body.offsetWidth || a4.width, height: body.offsetHeight + 2 })
+        setDrawn({ width: body.offsetWidth || a4.width, height: body.offsetHeight + 2 })
         setFailed(false)
       })
       .catch(() => current && setFailed(true))
@@ -37,9 +37,10 @@ export function WordSheets({ content }: { content: string | Blob }) {
       current = false
     }
   }, [body, content])
+  const size = drawn ?? a4
   const scale = room > 0 ? Math.min(1, room / size.width) : 1
   return (
-    <div ref={ref} className={css.sheets} data-word-sheets>
+    <div ref={ref} className={css.sheets} aria-busy={drawn === null && !failed} data-word-sheets>
       {failed && <Note tone="wait">{t('word.notDrawn')}</Note>}
       <div hidden={failed} style={{ width: size.width * scale, height: size.height * scale }}>
         <iframe

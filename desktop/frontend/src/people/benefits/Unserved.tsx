@@ -12,7 +12,7 @@ import { usePensionCounts } from './findings'
 import css from '../households/households.module.css'
 import { useSeesResidents } from '../households/rights'
 import type { CommunePensions, PensionCount } from './calls'
-import { benefitsPaths } from './routes'
+import { benefitsPaths } from './paths'
 import { benefitsTexts } from './texts'
 
 /** At a province, `commune` chooses one by its code. `quiet` leaves the panel out while nothing is known. */

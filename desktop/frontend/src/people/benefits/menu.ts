@@ -2,7 +2,7 @@ import { useWords } from '../../base/i18n'
 import type { MenuRow, MenuContext } from '../../base/ui/menu'
 import { useKeepsHouseholds, useSeesResidents } from '../households/rights'
 import { usePensionCounts } from './findings'
-import { benefitsPaths } from './routes'
+import { benefitsPaths } from './paths'
 import { benefitsFirstTexts } from './texts.first'
 
 export function useMenuRows({ at, may, counted }: MenuContext): MenuRow[] {

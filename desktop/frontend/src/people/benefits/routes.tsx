@@ -3,10 +3,6 @@ import { route } from '../../base/ui/routes'
 
 const HouseholdsPage = lazyComponent(() => import('./HouseholdsPage'), 'HouseholdsPage')
 
-export const benefitsPaths = {
-  households: '/households',
-}
-
 export const routes = [route('households', '/households', () => <HouseholdsPage />)]
 
 export const topics = { households: 'officer/households' }

@@ -11,7 +11,7 @@ import { Card } from '../../base/ui/Page'
 import { Table, type Column } from '../../base/ui/Table'
 import { about, partsOf, useDecide, useDecisions, useDuplicateRights } from './queries'
 import { type DuplicateDecision, duplicatesCalls } from './calls'
-import { householdsPaths } from '../households/routes'
+import { householdsPaths } from '../households/paths'
 import { benefitsFirstTexts } from '../benefits/texts.first'
 import { duplicatesTexts } from './texts'
 

@@ -9,8 +9,8 @@ import { CompareDialog } from './CompareDialog'
 import css from './duplicates.module.css'
 import { about, partsOf, useDuplicateRights, useDuplicates } from './queries'
 import type { DuplicatePair } from './calls'
-import { householdsPaths } from '../households/routes'
-import { duplicatesPaths } from './routes'
+import { householdsPaths } from '../households/paths'
+import { duplicatesPaths } from './paths'
 import { duplicatesTexts } from './texts'
 
 type Props = {

@@ -3,7 +3,7 @@ import { Link } from '../../base/ui/router'
 import { useWords } from '../../base/i18n'
 import { Note } from '../../base/ui/Note'
 import { useMergedRecords } from './queries'
-import { householdsPaths } from '../households/routes'
+import { householdsPaths } from '../households/paths'
 import { duplicatesFirstTexts } from './texts.first'
 
 export function ResidentNote({ id }: { id: string }) {

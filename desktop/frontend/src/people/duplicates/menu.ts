@@ -1,6 +1,6 @@
 import { useWords } from '../../base/i18n'
 import type { MenuRow, MenuContext } from '../../base/ui/menu'
-import { duplicatesPaths } from './routes'
+import { duplicatesPaths } from './paths'
 import { duplicatesFirstTexts } from './texts.first'
 
 export function useMenuRows({ at, registers, hasToday }: MenuContext): MenuRow[] {

@@ -3,10 +3,6 @@ import { route } from '../../base/ui/routes'
 
 const DuplicatesPage = lazyComponent(() => import('./DuplicatesPage'), 'DuplicatesPage')
 
-export const duplicatesPaths = {
-  duplicates: '/duplicates',
-}
-
 export const routes = [route('duplicates', '/duplicates', () => <DuplicatesPage />)]
 
 export const topics = { duplicates: 'officer/households#duplicates' }

@@ -9,7 +9,7 @@ import { nameKey } from '../../base/format/fold'
 import { useWords } from '../../base/i18n'
 import { Note } from '../../base/ui/Note'
 import { receptionCalls } from '../../office/reception/calls'
-import { householdsPaths } from './routes'
+import { householdsPaths } from './paths'
 import { householdsTexts } from './texts'
 
 type Named = { name: string; number: string }

@@ -19,7 +19,7 @@ import { statusOf } from './residents'
 import { useSeesResidents } from '../households/rights'
 import { SourceLine } from './SourceLine'
 import { type HouseholdReview, type HouseholdView, type ResidentCard, residentsCalls } from './calls'
-import { receptionPaths } from '../../office/reception/routes'
+import { receptionPaths } from '../../office/reception/paths'
 import { privacyFirstTexts } from '../../personal/privacy/texts.first'
 import { residentsTexts } from './texts'
 

@@ -3,10 +3,6 @@ import { route } from '../../base/ui/routes'
 
 const HandedBackPage = lazyComponent(() => import('./HandedBackPage'), 'HandedBackPage')
 
-export const handbackPaths = {
-  handedBack: '/handed-back',
-}
-
 export const routes = [route('handedBack', '/handed-back', () => <HandedBackPage />)]
 
 export const topics = { handedBack: 'province/backups#if-the-backups-lack-the-latest-decisions' }

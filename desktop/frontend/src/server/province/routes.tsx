@@ -3,10 +3,6 @@ import { route } from '../../base/ui/routes'
 
 const CommunesPage = lazyComponent(() => import('./CommunesPage'), 'CommunesPage')
 
-export const provincePaths = {
-  communes: '/communes',
-}
-
 export const routes = [route('communes', '/communes', () => <CommunesPage />)]
 
 export const topics = { communes: 'province/README#invite-the-communes' }

@@ -12,7 +12,7 @@ import { useAtCentre } from '../../feature/network/level'
 import { PassOnDialog } from './PassOnDialog'
 import { changeOf, countsOf, factsOf, stateOf, titleOf } from './words'
 import { type Message, relayCalls } from './calls'
-import { reportsPaths } from '../../office/reports/routes'
+import { reportsPaths } from '../../office/reports/paths'
 import { relayTexts } from './texts'
 
 // The uplink has a store of its own, whose changes the node's events don't announce.

@@ -11,7 +11,7 @@ import { Table, type Column } from '../../base/ui/Table'
 import { useOrder } from './queries'
 import { lackText } from './words'
 import type { CommunePhase, Roadmap } from './calls'
-import { watchPaths } from '../watch/routes'
+import { watchPaths } from '../watch/paths'
 import { asksTexts } from '../../office/asks/texts'
 import { roadmapTexts } from './texts'
 

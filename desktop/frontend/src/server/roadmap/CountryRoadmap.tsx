@@ -30,20 +30,11 @@ export function CountryRoadmap() {
   const { total, phases, provinces } = data
   if (provinces.length === 0) return <Page title={t('roadmap.title')} lead={t('progress.nobody')} />
   const open = provinces.find(({ code }) => code === openCode)
-  const inPhases = total?.region_iii.phases.map((hardest, i) => ({ hardest, others: total.others.phases[i] ?? 0 }))
   const targetButton = (codes: string[]) =>
     manages && <Button onClick={() => setTargeted(codes)}>{t('progress.setTarget')}</Button>
   return (
     <Page title={t('roadmap.title')} width="full" className={css.page} actions={targetButton([])}>
-      {error !== null && <ProblemNote error={error} />}
-      <CatchingUp />
-      {inPhases && (
-        <Phases
-          phases={phases}
-          counts={inPhases.map(({ hardest, others }) => hardest + others)}
-          details={inPhases.map((counts) => t('progress.both', counts))}
-        />
-      )}
+      <CountryPhases />
       <Provinces page={data} open={setOpenCode} />
       {total && (
         <Card flush title={t('progress.country')}>
@@ -60,6 +51,27 @@ export function CountryRoadmap() {
       )}
       {targeted !== null && <TargetDialog page={data} chosen={targeted} close={() => setTargeted(null)} />}
     </Page>
+  )
+}
+
+/** Whether region III is catching up, and how many communes are in each phase. */
+export function CountryPhases() {
+  const { t } = useWords(roadmapTexts)
+  const { data, error } = useProgress()
+  const total = data?.total
+  const inPhases = total?.region_iii.phases.map((hardest, i) => ({ hardest, others: total.others.phases[i] ?? 0 }))
+  return (
+    <>
+      {error !== null && <ProblemNote error={error} />}
+      <CatchingUp />
+      {data && inPhases && (
+        <Phases
+          phases={data.phases}
+          counts={inPhases.map(({ hardest, others }) => hardest + others)}
+          details={inPhases.map((counts) => t('progress.both', counts))}
+        />
+      )}
+    </>
   )
 }
 

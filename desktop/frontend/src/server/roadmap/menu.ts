@@ -1,7 +1,7 @@
 import { useWords } from '../../base/i18n'
 import type { MenuRow, MenuContext } from '../../base/ui/menu'
 import { useOfficeAsks } from '../../office/asks/queries'
-import { roadmapPaths } from './routes'
+import { roadmapPaths } from './paths'
 import { roadmapFirstTexts } from './texts.first'
 
 export function useMenuRows({ at, may, hasOffices, atCentre }: MenuContext): MenuRow[] {

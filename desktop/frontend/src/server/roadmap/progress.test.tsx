@@ -1,7 +1,10 @@
 import { screen, within } from '@testing-library/react'
 import userEvent from '@testing-library/user-event'
 import { expect, it, vi } from 'vitest'
+import { office } from '../../testkit/offices'
+import { nodeState } from '../../testkit/pack'
 import { draw, fakeApi } from '../../testkit/render'
+import { OfficesPage } from '../watch/OfficesPage'
 import { CountryRoadmap } from './CountryRoadmap'
 import { CatchingUp } from './Split'
 import { TargetDialog } from './Targets'
@@ -48,6 +51,25 @@ it('folds away a perfect share that rests on few cases', async () => {
   await draw(<CatchingUp />, { api: fakeApi({ roadmapProgress: () => Promise.resolve({ ...page, total }) }) })
   await screen.findByText(/quá ít việc/)
   expect(screen.getByRole('button', { expanded: false }).nextSibling?.textContent).toContain('khu vực III 100')
+})
+
+it("leads the centre's first page with the country's figures and the roadmap", async () => {
+  history.replaceState(null, '', '/')
+  const period = { from: '2026-12-01', to: '2026-12-31' }
+  const card = { ...share(0, 0), target: null, trend: [], now: amount(88), before: amount(80) }
+  const reach = { as_of_ms: 0, machines: 1, missing: [], unsent: 0, unread: 0 }
+  const frame = { period, before: period, periods: [], reach, sets: [], note: label, source: '', confidence: '' }
+  const api = fakeApi({
+    node: () => Promise.resolve({ ...nodeState, role: 'province', scope: 'n' }),
+    offices: () => Promise.resolve({ now_ms: 0, unsent: [], silences: [], notices: [], offices: [office('Cao Bằng')] }),
+    figureSet: () => Promise.resolve({ ...frame, cards: [card], groups: [] }),
+    roadmapProgress: () => Promise.resolve(page),
+  })
+  await draw(<OfficesPage />, { api })
+  await screen.findByRole('link', { name: /Đúng hạn.*88/ })
+  await screen.findByText(/^Khu vực III đang bắt kịp/)
+  const headings = screen.getAllByRole('heading', { level: 2 }).map(({ textContent }) => textContent)
+  expect(headings.slice(0, 3)).toEqual([expect.stringContaining('12/2026'), 'Lộ trình', '1 · Đã lắp'])
 })
 
 it('shows no number for a province that does not report, and the first target that is missed', async () => {

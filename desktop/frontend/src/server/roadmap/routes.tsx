@@ -4,8 +4,4 @@ export const OfficeRoadmap = lazyComponent(() => import('./OfficeRoadmap'), 'Off
 export const CountryRoadmap = lazyComponent(() => import('./CountryRoadmap'), 'CountryRoadmap')
 export const RoadmapPage = lazyComponent(() => import('./RoadmapPage'), 'RoadmapPage')
 
-export const roadmapPaths = {
-  roadmap: '/roadmap',
-}
-
 export const topics = { roadmap: 'province/communes#the-roadmap' }

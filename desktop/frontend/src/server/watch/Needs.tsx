@@ -20,8 +20,8 @@ import { needsHand } from './search'
 import { useAdvice } from './useOffices'
 import { adviceText, needText, otherNeeds } from './words'
 import type { OfficeNeed, ProvinceOffices } from './calls'
-import { provincePaths } from '../province/routes'
-import { watchPaths } from './routes'
+import { provincePaths } from '../province/paths'
+import { watchPaths } from './paths'
 import { watchTexts } from './texts'
 
 /** So many leave room on the screen for who is silent and why. */

@@ -13,8 +13,8 @@ import { useAtCentre } from '../../feature/network/level'
 import { unprotectedMachines } from '../../machine/protection/offices'
 import { BackupsNote } from './BackupsNote'
 import { type NextStep, watchCalls } from './calls'
-import { provincePaths } from '../province/routes'
-import { watchPaths } from './routes'
+import { provincePaths } from '../province/paths'
+import { watchPaths } from './paths'
 import { watchTexts } from './texts'
 
 const steps = ['join', 'protect', 'backup', 'sign_in', 'checklist', 'unknown'] as const

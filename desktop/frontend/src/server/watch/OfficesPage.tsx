@@ -2,10 +2,13 @@
 // offices at a glance.
 import { Button, NativeSelect } from '@mantine/core'
 import { useMemo } from 'react'
+import { useRights } from '../../base/api/queries'
 import type { Office } from '../../base/api/types'
 import { Link } from '../../base/ui/router'
 import { Awaited } from '../../office/asks/cards'
 import { Findings } from '../../office/overview/Findings'
+import figures from '../../office/overview/kpi.module.css'
+import { MainFigures } from '../../office/overview/MainFigures'
 import { FromCentre } from '../relay/FromCentre'
 import { OutdatedTotals } from '../../office/reports/OutdatedTotals'
 import { useAnswer } from '../../office/suggest/questions'
@@ -30,12 +33,15 @@ import { Quiet } from './Quiet'
 import { isFilter, needsHand, readSearch } from './search'
 import { colourings, Tiles } from './Tiles'
 import { useAtCentre } from '../../feature/network/level'
+import { CountryPhases } from '../roadmap/CountryRoadmap'
+import { roadmapPaths } from '../roadmap/paths'
+import { roadmapFirstTexts } from '../roadmap/texts.first'
 import { useProgress } from '../roadmap/queries'
 import { useAdvice, useOffices } from './useOffices'
 import { heapOf } from './words'
 import type { ProvinceOffices } from './calls'
-import { provincePaths } from '../province/routes'
-import { watchPaths } from './routes'
+import { provincePaths } from '../province/paths'
+import { watchPaths } from './paths'
 import { overviewTexts } from '../../office/overview/texts'
 import { watchTexts } from './texts'
 
@@ -83,6 +89,7 @@ function Province({ province }: { province: ProvinceOffices }) {
   const matches = found.length > 0 || isFilter(text)
   const answer = useAnswer(text, !matches)
   const isQuestion = answer.readings.length > 0 || answer.refusal !== undefined
+  const listing = !isQuestion && (text !== '' || shown.view === 'table')
   return (
     <Page
       title={t('offices.title')}
@@ -104,7 +111,8 @@ function Province({ province }: { province: ProvinceOffices }) {
           }}
         />
       </div>
-      {!isQuestion && (text !== '' || shown.view === 'table') ? (
+      {atCentre && !listing && <Country />}
+      {listing ? (
         <Card
           flush
           title={<span role="status">{matches ? t('offices.found', { n: found.length }) : t('offices.title')}</span>}
@@ -173,6 +181,21 @@ function Province({ province }: { province: ProvinceOffices }) {
         </div>
       )}
     </Page>
+  )
+}
+
+/** What the centre's first page leads with. */
+function Country() {
+  const { t } = useWords(overviewTexts, roadmapFirstTexts)
+  if (!useRights().may('figures')) return null
+  return (
+    <div className={`${figures.page} ${figures.stack}`} data-country>
+      <MainFigures set="province" title={t('figures.province')} />
+      <h2>
+        <Link to={roadmapPaths.roadmap}>{t('roadmap.title')}</Link>
+      </h2>
+      <CountryPhases />
+    </div>
   )
 }
 

@@ -7,7 +7,7 @@ import { unprotectedMachines } from '../../machine/protection/offices'
 import { cellContent } from '../../base/ui/columns'
 import { officeColumns, reasonText } from './columns'
 import { heapOf, type Heap } from './words'
-import { watchPaths } from './routes'
+import { watchPaths } from './paths'
 import { overviewTexts } from '../../office/overview/texts'
 import { watchTexts } from './texts'
 

@@ -4,11 +4,6 @@ import { route } from '../../base/ui/routes'
 const OfficePage = lazyComponent(() => import('./OfficePage'), 'OfficePage')
 export const OfficesPage = lazyComponent(() => import('./OfficesPage'), 'OfficesPage')
 
-export const watchPaths = {
-  /** One of a province's offices. */
-  office: (commune: string) => `/offices/${encodeURIComponent(commune)}`,
-}
-
 export const routes = [
   route('office', '/offices/:commune', ({ commune }) => <OfficePage key={commune} commune={commune} />),
 ]

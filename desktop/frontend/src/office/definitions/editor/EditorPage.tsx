@@ -26,7 +26,7 @@ import { useAcceptance } from '../../imports/useAcceptance'
 import { type RegisterDetail, definitionsCalls } from '../calls'
 import type { SheetChoice } from '../../imports/calls'
 import { type Catalog, type Definition, type Recipients, editorCalls } from './calls'
-import { definitionsPaths } from '../routes'
+import { definitionsPaths } from '../paths'
 import { definitionsFirstTexts } from '../texts.first'
 import { editorTexts } from './texts'
 

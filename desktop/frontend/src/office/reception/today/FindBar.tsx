@@ -23,8 +23,8 @@ import { findByLabel, namesSubject, usePlaces, type Place } from '../../../base/
 import { Passage } from '../../../base/ui/Passage'
 import css from './find.module.css'
 import { type FoundGroup, type FoundItem, todayCalls } from './calls'
-import { receptionPaths } from '../routes'
-import { householdsPaths } from '../../../people/households/routes'
+import { receptionPaths } from '../paths'
+import { householdsPaths } from '../../../people/households/paths'
 import { suggestTexts } from '../../suggest/texts'
 import { todayTexts } from './texts'
 
@@ -48,20 +48,20 @@ type Filter = {
   onOpened: () => void
 }
 
-/** The bar of a leader's first pages. */
-export function AskBar() {
+/** The bar of a leader's pages. On his `first` it takes the focus, as an officer's does. */
+export function AskBar({ first = false }: { first?: boolean }) {
   const schema = useSchema().data
   if (!useRights().may('figures')) return null
   return (
     <div className={css.row}>
-      <FindBar schema={schema} leads />
+      <FindBar schema={schema} leads first={first} />
     </div>
   )
 }
 
-type Props = { schema?: Schema | undefined; leads?: boolean; filter?: Filter }
+type Props = { schema?: Schema | undefined; leads?: boolean; first?: boolean; filter?: Filter }
 
-export function FindBar({ schema, leads = false, filter }: Props) {
+export function FindBar({ schema, leads = false, first = false, filter }: Props) {
   const { t, label } = useWords(todayTexts, suggestTexts)
   const { may } = useRights()
   const atProvince = useAtProvince()
@@ -101,7 +101,8 @@ export function FindBar({ schema, leads = false, filter }: Props) {
   const doubted = leads && firstReading?.sure === false
   const firstKey = doubted ? undefined : firstReading === undefined ? sureKey : readingKey(firstReading)
   const name = filter?.label ?? t(leads ? 'ai.ask.label' : 'find.label')
-  const takesFocus = !leads || filter !== undefined
+  const takesFocus = !leads || first || filter !== undefined
+  const hint = filter ? 'filterHint' : first ? 'findHint' : 'hint'
   const understood = readings.length > 0 && <Readings readings={readings} first={firstKey} />
   const showList = useShowList()
   const openReading = useOpenReading(readings)
@@ -159,7 +160,7 @@ export function FindBar({ schema, leads = false, filter }: Props) {
               title={filter?.hint}
               maxLength={200}
               aria-keyshortcuts="/"
-              placeholder={leads ? t(filter ? 'ai.ask.filterHint' : 'ai.ask.hint', { example }) : t('find.hint')}
+              placeholder={leads ? t(`ai.ask.${hint}`, { example }) : t('find.hint')}
               value={typed}
               onChange={(event) => {
                 setTyped(event.currentTarget.value)

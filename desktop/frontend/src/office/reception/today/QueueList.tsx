@@ -1,5 +1,5 @@
 // A person's one queue: her work on records, joined with everything else that waits for her.
-import type { ComponentProps, ReactNode } from 'react'
+import { useLayoutEffect, type ComponentProps, type ReactNode } from 'react'
 import { useRights } from '../../../base/api/queries'
 import type { Task } from '../../../base/api/types'
 import { ProblemNote } from '../../../base/ui/ProblemNote'
@@ -11,7 +11,7 @@ import { ErrandRow, useMessageRows } from './QueueRows'
 import { Tasks } from './Tasks'
 import { isPressing, workOrder } from './workOrder'
 
-/** So many records come before the rows without a deadline, even if none of them is due today. */
+/** So many records come before the rows without a deadline, even if none is due today. A short queue ends there. */
 const recordsFirst = 3
 
 type Props = Omit<ComponentProps<typeof Tasks>, 'children'> & {
@@ -22,21 +22,29 @@ type Props = Omit<ComponentProps<typeof Tasks>, 'children'> & {
   approvalsFirst: boolean
   /** The node has ordered the tasks by their risk of being late, and that order stays. */
   byRisk: boolean
-  /** Draws the footer, given the records that are listed and whether more approvals wait. */
-  footer: (listed: Task[], more: boolean) => ReactNode
+  short?: boolean
+  onListed?: ((ids: string[]) => void) | undefined
+  /** Draws the footer, given the records that were read, whether more approvals wait, and how many are shown. */
+  footer: (read: Task[], more: boolean, shown: number) => ReactNode
 }
 
-export function QueueList({ tasks: work, nowMs, limit, unfolded, approvalsFirst, byRisk, footer, ...list }: Props) {
+export function QueueList(props: Props) {
+  const { tasks: work, nowMs, limit, unfolded, approvalsFirst, byRisk, short, onListed, footer, ...list } = props
   const { approvals, errands, error } = useQueue(true, limit)
   const documents = useWaitingDocuments(list.schema)
   const messages = useMessageRows(list.schema, unfolded)
   const urgent = useLeaderRows('urgent', 200, useRights().roles.includes('lanh-dao'))
   const toAssign = urgent.data?.rows.filter(({ steps }) => steps.length > 0) ?? []
   const asked = [...(approvals.data?.rows ?? []), ...toAssign]
-  const toDecide = asked.map(({ task }) => task)
+  // A leader also sees the urgent work that others hold. Its next step is theirs.
+  const watched = (urgent.data?.rows ?? []).filter(({ task }) => !work.some(({ id }) => id === task.id))
+  const toDecide = [...watched.map(({ task }) => ({ ...task, next: null })), ...asked.map(({ task }) => task)]
   const order = workOrder(nowMs)
   const first = approvalsFirst ? distinct(approvals.data?.rows.map(({ task }) => task) ?? []) : []
-  const tasks = distinct([...first, ...(byRisk ? [...work, ...toDecide] : [...toDecide, ...work].sort(order))])
+  const read = distinct([...first, ...(byRisk ? [...work, ...toDecide] : [...toDecide, ...work].sort(order))])
+  const tasks = short === true ? read.slice(0, read.filter((task) => task.urgent).length + recordsFirst) : read
+  const ids = tasks.map(({ id }) => id).join(' ')
+  useLayoutEffect(() => onListed?.(ids.split(' ')), [onListed, ids])
   const placeAfter = (isAhead: (task: Task) => boolean) =>
     first.length + tasks.slice(first.length).filter(isAhead).length
   // Rows without a deadline follow today's work, because a long list has no end at which they would be seen.
@@ -54,7 +62,7 @@ export function QueueList({ tasks: work, nowMs, limit, unfolded, approvalsFirst,
     <>
       {problem !== null && <ProblemNote error={problem} />}
       <Tasks {...list} {...{ tasks, asked, inserts }} empty={approvals.isPending ? <Reading /> : list.empty}>
-        {footer(tasks, approvals.data?.more === true)}
+        {footer(read, approvals.data?.more === true, tasks.length)}
       </Tasks>
     </>
   )

@@ -4,7 +4,7 @@ import { useWords } from '../../../base/i18n'
 import { ProblemNote } from '../../../base/ui/ProblemNote'
 import { Link } from '../../../base/ui/router'
 import { groupsOf, urgentAtMost, useReminders } from './queries'
-import { todayPaths } from './routes'
+import { todayPaths } from './paths'
 import { todayTexts } from './texts'
 import css from './today.module.css'
 

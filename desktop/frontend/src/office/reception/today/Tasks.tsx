@@ -3,11 +3,11 @@ import { Button } from '@mantine/core'
 import { Fragment, type ReactNode } from 'react'
 import { DelayWords } from '../../suggest/Delay'
 import type { Collection, Schema, Task } from '../../../base/api/types'
-import { Link, navigate, paths } from '../../../base/ui/router'
+import { Link, paths } from '../../../base/ui/router'
 import { useShortcuts } from '../../../base/ui/shortcuts'
 import { useWords } from '../../../base/i18n'
 import { procedureText } from '../../../base/i18n/procedures'
-import { singleClick } from '../../../feature/record/NextSteps'
+import { OpenButton, Outstanding, rowSteps } from '../../../feature/record/Outstanding'
 import { findField, isTemporary } from '../../../base/schema/fields'
 import { StateChip } from '../../submit/state'
 import { Chip } from '../../../base/ui/Chip'
@@ -136,15 +136,9 @@ function Due({ due }: Task) {
 function About({ task, asked, register, delay }: Row & { register: string | undefined; delay: Delay | undefined }) {
   const { t, label } = useWords(recordTexts, todayTexts)
   const { missing, phone, status, submission } = task
-  const state =
-    missing.length > 0
-      ? [
-          phone && t('today.call', { phone }),
-          t('today.missing', { papers: missing.map((paper) => procedureText(paper)).join(', ') }),
-        ]
-      : [asked.length === 0 ? status && label(status) : null]
   const details = [
-    ...state,
+    missing.length > 0 && phone && t('today.call', { phone }),
+    asked.length === 0 && status && label(status),
     holderText(task, t) ?? task.department,
     ...asked.flatMap(({ why }) => why).map(label),
     submission?.reason,
@@ -159,18 +153,18 @@ function About({ task, asked, register, delay }: Row & { register: string | unde
         {submission !== undefined && submission.state !== 'unsent' && <StateChip state={submission.state} />}
       </div>
       <small>{dotted(...details)}</small>
+      <Outstanding task={task} />
       {delay !== undefined && <DelayWords delay={delay} />}
     </>
   )
 }
 
 function NextSteps({ schema, collection, task, asked }: Row & { schema: Schema }) {
-  const { t, label } = useWords(todayTexts)
+  const { label } = useWords()
   const { button, asking } = useRowStep(schema, collection, task)
   const usual = task.next === null ? [] : [task.next]
-  const steps = asked.length > 0 ? asked.flatMap((row) => row.steps) : usual
+  const steps = rowSteps(task, asked.length > 0 ? asked.flatMap((row) => row.steps) : usual)
   const Steps = asked.length > 1 ? StepPairs : Fragment
-  const open = () => navigate(paths.record(task.collection, task.id))
   return (
     <Steps>
       {steps.map((step, i) => (
@@ -184,11 +178,7 @@ function NextSteps({ schema, collection, task, asked }: Row & { schema: Schema }
           {label(step.label)}
         </Button>
       ))}
-      {steps.length === 0 && (
-        <Button variant="default" className={css.next} data-next="" onClick={singleClick(open)}>
-          {t('today.open')}
-        </Button>
-      )}
+      {steps.length === 0 && <OpenButton task={task} className={css.next} />}
       {asking}
     </Steps>
   )

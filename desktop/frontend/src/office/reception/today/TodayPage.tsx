@@ -29,9 +29,9 @@ import { Unfinished } from './Unfinished'
 import css from './today.module.css'
 import { useToday } from './queries'
 import { todayCalls } from './calls'
-import { cashPaths } from '../../cash/routes'
-import { hamletsPaths } from '../../hamlets/routes'
-import { todayPaths } from './routes'
+import { cashPaths } from '../../cash/paths'
+import { hamletsPaths } from '../../hamlets/paths'
+import { todayPaths } from './paths'
 import { ReminderLine } from './ReminderLine'
 import { cashFirstTexts } from '../../cash/texts.first'
 import { hamletsFirstTexts } from '../../hamlets/texts.first'
@@ -40,11 +40,63 @@ import { todayTexts } from './texts'
 /** Lists in which what has lain longest is first, whenever it is due. */
 const byAge: (Heap | null)[] = ['papers', 'ready', 'official']
 
-type Props = { schema: Schema; heap: Heap | null; unfolded?: boolean; approvalsFirst?: boolean }
+export type QueueProps = { schema: Schema; unfolded?: boolean; approvalsFirst?: boolean }
 
-export function TodayPage({ schema, heap, unfolded = false, approvalsFirst = false }: Props) {
+type Props = QueueProps & { heap: Heap | null }
+
+function useMayReceive(): boolean {
+  const writes = useNode().data?.read_only === false
+  return useRights().may('write') && writes
+}
+
+export function TodayPage(props: Props) {
+  const { schema, heap } = props
   const { t } = useWords(cashFirstTexts, hamletsFirstTexts, todayTexts)
   const node = useNode().data
+  const mayReceive = useMayReceive()
+  const receiving = schema.collections.find(receives)
+  const receive = () => receiving !== undefined && navigate(paths.new(receiving.id))
+  useShortcuts({ n: receive })
+  const standing = node !== undefined && (
+    <div className={css.standing}>
+      <Standing node={node} />
+    </div>
+  )
+  return (
+    <Page title={t('today.title')} lead={standing} focus={false}>
+      <div className={css.find}>
+        <FindBar schema={schema} />
+        {receiving !== undefined && mayReceive && (
+          <Button size="sm" onClick={receive} rightSection={<kbd>n</kbd>} aria-keyshortcuts="n">
+            {t('reception.title')}
+          </Button>
+        )}
+        {receiving?.hamlet !== undefined && mayReceive && (
+          <Button size="sm" variant="default" onClick={() => navigate(hamletsPaths.hamletNotices)}>
+            {t('hamlets.notices.title')}
+          </Button>
+        )}
+        {node?.read_only === false && schema.collections.some(({ fee }) => fee !== undefined) && (
+          <Button size="sm" variant="default" onClick={() => navigate(cashPaths.cash)}>
+            {t('cash.title')}
+          </Button>
+        )}
+      </div>
+      <Work {...props} />
+      {heap === null && <ProvinceRegisters schema={schema} />}
+    </Page>
+  )
+}
+
+/** With `onListed`, the work shares its page with a leader's figures. It begins short, and reports its records. */
+type WorkProps = Props & { onListed?: (ids: string[]) => void }
+
+export function Work({ schema, heap, unfolded = false, approvalsFirst = false, onListed }: WorkProps) {
+  const { t } = useWords(todayTexts)
+  const node = useNode().data
+  const mayReceive = useMayReceive()
+  const shares = onListed !== undefined
+  const [short, setShort] = useState(shares && !approvalsFirst)
   const [more, setMore] = useState(0)
   const { whose: remembered, setWhose, byRisk: wanted, setByRisk } = useListMemory()
   // What is assigned to the officer has its own figure here, so the switch doesn't offer it a second time.
@@ -85,15 +137,6 @@ export function TodayPage({ schema, heap, unfolded = false, approvalsFirst = fal
       )}
     </>
   )
-  const mayReceive = useRights().may('write') && node?.read_only === false
-  const receiving = schema.collections.find(receives)
-  const receive = () => receiving !== undefined && navigate(paths.new(receiving.id))
-  useShortcuts({ n: receive })
-  const standing = node !== undefined && (
-    <div className={css.standing}>
-      <Standing node={node} />
-    </div>
-  )
   const keys = [...(byAge.includes(heap) || byRisk ? [] : [t('today.urgentFirst')]), t('today.keys')].join(' · ')
   const list = {
     schema,
@@ -101,9 +144,9 @@ export function TodayPage({ schema, heap, unfolded = false, approvalsFirst = fal
     tools,
     delays: delays?.chances.filter(({ level }) => byRisk || level !== 'low'),
     aside: today.data?.total === 0 && !own ? undefined : keys,
-    empty: heap === null ? `${t('today.nothing')} ${t('today.nothingHint')}` : t('today.nothingHere'),
+    empty: heap === null && !shares ? `${t('today.nothing')} ${t('today.nothingHint')}` : t('today.nothingHere'),
   }
-  const footer = (listed: Task[], moreApprovals: boolean) => {
+  const footer = (listed: Task[], moreApprovals: boolean, shown = listed.length) => {
     if (today.data === undefined || listed.length === 0) return null
     const { tasks, total } = today.data
     const readAll = async () => {
@@ -111,17 +154,15 @@ export function TodayPage({ schema, heap, unfolded = false, approvalsFirst = fal
       return { items: distinct([...listed, ...all.tasks]), cut: moreApprovals || all.tasks.length < all.total }
     }
     // Approvals may or may not be among the records that weren't read, so with them the total isn't known.
-    const knowsTotal = listed.length === tasks.length && !moreApprovals
-    const isCut = tasks.length < total || moreApprovals
+    const knowsTotal = shown === listed.length && shown === tasks.length && !moreApprovals
+    const isCut = shown < listed.length || tasks.length < total || moreApprovals
     return (
       <>
         <span>
-          {knowsTotal
-            ? t('today.shown', { shown: tasks.length, total })
-            : isCut && t('queue.first', { n: listed.length })}
+          {knowsTotal ? t('today.shown', { shown: tasks.length, total }) : isCut && t('queue.first', { n: shown })}
         </span>
         {isCut && more < sizes.length - 1 && (
-          <Button variant="default" onClick={() => setMore(more + 1)}>
+          <Button variant="default" onClick={() => (short ? setShort(false) : setMore(more + 1))}>
             {t('today.more')}
           </Button>
         )}
@@ -129,31 +170,13 @@ export function TodayPage({ schema, heap, unfolded = false, approvalsFirst = fal
       </>
     )
   }
-  const queue = { ...list, limit, unfolded, approvalsFirst, byRisk, footer }
+  const queue = { ...list, limit, unfolded, approvalsFirst, byRisk, short, onListed, footer }
   return (
-    <Page title={t('today.title')} lead={standing} focus={false}>
-      <div className={css.find}>
-        <FindBar schema={schema} />
-        {receiving !== undefined && mayReceive && (
-          <Button size="sm" onClick={receive} rightSection={<kbd>n</kbd>} aria-keyshortcuts="n">
-            {t('reception.title')}
-          </Button>
-        )}
-        {receiving?.hamlet !== undefined && mayReceive && (
-          <Button size="sm" variant="default" onClick={() => navigate(hamletsPaths.hamletNotices)}>
-            {t('hamlets.notices.title')}
-          </Button>
-        )}
-        {node?.read_only === false && schema.collections.some(({ fee }) => fee !== undefined) && (
-          <Button size="sm" variant="default" onClick={() => navigate(cashPaths.cash)}>
-            {t('cash.title')}
-          </Button>
-        )}
-      </div>
+    <>
       <Loaded query={today}>
         {({ heaps, tasks, total, as_of_ms: nowMs }) => (
           <>
-            <Heaps heaps={heaps} shown={heap} />
+            {!(shares && own) && <Heaps heaps={heaps} shown={heap} />}
             {heap === null && (
               <div className={css.remarks}>
                 <FirstSteps schema={schema} />
@@ -173,7 +196,6 @@ export function TodayPage({ schema, heap, unfolded = false, approvalsFirst = fal
                 {footer(tasks, false)}
               </Tasks>
             )}
-            {heap === null && <ProvinceRegisters schema={schema} />}
           </>
         )}
       </Loaded>
@@ -181,7 +203,7 @@ export function TodayPage({ schema, heap, unfolded = false, approvalsFirst = fal
       {heap === null && today.data === undefined && today.errorUpdateCount > 0 && (
         <QueueList {...queue} tasks={[]} nowMs={node?.now_ms ?? today.errorUpdatedAt} empty={null} />
       )}
-    </Page>
+    </>
   )
 }
 

@@ -2,17 +2,17 @@ import { useWords } from '../../../base/i18n'
 import type { MenuRow, MenuContext } from '../../../base/ui/menu'
 import { paths } from '../../../base/ui/router'
 import { useQueue } from './queue'
-import { todayPaths } from './routes'
+import { todayPaths } from './paths'
 import { todayTexts } from './texts'
 
-export function useMenuRows({ at, registers, seat, hasToday, counted }: MenuContext): MenuRow[] {
+export function useMenuRows({ at, registers, hasToday, counted }: MenuContext): MenuRow[] {
   const { t } = useWords(todayTexts)
   const { count } = useQueue(hasToday, 1)
   return [
     {
       id: 'today',
       shown: hasToday,
-      to: seat === 'leader' ? todayPaths.today : paths.home,
+      to: paths.home,
       label: t('today.title'),
       hint: t('other.todayHint'),
       current: at('home', 'inbox', 'person', 'cash', 'hamletNotices', 'portal', 'portalList'),

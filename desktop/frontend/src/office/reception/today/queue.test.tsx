@@ -1,4 +1,4 @@
-import { fireEvent, screen, waitFor, within } from '@testing-library/react'
+import { act, fireEvent, screen, waitFor, within } from '@testing-library/react'
 import userEvent from '@testing-library/user-event'
 import { expect, it, vi } from 'vitest'
 import { useMatchedRoute } from '../../../app/routes'
@@ -8,7 +8,7 @@ import { dayMs } from '../../../base/format/time'
 import type { FakeApi } from '../../../testkit/calls'
 import { boat, nodeState, schema } from '../../../testkit/pack'
 import { draw, fakeApi } from '../../../testkit/render'
-import { QueueHead } from '../../overview/QueueHead'
+import { MorningPage } from '../../overview/MorningPage'
 import type { Report } from '../../reports/calls'
 import { QueueList } from './QueueList'
 import { TodayPage } from './TodayPage'
@@ -41,7 +41,7 @@ const steps = [step('sign', 'Ký duyệt'), step('back', 'Trả lại')]
 const oneConflict = { forks: 0, refused: 0, edited: 0, late: 0, numbers: 0, conflicts: 1, counted_to: 1000 }
 
 const signedIn =
-  (role: string, rights: Right[] = ['read', 'write']) =>
+  (role: string, rights: Right[] = ['read', 'write', 'figures']) =>
   () =>
     Promise.resolve({ officer: { id: 'o', name: 'O' }, password_set: true, by_code: false, roles: [role], rights })
 
@@ -69,7 +69,10 @@ function office(lists: Lists, more: Partial<FakeApi> = {}) {
   })
 }
 
+const five = [0, 1, 2, 3, 4].map((days) => task(String(days), days))
+const longestOverdue = 'Trễ lâu nhất so với hạn ban đầu'
 const today = <TodayPage schema={schema} heap={null} />
+const morning = <MorningPage schema={schema} />
 const Routed = () => useMatchedRoute().page
 const listed = () => Array.from(document.querySelectorAll('tbody tr'), (row) => row.querySelector('a, b')?.textContent)
 const focusedTask = () => document.activeElement?.closest('[data-task]')?.getAttribute('data-task')
@@ -127,13 +130,7 @@ it("keeps a head's approvals at their deadlines among the office's work", async 
 
 it.each([
   ['the queue', today],
-  [
-    'the morning',
-    <div key="morning">
-      <h1 tabIndex={-1}>Sáng nay</h1>
-      <QueueHead />
-    </div>,
-  ],
+  ["a leader's first page", morning],
 ])('signs one after another by Enter alone in %s, and says for whom', async (_, page) => {
   const api = office({ approvals: [task('a', 0), task('b', 1, { secret: true })] })
   await draw(page, { api })
@@ -188,7 +185,7 @@ it.each([
   )
   await draw(<Routed />, { api })
   const fold = await screen.findByRole('button', { name: /1 việc cần quyết định/, expanded })
-  expect(screen.getByRole('heading', { level: 1 }).textContent).toBe('Hôm nay')
+  expect(screen.getByRole('heading', { level: 1 }).textContent).toMatch(/^Hôm nay/)
   if (!expanded) await userEvent.click(fold)
   await screen.findByText('Cần chọn hoặc xác nhận (1)')
 })
@@ -245,8 +242,59 @@ it.each([
   ['Báo cáo', { reports: reportDueToday }],
   ['Khóa sổ năm 2025', { booksDue: () => Promise.resolve({ year: 2025, open: 7 }) }],
   ['1 việc cần quyết định', { inboxCounts: () => Promise.resolve(oneConflict) }],
-])("shows what the morning's count stands for: %s", async (name, more) => {
-  await draw(<QueueHead />, { api: office({}, more) })
-  await screen.findByRole('link', { name })
-  expect(screen.queryByText('Không có gì chờ duyệt.')).toBeNull()
+])("keeps in a leader's short queue: %s", async (name, more) => {
+  await draw(morning, { api: office({ approvals: five }, more) })
+  await waitFor(() => expect(listed()).toContain(name))
+})
+
+it.each(['/', '/today', '/morning', '/approvals', '/inbox'])("has a leader's queue and figures at %s", async (path) => {
+  history.replaceState(null, '', path)
+  const api = office({ approvals: [task('a', 0)] })
+  await draw(<Routed />, { api })
+  await screen.findByRole('button', { name: 'Ký duyệt' })
+  await screen.findByRole('region', { name: longestOverdue })
+  expect(api.figureSet).toHaveBeenCalledWith('morning', { period: 'recent' })
+  expect(location.pathname).toBe(path)
+})
+
+it('leads everybody else from /morning to the overview', async () => {
+  history.replaceState(null, '', '/morning')
+  await draw(<Routed />, { api: office({}, { session: signedIn('mot-cua') }) })
+  await waitFor(() => expect(location.pathname).toBe('/kpi'))
+})
+
+it('shows a leader each record once, and all of his queue on request', async () => {
+  const old = task('old', -90)
+  await draw(morning, { api: office({ approvals: [...five, old], overdue: [old, task('late', -80)] }) })
+  const overdue = within(await screen.findByRole('region', { name: longestOverdue }))
+  await overdue.findByText(/Chủ old/)
+  await waitFor(() => expect(listed()).toEqual(['Chủ 0', 'Chủ 1', 'Chủ 2']))
+  await userEvent.click(screen.getByText('Hiện thêm'))
+  await waitFor(() => expect(listed()).toHaveLength(6))
+  expect(screen.getAllByText(/Chủ old/)).toHaveLength(1)
+  overdue.getByText(/Chủ late/)
+  overdue.getByText('Không kể 1 việc đã có ở mục Cần làm trước.')
+})
+
+it("puts all urgent work on top of a leader's short queue, whoever holds it", async () => {
+  const held = { task: task('held', 5, { urgent: true, next: step('finish', 'Xong') }), steps: [], why: [] }
+  const api = office({ approvals: five })
+  const leaderRows: FakeApi['leaderRows'] = (of, limit) =>
+    of === 'urgent'
+      ? Promise.resolve({ rows: [{ ...held, commune: '', date_ms: null }], more: false })
+      : api.leaderRows(of, limit)
+  await draw(morning, { api: office({}, { leaderRows }) })
+  await waitFor(() => expect(listed()).toEqual(['Chủ held', 'Chủ 0', 'Chủ 1', 'Chủ 2']))
+  expect(screen.getAllByText(/Chủ held/)).toHaveLength(1)
+  expect(screen.queryByText('Xong')).toBeNull()
+})
+
+it("prints the urgent and the overdue work whole, since a leader's own queue stays off the sheet", async () => {
+  const both = [task('a', -1, { urgent: true })]
+  await draw(morning, { api: office({ urgent: both, overdue: both }) })
+  await screen.findByText(/^Không kể 1 việc/)
+  act(() => void dispatchEvent(new Event('beforeprint')))
+  expect(document.querySelectorAll('li[data-task="a"]')).toHaveLength(2)
+  act(() => void dispatchEvent(new Event('afterprint')))
+  expect(document.querySelectorAll('li[data-task="a"]')).toHaveLength(0)
 })

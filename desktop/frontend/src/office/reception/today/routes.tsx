@@ -1,14 +1,7 @@
-import type { Heap } from '../../../base/api/types'
 import { lazyComponent } from '../../../base/loading'
 import { route, withSchema } from '../../../base/ui/routes'
 
 const RemindersPage = lazyComponent(() => import('./Reminders'), 'RemindersPage')
-
-export const todayPaths = {
-  today: '/today',
-  reminders: '/reminders',
-  heap: (heap: Heap) => `/today/${heap}`,
-}
 
 export const routes = [
   route('reminders', '/reminders', () => withSchema((schema) => <RemindersPage schema={schema} />)),

@@ -11,7 +11,7 @@ import { FindBar } from './FindBar'
 import { FirstSteps } from './FirstSteps'
 import { RemindersPage } from './Reminders'
 import { TodayPage } from './TodayPage'
-import { todayPaths } from './routes'
+import { todayPaths } from './paths'
 
 const task = (id: string, more: Partial<Task> = {}): Task => ({
   collection: 'boats',
@@ -44,7 +44,7 @@ it('shows what to do first; figures open their lists, and arrows lead along the 
   await draw(<TodayPage schema={schema} heap={null} />, { api })
   const overdue = await screen.findByRole('link', { name: '2 Quá hạn' })
   expect(overdue.getAttribute('href')).toBe(todayPaths.heap('overdue'))
-  expect(screen.getByText('gọi 0000 123 456 · thiếu Giấy tàu')).toBeDefined()
+  expect(screen.getByText('thiếu Giấy tàu').closest('td')?.textContent).toContain('gọi 0000 123 456')
   await userEvent.keyboard('{ArrowDown}{ArrowDown}')
   expect(document.activeElement?.closest('tr')?.dataset.task).toBe('b')
 })

@@ -1,8 +1,8 @@
 // Takes a step from a row of a list. The row may then leave, so the keyboard's focus moves on to its neighbour.
-import { useRef, type KeyboardEvent, type MouseEvent } from 'react'
+import { useRef, type MouseEvent } from 'react'
 import type { Collection, Move, Schema, Task } from '../../../base/api/types'
 import { focusHeading } from '../../../base/ui/focus'
-import { singleClick, useTakeStep } from '../../../feature/record/NextSteps'
+import { singleClick, singleEnter, useTakeStep } from '../../../feature/record/NextSteps'
 
 /** `button` gives the props of a step's button. Each row's first button must have `data-next`. */
 export function useRowStep(schema: Schema, collection: Collection, task: Task) {
@@ -25,8 +25,7 @@ export function useRowStep(schema: Schema, collection: Collection, task: Task) {
       neighbours.current = [rows[at + 1], rows[at - 1], row?.nextElementSibling]
       singleClick(() => take(move))(event)
     },
-    // An Enter that is held down must not go on to sign the next row.
-    onKeyDown: (event: KeyboardEvent) => event.repeat && event.key === 'Enter' && event.preventDefault(),
+    onKeyDown: singleEnter,
   })
   return { button, asking }
 }

@@ -3,10 +3,6 @@ import { route, withSchema } from '../../../base/ui/routes'
 
 const ListImportPage = lazyComponent(() => import('./ListImportPage'), 'ListImportPage')
 
-export const householdListsPaths = {
-  householdsImport: '/households/import',
-}
-
 export const routes = [
   route('households', '/households/import', () => withSchema((schema) => <ListImportPage schema={schema} />)),
 ]

@@ -1,0 +1,180 @@
+// Visits the pages of each role in the tour's demo on a small laptop's screen, and reports all their faults together.
+//
+// The pages come from the program: the links that a role is shown, the registers of its schema, and the routes in src/.
+// With PICTURES=DIR, each page is saved there as ROLE-PAGE.png.
+import { mkdir, readdir, readFile } from 'node:fs/promises'
+import { join } from 'node:path'
+import { violations } from './accessible.mjs'
+import { layoutFaults, laptop, settled, watchWork } from './layout.mjs'
+import * as as from './officer.mjs'
+
+/**
+ * Each is a role of the tour, or an officer of its commune. In the whole test, who `manages` also tries the
+ * unlinked routes.
+ */
+const roles = {
+  clerk: { officer: 'van-thu' },
+  chairman: { role: 'chairman' },
+  specialist: { officer: 'dia-chinh' },
+  administrator: { role: 'colleague', manages: true },
+  province: { role: 'province', manages: true },
+  centre: { role: 'centre' },
+}
+
+/** The routes' patterns, such as /c/:collection/r/:id, in the order of their files. */
+async function readRoutes() {
+  const src = join(import.meta.dirname, '../src')
+  const files = (await readdir(src, { recursive: true })).filter((file) => file.endsWith('routes.tsx')).sort()
+  const sources = await Promise.all(files.map((file) => readFile(join(src, file), 'utf8')))
+  return [...sources.join().matchAll(/\broute\(\s*'\w+',\s*'(\/[^']*)'/g)].map(([, pattern]) => ({
+    pattern,
+    matcher: new RegExp(`^${pattern.replace(/\/:(\w+)(\??)/g, '(?:/(?<$1>[^/]+))$2')}$`),
+  }))
+}
+
+/**
+ * Names the kind of page at an address. A part of the settings and a register that `isOwn` are kinds of their own,
+ * and so is the word that begins the id of a periodic report. Other parameters, such as a record's id, are not.
+ */
+function kindOf(routes, address, isOwn) {
+  const [path] = address.split('?')
+  const route = routes.find(({ matcher }) => matcher.test(path))
+  if (route === undefined) return { kind: path }
+  const given = route.matcher.exec(path).groups ?? {}
+  const kind = route.pattern.replace(/\/:(\w+)\??/g, (_, name) => {
+    if (given[name] === undefined) return ''
+    const isNamed = name === 'part' || (name === 'collection' && isOwn(given[name]))
+    return `/${isNamed ? given[name] : (/^[a-z]+(?=_\d{4}-)/.exec(given[name])?.[0] ?? name)}`
+  })
+  return { kind, route }
+}
+
+async function enter(browser, tour, { role = 'colleague', officer }) {
+  const { origin, hash } = new URL(tour)
+  const key = new URLSearchParams(hash.slice(1)).get('key')
+  const request = { method: 'POST', headers: { 'Content-Type': 'application/json' } }
+  const answer = await fetch(`${origin}/api/v0/tour`, { ...request, body: JSON.stringify({ key, role }) })
+  const { page: url, code } = await answer.json()
+  const signIn = async (code) => {
+    const office = await as.openOffice(browser, { url }, { viewport: laptop, deviceScaleFactor: 1.25 })
+    await office.page.addInitScript(watchWork)
+    await office.page.goto(`${office.base}/#code=${code}`)
+    await office.page.locator('main h1').waitFor()
+    return office
+  }
+  const office = await signIn(code)
+  if (officer === undefined) return office
+  const own = await as.post(office, `office/officers/${officer}/code`, {})
+  await office.page.context().close()
+  return signIn(own.code)
+}
+
+/** Goes to an address as a link does, unfolds a directory's rare rows, and returns the addresses of all links. */
+async function open(page, address) {
+  await page.evaluate((to) => globalThis.history.pushState(null, '', to), address)
+  await settled(page)
+  await page
+    .locator('main section > ul > li > button[aria-expanded="false"]')
+    .evaluateAll((buttons) => buttons.forEach((button) => button.click()))
+  await settled(page)
+  return linksIn(page, 'body')
+}
+
+const linksIn = (page, within) =>
+  page
+    .locator(`${within} a[href^="/"]:not([href^="/api/"])`)
+    .evaluateAll((all) => all.map((a) => a.pathname + a.search))
+
+/** The pages that a button opens, and no link: those of a register's list, and a record's form. */
+function behindButtons(address, collections) {
+  const [, id, record] = /^\/c\/(\w+)(\/r\/[^/?]+)?$/.exec(address) ?? []
+  const collection = collections.find((one) => one.id === id)
+  if (collection === undefined) return []
+  const pages = record ? ['edit'] : ['new', 'import', ...(collection.printed ? ['book'] : [])]
+  return pages.map((page) => `${address}/${page}`)
+}
+
+/** Where the step that comes next stands on a record's page, or null if it offers none. */
+const placeOfStep = (page) =>
+  page.locator('main button[data-move]:not(li *, tr *)').evaluateAll((buttons) => {
+    if (buttons.length === 0) return null
+    if (buttons.some((button) => !button.closest('[data-page-actions]'))) return 'outside the heading'
+    const { right, top } = buttons.at(-1).getBoundingClientRect()
+    const main = buttons[0].closest('main')
+    const frame = main.getBoundingClientRect()
+    const isInCorner = frame.left + main.clientWidth - right < 30 && top + main.scrollTop - frame.top < 30
+    return isInCorner ? null : "away from the heading's corner"
+  })
+
+/** Axe takes most of the time, so it skips a long list's later rows, and content that it has passed for another role. */
+async function axeFaults(page, passed) {
+  const content = (await page.locator('main').innerHTML()).replace(/mantine-\w{9}\b|_r_\w+_/g, '')
+  const nav = await page.locator('nav').first().innerText()
+  const parts = Object.entries({ main: content, nav }).filter(([, text]) => passed.has(text))
+  if (parts.length === 2) return []
+  passed.add(content).add(nav)
+  return violations(page, [...parts.map(([part]) => part), 'main :is(tbody > tr, [data-task]):nth-child(n + 9)'])
+}
+
+async function inspect({ page, faults }, name, passed) {
+  if (process.env.PICTURES) await page.screenshot({ path: join(process.env.PICTURES, `${name}.png`) })
+  const misplaced = await placeOfStep(page)
+  // The browser logs each refusal of a page that isn't meant for the role, and that axe can't run in a Word preview.
+  const errors = faults
+    .splice(0)
+    .filter((fault) => !/status of 4\d\d|Blocked script execution in 'about:srcdoc'/.test(fault))
+  const found = [...(await layoutFaults(page)), ...(await axeFaults(page, passed)), ...errors]
+  if (misplaced !== null) found.push(`the next step stands ${misplaced}`)
+  console.log(`# ${name}${found.map((fault) => `\n#   ${fault}`).join('')}`)
+  return found.map((fault) => `${name} (${new URL(page.url()).pathname}): ${fault}`)
+}
+
+/**
+ * The whole test shows each role every kind of page that it can reach, in every register. The share shows a kind only
+ * to the first role that reaches it, apart from what a menu has at each kind of node. There all registers count as one,
+ * except for the record's page and the new form of those that have steps.
+ */
+export async function checkPages(browser, tour, { whole }) {
+  if (process.env.PICTURES) await mkdir(process.env.PICTURES, { recursive: true })
+  const routes = await readRoutes()
+  const [faults, seen, linked, passed] = [[], new Set(), new Set(), new Set()]
+  // Buttons or notices open these pages.
+  const unlinked = () =>
+    routes.filter((route) => !linked.has(route)).map(({ pattern }) => pattern.replace(/\/:\w+\?/g, ''))
+  for (const [role, seat] of Object.entries(roles)) {
+    const office = await enter(browser, tour, seat)
+    const { page, base } = office
+    const headers = await as.sessionHeaders(office)
+    const { collections } = await (await page.request.get(`${base}/api/v0/schema`, { headers })).json()
+    await settled(page)
+    const menu = await linksIn(page, 'nav')
+    const hasSteps = (id) => collections.some((one) => one.id === id && one.moves.length > 0)
+    const isOwn = (address) => (id) =>
+      whole || menu.includes(address) || (hasSteps(id) && !/\/(edit|import|book)\b|^\/people/.test(address))
+    const opened = new Set()
+    const visit = async (addresses, areLinks) => {
+      for (const address of addresses) {
+        const { kind, route } = kindOf(routes, address, isOwn(address))
+        const isDirect = menu.includes(address) || !areLinks
+        const key = whole ? role + kind : isDirect ? base + kind : kind
+        if (opened.has(kind) || (seen.has(key) && !isDirect)) continue
+        opened.add(kind)
+        if (areLinks) linked.add(route)
+        addresses.push(...(await open(page, address)), ...behindButtons(address, collections))
+        const name = role + (kind === '/' ? '-home' : kind.replaceAll('/', '-'))
+        if (!seen.has(key)) faults.push(...(await inspect(office, name, passed)))
+        seen.add(key).add(kind)
+      }
+    }
+    await visit([...menu], true)
+    if (whole && seat.manages)
+      await visit(
+        unlinked().filter((path) => !path.includes(':')),
+        false,
+      )
+    await page.context().close()
+  }
+  const missed = unlinked().filter((path) => path.includes(':'))
+  console.log(`# The demo has no link to: ${missed.join(' ')}`)
+  if (faults.length > 0) throw new Error(`${faults.length} faults:\n${faults.join('\n')}`)
+}

@@ -1,0 +1,4 @@
+export const diagnosticsPaths = {
+  demo: '/demo',
+  machine: '/machine',
+}

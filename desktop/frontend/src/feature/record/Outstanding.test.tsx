@@ -1,0 +1,97 @@
+import { fireEvent, screen, waitFor } from '@testing-library/react'
+import userEvent from '@testing-library/user-event'
+import type { ReactElement } from 'react'
+import { describe, expect, it, vi } from 'vitest'
+import type { Collection, Move, Task } from '../../base/api/types'
+import { Rows } from '../../office/overview/Rows'
+import { Tasks } from '../../office/reception/today/Tasks'
+import { boat, boats, nodeState, schema } from '../../testkit/pack'
+import { draw, fakeApi } from '../../testkit/render'
+import { ListPage } from '../list/ListPage'
+
+const words = (text: string) => ({ vi: text, en: text })
+const sign: Move = { id: 'sign', label: words('Ký duyệt'), asks: [], offers: [], values: {}, slip: '' }
+const collection = {
+  ...boats,
+  due: 'GioRoi',
+  fields: boats.fields.map((field) => ({ ...field, filter: field.name === boats.status })),
+  moves: [{ ...sign, from: ['den'], to: 'roi' }],
+} as unknown as Collection
+
+const taskWith = (more: Partial<Task>): Task => ({
+  collection: 'boats',
+  id: 'b1',
+  version: 'v1',
+  who: 'Vàng A Páo',
+  code: '',
+  about: 'Khai tử',
+  status: null,
+  missing: [],
+  phone: '',
+  due: null,
+  next: sign,
+  ...more,
+})
+const asked = (task: Task, steps = [sign]) => [{ task, steps, why: [], commune: '', date_ms: null }]
+const list = { schema, title: 'Việc', empty: '' }
+
+async function show(page: ReactElement, task: Task) {
+  const items = [boat({}, { task })]
+  const api = fakeApi({
+    search: (_, { filters = [], tasks }) => {
+      const found = filters.some(({ value }) => value === 'do' || value === 'roi') || !tasks ? [] : items
+      return Promise.resolve({ items: found, total: found.length, next: null, as_of_ms: nodeState.now_ms })
+    },
+    record: () => Promise.resolve(boat({}, { moves: [sign] })),
+    move: vi.fn(() => Promise.resolve(boat())),
+  })
+  await draw(page, { api })
+  return api
+}
+
+const lists: [string, (task: Task) => ReactElement][] = [
+  ['the queue', (task) => <Tasks {...list} tasks={[task]} />],
+  ['the approvals in the queue', (task) => <Tasks {...list} tasks={[task]} asked={asked(task)} />],
+  ["a leader's rows", (task) => <Rows rows={asked(task)} empty="" />],
+  ["a register's list", () => <ListPage schema={schema} collection={collection} />],
+]
+const cases: [RegExp, Partial<Task>][] = [
+  [/thiếu Giấy báo tử/, { missing: ['Giấy báo tử'] }],
+  [/chưa ghi: Ngày mất/, { outstanding: [words('chưa ghi: Ngày mất')] }],
+]
+
+describe.each(lists)('a row of %s', (_, page) => {
+  it.each(cases)('says %s, and Enter opens the record', async (said, more) => {
+    const task = taskWith(more)
+    const api = await show(page(task), task)
+    await screen.findByText(said)
+    expect(screen.queryByText('Ký duyệt')).toBeNull()
+    screen.getByRole('button', { name: 'Xem' }).focus()
+    await userEvent.keyboard('{Enter}')
+    expect(location.pathname).toBe('/c/boats/r/b1')
+    expect(api.move).not.toHaveBeenCalled()
+  })
+
+  it('takes its step when nothing is outstanding', async () => {
+    const api = await show(page(taskWith({})), taskWith({}))
+    await userEvent.click(await screen.findByRole('button', { name: 'Ký duyệt' }))
+    expect(api.move).toHaveBeenCalledTimes(1)
+  })
+})
+
+it('still lets a leader assign such a record from its row', async () => {
+  const task = taskWith({ missing: ['Giấy báo tử'] })
+  await show(<Rows rows={asked(task, [{ ...sign, id: '', label: words('Giao người') }])} empty="" />, task)
+  await screen.findByRole('button', { name: 'Giao người' })
+})
+
+it.each(cases)('opens a card that says %s when it is dropped on a column', async (said, more) => {
+  const api = await show(<ListPage schema={schema} collection={collection} />, taskWith(more))
+  await userEvent.click(screen.getByRole('button', { name: /^Lọc/ }))
+  await userEvent.click(screen.getByText('Theo trạng thái'))
+  fireEvent.dragStart(await screen.findByText(said, { selector: 'a [data-outstanding]' }))
+  await waitFor(() => expect(document.querySelector('[data-target]')).not.toBeNull())
+  fireEvent.drop(document.querySelector('[data-target]') as Element)
+  expect(location.pathname).toBe('/c/boats/r/b1')
+  expect(api.move).not.toHaveBeenCalled()
+})

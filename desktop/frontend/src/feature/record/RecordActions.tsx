@@ -1,0 +1,109 @@
+// The buttons in a record's heading, alike in every register: editing, a menu with the rest, and last the next step.
+import { Button } from '@mantine/core'
+import { useEffect } from 'react'
+import type { CollectionProps, Move, Rec } from '../../base/api/types'
+import { useWords } from '../../base/i18n'
+import { findField, listOf, nextStatuses } from '../../base/schema/fields'
+import { focusHeading, whenUncovered } from '../../base/ui/focus'
+import { MoreMenu, type Action } from '../../base/ui/MoreMenu'
+import { InHeading } from '../../base/ui/Page'
+import { navigate, paths } from '../../base/ui/router'
+import { useShortcuts } from '../../base/ui/shortcuts'
+import { codeText } from '../fields/FieldValue'
+import { useDeletion } from './Deletion'
+import { singleClick, singleEnter, useTakeStep } from './NextSteps'
+import { useTakeBack } from './TakeBack'
+import { recordTexts } from './texts'
+
+type Props = { moves: Move[]; take: (move: Move) => void }
+
+/** The steps that few records take. They stand last in the menu. */
+const rareMoves = ['assign-by-field', 'extend', 'request-extension', 'refuse', 'withdraw', 'stop']
+
+/** `first` and `last` stand in the menu before and after the other steps. */
+export function StepButtons({ moves, take, first = [], last = [] }: Props & { first?: Action[]; last?: Action[] }) {
+  const { label } = useWords()
+  const next = moves.find((move) => move.next === true)
+  const ended = next === undefined
+  // After the last step its button is gone, and the focus with it.
+  useEffect(
+    () => (ended ? whenUncovered(() => document.activeElement === document.body && focusHeading()) : undefined),
+    [ended],
+  )
+  const others = moves
+    .filter((move) => move !== next)
+    .sort((a, b) => Number(rareMoves.includes(a.id)) - Number(rareMoves.includes(b.id)))
+    .map((move) => ({ label: label(move.label), run: () => take(move), move: move.id }))
+  return (
+    <>
+      <MoreMenu actions={[...first, ...others, ...last]} />
+      {next !== undefined && (
+        <Button data-move={next.id} onClick={singleClick(() => take(next))} onKeyDown={singleEnter}>
+          {label(next.label)}
+        </Button>
+      )}
+    </>
+  )
+}
+
+export function RecordActions({ record, ...steps }: Props & { record: Rec }) {
+  const { t } = useWords(recordTexts)
+  const deletion = useDeletion(record)
+  const takeBack = useTakeBack(record)
+  const edit = () => navigate(paths.edit(record.collection, record.id))
+  useShortcuts({ e: edit })
+  return (
+    <>
+      <Button variant="default" onClick={edit} aria-keyshortcuts="e">
+        {t('record.edit')}
+      </Button>
+      <StepButtons
+        {...steps}
+        first={takeBack.title === null ? [] : [{ label: takeBack.title, run: takeBack.ask }]}
+        last={deletion.allowed ? [{ label: t('deleted.delete'), run: deletion.ask }] : []}
+      />
+      {takeBack.dialog}
+      {deletion.dialog}
+    </>
+  )
+}
+
+/** For a register without a page of its own. Why a step failed is told where this is drawn. */
+export function NextSteps(props: CollectionProps & { record: Rec }) {
+  const { take, asking } = useTakeStep(props)
+  const statusMoves = useStatusMoves(props)
+  return (
+    <>
+      <InHeading>
+        <RecordActions
+          record={props.record}
+          moves={[...((props.record.moves ?? []) as Move[]), ...statusMoves]}
+          take={take}
+        />
+      </InHeading>
+      {asking}
+    </>
+  )
+}
+
+/** A register without steps gets one for each status that may follow, or one that asks where it names no order. */
+function useStatusMoves({ schema, collection, record }: CollectionProps & { record: Rec }): Move[] {
+  const { t, language } = useWords(recordTexts)
+  const field = findField(collection, collection.status ?? '')
+  if (field === undefined || collection.moves.length > 0) return []
+  const change = (text: string) => ({
+    id: '',
+    label: { vi: text, en: text },
+    asks: [],
+    offers: [],
+    values: {},
+    slip: '',
+  })
+  const codes = nextStatuses(collection, record.values[field.name])
+  if (codes === null) return [{ ...change(t('status.move')), asks: [field.name], next: true }]
+  return codes.map((code, i) => ({
+    ...change(t('status.to', { status: codeText(listOf(schema, field), code, language) })),
+    values: { [field.name]: code },
+    next: i === 0,
+  }))
+}

@@ -1,0 +1,3 @@
+export const usbDrivePaths = {
+  stick: '/stick',
+}

@@ -1,0 +1,3 @@
+export const asksPaths = {
+  asks: '/asks',
+}

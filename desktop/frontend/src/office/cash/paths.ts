@@ -1,0 +1,3 @@
+export const cashPaths = {
+  cash: '/cash',
+}

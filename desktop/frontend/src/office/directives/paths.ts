@@ -1,0 +1,3 @@
+export const directivesPaths = {
+  directives: '/directives',
+}

@@ -1,0 +1,3 @@
+export const hamletsPaths = {
+  hamletNotices: '/hamlet-notices',
+}

@@ -1,0 +1,4 @@
+export const inboxPaths = {
+  /** The queue, with its decisions and notices unfolded. */
+  inbox: '/inbox',
+}

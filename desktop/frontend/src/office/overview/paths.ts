@@ -1,0 +1,4 @@
+export const overviewPaths = {
+  kpi: '/kpi',
+  figure: (id: string) => `/figures/${encodeURIComponent(id)}`,
+}

@@ -1,0 +1,3 @@
+export const scoresPaths = {
+  scores: (...parts: string[]) => ['/scores', ...parts.map(encodeURIComponent)].join('/'),
+}

@@ -1,0 +1,3 @@
+export const duplicatesPaths = {
+  duplicates: '/duplicates',
+}

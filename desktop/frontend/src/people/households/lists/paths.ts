@@ -1,0 +1,3 @@
+export const householdListsPaths = {
+  householdsImport: '/households/import',
+}

@@ -1,0 +1,3 @@
+export const handbackPaths = {
+  handedBack: '/handed-back',
+}

@@ -1,0 +1,4 @@
+export const watchPaths = {
+  /** One of a province's offices. */
+  office: (commune: string) => `/offices/${encodeURIComponent(commune)}`,
+}

@@ -1,0 +1,112 @@
+package api
+
+import (
+	"testing"
+	"time"
+
+	"github.com/vungxa/vungxa/node/internal/testkit"
+)
+
+// outstanding returns what a record's row in its list says against going on with it.
+func (b *tab) outstanding(e entered) (said []string) {
+	b.o.t.Helper()
+	var page struct {
+		Items []struct {
+			Task struct {
+				ID          string
+				Missing     []string
+				Outstanding []label
+			}
+		}
+	}
+	b.ask("POST", "/api/v0/collections/"+e.Collection+"/search", fieldValues{"tasks": true}).is(200).read(&page)
+	for _, item := range page.Items {
+		if item.Task.ID == e.ID {
+			said = item.Task.Missing
+			for _, note := range item.Task.Outstanding {
+				said = append(said, note.EN)
+			}
+		}
+	}
+	return said
+}
+
+func (b *tab) putDeath(more fieldValues) entered {
+	values := fieldValues{
+		"MaTTHC": "1.000656", "ChuHoSo": "Vàng A Páo", "TrangThaiHoSo": "4", "GiaoCho": "worker",
+		"NgayTiepNhan": b.o.Now().Add(-time.Hour).Format(time.RFC3339),
+		"NgayHenTra":   b.o.Now().Add(day).Format(time.RFC3339),
+	}
+	for name, value := range more {
+		values[name] = value
+	}
+	return b.put("dossiers", values)
+}
+
+func TestRowAndRecordNameTheSameUnansweredQuestions(t *testing.T) {
+	b := staffed(t).signIn("worker")
+	answers := fieldValues{"TenNguoiMat": "Vàng A Sử", "NoiMat": "Ở nhà", "NoiOCuoi": "Nà Mẫu", "QuanHe": "con"}
+	unanswered := func(e entered) any { return b.ask("GET", e.path(), nil).is(200).json["unanswered"] }
+
+	imported := b.putDeath(nil)
+	testkit.Equal(t, "a dossier whose questions were asked elsewhere", b.outstanding(imported), "[]")
+	testkit.Equal(t, "its record", unanswered(imported) == nil, true)
+
+	r := b.putDeath(answers)
+	testkit.Equal(t, "the row", b.outstanding(r), "[not answered: Date of death]")
+	testkit.Equal(t, "the record", unanswered(r), "[NgayMat]")
+	b.press(r, "finish", nil).is(200)
+	testkit.Equal(t, "before the hand-over", b.outstanding(r), "[not answered: Date of death]")
+	b.press(r, "hand-over", nil).is(200)
+	testkit.Equal(t, "after the hand-over", b.outstanding(r), "[]")
+	testkit.Equal(t, "its record", unanswered(r), "[NgayMat]")
+
+	for _, ending := range []string{"withdraw", "stop"} {
+		r = b.putDeath(answers)
+		b.press(r, ending, fieldValues{"LyDo": "Nộp trùng"}).is(200)
+		testkit.Equal(t, "the row after "+ending, b.outstanding(r), "[]")
+		testkit.Equal(t, "the record after "+ending, unanswered(r) == nil, true)
+	}
+	r = b.putDeath(answers)
+	b.edit(r, fieldValues{"NgayMat": "2026-11-20"}).is(200)
+	testkit.Equal(t, "once it is answered", b.outstanding(r), "[]")
+
+	answers["NoiDungKhai"] = []string{"Ngày mất (dương lịch): mùng ba"}
+	testkit.Equal(t, "an answer that is kept as written", b.outstanding(b.putDeath(answers)), "[]")
+}
+
+func TestRowNamesMissingPapersWhileTheTermRuns(t *testing.T) {
+	b := staffed(t).signIn("worker")
+	r := b.putDeath(fieldValues{"GiayToConThieu": []string{"Giấy báo tử"}})
+	testkit.Equal(t, "the row", b.outstanding(r), "[Giấy báo tử]")
+	b.press(r, "finish", nil).is(200)
+	testkit.Equal(t, "once it is finished", b.outstanding(r), "[]")
+}
+
+func TestObjectionStandsUntilTheWorkIsSubmittedAgain(t *testing.T) {
+	o := staffed(t)
+	worker, chairman := o.signIn("worker"), o.signIn("chairman")
+	for _, c := range []struct {
+		r              entered
+		objects, field string
+		result         fieldValues
+	}{
+		{worker.putDeath(nil), "send-back", "YKien", nil},
+		{chairman.put("tasks", fieldValues{"NoiDung": "x", "TrangThai": "doing", "NguoiLam": "worker"}),
+			"return", "LyDo", fieldValues{"KetQua": "Xong"}},
+	} {
+		worker.press(c.r, "submit", c.result).is(200)
+		chairman.press(c.r, c.objects, fieldValues{c.field: "Sai tên"}).is(200)
+		testkit.Equal(t, "the row", worker.outstanding(c.r), "[Send back: Sai tên]")
+
+		holder := map[string]string{"dossiers": "GiaoCho", "tasks": "NguoiLam"}[c.r.Collection]
+		chairman.press(c.r, "assign", fieldValues{holder: "head"}).is(200)
+		testkit.Equal(t, "for its next holder", worker.outstanding(c.r), "[Send back: Sai tên]")
+		var record struct{ Objection struct{ Note string } }
+		worker.ask("GET", c.r.path(), nil).is(200).read(&record)
+		testkit.Equal(t, "the record", record.Objection.Note, "Sai tên")
+
+		o.signIn("head").press(c.r, "submit", c.result).is(200)
+		testkit.Equal(t, "once it is submitted again", worker.outstanding(c.r), "[]")
+	}
+}
