@@ -300,6 +300,6 @@ func (s *server) register() {
 
 func (s *server) noSuchRoute(w http.ResponseWriter, r *http.Request) {
 	writeProblem(w, r, node.Errorf(node.NotFound,
-		"Giao diện của chương trình không có địa chỉ này, hoặc địa chỉ không nhận phương thức này.",
+		"Máy này không có chức năng này.",
 		"there is no such address here, or it doesn't accept this method"))
 }

@@ -80,6 +80,14 @@ func TestProvinceNamesTheCommunesOfficerWhoHoldsARecord(t *testing.T) {
 	if len(urgent.Rows) != 1 || urgent.Rows[0].Task.Holder != "Nông Thị Hoa" {
 		t.Errorf("got %+v; want one row, with the officer's name", urgent.Rows)
 	}
+
+	var list struct {
+		Items []struct{ Task struct{ Holder string } }
+	}
+	b.ask("POST", "/api/v0/collections/petitions/search", fieldValues{"tasks": true}).is(200).read(&list)
+	if len(list.Items) != 1 || list.Items[0].Task.Holder != "Nông Thị Hoa" {
+		t.Errorf("got %+v; want the same name in the register's list", list.Items)
+	}
 }
 
 func TestProvinceNamesTheCommunesOfficersOnARecordsPage(t *testing.T) {

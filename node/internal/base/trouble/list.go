@@ -162,8 +162,8 @@ var All = []Trouble{
 				" loss.")},
 	{Code: Clock, Gravity: Failed, Mender: Officer, Check: "clock", Alert: NoAlert,
 		Text: text("đồng hồ sai", "a clock is wrong"),
-		Advice: text("Hãy xác nhận hoặc sửa ngày giờ trên trang, hoặc bằng lệnh `vungxa clock`.",
-			"Confirm or correct the time on the page, or with `vungxa clock`.")},
+		Advice: text("Hãy xác nhận hoặc sửa ngày giờ trên trang, hoặc bằng lệnh “vungxa clock”.",
+			"Confirm or correct the time on the page, or with “vungxa clock”.")},
 	{Code: ServerClock, Gravity: Failed, Mender: Administrator,
 		Text:     text("ngày giờ của máy chủ có thể sai", "the server's date may be wrong"),
 		Detailed: text("ngày giờ của máy chủ {name} có thể sai", "the date of the server {name} may be wrong"),
@@ -182,9 +182,9 @@ var All = []Trouble{
 		ExplainedBy: []Code{Clock},
 		Text: text("đồng hồ của máy khác với giờ đã sửa trong Vùng Xa",
 			"the system's clock differs from the corrected time"),
-		Advice: text("Nếu đã sửa nhầm giờ, hãy chạy `vungxa clock --confirm`. Nếu không, hãy chỉnh đồng "+
+		Advice: text("Nếu đã sửa nhầm giờ, hãy chạy “vungxa clock --confirm”. Nếu không, hãy chỉnh đồng "+
 			"hồ của máy.",
-			"If the correction is wrong, run `vungxa clock --confirm`. Otherwise set the system's clock.")},
+			"If the correction is wrong, run “vungxa clock --confirm”. Otherwise set the system's clock.")},
 	{Code: Rollback, Bit: 13, Gravity: Warning, Mender: Administrator, Check: "rollback", Alert: NoAlert,
 		ExplainedBy: []Code{Copied},
 		Text: text("dữ liệu của máy đã được khôi phục hoặc chép từ nơi khác, và người quản trị chưa kiểm tra "+

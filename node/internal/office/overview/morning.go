@@ -34,13 +34,9 @@ type leaderInput struct {
 }
 
 func (h Handlers) leaderRow(ctx context.Context, c *schema.Collection, v *engine.View) leaderRow {
-	row := leaderRow{Task: h.TaskWords(c, v)}
+	row := leaderRow{Task: h.NamedTask(ctx, c, v)}
 	if h.Communes != nil {
 		row.Commune = h.CommuneOf(v)
-		row.Task.Holder = h.CommuneOfficer(ctx, v.Scope, row.Task.Holder)
-		if approver := row.Task.Approver; approver != nil {
-			approver.Name = h.CommuneOfficer(ctx, v.Scope, approver.Name)
-		}
 	}
 	return row
 }

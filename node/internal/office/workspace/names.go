@@ -56,9 +56,9 @@ func (w *Workspace) CommuneOf(v *engine.View) string {
 	return overview.OfficeName(w.Pack(), code)
 }
 
-// CommuneOfficer returns the name of a commune's officer, or her sign-in name if that can't be found. A province's code
+// communeOfficer returns the name of a commune's officer, or her sign-in name if that can't be found. A province's code
 // list of officers is empty, because two communes can use the same sign-in name.
-func (w *Workspace) CommuneOfficer(ctx context.Context, commune crdt.Scope, signInName string) string {
+func (w *Workspace) communeOfficer(ctx context.Context, commune crdt.Scope, signInName string) string {
 	c, known := w.Pack().Collection(officers.Collection)
 	if !known || signInName == "" {
 		return signInName
@@ -86,7 +86,7 @@ func (w *Workspace) OfficerNames(ctx context.Context, c *schema.Collection, v *e
 		one, several := fields.Text(f.Name).Get(v.Values), fields.List(f.Name).Get(v.Values)
 		for _, id := range append([]string{one}, several...) {
 			if id != "" && names[id] == "" {
-				names[id] = w.CommuneOfficer(ctx, v.Scope, id)
+				names[id] = w.communeOfficer(ctx, v.Scope, id)
 			}
 		}
 	}

@@ -64,7 +64,7 @@ type Submission struct {
 // TaskOf returns a record as a task, with its next step if the officer may take one.
 func (w *Workspace) TaskOf(ctx context.Context, v *engine.View) (Task, error) {
 	c, _ := w.Pack().Collection(v.Collection)
-	t := w.TaskWords(c, v)
+	t := w.NamedTask(ctx, c, v)
 	if v.Damaged || !w.MayStep(ctx) {
 		return t, nil
 	}
@@ -74,6 +74,18 @@ func (w *Workspace) TaskOf(ctx context.Context, v *engine.View) (Task, error) {
 		t.Next.Value = &move
 	}
 	return t, err
+}
+
+// NamedTask is like TaskWords, but a server also looks up the names of the commune's officers.
+func (w *Workspace) NamedTask(ctx context.Context, c *schema.Collection, v *engine.View) Task {
+	t := w.TaskWords(c, v)
+	if w.Communes != nil {
+		t.Holder = w.communeOfficer(ctx, v.Scope, t.Holder)
+		if t.Approver != nil {
+			t.Approver.Name = w.communeOfficer(ctx, v.Scope, t.Approver.Name)
+		}
+	}
+	return t
 }
 
 // TaskWords returns a record as a task, without its next step.

@@ -52,7 +52,8 @@ export function RecordView({ schema, collection, record, readOnly }: Props) {
   const [whole, setWhole] = useState(false)
   const deleted = record.deleted !== undefined
   const locked = record.locked === true
-  const Related = showsHousehold(collection) ? HouseholdPanel : Links
+  const isReadable = !deleted && !locked
+  const ofHousehold = showsHousehold(collection)
   const isLetter = collection.id === incoming || collection.id === provinceDocuments
   const all = layout(collection)
   const shown = (field: Field) =>
@@ -74,13 +75,11 @@ export function RecordView({ schema, collection, record, readOnly }: Props) {
   return (
     <div className={css.view}>
       <div className={css.main}>
-        {!readOnly && !deleted && !locked && <NextSteps schema={schema} collection={collection} record={record} />}
+        {!readOnly && isReadable && <NextSteps schema={schema} collection={collection} record={record} />}
         <BookLock collection={collection} record={record} />
         <ErasedNote record={record} />
         <DeletedNote record={record} readOnly={readOnly} />
-        {!deleted && !locked && (
-          <ConflictPanel schema={schema} collection={collection} record={record} readOnly={readOnly} />
-        )}
+        {isReadable && <ConflictPanel schema={schema} collection={collection} record={record} readOnly={readOnly} />}
         {!deleted && <Objection record={record} />}
         {!deleted && <SignatureNote record={record} readOnly={readOnly} />}
         {!deleted && collection.id === 'office_days' && <PromisedDates day={record} />}
@@ -99,8 +98,8 @@ export function RecordView({ schema, collection, record, readOnly }: Props) {
         )}
         {record.secret === true && <RestrictedNote record={record} />}
         <SourceLine collection={collection.id} hamlet={textOf(record, 'Thon')} />
-        {!deleted && !locked && !isLetter && <Related schema={schema} collection={collection} record={record} />}
-        {!deleted && <FilesPanel record={record} readOnly={readOnly} letter={isLetter} />}
+        {isReadable && ofHousehold && <HouseholdPanel schema={schema} collection={collection} record={record} />}
+        {!deleted && isLetter && <FilesPanel record={record} readOnly={readOnly} letter />}
         {!deleted && !readOnly && collection.id === incoming && <SearchableText record={record} />}
         {sections.map((section, i) => (
           <section
@@ -130,12 +129,14 @@ export function RecordView({ schema, collection, record, readOnly }: Props) {
             {t('reception.showEmpty', { count: empty })}
           </button>
         )}
+        {isReadable && !isLetter && !ofHousehold && <Links schema={schema} collection={collection} record={record} />}
+        {!deleted && !isLetter && <FilesPanel record={record} readOnly={readOnly} />}
         {!locked && <HistoryPanel schema={schema} collection={collection} record={record} />}
         <ReadersPanel collection={collection} record={record} />
       </div>
       <aside className={css.aside}>
-        {!readOnly && !deleted && !locked && <Status schema={schema} collection={collection} record={record} />}
-        {!deleted && !locked && isLetter && <Links schema={schema} collection={collection} record={record} brief />}
+        {!readOnly && isReadable && <Status schema={schema} collection={collection} record={record} />}
+        {isReadable && isLetter && <Links schema={schema} collection={collection} record={record} brief />}
         {record.submission !== undefined && (
           <SubmissionCard dossier={record} submission={record.submission} readOnly={readOnly} />
         )}

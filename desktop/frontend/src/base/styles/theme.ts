@@ -46,7 +46,11 @@ export const theme = createTheme({
     ink: ['#eef4fa', '#dbe7f3', '#b5cde4', '#8cb1d5', '#6899c7', '#4f89be', '#3f7db8', '#2f6ba3', '#255d90', '#1a4a75'],
   },
   components: {
-    Button: { defaultProps: { size: 'xs' } },
+    Button: {
+      defaultProps: { size: 'xs' },
+      // Buttons of the two small heights often stand side by side, so their text has one size.
+      vars: (_: unknown, { size = '' }) => ({ root: /^(xs|compact-sm)$/.test(size) ? { '--button-fz': '13px' } : {} }),
+    },
     ActionIcon: { defaultProps: { variant: 'subtle' } },
     TextInput: { defaultProps: { size: 'sm' } },
     Tooltip: {

@@ -14,7 +14,7 @@ export function Turnable({ children }: { children: ReactNode }) {
     if (target instanceof HTMLImageElement) setSize({ width: target.naturalWidth, height: target.naturalHeight })
   }
   const [across, down] = quarters % 2 === 0 ? [size.width, size.height] : [size.height, size.width]
-  const button = { variant: 'default', size: 'compact-xs' }
+  const button = { variant: 'default', size: 'compact-sm' }
   return (
     <>
       <div className={css.tools}>

@@ -125,16 +125,8 @@ function useColumns({ schema, collection }: CollectionProps, records: Rec[]): Co
       ),
     }))
   const commune: Column<Rec> = { id: '_commune', header: t('list.commune'), value: (record) => record.commune }
-  const progress: Column<Rec> = {
-    id: '_progress',
-    header: t('links.column'),
-    cell: (record) => <ProgressChip progress={record.progress} />,
-  }
-  const filled = [
-    // What provinces have sent names its commune and its province in fields of its own.
-    ...(collection.id !== sentRecords && records.some((record) => record.commune !== undefined) ? [commune] : []),
-    ...(records.some((record) => record.progress !== undefined) ? [progress] : []),
-  ]
+  // What provinces have sent names its commune and its province in fields of its own.
+  const filled = collection.id !== sentRecords && records.some((one) => one.commune !== undefined) ? [commune] : []
 
   const due = findField(collection, collection.due ?? '')
   if (due === undefined) return [...content([]), ...filled, ...fieldsOf([...others, ...code]).map(columnOf)]
@@ -148,7 +140,7 @@ function useColumns({ schema, collection }: CollectionProps, records: Rec[]): Co
     {
       id: '_handling',
       header: t('list.handling'),
-      width: '18%',
+      width: '22%',
       cell: (record) => (
         <Handling record={record} needsHolder={collection.assigned !== undefined && !receives(collection)} />
       ),
@@ -176,7 +168,8 @@ function Facts({ record, facts, code }: { record: Rec; facts: (string | null)[];
         </Fragment>
       ))}
       {plain.length > 0 && amiss.length > 0 && ' · '}
-      {amiss.length > 0 && <span className={css.amiss}>{amiss.join(' · ')}</span>}
+      {amiss.length > 0 && <span className={css.amiss}>{amiss.join(' · ')}</span>}{' '}
+      <ProgressChip progress={record.progress} />
       <Outstanding task={record.task} />
       <Passage passage={record.passage} />
     </>

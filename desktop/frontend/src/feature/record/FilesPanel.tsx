@@ -56,7 +56,7 @@ export function FilesPanel({ record, readOnly, keeps = false, letter = false }: 
         {!readOnly && (
           <p>
             {over ? t('files.drop') : t('files.how')}{' '}
-            <Button variant="default" size="compact-xs" onClick={() => input.current?.click()}>
+            <Button variant="default" size="compact-sm" onClick={() => input.current?.click()}>
               {t('files.choose')}
             </Button>
           </p>

@@ -134,7 +134,7 @@ function SaveItem({ schema, collection, save }: CollectionProps & { save: Saved 
         ))}
       </ul>
       {many && (
-        <Button variant="subtle" size="compact-xs" aria-expanded={whole} onClick={() => setWhole(!whole)}>
+        <Button variant="subtle" size="compact-sm" aria-expanded={whole} onClick={() => setWhole(!whole)}>
           {whole ? t('history.fewer') : t('history.more', { count: told.length - fieldsShown })}
         </Button>
       )}

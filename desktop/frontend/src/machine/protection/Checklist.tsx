@@ -34,6 +34,7 @@ export function Checklist() {
               <span className={css.soft}>{label(detail)}</span>
               {!done && page !== undefined && (
                 <Button
+                  variant="default"
                   component={Link}
                   to={paths.setting(page)}
                   aria-label={`${t('protect.checklist.doIt')}: ${label(title)}`}

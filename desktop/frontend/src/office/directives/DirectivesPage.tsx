@@ -73,7 +73,8 @@ function Row({ directive }: { directive: Directive }) {
       <div className={css.what}>
         <Link to={paths.record(directive.collection, directive.id)}>{directive.text}</Link>
         <small>
-          {dotted(...facts)}{' '}
+          {dotted(...facts)}
+          {waiting > 0 && ' · '}
           {waiting > 0 && (
             <b data-tone="fair">
               {copies.length > 1

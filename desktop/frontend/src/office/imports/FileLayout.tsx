@@ -87,7 +87,7 @@ function SheetRows(props: RowsProps) {
   if (open === undefined && left_out === undefined && rows.some(({ doubted }) => doubted === true)) setOpen(true)
   return (
     <>
-      <Button variant="default" size="compact-xs" aria-expanded={open === true} onClick={() => setOpen(open !== true)}>
+      <Button variant="default" size="compact-sm" aria-expanded={open === true} onClick={() => setOpen(open !== true)}>
         {t('layout.rows')}
       </Button>
       {open === true && <Rows {...props} />}

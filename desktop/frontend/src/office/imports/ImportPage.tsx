@@ -102,7 +102,7 @@ function Start({ collection, steps }: { collection: Collection; steps: Import })
         <Note tone="wait" title={t('sheets.unfinished', { name: steps.unfinished.name })}>
           <p>
             {t('sheets.unfinishedHint')}{' '}
-            <Button variant="default" size="compact-xs" onClick={steps.forget}>
+            <Button variant="default" size="compact-sm" onClick={steps.forget}>
               {t('sheets.forget')}
             </Button>
           </p>

@@ -49,7 +49,7 @@ export function Sheet({ file, head = {} }: { file: Blob; head?: Head }) {
     top.current?.scrollIntoView({ block: 'nearest' })
   }
   useShortcuts(pages > 1 ? { ArrowLeft: () => turn(-1), ArrowRight: () => turn(1) } : {})
-  const button = { variant: 'default', size: 'compact-xs' }
+  const button = { variant: 'default', size: 'compact-sm' }
   return (
     <div aria-busy={isFetching} className={css.pages}>
       <div ref={top} className={css.top} />

@@ -49,7 +49,7 @@ export function SlipsCard({ record }: { record: Rec }) {
             </span>
             <Button
               variant="default"
-              size="compact-xs"
+              size="compact-sm"
               onClick={() => print.mutate({ form: slip.form, printed_ms: slip.at_ms })}
             >
               {t('reception.printAgain')}

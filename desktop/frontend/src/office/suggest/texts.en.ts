@@ -29,7 +29,7 @@ export default {
     movesDeadline: 'The deadline may change with the category.',
     typedAlready: 'now “{{typed}}”; tick to replace it',
     paper: 'Read from a document',
-    paperHint: 'Have a document? Paste its text, or drop a photo, a scan or an identity card',
+    paperHint: 'Paste text, or drop a picture of a paper or identity card',
     choosePicture: 'Choose a picture',
     reading: 'Reading…',
     notRead: 'Not read',

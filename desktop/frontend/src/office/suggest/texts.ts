@@ -29,7 +29,7 @@ export const suggestTexts = defineTexts({
     movesDeadline: 'Hạn giải quyết có thể đổi theo lĩnh vực.',
     typedAlready: 'đã nhập “{{typed}}”; đánh dấu để thay',
     paper: 'Đọc từ giấy tờ',
-    paperHint: 'Có giấy tờ? Dán nội dung, hoặc kéo ảnh chụp, bản quét, ảnh căn cước vào đây',
+    paperHint: 'Dán nội dung, hoặc kéo ảnh giấy tờ, căn cước vào đây',
     choosePicture: 'Chọn ảnh',
     reading: 'Đang đọc…',
     notRead: 'Chưa đọc được',

@@ -206,8 +206,10 @@ function Sentence({ offices }: { offices: Office[] }) {
   const well = count((office) => heapOf(office) === 'well')
   const needs = count(needsHand)
   const advised = new Set(useAdvice().data?.flatMap(({ communes }) => communes)).size
-  const total = useProgress(useAtCentre()).data?.total
-  const silent = total === undefined ? 0 : total.region_iii.silent + total.others.silent
+  const atCentre = useAtCentre()
+  // A query that is switched off still returns what a province's roadmap has read.
+  const total = useProgress(atCentre).data?.total
+  const silent = total === undefined || !atCentre ? 0 : total.region_iii.silent + total.others.silent
   const wellText = t(advised > 0 ? 'offices.machinesWell' : 'offices.well', { n: well })
   const rest = (['explained', 'late', 'new'] as const).flatMap((state) => {
     const n = count((office) => office.state === state && !needsHand(office))

@@ -75,7 +75,7 @@ export default {
   },
   find: {
     label: 'Find or receive',
-    hint: 'A name, a number, a code, or what the citizen needs…',
+    hint: 'A name, number, code or procedure…',
     people: 'People',
     procedures: 'Receive',
     all: 'Show all {{total}}',

@@ -75,7 +75,7 @@ export const todayTexts = defineTexts({
   },
   find: {
     label: 'Tìm hoặc tiếp nhận',
-    hint: 'Tên, số giấy tờ, mã hồ sơ, hoặc điều người dân cần…',
+    hint: 'Tên, số giấy tờ, mã hồ sơ, thủ tục…',
     people: 'Người dân',
     procedures: 'Tiếp nhận mới',
     all: 'Xem cả {{total}}',
