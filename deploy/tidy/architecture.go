@@ -7,13 +7,13 @@ import (
 	"strings"
 )
 
-const architecturePage = "docs/architecture.md"
+const groupsPage = "node/README.md"
 
 // groupRow matches a row of the table of groups: its name, its purpose, and the public packages that belong to it.
 var groupRow = regexp.MustCompile("(?m)^\\| (?:`(\\w+)`|the core|the program) \\|[^|]+\\|([^|]*)\\|$")
 
-// PackageTable checks that the architecture page lists the groups in their order, and assigns each public folder of node
-// to exactly one row.
+// PackageTable checks that node's README lists the groups in their order, and assigns each public folder of node to
+// exactly one row.
 func PackageTable(t *Tree) []Finding {
 	public := map[string]int{}
 	for dir := range t.packages() {
@@ -22,9 +22,9 @@ func PackageTable(t *Tree) []Finding {
 		}
 	}
 	var found []Finding
-	add := func(what, do string) { found = append(found, Finding{architecturePage, 0, what, do}) }
+	add := func(what, do string) { found = append(found, Finding{groupsPage, 0, what, do}) }
 	var listed []string
-	for _, row := range groupRow.FindAllStringSubmatch(string(t.data(architecturePage)), -1) {
+	for _, row := range groupRow.FindAllStringSubmatch(string(t.data(groupsPage)), -1) {
 		if row[1] != "" {
 			listed = append(listed, row[1])
 		}

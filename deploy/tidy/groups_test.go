@@ -53,12 +53,12 @@ func TestPackageTableAssignsEachPublicPackageOnce(t *testing.T) {
 			page += "| `" + group + "` | Does its work. | |\n"
 		}
 		return map[string]string{
-			architecturePage: page, "node/store/keyring/a.go": "package keyring", "node/engine/a.go": "package engine",
+			groupsPage: page, "node/store/keyring/a.go": "package keyring", "node/engine/a.go": "package engine",
 		}
 	}
 	planted(t, PackageTable, table("`store`, `engine`", groups))
-	planted(t, PackageTable, table("`store`, `engine`", groups[1:]), architecturePage)
+	planted(t, PackageTable, table("`store`, `engine`", groups[1:]), groupsPage)
 	for _, core := range []string{"`store`", "`store`, `engine`, `gone`", strings.Repeat("`store`, ", 2) + "`engine`"} {
-		planted(t, PackageTable, table(core, groups), architecturePage)
+		planted(t, PackageTable, table(core, groups), groupsPage)
 	}
 }

@@ -1,5 +1,5 @@
 // Package citizens holds a province's public side, which needs no sign-in: the look-up of a dossier, and open data.
 //
 // This is a group, whose code is in the packages inside it. It imports only the groups below it, which
-// docs/architecture.md lists in order.
+// node/README.md lists in order.
 package citizens

@@ -2,5 +2,5 @@
 // province's checkpoints, and attachments in sync sessions.
 //
 // This is a group, whose code is in the packages inside it. It imports only the groups below it, which
-// docs/architecture.md lists in order.
+// node/README.md lists in order.
 package peers

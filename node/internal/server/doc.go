@@ -2,5 +2,5 @@
 // members, monitoring, the object store and the uplink to the centre.
 //
 // This is a group, whose code is in the packages inside it. It imports only the groups below it, which
-// docs/architecture.md lists in order.
+// node/README.md lists in order.
 package server

@@ -10,5 +10,5 @@
 // The kit imports the engine, so tests inside the engine's package and the packages below it can't use it.
 //
 // This is also a group, with larger tools in the packages inside it. It imports only the groups below it, which
-// docs/architecture.md lists in order.
+// node/README.md lists in order.
 package testkit
