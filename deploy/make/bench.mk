@@ -16,12 +16,10 @@ bench-start: build $(LATEST) ## compare a start's processor time and memory with
 	  -programs '$(abspath $(LATEST)),$(CURDIR)/bin/vungxa'
 
 STORES ?= bin/budgets
-# The budgets that are ratios, such as half of a start's time, were set against that one release.
-budgets: build $(BEFORE_V1) ## measure every budget (or the part ONLY), and rewrite their table; keeps 3 GB in STORES; needs root
+budgets: build ## measure every budget (or the part ONLY), and rewrite their table; keeps 3 GB in STORES; needs root
 	@bash -c '. $(WORKSHOP)/install.sh && installed sqlite3 strace rsync'
 	@go test -tags integration,ondemand -count=1 -vet=off -timeout 0 -v \
-	  -run '^TestBudgets$$/$(ONLY)' ./node/systemtest -budgets '$(abspath $(STORES))' \
-	  -budgets-against '$(abspath $(BEFORE_V1))'
+	  -run '^TestBudgets$$/$(ONLY)' ./node/systemtest -budgets '$(abspath $(STORES))'
 
 bench-sync: build ## measure a sync on LAN, 2G, satellite and the traces UP and DOWN; needs root and 45 minutes
 	@./bin/vungxa bench sync $(if $(UP),--up $(UP) --down $(DOWN))
@@ -53,7 +51,7 @@ bench-members: build ## what a save costs a province of COMMUNES (168), beside S
 	@go run ./node/cmd/benchintake -program bin/vungxa -saves $(SAVES) -backlog $(BACKLOG) -offices $(COMMUNES)
 
 SIZES ?= 100000,1000000
-province-year: build ## fill a province of 168 communes to SIZES records (100000,1000000), and measure it and the centre; DOCS=docs renews their tables; needs 8 GB in TMPDIR
+province-year: build ## fill a province of 168 communes to SIZES records (100000,1000000), and measure it and the centre; DOCS=docs renews the sizing table; needs 8 GB in TMPDIR
 	@go run ./node/cmd/benchyear -records $(SIZES) -docs "$(DOCS)"
 
 bench-households: ## import a generated commune of 3,000 households and sync it; needs root

@@ -2,7 +2,7 @@
 //
 // Directives go to the worst units, and those tend to recover by themselves (regression to the mean). So their lead on
 // the other units is compared with their own lead in six earlier periods, and a return to that level is no effect.
-// Some directives that do nothing still pass, as docs/benchmarks.md measures. It proves no cause.
+// Some directives that do nothing still pass, as kpi/DESIGN.md shows. It proves no cause.
 package rebound
 
 import (

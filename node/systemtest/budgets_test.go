@@ -21,18 +21,18 @@ import (
 	"github.com/vungxa/vungxa/sync/reconcile"
 )
 
-var (
-	budgetStores  = flag.String("budgets", "", "measure the budgets, and keep their large stores in this directory")
-	budgetRelease = flag.String("budgets-against", "", "the program of f83b1fc, with which times are compared")
-)
+var budgetStores = flag.String("budgets", "", "measure the budgets, and keep their large stores in this directory")
 
 const repositoryRoot = "../.."
 
 // TestBudgets is `make budgets`. It measures the built program, and fails only if something can't be measured. A
 // budget that is missed is reported, since times depend on the machine.
+//
+// The first run builds two large offices, which can take over an hour, and keeps them. Requests go over HTTP, and
+// memory is RssAnon.
 func TestBudgets(t *testing.T) {
-	if *budgetStores == "" || *budgetRelease == "" {
-		t.Fatal("-budgets or -budgets-against is missing; run make budgets")
+	if *budgetStores == "" {
+		t.Fatal("-budgets is missing; run make budgets")
 	}
 	useShippedProgram(t)
 	program = func() (string, error) { return filepath.Abs(filepath.Join(repositoryRoot, "bin", "vungxa")) }
@@ -70,14 +70,12 @@ func (b budget) report(t *testing.T, measured float64, notes ...string) {
 	testkit.Check(t, os.WriteFile(path, []byte(page), 0o644))
 }
 
-// reportWorst reports the highest ratio among some comparisons.
-func (b budget) reportWorst(t *testing.T, all ...comparison) {
+// reportSlowest reports the slowest of some jobs, whose times are in milliseconds.
+func (b budget) reportSlowest(t *testing.T, ms map[string]float64) {
 	t.Helper()
-	for _, c := range all {
-		t.Log(c)
-	}
-	ratio, notes := b.worst(all)
-	b.report(t, ratio, notes...)
+	t.Log(ms)
+	job := slowestJob(ms)
+	b.report(t, ms[job], "the slowest: "+job)
 }
 
 // toolOutput runs a command at the top of the repository, however long it takes, and returns its standard output.
@@ -122,20 +120,23 @@ func measureSize(t *testing.T) {
 	out := t.TempDir()
 	toolOutput(t, "", "env", "OUT="+out, "deploy/packages/make.sh", "box-amd64")
 	packages := testkit.Must(filepath.Glob(filepath.Join(out, "*.deb")))
-	budget{"The box's package, to download", 25, "MB"}.report(t, megabytes(packages[0]),
-		fmt.Sprintf("the program in it has %.1f MB", megabytes(testkit.Must(program()))))
+	budget{"The box's package, to download", 25, "MB"}.report(t, megabytes(packages[0]))
+	t.Logf("the program in it has %.1f MB", megabytes(testkit.Must(program())))
 }
 
 func megabytes(file string) float64 { return float64(testkit.Must(os.Stat(file)).Size()) / 1e6 }
 
+// measureLink counts bytes that the released wire format fixes. A sync with nothing new takes 256 B at first, and up to
+// 264 B as each side's counts of sessions and items grow. Of an edit, 117 B are the signature and the headers of IP,
+// UDP and the link.
 func measureLink(t *testing.T) {
 	figure := benchFigures(t, "sync", "--over", "thin", "--lines", "lan", "--records", "100", "--dir", t.TempDir())
 	edit := figure("thin/lan/one_edit/bytes_up")
 	budget{"A sync with nothing new, on the thin link", 264, "B"}.report(t, figure("thin/lan/idle_cold/bytes"))
 	budget{"One edit on the thin link", 200, "B"}.report(t, edit)
 	budget{"Its receipt", 130, "B"}.report(t, figure("thin/lan/one_edit/bytes")-edit)
-	// The budget is half of what Automerge sends.
-	budget{"300 saves on the thin link", 9262 / 2, "B"}.report(t, figure("thin/lan/300_saves/bytes"))
+	budget{"300 saves on the thin link", 9262 / 2, "B"}.report(t, figure("thin/lan/300_saves/bytes"),
+		"the budget is half of Automerge's")
 
 	out := toolOutput(t, "", "go", "test", "-count=1", "-vet=off", "-v", "./sync/fleet")
 	budget{"A heartbeat with every field, forwarded", 200, "B"}.report(t, numberIn(t, out, "everything: # bytes"))
@@ -170,12 +171,12 @@ func measureProvince(t *testing.T) {
 	report(budget{"A province's processor time for a save in a backlog", 6, "times"}, "a backlog of 2000:")
 }
 
+// measureCheckpoints loads an eighth of a province's communes, each with 22,500 checkpoints of four logs.
 func measureCheckpoints(t *testing.T) {
-	const times, note = 8, "8 times what a store of 21 communes takes, with 22,500 checkpoints of four logs each"
+	const times, note = 8, "extrapolated from 21 communes"
 	out := toolOutput(t, "", "go", "test", "-vet=off", "-run=^$", "-bench=^BenchmarkLoad$", "-benchtime=3x",
 		"./node/decisions", fmt.Sprint("-communes=", 168/times))
 	budget{"What ten years of checkpoints add to a province's memory", 100, "MB"}.report(t,
 		times*numberIn(t, out, "# MB"), "live heap", note)
-	budget{"What they add to its start", 5, "s"}.report(t, times*numberIn(t, out, "# ns/op")/1e9,
-		fmt.Sprintf("%.1f s of it to open their tables", times*numberIn(t, out, "# s/open")), note)
+	budget{"What they add to its start", 5, "s"}.report(t, times*numberIn(t, out, "# ns/op")/1e9, note)
 }

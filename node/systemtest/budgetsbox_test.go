@@ -73,8 +73,8 @@ func (o *measuredOffice) measureJob(name string, job func()) {
 	took := timed(job)
 	done()
 	testkit.Check(o.t, saving.Wait())
-	budget{"Peak memory on a box of 512 MB and one core: " + name, smallBoxMiB, "MiB"}.report(o.t, float64(peak()>>20),
-		fmt.Sprintf("it takes %.0f s, and a save meanwhile at most %.1f s", took.Seconds(), longest.Seconds()))
+	budget{"A small box's peak memory: " + name, smallBoxMiB, "MiB"}.report(o.t, float64(peak()>>20),
+		fmt.Sprintf("%.0f s; a save meanwhile %.1f s", took.Seconds(), longest.Seconds()))
 }
 
 func (o *measuredOffice) eraseADossier() {

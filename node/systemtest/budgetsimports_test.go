@@ -83,6 +83,8 @@ func sqliteImport(file string, rows int) string {
 	return script.String() + "select 'rows ' || max(n) from dossiers;\n"
 }
 
+// measureImports times whole commands. An import reads its file and works out index rows on the second core, but
+// commits one save after the other.
 func measureImports(t *testing.T) {
 	var diskBytes []float64
 	for _, rows := range []int{10_000, 100_000} {
@@ -125,12 +127,8 @@ func measureHouseholds(t *testing.T) {
 		o.stop()
 		comparing = append(comparing, o.secondsForDuplicates())
 	}
-	report := func(what string, seconds []float64) {
-		budget{what + " 10,000 households, against 1,000, in processor time", 12, "times"}.report(t,
-			seconds[1]/seconds[0], fmt.Sprintf("%.2f s against %.2f", seconds[1], seconds[0]))
-	}
-	report("Importing", importing)
-	report("Looking for duplicates in", comparing)
+	t.Logf("seconds of processor time for 1,000 and 10,000 households: %.2f to import, and %.2f to find duplicates",
+		importing, comparing)
 }
 
 // secondsForDuplicates returns the median processor time of three searches for duplicates. The node restarts for

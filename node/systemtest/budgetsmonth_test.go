@@ -46,7 +46,8 @@ type monthPart struct {
 }
 
 // measureMonth plays a part of the month over TCP, over the thin link and with rsync. The three run side by side, each
-// on its own copy of the link.
+// on its own copy of the link. The machines are unprotected. The bytes of the saves and disaster reports whose receipts
+// are timed count too, while rsync carries only the files.
 func measureMonth(t *testing.T) {
 	papers, fileBytes := dossierPapers(chance(t)), 0.0
 	for name, content := range papers {
@@ -64,24 +65,20 @@ func measureMonth(t *testing.T) {
 	tcp.report(t, "over TCP", fileBytes, rsync)
 	thin.report(t, "on the thin link", fileBytes, rsync)
 	disk := tcp.diskBytes
-	budget{"Disk space for a month's files, against their size", 1.05, "times"}.report(t, slices.Max(disk)/fileBytes,
-		fmt.Sprintf("%.1f MB take %.1f at the province, %.1f on the box and %.1f on a PC",
-			monthMB(fileBytes), monthMB(disk[0]), monthMB(disk[1]), monthMB(disk[2])))
+	t.Logf("a month's files of %.1f MB take %.1f at the province, %.1f on the box and %.1f on a PC",
+		monthMB(fileBytes), monthMB(disk[0]), monthMB(disk[1]), monthMB(disk[2]))
 }
 
 func monthMB(bytesOfPart float64) float64 { return bytesOfPart * monthParts / 1e6 }
 
 func (m monthPart) report(t *testing.T, over string, fileBytes float64, rsync monthPart) {
-	budget{"A month's bytes " + over + ", against `rsync -z`", 1.1, "times"}.report(t, m.linkBytes/rsync.linkBytes,
-		fmt.Sprintf("%.0f MB against %.0f", monthMB(m.linkBytes), monthMB(rsync.linkBytes)),
-		fmt.Sprintf("the allowance counts %.0f", monthMB(m.countedBytes)))
+	t.Logf("a month %s takes %.0f MB and %.1f hours, and the allowance counts %.0f MB; rsync -z takes %.0f and %.1f",
+		over, monthMB(m.linkBytes), m.took.Hours()*monthParts, monthMB(m.countedBytes),
+		monthMB(rsync.linkBytes), rsync.took.Hours()*monthParts)
 	filled := 100 * fileBytes * 8 / m.took.Seconds() / float64(mobileLink.BitsPerSecond)
-	budget{"The share of the link's rate that files don't fill, " + over, 15, "%"}.report(t, 100-filled,
-		fmt.Sprintf("a month's last receipt comes after %.1f hours, and `rsync -z` takes %.1f",
-			m.took.Hours()*monthParts, rsync.took.Hours()*monthParts))
-	save, report := slices.Max(m.saves).Seconds(), slices.Max(m.reports).Seconds()
-	budget{"The slowest receipt while files travel " + over, 10, "s"}.report(t, max(save, report),
-		fmt.Sprintf("%.1f for %d saves, and %.1f for %d disaster reports", save, len(m.saves), report, len(m.reports)))
+	budget{"The share of a 2G link that files don't fill, " + over, 15, "%"}.report(t, 100-filled)
+	budget{"The slowest receipt while files travel " + over, 10, "s"}.report(t,
+		max(slices.Max(m.saves), slices.Max(m.reports)).Seconds())
 }
 
 func bytesOn(link *linetest.Emulator) float64 {

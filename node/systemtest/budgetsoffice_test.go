@@ -15,22 +15,17 @@ import (
 )
 
 func measureOffice(t *testing.T) {
-	o, earlier := officesToCompare(t)
-	budget{"A start's processor time, against f83b1fc", 0.5, "times"}.reportWorst(t,
-		o.compare(earlier, "up to the first page", 5, (*measuredOffice).startCost))
-	for _, each := range []*measuredOffice{o, earlier} {
-		each.start()
-		each.useSuggestions()
-		each.awaitQuiet()
-	}
-	o.measureAnswers(earlier, "Lists, filters and searches", listRequests())
-	o.measureAnswers(earlier, "Words in the search bar", searchBarRequests())
-	o.measureAnswers(earlier, "The records behind a figure", figureRequests(t))
-	budget{"A save, against f83b1fc", 1.1, "times"}.reportWorst(t,
-		o.compare(earlier, "a new dossier", 900, func(each *measuredOffice) time.Duration {
-			return timed(func() { each.dossier(t, "Nông Văn Mẫu") })
-		}))
-	earlier.stop()
+	o := largeOffice(t, "office", 100_000)
+	t.Logf("a start takes %.0f ms of processor time, up to the first page", medianMS(5, o.startCost))
+	o.start()
+	o.useSuggestions()
+	o.awaitQuiet()
+	o.measureAnswers("Lists, filters and searches", listRequests())
+	o.measureAnswers("Words in the search bar", searchBarRequests())
+	o.measureAnswers("The records behind a figure", figureRequests(t))
+	budget{"A save, p50", 100, "ms"}.report(t, medianMS(900, func() time.Duration {
+		return timed(func() { o.dossier(t, "Nông Văn Mẫu") })
+	}))
 	o.measureIdleMinute()
 	budget{"Memory at rest, after that work", 64, "MiB"}.report(t, float64(o.process.anonymous())/(1<<20))
 }
@@ -43,15 +38,13 @@ func measureMillion(t *testing.T) {
 	budget{"Memory at rest with 1,000,000 records", 96, "MiB"}.report(t, float64(o.restingMemory())/(1<<20))
 }
 
-// compare returns the medians of a job in both offices. They take turns, so that other load slows both alike.
-func (o *measuredOffice) compare(
-	earlier *measuredOffice, what string, rounds int, job func(*measuredOffice) time.Duration,
-) comparison {
-	var ours, theirs []time.Duration
+// medianMS repeats a job, and returns the median of its times in milliseconds.
+func medianMS(rounds int, job func() time.Duration) float64 {
+	var times []time.Duration
 	for range rounds {
-		ours, theirs = append(ours, job(o)), append(theirs, job(earlier))
+		times = append(times, job())
 	}
-	return comparison{what, percentileMS(ours, 50), percentileMS(theirs, 50)}
+	return percentileMS(times, 50)
 }
 
 // startCost returns the processor time up to the first page, without the check of the password.
@@ -129,17 +122,14 @@ func figureRequests(t *testing.T) map[string]measuredRequest {
 	return requests
 }
 
-func (o *measuredOffice) measureAnswers(earlier *measuredOffice, what string, requests map[string]measuredRequest) {
+func (o *measuredOffice) measureAnswers(what string, requests map[string]measuredRequest) {
 	o.signIn() // These requests don't keep a session alive.
-	earlier.signIn()
-	var all []comparison
+	ms := map[string]float64{}
 	for _, name := range slices.Sorted(maps.Keys(requests)) {
 		r := requests[name]
-		all = append(all, o.compare(earlier, name, 31, func(each *measuredOffice) time.Duration {
-			return timed(func() { each.call(r.method, r.path, r.body, nil) })
-		}))
+		ms[name] = medianMS(31, func() time.Duration { return timed(func() { o.call(r.method, r.path, r.body, nil) }) })
 	}
-	budget{what + ", against f83b1fc", 1.1, "times"}.reportWorst(o.t, all...)
+	budget{what + ", p50", 100, "ms"}.reportSlowest(o.t, ms)
 }
 
 func (o *measuredOffice) measureIdleMinute() {

@@ -19,19 +19,21 @@ func browserScript(t *testing.T, input, script string, args ...string) string {
 	}, args)...)
 }
 
+// measurePage times the page in a Chromium that has no graphics card, and shares the processor with the node. A list
+// counts as shown when its first 12 rows are painted. PROFILES=FOLDER saves a profile of each step.
 func measurePage(t *testing.T) {
-	o, earlier := officesToCompare(t)
-	ours, theirs := o.timePage(), earlier.timePage()
-	report := func(what string, steps ...string) {
-		var all []comparison
+	out := largeOffice(t, "office", 100_000).timePage()
+	times := func(steps ...string) map[string]float64 {
+		ms := map[string]float64{}
 		for _, step := range steps {
-			all = append(all, comparison{step, numberIn(t, ours, step+": # ms"), numberIn(t, theirs, step+": # ms")})
+			ms[step] = numberIn(t, out, step+": # ms")
 		}
-		budget{what + ", against f83b1fc", 0.6, "times"}.reportWorst(t, all...)
+		return ms
 	}
-	report("The first page in a browser slowed four times, with an empty cache", "start")
-	report("A change of page there", "list", "dossier", "today", "reception")
-	report("The slowest key of a word there", "search", "procedure", "name")
+	budget{"The first page in a browser slowed four times, with an empty cache", 2500, "ms"}.report(t,
+		numberIn(t, out, "start: # ms"))
+	budget{"A change of page there", 500, "ms"}.reportSlowest(t, times("list", "dossier", "today", "reception"))
+	budget{"A key press there", 100, "ms"}.reportSlowest(t, times("search", "procedure", "name"))
 }
 
 // timePage returns what speed.mjs prints for an officer at the counter.

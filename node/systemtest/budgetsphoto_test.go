@@ -30,6 +30,10 @@ var photoLines = slices.Repeat([]string{
 }, 7)
 
 // measurePhoto attaches a generated photo through the page, and reads the original and the stored copy.
+//
+// Public photos of papers, from the repositories mzucker/page_dewarp and andrewdcampbell/OpenCV-Document-Scanner,
+// shrink to 17 to 23 % at 8 megapixels (five photos), and to 6 to 18 % at 16 (three). To try others, run
+// `VUNGXA=bin/vungxa node desktop/frontend/e2e/shrink-photos.mjs FOLDER`.
 func measurePhoto(t *testing.T) {
 	dir, code := t.TempDir(), testkit.Must(qr.EncodeText(photoCode, qr.Medium))
 	modules := make([][]bool, code.Size())

@@ -3,7 +3,6 @@
 package systemtest
 
 import (
-	"cmp"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -48,15 +47,6 @@ func measuredOfficeIn(t *testing.T, folder string) *measuredOffice {
 // largeOffice returns a stopped copy of an office with so many dossiers and 3,000 households. The original is built
 // once, and kept for later runs.
 func largeOffice(t *testing.T, name string, dossiers int) *measuredOffice {
-	return largeOfficeRunBy(t, "", name, dossiers)
-}
-
-// officesToCompare returns two copies of one large office. The earlier release runs the second.
-func officesToCompare(t *testing.T) (current, earlier *measuredOffice) {
-	return largeOffice(t, "office", 100_000), largeOfficeRunBy(t, *budgetRelease, "office", 100_000)
-}
-
-func largeOfficeRunBy(t *testing.T, program, name string, dossiers int) *measuredOffice {
 	kept := filepath.Join(*budgetStores, name)
 	if isAbsent(kept) {
 		unfinished := kept + ".unfinished"
@@ -68,7 +58,6 @@ func largeOfficeRunBy(t *testing.T, program, name string, dossiers int) *measure
 	toolOutput(t, "", "cp", "-aT", kept, folder)
 	syscall.Sync()
 	o := measuredOfficeIn(t, folder)
-	o.program = program
 	o.start()
 	o.call("POST", "node/rollback/close", values{"only_moved": true}, nil)
 	o.awaitQuiet()
@@ -91,7 +80,7 @@ func (o *measuredOffice) fill(dossiers int) {
 // start runs the node, under the command wrapper if there is one, and signs in. It returns the processor time until
 // the node was ready, without the check of the password, which is slow on purpose.
 func (o *measuredOffice) start(wrapper ...string) time.Duration {
-	words := slices.Concat(wrapper, []string{cmp.Or(o.program, testkit.Must(program())),
+	words := slices.Concat(wrapper, []string{testkit.Must(program()),
 		"run", "--json", "--dir", o.dir, "--listen", "127.0.0.1:0", "--key-env", budgetKeyVariable})
 	var ready struct{ URL string }
 	o.process = testkit.Must(start(exec.Command(words[0], words[1:]...), ""))

@@ -5,6 +5,7 @@ package systemtest
 import (
 	"cmp"
 	"fmt"
+	"maps"
 	"math"
 	"slices"
 	"strings"
@@ -42,38 +43,13 @@ func (b budget) amount(value float64) string {
 	return strings.TrimSpace(fmt.Sprintf(format, value, b.unit))
 }
 
-// comparison is the time that one job takes this program and an earlier release.
-type comparison struct {
-	what          string
-	ms, earlierMS float64
+// slowestJob returns the job that takes the most milliseconds, because that is the one which people feel.
+func slowestJob(ms map[string]float64) string {
+	return slices.MaxFunc(slices.Sorted(maps.Keys(ms)), func(x, y string) int { return cmp.Compare(ms[x], ms[y]) })
 }
 
-func (c comparison) ratio() float64 { return c.ms / c.earlierMS }
-
-func (c comparison) String() string {
-	return fmt.Sprintf("%s: %s against %s", c.what, budget{unit: "ms"}.amount(c.ms), budget{}.amount(c.earlierMS))
-}
-
-// worst returns the highest ratio. Its notes also name the slowest job, because that is the one which people feel.
-func (b budget) worst(all []comparison) (ratio float64, notes []string) {
-	worst := slices.MaxFunc(all, func(x, y comparison) int { return cmp.Compare(x.ratio(), y.ratio()) })
-	slowest := slices.MaxFunc(all, func(x, y comparison) int { return cmp.Compare(x.ms, y.ms) })
-	notes = []string{worst.String()}
-	if slowest != worst {
-		notes = append(notes, "the slowest is "+slowest.String())
-	}
-	if len(all) > 1 {
-		over := slices.DeleteFunc(slices.Clone(all), func(c comparison) bool { return c.ratio() <= b.limit })
-		notes = append(notes, fmt.Sprintf("over the budget: %d of %d", len(over), len(all)))
-	}
-	return worst.ratio(), notes
-}
-
-func TestBudgetReportsTheWorstRatioAndTheSlowestJob(t *testing.T) {
-	ratio, notes := budget{limit: 1.1}.worst([]comparison{{"a", 5, 5}, {"b", 3, 2}, {"c", 120, 240}})
-	testkit.Equal(t, "the ratio", ratio, 1.5)
-	testkit.Equal(t, "the notes", strings.Join(notes, "; "),
-		"b: 3 ms against 2; the slowest is c: 120 ms against 240; over the budget: 1 of 3")
+func TestBudgetReportsTheSlowestJob(t *testing.T) {
+	testkit.Equal(t, "the slowest job", slowestJob(map[string]float64{"a": 5, "b": 120, "c": 3}), "b")
 }
 
 const budgetTableHead = "| What | Budget | Measured | Result | Part |\n|---|---|---|---|---|\n"

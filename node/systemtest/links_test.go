@@ -117,6 +117,10 @@ type entrant struct {
 
 // TestLinks times files and records over five links, beside rsync and Syncthing. The programs run at the same time,
 // each on its own copy of the link. A time begins with the call, and ends when the receiver has stored everything.
+//
+// ONLY=fast takes one link, and WITH=thin or WITH=both chooses our transport. ONLY=falling and ONLY=moved time receipts
+// when the link or the address changes, and ONLY=large, 1k and 10k count processor time. OFFICE_PROGRAM and
+// PROVINCE_PROGRAM put another release at one end.
 func TestLinks(t *testing.T) {
 	useShippedProgram(t)
 	for _, c := range courses {

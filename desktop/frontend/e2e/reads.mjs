@@ -1,4 +1,4 @@
-// Counts what a page reads from its node. docs/benchmarks.md has the figures.
+// Counts what a page reads from its node. docs/benchmarks.md has the budget.
 import { deepEqual, equal, ok } from 'node:assert/strict'
 import * as as from './officer.mjs'
 

@@ -3,6 +3,16 @@
 // The servers are real processes, and the offices reach them by real sync sessions (package loadgen). Costs are given
 // in the servers' processor time, which hardly depends on what else the machine does. Only the rates are wall time. It
 // needs Linux, and the programs sqlite3, strace and etcd. `make bench-members` runs it.
+//
+// SQLite gets the same rows, indexes and durability, but neither encrypts nor keeps a signed history. Both clusters
+// answer once a majority has synced its log, and in both the writers are spread over the members. But etcd only stores
+// a save's bytes, and syncs its database later, while each of our members also merges and indexes the save, syncs its
+// store and signs a receipt. The single saves follow each other at once, so the members share the receipts that they
+// exchange every second. A save that comes alone costs three members more, which hasn't been measured.
+//
+// No single step takes a save's time. By `perf record`, checking, merging, indexing and figures take 26 % of a single
+// save and 43 % in a backlog, the sync session 36 % and 14 %, and Badger's log and memory table 13 % and 18 %. Half of
+// a single save's session is decompression, which the wire format prescribes because it makes saves small.
 package main
 
 import (

@@ -2,7 +2,14 @@
 //
 // The server is a real process, and its 168 offices deliver each record as a save of its own, through real sync
 // sessions (package loadgen). Afterwards a centre gets the sums of 34 provinces. Times are the server's processor time,
-// which hardly depends on what else the machine does. It needs Linux. `make province-year` runs it.
+// which hardly depends on what else the machine does. It needs Linux. `make province-year` runs it, in some 35 minutes.
+//
+// Memory includes caches, which are sized by the machine's memory. The store's disk space includes 170 MB that don't
+// grow: the ballast and the write-ahead log. The run is too short to collect checkpoints.
+//
+// The centre gets the same sums by day from every province, and nothing by commune. It has sent all provinces twelve
+// directives, twelve rules and twelve requests for a form with 200 numbers, and has all the answers. A page's time adds
+// up its main requests.
 package main
 
 import (
@@ -28,7 +35,7 @@ func main() {
 	sizes := flag.String("records", "100000,1000000", "the sizes to measure at, in ascending order")
 	parent := flag.String("dir", os.TempDir(), "a directory on the disk to measure, with 8 GB for a million records")
 	keep := flag.Bool("keep", false, "keep the data directories")
-	docs := flag.String("docs", "", "the manual's directory, to put the tables into; it needs two sizes")
+	docs := flag.String("docs", "", "the manual's directory, to put the sizing table into; it needs two sizes")
 	flag.Parse()
 	if err := run(*program, *sizes, *parent, *docs, *keep); err != nil {
 		fmt.Fprintln(os.Stderr, "benchyear:", err)
@@ -54,15 +61,12 @@ func run(program, sizeList, parent, docs string, keep bool) error {
 		sizing := y.growth.sizing()
 		fmt.Println(sizing)
 		if docs != "" {
-			err = errors.Join(province.replaceIn(docs, "benchmarks.md"), sizing.replaceIn(docs, "province/growing.md"))
+			err = sizing.replaceIn(docs, "province/growing.md")
 		}
 	}
 	if err == nil {
 		err = measureCentre(ctx, program, dir, y.sums, centre)
 		fmt.Println(centre)
-	}
-	if err == nil && len(sizes) > 1 && docs != "" {
-		err = centre.replaceIn(docs, "benchmarks.md")
 	}
 	if err != nil {
 		return fmt.Errorf("%w (the data and the servers' logs are in %s)", err, dir)

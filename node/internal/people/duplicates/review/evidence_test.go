@@ -77,7 +77,9 @@ func TestFillerNumbersSayNothing(t *testing.T) {
 
 var seeds = flag.Uint64("seeds", 0, "measure precision and recall on this many generated communes, from seed 1001")
 
-// The rules were written with seed 1 only, so that the measured seeds are unseen.
+// The rules were written with seed 1 only, so that the measured seeds are unseen. They were also written with the five
+// planted kinds of duplicates in view. So the recall shows that blocking loses no pair, and not how many of a real
+// list's duplicates would be found. Applicants aren't measured.
 func TestGeneratedCommune(t *testing.T) {
 	t.Parallel()
 	first, count := uint64(1), uint64(1)
