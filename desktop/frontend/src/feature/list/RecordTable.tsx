@@ -206,7 +206,7 @@ function Handling({ record: { task }, needsHolder }: { record: Rec; needsHolder:
   return (
     <>
       {holder ?? <span className={css.amiss}>{t('links.unassigned')}</span>}
-      <small>{status}</small>
+      {task.approver?.waiting !== true && <small>{status}</small>}
       {task.approver !== undefined && <small>{holderText(task, t)}</small>}
     </>
   )

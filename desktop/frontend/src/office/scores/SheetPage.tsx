@@ -1,5 +1,5 @@
 // One officer's month or year: its numbers, the work behind them, and the steps that the viewer may take.
-import { Button } from '@mantine/core'
+import { Button, Group } from '@mantine/core'
 import { useMutation, useQuery } from '@tanstack/react-query'
 import { useState } from 'react'
 import { useApi, useSignedIn, useWithheld } from '../../base/api/queries'
@@ -7,7 +7,7 @@ import { dotted } from '../../base/format/text'
 import { Unheard } from '../../feature/network/Unheard'
 import { useWords } from '../../base/i18n'
 import { Note } from '../../base/ui/Note'
-import { Card, Page } from '../../base/ui/Page'
+import { Card, Loaded, Page } from '../../base/ui/Page'
 import { ProblemNote } from '../../base/ui/ProblemNote'
 import { navigate } from '../../base/ui/router'
 import { Table, type Column } from '../../base/ui/Table'
@@ -40,7 +40,6 @@ export function SheetPage({ period, officer, show }: Props) {
   )
   const actions = (
     <>
-      <PeriodSelect period={period} onChange={(next) => navigate(scoresPaths.scores(next, officer))} />
       {query.data?.score !== undefined && mayExport && (
         <Button variant="default" loading={form.isPending} onClick={() => form.mutate()}>
           {t('scores.form', { number: isYear(period) ? '02' : '01' })}
@@ -63,29 +62,33 @@ export function SheetPage({ period, officer, show }: Props) {
       title={query.data?.name ?? t('scores.title')}
       tabTitle={t('scores.title')}
       subtitle={periodName(period, t)}
-      lead={t('scores.evidence')}
       back={{ to: scoresPaths.scores(period), label: t('scores.title') }}
       actions={actions}
-      query={query}
     >
-      {(sheet) => (
-        <>
-          {form.error !== null && <ProblemNote error={form.error} />}
-          {sheet.score !== undefined && <Total period={period} sheet={sheet} />}
-          <Changes period={period} sheet={sheet} />
-          <Notes sheet={sheet} />
-          {sheet.score !== undefined && <Numbers period={period} sheet={sheet} />}
-          {sheet.later.length > 0 && (
-            <Card title={t('scores.later')} flush>
-              <Lines label={t('scores.later')} sheet={sheet} lines={sheet.later} />
-            </Card>
-          )}
-          {!isYear(period) && <Work period={period} sheet={sheet} filter={filterOf(show)} onStep={setStep} />}
-          {sheet.events.length > 0 && <History sheet={sheet} />}
-          {sheet.score !== undefined && <Choices sheet={sheet} />}
-          {step !== null && <StepDialog period={period} sheet={sheet} step={step} onClose={() => setStep(null)} />}
-        </>
-      )}
+      <Group gap="sm">
+        <PeriodSelect period={period} onChange={(next) => navigate(scoresPaths.scores(next, officer))} />
+        <small>{t('scores.evidence')}</small>
+      </Group>
+      <Loaded query={query}>
+        {(sheet) => (
+          <>
+            {form.error !== null && <ProblemNote error={form.error} />}
+            {sheet.score !== undefined && <Total period={period} sheet={sheet} />}
+            <Changes period={period} sheet={sheet} />
+            <Notes sheet={sheet} />
+            {sheet.score !== undefined && <Numbers period={period} sheet={sheet} />}
+            {sheet.later.length > 0 && (
+              <Card title={t('scores.later')} flush>
+                <Lines label={t('scores.later')} sheet={sheet} lines={sheet.later} />
+              </Card>
+            )}
+            {!isYear(period) && <Work period={period} sheet={sheet} filter={filterOf(show)} onStep={setStep} />}
+            {sheet.events.length > 0 && <History sheet={sheet} />}
+            {sheet.score !== undefined && <Choices sheet={sheet} />}
+            {step !== null && <StepDialog period={period} sheet={sheet} step={step} onClose={() => setStep(null)} />}
+          </>
+        )}
+      </Loaded>
     </Page>
   )
 }

@@ -49,7 +49,9 @@ export function Tasks(props: Props) {
     return collection === undefined ? [] : [{ task, collection, asked: asked.filter((row) => row.task.id === task.id) }]
   })
   const nameOf = ({ task, collection }: Row) =>
-    ofOne ? task.code : task.who || (collection.person === null ? label(collection.label) : t('today.nobody'))
+    ofOne
+      ? task.code || label(collection.label)
+      : task.who || (collection.person === null ? label(collection.label) : t('today.nobody'))
   // A task made from a document or a letter has the same text as its origin, so both rows lead with their register.
   const hasTwin = ({ task }: Row) =>
     task.about !== '' && tasks.some((other) => other.about === task.about && other.collection !== task.collection)
@@ -66,7 +68,7 @@ export function Tasks(props: Props) {
         </Link>
       ),
       detail: (row) =>
-        ofOne || (row.task.who !== '' && hasTemporaryCode(row)) ? (
+        (ofOne && row.task.code !== '') || (row.task.who !== '' && hasTemporaryCode(row)) ? (
           label(row.collection.label)
         ) : (
           <span data-code>{row.task.code}</span>
