@@ -168,7 +168,8 @@ function Facts({ record, facts, code }: { record: Rec; facts: (string | null)[];
         </Fragment>
       ))}
       {plain.length > 0 && amiss.length > 0 && ' · '}
-      {amiss.length > 0 && <span className={css.amiss}>{amiss.join(' · ')}</span>}{' '}
+      {amiss.length > 0 && <span className={css.amiss}>{amiss.join(' · ')}</span>}
+      {record.progress && ' '}
       <ProgressChip progress={record.progress} />
       <Outstanding task={record.task} />
       <Passage passage={record.passage} />
