@@ -110,11 +110,14 @@ func replaced(save engine.Saved, field string) any {
 	return nil
 }
 
-// requote gives a dossier whose procedure is corrected the fee of the right one, or none if that isn't known. An amount
-// that was paid, or that an officer set herself, stays.
+// requote gives a dossier whose procedure, copies or pages are corrected the right fee, or none if that isn't known. An
+// amount that was paid, or that an officer set herself, stays.
 func (s *saving) requote(context.Context) error {
 	fee, after := s.c.Fee, s.after()
-	if !s.correctsProcedure() || fee == nil || s.changes(fee.Amount) || after[fee.Paid] != nil || s.c.Done(after) {
+	if s.id == nil || fee == nil || s.changes(fee.Amount) || after[fee.Paid] != nil || s.c.Done(after) {
+		return nil
+	}
+	if !s.correctsProcedure() && !s.changes(fee.Copies) && !s.changes(fee.Pages) {
 		return nil
 	}
 	was, err := s.Desk.Fee(s.c, s.before)
@@ -122,6 +125,9 @@ func (s *saving) requote(context.Context) error {
 		return err
 	}
 	quote, err := s.Desk.Fee(s.c, after)
-	s.said[fee.Amount] = quote.Value()
+	// Writing the same amount again could needlessly conflict with a colleague who enters or takes the fee.
+	if s.correctsProcedure() || quote.Value() != was.Value() {
+		s.said[fee.Amount] = quote.Value()
+	}
 	return err
 }

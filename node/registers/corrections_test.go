@@ -4,6 +4,7 @@ import (
 	"maps"
 	"testing"
 
+	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/testkit"
 )
 
@@ -30,6 +31,38 @@ func TestReturningToAProcedureRestoresItsAnswers(t *testing.T) {
 			r.has(values{"TenTre": nil, "NoiSinh": "Trạm y tế", "DanTocTre": "08"})
 		})
 	}
+}
+
+func TestUnpaidComputedFeeFollowsCorrectedCopiesAndPages(t *testing.T) {
+	const certifiedCopies = "2.000815"
+	for name, c := range map[string]struct {
+		fee, said values
+		want      int64
+	}{
+		"fewer copies": {values{"Phi": int64(12000)}, values{"SoBan": int64(2)}, 8000},
+		"more pages":   {values{"Phi": int64(12000)}, values{"SoTrang": int64(3)}, 15000},
+		"set by hand":  {values{"Phi": int64(5000)}, values{"SoBan": int64(2)}, 5000},
+		"paid":         {values{"Phi": int64(12000), "NgayThuPhi": in(0)}, values{"SoBan": int64(2)}, 12000},
+	} {
+		t.Run(name, func(t *testing.T) {
+			said := values{"MaTTHC": certifiedCopies, "ChuHoSo": "Vàng Thị Thử", "TrangThaiHoSo": "2",
+				"NgayTiepNhan": in(0), "SoTrang": int64(2), "SoBan": int64(3)}
+			maps.Copy(said, c.fee)
+			r := newRecord(t, "dossiers", said, clerk)
+			before := r.view().Values
+			testkit.Check(t, r.edit(clerk, c.said))
+			r.has(values{"Phi": c.want})
+			needsRight := testkit.Must(r.office(clerk).Desk.ChangesFee(r.c, before, r.view().Values))
+			testkit.Equal(t, "needs the right to change fees", needsRight, false)
+		})
+	}
+}
+
+func TestCorrectedCopiesWriteNoFeeThatDoesNotDependOnThem(t *testing.T) {
+	r := newRecord(t, "dossiers", values{"MaTTHC": "KHAC", "ChuHoSo": "Vàng Thị Thử", "TrangThaiHoSo": "2"}, clerk)
+	change := engine.Change{Collection: r.c.ID, Record: &r.id, Seen: r.view().Version, Values: values{"SoBan": int64(2)}}
+	_, written := testkit.Must(r.office(clerk).Complete(t.Context(), r.c, change))[0].Values["Phi"]
+	testkit.Equal(t, "the fee is written", written, false)
 }
 
 func TestUnpaidComputedFeeFollowsACorrectedProcedure(t *testing.T) {
