@@ -4,6 +4,7 @@ import (
 	"testing"
 
 	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/internal/testkit"
 )
 
 // The page of certified copies knows the next number and the fee before it saves; the number
@@ -27,6 +28,23 @@ func TestTheNextCopy(t *testing.T) {
 		t.Errorf("saved %v", saved)
 	}
 	b.ask("GET", "/api/v0/collections/hamlets/next", nil).is(404).problem(node.NotFound)
+}
+
+func TestTheHistoryShowsWhyCopiesChangedWithoutTheirFee(t *testing.T) {
+	clerk := staffed(t).signIn("clerk")
+	r := clerk.put("copies", fieldValues{"NguoiYeuCau": "A", "GiayTo": "B", "SoTrang": 2, "SoBan": 3, "Phi": 12000})
+	body := fieldValues{"version": clerk.ask("GET", r.path(), nil).json["version"], "values": fieldValues{"SoBan": 2}}
+	testkit.Equal(t, "a reason is asked", clerk.ask("PATCH", r.path(), body).problem(node.Invalid)["reason"] != "", true)
+	body["reason"] = "Hỏng một bản"
+	clerk.ask("PATCH", r.path(), body).is(200)
+	var history struct {
+		Saves []struct {
+			Corrects []string
+			Reason   string
+		}
+	}
+	clerk.ask("GET", r.path()+"/history", nil).is(200).read(&history)
+	testkit.Equal(t, "the last save", history.Saves[0], "{[SoBan] Hỏng một bản}")
 }
 
 func TestEachBookAndThePetitionsHaveNumbersOfTheirOwn(t *testing.T) {

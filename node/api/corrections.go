@@ -72,6 +72,8 @@ func addCorrection(c *schema.Collection, save engine.Saved, out *saved) {
 			reason, _ = w.Value.(string)
 		case w.Field == refunds:
 			out.Booking = lastBooking(feebook.Parse(w.Value))
+		case slices.Contains(corrections.CountFields(c), w.Field):
+			recorded = append(recorded, w.Field)
 		case step.Back, isDate && w.Value == nil && setsStatus: // The work was reopened.
 		case isDate || slices.Contains(payment, w.Field):
 			if slices.ContainsFunc(w.Replaced, func(p engine.Past) bool { return p.Value == w.Value }) {

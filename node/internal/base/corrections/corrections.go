@@ -37,6 +37,14 @@ func PaymentFields(c *schema.Collection) []string {
 	return []string{c.Fee.Paid, c.Fee.Officer, c.Fee.Amount}
 }
 
+// CountFields returns the fields by which a book of certification charges: the copies, and the original's pages.
+func CountFields(c *schema.Collection) []string {
+	if c.Copies == nil || c.Fee == nil {
+		return nil
+	}
+	return slices.DeleteFunc([]string{c.Copies.Copies, c.Copies.Pages}, func(name string) bool { return name == "" })
+}
+
 // ReasonField returns the field into which a correction or a refund writes its reason, or "".
 func ReasonField(c *schema.Collection) string {
 	if f, ok := c.Kept(schema.KeeperCorrections); ok && f.Type == schema.Text {

@@ -24,10 +24,11 @@ import (
 var ErrNoReason = errors.New("the correction needs a reason")
 
 // checkCorrection requires a reason for a change to a recorded date or to a past day's cash, and a leader if it reaches
-// into a closed year. A program reports what was decided elsewhere, and needs neither.
+// into a closed year. It also asks why a certification's count changes without its fee. A program reports what was
+// decided elsewhere, and needs none of this.
 func (s Saver) checkCorrection(ctx context.Context, c *schema.Collection, change engine.Change) error {
 	isWritten := func(name string) bool { _, written := change.Values[name]; return written }
-	watched := slices.Concat(corrections.Dates(c), corrections.PaymentFields(c))
+	watched := slices.Concat(corrections.Dates(c), corrections.PaymentFields(c), corrections.CountFields(c))
 	if change.Record == nil || corrections.ReasonField(c) == "" || !slices.ContainsFunc(watched, isWritten) {
 		return nil
 	}
@@ -55,16 +56,27 @@ func (s Saver) checkCorrection(ctx context.Context, c *schema.Collection, change
 		return err
 	}
 	days, err := s.changedCash(c, v, after)
-	if err != nil || len(dates)+len(days) == 0 {
+	keepsFee := recountsWithoutFee(c, v, after)
+	if err != nil || len(dates)+len(days) == 0 && !keepsFee {
 		return err
 	}
 	if err := s.checkClosedYears(c, v, slices.Concat(dates, days)...); err != nil {
 		return err
 	}
-	if len(days) > 0 {
+	switch {
+	case keepsFee:
+		return s.addReason(c, change.Values, askReasonForCount)
+	case len(days) > 0:
 		return s.addReason(c, change.Values, askReasonForCash)
 	}
 	return s.addReason(c, change.Values, askReasonForDate)
+}
+
+// recountsWithoutFee reports whether a save changes the copies or pages that were paid for, and leaves the fee. Only
+// the officer knows whether she took that amount, so the program can't correct it.
+func recountsWithoutFee(c *schema.Collection, v *engine.View, after map[string]any) bool {
+	changes := func(name string) bool { return v.Values[name] != nil && v.Values[name] != after[name] }
+	return slices.ContainsFunc(corrections.CountFields(c), changes) && v.Paid.Total() > 0 && !changes(c.Fee.Amount)
 }
 
 var (
@@ -78,6 +90,12 @@ var (
 			"Nếu trả lại tiền cho người dân, hãy dùng nút “Hoàn tiền”.",
 		EN: "You are changing another day's cash. If it was recorded wrongly, give a reason. " +
 			"If the citizen gets money back, use “Refund” instead.",
+	}
+	askReasonForCount = node.Text{
+		VI: "Phí không tự đổi theo số bản và số trang. Nếu phí cũng bị ghi nhầm, hãy quay lại và sửa cả phí. " +
+			"Nếu đã thu đúng số tiền đó, hãy ghi lý do, rồi bấm “Hoàn tiền” hoặc “Thu thêm” cho phần chênh lệch.",
+		EN: "The fee doesn't follow the copies and pages. If it was recorded wrongly too, go back and correct it. " +
+			"If that amount was really taken, give a reason, and then use “Refund” or “Take more” for any difference.",
 	}
 )
 

@@ -268,3 +268,24 @@ func TestAHandOverIsDatedNeitherBeforeItsSignatureNorAfterToday(t *testing.T) {
 	a.Edit(a.c.ID, a.id, values{ended: a.now() + 9*day.Milliseconds()}) // as a wrong clock leaves it
 	testkit.Check(t, a.step(a.as(clerk), "hand-over", in(0)))
 }
+
+func TestCorrectingCertifiedCopiesAsksAboutTheFeeThatStays(t *testing.T) {
+	o := newOffice(t)
+	certify := func(fee int64) *engine.View {
+		return testkit.Must(o.create(o.as(clerk), "copies", values{
+			"NguoiYeuCau": "Lý Thị Thử", "GiayTo": "Học bạ", "SoTrang": int64(2), "SoBan": int64(3), "Phi": fee,
+		}))
+	}
+	for _, said := range []values{{"SoBan": int64(2)}, {"SoTrang": int64(1)}, {"SoBan": int64(4), "Phi": int64(12000)}} {
+		v, s := certify(12000), o.as(clerk)
+		_, err := o.edit(s, v, said)
+		expectError(t, err, ErrNoReason)
+		s.Reason = "Hỏng một bản"
+		testkit.Equal(t, "the cash after a reason", testkit.Must(o.edit(s, v, said)).Paid.Total(), 12000)
+	}
+
+	both := testkit.Must(o.edit(o.as(clerk), certify(12000), values{"SoBan": int64(2), "Phi": int64(8000)}))
+	testkit.Equal(t, "the cash after correcting both", both.Paid.Total(), 8000)
+	testkit.Must(o.edit(o.as(clerk), certify(12000), values{"SoBan": int64(3), "GhiChu": "Lấy sau"}))
+	testkit.Must(o.edit(o.as(clerk), certify(0), values{"SoBan": int64(2)}))
+}

@@ -10,7 +10,8 @@
 //  5. The register's rules add numbers, deadlines, fees, signatures and changes of linked records.
 //  6. Where the officer has corrected a suggestion, the model's answer is noted.
 //  7. A change to a fee needs its right.
-//  8. A change to a recorded date or to a past day's cash needs a reason, and in a closed year a leader.
+//  8. A change to a recorded date or to a past day's cash needs a reason, and in a closed year a leader. A
+//     certification whose count changes without its fee needs a reason too.
 //  9. All changes are stored as one entry.
 //
 // An import reports what has happened elsewhere, so of these steps it shares only the [FeeGuard] and the check
