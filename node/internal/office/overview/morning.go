@@ -86,7 +86,7 @@ func (h Handlers) leaderWork(ctx context.Context, work engine.Work) (leaderRows,
 		if work.Heap == engine.HeapFirstDue {
 			h.markLateness(&row.Task, c, v)
 		}
-		if row.Task.Holder == "" && c.AssignedField != "" && !v.Damaged && h.MayStep(ctx) {
+		if row.Task.Holder == "" && c.AssignedField != "" && h.MayStepOn(ctx, v) {
 			row.Steps = jsontype.List[workspace.PossibleMove]{{
 				Label: payload.Label{VI: "Giao người", EN: "Assign"},
 				Asks:  jsontype.List[string]{c.AssignedField}, Values: map[string]any{},

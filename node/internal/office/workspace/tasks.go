@@ -65,7 +65,7 @@ type Submission struct {
 func (w *Workspace) TaskOf(ctx context.Context, v *engine.View) (Task, error) {
 	c, _ := w.Pack().Collection(v.Collection)
 	t := w.NamedTask(ctx, c, v)
-	if v.Damaged || !w.MayStep(ctx) {
+	if !w.MayStepOn(ctx, v) {
 		return t, nil
 	}
 	_, next, err := w.Registers(ctx).Steps(v)
@@ -86,6 +86,11 @@ func (w *Workspace) NamedTask(ctx context.Context, c *schema.Collection, v *engi
 		}
 	}
 	return t
+}
+
+// MayStepOn reports whether the caller may take steps, and this machine can read the record well enough to save one.
+func (w *Workspace) MayStepOn(ctx context.Context, v *engine.View) bool {
+	return !v.Damaged && !v.Locked && w.MayStep(ctx)
 }
 
 // TaskWords returns a record as a task, without its next step.
