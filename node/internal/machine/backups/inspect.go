@@ -36,10 +36,14 @@ func obstacleAt(dir string) *node.Text {
 	return nil
 }
 
+// inspect asks about a directory's obstacle, and fails if its drive doesn't answer.
+func inspect(dir string, ask func(string) *node.Text) (*node.Text, error) {
+	return drivefs.Get(drivefs.Place(dir), func(drivefs.Step) (*node.Text, error) { return ask(dir), nil })
+}
+
 // noteObstacle remembers whether a connected drive is full or read-only. When that ends, a failed backup is due.
 func (s *Scheduler) noteObstacle(d destination, root string) {
-	dir, ask := filepath.Join(root, dailyFolder), s.obstacleAt
-	found, err := drivefs.Get(drivefs.Place(dir), func(drivefs.Step) (*node.Text, error) { return ask(dir), nil })
+	found, err := inspect(filepath.Join(root, dailyFolder), s.obstacleAt)
 	if err != nil {
 		return // Status reports a stalled drive.
 	}

@@ -7,6 +7,7 @@ import (
 	"slices"
 	"testing"
 
+	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/care"
 	"github.com/vungxa/vungxa/node/internal/feature/payload"
 	"github.com/vungxa/vungxa/node/internal/testkit"
@@ -32,6 +33,15 @@ func TestBeginRefusesTheDatasOwnDiskAndLogsOnlyWhatItTakes(t *testing.T) {
 	check(t, p.Begin(t.Context(), "Nông Thị Hoa", drive))
 	if d := p.destination(); d.Path != drive || !slices.Equal(p.audited, []string{"+ " + drive}) {
 		t.Errorf("the destination is %+v, and the audit log has %q", d, p.audited)
+	}
+}
+
+func TestAFullDriveIsRefusedBeforeTheOfficeIsFounded(t *testing.T) {
+	dir, drive := filepath.Join(t.TempDir(), "office"), t.TempDir()
+	otherDisk := func(a, b string) bool { return false }
+	check(t, CheckPlace(dir, drive, otherDisk))
+	for cause, obstacle := range map[string]*node.Text{"is full": &driveFull, "write-protected": &driveReadOnly} {
+		wantCause(t, checkNewPlace(dir, drive, otherDisk, func(string) *node.Text { return obstacle }), cause)
 	}
 }
 

@@ -210,12 +210,28 @@ func (s *Scheduler) add(plan *schedule, path string) (destination, error) {
 	return d, nil
 }
 
+// checkPlace lets a full drive pass, since it may be a destination whose older backups can make room.
 func (s *Scheduler) checkPlace(path string) error {
-	return CheckPlace(s.cfg.Node.Dir, path, s.cfg.SameDisk)
+	return checkLocation(s.cfg.Node.Dir, path, s.cfg.SameDisk)
 }
 
-// CheckPlace returns an error if path is no place for the daily backups of the node in dir. It writes nothing.
+// CheckPlace returns an error if path is no place for the first daily backup of the node in dir. It writes nothing.
 func CheckPlace(dir, path string, sameDisk func(a, b string) bool) error {
+	return checkNewPlace(dir, path, sameDisk, obstacleAt)
+}
+
+func checkNewPlace(dir, path string, sameDisk func(a, b string) bool, ask func(string) *node.Text) error {
+	if err := checkLocation(dir, path, sameDisk); err != nil {
+		return err
+	}
+	obstacle, err := inspect(path, ask)
+	if obstacle != nil {
+		return node.Errorf(node.Unavailable, "%s Hãy chọn ổ khác.", "%s Choose another one.", *obstacle)
+	}
+	return err
+}
+
+func checkLocation(dir, path string, sameDisk func(a, b string) bool) error {
 	if _, err := care.BackupPlace(dir, path); err != nil {
 		return err
 	}
