@@ -2,6 +2,7 @@ package trouble
 
 import (
 	"fmt"
+	"strings"
 	"testing"
 )
 
@@ -28,6 +29,15 @@ func TestDeclarationsAreDistinctAndCausesComeFirst(t *testing.T) {
 			if Rank(cause) >= i { // So no troubles can hide each other.
 				t.Errorf("%s stands before its cause %s", declared.Code, cause)
 			}
+		}
+	}
+}
+
+// A heartbeat has one bit for every drive that takes no backup, so the province can't tell a full one from the others.
+func TestADrivesTroubleAllowsForAFullOne(t *testing.T) {
+	for _, said := range []string{Of(Drive).Text.EN, Of(Drive).Detailed.EN} {
+		if !strings.Contains(said, "full") {
+			t.Errorf("it says %q", said)
 		}
 	}
 }
