@@ -26,8 +26,18 @@ UninstallIcon "${ICON}"
 LangString StillOpen ${LANG_VIETNAMESE} "Vùng Xa đang mở. Hãy đóng cửa sổ của nó, rồi bấm Thử lại."
 LangString StillOpen ${LANG_ENGLISH} "Vùng Xa is open. Close its window, then press Retry."
 
-; A program that runs can't be deleted, so this says whether it does. One whose window is closed is asked to quit,
-; and gets 15 seconds to close its store.
+; A program that runs can't be opened for writing, so this says whether it does.
+!macro IfRunning program label
+  ${If} ${FileExists} "$INSTDIR\${program}"
+    ClearErrors
+    FileOpen $1 "$INSTDIR\${program}" a
+    IfErrors ${label}
+    FileClose $1
+  ${EndIf}
+!macroend
+
+; Deletes both programs once neither runs, so that cancelling leaves an installation that works. One whose window is
+; closed is asked to quit, and gets 15 seconds to close its store.
 !macro UntilClosed un
 Function ${un}UntilClosed
   again:
@@ -35,6 +45,8 @@ Function ${un}UntilClosed
     Exec '"$INSTDIR\VungXa.exe" --quit'
     StrCpy $0 0
   remove:
+    !insertmacro IfRunning VungXa.exe running
+    !insertmacro IfRunning vungxa-node.exe running
     ClearErrors
     Delete "$INSTDIR\vungxa-node.exe"
     IfErrors running

@@ -140,6 +140,25 @@ until_true firewall_is clear
 echo "ok: the firewall's rules are read, and the elevated step calls netsh"
 stop_wine # and with it the node
 
+# Wine's command prompt stands in for one program that doesn't end, while the other isn't running.
+mkfifo "$dir/typed"
+for stays in VungXa.exe vungxa-node.exe; do
+  mv "$program/$stays" "$dir/"
+  cp "$WINEPREFIX/drive_c/windows/system32/cmd.exe" "$program/$stays"
+  timeout 300 wine "$program/$stays" <"$dir/typed" >"$dir/prompt-$stays" &
+  standin=$!
+  exec 4>"$dir/typed"
+  until_true test -s "$dir/prompt-$stays"
+  if timeout 120 wine "$dir"/built/*-setup.exe /S </dev/null 4>&-; then echo "installed over $stays" >&2; exit 1; fi
+  ls "$program/VungXa.exe" "$program/vungxa-node.exe" >/dev/null
+  echo exit >&4
+  exec 4>&-
+  wait $standin
+  mv "$dir/$stays" "$program/"
+done
+echo "ok: an installer that can't go on deletes neither program"
+stop_wine # and any prompt that the installer has started
+
 timeout 120 wine "$program/uninstall.exe" /S
 until_true test ! -e "$program/VungXa.exe"
 [ -s "$local_data/VungXa/office/node.json" ]
