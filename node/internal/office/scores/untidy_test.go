@@ -54,6 +54,20 @@ II|||||
 		"left out as a title, heading, total, note or signature: row 2, 4")
 }
 
+func TestAPreviewNamesASheetOfProductsThatIsNotRead(t *testing.T) {
+	for name, second := range map[string][]string{
+		"another heading for the factor": {"Mã CV|Nhiệm vụ|Điểm", "B|Tiếp dân|2"},
+		"no headings":                    {"B|Tiếp dân|2", "C|Trực|3"},
+	} {
+		rows := append([]string{"Mã CV|Nhiệm vụ|Hệ số quy đổi", "A|Họp|1", "#Văn phòng"}, second...)
+		preview := previewOf(listcases.Workbook(t, rows...))
+		said := fmt.Sprint(preview.Notes)
+		if len(preview.Products) != 1 || !strings.Contains(said, "“Văn phòng” isn't read") {
+			t.Errorf("%s: it takes %v, and says %s", name, preview.Products, said)
+		}
+	}
+}
+
 func TestACatalogueWithoutAClearFactorIsRefused(t *testing.T) {
 	_, _, err := readProducts(testbook.OfRows("Mã CV|Nhiệm vụ|Hệ số phức tạp|Hệ số thời gian\nA|Họp|3|1"))
 	if err == nil || !strings.Contains(err.Error(), "column C or D") {
