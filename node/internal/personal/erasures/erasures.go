@@ -40,7 +40,7 @@ import (
 // The collections of orders and of receipts.
 const (
 	Collection       = "erasures"
-	officeReceipts   = "erasure_receipts"
+	OfficeReceipts   = "erasure_receipts"
 	provinceReceipts = "province_erasure_receipts"
 )
 

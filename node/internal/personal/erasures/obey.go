@@ -159,7 +159,7 @@ func (s *Service) saveReceipt(ctx context.Context, scope crdt.Scope, orders []st
 	values := map[string]any{fieldMachine: s.cfg.Device.String(), fieldOrders: orders}
 	save := engine.Save{
 		Officer: program, Class: crdt.ClassRecords, Keeper: schema.KeeperErasures,
-		Changes: []engine.Change{{Collection: officeReceipts, Values: values}},
+		Changes: []engine.Change{{Collection: OfficeReceipts, Values: values}},
 	}
 	if s.cfg.SaveIn == nil {
 		_, err = s.cfg.Unfiltered.Save(ctx, save)
@@ -185,8 +185,22 @@ func (s *Service) receipts() (map[receipt]bool, error) {
 		}
 		return nil
 	}
-	return all, errors.Join(s.cfg.Unfiltered.EachPlaced(officeReceipts, add),
+	return all, errors.Join(s.cfg.Unfiltered.EachPlaced(OfficeReceipts, add),
 		s.cfg.Unfiltered.EachPlaced(provinceReceipts, add))
+}
+
+// Device returns this machine.
+func (s *Service) Device() crdt.Device { return s.cfg.Device }
+
+// Confirmations returns when the office's machines have confirmed each order, by the order's id and their devices.
+func (s *Service) Confirmations() (map[[2]string]crdt.Stamp, error) {
+	all := map[[2]string]crdt.Stamp{}
+	return all, s.cfg.Unfiltered.EachPlaced(OfficeReceipts, func(record engine.Placed) error {
+		for _, order := range fields.List(fieldOrders).Get(record.Values) {
+			all[[2]string{order, fields.Text(fieldMachine).Get(record.Values)}] = record.Stamp
+		}
+		return nil
+	})
 }
 
 // Machine is a machine that holds a scope.

@@ -216,15 +216,22 @@ func (s *Service) PassOn(ctx context.Context, by auth.Officer, ref string, refs 
 }
 
 func (s *Service) request(ctx context.Context, by auth.Officer, refs []string) error {
-	for some := range slices.Chunk(refs, recordsPerRequest) {
+	if err := s.saveItems(ctx, by, refs); err != nil {
+		return err
+	}
+	return s.cfg.Notify(ctx, notices.Notice{Officers: s.cfg.Administrators(), Text: node.Textf(
+		"%s chuyển đề nghị xóa dữ liệu của một người dân. Hãy mở Cài đặt, Xóa dữ liệu cá nhân.",
+		"%s passed on a citizen's request to erase. Open Settings, Erase personal data.", by.Name)})
+}
+
+func (s *Service) saveItems(ctx context.Context, by auth.Officer, items []string) error {
+	for some := range slices.Chunk(items, recordsPerRequest) {
 		values := map[string]any{fieldRecords: some, fieldBy: by.Name}
 		if err := s.saveRequest(ctx, by, engine.Change{Values: values}); err != nil {
 			return err
 		}
 	}
-	return s.cfg.Notify(ctx, notices.Notice{Officers: s.cfg.Administrators(), Text: node.Textf(
-		"%s chuyển đề nghị xóa dữ liệu của một người dân. Hãy mở Cài đặt, Xóa dữ liệu cá nhân.",
-		"%s passed on a citizen's request to erase. Open Settings, Erase personal data.", by.Name)})
+	return nil
 }
 
 // Dismiss removes a request from the administrator's list.

@@ -50,26 +50,39 @@ func (s *Service) possibleCopies(ctx context.Context, planned []record) (copies 
 type erasedDossier struct {
 	order  crdt.RecordID
 	number string
+	tie    node.Text // what its possible copy has in common with it
 }
+
+var (
+	sameCode    = node.Text{VI: "cùng mã trên Cổng", EN: "the same portal code"}
+	sameRequest = node.Text{VI: "cùng thủ tục, ngày tiếp nhận gần nhau", EN: "the same procedure at about the same time"}
+)
 
 // erasedDossiers returns the dossiers that the orders name, by their portal codes. The caller holds s.cache.mu.
 func (s *Service) erasedDossiers(c *schema.Collection) (map[string]*erasedDossier, error) {
+	isOther := func(ref string) bool { return !naturalkey.HasLists(c) || !strings.HasPrefix(ref, c.ID+"/") }
+	// The register is read again when a missing one arrives.
+	erased, err := s.readable(slices.DeleteFunc(slices.Sorted(maps.Keys(s.cache.erasedBy)), isOther))
 	all := map[string]*erasedDossier{}
-	for _, ref := range slices.Sorted(maps.Keys(s.cache.erasedBy)) {
-		if !naturalkey.HasLists(c) || !strings.HasPrefix(ref, c.ID+"/") {
-			continue
-		}
-		r, err := s.get(ref)
-		if code := node.CodeOf(err); code == node.NotFound || code == node.Damaged {
-			continue // The register is read again when the record arrives.
-		} else if err != nil {
-			return nil, err
-		}
+	for _, r := range erased {
 		if code := naturalkey.DossierOf(c, r.Values).Code; code != "" {
-			all[code] = &erasedDossier{s.cache.erasedBy[ref], r.text(c.CodeField)}
+			all[code] = &erasedDossier{s.cache.erasedBy[r.ref()], r.text(c.CodeField), sameCode}
 		}
 	}
-	return all, nil
+	return all, err
+}
+
+// readable returns those of some records that are here and aren't damaged.
+func (s *Service) readable(refs []string) (records []record, err error) {
+	for _, ref := range refs {
+		r, err := s.get(ref)
+		if err == nil {
+			records = append(records, r)
+		} else if code := node.CodeOf(err); code != node.NotFound && code != node.Damaged {
+			return nil, err
+		}
+	}
+	return records, nil
 }
 
 // asCopy reports whether a record has the portal code of an erased dossier. Without the name, nothing else ties them:
@@ -88,8 +101,8 @@ func (r record) asCopy(erased map[string]*erasedDossier) (missedRecord, bool) {
 // question asks about a possible copy. The name is gone, so only a person can tell.
 func (e erasedDossier) question() node.Text {
 	return node.Textf(
-		"Hồ sơ này có thể trùng với hồ sơ %s đã bị xóa vĩnh viễn dữ liệu cá nhân (cùng mã trên Cổng). "+
+		"Hồ sơ này có thể trùng với hồ sơ %s đã bị xóa vĩnh viễn dữ liệu cá nhân (%s). "+
 			"Cũng có thể là của người khác: hãy đối chiếu họ tên với đơn đề nghị xóa.",
-		"This may be a copy of dossier %s, whose personal data were erased for good (the same portal code). "+
-			"It may also be somebody else's, so compare the name with the citizen's request.", e.number)
+		"This may be a copy of dossier %s, whose personal data were erased for good (%s). "+
+			"It may also be somebody else's, so compare the name with the citizen's request.", e.number, e.tie)
 }

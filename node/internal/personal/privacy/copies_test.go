@@ -1,6 +1,7 @@
 package privacy
 
 import (
+	"slices"
 	"strings"
 	"testing"
 
@@ -143,4 +144,41 @@ func TestACopyThatArrivesAfterThePreviewStopsTheOrder(t *testing.T) {
 	o.meet(laptop)
 	_, err := o.Order(t.Context(), admin, refs, plan.Mark, "theo đơn")
 	refused(t, "the outdated preview", err, node.Conflict)
+}
+
+func TestAnErasureWithoutAPortalCodeAsksOnlyAboutRowsThatNobodyHasCompared(t *testing.T) {
+	box := newOffice(t)
+	laptop := box.on(box.Laptop("00001"))
+	laptop.listed("H04.1-261123-0002", "Vi Thị Đã So", "1.001193")
+	box.meet(laptop)
+	before := laptop.listed(portalCode, name, "1.001193")
+	check(t, box.erase("theo đơn", box.dossier(name)))
+	after := laptop.listed("H04.1-261123-0003", "Vi Thị Khác", "1.001193")
+	laptop.listed("H04.1-261123-0004", name, "1.000894")
+	box.meet(laptop)
+	check(t, laptop.cfg.Erasures.Purge(t.Context()))
+	laptop.listed("H04.1-261123-0005", "Vi Thị Đến Sau", "1.001193") // The importer has asked about this one.
+	box.meet(laptop)
+
+	for _, o := range []*office{box, laptop} {
+		var asked []string
+		for _, question := range o.questions() {
+			asked = append(asked, "dossiers/"+question.Records[0].ID.String())
+		}
+		equal(t, "asked about", asked, slices.Sorted(slices.Values([]string{before, after})))
+	}
+	box.wantMissed(2)
+	for range 2 {
+		if box.questions()[0].Records[0].ID == box.record(before).ID {
+			box.answer(0)
+		} else {
+			box.answer(1)
+		}
+	}
+	box.wantMissed(0, before)
+	check(t, box.erase("theo đơn", before))
+	box.meet(laptop)
+	laptop.wantMissed(0)
+	equal(t, "requests", len(testkit.Must(box.Requests())), 0)
+	equal(t, "erased", []bool{laptop.record(before).erased(), laptop.record(after).erased()}, "[true false]")
 }

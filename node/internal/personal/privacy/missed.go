@@ -42,6 +42,9 @@ type missedCache struct {
 	records   map[string]missedRecord  // by reference
 
 	dossiers map[string]map[string]*erasedDossier // by collection and portal code
+
+	imports    memo.Mark[string]
+	uncompared map[string]*erasedDossier // by the references of their possible copies
 }
 
 // missed returns the missed records, except those that an officer has kept. A request to erase outweighs that.
@@ -62,23 +65,29 @@ func (s *Service) missed() (all []missedRecord, err error) {
 			return nil, err
 		}
 	}
-	if len(s.cache.records) == 0 {
-		return nil, nil
+	records, err := s.uncomparedCopies()
+	if maps.Copy(records, s.cache.records); err != nil || len(records) == 0 {
+		return nil, err
 	}
-	decided := map[string]bool{}
-	err = s.cfg.Unfiltered.Each(requests, func(values map[string]any) error {
-		for _, item := range fields.List(fieldRecords).Get(values) {
-			decided[item] = true
-		}
-		return nil
-	})
-	for _, ref := range slices.Sorted(maps.Keys(s.cache.records)) {
-		m := s.cache.records[ref]
+	decided, err := s.requestItems()
+	for _, ref := range slices.Sorted(maps.Keys(records)) {
+		m := records[ref]
 		if m.requested = decided[ref]; m.requested || !decided[keptPrefix+ref] {
 			all = append(all, m)
 		}
 	}
 	return all, err
+}
+
+// requestItems returns the items of all stored requests.
+func (s *Service) requestItems() (map[string]bool, error) {
+	items := map[string]bool{}
+	return items, s.cfg.Unfiltered.Each(requests, func(values map[string]any) error {
+		for _, item := range fields.List(fieldRecords).Get(values) {
+			items[item] = true
+		}
+		return nil
+	})
 }
 
 // readErased reads the orders, and empties the cache if they name other records than before.
@@ -206,8 +215,7 @@ func (s *Service) askAbout(r missedRecord) findings.Finding {
 			return err
 		},
 		Apply: func(ctx context.Context, caller route.Caller) error {
-			values := map[string]any{fieldRecords: []string{keptPrefix + r.ref()}, fieldBy: caller.Officer.Name}
-			return s.saveRequest(ctx, caller.Officer, engine.Change{Values: values})
+			return s.saveItems(ctx, caller.Officer, []string{keptPrefix + r.ref()})
 		},
 	})
 	return f

@@ -4,7 +4,9 @@ import (
 	"context"
 	"crypto/sha256"
 	"encoding/hex"
+	"errors"
 	"fmt"
+	"slices"
 	"strings"
 	"unicode/utf8"
 
@@ -161,6 +163,10 @@ func (s *Service) Order(
 ) (done ErasureOrdered, err error) {
 	s.ordering.Lock()
 	defer s.ordering.Unlock()
+	heads, err := s.importHeads()
+	if err != nil {
+		return done, err
+	}
 	plan, err := s.Plan(ctx, refs)
 	switch {
 	case err != nil:
@@ -187,6 +193,9 @@ func (s *Service) Order(
 		request.Targets = append(request.Targets, r.target())
 	}
 	orders, err := s.cfg.Erasures.Order(ctx, request)
+	if slices.ContainsFunc(plan.records, record.lacksPortalCode) {
+		err = errors.Join(err, s.noteCompared(ctx, by, orders, heads))
+	}
 	done.Records = len(plan.records)
 	for _, id := range orders {
 		done.Orders = append(done.Orders, erasures.Number(id))
