@@ -7,12 +7,14 @@ import (
 	"io/fs"
 	"os"
 	"path/filepath"
+	"slices"
 	"strconv"
 	"strings"
 
 	"github.com/vungxa/vungxa/internal/osfile"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/attach"
+	"github.com/vungxa/vungxa/node/attach/refs"
 	"github.com/vungxa/vungxa/node/home"
 	"github.com/vungxa/vungxa/node/store"
 	"github.com/vungxa/vungxa/node/store/durable"
@@ -197,6 +199,9 @@ func (n *Node) copyStore(ctx context.Context, old, next keyring.Keys) (err error
 	if err := errors.Join(wholeStore(from), n.nothingAside()); err != nil {
 		return err
 	}
+	if err := n.removeLostFiles(ctx, from, old); err != nil {
+		return err
+	}
 	to, err := open(filepath.Join(n.Dir, dirNext, home.DirStore), next)
 	if err != nil {
 		return err
@@ -238,6 +243,27 @@ func (n *Node) removeScratch() error {
 	return errors.Join(errs...)
 }
 
+// removeLostFiles removes the damaged attachments whose loss needs no more attention. They can't be encrypted again,
+// and would stop every rotation. Any other damaged one still does, since the new key doesn't open the backups that may
+// have it.
+func (n *Node) removeLostFiles(ctx context.Context, s *store.Store, keys keyring.Keys) error {
+	files, err := attach.OpenStore(filepath.Join(n.Dir, home.DirAttachments), attach.Options{Keys: keys})
+	if err != nil {
+		return err
+	}
+	if err := files.RereadDamaged(ctx); err != nil {
+		return err
+	}
+	losses, err := (&refs.Index{Store: s}).Losses(ctx, files.Has)
+	for _, loss := range losses {
+		isAwaited := func(l refs.Loss) bool { return l.Hash == loss.Hash && l.Open() } // A server has several scopes.
+		if files.IsDamaged(loss.Hash) && !slices.ContainsFunc(losses, isAwaited) {
+			err = errors.Join(err, files.Erase(loss.Hash))
+		}
+	}
+	return err
+}
+
 // copyAttachments re-encrypts the attachments, if the node has any.
 func (n *Node) copyAttachments(ctx context.Context, old, next keyring.Keys) error {
 	at := filepath.Join(n.Dir, home.DirAttachments)
@@ -255,8 +281,9 @@ func (n *Node) copyAttachments(ctx context.Context, old, next keyring.Keys) erro
 	if err = to.CopyAll(ctx, from); node.CodeOf(err) == node.Damaged {
 		return node.Errorf(node.Damaged,
 			"Có tệp đính kèm bị hỏng, nên chưa đổi được khóa dữ liệu. Khóa cũ vẫn dùng được. "+
-				"Hãy xem `vungxa verify`: %w",
-			"an attachment is damaged, so the data key wasn't changed; the old key stays. See `vungxa verify`: %w", err)
+				"Hãy chạy `vungxa verify`, mở chương trình để lấy lại tệp hoặc chấp nhận đã mất, rồi làm lại: %w",
+			"an attachment is damaged, so the data key wasn't changed; the old key stays. Run `vungxa verify`, "+
+				"start the program to get the file back or accept its loss, and try again: %w", err)
 	}
 	return err
 }

@@ -101,3 +101,22 @@ func TestACancelledRotationKeepsTheKey(t *testing.T) {
 	o.wantSettled(old, true)
 	officeIn(t, o.Dir).start().wantPetitions("first")
 }
+
+func TestADamagedScanStopsARotationOnlyUntilItsLossIsAccepted(t *testing.T) {
+	o := newOffice(t)
+	old := o.Ring.Keys()
+	o.save("second")
+	check(t, flip(o.scanFile("second")))
+	o.backUp(0) // It finds the damage.
+	wantError(t, o.rotate(t.Context(), false), node.Damaged, "accept its loss")
+
+	o = officeIn(t, o.Dir).start()
+	index := o.Engine.AttachmentIndex()
+	check(t, index.AcceptLosses(testkit.Must(index.OpenLosses(t.Context(), o.Attached.Has))))
+	check(t, o.rotate(t.Context(), false))
+	o.wantSettled(old, true)
+	o = officeIn(t, o.Dir).start()
+	equal(t, "the sound scan is there", testkit.Must(o.Attached.Has(hashOf("first"))), true)
+	loss := testkit.Must(o.Engine.AttachmentIndex().LossOf(testkit.CommuneScope, hashOf("second")))
+	equal(t, "the loss stays accepted", loss.Accepted, true)
+}

@@ -318,12 +318,21 @@ func (x *Index) markOwnFiles(ctx context.Context, author *crdt.Device) error {
 	return x.Store.Update(func(tx *store.Tx) error { return tx.PutLocal(KindIndexed, "own", []byte{1}) })
 }
 
-// OpenLosses returns the losses that the last search has found, and that still need attention.
-func (x *Index) OpenLosses(ctx context.Context, has func(attach.Hash) (bool, error)) (open []Loss, err error) {
+// Losses returns the losses that the last search has found.
+func (x *Index) Losses(ctx context.Context, has func(attach.Hash) (bool, error)) (losses []Loss, err error) {
 	all, err := x.states(ctx, kindLost, has, false)
 	for _, s := range all {
-		if s.Open() {
-			open = append(open, s.Loss)
+		losses = append(losses, s.Loss)
+	}
+	return losses, err
+}
+
+// OpenLosses returns those of [Index.Losses] that still need attention.
+func (x *Index) OpenLosses(ctx context.Context, has func(attach.Hash) (bool, error)) (open []Loss, err error) {
+	all, err := x.Losses(ctx, has)
+	for _, loss := range all {
+		if loss.Open() {
+			open = append(open, loss)
 		}
 	}
 	return open, err
