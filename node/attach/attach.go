@@ -76,6 +76,8 @@ type Store struct {
 	pinned map[name]struct{}
 	sound  map[name]bool // read whole in this run; guarded by mu
 	ahead  []readAhead   // the oldest first; guarded by mu
+	unsent map[name]Hash // see Unsent; guarded by mu
+	sent   chan struct{} // see Sent
 
 	staging  sync.Mutex // guards partial/ and what follows
 	partials map[name]partial
@@ -96,6 +98,7 @@ func OpenStore(dir string, opts Options) (*Store, error) {
 	s := &Store{
 		dir: dir, keys: opts.Keys, nameKey: opts.Keys.Derive(purposeNames), max: opts.MaxBytes, pinned: map[name]struct{}{},
 		sound: map[name]bool{}, partials: map[name]partial{}, trackPuts: opts.TrackPuts,
+		unsent: map[name]Hash{}, sent: make(chan struct{}, 1),
 	}
 	if s.max == 0 {
 		s.max = MaxBytes
@@ -137,7 +140,7 @@ func (s *Store) path(n name) string {
 func (s *Store) Put(ctx context.Context, r io.Reader) (h Hash, size int64, err error) {
 	return s.receive(ctx, r, func(h Hash) error {
 		s.pin(h)
-		return s.markUnclaimed(s.name(h))
+		return errors.Join(s.noteUnsent(h), s.markUnclaimed(s.name(h)))
 	})
 }
 
@@ -348,6 +351,7 @@ func (s *Store) Erase(h Hash) error {
 
 func (s *Store) remove(n name) error {
 	delete(s.sound, n)
+	delete(s.unsent, n)
 	s.dropAhead(n)
 	if err := s.damage.set(n, false); err != nil {
 		return fmt.Errorf("remove an attachment: %w", err)

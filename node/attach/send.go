@@ -1,9 +1,11 @@
 package attach
 
 import (
+	"crypto/sha256"
 	"errors"
 	"fmt"
 	"io"
+	"maps"
 	"os"
 	"slices"
 
@@ -43,7 +45,36 @@ func (s *Store) Piece(h Hash, offset uint64, most int) (b []byte, total uint64, 
 	if len(r.content) > 0 && s.sound[r.name] { // It may have been erased meanwhile.
 		s.ahead = append(slices.Delete(s.ahead, 0, max(0, len(s.ahead)+1-maxAhead)), r)
 	}
+	if _, unsent := s.unsent[r.name]; unsent && r.offset >= r.total {
+		delete(s.unsent, r.name)
+		select {
+		case s.sent <- struct{}{}:
+		default:
+		}
+	}
 	return b, r.total, nil
+}
+
+// Unsent returns the attachments that Put has brought to this machine since the store was opened, and whose end Piece
+// hasn't returned yet. No peer says which files it has, so nothing more is known of that.
+func (s *Store) Unsent() []Hash {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	return slices.Collect(maps.Values(s.unsent))
+}
+
+// Sent returns a channel on which one reader learns that Unsent has become shorter.
+func (s *Store) Sent() <-chan struct{} { return s.sent }
+
+// noteUnsent is called before a file is installed. No peer asks for an empty one.
+func (s *Store) noteUnsent(h Hash) error {
+	here, err := s.HasLocal(h)
+	if err == nil && !here && h != sha256.Sum256(nil) {
+		s.mu.Lock()
+		defer s.mu.Unlock()
+		s.unsent[s.name(h)] = h
+	}
+	return err
 }
 
 // takeAhead removes and returns what was read ahead at an offset, which may be nothing.

@@ -13,6 +13,7 @@ func (d *Daemon) windowPart() part.Part {
 	}
 	reporter := &windowstatus.Reporter{
 		Window: d.opts.Window, Device: d.self.Claims.Device, Store: d.store, Unfiltered: d.engine,
+		Scopes: d.self.Config.Scopes, Files: d.attachments,
 		IsMain:    func() bool { return d.self.Claims.Role == identity.RoleBox && d.revocation.RevokedAtMS() == 0 },
 		Calendar:  (&reception.Desk{Engine: d.engine, Pack: d.Pack, Now: d.opts.Now}).Calendar,
 		Protected: d.Protected, Now: d.opts.Now,

@@ -42,7 +42,7 @@ type Office struct {
 	Main        bool `json:"main"` // this is the office's main machine
 	Protected   bool `json:"protected"`
 	OfficeHours bool `json:"office_hours"`
-	Unsent      bool `json:"unsent"` // some saves have reached no other machine
+	Unsent      bool `json:"unsent"` // some saves or files have reached no other machine
 }
 
 // Run runs the node until ctx ends, and then waits until it has closed. The node also closes if the program quits

@@ -50,7 +50,7 @@ const goesOnTexts = (closing) => [
 const unsentTexts = () => [
   say(
     'Có nội dung đã lưu nhưng chưa rời máy này. Nếu thoát bây giờ, nội dung đó vẫn còn và sẽ được gửi ở lần mở sau.',
-    "Some saves haven't left this machine. If you quit now, they are kept, and sent after the next start.",
+    "Some saves or files haven't left this machine. If you quit now, they are kept, and sent after the next start.",
   ),
   say(
     'Hãy xem máy chính đã bật và mở khóa chưa. Gửi xong, cửa sổ này sẽ tự đóng.',

@@ -12,6 +12,7 @@ import (
 	"time"
 
 	"github.com/vungxa/vungxa/crdt"
+	"github.com/vungxa/vungxa/node/attach"
 	"github.com/vungxa/vungxa/node/due"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/base/loop"
@@ -34,7 +35,9 @@ type status struct {
 type Reporter struct {
 	Window     io.Writer
 	Device     crdt.Device
+	Scopes     []crdt.Scope
 	Store      *store.Store
+	Files      *attach.Store
 	Unfiltered *engine.Engine
 	IsMain     func() bool
 	Protected  func() bool
@@ -48,7 +51,7 @@ type Reporter struct {
 func (r *Reporter) Part() part.Part {
 	report := loop.Loop{Name: "window.status", Run: r.report, Every: time.Minute, InStep: true}
 	if !r.IsMain() {
-		report.Changed = append(report.Changed, r.Unfiltered.Changed)
+		report.Changed = append(report.Changed, r.Unfiltered.Changed, r.Files.Sent)
 	}
 	return part.Part{Name: "window", Loops: []loop.Loop{report}}
 }
@@ -72,8 +75,14 @@ func (r *Reporter) report(context.Context) (err error) {
 	return err
 }
 
-// hasUnsent reports whether this machine may have made a save for which no other machine has signed.
+// hasUnsent reports whether this machine may have made a save for which no other machine has signed, or attached a file
+// that none has fetched.
 func (r *Reporter) hasUnsent() (unsent bool, err error) {
+	for _, h := range r.Files.Unsent() {
+		if attached, err := r.Unfiltered.PointsTo(r.Scopes, h); attached || err != nil {
+			return true, err
+		}
+	}
 	err = r.Store.View(func(tx *store.Tx) error {
 		return tx.Logs(func(log store.Log) error {
 			if unsent || log.ID.Device != r.Device || log.Head.Seq == log.Dropped.Seq {

@@ -7,7 +7,12 @@ import (
 	"testing"
 	"time"
 
+	"github.com/vungxa/vungxa/crdt"
+	"github.com/vungxa/vungxa/node/attach"
 	"github.com/vungxa/vungxa/node/due"
+	"github.com/vungxa/vungxa/node/internal/testkit"
+	"github.com/vungxa/vungxa/node/schema"
+	"github.com/vungxa/vungxa/node/store/keyring"
 )
 
 func TestAMainMachineReportsEachChangeOfOfficeHours(t *testing.T) {
@@ -43,4 +48,34 @@ func TestAMainMachineReportsEachChangeOfOfficeHours(t *testing.T) {
 			t.Errorf("%s: got %q and %v, want %q", step.name, got.String(), err, want)
 		}
 	}
+}
+
+func TestAPCReportsAnAttachedFileAsUnsentUntilItIsFetched(t *testing.T) {
+	world := testkit.NewWorld(t)
+	box, pc := world.Box(testkit.Commune), world.Laptop(testkit.Commune)
+	files := testkit.Must(attach.OpenStore(t.TempDir(), attach.Options{Keys: keyring.Keys{Data: [32]byte{1}}}))
+	r := Reporter{
+		Device: pc.ID, Scopes: []crdt.Scope{testkit.CommuneScope}, Store: pc.Store, Files: files, Unfiltered: pc.Engine,
+	}
+	want := func(when string, unsent bool) {
+		t.Helper()
+		testkit.Equal(t, "unsent "+when, testkit.Must(r.hasUnsent()), unsent)
+	}
+	const scan = "the scan of a petition"
+	h, size, err := files.Put(t.Context(), strings.NewReader(scan))
+	testkit.Check(t, err)
+	want("while no record has the file", false)
+	item := schema.File{Hash: h, Size: size, Type: "text/plain", Name: "scan.txt"}.Item()
+	pc.Create("petitions", map[string]any{"NoiDung": "Đường hỏng", "TepDinhKem": []string{item}})
+	world.Sync(pc, box)
+	want("once the save is confirmed", true)
+	for offset, unsent := range []bool{true, false} {
+		_, _, err := files.Piece(h, uint64(offset*len(scan)/2), len(scan)/2)
+		testkit.Check(t, err)
+		want(fmt.Sprint("after piece ", offset), unsent)
+		testkit.Equal(t, "the loop is woken", len(files.Sent()) > 0, !unsent)
+	}
+	_, _, err = files.Put(t.Context(), strings.NewReader(scan))
+	testkit.Check(t, err)
+	want("when the same file is attached again", false)
 }
