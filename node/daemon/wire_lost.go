@@ -38,7 +38,7 @@ func (d *Daemon) revokedPart() part.Part {
 // Rescue exports a revoked machine's work that no other machine has. It passes a ZIP archive to send, in pieces.
 func (d *Daemon) Rescue(ctx context.Context, r rescue.Request, send func(any) error) (rescue.Result, error) {
 	source := rescue.Source{Pack: d.Pack(), Engine: d.engine, Attachments: d.attachments, Decrypt: d.vault.OpenFile}
-	source.Main = d.self.Claims.Role == identity.RoleBox
+	source.At, source.Main = d.opts.Now(), d.self.Claims.Role == identity.RoleBox
 	if d.self.Claims.Role == identity.RoleHub {
 		source.CommuneOf = d.communeOfRecord
 	}

@@ -95,7 +95,7 @@ func (w *writer) addList(c *schema.Collection, name string, rows [][]any, furthe
 	if len(rows) == 0 {
 		return nil
 	}
-	file, err := w.archive.Create(path.Join(c.ID, name))
+	file, err := w.create(path.Join(c.ID, name))
 	if err != nil {
 		return err
 	}

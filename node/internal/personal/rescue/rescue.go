@@ -12,6 +12,7 @@ import (
 	"fmt"
 	"io"
 	"maps"
+	"time"
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node"
@@ -51,6 +52,7 @@ type Source struct {
 	Pack        *schema.Pack
 	Engine      *engine.Engine
 	Attachments *attach.Store
+	At          time.Time // dates the archive's files
 	// Main is set on an office's main machine. Its saves count as being at the office from the start, so there only the
 	// province confirms them.
 	Main bool
@@ -100,6 +102,10 @@ type writer struct {
 	omitted [][]any                 // the rows of its OmittedFile
 }
 
+func (w *writer) create(name string) (io.Writer, error) {
+	return w.archive.CreateHeader(&zip.FileHeader{Name: name, Method: zip.Deflate, Modified: w.At.In(w.Pack.Zone())})
+}
+
 // Search implements exports.Records, and remembers the records for their attachments.
 func (w *writer) Search(ctx context.Context, q engine.Query) (engine.Page, error) {
 	page, err := w.Engine.Search(ctx, q)
@@ -116,7 +122,7 @@ func (w *writer) addRegister(ctx context.Context, c *schema.Collection) error {
 	if page, err := w.Engine.Search(ctx, query); err != nil || page.Total == 0 {
 		return err
 	}
-	file, err := w.archive.Create(c.ID + ".xlsx")
+	file, err := w.create(c.ID + ".xlsx")
 	if err != nil {
 		return err
 	}
@@ -250,7 +256,7 @@ func (w *writer) open(file schema.File) (schema.File, io.ReadCloser, error) {
 }
 
 func (w *writer) addFile(content io.ReadCloser, name string) error {
-	file, err := w.archive.Create(name)
+	file, err := w.create(name)
 	if err == nil {
 		_, err = io.Copy(file, content)
 		w.result.Attachments++

@@ -54,7 +54,7 @@ func TestUnsentWorkComesBackByImport(t *testing.T) {
 	check(t, err)
 
 	var written bytes.Buffer
-	source := rescue.Source{Pack: pack, Engine: laptop.Engine, Attachments: files}
+	source := rescue.Source{Pack: pack, Engine: laptop.Engine, Attachments: files, At: testkit.Start}
 	result, err := source.Send(t.Context(), rescue.Request{}, func(line any) error {
 		written.Write(line.(exports.Piece).Data)
 		return nil
@@ -62,6 +62,9 @@ func TestUnsentWorkComesBackByImport(t *testing.T) {
 	check(t, err)
 	testkit.Equal(t, "the result", result, rescue.Result{Records: 3, Attachments: 1})
 	archive := testkit.Must(zip.NewReader(bytes.NewReader(written.Bytes()), int64(written.Len())))
+	for _, file := range archive.File {
+		testkit.Equal(t, "the time of "+file.Name, file.Modified.Unix(), testkit.Start.Unix())
+	}
 	scans := testkit.Must(fs.Glob(archive, "petitions/[234]/1-*don.pdf"))
 	if len(scans) != 1 || string(testkit.Must(fs.ReadFile(archive, scans[0]))) != "%PDF-1.7" {
 		t.Errorf("the archive has the attachments %q", scans)
