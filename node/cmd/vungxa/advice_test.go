@@ -161,3 +161,17 @@ func TestCertifySaysThatThePassphraseWasEmpty(t *testing.T) {
 		}
 	}
 }
+
+func TestDumpAdvisesAWholeCommandForTheFiles(t *testing.T) {
+	p, before := newTypist(t), os.Stderr
+	p.foundProvince()
+	warnings := testkit.Must(os.Create(filepath.Join(t.TempDir(), "warnings")))
+	os.Stderr = warnings
+	err := dumpCmd{Dir: p.dir, Log: true}.Run(t.Context(), p.console)
+	os.Stderr = before
+	p.output(errors.Join(err, warnings.Close()))
+	want := "vungxa rescue records.zip --all --restricted --dir " + osfile.Quote(p.dir)
+	if said := string(testkit.Must(os.ReadFile(warnings.Name()))); !strings.Contains(said, want) {
+		t.Errorf("dump doesn't advise %s:\n%s", want, said)
+	}
+}

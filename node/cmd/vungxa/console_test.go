@@ -72,6 +72,9 @@ func TestExplainSaysWhoseTheFileIs(t *testing.T) {
 		if said := explain(&console{}, err); !strings.Contains(said, "thuộc về người dùng #12345") || !strings.Contains(said, "sudo -u #12345") {
 			t.Errorf("%q", said)
 		}
+		if said := explain(&console{english: true}, err); !strings.Contains(said, "Otherwise choose a place") {
+			t.Errorf("a dump or a backup in another user's folder gets the advice %q", said)
+		}
 	}
 	if said := explain(&console{}, &fs.PathError{Op: "write", Path: "/x", Err: syscall.ENOSPC}); !strings.HasPrefix(said, "/x: đĩa đã hết chỗ. Hãy giải phóng chỗ") {
 		t.Errorf("%q", said)

@@ -9,6 +9,7 @@ import (
 	"io"
 	"os"
 
+	"github.com/vungxa/vungxa/internal/osfile"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/daemon"
 	"github.com/vungxa/vungxa/node/dump"
@@ -32,9 +33,9 @@ func (r dumpCmd) Run(ctx context.Context, c *console) (err error) {
 	c.warn("Bản kết xuất không được mã hóa và có chứa dữ liệu cá nhân: hãy giữ như hồ sơ giấy, và xóa khi dùng xong.",
 		"A dump is not encrypted and holds personal data: keep it like the files on paper, and delete it after use.")
 	c.warn("Bản này không có tệp đính kèm, và hồ sơ hạn chế đã mã hóa thì vẫn không đọc được. "+
-		"Để lấy cả hai, hãy dùng vungxa rescue --all --restricted.",
+		"Để lấy cả hai, hãy chạy: vungxa rescue records.zip --all --restricted --dir %s",
 		"It has no attached files, and encrypted restricted records stay unreadable. "+
-			"For both, use vungxa rescue --all --restricted.")
+			"For both, run: vungxa rescue records.zip --all --restricted --dir %s", osfile.Quote(r.Dir))
 	tell := dump.Lines[any](out)
 	order := daemon.DumpOrder{Log: r.Log, Collection: r.Collection}
 	at := atNode{ctx: ctx, console: c, dir: r.Dir, unlock: r.unlock, open: daemon.OpenStore}

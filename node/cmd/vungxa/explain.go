@@ -56,6 +56,9 @@ func refused(err error) (t node.Text) {
 		return node.Errorf(node.Forbidden, "%s là của chính người dùng này (%s), nhưng quyền của nó không cho phép. Hãy sửa quyền (chmod u+rwX).",
 			"%s belongs to this user (%s), but its mode doesn't allow this; change its mode (chmod u+rwX)", at, owner).Message
 	}
-	return node.Errorf(node.Forbidden, "%[1]s thuộc về người dùng %[2]s, còn lệnh này đang chạy với người dùng %[3]s. Hãy chạy nó với người dùng %[2]s (sudo -u %[2]s ...).",
-		"%[1]s belongs to the user %[2]s and this command runs as %[3]s; run it as %[2]s (sudo -u %[2]s ...)", at, owner, me.Username).Message
+	return node.Textf(
+		"%[1]s thuộc về người dùng %[2]s, còn lệnh này đang chạy với người dùng %[3]s. Nếu đó là thư mục của nút, "+
+			"hãy chạy lệnh với người dùng %[2]s (sudo -u %[2]s ...). Nếu không, hãy chọn chỗ mà %[3]s có quyền dùng.",
+		"%[1]s belongs to the user %[2]s and this command runs as %[3]s. If that is the node's directory, "+
+			"run it as %[2]s (sudo -u %[2]s ...). Otherwise choose a place that %[3]s may use.", at, owner, me.Username)
 }
