@@ -8,6 +8,7 @@ import (
 	"html/template"
 	"math/big"
 	"strings"
+	"unicode/utf8"
 
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/slips"
@@ -55,6 +56,9 @@ func Paper(key ed25519.PrivateKey) (lines []string) {
 // ReadPaper reads what Paper wrote. Letter case, dashes and white space don't count.
 func ReadPaper(text string) (ed25519.PrivateKey, error) {
 	plain := Plain(text)
+	if hasAccents(plain) {
+		return nil, errAccents
+	}
 	if len(plain) != paperLines*lineLetters {
 		return nil, node.Errorf(node.Invalid, "Khóa trên giấy có %d chữ; bạn đã gõ %d.", "the key on paper has %d letters; you have typed %d", paperLines*lineLetters, len(plain))
 	}
@@ -72,13 +76,22 @@ func ReadPaper(text string) (ed25519.PrivateKey, error) {
 // CheckPaperLine returns the typing mistake in one line of a key on paper, or nil. The first line has the number 0.
 func CheckPaperLine(n int, text string) error {
 	plain := Plain(text)
-	if typed := len([]rune(plain)); typed != lineLetters {
+	if hasAccents(plain) {
+		return errAccents
+	}
+	if typed := len(plain); typed != lineLetters {
 		return node.Errorf(node.Invalid, "Dòng %d có %d chữ; bạn đã gõ %d.",
 			"line %d has %d letters; you have typed %d", n+1, lineLetters, typed)
 	}
 	_, err := readLine(n, plain)
 	return err
 }
+
+// errAccents names the cause, because a key is typed unseen, and has letters that an input method changes.
+var errAccents = node.Errorf(node.Invalid, "Bộ gõ tiếng Việt đang bật nên chữ bị thêm dấu. Hãy tắt bộ gõ rồi gõ lại.",
+	"a Vietnamese input method has added accents; switch it off, and type again")
+
+func hasAccents(text string) bool { return utf8.RuneCountInString(text) != len(text) }
 
 func readLine(n int, plain string) ([]byte, error) {
 	b, ok := decode(plain, 1+lineBytes)

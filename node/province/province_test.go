@@ -258,3 +258,13 @@ func TestKey(t *testing.T) {
 		t.Errorf("a mistyped letter: %v", err)
 	}
 }
+
+func TestAKeyThatWasTypedWithTelexNamesTheInputMethod(t *testing.T) {
+	const typed = "2á4-5678-9BCF-GHJK" // for 2AS4
+	_, err := ReadPaper(strings.Repeat(typed, paperLines))
+	for _, err := range []error{err, CheckPaperLine(0, typed)} {
+		if err == nil || !strings.Contains(err.Error(), "input method") {
+			t.Errorf("got %v, want the advice to switch the input method off", err)
+		}
+	}
+}
