@@ -5,7 +5,8 @@ import { writeSession, type StoredSession } from '../base/api/session'
 import type { Tick } from '../base/api/types'
 import { boat, nodeState, schema } from '../testkit/pack'
 import { draw, fakeApi } from '../testkit/render'
-import { LiveUpdates, useIsLive } from './live'
+import { useIsLive } from '../base/api/isLive'
+import { LiveUpdates } from './live'
 import { SessionProvider } from '../base/ui/session'
 
 function Page() {

@@ -1,10 +1,11 @@
 // Live updates: what the node says has changed is read again, at most a few times a second.
 import { useDocumentVisibility } from '@mantine/hooks'
 import { useQueryClient, type Query, type QueryClient } from '@tanstack/react-query'
-import { createContext, useCallback, useContext, useEffect, useRef, useState, type ReactNode } from 'react'
+import { useCallback, useEffect, useRef, useState, type ReactNode } from 'react'
 import { isConcerned, type Change } from '../base/api/changes'
 import { follow } from '../base/api/events'
 import { sendInSession, sessionHeader } from '../base/api/inSession'
+import { LiveContext } from '../base/api/isLive'
 import { inOneTab } from '../base/api/tabs'
 import { useApi } from '../base/api/queries'
 import type { Schema } from '../base/api/types'
@@ -21,11 +22,6 @@ const patienceMs = 3_000
 const followed: unknown[] = ['session', 'office', 'node', 'records', 'inbox', 'kpis', 'schema', 'procedure']
 // Figures say which machines are out of touch, unless they declare what they read.
 const ofLines: unknown[] = ['node', 'kpis']
-
-const LiveContext = createContext(true)
-
-/** False while the node doesn't answer. */
-export const useIsLive = () => useContext(LiveContext)
 
 /**
  * Keeps the pages inside up to date. Nothing is read before the tab hears the node's events, since it would have to be

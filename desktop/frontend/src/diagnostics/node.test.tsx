@@ -1,6 +1,7 @@
 import { screen, waitFor } from '@testing-library/react'
 import userEvent from '@testing-library/user-event'
 import { expect, it, vi } from 'vitest'
+import { LiveContext } from '../base/api/isLive'
 import type { NodeState, Peer } from '../base/api/types'
 import { useAlerts } from '../app/Alerts'
 import { SessionProvider } from '../base/ui/session'
@@ -87,6 +88,16 @@ it.each<[string, Partial<NodeState>]>([
   await waitFor(() =>
     expect(screen.getByRole('link').textContent.replace('.', '. ').replace(/ +/g, ' ').trim()).toBe(words),
   )
+})
+
+it('says nothing of the connection while the node doesn’t answer', async () => {
+  await draw(
+    <LiveContext value={false}>
+      <Standing node={nodeState} />
+    </LiveContext>,
+    { api: fakeApi() },
+  )
+  expect(screen.queryByRole('link')).toBeNull()
 })
 
 it('speaks above the page only of what needs a hand', async () => {

@@ -8,6 +8,7 @@ import { sendingText } from './mainAway'
 import { UnsentFiles } from './UnsentFiles'
 import { ageText } from './age'
 import { hasProvince } from '../../base/api/hasProvince'
+import { useIsLive } from '../../base/api/isLive'
 import { useNow } from '../../base/api/useNow'
 import { Link } from '../../base/ui/router'
 import { diagnosticsPaths } from '../../diagnostics/paths'
@@ -38,6 +39,7 @@ function refusalOf({ lost, peers }: NodeState, t: Translate<typeof networkTexts>
 export function Standing({ node }: { node: NodeState }) {
   const { t, language } = useWords(diagnosticsFirstTexts, networkTexts)
   const now = useNow()
+  if (!useIsLive()) return null // What the node last said of its connections no longer holds.
   const { line, last } = lineOf(node)
   const refusal = refusalOf(node, t)
   const { count, oldest_ms: oldest, carried, files = 0 } = node.unsent
