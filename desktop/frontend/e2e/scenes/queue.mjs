@@ -87,7 +87,7 @@ export const scenes = [
       await row.getByRole('button', { name: 'Ký duyệt' }).press('Enter')
       await page.getByRole('status').getByText(name).waitFor()
       await row.waitFor({ state: 'detached' })
-      equal(await page.locator('[data-next]:focus').count(), 1)
+      await page.locator('main :is(tr, li):has([data-next]) :focus').waitFor()
 
       const unanswered = page.locator(`[data-task="${undated.id}"]`)
       await unanswered.getByText(/chưa ghi: Ngày mất/).waitFor()

@@ -2,8 +2,10 @@
 import { Modal, type ModalProps } from '@mantine/core'
 import { useEffect, useState } from 'react'
 import { useWords } from '../i18n'
+import { focusHeading } from './focus'
 import css from './form.module.css'
 import { useLockedModal } from './locked'
+import { isQuiet } from './shortcuts'
 
 export type DialogProps = Omit<ModalProps, 'opened'> & { opened?: boolean }
 
@@ -28,6 +30,8 @@ function useReturnFocus() {
   useEffect(
     () => () => {
       if (opener instanceof HTMLElement && document.activeElement === document.body) opener.focus()
+      // The opener may be gone, as a menu's entry is.
+      if (document.activeElement === document.body && !isQuiet()) focusHeading({ preventScroll: true })
     },
     [opener],
   )

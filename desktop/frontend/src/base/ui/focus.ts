@@ -20,6 +20,6 @@ export function whenUncovered(run: () => void): () => void {
 }
 
 /** For when the control that had the focus is gone. */
-export function focusHeading(): void {
-  document.querySelector<HTMLElement>('h1')?.focus()
+export function focusHeading(options?: FocusOptions): void {
+  document.querySelector<HTMLElement>('h1')?.focus(options)
 }

@@ -21,6 +21,18 @@ window.addEventListener(
   true,
 )
 
+// An Enter that is held down would press whatever gets the focus next: the following step, or a dialog's button.
+window.addEventListener(
+  'keydown',
+  (event) => {
+    if (!event.repeat || event.key !== 'Enter' || (event.target instanceof HTMLTextAreaElement && !event.ctrlKey))
+      return
+    event.preventDefault()
+    event.stopImmediatePropagation()
+  },
+  true,
+)
+
 /** True while a dialog or the sign-in page is up. */
 export function isQuiet(): boolean {
   return document.querySelector(quieting) !== null

@@ -1,6 +1,6 @@
 // The steps that a record can take as it stands. A step asks for what it needs, and no more.
 import { useMutation } from '@tanstack/react-query'
-import { useState, type ComponentProps, type KeyboardEvent, type MouseEvent } from 'react'
+import { useState, type ComponentProps, type MouseEvent } from 'react'
 import { asProblem } from '../../base/api/problem'
 import { useAcceptRecord, useApi, useRecord, useWithReason } from '../../base/api/queries'
 import type { Collection, Field, Move, Rec, Schema, Task, Values } from '../../base/api/types'
@@ -41,9 +41,6 @@ type Props = { schema: Schema; collection: Collection; record: Stepping }
 export const singleClick = (act: () => void) => (event: MouseEvent) => {
   if (event.detail <= 1) act()
 }
-
-/** An Enter that is held down must not go on to take the step that comes next, or to sign the next row. */
-export const singleEnter = (event: KeyboardEvent) => event.repeat && event.key === 'Enter' && event.preventDefault()
 
 const submitsDraft = ({ collection }: Stepping, { id }: Move) => collection === outgoing && id === 'submit'
 
@@ -209,11 +206,7 @@ function StepDialog({ schema, collection, record, move, task, error, saving, go,
       busy={saving || caution.loading || money.busy}
       error={Object.keys(said.fields).length === 0 ? (problem ?? money.error) : null}
       errorTitle={t('problem.notSaved')}
-      submitLabel={
-        caution.openAnswers.length > 0 || caution.changed !== undefined
-          ? t('dossier.handOverAnyway')
-          : label(move.label)
-      }
+      submitLabel={caution.warnings.length > 0 ? t('dossier.handOverAnyway') : label(move.label)}
       busyLabel={saving ? t('record.saving') : label(move.label)}
       submitProps={{ 'data-autofocus': move.asks.length === 0 || undefined }}
     >

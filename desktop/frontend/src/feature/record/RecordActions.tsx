@@ -11,7 +11,7 @@ import { navigate, paths } from '../../base/ui/router'
 import { useShortcuts } from '../../base/ui/shortcuts'
 import { codeText } from '../fields/FieldValue'
 import { useDeletion } from './Deletion'
-import { singleClick, singleEnter, useTakeStep } from './NextSteps'
+import { singleClick, useTakeStep } from './NextSteps'
 import { useTakeBack } from './TakeBack'
 import { recordTexts } from './texts'
 
@@ -38,7 +38,7 @@ export function StepButtons({ moves, take, first = [], last = [] }: Props & { fi
     <>
       <MoreMenu actions={[...first, ...others, ...last]} />
       {next !== undefined && (
-        <Button data-move={next.id} onClick={singleClick(() => take(next))} onKeyDown={singleEnter}>
+        <Button data-move={next.id} onClick={singleClick(() => take(next))}>
           {label(next.label)}
         </Button>
       )}

@@ -2,7 +2,9 @@
 import { useQuery } from '@tanstack/react-query'
 import { useApi } from '../../base/api/queries'
 import type { Collection, Move, Rec } from '../../base/api/types'
+import { dotted } from '../../base/format/text'
 import { useWords } from '../../base/i18n'
+import { procedureText } from '../../base/i18n/procedures'
 import { openAnswers } from '../reception/answers'
 import { receives } from '../reception/state'
 import { signatureFlag } from '../../feature/record/SignatureNote'
@@ -10,15 +12,11 @@ import { Note } from '../../base/ui/Note'
 import { moves, papersOf, signatureRequest } from './dossier'
 import { dossierTexts } from './texts'
 
-type Caution = {
-  loading: boolean
-  openAnswers: string[]
-  unsigned: boolean
-  papersCome: string[]
-  changed?: Rec['flags'][number] | undefined
-}
+type Warning = { title: string; text?: string | undefined }
+type Caution = { loading: boolean; warnings: Warning[]; papersCome: string[] }
 
 export function useCaution(collection: Collection, { id }: Pick<Rec, 'id'>, move: Move): Caution {
+  const { t, label } = useWords(dossierTexts)
   const api = useApi()
   const handsOver = move.id === moves.handOver
   const { data, isLoading } = useQuery({
@@ -26,31 +24,49 @@ export function useCaution(collection: Collection, { id }: Pick<Rec, 'id'>, move
     queryFn: () => api.record(collection.id, id),
     enabled: receives(collection) && (handsOver || move.id === moves.papersCame),
   })
-  if (data === undefined) return { loading: isLoading, openAnswers: [], unsigned: false, papersCome: [] }
+  if (data === undefined) return { loading: isLoading, warnings: [], papersCome: [] }
+  const { missing } = papersOf(data)
+  if (!handsOver) return { loading: false, warnings: [], papersCome: move.id === moves.papersCame ? missing : [] }
+  const { objection } = data
+  const open = openAnswers(collection, data).map((question) => question.label)
+  const changed = signatureFlag(data)
+  const warnings = [
+    objection && { title: dotted(label(objection.label), objection.officer), text: objection.note },
+    missing.length > 0 && {
+      title: t('dossier.missing'),
+      text: missing.map((paper) => procedureText(paper)).join('; '),
+    },
+    open.length > 0 && { title: t('dossier.openAnswers'), text: open.join('; ') },
+    changed && { title: label(changed.message), text: t('signed.beforeHandOver') },
+    signatureRequest(data) !== undefined && { title: t('dossier.unsigned') },
+  ]
   return {
     loading: false,
-    openAnswers: handsOver ? openAnswers(collection, data).map(({ label }) => label) : [],
-    unsigned: handsOver && signatureRequest(data) !== undefined,
-    changed: handsOver ? signatureFlag(data) : undefined,
-    papersCome: move.id === moves.papersCame ? papersOf(data).missing : [],
+    warnings: warnings.filter((warning) => warning !== undefined && warning !== false),
+    papersCome: [],
   }
 }
 
-export function StepCaution({ openAnswers: open, unsigned, papersCome, changed }: Caution) {
-  const { t, label } = useWords(dossierTexts)
+const takeFocus = (element: HTMLElement | null) => element?.focus()
+
+/** A warning in a step's dialog takes the focus from its button, so that a second Enter doesn't pass it unread. */
+export function StepWarning({ title, text }: Warning) {
+  return (
+    <div ref={takeFocus} tabIndex={-1} data-autofocus>
+      <Note tone="wait" title={title} alert>
+        {text}
+      </Note>
+    </div>
+  )
+}
+
+export function StepCaution({ warnings, papersCome }: Caution) {
+  const { t } = useWords(dossierTexts)
   return (
     <>
-      {open.length > 0 && (
-        <Note tone="wait" title={t('dossier.openAnswers')} alert>
-          {open.join('; ')}
-        </Note>
-      )}
-      {changed !== undefined && (
-        <Note tone="wait" title={label(changed.message)} alert>
-          {t('signed.beforeHandOver')}
-        </Note>
-      )}
-      {unsigned && <Note tone="wait">{t('dossier.unsigned')}</Note>}
+      {warnings.map((warning) => (
+        <StepWarning key={warning.title} {...warning} />
+      ))}
       {papersCome.length > 0 && <p>{t('dossier.papersCome', { papers: papersCome.join('; ') })}</p>}
     </>
   )

@@ -1,4 +1,4 @@
-import { screen, within } from '@testing-library/react'
+import { screen, waitFor, within } from '@testing-library/react'
 import userEvent from '@testing-library/user-event'
 import { expect, it, vi } from 'vitest'
 import type {
@@ -109,6 +109,21 @@ it('asks before handing over with required answers open', async () => {
   expect(api.move).not.toHaveBeenCalled()
   await userEvent.click(dialog.getByRole('button', { name: 'Vẫn trả kết quả' }))
   expect(api.move).toHaveBeenCalledTimes(1)
+})
+
+const objection = { label: words('Trả lại để sửa'), officer: 'Páo', note: 'Sai tên trẻ' } as Rec['objection']
+
+it.each([
+  ['Sai tên trẻ', dossier({}, { objection })],
+  ['Giấy chứng sinh', dossier({ [fields.missing]: ['Giấy chứng sinh'] })],
+])('warns of “%s” at the hand-over, where a second Enter does nothing', async (warning, record) => {
+  const api = await open({ ...record, moves: [move('hand-over', 'Trả kết quả', { offers: [fields.collector] })] })
+  await userEvent.click(screen.getByRole('button', { name: 'Trả kết quả' }))
+  const dialog = within(await screen.findByRole('dialog'))
+  await dialog.findByRole('button', { name: 'Vẫn trả kết quả' })
+  await waitFor(() => expect(document.activeElement?.textContent).toContain(warning))
+  await userEvent.keyboard('{Enter}')
+  expect(api.move).not.toHaveBeenCalled()
 })
 
 it('gives the focus to the heading when the last step has taken its button away', async () => {

@@ -12,6 +12,7 @@ import { useMoney } from '../reception/copies/money'
 import { useRecordCash } from '../cash/cashEntries'
 import { feeValues, noFee, unpaidFee } from '../reception/payment'
 import { moves } from './dossier'
+import { StepWarning } from './StepCaution'
 import { cashCalls } from '../cash/calls'
 import { recordTexts } from '../../feature/record/texts'
 import { receptionTexts } from '../reception/texts'
@@ -59,7 +60,7 @@ export function useStepMoney(collection: Collection, { id }: Pick<Rec, 'id'>, mo
     <Note tone="wait">{t('refund.withheld', { amount })}</Note>
   ) : (
     <>
-      {takes && <Note tone="wait">{t('fee.stillUnpaid', { amount })}</Note>}
+      {takes && <StepWarning title={t('fee.stillUnpaid', { amount })} />}
       <Checkbox
         label={t(takes ? 'refund.takeWithStep' : 'refund.withStep', { amount })}
         disabled={now === null}

@@ -56,7 +56,7 @@ export function SubmissionCard({
         </p>
       )}
       {decides && (
-        <CodeBox record={dossier} system={t('submit.there')} hint={t('submit.thereHint')} done={focusHeading} />
+        <CodeBox record={dossier} system={t('submit.there')} hint={t('submit.thereHint')} done={() => focusHeading()} />
       )}
       {decides && submission.sendable && (
         <Checkbox label={t('submit.absent')} checked={absent} onChange={(e) => setAbsent(e.currentTarget.checked)} />

@@ -125,7 +125,8 @@ function hasTemporaryCode({ task, collection }: Row): boolean {
 /** The next or last row's button, of all such tables on the page. */
 function focusButton(step: number) {
   const buttons = Array.from(document.querySelectorAll<HTMLElement>('[data-next]'))
-  const now = buttons.findIndex((button) => button === document.activeElement)
+  const row = document.activeElement?.closest('tr, li')
+  const now = buttons.findIndex((button) => button === document.activeElement || row?.contains(button))
   const to = now === -1 ? (step > 0 ? 0 : buttons.length - 1) : Math.min(Math.max(now + step, 0), buttons.length - 1)
   buttons[to]?.focus()
 }

@@ -145,6 +145,14 @@ it.each([
   await waitFor(() => expect(document.activeElement?.tagName).toBe('H1'))
 })
 
+it('goes to the name of a row with another step, where Enter only opens the record', async () => {
+  const finish = { id: 'finish', label: { vi: 'Xử lý xong', en: 'Finish' }, asks: [], offers: [], values: {}, slip: '' }
+  await draw(today, { api: office({ approvals: [task('a', 0)], mine: [task('b', 1, { next: finish })] }) })
+  await screen.findByText('Xử lý xong')
+  await userEvent.click(await screen.findByText('Ký duyệt'))
+  await waitFor(() => expect(document.activeElement).toBe(screen.getByRole('link', { name: 'Chủ b' })))
+})
+
 it('signs only one record while Enter is held down', async () => {
   const api = office({ approvals: [task('a', 0), task('b', 1)] })
   await draw(today, { api })
