@@ -117,3 +117,16 @@ func TestMakingATaskRegistersADeliveredDocument(t *testing.T) {
 	testkit.Equal(t, "it has a deadline", v["Han"] != nil, true)
 	testkit.Equal(t, "it is registered and asks for a number", v["VaoSoLuc"] != nil && v["XinSoLuc"] != nil, true)
 }
+
+func TestMakingATaskGivesAHolderOnlyToUnfinishedWork(t *testing.T) {
+	for move, want := range map[string]any{"register": "lan", "keep": nil} {
+		r := newReceiving(t)
+		testkit.Check(t, r.save(move, nil))
+		tasks, _ := r.Desk.Pack().Collection("tasks")
+		task := engine.Change{Collection: tasks.ID, Values: map[string]any{"TuVanBan": r.id.String(), "NguoiLam": "lan"}}
+		for _, change := range testkit.Must(r.Complete(t.Context(), tasks, task)) {
+			r.box.Write(change)
+		}
+		testkit.Equal(t, "the holder after "+move, r.view().Values["NguoiLam"], want)
+	}
+}

@@ -267,7 +267,8 @@ func (s *saving) place(context.Context) error {
 	return err
 }
 
-// markOrigin shows on a letter or petition that nobody had touched who now works on it.
+// markOrigin shows on a letter or petition that nobody had touched who now works on it. A finished one gets no holder,
+// because its work would count for an officer who hasn't done it.
 func (s *saving) markOrigin(ctx context.Context) (err error) {
 	if s.id != nil && s.changes(s.c.AssignedField) {
 		if s.from, err = s.origin(ctx, s.c, s.before); err != nil {
@@ -275,7 +276,7 @@ func (s *saving) markOrigin(ctx context.Context) (err error) {
 		}
 	}
 	v := s.from.View
-	if v == nil || v.Edited || s.from.Field.Link.Marks == "" {
+	if v == nil || v.Edited || s.from.Field.Link.Marks == "" || s.collection(v).Done(v.Values) {
 		return nil
 	}
 	c, values := s.collection(v), map[string]any{}
