@@ -97,6 +97,9 @@ type Options struct {
 	// PacketClock times the thin link's packets, and must never jump. If it is nil, Now's monotonic reading does that,
 	// so only a simulation whose Now skips time needs it.
 	PacketClock func() time.Time
+	// CentreRefresh returns how long a province waits to send its figures again while nothing is saved. If it is nil,
+	// that is centre.Refresh. Timers don't follow Now, so only a simulation whose Now skips time needs it.
+	CentreRefresh func() time.Duration
 	// SetSystemClock sets the clock that Now reads. It is nil except on the box's image, which has no time service.
 	SetSystemClock func(time.Time) error
 	// Listen is the page's loopback address. If it is empty, node.json gives the address.

@@ -23,7 +23,7 @@ func (d *Daemon) newUplink() *uplink.Uplink {
 	d.uplink = uplink.New(uplink.Config{
 		Env: d.env(), Dir: d.dir, Self: d.self, AuditLog: d.acts(), Console: d.atConsole(),
 		Open: d.openUplinkNode, Machines: d.Writers, MachinesChanged: d.Changed, DeviceName: d.DeviceName,
-		Contacts: d.contacts, Members: d.cluster,
+		Contacts: d.contacts, Members: d.cluster, Refresh: d.opts.CentreRefresh,
 	})
 	return d.uplink
 }

@@ -50,14 +50,10 @@ func (y *year) passOnDirective() {
 
 // checkCentre wants the directive in its commune, the recounted sums at the centre, and no officer's text there.
 func (y *year) checkCentre() {
-	// A record that a wrong clock has dated ahead counts once its time has come. Without a change, the centre hears of
-	// that at the hourly refresh, whose timer doesn't follow the skipped days.
-	y.create(y.directed.main(), yearRegisters[0])
+	y.create(y.directed.main(), yearRegisters[0]) // A change has the sums sent without the timer.
 	y.settle(y.directed)
-	want := recount{}
-	for _, o := range y.communes {
-		want.add(o.main())
-	}
+	y.checkSums("after a change")
+	y.checkTimedRefresh()
 	for _, m := range y.directed.machines {
 		var directives json.RawMessage
 		m.do("GET", "directives?limit=20", nil, &directives)
@@ -65,8 +61,6 @@ func (y *year) checkCentre() {
 			y.Errorf("%s lacks the centre's directive: %s", m.name, directives)
 		}
 	}
-	y.checkFigures(y.province, "", want)
-	eventually(y.T, "the province's sums at the centre", func() error { return y.centre.compareFigures("", want) })
 	y.checkClocks(y.centre)
 
 	y.centre.shutDown()
@@ -80,4 +74,30 @@ func (y *year) checkCentre() {
 	if !readable {
 		y.Error("the search of the centre's files doesn't even find the province's sums")
 	}
+}
+
+// checkTimedRefresh wants sums that change with time alone to reach the centre. A dossier that is dated ahead counts
+// once its time has come. The last save may still cause the first day's sending, but not the second's.
+func (y *year) checkTimedRefresh() {
+	mapNumber(y.calendar + refreshSuffix).Store(int64(time.Second)) // An hour's timer wouldn't follow the skipped days.
+	days := []time.Time{y.today.AddDate(0, 0, 1), y.today.AddDate(0, 0, 2)}
+	for _, day := range days {
+		dossier := values{"MaTTHC": "2.000815", "ChuHoSo": "Nông Văn Mẫu", "NgayTiepNhan": day.Add(-time.Hour)}
+		y.directed.main().do("POST", "collections/dossiers/records", values{"values": dossier}, nil)
+	}
+	y.settle(y.directed)
+	for _, day := range days {
+		y.skipTo(day)
+		y.checkSums("after a day without a save")
+	}
+}
+
+// checkSums compares the whole province's figures with a recount, there and at the centre.
+func (y *year) checkSums(when string) {
+	want := recount{}
+	for _, o := range y.communes {
+		want.add(o.main())
+	}
+	y.checkFigures(y.province, "", want)
+	eventually(y.T, "the sums at the centre "+when, func() error { return y.centre.compareFigures("", want) })
 }

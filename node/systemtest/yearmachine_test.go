@@ -22,6 +22,7 @@ import (
 
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/api/client"
+	"github.com/vungxa/vungxa/node/centre"
 	"github.com/vungxa/vungxa/node/daemon"
 	"github.com/vungxa/vungxa/node/internal/base/clock"
 	"github.com/vungxa/vungxa/node/internal/machine/cmdguard"
@@ -66,6 +67,9 @@ func (c sharedClock) options() daemon.Options {
 	return opts
 }
 
+// refreshSuffix names the file beside the calendar with the province's daemon.Options.CentreRefresh, unless that is 0.
+const refreshSuffix = ".refresh"
+
 // runWithClock is `vungxa run` with a sharedClock. The program itself has no way to be given a clock.
 func runWithClock(args []string) error {
 	flags := flag.NewFlagSet("run", flag.ExitOnError)
@@ -75,7 +79,8 @@ func runWithClock(args []string) error {
 		return err
 	}
 	clocks := sharedClock{mapNumber(*calendar), mapNumber(*clockFile)}
-	opts := clocks.options()
+	opts, refresh := clocks.options(), mapNumber(*calendar+refreshSuffix)
+	opts.CentreRefresh = func() time.Duration { return cmp.Or(time.Duration(refresh.Load()), centre.Refresh) }
 	if *isBox {
 		opts.SetSystemClock = clocks.setSystem
 	}

@@ -54,7 +54,7 @@ func (u *Uplink) sendLoop() loop.Loop {
 			if !u.sending && u.current.Load() != nil { // It may have to take over.
 				return members.PollInterval
 			}
-			return cmp.Or(u.postponed, centre.Refresh)
+			return cmp.Or(u.postponed, u.idleWait())
 		},
 		Changed: []func() <-chan struct{}{
 			u.onceOpen(func(Node) <-chan struct{} { return u.cfg.Unfiltered.Changed() }),
@@ -64,6 +64,14 @@ func (u *Uplink) sendLoop() loop.Loop {
 			u.onceOpen(Node.Changed),
 		},
 	}
+}
+
+// idleWait returns how long the figures wait to be sent again if nothing changes.
+func (u *Uplink) idleWait() time.Duration {
+	if u.cfg.Refresh == nil {
+		return centre.Refresh
+	}
+	return u.cfg.Refresh()
 }
 
 // send withdraws the records that may not stay, and sends the figures, if this member is the sender.

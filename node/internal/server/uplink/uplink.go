@@ -119,6 +119,9 @@ type Config struct {
 
 	Members    Members
 	DeviceName func(crdt.Device) string
+
+	// Refresh, unless it is nil, replaces centre.Refresh as the wait between two passes without a change.
+	Refresh func() time.Duration
 }
 
 // Uplink connects a province to the centre. It implements [api.Joining] and [api.Upwards].

@@ -254,6 +254,12 @@ func TestRateLimitCountsOnlySavesAndSparesUrgentSenders(t *testing.T) {
 	}
 }
 
+func TestAnIdleSenderSendsAgainAfterAnHour(t *testing.T) {
+	m := newJoinedFixture(t).first
+	m.sends()
+	testkit.Equal(t, "the wait", m.sendLoop().Next(), time.Hour)
+}
+
 func TestRejectedProvinceIsAlarmedAndOfferedToEnterANewCode(t *testing.T) {
 	m := newFixture(t).first
 	m.join()
