@@ -74,8 +74,8 @@ crdt-million: ## hold CHECKS (1000000) random histories of each kind to the merg
 crdt-explore: ## try every history of four saves, also with compaction
 	@go test -tags campaign -count=1 -timeout 0 -run 'AllHistoriesOfFour|Compaction' -v ./crdt -saves 4
 
-planted: ## plant faults in protocol, replica, engine and store, one at a time, and list which tests notice
-	@go run ./deploy/cmd/planted -seeds 4 -tests sync/simtest/testdata/planted.txt
+planted: ## plant faults in protocol, replica, engine and store, and list which tests notice; ONLY is part of a name
+	@go run ./deploy/cmd/planted -seeds 4 -tests -only "$(ONLY)"
 
 mutate: ## plant faults in the merge, one at a time, and list those that no test notices
 	@go run ./deploy/cmd/mutate ./crdt -rapid.nofailfile -rapid.seed=1 -rapid.shrinktime=0s

@@ -70,6 +70,7 @@ func Rules(std []string) []Rule {
 		{"sleeping tests", Sleeps(sleepingTests)},
 		{"silent skips", Skips},
 		{"tests without a target", testsWithoutTarget},
+		{"planted faults", staleFaults},
 		{"switched-off scripts", Scripts},
 		{"cut error chains", Wraps},
 		{"formats of messages", messageFormats},

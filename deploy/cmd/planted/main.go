@@ -1,8 +1,8 @@
 // Command planted injects known faults into the product, one at a time, and reports which tests detect each.
 //
-//	planted [-seeds 4] [-only WORD] [-quick] [-tests] LIST
+//	planted [-seeds 4] [-only WORD] [-quick] [-tests] [LIST]
 //
-// The file LIST describes each fault in four lines, with an empty line between faults:
+// The file LIST, by default [tidy.FaultList], describes each fault in four lines, with an empty line between faults:
 //
 //	a description
 //	the file to change
@@ -15,7 +15,7 @@
 // failure would prove nothing. The rapid library's fail files are turned off, because they would be replayed against
 // the next fault.
 //
-// The command fails if a fault no longer applies to the source, or if no test detects it.
+// The command fails if a fault no longer applies or compiles, or if with -tests no test detects it.
 package main
 
 import (
@@ -29,6 +29,8 @@ import (
 	"os/exec"
 	"path/filepath"
 	"strings"
+
+	"github.com/vungxa/vungxa/deploy/tidy"
 )
 
 var (
@@ -40,13 +42,11 @@ var (
 
 func main() {
 	flag.Parse()
-	if err := run(flag.Arg(0)); err != nil {
+	if err := run(cmp.Or(flag.Arg(0), tidy.FaultList)); err != nil {
 		fmt.Fprintln(os.Stderr, "planted:", err)
 		os.Exit(1)
 	}
 }
-
-type fault struct{ name, file, right, wrong string }
 
 // finder is somebody who may notice a fault.
 type finder struct {
@@ -91,9 +91,13 @@ func (f finder) test(overlay string) (out []byte, failed string, err error) {
 }
 
 func run(list string) error {
-	faults, err := read(list)
+	text, err := os.ReadFile(list)
 	if err != nil {
 		return err
+	}
+	faults, err := tidy.ParseFaults(text)
+	if err != nil {
+		return fmt.Errorf("%s: %w", list, err)
 	}
 	dir, err := os.MkdirTemp("", "vungxa-planted-")
 	if err != nil {
@@ -102,19 +106,22 @@ func run(list string) error {
 	defer func() { _ = os.RemoveAll(dir) }() // what is left there harms nobody
 	count, sound := map[string]int{}, map[string]bool{}
 	for _, f := range faults {
-		if !strings.Contains(f.name, *only) {
+		if !strings.Contains(f.Name, *only) {
 			continue
 		}
-		overlay, err := f.plant(dir)
+		overlay, err := plant(f, dir)
 		if err != nil {
 			return err
 		}
-		by, test, err := f.noticed(overlay, sound)
+		by, test, err := noticed(f, overlay, sound)
 		if err != nil {
 			return err
 		}
 		count[by]++
-		fmt.Printf("%-10s %s (%s)\n", by, f.name, test)
+		fmt.Printf("%-10s %s (%s)\n", by, f.Name, test)
+	}
+	if len(count) == 0 {
+		return fmt.Errorf("no fault has %q in its name", *only)
 	}
 	fmt.Println(count)
 	if count["nobody"] > 0 && *tests {
@@ -123,36 +130,21 @@ func run(list string) error {
 	return nil
 }
 
-func read(list string) (faults []fault, err error) {
-	b, err := os.ReadFile(list)
-	if err != nil {
-		return nil, err
-	}
-	for _, part := range strings.Split(strings.TrimSpace(string(b)), "\n\n") {
-		lines := strings.Split(part, "\n")
-		if len(lines) != 4 {
-			return nil, fmt.Errorf("%s: %q has %d lines; want 4", list, lines[0], len(lines))
-		}
-		faults = append(faults, fault{lines[0], lines[1], lines[2], lines[3]})
-	}
-	return faults, nil
-}
-
 // plant writes the file with the fault in it, and gives the overlay that names it.
-func (f fault) plant(dir string) (overlay string, err error) {
-	b, err := os.ReadFile(f.file)
+func plant(f tidy.Fault, dir string) (overlay string, err error) {
+	b, err := os.ReadFile(f.File)
 	if err != nil {
 		return "", err
 	}
-	if n := strings.Count(string(b), f.right); n != 1 {
-		return "", fmt.Errorf("%s: %s has %q %d times; want once: bring the list up to date", f.name, f.file, f.right, n)
+	if b, err = f.Apply(b); err != nil {
+		return "", err
 	}
-	file, err := filepath.Abs(f.file)
+	file, err := filepath.Abs(f.File)
 	if err != nil {
 		return "", err
 	}
 	wrong := filepath.Join(dir, "wrong.go")
-	if err := os.WriteFile(wrong, []byte(strings.Replace(string(b), f.right, f.wrong, 1)), 0o600); err != nil {
+	if err := os.WriteFile(wrong, b, 0o600); err != nil {
 		return "", err
 	}
 	if b, err = json.Marshal(map[string]map[string]string{"Replace": {file: wrong}}); err != nil {
@@ -164,21 +156,22 @@ func (f fault) plant(dir string) (overlay string, err error) {
 
 // noticed says who notices the fault first, and with which test. sound are those who are
 // known to pass without one.
-func (f fault) noticed(overlay string, sound map[string]bool) (by, test string, err error) {
+func noticed(f tidy.Fault, overlay string, sound map[string]bool) (by, test string, err error) {
 	finders := []finder{
 		{"histories", "sync/simtest", []string{"-run", "^TestHistories$", "-seeds", fmt.Sprint(*seeds)}},
 		{"engines", "node/systemtest", []string{"-run", "^TestHistories$", "-sim", fmt.Sprint(*seeds)}},
 	}
 	switch {
-	case strings.HasPrefix(f.file, "sync/replica/"): // it isn't in the histories
+	case strings.HasPrefix(f.File, "sync/replica/"): // it isn't in the histories
 		finders = nil
-	case strings.HasPrefix(f.file, "node/"):
+	case strings.HasPrefix(f.File, "node/"):
 		finders = finders[1:]
 	case *quick:
 		finders = finders[:1]
 	}
 	if *tests {
-		finders = append([]finder{{"tests", cmp.Or(testedBy[filepath.Dir(f.file)], filepath.Dir(f.file)), []string{"-failfast"}}}, finders...)
+		dir := filepath.Dir(f.File)
+		finders = append([]finder{{"tests", cmp.Or(testedBy[dir], dir), []string{"-failfast"}}}, finders...)
 	}
 	for _, who := range finders {
 		if of := who.name + " " + who.dir; !sound[of] {
@@ -190,7 +183,7 @@ func (f fault) noticed(overlay string, sound map[string]bool) (by, test string, 
 		out, test, err := who.test(overlay)
 		switch {
 		case strings.Contains(string(out), "[build failed]") || strings.Contains(string(out), "[setup failed]"):
-			return "unbuilt", "", nil
+			return "", "", fmt.Errorf("the fault %q doesn't compile:\n%s", f.Name, out)
 		case err != nil:
 			return who.name, test, nil
 		}
