@@ -39,7 +39,7 @@ func staleFaults(t *Tree) (found []Finding) {
 	}
 	for _, f := range faults {
 		if _, err := f.Apply(t.data(f.File)); err != nil {
-			found = append(found, Finding{FaultList, 0, err.Error(), "update it, and try it with `make planted ONLY=NAME`"})
+			found = append(found, Finding{FaultList, 0, err.Error(), "update it, and run `make planted ONLY=NAME`"})
 		}
 	}
 	return found
