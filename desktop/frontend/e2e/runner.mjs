@@ -4,6 +4,7 @@
 // PICTURES=DIR every step does.
 import { mkdir } from 'node:fs/promises'
 import { join } from 'node:path'
+import { setTimeout as pause } from 'node:timers/promises'
 import { launch } from './browser.mjs'
 import { startDemo } from './demo.mjs'
 import * as as from './officer.mjs'
@@ -55,11 +56,21 @@ export async function takePictures(offices, number, folder) {
   }
 }
 
+/** Waits until Vietnam's midnight is over if it is near, so that "today" means one day throughout a step. */
+async function passMidnight() {
+  const dayMs = 86_400_000
+  const leftMs = dayMs - ((Date.now() + 7 * 3_600_000) % dayMs)
+  if (leftMs > 3 * 60_000) return
+  console.log(`# waiting ${Math.round(leftMs / 1000)} s for midnight in Vietnam`)
+  await pause(leftMs + 1000)
+}
+
 /** Runs the steps in order. A step that fails ends the run. */
 async function play(steps, offices) {
   const count = { passed: 0, failed: 0 }
   for (const [i, [name, run]] of steps.entries()) {
     const number = i + 1
+    await passMidnight()
     const begin = performance.now()
     try {
       await run(offices)
