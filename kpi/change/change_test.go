@@ -70,7 +70,7 @@ func twoMonths(r *rand.Rand, dossiers int, lateNow func(part int) float64) []Pai
 }
 
 func TestPlantedFaultsAreFoundAsFarAsTheirSizeAllows(t *testing.T) {
-	r := rand.New(rand.NewPCG(1, 1))
+	r := rand.New(rand.NewPCG(1, *seed))
 	// These parts have about 200, 100, 65 and 20 of the 850 dossiers.
 	for _, c := range []struct{ part, want int }{{0, 850}, {1, 850}, {2, 600}, {9, 50}} {
 		found := 0
@@ -86,7 +86,7 @@ func TestPlantedFaultsAreFoundAsFarAsTheirSizeAllows(t *testing.T) {
 }
 
 func TestAPartIsRarelyNamedIfAllMoveAlike(t *testing.T) {
-	r := rand.New(rand.NewPCG(2, 1))
+	r := rand.New(rand.NewPCG(2, *seed))
 	for _, late := range []float64{0.15, 0.25} {
 		named := 0
 		for range 1000 {
@@ -132,7 +132,7 @@ func TestContributionsAddUpAlthoughPartsComeAndGo(t *testing.T) {
 func TestAnUnchangedProvinceRarelyHasAnythingNotable(t *testing.T) {
 	const communes, months = 168, 100
 	for drift, most := range map[float64]int{0: 7, 0.03: 20} {
-		r := rand.New(rand.NewPCG(4, 1))
+		r := rand.New(rand.NewPCG(4, *seed))
 		alarmed := map[int]bool{}
 		for range communes {
 			var history []Point

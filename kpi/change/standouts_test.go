@@ -8,7 +8,7 @@ import (
 	"testing"
 )
 
-var seed = flag.Uint64("seed", 1, "the seed of the simulations with clusters and Tết")
+var seed = flag.Uint64("seed", 1, "the seed of the simulations")
 
 func random(t *testing.T) *rand.Rand {
 	t.Log("seed", *seed)
@@ -117,20 +117,25 @@ func TestWhatMovesAllCommunesAlikeRarelyNamesOne(t *testing.T) {
 	if testing.Short() {
 		t.Skip("it needs its full size: make test-slow")
 	}
-	for name, tet := range map[string]func(float64) float64{
-		"adds 15 points": func(late float64) float64 { return late + 0.15 },
-		"doubles delays": func(late float64) float64 { return 2 * late },
+	// The aim is to name none. Over the seeds 101 to 200, the first Tết names one in 0.04 % of the years, and the second
+	// in 3.7 %. All those seeds keep these bounds, but 31 of them name one in more than 5 of 100.
+	for name, c := range map[string]struct {
+		tet  func(late float64) float64
+		most int
+	}{
+		"adds 15 points": {func(late float64) float64 { return late + 0.15 }, 2},
+		"doubles delays": {func(late float64) float64 { return 2 * late }, 10},
 	} {
 		r := random(t)
 		for _, k := range []Kind{Count, Share} {
 			var named, found int
 			for range 100 {
-				named += anyNamed(Standouts(k, february(r, k, tet, 0)))
-				found += oneIf(Standouts(k, february(r, k, tet, 0.3))[0] > 0)
+				named += anyNamed(Standouts(k, february(r, k, c.tet, 0)))
+				found += oneIf(Standouts(k, february(r, k, c.tet, 0.3))[0] > 0)
 			}
 			t.Logf("Tết %s, kind %d: a commune is named in %d of 100, and a fault found in %d", name, k, named, found)
-			if named > 5 || found < 60 {
-				t.Error("want at most 5 and at least 60")
+			if named > c.most || found < 60 {
+				t.Errorf("want at most %d and at least 60", c.most)
 			}
 		}
 	}

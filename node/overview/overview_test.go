@@ -26,7 +26,7 @@ import (
 )
 
 var (
-	seed  = flag.Uint64("seed", 0, "of the random history; 0 draws one")
+	seed  = flag.Uint64("seed", 1, "of the random history; 0 draws one")
 	saves = flag.Int("saves", 800, "in the two years of the random history")
 )
 

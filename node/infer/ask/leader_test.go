@@ -16,7 +16,7 @@ import (
 
 var (
 	questionsFile  = flag.String("questions", "testdata/leaders.tsv", "questions; those without a label are printed")
-	questionsSeed  = flag.Uint64("questions.seed", 0, "repeats a run of generated questions")
+	questionsSeed  = flag.Uint64("questions.seed", 1, "the seed of the generated questions; 0 draws one")
 	questionsCount = flag.Int("questions.count", 40, "generated questions for each level")
 )
 
