@@ -257,11 +257,20 @@ func (n *Node) removeLostFiles(ctx context.Context, s *store.Store, keys keyring
 	losses, err := (&refs.Index{Store: s}).Losses(ctx, files.Has)
 	for _, loss := range losses {
 		isAwaited := func(l refs.Loss) bool { return l.Hash == loss.Hash && l.Open() } // A server has several scopes.
-		if files.IsDamaged(loss.Hash) && !slices.ContainsFunc(losses, isAwaited) {
+		if files.IsDamaged(loss.Hash) && !slices.ContainsFunc(losses, isAwaited) && isCorrupt(files, loss.Hash) {
 			err = errors.Join(err, files.Erase(loss.Hash))
 		}
 	}
 	return err
+}
+
+// isCorrupt tells a file whose bytes are wrong from one that only can't be read now, which may still be sound.
+func isCorrupt(files *attach.Store, h attach.Hash) bool {
+	f, err := files.Open(h)
+	if err == nil {
+		err = f.Close()
+	}
+	return node.CodeOf(err) == node.Damaged
 }
 
 // copyAttachments re-encrypts the attachments, if the node has any.
