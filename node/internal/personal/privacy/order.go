@@ -4,7 +4,6 @@ import (
 	"context"
 	"crypto/sha256"
 	"encoding/hex"
-	"errors"
 	"fmt"
 	"slices"
 	"strings"
@@ -194,7 +193,10 @@ func (s *Service) Order(
 	}
 	orders, err := s.cfg.Erasures.Order(ctx, request)
 	if slices.ContainsFunc(plan.records, record.lacksPortalCode) {
-		err = errors.Join(err, s.noteCompared(ctx, by, orders, heads))
+		// The order stands, so its caller must not be told that it has failed.
+		if err := s.noteCompared(ctx, by, orders, heads); err != nil {
+			s.cfg.Log.Error("nobody will be asked about late copies of an erased dossier", "error", err)
+		}
 	}
 	done.Records = len(plan.records)
 	for _, id := range orders {

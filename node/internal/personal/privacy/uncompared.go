@@ -93,7 +93,7 @@ func (s *Service) readUncompared(heads map[crdt.LogID]uint64) error {
 	return err
 }
 
-// createdIn returns the records that a log has created after a position, and before a stamp unless that is 0.
+// createdIn returns the dossiers that a log has created after a position, and before a stamp unless that is 0.
 func (s *Service) createdIn(log crdt.LogID, after, head uint64, until crdt.Stamp) (refs []string, err error) {
 	for seq := after + 1; seq <= head; seq++ {
 		raw, err := s.cfg.Unfiltered.Entry(log, seq)
@@ -107,7 +107,8 @@ func (s *Service) createdIn(log crdt.LogID, after, head uint64, until crdt.Stamp
 			return refs, err
 		}
 		for _, op := range entry.Ops {
-			if op.Field == crdt.FieldExistence {
+			c, known := s.cfg.Pack().Collection(op.Collection)
+			if op.Field == crdt.FieldExistence && known && naturalkey.HasLists(c) {
 				refs = append(refs, op.Collection+"/"+op.Record.ID().String())
 			}
 		}
