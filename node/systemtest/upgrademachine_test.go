@@ -159,6 +159,14 @@ func (m *upgradeMachine) ask(method, path string, body, answer any) error {
 	return err
 }
 
+// settled is like a place's, but first renews a session that has ended while the test worked at other machines.
+func (m *upgradeMachine) settled() error {
+	if err := m.ask("GET", "node", nil, nil); err != nil {
+		return err
+	}
+	return m.place.settled()
+}
+
 // do makes a request that must succeed.
 func (m *upgradeMachine) do(method, path string, body, answer any) {
 	m.t.Helper()
