@@ -97,4 +97,36 @@ export const scenes = [
       await page.context().close()
     },
   ],
+  [
+    'neither a held nor a second Enter hands a dossier over past its warning',
+    async ({ box }) => {
+      const { page, base } = box
+      const values = { ...dossierOf('Lù Thị Vội'), MaTTHC: '1.000656', TenNguoiMat: 'Lù A Páo' }
+      const { id } = await as.post(box, 'collections/dossiers/records', { values })
+      const steps = []
+      const noteStep = (request) => request.url().includes('/moves/') && steps.push(request.url())
+      page.on('request', noteStep)
+      await page.goto(`${base}/c/dossiers/r/${id}`)
+      await page.getByRole('button', { name: 'Trả kết quả' }).first().focus()
+      await page.keyboard.down('Enter')
+      const anyway = page.getByRole('dialog').getByRole('button', { name: 'Vẫn trả kết quả' })
+      await anyway.waitFor()
+      await page.locator('[role="dialog"] :focus [role="alert"]').waitFor()
+      await page.keyboard.up('Enter')
+      await page.keyboard.press('Enter')
+      await page.keyboard.down('Enter')
+      await anyway.focus()
+      await page.keyboard.down('Enter') // A key that is down already repeats.
+      await page.keyboard.up('Enter')
+      await accessible(page, 'the hand-over with a warning')
+      if (process.env.PICTURES) await page.screenshot({ path: join(process.env.PICTURES, 'hand-over.png') })
+      equal(steps.length, 0)
+
+      await page.keyboard.press('Enter')
+      await anyway.waitFor({ state: 'detached' })
+      equal(steps.length, 1)
+      await page.locator('main :focus').waitFor()
+      page.off('request', noteStep)
+    },
+  ],
 ]
