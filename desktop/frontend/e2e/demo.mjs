@@ -5,7 +5,8 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { createInterface } from 'node:readline'
 
-const readyWithinMs = 360_000
+// The tour gives up after five minutes of its last stage, and then names the request that it waited for.
+const readyWithinMs = 480_000
 const goneWithinMs = 30_000
 
 /** Resolves to {nodes: {box, laptop, province}, stop}; each node is {name, role, url, sign_in}. */
