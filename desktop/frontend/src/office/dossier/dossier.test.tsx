@@ -111,7 +111,7 @@ it('asks before handing over with required answers open', async () => {
   expect(api.move).toHaveBeenCalledTimes(1)
 })
 
-const objection = { label: words('Trả lại để sửa'), officer: 'Páo', note: 'Sai tên trẻ' } as Rec['objection']
+const objection = { label: words('Trả lại để sửa'), officer: 'Páo', note: 'Sai tên trẻ' } as TakenStep
 
 it.each([
   ['Sai tên trẻ', dossier({}, { objection })],
