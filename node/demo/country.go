@@ -78,13 +78,10 @@ func (t today) joinCountry() {
 	for _, code := range otherProvinces {
 		provinces[code] = t.centre.signIn(seat{node: provinceNode(code).Name})
 	}
-	// A directive keeps the baseline that is known when it is issued, so all provinces' figures have to arrive first.
-	const figure = "GET figures/petitions.on_time"
-	for _, province := range provinces {
-		province.do(figure, "") // One that joined while it was still counting would send none until its next change.
-	}
 	t.joinCentre(provinces)
-	t.centre.until(func(a answer) bool { return a.Reach.Cover.Provinces == len(provinces) }, figure, "")
+	// A directive keeps the baseline that is known when it is issued, so all provinces' figures have to arrive first.
+	allArrived := func(a answer) bool { return a.Reach.Cover.Provinces == len(provinces) }
+	t.centre.until(allArrived, "GET figures/petitions.on_time", "")
 	t.centre.do("POST directives", `{"text": "Trả lời phản ánh của người dân đúng hạn", "owner": "Chủ tịch UBND các cấp",
 		"issued": %q, "deadline": %q, "units": [], "aims": [{"figure": "petitions.on_time", "target": 95}]}`,
 		dayAfter(t.now, -directedDaysAgo-1), dayAfter(t.now, 30))
