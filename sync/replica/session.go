@@ -219,6 +219,7 @@ func (d *drive) loop(ctx context.Context) error {
 		}
 		for d.say() { // asides may go with the first message too
 		}
+		toldIdle := d.s.Idle()
 		if err := d.act(ctx); err != nil {
 			return err
 		}
@@ -226,7 +227,7 @@ func (d *drive) loop(ctx context.Context) error {
 			d.noteChange(ctx)
 			continue
 		}
-		if d.mayAnswer { // Nothing else would wake an idle session for the answer.
+		if d.mayAnswer || !toldIdle && d.s.Idle() { // Nothing else would wake an idle session to ask talk again.
 			d.mayAnswer = false
 			continue
 		}
