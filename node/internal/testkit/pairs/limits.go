@@ -13,6 +13,8 @@ var limits = []limit{
 		"Restricting a record writes its texts again, encrypted, and so conflicts with another write of them."},
 	{`.*edit-(GiaoCho|CanBoXuLy|NguoiLam).*`, `needless: steps`,
 		"Finishing against a new holder is asked, because it decides whose work it counts as."},
+	{`petitions/.*(assign.*make-tasks|make-tasks.*assign).*`, `needless: steps`,
+		"A petition that was passed to one officer, and made another's task, is asked, because both believe it is theirs."},
 	{`.*take-fee.*`, `needless: fee`, "A payment against another amount is asked, because money may have to go back."},
 	{`households/.*make-poverty_reviews`, `needless: twice`,
 		"One machine accepts a household's second review of a year, because its officer can see the first."},
@@ -25,6 +27,8 @@ var limits = []limit{
 	// Nobody is asked.
 	{`tasks/.*submit.*approve.*|tasks/.*approve.*submit.*`, `dropped: record.flags`,
 		"A result that was submitted while the task was approved is marked, since the approver hasn't seen it."},
+	{`petitions//sort/make-tasks`, `dropped: record.NgayChuyen record.TrangThai`,
+		"A task starts the work on a petition that was sorted meanwhile, which on one machine needs a step of its own."},
 	{`.*/delete,restore/delete`, `dropped: record\..*`,
 		"A record that both machines deleted, and one of them restored, stays."},
 	{`.*take-back/restrict`, `dropped: record.LyDo`,
