@@ -16,8 +16,8 @@ import (
 
 // The office has about 850 dossiers a month in 40 real procedures. Each goes unsigned on one day in ten.
 func TestAnUnchangedOfficeWithClusteredDelaysRarelyNamesAPart(t *testing.T) {
-	const seed, months, history = 7, 93, 4
-	random, r := rand.New(rand.NewPCG(seed, 1)), newRegion(t, 1, lateNovember)
+	const months, history = 93, 4
+	random, r := rand.New(rand.NewPCG(*seed, 1)), newRegion(t, 1, lateNovember)
 	codes := slices.Sorted(maps.Keys(testkit.Must(procedures.All()).Fields()))
 	random.Shuffle(len(codes), func(i, j int) { codes[i], codes[j] = codes[j], codes[i] })
 	sizes := rand.NewZipf(random, 1.0001, 1, 39)
@@ -42,7 +42,7 @@ func TestAnUnchangedOfficeWithClusteredDelaysRarelyNamesAPart(t *testing.T) {
 		period := lateNovember.AddDate(0, -month, 0).Format("2006-01")
 		verdicts[r.onTime(overview.Question{Period: period}).Change.Verdict]++
 	}
-	if t.Logf("seed %d: %v", seed, verdicts); 10*verdicts["none"] < 9*months {
+	if t.Logf("seed %d: %v", *seed, verdicts); 10*verdicts["none"] < 9*months {
 		t.Error("want that no sector or procedure stands out in 90 % of the months")
 	}
 }
