@@ -157,13 +157,20 @@ func (u *upgrade) closeBook(leader, colleague *upgradeMachine) {
 	leader.read(meeting, nil)
 	book := fmt.Sprint("collections/meetings/books/", year)
 	leader.do("POST", book, values{"action": "close", "total": 1}, nil)
-	isClosed := func(b struct{ Closings, Changes []values }) bool { return len(b.Closings) == 1 && len(b.Changes) == 0 }
+	type state struct{ Closings, Changes []values }
+	isClosed := func(b state) bool { return len(b.Closings) == 1 }
 	waitForAnswer(u, book, leader.inOffice, isClosed)
 	for _, m := range []*upgradeMachine{leader, colleague} {
 		_, err := m.page.change("meetings", m.read(meeting, nil), values{"Ten": "Giao ban tuần"})
 		wantStatus(u.T, http.StatusUnprocessableEntity, err)
 	}
 	expectAnswer(u, book, leader.inOffice, isClosed)
+	// f83b1fc reads a record's age from its id, so it takes each record of this release for one that arrived later.
+	knowsItsAge := machineFilter(leader.inOffice)
+	if colleague.upgraded() {
+		knowsItsAge = sinceV1(knowsItsAge)
+	}
+	expectAnswer(u, book, knowsItsAge, func(b state) bool { return isClosed(b) && len(b.Changes) == 0 })
 }
 
 // addPartyHead gives a role that a protected office refuses while it takes one of its machines for too old.
