@@ -109,7 +109,8 @@ clicks() {
   xdotool mousemove $(cat at/place) click 1
 }
 hides() { ! shows "$1" && ! shows "$1"; }
-menu_is() { place_of 'Chứng thực' && [ "$(cut -d ' ' -f 2 at/place)" "$@" ]; }
+# menu_is compares how far to the right a word of the menu stands: 85 pixels at 100 %, and 110 at 130 %.
+menu_is() { place_of 'Chứng thực' && [ "$(cut -d ' ' -f 1 at/place)" "$@" ]; }
 drops() {
   /usr/bin/python3 "$scripts/drag-source.py" "$1" 2>>at/says &
   until_true to_front Files
@@ -295,10 +296,10 @@ keys F5
 until_true hides 'Hình con dấu hay chữ ký'
 sees 'Le Van Ba'
 keys ctrl+plus ctrl+plus ctrl+plus
-until_true menu_is -gt 200
+until_true menu_is -gt 97
 picture 11-zoomed
 keys ctrl+0
-until_true menu_is -lt 200
+until_true menu_is -lt 97
 echo "ok: the page reloads and zooms"
 
 xdotool mousemove 100 142 click 1 # Hồ sơ
