@@ -104,6 +104,7 @@ func TestSilencesAreExplainedRightly(t *testing.T) {
 	all := right + unexplained + wrong
 	t.Logf("seed %d: of %.0f silences %.1f %% right, %.1f %% left without their reason, %.1f %% with a wrong one; %.0f of %.0f lone faults excused",
 		*seed, all, 100*right/all, 100*unexplained/all, 100*wrong/all, hidden, lone)
+	// Of the seeds 101 to 200, one misses a bound, with 12.9 % wrong. On average 86 % are right, and 2 % wrong.
 	if right < 0.7*all || wrong > 0.12*all {
 		t.Error("want at least 70 % right and at most 12 % wrong")
 	}
