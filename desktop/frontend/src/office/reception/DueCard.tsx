@@ -8,6 +8,7 @@ import { procedureText } from '../../base/i18n/procedures'
 import { useNow } from '../../base/api/useNow'
 import { DateField } from '../../base/ui/DateField'
 import { Card } from '../../base/ui/Page'
+import { ProblemNote } from '../../base/ui/ProblemNote'
 import css from './reception.module.css'
 import type { Draft } from './state'
 import type { DueAnswer } from './calls'
@@ -20,15 +21,18 @@ type Props = {
   due: DueAnswer | undefined
   /** The node has been asked for the date, and hasn't answered yet. */
   loading: boolean
+  /** Why the node gave no date, or null. */
+  error: Error | null
 }
 
-export function DueCard({ procedure, draft, set, due, loading }: Props) {
+export function DueCard({ procedure, draft, set, due, loading, error }: Props) {
   const { t, language } = useWords(receptionTexts)
   const now = useNow()
   const [why, setWhy] = useState(false)
   const [own, setOwn] = useState(draft.due !== '' || draft.received !== '')
   const terms = procedure?.other_terms ?? []
   const at = due === undefined || due.due_ms === null ? null : due.due_ms
+  const failed = due === undefined && error !== null
   const aside =
     due === undefined ? undefined : (
       <button type="button" className={css.why} aria-expanded={why} onClick={() => setWhy(!why)}>
@@ -37,7 +41,8 @@ export function DueCard({ procedure, draft, set, due, loading }: Props) {
     )
   return (
     <Card title={t('reception.due')} aside={aside}>
-      {draft.due === '' && (
+      {draft.due === '' && failed && <ProblemNote error={error} />}
+      {draft.due === '' && !failed && (
         <p className={css.big} data-due={at ?? ''}>
           {at === null
             ? t(loading ? 'app.reading' : 'reception.noTerm')

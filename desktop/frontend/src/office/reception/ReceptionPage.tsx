@@ -113,7 +113,7 @@ function Reception({ collection, begunWith, draft, set: keep, kept, openWhole }:
     enabled: draft.code !== '',
     staleTime: Infinity,
   }).data
-  const { data: due, isLoading: dueLoading } = useDue(draft, now)
+  const { data: due, isLoading: dueLoading, error: dueError } = useDue(draft, now)
   const saving = useSaveReception(collection, kept.saved)
   const form = useRef<HTMLFormElement>(null)
   // The finder selects its text when it takes the focus, so the next key would replace those that she has typed ahead.
@@ -326,6 +326,7 @@ function Reception({ collection, begunWith, draft, set: keep, kept, openWhole }:
                 set={set}
                 due={due}
                 loading={dueLoading}
+                error={dueError}
               />
             )}
             {draft.what !== '' && collection.fee !== undefined && (

@@ -1,6 +1,7 @@
 import { act, screen, waitFor } from '@testing-library/react'
 import userEvent from '@testing-library/user-event'
 import { expect, it, vi } from 'vitest'
+import { Problem } from '../../base/api/problem'
 import type { Collection, Procedure, Values } from '../../base/api/types'
 import { fakeDrafts, reopen } from '../../testkit/drafts'
 import { boat, boats, field } from '../../testkit/pack'
@@ -110,6 +111,12 @@ it('promises no date of a procedure that was chosen by mistake', async () => {
 it('does not call the term unknown while the date is being worked out', async () => {
   await open(() => new Promise(() => undefined))
   expect(await screen.findByText('Đang tải…')).toBeDefined()
+  expect(screen.queryByText(/chưa có thời hạn/)).toBeNull()
+})
+
+it('says why the date is missing when the node fails, and does not call the term unknown', async () => {
+  await open(() => Promise.reject(new Problem('internal', 500, 'Không đọc được lịch làm việc.')))
+  expect(await screen.findByText('Không đọc được lịch làm việc.')).toBeDefined()
   expect(screen.queryByText(/chưa có thời hạn/)).toBeNull()
 })
 
