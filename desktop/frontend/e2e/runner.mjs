@@ -56,6 +56,22 @@ export async function takePictures(offices, number, folder) {
   }
 }
 
+/** Says in words what each page shows, since continuous integration keeps only the log. The demo's people are made up. */
+async function describePages(offices) {
+  for (const [role, { page, faults }] of Object.entries(offices)) {
+    const shown = await page
+      .evaluate(() => {
+        const { activeElement, body } = globalThis.document
+        const focus = activeElement?.getAttribute('name') ?? activeElement?.tagName
+        const text = (body.querySelector('main') ?? body).innerText.replace(/\s+/g, ' ').slice(0, 2000)
+        return `has the focus on ${focus}, and shows: ${text}`
+      })
+      .catch((error) => `doesn't answer: ${error.message}`)
+    console.log(`# the ${role} at ${new URL(page.url()).pathname} ${shown}`)
+    for (const fault of faults) console.log(`# the ${role} has met: ${fault}`)
+  }
+}
+
 /** Waits until Vietnam's midnight is over if it is near, so that "today" means one day throughout a step. */
 async function passMidnight() {
   const dayMs = 86_400_000
@@ -80,6 +96,7 @@ async function play(steps, offices) {
     } catch (error) {
       console.log(`not ok ${number} - ${name}`)
       console.log(String(error.stack ?? error).replace(/^/gm, '# '))
+      await describePages(offices)
       const own = Object.values(offices).map(({ page }) => page)
       const all = own[0]
         .context()
