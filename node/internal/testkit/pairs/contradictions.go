@@ -17,6 +17,7 @@ var contradictions = []contradiction{
 	{`dossiers`, `receive-signed`, `refuse|withdraw`, "The office drops a draft that the citizen has handed in."},
 	{`.*`, `assign.*`, `sign|finish|hand-over|submit|approve|resolve|pass|keep|forward`,
 		"The work would count for an officer who hasn't done it."},
+	{`petitions`, `accept`, `resolve|forward`, "Accepting a petition may name another holder, as assigning does."},
 	{`outgoing|documents`, `issue|record|register`, `record|register`, "Each has given a number, which the view hides."},
 	{`.*`, takeBack, `.*`, "One has built on the step that the other takes back."},
 }

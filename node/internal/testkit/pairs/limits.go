@@ -15,6 +15,8 @@ var limits = []limit{
 		"Finishing against a new holder is asked, because it decides whose work it counts as."},
 	{`petitions/.*(assign.*make-tasks|make-tasks.*assign).*`, `needless: steps`,
 		"A petition that was passed to one officer, and made another's task, is asked, because both believe it is theirs."},
+	{`petitions/.*/(status-processing/edit-CanBoXuLy|edit-CanBoXuLy/status-processing)`, `needless: fields .CanBoXuLy.`,
+		"An officer who starts a petition without a holder takes it, and that is asked if it was also given to another."},
 	{`.*take-fee.*`, `needless: fee`, "A payment against another amount is asked, because money may have to go back."},
 	{`households/.*make-poverty_reviews`, `needless: twice`,
 		"One machine accepts a household's second review of a year, because its officer can see the first."},
