@@ -120,6 +120,11 @@ it('says why the date is missing when the node fails, and does not call the term
   expect(screen.queryByText(/chưa có thời hạn/)).toBeNull()
 })
 
+it('asks again for a date whose request was lost', async () => {
+  await open(vi.fn(() => Promise.resolve(due)).mockRejectedValueOnce(new TypeError('Failed to fetch')))
+  expect(await screen.findByText(/17:00/)).toBeDefined()
+})
+
 it('selects the chosen procedure on returning to it, so that typing replaces it', async () => {
   await open(() => Promise.resolve(due))
   await screen.findByText(/17:00/)

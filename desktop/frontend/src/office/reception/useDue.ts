@@ -13,6 +13,7 @@ export function useDue(draft: Draft, now: number | null) {
     queryKey: ['due', draft.code, draft.term, received],
     queryFn: () => api.due(askOf(draft, received ?? 0)),
     enabled: draft.code !== '' && received !== null,
+    retry: 1, // Otherwise one lost request leaves the citizen without a date until the next minute.
     placeholderData: (last, query) =>
       query?.queryKey[1] === draft.code && query.queryKey[2] === draft.term ? last : undefined, // of the minute before
   })
