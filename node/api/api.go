@@ -301,5 +301,5 @@ func (s *server) register() {
 func (s *server) noSuchRoute(w http.ResponseWriter, r *http.Request) {
 	writeProblem(w, r, node.Errorf(node.NotFound,
 		"Máy này không có chức năng này.",
-		"there is no such address here, or it doesn't accept this method"))
+		"this machine doesn't offer that: it has no such address, or none with this method"))
 }
