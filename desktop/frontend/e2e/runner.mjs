@@ -56,7 +56,7 @@ export async function takePictures(offices, number, folder) {
   }
 }
 
-/** Says in words what each page shows, since continuous integration keeps only the log. The demo's people are made up. */
+/** Prints what each page shows, since continuous integration keeps only the log. The demo's people are made up. */
 async function describePages(offices) {
   for (const [role, { page, faults }] of Object.entries(offices)) {
     const shown = await page
