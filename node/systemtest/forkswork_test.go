@@ -207,8 +207,7 @@ func (f *forkedOffice) compareCash(m *forkMachine) (err error) {
 			}
 		}
 		maps.DeleteFunc(got, func(_ string, amount int) bool { return amount == 0 })
-		onlyMarks := r.doubted && m.program != f.main.program // Release 1.0.0 leaves such a fee to a person.
-		if marked != r.doubted || !onlyMarks && !maps.Equal(got, r.cash) {
+		if marked != r.doubted || !maps.Equal(got, r.cash) {
 			err = errors.Join(err, fmt.Errorf("the cash has %v (marked: %t) for %+v", got, marked, *r))
 		}
 		total += got[f.day(0)] + got[f.day(1)]
