@@ -39,13 +39,13 @@ const signIn = [
   },
 ]
 
-const noFaults = [
-  'no page asked another host for anything or met an error',
-  async (offices) => {
-    const faults = Object.values(offices).flatMap(({ node, faults }) => faults.map((fault) => `${node.role}: ${fault}`))
-    if (faults.length > 0) throw new Error(faults.join('\n'))
-  },
-]
+/** Throws if a page has asked another host for anything, or has met an error. */
+export function checkFaults(offices) {
+  const faults = Object.values(offices).flatMap(({ node, faults }) => faults.map((fault) => `${node.role}: ${fault}`))
+  if (faults.length > 0) throw new Error(faults.join('\n'))
+}
+
+const noFaults = ['no page asked another host for anything or met an error', checkFaults]
 
 export async function takePictures(offices, number, folder) {
   await mkdir(folder, { recursive: true })

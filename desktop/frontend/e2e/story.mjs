@@ -4,12 +4,7 @@
 //   VUNGXA=bin/vungxa node e2e/story.mjs
 //
 // runner.mjs describes the output.
-//
-// Each file in scenes/ exports more steps as `scenes`. They need nothing but the first sign-in and leave all links up.
-// SCENES=all runs them instead of the steps of this file, SCENES=NAME runs scenes/NAME.mjs, and NAME,NAME several.
 import { Buffer } from 'node:buffer'
-import { readdir } from 'node:fs/promises'
-import { join } from 'node:path'
 import { accessible } from './accessible.mjs'
 import * as as from './officer.mjs'
 import { runTest, takePictures } from './runner.mjs'
@@ -20,16 +15,6 @@ const values = { laptop: 'Sửa Trên Máy Xách Tay', box: 'Sửa Trên Hộp C
 
 /** What one step leaves for the next. */
 const known = {}
-
-async function readScenes(names) {
-  const files =
-    names === 'all'
-      ? (await readdir(join(import.meta.dirname, 'scenes'))).sort()
-      : names.split(',').map((name) => `${name}.mjs`)
-  const scenes = []
-  for (const file of files) scenes.push(...(await import(`./scenes/${file}`)).scenes)
-  return scenes
-}
 
 const story = [
   [
@@ -666,4 +651,4 @@ async function signInByPassword({ page }) {
   await page.getByRole('button', { name: 'Cán bộ: Cán bộ hộ tịch' }).waitFor()
 }
 
-await runTest(process.env.SCENES ? await readScenes(process.env.SCENES) : story)
+await runTest(story)
