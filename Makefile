@@ -28,7 +28,7 @@ SUBJECTS := tests generate release faults bench
 INCLUDES := $(dir $(firstword $(MAKEFILE_LIST)))deploy/make
 include $(SUBJECTS:%=$(INCLUDES)/%.mk)
 
-.PHONY: help $(SUBJECTS:%=help-%) tools run build desktop packages release lint test test-slow test-all clean
+.PHONY: help $(SUBJECTS:%=help-%) tools run build desktop packages release lint test test-slow test-nightly test-all clean
 
 run: tools build ## build the program and start the demo, which prints one link
 	@$(WORKSHOP)/foreground.sh ./bin/vungxa demo --tour --dir ./var
@@ -47,14 +47,15 @@ packages: $(UI)/dist/index.html ## build only the installers, or the one named b
 release: tools $(UI)/dist/index.html ## build all that a province needs, with checksums, into bin/release
 	@deploy/packages/release.sh
 
-# together STEPS: runs them two at a time, in the order given. What they share has to be built before.
+# together STEPS: runs them two at a time, in the order given, and goes on after a failure. What they share has to be
+# built before.
 define together
 @echo "Running two at a time: $(1). Their output goes to bin/test/STEP.log."
-+@$(MAKE) --no-print-directory --jobs=2 --assume-old=build --assume-old=test-tools TOGETHER=1 WHOLE= $(1) || \
-  $(WORKSHOP)/step.sh --failed
++@$(MAKE) --no-print-directory --jobs=2 --keep-going --assume-old=build --assume-old=test-tools \
+  TOGETHER=1 WHOLE= $(1) || $(WORKSHOP)/step.sh --failed
 endef
 
-lint test test-slow: export WHOLE := 1
+lint test test-slow test-nightly: export WHOLE := 1
 
 lint: tools fresh ui-build ## check formats, types, conventions and released interfaces, and run the linters
 	$(call together,$(LINT_STEPS))
@@ -65,11 +66,16 @@ test: tools fresh ui-build test-tools ## run the Go tests, the page's tests and 
 	@$(WORKSHOP)/step.sh --sum
 
 # Make runs `fresh` only once, so this summary also covers the targets before it.
-test-slow: tools fresh ui-build test-tools ## run the slower tests: whole nodes, all browser tests, races, other systems
+test-slow: tools fresh ui-build test-tools ## run the ordinary tests of whole nodes, and all tests in a browser
 	$(call together,$(SLOW_STEPS))
 	@$(WORKSHOP)/step.sh --sum
 
-test-all: lint test test-slow ## run those three, as continuous integration does
+test-nightly: tools fresh test-tools ## run the Go tests at their full size, with the campaigns and the race detector
+	$(call together,$(NIGHTLY_STEPS))
+	@$(WORKSHOP)/step.sh --sum
+
+test-all: lint test test-slow ## run all four: the first three are .ci/run, and the last runs every night
+	@$(MAKE) --no-print-directory test-nightly
 
 clean: ## remove what was built, and keep the demo's data in var/
 	@rm -rf bin $(UI)/node_modules

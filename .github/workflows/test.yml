@@ -4,12 +4,15 @@ on:
   push:
     branches: [main]
   pull_request:
+  schedule:
+    - cron: "0 19 * * *" # 02:00 in Vietnam
+  workflow_dispatch:
 
 permissions:
   contents: read
 
 concurrency:
-  group: ${{ github.workflow }}-${{ github.ref }}
+  group: ${{ github.workflow }}-${{ github.event_name }}-${{ github.ref }}
   cancel-in-progress: true
 
 jobs:
@@ -37,6 +40,26 @@ jobs:
           name: failed-pages
           path: desktop/frontend/e2e/failures
           if-no-files-found: ignore
+
+  nightly:
+    if: github.event_name == 'schedule' || github.event_name == 'workflow_dispatch'
+    runs-on: ubuntu-24.04
+    timeout-minutes: 90
+    steps:
+      - uses: actions/checkout@v5
+      - uses: actions/setup-go@v6
+        with:
+          go-version-file: go.mod
+      - uses: actions/setup-node@v5
+        with:
+          node-version: 20
+      # Power cuts and full disks need root.
+      - run: sudo --preserve-env env "PATH=$PATH" make test-nightly
+      - if: failure()
+        uses: actions/upload-artifact@v4
+        with:
+          name: nightly-logs
+          path: bin/test/*.log
 
   vulnerabilities:
     runs-on: ubuntu-24.04

@@ -1,4 +1,4 @@
-# Long searches for faults, which `make test-all` runs only in short forms or not at all.
+# Long searches for faults, which `make test-nightly` runs only in short forms or not at all.
 
 N ?= 100
 SEED ?= 1

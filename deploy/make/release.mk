@@ -19,9 +19,15 @@ UNNUMBERED := 0.9.0
 build-older = if [ -x $(1)/$(WORKSHOP)/program.sh ]; then $(1)/$(WORKSHOP)/program.sh $(2) $(3); \
   else CGO_ENABLED=0 go build -C $(1) -trimpath -ldflags "-s -w -X main.version=$(3)" -o $(2) $(MAIN); fi
 
-.PHONY: build-windows image release-check installed packages-test desktop-test windows-test windows-powercut
+.PHONY: cross windows build-windows image release-check installed packages-test desktop-test windows-test windows-powercut
 .PHONY: image-test fat updates postgres members one-port office-files centre monitoring object-store open-data
 .PHONY: libreoffice stock-templates upgrade upgrade-older compat-renew
+
+cross: ## build the program for every kind of machine, and check that a 32-bit build refuses to start
+	@$(ROOMY) $(WORKSHOP)/cross.sh $(MAIN)
+
+windows: ## build every package for Windows, unless it is marked for Linux
+	@$(ROOMY) GOOS=windows GOARCH=amd64 $(WORKSHOP)/go.sh build ./...
 
 build-windows: $(UI)/dist/index.html ## build the UI and the node for Windows, bin/vungxa.exe, as an update carries it
 	@echo "Building bin/vungxa.exe..."
@@ -30,10 +36,10 @@ build-windows: $(UI)/dist/index.html ## build the UI and the node for Windows, b
 image: $(UI)/dist/index.html ## build the USB image that installs a box, and its system as VERSION, into bin/image
 	@firmware/disk/make.sh
 
-CHECKS_ONLY ?= installed packages-test desktop-test windows-test powercut fat updates members one-port postgres \
-  upgrade upgrade-older forks image-test office-files centre monitoring object-store open-data stock-templates libreoffice \
-  compare-signatures machines audit growth pages
-release-check: ## run what needs root, qemu, Wine or a server (or only CHECKS_ONLY), and print a line for each
+CHECKS_ONLY ?= cross windows installed packages-test desktop-test windows-test powercut fat updates members one-port \
+  postgres upgrade upgrade-older forks image-test office-files centre monitoring object-store open-data stock-templates \
+  libreoffice compare-signatures machines audit growth pages
+release-check: ## build for other systems, run what needs root, qemu, Wine or a server (or only CHECKS_ONLY), and print a line for each
 	@$(WORKSHOP)/release-check.sh $(CHECKS_ONLY)
 
 installed: ## install this commit as `go install` does from a git URL, and see its page

@@ -1,16 +1,15 @@
-# The steps of `make lint`, `make test` and `make test-slow`. Each is a target of its own.
+# The steps of `make lint`, `make test`, `make test-slow` and `make test-nightly`. Each is a target of its own.
 
-LINT_STEPS := format ui-check vet api tidy compat staticcheck
-# In these two lists the first step is the longest, and the others run beside it.
+LINT_STEPS := format ui-check vet api tidy platforms compat staticcheck
+# In these lists the first step is the longest, and the others run beside it.
 TEST_STEPS := unit ui-test smoke
-SLOW_STEPS := system story scenes outside campaigns race cross windows
-.PHONY: fresh ui-install ui-build test-tools coverage races pages $(LINT_STEPS) $(TEST_STEPS) $(SLOW_STEPS)
+SLOW_STEPS := scenes system story outside
+NIGHTLY_STEPS := system unit campaigns race
+.PHONY: fresh ui-install ui-build test-tools coverage races pages
+.PHONY: $(LINT_STEPS) $(TEST_STEPS) $(SLOW_STEPS) $(NIGHTLY_STEPS)
 
-# `make test` runs a share of the heavy Go tests, and `make test-slow` runs them whole. Asked for both, as in
-# continuous integration, make runs them once and whole.
-GOALS := $(MAKECMDGOALS:test-all=test test-slow)
-test: export SHORT := $(if $(filter test-slow,$(GOALS)),,-short)
-SLOW_STEPS += $(if $(filter test,$(GOALS)),,unit)
+# The first gate runs a share of the heavy Go tests. The second gate, and a step that is asked for alone, run them whole.
+test test-slow: export SHORT := -short
 
 # CONTRIBUTING.md explains the build tags. The tests of ALL_TIERS need nothing that `test-tools` doesn't provide.
 ALL_TIERS := -tags integration,campaign
@@ -22,6 +21,9 @@ JOBS := -p $$(($$(getconf _NPROCESSORS_ONLN) + 1))
 # step NAME,COMMAND: COMMAND has no single quotes, and writes a comma as $(COMMA).
 COMMA := ,
 step = @$(WORKSHOP)/step.sh $(1) bash -euo pipefail -c '$(2)'
+# A step that only computes gives way to those in which nodes or a browser wait for real time. At the lowest priority,
+# its own tests would starve.
+GIVE_WAY := nice -n 10
 # Compiler and tests spend much of their time collecting garbage unless they get room.
 ROOMY := GOGC=400 GOMEMLIMIT=1500MiB
 # The log has a line for each package, or with testname for each test.
@@ -38,7 +40,7 @@ bin/testsum: $(wildcard deploy/cmd/testsum/*.go)
 # `go tool` ignores the compiler's settings, so it would compile the standard library again for these two.
 bin/gotestsum: go.mod
 	@$(ROOMY) go build -o $@ gotest.tools/gotestsum
-unit tidy compat system campaigns outside race races coverage: bin/gotestsum
+unit tidy platforms compat system campaigns outside race races coverage: bin/gotestsum
 
 bin/staticcheck: go.mod
 	@$(ROOMY) go build -o $@ honnef.co/go/tools/cmd/staticcheck
@@ -55,22 +57,26 @@ staticcheck: ## run staticcheck, in the version that go.mod pins
 test-tools: ## build the tests' runners, and as root install the programs that some tests need
 	$(call step,test-tools,$(MAKE) --silent bin/gotestsum bin/testsum; $(WORKSHOP)/test-tools.sh)
 
-unit: test-tools ## run `go test ./...` without the two slow tests of `tidy` and `compat`; SHORT=-short runs a share
-	$(call step,unit,$(gotest) $(JOBS) $(SHORT) -timeout 20m -skip "^Test(House|ReleasedGoNames)$$" ./...)
+LINT_TESTS := ^Test(House|Platforms|ReleasedGoNames)$$
+unit: test-tools ## run `go test ./...` without the three tests that are steps of lint; SHORT=-short runs a share
+	$(call step,unit,$(GIVE_WAY) env $(gotest) $(JOBS) $(SHORT) -timeout 20m -skip "$(LINT_TESTS)" ./...)
 
-tidy: ## check the layers, purity, comments, names, scripts and links
+tidy: ## check the layers, purity, comments, names, scripts, links and the lists of exceptions
 	$(call step,tidy,$(gotest) -count=1 -run "^TestHouse$$" ./deploy/tidy)
+
+platforms: ## check the types of the code for Windows and ARM, without compiling it
+	$(call step,platforms,$(gotest) -count=1 -run "^TestPlatforms$$" ./deploy/tidy)
 
 COMPAT := -run ^TestReleased ./node/internal/testkit/compat $(MAIN)
 compat: ## check that the names, commands, routes and fields of the latest release are kept
 	$(call step,compat,$(gotest) -count=1 $(COMPAT))
 
 system campaigns: LOG_FORMAT := testname
-system: ## run the Go tests with the tag integration, which start whole nodes, kill them and fill their disks
-	$(call step,system,$(WORKSHOP)/tier.sh integration env $(gotest) -count=1 -timeout 70m -p 1 -parallel 3)
+system: ## run the Go tests with the tag integration, which start whole nodes; SHORT=-short runs the ordinary ones
+	$(call step,system,$(WORKSHOP)/tier.sh integration env $(gotest) $(SHORT) -count=1 -timeout 70m -p 1 -parallel 3)
 
 campaigns: ## run the Go tests with the tag campaign, which repeat random histories, kills and damaged files
-	$(call step,campaigns,$(WORKSHOP)/tier.sh campaign env $(gotest) -count=1 -timeout 20m $(JOBS))
+	$(call step,campaigns,$(WORKSHOP)/tier.sh campaign $(GIVE_WAY) env $(gotest) -count=1 -timeout 20m $(JOBS))
 
 outside: ## run the Go tests with the tag outside, which read real data from beside the repository
 ifeq ($(wildcard $(OUTSIDE)),)
@@ -80,7 +86,8 @@ else
 endif
 
 race: ## repeat the Go tests in which goroutines meet, with the race detector
-	$(call step,race,CGO_ENABLED=1 $(gotest) $(ALL_TIERS) -count=1 -timeout 20m -race $$($(WORKSHOP)/race.sh))
+	$(call step,race,$(GIVE_WAY) env CGO_ENABLED=1 $(gotest) $(ALL_TIERS) -count=1 -timeout 20m -race \
+	  $$($(WORKSHOP)/race.sh))
 
 races: ## run all Go tests with the race detector, which takes half an hour
 	@CGO_ENABLED=1 $(gotest) $(ALL_TIERS) -count=1 -timeout 0 -race ./...
@@ -93,19 +100,9 @@ coverage: ## measure which statements the Go tests run, apart from node/systemte
 	@go tool cover -func=bin/coverage.out | tee bin/coverage.txt | tail -n 1
 
 ifdef TOGETHER
-# These builds are only checks, and without inlining they compile in about half the time.
-CROSS_FLAGS := -gcflags="all=-l -dwarf=false"
-# Both prepare the same patched module, and compile the same packages.
-windows: cross
 # At the same time, they would all compile what the program doesn't import.
 staticcheck compat: vet
 endif
-
-cross: ## build the program for every kind of machine
-	$(call step,cross,$(ROOMY) $(WORKSHOP)/cross.sh $(MAIN) $(CROSS_FLAGS))
-
-windows: ## check that every package builds for Windows, unless it is marked for Linux
-	$(call step,windows,$(ROOMY) GOOS=windows GOARCH=amd64 $(WORKSHOP)/go.sh build $(CROSS_FLAGS) ./...)
 
 ui-install: ## install what the page is built with, as its lock file says
 	$(call step,ui-install,$(MAKE) --no-print-directory $(UI)/node_modules/.stamp)
@@ -118,7 +115,7 @@ $(UI)/node_modules/.checked: $(UI)/node_modules/.stamp $(UI_SOURCES) $(wildcard 
 	@touch $@
 
 ui-test: $(UI)/node_modules/.stamp bin/testsum ## run the page's unit tests, unless they have passed with the same files
-	$(call step,ui-test,$(WORKSHOP)/ui-test.sh)
+	$(call step,ui-test,$(GIVE_WAY) $(WORKSHOP)/ui-test.sh)
 
 ui-build: ## build the page and the binary that carries it
 	$(call step,ui-build,$(MAKE) --no-print-directory build)
@@ -135,6 +132,5 @@ story: build bin/testsum ## run the long end-to-end test in a real browser
 pages: build bin/testsum ## show each role all its pages on a small laptop's screen; PICTURES=DIR saves them
 	$(call step,pages,$(WORKSHOP)/story.sh pages all-pages.mjs)
 
-SCENES ?= all
-scenes: build bin/testsum ## run each feature's end-to-end tests in a real browser, or only those of SCENES
-	$(call step,scenes,SCENES=$(SCENES) $(WORKSHOP)/story.sh scenes)
+scenes: build bin/testsum ## run each feature's end-to-end tests in a real browser, or only those of SCENES=NAME,NAME
+	$(call step,scenes,$(WORKSHOP)/story.sh scenes scenes.mjs)

@@ -70,7 +70,13 @@ func TestSummaryNamesSkippedGoTests(t *testing.T) {
 === SKIP: kpi TestSQL/year (0.00s)
     b_test.go:5: it needs sqlite3
 
-DONE 9 tests, 2 skipped in 1.0s`
+=== SKIP: node/systemtest TestYear (0.00s)
+    c_test.go:7: it needs its full size: make test-nightly
+
+=== SKIP: node/systemtest TestKill9 (0.00s)
+    d_test.go:7: it needs its full size: make test-nightly
+
+DONE 9 tests, 4 skipped in 1.0s`
 	root := shop(t, "step.sh")
 	if output, ok := call(t, root, []string{"TOGETHER=1"}, "step.sh", "unit", "echo", gotestsum); !ok {
 		t.Fatal(output)
@@ -78,6 +84,7 @@ DONE 9 tests, 2 skipped in 1.0s`
 	const want = `
 SKIPPED: node/store TestFull: a_test.go:9: it needs root
 SKIPPED: kpi TestSQL/year: b_test.go:5: it needs sqlite3
+SKIPPED: 2 tests that need their full size: make test-nightly
 `
 	if output, _ := call(t, root, nil, "step.sh", "--sum"); !strings.Contains(output, want) {
 		t.Errorf("the summary is %q", output)

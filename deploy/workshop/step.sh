@@ -11,7 +11,8 @@
 # As one of several (WHOLE or TOGETHER is set), a step writes to NAME.log. It shows that log's last line every
 # PROGRESS_S seconds, and after a failure all but the lines of passed tests.
 #
-# What the steps leave lies in bin/test: `steps` (seconds, name, verdict, start), NAME.log, NAME.count and NAME.skips.
+# What the steps leave lies in bin/test: `steps` (seconds, name, verdict, start, processor seconds), NAME.log,
+# NAME.count and NAME.skips.
 set -euo pipefail
 cd "$(dirname "$0")/../.."
 kept=bin/test
@@ -19,17 +20,21 @@ mkdir -p "$kept"
 
 summary() {
   echo
-  echo "Each step's share:"
+  echo "Each step's time, its share of the whole, and its processor time:"
   # Steps may overlap, so the whole is the time from the first start to the last end.
-  awk '{ row[NR] = $0; if (NR == 1 || $4 < first) first = $4; if ($4 + $1 > last) last = $4 + $1 }
+  awk '{ row[NR] = $0; cpu += $5; if (NR == 1 || $4 < first) first = $4; if ($4 + $1 > last) last = $4 + $1 }
     END { all = last - first
-          for (i = 1; i <= NR; i++) { split(row[i], f, " "); printf "  %7.1f s %3.0f %%  %-14s %s\n", f[1], 100*f[1]/(all ? all : 1), f[2], f[3] }
-          printf "  %7.1f s        all\n", all }' "$kept/steps"
+          for (i = 1; i <= NR; i++) {
+            split(row[i], f, " ")
+            printf "  %7.1f s %3.0f %% %5d s  %-14s %s\n", f[1], 100*f[1]/(all ? all : 1), f[5], f[2], f[3]
+          }
+          printf "  %7.1f s       %5d s  all\n", all, cpu }' "$kept/steps"
   local skips
   skips=$(cat "$kept"/*.skips 2>/dev/null || true)
   if [ -n "$skips" ]; then
     echo
-    sed 's/^/SKIPPED: /' <<<"$skips"
+    awk '/make test-nightly$/ { nightly++; next } { print "SKIPPED: " $0 }
+      END { if (nightly) print "SKIPPED: " nightly " tests that need their full size: make test-nightly" }' <<<"$skips"
   fi
   echo
   { cat "$kept"/*.count 2>/dev/null || true; } | awk '{ p += $1; f += $2; s += $3 } END { printf "%d passed, %d failed, %d skipped\n", p, f, s }'
@@ -86,12 +91,14 @@ else
   [ "$verdict" = 0 ] || sed -E '/^ *(✓|PASS|ok) /d' "$log"
 fi
 seconds=$(awk -v a="$begin" -v b="$(date +%s.%N)" 'BEGIN { printf "%.1f", b - a }')
+# Steps share the cores, so only the processor time of the children says what one costs.
+cpu=$(awk -v hz="$(getconf CLK_TCK)" '{ printf "%d", ($16 + $17) / hz }' /proc/$$/stat)
 if [ "$verdict" = 0 ]; then
-  echo "$seconds $name ok $begin" >>"$kept/steps"
+  echo "$seconds $name ok $begin $cpu" >>"$kept/steps"
   echo "   $name: ok, $seconds s"
   exit 0
 fi
-echo "$seconds $name FAILED $begin" >>"$kept/steps"
+echo "$seconds $name FAILED $begin $cpu" >>"$kept/steps"
 [ -z "${WHOLE:-}" ] || summary
 echo "FAILED: $name"
 exit 1

@@ -6,6 +6,8 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"regexp"
+	"slices"
 	"strings"
 	"testing"
 )
@@ -64,20 +66,38 @@ func TestSlowStepsRunTogetherAndAFailureFailsTheWhole(t *testing.T) {
 	}
 }
 
-func TestOnlyMakeTestWithoutTheSlowTestsIsShort(t *testing.T) {
-	// This replaces the recipe that starts the steps, so that only `unit` starts, and prints its command.
-	root := withMakefile(t, "together = +@$(if $(filter unit,$(1)),$(MAKE) --dry-run -o test-tools unit)\n")
-	for goals, wantShort := range map[string]bool{
-		"test": true, "lint test": true,
-		"unit": false, "test-slow": false, "test-all": false, "lint test test-slow": false,
+func TestAFailingStepDoesNotKeepTheLaterOnesFromRunning(t *testing.T) {
+	// The two failures take both places, so the last step can start only after one of them.
+	root := withMakefile(t, "one two:\n\t$(call step,$@,false)\nlast:\n\t$(call step,last,true)\n")
+	cmd := exec.Command("make", "test-slow", "SLOW_STEPS=one two last",
+		"--assume-old=tools", "--assume-old=ui-build", "--assume-old=test-tools")
+	cmd.Dir = root
+	cmd.Env = []string{"PATH=" + os.Getenv("PATH")}
+	if out, err := cmd.Output(); err == nil || !strings.Contains(string(out), "last: ok") {
+		t.Errorf("make returned %v and printed %q", err, out)
+	}
+}
+
+func TestTheFirstGateIsShortAndTheSecondRunsTheSameStepsWhole(t *testing.T) {
+	// This replaces the recipe that starts the steps, so that only these two start, and print their commands.
+	root := withMakefile(t, "together = +@$(MAKE) --dry-run -o test-tools tools $(filter unit system,$(1))\n")
+	goTest := regexp.MustCompile(`step\.sh (unit|system) bash (?:.*( -short) )?`)
+	for goals, want := range map[string][]string{
+		"test":                {"unit -short"},
+		"lint test test-slow": {"unit -short", "system -short"},
+		"test-nightly":        {"system", "unit"},
+		"unit system":         {"unit", "system"},
 	} {
 		cmd := exec.Command("make", strings.Fields("--dry-run -o ui-build -o test-tools "+goals)...)
 		cmd.Dir = root
 		cmd.Env = []string{"PATH=" + os.Getenv("PATH")}
 		out, err := cmd.CombinedOutput()
-		if plan := string(out); err != nil || strings.Count(plan, "step.sh unit ") != 1 ||
-			strings.Contains(plan, " -short ") != wantShort {
-			t.Errorf("make %s should run the Go tests once, with -short: %v (%v):\n%s", goals, wantShort, err, plan)
+		var got []string
+		for _, step := range goTest.FindAllStringSubmatch(string(out), -1) {
+			got = append(got, step[1]+step[2])
+		}
+		if err != nil || !slices.Equal(got, want) {
+			t.Errorf("make %s runs %q, want %q (%v):\n%s", goals, got, want, err, out)
 		}
 	}
 }

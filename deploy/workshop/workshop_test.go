@@ -132,12 +132,13 @@ func TestStepsAreSummedUp(t *testing.T) {
 
 func TestStepsThatRanAtOnceShareTheirTimeAndEachFailureIsNamed(t *testing.T) {
 	root := shop(t, "step.sh")
-	place(t, root, "bin/test/steps", "10 vet ok 1000\n30 ui-test ok 1010\n40 story FAILED 1040\n90 unit FAILED 1010\n")
+	place(t, root, "bin/test/steps",
+		"10 vet ok 1000 20\n30 ui-test ok 1010 30\n40 story FAILED 1040 10\n90 unit FAILED 1010 80\n")
 	said, ok := call(t, root, nil, "step.sh", "--failed")
 	if ok || !strings.HasSuffix(said, " skipped\nFAILED: story\nFAILED: unit\n") {
 		t.Errorf("it ended well (%v), or didn't name both failures last: %q", ok, said)
 	}
-	if !regexp.MustCompile(`90 % +unit +FAILED\n +100.0 s +all\n`).MatchString(said) {
+	if !regexp.MustCompile(`90 % +80 s +unit +FAILED\n +100.0 s +140 s +all\n`).MatchString(said) {
 		t.Errorf("the whole isn't the 100 seconds that passed: %q", said)
 	}
 }

@@ -1,5 +1,5 @@
-// Package testsize makes heavy tests smaller under `go test -short`, which `make test` uses. `make test-slow` runs them
-// at their full size. Only tests import it.
+// Package testsize makes heavy tests smaller under `go test -short`, which `make test` and `make test-slow` use.
+// `make test-nightly` runs them at their full size. Only tests import it.
 package testsize
 
 import "testing"
@@ -12,10 +12,11 @@ func Of[N int | uint64](n N) N {
 	return n
 }
 
-// FullOnly skips a test under -short. It is for one that shows nothing at a smaller size, such as a rate or a limit.
+// FullOnly skips a test under -short. It is for one that shows nothing at a smaller size, such as a rate, a limit
+// or a long search for faults.
 func FullOnly(t testing.TB) {
 	t.Helper()
 	if testing.Short() {
-		t.Skip("it needs its full size: make test-slow")
+		t.Skip("it needs its full size: make test-nightly")
 	}
 }

@@ -53,7 +53,7 @@ func lastTwo(parts []Series) (pairs []Pair) {
 
 func TestClusteredDelaysRarelyNameAPart(t *testing.T) {
 	if testing.Short() {
-		t.Skip("it needs its full size: make test-slow")
+		t.Skip("it needs its full size: make test-nightly")
 	}
 	r := random(t)
 	for _, history := range []int{3, 6, 12} {
@@ -72,7 +72,7 @@ func TestClusteredDelaysRarelyNameAPart(t *testing.T) {
 
 func TestWhatTheCautionCostsInFaultsFound(t *testing.T) {
 	if testing.Short() {
-		t.Skip("it needs its full size: make test-slow")
+		t.Skip("it needs its full size: make test-nightly")
 	}
 	r := random(t)
 	// These parts have about 200, 100, 65 and 20 dossiers.
@@ -115,7 +115,7 @@ func february(r *rand.Rand, k Kind, tet func(late float64) float64, fault float6
 
 func TestWhatMovesAllCommunesAlikeRarelyNamesOne(t *testing.T) {
 	if testing.Short() {
-		t.Skip("it needs its full size: make test-slow")
+		t.Skip("it needs its full size: make test-nightly")
 	}
 	// The aim is to name none. Over the seeds 101 to 200, the first Tết names one in 0.04 % of the years, and the second
 	// in 3.7 %. All those seeds keep these bounds, but 31 of them name one in more than 5 of 100.

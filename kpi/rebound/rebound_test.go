@@ -141,7 +141,7 @@ func province(r *rand.Rand, kept, badMonths float64) map[string][]month {
 
 func TestDirectivesToSimulatedCommunes(t *testing.T) {
 	if testing.Short() {
-		t.Skip("it needs its full size: make test-slow")
+		t.Skip("it needs its full size: make test-nightly")
 	}
 	t.Log("seed", *seed)
 	for _, c := range []struct {

@@ -17,6 +17,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/vungxa/vungxa/internal/testsize"
 	"github.com/vungxa/vungxa/node/daemon"
 	"github.com/vungxa/vungxa/node/internal/base/loop"
 	"github.com/vungxa/vungxa/node/internal/feature/downlink"
@@ -33,6 +34,7 @@ var (
 
 // What two machines did apart is what some order gives on one machine, or a person is asked. See package pairs.
 func TestPairs(t *testing.T) {
+	testsize.FullOnly(t)
 	// It isn't parallel, because it lifts the process's memory limit, which would keep the collector busy.
 	defer debug.SetMemoryLimit(debug.SetMemoryLimit(math.MaxInt64))
 	pairs.Run(t, officeForPairs(t), pairs.Options{

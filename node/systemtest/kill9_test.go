@@ -7,6 +7,8 @@ import (
 	"math/rand/v2"
 	"testing"
 	"time"
+
+	"github.com/vungxa/vungxa/internal/testsize"
 )
 
 var kills = flag.Int("kills", 6, "how often a process is killed")
@@ -16,6 +18,7 @@ var kills = flag.Int("kills", 6, "how often a process is killed")
 // was acknowledged is missing then, nothing is there twice, and no tick that was
 // shown has gone back.
 func TestKill9(t *testing.T) {
+	testsize.FullOnly(t)
 	t.Parallel()
 	rng := chance(t)
 	t.Logf("%d kills (-kills)", *kills)

@@ -9,6 +9,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/vungxa/vungxa/internal/testsize"
 	"github.com/vungxa/vungxa/node/internal/office/definitions"
 	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/places"
@@ -17,6 +18,7 @@ import (
 // TestLargestProvince does what writes for all 168 communes at once, and orders the largest erasure. None of it may
 // depend on fitting into one transaction of the store.
 func TestLargestProvince(t *testing.T) {
+	testsize.FullOnly(t)
 	t.Parallel()
 	hcm, communes, _ := places.FindProvince("79")
 	server := &place{name: "province", dir: filepath.Join(t.TempDir(), "province")}

@@ -10,6 +10,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/vungxa/vungxa/internal/testsize"
 	"github.com/vungxa/vungxa/node/internal/testkit"
 )
 
@@ -17,6 +18,7 @@ import (
 // and gives back what that took. The bounds leave room for a busy machine:
 // `vungxa bench store` measures.
 func TestMemoryOfTheBoxWhileItImports(t *testing.T) {
+	testsize.FullOnly(t)
 	const rows, loading, atRest = 4000, 200 << 20, 96 << 20
 	t.Parallel()
 	c, d := newCommune(t), newDesk(t)

@@ -14,6 +14,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/vungxa/vungxa/internal/testsize"
 	"github.com/vungxa/vungxa/node/internal/testkit"
 )
 
@@ -30,6 +31,7 @@ const cutsInARow = 5
 // had been acknowledged. Most disks are those of a store that has been through it
 // before.
 func TestPowerCut(t *testing.T) {
+	testsize.FullOnly(t)
 	t.Parallel()
 	needLoop(t)
 	cuts := *powercuts - 2*cutsOfANode()

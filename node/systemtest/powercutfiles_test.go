@@ -9,6 +9,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/vungxa/vungxa/internal/testsize"
 	"github.com/vungxa/vungxa/node/api"
 	"github.com/vungxa/vungxa/node/internal/testkit"
 )
@@ -54,6 +55,7 @@ func (c *commune) wantAtProvince(b scanBacklog, files []api.RecordFile) {
 
 // The box is off when the province comes back, so that it can't send again what the cut has taken.
 func TestPowerCutKeepsEveryFileThatTheProvinceHasConfirmed(t *testing.T) {
+	testsize.FullOnly(t)
 	t.Parallel()
 	needLoop(t)
 	rng := chance(t)

@@ -6,12 +6,15 @@ import (
 	"fmt"
 	"testing"
 	"time"
+
+	"github.com/vungxa/vungxa/internal/testsize"
 )
 
 // TestPowerCutOfTheProvince cuts the power of a province that receives what box
 // and laptop save and import. Whatever its receipts cover, by the copies that
 // others hold, it still holds, hash by hash; and all go on.
 func TestPowerCutOfTheProvince(t *testing.T) {
+	testsize.FullOnly(t)
 	cutPower(t, func(c *commune) *place { return c.province }, func(c *commune) {
 		c.box.kill() // to look into its store
 		c.covers(c.box)
@@ -23,6 +26,7 @@ func TestPowerCutOfTheProvince(t *testing.T) {
 // syncs. Everything that it acknowledged is still there, and no tick that it
 // showed has gone back.
 func TestPowerCutOfTheLaptop(t *testing.T) {
+	testsize.FullOnly(t)
 	cutPower(t, func(c *commune) *place { return c.laptop }, func(*commune) {})
 }
 

@@ -8,6 +8,7 @@ import (
 	"testing"
 	"testing/cryptotest"
 
+	"github.com/vungxa/vungxa/internal/testsize"
 	"github.com/vungxa/vungxa/sync/simtest"
 )
 
@@ -22,6 +23,7 @@ var (
 // are the same, nothing that was acknowledged is missing, what a person has to settle
 // is in the inbox, and the figures are those of the records.
 func TestHistories(t *testing.T) {
+	testsize.FullOnly(t)
 	for n := range *simSeeds {
 		t.Run(fmt.Sprint("seed ", *seed+n), func(t *testing.T) {
 			cryptotest.SetGlobalRandom(t, *seed+n) // what bundles are sealed with

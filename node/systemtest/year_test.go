@@ -14,6 +14,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/vungxa/vungxa/internal/testsize"
 	"github.com/vungxa/vungxa/node/daemon"
 	"github.com/vungxa/vungxa/node/internal/office/definitions"
 	"github.com/vungxa/vungxa/node/internal/testkit"
@@ -33,6 +34,7 @@ var (
 // A seed fixes the events, their days and their machines. It doesn't fix keys, or what has synced at a given moment,
 // so a failure may need several runs to come back.
 func TestYear(t *testing.T) {
+	testsize.FullOnly(t)
 	first, count := *seed, *yearSeeds
 	if count == 0 && *yearsFor == 0 {
 		// In the first year a USB drive reaches a restored province. In the second a log forks, and numbers of every

@@ -12,6 +12,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/vungxa/vungxa/internal/testsize"
 	"github.com/vungxa/vungxa/node/internal/machine/maintenance"
 	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/internal/testkit/testbook"
@@ -25,6 +26,7 @@ var (
 )
 
 func TestEveryReaderAgreesWithWhatWasDone(t *testing.T) {
+	testsize.FullOnly(t)
 	testkit.QuickPasswords()
 	maintenance.ShareProcess()
 	debug.SetGCPercent(400)
