@@ -2,6 +2,7 @@ package benefits
 
 import (
 	"context"
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -275,4 +276,53 @@ func TestRowConfirmedForTwoNamesakesIsAskedAgain(t *testing.T) {
 	a.choose("answer again")
 	a.meet(b)
 	b.expect("maybe_gone Nhì", "maybe_paid Nhì")
+}
+
+func TestOppositeAnswersAboutARowAreAskedWhateverBecameOfHerPension(t *testing.T) {
+	expectKinds := func(m *machine, want ...Kind) {
+		m.t.Helper()
+		var got []Kind
+		for _, f := range m.found() {
+			got = append(got, f.Kind)
+		}
+		if !slices.Equal(got, want) {
+			m.t.Fatalf("the findings are %v, want %v", got, want)
+		}
+	}
+	for action, state := range map[string]Kind{"declined": Declined, "ineligible": Ineligible, "prepare": InHand} {
+		for verdict, settled := range map[string][]Kind{"same": {Answered}, "different": {state, Answered}} {
+			t.Run(action+"/"+verdict, func(t *testing.T) {
+				a := newOffice(t)
+				her := a.add(resident{Name: "Nhì", Born: "1938"})
+				row := a.add(payment{Name: "Nhì", Born: "1938", Kind: households.SocialPension})
+				b := a.laptop()
+				testkit.Check(t, a.payment(row, answer("different", her)))
+				decided := testkit.Must(a.pension(her, action, "Không cần"))
+				testkit.Check(t, b.payment(row, answer("same", her)))
+				a.sync(b)
+				expectKinds(a, MaybePaid, state)
+				expectKinds(b, MaybePaid, state)
+				if state == InHand {
+					want := BenefitDecided{Dossier: decided.Dossier, Existed: true}
+					if got, err := b.pension(her, "prepare", ""); got != want || err != nil {
+						t.Errorf("preparing again returned %v and %v, want %v", got, err, want)
+					}
+				}
+
+				testkit.Check(t, b.payment(row, answer(verdict, her)))
+				a.sync(b)
+				expectKinds(a, settled...)
+			})
+		}
+	}
+}
+
+func TestDeclinedPensionIsNotQuestionedByARowThatNobodyDisputes(t *testing.T) {
+	a := newOffice(t)
+	her := a.add(resident{Name: "Nhì", Born: "1938"})
+	testkit.Must(a.pension(her, "declined", "Không cần"))
+	a.add(payment{Name: "Nhì", Born: "1938", Kind: households.SocialPension})
+	if found := a.found(); len(found) != 1 || found[0].Kind != Declined {
+		t.Errorf("the findings are %v, want only that she has declined", found)
+	}
 }

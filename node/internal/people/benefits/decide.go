@@ -75,7 +75,8 @@ func (s *Service) DecidePension(
 		return BenefitDecided{}, errChanged
 	}
 	e := survey.entitled[i]
-	switch state := e.findings(requests, &survey.summary, noneHidden)[0]; {
+	found := e.findings(requests, &survey.summary, noneHidden)
+	switch state := found[len(found)-1]; {
 	case wanted.Action == "prepare" && (state.Kind == InHand || state.Kind == DoubleRequest):
 		return BenefitDecided{Dossier: state.Dossiers[0].ID, Existed: true}, nil
 	case wanted.Action == "prepare" && state.Kind == Due:

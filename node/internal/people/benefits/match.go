@@ -24,7 +24,8 @@ func (c *commune) matchRows() {
 	c.owned = map[*person][]*row{}
 	for _, r := range c.rows {
 		// A confirmation lapses if a newer list gives the row an identity number that isn't hers.
-		if p := byID[r.Resident]; p != nil && !r.isContradicted() && !r.isDeniedFor(p) && !r.hasOtherNumberThan(p) {
+		p := byID[r.Resident]
+		if p != nil && !isContradicted(r.Payment) && !r.isDeniedFor(p) && !r.hasOtherNumberThan(p) {
 			r.owners = []*person{p}
 		} else {
 			r.match(byText[schema.Number(r.Number)], byText[names.Key(r.Name)])
@@ -65,7 +66,7 @@ func (r *row) isDeniedFor(p *person) bool {
 
 // isContradicted reports whether one machine has confirmed the person whom another has ruled out. Neither answer then
 // counts, so the question is asked again.
-func (r *row) isContradicted() bool { return slices.Contains(r.NotResident, r.Resident) }
+func isContradicted(p households.Payment) bool { return slices.Contains(p.NotResident, p.Resident) }
 
 // couldBe reports whether nothing tells a namesake and the row's person apart.
 func (r *row) couldBe(p *person) bool {

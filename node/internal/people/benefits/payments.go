@@ -45,7 +45,7 @@ func (c *commune) rowFindings() (all []rowFinding) {
 		} else if from, _, ok := stopOf(r.Payment, r.decision); ok {
 			all = append(all, c.checkStopped(r, from, alike[r.benefitKey()])...)
 		}
-		if (r.Resident != (households.ID{}) || len(r.NotResident) > 0) && !r.isContradicted() {
+		if (r.Resident != (households.ID{}) || len(r.NotResident) > 0) && !isContradicted(r.Payment) {
 			all = append(all, r.finding(Answered, answeredReason(r), rowReason(r.Payment)))
 		}
 	}

@@ -100,11 +100,21 @@ func (e entitled) hasLapsed() bool {
 	return Kind(e.decision.kind) == Ineligible && e.decision.ground != e.ground()
 }
 
-// findings returns how her case stands. That is one finding, except that each row which may be hers is a question.
-func (e entitled) findings(requests []request, summary *Findings, hidden func(request) bool) (all []Finding) {
+// findings returns a question for each row that may be hers, and then how her case stands. She isn't proposed while
+// there is a question. Once her case is in hand or decided, only rows on which machines disagree are asked about.
+func (e entitled) findings(requests []request, summary *Findings, hidden func(request) bool) []Finding {
 	f := Finding{
 		Kind: Due, Resident: e.ID.String(), Name: e.Name, Year: e.Born.Year(), Hamlet: e.Hamlet, From: e.From,
 		Head: e.head, Note: e.Note, Reason: e.ageReason(),
+	}
+	var questions, disputed []Finding
+	for _, payment := range e.maybe {
+		question := f
+		question.Kind, question.Payment, question.Detail = MaybePaid, payment.ID.String(), maybePaidReason(payment)
+		questions = append(questions, question)
+		if isContradicted(payment) && slices.Contains(e.records, payment.Resident) {
+			disputed = append(disputed, question)
+		}
 	}
 	hers := requestsOf(e.person, requests)
 	switch decided := Kind(e.decision.kind); {
@@ -118,15 +128,11 @@ func (e entitled) findings(requests []request, summary *Findings, hidden func(re
 	case decided == Declined || decided == Ineligible && !e.hasLapsed():
 		f.Kind, f.Detail = decided, e.decision.reason()
 	case len(e.maybe) > 0:
-		for _, payment := range e.maybe {
-			f.Kind, f.Payment, f.Detail = MaybePaid, payment.ID.String(), maybePaidReason(payment)
-			all = append(all, f)
-		}
-		return all
+		return questions
 	default:
 		hers.deaths = slices.DeleteFunc(hers.deaths, hidden)
 		f.Detail = e.dueReason(hers, summary.HasPayments)
 		f.Dossiers = dossiersOf(slices.Concat(hers.finished, hers.namesakes, hers.deaths))
 	}
-	return []Finding{f}
+	return append(disputed, f)
 }
