@@ -137,14 +137,14 @@ func (w *writer) completeNumber(c *schema.Collection, t *touched, values map[str
 }
 
 // addPremises adds to a save the values on which it rests, and returns their fields: the amount when a fee is paid, and
-// the holder when work is completed. They are written even if they are unchanged, so that they conflict with what
-// another machine has entered meanwhile.
+// the holder when work is completed, or started in the form. They are written even if they are unchanged, so that they
+// conflict with what another machine has entered meanwhile.
 func addPremises(c *schema.Collection, t *touched, values map[string]any) (premises []string) {
 	before := t.before.Values
 	if c.Fee != nil && before[c.Fee.Paid] == nil && values[c.Fee.Paid] != nil {
 		premises = append(premises, c.Fee.Amount)
 	}
-	if len(c.Moves) > 0 && c.Completed(values) && !c.Completed(before) {
+	if len(c.Moves) > 0 && c.Completed(values) && !c.Completed(before) || startsInForm(c, before, values) {
 		premises = append(premises, c.AssignedField)
 	}
 	for _, name := range premises {
@@ -153,6 +153,20 @@ func addPremises(c *schema.Collection, t *touched, values map[string]any) (premi
 		}
 	}
 	return append(premises, premisesOfNumber(c.Numbering, t, values)...)
+}
+
+// startsInForm reports whether a save starts work that needs a holder, without adding a step. A register whose
+// deadlines come from procedures needs none, since its form and its imports start work without giving it to anybody.
+func startsInForm(c *schema.Collection, before, values map[string]any) bool {
+	was, _ := before[c.StatusField].(string)
+	starts := func(m *schema.Move) bool {
+		return m.Takes && m.To == values[c.StatusField] && m.To != was && slices.Contains(m.From, was)
+	}
+	if c.Clock != nil || !slices.ContainsFunc(c.Moves, starts) {
+		return false
+	}
+	steps, kept := c.Kept(schema.KeeperSteps)
+	return kept && values[steps.Name] == nil
 }
 
 // premisesOfNumber does the same for a new consecutive number, so that it can't get the series or the date of another

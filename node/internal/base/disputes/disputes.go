@@ -119,7 +119,8 @@ func (r Record) disputedCourse() string {
 	if r.disagrees(c.StatusField) {
 		return c.StatusField
 	}
-	if r.disagrees(c.AssignedField) && slices.ContainsFunc(r.current(c.AssignedField), r.completes) {
+	if holders := r.current(c.AssignedField); r.disagrees(c.AssignedField) &&
+		(slices.ContainsFunc(holders, r.completes) || len(r.workOnTakenBack(holders)) > 0) {
 		return c.AssignedField
 	}
 	for _, name := range r.sealedFields() {

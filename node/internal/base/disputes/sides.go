@@ -65,6 +65,11 @@ func (r Record) side(d Dispute, kept, opposed []crdt.Write) Side {
 		r.fill(side, []string{fee.Amount, fee.Paid, fee.Officer, fee.Receipt, fee.Exemption}, own, lost)
 		return side
 	}
+	// Work that was started in the form is no step, but goes with the assignment that this side has taken back.
+	holders := r.current(r.Collection.AssignedField)
+	if slices.ContainsFunc(holders, func(w crdt.Write) bool { return own.made(w) && r.takesHolderBack(w) }) {
+		lost.add(r.workOnTakenBack(holders))
+	}
 	// A status that was reached from another one stands or falls with it.
 	status := r.past(r.Collection.StatusField)
 	own, lost = withSequels(status, own, lost), withSequels(status, lost, own)

@@ -21,6 +21,9 @@ func (r Record) inOrder(name string, writes []crdt.Write) (crdt.Write, bool) {
 	if len(r.Collection.Moves) == 0 || !slices.Contains(r.courseFields(), name) || r.mergesByItself(name) {
 		return crdt.Write{}, false
 	}
+	if name == r.Collection.AssignedField && len(r.workOnTakenBack(writes)) > 0 {
+		return crdt.Write{}, false
+	}
 	if r.isHolder(name) {
 		chosen := slices.DeleteFunc(slices.Clone(writes), func(w crdt.Write) bool { return r.yields(name, r.eventOf(w)) })
 		if len(chosen) > 0 && !differ(chosen...) {
@@ -65,16 +68,56 @@ func (r Record) isHolder(name string) bool {
 }
 
 // yields reports whether an event's holder or department gives way to one that somebody chose, because the event only
-// filled it in or cleared it again.
+// filled it in, cleared it again, or repeated it when the work was started in the form.
 func (r Record) yields(name string, e *event) bool {
 	switch {
-	case e == nil || !e.wrote(r.stepsField()):
+	case e == nil:
 		return false
+	case !e.wrote(r.stepsField()):
+		return name == r.Collection.AssignedField && e.move.Takes && r.repeatsHolder(e.writes[name])
 	case e.Back:
 		return !e.Settles && r.value(name, e.writes[name]) == nil
 	}
 	mayHaveChosen := e.To != "" || e.line == "" && slices.Contains(inputsOf(e.move), r.Collection.AssignedField)
 	return e.move.Takes && !mayHaveChosen
+}
+
+// repeatsHolder reports whether a write of the holder belongs to a change of status in the form, and only names again
+// the officer who had the work.
+func (r Record) repeatsHolder(w crdt.Write) bool {
+	name := r.Collection.AssignedField
+	if e := r.eventOf(w); e == nil || e.wrote(r.stepsField()) || r.value(name, w) == nil {
+		return false
+	}
+	replaced := slices.DeleteFunc(r.past(name), func(old crdt.Write) bool { return !crdt.Covers(w.Over, old.Pos()) })
+	return slices.ContainsFunc(survivors(replaced, nil), func(old crdt.Write) bool { return !differ(old, w) })
+}
+
+// takesHolderBack reports whether a write of the holder belongs to a step that left the work without one. It doesn't
+// read that step, which may be encrypted.
+func (r Record) takesHolderBack(w crdt.Write) bool {
+	if unreadable(w) || r.value(r.Collection.AssignedField, w) != nil {
+		return false
+	}
+	e := r.eventOf(w)
+	return e != nil && e.wrote(r.stepsField())
+}
+
+// workOnTakenBack returns those of the holder's concurrent writes that started or finished the work in the form, while
+// another of them took its assignment back. A later step that knew of both has accepted the record as it stood.
+func (r Record) workOnTakenBack(writes []crdt.Write) (work []crdt.Write) {
+	for _, cleared := range writes {
+		if !r.takesHolderBack(cleared) {
+			continue
+		}
+		for _, w := range writes {
+			seesBoth := func(later *event) bool { return later.sees(r.eventOf(cleared)) && later.sees(r.eventOf(w)) }
+			if r.repeatsHolder(w) && !slices.ContainsFunc(r.events(), seesBoth) {
+				work = append(work, w)
+			}
+		}
+	}
+	return work
 }
 
 // cameWithSteps reports whether some fields were entered with steps, such as a result that was submitted while the work

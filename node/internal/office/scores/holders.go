@@ -165,7 +165,7 @@ func (o *Office) changesOfHolder(
 		}
 		wrote := save.Wrote[i]
 		if step.To == "" && len(wrote.Replaced) == 1 && wrote.Replaced[0].Value == wrote.Value {
-			continue // Finishing work writes its holder again.
+			continue // Finishing work, or starting it in the form, writes its holder again.
 		}
 		next := change{formula.Holder{Officer: s.idOf(wrote.Value), Since: at}, "", s.idOf(save.Officer), step.Handover}
 		if next.from = s.idOf(step.From); len(wrote.Replaced) > 0 {

@@ -46,8 +46,6 @@ var limits = []limit{
 		"If both machines assign a dossier to the same officer, its history keeps both steps."},
 	{`dossiers//status-9,hand-over/status-9`, `dropped: record.TrangThaiHoSo record.flags`,
 		"A dossier that both machines finished in its form, and one of them handed over, stays handed over."},
-	{`(dossiers|tasks)/assign[^/]*/take-back/status-.*`, `dropped: record.(GiaoCho|NguoiLam)`,
-		"If an assignment is taken back, work that was ended in its form keeps that holder, and started work has none."},
 	{`scores/.*submit,reopen/submit`, `dropped: sheet1.status`, "Reopening a sheet also ends an unseen submission."},
 	{`lists//import-longer.*/import-and-correct`, `dropped: residents.*|unasked: .*`,
 		"Different first lists give each resident two records, and a corrected one may not be found as a duplicate."},
