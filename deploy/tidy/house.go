@@ -44,6 +44,16 @@ var builtFiles = Excuses{
 	"desktop/frontend/openapi.json": "the page is type-checked against it without Go, and a change adds only its own lines to the history",
 }
 
+// shrinkingLists are what the tests of merging and of growth let pass. Lower a count when you mend a fault, and never
+// raise one.
+var shrinkingLists = []exceptionList{
+	{"node/internal/testkit/pairs/limits.go", "limits", 29},
+	{"node/internal/testkit/pairs/contradictions.go", "contradictions", 9},
+	{"node/daemon/growthroutes_test.go", "readsEverything", 6},
+	{"node/daemon/growthroutes_test.go", "stillGrows", 22},
+	{"node/daemon/growthroutes_test.go", "neverAnswered", 15},
+}
+
 // Rules are all rules of the house; std lists the import paths of the standard
 // library.
 func Rules(std []string) []Rule {
@@ -71,6 +81,7 @@ func Rules(std []string) []Rule {
 		{"silent skips", Skips},
 		{"tests without a target", testsWithoutTarget},
 		{"planted faults", staleFaults},
+		{"lists of exceptions", func(t *Tree) []Finding { return exceptionCounts(t, shrinkingLists) }},
 		{"switched-off scripts", Scripts},
 		{"cut error chains", Wraps},
 		{"formats of messages", messageFormats},
