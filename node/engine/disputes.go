@@ -156,7 +156,7 @@ func addPremises(c *schema.Collection, t *touched, values map[string]any) (premi
 }
 
 // startsInForm reports whether a save starts work that needs a holder, without adding a step. A register whose
-// deadlines come from procedures needs none, since its form and its imports start work without giving it to anybody.
+// deadlines come from procedures needs no holder, since its form and its imports start work without one.
 func startsInForm(c *schema.Collection, before, values map[string]any) bool {
 	was, _ := before[c.StatusField].(string)
 	starts := func(m *schema.Move) bool {

@@ -78,6 +78,19 @@ func TestTakingBackAnAssignmentAgainstWorkInTheFormIsAsked(t *testing.T) {
 	}
 }
 
+func TestChoosingTheTakeBackAlsoDropsAHolderThatALaterStepWrote(t *testing.T) {
+	for name, later := range map[string]action{
+		"approved":      step("approve", nil),
+		"handed onward": step("assign", values{"NguoiLam": clerk.ID}),
+	} {
+		goOn := by(deputy, both(startInForm, later))
+		inBothOrders(t, name, assignedTask, by(chairman, (*record).undo), goOn, func(r *record) {
+			testkit.Check(r.t, r.choose(chairman, chairman))
+			r.workIs(work{status: "new"})
+		})
+	}
+}
+
 func TestATakenBackAssignmentIsAlsoAskedAboutWhenItsStepsAreEncrypted(t *testing.T) {
 	inBothOrders(t, "start", assignedTask, by(chairman, (*record).undo), by(deputy, startInForm), func(r *record) {
 		r.sweep()
@@ -133,4 +146,14 @@ func TestALaterStepEndsTheDisputeAboutATakenBackAssignment(t *testing.T) {
 	testkit.Check(t, steplog.Append(r.c, r.view(), handed, handOver))
 	r.node.Edit(r.c.ID, r.id, handed)
 	r.workIs(work{status: "10", holder: specialist.ID})
+}
+
+func TestAStartedTaskKeepsItsHolderWhenALaterStepEndsTheDispute(t *testing.T) {
+	inBothOrders(t, "start", assignedTask, by(chairman, (*record).undo), by(deputy, startInForm), func(r *record) {
+		started := values{"TrangThai": "doing"}
+		start := steps.Step{AtMS: r.world.Now().UnixMilli(), Move: "start", Officer: specialist.Name}
+		testkit.Check(r.t, steplog.Append(r.c, r.view(), started, start))
+		r.node.Edit(r.c.ID, r.id, started)
+		r.workIs(work{status: "doing", holder: specialist.ID})
+	})
 }

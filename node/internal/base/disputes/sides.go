@@ -66,7 +66,7 @@ func (r Record) side(d Dispute, kept, opposed []crdt.Write) Side {
 		return side
 	}
 	// Work that was started in the form is no step, but goes with the assignment that this side has taken back.
-	holders := r.current(r.Collection.AssignedField)
+	holders := survivors(r.past(r.Collection.AssignedField), lost)
 	if slices.ContainsFunc(holders, func(w crdt.Write) bool { return own.made(w) && r.takesHolderBack(w) }) {
 		lost.add(r.workOnTakenBack(holders))
 	}

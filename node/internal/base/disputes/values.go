@@ -26,6 +26,9 @@ func (r Record) inOrder(name string, writes []crdt.Write) (crdt.Write, bool) {
 	}
 	if r.isHolder(name) {
 		chosen := slices.DeleteFunc(slices.Clone(writes), func(w crdt.Write) bool { return r.yields(name, r.eventOf(w)) })
+		if len(chosen) == 0 && name == r.Collection.AssignedField && slices.ContainsFunc(writes, r.repeatsHolder) {
+			chosen = slices.DeleteFunc(slices.Clone(writes), r.takesHolderBack) // A later step has accepted the start.
+		}
 		if len(chosen) > 0 && !differ(chosen...) {
 			return chosen[0], true
 		}

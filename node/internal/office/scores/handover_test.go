@@ -126,6 +126,26 @@ func TestHandoversOnMachinesApartLeaveTheDelayWithHer(t *testing.T) {
 	}
 }
 
+func TestAHandoverThatMetAStartInTheFormIsListedOnce(t *testing.T) {
+	for _, startIsFirst := range []bool{true, false} {
+		box := newScoringOffice(t)
+		box.goTo(1)
+		id := box.task("lan", "DC.01", 1, 20, 0, values{"TrangThai": "new"})
+		box.goTo(3)
+		first := func(m *machine) { m.node.Edit("tasks", id, values{"TrangThai": "accepted"}) }
+		second := func(m *machine) { m.handOver("head", id, "lan", "son", steps.Away) }
+		if !startIsFirst {
+			first, second = second, first
+		}
+		box.apart(first, second)
+		box.goTo(8)
+		box.finish(id)
+		if lines := box.sheet("lan").Lines; len(lines) != 1 || len(lines[0].Handovers) != 1 {
+			t.Errorf("with the start first (%t), her lines are %+v, want one with one handover", startIsFirst, lines)
+		}
+	}
+}
+
 func TestAHandoverUnderAWrongClockMovesNoDelay(t *testing.T) {
 	const year = 365 * 24 * time.Hour
 	for _, shift := range []time.Duration{-year, year} {

@@ -133,6 +133,18 @@ type change struct {
 	why      steps.Handover
 }
 
+// repeatsHolder reports whether a save only wrote the holder again, as finishing work or starting it in the form does.
+// Such a save may also replace a holder who had already given way to this one.
+func repeatsHolder(c *schema.Collection, save engine.Saved, holder engine.Wrote) bool {
+	changesStatus := slices.ContainsFunc(save.Wrote, func(w engine.Wrote) bool { return w.Field == c.StatusField })
+	for _, replaced := range holder.Replaced {
+		if replaced.Value == holder.Value {
+			return len(holder.Replaced) == 1 || changesStatus
+		}
+	}
+	return false
+}
+
 // changesOfHolder reads a record's changes of holder, oldest first. Its history has them all, including those made in
 // the form, until old entries are compacted. Its steps last, but say less.
 func (o *Office) changesOfHolder(
@@ -164,8 +176,8 @@ func (o *Office) changesOfHolder(
 			continue
 		}
 		wrote := save.Wrote[i]
-		if step.To == "" && len(wrote.Replaced) == 1 && wrote.Replaced[0].Value == wrote.Value {
-			continue // Finishing work, or starting it in the form, writes its holder again.
+		if step.To == "" && repeatsHolder(c, save, wrote) {
+			continue
 		}
 		next := change{formula.Holder{Officer: s.idOf(wrote.Value), Since: at}, "", s.idOf(save.Officer), step.Handover}
 		if next.from = s.idOf(step.From); len(wrote.Replaced) > 0 {
