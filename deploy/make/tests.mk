@@ -4,7 +4,7 @@ LINT_STEPS := format ui-check vet api tidy platforms compat staticcheck
 # In these lists the first step is the longest, and the others run beside it.
 TEST_STEPS := unit ui-test smoke
 SLOW_STEPS := scenes system story outside
-NIGHTLY_STEPS := system unit campaigns race
+NIGHTLY_STEPS := system unit campaigns race $(if $(filter x86_64,$(shell uname -m)),32-bit)
 .PHONY: fresh ui-install ui-build test-tools coverage races pages
 .PHONY: $(LINT_STEPS) $(TEST_STEPS) $(SLOW_STEPS) $(NIGHTLY_STEPS)
 
@@ -88,6 +88,9 @@ endif
 race: ## repeat the Go tests in which goroutines meet, with the race detector
 	$(call step,race,$(GIVE_WAY) env CGO_ENABLED=1 $(gotest) $(ALL_TIERS) -count=1 -timeout 20m -race \
 	  $$($(WORKSHOP)/race.sh))
+
+32-bit: ## check that a 32-bit build opens no store; it needs a machine that runs such programs, as amd64 does
+	$(call step,32-bit,$(GIVE_WAY) env GOARCH=386 go test -vet=off -count=1 -run TestNoStoreIsOpenedWith32Bits ./node/store)
 
 races: ## run all Go tests with the race detector, which takes half an hour
 	@CGO_ENABLED=1 $(gotest) $(ALL_TIERS) -count=1 -timeout 0 -race ./...

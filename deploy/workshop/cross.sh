@@ -24,4 +24,3 @@ if said=$(bin/cross/refusing --lang en version 2>&1) || [[ $said != *"use the 64
   echo "a 32-bit build should refuse to start, and says: $said" >&2
   exit 1
 fi
-go test -trimpath -vet=off -count=1 -run '^TestNoStoreIsOpenedWith32Bits$' ./node/store

@@ -7,7 +7,7 @@ import (
 	"github.com/vungxa/vungxa/node"
 )
 
-// deploy/workshop/cross.sh runs this: an amd64 machine runs programs of 32 bits, too.
+// `make 32-bit` runs this: an amd64 machine runs programs of 32 bits, too.
 func TestNoStoreIsOpenedWith32Bits(t *testing.T) {
 	dir := t.TempDir()
 	_, opened := Open(dir, testOptions())

@@ -28,9 +28,10 @@ async function play(names) {
     signalGroup(player, signal)
     process.exit(1)
   }
-  process.on('SIGINT', interrupt).on('SIGTERM', interrupt)
+  const signals = ['SIGHUP', 'SIGINT', 'SIGTERM']
+  for (const signal of signals) process.on(signal, interrupt)
   const [code] = await once(player, 'close')
-  process.off('SIGINT', interrupt).off('SIGTERM', interrupt)
+  for (const signal of signals) process.off(signal, interrupt)
   signalGroup(player, 'SIGKILL') // A scene that fails doesn't get to the step that stops its own nodes.
   return { passed: code === 0, begun }
 }
