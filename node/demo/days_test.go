@@ -13,6 +13,7 @@ import (
 	"testing/fstest"
 	"time"
 
+	"github.com/vungxa/vungxa/internal/testsize"
 	"github.com/vungxa/vungxa/node/daemon"
 	"github.com/vungxa/vungxa/node/directives"
 	"github.com/vungxa/vungxa/node/internal/machine/loopstatus"
@@ -24,6 +25,7 @@ import (
 )
 
 func TestTourIsRightOnAnyDay(t *testing.T) {
+	testsize.FullOnly(t)
 	maintenance.ShareProcess() // as the command that runs the tour does
 	for _, day := range []struct{ name, now, lastMonth, thisMonth string }{
 		{"New Year while it is December in UTC", "2027-01-01T00:30:00+07:00", "2026-12", "2027-01"},
