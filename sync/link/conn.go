@@ -12,6 +12,7 @@ import (
 	"time"
 
 	"github.com/libp2p/go-libp2p/core/network"
+	"github.com/libp2p/go-yamux/v5"
 	manet "github.com/multiformats/go-multiaddr/net"
 )
 
@@ -154,7 +155,7 @@ func (c *streamConn) why(what string, err error) error {
 	switch {
 	case err == io.EOF:
 		return err // bare, as readers of streams expect
-	case c.stalled.Load():
+	case c.stalled.Load() || errors.Is(err, yamux.ErrConnectionWriteTimeout): // Its timer is as long, and may fire first.
 		err = fmt.Errorf("%w for %s: %w", ErrStalled, c.host.config.Stall, err)
 	case c.closed.Load():
 		err = fmt.Errorf("%w: %w", net.ErrClosed, err)

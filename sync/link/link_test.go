@@ -21,6 +21,7 @@ import (
 
 	"github.com/hashicorp/raft"
 	"github.com/libp2p/go-libp2p/core/network"
+	"github.com/libp2p/go-yamux/v5"
 	"go.uber.org/goleak"
 )
 
@@ -295,6 +296,13 @@ func TestStalls(t *testing.T) {
 			t.Errorf("after %d batches: got %v; want ErrStalled: nothing holds the writer back", written, err)
 		}
 	})
+}
+
+func TestTheMultiplexersWriteTimeoutIsAStall(t *testing.T) {
+	conn := &streamConn{host: &Host{}}
+	if err := conn.why("write", yamux.ErrConnectionWriteTimeout); !errors.Is(err, ErrStalled) {
+		t.Errorf("got %v; want ErrStalled", err)
+	}
 }
 
 // What was written before Close arrives, however slowly it is read.
