@@ -44,7 +44,8 @@ export function NewCopy({ schema, collection, fields, next, rows, last, onSaved 
     title: ({ name }) => dotted(label(collection.label), name),
     worthKeeping: ({ name, paper, previous }) => paper !== '' || (name !== '' && name !== previous),
   })
-  const [marked, setMarked] = useState(0)
+  // The paper's name is free text, so no proposal is marked until she goes to it with an arrow key.
+  const [marked, setMarked] = useState<number | null>(null)
   const [lacks, setLacks] = useState<Part | null>(null)
   const form = useRef<HTMLFormElement>(null)
   const { save, failed, again, drop } = useSaving(collection.id, onSaved)
@@ -70,6 +71,7 @@ export function NewCopy({ schema, collection, fields, next, rows, last, onSaved 
   }
   const choose = (name: string | undefined) => {
     if (name !== undefined) type({ paper: name })
+    setMarked(null)
     goTo('pages')
   }
   const isMissing = (part: Part) =>
@@ -92,6 +94,7 @@ export function NewCopy({ schema, collection, fields, next, rows, last, onSaved 
       },
       draft.key,
     )
+    setMarked(null)
     setDraft({ ...empty, name: draft.name, previous: draft.name })
     goTo('name')
   }
@@ -100,13 +103,14 @@ export function NewCopy({ schema, collection, fields, next, rows, last, onSaved 
     if (at === undefined || event.nativeEvent.isComposing) return
     if (at === 'paper' && offered.length > 0 && (event.key === 'ArrowDown' || event.key === 'ArrowUp')) {
       event.preventDefault()
-      return setMarked((now) => (now + (event.key === 'ArrowDown' ? 1 : offered.length - 1)) % offered.length)
+      const next = event.key === 'ArrowDown' ? (marked ?? -1) + 1 : (marked ?? 0) - 1 + offered.length
+      return setMarked(next % offered.length)
     }
     if (event.key !== 'Enter') return
     event.preventDefault()
     if (event.ctrlKey || at === 'copies') submit()
     else if (isMissing(at)) miss(at)
-    else if (at === 'paper') choose(offered[marked]?.name)
+    else if (at === 'paper') choose(marked === null ? undefined : offered[marked]?.name)
     else goTo(at === 'name' ? 'paper' : 'copies')
   }
   const field = (part: Part) => ({
@@ -146,7 +150,7 @@ export function NewCopy({ schema, collection, fields, next, rows, last, onSaved 
             <TextInput
               {...field('paper')}
               onChange={(event) => {
-                setMarked(0)
+                setMarked(null)
                 type({ paper: event.currentTarget.value })
               }}
             />
@@ -156,7 +160,7 @@ export function NewCopy({ schema, collection, fields, next, rows, last, onSaved 
               {t('copies.fee')}
               <output title={next.fee.basis}>{money(fee)}</output>
             </div>
-            <Button type="submit" size="sm" rightSection="Enter">
+            <Button type="submit" rightSection="Enter">
               {t('copies.save')}
             </Button>
           </div>
@@ -171,12 +175,12 @@ export function NewCopy({ schema, collection, fields, next, rows, last, onSaved 
                   data-marked={i === marked || undefined}
                   onClick={() => choose(name)}
                 >
-                  {name} {i === marked && <kbd>Enter</kbd>}
+                  {name} {i === (marked ?? 0) && <kbd>{marked === null ? '↓' : 'Enter'}</kbd>}
                 </button>
               ))}
             {lacks === null && offered.length > 0 && (
               <span>
-                {t('copies.asTyped')} <kbd>Tab</kbd>
+                {t('copies.asTyped')} <kbd>{marked === null ? 'Enter' : 'Tab'}</kbd>
               </span>
             )}
             {lacks === null && draft.paper === '' && last !== null && (

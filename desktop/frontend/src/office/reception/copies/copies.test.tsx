@@ -121,7 +121,7 @@ it('reads numbers, finds papers without accents, and knows how long a month is',
   ])
 })
 
-it('takes copies down in a row with four keys beyond the data, and begins the next with the same person', async () => {
+it('takes copies down in a row with five keys beyond the data, and begins the next with the same person', async () => {
   const saved: Rec[] = []
   const create = vi.fn((_: string, values: Values) => {
     const record = row(`c${saved.length}`, { ...values, So: `${3118 + saved.length}-1/2026` })
@@ -134,7 +134,7 @@ it('takes copies down in a row with four keys beyond the data, and begins the ne
     search: () => Promise.resolve({ items: [...saved], total: saved.length, next: null, as_of_ms: nodeState.now_ms }),
   })
   await userEvent.type(await screen.findByLabelText('Người yêu cầu'), 'Lục Thị Sen{Enter}')
-  await userEvent.keyboard('can cuoc{Enter}2{Enter}3{Enter}')
+  await userEvent.keyboard('can cuoc{ArrowDown}{Enter}2{Enter}3{Enter}')
   expect(create).toHaveBeenCalledWith(
     'copies',
     {
@@ -177,6 +177,15 @@ it('subtracts a refund from the day on which it was paid out', async () => {
   expect(screen.getByText(/gồm .10.000 đ/)).toBeDefined()
 })
 
+it('records a paper as it was typed unless a proposal was marked with an arrow key', async () => {
+  const create = vi.fn((_: string, values: Values) => Promise.resolve(row('c1', { ...values, So: '3118-1/2026' })))
+  await open({ create })
+  await userEvent.type(await screen.findByLabelText('Người yêu cầu'), 'Sen{Enter}Căn cước')
+  await screen.findByRole('button', { name: /^Căn cước công dân/ })
+  await userEvent.keyboard('{Enter}{Enter}{Enter}')
+  expect(create.mock.lastCall?.[1].Giay).toBe('Căn cước')
+})
+
 it('keeps a row that was not saved, until it is', async () => {
   const create = vi.fn((_: string, values: Values) =>
     create.mock.calls.length === 1
@@ -184,7 +193,7 @@ it('keeps a row that was not saved, until it is', async () => {
       : Promise.resolve(row('c1', { ...values, So: '3118-1/2026' })),
   )
   await open({ create })
-  await userEvent.type(await screen.findByLabelText('Người yêu cầu'), 'Sen{Enter}hoc{Enter}{Enter}{Enter}')
+  await userEvent.type(await screen.findByLabelText('Người yêu cầu'), 'Sen{Enter}hoc{ArrowDown}{Enter}{Enter}{Enter}')
   expect(await screen.findByText('Chưa lưu được: Sen, Học bạ')).toBeDefined()
   await userEvent.click(screen.getByRole('button', { name: 'Thử lại' }))
   expect(await screen.findByText('Đã vào sổ số 3.118.')).toBeDefined()
