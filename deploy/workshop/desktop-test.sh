@@ -206,7 +206,7 @@ sign_in() {
 }
 # begin_reception WORDS PROCEDURE NAME starts on the page "Hôm nay".
 begin_reception() {
-  sees 'Cần làm trước'
+  sees 'Cần làm'
   keys slash
   types "$1"
   sees "$2"
@@ -244,7 +244,7 @@ keys Tab Return
 sees 'Gõ lại mã từ tờ giấy'
 types "$code"
 keys ctrl+Return
-sees 'Cần làm trước' 03-founded
+sees 'Cần làm' 03-founded
 grep -Eq '"protected": *true' "$office/node.json" || failed "the office is protected"
 echo "ok: a protected office is founded on the first start, with the code from its printed sheet"
 
@@ -332,7 +332,7 @@ hide_window
 kill -9 "$node_id"
 sees 'Máy đang khóa'
 sign_in "$password"
-sees 'Cần làm trước'
+sees 'Cần làm'
 echo "ok: a closed window comes back when its node needs a password"
 
 ask_to_close
@@ -354,7 +354,7 @@ still
 keys ctrl+a
 types "$password"
 keys Return
-sees 'Cần làm trước'
+sees 'Cần làm'
 xdotool mousemove 100 142 click 1
 sees 'Tran Thi Mai'
 start_again --quit
@@ -366,7 +366,7 @@ quits start_again --quit
 open_window
 sees 'Máy đang khóa'
 sign_in "$password"
-sees 'Cần làm trước'
+sees 'Cần làm'
 quits kill -TERM "$(cat at/pid)"
 echo "ok: an installer ends only a closed window, and signing out of the system ends an open one too"
 

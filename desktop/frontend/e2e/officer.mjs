@@ -111,14 +111,17 @@ export async function unsent({ page }) {
   return Number(await page.locator('a[data-unsent]').getAttribute('data-unsent'))
 }
 
-/** By the menu, or by what stands under "other registers". */
+/** By the menu, or by what stands under "other registers". The settings are under the officer's name. */
 export async function toSection({ page }, name) {
   const menu = page.getByRole('navigation', { name: 'Các mục' })
   await menu.and(page.locator('[aria-busy=false]')).waitFor()
   // An entry ends with a count whenever something waits there.
   const entry = menu.getByRole('link', { name: new RegExp(`^${name}( [\\d.,+]+)?$`) })
   if ((await entry.count()) > 0) await entry.click()
-  else {
+  else if (name === 'Cài đặt') {
+    await menu.getByRole('button', { name: /^Cán bộ:/ }).click()
+    await page.getByRole('menuitem', { name }).click()
+  } else {
     await menu.getByRole('link', { name: 'Sổ khác' }).click()
     await fromDirectory({ page }, name)
   }
@@ -175,11 +178,11 @@ export async function search({ page }, text) {
   await page.keyboard.press('Enter')
 }
 
-/** Unfolds a list's filters, and presses one of their buttons. */
+/** Unfolds a list's filters, and switches one of them on or off. */
 export async function filter({ page }, name) {
   const button = page.getByRole('button', { name: /^Lọc/ })
   if ((await button.getAttribute('aria-expanded')) === 'false') await button.click()
-  await page.getByRole('search').getByRole('button', { name, exact: true }).click()
+  await page.getByRole('search').getByRole('checkbox', { name, exact: true }).click()
 }
 
 export async function openImport({ page }) {

@@ -7,6 +7,7 @@ import { join } from 'node:path'
 import { violations } from './accessible.mjs'
 import { layoutFaults, laptop, settled, watchWork } from './layout.mjs'
 import * as as from './officer.mjs'
+import { countParts } from './parts.mjs'
 
 /**
  * Each is a role of the tour, or an officer of its commune. In the whole test, who `manages` also tries the
@@ -116,7 +117,16 @@ async function axeFaults(page, passed) {
   return violations(page, [...parts.map(([part]) => part), 'main :is(tbody > tr, [data-task]):nth-child(n + 9)'])
 }
 
-async function inspect({ page, faults }, name, passed) {
+/** A list of work must show ten rows. Alerts and the tour's bar come and go, so their room counts as free. */
+async function rowFaults(page) {
+  const rows = await page.locator('main').evaluate((main) => {
+    const end = main.getBoundingClientRect().top + globalThis.innerHeight
+    return [...main.querySelectorAll('tbody tr')].filter((row) => row.getBoundingClientRect().bottom <= end).length
+  })
+  return rows < 10 ? [`it shows only ${rows} rows`] : []
+}
+
+async function inspect({ page, faults }, name, passed, partFaults) {
   if (process.env.PICTURES) await page.screenshot({ path: join(process.env.PICTURES, `${name}.png`) })
   const misplaced = await placeOfStep(page)
   // The browser logs each refusal of a page that isn't meant for the role, and that axe can't run in a Word preview.
@@ -124,6 +134,9 @@ async function inspect({ page, faults }, name, passed) {
     .splice(0)
     .filter((fault) => !/status of 4\d\d|Blocked script execution in 'about:srcdoc'/.test(fault))
   const found = [...(await layoutFaults(page)), ...(await axeFaults(page, passed)), ...errors]
+  found.push(...(await partFaults(page)))
+  // In the demo, these two have enough work to fill both pages.
+  if (/-(home|c-dossiers)$/.test(name) && /^(clerk|administrator)-/.test(name)) found.push(...(await rowFaults(page)))
   if (misplaced !== null) found.push(`the next step stands ${misplaced}`)
   console.log(`# ${name}${found.map((fault) => `\n#   ${fault}`).join('')}`)
   return found.map((fault) => `${name} (${new URL(page.url()).pathname}): ${fault}`)
@@ -138,6 +151,7 @@ export async function checkPages(browser, tour, { whole }) {
   if (process.env.PICTURES) await mkdir(process.env.PICTURES, { recursive: true })
   const routes = await readRoutes()
   const [faults, seen, linked, passed] = [[], new Set(), new Set(), new Set()]
+  const partFaults = countParts()
   // Buttons or notices open these pages.
   const unlinked = () =>
     routes.filter((route) => !linked.has(route)).map(({ pattern }) => pattern.replace(/\/:\w+\?/g, ''))
@@ -162,7 +176,7 @@ export async function checkPages(browser, tour, { whole }) {
         if (areLinks) linked.add(route)
         addresses.push(...(await open(page, address)), ...behindButtons(address, collections))
         const name = role + (kind === '/' ? '-home' : kind.replaceAll('/', '-'))
-        if (!seen.has(key)) faults.push(...(await inspect(office, name, passed)))
+        if (!seen.has(key)) faults.push(...(await inspect(office, name, passed, partFaults)))
         seen.add(key).add(kind)
       }
     }

@@ -272,7 +272,7 @@ const story = [
         (n) => n === 0,
         90_000,
       )
-      await laptop.page.getByText('Mọi việc ở đây đã tới tỉnh.').waitFor()
+      await laptop.page.getByText('Mọi việc đã tới tỉnh.').waitFor()
       await as.openRecord(laptop, known.created)
       await as.until(
         'the tick',
@@ -309,7 +309,10 @@ const story = [
       await page.getByRole('button', { name: 'Cấp mã', exact: true }).click()
       await as.changeOfficer(laptop, await page.locator('[data-code]').innerText())
       await laptop.page.getByRole('button', { name: 'Cán bộ: Vàng Thị Thử' }).waitFor()
+      await laptop.page.getByRole('button', { name: 'Cán bộ: Vàng Thị Thử' }).click()
+      await laptop.page.getByRole('menuitem', { name: 'Đăng xuất' }).waitFor()
       if ((await laptop.page.getByText('Cài đặt').count()) > 0) throw new Error('a specialist is shown the settings')
+      await laptop.page.keyboard.press('Escape')
       await page.getByRole('dialog').getByRole('button', { name: 'Đóng' }).last().click()
       await as.setLines(laptop, 'restore')
       await laptop.page.getByRole('button', { name: 'Đổi người' }).click()
@@ -564,7 +567,7 @@ const story = [
       await page.locator('[data-heap]').first().waitFor()
       await page.keyboard.press('/')
       await page.keyboard.type('khai sinh')
-      await page.getByRole('option').first().waitFor()
+      await page.getByRole('listbox').getByRole('option').first().waitFor()
       await accessible(page, 'what the bar finds')
       await page.keyboard.press('Escape')
       await as.toSection(laptop, 'Hồ sơ')

@@ -88,11 +88,11 @@ export const scenes = [
       await row.getByRole('button', { name: 'Ký duyệt' }).press('Enter')
       await page.getByRole('status').getByText(name).waitFor()
       await row.waitFor({ state: 'detached' })
-      await page.locator('main :is(tr, li):has([data-next]) :focus').waitFor()
+      await page.locator('main tr :focus').waitFor()
 
       const unanswered = page.locator(`[data-task="${undated.id}"]`)
       await unanswered.getByText(/chưa ghi: Ngày mất/).waitFor()
-      await unanswered.locator('[data-next]').press('Enter')
+      await unanswered.getByRole('link').press('Enter')
       await page.locator('[data-open-answers="4"]').waitFor()
       await page.locator('[data-move="sign"]').waitFor()
       await page.context().close()

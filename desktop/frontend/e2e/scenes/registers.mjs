@@ -132,9 +132,10 @@ export const scenes = [
     'the morning sheet has what is late and what nobody holds',
     async () => {
       await as.toSection(chief, 'Hôm nay')
-      await page.getByRole('region', { name: 'Nhắc việc' }).waitFor()
+      const reminders = page.locator('main').getByRole('link', { name: /^Nhắc việc/ })
+      await reminders.waitFor()
       await picture('today')
-      await follow('Xem và in tờ nhắc việc')
+      await reminders.click()
       await page.locator('main [data-reason="nobody"]').getByText(conclusions[4]).waitFor()
       await picture('sheet')
       await page.emulateMedia({ media: 'print' })
@@ -152,7 +153,7 @@ export const scenes = [
     'a deadline is extended, a task approved, and each piece leads back to where it came from',
     async ({ box }) => {
       await as.toSection(chief, 'Nhiệm vụ')
-      await as.filter(chief, 'Liên quan đến tôi')
+      await as.filter(chief, 'Bộ phận, thôn tôi')
       await picture('list')
       await press('Sổ in')
       await press('In, Excel')

@@ -78,7 +78,7 @@ export const scenes = [
         .getByText(/^Z98\.98-\d{6}-0001$/)
         .waitFor()
       await box.page.goBack()
-      await box.page.getByRole('heading', { name: 'Chờ nhập Cổng' }).waitFor()
+      await box.page.getByRole('table', { name: 'Chờ nhập Cổng' }).waitFor()
       await box.page.locator(`[data-task="${id}"]`).waitFor({ state: 'detached' })
       await province.page.getByRole('combobox', { name: 'Kiểu kết nối' }).selectOption('')
       await press(province.page, 'Lưu')

@@ -24,6 +24,7 @@ export const scenes = [
       await as.toSection(box, 'Hôm nay')
       await page.locator('input[name="find"]').fill('ho so khai sinh da xong 3 thang qua cua ban na mau')
       const option = page
+        .getByRole('listbox')
         .getByRole('option')
         .first()
         .filter({ hasText: /Hồ sơ · Thôn Nà Mẫu · thủ tục: .*khai sinh · đã xong từ.*Gợi ý.*\d/i })
@@ -35,23 +36,17 @@ export const scenes = [
   ],
 
   [
-    'the first page sorts by the chance of being late, each with its reason',
+    'the first page marks work that is likely to be late, and its own page gives the reason',
     async ({ box }) => {
       await as.toSection(box, 'Hôm nay')
-      await box.page.getByRole('button', { name: 'Theo nguy cơ trễ' }).click()
-      await box.page.getByRole('heading', { name: 'Chưa quá hạn' }).waitFor()
-      await box.page
-        .locator('[data-task]')
-        .first()
-        .locator('[data-delay]', { hasText: /trễ \(.* trên 10\): ./ })
-        .waitFor()
+      await box.page.locator('[data-task]', { hasText: 'dễ trễ' }).getByRole('link').first().click()
+      await box.page.locator('[data-delay="likely"]', { hasText: /trễ \(.* trên 10\): ./ }).waitFor()
     },
   ],
 
   [
     'a petition is sorted while it is typed',
     async ({ box: { page } }) => {
-      await page.getByRole('button', { name: 'Theo hạn' }).click()
       await page.goto(new URL('/c/petitions/new', page.url()).href)
       await page.locator('[name="NoiDung"]').fill('Đường liên thôn ở thôn Nà Mẫu bị sụt lún, nhiều ổ gà')
       await page.locator('[data-suggested-field="LinhVuc"]', { hasText: 'Đường giao thông' }).waitFor()

@@ -9,6 +9,7 @@ const address = (page) => page.locator('input[name="person-address"]')
 const proposal = (page) => page.getByRole('dialog', { name: 'thêm dấu' })
 const guess = (page, name) =>
   page
+    .getByRole('listbox')
     .getByRole('option')
     .first()
     .filter({ hasText: new RegExp(`${name}.*Gợi ý.*Thời hạn.*Phí.*Giấy tờ`) })

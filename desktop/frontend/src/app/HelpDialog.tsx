@@ -6,7 +6,7 @@ import { Manual } from '../base/manual/Manual'
 import { Dialog } from '../base/ui/Dialog'
 import { useRoute } from '../base/ui/router'
 import { TickMark, useTickHint, useTicks } from '../base/ui/Tick'
-import { Switch } from '../feature/list/ViewBar'
+import { Tabs } from '../base/ui/Tabs'
 import { useAtCentre } from '../feature/network/level'
 import css from './shell.module.css'
 import { topicOf } from './topics'
@@ -41,7 +41,7 @@ export function HelpDialog({ close }: { close: () => void }) {
   return (
     <Dialog onClose={close} title={t('app.help')} size="xl">
       <div>
-        <Switch
+        <Tabs
           name={t('app.help')}
           options={[false, true]}
           chosen={showsKeys}

@@ -10,12 +10,12 @@ import { NotForRealData } from '../machine/protection/notices'
 import { usbDrivePaths } from '../machine/usbdrive/paths'
 import { useSticks } from '../machine/usbdrive/queries'
 import { usbDriveFirstTexts } from '../machine/usbdrive/texts.first'
-import { Icon } from '../base/ui/icons'
+import { Icon, iconOfRegister, type IconName } from '../base/ui/icons'
 import { LanguageSwitch } from '../base/ui/LanguageSwitch'
 import { inboxPaths } from '../office/inbox/paths'
 import { useMessages } from '../office/reception/today/queue'
 import { todayTexts } from '../office/reception/today/texts'
-import { useHasMorning, useHasToday, useMenu } from './menu'
+import { useHasToday, useMenu } from './menu'
 import { Link, navigate, paths, type Route } from '../base/ui/router'
 import { useSession } from '../base/ui/session'
 import css from './shell.module.css'
@@ -24,17 +24,31 @@ import { Standing } from '../feature/network/Standing'
 import { listTexts } from '../feature/list/texts'
 import { appTexts } from './texts'
 
+/** The icons of the entries that are no registers. */
+const icons: Partial<Record<string, IconName>> = {
+  today: 'inbox',
+  documents: 'document',
+  households: 'office',
+  reports: 'table',
+  overview: 'chart',
+  offices: 'map',
+  directives: 'flag',
+  rules: 'law',
+  roadmap: 'route',
+  sent: 'send',
+  settings: 'settings',
+  other: 'grid',
+}
+
 export function Nav({ route, onHelp }: { route: Route; onHelp: () => void }) {
   const { t } = useWords(appTexts)
   const node = useNode().data
-  const { menu, inSettings } = useMenu(route)
+  const { menu } = useMenu(route)
   const schema = useSchema().data
   const [unfolded, setUnfolded] = useState(false)
   const { may, known } = useRights()
   const settled = known && node !== undefined && schema !== undefined
   const whose = node?.commune?.name ?? (node?.role === 'province' && node.province !== '' ? node.province : undefined)
-  const hasMorning = useHasMorning()
-  const pageTellsStanding = route.page === 'home' && (!hasMorning || 'heap' in route)
   useShortcuts(Object.fromEntries(menu.map(({ to }, i) => [String(i + 1), () => navigate(to)])))
   return (
     <nav
@@ -46,29 +60,37 @@ export function Nav({ route, onHelp }: { route: Route; onHelp: () => void }) {
       onKeyDown={({ key }) => key === 'Escape' && setUnfolded(false)}
     >
       <div className={css.who} data-role={node?.role}>
-        <b>{whose ?? node?.name ?? 'Vùng Xa'}</b>
-        {whose !== undefined && node?.name}
-        {node?.read_only === true && !may('manage') && ` · ${t('app.readOnly')}`}
-        <NotForRealData />
+        <img src="/mark.svg" alt="" width={28} height={28} />
+        <div>
+          <b>{whose ?? node?.name ?? 'Vùng Xa'}</b>
+          <small>
+            {whose !== undefined && node?.name}
+            {node?.read_only === true && !may('manage') && ` · ${t('app.readOnly')}`}
+          </small>
+          <NotForRealData />
+        </div>
       </div>
       <ul className={css.entries}>
-        {menu.map((entry, i) => (
-          <li key={entry.to}>
-            <Link to={entry.to} aria-current={entry.current ? 'page' : undefined} aria-keyshortcuts={String(i + 1)}>
-              {entry.label}
-              {entry.count !== undefined && <span className={css.count}>{entry.count}</span>}
+        {menu.map(({ id, to, label, current, count, collection = '' }, i) => (
+          <li key={to}>
+            <Link
+              to={to}
+              className={css.entry}
+              aria-current={current ? 'page' : undefined}
+              aria-keyshortcuts={String(i + 1)}
+            >
+              <Icon name={icons[id] ?? iconOfRegister(collection)} size={17} />
+              {label}
+              {count !== undefined && <small>{count}</small>}
             </Link>
           </li>
         ))}
       </ul>
       <QueueLink />
       <DriveLink />
-      {node !== undefined && !pageTellsStanding && (
-        <div className={css.standing}>
-          <Standing node={node} />
-        </div>
-      )}
-      <Officer onHelp={onHelp} inSettings={inSettings} />
+      <HelpLinks onHelp={onHelp} />
+      <div className={css.standing}>{node !== undefined && <Standing node={node} />}</div>
+      <Officer />
       <button type="button" className={css.fold} aria-expanded={unfolded} onClick={() => setUnfolded(!unfolded)}>
         {t(unfolded ? 'app.close' : 'app.unfold')}
       </button>
@@ -82,8 +104,8 @@ function QueueLink() {
   const { count } = useMessages()
   if (useHasToday() !== false || count === 0) return null
   return (
-    <Link to={inboxPaths.inbox} className={css.indicator}>
-      <Icon name="bell" /> <span>{t('today.title')}</span> <span className={css.count}>{count}</span>
+    <Link to={inboxPaths.inbox} className={css.entry}>
+      <Icon name="bell" size={17} /> <span>{t('today.title')}</span> <small>{count}</small>
     </Link>
   )
 }
@@ -94,28 +116,35 @@ function DriveLink() {
   const drives = useSticks(useRights().may('write')).data?.sticks ?? []
   if (drives.length === 0) return null
   return (
-    <Link to={usbDrivePaths.stick} className={css.indicator}>
-      <Icon name="drive" /> <span>{t('other.stick')}</span>
+    <Link to={usbDrivePaths.stick} className={css.entry}>
+      <Icon name="drive" size={17} /> <span>{t('other.stick')}</span>
     </Link>
   )
 }
 
-function Officer({ onHelp, inSettings }: { onHelp: () => void; inSettings: boolean }) {
+function HelpLinks({ onHelp }: { onHelp: () => void }) {
+  const { t } = useWords(appTexts)
+  const { officer } = useSession().session
+  return (
+    <div className={css.links}>
+      <button type="button" title="?" aria-keyshortcuts="?" onClick={onHelp}>
+        {t('app.help')}
+      </button>
+      {useInOffice() && (
+        <>
+          · <AskHelp key={officer.id} />
+        </>
+      )}
+    </div>
+  )
+}
+
+function Officer() {
   const { t } = useWords(appTexts, listTexts)
   const { may } = useRights()
   const { session, signOut, lock, askPassword } = useSession()
-  const inOffice = useInOffice()
   return (
-    <div className={css.foot}>
-      <button type="button" className={css.settings} aria-keyshortcuts="?" onClick={onHelp}>
-        <Icon name="book" /> {t('app.help')} <kbd>?</kbd>
-      </button>
-      {inOffice && <AskHelp key={session.officer.id} />}
-      {may('read') && may('manage') && (
-        <Link to={paths.settings} className={css.settings} aria-current={inSettings ? 'page' : undefined}>
-          <Icon name="settings" /> {t('other.settings')}
-        </Link>
-      )}
+    <>
       <Menu position="top-start" width={208}>
         <Menu.Target>
           <button type="button" className={css.officer} aria-label={`${t('header.officer')}: ${session.officer.name}`}>
@@ -139,15 +168,15 @@ function Officer({ onHelp, inSettings }: { onHelp: () => void; inSettings: boole
           </Menu.Label>
         </Menu.Dropdown>
       </Menu>
-      <div className={css.quick}>
+      <div className={css.links}>
+        <button type="button" aria-label={t('header.lock')} onClick={lock}>
+          {t('header.lockShort')}
+        </button>
+        ·
         <button type="button" onClick={signOut}>
           {t('header.changeOfficer')}
         </button>
-        ·
-        <button type="button" onClick={lock}>
-          {t('header.lock')}
-        </button>
       </div>
-    </div>
+    </>
   )
 }

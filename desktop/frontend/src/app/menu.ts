@@ -153,11 +153,10 @@ function documentsRow(rows: MenuRow[], label: string): MenuRow[] {
   return incoming.map(({ to }) => ({ id: 'documents', to, label, shown: true, current }))
 }
 
-export function useMenu(route: Route): { menu: Entry[]; others: Entry[]; later: Entry[]; inSettings: boolean } {
+export function useMenu(route: Route): { menu: Entry[]; others: Entry[]; later: Entry[] } {
   const { t } = useWords(appTexts, outgoingTexts)
   const all = useRows(route)
   const rows = all.filter((row) => row.later !== true)
-  const collections = useSchema().data?.collections ?? []
   const seesResidents = useSeesResidents()
   const choice = [...rows, ...documentsRow(rows, t('outgoing.documents'))].filter(
     ({ id }) => id !== 'households' || seesResidents,
@@ -166,14 +165,10 @@ export function useMenu(route: Route): { menu: Entry[]; others: Entry[]; later: 
   const others = rows.filter((row) => !menu.includes(row))
   const current =
     !menu.some((row) => row.id === 'documents' && row.current) &&
-    (route.page === 'other' || others.some((row) => row.current && row.id !== 'settings'))
-  const inSettings =
-    route.page === 'settings' ||
-    ('collection' in route && collections.some((c) => c.id === route.collection && c.place === 'settings'))
+    (route.page === 'other' || others.some((row) => row.current))
   return {
     menu: [...menu, { id: 'other', to: paths.other, label: t('app.other'), current }],
     others,
     later: all.filter((row) => row.later === true),
-    inSettings,
   }
 }

@@ -16,6 +16,7 @@ export default {
     signOut: 'Sign out',
     changeOfficer: 'Change officer',
     lock: 'Lock',
+    lockShort: 'Lock',
     setPassword: 'Set a password',
     changePassword: 'Change password',
   },

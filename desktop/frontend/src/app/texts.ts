@@ -16,6 +16,7 @@ export const appTexts = defineTexts({
     signOut: 'Đăng xuất',
     changeOfficer: 'Đổi người',
     lock: 'Khóa màn hình',
+    lockShort: 'Khóa',
     setPassword: 'Đặt mật khẩu',
     changePassword: 'Đổi mật khẩu',
   },

@@ -79,7 +79,6 @@ function Connections({ peers }: { peers: Peer[] }) {
         rowKey={({ device }) => device}
         rowProps={(peer) => ({ 'data-peer': peer.device, 'data-line': lineState(peer) })}
         hideHeader
-        plain
       />
     </Card>
   )

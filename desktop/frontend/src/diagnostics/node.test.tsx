@@ -34,16 +34,13 @@ const peer = (more: Partial<Peer> = {}): Peer => ({
 const unsent = { count: 12, oldest_ms: nodeState.now_ms - 3_600_000, carried: [] }
 
 it.each<[string, Partial<NodeState>]>([
-  ['Có mạng. Mọi việc ở đây đã tới tỉnh.', { peers: [peer()] }],
+  ['Có mạng. Mọi việc đã tới tỉnh.', { peers: [peer()] }],
   [
     'Có mạng. Tỉnh chưa xác nhận đã nhận 2 tệp đính kèm.',
     { peers: [peer()], unsent: { ...unsent, count: 0, files: 2 } },
   ],
   ['Mất mạng từ 9:00. 12 việc đã lưu ở đây, chưa tới tỉnh.', { peers: [peer({ connected: false })], unsent }],
-  [
-    'Chưa nối được với tỉnh. Mọi việc ở đây đã tới tỉnh.',
-    { peers: [peer({ connected: false, last_contact_ms: null })] },
-  ],
+  ['Chưa nối được với tỉnh. Mọi việc đã tới tỉnh.', { peers: [peer({ connected: false, last_contact_ms: null })] }],
   [
     'Có mạng. 12 việc đã lưu ở đây, chưa tới tỉnh. Lâu nhất: 3 ngày. Đang mang đi, chưa tới nơi: Máy của Páo.',
     {
@@ -57,17 +54,17 @@ it.each<[string, Partial<NodeState>]>([
   ],
   ['Mọi việc được lưu trên máy này.', { unsent }],
   [
-    'Mất mạng từ 8:00. Mọi việc ở đây đã tới tỉnh.',
+    'Mất mạng từ 8:00. Mọi việc đã tới tỉnh.',
     { peers: [peer({ role: 'laptop' })], province_link: { state: 'down', since_ms: Date.UTC(2026, 10, 23, 1) } },
   ],
   [
     'Tỉnh chưa trả lời. 12 việc đã lưu ở đây, chưa tới tỉnh.',
     { peers: [peer()], unsent, province_link: { state: 'unanswered' } },
   ],
-  ['Đã nối với máy chính. Mọi việc ở đây đã tới tỉnh.', { peers: [peer()], province_link: { state: 'unknown' } }],
+  ['Đã nối với máy chính. Mọi việc đã tới tỉnh.', { peers: [peer()], province_link: { state: 'unknown' } }],
   ['Có mạng. Mọi việc được lưu trên máy này.', { peers: [peer()], province: '', province_link: { state: 'down' } }],
   [
-    'Máy chính đang khóa. Máy này đang gửi thẳng lên tỉnh. Tệp đính kèm chờ máy chính. Mọi việc ở đây đã tới tỉnh.',
+    'Máy chính đang khóa. Máy này đang gửi thẳng lên tỉnh. Tệp đính kèm chờ máy chính. Mọi việc đã tới tỉnh.',
     { peers: [peer({ role: 'province' })], main_away: { locked: true, sending: 'direct', records_only: true } },
   ],
   [
@@ -89,6 +86,23 @@ it.each<[string, Partial<NodeState>]>([
     expect(screen.getByRole('link').textContent.replace('.', '. ').replace(/ +/g, ' ').trim()).toBe(words),
   )
 })
+
+it.each([
+  { main: true, province: 'connected', way: { office: 'true', province: 'true' } },
+  { main: true, province: 'down', way: { office: 'true', province: 'false' } },
+  { main: false, province: 'down', way: { office: 'false', province: 'false' } },
+  { main: false, province: 'connected', way: { province: 'true' } },
+] as const)(
+  "draws how far a PC's saves get: main machine $main, province $province",
+  async ({ main, province, way }) => {
+    const peers = [peer({ role: 'box', connected: main })]
+    const { container } = await draw(
+      <Standing node={{ ...nodeState, role: 'laptop', peers, province_link: { state: province } }} />,
+    )
+    const stops = [...container.querySelectorAll<HTMLElement>('[data-stop]')]
+    expect(Object.fromEntries(stops.map(({ dataset }) => [dataset.stop, dataset.reached]))).toEqual(way)
+  },
+)
 
 it('says nothing of the connection while the node doesn’t answer', async () => {
   await draw(

@@ -59,7 +59,7 @@ export default {
       },
       morning: {
         go: 'Be the chairman',
-        text: 'Under To do first, send something back with a note. Below the figures, the page has found that dossiers in “Đất đai” (land) are piling up.',
+        text: 'Under To do, send something back with a note. Below the figures, the page has found that dossiers in “Đất đai” (land) are piling up.',
         type: 'Please add the figures',
       },
       communes: {

@@ -59,7 +59,7 @@ export const tourTexts = defineTexts({
       },
       morning: {
         go: 'Vào vai chủ tịch',
-        text: 'Ở mục Cần làm trước, hãy trả lại một việc kèm ý kiến. Dưới các số liệu, trang cho thấy hồ sơ đất đai đang dồn lại.',
+        text: 'Ở thẻ Cần làm, hãy trả lại một việc kèm ý kiến. Dưới các số liệu, trang cho thấy hồ sơ đất đai đang dồn lại.',
         type: 'Cần bổ sung số liệu',
       },
       communes: {

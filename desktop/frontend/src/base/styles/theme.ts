@@ -40,19 +40,16 @@ export const theme = createTheme({
   headings: { fontFamily: family, fontWeight: '600' },
   primaryColor: 'ink',
   primaryShade: 8,
-  defaultRadius: 'sm',
+  defaultRadius: 6,
+  fontSizes: { xs: '14px', sm: '14px', md: '14px', lg: '18px', xl: '26px' },
   cursorType: 'pointer',
   colors: {
     ink: ['#eef4fa', '#dbe7f3', '#b5cde4', '#8cb1d5', '#6899c7', '#4f89be', '#3f7db8', '#2f6ba3', '#255d90', '#1a4a75'],
   },
   components: {
-    Button: {
-      defaultProps: { size: 'xs' },
-      // Buttons of the two small heights often stand side by side, so their text has one size.
-      vars: (_: unknown, { size = '' }) => ({ root: /^(xs|compact-sm)$/.test(size) ? { '--button-fz': '13px' } : {} }),
-    },
+    // A button is `filled` for a page's one main step, `default` for other steps, and `subtle` if it only leads somewhere.
+    Button: { vars: () => ({ root: { '--button-height-sm': '32px', '--button-padding-x-sm': '12px' } }) },
     ActionIcon: { defaultProps: { variant: 'subtle' } },
-    TextInput: { defaultProps: { size: 'sm' } },
     Tooltip: {
       defaultProps: { multiline: true, maw: 320, withArrow: true, events: { hover: true, focus: true, touch: true } },
     },

@@ -6,7 +6,6 @@ type Props = { label: string; value: string; onChange: (text: string) => void }
 export function FilterInput({ label, value, onChange }: Props) {
   return (
     <TextInput
-      size="xs"
       aria-label={label}
       placeholder={label}
       value={value}

@@ -1,4 +1,4 @@
-// The frame of every page, and the cards that stand in it.
+// The frame of every page, and the sections that stand in it.
 import { Button } from '@mantine/core'
 import { createContext, useContext, useState, type ComponentProps, type ReactNode } from 'react'
 import { createPortal } from 'react-dom'
@@ -26,6 +26,8 @@ type PageProps = DataAttributes & {
   tabTitle?: string
   /** One line that says what the page is for, or how things stand. */
   lead?: ReactNode
+  /** A `SearchField`, which stands between the title and the actions. */
+  search?: ReactNode
   actions?: ReactNode
   back?: { to: string; label: string } | undefined
   /** `narrow` suits a form or a text, and `full` a wide table. */
@@ -42,7 +44,7 @@ export function Page<Data>(props: PageProps & Content<Data>) {
   const [end, setEnd] = useState<HTMLElement | null>(null)
   return (
     <div className={`${css.page} ${className}`} data-width={width} {...data}>
-      <div className={css.head}>
+      <div className={css.head} data-search={Boolean(props.search) || undefined}>
         <div className={css.title}>
           {back !== undefined && (
             <div className={css.back}>
@@ -57,6 +59,7 @@ export function Page<Data>(props: PageProps & Content<Data>) {
           </Heading>
           {Boolean(lead) && <div className={css.lead}>{lead}</div>}
         </div>
+        {props.search}
         <div className={css.actions} data-page-actions>
           {actions}
           <div ref={setEnd} className={css.end} />
@@ -101,7 +104,7 @@ type CardProps = Omit<ComponentProps<'section'>, 'title'> & {
   title?: ReactNode
   /** A count, a link or a button opposite the title. */
   aside?: ReactNode
-  /** Leaves out the padding, for a `plain` table. */
+  /** Leaves out the space around the content, for a table. */
   flush?: boolean
 }
 

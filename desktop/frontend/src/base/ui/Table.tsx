@@ -1,4 +1,4 @@
-// The one table of the page. On a narrow screen each row becomes a card.
+// The one table of the page. On a narrow screen a row takes several lines.
 import { Button } from '@mantine/core'
 import { useRef, useState, type KeyboardEvent, type MouseEvent, type ReactNode, type RefObject } from 'react'
 import { Link } from './router'
@@ -41,12 +41,13 @@ type Props<Row> = DataAttributes & {
   onSort?: (sort: Sort) => void
   /** Keeps the headings for screen readers only. */
   hideHeader?: boolean
-  /** Leaves out the frame, for a table in a card or a dialog. */
-  plain?: boolean
+  className?: string | undefined
   /** Offers to print and export the rows, in the order shown. */
   exportable?: boolean
   /** For a page's main table: the arrow keys, j and k reach its rows from anywhere on the page. */
   pageKeys?: boolean
+  /** The page moves among the rows itself, so the table leaves the arrow keys alone. */
+  ownKeys?: boolean
   /** Draws every row at once, for rows that a person must see before a button acts on them. */
   allRows?: boolean
   /** Rows of the full width. Each stands before the row with the index `at`, or last if there is none. */
@@ -82,7 +83,7 @@ export function Table<Row>(props: Props<Row>) {
     body.splice(at + before, 0, <tr key={key}>{cell}</tr>)
   }
   const onKeyDown = (event: KeyboardEvent) => {
-    const move = isInside(event) ? shortcutFor(event.nativeEvent, keys) : undefined
+    const move = isInside(event) && props.ownKeys !== true ? shortcutFor(event.nativeEvent, keys) : undefined
     if (move === undefined || frame.current?.querySelector('[data-row]') === null) return
     event.preventDefault()
     move()
@@ -90,7 +91,7 @@ export function Table<Row>(props: Props<Row>) {
   return (
     <>
       {problem}
-      <div ref={frame} className={css.frame} data-plain={props.plain} {...data}>
+      <div ref={frame} className={`${css.frame} ${props.className ?? ''}`} {...data}>
         {body.length === 0 ? (
           <div className={css.empty}>{empty ?? t('table.empty')}</div>
         ) : (

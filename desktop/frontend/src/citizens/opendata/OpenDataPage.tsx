@@ -140,7 +140,6 @@ function History({ publications }: { publications: Publication[] }) {
   return (
     <Card flush title={t('openData.history')}>
       <Table
-        plain
         label={t('openData.history')}
         columns={columns}
         rows={publications}

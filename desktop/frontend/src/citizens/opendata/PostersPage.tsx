@@ -1,8 +1,9 @@
 // Bảng niêm yết: an office prints its procedures and its own figures for the notice board.
-import { Button, Checkbox, Group } from '@mantine/core'
+import { Button, Checkbox } from '@mantine/core'
 import { useMutation, useQuery } from '@tanstack/react-query'
 import { useState, type ReactNode } from 'react'
 import { useApi } from '../../base/api/queries'
+import { Tabs } from '../../base/ui/Tabs'
 import { useWords } from '../../base/i18n'
 import { procedureText } from '../../base/i18n/procedures'
 import { Finder } from '../../base/ui/Finder'
@@ -27,18 +28,13 @@ export function PostersPage() {
     <Page title={t('posters.title')} lead={t('posters.lead')} query={query}>
       {(data) => (
         <>
-          <Group gap="xs">
-            {kinds.map((one) => (
-              <Button
-                key={one}
-                variant={one === kind ? 'light' : 'default'}
-                aria-pressed={one === kind}
-                onClick={() => setKind(one)}
-              >
-                {t(`posters.${one}`)}
-              </Button>
-            ))}
-          </Group>
+          <Tabs
+            name={t('posters.title')}
+            options={kinds}
+            chosen={kind}
+            words={(one) => t(`posters.${one}`)}
+            choose={setKind}
+          />
           <Procedures data={data} shown={kind === 'procedures'} />
           <Figures data={data} shown={kind === 'figures'} />
         </>

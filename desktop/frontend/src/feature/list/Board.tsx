@@ -8,7 +8,7 @@ import { Link, navigate, paths } from '../../base/ui/router'
 import { valueText } from '../fields/FieldValue'
 import { useWords } from '../../base/i18n'
 import { useTakeStep } from '../record/NextSteps'
-import { isOutstanding, Outstanding } from '../record/Outstanding'
+import { isOutstanding, useOutstanding } from '../record/Outstanding'
 import { findField, listOf, shownCode } from '../../base/schema/fields'
 import { toSearch, type ListState } from '../../base/schema/search'
 import { Chip, ProgressChip } from '../../base/ui/Chip'
@@ -137,12 +137,17 @@ function useDrag({ schema, collection }: CollectionProps) {
 function Card({ schema, collection, record }: CollectionProps & { record: Rec }) {
   const { t, label, language } = useWords(fieldsTexts)
   const assigned = findField(collection, collection.assigned ?? '')
+  const outstanding = useOutstanding(record.task)
   const holder = assigned && valueText(schema, assigned, record.values[assigned.name], language, t)
   return (
     <>
       <p>{record.title}</p>
       <small>{dotted(record.commune, holder, shownCode(collection, record))}</small>
-      <Outstanding task={record.task} />
+      {outstanding !== '' && (
+        <span className={css.amiss} data-outstanding>
+          {outstanding}
+        </span>
+      )}
       <span>
         {record.due !== undefined && <Chip tone={record.due.late ? 'bad' : 'plain'}>{label(record.due)}</Chip>}{' '}
         <ProgressChip progress={record.progress} />

@@ -25,7 +25,6 @@ export function Defaults({ schema, collection, hasOwn }: CollectionProps & { has
   return (
     <Card flush title={t('list.defaults')} aside={language === 'vi' && collection.source}>
       <Table
-        plain
         label={t('list.defaults')}
         rows={rows.filter(applies)}
         rowKey={(_, index) => index}

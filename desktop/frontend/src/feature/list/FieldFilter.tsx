@@ -39,7 +39,6 @@ function ChoiceFilter({ schema, field, condition, set }: Props) {
     set(chosen === emptyChoice ? { empty: true } : chosen === null ? {} : { eq: chosen })
   return (
     <Select
-      size="xs"
       label={label(field.label)}
       data={data}
       value={value}
@@ -85,7 +84,6 @@ function RangeFilter({ schema, field, condition, set }: Props) {
     const read = readNumber(field, typed)
     return (
       <TextInput
-        size="xs"
         inputMode="decimal"
         aria-label={`${label(field.label)}, ${t(`list.${at}`)}`}
         disabled={condition.empty === true}
@@ -126,7 +124,6 @@ function DayInput({ name, typed, type, disabled }: DayProps) {
   const wrong = typed.trim() !== '' && parseDate(typed) === null && (!typing || isNoDay(typed))
   return (
     <DateField
-      size="xs"
       aria-label={name}
       disabled={disabled}
       typed={typed}
@@ -142,7 +139,6 @@ function EmptyBox({ condition, set, name }: Pick<Props, 'condition' | 'set'> & {
   const { t } = useWords(listTexts)
   return (
     <Checkbox
-      size="xs"
       mt={3}
       label={t('list.empty')}
       aria-label={`${name}: ${t('list.empty')}`}

@@ -1,11 +1,10 @@
-// The controls above a list: its tabs, the search, at a province the commune, and one button for all other filters.
-import { Button, NativeSelect, Select } from '@mantine/core'
-import { useState } from 'react'
+// The controls above a list: its tabs, at a province the commune, and one button for all other filters.
+import { Button, Checkbox, NativeSelect, Select } from '@mantine/core'
+import { useState, type ReactNode } from 'react'
 import { SuggestionMark } from '../../office/suggest/Suggested'
 import { useAtProvince, useWithheld } from '../../base/api/queries'
 import type { CollectionProps } from '../../base/api/types'
 import { useAtCentre } from '../network/level'
-import { showCount } from '../../base/format/number'
 import { useWords } from '../../base/i18n'
 import { useSuccessors } from '../network/useJoined'
 import { findField } from '../../base/schema/fields'
@@ -23,8 +22,7 @@ import { useTicks } from '../../base/ui/Tick'
 import type { Counts } from './counts'
 import { FieldFilter } from './FieldFilter'
 import css from './list.module.css'
-import { SearchBox } from './SearchBox'
-import { Switch } from './ViewBar'
+import { TabBar, Tabs } from '../../base/ui/Tabs'
 import { todayTexts } from '../../office/reception/today/texts'
 import { suggestTexts } from '../../office/suggest/texts'
 import { listTexts } from './texts'
@@ -34,37 +32,37 @@ type Props = CollectionProps & {
   set: (change: Partial<ListState>) => void
   reset: () => void
   counts: Counts
-  toRows: () => void
+  /** What stands before the tabs. */
+  children?: ReactNode
 }
 
 export function FilterBar(props: Props) {
-  const { collection, state, set, toRows } = props
+  const { collection, state } = props
   const { t, label } = useWords(listTexts, suggestTexts)
   const atProvince = useAtProvince()
   const hasCommunes = !useAtCentre() && atProvince && collection.place === undefined
   const filters = countFilters(state)
   const [unfolded, setUnfolded] = useState(filters > 0 && state.understood === undefined)
+  const narrowing = (
+    <>
+      {hasCommunes && !state.deleted && <CommuneFilter {...props} />}
+      <Button
+        variant="subtle"
+        rightSection={<Icon name={unfolded ? 'up' : 'down'} size={12} />}
+        aria-expanded={unfolded}
+        onClick={() => setUnfolded(!unfolded)}
+      >
+        {t('list.filters')}
+        {filters > 0 && ` (${filters})`}
+      </Button>
+    </>
+  )
   return (
     <div role="search" className={css.filters}>
-      <div className={css.bar}>
-        {!state.deleted && (
-          <>
-            <Tabs {...props} atProvince={atProvince} />
-            <SearchBox text={state.text} onText={(text) => set({ text })} toRows={toRows} />
-            {hasCommunes && <CommuneFilter {...props} />}
-          </>
-        )}
-        <Button
-          variant="default"
-          size="sm"
-          rightSection={<Icon name={unfolded ? 'up' : 'down'} size={12} />}
-          aria-expanded={unfolded}
-          onClick={() => setUnfolded(!unfolded)}
-        >
-          {t('list.filters')}
-          {filters > 0 && ` (${filters})`}
-        </Button>
-      </div>
+      <TabBar end={narrowing}>
+        {props.children}
+        {!state.deleted && <WorkTabs {...props} atProvince={atProvince} />}
+      </TabBar>
       {state.understood !== undefined && (
         <p data-understood>
           <SuggestionMark /> {t('ai.understood')}: <b>{label(state.understood)}</b>
@@ -83,20 +81,25 @@ export function FilterBar(props: Props) {
 /** A province's officers hold none of the communes' work, and all that they see has been delivered. */
 type PartProps = Props & { atProvince: boolean }
 
-function Tabs({ collection, state, set, counts, atProvince }: PartProps) {
-  const { t, language } = useWords(listTexts)
+function WorkTabs({ collection, state, set, counts, atProvince }: PartProps) {
+  const { t } = useWords(listTexts)
   const tabs: Tab[] = [
     ...(collection.due === undefined ? [] : (['open'] as const)),
     ...(collection.assigned === undefined || atProvince || collection.place !== undefined ? [] : (['mine'] as const)),
     'all',
   ]
-  const words = (tab: Tab) => {
-    const count = tab === 'all' ? undefined : counts[tab]
-    return count === undefined ? t(`list.tab.${tab}`) : `${t(`list.tab.${tab}`)} ${showCount(count, language)}`
-  }
   if (tabs.length === 1) return null
   const chosen = tabOf(collection, state)
-  return <Switch name={t('list.tabs')} options={tabs} chosen={chosen} words={words} choose={(tab) => set({ tab })} />
+  return (
+    <Tabs
+      name={t('list.tabs')}
+      options={tabs}
+      chosen={chosen}
+      words={(tab) => t(`list.tab.${tab}`)}
+      count={(tab) => (tab === 'all' ? undefined : counts[tab])}
+      choose={(tab) => set({ tab })}
+    />
+  )
 }
 
 function CommuneFilter({ state, set }: Props) {
@@ -125,15 +128,13 @@ function Toggles({ collection, state, set, reset, atProvince }: PartProps) {
   ]
   const hasBoard = findField(collection, collection.status ?? '')?.filter === true
   const toggle = (name: string, on: boolean, change: Partial<ListState>) => (
-    <button key={name} type="button" aria-pressed={on} onClick={() => set(change)}>
-      {name}
-    </button>
+    <Checkbox key={name} label={name} checked={on} onChange={() => set(change)} />
   )
   const seesDeleted = !useWithheld(collection.id, 'deleted')
   const concerning = state.whose === 'concerning'
   return (
     <div className={css.bar}>
-      <div className={css.quick} role="group" aria-label={t('list.quick')}>
+      <div className={css.bar} role="group" aria-label={t('list.quick')}>
         {!state.deleted &&
           quick.map((filter) => {
             const others = state.quick.filter((other) => other !== filter)
@@ -147,7 +148,7 @@ function Toggles({ collection, state, set, reset, atProvince }: PartProps) {
         {(seesDeleted || state.deleted) && toggle(t('deleted.filter'), state.deleted, { deleted: !state.deleted })}
       </div>
       {!state.deleted && collection.place === undefined && (
-        <Switch<ListState['view']>
+        <Tabs<ListState['view']>
           name={t('views.label')}
           options={hasBoard ? ['list', 'board', 'register'] : ['list', 'register']}
           chosen={state.view}
@@ -175,7 +176,6 @@ function Conditions({ schema, collection, state, set, atProvince }: PartProps) {
   return (
     <div className={css.fieldFilters}>
       <NativeSelect
-        size="xs"
         label={t('list.sort')}
         data={orders.map(({ field, desc, value }) => ({
           value,
@@ -189,7 +189,6 @@ function Conditions({ schema, collection, state, set, atProvince }: PartProps) {
       />
       {!atProvince && (
         <Select
-          size="xs"
           clearable
           label={t('tick.title')}
           placeholder={t('list.any')}

@@ -34,6 +34,7 @@ import { ListMenu } from './ListMenu'
 import { useListMemory, useListState } from './memory'
 import { Pager } from './Pager'
 import { RecordTable } from './RecordTable'
+import { SearchBox } from './SearchBox'
 import { RegisterView } from './Register'
 import { SelectionBar } from '../../office/batch/SelectionBar'
 import { BookButton } from '../../office/books/BookLock'
@@ -101,9 +102,13 @@ export function ListPage({ schema, collection }: CollectionProps) {
       width="full"
       back={collection.place === 'settings' ? { to: paths.settings, label: t('other.settings') } : undefined}
       lead={state.deleted ? t('deleted.order') : <Attention counts={counts} />}
+      search={
+        !state.deleted && (
+          <SearchBox text={state.text} onText={(text) => set({ text })} toRows={() => focusRow(rows.current, 1)} />
+        )
+      }
       actions={
         <>
-          <DirectionSwitch {...pack} />
           <BookButton collection={collection} />
           {state.deleted ? <ExportDeleted {...pack} /> : selected.length === 0 && <ListMenu {...pack} state={state} />}
           {collection.id === provinceDocuments && <IssueButton {...pack} />}
@@ -116,8 +121,10 @@ export function ListPage({ schema, collection }: CollectionProps) {
       }
     >
       {collection.id === incoming && mayCreate && <DropOnList />}
+      <FilterBar {...pack} {...{ state, set, reset, counts }}>
+        <DirectionSwitch {...pack} />
+      </FilterBar>
       <SourceLine collection={collection.id} />
-      <FilterBar {...pack} {...{ state, set, reset, counts }} toRows={() => focusRow(rows.current, 1)} />
       {collection.retired === true && <Note tone="plain">{t('definitions.retiredNote')}</Note>}
       {collection.consecutive !== undefined && <StalledSeries collection={collection} />}
       {collection.id === incoming && <Arrivals />}

@@ -1,34 +1,32 @@
-// A register's rows. Work with deadlines shows when it is due, what it is, who has it and its next step. Any other
-// register shows the pack's columns. Either way the content comes first, and the number last.
-import { Button } from '@mantine/core'
-import { Fragment, useRef, type ReactNode } from 'react'
-import type { CollectionProps, Field, Move, Rec } from '../../base/api/types'
-import { paths } from '../../base/ui/router'
-import { useMergedRecords } from '../../people/duplicates/queries'
-import { valueOrYear, valueText } from '../fields/FieldValue'
+// A register's rows. Work with deadlines has the rows that work has everywhere. Any other register shows the pack's
+// columns, with the content first and the number last.
+import { useMediaQuery } from '@mantine/hooks'
+import type { ReactNode } from 'react'
+import type { CollectionProps, Field, Rec, Task } from '../../base/api/types'
+import { useNow } from '../../base/api/useNow'
+import { dotted } from '../../base/format/text'
 import { showStoredSince } from '../../base/format/time'
 import { useWords } from '../../base/i18n'
-import { useNow } from '../../base/api/useNow'
-import { receives } from '../../office/reception/state'
-import { sentRecords } from '../network/level'
-import { useTakeStep } from '../record/NextSteps'
-import { isOutstanding, OpenButton, Outstanding } from '../record/Outstanding'
 import { findField, shownCode } from '../../base/schema/fields'
 import { isNumber } from '../../base/schema/numbers'
 import type { FieldSort } from '../../base/schema/search'
-import { Chip, ProgressChip } from '../../base/ui/Chip'
+import { ProgressChip } from '../../base/ui/Chip'
 import { Passage } from '../../base/ui/Passage'
-import { Table, type Column } from '../../base/ui/Table'
+import { paths } from '../../base/ui/router'
+import { Table, type Column, type Sort } from '../../base/ui/Table'
 import { useUndelivered } from '../../base/ui/Tick'
-import { dotted } from '../../base/format/text'
-import css from './list.module.css'
-import { useSelection, type Selection } from './useSelection'
-import { holderText } from '../record/holder'
-import { fieldsTexts } from '../fields/texts'
-import { recordTexts } from '../record/texts'
-import { todayTexts } from '../../office/reception/today/texts'
+import { receives } from '../../office/reception/state'
+import { useMergedRecords } from '../../people/duplicates/queries'
 import { duplicatesFirstTexts } from '../../people/duplicates/texts.first'
+import { valueOrYear, valueText } from '../fields/FieldValue'
+import { fieldsTexts } from '../fields/texts'
+import { sentRecords } from '../network/level'
+import { holderText } from '../record/holder'
+import { recordTexts } from '../record/texts'
+import { WorkTable, type Work, type WorkColumns } from '../record/WorkTable'
+import css from './list.module.css'
 import { listTexts } from './texts'
+import { useSelection, type Selection } from './useSelection'
 
 type Props = CollectionProps & {
   records: Rec[]
@@ -47,201 +45,227 @@ const screenful = 12
 export function RecordTable(props: Props) {
   const { schema, collection, records, whole, selection, sort, onSort, onOpen, empty, footer } = props
   const { label } = useWords()
-  const columns = [useSelection(records, selection), ...useColumns({ schema, collection }, records)]
+  const select = useSelection(records, selection)
+  const columns = useColumns({ schema, collection }, records)
+  const { workOf, arrange } = useWork({ schema, collection }, records)
+  const shown = whole ? records : records.slice(0, screenful)
+  const table = {
+    label: label(collection.label),
+    sort: { column: sort.field, desc: sort.desc },
+    onSort: ({ column, desc }: Sort) => onSort({ field: column, desc }),
+    empty,
+    footer,
+  }
+  const rowProps = (id: string) => ({ 'data-selected': selection.selected.includes(id) })
+  if (collection.due === undefined)
+    return (
+      <Table
+        {...table}
+        columns={[select, ...columns]}
+        rows={shown}
+        rowKey={({ id }) => id}
+        href={({ id }) => paths.record(collection.id, id)}
+        onOpen={({ id }) => onOpen(id)}
+        rowProps={({ id }) => rowProps(id)}
+      />
+    )
+  const selectWork: Column<Work> = {
+    id: select.id,
+    header: '',
+    kind: 'select',
+    width: 'fit',
+    heading: select.heading,
+    cell: ({ record }, index) => record && select.cell?.(record, index),
+  }
   return (
-    <Table
-      label={label(collection.label)}
-      columns={columns}
-      rows={whole ? records : records.slice(0, screenful)}
-      rowKey={({ id }) => id}
-      href={({ id }) => paths.record(collection.id, id)}
-      onOpen={({ id }) => onOpen(id)}
-      rowProps={(record) => ({
-        tone: isUrgent(record) ? 'urgent' : undefined,
-        'data-selected': selection.selected.includes(record.id),
-      })}
-      sort={{ column: sort.field, desc: sort.desc }}
-      onSort={({ column, desc }) => onSort({ field: column, desc })}
-      empty={empty}
-      footer={footer}
+    <WorkTable
+      {...table}
+      schema={schema}
+      rows={shown.map(workOf)}
+      arrange={(usual) => [selectWork, ...arrange(usual)]}
+      onOpen={({ task }) => onOpen(task.id)}
+      rowProps={({ task }) => rowProps(task.id)}
     />
   )
 }
-
-const isUrgent = ({ task }: Rec) => task?.urgent === true && task.due?.done !== true
 
 function whyUntitled({ locked, erased }: Rec) {
   if (locked === true) return 'record.untitledEncrypted'
   return (erased?.length ?? 0) > 0 ? 'record.untitledErased' : 'record.untitled'
 }
 
-const isDate = ({ type }: Field) => type === 'date' || type === 'datetime'
-
-function useColumns({ schema, collection }: CollectionProps, records: Rec[]): Column<Rec>[] {
-  const { t, label, language } = useWords(fieldsTexts, listTexts, todayTexts, duplicatesFirstTexts)
-  const now = useNow()
+/** Returns the words for a record's values, and for what is amiss with it. */
+function useRecordWords({ schema, collection }: CollectionProps) {
+  const { t, label, language } = useWords(fieldsTexts, listTexts, duplicatesFirstTexts)
   const merged = useMergedRecords(collection.id)
+  const undelivered = useUndelivered()
   const text = (record: Rec, field: Field) =>
     field.name === collection.code
       ? (shownCode(collection, record) ?? (collection.official === undefined ? null : t('record.noNumber')))
       : valueText(schema, field, valueOrYear(record, field), language, t)
-  const brief = (record: Rec, field: Field) => {
-    const value = record.values[field.name]
-    const isMoment = field.type === 'datetime' && typeof value === 'string' && now !== null
-    return isMoment ? showStoredSince(Date.parse(value), now) : text(record, field)
+  const titleField = findField(collection, collection.title)
+  return {
+    text,
+    title: (record: Rec) =>
+      record.damaged === true
+        ? t('list.damaged')
+        : dotted(record.whose, (titleField && text(record, titleField)) ?? t(whyUntitled(record))),
+    merged: (record: Rec) => merged.includes(record.id) && t('duplicates.mark'),
+    warnings: (record: Rec) => [
+      record.conflicts.length > 0 && t('list.conflicted'),
+      ...record.flags.slice(0, 1).map((flag) => label(flag.message)),
+      record.damaged !== true && undelivered(record),
+    ],
   }
+}
+
+const fieldsOf = ({ collection }: CollectionProps, names: (string | null | undefined)[]) =>
+  [...new Set(names)].flatMap((name) => findField(collection, name ?? '') ?? [])
+
+/** What provinces have sent names its commune and its province in fields of its own. */
+const namesCommunes = ({ collection }: CollectionProps, records: Rec[]) =>
+  collection.id !== sentRecords && records.some(({ commune }) => commune !== undefined)
+
+const isDate = ({ type }: Field) => type === 'date' || type === 'datetime'
+
+function useColumns(pack: CollectionProps, records: Rec[]): Column<Rec>[] {
+  const { collection } = pack
+  const { t, label } = useWords(listTexts)
+  const words = useRecordWords(pack)
   const columnOf = (field: Field): Column<Rec> => ({
     id: field.name,
     header: label(field.label),
-    value: (record) => text(record, field),
+    value: (record) => words.text(record, field),
     ...(isNumber(field) ? { kind: 'number' } : {}),
     ...(isDate(field) || field.name === collection.code ? { width: 'fit' } : {}),
     ...(field.sortable ? { sortable: 'asc' } : {}),
   })
-  const fieldsOf = (names: (string | null | undefined)[]) =>
-    [...new Set(names)].flatMap((name) => findField(collection, name ?? '') ?? [])
-  const others = collection.columns.filter((name) => name !== collection.title && name !== collection.code)
-  const code = collection.columns.filter((name) => name === collection.code && name !== collection.title)
-  const content = (facts: Field[]) =>
-    fieldsOf([collection.title]).map((title): Column<Rec> => ({
-      ...columnOf(title),
-      primary: true,
-      cell: (record) => (
-        <span className={css.content}>
-          {record.damaged === true
-            ? t('list.damaged')
-            : dotted(record.whose, text(record, title) ?? t(whyUntitled(record)))}
-        </span>
-      ),
-      detail: (record) => (
-        <Facts
-          record={record}
-          facts={[
-            ...facts.map((field) => brief(record, field)),
-            merged.includes(record.id) ? t('duplicates.mark') : null,
-          ]}
-          code={shownCode(collection, record)}
-        />
-      ),
-    }))
-  const commune: Column<Rec> = { id: '_commune', header: t('list.commune'), value: (record) => record.commune }
-  // What provinces have sent names its commune and its province in fields of its own.
-  const filled = collection.id !== sentRecords && records.some((one) => one.commune !== undefined) ? [commune] : []
-
-  const due = findField(collection, collection.due ?? '')
-  if (due === undefined) return [...content([]), ...filled, ...fieldsOf([...others, ...code]).map(columnOf)]
-
-  const elsewhere = [collection.title, collection.consecutive, collection.due, collection.status, collection.assigned]
-  const facts = [collection.person?.name, ...others, ...code].filter((name) => !elsewhere.includes(name))
-  return [
-    { ...columnOf(due), header: t('remind.due'), kind: 'badge', cell: (record) => <Deadline record={record} /> },
-    ...content(fieldsOf(facts)),
-    ...filled,
-    {
-      id: '_handling',
-      header: t('list.handling'),
-      width: '22%',
-      cell: (record) => (
-        <Handling record={record} needsHolder={collection.assigned !== undefined && !receives(collection)} />
-      ),
+  const content = (title: Field): Column<Rec> => ({
+    ...columnOf(title),
+    primary: true,
+    cell: (record) => <span className={css.content}>{words.title(record)}</span>,
+    detail: (record) => {
+      const [merged, amiss] = [words.merged(record), dotted(...words.warnings(record))]
+      return (
+        <>
+          {merged && `${merged} `}
+          {amiss !== '' && <span className={css.amiss}>{amiss} </span>}
+          <ProgressChip progress={record.progress} />
+          <Passage passage={record.passage} />
+        </>
+      )
     },
-    { id: '_step', header: '', kind: 'actions', cell: (record) => <NextStep {...{ schema, collection, record }} /> },
+  })
+  const commune: Column<Rec> = { id: '_commune', header: t('list.commune'), value: (record) => record.commune }
+  const others = collection.columns.filter((name) => name !== collection.title)
+  const codeLast = others.toSorted((a, b) => Number(a === collection.code) - Number(b === collection.code))
+  return [
+    ...fieldsOf(pack, [collection.title]).map(content),
+    ...(namesCommunes(pack, records) ? [commune] : []),
+    ...fieldsOf(pack, codeLast).map(columnOf),
   ]
 }
 
-/** The line below a record's content: its other columns, and whatever is amiss with it. */
-function Facts({ record, facts, code }: { record: Rec; facts: (string | null)[]; code: string | null }) {
-  const { t, label } = useWords(listTexts)
-  const undelivered = useUndelivered()
-  const amiss = [
-    record.conflicts.length > 0 ? t('list.conflicted') : null,
-    ...record.flags.slice(0, 1).map((flag) => label(flag.message)),
-    record.damaged === true ? null : undelivered(record),
-  ].filter(Boolean)
-  const plain = facts.filter(Boolean)
-  return (
-    <>
-      {plain.map((fact, i) => (
-        <Fragment key={i}>
-          {i > 0 && ' · '}
-          {fact === code ? <span data-code>{fact}</span> : fact}
-        </Fragment>
-      ))}
-      {plain.length > 0 && amiss.length > 0 && ' · '}
-      {amiss.length > 0 && <span className={css.amiss}>{amiss.join(' · ')}</span>}
-      {record.progress && ' '}
-      <ProgressChip progress={record.progress} />
-      <Outstanding task={record.task} />
-      <Passage passage={record.passage} />
-    </>
+/** A record that can't be read comes without a task, and still needs a row. */
+function taskOf({ task, collection, id, version }: Rec): Task {
+  const unknown = { about: '', code: '', who: '', phone: '', due: null, next: null, status: null, missing: [] }
+  return (task as Task | undefined) ?? { ...unknown, collection, id, version }
+}
+
+/** Returns how a register's records become rows of work, and the columns that its list has. */
+function useWork(pack: CollectionProps, records: Rec[]) {
+  const { collection } = pack
+  const { t, label } = useWords(listTexts, recordTexts)
+  const words = useRecordWords(pack)
+  const now = useNow()
+  // A dossier is found by its name and number, and moves by its status. Other work is known by its subject and holder.
+  const isDossier = receives(collection)
+  const hasHolder = collection.assigned !== undefined && !isDossier
+  // On a small screen, a dossier's number gives its column's room to the procedure.
+  const isWide = useMediaQuery('(min-width: 1280px)', false, { getInitialValueInEffect: false })
+  const hasNumber = isWide || !isDossier
+  const brief = (record: Rec, field: Field) => {
+    const value = record.values[field.name]
+    const isMoment = field.type === 'datetime' && typeof value === 'string' && now !== null
+    return isMoment ? showStoredSince(Date.parse(value), now) : words.text(record, field)
+  }
+  const { title, consecutive, due, status, assigned, code } = collection
+  const elsewhere = [title, consecutive, due, status, assigned, code]
+  const facts = fieldsOf(
+    pack,
+    [collection.person?.name, ...collection.columns].filter((name) => !elsewhere.includes(name)),
   )
+  const workOf = (record: Rec): Work => {
+    const task = taskOf(record)
+    const about = isDossier && record.damaged !== true ? task.about : words.title(record)
+    const isOrphaned = !hasHolder && task.holder_left !== undefined
+    // Without its column, the number is only a note, unless it has to tell namesakes apart.
+    const number = !hasNumber && shownCode(collection, record)
+    const hasNamesake = records.some((other) => other.id !== record.id && other.task?.who === task.who)
+    // Only a dossier has a step left when its work is done: handing over the result.
+    const hasStep = record.locked !== true && (isDossier || task.due?.done !== true)
+    return {
+      task: { ...task, about },
+      collection,
+      record,
+      steps: hasStep && task.next !== null ? [task.next] : [],
+      notes: [
+        words.merged(record),
+        !hasNamesake && number,
+        hasHolder ? task.status && label(task.status) : !isOrphaned && holderText(task, t),
+        ...(isDossier ? [] : facts.map((field) => brief(record, field))),
+      ],
+      warnings: [...words.warnings(record), isOrphaned && holderText(task, t)],
+      mark: (
+        <>
+          {hasNamesake && number && <span className={css.number}>{number}</span>}
+          <ProgressChip progress={record.progress} />
+        </>
+      ),
+      reason: <Passage passage={record.passage} />,
+    }
+  }
+  const sorting = (name: string | undefined): Partial<Column<Work>> =>
+    findField(collection, name ?? '')?.sortable === true ? { id: name ?? '', sortable: 'asc' } : {}
+  const numbers = fieldsOf(pack, [code]).map((field): Column<Work> => ({
+    id: field.name,
+    header: t('list.number'),
+    width: 'fit',
+    cell: ({ record }) => <span className={css.number}>{record && words.text(record, field)}</span>,
+    ...sorting(field.name),
+  }))
+  const handling: Column<Work> = {
+    id: '_handling',
+    header: t('list.handling'),
+    width: 'fit',
+    cell: ({ task }) =>
+      hasHolder ? <Holder task={task} /> : <span className={css.quiet}>{task.status && label(task.status)}</span>,
+  }
+  const commune: Column<Work> = {
+    id: '_commune',
+    header: t('list.commune'),
+    width: 'fit',
+    value: ({ record }) => record?.commune,
+  }
+  const arrange = ({ who, what, due: deadline, step }: WorkColumns) => [
+    ...(isDossier ? [{ ...who, ...sorting(title) }] : []),
+    what,
+    ...(namesCommunes(pack, records) ? [commune] : []),
+    ...(hasNumber ? numbers : []),
+    handling,
+    { ...deadline, ...sorting(due) },
+    step,
+  ]
+  return { workOf, arrange }
 }
 
-function Deadline({ record }: { record: Rec }) {
-  const { t, label } = useWords(todayTexts)
-  const due = record.task?.due ?? null
-  if (isUrgent(record))
-    return (
-      <>
-        <Chip tone="urgent">{t('ai.urgent')}</Chip>
-        {due !== null && <small>{label(due)}</small>}
-      </>
-    )
-  if (due === null) return null
-  return due.late || due.urgent ? <Chip tone={due.late ? 'bad' : 'wait'}>{label(due)}</Chip> : label(due)
-}
-
-function Handling({ record: { task }, needsHolder }: { record: Rec; needsHolder: boolean }) {
-  const { t, label } = useWords(recordTexts)
-  if (task === undefined) return null
-  const status = task.status && label(task.status)
-  if (task.holder_left !== undefined)
-    return (
-      <>
-        <span className={css.amiss}>{holderText(task, t)}</span>
-        <small>{status}</small>
-      </>
-    )
-  const holder = task.holder ?? task.department
-  if (holder === undefined && (!needsHolder || task.due?.done === true)) return status
+function Holder({ task }: { task: Task }) {
+  const { t } = useWords(recordTexts)
+  const holder = holderText(task, t) ?? task.department
+  if (holder === undefined) return task.due?.done !== true && <span className={css.amiss}>{t('links.unassigned')}</span>
   return (
-    <>
-      {holder ?? <span className={css.amiss}>{t('links.unassigned')}</span>}
-      {task.approver?.waiting !== true && <small>{status}</small>}
-      {task.approver !== undefined && <small>{holderText(task, t)}</small>}
-    </>
-  )
-}
-
-function NextStep({ schema, collection, record }: CollectionProps & { record: Rec }) {
-  const { label } = useWords()
-  const rowBelow = useRef<HTMLElement>(null)
-  const { take, asking } = useTakeStep({
-    schema,
-    collection,
-    record,
-    task: record.task,
-    // The row may leave the list, so the keyboard goes on from the next one.
-    onDone: () => setTimeout(() => rowBelow.current?.focus()),
-  })
-  const next = record.task?.next as Move | null | undefined
-  if (record.locked === true) return null
-  if (record.task && isOutstanding(record.task)) return <OpenButton task={record.task} />
-  // Only a dossier has a step left when its work is done: handing over the result.
-  if (!next || (record.task?.due?.done === true && !receives(collection))) return null
-  return (
-    <>
-      <Button
-        variant={isUrgent(record) ? 'filled' : 'default'}
-        onClick={({ currentTarget, detail }) => {
-          if (detail > 1) return // the button may already be that of the following step
-          rowBelow.current = currentTarget.closest('tr')?.nextElementSibling?.querySelector('[data-row]') ?? null
-          take(next)
-        }}
-      >
-        {label(next.label)}
-      </Button>
-      {asking}
-    </>
+    <span className={task.holder_left === undefined ? css.quiet : css.amiss} title={holder}>
+      {holder}
+    </span>
   )
 }

@@ -1,10 +1,9 @@
 // Free text, asked of the node a moment after typing stops, at once with Enter. The key down
 // leads to what was found.
-import { TextInput } from '@mantine/core'
 import { useEffect, useRef, useState, type KeyboardEvent } from 'react'
 import { useShortcuts } from '../../base/ui/shortcuts'
+import { SearchField } from '../../base/ui/SearchField'
 import { useWords } from '../../base/i18n'
-import css from './list.module.css'
 import { listTexts } from './texts'
 
 const pauseMs = 250
@@ -36,17 +35,17 @@ export function SearchBox({ text, onText, toRows }: Props) {
     }
   }
   return (
-    <TextInput
-      ref={input}
-      type="search"
-      className={css.search}
-      leftSection={<kbd>/</kbd>}
-      placeholder={t('list.search')}
-      aria-label={t('list.searchShort')}
-      aria-keyshortcuts="/"
-      value={typed}
-      onChange={(event) => setTyped(event.currentTarget.value)}
-      onKeyDown={onKey}
-    />
+    <SearchField>
+      <input
+        ref={input}
+        type="search"
+        placeholder={t('list.search')}
+        aria-label={t('list.searchShort')}
+        aria-keyshortcuts="/"
+        value={typed}
+        onChange={(event) => setTyped(event.currentTarget.value)}
+        onKeyDown={onKey}
+      />
+    </SearchField>
   )
 }

@@ -5,18 +5,17 @@ import type { Collection, Whose } from '../../base/api/types'
 import { firstState, type ListState } from '../../base/schema/search'
 import type { BatchResult } from '../../office/batch/useBatch'
 
+export type WhoseWork = Whose | 'all'
+
 type Memory = {
   lists: Record<string, ListState>
   remember: (collection: string, state: ListState) => void
   /** Each list's last batch, which can still be taken back after a look at a record. */
   results: Record<string, BatchResult | null>
   keepResult: (collection: string, result: BatchResult | null) => void
-  /** Whose work the first page shows. */
-  whose: Whose | null
-  setWhose: (whose: Whose | null) => void
-  /** Whether the first page is sorted by the chance of being late. */
-  byRisk: boolean
-  setByRisk: (byRisk: boolean) => void
+  /** Whose work the first page shows. Null until the officer has chosen. */
+  whose: WhoseWork | null
+  setWhose: (whose: WhoseWork) => void
   /** The record that was opened last, whose row takes the focus again. */
   markOpened: (id: string) => void
   takeOpened: () => string | null
@@ -27,8 +26,7 @@ const MemoryContext = createContext<Memory | null>(null)
 export function ListMemory({ children }: { children: ReactNode }) {
   const [lists, setLists] = useState<Record<string, ListState>>({})
   const [results, setResults] = useState<Memory['results']>({})
-  const [whose, setWhose] = useState<Whose | null>(null)
-  const [byRisk, setByRisk] = useState(false)
+  const [whose, setWhose] = useState<WhoseWork | null>(null)
   const opened = useRef<string | null>(null)
   const remember = useCallback(
     (collection: string, state: ListState) => setLists((last) => ({ ...last, [collection]: state })),
@@ -47,8 +45,8 @@ export function ListMemory({ children }: { children: ReactNode }) {
     return id
   }, [])
   const memory = useMemo(
-    () => ({ lists, remember, results, keepResult, whose, setWhose, byRisk, setByRisk, markOpened, takeOpened }),
-    [lists, remember, results, keepResult, whose, byRisk, markOpened, takeOpened],
+    () => ({ lists, remember, results, keepResult, whose, setWhose, markOpened, takeOpened }),
+    [lists, remember, results, keepResult, whose, markOpened, takeOpened],
   )
   return <MemoryContext value={memory}>{children}</MemoryContext>
 }

@@ -1,4 +1,6 @@
-// One sentence about the line, and one about what hasn't arrived yet. Never more than the node knows.
+// How far the saves have come: a picture of their way, and a sentence about what hasn't arrived yet.
+// It never says more than the node knows.
+import { Fragment } from 'react'
 import type { NodeState } from '../../base/api/types'
 import { showCount } from '../../base/format/number'
 import { showSince } from '../../base/format/time'
@@ -13,6 +15,8 @@ import { useNow } from '../../base/api/useNow'
 import { Link } from '../../base/ui/router'
 import { diagnosticsPaths } from '../../diagnostics/paths'
 import { diagnosticsFirstTexts } from '../../diagnostics/texts.first'
+import { Icon, type IconName } from '../../base/ui/icons'
+import css from './standing.module.css'
 import { networkTexts } from './texts'
 
 /** An old save is told of by its age from here on. */
@@ -36,6 +40,34 @@ function refusalOf({ lost, peers }: NodeState, t: Translate<typeof networkTexts>
   return who === undefined ? null : t('lost.refused', { who: who.name })
 }
 
+type Stop = { icon: IconName; reached: boolean }
+
+/** The machines that a save passes after this one, and whether each can be reached now. */
+function stopsOf(node: NodeState, line: string): Stop[] {
+  const main = node.peers.filter(({ role }) => role === 'box')
+  const office: Stop = { icon: 'office', reached: main.some((peer) => lineState(peer) === 'connected') }
+  const province: Stop = { icon: 'province', reached: line === 'connected' }
+  if (node.role === 'province') return []
+  // A PC that calls the province itself passes no main machine.
+  const passesOffice = node.role !== 'box' && main.length > 0 && (office.reached || !province.reached)
+  return [...(passesOffice ? [office] : []), ...(hasProvince(node) ? [province] : [])]
+}
+
+function Way({ from, stops }: { from: IconName; stops: Stop[] }) {
+  if (stops.length === 0) return null
+  return (
+    <span className={css.way}>
+      <Icon name={from} size={17} />
+      {stops.map(({ icon, reached }) => (
+        <Fragment key={icon}>
+          <i data-stop={icon} data-reached={reached} />
+          <Icon name={icon} size={17} />
+        </Fragment>
+      ))}
+    </span>
+  )
+}
+
 export function Standing({ node }: { node: NodeState }) {
   const { t, language } = useWords(diagnosticsFirstTexts, networkTexts)
   const now = useNow()
@@ -53,19 +85,22 @@ export function Standing({ node }: { node: NodeState }) {
   const alone = line === 'none' || node.role === 'province' || !hasProvince(node)
   const away = refusal === null ? node.main_away : undefined
   const sending = away === undefined ? '' : sendingText(away, t)
+  const stops = stopsOf(node, refusal === null ? line : 'refused')
   const hasNetwork = node.peers.some((peer) => peer.connected)
   const main = away?.locked === true ? 'locked' : away !== undefined && hasNetwork ? 'unreachable' : null
   return (
     <Link
       to={diagnosticsPaths.machine}
+      className={css.standing}
       data-line={line}
       data-unsent={alone ? undefined : count}
       title={t('standing.more')}
     >
+      <Way from={node.role === 'box' ? 'office' : 'here'} stops={stops} />
       {refusal !== null && <b>{refusal}</b>}
       {main !== null && <b>{t(`mainAway.${main}`)}</b>}
       {refusal === null && main === null && line !== 'none' && (
-        <b>
+        <b className={line === 'connected' && stops.length > 0 ? 'visually-hidden' : undefined}>
           {(line === 'down' || line === 'cut') && last !== 0 && now !== null
             ? t(`standing.${line}Since`, { at: showSince(last, now) })
             : t(line === 'down' && !alone ? 'standing.never' : `standing.${line}`)}

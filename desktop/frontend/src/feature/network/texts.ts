@@ -12,7 +12,7 @@ export const networkTexts = defineTexts({
     cut: 'Đường truyền đã bị cắt.',
     cutSince: 'Đã cắt mạng từ {{at}}.',
     alone: 'Mọi việc được lưu trên máy này.',
-    arrived: 'Mọi việc ở đây đã tới tỉnh.',
+    arrived: 'Mọi việc đã tới tỉnh.',
     waiting: '{{count}} việc đã lưu ở đây, chưa tới tỉnh.',
     oldest: 'Lâu nhất: {{age}}.',
     more: 'Xem các đường truyền của máy này',

@@ -122,7 +122,7 @@ function Siblings({ schema, collection, field, siblings, keep }: SiblingsProps) 
   ]
   return (
     <Card flush title={name} data-conflict-of={field.name}>
-      <Table plain label={name} columns={columns} rows={siblings} rowKey={(_, index) => index} />
+      <Table label={name} columns={columns} rows={siblings} rowKey={(_, index) => index} />
     </Card>
   )
 }

@@ -58,7 +58,7 @@ export function useDeletion(record: Rec) {
         </Button>
         <Button
           color="red"
-          variant="outline"
+          variant="default"
           aria-disabled={existence.isPending}
           onClick={() => !existence.isPending && existence.mutate({ to: 'remove', of: record })}
         >

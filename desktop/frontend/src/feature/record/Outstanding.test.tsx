@@ -52,7 +52,7 @@ async function show(page: ReactElement, task: Task) {
 const lists: [string, (task: Task) => ReactElement][] = [
   ['the queue', (task) => <Tasks {...list} tasks={[task]} />],
   ['the approvals in the queue', (task) => <Tasks {...list} tasks={[task]} asked={asked(task)} />],
-  ["a leader's rows", (task) => <Rows rows={asked(task)} empty="" />],
+  ["a leader's rows", (task) => <Rows title="Quá hạn" rows={asked(task)} empty="" />],
   ["a register's list", () => <ListPage schema={schema} collection={collection} />],
 ]
 const cases: [RegExp, Partial<Task>][] = [
@@ -66,7 +66,7 @@ describe.each(lists)('a row of %s', (_, page) => {
     const api = await show(page(task), task)
     await screen.findByText(said)
     expect(screen.queryByText('Ký duyệt')).toBeNull()
-    screen.getByRole('button', { name: 'Xem' }).focus()
+    screen.getByRole('link').focus()
     await userEvent.keyboard('{Enter}')
     expect(location.pathname).toBe('/c/boats/r/b1')
     expect(api.move).not.toHaveBeenCalled()
@@ -81,7 +81,10 @@ describe.each(lists)('a row of %s', (_, page) => {
 
 it('still lets a leader assign such a record from its row', async () => {
   const task = taskWith({ missing: ['Giấy báo tử'] })
-  await show(<Rows rows={asked(task, [{ ...sign, id: '', label: words('Giao người') }])} empty="" />, task)
+  await show(
+    <Rows title="Quá hạn" rows={asked(task, [{ ...sign, id: '', label: words('Giao người') }])} empty="" />,
+    task,
+  )
   await screen.findByRole('button', { name: 'Giao người' })
 })
 
@@ -94,4 +97,12 @@ it.each(cases)('opens a card that says %s when it is dropped on a column', async
   fireEvent.drop(document.querySelector('[data-target]') as Element)
   expect(location.pathname).toBe('/c/boats/r/b1')
   expect(api.move).not.toHaveBeenCalled()
+})
+
+it('offers no step in a row whose record is encrypted on this machine', async () => {
+  const items = [boat({}, { task: taskWith({}), locked: true })]
+  const search = () => Promise.resolve({ items, total: 1, next: null, as_of_ms: nodeState.now_ms })
+  await draw(<ListPage schema={schema} collection={collection} />, { api: fakeApi({ search }) })
+  await screen.findByRole('link')
+  expect(screen.queryByText('Ký duyệt')).toBeNull()
 })

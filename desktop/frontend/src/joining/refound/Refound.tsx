@@ -45,7 +45,7 @@ export function Refound() {
                 />
               </Note>
             )}
-            <Button size="xs" disabled={readers.length > 0 && !accepted} onClick={() => setBegun(true)}>
+            <Button disabled={readers.length > 0 && !accepted} onClick={() => setBegun(true)}>
               {t('replace.refound.open')}
             </Button>
           </>

@@ -33,14 +33,14 @@ export function ReplaceAtProvince({ machine, close }: { machine: ProvinceMachine
       <Note tone="plain" title={t('lost.done', done)} alert />
     )
   const retire = (
-    <Button size="xs" variant="default" onClick={() => setRetiring(true)}>
+    <Button variant="default" onClick={() => setRetiring(true)}>
       {t('lost.cut')}
     </Button>
   )
   const print = (
     <>
       {letter.isError && <ProblemNote error={letter.error} />}
-      <Button size="xs" variant="default" disabled={letter.isPending} onClick={() => letter.mutate()}>
+      <Button variant="default" disabled={letter.isPending} onClick={() => letter.mutate()}>
         {t('invite.lostMake')}
       </Button>
     </>

@@ -40,13 +40,7 @@ export function StickFirst({ api, secret, machine, onEntered }: Props & { machin
       <p className={css.hint}>{t('enter.byStick')}</p>
       {write.isError && <ProblemNote error={write.error} />}
       {plugged.map((stick) => (
-        <Button
-          key={stick.path}
-          variant="default"
-          size="sm"
-          onClick={() => write.mutate(stick.path)}
-          disabled={write.isPending}
-        >
+        <Button key={stick.path} variant="default" onClick={() => write.mutate(stick.path)} disabled={write.isPending}>
           {t('enter.useStick', { stick: nameOf(stick) })}
         </Button>
       ))}
@@ -75,7 +69,7 @@ export function StickOut({ api, secret, code, onChosen, onEntered }: OutProps) {
       {take.isError && <ProblemNote error={take.error} />}
       {take.data?.state === 'stick' && <Note tone="wait">{t('enter.stickNotYet')}</Note>}
       {plugged.map((stick) => (
-        <Button key={stick.path} size="sm" onClick={() => take.mutate(stick.path)} disabled={take.isPending}>
+        <Button key={stick.path} onClick={() => take.mutate(stick.path)} disabled={take.isPending}>
           {t('enter.stickEnter', { stick: nameOf(stick) })}
         </Button>
       ))}

@@ -45,7 +45,7 @@ export function SafeDocument({ api, secret, province, found, onBack }: Props) {
           <h2>{t('foundProvince.document')}</h2>
           <p>{t('foundProvince.documentWhy')}</p>
           <div>
-            <Button variant="default" size="sm" onClick={() => printHtml(html)} autoFocus>
+            <Button variant="default" onClick={() => printHtml(html)} autoFocus>
               {t('foundProvince.print')}
             </Button>
           </div>

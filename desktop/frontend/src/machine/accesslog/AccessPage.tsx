@@ -6,7 +6,7 @@ import { useApi, useAtProvince, useRights } from '../../base/api/queries'
 import { Link, paths } from '../../base/ui/router'
 import { readDay } from '../../base/format/time'
 import { useWords } from '../../base/i18n'
-import { Switch } from '../../feature/list/ViewBar'
+import { Tabs } from '../../base/ui/Tabs'
 import { useNow } from '../../base/api/useNow'
 import { useJoined } from '../../feature/network/useJoined'
 import { Chip } from '../../base/ui/Chip'
@@ -44,7 +44,7 @@ export function AccessPage() {
   ]
   const actions = (
     <>
-      <Switch
+      <Tabs
         name={t('access.where')}
         options={[false, true]}
         chosen={elsewhere}

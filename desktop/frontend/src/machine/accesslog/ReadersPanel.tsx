@@ -27,7 +27,6 @@ export function ReadersPanel({ collection, record }: { collection: Collection; r
       <summary>{t('access.readers')}</summary>
       {open && (
         <Table
-          plain
           label={t('access.readers')}
           columns={columns}
           rows={readers.data?.lines}

@@ -121,5 +121,5 @@ function Destinations({ rows, stop }: { rows: BackupDestination[]; stop: (row: B
       ),
     },
   ]
-  return <Table plain label={t('daily.title')} columns={columns} rows={rows} rowKey={({ id }) => id} />
+  return <Table label={t('daily.title')} columns={columns} rows={rows} rowKey={({ id }) => id} />
 }

@@ -135,7 +135,6 @@ function DigitChoice({ machine, taken }: { machine: CoveredDevice; taken: number
   const free = [1, 2, 3, 4, 5, 6, 7, 8, 9].filter((digit) => digit === machine.digit || !taken.includes(digit))
   return (
     <Select
-      size="xs"
       aria-label={t('care.digit', { name: machine.name })}
       data={[
         { value: '0', label: t('care.noDigit') },

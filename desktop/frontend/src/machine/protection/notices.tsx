@@ -4,7 +4,6 @@ import { useApi, useRights } from '../../base/api/queries'
 import { Link, paths } from '../../base/ui/router'
 import { useWords } from '../../base/i18n'
 import { Alert } from '../../base/ui/alerts'
-import css from './protection.module.css'
 import { protectionCalls } from './calls'
 import { protectionFirstTexts } from './texts.first'
 
@@ -24,7 +23,7 @@ export function NotForRealData() {
   const { t } = useWords(protectionFirstTexts)
   const status = useProtection().data
   if (status?.protected !== false) return null
-  return <span className={css.unprotected}>{t(status.demo ? 'protect.demo' : 'protect.unprotected')}</span>
+  return <small>{t(status.demo ? 'protect.demo' : 'protect.unprotected')}</small>
 }
 
 export function ProtectionAsked() {

@@ -49,7 +49,7 @@ function ForOffice(props: Props) {
   return (
     <>
       {waiting > 0 && (
-        <Button variant="light" onClick={() => setStart(proposed)}>
+        <Button variant="default" onClick={() => setStart(proposed)}>
           {t('staffList.proposed', { count: waiting })}
         </Button>
       )}
@@ -176,7 +176,6 @@ function People({ schema, rows, setRows }: { schema: Schema; rows: StaffRow[]; s
   ]
   return (
     <Table
-      plain
       allRows
       label={t('staffList.title')}
       columns={columns}

@@ -7,7 +7,6 @@ import { isQuiet } from '../../base/ui/shortcuts'
 import { useWords } from '../../base/i18n'
 import { Chip } from '../../base/ui/Chip'
 import { Dialog } from '../../base/ui/Dialog'
-import { Icon } from '../../base/ui/icons'
 import { Note } from '../../base/ui/Note'
 import css from './asks.module.css'
 import { MachineFacts } from './MachineFacts'
@@ -28,8 +27,8 @@ export function AskHelp() {
   useHotkeys([['F1', () => setOpened(opened || !isQuiet())]], [])
   return (
     <>
-      <button type="button" className={css.help} aria-keyshortcuts="F1" onClick={() => setOpened(true)}>
-        <Icon name="info" /> {t('asks.help.title')} <kbd>F1</kbd>
+      <button type="button" title="F1" aria-keyshortcuts="F1" onClick={() => setOpened(true)}>
+        {t('asks.help.title')}
       </button>
       <Dialog size="lg" opened={opened} onClose={() => setOpened(false)} title={t('asks.help.title')}>
         {alone && <Note tone="wait">{t('asks.help.alone')}</Note>}

@@ -46,7 +46,6 @@ export function AskRows({ asks }: { asks: Ask[] }) {
     <>
       {asks.length > 0 && (
         <Table
-          plain
           hideHeader
           label={t('asks.sent')}
           columns={columns}

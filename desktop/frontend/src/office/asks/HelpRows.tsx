@@ -45,7 +45,6 @@ export function HelpRows({ helps }: { helps: HelpRequest[] }) {
   if (helps.length === 0) return null
   return (
     <Table
-      plain
       hideHeader
       label={t('asks.help.fromOffices')}
       columns={columns}

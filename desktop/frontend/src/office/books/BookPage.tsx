@@ -179,7 +179,6 @@ function Events({ book: { events = [], closings = [] } }: { book: YearBook }) {
   return (
     <Card flush title={t('books.events')}>
       <Table
-        plain
         label={t('books.events')}
         rows={events}
         rowKey={(event) => String(events.indexOf(event))}

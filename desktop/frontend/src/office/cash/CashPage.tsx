@@ -50,7 +50,7 @@ export function CashPage({ schema }: { schema: Schema }) {
           typed={typed.to}
           onType={(text) => setTyped({ ...typed, to: text })}
         />
-        <Button variant="default" size="sm" onClick={thisMonth}>
+        <Button variant="default" onClick={thisMonth}>
           {t('cash.thisMonth')}
         </Button>
       </div>

@@ -16,6 +16,7 @@ export default {
   },
   cash: {
     title: 'The day’s cash',
+    short: 'Cash',
     lead: 'Fees for dossiers and certification, as far as this machine has them. This is no receipt.',
     from: 'From',
     to: 'To',

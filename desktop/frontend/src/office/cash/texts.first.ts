@@ -13,5 +13,5 @@ export const cashFirstTexts = defineTexts({
     savedBy: '{{who}} ghi lúc {{at}}',
     removed: 'mục này đã bị xóa',
   },
-  cash: { title: 'Tiền thu trong ngày' },
+  cash: { title: 'Tiền thu trong ngày', short: 'Tiền thu' },
 })

@@ -196,7 +196,7 @@ function EffectPanel({ directive, effect }: Props & { effect: Effect }) {
   return (
     <Panel title={label(figure.label)} aside={<small>{aim}</small>}>
       <EffectLine effect={effect} issued={directive.issued} />
-      <Table plain label={label(figure.label)} columns={columns} rows={rows} rowKey={({ name }) => name} />
+      <Table label={label(figure.label)} columns={columns} rows={rows} rowKey={({ name }) => name} />
       <p className={css.prose} data-verdict>
         {verdict(directive, effect, words)}
       </p>
@@ -233,7 +233,6 @@ function Copies({ directive, open }: Props & { open: string }) {
     <Panel title={t('directives.copies')}>
       <div className={css.scrolls}>
         <Table
-          plain
           hideHeader={!several}
           exportable={several}
           label={t('directives.copies')}

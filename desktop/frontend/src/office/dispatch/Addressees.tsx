@@ -55,5 +55,5 @@ export function Addressees({ addressees, filesWaitAt = [] }: Props) {
       sortable: 'asc',
     },
   ]
-  return <Table plain label={t('dispatch.to')} columns={columns} rows={addressees} rowKey={({ code }) => code} />
+  return <Table label={t('dispatch.to')} columns={columns} rows={addressees} rowKey={({ code }) => code} />
 }

@@ -222,7 +222,6 @@ function People({ hamlet }: { hamlet: Hamlet<Notice> }) {
         rowKey={({ dossiers }) => dossiers[0].id}
         hideHeader
         allRows
-        plain
       />
     </>
   )

@@ -45,7 +45,6 @@ export function Columns({ disabled, ...props }: Props & { disabled: boolean }) {
     <fieldset className={css.card} disabled={disabled}>
       <div className={css.options}>
         <NativeSelect
-          size="xs"
           label={t('sheets.dates')}
           data={orders}
           value={choices.dates ?? ''}
@@ -65,7 +64,6 @@ export function Columns({ disabled, ...props }: Props & { disabled: boolean }) {
           'data-doubt': isDoubtful(column, choices) || undefined,
         })}
         allRows
-        plain
       />
     </fieldset>
   )
@@ -130,7 +128,6 @@ function Target({ column, ...props }: Props & { column: PreviewColumn }) {
       {[...column.unknown, ...known.keys()].map((word) => (
         <NativeSelect
           key={word}
-          size="xs"
           label={t('sheets.means', { word })}
           description={t(known.has(word) ? 'sheets.remembered' : 'sheets.willRemember')}
           data={[
@@ -153,7 +150,7 @@ function AddAccents({ field, choices, choose }: Props & { field: string }) {
   if (!useSuggests('accents') && !checked) return null
   const toggle = () =>
     choose({ ...choices, accents: checked ? accents.filter((other) => other !== field) : [...accents, field] })
-  return <Checkbox size="xs" mt={6} label={t('ai.column')} checked={checked} onChange={toggle} />
+  return <Checkbox mt={6} label={t('ai.column')} checked={checked} onChange={toggle} />
 }
 
 function Lacking({ name, ...props }: Props & { name: string }) {
@@ -166,7 +163,6 @@ function Lacking({ name, ...props }: Props & { name: string }) {
   return (
     <Autocomplete
       className={css.lacking}
-      size="xs"
       label={t('sheets.lacking', { field: field === undefined ? name : label(field.label) })}
       data={[...new Set(codes.map((code) => code.label))]}
       defaultValue={value}

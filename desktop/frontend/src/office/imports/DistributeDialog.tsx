@@ -149,13 +149,12 @@ function Shares({ kind, list }: { kind: Kind; list: Distribution }) {
           <Note tone="wait" title={omitted}>
             {t('communeLists.omittedHint')}
           </Note>
-          <Table plain label={omitted} columns={omissions} rows={list.omitted} rowKey={(_, index) => index} />
+          <Table label={omitted} columns={omissions} rows={list.omitted} rowKey={(_, index) => index} />
         </>
       )}
       {mayDouble && <Note tone="wait">{t('communeLists.mayDouble')}</Note>}
       <FileNotes notes={withoutQuestions(list.notes, list.layout)} tone={kind === 'rows' ? 'wait' : 'plain'} />
       <Table
-        plain
         label={t(`communeLists.${kind}.title`)}
         columns={shares}
         rows={list.communes}

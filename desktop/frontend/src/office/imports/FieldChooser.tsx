@@ -22,7 +22,6 @@ export function FieldChooser({ collection, heading, value, onChange }: Props) {
   const answers = options(true)
   return (
     <NativeSelect
-      size="xs"
       aria-label={t('sheets.fieldOf', { column: heading })}
       data={[
         { value: '', label: t('sheets.skip') },

@@ -26,7 +26,7 @@ export function FileChooser({ pick, first, disabled }: Props) {
       inputProps={{ 'aria-label': t('sheets.choose') }}
     >
       {(props) => (
-        <Button {...props} size="sm" variant={first ? 'filled' : 'default'} disabled={disabled}>
+        <Button {...props} variant={first ? 'filled' : 'default'} disabled={disabled}>
           {t(first ? 'sheets.choose' : 'sheets.another')}
         </Button>
       )}

@@ -68,7 +68,7 @@ export function FileLayout({ layout, choices = [], choose, acceptance, oneSheet 
       ))}
       {!oneSheet && visible.filter((sheet) => sheet.left_out !== undefined).length > 2 && (
         <div>
-          <Button variant="default" size="xs" onClick={takeAll}>
+          <Button variant="default" onClick={takeAll}>
             {t('layout.takeAll')}
           </Button>
         </div>
@@ -119,7 +119,6 @@ function Rows({ sheet, choice, change }: RowsProps) {
       width: 'fit',
       cell: (row) => (
         <Checkbox
-          size="xs"
           className={css.number}
           label={capital(t('sheets.row', { row: row.number }))}
           disabled={row.number < top || sheet.left_out !== undefined}
@@ -141,7 +140,6 @@ function Rows({ sheet, choice, change }: RowsProps) {
     <>
       <div className={css.options}>
         <NativeSelect
-          size="xs"
           w={280}
           label={t('layout.header')}
           data={[
@@ -153,7 +151,6 @@ function Rows({ sheet, choice, change }: RowsProps) {
         />
         {(sheet.more === true || choice.show_from !== undefined) && (
           <TextInput
-            size="xs"
             w={110}
             inputMode="numeric"
             label={t('layout.from')}
@@ -167,19 +164,18 @@ function Rows({ sheet, choice, change }: RowsProps) {
           />
         )}
         {doubted.length > 1 && (
-          <Button variant="default" size="xs" onClick={() => set(doubted, false)}>
+          <Button variant="default" onClick={() => set(doubted, false)}>
             {t('layout.leaveDoubted')}
           </Button>
         )}
         {(header !== undefined || taken.length + left.length > 0) && (
-          <Button variant="default" size="xs" onClick={() => change(unchosen, header !== undefined)}>
+          <Button variant="default" onClick={() => change(unchosen, header !== undefined)}>
             {t('layout.reset')}
           </Button>
         )}
       </div>
       <div className={css.rows}>
         <Table
-          plain
           label={t('layout.rows')}
           columns={columns}
           rows={sheet.rows}

@@ -114,7 +114,7 @@ function Start({ collection, steps }: { collection: Collection; steps: Import })
         <p>{t('sheets.kinds')}</p>
         <span className={css.buttons}>
           <Chooser steps={steps} />
-          <Button size="sm" variant="default" onClick={() => template.mutate(label(collection.label))}>
+          <Button variant="default" onClick={() => template.mutate(label(collection.label))}>
             {t('sheets.template')}
           </Button>
         </span>
@@ -144,7 +144,6 @@ function NextStep({ collection, steps }: { collection: Collection; steps: Import
   const waits = work.isPending || look.isError || unaccepted
   return (
     <Button
-      size="sm"
       autoFocus
       aria-disabled={waits}
       data-disabled={waits}

@@ -66,7 +66,6 @@ export function SimilarRows({ collection, pairs, decisions, decide, disabled }: 
       width: '30%',
       cell: (row) => (
         <NativeSelect
-          size="xs"
           aria-label={t('similar.ofRow', { row: row.row })}
           description={row.several && t('similar.several')}
           data={options(row.several)}
@@ -82,7 +81,6 @@ export function SimilarRows({ collection, pairs, decisions, decide, disabled }: 
       <Note tone="wait" title={title} alert>
         <p>{t('similar.hint')}</p>
         <NativeSelect
-          size="xs"
           maw={320}
           label={t('similar.all')}
           data={options(pairs.rows.every(({ several }) => several))}
@@ -92,7 +90,6 @@ export function SimilarRows({ collection, pairs, decisions, decide, disabled }: 
       </Note>
       <div className={css.rows}>
         <Table
-          plain
           label={title}
           columns={columns}
           rows={pairs.rows.toSorted((a, b) => Number(b.several) - Number(a.several))}

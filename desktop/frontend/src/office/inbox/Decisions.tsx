@@ -4,7 +4,7 @@ import { useNode } from '../../base/api/queries'
 import type { InboxKind, Schema } from '../../base/api/types'
 import { useWords } from '../../base/i18n'
 import { Pager } from '../../feature/list/Pager'
-import { Switch } from '../../feature/list/ViewBar'
+import { Tabs } from '../../base/ui/Tabs'
 import { Loaded } from '../../base/ui/Page'
 import { countOf, countText, kinds } from './counts'
 import css from './inbox.module.css'
@@ -77,7 +77,7 @@ function Kinds({ kind, choose }: { kind: InboxKind | null; choose: (kind: InboxK
     one === null ? t('list.any') : `${nameOf(one)} (${countText(countOf(counts, one), language)})`
   return (
     <div>
-      <Switch name={t('inbox.kinds')} options={[null, ...waiting]} chosen={kind} words={words} choose={choose} />
+      <Tabs name={t('inbox.kinds')} options={[null, ...waiting]} chosen={kind} words={words} choose={choose} />
     </div>
   )
 }

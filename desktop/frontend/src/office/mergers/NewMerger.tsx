@@ -147,7 +147,7 @@ function Figures({ preview: { year, figures, rows }, kind }: { preview: MergerPr
   return (
     <div>
       <p>{title}</p>
-      <Table plain label={title} columns={columns} rows={named} rowKey={({ name }) => name} />
+      <Table label={title} columns={columns} rows={named} rowKey={({ name }) => name} />
     </div>
   )
 }

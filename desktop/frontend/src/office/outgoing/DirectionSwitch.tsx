@@ -1,7 +1,7 @@
 // Leads from the incoming documents to the outgoing ones, and back.
 import { navigate, paths } from '../../base/ui/router'
 import { useWords } from '../../base/i18n'
-import { Switch } from '../../feature/list/ViewBar'
+import { Tabs } from '../../base/ui/Tabs'
 import { documentRegisters } from './proposals'
 import type { CollectionProps } from '../../base/api/types'
 import { outgoingTexts } from './texts'
@@ -11,7 +11,7 @@ export function DirectionSwitch({ schema, collection }: CollectionProps) {
   const registers = schema.collections.filter(({ id }) => documentRegisters.includes(id))
   if (registers.length < 2 || !documentRegisters.includes(collection.id)) return null
   return (
-    <Switch
+    <Tabs
       name={t('outgoing.documents')}
       options={documentRegisters}
       chosen={collection.id}

@@ -123,7 +123,6 @@ export function CardTable({ title, cards, periods, question }: Props & { title: 
   ]
   return (
     <Table
-      plain
       hideHeader
       label={title}
       columns={columns}

@@ -88,7 +88,6 @@ export function Communes({ cards, period, ask, only, withMap = true }: Props) {
   const mapped = cards.find(({ id }) => id === mappedId) ?? first
   const choice = cards.length > 1 && (
     <NativeSelect
-      size="xs"
       aria-label={t('figures.figure')}
       value={mapped?.id}
       data={cards.map((card) => ({ value: card.id, label: label(card.label) }))}
@@ -98,7 +97,6 @@ export function Communes({ cards, period, ask, only, withMap = true }: Props) {
   const search = (
     <TextInput
       className={css.tools}
-      size="xs"
       aria-label={t('figures.findCommune')}
       placeholder={t('figures.findCommune')}
       value={words}
@@ -110,7 +108,6 @@ export function Communes({ cards, period, ask, only, withMap = true }: Props) {
       <Panel title={t('figures.communes')} aside={search}>
         <div className={css.scrolls}>
           <Table
-            plain
             exportable
             label={`${t('figures.communes')} ${showPeriod(period)}`}
             columns={columns}

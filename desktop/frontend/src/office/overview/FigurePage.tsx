@@ -114,7 +114,6 @@ function Why({ figure, question }: Props) {
     <Panel title={t('figures.why')}>
       {parts.length > 0 && (
         <Table
-          plain
           hideHeader
           label={t('figures.why')}
           columns={columns}
@@ -166,7 +165,7 @@ function Behind({ figure: { card, listed }, question }: Props) {
   return (
     <Panel title={title} aside={aside}>
       <Awaited query={page} />
-      {data && <Rows rows={data.rows} empty={t('figures.noRows')} />}
+      {data && <Rows title={title} rows={data.rows} empty={t('figures.noRows')} />}
       {hidden && <p className={css.remark}>{t('figures.hidden')}</p>}
       {data && (skip > 0 || data.more) && (
         <div className={`${css.line} ${css.remark}`}>

@@ -1,6 +1,6 @@
 // Tổng quan: the pack's sets of figures, for any period.
-import { Button } from '@mantine/core'
 import { useAtProvince, useNode, useRights } from '../../base/api/queries'
+import { Tabs } from '../../base/ui/Tabs'
 import { useSeat } from '../../base/api/seat'
 import { useAtCentre } from '../../feature/network/level'
 import { CommunesBehind, registerOfFigure } from '../definitions/CommunesBehind'
@@ -43,22 +43,19 @@ export function KpiPage() {
   const ranking = set === rankingSet
   const withGap = atCentre && asked.period === undefined // Provinces report it only for the last 30 days.
   const period = data ? showPeriod(data.period) : ''
+  const offered = (data?.sets ?? [])
+    .filter(({ key }) => key !== 'morning' && (whole || key !== rankingSet))
+    .sort((a, b) => Number(b.key === rankingSet) - Number(a.key === rankingSet))
+  const names = new Map(offered.map((one) => [one.key, label(one.label)]))
   const sets = (
     <div className={css.sets}>
-      {data?.sets
-        .filter(({ key }) => key !== 'morning' && (whole || key !== rankingSet))
-        .sort((a, b) => Number(b.key === rankingSet) - Number(a.key === rankingSet))
-        .map((one) => (
-          <Button
-            key={one.key}
-            size="compact-sm"
-            variant={one.key === set ? 'light' : 'default'}
-            aria-pressed={one.key === set}
-            onClick={() => ask({ set: one.key })}
-          >
-            {label(one.label)}
-          </Button>
-        ))}
+      <Tabs
+        name={t('app.kpi')}
+        options={[...names.keys()]}
+        chosen={set}
+        words={(key) => names.get(key) ?? key}
+        choose={(key) => ask({ set: key })}
+      />
     </div>
   )
   const groups = data && (
@@ -76,7 +73,9 @@ export function KpiPage() {
       lead={data && <ReachLine reach={data.reach} cards={[...data.cards, ...grouped]} compared={data} />}
       tools={data && <PeriodPicker period={data.period} asOfMs={data.reach.as_of_ms} ask={ask} />}
     >
-      <AskBar />
+      <div className={css.line}>
+        <AskBar />
+      </div>
       {/* A chairman has the findings on his first page. */}
       {(whole || seat !== 'leader') && Object.keys(asked).length === 0 && <Findings />}
       {sets}

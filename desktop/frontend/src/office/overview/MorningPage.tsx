@@ -30,29 +30,24 @@ export function MorningPage(queue: QueueProps) {
   // His own queue stays off the wall and the paper, so there the other lists leave nothing to it.
   const offDesk = useOffDesk()
   return (
-    <Sheet title={t('today.title')} subtitle={day} focus={false}>
-      <AskBar first />
+    <Sheet title={t('today.title')} subtitle={day} focus={false} search={<AskBar first />}>
       <div className={css.own}>
         <Work {...queue} heap={null} onListed={setQueued} />
       </div>
       {offDesk && <Urgent />}
       <MainFigures set="morning" title={t('figures.main')} />
       <Findings />
-      <div className={css.columns}>
-        <Overdue queued={offDesk ? [] : queued} />
-        <div className={css.stack}>
-          <DirectiveList limit={3} aside={<Link to={directivesPaths.directives}>{t('directives.all')}</Link>} />
-          <div className={css.screenOnly}>
-            <Unserved quiet />
-          </div>
-        </div>
+      <Overdue queued={offDesk ? [] : queued} ownKeys={!offDesk} />
+      <DirectiveList limit={3} aside={<Link to={directivesPaths.directives}>{t('directives.all')}</Link>} />
+      <div className={css.screenOnly}>
+        <Unserved quiet />
       </div>
     </Sheet>
   )
 }
 
 /** It leaves out the `queued` records, which the page has already shown, and says how many those are. */
-export function Overdue({ queued = [] }: { queued?: string[] }) {
+export function Overdue({ queued = [], ownKeys = false }: { queued?: string[]; ownKeys?: boolean }) {
   const { t } = useWords(overviewTexts)
   const overdue = useLeaderRows('overdue', 7)
   const all = overdue.data?.rows ?? []
@@ -64,7 +59,9 @@ export function Overdue({ queued = [] }: { queued?: string[] }) {
       aside={<Link to={withQuery(overviewPaths.figure('all.overdue'), recent)}>{t('figures.everyRegister')}</Link>}
     >
       <Awaited query={overdue} />
-      {overdue.data && (rows.length > 0 || above === 0) && <Rows rows={rows} empty={t('figures.noOverdue')} />}
+      {overdue.data && (rows.length > 0 || above === 0) && (
+        <Rows title={t('figures.overdue')} rows={rows} ownKeys={ownKeys} empty={t('figures.noOverdue')} />
+      )}
       {above > 0 && <p className={css.remark}>{t('figures.queued', { n: above })}</p>}
     </Panel>
   )

@@ -134,7 +134,6 @@ function Unranked({ card, communes, period }: { card: Card; communes: CommuneFig
       </p>
       <div className={css.scrolls}>
         <Table
-          plain
           hideHeader
           label={title}
           columns={columns}
@@ -236,7 +235,6 @@ function End({ title, rows, card, period, most, children }: EndProps) {
   return (
     <Panel title={title}>
       <Table
-        plain
         hideHeader
         label={title}
         columns={columns}

@@ -46,6 +46,7 @@ type Props = {
   subtitle?: string
   focus?: boolean
   lead?: ReactNode
+  search?: ReactNode
   tools?: ReactNode
   children: ReactNode
 }

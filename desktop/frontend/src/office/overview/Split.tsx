@@ -1,7 +1,7 @@
 // A figure's parts, and how much of its change falls to each. A row opens that part's records.
-import { Button } from '@mantine/core'
 import { useState } from 'react'
 import { useRights } from '../../base/api/queries'
+import { Tabs } from '../../base/ui/Tabs'
 import { dotted } from '../../base/format/text'
 import { Reading } from '../../base/ui/Reading'
 import { Table, type Column } from '../../base/ui/Table'
@@ -55,17 +55,15 @@ export function Split({ figure, question, whole, ask, outdated = false }: Props)
     (by) => dimensions.includes(by) && (whole ? by === 'sector' || by === 'kind' : by !== 'officer' || may('read')),
   )
   if (offered.length === 0 && change === undefined) return null
-  const buttons = (whole ? (['commune', ...offered] as const) : offered).map((by) => (
-    <Button
-      key={by}
-      size="compact-sm"
-      variant={by === shown ? 'filled' : 'default'}
-      aria-pressed={by === shown}
-      onClick={() => ask({ by: by === 'commune' ? '' : by, key: '' })}
-    >
-      {t(`figures.by.${by}`)}
-    </Button>
-  ))
+  const tabs = (
+    <Tabs
+      name={t('figures.split')}
+      options={whole ? (['commune', ...offered] as const) : offered}
+      chosen={shown}
+      words={(by) => t(`figures.by.${by}`)}
+      choose={(by) => ask({ by: by === 'commune' ? '' : by, key: '' })}
+    />
+  )
   const name: Column<Row> = {
     id: 'name',
     header: t(`figures.by.${shown ?? 'kind'}`),
@@ -90,14 +88,13 @@ export function Split({ figure, question, whole, ask, outdated = false }: Props)
     cell: ({ change: n = 0 }) => sign(n) + plain(Math.abs(n)),
   }
   return (
-    <Panel title={t('figures.split')} aside={<div className={css.sets}>{buttons}</div>}>
+    <Panel title={t('figures.split')} aside={<div className={css.sets}>{tabs}</div>}>
       {question.key !== undefined && <p className={css.remark}>{t('figures.changes.allParts')}</p>}
       {change && <Verdict total={total} change={change} card={card} ask={ask} />}
       {shown !== answered && <Reading />}
       {shown === answered && shown !== undefined && (
         <div className={css.scrolls}>
           <Table
-            plain
             label={t('figures.split')}
             columns={change ? [name, before, now, part] : [name, now]}
             rows={rowsOf(figure, total)}

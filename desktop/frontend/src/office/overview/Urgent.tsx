@@ -24,7 +24,7 @@ export function Urgent() {
   )
   return (
     <Panel title={t('figures.urgent')} aside={rest}>
-      <Rows rows={all ? rows : rows.slice(0, few)} empty="" />
+      <Rows title={t('figures.urgent')} rows={all ? rows : rows.slice(0, few)} empty="" />
     </Panel>
   )
 }

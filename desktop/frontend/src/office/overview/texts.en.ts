@@ -34,7 +34,7 @@ export default {
   },
   figures: {
     main: 'Figures for',
-    queued: 'This leaves out {{n}} already listed under To do first.',
+    queued: 'This leaves out {{n}} already listed under To do.',
     firstOf: '{{n}} of {{all}}',
     overdue: 'Longest past the first deadline',
     urgent: 'Urgent work',
@@ -43,7 +43,6 @@ export default {
     fold: 'Hide details',
     noOverdue: 'Nothing is past its first deadline.',
     nobody: 'unassigned',
-    secret: 'Restricted',
     meeting: 'Meeting room',
     endMeeting: 'End the meeting',
     back: 'Back',

@@ -29,7 +29,7 @@ export const overviewTexts = defineTexts({
   },
   figures: {
     main: 'Tình hình',
-    queued: 'Không kể {{n}} việc đã có ở mục Cần làm trước.',
+    queued: 'Không kể {{n}} việc đã có ở thẻ Cần làm.',
     firstOf: '{{n}} trên {{all}}',
     overdue: 'Trễ lâu nhất so với hạn ban đầu',
     urgent: 'Việc khẩn',
@@ -38,7 +38,6 @@ export const overviewTexts = defineTexts({
     fold: 'Thu gọn',
     noOverdue: 'Không có việc nào quá hạn ban đầu.',
     nobody: 'chưa giao người',
-    secret: 'Nội dung hạn chế người xem',
     meeting: 'Họp giao ban',
     endMeeting: 'Kết thúc họp',
     back: 'Quay lại',

@@ -2,7 +2,7 @@
 import { Button } from '@mantine/core'
 import { useState } from 'react'
 import { useWords } from '../../base/i18n'
-import { Switch } from '../../feature/list/ViewBar'
+import { Tabs } from '../../base/ui/Tabs'
 import { Page } from '../../base/ui/Page'
 import { OnPaper } from '../../base/ui/Paper'
 import { usePages } from '../../base/manual/Manual'
@@ -21,7 +21,7 @@ export function PapersPage() {
   const query = usePages()
   const actions = (
     <>
-      <Switch
+      <Tabs
         name={t('papers.for')}
         options={Object.keys(papers) as Reader[]}
         chosen={reader}
@@ -37,7 +37,7 @@ export function PapersPage() {
     <Page title={t('papers.title')} actions={actions} width="narrow" query={query}>
       {({ Markdown, textOf }) => {
         const paper = (
-          <article lang="vi" className={css.paper}>
+          <article lang="vi" className={css.paper} data-sheet>
             <Markdown text={textOf(`/deploy/papers/${papers[reader]}.md`)} />
           </article>
         )

@@ -36,7 +36,6 @@ export function ListLines({ schema, lines, chosen, choose }: Props) {
   const tick = (line: ListLine, change: ListChange) => (
     <Checkbox
       key={change.field}
-      size="xs"
       my={4}
       checked={chosen.has(keyOf(line, change)) && isOpen(line, chosen, change)}
       disabled={!isOpen(line, chosen, change)}
@@ -51,7 +50,6 @@ export function ListLines({ schema, lines, chosen, choose }: Props) {
   const separate = ({ row }: ListLine) => (
     <Checkbox
       key="separate"
-      size="xs"
       my={4}
       checked={chosen.has(separateKey(row))}
       label={t('portal.separate')}

@@ -22,7 +22,6 @@ export function Sources({ sources, answers, answer }: SourcesProps) {
       {sources.map(({ name, rows, ours }) => (
         <Checkbox
           key={name}
-          size="xs"
           my={4}
           label={t('portal.source', { name, rows })}
           checked={answers[name] ?? ours}
@@ -47,7 +46,6 @@ export function Doubtful({ rows, chosen, choose }: DoubtfulProps) {
       {rows.map(({ row, code, who, about }) => (
         <Checkbox
           key={row}
-          size="xs"
           my={4}
           label={dotted(code, who, about)}
           checked={chosen.has(separateKey(row))}

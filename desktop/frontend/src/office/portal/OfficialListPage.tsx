@@ -107,7 +107,6 @@ export function OfficialListPage({ schema }: { schema: Schema }) {
         {list.lines.length < list.total && <p>{t('portal.first', { shown: list.lines.length })}</p>}
         <div className={`${css.take} ${css.buttons}`}>
           <Button
-            size="sm"
             variant={added + updated > 0 ? 'filled' : 'default'}
             aria-disabled={waits}
             data-disabled={waits && !busy}

@@ -90,7 +90,6 @@ function Lines({ collection, order, proposed }: { collection: Collection; order:
           >
             <span>{nameOf(line.field)}</span>
             <TextInput
-              size="xs"
               aria-label={t('portal.called', { field: nameOf(line.field) })}
               placeholder={nameOf(line.field)}
               value={line.called}

@@ -12,12 +12,8 @@ export function PortalButtons({ waiting, children }: { waiting: boolean; childre
   return (
     <div className={css.buttons}>
       {children}
-      {waiting && (
-        <Button size="sm" onClick={() => navigate(portalPaths.portal)}>
-          {t('portal.open')}
-        </Button>
-      )}
-      <Button size="sm" variant="default" onClick={() => navigate(portalPaths.portalList)}>
+      {waiting && <Button onClick={() => navigate(portalPaths.portal)}>{t('portal.open')}</Button>}
+      <Button variant="default" onClick={() => navigate(portalPaths.portalList)}>
         {t('portal.list')}
       </Button>
     </div>

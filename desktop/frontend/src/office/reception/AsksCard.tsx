@@ -30,9 +30,9 @@ export function AsksCard({ roles, role, setRole, ...inputs }: Props) {
         >
           <div className={css.role}>
             {roles.map((one) => (
-              <Radio key={one.name} size="xs" value={one.name} label={label(one.label)} />
+              <Radio key={one.name} value={one.name} label={label(one.label)} />
             ))}
-            <Radio size="xs" value={somebodyElse} label={t('answers.somebodyElse')} />
+            <Radio value={somebodyElse} label={t('answers.somebodyElse')} />
           </div>
         </Radio.Group>
       )}

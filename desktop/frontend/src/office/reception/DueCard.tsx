@@ -60,7 +60,6 @@ export function DueCard({ procedure, draft, set, due, loading, error }: Props) {
       )}
       {terms.length > 0 && (
         <Select
-          size="xs"
           aria-label={t('reception.term')}
           data={[
             { value: '', label: t('reception.usualTerm') },

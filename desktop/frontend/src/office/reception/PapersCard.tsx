@@ -78,7 +78,6 @@ export function CaseSelect({ procedure: { cases }, value, onChange }: CaseProps)
   if (cases.length < 2) return null
   return (
     <Select
-      size="xs"
       aria-label={t('reception.case')}
       data={cases.map(({ name }, i) => ({ value: String(i), label: procedureText(name) || t('reception.usualCase') }))}
       value={String(value)}

@@ -259,7 +259,7 @@ function Reception({ collection, begunWith, draft, set: keep, kept, openWhole }:
         actions={
           <>
             {/* The second half of a double click must not answer the warning that the first half raised. */}
-            <Button variant="default" size="sm" onClick={({ detail }) => detail < 2 && submit(false)}>
+            <Button variant="default" onClick={({ detail }) => detail < 2 && submit(false)}>
               {t('reception.saveOnly')}
             </Button>
             <DoubtsHint doubts={doubts} />

@@ -109,7 +109,6 @@ function Group({ schema, reason, rows, mayDecide }: GroupProps) {
         rows={rows}
         rowKey={({ key }) => key}
         href={({ collection, id }) => paths.record(collection, id)}
-        plain
       />
       {refused.length > 0 && <Note tone="bad" title={t('redating.refused', { n: refused.length })} />}
       {dialog === null && decide.error !== null && <ProblemNote error={decide.error} />}

@@ -26,7 +26,6 @@ export function AddedColumns({ lines, choose }: { lines: ReportLine[]; choose: (
     const offered = [...new Set([...types, ...(chosen ? [chosen] : [])])]
     return (
       <NativeSelect
-        size="xs"
         aria-label={line.name}
         value={chosen ?? ''}
         description={chosen && ways.some((way) => way !== chosen) ? t('totals.result', { result }) : undefined}
@@ -40,7 +39,6 @@ export function AddedColumns({ lines, choose }: { lines: ReportLine[]; choose: (
   }
   return (
     <Table
-      plain
       allRows
       label={t('totals.confirm')}
       rows={lines.filter(({ axis, table }) => axis !== 'table' && (axis !== 'row' || byRow.has(table)))}

@@ -57,7 +57,11 @@ function List() {
   return (
     <Page title={t('reports.title')} actions={actions}>
       {/* This is the first page of a province's supervisor. */}
-      {province && !may('manage') && <AskBar />}
+      {province && !may('manage') && (
+        <div>
+          <AskBar />
+        </div>
+      )}
       {province && !may('manage') && <Findings />}
       {(joined || Boolean(reports.data?.length)) && (
         <Table
@@ -91,7 +95,6 @@ function Periodic({ month }: { month: string }) {
   return (
     <Card flush title={t('reports.periodic.title')}>
       <Table
-        plain
         hideHeader
         label={t('reports.periodic.title')}
         columns={[

@@ -3,6 +3,7 @@ import { Button, Checkbox, FileButton, NativeSelect, TextInput } from '@mantine/
 import { useMutation } from '@tanstack/react-query'
 import { useMemo, useRef, useState, type DragEvent, type ReactNode } from 'react'
 import { useSendOnce } from '../../base/api/idempotency'
+import { Tabs } from '../../base/ui/Tabs'
 import { useApi } from '../../base/api/queries'
 import { navigate } from '../../base/ui/router'
 import { dayMs, readDay, readMoment, showDate, showDay, showMoment } from '../../base/format/time'
@@ -243,25 +244,23 @@ function LinesOfCell(props: { cell: ReportCell; current: ReportLine; onOpen: (ke
   const { cell, current, onOpen } = props
   const keys = cell.input?.tie?.lines ?? [...new Set([current.tie.line, `cell:${cell.ref}`])]
   const counts = cell.input?.tie?.counts
+  const lines = new Map(
+    axes.flatMap((axis) =>
+      keys
+        .filter((key) => key.startsWith(axis))
+        .slice(0, 1)
+        .map((key) => [axis, key] as const),
+    ),
+  )
   return (
     <div>
-      <div className={css.axes}>
-        {axes.map((axis) => {
-          const key = keys.find((other) => other.startsWith(axis))
-          return (
-            key !== undefined && (
-              <Button
-                key={axis}
-                variant={axis === current.axis ? 'light' : 'subtle'}
-                aria-pressed={axis === current.axis}
-                onClick={() => onOpen(key)}
-              >
-                {t(`reports.tie.axis.${axis}`)}
-              </Button>
-            )
-          )
-        })}
-      </div>
+      <Tabs
+        name={t('reports.tie.axes')}
+        options={[...lines.keys()]}
+        chosen={current.axis}
+        words={(axis) => t(`reports.tie.axis.${axis}`)}
+        choose={(axis) => onOpen(lines.get(axis) ?? current.tie.line)}
+      />
       {counts && current.axis !== 'cell' && <small>{t('reports.tie.cellCounts', { counts: label(counts) })}</small>}
     </div>
   )

@@ -244,6 +244,7 @@ export default {
     tie: {
       title: 'How rows and columns are filled',
       line: 'Table, row or column',
+      axes: 'What is counted together',
       axis: { table: 'Table', row: 'Row', column: 'Column', cell: 'Cell' },
       confirm: 'Confirm',
       close: 'Close',

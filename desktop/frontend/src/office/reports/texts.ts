@@ -209,6 +209,7 @@ export const reportsTexts = defineTexts({
     tie: {
       title: 'Cách điền các dòng, cột',
       line: 'Bảng, dòng, cột',
+      axes: 'Phạm vi đếm',
       axis: { table: 'Bảng', row: 'Dòng', column: 'Cột', cell: 'Ô' },
       confirm: 'Xác nhận',
       close: 'Đóng',

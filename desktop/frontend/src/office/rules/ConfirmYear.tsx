@@ -49,7 +49,6 @@ export function ConfirmYear({ year, close }: { year: number | null; close: () =>
   const calendar = open.find((one) => (picked === null ? !one.known : one.year === picked)) ?? open[0]
   const years = (
     <NativeSelect
-      size="xs"
       aria-label={t('care.year')}
       data={open.map((one) => String(one.year))}
       value={calendar?.year}

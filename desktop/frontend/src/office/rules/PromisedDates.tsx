@@ -66,7 +66,6 @@ export function PromisedDates({ day, name }: { day: Pick<Rec, 'id' | 'version' |
         rowKey={(one) => one.id}
         href={(one) => paths.record(one.collection, one.id)}
         footer={footer}
-        plain
       />
     </Card>
   )

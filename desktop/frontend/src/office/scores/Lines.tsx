@@ -153,7 +153,6 @@ export function Lines({ label, sheet, lines, onStep }: LinesProps) {
       rowKey={({ key }) => key}
       href={({ collection, record }) => collection && record && paths.record(collection, record)}
       empty={t('scores.noWork')}
-      plain
     />
   )
 }

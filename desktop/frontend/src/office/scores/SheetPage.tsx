@@ -238,7 +238,6 @@ function Numbers({ period, sheet }: { period: string; sheet: ScoreSheet }) {
         rowKey={(term) => term.name}
         href={(term) => term.to}
         hideHeader
-        plain
       />
       {texts.map(
         ([name, text]) =>
@@ -268,7 +267,7 @@ function History({ sheet }: { sheet: ScoreSheet }) {
   ]
   return (
     <Card title={t('scores.history')} flush>
-      <Table label={t('scores.history')} columns={columns} rows={sheet.events} rowKey={(_, i) => i} plain />
+      <Table label={t('scores.history')} columns={columns} rows={sheet.events} rowKey={(_, i) => i} />
     </Card>
   )
 }

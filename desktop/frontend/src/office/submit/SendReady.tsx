@@ -18,11 +18,7 @@ export function SendReady({ tasks }: { tasks: Task[] }) {
     .map(({ id }) => id)
   return (
     <>
-      {ready.length > 0 && (
-        <Button size="sm" onClick={() => setIds(ready)}>
-          {t('submit.sendReady', { n: ready.length })}
-        </Button>
-      )}
+      {ready.length > 0 && <Button onClick={() => setIds(ready)}>{t('submit.sendReady', { n: ready.length })}</Button>}
       <FormDialog
         opened={ids !== null}
         onClose={close}

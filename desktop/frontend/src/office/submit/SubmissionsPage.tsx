@@ -121,7 +121,7 @@ function UnderWay({ overview: { counts, open, waiting } }: { overview: SubmitOve
         ))}
       </ul>
       {open.length > 0 && (
-        <Table label={t('submit.dossiers')} columns={columns} rows={open} rowKey={({ code }) => code} plain />
+        <Table label={t('submit.dossiers')} columns={columns} rows={open} rowKey={({ code }) => code} />
       )}
     </Card>
   )
@@ -146,13 +146,7 @@ function Assumptions({ adapter }: { adapter: Adapters[number] }) {
   ]
   return (
     <Card title={label(adapter.title)} aside={adapter.id} data-adapter={adapter.id} flush>
-      <Table
-        label={label(adapter.title)}
-        columns={columns}
-        rows={adapter.assumes}
-        rowKey={({ says }) => says.vi}
-        plain
-      />
+      <Table label={label(adapter.title)} columns={columns} rows={adapter.assumes} rowKey={({ says }) => says.vi} />
     </Card>
   )
 }

@@ -26,7 +26,7 @@ export function useDelays(of: { collection: string; id: string }[]): Delays | un
   return enabled ? data : undefined
 }
 
-export function DelayWords({ delay: { level, chance, why } }: { delay: Delay }) {
+function DelayWords({ delay: { level, chance, why } }: { delay: Delay }) {
   const { t, label } = useWords(suggestTexts)
   const inTen = Math.min(9, Math.round(chance * 10))
   return (

@@ -151,7 +151,6 @@ function Proposal({
       width: 'fit',
       cell: ({ field }) => (
         <Checkbox
-          size="xs"
           label={t(`ai.field.${field}`)}
           checked={!left.includes(field)}
           onChange={(event) =>
@@ -199,7 +198,6 @@ function Proposal({
           rowKey={({ field }) => field}
           rowProps={({ field }) => ({ 'data-read': field })}
           hideHeader
-          plain
         />
       </div>
     </Suggested>

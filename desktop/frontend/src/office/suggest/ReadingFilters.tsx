@@ -43,7 +43,7 @@ export function ReadingFilters({ reading, pending, onChoose, onOpen, onLeave }: 
           </select>
         </label>
       ))}
-      <Button size="xs" variant="default" onClick={onOpen} onKeyDown={onKeyDown}>
+      <Button variant="default" onClick={onOpen} onKeyDown={onKeyDown}>
         {t('ai.open')}
       </Button>
     </fieldset>

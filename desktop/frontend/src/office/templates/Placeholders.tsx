@@ -68,7 +68,6 @@ export function Placeholders({ register }: { register: string }) {
       </Card>
       <Card title={t('word.placeholders')} aside={search} flush>
         <Table
-          plain
           label={t('word.placeholders')}
           columns={columns}
           rows={found}

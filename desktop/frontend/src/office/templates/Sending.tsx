@@ -73,7 +73,7 @@ export function Holders({ template, holders = [] }: WordUploaded) {
       </button>
       {count('older') > 0 && <small>{t('word.olderCount', { n: count('older') })}</small>}
       <Dialog opened={opened} size="lg" title={label(template.name)} onClose={() => setOpened(false)}>
-        <Table plain label={t('word.holders')} columns={columns} rows={holders} rowKey={({ code }) => code} />
+        <Table label={t('word.holders')} columns={columns} rows={holders} rowKey={({ code }) => code} />
       </Dialog>
     </>
   )

@@ -133,7 +133,6 @@ export function TemplatesPage({ schema, register: first }: { schema: Schema; reg
       />
       <Card title={t('word.owner.stock')} flush>
         <Table
-          plain
           hideHeader
           label={t('word.owner.stock')}
           columns={[

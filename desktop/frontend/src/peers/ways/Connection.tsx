@@ -133,7 +133,7 @@ function Ways({ ways }: { ways: Way[] }) {
   return (
     <>
       <b>{t('connection.ways')}</b>
-      <Table plain label={t('connection.ways')} columns={columns} rows={ways} rowKey={(_, index) => index} />
+      <Table label={t('connection.ways')} columns={columns} rows={ways} rowKey={(_, index) => index} />
       {probe.isError && <ProblemNote error={probe.error} />}
       <div role="status">
         {probe.isPending && t('connection.testing')}

@@ -59,9 +59,7 @@ export function FindingsCard({ title, aside, rows, first = 3 }: Props) {
   )
   return (
     <Card flush title={title} aside={aside} aria-label={title} className={css.findings}>
-      {shown.length > 0 && (
-        <Table plain hideHeader label={title} columns={columns} rows={shown} rowKey={({ key }) => key} />
-      )}
+      {shown.length > 0 && <Table hideHeader label={title} columns={columns} rows={shown} rowKey={({ key }) => key} />}
       {more}
     </Card>
   )

@@ -2,6 +2,7 @@
 import { NativeSelect } from '@mantine/core'
 import { useState } from 'react'
 import type { Schema } from '../../base/api/types'
+import { Tabs } from '../../base/ui/Tabs'
 import { showDate } from '../../base/format/time'
 import { byHamlet } from '../../office/hamlets/byHamlet'
 import { HamletSheets } from '../../office/hamlets/HamletSheets'
@@ -26,19 +27,22 @@ const countOf = (rows: ChoiceProps['rows']) => rows.filter(({ counts }) => count
 export function HamletChoice({ schema, rows, chosen, choose }: ChoiceProps) {
   const { t } = useWords(benefitsTexts)
   const hamlets = byHamlet(schema, rows).sort((a, b) => countOf(b.rows) - countOf(a.rows))
-  const choice = (code: string | null, name: string, count: number) => (
-    <li key={code ?? 0}>
-      <button type="button" aria-pressed={code === chosen} onClick={() => choose(code)}>
-        {name} <b>{count}</b>
-      </button>
-    </li>
-  )
+  const choices = new Map<string | null, { name: string; count: number }>([
+    [null, { name: t('benefits.commune'), count: countOf(rows) }],
+    ...hamlets.map(
+      ({ code, name, rows: own }) => [code, { name: name || t('benefits.noHamlet'), count: countOf(own) }] as const,
+    ),
+  ])
   return (
     <Card flush title={t('benefits.byHamlet')} aside={t('benefits.tasks')}>
-      <ul className={css.hamlets}>
-        {choice(null, t('benefits.commune'), countOf(rows))}
-        {hamlets.map(({ code, name, rows: own }) => choice(code, name || t('benefits.noHamlet'), countOf(own)))}
-      </ul>
+      <Tabs
+        name={t('benefits.byHamlet')}
+        options={[...choices.keys()]}
+        chosen={chosen}
+        words={(code) => choices.get(code)?.name ?? ''}
+        count={(code) => choices.get(code)?.count}
+        choose={choose}
+      />
     </Card>
   )
 }

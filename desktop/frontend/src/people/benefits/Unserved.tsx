@@ -60,7 +60,6 @@ function ByHamlet({ commune: { state, total, hamlets, list_date } }: { commune: 
   return (
     <>
       <Table
-        plain
         label={t('benefits.unserved')}
         columns={columns}
         rows={rows}
@@ -97,7 +96,6 @@ function ByCommune({ communes }: { communes: CommunePensions[] }) {
     <>
       {rows.length > 0 && (
         <Table
-          plain
           exportable
           label={t('benefits.unserved')}
           columns={columns}

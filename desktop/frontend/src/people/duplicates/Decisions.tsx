@@ -57,7 +57,6 @@ export function Decisions({ of }: { of?: string }) {
   return (
     <Card flush title={title} aria-label={title}>
       <Table
-        plain
         label={title}
         columns={columns}
         rows={data?.decisions}

@@ -2,6 +2,7 @@
 import { Button } from '@mantine/core'
 import { useState } from 'react'
 import { useNode } from '../../base/api/queries'
+import { focusStep } from '../../feature/record/useRowStep'
 import type { Schema, Task } from '../../base/api/types'
 import { navigate, paths } from '../../base/ui/router'
 import { useShortcuts } from '../../base/ui/shortcuts'
@@ -14,8 +15,8 @@ import { useWords } from '../../base/i18n'
 import { CitizenRequest } from '../../personal/privacy/CitizenRequest'
 import { receives } from '../../office/reception/state'
 import { ExportTasks } from '../../office/exports/ExportTasks'
-import { Tasks } from '../../office/reception/today/Tasks'
-import { Page } from '../../base/ui/Page'
+import { useUsualWork, workOf, WorkTable } from '../../feature/record/WorkTable'
+import { Card, Page } from '../../base/ui/Page'
 import { dotted } from '../../base/format/text'
 import { SharedNumber } from './SharedNumber'
 import { usePersonOf } from '../../office/reception/usePersonOf'
@@ -29,11 +30,13 @@ export function PersonPage({ schema, collection, id }: { schema: Schema; collect
   const { t } = useWords(duplicatesTexts, householdsTexts, privacyFirstTexts)
   const person = usePersonOf(collection, id)
   const node = useNode().data
+  const usualWork = useUsualWork()
   const [asked, setAsked] = useState(false)
   const [merging, setMerging] = useState(false)
   const { decides } = useDuplicateRights()
   const receiving = schema.collections.find(receives)
   const receive = () => receiving !== undefined && navigate(receptionPaths.receiveFor(receiving.id, collection, id))
+  useShortcuts({ ArrowDown: () => focusStep(1), ArrowUp: () => focusStep(-1) })
   useShortcuts(asked ? {} : { Escape: () => navigate(paths.home), n: receive })
   const data = person.data
   if (data === undefined)
@@ -50,6 +53,22 @@ export function PersonPage({ schema, collection, id }: { schema: Schema; collect
     data.email,
   ]
   const done = (task: Task) => task.due?.done === true
+  const work = (part: 'open' | 'done', tasks: Task[]) => (
+    <Card flush title={t(`person.${part}`)}>
+      <WorkTable
+        ofOne
+        ownKeys
+        schema={schema}
+        label={t(`person.${part}`)}
+        rows={workOf(
+          schema,
+          tasks.map((task) => ({ task })),
+          usualWork,
+        )}
+        empty={t('person.nothing')}
+      />
+    </Card>
+  )
   return (
     <Page
       title={data.name}
@@ -78,16 +97,11 @@ export function PersonPage({ schema, collection, id }: { schema: Schema; collect
     >
       {asked && <CitizenRequest collection={collection} id={id} name={data.name} close={() => setAsked(false)} />}
       <SharedNumber name={data.name} number={data.number} />
-      <Tasks
-        ofOne
-        schema={schema}
-        title={t('person.open')}
-        tasks={data.tasks.filter((task) => !done(task))}
-        empty={t('person.nothing')}
-      />
-      {data.tasks.some(done) && (
-        <Tasks ofOne schema={schema} title={t('person.done')} tasks={data.tasks.filter(done)} empty={null} />
+      {work(
+        'open',
+        data.tasks.filter((task) => !done(task)),
       )}
+      {data.tasks.some(done) && work('done', data.tasks.filter(done))}
       <PersonsHousehold collection={collection} id={id} number={data.number} />
       <Decisions of={`${collection}/${id}`} />
       {merging && <MergeWith of={`${collection}/${id}`} onClose={() => setMerging(false)} />}

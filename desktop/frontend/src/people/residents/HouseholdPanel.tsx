@@ -134,7 +134,6 @@ function Members({ household: { members, person } }: { household: HouseholdView 
   ]
   return (
     <Table
-      plain
       label={t('residents.members')}
       columns={columns}
       rows={members}
@@ -162,7 +161,6 @@ function Reviews({ reviews }: { reviews: HouseholdReview[] }) {
   ]
   return (
     <Table
-      plain
       label={t('residents.reviews')}
       columns={columns}
       rows={reviews}

@@ -74,14 +74,7 @@ function Plan({ plan }: { plan: ErasurePlan }) {
   return (
     <>
       {plan.records.length > 0 && (
-        <Table
-          plain
-          allRows
-          label={t('privacy.goes')}
-          columns={columns}
-          rows={plan.records}
-          rowKey={({ ref }) => ref}
-        />
+        <Table allRows label={t('privacy.goes')} columns={columns} rows={plan.records} rowKey={({ ref }) => ref} />
       )}
       {plan.records.some(({ open }) => open) && (
         <Note tone="wait" title={t('privacy.someOpen')}>

@@ -133,7 +133,7 @@ function Requests({ requests, preview }: { requests: Request[]; preview: Preview
   ]
   return (
     <Card title={t('privacy.requests')} flush>
-      <Table plain label={t('privacy.requests')} columns={columns} rows={requests} rowKey={({ id }) => id} />
+      <Table label={t('privacy.requests')} columns={columns} rows={requests} rowKey={({ id }) => id} />
       {dismissed !== null && (
         <FormDialog
           title={t('privacy.dismiss')}
@@ -180,7 +180,6 @@ function Orders({ orders, preview }: { orders: Order[]; preview: Preview }) {
   return (
     <Card title={t('privacy.orders')} flush>
       <Table
-        plain
         label={t('privacy.orders')}
         columns={columns}
         rows={orders}
@@ -211,7 +210,6 @@ function Retention({ overview: { terms, expired }, preview }: { overview: Erasur
   return (
     <Card title={t('privacy.term')} aside={propose} flush>
       <Table
-        plain
         label={t('privacy.term')}
         columns={columns}
         rows={terms}

@@ -62,7 +62,6 @@ export function RecordChoice({ candidates, chosen, choose }: Props) {
   ]
   return (
     <Table
-      plain
       allRows
       label={t('privacy.found')}
       columns={columns}

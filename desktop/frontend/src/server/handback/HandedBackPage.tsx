@@ -83,7 +83,7 @@ function Offices({ offices }: { offices: ForgottenOffice[] }) {
     <Card title={t('handback.offices')}>
       <p>{t('handback.officesHint')}</p>
       {answer.isError && refused === null && <ProblemNote error={answer.error} />}
-      <Table plain label={t('handback.offices')} columns={columns} rows={offices} rowKey={({ id }) => id} />
+      <Table label={t('handback.offices')} columns={columns} rows={offices} rowKey={({ id }) => id} />
       {chosen !== undefined && <ChooseOffice office={chosen} onClose={() => setChoosing(null)} />}
       {refused !== null && (
         <FormDialog
@@ -147,7 +147,7 @@ function Decisions({ decisions }: { decisions: ReturnedDecision[] }) {
   ]
   return (
     <Card title={t('handback.decisions')} flush>
-      <Table plain label={t('handback.decisions')} columns={columns} rows={decisions} rowKey={({ id }) => id} />
+      <Table label={t('handback.decisions')} columns={columns} rows={decisions} rowKey={({ id }) => id} />
       {open !== null && <Decide {...open} onClose={() => setOpen(null)} />}
     </Card>
   )

@@ -3,6 +3,7 @@ import { Button, NumberInput, TextInput } from '@mantine/core'
 import { useQuery } from '@tanstack/react-query'
 import { useState } from 'react'
 import { LiteralInput } from '../../base/ui/literal'
+import { Tabs } from '../../base/ui/Tabs'
 import { useApi, useWrite } from '../../base/api/queries'
 import { Link, navigate, paths } from '../../base/ui/router'
 import { useAtCentre } from '../../feature/network/level'
@@ -152,19 +153,14 @@ function Communes({ province }: { province: ProvinceCommunes }) {
           value={typed}
           onChange={(e) => setTyped(e.currentTarget.value)}
         />
-        {shown
-          .filter((value) => value === 'all' || value === heap || size(value) > 0)
-          .map((value) => (
-            <Button
-              key={value}
-              size="xs"
-              variant={value === heap ? 'light' : 'default'}
-              aria-pressed={value === heap}
-              onClick={() => setHeap(value)}
-            >
-              {t(`invite.count.${value}`)} {size(value)}
-            </Button>
-          ))}
+        <Tabs
+          name={t('invite.title')}
+          options={shown.filter((value) => value === 'all' || value === heap || size(value) > 0)}
+          chosen={heap}
+          words={(value) => t(`invite.count.${value}`)}
+          count={size}
+          choose={setHeap}
+        />
       </div>
       <Table
         exportable
@@ -223,7 +219,7 @@ function Buttons({ commune, busy, invite, print, save, lost }: ButtonsProps) {
   const { t } = useWords(provinceTexts)
   const { state, name } = commune
   const button = (words: string, onClick: () => void) => (
-    <Button size="xs" variant="default" disabled={busy} onClick={onClick} aria-label={`${words}: ${name}`}>
+    <Button variant="default" disabled={busy} onClick={onClick} aria-label={`${words}: ${name}`}>
       {words}
     </Button>
   )

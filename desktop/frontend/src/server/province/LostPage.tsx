@@ -72,7 +72,6 @@ export function LostPage() {
           {(machine.cut === null || !atCentre) && (
             <div>
               <Button
-                size="xs"
                 variant="default"
                 onClick={() => setLost(machine)}
                 aria-label={`${open} ${machineName(machine, t)}`}

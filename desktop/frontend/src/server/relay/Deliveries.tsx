@@ -27,7 +27,6 @@ export function Deliveries({ id }: { id: string }) {
   ]
   return (
     <Table
-      plain
       exportable
       label={t('relay.deliveries')}
       columns={columns}

@@ -78,7 +78,6 @@ export function FromCentre() {
   return (
     <Card flush title={t('relay.title')} aside={toggle}>
       <Table
-        plain
         hideHeader
         label={t('relay.title')}
         columns={columns}

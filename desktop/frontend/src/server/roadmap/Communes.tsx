@@ -73,7 +73,7 @@ export function Communes({ page, all, showAll }: { page: Roadmap; all: boolean; 
         <>
           {c.ready !== '' && !last(c) && (
             <Button
-              variant="light"
+              variant="default"
               disabled={order.isPending}
               onClick={() => order.mutate({ do: 'set', communes: [c.code], phase: c.phase + 1 })}
             >
@@ -89,7 +89,6 @@ export function Communes({ page, all, showAll }: { page: Roadmap; all: boolean; 
   ]
   const search = (
     <TextInput
-      size="xs"
       w={220}
       aria-label={t('roadmap.find')}
       placeholder={t('roadmap.find')}
@@ -101,7 +100,6 @@ export function Communes({ page, all, showAll }: { page: Roadmap; all: boolean; 
   return (
     <Card flush title={t('roadmap.next')} aside={search}>
       <Table
-        plain
         hideHeader
         exportable={!more}
         label={t('roadmap.title')}

@@ -155,7 +155,6 @@ function Provinces({ page, open }: { page: RoadmapProgress; open: (code: string)
       aside={<TableExport title={t('roadmap.title')} columns={columns} rows={page.provinces} />}
     >
       <Table
-        plain
         label={t('progress.provinces')}
         columns={columns}
         rows={page.provinces}

@@ -113,7 +113,7 @@ function RolloutCard({ page, r }: { page: Roadmap; r: Rollout }) {
         <small>{t('roadmap.waveOf', { n: r.open, of: r.waves.length })}</small>
         {stop !== undefined && <span className={css.why}>{eventText(page, r, stop, t, language)}</span>}
       </summary>
-      <Table plain hideHeader label={titleOf(r, t)} columns={columns} rows={r.waves} rowKey={(_, i) => i} />
+      <Table hideHeader label={titleOf(r, t)} columns={columns} rows={r.waves} rowKey={(_, i) => i} />
       <p className={css.key}>
         <small>{t('roadmap.wellMeans', { n: r.policy.work_days })}</small>
       </p>

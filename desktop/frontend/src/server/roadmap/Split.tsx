@@ -56,7 +56,7 @@ export function SplitTable({ title, split, phases, provinces }: TableProps) {
       detail: ({ detail }) => detail?.(group),
     })),
   ]
-  return <Table plain label={title} columns={columns} rows={rows} rowKey={({ id }) => id} />
+  return <Table label={title} columns={columns} rows={rows} rowKey={({ id }) => id} />
 }
 
 /** One line on whether the hardest places are catching up, in the country or in the province with a code. */

@@ -50,9 +50,7 @@ export function TargetTable({
         t('progress.reached', { n: reached(split[group], target.phase), all: split[group].communes }),
     })),
   ]
-  return (
-    <Table plain label={t('progress.targets')} columns={columns} rows={targets} rowKey={({ phase }) => String(phase)} />
-  )
+  return <Table label={t('progress.targets')} columns={columns} rows={targets} rowKey={({ phase }) => String(phase)} />
 }
 
 /** At a province: the dates that the centre has sent, if any. */

@@ -38,7 +38,7 @@ export function Advice({ offices, show }: { offices: Office[]; show: (search: st
   ]
   return (
     <Card flush title={t('offices.advice')}>
-      <Table plain hideHeader label={t('offices.advice')} columns={columns} rows={rows} rowKey={({ kind }) => kind} />
+      <Table hideHeader label={t('offices.advice')} columns={columns} rows={rows} rowKey={({ kind }) => kind} />
     </Card>
   )
 }

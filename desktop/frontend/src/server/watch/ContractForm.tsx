@@ -60,7 +60,6 @@ export function ContractForm({ office, proposed }: { office: Office; proposed: E
           {weekdays.map((day, n) => (
             <Checkbox
               key={day}
-              size="xs"
               styles={{ label: { paddingInlineStart: 5 } }}
               label={t(`offices.shortDays.${day}`)}
               aria-label={t(`offices.days.${day}`)}
@@ -71,7 +70,6 @@ export function ContractForm({ office, proposed }: { office: Office; proposed: E
         </fieldset>
         <div className={css.fields}>
           <NumberInput
-            size="xs"
             label={t('offices.from')}
             suffix={` ${t('offices.hourUnit')}`}
             min={0}
@@ -80,7 +78,6 @@ export function ContractForm({ office, proposed }: { office: Office; proposed: E
             onChange={(value) => set({ from: number(value, form.from) })}
           />
           <NumberInput
-            size="xs"
             label={t('offices.to')}
             suffix={` ${t('offices.hourUnit')}`}
             min={1}
@@ -89,7 +86,6 @@ export function ContractForm({ office, proposed }: { office: Office; proposed: E
             onChange={(value) => set({ to: number(value, form.to) })}
           />
           <NumberInput
-            size="xs"
             label={t('offices.silent')}
             suffix={` ${t('offices.hourUnit')}`}
             min={1}
@@ -99,7 +95,6 @@ export function ContractForm({ office, proposed }: { office: Office; proposed: E
           />
         </div>
         <TextInput
-          size="xs"
           label={t('offices.phone')}
           type="tel"
           maxLength={40}
@@ -107,7 +102,6 @@ export function ContractForm({ office, proposed }: { office: Office; proposed: E
           onChange={(event) => set({ phone: event.currentTarget.value })}
         />
         <TextInput
-          size="xs"
           label={t('offices.note')}
           placeholder={t('offices.noteHint')}
           maxLength={200}

@@ -72,7 +72,6 @@ export function Needs({ province }: { province: ProvinceOffices }) {
       <HelpRows helps={helps} />
       {all.length > 0 && (
         <Table
-          plain
           hideHeader
           label={t('offices.needs')}
           columns={columns}
@@ -104,7 +103,7 @@ function ProvinceRows({ needs }: { needs: ProvinceNeed[] }) {
       ),
     },
   ]
-  return <Table plain hideHeader label={t('attention.whole')} columns={columns} rows={needs} rowKey={({ id }) => id} />
+  return <Table hideHeader label={t('attention.whole')} columns={columns} rows={needs} rowKey={({ id }) => id} />
 }
 
 type Cut = (machine: Lost) => void

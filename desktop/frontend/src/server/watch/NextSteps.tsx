@@ -1,8 +1,8 @@
 // What each commune still has to set up. Once all are done, only the count of missing and old backups is left.
-import { Button, Group } from '@mantine/core'
 import { keepPreviousData, useQuery } from '@tanstack/react-query'
 import { useState } from 'react'
 import { useApi } from '../../base/api/queries'
+import { Tabs } from '../../base/ui/Tabs'
 import type { Office } from '../../base/api/types'
 import { useWords } from '../../base/i18n'
 import { Card } from '../../base/ui/Page'
@@ -62,24 +62,16 @@ export function NextSteps({ offices, show }: { offices: Office[]; show: (search:
             />
           }
         >
-          <Group gap="xs">
-            {steps
-              .filter((step) => at(step).length > 0)
-              .map((step) => (
-                <Button
-                  key={step}
-                  size="xs"
-                  variant={step === chosen ? 'light' : 'default'}
-                  aria-pressed={step === chosen}
-                  onClick={() => setChosen(step === chosen ? undefined : step)}
-                >
-                  {t(`nextSteps.step.${step}`)} {at(step).length}
-                </Button>
-              ))}
-          </Group>
+          <Tabs
+            name={t('nextSteps.title')}
+            options={steps.filter((step) => at(step).length > 0)}
+            chosen={chosen}
+            words={(step) => t(`nextSteps.step.${step}`)}
+            count={(step) => at(step).length}
+            choose={(step) => setChosen(step === chosen ? undefined : step)}
+          />
           {rows.length > 0 && (
             <Table
-              plain
               label={t('nextSteps.list')}
               columns={columns}
               rows={rows}

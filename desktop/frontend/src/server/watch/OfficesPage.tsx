@@ -97,8 +97,7 @@ function Province({ province }: { province: ProvinceOffices }) {
       width="full"
       focus={false}
       className={css.page}
-    >
-      <div className={css.top}>
+      search={
         <FindBar
           leads
           filter={{
@@ -110,7 +109,8 @@ function Province({ province }: { province: ProvinceOffices }) {
             onOpened: reread,
           }}
         />
-      </div>
+      }
+    >
       {atCentre && !listing && <Country />}
       {listing ? (
         <Card
@@ -126,7 +126,6 @@ function Province({ province }: { province: ProvinceOffices }) {
           }
         >
           <Table
-            plain
             label={t('offices.title')}
             columns={columns}
             rows={found}
@@ -158,7 +157,6 @@ function Province({ province }: { province: ProvinceOffices }) {
               aside={
                 !atCentre && (
                   <NativeSelect
-                    size="xs"
                     aria-label={t('offices.by')}
                     value={shown.by}
                     onChange={(event) => change({ by: event.currentTarget.value })}

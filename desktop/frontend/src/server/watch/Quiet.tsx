@@ -69,7 +69,6 @@ function Lines({ title, lines, show }: { title: string; lines: Line[]; show: Sho
   return (
     <Card flush title={title} aside={t('offices.count', { n: lines.flatMap(({ all }) => all).length })}>
       <Table
-        plain
         hideHeader
         label={title}
         columns={columns}

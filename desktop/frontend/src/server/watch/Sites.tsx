@@ -35,7 +35,6 @@ export function SiteForm({ office }: { office: Office }) {
       >
         <div className={css.fields}>
           <NativeSelect
-            size="xs"
             label={t('offices.column.region')}
             data={[0, 1, 2, 3].map((n) => ({ value: String(n), label: regionText(n) || '–' }))}
             value={String(site.region)}
@@ -44,7 +43,6 @@ export function SiteForm({ office }: { office: Office }) {
           {(['feeder', 'line'] as const).map((by) => (
             <Autocomplete
               key={by}
-              size="xs"
               label={t(`watch.${by}`)}
               maxLength={60}
               data={supplies(offices, by)}

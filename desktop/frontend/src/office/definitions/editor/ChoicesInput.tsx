@@ -72,14 +72,12 @@ function ChoiceRow({ choices: { listed, setListed, sent }, isStatus, choice }: P
   return (
     <li data-retired={choice.retired}>
       <TextInput
-        size="xs"
         aria-label={t('editor.choiceName')}
         value={choice.label}
         onChange={(event) => set({ label: event.currentTarget.value })}
       />
       {isStatus && (
         <Checkbox
-          size="xs"
           label={t('editor.closes')}
           aria-label={named(t('editor.closes'))}
           checked={choice.closes === true}
@@ -89,7 +87,6 @@ function ChoiceRow({ choices: { listed, setListed, sent }, isStatus, choice }: P
       )}
       {!wasSent && choice.also !== undefined && others.length > 0 && (
         <NativeSelect
-          size="xs"
           w={120}
           aria-label={named(t('editor.mergeInto'))}
           data={[{ value: '', label: t('editor.mergeInto') }, ...others]}

@@ -173,7 +173,6 @@ function ConditionRow({ fields, condition, set }: ConditionProps) {
     <div className={css.condition} role="group" aria-label={t('editor.condition')}>
       {t('editor.onlyIf')}
       <NativeSelect
-        size="xs"
         aria-label={t('editor.conditionField')}
         data={[
           { value: '0', label: t('form.choose'), disabled: true },
@@ -184,7 +183,6 @@ function ConditionRow({ fields, condition, set }: ConditionProps) {
       />
       {field && (
         <NativeSelect
-          size="xs"
           aria-label={t('editor.condition')}
           data={testsOf(field).map((value) => ({ value, label: t(`editor.is.${value}`) }))}
           value={condition.is}
@@ -197,7 +195,6 @@ function ConditionRow({ fields, condition, set }: ConditionProps) {
           return (
             <Checkbox
               key={id}
-              size="xs"
               label={label}
               checked={condition.choices?.includes(id) ?? false}
               onChange={(e) => set({ ...condition, choices: e.currentTarget.checked ? [...others, id] : others })}

@@ -52,12 +52,7 @@ export function CountsCard(editing: Editing) {
         return (
           <div key={count.id} className={css.line} data-count={count.id}>
             <span className={css.count}>
-              <Checkbox
-                size="xs"
-                aria-label={name}
-                checked={on}
-                onChange={(e) => tick(count, e.currentTarget.checked)}
-              />
+              <Checkbox aria-label={name} checked={on} onChange={(e) => tick(count, e.currentTarget.checked)} />
               <span>
                 <button type="button" title={t('editor.edit')} onClick={() => setOpened(count)}>
                   {name}

@@ -43,7 +43,6 @@ export function FieldsCard({ builtIn, guessed, confirm, ...editing }: Props) {
     width: 'fit',
     cell: (field) => (
       <Checkbox
-        size="xs"
         aria-label={named(field, t(`editor.${key}`))}
         title={key === 'personal' ? t('editor.personalHint') : undefined}
         checked={field[key] === true}
@@ -59,7 +58,6 @@ export function FieldsCard({ builtIn, guessed, confirm, ...editing }: Props) {
       cell: (field) => (
         <>
           <TextInput
-            size="xs"
             aria-label={t('editor.fieldName')}
             placeholder={t('editor.fieldName')}
             title={field.label}
@@ -99,7 +97,6 @@ export function FieldsCard({ builtIn, guessed, confirm, ...editing }: Props) {
       width: '142px',
       cell: (field) => (
         <NativeSelect
-          size="xs"
           aria-label={named(field, t('editor.fieldType'))}
           data={types}
           value={field.type}
@@ -147,7 +144,6 @@ export function FieldsCard({ builtIn, guessed, confirm, ...editing }: Props) {
       aside={t(sent !== null ? 'editor.fieldsSent' : dropped !== null ? 'editor.fieldsFromFile' : 'editor.fieldsHint')}
     >
       <Table
-        plain
         allRows
         label={t('editor.fields')}
         columns={columns}
@@ -162,7 +158,6 @@ export function FieldsCard({ builtIn, guessed, confirm, ...editing }: Props) {
         </button>
         {builtIn === undefined && (
           <Checkbox
-            size="xs"
             label={t('editor.restricted')}
             checked={definition.restricted === true}
             disabled={sent !== null}

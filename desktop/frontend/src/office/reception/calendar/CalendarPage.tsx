@@ -46,7 +46,6 @@ export function CalendarPage() {
   const actions = (
     <>
       <NativeSelect
-        size="xs"
         aria-label={t('care.year')}
         data={[thisYear - 1, thisYear, thisYear + 1, thisYear + 2].map(String)}
         value={year}

@@ -11,7 +11,7 @@ import { showCount } from '../../../base/format/number'
 import { officeDay, plusDays } from '../../../base/format/time'
 import { useWords } from '../../../base/i18n'
 import { ListPage } from '../../../feature/list/ListPage'
-import { Switch } from '../../../feature/list/ViewBar'
+import { Tabs } from '../../../base/ui/Tabs'
 import { useNow } from '../../../base/api/useNow'
 import { Icon } from '../../../base/ui/icons'
 import { Note } from '../../../base/ui/Note'
@@ -153,7 +153,7 @@ function BookSwitch({ schema, collection }: CollectionProps) {
   }
   if (all.length < 2) return null
   return (
-    <Switch
+    <Tabs
       name={t('copies.books.name')}
       options={all.map(({ id }) => id)}
       chosen={collection.id}

@@ -123,7 +123,6 @@ export function DayTable({ schema, collection, fields, rows, day, today, book, l
         rowKey={({ id }) => id}
         href={({ id }) => paths.record(collection.id, id)}
         rowProps={({ id }) => ({ tone: id === last ? 'current' : undefined })}
-        plain
       />
     </Card>
   )

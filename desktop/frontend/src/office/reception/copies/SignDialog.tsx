@@ -58,7 +58,6 @@ export function SignDialog({ close, collection, fields, waiting, usual }: Props)
             <Checkbox
               key={id}
               value={id}
-              size="xs"
               label={[
                 shortNumber(values[collection.code ?? ''], language),
                 values[fields.name],

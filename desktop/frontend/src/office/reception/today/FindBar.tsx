@@ -4,6 +4,8 @@ import { Combobox, useCombobox } from '@mantine/core'
 import { useQuery } from '@tanstack/react-query'
 import { useEffect, useRef, useState, type FocusEvent, type KeyboardEvent } from 'react'
 import { ProcedureFacts } from '../../suggest/ProcedureFacts'
+import { focusStep } from '../../../feature/record/useRowStep'
+import { SearchField } from '../../../base/ui/SearchField'
 import { readingKey, Readings, useOpenReading } from '../../suggest/Readings'
 import { ReadingFilters } from '../../suggest/ReadingFilters'
 import type { QuestionReading } from '../../suggest/calls'
@@ -51,12 +53,7 @@ type Filter = {
 /** The bar of a leader's pages. On his `first` it takes the focus, as an officer's does. */
 export function AskBar({ first = false }: { first?: boolean }) {
   const schema = useSchema().data
-  if (!useRights().may('figures')) return null
-  return (
-    <div className={css.row}>
-      <FindBar schema={schema} leads first={first} />
-    </div>
-  )
+  return useRights().may('figures') && <FindBar schema={schema} leads first={first} />
 }
 
 type Props = { schema?: Schema | undefined; leads?: boolean; first?: boolean; filter?: Filter }
@@ -136,7 +133,8 @@ export function FindBar({ schema, leads = false, first = false, filter }: Props)
     if (typed === '' && event.key === '/') return event.preventDefault() // it only leads here
     if ((typed === '' || filter?.matches === true) && event.key === 'ArrowDown') {
       event.preventDefault()
-      document.querySelector<HTMLElement>(filter ? '[data-row]' : '[data-next]')?.focus()
+      if (filter) document.querySelector<HTMLElement>('[data-row]')?.focus()
+      else focusStep(1)
     }
     if (event.key === 'Escape' && filter !== undefined) return setTyped('')
     if (event.key === 'Escape' && (typed === '' || !combobox.dropdownOpened)) input.current?.blur()
@@ -147,8 +145,7 @@ export function FindBar({ schema, leads = false, first = false, filter }: Props)
   return (
     <Combobox store={combobox} withinPortal={!leads} transitionProps={{ duration: 0 }} onOptionSubmit={take}>
       <Combobox.DropdownTarget>
-        <label className={css.bar}>
-          <kbd aria-hidden="true">/</kbd>
+        <SearchField>
           <Combobox.EventsTarget withExpandedAttribute>
             <input
               ref={input}
@@ -171,7 +168,7 @@ export function FindBar({ schema, leads = false, first = false, filter }: Props)
               onKeyDown={onKey}
             />
           </Combobox.EventsTarget>
-        </label>
+        </SearchField>
       </Combobox.DropdownTarget>
       <Combobox.Dropdown
         ref={dropdown}

@@ -7,8 +7,9 @@ import { Reading } from '../../../base/ui/Reading'
 import { useWaitingDocuments } from '../../outgoing/waiting'
 import { useLeaderRows } from '../../overview/queries'
 import { distinct, useQueue } from './queue'
-import { ErrandRow, useMessageRows } from './QueueRows'
+import { ErrandRow, useMessageRows, useReminderRows } from './QueueRows'
 import { Tasks } from './Tasks'
+import { Unfinished, useUnfinished } from './Unfinished'
 import { isPressing, workOrder } from './workOrder'
 
 /** So many records come before the rows without a deadline, even if none is due today. A short queue ends there. */
@@ -20,8 +21,6 @@ type Props = Omit<ComponentProps<typeof Tasks>, 'children'> & {
   /** She has asked for the decisions and notices, so they come first and are open. */
   unfolded: boolean
   approvalsFirst: boolean
-  /** The node has ordered the tasks by their risk of being late, and that order stays. */
-  byRisk: boolean
   short?: boolean
   onListed?: ((ids: string[]) => void) | undefined
   /** Draws the footer, given the records that were read, whether more approvals wait, and how many are shown. */
@@ -29,10 +28,12 @@ type Props = Omit<ComponentProps<typeof Tasks>, 'children'> & {
 }
 
 export function QueueList(props: Props) {
-  const { tasks: work, nowMs, limit, unfolded, approvalsFirst, byRisk, short, onListed, footer, ...list } = props
+  const { tasks: work, nowMs, limit, unfolded, approvalsFirst, short, onListed, footer, ...list } = props
   const { approvals, errands, error } = useQueue(true, limit)
   const documents = useWaitingDocuments(list.schema)
   const messages = useMessageRows(list.schema, unfolded)
+  const reminders = useReminderRows()
+  const drafts = useUnfinished()
   const urgent = useLeaderRows('urgent', 200, useRights().roles.includes('lanh-dao'))
   const toAssign = urgent.data?.rows.filter(({ steps }) => steps.length > 0) ?? []
   const asked = [...(approvals.data?.rows ?? []), ...toAssign]
@@ -41,20 +42,26 @@ export function QueueList(props: Props) {
   const toDecide = [...watched.map(({ task }) => ({ ...task, next: null })), ...asked.map(({ task }) => task)]
   const order = workOrder(nowMs)
   const first = approvalsFirst ? distinct(approvals.data?.rows.map(({ task }) => task) ?? []) : []
-  const read = distinct([...first, ...(byRisk ? [...work, ...toDecide] : [...toDecide, ...work].sort(order))])
+  const read = distinct([...first, ...[...toDecide, ...work].sort(order)])
   const tasks = short === true ? read.slice(0, read.filter((task) => task.urgent).length + recordsFirst) : read
   const ids = tasks.map(({ id }) => id).join(' ')
   useLayoutEffect(() => onListed?.(ids.split(' ')), [onListed, ids])
   const placeAfter = (isAhead: (task: Task) => boolean) =>
     first.length + tasks.slice(first.length).filter(isAhead).length
   // Rows without a deadline follow today's work, because a long list has no end at which they would be seen.
-  const at = Math.max(byRisk ? 0 : placeAfter((task) => isPressing(task, nowMs)), recordsFirst)
+  const at = Math.max(
+    placeAfter((task) => isPressing(task, nowMs)),
+    recordsFirst,
+  )
+  const unfinished = { at: 0, key: 'drafts', content: <Unfinished drafts={drafts} /> }
   const inserts = [
+    ...(drafts.length > 0 ? [unfinished] : []),
     ...[...errands, ...documents].sort(order).map((one) => ({
-      at: byRisk || one.due_ms === undefined ? at : placeAfter((task) => order(task, one) <= 0),
+      at: one.due_ms === undefined ? at : placeAfter((task) => order(task, one) <= 0),
       key: one.to + one.text,
       content: <ErrandRow {...one} />,
     })),
+    ...reminders.map((row) => ({ ...row, at })),
     ...messages.map((row) => ({ ...row, at: unfolded ? 0 : at })),
   ]
   const problem = error ?? urgent.error

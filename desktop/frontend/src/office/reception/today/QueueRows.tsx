@@ -2,6 +2,8 @@
 import { Button } from '@mantine/core'
 import { useEffect, useId, useState, type ReactNode } from 'react'
 import type { Schema } from '../../../base/api/types'
+import { Icon } from '../../../base/ui/icons'
+import { dotted } from '../../../base/format/text'
 import { useWords } from '../../../base/i18n'
 import { lazyComponent } from '../../../base/loading'
 import { useNoticeBoard } from '../../../base/ui/alerts'
@@ -10,34 +12,54 @@ import { Card, Page } from '../../../base/ui/Page'
 import { ProblemNote } from '../../../base/ui/ProblemNote'
 import { Link } from '../../../base/ui/router'
 import { countText } from '../../inbox/counts'
+import { todayPaths } from './paths'
+import { groupsOf, urgentAtMost, useReminders } from './queries'
 import { useMessages, type Errand } from './queue'
 import { todayTexts } from './texts'
 import css from './today.module.css'
 
 const Decisions = lazyComponent(() => import('../../inbox/Decisions'), 'Decisions')
 
-export function ErrandRow({ to, text, detail, action }: Errand) {
-  const { t } = useWords(todayTexts)
+export function ErrandRow({ to, text, detail, action, icon = 'document' }: Errand) {
   const id = useId()
   return (
-    <div className={css.errand}>
-      <div id={id}>
-        <Link to={to} className={css.name}>
+    <div className={css.errand} data-errand>
+      <Link id={id} to={to}>
+        <b>
+          <Icon name={icon} size={16} />
           {text}
-        </Link>
-        <small>{detail}</small>
-      </div>
-      <Button component={Link} to={to} variant="default" className={css.next} aria-describedby={id} data-next="">
-        {action ?? t('today.open')}
-      </Button>
+        </b>{' '}
+        <span>{detail}</span>
+      </Link>
+      {action !== undefined && (
+        <Button component={Link} to={to} variant="default" aria-describedby={id} data-next="">
+          {action}
+        </Button>
+      )}
     </div>
   )
+}
+
+/** One row while there are reminders. It names only what the queue doesn't show by itself. */
+export function useReminderRows(): { key: string; content: ReactNode }[] {
+  const { t } = useWords(todayTexts)
+  const { data, error } = useReminders(false, urgentAtMost)
+  const key = 'reminders'
+  if (data === undefined || data.total === 0) return error ? [{ key, content: <ProblemNote error={error} /> }] : []
+  const others = groupsOf(data).flatMap(({ reason, count }) =>
+    reason === 'urgent' || reason === 'overdue' || reason === 'soon' || reason === 'approval'
+      ? []
+      : t('remind.some', { n: count, reason: t(`remind.${reason}`).toLowerCase() }),
+  )
+  const detail = dotted(...others) || t('remind.hint')
+  return [
+    { key, content: <ErrandRow to={todayPaths.reminders} icon="bell" text={t('remind.title')} detail={detail} /> },
+  ]
 }
 
 type FoldProps = { name: string; text: string; unfolded: boolean; children: ReactNode }
 
 function FoldedRow({ name, text, unfolded, children }: FoldProps) {
-  const { t } = useWords(todayTexts)
   const [open, setOpen] = useState(unfolded)
   // The row leaves with its last item, and takes the button that had the focus along.
   useEffect(
@@ -46,21 +68,13 @@ function FoldedRow({ name, text, unfolded, children }: FoldProps) {
     },
     [open],
   )
-  const action = t(open ? 'queue.fold' : 'today.open')
   return (
     <>
-      <div className={css.errand}>
-        <b>{text}</b>
-        <Button
-          variant="default"
-          className={css.next}
-          aria-label={`${action}: ${text}`}
-          aria-expanded={open}
-          data-next={name}
-          onClick={() => setOpen(!open)}
-        >
-          {action}
-        </Button>
+      <div className={css.errand} data-errand>
+        <button type="button" aria-expanded={open} data-next={name} onClick={() => setOpen(!open)}>
+          <Icon name={name === 'decisions' ? 'conflict' : 'bell'} size={16} />
+          <b>{text}</b> <Icon name={open ? 'up' : 'down'} />
+        </button>
       </div>
       {open && <div className={css.unfolded}>{children}</div>}
     </>

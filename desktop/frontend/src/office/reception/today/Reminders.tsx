@@ -8,7 +8,7 @@ import { showDay, showMoment } from '../../../base/format/time'
 import { dotted } from '../../../base/format/text'
 import { useWords } from '../../../base/i18n'
 import { procedureText } from '../../../base/i18n/procedures'
-import { Switch } from '../../../feature/list/ViewBar'
+import { Tabs } from '../../../base/ui/Tabs'
 import { ExportTasks } from '../../exports/ExportTasks'
 import { Card, Page } from '../../../base/ui/Page'
 import { OnPaper, Sheet } from '../../../base/ui/Paper'
@@ -41,11 +41,11 @@ export function RemindersPage({ schema }: { schema: Schema }) {
   })
   const actions = (
     <>
-      <Switch
+      <Tabs
         name={t('whose.label')}
         options={[false, true]}
         chosen={everyone}
-        words={(all) => t(all ? 'whose.all' : 'remind.me')}
+        words={(all) => t(all ? 'whose.all' : 'whose.mine')}
         choose={setEveryone}
       />
       <AwayButton schema={schema} />

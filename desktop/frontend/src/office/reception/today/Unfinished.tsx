@@ -1,8 +1,9 @@
-// On the first page: the officer's parked receptions and other unsaved forms, on one line.
+// On the first page: the officer's parked receptions and other unsaved forms, in one row.
 import { CloseButton } from '@mantine/core'
 import { useQuery } from '@tanstack/react-query'
 import { useState } from 'react'
 import type { KeptDraft } from '../../../base/api/drafts'
+import { RowName } from '../../../feature/record/WorkTable'
 import { useApi, useWrite } from '../../../base/api/queries'
 import { chooseDraft } from '../../../base/drafts/choice'
 import { draftsKey } from '../../../base/drafts/useKeptDraft'
@@ -16,23 +17,25 @@ import { todayTexts } from './texts'
 
 const shownFirst = 3
 
-export function Unfinished() {
-  const { t } = useWords(todayTexts)
-  const api = useApi()
-  const [all, setAll] = useState(false)
-  const [discarding, setDiscarding] = useState<KeptDraft | null>(null)
-  const kept = useQuery({ queryKey: draftsKey, queryFn: api.drafts, staleTime: 0, gcTime: 0 }).data ?? []
-  const discard = useWrite(draftsKey, api.dropForm, { onSuccess: () => setDiscarding(null) })
+/** The drafts that can be opened from the first page, the parked ones first. */
+export function useUnfinished(): KeptDraft[] {
+  const kept = useQuery({ queryKey: draftsKey, queryFn: useApi().drafts, staleTime: 0, gcTime: 0 }).data ?? []
   // An import's choices and an earlier release's drafts have no address. Their own pages still open them.
-  const drafts = kept
+  return kept
     .filter(({ address, locked }) => address !== '' || locked === true)
     .toSorted((a, b) => Number(b.parked ?? false) - Number(a.parked ?? false))
-  if (drafts.length === 0) return null
+}
+
+export function Unfinished({ drafts }: { drafts: KeptDraft[] }) {
+  const { t } = useWords(todayTexts)
+  const [all, setAll] = useState(false)
+  const [discarding, setDiscarding] = useState<KeptDraft | null>(null)
+  const discard = useWrite(draftsKey, useApi().dropForm, { onSuccess: () => setDiscarding(null) })
   const shown = all ? drafts : drafts.slice(0, shownFirst)
   const titleOf = ({ title, locked }: KeptDraft) => (locked === true ? t('drafts.locked') : title)
   return (
-    <section className={css.unfinished} aria-label={t('drafts.title')}>
-      {t('drafts.title')}:
+    <section className={css.unfinished} aria-label={t('drafts.title')} data-errand>
+      <RowName icon="edit">{t('drafts.title')}</RowName>
       {shown.map((draft) => (
         <span key={draft.key} title={`${titleOf(draft)} · ${showMoment(draft.at_ms)}`}>
           {draft.locked === true ? (

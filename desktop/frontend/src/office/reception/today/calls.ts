@@ -10,13 +10,12 @@ export type Reminder = Schemas['Reminder']
 export const todayCalls = ({ client, run }: Transport) => ({
   reminders: (everyone: boolean, limit: number) =>
     run(client.GET('/api/v0/reminders', { params: { query: { everyone, limit } } })),
-  today: (heap: Heap | null, limit: number, whose: Whose | null, signal?: AbortSignal, byRisk = false) =>
+  today: (heap: Heap | null, limit: number, whose: Whose | null, signal?: AbortSignal) =>
     run<Today>(
       client.GET('/api/v0/today', {
         params: {
           query: {
             limit,
-            ...(byRisk ? { order: 'risk' } : {}),
             ...(heap === null ? {} : { heap }),
             ...(whose === null ? {} : { whose }),
           },

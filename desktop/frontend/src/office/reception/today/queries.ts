@@ -9,17 +9,17 @@ import { todayCalls, type Reminders } from './calls'
 /** How many rows the first page opens with. */
 export const firstRows = 30
 
-export const todayQuery = (api: Api, heap: Heap | null, limit: number, whose: Whose | null = null, byRisk = false) =>
+export const todayQuery = (api: Api, heap: Heap | null, limit: number, whose: Whose | null = null) =>
   queryOptions({
-    queryKey: ['records', 'today', heap, limit, whose, byRisk],
-    queryFn: ({ signal }) => api.with(todayCalls).today(heap, limit, whose, signal, byRisk),
+    queryKey: ['records', 'today', heap, limit, whose],
+    queryFn: ({ signal }) => api.with(todayCalls).today(heap, limit, whose, signal),
     ...readsWork,
   })
 
 /** What the officer has to do. It is of the records, and read again with them; time alone moves it too. */
-export function useToday(heap: Heap | null, limit: number, whose: Whose | null = null, byRisk = false) {
+export function useToday(heap: Heap | null, limit: number, whose: Whose | null = null) {
   return useQuery({
-    ...todayQuery(useApi(), heap, limit, whose, byRisk),
+    ...todayQuery(useApi(), heap, limit, whose),
     placeholderData: keepPreviousData,
     refetchInterval: minuteMs,
   })

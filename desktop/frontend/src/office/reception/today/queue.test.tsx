@@ -10,7 +10,6 @@ import { boat, nodeState, schema } from '../../../testkit/pack'
 import { draw, fakeApi } from '../../../testkit/render'
 import { MorningPage } from '../../overview/MorningPage'
 import type { Report } from '../../reports/calls'
-import { QueueList } from './QueueList'
 import { TodayPage } from './TodayPage'
 
 const task = (id: string, dueInDays: number, more: Partial<Task> = {}): Task => ({
@@ -74,7 +73,11 @@ const longestOverdue = 'Trễ lâu nhất so với hạn ban đầu'
 const today = <TodayPage schema={schema} heap={null} />
 const morning = <MorningPage schema={schema} />
 const Routed = () => useMatchedRoute().page
-const listed = () => Array.from(document.querySelectorAll('tbody tr'), (row) => row.querySelector('a, b')?.textContent)
+const listed = () =>
+  Array.from(
+    document.querySelectorAll('table[aria-label="Cần làm"] tbody tr'),
+    (row) => (row.querySelector('b') ?? row.querySelector('a'))?.textContent,
+  )
 const focusedTask = () => document.activeElement?.closest('[data-task]')?.getAttribute('data-task')
 
 it("joins all that waits for a leader in one list, with today's work before old arrears", async () => {
@@ -107,8 +110,8 @@ it("joins all that waits for a leader in one list, with today's work before old 
       'Chủ old',
     ]),
   )
-  expect(screen.getByText('Khóa sổ năm 2025').getAttribute('href')).toBe('/year-end/2025')
-  await userEvent.click(screen.getByText('Toàn cơ quan'))
+  expect(screen.getByRole('link', { name: /^Khóa sổ năm 2025/ }).getAttribute('href')).toBe('/year-end/2025')
+  await userEvent.selectOptions(screen.getByLabelText('Việc của ai'), 'Cả cơ quan')
   await waitFor(() => expect(listed()).toContain('Chủ other'))
 })
 
@@ -220,14 +223,6 @@ it('leads with the approvals at their own address', async () => {
   await waitFor(() => expect(listed()).toEqual(['Chủ old', 'Báo cáo', 'Chủ own']))
 })
 
-it('keeps the approvals in a list that is ordered by risk', async () => {
-  const list = { schema, title: '', empty: '', nowMs: nodeState.now_ms, limit: 30, footer: () => null }
-  const tasks = [task('risky', 5), task('safe', 1)]
-  const api = office({ approvals: [task('a', 2)] })
-  await draw(<QueueList {...list} tasks={tasks} unfolded={false} approvalsFirst={false} byRisk />, { api })
-  await waitFor(() => expect(listed()).toEqual(['Chủ risky', 'Chủ safe', 'Chủ a']))
-})
-
 it('keeps the rest of the queue when the work cannot be read', async () => {
   const failing = () => Promise.reject(new Problem('conflict', 409, 'Chưa đọc được việc.'))
   const api = office({ approvals: [task('a', 0)] }, { today: failing, inboxCounts: () => Promise.resolve(oneConflict) })
@@ -281,7 +276,7 @@ it('shows a leader each record once, and all of his queue on request', async () 
   await waitFor(() => expect(listed()).toHaveLength(6))
   expect(screen.getAllByText(/Chủ old/)).toHaveLength(1)
   overdue.getByText(/Chủ late/)
-  overdue.getByText('Không kể 1 việc đã có ở mục Cần làm trước.')
+  overdue.getByText('Không kể 1 việc đã có ở thẻ Cần làm.')
 })
 
 it("puts all urgent work on top of a leader's short queue, whoever holds it", async () => {
@@ -302,7 +297,7 @@ it("prints the urgent and the overdue work whole, since a leader's own queue sta
   await draw(morning, { api: office({ urgent: both, overdue: both }) })
   await screen.findByText(/^Không kể 1 việc/)
   act(() => void dispatchEvent(new Event('beforeprint')))
-  expect(document.querySelectorAll('li[data-task="a"]')).toHaveLength(2)
+  expect(document.querySelectorAll('section [data-task="a"]')).toHaveLength(2)
   act(() => void dispatchEvent(new Event('afterprint')))
-  expect(document.querySelectorAll('li[data-task="a"]')).toHaveLength(0)
+  expect(document.querySelectorAll('section [data-task="a"]')).toHaveLength(0)
 })

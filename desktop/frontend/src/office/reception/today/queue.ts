@@ -1,5 +1,6 @@
 // What waits for one officer, from every source. Her first page and the menu both read it here.
 import { useNode, useRights } from '../../../base/api/queries'
+import type { IconName } from '../../../base/ui/icons'
 import type { Task } from '../../../base/api/types'
 import { showMoment } from '../../../base/format/time'
 import { useWords } from '../../../base/i18n'
@@ -20,7 +21,7 @@ import { todayTexts } from './texts'
 export const sizes = [firstRows, 100, 200] as const
 
 /** An item of the queue that is done on a page of its own. */
-export type Errand = { to: string; text: string; detail?: string; action?: string; due_ms?: number }
+export type Errand = { to: string; text: string; detail?: string; action?: string; icon?: IconName; due_ms?: number }
 
 /** The decisions and notices, which a server and an officer who reads no records have too. */
 export function useMessages() {
@@ -49,13 +50,14 @@ export function useQueue(enabled: boolean, limit: number = sizes[0]) {
         ...(due > 0 && { due_ms: due }),
         detail: due > 0 ? t('reports.due', { at: showMoment(due) }) : '',
         action: t('queue.sendReport'),
+        icon: 'table' as const,
       })),
     ...[...useWaitingSheets(), ...useChangedSheets()].map(review),
   ]
   if (books.data !== undefined && books.data.open > 0) {
     const { year, open } = books.data
     const words = { text: t('queue.yearEnd', { year }), detail: t('queue.openBooks', { n: open }) }
-    errands.push({ to: booksPaths.yearEnd(year), ...words, action: t('queue.closeBooks') })
+    errands.push({ to: booksPaths.yearEnd(year), ...words, action: t('queue.closeBooks'), icon: 'book' })
   }
   return {
     approvals,

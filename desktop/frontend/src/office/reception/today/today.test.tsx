@@ -38,15 +38,34 @@ const answer = (heaps: Partial<Record<Heap, number>>, tasks: Task[]) =>
     }),
   )
 
-it('shows what to do first; figures open their lists, and arrows lead along the buttons', async () => {
+it('shows what to do first; tabs open their lists, and arrows lead along the rows', async () => {
   const waits = task('b', { missing: ['Giấy tàu'], due: null })
   const api = fakeApi({ today: answer({ today: 1, overdue: 2 }, [task('a'), waits]) })
   await draw(<TodayPage schema={schema} heap={null} />, { api })
-  const overdue = await screen.findByRole('link', { name: '2 Quá hạn' })
-  expect(overdue.getAttribute('href')).toBe(todayPaths.heap('overdue'))
-  expect(screen.getByText('thiếu Giấy tàu').closest('td')?.textContent).toContain('gọi 0000 123 456')
+  const overdue = await screen.findByRole('button', { name: 'Quá hạn 2' })
+  screen.getByText('thiếu Giấy tàu · gọi 0000 123 456')
   await userEvent.keyboard('{ArrowDown}{ArrowDown}')
   expect(document.activeElement?.closest('tr')?.dataset.task).toBe('b')
+  await userEvent.click(overdue)
+  expect(location.pathname).toBe(todayPaths.heap('overdue'))
+})
+
+it.each([
+  { choice: 'Của tôi', heap: null, asked: ['mine', 'mine'] },
+  { choice: 'Của tôi', heap: 'overdue', asked: ['overdue', 'mine'] },
+  { choice: 'Bộ phận, thôn tôi', heap: null, asked: [null, 'concerning'] },
+] as const)('narrows the tab $heap by the choice $choice', async ({ choice, heap, asked: [source, whose] }) => {
+  const today = answer({ overdue: 2 }, [task('a')])
+  await draw(<TodayPage schema={schema} heap={heap} />, { api: fakeApi({ today }) })
+  await userEvent.selectOptions(screen.getByLabelText('Việc của ai'), choice)
+  await waitFor(() => expect(today).toHaveBeenLastCalledWith(source, 30, whose, expect.anything()))
+})
+
+it('opens her own work at its released address', async () => {
+  const today = answer({ mine: 1 }, [task('a')])
+  await draw(<TodayPage schema={schema} heap="mine" />, { api: fakeApi({ today }) })
+  await screen.findByRole('option', { name: 'Của tôi', selected: true })
+  expect(today).toHaveBeenLastCalledWith('mine', 30, 'mine', expect.anything())
 })
 
 it('shows a reminded record once, and gives no second count of what is overdue', async () => {
@@ -62,10 +81,8 @@ it('shows a reminded record once, and gives no second count of what is overdue',
     })
   const api = fakeApi({ today: answer({ overdue: 19, mine: 2 }, [task('a')]), reminders })
   await draw(<TodayPage schema={schema} heap={null} />, { api })
-  expect((await screen.findByRole('region', { name: 'Nhắc việc' })).textContent).toContain(
-    'Nhắc bạn: 3 việc chưa phân công.',
-  )
-  for (const once of [/Chủ a/, /quá hạn/i, /Giao cho tôi/]) expect(screen.getAllByText(once)).toHaveLength(1)
+  await screen.findByRole('link', { name: 'Nhắc việc 3 việc chưa phân công' })
+  for (const once of [/Chủ a/, /quá hạn/i, /Của tôi/]) expect(screen.getAllByText(once)).toHaveLength(1)
 })
 
 it('prints neither the sender nor the investigator of a restricted record among the reminders', async () => {
@@ -130,11 +147,8 @@ it('tells apart rows of two registers that have the same text', async () => {
     api: fakeApi({ today: answer({ today: 3 }, tasks) }),
   })
   const rows = await screen.findAllByText(/^(Neo đậu|Nạo vét)$/)
-  expect(rows.map((row) => row.textContent.trim())).toEqual([
-    `${boats.label.vi}: Neo đậu`,
-    'Nhiệm vụ: Neo đậu',
-    'Nạo vét',
-  ])
+  const registers = rows.map((row) => /Thuyền|Nhiệm vụ/.exec(row.parentElement?.textContent ?? '')?.[0])
+  expect(registers).toEqual(['Thuyền', 'Nhiệm vụ', undefined])
 })
 
 it('names the subject in a step’s dialog, and no temporary code', async () => {

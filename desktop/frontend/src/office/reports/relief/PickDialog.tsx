@@ -104,7 +104,6 @@ export function PickDialog({ pack, list, close }: { pack: Pack; list: ReliefList
       </div>
       <div className={css.found}>
         <Table
-          plain
           label={t('relief.pick')}
           columns={columns}
           rows={found.data?.items}

@@ -29,7 +29,6 @@ export function ListColumns({ preview, steps: { choices, choose } }: Props) {
       width: '30%',
       cell: ({ heading, role }) => (
         <NativeSelect
-          size="xs"
           aria-label={t('sheets.fieldOf', { column: heading })}
           data={options}
           value={choices.columns?.[heading] ?? role}
@@ -44,7 +43,6 @@ export function ListColumns({ preview, steps: { choices, choose } }: Props) {
     <Card flush title={t('lists.columns')}>
       <div className={css.options}>
         <NativeSelect
-          size="xs"
           label={t('sheets.dates')}
           data={[
             { value: '', label: t('sheets.byColumn') },
@@ -55,7 +53,6 @@ export function ListColumns({ preview, steps: { choices, choose } }: Props) {
         />
       </div>
       <Table
-        plain
         allRows
         label={t('lists.columns')}
         columns={columns}
@@ -87,7 +84,6 @@ export function ListWords({ schema, preview, steps: { choices, choose } }: Props
   const select = (word: ListWord) => (
     <NativeSelect
       key={word.topic + word.word}
-      size="xs"
       label={t(word.word === '' ? `lists.unsaid.${word.topic}` : 'lists.word', { word: word.word, n: word.rows })}
       data={[
         ...(word.answer === '' ? [{ value: '', label: t('lists.pleaseChoose') }] : []),
@@ -110,7 +106,7 @@ export function ListWords({ schema, preview, steps: { choices, choose } }: Props
           title={t('lists.questions')}
           aside={
             newHamlets.length > 1 && (
-              <Button variant="default" size="xs" onClick={() => answer(newHamlets, addHamlet)}>
+              <Button variant="default" onClick={() => answer(newHamlets, addHamlet)}>
                 {t('lists.addHamlets', { n: newHamlets.length })}
               </Button>
             )

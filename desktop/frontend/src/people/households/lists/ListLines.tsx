@@ -2,6 +2,7 @@
 import { Checkbox, NativeSelect } from '@mantine/core'
 import { useState } from 'react'
 import { showCount } from '../../../base/format/number'
+import { Tabs } from '../../../base/ui/Tabs'
 import { showDate } from '../../../base/format/time'
 import { dotted } from '../../../base/format/text'
 import { useWords } from '../../../base/i18n'
@@ -79,7 +80,6 @@ export function ListLines({ preview, steps }: { preview: ListPreview; steps?: Li
       cell: ({ take: id }) =>
         id !== undefined && (
           <Checkbox
-            size="xs"
             label={takeLabel}
             checked={taken.includes(id)}
             onChange={(event) => take([id], event.currentTarget.checked)}
@@ -98,17 +98,15 @@ export function ListLines({ preview, steps }: { preview: ListPreview; steps?: Li
   return (
     <Card flush aria-label={t('lists.result')}>
       <div className={css.counts}>
-        {present.map((outcome) => (
-          <button
-            key={outcome}
-            type="button"
-            data-outcome={outcome}
-            aria-pressed={outcome === shown}
-            onClick={() => setPicked(outcome)}
-          >
-            <b>{showCount(counts[outcome], language)}</b> {t(`lists.outcomes.${outcome}`)}
-          </button>
-        ))}
+        <Tabs
+          name={t('lists.result')}
+          options={present}
+          chosen={shown}
+          words={(outcome) => t(`lists.outcomes.${outcome}`)}
+          count={(outcome) => counts[outcome]}
+          tabProps={(outcome) => ({ 'data-outcome': outcome, 'data-late': outcome === 'refused' })}
+          choose={setPicked}
+        />
         {counts.unchanged > 0 && (
           <span>
             <b>{showCount(counts.unchanged, language)}</b> {t('lists.outcomes.unchanged')}
@@ -120,7 +118,6 @@ export function ListLines({ preview, steps }: { preview: ListPreview; steps?: Li
           {hint !== undefined && <p className={css.quiet}>{hint}</p>}
           {steps !== undefined && takeable.length > 1 && (
             <Checkbox
-              size="xs"
               label={t(takeAll)}
               checked={takeable.every((id) => taken.includes(id))}
               onChange={(event) => take(takeable, event.currentTarget.checked)}
@@ -133,7 +130,6 @@ export function ListLines({ preview, steps }: { preview: ListPreview; steps?: Li
         <div className={css.lines}>
           <Table
             key={shown}
-            plain
             exportable
             label={`${t('lists.title')}: ${t(`lists.outcomes.${shown}`)}`}
             columns={columns}
@@ -151,7 +147,6 @@ function Absent({ steps: { choices, choose } }: { steps: ListImport }) {
   const { t } = useWords(householdListsTexts)
   return (
     <NativeSelect
-      size="xs"
       label={t('lists.absent.label')}
       data={[
         { value: '', label: t('lists.absent.auto') },

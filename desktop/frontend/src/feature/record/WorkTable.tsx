@@ -1,0 +1,188 @@
+// Records as rows of work, wherever they are listed. A row is one line: who, what, the deadline and the next step.
+import { Button } from '@mantine/core'
+import type { ComponentProps, ReactNode } from 'react'
+import type { Collection, Move, Rec, Schema, Task } from '../../base/api/types'
+import { dotted } from '../../base/format/text'
+import { useWords } from '../../base/i18n'
+import { procedureText } from '../../base/i18n/procedures'
+import { Chip } from '../../base/ui/Chip'
+import { Icon, iconOfRegister, type IconName } from '../../base/ui/icons'
+import { paths } from '../../base/ui/router'
+import { Table, type Column } from '../../base/ui/Table'
+import { todayTexts } from '../../office/reception/today/texts'
+import { holderText } from './holder'
+import { rowSteps, useOutstanding } from './Outstanding'
+import { recordTexts } from './texts'
+import { useRowStep } from './useRowStep'
+import css from './work.module.css'
+
+type Words = (string | false | null | undefined)[]
+
+export type Work = {
+  task: Task
+  collection: Collection
+  /** Tells rows apart where a list has one record several times. */
+  key?: string
+  /** The whole record, where the list has read it. */
+  record?: Rec
+  /** What the row offers. Each decision has its yes and its no. */
+  steps: Move[]
+  /** Quiet words after the subject, the most useful first. They get the room that is left. */
+  notes: Words
+  /** What is amiss, apart from what the node calls outstanding. It is never cut off. */
+  warnings?: Words
+  /** A chip after the subject. */
+  mark?: ReactNode
+  /** What the row is listed for, such as the words that a search has found. It has a line of its own. */
+  reason?: ReactNode
+}
+
+/** Makes the rows of tasks that come from several registers. A register that this officer lacks gets none. */
+export function workOf<Row extends { task: Task }>(
+  schema: Schema,
+  rows: Row[],
+  describe: (row: Row, collection: Collection) => Omit<Work, 'task' | 'collection'>,
+): Work[] {
+  return rows.flatMap((row) => {
+    const collection = schema.collections.find(({ id }) => id === row.task.collection)
+    return collection === undefined ? [] : [{ task: row.task, collection, ...describe(row, collection) }]
+  })
+}
+
+/** Returns a function that describes a task by its usual next step, its status and its holder. */
+export function useUsualWork() {
+  const { t, label } = useWords(recordTexts)
+  return ({ task }: { task: Task }) => ({
+    steps: task.next === null ? [] : [task.next],
+    notes: [
+      task.status && label(task.status),
+      !task.holder_left && (holderText(task, t) ?? task.department),
+      task.code,
+    ],
+    warnings: [task.holder_left !== undefined && holderText(task, t)],
+  })
+}
+
+export type WorkColumns = Record<'who' | 'what' | 'due' | 'step', Column<Work>>
+
+type Props = Omit<ComponentProps<typeof Table<Work>>, 'columns' | 'rowKey' | 'href'> & {
+  schema: Schema
+  /** Chooses the columns, and adds the list's own. A table with this has headings. */
+  arrange?: (columns: WorkColumns) => Column<Work>[]
+  /** All rows are about one person, whose name needn't stand in each. */
+  ofOne?: boolean
+}
+
+export function WorkTable({ schema, arrange, ofOne = false, rowProps, ...table }: Props) {
+  const { t, label } = useWords(todayTexts)
+  // Work that is about no citizen goes by its holder.
+  const nameOf = ({ task, collection }: Work) =>
+    (!ofOne && (task.who || (collection.person === null ? task.holder : t('today.nobody')))) || label(collection.label)
+  const notesOf = (row: Work) => [...new Set(row.notes)].filter((note) => arrange !== undefined || note !== nameOf(row))
+  const who = (row: Work) => (
+    <RowName icon={arrange === undefined ? iconOfRegister(row.collection.id) : undefined}>{nameOf(row)}</RowName>
+  )
+  const columns: WorkColumns = {
+    who: { id: 'who', header: t('today.table.who'), cell: who },
+    what: { id: 'what', header: t('today.table.what'), cell: (row) => <Subject row={row} notes={notesOf(row)} /> },
+    due: {
+      id: 'due',
+      header: t('today.table.due'),
+      kind: 'badge',
+      width: 'fit',
+      cell: (row) => <Due due={row.task.due} />,
+    },
+    step: { id: 'step', header: t('today.table.next'), kind: 'actions', cell: (row) => <Steps {...{ schema, row }} /> },
+  }
+  return (
+    <Table
+      {...table}
+      className={css.work}
+      columns={arrange?.(columns) ?? Object.values(columns)}
+      hideHeader={arrange === undefined}
+      rowKey={({ key, task }) => key ?? task.id}
+      href={({ task }) => paths.record(task.collection, task.id)}
+      rowProps={(row, index) => ({
+        'data-task': row.task.id,
+        'data-secret': row.task.secret,
+        ...rowProps?.(row, index),
+      })}
+    />
+  )
+}
+
+/** The first words of a row. Rows that stand for no record use it too, so that they line up with the others. */
+export function RowName({ icon, children }: { icon?: IconName | undefined; children: string }) {
+  return (
+    <span className={css.name} data-icon={icon} title={children}>
+      {icon !== undefined && <Icon name={icon} size={16} />}
+      {children}
+    </span>
+  )
+}
+
+function Subject({ row: { task, warnings = [], mark, reason }, notes }: { row: Work; notes: Words }) {
+  const { t } = useWords(todayTexts)
+  const outstanding = useOutstanding(task)
+  const [about, amiss] = [procedureText(task.about), dotted(outstanding, ...warnings)]
+  return (
+    <>
+      <span className={css.content}>
+        <span className={css.subject} title={dotted(about, ...notes)}>
+          {task.urgent === true && task.due?.done !== true && <Chip tone="urgent">{t('ai.urgent')}</Chip>}{' '}
+          {about !== '' && <span className={css.about}>{about}</span>}{' '}
+          {amiss !== '' && (
+            <span className={css.warning} data-outstanding={outstanding !== '' || undefined}>
+              <Icon name="warning" /> {amiss}
+            </span>
+          )}{' '}
+          {mark}{' '}
+          <span className={css.notes}>
+            {notes.filter(Boolean).map((note, i) => (
+              <span key={i}>
+                {i > 0 && ' · '}
+                {note}
+              </span>
+            ))}
+          </span>
+        </span>
+        {reason}
+      </span>
+      {task.secret === true && <span className={css.veiled}>{t('today.secret')}</span>}
+    </>
+  )
+}
+
+function Due({ due }: Pick<Task, 'due'>) {
+  const { label } = useWords()
+  if (due === null) return null
+  if (due.late || due.urgent) return <Chip tone={due.late ? 'bad' : 'wait'}>{label(due)}</Chip>
+  return <span className={css.later}>{label(due)}</span>
+}
+
+function Steps({ schema, row }: { schema: Schema; row: Work }) {
+  const { label } = useWords()
+  const { button, asking } = useRowStep(schema, row.collection, row.task, row.record)
+  const steps = rowSteps(row.task, row.steps)
+  return (
+    <>
+      {steps.length > 0 && (
+        <span className={css.steps} data-many={steps.length > 2}>
+          {steps.map((step, i) => (
+            // Keyed by its place, a button keeps the focus when its step changes.
+            <Button
+              key={i}
+              variant="default"
+              data-move={step.id}
+              data-next={i === 0 ? step.id : undefined}
+              {...button(step)}
+            >
+              {label(step.label)}
+            </Button>
+          ))}
+        </span>
+      )}
+      {asking}
+    </>
+  )
+}
