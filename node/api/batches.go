@@ -1,6 +1,7 @@
 package api
 
 import (
+	"cmp"
 	"context"
 
 	"github.com/vungxa/vungxa/node/engine"
@@ -21,5 +22,8 @@ func (s *server) registerBatches() {
 
 func (s *server) rowName(c *schema.Collection, v *engine.View) string {
 	t := s.ws.TaskWords(c, v)
-	return workspace.Joined(t.Code, workspace.Joined(t.Who, t.About))
+	if t.Secret {
+		return t.Code
+	}
+	return workspace.Joined(t.Code, cmp.Or(t.Subject, t.Who), t.About)
 }

@@ -71,7 +71,7 @@ type recordAnswer struct {
 
 	Commune string          `json:"commune,omitempty" doc:"At a province: the name of the commune whose record it is."`
 	Whose   string          `json:"whose,omitempty" doc:"Where the title field is a code: the title of the record that this one came from, or its person's name."`
-	Task    *workspace.Task `json:"task,omitempty" doc:"The record as a line of a to-do list, in searches that ask for tasks."`
+	Task    *workspace.Task `json:"task,omitempty" doc:"The record as a line of a to-do list. In a search, only if it asks for tasks."`
 
 	Passage *workspace.Passage `json:"passage,omitempty" doc:"In a search by text: where the record's files have it."`
 
@@ -392,6 +392,12 @@ func (s *server) wholeNew(ctx context.Context, c *schema.Collection, v *engine.V
 	}
 	if v.Locked {
 		out.Moves = &list[workspace.PossibleMove]{}
+	}
+	out.Task = new(s.ws.NamedTask(ctx, c, v))
+	for _, move := range *out.Moves {
+		if move.Next && s.ws.MayStepOn(ctx, v) {
+			out.Task.Next.Value = &move
+		}
 	}
 	s.addSteps(c, v, &out)
 	if s.Communes != nil {

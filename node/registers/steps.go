@@ -69,6 +69,7 @@ type turn struct {
 	holds      bool         // the officer holds it, helps with it or stands in for its holder
 	approves   bool         // see Office.Approves
 	specialist auth.Officer // whose field of work an unassigned record belongs to, if anybody's
+	toLeader   string       // the optional move that brings the record nearest to a leader's signature, if any
 }
 
 func (o *Office) turn(c *schema.Collection, values map[string]any, steps []reception.Step) (t turn, err error) {
@@ -86,6 +87,11 @@ func (o *Office) turn(c *schema.Collection, values map[string]any, steps []recep
 	if slices.ContainsFunc(steps, func(s reception.Step) bool { return s.Approves }) {
 		if t.approves, err = o.Approves(c, values); err != nil {
 			return t, err
+		}
+	}
+	for _, step := range steps {
+		if step.Optional && c.Signed != nil && !o.decides() {
+			t.toLeader = step.ID
 		}
 	}
 	if slices.ContainsFunc(steps, func(s reception.Step) bool { return s.Assigns }) {
@@ -116,7 +122,7 @@ func (t turn) offers(m *schema.Move) bool {
 // skips reports whether a move is never the next step, though the officer may choose it. A leader needn't ask another.
 func (t turn) skips(m *schema.Move) bool {
 	inCharge := t.assigned || t.specialist.ID != ""
-	return m.Optional && !inCharge || m.Requests != "" && t.offers(m) && t.decides()
+	return m.Optional && !inCharge && m.ID != t.toLeader || m.Requests != "" && t.offers(m) && t.decides()
 }
 
 func (o *Office) hasOtherLeader() bool {

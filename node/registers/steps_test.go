@@ -192,7 +192,20 @@ func TestSmallOfficeSkipsSteps(t *testing.T) {
 	r.take(clerk, "hand-over", nil)
 	r.has(values{"TrangThaiHoSo": "10"})
 
-	newDossier(t, clerk, specialist, chairman).nextIs("finish finish finish") // nobody has a field of work
+	newDossier(t, clerk, specialist).nextIs("finish finish")
+}
+
+func TestUnassignedDossierLeadsToTheLeadersSignature(t *testing.T) {
+	r := newDossier(t, clerk, specialist, chairman)
+	r.nextIs("submit submit finish")
+	r.take(clerk, "submit", nil)
+	r.nextIs("- - sign")
+
+	registered := values{"MaTTHC": "1.001193", "ChuHoSo": "Vàng Thị Thử", "TrangThaiHoSo": "1"}
+	r = newRecord(t, "dossiers", registered, clerk, chairman)
+	r.nextIs("process finish")
+	r.take(clerk, "process", nil)
+	r.nextIs("submit -")
 }
 
 func TestExtensionWaitsForALeader(t *testing.T) {
@@ -207,7 +220,7 @@ func TestExtensionWaitsForALeader(t *testing.T) {
 
 	r.take(clerk, "request-extension", later)
 	r.has(values{"NgayHenTra": in(3 * day), "HenTraLanDau": nil, "LyDo": nil})
-	r.nextIs("finish approve-extension")
+	r.nextIs("submit approve-extension")
 	r.take(chairman, "decline-extension", values{"YKien": "Làm xong trong hôm nay"})
 	r.has(values{"NgayHenTra": in(3 * day), "HanDeNghi": nil})
 

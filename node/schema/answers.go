@@ -20,6 +20,7 @@ type Answers struct {
 	Lines      string                   `yaml:"lines"`
 	Roles      map[string]ApplicantRole `yaml:"roles"`
 	Procedures map[string]Questionnaire `yaml:"procedures"` // by the procedure's code
+	Subjects   []string                 `yaml:"subjects"`   // the answers that name whom a record is about
 }
 
 // Questionnaire is what one procedure asks.
@@ -201,6 +202,9 @@ func (v *verifier) answers(key string, c *Collection, fields map[string]*Field) 
 	key += ".answers"
 	v.want(c.Person != nil && c.Clock != nil && c.Clock.Procedure != "", key, "answers need person and clock.procedure")
 	v.named(fields, a.Lines, key+".lines", List)
+	for i, name := range a.Subjects {
+		v.named(fields, name, fmt.Sprintf("%s.subjects[%d]", key, i), Text)
+	}
 	for id, role := range a.Roles {
 		at := key + ".roles." + id
 		v.label(role.Label, at+".label")

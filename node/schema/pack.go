@@ -282,7 +282,7 @@ type Move struct {
 
 	By       string      `yaml:"by"`       // whose step it is: ByHolder, ByLeader, or "" for anybody's
 	If       []Condition `yaml:"if"`       // it is offered only while all of these hold
-	Optional bool        `yaml:"optional"` // it is the next step only of work that somebody is in charge of
+	Optional bool        `yaml:"optional"` // an office without a leader or a specialist skips it
 	Assigns  bool        `yaml:"assigns"`  // it gives the record to the officer whose field of work it belongs to
 	Signs    string      `yaml:"signs"`    // a text field that gets the name of the officer who takes it
 

@@ -588,6 +588,7 @@ collections:
     # What each procedure asks. Stored dossiers are read by these labels, so a reworded one stays under formerly.
     answers:
       lines: NoiDungKhai
+      subjects: [TenTre, TenNguoiMat, TenDuongSu]
       roles:
         mother: {label: {vi: Mẹ của trẻ, en: The mother}, name: TenMe, number: SoDinhDanhMe, sex: female}
         father: {label: {vi: Cha của trẻ, en: The father}, name: TenCha, number: SoDinhDanhCha, sex: male}

@@ -52,6 +52,7 @@ type findItem struct {
 	Suggested  *suggest.Sureness                 `json:"suggested,omitempty" doc:"Present if the machine has guessed it from the words."`
 	Unsure     bool                              `json:"unsure,omitempty" doc:"It may well not be what was meant: don't preselect it."`
 	Passage    *workspace.Passage                `json:"passage,omitempty" doc:"Where the record's files have the words."`
+	Task       *workspace.Task                   `json:"task,omitempty" doc:"A record as a row, without its next step."`
 }
 
 func (h Handlers) find(ctx context.Context, _ route.Caller, in *wordsInput) (FindAnswer, error) {
@@ -121,6 +122,7 @@ func (h Handlers) receives() string {
 func (h Handlers) foundRecord(c *schema.Collection, v *engine.View) findItem {
 	t := h.TaskWords(c, v)
 	item := findItem{Collection: c.ID, ID: t.ID, Title: t.Who, Detail: workspace.Joined(t.About, t.Code), Due: t.Due}
+	item.Task = &t
 	if item.Title == "" {
 		item.Title, item.Detail = t.About, t.Code
 	}

@@ -22,6 +22,8 @@ type PossibleMove struct {
 	Slip   string                `json:"slip" doc:"The form to print with it; empty: none."`
 	Next   bool                  `json:"next,omitempty" doc:"It is the record's next step. No step has this while the next is somebody else's."`
 
+	Concludes bool `json:"concludes,omitempty" doc:"It signs or finishes, so a page asks about what is outstanding."`
+
 	Reopening *payload.Label `json:"reopening,omitempty" doc:"How the record counts if the step reopens it."`
 }
 
@@ -46,10 +48,13 @@ func (w *Workspace) moveTo(c *schema.Collection, v *engine.View, step reception.
 		f, _ := c.Field(name)
 		m.Values[name] = f.Present(value)
 	}
+	after := map[string]any{c.StatusField: step.To}
+	_, drops := c.Dropped(after)
+	m.Concludes = c.Closed(after) && !drops || step.Approves && len(step.Asks) == 0
 	triggers := func(other *schema.Move) bool {
 		return other.When != nil && slices.Contains(step.Asks, other.When.Field)
 	}
-	if step.To != "" && !c.Closed(map[string]any{c.StatusField: step.To}) || slices.ContainsFunc(c.Moves, triggers) {
+	if step.To != "" && !c.Closed(after) || slices.ContainsFunc(c.Moves, triggers) {
 		if says, ok := facts.DescribeReopening(c, v.Values, w.Desk().Now().UnixMilli()); ok {
 			m.Reopening = new(payload.Label(says))
 		}

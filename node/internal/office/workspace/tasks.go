@@ -18,7 +18,7 @@ type Task struct {
 	Collection string                           `json:"collection" doc:"The id of its register."`
 	ID         string                           `json:"id" doc:"The record's id."`
 	Version    string                           `json:"version" doc:"The record's version, to send back with a step."`
-	Who        string                           `json:"who" doc:"Whom it is about; empty: unknown."`
+	Who        string                           `json:"who" doc:"Its person, such as a dossier's applicant; empty: unknown."`
 	Code       string                           `json:"code" doc:"The record's number, if it has one."`
 	About      string                           `json:"about" doc:"What was asked for, or how it begins."`
 	Status     jsontype.Optional[payload.Label] `json:"status" doc:"The record's status, or null."`
@@ -33,6 +33,11 @@ type Task struct {
 	Due        jsontype.Optional[Mark]          `json:"due" doc:"null: nothing is due."`
 	Next       jsontype.Optional[PossibleMove]  `json:"next" doc:"The step that is most likely next; null: there is none, or the officer may take none. With an empty id, the fields that it asks for are saved as any."`
 	Submission *Submission                      `json:"submission,omitempty" doc:"Its way to the authority; only in the heap official."`
+
+	Subject string `json:"subject,omitempty" doc:"Whom a dossier is about: a child, the dead, or the applicant."`
+	Unnamed bool   `json:"unnamed,omitempty" doc:"It is a dossier that doesn't say whom it is about."`
+	Short   string `json:"short,omitempty" doc:"The everyday name of a dossier's procedure."`
+	Hamlet  string `json:"hamlet,omitempty" doc:"The name of its hamlet, unless it is restricted."`
 
 	Approver *TaskApprover `json:"approver,omitempty" doc:"Who answers for it in the holder's place."`
 
@@ -110,6 +115,15 @@ func (w *Workspace) TaskWords(c *schema.Collection, v *engine.View) Task {
 	t.Urgent = c.IsUrgent(v.Values)
 	if c.Person != nil {
 		t.Who, t.Phone = said(c.Person.Name), said(c.Person.Phone)
+	}
+	if c.Answers != nil {
+		asked, _ := w.Pack().Successors.AsAsked(c, v.Values)
+		t.Subject, t.Short = subjectOf(c, asked), w.shortName(said(c.Clock.Procedure), w.About(v))
+		t.Unnamed = t.Subject == ""
+	}
+	// A server knows only the codes of a commune's hamlets.
+	if !t.Secret && w.Communes == nil {
+		t.Hamlet = w.NameIn(c, c.Working().Hamlet, v.Values)
 	}
 	if f, ok := c.Field(c.StatusField); ok {
 		if item, ok := w.Pack().CodeLists[f.List].Item(said(f.Name)); ok {

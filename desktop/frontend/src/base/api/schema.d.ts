@@ -9310,6 +9310,8 @@ export interface components {
             passage?: components["schemas"]["Passage"];
             /** @description Present if the machine has guessed it from the words. */
             suggested?: components["schemas"]["Sureness"];
+            /** @description A record as a row, without its next step. */
+            task?: components["schemas"]["Task"];
             title: string;
             /** @description It may well not be what was meant: don't preselect it. */
             unsure?: boolean;
@@ -12456,6 +12458,8 @@ export interface components {
         PossibleMove: {
             /** @description The fields that the step needs values for. */
             asks: string[];
+            /** @description It signs or finishes, so a page asks about what is outstanding. */
+            concludes?: boolean;
             /** @description The step's id, for the path of /moves/{move}. */
             id: string;
             /** @description Its name for people. */
@@ -13280,7 +13284,7 @@ export interface components {
             submission?: components["schemas"]["Submission"];
             /** @description The step that the officer may take back. Not in lists. */
             take_back?: components["schemas"]["LastStep"];
-            /** @description The record as a line of a to-do list, in searches that ask for tasks. */
+            /** @description The record as a line of a to-do list. In a search, only if it asks for tasks. */
             task?: components["schemas"]["Task"];
             /**
              * @description How far it has got: this machine, another of the office, the province, or a checkpoint that the province signed.
@@ -16142,6 +16146,8 @@ export interface components {
              * @description Its deadline, in Unix milliseconds.
              */
             due_ms?: number;
+            /** @description The name of its hamlet, unless it is restricted. */
+            hamlet?: string;
             /** @description The name of who holds it. */
             holder?: string;
             /** @description Instead of holder: the name of an officer who has left it open. */
@@ -16158,15 +16164,21 @@ export interface components {
             phone: string;
             /** @description Only a few may see it. */
             secret?: boolean;
+            /** @description The everyday name of a dossier's procedure. */
+            short?: string;
             /** @description The record's status, or null. */
             status: components["schemas"]["Label"] | null;
+            /** @description Whom a dossier is about: a child, the dead, or the applicant. */
+            subject?: string;
             /** @description Its way to the authority; only in the heap official. */
             submission?: components["schemas"]["Submission"];
+            /** @description It is a dossier that doesn't say whom it is about. */
+            unnamed?: boolean;
             /** @description An officer has marked it as urgent. */
             urgent?: boolean;
             /** @description The record's version, to send back with a step. */
             version: string;
-            /** @description Whom it is about; empty: unknown. */
+            /** @description Its person, such as a dossier's applicant; empty: unknown. */
             who: string;
         };
         TaskApprover: {

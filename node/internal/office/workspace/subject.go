@@ -1,0 +1,60 @@
+package workspace
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+	"sync"
+
+	"github.com/vungxa/vungxa/node/internal/base/fields"
+	"github.com/vungxa/vungxa/node/procedures"
+	"github.com/vungxa/vungxa/node/schema"
+)
+
+// subjectOf returns the name of the person whom a dossier is about, such as the child or the dead. That is the
+// applicant if its procedure is known to ask for no such name. It returns "" if the dossier doesn't say.
+func subjectOf(c *schema.Collection, values map[string]any) string {
+	questions := c.Questions(values)
+	if len(questions) == 0 {
+		return ""
+	}
+	field := c.Person.Name
+	namesSubject := func(q schema.Question) bool { return slices.Contains(c.Answers.Subjects, q.Field) }
+	if i := slices.IndexFunc(questions, namesSubject); i >= 0 {
+		field = questions[i].Field
+	}
+	name := strings.TrimSpace(fields.Text(field).Get(values))
+	if schema.IsNone(name) {
+		return ""
+	}
+	return name
+}
+
+// builtInProcedures returns the names of the built-in procedures, by their codes.
+var builtInProcedures = sync.OnceValues(func() (map[string]procedures.Found, error) {
+	list, err := procedures.All()
+	if err != nil {
+		return nil, err
+	}
+	byCode := map[string]procedures.Found{}
+	for p := range list.Each {
+		byCode[p.Code] = p
+	}
+	return byCode, nil
+})
+
+// shortName returns what a row calls a dossier's procedure, or "" where the written name has to be shown. What an
+// officer has written in her own words is never shortened.
+func (w *Workspace) shortName(code, written string) string {
+	known, err := builtInProcedures()
+	if err != nil {
+		w.Log.Warn("the built-in procedures can't be read", "error", err)
+	}
+	switch p := known[code]; {
+	case written == "":
+		return cmp.Or(p.Short, p.Name, code)
+	case strings.HasSuffix(strings.ToLower(p.Name), strings.ToLower(written)):
+		return p.Short
+	}
+	return ""
+}
