@@ -273,7 +273,7 @@ save_reception
 print_dialog
 keys Escape
 until_true windows 1
-sees 'Diễn biến của hồ sơ' 08-saved
+sees 'Diễn biến' 08-saved
 echo "ok: the node has crashed, and what she was typing is saved all the same"
 
 scan='at/Trích lục 100%.pdf'

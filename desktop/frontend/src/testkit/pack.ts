@@ -1,5 +1,5 @@
 // A pack that no product has: whatever a page can do with it, it does from the schema alone.
-import type { Collection, Field, NodeState, Rec, Schema, Values } from '../base/api/types'
+import type { Collection, Field, NodeState, Rec, Schema, Task, Values } from '../base/api/types'
 
 const both = (vi: string, en: string) => ({ vi, en })
 
@@ -139,3 +139,18 @@ export const nodeState: NodeState = {
   checking: { left: 0, total: 0 },
   views: [],
 }
+
+export const taskWith = (more: Partial<Task> = {}): Task => ({
+  collection: 'boats',
+  id: 'b1',
+  version: 'v1',
+  who: '',
+  code: '',
+  about: '',
+  status: null,
+  missing: [],
+  phone: '',
+  due: null,
+  next: null,
+  ...more,
+})

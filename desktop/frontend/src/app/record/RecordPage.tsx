@@ -19,12 +19,12 @@ import { DropInvitation, useDroppedFiles } from '../../office/reading/dropped'
 import { ReadingPage } from '../../office/reading/ReadingPage'
 import { ReceptionPage } from '../../office/reception/ReceptionPage'
 import { receives } from '../../office/reception/state'
-import { shownCode } from '../../base/schema/fields'
+import { dotted } from '../../base/format/text'
 import { Note } from '../../base/ui/Note'
 import { Page } from '../../base/ui/Page'
 import { ProblemNote } from '../../base/ui/ProblemNote'
 import { Reading } from '../../base/ui/Reading'
-import { WordButton } from '../../office/templates/WordDialog'
+import { useRecordTitle } from '../../feature/record/RecordFrame'
 import { useFocusAfterDeletion } from '../../feature/record/Deletion'
 import { takePrefill } from '../../feature/record/prefill'
 import { RecordForm } from '../../feature/record/RecordForm'
@@ -143,33 +143,20 @@ export function RecordPage({ schema, collection, id, editing }: RecordPageProps)
   const fixed = readOnly || deleted || record.data.locked === true
   if (editing && !fixed)
     return (
-      <Frame collection={collection} title={`${t('record.edit')}: ${record.data.title}`} focus={false}>
-        <BookLock collection={collection} record={record.data} />
-        <EditForm
-          key={id}
-          schema={schema}
-          collection={withoutFrozen(collection, record.data)}
-          record={record.data}
-          onSaved={onSaved}
-          onCancel={() => navigate(here)}
-        />
-      </Frame>
+      <EditForm
+        key={id}
+        schema={schema}
+        collection={withoutFrozen(collection, record.data)}
+        record={record.data}
+        onSaved={onSaved}
+        onCancel={() => navigate(here)}
+      />
     )
   if (collection.id === outgoing && !deleted && record.data.locked !== true)
     return <OutgoingPage key={id} schema={schema} collection={collection} record={record.data} readOnly={readOnly} />
   if (receives(collection) && !deleted)
     return <DossierPage key={id} schema={schema} collection={collection} record={record.data} readOnly={readOnly} />
-  return (
-    <Frame
-      key="view" // so that its title takes the focus after loading, and after an edit
-      collection={collection}
-      title={record.data.title || label(collection.label)}
-      about={aboutOf(collection, record.data)}
-      action={<WordButton collection={collection} record={record.data} />}
-    >
-      <RecordView schema={schema} collection={collection} record={record.data} readOnly={readOnly} />
-    </Frame>
-  )
+  return <RecordView key={id} schema={schema} collection={collection} record={record.data} readOnly={readOnly} />
 }
 
 /** The register with only those fields that can still be changed in a record. */
@@ -179,52 +166,37 @@ function withoutFrozen(collection: Collection, { values }: Rec): Collection {
   return { ...collection, fields: collection.fields.filter(({ name }) => frozen.except.includes(name)) }
 }
 
-/** What a record is about, its commune at a province, and its number. */
-function aboutOf(collection: Collection, record: Rec): string {
-  const subject = record.values[collection.fields.find(({ label_of }) => label_of !== null)?.name ?? '']
-  const parts = [subject, record.commune, shownCode(collection, record)]
-  return parts.filter((part) => typeof part === 'string' && part !== '' && part !== record.title).join(' · ')
-}
-
 /** The form of a record, with what wasn't taken of it where the inbox sent the officer here. */
 function EditForm(props: CollectionProps & { record: Rec; onSaved: (record: Rec) => void; onCancel: () => void }) {
   const { t } = useWords(recordPageTexts, inboxFirstTexts)
   const [prefill] = useState(() => takePrefill(props.collection.id, props.record.id))
+  const { title, subtitle } = useRecordTitle(props)
   return (
-    <>
+    <Frame collection={props.collection} title={`${t('record.edit')}: ${dotted(title, subtitle)}`} focus={false}>
+      <BookLock {...props} />
       {prefill !== null && (
         <Note tone="wait" title={t('inbox.resend')}>
           {t('inbox.resending')}
         </Note>
       )}
       <RecordForm {...props} initial={prefill?.values} again={prefill?.again} begun={prefill !== null} />
-    </>
+    </Frame>
   )
 }
 
 type FrameProps = {
   collection: Collection
   title: string
-  about?: string
-  action?: ReactNode
   focus?: boolean
   children: ReactNode
 }
 
-function Frame({ collection, title, about = '', action, focus = true, children }: FrameProps) {
+function Frame({ collection, title, focus = true, children }: FrameProps) {
   const { label } = useWords()
   const back = { to: paths.list(collection.id), label: label(collection.label) }
   useShortcuts(focus ? { Escape: () => navigate(back.to) } : {})
   return (
-    <Page
-      title={title}
-      tabTitle={back.label}
-      lead={about}
-      actions={action}
-      back={back}
-      focus={focus}
-      width={focus ? 'normal' : 'narrow'}
-    >
+    <Page title={title} tabTitle={back.label} back={back} focus={focus} width={focus ? 'normal' : 'narrow'}>
       {children}
     </Page>
   )

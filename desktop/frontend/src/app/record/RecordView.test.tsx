@@ -2,7 +2,7 @@ import { screen, waitFor, within } from '@testing-library/react'
 import userEvent from '@testing-library/user-event'
 import { expect, it, vi } from 'vitest'
 import type { Rec, Sibling } from '../../base/api/types'
-import { boat, boats, nodeState, schema } from '../../testkit/pack'
+import { boat, boats, nodeState, schema, taskWith } from '../../testkit/pack'
 import { draw, fakeApi } from '../../testkit/render'
 import { RecordView } from './RecordView'
 
@@ -53,6 +53,7 @@ it('shows both sides of a conflict with who, where and when, and settles by a ch
 it('offers no change on a page that is for viewing', async () => {
   await draw(view(conflicted, true))
   expect(screen.queryAllByRole('button').map((button) => button.textContent)).toEqual([
+    'Xuất Word',
     expect.stringContaining('ô còn trống'),
     expect.stringContaining('Lịch sử'),
   ])
@@ -96,18 +97,12 @@ it('marks a temporary code, says what is missing, and puts flags beside their fi
 })
 
 it.each([
-  ['here', ['xong', 'chưa', 'chưa'], 'Chưa máy nào khác xác nhận đã nhận'],
-  ['office', ['xong', 'xong', 'chưa'], 'Tỉnh chưa xác nhận'],
-  ['province', ['xong', 'xong', 'xong'], 'Tỉnh đã nhận và lưu'],
-] as const)('tells in words where a record at "%s" has got to', async (tick, states, sentence) => {
+  ['here', 'Chưa máy nào khác xác nhận đã nhận'],
+  ['office', 'Tỉnh chưa xác nhận'],
+  ['province', 'Tỉnh đã nhận và lưu'],
+] as const)('tells in words where a record at "%s" has got to', async (tick, sentence) => {
   await draw(view(boat({}, { tick })))
-  const card = screen.getByRole('region', { name: 'Tình trạng gửi' })
-  expect(
-    within(card)
-      .getAllByText(/^(xong|chưa)$/)
-      .map((step) => step.textContent),
-  ).toEqual(states)
-  expect(card.textContent).toContain(sentence)
+  expect(screen.getByText(sentence, { exact: false }).tagName).toBe('SMALL')
 })
 
 it('shows a warning once, and leaves the title to the heading', async () => {
@@ -118,7 +113,7 @@ it('shows a warning once, and leaves the title to the heading', async () => {
   await draw(view(boat({}, { flags, title: 'Sao Mai' })))
   expect(screen.getAllByText('Đến sau khi rời').length).toBe(1)
   expect(screen.getAllByText('Cần xem lại').length).toBe(1)
-  expect(screen.queryByText('Sao Mai')).toBeNull()
+  expect(screen.getByText('Sao Mai').tagName).toBe('H1')
 })
 
 it('awaits no province in an office that has joined none', async () => {
@@ -126,4 +121,19 @@ it('awaits no province in an office that has joined none', async () => {
   await draw(view(boat({}, { tick: 'office' })), { api: fakeApi({ node }) })
   await screen.findByText(/chưa tham gia tỉnh/)
   expect(screen.queryByText('Tỉnh đã nhận')).toBeNull()
+})
+
+it('marks urgent work in red until it is done', async () => {
+  const { rerender } = await draw(view(boat({}, { task: taskWith({ urgent: true }) })))
+  expect(screen.getByText('Khẩn').dataset.tone).toBe('urgent')
+  const due = { vi: 'Đã xong', en: 'Done', done: true, late: false, urgent: false }
+  rerender(view(boat({}, { task: taskWith({ urgent: true, due }) })))
+  expect(screen.queryByText('Khẩn')).toBeNull()
+})
+
+it('keeps a restricted record’s text out of its heading and the window’s title', async () => {
+  await draw(view(boat({}, { title: 'Sao Mai', secret: true })))
+  expect(screen.getByRole('heading', { level: 1 }).textContent).toBe('Nội dung hạn chế người xem')
+  expect(document.title).not.toContain('Sao Mai')
+  expect(screen.getByText('Sao Mai').closest('dd')).not.toBeNull()
 })

@@ -3,12 +3,6 @@ import type { recordPageTexts } from './texts'
 export default {
   record: {
     savedLater: 'It is sent to the province when there is a connection.',
-    created: 'First saved',
-    updated: 'Last changed',
-    by: 'by {{who}}',
-    flags: 'Warnings',
-    flagsHint: 'Warnings do not stop a save. The data stay as they were entered.',
-    about: 'This record',
     notFound: 'This record is not on this machine.',
   },
   inbox: { resending: 'This was not accepted. Check it, correct it if needed, and save to send it again.' },

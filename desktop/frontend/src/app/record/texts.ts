@@ -3,12 +3,6 @@ import { defineTexts } from '../../base/i18n/catalogue'
 export const recordPageTexts = defineTexts({
   record: {
     savedLater: 'Dữ liệu sẽ tự gửi lên tỉnh khi có mạng.',
-    created: 'Lưu lần đầu',
-    updated: 'Sửa lần cuối',
-    by: 'bởi {{who}}',
-    flags: 'Cảnh báo',
-    flagsHint: 'Có cảnh báo vẫn lưu được. Thông tin được giữ đúng như đã nhập.',
-    about: 'Thông tin lưu',
     notFound: 'Không tìm thấy mục này trên máy này.',
   },
   inbox: { resending: 'Nội dung này chưa được nhận. Hãy xem lại, sửa nếu cần, rồi lưu để gửi lại.' },

@@ -32,8 +32,6 @@ export default {
     boxHint: 'Saved safely on this machine, the office’s main one. It hasn’t reached the province.',
     provinceHint: 'The province has received and saved it.',
     coveredHint: 'Most of the province’s servers have confirmed it.',
-    notYet: 'not yet',
-    done: 'done',
     notAtProvince: 'Saved here, not yet at the province',
     onTheWay: 'On its way to the province',
     notAtOffice: 'Saved here, not yet on the main machine',

@@ -33,8 +33,6 @@ export const sharedTexts = defineTexts({
     boxHint: 'Đã lưu an toàn trên máy này, là máy chính của cơ quan. Chưa tới tỉnh.',
     provinceHint: 'Tỉnh đã nhận và lưu.',
     coveredHint: 'Đã được đa số máy chủ của tỉnh ký xác nhận.',
-    notYet: 'chưa',
-    done: 'xong',
     notAtProvince: 'Đã lưu ở đây, chưa tới tỉnh',
     onTheWay: 'Đang mang đi, chưa tới tỉnh',
     notAtOffice: 'Đã lưu ở đây, chưa tới máy chính',

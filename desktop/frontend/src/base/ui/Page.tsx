@@ -22,6 +22,10 @@ type PageProps = DataAttributes & {
   title: string
   /** Follows the title in the heading, in a lighter type. */
   subtitle?: string
+  /** Chips that follow the title. */
+  marks?: ReactNode
+  /** A line below the title and the actions. */
+  caption?: ReactNode
   /** The browser tab's title, where `title` names a citizen: the browser's history keeps it. */
   tabTitle?: string
   /** One line that says what the page is for, or how things stand. */
@@ -57,6 +61,7 @@ export function Page<Data>(props: PageProps & Content<Data>) {
             {title}
             {Boolean(props.subtitle) && <span className={css.subtitle}> · {props.subtitle}</span>}
           </Heading>
+          {props.marks !== undefined && <span className={css.marks}>{props.marks}</span>}
           {Boolean(lead) && <div className={css.lead}>{lead}</div>}
         </div>
         {props.search}
@@ -64,6 +69,7 @@ export function Page<Data>(props: PageProps & Content<Data>) {
           {actions}
           <div ref={setEnd} className={css.end} />
         </div>
+        {props.caption !== undefined && <p className={css.caption}>{props.caption}</p>}
       </div>
       <EndOfHeading value={end}>
         {props.query === undefined ? props.children : <Loaded query={props.query}>{props.children}</Loaded>}

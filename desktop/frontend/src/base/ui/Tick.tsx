@@ -1,6 +1,5 @@
 // Where a record has got to, in words with a picture. The province's tick stands
 // only for a receipt that the province signed after its commit.
-import { Tooltip } from '@mantine/core'
 import { useApart, useNode } from '../api/queries'
 import type { Load, SearchedTick, Tick } from '../api/types'
 import { showCount } from '../format/number'
@@ -72,34 +71,5 @@ export function TickMark({ tick, carried = [] }: { tick: Tick; carried?: readonl
       {t(`tick.${tick}`)}
       {names !== '' && ` · ${t('tick.carried')}`}
     </span>
-  )
-}
-
-/** Lists the stages and which are done. The checkpoint is shown only once reached: not every province makes them. */
-export function TickSteps({ tick, carried }: { tick: Tick; carried: readonly Load[] }) {
-  const { t } = useWords()
-  const hint = useTickHint()
-  const ticks = useTicks()
-  const shown: readonly Tick[] = ticks.some((step) => step === tick) ? ticks : [...ticks, tick]
-  const reached = shown.indexOf(tick)
-  const names = carried.map(({ name }) => name).join(', ')
-  return (
-    <ol className={css.steps}>
-      {shown.map((step, i) => (
-        <li key={step} data-done={i <= reached} aria-current={i === reached ? 'step' : undefined}>
-          <Tooltip label={hint(step)} position="left">
-            <span className={css.step} tabIndex={0}>
-              <Icon name={icons[step]} size={16} />
-              <span>{t(`tick.${step}`)}</span>
-              <span className={css.state}>{i <= reached ? t('tick.done') : t('tick.notYet')}</span>
-            </span>
-          </Tooltip>
-        </li>
-      ))}
-      <li className={css.sentence}>
-        {hint(tick)}
-        {names !== '' && ` ${t('tick.carriedBy', { who: names })}`}
-      </li>
-    </ol>
   )
 }

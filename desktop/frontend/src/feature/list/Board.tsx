@@ -9,6 +9,7 @@ import { valueText } from '../fields/FieldValue'
 import { useWords } from '../../base/i18n'
 import { useTakeStep } from '../record/NextSteps'
 import { isOutstanding, useOutstanding } from '../record/Outstanding'
+import { useRecordTitle } from '../record/RecordFrame'
 import { findField, listOf, shownCode } from '../../base/schema/fields'
 import { toSearch, type ListState } from '../../base/schema/search'
 import { Chip, ProgressChip } from '../../base/ui/Chip'
@@ -138,10 +139,12 @@ function Card({ schema, collection, record }: CollectionProps & { record: Rec })
   const { t, label, language } = useWords(fieldsTexts)
   const assigned = findField(collection, collection.assigned ?? '')
   const outstanding = useOutstanding(record.task)
-  const holder = assigned && valueText(schema, assigned, record.values[assigned.name], language, t)
+  const { title, subtitle } = useRecordTitle({ collection, record })
+  const holder =
+    record.secret !== true && assigned && valueText(schema, assigned, record.values[assigned.name], language, t)
   return (
     <>
-      <p>{record.title}</p>
+      <p>{dotted(title, subtitle)}</p>
       <small>{dotted(record.commune, holder, shownCode(collection, record))}</small>
       {outstanding !== '' && (
         <span className={css.amiss} data-outstanding>

@@ -89,20 +89,24 @@ export function RecordTable(props: Props) {
   )
 }
 
-function whyUntitled({ locked, erased }: Rec) {
+function whyUntitled({ locked, secret, erased }: Rec) {
   if (locked === true) return 'record.untitledEncrypted'
+  if (secret === true) return 'naming.restricted'
   return (erased?.length ?? 0) > 0 ? 'record.untitledErased' : 'record.untitled'
 }
 
 /** Returns the words for a record's values, and for what is amiss with it. */
 function useRecordWords({ schema, collection }: CollectionProps) {
-  const { t, label, language } = useWords(fieldsTexts, listTexts, duplicatesFirstTexts)
+  const { t, label, language } = useWords(fieldsTexts, listTexts, recordTexts, duplicatesFirstTexts)
   const merged = useMergedRecords(collection.id)
   const undelivered = useUndelivered()
-  const text = (record: Rec, field: Field) =>
-    field.name === collection.code
-      ? (shownCode(collection, record) ?? (collection.official === undefined ? null : t('record.noNumber')))
-      : valueText(schema, field, valueOrYear(record, field), language, t)
+  const text = (record: Rec, field: Field) => {
+    if (field.name === collection.code)
+      return shownCode(collection, record) ?? (collection.official === undefined ? null : t('record.noNumber'))
+    // Any other field of a restricted record may name somebody.
+    if (record.secret === true && !isDate(field) && field.name !== collection.status) return null
+    return valueText(schema, field, valueOrYear(record, field), language, t)
+  }
   const titleField = findField(collection, collection.title)
   return {
     text,
@@ -151,7 +155,7 @@ function useColumns(pack: CollectionProps, records: Rec[]): Column<Rec>[] {
           {merged && `${merged} `}
           {amiss !== '' && <span className={css.amiss}>{amiss} </span>}
           <ProgressChip progress={record.progress} />
-          <Passage passage={record.passage} />
+          {record.secret !== true && <Passage passage={record.passage} />}
         </>
       )
     },
@@ -199,9 +203,6 @@ function useWork(pack: CollectionProps, records: Rec[]) {
     const task = taskOf(record)
     const about = isDossier && record.damaged !== true ? task.about : words.title(record)
     const isOrphaned = !hasHolder && task.holder_left !== undefined
-    // Without its column, the number is only a note, unless it has to tell namesakes apart.
-    const number = !hasNumber && shownCode(collection, record)
-    const hasNamesake = records.some((other) => other.id !== record.id && other.task?.who === task.who)
     // Only a dossier has a step left when its work is done: handing over the result.
     const hasStep = record.locked !== true && (isDossier || task.due?.done !== true)
     return {
@@ -211,17 +212,12 @@ function useWork(pack: CollectionProps, records: Rec[]) {
       steps: hasStep && task.next !== null ? [task.next] : [],
       notes: [
         words.merged(record),
-        !hasNamesake && number,
+        !hasNumber && shownCode(collection, record),
         hasHolder ? task.status && label(task.status) : !isOrphaned && holderText(task, t),
         ...(isDossier ? [] : facts.map((field) => brief(record, field))),
       ],
       warnings: [...words.warnings(record), isOrphaned && holderText(task, t)],
-      mark: (
-        <>
-          {hasNamesake && number && <span className={css.number}>{number}</span>}
-          <ProgressChip progress={record.progress} />
-        </>
-      ),
+      mark: <ProgressChip progress={record.progress} />,
       reason: <Passage passage={record.passage} />,
     }
   }

@@ -11,7 +11,7 @@ import { listTexts } from './texts'
 export type Selection = { selected: string[]; select: (ids: string[]) => void }
 
 /** The selection may also hold rows of the list's other pages. */
-export function useSelection<Row extends Pick<Rec, 'id' | 'title' | 'task'>>(
+export function useSelection<Row extends Pick<Rec, 'id' | 'title' | 'task' | 'secret'>>(
   records: Row[],
   { selected, select }: Selection,
   limit = maxBatch,
@@ -52,12 +52,14 @@ export function useSelection<Row extends Pick<Rec, 'id' | 'title' | 'task'>>(
         />
       </label>
     ),
-    cell: ({ id, title, task }) => (
+    cell: ({ id, title, task, secret }) => (
       <label>
         <input
           type="checkbox"
           data-select
-          aria-label={t('batch.select', { name: dotted(task?.who, title) })}
+          aria-label={t('batch.select', {
+            name: secret === true ? task?.code : dotted(task?.subject ?? task?.who, title),
+          })}
           checked={selected.includes(id)}
           onChange={({ nativeEvent }) => toggle(id, nativeEvent instanceof MouseEvent && nativeEvent.shiftKey)}
         />

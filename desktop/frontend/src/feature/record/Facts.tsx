@@ -1,11 +1,13 @@
-// What every record's page shows: a field with its value and warnings, and how far the record has travelled.
+// A record's fields, with their values and warnings.
+import type { ReactNode } from 'react'
 import type { Field, Rec, Schema, Value } from '../../base/api/types'
 import { useWords } from '../../base/i18n'
 import { isDayKind, listOf } from '../../base/schema/fields'
 import { Icon } from '../../base/ui/icons'
-import { TickSteps } from '../../base/ui/Tick'
+import { Card } from '../../base/ui/Page'
+import type { DataAttributes } from '../../base/ui/Table'
 import { FieldValue } from '../fields/FieldValue'
-import css from './record.module.css'
+import css from './view.module.css'
 import { recordTexts } from './texts'
 
 type FactProps = { schema: Schema; field: Field; record: Rec; flags: Rec['flags'] }
@@ -15,11 +17,7 @@ export function Fact({ schema, field, record, flags }: FactProps) {
   const dayKind = isDayKind({ id: record.collection }, field)
   const value = withNames(record, record.values[field.name], listOf(schema, field)?.records === 'officers')
   return (
-    <div
-      data-field={field.name}
-      data-wide={field.type === 'multiline' || field.type === 'list'}
-      data-conflict={record.conflicts.includes(field.name)}
-    >
+    <div data-field={field.name}>
       <dt>{dayKind ? t('record.dayKind.label') : label(field.label)}</dt>
       <dd>
         {dayKind ? (
@@ -28,7 +26,7 @@ export function Fact({ schema, field, record, flags }: FactProps) {
           <FieldValue schema={schema} field={field} value={value} />
         )}
         {record.conflicts.includes(field.name) && (
-          <span className={css.conflictMark}>
+          <span className={css.flag}>
             <Icon name="conflict" /> {t('conflict.mark')}
           </span>
         )}
@@ -49,12 +47,13 @@ function withNames({ officer_names: names }: Rec, value: Value | undefined, ofOf
   return Array.isArray(value) ? value.map(nameOf) : typeof value === 'string' ? nameOf(value) : value
 }
 
-export function Ticks({ record }: { record: Rec }) {
-  const { t } = useWords()
+type FactsProps = DataAttributes & { title?: string | undefined; aside?: ReactNode; children: ReactNode }
+
+/** A section of a record's page, with a name and a value on each line. */
+export function Facts({ children, ...card }: FactsProps) {
   return (
-    <section className={css.card} aria-label={t('tick.title')} data-tick={record.tick}>
-      <h2>{t('tick.title')}</h2>
-      <TickSteps tick={record.tick} carried={record.carried} />
-    </section>
+    <Card {...card}>
+      <dl className={css.facts}>{children}</dl>
+    </Card>
   )
 }

@@ -18,7 +18,7 @@ import { Blank, Sheet } from '../../office/reading/Sheet'
 import { SignatureMark, Signatures } from '../../office/signatures/Signatures'
 import { AttachedWord } from '../../office/templates/AttachedWord'
 import css from './files.module.css'
-import page from './record.module.css'
+import view from './view.module.css'
 import { PhotosDialog } from './PhotosDialog'
 import { Ending, Shown } from './Shown'
 import { useIncoming, useUpload } from './useUpload'
@@ -45,20 +45,15 @@ export function FilesPanel({ record, readOnly, keeps = false, letter = false }: 
   const opened = files.find(({ hash }) => hash === open)
   const onShow = letter ? letterAmong(files) : []
   return (
-    <section
-      className={page.section}
-      aria-label={t('files.title')}
-      data-files={files.length}
-      data-over={over || undefined}
-    >
+    <section aria-label={t('files.title')} data-files={files.length} data-over={over || undefined}>
       <div className={css.head}>
         <h2>{t('files.title')}</h2>
         {!readOnly && (
           <p>
             {over ? t('files.drop') : t('files.how')}{' '}
-            <Button variant="default" size="compact-sm" onClick={() => input.current?.click()}>
+            <button type="button" className={view.link} onClick={() => input.current?.click()}>
               {t('files.choose')}
-            </Button>
+            </button>
           </p>
         )}
       </div>
@@ -88,7 +83,6 @@ export function FilesPanel({ record, readOnly, keeps = false, letter = false }: 
             {t('files.lostAdvice')}
           </Note>
         ))}
-      {files.length + saving.length === 0 && <p className={css.none}>{t('files.none')}</p>}
       <ul className={letter ? css.names : css.tiles}>
         {files.map((file) => (
           <li key={file.hash} data-file={file.hash} data-there={file.at_province}>

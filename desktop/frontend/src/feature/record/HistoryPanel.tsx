@@ -18,8 +18,7 @@ import { Reading } from '../../base/ui/Reading'
 import { TickMark } from '../../base/ui/Tick'
 import { correctionSentence } from './corrections'
 import css from './history.module.css'
-import page from './record.module.css'
-import { saidText, stepSentence } from './said'
+import { readsFiles, saidText, stepSentence } from './said'
 import { UncertainTime } from './UncertainTime'
 import { fieldsTexts } from '../fields/texts'
 import { dossierTexts } from '../../office/dossier/texts'
@@ -44,7 +43,7 @@ export function HistoryPanel({ schema, collection, record }: CollectionProps & {
     },
   })
   return (
-    <section className={page.section} aria-label={t('history.title')} data-history={open}>
+    <section aria-label={t('history.title')} data-history={open}>
       <button
         ref={button}
         type="button"
@@ -124,9 +123,7 @@ function SaveItem({ schema, collection, save }: CollectionProps & { save: Saved 
       {correction !== null && <p>{correction}</p>}
       {save.repeated === true && <p>{t('history.repeated')}</p>}
       {save.overruled === true && <p>{t('history.overruled')}</p>}
-      {save.wrote.some(({ field = '' }) => ['TepChinh', 'TepDaDoc', 'ChoDoc'].includes(field)) && (
-        <p>{t('reading.inHistory')}</p>
-      )}
+      {readsFiles(save.wrote) && <p>{t('reading.inHistory')}</p>}
       <TimeRemark save={save} />
       <ul className={css.wrote}>
         {shown.map((wrote, i) => (

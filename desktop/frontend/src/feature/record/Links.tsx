@@ -3,13 +3,13 @@ import { useLinks } from '../../base/api/queries'
 import type { CollectionProps, LinkGroup, Links as Linked, Rec, Schema } from '../../base/api/types'
 import { Link, paths } from '../../base/ui/router'
 import { useWords } from '../../base/i18n'
-import { procedureText } from '../../base/i18n/procedures'
 import { linksTo } from '../../base/schema/fields'
 import { Chip, ProgressChip } from '../../base/ui/Chip'
 import { ProblemNote } from '../../base/ui/ProblemNote'
 import { conclusions, unrecordedConclusions } from './conclusions'
 import { DeriveButton } from './Derive'
 import css from './links.module.css'
+import { captionOf } from './naming'
 import { OfferToClose } from './OfferToClose'
 import page from './record.module.css'
 import { dotted } from '../../base/format/text'
@@ -41,7 +41,7 @@ export function Links({ schema, collection, record, brief = false }: Props) {
       <OfferToClose schema={schema} collection={collection} id={record.id} origins={data.origins} />
       {data.origins.length > 0 && <Origins origins={data.origins} />}
       {targets.map((target, i) => (
-        <section key={i} className={isBare(target) ? css.bare : page.section} data-links={target.collection.id}>
+        <section key={i} className={isBare(target) ? css.bare : undefined} data-links={target.collection.id}>
           <div className={css.head}>
             {!isBare(target) && (
               <h2>{target.collection.id === collection.id ? t('links.parts') : label(target.collection.label)}</h2>
@@ -66,7 +66,7 @@ export function Links({ schema, collection, record, brief = false }: Props) {
 function Origins({ origins }: Pick<Linked, 'origins'>) {
   const { t, label } = useWords(recordTexts)
   return (
-    <section className={page.section} aria-label={t('links.origins')}>
+    <section aria-label={t('links.origins')}>
       <h2>{t('links.origins')}</h2>
       <ol className={css.rows}>
         {origins.map(({ label: how, record }, i) => (
@@ -75,9 +75,7 @@ function Origins({ origins }: Pick<Linked, 'origins'>) {
             {record === null ? (
               t('links.gone')
             ) : (
-              <Link to={paths.record(record.collection, record.id)}>
-                {dotted(record.code, record.who, procedureText(record.about))}
-              </Link>
+              <Link to={paths.record(record.collection, record.id)}>{dotted(record.code, captionOf(record, t))}</Link>
             )}
           </li>
         ))}
@@ -94,7 +92,7 @@ function Child({ schema, record, ordinal, progress }: LinkGroup['children'][numb
   return (
     <li>
       <small>{ordinal > 0 ? `${ordinal}.` : record.code}</small>
-      <Link to={paths.record(record.collection, record.id)}>{dotted(record.who, record.about)}</Link>
+      <Link to={paths.record(record.collection, record.id)}>{captionOf(record, t)}</Link>
       {status !== null && <small>{dotted(holderText(record, t) ?? record.department, label(status))}</small>}
       {due !== null && <Chip tone={due.late ? 'bad' : due.done ? 'ok' : 'plain'}>{label(due)}</Chip>}
       {progress === undefined && targets.length > 0 ? (

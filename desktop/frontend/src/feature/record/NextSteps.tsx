@@ -3,15 +3,14 @@ import { useMutation } from '@tanstack/react-query'
 import { useState, type ComponentProps, type MouseEvent } from 'react'
 import { asProblem } from '../../base/api/problem'
 import { useAcceptRecord, useApi, useRecord, useWithReason } from '../../base/api/queries'
-import type { Collection, Field, Move, Rec, Schema, Task, Values } from '../../base/api/types'
+import type { Collection, Field, Move, Rec, Schema, Values } from '../../base/api/types'
 import { paths } from '../../base/ui/router'
 import { useKeptDraft } from '../../base/drafts/useKeptDraft'
 import { useNotice } from '../../base/ui/notices'
 import { StepCaution, useCaution } from '../../office/dossier/StepCaution'
 import { useStepMoney } from '../../office/dossier/useStepMoney'
 import { FieldInput } from '../fields/FieldInput'
-import { useWords } from '../../base/i18n'
-import { procedureText } from '../../base/i18n/procedures'
+import { useWords, type Translate } from '../../base/i18n'
 import { useNow } from '../../base/api/useNow'
 import { lacksText, outgoing } from '../../office/outgoing/proposals'
 import { answerField, useWrittenAnswer } from '../../office/outgoing/useWrittenAnswer'
@@ -24,17 +23,18 @@ import { Note } from '../../base/ui/Note'
 import { ProblemNote } from '../../base/ui/ProblemNote'
 import { complaintTexts, placeErrors } from './complaints'
 import { MissingPapers } from './MissingPapers'
-import css from './record.module.css'
+import { nameWithRole, namingOf, type Named } from './naming'
+import { isOutstanding } from './Outstanding'
 import { doubtsAboutStep } from './stepDoubts'
 import { SecondLook, useSecondLook } from './useSecondLook'
-import { dotted, shortened } from '../../base/format/text'
+import { dotted, lowerFirst, shortened } from '../../base/format/text'
 import { slipsCalls } from '../../office/slips/calls'
 import { outgoingTexts } from '../../office/outgoing/texts'
 import { receptionTexts } from '../../office/reception/texts'
 import { recordTexts } from './texts'
 
 /** What a step is taken with: a record, or a row that stands for one. */
-type Stepping = Pick<Rec, 'collection' | 'id' | 'version'>
+type Stepping = Pick<Rec, 'collection' | 'id' | 'version' | 'task'>
 type Props = { schema: Schema; collection: Collection; record: Stepping }
 
 /** A step's button gives way to that of the next step, which the second half of a double click must not take. */
@@ -44,12 +44,11 @@ export const singleClick = (act: () => void) => (event: MouseEvent) => {
 
 const submitsDraft = ({ collection }: Stepping, { id }: Move) => collection === outgoing && id === 'submit'
 
-/** What a dialog opened from a list says about its record. */
-type Subject = Pick<Task, 'who' | 'code' | 'about' | 'secret'>
-
-/** A confirmation may be read on a meeting room's wall, so it has only the number of a restricted record. */
-const nameOf = ({ who, code, about, secret }: Subject) =>
-  secret === true ? code : who || shortened(procedureText(about), 60) || code
+/** Returns the few words by which a confirmation tells its row. */
+function nameOf(task: Named, t: Translate<typeof recordTexts>): string {
+  const naming = namingOf(task, t)
+  return task.secret === true ? task.code : naming.name || shortened(naming.about, 60) || task.code
+}
 
 /** Takes a step: at once, or after asking for what it needs. `asking` is the question, or why it wasn't done. */
 export function useTakeStep({
@@ -58,7 +57,7 @@ export function useTakeStep({
   record,
   task,
   onDone,
-}: Props & { task?: Subject | undefined; onDone?: () => void }) {
+}: Props & { task?: Named | undefined; onDone?: () => void }) {
   const { t } = useWords()
   const [chosen, setChosen] = useState<Move | null>(null)
   const step = useStep(record, task, () => {
@@ -75,7 +74,8 @@ export function useTakeStep({
   const take = (move: Move) => {
     if (step.isPending || look.isPending) return
     step.reset()
-    if (move.asks.length + move.offers.length > 0 || move.reopening !== undefined) setChosen(move)
+    const warns = move.concludes === true && isOutstanding(record.task)
+    if (warns || move.asks.length + move.offers.length > 0 || move.reopening !== undefined) setChosen(move)
     else if (submitsDraft(record, move)) look.mutate(move)
     else step.mutate({ move, values: {} })
   }
@@ -101,7 +101,7 @@ export function useTakeStep({
   return { take, asking }
 }
 
-function useStep(record: Stepping, task: Subject | undefined, done: () => void) {
+function useStep(record: Stepping, task: Named | undefined, done: () => void) {
   const { t, label } = useWords(recordTexts, receptionTexts)
   const api = useApi(slipsCalls)
   const accept = useAcceptRecord()
@@ -128,7 +128,7 @@ function useStep(record: Stepping, task: Subject | undefined, done: () => void) 
       const waits = record.collection === outgoing && move.id === 'issue'
       const what = waits ? t('outgoing.numberAsked') : t('record.done', { action: label(move.label) })
       notice(
-        dotted(what, task && nameOf(task)),
+        dotted(what, task && nameOf(task, t)),
         move.slip !== '' && slip === null ? t('reception.notPrinted') : t('record.saved'),
       )
       if (slip !== null) printHtml(slip.html)
@@ -138,7 +138,7 @@ function useStep(record: Stepping, task: Subject | undefined, done: () => void) 
 
 type DialogProps = Props & {
   move: Move
-  task: Subject | undefined
+  task: Named | undefined
   error: unknown
   saving: boolean
   go: (values: Values, onSaved: () => void) => void
@@ -146,10 +146,12 @@ type DialogProps = Props & {
 }
 
 function StepDialog({ schema, collection, record, move, task, error, saving, go, close }: DialogProps) {
-  const { t, label } = useWords(recordTexts, outgoingTexts)
+  const { t, label, language } = useWords(recordTexts, outgoingTexts)
   const api = useApi()
   const now = useNow()
   const look = useSecondLook()
+  const naming = task && namingOf(task, t)
+  const name = naming && nameWithRole(naming)
   const fields = [...move.asks, ...worthAsking(schema, collection, move.offers)]
     .map((name) => findField(collection, name))
     .filter((field) => field !== undefined)
@@ -161,7 +163,7 @@ function StepDialog({ schema, collection, record, move, task, error, saving, go,
     {
       name: `step.${record.id}.${move.id}`,
       register: collection.id,
-      title: dotted(label(move.label), task?.who || label(collection.label)),
+      title: dotted(label(move.label), name || label(collection.label)),
       address: paths.record(collection.id, record.id),
     },
   )
@@ -198,7 +200,7 @@ function StepDialog({ schema, collection, record, move, task, error, saving, go,
   const code = codeField !== undefined && isTemporary(codeField, task?.code) ? '' : task?.code
   return (
     <FormDialog
-      title={dotted(label(move.label), task?.who || code)}
+      title={dotted(label(move.label), name || code)}
       onClose={close}
       draft={kept}
       data-step={move.id}
@@ -206,11 +208,15 @@ function StepDialog({ schema, collection, record, move, task, error, saving, go,
       busy={saving || caution.loading || money.busy}
       error={Object.keys(said.fields).length === 0 ? (problem ?? money.error) : null}
       errorTitle={t('problem.notSaved')}
-      submitLabel={caution.warnings.length > 0 ? t('dossier.handOverAnyway') : label(move.label)}
+      submitLabel={
+        caution.warnings.length > 0
+          ? t('dossier.anyway', { step: language === 'vi' ? lowerFirst(move.label.vi) : move.label.en })
+          : label(move.label)
+      }
       busyLabel={saving ? t('record.saving') : label(move.label)}
       submitProps={{ 'data-autofocus': move.asks.length === 0 || undefined }}
     >
-      {task !== undefined && task.about !== '' && <p>{procedureText(task.about)}</p>}
+      {Boolean(naming?.about) && <p>{naming?.about}</p>}
       <StepCaution {...caution} />
       {move.reopening !== undefined && <Note tone="plain">{label(move.reopening)}</Note>}
       {submitsDraft(record, move) && <Note tone="wait">{t('outgoing.empty')}</Note>}
@@ -248,15 +254,4 @@ function NewDeadline({ record, field, ...rest }: ComponentProps<typeof FieldInpu
 
 function readField(schema: Schema, field: Field, draft: Draft) {
   return fromTyped(field, listOf(schema, field), draft[field.name] ?? '')
-}
-
-/** How the record stands to its due date, beside its status. */
-export function DueWords({ record }: { record: Rec }) {
-  const { label } = useWords()
-  if (record.due === undefined) return null
-  return (
-    <span className={css.dueWords} data-late={record.due.late}>
-      {label(record.due)}
-    </span>
-  )
 }

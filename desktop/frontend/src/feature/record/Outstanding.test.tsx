@@ -8,6 +8,7 @@ import { Tasks } from '../../office/reception/today/Tasks'
 import { boat, boats, nodeState, schema } from '../../testkit/pack'
 import { draw, fakeApi } from '../../testkit/render'
 import { ListPage } from '../list/ListPage'
+import { rowSteps } from './Outstanding'
 
 const words = (text: string) => ({ vi: text, en: text })
 const sign: Move = { id: 'sign', label: words('Ký duyệt'), asks: [], offers: [], values: {}, slip: '' }
@@ -36,7 +37,7 @@ const asked = (task: Task, steps = [sign]) => [{ task, steps, why: [], commune: 
 const list = { schema, title: 'Việc', empty: '' }
 
 async function show(page: ReactElement, task: Task) {
-  const items = [boat({}, { task })]
+  const items = [boat({}, { task, secret: task.secret === true })]
   const api = fakeApi({
     search: (_, { filters = [], tasks }) => {
       const found = filters.some(({ value }) => value === 'do' || value === 'roi') || !tasks ? [] : items
@@ -72,6 +73,15 @@ describe.each(lists)('a row of %s', (_, page) => {
     expect(api.move).not.toHaveBeenCalled()
   })
 
+  it('names nobody if the record is restricted, and leaves its signing to its page', async () => {
+    const outstanding = [words('Trả lại: hỏi ông Dũng')]
+    const task = taskWith({ secret: true, holder: 'Dũng', about: 'Ông Sùng nhận tiền', outstanding })
+    await show(page(task), task)
+    const row = (await screen.findByText('Nội dung hạn chế người xem')).closest('tr')
+    expect(row?.outerHTML).not.toMatch(/Páo|Dũng|Sùng|Sao Mai/)
+    expect(rowSteps({ secret: true, missing: [] }, [{ ...sign, concludes: true }])).toEqual([])
+  })
+
   it('takes its step when nothing is outstanding', async () => {
     const api = await show(page(taskWith({})), taskWith({}))
     await userEvent.click(await screen.findByRole('button', { name: 'Ký duyệt' }))
@@ -105,4 +115,23 @@ it('offers no step in a row whose record is encrypted on this machine', async ()
   await draw(<ListPage schema={schema} collection={collection} />, { api: fakeApi({ search }) })
   await screen.findByRole('link')
   expect(screen.queryByText('Ký duyệt')).toBeNull()
+})
+
+it('names whom a row is about, and tells namesakes apart', async () => {
+  const tasks = [
+    { subject: 'Lò Văn Inh', hamlet: 'Bản Cũ' },
+    { subject: 'Lò Văn Inh', hamlet: 'Nà Mẫu' },
+    { unnamed: true, hamlet: 'Nà Mẫu' },
+  ].map((more, i) => taskWith({ ...more, id: `b${i}`, next: null }))
+  await draw(<Tasks {...list} tasks={tasks} />)
+  const words = (row: Element) =>
+    Array.from(row.children, (cell) => cell.textContent)
+      .join(' ')
+      .replace(/ +/g, ' ')
+      .trim()
+  expect(Array.from(document.querySelectorAll('[data-task]'), words)).toEqual([
+    'Lò Văn Inh Khai tử Bản Cũ người nộp: Vàng A Páo',
+    'Lò Văn Inh Khai tử Nà Mẫu người nộp: Vàng A Páo',
+    'Vàng A Páo Khai tử tên người nộp',
+  ])
 })

@@ -4,8 +4,8 @@ import { useMutation } from '@tanstack/react-query'
 import { useAcceptRecord, useApi } from '../../base/api/queries'
 import type { Rec } from '../../base/api/types'
 import { useWords } from '../../base/i18n'
-import { Note } from '../../base/ui/Note'
 import { ProblemNote } from '../../base/ui/ProblemNote'
+import { OutstandingItem } from './Outstanding'
 import { recordTexts } from './texts'
 
 const afterHandOver = 'changed-after-hand-over'
@@ -30,17 +30,16 @@ export function SignatureNote({ record, readOnly }: { record: Rec; readOnly: boo
   const flag = signatureFlag(record)
   if (flag === undefined) return null
   const isFinal = flag.check === afterHandOver
+  const submit = !readOnly && !isFinal && (
+    <Button variant="default" disabled={keepValues.isPending} onClick={() => keepValues.mutate(flag.fields)}>
+      {t('signed.submit')}
+    </Button>
+  )
   return (
-    <Note tone="wait" title={label(flag.message)}>
-      <p>{t(isFinal ? 'signed.handedOverHint' : 'signed.hint')}</p>
-      {!readOnly && !isFinal && (
-        <div>
-          <Button variant="default" disabled={keepValues.isPending} onClick={() => keepValues.mutate(flag.fields)}>
-            {t('signed.submit')}
-          </Button>
-        </div>
-      )}
+    <>
+      <OutstandingItem title={label(flag.message)} action={submit} />
+      <OutstandingItem>{t(isFinal ? 'signed.handedOverHint' : 'signed.hint')}</OutstandingItem>
       {keepValues.isError && <ProblemNote error={keepValues.error} title={t('problem.notSaved')} />}
-    </Note>
+    </>
   )
 }

@@ -1,51 +1,105 @@
-// What has happened to a dossier, newest first. The history of saves has every value.
+// What has happened to a record, newest first, and how far that has been delivered. The history has every value.
+import type { ReactNode } from 'react'
 import { useHistory } from '../../base/api/queries'
-import { showMoment } from '../../base/format/time'
+import type { CollectionProps, Rec } from '../../base/api/types'
 import { dotted } from '../../base/format/text'
+import { showMoment } from '../../base/format/time'
 import { useWords } from '../../base/i18n'
 import { Card, Loaded } from '../../base/ui/Page'
-import { UncertainTime } from '../../feature/record/UncertainTime'
-import css from './dossier.module.css'
-import { sentenceOf } from './sentences'
-import { useWhen } from './useWhen'
-import type { DossierProps } from './dossier'
-import { fieldsTexts } from '../../feature/fields/texts'
-import { recordTexts } from '../../feature/record/texts'
-import { outgoingTexts } from '../outgoing/texts'
-import { dossierTexts } from './texts'
+import { useTickHint } from '../../base/ui/Tick'
+import { provinceDocuments } from '../../office/dispatch/queries'
+import { sentenceOf } from '../../office/dossier/sentences'
+import { dossierTexts } from '../../office/dossier/texts'
+import { useWhen } from '../../office/dossier/useWhen'
+import { outgoingTexts } from '../../office/outgoing/texts'
+import { fieldsTexts } from '../fields/texts'
+import { recordTexts } from './texts'
+import { UncertainTime } from './UncertainTime'
+import css from './view.module.css'
 
-export function Story({ schema, collection, record }: DossierProps) {
+type Props = CollectionProps & { record: Rec }
+
+export function Timeline(props: Props) {
+  const { t } = useWords(dossierTexts)
+  const hint = useTickHint()
+  const { record } = props
+  const carriers = record.carried.map(({ name }) => name).join(', ')
+  return (
+    <Card title={t('dossier.story.title')} data-tick={record.tick}>
+      {record.locked === true ? (
+        <ol className={css.timeline}>
+          <Event at={record.updated_ms} uncertain={record.updated_uncertain} details={record.updated_by}>
+            {t('dossier.story.other')}
+          </Event>
+          <Creation record={record} />
+        </ol>
+      ) : (
+        <Saves {...props} />
+      )}
+      {record.collection !== provinceDocuments && (
+        <small className={css.quiet}>
+          {hint(record.tick)} {carriers !== '' && t('tick.carriedBy', { who: carriers })}
+        </small>
+      )}
+    </Card>
+  )
+}
+
+function Saves({ schema, collection, record }: Props) {
   const { t, language } = useWords(fieldsTexts, recordTexts, dossierTexts, outgoingTexts)
-  const when = useWhen()
   const history = useHistory(record.collection, record.id, undefined)
   return (
-    <Card title={t('dossier.story.title')} flush>
-      <Loaded query={history}>
-        {({ saves, next, older }) => (
-          <ol className={css.story}>
-            {saves.map((save, i) => {
-              const earlier = saves.slice(i + 1)
-              const { sentence, consequences } = sentenceOf({ schema, collection, t, language, earlier }, save)
-              const at = save.corrected_ms ?? save.at_ms
-              return (
-                <li key={save.id}>
-                  <time title={showMoment(at)}>{when(at)}</time>
-                  <div>
-                    {sentence}
-                    <UncertainTime uncertain={save.uncertain} />
-                    <small>{dotted(save.officer, save.device_name, ...consequences)}</small>
-                  </div>
-                </li>
-              )
-            })}
-            {(next !== null || older) && (
+    <Loaded query={history}>
+      {({ saves, next, older }) => (
+        <ol className={css.timeline}>
+          {saves.map((save, i) => {
+            const earlier = saves.slice(i + 1)
+            const { sentence, consequences } = sentenceOf({ schema, collection, t, language, earlier }, save)
+            // The machine is worth naming only where the record was saved on several.
+            const machine = saves.some(({ device }) => device !== save.device) && save.device_name
+            const details = dotted(save.officer, machine, ...consequences)
+            return (
+              <Event key={save.id} at={save.corrected_ms ?? save.at_ms} uncertain={save.uncertain} details={details}>
+                {sentence}
+              </Event>
+            )
+          })}
+          {(next !== null || older) && (
+            <>
               <li>
                 <small>{t(next === null ? 'history.older' : 'dossier.story.older')}</small>
               </li>
-            )}
-          </ol>
-        )}
-      </Loaded>
-    </Card>
+              <Creation record={record} />
+            </>
+          )}
+        </ol>
+      )}
+    </Loaded>
+  )
+}
+
+function Creation({ record }: { record: Rec }) {
+  const { t } = useWords(recordTexts)
+  if (record.deleted !== undefined) return null
+  return (
+    <Event at={record.created_ms} uncertain={record.created_uncertain} details="">
+      {t('history.created')}
+    </Event>
+  )
+}
+
+type EventProps = { at: number; uncertain: boolean | undefined; details: string; children: ReactNode }
+
+function Event({ at, uncertain, details, children }: EventProps) {
+  const when = useWhen()
+  return (
+    <li>
+      {children}
+      <small>
+        <time title={showMoment(at)}>{when(at)}</time>
+        <UncertainTime uncertain={uncertain} />
+        {details !== '' && ` · ${details}`}
+      </small>
+    </li>
   )
 }

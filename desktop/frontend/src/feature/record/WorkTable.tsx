@@ -4,13 +4,13 @@ import type { ComponentProps, ReactNode } from 'react'
 import type { Collection, Move, Rec, Schema, Task } from '../../base/api/types'
 import { dotted } from '../../base/format/text'
 import { useWords } from '../../base/i18n'
-import { procedureText } from '../../base/i18n/procedures'
 import { Chip } from '../../base/ui/Chip'
 import { Icon, iconOfRegister, type IconName } from '../../base/ui/icons'
 import { paths } from '../../base/ui/router'
 import { Table, type Column } from '../../base/ui/Table'
 import { todayTexts } from '../../office/reception/today/texts'
 import { holderText } from './holder'
+import { namingOf, tellApart } from './naming'
 import { rowSteps, useOutstanding } from './Outstanding'
 import { recordTexts } from './texts'
 import { useRowStep } from './useRowStep'
@@ -74,17 +74,28 @@ type Props = Omit<ComponentProps<typeof Table<Work>>, 'columns' | 'rowKey' | 'hr
 }
 
 export function WorkTable({ schema, arrange, ofOne = false, rowProps, ...table }: Props) {
-  const { t, label } = useWords(todayTexts)
-  // Work that is about no citizen goes by its holder.
-  const nameOf = ({ task, collection }: Work) =>
-    (!ofOne && (task.who || (collection.person === null ? task.holder : t('today.nobody')))) || label(collection.label)
-  const notesOf = (row: Work) => [...new Set(row.notes)].filter((note) => arrange !== undefined || note !== nameOf(row))
+  const { t, label } = useWords(todayTexts, recordTexts)
+  const nameOf = ({ task, collection }: Work) => {
+    if (ofOne || task.secret === true) return label(collection.label)
+    // Work that is about no citizen goes by its holder.
+    const other = collection.person === null ? task.holder : (task.hamlet ?? t('today.nobody'))
+    return namingOf(task, t).name || other || label(collection.label)
+  }
   const who = (row: Work) => (
     <RowName icon={arrange === undefined ? iconOfRegister(row.collection.id) : undefined}>{nameOf(row)}</RowName>
   )
+  const distinctions = tellApart(ofOne ? [] : (table.rows ?? []).map(({ task }) => task))
+  const what = (row: Work) => {
+    const { name, role, applicant } = namingOf(row.task, t)
+    const distinction = dotted(!ofOne && role && t('naming.applicantsName'), distinctions.get(row.task.id))
+    const notes = [...new Set([ofOne ? applicant && name : applicant, ...row.notes])].filter(
+      (note) => !distinction.split(' · ').includes(note || '') && (arrange !== undefined || note !== nameOf(row)),
+    )
+    return <Subject row={row} distinction={distinction} notes={notes} />
+  }
   const columns: WorkColumns = {
     who: { id: 'who', header: t('today.table.who'), cell: who },
-    what: { id: 'what', header: t('today.table.what'), cell: (row) => <Subject row={row} notes={notesOf(row)} /> },
+    what: { id: 'what', header: t('today.table.what'), cell: what },
     due: {
       id: 'due',
       header: t('today.table.due'),
@@ -104,7 +115,6 @@ export function WorkTable({ schema, arrange, ofOne = false, rowProps, ...table }
       href={({ task }) => paths.record(task.collection, task.id)}
       rowProps={(row, index) => ({
         'data-task': row.task.id,
-        'data-secret': row.task.secret,
         ...rowProps?.(row, index),
       })}
     />
@@ -121,34 +131,34 @@ export function RowName({ icon, children }: { icon?: IconName | undefined; child
   )
 }
 
-function Subject({ row: { task, warnings = [], mark, reason }, notes }: { row: Work; notes: Words }) {
-  const { t } = useWords(todayTexts)
+type SubjectProps = { row: Work; distinction: string; notes: Words }
+
+function Subject({ row: { task, warnings = [], mark, reason }, distinction, notes }: SubjectProps) {
+  const { t } = useWords(todayTexts, recordTexts)
   const outstanding = useOutstanding(task)
-  const [about, amiss] = [procedureText(task.about), dotted(outstanding, ...warnings)]
+  const [{ about }, amiss] = [namingOf(task, t), dotted(outstanding, ...warnings)]
   return (
     <>
-      <span className={css.content}>
-        <span className={css.subject} title={dotted(about, ...notes)}>
-          {task.urgent === true && task.due?.done !== true && <Chip tone="urgent">{t('ai.urgent')}</Chip>}{' '}
-          {about !== '' && <span className={css.about}>{about}</span>}{' '}
-          {amiss !== '' && (
-            <span className={css.warning} data-outstanding={outstanding !== '' || undefined}>
-              <Icon name="warning" /> {amiss}
-            </span>
-          )}{' '}
-          {mark}{' '}
-          <span className={css.notes}>
-            {notes.filter(Boolean).map((note, i) => (
-              <span key={i}>
-                {i > 0 && ' · '}
-                {note}
-              </span>
-            ))}
+      <span className={css.subject} title={dotted(about, ...notes)}>
+        {task.urgent === true && task.due?.done !== true && <Chip tone="urgent">{t('ai.urgent')}</Chip>}{' '}
+        {about !== '' && <span className={css.about}>{about}</span>}{' '}
+        {distinction !== '' && <span className={css.distinction}>{distinction}</span>}{' '}
+        {amiss !== '' && (
+          <span className={css.warning} data-outstanding={outstanding !== '' || undefined}>
+            <Icon name="warning" /> {amiss}
           </span>
+        )}{' '}
+        {mark}{' '}
+        <span className={css.notes}>
+          {notes.filter(Boolean).map((note, i) => (
+            <span key={i}>
+              {i > 0 && ' · '}
+              {note}
+            </span>
+          ))}
         </span>
-        {reason}
       </span>
-      {task.secret === true && <span className={css.veiled}>{t('today.secret')}</span>}
+      {task.secret !== true && reason}
     </>
   )
 }
@@ -164,6 +174,13 @@ function Steps({ schema, row }: { schema: Schema; row: Work }) {
   const { label } = useWords()
   const { button, asking } = useRowStep(schema, row.collection, row.task, row.record)
   const steps = rowSteps(row.task, row.steps)
+  // The node may add an officer's name to the pack's label. A row has room for her given name.
+  const shortLabel = (step: Move) => {
+    const [full, usual] = [step, row.collection.moves.find(({ id }) => id === step.id) ?? step].map((move) =>
+      label(move.label),
+    )
+    return full?.startsWith(`${usual} `) ? `${usual} ${full.split(' ').at(-1)}` : full
+  }
   return (
     <>
       {steps.length > 0 && (
@@ -173,11 +190,12 @@ function Steps({ schema, row }: { schema: Schema; row: Work }) {
             <Button
               key={i}
               variant="default"
+              title={label(step.label)}
               data-move={step.id}
               data-next={i === 0 ? step.id : undefined}
               {...button(step)}
             >
-              {label(step.label)}
+              {shortLabel(step)}
             </Button>
           ))}
         </span>

@@ -6,10 +6,14 @@ import type { recordTexts } from './texts'
 
 /**
  * An approver who answers for the work is named in its holder's place. Work of an officer who has left is marked as
- * unassigned. Undefined if nobody was given it.
+ * unassigned. Undefined if nobody was given it. Who works on a restricted record is named only on its own page.
  */
-export function holderText(task: Pick<Task, 'holder' | 'holder_left' | 'approver'>, t: Translate<typeof recordTexts>) {
+export function holderText(
+  task: Pick<Task, 'holder' | 'holder_left' | 'approver' | 'secret'>,
+  t: Translate<typeof recordTexts>,
+) {
   const { holder, holder_left: left, approver } = task
+  if (task.secret === true) return left === undefined ? holder && t('naming.assigned') : t('links.unassigned')
   if (approver === undefined) return left === undefined ? holder : t('batch.holderLeft', { name: left })
   const name = approver.name ?? t('batch.aLeader')
   if (!approver.waiting) return t('batch.waitedFor', { name })

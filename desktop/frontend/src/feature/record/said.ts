@@ -52,3 +52,7 @@ export function takeBackTitle(
 ): string {
   return move === '' ? t('takeBack.status') : t('takeBack.title', { step: pick(label, language) })
 }
+
+/** Whether a save holds the text that the program has read from the record's files. */
+export const readsFiles = (wrote: Said[]) =>
+  wrote.some(({ field = '' }) => ['TepChinh', 'TepDaDoc', 'ChoDoc'].includes(field))

@@ -7,8 +7,17 @@ export default {
     changedElsewhereHint:
       'You can still save. Only a field that both sides changed becomes a conflict, and both values are kept.',
     nothingChanged: 'Nothing has changed that could be saved.',
+    outstanding: 'Outstanding',
     moreFields: 'More details',
     moreFilled: '({{n}} filled in)',
+  },
+  naming: {
+    restricted: 'Restricted content',
+    applicantsName: 'applicant’s name',
+    isApplicant: '(applicant)',
+    applicant: 'applicant: {{name}}',
+    assigned: 'Assigned',
+    objected: 'a leader has objected',
   },
   deleted: {
     delete: 'Delete',
@@ -162,7 +171,7 @@ export default {
     done: 'Taken back.',
   },
   dossier: {
-    handOverAnyway: 'Hand over anyway',
+    anyway: '{{step}} anyway',
     givenTo: 'Assigned to {{to}}',
     corrected: {
       title: 'The procedure has changed',
@@ -207,7 +216,6 @@ export default {
     how: 'drop them here, paste, or',
     choose: 'Choose files',
     drop: 'Drop to add it to this record',
-    none: 'No pictures or files yet.',
     saving: 'saving',
     here: 'not at the province yet',
     there: 'the province has it',

@@ -6,8 +6,17 @@ export const recordTexts = defineTexts({
     changedElsewhere: 'Nội dung này vừa đổi ở nơi khác trong lúc bạn đang sửa.',
     changedElsewhereHint: 'Bạn vẫn lưu được. Nếu hai nơi cùng sửa một ô, cả hai giá trị đều được giữ để chọn sau.',
     nothingChanged: 'Chưa có gì thay đổi để lưu.',
+    outstanding: 'Việc còn lại',
     moreFields: 'Thông tin khác',
     moreFilled: '(đã điền {{n}} ô)',
+  },
+  naming: {
+    restricted: 'Nội dung hạn chế người xem',
+    applicantsName: 'tên người nộp',
+    isApplicant: '(người nộp)',
+    applicant: 'người nộp: {{name}}',
+    assigned: 'Đã giao',
+    objected: 'có ý kiến của lãnh đạo',
   },
   deleted: {
     delete: 'Xóa',
@@ -155,7 +164,7 @@ export const recordTexts = defineTexts({
     done: 'Đã thu hồi.',
   },
   dossier: {
-    handOverAnyway: 'Vẫn trả kết quả',
+    anyway: 'Vẫn {{step}}',
     givenTo: 'Giao cho {{to}}',
     corrected: {
       title: 'Thủ tục đã đổi',
@@ -196,7 +205,6 @@ export const recordTexts = defineTexts({
     how: 'kéo vào đây, dán, hoặc',
     choose: 'Chọn tệp',
     drop: 'Thả để thêm vào hồ sơ này',
-    none: 'Chưa có ảnh hay tệp nào.',
     saving: 'đang lưu',
     here: 'chưa tới tỉnh',
     there: 'tỉnh đã có',

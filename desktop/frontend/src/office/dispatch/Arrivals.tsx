@@ -39,7 +39,7 @@ export function OriginNote({ id }: { id: string }) {
   if (data?.sender === undefined) return null
   const { sender, answers, recalls } = data
   return (
-    <Note tone={recalls.length > 0 ? 'bad' : 'plain'}>
+    <div>
       <div>{t('dispatch.from', { name: sender.name })}</div>
       {answers !== undefined && (
         <div>
@@ -48,8 +48,8 @@ export function OriginNote({ id }: { id: string }) {
         </div>
       )}
       {recalls.map((recall) => (
-        <strong key={recall}>{t(`dispatch.recall.${recall}`)}</strong>
+        <Note key={recall} tone="bad" title={t(`dispatch.recall.${recall}`)} />
       ))}
-    </Note>
+    </div>
   )
 }

@@ -1,11 +1,9 @@
 // The line of a dossier's stages. Its last stage is a button too, by which a small office skips those between.
-import { RecordDelay } from '../suggest/Delay'
 import type { Move } from '../../base/api/types'
 import { valueText } from '../../feature/fields/FieldValue'
 import { useWords } from '../../base/i18n'
-import { DueWords } from '../../feature/record/NextSteps'
+import { StageBar } from '../../feature/record/StageBar'
 import { findField } from '../../base/schema/fields'
-import { Card } from '../../base/ui/Page'
 import {
   awaitsPapers,
   fields,
@@ -19,7 +17,7 @@ import {
   textOf,
   type DossierProps,
 } from './dossier'
-import css from './dossier.module.css'
+import css from '../../feature/record/view.module.css'
 import { useDeadline, useWhen } from './useWhen'
 import { fieldsTexts } from '../../feature/fields/texts'
 import { dossierTexts } from './texts'
@@ -27,30 +25,23 @@ import { dossierTexts } from './texts'
 type Stage = { id: string; name: string; detail: string | null; reached: boolean }
 
 export function Progress({ take, ...dossier }: DossierProps & { take: ((move: Move) => void) | null }) {
-  const { t } = useWords(dossierTexts)
   const { record } = dossier
   const stages = useStages(dossier)
   const current = awaitsPapers(record) ? 1 : stages.findLastIndex(({ reached }) => reached)
   const skip = movesOf(record).find(({ id, next }) => id === moves.handOver && next !== true)
+  const withButton = (stage: Stage) => {
+    if (stage.id !== 'handOver' || skip === undefined || take === null) return stage
+    const name = (
+      <button type="button" className={css.link} onClick={() => take(skip)}>
+        {stage.name}
+      </button>
+    )
+    return { ...stage, name }
+  }
   return (
-    <Card aria-label={t('dossier.progress')}>
-      <ol className={css.stages}>
-        {stages.map(({ id, name, detail }, i) => (
-          <li key={id} data-reached={i <= current} aria-current={i === current ? 'step' : undefined}>
-            {id === 'handOver' && skip !== undefined && take !== null ? (
-              <button type="button" onClick={() => take(skip)}>
-                {name}
-              </button>
-            ) : (
-              name
-            )}
-            <small>{detail}</small>
-          </li>
-        ))}
-      </ol>
-      {isDropped(record) ? <p>{textOf(record, fields.reason)}</p> : <DueWords record={record} />}
-      {record.due?.late === false && <RecordDelay record={record} />}
-    </Card>
+    <StageBar record={record} stages={stages.map(withButton)} current={current}>
+      {isDropped(record) && <p>{textOf(record, fields.reason)}</p>}
+    </StageBar>
   )
 }
 

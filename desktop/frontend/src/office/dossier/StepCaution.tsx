@@ -1,4 +1,4 @@
-// What an officer should know before a dossier's step, also when she takes it from a row of a list.
+// What an officer should know before a step that signs or finishes, also when she takes it from a row of a list.
 import { useQuery } from '@tanstack/react-query'
 import { useApi } from '../../base/api/queries'
 import type { Collection, Move, Rec } from '../../base/api/types'
@@ -6,7 +6,7 @@ import { dotted } from '../../base/format/text'
 import { useWords } from '../../base/i18n'
 import { procedureText } from '../../base/i18n/procedures'
 import { openAnswers } from '../reception/answers'
-import { receives } from '../reception/state'
+import { useQuestionLabel } from '../reception/AnswerInputs'
 import { signatureFlag } from '../../feature/record/SignatureNote'
 import { Note } from '../../base/ui/Note'
 import { moves, papersOf, signatureRequest } from './dossier'
@@ -18,17 +18,18 @@ type Caution = { loading: boolean; warnings: Warning[]; papersCome: string[] }
 export function useCaution(collection: Collection, { id }: Pick<Rec, 'id'>, move: Move): Caution {
   const { t, label } = useWords(dossierTexts)
   const api = useApi()
-  const handsOver = move.id === moves.handOver
+  const labelOf = useQuestionLabel()
+  const concludes = move.concludes === true
   const { data, isLoading } = useQuery({
     queryKey: ['records', collection.id, 'one', id],
     queryFn: () => api.record(collection.id, id),
-    enabled: receives(collection) && (handsOver || move.id === moves.papersCame),
+    enabled: concludes || move.id === moves.papersCame,
   })
   if (data === undefined) return { loading: isLoading, warnings: [], papersCome: [] }
   const { missing } = papersOf(data)
-  if (!handsOver) return { loading: false, warnings: [], papersCome: move.id === moves.papersCame ? missing : [] }
+  if (!concludes) return { loading: false, warnings: [], papersCome: move.id === moves.papersCame ? missing : [] }
   const { objection } = data
-  const open = openAnswers(collection, data).map((question) => question.label)
+  const open = openAnswers(collection, data).map(labelOf)
   const changed = signatureFlag(data)
   const warnings = [
     objection && { title: dotted(label(objection.label), objection.officer), text: objection.note },
@@ -38,7 +39,7 @@ export function useCaution(collection: Collection, { id }: Pick<Rec, 'id'>, move
     },
     open.length > 0 && { title: t('dossier.openAnswers'), text: open.join('; ') },
     changed && { title: label(changed.message), text: t('signed.beforeHandOver') },
-    signatureRequest(data) !== undefined && { title: t('dossier.unsigned') },
+    move.id === moves.handOver && signatureRequest(data) !== undefined && { title: t('dossier.unsigned') },
   ]
   return {
     loading: false,

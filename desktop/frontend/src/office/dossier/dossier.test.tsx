@@ -1,21 +1,10 @@
 import { screen, waitFor, within } from '@testing-library/react'
 import userEvent from '@testing-library/user-event'
 import { expect, it, vi } from 'vitest'
-import type {
-  Cell,
-  Collection,
-  Field,
-  Move,
-  Procedure,
-  Rec,
-  Saved,
-  TakenStep,
-  Values,
-  Wrote,
-} from '../../base/api/types'
+import type { Cell, Collection, Field, Move, Rec, Saved, TakenStep, Values, Wrote } from '../../base/api/types'
 import { paths } from '../../base/ui/router'
 import type { FeeFields } from '../reception/payment'
-import { boat, boats, schema } from '../../testkit/pack'
+import { boat, boats, schema, taskWith } from '../../testkit/pack'
 import { draw, fakeApi } from '../../testkit/render'
 import { fields, papersOf, statuses } from './dossier'
 import { DossierPage } from './DossierPage'
@@ -32,6 +21,8 @@ const types: Record<string, Field['type']> = {
 const collection: Collection = {
   ...boats,
   title: 'ChuHoSo',
+  code: fields.number,
+  official: fields.official,
   fee: {
     amount: 'Phi',
     paid: fields.feePaid,
@@ -62,6 +53,7 @@ const move = (id: string, label: string, more: Partial<Move> = {}): Move => ({
   offers: [],
   values: {},
   slip: '',
+  concludes: ['sign', 'finish', 'hand-over'].includes(id),
   ...more,
 })
 
@@ -76,6 +68,7 @@ const step = (id: string, label: string, officer: string, more: Partial<TakenSte
 const dossier = (values: Values, more: Partial<Rec> = {}): Rec => ({
   ...boat(),
   title: 'Vàng Mí Thử',
+  task: taskWith({ who: 'Vàng Mí Thử', about: 'Đăng ký khai sinh' }),
   values: { ChuHoSo: 'Vàng Mí Thử', [fields.what]: 'Đăng ký khai sinh', [fields.status]: '2', ...values },
   ...more,
 })
@@ -263,7 +256,7 @@ it('prints a control slip with a row for each handover, as the node has judged i
   ]
   const record = dossier({ [fields.due]: '2026-11-30T10:00:00Z' }, { steps })
   await open(record)
-  await userEvent.click(screen.getByRole('button', { name: 'In phiếu' }))
+  await userEvent.click(screen.getByRole('button', { name: 'In' }))
   await userEvent.click(await screen.findByRole('menuitem', { name: /Phiếu kiểm soát/ }))
   expect(print).toHaveBeenCalled()
   expect(Array.from(document.querySelectorAll('[data-paper] tbody tr'), (row) => row.textContent).slice(1, 4)).toEqual([
@@ -279,25 +272,54 @@ it.each([
 ])('lists the questions that the node finds unanswered: %j', async (unanswered, notes) => {
   await open(dossier({ [fields.code]: '1.001193', [fields.said]: ['Họ tên mẹ: để sau'] }, { unanswered }))
   await screen.findByRole('button', { name: 'Ghi câu trả lời' })
-  expect(screen.queryAllByText('Còn phải hỏi')).toHaveLength(notes)
+  expect(screen.queryAllByText('Còn phải hỏi:')).toHaveLength(notes)
 })
 
 it("shows a leader's objection", async () => {
   const label = { vi: 'Trả lại để sửa', en: 'Send back' }
   await open(dossier({}, { objection: { move: 'send-back', label, at_ms: 1, officer: 'Páo', note: 'Sai tên mẹ' } }))
-  screen.getByText('Trả lại để sửa · Páo')
+  screen.getByText('Trả lại để sửa · Páo:')
   screen.getByText('Sai tên mẹ')
 })
 
-it('heads the page with the short name of the procedure', async () => {
-  const procedure = () => Promise.resolve({ name: 'Đăng ký khai sinh', short: 'Khai sinh' } as Procedure)
-  await open(dossier({ [fields.code]: '1.001193' }), { procedure })
-  await screen.findByRole('heading', { level: 1, name: /Thử ?· Khai sinh$/ })
+it.each([
+  [{ subject: 'Quàng Văn Pâng' }, 'Quàng Văn Pâng · Khai tử', ' · người nộp: Quàng Văn Sơn'],
+  [{ subject: 'QUÀNG VĂN SƠN' }, 'QUÀNG VĂN SƠN · Khai tử', ''],
+  [{ unnamed: true }, 'Quàng Văn Sơn (người nộp) · Khai tử', ''],
+])('heads the page with whom the dossier is about: %j', async (subject, heading, applicant) => {
+  const task = taskWith({ who: 'Quàng Văn Sơn', short: 'Khai tử', hamlet: 'Bản Cũ', ...subject })
+  await open(dossier({}, { task }))
+  expect(screen.getByRole('heading', { level: 1 }).textContent).toBe(heading)
+  screen.getByText(`chưa có mã trên Cổng · Bản Cũ${applicant}`)
+})
+
+it.each([
+  ['sign', 'Ký duyệt', 'Vẫn ký duyệt'],
+  ['finish', 'Xử lý xong', 'Vẫn xử lý xong'],
+])('asks about an open answer before the step %s, and a second Enter does nothing', async (id, name, anyway) => {
+  const task = taskWith({ outstanding: [words('chưa ghi: Họ tên mẹ')] })
+  const moves = [move(id, name, { next: true })]
+  const api = await open(dossier({ [fields.code]: '1.001193' }, { task, moves, unanswered: ['TenMe'] }))
+  await userEvent.click(screen.getByRole('button', { name }))
+  const confirm = await screen.findByRole('button', { name: anyway })
+  await waitFor(() => expect(document.activeElement?.textContent).toContain('Họ tên mẹ'))
+  await userEvent.keyboard('{Enter}')
+  expect(api.move).not.toHaveBeenCalled()
+  await userEvent.click(confirm)
+  expect(api.move).toHaveBeenCalledTimes(1)
+})
+
+it('shows no box while a complete dossier awaits its signature, which takes one click', async () => {
+  const requests = [{ field: 'TrinhKyLuc', label: words('Chờ ký'), since_ms: 0, details: [] }]
+  const api = await open(dossier({}, { requests, moves: [move('sign', 'Ký duyệt', { next: true })] }))
+  expect(screen.getByLabelText('Việc còn lại').childNodes).toHaveLength(0)
+  await userEvent.click(screen.getByRole('button', { name: 'Ký duyệt' }))
+  expect(api.move).toHaveBeenCalledTimes(1)
 })
 
 it('gives no hour for a due date that has none', async () => {
   await open(dossier({ [fields.due]: '2026-11-30T23:59:00+07:00' }))
-  screen.getByText(/hẹn trong ngày 30\/11\/2026/)
+  screen.getByText(/trong ngày 30\/11\/2026/)
   expect(screen.queryByText(/trước 23:59/)).toBeNull()
 })
 

@@ -60,7 +60,8 @@ export const isUnsigned = (record: Rec) => movesOf(record).some(({ id }) => id =
 /** Refused, withdrawn or stopped. */
 export const isDropped = (record: Rec) => ['3', '7', '8'].includes(textOf(record, fields.status))
 
-export const isOpen = (record: Rec) => !isDropped(record) && !['9', '10'].includes(textOf(record, fields.status))
+/** Neither dropped nor handed over. */
+export const isInOffice = (record: Rec) => !isDropped(record) && textOf(record, fields.status) !== statuses.handedOver
 
 export const signatureRequest = (record: Rec) => record.requests?.find(({ field }) => field === 'TrinhKyLuc')
 

@@ -1,4 +1,4 @@
-// One save of a dossier, told in a plain sentence.
+// One save of a record, told in a plain sentence.
 import type { CollectionProps, Saved, Wrote } from '../../base/api/types'
 import { showCount } from '../../base/format/number'
 import { lowerFirst } from '../../base/format/text'
@@ -6,8 +6,9 @@ import { officeDay, showDay, showMoment } from '../../base/format/time'
 import { pick, type Language, type Translate } from '../../base/i18n'
 import { procedureText } from '../../base/i18n/procedures'
 import { correctionSentence } from '../../feature/record/corrections'
-import { saidText, stepSentence } from '../../feature/record/said'
+import { readsFiles, saidText, stepSentence } from '../../feature/record/said'
 import { findField } from '../../base/schema/fields'
+import { receives } from '../reception/state'
 import { states } from '../submit/state'
 import { fields, noHour, statuses } from './dossier'
 import type { fieldsTexts } from '../../feature/fields/texts'
@@ -35,7 +36,7 @@ export function sentenceOf(context: Context, save: Saved): { sentence: string; c
   }
   const chooses = save.step?.move === '' && save.step.back !== true
   const pauses = save.wrote.some(({ field, value }) => field === fields.status && value === statuses.awaitsPapers)
-  const [status, missing, due] = [written(fields.status), written(fields.missing), written(fields.due)]
+  const [status, missing, due] = [written(collection.status ?? ''), written(fields.missing), written(fields.due)]
   const correction = correctionSentence(context, save)
   const movesOn = save.step !== undefined || status !== null
   const consequences = [
@@ -55,17 +56,19 @@ export function sentenceOf(context: Context, save: Saved): { sentence: string; c
 }
 
 function mainSentence(context: Context, { step, wrote, at_ms, redates }: Saved, status: string | null): string {
-  const { t, language } = context
+  const { collection, t, language } = context
   const did = (what: Wrote['what']) => wrote.find((one) => one.what === what)
   const to = (name: string) => wrote.find(({ field }) => field === name)
   if (redates === true) return t('redating.inHistory')
   if (step !== undefined) return stepSentence(step, t, language)
+  if (did('created') && !receives(collection)) return t('history.created')
   if (did('created') && to(fields.preparedFor)) return t('dossier.story.prepared')
   const received = did('created') && to(fields.received)?.value
   if (typeof received === 'string' && officeDay(Date.parse(received)) !== officeDay(at_ms))
     return t('dossier.story.entered', { day: showDay(Date.parse(received)) })
   for (const what of ['created', 'deleted', 'restored'] as const) if (did(what)) return t(`dossier.story.${what}`)
-  if (to(fields.code)) return t('dossier.story.procedure', { what: (to(fields.what) ?? to(fields.code))?.value })
+  if (to(fields.code) && receives(collection))
+    return t('dossier.story.procedure', { what: (to(fields.what) ?? to(fields.code))?.value })
   if (status !== null) return t('dossier.story.status', { what: status })
   if (to(fields.feePaid)?.value) return payment(context, wrote)
   if (to(fields.toldAt)) return t(to(fields.toldAt)?.value ? 'hamlets.notices.told' : 'hamlets.notices.untold')
@@ -119,7 +122,7 @@ function edits({ collection, t, language }: Context, wrote: Wrote[]): string {
     const renames = field === collection.person?.name && typeof from === 'string' && typeof to === 'string'
     return [{ name: renames ? t('dossier.story.fromTo', { what, from, to }) : what, corrects }]
   })
-  if (edited.length === 0) return t('dossier.story.other')
+  if (edited.length === 0) return t(readsFiles(wrote) ? 'reading.inHistory' : 'dossier.story.other')
   const named = edited
     .slice(0, namedAtMost)
     .map(({ name }) => name)

@@ -1,34 +1,29 @@
 // An outgoing document's page: a form while it is a draft, and afterwards what was signed, with the next steps.
 import { Button } from '@mantine/core'
 import { useMutation } from '@tanstack/react-query'
-import { ReadersPanel } from '../../machine/accesslog/ReadersPanel'
 import { useLinks, useSearchPage } from '../../base/api/queries'
 import type { CollectionProps, Move, Rec, Values } from '../../base/api/types'
 import { Link, navigate, paths } from '../../base/ui/router'
 import { DispatchCard } from '../dispatch/DispatchCard'
-import dossier from '../dossier/dossier.module.css'
-import { showMoment } from '../../base/format/time'
 import { useWords } from '../../base/i18n'
-import { NumberNote, RenumberButton } from '../numbering/Notes'
+import { RenumberButton } from '../numbering/Notes'
 import { useNumbering } from '../numbering/series'
-import { ErasedNote } from '../../personal/privacy/ErasedNote'
-import { ConflictPanel } from '../../feature/record/ConflictPanel'
 import { DeleteButton } from '../../feature/record/Deletion'
 import { FilesPanel } from '../../feature/record/FilesPanel'
-import { HistoryPanel } from '../../feature/record/HistoryPanel'
+import { captionOf } from '../../feature/record/naming'
+import { RecordHeading, RecordLogs, RecordNotes } from '../../feature/record/RecordFrame'
+import { Timeline } from '../../feature/record/Timeline'
 import { useTakeStep } from '../../feature/record/NextSteps'
 import { StepButtons } from '../../feature/record/RecordActions'
-import { Fact, Ticks } from '../../feature/record/Facts'
-import { RestrictedNote } from '../../personal/restricted/RestrictedNote'
+import { Fact, Facts } from '../../feature/record/Facts'
 import { findField, isEmpty, textIn } from '../../base/schema/fields'
-import { Card, InHeading, Page } from '../../base/ui/Page'
+import { InHeading } from '../../base/ui/Page'
 import { ProblemNote } from '../../base/ui/ProblemNote'
 import { Reading } from '../../base/ui/Reading'
 import { Beside, useOpenInWord } from './Beside'
 import { DraftForm } from './DraftForm'
 import { outgoing } from './proposals'
 import { Stages } from './Stages'
-import { BookLock } from '../books/BookLock'
 import { recordTexts } from '../../feature/record/texts'
 import { outgoingTexts } from './texts'
 
@@ -44,37 +39,25 @@ type Props = CollectionProps & { record: Rec; readOnly: boolean }
 
 export function OutgoingPage(props: Props) {
   const { collection, record, readOnly } = props
-  const { t, label } = useWords(outgoingTexts)
+  const { t } = useWords()
   const precedents = usePrecedents()
   const status = textIn(record.values, 'TrangThai')
   const frozen = collection.frozen?.statuses.includes(status) === true || record.values.SoDi !== null
   const erased = (record.erased?.length ?? 0) > 0
   const drafting = ['', 'draft'].includes(status) && !readOnly && !frozen && !erased
-  const above = (
-    <>
-      <ErasedNote record={record} />
-      <BookLock {...props} />
-      <ConflictPanel {...props} />
-      <NumberNote {...props} />
-      {record.secret === true && <RestrictedNote record={record} />}
-    </>
-  )
+  const above = <RecordNotes {...props} />
   const below = (
     <>
       <FilesPanel record={record} readOnly={readOnly} keeps={frozen} />
-      <HistoryPanel {...props} />
-      <ReadersPanel collection={collection} record={record} />
-      <Ticks record={record} />
+      <Timeline {...props} />
+      <RecordLogs {...props} />
     </>
   )
   const edit = () => navigate(paths.edit(collection.id, record.id))
   return (
-    <Page
-      title={drafting ? t('outgoing.draft') : record.title}
-      tabTitle={label(collection.label)}
-      lead={<Lead record={record} />}
-      back={{ to: paths.list(collection.id), label: label(collection.label) }}
-      width="full"
+    <RecordHeading
+      {...props}
+      origin={<Origin record={record} />}
       actions={
         !readOnly && (
           <>
@@ -92,37 +75,30 @@ export function OutgoingPage(props: Props) {
       {drafting && precedents !== null && <DraftForm {...props} {...precedents} above={above} below={below} />}
       {!drafting && (
         <Beside record={record} values={{}} hidden={erased}>
-          {above}
           <Steps {...props} />
+          {above}
           {record.values.SoDi !== null && <DispatchCard record={record} readOnly={readOnly} />}
-          <Facts {...props} />
+          <Fields {...props} />
           {below}
         </Beside>
       )}
-    </Page>
+    </RecordHeading>
   )
 }
 
-function Lead({ record }: { record: Rec }) {
-  const { t, label } = useWords(recordTexts, outgoingTexts)
+function Origin({ record }: { record: Rec }) {
+  const { t, label } = useWords(recordTexts)
   const [origin] = useLinks(record.collection, record.id).data?.origins ?? []
+  if (origin === undefined) return null
+  const task = origin.record
   return (
     <>
-      {record.commune !== undefined && `${record.commune} · `}
-      {origin !== undefined && (
-        <>
-          {label(origin.label)}{' '}
-          {origin.record === null ? (
-            t('links.gone')
-          ) : (
-            <Link to={paths.record(origin.record.collection, origin.record.id)}>
-              {origin.record.code || origin.record.who || origin.record.about}
-            </Link>
-          )}
-          {' · '}
-        </>
+      {` · ${label(origin.label)} `}
+      {task ? (
+        <Link to={paths.record(task.collection, task.id)}>{task.code || captionOf(task, t)}</Link>
+      ) : (
+        t('links.gone')
       )}
-      {t('outgoing.savedAt', { at: showMoment(record.updated_ms) })}
     </>
   )
 }
@@ -159,20 +135,18 @@ function Steps({ readOnly, ...props }: Props) {
   )
 }
 
-const facts = ['Loai', 'NguoiKy', 'KinhGui', 'NoiNhan', 'BoPhan', 'NguoiSoan']
+const facts = ['TrichYeu', 'Loai', 'NguoiKy', 'KinhGui', 'NoiNhan', 'BoPhan', 'NguoiSoan']
 
-function Facts({ schema, collection, record }: Props) {
+function Fields({ schema, collection, record }: Props) {
   const dispatch = collection.frozen?.except.filter((name) => name !== 'LyDo') ?? []
   const filled = [...facts, ...dispatch].filter((name) => !isEmpty(record.values[name]))
   return (
-    <Card>
-      <dl className={dossier.facts}>
-        {filled
-          .flatMap((name) => findField(collection, name) ?? [])
-          .map((field) => (
-            <Fact key={field.name} schema={schema} field={field} record={record} flags={[]} />
-          ))}
-      </dl>
-    </Card>
+    <Facts>
+      {filled
+        .flatMap((name) => findField(collection, name) ?? [])
+        .map((field) => (
+          <Fact key={field.name} schema={schema} field={field} record={record} flags={[]} />
+        ))}
+    </Facts>
   )
 }

@@ -1,11 +1,10 @@
 // How far an outgoing document has got, and what that means for its number.
 import type { ReactNode } from 'react'
 import type { Rec } from '../../base/api/types'
-import stages from '../dossier/dossier.module.css'
 import { showDate } from '../../base/format/time'
 import { useWords } from '../../base/i18n'
 import { textIn } from '../../base/schema/fields'
-import { Card } from '../../base/ui/Page'
+import { StageBar } from '../../feature/record/StageBar'
 import css from './outgoing.module.css'
 import { outgoingTexts } from './texts'
 
@@ -17,25 +16,18 @@ export function Stages({ record, children }: { record: Rec | null; children: Rea
   const { t } = useWords(outgoingTexts)
   const value = (name: string) => textIn(record?.values, name)
   const current = stageOf[value('TrangThai')] ?? 2
-  const objection = record?.objection
   const signed = current === 2 ? record?.steps?.findLast(({ move }) => move === 'sign') : undefined
   const issued = { number: value('SoDi'), day: showDate(value('NgayBanHanh')) }
+  const stages = names.map((name) => ({
+    name: name === 'sign' && signed ? t('outgoing.signedBy', { who: signed.officer }) : t(`outgoing.stage.${name}`),
+  }))
   return (
-    <Card aria-label={t('outgoing.progress')} data-status={value('TrangThai')}>
-      <ol className={stages.stages}>
-        {names.map((name, i) => (
-          <li key={name} data-reached={i <= current} aria-current={i === current ? 'step' : undefined}>
-            {name === 'sign' && signed ? t('outgoing.signedBy', { who: signed.officer }) : t(`outgoing.stage.${name}`)}
-          </li>
-        ))}
-      </ol>
+    <StageBar record={record} stages={stages} current={current}>
       <p className={css.says}>
         <strong>{issued.number === '' ? t('outgoing.noNumber') : t('outgoing.issued', issued)}</strong>
-        {issued.number === '' && current < 2 && <small>{t('outgoing.noNumberHint')}</small>}
         {value('TrangThai') === 'withdrawn' && <em>{t('outgoing.withdrawn', { why: value('LyDo') })}</em>}
-        {objection && <em>{t('outgoing.returned', { who: objection.officer, why: objection.note ?? '' })}</em>}
       </p>
       <div className={css.buttons}>{children}</div>
-    </Card>
+    </StageBar>
   )
 }

@@ -3,7 +3,6 @@ import type { outgoingTexts } from './texts'
 export default {
   outgoing: {
     draft: 'Draft an outgoing document',
-    savedAt: 'saved at {{at}}',
     signer: 'Signer',
     otherSigner: 'Somebody else…',
     signerNeeded: 'Name the signer before you submit it',
@@ -18,14 +17,11 @@ export default {
     empty: 'The document has no text, and no file either.',
     emptyAgain: 'To leave it empty all the same, press that button again.',
     openInWord: 'Open in Word',
-    progress: "The document's stages",
     stage: { draft: 'Draft', sign: 'A leader signs', issue: 'Number and issue' },
     signedBy: 'Signed by {{who}}',
     noNumber: 'No number or date yet.',
-    noNumberHint: 'It gets them when it is issued, so a dropped draft leaves no gap in the register.',
     issued: 'No. {{number}} of {{day}}.',
     withdrawn: 'Withdrawn: {{why}}',
-    returned: 'Sent back by {{who}}: {{why}}',
     restricted: 'What it answers is restricted, so it is too: only you and the leaders see it.',
     hasFiles: "Files are attached. The page below is made from the register's fields, without what was edited in Word.",
   },

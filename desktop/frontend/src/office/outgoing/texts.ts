@@ -3,7 +3,6 @@ import { defineTexts } from '../../base/i18n/catalogue'
 export const outgoingTexts = defineTexts({
   outgoing: {
     draft: 'Soạn văn bản đi',
-    savedAt: 'đã lưu lúc {{at}}',
     signer: 'Người ký',
     otherSigner: 'Người khác…',
     signerNeeded: 'Hãy ghi người ký trước khi trình',
@@ -18,14 +17,11 @@ export const outgoingTexts = defineTexts({
     empty: 'Văn bản chưa có nội dung, cũng chưa có tệp kèm theo.',
     emptyAgain: 'Nếu vẫn muốn để trống, bấm nút đó lần nữa.',
     openInWord: 'Mở trong Word',
-    progress: 'Các bước của văn bản',
     stage: { draft: 'Soạn', sign: 'Lãnh đạo ký', issue: 'Cấp số, ban hành' },
     signedBy: '{{who}} đã ký',
     noNumber: 'Chưa có số và ngày.',
-    noNumberHint: 'Chỉ cấp số khi ban hành, nên có bỏ bản nháp thì sổ cũng không bị nhảy số.',
     issued: 'Số {{number}}, ngày {{day}}.',
     withdrawn: 'Đã thu hồi: {{why}}',
-    returned: '{{who}} trả lại: {{why}}',
     restricted: 'Việc gốc hạn chế người xem, nên văn bản này cũng vậy: chỉ bạn và lãnh đạo xem được.',
     hasFiles: 'Văn bản này có tệp kèm theo. Trang dưới đây dựng từ các ô của sổ, không có phần đã sửa trong Word.',
   },

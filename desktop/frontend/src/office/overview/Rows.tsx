@@ -20,6 +20,7 @@ export function Rows({ title, rows, empty, ownKeys = false }: Props) {
     steps,
     reason: <small>{dotted(commune, ...why.map(label))}</small>,
     notes: [
+      task.secret && commune,
       holderText(task, t) ?? (task.due?.done === false && t('figures.nobody')),
       task.department,
       date !== null && showDate(officeDay(date)),

@@ -30,12 +30,14 @@ type Props = {
   known?: Said
   /** The fields to mark as not asked yet. */
   open?: string[]
+  /** The field with which a dialog begins. */
+  focus?: string | undefined
   warnings: Preview['warnings']
   /** Answers that can be taken instead of typed, by field. */
   offers?: Record<string, Offer[]>
 }
 
-export function AnswerInputs({ questions, said, set, known = {}, open = [], warnings, offers = {} }: Props) {
+export function AnswerInputs({ questions, said, set, known = {}, open = [], focus, warnings, offers = {} }: Props) {
   const { t, label } = useWords(receptionTexts)
   const labelOf = useQuestionLabel()
   const now = useNow()
@@ -60,6 +62,7 @@ export function AnswerInputs({ questions, said, set, known = {}, open = [], warn
           error: remarkOn(question),
           withAsterisk: question.required,
           autoComplete: 'off',
+          'data-autofocus': name === focus || undefined,
           onInput: () => setTyping(name),
           onBlur: () => setTyping(null),
         }

@@ -3,7 +3,7 @@ import { Button } from '@mantine/core'
 import { useState } from 'react'
 import { useSaveValues, useSchema } from '../../base/api/queries'
 import type { Collection, Rec } from '../../base/api/types'
-import { dotted } from '../../base/format/text'
+import { dotted, lowerFirst } from '../../base/format/text'
 import { useKeptDraft } from '../../base/drafts/useKeptDraft'
 import { useNotice } from '../../base/ui/notices'
 import { codeText } from '../../feature/fields/FieldValue'
@@ -11,8 +11,10 @@ import { useWords } from '../../base/i18n'
 import { useNow } from '../../base/api/useNow'
 import { listOf } from '../../base/schema/fields'
 import { FormDialog } from '../../base/ui/Form'
-import { Note } from '../../base/ui/Note'
-import { Card } from '../../base/ui/Page'
+import { focusHeading } from '../../base/ui/focus'
+import { Facts } from '../../feature/record/Facts'
+import { OutstandingItem } from '../../feature/record/Outstanding'
+import view from '../../feature/record/view.module.css'
 import { AnswerInputs, useQuestionLabel } from './AnswerInputs'
 import {
   answerValues,
@@ -39,41 +41,63 @@ export function DossierAnswers({ collection, record, readOnly }: Props) {
   const questions = questionsIn(collection, record.values)
   const unread = unreadLines(collection, record.values)
   if (schema === undefined || questions.length + unread.length === 0) return null
-  const open = openAnswers(collection, record)
-  const answered = questions.filter(({ field }) => typedAnswer(field, record.values) !== '')
+  const open = openAnswers(collection, record).map(({ field }) => field)
+  const shown = questions.filter(({ field }) => open.includes(field) || typedAnswer(field, record.values) !== '')
   const warningsOn = ({ field }: Question) =>
     record.flags.filter(({ fields }) => fields[0] === field.name || fields[0] === field.year)
   const edit = !readOnly && questions.length > 0 && (
-    <Button variant="default" size="compact-sm" onClick={() => setEditing(true)}>
-      {t(open.length > 0 || answered.length === 0 ? 'reception.answer' : 'answers.edit')}
+    <button type="button" className={view.link} onClick={() => setEditing(true)}>
+      {t(shown.length === 0 ? 'reception.answer' : 'answers.edit')}
+    </button>
+  )
+  return (
+    <>
+      <Facts title={t('answers.title')} aside={edit}>
+        {shown.map((question) => (
+          <div key={question.field.name} data-field={question.field.name}>
+            <dt>{labelOf(question)}</dt>
+            <dd>
+              {codeText(listOf(schema, question.field), typedAnswer(question.field, record.values), language)}
+              {open.includes(question.field) && <span className={view.flag}>{t('answers.none')}</span>}
+              {warningsOn(question).map(({ check, message }) => (
+                <span key={check} className={view.flag}>
+                  {label(message)}
+                </span>
+              ))}
+            </dd>
+          </div>
+        ))}
+      </Facts>
+      {unread.length > 0 && <AsWritten lines={unread} />}
+      {editing && <AnswersDialog collection={collection} record={record} close={() => setEditing(false)} />}
+    </>
+  )
+}
+
+/** The required questions without an answer, as a line of what is outstanding. */
+export function OpenAnswers({ collection, record, readOnly }: Props) {
+  const { t } = useWords(receptionTexts)
+  const labelOf = useQuestionLabel()
+  const [editing, setEditing] = useState(false)
+  const open = openAnswers(collection, record)
+  const close = () => {
+    setEditing(false)
+    setTimeout(focusHeading) // The button that opened the dialog goes with the last open question.
+  }
+  const answer = !readOnly && (
+    <Button variant="default" onClick={() => setEditing(true)}>
+      {t('reception.answer')}
     </Button>
   )
   return (
-    <Card title={t('answers.title')} aside={edit} data-answers={answered.length} data-open-answers={open.length}>
+    <>
       {open.length > 0 && (
-        <Note tone="wait" title={t('reception.stillOpen')}>
-          {open.map(labelOf).join(' · ')}
-        </Note>
+        <OutstandingItem title={t('reception.stillOpen')} action={answer} data-open-answers={open.length}>
+          {open.map((question) => lowerFirst(labelOf(question))).join('; ')}
+        </OutstandingItem>
       )}
-      {answered.length > 0 && (
-        <dl className={css.facts}>
-          {answered.map((question) => (
-            <div key={question.field.name} data-field={question.field.name}>
-              <dt>{labelOf(question)}</dt>
-              <dd>
-                {codeText(listOf(schema, question.field), typedAnswer(question.field, record.values), language)}
-                {warningsOn(question).map(({ check, message }) => (
-                  <small key={check}>{label(message)}</small>
-                ))}
-              </dd>
-            </div>
-          ))}
-        </dl>
-      )}
-      {unread.length > 0 && <AsWritten lines={unread} />}
-      {answered.length + open.length + unread.length === 0 && <p className={css.small}>{t('answers.none')}</p>}
-      {editing && <AnswersDialog collection={collection} record={record} close={() => setEditing(false)} />}
-    </Card>
+      {editing && <AnswersDialog collection={collection} record={record} close={close} />}
+    </>
   )
 }
 
@@ -134,6 +158,7 @@ function AnswersDialog({ collection, record: current, close }: Omit<Props, 'read
       <p className={css.small}>{t('answers.noneHint')}</p>
       <AnswerInputs
         questions={questions}
+        focus={record.unanswered?.[0]}
         said={{ ...stored, ...typed }}
         set={(field, text) => setTyping((last) => ({ ...last, typed: { ...last.typed, [field]: text } }))}
         warnings={preview?.warnings ?? []}

@@ -1,7 +1,6 @@
 // A saved dossier's fee: how much it is, and whether it was paid. We record the electronic receipt's number, and print
 // no receipt of our own.
-import { Button } from '@mantine/core'
-import { useState } from 'react'
+import { useState, type ReactNode } from 'react'
 import { useSaveValues, useSignedIn, useWithheld } from '../../base/api/queries'
 import type { Collection, Rec } from '../../base/api/types'
 import { useNotice } from '../../base/ui/notices'
@@ -13,10 +12,11 @@ import { useWords } from '../../base/i18n'
 import { procedureText } from '../../base/i18n/procedures'
 import { useNow } from '../../base/api/useNow'
 import { FormDialog } from '../../base/ui/Form'
-import { Card } from '../../base/ui/Page'
+import { Facts } from '../../feature/record/Facts'
+import { dossierTexts } from '../dossier/texts'
 import { FeeInputs } from './FeeInputs'
 import { feeValues, lacksAmount, type FeeDraft, type FeeFields } from './payment'
-import css from './reception.module.css'
+import css from '../../feature/record/view.module.css'
 import { Refunds } from '../cash/Refunds'
 import { usePreview } from './usePreview'
 import type { Preview } from './calls'
@@ -24,8 +24,9 @@ import { receptionTexts } from './texts'
 
 type Props = { collection: Collection; record: Rec; readOnly: boolean }
 
-export function DossierFee({ collection, record, readOnly }: Props) {
-  const { t } = useWords(receptionTexts)
+/** `children` are the lines about the papers, which share the fee's section. */
+export function DossierFee({ collection, record, readOnly, children }: Props & { children?: ReactNode }) {
+  const { t } = useWords(receptionTexts, dossierTexts)
   const { money } = useMoney()
   const [editing, setEditing] = useState(false)
   const fields = collection.fee
@@ -33,48 +34,54 @@ export function DossierFee({ collection, record, readOnly }: Props) {
   const values = Object.fromEntries(Object.entries(record.values).filter(([name]) => name !== fields?.exemption))
   const preview = usePreview(collection.id, values, fields !== undefined && !readOnly)
   const fixed = useWithheld(collection.id, 'fee')
-  if (fields === undefined) return null
+  if (fields === undefined) return <Facts>{children}</Facts>
   const text = (name: string) => String(record.values[name] ?? '')
   const amount = text(fields.amount) === '' ? null : Number(text(fields.amount))
   const paid = text(fields.paid) !== ''
   const quoted = preview?.fee ?? null
   const toPay = !paid && (amount ?? quoted ?? 0) > 0
   const button = !readOnly && (!fixed || toPay || amount === null) && (
-    <Button variant="default" size="compact-sm" onClick={() => setEditing(true)}>
+    <button type="button" className={css.link} onClick={() => setEditing(true)}>
       {t(toPay ? 'fee.take' : amount === null ? 'fee.enter' : 'fee.edit')}
-    </Button>
+    </button>
   )
   return (
-    <Card title={t('fee.title')} aside={button} data-fee={amount ?? ''} data-paid={paid}>
-      <p>
-        <b>{amount === null ? t('fee.notRecorded') : amount === 0 ? t('fee.free') : money(amount)}</b>
-        {[
-          text(fields.exemption),
-          paid ? t('fee.paidAt', { at: showDateTime(text(fields.paid)) }) : amount && t('fee.unpaid'),
-          text(fields.officer),
-          text(fields.receipt) && t('fee.receiptNumber', { number: text(fields.receipt) }),
-          record.paid !== undefined && record.paid !== amount && t('fee.net', { amount: money(record.paid) }),
-        ]
-          .filter(Boolean)
-          .map((part) => ` · ${String(part)}`)}
-      </p>
-      {quoted !== null && quoted !== amount && text(fields.exemption) === '' && (
-        <p className={css.small}>
-          {t('fee.quoted', { amount: money(quoted), basis: procedureText(preview?.fee_basis ?? '') })}
-        </p>
-      )}
-      <Refunds collection={collection} record={record} readOnly={readOnly} />
-      {editing && (
-        <FeeDialog
-          collection={collection}
-          record={record}
-          fields={fields}
-          preview={preview}
-          paying={toPay}
-          close={() => setEditing(false)}
-        />
-      )}
-    </Card>
+    <Facts title={t('dossier.papersAndFee')} aside={button} data-fee={amount ?? ''} data-paid={paid}>
+      {children}
+      <div>
+        <dt>{t('fee.title')}</dt>
+        <dd>
+          <p>
+            <b>{amount === null ? t('fee.notRecorded') : amount === 0 ? t('fee.free') : money(amount)}</b>
+            {[
+              text(fields.exemption),
+              paid ? t('fee.paidAt', { at: showDateTime(text(fields.paid)) }) : amount && t('fee.unpaid'),
+              text(fields.officer),
+              text(fields.receipt) && t('fee.receiptNumber', { number: text(fields.receipt) }),
+              record.paid !== undefined && record.paid !== amount && t('fee.net', { amount: money(record.paid) }),
+            ]
+              .filter(Boolean)
+              .map((part) => ` · ${String(part)}`)}
+          </p>
+          {quoted !== null && quoted !== amount && text(fields.exemption) === '' && (
+            <p className={css.quiet}>
+              {t('fee.quoted', { amount: money(quoted), basis: procedureText(preview?.fee_basis ?? '') })}
+            </p>
+          )}
+          <Refunds collection={collection} record={record} readOnly={readOnly} />
+          {editing && (
+            <FeeDialog
+              collection={collection}
+              record={record}
+              fields={fields}
+              preview={preview}
+              paying={toPay}
+              close={() => setEditing(false)}
+            />
+          )}
+        </dd>
+      </div>
+    </Facts>
   )
 }
 

@@ -5,7 +5,7 @@ export default {
     title: 'Answers',
     edit: 'Change the answers',
     stillOpen: 'Required questions without an answer: {{n}}. They can wait.',
-    none: 'No answers are recorded.',
+    none: 'not entered',
     noneHint: 'If there is none, write “none”.',
     asWritten: 'Kept as it was written:',
     applicantIs: 'The applicant is',

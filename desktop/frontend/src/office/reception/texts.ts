@@ -5,7 +5,7 @@ export const receptionTexts = defineTexts({
     title: 'Nội dung khai',
     edit: 'Đổi câu trả lời',
     stillOpen: 'Còn câu hỏi bắt buộc chưa trả lời: {{n}}. Có thể để sau.',
-    none: 'Chưa ghi câu trả lời nào.',
+    none: 'chưa ghi',
     noneHint: 'Nếu không có, ghi “không có”.',
     asWritten: 'Giữ nguyên như đã ghi:',
     applicantIs: 'Người nộp là',

@@ -6,7 +6,8 @@ import { Link, paths } from '../../base/ui/router'
 import { showDay, showMoment } from '../../base/format/time'
 import { dotted } from '../../base/format/text'
 import { useWords } from '../../base/i18n'
-import { procedureText } from '../../base/i18n/procedures'
+import { captionOf } from '../../feature/record/naming'
+import { recordTexts } from '../../feature/record/texts'
 import { ProblemNote } from '../../base/ui/ProblemNote'
 import { TickMark } from '../../base/ui/Tick'
 import { useAtCentre } from '../../feature/network/level'
@@ -58,7 +59,7 @@ export function CellCard({
 }
 
 function Rows({ id, cell }: { id: string; cell: string }) {
-  const { t } = useWords(reportsTexts)
+  const { t } = useWords(reportsTexts, recordTexts)
   const api = useApi(reportsCalls)
   const found = useInfiniteQuery({
     queryKey: ['records', 'report-rows', id, cell],
@@ -74,9 +75,7 @@ function Rows({ id, cell }: { id: string; cell: string }) {
         .flatMap(({ rows }) => rows)
         .map(({ task, received_ms: received, resolved_ms: resolved }) => (
           <li key={task.id}>
-            <Link to={paths.record(task.collection, task.id)}>
-              {dotted(task.who, procedureText(task.about)) || task.code}
-            </Link>
+            <Link to={paths.record(task.collection, task.id)}>{captionOf(task, t) || task.code}</Link>
             <small>
               {[
                 received !== null && t('reports.received', { day: showDay(received) }),

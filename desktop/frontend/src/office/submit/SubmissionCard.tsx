@@ -33,7 +33,7 @@ export function SubmissionCard({
   const { state, at_ms: at } = submission
   const decides = state === 'undecided' && !readOnly && may('write')
   return (
-    <section className={`${record.card} ${css.card}`} aria-label={t('submit.title')} data-submission={state}>
+    <section className={css.card} aria-label={t('submit.title')} data-submission={state}>
       <h2>{t('submit.title')}</h2>
       <div role="status">
         <StateChip state={state} />

@@ -17,6 +17,8 @@ import { useSuggests } from './switches'
 import { dotted } from '../../base/format/text'
 import { type Sorting, suggestCalls } from './calls'
 import { fieldsTexts } from '../../feature/fields/texts'
+import { namingOf } from '../../feature/record/naming'
+import { recordTexts } from '../../feature/record/texts'
 import { suggestTexts } from './texts'
 
 /** The register that is sorted, the fields that it is sorted by, and the step before which sorting makes sense. */
@@ -112,13 +114,13 @@ function useSorting(id: string | undefined, typed: Props['typed']): Sorting | un
 }
 
 function Earlier({ sorting: { people, earlier } }: { sorting: Sorting }) {
-  const { t, label } = useWords(suggestTexts)
+  const { t, label } = useWords(suggestTexts, recordTexts)
   return (
     <Note tone="wait" title={t('ai.reported', { count: people })}>
       {earlier.map((task) => (
         <p key={task.id}>
-          <Link to={paths.record(task.collection, task.id)}>{task.about}</Link>{' '}
-          <small>{dotted(task.who, task.status && label(task.status))}</small>
+          <Link to={paths.record(task.collection, task.id)}>{namingOf(task, t).about}</Link>{' '}
+          <small>{dotted(namingOf(task, t).name, task.status && label(task.status))}</small>
         </p>
       ))}
     </Note>

@@ -1,5 +1,5 @@
 // Makes a Word file from a record or a list: choose a template, look at it, download it.
-import { Button, Checkbox, NativeSelect } from '@mantine/core'
+import { Checkbox, NativeSelect } from '@mantine/core'
 import { useState } from 'react'
 import { useRights, useWithheld } from '../../base/api/queries'
 import type { Collection, Rec } from '../../base/api/types'
@@ -103,19 +103,4 @@ export function useRecordWord(collection: Collection, record: Rec) {
       <WordDialog source={source} takesFiles={record.files !== undefined} onClose={() => setOpened(false)} />
     ),
   }
-}
-
-export function WordButton({ collection, record }: { collection: Collection; record: Rec }) {
-  const { t } = useWords(templatesFirstTexts)
-  const { open, dialog } = useRecordWord(collection, record)
-  return (
-    open !== null && (
-      <>
-        <Button variant="default" onClick={open}>
-          {t('word.export')}
-        </Button>
-        {dialog}
-      </>
-    )
-  )
 }

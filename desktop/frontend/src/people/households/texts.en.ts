@@ -7,7 +7,7 @@ export default {
     done: 'Done',
     nothing: 'Nothing.',
     born: 'born {{born}}',
-    page: 'all this person’s records',
+    page: 'All this person’s records',
   },
   reception: {
     sharedNumber: 'The number {{number}} is also recorded under another name:',

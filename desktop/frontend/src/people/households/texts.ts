@@ -7,7 +7,7 @@ export const householdsTexts = defineTexts({
     done: 'Đã xong',
     nothing: 'Không có.',
     born: 'sinh {{born}}',
-    page: 'mọi việc của người này',
+    page: 'Mọi việc của người này',
   },
   reception: {
     sharedNumber: 'Số {{number}} cũng được ghi cho người có tên khác:',

@@ -8,11 +8,12 @@ import { OpenPage } from '../../machine/machines/OpenPage'
 import { Note } from '../../base/ui/Note'
 import { Waiting } from './Waiting'
 import { restrictedCalls } from './calls'
-import { listTexts } from '../../feature/list/texts'
+import { Icon } from '../../base/ui/icons'
+import view from '../../feature/record/view.module.css'
 import { restrictedFirstTexts } from './texts.first'
 
 export function RestrictedNote({ record }: { record: Rec }) {
-  const { t } = useWords(listTexts, restrictedFirstTexts)
+  const { t } = useWords(restrictedFirstTexts)
   const api = useApi(restrictedCalls)
   const { data } = useQuery({
     queryKey: ['restricted', record.id, record.version],
@@ -33,9 +34,10 @@ export function RestrictedNote({ record }: { record: Rec }) {
           ))}
         </Note>
       ) : (
-        <Note tone="plain" title={t('links.secret')}>
-          {t('links.secretHint')} {data?.encrypts === true && t('restricted.encrypted')}
-        </Note>
+        <small className={view.quiet}>
+          <Icon name="locked" size={12} /> {t('links.secretHint')}{' '}
+          {data?.encrypts === true && t('restricted.encrypted')}
+        </small>
       )}
       <Waiting machines={data?.waiting ?? []} />
     </>

@@ -5,6 +5,9 @@ import { useQuery } from '@tanstack/react-query'
 import { useEffect, useRef, useState, type FocusEvent, type KeyboardEvent } from 'react'
 import { ProcedureFacts } from '../../suggest/ProcedureFacts'
 import { focusStep } from '../../../feature/record/useRowStep'
+import { nameWithRole, namingOf } from '../../../feature/record/naming'
+import { recordTexts } from '../../../feature/record/texts'
+import { dotted } from '../../../base/format/text'
 import { SearchField } from '../../../base/ui/SearchField'
 import { readingKey, Readings, useOpenReading } from '../../suggest/Readings'
 import { ReadingFilters } from '../../suggest/ReadingFilters'
@@ -262,14 +265,7 @@ function Group({ schema, group, first }: { schema: Schema | undefined; group: Fo
           ) : (
             <>
               <span className={css.words}>
-                <b>{procedureText(item.title)}</b>
-                <small>
-                  {item.detail
-                    .split(' · ')
-                    .map((part) => procedureText(part))
-                    .join(' · ')}
-                </small>
-                <Passage passage={item.passage} />
+                <ItemWords item={item} />
                 {group.kind === 'procedures' && (item === group.items[0] || item.suggested !== undefined) && (
                   <ProcedureFacts code={item.id} suggested={item.suggested} />
                 )}
@@ -284,5 +280,21 @@ function Group({ schema, group, first }: { schema: Schema | undefined; group: Fo
         </Combobox.Option>
       ))}
     </Combobox.Group>
+  )
+}
+
+function ItemWords({ item: { title, detail, task, passage } }: { item: FoundItem }) {
+  const { t } = useWords(recordTexts)
+  const naming = task && namingOf(task, t)
+  const words = naming
+    ? [nameWithRole(naming), naming.about, naming.applicant, task.hamlet, task.code]
+    : [title, ...detail.split(' · ')].map((part) => procedureText(part))
+  const [first, ...rest] = words.filter(Boolean)
+  return (
+    <>
+      <b>{first}</b>
+      <small>{dotted(...rest)}</small>
+      {task?.secret !== true && <Passage passage={passage} />}
+    </>
   )
 }

@@ -7,7 +7,7 @@ import { useSession } from '../../../base/ui/session'
 import { showDay, showMoment } from '../../../base/format/time'
 import { dotted } from '../../../base/format/text'
 import { useWords } from '../../../base/i18n'
-import { procedureText } from '../../../base/i18n/procedures'
+import { captionOf } from '../../../feature/record/naming'
 import { Tabs } from '../../../base/ui/Tabs'
 import { ExportTasks } from '../../exports/ExportTasks'
 import { Card, Page } from '../../../base/ui/Page'
@@ -61,7 +61,7 @@ export function RemindersPage({ schema }: { schema: Schema }) {
         <Card flush className={css.sheet}>
           <MorningSheet schema={schema} data={all} whose={whose} />
           <OnPaper>
-            <MorningSheet schema={schema} data={all} whose={whose} discreet />
+            <MorningSheet schema={schema} data={all} whose={whose} />
           </OnPaper>
         </Card>
       )}
@@ -77,31 +77,16 @@ const columns = [
   ['reached', '12%'],
 ] as const
 
-/** Paper gets passed around, so a `discreet` sheet has only the number of a restricted record. */
-function MorningSheet({
-  schema,
-  data,
-  whose,
-  discreet = false,
-}: {
-  schema: Schema
-  data: Reminders
-  whose: string
-  discreet?: boolean
-}) {
+function MorningSheet({ schema, data, whose }: { schema: Schema; data: Reminders; whose: string }) {
   const { t } = useWords(listTexts, recordTexts, overviewTexts, todayTexts)
   const registerOf = useRegisterName(schema)
   const row = ({ record, due_ms, level }: Reminder) => (
     <tr key={record.id}>
       <td>{dotted(registerOf(record), record.code)}</td>
       <td>
-        {discreet && record.secret === true ? (
-          t('links.secret')
-        ) : (
-          <Link to={paths.record(record.collection, record.id)}>{dotted(record.who, procedureText(record.about))}</Link>
-        )}
+        <Link to={paths.record(record.collection, record.id)}>{captionOf(record, t)}</Link>
       </td>
-      <td>{!(discreet && record.secret === true) && dotted(holderText(record, t), record.department)}</td>
+      <td>{record.secret !== true && dotted(holderText(record, t), record.department)}</td>
       <td>{due_ms !== null && showMoment(due_ms)}</td>
       <td>{level !== 'holder' && t(`remind.${level}`)}</td>
     </tr>

@@ -54,7 +54,6 @@ export default {
     call: 'call {{phone}}',
     missing: 'missing: {{papers}}',
     mayBeLate: 'likely late',
-    secret: 'Restricted',
     table: { due: 'Due', next: 'Next step' },
   },
   queue: {

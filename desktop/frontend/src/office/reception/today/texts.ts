@@ -54,7 +54,6 @@ export const todayTexts = defineTexts({
     call: 'gọi {{phone}}',
     missing: 'thiếu {{papers}}',
     mayBeLate: 'dễ trễ',
-    secret: 'Nội dung hạn chế người xem',
     table: { due: 'Hạn', next: 'Bước tiếp theo' },
   },
   queue: {

@@ -102,7 +102,8 @@ it('prints neither the sender nor the investigator of a restricted record among 
     </SessionProvider>,
     { api: fakeApi({ reminders }) },
   )
-  await screen.findAllByText('Dũng · Thanh tra')
+  await screen.findAllByText(/S-b/)
+  expect(screen.queryByText(/Dũng/)).toBeNull()
   const paper = document.querySelector('[data-paper]')?.textContent
   expect(paper).toMatch(/Chủ a.*Lan.*S-b/)
   expect(paper).not.toMatch(/Chủ b|Dũng|Thanh tra/)
