@@ -21,6 +21,20 @@ async function weigh(url) {
   return { url, bytes: sent.length, body: response.headers['content-encoding'] === 'gzip' ? gunzipSync(sent) : sent }
 }
 
+/** Runs before the page's scripts, and lists what it asks the node until the frame that paints its first row. */
+function listFirstRequests() {
+  const { fetch } = globalThis
+  const asked = []
+  globalThis.fetch = (request, options) => {
+    asked.push(/v0\/([^?]*)/.exec(request.url ?? request)?.[1])
+    return fetch(request, options)
+  }
+  globalThis.firstRequests = (async () => {
+    while (document.querySelector('[data-task]') === null) await new Promise(globalThis.requestAnimationFrame)
+    return asked.toSorted()
+  })()
+}
+
 /** Opens the first page in a new browser profile, with the session of `office`. */
 export async function weighFirstPage(office) {
   const desk = await as.openBeside(office)
@@ -34,8 +48,10 @@ export async function weighFirstPage(office) {
   page.on('response', (response) => unanswered.delete(response.request()))
   page.on('requestfailed', (request) => unanswered.delete(request))
 
+  await page.addInitScript(listFirstRequests)
   await page.goto(desk.base)
-  await page.locator('[data-heap]').first().waitFor()
+  await page.locator('[data-task]').first().waitFor()
+  deepEqual(await page.evaluate(() => globalThis.firstRequests), ['events', 'node', 'schema', 'session', 'today'])
   const pending = async () => {
     await page.evaluate(() => new Promise((resolve) => globalThis.requestIdleCallback(() => resolve())))
     return unanswered.size
