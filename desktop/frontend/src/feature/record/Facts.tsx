@@ -1,5 +1,5 @@
 // A record's fields, with their values and warnings.
-import type { ReactNode } from 'react'
+import { Children, type ReactNode } from 'react'
 import type { Field, Rec, Schema, Value } from '../../base/api/types'
 import { useWords } from '../../base/i18n'
 import { isDayKind, listOf } from '../../base/schema/fields'
@@ -51,9 +51,5 @@ type FactsProps = DataAttributes & { title?: string | undefined; aside?: ReactNo
 
 /** A section of a record's page, with a name and a value on each line. */
 export function Facts({ children, ...card }: FactsProps) {
-  return (
-    <Card {...card}>
-      <dl className={css.facts}>{children}</dl>
-    </Card>
-  )
+  return <Card {...card}>{Children.toArray(children).length > 0 && <dl className={css.facts}>{children}</dl>}</Card>
 }
