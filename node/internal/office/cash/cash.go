@@ -24,7 +24,7 @@ const maxDays = 31
 // Service answers from the records that the caller may see.
 type Service struct{ part.Env }
 
-// Payment is one entry of the cash: a fee that was taken, a refund or a correction. It doesn't name the citizen.
+// Payment is one entry of the cash: a fee that was taken, a refund or a correction.
 type Payment struct {
 	Collection string `json:"collection"`
 	ID         string `json:"id"`
@@ -34,6 +34,7 @@ type Payment struct {
 	Amount     int64  `json:"amount" doc:"In đồng. Negative if the cash falls."`
 	Receipt    string `json:"receipt" doc:"The number of the electronic receipt; may be empty."`
 
+	Payer   string       `json:"payer,omitempty" doc:"The citizen whom the record names, unless it has been deleted."`
 	Kind    feebook.Kind `json:"kind,omitempty" enum:"payment,refund,correction"`
 	SavedMS int64        `json:"saved_ms,omitempty" doc:"When it was entered. It counts at paid_ms."`
 	SavedBy string       `json:"saved_by,omitempty" doc:"The officer or the program that entered it."`

@@ -63,7 +63,8 @@ func (s *Service) read(
 		book, _, err := s.Unfiltered.FeeBook(c, v.ID)
 		for _, p := range entriesOf(c, v, book) {
 			if p.Removed = removed; removed { // Nothing is left to decide, and not everybody may read its texts.
-				p.Conflict, p.Twice, p.Overdrawn, p.payer, p.Reason = false, false, false, "", ""
+				p.Conflict, p.Twice, p.Overdrawn = false, false, false
+				p.Payer, p.payer, p.Reason = "", "", ""
 			}
 			if from <= p.PaidMS && p.PaidMS <= to {
 				cash.Payments = append(cash.Payments, p)
@@ -128,11 +129,13 @@ func entriesOf(c *schema.Collection, v *engine.View, book feebook.Book) []Paymen
 		return slices.Contains(v.Conflicts, name)
 	})
 	switch {
-	case book.Held() == 0: // It repeats nothing.
 	case p.inBook:
-		p.payer = names.Key(fields.Text(c.Copies.Name).Get(v.Values))
+		p.Payer = fields.Text(c.Copies.Name).Get(v.Values)
 	case c.Person != nil:
-		p.payer = names.Key(fields.Text(c.Person.Name).Get(v.Values))
+		p.Payer = fields.Text(c.Person.Name).Get(v.Values)
+	}
+	if book.Held() != 0 { // Otherwise it repeats nothing.
+		p.payer = names.Key(p.Payer)
 	}
 	all := []Payment{}
 	for _, e := range book.Entries {

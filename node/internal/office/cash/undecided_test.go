@@ -3,6 +3,7 @@ package cash
 import (
 	"context"
 	"fmt"
+	"slices"
 	"testing"
 	"time"
 
@@ -115,4 +116,26 @@ func TestTwoCorrectionsOfOnePaymentCountOnce(t *testing.T) {
 	c.pay(c.a, "Hoa", 8000, nil)
 	c.pay(c.b, "Hoa", 8000, nil)
 	c.expect("2026-11-23", "Hoa 8000 [] twice=false deleted=false")
+}
+
+func TestCashNamesThePayerUntilTheRecordIsDeleted(t *testing.T) {
+	c := newCounters(t)
+	c.pay(c.a, "Hoa", 8000, nil)
+	c.a.Create("copies", map[string]any{
+		"NguoiYeuCau": "Lò Văn Sơn", "GiayTo": "Học bạ", "SoBan": int64(1), "Phi": int64(4000),
+		"NgayChungThuc": c.Now().UnixMilli() + 1,
+	})
+	expectPayers := func(want ...string) {
+		t.Helper()
+		var got []string
+		for _, p := range c.count(c.a, c.a, "2026-11-23").Payments {
+			got = append(got, p.Payer)
+		}
+		if !slices.Equal(got, want) {
+			t.Errorf("the payers are %q, want %q", got, want)
+		}
+	}
+	expectPayers("Lò Thị Mai", "Lò Văn Sơn")
+	c.a.Write(engine.Change{Collection: "dossiers", Record: &c.dossier, Delete: true})
+	expectPayers("", "", "Lò Văn Sơn") // The payment stays, with its correction.
 }

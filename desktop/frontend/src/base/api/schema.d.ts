@@ -12111,6 +12111,8 @@ export interface components {
             overdrawn?: boolean;
             /** Format: int64 */
             paid_ms: number;
+            /** @description The citizen whom the record names, unless it has been deleted. */
+            payer?: string;
             reason?: string;
             /** @description The number of the electronic receipt; may be empty. */
             receipt: string;

@@ -96,10 +96,11 @@ function Sums({ schema, cash }: { schema: Schema; cash: Cash }) {
   ]
   const payments: Column<Payment>[] = [
     { id: 'code', header: t('cash.number'), value: ({ code }) => code },
+    { id: 'payer', header: t('cash.payer'), value: ({ payer = '' }) => payer, sortable: 'asc' },
     { id: 'register', header: t('cash.register'), value: ({ collection }) => nameOf(collection), sortable: 'asc' },
     { id: 'paid', header: t('cash.paid'), kind: 'moment', value: (row) => row.paid_ms, sortable: 'asc' },
     { id: 'officer', header: t('cash.officer'), value: officer, sortable: 'asc' },
-    { id: 'receipt', header: t('fee.receipt'), value: ({ receipt }) => receipt },
+    { id: 'receipt', header: t('cash.receipt'), value: ({ receipt }) => receipt },
     amount('amount', t('fee.amount'), (row) => row.amount),
   ]
   const remark = (row: Entry) => {

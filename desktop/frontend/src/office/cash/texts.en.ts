@@ -30,6 +30,8 @@ export default {
     total: 'Total: {{amount}}',
     payments: 'Each payment',
     number: 'Number',
+    payer: 'Paid by',
+    receipt: 'Receipt',
     register: 'Register',
     paid: 'Time',
     none: 'No fees were taken.',

@@ -16,6 +16,8 @@ export const cashTexts = defineTexts({
     total: 'Tổng cộng: {{amount}}',
     payments: 'Từng khoản thu',
     number: 'Số',
+    payer: 'Người nộp',
+    receipt: 'Biên lai',
     register: 'Sổ',
     paid: 'Lúc',
     none: 'Chưa thu khoản nào.',
