@@ -1,6 +1,7 @@
-import { screen } from '@testing-library/react'
+import { act, screen, waitFor } from '@testing-library/react'
 import userEvent from '@testing-library/user-event'
 import { expect, it, vi } from 'vitest'
+import { navigate } from '../../base/ui/router'
 import { nodeState } from '../../testkit/pack'
 import { draw, fakeApi } from '../../testkit/render'
 import { OneReport } from './OneReport'
@@ -89,4 +90,50 @@ it('has the node’s footnotes on the sheet that is printed', async () => {
   const page = { report, blocks, footnotes: ['Sổ chưa có số liệu.'] } as ReportPage
   await draw(<OneReport id="r" />, { api: fakeApi({ report: () => Promise.resolve(page) }) })
   expect((await screen.findByText('Sổ chưa có số liệu.')).closest('[data-sheets]')).not.toBeNull()
+})
+
+async function showOctober(search: string) {
+  const id = 'certification_2026-10-01_2026-10-31'
+  const input = { name: 'Phí', kind: 'number', origin: 'typed', value: '488000' }
+  const page = {
+    report: { id, title: 'Chứng thực', from: '2026-10-01', to: '2026-10-31' },
+    editing: true,
+    records_begin: '2026-11-02',
+    blocks: [
+      { boxed: false, rows: [{ cells: [{ ref: 'A2', text: 'CHỨNG THỰC' }] }] },
+      {
+        boxed: true,
+        rows: [
+          {
+            cells: [
+              { ref: 'D5', text: 'chưa có số', sum: true },
+              { ref: 'E5', text: '488.000', input },
+            ],
+          },
+        ],
+      },
+    ],
+  } as ReportPage
+  navigate(`/reports/${id}${search}`)
+  await draw(<OneReport id={id} />, { api: fakeApi({ report: () => Promise.resolve(page) }) })
+}
+
+it('opens on the first month that has records', async () => {
+  await showOctober('?opening')
+  await waitFor(() => expect(location.href).toMatch(/certification_2026-11-01_2026-11-30$/))
+})
+
+it('shows an earlier month that is chosen, with one title and a mark for an unknown total', async () => {
+  await showOctober('')
+  expect((await screen.findByTitle('chưa có số')).textContent).toBe('…')
+  expect(screen.getByText('CHỨNG THỰC').closest(`.${css.onPaper}`)).not.toBeNull()
+})
+
+it('separates the thousands of an amount until it is edited', async () => {
+  await showOctober('')
+  const amount = await screen.findByDisplayValue<HTMLInputElement>('488.000')
+  act(() => amount.focus())
+  expect([amount.value, amount.selectionStart, amount.selectionEnd]).toEqual(['488000', 0, 6])
+  act(() => amount.blur())
+  expect(amount.value).toBe('488.000')
 })

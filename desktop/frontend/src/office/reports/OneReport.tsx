@@ -2,6 +2,9 @@
 import { Button } from '@mantine/core'
 import { useMutation } from '@tanstack/react-query'
 import { useState } from 'react'
+import { Redirect } from 'wouter'
+import { useSearch } from 'wouter/use-browser-location'
+import { folded } from '../../base/format/fold'
 import { useApi, useRights } from '../../base/api/queries'
 import { useNotice } from '../../base/ui/notices'
 import { navigate } from '../../base/ui/router'
@@ -9,7 +12,7 @@ import { officeDay } from '../../base/format/time'
 import { Unheard } from '../../feature/network/Unheard'
 import { useWords } from '../../base/i18n'
 import { PeriodPicker } from '../overview/PeriodPicker'
-import { showPeriod } from '../overview/periods'
+import { around, showPeriod } from '../overview/periods'
 import { useNow } from '../../base/api/useNow'
 import { useSeat } from '../../base/api/seat'
 import { Note } from '../../base/ui/Note'
@@ -48,6 +51,8 @@ export function OneReport({ id }: { id: string }) {
   const api = useApi(reportsCalls)
   const province = useSeat() === 'province'
   const atCentre = useAtCentre()
+  // She hasn't chosen this month, so it gives way to the first one with records.
+  const opening = new URLSearchParams(useSearch()).has('opening')
   const [which, setWhich] = useState<Which>({})
   const [chosen, setChosen] = useState<string | null>(null)
   const { data: page, error } = useReport(id, which)
@@ -75,6 +80,13 @@ export function OneReport({ id }: { id: string }) {
   const onReset = types ? (reset: string) => fill({ reset }) : undefined
   const chosenCell = cells.find(({ ref }) => ref === chosen)
   const kind = periodicKindOf(id)
+  if (kind && opening && page.records_begin !== undefined)
+    return <Redirect replace to={reportsPaths.report(periodicId(kind, around(page.records_begin, 'month')))} />
+  // A periodic report begins with the office's name, its title and its period.
+  const repeatsHeading = (row: ReportCell[]) =>
+    page.blocks[0]?.boxed === false &&
+    page.blocks[0].rows.some((line) => line.cells === row) &&
+    row.every(({ text, input }) => !input && (kind !== undefined || folded(text) === folded(report.title)))
   const lead = kind ? (
     <PeriodicFacts kind={kind} report={report} />
   ) : (
@@ -187,7 +199,9 @@ export function OneReport({ id }: { id: string }) {
           chosen={chosen}
           marked={[...(page.findings ?? []), ...(page.communes ? [] : (page.differences ?? []))].map(({ ref }) => ref)}
           ranges={page.ranges}
-          paperOnly={report.households && !editing && !province ? isUnanswered : undefined}
+          paperOnly={(row) =>
+            repeatsHeading(row) || (report.households === true && !editing && !province && isUnanswered(row))
+          }
           below={(cell) =>
             report.disaster && <CellDoubts page={page} cell={cell} onChange={writes && !province ? fill : undefined} />
           }

@@ -104,7 +104,7 @@ function Periodic({ month }: { month: string }) {
         rows={kinds}
         empty={t('reports.periodic.none')}
         rowKey={({ kind }) => kind}
-        href={({ kind }) => reportsPaths.report(periodicId(kind, around(`${month}-01`, 'month')))}
+        href={({ kind }) => `${reportsPaths.report(periodicId(kind, around(`${month}-01`, 'month')))}?opening`}
       />
     </Card>
   )

@@ -3,6 +3,7 @@ import { Button } from '@mantine/core'
 import { Fragment, useEffect, useRef, useState, type ClipboardEvent, type KeyboardEvent, type ReactNode } from 'react'
 import { beforeLeaving } from '../../base/drafts/leaving'
 import { useWords } from '../../base/i18n'
+import { groupedValue } from './queries'
 import css from './reports.module.css'
 import type { ReportBlock, ReportCell, ReportPage } from './calls'
 import { reportsTexts } from './texts'
@@ -76,6 +77,7 @@ function lookOf({ input, sum, blocked }: ReportCell) {
 }
 
 const looks = (cell: ReportCell, { chosen, marked, ranges }: Handlers) => ({
+  title: cell.text === unknown ? unknown : undefined,
   'data-cell': cell.ref,
   'data-look': lookOf(cell),
   'data-marked': marked?.includes(cell.ref) || ranges?.some(({ ref }) => ref === cell.ref) || undefined,
@@ -112,7 +114,7 @@ function Table({ rows, ...handlers }: Handlers & Pick<ReportBlock, 'rows'>) {
 
 function Lines({ rows, ...handlers }: Handlers & Pick<ReportBlock, 'rows'>) {
   return rows.map(({ cells }, i) => (
-    <div key={i} className={css.line}>
+    <div key={i} className={`${css.line} ${handlers.paperOnly?.(cells) ? css.onPaper : ''}`}>
       {cells.map((cell) => (
         <div key={cell.ref} style={{ flexGrow: cell.cols }} {...looks(cell, handlers)}>
           <Content cell={cell} {...handlers} anyCell={false} />
@@ -123,12 +125,16 @@ function Lines({ rows, ...handlers }: Handlers & Pick<ReportBlock, 'rows'>) {
   ))
 }
 
+/** The node's text for a number of which nothing is known. A dash in its place would read as 0. */
+const unknown = 'chưa có số'
+
 function Content({ cell, onChoose, onType, ranges, anyCell = false }: Handlers & { cell: ReportCell }) {
   const { t, label } = useWords(reportsTexts)
   const [typed, setTyped] = useState<string | null>(null)
+  const [focused, setFocused] = useState(false)
   const { input, ref } = cell
   const range = ranges?.find((one) => one.ref === ref)
-  const shown = range ? t('reports.storm.range', range) : cell.text
+  const shown = range ? t('reports.storm.range', range) : cell.text === unknown ? '…' : cell.text
   // The report keeps a cell when the focus leaves it, which a reload or a lock doesn't wait for.
   useEffect(() => {
     if (typed === null) return
@@ -150,6 +156,8 @@ function Content({ cell, onChoose, onType, ranges, anyCell = false }: Handlers &
       </button>
     )
   }
+  // A number is edited without its separators, since 488.000 with one more digit would be a fraction.
+  const grouped = groupedValue(cell)
   const keep = (value: string) =>
     void onType({ [ref]: value }).then(() => setTyped((now) => (now === value ? null : now)), shownAbove)
   const onKeyDown = (event: KeyboardEvent<HTMLElement>) => {
@@ -175,14 +183,19 @@ function Content({ cell, onChoose, onType, ranges, anyCell = false }: Handlers &
         autoComplete="off"
         size={1}
         list={input.choices ? `choices-${ref}` : undefined}
-        style={{ minWidth: `${Math.min(Math.max(input.value.length + 3, input.kind === 'text' ? 14 : 6), 40)}ch` }}
-        value={typed ?? input.value}
+        style={{ minWidth: `${Math.min(Math.max(grouped.length + 3, input.kind === 'text' ? 14 : 6), 40)}ch` }}
+        value={typed ?? (focused ? input.value : grouped)}
         onChange={(event) => setTyped(event.currentTarget.value)}
         onFocus={(event) => {
+          setFocused(true)
+          event.currentTarget.value = typed ?? input.value // Changing it later would drop the selection.
           event.currentTarget.select()
           onChoose(ref)
         }}
-        onBlur={() => typed !== null && keep(typed)}
+        onBlur={() => {
+          setFocused(false)
+          if (typed !== null) keep(typed)
+        }}
         onKeyDown={onKeyDown}
         onPaste={onPaste}
       />

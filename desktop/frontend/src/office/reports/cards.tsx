@@ -13,7 +13,7 @@ import { TickMark } from '../../base/ui/Tick'
 import { useAtCentre } from '../../feature/network/level'
 import { useDeliveries } from '../../server/relay/Deliveries'
 import { stateOf } from '../../server/relay/words'
-import { useHasProvince } from './queries'
+import { useHasProvince, groupedValue } from './queries'
 import css from './reports.module.css'
 import { type ReportCell, type ReportCommune, type ReportPage, reportsCalls } from './calls'
 import { relayTexts } from '../../server/relay/texts'
@@ -38,7 +38,7 @@ export function CellCard({
   return (
     <ul className={css.card} data-card="cell">
       <li>
-        <h2>{value === '' ? name : `${name}: ${value}`}</h2>
+        <h2>{value === '' ? name : `${name}: ${groupedValue(cell)}`}</h2>
         {!differs && <small>{counts ? label(counts) : t('reports.byHand')}</small>}
         {showsLast && last !== undefined && <small>{t('reports.last', { value: last })}</small>}
       </li>

@@ -4,7 +4,7 @@ import { Problem } from '../../base/api/problem'
 import { useApi, useNode, useRights } from '../../base/api/queries'
 import type { Translate } from '../../base/i18n'
 import { useKeepsHouseholds } from '../../people/households/rights'
-import { type ReportPage, type Which, reportsCalls } from './calls'
+import { type ReportCell, type ReportPage, type Which, reportsCalls } from './calls'
 import type { reportsFirstTexts } from './texts.first'
 
 export function useReports(enabled = true) {
@@ -82,3 +82,7 @@ export async function encoded(file: File, t: Translate<typeof reportsFirstTexts>
   if (file.size > maxBytes) throw new Problem('too_large', 413, t('reports.tooLarge'))
   return base64Of(file)
 }
+
+/** An input's value with the separators of its cell's format, unless that format rounds it or adds to it. */
+export const groupedValue = ({ text, input }: ReportCell) =>
+  text.replaceAll('.', '') === input?.value ? text : (input?.value ?? '')
