@@ -218,7 +218,7 @@ export async function receive({ page }, { what, name, number = '', phone = '' })
   await press('F4') // all required papers are here
   await press('Control+Enter')
   // What the procedure has to know is asked for once; the same keys leave it for later.
-  const later = page.getByRole('button', { name: 'Để sau, lưu và in' })
+  const later = page.locator('[data-warnings]')
   await Promise.race([slip, later.waitFor()])
   if (await later.isVisible()) await press('Control+Enter')
   const { html } = await (await slip).json()

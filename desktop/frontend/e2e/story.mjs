@@ -395,7 +395,7 @@ const story = [
         .locator('[data-conflict-of="ChuHoSo"] tbody tr', { hasText: values.laptop })
         .getByRole('button')
         .click()
-      await box.page.getByText('Đã giữ giá trị bạn chọn.').waitFor()
+      await box.page.getByText('Đã lưu lựa chọn.').waitFor()
       await as.openRecord(province, known.disputed)
       for (const office of [box, laptop, province]) {
         await office.page.locator('[data-conflict-of]').waitFor({ state: 'detached', timeout: 90_000 })

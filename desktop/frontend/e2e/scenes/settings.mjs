@@ -62,9 +62,9 @@ export const scenes = [
       await page.getByRole('button', { name: /^Đủ giấy tờ bắt buộc/ }).click()
       const slip = page.waitForResponse((response) => response.url().includes('/slips/receipt'))
       await page.getByRole('button', { name: 'Lưu và in', exact: true }).click()
-      const later = page.getByRole('button', { name: 'Để sau, lưu và in' })
+      const later = page.locator('[data-warnings]')
       await Promise.race([slip, later.waitFor()])
-      if (await later.isVisible()) await later.click()
+      if (await later.isVisible()) await page.getByRole('button', { name: 'Lưu và in', exact: true }).click()
       const { text } = await as.readSlip(box, (await (await slip).json()).html)
       equal(text.includes('Lý Thị Điện Thoại'), true, 'the slip names the citizen')
     }),

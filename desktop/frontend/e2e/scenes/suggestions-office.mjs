@@ -69,6 +69,7 @@ export const scenes = [
       await page.getByRole('button', { name: 'Hủy', exact: true }).click()
       await page.getByRole('button', { name: 'Bỏ thay đổi' }).click()
       await page.goto(`${box.base}/c/dossiers/new`)
+      await page.getByRole('button', { name: 'Đọc từ giấy tờ' }).click()
       await page.locator('input[name="paper-file"]').setInputFiles(photo)
       await page
         .locator('[data-read="name"] img')
@@ -90,6 +91,17 @@ export const scenes = [
       await page.locator('input[name="person-name"]:focus').waitFor()
       assert.equal(await name.inputValue(), 'Lò Thị Hường')
       await page.getByText('Nhập lại từ đầu').click()
+    },
+  ],
+
+  [
+    'text that is pasted outside any field is read too',
+    async ({ box: { page, base } }) => {
+      await page.goto(`${base}/c/petitions/new`)
+      await page.getByRole('button', { name: 'Đọc từ giấy tờ' }).waitFor()
+      assert.equal(await page.locator('input[name="paper"]').count(), 0)
+      await paste(page.locator('main h1'), text)
+      await page.locator('[data-read="name"] mark', { hasText: 'LÒ THỊ HƯỜNG' }).waitFor()
     },
   ],
 ]

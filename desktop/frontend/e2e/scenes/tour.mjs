@@ -10,7 +10,6 @@ import { checkPages } from '../pages.mjs'
 const words = {
   en: {
     birth: 'Birth registration',
-    later: /^Later/,
     sendBack: 'Send back',
     next: 'Next',
     data: /figures/,
@@ -18,7 +17,6 @@ const words = {
   },
   vi: {
     birth: 'đăng ký khai sinh',
-    later: /^Để sau/,
     sendBack: /^Trả lại/,
     next: 'Tiếp',
     data: /Số liệu/,
@@ -47,7 +45,8 @@ const stops = {
     await page.locator('input[name="person-name"]').fill(`Lan ${say.next}`)
     await page.keyboard.press('F4')
     await page.keyboard.press('Control+Enter')
-    await page.getByRole('button', { name: say.later }).click()
+    await page.locator('[data-warnings]').waitFor()
+    await page.keyboard.press('Control+Enter')
     await page.getByRole('heading', { level: 1, name: `Lan ${say.next}` }).waitFor()
   },
   async laptop(visit) {
@@ -93,7 +92,7 @@ const stops = {
   async communes({ page, text }) {
     await page.locator('main input').first().fill(text)
     await page.locator('main a[href="/offices/01290"]').first().click()
-    await page.getByText('Hộp văn phòng xã').first().waitFor()
+    await page.getByText('Máy chính của xã').first().waitFor()
   },
   register: (visit) => fillAndSave(visit, visit.page.getByRole('textbox', { name: 'Chủ hộ' })),
   async centre({ page, text }) {

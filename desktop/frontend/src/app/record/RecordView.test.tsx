@@ -34,7 +34,7 @@ it('asks nobody to settle what the field’s rule has chosen, and keeps the othe
   await draw(view({ ...conflicted, conflicts: [] }))
   expect(await screen.findByText('Hai nơi đã ghi khác nhau')).toBeDefined()
   expect(screen.queryByText('Xung đột cần người quyết định')).toBeNull()
-  expect(screen.getAllByRole('button', { name: /^Giữ giá trị/ }).length).toBeGreaterThan(0)
+  expect(screen.getAllByRole('button', { name: /^Chọn .* cho / }).length).toBeGreaterThan(0)
 })
 
 it('shows both sides of a conflict with who, where and when, and settles by a choice', async () => {

@@ -35,7 +35,7 @@ export default {
     stops: {
       receive: {
         go: 'Go to the counter',
-        text: 'Search for the procedure, enter any name, tick the papers with F4 and save. When asked for more, press Later.',
+        text: 'Search for the procedure, enter any name, tick the papers with F4 and save. When asked for more, save again.',
         type: 'birth registration',
       },
       laptop: {

@@ -35,7 +35,7 @@ export const tourTexts = defineTexts({
     stops: {
       receive: {
         go: 'Tới quầy một cửa',
-        text: 'Tìm thủ tục, điền một họ tên, bấm F4 để đánh dấu đủ giấy tờ rồi lưu. Khi máy hỏi thêm, bấm Để sau.',
+        text: 'Tìm thủ tục, điền một họ tên, bấm F4 để đánh dấu đủ giấy tờ rồi lưu. Khi máy hỏi thêm, lưu lần nữa.',
         type: 'khai sinh',
       },
       laptop: {

@@ -59,6 +59,8 @@ export default {
     required: 'Fill in this field.',
     choose: 'Choose…',
     calendar: 'Choose from a calendar',
+    fix: 'Correct these fields:',
+    check: 'Please check. To go ahead anyway, press again.',
     dateHint: 'dd/mm/yyyy',
     dateTimeHint: 'dd/mm/yyyy hh:mm',
     leaveTitle: 'Discard what you entered?',

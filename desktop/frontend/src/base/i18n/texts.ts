@@ -57,6 +57,8 @@ export const sharedTexts = defineTexts({
     capitals: 'Viết hoa: {{name}}',
     save: 'Lưu',
     cancel: 'Hủy',
+    fix: 'Hãy sửa các ô sau:',
+    check: 'Hãy kiểm tra lại. Nếu vẫn muốn tiếp tục, bấm lần nữa.',
     required: 'Cần điền ô này.',
     choose: 'Chọn…',
     calendar: 'Chọn trên lịch',

@@ -1,3 +1,4 @@
+import { Checkbox, PasswordInput, TextInput } from '@mantine/core'
 import { useMutation, useQuery } from '@tanstack/react-query'
 import { act, fireEvent, screen, waitFor } from '@testing-library/react'
 import userEvent from '@testing-library/user-event'
@@ -46,17 +47,33 @@ describe('a form', () => {
     }
   })
 
-  it('scrolls to the first wrong field, but not before a try', async () => {
-    const scroll = vi.spyOn(Element.prototype, 'scrollIntoView')
-    await draw(
-      <Form onSubmit={vi.fn()}>
-        {field}
-        <input aria-label="Ngày" aria-invalid />
-      </Form>,
-    )
-    expect(scroll).not.toHaveBeenCalled()
+  it('lists the wrong fields after a try, goes to the first, and follows their correction', async () => {
+    function Checked() {
+      const [name, setName] = useState('')
+      return (
+        <Form onSubmit={vi.fn()}>
+          <TextInput label="Ghi chú" error="Hơi dài." data-advice />
+          <TextInput
+            label="Tên"
+            withAsterisk
+            error={name === '' && 'Cần điền.'}
+            onChange={(e) => setName(e.target.value)}
+          />
+          <PasswordInput label="Mật khẩu" error="Cần điền." />
+          <Checkbox label="Đã xem" error="Cần đánh dấu." />
+        </Form>
+      )
+    }
+    const lines = () => screen.queryAllByRole('listitem').map((line) => line.textContent)
+    await draw(<Checked />)
+    expect(lines()).toEqual([])
     await userEvent.click(screen.getByRole('button', { name: 'Lưu' }))
-    expect(scroll.mock.contexts).toEqual([screen.getByLabelText('Ngày')])
+    expect(lines()).toEqual(['Tên · Mật khẩu: Cần điền.', 'Đã xem: Cần đánh dấu.'])
+    await userEvent.keyboard('Lan')
+    expect(screen.getByLabelText(/^Tên/)).toHaveProperty('value', 'Lan')
+    expect(lines()).toEqual(['Mật khẩu: Cần điền.', 'Đã xem: Cần đánh dấu.'])
+    await userEvent.click(screen.getByRole('link', { name: 'Đã xem' }))
+    expect(document.activeElement).toBe(screen.getByRole('checkbox'))
   })
 
   it('is sent by Ctrl+Enter alone when it is long', async () => {

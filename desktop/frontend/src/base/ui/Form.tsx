@@ -1,8 +1,9 @@
-// The one form of the page: its fields, what the node refused, and its buttons.
+// The one form of the page: its fields, its warnings and its buttons.
 import { Button, type ButtonProps } from '@mantine/core'
 import { useMergedRef } from '@mantine/hooks'
 import {
   useRef,
+  useState,
   type AriaAttributes,
   type ComponentProps,
   type KeyboardEvent,
@@ -17,9 +18,9 @@ import { useWords } from '../i18n'
 import { Dialog, type DialogProps } from './Dialog'
 import css from './form.module.css'
 import { LeaveDialog } from './LeaveDialog'
-import { ProblemNote } from './ProblemNote'
 import type { DataAttributes } from './Table'
-import { useRefusalInView } from './useRefusalInView'
+import { uncoverFocus, useWarnings, type Warning } from './useWarnings'
+import { Warnings } from './Warnings'
 
 type Props = Omit<ComponentProps<'form'>, 'onSubmit' | 'title'> & {
   /** Checks the fields and sends them. It isn't called while the form is busy or disabled. */
@@ -30,6 +31,12 @@ type Props = Omit<ComponentProps<'form'>, 'onSubmit' | 'title'> & {
   busy?: boolean
   error?: unknown
   errorTitle?: string
+  /** After a try, the form lists the errors that its fields show. This replaces them, where not all have a field. */
+  errors?: Warning[]
+  /** What looks wrong, but lets a second try pass. */
+  doubts?: Warning[]
+  /** For a form that other keys or buttons send too: a number that grows with each such try. */
+  attempt?: number
   /** "Lưu" by default. Null leaves out the row of buttons, for a form that places its own submit button. */
   submitLabel?: ReactNode
   /** Replaces the label while the form is busy. */
@@ -59,6 +66,9 @@ export function Form({
   busy = mutation?.isPending ?? false,
   error = mutation?.error,
   errorTitle,
+  errors,
+  doubts = [],
+  attempt = 0,
   submitLabel,
   busyLabel,
   submitProps,
@@ -86,15 +96,15 @@ export function Form({
   const lastFocused = useRef<HTMLElement>(null)
   const justSent = useRef(false)
   const element = useRef<HTMLFormElement>(null)
-  const refused = error !== null && error !== undefined
-  const tried = useRefusalInView(element, busy, refused)
+  const [tries, setTries] = useState(0)
+  const wrong = useWarnings(element, { tries: tries + attempt, busy, errors, doubts })
   const submit = (event: SyntheticEvent) => {
     event.preventDefault()
     event.stopPropagation() // React would hand it on to a form that has opened this one's dialog
     if (busy || disabled || justSent.current) return
     justSent.current = true
     setTimeout(() => (justSent.current = false)) // `busy` follows only with the next drawing
-    tried()
+    setTries(tries + 1)
     onSubmit()
   }
   const onKeyDown = (event: KeyboardEvent<HTMLFormElement>) => {
@@ -103,7 +113,10 @@ export function Form({
     if (event.ctrlKey || event.metaKey) submit(event)
     else if (!enterSubmits && event.target instanceof HTMLInputElement) event.preventDefault()
   }
-  const saves = submitLabel === undefined
+  const title = errorTitle ?? t(submitLabel === undefined ? 'problem.notSaved' : 'problem.title')
+  const warnings = (
+    <Warnings key={tries + attempt} refusal={error} refusalTitle={title} errors={inline ? [] : wrong} doubts={doubts} />
+  )
   return (
     <>
       <form
@@ -117,18 +130,17 @@ export function Form({
         onKeyDown={onKeyDown}
         onFocus={(event) => {
           lastFocused.current = event.target
+          // A checkbox must not move away in the middle of a click.
+          if (!event.target.matches(':active')) uncoverFocus(event.currentTarget)
           form.onFocus?.(event)
         }}
       >
         {draft !== undefined && <DraftNote draft={draft} />}
         {children}
-        {refused && (
-          <div className={css.problem} data-refusal>
-            <ProblemNote error={error} title={errorTitle ?? t(saves ? 'problem.notSaved' : 'problem.title')} />
-          </div>
-        )}
+        {(inline || submitLabel === null) && warnings}
         {submitLabel !== null && (
           <div className={css.buttons} data-form-buttons data-long={!enterSubmits || undefined}>
+            {!inline && warnings}
             {/* While busy it isn't disabled, because a disabled button loses the focus. */}
             <Button
               type="submit"

@@ -18,8 +18,3 @@ export function Note({ tone, title, alert = false, children }: Props) {
     </div>
   )
 }
-
-/** The buttons that save are far below the messages that answer them, above all on a narrow screen. */
-export function bringIntoView(message: HTMLElement | null) {
-  message?.scrollIntoView({ block: 'center' })
-}

@@ -22,7 +22,7 @@ import { Note } from '../../base/ui/Note'
 import { ProblemNote } from '../../base/ui/ProblemNote'
 import { complaintTexts, placeErrors } from './complaints'
 import { bullet } from './conclusions'
-import { SecondLook, useSecondLook } from './useSecondLook'
+import { useSecondLook } from './useSecondLook'
 import { recordTexts } from './texts'
 
 type Props = {
@@ -129,7 +129,7 @@ function DeriveForm({ schema, target: { collection, name, link }, origin, propos
     setWrong(complaintTexts(complaints, t))
     if (Object.keys(complaints).length > 0) return
     // A deadline that comes from a late origin is no slip of typing.
-    const doubts = isPast && dueField in values ? [{ key: due, says: t('links.past') }] : []
+    const doubts = isPast && dueField in values ? [{ key: due, input: dueField, says: t('links.past') }] : []
     void look.passes(() => doubts).then((passes) => passes && save.mutate(values))
   }
   const errors = { ...(save.error === null ? {} : placeErrors(collection, asProblem(save.error)).fields), ...wrong }
@@ -138,6 +138,7 @@ function DeriveForm({ schema, target: { collection, name, link }, origin, propos
       onSubmit={submit}
       onCancel={close}
       mutation={save}
+      doubts={isPast ? look.doubts : []}
       draft={kept}
       errorTitle={t('problem.notSaved')}
       submitLabel={label(link.label)}
@@ -156,7 +157,6 @@ function DeriveForm({ schema, target: { collection, name, link }, origin, propos
         />
       ))}
       {isPast && look.doubts.length === 0 && <Note tone="wait" title={t('links.past')} />}
-      {isPast && <SecondLook doubts={look.doubts} again={t('links.again')} />}
     </Form>
   )
 }

@@ -7,7 +7,7 @@ type Props = {
   schema: Schema
   collection: Collection
   field: Field
-  form: Pick<FormState, 'typed' | 'type' | 'errors'>
+  form: FormState
 }
 
 /** A field's input, with its typed text and its error from a record's form. */

@@ -85,7 +85,7 @@ async function expectOneWarning(button: string, name: string, typed: string, war
   await userEvent.click(await screen.findByRole('button', { name: button }))
   await userEvent.type(await screen.findByLabelText(new RegExp(name)), typed)
   await userEvent.keyboard('{Control>}{Enter}{/Control}')
-  await screen.findByText(/hãy bấm lần nữa/)
+  await screen.findByText(/bấm lần nữa/)
   expect(screen.getByText(warning)).toBeDefined()
   expect(save).not.toHaveBeenCalled()
   await userEvent.keyboard('{Control>}{Enter}{/Control}')

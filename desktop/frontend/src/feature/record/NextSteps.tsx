@@ -26,7 +26,7 @@ import { MissingPapers } from './MissingPapers'
 import { nameWithRole, namingOf, type Named } from './naming'
 import { isOutstanding } from './Outstanding'
 import { doubtsAboutStep } from './stepDoubts'
-import { SecondLook, useSecondLook } from './useSecondLook'
+import { useSecondLook } from './useSecondLook'
 import { dotted, lowerFirst, shortened } from '../../base/format/text'
 import { slipsCalls } from '../../office/slips/calls'
 import { outgoingTexts } from '../../office/outgoing/texts'
@@ -204,6 +204,7 @@ function StepDialog({ schema, collection, record, move, task, error, saving, go,
       onClose={close}
       draft={kept}
       data-step={move.id}
+      doubts={look.doubts}
       onSubmit={submit}
       busy={saving || caution.loading || money.busy}
       error={Object.keys(said.fields).length === 0 ? (problem ?? money.error) : null}
@@ -229,7 +230,6 @@ function StepDialog({ schema, collection, record, move, task, error, saving, go,
         return <FieldInput key={field.name} collection={collection} list={listOf(schema, field)} {...common} />
       })}
       {money.inputs}
-      <SecondLook doubts={look.doubts} again={t('links.again')} />
     </FormDialog>
   )
 }

@@ -38,7 +38,7 @@ describe('a form of a collection that no code knows', () => {
     expect(create).toHaveBeenCalledWith('boats', { Ten: 'Sao Mai' }, expect.any(String))
   })
 
-  it('sends nothing while a field is wrong, says so beside it, and puts the focus on the list of what is wrong', async () => {
+  it('sends nothing while a field is wrong, says so beside it, and puts the focus on the first such field', async () => {
     const create = vi.fn(() => Promise.resolve(boat()))
     await draw(form(null), { api: fakeApi({ create }) })
     const user = userEvent.setup()
@@ -46,7 +46,7 @@ describe('a form of a collection that no code knows', () => {
     const alert = screen.getByRole('alert')
     expect(within(alert).getByText(/Ten \(vi\)/)).toBeDefined()
     expect(input('NgayDen').getAttribute('aria-invalid')).toBe('true')
-    expect(alert.contains(document.activeElement) || document.activeElement?.contains(alert)).toBe(true)
+    expect(document.activeElement).toBe(input('Ten'))
     await user.click(within(alert).getByText('NgayDen (vi)'))
     expect(document.activeElement).toBe(input('NgayDen'))
     expect(create).not.toHaveBeenCalled()
@@ -177,7 +177,7 @@ describe('an edit', () => {
     await screen.findByText('Chưa lưu được: có trường cần sửa.')
     expect(screen.getAllByText(/Tên này đã có/).length).toBe(2)
     expect(input('Ten')).toHaveProperty('value', 'Sao Mai 2')
-    expect(screen.getByText(/vẫn còn nguyên/)).toBeDefined()
+    expect(screen.getByRole('link', { name: 'Ten (vi)' })).toBeDefined()
   })
 
   it('says what to do when the node does not answer', async () => {

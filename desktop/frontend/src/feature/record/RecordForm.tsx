@@ -18,15 +18,12 @@ import { whenUncovered } from '../../base/ui/focus'
 import { Form } from '../../base/ui/Form'
 import { Icon } from '../../base/ui/icons'
 import { Note } from '../../base/ui/Note'
-import { FormErrors } from './FormErrors'
 import { MissingPapers } from './MissingPapers'
 import { firstToEdit, FoldedPart, mostUnfolded } from './Parts'
 import { ProcedureInput } from './ProcedureInput'
 import css from './record.module.css'
 import { SimilarNote } from './SimilarNote'
 import { useRecordForm, type FormState } from './useRecordForm'
-import { SecondLook } from './useSecondLook'
-import { receptionTexts } from '../../office/reception/texts'
 import { recordTexts } from './texts'
 
 type Props = {
@@ -59,14 +56,14 @@ export function RecordForm({
   onEscape,
   ...beginning
 }: Props) {
-  const { t, label } = useWords(recordTexts, receptionTexts)
+  const { t, label } = useWords(recordTexts)
   const [openedOn] = useState(record)
   const form = useRecordForm(schema, collection, openedOn, onSaved, beginning)
   const reopening = openedOn?.reopening
   const reopens = reopening?.codes.some(
     (code) => code === form.typed(reopening.field) && code !== openedOn?.values[reopening.field],
   )
-  useSaveKeys(form.submit)
+  useSaveKeys(form.props.onSubmit)
   const ref = useFocusOnOpen()
   useKey(
     (event) => event.key === 'Escape' && !event.defaultPrevented && !isEscapeTaken(),
@@ -75,10 +72,8 @@ export function RecordForm({
   return (
     <Form
       ref={ref}
-      onSubmit={form.submit}
+      {...form.props}
       onCancel={onCancel}
-      busy={form.saving}
-      draft={form.draft}
       cancelLabel={cancelLabel}
       confirmCancel
       enterSubmits={false}
@@ -94,7 +89,6 @@ export function RecordForm({
           {t('record.changedElsewhereHint')}
         </Note>
       )}
-      <FormErrors collection={collection} form={form} />
       {form.nothingChanged && <Note tone="plain" title={t('record.nothingChanged')} alert />}
       {openedOn === null && collection.person !== null && !receives(collection) && (
         <SimilarNote collection={collection} person={collection.person} typed={form.typed} />
@@ -115,7 +109,6 @@ export function RecordForm({
         filled={Object.keys(beginning.initial ?? {})}
       />
       {reopening !== undefined && reopens === true && <Note tone="wait">{label(reopening.says)}</Note>}
-      <SecondLook doubts={form.doubts} again={t('reception.lookAgain')} />
     </Form>
   )
 }
@@ -127,8 +120,7 @@ function useFocusOnOpen() {
     () =>
       whenUncovered(() => {
         const named = document.getElementById(inputId(new URLSearchParams(location.search).get('field') ?? ''))
-        const waiting =
-          ':is(input, textarea):not([type=hidden], [data-generated], [name^=paper], details:not([open]) *)'
+        const waiting = ':is(input, textarea):not([type=hidden], [data-generated], details:not([open]) *)'
         if (named === null) ref.current?.querySelector<HTMLElement>(waiting)?.focus({ preventScroll: true })
         else named.focus()
         if (named instanceof HTMLInputElement) named.select()

@@ -17,7 +17,7 @@ type Stepping = Pick<Rec, 'collection' | 'id'>
 export async function doubtsAboutStep(api: Api, words: Words, record: Stepping, values: Values): Promise<Doubt[]> {
   const check = record.collection === outgoing ? sentEarly(api, words, record, values) : dayOff(api, words, values)
   const says = await check.catch(() => null)
-  return says === null ? [] : [{ key: says, says }]
+  return says === null ? [] : [{ key: says, says, input: record.collection === outgoing ? 'NgayChuyen' : fields.due }]
 }
 
 async function sentEarly(api: Api, { t }: Words, { collection, id }: Stepping, values: Values) {

@@ -2,11 +2,11 @@
 import { useMutation } from '@tanstack/react-query'
 import { useState } from 'react'
 import { isKeyUsed, newKey } from '../../base/api/idempotency'
-import { asProblem, type Problem } from '../../base/api/problem'
+import { asProblem } from '../../base/api/problem'
 import { useAcceptRecord, useApi, useChange } from '../../base/api/queries'
 import type { Collection, Rec, Schema, Values } from '../../base/api/types'
 import { dotted } from '../../base/format/text'
-import { useKeptDraft, type FormDraft } from '../../base/drafts/useKeptDraft'
+import { useKeptDraft } from '../../base/drafts/useKeptDraft'
 import { useWords } from '../../base/i18n'
 import { useNow } from '../../base/api/useNow'
 import { doubtsAboutDocument, incoming } from '../../office/numbering/doubts'
@@ -20,9 +20,10 @@ import {
   typeIn,
   type Draft,
 } from '../../base/schema/draft'
-import { isUrgency, urgency } from '../../base/schema/fields'
+import { findField, isUrgency, urgency } from '../../base/schema/fields'
+import { inputId } from '../fields/FieldInput'
 import { complaintTexts, placeErrors } from './complaints'
-import { useSecondLook, type Doubt } from './useSecondLook'
+import { useSecondLook } from './useSecondLook'
 import { numberingTexts } from '../../office/numbering/texts'
 import { recordTexts } from './texts'
 
@@ -30,16 +31,6 @@ export type FormState = {
   typed: (name: string) => string
   type: (name: string, text: string) => void
   errors: Record<string, string>
-  problem: Problem | null
-  /** What the node said that belongs to no field. */
-  others: string[]
-  /** Counts failed tries, so that the page can move the focus to what is wrong each time. */
-  failures: number
-  saving: boolean
-  nothingChanged: boolean
-  /** What the last try has pointed out instead of saving. */
-  doubts: Doubt[]
-  submit: () => void
 }
 
 type Typing = {
@@ -70,7 +61,7 @@ export function useRecordForm(
   record: Rec | null,
   onSaved: (record: Rec) => void,
   { initial = {}, again = [], begun = false, file }: Beginning = {},
-): FormState & { draft: FormDraft; version: Rec['version'] | null } {
+) {
   const { t, label } = useWords(recordTexts, numberingTexts)
   const api = useApi()
   const change = useChange()
@@ -100,7 +91,7 @@ export function useRecordForm(
     setTyping((last) => ({ ...last, edits: editsIn(next({ ...opened.draft, ...last.edits })) }))
   const [errors, setErrors] = useState<Record<string, string>>({})
   const [others, setOthers] = useState<string[]>([])
-  const [failures, setFailures] = useState(0)
+  const [attempt, setAttempt] = useState(0)
   const [nothingChanged, setNothingChanged] = useState(false)
 
   const save = useMutation({
@@ -123,7 +114,6 @@ export function useRecordForm(
       const placed = placeErrors(collection, asProblem(error))
       setErrors(placed.fields)
       setOthers(placed.others)
-      setFailures((n) => n + 1)
     },
   })
 
@@ -140,6 +130,7 @@ export function useRecordForm(
   const submit = () => {
     if (save.isPending || save.isSuccess) return
     save.reset()
+    setAttempt((n) => n + 1)
     setOthers([])
     if (opened.record !== null && !dirty && again.length === 0) return setNothingChanged(true)
     const typed = now === null ? draft : completeDraft(collection, draft, now)
@@ -155,24 +146,32 @@ export function useRecordForm(
     if (isUrgency(collection, urgency) && typed[urgency] === '' && opened.record?.ended === undefined)
       found[urgency] = t('form.urgencyNeeded')
     setErrors(found)
-    if (Object.keys(found).length > 0) return setFailures((n) => n + 1)
+    if (Object.keys(found).length > 0) return
     if (collection.id !== incoming) return save.mutate(reading.values)
     const saving = { record: opened.record, changes: reading.values, nowMs: now }
     void look.passes(() => doubtsAboutDocument(api, t, saving)).then((passes) => passes && save.mutate(reading.values))
   }
 
+  const listed = Object.entries(errors).map(([name, says]) => {
+    const field = findField(collection, name)
+    return { key: name, says, input: inputId(name), label: field === undefined ? name : label(field.label) }
+  })
+
   return {
-    typed: (name) => draft[name] ?? '',
+    typed: (name: string) => draft[name] ?? '',
     type,
     errors,
     problem: save.error === null ? null : asProblem(save.error),
-    others,
-    failures,
-    draft: kept,
     version: typing.version,
-    saving: save.isPending,
     nothingChanged,
-    doubts: look.doubts,
-    submit,
+    /** For `Form`. */
+    props: {
+      onSubmit: submit,
+      mutation: save,
+      draft: kept,
+      attempt,
+      errors: [...listed, ...others.map((says) => ({ key: says, says }))],
+      doubts: look.doubts,
+    },
   }
 }

@@ -30,7 +30,7 @@ it('offers no date that it knows to be wrong, and takes a typed one', async () =
   expect(screen.getAllByRole('button')).toHaveLength(1)
   const field = screen.getByLabelText('Ngày và giờ lúc này')
   await userEvent.type(field, '{Escape}30/12/2027{Enter}')
-  await screen.findByText(/Hãy gõ đủ ngày/)
+  await screen.findByText(/Hãy gõ đủ ngày/, { selector: 'li' })
   await userEvent.type(field, ' 8h15{Enter}')
   await screen.findByText(/tới 366 ngày/)
   await userEvent.clear(field)

@@ -1,18 +1,17 @@
 // The drafting form beside its live preview. Each button saves what is typed before it does its own work.
 import { Button } from '@mantine/core'
 import { useMutation } from '@tanstack/react-query'
-import type { ReactNode } from 'react'
+import { useState, type ReactNode } from 'react'
 import { useAcceptRecord, useApi } from '../../base/api/queries'
 import type { Rec, Values } from '../../base/api/types'
 import { useNotice } from '../../base/ui/notices'
 import { navigate, paths } from '../../base/ui/router'
 import { useWords } from '../../base/i18n'
+import { inputId } from '../../feature/fields/FieldInput'
 import { singleClick } from '../../feature/record/NextSteps'
-import { SecondLook, useSecondLook } from '../../feature/record/useSecondLook'
+import { useSecondLook } from '../../feature/record/useSecondLook'
 import { Form } from '../../base/ui/Form'
-import { bringIntoView } from '../../base/ui/Note'
 import { InHeading } from '../../base/ui/Page'
-import { ProblemNote } from '../../base/ui/ProblemNote'
 import { Reading } from '../../base/ui/Reading'
 import { DraftFields } from './DraftFields'
 import { Beside, useOpenInWord } from './Beside'
@@ -37,8 +36,9 @@ export function DraftForm({ above, below, ...props }: Props) {
   const openInWord = useOpenInWord()
   const form = useDraft(props)
   const look = useSecondLook()
+  const [attempt, setAttempt] = useState(0)
   const empty = lacksText({ values: form.draft, files: record?.files ?? [] })
-  const doubts = () => (empty ? [{ key: 'empty', says: t('outgoing.empty') }] : [])
+  const doubts = () => (empty ? [{ key: 'empty', input: inputId('NoiDung'), says: t('outgoing.empty') }] : [])
   const moveLabel = (id: string) => label(collection.moves.find((move) => move.id === id)?.label ?? { vi: id, en: id })
   const follow = async (saved: Rec, then: Then) => {
     if (then === 'stay') return notice(t('record.saved'))
@@ -50,7 +50,7 @@ export function DraftForm({ above, below, ...props }: Props) {
     mutationFn: async (then: Then) => {
       if (leaves(then) && !(await look.passes(doubts))) return
       const saved = await form.save(leaves(then))
-      if (saved === null) return document.querySelector<HTMLElement>('form [aria-invalid=true]')?.focus()
+      if (saved === null) return
       await follow(saved, then)
       if (record === null) navigate(paths.record(collection.id, saved.id), { replace: true, unguarded: true })
     },
@@ -60,12 +60,15 @@ export function DraftForm({ above, below, ...props }: Props) {
       variant={then === 'submit' ? 'filled' : 'default'}
       data-move={leaves(then) ? then : undefined}
       aria-disabled={act.isPending}
-      onClick={singleClick(() => !act.isPending && act.mutate(then))}
+      onClick={singleClick(() => {
+        if (act.isPending) return
+        setAttempt(attempt + 1)
+        act.mutate(then)
+      })}
     >
       {text}
     </Button>
   )
-  const error = act.error ?? form.saving.error
   if (!form.kept.ready) return <Reading />
   return (
     <Beside record={record} values={form.values}>
@@ -74,15 +77,13 @@ export function DraftForm({ above, below, ...props }: Props) {
         {button('submit', moveLabel('submit'))}
       </InHeading>
       {above}
-      {empty && <SecondLook doubts={look.doubts} again={t('outgoing.emptyAgain')} />}
-      {error !== null && (
-        <div ref={bringIntoView}>
-          <ProblemNote error={error} title={t(act.error === null ? 'problem.notSaved' : 'problem.title')} />
-        </div>
-      )}
       <Form
         onSubmit={() => act.mutate('stay')}
         busy={act.isPending}
+        attempt={attempt}
+        doubts={empty ? look.doubts : []}
+        error={act.error ?? form.saving.error}
+        errorTitle={t(act.error === null ? 'problem.notSaved' : 'problem.title')}
         draft={form.kept}
         enterSubmits={false}
         submitLabel={null}

@@ -15,7 +15,6 @@ export default {
     text: 'Text',
     textHint: 'For a long text, open it in Word, and drop the file on this page',
     empty: 'The document has no text, and no file either.',
-    emptyAgain: 'To leave it empty all the same, press that button again.',
     openInWord: 'Open in Word',
     stage: { draft: 'Draft', sign: 'A leader signs', issue: 'Number and issue' },
     signedBy: 'Signed by {{who}}',

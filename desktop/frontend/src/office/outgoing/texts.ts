@@ -15,7 +15,6 @@ export const outgoingTexts = defineTexts({
     text: 'Nội dung',
     textHint: 'Văn bản dài: mở trong Word, viết xong thả tệp vào trang này',
     empty: 'Văn bản chưa có nội dung, cũng chưa có tệp kèm theo.',
-    emptyAgain: 'Nếu vẫn muốn để trống, bấm nút đó lần nữa.',
     openInWord: 'Mở trong Word',
     stage: { draft: 'Soạn', sign: 'Lãnh đạo ký', issue: 'Cấp số, ban hành' },
     signedBy: '{{who}} đã ký',

@@ -36,7 +36,7 @@ export const overviewTexts = defineTexts({
     everyRegister: 'trong mọi sổ',
     unfold: 'Xem chi tiết ({{n}} chỉ số)',
     fold: 'Thu gọn',
-    noOverdue: 'Không có việc nào quá hạn ban đầu.',
+    noOverdue: 'Không có việc nào quá hạn.',
     nobody: 'chưa giao người',
     meeting: 'Họp giao ban',
     endMeeting: 'Kết thúc họp',

@@ -52,7 +52,7 @@ export function AnswerInputs({ questions, said, set, known = {}, open = [], focu
     return warning && label(warning.message)
   }
   return (
-    <div className={css.grid}>
+    <div className={css.grid} data-advice>
       {questions.map((question) => {
         const { name, type, list, year, person } = question.field
         const typed = said[name] ?? ''

@@ -40,16 +40,3 @@ export function AsksCard({ roles, role, setRole, ...inputs }: Props) {
     </Card>
   )
 }
-
-/** Offers to save without the missing answers. It stands beside the form's buttons, which are always in sight. */
-export function LaterHint({ print, goOn }: { print: boolean; goOn: () => void }) {
-  const { t } = useWords(receptionTexts)
-  return (
-    <p className={css.later} role="status">
-      {t('reception.laterHint')}
-      <button type="button" className={css.why} onClick={({ detail }) => detail < 2 && goOn()}>
-        {t(print ? 'reception.later' : 'reception.laterSaveOnly')}
-      </button>
-    </p>
-  )
-}

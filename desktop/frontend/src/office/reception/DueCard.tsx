@@ -74,6 +74,7 @@ export function DueCard({ procedure, draft, set, due, loading, error }: Props) {
         <div className={css.grid}>
           <DateField
             label={t('reception.received')}
+            name="received"
             kind="moment"
             placeholder={t('reception.now')}
             typed={draft.received}

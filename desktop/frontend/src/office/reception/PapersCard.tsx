@@ -11,9 +11,10 @@ import { receptionTexts } from './texts'
 
 export const tickAllKey = 'F4'
 
-type Props = { procedure: Procedure; draft: Draft; set: (change: Partial<Draft>) => void }
+/** `warned` is true once a save has pointed out the missing papers. */
+type Props = { procedure: Procedure; warned: boolean; draft: Draft; set: (change: Partial<Draft>) => void }
 
-export function PapersCard({ procedure, draft, set }: Props) {
+export function PapersCard({ procedure, warned, draft, set }: Props) {
   const { t } = useWords(receptionTexts)
   const papers = procedure.cases[draft.variant]?.papers ?? []
   const notes = papers.filter((paper) => !isTicked(paper))
@@ -36,6 +37,7 @@ export function PapersCard({ procedure, draft, set }: Props) {
       {papers.filter(isTicked).map((paper) => (
         <Checkbox
           key={paper.name}
+          name={paper.name}
           label={procedureText(paper.name)}
           description={remark(paper) || undefined}
           checked={here.includes(paper.name)}
@@ -43,8 +45,20 @@ export function PapersCard({ procedure, draft, set }: Props) {
         />
       ))}
       {missingPapers(procedure, { ...draft, waived: false }).length > 0 && (
-        <div>
-          <TickAll onClick={() => set(withRequiredPapers(procedure, draft))} />
+        <div className={css.choices}>
+          <Button
+            variant="default"
+            rightSection={<kbd>{tickAllKey}</kbd>}
+            aria-keyshortcuts={tickAllKey}
+            onClick={() => set(withRequiredPapers(procedure, draft))}
+          >
+            {t('reception.tickAll')}
+          </Button>
+          {warned && (
+            <Button variant="default" onClick={() => set({ waived: true })}>
+              {t('reception.waive')}
+            </Button>
+          )}
         </div>
       )}
       {papers.length === 0 && <p className={css.small}>{t('reception.papersUnknown')}</p>}
@@ -58,15 +72,6 @@ export function PapersCard({ procedure, draft, set }: Props) {
         </details>
       )}
     </Card>
-  )
-}
-
-export function TickAll({ onClick }: { onClick: () => void }) {
-  const { t } = useWords(receptionTexts)
-  return (
-    <Button variant="default" rightSection={<kbd>{tickAllKey}</kbd>} aria-keyshortcuts={tickAllKey} onClick={onClick}>
-      {t('reception.tickAll')}
-    </Button>
   )
 }
 

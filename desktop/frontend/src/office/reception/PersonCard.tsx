@@ -75,6 +75,7 @@ export function PersonCard({ person, set, wrong, hamlet }: Props) {
         <DateField
           label={t('reception.born')}
           name="person-born"
+          data-advice
           placeholder={t('answers.dayOrYear')}
           typed={person.born}
           onType={(born) => change({ born })}

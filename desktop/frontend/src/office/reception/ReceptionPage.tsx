@@ -21,14 +21,14 @@ import { useNow } from '../../base/api/useNow'
 import { holdersOf, otherThan, SharedNumber } from '../../people/households/SharedNumber'
 import { findField } from '../../base/schema/fields'
 import { Form } from '../../base/ui/Form'
-import { bringIntoView } from '../../base/ui/Note'
+import { useSecondLook } from '../../feature/record/useSecondLook'
 import { Card, Page } from '../../base/ui/Page'
-import { ProblemNote } from '../../base/ui/ProblemNote'
 import { Reading } from '../../base/ui/Reading'
 import { questionsOf, unanswered, type Said } from './answers'
 import { isReplaced, roleOf, rolesOf } from './applicant'
-import { AsksCard, LaterHint } from './AsksCard'
-import { doubtsAbout, DoubtsHint, DoubtsNote, hasNew, inputOfNew, MissingNote, noDoubts } from './Doubts'
+import { useQuestionLabel } from './AnswerInputs'
+import { AsksCard } from './AsksCard'
+import { doubtsAbout, slipDoubt, type Doubt } from './doubts'
 import { DueCard } from './DueCard'
 import { FeeCard } from './FeeInputs'
 import { feeText } from './fees'
@@ -98,7 +98,8 @@ type Props = PageProps & {
 }
 
 function Reception({ collection, begunWith, draft, set: keep, kept, openWhole }: Props) {
-  const { t } = useWords(hamletsFirstTexts, receptionTexts)
+  const { t, label } = useWords(hamletsFirstTexts, receptionTexts)
+  const labelOf = useQuestionLabel()
   const api = useApi(receptionCalls)
   const client = useQueryClient()
   const notice = useNotice()
@@ -122,7 +123,8 @@ function Reception({ collection, begunWith, draft, set: keep, kept, openWhole }:
     const finder = form.current?.querySelector<HTMLInputElement>('[name="procedure"]')
     if (typedAhead > 0) finder?.setSelectionRange(typedAhead, typedAhead)
   }, [typedAhead])
-  const [doubts, setDoubts] = useState({ ...noDoubts, print: true })
+  const look = useSecondLook<Doubt>()
+  const [attempt, setAttempt] = useState(0)
   const questions = questionsOf(collection, draft.code)
   const roles = rolesOf(collection, draft.code)
   const said = saidIn(collection, draft)
@@ -130,7 +132,10 @@ function Reception({ collection, begunWith, draft, set: keep, kept, openWhole }:
   const answer = (answers: Said) => set({ said: { ...draft.said, ...answers } })
   const offers = useHouseholdOffers({ person: draft.person, roles, role, said, answer })
   const missing = missingPapers(procedure, draft)
-  const asksForPapers = missing.length > 0 && missing.every((paper) => doubts.papers.includes(paper))
+  const open = unanswered(questions, said).map(({ field }) => field.name)
+  const doubts = look.doubts.filter(({ lacks }) => lacks === undefined || [...open, ...missing].includes(lacks))
+  const isPointedOut = (name: string) => doubts.some(({ lacks }) => lacks === name)
+  const asksForPapers = missing.length > 0 && missing.every(isPointedOut)
   const minute = Math.floor((now ?? 0) / 60_000) * 60_000
   const { preview, answeredFor, failed } = usePreviewState(
     collection.id,
@@ -150,22 +155,15 @@ function Reception({ collection, begunWith, draft, set: keep, kept, openWhole }:
   const focus = (input: string) => form.current?.querySelector<HTMLElement>(`#${input}, [name="${input}"]`)?.focus()
   const checkAndSave = async (print: boolean) => {
     if (now === null) return
-    if (draft.what === '' || draft.person.name.trim() === '') {
-      setLacking(true)
-      return focus(draft.what === '' ? 'procedure' : 'person-name')
-    }
+    if (draft.what === '' || draft.person.name.trim() === '') return setLacking(true)
     const [found, holders] = await Promise.all([
-      doubtsAbout(api, collection, draft, now),
+      doubtsAbout(api, { t, label, labelOf }, collection, draft, now),
       client.query(holdersOf(api, draft.person.number)).catch(() => []),
     ])
-    if (otherThan(draft.person.name, holders).length > 0) found.slips.push('otherName')
-    if (hasNew(found, doubts)) {
-      const input = inputOfNew(found, doubts)
-      setDoubts({ ...found, print })
-      return input === undefined ? undefined : focus(input)
-    }
+    if (otherThan(draft.person.name, holders).length > 0) found.unshift(slipDoubt('otherName', t))
+    if (!(await look.passes(() => found))) return
     // A payment needs its amount, which the node may not know.
-    if (lacksAmount(draft.fee, preview?.fee ?? null)) return focus('fee-amount')
+    if (lacksAmount(draft.fee, preview?.fee ?? null)) return
     const sentMs = draft.sentMs ?? now
     keep({ key, sentMs })
     await saving.mutateAsync({ draft: { ...draft, key }, now: sentMs, print }).catch((error: unknown) => {
@@ -176,6 +174,8 @@ function Reception({ collection, begunWith, draft, set: keep, kept, openWhole }:
   const submit = (print: boolean) => {
     if (busy.current || saving.isSuccess) return
     busy.current = true
+    saving.reset()
+    setAttempt((n) => n + 1)
     void checkAndSave(print).finally(() => (busy.current = false))
   }
   useSaveKeys(() => submit(true))
@@ -192,7 +192,7 @@ function Reception({ collection, begunWith, draft, set: keep, kept, openWhole }:
   useAskedFor(begunWith.procedure, draft, set, toPerson)
   useAskedBy(begunWith.of, draft, set)
   const beginAgain = () => {
-    setDoubts({ ...noDoubts, print: true })
+    look.forget()
     setLacking(false)
     saving.reset()
     toStart()
@@ -211,9 +211,6 @@ function Reception({ collection, begunWith, draft, set: keep, kept, openWhole }:
   // Somebody else was picked, scanned or cleared, rather than one field typed in.
   const isOther = ({ name, number, address }: Draft['person']) =>
     address !== draft.person.address && (name !== draft.person.name || number !== draft.person.number)
-  const stillOpen = unanswered(questions, said).flatMap(({ field }) =>
-    doubts.open.filter((name) => name === field.name),
-  )
   const remarks = (
     <p className={css.kept}>
       {kept.kept && <b>{t('reception.kept')}</b>} <span className={css.keys}>{t('reception.keys')}</span>{' '}
@@ -233,38 +230,24 @@ function Reception({ collection, begunWith, draft, set: keep, kept, openWhole }:
   const heading = draft.what === '' ? title : `${title}: ${procedureText(procedure?.short || draft.what)}`
   return (
     <Page title={heading} tabTitle={title} actions={remarks} focus={false}>
-      {saving.isError && (
-        <div ref={bringIntoView}>
-          <ProblemNote error={saving.error} title={t('problem.notSaved')} />
-        </div>
-      )}
-      <DoubtsNote doubts={doubts} />
-      {asksForPapers && (
-        <MissingNote
-          papers={missing}
-          supplement={() => submit(true)}
-          tickAll={() => void tickAll()}
-          waive={() => set({ waived: true })}
-        />
-      )}
       <Form
         ref={form}
         draft={{ ...kept, earlier, discard: startOver }}
         onSubmit={() => submit(true)}
+        attempt={attempt}
+        doubts={doubts}
+        error={saving.error}
+        errorTitle={t('problem.notSaved')}
         enterSubmits={false}
         submitLabel={
           saving.isPending ? t('record.saving') : t(asksForPapers ? 'reception.saveAndAsk' : 'reception.saveAndPrint')
         }
         submitProps={{ size: 'sm', 'aria-keyshortcuts': 'Control+Enter' }}
         actions={
-          <>
-            {/* The second half of a double click must not answer the warning that the first half raised. */}
-            <Button variant="default" onClick={({ detail }) => detail < 2 && submit(false)}>
-              {t('reception.saveOnly')}
-            </Button>
-            <DoubtsHint doubts={doubts} />
-            {stillOpen.length > 0 && <LaterHint print={doubts.print} goOn={() => submit(doubts.print)} />}
-          </>
+          // The second half of a double click must not answer the warning that the first half raised.
+          <Button variant="default" onClick={({ detail }) => detail < 2 && submit(false)}>
+            {t('reception.saveOnly')}
+          </Button>
         }
       >
         <div className={css.columns}>
@@ -308,7 +291,7 @@ function Reception({ collection, begunWith, draft, set: keep, kept, openWhole }:
                 set={(field, typed) => answer({ [field]: typed })}
                 offers={offers}
                 known={knownIn(collection, draft)}
-                open={stillOpen}
+                open={open.filter(isPointedOut)}
                 warnings={preview?.warnings ?? []}
                 roles={roles}
                 role={draft.role === null ? null : role}
@@ -317,7 +300,9 @@ function Reception({ collection, begunWith, draft, set: keep, kept, openWhole }:
             )}
           </div>
           <div className={css.column}>
-            {procedure !== undefined && <PapersCard procedure={procedure} draft={draft} set={set} />}
+            {procedure !== undefined && (
+              <PapersCard warned={asksForPapers} procedure={procedure} draft={draft} set={set} />
+            )}
             {draft.what !== '' && (
               <DueCard
                 key={kept.restoredMs}

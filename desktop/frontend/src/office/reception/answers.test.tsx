@@ -104,13 +104,23 @@ it('ticks the required papers by one key, and takes the mother and her year of b
 it('offers the supplement slip for a missing paper, and saves the dossier as waiting', async () => {
   const { api, saved } = await receive({ here: ['Tờ khai'] })
   await userEvent.keyboard(saveKeys)
-  await screen.findByText('Còn thiếu: Giấy chứng sinh')
+  await screen.findByRole('link', { name: 'Giấy chứng sinh' })
+  expect(screen.getAllByRole('button', { name: 'Lưu và in phiếu bổ sung' })).toHaveLength(1)
   expect(api.create).not.toHaveBeenCalled()
   await userEvent.keyboard(saveKeys)
   const values = await saved()
   expect(values).toMatchObject({ TrangThaiHoSo: '5', GiayToDaNhan: ['Tờ khai'], GiayToConThieu: ['Giấy chứng sinh'] })
   expect(values?.NgayYeuCauBoSung).toBe(values?.NgayTiepNhan)
   expect(api.printSlip).toHaveBeenCalledWith('dossiers', 'b1', 'missing')
+})
+
+it('saves without a missing paper that the officer does not need', async () => {
+  const { saved } = await receive({ here: ['Tờ khai'] })
+  await userEvent.keyboard(saveKeys)
+  await userEvent.click(await screen.findByRole('button', { name: 'Không cần bổ sung' }))
+  expect(screen.queryByRole('link', { name: 'Giấy chứng sinh' })).toBeNull()
+  await userEvent.keyboard(saveKeys)
+  expect(await saved()).not.toHaveProperty('GiayToConThieu')
 })
 
 it('warns once, and keeps an impossible day as it was typed', async () => {
@@ -121,8 +131,8 @@ it('warns once, and keeps an impossible day as it was typed', async () => {
   )
   await screen.findByText(/^16\.000/)
   await userEvent.keyboard(saveKeys)
-  await screen.findByText(/^Trẻ sinh ngày: máy không đọc được/)
-  screen.getByText('Số sai', { selector: 'li' })
+  expect((await screen.findByRole('alert')).textContent).toContain('Trẻ sinh ngày: Máy không đọc được')
+  screen.getByRole('link', { name: 'Số sai' })
   await userEvent.keyboard(saveKeys)
   expect(await saved()).toMatchObject({
     NoiDungKhai: ['Trẻ sinh ngày: 31/02/2026'],
@@ -138,7 +148,8 @@ it.each([mother, { ...nobody, name: 'Vàng Thị Dợ' }])(
     const { saved } = await receive({ waived: true, role: null, person })
     expect(screen.queryByRole('radio', { checked: true })).toBeNull()
     await userEvent.keyboard(saveKeys)
-    await userEvent.click(await screen.findByRole('button', { name: /^Để sau/ }))
+    await screen.findByText(/có thể bổ sung sau/)
+    await userEvent.keyboard(saveKeys)
     const values = await saved()
     expect([values?.Ai, values?.TenMe, values?.SoMe]).toEqual([person.name, undefined, undefined])
   },
@@ -164,7 +175,7 @@ it.each([
     { preview: () => Promise.resolve({ warnings, fee: 0, fee_basis: '' }) },
   )
   await userEvent.keyboard(saveKeys)
-  expect((await screen.findByText(/^Ngày sinh/, { selector: 'li' })).parentElement?.children).toHaveLength(1)
+  expect((await screen.findByText(/^Ngày sinh/, { selector: 'li a' })).parentElement?.children).toHaveLength(1)
   await userEvent.keyboard(saveKeys)
   expect(await saved()).not.toHaveProperty(fields.said)
 })
@@ -324,7 +335,7 @@ it('asks for a straight photo when no QR code was read', async () => {
     schema: () => Promise.resolve({ ...schema, collections: [{ ...boats, id: 'suggestions' }] }),
   })
   await draw(<PaperReader wanted={['name']} has={() => ''} onAccept={() => undefined} />, { api })
-  await screen.findByRole('textbox')
+  await userEvent.click(await screen.findByRole('button', { name: 'Đọc từ giấy tờ' }))
   const input = document.querySelector('input[type="file"]') as HTMLInputElement
   drawPictures()
   await userEvent.upload(input, new File(['x'], 'card.jpg', { type: 'image/jpeg' }))

@@ -56,7 +56,7 @@ it('stops once for a number that is recorded under another name', async () => {
   await screen.findByRole('link', { name: 'Lò Thị Hòa' })
   await userEvent.dblClick(save)
   await screen.findByText('Số căn cước này đã được ghi cho một người có tên khác.')
-  expect(save.closest('form')?.textContent).toContain('ở đầu trang. Nếu vẫn muốn lưu, bấm lưu lần nữa.')
+  expect(save.parentElement?.textContent).toContain('bấm lần nữa.')
   expect(create).not.toHaveBeenCalled()
   await userEvent.click(save)
   await waitFor(() => expect(create).toHaveBeenCalledTimes(1))

@@ -72,7 +72,7 @@ it('sends another date once it can be read', async () => {
   const field = screen.getByRole('textbox')
   await userEvent.clear(field)
   await userEvent.type(field, '31/02{Enter}')
-  await screen.findByText(/Hãy ghi ngày và giờ/)
+  await screen.findByText(/Hãy ghi ngày và giờ/, { selector: 'li' })
   await userEvent.clear(field)
   await userEvent.type(field, '22/11/2026 09:30{Enter}')
   expect(decide).toHaveBeenCalledExactlyOnceWith({ keys: ['key-A1'], at_ms: monday - dayMs })

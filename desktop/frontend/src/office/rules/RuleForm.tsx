@@ -20,7 +20,7 @@ import { listOf } from '../../base/schema/fields'
 import { LeaveDialog } from '../../base/ui/LeaveDialog'
 import { Note } from '../../base/ui/Note'
 import { Card, Page } from '../../base/ui/Page'
-import { ProblemNote } from '../../base/ui/ProblemNote'
+import { Form } from '../../base/ui/Form'
 import { Table, type Column } from '../../base/ui/Table'
 import { kindName } from './describe'
 import { useRuleForm, type RuleFormProps } from './useRuleForm'
@@ -42,7 +42,12 @@ export function RuleForm(props: RuleFormProps) {
     close()
   }
   const cancel = () => (form.kept.changed ? guard.ask(discard) : close())
-  useSaveKeys(form.submit)
+  const [attempt, setAttempt] = useState(0)
+  const trying = (step: () => void) => () => {
+    setAttempt(attempt + 1)
+    step()
+  }
+  useSaveKeys(trying(form.submit))
   useShortcuts({ Escape: cancel })
   const input = (field: Field) => (
     <div key={field.name} data-wide={field.type === 'multiline' || field.type === 'list'}>
@@ -68,79 +73,80 @@ export function RuleForm(props: RuleFormProps) {
   const title = `${t(form.replaces === '' ? 'rules.new' : 'rules.edit')}: ${kindName(kind.id, t)}`
   return (
     <Page title={title} width="full">
-      <div className={css.halves}>
-        <Card>
-          <DraftNote draft={form.kept} />
-          {form.replaces !== '' && <Note tone="plain">{t(kind.one_day ? 'rules.replacesDay' : 'rules.replaces')}</Note>}
-          {kind.id === 'own_procedures' && old === null && (
-            <>
-              <FindProcedure label={t('rules.findProcedure')} hint={t('rules.blankStays')} onPick={fillIn} />
-              <div className={css.buttons}>
+      <Form onSubmit={form.submit} attempt={attempt} error={form.problem} enterSubmits={false} submitLabel={null}>
+        <div className={css.halves}>
+          <Card>
+            <DraftNote draft={form.kept} />
+            {form.replaces !== '' && (
+              <Note tone="plain">{t(kind.one_day ? 'rules.replacesDay' : 'rules.replaces')}</Note>
+            )}
+            {kind.id === 'own_procedures' && old === null && (
+              <>
+                <FindProcedure label={t('rules.findProcedure')} hint={t('rules.blankStays')} onPick={fillIn} />
+                <div className={css.buttons}>
+                  <Button
+                    variant="default"
+                    disabled={!form.draft['Ma'] || Boolean(form.draft['ThayCho'])}
+                    onClick={renumber}
+                  >
+                    {t('rules.renumber')}
+                  </Button>
+                </div>
+              </>
+            )}
+            <div className={css.fields}>{form.fields.rule.map(input)}</div>
+            <CommunePicker value={form.communes} onChange={form.setCommunes} />
+          </Card>
+          <Card title={t('rules.example')}>
+            <div className={css.fields}>
+              <Select
+                label={t('rules.at')}
+                placeholder={communes[0]?.name ?? ''}
+                searchable
+                openOnFocus={false}
+                data={communes.map(({ code, name }) => ({ value: code, label: name }))}
+                onChange={(commune) => form.setWhere({ ...form.where, commune: commune ?? '' })}
+              />
+              {form.fields.example.map(input)}
+            </div>
+            {['office_days', 'office_hours'].includes(kind.id) && (
+              <FindProcedure
+                label={t('rules.procedure')}
+                hint={t('rules.anyProcedure')}
+                onPick={({ code }) => form.setWhere({ ...form.where, procedure: code })}
+              />
+            )}
+            <div className={css.buttons}>
+              <Button variant={form.tried === undefined ? 'filled' : 'default'} onClick={trying(form.tryOut)}>
+                {t('rules.try')}
+              </Button>
+              <Button disabled={form.tried === undefined || form.sending} onClick={form.submit}>
+                {form.communes.length === 0 ? t('rules.sendAll') : t('asks.sendTo', { n: form.communes.length })}
+              </Button>
+              {form.replaces === '' && !atCentre && (
                 <Button
                   variant="default"
-                  disabled={!form.draft['Ma'] || Boolean(form.draft['ThayCho'])}
-                  onClick={renumber}
+                  title={t('roadmap.sendRuleHint')}
+                  disabled={form.tried === undefined || form.sending}
+                  onClick={form.inWaves}
                 >
-                  {t('rules.renumber')}
+                  {t('roadmap.sendRule')}
                 </Button>
-              </div>
-            </>
-          )}
-          <div className={css.fields}>{form.fields.rule.map(input)}</div>
-          <CommunePicker value={form.communes} onChange={form.setCommunes} />
-        </Card>
-        <Card title={t('rules.example')}>
-          <div className={css.fields}>
-            <Select
-              label={t('rules.at')}
-              placeholder={communes[0]?.name ?? ''}
-              searchable
-              openOnFocus={false}
-              data={communes.map(({ code, name }) => ({ value: code, label: name }))}
-              onChange={(commune) => form.setWhere({ ...form.where, commune: commune ?? '' })}
-            />
-            {form.fields.example.map(input)}
-          </div>
-          {['office_days', 'office_hours'].includes(kind.id) && (
-            <FindProcedure
-              label={t('rules.procedure')}
-              hint={t('rules.anyProcedure')}
-              onPick={({ code }) => form.setWhere({ ...form.where, procedure: code })}
-            />
-          )}
-          <div className={css.buttons}>
-            <Button variant={form.tried === undefined ? 'filled' : 'default'} onClick={form.tryOut}>
-              {t('rules.try')}
-            </Button>
-            <Button disabled={form.tried === undefined || form.sending} onClick={form.submit}>
-              {form.communes.length === 0 ? t('rules.sendAll') : t('asks.sendTo', { n: form.communes.length })}
-            </Button>
-            {form.replaces === '' && !atCentre && (
-              <Button
-                variant="default"
-                title={t('roadmap.sendRuleHint')}
-                disabled={form.tried === undefined || form.sending}
-                onClick={form.inWaves}
-              >
-                {t('roadmap.sendRule')}
+              )}
+              <Button variant="default" onClick={cancel}>
+                {t('form.cancel')}
               </Button>
-            )}
-            <Button variant="default" onClick={cancel}>
-              {t('form.cancel')}
-            </Button>
-          </div>
-          {form.problem !== null && <ProblemNote error={form.problem} />}
-          <div aria-live="polite" className={css.stack}>
-            {form.tried === undefined ? (
-              <p className={offices.soft}>
-                {t(Object.keys(form.errors).length > 0 ? 'rules.correct' : 'rules.tryFirst')}
-              </p>
-            ) : (
-              <Trial trial={form.tried} />
-            )}
-          </div>
-        </Card>
-      </div>
+            </div>
+            <div aria-live="polite" className={css.stack}>
+              {form.tried === undefined ? (
+                <p className={offices.soft}>{t('rules.tryFirst')}</p>
+              ) : (
+                <Trial trial={form.tried} />
+              )}
+            </div>
+          </Card>
+        </div>
+      </Form>
       <LeaveDialog guard={guard} onStay={() => document.getElementById(inputId('basis'))?.focus()} />
     </Page>
   )

@@ -78,7 +78,6 @@ export default {
     try: 'Try',
     tryFirst:
       'Try it before you send it; empty fields of the example are chosen for you. Ctrl+Enter tries, and again sends.',
-    correct: 'Correct the marked fields and try again.',
     sendAll: 'Send to the whole province',
     visit: '{{commune}}, received {{at}}',
     before: 'Now',

@@ -62,7 +62,6 @@ export const rulesTexts = defineTexts({
     anyProcedure: 'Để trống: một thủ tục 3 ngày làm việc',
     try: 'Thử',
     tryFirst: 'Thử rồi mới gửi được; ô ví dụ để trống thì máy tự chọn. Ctrl+Enter để thử, lần nữa để gửi.',
-    correct: 'Hãy sửa các ô được đánh dấu rồi thử lại.',
     sendAll: 'Gửi cả tỉnh',
     visit: '{{commune}}, tiếp nhận {{at}}',
     before: 'Hiện nay',

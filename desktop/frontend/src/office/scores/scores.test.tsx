@@ -217,7 +217,7 @@ it.each([
   const field = dialog.getByLabelText<HTMLInputElement>(name)
   await userEvent.clear(field)
   await userEvent.type(field, `${typed}{Enter}`)
-  expect(dialog.getByText(/Hãy ghi một số/)).toBeTruthy()
+  expect(dialog.getByText(/Hãy ghi một số/, { selector: 'li' })).toBeTruthy()
   expect(field.value).toBe(typed)
   expect(api.scoreStep).not.toHaveBeenCalled()
 })

@@ -7,6 +7,7 @@ import { useApi } from '../../base/api/queries'
 import { showDate } from '../../base/format/time'
 import { useWords } from '../../base/i18n'
 import { Note } from '../../base/ui/Note'
+import { InHeading } from '../../base/ui/Page'
 import { ProblemNote } from '../../base/ui/ProblemNote'
 import { Table, type Column } from '../../base/ui/Table'
 import css from './ai.module.css'
@@ -43,6 +44,7 @@ function Reader({ wanted, has, onAccept }: Props) {
     gcTime: 0,
   })
   usePapers(read.mutate)
+  const [opened, setOpened] = useState(false)
   const [typed, setTyped] = useState('') // by a scanner of QR codes, which ends with Enter
   const onKey = (event: KeyboardEvent) => {
     if (event.key !== 'Enter' || event.altKey || typed.trim() === '') return
@@ -66,33 +68,40 @@ function Reader({ wanted, has, onAccept }: Props) {
   }
   return (
     <div className={css.stack}>
-      <div className={css.paper}>
-        <input
-          name="paper"
-          value={typed}
-          onChange={(event) => setTyped(event.currentTarget.value)}
-          onKeyDown={onKey}
-          aria-label={t('ai.paper')}
-          placeholder={read.isPending ? t('ai.reading') : t('ai.paperHint')}
-          aria-busy={read.isPending}
-          autoComplete="off"
-        />
-        <FileButton
-          accept="image/*,application/pdf"
-          onChange={(file) => file !== null && read.mutate(file)}
-          inputProps={{
-            name: 'paper-file',
-            'aria-label': t('ai.choosePicture'),
-            onClick: (event) => (event.currentTarget.value = ''),
-          }}
-        >
-          {(button) => (
-            <Button {...button} variant="default" size="compact-sm" loading={read.isPending}>
-              {t('ai.choosePicture')}
-            </Button>
-          )}
-        </FileButton>
-      </div>
+      <InHeading>
+        <Button variant="subtle" aria-expanded={opened} loading={read.isPending} onClick={() => setOpened(!opened)}>
+          {t('ai.paper')}
+        </Button>
+      </InHeading>
+      {opened && (
+        <div className={css.paper}>
+          <input
+            name="paper"
+            value={typed}
+            onChange={(event) => setTyped(event.currentTarget.value)}
+            onKeyDown={onKey}
+            aria-label={t('ai.paper')}
+            placeholder={t('ai.paperHint')}
+            autoFocus
+            autoComplete="off"
+          />
+          <FileButton
+            accept="image/*,application/pdf"
+            onChange={(file) => file !== null && read.mutate(file)}
+            inputProps={{
+              name: 'paper-file',
+              'aria-label': t('ai.choosePicture'),
+              onClick: (event) => (event.currentTarget.value = ''),
+            }}
+          >
+            {(button) => (
+              <Button {...button} variant="default">
+                {t('ai.choosePicture')}
+              </Button>
+            )}
+          </FileButton>
+        </div>
+      )}
       {read.isError && <ProblemNote error={read.error} title={t('ai.notRead')} />}
       {noCode && <Note tone="wait" title={t('ai.noCode')} />}
       {found?.length === 0 && <Note tone="plain" title={t('ai.nothingRead')} alert />}
@@ -104,7 +113,7 @@ function Reader({ wanted, has, onAccept }: Props) {
 }
 
 /**
- * Takes a file that is dropped or pasted anywhere. It also takes text that is pasted into the reader's own field, or
+ * Takes a file that is dropped or pasted anywhere. It also takes text that is pasted outside the form's fields, or
  * that has several lines and is pasted into a one-line field.
  */
 function usePapers(take: (paper: string | File) => void) {
@@ -112,10 +121,9 @@ function usePapers(take: (paper: string | File) => void) {
     const data = 'clipboardData' in event ? event.clipboardData : event.dataTransfer
     if (data === null) return
     const text = data.getData('text/plain').trim()
-    const meant =
-      event.target instanceof HTMLInputElement &&
-      text !== '' &&
-      (event.target.name === 'paper' || text.split('\n').length > 2)
+    const { target } = event
+    const inLine = target instanceof HTMLInputElement && target.name !== 'paper'
+    const meant = text !== '' && !(target instanceof HTMLTextAreaElement) && (!inLine || text.split('\n').length > 2)
     // Word and Excel copy a picture of the text along with it.
     if (!meant && (!data.types.includes('Files') || (event.type === 'paste' && text !== ''))) return
     event.preventDefault()

@@ -31,7 +31,6 @@ export default {
     paper: 'Read from a document',
     paperHint: 'Paste text, or drop a picture of a paper or identity card',
     choosePicture: 'Choose a picture',
-    reading: 'Reading…',
     notRead: 'Not read',
     noPicture:
       'This file is neither a picture nor a colour or grey PDF scan, or it is larger than 50 MB. If it holds text, copy and paste that.',

@@ -31,7 +31,6 @@ export const suggestTexts = defineTexts({
     paper: 'Đọc từ giấy tờ',
     paperHint: 'Dán nội dung, hoặc kéo ảnh giấy tờ, căn cước vào đây',
     choosePicture: 'Chọn ảnh',
-    reading: 'Đang đọc…',
     notRead: 'Chưa đọc được',
     noPicture:
       'Chỉ đọc được ảnh và bản quét PDF màu hoặc xám, tối đa 50 MB. Nếu là tệp văn bản, hãy sao chép nội dung rồi dán vào đây.',

@@ -35,7 +35,7 @@ it('refuses an ambiguous number, and leaves the count alone when the allowance i
   await userEvent.click(await screen.findByRole('button', { name: 'Đặt hạn mức…' }))
   const limit = await screen.findByLabelText('Hạn mức mỗi tháng (MB)')
   await userEvent.type(limit, '.0{Enter}')
-  await screen.findByText(/Hãy nhập số nguyên/)
+  await screen.findByText(/Hãy nhập số nguyên/, { selector: 'li' })
   await userEvent.type(limit, '{Backspace}{Backspace}0{Enter}')
   expect(setAllowance.mock.calls.flat()[0]).toEqual({ limit_mb: 1000, renewal_day: 5 })
 })

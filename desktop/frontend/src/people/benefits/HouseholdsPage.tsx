@@ -1,4 +1,4 @@
-// Nobody left out: what the office's copy of its households says that somebody should do.
+// What the office's copy of its households says that somebody should do.
 import { Button } from '@mantine/core'
 import { useState, type ReactNode } from 'react'
 import { useRights, useSchema } from '../../base/api/queries'

@@ -5,7 +5,7 @@ export default {
   benefits: {
     menu: 'Households',
     menuHint: 'Who is old enough and has no pension, and who has died and is still paid',
-    title: 'Nobody left out',
+    title: 'Benefits to review',
     import: 'Import a newer list',
     unprotected: 'Lists of households are kept only on protected machines. This machine is not protected yet.',
     noRight: 'You may not see the households. If your work needs them, ask an administrator for the right.',
@@ -64,7 +64,7 @@ export default {
     existed: 'This person has a dossier already, so no other was made',
     preparedHint: 'The term begins only when it is signed and received.',
     declaration: 'Declaration',
-    none: 'No pension',
+    none: 'Record why not',
     declined: 'The citizen declines',
     declinedHint: 'This is remembered until an officer takes it back.',
     ineligible: 'Not eligible',

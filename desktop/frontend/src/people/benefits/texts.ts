@@ -3,7 +3,7 @@ import { benefitsFirstTexts } from './texts.first'
 
 export const benefitsTexts = defineTexts({
   benefits: {
-    title: 'Không ai bị bỏ sót',
+    title: 'Rà soát trợ cấp',
     import: 'Nhập bản mới',
     unprotected: 'Danh sách hộ chỉ được giữ trên máy đã bảo vệ dữ liệu. Máy này chưa được bảo vệ.',
     noRight: 'Bạn chưa được xem danh sách hộ. Nếu công việc cần, hãy nhờ người quản trị cấp quyền trong mục Cán bộ.',
@@ -55,7 +55,7 @@ export const benefitsTexts = defineTexts({
     existed: 'Người này đã có hồ sơ, không lập thêm',
     preparedHint: 'Thời hạn chỉ tính từ khi người dân ký và xã tiếp nhận.',
     declaration: 'Tờ khai',
-    none: 'Không hưởng',
+    none: 'Ghi lý do không hưởng',
     declined: 'Người dân từ chối',
     declinedHint: 'Được nhớ cho đến khi cán bộ thu hồi.',
     ineligible: 'Không đủ điều kiện',

@@ -53,8 +53,8 @@ export function useFindingRows(schema: Schema, found: Findings) {
     })
 
   function actionsOf(finding: Finding): ReactNode[] {
-    const button = (text: string, act: () => void, variant = 'default') => (
-      <Button key={text} variant={variant} aria-label={`${text}: ${finding.name}`} onClick={press(act)}>
+    const button = (text: string, act: () => void) => (
+      <Button key={text} variant="default" aria-label={`${text}: ${finding.name}`} onClick={press(act)}>
         {text}
       </Button>
     )
@@ -64,7 +64,7 @@ export function useFindingRows(schema: Schema, found: Findings) {
     switch (finding.kind) {
       case 'due':
         return [
-          button(t('benefits.none'), ask('reason'), 'subtle'),
+          button(t('benefits.none'), ask('reason')),
           button(t('benefits.prepare'), () => send({ finding, pension: { action: 'prepare' } })),
         ]
       case 'in_hand':
@@ -79,7 +79,7 @@ export function useFindingRows(schema: Schema, found: Findings) {
         return [button(t('benefits.different'), answer('different')), button(t('benefits.same'), answer('same'))]
       case 'gone':
       case 'twice':
-        return [button(t('benefits.keep'), ask('reason'), 'subtle'), button(t('benefits.stop'), ask('stop'))]
+        return [button(t('benefits.keep'), ask('reason')), button(t('benefits.stop'), ask('stop'))]
       case 'stopped':
       case 'unfounded':
         return [button(t('benefits.resume'), answer('undo'))]

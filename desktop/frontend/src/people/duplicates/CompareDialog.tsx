@@ -97,7 +97,7 @@ function Verdict({ comparison, onClose }: { comparison: DuplicateComparison; onC
           label={t('duplicates.checked')}
           checked={checked}
           onChange={(event) => setChecked(event.currentTarget.checked)}
-          error={tried && unchecked && <span role="alert">{t('duplicates.mustCheck')}</span>}
+          error={tried && unchecked && t('duplicates.mustCheck')}
         />
       )}
     </Form>

@@ -76,13 +76,6 @@ function PreviewForm({ schema: own, checked, sources }: Props) {
     typed: (name) => typedIn[name] ?? sampleOf(name),
     type,
     errors: Object.fromEntries(errors),
-    problem: null,
-    others: [],
-    failures: 0,
-    saving: false,
-    nothingChanged: false,
-    doubts: [],
-    submit: () => undefined,
   }
   return (
     <div className={css.preview} data-preview>

@@ -6,7 +6,6 @@ import type { CollectionProps, Rec, Values } from '../../../base/api/types'
 import { useSession } from '../../../base/ui/session'
 import { inputId } from '../../../feature/fields/FieldInput'
 import { FormField } from '../../../feature/record/FormField'
-import { FormErrors } from '../../../feature/record/FormErrors'
 import { useRecordForm } from '../../../feature/record/useRecordForm'
 import { findField } from '../../../base/schema/fields'
 import { Form } from '../../../base/ui/Form'
@@ -68,8 +67,7 @@ function Entry({ schema, collection, fields, fees, onSaved }: Props & { fees: Va
   const names = collection.asks ?? [fields.name, fields.paper, fields.fee]
   return (
     <Card>
-      <Form onSubmit={form.submit} busy={form.saving} draft={form.draft}>
-        <FormErrors collection={collection} form={form} />
+      <Form {...form.props}>
         <div className={css.entry}>
           {names
             .flatMap((name) => findField(collection, name) ?? [])

@@ -121,6 +121,7 @@ export function NewCopy({ schema, collection, fields, next, rows, last, onSaved 
     error: lacks === part,
     onFocus: (event: { currentTarget: HTMLInputElement }) => event.currentTarget.select(),
   })
+  const errors = lacks === null ? [] : [{ key: lacks, input: lacks, says: t(`copies.lacks.${lacks}`) }]
   const digits = (part: 'pages' | 'copies', most: number) => ({
     ...field(part),
     inputMode: 'numeric' as const,
@@ -144,7 +145,16 @@ export function NewCopy({ schema, collection, fields, next, rows, last, onSaved 
         </ProblemNote>
       ))}
       <Card flush>
-        <Form ref={form} onSubmit={submit} onKeyDown={onKey} draft={kept} dirty={failed.length > 0} submitLabel={null}>
+        <Form
+          ref={form}
+          onSubmit={submit}
+          onKeyDown={onKey}
+          draft={kept}
+          dirty={failed.length > 0}
+          errors={errors}
+          submitLabel={null}
+          className={css.copy}
+        >
           <div className={css.row}>
             <TextInput {...field('name')} autoFocus onChange={(event) => type({ name: event.currentTarget.value })} />
             <TextInput
@@ -165,7 +175,6 @@ export function NewCopy({ schema, collection, fields, next, rows, last, onSaved 
             </Button>
           </div>
           <div className={css.below}>
-            {lacks !== null && <b role="alert">{t(`copies.lacks.${lacks}`)}</b>}
             {lacks === null &&
               offered.map(({ code, name }, i) => (
                 <button

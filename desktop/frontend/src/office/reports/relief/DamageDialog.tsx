@@ -17,7 +17,7 @@ import { ProblemNote } from '../../../base/ui/ProblemNote'
 import { Link, paths } from '../../../base/ui/router'
 import { FieldInput } from '../../../feature/fields/FieldInput'
 import { complaintTexts, placeErrors } from '../../../feature/record/complaints'
-import { SecondLook, useSecondLook } from '../../../feature/record/useSecondLook'
+import { useSecondLook } from '../../../feature/record/useSecondLook'
 import { Matches } from './Matches'
 import { damageFields, damages, namingOf, useTexts, valuesOf, type Pack } from './relief'
 import css from './relief.module.css'
@@ -110,7 +110,9 @@ export function DamageDialog({ pack, day, disaster, homes, listed, onSaved, clos
     collection.fields.flatMap(({ name, type }) => {
       const n = Number(values[name] ?? 0)
       const odd = type === 'money' ? n !== 0 && n < leastDong : type === 'decimal' && (n < 0 || n > mostHectares)
-      return odd ? [{ key: `${name} ${n}`, says: t('relief.oddUnit', { value: describe({ values }, [name]) }) }] : []
+      return odd
+        ? [{ key: `${name} ${n}`, input: name, says: t('relief.oddUnit', { value: describe({ values }, [name]) }) }]
+        : []
     })
   const tooManyCasualties = (changes: Values) => {
     if (![...casualties, 'SoKhau'].some((name) => name in changes)) return []
@@ -153,6 +155,7 @@ export function DamageDialog({ pack, day, disaster, homes, listed, onSaved, clos
       onClose={close}
       onSubmit={submit}
       mutation={save}
+      doubts={look.doubts}
       draft={kept}
     >
       {homes.length > 1 && <p>{t('relief.manyHint')}</p>}
@@ -205,7 +208,6 @@ export function DamageDialog({ pack, day, disaster, homes, listed, onSaved, clos
           })}
         </Note>
       )}
-      <SecondLook doubts={look.doubts} again={t('relief.again')} />
     </FormDialog>
   )
 }

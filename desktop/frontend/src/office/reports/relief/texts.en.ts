@@ -41,6 +41,5 @@ export default {
     match: 'The household list has: {{who}}.',
     takeMatch: 'Use this household',
     draft: 'Damage: {{who}}',
-    again: 'If it is right, save again.',
   },
 } satisfies typeof reliefTexts.vi

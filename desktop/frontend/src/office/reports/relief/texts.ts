@@ -41,6 +41,5 @@ export const reliefTexts = defineTexts({
     match: 'Danh sách hộ có: {{who}}.',
     takeMatch: 'Lấy thông tin hộ này',
     draft: 'Thiệt hại: {{who}}',
-    again: 'Nếu đúng, hãy bấm Lưu lần nữa.',
   },
 })
