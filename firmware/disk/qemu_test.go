@@ -382,7 +382,7 @@ func agree(t *testing.T, a, b *talker) {
 func visitBox(t *testing.T) (p *page) {
 	var url []byte
 	eventually(t, "the box's page", func() bool {
-		url, _ = exec.Command(at("vungxa"), "open", "Hộp văn phòng", "--dir", at("laptop"), "--json").Output() // the line may be down still
+		url, _ = exec.Command(at("vungxa"), "open", "Hộp Vùng Xa", "--dir", at("laptop"), "--json").Output() // the line may be down still
 		if len(url) == 0 {
 			return false
 		}

@@ -44,7 +44,7 @@ type Node struct {
 var Nodes = []Node{
 	{Name: "province", Title: "Máy chủ tỉnh", Role: identity.RoleHub, knows: []string{"box"},
 		Officer: daemon.Officer{ID: "can-bo-tinh", Name: "Cán bộ tỉnh"}},
-	{Name: "box", Title: "Hộp văn phòng xã", Role: identity.RoleBox, calls: []string{"province"}, knows: []string{"laptop"},
+	{Name: "box", Title: "Máy chính của xã", Role: identity.RoleBox, calls: []string{"province"}, knows: []string{"laptop"},
 		Officer: daemon.Officer{ID: "mot-cua", Name: "Cán bộ một cửa"}},
 	{Name: "laptop", Title: "Máy tính xách tay", Role: identity.RoleLaptop, calls: []string{"box"},
 		Officer: daemon.Officer{ID: "ho-tich", Name: "Cán bộ hộ tịch"}},

@@ -72,7 +72,7 @@ func TestFiguresAreNamedByTheirHeadings(t *testing.T) {
 	pack := newOffice(t).pack
 	for id, want := range map[string]string{
 		// This counts extended dossiers too, which an officer's page doesn't call overdue.
-		"dossiers.overdue": "Hồ sơ đang quá hạn ban đầu / Open dossiers past the first deadline",
+		"dossiers.overdue": "Hồ sơ quá hạn (kể cả đã gia hạn) / Open dossiers past the first deadline",
 		// These count withdrawn dossiers too, which aren't resolved, and no open ones.
 		"dossiers.in_time": "Hồ sơ kết thúc trong hạn / Dossiers ended in time",
 		"dossiers.on_time": "Hồ sơ đúng hạn, trong số đã kết thúc / Dossiers on time, of those ended",

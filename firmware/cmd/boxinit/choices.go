@@ -23,7 +23,7 @@ func (b *box) found() {
 		return
 	}
 	var founded struct{ Officer string }
-	if b.result(&founded, password+"\n", "new", "--commune="+commune, "--officer="+name, "--machine=Hộp văn phòng", "--password-stdin") {
+	if b.result(&founded, password+"\n", "new", "--commune="+commune, "--officer="+name, "--machine=Hộp Vùng Xa", "--password-stdin") {
 		b.say("Đã lập văn phòng. Tên đăng nhập: %s", "The office is set up. Sign in as: %s", founded.Officer)
 		b.password = password + "\n"
 		defer func() { b.password = "" }()
@@ -46,7 +46,7 @@ func (b *box) admission() string {
 func (b *box) enter() {
 	code := b.ask("Trên máy đã lập văn phòng: Cài đặt, Các máy, Thêm máy. Gõ mã hiện ở đó:", "On the office's main machine: Settings, Machines, Add a machine. Type its code:")
 	address := b.ask("Địa chỉ máy kia (bỏ trống cũng được):", "The other machine's address (may be empty):")
-	if code != "" && b.talk("", "new", "--join="+code, "--address="+address, "--machine=Hộp văn phòng") {
+	if code != "" && b.talk("", "new", "--join="+code, "--address="+address, "--machine=Hộp Vùng Xa") {
 		if isProtected() {
 			b.hideSheet()
 		}

@@ -8,7 +8,7 @@ type cli struct {
 	Doctor     doctorCmd     `cmd:"" group:"everyone" help:"Check the network, clock, certificate, disk and background work, and say what to do." vi:"Kiểm tra mạng, đồng hồ, chứng thư, ổ đĩa và tác vụ tự động, rồi nói cần làm gì."`
 	Clock      clockCmd      `cmd:"" group:"everyone" help:"Show or correct the time." vi:"Xem hoặc sửa ngày giờ."`
 	SignIn     signInCmd     `cmd:"" group:"everyone" name:"signin" help:"Print a new one-time sign-in link for a running node." vi:"In một liên kết đăng nhập một lần mới của nút đang chạy."`
-	Demo       demoCmd       `cmd:"" group:"everyone" help:"Run a province and the box and laptop of one commune, with generated data." vi:"Chạy thử máy chủ tỉnh, hộp văn phòng và máy xách tay của một xã, với dữ liệu do máy sinh."`
+	Demo       demoCmd       `cmd:"" group:"everyone" help:"Run a province and the box and laptop of one commune, with generated data." vi:"Chạy thử máy chủ tỉnh, máy chính và máy xách tay của một xã, với dữ liệu do máy sinh."`
 	Version    versionCmd    `cmd:"" group:"everyone" help:"Print the version." vi:"In số phiên bản."`
 	Completion completionCmd `cmd:"" group:"everyone" help:"Print the script that completes commands in a shell." vi:"In đoạn mã giúp shell tự điền lệnh."`
 	Help       helpCmd       `cmd:"" group:"everyone" help:"Show the help of a command, or list the commands." vi:"Xem trợ giúp của một lệnh, hoặc liệt kê các lệnh."`

@@ -66,7 +66,7 @@ func TestRead(t *testing.T) {
 
 		"tổng lệ phí chứng thực từ tháng 9 đến tháng 10": "Chứng thực: phí đã thu · từ 01/09/2026 đến 31/10/2026",
 
-		"Hồ sơ đất đai quá hạn": "Hồ sơ: đang quá hạn ban đầu · lĩnh vực: Đất đai · tháng này",
+		"Hồ sơ đất đai quá hạn": "Hồ sơ: quá hạn (kể cả đã gia hạn) · lĩnh vực: Đất đai · tháng này",
 
 		"hộ nghèo": "", "đất đai": "", "làm sổ đỏ": "",
 		"căn cước hết hạn": "", "hộ chiếu của tôi sắp hết hạn": "", "Nguyễn Thị Ái": "",

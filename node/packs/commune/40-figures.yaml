@@ -55,8 +55,8 @@ figures:
   - id: overdue
     of: [dossiers, petitions, tasks, letters, documents, all]
     rare: true
-    label: {vi: đang quá hạn ban đầu, en: open past the first deadline}
-    heading: {vi: "{register} đang quá hạn ban đầu", en: "Open {register} past the first deadline"}
+    label: {vi: "quá hạn (kể cả đã gia hạn)", en: open past the first deadline}
+    heading: {vi: "{register} quá hạn (kể cả đã gia hạn)", en: "Open {register} past the first deadline"}
     note:
       vi: Chưa xong và đã qua hạn ban đầu, kể cả việc đã gia hạn. Thời gian chờ bổ sung không tính.
       en: Open and past its first deadline, even if it was extended. A wait for papers doesn't count.
@@ -90,7 +90,7 @@ figures:
     label: {vi: "đúng hạn, tính cả việc đang trễ", en: "on time, counting late open work"}
     heading: {vi: "{register} đúng hạn, tính cả việc đang trễ", en: "{register} on time, counting late open work"}
     note:
-      vi: Số việc xong trong hạn ban đầu, chia cho số việc có hạn đã kết thúc trong kỳ cộng số việc đang quá hạn ban đầu lúc cuối kỳ. Việc chưa xong mà còn trong hạn không tính.
+      vi: Số việc xong trong hạn ban đầu, chia cho số việc có hạn đã kết thúc trong kỳ cộng số việc quá hạn (kể cả đã gia hạn) lúc cuối kỳ. Việc chưa xong mà còn trong hạn không tính.
       en: What ended by its first deadline, of all that had a deadline and ended in the period or was open past that deadline at its end. Open work that isn't due yet doesn't count.
     value: share(in_time, in_time + late + overdue)
     rows: behind

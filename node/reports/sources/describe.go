@@ -21,7 +21,7 @@ var terms = map[string]node.Text{
 	open:      {VI: "chưa xong lúc cuối kỳ", EN: "open when the period ended"},
 	early:     {VI: "trước ngày hẹn", EN: "before the day due"},
 	punctual:  {VI: "không trễ hạn", EN: "not late"},
-	late:      {VI: "quá hạn ban đầu", EN: "past the first deadline"},
+	late:      {VI: "quá hạn (kể cả đã gia hạn)", EN: "past the first deadline"},
 	sector:    {VI: "lĩnh vực", EN: "sector"},
 	procedure: {VI: "thủ tục", EN: "procedure"},
 	"year":    {VI: "kỳ tính từ đầu năm", EN: "since the year began"},

@@ -64,7 +64,7 @@ var figureLabels = map[kpi.Measure]payload.Label{
 	kpi.Received: {VI: "Tiếp nhận trong tháng", EN: "Received in the month"},
 	kpi.Resolved: {VI: "Kết thúc trong tháng", EN: "Ended in the month"},
 	kpi.Open:     {VI: "Đang giải quyết", EN: "Open"},
-	kpi.Overdue:  {VI: "Quá hạn ban đầu", EN: "Past the first deadline"},
+	kpi.Overdue:  {VI: "Quá hạn (kể cả đã gia hạn)", EN: "Past the first deadline"},
 	kpi.OnTime:   {VI: "Đúng hạn", EN: "On time"},
 	kpi.Undated:  {VI: "Thiếu ngày tiếp nhận", EN: "Without a date of receipt"},
 }
