@@ -71,7 +71,7 @@ it('founds nothing with half a letter, or with one that the province refuses', a
   await open(api)
   await paste('Thư mời của tỉnh', letter.slice(0, -2))
   await enterOfficer()
-  await screen.findByText(/gõ đủ địa chỉ/)
+  await screen.findByText(/gõ đủ địa chỉ/, { selector: 'li' })
   await paste('Thư mời của tỉnh', 'XX')
   await screen.findByText(/Mã gõ sai/)
   await userEvent.keyboard('{Enter}')

@@ -59,7 +59,7 @@ it('refuses a guessable password before the sheet, until it is changed', async (
   await screen.findByRole('option', { name: /Xã Bảo Lâm/ })
   await userEvent.keyboard('{Enter}{Tab}Hoa{Tab}matkhau1')
   await userEvent.type(screen.getByLabelText('Nhập lại mật khẩu'), 'matkhau1{Enter}')
-  await screen.findByText(/quá dễ đoán/)
+  await screen.findByText(/quá dễ đoán/, { selector: 'li' })
   expect(screen.queryByText('006697')).toBeNull()
   await userEvent.type(screen.getByLabelText('Mật khẩu'), ' đồi chè')
   expect(screen.queryByText(/quá dễ đoán/)).toBeNull()
@@ -74,7 +74,7 @@ it('says what is missing before it asks the node, and how to open the page witho
     { api },
   )
   await userEvent.click(await screen.findByRole('button', { name: 'Tiếp tục' }))
-  expect(screen.getByText(/Chọn xã trong danh sách/)).toBeDefined()
+  expect(screen.getByText(/Chọn xã trong danh sách/, { selector: 'li' })).toBeDefined()
   expect(api.found).not.toHaveBeenCalled()
   unmount()
   await draw(<SetupPage api={api} secret={null} onFounded={() => undefined} onJoined={() => undefined} />, { api })
