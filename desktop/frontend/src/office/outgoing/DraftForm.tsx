@@ -6,6 +6,7 @@ import { useAcceptRecord, useApi } from '../../base/api/queries'
 import type { Rec, Values } from '../../base/api/types'
 import { useNotice } from '../../base/ui/notices'
 import { navigate, paths } from '../../base/ui/router'
+import { dotted } from '../../base/format/text'
 import { useWords } from '../../base/i18n'
 import { inputId } from '../../feature/fields/FieldInput'
 import { singleClick } from '../../feature/record/NextSteps'
@@ -38,7 +39,13 @@ export function DraftForm({ above, below, ...props }: Props) {
   const look = useSecondLook()
   const [attempt, setAttempt] = useState(0)
   const empty = lacksText({ values: form.draft, files: record?.files ?? [] })
-  const doubts = () => (empty ? [{ key: 'empty', input: inputId('NoiDung'), says: t('outgoing.empty') }] : [])
+  const objection = record?.objection
+  const doubts = (then: Then) => [
+    ...(empty ? [{ key: 'empty', input: inputId('NoiDung'), says: t('outgoing.empty') }] : []),
+    ...(then === 'sign' && objection
+      ? [{ key: 'objection', says: dotted(label(objection.label), objection.note) }]
+      : []),
+  ]
   const moveLabel = (id: string) => label(collection.moves.find((move) => move.id === id)?.label ?? { vi: id, en: id })
   const follow = async (saved: Rec, then: Then) => {
     if (then === 'stay') return notice(t('record.saved'))
@@ -48,7 +55,7 @@ export function DraftForm({ above, below, ...props }: Props) {
   }
   const act = useMutation({
     mutationFn: async (then: Then) => {
-      if (leaves(then) && !(await look.passes(doubts))) return
+      if (leaves(then) && !(await look.passes(() => doubts(then)))) return
       const saved = await form.save(leaves(then))
       if (saved === null) return
       await follow(saved, then)
@@ -81,7 +88,7 @@ export function DraftForm({ above, below, ...props }: Props) {
         onSubmit={() => act.mutate('stay')}
         busy={act.isPending}
         attempt={attempt}
-        doubts={empty ? look.doubts : []}
+        doubts={look.doubts.filter(({ key }) => empty || key !== 'empty')}
         error={act.error ?? form.saving.error}
         errorTitle={t(act.error === null ? 'problem.notSaved' : 'problem.title')}
         draft={form.kept}
