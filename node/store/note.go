@@ -10,7 +10,6 @@ import (
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/internal/osfile"
-	"github.com/vungxa/vungxa/node"
 )
 
 // journal tracks Badger's files, so that the heads file can record their state after each commit. Guarded by
@@ -255,27 +254,4 @@ func (s *Store) forgetWALs(n int) {
 func exists(name string) bool {
 	_, err := os.Lstat(name)
 	return err == nil
-}
-
-// stop makes the store refuse writes, because the state on disk is no longer known.
-func (s *Store) stop(err error) error {
-	if s.broken == nil {
-		s.warn("the store has stopped", err)
-		close(s.stopped)
-	}
-	s.broken = err
-	return s.refusesWrites()
-}
-
-// Stopped returns a channel that is closed once the store has stopped: a commit has failed, or Badger couldn't be
-// reopened. Close the store then and open it again, together with everything that remembers what it has read there.
-func (s *Store) Stopped() <-chan struct{} { return s.stopped }
-
-func (s *Store) refusesWrites() error {
-	if s.broken != nil {
-		return node.Errorf(node.Unavailable,
-			"Kho dữ liệu tạm thời không ghi được: %w. Lần lưu vừa rồi có thể đã vào kho hoặc chưa; hãy chờ một lát rồi xem lại.",
-			"the store can't be written to just now: %w; the last save may or may not be stored: wait a moment and check", s.broken)
-	}
-	return nil
 }

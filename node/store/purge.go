@@ -95,6 +95,9 @@ func (s *Store) purgeClosed() error {
 			"the store is being read, so older copies of what was erased aren't cleared yet; the next start does it by itself")
 	}
 	defer s.gate.Unlock()
+	if err := s.tryDisk(); err != nil {
+		return s.stopWriting(err)
+	}
 	if err := s.flatten(); err != nil {
 		return s.stop(fmt.Errorf("clear older copies: %w", err))
 	}
@@ -169,6 +172,7 @@ const mergeRounds = 1000
 // Badger advances that mark in a goroutine, and an earlier merge would keep all old versions.
 func (s *Store) mergeOnce() (merged bool, err error) {
 	merging := s.sizes.badgerOptions(s.gen, s.badgerKey(), s.opts).WithCompactL0OnClose(true).WithNumCompactors(0)
+	merging.Logger = compactionGuard{merging.Logger, s}
 	err = guard(func() error {
 		db, err := tryAgain(badger.OpenManaged, merging)
 		if err != nil {

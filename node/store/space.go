@@ -186,7 +186,7 @@ func (s *Store) prepareRoom() error {
 }
 
 // Tend checks the free disk space, as Update does before it writes; call it periodically while nothing is written.
-// While there is too little it returns a node.ReadOnly error for the officer.
+// While there is too little, or the store has stopped, it returns a node.ReadOnly error for the officer.
 func (s *Store) Tend() error {
 	s.write.Lock()
 	defer s.write.Unlock()
@@ -244,6 +244,9 @@ func (s *Store) tend() error {
 	if s.db == nil {
 		return errClosed
 	}
+	if err := s.refusesWrites(); err != nil {
+		return err
+	}
 	wanted := s.wantedSizes()
 	if wanted.large {
 		s.space.enlarge()
@@ -253,7 +256,7 @@ func (s *Store) tend() error {
 		return err
 	}
 	resize := wanted != s.sizes && !s.space.full
-	if rest := s.rests(); (rest != s.space.resting || resize) && s.broken == nil && !s.distrusted() {
+	if rest := s.rests(); (rest != s.space.resting || resize) && !s.distrusted() {
 		if err := s.change(rest); err != nil {
 			return err
 		}
@@ -290,6 +293,9 @@ func (s *Store) change(rest bool) error {
 		return nil
 	}
 	defer s.gate.Unlock()
+	if err := s.tryDisk(); err != nil {
+		return s.stopWriting(err)
+	}
 	if s.opts.Log != nil {
 		level := slog.LevelInfo // it was open without compactors because there was nothing to compact
 		if s.space.full {

@@ -2,7 +2,10 @@ package store
 
 import (
 	"errors"
+	"fmt"
+	"os"
 	"os/exec"
+	"path/filepath"
 	"sync"
 	"testing"
 
@@ -58,4 +61,88 @@ func TestAStoreWhoseLogsWereHeldOpensAgainWithoutDamage(t *testing.T) {
 			})
 		})
 	}
+}
+
+func TestAStoreStaysReadableAndLockedUntilItsDiskTakesWrites(t *testing.T) {
+	for name, closeBadger := range map[string]func(*Store) error{
+		"to compact": func(s *Store) error { s.space.idle = false; return s.Tend() },
+		"to purge":   func(s *Store) error { _, err := s.Purge(); return err },
+		"to close":   (*Store).Close,
+	} {
+		t.Run(name, func(t *testing.T) {
+			dir := t.TempDir()
+			s := open(t, dir)
+			save := func(tx *Tx) error { return tx.PutLocal("noted", "a", []byte("saved")) }
+			wantSaved := func(tx *Tx) error {
+				got, err := tx.Local("noted", "a")
+				if string(got) != "saved" {
+					t.Errorf("it has %q", got)
+				}
+				return err
+			}
+			update(t, s, save)
+			obstacle := filepath.Join(s.gen, fileTrial)
+			if err := os.Mkdir(obstacle, 0o700); err != nil {
+				t.Fatal(err)
+			}
+			for i, err := range []error{closeBadger(s), s.Update(save), s.Tend(), s.CheckReopen()} {
+				if node.CodeOf(err) != node.ReadOnly {
+					t.Errorf("call %d: %v; want node.ReadOnly", i, err)
+				}
+			}
+			if _, err := Open(dir, testOptions()); node.CodeOf(err) != node.Unavailable {
+				t.Fatalf("opening it a second time: %v; want node.Unavailable", err)
+			}
+			if err := errors.Join(s.View(wantSaved), os.Remove(obstacle), s.CheckReopen(), s.Close()); err != nil {
+				t.Fatal(err)
+			}
+			s = open(t, dir)
+			if err := errors.Join(s.View(wantSaved), s.Update(save)); err != nil || len(s.Damage()) > 0 {
+				t.Errorf("after opening it again: %v, damage %v", err, s.Damage())
+			}
+		})
+	}
+}
+
+func TestAStoreIsNotGivenUpWithoutRoomToOpenIt(t *testing.T) {
+	s := open(t, t.TempDir())
+	if err := s.space.ballast.release(); err != nil {
+		t.Fatal(err)
+	}
+	for free, allowed := range map[uint64]bool{openRoom - 1: false, openRoom: true} {
+		s.space.ask = func(string) (Room, error) { return Room{Free: free, Total: 1 << 30}, nil }
+		if err := s.CheckReopen(); (err == nil) != allowed {
+			t.Errorf("with %d bytes free: %v", free, err)
+		}
+	}
+}
+
+func TestACompactionWaitsForTheDiskAndLosesNothing(t *testing.T) {
+	dir := t.TempDir()
+	s := open(t, dir)
+	update(t, s, func(tx *Tx) error { return tx.PutLocal("noted", "a", []byte("saved")) })
+	_, err := s.Purge()
+	update(t, s, func(tx *Tx) error { return tx.PutLocal("noted", "b", []byte("saved")) })
+	if err := errors.Join(err, s.Close()); err != nil {
+		t.Fatal(err)
+	}
+	s = open(t, dir) // It has tables in two levels now.
+	var newest uint64
+	for _, table := range s.db.Tables() {
+		newest = max(newest, table.ID)
+	}
+	trial, nextTable := filepath.Join(s.gen, fileTrial), filepath.Join(s.gen, fmt.Sprintf("%06d.sst", newest+1))
+	mended := errors.New("the compaction didn't wait")
+	s.opts.Pause = sync.OnceFunc(func() { mended = errors.Join(os.Remove(nextTable), os.Remove(trial)) })
+	err = errors.Join(os.Mkdir(trial, 0o700), os.Mkdir(nextTable, 0o700), s.db.Flatten(1))
+	if err = errors.Join(err, mended); err != nil {
+		t.Error(err)
+	}
+	update(t, s, func(tx *Tx) error {
+		got, err := tx.Local("noted", "a")
+		if string(got) != "saved" {
+			t.Errorf("after the compaction it has %q", got)
+		}
+		return err
+	})
 }

@@ -7,6 +7,7 @@ package store
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	"encoding/binary"
 	"errors"
@@ -63,6 +64,9 @@ type Store struct {
 	watchers map[string][]func(name string, value []byte) // by kind of local item; guarded by write
 	stopped  chan struct{}                                // see Stopped
 
+	lastDurable atomic.Pointer[badger.Txn] // what all readers see after a failed commit
+	trial       sync.Mutex                 // held while the trial file is in use
+
 	state     sync.Mutex // guards what follows
 	damage    []Damage
 	earlier   []Damage // of it, files that were found before this opening, and not again
@@ -92,7 +96,8 @@ func refusal(err error) error {
 	return err
 }
 
-// Close waits for running transactions and closes the store.
+// Close waits for running transactions and closes the store. If the disk refuses writes it returns an error, and the
+// store closes itself as soon as it can.
 func (s *Store) Close() error {
 	s.merge.closing.Store(true)
 	s.stopReading()
@@ -101,8 +106,14 @@ func (s *Store) Close() error {
 	if s.db == nil {
 		return s.abandon() // It was closed before, or Badger couldn't be reopened.
 	}
+	if err := s.tryDisk(); err != nil {
+		return s.postponeClose(err)
+	}
 	s.gate.Lock()
 	defer s.gate.Unlock()
+	if txn := s.lastDurable.Swap(nil); txn != nil {
+		txn.Discard()
+	}
 	_, err := s.space.reserve(s.dir)
 	err = errors.Join(err, s.db.Close())
 	s.db = nil
@@ -123,7 +134,9 @@ func (s *Store) View(f func(*Tx) error) error {
 	}
 	ids := s.ids.read()
 	defer ids.end()
-	return s.db.View(func(txn *badger.Txn) error { return f(&Tx{store: s, txn: txn, does: &change{}, ids: ids}) })
+	return s.db.View(func(txn *badger.Txn) error {
+		return f(&Tx{store: s, txn: cmp.Or(s.lastDurable.Load(), txn), does: &change{}, ids: ids})
+	})
 }
 
 // OnRead has f called for each key that a transaction looks up or scans, with the size of the key and its value. It is
@@ -168,8 +181,8 @@ func (s *Store) Update(f func(*Tx) error) error {
 		return err
 	}
 	s.ids.write(tx.does.rows)
-	if err := txn.Commit(); err != nil {
-		return s.stop(err)
+	if err := s.commitOrStop(txn); err != nil {
+		return err
 	}
 	s.ids.written()
 	s.tellWatchers(tx.does.watched)

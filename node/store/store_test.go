@@ -90,8 +90,8 @@ func TestAFrameThatFailsEndsTheWriting(t *testing.T) {
 		t.Errorf("a save without its frame: %v; want node.Unavailable", err)
 	}
 	s.heads.sync = (*os.File).Sync
-	if err := save(); node.CodeOf(err) != node.Unavailable {
-		t.Errorf("the next save: %v; want node.Unavailable", err)
+	if err := save(); node.CodeOf(err) != node.ReadOnly {
+		t.Errorf("the next save: %v; want node.ReadOnly", err)
 	}
 	if err := s.Close(); err != nil {
 		t.Fatal(err)
