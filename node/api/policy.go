@@ -3,9 +3,12 @@ package api
 import (
 	"context"
 
+	"github.com/danielgtaylor/huma/v2"
+
 	"github.com/vungxa/vungxa/node/acts"
 	"github.com/vungxa/vungxa/node/auth"
 	"github.com/vungxa/vungxa/node/internal/base/access"
+	"github.com/vungxa/vungxa/node/internal/base/readonly"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
 	"github.com/vungxa/vungxa/node/schema"
 )
@@ -43,5 +46,9 @@ func (s *server) audit(ctx context.Context, r route.Route, in, out any) error {
 	if about == "" {
 		return nil
 	}
-	return s.Acts.Note(ctx, acts.Act{Kind: r.AuditKind, By: sessionOf(ctx).Officer.Name, About: about})
+	err := s.Acts.Note(ctx, acts.Act{Kind: r.AuditKind, By: sessionOf(ctx).Officer.Name, About: about})
+	if _, isFile := out.(*huma.StreamResponse); !isFile && r.AuditKind == acts.Export && r.Access == access.Export {
+		return readonly.Ignore(err) // A book prints on a disk that takes no writes. The access log's event waits.
+	}
+	return err
 }

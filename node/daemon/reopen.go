@@ -10,6 +10,8 @@ import (
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/api"
 	"github.com/vungxa/vungxa/node/home"
+	"github.com/vungxa/vungxa/node/internal/base/loop"
+	"github.com/vungxa/vungxa/node/internal/machine/maintenance"
 	"github.com/vungxa/vungxa/node/store/durable"
 )
 
@@ -33,6 +35,9 @@ func (d *Daemon) Reopen(ctx context.Context, change func(dir string) error) erro
 
 // reload is like Reopen, but the directory stays locked throughout, so commands wait as the page does.
 func (d *Daemon) reload(ctx context.Context, change func(dir string) error) error {
+	if err := d.store.CheckReopen(); err != nil {
+		return err
+	}
 	ctx, stop := context.WithTimeout(ctx, shutdownTimeout)
 	defer stop()
 	select {
@@ -53,7 +58,8 @@ func (d *Daemon) restart(ctx context.Context, change func(dir string) error) (ne
 			err = errors.Join(err, d.front.close())
 		}
 	}()
-	if err := d.Close(); d.storeHasStopped() {
+	if err := d.closeToRestart(); d.storeHasStopped() {
+		d.noteRecovery()
 		d.opts.Log.Warn("the node opens again, because its store has stopped", "closing", err)
 	} else if err != nil {
 		return nil, err
@@ -77,14 +83,36 @@ func (d *Daemon) restart(ctx context.Context, change func(dir string) error) (ne
 	return d.awaitSuccessor(ctx)
 }
 
-// watchStore returns errStoreStopped when the store has stopped, or nil when ctx ends.
+// closeToRestart closes the node. A disk that has just passed its trial may fail again, and Badger then waits for it.
+// Requests get the reason meanwhile.
+func (d *Daemon) closeToRestart() error {
+	if d.storeHasStopped() {
+		defer time.AfterFunc(shutdownTimeout, func() { d.front.setHandler(api.Refusing(errStoreStopped)) }).Stop()
+	}
+	return d.Close()
+}
+
+// noteRecovery returns no error, because the node has to recover even if that can't be counted.
+func (d *Daemon) noteRecovery() {
+	if err := maintenance.NoteRecovery(d.dir, d.opts.Now()); err != nil {
+		d.opts.Log.Warn("this recovery of the store isn't counted", "error", err)
+	}
+}
+
+// watchStore returns errStoreStopped when the store has stopped and can be reopened, or nil when ctx ends. Until then
+// the node goes on showing its records.
 func (d *Daemon) watchStore(ctx context.Context) error {
 	select {
 	case <-d.store.Stopped():
-		return errStoreStopped
 	case <-ctx.Done():
-		return nil
 	}
+	for pause := firstPause; ctx.Err() == nil; pause = min(2*pause, longestTrialPause) {
+		if d.store.CheckReopen() == nil {
+			return errStoreStopped
+		}
+		loop.Sleep(ctx, pause)
+	}
+	return nil
 }
 
 func (d *Daemon) storeHasStopped() bool {
@@ -107,6 +135,8 @@ const (
 	firstPause     = 250 * time.Millisecond
 	longestPause   = 30 * time.Second
 	damagedRetries = 20
+
+	longestTrialPause = 5 * time.Second // between two trials of a disk that refuses writes
 )
 
 // awaitSuccessor tries to open the node until that works or ctx ends. A virus scanner may hold its files for a while,

@@ -42,7 +42,8 @@ func (d *Daemon) Run(ctx context.Context) error {
 // shutdownTimeout is how long requests under way may take when the node stops.
 const shutdownTimeout = 5 * time.Second
 
-// run serves until ctx ends, a loop fails, the store stops, or Reopen is called, whose change it then returns.
+// run serves until ctx ends, a loop fails, a stopped store can be reopened, or Reopen is called, whose change it then
+// returns.
 func (d *Daemon) run(ctx context.Context) (change func(dir string) error, err error) {
 	d.opts.Log.Info("the node has started", "version", d.opts.Program, "device", d.self.Claims.Device, "page", d.URL())
 	defer d.opts.Log.Info("the node has stopped")

@@ -105,7 +105,7 @@ func (d *Daemon) replicaConfig(peers []replica.Peer, carrier replica.Carrier) re
 		Checkpoints: watchedCheckpoints{d.checkpoints, d.rollback},
 		Incarnation: d.engine.Incarnation, SharesRaft: d.cluster.SharesRaft,
 		Statements: d.heartbeats.Statements(), Copied: d.health.NoteCopy,
-		DiskFull: func(err error) bool { return readonly.Is(err) && !d.store.ReadOnly() },
+		DiskFull: func(err error) bool { return readonly.Is(err) && !d.store.ReadOnly() && !d.storeHasStopped() },
 
 		Cut: func(log crdt.LogID) (uint64, bool) { return d.engine.Authority(log.Scope).Cut(log) },
 		Now: d.officeTime, Rand: d.opts.Rand, Logger: d.opts.Log, RetryMax: retryMax,

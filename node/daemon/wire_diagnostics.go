@@ -43,6 +43,8 @@ func (d *Daemon) Diagnostics() *diagnostics.Service {
 		Stored: &diagnostics.Stored{
 			RevokedAtMS: d.revokedAtMS, Unsent: d.engine.Unsent, Damage: d.damage, Machines: d.knownMachines,
 			Joining: d.provinceJoiner().Joining, LastBackup: d.backups().LastTime, Daily: d.dailyBackups().Status,
+			RecoversOften: d.recoversOften,
+
 			Rollback:   d.rollback.Report,
 			Files:      &diagnostics.Files{Search: d.lostFiles().Check, Lost: d.lostFiles().Count, Unsent: d.unsentFiles},
 			Unheard:    d.unheardMachines,

@@ -8,6 +8,7 @@ import (
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/base/trouble"
+	"github.com/vungxa/vungxa/node/internal/machine/maintenance"
 	"github.com/vungxa/vungxa/node/store"
 	"github.com/vungxa/vungxa/sync/identity"
 )
@@ -25,7 +26,7 @@ func (d *Daemon) otherTroubles() (codes []trouble.Code, err error) {
 	if !store.Flushes() {
 		codes = append(codes, trouble.Unflushed)
 	}
-	if d.health.CannotStore() || d.damage().ReadOnly {
+	if d.storeHasStopped() || d.health.CannotStore() || d.damage().ReadOnly {
 		codes = append(codes, trouble.CannotStore)
 	}
 	views, err := d.engine.Views()
@@ -34,6 +35,15 @@ func (d *Daemon) otherTroubles() (codes []trouble.Code, err error) {
 		codes = append(codes, trouble.View)
 	}
 	return codes, err
+}
+
+// recoversOften also covers the store of a server's uplink.
+func (d *Daemon) recoversOften() (bool, error) {
+	often, err := maintenance.RecoversOften(d.dir, d.opts.Now())
+	if uplink := d.routing.uplink.Load(); uplink != nil && !often && err == nil {
+		return uplink.recoversOften()
+	}
+	return often, err
 }
 
 func (d *Daemon) outages() (all []trouble.Outage, err error) {

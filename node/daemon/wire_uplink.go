@@ -69,6 +69,7 @@ func (n uplinkNode) Run(ctx context.Context) error {
 	if err := runner.Run(ctx, loops...); !n.storeHasStopped() {
 		return err
 	}
+	n.noteRecovery()
 	return uplink.ErrStoreStopped
 }
 

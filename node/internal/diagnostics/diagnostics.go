@@ -106,6 +106,8 @@ type Stored struct {
 	Machines    func() ([]MachineFacts, error)
 	Rollback    func(context.Context) (rollback.RollbackReport, error)
 	Files       *Files // may be nil
+	// RecoversOften reports whether the store has had to recover repeatedly of late. It may be nil.
+	RecoversOften func() (bool, error)
 	// Unheard returns the names of the office's machines that haven't been heard for longer than usual. It may be nil.
 	Unheard func() ([]string, error)
 	// OfficeName returns the name that the province has given the commune since the office was founded, or "".

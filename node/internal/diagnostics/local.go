@@ -244,6 +244,14 @@ func (s *Service) checkStore() (checks []HealthCheck) {
 		checks = append(checks, troubled(trouble.Damage, "Kho dữ liệu có %d chỗ hỏng.",
 			"The store is damaged in %d places.", damage.Count))
 	}
+	if s.cfg.Stored.RecoversOften == nil {
+		return checks
+	}
+	if often, err := s.cfg.Stored.RecoversOften(); err != nil {
+		checks = append(checks, unreadable("store", err)...)
+	} else if often {
+		checks = append(checks, declared(trouble.Recoveries))
+	}
 	return checks
 }
 

@@ -127,6 +127,9 @@ var planted = map[trouble.Code]planting{
 	"unreadable": {machine: func(s *situation) {
 		s.Live.Others = func() ([]trouble.Code, error) { return nil, os.ErrPermission }
 	}},
+	"recoveries": {machine: func(s *situation) {
+		s.Stored.RecoversOften = func() (bool, error) { return true, nil }
+	}},
 	"power": {province: func(p *watched) {
 		for cuts := range uint64(3) {
 			p.hear(p.box(0), noon, fleet.Beat{Cuts: cuts + 1, BackupDay: 1})

@@ -43,6 +43,7 @@ const (
 	Task           Code = "task"
 	TaskRetried    Code = "task-retried"
 	Unreadable     Code = "unreadable"
+	Recoveries     Code = "recoveries"
 	Power          Code = "power"
 	Backup         Code = "backup"
 	Drive          Code = "drive"

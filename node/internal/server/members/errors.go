@@ -42,8 +42,8 @@ func Explain(err error) error {
 		return level.WithCause(away, err)
 	case errors.Is(err, hub.ErrReadOnly):
 		return &node.Error{Code: node.ReadOnly, Err: err, Message: node.Text{
-			VI: "Ổ đĩa của máy chủ này đã đầy. Hãy xóa bớt tệp khác hoặc tăng dung lượng ổ, rồi làm lại.",
-			EN: "this server's disk is full; remove other files or enlarge the disk, and do this again",
+			VI: "Ổ đĩa của máy chủ này đã đầy hoặc không ghi được. Hãy dọn chỗ hoặc kiểm tra ổ, rồi làm lại.",
+			EN: "this server's disk is full or refuses writes; make room or check the disk, and do this again",
 		}}
 	case errors.Is(err, hub.ErrChanged):
 		return &node.Error{Code: node.Conflict, Err: err, Message: node.Text{
