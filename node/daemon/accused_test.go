@@ -51,12 +51,13 @@ const denouncersHamlet, inquiringDepartment, investigator = "Khuoi", "Thanhtra",
 
 // twinOffice is a stopped office of a marked machine and a PC. Its copies all run at the same, standing time.
 type twinOffice struct {
-	t            *testing.T
-	dirs         [2]string
-	now          time.Time
-	machines     [2]*daemon.Daemon // of the copy that is running
-	records      [][2]string       // the register and the id of each record that the officer asks for
-	number, scan string            // of the denunciation, and the hash of its file
+	t             *testing.T
+	dirs          [2]string
+	now           time.Time
+	machines      [2]*daemon.Daemon // of the copy that is running
+	records       [][2]string       // the register and the id of each record that the officer asks for
+	number, scan  string            // of the denunciation, and the hash of its file
+	administrator *tab              // at the marked machine
 }
 
 func (b *tab) create(register string, values object) string {
@@ -70,7 +71,9 @@ func signInAs(t *testing.T, d *daemon.Daemon, officer string) *tab {
 		link, err := d.SignIn(officer)
 		if err == nil {
 			_, code, _ := strings.Cut(link.URL, "#code=")
-			b.signIn(object{"code": code})
+			if b.signIn(object{"code": code}) == "password" {
+				b.want(204, "PUT", "session/password", object{"password": otherPassword})
+			}
 		}
 		return err
 	})
@@ -132,10 +135,12 @@ func (o *twinOffice) play(happen func(clerkAtPC, leaderAtMarked *tab)) (facts [2
 	for i, original := range o.dirs {
 		dir := t.TempDir()
 		must(t, os.CopyFS(dir, os.DirFS(original)))
+		switchProtection(t, dir, i == 0) // Only a protected machine tells the leaders of sign-in codes.
 		o.machines[i] = testkit.Must(daemon.New(dir, opts))
 		defer serve(t, o.machines[i])()
 	}
 	clerk, leader := signInAs(t, o.machines[1], "lan"), signInAs(t, o.machines[0], "thang")
+	o.administrator = signInAs(t, o.machines[0], "nong-thi-hoa")
 	o.exchange()
 	happen(clerk, leader)
 	clerk.create("letters", object{"Loai": "request", "NoiDung": "later"})
@@ -166,6 +171,28 @@ func (o *twinOffice) denounce(clerk, leader *tab) {
 	reply := leader.create("outgoing", object{"TuDonThu": letter, "Loai": "CV", "TrichYeu": markerAfter})
 	leader.wantText("access?only=restricted", letter)
 	o.records = append(o.records, [2]string{"letters", letter}, [2]string{"tasks", task}, [2]string{"outgoing", reply})
+	o.inquire(leader, task)
+}
+
+// admitInvestigator has her sign in at the marked machine for the first time.
+func (o *twinOffice) admitInvestigator() *tab {
+	code := o.administrator.want(200, "POST", "office/officers/"+investigator+"/code", object{})["code"]
+	return enter(o.t, o.machines[0].URL(), code, adminPassword)
+}
+
+// inquire has the investigator do her task at the marked machine.
+func (o *twinOffice) inquire(leader *tab, task string) {
+	her, path := o.admitInvestigator(), "collections/tasks/records/"+task
+	move := func(by *tab, step string, values object) {
+		version := by.want(200, "GET", path, nil)["version"]
+		by.want(200, "POST", path+"/moves/"+step, object{"version": version, "values": values})
+	}
+	her.wantText("today", task)
+	move(her, "accept", object{})
+	her.want(201, "POST", path+"/files?name=minutes.txt", markerAfter)
+	her.want(200, "POST", "collections/tasks/printed", object{"whole": true, "restricted": true})
+	move(her, "submit", object{"KetQua": markerAfter})
+	move(leader, "return", object{"LyDo": markerAfter})
 }
 
 // inputs returns the queries, or for a POST the bodies, with which a route is tried besides an empty one.
@@ -349,17 +376,27 @@ func (o *twinOffice) addFacts(facts map[string]int, place string, value any) {
 }
 
 // Two offices differ only in a denunciation of Minh, who is a leader and an administrator, heads the department that
-// inquires, and is in charge of the denouncer's hamlet. He even knows the number and the ids of the records.
+// inquires, and is in charge of the denouncer's hamlet. He even knows the number and the ids of the records. In both,
+// the investigator gets a sign-in code, which the audit log has to show, but his notices must not name her.
 func TestTheOfficerComplainedOfReadsTheSameAsWithoutTheComplaint(t *testing.T) {
 	t.Parallel()
 	office := newTwinOffice(t)
-	with, without := office.play(office.denounce), office.play(func(_, _ *tab) {})
+	with, without := office.play(office.denounce), office.play(func(_, _ *tab) { office.admitInvestigator() })
 	var patterns []*regexp.Regexp
 	for _, entry := range mustDiffer {
 		patterns = append(patterns, regexp.MustCompile(entry.facts))
 	}
 	needed := map[int]bool{}
 	for i, machine := range []string{"the marked machine", "the PC"} {
+		var told string
+		for fact := range with[i] {
+			if strings.HasPrefix(fact, "notices?") {
+				told += fact + "\n"
+			}
+		}
+		if !strings.Contains(told, "an officer's account") || strings.Contains(told, "Dũng") {
+			t.Errorf("on %s he should be told of a sign-in code, but not whose it was:\n%s", machine, told)
+		}
 		all := maps.Clone(with[i])
 		maps.Copy(all, without[i])
 		for _, fact := range slices.Sorted(maps.Keys(all)) {

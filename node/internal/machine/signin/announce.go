@@ -37,20 +37,6 @@ func (s *Service) announceCode(o auth.Officer, source string, issuer auth.Issuer
 	if err := s.checkIssuer(issuer); err != nil {
 		return err
 	}
-	text := node.Textf(
-		"Tài khoản của %[1]s đã được mở bằng mã đăng nhập tại %[2]s. Nếu không phải %[1]s làm, hãy báo ngay.",
-		"A sign-in code opened the account of %[1]s on %[2]s. If that wasn't %[1]s, report it at once.",
-		o.Name, s.cfg.Self.Claims.Name)
-	if o.PasswordSet {
-		text = node.Textf(
-			"Mật khẩu của %[1]s tại %[2]s đã bị thay bằng mã đăng nhập. Nếu không phải %[1]s làm, hãy báo ngay.",
-			"A sign-in code replaced the password of %[1]s on %[2]s. If that wasn't %[1]s, report it at once.",
-			o.Name, s.cfg.Self.Claims.Name)
-	}
-	origin := s.describeIssuer(issuer)
-	text.VI, text.EN = text.VI+origin.VI, text.EN+origin.EN
-	toLeaders := o.PasswordSet || s.IsLeader(o.ID) || s.cfg.IsMarked(s.cfg.Self.Claims.Device)
-	notice := notices.Notice{Text: text, Officers: []string{o.ID}, Leaders: toLeaders}
 	if err := s.cfg.Notices.ForgetRead(o.ID); err != nil {
 		return err
 	}
@@ -58,7 +44,41 @@ func (s *Service) announceCode(o auth.Officer, source string, issuer auth.Issuer
 	if !o.PasswordSet { // Of a replaced password she is told every time, so that she can count them.
 		ctx = route.WithActor(ctx, o.ID)
 	}
-	return s.cfg.Notices.Post(ctx, notice)
+	origin := s.describeIssuer(issuer)
+	for _, notice := range s.noticesOfCode(o) {
+		notice.Text.VI, notice.Text.EN = notice.Text.VI+origin.VI, notice.Text.EN+origin.EN
+		if err := s.cfg.Notices.Post(ctx, notice); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// noticesOfCode doesn't tell the leaders which other officer first signs in at a marked machine, because she may have
+// come to inquire into one of them. Leaving only that leader out would store whom a complaint is about.
+func (s *Service) noticesOfCode(o auth.Officer) []notices.Notice {
+	machine, her := s.cfg.Self.Claims.Name, []string{o.ID}
+	switch {
+	case o.PasswordSet:
+		return []notices.Notice{{Officers: her, Leaders: true, Text: node.Textf(
+			"Mật khẩu của %[1]s tại %[2]s đã bị thay bằng mã đăng nhập. Nếu không phải %[1]s làm, hãy báo ngay.",
+			"A sign-in code replaced the password of %[1]s on %[2]s. If that wasn't %[1]s, report it at once.",
+			o.Name, machine)}}
+	case s.IsLeader(o.ID):
+		return []notices.Notice{{Officers: her, Leaders: true, Text: node.Textf(
+			"Tài khoản của %[1]s đã được mở bằng mã đăng nhập tại %[2]s. Nếu không phải %[1]s làm, hãy báo ngay.",
+			"A sign-in code opened the account of %[1]s on %[2]s. If that wasn't %[1]s, report it at once.",
+			o.Name, machine)}}
+	}
+	all := []notices.Notice{{Officers: her, Text: node.Textf(
+		"Tài khoản của bạn đã được mở bằng mã đăng nhập tại %s. Nếu không phải bạn làm, hãy báo ngay.",
+		"A sign-in code opened your account on %s. If that wasn't you, report it at once.", machine)}}
+	if s.cfg.IsMarked(s.cfg.Self.Claims.Device) {
+		all = append(all, notices.Notice{Leaders: true, Text: node.Textf(
+			"Tài khoản của một cán bộ đã được mở bằng mã đăng nhập tại %s.",
+			"A sign-in code opened an officer's account on %s.", machine)})
+	}
+	return all
 }
 
 // announceReused reports a sign-in with a password of this machine that is also a shared one. The owner of a PC may

@@ -101,15 +101,20 @@ func TestAFirstCodeIsReportedToLeadersIfItIsALeadersAndToItsOfficerAfterTheNext(
 	}
 }
 
-func TestLeadersAreToldOfAFirstCodeOnAMarkedMachine(t *testing.T) {
+func TestLeadersAreToldOfAFirstCodeOnAMarkedMachineButNotWhoseItIs(t *testing.T) {
 	s := newOffice(t, true)
 	s.cfg.IsMarked = func(device crdt.Device) bool { return device == s.cfg.Self.Claims.Device }
 	code, err := s.Office.NewCode(t.Context(), "Lan", "hoa", "")
 	testkit.Check(t, err)
 	_, _, err = s.Auth.SignInByCode("here", code.Code)
 	testkit.Check(t, err)
-	if told := takeNotices(t, s, "observer"); !strings.Contains(told, "account of Hoa") || !strings.Contains(told, "Lan") {
-		t.Errorf("the leaders are told %q", told)
+	const want = "A sign-in code opened an officer's account on Máy một. The code was issued by Lan."
+	if told := takeNotices(t, s, "observer"); told != want {
+		t.Errorf("the leaders are told %q; want %q", told, want)
+	}
+	testkit.Check(t, s.cfg.Notices.ForgetRead("hoa")) // This is how her other machines see it.
+	if told := takeNotices(t, s, "hoa"); !strings.Contains(told, "opened your account on Máy một") {
+		t.Errorf("she is told %q", told)
 	}
 }
 
