@@ -35,6 +35,8 @@ type trail struct {
 	reason     string            // why the request was refused
 	listed     bool              // the engine returned a list of a register's records
 	restricted map[string]string // the collections of the restricted records that it returned, by record
+	extent     access.Extent
+	answer     any // what the handler returned
 }
 
 type trailKey struct{}
@@ -75,6 +77,8 @@ func (s *server) beginTrail(op route.Operation) middleware {
 func (t *trail) admitted(officer auth.Officer, right schema.Right) {
 	t.update(func() { t.officer, t.right = officer, right })
 }
+
+func (t *trail) answered(answer any) { t.update(func() { t.answer = answer }) }
 
 func (t *trail) failed(err error) { t.update(func() { t.err = err }) }
 
@@ -134,7 +138,7 @@ func (t *trail) events(status int, header http.Header) (events []access.Event) {
 		main.Reason = t.reason
 	}
 	if main.Kind != "" {
-		events = append(events, main)
+		events = append(events, t.extent.Classify(main, t.answer))
 	}
 	for record, collection := range t.restricted {
 		if record != t.record && status < http.StatusBadRequest && t.officer.ID != "" {

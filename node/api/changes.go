@@ -4,6 +4,7 @@ import (
 	"context"
 	"time"
 
+	"github.com/vungxa/vungxa/node/internal/base/access"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
 	"github.com/vungxa/vungxa/node/schema"
 	"github.com/vungxa/vungxa/node/tokens"
@@ -51,6 +52,9 @@ func (s *server) changes(ctx context.Context, _ route.Caller, in *changesInput) 
 	page, err := s.Records.Changes(ctx, q)
 	if p := programOf(ctx); err == nil && p != nil {
 		_, err = s.Tokens.Check(p.secret) // it may have been revoked while it waited
+	}
+	if page.Anew {
+		access.NoteWhole(ctx)
 	}
 	out := changesAnswer{Anew: page.Anew, Position: page.Position, More: page.More}
 	for _, c := range page.Changes {

@@ -5,6 +5,7 @@ import (
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/base/access"
 	"github.com/vungxa/vungxa/node/internal/base/jsontype"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
 	"github.com/vungxa/vungxa/node/schema"
@@ -58,6 +59,7 @@ func (s *server) deleted(ctx context.Context, _ route.Caller, in *deletedInput) 
 	if err != nil {
 		return deletedAnswer{}, err
 	}
+	access.NotePage(ctx, page.Total, page.Next == "")
 	out := deletedAnswer{Total: page.Total, Next: jsontype.OrNull(page.Next)}
 	for _, d := range page.Items {
 		out.Items = append(out.Items, s.deletedOf(c, &d))

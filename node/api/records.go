@@ -10,6 +10,7 @@ import (
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/base/access"
 	"github.com/vungxa/vungxa/node/internal/base/facts"
 	"github.com/vungxa/vungxa/node/internal/base/jsontype"
 	"github.com/vungxa/vungxa/node/internal/feature/downlink"
@@ -206,6 +207,10 @@ func (s *server) search(ctx context.Context, _ route.Caller, in *searchInput) (p
 	page, err := s.Records.Search(ctx, q)
 	if err != nil {
 		return pageAnswer{}, err
+	}
+	access.NotePage(ctx, page.Total, page.Next == "")
+	if in.Body.Whole && page.Next == "" {
+		access.NoteWhole(ctx)
 	}
 	out := pageAnswer{Total: page.Total, Next: jsontype.OrNull(page.Next), AsOfMS: page.AsOfMS}
 	for _, v := range page.Items {

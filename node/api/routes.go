@@ -13,6 +13,7 @@ import (
 	"github.com/danielgtaylor/huma/v2"
 
 	"github.com/vungxa/vungxa/node/auth"
+	"github.com/vungxa/vungxa/node/internal/base/access"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
 	"github.com/vungxa/vungxa/node/schema"
 )
@@ -64,11 +65,13 @@ func (s *server) prepare(api huma.API, r route.Route, served bool) {
 		if !served {
 			handle = func(context.Context, route.Caller) (any, error) { return nil, r.On.Refusal() }
 		}
-		out, err := s.serve(ctx, r, in, handle)
+		t := trailOf(ctx)
+		out, err := s.serve(access.WithExtent(ctx, &t.extent), r, in, handle)
 		if err != nil {
-			trailOf(ctx).failed(err)
+			t.failed(err)
 			return nil, s.refuse(r.ID, err)
 		}
+		t.answered(out)
 		return out, nil
 	})
 }

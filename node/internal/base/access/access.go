@@ -16,9 +16,9 @@ const (
 	SignIn       Kind = "sign-in"
 	SignInFailed Kind = "sign-in-failed"
 	Open         Kind = "open"     // a record was read or saved
-	Search       Kind = "search"   // a list was read, or a search was made
+	Search       Kind = "search"   // a page of a list was read, or a search was made
 	Listed       Kind = "listed"   // a restricted record was part of a list
-	Export       Kind = "export"   // a list or a report was written to a file
+	Export       Kind = "export"   // a whole list was read, or a file was made of records
 	Download     Kind = "download" // an attachment was read, or a slip was printed
 	Refused      Kind = "refused"
 	Lost         Kind = "lost" // events didn't fit into memory while the disk took no writes
@@ -43,6 +43,9 @@ type Event struct {
 	Restricted bool   `json:"restricted,omitempty" doc:"Only a few officers may see the record."`
 	Reason     string `json:"reason,omitempty" doc:"Of a refusal: the missing right, restricted, field or ended."`
 	Repeats    int    `json:"repeats,omitempty" doc:"How many further events like it this one stands for."`
+
+	// OnScreen marks an export that a page may repeat whenever it refreshes. It isn't stored.
+	OnScreen bool `json:"-"`
 }
 
 // IsRead reports whether the event is one that a page repeats whenever it refreshes what it shows.

@@ -17,6 +17,7 @@ type SearchBody struct {
 	Sort       *Sort    `json:"sort,omitempty" doc:"The order. Without it, the register's own order applies."`
 	Cursor     string   `json:"cursor,omitempty" maxLength:"4096" doc:"The value of next in the previous page."`
 	Limit      int      `json:"limit,omitempty" minimum:"1" maximum:"200" doc:"The most records on a page. The default is 50."`
+	Whole      bool     `json:"whole,omitempty" doc:"All pages are read for a print, which is logged as an export."`
 }
 
 // Filter is a condition on one field.

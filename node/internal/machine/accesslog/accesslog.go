@@ -89,7 +89,7 @@ func (l *Log) Note(event access.Event) {
 	now := l.cfg.Now()
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	if event.IsRead() && l.isRepeatedRead(event, now) {
+	if (event.IsRead() || event.OnScreen) && l.isRepeatedRead(event, now) {
 		return
 	}
 	if len(l.pending) >= maxPending {

@@ -7,6 +7,7 @@ import (
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/base/access"
 	"github.com/vungxa/vungxa/node/internal/base/closing"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
 	"github.com/vungxa/vungxa/node/internal/office/cash"
@@ -198,6 +199,7 @@ func (s *Service) page(ctx context.Context, caller route.Caller, key closing.Key
 	if offset+pageRows < r.Total-r.Restricted {
 		r.Next = offset + pageRows
 	}
+	access.NotePage(ctx, r.Total-r.Restricted, r.Next == 0)
 	add := func(v *engine.View, cells []any) {
 		r.Rows = append(r.Rows, BookRow{v.ID.String(), r.form.Texts(cells)})
 	}

@@ -8,6 +8,7 @@ import (
 
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/base/access"
 	"github.com/vungxa/vungxa/node/internal/base/jsontype"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
 	"github.com/vungxa/vungxa/node/internal/office/cash"
@@ -105,6 +106,7 @@ func (p *Printer) addList(
 		page, err = readAll(ctx, caller, l, q, mostRows)
 	} else {
 		page, err = caller.Records.Search(ctx, q)
+		access.NotePage(ctx, page.Total, page.Next == "")
 	}
 	if err != nil {
 		return err
@@ -135,6 +137,7 @@ func (p *Printer) addList(
 func readAll(
 	ctx context.Context, caller route.Caller, l *printed.Layout, q engine.Query, most int,
 ) (all engine.Page, err error) {
+	access.NoteWhole(ctx)
 	err = l.EachPage(ctx, caller.Records, q, most, func(page engine.Page) error {
 		all.Items, all.AsOfMS = append(all.Items, page.Items...), page.AsOfMS
 		return nil

@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/internal/base/access"
 	"github.com/vungxa/vungxa/node/internal/base/facts"
 	"github.com/vungxa/vungxa/node/internal/base/jsontype"
 	"github.com/vungxa/vungxa/node/internal/base/officestatus"
@@ -172,6 +173,7 @@ func (h Handlers) figureRows(ctx context.Context, _ route.Caller, in *figureRows
 	if err != nil {
 		return leaderRows{}, err
 	}
+	access.NotePage(ctx, in.Skip-skip+len(hits), !out.More)
 	for _, hit := range hits {
 		row, err := h.rowBehind(ctx, hit)
 		if err == nil {

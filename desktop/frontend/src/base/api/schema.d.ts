@@ -11174,7 +11174,7 @@ export interface components {
              * @description A trouble's code. Later versions add more.
              * @enum {string}
              */
-            kind: "unknown" | "lost" | "replace" | "version" | "locked" | "stopped" | "unopened" | "revoked" | "copied" | "disk-full" | "cannot-store" | "silent" | "missing" | "unheard" | "majority" | "removed" | "member-full" | "member" | "centre" | "unreachable" | "disk" | "damage" | "unflushed" | "key-file" | "identity" | "rejected" | "peer-full" | "refused" | "files" | "clock" | "server-clock" | "clock-early" | "system-clock" | "rollback" | "temporary-codes" | "object-store" | "database" | "mirror" | "view" | "task" | "task-retried" | "unreadable" | "power" | "backup-failed" | "drive" | "backup" | "no-backup" | "journal" | "sole-backup" | "update" | "outdated" | "firewall" | "unconfirmed" | "joining" | "uncertified" | "offline" | "unsent" | "outage-power" | "outage-line" | "outage-together" | "outage-province";
+            kind: "unknown" | "lost" | "replace" | "version" | "locked" | "stopped" | "unopened" | "revoked" | "copied" | "disk-full" | "cannot-store" | "silent" | "missing" | "unheard" | "majority" | "removed" | "member-full" | "member" | "centre" | "unreachable" | "disk" | "damage" | "unflushed" | "key-file" | "identity" | "rejected" | "peer-full" | "refused" | "files" | "clock" | "server-clock" | "clock-early" | "system-clock" | "rollback" | "temporary-codes" | "object-store" | "database" | "mirror" | "view" | "task" | "task-retried" | "unreadable" | "recoveries" | "power" | "backup-failed" | "drive" | "backup" | "no-backup" | "journal" | "sole-backup" | "update" | "outdated" | "firewall" | "unconfirmed" | "joining" | "uncertified" | "offline" | "unsent" | "outage-power" | "outage-line" | "outage-together" | "outage-province";
             /**
              * Format: int64
              * @description When a lost, missing or unheard machine was last in touch, or a locked one was last seen.
@@ -15219,6 +15219,8 @@ export interface components {
              * @enum {string}
              */
             tick?: "here" | "office" | "province";
+            /** @description All pages are read for a print, which is logged as an export. */
+            whole?: boolean;
             /**
              * @description Given to the officer; or naming them, their department or their hamlet. Absent: the whole office.
              * @enum {string}

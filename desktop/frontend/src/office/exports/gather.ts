@@ -26,7 +26,8 @@ export async function gather<Item, Place>(
 export const mostPrinted = 3000
 
 /** All pages of a search as one; null if they are too many to print. */
-export async function readAll(api: Api, collection: string, search: Search) {
+export async function readAll(api: Api, collection: string, conditions: Search) {
+  const search = { ...conditions, whole: true }
   const first = await api.search(collection, search)
   if (first.total > mostPrinted) return null
   const { items } = await gather(async (cursor?: string) =>
