@@ -50,6 +50,9 @@ type opened struct {
 func (r runCmd) Run(ctx context.Context, c *console) error {
 	if r.Ask { // A line for a window that has just quit must not kill the node before it has closed its store.
 		signal.Notify(make(chan os.Signal, 1), syscall.SIGPIPE)
+		if err := endLastAtShutdown(); err != nil {
+			return err
+		}
 	}
 	if os.Getenv(update.Launched) != "" {
 		return r.launched(ctx, c)
