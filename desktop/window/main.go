@@ -6,36 +6,40 @@
 // page opens in the browser instead. The native window needs the build tags desktop and production, and on Linux also
 // the tag webkit2_41 and GTK's headers.
 //
-// On an office's main machine, closing only hides the window. DESIGN.md explains that, and printing.
+// The window is another child process, which a main machine's node outlives. DESIGN.md explains that, and printing.
 package main
 
 import (
+	"context"
 	"errors"
 	"flag"
 	"fmt"
 	"os"
+	"os/signal"
 	"path/filepath"
 	"runtime"
 	"strings"
+	"syscall"
 
 	"github.com/vungxa/vungxa/desktop/window/child"
-	"github.com/vungxa/vungxa/desktop/window/internal/mainmachine"
+	"github.com/vungxa/vungxa/desktop/window/internal/supervisor"
 )
 
 func main() {
 	home := flag.String("home", defaultHome(), "the folder of the office's data")
 	browser := flag.Bool("browser", !canShow(), "open the page in the browser, not in a window")
 	quit := flag.Bool("quit", false, "end the program if it runs with its window closed, as an installer must")
+	view := flag.Bool("view", false, "be only the window; the program starts itself with this")
 	flag.Parse()
 	speakVietnamese()
-	err := launch(*home, *browser, *quit)
+	err := launch(*home, *browser, *quit, *view)
 	if err != nil {
 		fmt.Fprintln(os.Stderr, "vungxa-window:", err)
 		os.Exit(1)
 	}
 }
 
-func launch(home string, browser, quit bool) error {
+func launch(home string, browser, quit, view bool) error {
 	program, err := os.Executable()
 	if err != nil {
 		return err
@@ -47,14 +51,17 @@ func launch(home string, browser, quit bool) error {
 		return err
 	}
 	n := child.Node{Program: nodeBeside(program), Home: home, English: strings.HasPrefix(os.Getenv("LANG"), "en")}
-	duties := mainmachine.New(program, home)
-	switch {
-	case !browser:
-		return inWindow(n, duties, quit)
-	case quit:
-		return nil // Without a window, the program is never hidden.
+	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
+	defer stop()
+	if !view {
+		return supervise(ctx, program, n, browser, quit)
 	}
-	return inBrowser(n, duties)
+	ctx, link := supervisor.Connect(ctx, os.Stdin, os.Stdout)
+	os.Stdout = os.Stderr // Wails logs there.
+	if browser {
+		return inBrowser(ctx, link, n.English)
+	}
+	return inWindow(ctx, link, home)
 }
 
 // defaultHome is where this user's programs keep their data.

@@ -5,17 +5,16 @@ package main
 import (
 	"context"
 	_ "embed"
-	"slices"
+	"reflect"
 	"strconv"
 	"sync"
 	"sync/atomic"
 	"time"
 
-	"github.com/wailsapp/wails/v2/pkg/options"
 	"github.com/wailsapp/wails/v2/pkg/runtime"
 
 	"github.com/vungxa/vungxa/desktop/window/child"
-	"github.com/vungxa/vungxa/desktop/window/internal/mainmachine"
+	"github.com/vungxa/vungxa/desktop/window/internal/supervisor"
 )
 
 // The scripts that every page gets.
@@ -24,22 +23,22 @@ var (
 	windowScript string
 	//go:embed inpage/leaving.js
 	leavingScript string
+	//go:embed inpage/zoom.js
+	zoomScript string
 )
 
 // Shell is what the window's own page, start/index.html, can call. Wails lets no page of
 // another origin do so, that of the node neither.
 type Shell struct {
-	node   *child.Keeper
-	duties *mainmachine.Duties
-	end    func()          // stops the node and the program
+	link   *supervisor.Link
+	end    func()          // closes the window
 	ending <-chan struct{} // closed by end
 
 	quitting atomic.Bool
 
 	mu     sync.Mutex // guards the rest
 	ctx    context.Context
-	state  child.State
-	hidden bool
+	status supervisor.Status
 	asked  []time.Time // when closing was asked for
 }
 
@@ -47,14 +46,16 @@ type Shell struct {
 func (s *Shell) State() child.State {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	return s.state
+	return s.status.State
 }
 
 // Open gives the node the password of its store.
-func (s *Shell) Open(password string) { s.node.Answer(password) }
+func (s *Shell) Open(password string) {
+	s.link.Send(supervisor.Request{Do: supervisor.Answer, Password: password})
+}
 
 // Again starts a node that has ended.
-func (s *Shell) Again() { s.node.Again() }
+func (s *Shell) Again() { s.link.Send(supervisor.Request{Do: supervisor.Again}) }
 
 // Closing says what the officer must be told before the window closes.
 type Closing struct {
@@ -68,52 +69,56 @@ type Closing struct {
 // removing the cookies also shuts the sessions that it couldn't end.
 func (s *Shell) Left() Closing {
 	s.mu.Lock()
-	ctx, state := s.ctx, s.state
+	ctx, state, trouble := s.ctx, s.status.State, s.status.Trouble
 	s.mu.Unlock()
 	if state.Office == nil {
 		return Closing{}
 	}
 	forgetSessions(ctx)
-	return Closing{state.ServesOffice(), state.Office.Protected, state.Office.Unsent, s.duties.Trouble()}
+	return Closing{state.ServesOffice(), state.Office.Protected, state.Office.Unsent, trouble}
 }
 
-// Hide closes the window and leaves the node running.
-func (s *Shell) Hide() {
-	s.mu.Lock()
-	s.hidden, s.asked = true, nil
-	ctx := s.ctx
-	s.mu.Unlock()
-	runtime.WindowHide(ctx)
-}
+// Close closes the window. A main machine's node goes on.
+func (s *Shell) Close() { s.end() }
 
 // Quit stops the node, which locks a protected machine, and ends the program.
-func (s *Shell) Quit() { s.end() }
+func (s *Shell) Quit() { s.link.Send(supervisor.Request{Do: supervisor.Quit}) }
 
-// begin notes the window, which Wails' functions want.
+// begin notes the window, which Wails' functions want, and follows the node from then on.
 func (s *Shell) begin(ctx context.Context) {
 	s.mu.Lock()
 	s.ctx = ctx
 	s.mu.Unlock()
+	forgetSessions(ctx) // WebView2's own processes may have outlived a crashed window, with its cookies.
+	s.link.Send(supervisor.Request{Do: supervisor.Ready})
 	go func() {
-		<-s.ending
-		runtime.Quit(ctx)
+		for {
+			select {
+			case status := <-s.link.Statuses:
+				s.show(ctx, status)
+			case <-s.ending:
+				runtime.Quit(ctx)
+				return
+			}
+		}
 	}()
 }
 
 // show takes a state of the node in. A page whose node has ended is covered: somebody else
 // could answer at its address, and get a password. What is typed in it stays, and goes on
 // when the node is back.
-func (s *Shell) show(state child.State) {
+func (s *Shell) show(ctx context.Context, status supervisor.Status) {
 	s.mu.Lock()
-	s.state = state
-	ctx, hidden := s.ctx, s.hidden
+	before := s.status
+	s.status = status
 	s.mu.Unlock()
-	s.duties.Follow(state)
-	if hidden && !state.ServesOffice() { // Somebody has to see that the office has stopped.
+	if status.Starts != before.Starts {
 		s.raise()
 	}
-	s.tell(ctx, state)
-	runtime.EventsEmit(ctx, "state", state)
+	if !reflect.DeepEqual(status.State, before.State) { // A mere start must not take her off another machine's page.
+		s.tell(ctx, status.State)
+	}
+	runtime.EventsEmit(ctx, "state", status.State)
 }
 
 // tell lets the node's page know how its node is; the window's own page listens to events.
@@ -130,30 +135,16 @@ func (s *Shell) tell(ctx context.Context, state child.State) {
 
 // loaded gives each page the shell's few functions.
 func (s *Shell) loaded(ctx context.Context) {
-	runtime.WindowExecJS(ctx, "if (!window.vungxa) {\n"+windowScript+leavingScript+webViewScripts+"}")
+	runtime.WindowExecJS(ctx, "if (!window.vungxa) {\n"+windowScript+leavingScript+zoomScript+webViewScripts+"}")
 	s.tell(ctx, s.State())
-}
-
-// startedAgain handles a second start of the program. An installer never ends a window in which somebody may work.
-func (s *Shell) startedAgain(second options.SecondInstanceData) {
-	s.mu.Lock()
-	hidden := s.hidden
-	s.mu.Unlock()
-	if hidden && (slices.Contains(second.Args, "--quit") || slices.Contains(second.Args, "-quit")) {
-		s.Quit()
-		return
-	}
-	s.raise()
 }
 
 // raise shows the window, in front of the others.
 func (s *Shell) raise() {
 	s.mu.Lock()
 	ctx := s.ctx
-	s.hidden = false
 	s.mu.Unlock()
 	if ctx != nil {
-		runtime.EventsEmit(ctx, "raised")
 		runtime.WindowShow(ctx)
 		presentWindow(ctx)
 	}

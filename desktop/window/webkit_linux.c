@@ -1,7 +1,7 @@
 //go:build desktop
 
-// What WebKitGTK leaves to the program around it: it writes downloads to the home folder and says nothing, has no keys
-// for zooming, leaves an empty window when a page's process dies, and asks in English whether to leave a form.
+// What WebKitGTK leaves to the program around it: it writes downloads to the home folder and says nothing, doesn't
+// zoom, leaves an empty window when a page's process dies, and asks in English whether to leave a form.
 #include "webkit_linux.h"
 #include "_cgo_export.h"
 
@@ -32,32 +32,10 @@ static void started(WebKitWebContext *context, WebKitDownload *download, gpointe
     g_signal_connect(download, "finished", G_CALLBACK(finished), NULL);
 }
 
-static void zoom_by(WebKitWebView *view, double steps)
+static void zoom(WebKitWebView *view, WebKitJavascriptResult *message)
 {
-    webkit_web_view_set_zoom_level(view, CLAMP(webkit_web_view_get_zoom_level(view) + steps / 10, 0.5, 3));
-}
-
-static gboolean zoom_by_key(WebKitWebView *view, GdkEventKey *event, gpointer data)
-{
-    if (!(event->state & GDK_CONTROL_MASK))
-        return FALSE;
-    gunichar key = gdk_keyval_to_unicode(event->keyval);
-    if (key == '0')
-        webkit_web_view_set_zoom_level(view, 1);
-    else if (key == '+' || key == '=' || key == '-')
-        zoom_by(view, key == '-' ? -1 : 1);
-    else
-        return FALSE;
-    return TRUE;
-}
-
-static gboolean zoom_by_wheel(WebKitWebView *view, GdkEventScroll *event, gpointer data)
-{
-    if (!(event->state & GDK_CONTROL_MASK))
-        return FALSE;
-    int notches = (event->direction == GDK_SCROLL_UP) - (event->direction == GDK_SCROLL_DOWN);
-    zoom_by(view, event->direction == GDK_SCROLL_SMOOTH ? -event->delta_y : notches);
-    return TRUE;
+    g_autofree char *step = jsc_value_to_string(webkit_javascript_result_get_js_value(message));
+    webkit_web_view_set_zoom_level(view, zoomAfter(step));
 }
 
 static gboolean clear_sessions(gpointer data)
@@ -131,8 +109,8 @@ static gboolean set_up(gpointer language)
     if (view) {
         set_up_printing(WEBKIT_WEB_VIEW(view));
         set_up_files(WEBKIT_WEB_VIEW(view));
-        g_signal_connect(view, "key-press-event", G_CALLBACK(zoom_by_key), NULL);
-        g_signal_connect(view, "scroll-event", G_CALLBACK(zoom_by_wheel), NULL);
+        on_message(WEBKIT_WEB_VIEW(view), "zoom", G_CALLBACK(zoom));
+        webkit_web_view_set_zoom_level(WEBKIT_WEB_VIEW(view), zoomAfter(""));
         g_signal_connect(view, "web-process-terminated", G_CALLBACK(died), NULL);
         g_signal_connect(view, "script-dialog", G_CALLBACK(ask_to_leave), NULL);
     }

@@ -5,12 +5,8 @@ package main
 import (
 	"context"
 	"embed"
-	"os"
-	"os/signal"
 	"path/filepath"
 	"sync"
-	"syscall"
-	"time"
 
 	"github.com/wailsapp/wails/v2"
 	"github.com/wailsapp/wails/v2/pkg/options"
@@ -18,8 +14,7 @@ import (
 	"github.com/wailsapp/wails/v2/pkg/options/linux"
 	"github.com/wailsapp/wails/v2/pkg/options/windows"
 
-	"github.com/vungxa/vungxa/desktop/window/child"
-	"github.com/vungxa/vungxa/desktop/window/internal/mainmachine"
+	"github.com/vungxa/vungxa/desktop/window/internal/supervisor"
 )
 
 //go:embed start
@@ -28,40 +23,29 @@ var start embed.FS
 //go:embed icon/icon.png
 var icon []byte
 
-// inWindow shows the node's page in a window until the program quits. If the program runs already, Wails passes the
-// arguments to that one and exits. With onlyQuit, nothing is left to do otherwise.
-func inWindow(n child.Node, duties *mainmachine.Duties, onlyQuit bool) error {
-	// Linux sends SIGTERM when its user signs out. That must end the program, and not just hide it.
-	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
+// inWindow shows the node's page in a window until that is closed or ctx ends.
+func inWindow(ctx context.Context, link *supervisor.Link, home string) error {
+	ctx, stop := context.WithCancel(ctx)
 	defer stop()
-	s := &Shell{duties: duties, ending: ctx.Done(), end: stop}
-	s.node = child.NewKeeper(n, time.Now, s.show)
+	s := &Shell{link: link, ending: ctx.Done(), end: stop}
 	var first sync.Once
 	loaded := func(window context.Context) {
-		first.Do(func() { // Only the first instance gets this far, so a second one never starts a node.
-			s.begin(window)
-			if onlyQuit {
-				stop()
-				return
-			}
-			go keep(ctx, s.node, n.English)
-			go duties.Run(ctx)
-		})
+		first.Do(func() { s.begin(window) })
 		s.loaded(window)
 	}
 	return wails.Run(&options.App{
 		Title: "Vùng Xa", Width: 1280, Height: 800, MinWidth: 360, MinHeight: 480, WindowStartState: options.Maximised,
 		AssetServer:              &assetserver.Options{Assets: start},
 		EnableDefaultContextMenu: true, // copy and paste
+		// A 1.1.0 program that has run on through an upgrade holds this lock, and shows its own window instead.
 		SingleInstanceLock: &options.SingleInstanceLock{
-			UniqueId: "vungxa", OnSecondInstanceLaunch: s.startedAgain,
+			UniqueId: "vungxa", OnSecondInstanceLaunch: func(options.SecondInstanceData) { s.raise() },
 		},
-		StartHidden:   onlyQuit,
-		OnStartup:     func(window context.Context) { setUpWebView(window, n.Home) },
+		OnStartup:     func(window context.Context) { setUpWebView(window, home) },
 		OnDomReady:    loaded,
 		OnBeforeClose: s.mayClose,
 		Bind:          []any{s},
 		Linux:         &linux.Options{Icon: icon, ProgramName: "vungxa", WebviewGpuPolicy: linux.WebviewGpuPolicyNever},
-		Windows:       &windows.Options{WebviewUserDataPath: filepath.Join(n.Home, "window"), IsZoomControlEnabled: true},
+		Windows:       &windows.Options{WebviewUserDataPath: filepath.Join(home, "window")},
 	})
 }

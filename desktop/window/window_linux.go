@@ -35,12 +35,15 @@ var (
 	webViewScripts = filesScript + printScript
 )
 
-// window is for the functions that C calls. It is set once, before any of them runs.
-var window context.Context
+// These are for the functions that C calls. They are set once, before any of those runs.
+var (
+	window   context.Context
+	pageZoom *zoom
+)
 
 // setUpWebView passes strings that C keeps as long as the program runs.
 func setUpWebView(ctx context.Context, home string) {
-	window = ctx
+	window, pageZoom = ctx, loadZoom(home)
 	var language *C.char
 	if mute {
 		language = C.CString("vi")
@@ -51,6 +54,14 @@ func setUpWebView(ctx context.Context, home string) {
 func forgetSessions(context.Context) { C.forget_sessions() }
 
 func presentWindow(ctx context.Context) { runtime.WindowUnminimise(ctx) }
+
+//export zoomAfter
+func zoomAfter(message *C.char) C.double {
+	if err := pageZoom.step(C.GoString(message)); err != nil {
+		run(window, "zoomNotKept", err.Error())
+	}
+	return C.double(pageZoom.factor())
+}
 
 //export printInBrowser
 func printInBrowser(html *C.char) {

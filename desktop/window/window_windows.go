@@ -6,6 +6,7 @@ import (
 	"context"
 	"errors"
 	"reflect"
+	"strings"
 
 	"github.com/wailsapp/go-webview2/pkg/edge"
 	"github.com/wailsapp/go-webview2/webviewloader"
@@ -32,9 +33,10 @@ func canShow() bool {
 const webViewScripts = ""
 
 // setUpWebView switches off autofill, which would keep citizens' details outside the encrypted store. It switches on
-// the keys for zooming and finding.
-func setUpWebView(ctx context.Context, _ string) {
+// the browser's keys, such as the one for finding.
+func setUpWebView(ctx context.Context, home string) {
 	withWebView(ctx, func(view *edge.Chromium) error {
+		setUpZoom(view, loadZoom(home), func(err error) { run(ctx, "zoomNotKept", err.Error()) })
 		settings, err := view.GetSettings()
 		if err != nil {
 			return err
@@ -43,6 +45,31 @@ func setUpWebView(ctx context.Context, _ string) {
 			settings.PutAreBrowserAcceleratorKeysEnabled(true))
 	})
 }
+
+// setUpZoom takes the messages of inpage/zoom.js before Wails, which refuses those of the node's page. WebView2's own
+// keys for zooming stay off, because their zoom lasts for one page, and Ctrl+0 would return to the remembered one.
+func setUpZoom(view *edge.Chromium, z *zoom, failed func(error)) {
+	apply := func(message string) {
+		if err := errors.Join(z.step(message), view.GetController().PutZoomFactor(z.factor())); err != nil {
+			failed(err)
+		}
+	}
+	apply("")
+	type callback = func(string, *edge.ICoreWebView2, *edge.ICoreWebView2WebMessageReceivedEventArgs)
+	for _, hook := range []*callback{&view.MessageCallback, &view.MessageWithAdditionalObjectsCallback} {
+		wails := *hook
+		*hook = func(message string, sender *edge.ICoreWebView2, args *edge.ICoreWebView2WebMessageReceivedEventArgs) {
+			if strings.HasPrefix(message, "zoom ") {
+				apply(message)
+			} else {
+				wails(message, sender, args)
+			}
+		}
+	}
+}
+
+// endWithDisplay does nothing: package shutdown hears when the user signs out.
+func endWithDisplay() {}
 
 func forgetSessions(ctx context.Context) {
 	withWebView(ctx, func(view *edge.Chromium) error {

@@ -1,28 +1,21 @@
 // Tells the officer what closing the window means for the office. With nothing to tell, the program quits.
 function beginClosing(shell) {
-  let hidden = false
-  const reopen = () => location.replace(location.pathname)
-  at('hide').textContent = say('Đóng cửa sổ', 'Close the window')
+  at('close').textContent = say('Đóng cửa sổ', 'Close the window')
   at('return').textContent = say('Quay lại', 'Go back')
-  at('hide').onclick = () => {
-    hidden = true
-    shell.Hide()
-  }
-  at('return').onclick = reopen
+  at('close').onclick = () => shell.Close()
+  at('return').onclick = () => location.replace(location.pathname)
   at('quit').onclick = () => shell.Quit()
 
   async function tell() {
     const closing = await shell.Left()
-    if (hidden) return
     if (!closing.goesOn && !closing.unsent) return shell.Quit()
     at('said').textContent = (closing.goesOn ? goesOnTexts(closing) : unsentTexts()).filter(Boolean).join('\n\n')
     at('quit').textContent = closing.protected ? say('Khóa và thoát', 'Lock and quit') : say('Thoát hẳn', 'Quit')
-    at('hide').hidden = !closing.goesOn
+    at('close').hidden = !closing.goesOn
     at('closing').hidden = false
-    if (document.activeElement === document.body) at(closing.goesOn ? 'hide' : 'return').focus()
+    if (document.activeElement === document.body) at(closing.goesOn ? 'close' : 'return').focus()
   }
   window.runtime.EventsOn('state', tell)
-  window.runtime.EventsOn('raised', () => hidden && reopen())
   tell()
 }
 

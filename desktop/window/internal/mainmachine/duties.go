@@ -25,9 +25,8 @@ type Duties struct {
 	onBattery     func() bool
 	changed       chan struct{}
 
-	mu      sync.Mutex // guards the rest
-	state   child.State
-	trouble error
+	mu    sync.Mutex // guards state
+	state child.State
 }
 
 // New returns the duties of a program whose data are in home.
@@ -49,18 +48,9 @@ func (d *Duties) Follow(state child.State) {
 	}
 }
 
-// Trouble returns what the system has last refused, or "".
-func (d *Duties) Trouble() string {
-	d.mu.Lock()
-	defer d.mu.Unlock()
-	if d.trouble == nil {
-		return ""
-	}
-	return d.trouble.Error()
-}
-
 // Run works until ctx ends. The PC may sleep again as soon as the program has ended, however it ends.
-func (d *Duties) Run(ctx context.Context) {
+// After each attempt it reports what the system has refused, or "".
+func (d *Duties) Run(ctx context.Context, report func(trouble string)) {
 	runtime.LockOSThread() // Windows ties the request to stay awake to a thread.
 	defer runtime.UnlockOSThread()
 	for {
@@ -73,10 +63,11 @@ func (d *Duties) Run(ctx context.Context) {
 		d.mu.Lock()
 		state := d.state
 		d.mu.Unlock()
-		err := d.apply(state)
-		d.mu.Lock()
-		d.trouble = err
-		d.mu.Unlock()
+		trouble := ""
+		if err := d.apply(state); err != nil {
+			trouble = err.Error()
+		}
+		report(trouble)
 	}
 }
 

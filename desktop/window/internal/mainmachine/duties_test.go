@@ -24,14 +24,16 @@ func TestDutiesFollowTheNodeAndThePlug(t *testing.T) {
 			starts.Store(on)
 			return nil
 		}
-		go d.Run(t.Context())
+		var reported atomic.Value
+		reported.Store("")
+		go d.Run(t.Context(), func(trouble string) { reported.Store(trouble) })
 		want := func(when string, wantStarts, wantAwake bool) {
 			t.Helper()
 			<-time.After(time.Minute)
 			synctest.Wait()
-			told := strings.Contains(d.Trouble(), "denied")
+			told := strings.Contains(reported.Load().(string), "denied")
 			if starts.Load() != wantStarts || awake.Load() != wantAwake || told != refuses.Load() {
-				t.Errorf("%s: starts %v, awake %v, trouble %q", when, starts.Load(), awake.Load(), d.Trouble())
+				t.Errorf("%s: starts %v, awake %v, trouble %q", when, starts.Load(), awake.Load(), reported.Load())
 			}
 		}
 		day := &child.Office{Main: true, OfficeHours: true}

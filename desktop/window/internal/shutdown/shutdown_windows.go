@@ -18,9 +18,9 @@ const (
 	wmEndSession      = 0x16
 	smShuttingDown    = 0x2000
 
-	// firstToEnd is the highest level that an application may take. Windows ends the programs of higher levels first,
-	// so the node and WebView2 still run when this one is told.
-	firstToEnd = 0x3FF
+	// justBeforeTheNode is the program's place in a shutdown. Windows ends higher levels first. Ordinary programs, which
+	// may ask "save?" and cancel, have 0x280, and the node takes 0x100.
+	justBeforeTheNode = 0x101
 )
 
 var (
@@ -74,7 +74,7 @@ func Watch(reason string, end func()) (announced func() bool, err error) {
 		shuttingDown, _, _ := getSystemMetrics.Call(smShuttingDown) // It has no errors.
 		return asked.Load() || uint32(shuttingDown) != 0
 	}
-	return announced, errors.Join(<-opened, windows.SetProcessShutdownParameters(firstToEnd, 0))
+	return announced, errors.Join(<-opened, windows.SetProcessShutdownParameters(justBeforeTheNode, 0))
 }
 
 // runWindow creates the hidden window, and delivers its messages until the program ends.

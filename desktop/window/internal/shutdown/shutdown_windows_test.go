@@ -14,6 +14,11 @@ func TestOnlyAShutdownThatIsNotCancelledEndsTheProgram(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
+	const nodeLevel, ordinaryLevel = 0x100, 0x280
+	var level, flags uint32
+	if err := windows.GetProcessShutdownParameters(&level, &flags); level <= nodeLevel || level >= ordinaryLevel {
+		t.Errorf("level %#x isn't ended after ordinary programs and before the node (%v)", level, err)
+	}
 	window, _, err := user32.NewProc("FindWindowW").Call(uintptr(unsafe.Pointer(windows.StringToUTF16Ptr(className))), 0)
 	if window == 0 {
 		t.Fatal(err)
