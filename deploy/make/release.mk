@@ -49,7 +49,7 @@ packages-test: $(UI)/dist/index.html ## install, upgrade and remove the packages
 	@deploy/packages/test.sh $(ONLY)
 
 desktop-test: desktop ## work in the window as an officer would, on a screen in memory; pictures in bin/desktop/pictures
-	@$(WORKSHOP)/desktop-test.sh
+	@$(WORKSHOP)/desktop-test.sh $(notdir $(LATEST))
 
 windows-test: $(UI)/dist/index.html windows-powercut ## also install, use and remove the Windows program; needs root
 	@deploy/packages/windows/test.sh

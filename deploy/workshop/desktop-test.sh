@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Opens the officer's window on a screen in memory, and plays her day in it. She founds a protected office, receives a
-# citizen, prints, drops, pastes and downloads files, loses the node in the middle of a form, and closes and reopens the
-# window. Pictures of each step and the printed papers are put in bin/desktop/pictures: look at them.
+# citizen, prints, drops, pastes and downloads files, loses the node in the middle of a form, and closes, loses and
+# reopens the window. Pictures of each step and the printed papers are put in bin/desktop/pictures.
 #
 # Each step waits until its words can be read on the screen, so a slow machine only takes longer.
 set -euo pipefail
@@ -19,6 +19,13 @@ officer='Nguyen Thi Thu' password='mot cau de nho'
 patience=${PATIENCE:-120} # seconds that one step may take
 rm -rf "$pictures"
 mkdir -p "$pictures"
+# The window of an earlier commit, which is this script's argument, has to work with this node.
+older=$PWD/bin/desktop/older source=$(mktemp -d)
+git archive "$1" go.mod go.sum desktop/window | tar -x -C "$source"
+CGO_ENABLED=1 deploy/workshop/go.sh -C "$source" build -buildvcs=false -ldflags "-s -w" \
+  -tags desktop,production,webkit2_41 -o "$older/vungxa-window" ./desktop/window
+rm -r "$source"
+ln -sf ../vungxa-node "$older"
 export HOME XDG_DATA_HOME XDG_CONFIG_HOME XDG_CACHE_HOME LANG=C.UTF-8 OMP_THREAD_LIMIT=1
 HOME=$(mktemp -d)
 XDG_DATA_HOME=$HOME/data XDG_CONFIG_HOME=$HOME/config XDG_CACHE_HOME=$HOME/cache
@@ -27,7 +34,7 @@ cd "$HOME"
 exec 3<>"$(mkdir at && mkfifo at/display && echo at/display)"
 Xvfb -displayfd 3 -noreset -screen 0 1280x800x24 2>/dev/null &
 screen=$!
-trap 'kill $screen; wait; rm -rf "$HOME"' EXIT
+trap 'kill $screen 2>/dev/null || true; wait; rm -rf "$HOME"' EXIT
 read -r display <&3
 export DISPLAY=:$display
 openbox --startup "touch $HOME/at/desktop" >/dev/null 2>&1 &
@@ -109,8 +116,10 @@ clicks() {
   xdotool mousemove $(cat at/place) click 1
 }
 hides() { ! shows "$1" && ! shows "$1"; }
-# menu_is compares how far to the right a word of the menu stands: 85 pixels at 100 %, and 110 at 130 %.
+# menu_is compares how far to the right a word of the menu stands: 104 pixels at 100 %, and 135 at 130 %.
 menu_is() { place_of 'Chứng thực' && [ "$(cut -d ' ' -f 1 at/place)" "$@" ]; }
+is_zoomed() { menu_is -gt 119; }
+is_normal_size() { menu_is -lt 119; }
 drops() {
   /usr/bin/python3 "$scripts/drag-source.py" "$1" 2>>at/says &
   until_true to_front Files
@@ -127,7 +136,7 @@ pastes() {
   keys ctrl+v
 }
 
-# The window and its node. The window runs under timeout and dbus-run-session, and writes down its own process id.
+# The window and its node. The program runs under timeout and dbus-run-session, and writes down its own process id.
 open_window() {
   local begun
   begun=$(date +%s%3N)
@@ -148,7 +157,7 @@ ask_to_close() {
   wmctrl -c 'Vùng Xa'
   sees 'Dữ liệu vẫn mở khóa cho đến khi tắt máy' "$@"
 }
-hide_window() {
+close_window() {
   ask_to_close "$@"
   keys Return
   until_true windows 0
@@ -171,6 +180,8 @@ pss() {
 }
 
 # What the officer does more than once.
+open_today() { xdotool mousemove 100 85 click 1; }
+open_dossiers() { xdotool mousemove 100 114 click 1; }
 print_dialog() {
   until_true windows 2
   to_front In
@@ -217,7 +228,7 @@ begin_reception() {
 }
 save_reception() {
   keys ctrl+Return
-  sees 'Nếu lưu bây giờ' # What is missing is pointed out once.
+  sees 'có thể bổ sung sau' # What is missing is pointed out once.
   keys ctrl+Return
 }
 
@@ -255,13 +266,15 @@ print_dialog 05-print
 print_to 05-slip 148x210 1 'Tran Thi Mai'
 echo "ok: a citizen is received, and has a slip on A5 from the remembered printer"
 
-echo "memory: window $(pss "$(cat at/pid)" $(child WebKit)), node $(pss "$(child vungxa-node)")"
+view=$(child vungxa-window)
+echo "memory: window $(pss "$view" $(pgrep -P "$view" WebKit)), supervisor $(pss "$(cat at/pid)")," \
+  "node $(pss "$(child vungxa-node)")"
 
 start_again
 windows 1 || failed "a second start shows the first window"
 echo "ok: a second start shows the first window"
 
-xdotool mousemove 100 104 click 1 # Hôm nay
+open_today
 begin_reception 'khai tu' 'đăng ký khai tử' 'Le Van Ba'
 kill -9 "$(child vungxa-node)"
 sees 'Máy đang khóa' 06-crashed
@@ -296,13 +309,13 @@ keys F5
 until_true hides 'Hình con dấu hay chữ ký'
 sees 'Le Van Ba'
 keys ctrl+plus ctrl+plus ctrl+plus
-until_true menu_is -gt 97
+until_true is_zoomed
 picture 11-zoomed
 keys ctrl+0
-until_true menu_is -lt 97
+until_true is_normal_size
 echo "ok: the page reloads and zooms"
 
-xdotool mousemove 100 142 click 1 # Hồ sơ
+open_dossiers
 sees 'Tran Thi Mai'
 drops "$scan" # Nothing takes it here, and the page stays.
 clicks 'Sổ theo năm'
@@ -315,10 +328,10 @@ print_in_browser 12-book 297x210 2 'Tran Thi Mai'
 printed "$pictures/12-book.pdf" 2/2 || failed "the book's pages are numbered"
 echo "ok: the browser prints the book in landscape, with page numbers"
 
-xdotool mousemove 100 104 click 1
+open_today
 begin_reception 'khai sinh' 'đăng ký khai sinh' 'Hoang Van Chinh'
 node_id=$(child vungxa-node)
-hide_window 13-closing
+close_window 13-closing
 ! ended "$node_id" || failed "the node goes on"
 start_again
 until_true windows 1
@@ -328,7 +341,29 @@ sign_in "$password"
 sees 'Hoang Van Chinh' 15-draft
 echo "ok: closing signs her out and keeps her draft, and the office goes on"
 
-hide_window
+keys ctrl+plus
+xdotool mousemove 700 500 keydown ctrl click --repeat 3 --delay 300 4 keyup ctrl
+keys ctrl+minus
+until_true grep -qx 130 data/vungxa/zoom
+view=$(child vungxa-window)
+web_view=$(pgrep -P "$view" WebKit)
+kill -9 "$view"
+for process in $view $web_view; do until_true ended "$process"; done
+node backup --to at/backups >/dev/null || failed "the node makes a backup"
+start_again
+sees 'Mật khẩu' 15-killed
+[ "$(child vungxa-node)" = "$node_id" ] || failed "the same node runs"
+sign_in "$password"
+sees 'Hoang Van Chinh'
+until_true is_zoomed
+clicks 'Hoang Van Chinh'
+sees 'Người nộp'
+save_reception
+print_dialog
+print_to 15-zoomed-slip 148x210 1 'Hoang Van Chinh'
+echo "ok: a killed window ends her session but not the node, and the next one has her zoom"
+
+close_window
 kill -9 "$node_id"
 sees 'Máy đang khóa'
 sign_in "$password"
@@ -355,13 +390,16 @@ keys ctrl+a
 types "$password"
 keys Return
 sees 'Cần làm'
-xdotool mousemove 100 142 click 1
+until_true is_zoomed
+keys ctrl+0
+until_true is_normal_size
+open_dossiers
 sees 'Tran Thi Mai'
 start_again --quit
 sees 'Le Van Ba' 18-dossiers
 echo "ok: started as at sign-in, the office is locked, refuses a wrong password, and opens with the right one"
 
-hide_window
+close_window
 quits start_again --quit
 open_window
 sees 'Máy đang khóa'
@@ -388,3 +426,26 @@ wmctrl -c 'Vùng Xa'
 sees 'nhưng chưa rời máy này' 19-unsent
 quits tee at/sent <<<'{"office":{"unsent":false}}' >/dev/null
 echo "ok: another PC doesn't start at sign-in, warns of unsent saves, and quits once they are sent"
+
+open_window "${older@Q}/vungxa-window"
+sees 'Máy đang khóa'
+sign_in "$password"
+sees 'Cần làm' 20-older
+close_window
+start_again
+sees 'Mật khẩu'
+! shows 'Máy đang khóa' || failed "the machine stays unlocked"
+ask_to_close
+quits keys Tab Tab Return
+echo "ok: the last release's window runs this node, and starting this program brings that window back"
+
+open_window
+sees 'Máy đang khóa'
+sign_in "$password"
+sees 'Cần làm'
+node_id=$(child vungxa-node)
+close_window
+kill $screen
+until_true ended "$node_id"
+[ ! -e "$office/control.json" ] || failed "the node has closed its store" # A node that is killed leaves it behind.
+echo "ok: signing out of a desktop that sends no signal stops the node too"

@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Goes through the life of the Windows program as far as Wine carries it: installs it, starts it
-# without WebView2, founds an office, starts it twice, shuts down, opens the firewall, removes it, and
-# finds the data still there. It needs root, for a network of its own.
+# without WebView2, founds an office, starts it twice, kills its window, cancels a shutdown, shuts down, opens the
+# firewall, removes it, and finds the data still there. It needs root, for a network of its own.
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 . deploy/packages/windows/wine.sh
@@ -44,9 +44,9 @@ opened() { [ "$(wc -l <"$dir/opened")" = "$1" ]; }
 answers() { curl -fsS "$(tail -n 1 "$dir/opened" | sed 's/#.*//')" | grep -q '<script'; }
 close_box() { wmctrl -c 'Vùng Xa' 2>/dev/null; }
 
-timeout 120 wine "$dir/window.test.exe" -test.run TestARefusedFocus
+timeout 120 wine "$dir/window.test.exe" -test.run 'TestARefusedFocus|TestWebView2'
 timeout 120 wine "$dir/shutdown.test.exe" -test.run TestOnlyAShutdown
-echo "ok: neither a refused focus nor a cancelled shutdown ends the program"
+echo "ok: neither a refused focus nor a cancelled shutdown ends the program, and the zoom is remembered"
 
 timeout 120 wine "$dir"/built/*-setup.exe /S
 until_true test -e "$program/uninstall.exe"
@@ -77,6 +77,49 @@ office=$local_data/VungXa/office
 timeout 120 wine "$program/VungXa.exe" &
 first=$!
 until_true opened 4
+until_true test -e "$office/control.json"
+is_main() { wine reg query 'HKCU\Software\Microsoft\Windows\CurrentVersion\Run' /v VungXa >/dev/null 2>&1; }
+box_process() { wmctrl -lp | awk '/Vùng Xa/ { print $3; found = 1 } END { exit !found }' >"$dir/box"; }
+no_box() { ! box_process; }
+kill_box() {
+  until_true box_process
+  kill -9 "$(cat "$dir/box")"
+  until_true no_box
+}
+same_node() { cmp "$office/control.json" "$dir/control.json" && answers; }
+until_true is_main
+cp "$office/control.json" "$dir/"
+kill_box
+timeout 60 wine "$program/VungXa.exe"
+until_true opened 5
+kill_box
+same_node
+echo "ok: a main machine's node outlives its killed window, and a second start brings that back"
+
+# Wine can't cancel a shutdown, so this sends what Windows would. Its argument says whether the session ends.
+x86_64-w64-mingw32-gcc -O1 -o "$dir/end-session.exe" -xc - <<'C'
+#include <windows.h>
+int main(int argc, char **argv) {
+  HWND window = FindWindowA("VungXaShutdown", NULL);
+  return !SendMessageA(window, WM_QUERYENDSESSION, 0, 0) || SendMessageA(window, WM_ENDSESSION, atoi(argv[1]), 0);
+}
+C
+timeout 60 wine "$dir/end-session.exe" 0
+same_node
+timeout 60 wine "$dir/end-session.exe" 1
+[ ! -e "$office/control.json" ]
+until_true test -e "$office/control.json"
+until_true answers
+echo "ok: a cancelled shutdown leaves the node running, or starts it again if it had closed"
+
+timeout 60 wine "$program/VungXa.exe" --quit
+wait $first
+[ ! -e "$office/control.json" ]
+echo "ok: an installer ends a program that has no window"
+
+timeout 120 wine "$program/VungXa.exe" &
+first=$!
+until_true opened 6
 until_true test -e "$office/control.json"
 timeout 60 wine wineboot --end-session --force --kill --shutdown
 wait $first
