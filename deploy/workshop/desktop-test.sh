@@ -363,6 +363,12 @@ print_dialog
 print_to 15-zoomed-slip 148x210 1 'Hoang Van Chinh'
 echo "ok: a killed window ends her session but not the node, and the next one has her zoom"
 
+kill -9 $(pgrep -P "$(child vungxa-window)" WebKitWeb)
+sees 'Mật khẩu' 15-page-killed
+sign_in "$password"
+sees 'Cần làm'
+echo "ok: a killed page ends her session too, and comes back by itself"
+
 close_window
 kill -9 "$node_id"
 sees 'Máy đang khóa'

@@ -55,9 +55,10 @@ void on_message(WebKitWebView *view, const char *name, GCallback handle)
     webkit_user_content_manager_register_script_message_handler(manager, name);
 }
 
-// died brings the page back after its process has crashed, or was ended for its memory.
+// died ends the session and brings the page back after its process has crashed, or was ended for its memory.
 static void died(WebKitWebView *view, WebKitWebProcessTerminationReason reason, gpointer data)
 {
+    clear_sessions(NULL);
     webkit_web_view_load_uri(view, "wails://wails/");
 }
 

@@ -12,7 +12,7 @@ import (
 
 var allowForeground = windows.NewLazySystemDLL("user32.dll").NewProc("AllowSetForegroundWindow")
 
-// claim creates a named event for each kind of start, in this user's session. Whoever creates the first has the instance.
+// claim creates a named event for each kind of start, in this user's session. The first creator has the instance.
 func claim(home string, start Start, started func(Start)) (release func(), err error) {
 	var events []windows.Handle
 	closeEvents := func() {
