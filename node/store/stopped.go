@@ -1,6 +1,7 @@
 package store
 
 import (
+	"cmp"
 	"errors"
 	"io/fs"
 	"os"
@@ -27,12 +28,21 @@ const (
 // before it. Otherwise a peer could get an entry that this disk loses, and whose number is then used again.
 func (s *Store) commitOrStop(txn *badger.Txn) error {
 	before := s.db.NewTransaction(false)
+	s.committing.Lock()
+	defer s.committing.Unlock()
 	if err := txn.Commit(); err != nil {
 		s.lastDurable.Store(before)
 		return s.stop(err)
 	}
 	before.Discard()
 	return nil
+}
+
+// durable returns the snapshot that a reader may use in place of its own, which may show a commit that has just failed.
+func (s *Store) durable(own *badger.Txn) *badger.Txn {
+	s.committing.RLock()
+	defer s.committing.RUnlock()
+	return cmp.Or(s.lastDurable.Load(), own)
 }
 
 // stop makes the store refuse writes, because the state on disk is no longer known. It returns the error for the write

@@ -7,7 +7,6 @@ package store
 
 import (
 	"bytes"
-	"cmp"
 	"context"
 	"encoding/binary"
 	"errors"
@@ -65,6 +64,7 @@ type Store struct {
 	stopped  chan struct{}                                // see Stopped
 
 	lastDurable atomic.Pointer[badger.Txn] // what all readers see after a failed commit
+	committing  sync.RWMutex               // held from a commit's start until lastDurable reflects its outcome
 	trial       sync.Mutex                 // held while the trial file is in use
 
 	state     sync.Mutex // guards what follows
@@ -135,7 +135,7 @@ func (s *Store) View(f func(*Tx) error) error {
 	ids := s.ids.read()
 	defer ids.end()
 	return s.db.View(func(txn *badger.Txn) error {
-		return f(&Tx{store: s, txn: cmp.Or(s.lastDurable.Load(), txn), does: &change{}, ids: ids})
+		return f(&Tx{store: s, txn: s.durable(txn), does: &change{}, ids: ids})
 	})
 }
 
