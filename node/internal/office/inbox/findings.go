@@ -147,7 +147,7 @@ func (h Handlers) presentFindings(
 			if err := errors.Join(errRecord, errCollection); err != nil {
 				return nil, err
 			}
-			out.Records = append(out.Records, findingRecord{c.ID, r.ID.String(), h.TitleOf(c, v.Values)})
+			out.Records = append(out.Records, findingRecord{c.ID, r.ID.String(), h.CaptionOf(c, v.Values)})
 		}
 		for _, choice := range f.Choices {
 			offered := findingChoice{ID: choice.ID, Text: payload.Label(choice.Text), Values: choice.Values}

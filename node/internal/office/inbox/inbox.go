@@ -320,7 +320,7 @@ func (h Handlers) itemOf(i engine.InboxItem) inboxItem {
 		return out
 	}
 	if i.View != nil {
-		out.Title, out.Version, out.Damaged = h.TitleOf(c, i.View.Values), i.View.Version, i.View.Damaged
+		out.Title, out.Version, out.Damaged = h.CaptionOf(c, i.View.Values), i.View.Version, i.View.Damaged
 		out.Frozen = i.View.Edited && c.IsFrozen(i.View.Values)
 	}
 	if i.Kind == engine.InboxEdited && i.View != nil {

@@ -159,6 +159,9 @@ func (s *Service) present(r row) (MisdatedRecord, error) {
 		Code: fields.Text(c.CodeField).Get(before), Title: fields.Text(c.TitleField).Get(before),
 		TurnsLate: facts.Stored(c, after).Late && !facts.Stored(c, before).Late,
 	}
+	if c.IsSecret(before) {
+		out.Title = c.Label.VI // Its own title may name somebody.
+	}
 	for _, d := range r.dates {
 		listed := ListedDate{Label: payload.Label(d.label(c)), RecordedMS: d.recordedMS(), ProposedMS: d.proposedMS()}
 		if d.field != nil {

@@ -24,6 +24,15 @@ func (w *Workspace) TitleOf(c *schema.Collection, values map[string]any) string 
 	return cmp.Or(title, fields.Text(c.CodeField).Get(values))
 }
 
+// CaptionOf is TitleOf for a row that anybody may glance at. A dossier goes by its subject, and a restricted record by
+// its number, since its title may name somebody.
+func (w *Workspace) CaptionOf(c *schema.Collection, values map[string]any) string {
+	if c.IsSecret(values) {
+		return cmp.Or(c.ShownCode(values), c.Label.VI)
+	}
+	return cmp.Or(w.subjectOf(c, values), w.TitleOf(c, values))
+}
+
 // About returns a record's subject: its procedure, or else its first value in a list.
 func (w *Workspace) About(v *engine.View) string {
 	c, _ := w.Pack().Collection(v.Collection)

@@ -13,8 +13,9 @@ import (
 
 // subjectOf returns the name of the person whom a dossier is about, such as the child or the dead. That is the
 // applicant if its procedure is known to ask for no such name. It returns "" if the dossier doesn't say.
-func subjectOf(c *schema.Collection, values map[string]any) string {
-	questions := c.Questions(values)
+func (w *Workspace) subjectOf(c *schema.Collection, values map[string]any) string {
+	asked, _ := w.Pack().Successors.AsAsked(c, values)
+	questions := c.Questions(asked)
 	if len(questions) == 0 {
 		return ""
 	}

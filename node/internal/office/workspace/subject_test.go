@@ -67,3 +67,14 @@ func TestMovesThatSignOrFinishConclude(t *testing.T) {
 		}
 	}
 }
+
+func TestCaptionOfARestrictedRecordIsItsNumber(t *testing.T) {
+	w := workspaceWithoutRecords(t)
+	c, _ := w.Pack().Collection("petitions")
+	for restricted, want := range map[bool]string{false: "Ông Thử nhận tiền", true: "PA 2-1/2027"} {
+		values := map[string]any{"NoiDung": "Ông Thử nhận tiền", "MaPhanAnh": "2-1/2027", "HanChe": restricted}
+		if got := w.CaptionOf(c, values); got != want {
+			t.Errorf("restricted %t: got %q, want %q", restricted, got, want)
+		}
+	}
+}

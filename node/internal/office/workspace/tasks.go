@@ -117,8 +117,7 @@ func (w *Workspace) TaskWords(c *schema.Collection, v *engine.View) Task {
 		t.Who, t.Phone = said(c.Person.Name), said(c.Person.Phone)
 	}
 	if c.Answers != nil {
-		asked, _ := w.Pack().Successors.AsAsked(c, v.Values)
-		t.Subject, t.Short = subjectOf(c, asked), w.shortName(said(c.Clock.Procedure), w.About(v))
+		t.Subject, t.Short = w.subjectOf(c, v.Values), w.shortName(said(c.Clock.Procedure), w.About(v))
 		t.Unnamed = t.Subject == ""
 	}
 	// A server knows only the codes of a commune's hamlets.

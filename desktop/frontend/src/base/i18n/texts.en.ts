@@ -17,6 +17,14 @@ export default {
     retry: 'Try again',
     reload: 'Reload the page',
   },
+  naming: {
+    restricted: 'Restricted content',
+    applicantsName: 'applicant’s name',
+    isApplicant: '(applicant)',
+    applicant: 'applicant: {{name}}',
+    assigned: 'Assigned',
+    objected: 'a leader has objected',
+  },
   tick: {
     title: 'Delivery status',
     here: 'saved here',

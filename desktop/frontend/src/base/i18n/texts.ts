@@ -18,6 +18,14 @@ export const sharedTexts = defineTexts({
     retry: 'Thử lại',
     reload: 'Tải lại trang',
   },
+  naming: {
+    restricted: 'Nội dung hạn chế người xem',
+    applicantsName: 'tên người nộp',
+    isApplicant: '(người nộp)',
+    applicant: 'người nộp: {{name}}',
+    assigned: 'Đã giao',
+    objected: 'có ý kiến của lãnh đạo',
+  },
   tick: {
     title: 'Tình trạng gửi',
     here: 'đã lưu tại đây',

@@ -8,7 +8,7 @@ import { Link, navigate, paths } from '../../base/ui/router'
 import { valueText } from '../fields/FieldValue'
 import { useWords } from '../../base/i18n'
 import { useTakeStep } from '../record/NextSteps'
-import { isOutstanding, useOutstanding } from '../record/Outstanding'
+import { rowSteps, useOutstanding } from '../record/Outstanding'
 import { useRecordTitle } from '../record/RecordFrame'
 import { findField, listOf, shownCode } from '../../base/schema/fields'
 import { toSearch, type ListState } from '../../base/schema/search'
@@ -127,7 +127,7 @@ function useDrag({ schema, collection }: CollectionProps) {
     const accept = (event: { preventDefault: () => void }) => event.preventDefault()
     const onDrop: typeof accept = (event) => {
       accept(event)
-      if (isOutstanding(record.task)) navigate(paths.record(collection.id, record.id))
+      if (record.task && rowSteps(record.task, [move]).length === 0) navigate(paths.record(collection.id, record.id))
       else take(move)
     }
     return { 'data-target': true, onDragEnter: accept, onDragOver: accept, onDrop }

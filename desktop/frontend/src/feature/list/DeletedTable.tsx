@@ -12,6 +12,7 @@ import { Table, type Column } from '../../base/ui/Table'
 import css from './list.module.css'
 import { dotted } from '../../base/format/text'
 import { recordTexts } from '../record/texts'
+import { titleOf } from '../record/naming'
 import { listTexts } from './texts'
 
 type Props = CollectionProps & { records: Rec[]; readOnly: boolean; onOpen: (id: string) => void; footer: ReactNode }
@@ -21,14 +22,16 @@ export function DeletedTable({ collection, records, readOnly, onOpen, footer }: 
   const notice = useNotice()
   const mayRestore = !useWithheld(collection.id, 'delete') && !readOnly
   const existence = useExistence((record) => {
-    notice(t('deleted.restored'), record.title)
+    notice(t('deleted.restored'), titleOf(record, t))
     focusHeading() // the button is gone with its row
   })
   const columns: Column<Rec>[] = [
     {
       id: 'title',
       header: label(collection.label),
-      cell: ({ title, damaged }) => <span className={css.content}>{damaged === true ? t('list.damaged') : title}</span>,
+      cell: (record) => (
+        <span className={css.content}>{record.damaged === true ? t('list.damaged') : titleOf(record, t)}</span>
+      ),
       detail: (record) => dotted(record.commune, shownCode(collection, record)),
     },
     { id: 'at', header: t('deleted.at'), kind: 'moment', value: ({ deleted }) => deleted?.at_ms },
@@ -47,7 +50,7 @@ export function DeletedTable({ collection, records, readOnly, onOpen, footer }: 
         record.damaged !== true && (
           <Button
             variant="default"
-            aria-label={t('deleted.restoreNamed', { title: record.title })}
+            aria-label={t('deleted.restoreNamed', { title: titleOf(record, t) })}
             onClick={() => !existence.isPending && existence.mutate({ to: 'restore', of: record })}
           >
             {t('deleted.restore')}

@@ -73,7 +73,6 @@ export default {
     tooLong: 'At most {{most}} rows print at once. Filter by date and print it in parts.',
     noStatus: 'Only in the list, with another status or none: {{total}}.',
   },
-  links: { secret: 'Restricted' },
   batch: {
     select: 'Select {{name}}',
     selectPage: 'Select all rows on this page',

@@ -73,7 +73,6 @@ export const listTexts = defineTexts({
     tooLong: 'Mỗi lần in tối đa {{most}} dòng. Hãy lọc theo ngày rồi in từng phần.',
     noStatus: '{{total}} mục có trạng thái khác hoặc để trống, chỉ thấy trong danh sách.',
   },
-  links: { secret: 'Hạn chế người xem' },
   batch: { select: 'Chọn {{name}}', selectPage: 'Chọn mọi dòng ở trang này', onlySelected: 'Chỉ {{n}} dòng đã chọn' },
   definitions: { retiredNote: 'Tỉnh đã cho sổ này ngừng dùng. Vẫn xem, sửa và xuất được, nhưng không thêm mục mới.' },
   outgoing: { notInBook: 'Không gồm {{n}} văn bản chưa có số' },

@@ -16,6 +16,7 @@ import { ProblemNote } from '../../base/ui/ProblemNote'
 import css from './record.module.css'
 import { useBookLock } from '../../office/books/useBookLock'
 import { inboxFirstTexts } from '../../office/inbox/texts.first'
+import { titleOf } from './naming'
 import { recordTexts } from './texts'
 
 export function DeleteButton({ record }: { record: Rec }) {
@@ -48,7 +49,7 @@ export function useDeletion(record: Rec) {
   const close = () => setAsking(false)
   const dialog = (
     <Dialog opened={asking} onClose={close} title={t('deleted.ask')}>
-      <strong>{record.title}</strong>
+      <strong>{titleOf(record, t)}</strong>
       <p>{t('deleted.explain')}</p>
       <p>{t('deleted.until')}</p>
       {existence.isError && <ProblemNote error={existence.error} title={t('problem.notSaved')} />}

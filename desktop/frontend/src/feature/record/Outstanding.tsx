@@ -8,7 +8,6 @@ import { procedureText } from '../../base/i18n/procedures'
 import { Icon } from '../../base/ui/icons'
 import type { DataAttributes } from '../../base/ui/Table'
 import { todayTexts } from '../../office/reception/today/texts'
-import { recordTexts } from './texts'
 import css from './view.module.css'
 
 type Row = Pick<Task, 'missing' | 'outstanding' | 'secret'>
@@ -25,7 +24,7 @@ export const rowSteps = (task: Row, steps: Move[]) =>
 
 /** Returns what is outstanding in words for a row, or an empty text. */
 export function useOutstanding(task: Row | undefined): string {
-  const { t, label } = useWords(todayTexts, recordTexts)
+  const { t, label } = useWords(todayTexts)
   if (task?.secret === true) return isOutstanding(task) ? t('naming.objected') : ''
   const papers = task?.missing.map((paper) => procedureText(paper)).join(', ')
   return dotted(papers && t('today.missing', { papers }), ...(task?.outstanding ?? []).map(label))

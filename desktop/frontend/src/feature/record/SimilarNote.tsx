@@ -7,6 +7,7 @@ import { Link, paths } from '../../base/ui/router'
 import { showDay } from '../../base/format/time'
 import { useWords } from '../../base/i18n'
 import { Note } from '../../base/ui/Note'
+import { titleOf } from './naming'
 import { recordTexts } from './texts'
 
 type Props = { collection: Collection; person: NonNullable<Collection['person']>; typed: (name: string) => string }
@@ -28,7 +29,7 @@ export function SimilarNote({ collection, person, typed }: Props) {
       {data.slice(0, 3).map((record) => (
         <p key={record.id}>
           {showDay(record.created_ms)} ·{' '}
-          <Link to={paths.record(collection.id, record.id)}>{record.title.slice(0, 160)}</Link>
+          <Link to={paths.record(collection.id, record.id)}>{titleOf(record, t).slice(0, 160)}</Link>
         </p>
       ))}
     </Note>

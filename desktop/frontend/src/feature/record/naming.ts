@@ -1,9 +1,8 @@
 // What a record is called in a heading, a row, a search result and a link.
-import type { Task } from '../../base/api/types'
+import type { Rec, Task } from '../../base/api/types'
 import { dotted } from '../../base/format/text'
 import type { Translate } from '../../base/i18n'
 import { procedureText } from '../../base/i18n/procedures'
-import type { recordTexts } from './texts'
 
 export type Named = Pick<Task, 'who' | 'about' | 'code' | 'secret' | 'subject' | 'unnamed' | 'short'>
 
@@ -20,7 +19,7 @@ type Naming = {
 const spelling = (name: string) => name.normalize().toLowerCase().replace(/\s+/g, ' ').trim()
 
 /** A screen may be seen by anybody, so a restricted record shows neither a name nor its text, which may hold one. */
-export function namingOf(task: Named, t: Translate<typeof recordTexts>): Naming {
+export function namingOf(task: Named, t: Translate): Naming {
   if (task.secret === true) return { name: '', role: '', about: t('naming.restricted'), applicant: '' }
   const { who, subject: name = who } = task
   return {
@@ -34,9 +33,15 @@ export function namingOf(task: Named, t: Translate<typeof recordTexts>): Naming 
 export const nameWithRole = ({ name, role }: Naming) => `${name} ${role}`.trim()
 
 /** Who and what in one text. */
-export function captionOf(task: Named, t: Translate<typeof recordTexts>): string {
+export function captionOf(task: Named, t: Translate): string {
   const naming = namingOf(task, t)
   return dotted(nameWithRole(naming), naming.about)
+}
+
+/** What a dialog, a draft or a link calls a whole record. */
+export function titleOf({ title, secret, task }: Rec, t: Translate): string {
+  if (secret === true) return t('naming.restricted')
+  return task?.unnamed === true ? `${title} ${t('naming.isApplicant')}` : (task?.subject ?? title)
 }
 
 /** Returns what tells namesakes in a list apart, by their ids: the hamlet, and the number if that isn't enough. */

@@ -11,14 +11,6 @@ export default {
     moreFields: 'More details',
     moreFilled: '({{n}} filled in)',
   },
-  naming: {
-    restricted: 'Restricted content',
-    applicantsName: 'applicant’s name',
-    isApplicant: '(applicant)',
-    applicant: 'applicant: {{name}}',
-    assigned: 'Assigned',
-    objected: 'a leader has objected',
-  },
   deleted: {
     delete: 'Delete',
     ask: 'Delete this record?',

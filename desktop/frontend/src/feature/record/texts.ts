@@ -10,14 +10,6 @@ export const recordTexts = defineTexts({
     moreFields: 'Thông tin khác',
     moreFilled: '(đã điền {{n}} ô)',
   },
-  naming: {
-    restricted: 'Nội dung hạn chế người xem',
-    applicantsName: 'tên người nộp',
-    isApplicant: '(người nộp)',
-    applicant: 'người nộp: {{name}}',
-    assigned: 'Đã giao',
-    objected: 'có ý kiến của lãnh đạo',
-  },
   deleted: {
     delete: 'Xóa',
     ask: 'Xóa mục này?',

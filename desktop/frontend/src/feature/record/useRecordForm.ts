@@ -25,6 +25,7 @@ import { inputId } from '../fields/FieldInput'
 import { complaintTexts, placeErrors } from './complaints'
 import { useSecondLook } from './useSecondLook'
 import { numberingTexts } from '../../office/numbering/texts'
+import { titleOf } from './naming'
 import { recordTexts } from './texts'
 
 export type FormState = {
@@ -80,7 +81,9 @@ export function useRecordForm(
   const [typing, setTyping, kept] = useKeptDraft(first, {
     name: `record.${collection.id}.${record?.id ?? 'new'}`,
     register: collection.id,
-    title: ({ edits }) => dotted(label(collection.label), record?.title ?? edits[collection.title]),
+    // The title stands on her first page, and a new record may yet turn out to be restricted.
+    title: ({ edits }) =>
+      dotted(label(collection.label), record ? titleOf(record, t) : !collection.secret && edits[collection.title]),
     worthKeeping: ({ edits }) =>
       begun || changedFields(first.edits, edits).length + changedFields(edits, first.edits).length > 0,
     begun,

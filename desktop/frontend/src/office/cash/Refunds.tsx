@@ -19,6 +19,7 @@ import css from '../reception/reception.module.css'
 import { cashCalls } from './calls'
 import { recordTexts } from '../../feature/record/texts'
 import { receptionTexts } from '../reception/texts'
+import { titleOf } from '../../feature/record/naming'
 import { cashFirstTexts } from './texts.first'
 
 type Action = 'give' | 'retake' | 'more' | 'cancel'
@@ -80,7 +81,7 @@ function RefundDialog({ action, most, version, entry, record, close }: Request &
     {
       name: `refund.${record.id}.${entry?.booking ?? action}`,
       register: record.collection,
-      title: dotted(title, record.title),
+      title: dotted(title, titleOf(record, t)),
     },
   )
   const [tried, setTried] = useState(false)

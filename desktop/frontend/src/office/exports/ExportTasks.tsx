@@ -23,9 +23,9 @@ export function ExportTasks({ title, read }: { title: string; read: () => Tasks 
   const { t, label } = useWords(exportsTexts, todayTexts)
   const table = (items: Tasks['items']) => ({
     columns: headings.map((key) => ({ heading: t(key), moment: key === 'today.table.due' })),
-    rows: items.map(({ code, who, phone, about, status, holder, department, due_ms, due, remark }) => [
+    rows: items.map(({ code, who, subject = who, phone, about, status, holder, department, due_ms, due, remark }) => [
       code,
-      who,
+      subject === who ? who : `${subject} (${t('naming.applicant', { name: who })})`,
       phone,
       about,
       status && label(status),

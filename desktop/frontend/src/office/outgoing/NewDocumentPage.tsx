@@ -15,6 +15,7 @@ import { shortened } from '../../base/format/text'
 import { DraftForm } from './DraftForm'
 import { usePrecedents } from './OutgoingPage'
 import { invitation, invitationTo, letter, openingFor, signersOf, symbolFor } from './proposals'
+import { titleOf } from '../../feature/record/naming'
 import { outgoingTexts } from './texts'
 
 export function NewDocumentPage(pack: CollectionProps) {
@@ -42,7 +43,9 @@ export function NewDocumentPage(pack: CollectionProps) {
 type Origin = { register: string; id: string }
 
 function OriginLead({ says, register, id }: Origin & { says: string }) {
-  const title = useRecord(register, id).data?.title ?? ''
+  const { t } = useWords()
+  const origin = useRecord(register, id).data
+  const title = origin === undefined ? '' : titleOf(origin, t)
   return (
     <>
       {says} <Link to={paths.record(register, id)}>{shortened(title, 80)}</Link>

@@ -41,7 +41,11 @@ export function useDraft({ schema, collection, record, initial = {}, recent }: D
   const [{ edits, version }, setTyping, kept] = useKeptDraft(untouched, {
     name: [collection.id, ...names].join('.'),
     register: collection.id,
-    title: (typing) => dotted(label(collection.label), typing.edits.TrichYeu ?? record?.title),
+    title: (typing) => {
+      const { HanChe, VeCanBo } = { ...typeIn(collection, initial), ...typing.edits }
+      const restricted = record?.secret === true || HanChe === 'true' || Boolean(VeCanBo)
+      return dotted(label(collection.label), !restricted && (typing.edits.TrichYeu ?? record?.title))
+    },
   })
   const [wrong, setWrong] = useState<Record<string, string>>({})
   const opened = { ...openDraft(collection, record), ...typeIn(collection, initial) }

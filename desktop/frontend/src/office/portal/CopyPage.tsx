@@ -22,6 +22,7 @@ import { useToday } from '../reception/today/queries'
 import { todayPaths } from '../reception/today/paths'
 import { receptionTexts } from '../reception/texts'
 import { submitFirstTexts } from '../submit/texts.first'
+import { titleOf } from '../../feature/record/naming'
 import { portalTexts } from './texts'
 
 /** As many as the node gives at once. */
@@ -103,7 +104,7 @@ function Dossier({ schema, which, order, more, pass }: DossierProps) {
     <>
       <div className={css.who} data-record={record.id}>
         <div>
-          <Link to={paths.record(record.collection, record.id)}>{record.title}</Link>
+          <Link to={paths.record(record.collection, record.id)}>{titleOf(record, t)}</Link>
           <small>{dotted(procedureText(says(asked)), says(collection.code))}</small>
         </div>
         {more && (

@@ -28,6 +28,7 @@ import {
 } from './answers'
 import css from './reception.module.css'
 import { usePreview } from './usePreview'
+import { titleOf } from '../../feature/record/naming'
 import { receptionTexts } from './texts'
 
 type Props = { collection: Collection; record: Rec; readOnly: boolean }
@@ -126,7 +127,7 @@ function AnswersDialog({ collection, record: current, close }: Omit<Props, 'read
     {
       name: `answers.${record.id}`,
       register: collection.id,
-      title: dotted(t('answers.title'), record.title),
+      title: dotted(t('answers.title'), titleOf(record, t)),
     },
   )
   const questions = questionsIn(collection, record.values)

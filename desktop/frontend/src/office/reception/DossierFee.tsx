@@ -20,6 +20,7 @@ import css from '../../feature/record/view.module.css'
 import { Refunds } from '../cash/Refunds'
 import { usePreview } from './usePreview'
 import type { Preview } from './calls'
+import { titleOf } from '../../feature/record/naming'
 import { receptionTexts } from './texts'
 
 type Props = { collection: Collection; record: Rec; readOnly: boolean }
@@ -110,7 +111,7 @@ function FeeDialog({ collection, record: current, fields, preview, paying, close
     {
       name: `fee.${record.id}`,
       register: collection.id,
-      title: dotted(t('fee.title'), record.title),
+      title: dotted(t('fee.title'), titleOf(record, t)),
       worthKeeping: (typing) => Object.keys(typing.edits).length > 0,
     },
   )

@@ -7,7 +7,6 @@ import { showDay, showMoment } from '../../base/format/time'
 import { dotted } from '../../base/format/text'
 import { useWords } from '../../base/i18n'
 import { captionOf } from '../../feature/record/naming'
-import { recordTexts } from '../../feature/record/texts'
 import { ProblemNote } from '../../base/ui/ProblemNote'
 import { TickMark } from '../../base/ui/Tick'
 import { useAtCentre } from '../../feature/network/level'
@@ -59,7 +58,7 @@ export function CellCard({
 }
 
 function Rows({ id, cell }: { id: string; cell: string }) {
-  const { t } = useWords(reportsTexts, recordTexts)
+  const { t } = useWords(reportsTexts)
   const api = useApi(reportsCalls)
   const found = useInfiniteQuery({
     queryKey: ['records', 'report-rows', id, cell],

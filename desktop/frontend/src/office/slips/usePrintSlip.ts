@@ -1,4 +1,5 @@
 import { useMutation, useQueryClient } from '@tanstack/react-query'
+import { asProblem } from '../../base/api/problem'
 import { useApi } from '../../base/api/queries'
 import type { Rec } from '../../base/api/types'
 import { useNotice } from '../../base/ui/notices'
@@ -23,6 +24,6 @@ export function usePrintSlip(record: Rec) {
       printHtml(slip.html)
       void cache.invalidateQueries({ queryKey: ['records', record.collection] })
     },
-    onError: () => notice(t('reception.notPrinted')),
+    onError: (error) => notice(t('reception.notPrinted'), asProblem(error).detail),
   })
 }

@@ -123,7 +123,9 @@ function usePapers(take: (paper: string | File) => void) {
     const text = data.getData('text/plain').trim()
     const { target } = event
     const inLine = target instanceof HTMLInputElement && target.name !== 'paper'
-    const meant = text !== '' && !(target instanceof HTMLTextAreaElement) && (!inLine || text.split('\n').length > 2)
+    // A browser doesn't show a dragged text before it is dropped.
+    const hasText = text !== '' || (event.type === 'dragover' && data.types.includes('text/plain'))
+    const meant = hasText && !(target instanceof HTMLTextAreaElement) && (!inLine || text.split('\n').length > 2)
     // Word and Excel copy a picture of the text along with it.
     if (!meant && (!data.types.includes('Files') || (event.type === 'paste' && text !== ''))) return
     event.preventDefault()

@@ -18,7 +18,6 @@ import { dotted } from '../../base/format/text'
 import { type Sorting, suggestCalls } from './calls'
 import { fieldsTexts } from '../../feature/fields/texts'
 import { namingOf } from '../../feature/record/naming'
-import { recordTexts } from '../../feature/record/texts'
 import { suggestTexts } from './texts'
 
 /** The register that is sorted, the fields that it is sorted by, and the step before which sorting makes sense. */
@@ -114,7 +113,7 @@ function useSorting(id: string | undefined, typed: Props['typed']): Sorting | un
 }
 
 function Earlier({ sorting: { people, earlier } }: { sorting: Sorting }) {
-  const { t, label } = useWords(suggestTexts, recordTexts)
+  const { t, label } = useWords(suggestTexts)
   return (
     <Note tone="wait" title={t('ai.reported', { count: people })}>
       {earlier.map((task) => (

@@ -6,7 +6,6 @@ import { useEffect, useRef, useState, type FocusEvent, type KeyboardEvent } from
 import { ProcedureFacts } from '../../suggest/ProcedureFacts'
 import { focusStep } from '../../../feature/record/useRowStep'
 import { nameWithRole, namingOf } from '../../../feature/record/naming'
-import { recordTexts } from '../../../feature/record/texts'
 import { dotted } from '../../../base/format/text'
 import { SearchField } from '../../../base/ui/SearchField'
 import { readingKey, Readings, useOpenReading } from '../../suggest/Readings'
@@ -284,7 +283,7 @@ function Group({ schema, group, first }: { schema: Schema | undefined; group: Fo
 }
 
 function ItemWords({ item: { title, detail, task, passage } }: { item: FoundItem }) {
-  const { t } = useWords(recordTexts)
+  const { t } = useWords()
   const naming = task && namingOf(task, t)
   const words = naming
     ? [nameWithRole(naming), naming.about, naming.applicant, task.hamlet, task.code]
