@@ -55,7 +55,7 @@ func (d *Daemon) newProvinceUpdates() *updatespart.Province {
 	cfg := updatespart.ProvinceConfig{
 		Transfer: d.transfer, Console: d.updatesConsole(), Store: d.store, StoreItem: d.engine.StoreLocal,
 		SaveIn: d.SaveIn, Joined: d.desk.JoinedCommunes, Now: d.opts.Now,
-		OpenKey: d.desk.OpenKey,
+		OpenKey: d.desk.OpenKey, Fleet: d.machinesInUse,
 	}
 	cfg.Communes = d.communes()
 	if d.cluster.Clustered() {
@@ -67,6 +67,19 @@ func (d *Daemon) newProvinceUpdates() *updatespart.Province {
 	}
 	d.provinceUpdates = updatespart.NewProvince(cfg)
 	return d.provinceUpdates
+}
+
+func (d *Daemon) machinesInUse() (map[string][]updates.FleetMachine, error) {
+	all, err := d.attendance.Machines()
+	heard, byCommune := d.health.Machines(), map[string][]updates.FleetMachine{}
+	for _, m := range all {
+		if !m.NotInUse {
+			byCommune[m.Commune()] = append(byCommune[m.Commune()], updates.FleetMachine{
+				Device: m.Device.String(), Name: m.Name, Version: heard[m.Device].Last.Version,
+			})
+		}
+	}
+	return byCommune, err
 }
 
 func (d *Daemon) askForMissingParts(ctx context.Context, question []byte) iter.Seq[[]byte] {

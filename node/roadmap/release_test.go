@@ -29,3 +29,22 @@ func TestAWithdrawnReleaseOpensNoWave(t *testing.T) {
 		}
 	}
 }
+
+func TestAWaveWaitsForEveryMachineInUse(t *testing.T) {
+	for pcRuns, took := range map[string]bool{"1.0.0": false, "1.1.0": true} {
+		machines := []updates.FleetMachine{{Device: "main"}, {Device: "pc", Version: pcRuns}}
+		cargo := releaseCargo{&Province{Releases: &updates.Province{
+			Records: oneEach{
+				updates.Offers:  {"PhienBan": "1.1.0"},
+				updates.Reports: {"PhienBan": "1.1.0", "May": "main", "TrangThai": string(updates.Running)},
+			},
+			Fleet: func() (map[string][]updates.FleetMachine, error) {
+				return map[string][]updates.FleetMachine{"01290": machines}, nil
+			},
+		}}}
+		said, err := cargo.evidence(&rollout{Rollout: &waves.Rollout{Subject: "1.1.0", State: waves.Going}})
+		if e := said["01290"]; err != nil || (e.TookMS != 0) != took {
+			t.Errorf("while the PC runs %s: %+v, %v", pcRuns, e, err)
+		}
+	}
+}

@@ -27,6 +27,14 @@ type Province struct {
 	Now     func() time.Time
 	// Share copies a grant or a manifest to the shelves of all members. It is nil if there is only this one.
 	Share func(name string, b []byte) error
+	// Fleet returns the machines in use, by commune. Without it, an office is judged by those that have reported.
+	Fleet func() (map[string][]FleetMachine, error)
+}
+
+// FleetMachine is an office's machine that is neither lost nor a spare.
+type FleetMachine struct {
+	Device, Name string
+	Version      string // from its last heartbeat; empty if it has sent none
 }
 
 func (p *Province) put(name string, b []byte) error {
@@ -235,6 +243,8 @@ type Outcome struct {
 	Reason    Reason   `json:"reason"`
 	AtMS      int64    `json:"at_ms"`
 	Machines  []Report `json:"machines" nullable:"false" doc:"Those that have spoken of this round."`
+
+	Unanswered []string `json:"unanswered,omitempty" doc:"The names of the others that still have to change."`
 }
 
 // behind ranks the states. An office has the first of them that any of its machines has.
@@ -244,6 +254,13 @@ var behind = []State{Failed, Fetching, Waiting, Running, Back}
 // then by commune.
 func (p *Province) Outcomes(version string) (all []Outcome, err error) {
 	offers, errOffers := readOffers(p.Records)
+	offers = slices.DeleteFunc(offers, func(o offer) bool { return version != "" && o.version != version })
+	var fleet map[string][]FleetMachine
+	if p.Fleet != nil && len(offers) > 0 {
+		if fleet, err = p.Fleet(); err != nil {
+			return nil, err
+		}
+	}
 	reports, errReports := readReports(p.Records)
 	type round struct {
 		scope   crdt.Scope
@@ -256,11 +273,38 @@ func (p *Province) Outcomes(version string) (all []Outcome, err error) {
 		said[at] = append(said[at], r)
 	}
 	for _, o := range offers {
-		if version == "" || o.version == version {
-			all = append(all, outcomeOf(o, said[round{o.record.Scope, o.version, o.round}]))
+		machines := said[round{o.record.Scope, o.version, o.round}]
+		if p.Fleet == nil {
+			all = append(all, outcomeOf(o, machines))
+		} else {
+			all = append(all, outcomeAmong(fleet[o.commune()], o, machines))
 		}
 	}
 	return all, errors.Join(errOffers, errReports)
+}
+
+// outcomeAmong judges an office by its machines in use, including those that haven't reported.
+func outcomeAmong(fleet []FleetMachine, o offer, reports []Report) Outcome {
+	var inUse []Report
+	var unanswered []string
+	for _, m := range fleet {
+		i := slices.IndexFunc(reports, func(r Report) bool { return r.Device == m.Device })
+		switch order := update.Compare(m.Version, o.version); {
+		case i >= 0:
+			inUse = append(inUse, reports[i])
+		case o.withdrawn && order == 0, !o.withdrawn && order < 0:
+			unanswered = append(unanswered, m.Name)
+		}
+	}
+	out := outcomeOf(o, inUse)
+	switch out.Unanswered = unanswered; {
+	case unanswered == nil:
+	case !o.withdrawn && out.State == Running:
+		out.State, out.Reason = Waiting, ""
+	case o.withdrawn && out.State == Back:
+		out.State = Running
+	}
+	return out
 }
 
 func outcomeOf(o offer, machines []Report) Outcome {

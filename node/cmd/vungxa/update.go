@@ -180,5 +180,8 @@ func (c *console) outcomes(all []updates.Outcome) {
 		for _, r := range o.Machines {
 			c.say("    %s, %s: %s", "    %s, %s: %s", r.Name, c.when(r.AtMS), strings.TrimSuffix(c.text(r.Text())+"; "+r.Detail, "; "))
 		}
+		for _, name := range o.Unanswered {
+			c.say("    %s: chưa trả lời", "    %s: hasn't answered", name)
+		}
 	}
 }

@@ -32,6 +32,8 @@ type ProvinceConfig struct {
 	// Communes are all communes of the province, and Joined returns those that have joined it.
 	Communes []places.Commune
 	Joined   func() ([]places.Commune, error)
+	// Fleet returns the machines in use, by commune.
+	Fleet func() (map[string][]updates.FleetMachine, error)
 	// OpenKey opens the province's key. It looks in the folder too, unless that is empty.
 	OpenKey func(folder, passphrase string) (ed25519.PrivateKey, error)
 	// Cluster is nil if the province has one server.
@@ -55,7 +57,7 @@ func NewProvince(cfg ProvinceConfig) *Province {
 	node := cfg.Transfer.cfg
 	p := &Province{cfg: cfg, itemsChanged: loop.NewSignal(), Releases: &updates.Province{
 		Records: node.Records, SaveIn: cfg.SaveIn, Shelf: node.Shelf,
-		Keys: []ed25519.PublicKey{node.Self.Authority}, Now: cfg.Now,
+		Keys: []ed25519.PublicKey{node.Self.Authority}, Now: cfg.Now, Fleet: cfg.Fleet,
 	}}
 	if cfg.Cluster != nil {
 		p.Releases.Share = p.share
