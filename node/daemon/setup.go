@@ -54,7 +54,7 @@ func NewSetup(dir string, opts Options) (*Setup, error) {
 	return &Setup{dir: dir, opts: opts, front: newFront(l, opts.Log), secret: secret, wizard: wizard}, nil
 }
 
-// firstSteps returns what stores a new office's letter and its place for backups.
+// firstSteps returns what stores a new office's letter, its founder's post and its place for backups.
 func firstSteps(dir string, opts Options) func(context.Context, *home.Self, *keyring.Ring, api.Founding) error {
 	return func(ctx context.Context, self *home.Self, ring *keyring.Ring, f api.Founding) error {
 		d := unopened(dir, opts)
@@ -65,6 +65,11 @@ func firstSteps(dir string, opts Options) func(context.Context, *home.Self, *key
 		}
 		if f.Letter != "" {
 			err = provincejoin.FoundedBy(d.engine, f.Letter, d.opts.Now())
+		}
+		if err == nil && f.Post != "" {
+			if err = d.openPart(d.newSignIn().Part()); err == nil {
+				err = d.signIn.SetFoundersPost(ctx, f.Post)
+			}
 		}
 		if err == nil && f.Backups != "" {
 			err = d.dailyBackups().Begin(ctx, self.Config.Officers[0].Name, f.Backups)

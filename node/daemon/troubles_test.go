@@ -290,7 +290,7 @@ func TestAnOfficeThatGoesBackToPaperGetsAdviceAndStaysWell(t *testing.T) {
 	admin, both := signIn(t, f.province), []string{paper.commune, installing.commune}
 	admin.sees("province/advice", "items.0.kind items.0.communes", "unused | ["+paper.commune+"]")
 	admin.sees("province/advice", "items.1.kind items.1.communes", fmt.Sprint("sole-admin | ", both))
-	admin.sees("province/advice", "items.2.kind items.2.communes", fmt.Sprint("unready | ", both))
+	admin.sees("province/advice", "items.2.kind items.2.communes", fmt.Sprint("unprotected | ", both))
 	f.wantNeeds(paper, "")
 
 	officer := signIn(t, paper.Daemon)

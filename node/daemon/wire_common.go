@@ -12,6 +12,7 @@ import (
 	"github.com/vungxa/vungxa/node/acts"
 	"github.com/vungxa/vungxa/node/health"
 	"github.com/vungxa/vungxa/node/internal/base/loop"
+	"github.com/vungxa/vungxa/node/internal/base/trouble"
 	"github.com/vungxa/vungxa/node/internal/feature/part"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
 	"github.com/vungxa/vungxa/node/internal/machine/auditlog"
@@ -56,9 +57,9 @@ func (d *Daemon) openHealth() (err error) {
 		return err
 	}
 	d.onClose(d.health.Flush)
-	var ready func(context.Context) (bool, error)
+	var ready func(context.Context) (bool, trouble.Items, error)
 	if d.kind() == route.Office && !d.isUplink {
-		ready = func(ctx context.Context) (bool, error) { return d.protector.Ready(ctx) }
+		ready = func(ctx context.Context) (bool, trouble.Items, error) { return d.protector.Ready(ctx) }
 	}
 	d.heartbeats = heartbeat.New(heartbeat.Config{
 		Env: d.env(), Device: d.self.Claims.Device, Version: d.opts.Program, Dir: d.dir, Store: d.store,

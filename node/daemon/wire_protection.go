@@ -9,6 +9,7 @@ import (
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/acts"
 	"github.com/vungxa/vungxa/node/auth"
+	"github.com/vungxa/vungxa/node/internal/base/trouble"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
 	"github.com/vungxa/vungxa/node/internal/machine/boxkey"
 	"github.com/vungxa/vungxa/node/internal/machine/protection"
@@ -23,6 +24,7 @@ import (
 func (d *Daemon) checklist() []protection.Check {
 	checks := []protection.Check{
 		d.checkBoxKey, d.signIn.Checklist, d.checkKeyHolders, d.dailyBackups().Checklist, d.vault.Checklist,
+		d.signIn.StaffChecklist,
 	}
 	if d.kind() == route.Province {
 		checks = append(checks, d.newReaders().Checklist)
@@ -44,7 +46,7 @@ func (d *Daemon) newProtection() *protection.Service {
 		Auth:          d.accounts,
 		Administrator: d.administrator, Convert: d.convertRunning, ConvertError: d.opts.convertError,
 		Checks: d.checklist(), Office: d.officeSheet, Collided: d.signIn.Collided,
-		Shown: func(ready bool) { d.heartbeats.NoteReady(ready) },
+		Shown: func(ready bool, open trouble.Items) { d.heartbeats.NoteReady(ready, open) },
 	}
 	if d.desk != nil && !d.isCentre() {
 		cfg.Province = &protection.Province{

@@ -9,11 +9,11 @@ import (
 )
 
 // rereadLast reads a machine's last heartbeat again from its signed bytes, if it lacks its generation or its
-// readiness. An earlier release stores the machine's record without the fields that it doesn't know. A machine that was
+// checklist. An earlier release stores the machine's record without the fields that it doesn't know. A machine that was
 // updated before this one would therefore count as outdated until its next heartbeat, which may be a day away.
 func (k *Keeper) rereadLast(d crdt.Device, last *fleet.Heard) error {
 	const sinceReadiness = 3 // the first generation that reports it
-	if last.Number == 0 || last.Readiness != 0 || last.Generation > 0 && last.Generation < sinceReadiness {
+	if last.Number == 0 || last.OpenItems != 0 || last.Generation > 0 && last.Generation < sinceReadiness {
 		return nil
 	}
 	var runs [][]byte

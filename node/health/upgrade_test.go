@@ -20,11 +20,16 @@ func TestOpenRecoversHeartbeatFieldsThatAnEarlierReleaseDropped(t *testing.T) {
 		testkit.Equal(t, "an older machine's generation", v.reopen(peerID).Machines()[boxID].Last.Generation, 0)
 
 		v.beats(box, 2)
-		testkit.Must(box.Beat(fleet.Beat{Generation: fleet.Generation, LostFiles: 3, Readiness: fleet.Unready}))
+		testkit.Must(box.Beat(fleet.Beat{
+			Generation: fleet.Generation, LostFiles: 3, Readiness: fleet.Unready, OpenItems: 5,
+		}))
 		v.meet(box, boxID, peer, peerID)
 		stored := peer.Machines()[boxID]
-		for _, kept := range []fleet.Beat{{}, {Generation: fleet.Generation, LostFiles: 3}} { // before 1.0.0, and by it
-			stored.Last.Generation, stored.Last.LostFiles, stored.Last.Readiness = kept.Generation, kept.LostFiles, 0
+		for _, kept := range []fleet.Beat{ // before 1.0.0, by it, and by 1.1.0
+			{}, {Generation: 3, LostFiles: 3}, {Generation: 3, LostFiles: 3, Readiness: fleet.Unready},
+		} {
+			stored.Last.Generation, stored.Last.LostFiles = kept.Generation, kept.LostFiles
+			stored.Last.Readiness, stored.Last.OpenItems = kept.Readiness, 0
 			testkit.Check(t, v.stores[peerID].Update(func(tx *store.Tx) error {
 				return tx.PutLocal("machine", boxID.String(), testkit.Must(json.Marshal(stored)))
 			}))

@@ -42,6 +42,8 @@ type Beat struct {
 	Codes uint64 `json:",omitempty"`
 	// Readiness is [Ready] or [Unready]. It isn't among the Codes, because an older province raises an alarm for those.
 	Readiness uint64 `json:",omitempty"`
+	// OpenItems has a bit for each open item of that checklist. It is 0 only if they are unknown. See FORMAT.md.
+	OpenItems uint64 `json:",omitempty"`
 }
 
 // The states of a machine's checklist for real data. Any other value means that it is unknown.
@@ -102,7 +104,7 @@ func (b *Beat) fields() []any {
 		&b.AtMin, &b.UpMin, &b.Starts, &b.Cuts, &b.OffMin, &b.Bye, &b.Unsent, &b.OldestMin, &b.Full, &b.FreeMiB, &b.BackupDay,
 		&b.Keys, &b.Conflicts, &b.Refused, &b.Saves, &b.Version, &b.Single, &b.LostFiles, &b.TimeHeld,
 		&b.MainLocked,
-		&b.Damaged, &b.DailyBackup, &b.Generation, &b.FilesWait, &b.Codes, &b.Readiness,
+		&b.Damaged, &b.DailyBackup, &b.Generation, &b.FilesWait, &b.Codes, &b.Readiness, &b.OpenItems,
 	}
 }
 

@@ -17,10 +17,11 @@ func TestCodesKeepTheirBeginningAndSurviveAnOlderMember(t *testing.T) {
 }
 
 func TestReadinessSurvivesAnOlderMember(t *testing.T) {
-	m, _ := Machine{}.Take(&Run{From: 1, Beats: []Beat{{Readiness: Unready}}}, at(1, 9), true)
+	m, _ := Machine{}.Take(&Run{From: 1, Beats: []Beat{{Readiness: Unready, OpenItems: 5}}}, at(1, 9), true)
 	older := m
-	older.Last.Readiness = 0
+	older.Last.Readiness, older.Last.OpenItems = 0, 0
 	for _, got := range []Machine{Merge(m, older, nil), Merge(older, m, nil)} {
 		equal(t, "the readiness", got.Last.Readiness, uint64(Unready))
+		equal(t, "the open items", got.Last.OpenItems, uint64(5))
 	}
 }

@@ -52,7 +52,7 @@ func TestABeatTakesAtMost160Bytes(t *testing.T) {
 	t.Logf("a quiet machine: %d bytes", len(quiet)+5)
 
 	b.Single, b.LostFiles, b.TimeHeld, b.MainLocked, b.Damaged, b.DailyBackup = 1, 1000, 1, 1, 1000, 1
-	b.Generation, b.FilesWait, b.Codes, b.Readiness = Generation, 1, 1<<63, Unready
+	b.Generation, b.FilesWait, b.Codes, b.Readiness, b.OpenItems = Generation, 1, 1<<63, Unready, 1<<16-1
 	size := len(run(t, 2000, b).Bytes) + 5
 	if t.Logf("with every trouble: %d bytes", size); size > 200 {
 		t.Error("that is over the budget of 200")

@@ -36,8 +36,9 @@ func Merge(a, b Machine, runs []Received) Machine {
 	if a.Last.Number == b.Last.Number && a.Last.Codes == 0 { // An older member drops the codes.
 		a.Last.Codes, a.CodesSinceMS = b.Last.Codes, b.CodesSinceMS
 	}
-	if a.Last.Number == b.Last.Number { // It drops the readiness too.
+	if a.Last.Number == b.Last.Number { // It drops the checklist too.
 		a.Last.Readiness = cmp.Or(a.Last.Readiness, b.Last.Readiness)
+		a.Last.OpenItems = cmp.Or(a.Last.OpenItems, b.Last.OpenItems)
 	}
 	for _, s := range b.Held {
 		a.Held, _ = a.Held.Add(s.First, s.Last)

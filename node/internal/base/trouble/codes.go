@@ -68,6 +68,18 @@ const (
 	NoAdmin        Code = "no-admin"
 	SoleAdmin      Code = "sole-admin"
 	Unready        Code = "unready"
+	MarkedLost     Code = "marked-lost"
+	NoLeader       Code = "no-leader"
+	Unprotected    Code = "unprotected"
+	NoSheet        Code = "no-sheet"
+	NoBoxKey       Code = "no-box-key"
+	NoPassword     Code = "no-password"
+	SoleUnlocker   Code = "sole-unlocker"
+	SoleSignIn     Code = "sole-sign-in"
+	NoDailyBackup  Code = "no-daily-backup"
+	Unmarked       Code = "unmarked"
+	SoleKey        Code = "sole-key"
+	FounderLeads   Code = "founder-leads"
 )
 
 // Unknown stands for the troubles that only a later program declares.

@@ -22,7 +22,7 @@ var (
 )
 
 // All has every trouble, the most urgent first.
-var All = []Trouble{
+var All = append([]Trouble{
 	{Code: Lost, Gravity: Failed, Mender: Province, AtCentre: true,
 		Text:   text("một máy được báo mất và chưa bị cắt", "a machine was reported lost and isn't revoked"),
 		Advice: text("Hãy cắt máy đó khỏi hệ thống, hoặc báo đã tìm thấy.", "Revoke it, or report that it was found.")},
@@ -347,16 +347,4 @@ var All = []Trouble{
 			"in touch, but has entered no work as received or resolved for 10 working days"),
 		Advice: text("Hãy gọi hỏi xem xã có quay lại dùng sổ giấy không, và đang vướng ở đâu.",
 			"Call and ask whether the office has gone back to paper, and what is in its way.")},
-	{Code: NoAdmin, Gravity: Advisory, Mender: Province,
-		Text: text("không còn người quản trị nào", "no administrator works there any more"),
-		Advice: text("Hãy giúp xã cử người mới. Trên máy đã bảo vệ, việc này cần tờ khôi phục.",
-			"Help the office to appoint one. On a protected machine, that takes the recovery sheet.")},
-	{Code: SoleAdmin, Gravity: Advisory, Mender: Administrator,
-		Text: text("chỉ có một người quản trị", "it has only one administrator"),
-		Advice: text("Hãy đề nghị xã cử thêm một người ở Cài đặt › Cán bộ, phòng khi người này vắng hoặc chuyển đi.",
-			"Ask it to appoint a second one under Settings › Officers, in case the first is away or leaves.")},
-	{Code: Unready, Gravity: Advisory, Mender: Administrator,
-		Text: text("chưa sẵn sàng cho dữ liệu thật", "it isn't ready for real data"),
-		Advice: text("Hãy đề nghị xã làm xong danh sách ở đầu trang Cài đặt, trên từng máy.",
-			"Ask it to finish the checklist at the top of Settings, on each machine.")},
-}
+}, checklist...)

@@ -76,6 +76,11 @@ type Trouble struct {
 	Loss bool
 	// AtCentre is set if the centre names it for a province. A province looks after the rest itself.
 	AtCentre bool
+
+	// Item is its number among [Items], from 1, and is never used for another. It is 0 unless a checklist finds it.
+	Item int
+	// OfOffice is set if that item is about the whole office, and not about the machine that reports it.
+	OfOffice bool
 }
 
 // Outage is a trouble of a service outside the node, such as a database.

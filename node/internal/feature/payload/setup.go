@@ -11,6 +11,8 @@ type Founding struct {
 
 	Letter  string `json:"letter,omitempty" maxLength:"400" doc:"The province's invitation, by which it then joins."`
 	Backups string `json:"backups,omitempty" maxLength:"4096" doc:"A place for daily backups. It needs a sheet."`
+
+	Post string `json:"post,omitempty" maxLength:"200" doc:"The officer's. Unless it is a leader's, she isn't one."`
 }
 
 // RecoverySheet is a sheet that a person has printed and typed back. The node keeps only a public key for it.

@@ -26,7 +26,7 @@ type Config struct {
 	Page     string // host:port of the wizard's page, which the new node keeps
 	Founding founding.Config
 	Newcomer *officejoin.Newcomer
-	// FirstSteps stores the letter and the place for backups of an office whose store has just been made.
+	// FirstSteps stores the letter, the founder's post and the place for backups in a store that has just been made.
 	FirstSteps func(context.Context, *home.Self, *keyring.Ring, payload.Founding) error
 	// BackupPlaces returns the disks that could take this machine's backups.
 	BackupPlaces func() []payload.StickPlace
@@ -144,12 +144,12 @@ func (w *Wizard) FoundOffice(ctx context.Context, f payload.Founding) (officer s
 var errBackupsNeedSheet = node.Errorf(node.Invalid, "Phải có tờ khôi phục thì mới mở lại được bản sao lưu.",
 	"backups need a recovery sheet, which opens them")
 
-// withFirstSteps makes the letter and the backups part of founding, so that a failure or a power cut leaves no office
-// without them.
+// withFirstSteps makes the letter, the post and the backups part of founding, so that a failure or a power cut leaves
+// no office without them.
 func (w *Wizard) withFirstSteps(f payload.Founding) founding.Config {
 	cfg := w.cfg.Founding
 	cfg.InitStore = func(ctx context.Context, self *home.Self, ring *keyring.Ring, password string) error {
-		if err := w.cfg.Founding.InitStore(ctx, self, ring, password); err != nil || f.Letter+f.Backups == "" {
+		if err := w.cfg.Founding.InitStore(ctx, self, ring, password); err != nil || f.Letter+f.Post+f.Backups == "" {
 			return err
 		}
 		return w.cfg.FirstSteps(ctx, self, ring, f)

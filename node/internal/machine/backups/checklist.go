@@ -6,6 +6,7 @@ import (
 
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/internal/base/officestatus"
+	"github.com/vungxa/vungxa/node/internal/base/trouble"
 	"github.com/vungxa/vungxa/node/internal/machine/protection"
 )
 
@@ -14,7 +15,8 @@ import (
 func (s *Scheduler) Checklist(context.Context) ([]protection.ChecklistItem, error) {
 	plan, err := s.load()
 	own := s.lastDaily(plan)
-	item, colleagues := protection.ChecklistItem{ID: "backup", Page: "backup"}, s.cfg.Colleagues()
+	item := protection.ChecklistItem{ID: "backup", Lack: trouble.NoDailyBackup, Page: "backup"}
+	colleagues := s.cfg.Colleagues()
 	switch {
 	case s.isRecent(own):
 		at := own.In(s.cfg.Zone).Format("15:04 02/01")

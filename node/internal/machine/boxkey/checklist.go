@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/internal/base/trouble"
 	"github.com/vungxa/vungxa/node/internal/machine/protection"
 	"github.com/vungxa/vungxa/node/store/keyring"
 )
@@ -15,7 +16,7 @@ func (b Box) Checklist(unattended bool) ([]protection.ChecklistItem, error) {
 	if err != nil || slots.Has(keyring.Beside) {
 		return nil, err
 	}
-	item := protection.ChecklistItem{ID: "box-key", Done: true}
+	item := protection.ChecklistItem{ID: "box-key", Lack: trouble.NoBoxKey, Done: true}
 	switch {
 	case slices.ContainsFunc(slots.Slots, isTPM):
 		item.Title = node.Text{VI: "Khóa của hộp nằm trong TPM", EN: "The box's key is sealed to its TPM"}

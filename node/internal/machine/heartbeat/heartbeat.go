@@ -46,8 +46,8 @@ type Config struct {
 	BacksUpDaily func() (bool, error)
 	// Troubles, unless nil, returns what is wrong with this machine now. It is called every minute.
 	Troubles func(context.Context) trouble.Set
-	// Ready, unless nil, reports whether this machine's checklist for real data is done.
-	Ready func(context.Context) (bool, error)
+	// Ready, unless nil, reports whether this machine's checklist for real data is done, and its open items.
+	Ready func(context.Context) (bool, trouble.Items, error)
 	// Announce tells the open sync sessions that there is a new heartbeat.
 	Announce func()
 }
@@ -108,7 +108,8 @@ func (s *Sender) sendLoop(afterwards func() error) loop.Loop {
 // send measures the machine, and announces the heartbeat if it says something new.
 func (s *Sender) send(ctx context.Context, stopping bool) error {
 	beat, err := s.Measure()
-	beat.Codes, beat.Readiness = s.codes(ctx), s.readiness(ctx)
+	beat.Codes = s.codes(ctx)
+	beat.Readiness, beat.OpenItems = s.readiness(ctx)
 	if err != nil {
 		if beat.Damaged == 0 && beat.Codes == 0 { // A troubled machine may not be measurable, and that is the news.
 			return err

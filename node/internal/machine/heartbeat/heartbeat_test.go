@@ -115,23 +115,28 @@ func TestHeartbeatsCarryReadinessApartFromTroubles(t *testing.T) {
 	}))
 	var ready bool
 	var unreadable error
-	var sent [][2]uint64
+	var open trouble.Items
+	var sent [][3]uint64
 	sender := heartbeat.New(heartbeat.Config{
 		Env: part.Env{Unfiltered: e.Engine, Now: testkit.Now, Log: testkit.Log},
 		Dir: t.TempDir(), Store: e.Store, Keeper: keeper,
 		LastBackup: func() (time.Time, bool) { return time.Time{}, false },
 		Peers:      func() []replica.State { return nil },
-		Ready:      func(context.Context) (bool, error) { return ready, unreadable },
-		Announce:   func() { sent = append(sent, [2]uint64{keeper.Last().Readiness, keeper.Last().Codes}) },
+		Ready:      func(context.Context) (bool, trouble.Items, error) { return ready, open, unreadable },
+		Announce: func() {
+			last := keeper.Last()
+			sent = append(sent, [3]uint64{last.Readiness, last.OpenItems, last.Codes})
+		},
 	})
 	send := sender.OfficePart().Loops[0]
-	for _, ready = range []bool{false, false, true, true} {
-		if sender.NoteReady(ready); len(send.Wake) > 0 {
+	for i, items := range []trouble.Items{3, 3, 9, 9, 1} {
+		ready, open = i >= 2, items
+		if sender.NoteReady(ready, open); len(send.Wake) > 0 {
 			<-send.Wake
 			testkit.Check(t, send.Run(t.Context()))
 		}
 	}
 	unreadable = errors.New("the key file is damaged")
 	testkit.Check(t, send.Run(t.Context()))
-	testkit.Equal(t, "readiness and codes", sent, "[[2 0] [1 0] [0 0]]")
+	testkit.Equal(t, "readiness, items and codes", sent, "[[2 3 0] [1 9 0] [1 1 0] [0 0 0]]")
 }

@@ -3,6 +3,7 @@ package heartbeat
 import (
 	"context"
 
+	"github.com/vungxa/vungxa/node/internal/base/trouble"
 	"github.com/vungxa/vungxa/sync/fleet"
 )
 
@@ -14,21 +15,23 @@ func readinessOf(ready bool) uint64 {
 }
 
 // readiness returns the checklist's state for the next heartbeat. A node that is stopping repeats the last one.
-func (s *Sender) readiness(ctx context.Context) uint64 {
+func (s *Sender) readiness(ctx context.Context) (readiness, openItems uint64) {
 	if s.cfg.Ready == nil || ctx.Err() != nil {
-		return s.cfg.Keeper.Last().Readiness
+		last := s.cfg.Keeper.Last()
+		return last.Readiness, last.OpenItems
 	}
-	ready, err := s.cfg.Ready(ctx)
+	ready, open, err := s.cfg.Ready(ctx)
 	if err != nil { // The rest of the heartbeat matters more.
 		s.cfg.Log.Warn("this machine reports its readiness as unknown", "error", err)
-		return 0
+		return 0, 0
 	}
-	return readinessOf(ready)
+	return readinessOf(ready), uint64(open)
 }
 
 // NoteReady asks for a heartbeat if the last one said otherwise, so the province sees what the administrator sees.
-func (s *Sender) NoteReady(ready bool) {
-	if s.cfg.Ready != nil && readinessOf(ready) != s.cfg.Keeper.Last().Readiness {
+func (s *Sender) NoteReady(ready bool, open trouble.Items) {
+	last := s.cfg.Keeper.Last()
+	if s.cfg.Ready != nil && (readinessOf(ready) != last.Readiness || uint64(open) != last.OpenItems) {
 		s.SendNow()
 	}
 }

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/internal/base/trouble"
 	"github.com/vungxa/vungxa/node/internal/machine/protection"
 )
 
@@ -38,7 +39,7 @@ func (s *Service) Checklist(context.Context) (items []protection.ChecklistItem, 
 
 func mainItem(main MachineHolders) protection.ChecklistItem {
 	item := protection.ChecklistItem{
-		ID: "two-holders", Done: len(main.Unlocking) >= 2, Page: officersPage,
+		ID: "two-holders", Lack: trouble.SoleUnlocker, Done: len(main.Unlocking) >= 2, Page: officersPage,
 		Title: node.Text{VI: "Cho hai người mở được máy chính", EN: "Let two people unlock the main machine"},
 	}
 	switch {
@@ -59,7 +60,7 @@ func mainItem(main MachineHolders) protection.ChecklistItem {
 }
 
 func secondMachineItem(pcs []MachineHolders) protection.ChecklistItem {
-	item := protection.ChecklistItem{ID: "second-machine", Page: officersPage}
+	item := protection.ChecklistItem{ID: "second-machine", Lack: trouble.SoleSignIn, Page: officersPage}
 	i := slices.IndexFunc(pcs, func(m MachineHolders) bool { return m.admitsAdministrator })
 	if item.Done = i >= 0; item.Done {
 		item.Title = node.Text{

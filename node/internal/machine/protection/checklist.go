@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/internal/base/trouble"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
 	"github.com/vungxa/vungxa/node/internal/machine/officesheet"
 	"github.com/vungxa/vungxa/node/store/keyring"
@@ -20,6 +21,10 @@ type ChecklistItem struct {
 	Title  node.Text `json:"title" doc:"What has been done, or what is to do, in a few words."`
 	Detail node.Text `json:"detail" doc:"How things stand, or why it matters, in one short sentence."`
 	Page   string    `json:"page,omitempty" doc:"The page of the settings where it is done, such as backup."`
+
+	Optional bool `json:"optional,omitempty" doc:"It is advised, but the machine is ready without it."`
+	// Lack is what an office tells its province while the item is open.
+	Lack trouble.Code `json:"-"`
 }
 
 // Check returns a feature's items of the checklist. It returns none if they don't apply to this machine.
@@ -32,20 +37,31 @@ type Checklist struct {
 
 const settingsPage = "keys"
 
-func (c Checklist) done() bool {
-	return !slices.ContainsFunc(c.Items, func(item ChecklistItem) bool { return !item.Done })
+func (c Checklist) summary() (ready bool, open trouble.Items) {
+	ready, open = true, trouble.ItemsOf()
+	for _, item := range c.Items {
+		if !item.Done {
+			ready = ready && item.Optional
+			open |= trouble.ItemsOf(cmp.Or(item.Lack, trouble.Unready))
+		}
+	}
+	return ready, open
 }
 
-// Ready reports whether every item of the checklist is done.
-func (s *Service) Ready(ctx context.Context) (bool, error) {
+// Ready reports whether all required items of the checklist are done, and returns the open ones, required or not.
+func (s *Service) Ready(ctx context.Context) (bool, trouble.Items, error) {
 	list, err := s.runChecks(ctx)
-	return err == nil && list.done(), err
+	if err != nil {
+		return false, 0, err
+	}
+	ready, open := list.summary()
+	return ready, open, nil
 }
 
 func (s *Service) checklist(ctx context.Context, _ route.Caller, _ *struct{}) (Checklist, error) {
 	list, err := s.runChecks(ctx)
 	if err == nil && s.cfg.Shown != nil {
-		s.cfg.Shown(list.done())
+		s.cfg.Shown(list.summary())
 	}
 	return list, err
 }
@@ -84,7 +100,7 @@ func (s *Service) checkKeys(ctx context.Context) ([]ChecklistItem, error) {
 }
 
 func lockItem(protected bool, slots keyring.Protection) ChecklistItem {
-	item := ChecklistItem{ID: "lock", Done: protected, Page: settingsPage}
+	item := ChecklistItem{ID: "lock", Lack: trouble.Unprotected, Done: protected, Page: settingsPage}
 	if !protected {
 		item.Title = node.Text{VI: "Bật bảo vệ dữ liệu", EN: "Protect the data"}
 		item.Detail = node.Text{VI: "phòng khi máy bị mất hoặc bị chép", EN: "in case this machine is stolen or copied"}
@@ -104,7 +120,7 @@ func lockItem(protected bool, slots keyring.Protection) ChecklistItem {
 }
 
 func sheetItem(slots keyring.Protection) ChecklistItem {
-	item := ChecklistItem{ID: "sheet", Page: settingsPage}
+	item := ChecklistItem{ID: "sheet", Lack: trouble.NoSheet, Page: settingsPage}
 	day, err := time.Parse(time.DateOnly, cmp.Or(sheetDay(slots), officesheet.SlotDay(slots)))
 	if item.Done = err == nil; !item.Done {
 		item.Title = node.Text{VI: "In tờ khôi phục", EN: "Print the recovery sheet"}
@@ -120,7 +136,7 @@ func sheetItem(slots keyring.Protection) ChecklistItem {
 }
 
 func officeSheetItem(todo string) ChecklistItem {
-	item := ChecklistItem{ID: "sheet", Page: settingsPage}
+	item := ChecklistItem{ID: "sheet", Lack: trouble.NoSheet, Page: settingsPage}
 	if todo == officesheet.TodoConfirm {
 		item.Title = node.Text{VI: "Xác nhận tờ khôi phục của văn phòng", EN: "Confirm the office's recovery sheet"}
 		item.Detail = node.Text{VI: "máy đã đánh dấu không tự nhận tờ mới", EN: "a marked machine takes none by itself"}

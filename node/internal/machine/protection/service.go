@@ -12,6 +12,7 @@ import (
 	"github.com/vungxa/vungxa/node/auth"
 	"github.com/vungxa/vungxa/node/home"
 	"github.com/vungxa/vungxa/node/internal/base/loop"
+	"github.com/vungxa/vungxa/node/internal/base/trouble"
 	"github.com/vungxa/vungxa/node/internal/feature/part"
 	"github.com/vungxa/vungxa/node/internal/feature/payload"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
@@ -40,8 +41,8 @@ type Config struct {
 	Convert func(context.Context, Conversion) error
 	// ConvertError is why that has failed, if the node has just opened again.
 	ConvertError error
-	// Shown, unless nil, is told whether the checklist was done each time that the page reads it.
-	Shown func(ready bool)
+	// Shown, unless nil, is told the results of [Service.Ready] each time that the page reads the checklist.
+	Shown func(ready bool, open trouble.Items)
 	// Checks are other features' items of the checklist, in the order in which they are shown.
 	Checks []Check
 	// Office is what the machine knows of its office's sheet.

@@ -7,6 +7,7 @@ import (
 
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/auth"
+	"github.com/vungxa/vungxa/node/internal/base/trouble"
 	"github.com/vungxa/vungxa/node/internal/machine/protection"
 	"github.com/vungxa/vungxa/node/schema"
 )
@@ -27,7 +28,7 @@ func (s *Service) Checklist(context.Context) ([]protection.ChecklistItem, error)
 // passwordsItem doesn't wait for every officer, since few work at each machine. It wants an administrator's password,
 // without which commands need the recovery sheet.
 func (s *Service) passwordsItem(state SignInState) protection.ChecklistItem {
-	item := protection.ChecklistItem{ID: "passwords", Page: settingsPage}
+	item := protection.ChecklistItem{ID: "passwords", Lack: trouble.NoPassword, Page: settingsPage}
 	all := s.Auth.Officers()
 	canRunCommands := func(o auth.Officer) bool {
 		return o.PasswordSet && slices.Contains(s.cfg.Pack().Rights(o.Roles), schema.Manage)

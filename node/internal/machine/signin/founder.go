@@ -1,11 +1,14 @@
 package signin
 
 import (
+	"context"
 	"slices"
 
 	"github.com/vungxa/vungxa/internal/lazyregexp"
 	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/auth"
 	"github.com/vungxa/vungxa/node/internal/base/names"
+	"github.com/vungxa/vungxa/node/internal/base/trouble"
 	"github.com/vungxa/vungxa/node/internal/feature/notices"
 	"github.com/vungxa/vungxa/node/internal/machine/protection"
 	"github.com/vungxa/vungxa/node/officers"
@@ -15,8 +18,25 @@ import (
 var leadersPost = lazyregexp.New(
 	`^(?:(?:pho|p|quyen|q) )?(?:chu tich|ct|pct|bi thu|lanh dao|(?:vice |deputy )?chair\w*)\b`)
 
-// founderItem returns the checklist's item about whoever founded the office on this machine. She got every role, since
-// she was alone. But she is usually a clerk, and as a leader she would read complaints, and the notices about herself.
+// SetFoundersPost enters the post of whoever is founding the office. She keeps the leader's role only with a leader's
+// post. Nobody is notified, since she is the only officer.
+func (s *Service) SetFoundersPost(ctx context.Context, post string) error {
+	office := s.newOffice()
+	founder, err := office.Find(s.cfg.Self.Config.Officers[0].ID)
+	if err != nil {
+		return err
+	}
+	if founder.Post = post; !leadersPost.MatchString(names.Folded(post)) {
+		founder.Roles = slices.DeleteFunc(slices.Clone(founder.Roles), func(role string) bool {
+			return notices.Leads(s.cfg.Pack(), []string{role})
+		})
+	}
+	_, err = office.ChangeAs(ctx, auth.Officer{ID: founder.ID, Name: founder.Name}, founder)
+	return err
+}
+
+// founderItem returns the checklist's item about whoever founded the office on this machine. If she gave no post, she
+// got every role. But she is usually a clerk, and as a leader she would read complaints, and the notices about herself.
 func (s *Service) founderItem() ([]protection.ChecklistItem, error) {
 	named := s.cfg.Self.Config.Officers
 	if s.Office.Province || s.cfg.Self.Keys.Office == nil || len(named) == 0 {
@@ -30,13 +50,13 @@ func (s *Service) founderItem() ([]protection.ChecklistItem, error) {
 	founder := all[i]
 	leads := func(o officers.Officer) bool { return s.Office.Works(o) && notices.Leads(s.cfg.Pack(), o.Roles) }
 	item := protection.ChecklistItem{
-		ID: "founder", Page: "officers",
+		ID: "founder", Lack: trouble.FounderLeads, Page: "officers",
 		Title: node.Text{VI: "Trả lại vai trò Lãnh đạo", EN: "Give up the leader's role"},
 	}
 	switch {
 	case !leads(founder):
-		item.Done, item.Detail = true, node.Textf("%s không còn vai trò này", "%s no longer has it", founder.Name)
-		item.Title = node.Text{VI: "Đã trả lại vai trò Lãnh đạo", EN: "The founder has given up the leader's role"}
+		item.Done, item.Detail = true, node.Textf("%s không giữ vai trò này", "%s doesn't have that role", founder.Name)
+		item.Title = node.Text{VI: "Người lập văn phòng không phải lãnh đạo", EN: "The founder isn't a leader"}
 	case leadersPost.MatchString(names.Folded(founder.Post)):
 		item.Done, item.Detail = true, node.Textf("%s, %s", "%s, %s", founder.Name, founder.Post)
 		item.Title = node.Text{VI: "Người lập văn phòng là lãnh đạo", EN: "The founder is a leader"}

@@ -1,6 +1,7 @@
 package signin
 
 import (
+	"slices"
 	"strings"
 	"testing"
 
@@ -22,7 +23,7 @@ func TestChecklistAsksAFoundingClerkToGiveUpTheLeadersRole(t *testing.T) {
 		{"lan", "Giúp việc Chủ tịch", "quan-tri lanh-dao", false, "Lan can see complaints"},
 		{"thang", "", "chuyen-mon", false, "add a leader"},
 		{"lan", "Phó chủ tịch UBND", "quan-tri lanh-dao", true, "Lan, Phó chủ tịch UBND"},
-		{"lan", "Văn thư", "quan-tri mot-cua", true, "Lan no longer has it"},
+		{"lan", "Văn thư", "quan-tri mot-cua", true, "Lan doesn't have that role"},
 	} {
 		changed := officers.Officer{
 			ID: step.id, Name: testkit.Must(s.Office.Find(step.id)).Name,
@@ -37,4 +38,21 @@ func TestChecklistAsksAFoundingClerkToGiveUpTheLeadersRole(t *testing.T) {
 
 	s.cfg.Self.Keys.Office = nil
 	testkit.Equal(t, "the items on a PC, where nobody has founded anything", len(testkit.Must(s.founderItem())), 0)
+}
+
+func TestTheFoundersPostDecidesWhetherSheLeads(t *testing.T) {
+	for post, leads := range map[string]bool{"Phó Chủ tịch UBND": true, "Văn thư": false, "Giúp việc Chủ tịch": false} {
+		s := newOffice(t, true)
+		s.cfg.Self.Config.Officers, s.cfg.Self.Keys.Office = []home.Officer{{ID: "mai", Name: "Mai"}}, []byte{1}
+		testkit.Check(t, s.newOffice().Take(t.Context()))
+		testkit.Check(t, s.SetFoundersPost(t.Context(), post))
+		founder := testkit.Must(s.Office.Find("mai"))
+		has := func(role string) bool { return slices.Contains(founder.Roles, role) }
+		if founder.Post != post || has("lanh-dao") != leads || !has("quan-tri") || !has("mot-cua") {
+			t.Errorf("as %s, she is %+v", post, founder)
+		}
+		if item := testkit.Must(s.founderItem())[0]; !item.Done {
+			t.Errorf("as %s, she is still asked: %+v", post, item)
+		}
+	}
 }

@@ -9,6 +9,7 @@ import (
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/auth"
+	"github.com/vungxa/vungxa/node/internal/base/trouble"
 	"github.com/vungxa/vungxa/node/internal/feature/downlink"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
 	"github.com/vungxa/vungxa/node/internal/machine/protection"
@@ -23,6 +24,8 @@ type Marking struct {
 	Offices []MarkingOffice  `json:"offices" nullable:"false" doc:"This one; at a province, those that need help."`
 	Exposed int              `json:"exposed" doc:"Restricted records that this machine still holds readable."`
 	Waiting []HoldingMachine `json:"waiting" nullable:"false" doc:"Not known to have erased the readable values."`
+
+	OfferFirst bool `json:"offer_first,omitempty" doc:"No machine was ever marked, and no record is restricted."`
 }
 
 // MarkingOffice is an office with its machines.
@@ -112,6 +115,8 @@ func (v *Vault) Marking() (m Marking, err error) {
 		}
 		m.Exposed += len(exposed)
 	}
+	// The first mark of an office that has restricted records erases their readable values, so it needs a backup first.
+	m.OfferFirst = len(v.registers()) > 0 && !m.Offices[0].Encrypts && m.Exposed == 0
 	m.Waiting, err = v.waiting(func(erasures.Order) bool { return true })
 	return m, err
 }
@@ -192,7 +197,7 @@ func (v *Vault) Checklist(context.Context) ([]protection.ChecklistItem, error) {
 	office := v.describeOffices()[0]
 	marked := office.marked()
 	item := protection.ChecklistItem{
-		ID: "restricted", Done: len(marked) > 0, Page: "restricted",
+		ID: "restricted", Lack: trouble.Unmarked, Done: len(marked) > 0, Page: "restricted",
 		Title: node.Text{VI: "Đánh dấu máy được đọc đơn tố cáo", EN: "Mark the machines that may read denunciations"},
 		Detail: node.Text{
 			VI: "nếu không, hồ sơ hạn chế người xem nằm trên mọi máy của cơ quan",
@@ -201,6 +206,7 @@ func (v *Vault) Checklist(context.Context) ([]protection.ChecklistItem, error) {
 	}
 	switch {
 	case len(marked) == 0 && office.Encrypts:
+		item.Lack = trouble.MarkedLost
 		item.Detail = node.Text{VI: "mọi máy từng được đánh dấu đều đã mất", EN: "all marked machines are lost"}
 	case len(marked) > 0:
 		item.Title = node.Text{VI: "Hồ sơ hạn chế được mã hóa", EN: "Restricted records are encrypted"}
@@ -219,7 +225,7 @@ func (v *Vault) secondKeyItem(item protection.ChecklistItem, holders []MarkingMa
 	protection.ChecklistItem, error,
 ) {
 	open := item
-	open.Done = false
+	open.Done, open.Lack = false, trouble.SoleKey
 	open.Title = node.Text{VI: "Giữ thêm một bản khóa của hồ sơ hạn chế", EN: "Keep a second key to restricted records"}
 	if len(holders) == 0 {
 		open.Detail = node.Text{

@@ -10,7 +10,6 @@ import (
 	"github.com/vungxa/vungxa/kpi/formula"
 	"github.com/vungxa/vungxa/kpi/tally"
 	"github.com/vungxa/vungxa/node"
-	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/base/jsontype"
 	"github.com/vungxa/vungxa/node/internal/base/level"
 	"github.com/vungxa/vungxa/node/internal/base/memo"
@@ -21,7 +20,6 @@ import (
 	"github.com/vungxa/vungxa/node/internal/feature/route"
 	"github.com/vungxa/vungxa/node/internal/machine/attendance"
 	"github.com/vungxa/vungxa/node/internal/office/reception"
-	"github.com/vungxa/vungxa/node/officers"
 	"github.com/vungxa/vungxa/node/rules"
 	"github.com/vungxa/vungxa/node/schema"
 	"github.com/vungxa/vungxa/node/views/figures"
@@ -114,57 +112,30 @@ func (a *Advisor) communesByTrouble(ctx context.Context) (_ map[trouble.Code][]s
 	if err := errors.Join(err, errFacts, errStatus, errStaff); err != nil {
 		return nil, err
 	}
-	unready, found := map[string][]string{}, map[trouble.Code][]string{}
+	machines, found := map[string][]watch.Machine{}, map[trouble.Code][]string{}
 	for _, c := range facts.Communes {
-		unready[c.Code], _ = readiness(c)
+		machines[c.Code] = c.Machines
 	}
 	for _, o := range status.Offices {
 		if o.Machines == 0 || a.Pack().Successors.Communes.IsMerged(o.Code) {
 			continue
 		}
-		records := staff[downlink.ScopeOf(o.Code)]
-		admins, errAdmins := a.countAdministrators(records)
+		lacks, errLacks := a.lacks(machines[o.Code], staff[downlink.ScopeOf(o.Code)])
 		unused, errUnused := a.isUnused(ctx, facts, o, expectedSince[o.Code])
 		if errors.Is(errUnused, figures.ErrCounting) { // The other advice doesn't wait for the figures.
 			unused, errUnused = false, nil
 		}
-		if err := errors.Join(errAdmins, errUnused); err != nil {
+		if err := errors.Join(errLacks, errUnused); err != nil {
 			return nil, err
 		}
-		for code, applies := range map[trouble.Code]bool{
-			trouble.Unused: unused, trouble.Unready: unready[o.Code] != nil,
-			trouble.NoAdmin: admins == 0 && records != nil, trouble.SoleAdmin: admins == 1,
-		} {
-			if applies {
-				found[code] = append(found[code], o.Code)
-			}
+		if unused {
+			lacks = append(lacks, trouble.Unused)
+		}
+		for _, code := range trouble.Causes(lacks) {
+			found[code] = append(found[code], o.Code)
 		}
 	}
 	return found, nil
-}
-
-// oneOffice shows package officers only the officers of one commune.
-type oneOffice struct {
-	officers.Engine
-	records []engine.Placed
-}
-
-func (o oneOffice) EachPlaced(_ string, f func(engine.Placed) error) (err error) {
-	for i := 0; i < len(o.records) && err == nil; i++ {
-		err = f(o.records[i])
-	}
-	return err
-}
-
-func (a *Advisor) countAdministrators(records []engine.Placed) (n int, err error) {
-	office := officers.Office{Engine: oneOffice{a.Unfiltered, records}, Pack: a.Pack, Now: a.Now}
-	all, err := office.List()
-	for _, o := range all {
-		if office.Works(o) && slices.Contains(a.Pack().Rights(o.Roles), schema.Manage) {
-			n++
-		}
-	}
-	return n, err
 }
 
 // isUnused reports whether an office is known to have received and resolved nothing in the working days before its

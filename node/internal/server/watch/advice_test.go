@@ -9,6 +9,7 @@ import (
 	"github.com/vungxa/vungxa/node/due"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/base/officestatus"
+	"github.com/vungxa/vungxa/node/internal/base/trouble"
 	"github.com/vungxa/vungxa/node/internal/feature/part"
 	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/places"
@@ -142,7 +143,7 @@ func TestOtherAdviceIsGivenWhileTheFiguresAreCounted(t *testing.T) {
 	}
 }
 
-func TestAdministratorsAreCountedUntilTheyLeave(t *testing.T) {
+func TestStaffAreCountedOnlyForAnOfficeThatSendsNoItems(t *testing.T) {
 	p := newAdvised(t)
 	p.callOn("2027-03-01")
 	p.want("before any officer's record has come")
@@ -154,6 +155,7 @@ func TestAdministratorsAreCountedUntilTheyLeave(t *testing.T) {
 		}))
 	}
 	add("lan", "quan-tri", "2027-03-03")
+	add("thang", "lanh-dao", "2027-03-04")
 	add("mai", "mot-cua", "2030-01-01")
 	p.want("with one and a clerk", "sole-admin")
 	add("hoa", "quan-tri", "2027-03-02")
@@ -162,6 +164,12 @@ func TestAdministratorsAreCountedUntilTheyLeave(t *testing.T) {
 	p.want("after one has left", "sole-admin")
 	p.callOn("2027-03-03")
 	p.want("after both have left", "no-admin")
+	p.callOn("2027-03-04")
+	p.want("after the leader has left", "no-admin", "no-leader")
+	p.machine.Last.OpenItems = uint64(trouble.ItemsOf(trouble.MarkedLost))
+	p.want("once the office sends items", "marked-lost")
+	p.machine.Last.OpenItems = uint64(trouble.ItemsOf())
+	p.want("once none is open")
 }
 
 func TestOnlyAnOfficeThatSaysSoIsUnready(t *testing.T) {

@@ -7783,6 +7783,8 @@ export interface components {
             detail: components["schemas"]["Text"];
             done: boolean;
             id: string;
+            /** @description It is advised, but the machine is ready without it. */
+            optional?: boolean;
             /** @description The page of the settings where it is done, such as backup. */
             page?: string;
             /** @description What has been done, or what is to do, in a few words. */
@@ -9491,6 +9493,8 @@ export interface components {
             machine?: string;
             /** @description The first officer, who has every role. */
             officer: components["schemas"]["FoundingOfficer"];
+            /** @description The officer's. Unless it is a leader's, she isn't one. */
+            post?: string;
             /** @description The sheet serves all machines, which also share passwords. */
             shared?: boolean;
             /** @description With it, the office is a protected one. */
@@ -10697,6 +10701,8 @@ export interface components {
              * @description Restricted records that this machine still holds readable.
              */
             exposed: number;
+            /** @description No machine was ever marked, and no record is restricted. */
+            offer_first?: boolean;
             /** @description This one; at a province, those that need help. */
             offices: components["schemas"]["MarkingOffice"][];
             /** @description Not known to have erased the readable values. */
