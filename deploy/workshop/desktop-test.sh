@@ -240,7 +240,7 @@ types 'dong van tuyen quang'
 sees 'Xã Đồng Văn'
 keys Return Tab
 types "$officer"
-keys Tab
+keys Tab Tab # past the post
 types "$password"
 keys Tab
 types "$password"

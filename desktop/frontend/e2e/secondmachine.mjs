@@ -42,6 +42,7 @@ export async function found({ page }, setup, accessible) {
   await page.locator('input[name="commune"]').fill('bao lam cao bang')
   await page.getByRole('option', { name: /Xã Bảo Lâm/ }).click()
   await page.locator('input[name="officer"]').fill('Nông Thị Thử')
+  await page.locator('input[name="post"]').fill('Văn thư')
   await page.locator('input[name="password"]').fill(password)
   await page.locator('input[name="again"]').fill(password)
   await page.keyboard.press('Enter')
@@ -75,6 +76,21 @@ async function joinOffice(first, second, setup, accessible) {
   await second.page.locator('input[autocomplete="new-password"]').first().waitFor()
 }
 
+/** Takes the offer in the dialog that is still open, as far as the code for the marked machine. */
+async function markNewMachine({ page }, accessible) {
+  await page.getByRole('button', { name: 'Đánh dấu để đọc đơn tố cáo…' }).click()
+  await page.locator('input[name="password"]').fill(password)
+  await accessible(page, 'marking a new machine')
+  await page.keyboard.press('Enter')
+  await page.getByText('Đã đánh dấu Máy số 2').waitFor()
+  await page
+    .getByRole('dialog')
+    .getByRole('button', { name: /mã đăng nhập/ })
+    .click()
+  await page.locator('[data-code]').waitFor()
+  await accessible(page, 'the code for a marked machine')
+}
+
 export async function addMachine(browser, binary, accessible) {
   const dir = await mkdtemp(join(tmpdir(), 'vungxa-machines-'))
   const machines = await Promise.all(['first', 'second'].map((name) => newMachine(binary, join(dir, name))))
@@ -83,6 +99,7 @@ export async function addMachine(browser, binary, accessible) {
     for (const machine of machines) pages.push(await as.openOffice(browser, machine.node))
     await found(pages[0], machines[0].setup, accessible)
     await joinOffice(pages[0], pages[1], machines[1].setup, accessible)
+    await markNewMachine(pages[0], accessible)
     const faults = pages.flatMap((page) => page.faults)
     if (faults.length > 0) throw new Error(faults.join('\n'))
   } catch (error) {

@@ -58,8 +58,9 @@ export const scenes = [
           await as.post(office, 'collections/dossiers/records', { values: dossierOf(ChuHoSo) })
         await expectRowsInSight(office, 2, 'queue-new-office')
         await accessible(office.page, 'the first page of a new office')
-        await office.page.getByText('Những việc đầu tiên').click()
-        await office.page.getByRole('button', { name: 'Thêm cán bộ' }).waitFor()
+        await office.page.getByRole('link', { name: /^Thiết lập văn phòng/ }).click()
+        await office.page.getByRole('button', { name: 'Làm ngay: Các bộ phận' }).waitFor()
+        await accessible(office.page, 'the checklist of a new office')
       } finally {
         await stop()
       }

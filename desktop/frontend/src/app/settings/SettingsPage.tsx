@@ -31,7 +31,7 @@ function Index({ schema, kind }: { schema: Schema; kind: NodeKind }) {
   return (
     <Directory
       title={t('settings.title')}
-      above={<Checklist />}
+      above={<Checklist schema={schema} />}
       searchHint={t(kind === 'commune' || kind === 'organisation' ? 'settings.search' : 'settings.searchProvince')}
       groups={useSettings(schema)}
     >

@@ -78,7 +78,7 @@ function Offer({ list }: { list: FillableList }) {
 }
 
 /** Opens the dialog, or says who can. */
-export function FillButton({ list, open }: { list: FillableList; open: () => void }) {
+function FillButton({ list, open }: { list: FillableList; open: () => void }) {
   const { t } = useWords(fieldsTexts)
   const { may } = useRights()
   const writes = useNode().data?.read_only === false

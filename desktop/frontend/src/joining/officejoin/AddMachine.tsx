@@ -1,5 +1,5 @@
 // Another machine joins the office: by the code that it shows, by a short code and four words, or by USB drive.
-import { Button, Select } from '@mantine/core'
+import { Button } from '@mantine/core'
 import { useMutation, useQuery, useQueryClient } from '@tanstack/react-query'
 import { useState } from 'react'
 import { LiteralInput } from '../../base/ui/literal'
@@ -18,9 +18,9 @@ import { useProtection } from '../../machine/protection/notices'
 import { AddByCode, type NewMachine } from './AddByCode'
 import { FirewallNote } from '../../peers/firewallports/FirewallNote'
 import css from '../../base/ui/settings.module.css'
-import { officersCalls } from '../../machine/officers/calls'
 import { protectionCalls } from '../../machine/protection/calls'
 import { type Invitation, officeJoinCalls } from './calls'
+import { Joined } from './Joined'
 import { officeJoinTexts } from './texts'
 
 const lookMs = 1000
@@ -231,80 +231,5 @@ function ByStick({ onJoined }: { onJoined: (now: Invitation) => void }) {
       />
       {take.isPending && <p role="status">{t('addMachine.stickWorking')}</p>}
     </Form>
-  )
-}
-
-type JoinedProps = { invitation: Invitation; onDone: () => void }
-
-function Joined({ invitation, byStick, onDone }: JoinedProps & { byStick: boolean }) {
-  const { t } = useWords(officeJoinTexts)
-  const { machine, shared, slip } = invitation
-  return (
-    <div className={dialog.words} data-invitation="joined">
-      <p role="status">{t(byStick ? 'addMachine.joinedStick' : 'addMachine.joined', { name: machine })}</p>
-      {shared === true ? (
-        <>
-          <p>{slip === undefined ? t('addMachine.signInShared') : t('addMachine.slip', { name: slip.officer })}</p>
-          {slip !== undefined && (
-            <p className={css.code} data-code>
-              {slip.code}
-            </p>
-          )}
-          <div className={dialog.buttons}>
-            <Button onClick={onDone}>{t('addMachine.done')}</Button>
-          </div>
-        </>
-      ) : (
-        <SignInCode invitation={invitation} onDone={onDone} />
-      )}
-    </div>
-  )
-}
-
-/** Without shared passwords, whoever works at the new machine signs in there by a code that needs no line. */
-function SignInCode({ invitation, onDone }: JoinedProps) {
-  const { t } = useWords(officeJoinTexts)
-  const api = useApi(officersCalls)
-  const officers = useQuery({ queryKey: ['office', 'officers'], queryFn: api.officeOfficers })
-  const here = (officers.data ?? []).filter(({ left }) => left === null)
-  const [picked, setPicked] = useState<string | null>(null)
-  const officer = picked ?? here[0]?.id ?? null
-  const code = useMutation({ mutationFn: (id: string) => api.officerCode(id, invitation.device) })
-  const repick = (id: string | null) => {
-    setPicked(id)
-    code.reset()
-  }
-  return (
-    <>
-      {code.isError && <ProblemNote error={code.error} />}
-      <Select
-        label={t('addMachine.who')}
-        data={here.map(({ id, name }) => ({ value: id, label: name }))}
-        value={officer}
-        onChange={repick}
-        allowDeselect={false}
-      />
-      {code.data !== undefined && (
-        <>
-          <p className={css.code} data-code>
-            {code.data.code}
-          </p>
-          <p>{t('addMachine.codeHow', { machine: invitation.machine, until: showMoment(code.data.until_ms) })}</p>
-        </>
-      )}
-      <div className={dialog.buttons}>
-        {code.data === undefined && (
-          <Button
-            onClick={() => officer !== null && code.mutate(officer)}
-            disabled={officer === null || code.isPending}
-          >
-            {t('addMachine.code')}
-          </Button>
-        )}
-        <Button variant={code.data === undefined ? 'default' : 'filled'} onClick={onDone}>
-          {t('addMachine.done')}
-        </Button>
-      </div>
-    </>
   )
 }

@@ -46,6 +46,30 @@ it('takes a code again after a mistake, and shows the administrator’s slip', a
   expect(api.inviteMachine).not.toHaveBeenCalled()
 })
 
+it.each([true, false])('offers to mark the PC only if the node does: %s', async (offer_first) => {
+  const offices = [{ encrypts: false, province: false, machines: [] }]
+  const marking = () => Promise.resolve({ offices, exposed: 0, waiting: [], offer_first })
+  const slip = { officer: 'Nông Thị Hoa', code: 'SLIP-CODE' }
+  const joined = () => Promise.resolve<Invitation>({ ...waiting, state: 'joined', device: 'pc', shared: true, slip })
+  const api = await openDialog('2026-12-01', {
+    addMachine: joined,
+    invitation: joined,
+    marking,
+    markMachine: vi.fn(marking),
+  })
+  await userEvent.type(await screen.findByLabelText('Mã trên máy mới'), 'a{Enter}')
+  await screen.findByText('SLIP-CODE')
+  const offer = () => screen.queryByRole('button', { name: /^Đánh dấu để/ })
+  await waitFor(() => expect(offer() !== null).toBe(offer_first))
+  if (!offer_first) return
+  await userEvent.click(screen.getByText(/^Đánh dấu để/))
+  await screen.findByText(/không tắt được/)
+  await userEvent.keyboard('lúa{Enter}')
+  await screen.findByText('Đã đánh dấu Máy số 2')
+  expect(api.markMachine).toHaveBeenCalledExactlyOnceWith('pc', { marked: true, password: 'lúa' })
+  expect(screen.queryByText('SLIP-CODE')).toBeNull() // A marked machine takes no slip.
+})
+
 const short = () => Promise.resolve({ ...waiting, code: 'WXYZ-2345' })
 
 it('keeps the short code behind the other ways', async () => {

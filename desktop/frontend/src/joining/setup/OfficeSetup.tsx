@@ -32,6 +32,7 @@ export function OfficeSetup({ api, secret, onFounded }: FoundingProps) {
   const commune = addressee?.code ?? chosen
   const communeName = addressee === undefined ? chosenName : `${addressee.name}, ${addressee.province}`
   const [name, setName] = useDraft('name')
+  const [post, setPost] = useDraft('post')
   const [password, setPassword] = useDraft('password')
   const [again, setAgain] = useDraft('again')
   const [step] = useDraft('step')
@@ -64,9 +65,15 @@ export function OfficeSetup({ api, secret, onFounded }: FoundingProps) {
     machine: communeName,
     submitLabel: t('setup.submit'),
     send: (sheet) =>
-      api
-        .with(setupCalls)
-        .found(secret, { commune, officer, sheet, shared: true, letter: letter.letter, backups: backups.trim() }),
+      api.with(setupCalls).found(secret, {
+        commune,
+        officer,
+        post: post.trim(),
+        sheet,
+        shared: true,
+        letter: letter.letter,
+        backups: backups.trim(),
+      }),
   })
   const submit = () => {
     setTried(true)
@@ -94,6 +101,15 @@ export function OfficeSetup({ api, secret, onFounded }: FoundingProps) {
         name="officer"
         autoComplete="name"
         error={say(faults.name, t('form.required'))}
+      />
+      <TextInput
+        label={t('setup.post')}
+        description={t('setup.postHint')}
+        value={post}
+        onChange={(e) => setPost(e.currentTarget.value)}
+        name="post"
+        autoComplete="organization-title"
+        maxLength={200}
       />
       <div className={css.pair}>
         <PasswordInput

@@ -56,6 +56,7 @@ it('takes the commune from the letter, and keeps everything and the same sheet t
       commune: '01290',
       officer: { name: 'Nông Thị Hoa', password },
       sheet: { code: '000014-006697', typed: '000014 006697' },
+      post: '',
       shared: true,
       letter,
       backups: '/media/usb',

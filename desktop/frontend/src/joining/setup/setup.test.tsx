@@ -29,7 +29,7 @@ it('founds an office by keys alone, waits for the node, and signs in', async () 
   expect(screen.getByText(/chỉ dùng ở máy này.*đặt mật khẩu chung/)).toBeDefined()
   await userEvent.keyboard('{Tab}{Tab}bao lam')
   await screen.findByRole('option', { name: /Xã Bảo Lâm/ })
-  await userEvent.keyboard('{Enter}{Tab}Nông Thị Hoa{Tab}mùa lúa chín vàng')
+  await userEvent.keyboard('{Enter}{Tab}Nông Thị Hoa{Tab}Văn thư{Tab}mùa lúa chín vàng')
   await userEvent.click(screen.getByLabelText('Nhập lại mật khẩu'))
   await userEvent.keyboard('mùa lúa chín vàng{Enter}')
   await screen.findAllByText('006697')
@@ -40,6 +40,7 @@ it('founds an office by keys alone, waits for the node, and signs in', async () 
   await waitFor(() => expect(onFounded).toHaveBeenCalledWith(signedIn))
   expect(api.found).toHaveBeenCalledExactlyOnceWith('xyz', {
     commune: '01290',
+    post: 'Văn thư',
     shared: true,
     letter: '',
     backups: '',
@@ -57,7 +58,7 @@ it('refuses a guessable password before the sheet, until it is changed', async (
   await draw(<SetupPage api={api} secret="xyz" onFounded={vi.fn()} onJoined={vi.fn()} />, { api })
   await userEvent.type(await screen.findByPlaceholderText('Gõ tên, không cần dấu'), 'bao lam')
   await screen.findByRole('option', { name: /Xã Bảo Lâm/ })
-  await userEvent.keyboard('{Enter}{Tab}Hoa{Tab}matkhau1')
+  await userEvent.keyboard('{Enter}{Tab}Hoa{Tab}{Tab}matkhau1')
   await userEvent.type(screen.getByLabelText('Nhập lại mật khẩu'), 'matkhau1{Enter}')
   await screen.findByText(/quá dễ đoán/, { selector: 'li' })
   expect(screen.queryByText('006697')).toBeNull()

@@ -56,6 +56,8 @@ export default {
     machine: 'Name of this machine',
     machineHint: 'It tells it from the office’s other machines.',
     name: 'Your name',
+    post: 'Post',
+    postHint: 'A Chủ tịch, a Bí thư or their deputy keeps the leader’s role.',
     secondPassword:
       'This password works only here. For other PCs, print a slip under Settings › Officers and set a shared one.',
     again: 'The password again',

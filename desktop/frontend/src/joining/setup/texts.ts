@@ -53,6 +53,8 @@ export const setupTexts = defineTexts({
     machine: 'Tên máy này',
     machineHint: 'Để phân biệt với các máy khác của cơ quan.',
     name: 'Họ tên của bạn',
+    post: 'Chức vụ',
+    postHint: 'Chủ tịch, Bí thư và cấp phó được giữ vai trò Lãnh đạo.',
     secondPassword:
       'Mật khẩu này chỉ dùng ở máy này. Khi có thêm máy, hãy in phiếu ở Cài đặt › Cán bộ để đặt mật khẩu chung.',
     again: 'Nhập lại mật khẩu',

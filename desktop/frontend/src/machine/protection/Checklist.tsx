@@ -1,51 +1,78 @@
-// At the top of the settings: what is still open before this machine holds real data. The node words the items.
+// At the top of the settings: what is still open before this machine holds real data, and what else the office lacks.
 import { Button } from '@mantine/core'
-import { useQuery } from '@tanstack/react-query'
-import { useApi } from '../../base/api/queries'
+import { useState } from 'react'
+import type { Schema } from '../../base/api/types'
 import { Link, paths } from '../../base/ui/router'
 import { useWords } from '../../base/i18n'
 import { Card } from '../../base/ui/Page'
 import { ProblemNote } from '../../base/ui/ProblemNote'
+import { FillDialog, type FillableList } from '../../feature/fields/FillList'
 import css from './protection.module.css'
-import { protectionCalls } from './calls'
 import { protectionTexts } from './texts'
+import { useChecklist, useFirstEntries } from './useChecklist'
 
-export function Checklist() {
+/** `step` is the address of the page where it is done, or opens a dialog. */
+type Item = { id: string; done: boolean; title: string; detail?: string; step: string | (() => void) | undefined }
+
+export function Checklist({ schema }: { schema: Schema }) {
   const { t, label } = useWords(protectionTexts)
-  const api = useApi(protectionCalls)
-  const { data, error } = useQuery({ queryKey: ['office', 'checklist'], queryFn: api.checklist })
+  const { data, error } = useChecklist()
+  const [filling, setFilling] = useState<FillableList | null>(null)
+  const entries = useFirstEntries(schema).map(({ id, done }) => ({
+    id,
+    done,
+    title: t(`protect.checklist.entry.${id}`),
+    step: id === 'office' ? paths.new(id) : () => setFilling(id),
+  }))
   if (error !== null) return <ProblemNote error={error} />
   if (data === undefined || data.items.length === 0) return null
-  const counts = { done: data.items.filter(({ done }) => done).length, all: data.items.length }
+  const items = data.items.map(({ title, detail, page, ...item }) => ({
+    ...item,
+    title: label(title),
+    detail: label(detail),
+    step: page === undefined ? undefined : paths.setting(page),
+  }))
+  const required = items.filter(({ optional }) => optional !== true)
+  const advised = [...items.filter(({ optional }) => optional === true), ...entries].filter(({ done }) => !done)
+  const counts = { done: required.filter(({ done }) => done).length, all: required.length }
   return (
     <Card
       flush
       title={t('protect.checklist.title')}
       aside={<span className={css.soft}>{t('protect.checklist.count', counts)}</span>}
     >
-      <ul className={css.checklist}>
-        {data.items.map(({ id, done, title, detail, page }) => (
+      <Items items={required} />
+      {advised.length > 0 && (
+        <div className={css.advised}>
+          <h3>{t('protect.checklist.advised')}</h3>
+          <Items items={advised} />
+        </div>
+      )}
+      {filling !== null && <FillDialog list={filling} close={() => setFilling(null)} />}
+    </Card>
+  )
+}
+
+function Items({ items }: { items: Item[] }) {
+  const { t } = useWords(protectionTexts)
+  const doIt = t('protect.checklist.doIt')
+  return (
+    <ul className={css.checklist}>
+      {items.map(({ id, done, title, detail, step }) => {
+        const button = { variant: 'default', size: 'compact-sm', 'aria-label': `${doIt}: ${title}`, children: doIt }
+        return (
           <li key={id} data-item={id} data-done={done}>
             <span className={css.mark} role="img" aria-label={t(`protect.checklist.${done ? 'done' : 'open'}`)}>
               {done && '✓'}
             </span>
             <div>
-              <b>{label(title)}</b>
-              <span className={css.soft}>{label(detail)}</span>
-              {!done && page !== undefined && (
-                <Button
-                  variant="default"
-                  component={Link}
-                  to={paths.setting(page)}
-                  aria-label={`${t('protect.checklist.doIt')}: ${label(title)}`}
-                >
-                  {t('protect.checklist.doIt')}
-                </Button>
-              )}
+              <b>{title}</b> <span className={css.soft}>{detail}</span>
             </div>
+            {!done && typeof step === 'string' && <Button {...button} component={Link} to={step} />}
+            {!done && typeof step === 'function' && <Button {...button} onClick={step} />}
           </li>
-        ))}
-      </ul>
-    </Card>
+        )
+      })}
+    </ul>
   )
 }

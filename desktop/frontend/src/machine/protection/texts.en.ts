@@ -61,6 +61,13 @@ export default {
       done: 'Done',
       open: 'Open',
       doIt: 'Do it now',
+      advised: 'Also recommended',
+      entry: {
+        office: 'The office’s name and its signer, for the slips',
+        Thon: 'The hamlets',
+        BoPhan: 'The departments',
+        LinhVuc: 'The fields of work',
+      },
     },
     holders: {
       title: 'Officers who can unlock this machine',

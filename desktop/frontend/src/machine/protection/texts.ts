@@ -40,6 +40,13 @@ export const protectionTexts = defineTexts({
       done: 'Đã xong',
       open: 'Chưa xong',
       doIt: 'Làm ngay',
+      advised: 'Nên có thêm',
+      entry: {
+        office: 'Tên cơ quan và người ký, để in trên phiếu',
+        Thon: 'Các thôn, tổ dân phố',
+        BoPhan: 'Các bộ phận',
+        LinhVuc: 'Các lĩnh vực phụ trách',
+      },
     },
     holders: {
       title: 'Cán bộ mở được máy này',

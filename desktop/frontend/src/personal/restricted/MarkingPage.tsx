@@ -1,24 +1,19 @@
 // Which machines can read restricted records. A province sees only the offices that have lost all marked machines.
 import { Button, Group, Stack } from '@mantine/core'
 import { useState } from 'react'
-import { PasswordInput } from '../../base/ui/literal'
 import type { Schemas } from '../../base/api/calls'
-import { useApi, useWrite } from '../../base/api/queries'
 import { pick, useWords } from '../../base/i18n'
 import { OpenPage } from '../../machine/machines/OpenPage'
 import { Part } from '../../base/ui/Part'
-import { passwordError } from '../../base/ui/ConfirmForm'
 import { FormDialog } from '../../base/ui/Form'
 import { Note } from '../../base/ui/Note'
 import { Loaded } from '../../base/ui/Page'
 import { Table, type Column } from '../../base/ui/Table'
-import { useSetting } from '../../base/api/settings'
 import { MarkedCodes } from './MarkedCodes'
 import { Waiting } from './Waiting'
-import { passwordsCalls } from '../../machine/passwords/calls'
-import { restrictedCalls } from './calls'
 import { type Office, useMarking, markedIn, atProvince } from './queries'
 import { restrictedTexts } from './texts'
+import { useMarkForm } from './useMarkForm'
 
 type Machine = Schemas['MarkingMachine']
 
@@ -119,44 +114,10 @@ function Standing({ office }: { office: Office }) {
 
 function MarkDialog({ office, machine, close }: { office: Office; machine: Machine; close: () => void }) {
   const { t } = useWords(restrictedTexts)
-  const api = useApi(restrictedCalls)
-  const [password, setPassword] = useState('')
+  const [givesCodes, setGivesCodes] = useState(false)
   const marked = atProvince(office) || !machine.marked
-  const passwords = useSetting(passwordsCalls, 'sharedPasswords').data
-  const endsSharing = passwords?.shares === true && marked
-  // No shared password has ever unlocked the main machine, so whoever could unlock it still can.
-  const needsCodes = endsSharing && !passwords.machines.some(({ device, main }) => main && device === machine.device)
-  const change = useWrite([], () => api.markMachine(machine.device, { marked, password }), {
-    onSuccess: () => {
-      if (!needsCodes) close()
-    },
-  })
-  if (change.isSuccess && needsCodes) return <MarkedCodes machine={machine} close={close} />
-  const wrong = passwordError(change.error)
-  const effect = atProvince(office) ? 'markProvince' : marked ? 'markEffect' : 'unmarkEffect'
-  return (
-    <FormDialog
-      title={t(marked ? 'restricted.markTitle' : 'restricted.unmarkTitle', { name: machine.name })}
-      onClose={close}
-      busy={change.isPending}
-      error={wrong === undefined ? change.error : null}
-      disabled={password === ''}
-      submitLabel={t(marked ? 'restricted.markSubmit' : 'restricted.unmarkSubmit')}
-      onSubmit={() => change.mutate()}
-    >
-      <p>{t(`restricted.${effect}`)}</p>
-      {!office.encrypts && <p>{t('restricted.markFirst')}</p>}
-      {endsSharing && <p>{t('slips.marked.before')}</p>}
-      <PasswordInput
-        label={t('lost.password')}
-        name="password"
-        autoComplete="current-password"
-        required
-        data-autofocus
-        value={password}
-        error={wrong}
-        onChange={(e) => setPassword(e.currentTarget.value)}
-      />
-    </FormDialog>
-  )
+  const form = useMarkForm(office, machine.device, marked, (needsCodes) => (needsCodes ? setGivesCodes(true) : close()))
+  if (givesCodes) return <MarkedCodes machine={machine} close={close} />
+  const title = t(marked ? 'restricted.markTitle' : 'restricted.unmarkTitle', { name: machine.name })
+  return <FormDialog title={title} onClose={close} {...form} />
 }

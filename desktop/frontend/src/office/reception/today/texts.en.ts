@@ -74,17 +74,7 @@ export default {
     all: 'Show all {{total}}',
     none: 'Nothing found. Try fewer words, or a telephone number.',
   },
-  firstSteps: {
-    title: 'First steps',
-    lead: 'You can receive dossiers right away, and take these steps at any time.',
-    left: '{{n}} left',
-    done: 'done',
-    office: { what: 'The office’s name and its signer, for the slips', add: 'Add the office’s details' },
-    officers: { what: 'The other officers, who are assigned work and sign', add: 'Add officers' },
-    Thon: { what: 'The hamlets' },
-    BoPhan: { what: 'The departments' },
-    LinhVuc: { what: 'The fields of work' },
-  },
+  firstSteps: { left: 'Setting up the office: {{n}} left' },
   ai: {
     chooseProcedure: 'The machine isn’t sure of the procedure. Choose one with ↓, or type more.',
     urgent: 'Urgent',

@@ -74,17 +74,7 @@ export const todayTexts = defineTexts({
     all: 'Xem cả {{total}}',
     none: 'Không thấy gì. Thử bớt chữ, hoặc gõ số điện thoại.',
   },
-  firstSteps: {
-    title: 'Những việc đầu tiên',
-    lead: 'Có thể tiếp nhận hồ sơ ngay. Các việc dưới đây làm lúc nào cũng được.',
-    left: 'còn {{n}} việc',
-    done: 'đã có',
-    office: { what: 'Tên cơ quan và người ký, để in trên phiếu', add: 'Thêm thông tin văn phòng' },
-    officers: { what: 'Các cán bộ khác, để giao việc và trình ký', add: 'Thêm cán bộ' },
-    Thon: { what: 'Các thôn, tổ dân phố' },
-    BoPhan: { what: 'Các bộ phận' },
-    LinhVuc: { what: 'Các lĩnh vực phụ trách' },
-  },
+  firstSteps: { left: 'Thiết lập văn phòng: còn {{n}} việc' },
   ai: {
     chooseProcedure: 'Máy không chắc thủ tục nào đúng. Hãy chọn bằng phím ↓ hoặc gõ rõ hơn.',
     urgent: 'Khẩn',

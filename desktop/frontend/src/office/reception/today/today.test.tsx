@@ -6,9 +6,8 @@ import { Places } from '../../../base/ui/places'
 import { paths } from '../../../base/ui/router'
 import { SessionProvider } from '../../../base/ui/session'
 import { draw, fakeApi } from '../../../testkit/render'
-import { boats, field, nodeState, schema } from '../../../testkit/pack'
+import { boats, nodeState, schema } from '../../../testkit/pack'
 import { FindBar } from './FindBar'
-import { FirstSteps } from './FirstSteps'
 import { RemindersPage } from './Reminders'
 import { TodayPage } from './TodayPage'
 import { todayPaths } from './paths'
@@ -160,22 +159,6 @@ it('names the subject in a step’s dialog, and no temporary code', async () => 
   const dialog = await screen.findByRole('dialog')
   expect(dialog.textContent).toContain('Neo đậu')
   expect(dialog.textContent).not.toContain('TẠM')
-})
-
-it.each([
-  { manages: true, shown: true },
-  { manages: false, shown: false },
-])('shows the first steps only to an officer who can take one: %o', async ({ manages, shown }) => {
-  const base = fakeApi()
-  const session = async () => ({ ...(await base.session()), rights: manages ? ['manage' as const] : [] })
-  const search = vi.fn(() => Promise.resolve({ items: [], total: 0, next: null, as_of_ms: nodeState.now_ms }))
-  const fields = ['MaTTHC', 'TenTTHC', 'NgayTiepNhan', 'NgayHenTra', 'GiayToDaNhan', 'GiayToConThieu', 'NoiDungKhai']
-  const person = { name: 'Ai', number: '', phone: '', address: '', email: '', born: '' }
-  const dossiers = { ...boats, id: 'dossiers', person, fields: fields.map((name) => field(name, 'text')) }
-  await draw(<FirstSteps schema={{ ...schema, collections: [dossiers] }} />, { api: fakeApi({ session, search }) })
-  await waitFor(() => expect(search).toHaveBeenCalledTimes(2))
-  await waitFor(() => expect(screen.queryByText('Những việc đầu tiên') !== null).toBe(shown))
-  expect(document.querySelector('details:not([open])') !== null).toBe(shown)
 })
 
 it('leaves the empty search box with one Esc, so that the keys of the page work', async () => {

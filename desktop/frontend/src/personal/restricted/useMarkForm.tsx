@@ -1,0 +1,52 @@
+// The warning and the password with which a machine is marked or unmarked, wherever that is offered.
+import { useState } from 'react'
+import { useApi, useWrite } from '../../base/api/queries'
+import { useSetting } from '../../base/api/settings'
+import { useWords } from '../../base/i18n'
+import { passwordError } from '../../base/ui/ConfirmForm'
+import { PasswordInput } from '../../base/ui/literal'
+import { passwordsCalls } from '../../machine/passwords/calls'
+import { restrictedCalls } from './calls'
+import { atProvince, type Office } from './queries'
+import { restrictedTexts } from './texts'
+
+/** Returns the props of a form. `onDone` is told whether the machine's officers now need codes for it. */
+export function useMarkForm(office: Office, device: string, marked: boolean, onDone: (needsCodes: boolean) => void) {
+  const { t } = useWords(restrictedTexts)
+  const api = useApi(restrictedCalls)
+  const [password, setPassword] = useState('')
+  const passwords = useSetting(passwordsCalls, 'sharedPasswords').data
+  const endsSharing = passwords?.shares === true && marked
+  // No shared password has ever unlocked the main machine, so whoever could unlock it still can.
+  const needsCodes = endsSharing && !passwords.machines.some((machine) => machine.main && machine.device === device)
+  const change = useWrite([], () => api.markMachine(device, { marked, password }), {
+    onSuccess: () => onDone(needsCodes),
+  })
+  const wrong = passwordError(change.error)
+  const effect = atProvince(office) ? 'markProvince' : marked ? 'markEffect' : 'unmarkEffect'
+  return {
+    busy: change.isPending,
+    error: wrong === undefined ? change.error : null,
+    disabled: password === '',
+    submitLabel: t(marked ? 'restricted.markSubmit' : 'restricted.unmarkSubmit'),
+    onSubmit: () => change.mutate(),
+    children: (
+      <>
+        <p>{t(`restricted.${effect}`)}</p>
+        {!office.encrypts && <p>{t('restricted.markFirst')}</p>}
+        {endsSharing && <p>{t('slips.marked.before')}</p>}
+        <PasswordInput
+          label={t('lost.password')}
+          name="password"
+          autoComplete="current-password"
+          required
+          autoFocus
+          data-autofocus
+          value={password}
+          error={wrong}
+          onChange={(e) => setPassword(e.currentTarget.value)}
+        />
+      </>
+    ),
+  }
+}
