@@ -10,11 +10,23 @@ import { watchTexts } from './texts'
 import { useAdvice } from './useOffices'
 import { namesText } from './words'
 
+/** Joins the reasons that ask the same of the same communes, as most open items of a checklist do. */
+function joinAlike(items: AdviceItem[]): AdviceItem[] {
+  const rows = new Map<string, AdviceItem>()
+  for (const item of items) {
+    const key = [item.advice.vi, ...item.communes].join()
+    const before = rows.get(key)?.text
+    const text = before && { vi: `${before.vi}. ${item.text.vi}`, en: `${before.en}. ${item.text.en}` }
+    rows.set(key, { ...item, text: text ?? item.text })
+  }
+  return [...rows.values()]
+}
+
 export function Advice({ offices, show }: { offices: Office[]; show: (search: string) => void }) {
   const { t, label } = useWords(watchTexts)
   const { data = [], error } = useAdvice()
   if (error !== null) return <ProblemNote error={error} />
-  const rows = data.filter(({ communes }) => communes.length > 0)
+  const rows = joinAlike(data.filter(({ communes }) => communes.length > 0))
   if (rows.length === 0) return null
   const officesOf = ({ communes }: AdviceItem) => offices.filter(({ code }) => communes.includes(code))
   const columns: Column<AdviceItem>[] = [
@@ -47,7 +59,8 @@ export function Advice({ offices, show }: { offices: Office[]; show: (search: st
 export function OfficeAdvice({ commune }: { commune: string }) {
   const { label } = useWords(watchTexts)
   const { data = [] } = useAdvice()
-  return data
-    .filter(({ communes }) => communes.includes(commune))
-    .map(({ kind, text, advice }) => <p key={kind}>{`${label(text)}. ${label(advice)}`}</p>)
+  const own = data.filter(({ communes }) => communes.includes(commune))
+  return joinAlike(own.map((item) => ({ ...item, communes: [commune] }))).map(({ kind, text, advice }) => (
+    <p key={kind}>{`${label(text)}. ${label(advice)}`}</p>
+  ))
 }
