@@ -75,7 +75,7 @@ func (d *Daemon) machinesInUse() (map[string][]updates.FleetMachine, error) {
 	for _, m := range all {
 		if !m.NotInUse {
 			byCommune[m.Commune()] = append(byCommune[m.Commune()], updates.FleetMachine{
-				Device: m.Device.String(), Name: m.Name, Version: heard[m.Device].Last.Version,
+				Device: m.Device.String(), Name: m.Name, Version: heard[m.Device].Last.Version, HeardMS: m.LastMS,
 			})
 		}
 	}

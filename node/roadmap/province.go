@@ -121,7 +121,10 @@ func (p *Province) evidence(r *rollout, communes []*observed, work bool) (map[st
 		if o == nil {
 			continue
 		}
-		e.HeardMS, e.Traits = o.HeardMS, append(e.Traits, o.traits()...)
+		e.Traits = append(e.Traits, o.traits()...)
+		if len(e.Lagging) == 0 {
+			e.HeardMS = o.HeardMS
+		}
 		if work && c.State == waves.Took && r.State != waves.Back {
 			if e.WorkDays, err = p.workDays(o, c.TookMS); err != nil {
 				return nil, err

@@ -23,11 +23,17 @@ func (c releaseCargo) takeBack(ctx context.Context, by string, r *rollout) error
 	return c.Releases.Withdraw(ctx, by, r.Subject, nil)
 }
 
-// hold withdraws a paused or stopped release from the offices that don't run it yet.
+// hold withdraws a paused or stopped release from the offices that don't run it yet. Only the machines that have
+// answered count, so that a PC which is off doesn't make the others go back.
 func (c releaseCargo) hold(ctx context.Context, by string, r *rollout) error {
-	said, err := c.evidence(r) // since the last round too
+	outcomes, err := c.Releases.Outcomes(r.Subject) // since the last round too
+	lags := func(m updates.Report) bool { return m.State != updates.Running }
+	runs := map[string]bool{}
+	for _, o := range outcomes {
+		runs[o.Commune] = len(o.Machines) > 0 && !slices.ContainsFunc(o.Machines, lags)
+	}
 	spared := r.Communes(func(to waves.Recipient) bool {
-		return r.Offered(to) && to.State == waves.Waiting && said[to.Code].TookMS == 0
+		return r.Offered(to) && to.State == waves.Waiting && !runs[to.Code]
 	})
 	if err != nil || len(spared) == 0 {
 		return err
@@ -52,6 +58,9 @@ func (c releaseCargo) evidence(r *rollout) (map[string]waves.Evidence, error) {
 			if m.State == o.State {
 				e.Traits = append(e.Traits, traitsOf(m)...)
 			}
+		}
+		for _, m := range o.Lagging {
+			e.Lagging, e.HeardMS = append(e.Lagging, m.Name), max(e.HeardMS, m.HeardMS)
 		}
 		said[o.Commune] = e
 	}

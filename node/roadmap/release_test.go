@@ -1,8 +1,12 @@
 package roadmap
 
 import (
+	"context"
+	"slices"
 	"testing"
+	"time"
 
+	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/updates"
 	"github.com/vungxa/vungxa/node/waves"
@@ -33,18 +37,74 @@ func TestAWithdrawnReleaseOpensNoWave(t *testing.T) {
 func TestAWaveWaitsForEveryMachineInUse(t *testing.T) {
 	for pcRuns, took := range map[string]bool{"1.0.0": false, "1.1.0": true} {
 		machines := []updates.FleetMachine{{Device: "main"}, {Device: "pc", Version: pcRuns}}
-		cargo := releaseCargo{&Province{Releases: &updates.Province{
-			Records: oneEach{
-				updates.Offers:  {"PhienBan": "1.1.0"},
-				updates.Reports: {"PhienBan": "1.1.0", "May": "main", "TrangThai": string(updates.Running)},
-			},
-			Fleet: func() (map[string][]updates.FleetMachine, error) {
-				return map[string][]updates.FleetMachine{"01290": machines}, nil
-			},
-		}}}
+		cargo := releaseAt(updates.Running, machines...)
 		said, err := cargo.evidence(&rollout{Rollout: &waves.Rollout{Subject: "1.1.0", State: waves.Going}})
 		if e := said["01290"]; err != nil || (e.TookMS != 0) != took {
 			t.Errorf("while the PC runs %s: %+v, %v", pcRuns, e, err)
+		}
+	}
+}
+
+// releaseAt returns a release that was offered to an office, of whose machines only "main" has answered.
+func releaseAt(answer updates.State, machines ...updates.FleetMachine) releaseCargo {
+	return releaseCargo{&Province{Releases: &updates.Province{
+		Records: oneEach{
+			updates.Offers:  {"PhienBan": "1.1.0"},
+			updates.Reports: {"PhienBan": "1.1.0", "May": "main", "TrangThai": string(answer)},
+		},
+		Fleet: func() (map[string][]updates.FleetMachine, error) {
+			return map[string][]updates.FleetMachine{"01290": machines}, nil
+		},
+	}}}
+}
+
+func openedRollout() *rollout {
+	r := &waves.Rollout{
+		Kind: Release, Subject: "1.1.0", State: waves.Going, Policy: waves.Policy{SilentDays: 7},
+		Recipients: []waves.Recipient{{Code: "01290", Wave: 1, State: waves.Waiting}},
+	}
+	r.Apply(waves.RolloutEvent{What: waves.Opened, Wave: 1, AtMS: 1})
+	return &rollout{Rollout: r}
+}
+
+func TestAPauseLeavesARunningReleaseDespiteAnUnansweredPC(t *testing.T) {
+	for main, want := range map[updates.State]bool{updates.Running: false, updates.Waiting: true} {
+		cargo := releaseAt(main, updates.FleetMachine{Device: "main"}, updates.FleetMachine{Device: "pc"})
+		withdrawn := false
+		cargo.Releases.SaveIn = func(_ context.Context, saves []engine.Save) ([][]crdt.RecordID, error) {
+			withdrawn = len(saves) > 0
+			return nil, nil
+		}
+		if err := cargo.hold(t.Context(), "Lan", openedRollout()); err != nil || withdrawn != want {
+			t.Errorf("while the main machine is %s: withdrawn %v, %v", main, withdrawn, err)
+		}
+	}
+}
+
+func TestAnOfficeIsSilentIfAllItsLaggingMachinesAre(t *testing.T) {
+	now := time.Date(2027, 3, 1, 9, 0, 0, 0, time.UTC)
+	today, old := now.UnixMilli(), now.Add(-8*day).UnixMilli()
+	for name, c := range map[string]struct {
+		main         updates.State
+		mainMS, pcMS int64
+		pcRuns       string
+		unheard      []string
+	}{
+		"a PC is off":               {updates.Running, today, old, "1.0.0", []string{"PC"}},
+		"a PC was never heard":      {updates.Running, today, 0, "", []string{"PC"}},
+		"a lagging PC is heard":     {updates.Running, today, today, "1.0.0", nil},
+		"an updated PC is off":      {updates.Running, today, old, "1.1.0", nil},
+		"a heard machine lags too":  {updates.Waiting, today, old, "1.0.0", nil},
+		"one answered and went off": {updates.Waiting, old, today, "1.1.0", []string{"Main"}},
+	} {
+		r, cargo := openedRollout(), releaseAt(c.main,
+			updates.FleetMachine{Device: "main", Name: "Main", HeardMS: c.mainMS},
+			updates.FleetMachine{Device: "pc", Name: "PC", Version: c.pcRuns, HeardMS: c.pcMS})
+		said, err := cargo.Province.evidence(r, []*observed{{Commune: Commune{Code: "01290", HeardMS: today}}}, false)
+		r.Hear(said, now)
+		got := r.Recipients[0]
+		if err != nil || got.Silent != (c.unheard != nil) || !slices.Equal(got.Unheard, c.unheard) {
+			t.Errorf("%s: got %+v, %v", name, got, err)
 		}
 	}
 }

@@ -21,7 +21,7 @@ func TestAnOfficeIsJudgedByItsMachinesInUse(t *testing.T) {
 		"a PC needn't go back":   {true, Back, "1.1.0", Back, nil},
 		"a PC hasn't gone back":  {true, Back, "1.2.0", Running, []string{"PC"}},
 	} {
-		fleet := []FleetMachine{{"main", "Main", "1.1.0"}, {"pc", "PC", c.pcRuns}}
+		fleet := []FleetMachine{{"main", "Main", "1.1.0", 0}, {"pc", "PC", c.pcRuns, 0}}
 		reports := []Report{{Device: "main", State: c.main}, {Device: "revoked", State: Fetching}}
 		got := outcomeAmong(fleet, offer{version: "1.2.0", withdrawn: c.withdrawn}, reports)
 		if got.State != c.want || !slices.Equal(got.Unanswered, c.unanswered) || len(got.Machines) != 1 {

@@ -35,6 +35,7 @@ type Province struct {
 type FleetMachine struct {
 	Device, Name string
 	Version      string // from its last heartbeat; empty if it has sent none
+	HeardMS      int64  // its last contact; 0 if it has had none
 }
 
 func (p *Province) put(name string, b []byte) error {
@@ -245,6 +246,8 @@ type Outcome struct {
 	Machines  []Report `json:"machines" nullable:"false" doc:"Those that have spoken of this round."`
 
 	Unanswered []string `json:"unanswered,omitempty" doc:"The names of the others that still have to change."`
+	// Lagging are the machines that don't run an offered version yet, whether or not they have answered.
+	Lagging []FleetMachine `json:"-"`
 }
 
 // behind ranks the states. An office has the first of them that any of its machines has.
@@ -287,9 +290,14 @@ func (p *Province) Outcomes(version string) (all []Outcome, err error) {
 func outcomeAmong(fleet []FleetMachine, o offer, reports []Report) Outcome {
 	var inUse []Report
 	var unanswered []string
+	var lagging []FleetMachine
 	for _, m := range fleet {
 		i := slices.IndexFunc(reports, func(r Report) bool { return r.Device == m.Device })
-		switch order := update.Compare(m.Version, o.version); {
+		order := update.Compare(m.Version, o.version)
+		if !o.withdrawn && (i < 0 && order < 0 || i >= 0 && reports[i].State != Running) {
+			lagging = append(lagging, m)
+		}
+		switch {
 		case i >= 0:
 			inUse = append(inUse, reports[i])
 		case o.withdrawn && order == 0, !o.withdrawn && order < 0:
@@ -297,7 +305,8 @@ func outcomeAmong(fleet []FleetMachine, o offer, reports []Report) Outcome {
 		}
 	}
 	out := outcomeOf(o, inUse)
-	switch out.Unanswered = unanswered; {
+	out.Unanswered, out.Lagging = unanswered, lagging
+	switch {
 	case unanswered == nil:
 	case !o.withdrawn && out.State == Running:
 		out.State, out.Reason = Waiting, ""

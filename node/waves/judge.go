@@ -14,6 +14,7 @@ type Evidence struct {
 	Fault    string   // what went wrong
 	Returned bool     // it has rolled back
 	Traits   []string // properties that offices with faults may have in common
+	Lagging  []string // the machines that it waits for, if known; HeardMS is then the last contact with any of them
 }
 
 // Hear takes the evidence by commune code, marks the silent communes, and returns events for changes of state.
@@ -33,6 +34,10 @@ func (r *Rollout) Hear(of map[string]Evidence, now time.Time) (events []RolloutE
 		}
 		unheard := e.HeardMS < max(openedMS, now.UnixMilli()-int64(r.Policy.SilentDays)*dayMS)
 		r.Recipients[i].Silent = unheard && (c.State == Waiting || c.State == Took)
+		r.Recipients[i].Unheard = nil
+		if r.Recipients[i].Silent {
+			r.Recipients[i].Unheard = e.Lagging
+		}
 	}
 	return events
 }

@@ -74,6 +74,8 @@ type Recipient struct {
 	Why    string `json:"why" doc:"Of a fault."`
 	Silent bool   `json:"silent" doc:"It counts neither way."`
 
+	Unheard []string `json:"unheard,omitempty" doc:"The names of the machines that make it silent, for a release."`
+
 	TookMS   int64 `json:"-"`
 	traits   []string
 	accepted bool // a person has seen its fault and gone on

@@ -13209,6 +13209,8 @@ export interface components {
             silent: boolean;
             /** @enum {string} */
             state: "waiting" | "took" | "well" | "fault" | "returned";
+            /** @description The names of the machines that make it silent, for a release. */
+            unheard?: string[] | null;
             /** Format: int64 */
             wave: number;
             /** @description Of a fault. */

@@ -159,8 +159,9 @@ function WaveCell({ page, r, n }: { page: Roadmap; r: Rollout; n: number }) {
     <>
       <div className={css.tiles}>
         {heaps.flatMap(({ state, of }) =>
-          of.map(({ code }) => {
-            const says = `${nameOf(page, code)}: ${stateText(state)}`
+          of.map(({ code, unheard }) => {
+            const machines = unheard?.length ? ` (${unheard.join(', ')})` : ''
+            const says = `${nameOf(page, code)}${machines}: ${stateText(state)}`
             return <Link key={code} to={watchPaths.office(code)} title={says} aria-label={says} data-state={state} />
           }),
         )}
