@@ -242,14 +242,16 @@ func (r *rollout) byLine() {
 
 // byWaves is sent and taken back on the province's roadmap, outside office hours.
 func (r *rollout) byWaves() {
-	r.run(r.province, r.box)
+	r.run()
 	r.open(false)
+	inTheEnd(r.t, "the days off at the laptop", func() error { return r.alike("office_days") })
 	var page roadmap.Roadmap
 	inTheEnd(r.t, "a rollout", func() error {
 		return r.province.page.ask("POST", "/province/roadmap", roadmap.RoadmapOrder{Do: roadmap.Release, Version: r.to}, nil)
 	})
 	for _, want := range []struct{ version, state string }{{r.to, waves.Took}, {r.from, waves.Returned}} {
 		r.runs(r.box, want.version)
+		r.runs(r.laptop, want.version)
 		inTheEnd(r.t, "the office on the roadmap", func() error {
 			<-r.looks.C
 			err := r.province.page.ask("GET", "/province/roadmap", nil, &page)
@@ -267,8 +269,9 @@ func (r *rollout) byWaves() {
 // byStick needs one journey to the office, where nobody asks for the update, and one back.
 func (r *rollout) byStick() {
 	stick := r.t.TempDir()
-	r.run(r.province, r.box)
+	r.run()
 	r.open(false)
+	inTheEnd(r.t, "the days off at the laptop", func() error { return r.alike("office_days") })
 	r.must(r.box.page.cut("province", true))
 	r.do(r.province, "", "update", "offer", r.to, "--all")
 	box, err := daemon.ReadDevice(r.box.dir)
@@ -276,6 +279,7 @@ func (r *rollout) byStick() {
 	r.do(r.province, "", "bundle", "export", "--to", stick, "--for", box.String())
 	r.do(r.box, "", "bundle", "import", "--from", stick)
 	r.runs(r.box, r.to)
+	r.runs(r.laptop, r.to)
 	eventually(r.t, "the outcome at the province", func() error {
 		r.do(r.box, "", "bundle", "export", "--to", stick)
 		r.do(r.province, "", "bundle", "import", "--from", stick)
