@@ -9,8 +9,11 @@ import (
 	"github.com/vungxa/vungxa/sync/fleet"
 )
 
+// itemsLastMin is how far the items about an office may be behind its last heartbeat. A PC may be off for a weekend.
+const itemsLastMin = 3 * 24 * 60
+
 // lacks returns the open items of an office's checklist, some of them repeatedly. The records of its officers are
-// counted only if none of its machines sends items, as release 1.1.0 doesn't.
+// counted only if none of its machines has sent items lately. Release 1.1.0 sends none.
 func (a *Advisor) lacks(machines []watch.Machine, staff []engine.Placed) ([]trouble.Code, error) {
 	lacks, hasItems := reportedLacks(machines)
 	if hasItems {
@@ -37,7 +40,7 @@ func reportedLacks(machines []watch.Machine) (lacks []trouble.Code, hasItems boo
 		return complete
 	}
 	var newest trouble.Items
-	var newestMin uint64
+	var newestMin, lastMin uint64
 	for _, m := range machines {
 		if m.CutMS != 0 || m.NotInUse {
 			continue
@@ -46,13 +49,18 @@ func reportedLacks(machines []watch.Machine) (lacks []trouble.Code, hasItems boo
 		if complete := add(items, false); !complete && m.Last.Readiness == fleet.Unready {
 			lacks = append(lacks, trouble.Unready)
 		}
-		switch atMin := min(m.Last.Dated().AtMin, m.Last.GotMin); { // A clock that is ahead makes nothing newer.
+		atMin := min(m.Last.Dated().AtMin, m.Last.GotMin) // A clock that is ahead makes nothing newer.
+		lastMin = max(lastMin, atMin)
+		switch {
 		case items == 0:
 		case newest == 0 || atMin > newestMin:
 			newest, newestMin = items, atMin
 		case atMin == newestMin: // Their order is unknown, so only what both say is sure.
 			newest &= items
 		}
+	}
+	if lastMin-newestMin > itemsLastMin {
+		return lacks, false
 	}
 	add(newest, true)
 	return lacks, newest != 0

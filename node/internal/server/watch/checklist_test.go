@@ -51,3 +51,16 @@ func TestTheProvinceNamesTheOpenItemsOfAnOfficesMachines(t *testing.T) {
 		}
 	}
 }
+
+func TestAPCsItemsAboutItsOfficeExpireWhileAnOlderMainMachineIsHeard(t *testing.T) {
+	for daysOff, counts := range map[uint64]bool{0: true, 3: true, 4: false} {
+		var main, pc watch.Machine
+		pc.Last.AtMin, pc.Last.OpenItems = 30_000_000, uint64(trouble.ItemsOf(trouble.NoLeader))
+		main.Last.AtMin = pc.Last.AtMin + daysOff*24*60
+		pc.Last.GotMin, main.Last.GotMin = pc.Last.AtMin, main.Last.AtMin
+		lacks, hasItems := reportedLacks([]watch.Machine{main, pc})
+		if hasItems != counts || slices.Contains(lacks, trouble.NoLeader) != counts {
+			t.Errorf("after %d days: got %v, %v", daysOff, lacks, hasItems)
+		}
+	}
+}
