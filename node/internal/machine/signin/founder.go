@@ -18,6 +18,23 @@ import (
 var leadersPost = lazyregexp.New(
 	`^(?:(?:pho|p|quyen|q) )?(?:chu tich|ct|pct|bi thu|lanh dao|(?:vice |deputy )?chair\w*)\b`)
 
+// ofCommune matches what may follow that title in a commune's office: nothing, a duty, the place, one of the commune's
+// own bodies, or the chair's post as a second one. Any other word may name an association or a party cell.
+var ofCommune = lazyregexp.New(`^(?: thuong truc| tt| of| the)*(?:$| (?:xa|phuong|dac khu|phu trach|kiem|ub|ubnd|` +
+	`uy ban|hdnd|hoi dong nhan dan|dang uy|dang bo|du|(?:ub)?mttq\w*|mat tran|people\w*|commune)\b)|` +
+	`\b(?:chu tich|ct|pct)(?:$| (?:xa|phuong|ubnd|uy ban nhan dan|hdnd|hoi dong nhan dan)\b)`)
+
+// isLeadersPost reports whether a post is that of a leader of an office with this pack.
+func isLeadersPost(pack, post string) bool {
+	post = names.Folded(post)
+	if !leadersPost.MatchString(post) {
+		return false
+	}
+	rest := leadersPost.ReplaceAllString(post, "")
+	youthUnion := rest == " xa doan" || rest == " phuong doan"
+	return pack == "party" || pack == "front" || ofCommune.MatchString(rest) && !youthUnion
+}
+
 // SetFoundersPost enters the post of whoever is founding the office. She keeps the leader's role only with a leader's
 // post. Nobody is notified, since she is the only officer.
 func (s *Service) SetFoundersPost(ctx context.Context, post string) error {
@@ -26,7 +43,7 @@ func (s *Service) SetFoundersPost(ctx context.Context, post string) error {
 	if err != nil {
 		return err
 	}
-	if founder.Post = post; !leadersPost.MatchString(names.Folded(post)) {
+	if founder.Post = post; !isLeadersPost(s.cfg.Pack().ID, post) {
 		founder.Roles = slices.DeleteFunc(slices.Clone(founder.Roles), func(role string) bool {
 			return notices.Leads(s.cfg.Pack(), []string{role})
 		})
@@ -57,7 +74,7 @@ func (s *Service) founderItem() ([]protection.ChecklistItem, error) {
 	case !leads(founder):
 		item.Done, item.Detail = true, node.Textf("%s không giữ vai trò này", "%s doesn't have that role", founder.Name)
 		item.Title = node.Text{VI: "Người lập văn phòng không phải lãnh đạo", EN: "The founder isn't a leader"}
-	case leadersPost.MatchString(names.Folded(founder.Post)):
+	case isLeadersPost(s.cfg.Pack().ID, founder.Post):
 		item.Done, item.Detail = true, node.Textf("%s, %s", "%s, %s", founder.Name, founder.Post)
 		item.Title = node.Text{VI: "Người lập văn phòng là lãnh đạo", EN: "The founder is a leader"}
 	case slices.ContainsFunc(all, func(o officers.Officer) bool { return o.ID != founder.ID && leads(o) }):

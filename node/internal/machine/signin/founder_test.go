@@ -41,7 +41,9 @@ func TestChecklistAsksAFoundingClerkToGiveUpTheLeadersRole(t *testing.T) {
 }
 
 func TestTheFoundersPostDecidesWhetherSheLeads(t *testing.T) {
-	for post, leads := range map[string]bool{"Phó Chủ tịch UBND": true, "Văn thư": false, "Giúp việc Chủ tịch": false} {
+	for post, leads := range map[string]bool{
+		"Phó Chủ tịch UBND": true, "Văn thư": false, "Giúp việc Chủ tịch": false, "Bí thư Đoàn": false,
+	} {
 		s := newOffice(t, true)
 		s.cfg.Self.Config.Officers, s.cfg.Self.Keys.Office = []home.Officer{{ID: "mai", Name: "Mai"}}, []byte{1}
 		testkit.Check(t, s.newOffice().Take(t.Context()))
@@ -53,6 +55,21 @@ func TestTheFoundersPostDecidesWhetherSheLeads(t *testing.T) {
 		}
 		if item := testkit.Must(s.founderItem())[0]; !item.Done {
 			t.Errorf("as %s, she is still asked: %+v", post, item)
+		}
+	}
+}
+
+func TestTheHeadOfAnAssociationOrACellDoesNotLeadACommunesOffice(t *testing.T) {
+	for post, leads := range map[string]bool{
+		"Bí thư Đoàn": false, "Bí thư Xã đoàn": false, "Bí thư chi bộ": false, "Chủ tịch Hội Nông dân": false,
+		"PCT CCB xã": false, "Chủ tịch Hội Đông y": false, "Chủ tịch Công đoàn UBND xã": false,
+		"Chủ tịch": true, "Chủ tịch Hội đồng nhân dân": true, "Chủ tịch xã Đoàn Kết": true, "Vice chair": true,
+		"Phó Bí thư Thường trực Đảng ủy": true, "Chủ tịch UBMTTQ": true, "Bí thư chi bộ, Chủ tịch UBND": true,
+	} {
+		for pack, want := range map[string]bool{"commune": leads, "party": true, "front": true} {
+			if got := isLeadersPost(pack, post); got != want {
+				t.Errorf("%s with the pack %s: got %v", post, pack, got)
+			}
 		}
 	}
 }
