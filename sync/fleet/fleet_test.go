@@ -2,6 +2,7 @@ package fleet
 
 import (
 	"crypto/ed25519"
+	"reflect"
 	"slices"
 	"testing"
 	"time"
@@ -31,7 +32,7 @@ func run(t *testing.T, from uint64, beats ...Beat) *Run {
 
 // A machine in trouble that says everything at once stays below the budget, also when a
 // neighbour brings it.
-func TestABeatTakesAtMost160Bytes(t *testing.T) {
+func TestAHeartbeatStaysWithinItsBudget(t *testing.T) {
 	b := Beat{
 		AtMin: 29_800_000, UpMin: 40_000, Starts: 900, Cuts: 300, OffMin: 20_000, Bye: 1, Unsent: 5000, OldestMin: 60_000, Full: 97, FreeMiB: 60_000,
 		BackupDay: 200, Keys: KeysPassword, Conflicts: 100, Refused: 4, Saves: 200_000, Version: "v1.12.3",
@@ -44,7 +45,7 @@ func TestABeatTakesAtMost160Bytes(t *testing.T) {
 	if frame := 5; len(r.Bytes)+frame > 160 {
 		t.Errorf("a beat takes %d bytes, %d by its own machine", len(r.Bytes)+frame, len(own)+frame)
 	}
-	t.Logf("everything: %d bytes, %d by its own machine", len(r.Bytes)+5, len(own)+5)
+	t.Logf("the first 16 fields: %d bytes, %d by its own machine", len(r.Bytes)+5, len(own)+5)
 	quiet, err := run(t, 2000, Beat{AtMin: 29_800_000, UpMin: 400, Starts: 9, Full: 40, FreeMiB: 60_000, BackupDay: 3, Keys: KeysFile, Saves: 2000, Version: "v1.12.3"}).Word(device)
 	if err != nil {
 		t.Fatal(err)
@@ -53,8 +54,13 @@ func TestABeatTakesAtMost160Bytes(t *testing.T) {
 
 	b.Single, b.LostFiles, b.TimeHeld, b.MainLocked, b.Damaged, b.DailyBackup = 1, 1000, 1, 1, 1000, 1
 	b.Generation, b.FilesWait, b.Codes, b.Readiness, b.OpenItems = Generation, 1, 1<<63, Unready, 1<<16-1
+	for i, field := range b.fields() {
+		if reflect.ValueOf(field).Elem().IsZero() {
+			t.Errorf("field %d is missing from the measurement", i)
+		}
+	}
 	size := len(run(t, 2000, b).Bytes) + 5
-	if t.Logf("with every trouble: %d bytes", size); size > 200 {
+	if t.Logf("everything: %d bytes", size); size > 200 {
 		t.Error("that is over the budget of 200")
 	}
 }
