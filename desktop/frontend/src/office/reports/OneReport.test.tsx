@@ -125,7 +125,9 @@ it('opens on the first month that has records', async () => {
 
 it('shows an earlier month that is chosen, with one title and a mark for an unknown total', async () => {
   await showOctober('')
-  expect((await screen.findByTitle('chưa có số')).textContent).toBe('…')
+  const cell = await screen.findByTitle('chưa có số')
+  expect(cell.querySelector('[class*=onScreen]')?.textContent).toBe('…')
+  expect(cell.querySelector('[class*=onPaper]')?.textContent).toBe('chưa có số')
   expect(screen.getByText('CHỨNG THỰC').closest(`.${css.onPaper}`)).not.toBeNull()
 })
 

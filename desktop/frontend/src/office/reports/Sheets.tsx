@@ -128,13 +128,21 @@ function Lines({ rows, ...handlers }: Handlers & Pick<ReportBlock, 'rows'>) {
 /** The node's text for a number of which nothing is known. A dash in its place would read as 0. */
 const unknown = 'chưa có số'
 
+/** On paper, dots would be a blank to fill in. */
+const unknownMark = (
+  <>
+    <span className={css.onScreen}>…</span>
+    <span className={css.onPaper}>{unknown}</span>
+  </>
+)
+
 function Content({ cell, onChoose, onType, ranges, anyCell = false }: Handlers & { cell: ReportCell }) {
   const { t, label } = useWords(reportsTexts)
   const [typed, setTyped] = useState<string | null>(null)
   const [focused, setFocused] = useState(false)
   const { input, ref } = cell
   const range = ranges?.find((one) => one.ref === ref)
-  const shown = range ? t('reports.storm.range', range) : cell.text === unknown ? '…' : cell.text
+  const shown = range ? t('reports.storm.range', range) : cell.text === unknown ? unknownMark : cell.text
   // The report keeps a cell when the focus leaves it, which a reload or a lock doesn't wait for.
   useEffect(() => {
     if (typed === null) return
