@@ -53,10 +53,10 @@ func TestRowAndRecordNameTheSameUnansweredQuestions(t *testing.T) {
 	testkit.Equal(t, "its record", unanswered(imported) == nil, true)
 
 	r := b.putDeath(answers)
-	testkit.Equal(t, "the row", b.outstanding(r), "[not answered: Date of death]")
+	testkit.Equal(t, "the row", b.outstanding(r), "[lacks date of death]")
 	testkit.Equal(t, "the record", unanswered(r), "[NgayMat]")
 	b.press(r, "finish", nil).is(200)
-	testkit.Equal(t, "before the hand-over", b.outstanding(r), "[not answered: Date of death]")
+	testkit.Equal(t, "before the hand-over", b.outstanding(r), "[lacks date of death]")
 	b.press(r, "hand-over", nil).is(200)
 	testkit.Equal(t, "after the hand-over", b.outstanding(r), "[]")
 	testkit.Equal(t, "its record", unanswered(r), "[NgayMat]")

@@ -41,7 +41,7 @@ const story = [
         ([here, there]) => here > 0 && here === there,
         120_000,
       )
-      if ((await province.page.getByRole('button', { name: /^Thêm mới/ }).count()) > 0)
+      if ((await province.page.getByRole('button', { name: /^(Thêm mới|Tiếp nhận)$/ }).count()) > 0)
         throw new Error('the province offers to create')
       await as.until(
         'nothing unsent on the laptop',
@@ -120,7 +120,7 @@ const story = [
     async ({ laptop }) => {
       const { page } = laptop
       await as.toSection(laptop, 'Hồ sơ')
-      await page.getByRole('button', { name: /^Thêm mới/ }).click()
+      await page.getByRole('button', { name: /^Tiếp nhận$/ }).click()
       await page.locator('input[name="procedure"]').fill('khai sinh')
       await page.locator('[role="option"][data-first]').first().waitFor()
       await page.keyboard.press('Enter')

@@ -92,10 +92,18 @@ export const scenes = [
       await page.locator('main tr :focus').waitFor()
 
       const unanswered = page.locator(`[data-task="${undated.id}"]`)
-      await unanswered.getByText(/chưa ghi: Ngày mất/).waitFor()
+      await unanswered.getByText('thiếu 4 thông tin').waitFor()
+      await unanswered.getByRole('button', { name: 'Trả lại để sửa' }).waitFor()
       await unanswered.getByRole('link').press('Enter')
       await page.locator('[data-open-answers="4"]').waitFor()
-      await page.locator('[data-move="sign"]').waitFor()
+      await page.getByRole('heading', { level: 1, name: `${undated.values.TenNguoiMat} · Khai tử` }).waitFor()
+      await page.locator('[data-move="sign"]').click()
+      await page.getByRole('button', { name: 'Vẫn ký duyệt' }).waitFor()
+      await page.keyboard.press('Escape')
+      await page.getByRole('button', { name: 'Ghi câu trả lời' }).click()
+      await page.locator('[name="said-NgayMat"]:focus').fill('31/02/2026')
+      await page.keyboard.press('Control+Enter')
+      await page.locator('[data-warnings]').getByRole('link', { name: 'Ngày mất' }).waitFor()
       await page.context().close()
     },
   ],

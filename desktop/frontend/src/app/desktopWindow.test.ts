@@ -56,7 +56,7 @@ test.each([
   ['en', 'vi', 'Close the window'],
   ['vi', 'en-US', 'Đóng cửa sổ'],
 ])("the window's own page speaks the chosen %s on a system in %s", async (chosen, system, button) => {
-  expect(leave('close', chosen, system).document.getElementById('hide')?.textContent).toBe(button)
+  expect(leave('close', chosen, system).document.getElementById('close')?.textContent).toBe(button)
   const { document, replace } = leave('back', chosen, system)
   expect(document.documentElement.lang).toBe(chosen)
   await vi.waitFor(() => expect(replace).toHaveBeenLastCalledWith('http://127.0.0.1:8700/c/dossiers?q=a%20b'))

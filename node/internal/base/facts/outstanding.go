@@ -21,20 +21,21 @@ func Outstanding(c *schema.Collection, values map[string]any) (papers []string, 
 	if c.IsFinal(values) {
 		return papers, notes
 	}
-	var vi, en []string
-	for _, q := range Unanswered(c, values) {
-		f, _ := c.Field(q.Field)
-		vi, en = append(vi, q.Label), append(en, f.Label.EN)
-	}
-	if len(vi) > 0 {
-		open := node.Text{VI: strings.Join(vi, "; "), EN: strings.Join(en, "; ")}
-		notes = append(notes, node.Textf("chưa ghi: %s", "not answered: %s", open))
+	// A row has one line, so it names only a single question.
+	switch open := Unanswered(c, values); {
+	case len(open) == 1:
+		f, _ := c.Field(open[0].Field)
+		what := node.Text{VI: strings.ToLower(f.Label.VI), EN: strings.ToLower(f.Label.EN)}
+		notes = append(notes, node.Textf("thiếu %s", "lacks %s", what))
+	case len(open) > 1:
+		notes = append(notes, node.Textf("thiếu %d thông tin", "lacks %d answers", len(open)))
 	}
 	return papers, notes
 }
 
 // Unanswered returns a record's required questions that nobody has answered. A dropped record has none. Nor has one
-// without any answers, such as an imported one, whose questions were asked elsewhere.
+// without any answers, such as an imported one, whose questions were asked elsewhere. A date that can't be read, such as
+// 31/02, is no answer.
 func Unanswered(c *schema.Collection, values map[string]any) (open []schema.Question) {
 	if _, dropped := c.Dropped(values); dropped || c.Answers == nil || values[c.Answers.Lines] == nil {
 		return nil
@@ -42,7 +43,12 @@ func Unanswered(c *schema.Collection, values map[string]any) (open []schema.Ques
 	lines, _ := values[c.Answers.Lines].([]string)
 	lines = c.WriteLines(values, lines)
 	for _, q := range c.Questions(values) {
-		isOpen := func(line string) bool { return schema.IsOpenLine(line) && strings.HasPrefix(line, q.Label+": ") }
+		f, _ := c.Field(q.Field)
+		lacksDate := q.Required && f.Type == schema.Date && values[f.Name] == nil && values[f.Year] == nil
+		isOpen := func(line string) bool {
+			answer, found := strings.CutPrefix(line, q.Label+": ")
+			return found && (schema.IsOpenLine(line) || lacksDate && !schema.IsNone(answer))
+		}
 		if slices.ContainsFunc(lines, isOpen) {
 			open = append(open, q)
 		}

@@ -247,7 +247,7 @@ func TestSubmitLeavesOutRowsWithSomethingOutstanding(t *testing.T) {
 		o.add("dossiers", values{"TenTre": "Lò Văn Páo"}), o.add("dossiers", nil),
 	}
 	done := o.run(hoa, BatchRequest{Action: Submit, Rows: rows})
-	refusals(t, done, "Sai tên mẹ", "Giấy chứng sinh", "not answered", "")
+	refusals(t, done, "Sai tên mẹ", "Giấy chứng sinh", "lacks", "")
 	o.has(sentBack, values{"TrinhKyLuc": nil})
 }
 

@@ -19,7 +19,7 @@ export default {
   },
   naming: {
     restricted: 'Restricted content',
-    applicantsName: 'applicant’s name',
+    applicantsName: 'as applicant',
     isApplicant: '(applicant)',
     applicant: 'applicant: {{name}}',
     assigned: 'Assigned',

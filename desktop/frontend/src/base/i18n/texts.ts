@@ -20,7 +20,7 @@ export const sharedTexts = defineTexts({
   },
   naming: {
     restricted: 'Nội dung hạn chế người xem',
-    applicantsName: 'tên người nộp',
+    applicantsName: 'do người này nộp',
     isApplicant: '(người nộp)',
     applicant: 'người nộp: {{name}}',
     assigned: 'Đã giao',

@@ -38,6 +38,7 @@ import { SearchBox } from './SearchBox'
 import { RegisterView } from './Register'
 import { SelectionBar } from '../../office/batch/SelectionBar'
 import { BookButton } from '../../office/books/BookLock'
+import { receives } from '../../office/reception/state'
 import { listTexts } from './texts'
 
 export function ListPage({ schema, collection }: CollectionProps) {
@@ -113,8 +114,8 @@ export function ListPage({ schema, collection }: CollectionProps) {
           {state.deleted ? <ExportDeleted {...pack} /> : selected.length === 0 && <ListMenu {...pack} state={state} />}
           {collection.id === provinceDocuments && <IssueButton {...pack} />}
           {mayCreate && (
-            <Button onClick={create} aria-keyshortcuts="n">
-              {t('list.new')}
+            <Button onClick={create} rightSection={<kbd aria-hidden>n</kbd>} aria-keyshortcuts="n">
+              {t(receives(collection) ? 'list.receive' : 'list.new')}
             </Button>
           )}
         </>

@@ -4,6 +4,7 @@ export default {
   list: {
     total: 'Records: {{total}}',
     new: 'New',
+    receive: 'Reception',
     search: 'Text, name or number…',
     searchShort: 'Search',
     filters: 'Filter',

@@ -58,6 +58,7 @@ const lists: [string, (task: Task) => ReactElement][] = [
 ]
 const cases: [RegExp, Partial<Task>][] = [
   [/thiếu Giấy báo tử/, { missing: ['Giấy báo tử'] }],
+  [/thiếu 2 giấy tờ/, { missing: ['Giấy báo tử', 'Tờ khai đăng ký khai tử'] }],
   [/chưa ghi: Ngày mất/, { outstanding: [words('chưa ghi: Ngày mất')] }],
 ]
 
@@ -132,6 +133,6 @@ it('names whom a row is about, and tells namesakes apart', async () => {
   expect(Array.from(document.querySelectorAll('[data-task]'), words)).toEqual([
     'Lò Văn Inh Khai tử Bản Cũ người nộp: Vàng A Páo',
     'Lò Văn Inh Khai tử Nà Mẫu người nộp: Vàng A Páo',
-    'Vàng A Páo Khai tử tên người nộp',
+    'Vàng A Páo Khai tử do người này nộp',
   ])
 })

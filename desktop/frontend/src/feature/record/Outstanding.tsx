@@ -1,5 +1,5 @@
 // What has to be seen before a record goes on: missing papers, open questions and a leader's objection. They are
-// settled in one box on the record's own page, so such a row offers no step. The node decides what is outstanding.
+// settled in one box on the record's own page, so such a row takes it no further. The node decides what they are.
 import type { ReactNode } from 'react'
 import type { Move, Rec, Task } from '../../base/api/types'
 import { dotted } from '../../base/format/text'
@@ -15,18 +15,27 @@ type Row = Pick<Task, 'missing' | 'outstanding' | 'secret'>
 export const isOutstanding = (task: Row | undefined) =>
   task !== undefined && task.missing.length + (task.outstanding?.length ?? 0) > 0
 
+const sendingBack = ['send-back', 'return']
+
 /**
  * The steps that a row may offer. One without an id only fills in fields, such as who holds the work. A restricted
  * record can be read only on its own page, so it is signed and finished there.
  */
 export const rowSteps = (task: Row, steps: Move[]) =>
-  steps.filter(({ id, concludes }) => id === '' || !(isOutstanding(task) || (task.secret && concludes)))
+  steps.filter(
+    ({ id, concludes }) =>
+      id === '' || sendingBack.includes(id) || !(isOutstanding(task) || (task.secret && concludes)),
+  )
+
+/** Papers whose names take more letters than this are only counted in a row. */
+const longestPapers = 24
 
 /** Returns what is outstanding in words for a row, or an empty text. */
 export function useOutstanding(task: Row | undefined): string {
   const { t, label } = useWords(todayTexts)
   if (task?.secret === true) return isOutstanding(task) ? t('naming.objected') : ''
-  const papers = task?.missing.map((paper) => procedureText(paper)).join(', ')
+  const names = task?.missing.map((paper) => procedureText(paper)).join(', ') ?? ''
+  const papers = names.length > longestPapers ? t('today.papers', { n: task?.missing.length }) : names
   return dotted(papers && t('today.missing', { papers }), ...(task?.outstanding ?? []).map(label))
 }
 

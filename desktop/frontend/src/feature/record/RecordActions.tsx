@@ -24,12 +24,8 @@ const rareMoves = ['assign-by-field', 'extend', 'request-extension', 'refuse', '
 export function StepButtons({ moves, take, first = [], last = [] }: Props & { first?: Action[]; last?: Action[] }) {
   const { label } = useWords()
   const next = moves.find((move) => move.next === true)
-  const ended = next === undefined
-  // After the last step its button is gone, and the focus with it.
-  useEffect(
-    () => (ended ? whenUncovered(() => document.activeElement === document.body && focusHeading()) : undefined),
-    [ended],
-  )
+  // A step may take away the button that was pressed, and the focus with it.
+  useEffect(() => whenUncovered(() => document.activeElement === document.body && focusHeading()), [next?.id])
   const others = moves
     .filter((move) => move !== next)
     .sort((a, b) => Number(rareMoves.includes(a.id)) - Number(rareMoves.includes(b.id)))

@@ -65,6 +65,7 @@ export function RecordFrame({ actions, stages, outstanding, aside, children, ...
 
 /** A longer title is cut in the heading, and stands whole among the fields. */
 const longestTitle = 110
+const longestSubtitle = 44
 
 /** Returns the words of a record's heading. Only a dossier has a subtitle, which is its procedure. */
 export function useRecordTitle({ collection, record }: Omit<RecordProps, 'schema' | 'readOnly'>) {
@@ -73,7 +74,7 @@ export function useRecordTitle({ collection, record }: Omit<RecordProps, 'schema
   if (!receives(collection) || record.task === undefined)
     return { title: shortened(record.title, longestTitle) || label(collection.label), subtitle: '', applicant: '' }
   const naming = namingOf(record.task, t)
-  const subtitle = shortened(naming.about, longestTitle)
+  const subtitle = shortened(naming.about, longestSubtitle)
   return { title: nameWithRole(naming) || record.title, subtitle, applicant: naming.applicant }
 }
 
@@ -86,10 +87,11 @@ export function RecordHeading({ actions, origin, children, ...props }: HeadingPr
   const { task, due, deleted } = record
   const numbers = useNumbers(props).filter((number) => number !== title)
   const facts = dotted(record.commune, ...numbers, task?.hamlet, applicant)
+  const urgent = task?.urgent === true && task.due?.done !== true
   const marks = deleted === undefined && (
     <>
-      {task?.urgent === true && task.due?.done !== true && <Chip tone="urgent">{t('ai.urgent')}</Chip>}{' '}
-      {due && <Chip tone={due.late ? 'bad' : task?.due?.urgent === true ? 'wait' : 'plain'}>{label(due)}</Chip>}
+      {urgent && <Chip tone="urgent">{t('ai.urgent')}</Chip>}{' '}
+      {due && <Chip tone={due.late ? 'bad' : urgent || task?.due?.urgent ? 'wait' : 'plain'}>{label(due)}</Chip>}
     </>
   )
   const caption = (

@@ -101,7 +101,7 @@ export function WorkTable({ schema, arrange, ofOne = false, rowProps, ...table }
       header: t('today.table.due'),
       kind: 'badge',
       width: 'fit',
-      cell: (row) => <Due due={row.task.due} />,
+      cell: (row) => <Due {...row.task} />,
     },
     step: { id: 'step', header: t('today.table.next'), kind: 'actions', cell: (row) => <Steps {...{ schema, row }} /> },
   }
@@ -163,10 +163,10 @@ function Subject({ row: { task, warnings = [], mark, reason }, distinction, note
   )
 }
 
-function Due({ due }: Pick<Task, 'due'>) {
+function Due({ due, urgent }: Task) {
   const { label } = useWords()
   if (due === null) return null
-  if (due.late || due.urgent) return <Chip tone={due.late ? 'bad' : 'wait'}>{label(due)}</Chip>
+  if (due.late || due.urgent || (urgent && !due.done)) return <Chip tone={due.late ? 'bad' : 'wait'}>{label(due)}</Chip>
   return <span className={css.later}>{label(due)}</span>
 }
 

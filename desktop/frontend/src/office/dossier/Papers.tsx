@@ -2,6 +2,7 @@
 import { Button } from '@mantine/core'
 import { useSaveValues } from '../../base/api/queries'
 import type { Move, Rec } from '../../base/api/types'
+import { focusHeading } from '../../base/ui/focus'
 import { useNotice } from '../../base/ui/notices'
 import { useWords } from '../../base/i18n'
 import { procedureText } from '../../base/i18n/procedures'
@@ -17,7 +18,10 @@ export function PapersToCome({ record, take }: { record: Rec; take: ((move: Move
   const { t, label } = useWords(dossierTexts)
   const when = useWhen()
   const notice = useNotice()
-  const save = useSaveValues(record, () => notice(t('record.saved')))
+  const save = useSaveValues(record, () => {
+    notice(t('record.saved'))
+    focusHeading() // The paper's button goes with its line.
+  })
   const { missing, received } = papersOf(record)
   if (missing.length === 0) return null
   const offered = (id: string) => movesOf(record).find((move) => move.id === id)

@@ -1,7 +1,7 @@
 // One save of a record, told in a plain sentence.
 import type { CollectionProps, Saved, Wrote } from '../../base/api/types'
 import { showCount } from '../../base/format/number'
-import { lowerFirst } from '../../base/format/text'
+import { lowerFirst, shortened } from '../../base/format/text'
 import { officeDay, showDay, showMoment } from '../../base/format/time'
 import { pick, type Language, type Translate } from '../../base/i18n'
 import { procedureText } from '../../base/i18n/procedures'
@@ -68,7 +68,7 @@ function mainSentence(context: Context, { step, wrote, at_ms, redates }: Saved, 
     return t('dossier.story.entered', { day: showDay(Date.parse(received)) })
   for (const what of ['created', 'deleted', 'restored'] as const) if (did(what)) return t(`dossier.story.${what}`)
   if (to(fields.code) && receives(collection))
-    return t('dossier.story.procedure', { what: (to(fields.what) ?? to(fields.code))?.value })
+    return t('dossier.story.procedure', { what: shortened(String((to(fields.what) ?? to(fields.code))?.value), 60) })
   if (status !== null) return t('dossier.story.status', { what: status })
   if (to(fields.feePaid)?.value) return payment(context, wrote)
   if (to(fields.toldAt)) return t(to(fields.toldAt)?.value ? 'hamlets.notices.told' : 'hamlets.notices.untold')

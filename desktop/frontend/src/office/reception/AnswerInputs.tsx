@@ -16,6 +16,9 @@ import { receptionTexts } from './texts'
 
 export const questionInput = (field: string) => `said-${field}`
 
+export const whyUnreadable = (type: string) =>
+  type === 'date' ? 'answers.noDay' : type === 'integer' ? 'answers.noNumber' : 'answers.long'
+
 /** A question's own wording is Vietnamese. In English it goes by its field's name. */
 export function useQuestionLabel() {
   const { language, label } = useWords()
@@ -46,8 +49,7 @@ export function AnswerInputs({ questions, said, set, known = {}, open = [], focu
   const remarkOn = ({ field }: Question) => {
     if (open.includes(field.name)) return t('reception.notAsked')
     if (typing === field.name) return undefined // half an answer is always wrong
-    if (now !== null && readAnswer(field, said[field.name] ?? '', now) === null)
-      return t(field.type === 'date' ? 'answers.noDay' : field.type === 'integer' ? 'answers.noNumber' : 'answers.long')
+    if (now !== null && readAnswer(field, said[field.name] ?? '', now) === null) return t(whyUnreadable(field.type))
     const warning = warnings.find(({ fields }) => fields[0] === field.name || fields[0] === field.year)
     return warning && label(warning.message)
   }

@@ -15,7 +15,7 @@ import { focusHeading } from '../../base/ui/focus'
 import { Facts } from '../../feature/record/Facts'
 import { OutstandingItem } from '../../feature/record/Outstanding'
 import view from '../../feature/record/view.module.css'
-import { AnswerInputs, useQuestionLabel } from './AnswerInputs'
+import { AnswerInputs, questionInput, useQuestionLabel, whyUnreadable } from './AnswerInputs'
 import {
   answerValues,
   openAnswers,
@@ -141,7 +141,16 @@ function AnswersDialog({ collection, record: current, close }: Omit<Props, 'read
     notice(t('record.saved'))
     close()
   })
+  const labelOf = useQuestionLabel()
+  const [tried, setTried] = useState(false)
+  const errors = unreadable(changed, typed, now).map((question) => ({
+    key: question.id,
+    input: questionInput(question.field.name),
+    label: labelOf(question),
+    says: t(whyUnreadable(question.field.type)),
+  }))
   const submit = () => {
+    if (errors.length > 0) return setTried(true)
     if (changed.length > 0) return save.mutate(values)
     draft.saved()
     close()
@@ -153,7 +162,7 @@ function AnswersDialog({ collection, record: current, close }: Omit<Props, 'read
       onClose={close}
       mutation={save}
       draft={draft}
-      disabled={unreadable(changed, typed, now).length > 0}
+      errors={tried ? errors : []}
       onSubmit={submit}
     >
       <p className={css.small}>{t('answers.noneHint')}</p>

@@ -156,7 +156,7 @@ function Content({ cell, onChoose, onType, ranges, anyCell = false }: Handlers &
       <button
         type="button"
         name={ref}
-        aria-label={`${input?.name ?? ref} ${text}`}
+        aria-label={`${input?.name ?? ref} ${typeof text === 'string' ? text : unknown}`}
         onClick={() => onChoose(ref)}
         onKeyDown={move}
       >
