@@ -29,6 +29,7 @@ type findingRecord struct {
 	Collection string `json:"collection"`
 	ID         string `json:"id"`
 	Title      string `json:"title"`
+	Caption    string `json:"caption,omitempty" doc:"What a row shows for the title."`
 }
 
 type findingChoice struct {
@@ -147,7 +148,9 @@ func (h Handlers) presentFindings(
 			if err := errors.Join(errRecord, errCollection); err != nil {
 				return nil, err
 			}
-			out.Records = append(out.Records, findingRecord{c.ID, r.ID.String(), h.CaptionOf(c, v.Values)})
+			out.Records = append(out.Records, findingRecord{
+				c.ID, r.ID.String(), h.TitleOf(c, v.Values), h.CaptionOf(c, v.Values),
+			})
 		}
 		for _, choice := range f.Choices {
 			offered := findingChoice{ID: choice.ID, Text: payload.Label(choice.Text), Values: choice.Values}

@@ -55,6 +55,7 @@ type inboxItem struct {
 	Collection string                        `json:"collection"`
 	Record     string                        `json:"record"`
 	Title      string                        `json:"title" doc:"Empty where nothing is known of the record any more."`
+	Caption    string                        `json:"caption,omitempty" doc:"What a row shows for the title."`
 	Version    string                        `json:"version" doc:"For restore and delete of an edited one."`
 	Conflicts  jsontype.List[string]         `json:"conflicts" doc:"Fields of a conflict."`
 	Number     string                        `json:"number,omitempty" doc:"That another record has too. Save null in its field, and the record gets another one."`
@@ -320,7 +321,8 @@ func (h Handlers) itemOf(i engine.InboxItem) inboxItem {
 		return out
 	}
 	if i.View != nil {
-		out.Title, out.Version, out.Damaged = h.CaptionOf(c, i.View.Values), i.View.Version, i.View.Damaged
+		out.Title, out.Version, out.Damaged = h.TitleOf(c, i.View.Values), i.View.Version, i.View.Damaged
+		out.Caption = h.CaptionOf(c, i.View.Values)
 		out.Frozen = i.View.Edited && c.IsFrozen(i.View.Values)
 	}
 	if i.Kind == engine.InboxEdited && i.View != nil {

@@ -38,6 +38,7 @@ type MisdatedRecord struct {
 	ID         string       `json:"id"`
 	Code       string       `json:"code"`
 	Title      string       `json:"title"`
+	Secret     bool         `json:"secret,omitempty" doc:"Only a few may see it."`
 	Reason     Reason       `json:"reason" enum:"wrong,set_back,possible,doubted"`
 	Estimated  bool         `json:"estimated"`
 	Dates      []ListedDate `json:"dates" nullable:"false" doc:"Those that the clock gave."`
@@ -157,10 +158,7 @@ func (s *Service) present(r row) (MisdatedRecord, error) {
 	out := MisdatedRecord{
 		Key: r.key(), Collection: c.ID, ID: r.id.String(), Reason: r.reason, Deadlines: []ListedDate{},
 		Code: fields.Text(c.CodeField).Get(before), Title: fields.Text(c.TitleField).Get(before),
-		TurnsLate: facts.Stored(c, after).Late && !facts.Stored(c, before).Late,
-	}
-	if c.IsSecret(before) {
-		out.Title = c.Label.VI // Its own title may name somebody.
+		TurnsLate: facts.Stored(c, after).Late && !facts.Stored(c, before).Late, Secret: c.IsSecret(before),
 	}
 	for _, d := range r.dates {
 		listed := ListedDate{Label: payload.Label(d.label(c)), RecordedMS: d.recordedMS(), ProposedMS: d.proposedMS()}

@@ -9356,6 +9356,8 @@ export interface components {
             };
         };
         FindingRecord: {
+            /** @description What a row shows for the title. */
+            caption?: string;
             collection: string;
             id: string;
             title: string;
@@ -9887,6 +9889,8 @@ export interface components {
             at_ms: number;
             /** @description Of a refused one: which machine doesn't take it; empty where the province's word hides it. */
             by?: string;
+            /** @description What a row shows for the title. */
+            caption?: string;
             collection: string;
             /** @description Fields of a conflict. */
             conflicts: string[];
@@ -10801,6 +10805,8 @@ export interface components {
             /** @enum {string} */
             reason: "wrong" | "set_back" | "possible" | "doubted";
             saved_by: components["schemas"]["DateAuthor"][];
+            /** @description Only a few may see it. */
+            secret?: boolean;
             title: string;
             /** @description It is recorded as finished on time, and would count as late. */
             turns_late: boolean;

@@ -37,9 +37,9 @@ export function Finding({ schema, finding, under, readOnly }: Props) {
   return (
     <div className={css.finding} data-finding={finding.kind}>
       <p>{label(finding.question)}</p>
-      {others.map(({ collection, id, title }) => (
+      {others.map(({ collection, id, title, caption = title }) => (
         <Link key={id} to={paths.record(collection, id)}>
-          {t('inbox.related', { title })}
+          {t('inbox.related', { title: caption })}
         </Link>
       ))}
       {settle.isError && <ProblemNote error={settle.error} title={t('problem.notSaved')} />}

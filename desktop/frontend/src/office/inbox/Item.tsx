@@ -83,7 +83,7 @@ function Sentence({ item, collection }: { item: InboxItem; collection: Collectio
       </p>
     )
   }
-  const title = item.title === '' ? item.record : item.title
+  const title = item.caption ?? (item.title || item.record)
   const named = <b>{title}</b>
   const by = item.device_name === '' ? item.officer : `${item.officer} (${item.device_name})`
   if (item.findings !== undefined) return reportFinding(item) === undefined && <p>{named}</p>
@@ -170,7 +170,7 @@ function Actions({
   const open = t(item.kind === 'conflict' && item.findings === undefined && !readOnly ? 'inbox.settle' : 'inbox.open')
   const report = reportFinding(item)
   const to = report === undefined ? paths.record(item.collection, item.record) : reportsPaths.report(item.title)
-  const title = report === undefined ? item.title || item.record : label(report.question)
+  const title = report === undefined ? (item.caption ?? (item.title || item.record)) : label(report.question)
   return (
     <div className={css.actions}>
       {item.kind === 'refused' && !readOnly && (

@@ -23,7 +23,7 @@ import { redatingTexts } from './texts'
 
 const reasons = ['wrong', 'set_back', 'possible', 'doubted'] as const
 
-const nameOf = (record: MisdatedRecord) => dotted(record.code, record.title)
+const nameOf = (record: MisdatedRecord) => dotted(record.code, record.secret !== true && record.title)
 const moves = (date: MisdatedRecord['dates'][number]) => date.proposed_ms !== date.recorded_ms
 
 export function RedatingPage({ schema }: { schema: Schema }) {
