@@ -29,14 +29,43 @@ func TestARefusedFocusOrSizeDoesNotEndTheProgram(t *testing.T) {
 	}
 }
 
-// setController gives the view a COM object all of whose methods are one function.
-func setController(view *edge.Chromium, method any) {
+// comObject returns a COM object all of whose methods are one function.
+func comObject(method any) unsafe.Pointer {
 	callback, methods := windows.NewCallback(method), new([32]uintptr)
 	for i := range methods {
 		methods[i] = callback
 	}
+	return unsafe.Pointer(&methods)
+}
+
+func setController(view *edge.Chromium, method any) {
 	controller := reflect.ValueOf(view).Elem().FieldByName("controller").Addr().UnsafePointer()
-	*(*unsafe.Pointer)(controller) = unsafe.Pointer(&methods)
+	*(*unsafe.Pointer)(controller) = comObject(method)
+}
+
+func TestWebView2sDeadPageEndsTheWindow(t *testing.T) {
+	for name, c := range map[string]struct {
+		kind   uint32
+		result windows.Handle
+		ends   bool
+	}{
+		"the page has died":      {kind: edge.COREWEBVIEW2_PROCESS_FAILED_KIND_RENDER_PROCESS_EXITED, ends: true},
+		"the kind can't be read": {result: windows.E_FAIL, ends: true},
+		"the page is slow":       {kind: edge.COREWEBVIEW2_PROCESS_FAILED_KIND_RENDER_PROCESS_UNRESPONSIVE},
+		"a frame has died":       {kind: edge.COREWEBVIEW2_PROCESS_FAILED_KIND_FRAME_RENDER_PROCESS_EXITED},
+		"the graphics have died": {kind: edge.COREWEBVIEW2_PROCESS_FAILED_KIND_GPU_PROCESS_EXITED},
+	} {
+		view, passed, ended := edge.NewChromium(), false, false
+		view.ProcessFailedCallback = func(*edge.ICoreWebView2, *edge.ICoreWebView2ProcessFailedEventArgs) { passed = true }
+		endWithPage(view, func(int) { ended = true })
+		view.ProcessFailed(nil, (*edge.ICoreWebView2ProcessFailedEventArgs)(comObject(func(_ uintptr, kind *uint32) uintptr {
+			*kind = c.kind
+			return uintptr(c.result)
+		})))
+		if ended != c.ends || !passed {
+			t.Errorf("%s: ended is %t, want %t; passed to Wails is %t", name, ended, c.ends, passed)
+		}
+	}
 }
 
 func TestWebView2GetsTheZoomAndWailsTheOtherMessages(t *testing.T) {

@@ -5,6 +5,7 @@ package main
 import (
 	"context"
 	"errors"
+	"os"
 	"reflect"
 	"strings"
 
@@ -36,6 +37,7 @@ const webViewScripts = ""
 // the browser's keys, such as the one for finding.
 func setUpWebView(ctx context.Context, home string) {
 	withWebView(ctx, func(view *edge.Chromium) error {
+		endWithPage(view, os.Exit)
 		setUpZoom(view, loadZoom(home), func(err error) { run(ctx, "zoomNotKept", err.Error()) })
 		settings, err := view.GetSettings()
 		if err != nil {
@@ -44,6 +46,19 @@ func setUpWebView(ctx context.Context, home string) {
 		return errors.Join(view.PutIsGeneralAutofillEnabled(false), view.PutIsPasswordAutosaveEnabled(false),
 			settings.PutAreBrowserAcceleratorKeysEnabled(true))
 	})
+}
+
+// endWithPage ends the window's process, and so the session, when the page's process has died or may have. Wails would
+// keep the window with its cookies, so that whoever reloads the page is signed in.
+func endWithPage(view *edge.Chromium, exit func(code int)) {
+	wails := view.ProcessFailedCallback
+	view.ProcessFailedCallback = func(sender *edge.ICoreWebView2, args *edge.ICoreWebView2ProcessFailedEventArgs) {
+		wails(sender, args) // It logs the failure, and exits if the whole browser has died.
+		kind, err := args.GetProcessFailedKind()
+		if err != nil || kind == edge.COREWEBVIEW2_PROCESS_FAILED_KIND_RENDER_PROCESS_EXITED {
+			exit(1)
+		}
+	}
 }
 
 // setUpZoom takes the messages of inpage/zoom.js before Wails, which refuses those of the node's page. WebView2's own
