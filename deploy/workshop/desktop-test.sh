@@ -228,7 +228,7 @@ begin_reception() {
 }
 save_reception() {
   keys ctrl+Return
-  sees 'có thể bổ sung sau' # What is missing is pointed out once.
+  sees 'Chưa trả lời, có thể' # What is missing is pointed out once.
   keys ctrl+Return
 }
 
