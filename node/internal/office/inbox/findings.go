@@ -185,6 +185,7 @@ func (h Handlers) featureFindings(ctx context.Context, cursor string, limit int)
 		first := f.Records[0]
 		items = append(items, inboxItem{
 			Kind: "conflict", ID: f.ID, Collection: first.Collection, Record: first.ID, Title: first.Title,
+			Caption:  first.Caption,
 			Findings: jsontype.List[openFinding]{f},
 		})
 	}
