@@ -32,11 +32,13 @@ export function focusInput(form: HTMLFormElement | null, input: string | undefin
   return found !== undefined
 }
 
-/** The browser doesn't scroll to a focused field that the buttons or the warnings cover. */
+/** The browser doesn't scroll to a focused field that the buttons or the warnings cover, nor to its label. */
 export function uncoverFocus(form: HTMLFormElement | null) {
-  const field = form?.querySelector<HTMLElement>(':is(input, textarea):focus')
+  const field = form?.querySelector<HTMLElement>(':is(input, textarea, button):focus')
+  const labelled = field?.closest('.mantine-InputWrapper-root')
+  if (labelled && labelled.getBoundingClientRect().top < 0) labelled.scrollIntoView({ block: 'nearest' })
   const foot = form?.querySelector(':scope > :is([data-form-buttons], [data-warnings])')
-  if (!field || !foot || getComputedStyle(foot).position !== 'sticky') return
+  if (!field || !foot || foot.contains(field) || getComputedStyle(foot).position !== 'sticky') return
   const { top, height } = foot.getBoundingClientRect()
   if (field.getBoundingClientRect().bottom <= top) return
   field.style.scrollMarginBottom = `calc(${height}px + 2em)` // The field's own message stands below it.

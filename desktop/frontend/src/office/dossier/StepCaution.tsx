@@ -53,7 +53,7 @@ const takeFocus = (element: HTMLElement | null) => element?.focus()
 /** A warning in a step's dialog takes the focus from its button, so that a second Enter doesn't pass it unread. */
 export function StepWarning({ title, text }: Warning) {
   return (
-    <div ref={takeFocus} tabIndex={-1} data-autofocus>
+    <div ref={takeFocus} tabIndex={-1} style={{ outlineOffset: -2 }} data-autofocus>
       <Note tone="wait" title={title} alert>
         {text}
       </Note>
