@@ -49,7 +49,11 @@ func (c Checklist) summary() (ready bool, open trouble.Items) {
 }
 
 // Ready reports whether all required items of the checklist are done, and returns the open ones, required or not.
+// A main machine speaks for its office, so its items are unknown until the officers' records have arrived.
 func (s *Service) Ready(ctx context.Context) (bool, trouble.Items, error) {
+	if s.cfg.Self.Claims.Role == identity.RoleBox && len(s.cfg.Auth().Officers()) == 0 {
+		return false, 0, nil
+	}
 	list, err := s.runChecks(ctx)
 	if err != nil {
 		return false, 0, err

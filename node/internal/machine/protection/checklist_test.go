@@ -3,8 +3,20 @@ package protection
 import (
 	"testing"
 
+	"github.com/vungxa/vungxa/node/auth"
 	"github.com/vungxa/vungxa/node/internal/base/trouble"
+	"github.com/vungxa/vungxa/node/internal/testkit"
+	"github.com/vungxa/vungxa/sync/identity"
 )
+
+func TestAMainMachineWithoutRecordsReportsNoItems(t *testing.T) {
+	m, self := newMachine(t), testkit.NewAuthority(t).Certify("main", identity.RoleBox, "c/01290")
+	testkit.Check(t, m.auth.Follow(nil))
+	s := &Service{cfg: Config{Dir: m.dir, Self: self, Auth: func() *auth.Auth { return m.auth }}}
+	if ready, items, err := s.Ready(t.Context()); ready || items != 0 || err != nil {
+		t.Errorf("got %t, %b, %v; want it unready, with no items", ready, items, err)
+	}
+}
 
 func TestOnlyRequiredItemsDecideWhetherAMachineIsReady(t *testing.T) {
 	for name, c := range map[string]struct {

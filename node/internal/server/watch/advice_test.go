@@ -35,6 +35,7 @@ func newAdvised(t *testing.T) *advised {
 	w := testkit.NewWorld(t)
 	p := &advised{t: t, world: w, server: w.Province(testkit.Commune), box: w.Box(testkit.Commune)}
 	p.office = officestatus.Office{Code: testkit.Commune, State: "well", Machines: 1}
+	p.machine.Role = "box"
 	p.Advisor = &Advisor{
 		Env: part.Env{Unfiltered: p.server.Engine, Now: w.Now, Pack: func() *schema.Pack { return testkit.Pack(t) }},
 		ExpectingEntries: func() (map[string]string, error) {

@@ -9,11 +9,8 @@ import (
 	"github.com/vungxa/vungxa/sync/fleet"
 )
 
-// itemsLastMin is how far the items about an office may be behind its last heartbeat. A PC may be off for a weekend.
-const itemsLastMin = 3 * 24 * 60
-
 // lacks returns the open items of an office's checklist, some of them repeatedly. The records of its officers are
-// counted only if none of its machines has sent items lately. Release 1.1.0 sends none.
+// counted only if its main machine sends no items. Release 1.1.0 sends none.
 func (a *Advisor) lacks(machines []watch.Machine, staff []engine.Placed) ([]trouble.Code, error) {
 	lacks, hasItems := reportedLacks(machines)
 	if hasItems {
@@ -28,7 +25,8 @@ func (a *Advisor) lacks(machines []watch.Machine, staff []engine.Placed) ([]trou
 	return lacks, err
 }
 
-// reportedLacks returns what each machine in use says of itself, and what the newest heartbeats say of the office.
+// reportedLacks returns what each machine in use says of itself, and what the main machine says of the office. While a
+// replaced main machine isn't revoked yet, the newer heartbeat counts.
 func reportedLacks(machines []watch.Machine) (lacks []trouble.Code, hasItems bool) {
 	add := func(items trouble.Items, ofOffice bool) (complete bool) {
 		open, complete := items.Codes()
@@ -40,7 +38,7 @@ func reportedLacks(machines []watch.Machine) (lacks []trouble.Code, hasItems boo
 		return complete
 	}
 	var newest trouble.Items
-	var newestMin, lastMin uint64
+	var newestMin uint64
 	for _, m := range machines {
 		if m.CutMS != 0 || m.NotInUse {
 			continue
@@ -50,17 +48,13 @@ func reportedLacks(machines []watch.Machine) (lacks []trouble.Code, hasItems boo
 			lacks = append(lacks, trouble.Unready)
 		}
 		atMin := min(m.Last.Dated().AtMin, m.Last.GotMin) // A clock that is ahead makes nothing newer.
-		lastMin = max(lastMin, atMin)
 		switch {
-		case items == 0:
+		case items == 0 || m.Role != "box":
 		case newest == 0 || atMin > newestMin:
 			newest, newestMin = items, atMin
 		case atMin == newestMin: // Their order is unknown, so only what both say is sure.
 			newest &= items
 		}
-	}
-	if lastMin-newestMin > itemsLastMin {
-		return lacks, false
 	}
 	add(newest, true)
 	return lacks, newest != 0

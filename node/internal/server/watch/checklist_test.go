@@ -14,7 +14,7 @@ func TestTheProvinceNamesTheOpenItemsOfAnOfficesMachines(t *testing.T) {
 	type codes = []trouble.Code
 	said := func(minute uint64, open ...trouble.Code) (m watch.Machine) {
 		const start = 30_000_000
-		m.Last.AtMin, m.Last.GotMin = start+minute, start+minute
+		m.Role, m.Last.AtMin, m.Last.GotMin = "box", start+minute, start+minute
 		m.Last.Readiness, m.Last.OpenItems = fleet.Unready, uint64(trouble.ItemsOf(open...))
 		return m
 	}
@@ -25,6 +25,8 @@ func TestTheProvinceNamesTheOpenItemsOfAnOfficesMachines(t *testing.T) {
 	carried.Last.AtMin -= 1000
 	fast.Last.AtMin += 60
 	later.Last.OpenItems |= 1 << 40
+	newPC := said(9, trouble.Unmarked, trouble.NoSheet)
+	newPC.Role = "laptop"
 	laterReady := later
 	laterReady.Last.Readiness = fleet.Ready
 	for name, c := range map[string]struct {
@@ -32,7 +34,8 @@ func TestTheProvinceNamesTheOpenItemsOfAnOfficesMachines(t *testing.T) {
 		more   codes
 	}{
 		"alone":               {},
-		"a PC that is off":    {machines{said(1, trouble.Unmarked, trouble.NoSheet)}, codes{trouble.NoSheet}},
+		"a new PC":            {machines{newPC}, codes{trouble.NoSheet}},
+		"a replaced machine":  {machines{said(1, trouble.Unmarked, trouble.NoSheet)}, codes{trouble.NoSheet}},
 		"the same minute":     {machines{said(5, trouble.MarkedLost, trouble.NoLeader)}, nil},
 		"machines out of use": {machines{revoked, spare}, nil},
 		"a late USB drive":    {machines{carried}, nil},
@@ -40,7 +43,7 @@ func TestTheProvinceNamesTheOpenItemsOfAnOfficesMachines(t *testing.T) {
 		"release 1.1.0":       {machines{older}, codes{trouble.Unready}},
 		"an unknown item":     {machines{later}, codes{trouble.Unready}},
 		"an optional unknown": {machines{laterReady}, nil},
-		"an unprotected PC":   {machines{said(1, trouble.Unprotected, trouble.NoSheet)}, codes{trouble.Unprotected}},
+		"no protection":       {machines{said(1, trouble.Unprotected, trouble.NoSheet)}, codes{trouble.Unprotected}},
 	} {
 		all, want := append(c.others, lost), append(codes{trouble.MarkedLost}, c.more...)
 		for range 2 {
@@ -52,15 +55,10 @@ func TestTheProvinceNamesTheOpenItemsOfAnOfficesMachines(t *testing.T) {
 	}
 }
 
-func TestAPCsItemsAboutItsOfficeExpireWhileAnOlderMainMachineIsHeard(t *testing.T) {
-	for daysOff, counts := range map[uint64]bool{0: true, 3: true, 4: false} {
-		var main, pc watch.Machine
-		pc.Last.AtMin, pc.Last.OpenItems = 30_000_000, uint64(trouble.ItemsOf(trouble.NoLeader))
-		main.Last.AtMin = pc.Last.AtMin + daysOff*24*60
-		pc.Last.GotMin, main.Last.GotMin = pc.Last.AtMin, main.Last.AtMin
-		lacks, hasItems := reportedLacks([]watch.Machine{main, pc})
-		if hasItems != counts || slices.Contains(lacks, trouble.NoLeader) != counts {
-			t.Errorf("after %d days: got %v, %v", daysOff, lacks, hasItems)
-		}
+func TestAPCDoesNotSpeakForAnOfficeWhoseMainMachineSendsNoItems(t *testing.T) {
+	main, pc := watch.Machine{Role: "box"}, watch.Machine{Role: "laptop"}
+	pc.Last.OpenItems = uint64(trouble.ItemsOf(trouble.Unmarked))
+	if lacks, hasItems := reportedLacks([]watch.Machine{main, pc}); hasItems || len(lacks) > 0 {
+		t.Errorf("got %v, %v; want no items", lacks, hasItems)
 	}
 }
