@@ -3,10 +3,10 @@ package trouble
 // checklist has what an office's checklist can find lacking, the most urgent first. It is the end of [All].
 var checklist = []Trouble{
 	{Code: MarkedLost, Item: 1, OfOffice: true, Gravity: Advisory, Mender: Province,
-		Text: text("mọi máy được đọc hồ sơ hạn chế đều đã mất",
-			"all machines that were marked for restricted records are lost"),
-		Advice: text("Hãy đề nghị xã đánh dấu máy khác, rồi cấp khóa ở Cài đặt › Máy được đọc hồ sơ hạn chế.",
-			"Have it mark another, and grant the keys under Settings › Machines for restricted records.")},
+		Text: text("các máy được đánh dấu giữ khóa hồ sơ hạn chế đều đã mất",
+			"the marked machines that held the keys to its restricted records are lost"),
+		Advice: text("Hãy hỏi xã dùng máy nào thay, rồi cấp khóa ở Cài đặt › Máy được đọc hồ sơ hạn chế.",
+			"Ask which machine takes over, and grant the keys under Settings › Machines for restricted records.")},
 	{Code: NoAdmin, Item: 2, OfOffice: true, Gravity: Advisory, Mender: Province,
 		Text: text("không còn người quản trị nào", "no administrator works there any more"),
 		Advice: text("Hãy giúp xã cử người mới. Trên máy đã bảo vệ, việc này cần tờ khôi phục.",

@@ -35,6 +35,8 @@ type MarkingOffice struct {
 	Machines []MarkingMachine `json:"machines" nullable:"false"`
 	Province bool             `json:"province" doc:"A server of the province has been granted every key."`
 	Obstacle *node.Text       `json:"obstacle,omitempty" doc:"Why the marks can't be changed from this machine."`
+
+	restarted bool // see marks.Restarted
 }
 
 // MarkingMachine is a machine that isn't lost.
@@ -127,6 +129,7 @@ func (v *Vault) describeOffices() []MarkingOffice {
 	all := []MarkingOffice{}
 	for _, o := range v.managed() {
 		described := MarkingOffice{Encrypts: o.Marks.Version > 0, Machines: []MarkingMachine{}}
+		described.restarted = o.Marks.Restarted
 		if v.isServer() {
 			described.Name = overview.CommuneName(downlink.CommuneOf(o.scope))
 		}
@@ -216,8 +219,28 @@ func (v *Vault) Checklist(context.Context) ([]protection.ChecklistItem, error) {
 	if !item.Done || len(holders) > 1 || len(holders) == 1 && office.Province {
 		return []protection.ChecklistItem{item}, nil
 	}
+	if len(holders) == 0 && office.restarted {
+		return []protection.ChecklistItem{lostKeysItem(item, office)}, nil
+	}
 	item, err := v.secondKeyItem(item, holders)
 	return []protection.ChecklistItem{item}, err
+}
+
+// lostKeysItem keeps the item open after the lost marked machines were replaced. Syncing doesn't bring their keys.
+func lostKeysItem(item protection.ChecklistItem, office MarkingOffice) protection.ChecklistItem {
+	item.Done, item.Lack = false, trouble.SoleKey
+	item.Title = node.Text{VI: "Lấy lại khóa của hồ sơ hạn chế cũ", EN: "Recover the keys to older restricted records"}
+	item.Detail = node.Text{
+		VI: "có khóa chỉ còn trong máy đã mất và bản sao lưu của máy đó",
+		EN: "some are only on the lost machine and in its backup",
+	}
+	if office.Province {
+		item.Lack, item.Detail = trouble.MarkedLost, node.Text{
+			VI: "hãy đề nghị tỉnh cấp khóa cho máy mới được đánh dấu",
+			EN: "ask the province to grant them to the newly marked machine",
+		}
+	}
+	return item
 }
 
 // secondKeyItem keeps the item open while the loss of one disk would make the restricted records unreadable.
