@@ -73,8 +73,10 @@ func secondMachineItem(pcs []MachineHolders) protection.ChecklistItem {
 		VI: "Cho người quản trị đăng nhập được ở máy thứ hai", EN: "Let an administrator sign in on a second machine",
 	}
 	item.Detail = node.Text{
-		VI: "phòng khi máy chính hỏng; hãy dùng phiếu hoặc mã đăng nhập để đặt mật khẩu ở một máy khác đã được bảo vệ",
-		EN: "in case the main machine breaks; set a password on another protected PC, with a slip or a sign-in code",
+		VI: "phòng khi máy chính hỏng; hãy đặt mật khẩu ở một máy khác đã được bảo vệ. " +
+			"Máy được đánh dấu cũng được: ở máy chính, hãy tự cấp cho mình mã đăng nhập của máy đó",
+		EN: "in case the main machine breaks; set a password on another protected PC. " +
+			"A marked one counts too: on the main machine, give yourself a sign-in code for it",
 	}
 	return item
 }

@@ -3,6 +3,7 @@ package keyholders
 import (
 	"fmt"
 	"slices"
+	"strings"
 	"testing"
 
 	"github.com/vungxa/vungxa/crdt"
@@ -130,6 +131,19 @@ func TestASecondMachineCountsOnceAnAdministratorsPasswordWorksThere(t *testing.T
 	o.lost[pc.cfg.Self.Claims.Device] = true
 	o.sync()
 	main.wantItems("second-machine:false two-holders:false")
+}
+
+func TestAnOfficeWhoseOnlyPCIsMarkedIsToldAStepThatWorks(t *testing.T) {
+	o, main := newOffice(t)
+	marked := o.add("marked", identity.RoleLaptop)
+	marked.setPasswords("lan")
+	o.sync()
+	if item := testkit.Must(main.Checklist(t.Context()))[1]; !strings.Contains(item.Detail.EN, "marked one counts") {
+		t.Errorf("got %+v; want the step for a marked PC", item)
+	}
+	marked.setPasswords("lan", "hoa")
+	o.sync()
+	main.wantItems("second-machine:true two-holders:false")
 }
 
 func TestEveryMachineKnowsWhoUnlocksTheOthers(t *testing.T) {
