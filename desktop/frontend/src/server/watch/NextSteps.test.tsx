@@ -21,6 +21,7 @@ test('communes are counted by their next step, and a count opens its list', asyn
     ['Cô Ba', 'Yên Thổ'].map((name) => office(name, { backup_warning: 'none' })),
   )
   expect(await screen.findByText('Triển khai: 5/8 xã đã xong')).toBeTruthy()
+  expect(screen.getByRole('group', { name: 'Việc tiếp theo' })).toBeTruthy()
   expect(screen.getByRole('button', { name: 'Chưa rõ 1' })).toBeTruthy()
   expect(screen.queryByText(/chưa có bản sao lưu/)).toBeNull()
   await userEvent.click(screen.getByRole('button', { name: 'Chưa bảo vệ 1' }))

@@ -63,7 +63,7 @@ export function NextSteps({ offices, show }: { offices: Office[]; show: (search:
           }
         >
           <Tabs
-            name={t('nextSteps.title')}
+            name={t('nextSteps.what')}
             options={steps.filter((step) => at(step).length > 0)}
             chosen={chosen}
             words={(step) => t(`nextSteps.step.${step}`)}
