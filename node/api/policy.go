@@ -8,8 +8,8 @@ import (
 	"github.com/vungxa/vungxa/node/acts"
 	"github.com/vungxa/vungxa/node/auth"
 	"github.com/vungxa/vungxa/node/internal/base/access"
-	"github.com/vungxa/vungxa/node/internal/base/readonly"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
+	"github.com/vungxa/vungxa/node/internal/machine/auditlog"
 	"github.com/vungxa/vungxa/node/schema"
 )
 
@@ -46,9 +46,11 @@ func (s *server) audit(ctx context.Context, r route.Route, in, out any) error {
 	if about == "" {
 		return nil
 	}
-	err := s.Acts.Note(ctx, acts.Act{Kind: r.AuditKind, By: sessionOf(ctx).Officer.Name, About: about})
-	if _, isFile := out.(*huma.StreamResponse); !isFile && r.AuditKind == acts.Export && r.Access == access.Export {
-		return readonly.Ignore(err) // A book prints on a disk that takes no writes. The access log's event waits.
+	event := acts.Act{Kind: r.AuditKind, By: sessionOf(ctx).Officer.Name, About: about}
+	_, isFile := out.(*huma.StreamResponse)
+	isPrint := !isFile && r.AuditKind == acts.Export && r.Access == access.Export
+	if isPrint || r.AuditKind == acts.Backup {
+		return auditlog.NoteOrPostpone(ctx, s.Acts, event)
 	}
-	return err
+	return s.Acts.Note(ctx, event)
 }

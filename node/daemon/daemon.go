@@ -204,6 +204,7 @@ type Daemon struct {
 	runner loop.Runner
 
 	deferredWrites []func() error // what a full disk kept the start from writing
+	backlog        *backlog       // shared with the successors
 	reopen         chan func(dir string) error
 	unlock         func() error // releases the directory; nil in a successor
 	closing        chan struct{}
@@ -260,7 +261,9 @@ func newAt(dir string, opts Options, page *front) (*Daemon, error) {
 
 func unopened(dir string, opts Options) *Daemon {
 	opts = opts.withClock(dir)
-	return &Daemon{dir: dir, opts: opts, closing: make(chan struct{}), reopen: make(chan func(string) error)}
+	return &Daemon{
+		dir: dir, opts: opts, closing: make(chan struct{}), reopen: make(chan func(string) error), backlog: &backlog{},
+	}
 }
 
 func (d *Daemon) openAll() (*Daemon, error) {

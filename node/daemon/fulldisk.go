@@ -28,4 +28,5 @@ func (d *Daemon) writeLater() {
 		}
 		d.deferredWrites = d.deferredWrites[1:]
 	}
+	d.writeBacklog()
 }

@@ -16,8 +16,10 @@ import (
 	"testing"
 
 	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/api/client"
 	"github.com/vungxa/vungxa/node/daemon"
 	"github.com/vungxa/vungxa/node/home"
+	"github.com/vungxa/vungxa/node/internal/machine/cmdguard"
 	"github.com/vungxa/vungxa/node/internal/machine/maintenance"
 	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/store"
@@ -158,4 +160,37 @@ func TestAServerStaysReadableWhileItsDiskRefusesWrites(t *testing.T) {
 	}
 	mend()
 	admin.wantText(path+during, "Cầu hỏng")
+}
+
+func TestPrintsAndBackupsOnARefusingDiskAreLoggedOnceItWorks(t *testing.T) {
+	t.Parallel()
+	box, drive := newStrictBox(t), t.TempDir()
+	control := testkit.Must(daemon.ReadControl(box.dir))
+	mend := refuseWrites(t, box.Daemon)
+	box.chairman.want(200, "POST", "collections/petitions/printed", object{"whole": true})
+
+	door := client.Door{Page: control.URL, Secret: control.Secret}
+	request := cmdguard.Request{Job: "backup", Credentials: cmdguard.Credentials{Password: adminPassword}}
+	var admission cmdguard.Admission
+	must(t, door.Do(t.Context(), cmdguard.Job, request, nil, &admission))
+	door.Grant = admission.Grant
+	must(t, door.Do(t.Context(), "backup", daemon.BackupOrder{To: filepath.Join(drive, "by-command")}, nil, new(any)))
+	box.lan.want(200, "POST", "office/backup", object{"to": filepath.Join(drive, "by-page")})
+	box.lan.wantText("office/backup", "by-page")
+
+	mend()
+	box.lan.wantText("office/acts", "vungxa backup", "by-page", "recorded once the disk took writes")
+	box.lan.wantText("office/backup", "by-page")
+	box.chairman.wantText("notices", "Lan asked to run “vungxa backup”", "Lan asked for a backup")
+	box.stop()
+	d := testkit.Must(daemon.OpenOffice(box.dir, foundingOptions()))
+	defer closed(t, d)
+	var stored string
+	result := testkit.Must(d.AuditAccess(t.Context(), 0, func(line any) error {
+		stored += fmt.Sprintln(line)
+		return nil
+	}))
+	if !strings.Contains(stored, "petitions") || !strings.Contains(stored, "vungxa backup") || len(result.Findings) > 0 {
+		t.Errorf("want the print and the command in an intact access log: %v\n%s", result.Findings, stored)
+	}
 }

@@ -186,7 +186,7 @@ func (d *Daemon) successor() (*Daemon, error) {
 	next := unopened(d.dir, d.opts)
 	next.front, next.previousAuth, next.reopen = d.front, d.signIn.Auth, d.reopen
 	next.keepsFront = true // The front must also survive a failure to open.
-	next.control = d.control
+	next.control, next.backlog = d.control, d.backlog
 	if _, err := next.openAll(); err != nil {
 		if next.signIn != nil && next.signIn.Auth != nil {
 			d.signIn.Auth = next.signIn.Auth // The sessions have already moved there.
@@ -195,6 +195,7 @@ func (d *Daemon) successor() (*Daemon, error) {
 	}
 	next.keepsFront = false
 	next.guard.TakeGrants(d.guard)
+	next.accessLog().TakePending(d.accessLog())
 	return next, nil
 }
 

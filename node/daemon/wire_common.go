@@ -167,12 +167,12 @@ func (d *Daemon) backups() backups.Service {
 		if d.heartbeats != nil { // A command on a stopped node sends none.
 			d.heartbeats.SendNow()
 		}
-	}, FoundDamage: d.recoverFiles}
+	}, FoundDamage: d.recoverFiles, Unsaved: &d.backlog.backups}
 }
 
 // acts returns the audit log.
 func (d *Daemon) acts() *acts.Log {
-	return &acts.Log{Engine: d.engine, Where: d.self.Claims.Name + ", " + d.self.Claims.Issuer}
+	return &acts.Log{Engine: auditEngine{d.engine, d}, Where: d.self.Claims.Name + ", " + d.self.Claims.Issuer}
 }
 
 // atConsole returns the name under which the command line's user appears in the audit log.

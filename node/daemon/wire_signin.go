@@ -40,7 +40,7 @@ func (d *Daemon) newGuard(accounts func() *auth.Auth, book *tokens.Book) *cmdgua
 			request, _ := keyring.OfficeRequest(d.dir) // The node has opened that file.
 			return request != "" || d.officeSheet != nil && d.officeSheet.Shares() && !d.officeSheet.IsMain()
 		},
-		Record: d.auditor().RecordAdmission, Notify: d.noticeBoard().Post,
+		Record: d.auditor().RecordAdmission, Notify: d.noticeBoard().Post, NotifyLater: d.notifyLater,
 		Machine: d.self.Claims.Name, Now: d.opts.clock.Steady, Rand: d.opts.Rand,
 	})
 }

@@ -20,6 +20,7 @@ import (
 	"encoding/json"
 	"errors"
 	"maps"
+	"slices"
 	"sync"
 	"time"
 
@@ -105,6 +106,17 @@ func (l *Log) Note(event access.Event) {
 	event.AtMS = now.UnixMilli()
 	l.pending = append(l.pending, event)
 	if event.ForProvince() {
+		l.wake.Notify()
+	}
+}
+
+// TakePending takes over the events that previous couldn't write before the node reopened. Call it before l is used.
+func (l *Log) TakePending(previous *Log) {
+	previous.mu.Lock()
+	defer previous.mu.Unlock()
+	l.pending = slices.Concat(previous.pending, l.pending)
+	clear(l.index)
+	if len(l.pending) > 0 {
 		l.wake.Notify()
 	}
 }

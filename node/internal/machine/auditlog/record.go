@@ -107,12 +107,25 @@ func onlyAsks(job string, request any) bool {
 	return err == nil && json.Unmarshal(b, &join) == nil && join.Code+join.Stick+join.Into == ""
 }
 
-// record lets a command go on unrecorded if the store takes no writes, since that command may be the rescue.
+// Postponer is an audit log's engine that can keep an event until the store takes writes again.
+type Postponer interface{ Postpone(acts.Act) }
+
+// NoteOrPostpone records an action that has to work on a disk that takes no writes, such as a backup.
+func NoteOrPostpone(ctx context.Context, log *acts.Log, event acts.Act) error {
+	err := log.Note(ctx, event)
+	if later, ok := log.Engine.(Postponer); ok && readonly.Is(err) {
+		later.Postpone(event)
+		return nil
+	}
+	return err
+}
+
+// record lets a command go on if the store takes no writes, since that command may be the rescue.
 func (r Recorder) record(ctx context.Context, kind, job string) (err error) {
 	by := cmp.Or(cmdguard.OperatorOf(ctx).Name, r.User)
 	event := acts.Act{Kind: kind, By: by, About: "vungxa " + strings.ReplaceAll(job, "-", " ")}
 	if r.Engine != nil {
-		err = r.Events.Note(ctx, event)
+		err = NoteOrPostpone(ctx, r.Events, event)
 	} else {
 		err = r.keepForNextStart(event)
 	}

@@ -19,6 +19,9 @@ func Sentence(pack *schema.Pack, event acts.Act) node.Text {
 	return node.Textf("%s %s.", "%s %s.", actor(event.By), predicate(pack, event))
 }
 
+// Postponed begins the stored reason of an event that has waited for the disk. The time of the action follows.
+const Postponed = "ổ đĩa không ghi được lúc "
+
 // Reason returns why it was done. A reason that a person typed stays in her words.
 func Reason(event acts.Act) node.Text {
 	if strings.HasPrefix(event.Why, "vungxa run: off") {
@@ -26,6 +29,10 @@ func Reason(event acts.Act) node.Text {
 			VI: "Làm khi chương trình đang tắt, nên được ghi vào lần mở sau",
 			EN: "Done while the program was stopped, and recorded at its next start",
 		}
+	}
+	if at, ok := strings.CutPrefix(event.Why, Postponed); ok {
+		return node.Textf("Làm lúc %s, ghi vào nhật ký khi ổ đĩa ghi được trở lại",
+			"Done at %s, and recorded once the disk took writes again", at)
 	}
 	if known, ok := reasons[event.Why]; ok {
 		return known

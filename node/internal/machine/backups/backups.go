@@ -15,6 +15,7 @@ import (
 	"fmt"
 	"path/filepath"
 	"strings"
+	"sync"
 	"time"
 
 	"filippo.io/age"
@@ -49,6 +50,9 @@ type Service struct {
 	CaughtUp func()
 	// FoundDamage, unless nil, is called when a backup has met files that are damaged or have vanished.
 	FoundDamage func()
+	// Unsaved, unless nil, holds the notes of backups that the store couldn't take, so that they are still shown: the
+	// newest under itemName, and a destination's under its ID. Rotation and the check for a rollback don't use them.
+	Unsaved *sync.Map
 }
 
 // Part returns what backups add to a node.
@@ -80,6 +84,7 @@ func (s Service) Make(ctx context.Context, request care.BackupOrder) (care.Backu
 	previous, hadOne := s.LastTime()
 	wasBehind := !hadOne || time.UnixMilli(report.MadeMS).Sub(previous) >= behindAfter
 	err = s.Node.Store.Update(func(tx *store.Tx) error { return tx.PutLocal(itemKind, itemName, note) })
+	s.keepUnsaved(itemName, s.noteOf(report), err)
 	if err == nil && wasBehind && s.CaughtUp != nil {
 		s.CaughtUp()
 	}
@@ -90,9 +95,32 @@ func (s Service) noteOf(r care.BackupReport) payload.BackupNote {
 	return payload.BackupNote{To: r.To, MadeMS: r.MadeMS, Recovery: len(r.Recipients) > 0 || s.sheetOpens()}
 }
 
+// keepUnsaved keeps a note if storing it has failed, and otherwise drops the one that it replaces.
+func (s Service) keepUnsaved(key string, note payload.BackupNote, failure error) {
+	switch {
+	case s.Unsaved == nil:
+	case failure == nil:
+		s.Unsaved.Delete(key)
+	default:
+		s.Unsaved.Store(key, note)
+	}
+}
+
+func (s Service) unsaved(key string) *payload.BackupNote {
+	if s.Unsaved != nil {
+		if note, ok := s.Unsaved.Load(key); ok {
+			return new(note.(payload.BackupNote))
+		}
+	}
+	return nil
+}
+
 // Last returns the note of the newest backup, or nil if there is none.
 func (s Service) Last() (*payload.BackupNote, error) {
-	var last *payload.BackupNote
+	last := s.unsaved(itemName)
+	if last != nil {
+		return last, nil
+	}
 	if err := s.read(itemName, &last); err != nil {
 		return nil, err
 	}

@@ -6,6 +6,7 @@ import (
 	"os"
 	"path/filepath"
 	"strings"
+	"sync"
 	"syscall"
 	"testing"
 	"time"
@@ -14,6 +15,7 @@ import (
 
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/care"
+	"github.com/vungxa/vungxa/node/home"
 	"github.com/vungxa/vungxa/node/internal/feature/payload"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
 	"github.com/vungxa/vungxa/node/internal/testkit"
@@ -158,4 +160,33 @@ func TestADriveIsOneDestinationAndCanBeStoppedWhileItIsAway(t *testing.T) {
 	_, err := p.removePlace(t.Context(), route.Caller{}, remove)
 	wantCause(t, err, "no daily backups there")
 	equal(t, "the audit log", p.audited[3:], []string{"− " + kept})
+}
+
+func TestADailyBackupIsShownThoughTheStoreCannotNoteIt(t *testing.T) {
+	p := newPC(t)
+	p.cfg.Unsaved = &sync.Map{}
+	p.Scheduler = NewScheduler(p.cfg)
+	testkit.Must(p.choose(t.TempDir()))
+	backUp := func(when string) {
+		testkit.Must(p.runNow(t.Context(), route.Caller{}, nil))
+		p.after(time.Hour)
+		last, _ := p.cfg.LastTime()
+		if d := p.destination(); d.GoodMS != p.now.UnixMilli() || d.Problem != nil || !last.Equal(p.now) {
+			t.Errorf("%s: %+v, and the newest backup is of %v; want %v", when, d, last, p.now)
+		}
+	}
+	backUp("before the failure")
+	n := p.cfg.Node
+	dir := filepath.Join(n.Dir, home.DirStore)
+	obstacle := filepath.Join(dir, testkit.Must(store.ReadCurrent(dir)).Directory, "trial")
+	check(t, os.Mkdir(obstacle, 0o700))
+	if _, err := n.Store.Purge(); node.CodeOf(err) != node.ReadOnly {
+		t.Fatalf("a purge on that disk: %v; want node.ReadOnly", err)
+	}
+	backUp("while the disk refuses writes")
+	check(t, os.Remove(obstacle))
+	check(t, n.Store.Close())
+	n.Store = testkit.Must(store.Open(dir, store.Options{Keys: n.Ring.Keys(), Log: testkit.Log, Ballast: -1}))
+	backUp("afterwards")
+	check(t, n.Store.Close())
 }

@@ -73,6 +73,9 @@ func (s *Scheduler) hasVanished(d destination, root string) bool {
 // forget stops counting a destination's last good backup. If that was the machine's newest, the newest on another
 // destination takes its place.
 func (s *Scheduler) forget(gone destination) error {
+	if s.cfg.Unsaved != nil {
+		s.cfg.Unsaved.Clear() // Those backups may have gone with it.
+	}
 	last, err := s.cfg.Last()
 	if err != nil {
 		return err

@@ -100,6 +100,9 @@ func (s *Scheduler) Status() (DailyBackups, error) {
 	answer, taken := DailyBackups{Keep: plan.Keep}, map[string]bool{}
 	for _, d := range plan.Destinations {
 		one := BackupDestination{ID: d.ID, Path: d.Path, GoodMS: d.heldMS()}
+		if note := s.cfg.unsaved(d.ID); note != nil {
+			one.GoodMS = note.MadeMS
+		}
 		if root, connected := s.locate(d); connected {
 			one.Path, one.Connected, taken[root] = root, true, true
 		}

@@ -146,11 +146,13 @@ type Config struct {
 	// Revoked, unless nil, returns why this machine takes no tokens any more, or nil.
 	Revoked func() error
 	// Record writes an event about a job to the audit log, in the name of the context's operator.
-	Record  func(ctx context.Context, kind, job string) error
-	Notify  func(context.Context, notices.Notice) error
-	Machine string           // this machine's name
-	Now     func() time.Time // only measures how long a grant has been idle
-	Rand    io.Reader
+	Record func(ctx context.Context, kind, job string) error
+	Notify func(context.Context, notices.Notice) error
+	// NotifyLater, unless nil, keeps a notice until the store takes writes again.
+	NotifyLater func(context.Context, notices.Notice)
+	Machine     string           // this machine's name
+	Now         func() time.Time // only measures how long a grant has been idle
+	Rand        io.Reader
 }
 
 // Guard admits commands.
@@ -215,8 +217,7 @@ func (g *Guard) Admit(ctx context.Context, r Request) (Admission, error) {
 		return Admission{}, err
 	}
 	if r.Token == "" && slices.Contains(copyingCommands, command) { // A token was announced when it was made.
-		// On a store that takes no writes, the command may be the rescue.
-		err = readonly.Ignore(g.cfg.Notify(ctx, g.copyNotice(operator, command)))
+		err = g.announceCopy(ctx, g.copyNotice(operator, command))
 	}
 	return Admission{Operator: operator}, err
 }
@@ -268,6 +269,15 @@ func (g *Guard) administrators() (handles []string) {
 	return handles
 }
 
+// announceCopy doesn't fail on a store that takes no writes, because the copy may be its rescue.
+func (g *Guard) announceCopy(ctx context.Context, notice notices.Notice) error {
+	err := g.cfg.Notify(ctx, notice)
+	if readonly.Is(err) && g.cfg.NotifyLater != nil {
+		g.cfg.NotifyLater(ctx, notice)
+	}
+	return readonly.Ignore(err)
+}
+
 // copyNotice is posted before the command runs, so it can't say that anything was copied.
 func (g *Guard) copyNotice(o Operator, command string) notices.Notice {
 	who := node.Text{VI: o.Name, EN: o.Name}
@@ -288,9 +298,9 @@ func (g *Guard) AnnounceBackup(ctx context.Context, officer string) error {
 	if !g.guards("backup") {
 		return nil
 	}
-	return readonly.Ignore(g.cfg.Notify(ctx, notices.Notice{Leaders: true, Text: node.Textf(
+	return g.announceCopy(ctx, notices.Notice{Leaders: true, Text: node.Textf(
 		"%s đã yêu cầu sao lưu tại %s. Bản sao lưu có cả hồ sơ hạn chế.",
-		"%s asked for a backup on %s. It holds restricted records too.", officer, g.cfg.Machine)}))
+		"%s asked for a backup on %s. It holds restricted records too.", officer, g.cfg.Machine)})
 }
 
 // AnnounceToken tells the leaders of a new token that can copy restricted records.
