@@ -78,7 +78,7 @@ async function leave({ box }) {
   const [leaving, staying] = [await hire(box, 'Cà Thị Chuyển'), await hire(box, 'Tòng Văn Thay')]
   const dossier = await create(box, 'dossiers', { MaTTHC: '1.001193', ChuHoSo: 'Lù Văn Chờ', GiaoCho: leaving.id })
   await create(box, 'tasks', { NoiDung: 'Kiểm tra cầu treo', NguoiLam: leaving.id })
-  await create(box, 'tasks', { NoiDung: 'Xác minh kín đáo', NguoiLam: leaving.id, HanChe: true })
+  const restricted = await create(box, 'tasks', { NoiDung: 'Xác minh kín đáo', NguoiLam: leaving.id, HanChe: true })
   const own = await as.openOffice(page.context().browser(), {
     ...box.node,
     sign_in: `${box.base}/#code=${leaving.code}`,
@@ -107,7 +107,8 @@ async function leave({ box }) {
 
   await page.goto(`${box.base}/c/tasks`)
   await as.search(box, 'Xác minh kín đáo')
-  await page.getByText(`Chưa giao (${leaving.name} đã thôi làm)`).waitFor()
+  await page.locator(`[data-task="${restricted.id}"]`).getByText('Chưa giao', { exact: true }).click()
+  await page.locator('[data-field="NguoiLam"]').getByText(leaving.name).waitFor()
   await page.goto(`${box.base}/c/dossiers/r/${dossier.id}`)
   await page.getByText(`Bàn giao cho ${staying.name} vì ${leaving.name} thôi làm việc`).first().waitFor()
 }

@@ -31,7 +31,8 @@ async function receiveBirth({ page, base }, applicant) {
   equal(values.TenMe, 'Mùa Thị Phím')
   for (const text of ['Mùa Thị Phím', '099196000123', '1996-02-14', '0900000125', '2025-12-20', child[0], child.at(-1)])
     ok(Object.values(values).includes(text), `${text} is missing in ${JSON.stringify(values)}`)
-  await page.getByRole('heading', { level: 1, name: 'Mùa Thị Phím' }).waitFor()
+  await page.getByRole('heading', { level: 1, name: child[0] }).waitFor()
+  await page.getByText('người nộp: Mùa Thị Phím').waitFor()
   return keys
 }
 

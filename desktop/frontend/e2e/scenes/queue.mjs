@@ -18,7 +18,10 @@ async function expectRowsInSight({ page, base }, rows, name) {
   await page.setViewportSize(laptop)
   await page.goto(`${base}/today`)
   // The chairman's page lists overdue records below his queue, and those may be drawn first.
-  const last = page.locator('tr[data-task]').nth(rows - 1)
+  const last = page
+    .getByRole('table', { name: 'Cần làm' })
+    .locator('tr[data-task]')
+    .nth(rows - 1)
   await last.waitFor()
   if (process.env.PICTURES) await page.screenshot({ path: join(process.env.PICTURES, `${name}.png`) })
   const { y, height } = await last.boundingBox()
