@@ -67,7 +67,11 @@ const steps = {
 async function signIn(page) {
   await page.goto(base)
   const who = page.locator('[name="officer"]')
-  await ((await who.evaluate(({ tagName }) => tagName)) === 'SELECT' ? who.selectOption(officer) : who.fill(officer))
+  // An unprotected office offers a list of its officers.
+  if ((await who.getAttribute('type')) === 'hidden') {
+    await page.getByRole('combobox').click()
+    await page.locator(`[role="option"][value="${officer}"]`).click()
+  } else await who.fill(officer)
   await page.locator('[name="password"]').fill(readFileSync(0, 'utf8').trim())
   await page.keyboard.press('Enter')
   await page.locator('main [data-heap]').first().waitFor()
