@@ -111,6 +111,7 @@ function CommuneFilter({ state, set }: Props) {
       aria-label={t('list.commune')}
       placeholder={t('list.allCommunes')}
       searchable
+      openOnFocus={false}
       clearable
       data={communes.map(({ code, name }) => ({ value: code, label: name }))}
       value={state.commune}
