@@ -3,6 +3,7 @@ package facts
 import (
 	"slices"
 	"strings"
+	"unicode"
 
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/internal/base/facts/steps"
@@ -34,8 +35,8 @@ func Outstanding(c *schema.Collection, values map[string]any) (papers []string, 
 }
 
 // Unanswered returns a record's required questions that nobody has answered. A dropped record has none. Nor has one
-// without any answers, such as an imported one, whose questions were asked elsewhere. A date that can't be read, such as
-// 31/02, is no answer.
+// without any answers, such as an imported one, whose questions were asked elsewhere. Words or a year answer for a date,
+// but other digits that are no date, such as 31/02, don't.
 func Unanswered(c *schema.Collection, values map[string]any) (open []schema.Question) {
 	if _, dropped := c.Dropped(values); dropped || c.Answers == nil || values[c.Answers.Lines] == nil {
 		return nil
@@ -47,7 +48,8 @@ func Unanswered(c *schema.Collection, values map[string]any) (open []schema.Ques
 		lacksDate := q.Required && f.Type == schema.Date && values[f.Name] == nil && values[f.Year] == nil
 		isOpen := func(line string) bool {
 			answer, found := strings.CutPrefix(line, q.Label+": ")
-			return found && (schema.IsOpenLine(line) || lacksDate && !schema.IsNone(answer))
+			isMistyped := len(answer) > len("2006") && !strings.ContainsFunc(answer, unicode.IsLetter)
+			return found && (schema.IsOpenLine(line) || lacksDate && isMistyped)
 		}
 		if slices.ContainsFunc(lines, isOpen) {
 			open = append(open, q)

@@ -17,6 +17,7 @@ func TestOutstandingAnswersFitARow(t *testing.T) {
 		{"one open question", "để sau", "Tại nhà", "thiếu ngày mất"},
 		{"two open questions", "để sau", nil, "thiếu 2 thông tin"},
 		{"an impossible date", "31/02/2026", "Tại nhà", "thiếu ngày mất"},
+		{"only a year", "1990", "Tại nhà", ""},
 		{"a date that nobody knows", "không rõ", "Tại nhà", ""},
 	} {
 		_, notes := facts.Outstanding(c, map[string]any{
