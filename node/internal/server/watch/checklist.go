@@ -1,6 +1,8 @@
 package watch
 
 import (
+	"slices"
+
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/base/trouble"
 	"github.com/vungxa/vungxa/node/internal/machine/signin"
@@ -26,7 +28,8 @@ func (a *Advisor) lacks(machines []watch.Machine, staff []engine.Placed) ([]trou
 }
 
 // reportedLacks returns what each machine in use says of itself, and what the main machine says of the office. While a
-// replaced main machine isn't revoked yet, the newer heartbeat counts.
+// replaced main machine isn't revoked yet, the newer heartbeat counts. If the main machine itself is lost, only the PCs
+// can say that it was marked.
 func reportedLacks(machines []watch.Machine) (lacks []trouble.Code, hasItems bool) {
 	add := func(items trouble.Items, ofOffice bool) (complete bool) {
 		open, complete := items.Codes()
@@ -39,6 +42,7 @@ func reportedLacks(machines []watch.Machine) (lacks []trouble.Code, hasItems boo
 	}
 	var newest trouble.Items
 	var newestMin uint64
+	var hasMain, markedLost bool
 	for _, m := range machines {
 		if m.CutMS != 0 || m.NotInUse {
 			continue
@@ -47,6 +51,8 @@ func reportedLacks(machines []watch.Machine) (lacks []trouble.Code, hasItems boo
 		if complete := add(items, false); !complete && m.Last.Readiness == fleet.Unready {
 			lacks = append(lacks, trouble.Unready)
 		}
+		open, _ := items.Codes()
+		hasMain, markedLost = hasMain || m.Role == "box", markedLost || slices.Contains(open, trouble.MarkedLost)
 		atMin := min(m.Last.Dated().AtMin, m.Last.GotMin) // A clock that is ahead makes nothing newer.
 		switch {
 		case items == 0 || m.Role != "box":
@@ -57,6 +63,9 @@ func reportedLacks(machines []watch.Machine) (lacks []trouble.Code, hasItems boo
 		}
 	}
 	add(newest, true)
+	if !hasMain && markedLost {
+		lacks = append(lacks, trouble.MarkedLost)
+	}
 	return lacks, newest != 0
 }
 

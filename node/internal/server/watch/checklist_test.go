@@ -62,3 +62,11 @@ func TestAPCDoesNotSpeakForAnOfficeWhoseMainMachineSendsNoItems(t *testing.T) {
 		t.Errorf("got %v, %v; want no items", lacks, hasItems)
 	}
 }
+
+func TestAPCNamesAMarkedMainMachineThatWasLost(t *testing.T) {
+	main, pc := watch.Machine{Role: "box", CutMS: 1}, watch.Machine{Role: "laptop"}
+	pc.Last.OpenItems = uint64(trouble.ItemsOf(trouble.MarkedLost, trouble.Unmarked))
+	if lacks, _ := reportedLacks([]watch.Machine{main, pc}); !slices.Equal(lacks, []trouble.Code{trouble.MarkedLost}) {
+		t.Errorf("got %v; want only the lost marked machine", lacks)
+	}
+}
