@@ -3,6 +3,6 @@
 set -euo pipefail
 cd "$(dirname "$0")/../.."
 . deploy/workshop/install.sh
-installed sqlite3 swtpm || true
+installed sqlite3 strace swtpm || true
 [[ $(tesseract --list-langs 2>&1) == *$'\n'vie* ]] || packages tesseract-ocr tesseract-ocr-vie || true
 deploy/workshop/chromium.sh >/dev/null || true
