@@ -15,6 +15,7 @@ it("names arrivals, signed documents and the officer's own drafts, and says whic
     boat({ TrangThai: 'signed', NguoiSoan: 'o2' }, { id: 'a', title: 'A' }),
     boat({ TrangThai: 'draft', NguoiSoan: 'o1', LyDo: 'Thiếu số liệu' }, { id: 'b', title: 'B' }),
     boat({ TrangThai: 'draft', NguoiSoan: 'o1' }, { id: 'c', title: 'C' }),
+    boat({ TrangThai: 'draft', NguoiSoan: 'o1' }, { id: 's', title: 'Trả lời tố cáo của ông B', secret: true }),
     boat({ TrangThai: 'draft', NguoiSoan: 'o2' }, { id: 'd', title: 'D' }),
   ]
   const search: FakeApi['search'] = (_, { filters }) => {
@@ -31,6 +32,7 @@ it("names arrivals, signed documents and the officer's own drafts, and says whic
       'A: Văn bản đi · đã ký, chưa ban hành',
       'B: Văn bản đi · bị trả lại',
       'C: Văn bản đi · đang soạn',
+      'Nội dung hạn chế người xem: Văn bản đi · đang soạn',
     ]),
   )
 })

@@ -5,6 +5,7 @@ import { dotted, shortened } from '../../base/format/text'
 import { useWords } from '../../base/i18n'
 import { textIn } from '../../base/schema/fields'
 import { paths } from '../../base/ui/router'
+import { titleOf } from '../../feature/record/naming'
 import { useArrivals } from '../dispatch/Arrivals'
 import { dispatchTexts } from '../dispatch/texts'
 import { numberingTexts } from '../numbering/texts'
@@ -32,10 +33,11 @@ export function useWaitingDocuments(schema: Schema): Errand[] {
     text: shortened(`${number} ${subject}`, 90),
     detail: t('dispatch.waiting'),
   }))
-  const leaving = [...(signed?.items ?? []), ...(drafts?.items ?? [])].map(({ id, title, values }) => {
+  const leaving = [...(signed?.items ?? []), ...(drafts?.items ?? [])].map((record) => {
+    const { id, values } = record
     const state = values.TrangThai === 'signed' ? 'signed' : textIn(values, 'LyDo') !== '' ? 'returned' : 'draft'
     const detail = dotted(t('numbering.outgoing'), t(`outgoing.waits.${state}`))
-    return { to: paths.record(outgoing, id), text: shortened(title, 90), detail }
+    return { to: paths.record(outgoing, id), text: shortened(titleOf(record, t), 90), detail }
   })
   const rest = (register: string, n: number) =>
     n > 0 ? [{ to: paths.list(register), text: t('outgoing.waits.more', { n }) }] : []
