@@ -72,16 +72,29 @@ func TestFiguresAreNamedByTheirHeadings(t *testing.T) {
 	pack := newOffice(t).pack
 	for id, want := range map[string]string{
 		// This counts extended dossiers too, which an officer's page doesn't call overdue.
-		"dossiers.overdue": "Hồ sơ quá hạn (kể cả đã gia hạn) / Open dossiers past the first deadline",
+		"dossiers.overdue": "Hồ sơ quá hạn (kể cả đã gia hạn) / Dossiers overdue (even if extended)",
 		// These count withdrawn dossiers too, which aren't resolved, and no open ones.
 		"dossiers.in_time": "Hồ sơ kết thúc trong hạn / Dossiers ended in time",
-		"dossiers.on_time": "Hồ sơ đúng hạn, trong số đã kết thúc / Dossiers on time, of those ended",
+		"dossiers.on_time": "Hồ sơ đúng hạn (việc đã kết thúc) / Dossiers on time (of those ended)",
 		"all.received":     "Công việc đã tiếp nhận / Work received",
 		"dossiers.days":    "Hồ sơ: thời gian trung bình / Dossiers: average time",
 	} {
 		f, _ := pack.Figure(id)
 		if label := overview.AboutOf(f).Label; label.VI+" / "+label.EN != want {
 			t.Errorf("%s is called %v, want %s", id, label, want)
+		}
+	}
+}
+
+func TestNoTwoFiguresShareAName(t *testing.T) {
+	named := map[string]string{}
+	for _, f := range newOffice(t).pack.Figures {
+		label := overview.AboutOf(f).Label
+		for _, name := range []string{"vi " + label.VI, "en " + label.EN} {
+			if other, taken := named[name]; taken {
+				t.Errorf("%s and %s are both called %q", other, f.ID, name)
+			}
+			named[name] = f.ID
 		}
 	}
 }

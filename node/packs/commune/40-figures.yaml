@@ -56,7 +56,7 @@ figures:
     of: [dossiers, petitions, tasks, letters, documents, all]
     rare: true
     label: {vi: "quá hạn (kể cả đã gia hạn)", en: open past the first deadline}
-    heading: {vi: "{register} quá hạn (kể cả đã gia hạn)", en: "Open {register} past the first deadline"}
+    heading: {vi: "{register} quá hạn (kể cả đã gia hạn)", en: "{register} overdue (even if extended)"}
     note:
       vi: Chưa xong và đã qua hạn ban đầu, kể cả việc đã gia hạn. Thời gian chờ bổ sung không tính.
       en: Open and past its first deadline, even if it was extended. A wait for papers doesn't count.
@@ -68,7 +68,7 @@ figures:
   - id: on_time
     of: [dossiers, petitions, tasks, letters, documents, all]
     label: {vi: tỷ lệ đúng hạn, en: on time}
-    heading: {vi: "{register} đúng hạn, trong số đã kết thúc", en: "{register} on time, of those ended"}
+    heading: {vi: "{register} đúng hạn (việc đã kết thúc)", en: "{register} on time (of those ended)"}
     note:
       vi: Trong số việc có hạn và đã kết thúc trong kỳ; việc chưa xong không tính, dù đã quá hạn. Tính theo hạn ban đầu; việc đã trễ thì gia hạn rồi vẫn là trễ. Thời gian chờ bổ sung không tính. Hồ sơ rút, dừng hoặc không tiếp nhận được xét theo lúc kết thúc.
       en: Of what had a deadline and ended in the period. Open work isn't counted, even if it is overdue. The first deadline counts, so an extension doesn't make late work punctual. A wait for papers moves it. A withdrawn, stopped or refused dossier is judged by when it ended.
@@ -88,7 +88,7 @@ figures:
   - id: punctual
     of: [dossiers, petitions, tasks, letters, documents, all]
     label: {vi: "đúng hạn, tính cả việc đang trễ", en: "on time, counting late open work"}
-    heading: {vi: "{register} đúng hạn, tính cả việc đang trễ", en: "{register} on time, counting late open work"}
+    heading: {vi: "{register} đúng hạn (cả việc đang trễ)", en: "{register} on time (with overdue)"}
     note:
       vi: Số việc xong trong hạn ban đầu, chia cho số việc có hạn đã kết thúc trong kỳ cộng số việc quá hạn (kể cả đã gia hạn) lúc cuối kỳ. Việc chưa xong mà còn trong hạn không tính.
       en: What ended by its first deadline, of all that had a deadline and ended in the period or was open past that deadline at its end. Open work that isn't due yet doesn't count.
