@@ -15,6 +15,14 @@ const vungxa = ({ node }, ...args) =>
 const ofProvince = 'Trả hồ sơ đúng hẹn trong toàn tỉnh'
 let chairman
 
+/** Returns what waits behind the page's link to how it counts. */
+async function method(page) {
+  await page.locator('[data-caveats]').click()
+  const text = await page.getByRole('dialog').innerText()
+  await page.keyboard.press('Escape')
+  return text
+}
+
 /** Issues a directive from a figure's page. It is dated a month ago, so its effect can be seen. */
 async function issue(page, text) {
   await press(page, 'Ra chỉ đạo')
@@ -25,7 +33,8 @@ async function issue(page, text) {
   await page.getByText(new RegExp(`^Mốc .*${dayBefore}: \\d`)).waitFor()
   await picture(page, 'issue')
   await press(page, 'Ban hành')
-  return page.locator('[data-verdict]').innerText()
+  await page.locator('[data-verdict]').waitFor()
+  return method(page)
 }
 
 export const scenes = [
@@ -45,12 +54,21 @@ export const scenes = [
       })
       const { page } = chairman
       await as.signInByLink(chairman)
-      await page.locator('[data-figure="dossiers.punctual"] canvas').waitFor()
-      await page.locator('[data-coverage="incomplete"]', { hasText: 'chưa gửi số liệu từ' }).waitFor()
-      await panel(page, 'Trễ lâu nhất so với hạn ban đầu').locator('[data-task]').first().waitFor()
+      await page.locator('[data-figure="dossiers.punctual"] [role="img"]').waitFor()
+      await page.locator('[data-coverage="incomplete"]').waitFor()
+      assert.match(await method(page), /chưa gửi số liệu từ/)
+      await panel(page, 'Trễ lâu nhất').locator('[data-task]').first().waitFor()
       await page.locator('[data-findings]').waitFor()
       const explained = JSON.parse(vungxa(box, 'kpi', 'explain', 'dossiers.open', '--records', '5000', '--json'))
       assert.equal(explained.records.length, await value(page, 'dossiers.open'))
+      for (const part of [
+        '[data-figure="quality.score"]',
+        '[data-findings]',
+        'table[aria-label="Cần làm"] [data-task]',
+      ]) {
+        const { y, height } = await page.locator(part).first().boundingBox()
+        assert.ok(y + height <= 768, `${part} is on the first screen`)
+      }
       await picture(page, 'morning')
 
       const queue = page.getByRole('table', { name: 'Cần làm' })
@@ -83,7 +101,7 @@ export const scenes = [
     async () => {
       const { page } = chairman
       const before = await value(page, 'quality.score')
-      await page.locator('a[data-figure="quality.score"]').click()
+      await page.locator('[data-figure="quality.score"] a').click()
       const row = panel(page, 'Chỗ cần sửa').locator('[data-task]', { hasText: /ngày kết thúc.*trạng thái/i })
       await row.first().waitFor()
       await picture(page, 'quality')
@@ -104,14 +122,17 @@ export const scenes = [
     async () => {
       const { page } = chairman
       await as.toSection(chairman, 'Tổng quan')
+      await page.locator('[data-period]').click()
       await press(page, 'Kỳ trước')
+      await page.keyboard.press('Escape')
       await picture(page, 'overview')
-      await page.getByRole('button', { name: /^Xem chi tiết/ }).click()
+      await page.getByRole('button', { name: /^Xem chi tiết \(/ }).click()
       await page.locator('[data-figure="dossiers.on_time"] a').click()
-      await page.locator('[data-usual]', { hasText: 'Mức thường lệ là từ' }).waitFor()
+      await page.getByRole('img', { name: /mức thường lệ: / }).waitFor()
       await press(page, 'Lĩnh vực')
       await panel(page, 'Chia theo').locator('[data-key="Hộ tịch"]').waitFor()
       await page.locator('[data-parts]', { hasText: 'Các phần cộng lại' }).waitFor()
+      assert.match(await method(page), /Mức thường lệ là từ.*tùy cả tỷ lệ lẫn lượng việc/s)
       await press(page, 'Loại việc')
       await page.locator('[data-key="2.000815"] button').click()
       await page.locator('[data-key="2.000815"][aria-current="true"]').waitFor()
@@ -121,10 +142,7 @@ export const scenes = [
         await issue(page, 'Trả bản sao chứng thực trong ngày'),
         /Ở nơi nhận chỉ đạo.*Ở nơi không có chỉ đạo.*không chứng minh/,
       )
-      await page
-        .getByRole('img', { name: /^Ban hành/ })
-        .locator('canvas')
-        .waitFor()
+      await page.getByRole('img', { name: /^Ban hành/ }).waitFor()
       await picture(page, 'directive')
     },
   ],
@@ -135,13 +153,10 @@ export const scenes = [
       await as.setLines(laptop, 'cut')
       await as.toSection(province, 'Tổng quan')
       // A line that has just been cut is no gap: the commune is still within its rhythm of contact.
-      await province.page.getByText(/Đủ số liệu của [01] trên 1 xã/).waitFor()
-      await province.page
-        .getByRole('region', { name: /^(Cao nhất|Chưa xếp hạng)/ })
-        .locator('[data-commune="01290"]')
-        .waitFor()
+      await province.page.getByText(/^[01] trên 1 xã$/).waitFor()
+      await panel(province.page, 'So sánh các xã').locator('[data-commune="01290"]').waitFor()
       await picture(province.page, 'province')
-      await province.page.getByRole('link', { name: 'xem chi tiết' }).click()
+      await panel(province.page, 'So sánh các xã').getByRole('link', { name: 'Xem chi tiết' }).click()
       await issue(province.page, ofProvince)
       await province.page.getByText('sẽ tới ở lần đồng bộ tới').first().waitFor()
       for (const office of [box, laptop]) await as.setLines(office, 'restore')

@@ -177,7 +177,7 @@ async function tryRoles(page) {
     await page.locator(content).first().waitFor()
     await look(page, 'en', `as-${role}`)
     if (role === 'chairman') {
-      await page.locator('[data-finding="Đất đai"]').getByRole('button').first().click()
+      await page.locator('[data-finding="Đất đai"]').getByRole('button', { name: 'Issue a directive' }).click()
       await page
         .getByRole('dialog')
         .getByText(/^Đính chính/)
@@ -187,12 +187,12 @@ async function tryRoles(page) {
       await page.locator('[data-finding="Đất đai"] a').first().click()
       await page.locator('[data-parts="named"]', { hasText: 'Đất đai' }).waitFor()
       await page.locator('[data-task]').first().waitFor()
-      await page.locator('[data-large] canvas').waitFor()
+      await page.locator('[data-large]').waitFor()
       await look(page, 'en', 'finding')
     }
     if (role === 'province') {
       await page.getByRole('link', { name: 'Overview', exact: true }).click()
-      await page.getByRole('region', { name: 'Lowest' }).locator('[data-commune]').first().waitFor()
+      await page.getByRole('region', { name: 'Communes compared' }).locator('[data-commune]').first().waitFor()
       await look(page, 'en', 'ranking')
     }
     await page.getByRole('link', { name: 'Roles and steps' }).click()

@@ -15,7 +15,7 @@ type Row = Pick<Task, 'missing' | 'outstanding' | 'secret'>
 export const isOutstanding = (task: Row | undefined) =>
   task !== undefined && task.missing.length + (task.outstanding?.length ?? 0) > 0
 
-const sendingBack = ['send-back', 'return']
+export const sendingBack = ['send-back', 'return']
 
 /**
  * The steps that a row may offer. One without an id only fills in fields, such as who holds the work. A restricted

@@ -11,7 +11,7 @@ import { Table, type Column } from '../../base/ui/Table'
 import { todayTexts } from '../../office/reception/today/texts'
 import { holderText } from './holder'
 import { namingOf, tellApart } from './naming'
-import { rowSteps, useOutstanding } from './Outstanding'
+import { rowSteps, sendingBack, useOutstanding } from './Outstanding'
 import { recordTexts } from './texts'
 import { useRowStep } from './useRowStep'
 import css from './work.module.css'
@@ -171,11 +171,12 @@ function Due({ due, urgent }: Task) {
 }
 
 function Steps({ schema, row }: { schema: Schema; row: Work }) {
-  const { label } = useWords()
+  const { t, label } = useWords(recordTexts)
   const { button, asking } = useRowStep(schema, row.collection, row.task, row.record)
   const steps = rowSteps(row.task, row.steps)
   // The node may add an officer's name to the pack's label. A row has room for her given name.
   const shortLabel = (step: Move) => {
+    if (sendingBack.includes(step.id)) return t('record.sendBack')
     const [full, usual] = [step, row.collection.moves.find(({ id }) => id === step.id) ?? step].map((move) =>
       label(move.label),
     )
@@ -191,6 +192,7 @@ function Steps({ schema, row }: { schema: Schema; row: Work }) {
               key={i}
               variant="default"
               title={label(step.label)}
+              aria-label={sendingBack.includes(step.id) ? label(step.label) : undefined}
               data-move={step.id}
               data-next={i === 0 ? step.id : undefined}
               {...button(step)}

@@ -2,6 +2,7 @@ import { defineTexts } from '../../base/i18n/catalogue'
 
 export const recordTexts = defineTexts({
   record: {
+    sendBack: 'Trả lại',
     dayKind: { label: 'Loại ngày', off: 'Ngày nghỉ', worked: 'Ngày làm bù' },
     changedElsewhere: 'Nội dung này vừa đổi ở nơi khác trong lúc bạn đang sửa.',
     changedElsewhereHint: 'Bạn vẫn lưu được. Nếu hai nơi cùng sửa một ô, cả hai giá trị đều được giữ để chọn sau.',

@@ -5,11 +5,12 @@ import { useState } from 'react'
 import { useApi, useAtProvince, useRights } from '../../base/api/queries'
 import type { Collection, Schema } from '../../base/api/types'
 import { useNotice } from '../../base/ui/notices'
-import { Link, paths } from '../../base/ui/router'
+import { paths } from '../../base/ui/router'
 import { dotted } from '../../base/format/text'
 import { showDate, showMoment } from '../../base/format/time'
 import { Value } from '../overview/Cards'
 import css from '../overview/kpi.module.css'
+import { Mark, Paragraphs } from '../overview/Method'
 import { periodText, showPeriod } from '../overview/periods'
 import { useFigures, withQuery } from '../overview/queries'
 import { ReachLine } from '../overview/Reach'
@@ -23,6 +24,7 @@ import { Card, InHeading } from '../../base/ui/Page'
 import { ProblemNote } from '../../base/ui/ProblemNote'
 import { Table, type Column } from '../../base/ui/Table'
 import { EffectLine } from './EffectLine'
+import { BeforeAndAfter, Outcome, outcomeOf } from './Outcome'
 import { verdict } from './verdict'
 import { type Comparison, type Directive, type DirectiveStep, type Effect, directivesCalls } from './calls'
 import { useDirectives } from './queries'
@@ -51,7 +53,13 @@ export function DirectivePage({ schema, collection, id }: PageProps) {
             ? label(collection.label)
             : t('directives.title')
       }
-      lead={directive && <ReachLine reach={directive.reach} directed />}
+      lead={
+        directive && (
+          <ReachLine reach={directive.reach} directed>
+            <EffectMethod directive={directive} />
+          </ReachLine>
+        )
+      }
     >
       <Awaited query={found} />
       {directive && (
@@ -68,9 +76,6 @@ export function DirectivePage({ schema, collection, id }: PageProps) {
               })}
             </small>
             {units && <small>{`${t('directives.units')}: ${units}`}</small>}
-            {(atCentre || directive.from_centre) && (
-              <small>{t(atCentre ? 'relay.coversProvinces' : 'relay.coversCommunes')}</small>
-            )}
             {directive.withdrawn !== '' && (
               <b data-tone="poor">{t('directives.withdrawn', { day: showDate(directive.withdrawn) })}</b>
             )}
@@ -147,6 +152,16 @@ function Steps({ directive }: Props) {
   )
 }
 
+/** For the page's `Method`: what the figures cover, and all that they show and don't show. */
+function EffectMethod({ directive }: Props) {
+  const words = useFigureWords(directivesTexts)
+  const { t, label } = words
+  const atCentre = useAtCentre()
+  const covers = (atCentre || directive.from_centre) && t(atCentre ? 'relay.coversProvinces' : 'relay.coversCommunes')
+  const verdicts = directive.effects.map((one) => `${label(one.figure.label)}. ${verdict(directive, one, words)}`)
+  return <Paragraphs texts={[covers, ...verdicts, t('directives.lineKey')]} />
+}
+
 /** A group of units, or at the centre one province. */
 type EffectRow = Comparison & { name: string; code?: string; silent?: boolean }
 
@@ -177,29 +192,33 @@ function EffectPanel({ directive, effect }: Props & { effect: Effect }) {
       header: t(`directives.${side}`, { period: showPeriod(directive[side]) }),
       kind: 'number' as const,
       cell: (row: EffectRow) => (
-        <Link
+        <Value
+          of={figure}
+          amount={row[side]}
           to={withQuery(overviewPaths.figure(figure.id), {
             period: periodText(directive[side]),
             by: directive.by,
             commune: row.code,
           })}
-        >
-          <Value of={figure} amount={row[side]} />
-        </Link>
+        />
       ),
     })),
   ]
+  const outcome = outcomeOf({ directive, effect })
+  const judged = (['beyond', 'within'] as const).find((known) => known === others?.rebound?.verdict)
   const aim = t('directives.aim', {
     baseline: baseline === null ? t('figures.unknown') : number(baseline, figure.unit),
     target: number(effect.target, figure.unit),
   })
   return (
     <Panel title={label(figure.label)} aside={<small>{aim}</small>}>
+      <div className={css.prose} data-verdict={outcome}>
+        <BeforeAndAfter directive={directive} effect={effect} /> · <Outcome directive={directive} effect={effect} />{' '}
+        {judged && t(`directives.says.rebound.${others?.rebound?.back ? 'back' : judged}`)}
+        {!judged && <Mark reasons={[verdict(directive, effect, words)]} />}
+      </div>
       <EffectLine effect={effect} issued={directive.issued} />
       <Table label={label(figure.label)} columns={columns} rows={rows} rowKey={({ name }) => name} />
-      <p className={css.prose} data-verdict>
-        {verdict(directive, effect, words)}
-      </p>
     </Panel>
   )
 }

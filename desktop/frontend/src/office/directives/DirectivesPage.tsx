@@ -1,17 +1,21 @@
+// Directives as rows, each with its figure before and after.
 import { Button } from '@mantine/core'
-import { useState, type ReactNode } from 'react'
-import { Link, paths } from '../../base/ui/router'
+import { useState } from 'react'
+import { dotted, shortened } from '../../base/format/text'
 import { showDate } from '../../base/format/time'
-import { dotted } from '../../base/format/text'
+import { Chip } from '../../base/ui/Chip'
+import { Link, paths } from '../../base/ui/router'
+import { Table, type Column } from '../../base/ui/Table'
 import { useAtCentre } from '../../feature/network/level'
-import css from '../overview/kpi.module.css'
 import { showPeriod } from '../overview/periods'
-import { Awaited, Panel, Sheet } from '../overview/Sheet'
+import { Panel, Sheet } from '../overview/Sheet'
 import { useFigureWords } from '../overview/words'
-import { IssueButton } from './IssueDialog'
-import type { Directive } from './calls'
-import { useDirectives } from './queries'
 import { todayTexts } from '../reception/today/texts'
+import { IssueButton } from './IssueDialog'
+import { BeforeAndAfter, Outcome } from './Outcome'
+import type { Directive } from './calls'
+import { directivesPaths } from './paths'
+import { useDirectives } from './queries'
 import { directivesFirstTexts } from './texts.first'
 import { directivesTexts } from './texts'
 
@@ -33,81 +37,102 @@ export function DirectivesPage() {
   )
 }
 
-export function DirectiveList({ limit, aside }: { limit: number; aside?: ReactNode }) {
+export function LatestDirectives() {
   const { t } = useFigureWords(directivesTexts)
-  const list = useDirectives(limit)
   return (
-    <Panel title={t('directives.results')} aside={aside}>
-      <Awaited query={list} />
-      {list.data?.directives.length === 0 && <p className={css.remark}>{t('directives.none')}</p>}
-      <ul className={css.rows}>
-        {list.data?.directives.map((directive) => (
-          <Row key={directive.id} directive={directive} />
-        ))}
-      </ul>
+    <Panel
+      title={t('directives.results')}
+      aside={<Link to={directivesPaths.directives}>{t('figures.everyRegister')}</Link>}
+    >
+      <DirectiveList limit={3} brief />
     </Panel>
   )
 }
 
-function Row({ directive }: { directive: Directive }) {
+const longestBrief = 64
+
+/** A `brief` row suits a narrow column, and tells the rest when it is pointed at. */
+export function DirectiveList({ limit, brief = false }: { limit: number; brief?: boolean }) {
   const { t, label, amount } = useFigureWords(directivesTexts)
+  const list = useDirectives(limit)
+  const facts = ({ copies, from_centre: fromCentre, issued }: Directive) => {
+    const sum = (of: 'tasks' | 'done') => copies.reduce((total, copy) => total + copy[of], 0)
+    return dotted(
+      fromCentre && t('relay.origin'),
+      t('directives.issuedOn', { day: showDate(issued) }),
+      sum('tasks') > 0 && t('directives.tasks', { n: sum('tasks'), done: sum('done') }),
+    )
+  }
+  const measured = ({ effects: [effect], early, before, after }: Directive) =>
+    effect &&
+    t('directives.measured', {
+      name: label(effect.figure.label),
+      periods: (early ? [before] : [before, after]).map(showPeriod).join(' → '),
+    })
+  const elsewhere = ({ effects: [effect], early }: Directive) =>
+    !early &&
+    effect?.others &&
+    t('directives.elsewhere', {
+      moved: [effect.others.before, effect.others.after].map((one) => amount(one, effect.figure.unit)).join(' → '),
+    })
+  const columns: Column<Directive>[] = [
+    {
+      id: 'text',
+      header: t('directives.text'),
+      cell: (one) => (
+        <span title={dotted(one.text, facts(one))}>{brief ? shortened(one.text, longestBrief) : one.text}</span>
+      ),
+      detail: (one) => !brief && dotted(facts(one), measured(one)),
+    },
+    {
+      id: 'moved',
+      header: t('directives.beforeAndAfter'),
+      kind: 'number',
+      width: 'fit',
+      cell: (one) =>
+        one.effects[0] && (
+          <span title={measured(one)}>
+            <BeforeAndAfter directive={one} effect={one.effects[0]} />
+          </span>
+        ),
+      detail: (one) => (brief ? <State directive={one} /> : elsewhere(one)),
+    },
+    {
+      id: 'outcome',
+      header: t('asks.standing'),
+      kind: 'badge',
+      width: 'fit',
+      cell: (one) => <State directive={one} />,
+    },
+  ]
+  return (
+    <Table
+      hideHeader={brief}
+      label={t('directives.results')}
+      columns={brief ? columns.slice(0, 2) : columns}
+      rows={list.data?.directives}
+      error={list.error}
+      empty={t('directives.none')}
+      rowKey={({ id }) => id}
+      href={({ collection, id }) => paths.record(collection, id)}
+    />
+  )
+}
+
+/** A directive that hasn't been acknowledged says that before its outcome. */
+function State({ directive }: { directive: Directive }) {
+  const { t } = useFigureWords(directivesTexts)
   const atCentre = useAtCentre()
-  const { copies, early, withdrawn, before, after } = directive
-  const [effect] = directive.effects
-  const sum = (of: 'tasks' | 'done') => copies.reduce((total, copy) => total + copy[of], 0)
+  const { copies, withdrawn, effects } = directive
+  if (withdrawn) return <span title={showDate(withdrawn)}>{t('directives.outcome.withdrawn')}</span>
   // A copy without a record is a restored server's guess: the directive may never have gone to that commune.
   const waiting =
-    !atCentre && withdrawn === '' && directive.collection === 'province_directives'
+    !atCentre && directive.collection === 'province_directives'
       ? copies.filter((copy) => copy.record !== '' && copy.acknowledged_ms === null).length
       : 0
-  const facts = [
-    directive.from_centre && t('relay.origin'),
-    t('directives.issuedOn', { day: showDate(directive.issued) }),
-    sum('tasks') > 0 && t('directives.tasks', { n: sum('tasks'), done: sum('done') }),
-    withdrawn && t('directives.withdrawn', { day: showDate(withdrawn) }),
-  ]
-  const moved = (of: NonNullable<typeof effect>['directed']) =>
-    effect && `${amount(of.before, effect.figure.unit)} → ${amount(of.after, effect.figure.unit)}`
-  return (
-    <li>
-      <div className={css.what}>
-        <Link to={paths.record(directive.collection, directive.id)}>{directive.text}</Link>
-        <small>
-          {dotted(...facts)}
-          {waiting > 0 && ' · '}
-          {waiting > 0 && (
-            <b data-tone="fair">
-              {copies.length > 1
-                ? t('directives.waitingAt', { n: waiting })
-                : t(directive.from_centre ? 'relay.unconfirmed' : 'directives.waiting')}
-            </b>
-          )}
-        </small>
-        {effect && (
-          <div>
-            <small>
-              {t('directives.measured', {
-                name: label(effect.figure.label),
-                periods: (early ? [before] : [before, after]).map(showPeriod).join(' → '),
-              })}
-            </small>
-          </div>
-        )}
-      </div>
-      {effect && (
-        <div className={css.number}>
-          <b>
-            {early
-              ? t('directives.baselineIs', { value: amount(effect.directed.before, effect.figure.unit) })
-              : moved(effect.directed)}
-          </b>
-          <small>
-            {early
-              ? t('directives.early')
-              : effect.others && t('directives.elsewhere', { moved: moved(effect.others) })}
-          </small>
-        </div>
-      )}
-    </li>
-  )
+  if (waiting > 0)
+    return (
+      <Chip tone="wait">{copies.length > 1 ? t('directives.waitingAt', { n: waiting }) : t('directives.waiting')}</Chip>
+    )
+  return effects[0] && <Outcome directive={directive} effect={effects[0]} />
 }

@@ -1,7 +1,6 @@
 // A directive's figure as a line, with a mark on the day of issue.
 import { showDate } from '../../base/format/time'
-import { Drawn } from '../overview/Graph'
-import css from '../overview/kpi.module.css'
+import { Chart } from '../../base/ui/Chart'
 import { useFigureWords } from '../overview/words'
 import type { Effect } from './calls'
 import { directivesTexts } from './texts'
@@ -13,24 +12,21 @@ export function positionAmong(days: string[], day: string): number {
 }
 
 export function EffectLine({ effect, issued }: { effect: Effect; issued: string }) {
-  const { t, number, language } = useFigureWords(directivesTexts)
+  const { t, number } = useFigureWords(directivesTexts)
   const points = effect.line?.points ?? []
-  if (points.every(({ value }) => value === null)) return null
   const days = points.map(({ day }) => day)
   const label = t('directives.lineMark', { day: showDate(issued) })
   const values = points.map(
     ({ day, value }) => `${showDate(day)}: ${value === null ? '–' : number(value, effect.figure.unit)}`,
   )
+  const target = t('figures.target', { value: number(effect.target, effect.figure.unit) })
   return (
-    <div className={css.remark}>
-      <Drawn
-        description={[label, ...values].join('; ')}
-        values={points.map(({ value }) => value)}
-        target={effect.target}
-        axes={{ labels: days.map(showDate), locale: language }}
-        mark={{ at: positionAmong(days, issued), label }}
-      />
-      {t('directives.lineKey')}
-    </div>
+    <Chart
+      description={[label, ...values].join('; ')}
+      series={[{ values: points.map(({ value }) => value) }]}
+      labels={days.map(showDate)}
+      target={{ value: effect.target, label: target }}
+      mark={{ at: positionAmong(days, issued), label }}
+    />
   )
 }

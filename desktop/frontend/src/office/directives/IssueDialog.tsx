@@ -38,11 +38,14 @@ export function IssueButton({
   question,
   communes,
   procedures = [],
+  quiet = false,
 }: {
   figure?: Card
   question: Question
   communes?: string[]
   procedures?: string[]
+  /** It isn't the page's main step. */
+  quiet?: boolean
 }) {
   const { t } = useFigureWords(directivesTexts)
   const now = useNow()
@@ -64,7 +67,7 @@ export function IssueButton({
   }
   return (
     <>
-      <Button onClick={() => setOpen(true)}>
+      <Button variant={quiet ? 'default' : 'filled'} onClick={() => setOpen(true)}>
         {communes ? t('directives.issueTo', { n: communes.length }) : t('directives.issue')}
       </Button>
       {open && <IssueDialog now={now} proposed={proposed} close={() => setOpen(false)} />}

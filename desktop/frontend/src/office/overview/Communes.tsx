@@ -1,137 +1,190 @@
-// A province's communes side by side, each with what is missing of it.
-import { Button, NativeSelect, TextInput } from '@mantine/core'
-import { useState } from 'react'
-import { Link } from '../../base/ui/router'
-import { useCoverText } from './Cover'
-import { useAtCentre } from '../../feature/network/level'
+// A province's communes, or the country's provinces, compared by one figure: one sorted table with names and bars.
+import { Button, TextInput } from '@mantine/core'
+import { useState, type ReactNode } from 'react'
 import { folded } from '../../base/format/fold'
 import { useWords } from '../../base/i18n'
-import { useJoined, useSuccessors } from '../../feature/network/useJoined'
+import { Bar } from '../../base/ui/Chart'
 import { Table, type Column } from '../../base/ui/Table'
+import { useAtCentre } from '../../feature/network/level'
+import { useJoined, useSuccessors } from '../../feature/network/useJoined'
+import { IssueButton } from '../directives/IssueDialog'
 import { Value } from './Cards'
-import { GapMark, gapText } from './Coverage'
-import { FigureMap } from './FigureMap'
+import { useCoverText } from './Cover'
+import { gapText } from './Coverage'
 import css from './kpi.module.css'
+import { Paragraphs } from './Method'
 import { periodText, showPeriod } from './periods'
 import { useFigures, withQuery, type Ask } from './queries'
-import { rankedValue } from './rank'
-import own from './ranking.module.css'
+import { apartText, rank, rankedValue, type Ranked } from './rank'
 import { Panel } from './Sheet'
-import { apartText } from './standing'
-import { useFigureWords } from './words'
+import { meets, useFigureWords } from './words'
 import type { Card, CommuneFigures, Period, Question } from './calls'
 import { overviewPaths } from './paths'
-import { watchTexts } from '../../server/watch/texts'
 import { overviewTexts } from './texts'
 
-/** With a key in `only`, just that part of each commune's records is counted. */
-type Props = { cards: Card[]; period: Period; ask: Ask; only?: Question; withMap?: boolean }
+/** The units are sorted by `card`. An export has all `cards`. With a key in `only`, just that part is counted. */
+export type Compared = { cards: Card[]; card: Card; period: Period; only?: Question }
 
-export function Communes({ cards, period, ask, only, withMap = true }: Props) {
-  const { t, label, amount } = useFigureWords(watchTexts)
+export function useCommunes({ cards, card, period, only }: Compared) {
   const ids = cards.map(({ id }) => id)
   const question = { ...(only?.key !== undefined && only), period: periodText(period) }
-  const communes = useFigures(['communes', ids, question], (api) => api.figuresByCommune(ids, question))
-  const [mappedId, setMappedId] = useState('')
+  // The answer names its figures, because it stays in sight while another one is read.
+  const { data, error } = useFigures(['communes', ids, question], async (api) => ({
+    ids,
+    all: await api.figuresByCommune(ids, question),
+  }))
+  const communes = data?.ids.join() === ids.join() ? data.all : undefined
+  return { communes, error, question, index: ids.indexOf(card.id) }
+}
+
+/** A table with more rows than a screen shows can be searched. */
+const searchableFrom = 15
+
+export function Communes({ ask, aside, ...compared }: Compared & { ask: Ask; aside?: ReactNode }) {
+  const { cards, card, period } = compared
+  const { t, label, amount, number, plain } = useFigureWords()
+  const { communes, error, question, index } = useCommunes(compared)
   const [words, setWords] = useState('')
   const atCentre = useAtCentre()
   const covers = useCoverText()
-  const gapOf = ({ reach }: CommuneFigures) => reach.coverage?.gaps[0]
-  const missing = (commune: CommuneFigures) => {
-    const gap = gapOf(commune)
-    return gap === undefined ? covers(commune.reach) : gapText(gap, t)
+  const rows = communes && rank(communes, index, card)
+  const missing = ({ reach }: CommuneFigures) => {
+    const gap = reach.coverage?.gaps[0]
+    return gap === undefined ? covers(reach) : gapText(gap, t)
   }
-  const unheard = communes.data?.some(
-    (commune) => gapOf(commune)?.reason === 'never' && commune.values.some(({ state }) => state === 'unknown'),
+  const lacksOf = (commune: CommuneFigures) => {
+    const { coverage, cover } = commune.reach
+    const [gap] = coverage?.gaps ?? []
+    const lacking = gap !== undefined || (cover !== undefined && cover.complete !== cover.communes)
+    const outdated = commune.standings[index]?.apart === 'incomplete'
+    return [
+      lacking || outdated ? missing(commune) : '',
+      gap?.reason === 'never' ? t('figures.unheard') : outdated ? t('figures.ranking.needsData') : '',
+    ]
+  }
+  const missesTarget = (row: Ranked) => {
+    const value = rankedValue(row, index)
+    return value !== null && card.target !== null && !meets(value, card.target, card)
+  }
+  const most = Math.max(
+    card.max ?? (card.unit === 'percent' ? 100 : (card.target ?? 0)),
+    ...(rows ?? []).map(({ values }) => values[index]?.value ?? 0),
   )
-  const worstFirst = (card: Card) => (card.better === 'high' ? 'asc' : 'desc')
-  const figureColumn = (card: Card, i: number): Column<CommuneFigures> => ({
-    id: card.id,
-    header: label(card.label),
+  const exported = (figure: Card, i: number): Column<Ranked> => ({
+    id: figure.id,
+    header: label(figure.label),
     kind: 'number',
-    sortable: worstFirst(card),
-    sortValue: (commune) => rankedValue(commune, i),
+    only: 'export',
     value: ({ values: { [i]: one } }) =>
-      one && (one.value === null ? amount(one, 'count') : Number(one.value.toFixed(card.unit === 'decimal' ? 4 : 2))),
-    cell: (commune) => (
-      <Link
-        to={withQuery(overviewPaths.figure(card.id), { ...question, commune: commune.code })}
-        onClick={() => location.pathname === overviewPaths.figure(card.id) && ask({ commune: commune.code })}
-      >
-        {commune.values[i] && <Value of={card} amount={commune.values[i]} bounds={atCentre} />}
-        {commune.values[i]?.state === 'known' && <small className={own.apart}>{apartText(commune, i, t)}</small>}
-      </Link>
-    ),
+      one && (one.value === null ? amount(one, 'count') : Number(one.value.toFixed(figure.unit === 'decimal' ? 4 : 2))),
   })
-  const columns: Column<CommuneFigures>[] = [
+  const columns: (Column<Ranked> | false)[] = [
+    {
+      id: 'place',
+      header: t('figures.ranking.place'),
+      width: 'fit',
+      only: 'wide',
+      value: ({ place }) => place ?? '–',
+    },
     {
       id: 'name',
       header: t('figures.commune'),
+      primary: true,
       sortable: 'asc',
       value: ({ name }) => name,
-      cell: (commune) => (
-        <>
-          <button type="button" className={css.link} onClick={() => ask({ commune: commune.code })}>
-            {commune.name}
-          </button>
-          <GapMark
-            gap={gapOf(commune)}
-            values={cards.flatMap((figure, i) => (commune.values[i] ? [{ figure, amount: commune.values[i] }] : []))}
-          />
-        </>
+      detail: (row) => row.values[index]?.state === 'known' && apartText(row, index, t),
+    },
+    {
+      id: 'bar',
+      header: '',
+      heading: card.target ? (
+        <small>{t('figures.ranking.key', { value: number(card.target, card.unit) })}</small>
+      ) : undefined,
+      width: '28%',
+      cell: (row) => (
+        <Bar
+          value={row.values[index]?.value ?? 0}
+          most={most}
+          target={card.target}
+          tone={row.place === null ? 'quiet' : missesTarget(row) ? 'wait' : undefined}
+        />
       ),
     },
-    ...cards.map(figureColumn),
-    { id: 'missing', header: t('figures.missing'), value: missing, ...(!atCentre && { only: 'export' }) },
-  ]
-  const first = cards.find((card) => card.better !== undefined) ?? cards[0]
-  const mapped = cards.find(({ id }) => id === mappedId) ?? first
-  const choice = cards.length > 1 && (
-    <NativeSelect
-      aria-label={t('figures.figure')}
-      value={mapped?.id}
-      data={cards.map((card) => ({ value: card.id, label: label(card.label) }))}
-      onChange={(event) => setMappedId(event.currentTarget.value)}
-    />
-  )
-  const search = (
-    <TextInput
-      className={css.tools}
-      aria-label={t('figures.findCommune')}
-      placeholder={t('figures.findCommune')}
-      value={words}
-      onChange={(event) => setWords(event.currentTarget.value)}
-    />
-  )
-  return (
-    <>
-      <Panel title={t('figures.communes')} aside={search}>
-        <div className={css.scrolls}>
-          <Table
-            exportable
-            label={`${t('figures.communes')} ${showPeriod(period)}`}
-            columns={columns}
-            rows={communes.data?.filter(({ name }) => folded(name).includes(folded(words.trim())))}
-            error={communes.error}
-            empty={t('offices.nothing')}
-            sort={first && { column: first.id, desc: worstFirst(first) === 'desc' }}
-            rowKey={({ code }) => code}
-            rowProps={({ code }) => ({ 'data-commune': code })}
+    {
+      id: 'now',
+      header: t('figures.value'),
+      kind: 'badge',
+      width: 'fit',
+      sortable: card.better === 'high' ? 'asc' : 'desc',
+      sortValue: (row) => rankedValue(row, index),
+      cell: (row) =>
+        row.values[index] && (
+          <Value
+            of={card}
+            amount={row.values[index]}
+            lacks={lacksOf(row)}
+            to={withQuery(overviewPaths.figure(card.id), { ...question, commune: row.code })}
+            onOpen={() => location.pathname === overviewPaths.figure(card.id) && ask({ commune: row.code })}
           />
-        </div>
-        {unheard && <p>{t('figures.unheard')}</p>}
-      </Panel>
-      {withMap && mapped && communes.data?.[0] && (
-        <FigureMap
-          card={mapped}
-          communes={communes.data}
-          index={cards.indexOf(mapped)}
-          question={question}
-          aside={choice}
+        ),
+    },
+    ...cards.map(exported),
+    rows?.some(({ standings }) => standings[index]?.cases !== undefined) === true && {
+      id: 'cases',
+      header: t('figures.ranking.cases'),
+      kind: 'number',
+      width: '5.5em',
+      only: 'wide',
+      sortable: 'desc',
+      value: ({ standings }) => standings[index]?.cases,
+      cell: ({ standings }) => plain(standings[index]?.cases ?? 0),
+    },
+    atCentre && {
+      id: 'heard',
+      header: t('centre.cover.heard'),
+      kind: 'number',
+      width: '8.6em',
+      cell: ({ reach: { cover } }) => cover && `${plain(cover.heard)} / ${plain(cover.communes)}`,
+    },
+    { id: 'missing', header: t('figures.missing'), value: missing, only: 'export' },
+  ]
+  const behind = rows?.filter(missesTarget).map(({ code }) => code) ?? []
+  const tools = (
+    <div className={css.tools}>
+      {rows !== undefined && rows.length >= searchableFrom && (
+        <TextInput
+          w={130}
+          aria-label={t('figures.findCommune')}
+          placeholder={t('figures.findCommune')}
+          value={words}
+          onChange={(event) => setWords(event.currentTarget.value)}
         />
       )}
-    </>
+      {aside}
+      {behind.length > 0 && <IssueButton quiet figure={card} question={{}} communes={behind} />}
+    </div>
   )
+  return (
+    <Panel title={t('figures.communes')} aside={tools}>
+      <Table
+        exportable
+        className={css.compared}
+        label={`${label(card.label)} ${showPeriod(period)}`}
+        columns={columns.filter((column) => column !== false)}
+        rows={rows?.filter(({ name }) => folded(name).includes(folded(words.trim())))}
+        error={error}
+        rowKey={({ code }) => code}
+        onOpen={({ code }) => ask({ commune: code })}
+        rowProps={({ code, place }) => ({ 'data-commune': code, tone: place === null ? 'muted' : undefined })}
+      />
+    </Panel>
+  )
+}
+
+/** For the page's `Method`: which units get no rank. */
+export function RankingMethod() {
+  const { t } = useWords(overviewTexts)
+  return <Paragraphs texts={[`${t('figures.ranking.whyApart')} ${t('figures.ranking.needsData')}`]} />
 }
 
 /** Names the one commune that a province's page is about, and leads back to all. */

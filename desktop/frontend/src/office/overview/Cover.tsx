@@ -60,6 +60,7 @@ export function useCountryCover(reach: Reach, directed: boolean) {
   const line = t(directed ? 'centre.cover.directed' : 'centre.cover.all', counts)
   return {
     line: cover.provinces === 0 ? t('centre.cover.none') : line,
+    short: t('centre.cover.short', counts),
     complete: open.length === 0 && cover.complete === cover.communes,
     caveats: [completeness(cover), ...open].filter(Boolean).map((text) => `${capital(text)}.`),
   }

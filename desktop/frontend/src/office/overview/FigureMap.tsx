@@ -1,20 +1,19 @@
 // One figure on the tiles of the communes.
-import type { ReactNode } from 'react'
 import { dotted } from '../../base/format/text'
 import { TileMap, type LegendEntry, type Look } from '../../feature/network/TileMap'
+import { useCommunes, type Compared } from './Communes'
 import { withQuery } from './queries'
-import { rankedValue } from './rank'
+import { apartText, rankedValue } from './rank'
 import { Panel } from './Sheet'
-import { apartText } from './standing'
 import { meets, useFigureWords } from './words'
-import type { Card, CommuneFigures, Question } from './calls'
+import type { CommuneFigures } from './calls'
 import { overviewPaths } from './paths'
 
-/** `index` is the figure's place among each commune's values. */
-type Props = { card: Card; communes: CommuneFigures[]; index: number; question: Question; aside?: ReactNode }
-
-export function FigureMap({ card, communes, index, question, aside }: Props) {
+export function FigureMap(compared: Compared) {
   const { t, amount, number } = useFigureWords()
+  const { card } = compared
+  const { communes, index, question } = useCommunes(compared)
+  if (communes === undefined || communes.length === 0) return null
   const { target, unit } = card
   const rated = communes.some(({ standings }) => standings[index]?.band !== undefined)
   const isMet = (value: number) => target !== null && meets(value, target, card)
@@ -56,7 +55,7 @@ export function FigureMap({ card, communes, index, question, aside }: Props) {
     { look: 'quiet', text: t('figures.tiles.apart') },
   ]
   return (
-    <Panel title={t('figures.tiles.title')} aside={aside}>
+    <Panel title={t('figures.tiles.title')}>
       <TileMap units={units} legend={legend} />
     </Panel>
   )

@@ -10,19 +10,20 @@ import { ExportTasks } from '../exports/ExportTasks'
 import { Table, type Column } from '../../base/ui/Table'
 import { Judged, Value } from './Cards'
 import { sentences, useChangeWords } from './changeWords'
-import { Communes, OneCommune } from './Communes'
+import { Communes, OneCommune, RankingMethod } from './Communes'
+import { FigureMap } from './FigureMap'
 import { Graph } from './Graph'
 import css from './kpi.module.css'
-import { PeriodPicker } from './PeriodPicker'
-import { showPeriod } from './periods'
-import { useFigures, useQuestion, withQuery } from './queries'
-import { ReachLine } from './Reach'
+import { Paragraphs } from './Method'
+import { PeriodButton } from './PeriodPicker'
+import { recent, useFigures, useQuestion, withQuery } from './queries'
+import { ReachLine, useLacks } from './Reach'
 import { Rows } from './Rows'
 import { Awaited, Panel, Sheet } from './Sheet'
 import { Source } from './Source'
 import { Split } from './Split'
 import { useFigureWords } from './words'
-import { type Card, type Explanation, type Question, overviewCalls } from './calls'
+import { type Explanation, type Question, overviewCalls } from './calls'
 import { overviewPaths } from './paths'
 
 type Props = { figure: Explanation; question: Question }
@@ -43,9 +44,15 @@ export function FigurePage({ id }: { id: string }) {
   const { card } = figure
   const whole = province && question.commune === undefined
   const only = (figure.change?.parts ?? figure.split).find(({ key }) => key === question.key)
+  const compared = { cards: [card], card, only: question, period: figure.period }
   const tools = (
     <>
-      <PeriodPicker period={figure.period} asOfMs={figure.reach.as_of_ms} ask={ask} />
+      <PeriodButton
+        recent={question.period === recent.period}
+        period={figure.period}
+        asOfMs={figure.reach.as_of_ms}
+        ask={ask}
+      />
       {card.better !== undefined && (
         <IssueButton figure={card} question={question} procedures={figure.procedures ?? []} />
       )}
@@ -53,25 +60,25 @@ export function FigurePage({ id }: { id: string }) {
   )
   return (
     <Sheet
-      title={dotted(capital(label(card.label)), only ? label(only.label) : question.key, showPeriod(figure.period))}
-      lead={<ReachLine reach={figure.reach} cards={[card]} compared={figure} />}
+      title={dotted(capital(label(card.label)), only ? label(only.label) : question.key)}
+      lead={
+        <ReachLine reach={figure.reach} cards={[card]} compared={figure}>
+          <Definition figure={figure} />
+          {whole && <RankingMethod />}
+        </ReachLine>
+      }
       tools={tools}
     >
       {province && question.commune !== undefined && <OneCommune code={question.commune} ask={ask} />}
       <Awaited query={explained} />
-      <Source of={figure} />
       <CommunesBehind register={registerOfFigure(card.id)} commune={question.commune} />
       <div className={css.columns}>
         <div className={css.stack}>
-          <div className={css.tile} data-figure={id}>
-            <Value of={card} amount={card.now} />
-            <Judged card={card} />
-            <Graph card={card} periods={figure.periods} large />
-            <UsualRange card={card} />
-          </div>
+          <Trend figure={figure} />
           <Split figure={figure} question={question} whole={whole} ask={ask} outdated={explained.isPlaceholderData} />
-          {whole && <Communes cards={[card]} only={question} period={figure.period} ask={ask} />}
-          <Why figure={figure} question={question} />
+          {whole && <Communes {...compared} ask={ask} />}
+          {whole && <FigureMap {...compared} />}
+          <Parts figure={figure} question={question} />
         </div>
         {figure.listed.counts &&
           (may('read') ? (
@@ -84,50 +91,74 @@ export function FigurePage({ id }: { id: string }) {
   )
 }
 
-function UsualRange({ card }: { card: Card }) {
-  const { t, range, judgedValue } = useChangeWords()
+function Trend({ figure: { card, periods, reach } }: { figure: Explanation }) {
+  const { t, amount } = useFigureWords()
   const { usual } = card
-  if (usual === undefined) return null
-  const value = judgedValue(usual, card)
-  const judged = usual.low !== null
   return (
-    <small data-usual={usual.verdict}>
-      {sentences(
-        value && `${value}.`,
-        t(`figures.changes.usual.${usual.back ? 'back' : usual.verdict}`),
-        range(usual, card),
-        judged && usual.left_out === 0 && t('figures.changes.chart'),
-        judged && usual.left_out > 0 && t('figures.changes.leftOut', { n: usual.left_out }),
+    <div className={css.trend} data-figure={card.id}>
+      <div className={css.line}>
+        <Value of={card} amount={card.now} lacks={useLacks(reach)} />
+        <Judged card={card} />
+        <small>{t('figures.before', { value: amount(card.before, card.unit) })}</small>
+      </div>
+      <Graph card={card} periods={periods} large />
+      {usual?.left_out === 0 && (
+        <small data-usual={usual.verdict}>{t(`figures.changes.usual.${usual.back ? 'back' : usual.verdict}`)}</small>
       )}
-    </small>
+    </div>
   )
 }
 
-function Why({ figure, question }: Props) {
+/** For the page's `Method`: what the figure means, how it was judged, and its formula. */
+function Definition({ figure }: { figure: Explanation }) {
+  const { t, number, range, judgedValue } = useChangeWords()
+  const { card, change } = figure
+  const { usual } = card
+  const value = usual && judgedValue(usual, card)
+  return (
+    <>
+      <Source of={figure} />
+      <Paragraphs
+        texts={[
+          card.target !== null && `${capital(t('figures.target', { value: number(card.target, card.unit) }))}.`,
+          usual &&
+            sentences(
+              usual.left_out > 0 && t('figures.changes.leftOut', { n: usual.left_out }),
+              value && `${value}.`,
+              t(`figures.changes.usual.${usual.back ? 'back' : usual.verdict}`),
+              range(usual, card),
+            ),
+          change && card.unit === 'percent' && t('figures.changes.contributionIs'),
+        ]}
+      />
+      <details className={css.formula}>
+        <summary>{t('figures.definition', { version: figure.pack })}</summary>
+        <pre lang="en">
+          {figure.parts.map((part) => [`${part.id} (${part.file})`, ...part.definition].join('\n  ')).join('\n')}
+        </pre>
+      </details>
+    </>
+  )
+}
+
+function Parts({ figure, question }: Props) {
   const { t, label } = useFigureWords()
   const parts = figure.parts.filter(({ direct }) => direct)
   const columns: Column<(typeof parts)[number]>[] = [
     { id: 'name', header: t('figures.figure'), value: (part) => capital(label(part.label)) },
     { id: 'now', header: t('figures.value'), kind: 'badge', cell: (part) => <Value of={part} amount={part.now} /> },
   ]
+  if (parts.length === 0) return null
   return (
-    <Panel title={t('figures.why')}>
-      {parts.length > 0 && (
-        <Table
-          hideHeader
-          label={t('figures.why')}
-          columns={columns}
-          rows={parts}
-          rowKey={({ id }) => id}
-          href={({ id }) => withQuery(overviewPaths.figure(id), question)}
-        />
-      )}
-      <details className={css.remark}>
-        <summary>{t('figures.definition', { version: figure.pack })}</summary>
-        <pre lang="en">
-          {figure.parts.map((part) => [`${part.id} (${part.file})`, ...part.definition].join('\n  ')).join('\n')}
-        </pre>
-      </details>
+    <Panel title={t('figures.parts')}>
+      <Table
+        hideHeader
+        label={t('figures.parts')}
+        columns={columns}
+        rows={parts}
+        rowKey={({ id }) => id}
+        href={({ id }) => withQuery(overviewPaths.figure(id), question)}
+      />
     </Panel>
   )
 }

@@ -1,73 +1,91 @@
-// What a leader's first page opens with: at most three unusual changes, or one line if there is none.
+// At most three unusual changes, or one line if there is none. Each is a sentence, a chart and a button for a directive.
+import { useState } from 'react'
 import { useAtProvince, useRights } from '../../base/api/queries'
 import { capital, dotted } from '../../base/format/text'
-import { Chip } from '../../base/ui/Chip'
+import { Icon } from '../../base/ui/icons'
 import { Link } from '../../base/ui/router'
 import { useAtCentre } from '../../feature/network/level'
 import { IssueButton } from '../directives/IssueDialog'
-import { Caveats } from './Caveats'
+import { Name } from './Cards'
 import { sentences, useChangeWords } from './changeWords'
+import { Graph } from './Graph'
 import css from './kpi.module.css'
+import { Mark, Paragraphs } from './Method'
 import { periodText, showPeriod } from './periods'
 import { useFigures, withQuery } from './queries'
-import { Panel } from './Sheet'
 import { meets } from './words'
 import type { Finding, Question } from './calls'
 import { overviewPaths } from './paths'
 
-export function Findings() {
+function useFindings() {
   const { t } = useChangeWords()
   const province = useAtProvince()
   const { data, isError } = useFigures(['findings'], (api) => api.figureFindings(), useRights().may('figures'))
-  if (isError) return <p className={css.reach}>{t('figures.changes.unavailable')}</p>
-  if (data === undefined) return null
-  const caveats = [
-    data.incomplete > 0 &&
-      (province ? t('figures.changes.leftOut', { n: data.incomplete }) : t('figures.changes.usual.incomplete')),
-    data.judged > 0 && data.unjudged > 0 && t('figures.changes.unjudged'),
+  const { incomplete = 0, judged = 0, unjudged = 0, more = 0 } = data ?? {}
+  const lacks = [
+    incomplete > 0 &&
+      (province ? t('figures.changes.leftOut', { n: incomplete }) : t('figures.changes.usual.incomplete')),
+    (judged === 0 || unjudged > 0) && t('figures.changes.unjudged'),
+    more > 0 && t('figures.changes.more', { n: more }),
   ]
-  if (data.findings.length === 0) {
-    const verdict = data.judged === 0 ? 'cannotTell' : data.unjudged + data.incomplete > 0 ? 'partly' : 'nothing'
-    return (
-      <p className={css.reach} data-findings={verdict}>
-        {t(`figures.changes.${verdict}`, { period: showPeriod(data.period) })} <Caveats items={caveats} />
-      </p>
-    )
-  }
+  return { data, isError, lacks }
+}
+
+/** For the page's `Method`: what was searched for changes, and what wasn't. */
+export function FindingsMethod() {
+  const { t } = useChangeWords()
+  const { data, lacks } = useFindings()
   return (
-    <Panel
-      title={t('figures.changes.title')}
-      aside={
-        <span className={css.reach}>
-          {data.more > 0 && t('figures.changes.more', { n: data.more })} <Caveats items={caveats} />
-        </span>
-      }
-    >
-      <ul className={css.rows} data-findings="some">
-        {data.findings.map((finding) => (
-          <Row
-            key={`${finding.card.id} ${finding.only?.key}`}
-            finding={finding}
-            wider={finding.period.from !== data.period.from}
-          />
-        ))}
-      </ul>
-    </Panel>
+    data && <Paragraphs texts={[sentences(t('figures.changes.how', { period: showPeriod(data.period) }), ...lacks)]} />
   )
 }
 
+/** One finding at a time shows its chart. That is the first, or with `folded` none until she opens it. */
+export function Findings({ folded = false }: { folded?: boolean }) {
+  const { t } = useChangeWords()
+  const { data, isError, lacks } = useFindings()
+  const [open, setOpen] = useState(folded ? -1 : 0)
+  if (isError) return <p className={css.remark}>{t('figures.changes.unavailable')}</p>
+  if (data === undefined) return null
+  if (data.findings.length === 0) {
+    const verdict = data.judged === 0 ? 'cannotTell' : data.unjudged + data.incomplete > 0 ? 'partly' : 'nothing'
+    return (
+      <div className={css.remark} data-findings={verdict}>
+        {t(`figures.changes.${verdict}`)} <Mark reasons={lacks} />
+      </div>
+    )
+  }
+  return (
+    <ul className={css.findings} aria-label={t('figures.changes.title')} data-findings="some">
+      {data.findings.map((finding, i) => (
+        <Row
+          key={`${finding.card.id} ${finding.only?.key}`}
+          finding={finding}
+          wider={finding.period.from !== data.period.from}
+          open={i === open}
+          toggle={() => setOpen(i === open ? -1 : i)}
+        />
+      ))}
+    </ul>
+  )
+}
+
+export const FindingRows = () => <Findings folded />
+
+type RowProps = { finding: Finding; wider: boolean; open: boolean; toggle: () => void }
+
 /** A finding about a `wider` period gives no value, which would seem to contradict the page's. */
-function Row({ finding, wider }: { finding: Finding; wider: boolean }) {
+function Row({ finding, wider, open, toggle }: RowProps) {
   const { card, by, only, part, period, worse, procedures } = finding
   const words = useChangeWords()
-  const { t, label } = words
+  const { t, label, number } = words
   const atCentre = useAtCentre()
-  const { usual } = card
+  const { usual, unit, target } = card
   const now = usual?.points.at(-1)
   if (usual === undefined || now === undefined) return null
-  const about = (unit?: { key: string }): Question => {
-    if (by === 'commune') return unit ? { commune: unit.key } : {}
-    return { ...(by && { by }), ...(unit && { key: unit.key }) }
+  const about = (place?: { key: string }): Question => {
+    if (by === 'commune') return place ? { commune: place.key } : {}
+    return { ...(by && { by }), ...(place && { key: place.key }) }
   }
   // A province splits a commune's figure only when it is asked to, because it has to read the records.
   const split = only && !atCentre ? (card.id.startsWith('dossiers.') ? 'sector' : 'kind') : undefined
@@ -75,31 +93,39 @@ function Row({ finding, wider }: { finding: Finding; wider: boolean }) {
     !worse &&
     !wider &&
     usual.left_out === 0 &&
-    card.target !== null &&
-    !meets(now.value, card.target, card) &&
-    t('figures.changes.stillShort', { target: words.number(card.target, card.unit) })
+    target !== null &&
+    !meets(now.value, target, card) &&
+    t('figures.changes.stillShort', { target: number(target, unit) })
+  const title = t('figures.changes.finding', {
+    figure: dotted(only && label(only.label), capital(label(card.label))),
+    direction: words.direction(usual),
+  })
+  const values = t(wider ? 'figures.changes.valuesWider' : 'figures.changes.values', {
+    period: showPeriod(period),
+    value: usual.left_out > 0 ? words.judgedValue(usual, card) : number(now.value, unit),
+    low: number(usual.low ?? 0, unit),
+    high: number(usual.high ?? 0, unit),
+  })
+  const issue = <IssueButton quiet={!open} figure={card} question={about(only ?? part)} procedures={procedures ?? []} />
   return (
-    <li data-finding={(only ?? part)?.key ?? ''}>
-      <Chip tone={worse ? 'bad' : 'plain'}>{t(worse ? 'figures.changes.worse' : 'figures.changes.better')}</Chip>
-      <div className={css.finding}>
-        <Link to={withQuery(overviewPaths.figure(card.id), { period: periodText(period), by: split, ...about(only) })}>
-          {only && `${capital(words.partName(by, only))} · `}
-          {t(wider ? 'figures.changes.findingWider' : 'figures.changes.finding', {
-            period: showPeriod(period),
-            figure: dotted(
-              capital(label(card.label)),
-              usual.left_out > 0 ? t('figures.changes.onlyComplete') : undefined,
-            ),
-            value: words.number(now.value, card.unit),
-            direction: words.direction(usual),
-          })}
-        </Link>
-        <p className={css.reach}>
-          {sentences(words.range(usual, card), part && words.named(by, part, card), stillShort)}
-        </p>
+    <li data-finding={(only ?? part)?.key ?? ''} data-worse={worse}>
+      <div>
+        <button type="button" aria-expanded={open} onClick={toggle}>
+          {worse && <Icon name="warning" />} <Name text={title} /> <Icon name={open ? 'up' : 'down'} size={12} />
+        </button>
+        <p>{sentences(values, part && words.named(by, part, card), stillShort)}</p>
       </div>
+      {/* The sentence names what was judged, so here the chart may leave communes out. */}
+      {open && <Graph large card={{ ...card, usual: { ...usual, left_out: 0 } }} periods={[period]} />}
       <div className={css.tools}>
-        <IssueButton figure={card} question={about(only ?? part)} procedures={procedures ?? []} />
+        {issue}
+        {open && (
+          <Link
+            to={withQuery(overviewPaths.figure(card.id), { period: periodText(period), by: split, ...about(only) })}
+          >
+            {t('figures.ranking.details')}
+          </Link>
+        )}
       </div>
     </li>
   )

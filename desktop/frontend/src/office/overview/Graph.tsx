@@ -1,41 +1,37 @@
-import { lazyComponent } from '../../base/loading'
-import css from './kpi.module.css'
+import { Chart } from '../../base/ui/Chart'
 import { axisLabel, showPeriod } from './periods'
-import type { Line } from './Plot'
+import { isWorse } from './remark'
 import { useFigureWords } from './words'
 import type { Card, Period } from './calls'
 
-// Figures stay readable if the library can't be loaded, or fails on the browser's locale.
-const Plot = lazyComponent(() => import('./Plot'), 'default', { quiet: true })
+/** A figure over the last periods or, if it is large and was judged, over those periods with its usual range. */
+type Props = { card: Card; periods: Period[]; large?: boolean }
 
-/** A figure over the last periods, or if it is large, over those that it was judged by. Its name tells all its values. */
-export function Graph({ card, periods: last, large = false }: { card: Card; periods: Period[]; large?: boolean }) {
-  const { number, language } = useFigureWords()
+export function Graph({ card, periods: last, large = false }: Props) {
+  const { t, number } = useFigureWords()
   const { low = null, high = null, points = [], left_out: leftOut } = card.usual ?? {}
   // With communes left out, the judged values aren't those of the number above the graph.
-  const band = large && leftOut === 0 && low !== null && high !== null && { low, high }
+  const judged = leftOut === 0 && low !== null && high !== null
+  const band = large && judged ? { low, high, label: t('figures.changes.band') } : undefined
   const periods = band ? points : last
-  const values: (number | null)[] = band ? points.map(({ value }) => value) : card.trend
-  if (values.every((value) => value === null)) return null
-  const names = periods.map(showPeriod)
-  const told = values.map((value, i) => `${names[i]}: ${value === null ? '–' : number(value, card.unit)}`).join('; ')
-  const labels = periods.map((period) => axisLabel(period, last))
+  const values = band ? points.map(({ value }) => value) : card.trend
+  const target =
+    card.target === null || card.target === 0 || band
+      ? undefined
+      : { value: card.target, label: t('figures.target', { value: number(card.target, card.unit) }) }
+  const told = periods.map((period, i) => {
+    const value = values[i] ?? null
+    return `${showPeriod(period)}: ${value === null ? '–' : number(value, card.unit)}`
+  })
+  const range = band && `${band.label}: ${number(band.low, card.unit)} – ${number(band.high, card.unit)}`
   return (
-    <Drawn
-      description={told}
-      values={values}
-      target={card.target}
-      {...(band && { band })}
-      {...(large && { axes: { labels, locale: language } })}
+    <Chart
+      description={[...told, range, target?.label].filter(Boolean).join('; ')}
+      series={[{ values }]}
+      labels={large ? periods.map((period) => axisLabel(period, last)) : undefined}
+      target={target}
+      band={band}
+      alarm={judged && isWorse(card)}
     />
-  )
-}
-
-/** A line with its description for those who can't see it. It is large if it has axes. */
-export function Drawn({ description, ...line }: Line & { description: string }) {
-  return (
-    <span className={css.graph} data-large={line.axes && true} role="img" aria-label={description} title={description}>
-      <Plot {...line} />
-    </span>
   )
 }

@@ -19,7 +19,7 @@ export function MainFigures({ set, title }: { set: string; title: string }) {
         {data && <ReachLine reach={data.reach} cards={cards} compared={data} />}
       </div>
       <Awaited query={board} />
-      {data && <Tiles cards={cards} periods={data.periods} question={recent} />}
+      {data && <Tiles cards={cards} frame={data} question={recent} />}
     </>
   )
 }

@@ -1,47 +1,71 @@
-// The chairman's first page: his queue, the main figures, what is overdue the longest, and his directives.
+// The chairman's first page: the main figures, her queue, what is overdue the longest, what has changed, and directives.
 import { useState } from 'react'
-import { Link } from '../../base/ui/router'
-import { DirectiveList } from '../directives/DirectivesPage'
-import { officeDay } from '../../base/format/time'
-import { Unserved } from '../../people/benefits/Unserved'
-import { AskBar } from '../reception/today/FindBar'
-import { Work, type QueueProps } from '../reception/today/TodayPage'
 import { useWords } from '../../base/i18n'
-import { useNow } from '../../base/api/useNow'
-import { Findings } from './Findings'
+import { Beside } from '../../base/ui/Beside'
+import { Link } from '../../base/ui/router'
+import { Unserved } from '../../people/benefits/Unserved'
+import { LatestDirectives } from '../directives/DirectivesPage'
+import { AskBar } from '../reception/today/FindBar'
+import { todayTexts } from '../reception/today/texts'
+import { Work, type QueueProps } from '../reception/today/TodayPage'
+import { Tiles } from './Cards'
+import { besideFinishedShare } from './changeWords'
+import { Findings, FindingsMethod } from './Findings'
 import css from './kpi.module.css'
-import { MainFigures } from './MainFigures'
-import { recent, useLeaderRows, withQuery } from './queries'
+import { overviewPaths } from './paths'
+import { PeriodButton } from './PeriodPicker'
+import { recent, useFigures, useLeaderRows, useQuestion, withQuery } from './queries'
+import { ReachLine } from './Reach'
 import { Rows } from './Rows'
 import { Awaited, Panel, Sheet, useOffDesk } from './Sheet'
-import { Urgent } from './Urgent'
-import { directivesPaths } from '../directives/paths'
-import { overviewPaths } from './paths'
-import { todayTexts } from '../reception/today/texts'
 import { overviewTexts } from './texts'
-
-const dayFormat = { weekday: 'long', day: 'numeric', month: 'long', timeZone: 'UTC' } as const
+import { Urgent } from './Urgent'
 
 export function MorningPage(queue: QueueProps) {
-  const { t, language } = useWords(overviewTexts, todayTexts)
-  const now = useNow()
-  const day = now ? new Date(officeDay(now)).toLocaleDateString(language, dayFormat) : ''
+  const { t } = useWords(overviewTexts, todayTexts)
+  const { question: asked, ask } = useQuestion()
+  const question = asked.period === undefined ? recent : { period: asked.period }
+  const board = useFigures(['set', 'morning', question], (api) => api.figureSet('morning', question))
+  const { data } = board
+  // The answer keeps the shares of finished work for programs. Those that count overdue work stand for them here.
+  const cards = data?.cards.filter((card) => besideFinishedShare(card, 'punctual', data.cards) === undefined) ?? []
   const [queued, setQueued] = useState<string[]>([])
-  // His own queue stays off the wall and the paper, so there the other lists leave nothing to it.
+  // Her own queue stays off the wall and the paper, so there the other lists leave nothing to it.
   const offDesk = useOffDesk()
-  return (
-    <Sheet title={t('today.title')} subtitle={day} focus={false} search={<AskBar first />}>
-      <div className={css.own}>
-        <Work {...queue} heap={null} onListed={setQueued} />
-      </div>
-      {offDesk && <Urgent />}
-      <MainFigures set="morning" title={t('figures.main')} />
+  const lead = data && (
+    <ReachLine reach={data.reach} cards={cards} compared={data}>
+      <FindingsMethod />
+    </ReachLine>
+  )
+  const tools = data && (
+    <PeriodButton recent={question === recent} period={data.period} asOfMs={data.reach.as_of_ms} ask={ask} />
+  )
+  const aside = (
+    <>
       <Findings />
-      <Overdue queued={offDesk ? [] : queued} ownKeys={!offDesk} />
-      <DirectiveList limit={3} aside={<Link to={directivesPaths.directives}>{t('directives.all')}</Link>} />
-      <div className={css.screenOnly}>
-        <Unserved quiet />
-      </div>
+      <LatestDirectives />
+    </>
+  )
+  return (
+    <Sheet title={t('today.title')} lead={lead} focus={false} search={<AskBar first />} tools={tools}>
+      {data ? (
+        <Tiles cards={cards} frame={data} question={question} />
+      ) : (
+        <div className={css.tiles}>
+          <Awaited query={board} />
+        </div>
+      )}
+      <Beside aside={aside}>
+        {data && <Awaited query={board} />}
+        <div className={css.own}>
+          <Work {...queue} heap={null} onListed={setQueued} />
+        </div>
+        {offDesk && <Urgent />}
+        <Overdue queued={offDesk ? [] : queued} ownKeys={!offDesk} />
+        <div className={css.screenOnly}>
+          <Unserved quiet />
+        </div>
+      </Beside>
     </Sheet>
   )
 }
@@ -60,7 +84,7 @@ export function Overdue({ queued = [], ownKeys = false }: { queued?: string[]; o
     >
       <Awaited query={overdue} />
       {overdue.data && (rows.length > 0 || above === 0) && (
-        <Rows title={t('figures.overdue')} rows={rows} ownKeys={ownKeys} empty={t('figures.noOverdue')} />
+        <Rows brief title={t('figures.overdue')} rows={rows} ownKeys={ownKeys} empty={t('figures.noOverdue')} />
       )}
       {above > 0 && <p className={css.remark}>{t('figures.queued', { n: above })}</p>}
     </Panel>

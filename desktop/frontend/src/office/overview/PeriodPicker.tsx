@@ -1,15 +1,45 @@
-import { Button, NativeSelect } from '@mantine/core'
+import { Button, NativeSelect, Popover } from '@mantine/core'
 import { useState } from 'react'
 import { officeDay, readDay, showDate } from '../../base/format/time'
 import { useWords } from '../../base/i18n'
 import { useNow } from '../../base/api/useNow'
 import { DateField } from '../../base/ui/DateField'
-import { around, beside, lengthOf, lengths, periodText } from './periods'
+import { Icon } from '../../base/ui/icons'
+import css from './kpi.module.css'
+import { around, beside, lengthOf, lengths, periodText, showPeriod } from './periods'
 import type { Ask } from './queries'
 import type { Period } from './calls'
 import { overviewTexts } from './texts'
 
-export function PeriodPicker({ period, asOfMs, ask }: { period: Period; asOfMs: number; ask: Ask }) {
+type Props = { period: Period; asOfMs: number; ask: Ask }
+
+/** Names the page's period, and opens the picker. `recent` says that nobody has chosen one. */
+export function PeriodButton({ recent, ...picker }: Props & { recent: boolean }) {
+  const { t } = useWords(overviewTexts)
+  const [opened, setOpened] = useState(false)
+  const [length, period] = [lengthOf(picker.period), showPeriod(picker.period)]
+  const name = length === 'month' ? t('figures.month', { period }) : recent ? t('figures.recent') : period
+  return (
+    <Popover opened={opened} onChange={setOpened} position="bottom-end" shadow="md" trapFocus returnFocus>
+      <Popover.Target>
+        <Button
+          variant="default"
+          title={period}
+          rightSection={<Icon name="down" size={12} />}
+          data-period
+          onClick={() => setOpened(!opened)}
+        >
+          {name}
+        </Button>
+      </Popover.Target>
+      <Popover.Dropdown className={css.line} maw="96vw">
+        <PeriodPicker {...picker} />
+      </Popover.Dropdown>
+    </Popover>
+  )
+}
+
+export function PeriodPicker({ period, asOfMs, ask }: Props) {
   const { t } = useWords(overviewTexts)
   const now = useNow() ?? asOfMs
   const [typed, setTyped] = useState<Period | null>(null)

@@ -1,12 +1,13 @@
 // What figures cover: as of when, and which machines are missing since when.
-import { Caveats } from './Caveats'
+import type { ReactNode } from 'react'
 import { sentences, useChangeWords } from './changeWords'
 import { useCountryCover } from './Cover'
 import { showDate, showDay, showMoment } from '../../base/format/time'
 import type { Translate } from '../../base/i18n'
-import { GapsButton } from './Coverage'
+import { Gaps } from './Coverage'
 import { useRollbackDoubt } from '../../machine/rollback/useRollback'
 import css from './kpi.module.css'
+import { Method, Paragraphs } from './Method'
 import { isShortened, showPeriod } from './periods'
 import type { Card, Period, Reach } from './calls'
 import type { overviewTexts } from './texts'
@@ -23,23 +24,57 @@ function missingText(
   return unsent ? `${since} (${t('figures.reach.unsent', { n: unsent })})` : since
 }
 
-type Props = { reach: Reach; cards?: Card[]; directed?: boolean; compared?: { period: Period; before: Period } }
+/** Returns what makes all of a page's figures incomplete or outdated, in sentences. */
+export function useLacks(reach: Reach, directed = false): string[] {
+  const { t } = useChangeWords()
+  const { coverage, missing, unsent, unread } = reach
+  const doubt = useRollbackDoubt()
+  const country = useCountryCover(reach, directed)
+  const gaps = coverage?.gaps.length ?? 0
+  return [
+    doubt,
+    country && !country.complete && country.line,
+    ...(country && !country.complete ? country.caveats : []),
+    gaps > 0 && t('figures.coverage.lacking', { n: gaps }),
+    !country &&
+      !coverage &&
+      missing.length > 0 &&
+      sentences(
+        `${missing.map((machine) => missingText(machine, t)).join('; ')}.`,
+        unsent > 0 && t('figures.reach.bounds', { n: unsent }),
+        t('figures.reach.since'),
+      ),
+    unread > 0 && t('figures.reach.unread', { n: unread }),
+    reach.records_begin !== undefined && t('figures.reach.recordsBegin', { day: showDate(reach.records_begin) }),
+  ].filter((lack) => typeof lack === 'string')
+}
 
-/** A province counts communes, the centre provinces, and an office its own machines. */
-export function ReachLine({ reach, cards = [], directed = false, compared }: Props) {
+type Props = {
+  reach: Reach
+  cards?: Card[]
+  directed?: boolean
+  compared?: { period: Period; before: Period }
+  /** What else the page has to say about how it counts. */
+  children?: ReactNode
+}
+
+/** Stands beside a page's title. A province and the centre count communes, and an office its own machines. */
+export function ReachLine({ reach, cards = [], directed = false, compared, children }: Props) {
   const { t, label, bounds, judgedValue, direction } = useChangeWords()
-  const { cover, coverage, machines, missing, unsent, unread, undecided = 0 } = reach
+  const { coverage, machines, missing, unread, undecided = 0 } = reach
   const mergers = reach.mergers ?? []
   const doubt = useRollbackDoubt()
   const country = useCountryCover(reach, directed)
+  const lacks = useLacks(reach, directed)
   const at = showMoment(reach.as_of_ms)
   const all = coverage?.communes ?? machines
   const lacking = (coverage?.gaps ?? missing).length
   const counts = { at, n: all - lacking, all }
   // While there is a doubt, as after a restore, nothing is called complete.
   const line = coverage
-    ? t(doubt ? 'rollback.communes' : 'figures.coverage.line', counts)
+    ? `${t(doubt ? 'rollback.communes' : 'figures.coverage.line', counts)}. ${t('figures.coverage.asOf', { at })}`
     : t(doubt ? 'rollback.machines' : 'figures.reach.asOf', counts)
+  const short = coverage ? t('figures.coverage.short', counts) : all > 1 && t('figures.reach.short', counts)
   const ofCard = (card: Card) => {
     const { usual } = card
     const value = usual !== undefined && usual.direction !== 0 && judgedValue(usual, card)
@@ -47,22 +82,10 @@ export function ReachLine({ reach, cards = [], directed = false, compared }: Pro
     return said.length > 0 && `${label(card.label)} – ${said.join('. ')}.`
   }
   const caveats = [
-    doubt,
-    ...(country?.caveats ?? []),
-    coverage && lacking > 0 && <GapsButton key="gaps" gaps={coverage.gaps} />,
-    !cover &&
-      !coverage &&
-      lacking > 0 &&
-      sentences(
-        `${missing.map((machine) => missingText(machine, t)).join('; ')}.`,
-        unsent > 0 && t('figures.reach.bounds', { n: unsent }),
-        t('figures.reach.since'),
-      ),
+    ...lacks,
     sentences(...cards.map(ofCard)),
-    unread > 0 && t('figures.reach.unread', { n: unread }),
     reach.portal_list_ms !== undefined &&
       t(coverage ? 'figures.reach.portalLists' : 'figures.reach.portalList', { day: showDay(reach.portal_list_ms) }),
-    reach.records_begin !== undefined && t('figures.reach.recordsBegin', { day: showDate(reach.records_begin) }),
     reach.no_channel !== undefined && t('figures.reach.noChannel', { n: reach.no_channel }),
     undecided > 0 && t('figures.reach.undecided', { n: undecided }),
     mergers.length > 0 && sentences(...mergers.map(label), t('mergers.regrouped')),
@@ -70,12 +93,19 @@ export function ReachLine({ reach, cards = [], directed = false, compared }: Pro
   const complete = !doubt && (country?.complete ?? lacking + unread === 0)
   const dates = compared && { period: showPeriod(compared.period), before: showPeriod(compared.before) }
   const running = dates && isShortened(compared.before, compared.period)
-  const note = sentences(coverage && t('figures.coverage.asOf', { at }), dates && t('figures.compared', dates))
+  const periods = dates && sentences(t('figures.compared', dates), running && t('figures.sameDays', dates))
   return (
-    <p className={css.reach} title={note} data-coverage={complete ? 'complete' : 'incomplete'}>
-      {country?.line ?? line} <Caveats items={caveats} />
-      {running && <span> · {t('figures.sameDays', dates)} </span>}
-      <span className={css.onPaper}>{note}</span>
-    </p>
+    <div className={css.reach} data-coverage={complete ? 'complete' : 'incomplete'}>
+      <span title={country?.line ?? line}>{country?.short ?? short}</span>
+      <Method marked={caveats.some(Boolean)}>
+        <Paragraphs texts={[...new Set([country?.line ?? line, ...(country?.caveats ?? []), periods, ...caveats])]} />
+        {children}
+        {coverage && lacking > 0 && (
+          <div className={css.screenOnly}>
+            <Gaps gaps={coverage.gaps} />
+          </div>
+        )}
+      </Method>
+    </div>
   )
 }

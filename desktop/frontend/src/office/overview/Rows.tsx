@@ -9,23 +9,32 @@ import { workOf, WorkTable } from '../../feature/record/WorkTable'
 import type { LeaderRow } from './calls'
 import { overviewTexts } from './texts'
 
-type Props = { title: string; rows: LeaderRow[]; empty: string; ownKeys?: boolean }
+/** A `brief` row is one line, which has room for the holder and then for why the record is listed. */
+type Props = { title: string; rows: LeaderRow[]; empty: string; ownKeys?: boolean; brief?: boolean }
 
-export function Rows({ title, rows, empty, ownKeys = false }: Props) {
+export function Rows({ title, rows, empty, ownKeys = false, brief = false }: Props) {
   const { t, label } = useWords(recordTexts, overviewTexts)
   const schema = useSchema().data
   if (schema === undefined) return null
-  const work = workOf(schema, rows, ({ task, steps, commune, why, date_ms: date }) => ({
-    key: task.id + (why[0]?.en ?? ''),
-    steps,
-    reason: <small>{dotted(commune, ...why.map(label))}</small>,
-    notes: [
-      task.secret && commune,
-      holderText(task, t) ?? (task.due?.done === false && t('figures.nobody')),
-      task.department,
-      date !== null && showDate(officeDay(date)),
-      task.code,
-    ],
-  }))
+  const work = workOf(schema, rows, ({ task, steps, commune, why, date_ms: date }, collection) => {
+    const holder = holderText(task, t)
+    const reason = dotted(commune, ...why.map(label))
+    // Work that is about no citizen already goes by its holder.
+    const marksHolder = brief && holder !== undefined && collection.person !== null
+    return {
+      key: task.id + (why[0]?.en ?? ''),
+      steps,
+      reason: (!brief || Boolean(commune)) && <small>{reason}</small>,
+      mark: marksHolder && <small>{holder}</small>,
+      notes: [
+        task.secret && commune,
+        !marksHolder && (holder ?? (task.due?.done === false && t('figures.nobody'))),
+        brief && !commune && task.secret !== true && reason,
+        task.department,
+        date !== null && showDate(officeDay(date)),
+        task.code,
+      ],
+    }
+  })
   return <WorkTable schema={schema} label={title} rows={work} empty={empty} ownKeys={ownKeys} />
 }

@@ -43,7 +43,6 @@ export function useOffDesk(): boolean {
 
 type Props = {
   title: string
-  subtitle?: string
   focus?: boolean
   lead?: ReactNode
   search?: ReactNode

@@ -79,7 +79,7 @@ export function Split({ figure, question, whole, ask, outdated = false }: Props)
     id: 'now',
     header: t('figures.changes.now'),
     kind: 'number',
-    cell: (row) => <Value of={card} amount={row.now} bounds={!whole} />,
+    cell: (row) => <Value of={card} amount={row.now} />,
   }
   const part: Column<Row> = {
     id: 'change',
@@ -106,7 +106,6 @@ export function Split({ figure, question, whole, ask, outdated = false }: Props)
           />
         </div>
       )}
-      {change && card.unit === 'percent' && <p className={css.remark}>{t('figures.changes.contributionIs')}</p>}
     </Panel>
   )
 }

@@ -1,4 +1,4 @@
-import { screen, waitFor } from '@testing-library/react'
+import { fireEvent, screen, waitFor, within } from '@testing-library/react'
 import { expect, it } from 'vitest'
 import { schema } from '../../testkit/pack'
 import { draw, fakeApi } from '../../testkit/render'
@@ -12,6 +12,7 @@ import { Split } from './Split'
 import type { Amount, Card, Explanation, Finding } from './calls'
 
 const period = { from: '2026-11-01', to: '2026-11-30' }
+const reach = { as_of_ms: 0, machines: 1, missing: [], unsent: 0, unread: 0 }
 const text = (words: string) => ({ vi: words, en: words })
 const known = (value: number): Amount => ({ state: 'known', value, low: value, high: value })
 const card = (direction: number): Card => ({
@@ -35,17 +36,28 @@ const card = (direction: number): Card => ({
   },
 })
 
+const remark = () => {
+  const element = document.querySelector('[data-remark]')
+  return { text: element?.textContent, tone: element?.querySelector('b')?.dataset.tone }
+}
+
 it.each([
-  [0, undefined, []],
-  [0, 'good', ['good: good']],
-  [1, undefined, ['poor: higher than usual']],
-  [1, 'poor', ['poor: poor, and higher than usual']],
-  [-1, 'poor', ['poor: poor, though lower than usual']],
-  [1, 'good', ['fair: good, though higher than usual']],
-] as const)('gives one verdict for direction %i and rating %s', async (direction, band, coloured) => {
-  await draw(<Judged card={{ ...card(direction), ...(band && { band }) }} />, { language: 'en' })
-  expect([...document.querySelectorAll('b')].map((b) => `${b.dataset.tone}: ${b.textContent}`)).toEqual(coloured)
-})
+  [0, undefined, null, 'Up 26', undefined],
+  [0, 'good', 40, 'Meets the target of 40', undefined],
+  [0, 'fair', 20, 'Above the limit of 20', 'fair'],
+  [0, undefined, 0, 'Up 26', undefined],
+  [1, undefined, null, 'Higher than usual', 'poor'],
+  [1, 'good', 40, 'Higher than usual', 'poor'],
+  [-1, 'poor', 20, 'Above the limit of 20', 'poor'],
+  [-1, 'poor', null, 'Poor', 'poor'],
+  [-1, 'good', 40, 'Lower than usual', undefined],
+] as const)(
+  'makes one remark for direction %i, rating %s and target %s',
+  async (direction, band, target, text, tone) => {
+    await draw(<Judged card={{ ...card(direction), target, ...(band && { band }) }} />, { language: 'en' })
+    expect(remark()).toEqual({ text, tone })
+  },
+)
 
 it('rounds parts so that they still add up', () => {
   expect(roundTogether([0.14, 0.13, 0.12, 0, -1], -0.6, 1)).toEqual([0.2, 0.1, 0.1, 0, -1])
@@ -55,9 +67,9 @@ const part = { key: 'Land', label: text('Land'), before: known(0), now: known(24
 const finding: Finding = { card: card(1), period, worse: true, by: 'sector', part }
 
 it.each([
-  [/aren’t enough data/, 0, []],
-  [/no large change is unusual/, 3, []],
-  [/0 to 12, judging by 3 earlier periods. Of this, the sector Land stands out: from 0 .* to 24/, 3, [finding]],
+  [/too early to tell/, 0, []],
+  [/No change is unusual/, 3, []],
+  [/^30, and usually 0 to 12. Of this, the sector Land stands out: from 0 to 24/, 3, [finding]],
 ])('opens with %s', async (said, judged, findings) => {
   const answer = { period, findings, judged, more: 0, unjudged: 0, incomplete: 0 }
   await draw(<Findings />, { api: fakeApi({ figureFindings: () => Promise.resolve(answer) }), language: 'en' })
@@ -65,10 +77,18 @@ it.each([
   expect(screen.queryAllByRole('link')).toHaveLength(findings.length)
 })
 
+it('draws the usual range of one finding at a time', async () => {
+  const other = { ...finding, card: { ...card(1), id: 'tasks.overdue', label: text('Tasks') } }
+  const answer = { period, findings: [finding, other], judged: 3, more: 0, unjudged: 0, incomplete: 0 }
+  await draw(<Findings />, { api: fakeApi({ figureFindings: () => Promise.resolve(answer) }), language: 'en' })
+  await screen.findByRole('img', { name: /11\/2026: 30; usual range: 0 – 12$/ })
+  fireEvent.click(screen.getByRole('button', { name: /^Tasks/ }))
+  expect(screen.getAllByRole('listitem').map((row) => within(row).queryAllByRole('img').length)).toEqual([0, 1])
+})
+
 it('gives the value that was judged when communes are left out', async () => {
   const all = { ...card(1), now: known(90) }
   if (all.usual) all.usual.left_out = 2
-  const reach = { as_of_ms: 0, machines: 1, missing: [], unsent: 0, unread: 0 }
   await draw(
     <>
       <ReachLine reach={reach} cards={[all]} />
@@ -90,7 +110,7 @@ it('calls a return back to usual, without a colour', async () => {
   const returned = card(0)
   if (returned.usual) returned.usual.back = true
   await draw(<Judged card={returned} />, { language: 'en' })
-  expect(screen.getByText('back to usual').dataset.tone).toBeUndefined()
+  expect(remark()).toEqual({ text: 'Back to usual', tone: undefined })
 })
 
 it.each([
@@ -101,23 +121,32 @@ it.each([
   const answer = { period, findings: [better], judged: 3, more: 0, unjudged: 0, incomplete: 0 }
   await draw(<Findings />, { api: fakeApi({ figureFindings: () => Promise.resolve(answer) }), language: 'en' })
   const { textContent: said } = await screen.findByRole('listitem')
-  expect([said.includes('Overdue: 30'), said.includes('still misses')]).toEqual([given, given])
+  expect([said.includes('30, and usually'), said.includes('still misses')]).toEqual([given, given])
 })
 
 const share = (id: string): Card => ({ ...card(1), id, unit: 'percent', better: 'high', band: 'good' })
 
 it.each([
-  ['all.on_time', 1, 'fair: leaves out overdue work, which is unusually high'],
-  ['all.on_time', 0, 'good: good, and higher than usual'],
-  ['tasks.on_time', 1, 'good: good, and higher than usual'],
+  ['all.on_time', 1, { text: 'Leaves out overdue work, which is unusually high', tone: 'fair' }],
+  ['all.on_time', 0, { text: 'Higher than usual' }],
+  ['tasks.on_time', 1, { text: 'Higher than usual' }],
 ])('rates %s beside all overdue work with direction %i', async (id, direction, said) => {
-  await draw(<Tiles cards={[share(id), card(direction)]} periods={[]} question={{}} />, { language: 'en' })
-  const verdict = document.querySelector('b')
-  expect(`${verdict?.dataset.tone}: ${verdict?.textContent}`).toBe(said)
+  await draw(<Tiles cards={[share(id), card(direction)]} frame={{ periods: [], reach }} question={{}} />, {
+    language: 'en',
+  })
+  expect(remark()).toEqual(said)
+})
+
+it('marks a figure that lacks a machine’s data, and names the machine behind the mark', async () => {
+  const missing = [{ name: 'Police', commune: '1', office: '', connected: false, heard_ms: null, unsent: null }]
+  const frame = { periods: [], reach: { ...reach, missing } }
+  await draw(<Tiles cards={[card(0)]} frame={frame} question={{}} />, { language: 'en' })
+  expect(screen.queryByText(/Police/)).toBeNull()
+  fireEvent.click(screen.getByRole('button', { name: 'Incomplete: see why' }))
+  expect(await screen.findByText(/^Police never heard from/)).toBeDefined()
 })
 
 function withBoard(cards: Card[], grouped: Card[]) {
-  const reach = { as_of_ms: 0, machines: 1, missing: [], unsent: 0, unread: 0 }
   const frame = { period, before: period, periods: [], reach, sets: [], note: text(''), source: '', confidence: '' }
   const board = { ...frame, cards, groups: [{ label: text('Group'), cards: grouped }] }
   return { api: fakeApi({ figureSet: () => Promise.resolve(board) }), language: 'en' as const }
@@ -142,7 +171,7 @@ it('shows one share on time for each register in the morning', async () => {
 it.each([{ unjudged: 9 }, { incomplete: 1 }])('gives no all-clear with %o', async (lacking) => {
   const answer = { period, findings: [], judged: 3, more: 0, unjudged: 0, incomplete: 0, ...lacking }
   await draw(<Findings />, { api: fakeApi({ figureFindings: () => Promise.resolve(answer) }), language: 'en' })
-  expect(await screen.findByText(/only some figures could be judged/)).toBeDefined()
+  expect(await screen.findByText(/in what could be judged/)).toBeDefined()
 })
 
 it('keeps the morning’s period in every link to a figure', async () => {
@@ -152,13 +181,13 @@ it('keeps the morning’s period in every link to a figure', async () => {
 })
 
 it.each([
-  [card(0), { key: 'Land' }, [true, false]],
-  [share('all.punctual'), {}, [false, true]],
-])('explains a split under one part’s number, and a share’s contributions: %#', async (of, question, said) => {
+  [card(0), { key: 'Land' }, true],
+  [share('all.punctual'), {}, false],
+])('explains a split only under one part’s number: %#', async (of, question, said) => {
   const change = { by: 'sector', total: 24, parts: [part], verdict: 'none' }
   const figure = { card: of, change, dimensions: ['sector'] } as Explanation
   await draw(<Split figure={figure} question={question} whole={false} ask={() => {}} />, { language: 'en' })
-  expect([/about all parts/, /rate and its volume/].map((words) => screen.queryByText(words) !== null)).toEqual(said)
+  expect(screen.queryByText(/about all parts/) !== null).toBe(said)
 })
 
 it('shows no rows of one split under the heading of the next', async () => {

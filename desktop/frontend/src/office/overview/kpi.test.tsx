@@ -4,7 +4,7 @@ import { verdict } from '../directives/verdict'
 import { draw, fakeApi } from '../../testkit/render'
 import { Value } from './Cards'
 import { Communes } from './Communes'
-import { GapsButton } from './Coverage'
+import { Gaps } from './Coverage'
 import { FigurePage } from './FigurePage'
 import { axisLabel, beside, showPeriod } from './periods'
 import { ReachLine } from './Reach'
@@ -25,19 +25,22 @@ const periodOf = (text: string) => ({ from: text.slice(0, 10), to: text.slice(12
 const none = (state: Amount['state']): Amount => ({ state, value: null, low: null, high: null })
 
 it.each([
-  ['0 %', known(0)],
-  ['chưa biết', none('unknown')],
-  ['không phát sinh', none('not_applicable')],
-  ['99,9 %', known(99.99)],
-  ['84 %có thể từ 80 đến 88,1 %', known(84, 80.09, 88.01)],
-  ['84 %số thực tế có thể khác', known(84, null, null)],
-])('shows %s', async (text, amount) => {
+  ['0 %', null, known(0)],
+  ['chưa biết', /không có nghĩa là bằng 0/, none('unknown')],
+  ['không phát sinh', null, none('not_applicable')],
+  ['99,9 %', null, known(99.99)],
+  ['84 %', 'Có thể từ 80 đến 88,1 %.', known(84, 80.09, 88.01)],
+  ['84 %', 'Số thực tế có thể khác.', known(84, null, null)],
+])('shows %s, and behind a mark %s', async (text, reason, amount) => {
   await draw(
     <h1>
       <Value of={figure} amount={amount} />
     </h1>,
   )
   expect(screen.getByRole('heading').textContent).toBe(text)
+  const marks = screen.queryAllByRole('button')
+  marks.forEach((mark) => fireEvent.click(mark))
+  expect(reason === null ? marks : await screen.findAllByText(reason)).toHaveLength(reason === null ? 0 : 1)
 })
 
 it('names the machines that are missing, and what they declared', async () => {
@@ -52,7 +55,7 @@ it('names the machines that are missing, and what they declared', async () => {
   await draw(<ReachLine reach={{ as_of_ms: 0, machines: 5, missing: [machine], unsent: 6, unread: 0 }} />, {
     language: 'en',
   })
-  expect(screen.getByText(/4 of 5 machines/).textContent).toMatch(
+  expect(screen.getByText('Data from 4 of 5 machines').parentElement?.textContent).toMatch(
     /Police not heard from since .*22\/12\/2026.*unsent: 6.*can’t be known/,
   )
 })
@@ -70,14 +73,14 @@ it('says which time and how many channels are unknown', async () => {
   expect(screen.getByText(/without a channel.*: 3/)).toBeDefined()
 })
 
-it('counts all caveats in one mark that opens', async () => {
+it('keeps all caveats behind one link', async () => {
   const mergers = ['A joined B.', 'C joined D.'].map((en) => ({ vi: en, en }))
   const reach = { as_of_ms: 0, machines: 1, missing: [], unsent: 0, unread: 2, undecided: 3, mergers }
   const card = { ...figure, now: known(84, 80, 88), before: known(80), target: null, trend: [] }
   await draw(<ReachLine reach={reach} cards={[card]} />, { language: 'en' })
-  fireEvent.click(screen.getByRole('button', { name: '4 caveats', expanded: false }))
-  expect(screen.getByRole('button', { expanded: true }).nextSibling?.textContent).toMatch(
-    /80.*88.*Damaged.*2.*await a decision.*3.*A joined B. C joined D./,
+  fireEvent.click(screen.getByRole('button', { name: 'Method and caveats' }))
+  expect((await screen.findByRole('dialog')).textContent).toMatch(
+    /Damaged.*2.*80.*88.*await a decision.*3.*A joined B. C joined D./,
   )
 })
 
@@ -91,14 +94,13 @@ it.each([0, 20])('says why the centre’s ranges are wide only if saves are miss
 
 it('has no mark without a caveat', async () => {
   await draw(<ReachLine reach={{ as_of_ms: 0, machines: 1, missing: [], unsent: 0, unread: 0 }} />)
-  expect(screen.queryByRole('button')).toBeNull()
+  expect(screen.getByRole('button', { name: 'Cách tính' }).children).toHaveLength(0)
 })
 
 const never: Gap = { code: '1', name: 'Lũng Cú', reason: 'never', last_ms: null, unsent: 0 }
 
 it('doesn’t count the unsent saves of a commune that was never in touch as 0', async () => {
-  await draw(<GapsButton gaps={[never]} />, { language: 'en' })
-  fireEvent.click(screen.getByRole('button', { name: /incomplete data/ }))
+  await draw(<Gaps gaps={[never]} />, { language: 'en' })
   expect((await screen.findByRole('row', { name: /Lũng Cú/ })).textContent).toMatch(/unknown$/)
 })
 
@@ -110,7 +112,9 @@ it('says that the total includes the rows handed out to a commune whose figures 
       Promise.resolve([{ code: '1', name: 'Lũng Cú', reach, values: [none('unknown')], standings: [] }]),
   })
   const period = { from: '2026-12-01', to: '2026-12-31' }
-  await draw(<Communes cards={[]} period={period} ask={() => {}} />, { api, language: 'en' })
+  const card = { ...figure, now: known(84), before: known(80), target: null, trend: [] }
+  await draw(<Communes cards={[card]} card={card} period={period} ask={() => {}} />, { api, language: 'en' })
+  fireEvent.click(await screen.findByRole('button', { name: 'Incomplete: see why' }))
   expect(await screen.findByText(/handed out to it still count/)).toBeDefined()
 })
 

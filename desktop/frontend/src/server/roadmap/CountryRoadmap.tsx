@@ -11,11 +11,13 @@ import { ProblemNote } from '../../base/ui/ProblemNote'
 import { Reading } from '../../base/ui/Reading'
 import { Table, type Column } from '../../base/ui/Table'
 import { TableExport } from '../../base/ui/TableExport'
-import { Phases } from './Phases'
+import { Method } from '../../office/overview/Method'
+import { CatchingUp, CatchingUpMethod } from './CatchingUp'
+import { CountryPhases, Criteria } from './Phases'
 import { checkText, freshOnes, lacking, nextTarget } from './progress'
 import { useProgress } from './queries'
 import css from './roadmap.module.css'
-import { CatchingUp, SplitTable } from './Split'
+import { SplitTable } from './Split'
 import { TargetDialog, TargetTable } from './Targets'
 import type { CommuneCounts, ProvinceProgress, RoadmapProgress } from './calls'
 import { roadmapTexts } from './texts'
@@ -32,9 +34,18 @@ export function CountryRoadmap() {
   const open = provinces.find(({ code }) => code === openCode)
   const targetButton = (codes: string[]) =>
     manages && <Button onClick={() => setTargeted(codes)}>{t('progress.setTarget')}</Button>
+  const lead = (
+    <Method>
+      <Criteria phases={phases} />
+      <CatchingUpMethod />
+    </Method>
+  )
   return (
-    <Page title={t('roadmap.title')} width="full" className={css.page} actions={targetButton([])}>
-      <CountryPhases />
+    <Page title={t('roadmap.title')} lead={lead} width="full" className={css.page} actions={targetButton([])}>
+      <div className={css.halves}>
+        <CountryPhases />
+        <CatchingUp />
+      </div>
       <Provinces page={data} open={setOpenCode} />
       {total && (
         <Card flush title={t('progress.country')}>
@@ -51,27 +62,6 @@ export function CountryRoadmap() {
       )}
       {targeted !== null && <TargetDialog page={data} chosen={targeted} close={() => setTargeted(null)} />}
     </Page>
-  )
-}
-
-/** Whether region III is catching up, and how many communes are in each phase. */
-export function CountryPhases() {
-  const { t } = useWords(roadmapTexts)
-  const { data, error } = useProgress()
-  const total = data?.total
-  const inPhases = total?.region_iii.phases.map((hardest, i) => ({ hardest, others: total.others.phases[i] ?? 0 }))
-  return (
-    <>
-      {error !== null && <ProblemNote error={error} />}
-      <CatchingUp />
-      {data && inPhases && (
-        <Phases
-          phases={data.phases}
-          counts={inPhases.map(({ hardest, others }) => hardest + others)}
-          details={inPhases.map((counts) => t('progress.both', counts))}
-        />
-      )}
-    </>
   )
 }
 

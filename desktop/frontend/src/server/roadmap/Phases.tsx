@@ -1,31 +1,63 @@
-import type { CSSProperties } from 'react'
+// How many communes are in each phase, as bars, and the criteria that wait behind the page's link.
 import { showCount } from '../../base/format/number'
 import { useWords } from '../../base/i18n'
-import css from './roadmap.module.css'
+import { Bar } from '../../base/ui/Chart'
+import { Card } from '../../base/ui/Page'
+import { ProblemNote } from '../../base/ui/ProblemNote'
+import { Link } from '../../base/ui/router'
+import { Table, type Column } from '../../base/ui/Table'
+import { roadmapPaths } from './paths'
+import { useProgress } from './queries'
 import { bounds } from './words'
 import type { Phase } from './calls'
 import { roadmapTexts } from './texts'
 
-/** A card for each phase. `counts` has its communes, and `details` a line under that number. */
-export function Phases({ phases, counts, details }: { phases: Phase[]; counts: number[]; details?: string[] }) {
+/** `hardest` counts those of the communes that are in region III. `linked` is for another page than the roadmap's. */
+type Props = { phases: Phase[]; counts: number[]; hardest: number[]; linked?: boolean }
+
+export function Phases({ phases, counts, hardest, linked = false }: Props) {
   const { t, label, language } = useWords(roadmapTexts)
-  const all = counts.reduce((a, b) => a + b, 0)
+  const title = t(linked ? 'roadmap.title' : 'roadmap.byPhase')
+  const number = (id: string, header: string, of: number[]): Column<Phase> => ({
+    id,
+    header,
+    kind: 'number',
+    width: linked ? 'fit' : '6.6em',
+    cell: (_, i) => showCount(of[i] ?? 0, language),
+  })
+  const columns: Column<Phase>[] = [
+    { id: 'name', header: t('roadmap.phaseField'), cell: (phase, i) => `${i + 1} · ${label(phase.label)}` },
+    {
+      id: 'bar',
+      header: '',
+      width: '28%',
+      cell: (_, i) => <Bar value={counts[i] ?? 0} most={Math.max(...counts)} />,
+    },
+    number('communes', t('progress.communes'), counts),
+    ...(linked ? [] : [number('hardest', t('progress.region_iii'), hardest)]),
+  ]
   return (
-    <ol className={css.phases}>
-      {phases.map((phase, i) => {
-        const n = counts[i] ?? 0
-        return (
-          <li key={i}>
-            <h2>{`${i + 1} · ${label(phase.label)}`}</h2>
-            <small>{phase.proof.map((check) => `${label(check.label)}: ${bounds(check, t)}`).join(' · ')}</small>
-            <p>
-              <b>{showCount(n, language)}</b> {t('roadmap.communes', { count: n })}
-            </p>
-            {details && <p>{details[i]}</p>}
-            <i style={{ '--share': `${(100 * n) / Math.max(1, all)}%` } as CSSProperties} />
-          </li>
-        )
-      })}
-    </ol>
+    <Card flush title={title} aside={linked && <Link to={roadmapPaths.roadmap}>{t('progress.byProvince')}</Link>}>
+      <Table hideHeader={linked} label={title} columns={columns} rows={phases} rowKey={(_, i) => i} data-phases />
+    </Card>
   )
+}
+
+export function CountryPhases({ linked = false }: { linked?: boolean }) {
+  const { data, error } = useProgress()
+  if (data?.total === undefined) return error !== null && <ProblemNote error={error} />
+  const { region_iii: hardest, others } = data.total
+  const counts = hardest.phases.map((n, i) => n + (others.phases[i] ?? 0))
+  return <Phases phases={data.phases} counts={counts} hardest={hardest.phases} linked={linked} />
+}
+
+/** For the page's `Method`: what a commune has to show in each phase. */
+export function Criteria({ phases }: { phases: Phase[] }) {
+  const { t, label } = useWords(roadmapTexts)
+  return phases.map((phase, i) => (
+    <p key={i}>
+      <b>{`${i + 1} · ${label(phase.label)}.`}</b>{' '}
+      {phase.proof.map((check) => `${label(check.label)}: ${bounds(check, t)}`).join(' · ')}
+    </p>
+  ))
 }

@@ -6,9 +6,11 @@ import { useWords } from '../../base/i18n'
 import { Page } from '../../base/ui/Page'
 import { ProblemNote } from '../../base/ui/ProblemNote'
 import { Reading } from '../../base/ui/Reading'
+import { Method } from '../../office/overview/Method'
+import { CatchingUp, CatchingUpMethod } from './CatchingUp'
 import { Communes } from './Communes'
-import { Phases } from './Phases'
-import { useRoadmap } from './queries'
+import { Criteria, Phases } from './Phases'
+import { useProgress, useRoadmap } from './queries'
 import css from './roadmap.module.css'
 import { Rollouts } from './Rollouts'
 import { ReceivedTargets } from './Targets'
@@ -18,21 +20,27 @@ import { roadmapTexts } from './texts'
 export function RoadmapPage() {
   const { t } = useWords(roadmapTexts)
   const { data, error } = useRoadmap()
+  const own = useProgress().data?.provinces[0]?.code
   const [all, setAll] = useState(false)
   if (data === undefined) return error === null ? <Reading /> : <ProblemNote error={error} />
   const hardest = data.communes.filter(({ region }) => region === 3)
   const dark = data.communes.filter(({ lacks }) =>
     lacks.some((lack) => lack.value !== null && checkOf(data.phases, lack)?.measure === 'power_cuts'),
   ).length
+  const compares = own !== undefined && hardest.length > 0
+  const byPhase = (communes: typeof hardest) =>
+    data.phases.map((_, i) => communes.filter(({ phase }) => phase === i + 1).length)
   const print = () => {
     flushSync(() => setAll(true))
     window.print()
   }
   const lead = (
     <>
-      {hardest.length > 0 &&
-        t('roadmap.hardest', { n: hardest.filter(({ phase }) => phase > 1).length, of: hardest.length })}{' '}
-      {dark > 0 && <b className={css.waiting}>{t('roadmap.power', { n: dark })}</b>}
+      {dark > 0 && <b className={css.waiting}>{t('roadmap.power', { n: dark })} </b>}
+      <Method>
+        <Criteria phases={data.phases} />
+        {compares && <CatchingUpMethod province={own} />}
+      </Method>
     </>
   )
   return (
@@ -48,10 +56,10 @@ export function RoadmapPage() {
       }
     >
       {error !== null && <ProblemNote error={error} />}
-      <Phases
-        phases={data.phases}
-        counts={data.phases.map((_, i) => data.communes.filter(({ phase }) => phase === i + 1).length)}
-      />
+      <div className={css.halves}>
+        <Phases phases={data.phases} counts={byPhase(data.communes)} hardest={byPhase(hardest)} />
+        {compares && <CatchingUp province={own} />}
+      </div>
       <ReceivedTargets />
       <div className={css.halves}>
         <Communes page={data} all={all} showAll={() => setAll(true)} />

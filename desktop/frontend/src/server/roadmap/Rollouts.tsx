@@ -6,6 +6,7 @@ import asks from '../../office/asks/asks.module.css'
 import { showDay } from '../../base/format/time'
 import { useWords } from '../../base/i18n'
 import offices from '../watch/offices.module.css'
+import { Chart } from '../../base/ui/Chart'
 import { Chip } from '../../base/ui/Chip'
 import { FormDialog } from '../../base/ui/Form'
 import { Card } from '../../base/ui/Page'
@@ -220,18 +221,18 @@ function ByDay({ r: { days, recipients } }: { r: Rollout }) {
   const { t } = useWords(roadmapTexts)
   const of = { all: recipients.length, hard: recipients.filter(({ hard }) => hard).length }
   const shares = (who: 'all' | 'hard') => days.map((day) => Math.round((100 * day[who]) / Math.max(1, of[who])))
-  const line = (who: 'all' | 'hard') => ['0,100', ...shares(who).map((share, i) => `${i + 1},${100 - share}`)].join(' ')
+  const lines = of.hard === 0 ? (['all'] as const) : (['hard', 'all'] as const)
   return (
     <figure className={css.days}>
-      <svg
-        role="img"
-        aria-label={`${t('roadmap.byDay')}: ${shares('all').join(', ')}`}
-        viewBox={`0 0 ${days.length} 100`}
-        preserveAspectRatio="none"
-      >
-        <polyline points={line('all')} />
-        <polyline points={line('hard')} strokeDasharray="4 3" />
-      </svg>
+      <Chart
+        description={`${t('roadmap.byDay')}: ${shares('all').join(', ')}`}
+        labels={[0, ...days].map((_, day) => t('roadmap.day', { day }))}
+        series={lines.map((who) => ({
+          name: t(`roadmap.line.${who}`),
+          values: [0, ...shares(who)],
+          quiet: who === 'all',
+        }))}
+      />
       <figcaption className={offices.soft}>
         {t('roadmap.reached', {
           day: days.length,

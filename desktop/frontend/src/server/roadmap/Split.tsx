@@ -5,11 +5,9 @@ import { useWords } from '../../base/i18n'
 import { Card } from '../../base/ui/Page'
 import { ProblemNote } from '../../base/ui/ProblemNote'
 import { Table, type Column } from '../../base/ui/Table'
-import { Caveats } from '../../office/overview/Caveats'
-import { difference, useFigureWords } from '../../office/overview/words'
-import { checkText, countedPeriod, freshOnes, groups, lacking, type Group } from './progress'
+import { useFigureWords } from '../../office/overview/words'
+import { checkText, countedPeriod, groups, lacking, type Group } from './progress'
 import { useProgress } from './queries'
-import css from './roadmap.module.css'
 import type { CommuneCounts, Phase, ProvinceProgress, RegionSplit } from './calls'
 import { roadmapTexts } from './texts'
 
@@ -57,53 +55,6 @@ export function SplitTable({ title, split, phases, provinces }: TableProps) {
     })),
   ]
   return <Table label={title} columns={columns} rows={rows} rowKey={({ id }) => id} />
-}
-
-/** One line on whether the hardest places are catching up, in the country or in the province with a code. */
-export function CatchingUp({ province, brief = false }: { province?: string | undefined; brief?: boolean }) {
-  const { t, label, plain, amount } = useFigureWords(roadmapTexts)
-  const { data } = useProgress()
-  if (data === undefined || data.provinces.length === 0) return null
-  const fresh = freshOnes(data.provinces).filter(({ code }) => province === undefined || code === province)
-  const split = province === undefined ? data.total : fresh[0]?.split
-  const { figure, verdict = 'incomplete' } = split?.gap ?? {}
-  const hardest = split?.region_iii
-  const points = (when: 'now' | 'before') =>
-    plain(Math.max(0, (figure && difference(figure.region_iii[when], figure.others[when], figure.unit)) ?? 0))
-  const values =
-    figure &&
-    t('progress.line', {
-      name: label(figure.label),
-      period: countedPeriod(fresh, t),
-      hardest: amount(figure.region_iii.now, figure.unit),
-      others: amount(figure.others.now, figure.unit),
-    })
-  const inTouch = (group: Group) => {
-    const sum = (of: 'well' | 'joined') => plain(fresh.reduce((n, one) => n + (one.split?.[group][of] ?? 0), 0))
-    return `${sum('well')}/${sum('joined')}`
-  }
-  const missing =
-    fresh.length === 0
-      ? t('progress.noFreshReport')
-      : figure && t('progress.needsContact', { hardest: inTouch('region_iii'), others: inTouch('others') })
-  // The overview has a period of its own, and shares that can't be compared would read as a verdict.
-  const folded = brief || verdict === 'few' || verdict === 'incomplete'
-  const caveats = [
-    folded && values,
-    fresh.some(({ differs }) => differs === true) && t('progress.someDiffer'),
-    hardest && hardest.well < hardest.communes && t('progress.partial', { n: hardest.well, all: hardest.communes }),
-    province === undefined &&
-      fresh.length < data.provinces.length &&
-      t('progress.reporting', { n: fresh.length, all: data.provinces.length }),
-  ]
-  return (
-    <p data-gap={verdict}>
-      <b className={verdict === 'widening' ? css.waiting : undefined}>
-        {t(`progress.gap.${verdict}`, { now: points('now'), before: points('before') })}
-      </b>{' '}
-      {verdict === 'incomplete' ? missing : !folded && values} <Caveats items={caveats} />
-    </p>
-  )
 }
 
 /** At a province: what the centre is told about its roadmap. */

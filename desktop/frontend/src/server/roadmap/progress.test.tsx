@@ -5,8 +5,8 @@ import { office } from '../../testkit/offices'
 import { nodeState } from '../../testkit/pack'
 import { draw, fakeApi } from '../../testkit/render'
 import { OfficesPage } from '../watch/OfficesPage'
+import { CatchingUp } from './CatchingUp'
 import { CountryRoadmap } from './CountryRoadmap'
-import { CatchingUp } from './Split'
 import { TargetDialog } from './Targets'
 import type { ProvinceProgress, RoadmapProgress, SplitFigure } from './calls'
 
@@ -46,11 +46,12 @@ const page: RoadmapProgress = {
   provinces: [{ ...outdated, code: '04', name: 'Tỉnh Cao Bằng', day: '2026-12-23', split, targets }, outdated],
 }
 
-it('folds away a perfect share that rests on few cases', async () => {
+it('draws no chart of a perfect share that rests on few cases', async () => {
   const total = { ...split, gap: { figure: share(null, 100), verdict: 'few' as const } }
   await draw(<CatchingUp />, { api: fakeApi({ roadmapProgress: () => Promise.resolve({ ...page, total }) }) })
+  await userEvent.click(await screen.findByRole('button'))
   await screen.findByText(/quá ít việc/)
-  expect(screen.getByRole('button', { expanded: false }).nextSibling?.textContent).toContain('khu vực III 100')
+  expect(screen.queryByRole('img')).toBeNull()
 })
 
 it("leads the centre's first page with the country's figures and the roadmap", async () => {
@@ -77,7 +78,9 @@ it('shows no number for a province that does not report, and the first target th
   expect((await screen.findByRole('row', { name: /Cà Mau.*chưa báo tiến độ/ })).textContent).not.toContain('0')
   within(screen.getByRole('row', { name: /Cao Bằng/ })).getByText('Bước 1 · 30/11/2026 · quá mốc')
   screen.getByText('Khu vực III đang bắt kịp: còn kém 5 điểm, trước đó 20.')
-  expect(document.querySelector('[data-gap]')?.textContent).toMatch(/Chỉ 4 trên 6 xã khu vực III.*1 trên 2 tỉnh/)
+  screen.getByRole('img', { name: 'Đúng hạn; Khu vực III: 70 % → 85 %; Các xã khác: 90 % → 90 %' })
+  await userEvent.click(screen.getByRole('button', { name: 'Cách tính' }))
+  expect((await screen.findByRole('dialog')).textContent).toMatch(/Chỉ 4 trên 6 xã khu vực III.*1 trên 2 tỉnh/)
 })
 
 it('refuses a day that does not exist, and keeps the date that was not edited', async () => {
@@ -110,7 +113,7 @@ it.each([
   const provinces = [...page.provinces, { ...outdated, code: '12', day, stale, split }]
   await draw(<CountryRoadmap />, { api: fakeApi({ roadmapProgress: () => Promise.resolve({ ...page, provinces }) }) })
   await screen.findByText(`Đúng hạn, ${dates}`)
-  expect(document.querySelector('[data-gap]')?.textContent).toContain(`(${dates})`)
+  expect(screen.getByText(/khu vực III 85/).textContent).toContain(`(${dates})`)
 })
 
 it.each([
@@ -120,5 +123,6 @@ it.each([
   const total = { ...split, region_iii: { ...counts, well: 3 }, gap: { ...gap, verdict: 'incomplete' as const } }
   const answer = { ...page, total, provinces: [{ ...outdated, day: page.today, stale, split: total }] }
   await draw(<CatchingUp />, { api: fakeApi({ roadmapProgress: () => Promise.resolve(answer) }) })
+  await userEvent.click(await screen.findByRole('button'))
   expect(await screen.findByText(said)).toBeDefined()
 })

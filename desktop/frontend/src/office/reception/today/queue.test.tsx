@@ -69,7 +69,7 @@ function office(lists: Lists, more: Partial<FakeApi> = {}) {
 }
 
 const five = [0, 1, 2, 3, 4].map((days) => task(String(days), days))
-const longestOverdue = 'Trễ lâu nhất so với hạn ban đầu'
+const longestOverdue = 'Trễ lâu nhất'
 const today = <TodayPage schema={schema} heap={null} />
 const morning = <MorningPage schema={schema} />
 const Routed = () => useMatchedRoute().page

@@ -1,8 +1,9 @@
-import { screen, within } from '@testing-library/react'
+import { screen } from '@testing-library/react'
 import { expect, it } from 'vitest'
 import { draw, fakeApi } from '../../testkit/render'
-import { Ranking } from './Ranking'
-import type { Amount, Board, Card, CommuneFigures } from './calls'
+import { Communes } from './Communes'
+import { FigureMap } from './FigureMap'
+import type { Amount, Card, CommuneFigures } from './calls'
 
 const known = (value: number): Amount => ({ state: 'known', value, low: value, high: value })
 const reach = { as_of_ms: 0, machines: 1, missing: [], unsent: 0, unread: 0 }
@@ -24,24 +25,33 @@ const card = {
   before: known(90),
 } as Card
 
-it('shows communes with few cases or incomplete data apart, and proposes no directive for them', async () => {
+it('shows communes with few cases or incomplete data in grey, without a rank, and proposes no directive for them', async () => {
   const communes = [
-    commune('Strong', 99, { cases: 100, band: 'good' }),
-    commune('Close', 94.96, { cases: 2500, band: 'fair' }),
     commune('Small', 10, { cases: 10, apart: 'few' }),
     commune('Silent', 20, { cases: 100, apart: 'incomplete' }),
+    commune('Close', 94.96, { cases: 2500, band: 'fair' }),
+    commune('Strong', 99, { cases: 100, band: 'good' }),
   ]
-  const board = { cards: [card], period: { from: '2026-12-01', to: '2026-12-31' } } as Board
+  const compared = { cards: [card], card, period: { from: '2026-12-01', to: '2026-12-31' } }
   const api = fakeApi({
     figuresByCommune: () => Promise.resolve(communes),
     directives: () => Promise.resolve({ may_issue: true, directives: [] }),
   })
-  await draw(<Ranking board={board} ask={() => {}} />, { api, language: 'en' })
-  expect(await screen.findByRole('button', { name: 'Direct these communes (1)' })).toBeDefined()
-  screen.getByRole('table', { name: 'Lowest of those ranked (2 not ranked)' })
-  const apart = within(screen.getByRole('table', { name: /^Not ranked/ }))
-  expect(apart.getByRole('row', { name: /Small/ }).textContent).toContain('only 10 cases')
-  expect(apart.getByRole('row', { name: /Silent/ }).textContent).toContain('incomplete data')
+  await draw(
+    <>
+      <Communes {...compared} ask={() => {}} />
+      <FigureMap {...compared} />
+    </>,
+    { api, language: 'en' },
+  )
+  expect(await screen.findByRole('button', { name: 'Direct those off target (1)' })).toBeDefined()
+  const rows = screen.getAllByRole<HTMLTableRowElement>('row').slice(1)
+  expect(rows.map((row) => [...Array.from(row.cells, (cell) => cell.textContent), row.dataset['tone']])).toEqual([
+    ['1', 'Strong', '', '99%', '100', undefined],
+    ['2', 'Close', '', '94.9%', '2,500', undefined],
+    ['–', 'Silentincomplete data', '', '20%', '100', 'muted'],
+    ['–', 'Smallonly 10 cases', '', '10%', '10', 'muted'],
+  ])
   expect((await screen.findByRole('link', { name: /^Silent · 20%/ })).dataset['heap']).toBe('quiet')
   // Rounded to 95%, it would seem to meet the target.
   expect(screen.getByRole('link', { name: 'Close · 94.9% · needs attention' }).dataset['heap']).toBe('wait')

@@ -1,0 +1,54 @@
+// Where explanations wait: a page's one link to how it counts and what it lacks, and the mark on a single figure.
+import { Popover } from '@mantine/core'
+import { useState, type ReactNode } from 'react'
+import { useWords } from '../../base/i18n'
+import { Dialog } from '../../base/ui/Dialog'
+import css from './kpi.module.css'
+import { overviewTexts } from './texts'
+
+/** Its children are always printed. Never give it news that needs action, such as casualties. */
+export function Method({ marked = false, children }: { marked?: boolean; children: ReactNode }) {
+  const { t } = useWords(overviewTexts)
+  const [opened, setOpened] = useState(false)
+  return (
+    <>
+      <button type="button" className={css.method} data-caveats={marked} onClick={() => setOpened(true)}>
+        {marked && <i className={css.mark} />} {t(marked ? 'figures.whyAndLacks' : 'figures.why')}
+      </button>
+      <Dialog size={860} opened={opened} onClose={() => setOpened(false)} title={t('figures.why')}>
+        {children}
+      </Dialog>
+      {!opened && <div className={css.onPaper}>{children}</div>}
+    </>
+  )
+}
+
+/** Draws each text that isn't empty as a paragraph. */
+export function Paragraphs({ texts }: { texts: (string | false | undefined)[] }) {
+  return texts.filter(Boolean).map((text, i) => <p key={i}>{text}</p>)
+}
+
+/** Marks a figure as incomplete, outdated or unknown, and opens the reasons. It draws nothing without any. */
+export function Mark({ reasons }: { reasons: (string | false | undefined)[] }) {
+  const { t } = useWords(overviewTexts)
+  const [opened, setOpened] = useState(false)
+  if (!reasons.some(Boolean)) return null
+  return (
+    <Popover opened={opened} onChange={setOpened} width={320} shadow="md" withArrow trapFocus returnFocus>
+      <Popover.Target>
+        <button
+          type="button"
+          className={css.markButton}
+          aria-label={t('figures.mark')}
+          title={t('figures.mark')}
+          onClick={() => setOpened(!opened)}
+        >
+          <i className={css.mark} />
+        </button>
+      </Popover.Target>
+      <Popover.Dropdown className={css.stack}>
+        <Paragraphs texts={reasons} />
+      </Popover.Dropdown>
+    </Popover>
+  )
+}
