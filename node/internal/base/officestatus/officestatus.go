@@ -81,6 +81,8 @@ type Office struct {
 	BackupWarning string `json:"backup_warning,omitempty" enum:"none,old" doc:"As of its latest heartbeat."`
 
 	FilesWait bool `json:"files_wait,omitempty" doc:"A machine's data allowance is low, so files and updates wait."`
+
+	ContactDays string `json:"contact_days,omitempty" doc:"A character for each of the last 14 days, today last. 1: in touch; 0: not; -: it hadn't joined."`
 }
 
 // Expected says when an office is to be in touch, and whom to call if it isn't.

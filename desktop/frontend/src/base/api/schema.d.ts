@@ -11052,6 +11052,8 @@ export interface components {
             /** Format: int64 */
             conflicts: number;
             connected: boolean;
+            /** @description A character for each of the last 14 days, today last. 1: in touch; 0: not; -: it hadn't joined. */
+            contact_days?: string;
             expected: components["schemas"]["Expected"];
             /** @description A machine's data allowance is low, so files and updates wait. */
             files_wait?: boolean;
