@@ -21,15 +21,19 @@ export const scenes = [
       await page.getByRole('link', { name: /^Các xã/ }).click()
       await page.getByLabel('Tìm xã').fill('khu vuc iii')
       await page.getByText('Tìm thấy 1 xã').waitFor()
+      await page
+        .locator('[data-commune="01290"]')
+        .getByRole('img', { name: /^Có liên lạc [1-9]/ })
+        .waitFor()
       await page.keyboard.press('Escape')
-      await page.getByRole('button', { name: 'Thêm thông báo' }).click()
+      await page.getByRole('button', { name: 'Báo mất điện, bão' }).click()
       await page.getByRole('combobox', { name: 'Ở đâu' }).fill('lo 371')
       await page.getByRole('option', { name: 'Đường điện: Lộ 371' }).click()
       await page.getByLabel('Đến', { exact: true }).fill('mai 16h')
       await page.keyboard.press('Enter')
       await page
         .getByRole('listitem')
-        .filter({ hasText: /Cắt điện: .* 16:00.*Bảo Lâm/ })
+        .filter({ hasText: /Cắt điện: Bảo Lâm.* 16:00/ })
         .waitFor()
     },
   ],

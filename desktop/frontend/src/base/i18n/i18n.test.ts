@@ -36,8 +36,8 @@ describe('the two languages', () => {
 
   it('choose an English word by any number of the text', async () => {
     await startI18n('en')
-    expect(i18next.t('offices.well', { n: 1 })).toBe('1 commune is well.')
-    expect(i18next.t('offices.well', { n: '1,001' })).toBe('1,001 communes are well.')
+    expect(i18next.t('offices.found', { n: 1 })).toBe('1 commune found')
+    expect(i18next.t('offices.found', { n: '1,001' })).toBe('1,001 communes found')
     expect(i18next.t('stick.took', { entries: 0, receipts: '1' })).toBe('Received 0 new saves and 1 confirmation.')
   })
 

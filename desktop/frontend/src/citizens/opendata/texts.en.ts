@@ -12,7 +12,6 @@ export default {
     stale: 'Over three months old',
     staleTitle: "The open data hasn't been updated for over three months",
     staleHint: 'Decree 47/2020/NĐ-CP asks for an update within three months.',
-    update: 'Update the open data',
     out: 'The figures of {{months}} are published. Update them before {{day}}.',
     served: "Citizens find them at the path /so-lieu/ of the province's public site.",
     notServed: "This server's public site is off. Download the ZIP file and put it on the province's portal.",

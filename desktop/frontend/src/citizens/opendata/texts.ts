@@ -5,7 +5,6 @@ export const openDataTexts = defineTexts({
   openData: {
     staleTitle: 'Dữ liệu mở đã quá ba tháng chưa cập nhật',
     staleHint: 'Nghị định 47/2020/NĐ-CP yêu cầu cập nhật trong ba tháng.',
-    update: 'Cập nhật dữ liệu mở',
     out: 'Đang công bố số liệu tháng {{months}}. Hãy cập nhật trước ngày {{day}}.',
     served: 'Người dân xem tại đường dẫn /so-lieu/ trên trang công khai của tỉnh.',
     notServed: 'Máy chủ này chưa bật trang công khai. Hãy tải tệp ZIP và đưa lên cổng của tỉnh.',

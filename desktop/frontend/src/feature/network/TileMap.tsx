@@ -92,6 +92,7 @@ export function TileMap({ units, legend }: { units: Unit[]; legend: LegendEntry[
           </span>
         )}
         <p>{described ? <b>{textOf(described)}</b> : t(layout.data ? 'figures.tiles.hint' : 'figures.tiles.failed')}</p>
+        <span className="visually-hidden">{t('figures.tiles.keys')}</span>
       </figcaption>
     </figure>
   )

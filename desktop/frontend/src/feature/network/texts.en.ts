@@ -48,7 +48,8 @@ export default {
   },
   figures: {
     tiles: {
-      hint: 'Positions are approximate, and no borders are shown. Arrow keys move to the next tile.',
+      hint: 'Each tile is a commune. No borders are shown.',
+      keys: 'Arrow keys move to the next tile.',
       failed: 'The positions couldn’t be read, so the tiles are in the order of the list.',
       absent: 'not joined',
     },

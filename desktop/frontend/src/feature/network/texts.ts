@@ -38,7 +38,8 @@ export const networkTexts = defineTexts({
   },
   figures: {
     tiles: {
-      hint: 'Vị trí gần đúng, không thể hiện địa giới. Dùng phím mũi tên để sang ô bên cạnh.',
+      hint: 'Mỗi ô một xã, không thể hiện địa giới.',
+      keys: 'Dùng phím mũi tên để sang ô bên cạnh.',
       failed: 'Chưa đọc được vị trí, nên các ô xếp theo danh sách.',
       absent: 'chưa tham gia',
     },

@@ -56,7 +56,7 @@ export function HelpRows({ helps }: { helps: HelpRequest[] }) {
   )
 }
 
-function Answer({ help, commune }: { help: HelpRequest; commune: string }) {
+export function Answer({ help, commune }: { help: HelpRequest; commune: string }) {
   const { t } = useWords(asksTexts)
   const [opened, setOpened] = useState(false)
   return (

@@ -20,8 +20,10 @@ import { asksTexts } from './texts'
 /** Long enough for an office that is in touch once a week. */
 const usualMs = 7 * dayMs
 
+type Props = { communes: string[]; first?: Ask['kind'] | undefined; variant?: 'filled' | 'subtle' }
+
 /** With a kind to begin with, the form is open at once. */
-export function NewAsk({ communes, first }: { communes: string[]; first?: Ask['kind'] | undefined }) {
+export function NewAsk({ communes, first, variant = 'filled' }: Props) {
   const { t } = useWords(asksTexts)
   const api = useApi(asksCalls)
   const notice = useNotice()
@@ -43,7 +45,7 @@ export function NewAsk({ communes, first }: { communes: string[]; first?: Ask['k
   }
   return (
     <>
-      <Button aria-keyshortcuts="n" onClick={() => setOpened(true)}>
+      <Button variant={variant} aria-keyshortcuts="n" onClick={() => setOpened(true)}>
         {t('asks.new')}
       </Button>
       <Dialog size="lg" opened={opened} onClose={() => setOpened(false)} title={t('asks.new')}>

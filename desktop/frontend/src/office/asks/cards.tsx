@@ -1,4 +1,4 @@
-// What the province's pages of offices show of questions and requests for help.
+// What an office's page at the province shows of questions and requests for help.
 import { Link } from '../../base/ui/router'
 import { useWords } from '../../base/i18n'
 import offices from '../../server/watch/offices.module.css'
@@ -8,28 +8,9 @@ import { AskRows } from './AskRows'
 import css from './asks.module.css'
 import { HelpRows } from './HelpRows'
 import { NewAsk } from './NewAsk'
-import { useProvinceAsks, useWaitingAsks } from './queries'
+import { useProvinceAsks } from './queries'
 import { asksPaths } from './paths'
 import { asksTexts } from './texts'
-
-export function Awaited() {
-  const { t } = useWords(asksTexts)
-  const { asks } = useWaitingAsks()
-  // The button stays in place when the first question makes the card appear, and so keeps the focus.
-  return (
-    <>
-      {asks.length > 0 && (
-        <Card flush title={t('asks.awaited')}>
-          <AskRows asks={asks} />
-        </Card>
-      )}
-      <div className={offices.tools}>
-        <NewAsk communes={[]} />
-        <Link to={asksPaths.asks}>{t('asks.allAsked')}</Link>
-      </div>
-    </>
-  )
-}
 
 /** All that is open in one office, or else the last thing that it was asked. */
 export function OfficeAsks({ commune }: { commune: string }) {

@@ -7,7 +7,6 @@ export default {
     menuHint: 'Questions, messages and requests for help between province and office',
     new: 'Ask or tell offices',
     sent: 'The province has asked',
-    allAsked: 'All questions',
     awaited: 'Asked, awaiting replies',
     nextContact: 'goes with the next sync',
     all: 'See all',

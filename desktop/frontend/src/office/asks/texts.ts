@@ -7,7 +7,6 @@ export const asksTexts = defineTexts({
     menuHint: 'Câu hỏi, lời nhắn và lời nhờ giúp giữa tỉnh và xã',
     new: 'Gửi câu hỏi, lời nhắn',
     sent: 'Tỉnh đã hỏi',
-    allAsked: 'Các câu đã hỏi',
     awaited: 'Đã hỏi, chờ trả lời',
     nextContact: 'gửi ở lần đồng bộ tới',
     all: 'Xem tất cả',

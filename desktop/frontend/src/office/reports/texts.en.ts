@@ -341,7 +341,6 @@ export default {
     off: 'Switched off: {{names}}',
     outdated: 'This total is outdated',
     outdatedIn: '{{names}}: the figures have changed since their approval. The old ones count until the next approval.',
-    approveAgain: 'Figures have changed since they were approved for the centre. Open the report and approve it again.',
     rightFile: 'Is this the right file?',
     takeAnyway: 'Take its figures anyway',
     notConverted: 'The numbers are taken as they stand in the file, and no unit is converted.',

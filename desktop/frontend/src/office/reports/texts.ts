@@ -298,7 +298,6 @@ export const reportsTexts = defineTexts({
     off: 'Đang không cộng: {{names}}',
     outdated: 'Số tổng hợp này đã cũ',
     outdatedIn: '{{names}}: số liệu đã thay đổi sau khi duyệt. Ở đây vẫn là số cũ cho tới khi nơi đó duyệt lại.',
-    approveAgain: 'Số liệu đã thay đổi sau khi duyệt gửi trung ương. Hãy mở báo cáo và duyệt lại.',
     rightFile: 'Có đúng tệp này không?',
     takeAnyway: 'Vẫn lấy số từ tệp',
     notConverted: 'Các số sẽ được lấy nguyên như trong tệp, không đổi đơn vị.',

@@ -5,10 +5,9 @@ import { Problem } from '../../base/api/problem'
 import { fakeDrafts } from '../../testkit/drafts'
 import { draw, fakeApi } from '../../testkit/render'
 import { OneReport } from './OneReport'
-import { OutdatedTotals } from './OutdatedTotals'
 import { RequestPage } from './RequestPage'
 import { TotalNotes } from './TotalNotes'
-import type { Report, ReportPage } from './calls'
+import type { ReportPage } from './calls'
 import type { FakeApi } from '../../testkit/calls'
 import { reportsTexts } from './texts'
 
@@ -58,15 +57,6 @@ it('says what a total lacks, and switches a sum off', async () => {
   await userEvent.click(screen.getByText(reportsTexts.vi.totals.switches))
   await userEvent.click(screen.getByRole('checkbox', { name: /Ngày/ }))
   expect(switchReportSum.mock.calls).toEqual([['r', 'column:C2', true]])
-})
-
-it('links to the reports that have changed since their approval', async () => {
-  const all = [
-    { ...report, approval: 'outdated' },
-    { id: 's', title: 'Cầu', approval: 'approved' },
-  ] as Report[]
-  await draw(<OutdatedTotals />, { api: fakeApi({ reports: () => Promise.resolve(all) }) })
-  expect((await screen.findByRole('link')).textContent).toBe('Bến đò')
 })
 
 it('takes a workbook for another period only after a question', async () => {

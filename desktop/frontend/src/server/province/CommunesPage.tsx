@@ -71,7 +71,7 @@ function isIn(heap: Shown, commune: ProvinceCommune): boolean {
 function Communes({ province }: { province: ProvinceCommunes }) {
   const { t } = useWords(provinceTexts)
   const [heap, setHeap] = useState<Shown>('all')
-  const [typed, setTyped] = useState('')
+  const [typed, setTyped] = useState(() => new URLSearchParams(location.search).get('q') ?? '')
   const [address, setAddress] = useState(province.address)
   const [days, setDays] = useState(thirty)
   const [lost, setLost] = useState<ProvinceCommune | null>(null)

@@ -56,7 +56,8 @@ it('asks for neither communes nor a deadline when a withdrawal waits', async () 
 
 it('folds away what has been decided', async () => {
   await show({ ...request, state: 'passed', communes: 3, arrived: 2 })
-  await screen.findByText('Không có gì chờ chuyển.')
+  await screen.findByText('Trung ương gửi xuống')
+  expect(screen.queryByRole('row')).toBeNull()
   await press('xem tất cả (1)')
   expect(screen.getByText(/2 trên 3 xã đã nhận/)).toBeDefined()
 })

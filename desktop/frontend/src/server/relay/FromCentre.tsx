@@ -10,7 +10,7 @@ import { paths } from '../../base/ui/router'
 import { Table, type Column } from '../../base/ui/Table'
 import { useAtCentre } from '../../feature/network/level'
 import { PassOnDialog } from './PassOnDialog'
-import { changeOf, countsOf, factsOf, stateOf, titleOf } from './words'
+import { changeOf, countsOf, kindAndDue, stateOf, titleOf } from './words'
 import { type Message, relayCalls } from './calls'
 import { reportsPaths } from '../../office/reports/paths'
 import { relayTexts } from './texts'
@@ -52,7 +52,7 @@ export function FromCentre() {
       id: 'title',
       header: t('asks.text'),
       value: (message) => titleOf(message, t),
-      detail: (message) => dotted(factsOf(message, t), standing(message)),
+      detail: (message) => dotted(kindAndDue(message, t), standing(message)),
     },
     {
       id: 'button',
@@ -60,11 +60,7 @@ export function FromCentre() {
       kind: 'actions',
       cell: (message) =>
         mayDecide(message) && (
-          <Button
-            size="compact-sm"
-            variant={message.state === 'waiting' ? 'filled' : 'default'}
-            onClick={() => setOpened(message)}
-          >
+          <Button variant="default" onClick={() => setOpened(message)}>
             {t(message.state === 'passed' ? 'relay.more' : 'relay.review')}
           </Button>
         ),
@@ -77,16 +73,17 @@ export function FromCentre() {
   )
   return (
     <Card flush title={t('relay.title')} aside={toggle}>
-      <Table
-        hideHeader
-        label={t('relay.title')}
-        columns={columns}
-        rows={data && (showAll ? all : waiting)}
-        error={error}
-        empty={t('relay.none')}
-        rowKey={({ id }) => id}
-        href={pageOf}
-      />
+      {(showAll || waiting.length > 0 || error !== null) && (
+        <Table
+          hideHeader
+          label={t('relay.title')}
+          columns={columns}
+          rows={data && (showAll ? all : waiting)}
+          error={error}
+          rowKey={({ id }) => id}
+          href={pageOf}
+        />
+      )}
       {opened !== null && <PassOnDialog message={opened} close={() => setOpened(null)} />}
     </Card>
   )

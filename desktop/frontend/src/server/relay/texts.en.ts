@@ -3,7 +3,6 @@ import type { relayTexts } from './texts'
 export default {
   relay: {
     title: 'From the centre',
-    none: 'Nothing waits to be passed on.',
     showAll: 'show all ({{n}})',
     showWaiting: 'show only what waits',
     kind: { directive: 'Directive', report: 'Report request', rule: 'Rule', calendar: 'Rule' },
@@ -12,6 +11,7 @@ export default {
       'The calendar applies to all communes, and replaces one that the province has confirmed for that year.',
     sent: 'sent on {{day}}',
     due: 'due at the centre {{at}}',
+    dueShort: 'due {{day}}',
     reminded: 'the centre sent a reminder at {{at}}',
     period: 'period {{from}} – {{to}}',
     owner: 'owner: {{owner}}',

@@ -3,7 +3,6 @@ import { defineTexts } from '../../base/i18n/catalogue'
 export const relayTexts = defineTexts({
   relay: {
     title: 'Trung ương gửi xuống',
-    none: 'Không có gì chờ chuyển.',
     showAll: 'xem tất cả ({{n}})',
     showWaiting: 'chỉ xem việc đang chờ',
     kind: { directive: 'Chỉ đạo', report: 'Yêu cầu báo cáo', rule: 'Quy định', calendar: 'Quy định' },
@@ -11,6 +10,7 @@ export const relayTexts = defineTexts({
     calendarHint: 'Lịch áp dụng cho mọi xã, và thay cho lịch năm đó mà tỉnh đã xác nhận.',
     sent: 'gửi {{day}}',
     due: 'hạn của trung ương {{at}}',
+    dueShort: 'hạn {{day}}',
     reminded: 'trung ương nhắc lúc {{at}}',
     period: 'kỳ {{from}} – {{to}}',
     owner: 'chịu trách nhiệm: {{owner}}',

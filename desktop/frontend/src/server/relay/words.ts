@@ -18,6 +18,10 @@ export const factsOf = (
     reminded !== undefined && t('relay.reminded', { at: showMoment(reminded) }),
   )
 
+/** What a row shows of `factsOf`. */
+export const kindAndDue = ({ kind, due_ms: due }: Message, t: Translate<typeof relayTexts>) =>
+  dotted(t(`relay.kind.${kind}`), due !== undefined && t('relay.dueShort', { day: showDay(due) }))
+
 export function stateOf({ state, withdrawn }: Message | Delivery, t: Translate<typeof relayTexts>): string {
   const text = t(`relay.state.${state}`)
   return withdrawn ? t('relay.withdrawal', { state: text }) : text

@@ -10,10 +10,10 @@ import { useWords } from '../../base/i18n'
 import { DateField } from '../../base/ui/DateField'
 import { FormDialog } from '../../base/ui/Form'
 import { ManyChoices } from '../../base/ui/ManyChoices'
-import { Card } from '../../base/ui/Page'
+import { Facts } from './Facts'
 import css from './offices.module.css'
 import { useChange } from './useOffices'
-import { namesText, supplies } from './words'
+import { namesText, nearText, supplies } from './words'
 import { type ProvinceOffices, type Notice, watchCalls } from './calls'
 import { watchTexts } from './texts'
 
@@ -22,51 +22,48 @@ const kinds = ['power', 'line', 'storm', 'works'] as const
 /** A notice as it is typed. */
 type Draft = Omit<Notice, 'from_ms' | 'until_ms'> & { from: string; until: string }
 
-export function Notices({ province }: { province: ProvinceOffices }) {
+const draftOf = ({ from_ms: from, until_ms: until, ...rest }: Notice): Draft => ({
+  ...rest,
+  from: showMoment(from),
+  until: until === 0 ? '' : showMoment(until),
+})
+
+export function Announce({ province }: { province: ProvinceOffices }) {
   const { t } = useWords(watchTexts)
-  const { notices, offices, now_ms: now } = province
+  const { offices, now_ms: now } = province
   const [opened, setOpened] = useState<Draft | null>(null)
-  const open = ({ from_ms: from, until_ms: until, ...rest }: Notice) =>
-    setOpened({ ...rest, from: showMoment(from), until: until === 0 ? '' : showMoment(until) })
-  const shown = notices.filter(
-    ({ id, until_ms: until }) =>
-      until > now || province.silences.some(({ cause, name }) => cause === 'notice' && name === id),
-  )
-  const announce = (
-    <Button
-      size="compact-sm"
-      variant="default"
-      onClick={() => open({ kind: 'power', text: '', from_ms: now, until_ms: 0, communes: [] })}
-    >
-      {t('watch.announce')}
-    </Button>
-  )
+  const open = () => setOpened(draftOf({ kind: 'power', text: '', from_ms: now, until_ms: 0, communes: [] }))
   return (
     <>
-      {shown.length === 0 ? (
-        <p className={css.tools} title={t('watch.noNotices')}>
-          <span className={css.soft}>{t('watch.notices')}</span>
-          {announce}
-        </p>
-      ) : (
-        <Card flush title={t('watch.notices')} aside={announce}>
-          <ul className={css.lines}>
-            {shown.map((notice) => (
-              <li key={notice.id}>
-                <button type="button" className={css.link} onClick={() => open(notice)}>
-                  {t(`watch.kind.${notice.kind}`)}: {showSince(notice.from_ms, now)} – {showSince(notice.until_ms, now)}
-                </button>
-                <p className={css.soft}>
-                  {namesText(
-                    offices.filter(({ code }) => notice.communes.includes(code)),
-                    t,
-                  )}
-                </p>
-              </li>
-            ))}
-          </ul>
-        </Card>
-      )}
+      <Button variant="default" onClick={open}>
+        {t('watch.announce')}
+      </Button>
+      {opened !== null && <NoticeForm first={opened} offices={offices} now={now} close={() => setOpened(null)} />}
+    </>
+  )
+}
+
+/** The notices that last, or that still explain a silence. */
+export function Notices({ province }: { province: ProvinceOffices }) {
+  const { t } = useWords(watchTexts)
+  const { notices, offices, silences, now_ms: now } = province
+  const [opened, setOpened] = useState<Draft | null>(null)
+  const facts = notices
+    .filter(
+      ({ id, until_ms }) => until_ms > now || silences.some(({ cause, name }) => cause === 'notice' && name === id),
+    )
+    .map((notice) => {
+      const where = offices.filter(({ code }) => notice.communes.includes(code))
+      return {
+        id: notice.id,
+        name: `${t(`watch.kind.${notice.kind}`)}: ${namesText(where, t)}`,
+        value: `${nearText(notice.from_ms, now)} – ${showSince(notice.until_ms, now)}`,
+        open: () => setOpened(draftOf(notice)),
+      }
+    })
+  return (
+    <>
+      <Facts title={t('watch.notices')} facts={facts} />
       {opened !== null && <NoticeForm first={opened} offices={offices} now={now} close={() => setOpened(null)} />}
     </>
   )
@@ -139,6 +136,7 @@ function NoticeForm({ first, offices, now, close }: FormProps) {
       actions={remove}
       onSubmit={submit}
     >
+      <p className={css.soft}>{t('watch.noticeHint')}</p>
       <NativeSelect
         label={t('watch.what')}
         data={kinds.map((value) => ({ value, label: t(`watch.kind.${value}`) }))}

@@ -14,7 +14,7 @@ import { Card, Page } from '../../base/ui/Page'
 import { ProblemNote } from '../../base/ui/ProblemNote'
 import { Reading } from '../../base/ui/Reading'
 import { OfficeAdvice } from './Advice'
-import { reasonText } from './columns'
+import { listAddress } from './address'
 import { ContractForm } from './ContractForm'
 import { PointGraphs, TimelineGraph, TouchedGraph } from './graphs'
 import { ReportLost } from './Lost'
@@ -22,7 +22,17 @@ import css from './offices.module.css'
 import { SiteForm } from './Sites'
 import { useAtCentre } from '../../feature/network/level'
 import { useOffices } from './useOffices'
-import { adviceText, heapOf, lastText, needText, oldestText, otherNeeds, silenceText } from './words'
+import {
+  adviceText,
+  heapOf,
+  lastText,
+  needDetail,
+  needText,
+  oldestText,
+  otherNeeds,
+  reasonText,
+  silenceText,
+} from './words'
 import { type OfficeMachine, watchCalls } from './calls'
 import { machinesTexts } from '../../machine/machines/texts'
 import { watchTexts } from './texts'
@@ -59,7 +69,7 @@ export function OfficePage({ commune }: { commune: string }) {
   )
   return (
     <Page title={office.name} lead={lead} back={{ to: paths.home, label: t('offices.back') }} width="full">
-      {office.needs[0] && <p>{dotted(office.needs[0].machine, adviceText(office.needs[0]))}</p>}
+      {office.needs[0] && <p>{needDetail(office.needs[0], office, now, t)}</p>}
       <OfficeAdvice commune={commune} />
       <Why commune={commune} />
       <div className={css.columns}>
@@ -91,7 +101,12 @@ function Why({ commune }: { commune: string }) {
   if (province === undefined || silence === undefined) return null
   const { chip, why, sure } = silenceText(silence, province, t)
   return (
-    <p className={css.soft}>{`${chip} (${sure}), ${t('offices.count', { n: silence.communes.length })}: ${why}.`}</p>
+    <p>
+      {`${chip} (${sure}): ${why}. `}
+      <Link to={listAddress({ q: silence.communes.join(' ') })}>
+        {t('offices.count', { n: silence.communes.length })}
+      </Link>
+    </p>
   )
 }
 

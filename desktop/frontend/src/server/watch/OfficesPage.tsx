@@ -1,52 +1,42 @@
-// The first page of a province's administrator: what needs a hand, who is silent and why, and all
-// offices at a glance.
-import { Button, NativeSelect } from '@mantine/core'
-import { useMemo } from 'react'
+// The first page of a province's administrator: all communes in one table, the worst first, with the map beside it.
+import { Button } from '@mantine/core'
+import { useMediaQuery } from '@mantine/hooks'
+import { useMemo, useState, type ReactNode } from 'react'
 import { useRights } from '../../base/api/queries'
-import type { Office } from '../../base/api/types'
-import { Link } from '../../base/ui/router'
-import { Awaited } from '../../office/asks/cards'
-import { Findings } from '../../office/overview/Findings'
-import figures from '../../office/overview/kpi.module.css'
-import { MainFigures } from '../../office/overview/MainFigures'
-import { FromCentre } from '../relay/FromCentre'
-import { OutdatedTotals } from '../../office/reports/OutdatedTotals'
-import { useAnswer } from '../../office/suggest/questions'
-import { FindBar } from '../../office/reception/today/FindBar'
+import { folded } from '../../base/format/fold'
 import { useWords } from '../../base/i18n'
-import { OpenDataReminder } from '../../citizens/opendata/Reminder'
-import { sortRows } from '../../base/ui/columns'
+import { Beside } from '../../base/ui/Beside'
+import { sortRows, type Column } from '../../base/ui/columns'
 import { Card, Page } from '../../base/ui/Page'
 import { ProblemNote } from '../../base/ui/ProblemNote'
 import { Reading } from '../../base/ui/Reading'
+import { Link } from '../../base/ui/router'
 import { Table } from '../../base/ui/Table'
 import { TableExport } from '../../base/ui/TableExport'
-import { useShown } from './address'
-import { Advice } from './Advice'
-import { byName, officeColumns } from './columns'
-import { UnsentGraph } from './graphs'
-import { Needs } from './Needs'
-import { NextSteps } from './NextSteps'
-import { Notices } from './Notices'
-import css from './offices.module.css'
-import { Quiet } from './Quiet'
-import { isFilter, needsHand, readSearch } from './search'
-import { colourings, Tiles } from './Tiles'
+import { TabBar, Tabs } from '../../base/ui/Tabs'
 import { useAtCentre } from '../../feature/network/level'
-import { CountryPhases } from '../roadmap/CountryRoadmap'
-import { roadmapPaths } from '../roadmap/paths'
-import { roadmapFirstTexts } from '../roadmap/texts.first'
-import { useProgress } from '../roadmap/queries'
-import { useAdvice, useOffices } from './useOffices'
-import { heapOf } from './words'
-import type { ProvinceOffices } from './calls'
-import { provincePaths } from '../province/paths'
-import { watchPaths } from './paths'
+import { FindingRows } from '../../office/overview/Findings'
+import { MainFigures } from '../../office/overview/MainFigures'
 import { overviewTexts } from '../../office/overview/texts'
+import { FindBar } from '../../office/reception/today/FindBar'
+import { useAnswer } from '../../office/suggest/questions'
+import { provincePaths } from '../province/paths'
+import { FromCentre } from '../relay/FromCentre'
+import { show, useShown } from './address'
+import type { ProvinceOffices } from './calls'
+import { figureColumns, mainColumns, phoneColumn } from './columns'
+import { CutDialog, type Lost } from './Lost'
+import { Announce, Notices } from './Notices'
+import css from './offices.module.css'
+import { watchPaths } from './paths'
+import { isStep, rowsUnder, states, steps, toRows, type Row, type Tab } from './rows'
+import { isFilter, readSearch } from './search'
+import { hasStep, Step } from './Step'
+import { CountryProgress, Questions, Rollout, ServerFacts } from './summaries'
 import { watchTexts } from './texts'
-
-/** A province sends no heartbeats, so the centre knows nothing of its disks, backups or unsent saves. */
-const centreColumns = ['name', 'state', 'last', 'machines', 'phone']
+import { Tiles } from './Tiles'
+import { useAdvice, useCommunes, useNextSteps, useOffices } from './useOffices'
+import { Waiting } from './Waiting'
 
 export function OfficesPage() {
   const { t } = useWords(watchTexts)
@@ -56,44 +46,79 @@ export function OfficesPage() {
   if (offices.data.offices.length > 0) return <Province province={offices.data} />
   return (
     <Page title={t('offices.none')} tabTitle={t('offices.title')}>
-      <Needs province={offices.data} />
+      <Waiting province={offices.data} />
       <FromCentre />
       <p className={css.soft}>{t('offices.noneHint')}</p>
       <div>
-        <Button component={Link} to={provincePaths.communes}>
-          {t('offices.invite')}
-        </Button>
+        <Invite />
       </div>
     </Page>
   )
 }
 
+function Invite() {
+  const { t } = useWords(watchTexts)
+  return (
+    <Button component={Link} to={provincePaths.communes}>
+      {t('offices.invite')}
+    </Button>
+  )
+}
+
+const tabs: Tab[] = ['all', ...states, ...steps]
+
+/** A map of more communes than this would push the waiting work off the screen, so it stands below that work. */
+const smallMap = 70
+
 function Province({ province }: { province: ProvinceOffices }) {
   const { t } = useWords(overviewTexts, watchTexts)
-  const [shown, change, reread] = useShown()
-  const { offices, now_ms: now } = province
+  const shown = useShown()
   const atCentre = useAtCentre()
-  const columns = useMemo(
-    () => officeColumns(now, t).filter(({ id }) => !atCentre || centreColumns.includes(id)),
-    [now, t, atCentre],
+  const seesFigures = useRights().may('figures')
+  // Below this width the side column follows the long table, where nobody would see the work that waits.
+  const isWide = useMediaQuery('(min-width: 1200px)', false, { getInitialValueInEffect: false })
+  const { data: advice, error: adviceError } = useAdvice()
+  const communes = useCommunes().data?.communes
+  const rollout = useNextSteps(province.offices)
+  const nextSteps = rollout.data?.communes
+  const all = useMemo(
+    () => toRows({ province, advice, communes, nextSteps }, t),
+    [province, advice, communes, nextSteps, t],
   )
-  const found = useMemo(() => {
-    const fits = readSearch(shown.q)
-    return sortRows(byName(offices.filter((office) => fits(office, now))), columns, {
-      column: shown.sort,
-      desc: shown.desc,
-    })
-  }, [offices, columns, now, shown.q, shown.sort, shown.desc])
   const text = shown.q.trim()
+  const found = useMemo(() => search(all, text, province.now_ms), [all, text, province.now_ms])
   // The name of a state stays a filter, even if no office is in that state.
   const matches = found.length > 0 || isFilter(text)
   const answer = useAnswer(text, !matches)
-  const isQuestion = answer.readings.length > 0 || answer.refusal !== undefined
-  const listing = !isQuestion && (text !== '' || shown.view === 'table')
+  const rows = answer.readings.length > 0 || answer.refusal !== undefined ? all : found
+  const waiting = (
+    <>
+      <Waiting province={province} />
+      <FromCentre />
+    </>
+  )
+  const map = <Tiles rows={all} now={province.now_ms} by={atCentre ? 'state' : shown.by} />
+  const hasSmallMap = Math.max(province.offices.length, communes?.length ?? 0) <= smallMap
+  const aside = shown.view !== 'table' && (
+    <>
+      {!atCentre && hasSmallMap && map}
+      {isWide && waiting}
+      {!atCentre && !hasSmallMap && map}
+      {seesFigures && (
+        <Card flush title={t('offices.notable')}>
+          <FindingRows />
+        </Card>
+      )}
+      {atCentre && seesFigures && <CountryProgress />}
+      <Notices province={province} />
+      <Rollout offices={province.offices} query={rollout} />
+      <ServerFacts province={province} />
+      {atCentre ? map : <Questions />}
+    </>
+  )
   return (
     <Page
       title={t('offices.title')}
-      lead={<Sentence offices={offices} />}
       width="full"
       focus={false}
       className={css.page}
@@ -105,120 +130,114 @@ function Province({ province }: { province: ProvinceOffices }) {
             hint: t('offices.hint'),
             text: shown.q,
             matches,
-            onText: (q) => change({ q }),
-            onOpened: reread,
+            onText: (q) => show({ q, tab: 'all' }),
           }}
         />
       }
+      actions={
+        <>
+          {!atCentre && <Announce province={province} />}
+          <Invite />
+        </>
+      }
     >
-      {atCentre && !listing && <Country />}
-      {listing ? (
-        <Card
-          flush
-          title={<span role="status">{matches ? t('offices.found', { n: found.length }) : t('offices.title')}</span>}
-          aside={
-            <span className={css.tools}>
-              {found.length > 0 && <TableExport title={t('offices.title')} columns={columns} rows={found} />}
-              <Button size="compact-sm" variant="subtle" onClick={() => change({ q: '', view: 'tiles' })}>
-                {t('offices.clear')}
-              </Button>
-            </span>
-          }
-        >
-          <Table
-            label={t('offices.title')}
-            columns={columns}
-            rows={found}
-            empty={t(matches ? 'offices.nothing' : 'offices.noName')}
-            rowKey={({ code }) => code}
-            href={({ code }) => watchPaths.office(code)}
-            rowProps={(office) => ({ 'data-heap': heapOf(office) })}
-            sort={{ column: shown.sort, desc: shown.desc }}
-            onSort={({ column, desc }) => change({ sort: column, desc })}
-          />
-        </Card>
-      ) : (
-        <div className={css.columns}>
-          <div className={css.left}>
-            <Needs province={province} />
-            {!atCentre && <OutdatedTotals />}
-            <FromCentre />
-            <Findings />
-            <Advice offices={offices} show={(q) => change({ q })} />
-            <NextSteps offices={offices} show={(q) => change({ q })} />
-            {!atCentre && <OpenDataReminder />}
-            <Quiet province={province} show={(q) => change({ q })} />
-            {!atCentre && <Awaited />}
-          </div>
-          <div className={css.right}>
-            <Card
-              flush
-              title={t('offices.joined', { n: offices.length })}
-              aside={
-                !atCentre && (
-                  <NativeSelect
-                    aria-label={t('offices.by')}
-                    value={shown.by}
-                    onChange={(event) => change({ by: event.currentTarget.value })}
-                    data={colourings.map((id) => ({ value: id, label: t(`offices.column.${id}`) }))}
-                  />
-                )
-              }
-            >
-              <Tiles offices={offices} now={now} by={shown.by} />
-              <p className={css.under}>
-                <button type="button" className={css.link} onClick={() => change({ view: 'table' })}>
-                  {t('offices.table')}
-                </button>
-                <Link to={provincePaths.communes}>{t('offices.notJoined')}</Link>
-              </p>
-            </Card>
-            {!atCentre && <UnsentGraph days={province.unsent} />}
-            {!atCentre && <Notices province={province} />}
-          </div>
+      {atCentre && seesFigures && text === '' && (
+        <div className={css.above} data-country>
+          <MainFigures set="province" title={t('figures.province')} />
         </div>
       )}
+      {!isWide && text === '' && <div className={css.above}>{waiting}</div>}
+      {adviceError !== null && (
+        <div className={css.above}>
+          <ProblemNote error={adviceError} />
+        </div>
+      )}
+      <Communes
+        rows={rows}
+        now={province.now_ms}
+        aside={aside}
+        status={text !== '' && matches ? t('offices.found', { n: found.length }) : ''}
+        empty={t(matches ? 'offices.nothing' : 'offices.noName')}
+      />
     </Page>
   )
 }
 
-/** What the centre's first page leads with. */
-function Country() {
-  const { t } = useWords(overviewTexts, roadmapFirstTexts)
-  if (!useRights().may('figures')) return null
-  return (
-    <div className={`${figures.page} ${figures.stack}`} data-country>
-      <MainFigures set="province" title={t('figures.province')} />
-      <h2>
-        <Link to={roadmapPaths.roadmap}>{t('roadmap.title')}</Link>
-      </h2>
-      <CountryPhases />
-    </div>
-  )
+/** A commune that hasn't joined has only its name to be found by. */
+function search(rows: Row[], text: string, now: number): Row[] {
+  const [fits, name] = [readSearch(text), isFilter(text) ? null : folded(text)]
+  return rows.filter((row) => (row.office ? fits(row.office, now) : name !== null && folded(row.name).includes(name)))
 }
 
-/** How the province is, in one breath. */
-function Sentence({ offices }: { offices: Office[] }) {
+type CommunesProps = { rows: Row[]; now: number; aside: ReactNode; status: string; empty: string }
+
+function Communes({ rows, now, aside, status, empty }: CommunesProps) {
   const { t } = useWords(watchTexts)
-  const count = (is: (office: Office) => boolean) => offices.filter(is).length
-  const well = count((office) => heapOf(office) === 'well')
-  const needs = count(needsHand)
-  const advised = new Set(useAdvice().data?.flatMap(({ communes }) => communes)).size
+  const shown = useShown()
   const atCentre = useAtCentre()
-  // A query that is switched off still returns what a province's roadmap has read.
-  const total = useProgress(atCentre).data?.total
-  const silent = total === undefined || !atCentre ? 0 : total.region_iii.silent + total.others.silent
-  const wellText = t(advised > 0 ? 'offices.machinesWell' : 'offices.well', { n: well })
-  const rest = (['explained', 'late', 'new'] as const).flatMap((state) => {
-    const n = count((office) => office.state === state && !needsHand(office))
-    return n === 0 ? [] : [t(`offices.sum.${state}`, { n })]
-  })
+  const [lost, setLost] = useState<Lost | null>(null)
+  const chosen = tabs.find((tab) => tab === shown.tab) ?? 'all'
+  const count = (tab: Tab) => rowsUnder(tab, rows).length
+  const detailed = shown.view === 'table'
+  // A province sends no heartbeats, so the centre knows nothing of its disks, backups or unsent saves.
+  const figures = figureColumns(t).filter(({ id }) => !atCentre || id === 'machines')
+  const columns: Column<Row>[] = [
+    ...mainColumns(now, t),
+    ...figures.map((column) => (detailed ? column : { ...column, only: 'export' as const })),
+  ]
+  const step: Column<Row> = {
+    id: 'step',
+    header: '',
+    kind: 'actions',
+    cell: (row) => hasStep(row) && <Step row={row} revoke={setLost} />,
+  }
+  const sort = { column: shown.sort, desc: shown.desc === '1' }
+  const listed = sortRows(rowsUnder(chosen, rows), columns, sort)
+  const nameOf = (tab: Tab) => (isStep(tab) ? t(`nextSteps.step.${tab}`) : t(`offices.tab.${tab}`))
+  const title = chosen === 'all' ? t('offices.title') : `${t('offices.title')}: ${nameOf(chosen)}`
   return (
-    <p className={css.sentence}>
-      {needs > 0 && <b data-heap="bad">{t('offices.sum.needs', { n: needs })}</b>}{' '}
-      {advised > 0 && <b data-heap="wait">{t('offices.sum.advised', { n: advised })} </b>}
-      {silent > 0 && <b data-heap="wait">{t('offices.sum.silentAtCentre', { n: silent })} </b>}
-      {well > 0 && <b>{well === offices.length ? t('offices.allWell') : wellText}</b>} {rest.join(' ')}
-    </p>
+    <>
+      <TabBar
+        end={
+          <>
+            <span role="status" className={css.soft}>
+              {status}
+            </span>
+            <Button variant="subtle" onClick={() => show({ view: detailed ? '' : 'table' })}>
+              {t(detailed ? 'offices.fewerColumns' : 'offices.moreColumns')}
+            </Button>
+            {listed.length > 0 && <TableExport title={title} columns={[...columns, phoneColumn(t)]} rows={listed} />}
+          </>
+        }
+      >
+        <Tabs
+          name={t('offices.column.state')}
+          options={tabs.filter(
+            (tab) => tab === 'all' || tab === 'needs' || tab === chosen || (!isStep(tab) && count(tab) > 0),
+          )}
+          chosen={chosen}
+          words={nameOf}
+          count={count}
+          choose={(tab) => show({ tab })}
+          tabProps={(tab) => ({ 'data-tab': tab, 'data-late': tab === 'needs' && count(tab) > 0 })}
+        />
+      </TabBar>
+      <Beside aside={aside}>
+        <Table
+          label={title}
+          className={css.communes}
+          data-detailed={detailed || undefined}
+          columns={detailed ? columns : [...columns, step]}
+          rows={listed}
+          empty={empty}
+          rowKey={({ code }) => code}
+          href={({ code, name, office }) => (office ? watchPaths.office(code) : provincePaths.commune(name))}
+          rowProps={({ code, office }) => ({ 'data-commune': code, tone: office ? undefined : 'muted' })}
+          sort={sort}
+          onSort={({ column, desc }) => show({ sort: column, desc: desc ? '1' : '' })}
+        />
+      </Beside>
+      {lost !== null && <CutDialog machine={lost} close={() => setLost(null)} />}
+    </>
   )
 }

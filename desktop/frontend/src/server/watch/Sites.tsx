@@ -11,7 +11,6 @@ import { Card } from '../../base/ui/Page'
 import { ProblemNote } from '../../base/ui/ProblemNote'
 import { saveFile } from '../../base/ui/saveFile'
 import { Table, type Column } from '../../base/ui/Table'
-import { csv } from './columns'
 import css from './offices.module.css'
 import { useChange, useOffices } from './useOffices'
 import { regionText, supplies } from './words'
@@ -55,6 +54,11 @@ export function SiteForm({ office }: { office: Office }) {
     </Card>
   )
 }
+
+/** Text that Excel would take for a formula begins with an apostrophe there. */
+const cell = (text: string) => `"${text.replace(/^(?=[=+\-@\t\r])/, "'").replaceAll('"', '""')}"`
+
+const csv = (rows: string[][]) => `\uFEFF${rows.map((row) => row.map(cell).join(',')).join('\r\n')}\r\n`
 
 export function SitesPage() {
   const { t } = useWords(watchTexts)

@@ -1,19 +1,26 @@
 // The province as tiles: one an office, coloured by its state or by a figure.
+import { NativeSelect } from '@mantine/core'
+import { memo } from 'react'
 import type { Office } from '../../base/api/types'
 import { dayMs } from '../../base/format/time'
 import { useWords } from '../../base/i18n'
 import { TileMap, type LegendEntry } from '../../feature/network/TileMap'
 import { unprotectedMachines } from '../../machine/protection/offices'
 import { cellContent } from '../../base/ui/columns'
-import { officeColumns, reasonText } from './columns'
+import { Card } from '../../base/ui/Page'
+import { useAtCentre } from '../../feature/network/level'
+import { show } from './address'
+import { figureColumns, mainColumns } from './columns'
+import css from './offices.module.css'
+import type { Row } from './rows'
 import { heapOf, type Heap } from './words'
 import { watchPaths } from './paths'
 import { overviewTexts } from '../../office/overview/texts'
 import { watchTexts } from './texts'
 
-export const colourings = ['state', 'unsent', 'full', 'backup', 'protection', 'last', 'conflicts', 'region'] as const
+const colourings = ['state', 'unsent', 'full', 'backup', 'protection', 'last', 'conflicts', 'region'] as const
 
-const heaps: Heap[] = ['well', 'wait', 'bad', 'quiet']
+const heaps: Heap[] = ['bad', 'wait', 'well', 'quiet']
 
 /** How much of a figure an office has, from 0 to 1; null: unknown. */
 const shares: Record<string, (office: Office, most: number, now: number) => number | null> = {
@@ -26,20 +33,21 @@ const shares: Record<string, (office: Office, most: number, now: number) => numb
   last: ({ connected, last_ms }, _, now) => (connected ? 0 : last_ms === null ? null : (now - last_ms) / (7 * dayMs)),
 }
 
-type Props = { offices: Office[]; now: number; by: string }
-
-export function Tiles({ offices, now, by }: Props) {
+/** It isn't drawn again while a search is typed. */
+export const Tiles = memo(function Tiles({ rows, now, by }: { rows: Row[]; now: number; by: string }) {
   const { t } = useWords(overviewTexts, watchTexts)
+  const atCentre = useAtCentre()
   const share = shares[by]
-  const most = Math.max(0, ...offices.map(({ unsent, conflicts }) => (by === 'conflicts' ? conflicts : unsent)))
-  const column = officeColumns(now, t).find(({ id }) => id === by)
-  const units = offices.map((office) => {
-    const shown = column && cellContent(column, office, 0)
-    const isPlain = typeof shown === 'string' || typeof shown === 'number'
+  const most = Math.max(0, ...rows.map(({ office }) => office?.[by === 'conflicts' ? by : 'unsent'] ?? 0))
+  const column = share && [...mainColumns(now, t), ...figureColumns(t)].find(({ id }) => id === by)
+  const units = rows.flatMap((row) => {
+    const { code, name, office, reason } = row
+    if (office === undefined) return []
+    const shown = column && cellContent(column, row, 0)
     return {
-      code: office.code,
-      to: watchPaths.office(office.code),
-      text: `${office.name}: ${isPlain ? shown : reasonText(office, now, t)}`,
+      code,
+      to: watchPaths.office(code),
+      text: `${name}: ${typeof shown === 'string' || typeof shown === 'number' ? shown : reason.text}`,
       look: share === undefined ? heapOf(office) : (share(office, most, now) ?? ('quiet' as const)),
     }
   })
@@ -51,5 +59,18 @@ export function Tiles({ offices, now, by }: Props) {
           { look: 1, text: t('offices.scale.high') },
           { look: 'quiet', text: t('figures.unknown') },
         ]
-  return <TileMap units={units} legend={legend} />
-}
+  const choice = !atCentre && (
+    <NativeSelect
+      variant="unstyled"
+      aria-label={t('offices.by')}
+      value={by}
+      onChange={(event) => show({ by: event.currentTarget.value })}
+      data={colourings.map((id) => ({ value: id, label: t(`offices.column.${id}`) }))}
+    />
+  )
+  return (
+    <Card flush className={css.map} title={t('offices.whole')} aside={choice}>
+      <TileMap units={units} legend={legend} />
+    </Card>
+  )
+})

@@ -1,37 +1,20 @@
-// What the page shows is kept in its address, so that it can be sent to somebody.
-import { useCallback, useState } from 'react'
+// What the page shows is kept in its address, so that it can be linked to and sent to somebody.
+import { useSearch } from 'wouter/use-browser-location'
+import { navigate, paths } from '../../base/ui/router'
 
-export type Shown = { q: string; view: 'tiles' | 'table'; by: string; sort: string; desc: boolean }
+/** `view` is "table" for all columns without the map, `by` is what colours the map, and `desc` is "1" or empty. */
+const defaults = { q: '', tab: 'all', view: '', by: 'state', sort: 'state', desc: '' }
 
-function read(): Shown {
-  const query = new URLSearchParams(location.search)
-  return {
-    q: query.get('q') ?? '',
-    view: query.get('view') === 'table' ? 'table' : 'tiles',
-    by: query.get('by') ?? 'state',
-    sort: query.get('sort') ?? 'state',
-    desc: query.get('desc') === '1',
-  }
+export type Shown = typeof defaults
+
+export function listAddress(shown: Partial<Shown>): string {
+  const query = new URLSearchParams(Object.entries(shown).filter(([key, value]) => value !== defaults[key as 'q']))
+  return paths.home + (query.toString() === '' ? '' : `?${query.toString()}`)
 }
 
-function write({ q, view, by, sort, desc }: Shown) {
-  const query = new URLSearchParams()
-  if (q !== '') query.set('q', q)
-  if (view !== 'tiles') query.set('view', view)
-  if (by !== 'state') query.set('by', by)
-  if (sort !== 'state') query.set('sort', sort)
-  if (desc) query.set('desc', '1')
-  const text = query.toString()
-  history.replaceState(null, '', location.pathname + (text === '' ? '' : `?${text}`))
-}
+const read = (search: string): Shown => ({ ...defaults, ...Object.fromEntries(new URLSearchParams(search)) })
 
-/** The third value reads the address again, after something else has changed it. */
-export function useShown(): [Shown, (change: Partial<Shown>) => void, () => void] {
-  const [shown, setShown] = useState(read)
-  const change = useCallback((part: Partial<Shown>) => {
-    const after = { ...read(), ...part }
-    write(after)
-    setShown(after)
-  }, [])
-  return [shown, change, () => setShown(read())]
-}
+export const useShown = () => read(useSearch())
+
+export const show = (part: Partial<Shown>) =>
+  navigate(listAddress({ ...read(location.search), ...part }), { replace: true, unguarded: true })

@@ -1,44 +1,51 @@
-// The few graphs of a province: lines without axes, with their figures in words beside them.
+// The few graphs of a province. Each has its scale, and says in words what it shows.
 import { showCount } from '../../base/format/number'
-import { dayMs, officeOffsetMs, showMoment } from '../../base/format/time'
-import { useWords } from '../../base/i18n'
-import { Card } from '../../base/ui/Page'
+import { dayMs, officeOffsetMs, showDay, showMoment, showSince } from '../../base/format/time'
+import { useWords, type Translate } from '../../base/i18n'
+import { Chart } from '../../base/ui/Chart'
 import css from './offices.module.css'
 import type { OfficeMachine } from './calls'
 import { watchTexts } from './texts'
+import { dayAndMonth } from './words'
 
-const width = 340
-const height = 64
-
-/** A line through figures of which the highest touches the top. */
-function Line({ at, values, most }: { at: number[]; values: number[]; most: number }) {
-  const [first = 0, last = 1] = [at[0], at.at(-1)]
-  const x = (value: number) => ((value - first) / Math.max(1, last - first)) * (width - 8) + 4
-  const y = (value: number) => height - 4 - (value / Math.max(1, most)) * (height - 12)
+/** A tall bar for each day with a contact, and a low one for each without. Two paths draw all, since rows are many. */
+export function ContactStrip({ days, t }: { days: string; t: Translate<typeof watchTexts> }) {
+  const bars = (mark: string, height: number) =>
+    days
+      .split('')
+      .map((day, i) => (day === mark ? `M${i * 8 + 1} 15h4v${-height}h-4z` : ''))
+      .join('')
+  const counts = { n: days.split('1').length - 1, all: days.replaceAll('-', '').length }
   return (
-    <path
-      d={values.map((value, i) => `${i === 0 ? 'M' : 'L'}${x(at[i] ?? 0).toFixed(1)} ${y(value).toFixed(1)}`).join(' ')}
-    />
+    <svg className={css.contacts} width={days.length * 8 - 2} height="16" role="img">
+      <title>{t('offices.contactDays', counts)}</title>
+      <path d={bars('1', 14)} />
+      <path d={bars('0', 2)} data-silent />
+    </svg>
+  )
+}
+
+/** The two ends of a graph's time. */
+function Days({ from, until }: { from: number; until: number }) {
+  return (
+    <small className={css.across} aria-hidden="true">
+      <span>{until - from < dayMs ? showSince(from, until) : showDay(from)}</span>
+      <span>{until - from < dayMs ? showSince(until, until) : showDay(until)}</span>
+    </small>
   )
 }
 
 /** What had not reached the province on each of the last days. */
-export function UnsentGraph({ days }: { days: number[] }) {
+export function UnsentGraph({ days, now }: { days: number[]; now: number }) {
   const { t, language } = useWords(watchTexts)
-  const most = Math.max(0, ...days)
-  const today = days.at(-1) ?? 0
-  if (most === 0) return null
+  const [most, today] = [Math.max(0, ...days), days.at(-1) ?? 0].map((n) => showCount(n, language))
+  const description = t('offices.unsentGraph', { most, today })
+  const labels = days.map((_, i) => dayAndMonth(now - (days.length - 1 - i) * dayMs))
   return (
-    <Card flush title={t('offices.unsentTitle')} aside={t('offices.unsentDays')}>
-      <figure className={css.graph}>
-        <svg viewBox={`0 0 ${width} ${height}`} aria-hidden="true">
-          <Line at={days.map((_, i) => i)} values={days} most={most} />
-        </svg>
-        <figcaption>
-          {t('offices.unsentGraph', { most: showCount(most, language), today: showCount(today, language) })}
-        </figcaption>
-      </figure>
-    </Card>
+    <figure className={css.graph}>
+      <Chart description={description} labels={labels} series={[{ values: days }]} />
+      <figcaption aria-hidden="true">{description}</figcaption>
+    </figure>
   )
 }
 
@@ -69,6 +76,7 @@ export function TimelineGraph({
             />
           ))}
       </div>
+      <Days from={from} until={until} />
       <figcaption className={css.key}>
         {kinds.map((kind) => (
           <span key={kind}>
@@ -85,27 +93,27 @@ export function TimelineGraph({
 export function PointGraphs({ points }: { points: OfficeMachine['points'] }) {
   const { t, language } = useWords(watchTexts)
   if (points.length < 2) return null
-  const at = points.map(({ at_ms }) => at_ms)
-  const unsent = points.map((point) => point.unsent)
-  const full = points.map((point) => point.full)
+  const labels = points.map(({ at_ms }) => dayAndMonth(at_ms))
+  const graph = (name: string, values: number[], unit = '') => {
+    const description = `${name}, ${t('offices.graphMost', { n: showCount(Math.max(...values), language) + unit })}`
+    return (
+      <figure className={css.graph}>
+        <figcaption aria-hidden="true">{description}</figcaption>
+        <Chart description={description} labels={labels} series={[{ values }]} />
+      </figure>
+    )
+  }
   return (
     <div className={css.pair}>
-      <figure className={css.graph}>
-        <figcaption>
-          {t('offices.graphUnsent')}, {t('offices.graphMost', { n: showCount(Math.max(...unsent), language) })}
-        </figcaption>
-        <svg viewBox={`0 0 ${width} ${height}`} aria-hidden="true">
-          <Line at={at} values={unsent} most={Math.max(...unsent)} />
-        </svg>
-      </figure>
-      <figure className={css.graph}>
-        <figcaption>
-          {t('offices.graphFull')}, {t('offices.graphMost', { n: `${Math.max(...full)} %` })}
-        </figcaption>
-        <svg viewBox={`0 0 ${width} ${height}`} aria-hidden="true">
-          <Line at={at} values={full} most={100} />
-        </svg>
-      </figure>
+      {graph(
+        t('offices.graphUnsent'),
+        points.map(({ unsent }) => unsent),
+      )}
+      {graph(
+        t('offices.graphFull'),
+        points.map(({ full }) => full),
+        ' %',
+      )}
     </div>
   )
 }
@@ -122,14 +130,22 @@ export function TouchedGraph({ hours, now }: { hours: number[]; now: number }) {
   return (
     <figure className={css.graph}>
       <figcaption>{t('offices.touched')}</figcaption>
-      <svg viewBox="0 0 360 96" className={css.hours} aria-hidden="true">
-        <rect width="360" height="96" className={css.ground} />
-        {places
-          .filter(({ day }) => day >= 0)
-          .map(({ day, hour }) => (
-            <rect key={`${day} ${hour}`} x={day * 4} y={hour * 4} width="3.6" height="3.6" />
-          ))}
-      </svg>
+      <div className={css.plot}>
+        <small className={css.down} aria-hidden="true">
+          <span>0:00</span>
+          <span>12:00</span>
+          <span>24:00</span>
+        </small>
+        <svg viewBox="0 0 360 96" className={css.hours} aria-hidden="true">
+          <rect width="360" height="96" className={css.ground} />
+          {places
+            .filter(({ day }) => day >= 0)
+            .map(({ day, hour }) => (
+              <rect key={`${day} ${hour}`} x={day * 4} y={hour * 4} width="3.6" height="3.6" />
+            ))}
+        </svg>
+        <Days from={now - 89 * dayMs} until={now} />
+      </div>
       <figcaption>{t('offices.touchedHint', { n: new Set(places.map(({ day }) => day)).size })}</figcaption>
     </figure>
   )

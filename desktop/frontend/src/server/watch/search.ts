@@ -145,7 +145,7 @@ function readBound([, name = '', sign = '', number = '', unit = '']: RegExpExecA
 }
 
 /** Orders "v1.10.2" after "1.9", as far as the shorter one goes. */
-function compareVersions(a: string, b: string): number {
+export function compareVersions(a: string, b: string): number {
   const parts = (version: string) =>
     version
       .replace(/^v/, '')

@@ -1,6 +1,7 @@
 // How an office is, in words.
 import type { Office } from '../../base/api/types'
-import { showDay, showSince } from '../../base/format/time'
+import { dotted } from '../../base/format/text'
+import { dayMs, officeDay, showDay, showSince } from '../../base/format/time'
 import { currentLanguage, pick, type Translate } from '../../base/i18n'
 import { needsHand } from './search'
 import type { Expected, OfficeNeed, ProvinceOffices, Silence } from './calls'
@@ -77,6 +78,58 @@ export function needText(need: OfficeNeed, office: Office, now: number, t: Trans
   }
 }
 
+/** A need in the few words of a row. The office's page has `needText`. */
+export function shortNeedText(need: OfficeNeed, office: Office, now: number, t: Translate<typeof watchTexts>): string {
+  switch (need.kind) {
+    case 'lost':
+      return t((need.last_ms ?? 0) > need.since_ms ? 'offices.short.lostCalls' : 'offices.short.lost')
+    case 'replace':
+      return t(need.value > 0 ? 'offices.short.replace' : 'offices.short.replaceNone')
+    case 'missing':
+    case 'locked':
+    case 'unheard':
+    case 'version':
+      return t(`offices.short.${need.kind}`, { version: need.version ?? '' })
+    case 'silent':
+      if (office.last_ms === null) return t('offices.short.neverIn')
+      return t('offices.short.silent', { age: spanText((now - office.last_ms) / 3_600_000, t) })
+    case 'disk':
+      return need.days === null ? needText(need, office, now, t) : t('offices.short.disk', { days: need.days })
+    case 'clock':
+      if (Math.abs(need.value) <= 5) return t('offices.short.clockHeld')
+      return Math.abs(need.value) > yearMinutes ? t('offices.short.clockYear') : needText(need, office, now, t)
+    default:
+      return needText(need, office, now, t)
+  }
+}
+
+/** What else is known of an office's first need, and what to do about it. */
+export function needDetail(need: OfficeNeed, office: Office, now: number, t: Translate<typeof watchTexts>): string {
+  const isSilent = need.kind === 'silent'
+  const isDated = !isSilent && need.last_ms === undefined && need.since_ms > 0
+  return dotted(
+    need.machine,
+    isSilent && t(need.value > 0 ? 'watch.neighbours' : 'watch.noReason'),
+    isSilent && office.expected.note,
+    isDated && t('offices.needSince', { at: showSince(need.since_ms, now) }),
+    adviceText(need),
+  )
+}
+
+/** The state, or what needs attention. */
+export function reasonText(office: Office, now: number, t: Translate<typeof watchTexts>): string {
+  const [first] = office.needs
+  return first === undefined ? t(`offices.state.${office.state}`) : needText(first, office, now, t)
+}
+
+export const dayAndMonth = (ms: number) => showDay(ms).slice(0, 5)
+
+/** "7:12" for today, "24/12" within half a year, or else the whole date. */
+export function nearText(ms: number, now: number): string {
+  if (officeDay(ms) === officeDay(now)) return showSince(ms, now)
+  return Math.abs(now - ms) < 183 * dayMs ? dayAndMonth(ms) : showDay(ms)
+}
+
 export function lastText(
   { connected, last_ms: last }: Pick<Office, 'connected' | 'last_ms'>,
   now: number,
@@ -109,11 +162,14 @@ export const regionText = (region: number): string => 'I'.repeat(region)
 export const supplies = (offices: Office[], by: 'feeder' | 'line'): string[] =>
   [...new Set(offices.map(({ site }) => site[by]))].filter((name) => name !== '').sort()
 
+/** Leaves out the title that every name begins with. */
+export const shortName = (name: string) => name.replace(/^(Xã|Phường|Tỉnh|Thành phố) /, '')
+
 /** How many are named; the rest is counted. */
 const named = 3
 
 export function namesText(all: { name: string }[], t: Translate<typeof watchTexts>): string {
-  const names = all.slice(0, named).map(({ name }) => name.replace(/^(Xã|Phường) /, ''))
+  const names = all.slice(0, named).map(({ name }) => shortName(name))
   return names.join(', ') + (all.length > named ? ` ${t('offices.others', { n: all.length - named })}` : '')
 }
 
@@ -138,6 +194,14 @@ export function silenceText(
     why: [...why, over ? t('watch.over') : ''].filter((text) => text !== '').join('; '),
     sure: t(`watch.sure.${sure}`),
   }
+}
+
+/** A reason in the few words of a row. One that was inferred says how sure it is. */
+export function shortSilenceText(silence: Silence, province: ProvinceOffices, t: Translate<typeof watchTexts>): string {
+  const { chip, sure } = silenceText(silence, province, t)
+  const notice = province.notices.find(({ id }) => silence.cause === 'notice' && id === silence.name)
+  if (notice === undefined) return silence.sure === 'sure' ? chip : `${chip} (${sure})`
+  return t('offices.short.until', { what: chip, at: nearText(notice.until_ms, province.now_ms) })
 }
 
 /** Returns the needs after the first. A full disk is also reported as nearly full, which only alarms need. */

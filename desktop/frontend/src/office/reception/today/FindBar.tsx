@@ -49,7 +49,6 @@ type Filter = {
   text: string
   matches: boolean
   onText: (text: string) => void
-  onOpened: () => void
 }
 
 /** The bar of a leader's pages. On his `first` it takes the focus, as an officer's does. */
@@ -114,7 +113,6 @@ export function FindBar({ schema, leads = false, first = false, filter }: Props)
     combobox.closeDropdown()
     filter?.onText('') // A question doesn't stay in the browser's history.
     openReading(reading)
-    filter?.onOpened()
   }
   const onBlur = ({ relatedTarget }: FocusEvent) => {
     if (relatedTarget !== input.current && !dropdown.current?.contains(relatedTarget)) combobox.closeDropdown()
