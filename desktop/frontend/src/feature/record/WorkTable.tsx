@@ -174,9 +174,12 @@ function Steps({ schema, row }: { schema: Schema; row: Work }) {
   const { t, label } = useWords(recordTexts)
   const { button, asking } = useRowStep(schema, row.collection, row.task, row.record)
   const steps = rowSteps(row.task, row.steps)
+  // Beside each other, a decision's yes and no need few words.
+  const decides = steps.length > 1 && steps.some(({ id }) => sendingBack.includes(id))
   // The node may add an officer's name to the pack's label. A row has room for her given name.
   const shortLabel = (step: Move) => {
-    if (sendingBack.includes(step.id)) return t('record.sendBack')
+    if (decides && sendingBack.includes(step.id)) return t('record.sendBack')
+    if (decides && step.id === 'approve') return t('record.approve')
     const [full, usual] = [step, row.collection.moves.find(({ id }) => id === step.id) ?? step].map((move) =>
       label(move.label),
     )
@@ -192,7 +195,7 @@ function Steps({ schema, row }: { schema: Schema; row: Work }) {
               key={i}
               variant="default"
               title={label(step.label)}
-              aria-label={sendingBack.includes(step.id) ? label(step.label) : undefined}
+              aria-label={decides ? label(step.label) : undefined}
               data-move={step.id}
               data-next={i === 0 ? step.id : undefined}
               {...button(step)}

@@ -2,6 +2,7 @@ import type { recordTexts } from './texts'
 
 export default {
   record: {
+    approve: 'Approve',
     sendBack: 'Send back',
     dayKind: { label: 'Kind of day', off: 'Day off', worked: 'Make-up working day' },
     changedElsewhere: 'The record has just changed elsewhere while you were editing.',

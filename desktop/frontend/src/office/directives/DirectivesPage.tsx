@@ -101,7 +101,7 @@ export function DirectiveList({ limit, brief = false }: { limit: number; brief?:
       id: 'outcome',
       header: t('asks.standing'),
       kind: 'badge',
-      width: 'fit',
+      width: '11em',
       cell: (one) => <State directive={one} />,
     },
   ]

@@ -59,7 +59,7 @@ export function Name({ text }: { text: string }) {
   return (
     <>
       {before}
-      {brackets !== undefined && <small className={css.brackets}>{brackets}</small>}
+      {brackets !== undefined && <small>{brackets}</small>}
       {after}
     </>
   )

@@ -7,6 +7,7 @@ import { CommunesBehind, registerOfFigure } from '../definitions/CommunesBehind'
 import { IssueButton } from '../directives/IssueDialog'
 import { capital, dotted } from '../../base/format/text'
 import { ExportTasks } from '../exports/ExportTasks'
+import { Beside } from '../../base/ui/Beside'
 import { Table, type Column } from '../../base/ui/Table'
 import { Judged, Value } from './Cards'
 import { sentences, useChangeWords } from './changeWords'
@@ -45,6 +46,13 @@ export function FigurePage({ id }: { id: string }) {
   const whole = province && question.commune === undefined
   const only = (figure.change?.parts ?? figure.split).find(({ key }) => key === question.key)
   const compared = { cards: [card], card, only: question, period: figure.period }
+  const aside = (
+    <>
+      <Split figure={figure} question={question} whole={whole} ask={ask} outdated={explained.isPlaceholderData} />
+      {whole && <FigureMap {...compared} />}
+      <Parts figure={figure} question={question} />
+    </>
+  )
   const tools = (
     <>
       <PeriodButton
@@ -72,21 +80,16 @@ export function FigurePage({ id }: { id: string }) {
       {province && question.commune !== undefined && <OneCommune code={question.commune} ask={ask} />}
       <Awaited query={explained} />
       <CommunesBehind register={registerOfFigure(card.id)} commune={question.commune} />
-      <div className={css.columns}>
-        <div className={css.stack}>
-          <Trend figure={figure} />
-          <Split figure={figure} question={question} whole={whole} ask={ask} outdated={explained.isPlaceholderData} />
-          {whole && <Communes {...compared} ask={ask} />}
-          {whole && <FigureMap {...compared} />}
-          <Parts figure={figure} question={question} />
-        </div>
+      <Beside aside={aside}>
+        <Trend figure={figure} />
+        {whole && <Communes {...compared} ask={ask} />}
         {figure.listed.counts &&
           (may('read') ? (
             <Behind key={JSON.stringify(question)} figure={figure} question={question} />
           ) : (
             <p className={css.remark}>{t('figures.onlyFigures')}</p>
           ))}
-      </div>
+      </Beside>
     </Sheet>
   )
 }
