@@ -1,7 +1,7 @@
 // The first page of a province's administrator: all communes in one table, the worst first, with the map beside it.
 import { Button } from '@mantine/core'
 import { useMediaQuery } from '@mantine/hooks'
-import { useMemo, useState, type ReactNode } from 'react'
+import { useEffect, useMemo, useRef, useState, type ReactNode } from 'react'
 import { useRights } from '../../base/api/queries'
 import { folded } from '../../base/format/fold'
 import { useWords } from '../../base/i18n'
@@ -179,6 +179,7 @@ function Communes({ rows, now, aside, status, empty }: CommunesProps) {
   const chosen = tabs.find((tab) => tab === shown.tab) ?? 'all'
   const count = (tab: Tab) => rowsUnder(tab, rows).length
   const detailed = shown.view === 'table'
+  useFocusOnTab(`${chosen} ${shown.view}`)
   // A province sends no heartbeats, so the centre knows nothing of its disks, backups or unsent saves.
   const figures = figureColumns(t).filter(({ id }) => !atCentre || id === 'machines')
   const columns: Column<Row>[] = [
@@ -240,4 +241,14 @@ function Communes({ rows, now, aside, status, empty }: CommunesProps) {
       {lost !== null && <CutDialog machine={lost} close={() => setLost(null)} />}
     </>
   )
+}
+
+/** A link beside or below the table can change the `view`. The focus then goes to its tab, and brings it into sight. */
+function useFocusOnTab(view: string) {
+  const before = useRef(view)
+  useEffect(() => {
+    if (before.current !== view && document.activeElement?.matches('input, button') !== true)
+      document.querySelector<HTMLElement>('[data-tab][aria-pressed="true"]')?.focus()
+    before.current = view
+  }, [view])
 }

@@ -261,7 +261,7 @@ it('counts communes by their next step, and a count opens its list', async () =>
   expect(screen.queryByText(/Sao lưu thiếu/)).toBeNull()
   await userEvent.click(screen.getByRole('link', { name: 'Chưa bảo vệ 1 xã' }))
   expect([cellsOf('name'), cellsOf('state')]).toEqual([['Cô Ba'], ['Bật bảo vệ cho máy · Máy 2']])
-  screen.getByRole('button', { name: 'Chưa bảo vệ 1', pressed: true })
+  expect(document.activeElement).toBe(screen.getByRole('button', { name: 'Chưa bảo vệ 1', pressed: true }))
 })
 
 it('still reports an old backup once all communes are set up', async () => {

@@ -88,7 +88,7 @@ function stateReason(office: Office, province: ProvinceOffices, t: T): Reason {
 }
 
 const shortAdviceText = ({ kind, text }: AdviceItem, t: T) =>
-  kind === 'unused' ? t('offices.short.unused') : pick(text, currentLanguage())
+  kind === 'unused' || kind === 'unprotected' ? t(`offices.short.${kind}`) : pick(text, currentLanguage())
 
 const stepReason = ({ step, machines }: NextStep, t: T): Reason => ({
   tab: step,

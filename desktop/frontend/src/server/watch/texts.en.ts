@@ -79,6 +79,7 @@ export default {
       disk: 'Disk full in {{days}} {{days, plural(one: day; other: days)}}',
       clockHeld: 'Date awaits confirmation',
       clockYear: 'Wrong clock; flat battery?',
+      unprotected: 'A machine is unprotected',
       unused: 'No entries for 10 days',
       until: '{{what}}, until {{at}}',
     },

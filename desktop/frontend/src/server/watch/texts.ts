@@ -67,6 +67,7 @@ export const watchTexts = defineTexts({
       disk: 'Ổ đĩa sẽ đầy sau {{days}} ngày',
       clockHeld: 'Ngày giờ chờ xác nhận',
       clockYear: 'Đồng hồ sai, có thể hết pin',
+      unprotected: 'Có máy chưa bảo vệ',
       unused: '10 ngày không ghi việc nào',
       until: '{{what}}, tới {{at}}',
     },
