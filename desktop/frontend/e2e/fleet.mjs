@@ -13,11 +13,11 @@ const rows = (page, hasText) => page.getByRole('row').filter({ hasText })
 
 const scenes = [
   [
-    'a valley without power is one line; a storm has its own',
-    async (province) => {
-      const { page } = province
-      await rows(page, /Mất điện.* và 6 xã khác.*chung đường điện Lộ 371.*khá chắc/).waitFor()
-      await rows(page, /Bão lũ.* và 1 xã khác.*dự kiến đến.*chắc chắn/).waitFor()
+    'a valley without power has one reason; a storm has its own',
+    async ({ page }) => {
+      await page.getByRole('button', { name: /^Đã rõ lý do/ }).click()
+      equal(await rows(page, 'Mất điện (khá chắc)').count(), 9)
+      equal(await rows(page, /Bão lũ, tới/).count(), 4)
       await accessible(page, 'communes')
     },
   ],
@@ -35,23 +35,26 @@ const scenes = [
     },
   ],
   [
-    'the line opens its nine offices',
+    'a row opens the explanation, which leads to all nine offices',
     async ({ page }) => {
-      await rows(page, /Lộ 371/)
-        .getByRole('button')
+      await rows(page, 'Mất điện (khá chắc)').first().getByRole('link').click()
+      await page
+        .getByText(/chung đường điện Lộ 371/)
+        .getByRole('link', { name: '9 xã' })
         .click()
       await page.getByText('Tìm thấy 9 xã').waitFor()
     },
   ],
   [
     'a version that breaks two offices',
-    async ({ page }) => equal(await rows(page, '2 xã mất liên lạc ngay sau khi cập nhật v1.5.0').count(), 2),
+    async ({ page }) => equal(await rows(page, 'Mất liên lạc sau bản v1.5.0').count(), 2),
   ],
-  ['a disk that fills', ({ page }) => rows(page, /Ổ đĩa đầy 9\d %, còn khoảng \d+ ngày/).waitFor()],
+  ['a disk that fills', ({ page }) => rows(page, /Ổ đĩa sẽ đầy sau \d+ ngày/).waitFor()],
   [
     'a clock in 1970 spoils no date',
     async ({ page }) => {
-      await rows(page, 'Đồng hồ chỉ năm 1970').getByRole('link').first().click()
+      await rows(page, 'Đồng hồ sai, có thể hết pin').getByRole('link').first().click()
+      await page.getByText('Đồng hồ chỉ năm 1970').waitFor()
       await page
         .getByText(/sao lưu \d\d\/\d\d\/20/)
         .first()
@@ -74,10 +77,9 @@ const scenes = [
     'the overview counts coverage as this page judges the communes, and ranks them',
     async ({ page, base }, { offices }) => {
       await page.getByRole('navigation').getByRole('link', { name: 'Tổng quan' }).click()
-      await page.getByRole('region', { name: 'Thấp nhất' }).locator('[data-commune]').nth(4).waitFor()
+      await page.getByRole('region', { name: 'So sánh các xã' }).locator('[data-commune]').nth(119).waitFor()
       await accessible(page, 'ranking')
       await page.locator('[data-coverage] [data-caveats]').click()
-      await page.getByRole('button', { name: /^Xem \d+ xã/ }).click()
       const links = page.getByRole('dialog').locator('a[data-row]')
       await links.first().waitFor()
       const gaps = await links.evaluateAll((all) => all.map((link) => link.dataset.row))
@@ -86,24 +88,20 @@ const scenes = [
         if (state === 'well' && unsent + needs.length === 0) ok(!gaps.includes(code), `${name} is well`)
       }
       await page.keyboard.press('Escape')
-      const apart = page.getByRole('region', { name: /^Chưa xếp hạng/ })
-      for (const code of gaps) await apart.locator(`[data-commune="${code}"]`).waitFor()
-      await page.getByText(`Đủ số liệu của ${120 - gaps.length} trên 120 xã`).waitFor()
+      for (const code of gaps) await page.locator(`[data-commune="${code}"][data-tone="muted"]`).waitFor()
+      await page.getByText(`Đủ số liệu: ${120 - gaps.length} trên 120 xã`, { exact: true }).waitFor()
       await page.goto(`${base}/roadmap`)
       for (const phase of [1, 2, 3, 4])
         await page
-          .getByRole('listitem')
-          .filter({ has: page.getByRole('heading', { name: `${phase} · ` }) })
-          .getByText(/^[1-9]\d* xã$/)
+          .locator('[data-phases] tr', { hasText: `${phase} · ` })
+          .locator('[data-column="communes"]', { hasText: /^[1-9]/ })
           .waitFor()
     },
   ],
   [
     'a stolen box is cut off by its one button',
     async ({ page }) => {
-      await rows(page, /Báo mất.*còn kết nối lúc/)
-        .getByRole('button', { name: 'Cắt khỏi tỉnh' })
-        .click()
+      await rows(page, 'Máy báo mất vẫn kết nối').getByRole('button', { name: 'Cắt khỏi tỉnh' }).click()
       await page.locator('input[name="reason"]').fill('Bị trộm')
       await page.locator('input[name="password"]').fill(password)
       await page.keyboard.press('Enter')
@@ -111,7 +109,7 @@ const scenes = [
         .getByRole('dialog')
         .getByText(/^Đã cắt/)
         .waitFor()
-      await page.getByText(/^Báo mất/).waitFor({ state: 'detached' })
+      await page.getByText(/máy báo mất/i).waitFor({ state: 'detached' })
     },
   ],
   [
@@ -165,10 +163,9 @@ await atProvince(['--communes', '120'], async (province, scene) => {
   await page.getByLabel('Nhập lại mật khẩu mới').fill(password)
   await page.keyboard.press('Enter')
   await page.getByText('Đã đặt mật khẩu.').waitFor()
-  for (const [n, [name, run]] of scenes.entries()) {
+  for (const [name, run] of scenes) {
     await page.goto(base)
-    await page.getByRole('heading', { name: /^120 xã/ }).waitFor()
-    if (n > 0) for (const more of await page.getByRole('button', { name: /^Xem thêm/ }).all()) await more.click()
+    await page.locator('a[data-heap]').first().waitFor()
     await scene(name, () => run(province, answer))
   }
 })

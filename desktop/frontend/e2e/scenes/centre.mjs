@@ -51,7 +51,7 @@ async function play(centre, { page, base }) {
   await centre.page.locator('main tbody tr', { hasText: 'Xã Bảo Lâm' }).first().waitFor()
   await look(centre.page, 'centre-records')
   await as.toSection(centre, 'Tổng quan')
-  await centre.page.locator('tr[data-commune="04"]', { hasText: /\d+ trên 56 xã, tới/ }).waitFor()
+  await centre.page.locator('tr[data-commune="04"]', { hasText: /\d+ \/ 56/ }).waitFor()
   for (const name of ['Hoàng Sa', 'Trường Sa']) await centre.page.getByText(name, { exact: true }).waitFor()
   await centre.page.getByRole('link', { name: /^Tỉnh Cao Bằng · / }).focus()
   await look(centre.page, 'centre-tiles')

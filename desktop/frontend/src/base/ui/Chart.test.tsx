@@ -12,6 +12,11 @@ it.each([
   { values: [-3, -3], scale: [-3, -2, -1, 0] },
 ])('gives $values a scale of round numbers', ({ values, scale }) => expect(scaleOf(values)).toEqual(scale))
 
+it('places points by their times, so that a silence keeps its length', async () => {
+  await draw(<Chart description="Unsent" times={[10, 11, 20]} series={[{ values: [0, 1, 1] }]} />)
+  expect(screen.getByRole('img').querySelector('path')?.getAttribute('d')).toBe('M0 100L10 0L100 0')
+})
+
 it('breaks a line where a value is unknown, and always names the latest point', async () => {
   const labels = ['a', 'b', 'c', 'd', 'e']
   await draw(<Chart description="Overdue" labels={labels} series={[{ values: [0, 2, null, 1, 2] }]} />)

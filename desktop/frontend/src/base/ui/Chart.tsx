@@ -13,6 +13,8 @@ type Props = {
   series: Series[]
   /** The name of each point. A chart without them is a small trend, which has no axes. */
   labels?: string[] | undefined
+  /** When each point was, if they aren't evenly spaced. */
+  times?: number[]
   target?: { value: number; label: string } | undefined
   band?: { low: number; high: number; label: string } | undefined
   /** A vertical line. `at` counts in points from the first, and may lie between two. */
@@ -34,7 +36,7 @@ export function scaleOf(values: number[]): number[] {
 
 const mostLabels = 4
 
-export function Chart({ description, series, labels, target, band, mark, alarm = false }: Props) {
+export function Chart({ description, series, labels, times, target, band, mark, alarm = false }: Props) {
   const { language } = useWords()
   const known = series.flatMap(({ values }) => values.filter((value) => value !== null))
   if (known.length === 0) return null
@@ -42,13 +44,14 @@ export function Chart({ description, series, labels, target, band, mark, alarm =
   const scale = labels ? scaleOf(all) : all
   const [bottom, top] = [Math.min(...scale), Math.max(...scale)]
   const last = Math.max(...series.map(({ values }) => values.length)) - 1
-  const x = (i: number) => (last === 0 ? 50 : (100 * i) / last)
+  const time = (i: number) => (times?.[i] ?? i) - (times?.[0] ?? 0)
+  const x = (i: number) => (time(last) === 0 ? 50 : (100 * time(i)) / time(last))
   const y = (value: number) => (top === bottom ? 50 : (100 * (top - value)) / (top - bottom))
   const ticks = (labels ? scale : []).map((value) => ({
     value,
     text: value.toLocaleString(language, { notation: top >= 1e5 ? 'compact' : 'standard' }),
   }))
-  const every = Math.max(1, Math.ceil(last / (mostLabels - 1)))
+  const every = Math.max(1, times ? last : Math.ceil(last / (mostLabels - 1)))
   const highestEnd = Math.max(...series.map(({ values }) => values[last] ?? -Infinity))
   const highest = series.find(({ values }) => values[last] === highestEnd)
   const room = {

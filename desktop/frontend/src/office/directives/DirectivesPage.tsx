@@ -91,7 +91,7 @@ export function DirectiveList({ limit, brief = false }: { limit: number; brief?:
       width: 'fit',
       cell: (one) =>
         one.effects[0] && (
-          <span title={measured(one)}>
+          <span title={dotted(measured(one), elsewhere(one))}>
             <BeforeAndAfter directive={one} effect={one.effects[0]} />
           </span>
         ),

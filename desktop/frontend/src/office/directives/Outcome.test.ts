@@ -11,11 +11,19 @@ it.each([
   { outcome: 'same', after: known(70) },
   { outcome: 'worse', after: known(60) },
   { outcome: 'worse', after: known(99), better: 'low' },
+  { outcome: 'unclear', after: known(72) },
+  { outcome: 'unclear', after: known(69.9) },
+  { outcome: 'unclear', after: known(80), rebound: { verdict: 'within' } },
   { outcome: 'unclear', after: known(95), few: true },
   { outcome: 'unclear', after: known(95, 85, 99) },
   { outcome: 'unclear', after: { state: 'unknown', value: null, low: null, high: null } },
 ])('says $outcome of a share that was 70, with a target of 90: %#', (c) => {
-  const { outcome, after, early = false, few = false, better = 'high' } = c
-  const effect = { figure: { unit: 'percent', better }, target: 90, directed: { before: known(70), after, few } }
+  const { outcome, after, early = false, few = false, better = 'high', rebound } = c
+  const effect = {
+    figure: { unit: 'percent', better },
+    target: 90,
+    directed: { before: known(70), after, few },
+    others: { rebound },
+  }
   expect(outcomeOf({ directive: { early }, effect: effect as Effect })).toBe(outcome)
 })

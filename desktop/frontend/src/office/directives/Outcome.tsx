@@ -15,16 +15,21 @@ export function BeforeAndAfter({ directive: { early }, effect: { figure, directe
   )
 }
 
-export function outcomeOf({ directive: { early }, effect: { figure, directed, target } }: Props) {
+/** A change of a share by fewer points than this is no news. */
+const leastPoints = 3
+
+export function outcomeOf({ directive: { early }, effect: { figure, directed, others, target } }: Props) {
   if (early) return 'early'
   const rise = difference(directed.before, directed.after, figure.unit)
   const { low, high } = directed.after
   // Saves that are still missing may put the true value on either side of the target.
   if (rise === null || directed.few || low === null || high === null) return 'unclear'
   if (meets(low, target, figure) !== meets(high, target, figure)) return 'unclear'
+  const isSmall = figure.unit === 'percent' && Math.abs(rise) < leastPoints
+  if (rise !== 0 && !isSmall && rise > 0 === (figure.better === 'low')) return 'worse'
   if (meets(low, target, figure)) return 'met'
   if (rise === 0) return 'same'
-  return rise > 0 === (figure.better === 'low') ? 'worse' : 'better'
+  return isSmall || others?.rebound?.verdict === 'within' || others?.rebound?.back ? 'unclear' : 'better'
 }
 
 export function Outcome(props: Props) {

@@ -107,9 +107,15 @@ export function Tiles({
 
 export function CardTable({ title, cards, frame, question }: Props & { title: string }) {
   const { t, label } = useFigureWords()
+  const lacks = useLacks(frame.reach)
   const columns: Column<Card>[] = [
     { id: 'name', header: t('figures.figure'), value: (card) => capital(label(card.name)) },
-    { id: 'now', header: t('figures.value'), kind: 'badge', cell: (card) => <Value of={card} amount={card.now} /> },
+    {
+      id: 'now',
+      header: t('figures.value'),
+      kind: 'badge',
+      cell: (card) => <Value of={card} amount={card.now} lacks={lacks} />,
+    },
     {
       id: 'trend',
       header: t('figures.trend'),

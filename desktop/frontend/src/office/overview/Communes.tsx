@@ -133,7 +133,7 @@ export function Communes({ ask, aside, ...compared }: Compared & { ask: Ask; asi
       id: 'cases',
       header: t('figures.ranking.cases'),
       kind: 'number',
-      width: '5.5em',
+      width: '6.5em',
       only: 'wide',
       sortable: 'desc',
       value: ({ standings }) => standings[index]?.cases,
@@ -148,7 +148,8 @@ export function Communes({ ask, aside, ...compared }: Compared & { ask: Ask; asi
     },
     { id: 'missing', header: t('figures.missing'), value: missing, only: 'export' },
   ]
-  const behind = rows?.filter(missesTarget).map(({ code }) => code) ?? []
+  // A directive measures the whole figure, which a commune may meet although it misses the target in one part.
+  const behind = compared.only?.key === undefined ? (rows ?? []).filter(missesTarget).map(({ code }) => code) : []
   const tools = (
     <div className={css.tools}>
       {rows !== undefined && rows.length >= searchableFrom && (

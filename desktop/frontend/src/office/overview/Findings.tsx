@@ -64,6 +64,7 @@ export function Findings({ folded = false }: { folded?: boolean }) {
           wider={finding.period.from !== data.period.from}
           open={i === open}
           toggle={() => setOpen(i === open ? -1 : i)}
+          lacks={i === 0 ? lacks : []}
         />
       ))}
     </ul>
@@ -72,10 +73,10 @@ export function Findings({ folded = false }: { folded?: boolean }) {
 
 export const FindingRows = () => <Findings folded />
 
-type RowProps = { finding: Finding; wider: boolean; open: boolean; toggle: () => void }
+type RowProps = { finding: Finding; wider: boolean; open: boolean; toggle: () => void; lacks: (string | false)[] }
 
 /** A finding about a `wider` period gives no value, which would seem to contradict the page's. */
-function Row({ finding, wider, open, toggle }: RowProps) {
+function Row({ finding, wider, open, toggle, lacks }: RowProps) {
   const { card, by, only, part, period, worse, procedures } = finding
   const words = useChangeWords()
   const { t, label, number } = words
@@ -101,7 +102,7 @@ function Row({ finding, wider, open, toggle }: RowProps) {
     direction: words.direction(usual),
   })
   const values = t(wider ? 'figures.changes.valuesWider' : 'figures.changes.values', {
-    period: showPeriod(period),
+    period: dotted(showPeriod(period), usual.left_out > 0 && t('figures.changes.onlyComplete')),
     value: usual.left_out > 0 ? words.judgedValue(usual, card) : number(now.value, unit),
     low: number(usual.low ?? 0, unit),
     high: number(usual.high ?? 0, unit),
@@ -113,7 +114,10 @@ function Row({ finding, wider, open, toggle }: RowProps) {
         <button type="button" aria-expanded={open} onClick={toggle}>
           {worse && <Icon name="warning" />} <Name text={title} /> <Icon name={open ? 'up' : 'down'} size={12} />
         </button>
-        <p>{sentences(values, part && words.named(by, part, card), stillShort)}</p>
+        <div className={css.soft}>
+          {sentences(values, part && words.named(by, part, card), stillShort)}
+          <Mark reasons={lacks} />
+        </div>
       </div>
       {/* The sentence names what was judged, so here the chart may leave communes out. */}
       {open && <Graph large card={{ ...card, usual: { ...usual, left_out: 0 } }} periods={[period]} />}

@@ -34,7 +34,7 @@ export function MorningPage(queue: QueueProps) {
   const offDesk = useOffDesk()
   const lead = data && (
     <ReachLine reach={data.reach} cards={cards} compared={data}>
-      <FindingsMethod />
+      {question === recent && <FindingsMethod />}
     </ReachLine>
   )
   const tools = data && (
@@ -42,7 +42,7 @@ export function MorningPage(queue: QueueProps) {
   )
   const aside = (
     <>
-      <Findings />
+      {question === recent && <Findings />}
       <LatestDirectives />
     </>
   )

@@ -74,7 +74,9 @@ export function ReachLine({ reach, cards = [], directed = false, compared, child
   const line = coverage
     ? `${t(doubt ? 'rollback.communes' : 'figures.coverage.line', counts)}. ${t('figures.coverage.asOf', { at })}`
     : t(doubt ? 'rollback.machines' : 'figures.reach.asOf', counts)
-  const short = coverage ? t('figures.coverage.short', counts) : all > 1 && t('figures.reach.short', counts)
+  const short = coverage
+    ? t(doubt ? 'rollback.communes' : 'figures.coverage.short', counts)
+    : !doubt && all > 1 && t('figures.reach.short', counts)
   const ofCard = (card: Card) => {
     const { usual } = card
     const value = usual !== undefined && usual.direction !== 0 && judgedValue(usual, card)

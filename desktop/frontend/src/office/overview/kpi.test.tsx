@@ -55,7 +55,7 @@ it('names the machines that are missing, and what they declared', async () => {
   await draw(<ReachLine reach={{ as_of_ms: 0, machines: 5, missing: [machine], unsent: 6, unread: 0 }} />, {
     language: 'en',
   })
-  expect(screen.getByText('Data from 4 of 5 machines').parentElement?.textContent).toMatch(
+  expect(screen.getByText('Complete: 4 of 5 machines').parentElement?.textContent).toMatch(
     /Police not heard from since .*22\/12\/2026.*unsent: 6.*can’t be known/,
   )
 })

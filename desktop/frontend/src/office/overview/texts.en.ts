@@ -35,7 +35,6 @@ export default {
     machines: 'As of {{at}}, from {{n}} of {{all}} {{all, plural(one: machine; other: machines)}}.',
   },
   figures: {
-    main: 'Figures for',
     queued: 'This leaves out {{n}} already listed under To do.',
     firstOf: '{{n}} of {{all}}',
     overdue: 'Longest overdue',
@@ -105,7 +104,7 @@ export default {
       title: 'Communes with incomplete figures',
       incomplete: 'incomplete figures',
       how: 'A commune counts as complete while it keeps its own rhythm of contact, as on the page Communes, has no unheard machine and has nothing waiting to be sent, even if it is new or needs attention for another reason. What it has saved since its last contact isn’t counted.',
-      short: '{{n}} of {{all}} {{all, plural(one: commune; other: communes)}}',
+      short: 'Complete: {{n}} of {{all}} {{all, plural(one: commune; other: communes)}}',
       lacking: 'The data of {{n}} {{n, plural(one: commune; other: communes)}} are incomplete.',
       why: 'Reason',
       last: 'Last contact',
@@ -174,6 +173,7 @@ export default {
       ofComplete: 'In the communes with complete data: {{value}}',
       more: 'Further changes: {{n}}.',
       stillShort: 'It still misses the target of {{target}}.',
+      onlyComplete: 'only communes with complete data',
       band: 'usual range',
       finding: '{{figure}}: {{direction}}',
       values: '{{value}}, and usually {{low}} to {{high}}.',
@@ -219,7 +219,7 @@ export default {
     },
     reach: {
       asOf: 'As of {{at}}, complete for {{n}} of {{all}} {{all, plural(one: machine; other: machines)}}.',
-      short: 'Data from {{n}} of {{all}} {{all, plural(one: machine; other: machines)}}',
+      short: 'Complete: {{n}} of {{all}} {{all, plural(one: machine; other: machines)}}',
       silent: '{{name}} not heard from since {{at}}',
       never: '{{name}} never heard from',
       sending: '{{name}} is still sending',

@@ -30,7 +30,6 @@ export const overviewTexts = defineTexts({
     machines: 'Số liệu tới {{at}}, của {{n}} trên {{all}} máy.',
   },
   figures: {
-    main: 'Tình hình',
     queued: 'Không kể {{n}} việc đã có ở thẻ Cần làm.',
     firstOf: '{{n}} trên {{all}}',
     overdue: 'Trễ lâu nhất',
@@ -100,7 +99,7 @@ export const overviewTexts = defineTexts({
       title: 'Các xã chưa đủ số liệu',
       incomplete: 'chưa đủ số liệu',
       how: 'Xã được tính là đủ số liệu khi vẫn kết nối đúng lịch của mình, như ở trang Các xã, không có máy nào vắng tin và không còn việc chờ gửi, kể cả xã mới tham gia hay cần xử lý việc khác. Việc nhập sau lần liên lạc cuối chưa được tính.',
-      short: '{{n}} trên {{all}} xã',
+      short: 'Đủ số liệu: {{n}} trên {{all}} xã',
       lacking: '{{n}} xã chưa đủ số liệu.',
       why: 'Lý do',
       last: 'Lần cuối',
@@ -164,6 +163,7 @@ export const overviewTexts = defineTexts({
       ofComplete: 'Riêng các xã đủ số liệu: {{value}}',
       more: 'Còn {{n}} thay đổi khác.',
       stillShort: 'Vẫn chưa đạt mục tiêu {{target}}.',
+      onlyComplete: 'riêng các xã đủ số liệu',
       band: 'mức thường lệ',
       finding: '{{figure}} {{direction}}',
       values: '{{value}}, trong khi thường từ {{low}} đến {{high}}.',
@@ -208,7 +208,7 @@ export const overviewTexts = defineTexts({
     },
     reach: {
       asOf: 'Số liệu tới {{at}}, đủ {{n}} trên {{all}} máy.',
-      short: 'Số liệu của {{n}} trên {{all}} máy',
+      short: 'Đủ số liệu: {{n}} trên {{all}} máy',
       silent: '{{name}} chưa gửi số liệu từ {{at}}',
       never: '{{name}} chưa gửi số liệu lần nào',
       sending: '{{name}} đang gửi',

@@ -93,13 +93,14 @@ export function TimelineGraph({
 export function PointGraphs({ points }: { points: OfficeMachine['points'] }) {
   const { t, language } = useWords(watchTexts)
   if (points.length < 2) return null
-  const labels = points.map(({ at_ms }) => dayAndMonth(at_ms))
+  const times = points.map(({ at_ms }) => at_ms)
+  const labels = times.map((ms) => dayAndMonth(ms))
   const graph = (name: string, values: number[], unit = '') => {
     const description = `${name}, ${t('offices.graphMost', { n: showCount(Math.max(...values), language) + unit })}`
     return (
       <figure className={css.graph}>
         <figcaption aria-hidden="true">{description}</figcaption>
-        <Chart description={description} labels={labels} series={[{ values }]} />
+        <Chart description={description} labels={labels} times={times} series={[{ values }]} />
       </figure>
     )
   }

@@ -140,7 +140,6 @@ export default {
       machines: 'Machines',
       conflicts: 'Needs a decision',
       phone: 'Telephone',
-      reason: 'Reason',
     },
     now: 'connected',
     never: 'never',

@@ -128,7 +128,6 @@ export const watchTexts = defineTexts({
       machines: 'Số máy',
       conflicts: 'Việc cần quyết định',
       phone: 'Điện thoại',
-      reason: 'Lý do',
     },
     now: 'đang kết nối',
     never: 'chưa lần nào',
