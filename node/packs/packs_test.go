@@ -105,12 +105,21 @@ func TestChecks(t *testing.T) {
 		"sent back without a reason": {"dossiers", map[string]any{"TrangThaiHoSo": "5", "NgayTiepNhan": int64(1)}, []string{"return-without-reason"}},
 		"sent back with a reason":    {"dossiers", map[string]any{"TrangThaiHoSo": "5", "NgayTiepNhan": int64(1), "LyDo": "thiếu bản chính"}, nil},
 		"handed over, no dates":      {"dossiers", map[string]any{"TrangThaiHoSo": "10"}, []string{"marked-not-finished", "marked-not-returned", "received-without-date"}},
-		"resolved first":             {"petitions", map[string]any{"TrangThai": "resolved", "NgayTiepNhan": int64(2), "NgayGiaiQuyet": int64(1)}, []string{"resolved-before-received"}},
-		"resolved, not marked":       {"petitions", map[string]any{"TrangThai": "Assigned", "NgayTiepNhan": int64(1), "NgayGiaiQuyet": int64(2)}, []string{"resolved-not-marked"}},
-		"marked, no date":            {"petitions", map[string]any{"TrangThai": "published", "NgayTiepNhan": int64(1)}, []string{"marked-not-resolved"}},
-		"due and transferred first":  {"petitions", map[string]any{"NgayTiepNhan": int64(5), "HanGiaiQuyet": int64(1), "NgayChuyen": int64(2)}, []string{"transferred-before-received", "due-before-received"}},
-		"a document dated later":     {"documents", map[string]any{"NgayVanBan": "2062-12-24", "NgayDen": int64(1)}, []string{"dated-after-received"}},
-		"an item that ends first":    {"code_items", map[string]any{"TuNgay": "2026-01-02", "DenNgay": "2026-01-01"}, []string{"ends-before-it-begins"}},
+
+		"handed over on the portal": {"dossiers", map[string]any{
+			"TrangThaiHoSo": "10", "NgayTiepNhan": int64(1), "NgayKetThucXuLy": int64(2), "MaTrenCong": "H04",
+		}, nil},
+		"handed over here, with the portal's code": {"dossiers", map[string]any{
+			"TrangThaiHoSo": "10", "NgayTiepNhan": int64(1), "NgayKetThucXuLy": int64(2), "MaTrenCong": "H04",
+			"NguoiTra": "Lan",
+		}, []string{"marked-not-returned"}},
+
+		"resolved first":            {"petitions", map[string]any{"TrangThai": "resolved", "NgayTiepNhan": int64(2), "NgayGiaiQuyet": int64(1)}, []string{"resolved-before-received"}},
+		"resolved, not marked":      {"petitions", map[string]any{"TrangThai": "Assigned", "NgayTiepNhan": int64(1), "NgayGiaiQuyet": int64(2)}, []string{"resolved-not-marked"}},
+		"marked, no date":           {"petitions", map[string]any{"TrangThai": "published", "NgayTiepNhan": int64(1)}, []string{"marked-not-resolved"}},
+		"due and transferred first": {"petitions", map[string]any{"NgayTiepNhan": int64(5), "HanGiaiQuyet": int64(1), "NgayChuyen": int64(2)}, []string{"transferred-before-received", "due-before-received"}},
+		"a document dated later":    {"documents", map[string]any{"NgayVanBan": "2062-12-24", "NgayDen": int64(1)}, []string{"dated-after-received"}},
+		"an item that ends first":   {"code_items", map[string]any{"TuNgay": "2026-01-02", "DenNgay": "2026-01-01"}, []string{"ends-before-it-begins"}},
 	} {
 		col, _ := p.Collection(c.collection)
 		var got []string

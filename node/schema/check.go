@@ -34,6 +34,8 @@ type Check struct {
 	Matches  string   `yaml:"matches" json:",omitempty"` // a regular expression for the whole value
 	NotAfter string   `yaml:"not_after" json:",omitempty"`
 	Advisory bool     `yaml:"advisory" json:",omitempty"` // see [Flag.Advisory]
+	// Unless exempts a record that meets all of these conditions.
+	Unless []Condition `yaml:"unless" json:",omitempty"`
 
 	pattern *regexp.Regexp
 }
@@ -98,7 +100,7 @@ func (c *Collection) failing(severity string, values map[string]any) []Flag {
 	for i := range c.Checks {
 		k := &c.Checks[i]
 		switch {
-		case k.Severity != severity:
+		case k.Severity != severity || k.exempts(values):
 		case len(k.Each) > 0:
 			out = append(out, c.failingEach(k, values)...)
 		case !c.holds(k, values):
@@ -106,6 +108,10 @@ func (c *Collection) failing(severity string, values map[string]any) []Flag {
 		}
 	}
 	return out
+}
+
+func (k *Check) exempts(values map[string]any) bool {
+	return len(k.Unless) > 0 && !slices.ContainsFunc(k.Unless, func(q Condition) bool { return !q.met(values) })
 }
 
 // failingEach returns a flag for each field in k.Each that fails check k. Its message begins with the field's label.

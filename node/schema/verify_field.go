@@ -114,6 +114,9 @@ func (v *verifier) checks(key string, c *Collection, fields map[string]*Field) {
 		v.label(k.Message, at+".message")
 		v.want(k.Severity == SeverityFlag || k.Severity == SeverityRefuse, at+".severity", "want %s or %s, not %q", SeverityFlag, SeverityRefuse, k.Severity)
 		v.checkForm(at, k, fields)
+		for j := range k.Unless {
+			v.condition(fmt.Sprintf("%s.unless[%d]", at, j), &k.Unless[j], fields)
+		}
 	}
 }
 

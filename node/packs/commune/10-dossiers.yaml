@@ -907,9 +907,11 @@ collections:
         then: {field: TrangThaiHoSo, in: ["3", "7", "8", "10"]}
         severity: flag
         message: {vi: "Có ngày trả kết quả nhưng trạng thái chưa trả; hãy xem lại trạng thái", en: "Has a date of handing over but its status says otherwise; look at the status"}
+      # The portal's list has no day of handing over and no reasons. A hand-over here names who made it.
       - id: marked-not-returned
         when: {field: TrangThaiHoSo, in: ["10"]}
         then: {field: NgayTra, set: true}
+        unless: [{field: MaTrenCong, set: true}, {field: NguoiTra, set: false}]
         severity: flag
         message: {vi: "Đã trả kết quả nhưng thiếu ngày trả; hãy điền ngày thực tế", en: "Handed over, but the date is missing; ask for the true date and fill it in"}
       - id: received-without-date
@@ -920,6 +922,7 @@ collections:
       - id: return-without-reason
         when: {field: TrangThaiHoSo, in: ["3", "5", "8"]}
         then: {field: LyDo, set: true}
+        unless: [{field: MaTrenCong, set: true}]
         severity: flag
         message: {vi: "Chưa nêu lý do không tiếp nhận, yêu cầu bổ sung hoặc dừng xử lý; hãy ghi lý do", en: "No reason is given for not accepting, asking for papers or stopping; write it"}
       # Answers, and the applicant's birth.

@@ -10,7 +10,7 @@ collections:
     fields:
       - {id: 1, name: So, label: {vi: Sổ, en: Register}, type: text, max: 48, required: true, sortable: true}
       - {id: 2, name: Truong, label: {vi: Trường, en: Field}, type: text, max: 64, required: true}
-      - {id: 3, name: Chu, label: {vi: Chữ trong tệp, en: Word in the file}, type: text, max: 100, required: true,
+      - {id: 3, name: Chu, label: {vi: Chữ trong tệp, en: Word in the file}, type: text, max: 300, required: true,
          sortable: true, search: true}
       - {id: 4, name: Nghia, label: {vi: Nghĩa là, en: Meaning}, type: text, max: 300,
          hint: {vi: "Một mục của danh mục; để trống nếu chữ này nghĩa là ô trống",
