@@ -71,7 +71,7 @@ func (s *server) registerDailyWork() {
 	s.add(receptionpart.Handlers{
 		Workspace: s.ws, Unfiltered: s.Unfiltered, ResolveCode: s.resolveCode, ByRisk: suggesting.ByRisk,
 		Leader: s.overview().Leader, CountFigure: s.overview().Count, PredatesRecords: s.overview().PredatesRecords,
-		IsProvince: func() bool { return s.basicInfo().Role == "province" },
+		IsProvince: func() bool { return s.basicInfo().Role == "province" }, Sectors: s.overview().Sectors,
 	}.Routes()...)
 	s.add(slips.Handlers{Workspace: s.ws, RegisterCode: s.registerCode, CodeKeeper: slipcode.Keeper}.Routes()...)
 	s.add(submit.Handlers{Workspace: s.ws, Sender: s.Sender}.Routes()...)

@@ -89,3 +89,18 @@ func TestAQuestionAboutATimeBeforeTheFirstRecordGetsNoZero(t *testing.T) {
 		}
 	}
 }
+
+func TestAQuestionCountsAnUnlistedProcedureUnderItsWrittenSector(t *testing.T) {
+	b := newOffice(t).signIn("lan")
+	for _, sector := range []string{"Đất đai", "Xây dựng", "Y tế dự phòng"} {
+		b.saved("dossiers", fieldValues{
+			"MaTTHC": "KHAC", "TenTTHC": "Việc ghi khác", "MaLinhVuc": sector, "ChuHoSo": "Người Mẫu",
+			"TrangThaiHoSo": "4", "NgayTiepNhan": "2026-11-02T01:00:00Z", "NgayHenTra": "2026-11-05T01:00:00Z",
+		})
+		var got reception.InterpretationAnswer
+		b.ask("POST", "/api/v0/questions", fieldValues{"q": "hồ sơ " + sector + " quá hạn"}).is(200).read(&got)
+		if r := got.Readings; len(r) == 0 || r[0].By != "sector" || r[0].Total == nil || *r[0].Total != 1 {
+			t.Errorf("%s gives %+v; want one dossier", sector, r)
+		}
+	}
+}

@@ -174,6 +174,9 @@ func (d *Desk) procedureName(by, code string) (name node.Text) {
 	if by != "kind" {
 		return name
 	}
+	if code == schema.UnlistedProcedure {
+		return node.Text{VI: "(thủ tục ngoài danh mục)", EN: "(unlisted procedures)"}
+	}
 	if list, err := d.knownProcedures(); err == nil {
 		if p, found, err := list.Get(code); found && err == nil {
 			name.VI = cmp.Or(p.Short, p.Name)

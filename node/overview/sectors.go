@@ -7,7 +7,6 @@ import (
 	"slices"
 
 	"github.com/vungxa/vungxa/node/engine"
-	"github.com/vungxa/vungxa/node/internal/base/fields"
 	"github.com/vungxa/vungxa/node/procedures"
 	"github.com/vungxa/vungxa/node/schema"
 	"github.com/vungxa/vungxa/node/views/figures"
@@ -29,8 +28,26 @@ func (d *Desk) knownProcedures() (_ *procedures.List, err error) {
 	return d.known, err
 }
 
-// groupSectors makes a query by sector count each procedure under the name of its sector. As in reports, the national
-// list decides, and an office's word counts only for a procedure that the list lacks.
+func readSectors(list *procedures.List, records Records, pack *schema.Pack) (*procedures.Sectors, error) {
+	return list.Sectors(pack, func(collection string, f func(string, map[string]any)) error {
+		return records.EachPlaced(collection, func(p engine.Placed) error {
+			f(string(p.Scope), p.Values)
+			return nil
+		})
+	})
+}
+
+// SectorNames returns the names under which figures count dossiers, in order.
+func SectorNames(records Records, pack *schema.Pack) ([]string, error) {
+	list, err := procedures.Known(pack)
+	if err != nil {
+		return nil, err
+	}
+	sectors, err := readSectors(list, records, pack)
+	return sectors.Names(records.Figures().Filings()...), err
+}
+
+// groupSectors makes a query by sector count each dossier under the name of its sector.
 func (d *Desk) groupSectors(q figures.Query) (figures.Query, error) {
 	if q.By != figures.BySector {
 		return q, nil
@@ -39,26 +56,25 @@ func (d *Desk) groupSectors(q figures.Query) (figures.Query, error) {
 	if err != nil {
 		return q, err
 	}
-	national, own := list.Fields(), map[[2]string]string{}
-	q.Regroup = func(scope, code string) string { return cmp.Or(national[code], own[[2]string{scope, code}]) }
-	return q, d.source.EachPlaced("own_procedures", func(p engine.Placed) error {
-		own[[2]string{string(p.Scope), fields.Text("Ma").Get(p.Values)}] = fields.Text("LinhVuc").Get(p.Values)
-		return nil
-	})
+	sectors, err := readSectors(list, d.source, d.Pack)
+	q.Regroup = func(scope, key string) string { return sectors.Of(scope, figures.FilingOf(key)) }
+	return q, err
 }
 
-// proceduresIn returns the codes of a sector's procedures that a figure counts in the query's period.
+// proceduresIn returns the codes or written names of a sector's procedures that a figure counts in the query's period.
 func (d *Desk) proceduresIn(ctx context.Context, q figures.Query, f *schema.Figure, sector string) ([]string, error) {
-	sectors, err := d.splitBy(q, figures.BySector)
+	q, err := d.splitBy(q, figures.BySector)
 	if err != nil {
 		return nil, err
 	}
-	q.By, q.Keys, q.Regroup = "kind", nil, nil
-	groups, err := d.history(q, 0).grouped(ctx, f.Counts(), func(cell figures.Cell) string {
-		if sectors.Regroup(cell.Scope, cell.Key) != sector {
+	sectorOf := q.Regroup
+	q.Regroup = func(scope, key string) string {
+		if sectorOf(scope, key) != sector {
 			return ""
 		}
-		return cell.Key
-	})
+		filing := figures.FilingOf(key)
+		return cmp.Or(filing.Name, filing.Code)
+	}
+	groups, err := d.history(q, 0).grouped(ctx, f.Counts(), func(cell figures.Cell) string { return cell.Key })
 	return slices.Sorted(maps.Keys(groups)), err
 }

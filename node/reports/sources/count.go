@@ -73,7 +73,8 @@ type counter struct {
 	records    Records
 	period     Period
 	procedures *procedures.List
-	described  map[string][2]string // the sector and name of procedures
+	sectors    *procedures.Sectors
+	names      map[string]string // of procedures, by code
 	matches    map[[2]string]bool
 	found      map[form.Ref]Found
 	used       map[*register]bool // those that have any record
@@ -117,10 +118,19 @@ func (p *Plan) Count(records Records, period Period, office string, typed form.V
 
 func (p *Plan) newCounter(records Records, period Period) (*counter, error) {
 	all, err := procedures.Known(p.pack)
+	if err != nil {
+		return nil, err
+	}
+	sectors, err := all.Sectors(p.pack, func(collection string, f func(string, map[string]any)) error {
+		return records.EachRecord(collection, func(_ crdt.RecordID, _ int64, values map[string]any) error {
+			f("", values)
+			return nil
+		})
+	})
 	p.noChannel = map[crdt.RecordID]bool{}
 	return &counter{
-		Plan: p, records: records, period: period, procedures: all,
-		described: map[string][2]string{}, matches: map[[2]string]bool{}, found: map[form.Ref]Found{},
+		Plan: p, records: records, period: period, procedures: all, sectors: sectors,
+		names: map[string]string{}, matches: map[[2]string]bool{}, found: map[form.Ref]Found{},
 		used: map[*register]bool{}, since: map[crdt.RecordID]int64{}, oldest: map[*register]int64{},
 		paid: map[paymentsKey]map[crdt.RecordID]figures.Hit{},
 	}, err
@@ -321,17 +331,10 @@ func (c *counter) has(r *register, cond condition, x *record) bool {
 	if x.sector != "" {
 		return cond.field == sector && slices.Contains(cond.codes, x.sector)
 	}
-	code := fields.Text("MaTTHC").Get(x.values)
-	words, known := c.described[code]
-	if !known {
-		if p, ok, _ := c.procedures.Get(code); ok {
-			words = [2]string{p.Field, p.Name}
-		}
-		c.described[code] = words
-	}
-	text := cmp.Or(words[0], c.text(r, "MaLinhVuc", x.values))
+	filing := r.collection.FilingOf(x.values)
+	text := c.sectors.Of("", filing)
 	if cond.field == procedure {
-		text = cmp.Or(words[1], c.text(r, "TenTTHC", x.values))
+		text = cmp.Or(c.nameOf(filing.Code), filing.Name)
 	}
 	return slices.ContainsFunc(cond.codes, func(words string) bool {
 		key := [2]string{text, words}
@@ -340,6 +343,18 @@ func (c *counter) has(r *register, cond condition, x *record) bool {
 		}
 		return c.matches[key]
 	})
+}
+
+// nameOf returns the catalogue's name for a procedure, or "".
+func (c *counter) nameOf(code string) string {
+	name, known := c.names[code]
+	if !known {
+		if p, ok, _ := c.procedures.Get(code); ok {
+			name = p.Name
+		}
+		c.names[code] = name
+	}
+	return name
 }
 
 // hasCode reports whether a field has one of a condition's codes. In a list that each office fills for itself, the

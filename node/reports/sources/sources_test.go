@@ -118,3 +118,25 @@ func TestAnEncryptedComplaintCountsInTheTotalButForNoHamlet(t *testing.T) {
 		}
 	}
 }
+
+func TestAReportHasTheSameSectorsAsTheFigures(t *testing.T) {
+	pack := must(packs.Commune())
+	first := time.Date(2026, 11, 1, 0, 0, 0, 0, pack.Zone())
+	dossier := func(code, sector string) map[string]any {
+		return map[string]any{"MaTTHC": code, "MaLinhVuc": sector, "NgayTiepNhan": first.UnixMilli()}
+	}
+	records := office{
+		"dossiers": {
+			dossier("1.001193", "Đất đai"), dossier("KHAC", "Lĩnh vực đất đai"), dossier("XA.1", "Hộ tịch"),
+		},
+		"own_procedures": {{"Ma": "XA.1", "LinhVuc": "Đất đai"}},
+	}
+	const sketch = "TTHC\n!Lĩnh vực|Tiếp nhận\n|Hộ tịch|\n|Đất đai|"
+	plan, got := must(Understand(must(form.Read(must(stock.Bytes(sketch)), nil)), pack)), form.Values{}
+	for r, found := range must(plan.Count(records, Period{first, first.AddDate(0, 1, 0)}, "Xã Thử", nil)) {
+		got[r] = found.Value
+	}
+	if want := "B3=1;2"; got.Encode() != want {
+		t.Errorf("got %s, want %s", got.Encode(), want)
+	}
+}

@@ -61,6 +61,7 @@ func (f *Figures) counting(c *schema.Collection) (all []any) {
 		}
 	}
 	all = append(all, counted.Dimensions, c.StatusField, c.Working().First, views.Merging(c))
+	all = append(all, c.FilingFields(), f.keepsNames())
 	if f.splits() && c.Secret != nil { // This decides which records count for no hamlet.
 		all = append(all, c.Secret.About)
 	}

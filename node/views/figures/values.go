@@ -33,6 +33,9 @@ type Query struct {
 }
 
 func (q Query) group(scope, key string) string {
+	if q.By == "kind" {
+		key = q.kindOf(key)
+	}
 	if q.Regroup == nil || q.By == "" {
 		return key
 	}
@@ -52,7 +55,7 @@ type Part struct {
 	Value formula.Value
 }
 
-// BySector splits by kind, for a query whose Regroup turns procedures into their sectors.
+// BySector splits by kind, for a query whose Regroup turns dossiers into their sectors. See [FilingOf].
 const BySector = "sector"
 
 func (q Query) dimension() int {
@@ -95,7 +98,9 @@ func (f *Figures) rowOf(r *views.Record) *tally.Row {
 	if r.Values[schema.EncryptedComplaint] == true { // That counts for no officer.
 		delayedBy = nil
 	}
-	return r.Row(f.of.Pack.Counted[r.Collection.ID], delayedBy)
+	row := r.Row(f.of.Pack.Counted[r.Collection.ID], delayedBy)
+	f.addFiling(row, r)
+	return row
 }
 
 // ErrCounting is returned by queries until all records have been counted.

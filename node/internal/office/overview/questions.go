@@ -33,6 +33,9 @@ func (h Handlers) Leader(ctx context.Context) (*ask.Leader, error) {
 	return leader, nil
 }
 
+// Sectors returns the names under which figures count dossiers.
+func (h Handlers) Sectors() ([]string, error) { return overview.SectorNames(h.Unfiltered, h.Pack()) }
+
 // Count returns the value that a figure's page shows, or nil unless that is a known count. A named commune's
 // count is left out while its data are incomplete, since only the page can say so.
 func (h Handlers) Count(ctx context.Context, id string, asked overview.Question) (*int, error) {

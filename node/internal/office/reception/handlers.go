@@ -25,6 +25,8 @@ type Handlers struct {
 	IsProvince func() bool
 	// Leader describes the caller for the parser of questions.
 	Leader func(context.Context) (*ask.Leader, error)
+	// Sectors returns the names under which figures count dossiers.
+	Sectors func() ([]string, error)
 	// CountFigure returns a figure's value, or nil unless that is a known count.
 	CountFigure func(ctx context.Context, id string, _ overview.Question) (*int, error)
 	// PredatesRecords reports whether a reading's period ended before the records that it asks about began.

@@ -1,9 +1,7 @@
 package reception
 
 import (
-	"cmp"
 	"context"
-	"maps"
 	"slices"
 
 	"github.com/vungxa/vungxa/kpi/tally"
@@ -15,7 +13,6 @@ import (
 	"github.com/vungxa/vungxa/node/internal/feature/route"
 	"github.com/vungxa/vungxa/node/internal/office/suggest"
 	"github.com/vungxa/vungxa/node/overview"
-	"github.com/vungxa/vungxa/node/procedures"
 	"github.com/vungxa/vungxa/node/registers"
 	"github.com/vungxa/vungxa/node/schema"
 )
@@ -81,7 +78,7 @@ func (h Handlers) readings(ctx context.Context, in leaderQuestion, leader *ask.L
 	if on, err := infer.Ask.On(h.Records); !on || err != nil {
 		return nil, err
 	}
-	sectors, err := h.sectors()
+	sectors, err := h.Sectors()
 	if err != nil {
 		return nil, err
 	}
@@ -141,22 +138,6 @@ func (r *Reading) refuseAsUnrecorded() {
 	r.Refusal, r.Sure, r.Total = "outside", false, nil
 	r.Suggested.Why.VI = "Máy này không có dữ liệu của thời gian đó: " + r.Suggested.Why.VI
 	r.Suggested.Why.EN = "This machine has no records from then: " + r.Suggested.Why.EN
-}
-
-// sectors returns the names under which figures count procedures. There the national list decides, so an office's own
-// name for national procedures would count nothing.
-func (h Handlers) sectors() ([]string, error) {
-	list, err := procedures.Known(h.Pack())
-	if err != nil {
-		return nil, err
-	}
-	byCode := list.Fields()
-	own, err := h.Desk().OwnProcedures()
-	for _, p := range own {
-		byCode[p.Code] = cmp.Or(byCode[p.Code], p.Field)
-	}
-	maps.DeleteFunc(byCode, func(_, sector string) bool { return sector == "" })
-	return slices.Compact(slices.Sorted(maps.Values(byCode))), err
 }
 
 // countOf counts the records that match an interpreted question. It returns nil while an index is being built.
