@@ -1,13 +1,17 @@
 package api
 
 import (
+	"bytes"
 	"fmt"
+	"maps"
+	"os"
 	"sync"
 	"testing"
 	"time"
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node/internal/testkit"
+	"github.com/vungxa/vungxa/node/overview"
 	"github.com/vungxa/vungxa/node/submit"
 )
 
@@ -96,4 +100,45 @@ func TestAReceptionKeepsItsFirstDeadlineAndRecoversFromAWrongPortalStatus(t *tes
 		testkit.Equal(t, "the dossier", []any{v["TrangThaiHoSo"], v["HenTraLanDau"], v["NgayHenTra"]},
 			[]any{status, "2026-11-25T01:00:00Z", "2026-11-30T01:00:00Z"})
 	}
+}
+
+func TestTheFiguresOfAListInTheRealLayoutFollowTheClerksAnswer(t *testing.T) {
+	o := newOffice(t)
+	b := o.signIn("lan")
+	list := testkit.Must(os.ReadFile("../portal/testdata/portal-certification-worded-otherwise.csv"))
+	list = bytes.ReplaceAll(list, []byte("2026-12-"), []byte("2026-11-")) // The office's clock stands in November.
+	request := fieldValues{"content": list, "apply": true, "sources": fieldValues{"H04.12": true}}
+	figure := func(path string) (e overview.Explanation) {
+		o.engine.Figures().Wait()
+		b.ask("GET", "/api/v0/figures/"+path, nil).is(200).read(&e)
+		return e
+	}
+	wantKinds := func(want map[string]float64) {
+		t.Helper()
+		got := map[string]float64{}
+		for _, part := range figure("dossiers.received?period=2026-11&by=kind").Split {
+			got[part.Key] = *part.Now.Value
+		}
+		if !maps.Equal(got, want) {
+			t.Errorf("by procedure: %v, want %v", got, want)
+		}
+	}
+	var answer struct {
+		Updated int
+		Names   []struct {
+			Text      string
+			Proposals []struct{ Code string }
+		}
+	}
+	b.ask("POST", "/api/v0/portal/import", request).is(200).read(&answer)
+	copies, permit := answer.Names[0], answer.Names[1]
+	wantKinds(map[string]float64{copies.Text: 3, permit.Text: 1})
+	if right := *figure("quality.right?period=2026-11").Card.Now.Value; right != 100 {
+		t.Errorf("%v %% of the data are correct, want all", right)
+	}
+	request["procedures"] = fieldValues{copies.Text: copies.Proposals[0].Code}
+	if b.ask("POST", "/api/v0/portal/import", request).is(200).read(&answer); answer.Updated != 3 {
+		t.Errorf("the answer updated %d dossiers, want 3", answer.Updated)
+	}
+	wantKinds(map[string]float64{"2.000815": 3, permit.Text: 1})
 }

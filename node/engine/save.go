@@ -49,6 +49,8 @@ type Change struct {
 	// Restate writes the given values even if they are unchanged, so that they conflict with what another machine has
 	// saved meanwhile. Unlike Anew, it doesn't undo a deletion that it hadn't seen.
 	Restate bool
+
+	keepsAnswers bool // see Row.Reinterprets
 }
 
 // Save checks the changes by the pack and stores them as one entry of this
@@ -324,7 +326,9 @@ func (w *writer) change(c Change) (crdt.RecordID, error) {
 	if err := w.completeNumber(collection, t, values); err != nil {
 		return id, err
 	}
-	completeAnswers(collection, t, values)
+	if !c.keepsAnswers {
+		completeAnswers(collection, t, values)
+	}
 	premises := addPremises(collection, t, values)
 	if err := w.leaveErased(collection, t, values); err != nil {
 		return id, err

@@ -42,6 +42,9 @@ type Row struct {
 
 	// CorrectsDeadline means that a later deadline in the row replaces the stored one, and is no extension.
 	CorrectsDeadline bool
+	// Reinterprets means that the row says what an imported value meant, and is no news from the source. So it is
+	// never taken for the source's last row again, and another procedure leaves the citizen's answers as they are.
+	Reinterprets bool
 }
 
 // Outcome is the result of importing one row, or the predicted result in a dry run.
@@ -181,7 +184,7 @@ func (w *writer) applyRow(
 ) (Outcome, error) {
 	creating, merged := !t.before.Shown(), t.valuesWith(change.Values)
 	source, repeated, err := said.after(w.visible(t, sourceField))
-	if err != nil || repeated {
+	if err != nil || repeated && !row.Reinterprets {
 		return Outcome{Record: o.Record, Flags: t.before.Flags}, err
 	}
 	if len(encryptedFields(c, t.record)) > 0 {
@@ -212,6 +215,7 @@ func (w *writer) applyRow(
 		change.Values = w.withFirstDeadline(c, t.before.Values, change.Values)
 	}
 	before := len(w.entry.Ops)
+	change.keepsAnswers = row.Reinterprets
 	if _, err := w.change(change); err != nil {
 		if node.CodeOf(err) != node.Invalid {
 			return o, err
@@ -221,7 +225,7 @@ func (w *writer) applyRow(
 	}
 	o.Created, o.Changed = creating, !creating && len(w.entry.Ops) > before
 	o.Flags = c.Flags(merged)
-	if len(w.engine.rules.Closed(t.record)) == 0 { // an erased record keeps no digest
+	if len(w.engine.rules.Closed(t.record)) == 0 && !row.Reinterprets { // an erased record keeps no digest
 		w.assign(t, sourceField, source, nil)
 	}
 	return o, nil

@@ -48,6 +48,11 @@ func (p *Plan) Apply(ctx context.Context, choices []Choice, separate []int) (add
 	if rows, err = p.create(ctx, rows, false); err == nil {
 		err = sources.Save(ctx, p.by.Store, p.by.Officer, p.newAnswers()...)
 	}
+	if err == nil { // This precedes rememberWords, after which a repeated import wouldn't know the former meanings.
+		var recoded []string
+		recoded, err = p.applyMeanings(ctx, rows)
+		updated += len(slices.DeleteFunc(recoded, func(id string) bool { return changed[id] > 0 }))
+	}
 	if err == nil {
 		err = p.rememberWords(ctx)
 	}

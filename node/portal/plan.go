@@ -33,6 +33,8 @@ type Importer struct {
 	Commune string // the office's code
 	// Choices are her answers about the file's sheets, columns and words.
 	Choices imports.Choices
+	// Procedures are her answers about written names: the code that each means, or "" for none of the catalogue's.
+	Procedures map[string]string
 	// Sees reports whether she may see a dossier.
 	Sees func(values map[string]any) bool
 	// Save changes a dossier by the rules of its page.
@@ -55,6 +57,8 @@ type Plan struct {
 	// Preview shows how the file was read, and Fields are those that can be chosen for a column.
 	Preview *imports.Preview
 	Fields  []string
+	// Names are the written names that the catalogue lacks, in this list and in those before it.
+	Names []Name
 
 	by         Importer
 	list       *comparing
@@ -66,6 +70,9 @@ type Plan struct {
 	unknown    map[int]bool      // the rows whose code no dossier has
 	hidden     map[string]bool   // the codes of the dossiers that she may not see
 	refused    map[int]bool      // the rows that were read, but can't be saved
+
+	meanings  map[string]meaning // by a written name's plain words
+	followers []follower
 }
 
 // Plan reads a list and writes nothing. ours has the officer's answers on whether a Source is the commune's.
@@ -79,8 +86,9 @@ func (im Importer) Plan(ctx context.Context, content []byte, ours map[string]boo
 		Remarks: list.report.Remarks, Notes: list.report.Notes, by: im, list: list,
 		byHand: map[crdt.RecordID][]string{}, procedures: map[string]string{}, unknown: map[int]bool{},
 		refused: map[int]bool{}, hidden: map[string]bool{}, Fields: slices.Clone(listFields),
+		meanings: map[string]meaning{},
 	}
-	if err := p.preview(); err != nil {
+	if err := cmp.Or(p.preview(), p.readMeanings()); err != nil {
 		return nil, err
 	}
 	if p.held, err = p.readDossiers(); err != nil {
@@ -121,7 +129,7 @@ func (im Importer) Plan(ctx context.Context, content []byte, ours map[string]boo
 		p.checkDates(line.Row, line.Record.Values, after)
 	}
 	p.noteDeadlines()
-	return p, nil
+	return p, p.listNames()
 }
 
 // checkDates points out the doubts that a row would add to a dossier.
@@ -162,6 +170,7 @@ func (p *Plan) readDossiers() (dossiers, error) {
 	c, all := p.list.c, dossiers{exists: map[string]bool{}, unavailable: map[string][]*engine.View{}}
 	err := p.by.Store.EachHeld(c, "", func(h engine.Held) {
 		p.byHand[h.ID] = h.ByHand
+		p.noteFollower(h)
 		name, procedure := plain(p.list.asked(h.Values)), fields.Text(c.Clock.Procedure).Get(h.Values)
 		switch other, seen := p.procedures[name]; {
 		case procedure == unlisted:
@@ -228,14 +237,17 @@ func (p *Plan) procedureKeys(values map[string]any) []string {
 	return []string{code, plain(p.list.asked(values))}
 }
 
-// unlisted is the code of a procedure that is known only by its name, as at the reception desk.
-const unlisted = "KHAC"
+const unlisted = schema.UnlistedProcedure
 
-// newValues returns the dossier that a row describes.
+// newValues returns the dossier that a row describes. A name that has a meaning gets its code in applyMeanings.
 func (p *Plan) newValues(row imports.Row) map[string]any {
 	c, values := p.list.c, map[string]any{}
 	if name := plain(p.list.asked(row.Values)); name != "" {
-		values[c.Clock.Procedure] = cmp.Or(p.procedures[name], unlisted)
+		if _, isExplained := p.meanings[name]; isExplained || p.procedures[name] == "" {
+			values[c.Clock.Procedure] = unlisted
+		} else {
+			values[c.Clock.Procedure] = p.procedures[name]
+		}
 	}
 	maps.Copy(values, row.Defaults)
 	for name, value := range row.Values {

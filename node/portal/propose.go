@@ -130,12 +130,7 @@ const (
 
 // asked returns the name of the procedure in a row or a dossier.
 func (p *comparing) asked(values map[string]any) string {
-	for _, f := range p.c.Fields {
-		if p.c.Clock != nil && f.LabelOf == p.c.Clock.Procedure {
-			return fields.Text(f.Name).Get(values)
-		}
-	}
-	return ""
+	return p.c.FilingOf(values).Name
 }
 
 // sameProcedure returns how surely a row (theirs) and a dossier (ours) are for the same procedure. It compares the

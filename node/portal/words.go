@@ -73,7 +73,8 @@ func (p *Plan) rememberWords(ctx context.Context) error {
 			return err
 		}
 	}
-	return p.list.memory(p.by.Store).Remember(ctx, p.by.Officer, p.list.report.Learned)
+	learned := slices.Concat(p.list.report.Learned, p.answeredNames())
+	return p.list.memory(p.by.Store).Remember(ctx, p.by.Officer, learned)
 }
 
 // lacksStatus reports whether a row has a word for its status that nobody has explained.

@@ -33,6 +33,8 @@ type portalListInput struct {
 		Choices  []lineChoice    `json:"choices,omitempty" maxItems:"300" doc:"Other lines get what is proposed."`
 		Separate []int           `json:"separate,omitempty" maxItems:"600" doc:"Rows to add despite a possible match."`
 		Reading  listReading     `json:"reading,omitzero" doc:"Answers about the file, as for any import."`
+
+		Procedures map[string]string `json:"procedures,omitempty" maxProperties:"400" doc:"Codes by written name."`
 	}
 }
 
@@ -67,6 +69,22 @@ type portalImport struct {
 
 	Preview importroutes.ImportPreview `json:"preview" doc:"Its lacking fields include those that reports need."`
 	Fields  jsontype.List[string]      `json:"fields" doc:"Those that can be chosen for a column."`
+
+	Names jsontype.List[writtenName] `json:"names" doc:"Procedures' names that the catalogue lacks."`
+}
+
+type writtenName struct {
+	Text   string  `json:"text"`
+	New    int     `json:"new" doc:"The list's new rows that have it."`
+	Stored int     `json:"stored" doc:"The dossiers of earlier lists that have it, and follow its meaning."`
+	Code   *string `json:"code,omitempty" doc:"Its remembered meaning. Empty: it is none of the catalogue's."`
+
+	Proposals jsontype.List[proposedProcedure] `json:"proposals" doc:"The likeliest first, or the remembered one."`
+}
+
+type proposedProcedure struct {
+	Code string `json:"code"`
+	Name string `json:"name"`
 }
 
 type portalSource struct {
@@ -84,6 +102,7 @@ func (h Handlers) importList(ctx context.Context, caller route.Caller, in *porta
 	defer h.importing.Unlock()
 	im, r := h.importer(ctx, caller), in.Body.Reading
 	im.Choices = imports.Choices{Sheets: r.Sheets, Dates: imports.Order(r.Dates), Columns: r.Columns, Words: r.Words}
+	im.Procedures = in.Body.Procedures
 	plan, err := im.Plan(ctx, in.Body.Content, in.Body.Sources)
 	if err != nil {
 		return portalImport{}, err
@@ -140,6 +159,16 @@ func (h Handlers) describe(ctx context.Context, plan *portal.Plan, out portalImp
 	out.Doubtful, out.Preview, out.Fields = firstRows(plan.Doubtful), importroutes.PreviewOf(plan.Preview), plan.Fields
 	for _, s := range plan.Sources {
 		out.Sources = append(out.Sources, portalSource{s.Name, s.Rows, s.Ours})
+	}
+	for _, n := range plan.Names {
+		name := writtenName{Text: n.Text, New: n.New, Stored: n.Stored}
+		if n.Answered {
+			name.Code = &n.Code
+		}
+		for _, p := range n.Proposals {
+			name.Proposals = append(name.Proposals, proposedProcedure{p.Code, p.Name})
+		}
+		out.Names = append(out.Names, name)
 	}
 	for _, note := range plan.Notes {
 		out.Notes = append(out.Notes, payload.Label(note))

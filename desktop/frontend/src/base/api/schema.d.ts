@@ -12424,6 +12424,8 @@ export interface components {
             further: number;
             /** @description As it was before. Its missing rows are those to add. */
             list: components["schemas"]["Comparison"];
+            /** @description Procedures' names that the catalogue lacks. */
+            names: components["schemas"]["WrittenName"][];
             /** @description About the whole file. */
             notes: components["schemas"]["Label"][];
             /** @description A list with later events has been imported. */
@@ -12456,6 +12458,10 @@ export interface components {
             choices?: components["schemas"]["LineChoice"][] | null;
             /** @description A workbook or CSV of at most 24 MiB. */
             content: string;
+            /** @description Codes by written name. */
+            procedures?: {
+                [key: string]: string;
+            };
             /** @description Answers about the file, as for any import. */
             reading?: components["schemas"]["ListReading"];
             /** @description Rows to add despite a possible match. */
@@ -12803,6 +12809,10 @@ export interface components {
         ProposalTrialRequest: {
             definition: components["schemas"]["RegisterDefinition"];
             list: components["schemas"]["ProposalList"];
+        };
+        ProposedProcedure: {
+            code: string;
+            name: string;
         };
         Protection: {
             /**
@@ -16722,6 +16732,23 @@ export interface components {
             rows: number;
             /** Format: int64 */
             secret?: number;
+        };
+        WrittenName: {
+            /** @description Its remembered meaning. Empty: it is none of the catalogue's. */
+            code?: string;
+            /**
+             * Format: int64
+             * @description The list's new rows that have it.
+             */
+            new: number;
+            /** @description The likeliest first, or the remembered one. */
+            proposals: components["schemas"]["ProposedProcedure"][];
+            /**
+             * Format: int64
+             * @description The dossiers of earlier lists that have it, and follow its meaning.
+             */
+            stored: number;
+            text: string;
         };
         Wrote: {
             /** @description It stands, and something that differs stands beside it. */

@@ -23,6 +23,7 @@ import { ListLines } from './ListLines'
 import { Doubtful, Faults, NewRows, Sources } from './ListRows'
 import css from './portal.module.css'
 import { portalTexts } from './texts'
+import { type Meanings, recoded, WrittenNames } from './WrittenNames'
 
 type Upload = { file: File } & Pick<ListRequest, 'sources' | 'reading'>
 
@@ -33,6 +34,7 @@ export function OfficialListPage({ schema }: { schema: Schema }) {
   // The last preview stays while the next is read, so that the keyboard's focus isn't lost.
   const [shown, setShown] = useState<{ request: ListRequest; plan: PortalImport }>()
   const [chosen, setChosen] = useState<ReadonlySet<string>>(new Set())
+  const [meanings, setMeanings] = useState<Meanings>({})
   const preview = useMutation({
     mutationFn: async ({ file, ...answers }: Upload) => {
       const request = { content: await listContent(file, t), ...answers }
@@ -61,6 +63,7 @@ export function OfficialListPage({ schema }: { schema: Schema }) {
     if (!file || save.isPending) return
     save.reset()
     setShown(undefined)
+    setMeanings({})
     read({ file, sources: {}, reading: { sheets: [] } })
   }
   const answer = (next: Upload) => {
@@ -73,7 +76,9 @@ export function OfficialListPage({ schema }: { schema: Schema }) {
   const waits = busy || acceptance.waits || preview.isError
   const body = (request: ListRequest, plan: PortalImport, { file, sources, reading }: Upload) => {
     const { list } = plan
-    const { choices, separate, added, updated, unanswered } = decided(plan, chosen)
+    const { choices, separate, added, unanswered, ...lines } = decided(plan, chosen)
+    const updated = Math.max(lines.updated, recoded(plan.names, meanings)) // A dossier may be among both.
+    const confirmed = { ...request, apply: true, choices, separate, procedures: meanings }
     const refused = save.data ?? plan
     return (
       <>
@@ -99,6 +104,7 @@ export function OfficialListPage({ schema }: { schema: Schema }) {
           answers={sources}
           answer={(name, ours) => answer({ file, reading, sources: { ...sources, [name]: ours } })}
         />
+        <WrittenNames names={plan.names} meanings={meanings} mean={setMeanings} disabled={save.isPending} />
         <NewRows list={list} />
         <Doubtful rows={plan.doubtful} chosen={chosen} choose={setChosen} />
         <Faults title={t('portal.unread', { count: refused.rejected })} faults={refused.list.faults} />
@@ -110,7 +116,7 @@ export function OfficialListPage({ schema }: { schema: Schema }) {
             variant={added + updated > 0 ? 'filled' : 'default'}
             aria-disabled={waits}
             data-disabled={waits && !busy}
-            onClick={({ detail }) => waits || detail > 1 || save.mutate({ ...request, apply: true, choices, separate })}
+            onClick={({ detail }) => waits || detail > 1 || save.mutate(confirmed)}
           >
             {busy ? t('portal.taking') : t(`portal.${takes(added, updated)}`, { added, updated })}
           </Button>

@@ -13,6 +13,7 @@ export type ListRequest = {
   apply?: boolean
   choices?: Schemas['LineChoice'][]
   separate?: number[]
+  procedures?: Record<string, string>
 }
 
 export const portalCalls = ({ client, run }: Transport) => ({

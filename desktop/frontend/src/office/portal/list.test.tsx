@@ -51,6 +51,7 @@ const plan: PortalImport = {
   list: told,
   preview: { encoding: '', sheets: [], sheet: '', header: 1, columns: [], lacking: [], notes: [] },
   fields: [],
+  names: [],
   further: 0,
   sources: [],
   doubtful: [],
@@ -64,10 +65,14 @@ const plan: PortalImport = {
   updated: 0,
 }
 
+const procedures = vi.fn().mockResolvedValue([{ code: '1.000002', name: 'Đóng thuyền mới' }])
+
 async function drop(answer: (request: ListRequest) => PortalImport | Promise<PortalImport>) {
   const importPortalList = vi.fn((request: ListRequest) => Promise.resolve(answer(request)))
   const collections = [{ ...boats, fields: [...boats.fields, field('MaTrenCong', 'text')] }]
-  await draw(<OfficialListPage schema={{ ...schema, collections }} />, { api: fakeApi({ importPortalList }) })
+  await draw(<OfficialListPage schema={{ ...schema, collections }} />, {
+    api: fakeApi({ importPortalList, procedures }),
+  })
   fireEvent.drop(screen.getByRole('heading', { level: 1 }), { dataTransfer: { files: [new File(['x'], 'ds.csv')] } })
   await screen.findByText(/dòng đã khớp/)
   const saves = () => importPortalList.mock.calls.map(([request]) => request).filter(({ apply }) => apply)
@@ -109,4 +114,19 @@ it('keeps her answers when she names her commune, and saves once for a double cl
   await user.click(screen.getByLabelText('H01.23: 4 hồ sơ'))
   await user.dblClick(await screen.findByRole('button', { name: 'Thêm 6 hồ sơ' }))
   expect(saves()).toMatchObject([{ sources: { 'H01.23': true }, separate: [2, 9], choices: [{ fields: [] }] }])
+})
+
+it('sends only the meanings that she has chosen, from the proposals or by searching', async () => {
+  const proposals = [{ code: '1.000001', name: 'Đăng ký thuyền' }]
+  const { user, saves } = await drop(() => ({
+    ...plan,
+    list: { ...told, total: 0, lines: [] },
+    names: ['ĐK thuyền', 'Đóng mới', 'Việc khác'].map((text) => ({ text, new: 0, stored: 2, proposals })),
+  }))
+  screen.getByText('Tên thủ tục máy chưa hiểu: 3')
+  await user.selectOptions(screen.getByLabelText('“ĐK thuyền” nghĩa là'), '1.000001 · Đăng ký thuyền')
+  await user.selectOptions(screen.getByLabelText('“Đóng mới” nghĩa là'), 'Tìm thủ tục khác…')
+  await user.type(screen.getByRole('textbox', { name: 'Thủ tục trong danh mục' }), 'đóng{Enter}')
+  await user.click(await screen.findByRole('button', { name: 'Cập nhật 4 hồ sơ' }))
+  expect(saves().map((request) => request.procedures)).toEqual([{ 'ĐK thuyền': '1.000001', 'Đóng mới': '1.000002' }])
 })
