@@ -7,7 +7,7 @@ import { dotted } from '../../base/format/text'
 import { pick, useWords, type Language, type Translate } from '../../base/i18n'
 import { findField } from '../../base/schema/fields'
 import { PrintOnce, Sheet } from '../../base/ui/Paper'
-import { fields, isDropped, momentOf, moves, textOf, type DossierProps } from './dossier'
+import { fields, isInOffice, momentOf, moves, textOf, type DossierProps } from './dossier'
 import css from './dossier.module.css'
 import { fieldsTexts } from '../../feature/fields/texts'
 import { dossierTexts } from './texts'
@@ -37,7 +37,7 @@ export function ControlSlip({ schema, collection, record, onPrinted }: DossierPr
   ] as const
   const rows = handovers(record, t, language)
   const blank: Handover = { from: '', to: '', atMs: null, note: '' }
-  const open = !isDropped(record) && momentOf(record, fields.handedOver) === null
+  const open = isInOffice(record) && momentOf(record, fields.handedOver) === null
   const blanks = Array.from({ length: open ? Math.max(1, rowsAtLeast - rows.length) : 0 }, () => blank)
   return (
     <PrintOnce onPrinted={onPrinted}>

@@ -80,10 +80,11 @@ function useStages({ schema, collection, record }: DossierProps): Stage[] {
     request === undefined ? at(fields.finished) : t('dossier.stage.waitsSince', { at: when(request.since_ms) })
   // A dossier can be finished without a signature, so the time of finishing is never shown as one of signing.
   const finished = request === undefined && signed !== null
+  const handedOver = status === statuses.handedOver // The portal's list doesn't say when.
   return [
     ...begun,
     stage('work', shown(fields.holder), ['4', '6'].includes(status)),
     stage(finished ? 'finished' : 'sign', signed, request !== undefined || status === statuses.finished),
-    stage('handOver', at(fields.handedOver) ?? at(fields.due, 'before'), status === statuses.handedOver),
+    stage('handOver', at(fields.handedOver) ?? (handedOver ? null : at(fields.due, 'before')), handedOver),
   ]
 }

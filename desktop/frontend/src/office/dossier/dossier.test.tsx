@@ -323,6 +323,11 @@ it('gives no hour for a due date that has none', async () => {
   expect(screen.queryByText(/trước 23:59/)).toBeNull()
 })
 
+it('promises no day for a result that was handed over on an unknown one', async () => {
+  await open(dossier({ [fields.due]: '2026-11-30T23:59:00+07:00', [fields.status]: '10' }))
+  expect(screen.queryByText(/trong ngày 30\/11\/2026/)).toBeNull()
+})
+
 it('shows a field that the province has added while it is empty, with a way to fill it in', async () => {
   const added: Field = { ...(boats.fields[1] as Field), name: 'tinh_dien', label: words('Diện ưu tiên') }
   const extended: Collection = {
