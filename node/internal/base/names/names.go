@@ -64,13 +64,29 @@ func Same(a, b string) bool { return Key(a) == Key(b) }
 // SameWithAccents is like [Same], but the accents have to agree too.
 func SameWithAccents(a, b string) bool { return Same(a, b) && accentedLetters(a) == accentedLetters(b) }
 
+// HasAccents reports whether a name wasn't typed in plain letters.
+func HasAccents(name string) bool {
+	return strings.ContainsFunc(name, func(r rune) bool { return r > unicode.MaxASCII && isLetterOrAccent(r) })
+}
+
+func isLetterOrAccent(r rune) bool { return unicode.Is(unicode.Mn, r) || Key(string(r)) != "" }
+
+// AccentsDiffer reports whether only their accents tell two names apart, as with Thúy and Thủy. A name that was typed
+// without any may be either.
+func AccentsDiffer(a, b string) bool {
+	return a != b && HasAccents(a) && HasAccents(b) && Same(a, b) && accentedLetters(a) != accentedLetters(b)
+}
+
 // earlyTone matches a tone on the first vowel of oa, oe or uy, where some write it and others don't: Hòa is Hoà.
 var earlyTone = lazyregexp.New(`(?i)(o)([\x{300}\x{301}\x{303}\x{309}\x{323}])([ae])|` +
 	`(u)([\x{300}\x{301}\x{303}\x{309}\x{323}])(y)`)
 
 func accentedLetters(name string) string {
 	return strings.Map(func(r rune) rune {
-		if unicode.Is(unicode.Mn, r) || Key(string(r)) != "" {
+		if strings.ContainsRune("ÐðƉɖ", r) { // They look like Đ, and old fonts have them in its place.
+			return 'đ'
+		}
+		if isLetterOrAccent(r) {
 			return unicode.ToLower(r)
 		}
 		return -1

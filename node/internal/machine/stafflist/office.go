@@ -204,8 +204,7 @@ func hasNameAndPost(row *StaffRow, f officers.Officer) bool {
 }
 
 func hasNameWithoutAccents(row *StaffRow, f officers.Officer) bool {
-	isPlain := func(name string) bool { return names.SameWithAccents(name, names.Folded(name)) }
-	return isPlain(row.Name) || isPlain(f.Name)
+	return !names.HasAccents(row.Name) || !names.HasAccents(f.Name)
 }
 
 // Accept adds the ticked new people, gives officers without a post that of their row, and marks the province's

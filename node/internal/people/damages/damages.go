@@ -118,7 +118,7 @@ func combine(pack *schema.Pack, entries []Entry) (all []*Household) {
 // certainty ranks how well an entry identifies its household.
 func (e Entry) certainty() (rank int) {
 	v := e.Values
-	accented := hasAccents(head.Get(v))
+	accented := names.HasAccents(head.Get(v))
 	for _, holds := range []bool{listed.Has(v), !separate.Get(v), hamlet.Has(v), born.Has(v), accented} {
 		rank *= 2
 		if holds {
@@ -128,13 +128,10 @@ func (e Entry) certainty() (rank int) {
 	return rank
 }
 
-func hasAccents(name string) bool { return !names.SameWithAccents(name, names.Folded(name)) }
-
 // hasOtherHead reports whether the accents or the year of birth tell the entry's head from a namesake.
 func (e Entry) hasOtherHead(h *Household) bool {
 	for _, other := range h.Entries {
-		a, b := head.Get(e.Values), head.Get(other.Values)
-		if names.Same(a, b) && hasAccents(a) && hasAccents(b) && !names.SameWithAccents(a, b) {
+		if names.AccentsDiffer(head.Get(e.Values), head.Get(other.Values)) {
 			return true
 		}
 	}
