@@ -123,15 +123,15 @@ func (d *Desk) whole(
 		if err != nil {
 			return p, nil, err
 		}
-		d.persons(found, func(other Person) {
+		for _, other := range d.persons(found) {
 			if !other.is(m) {
-				return
+				continue
 			}
 			details = append(details, other)
 			if !slices.ContainsFunc(views, func(v *engine.View) bool { return v.ID == other.Last.ID }) {
 				views = append(views, other.Last)
 			}
-		})
+		}
 	}
 	details = append(details, p)
 	whole := details[0]

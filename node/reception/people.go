@@ -7,6 +7,7 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/base/fields"
@@ -23,18 +24,31 @@ type Person struct {
 	Born                                string // "1996-12-23", or the year alone
 	Times                               int
 	Last                                *engine.View
+
+	isUnclear bool // the name has no accents, and fits two people whom accents tell apart
 }
 
 // searched is how many records of a collection one search for people looks at, the newest.
 const searched = engine.MaxPage
 
-// People searches for citizens by words or digits, the last as a prefix. It returns each person once, the newest first.
+// People searches for citizens by words or digits, the last as a prefix. It returns each person once: those whose whole
+// name was typed, and then the others, the newest first.
 func (d *Desk) People(ctx context.Context, words string, limit int) ([]Person, error) {
-	all := crowd{words: words}
-	err := d.eachPerson(ctx, words, all.add)
-	if err == nil {
-		all.people, err = d.onceEach(ctx, all.people)
+	found, err := d.search(ctx, words)
+	if err != nil {
+		return nil, err
 	}
+	return d.peopleIn(ctx, found, words, limit)
+}
+
+// peopleIn is People for records that were already found.
+func (d *Desk) peopleIn(ctx context.Context, found []*engine.View, words string, limit int) (_ []Person, err error) {
+	all := crowd{words: words}
+	for _, p := range d.persons(found) {
+		all.add(p)
+	}
+	sortByTypedName(all.people, words, func(p Person) string { return p.Name })
+	all.people, err = d.onceEach(ctx, all.people)
 	return all.first(limit), err
 }
 
@@ -85,19 +99,15 @@ func (d *Desk) Records(ctx context.Context, of Person) (views []*engine.View, er
 
 // ownRecords is Records without those of people who were merged with her.
 func (d *Desk) ownRecords(ctx context.Context, of Person) (views []*engine.View, err error) {
-	for _, words := range slices.Compact([]string{of.Number, of.Name}) { // an older record may lack the number
-		err := d.eachPerson(ctx, words, func(p Person) {
-			known := slices.ContainsFunc(views, func(v *engine.View) bool { return v.ID == p.Last.ID })
-			if !known && p.same(of) {
-				views = append(views, p.Last)
-			}
-		})
-		if err != nil {
-			return nil, err
+	found, err := d.search(ctx, slices.Compact([]string{of.Number, of.Name})...) // an older record may lack the number
+	all := d.persons(found)
+	of.isUnclear = of.fitsTwoOf(withAccents(all))
+	for _, p := range all {
+		if p.same(of) {
+			views = append(views, p.Last)
 		}
 	}
-	slices.SortStableFunc(views, newestFirst)
-	return views, nil
+	return views, err
 }
 
 // PersonOf returns the person whom a record is about, with all their records, newest first.
@@ -128,42 +138,63 @@ func (d *Desk) PersonOf(ctx context.Context, v *engine.View) (p Person, views []
 	if err != nil || isDay(p.Born) {
 		return p, views, err
 	}
-	err = d.eachPerson(ctx, p.Number, p.doubtYear)
+	found, err := d.search(ctx, p.Number)
+	for _, other := range d.persons(found) {
+		p.doubtYear(other)
+	}
 	return p, views, err
 }
 
 func newestFirst(a, b *engine.View) int { return cmp.Compare(b.CreatedMS, a.CreatedMS) }
 
-// eachPerson calls f with the person of each record that matches the words, newest first.
-func (d *Desk) eachPerson(ctx context.Context, words string, f func(Person)) error {
-	words = withoutYears(words)
-	if words == "" {
-		return nil
-	}
-	var found []*engine.View
-	for _, c := range d.Pack().Collections {
-		if c.Person == nil {
-			continue
+// search returns the records about people that match any of some texts.
+func (d *Desk) search(ctx context.Context, texts ...string) (found []*engine.View, err error) {
+	for _, words := range texts {
+		for _, c := range d.Pack().Collections {
+			if c.Person == nil || withoutYears(words) == "" {
+				continue
+			}
+			page, err := d.searchByName(ctx, c, engine.Query{Text: withoutYears(words), Limit: searched}, words)
+			if err != nil {
+				return nil, err
+			}
+			found = append(found, page.Items...)
 		}
-		page, err := d.Engine.Search(ctx, engine.Query{Collection: c.ID, Text: words, Limit: searched})
-		if err != nil {
-			return err
-		}
-		found = append(found, page.Items...)
 	}
-	d.persons(found, f)
-	return nil
+	return found, nil
 }
 
-// persons calls f with the person of each record, newest first.
-func (d *Desk) persons(of []*engine.View, f func(Person)) {
+// persons returns the person of each record once, newest first.
+func (d *Desk) persons(of []*engine.View) (all []Person) {
+	seen := map[crdt.RecordID]bool{}
 	for _, v := range slices.SortedStableFunc(slices.Values(of), newestFirst) {
-		if c, _ := d.Pack().Collection(v.Collection); c.Person != nil {
+		if c, _ := d.Pack().Collection(v.Collection); c.Person != nil && !seen[v.ID] {
 			if p := personOf(c, v); p.Name != "" {
-				f(p)
+				all, seen[v.ID] = append(all, p), true
 			}
 		}
 	}
+	accented := withAccents(all)
+	for i, p := range all {
+		all[i].isUnclear = p.fitsTwoOf(accented)
+	}
+	return all
+}
+
+func withAccents(people []Person) []Person {
+	return slices.DeleteFunc(slices.Clone(people), func(p Person) bool { return !names.HasAccents(p.Name) })
+}
+
+// fitsTwoOf reports whether a person without accents may be either of two, whom she must not make one.
+func (p Person) fitsTwoOf(accented []Person) bool {
+	if names.HasAccents(p.Name) {
+		return false
+	}
+	p.isUnclear = false
+	first := slices.IndexFunc(accented, p.same)
+	return first >= 0 && slices.ContainsFunc(accented[first+1:], func(o Person) bool {
+		return names.AccentsDiffer(accented[first].Name, o.Name) && p.same(o) && !o.same(accented[first])
+	})
 }
 
 // withoutYears removes years of birth from a search, since they find no record. A year alone gives "".
@@ -207,12 +238,14 @@ func birthYear(number string) string {
 
 // same reports whether two records mean one person: one name with one number, or where one of them lacks the
 // number, with one telephone; with neither, at one address. A name alone is not enough, because many people have it.
-// Nor is a number alone, because it may have been mistyped or copied from the wrong card.
+// Nor is a number alone, because it may have been mistyped or copied from the wrong card. Without a shared number,
+// accents tell people apart.
 func (p Person) same(o Person) bool {
 	if p.Number != "" && o.Number != "" {
 		return p.sharesNumber(o) && !p.namesDiffer(o)
 	}
-	if !names.Same(p.Name, o.Name) || p.birthdaysDiffer(o) {
+	if !names.Same(p.Name, o.Name) || p.birthdaysDiffer(o) || names.AccentsDiffer(p.Name, o.Name) ||
+		(p.isUnclear || o.isUnclear) && !names.SameWithAccents(p.Name, o.Name) {
 		return false
 	}
 	if p.Phone != "" && o.Phone != "" {

@@ -44,7 +44,7 @@ func (d *Desk) Similar(ctx context.Context, c *schema.Collection, values map[str
 	}
 	if name, ok := c.Field(c.Person.Name); ok && name.Sortable && who.Name != "" && (isDay(who.Born) || byName) {
 		q.Text = "" // the name's place in their order takes less reading than its words
-		q.Filters = append(slices.Clone(q.Filters), engine.Filter{Field: name.Name, Op: engine.From, Value: who.Name}, engine.Filter{Field: name.Name, Op: engine.To, Value: who.Name})
+		q.Filters = slices.Concat(q.Filters, hasName(name.Name, who.Name))
 		asks = append(asks, q)
 	}
 	var found []*engine.View
