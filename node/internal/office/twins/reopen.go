@@ -103,6 +103,8 @@ func (r *register) doubt(ctx context.Context, p pair, d removal, removals []remo
 		}
 	case d.disputed && kept.deleted != removed.deleted:
 		return decidedDifferently, nil
+	case removed.deleted && r.hasLostWish(kept, removed):
+		return wishLeftBehind, nil
 	case removed.deleted:
 		if left, err := r.referrers(ctx, kept, removed, false); err != nil || len(left) > 0 {
 			return leftBehind, err

@@ -195,29 +195,6 @@ func (r *register) moves(ctx context.Context, caller route.Caller, kept, removed
 	return all, err
 }
 
-// inherited returns what the kept record takes from the removed one: its files, the items of its sets, and what a form
-// first asks for where the kept one has nothing. Steps and who is in charge belong to one record's work.
-func (r *register) inherited(kept, removed twin) map[string]any {
-	values := map[string]any{}
-	takesDeadline := r.KPI != nil && r.Clock == nil && !r.Done(kept.Values) // A clock works out its own.
-	for _, f := range r.Fields {
-		own, other := kept.Values[f.Name], removed.Values[f.Name]
-		isWork := r.KPI != nil && (f.Name == r.AssignedField || f.Name == r.KPI.Due && !takesDeadline)
-		isSigned := r.IsFrozen(kept.Values) || r.Signed != nil && slices.Contains(r.Signed.Fields, f.Name)
-		switch {
-		case other == nil || slices.Contains(kept.Erased, f.Name):
-		case r.IsSecret(kept.Values) && f.IsSet(): // Its files are encrypted, and its sets say who may see it.
-		case f.Type == schema.Files || f.IsSet() && f.KeptBy == "" && !isSigned:
-			mine, _ := own.([]string)
-			theirs, _ := other.([]string)
-			values[f.Name] = slices.Compact(slices.Sorted(slices.Values(slices.Concat(mine, theirs))))
-		case own == nil && !isWork && !isSigned && (slices.Contains(r.Asks, f.Name) || f.Name == r.OfficialField):
-			values[f.Name] = other
-		}
-	}
-	return values
-}
-
 func (r *register) decision(p pair, choice string) engine.Change {
 	values := map[string]any{naturalkey.FieldDecision: choice}
 	if choice != naturalkey.Different {

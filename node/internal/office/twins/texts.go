@@ -30,6 +30,10 @@ var (
 		VI: "Một trong hai bản này đã bị xóa vì trùng, nhưng vẫn còn việc khác gắn với bản đó. Hãy chọn lại.",
 		EN: "One of these two was deleted as a copy, but other records still name it. Choose again.",
 	}
+	wishLeftBehind = node.Text{
+		VI: "Một bản đã bị xóa vì trùng, nhưng chỉ bản đó ghi yêu cầu giữ kín của người dân. Hãy chọn lại.",
+		EN: "One of these two was deleted as a copy, but only it has the citizen's wish for privacy. Choose again.",
+	}
 	correctedMeanwhile = node.Text{
 		VI: "Tỉnh đã rút lại bản 1 trong lúc xã đang sửa bản đó, và đã gửi bản 2. Hiện cả hai đều được tính. " +
 			"Nếu giữ bản 2, những gì xã đã ghi sẽ chuyển sang, trừ các ô đã được sửa ở bản 2.",
