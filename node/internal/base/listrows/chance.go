@@ -42,9 +42,15 @@ func (o *outline) lacksName(l *line) bool {
 
 // chooseDefaults decides what becomes of the doubted rows unless a person says otherwise. They stay doubted.
 func (o *outline) chooseDefaults() {
+	sure := map[shape]bool{}
+	for _, l := range o.all(down) {
+		sure[l.shape] = sure[l.shape] || l.reach != 0 && l.doubt == noDoubt
+	}
 	for i, l := range o.all(down) {
+		isLikeEntries := o.lacksOnlySerial(l) && !sure[l.shape] && len(l.amounts) > 0 && o.usualAmounts&^l.filled == 0
 		switch {
-		case l.doubt == isLeftInDoubt && (l.isEcho || l.hasKey), o.isUnattended && l.hasKey && l.kind.IsFrame():
+		case l.doubt == isLeftInDoubt && (l.isEcho || l.hasKey || isLikeEntries),
+			o.isUnattended && l.hasKey && l.kind.IsFrame():
 			if l.doubt = isUnlike; l.reach != 0 {
 				l.doubt = mayBeSum
 			}
@@ -52,7 +58,7 @@ func (o *outline) chooseDefaults() {
 		case l.kind != Data:
 		case o.isUnattended && l.doubt == mayBeSum && l.isHint && o.isThin(l):
 			l.kind, l.doubt = Total, isLeftInDoubt
-		case l.doubt == isUnlike && l.isApart && !l.hasKey && o.isMean(i):
+		case l.doubt == isUnlike && l.isApart && !l.hasKey && (!isLikeEntries || l.words.size() < 2) && o.isMean(i):
 			l.kind, l.doubt = Remark, isLeftInDoubt
 		}
 	}

@@ -32,6 +32,8 @@ type line struct {
 	isTotalWord bool // its label is nothing but a word for a total
 	isApart     bool // it doesn't look like the list's entries
 	isEcho      bool // it only equals its neighbour, and no row like it sums more
+	isFullSum   bool // its largest number, or each, is the sum of several
+	isFirmSum   bool // it is a full sum, or repeats its neighbour, and none of its rows stands apart
 	isConfirmed bool // a sum counts it, or rightly doesn't
 	isChosen    bool // a person has taken it or left it
 	isLeft      bool

@@ -19,6 +19,9 @@ func (o *outline) settle() {
 	o.settleTheRest()
 	o.chooseDefaults()
 	o.doubtUncounted()
+	o.doubtSumsOfOthers()
+	o.doubtGroupsOfEntries(down)
+	o.doubtGroupsOfEntries(up)
 }
 
 // learnTheUsual finds the columns that most entries fill. Numbered rows show that best, and else those with two texts.
@@ -84,6 +87,7 @@ type level struct {
 func (o *outline) findLevels() map[shape]level {
 	levels := map[shape]level{}
 	o.findSums(levels)
+	o.keepUnnumberedEntries(levels)
 	for _, l := range o.entries(down) {
 		if l.isApart && len(l.amounts) > 0 {
 			v := levels[l.shape]
@@ -141,6 +145,7 @@ func (o *outline) findSums(levels map[shape]level) {
 					l.kind = kindOfSum(direction)
 				}
 				levels[l.shape], l.reach, l.summed, found = v, s.reach, s.rows, true
+				l.isFullSum, l.isFirmSum = s.isFull, s.isFirm
 			}
 		}
 		if !found {

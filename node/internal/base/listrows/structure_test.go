@@ -11,6 +11,7 @@ import (
 func TestArithmeticFindsTheStructureOrAsks(t *testing.T) {
 	const works, people, flat = "STT|Tên|Số tiền", "STT|Họ và tên|Xã|Số tiền", "Tên|Số tiền"
 	const assets, cash = "Mã|Tên|Ngày|Lượng|Giá|Tiền", "Ngày|Số|Diễn giải|Thu|Chi|Tồn"
+	const rated = "Mã|Tên|Hộ|Tiền|Tỷ lệ"
 	const two, sum, unlike = "1|An|Cô Ba|5\n2|Bé|Cô Ba|6\n", "is taken, but equals the sum", "is taken, but is unlike"
 	for _, c := range []struct{ name, top, rows, kinds, asks string }{
 		{"an ordinary serial", works, "1|Cầu|30\n2|Cống|10\n3|Kè|20", "...", ""},
@@ -63,6 +64,17 @@ func TestArithmeticFindsTheStructureOrAsks(t *testing.T) {
 		{"a book of assets", assets, "Bộ phận: Một|||6||470\nLoại: Gỗ|||5||190\nT1|Bàn|1/2/2026|2|50|100\n" +
 			"T2|Ghế|1/2/2026|3|30|90\nLoại: Máy|||1||280\nT3|Quạt|3/2/2026|1|280|280\nSố dòng = 3|||6||470",
 			"CC..C.T", ""},
+		{"a coded total with a rate", rated, "00|Zơ|19|85|92\n01|An|7|45|90\n02|Bé|12|40|97", "...", "row 2 " + sum},
+		{"a total among its rows", rated, "01|An|7|45|90\n09|Zơ|19|85|92\n02|Bé|12|40|97", "...", "row 3 " + sum},
+		{"a numbered total", "STT|Tên|Hộ|Tiền", "1|An|7|45\n2|Bé|12|40\n3|Zơ|19|85", "...", "row 4 " + sum},
+		{"one large sum beside a rate", "Mã|Tên|Tiền|Tỷ lệ",
+			"A0|Zơ|108000|92\nA1|An|45000|90\nA2|Bé|40000|97\nA3|Ca|23000|91", "....", "row 2 " + sum},
+		{"coded groups with a rate", rated, "A0|Zơ|19|85|92\nA1|An|7|45|90\nA2|Bé|12|40|97\n" +
+			"B0|Kru|11|53|81\nB1|Ca|5|31|80\nB2|Dê|6|22|83", "......", "row 2, 5 " + sum},
+		{"one person without a serial", people, two + "|Ca|Cô Ba|11\n3|Dê|Cô Ba|4", "....", "row 4 " + sum},
+		{"people above the first serial", "STT|Họ và tên|Xã|Hệ số|Khác",
+			"|An|Hạ|3|5\n|Bé|Hạ|3|4\n|Ca|Hạ|2|20\n1|Dê|Hạ|2|20\n2|Em|Hạ|2|0", ".....", "row 3 " + unlike},
+		{"a last person with the mean", people, two + "|Ca|Cô Ba|5,5", "...", "row 4 " + unlike},
 		{"a cash book", cash, "||Đầu kỳ|||100\n1/2/2026|T1|Phí|50||150\n2/2/2026|C1|Giấy||30|120\n" +
 			"3/2/2026|T2|Phí|20||140\n||Phát sinh|70|30|\n||Lũy kế|170|30|\n||Cuối kỳ|||140",
 			"R...TRR", "row 2, 6–8 is left"},

@@ -1,8 +1,10 @@
 package listrows
 
 import (
+	"cmp"
 	"iter"
 	"math"
+	"slices"
 )
 
 // The directions in which a row may sum others: a total those above it, and a group those below.
@@ -81,6 +83,13 @@ func (t *tally) matches(l *line) (n int) {
 		return 0
 	}
 	return n
+}
+
+// givesLargest reports whether a line's largest number is the sum of several.
+func (t *tally) givesLargest(l *line) bool {
+	a := slices.MaxFunc(l.amounts, func(a, b figureCell) int { return cmp.Compare(a.written, b.written) })
+	c := t.columns[a.column]
+	return c.numbers > 1 && (agrees(a.written, c.written) || agrees(a.written, c.certain))
 }
 
 // unlikelyByChance is the size from which one matching number is enough, as beside a balance.
@@ -165,7 +174,10 @@ func (o *outline) stretches(i, direction int) iter.Seq2[int, *tally] {
 }
 
 // sum says that a line equals the sum of some entries next to it. The zero value says that it doesn't.
-type sum struct{ reach, rows, columns int }
+type sum struct {
+	reach, rows, columns int
+	isFull, isFirm       bool // see line
+}
 
 // sumAt finds the stretch beside line i that gives most of its numbers, and the shortest of those. A line that stands
 // apart needs some of them, and a stretch that ends where a group can. Any other needs all its numbers.
@@ -178,7 +190,9 @@ func (o *outline) sumAt(i, direction int) (best sum) {
 			fits = !o.isPlain(j+direction) && (t.rows-t.bare > 1 || t.plain > 0 && 2*n > len(l.amounts))
 		}
 		if fits && n > best.columns {
-			best = sum{j - i, t.rows - t.bare, n}
+			best = sum{reach: j - i, rows: t.rows - t.bare, columns: n}
+			best.isFull = n == len(l.amounts) && best.rows > 1 || t.givesLargest(l)
+			best.isFirm = (best.isFull || n == len(l.amounts)) && t.plain == best.rows
 		}
 		if open := o.reachable(l, t); open <= best.columns || !l.isApart && open < len(l.amounts) {
 			break
