@@ -9,6 +9,7 @@ import (
 	"testing"
 
 	"github.com/vungxa/vungxa/internal/testsize"
+	"github.com/vungxa/vungxa/node/imports"
 	"github.com/vungxa/vungxa/node/internal/base/listrows"
 	"github.com/vungxa/vungxa/node/internal/testkit/listcases"
 )
@@ -194,4 +195,85 @@ func TestAGeneratedListEndsRightOrIsQuestioned(t *testing.T) {
 
 func without(rows, others []int) []int {
 	return slices.DeleteFunc(slices.Clone(rows), func(row int) bool { return slices.Contains(others, row) })
+}
+
+// someLists calls f with a generator for each seed, and a name for its failures.
+func someLists(f func(l *dressedList, name string)) {
+	for i := range testsize.Of(*listCount) {
+		f(&dressedList{Rand: rand.New(rand.NewPCG(*listSeed+i, 1))}, fmt.Sprint("-lists.seed=", *listSeed+i))
+	}
+}
+
+func (l *dressedList) add(format string, cells ...any) {
+	l.lines = append(l.lines, fmt.Sprintf(format, cells...))
+}
+
+func (l *dressedList) file() []byte { return []byte(strings.Join(l.lines, "\n") + "\n") }
+
+func TestAGeneratedTotalThatLooksLikeAnEntryIsLeftOrQuestioned(t *testing.T) {
+	someLists(func(l *dressedList, name string) {
+		l.add("%s;Người yêu cầu;Giấy tờ;Số bản;Lệ phí;Tỉ lệ;Bình quân", []string{"Mã", "STT"}[l.IntN(2)])
+		row := func(code, copies, fee int) string {
+			return fmt.Sprintf("%02d;%s;%s;%d;%d;%d,%d;%d",
+				code, l.word(), l.word(), copies, fee, 60+l.IntN(40), l.IntN(10), fee/copies)
+		}
+		groups, place := 1+l.IntN(3), l.IntN(3)
+		for range groups {
+			first, count, copies, fees := len(l.lines), 2+l.IntN(8), 0, 0
+			for i := range count {
+				n, fee := 1+l.IntN(130), 1000*(1+l.IntN(900))
+				l.lines, copies, fees = append(l.lines, row(first+i, n, fee)), copies+n, fees+fee
+			}
+			at := first + []int{0, count, count / 2 * (1 / groups)}[place] // Only a whole list's total may be inside.
+			l.lines, l.fees = slices.Insert(l.lines, at, row(99*l.IntN(2), copies, fees)), l.fees+int64(fees)
+		}
+		if _, fees, layout := importCopies(t, l.file()); fees != l.fees &&
+			!strings.Contains(fmt.Sprint(layout.Questions), "equals the sum") {
+			t.Errorf("%s: %d đồng, want %d; %v\n%s", name, fees, l.fees, layout.Questions, l.file())
+		}
+	})
+}
+
+func TestGeneratedPeopleWithoutASerialAreAllTaken(t *testing.T) {
+	someLists(func(l *dressedList, name string) {
+		l.add("STT;Người yêu cầu;Giấy tờ;Hệ số;Ưu đãi;Khác")
+		count, layout, serial := 6+l.IntN(40), l.IntN(3), 0
+		edge := 2 + l.IntN(count-3)
+		for i := range count {
+			number := ""
+			if []bool{i < edge, i >= edge, i == 0 || l.IntN(4) > 0}[layout] {
+				serial++
+				number = fmt.Sprint(serial)
+			}
+			l.add("%s;%s;Học bạ;%s;%d;%d", number, l.word(), []string{"2,34", "2,67", "3,33", "3,66"}[l.IntN(4)],
+				[]int{0, 25, 40, 40}[l.IntN(4)], []int{0, 5, 20}[l.IntN(3)])
+		}
+		if rows, _, _ := importCopies(t, l.file()); len(rows) != count {
+			t.Errorf("%s: only the rows %v are taken\n%s", name, rows, l.file())
+		}
+	})
+}
+
+func TestAGeneratedShareUnderAUnitIsNotMultiplied(t *testing.T) {
+	someLists(func(l *dressedList, name string) {
+		unit := []string{"nghìn đồng", "triệu đồng", "tỷ đồng"}[l.IntN(3)]
+		if l.IntN(2) == 0 {
+			l.add("STT;Người yêu cầu;Lệ phí (%s);", unit)
+		} else {
+			l.add("ĐVT: %s;;;\nSTT;Người yêu cầu;Lệ phí;", unit)
+		}
+		l.add(";;%s;%s", fmt.Sprintf([]string{"%% %s", "%s %%", "%s (%%)", "Tỉ lệ %s"}[l.IntN(4)], l.word()), l.word())
+		for i := range 2 + l.IntN(5) {
+			share := 1 + l.IntN(100)
+			l.add("%d;%s;%d;%d", i+1, l.word(), share, 1+l.IntN(900))
+			l.fees += int64(share)
+		}
+		job := jobFor(t, string(l.file()), imports.Choices{
+			Sheets: listrows.Choices{}, Values: map[string]string{"Giấy tờ": "Học bạ", "SoBan": "1"},
+			Columns: map[string]string{"C": "Phi", "D": ""},
+		})
+		if _, fees, layout := runCopies(t, job); fees != l.fees || len(layout.Questions) == 0 {
+			t.Errorf("%s: as a fee it gives %d, want %d and a question\n%s", name, fees, l.fees, l.file())
+		}
+	})
 }

@@ -15,9 +15,13 @@ import (
 // importCopies imports a file as the page does, and returns the rows that are stored and the sum of their fees.
 func importCopies(t *testing.T, file []byte, chosen ...listrows.SheetChoice) ([]int, int64, *listrows.FileLayout) {
 	t.Helper()
-	job := jobFor(t, string(file), imports.Choices{
+	return runCopies(t, jobFor(t, string(file), imports.Choices{
 		Sheets: append(listrows.Choices{}, chosen...), Values: map[string]string{"Giấy tờ": "Học bạ", "SoBan": "1"},
-	})
+	}))
+}
+
+func runCopies(t *testing.T, job imports.Job) ([]int, int64, *listrows.FileLayout) {
+	t.Helper()
 	job.Collection = collection(t, "copies")
 	sink := &listed{collection: job.Collection}
 	report := testkit.Must(job.Run(t.Context(), sink))

@@ -139,7 +139,7 @@ func (v *converter) unstoredSums() []node.Text {
 // doubtfulNumbers returns a question for each column whose numbers may be wrong a thousandfold. It quotes a cell.
 func (r *Report) doubtfulNumbers() (questions []node.Text) {
 	for _, g := range r.Groups {
-		if e := g.First[0]; e.Kind == twoReadings.kind || e.Kind == amountLarge.kind {
+		if e := g.First[0]; e.Kind == twoReadings.kind || e.Kind == amountLarge.kind || e.Kind == unitDiffers.kind {
 			questions = append(questions, node.Textf(
 				"cột %s: “%s” ở dòng %d được đọc là %s (số ô như vậy: %d); %s",
 				"column %s: “%s” in row %d is read as %s (such cells: %d); %s",

@@ -65,6 +65,9 @@ type claim struct {
 	column, rank int
 }
 
+// percentPenalty keeps apart the headings that differ only in that sign, such as "Thực hiện" and "% thực hiện".
+const percentPenalty = 100
+
 func (l lexicon) claims(column int, heading string) (all []claim) {
 	if heading == "" {
 		return nil
@@ -76,6 +79,9 @@ func (l lexicon) claims(column int, heading string) (all []claim) {
 				distance = 0
 			} else if strings.EqualFold(a.name, heading) {
 				distance = 1
+			}
+			if strings.Contains(a.name, "%") != strings.Contains(heading, "%") {
+				distance += percentPenalty
 			}
 			all = append(all, claim{a.wanted, column, 4*a.rank + distance})
 		}

@@ -22,6 +22,15 @@ var (
 func (c *cell) readUnit(t *table) {
 	said := t.wordsAbout(c.from[0])
 	from, to := units.In(strings.Join(said, ", ")), fields.UnitOf(c.field)
+	own := units.Own(said...)
+	if own == "" && c.field.Unit == units.Percent && units.In(said[len(said)-1]).Base == "" {
+		own = units.Percent // A unit further up is that of the columns beside it.
+	}
+	if units.IsMeasure(own) {
+		from = units.Parse(own)
+	} else if own != "" && units.Parse(own).Base != from.Base {
+		from = units.Unit{}
+	}
 	c.unit, c.isMoney = to, c.field.IsMoney()
 	c.scale, c.likelyDong = from.To(to), min(c.likelyDong, t.farAboveUsual(c.from[0]))
 	switch {
@@ -32,6 +41,12 @@ func (c *cell) readUnit(t *table) {
 		c.otherUnit = to.Base != "" || !isOwnUnit || from.Base == units.Dong && from.Size > 1
 		if c.isMoney && from.Base == units.Dong { // Thousands are thousands, per person or per month.
 			c.scale = from.Size
+		}
+	case own != "" && !units.IsCount(to.Base):
+		c.otherUnit = to.Base != ""
+		if earlier := t.scaleOf(c.from[0]); c.isMoney && earlier > 1 { // 1.1.0 multiplied by it.
+			c.others = []otherScale{{earlier, "the unit of other columns"}}
+			return
 		}
 	case c.isMoney:
 		c.scale = t.scaleOf(c.from[0])

@@ -78,6 +78,8 @@ func TestAHeadingsUnitIsConvertedOrAskedAbout(t *testing.T) {
 		{"", "Diện tích", "2,125", "Dat", "2,125", `"two-readings"`},
 		{"", "Diện tích", "500 m2", "Dat", "0,05", `"unit-converted"`},
 		{"", "Giá trị hợp đồng", "1,2 tỷ", "GiaTri", "1200000000", `"unit"`},
+		{"ĐVT: triệu đồng", "Giá trị hợp đồng (%)", "43", "GiaTri", "43", `"unit-differs"`},
+		{"ĐVT: m2", "Diện tích (%)", "43", "Dat", "43", `"unit-differs"`},
 		{"", "Quỹ (triệu đồng)", "7", "Quy", "7000000", `"unit"`},
 		{"", "Trợ cấp (nghìn đồng/người)", "500", "TroCap", "500000", `"unit-differs"`},
 	} {

@@ -1,12 +1,24 @@
 package form
 
-import "github.com/vungxa/vungxa/node/internal/base/units"
+import (
+	"strings"
+
+	"github.com/vungxa/vungxa/node/internal/base/units"
+)
 
 // labelUnits remembers the units in a table's labels and headings, since each of them belongs to many cells. A nil one
 // remembers nothing. It isn't safe for concurrent use.
 type labelUnits struct {
 	stated             map[string]units.Unit
 	money, statedMoney map[string]float64
+	own                map[string]string
+}
+
+func (l *labelUnits) ownUnitOf(heads []string) string {
+	if l == nil {
+		return units.Own(heads...)
+	}
+	return remembered(&l.own, strings.Join(heads, "\n"), func(string) string { return units.Own(heads...) })
 }
 
 func (l *labelUnits) unitIn(text string) units.Unit {

@@ -23,6 +23,9 @@ func (f *Form) MoneyUnit(in *Input) int64 {
 // money doesn't have its row's unit. A word that only sounds like money, as in "kênh nội đồng" or "gà, vịt, ngan",
 // counts only where no unit is stated.
 func (in *Input) ownMoneyUnit() (size float64, isStated bool) {
+	if in.known.ownUnitOf(in.Heads) != "" {
+		return 0, true
+	}
 	names := in.Heads
 	if in.Unit == "" {
 		names = slices.Concat(in.Labels, in.Heads)

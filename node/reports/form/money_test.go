@@ -28,6 +28,26 @@ func TestMoneyUnitFollowsTheHeading(t *testing.T) {
 	}
 }
 
+func TestAColumnsOwnUnitWinsOverTheOneAbove(t *testing.T) {
+	for _, c := range []struct {
+		heading string
+		want    Type
+		unit    int64
+	}{
+		{"Thực hiện", TypeAmount, 1e6}, {"Dân góp 30%", TypeAmount, 1e6}, {"Dân góp (nghìn đồng)", TypeAmount, 1e3},
+		{"% thực hiện", TypeRate, 1}, {"Đạt % KH", TypeRate, 1}, {"Tỷ lệ", TypeRate, 1},
+		{"Số hộ", TypeCount, 1}, {"Cấp phát (lượt)", TypeCount, 1}, {"Diện tích (ha)", TypeAmount, 1},
+	} {
+		for _, top := range []string{"!Việc|Kinh phí (triệu đồng)|<", "ĐVT: triệu đồng||\n!Việc|Kinh phí|<"} {
+			f := must(Read(drawn(top+"\n!^|Kế hoạch|"+c.heading+"\n|Đường||\n|Cầu||"), nil)).Proposed()
+			in := f.Inputs(nil)[1]
+			if unit := f.MoneyUnit(in); in.Type != c.want || unit != c.unit {
+				t.Errorf("%q under %q: %s in %d đồng, want %s in %d", c.heading, top, in.Type, unit, c.want, c.unit)
+			}
+		}
+	}
+}
+
 // gridOfCounts returns a template of 40 rows, in which all labels and all headings differ.
 func gridOfCounts(columns int) []byte {
 	drawing := "!Chỉ tiêu"

@@ -65,6 +65,9 @@ func (in *Input) ownNames() []string { return slices.Concat(last(in.Heads), last
 
 // statedUnit returns the unit in a cell's heading, or else that of its row.
 func (in *Input) statedUnit() units.Unit {
+	if own := in.overridingUnit(); own != "" {
+		return units.Parse(own)
+	}
 	return cmp.Or(in.known.unitIn(strings.Join(in.Heads, ", ")), units.Parse(strings.Trim(in.Unit, "()")),
 		in.known.unitIn(strings.Join(last(in.Labels), "")))
 }
@@ -77,7 +80,9 @@ func (in *Input) looksLikeIdentifier() bool {
 // looksLikeRate reports whether a cell's unit or name is that of a share, an average or a price. A cell that the
 // template itself adds up is none.
 func (in *Input) looksLikeRate() bool {
-	return !in.summed && !in.behindRate && (Plain(in.Unit) == "%" || in.looksLikeAverage())
+	isShare := units.Own(in.Heads...) == units.Percent &&
+		!countHead.MatchString(strings.ToLower(strings.Join(last(in.Heads), ""))) // such as its numerator
+	return !in.summed && !in.behindRate && (Plain(in.Unit) == "%" || isShare || in.looksLikeAverage())
 }
 
 func (in *Input) looksLikeAverage() bool {

@@ -43,6 +43,16 @@ func (in *Input) isOwnUnit(unit string) bool {
 	return units.IsKnown(unit) && strings.Contains(strings.ToLower(in.Name()), "("+strings.ToLower(unit)+")")
 }
 
+// overridingUnit returns the unit of an input's column if a heading above it states another, and otherwise "".
+func (in *Input) overridingUnit() string {
+	own, above := in.known.ownUnitOf(in.Heads), in.Heads[:max(len(in.Heads)-1, 0)]
+	if own == "" || !measured.MatchString(strings.ToLower(strings.Join(above, ", "))) &&
+		in.known.unitIn(strings.Join(above, ", ")).Base == "" {
+		return ""
+	}
+	return own
+}
+
 // isIndivisible reports whether the form says that a cell holds what has no fractions, such as people or đồng.
 func (in *Input) isIndivisible() bool {
 	if in.whole || in.Kind != Number {
@@ -51,6 +61,9 @@ func (in *Input) isIndivisible() bool {
 	if in.Type != TypeCount {
 		size, isStated := in.ownMoneyUnit()
 		return size == 1 && isStated
+	}
+	if own := in.overridingUnit(); own != "" {
+		return units.IsCount(own)
 	}
 	if u := units.In(in.Name()); u.Base != "" {
 		return units.IsCount(u.Base) && u.Size == 1 && u.Per == ""
@@ -76,6 +89,9 @@ func namesCount(headings []string) bool {
 
 // isMeasured reports whether a cell's unit or name is that of an amount. A row's unit beats the words of its name.
 func (in *Input) isMeasured() bool {
+	if own := in.overridingUnit(); own != "" {
+		return !units.IsCount(own)
+	}
 	words := in.Name() + " " + in.Unit
 	if units.IsCount(in.Unit) {
 		words = strings.Join(in.Heads, ", ")

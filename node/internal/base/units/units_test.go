@@ -24,3 +24,23 @@ func TestHeadingsAreConvertedByTheirUnit(t *testing.T) {
 		}
 	}
 }
+
+func TestOwnReturnsOnlyTheUnitOfTheColumnItself(t *testing.T) {
+	const millions = "Kinh phí (triệu đồng)"
+	for _, c := range []struct {
+		headings []string
+		want     string
+	}{
+		{[]string{millions, "% thực hiện"}, Percent}, {[]string{millions + " - % thực hiện"}, Percent},
+		{[]string{millions, "So sánh (%)", "Cùng kỳ"}, Percent}, {[]string{millions, "Đạt", "%"}, Percent},
+		{[]string{millions, "TỶ TRỌNG", "(3)"}, Percent}, {[]string{millions, "Số hộ"}, "hộ"},
+		{[]string{millions, "ha"}, "ha"}, {[]string{millions, "Thiệt hại trên 70%"}, ""},
+		{[]string{millions, "Phụ cấp theo % lương"}, ""}, {[]string{millions, "Giống cây, con"}, ""},
+		{[]string{millions, "Số hộ nghèo", "Đã cấp"}, ""}, {[]string{"Kinh phí (triệu đồng, %)", "Đã cấp"}, ""},
+		{[]string{"Tỷ lệ (%)", "Số tiền (đồng)"}, ""}, {[]string{"Hộ nghèo (hộ)", "Kinh phí"}, ""},
+	} {
+		if got := Own(c.headings...); got != c.want {
+			t.Errorf("%q: got %q, want %q", c.headings, got, c.want)
+		}
+	}
+}

@@ -2,6 +2,7 @@ package proposal
 
 import (
 	"cmp"
+	"math"
 	"slices"
 	"strings"
 	"unicode"
@@ -21,6 +22,7 @@ type column struct {
 	heading string // as the file has it
 	label   string // without its unit
 	unit    string // what stood in brackets after the heading, if that is a unit
+	own     string // the unit that its own heading implies, unless that is money
 	words   string // the whole heading, folded, with single spaces between its words
 	cells   []sheet.Cell
 	options []string // the headings of ticked columns, which are the choices
@@ -57,12 +59,39 @@ func columnsOf(list *imports.List) (columns []column, dropped []string) {
 			dropped = append(dropped, heading)
 		default:
 			var joined column
-			joined, n = join(rest)
+			if joined, n = join(rest); len(first.Headings) > 1 && joined.isAboutMoney() && joined.isShareOf(columns) {
+				joined.unit = units.Percent
+			}
 			columns = append(columns, joined)
 		}
 		rest = rest[n:]
 	}
 	return columns, dropped
+}
+
+// isShareOf reports whether in each row a column has what one of the columns before it is of another, in percent.
+func (c column) isShareOf(before []column) bool {
+	const nearest = 4
+	before = before[max(len(before)-nearest, 0):]
+	isShare := func(part, whole column) bool {
+		seen := map[float64]bool{}
+		for i, cell := range c.cells[:min(len(c.cells), len(part.cells), len(whole.cells))] {
+			share, _, isGiven := numberIn(cell)
+			a, _, _ := numberIn(part.cells[i])
+			b, _, _ := numberIn(whole.cells[i])
+			if !isGiven || b == 0 {
+				continue
+			} else if math.Abs(100*a/b-share) > 0.5 {
+				return false
+			} else if share != 0 && b != 100 {
+				seen[share] = true
+			}
+		}
+		return len(seen) > 1 // One number may fit by chance.
+	}
+	return slices.ContainsFunc(before, func(part column) bool {
+		return slices.ContainsFunc(before, func(whole column) bool { return isShare(part, whole) })
+	})
 }
 
 // namesHamlet tells "Bản Nà Một" from "Bản vẽ thi công" by its capitals.
@@ -154,7 +183,10 @@ func newColumn(headings []string, cells []sheet.Cell) column {
 		}
 		parts = append(parts, sentenceCase(heading))
 	}
-	c.label = strings.Join(parts, ": ")
+	c.label, c.own = strings.Join(parts, ": "), units.Own(headings...)
+	if c.own != "" && (c.unit != "" || c.own == units.Percent && strings.Contains(c.heading, units.Percent)) {
+		c.unit = c.own
+	}
 	return c
 }
 

@@ -6,6 +6,7 @@ import (
 
 	"github.com/vungxa/vungxa/internal/lazyregexp"
 	"github.com/vungxa/vungxa/node/internal/base/names"
+	"github.com/vungxa/vungxa/node/internal/base/units"
 	"github.com/vungxa/vungxa/node/internal/office/definitions"
 )
 
@@ -56,7 +57,8 @@ func countsOf(fields []definitions.Field, kinds []kind) []definitions.Count {
 }
 
 func isAdded(f definitions.Field) bool {
-	return f.Unit != "%" && !notAdded.MatchString(names.Folded(f.Label))
+	return f.Unit != units.Percent && units.Own(strings.Split(f.Label, ": ")...) != units.Percent &&
+		!notAdded.MatchString(names.Folded(f.Label))
 }
 
 func sumLabel(f definitions.Field) string {

@@ -1,6 +1,7 @@
 package proposal
 
 import (
+	"cmp"
 	"math"
 	"slices"
 	"strings"
@@ -118,6 +119,10 @@ func hasFraction(c sheet.Cell) bool {
 	return ok && unit == "" && (n != math.Trunc(n) || strings.HasSuffix(c.Shown, "%"))
 }
 
+func isPercentage(c sheet.Cell) bool {
+	return strings.HasSuffix(cmp.Or(c.Shown, c.Text), units.Percent)
+}
+
 // isBillions reports whether a number is too large for a decimal field. Offices measure only money in such numbers.
 func isBillions(c sheet.Cell) bool {
 	n, _, ok := numberIn(c)
@@ -185,7 +190,7 @@ func (c *column) kindOfEmpty() kind {
 		return kindDate
 	case c.isAboutMoney():
 		return kindMoney
-	case units.IsMeasure(c.unit), decimalWords.MatchString(c.words):
+	case units.IsMeasure(cmp.Or(c.unit, c.own)), decimalWords.MatchString(c.words) && !units.IsCount(c.own):
 		return kindDecimal
 	case c.unit != "", countWords.MatchString(c.words):
 		return kindInteger
@@ -210,10 +215,13 @@ func (c *column) isAboutMoney() bool {
 	}
 	asInteger := schema.Field{Type: schema.Integer, Label: node.Text{VI: c.label}}
 	return fields.UnitOf(&asInteger).Base == units.Dong ||
-		moneyWords.MatchString(c.words) && c.counted() == ""
+		moneyWords.MatchString(c.words) && c.counted() == "" && c.own == ""
 }
 
 func (c *column) kindOfNumbers(cells []sheet.Cell) (kind, bool) {
+	if nearlyAll(cells, isPercentage) {
+		c.unit = units.Percent
+	}
 	isAmount := func(cell sheet.Cell) bool { return isNumber(cell) || hasCurrency(cell) }
 	isMoney := c.isAboutMoney() || c.unit == "" && slices.ContainsFunc(cells, hasCurrency)
 	if isMoney && nearlyAll(cells, isAmount) {
@@ -235,7 +243,8 @@ func (c *column) kindOfNumbers(cells []sheet.Cell) (kind, bool) {
 	switch {
 	case unit == "" && slices.ContainsFunc(bare, hasFraction) && slices.ContainsFunc(bare, isBillions):
 		return kindMoney, true
-	case units.IsMeasure(unit), decimalWords.MatchString(c.words), slices.ContainsFunc(bare, hasFraction):
+	case units.IsMeasure(cmp.Or(unit, c.own)), decimalWords.MatchString(c.words) && !units.IsCount(c.own),
+		slices.ContainsFunc(bare, hasFraction):
 		return kindDecimal, true
 	case nearlyAll(bare, matching(yearNumber)) && unit == "" && !countWords.MatchString(c.words):
 		return kindYear, true

@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"github.com/vungxa/vungxa/node/internal/base/listrows"
+	"github.com/vungxa/vungxa/node/internal/office/definitions"
 	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/packs"
 )
@@ -28,7 +29,7 @@ func TestSampleListsGiveExactlyTheirRows(t *testing.T) {
 	for name, want := range map[string]string{
 		"group-rows-with-a-dash": "4 100000000 []", "column-numbers-after-ms": "2 5000000 []",
 		"proposal-without-a-title": "2 900000 []", "second-row-of-headings": "2 700000 []",
-		"owner-above-the-rows": "2 21000000 []",
+		"owner-above-the-rows": "2 21000000 []", "percent-under-millions": "3 714000000 []",
 	} {
 		trial, sum := proposeAndTry(t, cfg, testkit.Must(os.ReadFile("testdata/"+name+".xlsx")))
 		testkit.Equal(t, name, fmt.Sprintf("%d %s %v", trial.Rows, sum, trial.Layout.Questions), want)
@@ -82,5 +83,63 @@ func TestAProposedRegisterGetsItsListsAmounts(t *testing.T) {
 		file := []byte(strings.ReplaceAll(c.list, "|", ";") + "\n")
 		trial, sum := proposeAndTry(t, cfg, file, listrows.SheetChoice{TakeRows: c.take})
 		testkit.Equal(t, c.name, fmt.Sprint(trial.Rows, " ", sum), c.want)
+	}
+}
+
+func TestACodedTotalIsQuestionedAndPeopleWithoutASerialStay(t *testing.T) {
+	cfg := province(t, smallPacks)
+	coded := testkit.Must(os.ReadFile("testdata/total-on-top-with-a-code.xlsx"))
+	trial, _ := proposeAndTry(t, cfg, coded)
+	if asked := fmt.Sprint(trial.Layout.Questions); !strings.Contains(asked, "row 3 is taken, but equals the sum") {
+		t.Errorf("about the coded total it asks %s", asked)
+	}
+	left := listrows.SheetChoice{Name: trial.Layout.Sheets[0].Name, LeaveRows: []int{3}}
+	trial, sum := proposeAndTry(t, cfg, coded, left)
+	if trial.Rows != 6 || sum != "217850000" || len(trial.Layout.Questions) > 0 {
+		t.Errorf("without it, %d rows have %s; %v", trial.Rows, sum, trial.Layout.Questions)
+	}
+	trial, _ = proposeAndTry(t, cfg, testkit.Must(os.ReadFile("testdata/staff-numbered-only-at-first.xlsx")))
+	if trial.Rows != 30 || len(trial.Layout.Questions) > 0 {
+		t.Errorf("%d of 30 officers are taken; %v", trial.Rows, trial.Layout.Questions)
+	}
+}
+
+func TestAColumnsOwnUnitWinsOverTheOneAbove(t *testing.T) {
+	cfg := province(t, smallPacks)
+	const millions, decimal, integer = "Kinh phí (triệu đồng)", definitions.Decimal, definitions.Integer
+	for _, c := range []struct {
+		line, upper, heading, cells string
+		fieldType                   definitions.Type
+		unit, lastSum               string
+	}{
+		{"", millions, "% thực hiện", "41 42 47", decimal, "%", "714000000"},
+		{"", millions, "Đạt % KH", "41 42 47", decimal, "%", "714000000"},
+		{"", millions, "So với năm 2025 %", "41 42 47", decimal, "%", "714000000"},
+		{"", millions, "Tỉ lệ", "41 42 47", decimal, "%", "714000000"},
+		{"", millions, "Tỷ lệ (%)", "41 42 47", decimal, "%", "714000000"},
+		{"", millions, "Tiến độ", "41% 42% 47%", decimal, "%", "714000000"},
+		{"", millions, "TH/KH", "43 44 50", decimal, "%", "714000000"},
+		{"", millions, "Số hộ", "41 42 47", integer, "hộ", "130"},
+		{"", millions, "Cấp phát (lượt)", "41 42 47", integer, "lượt", "130"},
+		{"", millions, "Diện tích ha", "41 42 47", decimal, "ha", "130"},
+		{"", millions, "Dân góp 30%", "41 42 47", definitions.Money, "", "130000000"},
+		{"", millions, "Tấn", "41 42 47", decimal, "tấn", "130"},
+		{"", millions, "Thực hiện (%)", "41 42 47", decimal, "%", "714000000"},
+		{"", "Diện tích (ha)", "Số hộ", "41 42 47", integer, "hộ", "130"},
+		{"", "Đàn gà (nghìn con)", "Số con", "41 42 47", decimal, "nghìn con", "130"},
+		{"ĐVT: triệu đồng", "Kinh phí", "% thực hiện", "41 42 47", decimal, "%", "714000000"},
+		{"ĐVT: triệu đồng", "Kinh phí", "Tỉ lệ", "41 42 47", decimal, "", "714000000"},
+		{"ĐVT: triệu đồng", "Kinh phí", "Số hộ", "41 42 47", integer, "", "130"},
+	} {
+		cells := strings.Fields(c.cells)
+		file := fmt.Appendf(nil, "%s;;;;\nSTT;Tên công trình;%s;;\n;;Kế hoạch;Thực hiện;%s\n"+
+			"1;Đường;800;344;%s\n2;Cầu;500;220;%s\n3;Kênh;300;150;%s\n",
+			c.line, c.upper, c.heading, cells[0], cells[1], cells[2])
+		f := testkit.Must(cfg.Propose(t.Context(), List{Content: file})).Definition.Fields[3]
+		trial, sum := proposeAndTry(t, cfg, file)
+		if f.Type != c.fieldType || f.Unit != c.unit || sum != c.lastSum || len(trial.Layout.Questions) > 0 {
+			t.Errorf("%q under %q: %s in %q, the last sum %s; %v",
+				c.heading, c.upper, f.Type, f.Unit, sum, trial.Layout.Questions)
+		}
 	}
 }
