@@ -14,11 +14,10 @@ import (
 const Percent = "%"
 
 var (
-	// percentage matches a class or a rate that a heading only mentions: "trên 70%", "Dân góp 30 %".
-	percentage = lazyregexp.New(`\b\d{1,3} ?%`)
-	// percentSign matches the sign in a unit's place, which it hasn't in "Phụ cấp theo % lương".
-	percentSign = lazyregexp.New(`(?:^\S* ?|[(\[,:] ?)%|%[)\]]?$`)
-	shareName   = lazyregexp.New(`(?i)^t[ỷỉyi] (?:l[ệe]|tr[ọo]ng)(?:$|\PL)`)
+	// percentage matches a class, a rate or a basis that a heading only mentions: "trên 70%", "Phụ cấp theo % lương".
+	// Any other sign is the column's unit.
+	percentage = lazyregexp.New(`(?i)\b(?:\d{1,3}|theo) ?%`)
+	shareName  = lazyregexp.New(`(?i)^t[ỷỉyi] (?:l[ệe]|tr[ọo]ng)(?:$|\PL)`)
 )
 
 // Own returns the name of a column's own unit, unless that is money: "%" for "% thực hiện", "hộ" for "Số hộ". It takes
@@ -34,7 +33,7 @@ func Own(headings ...string) string {
 		switch part = strings.Trim(part, " -–:/"); {
 		case In(part).Base == Dong || Money(part) > 1:
 			return ""
-		case percentSign.MatchString(percentage.ReplaceAllString(part, "")):
+		case strings.Contains(percentage.ReplaceAllString(part, ""), Percent):
 			return Percent
 		case !strings.ContainsFunc(part, unicode.IsLetter): // such as a column's number
 			continue

@@ -34,6 +34,7 @@ func TestOwnReturnsOnlyTheUnitOfTheColumnItself(t *testing.T) {
 		{[]string{millions, "% thực hiện"}, Percent}, {[]string{millions + " - % thực hiện"}, Percent},
 		{[]string{millions, "So sánh (%)", "Cùng kỳ"}, Percent}, {[]string{millions, "Đạt", "%"}, Percent},
 		{[]string{millions, "TỶ TRỌNG", "(3)"}, Percent}, {[]string{millions, "Số hộ"}, "hộ"},
+		{[]string{millions, "Ước đạt % kế hoạch"}, Percent}, {[]string{millions, "Hoàn thành % so với KH"}, Percent},
 		{[]string{millions, "ha"}, "ha"}, {[]string{millions, "Thiệt hại trên 70%"}, ""},
 		{[]string{millions, "Phụ cấp theo % lương"}, ""}, {[]string{millions, "Giống cây, con"}, ""},
 		{[]string{millions, "Số hộ nghèo", "Đã cấp"}, ""}, {[]string{"Kinh phí (triệu đồng, %)", "Đã cấp"}, ""},
