@@ -57,6 +57,9 @@ func (r *register) hasLostWish(kept, removed twin) bool {
 	})
 }
 
+// bookEntry has the answers that tell what the office did, and nothing about the citizen.
+var bookEntry = []string{"SoChungThuc", "QuyenSo", "NguoiKyChungThuc"}
+
 // citizenFields returns the fields about a record's person and her papers. Her answers are among them only if both
 // records ask for the same thing about the same people.
 func (r *register) citizenFields(kept, removed twin) []string {
@@ -85,7 +88,7 @@ func (r *register) citizenFields(kept, removed twin) []string {
 		return all
 	}
 	for _, f := range r.Fields {
-		if f.Answer || f.Name == r.Answers.Lines {
+		if f.Answer && !slices.Contains(bookEntry, f.Name) || f.Name == r.Answers.Lines {
 			all = append(all, f.Name)
 		}
 	}
