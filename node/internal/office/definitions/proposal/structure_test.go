@@ -143,3 +143,19 @@ func TestAColumnsOwnUnitWinsOverTheOneAbove(t *testing.T) {
 		}
 	}
 }
+
+func TestATotalWhoseCodeIsANumberIsQuestioned(t *testing.T) {
+	const hamlets = "101;Thôn Má Lủ;20;1000000\n102;Thôn Lài Cò;30;1500000\n103;Thôn Bản Mồ;35;1750000\n" +
+		"104;Thôn Xì Phài;15;750000\n"
+	cfg := province(t, smallPacks)
+	for name, rows := range map[string]string{
+		"on top":                 "100;Toàn xã;100;5000000\n" + hamlets,
+		"below":                  hamlets + "199;Toàn xã;100;5000000\n",
+		"under columns' numbers": "A;B;1;2\n100;Toàn xã;100;5000000\n" + hamlets,
+	} {
+		trial, _ := proposeAndTry(t, cfg, []byte("Mã số;Nội dung;Số hộ;Số tiền (đồng)\n"+rows))
+		if asked := fmt.Sprint(trial.Layout.Questions); !strings.Contains(asked, "is taken, but equals the sum") {
+			t.Errorf("%s: it takes %d rows, and asks %s", name, trial.Rows, asked)
+		}
+	}
+}
