@@ -16,11 +16,10 @@ it('asks about a leader’s objection before a draft is signed', async () => {
     change: () => Promise.resolve(record),
     move: vi.fn(() => Promise.resolve(record)),
   })
-  const collection = { ...boats, moves: [sign] }
-  await draw(<DraftForm {...{ schema, collection, record }} recent={[]} office={undefined} />, { api })
-  await userEvent.click(await screen.findByRole('button', { name: 'Ký' }))
+  await draw(<DraftForm {...{ schema, record }} collection={boats} recent={[]} office={undefined} />, { api })
+  await userEvent.click(await screen.findByRole('button', { name: 'sign' }))
   await screen.findByText(/Bị trả lại · Thiếu số liệu/)
   expect(api.move).not.toHaveBeenCalled()
-  await userEvent.click(screen.getByRole('button', { name: 'Ký' }))
+  await userEvent.click(screen.getByRole('button', { name: 'sign' }))
   await waitFor(() => expect(api.move).toHaveBeenCalledOnce())
 })
