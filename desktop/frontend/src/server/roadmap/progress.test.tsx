@@ -67,10 +67,10 @@ it("leads the centre's first page with the country's figures and the roadmap", a
     roadmapProgress: () => Promise.resolve(page),
   })
   await draw(<OfficesPage />, { api })
-  await screen.findByRole('link', { name: /Đúng hạn.*88/ })
+  expect((await screen.findByRole('link', { name: 'Đúng hạn' })).parentElement?.textContent).toContain('88')
   await screen.findByText(/^Khu vực III đang bắt kịp/)
-  const headings = screen.getAllByRole('heading', { level: 2 }).map(({ textContent }) => textContent)
-  expect(headings.slice(0, 3)).toEqual([expect.stringContaining('12/2026'), 'Lộ trình', '1 · Đã lắp'])
+  expect(screen.getAllByRole('heading', { level: 2 })[0]?.textContent).toContain('12/2026')
+  within(screen.getByRole('table', { name: 'Lộ trình' })).getByRole('row', { name: /1 · Đã lắp.*10/ })
 })
 
 it('shows no number for a province that does not report, and the first target that is missed', async () => {
