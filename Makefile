@@ -28,15 +28,31 @@ SUBJECTS := tests generate release faults bench
 INCLUDES := $(dir $(firstword $(MAKEFILE_LIST)))deploy/make
 include $(SUBJECTS:%=$(INCLUDES)/%.mk)
 
-.PHONY: help $(SUBJECTS:%=help-%) tools run build desktop packages release lint test test-slow test-nightly test-all clean
+.PHONY: help $(SUBJECTS:%=help-%) tools run quick-build build desktop packages release
+.PHONY: lint test test-slow test-nightly test-all clean
 
-run: tools build ## build the program and start the demo, which prints one link
+define compile
+@echo "Đang biên dịch bin/vungxa. Lần đầu mất 2 đến 5 phút trên máy 2 lõi, những lần sau mất vài giây."
+@echo "Compiling bin/vungxa. The first time takes 2 to 5 minutes on 2 cores, and later ones some seconds."
+@$(ROOMY) $(WORKSHOP)/program.sh bin/vungxa $(BUILT_VERSION)
+endef
+
+remove-built-page = find $(UI)/dist -mindepth 1 ! -name .gitkeep -delete
+
+run: quick-build ## build the program and start the demo, which prints one link
 	@$(WORKSHOP)/foreground.sh ./bin/vungxa demo --tour --dir ./var
 
+# Only a page whose sources have changed since it was committed needs Node. The program prefers any page in dist/ to
+# the committed one, so an outdated one there has to go.
+quick-build:
+	@sh $(WORKSHOP)/check-tools.sh --go-only
+	@state=$$(go run ./$(UI)/cmd/keeppage -state $(UI)); \
+	if [ "$$state" != current ]; then $(MAKE) --no-print-directory tools $(UI)/dist/index.html; \
+	elif ! $(MAKE) --no-print-directory --question $(UI)/dist/index.html; then $(remove-built-page); fi
+	$(compile)
+
 build: $(UI)/dist/index.html ## build the program with its page, as bin/vungxa
-	@echo "Đang biên dịch bin/vungxa. Lần đầu mất 2 đến 5 phút trên máy 2 lõi, những lần sau mất vài giây."
-	@echo "Compiling bin/vungxa. The first time takes 2 to 5 minutes on 2 cores, and later ones some seconds."
-	@$(ROOMY) $(WORKSHOP)/program.sh bin/vungxa $(BUILT_VERSION)
+	$(compile)
 
 desktop: $(UI)/dist/index.html ## build the officer's window, bin/desktop/vungxa-window
 	@$(WORKSHOP)/desktop.sh bin/desktop
@@ -79,7 +95,7 @@ test-all: lint test test-slow ## run all four: the first three are .ci/run, and 
 
 clean: ## remove what was built, and keep the demo's data in var/
 	@rm -rf bin $(UI)/node_modules
-	@find $(UI)/dist -mindepth 1 ! -name .gitkeep -delete
+	@$(remove-built-page)
 
 help-tests: ## list the single steps of the tests
 help-generate: ## list the targets that renew generated files

@@ -36,5 +36,5 @@ systemctl() {
 make() {
   mkdir bin
   ln -s "$PROGRAM" bin/vungxa
-  command make -f "$REPOSITORY/Makefile" -o tools -o build WORKSHOP="$REPOSITORY/deploy/workshop" "$@"
+  command make -f "$REPOSITORY/Makefile" -o tools -o build -o quick-build WORKSHOP="$REPOSITORY/deploy/workshop" "$@"
 }

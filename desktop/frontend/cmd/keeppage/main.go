@@ -1,11 +1,14 @@
 // Command keeppage copies the built page into prebuilt/. That folder is committed so that `go install`, which doesn't
 // run npm, still produces a program with its page. Files that a build leaves as they were, such as the fonts and
 // pdf.js, add nothing to the repository's history.
+//
+// With -state it only prints whether the copy is "current" or "outdated". `make run` uses a current one.
 package main
 
 import (
 	"crypto/sha256"
 	"errors"
+	"flag"
 	"fmt"
 	"io/fs"
 	"log"
@@ -22,13 +25,32 @@ const (
 
 func main() {
 	log.SetFlags(0)
-	if len(os.Args) != 2 {
-		log.Fatal("usage: keeppage FOLDER: the folder of the page's sources, with its build in dist/")
+	onlyState := flag.Bool("state", false, "only print whether the copy is current or outdated")
+	if flag.Parse(); flag.NArg() != 1 {
+		log.Fatal("usage: keeppage [-state] FOLDER: the folder of the page's sources, with its build in dist/")
 	}
-	if err := keep(os.Args[1]); err != nil {
+	if *onlyState {
+		state, err := stateOf(flag.Arg(0))
+		if err != nil {
+			log.Fatal("compare the committed page with its sources: ", err)
+		}
+		fmt.Println(state)
+		return
+	}
+	if err := keep(flag.Arg(0)); err != nil {
 		log.Fatal("keep the built page: ", err)
 	}
 	fmt.Printf("%s/ has the current page: commit it\n", keptFolder)
+}
+
+// stateOf returns "current" if the committed copy in the folder ui was built from today's sources, or else "outdated".
+func stateOf(ui string) (string, error) {
+	now, errSources := digest(repositoryOf(ui))
+	kept, errKept := os.ReadFile(filepath.Join(ui, keptFolder, digestFile))
+	if err := errors.Join(errSources, errKept); err != nil || string(kept) != now {
+		return "outdated", err
+	}
+	return "current", nil
 }
 
 // keep replaces the committed copy in the folder ui with the build.

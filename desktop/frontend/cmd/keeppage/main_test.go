@@ -10,16 +10,11 @@ import (
 // TestThePageIsOfItsSources says when `go install` would give an old page. The page
 // changes more often than its committed copy should, so this is a notice and no failure.
 func TestThePageIsOfItsSources(t *testing.T) {
-	ui := filepath.Join("..", "..")
-	now, err := digest(repositoryOf(ui))
-	if err != nil {
-		t.Fatal(err)
-	}
-	kept, err := os.ReadFile(filepath.Join(ui, keptFolder, digestFile))
+	state, err := stateOf(filepath.Join("..", ".."))
 	if err != nil {
 		t.Fatalf("the repository has no page for `go install`: run `make page`: %v", err)
 	}
-	if string(kept) != now {
+	if state != "current" {
 		t.Skip("the page that `go install` gives is older than its sources: when they are done, run `make page`")
 	}
 }
