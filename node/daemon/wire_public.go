@@ -23,7 +23,7 @@ func (d *Daemon) publicMounts() []public.Mount {
 	}
 	frontPage := lookup.Site{
 		Find: finder.Find, Province: d.self.Config.Province.Name, Now: d.opts.Now, Log: d.opts.Log,
-		Links: func() []lookup.Link { return openDataLinks(openData) },
+		Links: func() []lookup.Link { return openDataLinks(openData) }, Demo: d.self.Config.Demo,
 	}
 	return []public.Mount{lookup.Mount(frontPage), openData.Mount()}
 }
@@ -54,6 +54,7 @@ func (d *Daemon) openData() *opendata.Publisher {
 	return opendata.NewPublisher(opendata.Config{
 		Source: d.openDataSource(communes), Province: province, Archive: d.openDataArchive(),
 		SaveIn: d.SaveIn, CatchUp: d.cluster.CatchUp, Audit: d.acts().Note, Served: d.self.Config.Public != "",
+		Demo: d.self.Config.Demo,
 	})
 }
 

@@ -25,6 +25,7 @@ type Site struct {
 	Links    func() []Link // to the other parts of the public side; it may be nil
 	Now      func() time.Time
 	Log      *slog.Logger
+	Demo     bool // the page says that its data are generated
 }
 
 // Link leads from the front page to another part of the public side.
@@ -47,6 +48,7 @@ type handler struct {
 func (h *handler) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	typed := strings.TrimSpace(r.URL.Query().Get(slipcode.Parameter))
 	v := view{Language: public.LanguageOf(r), Typed: strings.ToValidUTF8(typed[:min(len(typed), maxTyped)], "")}
+	v.Demo = h.Demo
 	status := http.StatusOK
 	if typed != "" {
 		status = h.lookUp(r, &v)

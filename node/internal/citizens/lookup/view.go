@@ -28,6 +28,7 @@ type view struct {
 	Notice   *message
 	Answer   *Answer
 	Links    []Link
+	Demo     bool
 }
 
 // message is a headline with advice.

@@ -43,7 +43,7 @@ func editionOf(
 			}
 			return exact, nil
 		}))
-	return edition{t, caoBang, licences[0], Start}
+	return edition{t, caoBang, licences[0], Start, false}
 }
 
 func filesIn(content []byte) map[string]string {

@@ -32,6 +32,9 @@ func (m *markup) add(format string, args ...any) {
 func (e edition) page(name, title string, body *markup) file {
 	subtitle := fmt.Sprintf("Tháng %s đến %s. Công bố ngày %s.", e.months[0].Format(shownMonth),
 		e.months[len(e.months)-1].Format(shownMonth), e.day.Format(shownDay))
+	if e.isDemo {
+		subtitle += " Bản dùng thử: số liệu do máy sinh."
+	}
 	page := public.Page{Title: title, Subtitle: subtitle, Body: template.HTML(body.String())}
 	return file{name, page.HTML()}
 }

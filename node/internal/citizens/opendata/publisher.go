@@ -31,6 +31,8 @@ type Config struct {
 	Audit   func(context.Context, acts.Act) error
 	// Served reports whether this server has a public listener.
 	Served bool
+	// Demo has every page say that its figures are generated.
+	Demo bool
 }
 
 // Publisher previews, publishes and withdraws a province's open data. It does nothing unless it is asked to.
@@ -84,7 +86,7 @@ func (p *Publisher) build(ctx context.Context, choice PublicationChoice) (*table
 	if err != nil {
 		return nil, nil, err
 	}
-	content, err := edition{t, p.cfg.Province, licence, p.cfg.today()}.zip()
+	content, err := edition{t, p.cfg.Province, licence, p.cfg.today(), p.cfg.Demo}.zip()
 	return t, content, err
 }
 
