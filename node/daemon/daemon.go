@@ -115,6 +115,9 @@ type Options struct {
 	Roadmap []byte
 	// Room returns the free space of the store's disk. If it is nil, the operating system is asked.
 	Room func(dir string) (store.Room, error)
+	// NoReserves gives up the disk space that lets a node survive a full disk: the store's ballast, and the room ahead
+	// of its logs and Raft's. Only the demo's tour sets it; no flag of `vungxa run` and no file can.
+	NoReserves bool
 	// Again ends Run, so that the launcher can start an updated program. If it is nil, the node never updates itself.
 	Again func()
 	// Slots are the system slots of a machine that boots whole images.

@@ -105,12 +105,15 @@ func (d *Daemon) openStoreOnly() (err error) {
 	if err := home.MayMake(d.dir); err != nil && !refills {
 		return err
 	}
-	d.store, err = store.Open(filepath.Join(d.dir, home.DirStore), store.Options{
+	options := store.Options{
 		Log: d.opts.Log, Keys: d.ring.Keys(), Now: d.opts.Now, Busy: d.memoryBusy,
 		Room: d.opts.Room, ServerMemory: d.serverMemory(),
 		Unconverted: updates.OnTrial(ShelfOf(d.dir, d.opts)),
-	})
-	if err != nil {
+	}
+	if d.opts.NoReserves {
+		options.Ballast, options.SparseLogs = -1, true
+	}
+	if d.store, err = store.Open(filepath.Join(d.dir, home.DirStore), options); err != nil {
 		return err
 	}
 	d.onClose(d.store.Close)

@@ -47,7 +47,7 @@ func (d *Daemon) makeCluster() {
 		Env: d.env(), Dir: d.dir, Program: d.opts.Program, Self: d.self, Store: d.store,
 		Sealer: home.RaftSealer{Keys: d.ring.Keys()}, Raft: d.currentHub, Replica: d.currentReplica,
 		Health: d.currentHealth, RevokedAtMS: d.checkpoints.RevokedAtMS, Reopen: d.reload,
-		AddToReport: d.addToMemberReport,
+		AddToReport: d.addToMemberReport, SmallRaftFiles: d.opts.NoReserves,
 		Handlers: map[string]memberspart.Handler{
 			province.TopicSign: func(ctx context.Context, request []byte) ([]byte, error) {
 				return d.signer.Countersign(ctx, request)

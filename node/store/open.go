@@ -33,6 +33,9 @@ type Options struct {
 	// Ballast is the size in bytes of the file that is given up when the disk fills;
 	// 0 is 24 MiB, negative none.
 	Ballast int64
+	// SparseLogs allocates no blocks ahead for the write-ahead logs. A disk that fills suddenly can then crash the
+	// process, so it is only for data that may be thrown away.
+	SparseLogs bool
 	// Room says how much of a directory's disk is free; nil asks the system.
 	Room func(dir string) (Room, error)
 	// Busy reports that the process is over its memory budget. A bulk writer then waits, by calling Pause, for at most

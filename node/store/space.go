@@ -386,7 +386,7 @@ func (s *Store) restartWALs() error {
 // backWALs allocates the blocks of the write-ahead logs, which Badger creates sparse, so that a save succeeds even if
 // the disk fills at that moment. If no blocks are left, the next check of the disk notices.
 func (s *Store) backWALs() error {
-	if !sparseFiles {
+	if !sparseFiles || s.opts.SparseLogs {
 		return nil // and on Windows, opening a log would fail while Badger removes it
 	}
 	for _, w := range s.wals {

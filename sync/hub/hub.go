@@ -93,6 +93,9 @@ type Config struct {
 	Epoch  uint64           // hub epoch of a directory that is empty; 1 when 0
 	Log    *slog.Logger     // slog.Default() when nil
 
+	// LogFileBytes is how much of the disk each new file of Raft's log reserves; 64 MiB when 0.
+	LogFileBytes int
+
 	vfs types.VFS // file system for Raft's log, set by tests
 }
 

@@ -531,6 +531,26 @@ func TestTheLogWaitsForRoom(t *testing.T) {
 	}
 }
 
+func TestLogReservesOnlyTheConfiguredSizeAndGrowsPastIt(t *testing.T) {
+	const size = 4 << 10
+	dir, log := t.TempDir(), newTestLog(1)
+	n := start(t, dir, func(c *Config) { c.LogFileBytes = size })
+	for range 60 {
+		n.propose(log.next(t))
+	}
+	files, err := filepath.Glob(filepath.Join(n.logDir, "*.wal"))
+	if err != nil || len(files) < 2 {
+		t.Fatalf("the log has the files %v (%v), want several", files, err)
+	}
+	for _, name := range files {
+		if info, err := os.Stat(name); err != nil || info.Size() > 2*size {
+			t.Errorf("%s is larger than twice its size (%v)", name, err)
+		}
+	}
+	n.close()
+	start(t, dir, nil).holds(60)
+}
+
 // smallFiles has raft's log begin a new file after 64 KiB.
 func smallFiles(t *testing.T) {
 	size := wal.DefaultSegmentSize

@@ -67,7 +67,8 @@ func (h *Hub) openWAL(c Config, config *raft.Config) (err error) {
 	}
 	// raft-wal always fsyncs each append. It leaves its metadata database open, and so locked, so we close that.
 	h.meta = newMeta(dir)
-	h.wal, err = wal.Open(dir, wal.WithLogger(config.Logger), wal.WithMetaStore(h.meta), wal.WithSegmentFiler(filer{segment.NewFiler(dir, files), dir, files}))
+	h.wal, err = wal.Open(dir, wal.WithLogger(config.Logger), wal.WithMetaStore(h.meta),
+		wal.WithSegmentSize(c.LogFileBytes), wal.WithSegmentFiler(filer{segment.NewFiler(dir, files), dir, files}))
 	files.fsm = h.fsm
 	return err
 }

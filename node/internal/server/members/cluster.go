@@ -60,6 +60,8 @@ type Config struct {
 	Store   *store.Store
 	Sealer  hub.Sealer // encrypts Raft's files
 
+	SmallRaftFiles bool // Raft's log reserves next to nothing of the disk
+
 	// These are opened after the Cluster is constructed. Raft returns nil in an office, and on a server that is opened
 	// for a command which doesn't need it.
 	Raft    func() *hub.Hub

@@ -62,10 +62,14 @@ func (c *Cluster) OpenRaft(host *link.Host, items []part.Item) (*hub.Hub, error)
 }
 
 func (c *Cluster) raftConfig(items []part.Item) hub.Config {
-	return hub.Config{
+	cfg := hub.Config{
 		Dir: filepath.Join(c.cfg.Dir, home.DirRaft), Store: segmentStore{c.cfg.Unfiltered, c.noteOwnCommitted},
 		Items: c.newItemStore(items), Sealer: c.cfg.Sealer, Log: c.cfg.Log,
 	}
+	if c.cfg.SmallRaftFiles {
+		cfg.LogFileBytes = 256 << 10
+	}
+	return cfg
 }
 
 // segmentStore implements hub.Store, by translating the engine's errors into those of package hub.
