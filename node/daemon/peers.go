@@ -52,6 +52,10 @@ func (d *Daemon) Cut(device string, cut bool) error {
 		return node.Errorf(node.Invalid, "Mã máy không đọc được: %w", "the device can't be read: %w", err)
 	}
 	if err := d.replica.SetCut(id, cut); err != nil {
+		// The centre is a peer of the uplink's node. No page shows that node's peers, so this choice isn't stored.
+		if uplink := d.routing.uplink.Load(); uplink != nil && uplink.replica.SetCut(id, cut) == nil {
+			return nil
+		}
 		return node.Errorf(node.NotFound, "Nút này không có đường truyền tới máy đó: %w",
 			"this node has no connection to that device: %w", err)
 	}
