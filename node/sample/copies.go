@@ -45,7 +45,7 @@ func (m *maker) copies(fees map[string]any) Record {
 		"Phi": int64(n) * (first*int64(min(p.pages, 2)) + more*int64(max(p.pages-2, 0))), "NguoiThu": onDuty(at),
 	}
 	if m.hours.now.Sub(at) > time.Hour { // the signer comes by once an hour
-		v["NguoiKy"] = "Hoàng Văn Mẫu, Phó Chủ tịch"
+		v["NguoiKy"] = "Hoàng Văn Thịnh, Phó Chủ tịch"
 	}
 	return m.record("copies", v, at)
 }

@@ -24,7 +24,7 @@ var Directives = []struct {
 func tasksOfDirectives(given, now time.Time) (tasks []Record) {
 	for _, d := range Directives {
 		for _, text := range d.Tasks {
-			task := Record{Collection: "tasks", Officer: "Chánh Văn phòng", At: given.AddDate(0, 0, 3)}
+			task := Record{Collection: "tasks", Officer: Clerk, At: given.AddDate(0, 0, 3)}
 			task.Values = map[string]any{
 				"NoiDung": text, "NguoiGiao": Chairman, "NguoiLam": Chief,
 				"NgayGiao": given.UnixMilli(), "Han": given.AddDate(0, 0, 7).UnixMilli(), "TrangThai": "doing",

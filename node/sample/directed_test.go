@@ -44,6 +44,23 @@ func TestOneDirectiveWorksAndOneFailsAllYearRound(t *testing.T) {
 	}
 }
 
+func TestAWorkloadImprovesAfterItsTurnAllYearRound(t *testing.T) {
+	pack, err := packs.Commune()
+	if err != nil {
+		t.Fatal(err)
+	}
+	for day := 1; day <= 365; day += 3 {
+		now := time.Date(2027, 1, day, day%24, 0, 0, 0, time.UTC)
+		turn := now.AddDate(0, 0, -31)
+		w := Workload{Since: now.AddDate(0, 0, -66), Dossiers: 14, Late: 0.5, Turn: turn, LateAfterTurn: 0.15}
+		records := w.Records(1, now, pack)
+		was := onTime(records, "NgayKetThucXuLy", "NgayHenTra", turn.AddDate(0, 0, -28))
+		if is := onTime(records, "NgayKetThucXuLy", "NgayHenTra", turn); is < was+0.15 {
+			t.Errorf("%v: dossiers on time went from %.2f to %.2f", now, was, is)
+		}
+	}
+}
+
 func TestAnOpeningIsValidAndKnowsNoLaterEvent(t *testing.T) {
 	pack, err := packs.Commune()
 	if err != nil {

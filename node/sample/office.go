@@ -17,6 +17,12 @@ const (
 	Chief    = "chanh-van-phong"
 )
 
+// Names of the officers mot-cua and ho-tich, who enter the records. No generated citizen has either.
+const (
+	Clerk     = "Nông Thị Nhung"
+	Registrar = "Hoàng Văn Khiêm"
+)
+
 type department struct {
 	name, parent, head string
 	members            []string
@@ -71,6 +77,16 @@ func officeWith(work []Record, seed uint64, now time.Time, pack *schema.Pack, sc
 	return o.records
 }
 
+// NameOf returns the name of the officer with a sign-in name among an office's records, or "" if there is none.
+func NameOf(id string, records []Record) string {
+	for _, r := range records {
+		if r.Collection == "officers" && r.Values["TenDangNhap"] == id {
+			return r.Values["HoTen"].(string)
+		}
+	}
+	return ""
+}
+
 // add adds a record and returns its id.
 func (o *office) add(collection string, values map[string]any, at tick) string {
 	return o.keyed(o.record(collection, values, o.hours.at(at)))
@@ -113,7 +129,7 @@ func (o *office) units() {
 func hamletIn(address any) any {
 	text, _ := address.(string)
 	for _, name := range hamlets {
-		if strings.Contains(text, "thôn "+name+" (") {
+		if strings.HasSuffix(text, "thôn "+name) {
 			return "Thôn " + name
 		}
 	}

@@ -1,6 +1,8 @@
 package sample
 
 import (
+	"fmt"
+	"regexp"
 	"testing"
 	"time"
 
@@ -40,5 +42,26 @@ func TestAnOfficeHasEveryRegisterAndNoLinkLeadsNowhere(t *testing.T) {
 		if counts[name] == 0 {
 			t.Errorf("there is no %s", name)
 		}
+	}
+}
+
+func TestRecordsAreByNamedPeopleAndDoNotSayThatTheyAreGenerated(t *testing.T) {
+	pack, err := packs.Commune()
+	if err != nil {
+		t.Fatal(err)
+	}
+	now := time.Date(2026, 12, 15, 3, 0, 0, 0, time.UTC)
+	records := DirectedOffice(1, now, now.AddDate(0, 0, -30), pack, "c/01290")
+	marker := regexp.MustCompile(`(dữ liệu|nội dung|văn bản) mẫu`)
+	for _, r := range records {
+		if marker.MatchString(fmt.Sprint(r.Values)) || r.Officer != Clerk && r.Officer != Registrar {
+			t.Fatalf("a record by %s has %v", r.Officer, r.Values)
+		}
+		if r.Collection == "petitions" && r.Values["Thon"] == nil {
+			t.Fatalf("a petition has no hamlet: %v", r.Values)
+		}
+	}
+	if NameOf(Chairman, records) == "" {
+		t.Error("the chairman has no name")
 	}
 }

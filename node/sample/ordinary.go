@@ -11,9 +11,9 @@ import (
 // endings holds, by collection, the values with which work is finished.
 var endings = map[string]map[string]any{
 	"dossiers":  {"TrangThaiHoSo": "10", "LyDo": nil, "NgayYeuCauBoSung": nil, "GiayToConThieu": nil},
-	"petitions": {"TrangThai": "resolved", "TraLoi": "Đã kiểm tra và xử lý xong (nội dung mẫu)"},
-	"letters":   {"TrangThai": "resolved", "TraLoi": "Đã xác minh và trả lời bằng văn bản (nội dung mẫu)"},
-	"tasks":     {"TrangThai": "done", "KetQua": "Đã làm xong và có báo cáo (nội dung mẫu)"},
+	"petitions": {"TrangThai": "resolved", "TraLoi": "Đã kiểm tra và xử lý xong"},
+	"letters":   {"TrangThai": "resolved", "TraLoi": "Đã xác minh và trả lời bằng văn bản"},
+	"tasks":     {"TrangThai": "done", "KetQua": "Đã làm xong và có báo cáo"},
 	"documents": {"TrangThai": "done"},
 }
 

@@ -26,18 +26,18 @@ func (o *office) outgoing() {
 		o.add("outgoing", values, at)
 	}
 	add(12, "issued", chancery, map[string]any{
-		"Loai": "TB", "KyHieu": "TB-UBND", "TrichYeu": "Lịch tiếp công dân của Chủ tịch Ủy ban nhân dân xã (văn bản mẫu)",
+		"Loai": "TB", "KyHieu": "TB-UBND", "TrichYeu": "Lịch tiếp công dân của Chủ tịch Ủy ban nhân dân xã",
 		"NoiNhan": []string{"Thường trực Đảng ủy xã", "Trưởng các thôn"},
 		"NoiDung": "Chủ tịch Ủy ban nhân dân xã tiếp công dân vào sáng thứ Năm hằng tuần, tại trụ sở xã.",
 	})
 	add(8, "issued", economy, map[string]any{
-		"Loai": "QĐ", "KyHieu": "QĐ-UBND", "TrichYeu": "Thành lập tổ kiểm tra các điểm có nguy cơ sạt lở (văn bản mẫu)",
+		"Loai": "QĐ", "KyHieu": "QĐ-UBND", "TrichYeu": "Thành lập tổ kiểm tra các điểm có nguy cơ sạt lở",
 		"NoiNhan": []string{economy.name, "Trưởng các thôn"},
 		"CanCu":   []string{"Luật Tổ chức chính quyền địa phương", "Theo đề nghị của Trưởng phòng Kinh tế"},
 		"NoiDung": "Thành lập tổ kiểm tra do Trưởng phòng Kinh tế làm tổ trưởng.\nQuyết định có hiệu lực từ ngày ký.",
 	})
 	reply := map[string]any{
-		"Loai": "CV", "KyHieu": "UBND-VP", "TrichYeu": "Cử cán bộ dự tập huấn hộ tịch, chứng thực (văn bản mẫu)",
+		"Loai": "CV", "KyHieu": "UBND-VP", "TrichYeu": "Cử cán bộ dự tập huấn hộ tịch, chứng thực",
 		"KinhGui": []string{"Sở Tư pháp"}, "NoiDung": "Ủy ban nhân dân xã cử hai công chức dự lớp tập huấn của Sở.",
 	}
 	if i := slices.IndexFunc(o.records, func(r Record) bool { return r.Values["CoQuan"] == "Sở Tư pháp" }); i >= 0 {
@@ -45,12 +45,12 @@ func (o *office) outgoing() {
 	}
 	add(2, "issued", chancery, reply)
 	add(1, "submitted", economy, map[string]any{
-		"Loai": "TTr", "KyHieu": "TTr-UBND", "TrichYeu": "Đề nghị hỗ trợ kinh phí sửa mương dẫn nước (văn bản mẫu)",
+		"Loai": "TTr", "KyHieu": "TTr-UBND", "TrichYeu": "Đề nghị hỗ trợ kinh phí sửa mương dẫn nước",
 		"KinhGui": []string{"Sở Tài chính"},
 		"NoiDung": "Mưa lớn làm hỏng 120 m mương dẫn nước. Chi phí sửa chữa vượt quá khả năng của ngân sách xã.",
 	})
 	add(0, "draft", society, map[string]any{
-		"Loai": "GM", "KyHieu": "GM-UBND", "TrichYeu": "Họp bình xét hộ nghèo, hộ cận nghèo (văn bản mẫu)",
+		"Loai": "GM", "KyHieu": "GM-UBND", "TrichYeu": "Họp bình xét hộ nghèo, hộ cận nghèo",
 		"KinhGui": []string{"Trưởng các thôn"},
 	})
 }

@@ -39,7 +39,7 @@ func (m *maker) person() string {
 }
 
 func (m *maker) address() string {
-	return fmt.Sprintf("Số %d, thôn %s (dữ liệu mẫu)", 1+m.IntN(180), among(m, hamlets))
+	return fmt.Sprintf("Số %d, thôn %s", 1+m.IntN(180), among(m, hamlets))
 }
 
 // telephone returns a fake telephone number. It begins with 0000, which no real number does.

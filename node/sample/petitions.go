@@ -107,7 +107,7 @@ func (m *maker) resolve(v map[string]any, passed, due tick) []time.Time {
 		return nil
 	}
 	at := m.hours.at(done)
-	v["TrangThai"], v["NgayGiaiQuyet"], v["TraLoi"] = "resolved", at.UnixMilli(), "Đã kiểm tra và xử lý xong (nội dung mẫu)"
+	v["TrangThai"], v["NgayGiaiQuyet"], v["TraLoi"] = "resolved", at.UnixMilli(), "Đã kiểm tra và xử lý xong"
 	v["CongKhai"] = m.chance(0.6)
 	if m.chance(0.015) { // a deliberate oddity: answered, but the status wasn't changed
 		v["TrangThai"] = "received"

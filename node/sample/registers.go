@@ -111,7 +111,7 @@ func (o *office) task(text string, d department, given tick, days int) (v map[st
 	if !o.been(submitted) {
 		return v, accepted
 	}
-	v["TrangThai"], v["KetQua"] = "approval", "Đã làm xong và có báo cáo (nội dung mẫu)"
+	v["TrangThai"], v["KetQua"] = "approval", "Đã làm xong và có báo cáo"
 	done := o.later(submitted, dayMinutes/2)
 	if !o.been(done + 2*dayMinutes) {
 		return v, submitted
@@ -147,7 +147,7 @@ func (o *office) documents() {
 		d := incoming[i%len(incoming)]
 		v := map[string]any{
 			"SoVanBan": fmt.Sprintf("%d/%s", 900-20*i+o.IntN(20), d.sign), "NgayVanBan": o.hours.at(came - dayMinutes).Format(time.DateOnly),
-			"CoQuan": d.issuer, "Loai": d.kind, "TrichYeu": d.text + " (văn bản mẫu)", "DoKhan": "Thường", "NgayDen": o.ms(came),
+			"CoQuan": d.issuer, "Loai": d.kind, "TrichYeu": d.text, "DoKhan": "Thường", "NgayDen": o.ms(came),
 		}
 		if d.kind == "Công điện" {
 			v["DoKhan"] = "Khẩn"
@@ -161,11 +161,11 @@ func (o *office) letters() {
 		l, hamlet := written[i%len(written)], among(o.maker, hamlets)
 		l.text = strings.ReplaceAll(l.text, "@", hamlet)
 		v := map[string]any{
-			"NguoiGui": o.person(), "SoDienThoai": o.telephone(), "DiaChi": "Thôn " + hamlet + " (dữ liệu mẫu)", "Thon": "Thôn " + hamlet,
+			"NguoiGui": o.person(), "SoDienThoai": o.telephone(), "DiaChi": "Thôn " + hamlet, "Thon": "Thôn " + hamlet,
 			"Loai": l.kind, "NoiDung": l.text, "NgayNhan": o.ms(came),
 		}
 		if o.workOn("letters", "TuDonThu", "resolved", v, l.matter, came, 20); v["NgayXong"] != nil {
-			v["TraLoi"] = "Đã xác minh và trả lời bằng văn bản (nội dung mẫu)"
+			v["TraLoi"] = "Đã xác minh và trả lời bằng văn bản"
 		}
 	}
 }

@@ -1,9 +1,9 @@
 // Package sample generates half a year of a commune office's work, for trying out the program: 2,000 dossiers and 300
 // petitions as of a given time, and the certified copies of the last few days.
 //
-// All data is synthetic. Names are combined from common parts, and addresses say that they are sample data. There are
-// no identity numbers or e-mail addresses, and telephone numbers begin with 0000, which no real one does. The same
-// seed, time and pack give the same records.
+// All data is synthetic. Names are combined from common parts. There are no identity numbers or e-mail addresses, and
+// telephone numbers begin with 0000, which no real one does. No record says that it is generated: the page that shows
+// it has to. The same seed, time and pack give the same records.
 //
 // The data is meant to be plausible. Certified copies are the most frequent procedure. Mornings and Mondays are busy,
 // and nights and weekends are idle. Most work is finished on time and some late, while some is still open, overdue or
@@ -132,7 +132,7 @@ func (m *maker) record(collection string, values map[string]any, moments ...time
 // onDuty returns the officer who enters records on a day. Two officers alternate daily.
 func onDuty(at time.Time) string {
 	if at.YearDay()%2 == 0 {
-		return "Cán bộ một cửa"
+		return Clerk
 	}
-	return "Cán bộ hộ tịch"
+	return Registrar
 }

@@ -88,7 +88,6 @@ func (c *Commune) Changes(scope crdt.Scope) (all []engine.Change) {
 		{Kind: households.PovertyList, Source: "Ban chỉ đạo rà soát", Households: poor},
 		{Kind: households.PaymentList, Source: "Bưu điện", People: len(c.Payments)},
 	} {
-		list.Source += " (dữ liệu mẫu)"
 		list.Date, list.ImportedMS = day(c.month(0)), c.month(0).UnixMilli()
 		add("sample/"+string(list.Kind), list)
 	}

@@ -27,7 +27,7 @@ export default {
   replace: { bySheet: { open: 'Is the main machine broken or lost?' } },
   protect: {
     unprotected: 'Not for real data yet',
-    demo: 'A demo, not for real data',
+    demo: 'Generated people and figures. Enter no real data.',
     demoHow: 'This is the demo. For real work, set up a new office, which is protected from the start.',
     what: 'Once it is protected, the machine needs an officer’s password after each start. You need a printer or a pen for the recovery sheet. Protection can’t be switched off again.',
     atServer:

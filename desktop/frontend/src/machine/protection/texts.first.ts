@@ -11,7 +11,7 @@ export const protectionFirstTexts = defineTexts({
   replace: { bySheet: { open: 'Máy chính đã hỏng hoặc mất?' } },
   protect: {
     unprotected: 'Chưa dùng cho dữ liệu thật',
-    demo: 'Bản dùng thử, không nhập dữ liệu thật',
+    demo: 'Người và số liệu do máy sinh. Đừng nhập dữ liệu thật.',
     protect: 'Bật bảo vệ',
     working: 'Đang làm, xin chờ…',
     state: 'Đã bảo vệ',
