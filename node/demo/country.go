@@ -15,6 +15,7 @@ import (
 	"github.com/vungxa/vungxa/node/home"
 	"github.com/vungxa/vungxa/node/packs"
 	"github.com/vungxa/vungxa/node/places"
+	"github.com/vungxa/vungxa/node/sample"
 	"github.com/vungxa/vungxa/sync/identity"
 )
 
@@ -22,8 +23,19 @@ import (
 // communes are simulated.
 var otherProvinces = []string{"11", "12"}
 
-// otherHabits are those of each further province's communes.
-var otherHabits = []habit{alwaysOn, alwaysOn, usual}
+// otherHabits returns those of a further province's communes. Two of the three are in region III. They were often late
+// until the centre's directive, and the earlier a province is in [otherProvinces], the more they have improved since.
+// The centre compares two periods of 30 days and allows three standard errors, so a change has to be this large to
+// show in so few records. More records would slow the first start.
+func otherHabits(place int, now time.Time) []habit {
+	town, remote := alwaysOn, alwaysOn
+	town.newFor, town.work = 66, &sample.Workload{Dossiers: 3, Petitions: 0.6, Late: 0.02}
+	remote.newFor, remote.region, remote.work = 66, 3, &sample.Workload{
+		Dossiers: 3.5, Petitions: 0.6, Late: 0.5,
+		Turn: now.AddDate(0, 0, -directedDaysAgo-1), LateAfterTurn: 0.1 * float64(place),
+	}
+	return []habit{town, remote, remote}
+}
 
 func provinceNode(code string) Node {
 	return Node{Name: "province-" + code, Title: Nodes[0].Title, Role: identity.RoleHub, Officer: Nodes[0].Officer}
@@ -62,7 +74,7 @@ func makeOtherProvince(ctx context.Context, dir, code string, stream uint64, o O
 	defer func() { err = errors.Join(err, past.Close()) }()
 	o.Seed, o.Tour = o.Seed+stream, false
 	s := &story{past: past, clock: &clock, now: o.Now.In(pack.Zone()), draw: rand.New(rand.NewPCG(o.Seed, stream))}
-	offices, err := foundOffices(communes, otherHabits, s.now, s.draw, opts.Rand)
+	offices, err := foundOffices(communes, otherHabits(int(stream), s.now), s.now, s.draw, opts.Rand)
 	if err != nil {
 		return err
 	}
@@ -81,9 +93,9 @@ func (t today) joinCountry() {
 	t.joinCentre(provinces)
 	// A directive keeps the baseline that is known when it is issued, so all provinces' figures have to arrive first.
 	allArrived := func(a answer) bool { return a.Reach.Cover.Provinces == len(provinces) }
-	t.centre.until(allArrived, "GET figures/petitions.on_time", "")
-	t.centre.do("POST directives", `{"text": "Trả lời phản ánh của người dân đúng hạn", "owner": "Chủ tịch UBND các cấp",
-		"issued": %q, "deadline": %q, "units": [], "aims": [{"figure": "petitions.on_time", "target": 95}]}`,
+	t.centre.until(allArrived, "GET figures/dossiers.on_time", "")
+	t.centre.do("POST directives", `{"text": "Giảm hồ sơ trễ hẹn ở các xã khu vực III", "owner": "Chủ tịch UBND các cấp",
+		"issued": %q, "deadline": %q, "units": [], "aims": [{"figure": "dossiers.on_time", "target": 95}]}`,
 		dayAfter(t.now, -directedDaysAgo-1), dayAfter(t.now, 30))
 	for _, province := range provinces {
 		arrived := func(a answer) bool { return len(a.Messages) > 0 }

@@ -1,6 +1,7 @@
 package demo
 
 import (
+	"cmp"
 	"fmt"
 	"strings"
 	"time"
@@ -36,7 +37,8 @@ func (s *story) importSites(all []*neighbour) error {
 		if n.valley {
 			feeder = "Lộ 371"
 		}
-		table = append(table, fmt.Sprintf("%s,%d,%s,Tuyến cáp %d", n.office.Commune.Code, 1+s.draw.IntN(3), feeder, 1+i/20))
+		region := cmp.Or(n.region, 1+s.draw.IntN(3))
+		table = append(table, fmt.Sprintf("%s,%d,%s,Tuyến cáp %d", n.office.Commune.Code, region, feeder, 1+i/20))
 	}
 	_, err := s.past.Watch().ImportSites([]byte(strings.Join(table, "\n")))
 	return err

@@ -5,6 +5,8 @@ import (
 	"math/rand/v2"
 	"slices"
 	"time"
+
+	"github.com/vungxa/vungxa/node/sample"
 )
 
 // habit is a simulated office's pattern of connectivity, and the faults of its machines.
@@ -27,6 +29,9 @@ type habit struct {
 	stolen  bool    // its box was reported lost yesterday, and still calls
 	storm   bool    // the administrator has entered why it is silent
 	note    string  // what the province's administrator has noted
+
+	region int              // 1 to 3, where 3 is the most disadvantaged; 0 means any
+	work   *sample.Workload // nil means that [neighbour.plan] draws it
 }
 
 const (
@@ -66,17 +71,19 @@ var habits = []habit{
 	{of: 34, days: everyDay, often: 1, always: true},
 }
 
-// tourHabits are those of the tour's eleven neighbours. Dealt from habits, nearly all of so few would be in trouble.
+// tourHabits are those of the tour's eleven neighbours. Only the two in the valley are out of touch, because the centre
+// ranks a province only if four fifths of its communes are complete.
 var tourHabits = []habit{
-	alwaysOn, alwaysOn, {days: workDays, often: 1, fills: 5}, inValley, inValley, inValley,
-	{days: fridays, often: 1, note: "Xe máy mang USB ra thị trấn mỗi thứ Sáu."},
-	{days: workDays, often: 1, silent: [2]int{8, 12}}, usual, {days: workDays, often: 1, reset: true},
-	{days: everyDay, often: 1, newFor: 4},
+	alwaysOn, alwaysOn, {days: workDays, often: 1, fills: 5, region: 1}, inValley, inValley,
+	{days: workDays, often: 1, cuts: true, region: 2, note: "Điện yếu, hay mất lúc chiều."},
+	{days: fridays, often: 1, region: 3, note: "Xe máy mang USB ra thị trấn mỗi thứ Sáu."},
+	{days: workDays, often: 1, backup: 52, region: 2}, {days: workDays, often: 1, region: 1},
+	{days: workDays, often: 1, reset: true, region: 2}, {days: everyDay, often: 1, newFor: 4, region: 2},
 }
 
 var (
-	alwaysOn = habit{days: everyDay, often: 1, always: true}
-	inValley = habit{days: everyDay, often: 1, always: true, valley: true}
+	alwaysOn = habit{days: everyDay, often: 1, always: true, region: 1}
+	inValley = habit{days: everyDay, often: 1, always: true, valley: true, region: 2}
 )
 
 // deal assigns habits to n offices. Those of a valley are adjacent.

@@ -21,6 +21,6 @@ func addHouseholds(ctx context.Context, office *daemon.Daemon, scope crdt.Scope,
 			Duplicates: []samplecommune.DuplicateKind{samplecommune.SameNumber, samplecommune.Accents},
 		},
 	})
-	_, err := households.Save(ctx, office.Engine(), office.Pack(), "Cán bộ văn hóa", commune.Changes(scope)...)
+	_, err := households.Save(ctx, office.Engine(), office.Pack(), sample.Registrar, commune.Changes(scope)...)
 	return err
 }

@@ -15,6 +15,7 @@ import (
 	"github.com/vungxa/vungxa/node/overview"
 	"github.com/vungxa/vungxa/node/places"
 	"github.com/vungxa/vungxa/node/rules"
+	"github.com/vungxa/vungxa/node/sample"
 	"github.com/vungxa/vungxa/node/schema"
 )
 
@@ -72,7 +73,7 @@ func (i instructions) send(
 	_, everyone, _ := places.FindProvince(asked[0].Province.Code)
 	ruleBook := &rules.Book{Pack: pack, Engine: p.Engine(), Communes: everyone, SaveIn: p.SaveIn}
 	_, errRule := ruleBook.Send(ctx, by, rules.Draft{
-		Kind: "terms", From: dayAfter(now, 0), Basis: "Công văn về xử lý phản ánh mất nước (dữ liệu mẫu)",
+		Kind: "terms", From: dayAfter(now, 0), Basis: "Công văn về xử lý phản ánh mất nước",
 		Values: map[string]any{"So": "petitions", "LinhVuc": "water", "GioXong": int64(24)},
 	})
 
@@ -95,7 +96,7 @@ func (i instructions) send(
 
 // issueOwnDirective enters a chairman's directive that was given on paper five weeks ago, so its effect is measured.
 func issueOwnDirective(ctx context.Context, records officeRecords, pack *schema.Pack, now time.Time) error {
-	book, err := openDirectives(records, pack, "Chủ tịch UBND xã")
+	book, err := openDirectives(records, pack, sample.Clerk)
 	if err != nil {
 		return err
 	}

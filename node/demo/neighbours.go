@@ -60,7 +60,7 @@ func homeOf(communes int) (daemon.Commune, error) {
 		return daemon.Commune{}, node.Errorf(node.Invalid,
 			"Không tỉnh nào có %d xã; tỉnh nhiều nhất có %d. Hãy chọn --communes nhỏ hơn.", "no province has %d communes; the largest has %d: choose a smaller --communes", communes, most)
 	}
-	return daemon.Commune{Code: best[0].Code, Name: best[0].Name + " (dữ liệu mẫu)"}, nil
+	return daemon.Commune{Code: best[0].Code, Name: best[0].Name}, nil
 }
 
 // provinces returns all communes, grouped by province.

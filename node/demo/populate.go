@@ -81,6 +81,11 @@ func (s *story) populate(
 		return err
 	}
 	*s.clock = s.now
+	if o.Tour {
+		if _, err := s.past.Watch().ImportSites([]byte("Mã xã,Khu vực\n" + home.Code + ",3")); err != nil {
+			return fmt.Errorf("enter the office's own region: %w", err)
+		}
+	}
 	return p.place(ctx)
 }
 
@@ -94,6 +99,9 @@ func (n *neighbour) plan(i int, draw *rand.Rand) {
 		Since: midnight(n.joined), Dossiers: 1.5 + 2.5*draw.Float64(), Late: 0.01 + 0.3*slowness*slowness,
 	}
 	switch {
+	case n.work != nil:
+		n.workload = *n.work
+		n.workload.Since = midnight(n.joined)
 	case n.phase == 1:
 		n.workload.Dossiers, n.workload.Late = 0.35, 0.02
 	case n.phase >= 3:
@@ -280,7 +288,7 @@ func (o *openOffice) reply(ctx context.Context, pack *schema.Pack, scanners int)
 }
 
 func (o *openOffice) acknowledge(ctx context.Context, pack *schema.Pack) error {
-	book, err := openDirectives(o, pack, "Chánh Văn phòng")
+	book, err := openDirectives(o, pack, sample.Clerk)
 	if err != nil {
 		return err
 	}

@@ -86,11 +86,12 @@ func replayOffice(ctx context.Context, dir string, scope crdt.Scope, o Order, op
 	past := &replay{
 		save: office.Engine().Save, setClock: func(t time.Time) { clock.Store(&t) }, keeper: officers.Collection,
 	}
-	past.add(sample.DirectedOffice(o.Seed, o.Now, directed, office.Pack(), scope)...)
+	records := sample.DirectedOffice(o.Seed, o.Now, directed, office.Pack(), scope)
+	past.add(records...)
 	if err := past.until(ctx, directed); err != nil {
 		return err
 	}
-	if err := direct(ctx, office, directed, past.pending); err != nil {
+	if err := direct(ctx, office, sample.NameOf(sample.Chairman, records), directed, past.pending); err != nil {
 		return err
 	}
 	if err := past.until(ctx, o.Now); err != nil {
@@ -103,8 +104,8 @@ func replayOffice(ctx context.Context, dir string, scope crdt.Scope, o Order, op
 }
 
 // direct issues the chairman's directives, and links their tasks to them. Those are yet to be saved.
-func direct(ctx context.Context, office *daemon.Daemon, now time.Time, pending []replayedSave) error {
-	book, err := openDirectives(office.Engine(), office.Pack(), "Chủ tịch UBND xã")
+func direct(ctx context.Context, office *daemon.Daemon, chairman string, now time.Time, pending []replayedSave) error {
+	book, err := openDirectives(office.Engine(), office.Pack(), chairman)
 	if err != nil {
 		return err
 	}
