@@ -4,11 +4,9 @@ import (
 	"context"
 	"crypto/subtle"
 	"net/http"
-	"time"
 
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/api"
-	"github.com/vungxa/vungxa/node/daemon"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
 	"github.com/vungxa/vungxa/node/sample"
 )
@@ -26,16 +24,14 @@ var seats = map[string]seat{
 	"officer": atLaptop, "colleague": atBox, "chairman": asChairman, "province": atProvince, "centre": atCentre,
 }
 
-// chooser lets whoever has the tour's secret into the demo's nodes. It has a port of its own, and is no part of a node.
-type chooser struct {
-	dir   string
-	state tourState
-}
-
 type tourRequest struct {
-	Key     string `json:"key"`
-	Role    string `json:"role,omitempty" enum:"officer,colleague,chairman,province,centre,citizen"`
-	Offline bool   `json:"offline,omitempty" doc:"With a role: whether the laptop is to be without a connection."`
+	Key  string `json:"key"`
+	Role string `json:"role,omitempty" enum:"officer,colleague,chairman,province,centre,citizen"`
+	// Offline is set at a stop of the tour. It cuts or restores the laptop's link, and restores all others.
+	Offline *bool `json:"offline,omitempty"`
+	// Link names the machine whose link to the next level is cut or restored.
+	Link string `json:"link,omitempty" enum:"laptop,box,province"`
+	Cut  bool   `json:"cut,omitempty"`
 }
 
 type tourAnswer struct {
@@ -43,51 +39,54 @@ type tourAnswer struct {
 	LookupCode string `json:"lookup_code"`
 	Register   string `json:"register"`
 	Passphrase string `json:"passphrase"`
-	Page       string `json:"page,omitempty" doc:"The address of the role's first page."`
-	Code       string `json:"code,omitempty" doc:"Signs in there once."`
+	Stage      stage  `json:"stage"`
+
+	Machines map[string]machineState `json:"machines,omitempty" doc:"Without a role: those that are ready, by name."`
+	Page     string                  `json:"page,omitempty" doc:"The address of the role's first page."`
+	Code     string                  `json:"code,omitempty" doc:"Signs in there once."`
 }
 
 // handler is that of a locked node, which checks Host and Origin, and serves only the page and the routes given here.
-func (c chooser) handler(host string, opts daemon.Options) http.Handler {
-	enter := route.Open(http.MethodPost, "/tour", "tour", "What the tour refers to, and a way in for a role.")
+func (t *Tour) handler(host string) http.Handler {
+	answer := route.Open(http.MethodPost, "/tour", "tour", "The demo's machines and links, and a way in for a role.")
 	return api.New(api.Config{
-		Locked: &api.Locked{}, Routes: route.Group(route.TagSessions, route.Office, route.New(enter, c.enter)),
-		Hosts: []string{host}, UI: opts.UI, Now: opts.Now, Log: opts.Log,
+		Locked: &api.Locked{}, Routes: route.Group(route.TagSessions, route.Office, route.New(answer, t.answer)),
+		Hosts: []string{host}, UI: t.opts.UI, Now: t.opts.Now, Log: t.opts.Log,
 	})
 }
 
-func (c chooser) enter(
+// answer serves whoever has the tour's secret.
+func (t *Tour) answer(
 	ctx context.Context, _ route.Caller, in *struct{ Body tourRequest },
 ) (out tourAnswer, err error) {
-	if subtle.ConstantTimeCompare([]byte(in.Body.Key), []byte(c.state.Secret)) != 1 {
+	r := in.Body
+	if subtle.ConstantTimeCompare([]byte(r.Key), []byte(t.secret)) != 1 {
 		return out, node.Errorf(node.Forbidden,
 			"Liên kết này không phải của bản dùng thử đang chạy. Hãy mở nguyên liên kết mà chương trình in ra.",
 			"this isn't the link of the running demo; open the whole link that the program has printed")
 	}
+	stage, state := t.progress()
+	if r.Role != "" && !stage.opens(seats[r.Role].node) || r.Link != "" && !stage.hasLink(r.Link) {
+		return out, node.Errorf(node.Unavailable, "Máy này đang được chuẩn bị. Hãy thử lại sau vài giây.",
+			"this machine is still being prepared; try again in some seconds")
+	}
 	out = tourAnswer{
-		Dossier: c.state.Dossier, LookupCode: c.state.LookupCode, Register: repairsID, Passphrase: Passphrase,
+		Dossier: state.Dossier, LookupCode: state.LookupCode, Register: repairsID, Passphrase: Passphrase, Stage: stage,
 	}
-	if in.Body.Role == "" {
-		return out, nil
-	}
-	ctx, cancel := context.WithTimeout(ctx, 30*time.Second)
-	defer cancel()
-	s := &script{ctx: ctx, dir: c.dir}
-	seat, signsIn := seats[in.Body.Role]
-	if signsIn {
-		out.Page, out.Code, s.err = seat.signInCode(ctx, c.dir)
-	}
-	laptop := s.signIn(atLaptop)
-	if in.Body.Offline { // Each sign-in code saves an audit event, which the visitor would take for her unsent work.
-		laptop.awaitReceipts()
-	}
-	laptop.setOffline(in.Body.Offline)
-	laptop.do("DELETE session", "")
-	if signsIn {
-		return out, s.err
-	}
-	province := s.signIn(atProvince)
-	out.Page = province.publicPage() + "/"
-	province.do("DELETE session", "")
-	return out, s.err
+	err = t.visit(ctx, stage, func(v visit) {
+		if r.Link != "" {
+			v.setLink(r.Link, r.Cut)
+		}
+		if seat, signsIn := seats[r.Role]; signsIn && v.err == nil {
+			out.Page, out.Code, v.err = seat.signInCode(v.ctx, t.dir)
+		} else if r.Role != "" {
+			out.Page = v.at(atProvince).publicPage() + "/"
+		} else {
+			out.Machines = v.machines()
+		}
+		if r.Offline != nil {
+			v.arrange(*r.Offline)
+		}
+	})
+	return out, err
 }

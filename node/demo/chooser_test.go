@@ -18,7 +18,8 @@ import (
 func TestTheChooserAnswersOnlyItsOwnPageWithTheSecret(t *testing.T) {
 	const host = "127.0.0.1:8708"
 	opts := daemon.Options{Now: func() time.Time { return time.Unix(0, 0) }, Log: slog.New(slog.DiscardHandler)}
-	handler := chooser{t.TempDir(), tourState{Secret: "secret", LookupCode: "1234-5678"}}.handler(host, opts)
+	tour := &Tour{dir: t.TempDir(), opts: opts, secret: "secret", state: tourState{LookupCode: "1234-5678"}}
+	handler := tour.handler(host)
 	for _, c := range []struct {
 		name, host, origin, body string
 		status                   int
@@ -29,6 +30,10 @@ func TestTheChooserAnswersOnlyItsOwnPageWithTheSecret(t *testing.T) {
 		{"another host name", "other.test", "other.test", `{"key": "secret"}`, http.StatusForbidden},
 		{"another page", host, "127.0.0.1:8700", `{"key": "secret"}`, http.StatusForbidden},
 		{"an unknown role", host, host, `{"key": "secret", "role": "mayor"}`, http.StatusUnprocessableEntity},
+		{"an unknown link", host, host, `{"key": "secret", "link": "centre"}`, http.StatusUnprocessableEntity},
+		{"a link without the secret", host, host, `{"key": "", "link": "box", "cut": true}`, http.StatusForbidden},
+		{"a role that isn't ready", host, host, `{"key": "secret", "role": "officer"}`, http.StatusServiceUnavailable},
+		{"a link that isn't ready", host, host, `{"key": "secret", "link": "box"}`, http.StatusServiceUnavailable},
 	} {
 		r := httptest.NewRequest(http.MethodPost, "http://"+c.host+"/api/v0/tour", strings.NewReader(c.body))
 		r.Header.Set("Content-Type", "application/json")

@@ -5,6 +5,8 @@ package demo
 import (
 	"context"
 	"crypto/rand"
+	"encoding/json"
+	"io/fs"
 	"log/slog"
 	"os"
 	"path/filepath"
@@ -19,6 +21,7 @@ import (
 	"github.com/vungxa/vungxa/node/internal/machine/loopstatus"
 	"github.com/vungxa/vungxa/node/internal/machine/maintenance"
 	"github.com/vungxa/vungxa/node/internal/office/scores"
+	"github.com/vungxa/vungxa/node/internal/server/progress"
 	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/overview"
 	"github.com/vungxa/vungxa/node/reception"
@@ -43,6 +46,8 @@ func TestTourIsRightOnAnyDay(t *testing.T) {
 			checkFinding(t, chairman, "Đất đai")
 			checkFinding(t, province, commune.Code)
 			checkBaseline(t, centre)
+			checkCountry(t, centre)
+			checkNoReserves(t, s.dir)
 
 			last := get[scores.ScoreRow](t, chairman, "scores/"+day.lastMonth+"/dia-chinh")
 			if last.Status != "confirmed" || last.Outdated || last.Finished == 0 {
@@ -73,23 +78,27 @@ func runTour(t *testing.T, start time.Time) *script {
 	opts := daemon.Options{
 		Now: func() time.Time { return start.Add(time.Since(began)) }, Rand: rand.Reader,
 		Log: slog.New(slog.NewTextHandler(failingLog{t}, &slog.HandlerOptions{Level: slog.LevelWarn})),
-		UI:  fstest.MapFS{}, Roadmap: roadmap,
+		UI:  fstest.MapFS{}, Roadmap: roadmap, NoReserves: true,
 	}
 	order := Order{Seed: 1, Now: start, Phases: roadmap, Tour: true}
-	testkit.Check(t, Make(t.Context(), dir, order, opts.Rand, opts.Log))
-	testkit.Check(t, Certify(dir, opts.Rand))
-	testkit.Check(t, Address(dir, "127.0.0.1:0"))
-	for _, n := range append(slices.Clone(Nodes), TourNodes(dir)...) {
-		d, err := daemon.New(filepath.Join(dir, n.Name), opts)
-		testkit.Check(t, err)
-		stopped := make(chan error, 1)
-		go func() { stopped <- d.Run(t.Context()) }()
-		t.Cleanup(func() {
-			testkit.Check(t, <-stopped)
-			testkit.Check(t, d.Close())
-		})
-	}
-	testkit.Check(t, completeTour(t.Context(), dir, opts))
+	tour := testkit.Must(OpenTour(dir, opts))
+	testkit.Check(t, tour.Start(t.Context(), order, "127.0.0.1:0", func(nodes []Node) error {
+		if nodes[0].Name == Centre.Name {
+			checkOpensBeforeCentre(t, tour)
+		}
+		for _, n := range nodes {
+			d, err := daemon.New(filepath.Join(dir, n.Name), opts)
+			testkit.Check(t, err)
+			stopped := make(chan error, 1)
+			go func() { stopped <- d.Run(t.Context()) }()
+			t.Cleanup(func() {
+				testkit.Check(t, <-stopped)
+				testkit.Check(t, d.Close())
+			})
+		}
+		return nil
+	}))
+	checkLinks(t, tour)
 	ctx, cancel := context.WithTimeout(t.Context(), 2*time.Minute)
 	t.Cleanup(cancel)
 	return &script{ctx: ctx, dir: dir}
@@ -153,6 +162,35 @@ func checkBaseline(t *testing.T, centre *session) {
 		t.Fatalf("the centre's directive has no baseline: %+v", d.Effects[0])
 	}
 	testkit.Equal(t, "the recorded baseline", *recorded, *before)
+}
+
+// checkCountry checks that the centre ranks every province, finds region III catching up, and measures its directive.
+func checkCountry(t *testing.T, centre *session) {
+	provinces := get[[]overview.Office](t, centre, "overview/communes?figures=dossiers.punctual&period=recent")
+	isApart := func(o overview.Office) bool { return o.Standings[0].Apart != "" }
+	if len(provinces) != 1+len(otherProvinces) || slices.ContainsFunc(provinces, isApart) {
+		t.Errorf("not all provinces are ranked: %s", testkit.Must(json.Marshal(provinces)))
+	}
+	if gap := get[progress.RoadmapProgress](t, centre, "province/progress").Total.Gap; gap.Verdict != "closing" {
+		t.Errorf("region III's gap is %q, want it closing: %s", gap.Verdict, testkit.Must(json.Marshal(gap.Figure)))
+	}
+	d := get[struct{ Directives []directives.Directive }](t, centre, "directives?limit=1").Directives[0]
+	if e := d.Effects[0].Directed; d.Early || e.Few || *e.After.Value < *e.Before.Value+5 {
+		t.Errorf("the directive has no clear effect (early: %t): %s", d.Early, testkit.Must(json.Marshal(e)))
+	}
+}
+
+func checkNoReserves(t *testing.T, dir string) {
+	testkit.Check(t, filepath.WalkDir(dir, func(name string, file fs.DirEntry, err error) error {
+		if err != nil { // A running node has just removed it.
+			return nil
+		}
+		if info, err := file.Info(); file.Name() == "ballast" ||
+			err == nil && filepath.Ext(name) == ".wal" && info.Size() > 4<<20 {
+			t.Errorf("the tour keeps a reserve in %s", name)
+		}
+		return nil
+	}))
 }
 
 func hasLoop(t *testing.T, s *session, name string) bool {

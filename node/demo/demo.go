@@ -4,8 +4,8 @@
 //
 // These are ordinary nodes, and each can be run on its own.
 //
-// A demo with a tour also has a centre and eleven simulated communes. [Make] replays its past through the engines, and
-// [ServeTour] does today's work through the API of the running nodes, and then serves the page that chooses a role.
+// A demo with a tour also has a centre, further provinces and simulated communes. A [Tour] serves its first page while
+// it replays the past through the engines, and then does today's work through the API of the running nodes.
 package demo
 
 import (
@@ -24,6 +24,7 @@ import (
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/daemon"
+	"github.com/vungxa/vungxa/node/sample"
 	"github.com/vungxa/vungxa/node/store/backup"
 	"github.com/vungxa/vungxa/node/store/durable"
 	"github.com/vungxa/vungxa/node/store/keyring"
@@ -43,18 +44,18 @@ type Node struct {
 // Nodes are the demo's nodes, in the order in which they start.
 var Nodes = []Node{
 	{Name: "province", Title: "Máy chủ tỉnh", Role: identity.RoleHub, knows: []string{"box"},
-		Officer: daemon.Officer{ID: "can-bo-tinh", Name: "Cán bộ tỉnh"}},
+		Officer: daemon.Officer{ID: "can-bo-tinh", Name: "Đàm Thị Liên"}},
 	{Name: "box", Title: "Máy chính của xã", Role: identity.RoleBox, calls: []string{"province"}, knows: []string{"laptop"},
-		Officer: daemon.Officer{ID: "mot-cua", Name: "Cán bộ một cửa"}},
+		Officer: daemon.Officer{ID: "mot-cua", Name: sample.Clerk}},
 	{Name: "laptop", Title: "Máy tính xách tay", Role: identity.RoleLaptop, calls: []string{"box"},
-		Officer: daemon.Officer{ID: "ho-tich", Name: "Cán bộ hộ tịch"}},
+		Officer: daemon.Officer{ID: "ho-tich", Name: sample.Registrar}},
 }
 
 // founder is the index in Nodes of the machine on which the office is founded.
 const founder = 1
 
 // The commune whose code and name the demo borrows from the national list.
-var commune = daemon.Commune{Code: "01290", Name: "Xã Bảo Lâm (dữ liệu mẫu)"}
+var commune = daemon.Commune{Code: "01290", Name: "Xã Bảo Lâm"}
 
 // Files of a demo's directory.
 const (
@@ -91,11 +92,14 @@ func Fits(dir string) error {
 
 // Provision creates the nodes' data directories and founds the office, whose key certifies both the laptop and the
 // province. [Make] instead gives the province its own key.
-func Provision(dir string, rand io.Reader) error { return provision(dir, commune, Nodes, rand) }
+func Provision(dir string, rand io.Reader) error {
+	return provision(dir, commune, Nodes, daemon.Options{Rand: rand})
+}
 
 // provision founds the office and creates a data directory, keys and certificate for each of nodes, which must include
 // the founder.
-func provision(dir string, home daemon.Commune, nodes []Node, rand io.Reader) error {
+func provision(dir string, home daemon.Commune, nodes []Node, opts daemon.Options) error {
+	rand := opts.Rand
 	if err := vacant(dir); err != nil {
 		return err
 	}
@@ -103,7 +107,7 @@ func provision(dir string, home daemon.Commune, nodes []Node, rand io.Reader) er
 	box := filepath.Join(dir, nodes[founder].Name)
 	founded, err := daemon.Found(context.Background(), box, daemon.Founding{
 		Commune: home.Code, Machine: nodes[founder].Title, Officer: nodes[founder].Officer.Name, HTTP: "127.0.0.1:0",
-	}, daemon.Options{Rand: rand})
+	}, daemon.Options{Rand: rand, NoReserves: opts.NoReserves})
 	if err != nil {
 		return err
 	}

@@ -11,7 +11,7 @@ import (
 
 // Empty makes the nodes as Make does, with a province that has a key of its own, and no records.
 func Empty(ctx context.Context, dir string, now time.Time, rand io.Reader) error {
-	if err := provision(dir, commune, Nodes[founder:], rand); err != nil {
+	if err := provision(dir, commune, Nodes[founder:], daemon.Options{Rand: rand}); err != nil {
 		return err
 	}
 	return joinProvince(ctx, dir, commune, daemon.Options{Now: func() time.Time { return now }, Rand: rand, Log: slog.New(slog.DiscardHandler)})

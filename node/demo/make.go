@@ -30,10 +30,15 @@ type Order struct {
 	Tour bool
 }
 
+// options returns the options of the nodes while the demo is made. Their clock stands still.
+func (o Order) options(rand io.Reader, log *slog.Logger) daemon.Options {
+	return daemon.Options{Now: func() time.Time { return o.Now }, Rand: rand, Log: log, Roadmap: o.Roadmap}
+}
+
 // Make creates a complete demo in dir: the nodes, and half a year of records up to now on the office's box. The
 // province's other communes get only a simulated history, and no runnable nodes.
 func Make(ctx context.Context, dir string, o Order, rand io.Reader, log *slog.Logger) error {
-	opts := daemon.Options{Now: func() time.Time { return o.Now }, Rand: rand, Log: log, Roadmap: o.Roadmap}
+	opts := o.options(rand, log)
 	if o.Tour {
 		return makeTour(ctx, dir, o, opts)
 	}
@@ -41,7 +46,7 @@ func Make(ctx context.Context, dir string, o Order, rand io.Reader, log *slog.Lo
 	if err != nil {
 		return err
 	}
-	if err := provision(dir, home, Nodes[founder:], rand); err != nil {
+	if err := provision(dir, home, Nodes[founder:], opts); err != nil {
 		return err
 	}
 	early := opts

@@ -31,7 +31,7 @@ func TestNeighbours(t *testing.T) {
 	opts := daemon.Options{Now: func() time.Time { return now }, Rand: rand.Reader, Log: slog.New(slog.DiscardHandler)}
 	home, err := homeOf(o.Communes)
 	if err == nil {
-		err = provision(dir, home, Nodes[founder:], rand.Reader)
+		err = provision(dir, home, Nodes[founder:], daemon.Options{Rand: rand.Reader})
 	}
 	if err == nil {
 		err = joinProvince(t.Context(), dir, home, opts)

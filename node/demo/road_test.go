@@ -37,7 +37,7 @@ func TestRoadmapsStory(t *testing.T) {
 	opts := daemon.Options{Now: func() time.Time { return clock }, Rand: rand.Reader, Log: slog.New(slog.DiscardHandler), Roadmap: file}
 	home, err := homeOf(o.Communes)
 	must(err)
-	must(provision(dir, home, Nodes[founder:], rand.Reader))
+	must(provision(dir, home, Nodes[founder:], daemon.Options{Rand: rand.Reader}))
 	must(joinProvince(t.Context(), dir, home, opts))
 	must(settle(t.Context(), dir, home, o, opts))
 	clock = now

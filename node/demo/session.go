@@ -4,11 +4,11 @@ import (
 	"cmp"
 	"context"
 	"encoding/json"
+	"errors"
 	"fmt"
 	"io"
 	"net/http"
 	"path/filepath"
-	"slices"
 	"strings"
 	"sync"
 	"time"
@@ -46,6 +46,15 @@ type script struct {
 	err error
 }
 
+// within gives the requests that play sends a time limit, and returns the script's failure.
+func (s *script) within(ctx context.Context, limit time.Duration, play func()) error {
+	var cancel context.CancelFunc
+	s.ctx, cancel = context.WithTimeout(ctx, limit)
+	defer cancel()
+	play()
+	return s.err
+}
+
 // meanwhile starts a second script, which needs sessions of its own. await waits for it and takes over its failure.
 func (s *script) meanwhile(play func(*script)) (await func()) {
 	second := *s
@@ -77,11 +86,19 @@ type answer struct {
 	Reach      struct{ Cover struct{ Provinces int } }
 	Officers   []struct{ Key, Proposed string }
 	Criteria   []struct{ Max float64 }
-	Peers      []struct{ Device string }
+	Peers      []peer
 	Waiting    []struct{ Mark string }
 	Messages   []struct{ ID, Edition string }
 	Directives []struct{ ID string }
 }
+
+// peer is a node's connection to another one.
+type peer struct {
+	Device         string
+	Cut, Connected bool
+}
+
+var errSignedOut = errors.New("the session has ended")
 
 func (s *script) signIn(at seat) *session {
 	user, code := &session{script: s}, ""
@@ -100,9 +117,18 @@ func (s *session) do(request, body string, args ...any) answer {
 
 // until repeats a request until its answer is ready, or the script's context ends.
 func (s *session) until(ready func(answer) bool, request, body string, args ...any) answer {
+	return repeat(s, ready, request, fmt.Sprintf(body, args...))
+}
+
+// read is like [session.do] for a GET request whose answer has a type of its own.
+func read[T any](s *session, path string) T {
+	return repeat(s, func(T) bool { return true }, "GET "+path, "")
+}
+
+func repeat[T any](s *session, ready func(T) bool, request, body string) (none T) {
 	for s.err == nil {
-		var a answer
-		status, err := s.send(request, fmt.Sprintf(body, args...), &a)
+		var a T
+		status, err := s.send(request, body, &a)
 		switch {
 		case err == nil && ready(a):
 			return a
@@ -112,7 +138,7 @@ func (s *session) until(ready func(answer) bool, request, body string, args ...a
 			s.err = fmt.Errorf("%s: %w", request, err)
 		}
 	}
-	return answer{}
+	return none
 }
 
 func (s *session) send(request, body string, into any) (status int, err error) {
@@ -134,7 +160,9 @@ func (s *session) send(request, body string, into any) (status int, err error) {
 	defer response.Body.Close()
 	s.cookies = append(s.cookies, response.Cookies()...)
 	content, err := io.ReadAll(response.Body)
-	if response.StatusCode >= http.StatusBadRequest {
+	if response.StatusCode == http.StatusUnauthorized {
+		err = fmt.Errorf("%w: %s", errSignedOut, content)
+	} else if response.StatusCode >= http.StatusBadRequest {
 		err = fmt.Errorf("%s: %s", response.Status, content)
 	} else if err == nil && len(content) > 0 {
 		err = json.Unmarshal(content, into)
@@ -155,25 +183,6 @@ func (s *session) version(path string) json.RawMessage { return s.do("GET "+path
 func (s *session) publicPage() string {
 	listens := func(a answer) bool { return a.Port.Serving }
 	return "http://" + s.until(listens, "GET province/public", "").Port.Listen
-}
-
-// awaitReceipts waits until the province has all of this node's saves, unless the node is offline. It gives up after
-// some seconds, because a visitor may have cut a connection further up.
-func (s *session) awaitReceipts() {
-	patience, cancel := context.WithTimeout(s.ctx, 5*time.Second)
-	defer cancel()
-	type peer struct{ Cut bool }
-	for s.err == nil && patience.Err() == nil {
-		var state struct {
-			Peers  []peer
-			Unsent struct{ Count int }
-		}
-		_, s.err = s.send("GET node", "", &state)
-		if state.Unsent.Count == 0 || !slices.Contains(state.Peers, peer{Cut: false}) {
-			return
-		}
-		loop.Sleep(patience, 100*time.Millisecond)
-	}
 }
 
 // setOffline switches all of this node's connections off or on.

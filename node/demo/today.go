@@ -19,30 +19,39 @@ type today struct {
 	now time.Time // in office time
 }
 
-// playToday does today's work, waits until it has synced, and returns what the tour needs to know of it.
-func playToday(s *script, now time.Time) (tourState, error) {
-	t := today{
+func beginToday(s *script, now time.Time) today {
+	return today{
 		box: s.signIn(atBox), laptop: s.signIn(atLaptop), chairman: s.signIn(asChairman),
-		province: s.signIn(atProvince), centre: s.signIn(atCentre), now: now,
+		province: s.signIn(atProvince), now: now,
 	}
+}
+
+// playOffice does today's work in the commune and its province, waits until it has synced, and returns what the tour
+// needs to know of it.
+func (t today) playOffice() tourState {
 	t.province.do("PUT province/public", `{"address": %q}`, t.province.publicPage())
 	t.box.create("office", `"TenCoQuan": "ỦY BAN NHÂN DÂN XÃ BẢO LÂM (MẪU)", "DienThoai": "0000 000 100"`)
 	t.handOutRows()
 	t.sendDocument()
 	sheet := t.setUpScores()
-	awaitSheet := s.meanwhile(func(s *script) { confirmSheet(s, sheet) })
+	awaitSheet := t.box.meanwhile(func(s *script) { confirmSheet(s, sheet) })
 	t.attest()
 	t.submitForSignature()
 	dossier := t.receive("1.000894", "Đăng ký kết hôn", "Giàng Thị Mai")
 	t.province.version(dossier)
 	t.followDirective()
-	t.joinCountry()
-	t.publishOpenData()
 	// The laptop restarts to take up the province's register. That must be over before it is used.
 	t.laptop.until(func(a answer) bool { return a.Total > 0 }, "POST collections/"+repairsID+"/search", "{}")
 	awaitSheet()
 	t.disagree()
-	return tourState{Dossier: path.Base(dossier), LookupCode: t.printSlip(dossier)}, s.err
+	return tourState{Dossier: path.Base(dossier), LookupCode: t.printSlip(dossier)}
+}
+
+// playCountry does the rest. A visitor may have cut the commune's links by now, so it must not wait for the commune.
+func (t today) playCountry() {
+	t.centre = t.province.signIn(atCentre)
+	t.joinCountry()
+	t.publishOpenData()
 }
 
 func encoded(file string) string { return base64.StdEncoding.EncodeToString([]byte(file)) }
@@ -50,7 +59,7 @@ func encoded(file string) string { return base64.StdEncoding.EncodeToString([]by
 func (t today) receive(code, procedure, applicant string) (dossier string) {
 	due := time.UnixMilli(t.box.do("POST due", `{"procedure": %q}`, code).DueMS)
 	return t.box.create("dossiers", `"MaTTHC": %q, "TenTTHC": %q, "ChuHoSo": %q, "KenhThucHien": "1",
-		"SoDienThoai": "0000 123 456", "Thon": "Thôn Thượng", "DiaChi": "Thôn Thượng (dữ liệu mẫu)", "NgayHenTra": %q`,
+		"SoDienThoai": "0000 123 456", "Thon": "Thôn Thượng", "DiaChi": "Thôn Thượng", "NgayHenTra": %q`,
 		code, procedure, applicant, due.Format(time.RFC3339))
 }
 
@@ -101,7 +110,7 @@ var sampleDocument string
 
 func (t today) sendDocument() {
 	t.province.do("POST province/documents", `{"number": "905/UBND-KT", "date": %q, "issuer": "UBND tỉnh",
-		"subject": "Rà soát nhà ở cần sửa chữa (văn bản mẫu)", "files": [{"name": "van-ban-mau.pdf", "content": %q}]}`,
+		"subject": "Rà soát nhà ở cần sửa chữa", "files": [{"name": "van-ban-mau.pdf", "content": %q}]}`,
 		dayAfter(t.now, 0), encoded(sampleDocument))
 }
 

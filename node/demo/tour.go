@@ -7,8 +7,10 @@ import (
 	"fmt"
 	"io"
 	"net"
+	"os"
 	"path/filepath"
 	"strconv"
+	"sync"
 	"time"
 
 	"golang.org/x/sync/errgroup"
@@ -24,7 +26,7 @@ import (
 // Centre is the fourth node of a demo with a tour.
 var Centre = Node{
 	Name: "centre", Title: "Máy chủ trung ương", Role: identity.RoleHub,
-	Officer: daemon.Officer{Name: "Cán bộ trung ương"},
+	Officer: daemon.Officer{ID: "can-bo-trung-uong", Name: "Trần Quốc Toàn"},
 }
 
 // TourCommunes is the number of communes in a demo with a tour.
@@ -39,7 +41,15 @@ type tourState struct {
 
 // makeTour creates the nodes and their past.
 func makeTour(ctx context.Context, dir string, o Order, opts daemon.Options) error {
-	o.Communes, o.Roadmap = TourCommunes, nil
+	if err := makeHome(ctx, dir, o, opts); err != nil {
+		return err
+	}
+	return makeCountry(ctx, dir, o, opts)
+}
+
+// makeHome creates [Nodes] and their past, and removes what an interrupted start has left of any node.
+func makeHome(ctx context.Context, dir string, o Order, opts daemon.Options) error {
+	o.Communes, o.Roadmap, opts.NoReserves = TourCommunes, nil, true
 	further := []Node{Centre}
 	for _, code := range otherProvinces {
 		further = append(further, provinceNode(code))
@@ -47,18 +57,22 @@ func makeTour(ctx context.Context, dir string, o Order, opts daemon.Options) err
 	if err := vacant(dir, further...); err != nil {
 		return err
 	}
-	if err := provision(dir, commune, Nodes[founder:], opts.Rand); err != nil {
+	if err := provision(dir, commune, Nodes[founder:], opts); err != nil {
 		return err
 	}
-	// These know nothing of each other until they run.
+	return makeOwnProvince(ctx, dir, o, opts)
+}
+
+// makeCountry creates [TourNodes] and their past. They know nothing of each other, or of [Nodes], until they run.
+func makeCountry(ctx context.Context, dir string, o Order, opts daemon.Options) error {
+	o.Communes, o.Roadmap, opts.NoReserves = TourCommunes, nil, true
 	var group errgroup.Group
-	group.Go(func() error { return makeOwnProvince(ctx, dir, o, opts) })
 	group.Go(func() error { return foundServer(ctx, filepath.Join(dir, Centre.Name), Centre, places.Country, opts) })
 	for i, code := range otherProvinces {
 		group.Go(func() error { return makeOtherProvince(ctx, dir, code, uint64(1+i), o, opts) })
 	}
 	if err := group.Wait(); err != nil {
-		return fmt.Errorf("make the sample provinces and centre: %w", err)
+		return fmt.Errorf("make the other sample provinces and the centre: %w", err)
 	}
 	return nil
 }
@@ -124,25 +138,62 @@ func addressCentre(dir, host string, first int) error {
 	return c.Write(dir)
 }
 
-// ServeTour serves the page that chooses a role, until ctx ends. The nodes in dir must be running, with [TourNodes].
-// At the first start it completes the demo. It calls ready with the page's link, which signs anyone in.
-func ServeTour(
-	ctx context.Context, dir string, l net.Listener, opts daemon.Options, ready func(link string) error,
-) error {
-	if err := completeTour(ctx, dir, opts); err != nil {
-		return fmt.Errorf("prepare the tour: %w", err)
-	}
+// stage is how far the start of a tour has come.
+type stage int
+
+const (
+	makingHome    stage = iota // no node runs yet
+	playingOffice              // the laptop, the box and the province sync, and get today's work
+	makingCountry              // their roles are open
+	joiningCentre              // all nodes run
+	complete
+)
+
+// Tour starts a demo with a tour, and serves its first page. That page answers from the beginning, and opens each role
+// as soon as its machine is ready. It has a port of its own, and is no part of a node.
+type Tour struct {
+	dir    string
+	opts   daemon.Options
+	secret string
+	isMade bool // an earlier start has completed the demo
+
+	mu    sync.Mutex // guards stage and state
+	stage stage
+	state tourState
+
+	visiting sync.Mutex // held while a visitor's request works on the nodes; guards sessions and devices
+	sessions map[seat]*session
+	devices  map[string]string // by data directory, relative to dir
+}
+
+// OpenTour returns the tour of the demo in dir, which need not exist yet. It writes nothing.
+func OpenTour(dir string, opts daemon.Options) (*Tour, error) {
+	t := &Tour{dir: dir, opts: opts, sessions: map[seat]*session{}, devices: map[string]string{}}
 	d, err := readDone(dir)
+	if errors.Is(err, os.ErrNotExist) {
+		secret := make([]byte, 16)
+		_, err = io.ReadFull(opts.Rand, secret)
+		t.secret = hex.EncodeToString(secret)
+		return t, err
+	}
 	if err != nil {
-		return err
+		return nil, err
 	}
 	if d.Tour == nil || d.Tour.Secret == "" {
-		return fmt.Errorf("the demo in %s has no tour", dir)
+		return nil, fmt.Errorf("the demo in %s has no tour", dir)
 	}
-	server := api.Server(chooser{dir, *d.Tour}.handler(l.Addr().String(), opts), opts.Log)
-	if err := ready(fmt.Sprintf("http://%s/tour#key=%s", l.Addr(), d.Tour.Secret)); err != nil {
-		return err
-	}
+	t.secret, t.isMade, t.stage, t.state = d.Tour.Secret, true, playingOffice, *d.Tour
+	return t, nil
+}
+
+// Link returns the link of the first page on a listener. It signs anyone in.
+func (t *Tour) Link(l net.Listener) string {
+	return fmt.Sprintf("http://%s/tour#key=%s", l.Addr(), t.secret)
+}
+
+// Serve serves the first page until ctx ends.
+func (t *Tour) Serve(ctx context.Context, l net.Listener) (err error) {
+	server := api.Server(t.handler(l.Addr().String()), t.opts.Log)
 	stopped := make(chan error, 1)
 	go func() { stopped <- server.Serve(l) }()
 	select {
@@ -152,25 +203,103 @@ func ServeTour(
 	return errors.Join(err, server.Close())
 }
 
-// completeTour plays today's work and marks the demo as complete, unless it is complete already.
-func completeTour(ctx context.Context, dir string, opts daemon.Options) error {
-	if ready, err := Ready(dir); ready || err != nil {
+// Start makes the demo unless it is complete, and returns when every role is open. It calls run to have nodes opened
+// and run in the background: first [Nodes], and then [TourNodes]. listen is as for [Address].
+func (t *Tour) Start(ctx context.Context, o Order, listen string, run func([]Node) error) error {
+	making := o.options(t.opts.Rand, t.opts.Log)
+	if !t.isMade {
+		if err := makeHome(ctx, t.dir, o, making); err != nil {
+			return err
+		}
+	}
+	if err := Address(t.dir, listen); err != nil {
 		return err
 	}
-	secret := make([]byte, 16)
-	if _, err := io.ReadFull(opts.Rand, secret); err != nil {
+	if err := run(Nodes); err != nil {
+		return err
+	}
+	return t.play(ctx, func() error {
+		if !t.isMade {
+			if err := makeCountry(ctx, t.dir, o, making); err != nil {
+				return err
+			}
+			host, first, _ := split(listen) // Address has checked it.
+			if err := addressCentre(filepath.Join(t.dir, Centre.Name), host, first); err != nil {
+				return err
+			}
+		}
+		return run(TourNodes(t.dir))
+	})
+}
+
+// play does today's work on [Nodes], which must be running, has [TourNodes] started, and marks the demo as complete. A
+// demo that is complete already only has those nodes started.
+func (t *Tour) play(ctx context.Context, startCountry func() error) error {
+	if t.isMade {
+		err := startCountry()
+		if err == nil {
+			t.reach(complete, t.state)
+		}
 		return err
 	}
 	pack, err := packs.Commune()
 	if err != nil {
 		return err
 	}
-	ctx, cancel := context.WithTimeout(ctx, 5*time.Minute)
-	defer cancel()
-	state, err := playToday(&script{ctx: ctx, dir: dir}, opts.Now().In(pack.Zone()))
+	// The limit is below that of the tests, so that a start that stalls there names the request that it waits for.
+	const limit = 2 * time.Minute
+	var work today
+	var state tourState
+	s := &script{dir: t.dir}
+	t.reach(playingOffice, state)
+	if err := s.within(ctx, limit, func() {
+		work = beginToday(s, t.opts.Now().In(pack.Zone()))
+		state = work.playOffice()
+	}); err != nil {
+		return fmt.Errorf("enter today's work: %w", err)
+	}
+	t.reach(makingCountry, state)
+	if err := startCountry(); err != nil {
+		return err
+	}
+	t.reach(joiningCentre, state)
+	if err := s.within(ctx, limit, work.playCountry); err != nil {
+		return fmt.Errorf("take the provinces into the centre: %w", err)
+	}
+	state.Secret = t.secret
+	if err := finish(t.dir, done{Communes: TourCommunes, Tour: &state}); err != nil {
+		return err
+	}
+	t.reach(complete, state)
+	return nil
+}
+
+func (t *Tour) reach(s stage, state tourState) {
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	t.stage, t.state = s, state
+}
+
+func (t *Tour) progress() (stage, tourState) {
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	return t.stage, t.state
+}
+
+// ServeTour serves the tour's first page, until ctx ends. The nodes in dir must be running, with [TourNodes]. At the
+// first start it completes the demo. Only then it calls ready with the page's link. A [Tour] serves the page at once.
+func ServeTour(
+	ctx context.Context, dir string, l net.Listener, opts daemon.Options, ready func(link string) error,
+) error {
+	t, err := OpenTour(dir, opts)
+	if err == nil {
+		err = t.play(ctx, func() error { return nil })
+	}
+	if err == nil {
+		err = ready(t.Link(l))
+	}
 	if err != nil {
 		return err
 	}
-	state.Secret = hex.EncodeToString(secret)
-	return finish(dir, done{Communes: TourCommunes, Tour: &state})
+	return t.Serve(ctx, l)
 }

@@ -25,7 +25,6 @@ import (
 	"github.com/vungxa/vungxa/node/daemon"
 	"github.com/vungxa/vungxa/node/demo"
 	"github.com/vungxa/vungxa/node/internal/base/ports"
-	"github.com/vungxa/vungxa/node/internal/machine/maintenance"
 )
 
 type demoCmd struct {
@@ -55,16 +54,15 @@ func (r demoCmd) Run(ctx context.Context, c *console) (err error) {
 	if r.tourPort, err = r.listenTour(c); err != nil {
 		return err
 	}
-	if r.tourPort != nil {
-		defer r.tourPort.Close()
-		maintenance.ShareProcess()
-	}
-	if err := r.prepare(ctx, c); err != nil {
-		return r.interrupted(ctx, c, err)
-	}
 	run := r.together
 	if r.Apart {
 		run = r.apart
+	}
+	if r.tourPort != nil {
+		defer r.tourPort.Close()
+		run = r.tour
+	} else if err := r.prepare(ctx, c); err != nil {
+		return r.interrupted(ctx, c, err)
 	}
 	if err := run(ctx, c); err != nil {
 		return r.interrupted(ctx, c, err)
@@ -125,10 +123,6 @@ func (r demoCmd) prepare(ctx context.Context, c *console) error {
 		if err := demo.Make(ctx, r.Dir, r.order(), rand.Reader, c.log); err != nil {
 			return err
 		}
-		if r.Tour && !r.JSON {
-			c.say("  2/2 Khởi động sáu nút, đồng bộ và nhập công việc hôm nay…",
-				"  2/2 Starting six nodes, syncing them and entering today's work…")
-		}
 	} else if err := demo.Has(r.Dir, int(r.Communes)); err != nil {
 		return err
 	}
@@ -147,8 +141,6 @@ func (r demoCmd) announceMaking(c *console) {
 		const english = "Making the demo in %[1]s. This happens only once, and usually takes 15 to 45 seconds."
 		c.say("Tạo bản dùng thử trong %[1]s. Việc này chỉ làm một lần, thường mất 15 đến 45 giây.\n"+english,
 			english, r.Dir)
-		c.say("  1/2 Lập ba tỉnh và trung ương, sinh dữ liệu những tháng trước của các xã…",
-			"  1/2 Founding three provinces and the centre, and generating their communes' past months…")
 	case communes > 1:
 		c.say("Tạo một tỉnh mẫu có %d xã trong %s (lần đầu có thể mất vài phút)…",
 			"Making a sample province of %d communes in %s (can take minutes the first time)…", communes, r.Dir)
@@ -167,36 +159,55 @@ func (r demoCmd) order() demo.Order {
 }
 
 // together runs the nodes in this process.
-func (r demoCmd) together(ctx context.Context, c *console) (err error) {
-	var nodes []opened
+func (r demoCmd) together(ctx context.Context, c *console) error {
+	return r.inProcess(ctx, c, func(_ context.Context, g *nodeGroup) error {
+		if err := g.start(demo.Nodes); err != nil {
+			return err
+		}
+		return r.announce(c, g.nodes)
+	})
+}
+
+// nodeGroup is the nodes that run in this process. One that fails stops the others.
+type nodeGroup struct {
+	*errgroup.Group
+	nodes []opened
+	start func([]demo.Node) error // opens further nodes, and then runs them in the background
+}
+
+// inProcess has begin start nodes, and runs them until ctx ends or anything in the group fails.
+func (r demoCmd) inProcess(ctx context.Context, c *console, begin func(context.Context, *nodeGroup) error) error {
 	var daemons []*daemon.Daemon
-	all := slices.Clone(demo.Nodes)
-	if r.tourPort != nil {
-		all = append(all, demo.TourNodes(r.Dir)...)
-	}
-	for _, n := range all {
-		dir := filepath.Join(r.Dir, n.Name)
-		d, openErr := daemon.New(dir, options(c, r.Packs))
-		if openErr != nil {
-			return fmt.Errorf("%s: %w", n.Name, openErr)
+	opts := options(c, r.Packs)
+	opts.NoReserves = r.tourPort != nil
+	g := &nodeGroup{}
+	g.Group, ctx = errgroup.WithContext(ctx)
+	g.start = func(nodes []demo.Node) error {
+		running := len(daemons)
+		for _, n := range nodes {
+			dir := filepath.Join(r.Dir, n.Name)
+			d, err := daemon.New(dir, opts)
+			if err != nil {
+				return fmt.Errorf("%s: %w", n.Name, err)
+			}
+			daemons = append(daemons, d)
+			o, err := describe(d, dir)
+			if err != nil {
+				return err
+			}
+			g.nodes = append(g.nodes, o)
 		}
-		defer func() { err = errors.Join(err, d.Close()) }()
-		o, openErr := describe(d, dir)
-		if openErr != nil {
-			return openErr
+		for _, d := range daemons[running:] {
+			g.Go(func() error { return d.Run(ctx) })
 		}
-		nodes, daemons = append(nodes, o), append(daemons, d)
+		return nil
 	}
-	group, ctx := errgroup.WithContext(ctx)
-	if r.tourPort != nil {
-		group.Go(func() error { return r.serveTour(ctx, c, nodes) })
-	} else if err := r.announce(c, nodes); err != nil {
-		return err
+	g.Go(func() error { return begin(ctx, g) })
+	err := g.Wait()
+	for _, d := range slices.Backward(daemons) {
+		err = errors.Join(err, d.Close())
 	}
-	for _, d := range daemons {
-		group.Go(func() error { return d.Run(ctx) })
-	}
-	return group.Wait()
+	return err
 }
 
 // apart runs the nodes as processes, `vungxa run`, and stops them when this one is

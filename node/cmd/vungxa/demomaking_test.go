@@ -1,9 +1,16 @@
 package main
 
 import (
+	"bufio"
 	"context"
+	"io"
+	"log/slog"
+	"net/http"
 	"strings"
 	"testing"
+
+	"github.com/vungxa/vungxa/node/demo"
+	"github.com/vungxa/vungxa/node/internal/testkit"
 )
 
 func TestDemoSaysHowLongItsFirstStartTakes(t *testing.T) {
@@ -38,5 +45,34 @@ func TestAStoppedTourSaysSoInEnglishToo(t *testing.T) {
 		if err != nil || strings.Count(said, "Stopped") != 1 || strings.Contains(said, "Đã dừng") == english {
 			t.Errorf("with english = %t it says %q, %v", english, said, err)
 		}
+	}
+}
+
+func TestTourServesItsLinkWhileItIsMadeAndStopsCleanly(t *testing.T) {
+	ctx, stop := context.WithCancel(t.Context())
+	defer stop()
+	command := demoCmd{Tour: true, Dir: t.TempDir(), Listen: "127.0.0.1:0", Seed: 1}
+	printed, out := io.Pipe()
+	ended := make(chan error, 1)
+	go func() {
+		defer out.Close()
+		ended <- command.Run(ctx, &console{out: out, english: true, log: slog.New(slog.DiscardHandler)})
+	}()
+	var page, key string
+	for lines := bufio.NewScanner(printed); key == "" && lines.Scan(); {
+		page, key, _ = strings.Cut(strings.TrimSpace(lines.Text()), "/tour#key=")
+	}
+	go func() { _, _ = io.Copy(io.Discard, printed) }()
+
+	response, err := http.Post(page+"/api/v0/tour", "application/json", strings.NewReader(`{"key": "`+key+`"}`))
+	testkit.Check(t, err)
+	defer response.Body.Close()
+	if body := string(testkit.Must(io.ReadAll(response.Body))); !strings.Contains(body, `"stage":0`) {
+		t.Errorf("the page gets %s, want the first stage", body)
+	}
+	stop()
+	testkit.Check(t, <-ended)
+	if testkit.Must(demo.Ready(command.Dir)) {
+		t.Error("the interrupted demo counts as complete")
 	}
 }

@@ -1,11 +1,13 @@
 package main
 
 import (
+	"cmp"
 	"context"
 	"encoding/json"
 	"net"
 
 	"github.com/vungxa/vungxa/node/demo"
+	"github.com/vungxa/vungxa/node/internal/machine/maintenance"
 )
 
 // listenTour opens the tour's port. It returns nil without --tour, and for a demo that was made without it.
@@ -27,15 +29,36 @@ func (r demoCmd) listenTour(c *console) (net.Listener, error) {
 	return demo.ListenTour(r.Listen)
 }
 
-func (r demoCmd) serveTour(ctx context.Context, c *console, nodes []opened) error {
-	return demo.ServeTour(ctx, r.Dir, r.tourPort, options(c, nil), func(link string) error {
-		if r.JSON {
-			return json.NewEncoder(c.out).Encode(map[string]any{"nodes": nodes, "tour": link})
-		}
+// tour prints the link of the tour's first page, and serves that while the demo is made and started.
+func (r demoCmd) tour(ctx context.Context, c *console) error {
+	maintenance.ShareProcess()
+	if err := demo.Free(r.Listen); err != nil {
+		return err
+	}
+	tour, err := demo.OpenTour(r.Dir, options(c, nil))
+	if err != nil {
+		return err
+	}
+	link := tour.Link(r.tourPort)
+	if !r.JSON {
 		// Someone who reads no Vietnamese doesn't know of --lang yet.
-		c.say("\nBản dùng thử đã sẵn sàng. Hãy mở liên kết này (open this link):\n\n    %s\n\n"+
-			"Nhấn Ctrl-C để dừng (press Ctrl-C to stop).",
-			"\nThe demo is ready. Open this link:\n\n    %s\n\nPress Ctrl-C to stop.", link)
+		c.say("Hãy mở liên kết này (open this link):\n\n    %s\n\nNhấn Ctrl-C để dừng (press Ctrl-C to stop).",
+			"Open this link:\n\n    %s\n\nPress Ctrl-C to stop.", link)
+	}
+	if made, err := demo.Ready(r.Dir); err != nil {
+		return err
+	} else if !made {
+		r.announceMaking(c)
+	}
+	return r.inProcess(ctx, c, func(ctx context.Context, g *nodeGroup) error {
+		g.Go(func() error { return tour.Serve(ctx, r.tourPort) })
+		if err := tour.Start(ctx, r.order(), r.Listen, g.start); err != nil {
+			return cmp.Or(ctx.Err(), err) // Any request may fail while the nodes stop.
+		}
+		if r.JSON {
+			return json.NewEncoder(c.out).Encode(map[string]any{"nodes": g.nodes, "tour": link})
+		}
+		c.say("Mọi máy đã sẵn sàng (all machines are ready).", "All machines are ready.")
 		return nil
 	})
 }
