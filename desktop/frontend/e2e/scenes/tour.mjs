@@ -12,6 +12,7 @@ const words = {
     birth: 'Birth registration',
     sendBack: 'Send back',
     next: 'Next',
+    finish: 'Finish',
     data: /figures/,
     directive: 'Trả kết quả hồ sơ đúng hẹn',
   },
@@ -19,6 +20,7 @@ const words = {
     birth: 'đăng ký khai sinh',
     sendBack: /^Trả lại/,
     next: 'Tiếp',
+    finish: 'Kết thúc',
     data: /Số liệu/,
     directive: 'Clear the overdue dossiers', // The English tour has issued it.
   },
@@ -151,16 +153,46 @@ async function takeTour(page, language) {
     await bar.waitFor()
     const [text] = await bar.locator('samp').allInnerTexts()
     await act({ page, text, say, names }).finally(() => look(page, language, id))
-    await bar.getByRole('link', { name: say.next, exact: true }).click()
+    await bar.getByRole('link', { name: id === 'follow' ? say.finish : say.next, exact: true }).click()
   }
-  const last = page.locator('[data-stop="citizen"][aria-current]')
-  const code = await last.locator('samp').innerText()
-  await last.getByRole('button').click()
+  await page.locator('[data-stop="centre"] [data-done="true"]').waitFor()
+  equal(await page.locator('[data-done="true"]').count(), 6, 'steps that are marked as done')
+  const opening = page.waitForRequest(/[?&]m=/)
+  await page.locator('button[data-role="citizen"]').click()
+  const lookup = new URL((await opening).url())
+  const code = lookup.searchParams.get('m')
+  await page.getByText('Xã Bảo Lâm').first().waitFor()
+  await page.goto(`${lookup.origin}/?lang=${language}`)
   await page.getByRole('link', { name: say.data }).waitFor()
   await page.getByRole('textbox').fill(code)
   await page.keyboard.press('Enter')
   await page.getByText('Xã Bảo Lâm').first().waitFor()
   await look(page, language, 'citizen')
+}
+
+/** She cuts every link, saves on the laptop, and restores the links one by one. */
+async function followSave(page) {
+  const says = (name, text) => page.locator(`[data-machine="${name}"]`).getByText(text).waitFor()
+  const press = async (name, state) => {
+    await page.locator(`[data-link="${name}"] button`).press('Enter')
+    await page.locator(`[data-link="${name}"][data-state="${state}"]`).waitFor()
+  }
+  await says('laptop', 'The province has it all')
+  await says('province', /^[1-9]\d* needs? attention/)
+  for (const name of ['laptop', 'box', 'province']) await press(name, 'cut')
+  await says('centre', '2 provinces connected')
+  await page.locator('button[data-role="officer"]').click()
+  await stops.receive({ page, text: 'birth registration', say: { ...words.en, next: 'Offline' } })
+  await page.getByRole('link', { name: 'Roles and steps' }).click()
+  await says('laptop', /saves wait here/)
+  await look(page, 'en', 'cut')
+  await accessible(page, "the tour's page with cut links")
+  await press('laptop', 'connected')
+  await says('box', /saves wait here/)
+  await press('box', 'connected')
+  await says('laptop', /saves have arrived/)
+  await press('province', 'connected')
+  await says('centre', '3 provinces connected')
 }
 
 /** A language that she chooses goes with her to every node, whatever her browser prefers. */
@@ -226,6 +258,7 @@ async function visitDemo({ box }) {
     await visit(browser, tour, 'en-GB', (page) => takeTour(page, 'en'))
     await visit(browser, tour, 'vi-VN', (page) => takeTour(page, 'vi'))
     await visit(browser, tour, 'vi-VN', tryRoles)
+    await visit(browser, tour, 'en-GB', followSave)
     await visit(browser, tour.slice(0, -1), 'fr-FR', (page) => page.getByText('open the whole link').waitFor())
   } finally {
     await stop()

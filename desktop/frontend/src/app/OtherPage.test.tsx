@@ -1,7 +1,7 @@
-import { screen, within } from '@testing-library/react'
+import { screen, waitFor, within } from '@testing-library/react'
 import userEvent from '@testing-library/user-event'
-import { expect, it } from 'vitest'
-import { boats, schema } from '../testkit/pack'
+import { expect, it, onTestFinished, vi } from 'vitest'
+import { boats, nodeState, schema } from '../testkit/pack'
 import { draw, fakeApi } from '../testkit/render'
 import { AllPlaces } from './AllPlaces'
 import { OtherPage } from './OtherPage'
@@ -15,6 +15,19 @@ it('groups what is not in the menu, says how much a register holds, and searches
   expect(within(screen.getByRole('region', { name: 'Máy và trợ giúp' })).getByText('Máy này')).toBeDefined()
   await userEvent.keyboard('/DON')
   expect(screen.getAllByRole('link').map((link) => link.getAttribute('href'))).toEqual(['/c/r2'])
+})
+
+it.each([
+  ['in a plain demo', null, true],
+  ["to the tour's visitor", { link: 'http://127.0.0.1:8708/tour#key=abc', stop: '' }, false],
+])('decides whether to list the page for cutting links %s', async (_, visit, isListed) => {
+  sessionStorage.setItem('vungxa.tour', JSON.stringify(visit))
+  onTestFinished(() => sessionStorage.removeItem('vungxa.tour'))
+  const node = vi.fn(() => Promise.resolve({ ...nodeState, demo: true }))
+  await draw(<OtherPage route={{ page: 'other' }} />, { api: fakeApi({ node }) })
+  await screen.findByText('Máy này')
+  await waitFor(() => expect(node).toHaveResolved())
+  await waitFor(() => expect(screen.queryByText('Trình diễn') !== null).toBe(isListed))
 })
 
 const many = Array.from({ length: 30 }, (_, i) => ({ ...boats, id: `r${i}`, label: { vi: `Sổ số ${i}`, en: `${i}` } }))

@@ -14,6 +14,7 @@ import { menuFiles } from './folders'
 import { listTexts } from '../feature/list/texts'
 import { outgoingTexts } from '../office/outgoing/texts'
 import { appTexts } from './texts'
+import { readVisit } from './tour/visit'
 
 /** The menus, of which an officer gets the rows that her rights show. `apart` is the Party's and the Front's. */
 const menus = {
@@ -142,6 +143,7 @@ function useRows(route: Route): MenuRow[] {
   ]
   return rows
     .filter(({ id, shown }) => shown && (!atCentre || ofCentre.includes(id)))
+    .filter(({ id }) => id !== 'demo' || readVisit() === null) // The tour's first page has the links.
     .sort((a, b) => rank(a) - rank(b))
     .map((row) => ({ ...row, later: road?.later.includes(row.id) === true }))
 }

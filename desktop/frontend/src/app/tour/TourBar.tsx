@@ -2,8 +2,7 @@
 import { Button } from '@mantine/core'
 import { useNode } from '../../base/api/queries'
 import { useWords } from '../../base/i18n'
-import { Instruction } from './Instruction'
-import { steps, stops } from './stops'
+import { steps, stops, type Stop } from './stops'
 import css from './tour.module.css'
 import { readVisit, withLanguage } from './visit'
 import { tourTexts } from './texts'
@@ -25,7 +24,7 @@ export function TourBar() {
               {t('tour.position', {
                 n: steps.indexOf(stop.step) + 1,
                 of: steps.length,
-                title: t(`tour.steps.${stop.step}`),
+                title: t(`tour.steps.${stop.step}.name`),
               })}
             </b>
             <Instruction stop={stop} />
@@ -33,12 +32,26 @@ export function TourBar() {
         )}
       </div>
       <a href={`${visit.link}&${withLanguage({})}`}>{t('tour.overview')}</a>
-      {stop !== undefined && next !== undefined && (
-        <Button component="a" href={`${visit.link}&${withLanguage({ next: next.id })}`}>
-          {t('tour.next')}
+      {stop !== undefined && (
+        <Button component="a" href={`${visit.link}&${withLanguage({ next: next?.id ?? '' })}`}>
+          {t(next === undefined ? 'tour.finish' : 'tour.next')}
         </Button>
       )}
     </aside>
+  )
+}
+
+function Instruction({ stop: { id } }: { stop: Stop }) {
+  const { t } = useWords(tourTexts)
+  return (
+    <p>
+      {t(`tour.stops.${id}.text`)}{' '}
+      {id !== 'merge' && id !== 'acknowledge' && id !== 'follow' && (
+        <span className={css.type}>
+          {t('tour.type')} <samp>{t(`tour.stops.${id}.type`)}</samp>
+        </span>
+      )}
+    </p>
   )
 }
 

@@ -1,36 +1,35 @@
-// The page behind the demo's one link. It chooses a role or a stop of the tour, and signs the visitor in there.
+// The page behind the demo's one link. It shows the running machines, and signs the visitor in at a role or a stop.
 import { Button } from '@mantine/core'
 import { useMutation, useQuery } from '@tanstack/react-query'
 import { useEffect } from 'react'
 import { useLocationProperty } from 'wouter/use-browser-location'
-import { problemFrom } from '../../base/api/problem'
+import { useWrite } from '../../base/api/queries'
 import { currentLanguage, useWords } from '../../base/i18n'
 import { LanguageSwitch } from '../../base/ui/LanguageSwitch'
 import { Card, Page } from '../../base/ui/Page'
 import { ProblemNote } from '../../base/ui/ProblemNote'
 import { Reading } from '../../base/ui/Reading'
-import { Instruction } from './Instruction'
-import { roles, steps, stops, type Demo, type Destination, type Stop } from './stops'
-import css from './tour.module.css'
-import { withLanguage } from './visit'
+import { Table, type Column } from '../../base/ui/Table'
+import { askTour, type Demo, type Request, type Role } from './calls'
+import { Machines } from './Machines'
+import { machineOf, steps, stops, stopsOf, type Step, type Stop } from './stops'
 import { tourTexts } from './texts'
+import css from './tour.module.css'
+import { noteStop, seenStops, withLanguage } from './visit'
 
-type Answer = Demo & { page: string; code?: string }
+/** The stages of the start, in the order of node/demo/tour.go. */
+const stages = ['past', 'today', 'country', 'joining'] as const
 
-/** The tour's server is no node, so its one route isn't in the generated client. */
-async function ask(body: object): Promise<Answer> {
-  const headers = { 'Content-Type': 'application/json', 'Accept-Language': currentLanguage() }
-  const response = await fetch('/api/v0/tour', { method: 'POST', headers, body: JSON.stringify(body) })
-  if (!response.ok) throw problemFrom(response.status, await response.json())
-  return (await response.json()) as Answer
-}
+type Destination = Pick<Stop, 'role'> & Partial<Stop>
 
-async function addressOf(key: string, { id = '', role, offline, path }: Destination & { id?: string }) {
-  const { page, code, ...demo } = await ask({ key, role, offline })
-  // Outside the tour nobody has told the citizen a code, so she arrives as if by her slip's QR code.
-  if (code === undefined) return `${page}?lang=${currentLanguage()}&m=${id === '' ? demo.lookup_code : ''}`
-  const address = new URL(path?.(demo) ?? '/', page)
-  address.hash = withLanguage({ code, tour: `${location.origin}/tour#key=${key}`, stop: id })
+/** A stop sets the links as it needs them. A role leaves them as the visitor has set them. */
+async function addressOf(key: string, { id, role, offline = false, path }: Destination) {
+  const demo = await askTour(key, { role, offline: id === undefined ? undefined : offline })
+  // Nobody has told the citizen a code, so she arrives as if by her slip's QR code.
+  if (demo.code === undefined) return `${demo.page}?lang=${currentLanguage()}&m=${demo.lookup_code}`
+  if (id !== undefined) noteStop(id)
+  const address = new URL(path?.(demo) ?? '/', demo.page)
+  address.hash = withLanguage({ code: demo.code, tour: `${location.origin}/tour#key=${key}`, stop: id ?? '' })
   return address.href
 }
 
@@ -38,36 +37,35 @@ export function TourPage() {
   const { t } = useWords(tourTexts)
   const fragment = new URLSearchParams(useLocationProperty(() => location.hash).slice(1))
   const key = fragment.get('key') ?? ''
-  const next = stops.find(({ id }) => id === fragment.get('next'))
-  // The citizens' page has no room for an instruction, so the visitor reads that one here.
-  const passing = next?.role === 'citizen' ? undefined : next
-  const demo = useQuery({ queryKey: ['tour', key], queryFn: () => ask({ key }) })
+  const passing = stops.find(({ id }) => id === fragment.get('next'))
   const { mutate: go, error } = useMutation({
-    networkMode: 'always',
     mutationFn: (to: Destination) => addressOf(key, to),
     onSuccess: (address) => (passing === undefined ? location.assign(address) : location.replace(address)),
   })
+  const isShown = passing === undefined || error !== null
+  const demo = useQuery({
+    queryKey: ['tour', key],
+    queryFn: () => askTour(key),
+    enabled: isShown,
+    refetchInterval: 1000,
+  })
+  const link = useWrite(['tour'], (request: Request) => askTour(key, request))
   useEffect(() => {
     if (passing !== undefined) go(passing)
   }, [passing, go])
-  if (passing !== undefined && error === null) return <Reading />
+  if (!isShown) return <Reading />
+  const problem = error ?? link.error
+  const enter = (role: Role) => go({ role })
   return (
     <main className={css.page}>
-      <Page title={t('tour.title')} lead={t('tour.lead')} actions={<LanguageSwitch />} query={demo}>
-        {({ lookup_code, passphrase }) => (
+      <Page title={t('tour.title')} caption={t('tour.lead')} actions={<LanguageSwitch />} query={demo}>
+        {({ machines = {}, stage, passphrase }) => (
           <>
-            {error !== null && <ProblemNote error={error} />}
-            <Card title={t('tour.chooseRole')}>
-              <div className={css.roles}>
-                {roles.map((role) => (
-                  <button key={role} type="button" data-role={role} onClick={() => go({ role })}>
-                    <b>{t(`tour.roles.${role}.name`)}</b> {t(`tour.roles.${role}.does`)}
-                  </button>
-                ))}
-              </div>
-            </Card>
-            <Steps code={lookup_code} next={next} go={go} />
-            <p>{t('tour.passphrase', { passphrase })}</p>
+            {problem !== null && <ProblemNote error={problem} />}
+            <Machines machines={machines} enter={enter} setLink={(name, cut) => link.mutate({ link: name, cut })} />
+            <Progress stage={stage} />
+            <Steps machines={machines} go={go} />
+            <small>{t('tour.passphrase', { passphrase })}</small>
           </>
         )}
       </Page>
@@ -75,30 +73,66 @@ export function TourPage() {
   )
 }
 
-function Steps({ code, next, go }: { code: string; next: Stop | undefined; go: (to: Stop) => void }) {
+function Progress({ stage }: { stage: number }) {
   const { t } = useWords(tourTexts)
-  const row = (stop: Stop) => (
-    <div key={stop.id} className={css.stop} data-stop={stop.id} aria-current={stop === next ? 'step' : undefined}>
-      <Instruction stop={stop} code={code} />
-      <Button
-        variant={stop === (next ?? stops[0]) ? 'filled' : 'default'}
-        autoFocus={stop === next}
-        onClick={() => go(stop)}
-      >
-        {t(`tour.stops.${stop.id}.go`)}
-      </Button>
-    </div>
+  const name = stages[stage]
+  if (name === undefined) return null
+  return (
+    <label className={css.progress}>
+      <progress value={stage + 0.5} max={stages.length} />
+      {t(`tour.stages.${name}`)}
+    </label>
+  )
+}
+
+function Steps({ machines, go }: { machines: NonNullable<Demo['machines']>; go: (to: Destination) => void }) {
+  const { t } = useWords(tourTexts)
+  const seen = seenStops()
+  const isDone = (step: Step) => stopsOf(step).every(({ id }) => seen.includes(id))
+  const isOpen = ({ role }: Destination) => machineOf[role] in machines
+  const current = steps.find((step) => !isDone(step))
+  const columns: Column<Step>[] = [
+    {
+      id: 'step',
+      header: t('tour.step'),
+      width: '36%',
+      cell: (step, index) => (
+        <b className={css.step} data-done={isDone(step)}>
+          <span aria-hidden>{isDone(step) ? '✓' : index + 1}</span> {t(`tour.steps.${step}.name`)}
+        </b>
+      ),
+    },
+    { id: 'shows', header: t('tour.shows'), only: 'wide', value: (step) => t(`tour.steps.${step}.shows`) },
+    {
+      id: 'start',
+      header: t('tour.start'),
+      kind: 'actions',
+      cell: (step) => {
+        const [first] = stopsOf(step)
+        return (
+          <Button variant="default" disabled={!stopsOf(step).every(isOpen)} onClick={first && (() => go(first))}>
+            {t(isDone(step) ? 'tour.again' : 'tour.start')}
+          </Button>
+        )
+      },
+    },
+  ]
+  const citizen = { role: 'citizen' } as const
+  const asCitizen = (
+    <Button variant="subtle" data-role="citizen" disabled={!isOpen(citizen)} onClick={() => go(citizen)}>
+      {t('tour.asCitizen')}
+    </Button>
   )
   return (
-    <Card title={t('tour.take')}>
-      <ol className={css.steps}>
-        {steps.map((step) => (
-          <li key={step}>
-            <b>{t(`tour.steps.${step}`)}</b>
-            {stops.filter((stop) => stop.step === step).map(row)}
-          </li>
-        ))}
-      </ol>
+    <Card title={t('tour.take')} aside={asCitizen} flush>
+      <Table
+        label={t('tour.name')}
+        hideHeader
+        columns={columns}
+        rows={steps}
+        rowKey={(step) => step}
+        rowProps={(step) => ({ 'data-stop': stopsOf(step)[0]?.id, tone: step === current ? 'current' : undefined })}
+      />
     </Card>
   )
 }

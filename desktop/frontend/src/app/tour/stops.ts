@@ -1,18 +1,29 @@
-// Where the demo's roles begin, and where its tour stops. A step of the tour has one stop or several.
+// Where the demo's tour stops. A step of the tour has one stop or several.
 import { paths } from '../../base/ui/router'
 import { sentRecords } from '../../feature/network/level'
 import { directivesPaths } from '../../office/directives/paths'
 import { overviewPaths } from '../../office/overview/paths'
 import { benefitsPaths } from '../../people/benefits/paths'
+import type { Demo, MachineName, Role } from './calls'
 
-/** What node/demo/chooser.go tells of its demo. */
-export type Demo = { dossier: string; lookup_code: string; register: string; passphrase: string }
+export const machineOf: Record<Role, MachineName> = {
+  officer: 'laptop',
+  colleague: 'box',
+  chairman: 'box',
+  province: 'province',
+  citizen: 'province',
+  centre: 'centre',
+}
 
-export const roles = ['officer', 'chairman', 'province', 'centre', 'citizen'] as const
+export const steps = ['receive', 'merge', 'people', 'morning', 'communes', 'loop'] as const
 
-export type Destination = {
-  role: (typeof roles)[number] | 'colleague'
-  /** The laptop is offline here. Going anywhere else connects it again. */
+export type Step = (typeof steps)[number]
+
+export type Stop<Id = (typeof stops)[number]['id']> = {
+  id: Id
+  step: Step
+  role: Role
+  /** The laptop is offline here. Every other stop connects it again. */
   offline?: boolean
   path?: (demo: Demo) => string
 }
@@ -27,8 +38,8 @@ export const stops = [
   { id: 'people', step: 'people', role: 'officer', path: () => benefitsPaths.households },
   { id: 'morning', step: 'morning', role: 'chairman' },
   { id: 'communes', step: 'communes', role: 'province' },
-  { id: 'register', step: 'register', role: 'officer', path: ({ register }) => `${paths.list(register)}/new` },
-  { id: 'centre', step: 'centre', role: 'centre', path: () => paths.list(sentRecords) },
+  { id: 'register', step: 'communes', role: 'officer', path: ({ register }) => `${paths.list(register)}/new` },
+  { id: 'centre', step: 'loop', role: 'centre', path: () => paths.list(sentRecords) },
   {
     id: 'direct',
     step: 'loop',
@@ -38,9 +49,6 @@ export const stops = [
   { id: 'pass', step: 'loop', role: 'province' },
   { id: 'acknowledge', step: 'loop', role: 'chairman', path: () => directivesPaths.directives },
   { id: 'follow', step: 'loop', role: 'centre', path: () => directivesPaths.directives },
-  { id: 'citizen', step: 'citizen', role: 'citizen' },
-] as const satisfies (Destination & { id: string; step: string })[]
+] as const satisfies Stop<string>[]
 
-export type Stop = (typeof stops)[number]
-
-export const steps = [...new Set(stops.map(({ step }) => step))]
+export const stopsOf = (step: Step) => stops.filter((stop) => stop.step === step)

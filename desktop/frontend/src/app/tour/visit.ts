@@ -2,6 +2,7 @@
 import { chosenLanguage, rememberLanguage } from '../../base/i18n'
 
 const storageKey = 'vungxa.tour'
+const seenKey = 'vungxa.tour.seen'
 
 /** The link of the tour's page that opened this tab, and the stop that it was opened at, if any. */
 type Visit = { link: string; stop: string | null }
@@ -20,6 +21,11 @@ export function takeVisit(location: Location, history: History): void {
 }
 
 export const readVisit = () => JSON.parse(sessionStorage.getItem(storageKey) ?? 'null') as Visit | null
+
+/** The stops that this tab has been at. Only the tour's page keeps them. */
+export const seenStops = () => sessionStorage.getItem(seenKey)?.split(' ') ?? []
+
+export const noteStop = (id: string) => sessionStorage.setItem(seenKey, [...new Set([...seenStops(), id])].join(' '))
 
 /** The parts of a fragment, with the language if somebody has chosen one. */
 export function withLanguage(parts: Record<string, string>): string {
