@@ -148,7 +148,7 @@ func (r *manualReader) run(command string) string {
 	serves := strings.HasPrefix(command, "make run") || strings.HasPrefix(command, "vungxa run")
 	answered, served := 0, false
 	var exit error
-	inTheEnd(r.t, command, func() error {
+	eventually(r.t, command, func() error {
 		select {
 		case exit = <-ended:
 			return nil

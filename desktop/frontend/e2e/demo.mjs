@@ -5,8 +5,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { createInterface } from 'node:readline'
 
-// The tour gives up after five minutes of its last stage, and then names the request that it waited for.
-const readyWithinMs = 480_000
+const readyWithinMs = 180_000
 const goneWithinMs = 30_000
 
 /** Resolves to {nodes: {box, laptop, province}, stop}; each node is {name, role, url, sign_in}. */
