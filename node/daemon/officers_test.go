@@ -68,7 +68,7 @@ func TestOfficersAreTakenOver(t *testing.T) {
 
 	province := open(t, filepath.Join(dir, "province"))
 	defer closed(t, province)
-	if link, err := province.SignIn(""); err != nil || link.Officer != "Cán bộ tỉnh" || len(named(t, province)) != 0 {
+	if link, err := province.SignIn(""); err != nil || link.Officer != "Đàm Thị Liên" || len(named(t, province)) != 0 {
 		t.Errorf("the province's officer is %s, %v", link.Officer, err)
 	}
 }

@@ -28,7 +28,7 @@ func foundServer(ctx context.Context, at string, n Node, of places.Province, opt
 	if err != nil {
 		return err
 	}
-	c.Demo = true
+	c.Demo, c.Officers = true, []daemon.Officer{n.Officer} // Founding derives another ID from the name.
 	return c.Write(at)
 }
 

@@ -39,7 +39,7 @@ func TestImportOfACommune(t *testing.T) {
 	}
 	c.run(c.box)
 	c.must(c.box.page.ask("PUT", "office/officers/mot-cua", values{
-		"name": "Cán bộ một cửa", "roles": []string{"mot-cua", "lanh-dao", "quan-tri", "chuyen-mon"},
+		"name": "Nông Thị Nhung", "roles": []string{"mot-cua", "lanh-dao", "quan-tri", "chuyen-mon"},
 		"sees_residents": true,
 	}, nil))
 	t.Logf("at rest before: %d MiB", c.box.restingMemory()>>20)

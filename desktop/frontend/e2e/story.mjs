@@ -648,10 +648,10 @@ async function signInByPassword({ page }) {
     .or(page.getByRole('combobox', { name: 'Cán bộ' }))
     .first()
     .click()
-  await page.getByRole('option', { name: 'Cán bộ hộ tịch' }).click()
+  await page.getByRole('option', { name: 'Hoàng Văn Khiêm' }).click()
   await page.locator('input[name="password"]').fill(password)
   await page.keyboard.press('Enter')
-  await page.getByRole('button', { name: 'Cán bộ: Cán bộ hộ tịch' }).waitFor()
+  await page.getByRole('button', { name: 'Cán bộ: Hoàng Văn Khiêm' }).waitFor()
 }
 
 await runTest(story)

@@ -92,7 +92,7 @@ export const scenes = [
       await step('Ghi kết luận', { NoiDung: conclusions.map((text, i) => `${i + 1}. ${text}`).join('\n') })
       for (const i of [0, 4])
         await makeTask(
-          i === 0 ? { NguoiLam: ['Cán bộ một cửa'] } : {},
+          i === 0 ? { NguoiLam: ['Nông Thị Nhung'] } : {},
           page.locator('[data-links] li', { hasText: `${i + 1}.${conclusions[i]}` }),
         )
       await page.getByText('Xong 0/5').waitFor()
