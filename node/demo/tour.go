@@ -9,6 +9,7 @@ import (
 	"net"
 	"os"
 	"path/filepath"
+	"slices"
 	"strconv"
 	"sync"
 	"time"
@@ -204,43 +205,39 @@ func (t *Tour) Serve(ctx context.Context, l net.Listener) (err error) {
 }
 
 // Start makes the demo unless it is complete, and returns when every role is open. It calls run to have nodes opened
-// and run in the background: first [Nodes], and then [TourNodes]. listen is as for [Address].
+// and run in the background: at the first start [Nodes] and later [TourNodes], and otherwise all together. listen is as
+// for [Address].
 func (t *Tour) Start(ctx context.Context, o Order, listen string, run func([]Node) error) error {
-	making := o.options(t.opts.Rand, t.opts.Log)
-	if !t.isMade {
-		if err := makeHome(ctx, t.dir, o, making); err != nil {
-			return err
-		}
+	making, first := o.options(t.opts.Rand, t.opts.Log), Nodes
+	if t.isMade { // The centre has to listen before its provinces dial it.
+		first = slices.Concat(Nodes, TourNodes(t.dir))
+	} else if err := makeHome(ctx, t.dir, o, making); err != nil {
+		return err
 	}
 	if err := Address(t.dir, listen); err != nil {
 		return err
 	}
-	if err := run(Nodes); err != nil {
+	if err := run(first); err != nil {
 		return err
 	}
 	return t.play(ctx, func() error {
-		if !t.isMade {
-			if err := makeCountry(ctx, t.dir, o, making); err != nil {
-				return err
-			}
-			host, first, _ := split(listen) // Address has checked it.
-			if err := addressCentre(filepath.Join(t.dir, Centre.Name), host, first); err != nil {
-				return err
-			}
+		if err := makeCountry(ctx, t.dir, o, making); err != nil {
+			return err
+		}
+		host, port, _ := split(listen) // Address has checked it.
+		if err := addressCentre(filepath.Join(t.dir, Centre.Name), host, port); err != nil {
+			return err
 		}
 		return run(TourNodes(t.dir))
 	})
 }
 
-// play does today's work on [Nodes], which must be running, has [TourNodes] started, and marks the demo as complete. A
-// demo that is complete already only has those nodes started.
+// play does today's work on [Nodes], which must be running, has [TourNodes] started, and marks the demo as complete. In
+// a demo that is complete already, it only opens the roles.
 func (t *Tour) play(ctx context.Context, startCountry func() error) error {
 	if t.isMade {
-		err := startCountry()
-		if err == nil {
-			t.reach(complete, t.state)
-		}
-		return err
+		t.reach(complete, t.state)
+		return nil
 	}
 	pack, err := packs.Commune()
 	if err != nil {
