@@ -30,7 +30,7 @@ export const tourTexts = defineTexts({
       joining: 'Các tỉnh đang gửi số liệu lên trung ương. Bạn đã có thể vào xã và tỉnh.',
     },
     machines: {
-      laptop: { name: 'Máy xách tay của cán bộ', does: 'Tiếp dân, nhận hồ sơ', enter: 'Vào vai cán bộ' },
+      laptop: { name: 'Máy xách tay', does: 'Tiếp dân, nhận hồ sơ', enter: 'Vào vai cán bộ' },
       box: { name: 'Máy chính của xã', does: 'Ký duyệt, tổng hợp', enter: 'Vào vai chủ tịch' },
       province: { name: 'Tỉnh', does: 'Theo dõi, hỗ trợ các xã', enter: 'Vào vai tỉnh' },
       centre: { name: 'Trung ương', does: 'Chỉ đạo các tỉnh', enter: 'Vào vai trung ương' },
