@@ -1,6 +1,6 @@
 # Files that are generated and committed. CONTRIBUTING.md says when to renew each.
 
-.PHONY: write-api write-commands write-packs page screenshots translated messages models
+.PHONY: write-api write-commands write-packs page screenshots recording translated messages models
 
 write-api: build ## regenerate the API's description, the page's types and the golden table of operations
 	@./bin/vungxa openapi >bin/openapi.json && mv bin/openapi.json $(UI)/openapi.json
@@ -13,11 +13,14 @@ write-commands: ## rewrite docs/commands.md from the program's commands and flag
 write-packs: ## renew the form of the shipped packs that a start reads in place of their YAML
 	@go generate ./node/schema
 
-page: build ## renew the built page that the repository keeps for `go install`
+page: build ## renew the built page that the repository keeps for `make run` and `go install`
 	@go run ./$(UI)/cmd/keeppage $(UI)
 
 screenshots: build ## take the manual's screenshots on the demo, into docs/images
 	@$(WORKSHOP)/screenshots.sh bin/vungxa docs/images
+
+recording: build ## record the README's animation on the demo, into docs/images
+	@$(WORKSHOP)/recording.sh bin/vungxa docs/images
 
 translated: ## mark the Vietnamese PAGES of the manual as current, after you have translated a change
 	@go run ./deploy/cmd/translated $(or $(PAGES),$(error name the pages, as in PAGES=README.vi.md))
