@@ -115,8 +115,7 @@ function Row({ finding, wider, open, toggle, lacks }: RowProps) {
           {worse && <Icon name="warning" />} <Name text={title} /> <Icon name={open ? 'up' : 'down'} size={12} />
         </button>
         <div className={css.soft}>
-          {sentences(values, part && words.named(by, part, card), stillShort)}
-          <Mark reasons={lacks} />
+          {sentences(values, part && words.named(by, part, card), stillShort)} <Mark reasons={lacks} />
         </div>
       </div>
       {/* The sentence names what was judged, so here the chart may leave communes out. */}
