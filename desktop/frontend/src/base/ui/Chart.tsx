@@ -117,7 +117,7 @@ export function Chart({ description, series, labels, times, target, band, mark, 
   )
 }
 
-type BarProps = { value: number; most: number; target?: number | null; tone?: 'wait' | 'quiet' | undefined }
+type BarProps = { value: number; most: number; target?: number | null; tone?: 'bad' | 'wait' | 'quiet' | undefined }
 
 /** A value as a length. The row that holds it has the name and the number. */
 export function Bar({ value, most, target = null, tone }: BarProps) {

@@ -106,7 +106,15 @@ export function Communes({ ask, aside, ...compared }: Compared & { ask: Ask; asi
           value={row.values[index]?.value ?? 0}
           most={most}
           target={card.target}
-          tone={row.place === null ? 'quiet' : missesTarget(row) ? 'wait' : undefined}
+          tone={
+            row.place === null
+              ? 'quiet'
+              : row.standings[index]?.band === 'poor'
+                ? 'bad'
+                : missesTarget(row)
+                  ? 'wait'
+                  : undefined
+          }
         />
       ),
     },

@@ -9,7 +9,7 @@ import { workOf, WorkTable } from '../../feature/record/WorkTable'
 import type { LeaderRow } from './calls'
 import { overviewTexts } from './texts'
 
-/** A `brief` row is one line, which has room for the holder and then for why the record is listed. */
+/** A `brief` row is one line of the overdue work, with its holder and whether it was extended. */
 type Props = { title: string; rows: LeaderRow[]; empty: string; ownKeys?: boolean; brief?: boolean }
 
 export function Rows({ title, rows, empty, ownKeys = false, brief = false }: Props) {
@@ -20,16 +20,18 @@ export function Rows({ title, rows, empty, ownKeys = false, brief = false }: Pro
     const holder = holderText(task, t)
     const reason = dotted(commune, ...why.map(label))
     // Work that is about no citizen already goes by its holder.
-    const marksHolder = brief && holder !== undefined && collection.person !== null
+    const marksHolder = brief && !commune && holder !== undefined && collection.person !== null
     return {
       key: task.id + (why[0]?.en ?? ''),
       steps,
       reason: (!brief || Boolean(commune)) && <small>{reason}</small>,
-      mark: marksHolder && <small>{holder}</small>,
+      // The row's deadline is then the first one, which an officer's page doesn't show.
+      mark: brief && !commune && (
+        <small title={reason}>{dotted(marksHolder && holder, why.length > 0 && t('figures.extended'))}</small>
+      ),
       notes: [
         task.secret && commune,
         !marksHolder && (holder ?? (task.due?.done === false && t('figures.nobody'))),
-        brief && !commune && task.secret !== true && reason,
         task.department,
         date !== null && showDate(officeDay(date)),
         task.code,

@@ -43,6 +43,7 @@ export default {
     unfold: 'Show details ({{n}} {{n, plural(one: figure; other: figures)}})',
     fold: 'Hide details',
     noOverdue: 'Nothing is past its first deadline.',
+    extended: 'extended',
     nobody: 'unassigned',
     meeting: 'Meeting room',
     endMeeting: 'End the meeting',

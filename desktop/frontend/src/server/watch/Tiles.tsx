@@ -44,11 +44,12 @@ export const Tiles = memo(function Tiles({ rows, now, by }: { rows: Row[]; now: 
     const { code, name, office, reason } = row
     if (office === undefined) return []
     const shown = column && cellContent(column, row, 0)
+    const state = reason.tab === 'support' ? 'wait' : heapOf(office)
     return {
       code,
       to: watchPaths.office(code),
       text: `${name}: ${typeof shown === 'string' || typeof shown === 'number' ? shown : reason.text}`,
-      look: share === undefined ? heapOf(office) : (share(office, most, now) ?? ('quiet' as const)),
+      look: share === undefined ? state : (share(office, most, now) ?? ('quiet' as const)),
     }
   })
   const legend: LegendEntry[] =

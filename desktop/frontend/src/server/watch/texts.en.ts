@@ -124,7 +124,7 @@ export default {
       cut: 'revoked',
       new: 'new',
     },
-    heap: { well: 'well', wait: 'late, explained', bad: 'needs attention', quiet: 'new or revoked' },
+    heap: { well: 'well', wait: 'late, needs support, explained', bad: 'needs attention', quiet: 'new or revoked' },
     scale: { low: 'little', high: 'much' },
     column: {
       days: 'Last 14 days',

@@ -112,7 +112,7 @@ export const watchTexts = defineTexts({
       cut: 'đã cắt',
       new: 'mới',
     },
-    heap: { well: 'bình thường', wait: 'trễ, có lý do', bad: 'cần xử lý', quiet: 'mới hoặc đã cắt' },
+    heap: { well: 'bình thường', wait: 'trễ, cần hỗ trợ, có lý do', bad: 'cần xử lý', quiet: 'mới hoặc đã cắt' },
     scale: { low: 'ít', high: 'nhiều' },
     column: {
       days: '14 ngày qua',
