@@ -156,7 +156,9 @@ func (r *manualReader) run(command string) string {
 		}
 		text := screen.String()
 		keys := r.answer(text[answered:])
-		if link := printedPage.FindStringSubmatch(text); serves && !served && link != nil {
+		// The demo prints its link before it is made.
+		ready := !strings.HasPrefix(command, "make run") || strings.Contains(text, "machines are ready")
+		if link := printedPage.FindStringSubmatch(text); serves && ready && !served && link != nil {
 			r.open(link[1])
 			keys, served = "\x03", true
 		}
