@@ -46,7 +46,7 @@ async function shootDemo(locale, tour) {
     await page.locator(`button[data-role="${role}"]`).click()
   }
   await page.goto(tour)
-  if (locale === 'en-GB') await shoot(page, 'tour', '[data-stop="receive"]')
+  if (locale === 'en-GB') await shoot(page, 'tour', '[data-link="province"][data-state="connected"]')
 
   await become('chairman')
   await shoot(page, 'morning', '[data-figure]')

@@ -138,8 +138,8 @@ func (r demoCmd) announceMaking(c *console) {
 	case r.JSON:
 	case r.Tour:
 		// Someone who reads no Vietnamese doesn't know of --lang yet, so she too is told how long to wait.
-		const english = "Making the demo in %[1]s. This happens only once, and usually takes 15 to 45 seconds."
-		c.say("Tạo bản dùng thử trong %[1]s. Việc này chỉ làm một lần, thường mất 15 đến 45 giây.\n"+english,
+		const english = "Making the demo in %[1]s. This happens only once, and usually takes about a minute."
+		c.say("Tạo bản dùng thử trong %[1]s. Việc này chỉ làm một lần, thường mất một phút.\n"+english,
 			english, r.Dir)
 	case communes > 1:
 		c.say("Tạo một tỉnh mẫu có %d xã trong %s (lần đầu có thể mất vài phút)…",

@@ -19,7 +19,7 @@ func TestDemoSaysHowLongItsFirstStartTakes(t *testing.T) {
 		vi, en  string
 	}{
 		{demoCmd{}, "vài giây", "a few seconds"},
-		{demoCmd{Tour: true}, "15 đến 45 giây", "15 to 45 seconds"},
+		{demoCmd{Tour: true}, "một phút", "about a minute"},
 		{demoCmd{Tour: true, Dir: "var"}, "Making the demo in var.", "Making the demo in var."},
 		{demoCmd{Communes: 120}, "vài phút", "minutes"},
 		{demoCmd{Roadmap: true}, "60 xã", "60 communes"},
