@@ -37,6 +37,7 @@ func (r *register) inherited(kept, removed twin) map[string]any {
 		}
 	}
 	r.dropContradictions(values, kept)
+	r.dropBookEntry(values, removed)
 	return values
 }
 
@@ -59,6 +60,20 @@ func (r *register) hasLostWish(kept, removed twin) bool {
 
 // bookEntry has the answers that tell what the office did, and nothing about the citizen.
 var bookEntry = []string{"SoChungThuc", "QuyenSo", "NguoiKyChungThuc"}
+
+// dropBookEntry takes those answers out of the inherited lines too, which would otherwise supply them.
+func (r *register) dropBookEntry(values map[string]any, removed twin) {
+	if r.Answers == nil || values[r.Answers.Lines] == nil {
+		return
+	}
+	lines := slices.Clone(fields.List(r.Answers.Lines).Get(values))
+	for _, q := range r.Questions(removed.Values) {
+		if slices.Contains(bookEntry, q.Field) {
+			lines = slices.DeleteFunc(lines, func(line string) bool { return strings.HasPrefix(line, q.Label+": ") })
+		}
+	}
+	values[r.Answers.Lines] = lines
+}
 
 // citizenFields returns the fields about a record's person and her papers. Her answers are among them only if both
 // records ask for the same thing about the same people.
