@@ -102,7 +102,7 @@ function Trend({ figure: { card, periods, reach } }: { figure: Explanation }) {
       <div className={css.line}>
         <Value of={card} amount={card.now} lacks={useLacks(reach)} />
         <Judged card={card} />
-        <small>{t('figures.before', { value: amount(card.before, card.unit) })}</small>
+        {card.before.value !== null && <small>{t('figures.before', { value: amount(card.before, card.unit) })}</small>}
       </div>
       <Graph card={card} periods={periods} large />
       {usual?.left_out === 0 && (
