@@ -71,8 +71,6 @@ export function Findings({ folded = false }: { folded?: boolean }) {
   )
 }
 
-export const FindingRows = () => <Findings folded />
-
 type RowProps = { finding: Finding; wider: boolean; open: boolean; toggle: () => void; lacks: (string | false)[] }
 
 /** A finding about a `wider` period gives no value, which would seem to contradict the page's. */

@@ -15,7 +15,7 @@ import { Table } from '../../base/ui/Table'
 import { TableExport } from '../../base/ui/TableExport'
 import { TabBar, Tabs } from '../../base/ui/Tabs'
 import { useAtCentre } from '../../feature/network/level'
-import { FindingRows } from '../../office/overview/Findings'
+import { Findings } from '../../office/overview/Findings'
 import { MainFigures } from '../../office/overview/MainFigures'
 import { overviewTexts } from '../../office/overview/texts'
 import { FindBar } from '../../office/reception/today/FindBar'
@@ -106,7 +106,7 @@ function Province({ province }: { province: ProvinceOffices }) {
       {!atCentre && !hasSmallMap && map}
       {seesFigures && (
         <Card flush title={t('offices.notable')}>
-          <FindingRows />
+          <Findings folded />
         </Card>
       )}
       {atCentre && seesFigures && <CountryProgress />}
@@ -143,7 +143,7 @@ function Province({ province }: { province: ProvinceOffices }) {
     >
       {atCentre && seesFigures && text === '' && (
         <div className={css.above} data-country>
-          <MainFigures set="province" title={t('figures.province')} />
+          <MainFigures title={t('figures.province')} />
         </div>
       )}
       {!isWide && text === '' && <div className={css.above}>{waiting}</div>}
