@@ -60,6 +60,8 @@ async function enter(browser, tour, { role = 'colleague', officer }) {
     const office = await as.openOffice(browser, { url }, { viewport: laptop, deviceScaleFactor: 1.25 })
     await office.page.addInitScript(watchWork)
     await office.page.goto(`${office.base}/#code=${code}`)
+    // The sign-in page has a heading too, while it sends the code. Only an officer's pages have the menu.
+    await office.page.locator('nav a').first().waitFor()
     await office.page.locator('main h1').waitFor()
     return office
   }
