@@ -8,9 +8,9 @@ import (
 )
 
 // Dimensions are the ways in which a figure can be split, one at a time.
-var Dimensions = [...]string{"hamlet", "department", kindDimension: "kind", "officer"}
+var Dimensions = [...]string{"hamlet", "department", kindDimension: "kind", officerDimension: "officer"}
 
-const kindDimension = 2
+const kindDimension, officerDimension = 2, 3
 
 // Register is a kind of record, such as dossiers, with the measures that are computed from those records.
 type Register struct {
@@ -50,6 +50,8 @@ type Row struct {
 	Values   []formula.Value         // by the slots of the register's formulas
 	// DelayedBy, unless empty, is the record's officer in the measures that judge it by its deadline.
 	DelayedBy string
+	// Earlier are the officers who held the record before the one in Keys, oldest first. See [Row.KeysAt].
+	Earlier []Holding
 	// Parts are further rows of the same record, such as one for each payment. Kind is empty except in a part.
 	Parts []*Row
 	Kind  string
@@ -75,11 +77,11 @@ func (m *Measure) RowsOf(r *Row) []*Row {
 	return slices.DeleteFunc(append([]*Row{r}, r.Parts...), func(row *Row) bool { return !m.reads(row) })
 }
 
-// KeysIn returns the keys under which a measure counts the row.
+// KeysIn returns the keys under which a measure counts the row today.
 func (r *Row) KeysIn(m *Measure) [len(Dimensions)]string {
 	keys := r.Keys
 	if m.ByDeadline && r.DelayedBy != "" {
-		keys[slices.Index(Dimensions[:], "officer")] = r.DelayedBy
+		keys[officerDimension] = r.DelayedBy
 	}
 	return keys
 }
@@ -94,6 +96,15 @@ const (
 
 // span is the amount that a record dated date adds to a measure during [from, until), in Unix ms. The zero span adds 0.
 type span struct{ date, from, until, amount int64 }
+
+// firstMS returns the first time of a clock at which a span counts. One that begins with a deadline counts only when
+// that has passed, but then from the deadline's own day. So a period's last millisecond is missed within that period.
+func (s span) firstMS() int64 {
+	if s.from > s.date {
+		return s.from + 1
+	}
+	return s.from
+}
 
 func moment(f formula.Formula, r *Row, missing int64) int64 {
 	if f == nil {
@@ -112,7 +123,7 @@ func (m *Measure) span(r *Row) span {
 	date := moment(m.Date, r, always)
 	s := span{date, date, moment(m.Until, r, never), 1}
 	if m.After != nil {
-		s.from = max(date, moment(m.After, r, never)+1)
+		s.from = max(date, moment(m.After, r, never))
 	}
 	if m.Sum != nil {
 		n := m.Sum(r.Values).N
@@ -144,14 +155,15 @@ func (c Clock) day(ms int64) Day {
 func (c Clock) Today() Day { return c.day(c.NowMS) }
 
 // AsOf returns the moment that a range's figures describe: its last, or now if it isn't over.
-func (c Clock) AsOf(r Range) int64 {
-	return min(c.NowMS, int64(r.To+1-unixDay)*dayMS-int64(c.OffsetMinutes)*60_000-1)
-}
+func (c Clock) AsOf(r Range) int64 { return min(c.NowMS, c.end(r.To)) }
+
+// end returns a day's last millisecond.
+func (c Clock) end(d Day) int64 { return int64(d+1-unixDay)*dayMS - int64(c.OffsetMinutes)*60_000 - 1 }
 
 // Amount returns what a row, without its parts, adds to the measure in a range; 0 if it isn't counted.
 func (m *Measure) Amount(row *Row, r Range, c Clock) int64 {
 	s, asOf := m.span(row), c.AsOf(r)
-	if s.from > asOf || s.until <= asOf || !m.Stock && c.day(s.from) < r.From {
+	if s.from > asOf || s.firstMS() > c.NowMS || s.until <= asOf || !m.Stock && c.day(s.from) < r.From {
 		return 0
 	}
 	return s.amount

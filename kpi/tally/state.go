@@ -7,7 +7,8 @@ import (
 )
 
 // writer encodes a Table as varints and texts: the clock, then each book with its groups. A series is its entries, each
-// key as the distance from the one before, and then its waiting steps.
+// key as the distance from the one before, and then its waiting steps. A step's moment is negative if it counts for the
+// day before.
 type writer struct {
 	out     []byte
 	waiting map[*series][]int64 // moments and amounts, in turn
@@ -41,8 +42,11 @@ func (w *writer) group(group []series) {
 // State encodes the table's clock, sums and future steps as a snapshot that Resume can load.
 func (t *Table) State() []byte {
 	w := writer{waiting: map[*series][]int64{}}
-	for _, steps := range t.waiting {
+	for day, steps := range t.waiting {
 		for s, n := range steps {
+			if day != t.clock.day(s.atMS) {
+				s.atMS = -s.atMS
+			}
 			w.waiting[s.in] = append(w.waiting[s.in], s.atMS, n)
 		}
 	}
@@ -102,8 +106,12 @@ func (r *reader) group(group []series) {
 		}
 		for range r.length() {
 			at, n := r.number(), r.number()
+			day := r.into.clock.day(at)
+			if at < 0 {
+				at, day = -at, r.into.clock.day(-at-1)
+			}
 			if r.bad = r.bad || at <= r.into.clock.NowMS; !r.bad {
-				r.into.step(step{at, &group[i]}, n)
+				r.into.step(step{at, &group[i]}, day, n)
 			}
 		}
 	}

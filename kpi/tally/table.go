@@ -73,7 +73,8 @@ func (t *Table) Apply(before, after *Row) {
 		t.move(part, nil, part)
 	}
 	if before != nil && after != nil && before.Register == after.Register && before.Scope == after.Scope &&
-		before.Keys == after.Keys && before.DelayedBy == after.DelayedBy {
+		before.Keys == after.Keys && before.DelayedBy == after.DelayedBy &&
+		slices.Equal(before.Earlier, after.Earlier) {
 		t.move(after, before, after)
 		return
 	}
@@ -91,19 +92,18 @@ func (t *Table) move(of, before, after *Row) {
 	groups := t.appendGroups(make([][]series, 0, 1+len(Dimensions)), b, of.Keys)
 	for _, m := range of.Register.Measures {
 		if was, is := m.span(before), m.span(after); was != is {
-			if of.DelayedBy != "" {
-				groups = t.appendGroups(groups[:0], b, of.KeysIn(m))
-			}
 			t.add(b, groups, m, was, -1)
 			t.add(b, groups, m, is, +1)
+			t.addByOfficer(b, of, m, was, -1)
+			t.addByOfficer(b, of, m, is, +1)
 		}
 	}
 }
 
-// appendGroups appends the sums that a record with some keys is part of.
+// appendGroups appends the sums that a record with some keys is part of, except those of its officers.
 func (t *Table) appendGroups(groups [][]series, b *book, keys [len(Dimensions)]string) [][]series {
 	groups = append(groups, b.Total)
-	for d, key := range keys {
+	for d, key := range keys[:officerDimension] {
 		if key != "" && (t.split || t.byKind && d == kindDimension) {
 			groups = append(groups, b.group(d, key))
 		}
@@ -145,10 +145,7 @@ func (t *Table) add(b *book, groups [][]series, m *Measure, s span, sign int64) 
 		return
 	}
 	for _, group := range groups {
-		t.step(step{s.from, &group[m.Index]}, sign*s.amount)
-		if s.until < never {
-			t.step(step{s.until, &group[m.Index]}, -sign*s.amount)
-		}
+		t.addSteps(&group[m.Index], s, sign)
 	}
 	if m.placed() {
 		day := t.clock.day(s.date)
@@ -156,8 +153,15 @@ func (t *Table) add(b *book, groups [][]series, m *Measure, s span, sign int64) 
 	}
 }
 
-func (t *Table) step(s step, n int64) {
-	day := t.clock.day(s.atMS)
+func (t *Table) addSteps(to *series, s span, sign int64) {
+	t.step(step{s.firstMS(), to}, t.clock.day(s.from), sign*s.amount)
+	if s.until < never {
+		t.step(step{s.until, to}, t.clock.day(s.until), -sign*s.amount)
+	}
+}
+
+// step adds n to a day's sum, as soon as the clock has reached the step.
+func (t *Table) step(s step, day Day, n int64) {
 	if s.atMS <= t.clock.NowMS {
 		s.in.add(int32(day), n)
 		return
