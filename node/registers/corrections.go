@@ -4,8 +4,10 @@ import (
 	"context"
 	"maps"
 	"slices"
+	"strings"
 
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/base/facts"
 	"github.com/vungxa/vungxa/node/internal/base/fields"
 )
 
@@ -30,9 +32,20 @@ func (s *saving) settlePapers(context.Context) error {
 
 // redate gives an open dossier whose procedure is corrected the term of the right one. The due date stays if the
 // officer gives one with the correction, if it was extended, or if the procedure has no known term.
-func (s *saving) redate(context.Context) error {
+//
+// A later date for a dossier that has missed its deadline is an extension. Without the right or a reason for one, the
+// procedure is corrected and the date stays.
+func (s *saving) redate(ctx context.Context) error {
 	clock, after := s.c.Clock, s.after()
-	if !s.correctsProcedure() || s.c.KPI == nil || s.c.Done(after) {
+	if !s.correctsProcedure() || s.c.KPI == nil {
+		return nil
+	}
+	if s.changes(s.c.KPI.Due) {
+		if _, err := s.allowLaterDeadline(ctx, s.said); err != nil {
+			return err
+		}
+	}
+	if s.c.Done(after) {
 		return nil
 	}
 	computed, err := s.Desk.Recompute(s.c, after)
@@ -45,10 +58,55 @@ func (s *saving) redate(context.Context) error {
 	if s.changes(s.c.KPI.Due) || after[clock.First] != nil {
 		return nil
 	}
+	if allowed, err := s.allowLaterDeadline(ctx, computed); err != nil || !allowed {
+		return err
+	}
 	s.said[clock.Steps] = nil // the explanation is that of the wrong procedure
 	maps.Copy(s.said, computed)
 	delete(s.said, "") // a pack needn't have fields for the term and its explanation
 	return nil
+}
+
+// allowLaterDeadline reports whether a change of procedure may set the deadline in next, and keeps the first deadline
+// if that makes it an extension. It refuses a date that the officer has given and may not set.
+func (s *saving) allowLaterDeadline(ctx context.Context, next map[string]any) (bool, error) {
+	dates, clock := s.c.KPI, s.c.Clock
+	state, due := facts.Now(s.c, s.before, s.Desk.Now().UnixMilli()), s.c.Moment(dates.Due, next)
+	was := s.c.Moment(dates.Due, s.before)
+	if _, sets := next[dates.Due]; !sets || !state.Open() || !state.Late || was == nil || due != nil && *due <= *was {
+		return true, nil
+	}
+	if s.changes(dates.Received) || s.changes(clock.Elsewhere) || state.Received == nil || *was < *state.Received {
+		return true, nil // That corrects what the date follows from, or an impossible date.
+	}
+	if undoes, err := s.undoesCorrection(ctx, due); undoes || err != nil {
+		return undoes, err
+	}
+	reason := s.c.Slips["reason"]
+	hasReason := reason == "" || strings.TrimSpace(fields.Text(reason).Get(s.said)) != ""
+	switch hasRight := !s.reservesExtensions() || s.decides(); {
+	case hasRight && hasReason:
+		s.fill(clock.First, s.before[dates.Due])
+		return true, nil
+	case !s.changes(dates.Due):
+		return false, nil
+	case hasRight:
+		return false, refuse(reason, "hồ sơ đã quá hạn, nên lùi ngày hẹn là gia hạn; hãy ghi lý do",
+			"the dossier is overdue, so a later date is an extension; give its reason")
+	}
+	return false, refuseExtension(dates.Due)
+}
+
+// undoesCorrection reports whether a dossier gets back the deadline that a change of procedure has taken away today.
+func (s *saving) undoesCorrection(ctx context.Context, due *int64) (bool, error) {
+	if s.History == nil || due == nil {
+		return false, nil
+	}
+	history, err := s.History(ctx, s.c.ID, *s.id, "", engine.MaxPage)
+	return slices.ContainsFunc(history.Saves, func(save engine.Saved) bool {
+		was := s.c.Moment(s.c.KPI.Due, map[string]any{s.c.KPI.Due: replaced(save, s.c.KPI.Due)})
+		return s.isToday(save.AtMS) && replaced(save, s.c.Clock.Procedure) != nil && was != nil && *due <= *was
+	}), err
 }
 
 // correctsProcedure reports whether the save gives a stored record another procedure.

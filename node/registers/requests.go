@@ -95,25 +95,37 @@ func (s *saving) endRequests(context.Context) error {
 // due date on the day of receipt, replace an impossible one, settle a conflict, or change it together with what it
 // follows from.
 func (s *saving) guardDeadline(context.Context) error {
-	reserved := slices.ContainsFunc(s.c.Moves, func(m *schema.Move) bool {
-		return m.Clock == schema.ClockExtend && m.ForLeader()
-	})
-	if !reserved || s.id == nil || s.c.Clock == nil || s.decides() || s.c.Done(s.before) {
+	if !s.reservesExtensions() || s.id == nil || s.c.Clock == nil || s.decides() || s.c.Done(s.before) {
 		return nil
 	}
 	dates := s.c.KPI
 	received, _, _ := s.c.Fact(s.before)
 	was, next := s.c.Moment(dates.Due, s.before), s.c.Moment(dates.Due, s.after())
 	causes := []string{dates.Received, dates.Complete, s.c.Clock.Procedure, s.c.Clock.Elsewhere}
-	day := func(t time.Time) string { return t.In(s.c.Zone()).Format(time.DateOnly) }
 	switch {
 	case was == nil || next != nil && *next <= *was || slices.Contains(s.conflicts, dates.Due):
 		return nil
-	case received == nil || *was < *received || day(time.UnixMilli(*received)) == day(s.Desk.Now()):
+	case received == nil || *was < *received || s.isToday(*received):
 		return nil
 	case slices.ContainsFunc(causes, s.changes):
 		return nil
 	}
-	return refuse(dates.Due, "lùi ngày hẹn là gia hạn, cần lãnh đạo duyệt; hãy chọn “Xin gia hạn” trong hồ sơ",
+	return refuseExtension(dates.Due)
+}
+
+// reservesExtensions reports whether only a leader may extend the register's deadlines.
+func (s *saving) reservesExtensions() bool {
+	return slices.ContainsFunc(s.c.Moves, func(m *schema.Move) bool {
+		return m.Clock == schema.ClockExtend && m.ForLeader()
+	})
+}
+
+func (s *saving) isToday(ms int64) bool {
+	day := func(t time.Time) string { return t.In(s.c.Zone()).Format(time.DateOnly) }
+	return day(time.UnixMilli(ms)) == day(s.Desk.Now())
+}
+
+func refuseExtension(field string) error {
+	return refuse(field, "lùi ngày hẹn là gia hạn, cần lãnh đạo duyệt; hãy chọn “Xin gia hạn” trong hồ sơ",
 		"a later date is an extension, which a leader approves; ask for one on the record's page")
 }

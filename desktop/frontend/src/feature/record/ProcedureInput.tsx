@@ -17,7 +17,7 @@ import type { FormState } from './useRecordForm'
 import { receptionCalls } from '../../office/reception/calls'
 import { recordTexts } from './texts'
 
-type Props = { collection: Collection; form: FormState; reopened: boolean }
+type Props = { collection: Collection; form: FormState; reopened: boolean; overdue: boolean }
 
 export function ProcedureInput(props: Props) {
   const { form } = props
@@ -64,15 +64,17 @@ function stillNeeded(procedure: Procedure, held: string[]): string[] {
 }
 
 /** Fills in the new procedure's due date and papers, and puts the earlier ones back with the old procedure. */
-function OtherTerms({ collection, form, reopened, opened, fromDraft }: Props & { opened: Draft; fromDraft: boolean }) {
+function OtherTerms(props: Props & { opened: Draft; fromDraft: boolean }) {
+  const { collection, form, reopened, overdue, opened, fromDraft } = props
   const { t } = useWords(recordTexts)
   const api = useApi(receptionCalls)
   const code = form.typed(fields.code)
   const procedure = useProcedure(code)
   const received = parseDateTime(form.typed(fields.received))
   const extended = form.typed('HenTraLanDau') !== ''
-  // The node allows for a reopening, a wait or another office's reception when it saves.
-  const leftToNode = reopened || form.typed('NgayYeuCauBoSung') !== '' || form.typed('NgayDenCoQuanGiaiQuyet') !== ''
+  // The node allows for a missed deadline, a reopening, a wait or another office's reception when it saves.
+  const leftToNode =
+    overdue || reopened || form.typed('NgayYeuCauBoSung') !== '' || form.typed('NgayDenCoQuanGiaiQuyet') !== ''
   const due = useQuery({
     queryKey: ['due', code, null, received],
     queryFn: () => api.due({ procedure: code, received_ms: Date.parse(received ?? '') }),
@@ -100,7 +102,7 @@ function OtherTerms({ collection, form, reopened, opened, fromDraft }: Props & {
           {extended
             ? t('dossier.corrected.extended')
             : leftToNode
-              ? t('dossier.corrected.onSave')
+              ? t(overdue ? 'dossier.corrected.overdue' : 'dossier.corrected.onSave')
               : until === ''
                 ? t('dossier.corrected.noTerm')
                 : t('dossier.corrected.due', { at: until })}

@@ -236,7 +236,12 @@ function Section({ schema, collection, record, form, section }: FieldsProps & { 
               }
             >
               {receiving && field.name === fields.code ? (
-                <ProcedureInput collection={collection} form={form} reopened={record?.reopened === true} />
+                <ProcedureInput
+                  collection={collection}
+                  form={form}
+                  reopened={record?.reopened === true}
+                  overdue={record?.due?.late === true}
+                />
               ) : field.name === fields.said && questionsOf(collection, form.typed(fields.code)).length > 0 ? (
                 <AnswerFields schema={schema} collection={collection} form={form} />
               ) : receiving && field.name === fields.missing ? (
