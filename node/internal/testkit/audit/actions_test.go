@@ -21,6 +21,7 @@ import (
 const (
 	department, hamlet = "Văn phòng", "Nà Lừa"
 	procedure          = "1.004873"
+	longProcedure      = "1.001022"
 )
 
 // record is a record of the office, with its history in the model.
@@ -34,6 +35,7 @@ type record struct {
 
 	lookupCode   string
 	clerks       bool // the clerk has had it from its receipt on
+	wanders      bool // it is one of the cases in which the work changes hands
 	submitted    bool // it has waited for an approver, which moves the deadline in the clerk's score
 	unregistered bool // the province has sent it, and the office hasn't entered it yet
 	canTakeBack  bool
@@ -130,6 +132,7 @@ func (o *office) receive(register, holder string, due time.Time) *record {
 	}
 	created := o.create(r, values)
 	r.receive(o.now(), r.c.Starts, cmp.Or(endOf(due), r.promiseIn(created).due))
+	r.states[0].holder = created.text("values." + r.c.AssignedField)
 	o.note(r, "received")
 	if r.c.Slips != nil {
 		slip := r.machine.do(o.leader, "POST", r.path()+"/slips/receipt", nil)
@@ -219,7 +222,7 @@ func (o *office) offers(r *record) map[string]string {
 	for _, m := range o.open(r).list("moves") {
 		by[m.text("id")] = o.leader
 	}
-	if r.clerks {
+	if r.clerks || r.wanders && r.latest().holder != o.colleague {
 		for _, m := range r.machine.do(o.clerk, "GET", r.path(), nil).list("moves") {
 			by[m.text("id")] = o.clerk
 		}
@@ -240,7 +243,8 @@ func (o *office) move(r *record, id string) {
 	if m.Clock == schema.ClockExtend {
 		values[r.c.KPI.Due] = until
 	}
-	promised := r.promiseIn(o.send(r, officer, "POST", "/moves/"+id, object{"values": values}))
+	moved, before := o.send(r, officer, "POST", "/moves/"+id, object{"values": values}), r.latest()
+	promised := r.promiseIn(moved)
 	// The province's document is dated again when it is registered, as a prepared dossier is when it is signed.
 	receives := m.Clock == schema.ClockStart || r.unregistered && id != "return"
 	switch {
@@ -253,10 +257,39 @@ func (o *office) move(r *record, id string) {
 	default:
 		r.step(o.now(), cmp.Or(m.To, r.latest().status), promised)
 	}
+	after := &r.states[len(r.states)-1]
+	if after.holder = moved.text("values." + r.c.AssignedField); before.ended.IsZero() && !after.ended.IsZero() {
+		after.finisher = officer
+	}
+	if receives {
+		r.states[0].holder = after.holder
+	}
 	r.submitted = r.submitted || m.Requests != "" || id == "submit"
 	r.canTakeBack = !receives
 	o.done[r.register+" "+id]++
 	o.note(r, id)
+}
+
+// handOver gives work to an officer, as a leader does when its holder is away.
+func (o *office) handOver(r *record, to string) {
+	o.open(r)
+	r.machine.do(o.leader, "POST", "batches", object{
+		"action": "assign", "to": to, "handover": "away", "rows": []object{{"collection": r.register, "id": r.id}},
+	})
+	r.hand(o.now(), to)
+	o.note(r, "handed to "+to)
+}
+
+// changeProcedure gives an overdue dossier a procedure with a longer term. Only a leader's reason extends it.
+func (o *office) changeProcedure(r *record, officer string, reason any) {
+	changed := o.send(r, officer, "PATCH", "", object{"values": object{"MaTTHC": longProcedure, "LyDo": reason}})
+	if due := r.promiseIn(changed).due; officer == o.leader && reason != nil {
+		if !due.After(r.latest().due) {
+			o.t.Fatalf("%v: the other procedure gives no later deadline", r)
+		}
+		r.extend(o.now(), due)
+	}
+	o.note(r, "another procedure")
 }
 
 func (o *office) valueFor(r *record, name string) any {

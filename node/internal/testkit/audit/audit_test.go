@@ -55,6 +55,7 @@ type office struct {
 	pack          *schema.Pack
 	rand          *rand.Rand
 	leader, clerk string
+	colleague     string // who takes work over from the clerk
 	publicURL     string
 
 	agenda  []event // in the order of time
@@ -87,6 +88,7 @@ func newOffice(t *testing.T, seed uint64) *office {
 		"name": "Lý Thị Huệ", "roles": []string{"lanh-dao", "quan-tri", "mot-cua"}, "sees_residents": true,
 	})
 	o.clerk = hire(object{"name": "Hà Văn Dũng", "roles": []string{"chuyen-mon"}, "fields": []string{"Hộ tịch"}})
+	o.colleague = hire(object{"name": "Vi Văn Khang", "roles": []string{"chuyen-mon"}})
 	main.do(o.leader, "POST", "collections/departments/records", object{"values": object{"Ten": department}})
 	main.do(o.leader, "POST", "collections/hamlets/records", object{"values": object{"Ten": hamlet}})
 	main.do(o.leader, "POST", "scoring/catalogue", object{
@@ -122,6 +124,7 @@ func (o *office) play() {
 		o.plan(m.last.Add(7*time.Hour), o.audit)
 	}
 	o.planCases()
+	o.planHolders()
 	o.planPortal()
 	o.plan(dayOf(march.last).Add(14*time.Hour), o.audit)
 	o.plan(april.first.Add(15*oneDay+10*time.Hour), o.audit)

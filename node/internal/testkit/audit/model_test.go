@@ -58,6 +58,8 @@ type state struct {
 	received, reopened, ended time.Time
 	firstDue, due             time.Time
 	asked                     time.Time // for papers, the last time
+	holder                    string
+	finisher                  string // of work that nobody held
 }
 
 func (s state) isOpen() bool    { return !s.received.IsZero() && s.ended.IsZero() }
@@ -72,6 +74,14 @@ func (s state) isPast(deadline, at time.Time) bool {
 }
 
 func (s state) missed(at time.Time) bool { return s.isPast(s.firstDue, at) }
+
+// over returns the moment by which a month's open work is judged. Once it is over, its last millisecond has passed too.
+func (m month) over() time.Time {
+	if m == monthOf(m.first) {
+		return m.last.Add(time.Millisecond)
+	}
+	return m.last
+}
 
 // isOverdue reports whether an officer's lists call the work overdue at a moment.
 func (s state) isOverdue(at time.Time) bool {
@@ -129,7 +139,7 @@ func (h *history) step(at time.Time, status string, p promise) {
 	case monthOf(at).has(s.ended): // Within a month, only the last ending counts.
 		s.ended = time.Time{}
 	case !s.ended.IsZero():
-		s = state{received: s.received, reopened: at, firstDue: p.due, due: p.due}
+		s = state{received: s.received, reopened: at, holder: s.holder, firstDue: p.due, due: p.due}
 	case status == needsPapers:
 		s.asked = at
 	case paused:
@@ -139,6 +149,22 @@ func (h *history) step(at time.Time, status string, p promise) {
 	}
 	s.since, s.status = at, status
 	h.states = append(h.states, s)
+}
+
+// hand notes who holds the work from now on.
+func (h *history) hand(at time.Time, holder string) {
+	s := h.latest()
+	s.since, s.holder = at, holder
+	h.states = append(h.states, s)
+}
+
+// officer returns for whom the work counts in a month.
+func (h *history) officer(m month) string {
+	s := h.at(m.last)
+	if s.ended.IsZero() {
+		return s.holder
+	}
+	return cmp.Or(s.holder, s.finisher)
 }
 
 // list is a correction: a paper or the portal's newest list says how it has been. It doesn't say when a wait began.
@@ -182,6 +208,6 @@ func (h *history) facts(m month) map[string]bool {
 		"in_time":    ended && !late && !s.firstDue.IsZero(),
 		"late":       late,
 		"open":       s.isOpen(),
-		"overdue":    s.isOpen() && s.missed(m.last),
+		"overdue":    s.isOpen() && s.missed(m.over()),
 	}
 }

@@ -176,3 +176,35 @@ func (o *office) planCases() {
 	play("dossiers", day(10), steps{day(2): o.pay, day(12): move("withdraw"), day(36): o.refund})
 	o.plan(day(38), func() { o.enterFromPaper(day(15), day(18), day(19)) })
 }
+
+// planHolders plans work that changes hands or its procedure after it has been overdue in March.
+func (o *office) planHolders() {
+	day := func(n int) time.Time { return march.first.AddDate(0, 0, n-1).Add(10 * time.Hour) }
+	type steps map[int]func(*record)
+	play := func(register, holder string, due time.Time, planned steps) {
+		o.plan(day(1), func() {
+			r := o.receive(register, holder, due)
+			r.clerks, r.wanders = false, true
+			for n, step := range planned {
+				o.plan(day(n), func() { step(r) })
+			}
+		})
+	}
+	move := func(id string) func(*record) { return func(r *record) { o.move(r, id) } }
+	handTo := func(to string) func(*record) { return func(r *record) { o.handOver(r, to) } }
+	for _, register := range workRegisters {
+		play(register, o.clerk, day(10), steps{40: handTo(o.colleague)})
+		play(register, o.colleague, day(10), steps{20: handTo(o.clerk), 40: handTo(o.colleague), 70: handTo(o.clerk)})
+		play(register, "", day(10), steps{40: handTo(o.clerk)})
+		play(register, o.clerk, dayOf(day(31)), nil)
+	}
+	play("dossiers", o.colleague, day(10), steps{40: move("assign"), 70: move("finish")})
+	play("dossiers", "", day(10), steps{40: move("finish")})
+	play("dossiers", "", day(10), steps{40: move("process"), 70: move("finish")})
+	play("dossiers", "", day(10), steps{40: move("process"), 70: o.takeBack})
+	for _, by := range []string{o.clerk, o.leader} {
+		for _, reason := range []any{nil, "Ghi nhầm thủ tục"} {
+			play("dossiers", o.clerk, day(2), steps{40: func(r *record) { o.changeProcedure(r, by, reason) }})
+		}
+	}
+}

@@ -31,6 +31,7 @@ var readers = []struct {
 	{"figures of the office", true, func(a *reading) { a.readFigures(a.desk) }},
 	{"figures of the province", true, func(a *reading) { a.readFigures(a.province) }},
 	{"figures of the centre", true, func(a *reading) { a.readFigures(a.centre) }},
+	{"figures by officer", true, (*reading).readOfficers},
 	{"the time before the first record", false, (*reading).readFebruary},
 	{"kpis", true, (*reading).readKPIs},
 	{"report forms", true, (*reading).readForms},
@@ -116,6 +117,33 @@ func (a *reading) readFigures(m *machine) {
 	}
 	for _, register := range feeRegisters {
 		a.equal(register+".fees", figure(register+".fees"), a.fees(register))
+	}
+}
+
+// readOfficers compares for whom the work counts. Work that has waited for an approver may be late for her instead.
+func (a *reading) readOfficers() {
+	for _, m := range []*machine{a.desk, a.province} {
+		for _, register := range workRegisters {
+			for _, name := range []string{"received", "resolved", "open", "overdue"} {
+				for _, officer := range []string{a.clerk, a.colleague} {
+					path := fmt.Sprint("figures/", register, ".", name, "/rows?limit=200&commune=", communeCode,
+						"&by=officer&key=", officer, "&period=", a.month)
+					rows, counted := a.ask(m, path, nil), a.having(register, a.month, name)
+					for _, r := range a.all(register) {
+						if name != "overdue" || !r.submitted {
+							a.equal(fmt.Sprintf("%s.%s of %s at %s", register, name, officer, m.name),
+								rows.find("rows", "task.id", r.id).value != nil,
+								slices.Contains(counted, r) && r.officer(a.month) == officer, r)
+						}
+					}
+					if m == a.desk { // The office's numbers come from its sums, and the rows from the records.
+						figure := a.ask(m, strings.Replace(path, "/rows?limit=200&", "?", 1), nil)
+						a.equal(fmt.Sprintf("%s.%s of %s", register, name, officer),
+							figure.number("card.now.value"), len(rows.list("rows")))
+					}
+				}
+			}
+		}
 	}
 }
 
@@ -415,6 +443,10 @@ func (a *reading) readScores() {
 			a.desk.do(step[0], "POST", path+"/steps", object{"kind": step[1], "assessment": points, "version": version})
 		}
 	}
+	for _, r := range a.where(allWork, func(r *record) bool { return r.wanders && r.at(a.month.last).isOpen() }) {
+		outcome := sheet.find("lines", "record", r.id).text("outcome")
+		a.equal("open on the clerk's sheet", outcome == "running" || outcome == "overdue", r.officer(a.month) == a.clerk, r)
+	}
 	for _, r := range a.where(allWork, func(r *record) bool { return r.clerks }) {
 		line, s, facts := sheet.find("lines", "record", r.id), r.at(a.month.last), r.facts(a.month)
 		got, want := cmp.Or(line.text("outcome"), "no line"), "no line"
@@ -425,7 +457,7 @@ func (a *reading) readScores() {
 			want = "finished"
 		case facts["ended"]:
 			want = "dropped"
-		case s.isOpen() && s.isPast(s.due, a.month.last) && (!r.submitted || got == "overdue"):
+		case s.isOpen() && s.isPast(s.due, a.month.over()) && (!r.submitted || got == "overdue"):
 			want = "overdue"
 		case s.isOpen():
 			want = "running"
