@@ -444,6 +444,7 @@ type codeItem struct {
 
 	Successor string `json:"successor,omitempty" doc:"The code of the hamlet that this one was merged into."`
 	Listed    string `json:"listed,omitempty" doc:"A hamlet's name in its register, where a decision may have renamed it."`
+	NoWork    bool   `json:"no_work,omitempty" doc:"It names an officer whose roles don't let her work on records."`
 }
 
 func schemaOf(p *schema.Pack, rights []schema.Right, province bool) schemaAnswer {
@@ -556,7 +557,7 @@ func fieldOf(f *schema.Field) field {
 func codeListOf(l *schema.CodeList) codeList {
 	out := codeList{Label: labelOf(l.Label), Source: jsontype.OrNull(l.Source), Confidence: confidence(l.Confidence), Open: l.Open, Records: l.Records}
 	for _, i := range l.Items {
-		out.Items = append(out.Items, codeItem{i.Code, labelOf(i.Label), i.Ended, i.Successor, i.Listed})
+		out.Items = append(out.Items, codeItem{i.Code, labelOf(i.Label), i.Ended, i.Successor, i.Listed, i.NoWork})
 	}
 	return out
 }

@@ -49,6 +49,9 @@ type reopening struct {
 }
 
 func (s *server) takenStepOf(c *schema.Collection, step steps.Step) takenStep {
+	if step.Handover == "" {
+		step.From = ""
+	}
 	return takenStep{
 		Move: step.Move, Label: labelOf(steplog.Label(c, step)),
 		AtMS: step.AtMS, Officer: step.Officer, To: step.To, Note: step.Note, Back: step.Back && !step.Settles,

@@ -63,7 +63,7 @@ func wider(r tally.Range) tally.Range { return tally.Range{From: r.Shift(-2).Fro
 // splitBy returns a query by another dimension, for only some of its values if any are given.
 func (d *Desk) splitBy(q figures.Query, by string, keys ...string) (figures.Query, error) {
 	q.By, q.Keys, q.Regroup = by, keys, nil
-	return d.groupSectors(d.groupHamlets(q))
+	return d.groupSectors(d.groupSuccessors(q))
 }
 
 // locate splits a change by the query's dimension. Without one, a server splits by commune, and an office by the

@@ -137,7 +137,7 @@ func (d *Desk) Within(q figures.Query, communes []string) figures.Query {
 		}
 	}
 	q.Unbounded = slices.ContainsFunc(reach.Missing, func(m Machine) bool { return orZero(m.Unsent) > 0 && !m.Single })
-	return d.groupHamlets(q)
+	return d.groupSuccessors(q)
 }
 
 const scopePrefix = "c/"

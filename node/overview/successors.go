@@ -1,6 +1,7 @@
 package overview
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 
@@ -34,10 +35,21 @@ func (d *Desk) successors() []string {
 	return slices.Compact(codes)
 }
 
-// groupHamlets makes a query count the records of a merged hamlet under its successor.
-func (d *Desk) groupHamlets(q figures.Query) figures.Query {
+// groupSuccessors makes a query count the records of a merged hamlet under its successor, and those that have only an
+// officer's full name under her sign-in name.
+func (d *Desk) groupSuccessors(q figures.Query) figures.Query {
 	s := d.Pack.Successors
 	switch {
+	case q.By == "officer" && d.Pack.CodeLists["CanBo"] != nil:
+		codes := map[string]string{}
+		for _, item := range d.Pack.CodeLists["CanBo"].Items {
+			codes[item.Label.VI] = item.Code
+		}
+		q.Regroup = func(_, officer string) string { return cmp.Or(codes[officer], officer) }
+		q.Keys = slices.Clone(q.Keys)
+		for i, officer := range q.Keys {
+			q.Keys[i] = q.Regroup("", officer)
+		}
 	case q.By != byHamlet:
 	case s.Hamlets != nil:
 		q.Regroup = func(_, hamlet string) string { return s.Hamlets.Successor(hamlet) }

@@ -43,17 +43,18 @@ func NamesOf(p *schema.Pack, c *schema.Collection, officer string) []string {
 	return []string{officer}
 }
 
-// FormerOfficers returns the sign-in names and the full names of the officers who have left.
+// FormerOfficers returns the sign-in names and the full names of the officers who have left, or whose roles no
+// longer let them open records.
 func FormerOfficers(p *schema.Pack, c *schema.Collection) (names []string) {
 	for _, item := range officerItems(p, c) {
-		if item.Ended {
+		if item.Ended || item.NoWork {
 			names = append(names, item.Code, item.Label.VI)
 		}
 	}
 	return names
 }
 
-// HolderLeft reports whether a record is open work of an officer who has left. It then counts as unassigned.
+// HolderLeft reports whether a record is open work of one of the [FormerOfficers]. It then counts as unassigned.
 func HolderLeft(p *schema.Pack, c *schema.Collection, values map[string]any) bool {
 	holder := fields.Text(c.AssignedField).Get(values)
 	isHolder := func(name string) bool { return same(holder, name) }
@@ -109,14 +110,26 @@ func (o *Office) checkAssignee(c *schema.Collection, v *engine.View, to auth.Off
 	return nil
 }
 
-// noteHandover records in a step from whom it takes a record over, and why. Taking over from an officer who has left is
-// always a handover.
+// noteHandover records in a step from whom it takes a record over, and why. Taking over from an officer who has left,
+// or who may no longer open it, is always a handover.
 func (o *Office) noteHandover(step *steps.Step, c *schema.Collection, before map[string]any, why steps.Handover) {
-	if HolderLeft(o.Desk.Pack(), c, before) {
-		why = steps.Left
+	if step.From = o.holderID(c, before); step.From == "" {
+		return
 	}
-	if holder := fields.Text(c.AssignedField).Get(before); holder != "" && why != "" {
-		present, _ := o.officer(holder)
-		step.Handover, step.From = why, cmp.Or(present.ID, codeOf(o.Desk.Pack(), c, c.AssignedField, holder))
+	if step.Handover = why; HolderLeft(o.Desk.Pack(), c, before) {
+		step.Handover = steps.Left
+		if _, present := o.officer(step.From); present {
+			step.Handover = steps.Away
+		}
 	}
+}
+
+// holderID returns the sign-in name of a record's holder if she is known, or else what the record says.
+func (o *Office) holderID(c *schema.Collection, values map[string]any) string {
+	holder := fields.Text(c.AssignedField).Get(values)
+	if holder == "" {
+		return ""
+	}
+	present, _ := o.officer(holder)
+	return cmp.Or(present.ID, codeOf(o.Desk.Pack(), c, c.AssignedField, holder))
 }

@@ -11,7 +11,7 @@ import (
 )
 
 // Items returns the items of all code lists that are filled by records, sorted by name.
-// Namesakes are told apart by their codes, and what has ended by the day is marked.
+// Namesakes are told apart by their codes, and what has ended by the day is marked, as is an officer who takes no work.
 func Items(records rules.Records, p *schema.Pack, day string) (all []schema.ListItem, err error) {
 	for id, list := range p.CodeLists {
 		c, ok := p.Collection(list.Records)
@@ -24,6 +24,8 @@ func Items(records rules.Records, p *schema.Pack, day string) (all []schema.List
 			if item := ItemOf(c, values); item.Code != "" {
 				ends := fields.Text(list.Ends).Get(values)
 				item.Ended = ends != "" && ends <= day
+				roles := fields.List("VaiTro").Get(values)
+				item.NoWork = c.ID == "officers" && !slices.Contains(p.Rights(roles), schema.Write)
 				items = append(items, item)
 				named[item.Label.VI]++
 			}

@@ -36,14 +36,16 @@ type unit struct {
 type staff struct {
 	me                   *schema.Viewer
 	leads                bool            // the officer oversees the whole office
-	present              map[string]bool // folded names and sign-in names of all who work here
+	present              map[string]bool // folded names and sign-in names of all who may work on records
 	departments, hamlets []unit
 }
 
 func (o *Office) staff() (s staff, err error) {
 	s = staff{me: ViewerOf(o.Me, o.Officers), leads: o.Desk.Pack().Oversees(o.Me.Roles), present: map[string]bool{}}
 	for _, officer := range o.Officers {
-		s.present[officer.ID], s.present[schema.Fold(officer.Name)] = true, true
+		if slices.Contains(o.Desk.Pack().Rights(officer.Roles), schema.Write) {
+			s.present[officer.ID], s.present[schema.Fold(officer.Name)] = true, true
+		}
 	}
 	if s.departments, err = o.units(departments); err == nil {
 		s.hamlets, err = o.units(hamlets)

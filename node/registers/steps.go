@@ -10,6 +10,7 @@ import (
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/auth"
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/base/facts"
 	"github.com/vungxa/vungxa/node/internal/base/facts/steps"
 	"github.com/vungxa/vungxa/node/internal/base/fields"
 	"github.com/vungxa/vungxa/node/internal/base/steplog"
@@ -75,6 +76,7 @@ type turn struct {
 func (o *Office) turn(c *schema.Collection, values map[string]any, steps []reception.Step) (t turn, err error) {
 	t.Office = o
 	holder, assigned := o.officer(fields.Text(c.AssignedField).Get(values))
+	assigned = assigned && !HolderLeft(o.Desk.Pack(), c, values)
 	helpers := fields.List(c.Working().With).Get(values)
 	t.assigned, t.holds = assigned, holder.ID == o.Me.ID || slices.Contains(helpers, o.Me.ID)
 	if assigned && !t.holds {
@@ -261,8 +263,16 @@ func (o *Office) Move(v *engine.View, seen, id string, said map[string]any) (map
 	if step.To, err = o.assign(c, m, v.Values, writes); err != nil {
 		return nil, err
 	}
-	if holder := writes[c.AssignedField]; holder != nil && holder != v.Values[c.AssignedField] {
+	switch holder, held := writes[c.AssignedField], v.Values[c.AssignedField]; {
+	case held == nil:
+		finishes := c.KPI != nil && facts.Finishes(m, c.KPI.Resolved)
+		if step.To == "" && !o.Relays && (holder != nil || finishes) {
+			step.Taker = o.Me.ID
+		}
+	case holder != nil && holder != held:
 		o.noteHandover(&step, c, v.Values, "")
+	case step.To != "":
+		step.From = o.holderID(c, v.Values)
 	}
 	for name, value := range writes {
 		if !reflect.DeepEqual(value, v.Values[name]) { // a repeated request is no second step

@@ -537,6 +537,7 @@ type Item struct {
 
 	Successor string `yaml:"-" json:"-"` // of a hamlet that was merged into another one
 	Listed    string `yaml:"-" json:"-"` // a hamlet's name in its register, if a decision may have changed the label
+	NoWork    bool   `yaml:"-" json:"-"` // it is an officer whose roles don't let her work on records
 }
 
 // Has reports whether the list has an item with that code.

@@ -174,7 +174,7 @@ func (f *Figures) eachCounted(
 }
 
 func (f *Figures) take(into *tally.Table, r *views.Record) error {
-	row, monthlyRow := f.rowOf(r), f.monthlyRowOf(r)
+	row, monthlyRow := f.rowOf(r, into.Splits()), f.monthlyRowOf(r)
 	f.mu.Lock()
 	defer f.mu.Unlock()
 	if f.table != into {
@@ -213,7 +213,7 @@ func (f *Figures) Publish(changes []views.Change, position uint64) {
 		f.table.Advance(now)
 	}
 	for _, c := range changes {
-		f.table.Apply(f.rowOf(c.Before), f.rowOf(c.After))
+		f.table.Apply(f.rowOf(c.Before, f.table.Splits()), f.rowOf(c.After, f.table.Splits()))
 		f.table.Apply(f.monthlyRowOf(c.Before), f.monthlyRowOf(c.After))
 		f.addSums(c.Before, -1)
 		f.addSums(c.After, +1)

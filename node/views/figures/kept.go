@@ -31,7 +31,7 @@ const (
 const keptFirst, keptSecond = keptHead + "/", keptHead + "/second/"
 
 // keptLayout is part of the digest. A release that stores another layout therefore counts the records again.
-const keptLayout = "rows with parts, and kinds with written sectors and names"
+const keptLayout = "rows with parts and earlier holders, and kinds with written sectors and names"
 
 // keptView is the header of the stored figures. It is written last, so that it never names pieces that aren't there.
 type keptView struct {

@@ -45,7 +45,7 @@ func (f *Figures) Write(tx *store.Tx, changes []views.Change) error {
 	}
 	item := bytes.Clone(f.digested[:logMark])
 	for _, c := range changes {
-		item = tally.AppendChange(item, f.rowOf(c.Before), f.rowOf(c.After))
+		item = tally.AppendChange(item, f.rowOf(c.Before, false), f.rowOf(c.After, false))
 		item = tally.AppendChange(item, f.monthlyRowOf(c.Before), f.monthlyRowOf(c.After))
 	}
 	f.mu.Lock()

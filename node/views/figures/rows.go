@@ -128,7 +128,7 @@ func (f *Figures) hit(tx *store.Tx, q Query, clock tally.Clock, count *schema.Fi
 		return Hit{}, err
 	}
 	record, err := f.of.Read(tx, stored)
-	row := f.rowOf(&record)
+	row := f.rowOf(&record, q.By == "officer")
 	if err != nil || row == nil {
 		return Hit{}, err
 	}
@@ -141,7 +141,7 @@ func (q Query) hitOf(record *views.Record, row *tally.Row, count *schema.Figure,
 	for _, row := range measure.RowsOf(row) {
 		amount, key := measure.Amount(row, q.Range, clock), ""
 		if q.By != "" {
-			key = q.group(row.Scope, row.KeysIn(measure)[q.dimension()])
+			key = q.group(row.Scope, row.KeysAt(measure, q.Range, clock)[q.dimension()])
 		}
 		if amount == 0 || q.By != "" && !q.takes(key) {
 			continue

@@ -9,6 +9,7 @@ import (
 	"github.com/vungxa/vungxa/kpi/formula"
 	"github.com/vungxa/vungxa/kpi/tally"
 	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/internal/base/facts"
 	"github.com/vungxa/vungxa/node/internal/base/turns"
 	"github.com/vungxa/vungxa/node/schema"
 	"github.com/vungxa/vungxa/node/views"
@@ -90,15 +91,19 @@ func (f *Figures) splits() bool {
 }
 
 // rowOf extracts the values that the figures need from a record. It returns nil if no figure counts the record.
-func (f *Figures) rowOf(r *views.Record) *tally.Row {
+// Only a row that is split by officer needs the record's steps.
+func (f *Figures) rowOf(r *views.Record, byOfficer bool) *tally.Row {
 	if !r.Shown() && len(r.Paid) == 0 || f.of.Pack.Counted[r.Collection.ID] == nil {
 		return nil
 	}
-	delayedBy := turns.DelayedBy
-	if r.Values[schema.EncryptedComplaint] == true { // That counts for no officer.
-		delayedBy = nil
+	counted := f.of.Pack.Counted[r.Collection.ID]
+	var row *tally.Row
+	if byOfficer && r.Values[schema.EncryptedComplaint] != true { // That counts for no officer.
+		row = r.Row(counted, turns.DelayedBy)
+		facts.AddHolders(row, counted, r.Values)
+	} else {
+		row = r.Row(counted, nil)
 	}
-	row := r.Row(f.of.Pack.Counted[r.Collection.ID], delayedBy)
 	f.addFiling(row, r)
 	return row
 }

@@ -90,8 +90,12 @@ func (s State) Timing(zone *time.Location) Timing {
 	return InTime
 }
 
-// At returns how a record stood at a moment, without what is dated later.
-func At(c *schema.Collection, values map[string]any, ms int64) State { return judge(c, values, ms, ms) }
+// At returns how a record stood at a moment, without what is dated later. See [Missed] for a period's end.
+func At(c *schema.Collection, values map[string]any, ms int64) State {
+	s := judge(c, values, ms, passed(ms))
+	s.atMS = ms
+	return s
+}
 
 // Now returns how a record stands. All that it holds has happened, even if a fast clock has dated it after nowMS.
 func Now(c *schema.Collection, values map[string]any, nowMS int64) State {
@@ -145,7 +149,20 @@ func judge(c *schema.Collection, record map[string]any, knownMS, nowMS int64) (s
 	return s
 }
 
-// isPast reports whether a deadline was missed at a moment. Its own millisecond is still in time.
+// Missed reports whether work that is still open at a past moment has missed a deadline. A deadline on a period's last
+// millisecond is missed within that period.
+func Missed(deadlineMS, ms int64) bool { return isPast(&deadlineMS, passed(ms)) }
+
+// passed returns the time with which deadlines are compared at a past moment. If that can end a period, as the last
+// millisecond of a minute can in some zone, it has passed too.
+func passed(ms int64) int64 {
+	if ms%60_000 == 59_999 {
+		return ms + 1
+	}
+	return ms
+}
+
+// isPast reports whether something happened after a deadline. Its own millisecond is still in time.
 func isPast(deadline *int64, ms int64) bool { return deadline != nil && ms > *deadline }
 
 // replacedAfter returns the deadline that the first extension after a moment replaced, or nil.

@@ -1,6 +1,8 @@
 package facts
 
 import (
+	"slices"
+
 	"github.com/vungxa/vungxa/kpi/tally"
 	"github.com/vungxa/vungxa/node/schema"
 )
@@ -20,6 +22,18 @@ func Row(
 		}
 		return row
 	})
+}
+
+// AddHolders makes a record's row and its parts count for its [Holders].
+func AddHolders(row *tally.Row, counted *schema.Counted, values map[string]any) {
+	officer := slices.Index(tally.Dimensions[:], "officer")
+	if field := counted.Dimensions[officer]; field == "" || field != counted.Collection.AssignedField {
+		return
+	}
+	row.Earlier, row.Keys[officer] = Holders(counted.Collection, values)
+	for _, part := range row.Parts {
+		part.Earlier, part.Keys[officer] = row.Earlier, row.Keys[officer]
+	}
 }
 
 // RowWith returns the row that rowOf makes of a record, with a part for each of its [Rounds].

@@ -43,7 +43,8 @@ func newOffice(t *testing.T) office {
 	box := world.Box("03646")
 	save := engine.Save{Officer: admin.Name, Class: crdt.ClassRecords, Keeper: "officers"}
 	for _, said := range []values{
-		{"TenDangNhap": hoa.ID, "HoTen": hoa.Name}, {"TenDangNhap": son.ID, "HoTen": son.Name},
+		{"TenDangNhap": hoa.ID, "HoTen": hoa.Name, "VaiTro": hoa.Roles},
+		{"TenDangNhap": son.ID, "HoTen": son.Name, "VaiTro": son.Roles},
 		{"TenDangNhap": "mai", "HoTen": "Hà Thị Mai", "NgayThoi": "2020-01-01"},
 	} {
 		save.Changes = append(save.Changes, engine.Change{Collection: "officers", Values: said})

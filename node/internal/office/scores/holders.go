@@ -21,8 +21,8 @@ const (
 	noticeMS = 31 * dayMS
 )
 
-// holdersOf returns who has had a piece of work, from its changes of holder.
-func holdersOf(s staff, p piece) []formula.Holder {
+// holdersOf returns who has had a piece of work, from its changes of holder, as far as it matters in a month.
+func holdersOf(s staff, p piece, month formula.Month) []formula.Holder {
 	holders := []formula.Holder{{Since: receivedAt(p.register, p.record)}}
 	for _, change := range p.changes {
 		last := &holders[len(holders)-1]
@@ -35,8 +35,9 @@ func holdersOf(s staff, p piece) []formula.Holder {
 			}
 			break // It corrects who did the work.
 		}
-		// Who takes work that nobody has, answers for it from its receipt.
-		if change.Officer == last.Officer || last.Officer == "" && change.by == change.Officer {
+		// Who takes work that nobody has, answers for it from its receipt, but in no earlier month.
+		takes := last.Officer == "" && change.by == change.Officer && change.Since <= max(month.To, p.record.CreatedMS)
+		if change.Officer == last.Officer || takes {
 			last.Officer = change.Officer
 			continue
 		}
@@ -46,7 +47,7 @@ func holdersOf(s staff, p piece) []formula.Holder {
 		change.Handover = change.why != "" && !change.isUntrue(s)
 		holders = append(holders, change.Holder)
 	}
-	holders[len(holders)-1].Officer = holderOf(s, p)
+	holders[len(holders)-1].Officer = holderOf(s, p, month)
 	return holders
 }
 
@@ -106,8 +107,9 @@ func (r *reading) handoversFrom(p piece, officer string) (all []ScoreHandover) {
 	return all
 }
 
-// holderOf returns who has a record now. One that was never assigned is the work of whoever finished it.
-func holderOf(s staff, p piece) (holder string) {
+// holderOf returns who has a record now. One that was never assigned is the work of whoever finished it, from that month
+// on.
+func holderOf(s staff, p piece, month formula.Month) string {
 	c, v := p.register, p.record
 	if name := v.Values[c.AssignedField]; name != nil {
 		return s.idOf(name)
@@ -115,15 +117,10 @@ func holderOf(s staff, p piece) (holder string) {
 	if len(c.Moves) == 0 && c.StatusField == "" && !v.Imported { // An entry in a book is finished by entering it.
 		return s.idOf(enteredBy(v, endField(c).Name))
 	}
-	reopened := orZero(facts.Stored(c, v.Values).Reopened)
-	for _, step := range steplog.Standing(c, v) {
-		m, ok := c.Move(step.Move)
-		ends := ok && step.AtMS >= reopened && !p.isLater(step.AtMS) && slices.Contains(m.Sets, endField(c).Name)
-		if ends && holder == "" && !m.Approves && !m.ForLeader() {
-			holder = s.idOf(step.Officer)
-		}
+	if p.Ended > month.To {
+		return ""
 	}
-	return holder
+	return s.idOf(facts.Finisher(c, v.Values, endField(c).Name))
 }
 
 // change is a change of a record's holder.

@@ -2,6 +2,7 @@ package scores
 
 import (
 	"testing"
+	"time"
 
 	"github.com/vungxa/vungxa/node/internal/base/facts"
 	"github.com/vungxa/vungxa/node/internal/base/facts/steps"
@@ -91,4 +92,32 @@ func TestTheTableMarksAMonthBeforeTheFirstRecord(t *testing.T) {
 	m.node.Figures().Wait()
 	testkit.Equal(t, "November", m.table("chair", "2026-11").RecordsBegin, "2026-12-03")
 	testkit.Equal(t, "a quiet January", m.table("chair", "2027-01").RecordsBegin, "")
+}
+
+func TestWorkThatNobodyHeldCountsInNoMonthBeforeItWasTakenOrFinished(t *testing.T) {
+	for move, change := range map[string]values{
+		"finish":  {"TrangThaiHoSo": "9", "NgayKetThucXuLy": day(35)},
+		"process": {"TrangThaiHoSo": "4", "GiaoCho": "son"},
+	} {
+		m := newScoringOffice(t)
+		m.goTo(2)
+		id := m.node.Create("dossiers", values{
+			"MaTTHC": "1.001193", "ChuHoSo": "Thử", "NgayTiepNhan": day(2), "NgayHenTra": day(4), "TrangThaiHoSo": "2",
+		})
+		m.goTo(35)
+		m.step("son", "dossiers", id, change, steps.Step{Move: move})
+		if before, now := m.sheet("son").Lines, m.sheetIn("2027-01", "son").Lines; len(before) != 0 || len(now) != 1 {
+			t.Errorf("after %s he has %d lines in December and %d in January, want 0 and 1", move, len(before), len(now))
+		}
+	}
+}
+
+func TestADeadlineThatEndsAMonthIsMissedInThatMonth(t *testing.T) {
+	m := newScoringOffice(t)
+	m.goTo(2)
+	m.task("lan", "DC.01", 2, 31, 0, values{"Han": day(31) - 10*time.Hour.Milliseconds()})
+	m.goTo(35)
+	if line := m.sheet("lan").Lines[0]; line.Outcome != "overdue" || line.Delays != 1 {
+		t.Errorf("in December it is %s with %d delays, want overdue with 1", line.Outcome, line.Delays)
+	}
 }

@@ -204,7 +204,7 @@ func (o *Office) pieceOf(
 	p.Unplanned = c.ID == tasks.Name() && tasks.Unplanned.Get(v.Values)
 	p.changes, err = o.changesOfHolder(ctx, s, c, whole)
 	p.keepChangesOfRound(whole, month)
-	p.Holders = holdersOf(s, p)
+	p.Holders = holdersOf(s, p, month)
 	return p, err
 }
 

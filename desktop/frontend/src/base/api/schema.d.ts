@@ -7863,6 +7863,8 @@ export interface components {
             label: components["schemas"]["Label"];
             /** @description A hamlet's name in its register, where a decision may have renamed it. */
             listed?: string;
+            /** @description It names an officer whose roles don't let her work on records. */
+            no_work?: boolean;
             /** @description The code of the hamlet that this one was merged into. */
             successor?: string;
         };

@@ -55,3 +55,17 @@ it('keeps an officer who is chosen again, and clears the field when her name is 
   await userEvent.clear(screen.getByRole('combobox'))
   expect(onType).toHaveBeenLastCalledWith('CanBo', '')
 })
+
+it.each([
+  ['Holder', []],
+  ['About', [['About', 'Mai']]],
+])('offers an officer who may not open records only where she gets no work: %s', async (name, chosen) => {
+  const items = ['Hoa', 'Mai'].map((code) => ({ code, label: { vi: code, en: code }, no_work: code === 'Mai' }))
+  const list = { ...schema.code_lists.Ben, items, records: 'officers' } as CodeList
+  const onType = vi.fn()
+  const collection = { ...boats, assigned: 'Holder', assignable: true }
+  const props = { collection, field: field(name, 'code'), list, onType }
+  await draw(<FieldInput {...props} typed="" error={undefined} />)
+  await userEvent.type(screen.getByRole('combobox'), 'mai{Tab}')
+  expect(onType.mock.calls).toEqual(chosen)
+})

@@ -49,9 +49,16 @@ function FeeInput(props: FieldInputProps) {
   )
 }
 
+/** Work isn't offered to an officer who may not open it. */
+function offeredIn({ collection, field, list }: Omit<FieldInputProps, 'onType'>): CodeList | null {
+  if (list === null || field.name !== collection.assigned || collection.assignable !== true) return list
+  return { ...list, items: list.items.map((item) => (item.no_work === true ? { ...item, ended: true } : item)) }
+}
+
 function AnyInput({ onType, ...rest }: FieldInputProps) {
-  const { field, list } = rest
-  const props: InputProps = { ...rest, onType: (typed) => onType(field.name, typed) }
+  const { field } = rest
+  const list = offeredIn(rest)
+  const props: InputProps = { ...rest, list, onType: (typed) => onType(field.name, typed) }
   if (field.type === 'date' || field.type === 'datetime') return <DayInput {...props} />
   if (isDayKind(rest.collection, field)) return <DayKindInput {...props} />
   if (isUrgency(rest.collection, field.name)) return <UrgencyInput {...props} id={inputId(field.name)} />

@@ -169,6 +169,7 @@ export default {
       fee: 'Saving recomputes the fee, unless it was paid or typed in. Check it on the dossier.',
       due: 'By the new procedure it is due before {{at}}. Print the receipt again after saving.',
       onSave: 'Saving recomputes the due date from the term of the new procedure.',
+      overdue: 'The dossier is overdue, so a later due date needs an extension.',
       noTerm: 'The term of the new procedure is not known, so the due date stays. Check it.',
       extended: 'The dossier was extended, so the due date stays.',
       papers: 'Recorded as missing: {{papers}}.',
@@ -179,7 +180,7 @@ export default {
     waitsFor: 'Waiting for {{name}}',
     waitsForSince: 'Waiting for {{name}} since {{day}}',
     waitedFor: 'Late from waiting for {{name}}',
-    holderLeft: 'Unassigned ({{name}} has left)',
+    holderLeft: 'Unassigned (was {{name}})',
     step: {
       left: 'Handed over to {{to}} because {{from}} has left',
       away: 'Handed over to {{to}} because {{from}} is away',

@@ -162,6 +162,7 @@ export const recordTexts = defineTexts({
       fee: 'Khi lưu, phí được tính lại, trừ khoản đã thu hoặc do bạn tự ghi. Hãy xem lại phí trên hồ sơ.',
       due: 'Ngày hẹn theo thủ tục mới: trước {{at}}. Sau khi lưu, hãy in lại giấy tiếp nhận.',
       onSave: 'Khi lưu, ngày hẹn được tính lại theo thời hạn của thủ tục mới.',
+      overdue: 'Hồ sơ đã quá hạn. Muốn lùi ngày hẹn thì phải gia hạn.',
       noTerm: 'Chưa biết thời hạn của thủ tục mới, nên ngày hẹn giữ nguyên. Hãy xem lại.',
       extended: 'Hồ sơ đã gia hạn, nên ngày hẹn giữ nguyên.',
       papers: 'Đã ghi là còn thiếu: {{papers}}.',
@@ -172,7 +173,7 @@ export const recordTexts = defineTexts({
     waitsFor: 'Chờ {{name}} duyệt',
     waitsForSince: 'Chờ {{name}} duyệt từ {{day}}',
     waitedFor: 'Trễ do chờ {{name}} duyệt',
-    holderLeft: 'Chưa giao ({{name}} đã thôi làm)',
+    holderLeft: 'Chưa giao (trước là {{name}})',
     step: { left: 'Bàn giao cho {{to}} vì {{from}} thôi làm việc', away: 'Bàn giao cho {{to}} vì {{from}} đi vắng' },
   },
   outgoing: {

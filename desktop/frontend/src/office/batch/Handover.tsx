@@ -121,11 +121,17 @@ export function AwayButton({ schema }: { schema: Schema }) {
   const me = useSession().session.officer.id
   const [away, setAway] = useState<string | null>(null)
   const present = useAssignees(away !== null).data?.officers ?? []
-  // Work that nobody took over stays with an officer who has left.
+  // Work that nobody took over stays with an officer who has left, or who may no longer open it.
   const former = (schema.code_lists['CanBo']?.items ?? [])
-    .filter(({ code, ended }) => ended === true && !present.some(({ id }) => id === code))
-    .map(({ code, label: name }) => ({ id: code, name: `${label(name)} (${t('batch.hasLeft')})` }))
-  const why = former.some(({ id }) => id === away) ? 'left' : 'away'
+    .filter(
+      ({ code, ended, no_work }) => (ended === true || no_work === true) && !present.some(({ id }) => id === code),
+    )
+    .map(({ code, ended, label: name }) => ({
+      id: code,
+      ended,
+      name: ended === true ? `${label(name)} (${t('batch.hasLeft')})` : label(name),
+    }))
+  const why = former.some(({ id, ended }) => id === away && ended === true) ? 'left' : 'away'
   const close = () => setAway(null)
   if (!useMayHandOver()) return null
   return (

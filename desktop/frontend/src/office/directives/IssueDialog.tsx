@@ -170,7 +170,13 @@ function IssueDialog({ now, proposed, close }: { now: number; proposed: Typed; c
           label={t('directives.owner')}
           maxLength={200}
           openOnFocus={false}
-          data={[...new Set(lists?.CanBo?.items.map((item) => item.label.vi))]}
+          data={[
+            ...new Set(
+              lists?.CanBo?.items
+                .filter((item) => item.ended !== true && item.no_work !== true)
+                .map((item) => item.label.vi),
+            ),
+          ]}
           value={typed.owner}
           error={needs(draft.owner, 'text')}
           onChange={(owner) => type({ owner })}

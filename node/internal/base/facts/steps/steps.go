@@ -27,7 +27,10 @@ type Step struct {
 	Note    string `json:"note,omitempty"` // the reason or the remark
 
 	Handover Handover `json:"handover,omitempty"`
-	From     string   `json:"from,omitempty"` // with Handover: the sign-in name of the officer who held the record
+	From     string   `json:"from,omitempty"` // the sign-in name of who held it; up to 1.1.0 only with Handover
+
+	// Taker is the officer's sign-in name, if she took or finished work that nobody held. Release 1.1.0 doesn't note it.
+	Taker string `json:"taker,omitempty"`
 
 	// DueMS is the deadline that an extension replaced. Release 1.0.0 doesn't note it.
 	DueMS int64 `json:"due,omitempty"`
@@ -47,7 +50,8 @@ type Step struct {
 func (s Step) Is(other Step) bool { return s.original() == other.original() }
 
 func (s Step) original() Step {
-	s.AtMS, s.WasMS, s.DueMS = cmp.Or(s.WasMS, s.AtMS), 0, 0 // Release 1.0.0 drops DueMS when it corrects a time.
+	s.AtMS, s.WasMS = cmp.Or(s.WasMS, s.AtMS), 0
+	s.DueMS, s.Taker = 0, "" // Earlier releases drop these when they correct a time.
 	return s
 }
 

@@ -3,6 +3,7 @@ package formula
 import (
 	"math"
 
+	"github.com/vungxa/vungxa/node/internal/base/facts"
 	"github.com/vungxa/vungxa/node/internal/base/turns"
 )
 
@@ -142,11 +143,11 @@ func (w Work) shareOf(i int, m Month) (Share, bool) {
 	}
 	share := Share{
 		Officer: holder.Officer, Percent: w.unsplit(), Received: m.has(holder.Since),
-		Delays: w.missed(holder.Officer, min(until, m.To)), Extra: w.Unplanned || w.tookOver(i),
+		Delays: w.missed(holder.Officer, until, m), Extra: w.Unplanned || w.tookOver(i),
 	}
 	cameLate := share.Received && share.Delays == 0 && w.Due < holder.Since && !w.beganOverdue(holder.Officer, m)
 	switch {
-	case until > m.To && w.Due != 0 && w.Due < m.To && !cameLate && !w.Waits.At(m.To):
+	case until > m.To && w.Due != 0 && facts.Missed(w.Due, m.To) && !cameLate && !w.Waits.At(m.To):
 		share.Outcome = Overdue
 	case until > m.To:
 		share.Outcome = Running
@@ -175,8 +176,8 @@ func (w Work) beganOverdue(officer string, m Month) bool {
 	return false
 }
 
-// missed counts the deadlines before a time that passed while an officer had the work.
-func (w Work) missed(officer string, before int64) (delays int) {
+// missed counts the deadlines before a time, and up to a month's end, that passed while an officer had the work.
+func (w Work) missed(officer string, before int64, m Month) (delays int) {
 	deadlines := []int64{w.FirstDue}
 	if w.Due > w.FirstDue {
 		deadlines = append(deadlines, w.Due)
@@ -185,7 +186,7 @@ func (w Work) missed(officer string, before int64) (delays int) {
 		until, _ := w.until(i)
 		for _, due := range deadlines {
 			hadIt := holder.Since <= due || i == 0 && w.Undated
-			if holder.Officer == officer && due != 0 && hadIt && due < min(until, before) {
+			if holder.Officer == officer && due != 0 && hadIt && due < min(until, before) && facts.Missed(due, m.To) {
 				delays++
 			}
 		}
