@@ -1,8 +1,11 @@
 package reports
 
-import "sync"
+import (
+	"slices"
+	"sync"
+)
 
-// cache keeps the last result of each costly step, so that typing into a report doesn't read its
+// cache keeps the last results of each costly step, so that typing into a report doesn't read its
 // template and the registers again. What it holds is never changed.
 type cache struct{ steps sync.Map }
 
@@ -12,12 +15,20 @@ type result struct {
 }
 
 func cached[T any](c *cache, step, key string, compute func() (T, error)) (T, error) {
-	if last, ok := c.steps.Load(step); ok && last.(result).key == key {
-		return last.(result).value.(T), nil
+	return cachedAmong(c, 1, step, key, compute)
+}
+
+// cachedAmong is like cached, but keeps the n results of a step that were last used.
+func cachedAmong[T any](c *cache, n int, step, key string, compute func() (T, error)) (value T, err error) {
+	stored, _ := c.steps.Load(step)
+	last, _ := stored.([]result)
+	if i := slices.IndexFunc(last, func(r result) bool { return r.key == key }); i == 0 {
+		return last[0].value.(T), nil
+	} else if i > 0 {
+		value, last = last[i].value.(T), slices.Concat(last[:i], last[i+1:])
+	} else if value, err = compute(); err != nil {
+		return value, err
 	}
-	value, err := compute()
-	if err == nil {
-		c.steps.Store(step, result{key, value})
-	}
-	return value, err
+	c.steps.Store(step, append([]result{{key, value}}, last[:min(len(last), n-1)]...))
+	return value, nil
 }

@@ -7,6 +7,9 @@ import (
 	"github.com/vungxa/vungxa/node/reports/stock"
 )
 
+// formsKept is how many parsed templates stay in memory: those of two reports, and of the periods before them.
+const formsKept = 4
+
 func (d *Desk) content(ctx context.Context, r *report) (content []byte, err error) {
 	if r.isPeriodic() {
 		return r.draw()
@@ -18,7 +21,7 @@ func (d *Desk) content(ctx context.Context, r *report) (content []byte, err erro
 }
 
 func (d *Desk) form(ctx context.Context, r *report) (*form.Form, error) {
-	return cached(&d.kept, "form", r.template+r.marks, func() (*form.Form, error) {
+	return cachedAmong(&d.kept, formsKept, "form", r.template+r.marks, func() (*form.Form, error) {
 		content, err := d.content(ctx, r)
 		if err != nil {
 			return nil, err
