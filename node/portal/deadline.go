@@ -2,7 +2,6 @@ package portal
 
 import (
 	"slices"
-	"time"
 
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/engine"
@@ -74,23 +73,13 @@ func (p *Plan) splitDeadline(v *engine.View, values map[string]any) (correction 
 	return correction
 }
 
-// noteDeadlines points out the differing deadlines that aren't proposed, and those that correct a past month.
+// noteDeadlines points out the differing deadlines that aren't proposed.
 func (p *Plan) noteDeadlines() {
-	c, now := p.list.c, p.list.job.Now
-	monthMS := time.Date(now.Year(), now.Month(), 1, 0, 0, 0, 0, now.Location()).UnixMilli()
-	isPast := func(value any) bool { ms, ok := value.(int64); return ok && ms < monthMS }
-	left, past := 0, 0
+	c, left := p.list.c, 0
 	for _, line := range p.Lines {
 		isLeft := func(change Change) bool { return change.Field == c.KPI.Due && !change.Take }
-		corrects := func(change Change) bool {
-			return change.Take && c.IsDeadline(change.Field) &&
-				(isPast(change.Theirs) || isPast(line.Record.Values[change.Field]))
-		}
 		if line.By == ByCode && slices.ContainsFunc(line.Changes, isLeft) {
 			left++
-		}
-		if p.followsLists(line.Record) && slices.ContainsFunc(line.Changes, corrects) {
-			past++
 		}
 	}
 	if left > 0 && !p.Older {
@@ -99,12 +88,5 @@ func (p *Plan) noteDeadlines() {
 				"Hồ sơ tiếp nhận tại đây vẫn tính đúng hạn theo ngày hẹn lần đầu.",
 			"Dossiers with another deadline in the list: %d. It changes only if you tick it. "+
 				"A dossier that was received here is still judged by its first deadline.", left))
-	}
-	if past > 0 {
-		p.Notes = append(p.Notes, node.Textf(
-			"%d hồ sơ được sửa ngày hẹn trả thuộc tháng đã qua, nên số liệu tháng đó có thể đổi. "+
-				"Báo cáo đã gửi vẫn giữ nguyên; hãy gửi lại nếu cần.",
-			"Dossiers whose deadline in a past month is corrected: %d. That month's figures may change. "+
-				"A report that was sent keeps its numbers until you send it again.", past))
 	}
 }

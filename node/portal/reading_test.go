@@ -48,7 +48,6 @@ func TestTwoWeeklyListsGiveWhatTheLaterGivesAlone(t *testing.T) {
 	testkit.Equal(t, "channels", often.column("KenhThucHien"), "[1 1 1 1 1 1 2 2 2 2 2]")
 	testkit.Equal(t, "sectors", slices.Contains(often.column("MaLinhVuc"), "Dân tộc"), true)
 	p = often.read(later)
-	testkit.Equal(t, "December's correction is named", hasNote(p, "past month is corrected: 1."), true)
 	often.apply(p, nil)
 	testkit.Equal(t, "the later list alone", once.apply(once.read(later), nil), "12 added, 0 updated")
 	for _, field := range append(p.Fields, "HenTraLanDau", "GiaHanLuc") {

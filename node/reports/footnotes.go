@@ -2,11 +2,13 @@ package reports
 
 import (
 	"fmt"
+	"slices"
 	"time"
 	"unicode"
 	"unicode/utf8"
 
 	"github.com/vungxa/vungxa/node/reports/form"
+	"github.com/vungxa/vungxa/node/reports/sources"
 )
 
 // shortfalls says what a report's numbers lack, for whoever has only its paper or its workbook.
@@ -34,5 +36,14 @@ func (w *filling) options() (lines []string) {
 			}
 		}
 	}
+	if slices.ContainsFunc(w.inputs, w.mayCountTwice) {
+		lines = append(lines, "Việc chứng thực vừa có hồ sơ (kể cả trên Cổng) vừa ghi sổ chứng thực được tính hai lần.")
+	}
 	return lines
+}
+
+// mayCountTwice reports whether a cell adds a book's entries to dossiers. Nothing tells which of them are one request.
+func (w *filling) mayCountTwice(in *form.Input) bool {
+	hasEntries := func(book sources.BookEntries) bool { return len(book.Records) > 0 }
+	return w.cells[in.Ref].Origin == fromRegister && slices.ContainsFunc(w.found[in.Ref].Books, hasEntries)
 }

@@ -140,7 +140,8 @@ func (d *Desk) Send(ctx context.Context, officer, id, seen string, final bool) e
 		if len(values) > maxAnswer {
 			return errTooLong
 		}
-		if _, err := form.Decode(values); err != nil {
+		answer, err := form.Decode(values)
+		if err != nil {
 			return err // Merged lists can have more rows than an answer holds.
 		}
 		ids := w.answeredIDs()
@@ -151,6 +152,11 @@ func (d *Desk) Send(ctx context.Context, officer, id, seen string, final bool) e
 		if len(values)+len(changed) <= maxAnswer { // Without it, readers ask about every cell that differs.
 			record = append(record, answers.Changed.Set(chunks(changed)))
 		}
+		counts, err := d.countFields(ctx, w, answer, maxAnswer-len(values)-len(changed))
+		if err != nil {
+			return err
+		}
+		record = append(record, counts...)
 		undecided, err := d.undecidedIn(ctx, w)
 		if err != nil {
 			return err

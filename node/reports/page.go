@@ -36,6 +36,10 @@ type ReportPage struct {
 	NoChannel    int64  `json:"no_channel,omitempty" doc:"Dossiers without a channel, which no cell by channel counts."`
 	RecordsBegin string `json:"records_begin,omitempty" doc:"In a draft: the registers know nothing before this day."`
 
+	Later []ReportLaterCount `json:"later,omitempty" doc:"At the office: counts that have changed since it was sent."`
+
+	CountedOtherwise bool `json:"counted_otherwise,omitempty" doc:"Instead of later: the way of counting has changed."`
+
 	Footnotes []string `json:"footnotes,omitempty" doc:"In Vietnamese: what the form lacks, and how it counts."`
 
 	Unheard []roster.Colleague `json:"unheard,omitempty" doc:"Machines whose work a draft's counted cells may lack."`
@@ -232,6 +236,9 @@ func (d *Desk) open(ctx context.Context, id, commune string, sending int) (*Repo
 		}
 		if err == nil {
 			page, err = d.mergedPage(ctx, r, p, w.sent, w.cells)
+		}
+		if err == nil && d.SaveIn == nil {
+			err = d.compareWithRegisters(ctx, w, page)
 		}
 	}
 	if err == nil && r.disaster && sending == 0 {

@@ -82,6 +82,9 @@ var answers = fields.Declare[struct {
 	LeftOut   fields.Number `field:"ChuaNhap"`
 	Outdated  fields.Flag   `field:"DaCu"` // of a province's total; the only field that is ever changed
 
+	Counts   fields.List `field:"SoDem"`   // see Desk.counts; like Cells
+	Counting fields.Text `field:"CachDem"` // see Desk.countingDigest
+
 	Kind    fields.Text `field:"LoaiThienTai"` // in the record that begins a disaster
 	Basis   fields.Text `field:"BanDanhSach"`  // see listCount
 	Recount fields.Flag `field:"TuDem"`        // no person has sent it

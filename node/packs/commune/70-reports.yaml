@@ -72,9 +72,12 @@ collections:
       - {id: 25, name: BanDanhSach, label: {vi: Bản danh sách hộ, en: Version of the list}, type: text, max: 8000}
       - {id: 26, name: TuDem, label: {vi: Tự đếm lại, en: Recount}, type: bool}
       - {id: 27, name: ChuaNhap, label: {vi: Số dòng của Cổng chưa nhập, en: Portal rows left out}, type: integer}
+      - {id: 28, name: SoDem, label: {vi: Số máy đếm lúc gửi, en: Counts when it was sent}, type: list, max: 8000}
+      - {id: 29, name: CachDem, label: {vi: Mã cách đếm, en: Digest of the way of counting}, type: text}
     sections:
       - {label: {vi: Báo cáo, en: Report},
-         fields: [Ma, Lan, So, Cuoi, DaXem, DaSua, ChoQuyet, ThieuKenh, ChuaNhap, SoXaGui, SoXaGiao, DaCu]}
+         fields: [Ma, Lan, So, Cuoi, DaXem, DaSua, ChoQuyet, ThieuKenh, ChuaNhap, SoXaGui, SoXaGiao, DaCu,
+                  SoDem, CachDem]}
       - {label: {vi: Thiên tai, en: Disaster},
          fields: [SoXaGop, SoThap, SoCao, CacDot, LoaiThienTai, BanDanhSach, TuDem]}
 

@@ -14108,6 +14108,14 @@ export interface components {
             type: "count" | "amount" | "rate" | "yesno" | "choice" | "text" | "moment";
             value: string;
         };
+        ReportLaterCount: {
+            /** @description What was counted then, even if an officer typed over it. */
+            counted: string;
+            name: string;
+            /** @description Empty if the registers no longer give a number. */
+            now: string;
+            ref: string;
+        };
         ReportLine: {
             /** @enum {string} */
             axis: "table" | "row" | "column" | "cell";
@@ -14160,6 +14168,8 @@ export interface components {
             communes?: components["schemas"]["ReportCommune"][] | null;
             /** @description False: some formulas are left for Excel. */
             computable: boolean;
+            /** @description Instead of later: the way of counting has changed. */
+            counted_otherwise?: boolean;
             /** @description At the centre. */
             coverage?: components["schemas"]["ReportCoverage"];
             /** @description The commune settles them. */
@@ -14175,6 +14185,8 @@ export interface components {
             findings?: components["schemas"]["ReportFinding"][] | null;
             /** @description In Vietnamese: what the form lacks, and how it counts. */
             footnotes?: string[] | null;
+            /** @description At the office: counts that have changed since it was sent. */
+            later?: components["schemas"]["ReportLaterCount"][] | null;
             /**
              * Format: int64
              * @description Rows of the portal's lists that its counts lack.

@@ -92,6 +92,37 @@ it('has the node’s footnotes on the sheet that is printed', async () => {
   expect((await screen.findByText('Sổ chưa có số liệu.')).closest('[data-sheets]')).not.toBeNull()
 })
 
+async function showSent(since: Partial<ReportPage>) {
+  const cells = [
+    { ref: 'D6', text: '1.200' },
+    { ref: 'E6', text: '3' },
+  ]
+  const report = { id: 'r', title: 'Hồ sơ', asked_ms: 1, due_ms: 0 }
+  const page = { report, blocks: [{ boxed: true, rows: [{ cells }] }], ...since } as ReportPage
+  await draw(<OneReport id="r" />, { api: fakeApi({ report: () => Promise.resolve(page) }) })
+}
+
+it('lists and marks the cells whose count has changed since the sending, but not on paper', async () => {
+  await showSent({
+    later: [
+      { ref: 'D6', name: 'Phí', counted: '1200', now: '1234567,8912' },
+      { ref: 'D7', name: 'Tỷ lệ', counted: '50', now: '' },
+    ],
+  })
+  const list = await screen.findByRole('list', { name: 'Sổ đã thay đổi sau khi gửi báo cáo (2 ô)' })
+  expect([...list.children].map((line) => line.textContent)).toEqual([
+    'Phí: lúc gửi đếm được 1.200, nay là 1.234.567,8912',
+    'Tỷ lệ: lúc gửi đếm được 50, nay không có số',
+  ])
+  expect(list.closest(`.${css.onScreen}`)).not.toBeNull()
+  expect([...document.querySelectorAll('[data-marked]')].map((cell) => cell.textContent)).toEqual(['1.200'])
+})
+
+it('says that a sent report was counted in another way', async () => {
+  await showSent({ counted_otherwise: true })
+  expect(await screen.findByText(reportsTexts.vi.reports.later.otherwise)).toBeDefined()
+})
+
 async function showOctober(search: string) {
   const id = 'certification_2026-10-01_2026-10-31'
   const input = { name: 'Phí', kind: 'number', origin: 'typed', value: '488000' }

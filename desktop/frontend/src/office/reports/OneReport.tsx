@@ -31,6 +31,7 @@ import { Differences } from './Differences'
 import { Acknowledgement } from '../../server/emergencies/Emergencies'
 import { Facts } from './Facts'
 import { FilingCard } from './Filing'
+import { LaterCounts } from './LaterCounts'
 import { OfficeStep, ServerStep, TollLine } from './NextStep'
 import { periodicId, periodicKindOf, type PeriodicKind } from './periodic'
 import { cellsOf, tally, useReport, useReportChange } from './queries'
@@ -74,6 +75,7 @@ export function OneReport({ id }: { id: string }) {
     page.differences && t('reports.differences.title', { n: page.differences.length, lng: 'vi' }),
     combined.length > 0 && t('reports.mergedIn', { communes: combined.join(', '), lng: 'vi' }),
   ]
+  const marked = [...(page.findings ?? []), ...(page.later ?? []), ...(page.communes ? [] : (page.differences ?? []))]
   const failure = download.error ?? error
   const types = editing && writes
   const fill = (body: ReportChange) => change.mutate(() => api.fillReport(id, body))
@@ -175,6 +177,7 @@ export function OneReport({ id }: { id: string }) {
           <p className={css.caution}>{t('reports.mergedIn', { communes: combined.join(', ') })}</p>
         )}
         {!report.disaster && <Differences page={page} />}
+        <LaterCounts page={page} />
         {page.left_out !== undefined && (
           <p className={css.caution}>
             {t(page.editing ? 'reports.leftOut' : 'reports.sentLeftOut', { n: page.left_out })}
@@ -197,7 +200,7 @@ export function OneReport({ id }: { id: string }) {
           notes={page.footnotes}
           footnote={footnotes.filter(Boolean).join('. ')}
           chosen={chosen}
-          marked={[...(page.findings ?? []), ...(page.communes ? [] : (page.differences ?? []))].map(({ ref }) => ref)}
+          marked={marked.map(({ ref }) => ref)}
           ranges={page.ranges}
           paperOnly={(row) =>
             repeatsHeading(row) || (report.households === true && !editing && !province && isUnanswered(row))
@@ -242,7 +245,6 @@ function PeriodicFacts({ kind, report }: PeriodicProps) {
       <span>{showPeriod(report)}</span>
       {now !== null && report.to >= officeDay(now) && <b>{t('reports.periodic.running')}</b>}
       {kind === 'dossiers' && <span>{t('reports.periodic.compare')}</span>}
-      {kind === 'dossiers' && <span>{t('reports.periodic.twice')}</span>}
     </p>
   )
 }

@@ -100,7 +100,6 @@ export default {
       certificationAbout: 'Entries and fees in the books of copies, signatures and transactions',
       running: 'the period hasn’t ended, and is counted up to now',
       compare: 'compare the columns with the form II.06a that is in force',
-      twice: 'A request that was entered both as a dossier and in a book of certification counts twice.',
       excel: 'Export to Excel',
       print: 'Print',
     },
@@ -147,6 +146,15 @@ export default {
     mergedIn:
       '{{communes}}: answers from several machines were combined, and may count something twice until an update is sent.',
     merged: 'This combines answers from machines that hadn’t synced. The list beside it opens each as it was sent.',
+    later: {
+      title: 'Cells whose count has changed since the report was sent ({{n}})',
+      counted: '{{value}} counted then',
+      now: '{{value}} now',
+      gone: 'no number now',
+      advice: 'The report keeps its numbers. To send the new ones, press “{{button}}”.',
+      otherwise:
+        'The way of counting has changed, so this report isn’t compared with the registers. It keeps its numbers.',
+    },
     differences: {
       title: 'Cells that aren’t settled ({{n}})',
       empty: 'empty',

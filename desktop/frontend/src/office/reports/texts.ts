@@ -79,7 +79,6 @@ export const reportsTexts = defineTexts({
       certificationAbout: 'Số việc và phí của các sổ bản sao, chữ ký, giao dịch',
       running: 'kỳ chưa hết, tính đến lúc này',
       compare: 'hãy đối chiếu các cột với biểu II.06a đang áp dụng',
-      twice: 'Việc chứng thực nào vừa lập hồ sơ vừa ghi sổ chứng thực sẽ được tính hai lần.',
       excel: 'Xuất Excel',
       print: 'In',
     },
@@ -118,6 +117,14 @@ export const reportsTexts = defineTexts({
     undecided: 'Lúc gửi, số liệu này có {{n}} mục còn chờ quyết định sau khi đồng bộ.',
     mergedIn: 'Số liệu của {{communes}} được gộp từ nhiều máy, nên có thể tính trùng đến khi xã gửi lại.',
     merged: 'Bản này gộp các lần gửi từ những máy chưa đồng bộ với nhau. Từng bản gốc có ở “Các lần gửi”.',
+    later: {
+      title: 'Sổ đã thay đổi sau khi gửi báo cáo ({{n}} ô)',
+      counted: 'lúc gửi đếm được {{value}}',
+      now: 'nay là {{value}}',
+      gone: 'nay không có số',
+      advice: 'Báo cáo giữ nguyên số đã gửi. Để gửi số mới, bấm “{{button}}”.',
+      otherwise: 'Cách tính đã thay đổi nên không so được báo cáo này với sổ. Báo cáo giữ nguyên số đã gửi.',
+    },
     differences: {
       title: 'Số liệu chưa thống nhất ({{n}} ô)',
       empty: 'để trống',

@@ -1,0 +1,71 @@
+package api
+
+import (
+	"slices"
+	"testing"
+	"time"
+
+	"github.com/vungxa/vungxa/crdt"
+	"github.com/vungxa/vungxa/node/internal/testkit"
+	"github.com/vungxa/vungxa/node/reports"
+	"github.com/vungxa/vungxa/node/reports/stock"
+)
+
+// askedForOverdue returns an officer, and the path of a report on the dossiers that are overdue after 27 November.
+func askedForOverdue(t *testing.T) (*tab, string) {
+	nodes := testkit.NewWorld(t)
+	o, hub := newOffice(t), nodes.Province("03646")
+	province := &reports.Desk{Engine: hub, Pack: o.cfg.Pack, Now: nodes.Now, SaveIn: hub.SaveIn}
+	const sketch = "KẾT QUẢ GIẢI QUYẾT THỦ TỤC HÀNH CHÍNH\n" +
+		"!Chỉ tiêu|Số liệu\n|Hồ sơ tiếp nhận|\n|Hồ sơ đang giải quyết quá hạn|"
+	order := reports.Order{
+		Template: testkit.Must(stock.Bytes(sketch)),
+		Title:    "Thử", From: "2026-11-01", To: "2026-11-27", Due: nodes.Now().AddDate(0, 0, 9),
+		Communes: []crdt.Scope{"c/03646"},
+	}
+	for _, line := range testkit.Must(province.Preview(order.Template, nil)).Tying.Lines {
+		line.Tie.Confirmed = true
+		order.Ties = append(order.Ties, line.Tie)
+	}
+	id := testkit.Must(province.Request(t.Context(), "tinh", order))
+	o.carry(hub.Engine, o.engine)
+	return o.signIn("lan"), "/api/v0/reports/" + id
+}
+
+// wantNoLongerOverdue sends a report with one overdue dossier, makes a correction, and opens the report again.
+func wantNoLongerOverdue(t *testing.T, b *tab, report string, correct func()) {
+	t.Helper()
+	var sent, later reports.ReportPage
+	version := b.ask("GET", report, nil).is(200).json["version"]
+	b.ask("POST", report+"/send", fieldValues{"version": version}).is(200).read(&sent)
+	correct()
+	b.ask("GET", report, nil).is(200).read(&later)
+	want := []reports.ReportLaterCount{
+		{Ref: "B4", Name: "Hồ sơ đang giải quyết quá hạn, Số liệu", Counted: "1", Now: "0"},
+	}
+	if sent.Later != nil || !slices.Equal(later.Later, want) {
+		t.Errorf("got %v when it was sent, and then %v; want nothing, and then %v", sent.Later, later.Later, want)
+	}
+}
+
+func TestSentReportNamesTheCellThatALaterDayOffChanges(t *testing.T) {
+	b, report := askedForOverdue(t)
+	b.received(nil) // for Friday the 27th
+	b.after(7 * 24 * time.Hour)
+	wantNoLongerOverdue(t, b, report, func() {
+		day := b.saved("office_days", fieldValues{"Ngay": "2026-11-27", "Ten": "Mưa lũ"})
+		b.ask("POST", "/api/v0/office/days/"+day["id"].(string)+"/promised", nil).is(200)
+	})
+}
+
+func TestSentReportNamesTheCellThatALaterPortalListChanges(t *testing.T) {
+	b, report := askedForOverdue(t)
+	b.after(7 * 24 * time.Hour)
+	importList := func(due string) {
+		list := []byte("Mã hồ sơ;Tên thủ tục;Người nộp;Ngày tiếp nhận;Hẹn trả;Tình trạng\n" +
+			"H01.23-261120-0001;Đăng ký khai sinh;Người Mẫu;20/11/2026 08:00;" + due + ";Đang xử lý\n")
+		b.ask("POST", "/api/v0/portal/import", fieldValues{"content": list, "apply": true}).is(200)
+	}
+	importList("25/11/2026 08:00")
+	wantNoLongerOverdue(t, b, report, func() { importList("02/12/2026 08:00") })
+}
