@@ -25,6 +25,7 @@ import (
 	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/overview"
 	"github.com/vungxa/vungxa/node/reception"
+	"github.com/vungxa/vungxa/node/reports"
 )
 
 func TestTourIsRightOnAnyDay(t *testing.T) {
@@ -40,6 +41,7 @@ func TestTourIsRightOnAnyDay(t *testing.T) {
 			s := runTour(t, testkit.Must(time.Parse(time.RFC3339, day.now)).UTC())
 			chairman, province, centre := s.signIn(asChairman), s.signIn(atProvince), s.signIn(atCentre)
 			checkDesk(t, s.signIn(atBox))
+			checkSentReport(t, chairman)
 			checkCards(t, chairman, "morning")
 			checkCards(t, province, "province")
 			checkRanking(t, province)
@@ -119,6 +121,18 @@ func checkDesk(t *testing.T, clerk *session) {
 	}
 	if counts["overdue"] != 2 || counts["papers"] == 0 || counts["ready"] == 0 || counts["official"] == 0 {
 		t.Errorf("the clerk's first page counts %v, want two overdue and some of each other kind", counts)
+	}
+}
+
+// checkSentReport checks that the office's sent report agrees with its registers.
+func checkSentReport(t *testing.T, s *session) {
+	all := get[[]reports.Report](t, s, "reports")
+	sent := slices.IndexFunc(all, func(r reports.Report) bool { return r.SentMS > 0 })
+	if sent < 0 {
+		t.Fatalf("no report was sent: %+v", all)
+	}
+	if page := get[reports.ReportPage](t, s, "reports/"+all[sent].ID); page.CountedOtherwise || page.Later != nil {
+		t.Errorf("the sent report differs in %v; counted otherwise: %t", page.Later, page.CountedOtherwise)
 	}
 }
 

@@ -43,11 +43,14 @@ func lead(ctx context.Context, dir string, home daemon.Commune, o Order, opts da
 		return err
 	}
 	defer func() { err = errors.Join(err, office.Close()) }()
-	if err := lastReport.sendFrom(ctx, office); err != nil {
+	if err := deliver(ctx, hub, office, filepath.Join(dir, Nodes[0].Name)); err != nil {
+		return err
+	}
+	if err := lastReport.sendFrom(ctx, office, home.Name, now); err != nil {
 		return err
 	}
 	if o.Tour { // Its office has directives already.
-		return deliver(ctx, hub, office, filepath.Join(dir, Nodes[0].Name))
+		return nil
 	}
 	return issueOwnDirective(ctx, office.Engine(), office.Pack(), now)
 }

@@ -4,12 +4,12 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"maps"
 	"math/rand/v2"
 	"time"
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node/daemon"
-	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/reports"
 	"github.com/vungxa/vungxa/node/reports/form"
 	"github.com/vungxa/vungxa/node/reports/sources"
@@ -89,22 +89,29 @@ func askForReports(
 	return last, nil
 }
 
-// sendFrom fills the report in from an office's registers, and saves it as that office's answer.
-func (r sampleReport) sendFrom(ctx context.Context, office *daemon.Daemon) error {
-	plan, err := sources.Understand(r.form, office.Pack())
+// sendFrom sends the report from an office that has the request. It invents what the registers don't fill in.
+func (r sampleReport) sendFrom(ctx context.Context, office *daemon.Daemon, name string, now time.Time) error {
+	desk := &reports.Desk{Engine: office.Engine(), Pack: office.Pack, Now: func() time.Time { return now }, Office: name}
+	office.Engine().Figures().Wait()
+	page, err := desk.Open(ctx, r.ID(), "", 0)
 	if err != nil {
 		return err
 	}
-	found, err := plan.Count(office.Engine(), r.period, "", nil)
-	if err != nil {
+	counted := map[string]bool{}
+	for _, block := range page.Blocks {
+		for _, row := range block.Rows {
+			for _, cell := range row.Cells {
+				counted[cell.Ref] = cell.Input != nil && cell.Input.Counted != ""
+			}
+		}
+	}
+	typed := r.invent(rand.New(rand.NewPCG(1, 1)))
+	maps.DeleteFunc(typed, func(ref form.Ref, _ string) bool { return counted[ref.String()] })
+	if err := desk.Type(ctx, r.ID(), typed); err != nil {
 		return err
 	}
-	v := r.invent(rand.New(rand.NewPCG(1, 1)))
-	for cell, f := range found {
-		v[cell] = f.Value
+	if page, err = desk.Open(ctx, r.ID(), "", 0); err != nil {
+		return err
 	}
-	_, err = office.Engine().Save(ctx, engine.Save{
-		Officer: Nodes[founder].Officer.Name, Class: crdt.ClassRecords, Keeper: reports.Keeper, Changes: []engine.Change{reports.Answer(r.ID(), 1, v)},
-	})
-	return err
+	return desk.Send(ctx, Nodes[founder].Officer.Name, r.ID(), page.Version, false)
 }
