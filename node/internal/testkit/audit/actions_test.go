@@ -272,9 +272,9 @@ func (o *office) move(r *record, id string) {
 
 // handOver gives work to an officer, as a leader does when its holder is away.
 func (o *office) handOver(r *record, to string) {
-	o.open(r)
+	row := object{"collection": r.register, "id": r.id, "version": o.open(r).text("version")}
 	r.machine.do(o.leader, "POST", "batches", object{
-		"action": "assign", "to": to, "handover": "away", "rows": []object{{"collection": r.register, "id": r.id}},
+		"action": "assign", "to": to, "handover": "away", "rows": []object{row},
 	})
 	r.hand(o.now(), to)
 	o.note(r, "handed to "+to)

@@ -154,6 +154,9 @@ func (h *history) step(at time.Time, status string, p promise) {
 // hand notes who holds the work from now on.
 func (h *history) hand(at time.Time, holder string) {
 	s := h.latest()
+	if s.holder == "" && (h.register == "letters" || h.register == "documents") {
+		s.status = "assigned" // Nobody hands it over, so it takes the register's own step.
+	}
 	s.since, s.holder = at, holder
 	h.states = append(h.states, s)
 }
