@@ -25,7 +25,8 @@ var (
 	footnote = lazyregexp.New(`^\d{1,3} ((Điều|Khoản|Điểm|Chương|Mục|Đoạn) này được (sửa|bổ|bãi|thay)|` +
 		`(Cụm từ|Từ) [“"]|(` + kinds + `) số \S+ (sửa đổi|ngày))`)
 	// unfinished matches a line that ends within a reference.
-	unfinished = lazyregexp.New(`(,| (tại|và|hoặc|của|theo|đến|các|Điều|khoản( \d+)?|điểm))$`)
+	unfinished   = lazyregexp.New(`(,| (tại|và|hoặc|của|theo|đến|các|Điều|khoản( \d+)?|điểm))$`)
+	awaitsNumber = lazyregexp.New(` (số|khoản|Điều|ngày|tháng|năm)$`)
 )
 
 // FromPDF reads the text of a PDF. Each page has its lines, as they are printed.
@@ -226,7 +227,7 @@ func continues(before, line string, width int) bool {
 		return isFull && !endsIn(before, ".:;")
 	case startsParagraph(line):
 		return isFull && unfinished.MatchString(before) && !strings.HasSuffix(before, "; và")
-	case startsSmall(line) || strings.HasSuffix(before, " khoản") && !inCapitals(line[:1]):
+	case startsSmall(line) || line[0] >= '0' && line[0] <= '9' && awaitsNumber.MatchString(before):
 		return true
 	case inCapitals(before) && !endsIn(before, "-/") && !strings.Contains(before, "/"):
 		return inCapitals(line) && filled >= 60

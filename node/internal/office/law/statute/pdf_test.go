@@ -79,3 +79,11 @@ func FuzzFromPDF(f *testing.F) {
 		}
 	})
 }
+
+func TestNumberOnTheNextLineStaysWithItsName(t *testing.T) {
+	draft, err := FromPDF([]string{typedPage + "\nĐiều 1. Sửa đổi Luật Thả diều số\n99/2030/QH16\nDây phải bền."})
+	if err != nil {
+		t.Fatal(err)
+	}
+	checkParts(t, draft.Articles[1:], Article{"1", "Sửa đổi Luật Thả diều số 99/2030/QH16", "Dây phải bền."})
+}
