@@ -1,0 +1,142 @@
+package ranking
+
+import (
+	"cmp"
+	"math"
+	"slices"
+	"strings"
+	"unicode"
+
+	"github.com/vungxa/vungxa/internal/lazyregexp"
+	"github.com/vungxa/vungxa/node/internal/base/fold"
+)
+
+// Citation is an article that a question names. Clause is empty if it names none.
+type Citation struct {
+	Article, Clause string
+	Texts           []int // the texts that it may mean, the likeliest first
+}
+
+// Name is what a text is called, such as 60/2014/QH13 and Luật Hộ tịch.
+type Name struct{ Number, Title string }
+
+// These read a folded question.
+var (
+	citedArticle = lazyregexp.New(`(?:^|[ ,;(])(?:dieu|d)\.? ?0*(\d{1,4}[a-z]?)\b`)
+	citedClause  = lazyregexp.New(`(?:\bdiem [a-z]\b\W*)?\b(?:khoan|k)\.? ?0*(\d{1,3}[a-z]?)\b`)
+	citedYear    = lazyregexp.New(`(?:\bnam)? ((?:19|20)\d\d)(?:$|[ ,.?])`)
+	citedNumber  = lazyregexp.New(`(?:\bso:? ?)?(\d+(?:[/-][a-z0-9]+)*)`)
+	aroundName   = lazyregexp.New(`^(?:(?:theo|tai|xem|cua|trong|noi dung) )+|` +
+		` (?:(?:qui dinh|noi|la) gi|(?:qui dinh )?(?:nhu )?the nao)$`) // in plain words, where "quy" is "qui"
+)
+
+// kinds has each kind of text with its names, and with how the symbol in its number begins.
+var kinds = []struct{ kind, names, symbol string }{
+	{"ordinance", "phap lenh", "pl"}, {"decree", "nghi dinh", "nd"}, {"resolution", "nghi quyet", "nq"},
+	{"circular", "thong tu lien tich,thong tu,tt", "tt"}, {"decision", "quyet dinh", "qd"},
+	{"law", "bo luat,luat", "qh"},
+}
+
+// Cite reads a question such as "khoản 2 Điều 16 Luật Hộ tịch" or "Đ16 NĐ 123/2015". It reports false if the question
+// is no citation, or names none of the texts. It doesn't know whether they have that article.
+func Cite(question string, texts []Name) (Citation, bool) {
+	var c Citation
+	rest := fold.Text(question)
+	take := func(found []string) string {
+		if found == nil {
+			return ""
+		}
+		rest = strings.Replace(rest, found[0], " ", 1)
+		return found[1]
+	}
+	if c.Article = take(citedArticle.FindStringSubmatch(rest)); c.Article == "" {
+		return Citation{}, false
+	}
+	c.Clause = take(citedClause.FindStringSubmatch(rest))
+	year := take(citedYear.FindStringSubmatch(rest))
+	number := numberParts(take(citedNumber.FindStringSubmatch(rest)))
+	kind, subject := splitKind(aroundName.ReplaceAllString(plainWords(rest), ""))
+	if subject == "" && len(number) == 0 && year != "" { // "Quyết định 2014" is a number
+		number, year = []string{year}, ""
+	}
+	if subject == "" && len(number) == 0 {
+		return Citation{}, false
+	}
+	distances, years := map[int]int{}, map[int]string{}
+	for i, t := range texts {
+		parts := numberParts(fold.Text(t.Number))
+		itsKind, itsSubject := kindOf(t.Title, parts)
+		// A law's name begins its title. A law that only mentions it is another one.
+		at := strings.Index(" "+itsSubject+" ", " "+subject+" ")
+		titled := subject == "" || at == 0 || at > 0 && kind != "law"
+		numbered := len(number) > 1 || len(number) == 1 && kind != ""
+		if kind != "" && itsKind != "" && kind != itsKind || !titled && !numbered || !hasNumber(parts, number) ||
+			year != "" && !slices.Contains(parts, year) && !strings.Contains(t.Title, year) {
+			continue
+		}
+		if !titled {
+			distances[i] = math.MaxInt32
+		} else if subject != "" {
+			distances[i] = len(itsSubject) - len(subject)
+		}
+		if len(parts) > 1 && len(parts[1]) == len("2015") {
+			years[i] = parts[1]
+		}
+		c.Texts = append(c.Texts, i)
+	}
+	if c.Texts == nil {
+		return Citation{}, false
+	}
+	slices.SortStableFunc(c.Texts, func(a, b int) int {
+		return cmp.Or(distances[a]-distances[b], cmp.Compare(years[b], years[a]))
+	})
+	return c, true
+}
+
+// plainWords returns a name's words without accents or abbreviations, and without those that people leave out.
+func plainWords(name string) string {
+	var all []string
+	for _, spelling := range spellings(strings.ToUpper(name)) {
+		if w := plain(spelling); w != "va" && w != "ve" {
+			all = append(all, w)
+		}
+	}
+	return strings.Join(all, " ")
+}
+
+// splitKind returns the kind of text with which plain words begin, if any, and the rest of them.
+func splitKind(name string) (kind, subject string) {
+	for _, k := range kinds {
+		for prefix := range strings.SplitSeq(k.names, ",") {
+			if rest, ok := strings.CutPrefix(name+" ", prefix+" "); ok {
+				return k.kind, strings.TrimSpace(rest)
+			}
+		}
+	}
+	return "", name
+}
+
+// kindOf returns a text's kind, by its title or else by its number, and the rest of its title without a year.
+func kindOf(title string, number []string) (kind, subject string) {
+	kind, subject = splitKind(plainWords(citedYear.ReplaceAllString(fold.Text(title), " ")))
+	symbol := slices.IndexFunc(number, func(part string) bool { return part[0] > '9' })
+	for _, k := range kinds {
+		if kind == "" && symbol >= 0 && strings.HasPrefix(number[symbol], k.symbol) {
+			kind = k.kind
+		}
+	}
+	return kind, subject
+}
+
+// numberParts cuts a folded number such as 05/2015/nd-cp into 5, 2015, nd and cp.
+func numberParts(number string) []string {
+	return strings.FieldsFunc(strings.TrimLeft(number, "0"), func(r rune) bool {
+		return !unicode.IsLetter(r) && !unicode.IsDigit(r)
+	})
+}
+
+// hasNumber reports whether a text's number begins like the typed one, and has all its other parts.
+func hasNumber(number, typed []string) bool {
+	return len(typed) == 0 || len(number) > 0 && number[0] == typed[0] &&
+		!slices.ContainsFunc(typed, func(part string) bool { return !slices.Contains(number, part) })
+}
