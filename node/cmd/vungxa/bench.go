@@ -2,7 +2,9 @@ package main
 
 import (
 	"context"
+	"encoding/json"
 	"fmt"
+	"math"
 	"os"
 	"time"
 
@@ -13,6 +15,7 @@ type benchCmd struct {
 	Save  benchSave  `cmd:"" help:"A durable save, beside the disk's own fsync." vi:"Một lần lưu bền, bên cạnh fsync của đĩa."`
 	KPI   benchKPI   `cmd:"" name:"kpi" help:"One change of one record at 10^3, 10^5 and 10^6 records." vi:"Một thay đổi của một hồ sơ, khi có 10^3, 10^5 và 10^6 hồ sơ."`
 	AI    benchAI    `cmd:"" name:"ai" help:"Suggestions: accuracy on what training never saw, memory, time on one core." vi:"Gợi ý: độ đúng trên dữ liệu chưa từng học, bộ nhớ, thời gian trên một lõi."`
+	Law   benchLaw   `cmd:"" help:"The search of the law library, on your own articles and questions: accuracy, time and memory." vi:"Tra cứu quy định, trên các điều và câu hỏi của bạn: độ đúng, thời gian và bộ nhớ."`
 	Start benchStart `cmd:"" help:"From the start of the program to the first page of a list." vi:"Từ lúc khởi động đến trang đầu của danh sách."`
 	Store benchStore `cmd:"" help:"A whole node with a million records: memory, disk, rates." vi:"Cả một nút với một triệu hồ sơ: bộ nhớ, đĩa, tốc độ."`
 	Sync  benchSync  `cmd:"" help:"Measure the bytes, round trips and time of a sync over several kinds of connection. Needs root." vi:"Chi phí đồng bộ qua các loại đường truyền: byte, số lượt, thời gian. Cần quyền root."`
@@ -52,6 +55,25 @@ func (b benchKPI) Run(ctx context.Context, c *console) error {
 		return bench.Overview(ctx, "", b.Overview, time.Now, b.report(c))
 	}
 	return bench.KPI(time.Now, b.report(c))
+}
+
+type benchLaw struct {
+	benchOutput
+	Articles  string `required:"" type:"existingfile" placeholder:"FILE" help:"A .jsonl or .jsonl.gz file. Each line has id (NUMBER#ARTICLE), head and text." vi:"Tệp .jsonl hoặc .jsonl.gz. Mỗi dòng có id (SỐ#ĐIỀU), head và text."`
+	Questions string `required:"" type:"existingfile" placeholder:"FILE" help:"A .jsonl or .jsonl.gz file. Each line has q, and in articles the ids of its answers." vi:"Tệp .jsonl hoặc .jsonl.gz. Mỗi dòng có q, và articles là id của các điều trả lời."`
+}
+
+// Run measures the search. Its JSON is one object, with each figure under its name.
+func (b benchLaw) Run(c *console) error {
+	if !b.JSON {
+		return bench.Law(b.Articles, b.Questions, time.Now, b.report(c))
+	}
+	figures := map[string]float64{}
+	keep := func(f bench.Figure) { figures[f.Name] = math.Round(100*f.Value) / 100 }
+	if err := bench.Law(b.Articles, b.Questions, time.Now, keep); err != nil {
+		return err
+	}
+	return json.NewEncoder(c.out).Encode(figures)
 }
 
 type benchStart struct {
