@@ -85,7 +85,8 @@ func Law(articlesFile, questionsFile string, now func() time.Time, report Report
 				}
 			})
 			times, questionMiB = append(times, took), max(questionMiB, mib)
-			ranks = append(ranks, slices.IndexFunc(found, func(h ranking.Hit) bool { return slices.Contains(answers(q), h) }))
+			right := func(h ranking.Hit) bool { return slices.Contains(answers(q), h) }
+			ranks = append(ranks, slices.IndexFunc(found, right))
 		}
 		for _, among := range []int{1, 3, 10} {
 			found := slices.DeleteFunc(slices.Clone(ranks), func(rank int) bool { return rank < 0 || rank >= among })
@@ -147,7 +148,7 @@ func readJSONLines[T any](name, form string, valid func(T) bool) (all []T, err e
 		return nil, unreadable(err)
 	}
 	if len(all) == 0 {
-		return nil, node.Errorf(node.Invalid, "%s không có dòng nào.", "%s has no lines", name)
+		return nil, node.Errorf(node.Invalid, "%s là tệp rỗng.", "%s is empty", name)
 	}
 	return all, nil
 }

@@ -68,7 +68,7 @@ func TestLawNamesTheFileAndLineThatItRefuses(t *testing.T) {
 		"no JSON":           {madeUpArticles, "q,articles", "questions.jsonl, line 1"},
 		"no labels":         {madeUpArticles, `{"q": "Loa?"}`, "questions.jsonl, line 1"},
 		"an empty question": {madeUpArticles, `{"q": " ", "articles": ["1#1"]}`, "questions.jsonl, line 1"},
-		"an empty file":     {madeUpArticles, "\n", "questions.jsonl has no lines"},
+		"an empty file":     {madeUpArticles, "\n", "questions.jsonl is empty"},
 	} {
 		_, err := lawFigures(fileWith(t, "articles.jsonl", c.articles), fileWith(t, "questions.jsonl", c.questions))
 		if node.CodeOf(err) != node.Invalid || !strings.Contains(err.Error(), c.want) {

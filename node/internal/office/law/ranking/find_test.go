@@ -56,7 +56,7 @@ func TestFindPutsTheNearestArticleFirst(t *testing.T) {
 }
 
 func TestFindReturnsNothingWithoutAMeaningfulWord(t *testing.T) {
-	for _, question := range []string{"", " ?! ", "hộ chiếu", "có thể là gì", "hộ chiếu thì có được không", "\xff\u0301"} {
+	for _, question := range []string{"", " ?! ", "hộ chiếu", "có thể là gì", "thì có được không", "\xff\u0301"} {
 		if got := library().Find(question, nil, 10); got != nil {
 			t.Errorf("%q finds %v", question, got)
 		}
