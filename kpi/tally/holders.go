@@ -25,7 +25,9 @@ func (r *Row) KeysAt(m *Measure, in Range, c Clock) [len(Dimensions)]string {
 func (r *Row) byOfficer(m *Measure, s span, c Clock) iter.Seq2[string, span] {
 	return func(yield func(string, span) bool) {
 		earlier := r.Earlier
-		if m.ByDeadline && r.DelayedBy != "" {
+		if m.ByDeadline && m.Stock && r.Answering != nil {
+			earlier = r.Answering
+		} else if m.ByDeadline && r.DelayedBy != "" {
 			earlier = nil
 		}
 		for _, h := range earlier {

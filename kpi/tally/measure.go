@@ -52,6 +52,9 @@ type Row struct {
 	DelayedBy string
 	// Earlier are the officers who held the record before the one in Keys, oldest first. See [Row.KeysAt].
 	Earlier []Holding
+	// Answering, unless nil, takes the place of Earlier and DelayedBy in the stocks that judge the record by its
+	// deadline. The last of them has no end.
+	Answering []Holding
 	// Parts are further rows of the same record, such as one for each payment. Kind is empty except in a part.
 	Parts []*Row
 	Kind  string

@@ -74,7 +74,7 @@ func (t *Table) Apply(before, after *Row) {
 	}
 	if before != nil && after != nil && before.Register == after.Register && before.Scope == after.Scope &&
 		before.Keys == after.Keys && before.DelayedBy == after.DelayedBy &&
-		slices.Equal(before.Earlier, after.Earlier) {
+		slices.Equal(before.Earlier, after.Earlier) && slices.Equal(before.Answering, after.Answering) {
 		t.move(after, before, after)
 		return
 	}

@@ -15,8 +15,11 @@ func (w *writer) withFirstDeadline(c *schema.Collection, stored, given map[strin
 	if due, ok := given[c.KPI.Due]; !ok || due == stored[c.KPI.Due] {
 		return given
 	}
-	values := maps.Clone(given)
-	c.KeepFirstDeadline(stored, values, w.engine.nowMS())
+	values, before := maps.Clone(given), maps.Clone(stored)
+	if c.Clock != nil && given[c.Clock.Procedure] != nil { // Another procedure doesn't make the later date a correction.
+		before[c.Clock.Procedure] = given[c.Clock.Procedure]
+	}
+	c.KeepFirstDeadline(before, values, w.engine.nowMS())
 	c.NoteExtension(stored, values, w.engine.nowMS())
 	return values
 }

@@ -1,6 +1,7 @@
 package registers
 
 import (
+	"cmp"
 	"context"
 	"maps"
 	"slices"
@@ -70,14 +71,18 @@ func (s *saving) redate(ctx context.Context) error {
 // allowLaterDeadline reports whether a change of procedure may set the deadline in next, and keeps the first deadline
 // if that makes it an extension. It refuses a date that the officer has given and may not set.
 func (s *saving) allowLaterDeadline(ctx context.Context, next map[string]any) (bool, error) {
-	dates, clock := s.c.KPI, s.c.Clock
-	state, due := facts.Now(s.c, s.before, s.Desk.Now().UnixMilli()), s.c.Moment(dates.Due, next)
+	dates, clock, now := s.c.KPI, s.c.Clock, s.Desk.Now().UnixMilli()
+	state, due := facts.Now(s.c, s.before, now), s.c.Moment(dates.Due, next)
 	was := s.c.Moment(dates.Due, s.before)
-	if _, sets := next[dates.Due]; !sets || !state.Open() || !state.Late || was == nil || due != nil && *due <= *was {
+	if _, sets := next[dates.Due]; !sets || !state.Late || was == nil || due != nil && *due <= *was {
 		return true, nil
 	}
-	if s.changes(dates.Received) || s.changes(clock.Elsewhere) || state.Received == nil || *was < *state.Received {
-		return true, nil // That corrects what the date follows from, or an impossible date.
+	began := func(values map[string]any) *int64 {
+		return cmp.Or(s.c.Moment(clock.Elsewhere, values), s.c.Moment(dates.Received, values))
+	}
+	from, to := began(s.before), began(s.after())
+	if from == nil || to == nil || *was < *from || *state.FirstDue+*to-*from >= *cmp.Or(state.Ended, &now) {
+		return true, nil // The date was impossible, or a corrected receipt shows that it wasn't missed.
 	}
 	if undoes, err := s.undoesCorrection(ctx, due); undoes || err != nil {
 		return undoes, err

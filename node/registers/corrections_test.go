@@ -113,6 +113,7 @@ func TestAnotherProcedureExtendsAnOverdueDossierOnlyWithRightAndReason(t *testin
 		extended bool
 	}{
 		"a clerk":                        {by: clerk, said: values{"LyDo": reason}},
+		"a clerk who moves the receipt":  {by: clerk, said: values{"NgayTiepNhan": in(time.Minute)}},
 		"a leader without a reason":      {by: chairman, said: values{}},
 		"a leader with a reason":         {by: chairman, said: values{"LyDo": reason}, extended: true},
 		"a clerk's date":                 {clerk, values{"NgayHenTra": in(30 * day), "LyDo": reason}, "NgayHenTra", false},
@@ -155,5 +156,15 @@ func TestAProcedureThatWasChangedByMistakeGetsItsDeadlineBackThatDay(t *testing.
 		if got := r.view().Values["NgayHenTra"] == promised; got != restored {
 			t.Errorf("after %v the deadline is back: %t, want %t", later, got, restored)
 		}
+	}
+}
+
+func TestAnImportedRowWithAnotherProcedureKeepsAMissedDeadline(t *testing.T) {
+	r := overdueDossier(t)
+	testkit.Check(t, r.store(clerk, engine.Change{Collection: r.c.ID, Record: &r.id, Values: values{"MaHoSo": "H1"}}))
+	row := engine.Row{Key: "H1", Values: values{"MaHoSo": "H1", "MaTTHC": parentage, "NgayHenTra": in(30 * day)}}
+	testkit.Must(r.node.Upsert(t.Context(), "Hoa", r.c.ID, []engine.Row{row}, false))
+	if now := r.view().Values; now["NgayHenTra"] != in(30*day) || now["HenTraLanDau"] != in(day) {
+		t.Errorf("it is due at %v, and first at %v", now["NgayHenTra"], now["HenTraLanDau"])
 	}
 }

@@ -11,6 +11,7 @@ import (
 	"github.com/vungxa/vungxa/node/auth"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/base/facts/steps"
+	"github.com/vungxa/vungxa/node/internal/base/turns"
 	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/registers"
 	"github.com/vungxa/vungxa/node/schema"
@@ -120,4 +121,18 @@ func TestWorkOfAnOfficerWhoMayNoLongerOpenItIsUnheld(t *testing.T) {
 	if writes["GiaoCho"] != clerk.ID || !slices.ContainsFunc(steps.Parse(lines), isHandover) {
 		t.Errorf("a colleague's step writes %v, want a handover to her", writes)
 	}
+}
+
+func TestSendingWorkBackLeavesLastMonthsDelayWithItsApprover(t *testing.T) {
+	r := heldDossier(t)
+	r.after(day).take(specialist, "submit", nil)
+	r.after(12*day).take(chairman, "send-back", values{"YKien": "Sửa lại"})
+	r.after(45*day).wantOfficers("overdue", map[string]string{"2026-11": turns.Leaders, "2026-12": "son"})
+}
+
+func TestHandingOverAResultMakesNobodyTheFinisherOfAnEarlierMonth(t *testing.T) {
+	r := newDossier(t, clerk, specialist, chairman)
+	testkit.Check(t, r.after(5*day).edit(chairman, values{"TrangThaiHoSo": "9", "NgayKetThucXuLy": in(5 * day)}))
+	r.after(12*day).take(clerk, "hand-over", nil)
+	r.wantOfficers("late", map[string]string{"2026-11": nobody})
 }

@@ -101,6 +101,7 @@ func (f *Figures) rowOf(r *views.Record, byOfficer bool) *tally.Row {
 	if byOfficer && r.Values[schema.EncryptedComplaint] != true { // That counts for no officer.
 		row = r.Row(counted, turns.DelayedBy)
 		facts.AddHolders(row, counted, r.Values)
+		turns.AddApprovers(row, r.Collection, r.Values)
 	} else {
 		row = r.Row(counted, nil)
 	}

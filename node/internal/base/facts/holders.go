@@ -20,10 +20,7 @@ func Holders(c *schema.Collection, values map[string]any) (earlier []tally.Holdi
 	if c.KPI == nil || len(taken) == 0 {
 		return nil, present
 	}
-	all := append(assignments(c, taken), tally.Holding{Officer: present, UntilMS: math.MaxInt64})
-	for i := len(all) - 2; i >= 0; i-- { // Whatever a clock said, no step came after the next one.
-		all[i].UntilMS = min(all[i].UntilMS, all[i+1].UntilMS)
-	}
+	all := append(assignments(c, inOrder(c, values, taken)), tally.Holding{Officer: present, UntilMS: math.MaxInt64})
 	rounds := Rounds(c, values)
 	if rounds == nil {
 		rounds = append(rounds, values)
@@ -37,7 +34,8 @@ func Holders(c *schema.Collection, values map[string]any) (earlier []tally.Holdi
 		if i < 0 || all[i].Officer != "" {
 			continue
 		}
-		finished := tally.Holding{Officer: Finisher(c, round, c.KPI.Resolved), UntilMS: all[i].UntilMS}
+		finisher, _ := Finisher(c, round, c.KPI.Resolved)
+		finished := tally.Holding{Officer: finisher, UntilMS: all[i].UntilMS}
 		if n+1 < len(rounds) {
 			finished.UntilMS = min(finished.UntilMS, *Stored(c, rounds[n+1]).Began())
 		}
@@ -49,34 +47,56 @@ func Holders(c *schema.Collection, values map[string]any) (earlier []tally.Holdi
 	return all[:len(all)-1], all[len(all)-1].Officer
 }
 
+// inOrder corrects the times of steps that a wrong clock has dated. One before the receipt was taken with the step
+// before it, and none was taken after the next one.
+func inOrder(c *schema.Collection, values map[string]any, taken []steps.Step) []steps.Step {
+	if received, _, _ := c.Fact(values); received != nil {
+		previous := *received
+		for i := range taken {
+			if taken[i].AtMS < *received {
+				taken[i].AtMS = previous
+			}
+			previous = taken[i].AtMS
+		}
+	}
+	for i := len(taken) - 2; i >= 0; i-- {
+		taken[i].AtMS = min(taken[i].AtMS, taken[i+1].AtMS)
+	}
+	return taken
+}
+
 // assignments returns whom each step took the record from. Releases up to 1.1.0 note that only for a handover, so
 // otherwise it is whoever the step before gave it to.
 func assignments(c *schema.Collection, taken []steps.Step) (all []tally.Holding) {
-	givenTo := ""
+	givenTo, last := "", steps.Step{}
 	for _, step := range taken {
 		m, known := c.Move(step.Move)
 		switch takes := known && m.Takes && step.Taker != ""; {
+		case step.To != "" && step.To == last.To && step.From == last.From: // Two machines have done the same.
 		case step.To != "" || step.From != "":
 			all = append(all, tally.Holding{Officer: cmp.Or(step.From, givenTo), UntilMS: step.AtMS})
-			givenTo = cmp.Or(step.To, step.Officer)
+			givenTo, last = cmp.Or(step.To, step.Officer), step
 		case takes:
-			all, givenTo = append(all, tally.Holding{UntilMS: step.AtMS}), step.Taker
+			all, givenTo, last = append(all, tally.Holding{UntilMS: step.AtMS}), step.Taker, step
 		}
 	}
 	return all
 }
 
-// Finisher returns who did the work of one of a record's [Rounds], or "". That is the first officer whose step set the
-// field with its end, unless she only signed or approved it.
-func Finisher(c *schema.Collection, round map[string]any, endField string) string {
-	reopened := Stored(c, round).Reopened
+// Finisher returns who did the work of one of a record's [Rounds], or "", and when. That is the first officer whose
+// step set the field with its end, unless she only signed or approved it, or the work had ended in an earlier month.
+func Finisher(c *schema.Collection, round map[string]any, endField string) (officer string, atMS int64) {
+	state := Stored(c, round)
 	for _, step := range Steps(c, round) {
+		if state.Ended != nil && monthOf(c, step.AtMS) > monthOf(c, *state.Ended) {
+			continue
+		}
 		m, known := c.Move(step.Move)
-		if known && Finishes(m, endField) && (reopened == nil || step.AtMS >= *reopened) {
-			return cmp.Or(step.Taker, step.Officer)
+		if known && Finishes(m, endField) && (state.Reopened == nil || step.AtMS >= *state.Reopened) {
+			return cmp.Or(step.Taker, step.Officer), step.AtMS
 		}
 	}
-	return ""
+	return "", 0
 }
 
 // Finishes reports whether a move ends work as the officer's own.

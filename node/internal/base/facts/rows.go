@@ -32,7 +32,10 @@ func AddHolders(row *tally.Row, counted *schema.Counted, values map[string]any) 
 	}
 	row.Earlier, row.Keys[officer] = Holders(counted.Collection, values)
 	for _, part := range row.Parts {
-		part.Earlier, part.Keys[officer] = row.Earlier, row.Keys[officer]
+		// In a book of certification the holder is whoever took the money, and each payment has its own.
+		if part.Kind != schema.OverPayments || counted.Collection.Fee.Officer != counted.Collection.AssignedField {
+			part.Earlier, part.Keys[officer] = row.Earlier, row.Keys[officer]
+		}
 	}
 }
 

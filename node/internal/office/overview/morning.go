@@ -3,11 +3,13 @@ package overview
 import (
 	"context"
 	"math"
+	"slices"
 	"time"
 
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/base/facts"
 	"github.com/vungxa/vungxa/node/internal/base/jsontype"
+	"github.com/vungxa/vungxa/node/internal/base/steplog"
 	"github.com/vungxa/vungxa/node/internal/feature/payload"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
 	"github.com/vungxa/vungxa/node/internal/office/workspace"
@@ -87,12 +89,26 @@ func (h Handlers) leaderWork(ctx context.Context, work engine.Work) (leaderRows,
 			h.markLateness(&row.Task, c, v)
 		}
 		if row.Task.Holder == "" && c.AssignedField != "" && h.MayStepOn(ctx, v) {
-			row.Steps = jsontype.List[workspace.PossibleMove]{{
-				Label: payload.Label{VI: "Giao người", EN: "Assign"},
-				Asks:  jsontype.List[string]{c.AssignedField}, Values: map[string]any{},
-			}}
+			row.Steps = jsontype.List[workspace.PossibleMove]{assigning(c, v)}
 		}
 		out.Rows = append(out.Rows, row)
 	}
 	return out, err
+}
+
+// assigning returns the button that gives work a holder. Where it can, it takes the register's own step, by which
+// earlier months stay with whoever held the work then.
+func assigning(c *schema.Collection, v *engine.View) workspace.PossibleMove {
+	button := workspace.PossibleMove{
+		Label: payload.Label{VI: "Giao người", EN: "Assign"},
+		Asks:  jsontype.List[string]{c.AssignedField}, Values: map[string]any{},
+	}
+	m, known := c.Move(steplog.Assign)
+	status, _ := v.Values[c.StatusField].(string)
+	if known && slices.Contains(m.From, status) && slices.Contains(slices.Concat(m.Asks, m.Offers), c.AssignedField) {
+		if button.ID = m.ID; !slices.Contains(m.Asks, c.AssignedField) {
+			button.Asks = append(button.Asks, m.Asks...)
+		}
+	}
+	return button
 }

@@ -117,10 +117,11 @@ func holderOf(s staff, p piece, month formula.Month) string {
 	if len(c.Moves) == 0 && c.StatusField == "" && !v.Imported { // An entry in a book is finished by entering it.
 		return s.idOf(enteredBy(v, endField(c).Name))
 	}
-	if p.Ended > month.To {
+	finisher, at := facts.Finisher(c, v.Values, endField(c).Name)
+	if max(p.Ended, at) > month.To {
 		return ""
 	}
-	return s.idOf(facts.Finisher(c, v.Values, endField(c).Name))
+	return s.idOf(finisher)
 }
 
 // change is a change of a record's holder.
