@@ -81,10 +81,14 @@ const (
 
 // Read returns the interpretations of a question, each explained in its Why. It returns none for a text that isn't a
 // question, such as a name.
-func (o Office) Read(text string) (all []infer.Suggestion[Reading]) {
+func (o Office) Read(text string) []infer.Suggestion[Reading] {
 	if o.Leader != nil {
-		return o.readForLeader(text)
+		return withoutGuessesAtRule(text, o.readForLeader(text))
 	}
+	return withoutGuessesAtRule(text, o.readAtCounter(text))
+}
+
+func (o Office) readAtCounter(text string) (all []infer.Suggestion[Reading]) {
 	q := o.parse(words.Split(text, maxWords), question{})
 	q.settle(o.today())
 	if q.period == nil && q.state == resolved && !q.wantsFigure() {
