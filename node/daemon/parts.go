@@ -137,6 +137,7 @@ func (d *Daemon) partList() part.List {
 		part.Wired(office, d.newResidents).If(d.keepsHouseholds),
 		part.Wired(office|province, d.newSignatures),
 		part.Wired(office|servers, d.newTemplates),
+		part.Wired(office|province, d.newLaw),
 		part.Wired(office, fees),
 		part.Wired(all, func() *exports.Printer { return d.newPrinter(fees()) }),
 		part.Wired(office, d.newReading),

@@ -9,6 +9,7 @@ import (
 	"github.com/vungxa/vungxa/node/internal/office/dispatch"
 	"github.com/vungxa/vungxa/node/internal/office/drafts"
 	"github.com/vungxa/vungxa/node/internal/office/exports"
+	"github.com/vungxa/vungxa/node/internal/office/law"
 	"github.com/vungxa/vungxa/node/internal/office/mergers"
 	"github.com/vungxa/vungxa/node/internal/office/numbering"
 	"github.com/vungxa/vungxa/node/internal/office/reading"
@@ -97,6 +98,14 @@ func (d *Daemon) newSignatures() *signatures.Service {
 		config.SaveIn = d.SaveIn
 	}
 	return signatures.New(config)
+}
+
+func (d *Daemon) newLaw() *law.Service {
+	var province *law.Province
+	if d.self.Config.Province != nil {
+		province = &law.Province{Communes: d.communes(), SaveIn: d.SaveIn}
+	}
+	return law.New(d.env(), d.attachments, province)
 }
 
 func (d *Daemon) newTemplates() *templates.Service {

@@ -32,6 +32,9 @@ func lead(ctx context.Context, dir string, home daemon.Commune, o Order, opts da
 	if err != nil {
 		return err
 	}
+	if err := sendLaw(ctx, hub, home, opts); err != nil {
+		return err
+	}
 	if o.Communes <= 1 || o.Roadmap != nil { // otherwise story.populate has sent them, and collected the replies
 		only := []string{home.Code}
 		if err := (instructions{asked: only, directed: only}).send(ctx, hub, hub.Pack(), now, opts.Rand); err != nil {

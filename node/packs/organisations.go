@@ -22,6 +22,7 @@ var (
 	//go:embed commune/84-province-rules.yaml commune/85-days.yaml commune/86-acts.yaml commune/90-code-items.yaml
 	//go:embed commune/72-templates.yaml commune/86-erasures.yaml commune/86-passwords.yaml commune/86-office-sheet.yaml
 	//go:embed commune/74-certificates.yaml commune/86-clock.yaml commune/89-twins.yaml commune/89-books.yaml
+	//go:embed commune/76-law.yaml
 	shared embed.FS
 )
 

@@ -54,6 +54,9 @@ var kinds = map[string]kind{
 		withdrawal: flag("DaXoa"),
 	},
 	"province_certificates": {title: []string{"Ten"}, key: keyOf("Ma"), everyone: true, withdrawal: flag("DaXoa")},
+	"province_law_texts": {
+		title: []string{"Ten"}, key: keyOf("Ma"), everyone: true, withdrawal: flag("DaRut"), note: lawNote,
+	},
 	"program_offers": {
 		title: []string{"PhienBan"}, key: keyOf("PhienBan"), own: []string{"Luot"}, withdrawal: flag("DaRut"),
 	},
@@ -84,6 +87,13 @@ var kinds = map[string]kind{
 	"roadmap_phases":             {noDecision: true},
 	"rollout_news":               {noDecision: true},
 	"restore_probes":             {noDecision: true},
+}
+
+func lawNote(values, []HandBackCommune) node.Text {
+	return node.Text{
+		VI: "Các xã giữ văn bản này. Để tỉnh cũng có và sửa được, hãy thêm lại tệp ở trang Tra cứu quy định.",
+		EN: "The communes keep this text. To have it and change it at the province too, add its file again.",
+	}
 }
 
 func registerNote(values, []HandBackCommune) node.Text {

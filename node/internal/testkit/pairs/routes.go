@@ -20,7 +20,7 @@ var excuses = map[string]string{
 		find-by-body preview-merger person-by-body people-by-body compare-list figures-poster procedures-by-body
 		recognise-words preview-report resident-search score-form inspect-stick suggest-accents suggest-delays
 		read-paper read-question suggest-sorting word-try probe-way node-doctor visit preview-score-catalogue
-		preview-score`,
+		preview-score read-law search-law`,
 	"The generated test of package reports merges disasters apart, also in opposite directions.": `file-disaster`,
 	"Only a province's server has it, where Raft puts all writes into one order.": `
 		send-province-document withdraw-province-document erase-province-document require-protection answer-recovery
@@ -50,6 +50,8 @@ var excuses = map[string]string{
 		set-machine-use`,
 	"Not paired: package portal tests equal and different lists on machines that are apart.": `
 		import-portal-list`,
+	"Not paired: package law tests the same and different texts on machines that are apart.": `
+		save-law withdraw-law`,
 	"Not paired: it needs a province that is connected to the national portal.": `prepare-submissions`,
 }
 

@@ -8,8 +8,8 @@ import (
 	"github.com/vungxa/vungxa/node/internal/office/law/statute"
 )
 
-// Span is a piece of a quotation. Joined, the spans are the law's own words.
-type Span struct {
+// Fragment is a piece of a quotation. Joined, the fragments are the law's own words.
+type Fragment struct {
 	Text   string `json:"text"`
 	Marked bool   `json:"marked,omitempty"`
 }
@@ -17,7 +17,7 @@ type Span struct {
 // Quotation is a whole clause, with its number and its points, and the lead-in that stands before the article's first
 // clause. An article without clauses is quoted whole as Clause, with no Number and with Clauses 0.
 type Quotation struct {
-	Lead, Clause []Span
+	Lead, Clause []Fragment
 	Number       string
 	Clauses      int // how many the article has
 }
@@ -138,11 +138,11 @@ func (x *Index) marks(m *matcher, weights []float64, text string) (marks ranges)
 }
 
 // spans cuts a text at its marks.
-func spans(text string, marks ranges) (all []Span) {
+func spans(text string, marks ranges) (all []Fragment) {
 	at := 0
 	add := func(end int, marked bool) {
 		if end > at {
-			all, at = append(all, Span{text[at:end], marked}), end
+			all, at = append(all, Fragment{text[at:end], marked}), end
 		}
 	}
 	for _, mark := range marks {

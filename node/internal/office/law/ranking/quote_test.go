@@ -14,7 +14,7 @@ type shown struct {
 	clauses              int
 }
 
-func joined(spans []Span, open, end string) (text string) {
+func joined(spans []Fragment, open, end string) (text string) {
 	for _, s := range spans {
 		if s.Marked {
 			s.Text = open + s.Text + end

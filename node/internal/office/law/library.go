@@ -1,0 +1,208 @@
+package law
+
+import (
+	"cmp"
+	"slices"
+	"time"
+
+	"github.com/vungxa/vungxa/crdt"
+	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/internal/base/fields"
+	"github.com/vungxa/vungxa/node/internal/base/memo"
+	"github.com/vungxa/vungxa/node/internal/office/law/ranking"
+	"github.com/vungxa/vungxa/node/internal/office/law/statute"
+	"github.com/vungxa/vungxa/node/schema"
+)
+
+// records describes a collection of texts.
+type records struct {
+	fields.Collection
+	ID        fields.Text   `field:"Ma"`
+	Number    fields.Text   `field:"So"`
+	Title     fields.Text   `field:"Ten"`
+	InForce   fields.Text   `field:"HieuLuc"`
+	Replaces  fields.List   `field:"ThayThe"`
+	Amends    fields.List   `field:"SuaDoi"`
+	Bytes     fields.Number `field:"Co"`
+	SavedMS   fields.Number `field:"LuuLuc"`
+	Withdrawn fields.Flag   `field:"DaRut"`
+	File      fields.List   `field:"Tep"`
+}
+
+var (
+	ofOffice   = fields.Declare[records]("law_texts", "law")
+	ofProvince = fields.Declare[records]("province_law_texts", "law")
+)
+
+// LawFacts is what an administrator confirms about a text.
+type LawFacts struct {
+	Number   string   `json:"number" maxLength:"200" doc:"Such as 60/2014/QH13. It may be empty."`
+	Title    string   `json:"title" maxLength:"1000"`
+	InForce  string   `json:"in_force" maxLength:"10" doc:"Its first day, such as 2016-01-01."`
+	Replaces []string `json:"replaces,omitempty" maxItems:"64" doc:"The numbers of the texts that it replaces wholly."`
+	Amends   []string `json:"amends,omitempty" maxItems:"64" doc:"Those of the texts that it amends or partly replaces."`
+}
+
+// LawText is a text in the library, as it stands today.
+type LawText struct {
+	ID string `json:"id"`
+	LawFacts
+	Own     bool `json:"own,omitempty" doc:"It was added here, and can be changed here."`
+	Missing bool `json:"missing,omitempty" doc:"Its articles haven't reached this machine yet."`
+
+	Future     bool      `json:"future,omitempty" doc:"It isn't in force yet."`
+	Replaced   bool      `json:"replaced,omitempty" doc:"A text that replaces it is in force."`
+	ReplacedBy []LawLink `json:"replaced_by,omitempty"`
+	AmendedBy  []LawLink `json:"amended_by,omitempty"`
+
+	file       schema.File
+	bytes      int64
+	savedMS    int64
+	ofProvince bool
+}
+
+// LawLink names a text that replaces or amends another.
+type LawLink struct {
+	ID      string `json:"id"`
+	Name    string `json:"name" doc:"Its number, or else its title."`
+	InForce string `json:"in_force"`
+	Future  bool   `json:"future,omitempty"`
+}
+
+// LawLibrary lists the texts that a machine can search.
+type LawLibrary struct {
+	Texts     []LawText `json:"texts" nullable:"false"`
+	UpdatedMS int64     `json:"updated_ms,omitempty" doc:"When the province saved the newest of its texts."`
+}
+
+var errNoText = node.Errorf(node.NotFound,
+	"Không có văn bản này, hoặc văn bản đã được rút.", "there is no such text, or it was withdrawn")
+
+// keyOf returns what makes two texts the same: their number, or else their title.
+func keyOf(f LawFacts) string { return cmp.Or(statute.NumberKey(f.Number), schema.Fold(f.Title)) }
+
+// own returns the collection that this node writes.
+func (s *Service) own() records {
+	if s.Province != nil {
+		return ofProvince
+	}
+	return ofOffice
+}
+
+// stored returns the texts that aren't withdrawn, those of the province first. The result must not be changed.
+func (s *Service) stored() ([]LawText, error) {
+	s.listing.Lock()
+	defer s.listing.Unlock()
+	revision := memo.Revision(s.Unfiltered, ofProvince.Name(), ofOffice.Name())
+	return s.listed.Get(revision, func() (all []LawText, err error) {
+		if s.Province != nil { // It holds a copy for each commune too, and the offices' own texts.
+			c, _ := s.Pack().Collection(ofProvince.Name())
+			err = s.Unfiltered.EachInScope(c, s.Scope, s.collect(&all, ofProvince))
+		} else if err = s.Unfiltered.EachRecord(ofProvince.Name(), s.collect(&all, ofProvince)); err == nil {
+			err = s.Unfiltered.EachRecord(ofOffice.Name(), s.collect(&all, ofOffice))
+		}
+		return all, err
+	})
+}
+
+func (s *Service) collect(all *[]LawText, r records) func(crdt.RecordID, int64, map[string]any) error {
+	return func(_ crdt.RecordID, _ int64, values map[string]any) error {
+		// Two machines that were apart may each have given it a file. Both then take the same one.
+		files := slices.Sorted(slices.Values(r.File.Get(values)))
+		if r.Withdrawn.Get(values) || len(files) == 0 {
+			return nil
+		}
+		file, err := schema.ParseFile(files[0])
+		*all = append(*all, LawText{
+			ID: r.ID.Get(values), Own: r.Name() == s.own().Name(), ofProvince: r.Name() == ofProvince.Name(),
+			LawFacts: LawFacts{
+				Number: r.Number.Get(values), Title: r.Title.Get(values), InForce: r.InForce.Get(values),
+				Replaces: r.Replaces.Get(values), Amends: r.Amends.Get(values),
+			},
+			file: file, bytes: r.Bytes.Get(values), savedMS: r.SavedMS.Get(values),
+		})
+		return err
+	}
+}
+
+// Library returns the texts as they stand today, by title. An office's own text gives way to the province's with the
+// same number.
+func (s *Service) Library() (LawLibrary, error) {
+	library := LawLibrary{Texts: []LawText{}}
+	all, err := s.stored()
+	if err != nil {
+		return library, err
+	}
+	today, byKey := s.Now().In(s.Pack().Zone()).Format(time.DateOnly), map[string]int{}
+	for _, t := range all {
+		if _, taken := byKey[keyOf(t.LawFacts)]; taken {
+			continue
+		}
+		here, err := s.Files.Has(t.file.Hash)
+		if err != nil && node.CodeOf(err) != node.Unavailable { // An object store may be down.
+			return library, err
+		}
+		t.Missing, t.Future = !here || s.Files.IsDamaged(t.file.Hash), t.InForce > today
+		byKey[keyOf(t.LawFacts)], library.Texts = len(library.Texts), append(library.Texts, t)
+		if t.ofProvince {
+			library.UpdatedMS = max(library.UpdatedMS, t.savedMS)
+		}
+	}
+	relate(library.Texts, byKey)
+	slices.SortFunc(library.Texts, func(a, b LawText) int {
+		return cmp.Or(cmp.Compare(schema.Fold(a.Title), schema.Fold(b.Title)), cmp.Compare(a.ID, b.ID))
+	})
+	return library, nil
+}
+
+// relate marks each text that another one names as replaced or amended.
+func relate(texts []LawText, byKey map[string]int) {
+	for _, t := range texts {
+		link := LawLink{t.ID, cmp.Or(t.Number, t.Title), t.InForce, t.Future}
+		for n, number := range slices.Concat(t.Replaces, t.Amends) {
+			i, known := byKey[statute.NumberKey(number)]
+			switch {
+			case !known:
+			case n < len(t.Replaces):
+				texts[i].ReplacedBy, texts[i].Replaced = append(texts[i].ReplacedBy, link), texts[i].Replaced || !t.Future
+			default:
+				texts[i].AmendedBy = append(texts[i].AmendedBy, link)
+			}
+		}
+	}
+	byDay := func(a, b LawLink) int { return cmp.Or(cmp.Compare(a.InForce, b.InForce), cmp.Compare(a.ID, b.ID)) }
+	for _, t := range texts {
+		slices.SortFunc(t.ReplacedBy, byDay)
+		slices.SortFunc(t.AmendedBy, byDay)
+	}
+}
+
+// LawPart is an article, or another part of a text.
+type LawPart struct {
+	statute.Article
+	District bool `json:"district,omitempty" doc:"It names the district level, which ended in July 2025."`
+}
+
+// LawWhole is a text with all its parts.
+type LawWhole struct {
+	Text  LawText   `json:"text"`
+	Parts []LawPart `json:"parts" nullable:"false" doc:"Empty while the text is missing."`
+}
+
+// Whole returns one text of the library.
+func (s *Service) Whole(id string) (LawWhole, error) {
+	library, err := s.Library()
+	i := slices.IndexFunc(library.Texts, func(t LawText) bool { return t.ID == id })
+	if i < 0 {
+		return LawWhole{}, cmp.Or[error](err, errNoText)
+	}
+	whole := LawWhole{library.Texts[i], []LawPart{}}
+	if whole.Text.Missing {
+		return whole, nil
+	}
+	parts, err := s.load(whole.Text.file)
+	for _, a := range parts {
+		whole.Parts = append(whole.Parts, LawPart{a, ranking.NamesDistrict(a)})
+	}
+	return whole, err
+}

@@ -1,0 +1,70 @@
+package law
+
+import (
+	"context"
+
+	"github.com/vungxa/vungxa/node/internal/feature/route"
+	"github.com/vungxa/vungxa/node/internal/office/law/statute"
+	"github.com/vungxa/vungxa/node/schema"
+)
+
+type textInput struct {
+	ID string `path:"id" maxLength:"64"`
+}
+
+// LawFile is a file to read. The page reads a PDF's text itself.
+type LawFile struct {
+	Content []byte   `json:"content,omitempty" doc:"A Word file."`
+	Pages   []string `json:"pages,omitempty" maxItems:"5000" doc:"Or the lines of each page of a PDF."`
+}
+
+// LawDraft is what the program proposes for a file.
+type LawDraft struct {
+	LawFacts
+	Gaps     []string          `json:"gaps,omitempty" doc:"The numbers of the articles that are missing."`
+	Articles []statute.Article `json:"articles" nullable:"false"`
+}
+
+// LawSaved names a text that was saved or withdrawn.
+type LawSaved struct {
+	ID string `json:"id"`
+}
+
+// Routes returns the library's routes. A question is a request's body, so that no proxy logs it.
+func (s *Service) Routes() []route.Route {
+	read := route.Post("/law/drafts", schema.Manage, "read-law",
+		"Propose a text of law's number, title, day of force and articles from its file. Nothing is saved.")
+	save := route.Post("/law/texts", schema.Manage, "save-law",
+		"Add a text to the library, or correct one. A province's goes to all its communes.")
+	read.MaxFileBytes, save.MaxBodyBytes, save.Slow = statute.MaxFileBytes, 2*maxTextBytes, true
+	return route.Group(route.TagRules, route.Office|route.Province,
+		route.New(route.Get("/law/texts", route.Anyone, "law-library", "The texts of law on this machine."),
+			func(context.Context, route.Caller, *struct{}) (LawLibrary, error) { return s.Library() }),
+		route.New(route.Get("/law/texts/{id}", route.Anyone, "law-text", "A text of law with all its articles."),
+			func(_ context.Context, _ route.Caller, in *textInput) (LawWhole, error) { return s.Whole(in.ID) }),
+		route.New(route.Post("/law/search", route.Anyone, "search-law", "The articles that are nearest to a question."),
+			func(ctx context.Context, _ route.Caller, in *struct{ Body LawQuestion }) (LawAnswer, error) {
+				return s.Search(ctx, in.Body)
+			}),
+		route.New(read, readFile),
+		route.New(save, func(ctx context.Context, caller route.Caller, in *struct{ Body LawSave }) (LawSaved, error) {
+			id, err := s.Save(ctx, caller.Officer.Name, in.Body)
+			return LawSaved{id}, err
+		}),
+		route.New(route.Delete("/law/texts/{id}", schema.Manage, "withdraw-law", "Take a text out of the library."),
+			func(ctx context.Context, caller route.Caller, in *textInput) (LawSaved, error) {
+				return LawSaved{in.ID}, s.Withdraw(ctx, caller.Officer.Name, in.ID)
+			}),
+	)
+}
+
+func readFile(_ context.Context, _ route.Caller, in *struct{ Body LawFile }) (LawDraft, error) {
+	var d statute.Draft
+	var err error
+	if in.Body.Pages != nil {
+		d, err = statute.FromPDF(in.Body.Pages)
+	} else {
+		d, err = statute.FromWord(in.Body.Content)
+	}
+	return LawDraft{LawFacts{d.Number, d.Title, d.InForce, d.Replaces, d.Amends}, d.Gaps, d.Articles}, err
+}

@@ -1,0 +1,163 @@
+package law
+
+import (
+	"cmp"
+	"context"
+	"slices"
+	"time"
+
+	"github.com/vungxa/vungxa/node/infer/ask"
+	"github.com/vungxa/vungxa/node/internal/office/law/ranking"
+	"github.com/vungxa/vungxa/node/internal/office/law/statute"
+	"github.com/vungxa/vungxa/node/schema"
+)
+
+// LawQuestion is what an officer asks of the library.
+type LawQuestion struct {
+	Question string `json:"question" maxLength:"500"`
+	Limit    int    `json:"limit,omitempty" minimum:"1" maximum:"20" doc:"10 if absent."`
+	Replaced bool   `json:"replaced,omitempty" doc:"Search replaced texts too. A citation always does."`
+	OnlyRule bool   `json:"only_rule,omitempty" doc:"Search only if the words cite an article or ask about a rule."`
+}
+
+// LawAnswer has the nearest articles. None of them need answer the question.
+type LawAnswer struct {
+	Hits  []LawHit `json:"hits" nullable:"false"`
+	Cited bool     `json:"cited,omitempty" doc:"The question names an article, and gets no others."`
+	Rule  bool     `json:"rule,omitempty" doc:"Its words are those of a question about a rule."`
+}
+
+// LawHit quotes one clause of an article.
+type LawHit struct {
+	Text     LawText            `json:"text"`
+	Part     int                `json:"part" doc:"The article's place among the text's parts, from 0."`
+	Number   string             `json:"number,omitempty"`
+	Heading  string             `json:"heading,omitempty"`
+	Lead     []ranking.Fragment `json:"lead,omitempty" doc:"What introduces the article's clauses."`
+	Quote    []ranking.Fragment `json:"quote" nullable:"false"`
+	Clause   string             `json:"clause,omitempty" doc:"The number of the quoted clause."`
+	Clauses  int                `json:"clauses" doc:"How many the article has."`
+	District bool               `json:"district,omitempty" doc:"It names the district level, which ended in July 2025."`
+}
+
+func hitOf(text LawText, part int, a statute.Article, q ranking.Quotation) LawHit {
+	return LawHit{
+		Text: text, Part: part, Number: a.Number, Heading: a.Heading, District: ranking.NamesDistrict(a),
+		Lead: q.Lead, Quote: append([]ranking.Fragment{}, q.Clause...), Clause: q.Number, Clauses: q.Clauses,
+	}
+}
+
+// Search returns the articles that are nearest to a question, or the one that it cites.
+func (s *Service) Search(ctx context.Context, q LawQuestion) (LawAnswer, error) {
+	answer := LawAnswer{Hits: []LawHit{}, Rule: ask.AboutRule(q.Question)}
+	library, err := s.Library()
+	texts := slices.DeleteFunc(library.Texts, func(t LawText) bool { return t.Missing })
+	if err != nil || len(texts) == 0 {
+		return answer, err
+	}
+	if hits, err := s.cited(q.Question, texts); hits != nil || err != nil {
+		return LawAnswer{Hits: hits, Cited: true}, err
+	}
+	if q.OnlyRule && !answer.Rule {
+		return answer, nil
+	}
+	x, err := s.indexOf(ctx, texts)
+	if err != nil {
+		return answer, err
+	}
+	wanted, loaded := func(i int) bool { return q.Replaced || !texts[i].Replaced }, map[int][]statute.Article{}
+	for _, hit := range x.Find(q.Question, wanted, cmp.Or(q.Limit, 10)) {
+		if loaded[hit.Text] == nil {
+			if loaded[hit.Text], err = s.load(texts[hit.Text].file); err != nil {
+				return answer, err
+			}
+		}
+		a := loaded[hit.Text][hit.Article]
+		answer.Hits = append(answer.Hits, hitOf(texts[hit.Text], hit.Article, a, x.Quote(q.Question, a)))
+	}
+	return answer, nil
+}
+
+// cited returns the article that a question names. A decision and its attached regulation may each have one with that
+// number. Of several texts with the same title, the one in force is meant.
+func (s *Service) cited(question string, texts []LawText) (hits []LawHit, err error) {
+	var names []ranking.Name
+	for _, t := range texts {
+		names = append(names, ranking.Name{Number: t.Number, Title: t.Title})
+	}
+	citation, ok := ranking.Cite(question, names)
+	if !ok {
+		return nil, nil
+	}
+	text := texts[citation.Texts[0]]
+	for _, i := range citation.Texts {
+		if other := texts[i]; (text.Future || text.Replaced) && !other.Future && !other.Replaced &&
+			schema.Fold(other.Title) == schema.Fold(text.Title) {
+			text = other
+		}
+	}
+	parts, err := s.load(text.file)
+	for i, a := range parts {
+		if a.Number != citation.Article {
+			continue
+		}
+		quotation, ok := ranking.QuoteClause(a, citation.Clause)
+		if !ok {
+			quotation = new(ranking.Index).Quote("", a)
+		}
+		hits = append(hits, hitOf(text, i, a, quotation))
+	}
+	return hits, err
+}
+
+// index is a ranking of some texts, which it numbers in their order.
+type index struct {
+	ranking.Index
+	of []LawText
+}
+
+// indexOf returns the index of some texts. A text that can't be read is in it without articles.
+func (s *Service) indexOf(ctx context.Context, texts []LawText) (*index, error) {
+	s.searching.Lock()
+	defer s.searching.Unlock()
+	s.used = true
+	same := func(a, b LawText) bool { return a.file == b.file && a.Title == b.Title }
+	if s.index != nil && slices.EqualFunc(s.index.of, texts, same) {
+		return s.index, nil
+	}
+	s.index = nil
+	x := &index{of: texts}
+	for _, t := range texts { // This goes on if she types another letter, since the next question needs it too.
+		parts, err := s.load(t.file)
+		if err != nil {
+			s.Log.WarnContext(ctx, "a text of law is left out of the search", "text", t.ID, "error", err)
+		}
+		x.Add(t.Title, parts)
+	}
+	s.index = x
+	s.built.Notify()
+	return x, ctx.Err()
+}
+
+// idleAfter is how long the index is kept at least without a question.
+const idleAfter = 5 * time.Minute
+
+func (s *Service) dropIdleIndex(context.Context) error {
+	s.searching.Lock()
+	defer s.searching.Unlock()
+	if !s.used {
+		s.index = nil
+	}
+	s.used = false
+	return nil
+}
+
+// nextLook returns 0 while there is no index, so that the loop wakes no machine at rest.
+func (s *Service) nextLook() time.Duration {
+	s.searching.Lock()
+	defer s.searching.Unlock()
+	if s.index == nil {
+		return 0
+	}
+	return idleAfter
+}
