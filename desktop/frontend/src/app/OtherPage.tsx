@@ -29,6 +29,7 @@ const groups = {
   work: [
     'today',
     'reminders',
+    'law',
     'overview',
     'scores',
     'reports',

@@ -107,6 +107,14 @@ export async function readText(file: Blob, ocr: Ocr, signal = AbortSignal.timeou
   return pages.length > 0 ? pages.join('\n') : text
 }
 
+/** Returns the typed text of each page, and reads no picture. */
+export const readPages = (file: Blob, signal = AbortSignal.timeout(searchLimitMs)): Promise<string[]> =>
+  withPdf(file, signal, async (pdf) => {
+    const pages: string[] = []
+    while (pages.length < pdf.numPages) pages.push(await textOn(pdf, pages.length + 1))
+    return pages
+  })
+
 /** Adds what OCR has seen beyond a page's typed text, so that a short typed page doesn't stand twice in a passage. */
 function withNewLines(typed: string, seen: string): string {
   const known = new Set(typed.split('\n').map(folded))

@@ -1,4 +1,4 @@
-// One bar that finds people, records, procedures and pages by any words, answers questions, and begins a reception.
+// One bar that finds people, records, procedures, pages and articles of law, answers questions, and begins a reception.
 // What is found stands below in groups; Enter takes the first, unless that is an unsure guess.
 import { Combobox, useCombobox } from '@mantine/core'
 import { useQuery } from '@tanstack/react-query'
@@ -29,6 +29,8 @@ import css from './find.module.css'
 import { type FoundGroup, type FoundItem, todayCalls } from './calls'
 import { receptionPaths } from '../paths'
 import { householdsPaths } from '../../../people/households/paths'
+import { articleKey, BarArticles, useBarLaw } from '../../law/BarArticles'
+import { lawPaths } from '../../law/paths'
 import { suggestTexts } from '../../suggest/texts'
 import { todayTexts } from './texts'
 
@@ -97,7 +99,11 @@ export function FindBar({ schema, leads = false, first = false, filter }: Props)
   const sureKey = pagesLead ? pages.map(pageKey)[0] : choices[0]?.key
   const firstReading = asking ? readings[0] : undefined
   const doubted = leads && firstReading?.sure === false
-  const firstKey = doubted ? undefined : firstReading === undefined ? sureKey : readingKey(firstReading)
+  const isSure = firstReading?.sure === true || sureKey !== undefined
+  const law = useBarLaw(asked, ready && combobox.dropdownOpened, isSure)
+  const lawKey = law.leads ? law.hits.map(articleKey)[0] : undefined
+  const firstKey = lawKey ?? (doubted ? undefined : firstReading === undefined ? sureKey : readingKey(firstReading))
+  const articles = <BarArticles hits={law.hits} first={firstKey} />
   const name = filter?.label ?? t(leads ? 'ai.ask.label' : 'find.label')
   const takesFocus = !leads || first || filter !== undefined
   const hint = filter ? 'filterHint' : first ? 'findHint' : 'hint'
@@ -120,6 +126,8 @@ export function FindBar({ schema, leads = false, first = false, filter }: Props)
   const take = (key: string | undefined) => {
     const reading = readings.find((one) => readingKey(one) === key)
     if (reading !== undefined) return open(reading)
+    const article = law.hits.find((one) => articleKey(one) === key)
+    if (article !== undefined) return navigate(lawPaths.text(article.text.id, article.part))
     const page = pages.find((one) => pageKey(one) === key)
     if (page !== undefined) return navigate(page.to)
     const choice = choices.find((one) => one.key === key)
@@ -139,7 +147,8 @@ export function FindBar({ schema, leads = false, first = false, filter }: Props)
     if (event.key === 'Escape' && filter !== undefined) return setTyped('')
     if (event.key === 'Escape' && (typed === '' || !combobox.dropdownOpened)) input.current?.blur()
     // What was typed a moment ago isn't answered yet: what stands there is of other words.
-    const stale = answer.stale || (found.isPlaceholderData && !(leads && firstReading?.sure))
+    const stale =
+      answer.stale || (law.leads && law.stale) || (found.isPlaceholderData && !(leads && firstReading?.sure))
     if (event.key === 'Enter' && combobox.getSelectedOptionIndex() < 0 && !stale) take(firstKey)
   }
   return (
@@ -178,11 +187,11 @@ export function FindBar({ schema, leads = false, first = false, filter }: Props)
       >
         {answer.error !== null && <ProblemNote error={answer.error} />}
         {answer.refusal && <Combobox.Header role="status">{label(answer.refusal)}</Combobox.Header>}
-        {doubted && <Combobox.Header role="status">{t('ai.ask.unsure')}</Combobox.Header>}
+        {doubted && !law.leads && <Combobox.Header role="status">{t('ai.ask.unsure')}</Combobox.Header>}
         {!leads && firstKey === undefined && choices.length > 0 && (
           <Combobox.Header role="status">{t('ai.chooseProcedure')}</Combobox.Header>
         )}
-        {readings[0] && (
+        {readings[0] && !law.leads && (
           <ReadingFilters
             reading={readings[0]}
             pending={answer.pending}
@@ -192,6 +201,7 @@ export function FindBar({ schema, leads = false, first = false, filter }: Props)
           />
         )}
         <Combobox.Options mah={520} style={{ overflowY: 'auto' }} aria-label={leads ? t('ai.understood') : name}>
+          {law.leads && articles}
           {asking && understood}
           {pagesLead && <Pages pages={pages} first={firstKey} />}
           {groups.map((group) => (
@@ -199,9 +209,10 @@ export function FindBar({ schema, leads = false, first = false, filter }: Props)
           ))}
           {!pagesLead && <Pages pages={pages} first={firstKey} />}
           {!asking && understood}
-          {groups.length + readings.length + pages.length === 0 && !answer.refusal && !answer.error && (
-            <Combobox.Empty>{leads ? t('ai.ask.none', { example }) : t('find.none')}</Combobox.Empty>
-          )}
+          {!law.leads && articles}
+          {groups.length + readings.length + pages.length + law.hits.length === 0 &&
+            !answer.refusal &&
+            !answer.error && <Combobox.Empty>{leads ? t('ai.ask.none', { example }) : t('find.none')}</Combobox.Empty>}
         </Combobox.Options>
       </Combobox.Dropdown>
     </Combobox>

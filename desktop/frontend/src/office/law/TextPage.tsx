@@ -1,0 +1,119 @@
+// A whole text of law, opened at one of its articles.
+import { Button } from '@mantine/core'
+import { useQuery } from '@tanstack/react-query'
+import { useEffect, useRef, useState } from 'react'
+import { useApi, useRights, useWrite } from '../../base/api/queries'
+import { dotted } from '../../base/format/text'
+import { showDate } from '../../base/format/time'
+import { useWords } from '../../base/i18n'
+import { Chip } from '../../base/ui/Chip'
+import { Dialog } from '../../base/ui/Dialog'
+import { FormDialog } from '../../base/ui/Form'
+import { MoreMenu } from '../../base/ui/MoreMenu'
+import { Page } from '../../base/ui/Page'
+import { navigate } from '../../base/ui/router'
+import type { Schemas } from '../../base/api/calls'
+import { readsRegisters } from '../../base/api/changes'
+import { FactsForm } from './Adding'
+import { lawCalls, lawKey, type LawText } from './calls'
+import css from './law.module.css'
+import { lawPaths } from './paths'
+import { useCopyCitation, useLibrary, whileMissing } from './queries'
+import { headingOf, Marks } from './Quotation'
+import { lawTexts } from './texts'
+import { lawFirstTexts } from './texts.first'
+
+export function TextPage({ id, part }: { id: string; part: string | undefined }) {
+  const { t } = useWords(lawTexts, lawFirstTexts)
+  const api = useApi(lawCalls)
+  const whole = useQuery({
+    queryKey: [...lawKey, 'text', id],
+    queryFn: () => api.lawText(id),
+    refetchInterval: ({ state }) => whileMissing(state.data && [state.data.text]),
+    ...readsRegisters((register) => register.kept_by === 'law'),
+  })
+  const manages = useRights().may('manage')
+  const text = whole.data?.text
+  return (
+    <Page
+      title={text?.title ?? t('law.title')}
+      back={{ to: lawPaths.law, label: t('law.title') }}
+      caption={text && dotted(text.number, t('law.inForce', { day: showDate(text.in_force) }))}
+      focus={part === undefined}
+      actions={manages && text?.own === true && <Changes text={text} />}
+      query={whole}
+    >
+      {({ text: shown, parts }) => (
+        <div className={css.whole}>
+          <div className={css.standing}>
+            <Marks text={shown} /> {shown.missing === true && <Chip tone="plain">{t('library.missing')}</Chip>}
+          </div>
+          {parts.map((one, i) => (
+            <Part key={i} text={shown} part={one} isAsked={String(i) === part} />
+          ))}
+        </div>
+      )}
+    </Page>
+  )
+}
+
+function Part({ text, part, isAsked }: { text: LawText; part: Schemas['LawPart']; isAsked: boolean }) {
+  const { t } = useWords(lawTexts, lawFirstTexts)
+  const copy = useCopyCitation()
+  const section = useRef<HTMLElement>(null)
+  useEffect(() => {
+    if (!isAsked) return
+    section.current?.focus({ preventScroll: true })
+    section.current?.scrollIntoView()
+  }, [isAsked])
+  const heading = headingOf(part)
+  return (
+    <section ref={section} tabIndex={-1} data-asked={isAsked || undefined}>
+      <div className={css.source}>
+        {heading !== '' && <h2 lang="vi">{heading}</h2>}
+        {part.district === true && <Chip tone="wait">{t('law.district')}</Chip>}
+        {part.number !== undefined && (
+          <Button variant="subtle" onClick={() => void copy(text, part, part.text)}>
+            {t('library.copy')}
+          </Button>
+        )}
+      </div>
+      <p lang="vi">{part.text}</p>
+    </section>
+  )
+}
+
+function Changes({ text }: { text: LawText }) {
+  const { t } = useWords(lawTexts)
+  const api = useApi(lawCalls)
+  const texts = useLibrary().data?.texts ?? []
+  const [open, setOpen] = useState<'edit' | 'withdraw' | null>(null)
+  const close = () => setOpen(null)
+  const withdraw = useWrite([...lawKey, 'library'], () => api.withdrawLaw(text.id), {
+    onSuccess: () => navigate(lawPaths.law),
+  })
+  return (
+    <>
+      <Button variant="default" onClick={() => setOpen('edit')}>
+        {t('library.edit')}
+      </Button>
+      <MoreMenu actions={[{ label: t('library.withdraw'), run: () => setOpen('withdraw') }]} />
+      {open === 'edit' && (
+        <Dialog title={t('library.edit')} size="lg" closeOnClickOutside={false} onClose={close}>
+          <FactsForm id={text.id} proposed={text} texts={texts} onSaved={close} onCancel={close} />
+        </Dialog>
+      )}
+      {open === 'withdraw' && (
+        <FormDialog
+          title={t('library.withdraw')}
+          submitLabel={t('library.withdraw')}
+          mutation={withdraw}
+          onSubmit={() => withdraw.mutate()}
+          onClose={close}
+        >
+          <p>{t('library.withdrawing', { title: text.title })}</p>
+        </FormDialog>
+      )}
+    </>
+  )
+}
