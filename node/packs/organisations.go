@@ -9,8 +9,9 @@ import (
 	"github.com/vungxa/vungxa/node/schema"
 )
 
-// front and party are the packs of a commune's Fatherland Front and of its Party committee. shared is what both take
-// over from the commune's pack, and documents has the register of outgoing documents that both keep.
+// front and party are the packs of the Fatherland Front and of the Party committee. documents has the registers of
+// documents that both keep, and their figures. shared is what else they take over from the commune's pack, which leaves
+// out whatever serves dossiers, households, citizens or the centre.
 var (
 	//go:embed front/*.yaml commune/37-kinds.yaml
 	front embed.FS
@@ -22,17 +23,22 @@ var (
 	//go:embed commune/84-province-rules.yaml commune/85-days.yaml commune/86-acts.yaml commune/90-code-items.yaml
 	//go:embed commune/72-templates.yaml commune/86-erasures.yaml commune/86-passwords.yaml commune/86-office-sheet.yaml
 	//go:embed commune/74-certificates.yaml commune/86-clock.yaml commune/89-twins.yaml commune/89-books.yaml
+	//go:embed commune/44-directives.yaml commune/70-reports.yaml commune/73-province-templates.yaml
+	//go:embed commune/74-dispatch.yaml commune/75-province-certificates.yaml commune/84-province-registers.yaml
+	//go:embed commune/86-blocks.yaml commune/86-restricted.yaml commune/86-revocations.yaml commune/87-asks.yaml
+	//go:embed commune/88-updates.yaml commune/89-addresses.yaml commune/89-protection.yaml commune/89-restores.yaml
+	//go:embed commune/89-roadmap.yaml commune/89-successors.yaml commune/91-import-words.yaml
 	shared embed.FS
 )
 
-// Organisation returns the organisation in an office's code, such as "front" in "03646/front".
-// It is empty for the commune's own office.
+// Organisation returns the organisation in the code of an office or a server, such as "front" in "03646/front" and
+// "04/front". It is empty for those of the State.
 func Organisation(office string) string {
 	_, organisation, _ := strings.Cut(office, "/")
 	return organisation
 }
 
-// Of returns the pack of the office with that code, with the overlays added.
+// Of returns the pack of the office or server with that code, with the overlays added.
 func Of(office string, overlays ...fs.FS) (*schema.Pack, error) {
 	switch Organisation(office) {
 	case "":

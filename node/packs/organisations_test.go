@@ -1,6 +1,9 @@
 package packs
 
-import "testing"
+import (
+	"slices"
+	"testing"
+)
 
 // The page and the Word templates know the outgoing register by its fields' names.
 func TestOrganisationsKeepTheCommunesDocumentFields(t *testing.T) {
@@ -12,7 +15,7 @@ func TestOrganisationsKeepTheCommunesDocumentFields(t *testing.T) {
 		}
 		for id, want := range map[string]bool{
 			"documents": true, "outgoing": true, "meetings": true, "conclusions": true, "tasks": true,
-			"dossiers": false, "residents": false, "dispatches": false,
+			"dispatches": true, "dossiers": false, "residents": false, "province_sums": false,
 		} {
 			if _, has := pack.Collection(id); has != want {
 				t.Fatalf("%s has %s: %v", office, id, has)
@@ -22,6 +25,23 @@ func TestOrganisationsKeepTheCommunesDocumentFields(t *testing.T) {
 		for _, f := range outgoing.Fields {
 			if same, ok := model.Field(f.Name); !ok || same.ID != f.ID || same.Type != f.Type || same.Kind != f.Kind {
 				t.Errorf("%s: the field %s differs from the commune's", office, f.Name)
+			}
+		}
+	}
+}
+
+func TestOrganisationsCountAsTheCommuneDoes(t *testing.T) {
+	for _, office := range []string{"03646/front", "03646/party"} {
+		pack, err := Of(office)
+		if err != nil {
+			t.Fatal(err)
+		}
+		if len(pack.Figures) == 0 {
+			t.Fatalf("%s has no figures", office)
+		}
+		for _, f := range pack.Figures {
+			if model, ok := commune(t).Figure(f.ID); !ok || !slices.Equal(f.Clauses(), model.Clauses()) {
+				t.Errorf("%s: the figure %s differs from the commune's", office, f.ID)
 			}
 		}
 	}

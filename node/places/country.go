@@ -25,7 +25,7 @@ func Members(code string) (of Province, members []Commune, ok bool) {
 
 // Member returns the commune with a code, or for a province's code that province as a member of Country.
 func Member(code string) (Commune, bool) {
-	if len(code) != provinceCode {
+	if len(placeOf(code)) != provinceCode {
 		return Find(code)
 	}
 	p, _, ok := FindProvince(code)
@@ -33,7 +33,7 @@ func Member(code string) (Commune, bool) {
 }
 
 // Count returns the number of communes in the province with a code, or in Country.
-func Count(code string) int { return counts()[code] }
+func Count(code string) int { return counts()[placeOf(code)] }
 
 var counts = sync.OnceValue(func() map[string]int {
 	n := map[string]int{}

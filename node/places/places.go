@@ -1,5 +1,8 @@
 // Package places holds the national list of Vietnam's communes, and searches it so that a user can find her own
 // commune. A search may be typed with or without accents.
+//
+// The Party and the Fatherland Front have offices and servers of their own. Their codes are those of the place with
+// "/party" or "/front" added, and whatever takes a code returns them under that organisation's names.
 package places
 
 import (
@@ -65,6 +68,13 @@ var byCode sync.Map
 
 // Find returns the commune with a code.
 func Find(code string) (Commune, bool) {
+	if place, id, cut := strings.Cut(code, "/"); cut {
+		c, found := Find(place)
+		if o, known := organisations[id]; known && found {
+			return o.office(c), true
+		}
+		return Commune{}, false
+	}
 	if c, known := byCode.Load(code); known {
 		return c.(Commune), true
 	}
@@ -79,10 +89,19 @@ func Find(code string) (Commune, bool) {
 
 // FindProvince returns the province with a code, and its communes in the order of the national list.
 func FindProvince(code string) (p Province, communes []Commune, ok bool) {
+	place, id, cut := strings.Cut(code, "/")
+	o, known := organisations[id]
+	if cut && !known {
+		return Province{}, nil, false
+	}
 	for c := range All() {
-		if c.Province.Code == code {
-			p, communes = c.Province, append(communes, c)
+		if c.Province.Code != place {
+			continue
 		}
+		if cut {
+			c = o.office(c)
+		}
+		p, communes = c.Province, append(communes, c)
 	}
 	return p, communes, communes != nil
 }

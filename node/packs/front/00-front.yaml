@@ -1,8 +1,8 @@
-# The Fatherland Front of a commune. It follows no official form. Incoming documents, meetings, units and settings are
-# the commune pack's, and outgoing documents are in ../organisation.
+# The Fatherland Front's offices and server. It follows no official form. Incoming documents, meetings, units and
+# settings are the commune pack's. Outgoing documents and figures are in ../organisation.
 pack:
   id: front
-  version: 9
+  version: 10
   label: {vi: MTTQ, en: Fatherland Front}
   utc_offset: "+07:00"
 
@@ -10,16 +10,31 @@ roles:
   - id: can-bo
     label: {vi: Cán bộ Mặt trận, en: Officer}
     hint: {vi: Ghi ý kiến của nhân dân và làm việc được giao, en: Notes what people say and does assigned work}
-    rights: [read, write]
+    rights: [read, write, figures]
   - id: thuong-truc
     label: {vi: Thường trực, en: Standing committee}
     hint: {vi: Giao việc và được báo việc chậm, en: Assigns work and is told of what is late}
-    rights: [read, write]
+    rights: [read, write, figures]
     oversees: true
   - id: quan-tri
     label: {vi: Quản trị, en: Administrator}
     hint: {vi: "Quản lý cán bộ, danh mục, khóa và sao lưu", en: "Manages officers, lists, keys and backups"}
     rights: [manage]
+  - id: tinh-quan-tri
+    province: true
+    label: {vi: Quản trị tỉnh, en: Administrator of the province}
+    hint: {vi: Nhận dữ liệu của các xã và quản lý máy chủ, en: Takes in the communes' data and manages the node}
+    rights: [read, write, figures, manage]
+  - id: tinh-giam-sat
+    province: true
+    label: {vi: Giám sát, en: Supervisor}
+    hint: {vi: "Xem các sổ và số liệu, không sửa gì", en: "Sees records and figures, and changes nothing"}
+    rights: [read, figures]
+  - id: tinh-xem
+    province: true
+    label: {vi: Xem số liệu, en: Viewer}
+    hint: {vi: "Chỉ xem số liệu tổng hợp, không xem các sổ", en: "Sees figures alone, and nobody's data"}
+    rights: [figures]
 
 code_lists:
   LinhVuc: {label: {vi: Lĩnh vực phụ trách, en: Fields of work}, confidence: "?", open: true}

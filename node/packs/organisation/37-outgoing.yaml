@@ -1,5 +1,5 @@
 # The outgoing documents of the Party committee and of the Fatherland Front. It is the commune's register, which explains
-# the fields, without what refers to dossiers, petitions, restricted records or a province. No official form was read.
+# the fields, without what refers to dossiers, petitions or restricted records. No official form was read.
 
 collections:
   - id: outgoing
@@ -48,7 +48,7 @@ collections:
          by: leader}
     database: [SoDi, NgayBanHanh, Loai, TrangThai, BoPhan, NgayChuyen]
     privacy:
-      personal: [TrichYeu, KinhGui, NoiNhan, NoiDung, CanCu, KyNhan, GhiChu, LyDo]
+      personal: [TrichYeu, KinhGui, NoiNhan, NoiDung, CanCu, KyNhan, GhiChu, LyDo, BiTraLai]
       mentions: [TrichYeu, KinhGui, NoiNhan]
       disclosed: [SoDi, NgayBanHanh, Loai, TrangThai]
     fields:
@@ -105,6 +105,8 @@ collections:
       - {id: 63, name: CacBuoc, label: {vi: Các bước, en: Steps}, type: list, max: 8000, kept_by: steps}
       - {id: 64, name: PhienBanKhiKy, label: {vi: Phiên bản hồ sơ gốc khi ký, en: Version of its origin when signed},
          type: text, max: 8000, kept_by: signature}
+      - {id: 70, name: BiTraLai, label: {vi: Lý do nơi nhận trả lại, en: Why addressees returned it}, type: list,
+         max: 600, kept_by: dispatch, from: province}
     sections:
       - label: {vi: Văn bản, en: Document}
         fields: [SoDi, NgayBanHanh, Loai, KyHieu, TrichYeu, KinhGui, NoiNhan, CanCu, NoiDung, Mau]

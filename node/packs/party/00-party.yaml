@@ -1,11 +1,12 @@
-# The office of a commune's Party committee. Incoming documents, meetings, conclusions, units and settings are the
-# commune pack's, and outgoing documents are in ../organisation. There is no register of members, on purpose.
+# The Party committee's offices and server. Incoming documents, meetings, conclusions, units and settings are the
+# commune pack's. Outgoing documents and figures are in ../organisation. There is no register of members,
+# on purpose.
 #
 # The Party's rules for documents, Hướng dẫn 05-HD/VPTW, weren't read. Kinds and symbols follow documents that Party
 # committees have published, and the lists are open, so that an office can add to them.
 pack:
   id: party
-  version: 2
+  version: 3
   label: {vi: Đảng ủy, en: Party committee}
   utc_offset: "+07:00"
   layout: party
@@ -14,16 +15,31 @@ roles:
   - id: can-bo
     label: {vi: Cán bộ Đảng ủy, en: Officer}
     hint: {vi: "Vào sổ, soạn văn bản và làm việc được giao", en: Registers and drafts documents and does assigned work}
-    rights: [read, write]
+    rights: [read, write, figures]
   - id: thuong-truc
     label: {vi: Thường trực, en: Standing committee}
     hint: {vi: "Ký văn bản, giao việc và được báo việc chậm", en: "Signs, assigns work and is told of what is late"}
-    rights: [read, write]
+    rights: [read, write, figures]
     oversees: true
   - id: quan-tri
     label: {vi: Quản trị, en: Administrator}
     hint: {vi: "Quản lý cán bộ, danh mục, khóa và sao lưu", en: "Manages officers, lists, keys and backups"}
     rights: [manage]
+  - id: tinh-quan-tri
+    province: true
+    label: {vi: Quản trị tỉnh, en: Administrator of the province}
+    hint: {vi: Nhận dữ liệu của các xã và quản lý máy chủ, en: Takes in the communes' data and manages the node}
+    rights: [read, write, figures, manage]
+  - id: tinh-giam-sat
+    province: true
+    label: {vi: Giám sát, en: Supervisor}
+    hint: {vi: "Xem các sổ và số liệu, không sửa gì", en: "Sees records and figures, and changes nothing"}
+    rights: [read, figures]
+  - id: tinh-xem
+    province: true
+    label: {vi: Xem số liệu, en: Viewer}
+    hint: {vi: "Chỉ xem số liệu tổng hợp, không xem các sổ", en: "Sees figures alone, and nobody's data"}
+    rights: [figures]
 
 code_lists:
   # The shared settings refer to these two.
