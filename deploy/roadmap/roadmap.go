@@ -11,3 +11,8 @@ import _ "embed" // for the file
 //
 //go:embed roadmap.yaml
 var File []byte
+
+// Organisations is organisations.yaml, the roadmap of the Party and of the Front.
+//
+//go:embed organisations.yaml
+var Organisations []byte

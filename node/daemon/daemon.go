@@ -113,6 +113,8 @@ type Options struct {
 	Network string
 	// Roadmap is the content of deploy/roadmap. Without it, a province runs no roadmap.
 	Roadmap []byte
+	// OrganisationRoadmap takes its place for the Party and the Front, which keep no dossiers.
+	OrganisationRoadmap []byte
 	// Room returns the free space of the store's disk. If it is nil, the operating system is asked.
 	Room func(dir string) (store.Room, error)
 	// NoReserves gives up the disk space that lets a node survive a full disk: the store's ballast, and the room ahead

@@ -11,7 +11,6 @@ import (
 	"github.com/vungxa/vungxa/node/internal/base/officestatus"
 	"github.com/vungxa/vungxa/node/internal/machine/attendance"
 	"github.com/vungxa/vungxa/node/overview"
-	"github.com/vungxa/vungxa/node/packs"
 	"github.com/vungxa/vungxa/sync/fleet"
 	"github.com/vungxa/vungxa/sync/identity"
 )
@@ -100,7 +99,7 @@ func (d *Daemon) Writers() (all []overview.Machine, err error) {
 	describe := func(machines []attendance.Machine) (described []overview.Machine) {
 		for _, listed := range machines {
 			code := listed.Commune()
-			if listed.NotInUse || packs.Organisation(code) != "" {
+			if listed.NotInUse {
 				continue
 			}
 			m := overview.Machine{

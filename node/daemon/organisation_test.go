@@ -44,12 +44,9 @@ func TestTheFrontHasItsOwnPackAndScope(t *testing.T) {
 	if err != nil || scope != daemon.ScopeOf(f.Commune)+"/front" {
 		t.Errorf("its records are in the scope %q: %v", scope, err)
 	}
-	if _, err := d.Join(t.Context(), "any code"); node.CodeOf(err) != node.Conflict {
-		t.Errorf("joining a province: %v", err)
-	}
 }
 
-func TestOtherOrganisationsHaveAnInboxAndJoinNoServer(t *testing.T) {
+func TestOtherOrganisationsHaveAnInbox(t *testing.T) {
 	t.Parallel()
 	for _, organisation := range []string{"party", "front"} {
 		dir, f := t.TempDir(), founding()
@@ -61,13 +58,10 @@ func TestOtherOrganisationsHaveAnInboxAndJoinNoServer(t *testing.T) {
 		for _, path := range []string{"/inbox", "/inbox/counts", "/today", "/numbering"} {
 			b.gets(200, "GET", path, nil)
 		}
-		if _, err := d.Join(t.Context(), "any code"); node.CodeOf(err) != node.Conflict {
-			t.Errorf("the %s joins a province: %v", organisation, err)
-		}
 	}
 }
 
-func TestOnlyTheCommunesOwnOfficeRunsThePartsForHouseholdsAndTheProvince(t *testing.T) {
+func TestOnlyTheCommunesOwnOfficeRunsThePartsForHouseholdsAndCitizens(t *testing.T) {
 	t.Parallel()
 	for organisation, runs := range map[string]bool{"": true, "party": false, "front": false} {
 		dir, f := t.TempDir(), founding()

@@ -1,6 +1,7 @@
 package daemon
 
 import (
+	"cmp"
 	"io/fs"
 	"sync"
 	"time"
@@ -32,14 +33,15 @@ func PackIn(dir string, opts Options) (*schema.Pack, error) {
 	case err != nil:
 		return packs.Commune(opts.Packs...)
 	case c.Commune == nil:
-		return provincePack(opts.Packs)
+		return provincePack(c, opts.Packs)
 	}
 	return packs.Of(c.Commune.Code, opts.Packs...)
 }
 
 // provincePack returns the pack of a server, which shows no confidential collection because it knows none.
-func provincePack(overlays []fs.FS) (*schema.Pack, error) {
-	pack, err := packs.Commune(overlays...)
+func provincePack(c *home.Config, overlays []fs.FS) (*schema.Pack, error) {
+	server := cmp.Or(c.Province, &home.Commune{}) // A plain hub belongs to no province.
+	pack, err := packs.Of(server.Code, overlays...)
 	if err != nil {
 		return nil, err
 	}

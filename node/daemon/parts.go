@@ -3,7 +3,6 @@ package daemon
 import (
 	"sync"
 
-	"github.com/vungxa/vungxa/node/asks"
 	"github.com/vungxa/vungxa/node/internal/base/loop"
 	"github.com/vungxa/vungxa/node/internal/citizens/lookup"
 	"github.com/vungxa/vungxa/node/internal/citizens/lookup/slipcode"
@@ -18,11 +17,13 @@ import (
 	"github.com/vungxa/vungxa/node/internal/office/exports"
 	"github.com/vungxa/vungxa/node/internal/office/reception"
 	"github.com/vungxa/vungxa/node/internal/office/reports"
+	"github.com/vungxa/vungxa/node/internal/office/scores"
 	"github.com/vungxa/vungxa/node/internal/office/twins"
 	"github.com/vungxa/vungxa/node/internal/people/households"
 	"github.com/vungxa/vungxa/node/internal/server/scanstore"
 	"github.com/vungxa/vungxa/node/internal/server/uplink"
-	"github.com/vungxa/vungxa/node/packs"
+	"github.com/vungxa/vungxa/node/submit"
+	"github.com/vungxa/vungxa/node/views/figures"
 )
 
 // partList lists every part once, with the kinds of node that run it. Parts are constructed and opened in this order,
@@ -34,6 +35,9 @@ func (d *Daemon) partList() part.List {
 		servers, raft            = route.Servers, route.Servers | hub
 		all, none                = route.Everywhere, route.Nodes(0)
 	)
+	keepsHouseholds, servesCitizens := d.packHas(households.Households), d.packHas(slipcode.AddressCollection)
+	hasCentre := d.packHas(figures.Sums)
+	lacksCentre := func() bool { return !hasCentre() }
 	fees := sync.OnceValue(func() *cash.Service { return cash.New(d.env()) })
 	return part.List{
 		// Every node that runs Raft.
@@ -103,7 +107,7 @@ func (d *Daemon) partList() part.List {
 		part.Wired(office, d.newOnline),
 		part.Wired(office, d.fallbackPart),
 		part.Wired(office, d.windowPart),
-		part.Plain(office, lookup.OfficePart).If(d.packHas(slipcode.AddressCollection)),
+		part.Plain(office, lookup.OfficePart).If(servesCitizens),
 		part.Wired(office, d.firstSync),
 		part.Built(office, d.officeSheet),
 		part.Wired(office, d.newPasswords),
@@ -114,9 +118,9 @@ func (d *Daemon) partList() part.List {
 
 		// A province's work with its communes and citizens.
 		part.Wired(province, d.newReaders),
-		part.Wired(province, d.newPublicSide),
-		part.Wired(province, d.newLookup),
-		part.Wired(province, d.submissionsPart),
+		part.Wired(province, d.newPublicSide).If(servesCitizens),
+		part.Wired(province, d.newLookup).If(servesCitizens),
+		part.Wired(province, d.submissionsPart).If(d.packHas(submit.Collection)),
 		part.Wired(servers, d.newEmergencies),
 		part.Wired(province, d.newDefinitions),
 		part.Wired(province, d.newProposals),
@@ -125,41 +129,41 @@ func (d *Daemon) partList() part.List {
 		part.Wired(province, d.newStaffProposals),
 		part.Wired(province, d.newNextSteps),
 		part.Wired(province, d.newAdvisor),
-		part.Wired(province, d.newBenefitCounts),
-		part.Wired(province, d.newScoreCounts),
-		part.Wired(province, d.openData),
+		part.Wired(province, d.newBenefitCounts).If(d.packHas("benefit_counts")),
+		part.Wired(province, d.newScoreCounts).If(d.packHas(scores.StepsCollection)),
+		part.Wired(province, d.openData).If(servesCitizens),
 
 		// Daily work.
 		part.Wired(office, d.digitPart),
 		part.Wired(office, d.newNumbering),
 		part.Wired(office|province, d.newMergers),
 		part.Wired(office|province, d.newDispatch),
-		part.Wired(office, d.newResidents).If(d.keepsHouseholds),
+		part.Wired(office, d.newResidents).If(keepsHouseholds),
 		part.Wired(office|province, d.newSignatures),
 		part.Wired(office|servers, d.newTemplates),
 		part.Wired(office, fees),
 		part.Wired(all, func() *exports.Printer { return d.newPrinter(fees()) }),
 		part.Wired(office, d.newReading),
-		part.Wired(office, d.newBenefits).If(d.keepsHouseholds),
+		part.Wired(office, d.newBenefits).If(keepsHouseholds),
 		part.Wired(office, d.newScores),
 		part.Plain(office, reports.OfficePart),
 		part.Wired(office, d.newDuplicateReview),
 		part.Plain(office, twins.New),
 		part.Wired(office, d.redating),
 		part.Wired(office, func() *books.Service { return d.newBooks(fees()) }),
-		part.Wired(office, d.newHouseholdLists).If(d.keepsHouseholds),
+		part.Wired(office, d.newHouseholdLists).If(keepsHouseholds),
 		part.Wired(office, d.newStaffList),
 		part.Wired(office, d.officeHandoutsPart),
 		part.Plain(office, reception.DaysOffPart),
-		part.Wired(office, d.newPosters).If(d.isCommunesOwnOffice),
+		part.Wired(office, d.newPosters).If(servesCitizens),
 		part.Wired(office, d.heartbeats.OfficePart),
-		part.Wired(office, d.newOfficeAsks).If(d.packHas(asks.Collection)),
+		part.Wired(office, d.newOfficeAsks),
 
 		// Between a province and the centre.
-		part.Wired(province, d.newUplink),
-		part.Wired(province, d.newRelay),
-		part.Wired(province, d.newTotals),
-		part.Wired(province, d.newProgress),
+		part.Wired(province, d.newUplink).If(hasCentre),
+		part.Wired(province, d.newRelay).If(hasCentre),
+		part.Wired(province, d.newTotals).If(hasCentre),
+		part.Wired(province, d.newProgress).If(hasCentre),
 		part.Wired(centre, d.newCentreProgress),
 		part.Wired(centre, d.newCentreRelay),
 
@@ -168,24 +172,19 @@ func (d *Daemon) partList() part.List {
 		part.Wired(office, scanstore.Unavailable),
 		part.Wired(hub, updates.Unavailable),
 		part.Wired(office|centre|hub, uplink.Unavailable),
+		part.Wired(province, uplink.Unavailable).If(lacksCentre),
+		part.Wired(province, d.provinceJoiner).If(lacksCentre),
 
 		// The wizard of the first start is only described here. Setup serves it before there is a node.
 		part.Built(none, (*setup.Wizard)(nil)),
 	}
 }
 
-// packHas returns the condition that the pack has a collection. The Front and the Party committee lack some, because
-// they never join a province.
+// packHas returns the condition that the pack has a collection. The Party and the Front lack those for dossiers,
+// households, citizens and the centre.
 func (d *Daemon) packHas(collection string) func() bool {
 	return func() bool {
 		_, known := d.pack.Collection(collection)
 		return known
 	}
-}
-
-func (d *Daemon) keepsHouseholds() bool { return households.InPack(d.pack) }
-
-func (d *Daemon) isCommunesOwnOffice() bool {
-	commune := d.self.Config.Commune
-	return commune != nil && packs.Organisation(commune.Code) == ""
 }

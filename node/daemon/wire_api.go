@@ -67,7 +67,7 @@ func (d *Daemon) configureAuthority(cfg *api.Config) {
 	cfg.Offices, cfg.Watch, cfg.Alarms = d.watch, d.watch.Watch, d.watch.Alarms
 	cfg.Asking, cfg.Rules = asks.NewProvince(d.asksConfig(), d.SaveIn), d.rules
 	cfg.Releases, cfg.Roadmap, cfg.Sender = d.provinceUpdates.Releases, d.roadmap, d.sender
-	if !d.isCentre() {
+	if d.uplink != nil {
 		cfg.Joining, cfg.Upwards = d.uplink, d.uplink
 	}
 }

@@ -10,6 +10,7 @@ import (
 	askspart "github.com/vungxa/vungxa/node/internal/office/asks"
 	rulespart "github.com/vungxa/vungxa/node/internal/office/rules"
 	roadmappart "github.com/vungxa/vungxa/node/internal/server/roadmap"
+	"github.com/vungxa/vungxa/node/packs"
 	"github.com/vungxa/vungxa/node/roadmap"
 	"github.com/vungxa/vungxa/node/rules"
 )
@@ -40,7 +41,7 @@ func (d *Daemon) newOfficeAsks() *askspart.Office {
 		Doctor: d.doctorForProvince, Verify: d.Verify, RecoverFiles: d.lostFiles().Recover,
 		SendHeartbeat: d.heartbeats.SendNow,
 	}, d.newRuleBook(), &roadmap.Office{
-		Engine: d.engine, Pack: d.pack, Map: roadmappart.Shipped(d.opts.Roadmap, d.pack), Now: d.opts.Now,
+		Engine: d.engine, Pack: d.pack, Map: roadmappart.Shipped(d.roadmapFile(), d.pack), Now: d.opts.Now,
 	})
 	return d.asks
 }
@@ -67,12 +68,12 @@ func (d *Daemon) newRules() rulespart.Server {
 // roadmapPart runs the province's roadmap, which sends releases, rules and phases to the communes in waves. It must be
 // listed after the parts for updates and rules, which supply the releases and rules.
 func (d *Daemon) roadmapPart() part.Part {
-	if d.opts.Roadmap == nil {
+	if d.roadmapFile() == nil {
 		return part.Part{Name: "roadmap"}
 	}
 	d.roadmap = &roadmap.Province{
 		Engine: d.engine, Scope: d.self.Config.Scopes[0], Pack: d.pack, SaveIn: d.SaveIn, Beats: d.health.Beats,
-		Map:      roadmappart.Current(d.opts.Roadmap, d.pack, d.cluster.RoadmapOverride),
+		Map:      roadmappart.Current(d.roadmapFile(), d.pack, d.cluster.RoadmapOverride),
 		Communes: func() ([]roadmap.Commune, error) { return roadmappart.Communes(d.watch) },
 		Rules:    d.rules, Releases: d.provinceUpdates.Releases, Now: d.opts.Now, Rand: d.opts.Rand,
 	}
@@ -84,3 +85,12 @@ func (d *Daemon) roadmapPart() part.Part {
 
 // Roadmap returns the province's roadmap. It is nil on other nodes.
 func (d *Daemon) Roadmap() *roadmap.Province { return d.roadmap }
+
+// roadmapFile returns the built-in roadmap for this node's pack, or nil if the program has none.
+func (d *Daemon) roadmapFile() []byte {
+	own := cmp.Or(d.self.Config.Commune, d.self.Config.Province)
+	if own != nil && packs.Organisation(own.Code) != "" {
+		return d.opts.OrganisationRoadmap
+	}
+	return d.opts.Roadmap
+}

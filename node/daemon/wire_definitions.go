@@ -34,7 +34,7 @@ func (d *Daemon) packWith(overlays ...fs.FS) (*schema.Pack, error) {
 	case d.self == nil:
 		return packs.Commune(overlays...)
 	case d.self.Config.Commune == nil || d.self.Claims.Role == identity.RoleHub:
-		return provincePack(overlays)
+		return provincePack(d.self.Config, overlays)
 	}
 	return packs.Of(d.self.Config.Commune.Code, overlays...)
 }

@@ -1,9 +1,11 @@
 package daemon
 
 import (
+	"cmp"
 	"strings"
 
 	"github.com/vungxa/vungxa/node/api"
+	"github.com/vungxa/vungxa/node/home"
 	"github.com/vungxa/vungxa/node/internal/office/books"
 	"github.com/vungxa/vungxa/node/internal/office/cash"
 	"github.com/vungxa/vungxa/node/internal/office/dispatch"
@@ -17,6 +19,7 @@ import (
 	"github.com/vungxa/vungxa/node/internal/office/signatures"
 	"github.com/vungxa/vungxa/node/internal/office/templates"
 	"github.com/vungxa/vungxa/node/internal/office/workspace"
+	"github.com/vungxa/vungxa/node/places"
 	"github.com/vungxa/vungxa/node/reception"
 	"github.com/vungxa/vungxa/sync/identity"
 )
@@ -112,7 +115,9 @@ func (d *Daemon) newTemplates() *templates.Service {
 func (d *Daemon) letterhead() (map[string]string, error) {
 	info := d.Info()
 	if info.Commune == nil {
-		place := strings.TrimPrefix(strings.TrimPrefix(info.Province, "Tỉnh "), "Thành phố ")
+		code, _, _ := strings.Cut(cmp.Or(d.self.Config.Province, &home.Commune{}).Code, "/")
+		listed, _, _ := places.Members(code) // The Party's and the Front's servers aren't named after the place alone.
+		place := strings.TrimPrefix(strings.TrimPrefix(cmp.Or(listed.Name, info.Province), "Tỉnh "), "Thành phố ")
 		return map[string]string{"place": place}, nil
 	}
 	return (&reception.Desk{Engine: d.engine, Pack: d.Pack, Now: d.opts.Now, Commune: info.Commune.Name}).Office()

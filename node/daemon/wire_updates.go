@@ -36,9 +36,6 @@ func (d *Daemon) updatesConsole() updatespart.Console {
 }
 
 func (d *Daemon) officeUpdatesPart() part.Part {
-	if _, ok := d.pack.Collection(updates.Offers); !ok { // This organisation never joins a province.
-		return updatespart.Unavailable()
-	}
 	_, notProvince := d.Province()
 	d.officeUpdates = updatespart.NewOffice(updatespart.OfficeConfig{
 		Transfer: d.transfer, Dir: d.dir, Version: d.opts.Program, Console: d.updatesConsole(), Save: d.engine.Save,

@@ -99,9 +99,6 @@ func (d *Daemon) Connection(ctx context.Context, change ways.ConnectionChange) (
 }
 
 func (d *Daemon) officeAddressesPart() part.Part {
-	if _, ok := d.pack.Collection(addresses.Collection); !ok { // This organisation never joins a province.
-		return part.Part{Name: "addresses"}
-	}
 	servers := func() (map[string]string, error) {
 		if len(d.routing.caller.Calling()) > 0 { // The province must not take it that the main machine knows them.
 			return nil, nil

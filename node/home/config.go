@@ -56,6 +56,9 @@ type Config struct {
 	// Protected is set once the machine has been made fit for real data: its key isn't stored beside the data, and
 	// the stricter rules for signing in apply.
 	Protected bool `json:"protected,omitempty"`
+	// Organisation marks a server of the Party or the Front, and Write derives it from Province. Release 1.1.0 would
+	// read such a server's store and backups with the commune's pack, but refuses a key that it doesn't know.
+	Organisation string `json:"organisation,omitempty"`
 }
 
 // Group is what a member of a hub needs to find the others, also when its store is gone. A program
@@ -173,6 +176,9 @@ func nodesIn(dir string) (nodes []string) {
 // Write atomically writes the configuration to the directory's node.json.
 func (c *Config) Write(dir string) error {
 	c.Format = configFormat
+	if c.Province != nil {
+		_, c.Organisation, _ = strings.Cut(c.Province.Code, "/")
+	}
 	b, err := json.MarshalIndent(c, "", "  ")
 	if err != nil {
 		return err

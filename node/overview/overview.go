@@ -60,7 +60,7 @@ func Open(records Records, pack *schema.Pack, machines []Machine) (d *Desk, err 
 // Question selects the period and the records for which figures are computed.
 type Question struct {
 	Period  string `json:"period" query:"period" maxLength:"24" doc:"2026-11-05, 2026-W45, 2026-11, 2026-Q4, 2026-H2, 2026, or FIRST..LAST. Absent: this month. recent: this month or, in its first ten days, the last 30 days."`
-	Commune string `json:"commune" query:"commune" maxLength:"8" doc:"A commune's code, with those merged into it. Absent: all that are here."`
+	Commune string `json:"commune" query:"commune" maxLength:"16" doc:"A commune's code, with those merged into it. Absent: all that are here."`
 	By      string `json:"by" query:"by" enum:"hamlet,department,kind,officer,sector" doc:"The dimension by which a figure is split."`
 	Key     string `json:"key" query:"key" maxLength:"300" doc:"Only records with this value of the dimension; a hyphen for those without one."`
 }

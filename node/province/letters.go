@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/vungxa/vungxa/node/due"
+	"github.com/vungxa/vungxa/node/packs"
 	"github.com/vungxa/vungxa/node/places"
 	"github.com/vungxa/vungxa/node/slips"
 )
@@ -46,6 +47,9 @@ func (d *Desk) Letters(address string, invitations []*Invitation) ([]byte, error
 		all = append(all, letter)
 	}
 	var out bytes.Buffer
-	err := lettersForm.Execute(&out, map[string]any{"Province": d.Province.Name, "Letters": all, "Centre": d.Province == places.Country})
+	err := lettersForm.Execute(&out, map[string]any{
+		"Province": d.Province.Name, "Letters": all, "Centre": d.Province == places.Country,
+		"Organisation": packs.Organisation(d.Province.Code),
+	})
 	return out.Bytes(), err
 }

@@ -4,7 +4,12 @@ import "strings"
 
 // placeOf returns a commune's name without "Xã" or "Phường", as it is written in a document's dateline.
 func placeOf(commune string) string {
-	return strings.TrimSpace(strings.TrimPrefix(strings.TrimPrefix(commune, "Xã "), "Phường "))
+	for _, kind := range []string{"Xã ", "xã ", "Phường ", "phường "} {
+		if place, cut := strings.CutPrefix(commune, kind); cut {
+			return strings.TrimSpace(place)
+		}
+	}
+	return strings.TrimSpace(commune)
 }
 
 // followRenaming replaces a former name of the commune in what the office has typed for its letterhead.

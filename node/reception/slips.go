@@ -148,7 +148,7 @@ func Money(v int64) string {
 // position.
 func (d *Desk) Office() (map[string]string, error) {
 	office := map[string]string{"name": strings.ToUpper("Ủy ban nhân dân " + d.Commune), "place": placeOf(d.Commune)}
-	if commune, isOther := strings.CutPrefix(d.Commune, d.Pack().Label.VI+" "); isOther { // such as "Đảng ủy Xã Bảo Lâm"
+	if commune, isOther := strings.CutPrefix(d.Commune, d.Pack().Label.VI+" "); isOther { // such as "Đảng ủy xã Bảo Lâm"
 		office["name"], office["place"] = strings.ToUpper(d.Commune), placeOf(commune)
 	}
 	err := d.Engine.EachRecord(officeCollection, func(_ crdt.RecordID, _ int64, values map[string]any) error {

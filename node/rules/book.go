@@ -161,7 +161,19 @@ func (b *Book) copiesOf(id string) ([]engine.Placed, error) {
 func (b *Book) kind(collection string) (Kind, *schema.Collection, bool) {
 	kind, ok := KindOf(collection)
 	c, known := b.Pack.Collection(collection)
+	if collection == Procedures || collection == "slip_forms" { // Every pack has these, but only dossiers use them.
+		_, used := b.Pack.Collection("dossiers")
+		known = known && used
+	}
 	return kind, c, ok && known
+}
+
+// Kinds returns the kinds of rules that the book's pack has a use for.
+func (b *Book) Kinds() []Kind {
+	return slices.DeleteFunc(slices.Clone(Kinds), func(k Kind) bool {
+		_, _, ok := b.kind(k.Collection)
+		return !ok
+	})
 }
 
 // subject returns a key that is the same for all versions of one setting in one commune.
@@ -176,7 +188,7 @@ func (k Kind) subject(scope crdt.Scope, values map[string]any) string {
 // ownWords returns the day of each office's latest own version of a setting, by subject.
 func (b *Book) ownWords() (map[string]string, error) {
 	latest := map[string]string{}
-	for _, kind := range Kinds {
+	for _, kind := range b.Kinds() {
 		err := b.Engine.EachPlaced(kind.Collection, func(p engine.Placed) error {
 			subject := kind.subject(p.Scope, p.Values)
 			latest[subject] = max(latest[subject], kind.own(p.Values, dayOf(b.Pack, p.MadeMS)).said)

@@ -12,6 +12,7 @@ import (
 	"syscall"
 	"testing"
 
+	"github.com/vungxa/vungxa/node/daemon"
 	"github.com/vungxa/vungxa/node/internal/testkit"
 )
 
@@ -29,6 +30,24 @@ func answer(t *testing.T, lines []string, args ...string) *process {
 func onDocument(t *testing.T, folder, id string) string {
 	page := testkit.Must(os.ReadFile(filepath.Join(folder, "vungxa-safe.html")))
 	return string(regexp.MustCompile(`id="` + id + `">(.*)</`).FindSubmatch(page)[1])
+}
+
+func TestGuidedSetupFoundsThePartysServer(t *testing.T) {
+	t.Parallel()
+	dir, papers := filepath.Join(t.TempDir(), "server"), t.TempDir()
+	setup := func(organisation string) *process {
+		return answer(t, []string{"ha noi", "Lò Thị Mẫu", keepersPassword, "127.0.0.1", ""}, "province", "setup",
+			"--organisation", organisation, "--dir", dir, "--to", papers, "--listen", "127.0.0.1:0")
+	}
+	setup("club").says(t, 1, "choose party or front")
+	setup("party").says(t, 0, "Founded the server")
+	page := testkit.Must(os.ReadFile(filepath.Join(papers, "vungxa-safe.html")))
+	if !strings.Contains(string(page), "Thành ủy Hà Nội") {
+		t.Error("the document for the safe doesn't name the Party committee")
+	}
+	if got := testkit.Must(daemon.ReadConfig(dir)).Province.Code; got != "01/party" {
+		t.Errorf("the server is that of %q", got)
+	}
 }
 
 func TestGuidedSetupFoundsServerThatAdmitsByItself(t *testing.T) {

@@ -36,6 +36,9 @@ func TestUpgrade(t *testing.T) {
 	t.Setenv("GOGC", "400") // The nodes start often, and their memory isn't measured here.
 	t.Setenv("GOMEMLIMIT", "300MiB")
 	const everything = "centre+province+box+laptop+second"
+	if !*upgradeBeforeV1 {
+		t.Run("organisations", upgradeOrganisations)
+	}
 	t.Run("centre first and restore", func(t *testing.T) {
 		t.Parallel()
 		u := newUpgrade(t)

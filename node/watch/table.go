@@ -78,7 +78,13 @@ func codesOf(all []Commune) map[string]string {
 	codes := map[string]string{}
 	for _, c := range all {
 		_, short, _ := strings.Cut(plain(c.Name), " ")
-		for _, key := range []string{c.Code, plain(c.Name), short} {
+		keys := []string{c.Code, plain(c.Name), short}
+		if place, _, cut := strings.Cut(c.Code, "/"); cut { // A table names the commune, and not the organisation.
+			listed, _ := places.Find(place)
+			_, short, _ = strings.Cut(plain(listed.Name), " ")
+			keys = []string{c.Code, plain(c.Name), place, plain(listed.Name), short}
+		}
+		for _, key := range keys {
 			if _, taken := codes[key]; taken {
 				codes[key] = ""
 			} else {

@@ -15,6 +15,8 @@ import (
 	"github.com/vungxa/vungxa/node/centre"
 	"github.com/vungxa/vungxa/node/daemon"
 	"github.com/vungxa/vungxa/node/internal/base/level"
+	"github.com/vungxa/vungxa/node/internal/joining/founding"
+	"github.com/vungxa/vungxa/node/packs"
 	"github.com/vungxa/vungxa/node/places"
 )
 
@@ -79,7 +81,12 @@ func checkLevel(c *console, dir string) error {
 // memberOf finds the commune, or at the centre the province, that the server in dir is to invite.
 func memberOf(c *console, text, dir string) (places.Commune, error) {
 	if c.level == level.Province {
-		return communeOf(text, serverIn(dir))
+		province, organisation, _ := strings.Cut(serverIn(dir), "/")
+		commune, err := communeOf(text, province)
+		if err == nil && packs.Organisation(commune.Code) == "" {
+			commune.Code, err = founding.CodeOf(commune.Code, organisation)
+		}
+		return commune, err
 	}
 	p, err := provinceOf(text)
 	if err != nil {

@@ -18,6 +18,7 @@ import (
 	"github.com/vungxa/vungxa/node/api"
 	"github.com/vungxa/vungxa/node/daemon"
 	"github.com/vungxa/vungxa/node/internal/base/level"
+	"github.com/vungxa/vungxa/node/internal/joining/founding"
 	provincepart "github.com/vungxa/vungxa/node/internal/server/province"
 	"github.com/vungxa/vungxa/node/places"
 	"github.com/vungxa/vungxa/node/province"
@@ -26,7 +27,7 @@ import (
 )
 
 type provinceCmd struct {
-	Setup     serverSetup       `cmd:"" help:"Found a protected server by a few questions, with one document for the safe." vi:"Lập máy chủ được bảo vệ qua vài câu hỏi, với một tài liệu để cất két."`
+	Setup     provinceSetup     `cmd:"" help:"Found a protected server by a few questions, with one document for the safe." vi:"Lập máy chủ được bảo vệ qua vài câu hỏi, với một tài liệu để cất két."`
 	New       provinceNew       `cmd:"" help:"Found a province's server in a new directory, with the key that certifies its offices." vi:"Lập máy chủ tỉnh trong một thư mục mới, cùng khóa chứng nhận các văn phòng."`
 	Invite    provinceInvite    `cmd:"" help:"Invite communes, each by a printed letter with a code of its own." vi:"Mời các xã, mỗi xã một thư in có mã riêng."`
 	List      provinceList      `cmd:"" help:"Who has joined, who waits, and whose invitation is old." vi:"Xã nào đã tham gia, xã nào đang chờ, thư mời nào đã cũ."`
@@ -42,7 +43,23 @@ type provinceCmd struct {
 
 type provinceNew struct {
 	Province string `required:"" help:"The province: its code in the national list, or its name." vi:"Tỉnh nào: mã trong danh mục quốc gia, hoặc tên tỉnh."`
+	organisationFlag
 	serverNew
+}
+
+type organisationFlag struct {
+	Organisation string `placeholder:"NAME" help:"Found the server of the province's Party committee or Front: party or front." vi:"Lập máy chủ riêng của Tỉnh ủy (party) hoặc của Mặt trận tỉnh (front)."`
+}
+
+// serverOf returns the organisation's server in the province that a code or a name means.
+func (f organisationFlag) serverOf(text string) (places.Province, error) {
+	p, err := provinceOf(text)
+	if err != nil {
+		return p, err
+	}
+	code, err := founding.CodeOf(p.Code, f.Organisation)
+	p, _, _ = places.FindProvince(code)
+	return p, err
 }
 
 // serverNew are the flags that found a province's server, or the centre's.
@@ -57,7 +74,7 @@ type serverNew struct {
 
 // Run founds a province.
 func (n provinceNew) Run(ctx context.Context, c *console) error {
-	p, err := provinceOf(n.Province)
+	p, err := n.serverOf(n.Province)
 	if err != nil {
 		return err
 	}

@@ -171,7 +171,7 @@ func untilEOF(ctx context.Context, in io.Reader) context.Context {
 
 func options(c *console, packs []string) daemon.Options {
 	o := daemon.Options{UI: frontend.Files(), Importer: importer(), Program: version, Now: time.Now, Rand: rand.Reader, Log: c.log}
-	o.Roadmap, o.Uptime = roadmap.File, clock.Uptime
+	o.Roadmap, o.OrganisationRoadmap, o.Uptime = roadmap.File, roadmap.Organisations, clock.Uptime
 	if socket := os.Getenv(boxclock.SocketVariable); socket != "" {
 		o.SetSystemClock = func(t time.Time) error { return boxclock.Set(socket, t) }
 	}

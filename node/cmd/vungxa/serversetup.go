@@ -42,15 +42,33 @@ type serverSetup struct {
 	Listen  string `placeholder:"IP:PORT" help:"Where {offices} call; they join at the port after it. Without it, all networks and port 8740." vi:"Nơi các {xã} gọi tới; cổng kế tiếp dành cho {xã} mới vào. Không có thì mọi mạng, cổng 8740."`
 }
 
-// Run asks its questions, has the document printed, and only then founds the server.
+type provinceSetup struct {
+	organisationFlag
+	serverSetup
+}
+
+// Run founds a province's server.
+func (s provinceSetup) Run(ctx context.Context, c *console) error {
+	if _, err := founding.CodeOf("", s.Organisation); err != nil {
+		return err // before a question
+	}
+	return s.guide(ctx, c, s.organisationFlag)
+}
+
+// Run founds the centre.
 func (s serverSetup) Run(ctx context.Context, c *console) error {
+	return s.guide(ctx, c, organisationFlag{})
+}
+
+// guide asks its questions, has the document printed, and only then founds the server.
+func (s serverSetup) guide(ctx context.Context, c *console, of organisationFlag) error {
 	_, _, err := ports.ProvinceAddresses(s.Listen)
 	if err := errors.Join(err, daemon.MayFound(s.Dir)); err != nil {
 		return err
 	}
 	q := questions{console: c, atTerminal: term.IsTerminal(int(os.Stdin.Fd()))}
 	request := daemon.ProvinceFounding{Province: places.Country.Code, Machine: s.Machine, Listen: s.Listen}
-	backupsTo, err := q.askAll(&request, s.Dir)
+	backupsTo, err := q.askAll(&request, s.Dir, of)
 	if err != nil {
 		return err
 	}
@@ -195,10 +213,10 @@ func (q questions) ask(vi, en string, take func(answer string) error) error {
 	})
 }
 
-func (q questions) askAll(r *daemon.ProvinceFounding, dir string) (backupsTo string, err error) {
+func (q questions) askAll(r *daemon.ProvinceFounding, dir string, of organisationFlag) (backupsTo string, err error) {
 	if q.level == level.Province {
 		err = q.ask("Tỉnh nào? Gõ tên hoặc mã:", "Which province? Type its name or code:", func(answer string) error {
-			p, err := provinceOf(answer)
+			p, err := of.serverOf(answer)
 			r.Province = p.Code
 			return err
 		})

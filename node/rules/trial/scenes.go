@@ -149,7 +149,10 @@ func (v *visit) calendar() error {
 }
 
 func (v *visit) terms() error {
-	c, _ := v.desk.Pack().Collection(cmp.Or(termsRule.Register.Get(v.draft.Values), "petitions"))
+	c, kept := v.desk.Pack().Collection(cmp.Or(termsRule.Register.Get(v.draft.Values), "petitions"))
+	if !kept { // The Party and the Front keep no petitions.
+		c, _ = v.desk.Pack().Collection("tasks")
+	}
 	v.tell("Sổ", "Register", c.Label)
 	marks, err := registers.Milestones(v.desk, c, termsRule.Topic.Get(v.draft.Values))
 	for _, m := range marks {

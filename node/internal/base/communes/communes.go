@@ -26,6 +26,7 @@ type Index struct {
 	// Office is the code of the commune at whose office a list is read. It is empty at the province.
 	Office string
 
+	suffix   string // what follows the codes of the Party's or the Front's offices
 	changes  *succession.Map
 	listed   map[string]string     // the names in the national list, by code
 	byName   map[string][]spelling // by the names.Key of a name without its kind
@@ -38,6 +39,9 @@ type spelling struct{ code, kind, name string }
 func AtProvince(code string, changes *succession.Map) *Index {
 	x := &Index{
 		changes: changes, listed: map[string]string{}, byName: map[string][]spelling{}, answered: map[string][]string{},
+	}
+	if slash := strings.Index(code, "/"); slash >= 0 {
+		x.suffix = code[slash:]
 	}
 	_, all, _ := places.FindProvince(code)
 	for _, c := range all {
@@ -67,7 +71,7 @@ func AtOffice(code string, successors schema.Successors) *Index {
 }
 
 func (x *Index) add(code, name string) {
-	kind, bare := cutKind(name)
+	kind, bare := cutKind(committee.ReplaceAllString(name, ""))
 	if key := names.Key(bare); key != "" {
 		x.byName[key] = append(x.byName[key], spelling{x.changes.Successor(code), kind, bare})
 	}
@@ -126,7 +130,7 @@ func (x *Index) describe(codes []string) string {
 
 var (
 	withCode  = lazyregexp.New(`^(\d{1,5})$|\b(\d{5})\b`)
-	committee = lazyregexp.New(`(?i)^(?:ubnd|(?:ủy|uỷ|uy) ban nh[âa]n d[âa]n) `)
+	committee = lazyregexp.New(`(?i)^(?:ubnd|(?:ủy|uỷ|uy) ban nh[âa]n d[âa]n|[đd][ảa]ng (?:ủy|uỷ|uy)|mttq) `)
 	remark    = lazyregexp.New(`(?i)(?:[,(]| (?:- )?(?:tỉnh|thành phố|tp\.?) ).*`)
 	kindFirst = lazyregexp.New(`(?i)^(?:(x[ãa]|ph[ưu][ờo]ng|[đd][ặa]c khu|th[ịi] tr[ấa]n) |(x|p|đk|tt)[. ] ?)`)
 )
@@ -135,7 +139,7 @@ var (
 func (x *Index) candidates(text string) []string {
 	text = committee.ReplaceAllString(norm.NFC.String(strings.Join(strings.Fields(text), " ")), "")
 	if m := withCode.FindStringSubmatch(text); m != nil {
-		if code := fmt.Sprintf("%05s", m[1]+m[2]); x.listed[code] != "" { // Excel drops leading zeros.
+		if code := fmt.Sprintf("%05s", m[1]+m[2]) + x.suffix; x.listed[code] != "" { // Excel drops leading zeros.
 			return []string{x.changes.Successor(code)}
 		}
 		return nil

@@ -103,3 +103,12 @@ func TestOmitCountsEveryRowAndListsTen(t *testing.T) {
 		t.Errorf("got %+v", d.Omitted)
 	}
 }
+
+func TestAnOrganisationsOfficeIsFoundByItsOwnNameAndByTheCommunes(t *testing.T) {
+	index := AtProvince("04/party", nil)
+	for _, text := range []string{"Đảng ủy xã Bảo Lâm", "Xã Bảo Lâm", "bao lam", "1290", "01290/party"} {
+		if m := index.Find(text); m.Code != "01290/party" {
+			t.Errorf("%q gives %+v", text, m)
+		}
+	}
+}

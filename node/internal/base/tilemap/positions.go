@@ -51,7 +51,8 @@ func communeSites(province string) (mainland, islands []site, err error) {
 	var all []site
 	for _, c := range communes {
 		var latitude, longitude float64
-		if _, err := fmt.Sscanf(coordinates()[c.Code], "%f,%f", &latitude, &longitude); err != nil {
+		place, _, _ := strings.Cut(c.Code, "/") // The Party's and the Front's offices lie where the commune does.
+		if _, err := fmt.Sscanf(coordinates()[place], "%f,%f", &latitude, &longitude); err != nil {
 			return nil, nil, fmt.Errorf("reading the position of commune %s: %w", c.Code, err)
 		}
 		all = append(all, site{Tile{Code: c.Code, Name: c.Name}, project(latitude, longitude)})

@@ -2,7 +2,7 @@ package payload
 
 // Founding is a request to create a new office on this machine.
 type Founding struct {
-	Commune string          `json:"commune" maxLength:"5" doc:"Its code in the national list."`
+	Commune string          `json:"commune" maxLength:"16" doc:"Its code in the national list, or with /party or /front."`
 	Machine string          `json:"machine,omitempty" maxLength:"64" doc:"What people call this machine; never a person's name. Left out: a name for the first one."`
 	Officer FoundingOfficer `json:"officer" doc:"The first officer, who has every role."`
 
@@ -29,7 +29,7 @@ type FoundingOfficer struct {
 
 // ProvinceFounding is a request to create a province's server on this machine.
 type ProvinceFounding struct {
-	Province   string          `json:"province" maxLength:"2" doc:"Its code in the national list."`
+	Province   string          `json:"province" maxLength:"16" doc:"Its national code, or that with /party or /front."`
 	Officer    FoundingOfficer `json:"officer" doc:"The first administrator."`
 	Passphrase string          `json:"passphrase,omitempty" maxLength:"256" doc:"Seals the province's key. Without it, the server gets the secrets of /setup/safe-document and an admission key."`
 

@@ -24,7 +24,7 @@ const defaultOfficeMachine = "Máy chính"
 
 // OfficeRequest says which office to found.
 type OfficeRequest struct {
-	Commune  string // its code in the national list
+	Commune  string // its code in the national list, or an office's code such as 03646/front
 	Machine  string // the name of this machine; empty for a default
 	Officer  string // the name of the first officer, who has every role
 	Password string // hers; without one, she signs in by the links that the console prints
@@ -85,21 +85,27 @@ func Uplink(dir string, office OfficeKey, machine string, secret keyring.Secret,
 
 // findCommune returns the code and name of a commune's office, or of another organisation in the commune.
 func findCommune(code, organisation string) (home.Commune, error) {
-	listed, ok := places.Find(code)
+	full, err := CodeOf(code, organisation)
+	if err != nil {
+		return home.Commune{}, err
+	}
+	listed, ok := places.Find(full)
 	if !ok {
 		return home.Commune{}, node.Errorf(node.Invalid,
 			"Không có xã nào mang mã %q. Hãy chọn trong danh sách xã của cả nước.",
 			"no commune has the code %q; choose one of the national list", code)
 	}
+	return home.Commune{Code: listed.Code, Name: listed.Name}, nil
+}
+
+// CodeOf returns the code of an organisation's office or server in a place. Without an organisation it is the State's.
+func CodeOf(place, organisation string) (string, error) {
 	if organisation == "" {
-		return home.Commune{Code: listed.Code, Name: listed.Name}, nil
+		return place, nil
 	}
-	code = listed.Code + "/" + organisation
-	pack, err := packs.Of(code)
-	if err != nil {
-		return home.Commune{}, err
-	}
-	return home.Commune{Code: code, Name: pack.Label.VI + " " + listed.Name}, nil
+	code := place + "/" + organisation
+	_, err := packs.Of(code)
+	return code, err
 }
 
 // newOffice generates the keys and certificates of a main machine, and the office's key unless it has one.

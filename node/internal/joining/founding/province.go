@@ -31,7 +31,7 @@ const (
 
 // ProvinceRequest says which province's first server to found.
 type ProvinceRequest struct {
-	Province   string // its code in the national list; the code of places.Country founds the centre
+	Province   string // its code, such as 04 or 04/party; the code of places.Country founds the centre
 	Machine    string // the name of this machine; empty for a default
 	Officer    string // the name of the first administrator
 	Password   string // hers; without one, she signs in by the links that the console prints

@@ -42,7 +42,7 @@ func (j *Joiner) receive(p *pending, code join.Code, encoded []byte) error {
 		return errors.Join(err, j.setPending(nil))
 	}
 	if !p.Confirmed && !j.hasJoined(answer.Root) {
-		p.Why, p.Offer = textConfirm(name), &offer{Province: name, Answer: encoded}
+		p.Why, p.Offer = textConfirm(j.cfg.Self.Config.Commune.Code, name), &offer{Province: name, Answer: encoded}
 		return j.setPending(p)
 	}
 	return errors.Join(j.enter(p, answer), j.setPending(nil))

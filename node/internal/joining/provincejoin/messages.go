@@ -7,6 +7,7 @@ import (
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/internal/base/level"
 	"github.com/vungxa/vungxa/node/internal/peers/ways"
+	"github.com/vungxa/vungxa/node/packs"
 	"github.com/vungxa/vungxa/sync/join"
 )
 
@@ -16,9 +17,9 @@ var (
 		"this is the centre's server; it joins nobody")
 	errProvinceServer = node.Errorf(node.Conflict, "Đây là máy chủ của tỉnh; chỉ văn phòng xã mới kết nối với tỉnh.",
 		"this is a province's server; only offices of communes join a province")
-	errOrganisation = node.Errorf(node.Conflict,
-		"Sổ của tổ chức này ở lại trên các máy của nó; chỉ văn phòng xã mới kết nối với tỉnh.",
-		"this organisation's registers stay on its own machines; only offices of communes join a province")
+	errNoCentre = node.Errorf(node.Conflict,
+		"Máy chủ của Đảng và của Mặt trận không kết nối với trung ương hay máy chủ nào khác.",
+		"a server of the Party or the Front joins neither the centre nor any other server")
 	errNoOfficeKey = node.Errorf(node.Forbidden,
 		"Khóa của văn phòng không ở máy này. Hãy gõ mã trên máy chính của văn phòng. Nếu máy đó đã mất, "+
 			"hãy xin tỉnh một thư mời mới, lập văn phòng trên một máy mới (vungxa new), rồi gõ mã ở đó: "+
@@ -111,7 +112,14 @@ func textUnreachable(l level.Level, address string, cause error) node.Text {
 	return text
 }
 
-func textConfirm(province string) node.Text {
+// textConfirm asks whether the office with a code is to join.
+func textConfirm(office, province string) node.Text {
+	if packs.Organisation(office) != "" {
+		return node.Textf("Kết nối với %s? Quản trị viên của máy chủ đó đọc được mọi sổ của văn phòng này, kể cả ý "+
+			"kiến của nhân dân. Không nhập bí mật nhà nước.",
+			"Join %s? That server's administrator can read all of this office's records, including citizens' "+
+				"opinions. Enter no state secrets.", province)
+	}
 	return node.Textf("Kết nối với %s? Hồ sơ của văn phòng này sẽ được gửi tới đó.",
 		"Join %s? This office's records will go to it.", province)
 }

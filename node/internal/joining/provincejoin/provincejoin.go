@@ -237,10 +237,10 @@ func (j *Joiner) check(code string) error {
 	switch c := self.Config; {
 	case c.Province != nil && c.Province.Code == places.Country.Code:
 		return errCentre
+	case c.Province != nil && packs.Organisation(c.Province.Code) != "":
+		return errNoCentre
 	case c.Commune == nil || self.Claims.Role == identity.RoleHub:
 		return errProvinceServer
-	case packs.Organisation(c.Commune.Code) != "":
-		return errOrganisation
 	case self.Keys.Office == nil:
 		return errNoOfficeKey
 	}

@@ -46,7 +46,7 @@ func (w *Wizard) keepDraft(_ context.Context, _ route.Caller, in *struct{ Body S
 // SetupLetter is a letter of invitation.
 type SetupLetter struct {
 	Letter  string `json:"letter" maxLength:"400" doc:"The address and the code, as they are printed."`
-	Commune string `json:"commune,omitempty" maxLength:"5" doc:"Its code, if the letter's file names it."`
+	Commune string `json:"commune,omitempty" maxLength:"16" doc:"Its code, if the letter's file names it."`
 }
 
 // SetupAddressee is the commune that a letter is for.

@@ -20,7 +20,7 @@ type foundProvinceInput struct{ Body payload.ProvinceFounding }
 
 type safeDocumentInput struct {
 	Body struct {
-		Province string `json:"province" maxLength:"2" doc:"Its code in the national list."`
+		Province string `json:"province" maxLength:"16" doc:"Its national code, or that with /party or /front."`
 	}
 }
 

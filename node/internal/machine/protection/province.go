@@ -45,9 +45,6 @@ var errNoProvince = node.Errorf(node.NotFound, "Việc này chỉ làm được 
 // provinceRequires reports whether the province requires protection. At the province it is true only once every commune
 // has been told, so that an interrupted attempt is made again.
 func (s *Service) provinceRequires() (bool, error) {
-	if _, ok := s.cfg.LoadedPack.Collection(policyCollection); !ok { // This organisation never joins a province.
-		return false, nil
-	}
 	required, err := policy.Where(s.cfg.Unfiltered, func(p engine.Placed) bool { return policy.Required.Get(p.Values) })
 	if s.cfg.Province != nil {
 		return len(required) == len(s.cfg.Province.Communes), err

@@ -70,7 +70,7 @@ func asksOf(all []*asks.Ask, helps []asks.HelpRequest, unseen int) asksAnswer {
 }
 
 type provinceAsksInput struct {
-	Commune string `query:"commune" maxLength:"8" doc:"Absent: all."`
+	Commune string `query:"commune" maxLength:"16" doc:"Absent: all."`
 }
 
 func (h Handlers) provinceAsks(_ context.Context, _ route.Caller, in *provinceAsksInput) (asksAnswer, error) {

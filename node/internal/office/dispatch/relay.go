@@ -14,6 +14,7 @@ import (
 	"github.com/vungxa/vungxa/node/internal/base/fields"
 	"github.com/vungxa/vungxa/node/internal/base/upload"
 	"github.com/vungxa/vungxa/node/internal/feature/downlink"
+	"github.com/vungxa/vungxa/node/packs"
 	"github.com/vungxa/vungxa/node/places"
 	"github.com/vungxa/vungxa/node/schema"
 )
@@ -190,13 +191,16 @@ func (s *Service) contentOf(sender string, v map[string]any) ([]fields.Value, er
 		kind = item.Label.VI
 	}
 	return incoming.Parse(pack,
-		incoming.Issuer.Set(committeeOf(s.office(sender).Name)), incoming.Number.Set(outgoing.Number.Get(v)),
+		incoming.Issuer.Set(issuerOf(s.office(sender))), incoming.Number.Set(outgoing.Number.Get(v)),
 		incoming.Date.Set(outgoing.Date.Get(v)), incoming.Kind.Set(kind), incoming.Subject.Set(outgoing.Subject.Get(v)))
 }
 
-// committeeOf returns "UBND xã Bảo Lâm" for "Xã Bảo Lâm".
-func committeeOf(place string) string {
-	kind, name, _ := strings.Cut(place, " ")
+// issuerOf returns "UBND xã Bảo Lâm" for "Xã Bảo Lâm". The name of the Party's or the Front's office is complete.
+func issuerOf(office DispatchOffice) string {
+	if packs.Organisation(office.Code) != "" {
+		return office.Name
+	}
+	kind, name, _ := strings.Cut(office.Name, " ")
 	return strings.TrimSpace("UBND " + strings.ToLower(kind) + " " + name)
 }
 

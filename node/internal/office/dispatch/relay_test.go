@@ -347,7 +347,7 @@ func TestReplyToADocumentThatWentElsewhereIsNotLinked(t *testing.T) {
 		n.c.sent(values{"TuVanBan": d.id().String()}, from)
 	}
 	n.call(n.a, n.c, n.a)
-	testkit.Equal(t, "its issuer", n.a.only().Values["CoQuan"], committeeOf(n.a.office(third).Name))
+	testkit.Equal(t, "its issuer", n.a.only().Values["CoQuan"], issuerOf(n.a.office(third)))
 	testkit.Equal(t, "what it answers", n.a.only().Values["TraLoiCho"], nil)
 	testkit.Equal(t, "beside the commune's document", n.a.states(id), "01273 queued")
 	testkit.Equal(t, "beside the province's", n.server.states(letter), "01273 queued")

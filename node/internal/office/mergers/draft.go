@@ -13,6 +13,9 @@ import (
 	"github.com/vungxa/vungxa/node/internal/base/succession"
 	"github.com/vungxa/vungxa/node/internal/feature/downlink"
 	"github.com/vungxa/vungxa/node/overview"
+	"github.com/vungxa/vungxa/node/packs"
+	"github.com/vungxa/vungxa/node/places"
+	"github.com/vungxa/vungxa/node/schema"
 	"github.com/vungxa/vungxa/node/views/figures"
 )
 
@@ -35,6 +38,7 @@ func (s *Service) check(st state, draft MergerDraft) (succession.Step, []fields.
 	change := succession.Change{
 		From: draft.From, Merged: draft.Merged, Into: draft.Into, Name: strings.Join(strings.Fields(draft.Name), " "),
 	}
+	change.Name = withOrganisation(change.Name, change.Into, s.cfg.Pack().Label.VI)
 	if err := st.checkFields(change, s.cfg.Now()); err != nil {
 		return succession.Step{}, nil, err
 	}
@@ -53,6 +57,23 @@ func (s *Service) check(st state, draft MergerDraft) (succession.Step, []fields.
 		s.log.From.Set(change.From), s.log.Merged.Set(change.Merged), s.log.Into.Set(change.Into),
 		s.log.Name.Set(change.Name), s.log.Listed.Set(st.original(change.Into)), s.log.Basis.Set(draft.Basis))
 	return step, values, err
+}
+
+// withOrganisation completes a commune's new name if the unit is the Party's or the Front's office there. Its papers
+// would otherwise be headed as the People's Committee's.
+func withOrganisation(name, unit, organisation string) string {
+	_, isOffice := places.Find(unit)
+	if name == "" || !isOffice || packs.Organisation(unit) == "" {
+		return name
+	}
+	words, own := strings.Fields(name), strings.Fields(organisation)
+	if len(words) > len(own) && schema.Fold(strings.Join(words[:len(own)], " ")) == schema.Fold(organisation) {
+		words = words[len(own):]
+	}
+	if slices.Contains([]string{"Xã", "Phường", "Đặc"}, words[0]) {
+		words[0] = strings.ToLower(words[0])
+	}
+	return strings.Join(slices.Concat(own, words), " ")
 }
 
 func (st state) checkFields(c succession.Change, now time.Time) error {

@@ -67,7 +67,7 @@ type rulesAnswer struct {
 
 func (h Handlers) listRules(ctx context.Context, caller route.Caller, _ *struct{}) (out rulesAnswer, err error) {
 	out = rulesAnswer{}
-	for _, k := range rules.Kinds {
+	for _, k := range h.Rules.Kinds() {
 		c, _ := h.Rules.Pack.Collection(k.Collection)
 		out.Kinds = append(out.Kinds, ruleKind{k.Collection, k.Fields(c), k.OneDay()})
 	}
@@ -119,7 +119,7 @@ func (h Handlers) ruleDraftOf(in ruleDraft) (d rules.Draft, e trial.Example, err
 }
 
 type ruleExample struct {
-	Commune   string    `json:"commune,omitempty" maxLength:"8" doc:"Whose own settings count. Absent: the first of the rule's communes."`
+	Commune   string    `json:"commune,omitempty" maxLength:"16" doc:"Whose own settings count. Absent: the first of the rule's communes."`
 	Received  time.Time `json:"received,omitempty" doc:"Absent: a moment at which the rule matters."`
 	Procedure string    `json:"procedure,omitempty" maxLength:"64" doc:"For days off and hours. Absent: one of three working days."`
 	Pages     int64     `json:"pages,omitempty" minimum:"1" maximum:"10000" doc:"Of a certified copy. Absent: 5."`

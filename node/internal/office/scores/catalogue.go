@@ -75,6 +75,10 @@ func catalogueOn(records fields.Records, day string) (ScoreCatalogue, error) {
 
 // read returns a file's catalogue, and the change that stores it.
 func (c catalogues) read(p *schema.Pack, file ScoreCatalogueFile) (ScoreCatalogue, engine.Change, error) {
+	if _, kept := p.Collection(c.Name()); !kept {
+		return ScoreCatalogue{}, engine.Change{}, invalid("Cơ quan này không chấm điểm cán bộ trên chương trình.",
+			"this organisation keeps no scores of officers")
+	}
 	values, err := c.Parse(p, c.From.Set(file.From), c.Basis.Set(file.Basis))
 	parsed := fields.Values(values...)
 	catalogue := ScoreCatalogue{From: c.From.Get(parsed), Basis: c.Basis.Get(parsed)}

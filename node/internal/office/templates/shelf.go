@@ -85,9 +85,6 @@ func (s *Service) ownShelf() *shelf {
 // uploaded returns the templates that this node can use, the office's own first.
 func (s *Service) uploaded() (all []WordTemplate, err error) {
 	for _, shelf := range []*shelf{officeShelf, provinceShelf} {
-		if _, ok := s.Pack().Collection(shelf.collection); !ok {
-			continue // An organisation such as the Fatherland Front joins no province.
-		}
 		standing, err := shelf.Where(s.Unfiltered, func(r engine.Placed) bool {
 			return r.Scope == s.Scope && !shelf.Removed.Get(r.Values) && shelf.Digest.Has(r.Values)
 		})

@@ -12,12 +12,6 @@ import (
 	"github.com/vungxa/vungxa/node/schema"
 )
 
-// InPack reports whether an organisation keeps households. Only the commune's own office does.
-func InPack(pack *schema.Pack) bool {
-	_, known := pack.Collection(Residents)
-	return known
-}
-
 // Reader is the part of the engine that reads whole registers. It checks nobody's rights.
 type Reader interface {
 	EachRecord(collection string, f func(id crdt.RecordID, madeMS int64, values map[string]any) error) error

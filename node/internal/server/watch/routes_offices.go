@@ -19,11 +19,11 @@ type Offices interface {
 }
 
 type officeHistoryInput struct {
-	Commune string `path:"commune" maxLength:"8"`
+	Commune string `path:"commune" maxLength:"16"`
 }
 
 type expectInput struct {
-	Commune string `path:"commune" maxLength:"8"`
+	Commune string `path:"commune" maxLength:"16"`
 	Body    officestatus.Expected
 }
 

@@ -31,7 +31,7 @@ type withdrawNoticeInput struct {
 }
 
 type siteInput struct {
-	Commune string `path:"commune" maxLength:"8"`
+	Commune string `path:"commune" maxLength:"16"`
 	Body    officestatus.Site
 }
 

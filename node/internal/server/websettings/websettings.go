@@ -20,6 +20,7 @@ import (
 	"github.com/vungxa/vungxa/node/internal/feature/part"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
 	"github.com/vungxa/vungxa/node/internal/machine/cmdguard"
+	"github.com/vungxa/vungxa/node/packs"
 	"github.com/vungxa/vungxa/node/schema"
 )
 
@@ -132,6 +133,10 @@ func isName(text string) bool {
 func checkPublic(c *home.Config) error {
 	if level.Of(c.Province.Code) == level.Centre {
 		return node.Errorf(node.Invalid, "Trung ương không có trang công khai.", "the centre has no public side")
+	}
+	if packs.Organisation(c.Province.Code) != "" {
+		return node.Errorf(node.Invalid, "Máy chủ của Đảng và của Mặt trận không có trang công khai.",
+			"a server of the Party or the Front has no public side")
 	}
 	address, err := netip.ParseAddrPort(c.Public)
 	if err != nil || address.Port() == 0 {

@@ -9487,7 +9487,7 @@ export interface components {
         Founding: {
             /** @description A place for daily backups. It needs a sheet. */
             backups?: string;
-            /** @description Its code in the national list. */
+            /** @description Its code in the national list, or with /party or /front. */
             commune: string;
             /** @description The province's invitation, by which it then joins. */
             letter?: string;
@@ -12943,7 +12943,7 @@ export interface components {
             officer: components["schemas"]["FoundingOfficer"];
             /** @description Seals the province's key. Without it, the server gets the secrets of /setup/safe-document and an admission key. */
             passphrase?: string;
-            /** @description Its code in the national list. */
+            /** @description Its national code, or that with /party or /front. */
             province: string;
             /** @description With it, the server is a protected one. */
             sheet?: components["schemas"]["RecoverySheet"];
@@ -14699,7 +14699,7 @@ export interface components {
             html: string;
         };
         SafeDocumentInputBody: {
-            /** @description Its code in the national list. */
+            /** @description Its national code, or that with /party or /front. */
             province: string;
         };
         Said: {
