@@ -1,10 +1,13 @@
 // Visits the pages of each role in the tour's demo on a small laptop's screen, and reports all their faults together.
 //
+// The Party's and the Front's offices and servers follow. The first gate's share has only the Front's.
+//
 // The pages come from the program: the links that a role is shown, the registers of its schema, and the routes in src/.
 // With PICTURES=DIR, each page is saved there as ROLE-PAGE.png.
 import { mkdir, readdir, readFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { violations } from './accessible.mjs'
+import { startBody } from './bodies.mjs'
 import { layoutFaults, laptop, settled, watchWork } from './layout.mjs'
 import * as as from './officer.mjs'
 import { countParts } from './parts.mjs'
@@ -50,24 +53,46 @@ function kindOf(routes, address, isOwn) {
   return { kind, route }
 }
 
+async function signIn(browser, url, code) {
+  const office = await as.openOffice(browser, { url }, { viewport: laptop, deviceScaleFactor: 1.25 })
+  await office.page.addInitScript(watchWork)
+  await office.page.goto(`${office.base}/#code=${code}`)
+  await office.page.locator('main h1').waitFor()
+  return office
+}
+
 async function enter(browser, tour, { role = 'colleague', officer }) {
   const { origin, hash } = new URL(tour)
   const key = new URLSearchParams(hash.slice(1)).get('key')
   const request = { method: 'POST', headers: { 'Content-Type': 'application/json' } }
   const answer = await fetch(`${origin}/api/v0/tour`, { ...request, body: JSON.stringify({ key, role }) })
   const { page: url, code } = await answer.json()
-  const signIn = async (code) => {
-    const office = await as.openOffice(browser, { url }, { viewport: laptop, deviceScaleFactor: 1.25 })
-    await office.page.addInitScript(watchWork)
-    await office.page.goto(`${office.base}/#code=${code}`)
-    await office.page.locator('main h1').waitFor()
-    return office
-  }
-  const office = await signIn(code)
+  const office = await signIn(browser, url, code)
   if (officer === undefined) return office
   const own = await as.post(office, `office/officers/${officer}/code`, {})
   await office.page.context().close()
-  return signIn(own.code)
+  return signIn(browser, url, own.code)
+}
+
+/** Yields each role, signed in. A body's nodes run only while their pages are visited. */
+async function* seats(browser, tour, bodies) {
+  for (const [role, seat] of Object.entries(roles)) yield { role, ...seat, office: await enter(browser, tour, seat) }
+  for (const body of bodies) {
+    const nodes = await startBody(process.env.VUNGXA, body)
+    try {
+      for (const kind of ['office', 'server']) {
+        const { url, sign_in: link } = nodes[kind]
+        const office = await signIn(browser, url, link.split('#code=')[1])
+        if (kind === 'office') {
+          const values = { NoiDung: 'Họp thôn', NgayGiao: new Date(), Han: new Date(Date.now() + 86_400_000) }
+          await as.post(office, 'collections/tasks/records', { values })
+        }
+        yield { role: `${body}-${kind}`, office: { ...office, isBody: true } }
+      }
+    } finally {
+      await nodes.stop()
+    }
+  }
 }
 
 /** Goes to an address as a link does, unfolds a directory's rare rows, and returns the addresses of all links. */
@@ -126,13 +151,15 @@ async function rowFaults(page) {
   return rows < 10 ? [`it shows only ${rows} rows`] : []
 }
 
-async function inspect({ page, faults }, name, passed, partFaults) {
+async function inspect({ page, faults, isBody }, name, passed, partFaults) {
   if (process.env.PICTURES) await page.screenshot({ path: join(process.env.PICTURES, `${name}.png`) })
   const misplaced = await placeOfStep(page)
   // The browser logs each refusal of a page that isn't meant for the role, and that axe can't run in a Word preview.
+  // But a body's page must not ask for a route that its node lacks. A book's address is only this test's guess.
+  const refusal = isBody && !name.endsWith('-book') ? /status of 4(?!04)/ : /status of 4\d\d/
   const errors = faults
     .splice(0)
-    .filter((fault) => !/status of 4\d\d|Blocked script execution in 'about:srcdoc'/.test(fault))
+    .filter((fault) => !refusal.test(fault) && !fault.includes("Blocked script execution in 'about:srcdoc'"))
   const found = [...(await layoutFaults(page)), ...(await axeFaults(page, passed)), ...errors]
   found.push(...(await partFaults(page)))
   // In the demo, these two have enough work to fill both pages.
@@ -155,8 +182,7 @@ export async function checkPages(browser, tour, { whole }) {
   // Buttons or notices open these pages.
   const unlinked = () =>
     routes.filter((route) => !linked.has(route)).map(({ pattern }) => pattern.replace(/\/:\w+\?/g, ''))
-  for (const [role, seat] of Object.entries(roles)) {
-    const office = await enter(browser, tour, seat)
+  for await (const { role, office, manages } of seats(browser, tour, whole ? ['party', 'front'] : ['front'])) {
     const { page, base } = office
     const headers = await as.sessionHeaders(office)
     const { collections } = await (await page.request.get(`${base}/api/v0/schema`, { headers })).json()
@@ -181,7 +207,7 @@ export async function checkPages(browser, tour, { whole }) {
       }
     }
     await visit([...menu], true)
-    if (whole && seat.manages)
+    if (whole && manages)
       await visit(
         unlinked().filter((path) => !path.includes(':')),
         false,

@@ -55,7 +55,7 @@ it.each([
   [
     'the Fatherland Front',
     { ...may('read', 'write'), ...at({ commune: { code: '01290/front', name: 'MTTQ' } }) },
-    'Hôm nay, D, Văn bản, Sổ khác',
+    'Hôm nay, D, Văn bản, Báo cáo, Sổ khác',
   ],
   ['a province', { ...may('read', 'figures'), ...atProvince }, 'Báo cáo, Chỉ đạo, Quy định, Tổng quan, Sổ khác'],
   [

@@ -21,7 +21,7 @@ const menus = {
   officer: ['today', 'c/dossiers', 'c/copies', 'c/petitions', 'documents', 'households', 'reports'],
   specialist: ['today', 'c/dossiers', 'c/petitions', 'documents', 'households', 'reports'],
   leader: ['today', 'c/tasks', 'overview', 'reports'],
-  apart: ['today', 'c/opinions', 'c/tasks', 'documents', 'c/meetings'],
+  apart: ['today', 'c/opinions', 'c/tasks', 'documents', 'c/meetings', 'reports'],
   province: ['offices', 'reports', 'directives', 'rules', 'overview', 'roadmap', 'sent'],
   withoutRecords: ['offices', 'overview', 'directives', 'rules', 'roadmap', 'settings'],
 }
@@ -31,7 +31,7 @@ function useMenuName(): keyof typeof menus {
   const apart = useApart()
   const { roles, may } = useRights()
   if (!may('read')) return 'withoutRecords'
-  if (apart) return 'apart'
+  if (apart && seat !== 'province') return 'apart'
   return seat === 'officer' && roles.includes('chuyen-mon') && !roles.includes('mot-cua') ? 'specialist' : seat
 }
 

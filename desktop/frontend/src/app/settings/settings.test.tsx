@@ -82,7 +82,13 @@ it('says in each row how its setting stands', async () => {
 
 it.each([
   ['a commune', {}, ['hours', 'machines', 'province'], ['submissions', 'members', 'lost']],
-  ['an organisation', { commune: { code: '03646/front', name: 'MTTQ' } }, ['hours'], ['province', 'portal']],
+  ['an organisation', { commune: { code: '03646/front', name: 'MTTQ' } }, ['hours', 'province'], ['portal']],
+  [
+    "the Party's server",
+    { role: 'province' as const, commune: null, scope: 'p/04/party' },
+    ['members', 'lost'],
+    ['public', 'openData', 'submissions', 'centre', 'restricted'],
+  ],
   [
     'a province',
     { role: 'province' as const },

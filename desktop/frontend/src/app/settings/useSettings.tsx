@@ -20,6 +20,9 @@ export function useNodeKind(): NodeKind | null {
   return apart ? 'organisation' : 'commune'
 }
 
+/** Every pack has these registers, but only dossiers use them. */
+const ofDossiers = ['own_procedures', 'slip_forms']
+
 const named: string[] = Object.values(groups).flat(2)
 const groupIds = Object.keys(groups) as (keyof typeof groups)[]
 
@@ -28,7 +31,8 @@ export function useSettings(schema: Schema | undefined): { title: string; topics
   const { t, label } = useWords(settingsTexts)
   const { may } = useRights()
   const kind = useNodeKind()
-  const collections = schema?.collections ?? []
+  const apart = useApart()
+  const collections = (schema?.collections ?? []).filter(({ id }) => !apart || !ofDossiers.includes(id))
   // A province can't write the settings' registers. It sends rules instead.
   const atOffice = kind === 'commune' || kind === 'organisation'
   const registers = collections.filter(
@@ -62,11 +66,11 @@ export function useSettings(schema: Schema | undefined): { title: string; topics
     if (id === 'rules') return kind === 'province' ? [rulesRow] : []
     const part = parts.get(id)
     if (part === undefined) return registers.filter((collection) => collection.id === id).map(registerRow)
-    const { State, at } = part
+    const { State, at, onlyState } = part
     const say = t as Translate<Texts> // Each part has loaded its own texts.
     const keywords = part.keywords.map((key) => say(key)).join(' ')
     const row = { to: paths.setting(id), label: say(part.label), state: <State schema={schema} />, keywords }
-    return at.some((usable) => usable === kind) ? [row] : []
+    return at.some((usable) => usable === kind) && !(onlyState && apart) ? [row] : []
   }
   return groupIds.map((id) => ({
     title: t(id === 'communes' && kind === 'centre' ? 'centre.provinces' : `settings.group.${id}`),

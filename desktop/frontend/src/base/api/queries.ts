@@ -235,7 +235,8 @@ export function useAcceptRecord() {
   }
 }
 
-/** Another organisation, with a code such as 03646/front, has no province. */
+/** Whether this is an office or a server of the Party or the Front, which have no dossiers and no centre. */
 export function useApart(): boolean {
-  return useNode().data?.commune?.code.includes('/') === true
+  const node = useNode().data
+  return /\/(party|front)$/.test(node?.commune?.code ?? node?.scope ?? '')
 }

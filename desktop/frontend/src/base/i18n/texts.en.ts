@@ -36,7 +36,6 @@ export default {
     hereHint: 'Saved safely on this machine. No other machine has confirmed it yet.',
     officeHint: 'The office’s main machine has received it. The province hasn’t confirmed it yet.',
     unjoinedHint: 'Saved at the office. The office has not joined a province yet.',
-    apartHint: 'Saved safely on the organisation’s main machine.',
     boxHint: 'Saved safely on this machine, the office’s main one. It hasn’t reached the province.',
     provinceHint: 'The province has received and saved it.',
     coveredHint: 'Most of the province’s servers have confirmed it.',

@@ -37,7 +37,6 @@ export const sharedTexts = defineTexts({
     hereHint: 'Đã lưu an toàn trên máy này. Chưa máy nào khác xác nhận đã nhận.',
     officeHint: 'Máy chính của cơ quan đã nhận. Tỉnh chưa xác nhận.',
     unjoinedHint: 'Đã lưu tại cơ quan. Cơ quan chưa tham gia tỉnh.',
-    apartHint: 'Đã lưu an toàn trên máy chính của tổ chức.',
     boxHint: 'Đã lưu an toàn trên máy này, là máy chính của cơ quan. Chưa tới tỉnh.',
     provinceHint: 'Tỉnh đã nhận và lưu.',
     coveredHint: 'Đã được đa số máy chủ của tỉnh ký xác nhận.',

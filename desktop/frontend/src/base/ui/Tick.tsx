@@ -1,6 +1,6 @@
 // Where a record has got to, in words with a picture. The province's tick stands
 // only for a receipt that the province signed after its commit.
-import { useApart, useNode } from '../api/queries'
+import { useNode } from '../api/queries'
 import type { Load, SearchedTick, Tick } from '../api/types'
 import { showCount } from '../format/number'
 import { useWords, type Language } from '../i18n'
@@ -16,8 +16,7 @@ function useUnjoined(): boolean {
 
 /** The stages that a record can reach from this machine. */
 export function useTicks(): readonly SearchedTick[] {
-  const unjoined = useUnjoined()
-  return useApart() || unjoined ? ['here', 'office'] : ['here', 'office', 'province']
+  return useUnjoined() ? ['here', 'office'] : ['here', 'office', 'province']
 }
 
 const hints = {
@@ -37,10 +36,9 @@ export function carriersText(loads: readonly Load[], language: Language): string
 export function useTickHint(): (tick: Tick) => string {
   const { t } = useWords()
   const isBox = useNode().data?.role === 'box'
-  const apart = useApart()
   const unjoined = useUnjoined()
   const awaited = isBox ? 'tick.boxHint' : hints.office
-  const office = apart ? 'tick.apartHint' : unjoined ? 'tick.unjoinedHint' : awaited
+  const office = unjoined ? 'tick.unjoinedHint' : awaited
   return (tick) => t(tick === 'office' ? office : hints[tick])
 }
 
@@ -48,10 +46,9 @@ export function useTickHint(): (tick: Tick) => string {
 export function useUndelivered(): (record: { tick: Tick; carried: readonly Load[] }) => string | null {
   const { t } = useWords()
   const node = useNode().data
-  const apart = useApart()
   return ({ tick, carried }) => {
     if (node === undefined || node.role === 'province' || tick === 'province' || tick === 'covered') return null
-    if (!apart && hasProvince(node)) return t(carried.length > 0 ? 'tick.onTheWay' : 'tick.notAtProvince')
+    if (hasProvince(node)) return t(carried.length > 0 ? 'tick.onTheWay' : 'tick.notAtProvince')
     return tick === 'here' && node.role !== 'box' && node.peers.length > 0 ? t('tick.notAtOffice') : null
   }
 }

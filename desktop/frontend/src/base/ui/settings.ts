@@ -3,7 +3,7 @@ import type { ComponentType } from 'react'
 import type { Schema } from '../api/types'
 import type { Texts, TextKey } from '../i18n'
 
-/** An organisation, such as the Fatherland Front, is an office that joins no province. */
+/** An organisation is an office of the Party or the Fatherland Front. Their servers count as a province's. */
 export type NodeKind = 'commune' | 'organisation' | 'province' | 'centre'
 
 type View = ComponentType<{ schema: Schema }>
@@ -18,6 +18,8 @@ export type SettingsPart<Own extends Texts = Texts> = {
   /** The part of the manual that explains it. */
   topic: string
   at: NodeKind[]
+  /** The servers of the Party and the Front don't have it. */
+  onlyState?: true
 }
 
 export const atOffices: NodeKind[] = ['commune', 'organisation']

@@ -13,6 +13,7 @@ export const settings = defineSettings(lookupFirstTexts, {
     keywords: ['settings.publicHint'],
     topic: 'province/citizens#the-public-side',
     at: ['province'],
+    onlyState: true,
   },
 })
 

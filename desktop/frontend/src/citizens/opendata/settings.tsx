@@ -14,6 +14,7 @@ export const settings = defineSettings(openDataFirstTexts, {
     keywords: ['settings.openDataHint'],
     topic: 'province/citizens#open-data',
     at: ['province'],
+    onlyState: true,
   },
 })
 

@@ -1,5 +1,5 @@
 import { lazyComponent } from '../../base/loading'
-import { defineSettings } from '../../base/ui/settings'
+import { atOffices, defineSettings } from '../../base/ui/settings'
 import { useNode } from '../../base/api/queries'
 import { showSince } from '../../base/format/time'
 import { useWords } from '../../base/i18n'
@@ -12,7 +12,7 @@ export const settings = defineSettings(provinceJoinFirstTexts, {
     label: 'settings.province',
     keywords: ['settings.provinceHint'],
     topic: 'office/machines#join-the-province',
-    at: ['commune'],
+    at: atOffices,
   },
 })
 

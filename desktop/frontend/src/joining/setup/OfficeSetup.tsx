@@ -9,10 +9,12 @@ import { useWords } from '../../base/i18n'
 import { countCharacters } from '../../base/schema/fields'
 import { Finder } from '../../base/ui/Finder'
 import { Form } from '../../base/ui/Form'
+import { Note } from '../../base/ui/Note'
 import { navigate, paths } from '../../base/ui/router'
 import { wideButton } from '../../machine/signin/Entrance'
 import { shortestPassword } from '../../machine/signin/PasswordDialog'
 import css from '../../machine/signin/signin.module.css'
+import { BodyField, useCodeIn } from './BodyField'
 import { useDraft } from './draft'
 import { LetterField, useLetter } from './LetterField'
 import { useFounding, type FoundingProps } from './useFounding'
@@ -29,7 +31,9 @@ export function OfficeSetup({ api, secret, onFounded }: FoundingProps) {
   const [chosen, setChosen] = useDraft('commune')
   const [chosenName, setChosenName] = useDraft('communeName')
   const addressee = letter.asked.data?.code === '' ? undefined : letter.asked.data
-  const commune = addressee?.code ?? chosen
+  const [, setBody] = useDraft('body')
+  const chosenOffice = useCodeIn(chosen)
+  const commune = addressee?.code ?? chosenOffice
   const communeName = addressee === undefined ? chosenName : `${addressee.name}, ${addressee.province}`
   const [name, setName] = useDraft('name')
   const [post, setPost] = useDraft('post')
@@ -79,7 +83,9 @@ export function OfficeSetup({ api, secret, onFounded }: FoundingProps) {
     setTried(true)
     if (Object.values(faults).some(Boolean)) return
     // What she has seen counts, even if the line fails after a reload or another drive is plugged in.
-    setChosen(commune)
+    const [place = '', body = ''] = commune.split('/')
+    setChosen(place)
+    setBody(body)
     setChosenName(communeName)
     setBackups(backups)
     check.mutate(officer)
@@ -88,12 +94,14 @@ export function OfficeSetup({ api, secret, onFounded }: FoundingProps) {
   const say = (wrong: boolean, words: string) => (tried && wrong ? words : undefined)
   return (
     <Form onSubmit={submit} mutation={check} submitLabel={t('protect.sheet.next')} submitProps={wideButton}>
+      <BodyField addressee={addressee?.code} />
       <LetterField state={letter} tried={tried} />
       {addressee === undefined ? (
         <CommuneField api={api} secret={secret} error={say(faults.commune, t('setup.communeNeeded'))} />
       ) : (
         <TextInput label={t('setup.commune')} name="commune" value={communeName} readOnly tabIndex={-1} />
       )}
+      {letter.letter !== '' && commune.includes('/') && <Note tone="wait">{t('setup.readAbove')}</Note>}
       <TextInput
         label={t('setup.name')}
         value={name}

@@ -10,6 +10,7 @@ import { wideButton } from '../../machine/signin/Entrance'
 import { shortestPassword } from '../../machine/signin/PasswordDialog'
 import { Form } from '../../base/ui/Form'
 import { ProblemNote } from '../../base/ui/ProblemNote'
+import { BodyField, useCodeIn } from './BodyField'
 import { useDraft } from './draft'
 import { SafeDocument } from './SafeDocument'
 import { useFoundingSteps, type FoundingProps } from './useFounding'
@@ -21,7 +22,8 @@ import { setupTexts } from './texts'
 export function ProvinceSetup({ api, secret, onFounded }: FoundingProps) {
   const { t } = useWords(refoundTexts, setupTexts, signInTexts)
   const provinces = useQuery({ queryKey: ['provinces'], queryFn: () => api.with(setupCalls).provinces(secret) })
-  const [province, setProvince] = useDraft('province')
+  const [place, setPlace] = useDraft('province')
+  const province = useCodeIn(place)
   const [name, setName] = useDraft('name')
   const [password, setPassword] = useDraft('password')
   const [tried, setTried] = useState(false)
@@ -46,14 +48,15 @@ export function ProvinceSetup({ api, secret, onFounded }: FoundingProps) {
     <Form onSubmit={submit} mutation={check} submitLabel={t('protect.sheet.next')} submitProps={wideButton}>
       <p>{t('foundProvince.about')}</p>
       {provinces.isError && <ProblemNote error={provinces.error} />}
+      <BodyField />
       <Select
         label={t('foundProvince.province')}
         name="province"
         searchable
         filter={byFolded}
         data={(provinces.data ?? []).map(({ code, name: label }) => ({ value: code, label }))}
-        value={province === '' ? null : province}
-        onChange={(code) => setProvince(code ?? '')}
+        value={place === '' ? null : place}
+        onChange={(code) => setPlace(code ?? '')}
         error={say(province === '', t('foundProvince.needed'))}
       />
       <TextInput

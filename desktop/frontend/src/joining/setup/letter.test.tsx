@@ -108,3 +108,23 @@ it('reads a letter from a file while the province cannot be reached', async () =
 it('finds no letter in another file', async () => {
   expect(await lettersIn(new Blob(['<article>Báo cáo</article>']))).toEqual([])
 })
+
+it('founds the chosen body’s office, and says who can read it before a letter counts as consent', async () => {
+  const api = fakeApi({
+    setupDraft: () => Promise.resolve({ commune: '01290', communeName: 'Xã Bảo Lâm' }),
+    readLetter: vi.fn().mockResolvedValue({ reached: false, code: '', name: '', province: '' }),
+    newRecoveryCode: () => Promise.resolve('000014-006697'),
+  })
+  await open(api)
+  await paste('Thư mời của tỉnh', letter)
+  await waitFor(() => expect(api.readLetter).toHaveBeenCalled())
+  expect(screen.queryByText(/bí mật nhà nước/)).toBeNull()
+  await userEvent.selectOptions(screen.getByLabelText('Cơ quan'), 'Mặt trận Tổ quốc')
+  await screen.findByText(/đọc được mọi sổ.*bí mật nhà nước/)
+  await enterOfficer()
+  await userEvent.click(await screen.findByRole('button', { name: 'Tôi đã in hoặc chép xong' }))
+  await userEvent.keyboard('000014 006697{Control>}{Enter}{/Control}')
+  await waitFor(() =>
+    expect(api.found).toHaveBeenCalledWith('xyz', expect.objectContaining({ commune: '01290/front' })),
+  )
+})

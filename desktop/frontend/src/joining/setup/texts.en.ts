@@ -49,6 +49,10 @@ export default {
     backups: 'Where should the daily backups go?',
     backupsHint: 'Another disk, or a USB drive that stays in the office. Leave it empty to choose later.',
     backupsNoDrive: 'Plug in a USB drive that serves only for this. Leave it empty to choose later.',
+    body: 'Body',
+    bodies: { state: 'People’s Committee', party: 'Party committee', front: 'Fatherland Front' },
+    readAbove:
+      'The server’s administrator can read all of this office’s records, including citizens’ opinions. Enter no state secrets.',
     commune: 'Commune, ward or special zone',
     communeHint: 'Type its name, with or without accents',
     noCommune: 'No commune has such a name.',

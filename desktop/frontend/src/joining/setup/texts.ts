@@ -46,6 +46,10 @@ export const setupTexts = defineTexts({
     backups: 'Sao lưu hằng ngày vào đâu?',
     backupsHint: 'Một ổ đĩa khác, hoặc một USB luôn ở lại cơ quan. Để trống nếu muốn chọn sau.',
     backupsNoDrive: 'Hãy cắm một USB dành riêng cho việc này. Để trống nếu muốn chọn sau.',
+    body: 'Cơ quan',
+    bodies: { state: 'Ủy ban nhân dân', party: 'Cơ quan Đảng', front: 'Mặt trận Tổ quốc' },
+    readAbove:
+      'Quản trị viên của máy chủ đọc được mọi sổ của văn phòng này, kể cả ý kiến của nhân dân. Không nhập bí mật nhà nước.',
     commune: 'Xã, phường, đặc khu',
     communeHint: 'Gõ tên, không cần dấu',
     noCommune: 'Không có xã nào tên như vậy.',

@@ -1,12 +1,11 @@
 import { useMutation, useQuery, useQueryClient } from '@tanstack/react-query'
-import { useApart, useApi, useNode } from '../../base/api/queries'
+import { useApi, useNode } from '../../base/api/queries'
 import { asksCalls } from './calls'
 
-/** In a commune's own office. */
+/** Whether this is an office's machine. */
 export function useInOffice(): boolean {
   const node = useNode().data
-  const apart = useApart()
-  return node !== undefined && node.role !== 'province' && !apart
+  return node !== undefined && node.role !== 'province'
 }
 
 /** Keys under "records" are read again whenever the node's records change. */

@@ -3,7 +3,7 @@ import { Autocomplete, Button, FileInput, Textarea, TextInput } from '@mantine/c
 import { useMutation } from '@tanstack/react-query'
 import { useState } from 'react'
 import { base64Of } from '../../base/api/base64'
-import { useApi, useNode, useRights, useWrite } from '../../base/api/queries'
+import { useApart, useApi, useNode, useRights, useWrite } from '../../base/api/queries'
 import type { CollectionProps } from '../../base/api/types'
 import { load } from '../../base/loading'
 import { useNow } from '../../base/api/useNow'
@@ -34,8 +34,9 @@ export function IssueButton(props: CollectionProps) {
   const { t } = useWords(dispatchTexts)
   const [opened, setOpened] = useState(false)
   const node = useNode().data
+  const apart = useApart()
   if (!useRights().may('write') || node?.role !== 'province') return null
-  const issuer = `UBND ${lowerFirst(node.province)}`
+  const issuer = apart ? node.province : `UBND ${lowerFirst(node.province)}`
   return (
     <>
       <Button onClick={() => setOpened(true)}>{t('dispatch.issue')}</Button>

@@ -2,7 +2,7 @@
 import { Button } from '@mantine/core'
 import { useQuery } from '@tanstack/react-query'
 import { Problem } from '../../base/api/problem'
-import { useApi, useWrite } from '../../base/api/queries'
+import { useApart, useApi, useWrite } from '../../base/api/queries'
 import { useWords } from '../../base/i18n'
 import { ProblemNote } from '../../base/ui/ProblemNote'
 import css from './reports.module.css'
@@ -14,11 +14,12 @@ const pollMs = 5000
 
 export function useCentreNotice(id: string, enabled = true) {
   const api = useApi(reportsCalls)
+  const apart = useApart()
   return useQuery({
     queryKey: ['records', 'centre-notice', id],
     queryFn: () => api.centreNotice(id),
     refetchInterval: ({ state }) => state.data?.on === true && pollMs,
-    enabled,
+    enabled: enabled && !apart,
   })
 }
 

@@ -13,6 +13,7 @@ export const settings = defineSettings(submitFirstTexts, {
     keywords: ['settings.submissionsHint'],
     topic: 'province/communes#submissions',
     at: ['province'],
+    onlyState: true,
   },
 })
 

@@ -1,7 +1,7 @@
 // A leader's question, as the node reads it.
 import { useQuery } from '@tanstack/react-query'
 import { useState } from 'react'
-import { useApi, useAtProvince } from '../../base/api/queries'
+import { useApart, useApi, useAtProvince } from '../../base/api/queries'
 import { useAtCentre } from '../../feature/network/level'
 import { suggestCalls } from './calls'
 
@@ -34,6 +34,8 @@ export function useAnswer(question: string, enabled: boolean) {
 /** Questions are in Vietnamese, whatever the page's language. */
 export function useExampleQuestion(): string {
   const atProvince = useAtProvince()
+  const apart = useApart()
   if (useAtCentre()) return 'Tỉnh nào nhiều hồ sơ quá hạn nhất?'
+  if (apart) return atProvince ? 'Xã nào nhiều nhiệm vụ quá hạn nhất?' : 'Có bao nhiêu nhiệm vụ quá hạn?'
   return atProvince ? 'Xã nào nhiều hồ sơ quá hạn nhất?' : 'Lĩnh vực nào nhiều hồ sơ quá hạn nhất?'
 }

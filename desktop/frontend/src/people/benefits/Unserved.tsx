@@ -1,6 +1,6 @@
 // For leaders: how many are eligible for the social pension and not yet served. It names nobody.
 import { useState } from 'react'
-import { useAtProvince, useRights } from '../../base/api/queries'
+import { useApart, useAtProvince, useRights } from '../../base/api/queries'
 import { Link } from '../../base/ui/router'
 import { useAtCentre } from '../../feature/network/level'
 import { showDate } from '../../base/format/time'
@@ -21,7 +21,8 @@ export function Unserved({ commune, quiet = false }: { commune?: string | undefi
   const atProvince = useAtProvince()
   const atCentre = useAtCentre()
   const seesResidents = useSeesResidents()
-  const communes = usePensionCounts(useRights().may('figures') && !atCentre).data?.communes
+  const apart = useApart()
+  const communes = usePensionCounts(useRights().may('figures') && !atCentre && !apart).data?.communes
   if (communes === undefined || (quiet && communes.every(({ state }) => state === 'no_list'))) return null
   const one = atProvince ? communes.find(({ code }) => code === commune) : communes[0]
   return (

@@ -13,6 +13,7 @@ export const settings = defineSettings(restrictedFirstTexts, {
     keywords: ['settings.restrictedHint'],
     topic: 'office/restricted',
     at: ['commune', 'province'],
+    onlyState: true,
   },
 })
 

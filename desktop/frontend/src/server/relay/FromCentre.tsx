@@ -2,7 +2,7 @@
 import { Button } from '@mantine/core'
 import { useQuery } from '@tanstack/react-query'
 import { useState } from 'react'
-import { useApi, useRights } from '../../base/api/queries'
+import { useApart, useApi, useRights } from '../../base/api/queries'
 import { dotted } from '../../base/format/text'
 import { useWords } from '../../base/i18n'
 import { Card } from '../../base/ui/Page'
@@ -27,7 +27,8 @@ export function FromCentre() {
   const { t } = useWords(relayTexts)
   const api = useApi(relayCalls)
   const { may } = useRights()
-  const enabled = !useAtCentre() && may('read')
+  const apart = useApart()
+  const enabled = !useAtCentre() && !apart && may('read')
   const { data, error } = useQuery({
     queryKey: ['records', 'fromCentre'],
     queryFn: () => api.fromCentre(),

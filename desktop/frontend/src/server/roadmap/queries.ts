@@ -1,5 +1,5 @@
 import { useQuery } from '@tanstack/react-query'
-import { useApi, useWrite } from '../../base/api/queries'
+import { useApart, useApi, useWrite } from '../../base/api/queries'
 import { roadmapCalls } from './calls'
 
 /** The roadmap moves by days. */
@@ -18,11 +18,12 @@ export function useOrder() {
 /** The counts that provinces send to the centre: at the centre all, and at a province its own. */
 export function useProgress(enabled = true) {
   const api = useApi(roadmapCalls)
+  const apart = useApart()
   return useQuery({
     queryKey: ['roadmap', 'progress'],
     queryFn: api.roadmapProgress,
     refetchInterval: lookMs,
     staleTime: 0,
-    enabled,
+    enabled: enabled && !apart,
   })
 }

@@ -13,6 +13,7 @@ export const settings = defineSettings(uplinkFirstTexts, {
     keywords: ['settings.centreHint'],
     topic: 'province/growing#the-centre',
     at: ['province'],
+    onlyState: true,
   },
 })
 

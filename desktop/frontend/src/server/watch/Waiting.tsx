@@ -1,7 +1,7 @@
 // What waits for the administrator apart from the communes' machines: a row each, with its advice folded away.
 import { Button } from '@mantine/core'
 import type { ReactNode } from 'react'
-import { useRights } from '../../base/api/queries'
+import { useApart, useRights } from '../../base/api/queries'
 import { shortened } from '../../base/format/text'
 import { showSince } from '../../base/format/time'
 import { useWords } from '../../base/i18n'
@@ -114,7 +114,8 @@ function useWork({ offices, now_ms: now }: ProvinceOffices): Item[] {
   const checks = useRollback()?.checks ?? []
   const uncertified = useCommunes().data?.communes.filter(({ state }) => state === 'waits') ?? []
   const reports = useReports(may('read')).data ?? []
-  const openData = useOpenData(!atCentre && may('manage')).data
+  const apart = useApart()
+  const openData = useOpenData(!atCentre && !apart && may('manage')).data
   const items: Item[] = helps.map((help) => {
     const name = offices.find(({ code }) => code === help.commune)?.name ?? help.commune
     const text = `${shortName(name)}: “${shortened(help.text, questionLength)}”`

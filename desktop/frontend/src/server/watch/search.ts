@@ -102,7 +102,7 @@ export function readSearch(line: string): Test {
 
 function readPart(text: string): Test[] {
   if (text === '') return []
-  if (/^\d{5}( \d{5})+$/.test(text)) return [({ code }) => text.includes(code)]
+  if (/^\d{5}(\/\w+)?( \d{5}(\/\w+)?)+$/.test(text)) return [({ code }) => text.includes(code)]
   const not = /^(?:khong|not) (.+)$/.exec(text)
   if (not?.[1] !== undefined) {
     const tests = readPart(not[1])

@@ -163,7 +163,7 @@ export const supplies = (offices: Office[], by: 'feeder' | 'line'): string[] =>
   [...new Set(offices.map(({ site }) => site[by]))].filter((name) => name !== '').sort()
 
 /** Leaves out the title that every name begins with. */
-export const shortName = (name: string) => name.replace(/^(Xã|Phường|Tỉnh|Thành phố) /, '')
+export const shortName = (name: string) => name.replace(/^(Xã|Phường|Tỉnh|Thành phố|(Đảng ủy|MTTQ) (xã|phường)) /, '')
 
 /** How many are named; the rest is counted. */
 const named = 3

@@ -1,0 +1,48 @@
+// The demo has only the State's nodes. This founds a server of the Party or the Front, and an office that joins it.
+import { execFile, spawn } from 'node:child_process'
+import { mkdtemp, readFile, rm } from 'node:fs/promises'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { promisify } from 'node:util'
+import { end, firstLine } from './demo.mjs'
+
+const passphrase = 'một câu dài của tỉnh\n'
+const password = 'mùa lúa chín vàng\n'
+
+/** Resolves to {server, office, stop}. Each node is what `vungxa run --json` prints. */
+export async function startBody(binary, body) {
+  const dir = await mkdtemp(join(tmpdir(), 'vungxa-body-'))
+  const children = []
+  const stop = async () => {
+    await Promise.all(children.map(end))
+    await rm(dir, { recursive: true, force: true })
+  }
+  const command = (node, input, ...words) => {
+    const done = promisify(execFile)(binary, [...words, '--dir', join(dir, node)])
+    done.child.stdin.end(input)
+    return done
+  }
+  const run = async (node) => {
+    const child = spawn(binary, ['run', '--dir', join(dir, node), '--json'], { stdio: ['ignore', 'pipe', 'pipe'] })
+    const said = []
+    child.stderr.on('data', (chunk) => said.push(String(chunk)))
+    children.push(child)
+    return JSON.parse(await firstLine(child, said))
+  }
+  try {
+    const flags = ['--organisation', body, '--password-stdin']
+    const ofServer = ['--province', '04', '--admin', 'Lò Thị Mẫu', '--listen', '127.0.0.1:0']
+    await command('server', password + passphrase, 'province', 'new', ...ofServer, ...flags)
+    await command('server', passphrase, 'province', 'admission', 'on')
+    const server = await run('server')
+    await command('office', password, 'new', '--commune', '01290', '--officer', 'Nông Thị Mẫu', ...flags)
+    const office = await run('office')
+    const letter = join(dir, 'letter.html')
+    await command('server', '', 'province', 'invite', '01290', '--to', letter)
+    await command('office', '', 'join', /data-letter="([^"]+)"/.exec(await readFile(letter, 'utf8'))[1], '--yes')
+    return { server, office, stop }
+  } catch (error) {
+    await stop()
+    throw error
+  }
+}
