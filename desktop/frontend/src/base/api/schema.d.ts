@@ -2178,6 +2178,85 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v0/law/drafts": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Propose a text of law's number, title, day of force and articles from its file. Nothing is saved.
+         * @description Needs the right manage.
+         */
+        post: operations["read-law"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v0/law/search": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** The articles that are nearest to a question. */
+        post: operations["search-law"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v0/law/texts": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** The texts of law on this machine. */
+        get: operations["law-library"];
+        put?: never;
+        /**
+         * Add a text to the library, or correct one. A province's goes to all its communes.
+         * @description Needs the right manage.
+         */
+        post: operations["save-law"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v0/law/texts/{id}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** A text of law with all its articles. */
+        get: operations["law-text"];
+        put?: never;
+        post?: never;
+        /**
+         * Take a text out of the library.
+         * @description Needs the right manage.
+         */
+        delete: operations["withdraw-law"];
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v0/machines/{id}/holdings": {
         parameters: {
             query?: never;
@@ -7198,6 +7277,13 @@ export interface components {
              */
             of: number;
         };
+        Article: {
+            heading?: string;
+            /** @description Such as 16 or 16a. Absent if the part is no article. */
+            number?: string;
+            /** @description Its paragraphs, each on one line. */
+            text: string;
+        };
         Ask: {
             /** Format: int64 */
             at_ms: number;
@@ -9508,6 +9594,10 @@ export interface components {
             name: string;
             password: string;
         };
+        Fragment: {
+            marked?: boolean;
+            text: string;
+        };
         FrozenRules: {
             /** @description The fields that can still be changed. */
             except: string[];
@@ -10139,6 +10229,136 @@ export interface components {
             id: string;
             /** @description The step that would be taken back. */
             step: components["schemas"]["TakenStep"];
+        };
+        Law: {
+            /** @description The question names an article, and gets no others. */
+            cited?: boolean;
+            hits: components["schemas"]["LawHit"][];
+            /** @description Its words are those of a question about a rule. */
+            rule?: boolean;
+        };
+        LawDraft: {
+            /** @description Those of the texts that it amends or partly replaces. */
+            amends?: string[] | null;
+            articles: components["schemas"]["Article"][];
+            /** @description The numbers of the articles that are missing. */
+            gaps?: string[] | null;
+            /** @description Its first day, such as 2016-01-01. */
+            in_force: string;
+            /** @description Such as 60/2014/QH13. It may be empty. */
+            number: string;
+            /** @description The numbers of the texts that it replaces wholly. */
+            replaces?: string[] | null;
+            title: string;
+        };
+        LawFile: {
+            /** @description A Word file. */
+            content?: string;
+            /** @description Or the lines of each page of a PDF. */
+            pages?: string[] | null;
+        };
+        LawHit: {
+            /** @description The number of the quoted clause. */
+            clause?: string;
+            /**
+             * Format: int64
+             * @description How many the article has.
+             */
+            clauses: number;
+            /** @description It names the district level, which ended in July 2025. */
+            district?: boolean;
+            heading?: string;
+            /** @description What introduces the article's clauses. */
+            lead?: components["schemas"]["Fragment"][] | null;
+            number?: string;
+            /**
+             * Format: int64
+             * @description The article's place among the text's parts, from 0.
+             */
+            part: number;
+            quote: components["schemas"]["Fragment"][];
+            text: components["schemas"]["LawText"];
+        };
+        LawLibrary: {
+            texts: components["schemas"]["LawText"][];
+            /**
+             * Format: int64
+             * @description When the province saved the newest of its texts.
+             */
+            updated_ms?: number;
+        };
+        LawLink: {
+            future?: boolean;
+            id: string;
+            in_force: string;
+            /** @description Its number, or else its title. */
+            name: string;
+        };
+        LawPart: {
+            /** @description It names the district level, which ended in July 2025. */
+            district?: boolean;
+            heading?: string;
+            /** @description Such as 16 or 16a. Absent if the part is no article. */
+            number?: string;
+            /** @description Its paragraphs, each on one line. */
+            text: string;
+        };
+        LawQuestion: {
+            /**
+             * Format: int64
+             * @description 10 if absent.
+             */
+            limit?: number;
+            /** @description Search only if the words cite an article or ask about a rule. */
+            only_rule?: boolean;
+            question: string;
+            /** @description Search replaced texts too. A citation always does. */
+            replaced?: boolean;
+        };
+        LawSave: {
+            /** @description Those of the texts that it amends or partly replaces. */
+            amends?: string[] | null;
+            /** @description Absent: a corrected text keeps its own. */
+            articles?: components["schemas"]["Article"][] | null;
+            /** @description Of the text to correct. A new one takes the place of its namesake. */
+            id?: string;
+            /** @description Its first day, such as 2016-01-01. */
+            in_force: string;
+            /** @description Such as 60/2014/QH13. It may be empty. */
+            number: string;
+            /** @description The numbers of the texts that it replaces wholly. */
+            replaces?: string[] | null;
+            title: string;
+        };
+        LawSaved: {
+            id: string;
+        };
+        LawText: {
+            amended_by?: components["schemas"]["LawLink"][] | null;
+            /** @description Those of the texts that it amends or partly replaces. */
+            amends?: string[] | null;
+            /** @description It isn't in force yet. */
+            future?: boolean;
+            id: string;
+            /** @description Its first day, such as 2016-01-01. */
+            in_force: string;
+            /** @description Its articles haven't reached this machine yet. */
+            missing?: boolean;
+            /** @description Such as 60/2014/QH13. It may be empty. */
+            number: string;
+            /** @description It was added here, and can be changed here. */
+            own?: boolean;
+            /** @description A text that replaces it is in force. */
+            replaced?: boolean;
+            replaced_by?: components["schemas"]["LawLink"][] | null;
+            /** @description The numbers of the texts that it replaces wholly. */
+            replaces?: string[] | null;
+            title: string;
+        };
+        LawWhole: {
+            /** @description Empty while the text is missing. */
+            parts: components["schemas"]["LawPart"][];
+            text: components["schemas"]["LawText"];
         };
         LeaderQuestion: {
             /** @description Values for the first reading, by name. */
@@ -20986,6 +21206,196 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["Kpis"];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    "read-law": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["LawFile"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["LawDraft"];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    "search-law": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["LawQuestion"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Law"];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    "law-library": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["LawLibrary"];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    "save-law": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["LawSave"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["LawSaved"];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    "law-text": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["LawWhole"];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    "withdraw-law": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["LawSaved"];
                 };
             };
             /** @description A problem */
