@@ -2,6 +2,7 @@ package packs
 
 import (
 	"slices"
+	"strings"
 	"testing"
 )
 
@@ -40,6 +41,9 @@ func TestOrganisationsCountAsTheCommuneDoes(t *testing.T) {
 			t.Fatalf("%s has no figures", office)
 		}
 		for _, f := range pack.Figures {
+			if f.Counted == nil && strings.HasPrefix(f.ID, "all.") {
+				continue // It adds up fewer registers.
+			}
 			if model, ok := commune(t).Figure(f.ID); !ok || !slices.Equal(f.Clauses(), model.Clauses()) {
 				t.Errorf("%s: the figure %s differs from the commune's", office, f.ID)
 			}

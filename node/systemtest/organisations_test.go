@@ -13,6 +13,7 @@ import (
 	"time"
 
 	"github.com/vungxa/vungxa/node/daemon"
+	"github.com/vungxa/vungxa/node/internal/office/definitions"
 	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/reports"
 	"github.com/vungxa/vungxa/node/reports/stock"
@@ -81,7 +82,7 @@ func opinion(t *testing.T, at *place, text string) record {
 }
 
 // TestTheFrontRunsAServerOfItsOwn has one office join over the network, and one that has no connection by USB drive.
-// Both get a directive, a document and a report. Then the first loses its disk.
+// Both get a directive, a document and a report. Then the first gets a register, and loses its disk.
 func TestTheFrontRunsAServerOfItsOwn(t *testing.T) {
 	t.Parallel()
 	server, drive := serverOf(t, "front", ""), t.TempDir()
@@ -132,6 +133,16 @@ func TestTheFrontRunsAServerOfItsOwn(t *testing.T) {
 	server.begun(t)
 	carryDrive(t, far, server)
 	server.lists(t, "reports/"+report.ID, "1234")
+
+	restricted := housesAtRisk()
+	restricted.Restricted = true
+	var checked any
+	testkit.Check(t, server.page.ask("POST", "definitions/check", restricted, &checked))
+	if !strings.Contains(fmt.Sprint(checked), "has no restricted registers") {
+		t.Errorf("the check of a restricted register says %v", checked)
+	}
+	server.define(t, housesAtRisk(), definitions.Sending{})
+	near.lists(t, "schema", atRisk)
 
 	near.kill()
 	testkit.Check(t, os.RemoveAll(near.dir))

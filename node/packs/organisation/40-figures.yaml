@@ -68,7 +68,7 @@ figure_sets:
     figures: [tasks.punctual, tasks.open, documents.punctual, all.overdue]
   - id: province
     label: {vi: Xếp hạng, en: Ranking}
-    figures: [tasks.punctual, tasks.received, all.overdue, documents.punctual]
+    figures: [tasks.punctual, tasks.received, tasks.overdue, documents.punctual]
 
 code_lists:
   ChiSo: {label: {vi: Chỉ số, en: Figure}, fill: figures}

@@ -129,6 +129,9 @@ func (s *Service) announce(ctx context.Context, by string, o RestrictedReader, r
 // Checklist asks who should read restricted records until a person has answered, if only with "nobody". It asks again
 // when none of those who were named can read any more.
 func (s *Service) Checklist(context.Context) ([]protection.ChecklistItem, error) {
+	if !slices.ContainsFunc(s.Pack().Collections, func(c *schema.Collection) bool { return c.Secret != nil }) {
+		return nil, nil // The Party and the Front have no restricted records.
+	}
 	list, state, err := s.load()
 	var names []string
 	for _, o := range state.Officers {

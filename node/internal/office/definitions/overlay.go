@@ -324,7 +324,7 @@ func (w *yamlWriter) privacy(d Definition) {
 	w.line("    privacy:\n      personal: %s", sequence(d.names(isPersonal)))
 	w.line("      disclosed: %s\n      people: %s", sequence(d.names(disclosed)), sequence(people))
 	if d.Restricted {
-		w.line("    secret: {always: true, flag: %s, roles: [lanh-dao, tinh-giam-sat]}", secretFlag)
+		w.line("    secret: {always: true, flag: %s, roles: [%s, tinh-giam-sat]}", secretFlag, leaderRole)
 	}
 }
 
@@ -374,3 +374,6 @@ func (w *yamlWriter) work(d Definition) {
 			mapping("received", enteredAt, "resolved", finishedAt, "due", deadline.Name, "closed", sequence(closed)))
 	}
 }
+
+// leaderRole reads restricted registers at an office. The Party's and the Front's packs don't have it.
+const leaderRole = "lanh-dao"

@@ -3,7 +3,7 @@ import { Button, Checkbox, Select, TextInput } from '@mantine/core'
 import { useMutation, useQuery, useQueryClient } from '@tanstack/react-query'
 import { useState } from 'react'
 import { useSendOnce } from '../../base/api/idempotency'
-import { useApi, useAtProvince, useNode } from '../../base/api/queries'
+import { useApart, useApi, useAtProvince, useNode } from '../../base/api/queries'
 import type { OfficeOfficer, Schema } from '../../base/api/types'
 import { useNotice } from '../../base/ui/notices'
 import { officeDay, showDate } from '../../base/format/time'
@@ -46,7 +46,8 @@ export function OfficersPage({ schema }: { schema: Schema }) {
   const [open, setOpen] = useState<Open | null>(null)
   const [printing, setPrinting] = useState(false)
   const atCentre = useAtCentre()
-  const namesReaders = useAtProvince() && !atCentre
+  const apart = useApart()
+  const namesReaders = useAtProvince() && !atCentre && !apart
   const close = () => setOpen(null)
   return (
     <Part

@@ -1,7 +1,7 @@
 // The list of reports, at an office and at the province.
 import { Button } from '@mantine/core'
 import { useState } from 'react'
-import { useNode, useRights, useSchema } from '../../base/api/queries'
+import { useApart, useNode, useRights, useSchema } from '../../base/api/queries'
 import { navigate } from '../../base/ui/router'
 import { openingMonth } from '../../base/format/time'
 import { AskBar } from '../reception/today/FindBar'
@@ -46,11 +46,14 @@ function List() {
     },
   ]
   const atCommune = useOwnDisasters() !== null
+  const apart = useApart() // The form for disasters is the People's Committee's.
   const actions = may('write') && (joined || atCommune) && (
     <>
-      <Button variant="default" onClick={() => setDisaster(true)}>
-        {t('reports.disaster')}
-      </Button>
+      {!apart && (
+        <Button variant="default" onClick={() => setDisaster(true)}>
+          {t('reports.disaster')}
+        </Button>
+      )}
       {province && <Button onClick={() => navigate(reportsPaths.report('new'))}>{t('reports.request')}</Button>}
     </>
   )

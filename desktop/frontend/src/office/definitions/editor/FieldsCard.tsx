@@ -1,5 +1,6 @@
 // What a register records: a row for each field.
 import { ActionIcon, Checkbox, NativeSelect, TextInput } from '@mantine/core'
+import { useApart } from '../../../base/api/queries'
 import { useState } from 'react'
 import { useWords } from '../../../base/i18n'
 import { Icon } from '../../../base/ui/icons'
@@ -24,6 +25,7 @@ const typeGroups = {
 type Props = Editing & { builtIn: BuiltInRegister | undefined; guessed: number[]; confirm: (id: number) => void }
 
 export function FieldsCard({ builtIn, guessed, confirm, ...editing }: Props) {
+  const apart = useApart()
   const { t } = useWords(editorTexts)
   const { definition, sent, change, verdict, dropped } = editing
   const [opened, setOpened] = useState<number>()
@@ -156,7 +158,7 @@ export function FieldsCard({ builtIn, guessed, confirm, ...editing }: Props) {
         <button type="button" className={css.link} onClick={add}>
           {t('editor.addField')}
         </button>
-        {builtIn === undefined && (
+        {builtIn === undefined && !apart && (
           <Checkbox
             label={t('editor.restricted')}
             checked={definition.restricted === true}
