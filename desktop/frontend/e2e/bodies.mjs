@@ -23,7 +23,8 @@ export async function startBody(binary, body) {
     return done
   }
   const run = async (node) => {
-    const child = spawn(binary, ['run', '--dir', join(dir, node), '--json'], { stdio: ['ignore', 'pipe', 'pipe'] })
+    const words = ['run', '--dir', join(dir, node), '--listen', '127.0.0.1:0', '--json']
+    const child = spawn(binary, words, { stdio: ['ignore', 'pipe', 'pipe'] })
     const said = []
     child.stderr.on('data', (chunk) => said.push(String(chunk)))
     children.push(child)
