@@ -7,7 +7,7 @@ import type { Schemas } from '../../base/api/calls'
 import { useApi, useWrite } from '../../base/api/queries'
 import { useNow } from '../../base/api/useNow'
 import { folded } from '../../base/format/fold'
-import { readDay, showDate } from '../../base/format/time'
+import { parseDate, readDay, showDate } from '../../base/format/time'
 import { useWords } from '../../base/i18n'
 import { load } from '../../base/loading'
 import { DateField } from '../../base/ui/DateField'
@@ -93,7 +93,7 @@ export function FactsForm({ id, draft, proposed, texts, onSaved, onCancel }: For
   const [replaces, setReplaces] = useState(proposed.replaces ?? [])
   const [amends, setAmends] = useState(proposed.amends ?? [])
   const [tried, setTried] = useState(false)
-  const day = readDay(typedDay, now)
+  const day = now === null ? parseDate(typedDay) : readDay(typedDay, now)
   const facts = { number: number.trim(), title: title.replaceAll(/\s+/g, ' ').trim(), in_force: day ?? '' }
   const save = useWrite(
     lawKey,
