@@ -298,7 +298,10 @@ func (in *Input) Concerns(office string) bool {
 
 var communeTitle = lazyregexp.New(`^(ubnd )?(xa|phuong|dac khu) `)
 
-func bareName(s string) string { return communeTitle.ReplaceAllString(Plain(s), "") }
+// officeTitle also matches how the Party's and the Front's offices are called.
+var officeTitle = lazyregexp.New(`^((ubnd|dang uy|(uy ban )?mttq( viet nam)?) )?(xa|phuong|dac khu) `)
+
+func bareName(s string) string { return officeTitle.ReplaceAllString(Plain(s), "") }
 
 var periodWords = lazyregexp.New(`\b(quy|dot) [ivx]+\b|\d+`)
 

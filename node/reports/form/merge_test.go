@@ -30,3 +30,13 @@ func TestMergedOfficesAreOneCommuneInTheTotal(t *testing.T) {
 		})
 	}
 }
+
+func TestThePartysAndTheFrontsOfficesFindTheirCommunesRow(t *testing.T) {
+	for _, office := range []string{"Xã Bảo Lâm", "Đảng ủy xã Bảo Lâm", "MTTQ xã Bảo Lâm"} {
+		for row, want := range map[string]bool{"Xã Bảo Lâm": true, "Đảng uỷ xã Bảo Lâm": true, "Xã Bảo Lạc": false} {
+			if got := (&Input{Commune: row}).Concerns(office); got != want || !communeName.MatchString(row) {
+				t.Errorf("the row %q concerns %q: %t, want %t", row, office, got, want)
+			}
+		}
+	}
+}

@@ -20,7 +20,7 @@ var (
 	amountHead  = lazyregexp.New(`\b(so|tong|dien tich|kinh phi|gia tri|tien|khoi luong)\b`)
 	rateHead    = lazyregexp.New(`%$|^(t[yi] (le|trong)|don gia|nang suat)\b|\bbinh quan\b`)
 	hamletHead  = lazyregexp.New(`^(ten |don vi |dia ban )?(thon|xom|ap|khu pho|to dan pho|khu dan cu|ban$)\b`)
-	communeHead = lazyregexp.New(`^(ten |don vi |ubnd )?(xa|xa phuong.*)$`)
+	communeHead = lazyregexp.New(`^(ten |don vi |ubnd |dang uy |mttq )?(xa|xa phuong.*)$`)
 	totalLabel  = lazyregexp.New(`^(tong cong\b|toan (xa|tinh)$|(cong|tong|tong so)$)`)
 )
 
@@ -441,7 +441,7 @@ func nameRow(path []line) (section string, labels []string) {
 }
 
 var (
-	communeName = lazyregexp.New(`^(UBND )?([Xx]ã|[Pp]hường|[Đđ]ặc khu) \p{Lu}`)
+	communeName = lazyregexp.New(`^(UBND |Đảng (?:ủy|uỷ) |(?:Ủy ban )?MTTQ )?([Xx]ã|[Pp]hường|[Đđ]ặc khu) \p{Lu}`)
 	classOfLoss = lazyregexp.New(`\d ?%$`) // "trên 70%" names a class, and its cells are counts
 )
 
