@@ -2,22 +2,24 @@ package ask
 
 import (
 	"slices"
-	"strings"
 
+	"github.com/vungxa/vungxa/internal/lazyregexp"
 	"github.com/vungxa/vungxa/node/infer"
 	"github.com/vungxa/vungxa/node/infer/words"
 )
 
-// ruleWords are the phrases of a question about what the law says, without their accents.
-var ruleWords = []string{
-	"thoi han", "thoi hieu", "quy dinh", "theo luat", "phap luat", "dieu kien", "tham quyen", "nghia vu", "muc phat",
-	"bi phat", "xu phat", "co duoc", "duoc phep", "co quyen", "co can", "co phai", "bat buoc", "truong hop nao",
-}
+// These read a question without its accents. A citizen who asks whether she may do something needs a procedure.
+var (
+	aboutRule = lazyregexp.New(` (thoi han|thoi hieu|quy dinh|theo luat|tham quyen|muc phat|bi phat|bat buoc|` +
+		`truong hop nao|dieu kien (gi|nao)|bao lau|may ngay) `)
+	whetherAllowed = lazyregexp.New(` (co (duoc|quyen|can|phai)|duoc phep) .* khong `)
+	aboutOneself   = lazyregexp.New(` (toi|minh) `)
+)
 
 // AboutRule reports whether a question has the words of one about a rule, rather than about the office's work.
 func AboutRule(text string) bool {
 	plain := " " + words.Plain(words.Split(text, 2*maxWords)) + " "
-	return slices.ContainsFunc(ruleWords, func(phrase string) bool { return strings.Contains(plain, " "+phrase+" ") })
+	return aboutRule.MatchString(plain) || whetherAllowed.MatchString(plain) && !aboutOneself.MatchString(plain)
 }
 
 // withoutGuessesAtRule leaves out the figures that fit only some words of a question about a rule. The time that

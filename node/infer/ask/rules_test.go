@@ -19,3 +19,14 @@ func TestAQuestionAboutARuleGetsNoUnsureFigure(t *testing.T) {
 		}
 	}
 }
+
+func TestARequestOrANameIsNoQuestionAboutARule(t *testing.T) {
+	for text, want := range map[string]bool{
+		"Khiếu nại lần đầu giải quyết trong bao lâu?": true, "con nuoi co duoc doi ho khong": true,
+		"đăng ký nghĩa vụ quân sự": false, "tôi có được trợ cấp không": false, "hồ sơ của cô Quyên": false,
+	} {
+		if got := AboutRule(text); got != want {
+			t.Errorf("%q: got %t, want %t", text, got, want)
+		}
+	}
+}

@@ -48,8 +48,7 @@ async function withdraw({ province, laptop }) {
   await laptop.page.goto(`${laptop.base}/law`)
   await laptop.page.getByRole('link', { name: title }).waitFor()
   await province.page.getByRole('link', { name: title }).click()
-  await press(province.page.locator('[data-page-actions]'), 'Khác')
-  await province.page.getByRole('menuitem', { name: 'Rút văn bản' }).click()
+  await press(province.page.locator('[data-page-actions]'), 'Rút văn bản')
   await press(province.page.getByRole('dialog'), 'Rút văn bản')
   await laptop.page.getByRole('link', { name: title }).waitFor({ state: 'detached' })
 }

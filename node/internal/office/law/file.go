@@ -39,6 +39,9 @@ func encode(parts []statute.Article) ([]byte, error) {
 	return plain.Bytes(), nil
 }
 
+// maxParts is also the most that a request may have.
+const maxParts = 20_000
+
 // maxTextBytes leaves room for the separators.
 const maxTextBytes = statute.MaxTextBytes + statute.MaxTextBytes/4
 
@@ -65,7 +68,8 @@ func (s *Service) load(file schema.File) (parts []statute.Article, err error) {
 	if err == nil {
 		_, err = io.Copy(&plain, io.LimitReader(unpacked, maxTextBytes+1))
 	}
-	if err != nil || file.Name != fileName || plain.Len() > maxTextBytes {
+	if err != nil || file.Name != fileName || plain.Len() > maxTextBytes ||
+		strings.Count(plain.String(), "\f") > maxParts {
 		return nil, errFormat
 	}
 	for part := range strings.SplitSeq(strings.TrimSuffix(plain.String(), "\f"), "\f") {

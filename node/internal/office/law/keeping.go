@@ -59,6 +59,15 @@ func (s *Service) Save(ctx context.Context, officer string, in LawSave) (id stri
 	return text.ID, s.send(ctx, officer, change)
 }
 
+// confirmed returns what was confirmed of the text that a file would take the place of, or else the proposal.
+func (s *Service) confirmed(proposed LawFacts) (LawFacts, error) {
+	all, err := s.stored()
+	if i := slices.IndexFunc(all, func(t LawText) bool { return t.Own && keyOf(t.LawFacts) == keyOf(proposed) }); i >= 0 {
+		return all[i].LawFacts, err
+	}
+	return proposed, err
+}
+
 // check returns the values of what was confirmed.
 func (s *Service) check(f LawFacts) ([]fields.Value, error) {
 	seen := map[string]bool{statute.NumberKey(f.Number): true, "": true}
@@ -83,11 +92,12 @@ func (s *Service) place(all []LawText, in LawSave) (LawText, error) {
 	key, hasID := keyOf(in.LawFacts), func(id string) int {
 		return slices.IndexFunc(all, func(t LawText) bool { return t.ID == id })
 	}
-	named := slices.IndexFunc(all, func(t LawText) bool { return keyOf(t.LawFacts) == key })
+	named := slices.IndexFunc(all, func(t LawText) bool { return t.Own && keyOf(t.LawFacts) == key })
+	isProvinces := slices.ContainsFunc(all, func(t LawText) bool { return !t.Own && isCopyOf(in.LawFacts, t) })
 	switch corrected := hasID(in.ID); {
 	case in.ID != "" && corrected < 0:
 		return LawText{}, errNoText
-	case corrected >= 0 && !all[corrected].Own, named >= 0 && !all[named].Own:
+	case corrected >= 0 && !all[corrected].Own, isProvinces:
 		return LawText{}, errProvinces
 	case corrected >= 0 && named >= 0 && named != corrected:
 		return LawText{}, invalid("Đã có văn bản khác mang số này.", "another text has this number")
@@ -136,7 +146,8 @@ func (s *Service) storeArticles(ctx context.Context, all []LawText, text *LawTex
 func (s *Service) Withdraw(ctx context.Context, officer, id string) error {
 	s.saving.Lock()
 	defer s.saving.Unlock()
-	all, err := s.stored()
+	library, err := s.Library()
+	all := library.Texts
 	i := slices.IndexFunc(all, func(t LawText) bool { return t.ID == id })
 	if i < 0 {
 		return cmp.Or[error](err, errNoText)
@@ -144,7 +155,15 @@ func (s *Service) Withdraw(ctx context.Context, officer, id string) error {
 	if !all[i].Own {
 		return errProvinces
 	}
-	change := s.own().Put(id, s.own().ID.Set(id), s.own().Withdrawn.Set(true))
+	for _, t := range all {
+		if t.Replaced && len(t.ReplacedBy) == 1 && t.ReplacedBy[0].ID == id {
+			return node.Errorf(node.Conflict,
+				"Rút văn bản này thì “%s” lại hiện như còn hiệu lực. Hãy rút văn bản đó trước, hoặc sửa thông tin.",
+				"“%s” would then seem to be in force again; withdraw that first, or edit this one's details", t.Title)
+		}
+	}
+	r := s.own()
+	change := r.Put(id, r.ID.Set(id), r.File.Set(nil), r.Withdrawn.Set(true))
 	if err := s.send(ctx, officer, change); err != nil {
 		return err
 	}

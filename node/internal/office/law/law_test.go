@@ -265,3 +265,49 @@ func TestTheIndexExistsOnlyWhileSomebodyAsks(t *testing.T) {
 		}
 	}
 }
+
+func TestAnOfficesOwnNumbersAreNotTheProvinces(t *testing.T) {
+	world := testkit.NewWorld(t)
+	province, office := newProvince(t, world), newOffice(t, world)
+	successor := ferryRules(newNumber, "2026-02-02")
+	successor.Replaces = []string{oldNumber}
+	office.add(ferryRules(oldNumber, "2020-05-05"))
+	office.add(successor)
+	office.add(ferryRules("60/2014/QH13", "2016-01-01"))
+	province.add(ferryRules("60/2014/QH13", "2016-01-01"))
+	province.add(ferryRules(oldNumber, "2020-01-01"))
+	province.add(ferryRules("12/KH-UBND", "2025-01-01"))
+	province.add(ferryRules("12/KH-UBND", "2026-01-01"))
+	world.Sync(province.node, office.node)
+	office.fetch(province)
+	found := office.wantFound(ferry, oldNumber, newNumber, "12/KH-UBND", "12/KH-UBND", "60/2014/QH13")
+	for _, hit := range found.Hits {
+		if hit.Text.Own != (hit.Text.Number == newNumber) {
+			t.Errorf("the wrong library's text is found: %+v", hit.Text)
+		}
+	}
+}
+
+func TestAReplacementOutlastsABetterFileAndAWithdrawal(t *testing.T) {
+	office := newOffice(t, testkit.NewWorld(t))
+	successor := ferryRules(newNumber, "2026-02-02")
+	successor.Replaces = []string{oldNumber}
+	office.add(ferryRules(oldNumber, "2020-01-01"))
+	id := office.add(successor)
+	if facts := testkit.Must(office.confirmed(LawFacts{Number: "9/2026/QD-UBND"})); len(facts.Replaces) != 1 {
+		t.Errorf("a better file is proposed with %+v", facts)
+	}
+	if err := office.Withdraw(t.Context(), "Hoa", id); node.CodeOf(err) != node.Conflict {
+		t.Errorf("withdrawing the successor gives %v", err)
+	}
+}
+
+func TestAnAttachedRegulationsArticlesAreNotTheDecisions(t *testing.T) {
+	parts := []statute.Article{
+		{Number: "1"}, {Number: "2"}, {Heading: "Nơi nhận"}, {Heading: "QUY CHẾ Bến đò"}, {Heading: "Chương I"},
+		{Number: "1"}, {Number: "2"},
+	}
+	if got, want := attachments(parts), []string{5: "QUY CHẾ Bến đò", 6: "QUY CHẾ Bến đò"}; !slices.Equal(got, want) {
+		t.Errorf("got %q, want %q", got, want)
+	}
+}

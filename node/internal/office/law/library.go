@@ -2,10 +2,12 @@ package law
 
 import (
 	"cmp"
+	"fmt"
 	"slices"
 	"time"
 
 	"github.com/vungxa/vungxa/crdt"
+	"github.com/vungxa/vungxa/internal/lazyregexp"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/internal/base/fields"
 	"github.com/vungxa/vungxa/node/internal/base/memo"
@@ -78,8 +80,32 @@ type LawLibrary struct {
 var errNoText = node.Errorf(node.NotFound,
 	"Không có văn bản này, hoặc văn bản đã được rút.", "there is no such text, or it was withdrawn")
 
-// keyOf returns what makes two texts the same: their number, or else their title.
-func keyOf(f LawFacts) string { return cmp.Or(statute.NumberKey(f.Number), schema.Fold(f.Title)) }
+var (
+	numberWithYear = lazyregexp.New(`/(19|20)\d\d\b`)
+	// The province and each commune count such numbers by themselves.
+	localNumber = lazyregexp.New(`\b(ubnd|hdnd|du|mttq)\b`)
+)
+
+// keyOf returns what makes two texts of one library the same: their number, or else their title. A number without a
+// year comes again in every year.
+func keyOf(f LawFacts) string {
+	key := cmp.Or(statute.NumberKey(f.Number), schema.Fold(f.Title))
+	if !numberWithYear.MatchString(f.Number) {
+		key += fmt.Sprintf(" %.4s", f.InForce)
+	}
+	return key
+}
+
+// isCopyOf reports whether an office's text is one that the province has too.
+func isCopyOf(own LawFacts, t LawText) bool {
+	return t.ofProvince && keyOf(t.LawFacts) == keyOf(own) && t.InForce == own.InForce
+}
+
+// reaches reports whether a text means another, if it names that one's number. An office's never means the province's.
+func (t LawText) reaches(other LawText) bool {
+	return t.ID != other.ID && (other.InForce <= t.InForce || numberWithYear.MatchString(other.Number)) &&
+		(t.ofProvince == other.ofProvince || t.ofProvince && !localNumber.MatchString(schema.Fold(other.Number)))
+}
 
 // own returns the collection that this node writes.
 func (s *Service) own() records {
@@ -112,7 +138,7 @@ func (s *Service) collect(all *[]LawText, r records) func(crdt.RecordID, int64, 
 		if r.Withdrawn.Get(values) || len(files) == 0 {
 			return nil
 		}
-		file, err := schema.ParseFile(files[0])
+		file, err := schema.ParseFile(files[0]) // The store decodes only what can be parsed.
 		*all = append(*all, LawText{
 			ID: r.ID.Get(values), Own: r.Name() == s.own().Name(), ofProvince: r.Name() == ofProvince.Name(),
 			LawFacts: LawFacts{
@@ -125,17 +151,18 @@ func (s *Service) collect(all *[]LawText, r records) func(crdt.RecordID, int64, 
 	}
 }
 
-// Library returns the texts as they stand today, by title. An office's own text gives way to the province's with the
-// same number.
+// Library returns the texts as they stand today, by title. An office's own text gives way to the province's copy
+// of it.
 func (s *Service) Library() (LawLibrary, error) {
 	library := LawLibrary{Texts: []LawText{}}
 	all, err := s.stored()
 	if err != nil {
 		return library, err
 	}
-	today, byKey := s.Now().In(s.Pack().Zone()).Format(time.DateOnly), map[string]int{}
+	today, seen := s.Now().In(s.Pack().Zone()).Format(time.DateOnly), map[string]LawText{}
 	for _, t := range all {
-		if _, taken := byKey[keyOf(t.LawFacts)]; taken {
+		key := keyOf(t.LawFacts)
+		if isCopyOf(t.LawFacts, seen[key]) && !t.ofProvince {
 			continue
 		}
 		here, err := s.Files.Has(t.file.Hash)
@@ -143,12 +170,12 @@ func (s *Service) Library() (LawLibrary, error) {
 			return library, err
 		}
 		t.Missing, t.Future = !here || s.Files.IsDamaged(t.file.Hash), t.InForce > today
-		byKey[keyOf(t.LawFacts)], library.Texts = len(library.Texts), append(library.Texts, t)
+		seen[key], library.Texts = t, append(library.Texts, t)
 		if t.ofProvince {
 			library.UpdatedMS = max(library.UpdatedMS, t.savedMS)
 		}
 	}
-	relate(library.Texts, byKey)
+	relate(library.Texts)
 	slices.SortFunc(library.Texts, func(a, b LawText) int {
 		return cmp.Or(cmp.Compare(schema.Fold(a.Title), schema.Fold(b.Title)), cmp.Compare(a.ID, b.ID))
 	})
@@ -156,17 +183,26 @@ func (s *Service) Library() (LawLibrary, error) {
 }
 
 // relate marks each text that another one names as replaced or amended.
-func relate(texts []LawText, byKey map[string]int) {
+func relate(texts []LawText) {
+	byNumber := map[string][]*LawText{}
+	for i, t := range texts {
+		byNumber[statute.NumberKey(t.Number)] = append(byNumber[statute.NumberKey(t.Number)], &texts[i])
+	}
 	for _, t := range texts {
 		link := LawLink{t.ID, cmp.Or(t.Number, t.Title), t.InForce, t.Future}
 		for n, number := range slices.Concat(t.Replaces, t.Amends) {
-			i, known := byKey[statute.NumberKey(number)]
+			var meant *LawText // of a number that recurs, the newest
+			for _, other := range byNumber[statute.NumberKey(number)] {
+				if t.reaches(*other) && (meant == nil || other.InForce > meant.InForce) {
+					meant = other
+				}
+			}
 			switch {
-			case !known:
+			case meant == nil:
 			case n < len(t.Replaces):
-				texts[i].ReplacedBy, texts[i].Replaced = append(texts[i].ReplacedBy, link), texts[i].Replaced || !t.Future
+				meant.ReplacedBy, meant.Replaced = append(meant.ReplacedBy, link), meant.Replaced || !t.Future
 			default:
-				texts[i].AmendedBy = append(texts[i].AmendedBy, link)
+				meant.AmendedBy = append(meant.AmendedBy, link)
 			}
 		}
 	}
@@ -180,8 +216,30 @@ func relate(texts []LawText, byKey map[string]int) {
 // LawPart is an article, or another part of a text.
 type LawPart struct {
 	statute.Article
-	District bool `json:"district,omitempty" doc:"It names the district level, which ended in July 2025."`
+	District bool   `json:"district,omitempty" doc:"It names the district level, which ended in July 2025."`
+	Within   string `json:"within,omitempty" doc:"The heading of the attached regulation that it belongs to."`
 }
+
+// attachments returns for each part the heading of the attached regulation that it stands in, or "". Such a regulation
+// counts its articles from 1 again.
+func attachments(parts []statute.Article) []string {
+	within := make([]string, len(parts))
+	current, heading, hasArticles := "", "", false
+	for i, a := range parts {
+		switch {
+		case a.Number == "1" && hasArticles:
+			current, heading = cmp.Or(heading, "Văn bản"), ""
+		case a.Number != "":
+			heading, hasArticles = "", true
+		case heading == "" && attachedKind.MatchString(a.Heading):
+			heading = a.Heading
+		}
+		within[i] = current
+	}
+	return within
+}
+
+var attachedKind = lazyregexp.New(`^(?i:quy |điều lệ|nội quy|hướng dẫn|đề án|chương trình|kế hoạch)`)
 
 // LawWhole is a text with all its parts.
 type LawWhole struct {
@@ -201,8 +259,8 @@ func (s *Service) Whole(id string) (LawWhole, error) {
 		return whole, nil
 	}
 	parts, err := s.load(whole.Text.file)
-	for _, a := range parts {
-		whole.Parts = append(whole.Parts, LawPart{a, ranking.NamesDistrict(a)})
+	for i, within := range attachments(parts) {
+		whole.Parts = append(whole.Parts, LawPart{parts[i], ranking.NamesDistrict(parts[i]), within})
 	}
 	return whole, err
 }

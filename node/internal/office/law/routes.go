@@ -46,7 +46,7 @@ func (s *Service) Routes() []route.Route {
 			func(ctx context.Context, _ route.Caller, in *struct{ Body LawQuestion }) (LawAnswer, error) {
 				return s.Search(ctx, in.Body)
 			}),
-		route.New(read, readFile),
+		route.New(read, s.readFile),
 		route.New(save, func(ctx context.Context, caller route.Caller, in *struct{ Body LawSave }) (LawSaved, error) {
 			id, err := s.Save(ctx, caller.Officer.Name, in.Body)
 			return LawSaved{id}, err
@@ -58,7 +58,7 @@ func (s *Service) Routes() []route.Route {
 	)
 }
 
-func readFile(_ context.Context, _ route.Caller, in *struct{ Body LawFile }) (LawDraft, error) {
+func (s *Service) readFile(_ context.Context, _ route.Caller, in *struct{ Body LawFile }) (LawDraft, error) {
 	var d statute.Draft
 	var err error
 	if in.Body.Pages != nil {
@@ -66,5 +66,9 @@ func readFile(_ context.Context, _ route.Caller, in *struct{ Body LawFile }) (La
 	} else {
 		d, err = statute.FromWord(in.Body.Content)
 	}
-	return LawDraft{LawFacts{d.Number, d.Title, d.InForce, d.Replaces, d.Amends}, d.Gaps, d.Articles}, err
+	if err != nil {
+		return LawDraft{}, err
+	}
+	facts, err := s.confirmed(LawFacts{d.Number, d.Title, d.InForce, d.Replaces, d.Amends})
+	return LawDraft{facts, d.Gaps, d.Articles}, err
 }

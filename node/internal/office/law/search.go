@@ -3,6 +3,7 @@ package law
 import (
 	"cmp"
 	"context"
+	"errors"
 	"slices"
 	"time"
 
@@ -33,6 +34,7 @@ type LawHit struct {
 	Part     int                `json:"part" doc:"The article's place among the text's parts, from 0."`
 	Number   string             `json:"number,omitempty"`
 	Heading  string             `json:"heading,omitempty"`
+	Within   string             `json:"within,omitempty" doc:"The heading of the attached regulation that it belongs to."`
 	Lead     []ranking.Fragment `json:"lead,omitempty" doc:"What introduces the article's clauses."`
 	Quote    []ranking.Fragment `json:"quote" nullable:"false"`
 	Clause   string             `json:"clause,omitempty" doc:"The number of the quoted clause."`
@@ -40,9 +42,11 @@ type LawHit struct {
 	District bool               `json:"district,omitempty" doc:"It names the district level, which ended in July 2025."`
 }
 
-func hitOf(text LawText, part int, a statute.Article, q ranking.Quotation) LawHit {
+func hitOf(text LawText, parts []statute.Article, part int, q ranking.Quotation) LawHit {
+	a := parts[part]
 	return LawHit{
-		Text: text, Part: part, Number: a.Number, Heading: a.Heading, District: ranking.NamesDistrict(a),
+		Within: attachments(parts)[part],
+		Text:   text, Part: part, Number: a.Number, Heading: a.Heading, District: ranking.NamesDistrict(a),
 		Lead: q.Lead, Quote: append([]ranking.Fragment{}, q.Clause...), Clause: q.Number, Clauses: q.Clauses,
 	}
 }
@@ -72,8 +76,9 @@ func (s *Service) Search(ctx context.Context, q LawQuestion) (LawAnswer, error) 
 				return answer, err
 			}
 		}
-		a := loaded[hit.Text][hit.Article]
-		answer.Hits = append(answer.Hits, hitOf(texts[hit.Text], hit.Article, a, x.Quote(q.Question, a)))
+		parts := loaded[hit.Text]
+		quotation := x.Quote(q.Question, parts[hit.Article])
+		answer.Hits = append(answer.Hits, hitOf(texts[hit.Text], parts, hit.Article, quotation))
 	}
 	return answer, nil
 }
@@ -105,7 +110,7 @@ func (s *Service) cited(question string, texts []LawText) (hits []LawHit, err er
 		if !ok {
 			quotation = new(ranking.Index).Quote("", a)
 		}
-		hits = append(hits, hitOf(text, i, a, quotation))
+		hits = append(hits, hitOf(text, parts, i, quotation))
 	}
 	return hits, err
 }
@@ -116,7 +121,7 @@ type index struct {
 	of []LawText
 }
 
-// indexOf returns the index of some texts. A text that can't be read is in it without articles.
+// indexOf returns the index of some texts. A text of an unknown format is in it without articles.
 func (s *Service) indexOf(ctx context.Context, texts []LawText) (*index, error) {
 	s.searching.Lock()
 	defer s.searching.Unlock()
@@ -129,8 +134,10 @@ func (s *Service) indexOf(ctx context.Context, texts []LawText) (*index, error) 
 	x := &index{of: texts}
 	for _, t := range texts { // This goes on if she types another letter, since the next question needs it too.
 		parts, err := s.load(t.file)
-		if err != nil {
+		if errors.Is(err, errFormat) {
 			s.Log.WarnContext(ctx, "a text of law is left out of the search", "text", t.ID, "error", err)
+		} else if err != nil {
+			return nil, err
 		}
 		x.Add(t.Title, parts)
 	}

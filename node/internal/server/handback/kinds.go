@@ -91,8 +91,8 @@ var kinds = map[string]kind{
 
 func lawNote(values, []HandBackCommune) node.Text {
 	return node.Text{
-		VI: "Các xã giữ văn bản này. Để tỉnh cũng có và sửa được, hãy thêm lại tệp ở trang Tra cứu quy định.",
-		EN: "The communes keep this text. To have it and change it at the province too, add its file again.",
+		VI: "Việc này chỉ khôi phục ở các xã. Sau đó hãy thêm, sửa hoặc rút lại văn bản ở trang Tra cứu quy định.",
+		EN: "This recovers it only for the communes. Then add, edit or withdraw the text again in the library.",
 	}
 }
 

@@ -10278,6 +10278,8 @@ export interface components {
             part: number;
             quote: components["schemas"]["Fragment"][];
             text: components["schemas"]["LawText"];
+            /** @description The heading of the attached regulation that it belongs to. */
+            within?: string;
         };
         LawLibrary: {
             texts: components["schemas"]["LawText"][];
@@ -10302,6 +10304,8 @@ export interface components {
             number?: string;
             /** @description Its paragraphs, each on one line. */
             text: string;
+            /** @description The heading of the attached regulation that it belongs to. */
+            within?: string;
         };
         LawQuestion: {
             /**

@@ -105,7 +105,8 @@ export function FactsForm({ id, draft, proposed, texts, onSaved, onCancel }: For
       },
     },
   )
-  const keyOf = (text: { number: string; title: string }) => folded(text.number || text.title)
+  const keyOf = (text: typeof facts) =>
+    folded(text.number || text.title) + (/\/\d{4}/.test(text.number) ? '' : text.in_force.slice(0, 4))
   const namesake = draft && texts.find((text) => text.own === true && keyOf(text) === keyOf(facts))
   // A text that it names may be added later.
   const numbers = [...(proposed.replaces ?? []), ...(proposed.amends ?? []), ...texts.map((text) => text.number)]

@@ -135,6 +135,7 @@ function Related({ question: typed, replaced, texts }: { question: string; repla
   const copy = useCopyCitation()
   const [question] = useDebouncedValue(typed, 200)
   const n = texts.filter((text) => text.missing !== true && (replaced || text.replaced !== true)).length
+  const missing = texts.filter((text) => text.missing === true).length
   const answer = useQuery({
     queryKey: [...lawKey, 'search', question, replaced, n],
     queryFn: ({ signal }) => api.searchLaw({ question, replaced }, signal),
@@ -160,7 +161,8 @@ function Related({ question: typed, replaced, texts }: { question: string; repla
           </ol>
           <p className={css.limit} role="status">
             <small>
-              {hits.length === 0 && t('library.nothing')} {t('library.quotesOnly', { n })}
+              {hits.length === 0 && t('library.nothing')} {t('library.quotesOnly', { n })}{' '}
+              {missing > 0 && t('library.onTheWay', { n: missing })}
             </small>
           </p>
         </>

@@ -14,7 +14,8 @@ import { lawFirstTexts } from './texts.first'
 export const headingOf = ({ number, heading }: { number?: string; heading?: string }) =>
   [number && `Điều ${number}`, heading].filter(Boolean).join('. ')
 
-export const sourceOf = ({ title, number }: LawText) => (number === '' ? title : `${title} (số ${number})`)
+export const sourceOf = ({ title, number }: LawText, within?: string) =>
+  [within && `${within} ban hành kèm theo`, title, number && `(số ${number})`].filter(Boolean).join(' ')
 
 type MarksProps = { text: LawText; district?: boolean | undefined; links?: boolean }
 
@@ -70,7 +71,7 @@ export function Quotation({ hit, links = true, action }: { hit: LawHit; links?: 
       <div className={css.source}>
         <small>
           {dotted(
-            sourceOf(text),
+            sourceOf(text, hit.within),
             clause !== undefined && clauses > 1 && t('law.clauseOf', { clause, n: clauses }),
             t('law.inForce', { day: showDate(text.in_force) }),
           )}

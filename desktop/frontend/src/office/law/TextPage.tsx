@@ -9,7 +9,6 @@ import { useWords } from '../../base/i18n'
 import { Chip } from '../../base/ui/Chip'
 import { Dialog } from '../../base/ui/Dialog'
 import { FormDialog } from '../../base/ui/Form'
-import { MoreMenu } from '../../base/ui/MoreMenu'
 import { Page } from '../../base/ui/Page'
 import { navigate } from '../../base/ui/router'
 import type { Schemas } from '../../base/api/calls'
@@ -97,7 +96,9 @@ function Changes({ text }: { text: LawText }) {
       <Button variant="default" onClick={() => setOpen('edit')}>
         {t('library.edit')}
       </Button>
-      <MoreMenu actions={[{ label: t('library.withdraw'), run: () => setOpen('withdraw') }]} />
+      <Button variant="default" onClick={() => setOpen('withdraw')}>
+        {t('library.withdraw')}
+      </Button>
       {open === 'edit' && (
         <Dialog title={t('library.edit')} size="lg" closeOnClickOutside={false} onClose={close}>
           <FactsForm id={text.id} proposed={text} texts={texts} onSaved={close} onCancel={close} />

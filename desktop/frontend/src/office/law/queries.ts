@@ -18,15 +18,15 @@ export function useLibrary() {
   })
 }
 
-type Place = { number?: string; heading?: string; clause?: string }
+type Place = { number?: string; heading?: string; clause?: string; within?: string }
 
 /** Copies a citation as a document has it: the clause, the article and the text, and then the quoted words. */
 export function useCopyCitation() {
   const { t } = useWords(lawTexts)
   const notice = useNotice()
-  return async (text: LawText, { number, heading, clause }: Place, words: string) => {
+  return async (text: LawText, { number, heading, clause, within }: Place, words: string) => {
     const place = number === undefined ? [heading] : [clause && `khoản ${clause}`, `Điều ${number}`]
-    const copied = await copyText(`${[...place, sourceOf(text)].filter(Boolean).join(' ')}:\n“${words}”`)
+    const copied = await copyText(`${[...place, sourceOf(text, within)].filter(Boolean).join(' ')}:\n“${words}”`)
     notice(t(copied ? 'library.copied' : 'library.notCopied'))
   }
 }

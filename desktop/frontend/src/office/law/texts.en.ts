@@ -23,6 +23,7 @@ export default {
     withReplaced: 'Replaced texts too',
     quotesOnly:
       'The program only quotes from {{n}} {{n, plural(one: text; other: texts)}}. What you need may be missing.',
+    onTheWay: 'Not on this machine yet: {{n}} more.',
     nothing: 'No article has these words.',
     empty: 'There are no texts yet. The administrator of the province or of the office adds them here.',
     drop: 'Drop Word files or PDFs here to add texts.',

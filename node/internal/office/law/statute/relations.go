@@ -27,6 +27,7 @@ var (
 	guidance      = lazyregexp.New(`hướng dẫn|chi tiết|thi hành|thực hiện`)
 	reservation   = lazyregexp.New(`[ (]trừ |tiếp tục|vẫn |(đối với|về) (phần|nội dung|các nội dung|các quy định)|` +
 		`phần (quy định|liên quan)`)
+	fromDay     = lazyregexp.New(` từ ngày .*`)
 	aside       = lazyregexp.New(` ?\([^()]*\)`)
 	sentenceEnd = lazyregexp.New(`\. `)
 )
@@ -36,10 +37,11 @@ var (
 type relations struct {
 	numbers []string
 	partial map[string]bool // by NumberKey
+	kept    map[string]bool // those of which something stays in force
 }
 
 func relationsOf(body []paragraph, own Draft) (replaced, amended []string) {
-	r := relations{partial: map[string]bool{}}
+	r := relations{partial: map[string]bool{}, kept: map[string]bool{}}
 	if m := amends.FindStringSubmatch(strings.TrimSuffix(own.Title, "…")); m != nil {
 		r.add(m[1], true)
 	}
@@ -61,11 +63,13 @@ func relationsOf(body []paragraph, own Draft) (replaced, amended []string) {
 			if m := amends.FindStringSubmatch(sentence); m != nil {
 				names, partial = m[1], true
 			} else if m := repeals.FindStringSubmatch(sentence); m != nil {
-				names = m[1]
+				day := dateOf(anyDate.FindStringSubmatch(fromDay.FindString(m[1])))
+				names, partial = m[1], partial || !day.IsZero() && day.Format(time.DateOnly) != own.InForce
 			} else if m := expires.FindStringSubmatch(sentence); m != nil && !strings.Contains(m[1], "có hiệu lực") {
 				day := dateOf(anyDate.FindStringSubmatch(sentence[len(m[0]):]))
 				names, partial = m[1], partial || !day.IsZero() && day.Format(time.DateOnly) != own.InForce
 			} else {
+				r.limitIfKept(sentence)
 				continue
 			}
 			leadsIn := strings.HasSuffix(sentence, ":")
@@ -76,13 +80,22 @@ func relationsOf(body []paragraph, own Draft) (replaced, amended []string) {
 		}
 	}
 	for _, number := range r.numbers {
-		if key := NumberKey(number); key != NumberKey(own.Number) && r.partial[key] {
+		if key := NumberKey(number); key != NumberKey(own.Number) && (r.partial[key] || r.kept[key]) {
 			amended = append(amended, number)
 		} else if key != NumberKey(own.Number) {
 			replaced = append(replaced, number)
 		}
 	}
 	return replaced, amended
+}
+
+// limitIfKept notes the texts that a sentence keeps in force, wholly or in part.
+func (r *relations) limitIfKept(sentence string) {
+	if before, _, keeps := strings.Cut(sentence, "tiếp tục có hiệu lực"); keeps && startsPortion.MatchString(before) {
+		for _, number := range anyNumber.FindAllString(before, maxRelations) {
+			r.kept[NumberKey(number)] = true
+		}
+	}
 }
 
 // withoutLabel returns a paragraph's words and its rank: 1 for an article or plain text, 2 for a clause, 3 for a point

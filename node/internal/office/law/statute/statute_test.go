@@ -185,6 +185,8 @@ func TestOnlyAWholeAndImmediateEndIsAReplacement(t *testing.T) {
 		{"@ thay thế Chương II của @A và @B.", "", "AB"},
 		{"@A hết hiệu lực (trừ Điều 5).", "", "A"},
 		{"@A hết hiệu lực từ ngày 01/01/2040.", "", "A"},
+		{"Bãi bỏ @A kể từ ngày 01/01/2040.", "", "A"},
+		{"1. @ thay thế @A.\n2. Điều 5 @A tiếp tục có hiệu lực.", "", "A"},
 		{"Bãi bỏ @A ở các điều sau:", "", "A"},
 		{"Sửa đổi Điều 9 của @A như sau:\n“Bãi bỏ @B.”", "", "A"},
 		{"Giấy phép cấp theo @A hết hiệu lực.", "", ""},

@@ -174,6 +174,9 @@ var symbols = map[string]string{
 	"F0B0": "°", "F06D": "µ", "F02D": "-", "F02B": "+", "F025": "%", "F0B7": "•",
 }
 
+// paragraphsOfHead is about how many stand above a text's first article, where a picture is an emblem or a line.
+const paragraphsOfHead = 15
+
 func (r *wordReader) start(e xml.StartElement) {
 	name, value := e.Name.Local, attribute(e, "val")
 	isOn := value != "0" && value != "false" && value != "off"
@@ -220,7 +223,9 @@ func (r *wordReader) start(e xml.StartElement) {
 	case name == "fldChar":
 		r.field(attribute(e, "fldCharType"))
 	case name == "blip" || name == "imagedata":
-		r.pictures++
+		if r.pictures++; len(r.paragraphs) > paragraphsOfHead { // It may be a formula, which mustn't vanish unseen.
+			r.write("□")
+		}
 	case name == "tr":
 		r.rows = append(r.rows, nil)
 	case name == "tc" && len(r.rows) > 0:

@@ -127,7 +127,10 @@ export function FindBar({ schema, leads = false, first = false, filter }: Props)
     const reading = readings.find((one) => readingKey(one) === key)
     if (reading !== undefined) return open(reading)
     const article = law.hits.find((one) => articleKey(one) === key)
-    if (article !== undefined) return navigate(lawPaths.text(article.text.id, article.part))
+    if (article !== undefined) {
+      filter?.onText('')
+      return navigate(lawPaths.text(article.text.id, article.part))
+    }
     const page = pages.find((one) => pageKey(one) === key)
     if (page !== undefined) return navigate(page.to)
     const choice = choices.find((one) => one.key === key)
