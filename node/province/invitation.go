@@ -66,9 +66,9 @@ func (i *Invitation) admit(o office, now time.Time) error {
 			"Thư mời này đã hết hạn ngày %s. Hãy xin {tỉnh} thư mời mới.",
 			"this invitation ended on %s; ask the {province} for a new one", day(i.UntilMS))},
 		{!o.certifiesOnly(i.Commune), level.Errorf(node.Forbidden,
-			"Thư mời này là của %s, còn {văn phòng} này là %s. Hãy dùng đúng thư gửi cho {xã} mình.",
+			"Thư mời này là của %s, còn {văn phòng} này là %s. Hãy dùng đúng thư gửi cho cơ quan mình.",
 			"this invitation is for %s, and this {office} is that of %s; use the letter that was sent to your "+
-				"{commune}", nameOf(i.Commune), o.Name)},
+				"own {office}", nameOf(i.Commune), o.Name)},
 	} {
 		if reason.holds {
 			return reason.refuse

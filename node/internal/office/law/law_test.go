@@ -292,8 +292,11 @@ func TestAReplacementOutlastsABetterFileAndAWithdrawal(t *testing.T) {
 	office := newOffice(t, testkit.NewWorld(t))
 	successor := ferryRules(newNumber, "2026-02-02")
 	successor.Replaces = []string{oldNumber}
-	office.add(ferryRules(oldNumber, "2020-01-01"))
+	older := ferryRules(oldNumber, "2020-01-01")
+	older.Replaces = []string{newNumber} // by mistake
+	office.add(older)
 	id := office.add(successor)
+	office.wantFound(ferry, newNumber)
 	if facts := testkit.Must(office.confirmed(LawFacts{Number: "9/2026/QD-UBND"})); len(facts.Replaces) != 1 {
 		t.Errorf("a better file is proposed with %+v", facts)
 	}
@@ -305,9 +308,26 @@ func TestAReplacementOutlastsABetterFileAndAWithdrawal(t *testing.T) {
 func TestAnAttachedRegulationsArticlesAreNotTheDecisions(t *testing.T) {
 	parts := []statute.Article{
 		{Number: "1"}, {Number: "2"}, {Heading: "Nơi nhận"}, {Heading: "QUY CHẾ Bến đò"}, {Heading: "Chương I"},
-		{Number: "1"}, {Number: "2"},
+		{Number: "1"}, {Number: "2"}, {Heading: "Mẫu số 01"}, {},
 	}
-	if got, want := attachments(parts), []string{5: "QUY CHẾ Bến đò", 6: "QUY CHẾ Bến đò"}; !slices.Equal(got, want) {
+	want := []string{5: "QUY CHẾ Bến đò", "QUY CHẾ Bến đò", "Phụ lục", "Phụ lục"}
+	if got := attachments(parts); !slices.Equal(got, want) {
 		t.Errorf("got %q, want %q", got, want)
+	}
+}
+
+func TestACitedArticleComesWholeOrIsSaidToBeAbsent(t *testing.T) {
+	office, rules := newOffice(t, testkit.NewWorld(t)), ferryRules(oldNumber, "2020-01-01")
+	office.add(rules)
+	for _, question := range []string{"Điều 2 Quyết định 01/2020", "khoản 9 Điều 2 Quyết định 01/2020"} {
+		hit := office.wantFound(LawQuestion{Question: question}, oldNumber).Hits[0]
+		if hit.Clause != "" || hit.Quote[0].Text != rules.Articles[2].Text {
+			t.Errorf("%q quotes %+v", question, hit)
+		}
+	}
+	for _, question := range []string{"Điều 9 Quyết định 01/2020", "dieu 2 luat ho tich"} {
+		if answer := testkit.Must(office.Search(t.Context(), LawQuestion{Question: question})); !answer.Absent {
+			t.Errorf("%q gets %+v", question, answer)
+		}
 	}
 }

@@ -198,7 +198,7 @@ func relate(texts []LawText) {
 				}
 			}
 			switch {
-			case meant == nil:
+			case meant == nil, n < len(t.Replaces) && meant.InForce > t.InForce: // No text replaces a later one.
 			case n < len(t.Replaces):
 				meant.ReplacedBy, meant.Replaced = append(meant.ReplacedBy, link), meant.Replaced || !t.Future
 			default:
@@ -220,11 +220,11 @@ type LawPart struct {
 	Within   string `json:"within,omitempty" doc:"The heading of the attached regulation that it belongs to."`
 }
 
-// attachments returns for each part the heading of the attached regulation that it stands in, or "". Such a regulation
-// counts its articles from 1 again.
+// attachments returns for each part the heading of the attached regulation or the annex that it stands in, or "". Such
+// a regulation counts its articles from 1 again.
 func attachments(parts []statute.Article) []string {
 	within := make([]string, len(parts))
-	current, heading, hasArticles := "", "", false
+	current, heading, hasArticles, inAnnex := "", "", false, false
 	for i, a := range parts {
 		switch {
 		case a.Number == "1" && hasArticles:
@@ -234,10 +234,15 @@ func attachments(parts []statute.Article) []string {
 		case heading == "" && attachedKind.MatchString(a.Heading):
 			heading = a.Heading
 		}
-		within[i] = current
+		if within[i] = current; hasArticles && a.Number == "" && (annexHeading.MatchString(a.Heading) || inAnnex) {
+			within[i] = "Phụ lục" // A form there may have headings such as "Điều 5".
+		}
+		inAnnex = within[i] == "Phụ lục"
 	}
 	return within
 }
+
+var annexHeading = lazyregexp.New(`^(?i:phụ lục|mẫu|điều \d)`)
 
 var attachedKind = lazyregexp.New(`^(?i:quy |điều lệ|nội quy|hướng dẫn|đề án|chương trình|kế hoạch)`)
 

@@ -7,6 +7,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/vungxa/vungxa/internal/lazyregexp"
 	"github.com/vungxa/vungxa/node/infer/ask"
 	"github.com/vungxa/vungxa/node/internal/office/law/ranking"
 	"github.com/vungxa/vungxa/node/internal/office/law/statute"
@@ -23,9 +24,10 @@ type LawQuestion struct {
 
 // LawAnswer has the nearest articles. None of them need answer the question.
 type LawAnswer struct {
-	Hits  []LawHit `json:"hits" nullable:"false"`
-	Cited bool     `json:"cited,omitempty" doc:"The question names an article, and gets no others."`
-	Rule  bool     `json:"rule,omitempty" doc:"Its words are those of a question about a rule."`
+	Hits   []LawHit `json:"hits" nullable:"false"`
+	Cited  bool     `json:"cited,omitempty" doc:"The question names an article, and gets no others."`
+	Absent bool     `json:"absent,omitempty" doc:"It names an article that the library lacks."`
+	Rule   bool     `json:"rule,omitempty" doc:"Its words are those of a question about a rule."`
 }
 
 // LawHit quotes one clause of an article.
@@ -51,6 +53,9 @@ func hitOf(text LawText, parts []statute.Article, part int, q ranking.Quotation)
 	}
 }
 
+// citation matches a folded question that begins with an article and a kind of text.
+var citation = lazyregexp.New(`^(khoan \d+ )?dieu \d+[a-z]? (cua )?(bo luat|luat|nghi |nd|thong tu|tt|quyet dinh|qd)`)
+
 // Search returns the articles that are nearest to a question, or the one that it cites.
 func (s *Service) Search(ctx context.Context, q LawQuestion) (LawAnswer, error) {
 	answer := LawAnswer{Hits: []LawHit{}, Rule: ask.AboutRule(q.Question)}
@@ -62,6 +67,7 @@ func (s *Service) Search(ctx context.Context, q LawQuestion) (LawAnswer, error) 
 	if hits, err := s.cited(q.Question, texts); hits != nil || err != nil {
 		return LawAnswer{Hits: hits, Cited: true}, err
 	}
+	answer.Absent = citation.MatchString(schema.Fold(q.Question))
 	if q.OnlyRule && !answer.Rule {
 		return answer, nil
 	}
@@ -90,12 +96,12 @@ func (s *Service) cited(question string, texts []LawText) (hits []LawHit, err er
 	for _, t := range texts {
 		names = append(names, ranking.Name{Number: t.Number, Title: t.Title})
 	}
-	citation, ok := ranking.Cite(question, names)
+	named, ok := ranking.Cite(question, names)
 	if !ok {
 		return nil, nil
 	}
-	text := texts[citation.Texts[0]]
-	for _, i := range citation.Texts {
+	text := texts[named.Texts[0]]
+	for _, i := range named.Texts {
 		if other := texts[i]; (text.Future || text.Replaced) && !other.Future && !other.Replaced &&
 			schema.Fold(other.Title) == schema.Fold(text.Title) {
 			text = other
@@ -103,12 +109,12 @@ func (s *Service) cited(question string, texts []LawText) (hits []LawHit, err er
 	}
 	parts, err := s.load(text.file)
 	for i, a := range parts {
-		if a.Number != citation.Article {
+		if a.Number != named.Article {
 			continue
 		}
-		quotation, ok := ranking.QuoteClause(a, citation.Clause)
-		if !ok {
-			quotation = new(ranking.Index).Quote("", a)
+		quotation, ok := ranking.QuoteClause(a, named.Clause)
+		if !ok || named.Clause == "" {
+			quotation = ranking.Quotation{Clause: []ranking.Fragment{{Text: a.Text}}}
 		}
 		hits = append(hits, hitOf(text, parts, i, quotation))
 	}
@@ -138,6 +144,12 @@ func (s *Service) indexOf(ctx context.Context, texts []LawText) (*index, error) 
 			s.Log.WarnContext(ctx, "a text of law is left out of the search", "text", t.ID, "error", err)
 		} else if err != nil {
 			return nil, err
+		}
+		// What stands above the first article is a letterhead, whose title would match many questions.
+		for i := range max(0, slices.IndexFunc(parts, func(a statute.Article) bool { return a.Number == "1" })) {
+			if parts[i].Heading == "" {
+				parts[i].Text = ""
+			}
 		}
 		x.Add(t.Title, parts)
 	}

@@ -123,6 +123,7 @@ export function FactsForm({ id, draft, proposed, texts, onSaved, onCancel }: For
       <Textarea
         label={t('library.name')}
         autosize
+        autoFocus
         data-autofocus
         maxLength={300}
         value={title}

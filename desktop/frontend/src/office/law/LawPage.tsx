@@ -8,6 +8,7 @@ import { showDate, showDay } from '../../base/format/time'
 import { useWords } from '../../base/i18n'
 import { Chip } from '../../base/ui/Chip'
 import type { Column } from '../../base/ui/columns'
+import { Note } from '../../base/ui/Note'
 import { Loaded, Page } from '../../base/ui/Page'
 import { SearchField } from '../../base/ui/SearchField'
 import { useShortcuts } from '../../base/ui/shortcuts'
@@ -60,7 +61,7 @@ export function LawPage() {
           <input
             ref={input}
             autoFocus
-            type="text"
+            type="search"
             name="question"
             autoComplete="off"
             maxLength={500}
@@ -143,8 +144,9 @@ function Related({ question: typed, replaced, texts }: { question: string; repla
   })
   return (
     <Loaded query={answer}>
-      {({ hits }) => (
+      {({ hits, absent }) => (
         <>
+          {absent === true && <Note tone="wait">{t('library.absent')}</Note>}
           <ol className={css.hits}>
             {hits.map((hit) => (
               <li key={`${hit.text.id} ${hit.part}`}>

@@ -14,8 +14,13 @@ import { lawFirstTexts } from './texts.first'
 export const headingOf = ({ number, heading }: { number?: string; heading?: string }) =>
   [number && `Điều ${number}`, heading].filter(Boolean).join('. ')
 
-export const sourceOf = ({ title, number }: LawText, within?: string) =>
-  [within && `${within} ban hành kèm theo`, title, number && `(số ${number})`].filter(Boolean).join(' ')
+/** A decree and its like have their number after their kind, and a law after its name. */
+const kind = /^(Nghị định|Nghị quyết|Thông tư liên tịch|Thông tư|Quyết định|Chỉ thị|Kế hoạch|Công văn)(?= |$)/
+
+export function sourceOf({ title, number }: LawText, within?: string): string {
+  const numbered = kind.test(title) ? title.replace(kind, (name) => `${name} số ${number}`) : `${title} số ${number}`
+  return `${within === undefined ? '' : `${within} ban hành kèm theo `}${number === '' ? title : numbered}`
+}
 
 type MarksProps = { text: LawText; district?: boolean | undefined; links?: boolean }
 

@@ -38,6 +38,7 @@ export function TextPage({ id, part }: { id: string; part: string | undefined })
       title={text?.title ?? t('law.title')}
       back={{ to: lawPaths.law, label: t('law.title') }}
       caption={text && dotted(text.number, t('law.inForce', { day: showDate(text.in_force) }))}
+      width="narrow"
       focus={part === undefined}
       actions={manages && text?.own === true && <Changes text={text} />}
       query={whole}

@@ -33,7 +33,7 @@ it('quotes a clause with its source and marks, and asks for replaced texts only 
     'Người đi đò nộp:\n2. <b>Xe máy</b> trả theo bảng giá.',
   )
   expect(row.getAllByRole('link').map((one) => one.getAttribute('href'))).toEqual(['/law/a/3', '/law/b'])
-  row.getByText('Quy chế bến đò (số 01/2020) · khoản 2 trong 4 khoản · có hiệu lực từ 01/01/2020')
+  row.getByText('Quy chế bến đò số 01/2020 · khoản 2 trong 4 khoản · có hiệu lực từ 01/01/2020')
   row.getByText(/Nêu cấp huyện/)
   screen.getByText(/từ 1 văn bản này/)
   expect(searchLaw.mock.lastCall?.[0].replaced).toBe(false)

@@ -24,6 +24,7 @@ export default {
     quotesOnly:
       'The program only quotes from {{n}} {{n, plural(one: text; other: texts)}}. What you need may be missing.',
     onTheWay: 'Not on this machine yet: {{n}} more.',
+    absent: 'That article wasn’t found in the library.',
     nothing: 'No article has these words.',
     empty: 'There are no texts yet. The administrator of the province or of the office adds them here.',
     drop: 'Drop Word files or PDFs here to add texts.',

@@ -9,6 +9,7 @@ export const lawTexts = defineTexts({
     withReplaced: 'Cả văn bản đã bị thay thế',
     quotesOnly: 'Máy chỉ trích nguyên văn từ {{n}} văn bản này. Điều bạn cần có thể không có ở đây.',
     onTheWay: 'Còn {{n}} văn bản chưa về tới máy này.',
+    absent: 'Không tìm thấy điều này trong thư viện.',
     nothing: 'Không có điều nào có những chữ này.',
     empty: 'Chưa có văn bản nào. Người quản trị của tỉnh hoặc của cơ quan thêm văn bản vào đây.',
     drop: 'Thả tệp Word hoặc PDF vào đây để thêm văn bản.',

@@ -13,7 +13,7 @@ import { ReadingFilters } from '../../suggest/ReadingFilters'
 import type { QuestionReading } from '../../suggest/calls'
 import { useAnswer, useExampleQuestion } from '../../suggest/questions'
 import { ProblemNote } from '../../../base/ui/ProblemNote'
-import { useApi, useAtProvince, useRights, useSchema } from '../../../base/api/queries'
+import { useApart, useApi, useAtProvince, useRights, useSchema } from '../../../base/api/queries'
 import type { Schema } from '../../../base/api/types'
 import { navigate, paths } from '../../../base/ui/router'
 import { useShortcuts } from '../../../base/ui/shortcuts'
@@ -65,6 +65,7 @@ export function FindBar({ schema, leads = false, first = false, filter }: Props)
   const { t, label } = useWords(todayTexts, suggestTexts)
   const { may } = useRights()
   const atProvince = useAtProvince()
+  const apart = useApart()
   const example = useExampleQuestion()
   const api = useApi(todayCalls)
   const input = useRef<HTMLInputElement>(null)
@@ -84,8 +85,9 @@ export function FindBar({ schema, leads = false, first = false, filter }: Props)
   })
   const result = ready ? found.data : undefined
   const readings = leads ? answer.readings : (result?.readings ?? [])
-  // A leader doesn't begin receptions here.
-  const groups = result?.groups.filter(({ kind }) => !leads || kind !== 'procedures') ?? []
+  // A leader doesn't begin receptions here, and the Party and the Front have no register for them.
+  const groups =
+    result?.groups.filter(({ kind, collection }) => kind !== 'procedures' || (!leads && collection !== '')) ?? []
   const choices = groups.flatMap(choicesOf)
   const places = usePlaces()
   const pages = ready ? findByLabel(places, asked).slice(0, pagesAtMost) : []
@@ -169,7 +171,7 @@ export function FindBar({ schema, leads = false, first = false, filter }: Props)
               title={filter?.hint}
               maxLength={200}
               aria-keyshortcuts="/"
-              placeholder={leads ? t(`ai.ask.${hint}`, { example }) : t('find.hint')}
+              placeholder={leads ? t(`ai.ask.${hint}`, { example }) : t(apart ? 'find.hintApart' : 'find.hint')}
               value={typed}
               onChange={(event) => {
                 setTyped(event.currentTarget.value)

@@ -70,6 +70,7 @@ export default {
   find: {
     label: 'Find or receive',
     hint: 'A name, number, code or procedure…',
+    hintApart: 'A name, number or subject…',
     people: 'People',
     procedures: 'Receive',
     all: 'Show all {{total}}',

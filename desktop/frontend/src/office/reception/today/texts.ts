@@ -70,6 +70,7 @@ export const todayTexts = defineTexts({
   find: {
     label: 'Tìm hoặc tiếp nhận',
     hint: 'Tên, số giấy tờ, mã hồ sơ, thủ tục…',
+    hintApart: 'Tên, số văn bản, nội dung…',
     people: 'Người dân',
     procedures: 'Tiếp nhận mới',
     all: 'Xem cả {{total}}',
