@@ -121,6 +121,8 @@ func listKinds(records int) []listKind {
 		{"all", always(engine.Query{}), 0},
 		{"all by name", always(engine.Query{SortField: "ChuHoSo"}), 0},
 		{"all by name, descending", always(engine.Query{SortField: "ChuHoSo", Desc: true}), 0},
+		{"all by a mostly empty field", always(engine.Query{SortField: "MoLaiLuc"}), 0},
+		{"a word of all by a mostly empty field", always(engine.Query{Text: "mau", SortField: "MoLaiLuc"}), 200},
 		{"all, a later page", always(engine.Query{}), 200},
 		{"one day", func(i int) engine.Query { return engine.Query{Filters: between(i, 1)} }, 0},
 		{"one week", func(i int) engine.Query { return engine.Query{Filters: between(i, 7)} }, 0},

@@ -18,6 +18,7 @@ type band struct {
 	prefix, from, to []byte
 	exact            bool   // only a record's id follows prefix, so that one row can be looked up
 	every            []byte // the prefix of a wider range with exactly one row for each record; nil if there is none
+	empty            *band  // unless nil, the packed rows of that range, which a scan doesn't find
 }
 
 func (s *search) band(kind byte, parts ...[]byte) band {
@@ -31,20 +32,26 @@ func (s *search) exact(kind byte, parts ...[]byte) band {
 	return r
 }
 
-// sortRows returns the range of index rows that sorts the collection by a field.
+// sortRows returns the range of index rows that sorts the collection by a field. It lacks packed empty cells.
 func (s *search) sortRows(f *schema.Field) band {
 	r := s.band(indexSort, fieldBytes(f))
 	r.every = r.prefix
+	if empty := s.emptyRows(f); !empty.unpacked() {
+		r.empty = &empty
+	}
 	return r
 }
 
 func (s *search) equalRows(f *schema.Field, value any) band {
-	kind, key := byte(indexEqual), equalKey(f, value)
-	if sortTells(f) {
-		kind, key = indexSort, f.SortKey(value)
+	if !sortTells(f) {
+		return s.exact(indexEqual, fieldBytes(f), equalKey(f, value))
 	}
-	r := s.exact(kind, fieldBytes(f), key)
-	r.every = s.band(kind, fieldBytes(f)).prefix
+	key := f.SortKey(value)
+	if key[0] == schema.SortMissing {
+		return s.emptyRows(f)
+	}
+	r, order := s.exact(indexSort, fieldBytes(f), key), s.sortRows(f)
+	r.every, r.empty = order.every, order.empty
 	return r
 }
 
@@ -96,6 +103,7 @@ type found struct {
 	exact  []byte       // what only an id follows, as in band; nil: more does
 	rows   []store.Rows // the ranges to read
 	left   []store.Rows // those not yet read
+	empty  *band        // packed rows that are read after them; nil: there are none
 	ids    []crdt.RecordID
 	done   bool   // all have been read
 	others *found // all records that don't have the rows; nil: no rows tell them
@@ -108,6 +116,7 @@ func look(r band) *found {
 	}
 	if r.every != nil {
 		f.others = &found{rows: []store.Rows{{Prefix: r.every, From: r.every, To: r.from}, {Prefix: r.every, From: r.to, To: after(r.every)}}}
+		f.others.empty = r.empty
 	}
 	return f
 }
@@ -135,7 +144,14 @@ func (s *search) readOn(f *found, n int) (err error) {
 			f.left = f.left[1:]
 		}
 	}
-	if f.done = len(f.left) == 0; f.done || f.others == nil {
+	if f.done = len(f.left) == 0; f.done && f.empty != nil {
+		var empty []crdt.RecordID
+		if empty, f.done, err = s.atMost(*f.empty, n); err != nil {
+			return err
+		}
+		f.ids = append(f.ids, empty...)
+	}
+	if f.done || f.others == nil {
 		return nil
 	}
 	return s.readOn(f.others, n)

@@ -20,10 +20,10 @@ func (x *Index) Between(tx *store.Tx, c *schema.Collection, f *schema.Field, fro
 		return nil, err
 	}
 	if from == nil {
-		rows = s.exact(indexSort, fieldBytes(f), f.SortKey(nil))
-	} else {
-		rows.narrow(f.SortKey(from), after(f.SortKey(to)))
+		ids, err := s.having(s.emptyRows(f))
+		return sorted(ids), err
 	}
+	rows.narrow(f.SortKey(from), after(f.SortKey(to)))
 	found := look(rows)
 	err = s.readOn(found, math.MaxInt32)
 	return found.ids, err

@@ -152,6 +152,10 @@ func (x *Index) Step(tx *store.Tx) (more, ready bool, err error) {
 	if err != nil {
 		return false, false, err
 	}
+	foreign, err := x.buildsOther(tx, g)
+	if err != nil {
+		return false, false, err
+	}
 	made, err := x.madeOf(tx, g.Index)
 	switch {
 	case err != nil:
@@ -159,13 +163,23 @@ func (x *Index) Step(tx *store.Tx) (more, ready bool, err error) {
 	case p != nil:
 		ready, err = x.advance(tx, g, p)
 		return true, ready, err
-	case g.Build.Number == 0 && made != x.today: // there was no room for it before
+	case foreign, g.Build.Number == 0 && made != x.today: // there was no room for it before
 		return true, true, x.plan(tx)
 	case g.Build.Number != 0 && !g.Build.Records:
 		ready, err = x.build(tx, g)
 		return true, ready, err
 	}
 	return false, false, nil
+}
+
+// buildsOther reports whether the build under way is for another pack or release, because Plan found no room to replace
+// it. It must not go on: whoever began it would take today's rows for their own.
+func (x *Index) buildsOther(tx *store.Tx, g store.Generations) (bool, error) {
+	if g.Build.Number == 0 || g.Build.Records {
+		return false, nil
+	}
+	made, err := x.madeOf(tx, g.Build.Number)
+	return made != x.today, err
 }
 
 // HasStaleRows reports whether the store may hold rows that no longer follow their records, and so keep what was erased

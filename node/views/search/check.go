@@ -174,7 +174,7 @@ func (k *Check) extraRows(ctx context.Context, collection string) error {
 		if err != nil {
 			return err
 		}
-		if !containsKey(k.index.rowsOf(read), row) {
+		if !containsKey(k.made.shared(k.index.today, k.index.rowsOf(read)), row) {
 			k.report(RowExtra, fmt.Sprintf("index %q of %s %v", string(kindOf(row)), collection, id))
 		}
 		return nil

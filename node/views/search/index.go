@@ -10,7 +10,7 @@
 // that both packs define alike (parts.go, build.go). A change of a province's registers is made in place (patch.go).
 //
 // Rows are stored on disk as rows.go encodes them, except that rows shared by many records are packed into bitmaps
-// (packed.go).
+// (packed.go). So are most empty cells of the sort index (empty.go).
 package search
 
 import (

@@ -80,7 +80,11 @@ func (o *ordered) walk(most int, wanted func(crdt.RecordID) (bool, error)) (rows
 		if !ok {
 			continue
 		}
-		err := o.tx.ScanRows(scan, func(row []byte) (bool, error) {
+		scanRows := o.tx.ScanRows
+		if part == schema.SortMissing && o.within.empty != nil {
+			scanRows = o.scanEmpty
+		}
+		err := scanRows(scan, func(row []byte) (bool, error) {
 			if o.q.Desc && bytes.Compare(row, o.within.to) >= 0 {
 				return true, nil
 			}

@@ -39,6 +39,9 @@ func isPacked(row []byte) bool {
 		return false
 	}
 	kind := rest[0]
+	if kind == indexSort {
+		return len(rest) > 5 && rest[5] == sortEmpty // after the kind and the field
+	}
 	return kind == indexEqual || kind == indexScope || kind == indexDigits || kind == indexToken && rest[1] > '9'
 }
 

@@ -25,6 +25,14 @@ import (
 type parts struct {
 	digests map[string]views.Digest
 	bytes   []byte // what the store keeps of it
+
+	// fuller has, for each order whose empty cells are packed, the digest that it has with rows for them (empty.go).
+	// It isn't stored, so only the current pack's parts have it.
+	fuller map[string]views.Digest
+}
+
+func newParts() *parts {
+	return &parts{digests: map[string]views.Digest{}, fuller: map[string]views.Digest{}}
 }
 
 // wordsVersion counts the changes to [schema.Words], so that an index with other words is rebuilt.
@@ -33,7 +41,7 @@ const wordsVersion = 2
 // partsOf returns the parts of the index that a pack defines, each with the digest of its definition. byScope includes
 // the per-commune sort order (Config.ByScope).
 func partsOf(p *schema.Pack, byScope bool) (*parts, error) {
-	out := &parts{digests: map[string]views.Digest{}}
+	out := newParts()
 	rare := rareFigures(p)
 	for _, c := range p.Collections {
 		err := out.addDigested(p, c, byScope)
@@ -65,7 +73,7 @@ func (p *parts) addDigested(pack *schema.Pack, c *schema.Collection, byScope boo
 	key := digestedKey{weak.Make(c), pack.OffsetMinutes, byScope}
 	own, found := digested.Load(key)
 	if !found {
-		computed := &parts{digests: map[string]views.Digest{}}
+		computed := newParts()
 		if err := computed.collection(pack, c, byScope); err != nil {
 			return err
 		}
@@ -73,6 +81,7 @@ func (p *parts) addDigested(pack *schema.Pack, c *schema.Collection, byScope boo
 		runtime.AddCleanup(c, digested.Delete, any(key))
 	}
 	maps.Copy(p.digests, own.(*parts).digests)
+	maps.Copy(p.fuller, own.(*parts).fuller)
 	return nil
 }
 
@@ -104,10 +113,10 @@ func decodeParts(b []byte) (*parts, error) {
 	return p, nil
 }
 
-// both returns the parts of the index that p and today define identically.
+// both returns those of p's parts that can answer under today's pack.
 func (p *parts) both(today *parts) (*parts, error) {
 	out := &parts{digests: maps.Clone(p.digests)}
-	maps.DeleteFunc(out.digests, func(name string, d views.Digest) bool { return today.digests[name] != d })
+	maps.DeleteFunc(out.digests, func(name string, _ views.Digest) bool { return !p.has(today, []byte(name)) })
 	return out, out.encode()
 }
 
@@ -127,6 +136,11 @@ func (p *parts) collection(pack *schema.Pack, c *schema.Collection, byScope bool
 			add(form, indexSort, fieldBytes(f))
 		} else if f.Sortable {
 			add([]any{form, collation.Version}, indexSort, fieldBytes(f))
+		}
+		if f.Sortable && !needsEmptyRows(c, f) {
+			name := string(store.Row(c.ID, []byte{indexSort}, fieldBytes(f)))
+			p.fuller[name] = p.digests[name]
+			add([]any{p.fuller[name], packing, emptyPacking}, indexSort, fieldBytes(f))
 		}
 		if f.Filter && !sortTells(f) {
 			add([]any{form, packing}, indexEqual, fieldBytes(f))
@@ -204,24 +218,27 @@ func partOf(row []byte) string {
 	return string(row[:n])
 }
 
-// has reports whether p and today define the part of the index that a row belongs to identically.
+// has reports whether p and today define the part of the index that a row belongs to identically, or whether
+// p has its fuller form.
 func (p *parts) has(today *parts, row []byte) bool {
 	if p == today {
 		return true
 	}
 	part := partOf(row)
 	made, ok := p.digests[part]
-	return ok && made == today.digests[part]
+	return ok && made == today.digests[part] || p.isFuller(today, part)
 }
 
-// shared returns the rows that belong to parts of the index which p and today define identically.
+// shared returns the rows that belong to the parts which p has, in the form in which p stores them.
 func (p *parts) shared(today *parts, rows [][]byte) [][]byte {
 	if p == today {
 		return rows
 	}
 	var out [][]byte
 	for _, row := range rows {
-		if p.has(today, row) {
+		if kindOf(row) == indexSort && isPacked(row) && p.isFuller(today, partOf(row)) {
+			out = append(out, unpackedEmpty(row))
+		} else if p.has(today, row) {
 			out = append(out, row)
 		}
 	}

@@ -77,6 +77,9 @@ func (x *Index) beginPatch(tx *store.Tx) (begun bool, err error) {
 	maps.Copy(names, x.today.digests)
 	p := &patch{Of: x.today.digest()}
 	for _, name := range slices.Sorted(maps.Keys(names)) {
+		if made.isFuller(x.today, name) { // It can go on answering only beside a second generation.
+			return false, nil
+		}
 		if made.has(x.today, []byte(name)) {
 			continue
 		}

@@ -17,7 +17,7 @@ import (
 // Kinds of index, the first byte after the collection's name. What follows is
 // ordered bytes, and then the record's id.
 const (
-	indexSort    = 's' // field, sort key
+	indexSort    = 's' // field, sort key or sortEmpty
 	indexEqual   = 'f' // field, value; where the sort index doesn't tell (sortTells)
 	indexToken   = 't' // word 0
 	indexDigits  = 'n' // the first bytes of a word that begins with a digit, 0
@@ -69,7 +69,7 @@ func (x *Index) rowsOf(r *views.Record) (rows [][]byte) {
 	x.addSubsets(r, add)
 	switch r.Existence {
 	case crdt.Present:
-		addShown(r, add)
+		x.addShown(r, add)
 		if x.cfg.ByScope {
 			addScopeOrder(r, add)
 		}
@@ -83,11 +83,11 @@ func (x *Index) rowsOf(r *views.Record) (rows [][]byte) {
 }
 
 // addShown calls add with each index row of a visible record: its sort keys, filter values, words, tags and so on.
-func addShown(r *views.Record, add func(kind byte, parts ...[]byte)) {
+func (x *Index) addShown(r *views.Record, add func(kind byte, parts ...[]byte)) {
 	c := r.Collection
 	for _, f := range c.Fields {
 		if f.Sortable {
-			add(indexSort, fieldBytes(f), f.SortKey(r.Values[f.Name]))
+			add(indexSort, fieldBytes(f), x.sortKey(c, f, r.Values[f.Name]))
 		}
 		if f.Filter && !sortTells(f) {
 			add(indexEqual, fieldBytes(f), equalKey(f, r.Values[f.Name]))

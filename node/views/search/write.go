@@ -33,11 +33,15 @@ func (x *Index) write(tx *store.Tx, all []rowChange) error {
 	if err != nil {
 		return err
 	}
+	foreign, err := x.buildsOther(tx, g)
+	if err != nil {
+		return err
+	}
 	made, err := x.madeOf(tx, g.Index)
 	if err != nil {
 		return err
 	}
-	if made != x.today && g.Build.Number == 0 { // A patch is under way, or there was no room for a build before.
+	if foreign || made != x.today && g.Build.Number == 0 { // A patch is under way, or Plan found no room.
 		p, err := x.patching(tx, g)
 		if err != nil {
 			return err

@@ -67,7 +67,7 @@ func (s *search) withText(text string, filters ...Filter) ([]crdt.RecordID, erro
 	ids, but, err := part.all(bands, sets...)
 	if err == nil && but {
 		var every []crdt.RecordID
-		every, err = s.having(s.sortRows(s.by))
+		every, err = s.having(s.sortRows(usualOrder(s.c))) // This order has a row for each record.
 		ids = those(every, ids, false)
 	}
 	if err != nil {
