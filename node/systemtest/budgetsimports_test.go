@@ -11,6 +11,7 @@ import (
 	"path/filepath"
 	"slices"
 	"strings"
+	"syscall"
 	"testing"
 	"time"
 
@@ -83,24 +84,37 @@ func sqliteImport(file string, rows int) string {
 	return script.String() + "select 'rows ' || max(n) from dossiers;\n"
 }
 
+// timedCommands returns the seconds that some work takes, and the processor time of the commands that it waits for.
+// On a busy machine, only the latter can be compared.
+func timedCommands(t *testing.T, work func()) (seconds, processorSeconds float64) {
+	used := func() time.Duration {
+		var usage syscall.Rusage
+		testkit.Check(t, syscall.Getrusage(syscall.RUSAGE_CHILDREN, &usage))
+		return time.Duration(usage.Utime.Nano() + usage.Stime.Nano())
+	}
+	before := used()
+	return timed(work).Seconds(), (used() - before).Seconds()
+}
+
 // measureImports times whole commands. An import reads its file and works out index rows on the second core, but
 // commits one save after the other.
 func measureImports(t *testing.T) {
 	var diskBytes []float64
 	for _, rows := range []int{10_000, 100_000} {
 		office, file := newMeasuredOffice(t, t.TempDir()), dossierFile(t, 0, rows)
-		ours := timed(func() { office.importFile(file, rows) }).Seconds()
+		ours, ourProcessor := timedCommands(t, func() { office.importFile(file, rows) })
 		script := sqliteImport(file, rows)
-		peers := timed(func() {
+		peers, peersProcessor := timedCommands(t, func() {
 			out := toolOutput(t, script, "sqlite3", "-bail", filepath.Join(t.TempDir(), "db"))
 			testkit.Equal(t, "SQLite's rows", int(numberIn(t, out, "rows #")), rows)
-		}).Seconds()
+		})
 		budget{fmt.Sprintf("Importing a file of %d,000 rows, against SQLite in C", rows/1000), 2.5, "times"}.report(t,
-			ours/peers, fmt.Sprintf("%.1f s against %.1f", ours, peers))
+			ours/peers, fmt.Sprintf("%.1f s against %.1f", ours, peers),
+			fmt.Sprintf("of processor time, %.1f s against %.1f", ourProcessor, peersProcessor))
 		used := toolOutput(t, "", "du", "-s", "--block-size=1", filepath.Join(office.dir, home.DirStore))
 		diskBytes = append(diskBytes, numberIn(t, used, "^#"))
 	}
-	budget{"Disk space for each further record", 2.5, "KB"}.report(t, (diskBytes[1]-diskBytes[0])/90_000/1000)
+	budget{"Disk space for each further record", 1.7, "KB"}.report(t, (diskBytes[1]-diskBytes[0])/90_000/1000)
 }
 
 // importHouseholds imports the residents of a generated commune, as the page does.
