@@ -133,6 +133,9 @@ func (e *Engine) flip(old, now decisions.Authorities, c *crdt.Checkpoint, from [
 	if err := e.decided.Obeyed(c, now); err != nil {
 		return err
 	}
+	if len(e.reread) > 0 { // They were published while readers still got their old values.
+		e.Derived().Clear()
+	}
 	e.revise(e.reread) // Any earlier, a cache could keep a record's old values under its new revision.
 	e.reread = nil
 	if e.halfRead { // The records that were reread before the start are unknown.

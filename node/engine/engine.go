@@ -30,6 +30,7 @@ import (
 	"github.com/vungxa/vungxa/node/decisions"
 	"github.com/vungxa/vungxa/node/decisions/erasure"
 	"github.com/vungxa/vungxa/node/inbox"
+	"github.com/vungxa/vungxa/node/internal/base/derived"
 	"github.com/vungxa/vungxa/node/ledger"
 	"github.com/vungxa/vungxa/node/schema"
 	"github.com/vungxa/vungxa/node/store"
@@ -133,6 +134,7 @@ type Engine struct {
 	views     []views.View // all views, including the two below, which also answer queries
 	search    *search.Index
 	figures   *figures.Figures
+	derived   atomic.Pointer[derived.Cache]
 	rebuild   rebuild
 	gaps      gapCache
 	exposures exposureCache

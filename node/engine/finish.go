@@ -119,6 +119,7 @@ func (e *Engine) publish(b *batch) {
 		for _, v := range e.views {
 			v.Publish(b.changes, b.position)
 		}
+		e.Derived().Publish(b.changes)
 	}
 	if e.rebuild.failed() != nil {
 		e.rebuild.start(e) // there is room again, perhaps

@@ -35,6 +35,7 @@ func (e *Engine) revise(changed []ledger.RecordName) {
 
 // reviseAll notes that any record may have changed.
 func (e *Engine) reviseAll() {
+	e.Derived().Clear()
 	e.state.Lock()
 	defer e.state.Unlock()
 	for _, c := range e.cfg.Pack.Collections {

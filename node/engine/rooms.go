@@ -143,6 +143,9 @@ func (e *Engine) Receipts(scope crdt.Scope) ([]*identity.Receipt, error) {
 	return e.arrival.Receipts(scope)
 }
 
+// MayHaveArrived is false if no record of a scope can be [Placed.Arrived]; see [ticks.Tracker.MayHaveArrived].
+func (e *Engine) MayHaveArrived(scope crdt.Scope) bool { return e.arrival.MayHaveArrived(scope) }
+
 // Carry records which entries were written to a USB drive; see [ticks.Tracker.Carry].
 func (e *Engine) Carry(name string, upTo map[crdt.LogID]uint64) error {
 	return e.arrival.Carry(name, upTo)

@@ -5,6 +5,7 @@ import (
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/kpi"
+	"github.com/vungxa/vungxa/node/internal/base/derived"
 	"github.com/vungxa/vungxa/node/store"
 	"github.com/vungxa/vungxa/node/views"
 	"github.com/vungxa/vungxa/node/views/figures"
@@ -24,7 +25,8 @@ func (e *Engine) openSearch() (err error) {
 	of.Read = e.readNow
 	e.search, err = search.New(search.Config{
 		Source: of, Field: e.fieldOf, Ticked: e.ticked, Stopped: e.rebuild.failed, ByScope: len(e.cfg.Scopes) > 1,
-		Hidden: e.hiddenFrom,
+		Hidden:           e.hiddenFrom,
+		SharedKeysChange: func(collection string) { e.Derived().Touch(derived.SharedKeys(collection)) },
 	})
 	if err != nil {
 		return err
@@ -38,9 +40,15 @@ func (e *Engine) openSearch() (err error) {
 func (e *Engine) openViews() (err error) {
 	e.write.Lock()
 	defer e.write.Unlock()
+	cache, err := derived.Open(e.source(), e.search.Definition())
+	if err != nil {
+		return err
+	}
 	if e.figures, err = figures.Open(e.source()); err != nil {
 		return err
 	}
+	e.derived.Store(cache)
+	e.figures.UseCache(cache)
 	e.figures.UseIndex(e.search)
 	e.views = []views.View{e.figures, e.search}
 	for _, open := range e.cfg.Views {
@@ -53,9 +61,12 @@ func (e *Engine) openViews() (err error) {
 	return nil
 }
 
+// Derived returns the results that are kept until their records change. It is nil while the engine is being opened.
+func (e *Engine) Derived() *derived.Cache { return e.derived.Load() }
+
 // closeViews lets each view save its state. On a full disk that fails, and the view is recomputed later.
 func (e *Engine) closeViews() error {
-	var errs []error
+	errs := []error{unlessReadOnly(e.Derived().Close())}
 	for _, v := range e.views {
 		errs = append(errs, unlessReadOnly(v.Close()))
 	}
@@ -96,6 +107,7 @@ func (e *Engine) Views() (all []ViewState, err error) {
 
 // renew starts recomputing the views, such as the figures, from the current records. The caller holds e.write.
 func (e *Engine) renew() {
+	e.Derived().Clear()
 	for _, v := range e.views {
 		v.Renew()
 	}

@@ -135,6 +135,19 @@ func (t *Tracker) Receipts(scope crdt.Scope) ([]*identity.Receipt, error) {
 	return out, nil
 }
 
+// MayHaveArrived is false at a province that has no receipt from any machine of a scope's office. Nothing that the
+// province has written there counts as arrived then.
+func (t *Tracker) MayHaveArrived(scope crdt.Scope) bool {
+	t.state.Lock()
+	defer t.state.Unlock()
+	for signer := range t.signers[scope] {
+		if role, known := t.RoleOf(signer); known && role != identity.RoleHub {
+			return true
+		}
+	}
+	return t.Role != identity.RoleHub
+}
+
 // ForgetReceipts drops the receipts that cover a log beyond past, after those entries were removed. Their signers sign
 // again.
 func (t *Tracker) ForgetReceipts(log crdt.LogID, past uint64) error {

@@ -38,6 +38,8 @@ type Config struct {
 	Hidden func(*store.Tx, *schema.Collection, *schema.Viewer) ([]crdt.RecordID, error)
 	// Stopped returns the error that stopped the background work that calls Step, or nil.
 	Stopped func() error
+	// SharedKeysChange, unless nil, is called by a transaction that changes what [Index.SharedKeys] returns.
+	SharedKeysChange func(collection string)
 	// ByScope also keeps each scope's records in their usual order, for a node that has many scopes.
 	ByScope bool
 }
@@ -68,6 +70,9 @@ func New(cfg Config) (*Index, error) {
 	}
 	return &Index{cfg: cfg, today: today, rare: rareFigures(cfg.Pack), keys: keys}, nil
 }
+
+// Definition returns bytes that change with the pack's fields, and with how they are merged and indexed.
+func (x *Index) Definition() []byte { return x.today.bytes }
 
 // Publish implements [views.View] and does nothing, because Write stores the index rows together with their records.
 func (x *Index) Publish([]views.Change, uint64) {}

@@ -81,7 +81,7 @@ func without(all, others [][]byte) [][]byte {
 }
 
 // putKeys stores the change of a record's natural keys.
-func putKeys(tx *store.Tx, before, after [][]byte) error {
+func (x *Index) putKeys(tx *store.Tx, collection string, before, after [][]byte) error {
 	lost := without(before, after)
 	for i, key := range slices.Concat(lost, without(after, before)) {
 		term, holder := splitKey(key)
@@ -94,6 +94,9 @@ func putKeys(tx *store.Tx, before, after [][]byte) error {
 			holders = append(holders, holder)
 		}
 		value := slices.Concat(holders...)
+		if x.cfg.SharedKeysChange != nil && (isShared(holders) || isShared(old)) {
+			x.cfg.SharedKeysChange(collection)
+		}
 		if isShared(holders) {
 			err = tx.PutIndexItem(itemShared+term, value)
 		} else if isShared(old) {

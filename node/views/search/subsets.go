@@ -116,6 +116,8 @@ func (s *search) inSubset(of subset.Subset) ([]crdt.RecordID, error) {
 		return s.inPeriod(s.band(indexClaim, claimKey(claims.Claim(of))))
 	case subset.Contested:
 		return s.contested()
+	case subset.Named:
+		return of.IDs, nil
 	case subset.Damaged:
 		return s.inPeriod()
 	}

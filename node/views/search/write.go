@@ -115,7 +115,8 @@ func (x *Index) put(tx *store.Tx, made *parts, changes []rowChange) error {
 		if err := p.put(c); err != nil {
 			return err
 		}
-		if err := putKeys(tx, made.shared(x.today, c.keysBefore), made.shared(x.today, c.keysAfter)); err != nil {
+		keysBefore, keysAfter := made.shared(x.today, c.keysBefore), made.shared(x.today, c.keysAfter)
+		if err := x.putKeys(tx, c.Collection, keysBefore, keysAfter); err != nil {
 			return err
 		}
 		counts[c.Collection] += c.shown

@@ -55,6 +55,8 @@ type (
 	Claiming claims.Claim
 	// Contested has the records that share a claim with another, including deleted ones.
 	Contested struct{}
+	// Named has the records with some IDs.
+	Named struct{ IDs []crdt.RecordID }
 	// Damaged has the records that were too damaged to be indexed, and so may be missing from another subset.
 	Damaged struct{}
 )
@@ -72,6 +74,7 @@ func (Amended) isSubset()       {}
 func (WrittenBeyond) isSubset() {}
 func (Claiming) isSubset()      {}
 func (Contested) isSubset()     {}
+func (Named) isSubset()         {}
 func (Damaged) isSubset()       {}
 
 // Visit is called with a record, and the time at which it was made.

@@ -7,6 +7,7 @@ import (
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/base/derived"
 	"github.com/vungxa/vungxa/node/internal/base/subset"
 	"github.com/vungxa/vungxa/node/schema"
 )
@@ -76,6 +77,9 @@ func (r *Records) EachCandidate(c *schema.Collection, subsets []subset.Subset, f
 	}
 	return subset.Each(r.cfg.Unfiltered, c, subsets, f)
 }
+
+// Derived returns the node's cache. What is kept there about reference data is the same for all callers.
+func (r *Records) Derived() *derived.Cache { return derived.Of(r.cfg.Unfiltered) }
 
 // EachPlaced is like [Records.EachRecord], with each record's scope.
 func (r *Records) EachPlaced(collection string, f func(engine.Placed) error) error {
