@@ -35,12 +35,16 @@ func (d *Daemon) apiConfig() api.Config {
 	} else {
 		d.configureOffice(&cfg)
 	}
+	var rules []findings.Rule
 	for _, p := range d.parts {
-		cfg.Findings = append(cfg.Findings, p.Findings...)
+		if cfg.Findings = append(cfg.Findings, p.Findings...); p.Counted != nil {
+			rules = append(rules, p.Counted...)
+		} else {
+			rules = append(rules, p.Findings...)
+		}
 	}
-	rules := cfg.Findings
 	if d.self.Claims.Role == identity.RoleHub { // It counts the communes' copies, but only they are asked.
-		rules = append((&twins.Service{Env: d.env(), CountsOnly: true}).Part().Findings, rules...)
+		rules = append((&twins.Service{Env: d.env(), CountsOnly: true}).Part().Counted, rules...)
 	}
 	cfg.Undecided = findings.Undecided(d.engine, d.Pack(), rules)
 	return cfg

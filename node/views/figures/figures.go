@@ -14,6 +14,7 @@ import (
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/kpi/tally"
+	"github.com/vungxa/vungxa/node/internal/base/derived"
 	"github.com/vungxa/vungxa/node/store"
 	"github.com/vungxa/vungxa/node/views"
 )
@@ -22,6 +23,7 @@ import (
 type Figures struct {
 	of       views.Source
 	index    Index
+	cache    *derived.Cache
 	monthly  map[string]*tally.Register // by collection
 	digested []byte                     // what of the pack the figures are made of
 	layout   map[string]registerLayout  // the same for each register

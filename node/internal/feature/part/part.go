@@ -40,6 +40,8 @@ type Part struct {
 	Items []Item
 	// Findings are the rules that must still hold when machines have worked apart. They feed the inbox.
 	Findings []findings.Rule
+	// Counted, unless nil, takes the place of Findings where only their records are needed, as beside a figure.
+	Counted []findings.Rule
 
 	// Open acquires what the feature needs to run, such as a listener. If it fails, it releases what it has acquired.
 	Open func() error

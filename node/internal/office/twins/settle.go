@@ -15,15 +15,9 @@ import (
 )
 
 func (r *register) finding(p pair, question node.Text) findings.Finding {
-	if p[0].deleted && !p[1].deleted {
-		p = pair{p[1], p[0]}
-	}
-	f := findings.Finding{Kind: "twice", Question: question}
-	for _, t := range p {
-		f.Records = append(f.Records, findings.Record{Collection: r.ID, ID: t.ID})
-		f.Uncounted = f.Uncounted || r.IsSecret(t.Values)
-	}
-	if r.countsOnly {
+	p = p.keptFirst()
+	f := r.counted(r.verdictOn(p, node.Text{}))
+	if f.Question = question; !r.withChoices {
 		return f
 	}
 	for i, kept := range p {

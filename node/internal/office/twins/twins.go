@@ -5,10 +5,10 @@
 package twins
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
-	"maps"
 	"reflect"
 	"slices"
 	"sync"
@@ -16,6 +16,7 @@ import (
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/base/derived"
 	"github.com/vungxa/vungxa/node/internal/base/memo"
 	"github.com/vungxa/vungxa/node/internal/base/naturalkey"
 	"github.com/vungxa/vungxa/node/internal/feature/findings"
@@ -32,7 +33,14 @@ type Service struct {
 	// memory, and it doesn't read the pairs of which a copy was deleted.
 	CountsOnly bool
 
-	mu        sync.Mutex // guards registers and their caches
+	// A figure doesn't wait for the inbox, so each has its own registers.
+	asking, counting finder
+	open             sync.Once
+}
+
+// finder evaluates some registers, for one caller at a time.
+type finder struct {
+	mu        sync.Mutex // guards the registers' caches
 	registers []*register
 }
 
@@ -41,17 +49,34 @@ func New(env part.Env) *Service { return &Service{Env: env} }
 
 // Part returns the feature.
 func (s *Service) Part() part.Part {
-	return part.Part{Name: keeper, Findings: []findings.Rule{s.Findings}}
+	return part.Part{Name: keeper, Findings: []findings.Rule{s.Findings}, Counted: []findings.Rule{s.Counted}}
 }
 
 // Findings is the [findings.Rule].
-func (s *Service) Findings(ctx context.Context) (all []findings.Finding, err error) {
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	if s.registers == nil { // A node is opened again when its registers change.
-		s.registers = registersOf(s.Unfiltered, s.Pack(), s.CountsOnly)
+func (s *Service) Findings(ctx context.Context) ([]findings.Finding, error) {
+	if s.CountsOnly {
+		return s.Counted(ctx)
 	}
-	for _, r := range s.registers {
+	return s.findWith(ctx, &s.asking)
+}
+
+// Counted is like Findings, but names only the records. So it needn't read a pair that it has read before a start.
+func (s *Service) Counted(ctx context.Context) ([]findings.Finding, error) {
+	return s.findWith(ctx, &s.counting)
+}
+
+func (s *Service) findWith(ctx context.Context, f *finder) (all []findings.Finding, err error) {
+	s.open.Do(func() { // A node is opened again when its registers change.
+		s.counting.registers = registersOf(s.Unfiltered, s.Pack(), s.CountsOnly)
+		for _, r := range s.counting.registers {
+			asking := *r
+			asking.withChoices = true
+			s.asking.registers = append(s.asking.registers, &asking)
+		}
+	})
+	f.mu.Lock()
+	defer f.mu.Unlock()
+	for _, r := range f.registers {
 		found, err := r.found.Get(memo.Revision(s.Unfiltered, r.reads...), func() ([]findings.Finding, error) {
 			return r.find(ctx)
 		})
@@ -66,18 +91,17 @@ func (s *Service) Findings(ctx context.Context) (all []findings.Finding, err err
 // register is a collection with natural keys, or one into which the province hands out lists.
 type register struct {
 	*schema.Collection
-	engine     *engine.Engine
-	keys       []naturalkey.Key
-	references []schema.Backlink // the fields that name its records, by a link or as items of a code list
-	reads      []string          // the collections on which its findings depend
-	countsOnly bool
+	engine      *engine.Engine
+	keys        []naturalkey.Key
+	references  []schema.Backlink // the fields that name its records, by a link or as items of a code list
+	reads       []string          // the collections on which its findings depend
+	countsOnly  bool              // see Service
+	withChoices bool
+	sent        *sentRows
 
-	found    memo.Cache[uint64, []findings.Finding]
-	removals memo.Cache[uint64, []removal]
-	// cleared has the pairs that are different things, as of the revision clearedAt. They aren't read again.
-	cleared   map[[2]crdt.RecordID]bool
-	clearedAt uint64
-	sent      sentRows
+	found memo.Cache[uint64, []findings.Finding]
+	// offered has the findings with their choices. Each holds for as long as its verdict is kept.
+	offered map[*verdict]findings.Finding
 }
 
 func registersOf(e *engine.Engine, pack *schema.Pack, countsOnly bool) (all []*register) {
@@ -85,7 +109,7 @@ func registersOf(e *engine.Engine, pack *schema.Pack, countsOnly bool) (all []*r
 		return nil
 	}
 	for _, c := range pack.Collections {
-		r := &register{Collection: c, engine: e, keys: naturalkey.Of(c), cleared: map[[2]crdt.RecordID]bool{}}
+		r := &register{Collection: c, engine: e, keys: naturalkey.Of(c), sent: &sentRows{}}
 		if r.keys == nil && !takesLists(c) {
 			continue
 		}
@@ -135,45 +159,118 @@ func (r *register) readPair(ctx context.Context, ids [2]crdt.RecordID) (pair, er
 	return pair{a, b}, errors.Join(errA, errB)
 }
 
-func (r *register) find(ctx context.Context) (all []findings.Finding, err error) {
-	changed, revision, known := r.engine.ChangedSince(r.ID, r.clearedAt)
-	maps.DeleteFunc(r.cleared, func(ids [2]crdt.RecordID, _ bool) bool {
-		return !known || slices.Contains(changed, ids[0]) || slices.Contains(changed, ids[1])
-	})
-	r.clearedAt = revision
-	var candidates [][2]crdt.RecordID
-	if r.keys != nil {
-		if candidates, err = r.engine.SharedKeys(r.Collection); err != nil {
-			return nil, err
-		}
+// verdict is what has to be asked about a pair. It is kept until something changes that it was read from.
+type verdict struct {
+	IDs       [2]crdt.RecordID // as the finding names them
+	Doubt     node.Text        // why a removal has to be decided again; none for an open pair
+	Uncounted bool
+}
+
+func (r *register) verdictOn(p pair, doubt node.Text) *verdict {
+	p = p.keptFirst()
+	return &verdict{[2]crdt.RecordID{p[0].ID, p[1].ID}, doubt, r.IsSecret(p[0].Values) || r.IsSecret(p[1].Values)}
+}
+
+func (p pair) keptFirst() pair {
+	if p[0].deleted && !p[1].deleted {
+		return pair{p[1], p[0]}
 	}
-	asked := map[[2]crdt.RecordID]bool{}
-	for _, ids := range candidates {
-		if r.cleared[ids] || asked[ids] {
-			continue
-		}
-		p, err := r.readPair(ctx, ids)
-		if isUnreadable(err) {
-			continue
-		}
-		if err != nil {
-			return nil, err
-		}
-		switch open, err := r.isOpen(ctx, p); {
-		case err != nil:
-			return nil, err
-		case open:
-			all, asked[ids] = append(all, r.finding(p, r.question(p))), true
-		default:
-			r.cleared[ids] = true
-		}
+	return p
+}
+
+// sources returns the records of a pair and its decision.
+func (p pair) sources() []derived.Source {
+	return []derived.Source{derived.Record(p[0].ID), derived.Record(p[1].ID), derived.Record(p.decisionID())}
+}
+
+func (p pair) decisionID() crdt.RecordID {
+	return crdt.RefByKey(p[0].Scope, naturalkey.Decisions, p.key()).ID()
+}
+
+func (r *register) find(ctx context.Context) (all []findings.Finding, err error) {
+	open, asked, err := r.openPairs(ctx)
+	if err != nil {
+		return nil, err
 	}
 	withdrawn, err := r.withdrawn(ctx, asked)
-	if all = append(all, withdrawn...); err != nil || r.countsOnly {
-		return all, err
+	if err != nil {
+		return nil, err
 	}
 	reopened, err := r.reopened(ctx)
-	return append(all, reopened...), err
+	if err != nil {
+		return nil, err
+	}
+	offered := map[*verdict]findings.Finding{}
+	first, errFirst := r.findingsOf(ctx, open, offered)
+	last, errLast := r.findingsOf(ctx, reopened, offered)
+	r.offered = offered
+	return slices.Concat(first, withdrawn, last), errors.Join(errFirst, errLast)
+}
+
+// openPairs returns the verdicts on those of the index's pairs that somebody has to decide, and these pairs.
+func (r *register) openPairs(ctx context.Context) (open []*verdict, asked map[[2]crdt.RecordID]bool, err error) {
+	if r.keys == nil {
+		return nil, nil, nil
+	}
+	cache := r.engine.Derived()
+	candidates, err := derived.Get(cache, "pairs "+r.ID, func() ([][2]crdt.RecordID, []derived.Source, error) {
+		pairs, err := r.engine.SharedKeys(r.Collection)
+		return pairs, []derived.Source{derived.SharedKeys(r.ID)}, err
+	})
+	if err != nil {
+		return nil, nil, err
+	}
+	asked = map[[2]crdt.RecordID]bool{}
+	for _, ids := range candidates {
+		key := "pair " + naturalkey.PairKey(ids[0], ids[1])
+		v, err := derived.Get(cache, key, func() (*verdict, []derived.Source, error) {
+			p, err := r.readPair(ctx, ids)
+			if err != nil {
+				return nil, nil, err
+			}
+			if open, err := r.isOpen(ctx, p); !open || err != nil {
+				return nil, p.sources(), err
+			}
+			return r.verdictOn(p, node.Text{}), p.sources(), nil
+		})
+		if err != nil && !isUnreadable(err) {
+			return nil, nil, err
+		}
+		if v != nil && !asked[ids] {
+			open, asked[ids] = append(open, v), true
+		}
+	}
+	return open, asked, nil
+}
+
+// findingsOf returns a finding for each verdict, and notes those with choices in offered.
+func (r *register) findingsOf(
+	ctx context.Context, verdicts []*verdict, offered map[*verdict]findings.Finding,
+) (all []findings.Finding, _ error) {
+	for _, v := range verdicts {
+		if !r.withChoices {
+			all = append(all, r.counted(v))
+			continue
+		}
+		f, known := r.offered[v]
+		if !known {
+			p, err := r.readPair(ctx, v.IDs)
+			if isUnreadable(err) {
+				continue
+			} else if err != nil {
+				return nil, err
+			}
+			f = r.finding(p, cmp.Or(v.Doubt, r.question(p)))
+		}
+		all, offered[v] = append(all, f), f
+	}
+	return all, nil
+}
+
+// counted returns a finding without its question and its choices.
+func (r *register) counted(v *verdict) findings.Finding {
+	records := []findings.Record{{Collection: r.ID, ID: v.IDs[0]}, {Collection: r.ID, ID: v.IDs[1]}}
+	return findings.Finding{Kind: "twice", Records: records, Uncounted: v.Uncounted}
 }
 
 // sharedKey returns the first key by which two records are the same, and false if there is none.
@@ -209,8 +306,7 @@ func (r *register) isOpen(ctx context.Context, p pair) (bool, error) {
 
 // bothStay reports whether all who have decided about a pair found its records different.
 func (r *register) bothStay(ctx context.Context, p pair) (bool, error) {
-	id := crdt.RefByKey(p[0].Scope, naturalkey.Decisions, p.key()).ID()
-	decision, err := r.engine.Get(ctx, naturalkey.Decisions, id)
+	decision, err := r.engine.Get(ctx, naturalkey.Decisions, p.decisionID())
 	if err != nil && !isUnreadable(err) {
 		return false, err
 	}

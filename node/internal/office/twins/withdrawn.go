@@ -8,6 +8,7 @@ import (
 	"reflect"
 	"slices"
 	"strings"
+	"sync"
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node"
@@ -37,6 +38,7 @@ type sentRow struct {
 
 // sentRows holds the handed-out rows of the communes that have a returned one, as of a revision.
 type sentRows struct {
+	mu       sync.Mutex // guards what follows
 	byScope  map[crdt.Scope]map[crdt.RecordID]sentRow
 	revision uint64
 }
@@ -78,7 +80,7 @@ func (r *register) refreshSent() error {
 		err = r.engine.EachHandoutRecord(r.Collection, r.noteSent)
 	}
 	if err != nil {
-		r.sent = sentRows{}
+		r.sent.byScope = nil
 	}
 	return err
 }
@@ -126,6 +128,8 @@ func (r *register) withdrawn(ctx context.Context, asked map[[2]crdt.RecordID]boo
 	if !takesLists(r.Collection) {
 		return nil, nil
 	}
+	r.sent.mu.Lock()
+	defer r.sent.mu.Unlock()
 	if err := r.refreshSent(); err != nil {
 		return nil, err
 	}
@@ -156,7 +160,7 @@ func (r *register) uncorrected(t twin) findings.Finding {
 	f := findings.Finding{
 		Kind: "withdrawn_row", Records: []findings.Record{{Collection: r.ID, ID: t.ID}}, Question: withdrawnMeanwhile,
 	}
-	if r.countsOnly {
+	if !r.withChoices {
 		return f
 	}
 	f.Choices = []findings.Choice{{

@@ -1,0 +1,75 @@
+package twins
+
+import (
+	"fmt"
+	"sync/atomic"
+	"testing"
+
+	"github.com/vungxa/vungxa/crdt"
+	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/feature/findings"
+	"github.com/vungxa/vungxa/node/internal/testkit"
+	"github.com/vungxa/vungxa/node/overview"
+)
+
+// receive saves some dossiers of different people, who are numbered from first on.
+func receive(t *testing.T, n *testkit.Node, first, count int) []crdt.RecordID {
+	save := engine.Save{Officer: "Hoa", Class: crdt.ClassRecords}
+	for i := range count {
+		save.Changes = append(save.Changes, engine.Change{Collection: "dossiers", Values: with(dossier, values{
+			"MaDoiTuong": fmt.Sprintf("004190%06d", first+i), "NgayTiepNhan": testkit.Start.UnixMilli(),
+		})})
+	}
+	return testkit.Must(n.Save(t.Context(), save))
+}
+
+// figureOf returns a function that gives a figure's undecided records, and how many reads that took.
+func figureOf(t *testing.T, n *testkit.Node, atProvince bool) func() (undecided, reads int) {
+	n.Figures().Wait()
+	m, desk := newMachine(t, n), testkit.Must(overview.Open(n, testkit.Pack(t), nil))
+	m.service.CountsOnly = atProvince
+	desk.Undecided = findings.Undecided(n.Engine, testkit.Pack(t), m.service.Part().Counted)
+	return func() (int, int) {
+		var reads atomic.Int64
+		n.Store.OnRead(func(int) { reads.Add(1) })
+		q := testkit.Must(desk.Query(overview.Question{}))
+		return testkit.Must(desk.Explain(t.Context(), q, "dossiers.received")).Reach.Undecided, int(reads.Load())
+	}
+}
+
+func TestAFigureReadsNoPairAgainThatHasNotChanged(t *testing.T) {
+	const pairs, fewReads = 60, 50
+	w := testkit.NewWorld(t)
+	a, b, province := w.Box("03646"), w.Laptop("03646"), w.Province("03646")
+	ids := receive(t, a, 0, pairs)
+	receive(t, b, 0, pairs)
+	nodes := map[string]*testkit.Node{"office": a, "province": province}
+	expect := func(when string, want, mostReads int) {
+		t.Helper()
+		w.Sync(a, b)
+		w.Sync(a, province)
+		for name, n := range nodes {
+			if got, reads := figureOf(t, n, n == province)(); got != want || reads > mostReads {
+				t.Errorf("%s, %s: %d undecided with %d reads, want %d with at most %d",
+					name, when, got, reads, want, mostReads)
+			}
+		}
+	}
+	expect("at first", 2*pairs, 30*pairs)
+	receive(t, a, 1000, 600)
+	expect("after a large sync", 2*pairs, fewReads)
+	a.Restart()
+	province.Restart()
+	expect("after a start", 2*pairs, fewReads)
+	a.Edit("dossiers", ids[0], values{"NgayTiepNhan": testkit.Start.AddDate(-1, 0, 0).UnixMilli()})
+	expect("after a copy has moved to another year", 2*pairs-1, fewReads)
+	a.Edit("dossiers", ids[1], values{"MaDoiTuong": "004190999999"})
+	expect("after a correction", 2*pairs-3, pairs+fewReads)
+	receive(t, b, 2000, 1)
+	receive(t, a, 2000, 1)
+	w.Sync(a, b)
+	w.Sync(a, province)
+	a.Restart()
+	province.Restart()
+	expect("after a new pair and a start", 2*pairs-1, pairs+fewReads)
+}
