@@ -115,14 +115,23 @@ func setHours(week due.Week, values map[string]any) {
 	}
 }
 
+// datedProcedure is one version of a procedure, with its first and its last day.
+type datedProcedure struct {
+	Own         procedures.Own
+	From, Until string
+}
+
 // own returns the procedures that the province or the office has defined or changed as of a day, each once.
 func (d *Desk) own(day string) (all []procedures.Own, err error) {
-	words, err := rules.Words(d.Engine, d.Pack(), rules.Procedures)
-	for _, w := range words {
-		if !w.On(day) {
+	versions, err := rules.Versions(d.Engine, d.Pack(), rules.Procedures, func(w rules.Word) datedProcedure {
+		return datedProcedure{ownOf(w), w.From, w.Until}
+	})
+	for _, v := range versions {
+		if !(rules.Word{From: v.From, Until: v.Until}).On(day) {
 			continue
 		}
-		own := ownOf(w)
+		own := v.Own
+		own.Papers = slices.Clone(own.Papers)
 		if i := slices.IndexFunc(all, func(o procedures.Own) bool { return o.Code == own.Code }); i >= 0 {
 			all[i] = all[i].Then(own)
 		} else {

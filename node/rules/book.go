@@ -6,6 +6,7 @@ import (
 	"crypto/sha256"
 	"encoding/hex"
 	"fmt"
+	"maps"
 	"slices"
 	"strings"
 	"time"
@@ -14,7 +15,9 @@ import (
 	"github.com/vungxa/vungxa/node/due"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/base/clockhours"
+	"github.com/vungxa/vungxa/node/internal/base/derived"
 	"github.com/vungxa/vungxa/node/internal/base/fields"
+	"github.com/vungxa/vungxa/node/internal/base/subset"
 	"github.com/vungxa/vungxa/node/internal/feature/downlink"
 	"github.com/vungxa/vungxa/node/places"
 	"github.com/vungxa/vungxa/node/schema"
@@ -79,12 +82,14 @@ func (b *Book) List() (all []*Rule, err error) {
 	if err != nil {
 		return nil, err
 	}
-	records, err := stored.List(b.Engine)
-	for _, same := range downlink.Group(records, idOf) {
-		for _, copies := range downlink.Group(withoutUnfinishedWithdrawal(same), listedID) {
-			if r := b.ruleOf(copies, own); r != nil {
-				all = append(all, r)
-			}
+	listed, err := b.listedCopies()
+	if err != nil {
+		return nil, err
+	}
+	records, err := b.recordsOf(listed)
+	for _, copies := range listed {
+		if r := b.ruleOf(copies, records, own); r != nil {
+			all = append(all, r)
 		}
 	}
 	slices.SortFunc(all, func(a, b *Rule) int {
@@ -93,22 +98,75 @@ func (b *Book) List() (all []*Rule, err error) {
 	return all, err
 }
 
+// sentCopy is what the list keeps of a rule's record for one commune.
+type sentCopy struct {
+	_           struct{} `cbor:",toarray"`
+	ID          crdt.RecordID
+	Scope       crdt.Scope
+	MadeMS      int64
+	Rule, Until string
+	Withdrawn   bool
+	Applied     bool
+}
+
+// listedCopies returns the copies for each row of the list.
+func (b *Book) listedCopies() (listed [][]sentCopy, err error) {
+	table, err := tableOf(b, "copies of rules", []string{Collection}, func(_ string, p engine.Placed) (sentCopy, bool) {
+		until := stored.Until.Get(p.Values)
+		return sentCopy{
+			ID: p.ID, Scope: p.Scope, MadeMS: p.MadeMS, Rule: idOf(p.Values), Until: until,
+			Withdrawn: until != "" && until < stored.From.Get(p.Values), Applied: marked(p, stored.Applied),
+		}, true
+	})
+	byRule := map[string][]sentCopy{}
+	for _, id := range derived.InOrder(table) {
+		byRule[table[id].Rule] = append(byRule[table[id].Rule], table[id])
+	}
+	for _, same := range byRule {
+		byEnd := map[string][]sentCopy{}
+		for _, c := range withoutUnfinishedWithdrawal(same) {
+			byEnd[c.Until] = append(byEnd[c.Until], c)
+		}
+		listed = slices.AppendSeq(listed, maps.Values(byEnd))
+	}
+	return listed, err
+}
+
+// recordsOf reads the first copy of each row, and the unconfirmed copies for which a receipt may have come.
+func (b *Book) recordsOf(listed [][]sentCopy) (map[crdt.RecordID]engine.Placed, error) {
+	receipts, tells := b.Engine.(interface{ MayHaveArrived(crdt.Scope) bool })
+	var wanted subset.Named
+	for _, copies := range listed {
+		for i, c := range copies {
+			if i == 0 || !c.Applied && (!tells || receipts.MayHaveArrived(c.Scope)) {
+				wanted.IDs = append(wanted.IDs, c.ID)
+			}
+		}
+	}
+	records := map[crdt.RecordID]engine.Placed{}
+	candidates := fields.Candidates{Of: b.Engine, Subsets: []subset.Subset{wanted}}
+	return records, candidates.EachPlaced(Collection, func(p engine.Placed) error {
+		records[p.ID] = p
+		return nil
+	})
+}
+
 // oneSending is more than it takes to write all copies of a rule.
 const oneSending = time.Minute
 
 // withoutUnfinishedWithdrawal drops the withdrawn copies of a rule if one that was sent with them still stands, as while
 // the withdrawal is written, or after a restore. A rule that was sent again to fewer communes keeps them.
-func withoutUnfinishedWithdrawal(copies []engine.Placed) []engine.Placed {
-	var standing []engine.Placed
+func withoutUnfinishedWithdrawal(copies []sentCopy) []sentCopy {
+	var standing []sentCopy
 	var sentMS int64 // of the withdrawn ones
 	for _, p := range copies {
-		if until := stored.Until.Get(p.Values); until == "" || until >= stored.From.Get(p.Values) {
+		if !p.Withdrawn {
 			standing = append(standing, p)
 		} else {
 			sentMS = max(sentMS, p.MadeMS)
 		}
 	}
-	if slices.ContainsFunc(standing, func(p engine.Placed) bool { return p.MadeMS < sentMS+oneSending.Milliseconds() }) {
+	if slices.ContainsFunc(standing, func(p sentCopy) bool { return p.MadeMS < sentMS+oneSending.Milliseconds() }) {
 		return standing
 	}
 	return copies
@@ -116,10 +174,10 @@ func withoutUnfinishedWithdrawal(copies []engine.Placed) []engine.Placed {
 
 func listedID(values map[string]any) string { return idOf(values) + stored.Until.Get(values) }
 
-// ruleOf builds a Rule from its per-commune records; own is the result of ownWords. It returns nil for a kind that
+// ruleOf builds a Rule from its copies, and the results of recordsOf and ownWords. It returns nil for a kind that
 // waits for a newer program.
-func (b *Book) ruleOf(copies []engine.Placed, own map[string]string) *Rule {
-	first := copies[0]
+func (b *Book) ruleOf(copies []sentCopy, records map[crdt.RecordID]engine.Placed, own map[string]string) *Rule {
+	first := records[copies[0].ID]
 	kind, c, ok := b.kind(collectionOf(first.Values))
 	if !ok {
 		return nil
@@ -138,7 +196,7 @@ func (b *Book) ruleOf(copies []engine.Placed, own map[string]string) *Rule {
 	}
 	for _, p := range copies {
 		commune := downlink.CommuneOf(p.Scope)
-		switch downlink.StatusOf(p, marked(p, stored.Applied)) {
+		switch downlink.StatusOf(records[p.ID], p.Applied) {
 		case downlink.Answered:
 			r.Applied = append(r.Applied, commune)
 		case downlink.Arrived:
@@ -187,16 +245,18 @@ func (k Kind) subject(scope crdt.Scope, values map[string]any) string {
 
 // ownWords returns the day of each office's latest own version of a setting, by subject.
 func (b *Book) ownWords() (map[string]string, error) {
-	latest := map[string]string{}
+	type setting struct{ Subject, Said string }
+	var collections []string
 	for _, kind := range b.Kinds() {
-		err := b.Engine.EachPlaced(kind.Collection, func(p engine.Placed) error {
-			subject := kind.subject(p.Scope, p.Values)
-			latest[subject] = max(latest[subject], kind.own(p.Values, dayOf(b.Pack, p.MadeMS)).said)
-			return nil
-		})
-		if err != nil {
-			return nil, err
-		}
+		collections = append(collections, kind.Collection)
 	}
-	return latest, nil
+	settings, err := tableOf(b, "own settings", collections, func(collection string, p engine.Placed) (setting, bool) {
+		kind, _ := KindOf(collection)
+		return setting{kind.subject(p.Scope, p.Values), kind.own(p.Values, dayOf(b.Pack, p.MadeMS)).said}, true
+	})
+	latest := map[string]string{}
+	for _, s := range settings {
+		latest[s.Subject] = max(latest[s.Subject], s.Said)
+	}
+	return latest, err
 }

@@ -5,6 +5,7 @@ import (
 	"strconv"
 
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/base/derived"
 	"github.com/vungxa/vungxa/node/internal/base/fields"
 )
 
@@ -30,11 +31,13 @@ func (b *Book) Unseen() (int, error) {
 
 // unmarked returns the changes that write each known rule's current edition into a field (applied or seen).
 func (b *Book) unmarked(field fields.Text) (changes []engine.Change, err error) {
-	records, err := stored.List(b.Engine)
-	for _, p := range records {
-		if _, _, known := b.kind(collectionOf(p.Values)); known && !marked(p, field) {
-			changes = append(changes, stored.Update(p.ID, field.Set(edition(p))))
-		}
+	key := "rules without " + field.Name()
+	editions, err := tableOf(b, key, []string{Collection}, func(_ string, p engine.Placed) (string, bool) {
+		_, _, known := b.kind(collectionOf(p.Values))
+		return edition(p), known && !marked(p, field)
+	})
+	for _, id := range derived.InOrder(editions) {
+		changes = append(changes, stored.Update(id, field.Set(editions[id])))
 	}
 	return changes, err
 }

@@ -120,15 +120,27 @@ func (w Word) isWithdrawn() bool { return w.Province && w.Until != "" && w.Until
 
 // allWords is like Words, but includes withdrawn rules. It may omit the rules that are in none of the subsets.
 func allWords(records Records, pack *schema.Pack, collection string, among ...subset.Subset) ([]Word, error) {
+	return wordsAmong(records, pack, collection, among, nil)
+}
+
+func defaultWords(pack *schema.Pack, collection string) (all []Word) {
+	kind, _ := KindOf(collection)
+	if c, known := pack.Collection(collection); known {
+		for _, row := range c.Defaults {
+			all = append(all, kind.own(row, ""))
+		}
+	}
+	return all
+}
+
+// wordsAmong is like allWords. Unless own is nil, it may also omit the office's settings that are outside it.
+func wordsAmong(records Records, pack *schema.Pack, collection string, among, own []subset.Subset) ([]Word, error) {
 	kind, ok := KindOf(collection)
 	c, known := pack.Collection(collection)
 	if !ok || !known {
 		return nil, fmt.Errorf("the settings %q have no words", collection)
 	}
-	var all []Word
-	for _, row := range c.Defaults {
-		all = append(all, kind.own(row, ""))
-	}
+	all := defaultWords(pack, collection)
 	rules, _ := pack.Collection(Collection)
 	rules = cmp.Or(rules, &schema.Collection{ID: Collection}) // A pack may have none.
 	err := subset.Each(records, rules, among, func(id crdt.RecordID, madeMS int64, values map[string]any) error {
@@ -147,12 +159,17 @@ func allWords(records Records, pack *schema.Pack, collection string, among ...su
 	byAge := func(a, b Word) int { return cmp.Compare(a.madeMS, b.madeMS) }
 	slices.SortStableFunc(all, byAge)
 	firstOwn := len(all)
-	err = records.EachRecord(collection, func(id crdt.RecordID, madeMS int64, values map[string]any) error {
+	addOwn := func(id crdt.RecordID, madeMS int64, values map[string]any) error {
 		w := kind.own(values, dayOf(pack, madeMS))
 		w.Record, w.madeMS = id, madeMS
 		all = append(all, w)
 		return nil
-	})
+	}
+	if own == nil {
+		err = records.EachRecord(collection, addOwn)
+	} else {
+		err = subset.Each(records, c, own, addOwn)
+	}
 	slices.SortStableFunc(all[firstOwn:], byAge) // of the office's own for one day, the latest counts
 	slices.SortStableFunc(all, func(a, b Word) int { return cmp.Compare(a.said, b.said) })
 	return all, err

@@ -1,0 +1,69 @@
+package rules_test
+
+import (
+	"fmt"
+	"reflect"
+	"slices"
+	"sync/atomic"
+	"testing"
+
+	"github.com/vungxa/vungxa/node/internal/testkit"
+	"github.com/vungxa/vungxa/node/rules"
+)
+
+func TestVersionsFollowTheWordsAndReadOnlyWhatHasChanged(t *testing.T) {
+	f := newFixture(t)
+	describe := func(w rules.Word) string { return fmt.Sprint(w.From, w.Until, w.Values["TrangDau"]) }
+	check := func(when string) (reads int64) {
+		f.Sync(f.hub, f.box)
+		f.box.Restart()
+		f.box.Figures().Wait()
+		var want []string
+		for _, w := range testkit.Must(rules.Words(f.box, f.office.Pack, "copy_fees")) {
+			want = append(want, describe(w))
+		}
+		var count atomic.Int64
+		f.box.Store.OnRead(func(int) { count.Add(1) })
+		if got := testkit.Must(rules.Versions(f.box, f.office.Pack, "copy_fees", describe)); !slices.Equal(got, want) {
+			t.Errorf("%s: got %q, want %q", when, got, want)
+		}
+		return count.Load()
+	}
+	check("at first")
+	withdrawn := f.send(fee(1000, "2030-01-01"))
+	few := check("one rule")
+	for year := 2010; year < 2020; year++ {
+		f.send(fee(2000, fmt.Sprint(year, "-01-01")))
+	}
+	check("earlier rules arrive late")
+	f.box.Create("copy_fees", map[string]any{"TuNgay": "2031-01-01", "TrangDau": int64(500)})
+	check("the office's own")
+	f.send(fee(3000, "2031-01-01"))
+	if many := check("a rule for the same day"); many > few {
+		t.Errorf("%d reads become %d", few, many)
+	}
+	testkit.Check(t, f.province.End(t.Context(), "Lan", withdrawn, "2029-12-31"))
+	check("withdrawn")
+}
+
+func TestTheListReadsOneCopyOfARuleThatIsConfirmedOrCannotHaveArrived(t *testing.T) {
+	const sent = 20
+	f := newFixture(t)
+	for year := range sent {
+		f.send(fee(2000, fmt.Sprint(2010+year, "-01-01")))
+	}
+	f.Sync(f.hub, f.box)
+	testkit.Check(t, f.office.Confirm(t.Context()))
+	f.Sync(f.hub, f.box)
+	want := testkit.Must(f.province.List())
+	f.hub.Restart()
+	f.hub.Figures().Wait()
+	var reads atomic.Int64
+	f.hub.Store.OnRead(func(int) { reads.Add(1) })
+	if got := testkit.Must(f.province.List()); len(got) != sent || !reflect.DeepEqual(got, want) {
+		t.Errorf("got %v, want %v", got, want)
+	}
+	if reads.Load() >= 2*sent {
+		t.Errorf("%d rules take %d reads", sent, reads.Load())
+	}
+}
