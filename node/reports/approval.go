@@ -106,18 +106,6 @@ func (d *Desk) latestApprovals() (map[string]engine.Placed, error) {
 	return latest, err
 }
 
-// approvalState returns the value of Report.Approval.
-func (r *report) approvalState(latest map[string]engine.Placed) (state string) {
-	for _, id := range r.ids() {
-		if record, ok := latest[id]; ok && approvals.Basis.Get(record.Values) == r.basis() {
-			return "approved"
-		} else if ok {
-			state = "outdated"
-		}
-	}
-	return state
-}
-
 // Preview returns what approving a report's total would send. confirmed has the keys of the long numbers that a person
 // has found to be real figures. If it is nil, those of the last approval apply.
 func (t *Totals) Preview(ctx context.Context, id string, confirmed []string) (*TotalPreview, error) {

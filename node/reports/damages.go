@@ -56,6 +56,18 @@ func (d *Desk) households(ctx context.Context, r *report) (damages.List, error) 
 			ID: t.id, FirstDay: d.event(t.id).from, Wanted: slices.Contains(p.threads, t), Unused: !t.isUsed(),
 		})
 	}
+	if d.cache() != nil && d.SaveIn == nil { // An entry may be about a disaster of another group, which wasn't read.
+		c, err := d.catalogue()
+		if err != nil {
+			return damages.List{}, err
+		}
+		for id, line := range c.Reports {
+			if isEventID(id) && (line.Requested || line.Used) && p.folder.threads[id] == nil {
+				all = append(all, damages.Disaster{ID: id, FirstDay: d.event(id).from, Unused: !line.Used})
+			}
+		}
+		slices.SortFunc(all, func(a, b damages.Disaster) int { return strings.Compare(a.ID, b.ID) })
+	}
 	if p.folder.threads[r.id] == nil { // The province has filed the report under a neighbour's disaster.
 		all = append(all, damages.Disaster{ID: r.id, FirstDay: r.from, Wanted: true, Unused: true})
 	}

@@ -150,7 +150,11 @@ type Casualties struct {
 // Casualties adds up the disasters that have one of the emergencies. At the centre it includes those that aren't closed
 // and have a notice or casualties.
 func (d *Desk) Casualties(ctx context.Context, open []Emergency) (out Casualties, err error) {
-	all, err := d.disasters()
+	var ids []string
+	for _, e := range open {
+		ids = append(ids, e.Report)
+	}
+	all, err := d.around(ids, d.disasters)
 	if err != nil {
 		return out, err
 	}

@@ -10,6 +10,8 @@ import (
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/base/derived"
+	"github.com/vungxa/vungxa/node/internal/base/fields"
 	"github.com/vungxa/vungxa/node/internal/base/span"
 	"github.com/vungxa/vungxa/node/internal/feature/downlink"
 	"github.com/vungxa/vungxa/node/reports/form"
@@ -44,15 +46,26 @@ func (a acknowledged) covers(id crdt.RecordID) bool {
 }
 
 func (d *Desk) acknowledged() (acknowledged, error) {
-	all := acknowledged{}
-	return all, d.Engine.EachPlaced(acknowledgements.Name(), func(record engine.Placed) error {
-		if !record.Forged {
-			for id := range strings.FieldsSeq(joined(acknowledgements.Answers.Get(record.Values))) {
-				all[id] = record.ID
-			}
+	read := func(only []crdt.RecordID, add func(crdt.RecordID, string)) error {
+		var records fields.Records = d.Engine
+		if only != nil {
+			records = d.named(only)
 		}
-		return nil
-	})
+		return records.EachPlaced(acknowledgements.Name(), func(record engine.Placed) error {
+			if !record.Forged {
+				add(record.ID, joined(acknowledgements.Answers.Get(record.Values)))
+			}
+			return nil
+		})
+	}
+	table, err := derived.Table(d.cache(), "acknowledgements", []string{acknowledgements.Name()}, read)
+	all := acknowledged{}
+	for _, record := range derived.InOrder(table) {
+		for id := range strings.FieldsSeq(table[record]) {
+			all[id] = record
+		}
+	}
+	return all, err
 }
 
 // urgent returns the writes that the province must see. A number is urgent unless it only repeats or lowers what its
@@ -79,7 +92,8 @@ func (c *mergedCell) urgent() []write {
 
 // Emergencies returns what waits for an acknowledgement, also in reports that are closed.
 func (d *Desk) Emergencies(ctx context.Context) ([]Emergency, error) {
-	all, err := d.disasters()
+	applies := func(all []*report) (bool, []derived.Source, error) { return d.haveEmergency(ctx, all) }
+	all, err := d.disastersWith(concern{name: "emergencies", applies: applies})
 	if err != nil {
 		return nil, err
 	}
@@ -87,6 +101,33 @@ func (d *Desk) Emergencies(ctx context.Context) ([]Emergency, error) {
 	if err != nil {
 		return nil, err
 	}
+	return d.emergenciesIn(ctx, all, done)
+}
+
+// haveEmergency also returns what keeps the disasters quiet: their acknowledgements, and the names of the hamlets, by
+// which the rows of the other answers are compared.
+func (d *Desk) haveEmergency(ctx context.Context, all []*report) (has bool, sources []derived.Source, err error) {
+	done, err := d.acknowledged()
+	if err != nil {
+		return false, nil, err
+	}
+	seen := map[derived.Source]bool{}
+	for _, r := range all {
+		for _, p := range r.parts {
+			for _, a := range p.answers {
+				if done.covers(a.id) {
+					seen[derived.Record(done[a.id.String()])] = true
+				} else {
+					seen[derived.Collection("hamlets")] = true
+				}
+			}
+		}
+	}
+	open, err := d.emergenciesIn(ctx, all, done)
+	return len(open) > 0, slices.Collect(maps.Keys(seen)), err
+}
+
+func (d *Desk) emergenciesIn(ctx context.Context, all []*report, done acknowledged) ([]Emergency, error) {
 	open, emergencyOf := []Emergency{}, d.communeEmergency
 	if d.Centre {
 		emergencyOf = d.provinceEmergency

@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/internal/base/derived"
 	"github.com/vungxa/vungxa/node/internal/base/memo"
 	"github.com/vungxa/vungxa/node/internal/base/subset"
 	"github.com/vungxa/vungxa/node/internal/feature/downlink"
@@ -30,7 +31,7 @@ func (d *Desk) Findings(revisions memo.Revisions) findings.Rule {
 
 func (d *Desk) sentDifferently(ctx context.Context) (open []findings.Finding, err error) {
 	// Any other report has a question only if two of its answers have one number.
-	disasters, errDisasters := d.disasters()
+	disasters, errDisasters := d.disastersWith(d.questionConcern(ctx))
 	contested, errContested := d.among(answersCollection, subset.Contested{})
 	if err := cmp.Or(errDisasters, errContested); err != nil {
 		return nil, unlessUnreadable(err)
@@ -49,6 +50,27 @@ func (d *Desk) sentDifferently(ctx context.Context) (open []findings.Finding, er
 		}
 	}
 	return open, nil
+}
+
+// questionConcern applies to the disasters with a question. Recent ones are always read, since they follow the list of
+// households.
+func (d *Desk) questionConcern(ctx context.Context) concern {
+	isWatched := func(id string) bool {
+		began, isEvent := eventOf(id)
+		return isEvent && d.Now().Sub(began) <= listWatched
+	}
+	return concern{
+		name:   "questions",
+		always: func(g group) bool { return slices.ContainsFunc(g, isWatched) },
+		applies: func(all []*report) (bool, []derived.Source, error) {
+			for _, r := range all {
+				if question, err := d.questionAbout(ctx, r, all); err != nil || question != (node.Text{}) {
+					return true, nil, unlessUnreadable(err)
+				}
+			}
+			return false, []derived.Source{derived.Collection("hamlets")}, nil
+		},
+	}
 }
 
 // questionAbout returns what an office has to settle in a report, if anything. Closing a disaster settles nothing,

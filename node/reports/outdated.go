@@ -17,7 +17,8 @@ func (t *Totals) markOutdated(ctx context.Context, up *engine.Engine, asked *rep
 	}
 	outdated, sent := false, asked.own().latest()
 	for _, r := range own {
-		outdated = outdated || r.approvalState(map[string]engine.Placed{asked.id: approval}) == "outdated"
+		row := listRow{IDs: r.ids(), Basis: r.basis()}
+		outdated = outdated || row.approvalState(map[string]engine.Placed{asked.id: approval}) == "outdated"
 	}
 	// After a restore the centre may have a later total, for which this approval can't vouch.
 	if !outdated && sent.id != answers.IDOf(asked.own().scope, approval.ID.String()) {

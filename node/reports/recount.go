@@ -8,6 +8,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/vungxa/vungxa/node/internal/base/derived"
 	"github.com/vungxa/vungxa/node/internal/feature/downlink"
 	"github.com/vungxa/vungxa/node/reports/form"
 )
@@ -28,14 +29,14 @@ func (d *Desk) Recount(ctx context.Context) (again time.Duration, err error) {
 }
 
 func (d *Desk) recountAll(ctx context.Context) (again time.Duration, err error) {
-	all, err := d.events()
+	follows := func(r *report) bool { return r.isEvent() && r.due(r.own()) != 0 && r.own().followsList() }
+	all, err := d.disastersWith(concern{name: "recounts", applies: func(all []*report) (bool, []derived.Source, error) {
+		return slices.ContainsFunc(all, follows), nil, nil
+	}})
 	if err != nil {
 		return 0, unlessUnreadable(err)
 	}
-	for _, r := range all {
-		if r.due(r.own()) == 0 || !r.own().followsList() {
-			continue
-		}
+	for _, r := range filter(all, follows) {
 		postponed, failed := d.recount(ctx, r)
 		if err = errors.Join(err, unlessUnreadable(failed)); postponed {
 			again = time.Minute

@@ -221,7 +221,7 @@ func (d *Desk) read(records fields.Records) (map[string]*report, error) {
 		return nil
 	})
 	if err == nil && !d.uplink {
-		err = index.addFilings(d.Engine)
+		err = index.addFilings(records)
 	}
 	if err == nil && d.Centre {
 		err = d.addNotices(index, byID)
@@ -259,16 +259,23 @@ func (d *Desk) reportsIn(records fields.Records) ([]*report, error) {
 
 // addUnconfirmed counts the communes as missing whose requests a restored province may have lost.
 func (d *Desk) addUnconfirmed(byID map[string]*report) error {
-	if d.Unconfirmed == nil || len(byID) == 0 {
+	if len(byID) == 0 {
 		return nil
 	}
-	unconfirmed, err := d.Unconfirmed(requests.Name())
+	unconfirmed, err := d.unconfirmed()
 	for id, r := range byID {
 		for _, scope := range unconfirmed[id] {
 			r.part(scope, r.own().dueMS).unconfirmed = true
 		}
 	}
 	return err
+}
+
+func (d *Desk) unconfirmed() (map[string][]crdt.Scope, error) {
+	if d.Unconfirmed == nil {
+		return nil, nil
+	}
+	return d.Unconfirmed(requests.Name())
 }
 
 var errNoReport = node.Errorf(node.NotFound, "Không có báo cáo này trên máy này.", "there is no such report on this machine")
@@ -352,27 +359,6 @@ func (d *Desk) summary(r *report) Report {
 		}
 	}
 	return s
-}
-
-// List is all reports: running disasters, then what is due by its deadline, then the newest.
-func (d *Desk) List() ([]Report, error) {
-	all, err := d.all()
-	if err != nil {
-		return nil, err
-	}
-	approved, err := d.latestApprovals()
-	list := make([]Report, len(all))
-	for i, r := range all {
-		list[i] = d.summary(r)
-		list[i].Approval = r.approvalState(approved)
-	}
-	rank := func(r Report) int {
-		return slices.Index([]bool{r.DueMS > 0 && r.Disaster, r.DueMS > 0, true}, true)
-	}
-	slices.SortStableFunc(list, func(a, b Report) int {
-		return cmp.Or(rank(a)-rank(b), cmp.Compare(a.DueMS, b.DueMS), cmp.Compare(max(b.SentMS, b.AskedMS), max(a.SentMS, a.AskedMS)))
-	})
-	return list, err
 }
 
 func invalid(vi, en string, args ...any) error { return node.Errorf(node.Invalid, vi, en, args...) }

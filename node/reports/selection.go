@@ -1,6 +1,7 @@
 package reports
 
 import (
+	"maps"
 	"slices"
 	"time"
 
@@ -16,13 +17,14 @@ import (
 type selection struct {
 	records fields.Records
 	ids     map[string]bool
-	events  bool // also all disasters on the built-in form, since any of them may have been merged into another
+	events  bool  // also all disasters on the built-in form, since any of them may have been merged into another
+	group   group // also these
 }
 
-// EachPlaced calls f with the selected requests or answers, which name their report in the same field.
+// EachPlaced calls f with the selected requests, answers or filings, which name their report in the same field.
 func (s selection) EachPlaced(collection string, f func(engine.Placed) error) error {
 	field, candidates := requests.Report.Name(), fields.Candidates{Of: s.records}
-	for id := range s.ids {
+	for _, id := range slices.AppendSeq(slices.Clone(s.group), maps.Keys(s.ids)) {
 		candidates.Subsets = append(candidates.Subsets, subset.Between{Field: field, From: id, To: id})
 	}
 	if s.events { // See eventID.
@@ -37,6 +39,9 @@ func (s selection) EachPlaced(collection string, f func(engine.Placed) error) er
 }
 
 func (s selection) has(id string) bool {
+	if slices.Contains(s.group, id) {
+		return true
+	}
 	if _, isEvent := eventOf(id); isEvent {
 		return s.events
 	}
@@ -44,7 +49,10 @@ func (s selection) has(id string) bool {
 }
 
 func (d *Desk) selected(ids map[string]bool, events bool) ([]*report, error) {
-	s := selection{d.Engine, ids, events}
+	return d.readSelection(selection{records: d.Engine, ids: ids, events: events})
+}
+
+func (d *Desk) readSelection(s selection) ([]*report, error) {
 	reports, err := d.reportsIn(s)
 	return filter(reports, func(r *report) bool { return s.has(r.id) }), err // A notice alone makes a disaster.
 }
@@ -52,10 +60,10 @@ func (d *Desk) selected(ids map[string]bool, events bool) ([]*report, error) {
 // all returns the reports of all years.
 func (d *Desk) all() ([]*report, error) { return d.reportsIn(d.Engine) }
 
-// related returns the report with an ID, and those with which it can be merged.
+// related returns the report with an ID, and at least those that were merged with it or began near it.
 func (d *Desk) related(id string) ([]*report, error) {
-	if _, isEvent := eventOf(id); isEvent {
-		return d.events()
+	if isEventID(id) {
+		return d.around([]string{id}, d.events)
 	}
 	return d.selected(map[string]bool{id: true}, false)
 }

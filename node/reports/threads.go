@@ -9,6 +9,7 @@ import (
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/base/fields"
 )
 
 // This file puts disasters together from the records that name them, and from people's decisions on where they belong.
@@ -36,7 +37,7 @@ type folder struct {
 	separate   map[string]bool   // by pairKey
 	threadOf   map[string]string // the ID under which each answer was saved, by its own
 
-	lastFiling int64 // its number
+	lastFiling int64 // its number, if all disasters were read
 }
 
 // disasterIndex collects the records of all disasters on the built-in form.
@@ -90,7 +91,7 @@ func (x *disasterIndex) addAnswer(record engine.Placed) bool {
 }
 
 // addFilings applies the decisions in the order of their numbers. Of two with the same number, the province's stands.
-func (x *disasterIndex) addFilings(from Engine) error {
+func (x *disasterIndex) addFilings(from fields.Records) error {
 	own, errOwn := filings.List(from)
 	above, errAbove := provinceFilings.List(from)
 	all := append(own, above...)

@@ -5,6 +5,7 @@ import (
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/base/derived"
 	"github.com/vungxa/vungxa/node/internal/base/fields"
 	"github.com/vungxa/vungxa/node/internal/base/subset"
 	"github.com/vungxa/vungxa/node/internal/feature/visible"
@@ -33,3 +34,5 @@ func (u unfilteredCounts) EachCandidate(c *schema.Collection, subsets []subset.S
 func (u unfilteredCounts) EachPlacedCandidate(name string, subsets []subset.Subset, f func(engine.Placed) error) error {
 	return fields.Candidates{Of: u.Engine, Subsets: subsets}.EachPlaced(name, f)
 }
+
+func (u unfilteredCounts) Derived() *derived.Cache { return derived.Of(u.Engine) }

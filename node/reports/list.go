@@ -1,0 +1,124 @@
+package reports
+
+import (
+	"cmp"
+	"slices"
+	"time"
+
+	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/base/derived"
+	"github.com/vungxa/vungxa/node/reports/form"
+)
+
+// List is all reports: running disasters, then what is due by its deadline, then the newest.
+func (d *Desk) List() ([]Report, error) {
+	rows, err := d.listRows()
+	if err != nil {
+		return nil, err
+	}
+	approved, err := d.latestApprovals()
+	uses := map[string]int{}
+	for _, row := range rows {
+		uses[row.Report.Title]++
+	}
+	list := make([]Report, len(rows))
+	for i, row := range rows {
+		list[i] = row.Report
+		if list[i].Approval = row.approvalState(approved); uses[row.Report.Title] > 1 {
+			list[i].Title = cmp.Or(row.TitleWithHour, row.Report.Title)
+		}
+	}
+	rank := func(r Report) int {
+		return slices.Index([]bool{r.DueMS > 0 && r.Disaster, r.DueMS > 0, true}, true)
+	}
+	slices.SortFunc(list, func(a, b Report) int {
+		return cmp.Or(rank(a)-rank(b), cmp.Compare(a.DueMS, b.DueMS),
+			cmp.Compare(max(b.SentMS, b.AskedMS), max(a.SentMS, a.AskedMS)), cmp.Compare(a.ID, b.ID))
+	})
+	return list, err
+}
+
+// listRow is what the list keeps of a report.
+type listRow struct {
+	Report        Report
+	TitleWithHour string // of a disaster on the built-in form
+	IDs           []string
+	Basis         string
+	// SteadyMS is the time from which the row no longer depends on the clock.
+	SteadyMS int64
+}
+
+// steadyAfter is more than it takes for a disaster's answer to be neither today's nor dated in the future.
+const steadyAfter = 48 * time.Hour
+
+func (d *Desk) rowsOf(reports []*report) (rows []listRow) {
+	for _, r := range reports {
+		row := listRow{Report: d.summary(r), IDs: r.ids(), Basis: r.basis()}
+		if r.isEvent() {
+			row.TitleWithHour = r.titleWith(form.MomentLayout)
+		}
+		for _, p := range r.parts {
+			if r.disaster && r.due(p) > 0 {
+				row.SteadyMS = max(row.SteadyMS, p.dueMS+steadyAfter.Milliseconds())
+				for _, a := range p.answers {
+					row.SteadyMS = max(row.SteadyMS, a.atMS+steadyAfter.Milliseconds())
+				}
+			}
+		}
+		rows = append(rows, row)
+	}
+	return rows
+}
+
+// listRows reads only the reports that have changed, and the running disasters.
+func (d *Desk) listRows() (all []listRow, err error) {
+	if d.cache() == nil {
+		reports, err := d.all()
+		return d.rowsOf(reports), err
+	}
+	c, err := d.catalogue()
+	if err != nil {
+		return nil, err
+	}
+	unconfirmed, err := d.unconfirmed()
+	if err != nil {
+		return nil, err
+	}
+	nowMS := d.Now().UnixMilli()
+	unsteady := func(row listRow) bool { return row.SteadyMS > nowMS }
+	for _, g := range c.groups() {
+		cache, isRead := d.cache(), false
+		if slices.ContainsFunc(g, func(id string) bool { return len(unconfirmed[id]) > 0 }) {
+			cache = nil
+		}
+		read := func() ([]listRow, []derived.Source, error) {
+			reports, err := d.readGroup(g)
+			rows := d.rowsOf(reports)
+			if isRead = true; slices.ContainsFunc(rows, unsteady) {
+				return rows, nil, err
+			}
+			return rows, g.sources(), err
+		}
+		rows, err := derived.Get(cache, g.key("list of reports"), read)
+		if !isRead && slices.ContainsFunc(rows, unsteady) { // The clock was set back.
+			rows, _, err = read()
+		}
+		if err != nil {
+			return nil, err
+		}
+		all = append(all, rows...)
+	}
+	return all, nil
+}
+
+// approvalState returns the value of Report.Approval.
+func (row listRow) approvalState(latest map[string]engine.Placed) (state string) {
+	for _, id := range row.IDs {
+		if record, ok := latest[id]; ok && approvals.Basis.Get(record.Values) == row.Basis {
+			return "approved"
+		} else if ok {
+			state = "outdated"
+		}
+	}
+	return state
+}
