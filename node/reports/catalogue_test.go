@@ -30,12 +30,6 @@ func (s *site) checkAgainstWholeReading(when string) {
 	}
 }
 
-func (s *site) acknowledgeAll() {
-	for _, e := range testkit.Must(s.Emergencies(s.t.Context())) {
-		testkit.Check(s.t, s.Acknowledge(s.t.Context(), "Lan", e.Report, e.Commune, e.Answers))
-	}
-}
-
 func TestGroupsShowWhatAllYearsWouldAfterMergesAndLateAnswers(t *testing.T) {
 	l := newLand(t, 1, 1)
 	first, second := l.communes[0][0], l.communes[1][0]

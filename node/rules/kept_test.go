@@ -36,7 +36,9 @@ func TestVersionsFollowTheWordsAndReadOnlyWhatHasChanged(t *testing.T) {
 		f.send(fee(2000, fmt.Sprint(year, "-01-01")))
 	}
 	check("earlier rules arrive late")
-	f.box.Create("copy_fees", map[string]any{"TuNgay": "2031-01-01", "TrangDau": int64(500)})
+	f.box.Create("copy_fees", map[string]any{
+		"TuNgay": "2031-01-01", "TrangDau": int64(500), "TrangSau": int64(500), "CanCu": "QĐ 1",
+	})
 	check("the office's own")
 	f.send(fee(3000, "2031-01-01"))
 	if many := check("a rule for the same day"); many > few {

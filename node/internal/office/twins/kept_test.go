@@ -2,6 +2,7 @@ package twins
 
 import (
 	"fmt"
+	"slices"
 	"sync/atomic"
 	"testing"
 
@@ -13,14 +14,18 @@ import (
 )
 
 // receive saves some dossiers of different people, who are numbered from first on.
-func receive(t *testing.T, n *testkit.Node, first, count int) []crdt.RecordID {
-	save := engine.Save{Officer: "Hoa", Class: crdt.ClassRecords}
+func receive(t *testing.T, n *testkit.Node, first, count int) (ids []crdt.RecordID) {
+	var all []engine.Change
 	for i := range count {
-		save.Changes = append(save.Changes, engine.Change{Collection: "dossiers", Values: with(dossier, values{
+		all = append(all, engine.Change{Collection: "dossiers", Values: with(dossier, values{
 			"MaDoiTuong": fmt.Sprintf("004190%06d", first+i), "NgayTiepNhan": testkit.Start.UnixMilli(),
 		})})
 	}
-	return testkit.Must(n.Save(t.Context(), save))
+	for some := range slices.Chunk(all, 25) {
+		save := engine.Save{Officer: "Hoa", Class: crdt.ClassRecords, Changes: some}
+		ids = append(ids, testkit.Must(n.Save(t.Context(), save))...)
+	}
+	return ids
 }
 
 // figureOf returns a function that gives a figure's undecided records, and how many reads that took.
@@ -38,14 +43,16 @@ func figureOf(t *testing.T, n *testkit.Node, atProvince bool) func() (undecided,
 }
 
 func TestAFigureReadsNoPairAgainThatHasNotChanged(t *testing.T) {
-	const pairs, fewReads = 60, 50
+	const pairs, fewReads = 60, 25
 	w := testkit.NewWorld(t)
 	a, b, province := w.Box("03646"), w.Laptop("03646"), w.Province("03646")
+	_, withoutPairs := figureOf(t, a, false)()
 	ids := receive(t, a, 0, pairs)
 	receive(t, b, 0, pairs)
 	nodes := map[string]*testkit.Node{"office": a, "province": province}
-	expect := func(when string, want, mostReads int) {
+	expect := func(when string, want, furtherReads int) {
 		t.Helper()
+		mostReads := withoutPairs + furtherReads
 		w.Sync(a, b)
 		w.Sync(a, province)
 		for name, n := range nodes {
