@@ -50,7 +50,7 @@ var shrinkingLists = []exceptionList{
 	{"node/internal/testkit/pairs/limits.go", "limits", 29},
 	{"node/internal/testkit/pairs/contradictions.go", "contradictions", 9},
 	{"node/daemon/growthroutes_test.go", "readsEverything", 6},
-	{"node/daemon/growthroutes_test.go", "stillGrows", 22},
+	{"node/daemon/growthroutes_test.go", "stillGrows", 17},
 	{"node/daemon/growthroutes_test.go", "neverAnswered", 15},
 }
 

@@ -16,6 +16,7 @@ import (
 	"testing"
 
 	"github.com/vungxa/vungxa/internal/testsize"
+	"github.com/vungxa/vungxa/node/sample"
 )
 
 var (
@@ -201,6 +202,7 @@ func TestTenTimesTheYearsCostARequestAtMostTwiceTheReads(t *testing.T) {
 				o.province.restart()
 			} else {
 				o.saveInEachRegister()
+				o.sendRules()
 			}
 		}
 		for _, n := range pairs {
@@ -230,6 +232,36 @@ func TestTenTimesTheYearsCostARequestAtMostTwiceTheReads(t *testing.T) {
 		n.restart()
 		compareSweeps(t, requests, small, young, n)
 	})
+	t.Run("ten times the open pairs", young.checkOpenPairs)
+}
+
+// checkOpenPairs compares a figure's reads after a start and after a save, once the pairs have been counted.
+func (o *agedOffice) checkOpenPairs(t *testing.T) {
+	figure := growthRequest{route: "GET figures/{id}", path: "figures/dossiers.received"}
+	nodes := []*stillNode{o.office, o.province}
+	measure := func() (costs sweep) {
+		o.checkUndecided(t)
+		for _, n := range nodes {
+			n.restart()
+			costs = append(costs, o.measure(n, figure, 0))
+		}
+		o.register(fmt.Sprint("among", o.others.pairs), []sample.Record{{
+			Collection: "dossiers", Officer: "Huệ", Values: object{"ChuHoSo": "Một Người", "MaTTHC": "1.001193"},
+		}})
+		for _, n := range nodes {
+			costs = append(costs, o.measure(n, figure, 0))
+		}
+		o.checkUndecided(t)
+		return costs
+	}
+	few := measure()
+	o.receiveTwice(9 * o.others.pairs)
+	for i, many := range measure() {
+		if many.items > few[i].items+fewItems/2 {
+			t.Errorf("at the %s after a %s, %d reads become %d%s",
+				nodes[i%2].kind, []string{"start", "save"}[i/2], few[i].items, many.items, many.readers())
+		}
+	}
 }
 
 func (n *stillNode) restart() {

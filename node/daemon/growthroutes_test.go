@@ -46,13 +46,8 @@ var stillGrows = map[string]string{
 	"search.having < search.candidatesWith": "A key for each restricted or own record, to count a list of all years.",
 	"reception.Calendar < suggest.Model":    "The days off, to learn from the newest records, which may be of any age.",
 
-	"reports.events":           allDisasters,
-	"reports.disasters":        allDisasters,
-	"reports.communeEmergency": allDisasters,
-	"rules.unmarked":           "The province's rules. Whether one was seen follows from its stamp, which no row has.",
-	"reception.own":            "The rules about procedures. Each changes only some fields of those before it.",
-	"reception.dayOff":         "The days off, since an open dossier of any age may have to be counted again.",
-	"engine.ExposedIn":         "Restricted records that are readable, and at first the others and the deleted.",
+	"reception.dayOff": "The days off, since an open dossier of any age may have to be counted again.",
+	"engine.ExposedIn": "Restricted records that are readable, and at first the others and the deleted.",
 
 	// These break it once after a start.
 	"engine.RestrictionGaps": "Restricted and deleted records. A gap depends on other records and on the keys held.",
@@ -60,8 +55,6 @@ var stillGrows = map[string]string{
 
 	"benefits.search < benefits.current < benefits.read": "Dossiers about pensions and deaths. One of any age counts.",
 }
-
-const allDisasters = "The requests and answers of all disasters. Any two may be merged, and none's news may be missed."
 
 // neverAnswered has the reading routes that the aged offices can't answer, and why.
 var neverAnswered = map[string]string{
@@ -125,6 +118,7 @@ var growthInputs = map[string][]string{
 	"POST erasures/plan":        {`{"records": ["dossiers/<dossiers>"]}`},
 	"POST erasures/search":      {`{"text": "Hoàng Văn Páo"}`},
 	"POST find":                 {`{"q": "khai sinh", "limit": 5}`},
+	"POST law/search":           {`{"question": "thời hạn đăng ký khai sinh"}`},
 	"POST open-data/preview":    {`{"licence": "CC-BY-4.0", ` + publishedFigures},
 	"POST people/one":           {`{"name": "Hoàng Văn Páo"}`},
 	"POST people/search":        {`{"q": "Hoàng Văn Páo"}`},
@@ -148,6 +142,7 @@ var growthParameters = map[string][]string{
 	"documents/{id}": {"<documents>", "<sent>"}, "incoming/{id}": {"<documents>"}, "outgoing/{id}": {"<outgoing>"},
 	"machines/{id}": {"<machine>"}, "asks/{id}": {"<ask>"}, "days/{id}": {"<day>"},
 	"definitions/{id}": {"tinh_sua_nha"}, "files/{digest}": {"<digest>"}, "templates/{template}": {stock.Declaration},
+	"texts/{id}": {"<law>"},
 }
 
 // Without -growth.full, these stand for all registers and figures.

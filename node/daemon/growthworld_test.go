@@ -18,7 +18,6 @@ import (
 	"time"
 
 	"github.com/vungxa/vungxa/crdt"
-	"github.com/vungxa/vungxa/crdt/wire"
 	"github.com/vungxa/vungxa/node/api"
 	"github.com/vungxa/vungxa/node/daemon"
 	"github.com/vungxa/vungxa/node/engine"
@@ -45,6 +44,7 @@ type agedOffice struct {
 	t                *testing.T
 	nowMS            atomic.Int64
 	office, province *stillNode
+	others           *otherMachines
 	names            map[string]string // what requests refer to, such as the id of each register's latest record
 }
 
@@ -127,23 +127,42 @@ func (o *agedOffice) now() time.Time {
 
 func (o *agedOffice) setYear(year int) {
 	o.nowMS.Store(time.Date(year, time.June, 23, 15, 0, 0, 0, o.now().Location()).UnixMilli())
+	o.others.setClock(o.now())
 }
 
 func newAgedOffice(t *testing.T, years int) *agedOffice {
-	o := &agedOffice{t: t, names: map[string]string{}}
+	o := &agedOffice{t: t, others: newOtherMachines(t), names: map[string]string{}}
 	o.setYear(presentYear - years + 1)
 	o.found()
 	for year := presentYear - years + 1; year <= presentYear; year++ {
 		o.setYear(year)
+		if year == presentYear {
+			o.openWeeklyPages()
+		}
 		o.closeBooks(year - 1)
-		o.register(fmt.Sprint(year), o.workOfYear())
+		work := o.workOfYear()
+		o.register(fmt.Sprint(year), work)
+		o.enterAgainAndSettle(fmt.Sprint(year), work)
 		o.sendRules()
 		o.askForReports()
 	}
-	o.office.signIn()
-	o.province.signIn()
 	o.addPresent()
+	o.receiveTwice(5)
 	return o
+}
+
+// openWeeklyPages opens the pages whose results a node keeps across a start. The present year's work comes afterwards,
+// so the measured requests have to catch up with it.
+func (o *agedOffice) openWeeklyPages() {
+	for _, n := range []*stillNode{o.office, o.province} {
+		n.signIn()
+		n.do("GET", "figures/dossiers.received", nil)
+		n.do("GET", "reports", nil)
+		n.do("GET", "rules", nil)
+		n.do("GET", "procedures/1.001193", nil)
+	}
+	o.office.do("GET", "asks", nil)
+	o.province.do("GET", "province/emergencies", nil)
 }
 
 func (o *agedOffice) found() {
@@ -241,14 +260,7 @@ func (o *agedOffice) register(prefix string, records []sample.Record) {
 // sync gives each node the other's entries.
 func (o *agedOffice) sync() {
 	for from, to := range map[*stillNode]*stillNode{o.office: o.province, o.province: o.office} {
-		held := testkit.Must(to.Engine().Heads(agedScope()))
-		for log, head := range testkit.Must(from.Engine().Heads(agedScope())) {
-			for seq := held[log].Seq; seq < head.Seq; {
-				segment := testkit.Must(from.Engine().Segment(log, seq, head.Seq))
-				must(o.t, to.TakeIn(o.t.Context(), []*wire.Segment{segment}))
-				seq = segment.Last()
-			}
-		}
+		to.takeFrom(from.Engine(), agedScope())
 		to.settle()
 	}
 }
@@ -271,10 +283,14 @@ func (o *agedOffice) closeBooks(year int) {
 	}
 }
 
-// askForReports has the province ask for four reports and for the damage of a flood. The office answers all but the
+// askForReports has the province ask for four reports and for the damage of a flood. Each commune answers all but the
 // present year's last report.
 func (o *agedOffice) askForReports() {
-	ctx, now, communes := o.t.Context(), o.now(), []crdt.Scope{agedScope()}
+	ctx, now := o.t.Context(), o.now()
+	var communes []crdt.Scope
+	for _, code := range agedCommunes() {
+		communes = append(communes, daemon.ScopeOf(code))
+	}
 	desk := &reports.Desk{Engine: o.province.Engine(), Pack: o.province.Pack, Now: o.now, SaveIn: o.province.SaveIn}
 	o.names["disaster"] = testkit.Must(desk.BeginDisasterOf(ctx, "Mẫu", "flood", now.AddDate(0, 0, -5), communes))
 	var answers []engine.Change
@@ -292,10 +308,13 @@ func (o *agedOffice) askForReports() {
 			answers = append(answers, reports.Answer(o.names["report"], 1, nil))
 		}
 	}
-	testkit.Must(o.office.Engine().Save(ctx, engine.Save{
-		Officer: "Huệ", Class: crdt.ClassRecords, Keeper: reports.Keeper, Changes: answers,
-	}))
+	save := engine.Save{Officer: "Huệ", Class: crdt.ClassRecords, Keeper: reports.Keeper, Changes: answers}
+	testkit.Must(o.office.Engine().Save(ctx, save))
+	for _, machines := range o.others.offices {
+		testkit.Must(machines[0].Save(ctx, save))
+	}
 	o.sync()
+	o.syncNeighbours()
 }
 
 // sendRules has the province confirm the year's days off, and set a procedure's term. An officer looks at them.
@@ -303,7 +322,9 @@ func (o *agedOffice) sendRules() {
 	ctx, year := o.t.Context(), o.now().Year()
 	book := &rules.Book{
 		Pack: o.province.Pack(), Engine: o.province.Engine(), SaveIn: o.province.SaveIn,
-		Communes: []places.Commune{{Code: founding().Commune}},
+	}
+	for _, code := range agedCommunes() {
+		book.Communes = append(book.Communes, places.Commune{Code: code})
 	}
 	var days []rules.YearDay
 	for month := 1; month <= 12; month++ {
@@ -316,6 +337,7 @@ func (o *agedOffice) sendRules() {
 	}))
 	o.sync()
 	must(o.t, (&rules.Book{Pack: o.office.Pack(), Engine: o.office.Engine()}).MarkSeen(ctx, "Huệ"))
+	must(o.t, (&rules.Book{Pack: o.office.Pack(), Engine: o.office.Engine()}).Confirm(ctx))
 }
 
 // addPresent adds what doesn't pile up with the years, and what some routes need for an answer.
@@ -342,6 +364,10 @@ func (o *agedOffice) addPresent() {
 	note("sent", o.province.do("POST", "province/documents", object{
 		"number": "905/UBND-KT", "date": today, "issuer": "UBND tỉnh", "subject": "Chống rét",
 		"files": []object{{"name": "905.txt", "content": []byte("Chống rét")}},
+	}))
+	note("law", o.province.do("POST", "law/texts", object{
+		"number": "60/2014/QH13", "title": "Luật Hộ tịch", "in_force": "2016-01-01",
+		"articles": []object{{"number": "15", "heading": "Đăng ký khai sinh", "text": "Trong thời hạn 60 ngày."}},
 	}))
 	o.province.do("POST", "definitions/drafts", object{"definition": object{
 		"id": "", "label": "Sửa nhà", "counts": []object{},
