@@ -51,6 +51,15 @@ type version[T any] struct {
 // Versions is like [Words], but returns what reduce makes of each, and reads only the settings that have changed since
 // the last call. All callers for a collection must pass the same function, and nobody may change its results.
 func Versions[T any](records Records, pack *schema.Pack, collection string, reduce func(Word) T) ([]T, error) {
+	cache := derived.Of(records)
+	if cache == nil { // Such records, as those of a preview, need not have IDs.
+		words, err := Words(records, pack, collection)
+		values := make([]T, len(words))
+		for i, w := range words {
+			values[i] = reduce(w)
+		}
+		return values, err
+	}
 	versionOf := func(w Word) version[T] {
 		v := version[T]{Said: w.said, MadeMS: w.madeMS, Value: reduce(w)}
 		if !w.Province && w.Record != (crdt.RecordID{}) {
@@ -72,7 +81,7 @@ func Versions[T any](records Records, pack *schema.Pack, collection string, redu
 		}
 		return err
 	}
-	table, err := derived.Table(derived.Of(records), "versions of "+collection, []string{Collection, collection}, read)
+	table, err := derived.Table(cache, "versions of "+collection, []string{Collection, collection}, read)
 	if err != nil {
 		return nil, err
 	}
