@@ -235,7 +235,8 @@ func TestTenTimesTheYearsCostARequestAtMostTwiceTheReads(t *testing.T) {
 	t.Run("ten times the open pairs", young.checkOpenPairs)
 }
 
-// checkOpenPairs compares a figure's reads after a start and after a save, once the pairs have been counted.
+// checkOpenPairs compares a figure's reads after a start and after a save, once the pairs have been counted. The
+// number of open dossiers stays the same.
 func (o *agedOffice) checkOpenPairs(t *testing.T) {
 	figure := growthRequest{route: "GET figures/{id}", path: "figures/dossiers.received"}
 	nodes := []*stillNode{o.office, o.province}
@@ -254,8 +255,9 @@ func (o *agedOffice) checkOpenPairs(t *testing.T) {
 		o.checkUndecided(t)
 		return costs
 	}
+	makePairs := o.receiveTwice(9 * o.others.pairs)
 	few := measure()
-	o.receiveTwice(9 * o.others.pairs)
+	makePairs()
 	for i, many := range measure() {
 		if many.items > few[i].items+fewItems/2 {
 			t.Errorf("at the %s after a %s, %d reads become %d%s",

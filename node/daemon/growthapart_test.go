@@ -100,28 +100,46 @@ func (o *agedOffice) enterAgainAndSettle(prefix string, work []sample.Record) {
 	o.sync()
 }
 
-// receiveTwice has two machines of each commune receive the same dossiers. Nobody decides about them.
-func (o *agedOffice) receiveTwice(pairs int) {
-	var all []engine.Change
-	for range pairs {
-		o.others.pairs++
-		all = append(all, engine.Change{Collection: "dossiers", Values: object{
-			"ChuHoSo": "Người Mẫu", "MaTTHC": "1.001193", "NgayTiepNhan": o.now().UnixMilli(),
-			"MaDoiTuong": fmt.Sprintf("004190%06d", o.others.pairs),
-		}})
-	}
-	engines := []*engine.Engine{o.office.Engine(), o.others.laptop.Engine}
-	for _, machines := range o.others.offices {
-		engines = append(engines, machines[0].Engine, machines[1].Engine)
-	}
-	for _, e := range engines {
-		for some := range slices.Chunk(all, 25) {
-			testkit.Must(e.Save(o.t.Context(), engine.Save{Officer: "Huệ", Class: crdt.ClassRecords, Changes: some}))
+// receiveTwice has two machines of each commune receive the same dossiers, the laptop with a wrong identity number.
+// Once the returned function has corrected that, they are pairs. Nobody decides about them.
+func (o *agedOffice) receiveTwice(pairs int) (correct func()) {
+	first := o.others.pairs
+	receive := func(e *engine.Engine, number string) (ids []crdt.RecordID) {
+		var all []engine.Change
+		for i := range pairs {
+			all = append(all, engine.Change{Collection: "dossiers", Values: object{
+				"ChuHoSo": "Người Mẫu", "MaTTHC": "1.001193", "NgayTiepNhan": o.now().UnixMilli(),
+				"MaDoiTuong": fmt.Sprintf(number, first+i),
+			}})
 		}
+		for some := range slices.Chunk(all, 25) {
+			save := engine.Save{Officer: "Huệ", Class: crdt.ClassRecords, Changes: some}
+			ids = append(ids, testkit.Must(e.Save(o.t.Context(), save))...)
+		}
+		return ids
 	}
-	o.office.takeFrom(o.others.laptop.Engine, agedScope())
-	o.sync()
-	o.syncNeighbours()
+	syncAll := func() {
+		o.office.takeFrom(o.others.laptop.Engine, agedScope())
+		o.sync()
+		o.syncNeighbours()
+	}
+	const right, wrong = "004190%06d", "004191%06d"
+	receive(o.office.Engine(), right)
+	copies := map[*testkit.Node][]crdt.RecordID{o.others.laptop: receive(o.others.laptop.Engine, wrong)}
+	for _, machines := range o.others.offices {
+		receive(machines[0].Engine, right)
+		copies[machines[1]] = receive(machines[1].Engine, wrong)
+	}
+	syncAll()
+	return func() {
+		for laptop, ids := range copies {
+			for i, id := range ids {
+				laptop.Edit("dossiers", id, object{"MaDoiTuong": fmt.Sprintf(right, first+i)})
+			}
+		}
+		o.others.pairs += pairs
+		syncAll()
+	}
 }
 
 // checkUndecided fails unless this month's figure counts both records of every open pair.

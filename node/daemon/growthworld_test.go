@@ -147,7 +147,7 @@ func newAgedOffice(t *testing.T, years int) *agedOffice {
 		o.askForReports()
 	}
 	o.addPresent()
-	o.receiveTwice(5)
+	o.receiveTwice(5)()
 	return o
 }
 
