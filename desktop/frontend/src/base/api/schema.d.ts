@@ -10231,6 +10231,8 @@ export interface components {
             step: components["schemas"]["TakenStep"];
         };
         Law: {
+            /** @description It names an article that the library lacks. */
+            absent?: boolean;
             /** @description The question names an article, and gets no others. */
             cited?: boolean;
             hits: components["schemas"]["LawHit"][];
