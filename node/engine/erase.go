@@ -14,6 +14,7 @@ import (
 	"github.com/vungxa/vungxa/node/attach"
 	"github.com/vungxa/vungxa/node/attach/refs"
 	"github.com/vungxa/vungxa/node/decisions/erasure"
+	"github.com/vungxa/vungxa/node/internal/base/derived"
 	"github.com/vungxa/vungxa/node/ledger"
 	"github.com/vungxa/vungxa/node/store"
 )
@@ -143,6 +144,9 @@ func (e *Engine) forget(orders ...Erasure) error {
 	noted, orphans, err := e.files.Orphaned()
 	if err == nil {
 		err = e.stepWhile(context.Background(), nil, e.search.HasStaleRows)
+	}
+	if err == nil {
+		err = derived.Forget(e.cfg.Store)
 	}
 	if err == nil && e.cfg.Forget != nil {
 		err = e.cfg.Forget(orphans)
@@ -323,6 +327,9 @@ func (e *Engine) ObeyInBackground(
 	}
 	if err = e.files.RemoveOrphans(ctx, remove); err == nil {
 		err = e.stepWhile(ctx, &e.write, e.search.HasStaleRows)
+	}
+	if err == nil {
+		err = derived.Forget(e.cfg.Store)
 	}
 	if err == nil {
 		err = purge(ctx)

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/vungxa/vungxa/crdt"
+	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/base/derived"
 	"github.com/vungxa/vungxa/node/internal/base/fields"
@@ -66,6 +67,9 @@ func (d *Desk) updateCatalogue(earlier *catalogue, changed []crdt.RecordID) (cat
 		gone[id] = true
 	}
 	for _, collection := range catalogueSources() {
+		if earlier == nil && collection != requests.Name() { // Only those of disasters count.
+			records = selection{records: d.Engine, events: true}
+		}
 		err := records.EachPlaced(collection, func(record engine.Placed) error {
 			delete(gone, record.ID)
 			c.add(collection, record.Values)
@@ -205,7 +209,9 @@ func (d *Desk) around(ids []string, whole func() ([]*report, error)) ([]*report,
 		return whole()
 	}
 	c, err := d.catalogue()
-	if err != nil {
+	if node.CodeOf(err) == node.Damaged { // That may be the request of any other report.
+		return whole()
+	} else if err != nil {
 		return nil, err
 	}
 	var wanted group
@@ -234,7 +240,9 @@ func (d *Desk) disastersWith(of concern) (all []*report, err error) {
 		return d.disasters()
 	}
 	c, err := d.catalogue()
-	if err != nil {
+	if node.CodeOf(err) == node.Damaged { // That may be the request of any other report.
+		return d.disasters()
+	} else if err != nil {
 		return nil, err
 	}
 	for _, g := range c.groups() {

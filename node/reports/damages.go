@@ -58,7 +58,9 @@ func (d *Desk) households(ctx context.Context, r *report) (damages.List, error) 
 	}
 	if d.cache() != nil && d.SaveIn == nil { // An entry may be about a disaster of another group, which wasn't read.
 		c, err := d.catalogue()
-		if err != nil {
+		if node.CodeOf(err) == node.Damaged { // All disasters were read then.
+			c = catalogue{}
+		} else if err != nil {
 			return damages.List{}, err
 		}
 		for id, line := range c.Reports {

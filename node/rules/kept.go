@@ -26,7 +26,7 @@ func tableOf[T any](
 		}
 		for _, collection := range collections {
 			err := records.EachPlaced(collection, func(p engine.Placed) error {
-				if value, wanted := reduce(collection, p); wanted {
+				if value, wanted := reduce(collection, p); wanted && !p.Forged {
 					add(p.ID, value)
 				}
 				return nil

@@ -69,3 +69,17 @@ func TestTheListReadsOneCopyOfARuleThatIsConfirmedOrCannotHaveArrived(t *testing
 		t.Errorf("%d rules take %d reads", sent, reads.Load())
 	}
 }
+
+func TestARuleThatAnOfficesMachineHasForgedIsNotListed(t *testing.T) {
+	f := newFixture(t)
+	impostor := f.Impostor("00001")
+	forger := &rules.Book{Pack: f.office.Pack, Engine: impostor, SaveIn: impostor.SaveIn, Communes: f.province.Communes[:1]}
+	testkit.Must(forger.Send(t.Context(), "Lan", fee(1000, "2030-01-01")))
+	f.Push(impostor, f.box)
+	f.Push(impostor, f.hub)
+	for name, book := range map[string]*rules.Book{"office": f.office, "province": f.province} {
+		if listed := testkit.Must(book.List()); len(listed) > 0 {
+			t.Errorf("the %s lists %+v", name, listed[0])
+		}
+	}
+}

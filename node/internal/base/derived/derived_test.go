@@ -109,3 +109,16 @@ func TestATableReadsOnlyTheChangedRecordsAlsoAfterAStart(t *testing.T) {
 	n.Write(engine.Change{Collection: "tasks", Record: &first, Seen: seen, Delete: true})
 	expect([]crdt.RecordID{first}, map[crdt.RecordID]string{second: "Hai"})
 }
+
+func TestForgetLeavesNoStoredResult(t *testing.T) {
+	n := testkit.NewWorld(t).Box("03646")
+	isRead(n, derived.Collection("tasks"), nil)
+	n.Restart()
+	isStored := func() bool { return testkit.Must(n.Local("view", "derived/0")) != nil }
+	if !isStored() {
+		t.Fatal("a clean shutdown has stored nothing")
+	}
+	if testkit.Check(t, derived.Forget(n.Store)); isStored() {
+		t.Error("the result is still stored")
+	}
+}

@@ -2,11 +2,13 @@ package derived
 
 import (
 	"bytes"
+	"crypto/rand"
 	"crypto/sha256"
 	"fmt"
-	"runtime/debug"
+	"os"
 	"slices"
 	"strconv"
+	"sync"
 
 	"github.com/fxamacker/cbor/v2"
 
@@ -83,9 +85,27 @@ func Open(of views.Source, definition []byte) (*Cache, error) {
 
 func (c *Cache) mark(tx *store.Tx) ([]byte, error) {
 	position, err := views.Position(tx)
-	program, _ := debug.ReadBuildInfo()
-	sum := sha256.Sum256(fmt.Appendf(slices.Clone(c.definition), " %d %v", position, program))
+	sum := sha256.Sum256(fmt.Appendf(slices.Clone(c.definition), " %d %s", position, program()))
 	return sum[:], err
+}
+
+// program identifies the running program by its file, since two releases can have the same build information. It looks
+// once, before an update can replace the file. Without a file, no other process resumes the results.
+var program = sync.OnceValue(func() string {
+	var file os.FileInfo
+	path, err := os.Executable()
+	if err == nil {
+		file, err = os.Stat(path)
+	}
+	if err != nil {
+		return rand.Text()
+	}
+	return fmt.Sprint(file.Size(), file.ModTime().UnixNano())
+})
+
+// Forget deletes the stored results. They may have a person's data, so an erasure calls it before it purges the store.
+func Forget(s *store.Store) error {
+	return (&Cache{of: views.Source{Store: s}}).write(nil)
 }
 
 // valueOf returns an entry's result, or nil if it can't be decoded and has to be read again.
