@@ -26,7 +26,7 @@ func TestADeadlineThatEndsADayIsMissedOnThatDayOnceItHasPassed(t *testing.T) {
 			table.Advance(due + int64(later))
 			sum, amount := table.Sum(overdue, day, []string{"here"}), overdue.Amount(row, day, table.Clock())
 			if sum != want || amount != want {
-				t.Errorf("ended at %d, %d ms later: the sum is %d and the row adds %d, want %d", ended, later, sum, amount, want)
+				t.Errorf("ended at %d, %d ms later: sum %d, row %d, want %d", ended, later, sum, amount, want)
 			}
 		}
 	}

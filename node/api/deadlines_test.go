@@ -179,7 +179,7 @@ func TestLaterDateOnTheFormExtendsOnlyAMissedDeadline(t *testing.T) {
 		"missed":            {b.dossier(missed), nil, missed},
 		"not due yet":       {b.dossier("2026-12-01T10:00:00Z"), nil, nil},
 		"a mistyped year":   {b.dossier("2025-10-30T10:00:00Z"), nil, nil},
-		"another procedure": {b.dossier(missed), fieldValues{"MaTTHC": "1.001193"}, nil},
+		"another procedure": {b.dossier(missed), fieldValues{"MaTTHC": "1.001193", "LyDo": "Ghi nhầm"}, missed},
 	} {
 		values := fieldValues{"NgayHenTra": "2026-12-04T10:00:00Z"}
 		maps.Copy(values, c.also)
@@ -217,6 +217,6 @@ func TestDeadlineWithoutAnHourEndsWithItsDay(t *testing.T) {
 	b.edit(typed, fieldValues{"NgayTiepNhan": "2026-11-30"}).is(422) // no other hour is made up
 
 	o.pass(15 * time.Hour) // midnight
-	o.counts("2026-11", "dossiers.on_time=100 dossiers.overdue=0")
+	o.counts("2026-11", "dossiers.on_time=100 dossiers.overdue=1")
 	o.counts("2026-12", "dossiers.overdue=1")
 }

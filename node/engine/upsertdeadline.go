@@ -16,7 +16,7 @@ func (w *writer) withFirstDeadline(c *schema.Collection, stored, given map[strin
 		return given
 	}
 	values, before := maps.Clone(given), maps.Clone(stored)
-	if c.Clock != nil && given[c.Clock.Procedure] != nil { // Another procedure doesn't make the later date a correction.
+	if c.Clock != nil && given[c.Clock.Procedure] != nil { // Another procedure doesn't make it a correction.
 		before[c.Clock.Procedure] = given[c.Clock.Procedure]
 	}
 	c.KeepFirstDeadline(before, values, w.engine.nowMS())

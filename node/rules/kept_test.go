@@ -73,7 +73,8 @@ func TestTheListReadsOneCopyOfARuleThatIsConfirmedOrCannotHaveArrived(t *testing
 func TestARuleThatAnOfficesMachineHasForgedIsNotListed(t *testing.T) {
 	f := newFixture(t)
 	impostor := f.Impostor("00001")
-	forger := &rules.Book{Pack: f.office.Pack, Engine: impostor, SaveIn: impostor.SaveIn, Communes: f.province.Communes[:1]}
+	own := f.province.Communes[:1]
+	forger := &rules.Book{Pack: f.office.Pack, Engine: impostor, SaveIn: impostor.SaveIn, Communes: own}
 	testkit.Must(forger.Send(t.Context(), "Lan", fee(1000, "2030-01-01")))
 	f.Push(impostor, f.box)
 	f.Push(impostor, f.hub)

@@ -62,6 +62,11 @@ type reading struct {
 
 // Cache holds the results of one node. The engine tells it of every change.
 type Cache struct {
+	*results
+	allows func(collection string) bool // nil for all; see [Cache.Only]
+}
+
+type results struct {
 	of         views.Source
 	definition []byte
 
@@ -71,6 +76,20 @@ type Cache struct {
 	fields   map[string][]string // those that a source has named, by collection
 	readings map[*reading]bool
 	touched  []Source // by the transaction that is being written
+}
+
+// Only returns a view of the cache that finds and keeps only results about whole collections that are allowed, or about
+// their records with some value.
+func (c *Cache) Only(allows func(collection string) bool) *Cache {
+	if c == nil {
+		return nil
+	}
+	return &Cache{c.results, allows}
+}
+
+func (c *Cache) reaches(e *entry) bool {
+	isBarred := func(s Source) bool { return s.Collection == "" || !c.allows(s.Collection) }
+	return c.allows == nil || !slices.ContainsFunc(e.sources, isBarred)
 }
 
 // Of returns the cache of some records, or nil if they offer none. A wrapper that changes what is read must offer none.
@@ -152,7 +171,7 @@ func begin[T any](c *Cache, key string) (kept *T, changed []crdt.RecordID, r *re
 	nowMS := c.of.NowMS()
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	if e := c.entries[key]; e != nil {
+	if e := c.entries[key]; e != nil && c.reaches(e) {
 		if kept = valueOf[T](e); kept != nil {
 			if e.usedMS = nowMS; len(e.changed) == 0 {
 				return kept, nil, nil
@@ -175,7 +194,7 @@ func (c *Cache) put(r *reading, e *entry) {
 	e.usedMS = c.of.NowMS()
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	if !r.void {
+	if !r.void && c.reaches(e) {
 		c.add(e)
 		c.apply(r.changes, r.touched)
 	}
@@ -197,7 +216,8 @@ func (c *Cache) add(e *entry) {
 func (c *Cache) drop(e *entry) {
 	delete(c.entries, e.key)
 	for _, s := range e.sources {
-		if c.readers[s] = slices.DeleteFunc(c.readers[s], func(x *entry) bool { return x == e }); len(c.readers[s]) == 0 {
+		c.readers[s] = slices.DeleteFunc(c.readers[s], func(x *entry) bool { return x == e })
+		if len(c.readers[s]) == 0 {
 			delete(c.readers, s)
 		}
 	}

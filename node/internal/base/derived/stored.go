@@ -43,10 +43,10 @@ func pieceName(i int) string { return "derived/" + strconv.Itoa(i) }
 // Open resumes the stored results if they still hold. definition stands for all of the pack that they may depend on.
 // The caller blocks writers.
 func Open(of views.Source, definition []byte) (*Cache, error) {
-	c := &Cache{
+	c := &Cache{results: &results{
 		of: of, definition: definition, entries: map[string]*entry{}, readers: map[Source][]*entry{},
 		fields: map[string][]string{}, readings: map[*reading]bool{},
-	}
+	}}
 	var stored []byte
 	err := of.Store.View(func(tx *store.Tx) error {
 		mark, err := c.mark(tx)
@@ -105,7 +105,7 @@ var program = sync.OnceValue(func() string {
 
 // Forget deletes the stored results. They may have a person's data, so an erasure calls it before it purges the store.
 func Forget(s *store.Store) error {
-	return (&Cache{of: views.Source{Store: s}}).write(nil)
+	return (&Cache{results: &results{of: views.Source{Store: s}}}).write(nil)
 }
 
 // valueOf returns an entry's result, or nil if it can't be decoded and has to be read again.

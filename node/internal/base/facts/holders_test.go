@@ -20,11 +20,14 @@ func TestHoldersAreReadFromTheSteps(t *testing.T) {
 		steps []string
 		want  []tally.Holding
 	}{
-		"no step":         {nil, nil},
-		"release 1.1.0":   {[]string{gives(2, "", "Hoa"), gives(40, "", "Sơn")}, []tally.Holding{held("", 2), held("Hoa", 40)}},
+		"no step": {nil, nil},
+		"release 1.1.0": {
+			[]string{gives(2, "", "Hoa"), gives(40, "", "Sơn")}, []tally.Holding{held("", 2), held("Hoa", 40)},
+		},
 		"the same, apart": {[]string{gives(25, "hoa", "Sơn"), gives(35, "hoa", "Sơn")}, []tally.Holding{held("hoa", 25)}},
 		"a clock in 2009": {
-			[]string{gives(35, "hoa", "Lan"), gives(-6500, "lan", "Sơn")}, []tally.Holding{held("hoa", 35), held("lan", 35)},
+			[]string{gives(35, "hoa", "Lan"), gives(-6500, "lan", "Sơn")},
+			[]tally.Holding{held("hoa", 35), held("lan", 35)},
 		},
 		"a clock next year": {
 			[]string{gives(400, "hoa", "Sơn"), fmt.Sprintf(`{"at":%d,"move":"submit"}`, day(35))},

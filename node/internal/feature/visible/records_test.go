@@ -13,6 +13,7 @@ import (
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/base/access"
+	"github.com/vungxa/vungxa/node/internal/base/derived"
 	"github.com/vungxa/vungxa/node/internal/feature/visible"
 	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/schema"
@@ -88,6 +89,19 @@ var probes = map[string]func(context.Context, *visible.Records, sample) (bool, e
 		err := r.EachPlaced(s.c.ID, func(engine.Placed) error { found = true; return nil })
 		return found || err == nil, nil
 	},
+	"Derived": func(_ context.Context, r *visible.Records, s sample) (found bool, _ error) {
+		for _, source := range []derived.Source{derived.Record(s.id), derived.Collection(s.c.ID)} {
+			for _, isKept := range []bool{true, false} { // The second reading finds the first's result, if it was kept.
+				got, err := derived.Get(r.Derived(), "probe", func() (bool, []derived.Source, error) {
+					return isKept, []derived.Source{source}, nil
+				})
+				if found = found || got != isKept; err != nil {
+					return false, err
+				}
+			}
+		}
+		return found, nil
+	},
 	"Save": func(ctx context.Context, r *visible.Records, s sample) (bool, error) {
 		ids, err := r.Save(ctx, s.edit())
 		return len(ids) > 0, err
@@ -139,6 +153,7 @@ func TestEveryMethodReachesExactlyWhatTheCallerMaySee(t *testing.T) {
 	}
 	never := map[string]string{
 		"Work": "resident", "Changes": "complaint", "EachRecord": all, "EachCandidate": all, "EachPlaced": all,
+		"Derived": all,
 	}
 	o := newOffice(t)
 	for method, probe := range probes {

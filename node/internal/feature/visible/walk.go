@@ -78,8 +78,10 @@ func (r *Records) EachCandidate(c *schema.Collection, subsets []subset.Subset, f
 	return subset.Each(r.cfg.Unfiltered, c, subsets, f)
 }
 
-// Derived returns the node's cache. What is kept there about reference data is the same for all callers.
-func (r *Records) Derived() *derived.Cache { return derived.Of(r.cfg.Unfiltered) }
+// Derived returns what the node's cache keeps about reference data, which is the same for all callers.
+func (r *Records) Derived() *derived.Cache {
+	return derived.Of(r.cfg.Unfiltered).Only(func(collection string) bool { return r.refuseRegister(collection) == nil })
+}
 
 // EachPlaced is like [Records.EachRecord], with each record's scope.
 func (r *Records) EachPlaced(collection string, f func(engine.Placed) error) error {

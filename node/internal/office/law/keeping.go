@@ -23,7 +23,7 @@ const (
 
 // LawSave adds a text, or corrects one.
 type LawSave struct {
-	ID string `json:"id,omitempty" maxLength:"64" doc:"Of the text to correct. A new one takes the place of its namesake."`
+	ID string `json:"id,omitempty" maxLength:"64" doc:"Of the text to correct. A new one replaces its namesake."`
 	LawFacts
 	Articles []statute.Article `json:"articles,omitempty" maxItems:"20000" doc:"Absent: a corrected text keeps its own."`
 }

@@ -160,7 +160,8 @@ func TestAReplacedTextIsLeftOutFromItsSuccessorsFirstDay(t *testing.T) {
 	amendment.Replaces, amendment.Amends = nil, successor.Replaces
 	office.add(amendment)
 	for _, hit := range office.wantFound(ferry, oldNumber, newNumber).Hits {
-		if want := []LawLink{{id, newNumber, "2026-11-24", false}}; hit.Text.ID != id && !slices.Equal(hit.Text.AmendedBy, want) {
+		want := []LawLink{{id, newNumber, "2026-11-24", false}}
+		if hit.Text.ID != id && !slices.Equal(hit.Text.AmendedBy, want) {
 			t.Errorf("the amended text names %+v, want %+v", hit.Text.AmendedBy, want)
 		}
 	}

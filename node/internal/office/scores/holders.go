@@ -107,8 +107,8 @@ func (r *reading) handoversFrom(p piece, officer string) (all []ScoreHandover) {
 	return all
 }
 
-// holderOf returns who has a record now. One that was never assigned is the work of whoever finished it, from that month
-// on.
+// holderOf returns who has a record now. One that was never assigned is the work of whoever finished it, from that
+// month on.
 func holderOf(s staff, p piece, month formula.Month) string {
 	c, v := p.register, p.record
 	if name := v.Values[c.AssignedField]; name != nil {

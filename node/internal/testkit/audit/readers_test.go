@@ -445,7 +445,8 @@ func (a *reading) readScores() {
 	}
 	for _, r := range a.where(allWork, func(r *record) bool { return r.wanders && r.at(a.month.last).isOpen() }) {
 		outcome := sheet.find("lines", "record", r.id).text("outcome")
-		a.equal("open on the clerk's sheet", outcome == "running" || outcome == "overdue", r.officer(a.month) == a.clerk, r)
+		isOpen := outcome == "running" || outcome == "overdue"
+		a.equal("open on the clerk's sheet", isOpen, r.officer(a.month) == a.clerk, r)
 	}
 	for _, r := range a.where(allWork, func(r *record) bool { return r.clerks }) {
 		line, s, facts := sheet.find("lines", "record", r.id), r.at(a.month.last), r.facts(a.month)

@@ -10326,7 +10326,7 @@ export interface components {
             amends?: string[] | null;
             /** @description Absent: a corrected text keeps its own. */
             articles?: components["schemas"]["Article"][] | null;
-            /** @description Of the text to correct. A new one takes the place of its namesake. */
+            /** @description Of the text to correct. A new one replaces its namesake. */
             id?: string;
             /** @description Its first day, such as 2016-01-01. */
             in_force: string;

@@ -29,7 +29,7 @@ type Step struct {
 	Handover Handover `json:"handover,omitempty"`
 	From     string   `json:"from,omitempty"` // the sign-in name of who held it; up to 1.1.0 only with Handover
 
-	// Taker is the officer's sign-in name, if she took or finished work that nobody held. Release 1.1.0 doesn't note it.
+	// Taker is the officer's sign-in name, if she took or finished work that nobody held. Release 1.1.0 lacks it.
 	Taker string `json:"taker,omitempty"`
 
 	// DueMS is the deadline that an extension replaced. Release 1.0.0 doesn't note it.

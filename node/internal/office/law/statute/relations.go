@@ -147,7 +147,8 @@ func (r *relations) add(names string, partial bool) {
 			}
 		}
 		previous = strings.TrimLeft(before, " :")
-		isWhole := wholeName.MatchString(before) && !strings.Contains(before, " này ") && !strings.Contains(before, " theo ")
+		isWhole := wholeName.MatchString(before) && !strings.Contains(before, " này ") &&
+			!strings.Contains(before, " theo ")
 		if !isWhole && !portion.MatchString(before) {
 			return
 		}
