@@ -50,14 +50,14 @@ const death: Procedure = {
 }
 const later = '2026-11-25T10:00:00.000Z'
 
-async function pickProcedure(record = birth) {
+async function pickProcedure(record = birth, procedures: Record<string, Procedure> = {}) {
   const { calls, kept } = fakeDrafts()
   const change = vi.fn<FakeApi['change']>(() => Promise.resolve(birth))
   const api = fakeApi({
     ...calls,
     change,
     procedures: (text) => Promise.resolve(text === 'khai tu' ? [death] : []),
-    procedure: () => Promise.resolve(death),
+    procedure: (code) => Promise.resolve(procedures[code] ?? death),
     due: () =>
       Promise.resolve({
         due_ms: Date.parse(later),
@@ -126,4 +126,17 @@ it('gives an overdue dossier no later date with another procedure', async () => 
   await waitFor(() => expect(change).toHaveBeenCalled())
   expect(change.mock.lastCall?.[2].values).toMatchObject({ [fields.code]: '1.2' })
   expect(change.mock.lastCall?.[2].values).not.toHaveProperty(fields.due)
+})
+
+const paper = (name: string) =>
+  ({ name, kind: 'hand_in', copies: 1, known_if_online: false, note: '', optional: name === 'Giấy ủy quyền' }) as const
+const withPapers = (...names: string[]): Procedure => ({ ...death, cases: [{ name: '', papers: names.map(paper) }] })
+
+it.each([
+  ['lists its own', withPapers('Giấy báo tử', 'Giấy ủy quyền'), ['Giấy báo tử', 'Giấy ủy quyền', 'Ảnh 3x4']],
+  ['lists none', death, ['Giấy chứng sinh', 'Giấy ủy quyền', 'Ảnh 3x4']],
+])('drops only papers of the wrong procedure from the missing ones, when the right one %s', async (_, right, want) => {
+  const lacking = boat({ ...birth.values, [fields.missing]: ['Giấy chứng sinh', 'Giấy ủy quyền', 'Ảnh 3x4'] })
+  await pickProcedure(lacking, { '1.1': withPapers('Giấy chứng sinh', 'Giấy ủy quyền'), '1.2': right })
+  await screen.findByText(want.join('; '), { selector: '[data-follows=papers]', exact: false })
 })

@@ -63,6 +63,15 @@ function stillNeeded(procedure: Procedure, held: string[]): string[] {
   return papersToKeep(procedure, variant).filter((name) => required.includes(name))
 }
 
+const allPapers = (procedure: Procedure | null) =>
+  procedure?.cases.flatMap(({ papers }) => papers.map(({ name }) => name)) ?? []
+
+/** A paper that was missing stays so, unless the lists show that only the wrong procedure needs it. */
+function stillAskedFor(missing: string[], wrong: Procedure | null, right: Procedure | null): string[] {
+  const [ofWrong, ofRight] = [allPapers(wrong), allPapers(right)]
+  return missing.filter((name) => ofRight.length === 0 || ofRight.includes(name) || !ofWrong.includes(name))
+}
+
 /** Fills in the new procedure's due date and papers, and puts the earlier ones back with the old procedure. */
 function OtherTerms(props: Props & { opened: Draft; fromDraft: boolean }) {
   const { collection, form, reopened, overdue, opened, fromDraft } = props
@@ -70,6 +79,7 @@ function OtherTerms(props: Props & { opened: Draft; fromDraft: boolean }) {
   const api = useApi(receptionCalls)
   const code = form.typed(fields.code)
   const procedure = useProcedure(code)
+  const wrong = useProcedure(opened[fields.code] ?? '')
   const received = parseDateTime(form.typed(fields.received))
   const extended = form.typed('HenTraLanDau') !== ''
   // The node allows for a missed deadline, a reopening, a wait or another office's reception when it saves.
@@ -82,7 +92,9 @@ function OtherTerms(props: Props & { opened: Draft; fromDraft: boolean }) {
   }).data
   const dates = extended || leftToNode ? {} : typeIn(collection, (due?.values ?? {}) as Values)
   const held = splitLines(form.typed(fields.papers))
-  const missing = procedure === null ? [] : stillNeeded(procedure, held)
+  const needed = procedure === null ? [] : stillNeeded(procedure, held)
+  const askedFor = stillAskedFor(splitLines(opened[fields.missing] ?? ''), wrong, procedure)
+  const missing = [...new Set([...needed, ...askedFor])].filter((name) => !held.includes(name))
   // She may have corrected a draft's date and papers, so they stay until something changes that they follow from.
   const basis = JSON.stringify([code, received, held])
   const [first] = useState(() => ({ basis, values: typedIn(form, following) }))
