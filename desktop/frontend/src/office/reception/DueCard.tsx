@@ -29,7 +29,8 @@ export function DueCard({ procedure, draft, set, due, loading, error }: Props) {
   const { t, language } = useWords(receptionTexts)
   const now = useNow()
   const [why, setWhy] = useState(false)
-  const [own, setOwn] = useState(draft.due !== '' || draft.received !== '')
+  const [hadDates] = useState(draft.due !== '' || draft.received !== '')
+  const [changing, setChanging] = useState(false)
   const terms = procedure?.other_terms ?? []
   const at = due === undefined || due.due_ms === null ? null : due.due_ms
   const failed = due === undefined && error !== null
@@ -70,12 +71,13 @@ export function DueCard({ procedure, draft, set, due, loading, error }: Props) {
           onChange={(value) => set({ term: value === null || value === '' ? null : Number(value) })}
         />
       )}
-      {own || (at === null && !loading && draft.what !== '') ? (
+      {hadDates || changing || (at === null && !loading && draft.what !== '') ? (
         <div className={css.grid}>
           <DateField
             label={t('reception.received')}
             name="received"
             kind="moment"
+            autoFocus={changing}
             placeholder={t('reception.now')}
             typed={draft.received}
             onType={(received) => set({ received })}
@@ -88,7 +90,7 @@ export function DueCard({ procedure, draft, set, due, loading, error }: Props) {
           />
         </div>
       ) : (
-        <button type="button" className={css.again} onClick={() => setOwn(true)}>
+        <button type="button" className={css.again} onClick={() => setChanging(true)}>
           {t('reception.change')}
         </button>
       )}

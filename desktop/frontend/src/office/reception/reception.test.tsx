@@ -108,6 +108,13 @@ it('promises no date of a procedure that was chosen by mistake', async () => {
   expect(create.mock.calls[0]?.[1]).not.toHaveProperty('NgayHenTra')
 })
 
+it('moves the focus to the time of receipt when she asks to change it', async () => {
+  await open(() => Promise.resolve(due))
+  await screen.findByText(/17:00/)
+  await userEvent.click(screen.getByRole('button', { name: 'Đổi giờ nhận hoặc ngày hẹn' }))
+  expect(document.activeElement).toHaveProperty('name', 'received')
+})
+
 it('does not call the term unknown while the date is being worked out', async () => {
   await open(() => new Promise(() => undefined))
   expect(await screen.findByText('Đang tải…')).toBeDefined()
