@@ -7,6 +7,7 @@ import type { Collection, Field, Move, Rec, Schema, Values } from '../../base/ap
 import { paths } from '../../base/ui/router'
 import { useKeptDraft } from '../../base/drafts/useKeptDraft'
 import { useNotice } from '../../base/ui/notices'
+import { extensionRequest } from '../../office/dossier/dossier'
 import { StepCaution, useCaution } from '../../office/dossier/StepCaution'
 import { useStepMoney } from '../../office/dossier/useStepMoney'
 import { FieldInput } from '../fields/FieldInput'
@@ -34,7 +35,7 @@ import { receptionTexts } from '../../office/reception/texts'
 import { recordTexts } from './texts'
 
 /** What a step is taken with: a record, or a row that stands for one. */
-type Stepping = Pick<Rec, 'collection' | 'id' | 'version' | 'task'>
+type Stepping = Pick<Rec, 'collection' | 'id' | 'version' | 'task' | 'requests'>
 type Props = { schema: Schema; collection: Collection; record: Stepping }
 
 /** A step's button gives way to that of the next step, which the second half of a double click must not take. */
@@ -74,7 +75,7 @@ export function useTakeStep({
   const take = (move: Move) => {
     if (step.isPending || look.isPending) return
     step.reset()
-    const warns = move.concludes === true && isOutstanding(record.task)
+    const warns = move.concludes === true && (isOutstanding(record.task) || extensionRequest(record) !== undefined)
     if (warns || move.asks.length + move.offers.length > 0 || move.reopening !== undefined) setChosen(move)
     else if (submitsDraft(record, move)) look.mutate(move)
     else step.mutate({ move, values: {} })

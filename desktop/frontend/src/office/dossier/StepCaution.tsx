@@ -9,7 +9,7 @@ import { openAnswers } from '../reception/answers'
 import { useQuestionLabel } from '../reception/AnswerInputs'
 import { signatureFlag } from '../../feature/record/SignatureNote'
 import { Note } from '../../base/ui/Note'
-import { moves, papersOf, signatureRequest } from './dossier'
+import { extensionRequest, moves, papersOf, signatureRequest } from './dossier'
 import { dossierTexts } from './texts'
 
 type Warning = { title: string; text?: string | undefined }
@@ -31,6 +31,7 @@ export function useCaution(collection: Collection, { id }: Pick<Rec, 'id'>, move
   const { objection } = data
   const open = openAnswers(collection, data).map(labelOf)
   const changed = signatureFlag(data)
+  const extension = extensionRequest(data)
   const warnings = [
     objection && { title: dotted(label(objection.label), objection.officer), text: objection.note },
     missing.length > 0 && {
@@ -38,6 +39,7 @@ export function useCaution(collection: Collection, { id }: Pick<Rec, 'id'>, move
       text: missing.map((paper) => procedureText(paper)).join('; '),
     },
     open.length > 0 && { title: t('dossier.openAnswers'), text: open.join('; ') },
+    extension && { title: label(extension.label) },
     changed && { title: label(changed.message), text: t('signed.beforeHandOver') },
     move.id === moves.handOver && signatureRequest(data) !== undefined && { title: t('dossier.unsigned') },
   ]

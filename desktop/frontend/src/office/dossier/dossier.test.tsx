@@ -317,6 +317,17 @@ it('shows no box while a complete dossier awaits its signature, which takes one 
   expect(api.move).toHaveBeenCalledTimes(1)
 })
 
+it('asks before finishing a dossier whose extension nobody has decided', async () => {
+  const requests = [{ field: 'XinGiaHanLuc', label: words('Chờ duyệt gia hạn'), since_ms: 0, details: [] }]
+  const api = await open(dossier({}, { requests, moves: [move('finish', 'Xử lý xong', { next: true })] }))
+  await userEvent.click(screen.getByRole('button', { name: 'Xử lý xong' }))
+  const confirm = await screen.findByRole('button', { name: 'Vẫn xử lý xong' })
+  within(screen.getByRole('dialog')).getByText('Chờ duyệt gia hạn')
+  expect(api.move).not.toHaveBeenCalled()
+  await userEvent.click(confirm)
+  expect(api.move).toHaveBeenCalledTimes(1)
+})
+
 it('gives no hour for a due date that has none', async () => {
   await open(dossier({ [fields.due]: '2026-11-30T23:59:00+07:00' }))
   screen.getByText(/trong ngày 30\/11\/2026/)
