@@ -206,7 +206,10 @@ func (s *search) all(bands []band, sets ...[]crdt.RecordID) (ids []crdt.RecordID
 	}
 	ids = sorted(of[0].ids)
 	for _, f := range of[1:] {
-		if ids, err = s.both(ids, f); err != nil || len(ids) == 0 {
+		if len(ids) == 0 {
+			break
+		}
+		if ids, err = s.both(ids, f); err != nil {
 			return nil, false, err
 		}
 	}
