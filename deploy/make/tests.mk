@@ -11,7 +11,7 @@ NIGHTLY_STEPS := system unit campaigns race $(if $(filter x86_64,$(shell uname -
 # The first gate runs a share of the heavy Go tests. The second gate, and a step that is asked for alone, run them whole.
 test test-slow: export SHORT := -short
 
-# CONTRIBUTING.md explains the build tags. The tests of ALL_TIERS need nothing that `test-tools` doesn't provide.
+# docs/tests.md explains the build tags. The tests of ALL_TIERS need nothing that `test-tools` doesn't provide.
 ALL_TIERS := -tags integration,campaign
 ALL_TAGS := $(ALL_TIERS),outside,ondemand
 OUTSIDE := ../shared/data
@@ -80,7 +80,7 @@ campaigns: ## run the Go tests with the tag campaign, which repeat random histor
 
 outside: ## run the Go tests with the tag outside, which read real data from beside the repository
 ifeq ($(wildcard $(OUTSIDE)),)
-	$(call step,outside,$(WORKSHOP)/step.sh --skip outside "$(OUTSIDE) is missing; see CONTRIBUTING.md")
+	$(call step,outside,$(WORKSHOP)/step.sh --skip outside "$(OUTSIDE) is missing; see docs/tests.md")
 else
 	$(call step,outside,$(WORKSHOP)/tier.sh integration$(COMMA)outside env $(gotest) -count=1)
 endif
