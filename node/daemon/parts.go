@@ -36,6 +36,7 @@ func (d *Daemon) partList() part.List {
 		all, none                = route.Everywhere, route.Nodes(0)
 	)
 	keepsHouseholds, servesCitizens := d.packHas(households.Households), d.packHas(slipcode.AddressCollection)
+	hasPosters := func() bool { return servesCitizens() && d.self.Config.Commune != nil }
 	hasCentre := d.packHas(figures.Sums)
 	lacksCentre := func() bool { return !hasCentre() }
 	fees := sync.OnceValue(func() *cash.Service { return cash.New(d.env()) })
@@ -156,7 +157,7 @@ func (d *Daemon) partList() part.List {
 		part.Wired(office, d.newStaffList),
 		part.Wired(office, d.officeHandoutsPart),
 		part.Plain(office, reception.DaysOffPart),
-		part.Wired(office, d.newPosters).If(servesCitizens),
+		part.Wired(office, d.newPosters).If(hasPosters),
 		part.Wired(office, d.heartbeats.OfficePart),
 		part.Wired(office, d.newOfficeAsks),
 
