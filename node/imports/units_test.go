@@ -79,6 +79,7 @@ func TestAHeadingsUnitIsConvertedOrAskedAbout(t *testing.T) {
 		{"", "Diện tích", "500 m2", "Dat", "0,05", `"unit-converted"`},
 		{"", "Giá trị hợp đồng", "1,2 tỷ", "GiaTri", "1200000000", `"unit"`},
 		{"ĐVT: triệu đồng", "Giá trị hợp đồng (%)", "43", "GiaTri", "43", `"unit-differs"`},
+		{"ĐVT: triệu đồng", "Giá trị hợp đồng (phần trăm)", "43", "GiaTri", "43", `"unit-differs"`},
 		{"ĐVT: m2", "Diện tích (%)", "43", "Dat", "43", `"unit-differs"`},
 		{"", "Quỹ (triệu đồng)", "7", "Quy", "7000000", `"unit"`},
 		{"", "Trợ cấp (nghìn đồng/người)", "500", "TroCap", "500000", `"unit-differs"`},

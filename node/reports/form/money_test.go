@@ -36,6 +36,7 @@ func TestAColumnsOwnUnitWinsOverTheOneAbove(t *testing.T) {
 	}{
 		{"Thực hiện", TypeAmount, 1e6}, {"Dân góp 30%", TypeAmount, 1e6}, {"Dân góp (nghìn đồng)", TypeAmount, 1e3},
 		{"% thực hiện", TypeRate, 1}, {"Đạt % KH", TypeRate, 1}, {"Tỷ lệ", TypeRate, 1},
+		{"Phần trăm", TypeRate, 1}, {"Phần trăm thực hiện", TypeRate, 1}, {"Dân góp 30 phần trăm", TypeAmount, 1e6},
 		{"Số hộ", TypeCount, 1}, {"Cấp phát (lượt)", TypeCount, 1}, {"Diện tích (ha)", TypeAmount, 1},
 	} {
 		for _, top := range []string{"!Việc|Kinh phí (triệu đồng)|<", "ĐVT: triệu đồng||\n!Việc|Kinh phí|<"} {

@@ -44,7 +44,7 @@ func Money(heading string) float64 {
 	if u := In(heading); u.Base == Dong {
 		return u.Size
 	}
-	for _, part := range partsOf(strings.ReplaceAll(WithoutMentions(heading), "/", ";")) {
+	for _, part := range partsOf(strings.ReplaceAll(WithoutMentions(withPercentSign(heading)), "/", ";")) {
 		words := strings.Fields(strings.Trim(part, " .*"))
 		if size := OfAmount(strings.Join(words, " ")); size != 0 {
 			return size

@@ -17,8 +17,12 @@ var (
 	// percentage matches a class, a rate or a basis that a heading only mentions: "trên 70%", "Phụ cấp theo % lương".
 	// Any other sign is the column's unit.
 	percentage = lazyregexp.New(`(?i)\b(?:\d{1,3}|theo) ?%`)
+	perCent    = lazyregexp.New(`(?i)\bph[ầa]n tr[ăa]m\b`)
 	shareName  = lazyregexp.New(`(?i)^t[ỷỉyi] (?:l[ệe]|tr[ọo]ng)(?:$|\PL)`)
 )
+
+// withPercentSign writes "phần trăm" as a sign, so that it isn't taken for hundreds.
+func withPercentSign(text string) string { return perCent.ReplaceAllString(text, Percent) }
 
 // Own returns the name of a column's own unit, unless that is money: "%" for "% thực hiện", "hộ" for "Số hộ". It takes
 // the place of a unit that stands over several columns, or over the table. The headings go from the top down. The
@@ -33,7 +37,7 @@ func Own(headings ...string) string {
 		switch part = strings.Trim(part, " -–:/"); {
 		case In(part).Base == Dong || Money(part) > 1:
 			return ""
-		case strings.Contains(percentage.ReplaceAllString(part, ""), Percent):
+		case strings.Contains(percentage.ReplaceAllString(withPercentSign(part), ""), Percent):
 			return Percent
 		case !strings.ContainsFunc(part, unicode.IsLetter): // such as a column's number
 			continue

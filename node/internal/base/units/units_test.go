@@ -38,6 +38,10 @@ func TestOwnReturnsOnlyTheUnitOfTheColumnItself(t *testing.T) {
 		{[]string{millions, "ha"}, "ha"}, {[]string{millions, "Thiệt hại trên 70%"}, ""},
 		{[]string{millions, "Phụ cấp theo % lương"}, ""}, {[]string{millions, "Giống cây, con"}, ""},
 		{[]string{millions, "Số hộ nghèo", "Đã cấp"}, ""}, {[]string{"Kinh phí (triệu đồng, %)", "Đã cấp"}, ""},
+		{[]string{millions, "Phần trăm"}, Percent}, {[]string{millions, "PHAN TRAM THUC HIEN"}, Percent},
+		{[]string{millions, "Đạt (phần trăm)"}, Percent}, {[]string{millions, "Thiệt hại trên 70 phần trăm"}, ""},
+		{[]string{millions, "Phụ cấp theo phần trăm lương"}, ""}, {[]string{millions, "Phần trạm y tế"}, ""},
+		{[]string{millions, "Cổ phần trăm nghìn đồng"}, ""},
 		{[]string{"Tỷ lệ (%)", "Số tiền (đồng)"}, ""}, {[]string{"Hộ nghèo (hộ)", "Kinh phí"}, ""},
 	} {
 		if got := Own(c.headings...); got != c.want {

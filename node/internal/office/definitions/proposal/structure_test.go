@@ -116,6 +116,7 @@ func TestAColumnsOwnUnitWinsOverTheOneAbove(t *testing.T) {
 		{"", millions, "Đạt % KH", "41 42 47", decimal, "%", "714000000"},
 		{"", millions, "So với năm 2025 %", "41 42 47", decimal, "%", "714000000"},
 		{"", millions, "Tỉ lệ", "41 42 47", decimal, "%", "714000000"},
+		{"", millions, "Phần trăm", "41 42 47", decimal, "%", "714000000"},
 		{"", millions, "Tỷ lệ (%)", "41 42 47", decimal, "%", "714000000"},
 		{"", millions, "Tiến độ", "41% 42% 47%", decimal, "%", "714000000"},
 		{"", millions, "TH/KH", "43 44 50", decimal, "%", "714000000"},
@@ -128,6 +129,7 @@ func TestAColumnsOwnUnitWinsOverTheOneAbove(t *testing.T) {
 		{"", "Diện tích (ha)", "Số hộ", "41 42 47", integer, "hộ", "130"},
 		{"", "Đàn gà (nghìn con)", "Số con", "41 42 47", decimal, "nghìn con", "130"},
 		{"ĐVT: triệu đồng", "Kinh phí", "% thực hiện", "41 42 47", decimal, "%", "714000000"},
+		{"ĐVT: triệu đồng", "Kinh phí", "Phần trăm", "41 42 47", decimal, "", "714000000"},
 		{"ĐVT: triệu đồng", "Kinh phí", "Tỉ lệ", "41 42 47", decimal, "", "714000000"},
 		{"ĐVT: triệu đồng", "Kinh phí", "Số hộ", "41 42 47", integer, "", "130"},
 	} {
