@@ -57,6 +57,8 @@ II|||||
 func TestAPreviewNamesASheetOfProductsThatIsNotRead(t *testing.T) {
 	for name, second := range map[string][]string{
 		"another heading for the factor": {"Mã CV|Nhiệm vụ|Điểm", "B|Tiếp dân|2"},
+		"other headings throughout":      {"Ký hiệu|Nội dung|Điểm quy đổi", "B|Tiếp dân|2"},
+		"another heading for the name":   {"Mã số|Nội dung công việc|Hệ số", "B|Tiếp dân|2"},
 		"no headings":                    {"B|Tiếp dân|2", "C|Trực|3"},
 	} {
 		rows := append([]string{"Mã CV|Nhiệm vụ|Hệ số quy đổi", "A|Họp|1", "#Văn phòng"}, second...)
