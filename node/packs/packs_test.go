@@ -109,6 +109,12 @@ func TestChecks(t *testing.T) {
 		"handed over on the portal": {"dossiers", map[string]any{
 			"TrangThaiHoSo": "10", "NgayTiepNhan": int64(1), "NgayKetThucXuLy": int64(2), "MaTrenCong": "H04",
 		}, nil},
+		"finished on the portal, without a date": {"dossiers", map[string]any{
+			"TrangThaiHoSo": "9", "NgayTiepNhan": int64(1), "MaTrenCong": "H04",
+		}, nil},
+		"handed over here, with the portal's code and no dates": {"dossiers", map[string]any{
+			"TrangThaiHoSo": "10", "NgayTiepNhan": int64(1), "MaTrenCong": "H04", "NguoiTra": "Lan",
+		}, []string{"marked-not-finished", "marked-not-returned"}},
 		"handed over here, with the portal's code": {"dossiers", map[string]any{
 			"TrangThaiHoSo": "10", "NgayTiepNhan": int64(1), "NgayKetThucXuLy": int64(2), "MaTrenCong": "H04",
 			"NguoiTra": "Lan",

@@ -896,10 +896,12 @@ collections:
         then: {field: TrangThaiHoSo, in: ["3", "7", "8", "9", "10"]}
         severity: flag
         message: {vi: "Có ngày kết thúc nhưng trạng thái chưa kết thúc; hãy xem lại trạng thái", en: "Has a finishing date but its status is still open; look at the status"}
-      # A known system filled in "today" here. Ours holds the dossier and says so.
+      # A known system filled in "today" here. Ours holds the dossier and says so, unless the portal's list may have
+      # ended it without a day. An ending here always writes one.
       - id: marked-not-finished
         when: {field: TrangThaiHoSo, in: ["9", "10"]}
         then: {field: NgayKetThucXuLy, set: true}
+        unless: [{field: MaTrenCong, set: true}, {field: NguoiTra, set: false}]
         severity: flag
         message: {vi: "Đã xong nhưng thiếu ngày kết thúc xử lý; hãy điền ngày thực tế", en: "Finished, but the finishing date is missing; ask for the true date and fill it in"}
       - id: returned-not-marked
