@@ -81,6 +81,37 @@ func TestAnImportAlsoUpdatesTheDossiersThatThePreviewHasNoRoomFor(t *testing.T) 
 	testkit.Equal(t, "updated, and not listed", []any{second["updated"], second["further"]}, "[305 5]")
 }
 
+func TestAPreviewListsAnotherPersonsRowFirst(t *testing.T) {
+	b := newOffice(t).signIn("lan")
+	const list = "Mã hồ sơ;Mã TTHC;Người nộp;Ngày tiếp nhận;Tình trạng\n" +
+		"H01.23-261120-0001;1.001193;Lò Thị Mai;20/11/2026;%[1]s\nH01.23-261120-0002;1.001193;%[2]s;20/11/2026;%[1]s\n"
+	var answer struct {
+		List struct{ Lines []struct{ Doubt string } }
+	}
+	for _, content := range [][]byte{
+		fmt.Appendf(nil, list, "Đã tiếp nhận", "Vàng A Pao"), fmt.Appendf(nil, list, "Đang xử lý", "Nông Văn Mẫu"),
+	} {
+		b.ask("POST", "/api/v0/portal/import", fieldValues{"content": content, "apply": true}).is(200).read(&answer)
+	}
+	if lines := answer.List.Lines; len(lines) != 2 || lines[0].Doubt != "person" || lines[1].Doubt != "" {
+		t.Errorf("the lines are %+v, want the doubted one and then the other", lines)
+	}
+}
+
+func TestAListWithoutDaysOfEndingLeavesTheDataCorrect(t *testing.T) {
+	o := newOffice(t)
+	b := o.signIn("lan")
+	list := "Mã hồ sơ;Mã TTHC;Người nộp;Ngày tiếp nhận;Tình trạng\n" +
+		"H01.23-261120-0001;1.001193;Lò Thị Mai;20/11/2026;Đã giải quyết\n"
+	b.ask("POST", "/api/v0/portal/import", fieldValues{"content": []byte(list), "apply": true}).is(200)
+	o.engine.Figures().Wait()
+	var e overview.Explanation
+	b.ask("GET", "/api/v0/figures/quality.right?period=2026-11", nil).is(200).read(&e)
+	if right := *e.Card.Now.Value; right != 100 {
+		t.Errorf("%v %% of the data are correct, want all", right)
+	}
+}
+
 func TestAReceptionKeepsItsFirstDeadlineAndRecoversFromAWrongPortalStatus(t *testing.T) {
 	b := newOffice(t).signIn("lan")
 	id := b.saved("dossiers", map[string]any{

@@ -34,7 +34,7 @@ func (p *Plan) compareAge() error {
 	}
 	isNewest := untilMS > lastMS || p.isAheadOfDossiers()
 	p.mayBeOlder = !isNewest && 0 < untilMS && untilMS < lastMS
-	p.Older = p.mayBeOlder && slices.ContainsFunc(p.Lines, func(line Line) bool { return line.By == ByCode })
+	p.Older = p.mayBeOlder && slices.ContainsFunc(p.Lines, Line.IsCertain)
 	p.proposeReplacements(isNewest)
 	return nil
 }
@@ -101,7 +101,7 @@ func (p *Plan) proposeReplacements(isNewest bool) {
 			switch {
 			case p.predatesReopening(rows[line.Row], line.Record):
 				*take = *take && !slices.Contains([]string{c.StatusField, c.KPI.Resolved, "NgayTra"}, change.Field)
-			case *take || line.By != ByCode || slices.Contains(p.byHand[line.Record.ID], change.Field):
+			case *take || !line.IsCertain() || slices.Contains(p.byHand[line.Record.ID], change.Field):
 			case change.Field == c.KPI.Due && p.followsLists(line.Record):
 				// Of two lists with the same events, the one with the later deadline is taken for the newer.
 				due, _ := change.Theirs.(int64)

@@ -4,6 +4,7 @@ import (
 	"context"
 	"slices"
 
+	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/imports"
 	"github.com/vungxa/vungxa/node/internal/base/fields"
@@ -44,12 +45,14 @@ type comparing struct {
 	rows   []imports.Row  // those of them that the reader has accepted
 	units  map[int]string // each row's receiving unit, by its number
 	words  map[int]string // each row's status as it is written, likewise
-	shared []match        // the rows and dossiers that have the same code
+	shared []match        // the rows and dossiers that have the same code and person
 	barred []string       // the letters of the columns that were recognised, but may not be read
 	stored []storedWord
 	report *imports.Report
 
-	followsLists func(*engine.View) bool // nil in a mere comparison
+	// These are nil in a mere comparison.
+	followsLists func(*engine.View) bool
+	byHand       map[crdt.RecordID][]string
 }
 
 // matchCodes compares each row with the dossiers that have its code, and returns the rows that have none.
@@ -66,6 +69,10 @@ func (p *comparing) matchCodes(ctx context.Context) (open []imports.Row, _ error
 			open = append(open, row)
 		}
 		for _, v := range found {
+			if p.namesAnother(row.Values, v) {
+				p.add(row, v, ByCode, OtherPerson, nil)
+				continue
+			}
 			p.shared = append(p.shared, match{row: row, v: v})
 			p.add(row, v, ByCode, "", nil)
 		}

@@ -78,7 +78,7 @@ func (p *Plan) noteDeadlines() {
 	c, left := p.list.c, 0
 	for _, line := range p.Lines {
 		isLeft := func(change Change) bool { return change.Field == c.KPI.Due && !change.Take }
-		if line.By == ByCode && slices.ContainsFunc(line.Changes, isLeft) {
+		if line.IsCertain() && slices.ContainsFunc(line.Changes, isLeft) {
 			left++
 		}
 	}

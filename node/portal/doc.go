@@ -2,11 +2,11 @@
 // a list exported from that system and matches each row to a dossier. [Compare] only reports the differences, while an
 // [Importer] also saves them and adds the commune's missing dossiers. DESIGN.md has the rules.
 //
-// A row matches the dossier that has its code. If there is none, the candidates are the dossiers that have no code yet
-// and are for the same person (by identity number or by name) and the same procedure. They must have been received on
-// the same day or shortly before, since the official system learns of a dossier only when somebody enters it. Such a
-// match is only a proposal. Because people share names, it counts as certain only if it is by identity number and
-// neither the row nor the dossier has another candidate.
+// A row matches the dossier that has its code, and is doubted if it names another person. If no dossier has the code,
+// the candidates are those that have no code yet and are for the same person (by identity number or by name) and the
+// same procedure. They must have been received on the same day or shortly before, since the official system learns of a
+// dossier only when somebody enters it. Such a match is only a proposal. Because people share names, it counts as
+// certain only if it is by identity number and neither the row nor the dossier has another candidate.
 //
 // Package imports reads the file, as it reads any list of dossiers.
 package portal
@@ -56,7 +56,12 @@ const (
 	Unsaid   Doubt = "unsaid"  // the row or the dossier doesn't say when it was received, or what for
 	NameOnly Doubt = "name"    // the row or the dossier has no citizen's number
 	Several  Doubt = "several" // the row or the dossier has another match
+
+	OtherPerson Doubt = "person" // they have the same code, but name different people
 )
+
+// IsCertain reports whether the row is its dossier's without an officer saying so.
+func (l Line) IsCertain() bool { return l.By == ByCode && l.Doubt == "" }
 
 // Change is a field in which the official list differs from the dossier.
 type Change struct {

@@ -88,8 +88,14 @@ func (p *Plan) leftOut(added []imports.Row, changed map[string]int) (isLeft, sav
 	for _, row := range p.Doubtful {
 		isLeft[row.Row] = !saved[row.Row]
 	}
+	person := p.list.c.Person
 	for _, line := range p.Lines {
-		isLeft[line.Row] = line.By != ByCode && !saved[line.Row]
+		// A row that differs only in its person adds nothing to the reports, and would otherwise never be settled.
+		isOfWork := func(c Change) bool { return c.Field != person.Name && c.Field != person.Number }
+		isLeft[line.Row] = !line.IsCertain() && !saved[line.Row] && slices.ContainsFunc(line.Changes, isOfWork)
+	}
+	for _, m := range p.list.shared { // Another person's dossier may have the code too.
+		isLeft[m.row.Number] = false
 	}
 	for _, row := range p.list.rows {
 		isLeft[row.Number] = isLeft[row.Number] || p.refused[row.Number] || p.list.lacksStatus(row)

@@ -41,7 +41,8 @@ type meaning struct {
 // follower is a dossier that a list made, and whose procedure follows the meaning of its written name.
 type follower struct{ key, name, code string }
 
-// readMeanings reads the remembered meanings, and lets the officer's answers overrule them.
+// readMeanings reads the remembered meanings, and lets the officer's answers overrule them. A meaning in turn
+// overrules the procedure that the reader has found for the name in the catalogue.
 func (p *Plan) readMeanings() error {
 	for _, w := range p.list.job.Remembered {
 		if w.Collection == p.list.c.ID && w.Field == procedureName {
@@ -61,6 +62,12 @@ func (p *Plan) readMeanings() error {
 		}
 		m.code, m.answered = code, true
 		p.meanings[plain(text)] = m
+	}
+	for i, row := range p.list.rows {
+		name := plain(p.list.asked(row.Values))
+		if _, isExplained := p.meanings[name]; isExplained && name != "" {
+			p.list.rows[i].Defaults = nil
+		}
 	}
 	return nil
 }

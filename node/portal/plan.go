@@ -94,7 +94,7 @@ func (im Importer) Plan(ctx context.Context, content []byte, ours map[string]boo
 	if p.held, err = p.readDossiers(); err != nil {
 		return nil, err
 	}
-	list.followsLists = p.followsLists
+	list.followsLists, list.byHand = p.followsLists, p.byHand
 	open, err := list.matchCodes(ctx)
 	if err != nil {
 		return nil, err

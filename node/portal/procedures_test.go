@@ -73,6 +73,33 @@ func TestAListWithoutHandOverDaysOrReasonsMakesNoWrongData(t *testing.T) {
 	}
 }
 
+func TestAListWithoutDaysOfEndingMakesNoWrongData(t *testing.T) {
+	m, _, _ := newMachines(t)
+	list := "Mã hồ sơ,Chủ hồ sơ,Thủ tục,Ngày tiếp nhận,Trạng thái\n" + mau + "Đã giải quyết\n" +
+		"H04.1-261126-0001,Lò Thị Mai,Đăng ký kết hôn,26/11/2026 08:00,Đã trả\n"
+	p := testkit.Must(m.Plan(t.Context(), []byte(list), nil))
+	if got := m.apply(p, nil); got != "2 added, 0 updated" || len(p.Remarks) != 2 {
+		t.Fatalf("%s, with the remarks %v; want two of each", got, p.Remarks)
+	}
+	for _, r := range m.All("dossiers") {
+		if v := testkit.Must(m.Get(t.Context(), "dossiers", r.ID)); len(v.Flags) > 0 {
+			t.Errorf("a dossier of status %v has the warnings %v", v.Values["TrangThaiHoSo"], v.Flags)
+		}
+	}
+}
+
+func TestAMeaningOverrulesTheCataloguesOwnMatch(t *testing.T) {
+	m, _, _ := newMachines(t)
+	m.Procedures = map[string]string{"Đăng ký kết hôn": extract}
+	m.drop(mai)
+	m.wantCodes("with the answer", extract)
+	m.Procedures = nil
+	m.drop(strings.Replace(mai, "-0001", "-0002", 1))
+	m.wantCodes("in the next list", extract, extract)
+	m.drop(strings.Replace(mai, "-0001,Lò Thị Mai,", "-0003,Lò Thị Mai,1.000894 - ", 1))
+	m.wantCodes("with a code in the row", "1.000894", extract, extract)
+}
+
 func TestThePreviewProposesProceduresForWrittenNames(t *testing.T) {
 	m, _, _ := newMachines(t)
 	p := m.planFile("portal-certification-worded-otherwise.csv")

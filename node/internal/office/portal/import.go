@@ -139,11 +139,10 @@ func (h Handlers) importer(ctx context.Context, caller route.Caller) portal.Impo
 	return im
 }
 
-// describe completes an answer. The possible matches come first, so that a long list doesn't hide a question.
+// describe completes an answer. The uncertain matches come first, so that a long list doesn't hide a question.
 func (h Handlers) describe(ctx context.Context, plan *portal.Plan, out portalImport) (portalImport, error) {
-	if i := slices.IndexFunc(plan.Lines, func(l portal.Line) bool { return l.By != portal.ByCode }); i > 0 {
-		plan.Lines = slices.Concat(plan.Lines[i:], plan.Lines[:i])
-	}
+	rank := map[bool]int{true: 1}
+	slices.SortStableFunc(plan.Lines, func(a, b portal.Line) int { return rank[a.IsCertain()] - rank[b.IsCertain()] })
 	for i, line := range plan.Lines {
 		if i >= mostLines && slices.ContainsFunc(line.Changes, func(c portal.Change) bool { return c.Take }) {
 			out.Further++

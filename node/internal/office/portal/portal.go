@@ -74,7 +74,7 @@ type listLine struct {
 	Row        int                       `json:"row" doc:"Of the file, as a spreadsheet counts."`
 	Code       string                    `json:"code"`
 	By         string                    `json:"by" enum:"code,number,name" doc:"Found by its code; or proposed, by the citizen's number or name, the procedure and the day."`
-	Doubt      string                    `json:"doubt" enum:",day,unsaid,name,several" doc:"Why a proposal isn't sure: received on another day; unknown when or what for; found by the name alone; or the row or the dossier has another match. Empty: it is sure."`
+	Doubt      string                    `json:"doubt" enum:",day,unsaid,name,several,person" doc:"Why a proposal isn't sure: received on another day; unknown when or what for; found by the name alone; the row or the dossier has another match; or they have one code but name different people. Empty: it is sure."`
 	Collection string                    `json:"collection"`
 	ID         string                    `json:"id"`
 	Version    string                    `json:"version"`

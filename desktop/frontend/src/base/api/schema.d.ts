@@ -10587,10 +10587,10 @@ export interface components {
             code: string;
             collection: string;
             /**
-             * @description Why a proposal isn't sure: received on another day; unknown when or what for; found by the name alone; or the row or the dossier has another match. Empty: it is sure.
+             * @description Why a proposal isn't sure: received on another day; unknown when or what for; found by the name alone; the row or the dossier has another match; or they have one code but name different people. Empty: it is sure.
              * @enum {string}
              */
-            doubt: "" | "day" | "unsaid" | "name" | "several";
+            doubt: "" | "day" | "unsaid" | "name" | "several" | "person";
             id: string;
             /** @description The office's own. */
             number: string;

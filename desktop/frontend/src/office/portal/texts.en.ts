@@ -55,6 +55,7 @@ export default {
       unsaid: 'not sure: no day of receipt or no procedure to compare',
       name: 'not sure: no identity number to compare',
       several: 'not sure: another dossier or row fits as well',
+      person: 'not sure: another person’s name, so a code may be mistyped',
     },
     empty: 'empty',
     change: '{{field}}: {{ours}} → {{theirs}}',

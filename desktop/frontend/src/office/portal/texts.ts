@@ -39,6 +39,7 @@ export const portalTexts = defineTexts({
       unsaid: 'chưa chắc: thiếu ngày nhận hoặc thủ tục để so',
       name: 'chưa chắc: thiếu số định danh để so',
       several: 'chưa chắc: có hồ sơ hoặc dòng khác cũng khớp',
+      person: 'chưa chắc: tên người khác, có thể ghi nhầm mã',
     },
     empty: 'trống',
     change: '{{field}}: {{ours}} → {{theirs}}',
