@@ -63,6 +63,17 @@ func SafeName(name string) string {
 	return name
 }
 
+// ArchiveName is like SafeName for a file in an archive, where no browser replaces the characters that Windows
+// forbids.
+func ArchiveName(name string) string {
+	return strings.Map(func(r rune) rune {
+		if strings.ContainsRune(`<>"|?*`, r) {
+			return '_'
+		}
+		return r
+	}, SafeName(name))
+}
+
 // visibleName removes what would make a name look other than it is: invisible characters, among them those that reverse
 // the direction of text, and the final dots and spaces that Windows ignores.
 func visibleName(name string) string {

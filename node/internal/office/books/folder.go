@@ -37,10 +37,7 @@ type folder struct {
 	sums     bytes.Buffer
 }
 
-var (
-	notInFolderName = lazyregexp.New(`[^a-z0-9]+`)
-	notOnWindows    = lazyregexp.New(`[<>:"/\\|?*]`)
-)
+var notInFolderName = lazyregexp.New(`[^a-z0-9]+`)
 
 func plainName(text string) string { return notInFolderName.ReplaceAllString(schema.Fold(text), "-") }
 
@@ -81,7 +78,7 @@ func (p *paper) writeFolder(ctx context.Context, w io.Writer, lacked map[int]boo
 		return err
 	}
 	for i, a := range p.files {
-		name := notOnWindows.ReplaceAllString(upload.SafeName(a.Name), "_")
+		name := upload.ArchiveName(a.Name)
 		if extension := path.Ext(name); len(name) > 150 { // A disk's names have at most 255 bytes.
 			name = fmt.Sprintf("%.40s%.10s", name, extension)
 		}

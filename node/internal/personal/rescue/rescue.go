@@ -215,7 +215,7 @@ func (w *writer) addAttachments(ctx context.Context, c *schema.Collection, liste
 			w.omitted = append(w.omitted, []any{row, fields.Text(c.CodeField).Get(record.Values), file.Name})
 			continue
 		}
-		name := upload.SafeName(file.Name)
+		name := upload.ArchiveName(file.Name)
 		if err := w.addFile(content, fmt.Sprintf("%s/%d/%d-%s", c.ID, row, i+1, name)); err != nil {
 			return err
 		}

@@ -45,7 +45,7 @@ func TestUnsentWorkComesBackByImport(t *testing.T) {
 	files := testkit.Must(attach.OpenStore(t.TempDir(), attach.Options{Keys: keys}))
 	hash, size, err := files.Put(t.Context(), strings.NewReader("%PDF-1.7"))
 	check(t, err)
-	scan := schema.File{Hash: hash, Size: size, Type: "application/pdf", Name: "../don.pdf"}
+	scan := schema.File{Hash: hash, Size: size, Type: "application/pdf", Name: `../"<a|b>*?"don.pdf`}
 	_, err = laptop.Save(t.Context(), engine.Save{
 		Officer: "lan", Class: crdt.ClassRecords, Keeper: schema.KeeperFiles, Changes: []engine.Change{{
 			Collection: "petitions", Record: &added, Values: map[string]any{"TepDinhKem": []string{scan.Item()}},
@@ -68,6 +68,9 @@ func TestUnsentWorkComesBackByImport(t *testing.T) {
 	scans := testkit.Must(fs.Glob(archive, "petitions/[234]/1-*don.pdf"))
 	if len(scans) != 1 || string(testkit.Must(fs.ReadFile(archive, scans[0]))) != "%PDF-1.7" {
 		t.Errorf("the archive has the attachments %q", scans)
+	}
+	if strings.ContainsAny(strings.Join(scans, ""), `"<>|*?`) {
+		t.Errorf("Windows can't unpack %q", scans)
 	}
 	book := testkit.Must(excelize.OpenReader(testkit.Must(archive.Open("petitions.xlsx"))))
 	rows := testkit.Must(book.GetRows(book.GetSheetName(0)))
