@@ -69,7 +69,7 @@ func (s *server) registerDailyWork() {
 		Workspace: s.ws, Unfiltered: s.Unfiltered, UnfilteredByToken: s.unfilteredByToken, Coverage: s.coverage,
 	}.Routes()...)
 	s.add(receptionpart.Handlers{
-		Workspace: s.ws, Unfiltered: s.Unfiltered, ResolveCode: s.resolveCode, ByRisk: suggesting.ByRisk,
+		Workspace: s.ws, Unfiltered: s.Unfiltered, ByRisk: suggesting.ByRisk,
 		Leader: s.overview().Leader, CountFigure: s.overview().Count, PredatesRecords: s.overview().PredatesRecords,
 		IsProvince: func() bool { return s.basicInfo().Role == "province" }, Sectors: s.overview().Sectors,
 	}.Routes()...)

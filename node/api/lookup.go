@@ -1,8 +1,11 @@
 package api
 
 import (
+	"cmp"
 	"context"
+	"slices"
 
+	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/base/fields"
 	"github.com/vungxa/vungxa/node/internal/citizens/lookup/slipcode"
@@ -17,20 +20,25 @@ func (s *server) registerCode(ctx context.Context, dossier *engine.View, slip sl
 	return slipcode.Register(ctx, s.Unfiltered, slipcode.Code(slip.LookupCode), dossier)
 }
 
-// resolveCode replaces a slip's look-up code or link by its dossier's number, and returns any other words as they are.
-// The search that follows applies the officer's limits.
-func (s *server) resolveCode(ctx context.Context, words string) (string, error) {
-	code, notACode := slipcode.Parse(words)
+// resolveCode turns a search for a slip's look-up code or link into one for its dossier's number, and returns any other
+// as it is. Of the dossiers it finds only that one, since a number may have been given twice. The search that follows
+// applies the officer's limits.
+func (s *server) resolveCode(ctx context.Context, q engine.Query) (engine.Query, error) {
+	code, notACode := slipcode.Parse(q.Text)
 	if notACode != nil {
-		return words, nil
+		return q, nil
 	}
 	dossier, err := slipcode.Find(ctx, s.Unfiltered, s.Pack(), s.Scopes, code)
 	if dossier == nil {
-		return words, err
+		return q, err
+	}
+	if q.Collection == dossier.Collection {
+		if len(q.IDs) > 0 && !slices.Contains(q.IDs, dossier.ID) {
+			return q, nil
+		}
+		q.IDs = []crdt.RecordID{dossier.ID}
 	}
 	c, _ := s.Pack().Collection(dossier.Collection)
-	if number := fields.Text(c.CodeField).Get(dossier.Values); number != "" {
-		return number, nil
-	}
-	return words, nil
+	q.Text = cmp.Or(fields.Text(c.CodeField).Get(dossier.Values), q.Text)
+	return q, nil
 }

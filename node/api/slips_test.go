@@ -1,11 +1,17 @@
 package api
 
 import (
+	"crypto/rand"
+	"net/url"
 	"strings"
 	"testing"
 	"time"
 
+	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/citizens/lookup/slipcode"
+	"github.com/vungxa/vungxa/node/internal/testkit"
 )
 
 func (b *tab) print(r map[string]any, form string) map[string]any {
@@ -47,6 +53,33 @@ func TestASlipIsPrintedTheSameAgain(t *testing.T) {
 	b.ask("POST", pathOf(r)+"/slips/nothing", nil).is(404).problem(node.NotFound)
 	b.ask("POST", pathOf(r)+"/slips/receipt?printed_ms=7", nil).is(404).problem(node.NotFound)
 	b.ask("POST", pathOf(b.create("Đường hỏng"))+"/slips/receipt", nil).is(404).problem(node.NotFound)
+}
+
+// A machine whose disk was put back gives some numbers again.
+func TestSlipCodeFindsOnlyItsOwnOfTwoDossiersWithOneNumber(t *testing.T) {
+	o := newOffice(t, func(cfg *Config) { cfg.Scopes = []crdt.Scope{"c/03646"} })
+	b := o.signIn("lan")
+	own := b.received(nil)
+	number := own["values"].(map[string]any)["MaHoSo"].(string)
+	twin := b.received(map[string]any{"MaHoSo": number})
+	code := testkit.Must(slipcode.New(rand.Reader))
+	dossier := testkit.Must(o.engine.Get(t.Context(), "dossiers", testkit.Must(crdt.ParseRecordID(own["id"].(string)))))
+	testkit.Must(o.engine.Save(t.Context(), engine.Save{
+		Officer: "lan", Class: crdt.ClassRecords, Keeper: slipcode.Keeper,
+		Changes: testkit.Must(slipcode.Register(t.Context(), o.engine, code, dossier)),
+	}))
+	for words, wantTwin := range map[string]bool{number: true, code.String(): false, code.Link("https://x.vn"): false} {
+		for route, a := range map[string]*answer{
+			"find":   b.ask("GET", "/api/v0/find?q="+url.QueryEscape(words), nil),
+			"search": b.ask("POST", "/api/v0/collections/dossiers/search", fieldValues{"text": words}),
+		} {
+			found := string(a.is(200).raw)
+			hasOwn, hasTwin := strings.Contains(found, own["id"].(string)), strings.Contains(found, twin["id"].(string))
+			if !hasOwn || hasTwin != wantTwin {
+				t.Errorf("%s for %q gives %s", route, words, found)
+			}
+		}
+	}
 }
 
 // A step that needs a slip writes it: what it says stands, whatever comes later.

@@ -31,7 +31,7 @@ func (r *Records) Search(ctx context.Context, q engine.Query) (page engine.Page,
 	if !r.cfg.SearchesBeyondToken && r.beyondToken(ctx, q.Collection) {
 		return page, nil
 	}
-	if q.Text, err = r.cfg.ResolveCode(ctx, q.Text); err != nil {
+	if q, err = r.cfg.ResolveCode(ctx, q); err != nil {
 		return page, err
 	}
 	q.Viewer = r.cfg.Viewer(ctx)

@@ -250,7 +250,10 @@ func TestRefusedSaveChangesNothing(t *testing.T) {
 func TestLookUpCodeFindsOnlyWhatTheCallerMaySee(t *testing.T) {
 	o := newOffice(t)
 	cfg := o.config("limited")
-	cfg.ResolveCode = func(context.Context, string) (string, error) { return "Người Mẫu", nil }
+	cfg.ResolveCode = func(_ context.Context, q engine.Query) (engine.Query, error) {
+		q.Text = "Người Mẫu"
+		return q, nil
+	}
 	testkit.Must(visible.New(cfg).Search(t.Context(), engine.Query{Collection: "dossiers", Text: "code", Limit: 10}))
 	testkit.Equal(t, "found", o.notes, []string{"birth: listed"})
 }

@@ -60,8 +60,8 @@ type Config struct {
 	Saw func(ctx context.Context, inList bool, views ...*engine.View)
 	Hid func(ctx context.Context, id crdt.RecordID, reason string)
 
-	// ResolveCode replaces a slip's look-up code by its dossier's number, and returns other words as they are.
-	ResolveCode func(ctx context.Context, words string) (string, error)
+	// ResolveCode turns a search for a slip's look-up code into one for its dossier, and returns others as they are.
+	ResolveCode func(context.Context, engine.Query) (engine.Query, error)
 	// CheckSave may refuse changes to records that the caller sees.
 	CheckSave func(context.Context, []engine.Change) error
 }

@@ -56,11 +56,7 @@ type findItem struct {
 }
 
 func (h Handlers) find(ctx context.Context, _ route.Caller, in *wordsInput) (FindAnswer, error) {
-	words, err := h.ResolveCode(ctx, in.Q)
-	if err != nil {
-		return FindAnswer{}, err
-	}
-	found, err := h.Desk().Find(ctx, words, in.limit())
+	found, err := h.Desk().Find(ctx, in.Q, in.limit())
 	if err != nil {
 		return FindAnswer{}, err
 	}
@@ -83,7 +79,7 @@ func (h Handlers) find(ctx context.Context, _ route.Caller, in *wordsInput) (Fin
 		group := findGroup{Kind: groupRecords, Collection: r.Collection.ID, Total: r.Total}
 		for _, v := range r.Views {
 			item := h.foundRecord(r.Collection, v)
-			if item.Passage, err = h.PassageOf(r.Collection, v, words); err != nil {
+			if item.Passage, err = h.PassageOf(r.Collection, v, in.Q); err != nil {
 				return FindAnswer{}, err
 			}
 			group.Items = append(group.Items, item)

@@ -31,8 +31,6 @@ type Handlers struct {
 	CountFigure func(ctx context.Context, id string, _ overview.Question) (*int, error)
 	// PredatesRecords reports whether a reading's period ended before the records that it asks about began.
 	PredatesRecords func(context.Context, ask.Reading) (bool, error)
-	// ResolveCode replaces a slip's look-up code by its dossier's number, and returns other words as they are.
-	ResolveCode func(ctx context.Context, words string) (string, error)
 	// ByRisk sorts records by their chance of being late.
 	ByRisk func(context.Context, []*engine.View) error
 }

@@ -56,7 +56,7 @@ func Config(source visible.Source, pack *schema.Pack, viewer *schema.Viewer, wit
 		BeyondToken: func(context.Context, *schema.Collection) bool { return false },
 		Saw:         func(context.Context, bool, ...*engine.View) {},
 		Hid:         func(context.Context, crdt.RecordID, string) {},
-		ResolveCode: func(_ context.Context, words string) (string, error) { return words, nil },
+		ResolveCode: func(_ context.Context, q engine.Query) (engine.Query, error) { return q, nil },
 		CheckSave:   func(context.Context, []engine.Change) error { return nil },
 	}
 }
