@@ -20,6 +20,7 @@ import (
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/home"
 	"github.com/vungxa/vungxa/node/internal/base/clock"
+	"github.com/vungxa/vungxa/node/internal/feature/payload"
 	"github.com/vungxa/vungxa/node/internal/machine/rollback"
 	"github.com/vungxa/vungxa/node/store"
 	"github.com/vungxa/vungxa/node/store/backup"
@@ -82,7 +83,7 @@ func Restore(ctx context.Context, dir string, o RestoreOrder, opts Options) (r R
 	if err != nil {
 		return r, err
 	}
-	files, err := restoreStore(ctx, dir, ring.Keys(), set, m, opts)
+	files, err := restoreStore(ctx, dir, o.From, ring.Keys(), set, m, opts)
 	if err != nil {
 		return r, err
 	}
@@ -137,8 +138,11 @@ func IsProtectedBackup(ctx context.Context, o RestoreOrder) (protected bool, err
 	return false, err
 }
 
-// restoreStore creates the store and attachments in dir from the backup m, and returns the backup's other files.
-func restoreStore(ctx context.Context, dir string, keys keyring.Keys, set *backup.Set, m *backup.Manifest, opts Options) (files nodeFiles, err error) {
+// restoreStore creates the store and attachments in dir from the backup m, and returns the backup's other files. from
+// is the set's directory.
+func restoreStore(
+	ctx context.Context, dir, from string, keys keyring.Keys, set *backup.Set, m *backup.Manifest, opts Options,
+) (files nodeFiles, err error) {
 	s, err := store.OpenAs(filepath.Join(dir, home.DirStore), store.Options{Log: opts.Log, Keys: keys, Now: opts.Now, Busy: opts.Busy}, m.StoreFormat)
 	if err != nil {
 		return nil, err
@@ -179,12 +183,18 @@ func restoreStore(ctx context.Context, dir string, keys keyring.Keys, set *backu
 	if err := obeyLater(ctx, s, set, m); err != nil {
 		return nil, err
 	}
+	// Package backups notes a backup when it is finished, so the store in it knows at most the one before.
+	note, err := json.Marshal(payload.BackupNote{To: from, MadeMS: m.MadeMS, Recovery: true})
+	if err != nil {
+		return nil, err
+	}
 	err = s.Update(func(tx *store.Tx) error {
 		now := opts.Now()
 		if !clock.IsPossible(now) { // The backup's tokens must still count as older than the restore.
 			now = time.UnixMilli(m.MadeMS + 1)
 		}
-		return errors.Join(BeginEpoch(tx, now.Unix()), rollback.RecordRestore(tx, m.MadeMS, now.UnixMilli()))
+		noted := tx.PutLocal("backup", "last", note)
+		return errors.Join(noted, BeginEpoch(tx, now.Unix()), rollback.RecordRestore(tx, m.MadeMS, now.UnixMilli()))
 	})
 	return files, err
 }

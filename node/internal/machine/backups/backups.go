@@ -34,7 +34,7 @@ import (
 	"github.com/vungxa/vungxa/node/store/keyring"
 )
 
-// The local item that describes the newest backup.
+// The local item that describes the newest backup. [care.Restore] writes it too.
 const itemKind, itemName = "backup", "last"
 
 // behindAfter is the age from which the province may have begun to warn of a backup.

@@ -120,6 +120,26 @@ func TestOneBackupADayWhichTheRecoveryKeyRestores(t *testing.T) {
 	equal(t, "the audit log", p.audited, []string{"+ " + drive})
 }
 
+func TestRestoredMachineCountsTheBackupThatItCameFrom(t *testing.T) {
+	p, drive := newPC(t), t.TempDir()
+	key := testkit.Must(age.ParseX25519Identity(testkit.Must(p.choose(drive)).RecoveryKey))
+	for _, name := range []string{"the first backup", "a later one"} {
+		p.after(day)
+		dir, from := filepath.Join(t.TempDir(), "new"), p.folder(drive)
+		request := care.RestoreOrder{From: from, Who: []age.Identity{key}, Secret: keyring.BesideSecret()}
+		testkit.Must(care.Restore(t.Context(), dir, request, p.cfg.Node.Options))
+		kept := testkit.Must(store.Open(filepath.Join(dir, home.DirStore), store.Options{
+			Keys: testkit.Ring(dir).Keys(), Log: testkit.Log, Ballast: -1,
+		}))
+		last, err := Service{Node: &care.Node{Store: kept}}.Last()
+		check(t, kept.Close())
+		want := payload.BackupNote{To: from, MadeMS: p.now.UnixMilli(), Recovery: true}
+		if err != nil || last == nil || *last != want {
+			t.Errorf("from %s: got %+v, %v; want %+v", name, last, err, want)
+		}
+	}
+}
+
 func TestAKnownDriveIsFoundUnderAnotherNameAndAStrangerIsLeftAlone(t *testing.T) {
 	p, media := newPC(t), t.TempDir()
 	first, later := filepath.Join(media, "E"), filepath.Join(media, "F")
