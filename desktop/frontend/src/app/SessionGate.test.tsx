@@ -146,6 +146,29 @@ it('hides the pages at once on signing out, even when the node can not be told',
   expect(screen.queryByLabelText('draft')).toBeNull()
 })
 
+it.each([
+  { who: 'another officer', next: pao, reloads: false, path: '/' },
+  { who: 'another officer, after a reload,', next: pao, reloads: true, path: '/' },
+  { who: 'the same officer', next: hoa, reloads: false, path: '/c/boats/1' },
+])('shows $who the page $path after a change of officer', async ({ next, reloads, path }) => {
+  history.replaceState(null, '', '/c/boats/1')
+  const signIn = vi.fn(() => Promise.resolve({ secret: 's3', officer: next, password_set: true, ...rest }))
+  if (reloads) writeSession(null)
+  await gate(reloads ? { kind: 'out', reason: 'none' } : { kind: 'in', session }, signIn)
+  if (!reloads) await userEvent.click(screen.getByText('out'))
+  await userEvent.type(await screen.findByLabelText('Mã hoặc đường dẫn đăng nhập'), 'AAAA-BBBB{Enter}')
+  await screen.findByRole('heading', { name: next.name })
+  expect(location.pathname).toBe(path)
+})
+
+it("follows another officer's link to the page that it names", async () => {
+  history.replaceState(null, '', '/c/boats/1')
+  const signIn = vi.fn(() => Promise.resolve({ secret: 's3', officer: pao, password_set: true, ...rest }))
+  await gate({ kind: 'out', reason: 'none' }, signIn, 'AAAA-BBBB')
+  await screen.findByRole('heading', { name: pao.name })
+  expect(location.pathname).toBe('/c/boats/1')
+})
+
 it('leaves the settings when the officer signs out', async () => {
   history.replaceState(null, '', '/settings/officers')
   await gate({ kind: 'in', session })

@@ -4,6 +4,7 @@ import { useCallback, useEffect, useMemo, useState, type ReactNode } from 'react
 import { flushSync } from 'react-dom'
 import type { Api } from '../base/api/client'
 import {
+  readLastOfficer,
   readPending,
   setupSecret,
   takeSignInCode,
@@ -66,8 +67,10 @@ export function SessionGate({ api, first, code: firstCode, onSignedOut, children
   const [pendingAtLoad] = useState(pending)
   const enter = ({ signedIn }: Entry) => {
     forgetCode()
+    // A link names its own page. Any other address is the last officer's.
+    const last = phase.kind === 'expired' ? phase.session.officer.id : code === null ? readLastOfficer() : null
     if (signedIn.next_step !== undefined) setPending(signedIn)
-    else if (phase.kind === 'expired' && phase.session.officer.id !== signedIn.officer.id) replaceOfficer(signedIn)
+    else if (last !== null && last !== signedIn.officer.id) replaceOfficer(signedIn)
     else begin(signedIn, phase.kind === 'expired')
   }
   // The last officer's pages save her drafts as they go, so they must be gone before the next one's session is used.

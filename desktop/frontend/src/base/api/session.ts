@@ -3,6 +3,7 @@
 import type { Officer, SignedIn } from './types'
 
 const key = 'vungxa.session'
+const lastOfficerKey = 'vungxa.lastOfficer'
 
 export type StoredSession = {
   secret: string
@@ -25,8 +26,14 @@ export function readSession(): StoredSession | null {
 
 export function writeSession(session: StoredSession | null): void {
   if (session === null) sessionStorage.removeItem(key)
-  else sessionStorage.setItem(key, JSON.stringify(session))
+  else {
+    sessionStorage.setItem(key, JSON.stringify(session))
+    sessionStorage.setItem(lastOfficerKey, session.officer.id)
+  }
 }
+
+/** Who has last worked in this tab, and so has chosen its address. That outlasts her session and a reload. */
+export const readLastOfficer = () => sessionStorage.getItem(lastOfficerKey)
 
 const pendingKey = 'vungxa.pending'
 
