@@ -5,7 +5,8 @@
 // records' histories. A leader's decision is an ordinary save, which also notes the decision for each save that it
 // covers. A corrected date is always the original plus a shift, so repeating a decision changes nothing.
 //
-// The rules and their limits are in node/internal/base/clock/DESIGN.md.
+// [Reason] says how a period is judged, with examples. The other rules and their limits are in
+// node/internal/base/clock/DESIGN.md.
 package redating
 
 import (

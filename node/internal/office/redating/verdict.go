@@ -8,6 +8,29 @@ import (
 )
 
 // Reason is why dates are listed.
+//
+// A machine judges each period of its clock by the first of these rules that fits. A setback is a person's answer that
+// moved the time back, and that nothing has borne out. The proposal is what to add to the period's dates. Errors of up
+// to 15 minutes don't count, and dates that fit no rule aren't listed.
+//
+//  1. The period followed a setback that a correction has undone. Set back by 2 hours, and then forward by 2 hours, it
+//     is [Wrong], with the proposal +2 hours.
+//  2. It followed a setback of over 21 days, and nothing has corrected it. Set back by a year, it is [SetBack], without
+//     a proposal, since the earlier time is too far off to trust.
+//  3. It followed a shorter setback that isn't undone. Set back by 2 hours, it is [SetBack], with the estimate
+//     +2 hours.
+//  4. It was wrong apart from a later setback, which the proposal leaves out. Found a day slow, and later set back by
+//     2 hours, it is [Wrong], with the estimate +24 hours.
+//  5. It was fast by up to 21 days, and a setback followed. If only a setback of 2 hours says so, it is [Possible],
+//     with the estimate -2 hours.
+//  6. Any other correction has reached it. Found a day slow, it is [Wrong], with the proposal +24 hours.
+//  7. It followed any other setback. Set back by a year, and then corrected by a minute, it is [SetBack], without a
+//     proposal.
+//  8. No peer saw it, and the clock was slow at a later start. If that was by 3 hours, it is [Possible], with the
+//     estimate +3 hours.
+//  9. A peer was ahead, nobody answered, and the clock may have been put right while the node was off. With a peer 2
+//     hours ahead and a start on the next day, it is [Possible], with the estimate +2 hours.
+//  10. The question about its clock is still open. It is [Doubted], without a proposal.
 type Reason string
 
 // The reasons. Only with Wrong is the proposal known to be better than the recorded date.
@@ -25,7 +48,8 @@ type verdict struct {
 	estimated bool
 }
 
-// judge returns the verdict on a period, given the later ones, and whether a doubt about it is still open.
+// judge returns the verdict on a period, given the later ones, and whether a doubt about it is still open. The
+// rules are those of [Reason], in that order.
 func judge(p clock.Period, later []clock.Period, doubted bool) verdict {
 	setback, unproven := setbackIn(p, later)
 	p.Estimated = p.Estimated || unproven
