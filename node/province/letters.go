@@ -41,7 +41,7 @@ func (d *Desk) Letters(address string, invitations []*Invitation) ([]byte, error
 		until := time.UnixMilli(i.UntilMS).In(due.Vietnam).Format("02/01/2006")
 		letter := printed{Commune: d.presentName(i.Commune), Address: address, Code: i.Code, Until: until, QR: qr}
 		letter.CommuneCode = i.Commune
-		if !strings.HasPrefix(i.By, "console:") { // an account on the server means nothing to the commune
+		if isPerson(i.By) {
 			letter.By = i.By
 		}
 		all = append(all, letter)
@@ -52,4 +52,10 @@ func (d *Desk) Letters(address string, invitations []*Invitation) ([]byte, error
 		"Organisation": packs.Organisation(d.Province.Code),
 	})
 	return out.Bytes(), err
+}
+
+// isPerson reports whether an inviter is named as a person. An account on the server, a token and the recovery sheet
+// mean nothing to the commune.
+func isPerson(by string) bool {
+	return !strings.HasPrefix(by, "console:") && !strings.HasPrefix(by, "program:") && by != "tờ khôi phục"
 }

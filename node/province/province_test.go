@@ -268,3 +268,16 @@ func TestAKeyThatWasTypedWithTelexNamesTheInputMethod(t *testing.T) {
 		}
 	}
 }
+
+func TestLetterNamesOnlyAPersonAsTheInviter(t *testing.T) {
+	for by, want := range map[string]bool{
+		"Lò Thị Mẫu": true, "console:root": false, "program:cron": false, "tờ khôi phục": false,
+	} {
+		w := newWorld(t, "04")
+		invitations := testkit.Must(w.Invite(by, []string{"01290"}, DaysDefault))
+		letter := string(testkit.Must(w.Letters("tinh.example.org", invitations)))
+		if named := strings.Contains(letter, "Người mời"); named != want {
+			t.Errorf("invited by %q: the letter names an inviter: %v; want %v", by, named, want)
+		}
+	}
+}
