@@ -230,8 +230,11 @@ func (d *Desk) find(id [4]byte) (*Invitation, join.Code, error) {
 		}
 	}
 	return nil, join.Code{}, errors.Join(err, node.Errorf(node.NotFound,
-		"Mã này không phải của %s, hoặc gõ sai. Hãy so lại từng chữ với thư mời; nếu đúng thì đó là thư của tỉnh khác.",
-		"this code isn't one of %s, or was mistyped; compare each letter with the invitation, and if they are right, it is another province's", d.Province.Name))
+		"Mã này không phải của %s, hoặc gõ sai. Hãy so lại từng chữ với thư mời; nếu đúng thì đó là thư của "+
+			"tỉnh khác, hoặc của khối khác (chính quyền, Đảng và Mặt trận có máy chủ riêng).",
+		"this code isn't one of %s, or was mistyped; compare each letter with the invitation, and if they are right, "+
+			"it is another province's, or another body's (the State, the Party and the Front have their own servers)",
+		d.Province.Name))
 }
 
 // InvitedBy names the commune that an invitation is for, by the public part of its code.

@@ -1,6 +1,7 @@
 package main
 
 import (
+	"crypto/rand"
 	"encoding/json"
 	"errors"
 	"log/slog"
@@ -15,6 +16,8 @@ import (
 	"github.com/vungxa/vungxa/node/home"
 	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/schema"
+	"github.com/vungxa/vungxa/node/store/keyring"
+	"github.com/vungxa/vungxa/sync/join"
 )
 
 // typist runs commands in this process, on a stopped node whose path needs quotes.
@@ -162,16 +165,61 @@ func TestCertifySaysThatThePassphraseWasEmpty(t *testing.T) {
 	}
 }
 
-func TestDumpAdvisesAWholeCommandForTheFiles(t *testing.T) {
-	p, before := newTypist(t), os.Stderr
+func TestCertifyNamesThePassphraseAsTheFirstLineOfItsInput(t *testing.T) {
+	p := newTypist(t)
 	p.foundProvince()
-	warnings := testkit.Must(os.Create(filepath.Join(t.TempDir(), "warnings")))
-	os.Stderr = warnings
-	err := dumpCmd{Dir: p.dir, Log: true}.Run(t.Context(), p.console)
+	certify := provinceCertify{atProvince: atProvince{Dir: p.dir}}
+	certify.PasswordStdin = true
+	p.types("a long passphrase 2\n")
+	asked := p.warnings(func() error { return certify.Run(t.Context(), p.console) })
+	if !strings.HasPrefix(asked, "Passphrase of the province's key:") {
+		t.Errorf("it asks %q", asked)
+	}
+}
+
+func TestCertifySaysThatARequestMayBeAnotherBodys(t *testing.T) {
+	p := newTypist(t)
+	p.foundProvince()
+	certify := provinceCertify{Stick: t.TempDir(), atProvince: atProvince{Dir: p.dir}}
+	office := filepath.Join(t.TempDir(), "party")
+	testkit.Must(daemon.Found(t.Context(), office, daemon.Founding{Commune: "01290/party", Officer: "Nông Thị Hoa"},
+		options(p.console, nil)))
+	code := testkit.Must(join.NewCode(rand.Reader, join.Long, func([4]byte) bool { return false }))
+	p.output(joinCmd{Dir: office, Code: "127.0.0.1/" + code, Stick: certify.Stick}.Run(t.Context(), p.console))
+	p.types("a long passphrase 2\n")
+	if said := p.output(certify.Run(t.Context(), p.console)); !strings.Contains(said, "another body's") {
+		t.Errorf("it says:\n%s", said)
+	}
+}
+
+func TestKeyFileTakesTheKeyThatSetupWritesForSystemd(t *testing.T) {
+	p, dir, file := newTypist(t), t.TempDir(), filepath.Join(t.TempDir(), fileCredential)
+	text, secret, err := newCredential()
+	p.output(errors.Join(err, writeSecretFile(file, text+"\n")))
+	testkit.Must(keyring.Create(dir, *secret, "", rand.Reader))
+	opts := testkit.Must(unlock{KeyFile: file}.options(p.console, dir, nil))
+	if _, err := keyring.Open(dir, rand.Reader, opts.Secrets...); err != nil {
+		t.Errorf("the store stays locked: %v", err)
+	}
+}
+
+// warnings returns what a command that has to succeed prints on standard error.
+func (p typist) warnings(command func() error) string {
+	p.t.Helper()
+	file, before := testkit.Must(os.Create(filepath.Join(p.t.TempDir(), "warnings"))), os.Stderr
+	os.Stderr = file
+	err := command()
 	os.Stderr = before
-	p.output(errors.Join(err, warnings.Close()))
+	p.output(errors.Join(err, file.Close()))
+	return string(testkit.Must(os.ReadFile(file.Name())))
+}
+
+func TestDumpAdvisesAWholeCommandForTheFiles(t *testing.T) {
+	p := newTypist(t)
+	p.foundProvince()
+	said := p.warnings(func() error { return dumpCmd{Dir: p.dir, Log: true}.Run(t.Context(), p.console) })
 	want := "vungxa rescue records.zip --all --restricted --dir " + osfile.Quote(p.dir)
-	if said := string(testkit.Must(os.ReadFile(warnings.Name()))); !strings.Contains(said, want) {
+	if !strings.Contains(said, want) {
 		t.Errorf("dump doesn't advise %s:\n%s", want, said)
 	}
 }

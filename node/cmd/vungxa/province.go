@@ -332,6 +332,7 @@ func (p provinceCertify) Run(ctx context.Context, c *console) (err error) {
 		return err
 	}
 	if p.PasswordStdin { // With this flag the passphrase has always been the first line.
+		c.warn(passphraseQuestion.VI, passphraseQuestion.EN) // Otherwise the guard's question would seem the first.
 		if o.Passphrase, err = newAsker(c, true).line("", ""); err != nil {
 			return err
 		}
@@ -369,8 +370,10 @@ func (p provinceCertify) Run(ctx context.Context, c *console) (err error) {
 // askPassphrase asks for the passphrase of a server's key at the terminal, or else reads a line of standard input.
 func (c *console) askPassphrase() (string, error) {
 	piped := !term.IsTerminal(int(os.Stdin.Fd()))
-	return newAsker(c, piped).line("Câu mật khẩu của khóa {tỉnh}: ", "Passphrase of the {province}'s key: ")
+	return newAsker(c, piped).line(passphraseQuestion.VI, passphraseQuestion.EN)
 }
+
+var passphraseQuestion = node.Text{VI: "Câu mật khẩu của khóa {tỉnh}: ", EN: "Passphrase of the {province}'s key: "}
 
 type provinceKey struct {
 	Move  provinceKeyMove  `cmd:"" help:"Move the sealed key to a USB drive, or back." vi:"Chuyển khóa đã niêm phong sang USB, hoặc đưa về."`

@@ -45,7 +45,9 @@ func (u unlock) secrets(ask *asker, dir string) (secrets []keyring.Secret, err e
 		if err != nil {
 			return nil, err
 		}
-		secrets = append(secrets, s)
+		forSystemd := s // The file that a server's set-up writes looks the same, but its slot is of the other kind.
+		forSystemd.Kind = keyring.Environment
+		secrets = append(secrets, s, forSystemd)
 	}
 	text, err := u.environment()
 	if err != nil {
