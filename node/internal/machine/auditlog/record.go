@@ -34,6 +34,7 @@ var audited = map[string]string{
 	"dump":                    acts.Export,
 	"export":                  acts.Export,
 	"join":                    acts.Join,
+	agreeToJoin:               acts.Join,
 	"province-certify":        acts.Certify,
 	"province-invite":         acts.Invite,
 	"province-member-add":     acts.InviteMachine,
@@ -43,6 +44,9 @@ var audited = map[string]string{
 	"scans-use":               acts.Export,
 	"signin":                  acts.OfficerCode,
 }
+
+// agreeToJoin stands for the request of the job "join" by which someone accepts the province that has answered.
+const agreeToJoin = "join-yes"
 
 // Kinds of local items.
 const (
@@ -65,7 +69,10 @@ type Recorder struct {
 // unrecorded. If it fails, a second event says so. The request is the job's, as a value or as JSON.
 func (r Recorder) RunJob(ctx context.Context, job string, request any, run func() error) error {
 	recordsItself := job == "signin" && cmdguard.OperatorOf(ctx).Name != "" // It also says for whom.
-	if audited[job] == "" || onlyAsks(job, request) || recordsItself {
+	if job == "join" {
+		job = stepOfJoin(request)
+	}
+	if audited[job] == "" || recordsItself {
 		return run()
 	}
 	if err := r.RecordJob(ctx, job); err != nil {
@@ -97,14 +104,21 @@ func (r Recorder) RecordAdmission(ctx context.Context, kind, job string) error {
 	return r.record(ctx, kind, job)
 }
 
-// onlyAsks reports whether a job is a `vungxa join` that only asks for the state.
-func onlyAsks(job string, request any) bool {
-	if job != "join" {
-		return false
+// stepOfJoin returns the name under which a `vungxa join` is recorded. It is empty if the command only asks for the
+// state, or passes an earlier request or its answer by USB drive.
+func stepOfJoin(request any) string {
+	var join struct {
+		Code, Stick, Into string
+		Yes               bool
 	}
-	var join struct{ Code, Stick, Into string }
 	b, err := json.Marshal(request)
-	return err == nil && json.Unmarshal(b, &join) == nil && join.Code+join.Stick+join.Into == ""
+	switch {
+	case err != nil || json.Unmarshal(b, &join) != nil || join.Code != "":
+		return "join"
+	case join.Into != "" || join.Stick != "" && join.Yes:
+		return agreeToJoin
+	}
+	return ""
 }
 
 // Postponer is an audit log's engine that can keep an event until the store takes writes again.

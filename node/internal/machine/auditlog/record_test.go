@@ -56,6 +56,26 @@ func TestJobsThatOnlyReadAreNotRecorded(t *testing.T) {
 	wantKinds(t, r, acts.Join)
 }
 
+func TestJoinByDriveIsRecordedAsOneRequestAndOneAgreement(t *testing.T) {
+	type request = map[string]any
+	for name, steps := range map[string][]request{
+		"agreeing afterwards": {{"code": "1234", "stick": "E:"}, {"stick": "E:"}, {"yes": true}, {"into": "Tỉnh"}},
+		"agreeing at once":    {{"code": "1234", "stick": "E:"}, {"stick": "E:", "yes": true}},
+	} {
+		r := newRecorder(t)
+		for _, step := range steps {
+			testkit.Check(t, r.RunJob(t.Context(), "join", step, func() error { return nil }))
+		}
+		var got []string
+		for _, event := range testkit.Must(r.Events.List()) {
+			got = append(got, event.About)
+		}
+		if slices.Sort(got); !slices.Equal(got, []string{"vungxa join", "vungxa join yes"}) {
+			t.Errorf("%s: the log has %q", name, got)
+		}
+	}
+}
+
 func TestJobOnAStoppedNodeIsRecordedOnceAtTheNextStart(t *testing.T) {
 	r := newRecorder(t)
 	stopped := r

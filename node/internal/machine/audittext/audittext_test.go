@@ -36,6 +36,7 @@ func TestStoredSubjectsBecomeSentences(t *testing.T) {
 			"đã xuất 1 dòng của “Hồ sơ” ra tệp", "exported 1 row of “Hồ sơ” to a file"},
 		{acts.Export, "e-mail, webhook", "đã đổi nơi nhận cảnh báo", "changed where alarms are sent"},
 		{acts.Export, "vungxa dump", "đã xuất toàn bộ dữ liệu", "exported all the data"},
+		{acts.Join, "vungxa join yes", "đã đồng ý kết nối với cấp trên", "agreed to join the level above"},
 		{acts.Certify, "3", "đã chứng nhận 3 văn phòng", "certified 3 offices"},
 		{acts.Certify, "vungxa province member remove",
 			"đã bỏ một máy chủ", "removed a server"},

@@ -20,6 +20,7 @@ var purposes = map[string]purpose{
 	"export":                  {"xuất dữ liệu", "exported", "export", "data"},
 	"import":                  {"nhập dữ liệu từ tệp", "imported", "import", "a file"},
 	"join":                    {"xin kết nối với cấp trên", "asked", "ask", "to join the level above"},
+	"join yes":                {"đồng ý kết nối với cấp trên", "agreed", "agree", "to join the level above"},
 	"protect":                 {"bật bảo vệ cho máy", "turned on", "turn on", "the machine's protection"},
 	"province certify":        {"chứng nhận các đơn vị xin kết nối", "certified", "certify", "those who asked to join"},
 	"province invite":         {"tạo thư mời kết nối", "issued", "issue", "invitations to connect"},
