@@ -1,11 +1,10 @@
 // What the registers say now, where that differs from what was counted when the report was sent.
 import { useWords } from '../../base/i18n'
 import { Note } from '../../base/ui/Note'
+import { withSeparators } from './queries'
 import css from './reports.module.css'
 import type { ReportPage } from './calls'
 import { reportsTexts } from './texts'
-
-const grouped = (value: string) => value.replace(/^-?\d+/, (whole) => whole.replace(/\B(?=(\d{3})+$)/g, '.'))
 
 export function LaterCounts({ page: { later, counted_otherwise: countedOtherwise } }: { page: ReportPage }) {
   const { t } = useWords(reportsTexts)
@@ -17,8 +16,8 @@ export function LaterCounts({ page: { later, counted_otherwise: countedOtherwise
       <ul className={css.differences} tabIndex={0} aria-label={title}>
         {later.map(({ ref, name, counted, now }) => (
           <li key={ref}>
-            {name}: {t('reports.later.counted', { value: grouped(counted) })},{' '}
-            <b>{now === '' ? t('reports.later.gone') : t('reports.later.now', { value: grouped(now) })}</b>
+            {name}: {t('reports.later.counted', { value: withSeparators(counted) })},{' '}
+            <b>{now === '' ? t('reports.later.gone') : t('reports.later.now', { value: withSeparators(now) })}</b>
           </li>
         ))}
       </ul>

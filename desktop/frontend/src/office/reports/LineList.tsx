@@ -4,6 +4,7 @@ import { Chip } from '../../base/ui/Chip'
 import { Table, type Column } from '../../base/ui/Table'
 import { useAtCentre } from '../../feature/network/level'
 import type { ReportLine } from './calls'
+import { withSeparators } from './queries'
 import { reportsTexts } from './texts'
 
 type Props = { lines: ReportLine[]; current: string | undefined; onOpen: (key: string) => void }
@@ -23,7 +24,12 @@ export function LineList({ lines, current, onOpen }: Props) {
       detail: ({ axis }) => t(`reports.tie.axis.${axis}`),
     },
     { id: 'counts', header: t('reports.tie.origin'), value: counts },
-    { id: 'trial', header: t('reports.tie.trial'), kind: 'number', value: ({ trial }) => trial },
+    {
+      id: 'trial',
+      header: t('reports.tie.trial'),
+      kind: 'number',
+      value: ({ trial }) => trial && withSeparators(trial),
+    },
     {
       id: 'type',
       header: t('reports.tie.type'),

@@ -8,6 +8,7 @@ import { Note } from '../../base/ui/Note'
 import css from './reports.module.css'
 import { changedTie, withType } from './useTying'
 import type { ReportCell, ReportLine, ReportTying, Tie, TieCondition, TieField, TieRegister } from './calls'
+import { withSeparators } from './queries'
 import { reportsTexts } from './texts'
 
 type Props = {
@@ -55,7 +56,7 @@ export function Picker({ line, inherited, tying, cells, counting, onChange, onCo
       </div>
       {children}
       <output className={css.result} aria-busy={counting}>
-        <b>{tie.hand ? '✎' : (line.trial ?? '–')}</b>
+        <b>{tie.hand ? '✎' : withSeparators(line.trial ?? '–')}</b>
         <span>{tie.hand ? t('reports.tie.hand') : line.counts ? label(line.counts) : t('reports.tie.combined')}</span>
       </output>
       <div className={css.pair}>

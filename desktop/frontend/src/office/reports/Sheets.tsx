@@ -3,7 +3,7 @@ import { Button } from '@mantine/core'
 import { Fragment, useEffect, useRef, useState, type ClipboardEvent, type KeyboardEvent, type ReactNode } from 'react'
 import { beforeLeaving } from '../../base/drafts/leaving'
 import { useWords } from '../../base/i18n'
-import { groupedValue } from './queries'
+import { groupedValue, withSeparators } from './queries'
 import css from './reports.module.css'
 import type { ReportBlock, ReportCell, ReportPage } from './calls'
 import { reportsTexts } from './texts'
@@ -151,7 +151,7 @@ function Content({ cell, onChoose, onType, ranges, anyCell = false }: Handlers &
   if (input === undefined && (!anyCell || cell.sum === true)) return <span>{anyCell ? 'Σ' : shown}</span>
   if (input === undefined || onType === undefined) {
     const trial = input?.kind === 'number' || input?.kind === 'rate' ? input.tie?.trial : undefined
-    const text = trial ?? (cell.text === '' && lookOf(cell) === 'tied' ? '✓' : shown)
+    const text = trial !== undefined ? withSeparators(trial) : cell.text === '' && lookOf(cell) === 'tied' ? '✓' : shown
     return (
       <button
         type="button"

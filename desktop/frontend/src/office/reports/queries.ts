@@ -86,3 +86,7 @@ export async function encoded(file: File, t: Translate<typeof reportsFirstTexts>
 /** An input's value with the separators of its cell's format, unless that format rounds it or adds to it. */
 export const groupedValue = ({ text, input }: ReportCell) =>
   text.replaceAll('.', '') === input?.value ? text : (input?.value ?? '')
+
+/** A counted number, such as "488000,5", with its thousands separated. */
+export const withSeparators = (value: string) =>
+  value.replace(/^-?\d+/, (whole) => whole.replace(/\B(?=(\d{3})+$)/g, '.'))
