@@ -153,8 +153,8 @@ func (s *Service) renumbering(c *schema.Collection, v *engine.View, d document, 
 	case err != nil:
 		return nil, err
 	case fault != nil || typed != "" && !schema.BeginsWithNumber(typed):
-		return nil, node.Errorf(node.Invalid, "Hãy ghi số trước, ví dụ 125a hoặc 125a/QĐ-UBND.",
-			"begin with the number, such as 125a or 125a/QĐ-UBND")
+		return nil, node.Errorf(node.Invalid, "Hãy ghi số trước, ví dụ 125a, rồi mới đến ký hiệu.",
+			"begin with the number, such as 125a, and put any symbol after it")
 	case typed != "" && slices.ContainsFunc(holders, isOther):
 		return nil, node.Errorf(node.Conflict, "Một văn bản khác của năm đó đã mang số này.",
 			"another document of that year has this number")

@@ -39,3 +39,14 @@ it('tells an officer who may not fill a list who can', async () => {
   expect(await screen.findByText(/Người quản trị thêm trong Cài đặt/)).toBeDefined()
   expect(screen.queryByRole('button')).toBeNull()
 })
+
+it.each([
+  ['03646', true],
+  ['03646/party', false],
+])("proposes the People's Committee's departments at the office %s: %s", async (code, proposes) => {
+  const node = { ...(await fakeApi().node()), commune: { code, name: 'Xã Thử' } }
+  const api = fakeApi({ node: () => Promise.resolve(node), schema: () => withList('BoPhan', []) })
+  await draw(<EmptyListOffer list="BoPhan" />, { api })
+  await userEvent.click(await screen.findByRole('button'))
+  expect((await screen.findByRole<HTMLTextAreaElement>('textbox')).value.includes('UBND')).toBe(proposes)
+})

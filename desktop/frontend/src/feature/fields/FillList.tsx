@@ -2,7 +2,7 @@
 import { Button, Textarea } from '@mantine/core'
 import { useRef, useState } from 'react'
 import { newKey } from '../../base/api/idempotency'
-import { useApi, useAtProvince, useNode, useRights, useSchema, useWrite } from '../../base/api/queries'
+import { useApart, useApi, useAtProvince, useNode, useRights, useSchema, useWrite } from '../../base/api/queries'
 import type { Right, Values } from '../../base/api/types'
 import { useKeptText } from '../../base/drafts/useKeptDraft'
 import { useWords } from '../../base/i18n'
@@ -98,7 +98,8 @@ export function FillDialog({ list, close }: { list: FillableList; close: () => v
   const api = useApi()
   const { collection, values, proposed }: Filling = fillings[list]
   const title = t(`firstSteps.${list}.add`)
-  const [typed, setTyped, draft] = useKeptText({ name: `fill.${list}`, title }, proposed.join('\n'))
+  const apart = useApart() // The proposals are a People's Committee's.
+  const [typed, setTyped, draft] = useKeptText({ name: `fill.${list}`, title }, apart ? '' : proposed.join('\n'))
   const [wrong, setWrong] = useState<string | null>(null)
   const keys = useRef(new Map<string, string>()) // so that a second try saves no name again
   const save = useWrite(

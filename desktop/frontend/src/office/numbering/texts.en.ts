@@ -71,7 +71,7 @@ export default {
     renumber: 'Change the number',
     renumberHint: 'The old number stays in the history. If the document was sent, send a correcting letter too.',
     newNumber: 'New number',
-    newNumberHint: 'Leave it empty for the next one of the series, or type one, such as 125a/QĐ-UBND.',
+    newNumberHint: 'Leave it empty for the next one of the series, or type one, such as 125a, with its symbol.',
     takeNext: 'Take the next number',
     waits: 'Waiting for its number',
     laterYear:

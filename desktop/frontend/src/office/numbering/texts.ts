@@ -70,7 +70,7 @@ export const numberingTexts = defineTexts({
     renumber: 'Đổi số',
     renumberHint: 'Số cũ còn trong lịch sử. Nếu văn bản đã gửi đi, cần gửi thêm công văn đính chính.',
     newNumber: 'Số mới',
-    newNumberHint: 'Để trống để lấy số tiếp theo của dãy, hoặc tự ghi, ví dụ 125a/QĐ-UBND.',
+    newNumberHint: 'Để trống để lấy số tiếp theo của dãy, hoặc tự ghi số (ví dụ 125a) kèm ký hiệu.',
     takeNext: 'Lấy số tiếp theo',
     waits: 'Đang chờ cấp số',
     laterYear:

@@ -6,7 +6,7 @@ export default {
     signer: 'Signer',
     otherSigner: 'Somebody else…',
     signerNeeded: 'Name the signer before you submit it',
-    signsForNeeded: 'Say whom she signs for, such as the committee',
+    signsForNeeded: 'Say for which body or office she signs',
     byKind: 'By the kind of document',
     documents: 'Documents',
     waits: { signed: 'signed, not issued', returned: 'sent back', draft: 'draft', more: 'and {{n}} more' },

@@ -6,7 +6,7 @@ export const outgoingTexts = defineTexts({
     signer: 'Người ký',
     otherSigner: 'Người khác…',
     signerNeeded: 'Hãy ghi người ký trước khi trình',
-    signsForNeeded: 'Hãy ghi ký cho ai, ví dụ Ủy ban nhân dân',
+    signsForNeeded: 'Hãy ghi ký cho tập thể hoặc chức vụ nào',
     byKind: 'Theo loại văn bản',
     documents: 'Văn bản',
     waits: { signed: 'đã ký, chưa ban hành', returned: 'bị trả lại', draft: 'đang soạn', more: 'và {{n}} văn bản nữa' },
