@@ -28,6 +28,10 @@ func TestAStoppedProtectedOfficeJoinsByDrive(t *testing.T) {
 		told(t, hoasPassword+"\n", append(args, "--dir", office.dir, "--password-stdin")...)
 	}
 
+	early := testkit.Must(beginWith(hoasPassword+"\n",
+		"bundle", "export", "--to", drive, "--dir", office.dir, "--password-stdin"))
+	t.Cleanup(early.kill)
+	early.says(t, 0, "vungxa join")
 	atOffice("join", province.invited(t, "01290"), "--stick", drive)
 	told(t, passphrase+"\n", "province", "certify", "--dir", province.dir, "--stick", drive, "--password-stdin")
 	atOffice("join", "--stick", drive)

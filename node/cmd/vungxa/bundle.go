@@ -140,6 +140,10 @@ func (b carrying) swapped(ctx context.Context, c *console, job string, o daemon.
 			c.say("Số này không tính các tệp đính kèm nhận từ USB.", "Attachments that were received aren't counted here.")
 		}
 	}
+	if !imported && len(done.Written) == 0 {
+		c.warn("Chưa ghi gì lên USB, vì không có máy nhận. Hãy kết nối trước (vungxa join), hoặc nêu máy bằng --for.",
+			"Nothing was written, because there is no recipient. Join first (vungxa join), or name one with --for.")
+	}
 	for _, w := range done.Written {
 		c.stickWritten(w, imported)
 	}

@@ -103,26 +103,6 @@ func (s *Service) defaultRecipients() (ids []string, err error) {
 	return ids, err
 }
 
-// explainNoRecipient returns why an export has nobody to write for.
-func (s *Service) explainNoRecipient() error {
-	switch all, err := s.recipients(); {
-	case err != nil:
-		return err
-	case len(all) > 0:
-		return node.Errorf(node.Invalid,
-			"Chưa ghi gì lên USB. Hãy nêu máy nhận bằng --for; vungxa machines liệt kê các máy.",
-			"nothing was written; name the recipients with --for (vungxa machines lists them)")
-	case s.cfg.Self.Claims.Role == identity.RoleHub:
-		return node.Errorf(node.Conflict, "Chưa ghi gì lên USB, vì chưa có đơn vị nào tham gia máy chủ này.",
-			"nothing was written, because nobody has joined this server yet")
-	}
-	return node.Errorf(node.Conflict,
-		"Chưa ghi gì lên USB, vì văn phòng chưa tham gia tỉnh và không có máy nào khác. "+
-			"Hãy tham gia trước, bằng mã trên thư mời: vungxa join MÃ --stick USB --dir THƯ_MỤC",
-		"nothing was written, because the office hasn't joined its province and has no other machine; "+
-			"join first, with the invitation's code: vungxa join CODE --stick DRIVE --dir DIR")
-}
-
 func (s *Service) names(devices []crdt.Device) (names []string) {
 	for _, device := range devices {
 		names = append(names, s.cfg.DeviceName(device))

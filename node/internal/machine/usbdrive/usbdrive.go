@@ -201,9 +201,6 @@ func (s *Service) Export(ctx context.Context, r Request) (result payload.StickSw
 	if err != nil {
 		return result, err
 	}
-	if len(to) == 0 {
-		return result, s.explainNoRecipient()
-	}
 	groups := [][]crdt.Device{to}
 	if !r.Together {
 		groups = slices.Collect(slices.Chunk(to, 1))

@@ -195,16 +195,3 @@ func TestAConnectedRecipientWhoseFilesWaitStaysProposed(t *testing.T) {
 		t.Errorf("the recipients are %+v", all)
 	}
 }
-
-func TestExportWithoutARecipientSaysWhatToDo(t *testing.T) {
-	s, _, _ := newBox(t)
-	_, err := s.Export(t.Context(), Request{Path: t.TempDir(), To: []string{}})
-	if node.CodeOf(err) != node.Invalid || !strings.Contains(err.Error(), "--for") {
-		t.Errorf("with machines to choose from: %v", err)
-	}
-	s.cfg.Self = testkit.NewAuthority(t).Certify("Alone", identity.RoleBox, testkit.CommuneScope)
-	_, err = s.Export(t.Context(), Request{Path: t.TempDir()})
-	if node.CodeOf(err) != node.Conflict || !strings.Contains(err.Error(), "vungxa join") {
-		t.Errorf("at an office that is alone: %v", err)
-	}
-}
