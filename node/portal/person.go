@@ -8,6 +8,7 @@ import (
 	"github.com/vungxa/vungxa/node/internal/base/fields"
 	"github.com/vungxa/vungxa/node/internal/base/names"
 	"github.com/vungxa/vungxa/node/internal/base/naturalkey"
+	"github.com/vungxa/vungxa/node/internal/people/households"
 	"github.com/vungxa/vungxa/node/schema"
 )
 
@@ -19,7 +20,8 @@ func (p *comparing) namesAnother(row map[string]any, v *engine.View) bool {
 	if theirs == "" || ours == "" || names.Same(theirs, ours) {
 		return false
 	}
-	if a, b := plain(number.Get(row)), plain(number.Get(v.Values)); a != "" && b != "" {
+	numberIn := func(values map[string]any) string { return plain(households.WithoutFiller(number.Get(values))) }
+	if a, b := numberIn(row), numberIn(v.Values); a != "" && b != "" {
 		return a != b
 	}
 	// The portal goes on listing a name that an officer has corrected here.

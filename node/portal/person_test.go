@@ -67,3 +67,21 @@ func TestOnlyAnotherPersonUnderTheSameCodeIsDoubted(t *testing.T) {
 		}
 	}
 }
+
+func TestAFillerInPlaceOfANumberMakesNoTwoPeopleOne(t *testing.T) {
+	o := newOffice(t)
+	o.receive(map[string]any{"MaTrenCong": code, "MaDoiTuong": "111111111111"})
+	lines := o.compare(code + ",Lò Thị Mai,111111111111,Đăng ký khai sinh,23/11/2026,Đang xử lý").Lines
+	if len(lines) != 1 || lines[0].Doubt != portal.OtherPerson {
+		t.Errorf("the lines are %+v, want one that is doubted", lines)
+	}
+}
+
+func TestADoubtedRowWithoutItsDayOfEndingIsPointedOut(t *testing.T) {
+	m, _, _ := newMachines(t)
+	m.drop(working)
+	p := m.preview(nil, code+",Lò Thị Mai,Đăng ký khai sinh,23/11/2026 08:00,Đã giải quyết,25/11/2026")
+	if len(p.Remarks) != 1 {
+		t.Errorf("the remarks are %+v, want one about the day of ending", p.Remarks)
+	}
+}

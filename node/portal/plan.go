@@ -122,7 +122,7 @@ func (im Importer) Plan(ctx context.Context, content []byte, ours map[string]boo
 	for _, line := range p.Lines {
 		after := maps.Clone(line.Record.Values)
 		for _, change := range line.Changes {
-			if change.Take || line.By != ByCode && slices.Contains(line.Safe, change.Field) {
+			if change.Take || !line.IsCertain() && slices.Contains(line.Safe, change.Field) {
 				after[change.Field] = change.Theirs
 			}
 		}
