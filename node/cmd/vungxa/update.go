@@ -119,7 +119,17 @@ func (t toCommunes) order(ctx context.Context, c *console, o daemon.UpdateOrder)
 		o.Communes = append(o.Communes, commune.Code)
 	}
 	o.Version = t.Version
-	return t.atRunning.order(ctx, c, o, func(a daemon.UpdateAnswer) { c.outcomes(a.Outcomes) })
+	return t.atRunning.order(ctx, c, o, func(a daemon.UpdateAnswer) { c.offersOf(t.Version, a.Outcomes) })
+}
+
+// offersOf prints what has become of an offer or a withdrawal, which a mistyped version leaves without effect.
+func (c *console) offersOf(version string, all []updates.Outcome) {
+	if len(all) > 0 {
+		c.outcomes(all)
+		return
+	}
+	c.say("Không có gì thay đổi, vì chưa xã nào được gửi bản %s. Xem các bản đã gửi bằng vungxa update status.",
+		"Nothing has changed, because no commune has been offered %s. vungxa update status lists the offers.", version)
 }
 
 type updateOffer struct {
@@ -169,7 +179,7 @@ func (u updateStatus) Run(ctx context.Context, c *console) error {
 
 func (c *console) outcomes(all []updates.Outcome) {
 	if len(all) == 0 {
-		c.say("Chưa gửi cho xã nào.", "No commune has been offered it.")
+		c.say("Chưa gửi bản nào cho xã nào.", "No commune has been offered a release.")
 	}
 	for _, o := range all {
 		line := strings.TrimSpace(o.Version + "  " + o.Commune + "  " + c.text(o.State.Text()))

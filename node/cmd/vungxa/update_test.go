@@ -17,3 +17,11 @@ func TestUpdateStatusNamesUnansweredMachines(t *testing.T) {
 		}
 	}
 }
+
+func TestWithdrawingAMistypedVersionSaysThatNothingHasChanged(t *testing.T) {
+	var out strings.Builder
+	(&console{out: &out, english: true}).offersOf("1.2.1", nil)
+	if said := out.String(); !strings.HasPrefix(said, "Nothing has changed") || !strings.Contains(said, "1.2.1") {
+		t.Errorf("it says %q", said)
+	}
+}
