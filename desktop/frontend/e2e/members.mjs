@@ -114,7 +114,7 @@ try {
   await end(running.get('two'))
   await page.goto(base)
   await sees('the first page says that the majority is lost', 'không thấy đa số máy chủ')
-  await page.getByRole('row', { name: 'không thấy đa số máy chủ' }).getByRole('link').click()
+  await page.getByRole('row').filter({ hasText: 'không thấy đa số máy chủ' }).getByRole('link').click()
   await sees('the steps for that', 'Chờ các máy khác')
   await recover('three')
   await sees('the survivor goes on alone', 'Tỉnh có một máy chủ.')
