@@ -143,6 +143,7 @@ func TestTheFrontRunsAServerOfItsOwn(t *testing.T) {
 	}
 	server.define(t, housesAtRisk(), definitions.Sending{})
 	near.lists(t, "schema", atRisk)
+	server.lists(t, "schema", atRisk) // It reopens for the register, and nobody can join meanwhile.
 
 	near.kill()
 	testkit.Check(t, os.RemoveAll(near.dir))
