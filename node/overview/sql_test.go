@@ -57,7 +57,7 @@ func sqlFigures() map[string]string {
 		return "(100 * " + n(of, "("+whole+") and ("+part+")") + " / " + n(of, whole) + ")"
 	}
 	kept := func(of string) string {
-		return share(of, "open or went and promised notnull", "iif(open, coalesce(promised >= $to, 1), ended <= promised)")
+		return share(of, "open or went and promised notnull", "iif(open, coalesce(promised >= $passed, 1), ended <= promised)")
 	}
 	f := map[string]string{
 		"dossiers.online_share":       share("dossiers", "came and v->>'KenhThucHien' notnull", "v->>'KenhThucHien' = '2'"),
@@ -82,7 +82,7 @@ func sqlFigures() map[string]string {
 		"all.conflicting":             "0", // one writer makes none
 		"all.bad_phone":               n("all", "there and length(v->>'SoDienThoai') < 10"),
 		"dossiers.bad_number":         n("dossiers", "there and length(v->>'MaDoiTuong') != 12 and coalesce(v->>'LoaiDoiTuong', '0') = '0'"),
-		"all.stale":                   n("all", "blamed and open and coalesce(promised + 30*86400000, began + 90*86400000) < $to"),
+		"all.stale":                   n("all", "blamed and open and coalesce(promised + 30*86400000, began + 90*86400000) < $passed"),
 		"qd766.synced":                "0.06 * " + share("dossiers", "came", "v->>'MaTrenCong' notnull"),
 		"qd766.on_time":               "0.2 * " + kept("dossiers"),
 		"qd766.results":               "0.06 * " + share("dossiers", "went or open", "solved and v->>'MaKetQua' notnull"),
@@ -90,11 +90,11 @@ func sqlFigures() map[string]string {
 		"qd766.petitions":             "coalesce(0.06 * " + kept("petitions") + ", 6)",
 	}
 	for _, of := range append([]string{"all"}, registers...) {
-		f[of+".received"], f[of+".resolved"], f[of+".open"], f[of+".overdue"] = n(of, "came"), n(of, "solved"), n(of, "open"), n(of, "blamed and open and promised < $to")
+		f[of+".received"], f[of+".resolved"], f[of+".open"], f[of+".overdue"] = n(of, "came"), n(of, "solved"), n(of, "open"), n(of, "blamed and open and promised < $passed")
 		f[of+".reopened"] = "0" // Only steps reopen work. The test in testkit/audit takes them.
 		f[of+".on_time"] = share(of, "went and promised notnull", "ended <= promised")
-		f[of+".punctual"] = share(of, "went and promised notnull or blamed and open and promised < $to", "went and ended <= promised")
-		f[of+".extended"] = n(of, "went and extended notnull or open and extended < $to")
+		f[of+".punctual"] = share(of, "went and promised notnull or blamed and open and promised < $passed", "went and ended <= promised")
+		f[of+".extended"] = n(of, "went and extended notnull or open and extended < $passed")
 		f[of+".days"] = "avg(iif(c = '" + of + "' and solved and ended >= began, (ended - began) / 60000, null)) / 1440"
 	}
 	passing := func(failing, whole string) string {
@@ -144,6 +144,8 @@ func (o *office) askSQL(questions []question) (answers []map[string]*float64) {
 		script.WriteString(strings.NewReplacer(
 			"$unassigned", fmt.Sprint(q.where == "officer = '-'"),
 			"$from", fmt.Sprintf("(unixepoch('%s', '-7 hours') * 1000)", q.From),
+			// A deadline on a period's last millisecond is missed within that period, once the clock has passed it.
+			"$passed", fmt.Sprintf("min(%d, unixepoch('%s', '+17 hours') * 1000)", o.now.Load(), q.To),
 			"$to", fmt.Sprintf("min(%d, unixepoch('%s', '+17 hours') * 1000 - 1)", o.now.Load(), q.To),
 		).Replace(sqlPeriod + " select " + strings.Join(columns, ", ") + " from p where " + q.where + ";\n"))
 	}
