@@ -27,10 +27,10 @@ const missesNothing = "It must find all of a person's data, also in deleted reco
 // stillGrows has the functions whose reads aren't counted, and what they read. All else that their routes read counts.
 var stillGrows = map[string]string{
 	// These have a limit, which the aged offices are too small to reach.
-	"search.walk":          "At most 64 keys for each match, until a page is full.",
-	"reception.eachPerson": "One page of each register's matches.",
-	"reception.Find":       "One page of each register's matches.",
-	"suggest.each":         "The newest records, from which suggestions are learned.",
+	"search.walk":      "At most 64 keys for each match, until a page is full.",
+	"reception.search": "One page of each register's matches.",
+	"reception.Find":   "One page of each register's matches.",
+	"suggest.each":     "The newest records, from which suggestions are learned.",
 
 	"search.readOn < search.candidatesWith":  "The keys of the open records, and eight of a tag for each.",
 	"search.withRow < search.candidatesWith": "A tag of each open record.",
