@@ -1,7 +1,6 @@
 package engine_test
 
 import (
-	"sync/atomic"
 	"testing"
 
 	"github.com/vungxa/vungxa/crdt"
@@ -22,11 +21,7 @@ func TestExposedInFollowsChangesAndReadsADeletedRecordOnce(t *testing.T) {
 	id := box.Create(c.ID, map[string]any{"Loai": "TB", "TrichYeu": "Thử"})
 	testkit.Equal(t, "at first", exposed(), 0)
 
-	var reads atomic.Int64
-	box.Figures().Wait()
-	box.Store.OnRead(func(int) { reads.Add(1) })
-	exposed()
-	testkit.Equal(t, "reads without a change", reads.Load(), int64(0))
+	testkit.Equal(t, "reads without a change", box.Reads(func() { exposed() }), 0)
 
 	w.Sync(box, laptop)
 	laptop.Edit(c.ID, id, map[string]any{c.Secret.Flag: true})

@@ -1,10 +1,7 @@
 package reports
 
 import (
-	"bytes"
 	"reflect"
-	"runtime/debug"
-	"sync/atomic"
 	"testing"
 	"time"
 
@@ -71,30 +68,24 @@ func TestPastDisastersAreNotReadAgainAfterAStart(t *testing.T) {
 	l := newLand(t, 1)
 	p, commune := l.province, l.communes[0][0]
 	current := l.askFromCentre("flood", l.ago(1))
-	reads := func(past ...int) int64 {
+	reads := func(past ...int) (count int) {
 		for _, days := range past {
 			commune.send(l.askFromCentre("hail", l.ago(24*days)), "D8=1")
 		}
 		l.settle()
 		p.acknowledgeAll()
 		l.Advance(72 * time.Hour)
-		var count atomic.Int64
 		for range 2 {
 			p.node.Restart()
-			p.node.Figures().Wait()
-			count.Store(0)
-			p.node.Store.OnRead(func(int) {
-				if bytes.Contains(debug.Stack(), []byte(t.Name())) { // A start also reads in the background.
-					count.Add(1)
-				}
+			count = p.node.Reads(func() {
+				testkit.Must(p.List())
+				testkit.Must(p.Emergencies(t.Context()))
+				testkit.Must(p.find(current))
 			})
-			testkit.Must(p.List())
-			testkit.Must(p.Emergencies(t.Context()))
-			testkit.Must(p.find(current))
 		}
-		return count.Load()
+		return count
 	}
-	if few, many := reads(30), reads(60, 90, 120, 150); many > few {
+	if few, many := reads(30), reads(60, 90, 120, 150); few == 0 || many > few {
 		t.Errorf("%d reads become %d", few, many)
 	}
 }

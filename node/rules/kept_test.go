@@ -4,7 +4,6 @@ import (
 	"fmt"
 	"reflect"
 	"slices"
-	"sync/atomic"
 	"testing"
 
 	"github.com/vungxa/vungxa/node/internal/testkit"
@@ -14,20 +13,19 @@ import (
 func TestVersionsFollowTheWordsAndReadOnlyWhatHasChanged(t *testing.T) {
 	f := newFixture(t)
 	describe := func(w rules.Word) string { return fmt.Sprint(w.From, w.Until, w.Values["TrangDau"]) }
-	check := func(when string) (reads int64) {
+	check := func(when string) (reads int) {
 		f.Sync(f.hub, f.box)
 		f.box.Restart()
-		f.box.Figures().Wait()
 		var want []string
 		for _, w := range testkit.Must(rules.Words(f.box, f.office.Pack, "copy_fees")) {
 			want = append(want, describe(w))
 		}
-		var count atomic.Int64
-		f.box.Store.OnRead(func(int) { count.Add(1) })
-		if got := testkit.Must(rules.Versions(f.box, f.office.Pack, "copy_fees", describe)); !slices.Equal(got, want) {
+		var got []string
+		reads = f.box.Reads(func() { got = testkit.Must(rules.Versions(f.box, f.office.Pack, "copy_fees", describe)) })
+		if !slices.Equal(got, want) {
 			t.Errorf("%s: got %q, want %q", when, got, want)
 		}
-		return count.Load()
+		return reads
 	}
 	check("at first")
 	withdrawn := f.send(fee(1000, "2030-01-01"))
@@ -59,14 +57,13 @@ func TestTheListReadsOneCopyOfARuleThatIsConfirmedOrCannotHaveArrived(t *testing
 	f.Sync(f.hub, f.box)
 	want := testkit.Must(f.province.List())
 	f.hub.Restart()
-	f.hub.Figures().Wait()
-	var reads atomic.Int64
-	f.hub.Store.OnRead(func(int) { reads.Add(1) })
-	if got := testkit.Must(f.province.List()); len(got) != sent || !reflect.DeepEqual(got, want) {
-		t.Errorf("got %v, want %v", got, want)
-	}
-	if reads.Load() >= 2*sent {
-		t.Errorf("%d rules take %d reads", sent, reads.Load())
+	reads := f.hub.Reads(func() {
+		if got := testkit.Must(f.province.List()); len(got) != sent || !reflect.DeepEqual(got, want) {
+			t.Errorf("got %v, want %v", got, want)
+		}
+	})
+	if reads >= 2*sent {
+		t.Errorf("%d rules take %d reads", sent, reads)
 	}
 }
 

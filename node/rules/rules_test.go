@@ -3,7 +3,6 @@ package rules_test
 import (
 	"fmt"
 	"slices"
-	"sync/atomic"
 	"testing"
 	"time"
 
@@ -284,12 +283,8 @@ func TestOnlyTheWantedKindAndYearsOfRulesAreRead(t *testing.T) {
 	}
 	testkit.Equal(t, "the days", days, []string{"2031-01-01", "2040-05-01"})
 
-	reads := func() int64 {
-		var count atomic.Int64
-		f.box.Figures().Wait()
-		f.box.Store.OnRead(func(int) { count.Add(1) })
-		testkit.Must(rules.Words(f.box, f.office.Pack, "copy_fees"))
-		return count.Load()
+	reads := func() int {
+		return f.box.Reads(func() { testkit.Must(rules.Words(f.box, f.office.Pack, "copy_fees")) })
 	}
 	few := reads()
 	f.send(dayOff("2041-05-01"))

@@ -1,6 +1,7 @@
 package testkit
 
 import (
+	"bytes"
 	"cmp"
 	"context"
 	"crypto/ed25519"
@@ -8,6 +9,7 @@ import (
 	"fmt"
 	"math/rand/v2"
 	"os"
+	"runtime/debug"
 	"slices"
 
 	"github.com/vungxa/vungxa/crdt"
@@ -41,6 +43,20 @@ func (n *Node) Restart() {
 	n.world.t.Helper()
 	Check(n.world.t, n.Close())
 	n.open()
+}
+
+// Reads runs f and counts the items that it reads from the store in its own goroutine. What the engine reads in the
+// background meanwhile, as it does after every start, doesn't count.
+func (n *Node) Reads(f func()) (count int) {
+	n.Store.OnRead(func(int) {
+		// The bracket tells this method's frame from that of the callback, which is on every reader's stack.
+		if bytes.Contains(debug.Stack(), []byte("testkit.(*Node).Reads(")) {
+			count++
+		}
+	})
+	defer n.Store.OnRead(func(int) {})
+	f()
+	return count
 }
 
 // RestartWithStampsOnly is like Restart. With true, saves then carry no time, as those of earlier releases don't.

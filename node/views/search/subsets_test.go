@@ -5,7 +5,6 @@ import (
 	"slices"
 	"strconv"
 	"strings"
-	"sync/atomic"
 	"testing"
 	"time"
 
@@ -149,13 +148,11 @@ func TestAPeriodIsNotCountedWithoutARecordThatWasTooDamagedToIndex(t *testing.T)
 
 func TestAListStopsReadingAtItsLastMatch(t *testing.T) {
 	box, now := testkit.NewWorld(t).Box("00001"), testkit.Start.UnixMilli()
-	reads := func() int64 {
-		var count atomic.Int64
-		box.Figures().Wait()
-		box.Store.OnRead(func(int) { count.Add(1) })
-		page := testkit.Must(box.Search(t.Context(), engine.Query{Collection: "dossiers", Open: true, Limit: 10}))
-		testkit.Equal(t, "open dossiers", len(page.Items), 1)
-		return count.Load()
+	reads := func() int {
+		return box.Reads(func() {
+			page := testkit.Must(box.Search(t.Context(), engine.Query{Collection: "dossiers", Open: true, Limit: 10}))
+			testkit.Equal(t, "open dossiers", len(page.Items), 1)
+		})
 	}
 	add := func(received int64, ended any) {
 		box.Create("dossiers", map[string]any{

@@ -2,7 +2,6 @@ package numbering
 
 import (
 	"slices"
-	"sync/atomic"
 	"testing"
 	"time"
 
@@ -210,13 +209,7 @@ func TestDuplicatesAreFoundWithoutReadingTheOtherDocuments(t *testing.T) {
 	equal(t, "duplicates after an edit", len(pc.status().Duplicates), 0)
 
 	pc.node.Create(incoming, typed)
-	reads := func() int64 {
-		var count atomic.Int64
-		pc.node.Figures().Wait()
-		pc.node.Store.OnRead(func(int) { count.Add(1) })
-		pc.status()
-		return count.Load()
-	}
+	reads := func() int { return pc.node.Reads(func() { pc.status() }) }
 	few := reads()
 	many := slices.Repeat([]engine.Change{{Collection: incoming, Values: map[string]any{"TrichYeu": "Thử"}}}, 520)
 	for some := range slices.Chunk(many, crdt.MaxRecords) {

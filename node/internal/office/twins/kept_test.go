@@ -3,7 +3,6 @@ package twins
 import (
 	"fmt"
 	"slices"
-	"sync/atomic"
 	"testing"
 
 	"github.com/vungxa/vungxa/crdt"
@@ -34,11 +33,12 @@ func figureOf(t *testing.T, n *testkit.Node, atProvince bool) func() (undecided,
 	m, desk := newMachine(t, n), testkit.Must(overview.Open(n, testkit.Pack(t), nil))
 	m.service.CountsOnly = atProvince
 	desk.Undecided = findings.Undecided(n.Engine, testkit.Pack(t), m.service.Part().Counted)
-	return func() (int, int) {
-		var reads atomic.Int64
-		n.Store.OnRead(func(int) { reads.Add(1) })
-		q := testkit.Must(desk.Query(overview.Question{}))
-		return testkit.Must(desk.Explain(t.Context(), q, "dossiers.received")).Reach.Undecided, int(reads.Load())
+	return func() (undecided, reads int) {
+		reads = n.Reads(func() {
+			q := testkit.Must(desk.Query(overview.Question{}))
+			undecided = testkit.Must(desk.Explain(t.Context(), q, "dossiers.received")).Reach.Undecided
+		})
+		return undecided, reads
 	}
 }
 
