@@ -65,7 +65,7 @@ const steps = {
 }
 
 async function signIn(page) {
-  await page.goto(base, { waitUntil: 'networkidle' }) // The form shows a list until it knows about protection.
+  await page.goto(base)
   const who = page.locator('[name="officer"]')
   // An unprotected office offers a list of its officers.
   if ((await who.getAttribute('type')) === 'hidden') {

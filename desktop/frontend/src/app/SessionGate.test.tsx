@@ -99,7 +99,7 @@ it('takes the whole link where a code is asked for, and says that opening it her
   const { signIn } = await gate({ kind: 'in', session })
   await userEvent.type(screen.getByLabelText('draft'), 'dở dang')
   expire()
-  expect(screen.getByText(/trong thẻ này, kẻo mất/)).toBeDefined()
+  expect(await screen.findByText(/trong thẻ này, kẻo mất/)).toBeDefined()
   await userEvent.type(
     await screen.findByLabelText('Mã hoặc đường dẫn đăng nhập'),
     ' http://127.0.0.1:4701/#code=AAAA-BBBB-CCCC {Enter}',

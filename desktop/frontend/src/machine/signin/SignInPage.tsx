@@ -130,7 +130,7 @@ function PasswordForm({
     queryKey: ['officers', 'hidden'],
     queryFn: api.with(signInCalls).namesHidden,
     networkMode: 'always',
-  }).data
+  })
   const [picked, setPicked] = useState(refusal?.officer ?? officer)
   const [password, setPassword] = useState('')
   const [tried, setTried] = useState(false)
@@ -147,8 +147,9 @@ function PasswordForm({
   }
   useImperativeHandle(ref, () => ({ enter }))
   if (officers.isError) return <ProblemNote error={officers.error} />
-  if (hidden !== true && officers.data?.length === 0)
-    return coming || hidden === undefined ? null : <Note tone="plain">{t('signIn.noOfficers')}</Note>
+  if (hidden.data === undefined) return hidden.isError ? <ProblemNote error={hidden.error} /> : null
+  if (!hidden.data && officers.data?.length === 0)
+    return coming ? null : <Note tone="plain">{t('signIn.noOfficers')}</Note>
   return (
     <Form
       onSubmit={() => enter(password)}
@@ -161,7 +162,7 @@ function PasswordForm({
       // Where a session has ended, the pages wait behind this one: a link opened here would load them again.
       actions={<p className={css.hint}>{t(keepsTyping === true ? 'signIn.hintKeep' : 'signIn.hint')}</p>}
     >
-      {hidden ? (
+      {hidden.data ? (
         <TextInput
           label={t('signIn.name')}
           value={picked ?? ''}

@@ -52,6 +52,17 @@ it('takes a typed name, and shows no page until the second factor is given', asy
   expect(api.verifySecondFactor).toHaveBeenCalledWith('s2', '123456')
 })
 
+it('shows no form until it knows whether names are hidden', async () => {
+  let tell: (hidden: boolean) => void = () => undefined
+  const known = new Promise<boolean>((resolve) => (tell = resolve))
+  const never = new Promise<never>(() => undefined)
+  await gate({ kind: 'out', reason: 'none' }, { namesHidden: () => known, officers: () => never })
+  await screen.findByPlaceholderText('XXXX-XXXX-XXXXX')
+  expect(screen.queryByLabelText('Mật khẩu')).toBeNull()
+  tell(true)
+  expect(await screen.findByLabelText('Họ tên hoặc tên đăng nhập')).toBe(document.activeElement)
+})
+
 it('does not set up the second factor again after a reload at the printed codes', async () => {
   writePending({ ...session, secret: 's2', next_step: 'enrol' })
   const api = await gate({ kind: 'out', reason: 'none' }, { sessionOf: answer(session) })
