@@ -193,7 +193,7 @@ func restoreStore(
 		if !clock.IsPossible(now) { // The backup's tokens must still count as older than the restore.
 			now = time.UnixMilli(m.MadeMS + 1)
 		}
-		noted := tx.PutLocal("backup", "last", note)
+		noted := tx.PutLocal(payload.BackupKind, payload.LastBackup, note)
 		return errors.Join(noted, BeginEpoch(tx, now.Unix()), rollback.RecordRestore(tx, m.MadeMS, now.UnixMilli()))
 	})
 	return files, err

@@ -15,6 +15,9 @@ type Backups struct {
 	Places jsontype.List[StickPlace]     `json:"places" doc:"Where a backup can go: a folder on each USB drive that is plugged in."`
 }
 
+// The newest backup's note is stored as a local item of this kind and name, by a backup and by a restore.
+const BackupKind, LastBackup = "backup", "last"
+
 // BackupNote is what a node remembers of its newest backup.
 type BackupNote struct {
 	To       string `json:"to" doc:"The directory."`

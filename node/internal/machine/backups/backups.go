@@ -34,8 +34,8 @@ import (
 	"github.com/vungxa/vungxa/node/store/keyring"
 )
 
-// The local item that describes the newest backup. [care.Restore] writes it too.
-const itemKind, itemName = "backup", "last"
+// The local item that describes the newest backup.
+const itemKind, itemName = payload.BackupKind, payload.LastBackup
 
 // behindAfter is the age from which the province may have begun to warn of a backup.
 const behindAfter = 2 * 24 * time.Hour
