@@ -90,7 +90,8 @@ func sqlFigures() map[string]string {
 		"qd766.petitions":             "coalesce(0.06 * " + kept("petitions") + ", 6)",
 	}
 	for _, of := range append([]string{"all"}, registers...) {
-		f[of+".received"], f[of+".resolved"], f[of+".open"], f[of+".overdue"] = n(of, "came"), n(of, "solved"), n(of, "open"), n(of, "blamed and open and promised < $passed")
+		f[of+".received"], f[of+".resolved"], f[of+".open"] = n(of, "came"), n(of, "solved"), n(of, "open")
+		f[of+".overdue"] = n(of, "blamed and open and promised < $passed")
 		f[of+".reopened"] = "0" // Only steps reopen work. The test in testkit/audit takes them.
 		f[of+".on_time"] = share(of, "went and promised notnull", "ended <= promised")
 		f[of+".punctual"] = share(of, "went and promised notnull or blamed and open and promised < $passed", "went and ended <= promised")

@@ -149,7 +149,8 @@ func (h Handlers) listLineOf(l portal.Line) listLine {
 	c, _ := h.Pack().Collection(l.Record.Collection)
 	words := h.TaskWords(c, l.Record)
 	out := listLine{
-		Row: l.Row, Code: l.Code, By: string(l.By), Doubt: string(l.Doubt), Collection: c.ID, ID: words.ID, Version: words.Version,
+		Row: l.Row, Code: l.Code, By: string(l.By), Doubt: string(l.Doubt),
+		Collection: c.ID, ID: words.ID, Version: words.Version,
 		Who: words.Who, About: words.About, Number: words.Code, Safe: l.Safe,
 	}
 	for _, change := range l.Changes {
