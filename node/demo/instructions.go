@@ -46,7 +46,7 @@ func lead(ctx context.Context, dir string, home daemon.Commune, o Order, opts da
 		return err
 	}
 	defer func() { err = errors.Join(err, office.Close()) }()
-	if err := deliver(ctx, hub, office, filepath.Join(dir, Nodes[0].Name)); err != nil {
+	if err := deliver(ctx, hub, office, daemon.ScopeOf(home.Code), filepath.Join(dir, Nodes[0].Name)); err != nil {
 		return err
 	}
 	if err := lastReport.sendFrom(ctx, office, home.Name, now); err != nil {

@@ -12,6 +12,7 @@ import (
 	"github.com/vungxa/vungxa/internal/testsize"
 	"github.com/vungxa/vungxa/node/asks"
 	"github.com/vungxa/vungxa/node/daemon"
+	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/overview"
 	"github.com/vungxa/vungxa/node/rules"
 )
@@ -133,4 +134,15 @@ func checkReplies(t *testing.T, d *daemon.Daemon, now time.Time) {
 	if err != nil || len(asked) != 1 || asked[0].Counts["answered"] == 0 || !asked[0].Open {
 		t.Errorf("the questions are %+v (%v), want one that some communes have answered", asked, err)
 	}
+}
+
+// The default commune's province has 56 communes, so a larger demo borrows a commune of another.
+func TestADemoOfALargerProvinceIsMadeWhole(t *testing.T) {
+	testsize.FullOnly(t)
+	dir, order := t.TempDir(), Order{Seed: 1, Now: time.Date(2026, 12, 23, 10, 0, 0, 0, time.UTC), Communes: 57}
+	if home := testkit.Must(homeOf(order.Communes)); home == commune {
+		t.Fatalf("%d communes fit in the default province", order.Communes)
+	}
+	testkit.Check(t, Make(t.Context(), dir, order, rand.Reader, testkit.Log))
+	testkit.Check(t, Has(dir, order.Communes))
 }

@@ -43,12 +43,12 @@ func sendRegister(ctx context.Context, province *daemon.Past) error {
 }
 
 // deliver gives a stopped office what its province has written for it.
-func deliver(ctx context.Context, province, office *daemon.Daemon, provinceDir string) error {
+func deliver(ctx context.Context, province, office *daemon.Daemon, scope crdt.Scope, provinceDir string) error {
 	device, err := daemon.ReadDevice(provinceDir)
 	if err != nil {
 		return err
 	}
-	segments, err := unsent(province.Engine(), Scope(), map[crdt.LogID]uint64{}, device)
+	segments, err := unsent(province.Engine(), scope, map[crdt.LogID]uint64{}, device)
 	if err != nil {
 		return err
 	}
