@@ -44,6 +44,9 @@ type Props = {
 const slipCode = /^(\w[ -]?){16,17}$/
 const oneTimeCode = /^\w{4}[ -]\w{4}[ -]\w{4,5}$/
 
+/** The form can't be shown without the node's word on hidden names, so a failed request is repeated. */
+const askAgainMs = 3_000
+
 type PasswordEntry = { enter: (password: string) => void }
 
 /** A refused password that is written like a one-time code is tried as one. If that fails too, the refusal stands. */
@@ -130,6 +133,7 @@ function PasswordForm({
     queryKey: ['officers', 'hidden'],
     queryFn: api.with(signInCalls).namesHidden,
     networkMode: 'always',
+    refetchInterval: ({ state }) => (state.data === undefined ? askAgainMs : false),
   })
   const [picked, setPicked] = useState(refusal?.officer ?? officer)
   const [password, setPassword] = useState('')

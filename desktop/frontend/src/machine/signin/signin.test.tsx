@@ -63,6 +63,15 @@ it('shows no form until it knows whether names are hidden', async () => {
   expect(await screen.findByLabelText('Họ tên hoặc tên đăng nhập')).toBe(document.activeElement)
 })
 
+it('asks again whether names are hidden, if the node has not answered', async () => {
+  vi.useFakeTimers({ shouldAdvanceTime: true })
+  const namesHidden = answer(true).mockRejectedValueOnce(new TypeError('Failed to fetch'))
+  await gate({ kind: 'out', reason: 'none' }, { namesHidden })
+  await screen.findByRole('alert')
+  await act(() => vi.advanceTimersByTimeAsync(3_000))
+  expect(await screen.findByLabelText('Họ tên hoặc tên đăng nhập')).toBeDefined()
+})
+
 it('does not set up the second factor again after a reload at the printed codes', async () => {
   writePending({ ...session, secret: 's2', next_step: 'enrol' })
   const api = await gate({ kind: 'out', reason: 'none' }, { sessionOf: answer(session) })
