@@ -126,7 +126,10 @@ async function record(browser, nodes, language) {
   await setCut(false)
   await until('the connection', isConnected, Boolean)
   const rival = ({ page }) => page.locator('[data-conflict-of="ChuHoSo"] tbody tr', { hasText: onLaptop })
-  for (const office of [laptop, box]) await rival(office).scrollIntoViewIfNeeded()
+  for (const office of [laptop, box]) {
+    await office.page.reload() // The message about the last save would cover one of the names.
+    await rival(office).scrollIntoViewIfNeeded()
+  }
   await frame()
   await rival(laptop).getByRole('button').click()
   for (const office of [laptop, box]) {
