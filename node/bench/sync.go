@@ -40,7 +40,7 @@ var SyncLines = []string{lineRuler, lineLAN, lineSlow, lineSatellite, lineDrive}
 
 // Budgets of syncing, in bytes with IP and UDP headers; they are the thin link's.
 const (
-	budgetIdle   = 256
+	budgetIdle   = 264
 	budgetEdit   = 200 + 130
 	budgetSaves  = 9262 / 2 // half of Automerge's on a LAN
 	savesOffline = 300

@@ -136,7 +136,7 @@ func measureLink(t *testing.T) {
 	budget{"One edit on the thin link", 200, "B"}.report(t, edit)
 	budget{"Its receipt", 130, "B"}.report(t, figure("thin/lan/one_edit/bytes")-edit)
 	budget{"300 saves on the thin link", 9262 / 2, "B"}.report(t, figure("thin/lan/300_saves/bytes"),
-		"the budget is half of Automerge's")
+		"on a LAN; the budget is half of Automerge's there")
 
 	out := toolOutput(t, "", "go", "test", "-count=1", "-vet=off", "-v", "./sync/fleet")
 	budget{"A heartbeat with every field, forwarded", 200, "B"}.report(t, numberIn(t, out, "everything: # bytes"))
