@@ -43,7 +43,7 @@ func (w *writer) move(of, before, after *Row) {
 		if s.amount == 0 {
 			return
 		}
-		lasts := s.until - s.from
+		lasts := s.until - s.beginMS()
 		if s.until == never {
 			lasts = 0
 		}
@@ -83,7 +83,7 @@ func (t *Table) Replay(changes []byte, registers []*Register) error {
 			s.date += r.number()
 			s.from, s.until = s.date+r.number(), never
 			if lasts := r.number(); lasts != 0 {
-				s.until = s.from + lasts
+				s.until = s.beginMS() + lasts
 			}
 			s.amount = r.number()
 			t.add(b, groups, measures[measure-1], s, sign)

@@ -32,7 +32,7 @@ func (r *Row) byOfficer(m *Measure, s span, c Clock) iter.Seq2[string, span] {
 		}
 		for _, h := range earlier {
 			switch {
-			case h.UntilMS <= s.from || !m.Stock && h.UntilMS <= c.end(c.day(s.from).Month().To):
+			case h.UntilMS <= s.beginMS() || !m.Stock && h.UntilMS <= c.end(c.day(s.beginMS()).Month().To):
 			case !m.Stock || h.UntilMS >= s.until:
 				yield(h.Officer, s)
 				return

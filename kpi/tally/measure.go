@@ -100,11 +100,11 @@ const (
 // span is the amount that a record dated date adds to a measure during [from, until), in Unix ms. The zero span adds 0.
 type span struct{ date, from, until, amount int64 }
 
-// firstMS returns the first time of a clock at which a span counts. One that begins with a deadline counts only when
+// beginMS returns the moment that decides in which period a span begins. One that follows a deadline counts only when
 // that has passed, but then from the deadline's own day. So a period's last millisecond is missed within that period.
-func (s span) firstMS() int64 {
+func (s span) beginMS() int64 {
 	if s.from > s.date {
-		return s.from + 1
+		return s.from - 1
 	}
 	return s.from
 }
@@ -126,7 +126,7 @@ func (m *Measure) span(r *Row) span {
 	date := moment(m.Date, r, always)
 	s := span{date, date, moment(m.Until, r, never), 1}
 	if m.After != nil {
-		s.from = max(date, moment(m.After, r, never))
+		s.from = max(date, moment(m.After, r, never)+1)
 	}
 	if m.Sum != nil {
 		n := m.Sum(r.Values).N
@@ -135,7 +135,7 @@ func (m *Measure) span(r *Row) span {
 		}
 		s.amount = int64(math.Round(n * math.Pow10(m.Places)))
 	}
-	if s.from >= s.until || !m.Stock && date == always {
+	if s.beginMS() >= s.until || !m.Stock && date == always {
 		return span{}
 	}
 	return s
@@ -166,7 +166,7 @@ func (c Clock) end(d Day) int64 { return int64(d+1-unixDay)*dayMS - int64(c.Offs
 // Amount returns what a row, without its parts, adds to the measure in a range; 0 if it isn't counted.
 func (m *Measure) Amount(row *Row, r Range, c Clock) int64 {
 	s, asOf := m.span(row), c.AsOf(r)
-	if s.from > asOf || s.firstMS() > c.NowMS || s.until <= asOf || !m.Stock && c.day(s.from) < r.From {
+	if s.beginMS() > asOf || s.from > c.NowMS || s.until <= asOf || !m.Stock && c.day(s.beginMS()) < r.From {
 		return 0
 	}
 	return s.amount

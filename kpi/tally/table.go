@@ -154,7 +154,7 @@ func (t *Table) add(b *book, groups [][]series, m *Measure, s span, sign int64) 
 }
 
 func (t *Table) addSteps(to *series, s span, sign int64) {
-	t.step(step{s.firstMS(), to}, t.clock.day(s.from), sign*s.amount)
+	t.step(step{s.from, to}, t.clock.day(s.beginMS()), sign*s.amount)
 	if s.until < never {
 		t.step(step{s.until, to}, t.clock.day(s.until), -sign*s.amount)
 	}
