@@ -1,6 +1,6 @@
 // The way in: a one-time code from the printed link, or an officer and a password.
 import { Select, TextInput } from '@mantine/core'
-import { useMutation, useQuery } from '@tanstack/react-query'
+import { useMutation, useQuery, type UseQueryResult } from '@tanstack/react-query'
 import { useEffect, useImperativeHandle, useRef, useState, type ReactNode, type Ref } from 'react'
 import { LiteralInput, PasswordInput } from '../../base/ui/literal'
 import type { Api } from '../../base/api/client'
@@ -75,6 +75,12 @@ export function SignInPage(props: Props) {
   const whose = useWhose(api)
   const arriving = useArriving(api)
   const revoked = useRevoked(api)
+  const hidden = useQuery({
+    queryKey: ['officers', 'hidden'],
+    queryFn: api.with(signInCalls).namesHidden,
+    networkMode: 'always',
+    refetchInterval: ({ state }) => (state.data === undefined ? askAgainMs : false),
+  })
   if (revoked !== null) return <RevokedPage {...revoked} />
   return (
     <Entrance title={t('app.name')} tabTitle={t('signIn.title')}>
@@ -90,11 +96,12 @@ export function SignInPage(props: Props) {
       {byCode.isError && <ProblemNote error={byCode.error} title={t('signIn.codeFailed')} />}
       {arriving !== null && <Arriving {...arriving} />}
       <PasswordForm
-        {...{ api, officer, keepsTyping, refusal, onEnter }}
+        {...{ api, officer, keepsTyping, refusal, onEnter, hidden }}
         coming={arriving !== null}
         ref={passwordForm}
       />
-      <CodeForm send={sendCode} />
+      {/* The form above takes the focus when it appears, so nobody may be typing here before that. */}
+      {hidden.isFetched && <CodeForm send={sendCode} />}
       {children}
     </Entrance>
   )
@@ -116,9 +123,11 @@ function PasswordForm({
   keepsTyping,
   refusal,
   onEnter,
+  hidden,
   coming,
   ref,
 }: Pick<Props, 'api' | 'officer' | 'keepsTyping' | 'refusal' | 'onEnter'> & {
+  hidden: UseQueryResult<boolean>
   coming: boolean
   ref: Ref<PasswordEntry>
 }) {
@@ -128,12 +137,6 @@ function PasswordForm({
     queryFn: api.with(signInCalls).officers,
     networkMode: 'always',
     retry: false,
-  })
-  const hidden = useQuery({
-    queryKey: ['officers', 'hidden'],
-    queryFn: api.with(signInCalls).namesHidden,
-    networkMode: 'always',
-    refetchInterval: ({ state }) => (state.data === undefined ? askAgainMs : false),
   })
   const [picked, setPicked] = useState(refusal?.officer ?? officer)
   const [password, setPassword] = useState('')

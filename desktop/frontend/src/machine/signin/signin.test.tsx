@@ -57,10 +57,11 @@ it('shows no form until it knows whether names are hidden', async () => {
   const known = new Promise<boolean>((resolve) => (tell = resolve))
   const never = new Promise<never>(() => undefined)
   await gate({ kind: 'out', reason: 'none' }, { namesHidden: () => known, officers: () => never })
-  await screen.findByPlaceholderText('XXXX-XXXX-XXXXX')
-  expect(screen.queryByLabelText('Mật khẩu')).toBeNull()
+  await screen.findByRole('heading', { name: 'Vùng Xa' })
+  expect(document.querySelector('form')).toBeNull()
   tell(true)
   expect(await screen.findByLabelText('Họ tên hoặc tên đăng nhập')).toBe(document.activeElement)
+  expect(screen.getByLabelText('Mã hoặc đường dẫn đăng nhập')).toBeDefined()
 })
 
 it('asks again whether names are hidden, if the node has not answered', async () => {
