@@ -1,6 +1,6 @@
 // A whole text of law, opened at one of its articles.
 import { Button } from '@mantine/core'
-import { useQuery } from '@tanstack/react-query'
+import { useQuery, type UseMutationResult } from '@tanstack/react-query'
 import { useEffect, useRef, useState } from 'react'
 import { useApi, useRights, useWrite } from '../../base/api/queries'
 import { dotted } from '../../base/format/text'
@@ -25,9 +25,14 @@ import { lawFirstTexts } from './texts.first'
 export function TextPage({ id, part }: { id: string; part: string | undefined }) {
   const { t } = useWords(lawTexts, lawFirstTexts)
   const api = useApi(lawCalls)
+  const withdraw = useWrite([...lawKey, 'library'], () => api.withdrawLaw(id), {
+    onSuccess: () => navigate(lawPaths.law),
+  })
   const whole = useQuery({
     queryKey: [...lawKey, 'text', id],
     queryFn: () => api.lawText(id),
+    // The news of the withdrawal can come before its answer, and the text is then no longer there to read.
+    enabled: !withdraw.isPending && !withdraw.isSuccess,
     refetchInterval: ({ state }) => whileMissing(state.data && [state.data.text]),
     ...readsRegisters((register) => register.kept_by === 'law'),
   })
@@ -40,7 +45,7 @@ export function TextPage({ id, part }: { id: string; part: string | undefined })
       caption={text && dotted(text.number, t('law.inForce', { day: showDate(text.in_force) }))}
       width="narrow"
       focus={part === undefined}
-      actions={manages && text?.own === true && <Changes text={text} />}
+      actions={manages && text?.own === true && <Changes text={text} withdraw={withdraw} />}
       query={whole}
     >
       {({ text: shown, parts }) => (
@@ -83,15 +88,11 @@ function Part({ text, part, isAsked }: { text: LawText; part: Schemas['LawPart']
   )
 }
 
-function Changes({ text }: { text: LawText }) {
+function Changes({ text, withdraw }: { text: LawText; withdraw: UseMutationResult<unknown, Error, void> }) {
   const { t } = useWords(lawTexts)
-  const api = useApi(lawCalls)
   const texts = useLibrary().data?.texts ?? []
   const [open, setOpen] = useState<'edit' | 'withdraw' | null>(null)
   const close = () => setOpen(null)
-  const withdraw = useWrite([...lawKey, 'library'], () => api.withdrawLaw(text.id), {
-    onSuccess: () => navigate(lawPaths.law),
-  })
   return (
     <>
       <Button variant="default" onClick={() => setOpen('edit')}>

@@ -1,10 +1,12 @@
-import { screen, waitFor, within } from '@testing-library/react'
+import { useQueryClient } from '@tanstack/react-query'
+import { fireEvent, screen, waitFor, within } from '@testing-library/react'
 import userEvent from '@testing-library/user-event'
 import { expect, it, vi } from 'vitest'
 import { draw, fakeApi } from '../../testkit/render'
 import { Adding } from './Adding'
 import type { lawCalls, LawHit, LawText } from './calls'
 import { LawPage } from './LawPage'
+import { TextPage } from './TextPage'
 
 type Calls = ReturnType<typeof lawCalls>
 
@@ -60,4 +62,27 @@ it('goes on after a refused file, and saves the next only with its day of force'
   await userEvent.type(screen.getByRole('textbox', { name: 'Có hiệu lực từ' }), '1/3/2026{Enter}')
   await waitFor(() => expect(onClose).toHaveBeenCalled())
   expect(saveLaw.mock.lastCall?.[0]).toMatchObject({ title: 'Quy chế mới', in_force: '2026-03-01', articles })
+})
+
+it('does not read a text again while it is being withdrawn', async () => {
+  const lawText = vi.fn<Calls['lawText']>(() => Promise.resolve({ text: { ...text, own: true }, parts: [] }))
+  const lawLibrary = vi.fn<Calls['lawLibrary']>(() => Promise.resolve({ texts: [text] }))
+  const withdrawLaw = vi.fn<Calls['withdrawLaw']>(() => new Promise(() => undefined))
+  function News() {
+    const client = useQueryClient()
+    return <button onClick={() => void client.invalidateQueries()}>news</button>
+  }
+  await draw(
+    <>
+      <TextPage id="a" part={undefined} />
+      <News />
+    </>,
+    { api: fakeApi<typeof lawCalls>({ lawText, lawLibrary, withdrawLaw }) },
+  )
+  await userEvent.click(await screen.findByRole('button', { name: 'Rút văn bản' }))
+  await userEvent.click(within(await screen.findByRole('dialog')).getByRole('button', { name: 'Rút văn bản' }))
+  await waitFor(() => expect(withdrawLaw).toHaveBeenCalledWith('a'))
+  fireEvent.click(screen.getByText('news'))
+  await waitFor(() => expect(lawLibrary).toHaveBeenCalledTimes(2))
+  expect(lawText).toHaveBeenCalledOnce()
 })
