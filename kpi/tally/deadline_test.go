@@ -22,6 +22,13 @@ func TestADeadlineThatEndsADayIsMissedOnThatDayOnceItHasPassed(t *testing.T) {
 		if err := table.Resume(stored.State(), []*Register{register}); err != nil {
 			t.Fatal(err)
 		}
+		replayed := New(Clock{NowMS: due + 2*dayMS}, false)
+		if err := replayed.Replay(AppendChange(nil, nil, row), []*Register{register}); err != nil {
+			t.Fatal(err)
+		}
+		if today := replayed.clock.Today(); replayed.Sum(overdue, Range{today, today}, []string{"here"}) != 0 {
+			t.Errorf("ended at %d: still overdue after a replay", ended)
+		}
 		day := Range{table.clock.Today(), table.clock.Today()}
 		for later, want := range []int64{0, wantLater} {
 			table.Advance(due + int64(later))

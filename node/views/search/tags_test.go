@@ -3,7 +3,6 @@ package search_test
 import (
 	"fmt"
 	"math"
-	"sync/atomic"
 	"testing"
 
 	"github.com/vungxa/vungxa/crdt"
@@ -28,11 +27,9 @@ func TestNarrowListsCountOnlyWhatTheirViewerMaySeeAndSkipOldWork(t *testing.T) {
 		values["NgayGiao"], values["NgayXong"], values["TrangThai"] = now-2000, now-1000, "done"
 		box.Create("tasks", values)
 	}
-	var reads atomic.Int64
-	box.Store.OnRead(func(int) { reads.Add(1) })
 	lan := &schema.Viewer{Names: []string{"lan"}}
-	testkit.Must(box.Search(t.Context(), engine.Query{Collection: "tasks", Open: true, Tags: lan.Held(), Limit: 1}))
-	if n := reads.Load(); n >= 200 {
+	hers := engine.Query{Collection: "tasks", Open: true, Tags: lan.Held(), Limit: 1}
+	if n := box.Reads(func() { testkit.Must(box.Search(t.Context(), hers)) }); n == 0 || n >= 200 {
 		t.Errorf("her two open tasks take %d reads, although she has only ever held 200", n)
 	}
 	for want, tags := range map[int][]schema.Tag{3: nil, 2: lan.Held()} {
