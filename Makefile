@@ -19,6 +19,13 @@ BUILT_VERSION = "$$($(WORKSHOP)/version.sh)"
 # Everything is compiled as the program is, so that Go compiles each package once. `tools` reports a missing Go.
 export GOFLAGS := $(shell $(WORKSHOP)/go.sh env GOFLAGS 2>/dev/null)
 export CGO_ENABLED := 0
+# Whatever a target compiles has the patches of deploy/patches, through the go.work that this script writes.
+unexport GOWORK
+ifneq ($(filter-out help help-% clean,$(MAKECMDGOALS)),)
+ifneq ($(shell $(WORKSHOP)/patch.sh >&2 && echo applied),applied)
+$(error The patches of deploy/patches could not be applied)
+endif
+endif
 
 # Folders are listed beside files, so that a removed file counts as a change.
 UI_SOURCES := $(shell find $(UI)/src $(UI)/public deploy/papers docs node/procedures/data/english.json 2>/dev/null) \
@@ -94,7 +101,7 @@ test-all: lint test test-slow ## run all four: the first three are .ci/run, and 
 	@$(MAKE) --no-print-directory test-nightly
 
 clean: ## remove what was built, and keep the demo's data in var/
-	@rm -rf bin $(UI)/node_modules
+	@rm -rf bin go.work go.work.sum $(UI)/node_modules
 	@$(remove-built-page)
 
 help-tests: ## list the single steps of the tests

@@ -34,7 +34,7 @@ bench-links: ## time files and records beside rsync and Syncthing on every link,
 PEERS := deploy/peers
 RECORDS ?= 1000000
 bench-peers: ## compare store (RECORDS), encoding and sync with bbolt, SQLite, Automerge, Yjs, Loro and PouchDB
-	@cd $(PEERS) && go run ./cmd/storepeers -records $(RECORDS)
+	@cd $(PEERS) && GOWORK=off go run ./cmd/storepeers -records $(RECORDS)
 	@cd $(PEERS)/edits && npm ci --omit=dev --prefer-offline --no-audit --no-fund --silent
 	@mkdir -p bin && go test -count=1 -run '^TestEditsForPeers$$' ./crdt/wire -edits "$$PWD/bin/edits.json" && node $(PEERS)/edits/edits.mjs bin/edits.json
 	@$(MAKE) --no-print-directory bench-peers-sync
@@ -42,7 +42,7 @@ bench-peers: ## compare store (RECORDS), encoding and sync with bbolt, SQLite, A
 bench-peers-sync: ## compare only the sync, also on the traces UP and DOWN; needs root and two hours
 	@cd $(PEERS)/sync && npm ci --omit=dev --prefer-offline --no-audit --no-fund --silent
 	@mkdir -p bin && go test -count=1 -run '^TestEditsForPeers$$' ./node/bench -edits "$$PWD/bin/work.json"
-	@cd $(PEERS) && go run ./cmd/syncpeers -work "$(CURDIR)/bin/work.json" $(if $(UP),-up "$(abspath $(UP))" -down "$(abspath $(DOWN))")
+	@cd $(PEERS) && GOWORK=off go run ./cmd/syncpeers -work "$(CURDIR)/bin/work.json" $(if $(UP),-up "$(abspath $(UP))" -down "$(abspath $(DOWN))")
 
 SAVES ?= 500
 BACKLOG ?= 2000

@@ -16,6 +16,7 @@ import (
 func withMakefile(t *testing.T, rules string) string {
 	t.Helper()
 	root := shop(t, "step.sh", "go.sh", "program.sh")
+	place(t, root, "deploy/workshop/patch.sh", "#!/bin/sh\n") // This module has no dependencies.
 	makefile, err := os.ReadFile("../../Makefile")
 	if err != nil {
 		t.Fatal(err)
