@@ -3,6 +3,7 @@ package packs
 import (
 	"embed"
 	"io/fs"
+	"slices"
 	"strings"
 
 	"github.com/vungxa/vungxa/node"
@@ -32,6 +33,9 @@ var (
 	shared embed.FS
 )
 
+// organisations has the files of each organisation's pack, beginning with its own.
+var organisations = map[string][]fs.FS{"front": {front, documents, shared}, "party": {party, documents, shared}}
+
 // Organisation returns the organisation in the code of an office or a server, such as "front" in "03646/front" and
 // "04/front". It is empty for those of the State.
 func Organisation(office string) string {
@@ -41,13 +45,11 @@ func Organisation(office string) string {
 
 // Of returns the pack of the office or server with that code, with the overlays added.
 func Of(office string, overlays ...fs.FS) (*schema.Pack, error) {
-	switch Organisation(office) {
-	case "":
+	if Organisation(office) == "" {
 		return Commune(overlays...)
-	case "front":
-		return schema.Load(front, append([]fs.FS{documents, shared}, overlays...)...)
-	case "party":
-		return schema.Load(party, append([]fs.FS{documents, shared}, overlays...)...)
+	}
+	if sources, known := organisations[Organisation(office)]; known {
+		return schema.Load(sources[0], slices.Concat(sources[1:], overlays)...)
 	}
 	return nil, node.Errorf(node.Invalid,
 		"Chương trình chưa có bộ sổ cho tổ chức %q; hãy chọn party (Đảng ủy) hoặc front (Mặt trận).",

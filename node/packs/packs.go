@@ -6,8 +6,8 @@
 // its items, if any, are only suggestions. An office adds its own items as records of the collection code_items, by
 // hand or by import, and [ListItem] converts them for schema.Pack.WithItems.
 //
-// Every change increases a pack's version. The numbers, names, types and merge kinds of its fields never change, which
-// a test checks against a golden file.
+// Every change increases a pack's version, the numbers, names, types and merge kinds of its fields never change, and
+// each free text is classified as personal data or not. Tests check all three.
 package packs
 
 import (

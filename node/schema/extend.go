@@ -32,10 +32,11 @@ type Extension struct {
 	Items map[string][]Item `yaml:"items"`
 
 	// These are appended to the collection's keys of the same names.
-	Database  []string       `yaml:"database"`
-	Personal  []string       `yaml:"personal"`
-	Disclosed []string       `yaml:"disclosed"`
-	People    []PersonFields `yaml:"people"`
+	Database    []string       `yaml:"database"`
+	Personal    []string       `yaml:"personal"`
+	NotPersonal []string       `yaml:"not_personal"`
+	Disclosed   []string       `yaml:"disclosed"`
+	People      []PersonFields `yaml:"people"`
 }
 
 // RetiredError says why a retired collection refuses a new record.
@@ -83,6 +84,7 @@ func (v *verifier) extension(key string, e Extension) {
 	}
 	c.Database = append(c.Database, e.Database...)
 	c.Privacy.Personal = append(c.Privacy.Personal, e.Personal...)
+	c.Privacy.NotPersonal = append(c.Privacy.NotPersonal, e.NotPersonal...)
 	c.Privacy.Disclosed = append(c.Privacy.Disclosed, e.Disclosed...)
 	c.Privacy.People = append(c.Privacy.People, e.People...)
 	for _, id := range slices.Sorted(maps.Keys(e.Items)) {

@@ -9,6 +9,9 @@ import (
 type Privacy struct {
 	// Personal names the fields that an erasure removes, besides those that [Collection.PersonalFields] implies.
 	Personal []string `yaml:"personal"`
+	// NotPersonal names the free texts that an erasure leaves on purpose. It changes nothing, and only records that
+	// somebody has thought about them; see [Collection.UnclassifiedTexts].
+	NotPersonal []string `yaml:"not_personal"`
 	// Disclosed names the fields that the record's own person is given on request, besides her own details.
 	Disclosed []string `yaml:"disclosed"`
 	// People are the further people whom a record names, besides the collection's person.
@@ -84,6 +87,27 @@ func (c *Collection) PersonalFields() (fields []*Field) {
 	return fields
 }
 
+// wordlessKeepers write only times, amounts, numbers and officers' names.
+var wordlessKeepers = []string{keeperReopenings, KeeperRefunds, KeeperNumbering}
+
+// UnclassifiedTexts returns the fields that can hold any words, and of which the pack says neither that an erasure
+// removes them nor that it leaves them.
+func (c *Collection) UnclassifiedTexts() (fields []*Field) {
+	if !c.Erasable() {
+		return nil
+	}
+	personal := c.PersonalFields()
+	for _, f := range c.Fields {
+		isText := f.Type == Text || f.Type == Multiline || f.Type == List && f.List == ""
+		isFree := f.Link == nil && f.Name != c.CodeField && f.Generated == "" &&
+			!slices.Contains(wordlessKeepers, f.KeptBy)
+		if isText && isFree && !slices.Contains(personal, f) && !slices.Contains(c.Privacy.NotPersonal, f.Name) {
+			fields = append(fields, f)
+		}
+	}
+	return fields
+}
+
 func (v *verifier) privacy(key string, c *Collection, fields map[string]*Field) {
 	p := c.Privacy
 	counted := []string{c.StatusField, c.CodeField}
@@ -97,6 +121,11 @@ func (v *verifier) privacy(key string, c *Collection, fields map[string]*Field) 
 		at := fmt.Sprintf("%s.personal[%d]", key, i)
 		v.named(fields, name, at)
 		v.want(!slices.Contains(counted, name), at, "%s has to stay when a record is erased; leave it out", name)
+	}
+	for i, name := range p.NotPersonal {
+		at := fmt.Sprintf("%s.not_personal[%d]", key, i)
+		v.named(fields, name, at)
+		v.want(!slices.Contains(p.Personal, name), at, "%s is listed as personal too; leave it in one list", name)
 	}
 	for i, name := range p.Disclosed {
 		v.named(fields, name, fmt.Sprintf("%s.disclosed[%d]", key, i))

@@ -104,10 +104,19 @@ func (k kpiValidate) Run(c *console) error {
 		return node.Errorf(node.Invalid, "Định nghĩa có lỗi: %v", "%v", err)
 	}
 	shipped, err := packs.Commune()
-	if err == nil {
-		c.say("Không có lỗi. Số chỉ số thêm: %d.", "No mistakes. Figures added: %d.", len(with.Figures)-len(shipped.Figures))
+	if err != nil {
+		return err
 	}
-	return err
+	for _, register := range with.Collections {
+		for _, f := range register.UnclassifiedTexts() {
+			c.say("Cảnh báo: lệnh xóa dữ liệu cá nhân không xóa ô %s của sổ %s. Nếu ô này có thể ghi thông tin của "+
+				"người dân, hãy thêm nó vào personal; nếu không, hãy thêm vào not_personal.",
+				"Warning: an erasure leaves the text %s of %s. List it under personal if it can hold a citizen's "+
+					"data, and otherwise under not_personal.", f.Name, register.ID)
+		}
+	}
+	c.say("Không có lỗi. Số chỉ số thêm: %d.", "No mistakes. Figures added: %d.", len(with.Figures)-len(shipped.Figures))
+	return nil
 }
 
 type kpiQuestion struct {

@@ -287,11 +287,14 @@ collections:
       NgayNop, NgayTiepNhan, NgayHenTra, HenTraLanDau, NgayYeuCauBoSung, NgayDuGiayTo, NgayKetThucXuLy, NgayTra, _received, _resolved, _due, _first_due, _closed, _extended]
     privacy:
       personal: [GiayToDinhKem, TaiLieuNop, GiayToDaNhan, GiayToConThieu, LyDo, NguoiNhan, CongTraLoi, YKien,
-        LyDoGiaHan, SoanCho]
+        LyDoGiaHan, SoanCho, ThanhPhanHoSo]
+      # The procedure with its fees and term, numbers, offices and officers, and what the province notes of a submission.
+      not_personal: [TenTTHC, DanhSachLePhi, ThoiHan, CachTinhHan, MaTrenCong, MaKetQua, SoBienLai, NoiTiepNhan,
+        GiaoCho, NguoiTra, NguoiThuPhi, LienThong, VeGui, GuiBang]
       disclosed: [MaHoSo, MaTrenCong, TenTTHC, Thon, NgayTiepNhan, NgayHenTra, NgayKetThucXuLy, NgayTra, TrangThaiHoSo,
         MaKetQua, LyDo, GiayToDaNhan, GiayToConThieu, Phi, LyDoMienPhi, NgayThuPhi, SoBienLai, TinhTrangHonNhan,
         MucDich, SoSoDo, SoToBanDo, SoThua, DiaChiNhaDat, DienTich, DatDangDung, DatSeDung, LoaiHo, KhongBaoQuaThon, DaBao,
-        DaBaoLuc]
+        DaBaoLuc, ThanhPhanHoSo]
       people:
         - {name: TenTre, number: SoDinhDanhTre, born: NgaySinhTre}
         - {name: TenMe, number: SoDinhDanhMe}

@@ -63,6 +63,7 @@ collections:
     database: [SoChungThuc, NgayChungThuc, GiayTo, SoTrang, SoBan, Phi, _received]
     privacy:
       personal: [GhiChu]
+      not_personal: [NguoiKy, NguoiThu]
       disclosed: [SoChungThuc, NgayChungThuc, GiayTo, SoBan, Phi]
       people: [{name: NguoiYeuCau}]
       keep: forever

@@ -44,6 +44,7 @@ collections:
     database: [SoChungThuc, NgayChungThuc, Phi, _received]
     privacy:
       personal: [GiayTo, GhiChu]
+      not_personal: [NguoiKy, NguoiThu]
       disclosed: [SoChungThuc, NgayChungThuc, GiayTo, Phi]
       people: [{name: NguoiYeuCau, number: SoGiayTo}]
       keep: forever
@@ -109,6 +110,7 @@ collections:
     database: [SoChungThuc, NgayChungThuc, Loai, Phi, _received]
     privacy:
       personal: [GiayTo, GhiChu]
+      not_personal: [NguoiKy, NguoiThu]
       disclosed: [SoChungThuc, NgayChungThuc, Loai, Phi]
       people: [{name: BenA, number: SoGiayToA}, {name: BenB, number: SoGiayToB}]
       keep: forever

@@ -147,6 +147,7 @@ collections:
       _received, _resolved, _due, _first_due, _closed, _extended]
     privacy:
       personal: [NoiDung, DiaDiem, TraLoi, LyDo]
+      not_personal: [MaNguon, CanBoXuLy]
       disclosed: [MaPhanAnh, LinhVuc, Thon, NoiDung, DiaDiem, NgayTiepNhan, NgayGiaiQuyet, TrangThai, TraLoi, HaiLong]
       keep: while_open
     fields:

@@ -64,7 +64,8 @@ collections:
       - {id: pass, label: {vi: Chuyển nơi khác, en: Pass on}, from: [new, accepted, doing, paused], to: passed, asks: [LyDo], sets: [NgayXong], approves: true}
     signed: {fields: [NoiDung, SanPham, KetQua], while: {field: TrangThai, in: [done]}, move: approve, again: submit}
     database: [So, TrangThai, BoPhan, Thon, NgayGiao, Han, HanDau, NgayXong, _received, _resolved, _due, _first_due, _closed, _extended]
-    privacy: {personal: [NoiDung, KetQua, LyDo, SanPham]}
+    # CoQuan is copied from an incoming document, whose sender may be a citizen.
+    privacy: {personal: [NoiDung, KetQua, LyDo, SanPham, CoQuan], not_personal: [SoVanBan]}
     fields:
       - {id: 1, name: So, label: {vi: Số, en: Number}, type: text, max: 64, generated: yearly, sortable: true, search: true, policy: serial,
          hint: {vi: "Cấp tự động: 12-1/2026 là số 12 của quyển 1 năm 2026", en: "Given by the machine: 12-1/2026 is number 12 of book 1 of 2026"}}

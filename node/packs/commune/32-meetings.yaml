@@ -22,7 +22,8 @@ collections:
         - {field: ChuTri}
         - {field: ThuKy}
         - {field: PhoiHop}
-    privacy: {personal: [Ten, BienBan]}
+    # A mediation or a hamlet's meeting is often held at somebody's house.
+    privacy: {personal: [Ten, BienBan, DiaDiem], not_personal: [Gio]}
     fields:
       - {id: 1, name: So, label: {vi: Số biên bản, en: Number}, type: text, max: 64, generated: yearly, sortable: true, search: true, policy: serial,
          hint: {vi: "Cấp tự động: 12-1/2026 là số 12 của quyển 1 năm 2026", en: "Given by the machine: 12-1/2026 is number 12 of book 1 of 2026"}}

@@ -95,7 +95,9 @@ collections:
       - {id: return, label: {vi: Trả lại nơi gửi, en: Return to the sender}, from: [new], to: returned, asks: [LyDo], sets: [NgayXong],
          if: [{field: NoiGui, set: true}, {field: VaoSoLuc, set: false}, {field: SoDen, set: false}]}
     database: [So, SoDen, Loai, DoKhan, TrangThai, BoPhan, NgayVanBan, NgayDen, Han, HanDau, NgayXong, _received, _resolved, _due, _first_due, _closed, _extended]
-    privacy: {personal: [NoiDungTep, TepChinh, TepDaDoc, ChoDoc, CoQuan, TrichYeu, YKien, LyDo]}
+    privacy:
+      personal: [NoiDungTep, TepChinh, TepDaDoc, ChoDoc, CoQuan, TrichYeu, YKien, LyDo]
+      not_personal: [SoVanBan, SoDen, NoiGui, LanGui, TraLoiCho]
     fields:
       - {id: 1, name: So, label: {vi: Số đến, en: Number}, type: text, max: 64, generated: yearly, sortable: true, search: true, policy: serial,
          hint: {vi: "Cấp tự động: 12-1/2026 là số 12 của quyển 1 năm 2026", en: "Given by the machine: 12-1/2026 is number 12 of book 1 of 2026"}}

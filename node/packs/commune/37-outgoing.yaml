@@ -47,6 +47,7 @@ collections:
     database: [SoDi, NgayBanHanh, Loai, TrangThai, BoPhan, NgayChuyen]
     privacy:
       personal: [TrichYeu, KinhGui, NoiNhan, NoiDung, CanCu, KyNhan, GhiChu, LyDo, BiTraLai]
+      not_personal: [NguoiKy, ChucVu, ThayCho, KyHieu, NoiLuu, Mau]
       mentions: [TrichYeu, KinhGui, NoiNhan]
       disclosed: [SoDi, NgayBanHanh, Loai, TrangThai]
     fields:

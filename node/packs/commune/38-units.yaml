@@ -16,7 +16,7 @@ collections:
     assigned: PhuTrach
     asks: [Ten, TruongThon, SoDienThoai, SoHo, SoKhau, PhuTrach]
     database: [Ten, Ma, SoHo, SoKhau]
-    privacy: {people: [{name: TruongThon, phone: SoDienThoai}], disclosed: [Ten], reusable: true}
+    privacy: {people: [{name: TruongThon, phone: SoDienThoai}], not_personal: [Ten], disclosed: [Ten], reusable: true}
     fields:
       - {id: 1, name: Ten, label: {vi: Tên, en: Name}, type: text, max: 64, required: true, sortable: true, search: true, policy: review}
       - {id: 2, name: Ma, label: {vi: Tên ban đầu, en: Original name}, type: text, max: 64, search: true,

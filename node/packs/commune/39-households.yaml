@@ -71,7 +71,12 @@ collections:
     columns: [ChuHo, Thon, MaHo, DiaChi]
     sort: {field: ChuHo}
     work: {hamlet: Thon}
-    privacy: {people: [{name: ChuHo, address: DiaChi}], personal: [GhiChu], disclosed: [MaHo, Thon], reusable: true}
+    privacy:
+      people: [{name: ChuHo, address: DiaChi}]
+      personal: [GhiChu]
+      not_personal: [MaHo, BanSao]
+      disclosed: [MaHo, Thon]
+      reusable: true
     fields:
       - {id: 1, name: ChuHo, label: {vi: Chủ hộ, en: Head}, type: text, person: true, required: true, sortable: true,
          search: true}
@@ -95,6 +100,7 @@ collections:
     privacy:
       people: [{name: HoTen, number: SoDinhDanh, born: NgaySinh, phone: SoDienThoai}]
       personal: [GioiTinh, DanToc, QuanHe, Ho, HoSo, GhiChu, QuyetDinh, LyDoQuyetDinh, CanCuQuyetDinh]
+      not_personal: [BanSao, NguoiQuyetDinh]
       disclosed: [GioiTinh, DanToc, QuanHe, Thon, TinhTrang, TuNgay, QuyetDinh, LyDoQuyetDinh, NgayQuyetDinh]
     fields:
       - {id: 1, name: HoTen, label: {vi: Họ và tên, en: Name}, type: text, person: true, required: true,
@@ -156,6 +162,7 @@ collections:
     privacy:
       people: [{name: HoTen, number: SoDinhDanh, born: NgaySinh}]
       personal: [CanCu]
+      not_personal: [BanSao]
       disclosed: [Nam, PhanLoai, Thon]
     fields:
       - {id: 1, name: Ho, label: {vi: Hộ, en: Household}, type: text, max: 64, filter: true,
@@ -199,6 +206,7 @@ collections:
     privacy:
       people: [{name: HoTen, number: SoDinhDanh, born: NgaySinh}]
       personal: [GioiTinh, MaSo, NhanKhau, KhongPhai, GhiChu, QuyetDinh, LyDoQuyetDinh, CanCuQuyetDinh]
+      not_personal: [BanSao, NguoiQuyetDinh]
       disclosed: [GioiTinh, Thon, MaSo, Loai, MucHuong, TuNgay, DenNgay, QuyetDinh, LyDoQuyetDinh, NgayQuyetDinh]
     fields:
       - {id: 1, name: HoTen, label: {vi: Họ và tên, en: Name}, type: text, person: true, required: true,

@@ -25,6 +25,7 @@ collections:
     privacy:
       people: [{name: ChuHo, phone: SoDienThoai}]
       personal: [NamSinh, PhanLoai, GhiChu]
+      not_personal: [Dot]
       mentions: [GhiChu]
       disclosed: [Ngay, Thon, NamSinh, SoKhau, PhanLoai, Chet, MatTich, BiThuong, SoTan, Nha, GiaTriNha, Lua, HoaMau,
                   Ao, GiaSuc, GiaCam, HoTro, Gao, Dot]

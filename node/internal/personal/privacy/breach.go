@@ -101,7 +101,7 @@ func (t *tally) addRegister(ctx context.Context, s *Service, c *schema.Collectio
 	personal := c.PersonalFields()
 	err := s.each(ctx, "", func(other *schema.Collection) bool { return other.ID == c.ID }, func(r record) {
 		later := r.MadeMS > t.report.AsOfMS && !r.Deleted // A deleted record's time is that of its deletion.
-		if later || !slices.Contains(scopes, r.Scope) || r.erased() && !t.unobeyed[r.ID] {
+		if later || !slices.Contains(scopes, r.Scope) || r.whollyErased() && !t.unobeyed[r.ID] {
 			return
 		}
 		held.Records++

@@ -268,7 +268,8 @@ func (s *Service) Requests() ([]ErasureRequest, error) {
 	if err != nil {
 		return nil, err
 	}
-	// A household can get a new head, so only an order shows that its former one was erased.
+	// A household can get a new head, so only an order shows that its former one was erased. Likewise, what an order
+	// under an older pack has left waits only for a request that came after it.
 	orderedMS := map[crdt.RecordID]int64{}
 	for _, o := range orders {
 		for _, rule := range o.Rules {
@@ -286,8 +287,11 @@ func (s *Service) Requests() ([]ErasureRequest, error) {
 		request.By = fields.Text(fieldBy).Get(r.Values)
 		for _, ref := range fields.List(fieldRecords).Get(r.Values) {
 			// A record that hasn't arrived yet, or can't be read, is listed once it can be.
-			if held, err := s.get(ref); err == nil && !held.erased() &&
-				(!held.c.Privacy.Reusable || orderedMS[held.ID] < r.MadeMS) {
+			held, err := s.get(ref)
+			if err != nil || held.whollyErased() {
+				continue
+			}
+			if !held.erased() && !held.c.Privacy.Reusable || orderedMS[held.ID] < r.MadeMS {
 				request.Records = append(request.Records, s.summary(held))
 			}
 		}

@@ -42,7 +42,7 @@ func (s *Service) withDocuments(ctx context.Context, p person, hits []hit) ([]hi
 	clues := p.clues()
 	mayMention := func(c *schema.Collection) bool { return len(mentionFields(c)) > 0 }
 	err := s.each(ctx, s.cfg.OfficeScope, mayMention, func(r record) {
-		if found[r.ref()] || r.restricted() || r.erased() {
+		if found[r.ref()] || r.restricted() || r.whollyErased() {
 			return
 		}
 		h := hit{record: r}

@@ -62,7 +62,7 @@ func (r record) refusal() *node.Text {
 		return &node.Text{VI: "Chưa giải quyết xong nên chưa xóa được.", EN: "It is still open, so it can't be erased yet."}
 	case len(r.personalFields()) == 0:
 		return &node.Text{VI: "Sổ này không có ô dữ liệu cá nhân.", EN: "This register has no personal fields."}
-	case r.erased():
+	case r.whollyErased():
 		return &node.Text{VI: "Đã xóa rồi.", EN: "It is erased already."}
 	case r.locked:
 		return &node.Text{

@@ -92,8 +92,16 @@ func (r record) unfinished() bool {
 	return r.c.KPI != nil && !r.c.Closed(r.Values) && (resolved == nil || r.text(r.c.StatusField) != "")
 }
 
-// erased reports whether all of the record's personal fields were erased for good.
-func (r record) erased() bool { return len(r.Erased) > 0 && len(r.Erased) >= len(r.personalFields()) }
+// erased reports whether an order has erased the record's personal fields for good. It covers those that were personal
+// in the pack of the machine that gave it, and stays carried out when a later pack has more.
+func (r record) erased() bool { return len(r.Erased) > 0 }
+
+// whollyErased is like erased, but false while a field that the order doesn't cover has a personal value.
+func (r record) whollyErased() bool {
+	return r.erased() && !slices.ContainsFunc(r.personalFields(), func(f *schema.Field) bool {
+		return !slices.Contains(r.Erased, f.Name) && (r.Values[f.Name] != nil || r.isEncrypted(f))
+	})
+}
 
 var errNoRecord = node.Errorf(node.NotFound, "Không có hồ sơ này trên máy này.",
 	"there is no such record on this machine")
