@@ -39,9 +39,13 @@ func refuseWrites(t *testing.T, d *daemon.Daemon) (mend func()) {
 }
 
 // failSystemCall makes a system call fail in the whole process until mend is called, so its test can't be parallel.
-func failSystemCall(t *testing.T, name string) (mend func()) {
+// With paths, it fails only on those.
+func failSystemCall(t *testing.T, name string, paths ...string) (mend func()) {
 	strace := exec.Command("strace", "-f", "-o", os.DevNull, "-e", "trace="+name, "-e", "inject="+name+":error=EIO",
 		"-p", fmt.Sprint(os.Getpid()))
+	for _, path := range paths {
+		strace.Args = append(strace.Args, "-P", path)
+	}
 	messages := testkit.Must(strace.StderrPipe())
 	if err := strace.Start(); err != nil {
 		t.Skipf("it needs strace: %v", err)
@@ -160,6 +164,32 @@ func TestAServerStaysReadableWhileItsDiskRefusesWrites(t *testing.T) {
 	}
 	mend()
 	admin.wantText(path+during, "Cầu hỏng")
+}
+
+func TestAServerWhoseRaftLogFailsStaysReadableAndRecovers(t *testing.T) {
+	f := newTroubledFleet(t)
+	box, admin := f.office(), signInAs(t, f.province, "")
+	const path = "collections/petitions/records/"
+	before := saveText(t, box.Daemon, "Đường hỏng").String()
+	admin.wantText(path+before, before)
+	files := testkit.Must(filepath.Glob(filepath.Join(f.province.DataDir(), home.DirRaft, "log", "*")))
+	for _, call := range []string{"pwrite64", "fsync"} {
+		mend := failSystemCall(t, call, files...)
+		during := saveText(t, box.Daemon, "Cầu hỏng "+call).String()
+		eventually(t, "doctor's finding", func() error {
+			if !admin.doctorFinds("cannot-store") {
+				return fmt.Errorf("none while %s fails", call)
+			}
+			return nil
+		})
+		admin.want(http.StatusOK, "GET", path+before, nil)
+		admin.want(http.StatusNotFound, "GET", path+during, nil)
+		mend()
+		admin.wantText(path+during, "Cầu hỏng "+call)
+		if admin.doctorFinds("cannot-store") {
+			t.Errorf("after %s works again, doctor still says that the server can't store", call)
+		}
+	}
 }
 
 func TestPrintsAndBackupsOnARefusingDiskAreLoggedOnceItWorks(t *testing.T) {

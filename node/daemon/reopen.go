@@ -12,6 +12,7 @@ import (
 	"github.com/vungxa/vungxa/node/home"
 	"github.com/vungxa/vungxa/node/internal/base/loop"
 	"github.com/vungxa/vungxa/node/internal/machine/maintenance"
+	"github.com/vungxa/vungxa/node/internal/server/members"
 	"github.com/vungxa/vungxa/node/store/durable"
 )
 
@@ -35,7 +36,7 @@ func (d *Daemon) Reopen(ctx context.Context, change func(dir string) error) erro
 
 // reload is like Reopen, but the directory stays locked throughout, so commands wait as the page does.
 func (d *Daemon) reload(ctx context.Context, change func(dir string) error) error {
-	if err := d.store.CheckReopen(); err != nil {
+	if err := d.checkReopen(); err != nil {
 		return err
 	}
 	ctx, stop := context.WithTimeout(ctx, shutdownTimeout)
@@ -107,12 +108,20 @@ func (d *Daemon) watchStore(ctx context.Context) error {
 	case <-ctx.Done():
 	}
 	for pause := firstPause; ctx.Err() == nil; pause = min(2*pause, longestTrialPause) {
-		if d.store.CheckReopen() == nil {
+		if d.checkReopen() == nil {
 			return errStoreStopped
 		}
 		loop.Sleep(ctx, pause)
 	}
 	return nil
+}
+
+// checkReopen returns an error if the disk wouldn't let the node close and open again.
+func (d *Daemon) checkReopen() error {
+	if err := d.store.CheckReopen(); err != nil || d.hub == nil {
+		return err
+	}
+	return members.Explain(d.hub.CheckReopen())
 }
 
 func (d *Daemon) storeHasStopped() bool {

@@ -96,11 +96,16 @@ func (d *Daemon) shutDownServer(s *http.Server) error {
 	return ignoreClosed(s.Close())
 }
 
+// watchHub ends the node when the hub fails. If only the disk has failed it, the node goes on as with a stopped store.
 func (d *Daemon) watchHub(ctx context.Context) error {
 	select {
 	case <-ctx.Done():
 		return nil
 	case err := <-d.hub.Fatal():
+		if errors.Is(err, hub.ErrDisk) {
+			d.store.Stop(err)
+			return nil
+		}
 		if d.cluster.Clustered() && errors.Is(err, hub.ErrCommand) {
 			return members.ProgramTooOld(err)
 		}
@@ -112,7 +117,7 @@ func (d *Daemon) watchHub(ctx context.Context) error {
 func (d *Daemon) runSync(ctx context.Context) error {
 	if d.hub != nil {
 		if err := d.cluster.AwaitReady(ctx); err != nil {
-			if ctx.Err() != nil {
+			if ctx.Err() != nil || d.hub.Standing().Stuck { // watchHub has the node opened again.
 				return nil
 			}
 			return fmt.Errorf("wait for raft: %w", err)

@@ -205,6 +205,14 @@ func (s *Store) First(f func(*Tx) error) {
 	s.first = f
 }
 
+// Stop stops the store as a failed write of its own does (see [Store.Stopped]). It is for a failure of other files that
+// the store depends on.
+func (s *Store) Stop(cause error) {
+	s.write.Lock()
+	defer s.write.Unlock()
+	_ = s.stopWriting(cause) // Each later write gets this error.
+}
+
 // metaCommit is the name of the metadata value that counts the committed transactions.
 const metaCommit = "commit"
 

@@ -8,7 +8,6 @@ import (
 	"sync"
 
 	"github.com/hashicorp/raft"
-	wal "github.com/hashicorp/raft-wal"
 )
 
 // In a group, Raft sends what it has stored to members that have other keys. It therefore handles commands and
@@ -22,7 +21,7 @@ func (unsealed) Seal(_ string, b []byte) ([]byte, error) { return b, nil }
 func (unsealed) Open(_ string, b []byte) ([]byte, error) { return b, nil }
 
 type sealedLog struct {
-	*wal.WAL
+	guardedLog
 	sealer Sealer
 }
 
@@ -37,7 +36,7 @@ func (s sealedLog) GetLog(index uint64, l *raft.Log) error {
 	if index < first {
 		return raft.ErrLogNotFound
 	}
-	if err := s.WAL.GetLog(index, l); err != nil || l.Type != raft.LogCommand {
+	if err := s.guardedLog.GetLog(index, l); err != nil || l.Type != raft.LogCommand {
 		return err
 	}
 	if l.Data, err = s.sealer.Open(aboutCommand, l.Data); err != nil {
@@ -59,7 +58,7 @@ func (s sealedLog) StoreLogs(logs []*raft.Log) (err error) {
 			return err
 		}
 	}
-	return s.WAL.StoreLogs(sealed)
+	return s.guardedLog.StoreLogs(sealed)
 }
 
 type sealedSnapshots struct {

@@ -19,75 +19,100 @@ import (
 	"github.com/vungxa/vungxa/sync/link"
 )
 
-// The third member keeps Raft's directory, in which there is only a marker. The leader has only a marker too.
-func TestMemberThatLostItsStoreIsFilledByTheOthers(t *testing.T) {
-	t.Parallel()
-	var hosts [3]*link.Host
-	var configs [3]Config
-	addresses := map[string]string{}
-	newStore := func(c *Config) {
-		store := must(openFileStore(filepath.Join(t.TempDir(), "store")))
-		t.Cleanup(func() { _ = store.file.Close() })
-		c.Store, c.Items = store, &someItems{}
-	}
-	for i := range hosts {
+// threeMembers is a group whose members all vote. Each holds one segment of log at first.
+type threeMembers struct {
+	t         *testing.T
+	hosts     [3]*link.Host
+	configs   [3]Config
+	hubs      [3]*Hub
+	addresses map[string]string
+	log       *testLog
+}
+
+// newThreeMembers starts a group that its first member leads. change, unless it is nil, adapts each configuration.
+func newThreeMembers(t *testing.T, change func(i int, c *Config)) *threeMembers {
+	g := &threeMembers{t: t, addresses: map[string]string{}, log: newTestLog(1)}
+	for i := range g.hosts {
 		key := ed25519.NewKeyFromSeed(bytes.Repeat([]byte{byte(i)}, 32))
 		public := key.Public().(ed25519.PublicKey)
-		hosts[i] = must(link.New(link.Config{
+		g.hosts[i] = must(link.New(link.Config{
 			Key: key, Listen: "127.0.0.1:0", Allow: func(ed25519.PublicKey) bool { return true }, Streams: 128,
 		}))
-		t.Cleanup(func() { _ = hosts[i].Close() })
-		addresses[string(public)] = hosts[i].Addr()
-		configs[i] = Config{
+		t.Cleanup(func() { _ = g.hosts[i].Close() })
+		g.addresses[string(public)] = g.hosts[i].Addr()
+		g.configs[i] = Config{
 			Dir: t.TempDir(), Member: string(must(link.RaftAddress(public))), Sealer: testSealer(byte(i)),
 			Log: slog.New(slog.DiscardHandler),
 		}
-		newStore(&configs[i])
-	}
-	join := func(i int) *Hub {
-		c, find := configs[i], func(key ed25519.PublicKey) (string, bool) { return addresses[string(key)], true }
-		c.Layer = hosts[i].RaftLayer(find)
-		c.Group = &Group{Calls: hosts[i].CallLayer(find), Admits: func(string, string) bool { return true }}
-		h := must(Open(c))
-		t.Cleanup(func() { _ = h.Close() })
-		return h
-	}
-	check := func(errs ...error) {
-		t.Helper()
-		if err := errors.Join(errs...); err != nil {
-			t.Fatal(err)
+		if g.newStore(i); change != nil {
+			change(i, &g.configs[i])
 		}
 	}
-	awaitFilled := func(h *Hub) {
-		for changed := h.Changed(); h.Standing().Filling; changed = h.Changed() {
-			<-changed
-		}
-	}
-	ctx, log := t.Context(), newTestLog(1)
-	propose := func(h *Hub) error { _, err := h.Propose(ctx, []*wire.Segment{log.next(t)}); return err }
-	alone := must(Open(configs[0]))
-	check(alone.Ready(ctx), propose(alone), alone.Close())
-	first, second, third := join(0), join(1), join(2)
-	check(first.WhileLeading(ctx, func(ctx context.Context) error {
-		return errors.Join(first.Admit(ctx, configs[1].Member), first.Admit(ctx, configs[2].Member))
+	ctx, alone := t.Context(), must(Open(g.configs[0]))
+	g.check(alone.Ready(ctx), g.propose(alone), alone.Close())
+	first, second, third := g.join(0), g.join(1), g.join(2)
+	g.check(first.WhileLeading(ctx, func(ctx context.Context) error {
+		return errors.Join(first.Admit(ctx, g.configs[1].Member), first.Admit(ctx, g.configs[2].Member))
 	}))
 	awaitFilled(second)
 	awaitFilled(third)
-	check(first.Promote(ctx, configs[1].Member), first.Promote(ctx, configs[2].Member))
-	check(third.Share(ctx, Item{Kind: "k", Name: "n", Value: []byte("v")}))
-	check(propose(third), third.Snapshot(), third.Close())
-	check(first.Snapshot(), propose(first))
+	g.check(first.Promote(ctx, g.configs[1].Member), first.Promote(ctx, g.configs[2].Member))
+	return g
+}
 
-	newStore(&configs[2])
-	third = join(2)
+func (g *threeMembers) newStore(i int) {
+	store := must(openFileStore(filepath.Join(g.t.TempDir(), "store")))
+	g.t.Cleanup(func() { _ = store.file.Close() })
+	g.configs[i].Store, g.configs[i].Items = store, &someItems{}
+}
+
+func (g *threeMembers) join(i int) *Hub {
+	c, find := g.configs[i], func(key ed25519.PublicKey) (string, bool) { return g.addresses[string(key)], true }
+	c.Layer = g.hosts[i].RaftLayer(find)
+	c.Group = &Group{Calls: g.hosts[i].CallLayer(find), Admits: func(string, string) bool { return true }}
+	h := must(Open(c))
+	g.t.Cleanup(func() { _ = h.Close() })
+	g.hubs[i] = h
+	return h
+}
+
+func (g *threeMembers) check(errs ...error) {
+	g.t.Helper()
+	if err := errors.Join(errs...); err != nil {
+		g.t.Fatal(err)
+	}
+}
+
+func (g *threeMembers) propose(h *Hub) error {
+	_, err := h.Propose(g.t.Context(), []*wire.Segment{g.log.next(g.t)})
+	return err
+}
+
+func awaitFilled(h *Hub) {
+	for changed := h.Changed(); h.Standing().Filling; changed = h.Changed() {
+		<-changed
+	}
+}
+
+// The third member keeps Raft's directory, in which there is only a marker. The leader has only a marker too.
+func TestMemberThatLostItsStoreIsFilledByTheOthers(t *testing.T) {
+	t.Parallel()
+	ctx, g := t.Context(), newThreeMembers(t, nil)
+	first, third := g.hubs[0], g.hubs[2]
+	g.check(third.Share(ctx, Item{Kind: "k", Name: "n", Value: []byte("v")}))
+	g.check(g.propose(third), third.Snapshot(), third.Close())
+	g.check(first.Snapshot(), g.propose(first))
+
+	g.newStore(2)
+	third = g.join(2)
 	awaitFilled(third)
-	check(third.Ready(ctx))
-	held, _ := configs[2].Store.(*fileStore).counted()
-	if item := must(configs[2].Items.Item("k", "n")); held != 3 || string(item) != "v" {
+	g.check(third.Ready(ctx))
+	held, _ := g.configs[2].Store.(*fileStore).counted()
+	if item := must(g.configs[2].Items.Item("k", "n")); held != 3 || string(item) != "v" {
 		t.Errorf("it has %d of 3 segments, and the item %q", held, item)
 	}
-	check(first.Close())
-	if left, _ := os.ReadDir(filepath.Join(configs[0].Dir, dirFilling)); len(left) > 0 {
+	g.check(first.Close())
+	if left, _ := os.ReadDir(filepath.Join(g.configs[0].Dir, dirFilling)); len(left) > 0 {
 		t.Errorf("the leader keeps %d full snapshots", len(left))
 	}
 }

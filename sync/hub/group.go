@@ -43,12 +43,14 @@ type group struct {
 }
 
 // together sets up a hub that is being opened as one of several members. It returns Raft's encrypted log and snapshots.
-func (h *Hub) together(c Config, snapshots raft.SnapshotStore) (raft.LogStore, raft.SnapshotStore, error) {
+func (h *Hub) together(
+	c Config, log guardedLog, snapshots raft.SnapshotStore,
+) (raft.LogStore, raft.SnapshotStore, error) {
 	h.group = &group{Group: *c.Group, h: h}
 	h.group.ctx, h.group.stop = context.WithCancel(context.Background())
 	h.transport = newGate(h.transport.(*raft.NetworkTransport), h.fsm, h.filler)
 	h.fsm.sealer, h.fsm.waits = unsealed{}, true
-	logs, err := raft.NewLogCache(logsCached, sealedLog{h.wal, c.Sealer})
+	logs, err := raft.NewLogCache(logsCached, sealedLog{log, c.Sealer})
 	return logs, sealedSnapshots{snapshots, c.Sealer}, err
 }
 

@@ -131,7 +131,7 @@ func TestWhatASnapshotCoversIsNotSentFromTheLog(t *testing.T) {
 	if err := h.openWAL(Config{Dir: t.TempDir()}, &raft.Config{Logger: newLogger(slog.New(slog.DiscardHandler))}); err != nil {
 		t.Fatal(err)
 	}
-	logs := sealedLog{h.wal, testSealer(1)}
+	logs := sealedLog{guardedLog{h.wal, &h.disk}, testSealer(1)}
 	err := errors.Join(logs.StoreLogs([]*raft.Log{{Index: 1}, {Index: 2}}), logs.DeleteRange(1, 1), logs.GetLog(2, &raft.Log{}))
 	gone := logs.GetLog(1, &raft.Log{})
 	if err := errors.Join(err, h.closeWAL()); err != nil || !errors.Is(gone, raft.ErrLogNotFound) {

@@ -29,7 +29,6 @@ import (
 	"github.com/hashicorp/go-hclog"
 	"github.com/hashicorp/raft"
 	wal "github.com/hashicorp/raft-wal"
-	"github.com/hashicorp/raft-wal/metadb"
 	"github.com/hashicorp/raft-wal/types"
 
 	"github.com/vungxa/vungxa/crdt/wire"
@@ -74,6 +73,7 @@ var (
 	ErrSnapshot    = errors.New("damaged snapshot")
 	ErrHole        = errors.New("the store has a hole, so no snapshot of it is taken until a peer or " +
 		"`vungxa repair` has filled it")
+	ErrDisk      = errors.New("the disk has failed under raft's log")
 	ErrReadOnly  = errors.New("the store can't be written just now")
 	ErrAway      = errors.New("no majority of the members can be reached from here")
 	ErrChanged   = errors.New("another member has written the item meanwhile")
@@ -96,14 +96,17 @@ type Config struct {
 	// LogFileBytes is how much of the disk each new file of Raft's log reserves; 64 MiB when 0.
 	LogFileBytes int
 
-	vfs types.VFS // file system for Raft's log, set by tests
+	vfs  types.VFS       // file system for Raft's log, set by tests
+	meta types.MetaStore // its metadata, set by tests
 }
 
 // Hub is one member of a province's server. It commits log segments through Raft, and applies them to its store.
 type Hub struct {
 	raft      *raft.Raft
 	wal       *wal.WAL
-	meta      *metadb.BoltMetaDB // of wal
+	meta      types.MetaStore // of wal, unguarded
+	files     types.VFS       // of wal, unguarded
+	disk      disk
 	fsm       *fsm
 	filler    *filler
 	batcher   *batcher
@@ -175,9 +178,12 @@ func Open(c Config) (_ *Hub, err error) {
 
 func (h *Hub) open(c Config) error {
 	logger := newLogger(c.Log)
-	snapshots, err := raft.NewFileSnapshotStoreWithLogger(c.Dir, snapshotsKept, logger)
+	snapshots, err := openSnapshots(c.Dir, logger)
 	if err != nil {
 		return err
+	}
+	if c.Layer != nil {
+		c.Layer = guardedLayer{c.Layer, &h.disk}
 	}
 	if h.transport, err = newTransport(c, logger); err != nil {
 		return err
@@ -194,13 +200,17 @@ func (h *Hub) open(c Config) error {
 	if err := h.settle(c, snapshots); err != nil && !(errors.Is(err, ErrBehind) && h.fsm.filling.Load()) {
 		return err
 	}
-	logs, kept := raft.LogStore(h.wal), raft.SnapshotStore(snapshots)
+	guarded := guardedLog{h.wal, &h.disk}
+	logs, kept := raft.LogStore(guarded), snapshots
 	if c.Group != nil {
-		if logs, kept, err = h.together(c, snapshots); err != nil {
+		if logs, kept, err = h.together(c, guarded, snapshots); err != nil {
 			return err
 		}
 	}
-	if h.raft, err = raft.NewRaft(config, h.fsm, logs, h.wal, kept, h.transport); err != nil {
+	if h.raft, err = raft.NewRaft(config, h.fsm, logs, guarded, kept, h.transport); err != nil {
+		return err
+	}
+	if err := h.disk.err(); err != nil {
 		return err
 	}
 	h.raft.RegisterObserver(raft.NewObserver(nil, false, func(*raft.Observation) bool {
@@ -401,7 +411,8 @@ func (h *Hub) Index() uint64 { return h.fsm.applied.Load() }
 func (h *Hub) Epoch() uint64 { return h.epoch }
 
 // Fatal delivers the error after which nothing more is applied. The caller must then stop the node; only a restart
-// after fixing the cause helps.
+// after fixing the cause helps. If it wraps ErrDisk the member has left Raft, and the node may go on reading its store:
+// open the hub again when [Hub.CheckReopen] allows it.
 func (h *Hub) Fatal() <-chan error { return h.fsm.fatal }
 
 // Snapshot takes a snapshot now, in addition to Raft's periodic ones, so that Raft can shorten its log.

@@ -36,7 +36,7 @@ func (s *signal) tell() {
 type Standing struct {
 	Leader  string // the leader's name; empty if unknown
 	Filling bool   // this member is new or was wiped, and can't vote until it has caught up
-	Stuck   bool   // this member's disk can't be written, so it doesn't lead
+	Stuck   bool   // this member's disk is full or has failed, so it doesn't lead
 }
 
 // Standing returns this member's status. To miss no change, call Changed first.

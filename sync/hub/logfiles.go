@@ -5,40 +5,42 @@ import (
 	"errors"
 	"os"
 	"path/filepath"
+	"syscall"
 	"time"
 
 	"github.com/hashicorp/raft-wal/segment"
 	"github.com/hashicorp/raft-wal/types"
 
+	"github.com/vungxa/vungxa/internal/oserr"
 	"github.com/vungxa/vungxa/internal/osfile"
 )
 
-// patient is a file system that retries creating the next file of Raft's log until the disk allows it. raft-wal tries
+// patient is a file system that retries creating the next file of Raft's log until the disk has room. raft-wal tries
 // only once, and then refuses every append until it is reopened, or continues in a file that the next start removes.
 type patient struct {
 	types.VFS
-	fsm *fsm // nil while the log is being opened, when errors are returned at once
+	disk *disk
 }
 
-// Create creates the next file of Raft's log, retrying until the disk allows it. Appends block meanwhile. Close aborts
-// it and, since raft-wal can't be trusted after that, nothing more is applied.
-func (p *patient) Create(dir, name string, size uint64) (types.WritableFile, error) {
-	for first := true; ; first = false {
+// Create creates the next file of Raft's log, retrying while the disk is full. Appends block meanwhile. Close aborts
+// it. While the log is being opened, every error is returned at once.
+func (p patient) Create(dir, name string, size uint64) (types.WritableFile, error) {
+	for first, fsm := true, p.disk.fsm; ; first = false {
 		f, err := p.VFS.Create(dir, name, size)
 		if err == nil {
 			return f, nil
 		}
 		_ = p.Delete(dir, name) // a file left without its space would block the retry
-		if p.fsm == nil {
+		if fsm == nil || !oserr.Is(err, syscall.ENOSPC) {
 			return nil, err
 		}
 		if first {
-			defer p.fsm.sticks()()
+			defer fsm.sticks()()
 		}
 		select {
-		case <-p.fsm.closing:
-			return nil, p.fsm.fail(err)
-		case <-time.After(p.fsm.again):
+		case <-fsm.closing:
+			return nil, err
+		case <-time.After(fsm.again):
 		}
 	}
 }

@@ -66,7 +66,7 @@ func Drain(c Config) (err error) {
 	h.fsm.items = c.Items
 	close(h.fsm.closing) // nothing waits for room
 	config := &raft.Config{Logger: newLogger(c.Log)}
-	snapshots, err := raft.NewFileSnapshotStoreWithLogger(c.Dir, snapshotsKept, config.Logger)
+	snapshots, err := openSnapshots(c.Dir, config.Logger)
 	if err != nil {
 		return err
 	}

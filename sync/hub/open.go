@@ -9,6 +9,7 @@ import (
 	"path/filepath"
 	"slices"
 
+	"github.com/hashicorp/go-hclog"
 	"github.com/hashicorp/raft"
 	wal "github.com/hashicorp/raft-wal"
 	"github.com/hashicorp/raft-wal/segment"
@@ -60,17 +61,49 @@ func (h *Hub) openWAL(c Config, config *raft.Config) (err error) {
 	if err := makeDir(dir); err != nil {
 		return err
 	}
-	h.logDir = dir
-	files := &patient{VFS: c.vfs}
-	if c.vfs == nil {
-		files.VFS = newFiles()
+	h.logDir, h.files, h.meta, h.disk.fsm = dir, c.vfs, c.meta, nil
+	if h.files == nil {
+		h.files = newFiles()
 	}
+	if h.meta == nil {
+		h.meta = newMeta(dir)
+	}
+	files := guardedFiles{patient{h.files, &h.disk}, &h.disk}
 	// raft-wal always fsyncs each append. It leaves its metadata database open, and so locked, so we close that.
-	h.meta = newMeta(dir)
-	h.wal, err = wal.Open(dir, wal.WithLogger(config.Logger), wal.WithMetaStore(h.meta),
+	h.wal, err = wal.Open(dir, wal.WithLogger(config.Logger), wal.WithMetaStore(guardedMeta{h.meta, &h.disk}),
 		wal.WithSegmentSize(c.LogFileBytes), wal.WithSegmentFiler(filer{segment.NewFiler(dir, files), dir, files}))
-	files.fsm = h.fsm
-	return err
+	if err != nil {
+		return err
+	}
+	h.disk.fsm = h.fsm
+	return osfile.SyncDir(dir) // raft-wal syncs a file's name only in the run that has created it.
+}
+
+// snapshotFiles is Raft's store of snapshots.
+type snapshotFiles struct {
+	*raft.FileSnapshotStore
+	dir string
+}
+
+func openSnapshots(dir string, logger hclog.Logger) (raft.SnapshotStore, error) {
+	files, err := raft.NewFileSnapshotStoreWithLogger(dir, snapshotsKept, logger)
+	return snapshotFiles{files, filepath.Join(dir, dirSnapshots)}, err
+}
+
+// List fails where Raft's own store passes over the only snapshot because it can't read it. Raft would then panic over
+// the entries that its log lacks, or wait for ever for a configuration.
+func (s snapshotFiles) List() ([]*raft.SnapshotMeta, error) {
+	list, err := s.FileSnapshotStore.List()
+	if err != nil || len(list) > 0 {
+		return list, err
+	}
+	entries, err := os.ReadDir(s.dir)
+	for _, entry := range entries {
+		if entry.IsDir() && filepath.Ext(entry.Name()) != ".tmp" {
+			return nil, fmt.Errorf("%w: %s can't be read", ErrSnapshot, filepath.Join(s.dir, entry.Name()))
+		}
+	}
+	return nil, err
 }
 
 func (h *Hub) closeWAL() error {
@@ -113,8 +146,12 @@ func (h *Hub) settle(c Config, snapshots raft.SnapshotStore) error {
 		return err
 	}
 	applied := h.fsm.applied.Load()
-	if len(list) > 0 {
-		last = max(last, list[0].Index)
+	if len(list) > 0 && last < list[0].Index {
+		// A member that was filled may have stopped before it dropped its old log, which no new entry would fit.
+		if err := h.dropLog(); err != nil {
+			return err
+		}
+		last = list[0].Index
 	}
 	if applied > last {
 		return fmt.Errorf("%w: the store has applied index %d, the log ends at %d", ErrBehind, applied, last)
@@ -166,15 +203,11 @@ func (h *Hub) restoreAtStart(c Config, snapshot io.Reader, inGroup bool) (toBeFi
 // filled. The snapshots go last, so that after a crash the next start does the same again.
 func (h *Hub) startEmpty(c Config, snapshots []*raft.SnapshotMeta) error {
 	h.fsm.filling.Store(true)
-	first, firstErr := h.wal.FirstIndex()
-	last, lastErr := h.wal.LastIndex()
-	if err := errors.Join(firstErr, lastErr, h.wal.SetUint64([]byte(keyFilling), 1)); err != nil {
+	if err := h.wal.SetUint64([]byte(keyFilling), 1); err != nil {
 		return err
 	}
-	if last > 0 {
-		if err := h.wal.DeleteRange(first, last); err != nil {
-			return err
-		}
+	if err := h.dropLog(); err != nil {
+		return err
 	}
 	if err := makeDir(h.filler.dir); err != nil {
 		return err
@@ -186,6 +219,15 @@ func (h *Hub) startEmpty(c Config, snapshots []*raft.SnapshotMeta) error {
 		}
 	}
 	return errors.Join(osfile.SyncDir(dir), os.RemoveAll(h.filler.dir))
+}
+
+func (h *Hub) dropLog() error {
+	first, firstErr := h.wal.FirstIndex()
+	last, lastErr := h.wal.LastIndex()
+	if err := errors.Join(firstErr, lastErr); err != nil || last == 0 {
+		return err
+	}
+	return h.wal.DeleteRange(first, last)
 }
 
 // commandAbove reports whether the log has, or may have had, a command with an index in (from, to]. Truncated entries

@@ -45,7 +45,7 @@ func Reseal(from, to string, open, seal Sealer, log *slog.Logger) (err error) {
 
 // copyStable copies a member's Raft term, last vote, hub epoch and filling flag from src to dst, for Reseal.
 func copyStable(src, dst *Hub) error {
-	for _, key := range []string{keyEpoch, keyFilling, "CurrentTerm", "LastVoteTerm"} {
+	for _, key := range []string{keyEpoch, keyFilling, "CurrentTerm", keyVoteTerm} {
 		v, err := src.wal.GetUint64([]byte(key))
 		if err != nil {
 			return err
@@ -54,11 +54,11 @@ func copyStable(src, dst *Hub) error {
 			return err
 		}
 	}
-	vote, err := src.wal.Get([]byte("LastVoteCand"))
+	vote, err := src.wal.Get([]byte(keyVoteCandidate))
 	if err != nil || vote == nil {
 		return err
 	}
-	return dst.wal.Set([]byte("LastVoteCand"), vote)
+	return dst.wal.Set([]byte(keyVoteCandidate), vote)
 }
 
 func resealLog(src, dst *Hub, open, seal Sealer) error {
@@ -102,11 +102,11 @@ func reseal(open, seal Sealer, about string, sealed []byte) ([]byte, error) {
 
 // resealSnapshots copies the newest Raft snapshot to the directory to, decrypting with open and encrypting with seal.
 func resealSnapshots(from, to string, open, seal Sealer, config *raft.Config) error {
-	src, err := raft.NewFileSnapshotStoreWithLogger(from, snapshotsKept, config.Logger)
+	src, err := openSnapshots(from, config.Logger)
 	if err != nil {
 		return err
 	}
-	dst, err := raft.NewFileSnapshotStoreWithLogger(to, snapshotsKept, config.Logger)
+	dst, err := openSnapshots(to, config.Logger)
 	if err != nil {
 		return err
 	}
