@@ -16,6 +16,7 @@ import (
 	"github.com/vungxa/vungxa/node/internal/machine/signin"
 	"github.com/vungxa/vungxa/node/internal/peers/addresses"
 	"github.com/vungxa/vungxa/node/internal/peers/ways"
+	"github.com/vungxa/vungxa/node/store"
 	"github.com/vungxa/vungxa/node/store/keyring"
 	"github.com/vungxa/vungxa/node/updates"
 	"github.com/vungxa/vungxa/sync/identity"
@@ -40,6 +41,7 @@ func (d *Daemon) Diagnostics() *diagnostics.Service {
 		Dir: d.dir, Self: d.self, Province: d.provinceName, Version: d.opts.Program, Room: d.store.Room,
 		Networks: d.networks, Firewall: firewall.New(d.dir, d.self.Config.Sync).Status, State: diagnostics.Stopped,
 		Rights: d.pack.Rights, Clock: d.opts.clock.Status, Now: d.opts.Now, Log: d.opts.Log,
+		Unpatched: !store.RepeatsFailedWrites(),
 		Stored: &diagnostics.Stored{
 			RevokedAtMS: d.revokedAtMS, Unsent: d.engine.Unsent, Damage: d.damage, Machines: d.knownMachines,
 			Joining: d.provinceJoiner().Joining, LastBackup: d.backups().LastTime, Daily: d.dailyBackups().Status,

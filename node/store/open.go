@@ -53,6 +53,8 @@ type Options struct {
 	format uint32 // 0: the newest
 	early  bool   // verify all tables before the first read
 	held   bool   // don't verify tables in the background
+	// guarded uses the compactionGuard even if Badger is patched.
+	guarded bool
 	// replace writes the tables file; nil: replaceFile.
 	replace func(name string, b []byte) error
 }
@@ -318,7 +320,7 @@ func (s *Store) openBadger() (err error) {
 	s.manifest.sum = nil  // Badger may have shortened or replaced it, so all of it is read next.
 	s.merge.marks.Clear() // Badger may use the IDs of removed tables again.
 	o := s.sizes.badgerOptions(s.gen, s.badgerKey(), s.opts)
-	o.Logger = mergeLog{compactionGuard{o.Logger, s}, &s.merge}
+	o.Logger = mergeLog{s.guardCompactions(o.Logger), &s.merge}
 	if s.distrusted() || s.space.resting {
 		// They would read what can't be believed, or write where there is no room.
 		o = o.WithNumCompactors(0).WithNumLevelZeroTablesStall(math.MaxInt32)

@@ -172,7 +172,7 @@ const mergeRounds = 1000
 // Badger advances that mark in a goroutine, and an earlier merge would keep all old versions.
 func (s *Store) mergeOnce() (merged bool, err error) {
 	merging := s.sizes.badgerOptions(s.gen, s.badgerKey(), s.opts).WithCompactL0OnClose(true).WithNumCompactors(0)
-	merging.Logger = compactionGuard{merging.Logger, s}
+	merging.Logger = s.guardCompactions(merging.Logger)
 	err = guard(func() error {
 		db, err := tryAgain(badger.OpenManaged, merging)
 		if err != nil {

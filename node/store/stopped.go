@@ -6,7 +6,6 @@ import (
 	"io/fs"
 	"os"
 	"path/filepath"
-	"strings"
 	"time"
 
 	"github.com/dgraph-io/badger/v4"
@@ -121,28 +120,6 @@ func (s *Store) postponeClose(cause error) error {
 		})
 	}
 	return s.stopWriting(cause)
-}
-
-// compactionGuard holds a compaction up while the disk refuses writes. If Badger 4.9.6 can't write a merged table, it
-// drops the error and deletes the old tables all the same. Its log is the only hook before it writes one.
-type compactionGuard struct {
-	badger.Logger
-	store *Store
-}
-
-// pausesPerTrial makes a waiting compaction try the disk once a second.
-const pausesPerTrial = 50
-
-func (g compactionGuard) Debugf(format string, _ ...any) {
-	if !strings.Contains(format, "LOG Compact. Added") {
-		return
-	}
-	for err := g.store.tryDisk(); err != nil && !errors.Is(err, fs.ErrNotExist); err = g.store.tryDisk() {
-		g.store.warn("a compaction waits for the disk", err)
-		for range pausesPerTrial {
-			g.store.pause()
-		}
-	}
 }
 
 // tryDisk writes a small file with the system calls that Badger and the heads file need. A full disk passes, because

@@ -2,7 +2,6 @@ package store
 
 import (
 	"errors"
-	"fmt"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -115,34 +114,4 @@ func TestAStoreIsNotGivenUpWithoutRoomToOpenIt(t *testing.T) {
 			t.Errorf("with %d bytes free: %v", free, err)
 		}
 	}
-}
-
-func TestACompactionWaitsForTheDiskAndLosesNothing(t *testing.T) {
-	dir := t.TempDir()
-	s := open(t, dir)
-	update(t, s, func(tx *Tx) error { return tx.PutLocal("noted", "a", []byte("saved")) })
-	_, err := s.Purge()
-	update(t, s, func(tx *Tx) error { return tx.PutLocal("noted", "b", []byte("saved")) })
-	if err := errors.Join(err, s.Close()); err != nil {
-		t.Fatal(err)
-	}
-	s = open(t, dir) // It has tables in two levels now.
-	var newest uint64
-	for _, table := range s.db.Tables() {
-		newest = max(newest, table.ID)
-	}
-	trial, nextTable := filepath.Join(s.gen, fileTrial), filepath.Join(s.gen, fmt.Sprintf("%06d.sst", newest+1))
-	mended := errors.New("the compaction didn't wait")
-	s.opts.Pause = sync.OnceFunc(func() { mended = errors.Join(os.Remove(nextTable), os.Remove(trial)) })
-	err = errors.Join(os.Mkdir(trial, 0o700), os.Mkdir(nextTable, 0o700), s.db.Flatten(1))
-	if err = errors.Join(err, mended); err != nil {
-		t.Error(err)
-	}
-	update(t, s, func(tx *Tx) error {
-		got, err := tx.Local("noted", "a")
-		if string(got) != "saved" {
-			t.Errorf("after the compaction it has %q", got)
-		}
-		return err
-	})
 }

@@ -130,16 +130,27 @@ func (s updateSign) check(ctx context.Context) error {
 	return nil
 }
 
+func (s updateSign) warnIfUnpatched(c *console, name string, build *buildinfo.BuildInfo) {
+	switch {
+	case !store.BuildFlushes(build):
+		c.warn("ĐỪNG phát hành %s: nó không ghi dữ liệu xuống đĩa ngay. Hãy dựng lại bằng make build-windows VERSION=%s.",
+			"Do NOT hand %s out: it doesn't write saves to the disk. Build it again with make build-windows VERSION=%s.",
+			name, s.Version)
+	case !store.BuildRepeatsFailedWrites(build):
+		c.warn("ĐỪNG phát hành %s: một lần ghi đĩa lỗi có thể làm mất hồ sơ. Hãy dựng lại bằng make release VERSION=%s.",
+			"Do NOT hand %s out: one failed write can destroy its records. Build it again with make release VERSION=%s.",
+			name, s.Version)
+	}
+}
+
 func (s updateSign) pack(c *console, pair string) (update.File, error) {
 	system, name, _ := strings.Cut(pair, "=")
 	content, err := os.ReadFile(name)
 	if err != nil {
 		return update.File{}, err
 	}
-	if info, err := buildinfo.Read(bytes.NewReader(content)); err == nil && !store.BuildFlushes(info) {
-		c.warn("ĐỪNG phát hành %s: nó không ghi dữ liệu xuống đĩa ngay. Hãy dựng lại bằng make build-windows VERSION=%s.",
-			"Do NOT hand %s out: it doesn't write saves to the disk. Build it again with make build-windows VERSION=%s.",
-			name, s.Version)
+	if info, err := buildinfo.Read(bytes.NewReader(content)); err == nil { // A box's system has no such information.
+		s.warnIfUnpatched(c, name, info)
 	}
 	f, err := update.Pack(s.Out, system, content, s.From)
 	if err != nil {

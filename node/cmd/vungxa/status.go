@@ -19,6 +19,7 @@ import (
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/daemon"
 	"github.com/vungxa/vungxa/node/internal/diagnostics"
+	"github.com/vungxa/vungxa/node/store"
 )
 
 // inspectFlags are those of the commands that only look at a node.
@@ -82,6 +83,7 @@ func (f inspectFlags) diagnose(
 	}
 	public := diagnostics.Config{
 		Dir: f.Dir, Version: f.version(c), State: diagnostics.Stopped, Now: time.Now, Zone: time.Local, Log: c.log,
+		Unpatched: !store.RepeatsFailedWrites(),
 	}
 	if running != nil {
 		door, err := c.door(ctx, running, job)
