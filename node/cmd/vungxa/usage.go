@@ -144,7 +144,8 @@ func vietnameseOf(v *kong.Value) string {
 // pathMapper reads a path; where fits is given, there is something there that does.
 // An empty one is refused: it would be the directory that someone happens to be in.
 func pathMapper(fits func(os.FileInfo) bool) kong.MapperFunc {
-	return func(ctx *kong.DecodeContext, target reflect.Value) error {
+	var decode kong.MapperFunc
+	decode = func(ctx *kong.DecodeContext, target reflect.Value) error {
 		var path string
 		if err := ctx.Scan.PopValueInto("path", &path); err != nil {
 			return err
@@ -169,11 +170,15 @@ func pathMapper(fits func(os.FileInfo) bool) kong.MapperFunc {
 		}
 		if target.Kind() == reflect.Slice {
 			target.Set(reflect.Append(target, reflect.ValueOf(path)))
+			if ctx.Value.Flag == nil && ctx.Scan.Peek().IsValue() { // A flag is repeated for each path.
+				return decode(ctx, target)
+			}
 			return nil
 		}
 		target.SetString(path)
 		return nil
 	}
+	return decode
 }
 
 // mistakes are kong's sentences about a command line, and ours in Vietnamese.
