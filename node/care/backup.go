@@ -57,7 +57,9 @@ func (n *Node) Backup(ctx context.Context, o BackupOrder) (r BackupReport, err e
 	if err != nil {
 		return r, err
 	}
-	files = append(files, attached...)
+	if len(attached) > 0 {
+		files = append(append(files, attached...), backup.Separator())
+	}
 	about := backup.About{
 		MadeMS: n.Now().UnixMilli(), Program: o.Program, Device: n.Self.Claims.Device,
 		StoreID: keys.StoreID, StoreFormat: store.Format, Certificate: n.Self.Certificate, Sign: n.Self.Sign,

@@ -2,9 +2,10 @@ package care
 
 import (
 	"context"
-	"encoding/hex"
+	"crypto/sha256"
 	"errors"
 	"fmt"
+	"hash"
 	"io"
 	"slices"
 	"strings"
@@ -15,16 +16,6 @@ import (
 
 // backupAttach is the prefix of an attachment's name in a backup. The hash follows it.
 const backupAttach = "attachments/"
-
-// attachments returns a node's attachments as files for a backup. Damaged ones are left out and reported, so that they
-// don't prevent the backup.
-func attachments(ctx context.Context, s *attach.Store) (files []backup.File, left []Finding, err error) {
-	err = s.Each(ctx, func(h attach.Hash) error {
-		files = append(files, storedFile(s, h))
-		return nil
-	}, func(f attach.Finding) { left = append(left, ofAttachments(f)) })
-	return files, left, err
-}
 
 func storedFile(s *attach.Store, h attach.Hash) backup.File {
 	return backup.File{Name: backupAttach + h.String(), Open: func() (io.ReadCloser, error) { return s.Open(h) }}
@@ -63,9 +54,14 @@ type attachSink struct {
 	store *attach.Store
 	wants func(attach.Hash) bool // nil means all
 
-	skip bool   // the current attachment isn't wanted
-	name string // of the current attachment; "" between two
-	at   uint64 // the offset of the next piece
+	stored int // how many it has written
+	gaps   int // how many parts of the backup were unreadable
+
+	skip bool        // the current attachment isn't wanted, or has lost its beginning in a gap
+	name string      // of the current attachment; "" between two
+	want attach.Hash // by that name
+	sum  hash.Hash   // of its pieces so far
+	at   uint64      // the offset of the next piece
 	pipe *io.PipeWriter
 	done chan error
 }
@@ -76,7 +72,7 @@ func (a *attachSink) piece(name string, offset uint64, piece []byte) (err error)
 		if err := a.end(); err != nil {
 			return err
 		}
-		if err := a.begin(name); err != nil {
+		if err := a.begin(name, offset); err != nil {
 			return err
 		}
 	}
@@ -87,40 +83,55 @@ func (a *attachSink) piece(name string, offset uint64, piece []byte) (err error)
 		return fmt.Errorf("the attachment %s of the backup lacks a piece", name)
 	}
 	a.at += uint64(len(piece))
+	a.sum.Write(piece) // It never fails.
 	if _, err := a.pipe.Write(piece); err != nil {
 		return fmt.Errorf("restore an attachment: %w", errors.Join(err, a.end()))
 	}
 	return nil
 }
 
-func (a *attachSink) begin(name string) (err error) {
-	var want attach.Hash
-	b, err := hex.DecodeString(strings.TrimPrefix(name, backupAttach))
-	if err != nil || len(b) != len(want) {
+func (a *attachSink) begin(name string, offset uint64) error {
+	want, ok := attach.ParseHash(strings.TrimPrefix(name, backupAttach))
+	if !ok {
 		return fmt.Errorf("the backup names an attachment %q", name)
 	}
-	copy(want[:], b)
-	a.name, a.at, a.skip = name, 0, a.wants != nil && !a.wants(want)
-	if a.skip {
+	a.name, a.want, a.sum, a.at = name, want, sha256.New(), 0
+	if a.skip = a.wants != nil && !a.wants(want) || a.gaps > 0 && offset > 0; a.skip {
 		return nil
 	}
 	r, w := io.Pipe()
 	a.pipe, a.done = w, make(chan error, 1)
 	go func() {
-		h, _, err := a.store.Put(a.ctx, r)
-		if err == nil && h != want {
-			err = fmt.Errorf("the attachment %s of the backup has another content than its name says", name)
-		}
+		_, _, err := a.store.Put(a.ctx, r)
 		a.done <- errors.Join(err, r.CloseWithError(err))
 	}()
 	return nil
 }
 
-// end waits until the attachment is durable.
+var errOtherContent = errors.New("an attachment of the backup has another content than its name says")
+
+// end waits until the attachment is durable. It stores nothing of one that isn't whole.
 func (a *attachSink) end() error {
 	waits := a.name != "" && !a.skip
 	if a.name = ""; !waits {
 		return nil
 	}
-	return errors.Join(a.pipe.Close(), <-a.done)
+	var cause error
+	if attach.Hash(a.sum.Sum(nil)) != a.want {
+		cause = errOtherContent
+	}
+	err := errors.Join(a.pipe.CloseWithError(cause), <-a.done)
+	if err == nil {
+		a.stored++
+	}
+	return err
+}
+
+// gap drops the attachments that have a piece in an unreadable part of the backup.
+func (a *attachSink) gap() error {
+	a.gaps++
+	if err := a.end(); !errors.Is(err, errOtherContent) {
+		return err
+	}
+	return nil
 }

@@ -16,7 +16,6 @@ import (
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/home"
 	"github.com/vungxa/vungxa/node/store"
-	"github.com/vungxa/vungxa/node/store/backup"
 	"github.com/vungxa/vungxa/node/store/durable"
 )
 
@@ -112,12 +111,12 @@ func (n *Node) MendCertificates(ctx context.Context, o RepairOrder) (mended []st
 		return nil, err
 	}
 	files := nodeFiles{}
-	err = set.Restore(ctx, manifest, backup.Sink{File: func(name string, offset uint64, piece []byte) error {
+	err = set.FilesFrom(ctx, manifest, afterAttachments, func(name string, offset uint64, piece []byte) error {
 		if name != home.FileCertificate && name != backupOfficeKey && path.Dir(name) != home.DirCertificates {
 			return nil
 		}
 		return files.piece(name, offset, piece)
-	}})
+	})
 	if err == nil {
 		mended, err = n.mendOffice(config, files)
 	}

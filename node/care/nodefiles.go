@@ -39,13 +39,6 @@ func (n nodeFiles) piece(name string, offset uint64, piece []byte) error {
 	return nil
 }
 
-func (n nodeFiles) list() (files []backup.File) {
-	for name, b := range n {
-		files = append(files, backup.Bytes(name, b))
-	}
-	return files
-}
-
 // enrol writes the files that make the directory a node again, node.json last.
 func (n nodeFiles) enrol(dir string, config *home.Config, own home.Keys, keys keyring.Keys) error {
 	var peers [][]byte

@@ -80,7 +80,8 @@ func TestAFailedRepairLeavesTheStoreInPlace(t *testing.T) {
 	other.backUp(0)
 	o.save("second")
 	damaged := copyOf(t, o.set)
-	check(t, flip(filesIn(t, filepath.Join(damaged, "parts"))[0]))
+	_, records := o.partsOfScans()
+	check(t, flip(filepath.Join(damaged, testkit.Must(filepath.Rel(o.set, records)))))
 
 	_, err := o.repair(t.Context(), care.RepairOrder{From: damaged})
 	wantError(t, err, node.Damaged, "of backup 1 is damaged")

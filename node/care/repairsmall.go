@@ -270,7 +270,7 @@ func (m *mender) attachedOfSet(o RepairOrder, wants func(attach.Hash) bool) erro
 			return nil
 		}
 		return sink.piece(name, offset, piece)
-	}})
+	}, Gap: sink.gap})
 	if err = errors.Join(err, sink.end()); err == nil {
 		err = m.attachedOfOlder(set, wants)
 	}

@@ -1,10 +1,14 @@
 package care
 
 import (
+	"bytes"
+	"cmp"
 	"context"
 	"crypto/ed25519"
+	"crypto/sha256"
 	"encoding/json"
 	"errors"
+	"fmt"
 	"io"
 	"path/filepath"
 	"strings"
@@ -51,13 +55,18 @@ type Restored struct {
 	Dir       string `json:"dir"` // the restored node's data directory
 	// DecisionsMS is until when a server's decisions have all come back from the set's journal, or zero.
 	DecisionsMS int64 `json:"decisions_ms,omitempty"`
+	// DamagedParts counts the parts of the backup that couldn't be read. They held nothing but attachments.
+	DamagedParts int `json:"damaged_parts,omitempty"`
+	// MissingFiles counts the attachments that the node lacks after such a restore. Package daemon fills it in.
+	MissingFiles int `json:"missing_files,omitempty"`
 }
 
 // Restore makes a node from a backup, in an empty directory. It is the same device with a
 // new store id and data key. It writes under a new incarnation, as others may hold what
 // it wrote after the backup, which would be a second history of its logs. All of the
-// backup is verified, and compared with what was stored. node.json is written last and
-// makes the directory a node. The next restore removes what an interrupted one has left.
+// backup is verified, and compared with what was stored. Attachments in unreadable parts are left out, and any other
+// damage is an error. node.json is written last and makes the directory a node. The next restore removes what an
+// interrupted one has left.
 func Restore(ctx context.Context, dir string, o RestoreOrder, opts Options) (r Restored, err error) {
 	set, err := backup.Open(o.From, o.Who...)
 	if err != nil {
@@ -83,7 +92,7 @@ func Restore(ctx context.Context, dir string, o RestoreOrder, opts Options) (r R
 	if err != nil {
 		return r, err
 	}
-	files, err := restoreStore(ctx, dir, o.From, ring.Keys(), set, m, opts)
+	files, gaps, err := restoreStore(ctx, dir, o.From, ring.Keys(), set, m, opts)
 	if err != nil {
 		return r, err
 	}
@@ -102,7 +111,7 @@ func Restore(ctx context.Context, dir string, o RestoreOrder, opts Options) (r R
 	}
 	r = Restored{
 		Number: m.Number, MadeMS: m.MadeMS, Device: claims.Device.String(), Name: claims.Name, Authority: config.Authority,
-		Items: m.Items, Bytes: m.Bytes, Dir: dir,
+		Items: m.Items, Bytes: m.Bytes, Dir: dir, DamagedParts: gaps,
 	}
 	return r, home.Finish(dir)
 }
@@ -123,7 +132,7 @@ func IsProtectedBackup(ctx context.Context, o RestoreOrder) (protected bool, err
 	}
 	var config *home.Config
 	files := nodeFiles{}
-	err = set.Restore(ctx, m, backup.Sink{File: func(name string, offset uint64, piece []byte) error {
+	err = set.FilesFrom(ctx, m, home.FileConfig, func(name string, offset uint64, piece []byte) error {
 		if name != home.FileConfig {
 			return nil
 		}
@@ -131,62 +140,41 @@ func IsProtectedBackup(ctx context.Context, o RestoreOrder) (protected bool, err
 			return err // More pieces may follow. Restore refuses a node.json that can't be read.
 		}
 		return io.EOF // The rest of the backup needn't be read.
-	}})
+	})
 	if config != nil {
 		return config.Protected, nil
 	}
 	return false, err
 }
 
-// restoreStore creates the store and attachments in dir from the backup m, and returns the backup's other files. from
-// is the set's directory.
+// restoreStore creates the store and attachments in dir from the backup m. It returns the backup's other files, and how
+// many parts it has passed over. from is the set's directory.
 func restoreStore(
 	ctx context.Context, dir, from string, keys keyring.Keys, set *backup.Set, m *backup.Manifest, opts Options,
-) (files nodeFiles, err error) {
+) (files nodeFiles, gaps int, err error) {
 	s, err := store.OpenAs(filepath.Join(dir, home.DirStore), store.Options{Log: opts.Log, Keys: keys, Now: opts.Now, Busy: opts.Busy}, m.StoreFormat)
 	if err != nil {
-		return nil, err
+		return nil, 0, err
 	}
 	defer func() { err = errors.Join(err, s.Close()) }()
-	files = nodeFiles{}
 	there, err := attach.OpenStore(filepath.Join(dir, home.DirAttachments), attach.Options{Keys: keys})
 	if err != nil {
-		return nil, err
+		return nil, 0, err
 	}
 	attached := &attachSink{ctx: ctx, store: there}
-	err = s.Load(func(put func(key, value []byte) error) error {
-		return set.Restore(ctx, m, backup.Sink{Item: put, File: func(name string, offset uint64, piece []byte) error {
-			if strings.HasPrefix(name, backupAttach) {
-				return attached.piece(name, offset, piece)
-			}
-			return files.piece(name, offset, piece)
-		}})
-	})
-	if err = errors.Join(err, attached.end()); err != nil {
-		return nil, err
-	}
-	list, _, err := attachments(ctx, there) // a damaged attachment makes the list differ
-	if err != nil {
-		return nil, err
-	}
-	same, err := set.Same(ctx, m, backup.Node(append(list, files.list()...), s.Loaded))
-	if err != nil {
-		return nil, err
-	}
-	if !same {
-		return nil, node.Errorf(node.Damaged, "Kho vừa khôi phục không giống bản sao lưu: đĩa mới có thể bị lỗi. Hãy thử đĩa khác.",
-			"the restored data differ from the backup: the new disk may be faulty; try another one")
+	if files, err = loadAndCompare(ctx, s, attached, set, m); err != nil {
+		return nil, 0, err
 	}
 	if err := s.Forget(); err != nil {
-		return nil, err
+		return nil, 0, err
 	}
 	if err := obeyLater(ctx, s, set, m); err != nil {
-		return nil, err
+		return nil, 0, err
 	}
 	// Package backups notes a backup when it is finished, so the store in it knows at most the one before.
 	note, err := json.Marshal(payload.BackupNote{To: from, MadeMS: m.MadeMS, Recovery: true})
 	if err != nil {
-		return nil, err
+		return nil, 0, err
 	}
 	err = s.Update(func(tx *store.Tx) error {
 		now := opts.Now()
@@ -196,7 +184,49 @@ func restoreStore(
 		noted := tx.PutLocal(payload.BackupKind, payload.LastBackup, note)
 		return errors.Join(noted, BeginEpoch(tx, now.Unix()), rollback.RecordRestore(tx, m.MadeMS, now.UnixMilli()))
 	})
-	return files, err
+	return files, attached.gaps, err
+}
+
+// loadAndCompare writes a backup's items and attachments, reads them back, and returns its other files.
+func loadAndCompare(
+	ctx context.Context, s *store.Store, attached *attachSink, set *backup.Set, m *backup.Manifest,
+) (nodeFiles, error) {
+	files, given, stored := nodeFiles{}, sha256.New(), sha256.New()
+	err := s.Load(func(put func(key, value []byte) error) error {
+		return set.Restore(ctx, m, backup.Sink{
+			Item: func(key, value []byte) error { return errors.Join(hashItem(given, key, value), put(key, value)) },
+			File: func(name string, offset uint64, piece []byte) error {
+				if strings.HasPrefix(name, backupAttach) {
+					return attached.piece(name, offset, piece)
+				}
+				return files.piece(name, offset, piece)
+			},
+			Gap: attached.gap,
+		})
+	})
+	if ended := attached.end(); err != nil || ended != nil {
+		return nil, cmp.Or(err, ended)
+	}
+	sound := 0
+	count := func(attach.Hash) error { sound++; return nil }
+	if err := attached.store.Each(ctx, count, func(attach.Finding) {}); err != nil { // It skips a damaged one.
+		return nil, err
+	}
+	err = s.Loaded(func(key, value []byte) error { return cmp.Or(ctx.Err(), hashItem(stored, key, value)) })
+	if err != nil {
+		return nil, fmt.Errorf("compare with backup %d: %w", m.Number, err)
+	}
+	if sound != attached.stored || !bytes.Equal(given.Sum(nil), stored.Sum(nil)) {
+		return nil, node.Errorf(node.Damaged,
+			"Kho vừa khôi phục không giống bản sao lưu: đĩa mới có thể bị lỗi. Hãy thử đĩa khác.",
+			"the restored data differ from the backup: the new disk may be faulty; try another one")
+	}
+	return files, nil
+}
+
+func hashItem(sum io.Writer, key, value []byte) error {
+	_, err := fmt.Fprintf(sum, "%d %d %s%s", len(key), len(value), key, value)
+	return err
 }
 
 // obeyLater copies the erasure orders from the set's later backups. The engine carries them out when it opens, before

@@ -20,7 +20,8 @@ func TestRestoreRefusesABadBackupAndMakesNoNode(t *testing.T) {
 	o.backUp(0)
 	type order = care.RestoreOrder
 	part := func(harm func(string) error) func(*order) error {
-		return func(r *order) error { return harm(filesIn(t, filepath.Join(r.From, "parts"))[0]) }
+		_, records := o.partsOfScans()
+		return func(r *order) error { return harm(filepath.Join(r.From, testkit.Must(filepath.Rel(o.set, records)))) }
 	}
 	manifest := func(harm func(string) error) func(*order) error {
 		return func(r *order) error { return harm(manifestFile(r.From, 1)) }

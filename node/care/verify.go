@@ -194,7 +194,9 @@ func VerifyBackups(ctx context.Context, set *backup.Set, tell func(Finding) erro
 	var wrong []brokenBackup
 	v.Backups, err = set.CheckAll(ctx, func(p backup.Problem) {
 		if n := len(wrong); n > 0 && wrong[n-1].first.Number == p.Number {
-			wrong[n-1].count++
+			if wrong[n-1].count++; wrong[n-1].first.OnlyAttachments && !p.OnlyAttachments {
+				wrong[n-1].first = p
+			}
 			return
 		}
 		wrong = append(wrong, brokenBackup{p, 1})
@@ -211,8 +213,8 @@ func VerifyBackups(ctx context.Context, set *backup.Set, tell func(Finding) erro
 	return v, err
 }
 
-// brokenBackup is a backup with faults. Only the first is reported; the others, which
-// mostly have the same cause, are counted.
+// brokenBackup is a backup with faults. Only the first that prevents a restore is reported, or else the first of all.
+// The others, which mostly have the same cause, are counted.
 type brokenBackup struct {
 	first backup.Problem
 	count int

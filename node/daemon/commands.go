@@ -5,6 +5,7 @@ import (
 	"errors"
 	"io"
 
+	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/care"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/home"
@@ -61,7 +62,8 @@ func (d *Daemon) Backup(ctx context.Context, o BackupOrder) (BackupReport, error
 }
 
 // Restore restores a backup as [care.Restore] does, within an office's memory limit, since even a hub may be restored
-// on a small machine. A server also gets back what it has decided since.
+// on a small machine. A server also gets back what it has decided since. Attachments that a damaged backup lacks
+// are noted as vanished, so that peers are asked for them.
 func Restore(ctx context.Context, dir string, o RestoreOrder, opts Options) (Restored, error) {
 	maintenance.LimitMemory()
 	r, err := care.Restore(ctx, dir, o, opts.forCare(maintenance.OverMemoryLimit))
@@ -70,6 +72,14 @@ func Restore(ctx context.Context, dir string, o RestoreOrder, opts Options) (Res
 	}
 	if r.DecisionsMS, err = restoreDecisions(ctx, dir, o, opts); err != nil {
 		return r, errDecisionsNotRestored(dir, err)
+	}
+	if r.DamagedParts > 0 {
+		if r.MissingFiles, err = recoverAfterRestore(ctx, dir, o, opts); err != nil {
+			return r, node.Errorf(node.Unavailable,
+				"Chưa đếm được các tệp đính kèm bị thiếu. Hãy xóa thư mục %s rồi chạy lại cùng lệnh này: %w",
+				"the missing attachments couldn't be counted; remove the directory %s and run the same command "+
+					"again: %w", dir, err)
+		}
 	}
 	return r, nil
 }

@@ -2,32 +2,65 @@ package daemon
 
 import (
 	"context"
+	"errors"
 	"strconv"
 
 	"github.com/vungxa/vungxa/node/acts"
 	"github.com/vungxa/vungxa/node/attach"
+	"github.com/vungxa/vungxa/node/care"
 	"github.com/vungxa/vungxa/node/internal/machine/lostfiles"
+	"github.com/vungxa/vungxa/node/store/backup"
+	"github.com/vungxa/vungxa/node/store/keyring"
 )
 
 // lostFiles returns the service for vanished attachments. A running node makes it with its parts, a command on first
 // use.
 func (d *Daemon) lostFiles() *lostfiles.Service {
 	if d.losses == nil {
-		cfg := lostfiles.Config{
-			Index: d.engine.AttachmentIndex(), Attachments: d.attachments, Restore: d.files.Restore, Log: d.opts.Log,
-			Copies:        d.dailyBackups().Copies,
-			Offer:         func(h attach.Hash) { d.currentReplica().Came(h) },
-			SendHeartbeat: func() { d.heartbeats.SendNow() },
-			Audit: func(ctx context.Context, officer string, count int) error {
-				return d.acts().Note(ctx, acts.Act{Kind: acts.FilesLost, By: officer, About: strconv.Itoa(count)})
-			},
-		}
-		if !d.files.Server {
-			cfg.Author = &d.self.Claims.Device
-		}
-		d.losses = lostfiles.New(cfg)
+		d.losses = lostfiles.New(d.lostFilesConfig())
 	}
 	return d.losses
+}
+
+func (d *Daemon) lostFilesConfig() lostfiles.Config {
+	cfg := lostfiles.Config{
+		Index: d.engine.AttachmentIndex(), Attachments: d.attachments, Restore: d.files.Restore, Log: d.opts.Log,
+		Copies:        d.dailyBackups().Copies,
+		Offer:         func(h attach.Hash) { d.currentReplica().Came(h) },
+		SendHeartbeat: func() { d.heartbeats.SendNow() },
+		Audit: func(ctx context.Context, officer string, count int) error {
+			return d.acts().Note(ctx, acts.Act{Kind: acts.FilesLost, By: officer, About: strconv.Itoa(count)})
+		},
+	}
+	if !d.files.Server {
+		cfg.Author = &d.self.Claims.Device
+	}
+	return cfg
+}
+
+// recoverAfterRestore notes the attachments that a node lacks which was just restored, and counts those of which the
+// set's other backups have no copy either. The node can't open that set later, because it has a new data key.
+func recoverAfterRestore(ctx context.Context, dir string, o RestoreOrder, opts Options) (missing int, err error) {
+	set, err := backup.Open(o.From, o.Who...)
+	if err != nil {
+		return 0, err
+	}
+	defer func() { err = errors.Join(err, set.Close()) }()
+	opts.Secrets = []keyring.Secret{o.Secret}
+	d, err := OpenStored(dir, opts)
+	if err != nil {
+		return 0, err
+	}
+	defer func() { err = errors.Join(err, d.Close()) }()
+	cfg := d.lostFilesConfig()
+	cfg.Offer = func(attach.Hash) {} // No peer is connected.
+	cfg.Copies = func(ctx context.Context, wanted []attach.Hash, found func(attach.Hash, []byte) error) error {
+		return care.FindCopies(ctx, set, wanted, func(h attach.Hash, _ *backup.Manifest, content []byte) error {
+			return found(h, content)
+		})
+	}
+	lost, restored, err := lostfiles.New(cfg).Recover(ctx)
+	return lost - restored, err
 }
 
 // recoverFiles starts the recovery of vanished attachments. A command on a stopped node recovers none.

@@ -81,6 +81,18 @@ func (r restoreCmd) Run(ctx context.Context, c *console) error {
 	c.say("Đã khôi phục %q vào %s từ bản số %d, lúc %s: %d mẩu dữ liệu, %s.",
 		"Restored %q to %s from backup %d, of %s: %d pieces of data, %s.",
 		done.Name, done.Dir, done.Number, c.when(done.MadeMS), done.Items, c.bytes(done.Bytes))
+	if done.DamagedParts > 0 {
+		c.say("Bản sao lưu có %d phần bị hỏng, chỉ chứa tệp đính kèm; các hồ sơ vẫn nguyên. "+
+			"Đừng dùng ổ này để sao lưu nữa.",
+			"Damaged parts of the backup: %d. They held only attachments, so the records are whole. "+
+				"Don't back up to this drive again.", done.DamagedParts)
+	}
+	if done.MissingFiles > 0 {
+		c.say("Còn thiếu %d tệp đính kèm. Khi chạy, máy này sẽ xin lại từ các máy khác; "+
+			"xem danh sách ở Sổ khác › Máy này.",
+			"Missing attachments: %d. Once it runs, this machine asks the others for them, "+
+				"and lists them under Other registers › This machine.", done.MissingFiles)
+	}
 	if done.DecisionsMS != 0 {
 		c.say("Các quyết định về sau đã trở lại tới lúc nơi sao lưu còn ghi được: %s. Hãy làm lại những gì sau lúc đó.",
 			"The later decisions are back as far as the backups reach: %s. Repeat any that were made after that.",

@@ -1,13 +1,15 @@
 package backup
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"sort"
 )
 
 // FilesFrom calls f with the pieces of the files in a node's backup whose names don't sort before from. It finds them
-// by bisection, so it reads few parts however many attachments and records the backup holds.
+// by bisection, so it reads few parts however many attachments and records the backup holds. Damage to other
+// attachments than those that it passes on doesn't stop it.
 func (s *Set) FilesFrom(
 	ctx context.Context, m *Manifest, from string, f func(name string, offset uint64, piece []byte) error,
 ) error {
@@ -22,15 +24,11 @@ func (s *Set) StoreItems(ctx context.Context, m *Manifest, f func(key, value []b
 // itemsFrom passes to a sink the items of one kind whose keys don't sort before from.
 func (s *Set) itemsFrom(ctx context.Context, m *Manifest, kind byte, from string, to Sink) error {
 	start := string(append([]byte{kind}, from...))
-	count := len(m.table) / partRow
-	row := func(i int) part { return readPart(m.table[i*partRow:]) }
 	var err error
-	after := sort.Search(count, func(i int) bool {
-		key, readErr := s.firstKey(row(i))
-		if readErr != nil {
-			err = partError(i+1, m, readErr)
-		}
-		return key > start
+	after := sort.Search(m.Parts, func(i int) bool {
+		key, found, stalled := s.keyFrom(m, i)
+		err = cmp.Or(err, stalled)
+		return !found || key > start+firstPiece
 	})
 	if err != nil {
 		return err
@@ -45,33 +43,11 @@ func (s *Set) itemsFrom(ctx context.Context, m *Manifest, kind byte, from string
 		}
 		return to.take(key, value)
 	}}
-	for i := max(0, after-1); i < count && ctx.Err() == nil; i++ {
-		plain, err := s.readPart(row(i))
-		if err == nil {
-			err = r.part(plain)
-		}
-		if errors.Is(err, errEnd) {
-			return nil
-		}
-		if err != nil {
-			return partError(i+1, m, err)
-		}
+	if start > string(itemFile)+attachmentsEnd {
+		r.gap = func() error { return nil }
 	}
-	return ctx.Err()
-}
-
-// firstKey remembers its answers, because a search for many files in many backups meets the same parts again and again.
-func (s *Set) firstKey(p part) (string, error) {
-	if key, known := s.firstKeys.Load(p.name); known {
-		return key.(string), nil
+	if err := s.readParts(ctx, m, max(0, after-1), &r); !errors.Is(err, errEnd) {
+		return err
 	}
-	plain, err := s.readPart(p)
-	if err != nil {
-		return "", err
-	}
-	key, _, _, err := nextItem(plain)
-	if err == nil {
-		s.firstKeys.Store(p.name, string(key))
-	}
-	return string(key), err
+	return nil
 }

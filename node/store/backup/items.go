@@ -81,11 +81,17 @@ func (f File) items(yield func(key, value []byte) error) (err error) {
 type Sink struct {
 	File func(name string, offset uint64, piece []byte) error
 	Item func(key, value []byte) error
+	// Gap is called in place of each unreadable part that held nothing but attachments. The attachment before it may
+	// lack its end, and the one after it its beginning. If Gap is nil and File isn't, such a part ends the reading.
+	Gap func() error
 }
 
 // Restore reads a node's backup and passes its files and items to a sink.
 func (s *Set) Restore(ctx context.Context, m *Manifest, to Sink) error {
-	return s.Items(ctx, m, to.take)
+	if to.File == nil && to.Gap == nil {
+		to.Gap = func() error { return nil }
+	}
+	return s.readAll(ctx, m, &reader{f: to.take, gap: to.Gap})
 }
 
 // take passes one item of a backup to the function for its kind.
@@ -108,7 +114,8 @@ func (to Sink) take(key, value []byte) error {
 		"the backup holds a kind of item that this program doesn't know; use a newer version of it")
 }
 
-// Same reports whether items are exactly those of a backup, to verify a restored store. It writes nothing.
+// Same reports whether items are exactly those of a backup, and would be cut into the same parts. It writes nothing.
+// Releases up to 1.2.0 verify a restored store with it.
 func (s *Set) Same(ctx context.Context, m *Manifest, items Items) (bool, error) {
 	w := &writer{set: s, ctx: ctx, dry: true, nameKey: s.derive("part name")}
 	err := items(w.item)

@@ -90,6 +90,8 @@ func (m *Manifest) rows() iter.Seq[part] {
 	}
 }
 
+func (m *Manifest) row(i int) part { return readPart(m.table[i*partRow:]) }
+
 func (s *Set) manifestFile(number uint64) string {
 	return filepath.Join(s.dir, fmt.Sprintf("%06d%s", number, endManifest))
 }

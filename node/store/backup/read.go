@@ -20,25 +20,47 @@ import (
 // before any of it is given; one that is missing or damaged ends it with an error.
 // The slices are f's only until it returns.
 func (s *Set) Items(ctx context.Context, m *Manifest, f func(key, value []byte) error) error {
-	r := reader{f: f}
-	i := 0
-	for row := range m.rows() {
-		i++
+	return s.readAll(ctx, m, &reader{f: f})
+}
+
+func (s *Set) readAll(ctx context.Context, m *Manifest, r *reader) error {
+	if err := s.readParts(ctx, m, 0, r); err != nil {
+		return err
+	}
+	if r.items != m.Items && !r.skipped {
+		return node.Errorf(node.Damaged,
+			"Bản sao lưu số %d có %d mẩu dữ liệu, phải là %d. Hãy dùng một bản khác (`vungxa restore --number`).",
+			"backup %d holds %d items and should hold %d; use another one (`vungxa restore --number`)",
+			m.Number, r.items, m.Items)
+	}
+	return nil
+}
+
+// readParts passes a backup's parts to a reader, from the index first on.
+func (s *Set) readParts(ctx context.Context, m *Manifest, first int, r *reader) error {
+	for i := first; i < m.Parts; i++ {
 		if err := ctx.Err(); err != nil {
 			return err
 		}
-		plain, err := s.readPart(row)
+		plain, err := s.readPart(m.row(i))
+		if err != nil && r.gap != nil {
+			if err := s.passOver(m, i, err); err != nil {
+				return err
+			}
+			r.skipped = true
+			if err := r.gap(); err != nil {
+				return err
+			}
+			continue
+		}
 		if err == nil {
 			err = r.part(plain)
 		}
 		if err != nil {
-			return partError(i, m, err)
+			return partError(i+1, m, err)
 		}
 	}
-	if r.items != m.Items {
-		return node.Errorf(node.Damaged, "Bản sao lưu số %d có %d mẩu dữ liệu, phải là %d. Hãy dùng một bản khác (`vungxa restore --number`).", "backup %d holds %d items and should hold %d; use another one (`vungxa restore --number`)", m.Number, r.items, m.Items)
-	}
-	return nil
+	return ctx.Err()
 }
 
 // stop wraps an error of the callback, so that it isn't reported as damage.
@@ -65,18 +87,20 @@ func partError(i int, m *Manifest, err error) error {
 		i, m.Parts, m.Number)}
 }
 
-// Present checks that all parts of a backup exist and have the right size, without reading them. It is a quick check
-// before starting a restore.
+// Present checks that the parts of a backup exist and have the right size, without reading them. It is a quick check
+// before starting a restore, so it excuses those that hold only attachments.
 func (s *Set) Present(m *Manifest) error {
-	i := 0
-	for row := range m.rows() {
-		i++
+	for i := range m.Parts {
+		row := m.row(i)
 		info, err := s.place().Stat(s.partFile(row.name))
 		if err == nil && info.Size() != int64(row.sealed) {
 			err = errPart
 		}
 		if err != nil {
-			return partError(i, m, err)
+			err = s.passOver(m, i, err)
+		}
+		if err != nil {
+			return err
 		}
 	}
 	return nil
@@ -92,9 +116,12 @@ func (s *Set) readPart(row part) ([]byte, error) {
 
 // reader iterates over items and checks their order.
 type reader struct {
-	f     func(key, value []byte) error
-	last  []byte
-	items uint64
+	f   func(key, value []byte) error
+	gap func() error // unless nil, is called in place of an unreadable part that held only attachments
+
+	last    []byte
+	items   uint64
+	skipped bool
 }
 
 func (r *reader) part(b []byte) error {
@@ -120,6 +147,8 @@ type Problem struct {
 	Number uint64    `json:"number"` // of the backup
 	Where  string    `json:"where"`
 	What   node.Text `json:"what"`
+	// OnlyAttachments is set for a part that holds nothing else, so that the rest of the backup can be restored.
+	OnlyAttachments bool `json:"only_attachments,omitempty"`
 }
 
 // Check reads all parts of a backup and calls found with each problem. It skips the parts in checked, and adds the good
@@ -137,12 +166,22 @@ func (s *Set) Check(ctx context.Context, m *Manifest, checked map[Digest]bool, f
 			continue
 		}
 		plain, err := s.readPart(row)
+		onlyAttachments := err != nil && s.passOver(m, i-1, err) == nil
 		if err == nil {
 			err = r.part(plain)
 		}
 		if err != nil {
 			whole = false
-			found(Problem{m.Number, fmt.Sprintf("%d/%d %s", i, m.Parts, s.shortName(row.name)), node.Reason(partError(i, m, err))})
+			what := node.Reason(partError(i, m, err))
+			if onlyAttachments {
+				what = node.Textf(
+					"Phần %d/%d của bản sao lưu số %d bị hỏng hoặc thiếu. Phần này chỉ chứa tệp đính kèm, nên hồ sơ "+
+						"vẫn khôi phục được.",
+					"part %d of %d of backup %d is damaged or missing. It holds only attachments, so the records "+
+						"can still be restored.", i, m.Parts, m.Number)
+			}
+			where := fmt.Sprintf("%d/%d %s", i, m.Parts, s.shortName(row.name))
+			found(Problem{Number: m.Number, Where: where, What: what, OnlyAttachments: onlyAttachments})
 			continue
 		}
 		if checked != nil {
@@ -150,7 +189,7 @@ func (s *Set) Check(ctx context.Context, m *Manifest, checked map[Digest]bool, f
 		}
 	}
 	if whole && r.items != m.Items {
-		found(Problem{m.Number, "", node.Textf("Bản sao lưu có %d mẩu dữ liệu, phải là %d.",
+		found(Problem{Number: m.Number, What: node.Textf("Bản sao lưu có %d mẩu dữ liệu, phải là %d.",
 			"the backup holds %d items and should hold %d", r.items, m.Items)})
 	}
 	return nil
@@ -171,11 +210,11 @@ func (s *Set) CheckAll(ctx context.Context, found func(Problem)) (backups int, e
 	for i, n := range numbers {
 		m, err := s.Manifest(n)
 		if err != nil {
-			found(Problem{n, filepath.Base(s.manifestFile(n)), node.Reason(err)})
+			found(Problem{Number: n, Where: filepath.Base(s.manifestFile(n)), What: node.Reason(err)})
 			continue
 		}
 		if err := s.follows(m, numbers[:i]); err != nil {
-			found(Problem{n, filepath.Base(s.manifestFile(n)), node.Reason(err)})
+			found(Problem{Number: n, Where: filepath.Base(s.manifestFile(n)), What: node.Reason(err)})
 		}
 		if err := s.Check(ctx, m, checked, found); err != nil {
 			return len(numbers), err

@@ -11,6 +11,7 @@ import (
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/crdt/wire"
+	"github.com/vungxa/vungxa/internal/drivefs"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/attach"
 	"github.com/vungxa/vungxa/node/engine"
@@ -108,7 +109,7 @@ func (j *Journal) Take(ctx context.Context, s Server) {
 // TakeRestored is like Take for a server that was just restored from the set in dir. It returns until when all
 // decisions are back, or zero if the set has no journal that closes the gap.
 func (j *Journal) TakeRestored(ctx context.Context, s Server, dir string, keys keyring.Keys) (int64, error) {
-	t := &taking{Server: s, journal: j, folder: folderIn(dir, keys, false), lost: true}
+	t := &taking{Server: s, journal: j, folder: folderIn(dir, keys, false), lost: true, restoring: true}
 	if err := t.run(ctx); err != nil || t.incomplete {
 		return 0, err
 	}
@@ -121,6 +122,7 @@ type taking struct {
 	journal *Journal
 	folder  folder
 
+	restoring  bool // the journal is read only this once
 	lost       bool // the server is known to have lost something
 	incomplete bool // the journal doesn't bring everything back
 	result     rollback.Recovery
@@ -243,7 +245,8 @@ func (t *taking) takeAttachment(ctx context.Context, h attach.Hash) error {
 	days, err := t.folder.days()
 	for _, day := range days {
 		content, err := t.folder.read(file{day, t.folder.attachmentName(h)})
-		if errors.Is(err, fs.ErrNotExist) || node.CodeOf(err) == node.Damaged {
+		unreadable := err != nil && !errors.Is(err, drivefs.ErrStalled)
+		if errors.Is(err, fs.ErrNotExist) || node.CodeOf(err) == node.Damaged || unreadable && t.restoring {
 			continue
 		}
 		if err == nil {

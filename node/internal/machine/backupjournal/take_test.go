@@ -4,6 +4,8 @@ import (
 	"errors"
 	"fmt"
 	"os"
+	"path/filepath"
+	"slices"
 	"testing"
 	"time"
 
@@ -52,6 +54,19 @@ func TestServerThatWasPutBackTakesEverythingAtItsStart(t *testing.T) {
 	equal(t, "the recovery", *state.Recovery, fmt.Sprintf("{%d 4 2}", s.now.UnixMilli()))
 	back.pass()
 	equal(t, "reopenings", back.reopenings, "0")
+}
+
+func TestAnUnreadableAttachmentDoesNotStopARestore(t *testing.T) {
+	s, snapshot := busyDay(t)
+	_, h := s.decideWithFile("có tệp", "văn bản")
+	s.pass()
+	name := testkit.Must(filepath.Glob(filepath.Join(s.set.Dir, "journal-*", "*", s.folder().attachmentName(h))))[0]
+	testkit.Check(t, errors.Join(os.Remove(name), os.Symlink(name, name))) // Reading it fails with ELOOP.
+	back := s.start(snapshot, away())
+	testkit.Must(back.journal.TakeRestored(t.Context(), back.Server, s.set.Dir, s.set.JournalKeys))
+	if !slices.Contains(back.decisions(), "có tệp") || testkit.Must(back.Attachments.Has(h)) {
+		t.Errorf("the decisions are %v; want the last one too, without its file", back.decisions())
+	}
 }
 
 func TestJournalThatAppearsLaterReplacesNothingNewer(t *testing.T) {
