@@ -263,6 +263,13 @@ type guardedConn struct {
 	disk *disk
 }
 
+func (c guardedConn) Read(b []byte) (int, error) {
+	if err := c.disk.err(); err != nil {
+		return 0, err
+	}
+	return c.Conn.Read(b)
+}
+
 func (c guardedConn) Write(b []byte) (int, error) {
 	if err := c.disk.err(); err != nil {
 		return 0, err

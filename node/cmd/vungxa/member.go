@@ -83,7 +83,7 @@ var memberStates = map[string]node.Text{
 	"serves":  {VI: "đang phục vụ", EN: "serves"},
 	"waits":   {VI: "chờ các máy khác", EN: "waits for the others"},
 	"filling": {VI: "đang lấy lại dữ liệu", EN: "fills itself"},
-	"full":    {VI: "ổ đĩa đầy", EN: "its disk is full"},
+	"full":    {VI: "ổ đĩa đầy hoặc lỗi", EN: "its disk is full or failing"},
 	"away":    {VI: "không trả lời", EN: "doesn't answer"},
 	"joins":   {VI: "đang được thêm", EN: "is being added"},
 	"leaves":  {VI: "đang được bỏ", EN: "is being removed"},
@@ -107,9 +107,9 @@ var groupStates = map[string]node.Text{
 	},
 	"full": {
 		VI: "Ổ đĩa đầy nên {tỉnh} không nhận gì; các {xã} vẫn giữ những gì đã lưu. Hãy xóa bớt tệp khác hoặc tăng " +
-			"dung lượng ổ. Sau đó máy chủ tự làm việc tiếp.",
+			"dung lượng ổ; nếu ổ còn chỗ, hãy nhờ kiểm tra ổ. Sau đó máy chủ tự làm việc tiếp.",
 		EN: "A full disk keeps the {province} from taking anything; {offices} keep what they save. Remove other files " +
-			"or enlarge the disk. The server then goes on by itself.",
+			"or enlarge the disk; if it has room, have it checked. The server then goes on by itself.",
 	},
 	"lost": {
 		VI: "Từ máy này không thấy đa số máy chủ, nên nó không nhận gì; các {xã} vẫn giữ những gì đã lưu. " +
