@@ -28,7 +28,9 @@ import (
 	"os"
 	"path/filepath"
 	"sync"
+	"syscall"
 
+	"github.com/vungxa/vungxa/internal/oserr"
 	"github.com/vungxa/vungxa/internal/osfile"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/store/durable"
@@ -103,7 +105,8 @@ func OpenStore(dir string, opts Options) (*Store, error) {
 	if s.max == 0 {
 		s.max = MaxBytes
 	}
-	if err := os.RemoveAll(filepath.Join(dir, dirIncoming)); err != nil {
+	err := os.RemoveAll(filepath.Join(dir, dirIncoming))
+	if err != nil && !oserr.Is(err, syscall.EROFS) { // A read-only disk can still be backed up.
 		return nil, fmt.Errorf("open the attachments: %w", err)
 	}
 	if err := s.damage.load(dir); err != nil {

@@ -3,6 +3,7 @@ package daemon
 import (
 	"context"
 	"errors"
+	"os"
 	"path/filepath"
 	"slices"
 	"time"
@@ -32,6 +33,13 @@ func (d *Daemon) lock() error {
 			return err
 		}
 		d.onRelease(d.unlock)
+	}
+	if err := home.CheckWritable(d.dir); err != nil {
+		if !d.opts.OnlyReads || d.forRunning {
+			return err
+		}
+		d.onReadOnlyDisk = true
+		return refound.Finish(d.dir) // It fails if the directory is half changed.
 	}
 	return errors.Join(home.Finish(d.dir), refound.Finish(d.dir))
 }
@@ -113,11 +121,28 @@ func (d *Daemon) openStoreOnly() (err error) {
 	if d.opts.NoReserves {
 		options.Ballast, options.SparseLogs = -1, true
 	}
+	if d.onReadOnlyDisk {
+		return d.openStoreCopy(options)
+	}
 	if d.store, err = store.Open(filepath.Join(d.dir, home.DirStore), options); err != nil {
 		return err
 	}
 	d.onClose(d.store.Close)
 	return d.orLater(func() error { return home.MarkMade(d.dir) })
+}
+
+func (d *Daemon) openStoreCopy(options store.Options) error {
+	if err := d.hasStored(); err != nil {
+		return err
+	}
+	d.opts.Log.Warn("the disk refuses writes, so the store is read from an encrypted copy", "in", os.TempDir())
+	copied, remove, err := store.OpenCopy(filepath.Join(d.dir, home.DirStore), options)
+	if err != nil {
+		return err
+	}
+	d.store = copied
+	d.onClose(func() error { return errors.Join(copied.Close(), remove()) })
+	return nil
 }
 
 func (d *Daemon) openEngine() (err error) {
@@ -205,8 +230,10 @@ func (d *Daemon) openKeys() (err error) {
 		d.opts.Log.Warn("the key file is damaged: `vungxa keys list` shows which slot; " +
 			"add a new one and keep a copy of the file")
 	}
-	if err := d.careNode().SettleRotation(); err != nil {
-		return err
+	if p.Rotating || !d.onReadOnlyDisk { // Otherwise there are only leftovers to remove.
+		if err := d.careNode().SettleRotation(); err != nil {
+			return err
+		}
 	}
 	return protection.Settle(d.dir, d.ring)
 }

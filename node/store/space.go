@@ -247,6 +247,9 @@ func (s *Store) tend() error {
 	if err := s.refusesWrites(); err != nil {
 		return err
 	}
+	if s.isCopy {
+		return errCopy
+	}
 	wanted := s.wantedSizes()
 	if wanted.large {
 		s.space.enlarge()

@@ -59,6 +59,7 @@ type Store struct {
 	ingested  int             // bytes written since memory was last looked at
 	lastItems indexItems      // of the last commit
 	recovered Recovered       // set by Open
+	isCopy    bool            // set by OpenCopy
 
 	watchers map[string][]func(name string, value []byte) // by kind of local item; guarded by write
 	stopped  chan struct{}                                // see Stopped

@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"os"
+	"slices"
 
 	"github.com/vungxa/vungxa/internal/agekey"
 	"github.com/vungxa/vungxa/internal/osfile"
@@ -156,6 +157,9 @@ func (at atNode) completeOrder() error {
 	return at.admitted()
 }
 
+// readingJobs also work on a disk that refuses writes.
+var readingJobs = []string{"backup", "dump", "export", "rescue", "verify"}
+
 // ask has the running node do a job, or does it at rest. told gets what either tells
 // meanwhile.
 func ask[R any](at atNode, job string, order any, rest func(*daemon.Daemon) (R, error), told func(json.RawMessage) error) (result R, err error) {
@@ -177,6 +181,7 @@ func ask[R any](at atNode, job string, order any, rest func(*daemon.Daemon) (R, 
 	if err != nil {
 		return result, err
 	}
+	opts.OnlyReads = slices.Contains(readingJobs, job)
 	d, err := at.open(at.dir, opts)
 	if err != nil {
 		return result, err

@@ -67,6 +67,7 @@ func (r dumpCmd) salvaged(ctx context.Context, c *console, tell func(any) error)
 		return daemon.Dumped{}, err
 	}
 	c.warn("Kho không mở được; đây là những gì còn đọc được từ đĩa.", "The store can't be opened; this is what can be read from the disk.")
+	opts.OnlyReads = true
 	return daemon.DumpSalvaged(ctx, r.Dir, opts, tell)
 }
 
