@@ -57,6 +57,8 @@ func newThreeMembers(t *testing.T, change func(i int, c *Config)) *threeMembers 
 	awaitFilled(second)
 	awaitFilled(third)
 	g.check(first.Promote(ctx, g.configs[1].Member), first.Promote(ctx, g.configs[2].Member))
+	// A member refuses its vote to one of whose promotion it hasn't heard, so the leader must not fail before then.
+	g.check(second.Ready(ctx), third.Ready(ctx))
 	return g
 }
 
