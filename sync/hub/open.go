@@ -9,7 +9,6 @@ import (
 	"path/filepath"
 	"slices"
 
-	"github.com/hashicorp/go-hclog"
 	"github.com/hashicorp/raft"
 	wal "github.com/hashicorp/raft-wal"
 	"github.com/hashicorp/raft-wal/segment"
@@ -77,33 +76,6 @@ func (h *Hub) openWAL(c Config, config *raft.Config) (err error) {
 	}
 	h.disk.fsm = h.fsm
 	return osfile.SyncDir(dir) // raft-wal syncs a file's name only in the run that has created it.
-}
-
-// snapshotFiles is Raft's store of snapshots.
-type snapshotFiles struct {
-	*raft.FileSnapshotStore
-	dir string
-}
-
-func openSnapshots(dir string, logger hclog.Logger) (raft.SnapshotStore, error) {
-	files, err := raft.NewFileSnapshotStoreWithLogger(dir, snapshotsKept, logger)
-	return snapshotFiles{files, filepath.Join(dir, dirSnapshots)}, err
-}
-
-// List fails where Raft's own store passes over the only snapshot because it can't read it. Raft would then panic over
-// the entries that its log lacks, or wait for ever for a configuration.
-func (s snapshotFiles) List() ([]*raft.SnapshotMeta, error) {
-	list, err := s.FileSnapshotStore.List()
-	if err != nil || len(list) > 0 {
-		return list, err
-	}
-	entries, err := os.ReadDir(s.dir)
-	for _, entry := range entries {
-		if entry.IsDir() && filepath.Ext(entry.Name()) != ".tmp" {
-			return nil, fmt.Errorf("%w: %s can't be read", ErrSnapshot, filepath.Join(s.dir, entry.Name()))
-		}
-	}
-	return nil, err
 }
 
 func (h *Hub) closeWAL() error {

@@ -1,12 +1,14 @@
 package hub
 
 import (
+	"errors"
 	"io"
 	"os"
 	"path/filepath"
 	"testing"
 	"testing/synctest"
 
+	"github.com/hashicorp/go-hclog"
 	"github.com/hashicorp/raft"
 )
 
@@ -67,4 +69,43 @@ func TestAnOlderProgramNeedsNothingFromAMarker(t *testing.T) {
 	}
 	n.propose(log.next(t))
 	n.holds(2)
+}
+
+func TestScrubRemovesWhatAFailedSnapshotHasLeft(t *testing.T) {
+	dir := t.TempDir()
+	n := start(t, dir, nil)
+	n.propose(newTestLog(1).next(t))
+	left := filepath.Join(dir, "raft", dirSnapshots, "1-2-3.tmp")
+	if err := errors.Join(os.Mkdir(left, 0o700), os.WriteFile(filepath.Join(left, "state.bin"), nil, 0o600)); err != nil {
+		t.Fatal(err)
+	}
+	if err := n.Scrub(t.Context()); err != nil {
+		t.Fatal(err)
+	}
+	if _, err := os.Stat(left); !errors.Is(err, os.ErrNotExist) {
+		t.Errorf("the unfinished snapshot is still there: %v", err)
+	}
+}
+
+// A member may take a snapshot of its own while it receives one.
+func TestANewSnapshotRemovesAFailedOneAndSparesOneThatIsBeingWritten(t *testing.T) {
+	dir := t.TempDir()
+	store := must(openSnapshots(dir, hclog.NewNullLogger()))
+	create := func(index uint64) raft.SnapshotSink {
+		return must(store.Create(1, index, 1, raft.Configuration{}, 0, nil))
+	}
+	open, failed := create(3), create(1)
+	obstacle := filepath.Join(dir, dirSnapshots, failed.ID())
+	if err := os.MkdirAll(filepath.Join(obstacle, "taken"), 0o700); err != nil {
+		t.Fatal(err)
+	}
+	if failed.Close() == nil {
+		t.Fatal("a snapshot was moved to a name that is taken")
+	}
+	if err := errors.Join(create(2).Cancel(), open.Close()); err != nil {
+		t.Fatal(err)
+	}
+	if left := must(filepath.Glob(filepath.Join(dir, dirSnapshots, "*.tmp"))); len(left) > 0 {
+		t.Errorf("still there: %v", left)
+	}
 }
