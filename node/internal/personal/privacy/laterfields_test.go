@@ -121,3 +121,22 @@ func TestAnOlderReleasesOrderKeepsItsMeaningAndTheRestCanBeErased(t *testing.T) 
 		})
 	}
 }
+
+func TestWhatAnOlderOrderHasLeftInTheHistoryCanBeErased(t *testing.T) {
+	o, older := newOffice(t), packOf120()
+	o.reopen(older)
+	c, _ := older.Collection("meetings")
+	place, _ := c.Field(personalAfter120[c.ID])
+	ref := o.add(c.ID, withRequired(older, c, map[string]any{place.Name: "Nhà bà " + name}))
+	id := o.record(ref).ID
+	emptied := engine.Change{Collection: c.ID, Record: &id, Values: map[string]any{place.Name: nil}}
+	testkit.Must(o.box.Save(t.Context(), engine.Save{Officer: admin.ID, Changes: []engine.Change{emptied}}))
+	check(t, o.erase("theo đơn", ref))
+
+	o.reopen(testkit.Pack(t))
+	check(t, o.erase("theo đơn", ref))
+	if left := testkit.Must(o.box.EverWritten(c.ID, id))[place.ID]; len(left) > 0 {
+		t.Errorf("the history still has the place %q", left)
+	}
+	refused(t, "a third order", o.erase("theo đơn", ref), node.Conflict)
+}

@@ -50,6 +50,8 @@ type RefusedRecord struct {
 	Reason node.Text `json:"reason"`
 }
 
+var erasedAlready = node.Text{VI: "Đã xóa rồi.", EN: "It is erased already."}
+
 // refusal returns why a record can't be erased, or nil.
 func (r record) refusal() *node.Text {
 	switch keep := r.c.Privacy.Keep; {
@@ -62,8 +64,8 @@ func (r record) refusal() *node.Text {
 		return &node.Text{VI: "Chưa giải quyết xong nên chưa xóa được.", EN: "It is still open, so it can't be erased yet."}
 	case len(r.personalFields()) == 0:
 		return &node.Text{VI: "Sổ này không có ô dữ liệu cá nhân.", EN: "This register has no personal fields."}
-	case r.whollyErased():
-		return &node.Text{VI: "Đã xóa rồi.", EN: "It is erased already."}
+	case len(r.unerasedFields()) == 0:
+		return &erasedAlready
 	case r.locked:
 		return &node.Text{
 			VI: "Phiếu này đã được mã hóa. Hãy xóa ở một máy được đánh dấu.",
@@ -113,6 +115,10 @@ func (s *Service) Plan(ctx context.Context, refs []string) (plan ErasurePlan, er
 		planned, err := s.planRecord(r)
 		if err != nil {
 			return plan, err
+		}
+		if r.erased() && len(planned.Fields) == 0 && planned.Files == 0 { // Not even its history has anything left.
+			plan.Refused = append(plan.Refused, RefusedRecord{planned.RecordSummary, erasedAlready})
+			continue
 		}
 		planned.Derived = i >= len(refs)
 		plan.Records, plan.records = append(plan.Records, planned), append(plan.records, r)

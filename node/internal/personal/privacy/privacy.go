@@ -98,9 +98,14 @@ func (r record) erased() bool { return len(r.Erased) > 0 }
 
 // whollyErased is like erased, but false while a field that the order doesn't cover has a personal value.
 func (r record) whollyErased() bool {
-	return r.erased() && !slices.ContainsFunc(r.personalFields(), func(f *schema.Field) bool {
-		return !slices.Contains(r.Erased, f.Name) && (r.Values[f.Name] != nil || r.isEncrypted(f))
+	return r.erased() && !slices.ContainsFunc(r.unerasedFields(), func(f *schema.Field) bool {
+		return r.Values[f.Name] != nil || r.isEncrypted(f)
 	})
+}
+
+// unerasedFields returns the personal fields that no order has erased for good.
+func (r record) unerasedFields() []*schema.Field {
+	return slices.DeleteFunc(r.personalFields(), func(f *schema.Field) bool { return slices.Contains(r.Erased, f.Name) })
 }
 
 var errNoRecord = node.Errorf(node.NotFound, "Không có hồ sơ này trên máy này.",
