@@ -2,7 +2,7 @@
 # Says in one sentence which tools are missing and how a Debian machine gets
 # them, before anything is built. Which Go and which Node are new enough, go.mod
 # and package.json say; this script only reads them.
-# With --go-only it leaves out Node and gcc, which the program can be compiled without.
+# With --go-only it leaves out make, Node and gcc, which the program can be compiled without.
 set -eu
 cd "$(dirname "$0")/../.."
 
@@ -21,7 +21,6 @@ finish() {
 }
 
 needs git
-needs make
 
 go_needs=$(sed -n 's/^go \([0-9.]*\).*/\1/p' go.mod)
 go_how="unpack it from https://go.dev/dl/ into /usr/local and put /usr/local/go/bin on PATH"
@@ -33,6 +32,7 @@ else
 fi
 [ "${1:-}" != --go-only ] || finish
 
+needs make
 needs gcc
 [ -e "$(command -v gcc >/dev/null 2>&1 && gcc -print-file-name=crt1.o 2>/dev/null || echo /)" ] ||
   lacks "the C library's headers (apt install libc6-dev)"

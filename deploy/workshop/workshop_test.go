@@ -103,6 +103,14 @@ func TestToolsAreNamedInOneSentence(t *testing.T) {
 	}
 }
 
+// Git Bash has no make, and go.sh checks the tools before it applies the patches.
+func TestCompilingNeedsOnlyGoAndGit(t *testing.T) {
+	path := bare(t, map[string]string{"git": "", "go": "go1.26.0"})
+	if said, ok := call(t, shop(t, "check-tools.sh"), path, "check-tools.sh", "--go-only"); !ok {
+		t.Errorf("it said %q", said)
+	}
+}
+
 func TestStepsAreSummedUp(t *testing.T) {
 	root := shop(t, "step.sh")
 	step := func(args ...string) (string, bool) { return call(t, root, []string{"WHOLE=1"}, "step.sh", args...) }
