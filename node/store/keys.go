@@ -94,6 +94,20 @@ func logNameKey(l crdt.LogID) []byte {
 	return append(k, l.Incarnation[:]...)
 }
 
+// The lengths of the keys that numberKey and seqKey make.
+const (
+	numberKeySize = 5
+	seqKeySize    = 13
+)
+
+// numberOf returns the number in a key that numberKey or seqKey has made.
+func numberOf(key []byte) uint32 {
+	if len(key) < numberKeySize {
+		return 0
+	}
+	return binary.BigEndian.Uint32(key[1:])
+}
+
 func numberKey(kind byte, number uint32) []byte {
 	return binary.BigEndian.AppendUint32([]byte{kind}, number)
 }

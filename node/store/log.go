@@ -116,16 +116,24 @@ func (t *Tx) putLog(l *Log) error {
 	return t.Put(numberKey(keyLog, l.number), b)
 }
 
-// number allocates and stores the short number that identifies a new log in the store's keys.
+// number allocates and stores the short number that identifies a new log in the store's keys. It doesn't rely on the
+// counter alone: if that had vanished, the new log would overwrite the entries of another.
 func (t *Tx) number(l *Log) error {
+	if err := t.refuseRestart(l.ID); err != nil {
+		return err
+	}
 	b, err := t.Meta("logs")
 	if err != nil {
 		return err
 	}
-	l.number = 1
-	if b != nil {
-		l.number = binary.BigEndian.Uint32(b) + 1
+	last, err := t.lastNumber()
+	if err != nil {
+		return err
 	}
+	if b != nil {
+		last = max(last, binary.BigEndian.Uint32(b))
+	}
+	l.number = last + 1
 	n := binary.BigEndian.AppendUint32(nil, l.number)
 	if err := t.PutMeta("logs", n); err != nil {
 		return err
@@ -178,6 +186,13 @@ func (t *Tx) AppendHashed(l *Log, raw []byte, hash crdt.Hash) error {
 // PutEntry rewrites an entry below the log's head, to erase payloads or to fill a hole. The caller has verified it.
 func (t *Tx) PutEntry(l Log, seq uint64, e Stored) error {
 	return t.Put(seqKey(keyEntry, l.number, seq), e.encode())
+}
+
+// Skip moves a log's head forward over entries that are lost, and so leaves a hole. With the log's present head it only
+// makes sure that the log is stored.
+func (t *Tx) Skip(l *Log, head crdt.Head) error {
+	l.Head = head
+	return t.putLog(l)
 }
 
 // DropNext removes a log's oldest stored entry for compaction, and keeps its chain hash.

@@ -36,6 +36,7 @@ type manifest struct {
 	// rewritten says that it begins with a list of what lives, as Badger writes
 	// when it has grown long.
 	rewritten bool
+	emptied   bool // see Store.Emptied
 }
 
 type manifestTable struct {
@@ -75,6 +76,7 @@ func (m *manifest) readChanges(head []byte, past int64) error {
 			return fmt.Errorf("%w: %w", errManifest, err)
 		}
 		m.rewritten = m.rewritten || m.whole == manifestHeader && len(set.Changes) > 0
+		m.emptied = m.emptied || m.empties(set.Changes)
 		for _, c := range set.Changes {
 			m.apply(c)
 		}

@@ -358,6 +358,11 @@ func (s *Store) begin(i *inspection) error {
 	if err := s.readCommit(i); err != nil {
 		return err
 	}
+	// A compaction may lose keys at any moment. What is read before the comparison can't make the heads file forget them.
+	held, err := i.heldHeads()
+	if err != nil {
+		return err
+	}
 	if err := i.settleHeads(); err != nil {
 		return err
 	}
@@ -366,7 +371,7 @@ func (s *Store) begin(i *inspection) error {
 			return fmt.Errorf("check the store: %w", err)
 		}
 	}
-	if err := s.takeUp(i); err != nil {
+	if err := s.takeUp(i, held); err != nil {
 		return err
 	}
 	s.recovered.Unknown = i.lost
@@ -393,7 +398,7 @@ func (s *Store) readCommit(i *inspection) error {
 }
 
 // takeUp starts tracking Badger's files after Badger has opened, so that note can record their state at each commit.
-func (s *Store) takeUp(i *inspection) error {
+func (s *Store) takeUp(i *inspection, held map[crdt.LogID]crdt.Head) error {
 	ids, err := walIDs(s.gen)
 	if err != nil {
 		return err
@@ -415,18 +420,22 @@ func (s *Store) takeUp(i *inspection) error {
 	s.state.Lock()
 	s.unwritten = true
 	s.state.Unlock()
+	if i.lost {
+		maps.Copy(s.heads.heads, i.known.heads)
+	}
+	maps.Copy(s.heads.heads, held)
+	return err
+}
+
+// heldHeads returns the heads of the stored logs.
+func (i *inspection) heldHeads() (map[crdt.LogID]crdt.Head, error) {
 	held := map[crdt.LogID]crdt.Head{}
-	read := i.unread(s.View(func(tx *Tx) error {
+	return held, i.unread(i.View(func(tx *Tx) error {
 		return tx.Logs(func(l Log) error {
 			held[l.ID] = l.Head
 			return nil
 		})
 	}))
-	if i.lost {
-		maps.Copy(s.heads.heads, i.known.heads)
-	}
-	maps.Copy(s.heads.heads, held)
-	return errors.Join(err, read)
 }
 
 // SyncDir makes what was created or renamed in a directory durable.

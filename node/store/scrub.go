@@ -55,6 +55,9 @@ func (s *Store) scrubKeys(ctx context.Context, progress func(keys uint64)) (Scru
 	if err := s.View(w.endLogs); err != nil {
 		return w.done, fmt.Errorf("scrub: %w", err)
 	}
+	if err := w.compareHeads(); err != nil {
+		return w.done, fmt.Errorf("scrub: %w", err)
+	}
 	s.replaceFound(w)
 	w.done.Damage = s.Damage()
 	return w.done, nil
