@@ -36,7 +36,10 @@ const (
 
 // Verify checks the store for inconsistencies while saves continue, and calls report with each; see [verify.Run].
 func (e *Engine) Verify(ctx context.Context, report func(Finding)) error {
-	return verify.Run(ctx, verify.Source{Store: e.cfg.Store, Index: e.search, CheckSeal: e.cfg.CheckSeal, Read: e.readNow, Merger: e.merger}, report)
+	return verify.Run(ctx, verify.Source{
+		Store: e.cfg.Store, Index: e.search, CheckSeal: e.cfg.CheckSeal, Writes: e.writes,
+		Read: e.readNow, Merger: e.merger,
+	}, report)
 }
 
 // merger merges held entries into r as the write path would, and stores nothing.

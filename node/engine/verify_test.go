@@ -87,10 +87,10 @@ func TestVerifyFindsEveryFault(t *testing.T) {
 		{"a word is gone", []FindingKind{RowMissing}, func(a at) error { return a.tx.PutIndexItem("bits/cases\x00tdang\x00\x00\x00\x00\x00", nil) }},
 		{"a word too many", []FindingKind{RowExtra}, func(a at) error { return a.tx.PutIndexItem("bits/cases\x00txyz\x00\x00\x00\x00\x00", []byte{0, 1}) }},
 		{"a wrong count", []FindingKind{CountWrong}, func(a at) error { return a.tx.PutIndexItem("count/cases", []byte{7}) }},
-		{"an entry is gone", []FindingKind{EntryMissing, HistoryExtra}, func(a at) error {
+		{"an entry is gone", []FindingKind{EntryMissing}, func(a at) error {
 			return a.tx.Delete(seqKey('e', a.log.Number(), 3))
 		}},
-		{"the last entries are gone", []FindingKind{EntryMissing, HistoryExtra}, func(a at) error {
+		{"the last entries are gone", []FindingKind{EntryMissing}, func(a at) error {
 			return firstError(
 				func() error { return a.tx.Delete(seqKey('e', a.log.Number(), 6)) },
 				func() error { return a.tx.Delete(seqKey('e', a.log.Number(), 5)) })

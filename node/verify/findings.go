@@ -25,6 +25,7 @@ const (
 	RecordExtra    FindingKind = "record_extra"    // no entry writes it
 	HistoryMissing FindingKind = "history_missing" // an entry isn't named among those that wrote a record
 	HistoryExtra   FindingKind = "history_extra"   // a history row names an entry that doesn't write the record
+	LocalMissing   FindingKind = "local_missing"   // items of this device alone have vanished
 	RowMissing                 = FindingKind(search.RowMissing)
 	RowExtra                   = FindingKind(search.RowExtra)
 	CountWrong                 = FindingKind(search.CountWrong)
@@ -46,8 +47,8 @@ type Finding struct {
 
 var (
 	doFetch = node.Text{
-		VI: "Lấy lại các mục này từ máy khác hoặc bản sao lưu: `vungxa repair`.",
-		EN: "get these entries back from another device or a backup: `vungxa repair`",
+		VI: "Lấy lại từ bản sao lưu hoặc máy khác: `vungxa repair --from BẢN_SAO_LƯU`, rồi đồng bộ.",
+		EN: "get them back from a backup or another device: `vungxa repair --from BACKUP`, and then sync",
 	}
 	doRecompute = node.Text{
 		VI: "Dựng lại từ nhật ký: `vungxa repair`.", EN: "compute it again from the logs: `vungxa repair`",

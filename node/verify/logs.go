@@ -75,6 +75,8 @@ type chain struct {
 	cite  crdt.Cite // what the entry there cites
 	seals []wire.Seal
 	upTo  uint64 // seals past last and up to here are in seals
+
+	open, openBytes int // the entries since the last seal or hole, and their size
 }
 
 func (c *chain) unreadable(seq uint64) error {
@@ -90,7 +92,7 @@ func (c *chain) unreadable(seq uint64) error {
 func (c *chain) gap(seq uint64) error {
 	if seq > c.last+1 {
 		c.found(EntryMissing, c.l, c.last+1, min(seq-1, c.l.Head.Seq), doFetch)
-		c.known = false
+		c.known, c.open, c.openBytes = false, 0, 0
 	}
 	return c.ctx.Err()
 }
@@ -109,6 +111,7 @@ func (c *chain) entry(seq uint64, stored store.Stored) (bool, error) {
 		c.last, c.known = seq, false
 		return true, nil
 	}
+	c.open, c.openBytes = c.open+1, c.openBytes+len(stored.Raw)
 	if err := c.seal(seq); err != nil {
 		return false, err
 	}
@@ -161,6 +164,10 @@ func (c *chain) seal(seq uint64) error {
 		if s.Seq == seq && (s.Hash != c.hash || !c.signed(s)) {
 			c.found(SealWrong, c.l, seq, seq, doFetch)
 		}
+		if c.open > wire.MaxSegmentEntries || c.openBytes > wire.MaxSegment { // They can't be sent as one segment.
+			c.found(SealMissing, c.l, seq+1-uint64(c.open), seq-1, doFetch)
+		}
+		c.open, c.openBytes = 0, 0
 	}
 	return nil
 }

@@ -75,6 +75,9 @@ func (v *verifier) histories() error {
 		}
 		entry, err := ledger.Read(v.tx, l, seq)
 		if node.CodeOf(err) == node.Damaged {
+			if v.isReported(l, seq) {
+				return nil
+			}
 			entry, err = nil, nil
 		}
 		if err != nil {
@@ -84,6 +87,13 @@ func (v *verifier) histories() error {
 			v.report(Finding{Kind: HistoryExtra, Place: fmt.Sprintf("history of %v, log %d entry %d", id, l.Number(), seq), Do: doRecompute})
 		}
 		return nil
+	})
+}
+
+// isReported reports whether a missing entry is a finding already, as part of a hole or of a log's lost end.
+func (v *verifier) isReported(l store.Log, seq uint64) bool {
+	return seq != 0 && seq <= l.Head.Seq || slices.ContainsFunc(v.Store.Wants(), func(w store.Want) bool {
+		return w.Log == l.ID && w.From <= seq && seq <= w.To
 	})
 }
 

@@ -19,6 +19,7 @@ type Source struct {
 	Store     *store.Store
 	Index     *search.Index
 	CheckSeal func(crdt.LogID, wire.Seal) error // nil: signatures aren't checked
+	Writes    func(crdt.LogID) bool             // whether this device writes a log now; nil: its salts aren't checked
 	Read      func(*store.Tx, *crdt.Record) (views.Record, error)
 	// Merger gives a function that merges held entries into a record, in memory.
 	Merger func(*store.Tx, *crdt.Record) func(*crdt.Entry) error
@@ -43,7 +44,8 @@ func Run(ctx context.Context, of Source, report func(Finding)) error {
 			return err
 		}
 		for _, step := range []func() error{
-			v.logs, v.strays, v.records, v.histories, func() error { return v.index.Rest(ctx) }, func() error { return v.generations(g) },
+			v.logs, v.strays, v.records, v.histories, func() error { return v.index.Rest(ctx) },
+			func() error { return v.generations(g) }, func() error { return v.locals(g) },
 		} {
 			if err := step(); err != nil {
 				return err

@@ -120,3 +120,22 @@ func (j Journal) markOf(tx *store.Tx, number uint64) (mark, error) {
 	s, err := slotOf(tx, number)
 	return cmp.Or(s, &slot{Mark: j.mark(number, nil)}).Mark, err
 }
+
+// Missing counts the transactions that the journal lacks although it has an earlier one. A damaged slot isn't missing.
+func Missing(tx *store.Tx) (uint64, error) {
+	position, err := views.Position(tx)
+	if err != nil {
+		return 0, err
+	}
+	var missing, run uint64
+	for number := position; number > 0 && position-number < Kept; number-- {
+		b, err := tx.Local(kind, slotName(number))
+		if err != nil && node.CodeOf(err) != node.Damaged {
+			return 0, err
+		}
+		if run++; b != nil || err != nil {
+			missing, run = missing+run-1, 0
+		}
+	}
+	return missing, nil
+}

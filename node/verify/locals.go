@@ -1,0 +1,37 @@
+package verify
+
+import (
+	"github.com/vungxa/vungxa/crdt/wire"
+	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/ledger"
+	"github.com/vungxa/vungxa/node/store"
+	"github.com/vungxa/vungxa/node/views/changes"
+)
+
+// locals looks for a range of keys that has vanished from among the local items. Nothing refers to most of them. But
+// the journal of changes and the salts must be complete, and lie near the two ends of that part of the store.
+func (v *verifier) locals(g store.Generations) error {
+	missing, err := changes.Missing(v.tx)
+	if err != nil {
+		return err
+	}
+	if missing > uint64(g.Last) { // A snapshot takes a position and a generation, and isn't in the journal.
+		v.report(Finding{Kind: LocalMissing, Place: `local "changed"`, Do: doFetch})
+	}
+	return v.tx.Logs(func(l store.Log) error {
+		if v.Writes == nil || !v.Writes(l.ID) || l.Head.Seq == l.Dropped.Seq {
+			return nil
+		}
+		for span := wire.Span(l.Dropped.Seq + 1); span <= wire.Span(l.Head.Seq); span++ {
+			salt, err := v.tx.Local(ledger.KindSalt, ledger.SaltName(l.ID, span))
+			if err != nil && node.CodeOf(err) != node.Damaged {
+				return err
+			}
+			if err == nil && salt == nil {
+				v.report(Finding{Kind: LocalMissing, Place: `local "salt"`, Do: doFetch})
+				break
+			}
+		}
+		return nil
+	})
+}
