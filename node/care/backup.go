@@ -32,7 +32,7 @@ type BackupReport struct {
 	To         string    `json:"to"`
 	Recipients []string  `json:"recipients"` // all recovery keys that open the set
 	Expired    int       `json:"expired"`    // parts that were removed with old backups
-	LeftOut    []Finding `json:"left_out"`   // unreadable items: attachments or the office's key
+	LeftOut    []Finding `json:"left_out"`   // lost or unreadable: records, attachments or the office's key
 	// Carried are the attachments that have vanished from this machine, and were taken from an older backup.
 	Carried []Finding `json:"carried,omitempty"`
 }
@@ -73,7 +73,7 @@ func (n *Node) Backup(ctx context.Context, o BackupOrder) (r BackupReport, err e
 		r.LeftOut = append(r.LeftOut, ofFile(lacks))
 	}
 	r.To, r.Recipients = o.To, set.Recipients()
-	if r.Report, err = set.Add(ctx, about, n.throttled(ctx, backup.Node(files, n.Store.Export))); err != nil {
+	if r.Report, err = set.Add(ctx, about, n.throttled(ctx, backup.Node(files, n.export(&r)))); err != nil {
 		return r, err
 	}
 	if err := readBack(ctx, set, r.Number, n.rester(ctx)); err != nil {

@@ -12,6 +12,7 @@ import (
 	"github.com/vungxa/vungxa/node/home"
 	"github.com/vungxa/vungxa/node/store"
 	"github.com/vungxa/vungxa/node/store/backup"
+	"github.com/vungxa/vungxa/node/verify"
 )
 
 // Finding describes one problem in a node's stored data, and what to do about it.
@@ -51,6 +52,10 @@ func (n *Node) Verify(ctx context.Context, tell func(Finding) error) (v Verified
 	for _, x := range scrubbed.Damage {
 		count(ofStore(x))
 	}
+	emptied, failed := n.Store.Emptied()
+	if err = errors.Join(err, failed); emptied {
+		count(storeEmptied)
+	}
 	beside := []func() error{func() (failed error) {
 		v.Attached, failed = verifyAttached(ctx, n.Attached, n.Engine, count)
 		return failed
@@ -61,12 +66,12 @@ func (n *Node) Verify(ctx context.Context, tell func(Finding) error) (v Verified
 			return n.Engine.Verify(ctx, func(f engine.Finding) { count(OfRecords(f)) })
 		}, func() error { return n.verifyCertificates(count) }, func() error { return n.verifyErasures(count) }, func() error { return n.verifyLists(count) })
 	}
-	for _, verify := range beside {
+	for _, check := range beside {
 		if err != nil {
 			return v, err
 		}
-		if err = verify(); node.CodeOf(err) == node.Damaged && v.Findings > 0 {
-			err = nil // already reported
+		if err = check(); node.CodeOf(err) == node.Damaged {
+			err = nil
 			count(Finding{Part: "records", Kind: "unread", What: node.Text{
 				VI: "Chưa so được hết hồ sơ với nhật ký, vì kho có chỗ hỏng.", EN: "Not all records could be compared to the logs, because the store is damaged.",
 			}, Do: repairDo})
@@ -143,7 +148,7 @@ var repairDo = node.Text{VI: "Dừng nút rồi chạy `vungxa repair`.", EN: "S
 func ofStore(x store.Damage) Finding {
 	f := Finding{Part: "store", Kind: string(x.Kind), Place: x.Place, What: storeWords[x.Kind], Do: repairDo}
 	if x.Kind == store.DamagedLog {
-		f.Place = fmt.Sprintf("%v %d-%d", x.Log, x.From, x.To)
+		f.Place, f.Do = fmt.Sprintf("%v %d-%d", x.Log, x.From, x.To), recoverDo
 	}
 	return f
 }
@@ -162,6 +167,7 @@ var recordsWords = map[engine.FindingKind]node.Text{
 	engine.RowMissing:     {VI: "Hồ sơ thiếu trong mục lục, nên tìm không thấy.", EN: "The record isn't found where it should be."},
 	engine.RowExtra:       {VI: "Mục lục có dòng thừa.", EN: "A record is found where it shouldn't be."},
 	engine.CountWrong:     {VI: "Số đếm hồ sơ không đúng.", EN: "The count of records is wrong."},
+	verify.LocalMissing:   {VI: "Máy này mất một phần dữ liệu riêng.", EN: "Some of this machine's own data are lost."},
 	engine.LeftOver:       {VI: "Còn dữ liệu cũ không ai đọc nữa.", EN: "Old, unused data are left."},
 	engine.Unreadable:     {VI: "Không còn như lúc ghi.", EN: "It is damaged."},
 }
@@ -209,7 +215,11 @@ func VerifyBackups(ctx context.Context, set *backup.Set, tell func(Finding) erro
 		return v, err
 	}
 	incomplete, err := verifyAllFiles(ctx, set, wrong, tell)
-	v.Findings += incomplete
+	if v.Findings += incomplete; err != nil {
+		return v, err
+	}
+	lacking, err := verifyCensus(ctx, set, wrong, tell)
+	v.Findings += lacking
 	return v, err
 }
 

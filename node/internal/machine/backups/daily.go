@@ -116,6 +116,9 @@ func (s *Scheduler) backUp(ctx context.Context, d destination, root string) (rep
 	written = true
 	defer s.noteObstacle(d, root) // Removing old backups may have made room.
 	if len(report.LeftOut) > 0 {  // An older backup may be the only one that still has what is damaged.
+		if i := slices.IndexFunc(report.LeftOut, func(f care.Finding) bool { return f.Part == "store" }); i >= 0 {
+			return report, &node.Error{Code: node.Damaged, Message: report.LeftOut[i].What}
+		}
 		return report, node.Errorf(node.Damaged,
 			"Đã sao lưu, nhưng thiếu %d tệp bị hỏng hoặc mất trên máy này, nên các bản cũ đều được giữ. "+
 				"Hãy chạy `vungxa verify`.",
