@@ -115,6 +115,37 @@ func (r *Record) Apply(e *Entry, i int, held Held) {
 	set[string(op.Elem)] = set[string(op.Elem)].apply(w, waits)
 }
 
+// Adopt merges into the record those writes of another copy of it for which wanted returns true, as applying their
+// operations would. It is for writes whose entries are lost.
+func (r *Record) Adopt(other *Record, wanted func(Write) bool) {
+	adopt := func(into, from Cell) (_ Cell, adopted bool) {
+		for _, w := range from.Writes {
+			if wanted(w) {
+				waits := slices.DeleteFunc(slices.Clone(from.Pending), func(p Claim) bool { return p.By != w.Dot })
+				into, adopted = into.apply(w, waits), true
+			}
+		}
+		return into, adopted
+	}
+	for field, from := range other.Cells {
+		if cell, adopted := adopt(r.Cells[field], from); adopted {
+			r.Cells[field] = cell
+		}
+	}
+	for field, set := range other.Sets {
+		for elem, from := range set {
+			cell, adopted := adopt(r.Sets[field][elem], from)
+			if !adopted {
+				continue
+			}
+			if r.Sets[field] == nil {
+				r.Sets[field] = map[string]Cell{}
+			}
+			r.Sets[field][elem] = cell
+		}
+	}
+}
+
 // write converts the entry's i-th operation to a Write. It also returns the claims that can't be checked yet.
 func (e *Entry) write(i int, held Held) (Write, []Claim) {
 	counts, waits := e.judge(i, held)
