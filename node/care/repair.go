@@ -39,12 +39,16 @@ type Repaired struct {
 	Backup    uint64   `json:"backup"`     // the number of the backup that was used; 0 if none
 	Entries   uint64   `json:"entries"`    // in the logs now
 	Lost      []Span   `json:"lost"`       // entries that existed and are now missing
-	Unused    []Span   `json:"unused"`     // readable, but unusable until the entries before them are back
+	Unused    []Span   `json:"unused"`     // readable, but without a seal; only what they wrote is kept
 	Older     []string `json:"older"`      // kinds of items outside the logs that may be out of date
 	Aside     []string `json:"aside"`      // items that can't be decoded, kept as they are
 	Was       string   `json:"was"`        // where the old store was moved
 	Orders    int      `json:"orders"`     // erasure orders, which the old store may not have obeyed
 	Removed   []string `json:"removed"`    // stores set aside earlier, removed because of those orders
+
+	OlderBackups []uint64 `json:"older_backups,omitempty"` // also read, because the newest may lack something
+	Kept         int      `json:"kept,omitempty"`          // records that show what entries in Lost wrote
+	Emptied      bool     `json:"emptied,omitempty"`       // the store had once lost everything, so Lost may be incomplete
 
 	Certificates []string  `json:"certificates"`  // taken from the backup
 	Attached     int       `json:"attached"`      // attachments taken from the additional source
@@ -66,8 +70,9 @@ type Openers struct {
 }
 
 // Repair rebuilds the node's store from verifiable data: the entries that can be read from its files, and a backup or
-// another node if there is one. Records and all else are computed again from the entries. The old store is set aside
-// and kept. After a crash, either the old or the new one is in place.
+// another node if there is one. Records and all else are computed again from the entries. Where entries are lost, the
+// later ones and the surviving records are kept, and the log has a hole. The old store is set aside and kept. After a
+// crash, either the old or the new one is in place.
 //
 // The device continues under a new incarnation. Lost entries that others have received come back by syncing.
 func (n *Node) Repair(ctx context.Context, o RepairOrder, open Openers) (r Repaired, err error) {
@@ -80,6 +85,9 @@ func (n *Node) Repair(ctx context.Context, o RepairOrder, open Openers) (r Repai
 	r.Damaged, r.Values, r.ValuesBad = m.disk.Damaged(), m.disk.Values, m.disk.ValuesBad
 	if r.Values+r.ValuesBad == 0 && !store.There(at) && o.From == "" && !o.Empty {
 		return r, nothingLeft(at)
+	}
+	if r.Emptied, err = m.disk.Emptied(); err != nil {
+		return r, err
 	}
 	if r.Was, err = store.Replace(at, func(next string) error { return m.build(next, o) }); err != nil || r.Orders == 0 {
 		return r, err
@@ -120,12 +128,17 @@ func (m *mender) build(next string, o RepairOrder) (err error) {
 	if err != nil {
 		return err
 	}
+	var backedUp []localItem
 	if isSet {
-		if err := m.loadBackup(s, o); err != nil {
+		if backedUp, err = m.readBackups(o); err != nil {
 			return err
 		}
 	}
-	if err := m.loadSmall(s); err != nil {
+	if err := m.loadSmall(s, backedUp); err != nil {
+		return err
+	}
+	logs, err := m.newLogMender(s)
+	if err != nil {
 		return err
 	}
 	if m.fresh, err = m.open.Engine(s); err != nil {
@@ -140,14 +153,10 @@ func (m *mender) build(next string, o RepairOrder) (err error) {
 			return err
 		}
 	}
-	if err := m.takeDisk(); err != nil {
-		return err
-	}
-	if err := m.takeAfter(); err != nil {
-		return err
-	}
-	if err := m.count(s); err != nil {
-		return err
+	for _, step := range []func() error{logs.takeEntries, m.takeAfter, logs.keepRecords, logs.count} {
+		if err := step(); err != nil {
+			return err
+		}
 	}
 	return m.mendAttached(o, isSet, isNode)
 }
@@ -190,33 +199,6 @@ func (n *Node) openSet(o RepairOrder) (*backup.Set, *backup.Manifest, error) {
 	return set, manifest, nil
 }
 
-// loadBackup fills the new store from the newest backup.
-func (m *mender) loadBackup(s *store.Store, o RepairOrder) error {
-	set, manifest, err := m.openSet(o)
-	if err != nil {
-		return err
-	}
-	if manifest.StoreFormat != store.Format {
-		err = node.Errorf(node.Invalid, "Bản sao lưu trong %s có định dạng kho cũ. Hãy khôi phục nó vào thư mục mới (`vungxa restore`), rồi sửa với --from thư mục đó.",
-			"the backup in %s is of an older store format; restore it to a new directory (`vungxa restore`), and repair with --from that", o.From)
-	}
-	if err == nil {
-		err = s.Load(func(put func(key, value []byte) error) error {
-			return set.Restore(m.ctx, manifest, backup.Sink{Item: put})
-		})
-	}
-	if err == nil {
-		err = s.Forget()
-	}
-	if err == nil {
-		err = sealLogs(s, m.Self.Claims.Device, m.Self.Sign)
-	}
-	if err == nil {
-		m.report.Backup, m.set, m.setMS = manifest.Number, set.ID(), manifest.MadeMS
-	}
-	return errors.Join(err, set.Close())
-}
-
 // takeNode ingests the sealed entries that another node holds.
 func (m *mender) takeNode(dir string) (err error) {
 	other, closer, err := m.open.Other(dir)
@@ -230,137 +212,6 @@ func (m *mender) takeNode(dir string) (err error) {
 			return nil // from an unknown device; syncing will bring it with its certificate
 		}
 		_, err := m.take(s)
-		return err
-	})
-}
-
-// take ingests a segment, and reports whether it fitted its log.
-func (m *mender) take(s *wire.Segment) (fits bool, err error) {
-	err = m.fresh.Ingest(m.ctx, []*wire.Segment{s})
-	if errors.Is(err, engine.ErrFork) {
-		return true, m.fresh.SetAside(s)
-	}
-	if errors.Is(err, engine.ErrGap) {
-		return false, nil
-	}
-	return err == nil, err
-}
-
-// segmentBytes is how long a segment may get before it is cut at its last seal.
-const segmentBytes = 128 << 10
-
-// takeDisk ingests the entries that could be read from the damaged store.
-func (m *mender) takeDisk() error {
-	var run store.Piece // entries not yet ingested, with their seals
-	end := func() error {
-		if err := m.takeRun(&run, true); err != nil {
-			return err
-		}
-		run = store.Piece{}
-		return nil
-	}
-	err := m.disk.Pieces(func(p store.Piece) error {
-		if len(run.Entries) > 0 && (p.Log != run.Log || p.First != run.Last()+1) {
-			if err := end(); err != nil {
-				return err
-			}
-		}
-		if len(run.Entries) == 0 {
-			run.Log, run.First = p.Log, p.First
-		}
-		run.Entries, run.Seals = append(run.Entries, p.Entries...), append(run.Seals, p.Seals...)
-		return m.takeRun(&run, false)
-	})
-	if err != nil {
-		return err
-	}
-	return end()
-}
-
-// takeRun splits a run of entries at its seals, and ingests the segments. last says that the run ends here: this
-// device's unsealed entries are then sealed now. Other devices' unsealed entries can't be verified.
-func (m *mender) takeRun(run *store.Piece, last bool) error {
-	if len(run.Entries) == 0 {
-		return nil
-	}
-	if last && m.own(run.Log) && (len(run.Seals) == 0 || run.Seals[len(run.Seals)-1].Seq < run.Last()) {
-		head := crdt.Head{Seq: run.Last(), Hash: wire.ChainHash(run.Entries[len(run.Entries)-1])}
-		seal, err := wire.Sign(run.Log, head, m.Self.Sign)
-		if err != nil {
-			return err
-		}
-		run.Seals = append(run.Seals, seal)
-	}
-	for len(run.Seals) > 0 {
-		n := m.cut(run)
-		seal := run.Seals[n]
-		count := seal.Seq + 1 - run.First
-		s := &wire.Segment{Log: run.Log, First: run.First, Entries: run.Entries[:count], Seal: seal}
-		fits, err := m.take(s)
-		if err != nil {
-			return err
-		}
-		if !fits {
-			m.unused(run.Log, run.First, seal.Seq)
-		}
-		run.First, run.Entries, run.Seals = seal.Seq+1, run.Entries[count:], run.Seals[n+1:]
-	}
-	if last && len(run.Entries) > 0 {
-		m.unused(run.Log, run.First, run.Last())
-	}
-	return nil
-}
-
-// cut returns the index of the last seal at which a run of entries can be split without exceeding segmentBytes, or 0.
-func (m *mender) cut(run *store.Piece) (n int) {
-	size := 0
-	for i, seal := range run.Seals {
-		from := run.First
-		if i > 0 {
-			from = run.Seals[i-1].Seq + 1
-		}
-		for seq := from; seq <= seal.Seq; seq++ {
-			size += len(run.Entries[seq-run.First])
-		}
-		if i > 0 && size > segmentBytes {
-			break
-		}
-		n = i
-	}
-	return n
-}
-
-func (m *mender) own(log crdt.LogID) bool { return log.Device == m.Self.Claims.Device }
-
-func (m *mender) unused(log crdt.LogID, from, to uint64) {
-	u := m.report.Unused
-	if n := len(u); n > 0 && u[n-1].Log == log.String() && u[n-1].To+1 == from {
-		u[n-1].To = to
-		return
-	}
-	m.report.Unused = append(u, Span{Log: log.String(), Own: m.own(log), From: from, To: to})
-}
-
-// count compares the new store's logs with the old one's, to report what is lost.
-func (m *mender) count(s *store.Store) error {
-	heads, err := m.disk.Heads()
-	if err != nil {
-		return err
-	}
-	for id, last := range m.staged {
-		heads[id] = crdt.Head{Seq: max(last, heads[id].Seq)}
-	}
-	return s.View(func(tx *store.Tx) error {
-		err := tx.Logs(func(l store.Log) error {
-			m.report.Entries += l.Head.Seq - l.Dropped.Seq
-			return nil
-		})
-		for id, head := range heads {
-			l, logErr := tx.Log(id)
-			if err = errors.Join(err, logErr); err == nil && l.Head.Seq < head.Seq {
-				m.report.Lost = append(m.report.Lost, Span{Log: id.String(), Own: m.own(id), From: l.Head.Seq + 1, To: head.Seq})
-			}
-		}
 		return err
 	})
 }

@@ -26,20 +26,17 @@ type localItem struct {
 // smallPiece is the maximum number of local items that one transaction copies.
 const smallPiece = 512
 
-// loadSmall copies the local items, which are in no log, from the damaged store to the new store s.
-func (m *mender) loadSmall(s *store.Store) error {
+// loadSmall copies the local items, which are in no log, to the new store s: those of the backups, and then those of
+// the damaged store.
+func (m *mender) loadSmall(s *store.Store, backedUp []localItem) error {
 	whole, err := m.disk.Whole()
 	if err != nil {
 		return err
 	}
-	var items []localItem
+	var found []localItem
 	err = m.disk.Locals(func(kind, name string, value []byte) error {
-		item := m.readable(localItem{kind, name, bytes.Clone(value)})
-		if k, _ := store.LocalKindOf(item.kind); k.Repair != store.Dropped {
-			items = append(items, item)
-		}
-		if kind == engine.KindStaged || item.kind == engine.KindLate {
-			m.after = append(m.after, item)
+		if isWanted(kind) {
+			found = append(found, localItem{kind, name, bytes.Clone(value)})
 		}
 		if kind == engine.KindErasure {
 			m.report.Orders++
@@ -49,10 +46,33 @@ func (m *mender) loadSmall(s *store.Store) error {
 	if err == nil {
 		err = s.Update(m.loadMeta)
 	}
+	if err == nil {
+		err = m.takeAllSmall(s, m.sortOut(backedUp), true)
+	}
 	if err != nil {
 		return err
 	}
-	return m.takeAllSmall(s, items, whole)
+	return m.takeAllSmall(s, m.sortOut(found), whole)
+}
+
+// isWanted reports whether a repair has a use for the local items of a kind.
+func isWanted(kind string) bool {
+	k, _ := store.LocalKindOf(kind)
+	return k.Repair != store.Dropped || kind == engine.KindStaged
+}
+
+// sortOut returns the items to copy now, and notes those that are dealt with once the logs are there.
+func (m *mender) sortOut(items []localItem) (now []localItem) {
+	for _, item := range items {
+		item = m.readable(item)
+		if item.kind != engine.KindStaged {
+			now = append(now, item)
+		}
+		if item.kind == engine.KindStaged || item.kind == engine.KindLate {
+			m.after = append(m.after, item)
+		}
+	}
+	return now
 }
 
 // takeAllSmall calls takeSmall for local items in batches, and halves a batch that is too large for a transaction.
@@ -138,10 +158,10 @@ func (m *mender) takeSmall(tx *store.Tx, item localItem, whole bool) error {
 }
 
 // takeCompacted starts each compacted log at its first remaining entry. The dropped entries' effects are in the records
-// that the disk still has. A backup has its own records.
+// of the backup, or else in those that the disk still has.
 func (m *mender) takeCompacted() error {
 	logs, err := m.disk.Compacted()
-	if err != nil || len(logs) == 0 || m.report.Backup > 0 {
+	if err != nil || len(logs) == 0 {
 		return err
 	}
 	floor := map[crdt.LogID]engine.Base{}
@@ -152,7 +172,7 @@ func (m *mender) takeCompacted() error {
 	if err != nil {
 		return err
 	}
-	if !whole {
+	if !whole && m.report.Backup == 0 {
 		m.report.Older = append(m.report.Older, olderRecords)
 	}
 	return m.fresh.InstallSnapshot(m.ctx, m.disk.Records(m.ctx), floor)
@@ -194,11 +214,7 @@ func (m *mender) takeStaged(item localItem) error {
 	}
 	if !fits {
 		m.staged[s.Log] = max(m.staged[s.Log], s.Last())
-		return nil
 	}
-	m.report.Unused = slices.DeleteFunc(m.report.Unused, func(u Span) bool {
-		return u.Log == s.Log.String() && u.From >= s.First && u.To <= s.Last()
-	})
 	return nil
 }
 
@@ -227,7 +243,11 @@ const olderRecords = "records"
 func (m *mender) mendAttached(o RepairOrder, isSet, isNode bool) (err error) {
 	wrong := map[string]bool{}
 	look := func(f func(Finding)) error {
-		_, err := verifyAttached(m.ctx, m.Attached, m.fresh, f)
+		_, err := verifyAttached(m.ctx, m.Attached, m.fresh, func(found Finding) {
+			if found != attachedUnknown { // The lost entries are reported, and the records' references were checked.
+				f(found)
+			}
+		})
 		return err
 	}
 	err = look(func(f Finding) {
@@ -291,6 +311,9 @@ func (m *mender) attachedOfOlder(set *backup.Set, wants func(attach.Hash) bool) 
 		}
 		return nil
 	})
+	if node.CodeOf(err) == node.Damaged {
+		err = nil // A log has a hole. The records' references come first.
+	}
 	for _, number := range slices.Backward(numbers[:len(numbers)-1]) {
 		maps.DeleteFunc(damaged, func(h attach.Hash, _ bool) bool {
 			_, _, err := m.Attached.Piece(h, 0, 1)

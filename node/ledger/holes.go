@@ -87,12 +87,19 @@ func (led *Ledger) FillEntry(l store.Log, entry *crdt.Entry, raw []byte) (filled
 	return filled, err
 }
 
-// FillSeal writes a segment's seal again if that is the newest of its log, and can't
-// be read.
+// FillSeal writes a segment's seal again if it is missing or can't be read, and the log was sealed that far. Without
+// it, the stretch up to the next seal might be too long to send.
 func (led *Ledger) FillSeal(s *wire.Segment) (filled bool, err error) {
 	var l store.Log
 	err = led.Store.View(func(tx *store.Tx) error {
-		if l, err = tx.Log(s.Log); err != nil || l.Sealed != s.Seal.Head() {
+		if l, err = tx.Log(s.Log); err != nil || l.Sealed.Seq < s.Seal.Seq {
+			return err
+		}
+		hash, known := l.Sealed.Hash, true
+		if s.Seal.Seq < l.Sealed.Seq {
+			hash, known, err = sealedHash(tx, l, s.Seal.Seq)
+		}
+		if err != nil || !known || hash != s.Seal.Hash {
 			return err
 		}
 		_, err := tx.SealAt(l, s.Seal.Seq)

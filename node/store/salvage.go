@@ -40,6 +40,8 @@ type Salvaged struct {
 	batch      *badger.WriteBatch
 	known      known // what the heads file says
 	damaged    []string
+	backups    uint32 // how many were added
+	hasRecords bool   // the pass for the disk's records has run
 }
 
 // Salvage reads what it can of a store into a scratch directory beside it, which Close
@@ -68,8 +70,7 @@ func Salvage(ctx context.Context, dir string, opts Options) (_ *Salvaged, err er
 	return s, s.pass(ctx, logKinds)
 }
 
-// The kinds of items that a pass reads. Logs and local items come first. Of the derived data only records are salvaged,
-// and only if entries were compacted.
+// The kinds of items that a pass reads. Logs and local items come first. Of the derived data only records are salvaged.
 var (
 	logKinds    = []byte{keyEntry, keySeal, keyMeta, keyLocal, keyLog}
 	recordKinds = []byte{keyRecord}
@@ -237,13 +238,16 @@ func (s *Salvaged) take(versioned []byte, meta byte, value []byte) error {
 		s.ValuesBad++
 		return nil
 	}
-	key, version := y.ParseKey(versioned), y.ParseTs(versioned)
+	key, version := y.ParseKey(versioned), diskVersions+y.ParseTs(versioned)
 	if len(key) == 0 || bytes.HasPrefix(key, []byte("!badger!")) || !bytes.Contains(s.kinds, key[:1]) || meta&metaPointer != 0 {
 		return nil
 	}
 	if meta&metaDeleted != 0 {
 		if key[0] == keyEntry || key[0] == keySeal {
 			return nil // any copy is the right one
+		}
+		if key[0] == keyLog || key[0] == keyRecord {
+			key = ofSource(sourceDisk, key)
 		}
 		return s.batch.DeleteAt(bytes.Clone(key), version)
 	}
@@ -253,5 +257,5 @@ func (s *Salvaged) take(versioned []byte, meta byte, value []byte) error {
 		return nil
 	}
 	s.Values++
-	return s.batch.SetEntryAt(badger.NewEntry(bytes.Clone(key), bytes.Clone(plain)), version)
+	return s.keep(sourceDisk, key, plain, version)
 }

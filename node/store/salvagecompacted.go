@@ -2,11 +2,8 @@ package store
 
 import (
 	"context"
-	"encoding/binary"
 	"errors"
 	"iter"
-
-	"github.com/dgraph-io/badger/v4"
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/crdt/wire"
@@ -22,67 +19,63 @@ type Compacted struct {
 	Cite crdt.Cite
 }
 
-// Compacted lists the logs from which compaction had dropped entries, according to what
-// was found.
+// base returns the source whose logs and records form the snapshot: the newest backup, or else the disk.
+func (s *Salvaged) base() uint32 { return min(s.backups, sourceNewest) }
+
+// Compacted lists the logs from which compaction had dropped entries, according to the newest backup that was added, or
+// else to the disk.
 func (s *Salvaged) Compacted() (map[crdt.LogID]Compacted, error) {
 	logs := map[crdt.LogID]Compacted{}
-	err := s.view(func(txn *badger.Txn) error {
-		it := txn.NewIterator(badger.IteratorOptions{Prefix: []byte{keyLog}})
-		defer it.Close()
-		for it.Rewind(); it.Valid(); it.Next() {
-			b, err := it.Item().ValueCopy(nil)
-			if err != nil {
-				return err
-			}
-			key := it.Item().Key()
-			if len(key) != 5 {
-				continue
-			}
-			l, err := decodeLog(binary.BigEndian.Uint32(key[1:]), b)
-			if err != nil || l.Dropped.Seq == 0 {
-				continue
-			}
-			if l.Cite, err = citeAfter(txn, l); err != nil {
-				return err
-			}
-			logs[l.ID] = Compacted{l.Dropped, l.Cite}
+	err := s.logsOf(s.base(), func(l Log) error {
+		if l.Dropped.Seq == 0 {
+			return nil
 		}
-		return nil
+		cite, err := s.citeAfter(l)
+		logs[l.ID] = Compacted{l.Dropped, cite}
+		return err
 	})
 	return logs, err
 }
 
 // citeAfter returns the checkpoint that a compacted log's first remaining entry cites or inherits, which is no older
 // than that of the entry before. If no entry remains it returns the log's own.
-func citeAfter(txn *badger.Txn, l Log) (crdt.Cite, error) {
-	item, err := txn.Get(seqKey(keyEntry, l.number, l.Dropped.Seq+1))
-	if errors.Is(err, badger.ErrKeyNotFound) {
-		return l.Cite, nil
-	}
-	if err != nil {
-		return l.Cite, err
-	}
-	b, err := item.ValueCopy(nil)
-	if e, ok := decodeStored(b); ok {
-		return e.Cite, err
-	}
-	return l.Cite, err
+func (s *Salvaged) citeAfter(l Log) (crdt.Cite, error) {
+	key, cite := entryOfLog(l.ID, l.Dropped.Seq+1, crdt.Hash{}), l.Cite
+	err := s.eachAt(key[:len(key)-hashSize], func(_, value []byte) error {
+		stored, _ := decodeStored(value[salvagedEntryAt:]) // It was decoded when it was found.
+		cite = stored.Cite
+		return nil
+	})
+	return cite, err
 }
 
-// Records yields the salvaged records of the current generation, each in its newest readable version. It reads the
-// store's files again. An error ends the sequence.
+// Records yields the records that go with Compacted, each in its newest readable version. An error ends the sequence.
 func (s *Salvaged) Records(ctx context.Context) iter.Seq2[*crdt.Record, error] {
+	return s.records(ctx, func() ([]byte, error) {
+		if s.base() != sourceDisk {
+			return numberKey(keyRecord, s.base()), nil
+		}
+		b, metaErr := s.Meta(metaGenerations)
+		g, err := decodeGenerations(b)
+		return ofSource(sourceDisk, numberKey(keyRecord, g.Records)), errors.Join(metaErr, err)
+	})
+}
+
+// AllRecords is like Records, but yields those of every generation and every backup, so a record may come several
+// times. The item that names the current generation may be among the lost ones.
+func (s *Salvaged) AllRecords(ctx context.Context) iter.Seq2[*crdt.Record, error] {
+	return s.records(ctx, func() ([]byte, error) { return []byte{keyRecord}, nil })
+}
+
+// records yields the records under a prefix of the scratch database. The first call reads the store's files again.
+func (s *Salvaged) records(ctx context.Context, where func() ([]byte, error)) iter.Seq2[*crdt.Record, error] {
 	return func(yield func(*crdt.Record, error) bool) {
-		err := s.pass(ctx, recordKinds)
-		var g Generations
-		if err == nil {
-			b, metaErr := s.Meta(metaGenerations)
-			if g, err = decodeGenerations(b); err == nil {
-				err = metaErr
-			}
+		prefix, err := where()
+		if err == nil && !s.hasRecords {
+			s.hasRecords, err = true, s.pass(ctx, recordKinds)
 		}
 		if err == nil {
-			err = s.eachAt(numberKey(keyRecord, g.Records), func(_, value []byte) error {
+			err = s.eachAt(prefix, func(_, value []byte) error {
 				r, err := wire.DecodeRecord(value)
 				if err != nil {
 					s.ValuesBad++ // of a good MAC, so a fault of the program's

@@ -41,7 +41,7 @@ func (r repairCmd) Run(ctx context.Context, c *console) error {
 	} else {
 		r.tell(c, done)
 	}
-	if err == nil && len(done.Lost)+len(done.Unused)+len(done.AttachedLost) > 0 {
+	if err == nil && (len(done.Lost)+len(done.Unused)+len(done.AttachedLost) > 0 || done.Emptied && r.From == "") {
 		err = errDamage
 	}
 	return err
@@ -55,18 +55,11 @@ func (r repairCmd) tell(c *console, done daemon.Repaired) {
 	if done.Backup > 0 {
 		c.say("Đã lấy thêm từ bản sao lưu số %d.", "More was taken from backup %d.", done.Backup)
 	}
+	for _, number := range done.OlderBackups {
+		c.say("Đã đọc cả bản sao lưu cũ hơn, số %d.", "The older backup %d was read too.", number)
+	}
 	c.say("Kho mới có %d mục nhật ký; hồ sơ và mục lục được dựng lại từ đó.", "The new store has %d log entries; records and indexes were computed from them.", done.Entries)
-	for _, s := range done.Lost {
-		c.say("Chưa có lại: %s, mục %d-%d.", "Not back yet: %s, entries %d-%d.", s.Log, s.From, s.To)
-	}
-	for _, s := range done.Unused {
-		c.say("Đọc được nhưng chưa dùng được vì thiếu phần trước: %s, mục %d-%d.",
-			"Read, but unusable until the entries before them are back: %s, entries %d-%d.", s.Log, s.From, s.To)
-	}
-	if len(done.Lost)+len(done.Unused) > 0 {
-		c.say("Phần mà máy khác đã nhận sẽ tự về khi đồng bộ. Phần còn lại: chạy lại với --from (bản sao lưu, hoặc thư mục của máy khác).",
-			"What other devices have received comes back by syncing. For the rest, run again with --from (a backup, or another node's directory).")
-	}
+	tellLost(c, done)
 	for _, kind := range done.Older {
 		c.say("Có thể là bản cũ hơn lần ghi cuối, hãy kiểm tra lại: %s.", "This may be an older version; check it: %s.", c.text(daemon.OlderSays(kind)))
 	}
@@ -84,6 +77,36 @@ func (r repairCmd) tell(c *console, done daemon.Repaired) {
 		c.say("Chưa có lại: %s. %s", "Not back yet: %s. %s", f.Place, c.text(f.What))
 	}
 	r.tellAside(c, done)
+}
+
+// tellLost says which entries are missing, what that means for the records, and how to get them back.
+func tellLost(c *console, done daemon.Repaired) {
+	for _, s := range done.Lost {
+		c.say("Chưa có lại: %s, mục %d-%d.", "Not back yet: %s, entries %d-%d.", s.Log, s.From, s.To)
+	}
+	for _, s := range done.Unused {
+		c.say("Đọc được nhưng mất dấu niêm, nên chỉ giữ được nội dung: %s, mục %d-%d.",
+			"Read without their seal, so only their content is kept: %s, entries %d-%d.", s.Log, s.From, s.To)
+	}
+	if done.Kept > 0 {
+		c.say("Đã giữ lại %d hồ sơ có mục nhật ký bị mất. Chừng nào các mục đó chưa về, "+
+			"máy này không gửi được các hồ sơ ấy cho máy khác, và `vungxa verify` còn báo thiếu.",
+			"%d records whose entries are lost were kept. Until those entries are back, "+
+				"this machine can't send these records to others, and `vungxa verify` reports the loss.", done.Kept)
+	}
+	if done.Emptied {
+		c.say("Kho cũ từng mất toàn bộ dữ liệu, nên có thể còn thiếu những thứ không được kể ở đây.",
+			"The old store had once lost all its data, so more may be missing than is listed here.")
+	}
+	if len(done.Lost)+len(done.Unused) == 0 && !done.Emptied {
+		return
+	}
+	c.say("Có thể còn thiếu hồ sơ hoặc lần sửa. Hãy kiểm tra cả danh sách cán bộ và các thiết lập của máy này.",
+		"Records or changes may be missing. Check the officers and this machine's settings too.")
+	c.say("Phần mà máy khác đã nhận sẽ tự về khi đồng bộ. "+
+		"Phần còn lại: chạy lại với --from (bản sao lưu, hoặc thư mục của máy khác).",
+		"What other devices have received comes back by syncing. "+
+			"For the rest, run again with --from (a backup, or another node's directory).")
 }
 
 // tellAside says where the old store lies, and what is to be done about it.

@@ -7,6 +7,7 @@ import (
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/crdt/wire"
+	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/ledger"
 	"github.com/vungxa/vungxa/node/store"
 )
@@ -57,7 +58,11 @@ func (ops Ops) Names(tx *store.Tx, dot crdt.Dot) (bool, error) {
 		if err != nil || l.Head.Seq < dot.Seq {
 			return err == nil, err
 		}
-		if is, err := Holds(tx, o); is || err != nil {
+		is, err := Holds(tx, o)
+		if node.CodeOf(err) == node.Damaged {
+			return true, nil
+		}
+		if is || err != nil {
 			return is, err
 		}
 	}
