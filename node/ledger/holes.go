@@ -25,27 +25,46 @@ func (led *Ledger) Head(log crdt.LogID) (head crdt.Head, gap uint64, err error) 
 
 // Vouched returns the stored state of a segment's log, and how many of the segment's leading entries are proven to
 // belong to it: those up to the last whose hash is known here. The error is ErrFork if that hash differs.
+//
+// Where entries have vanished together with their seals, the next known hash may be further away than any segment
+// reaches. A segment that ends there counts in full, on its own seal, as it would at the end of a log.
 func (led *Ledger) Vouched(s *wire.Segment) (l store.Log, n int, err error) {
 	err = led.Store.View(func(tx *store.Tx) error {
 		if l, err = tx.Log(s.Log); err != nil {
 			return err
 		}
-		for seq := min(s.Last(), l.Head.Seq); seq >= s.First && seq > l.Dropped.Seq; seq-- {
-			hash, known, err := KnownHash(tx, l, seq)
-			if err != nil {
-				return err
-			}
-			if !known {
-				continue
-			}
-			if n = int(seq - s.First + 1); hash != wire.ChainHash(s.Entries[n-1]) {
-				return ErrFork
-			}
+		if n, err = proven(tx, l, s); err != nil || n == len(s.Entries) || s.Last() >= l.Head.Seq {
+			return err
+		}
+		next, err := tx.NextEntry(l, s.Last()-1)
+		if err == nil && next != s.Last() && s.Last() > l.Dropped.Seq {
+			n = len(s.Entries)
+		}
+		if node.CodeOf(err) == node.Damaged {
 			return nil
 		}
-		return nil
+		return err
 	})
 	return l, n, err
+}
+
+// proven returns how many of a segment's entries lie at or before the last one whose hash is known.
+func proven(tx *store.Tx, l store.Log, s *wire.Segment) (int, error) {
+	for seq := min(s.Last(), l.Head.Seq); seq >= s.First && seq > l.Dropped.Seq; seq-- {
+		hash, known, err := KnownHash(tx, l, seq)
+		if err != nil {
+			return 0, err
+		}
+		if !known {
+			continue
+		}
+		n := int(seq - s.First + 1)
+		if hash != wire.ChainHash(s.Entries[n-1]) {
+			return n, ErrFork
+		}
+		return n, nil
+	}
+	return 0, nil
 }
 
 // FillEntry rewrites a damaged entry, provided that the one before it is readable, and reports whether it did.
