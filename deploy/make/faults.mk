@@ -6,7 +6,7 @@ SEEDS ?= 100
 CUTS ?= 10000
 
 .PHONY: fuzz sim year pairs kill9 powercut update-cuts bitflips cuts submissions lapsed machines crdt-million crdt-explore
-.PHONY: audit growth forks planted mutate read-documents compare-signatures
+.PHONY: disk-faults audit growth forks planted mutate read-documents compare-signatures
 
 FUZZTIME ?= 30s
 fuzz: ## fuzz each decoder for FUZZTIME (30s), or those in the folder FUZZIN
@@ -39,6 +39,10 @@ audit: ## compare every page and paper with three months of work, in SEEDS (10) 
 growth: ## count what each route (or ONLY some) reads after 2 and 20 years, for every register and figure
 	@$(WORKSHOP)/in-memory.sh go test -tags integration -count=1 -vet=off -timeout 0 -v ./node/daemon \
 	  -run '^TestTenTimesTheYears' -growth.full -growth.only '$(ONLY)'
+
+disk-faults: ## fail each kind of call on each kind of file (or ONLY some) once, at moments from SEED; takes 15 minutes
+	@$(WORKSHOP)/in-memory.sh go test -tags integration -count=1 -vet=off -timeout 0 -parallel 4 -run '^TestDiskFaults' \
+	  -v ./node/systemtest -seed $(SEED) -disk.share 1 -disk.only '$(ONLY)'
 
 kill9: ## kill province, box and laptop at random N times (100), from SEED
 	@go test -tags integration -count=1 -timeout 0 -run '^TestKill9$$' -v ./node/systemtest -kills $(N) -seed $(SEED)

@@ -38,7 +38,7 @@ image: $(UI)/dist/index.html ## build the USB image that installs a box, and its
 
 CHECKS_ONLY ?= cross windows installed packages-test desktop-test windows-test powercut fat updates members one-port \
   postgres upgrade upgrade-older forks image-test office-files centre monitoring object-store open-data stock-templates \
-  libreoffice compare-signatures machines audit growth pages
+  libreoffice compare-signatures machines audit growth disk-faults pages
 release-check: ## build for other systems, run what needs root, qemu, Wine or a server (or only CHECKS_ONLY), and print a line for each
 	@$(WORKSHOP)/release-check.sh $(CHECKS_ONLY)
 

@@ -36,6 +36,7 @@ type place struct {
 	name, dir string
 	flags     []string      // further ones of `vungxa run`
 	end       *linetest.End // where it runs; nil: here
+	wrap      []string      // what its commands are run through
 	program   string        // that is installed there; "": this checkout's
 	process   *process
 	page      *page // signed in

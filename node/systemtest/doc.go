@@ -1,5 +1,5 @@
 // Package systemtest contains only end-to-end tests of the whole program. They kill real processes, cut the power of
-// real disks, import real files and sync over faulty connections.
+// real disks, fail their system calls, import real files and sync over faulty connections.
 //
 // Most tests run a province, an office's box and a laptop. The program is built once, and each node is a process with
 // its own data directory and free loopback ports. A simulated user (type hand) works at a node: it imports files

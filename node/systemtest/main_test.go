@@ -16,11 +16,15 @@ import (
 
 var seed = flag.Uint64("seed", 1, "of what is left to chance: moments, targets, values")
 
-// TestMain lets the test binary be the writer whose power is cut, the copy that tries a suspect store, or a node with
-// an injected clock. It removes the programs that tests have built.
+// TestMain lets the test binary be the writer whose power is cut, the copy that tries a suspect store, a node with
+// an injected clock, or the launcher of a program whose disk fails. It removes the programs that tests have built.
 func TestMain(m *testing.M) {
 	if code, asked := playRole(); asked {
 		os.Exit(code)
+	}
+	if len(os.Args) > 3 && os.Args[1] == asRefused {
+		fmt.Fprintln(os.Stderr, execRefused(os.Args[2], os.Args[3:]))
+		os.Exit(1)
 	}
 	if len(os.Args) > 1 && os.Args[1] == "run" {
 		if err := runWithClock(os.Args[2:]); err != nil {

@@ -8,6 +8,7 @@ import (
 	"net"
 	"net/http"
 	"os/exec"
+	"slices"
 	"testing"
 
 	"github.com/vungxa/vungxa/node/daemon"
@@ -77,6 +78,7 @@ func (p *place) begin(args ...string) (*process, error) {
 		}
 		words[0] = path
 	}
+	words = slices.Concat(p.wrap, words)
 	if p.end != nil {
 		words = append(p.end.Wrap(), words...)
 	}
