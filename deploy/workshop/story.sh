@@ -1,10 +1,11 @@
 #!/usr/bin/env bash
 # Runs the end-to-end test in a real browser: the demo's three processes, and Chromium on their pages.
-# Without Chromium it is skipped, loudly. The arguments name the step of the Makefile, and the script.
+# Without Chromium it is skipped, loudly, but in CI it fails. The arguments name the step of the Makefile, and the script.
 set -euo pipefail
 cd "$(dirname "$0")/../.."
 step=${1:-story}
 if ! chromium=$(deploy/workshop/chromium.sh 2> >(tee bin/test/chromium.log >&2)); then
+  [ -z "${CI:-}" ] || exit 1
   deploy/workshop/step.sh --skip "$step" "$(tail -n 1 bin/test/chromium.log)"
   exit 0
 fi

@@ -176,6 +176,18 @@ func TestChromiumIsFoundOrAskedFor(t *testing.T) {
 	}
 }
 
+func TestAMissingChromiumIsAFailureOnlyInCI(t *testing.T) {
+	root := shop(t, "story.sh", "step.sh")
+	place(t, root, "deploy/workshop/chromium.sh", "#!/bin/sh\necho 'no Chromium' >&2\nexit 3\n")
+	place(t, root, "bin/test/chromium.log", "")
+	for setting, passes := range map[string]bool{"CI=": true, "CI=true": false} {
+		said, ok := call(t, root, []string{setting}, "story.sh")
+		if ok != passes || strings.Contains(said, "SKIPPED") != passes || !strings.Contains(said, "no Chromium") {
+			t.Errorf("with %s it passes (%t), and says %q", setting, ok, said)
+		}
+	}
+}
+
 // Whoever starts goroutines is in race.txt, and what that names is there.
 func TestWhatRunsWithTheRaceDetector(t *testing.T) {
 	const top = "../.."

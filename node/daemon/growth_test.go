@@ -15,7 +15,6 @@ import (
 	"sync"
 	"testing"
 
-	"github.com/vungxa/vungxa/internal/testsize"
 	"github.com/vungxa/vungxa/node/sample"
 )
 
@@ -190,7 +189,6 @@ func checkAnswered(t *testing.T, kind string, requests []growthRequest, costs sw
 // Two offices have done the same in the last two years, and one of them for eighteen years before. All years but the
 // present are closed. What a node reads once and then keeps is charged to the first request that needs it.
 func TestTenTimesTheYearsCostARequestAtMostTwiceTheReads(t *testing.T) {
-	testsize.FullOnly(t)
 	t.Parallel()
 	young, old := newAgedOffice(t, 2), newAgedOffice(t, 20)
 	pairs := [][2]*stillNode{{young.office, old.office}, {young.province, old.province}}

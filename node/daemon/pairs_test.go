@@ -34,12 +34,11 @@ var (
 
 // What two machines did apart is what some order gives on one machine, or a person is asked. See package pairs.
 func TestPairs(t *testing.T) {
-	testsize.FullOnly(t)
 	// It isn't parallel, because it lifts the process's memory limit, which would keep the collector busy.
 	defer debug.SetMemoryLimit(debug.SetMemoryLimit(math.MaxInt64))
 	pairs.Run(t, officeForPairs(t), pairs.Options{
 		Seed: cmp.Or(*pairsSeed, rand.Uint64N(1e9)), Share: *pairsShare, Triples: *pairsTriples, Only: *pairsOnly,
-		Spec: testkit.Must(daemon.Spec()),
+		Sample: float64(testsize.Of(100)) / 100, Spec: testkit.Must(daemon.Spec()),
 	})
 }
 

@@ -14,7 +14,6 @@ import (
 	"time"
 
 	"github.com/vungxa/vungxa/crdt"
-	"github.com/vungxa/vungxa/internal/testsize"
 	"github.com/vungxa/vungxa/kpi/tally"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/testkit"
@@ -131,7 +130,6 @@ func (o *office) happen() {
 }
 
 func TestEveryFigureEqualsSQL(t *testing.T) {
-	testsize.FullOnly(t)
 	if _, err := exec.LookPath("sqlite3"); err != nil {
 		t.Skip("no sqlite3 to compare with: apt install sqlite3")
 	}

@@ -12,7 +12,6 @@ import (
 	"testing"
 	"time"
 
-	"github.com/vungxa/vungxa/internal/testsize"
 	"github.com/vungxa/vungxa/node/internal/machine/maintenance"
 	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/internal/testkit/testbook"
@@ -26,7 +25,6 @@ var (
 )
 
 func TestEveryReaderAgreesWithWhatWasDone(t *testing.T) {
-	testsize.FullOnly(t)
 	testkit.QuickPasswords()
 	maintenance.ShareProcess()
 	debug.SetGCPercent(400)

@@ -8,5 +8,5 @@
 // The steps come from the pack, so a new move is covered without being named. A new reader is a row of the table in
 // readers_test.go. The machines never collide on one record, which is the subject of package pairs.
 //
-// `make audit` plays more offices than `make test-nightly` does.
+// `make audit` plays more offices than the gates do.
 package audit

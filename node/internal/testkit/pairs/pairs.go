@@ -19,6 +19,8 @@ type Options struct {
 	Share float64
 	// Triples is how many triples to run for each pair that is run.
 	Triples float64
+	// Sample is the seeded part of the trials so chosen that is run, up to 1. At least one runs for each subject.
+	Sample float64
 	// Only is a regular expression for the names of subjects, or the full name of one trial, which is then traced.
 	Only string
 	// Spec is the OpenAPI document, whose writing routes must all be accounted for.
@@ -66,8 +68,10 @@ func Run(t *testing.T, office Office, o Options) {
 	}
 }
 
-// draw returns each pair of steps in its first state, a seeded share of all a subject's pairs, and some triples.
-func (o Options) draw(s *subject, all []trial) (drawn []trial) {
+// draw returns a sample of these: each pair of steps in its first state, a seeded share of all a subject's pairs, and
+// some triples.
+func (o Options) draw(s *subject, all []trial) (sample []trial) {
+	var drawn []trial
 	random := rand.New(rand.NewPCG(o.Seed, uint64(crc32.ChecksumIEEE([]byte(s.name)))))
 	n := int(math.Ceil(min(o.Share, 1) * float64(len(all))))
 	chosen, met := random.Perm(len(all))[:n], map[[2]string]bool{}
@@ -83,7 +87,12 @@ func (o Options) draw(s *subject, all []trial) (drawn []trial) {
 		t.first, t.second = []string{sides[i], all[random.IntN(len(all))].first[0]}, sides[1-i]
 		drawn = append(drawn, t)
 	}
-	return drawn
+	kept := random.Perm(len(drawn))[:int(math.Ceil(min(o.Sample, 1)*float64(len(drawn))))]
+	slices.Sort(kept)
+	for _, i := range kept {
+		sample = append(sample, drawn[i])
+	}
+	return sample
 }
 
 type counts map[string]int
