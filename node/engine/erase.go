@@ -175,10 +175,10 @@ func (a entryName) compare(b entryName) int {
 	return cmp.Or(a.Log.Compare(b.Log), cmp.Compare(a.Seq, b.Seq), slices.Compare(a.hash[:], b.hash[:]))
 }
 
-// eraseInRecord removes the value that an erased operation wrote from its stored record.
+// eraseInRecord removes the value that an erased operation wrote from its stored record, even if its entry is lost.
 func (b *batch) eraseInRecord(o ErasedOp) error {
-	held, err := erasure.Holds(b.tx, o)
-	if err != nil || !held {
+	named, err := b.engine.erased.Names(b.tx, o.Dot())
+	if err != nil || !named {
 		return err
 	}
 	t, err := b.at(store.Place(o.Collection, o.Record))
@@ -201,11 +201,15 @@ func (b *batch) eraseInLog(ops []ErasedOp) error {
 	if err != nil {
 		return err
 	}
-	held, err := erasure.Holds(b.tx, o)
+	lost, err := ledger.IsLost(b.tx, *l, o.Seq)
+	held := false
+	if err == nil && !lost {
+		held, err = erasure.Holds(b.tx, o)
+	}
 	if err != nil {
 		return err
 	}
-	if !held || o.Seq <= l.Dropped.Seq { // still to come, or compacted
+	if !held || o.Seq <= l.Dropped.Seq { // still to come, lost or compacted
 		return ledger.DropSalt(b.tx, o.Pos())
 	}
 	s, err := b.tx.Stored(*l, o.Seq)

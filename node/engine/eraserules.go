@@ -324,7 +324,7 @@ func fieldsByHand(c *schema.Collection, r *crdt.Record) (names []string) {
 }
 
 // EverWritten returns the distinct values that a record's history holds of each field, as they are encoded. For a set
-// these are its items, including those that were removed.
+// these are its items, including those that were removed. It leaves out entries that are compacted or lost.
 func (e *Engine) EverWritten(collection string, id crdt.RecordID) (values map[uint32][]string, err error) {
 	values = map[uint32][]string{}
 	err = e.cfg.Store.View(func(tx *store.Tx) error {
@@ -334,6 +334,9 @@ func (e *Engine) EverWritten(collection string, id crdt.RecordID) (values map[ui
 				return true, nil
 			}
 			if err != nil {
+				if lost, failed := ledger.IsLost(tx, l, seq); lost || failed != nil {
+					return lost, failed
+				}
 				return false, fmt.Errorf("read the history of record %v: %w", id, err)
 			}
 			for _, op := range entry.Ops {

@@ -36,16 +36,25 @@ func (led *Ledger) Vouched(s *wire.Segment) (l store.Log, n int, err error) {
 		if n, err = proven(tx, l, s); err != nil || n == len(s.Entries) || s.Last() >= l.Head.Seq {
 			return err
 		}
-		next, err := tx.NextEntry(l, s.Last()-1)
-		if err == nil && next != s.Last() && s.Last() > l.Dropped.Seq {
+		lost, err := IsLost(tx, l, s.Last())
+		if lost {
 			n = len(s.Entries)
-		}
-		if node.CodeOf(err) == node.Damaged {
-			return nil
 		}
 		return err
 	})
 	return l, n, err
+}
+
+// IsLost reports whether nothing is stored of an entry that wasn't compacted. Of a damaged entry, something is.
+func IsLost(tx *store.Tx, l store.Log, seq uint64) (bool, error) {
+	if seq <= l.Dropped.Seq {
+		return false, nil
+	}
+	next, err := tx.NextEntry(l, seq-1)
+	if node.CodeOf(err) == node.Damaged {
+		return false, nil
+	}
+	return err == nil && next != seq, err
 }
 
 // proven returns how many of a segment's entries lie at or before the last one whose hash is known.

@@ -64,6 +64,8 @@ func (s *orphanSearch) run(ctx context.Context) (err error) {
 		return err
 	}
 	if unindexed || len(s.index.Store.Damage()) > 0 {
+		// An erasure can't wait for lost entries, which may never come back. The records show what is left of them.
+		s.look.skipsLost = true
 		return s.look.all() // The index can't be relied on.
 	}
 	compacted := false

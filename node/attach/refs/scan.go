@@ -24,7 +24,8 @@ type pointing struct {
 	each  func(scope crdt.Scope, value []byte) error
 	seen  map[crdt.LogID]uint64 // up to which entries were looked at
 
-	author crdt.Device // of the entry that is being looked at
+	skipsLost bool        // otherwise a lost entry is an error
+	author    crdt.Device // of the entry that is being looked at
 }
 
 func (x *Index) pointing(ctx context.Context, f func(file) error) *pointing {
@@ -112,12 +113,7 @@ func (p *pointing) entries() error {
 						more = true
 						return nil
 					}
-					entry, err := ledger.Read(tx, l, seq)
-					if err != nil {
-						return err
-					}
-					p.author = l.ID.Device
-					if err := inEntry(entry, func(v []byte) error { return p.each(l.ID.Scope, v) }); err != nil {
+					if err := p.entry(tx, l, seq); err != nil {
 						return err
 					}
 					p.seen[l.ID] = seq
@@ -130,6 +126,20 @@ func (p *pointing) entries() error {
 		}
 	}
 	return nil
+}
+
+func (p *pointing) entry(tx *store.Tx, l store.Log, seq uint64) error {
+	entry, err := ledger.Read(tx, l, seq)
+	if err != nil && p.skipsLost {
+		if lost, failed := ledger.IsLost(tx, l, seq); lost || failed != nil {
+			return failed
+		}
+	}
+	if err != nil {
+		return err
+	}
+	p.author = l.ID.Device
+	return inEntry(entry, func(v []byte) error { return p.each(l.ID.Scope, v) })
 }
 
 func inEntry(entry *crdt.Entry, each func(value []byte) error) error {

@@ -13,10 +13,10 @@ import (
 )
 
 // NameAll adds to an order every operation that wrote the selected fields of a record. It finds them in the entries or,
-// after compaction, in the record's current writes. The error is node.Unavailable if an entry is damaged.
+// after compaction, in the record's current writes. The error is node.Unavailable if an entry is damaged or lost.
 func NameAll(tx *store.Tx, er *Order, name ledger.RecordName, asked func(field uint32) bool) error {
-	damaged, err := nameReadable(tx, er, name, asked)
-	if err == nil && damaged {
+	left, err := nameReadable(tx, er, name, asked)
+	if err == nil && (left.damaged || left.lost) {
 		err = node.Errorf(node.Unavailable,
 			"Có mục nhật ký của hồ sơ này không đọc được nên lệnh xóa sẽ thiếu. Hãy đồng bộ hoặc chạy `vungxa repair` rồi ra lệnh lại.",
 			"an entry that wrote this record can't be read, so an order to erase would be incomplete; sync, or run `vungxa repair`, and order it again")
@@ -24,12 +24,17 @@ func NameAll(tx *store.Tx, er *Order, name ledger.RecordName, asked func(field u
 	return err
 }
 
-// nameReadable adds to an order the readable operations that wrote the asked fields of a record, like NameAll. damaged
-// reports that some entries couldn't be read.
-func nameReadable(tx *store.Tx, er *Order, name ledger.RecordName, asked func(uint32) bool) (damaged bool, err error) {
-	ops, damaged, err := operations(tx, name)
+// unread says why some of a record's entries couldn't be read.
+type unread struct {
+	damaged bool // their values may still be on the disk
+	lost    bool // nothing is left of them here but what the record shows
+}
+
+// nameReadable adds to an order the readable operations that wrote the asked fields of a record, like NameAll.
+func nameReadable(tx *store.Tx, er *Order, name ledger.RecordName, asked func(uint32) bool) (left unread, err error) {
+	ops, left, err := operations(tx, name)
 	if err != nil {
-		return damaged, err
+		return left, err
 	}
 	named := map[crdt.Dot]bool{}
 	for _, w := range ops {
@@ -40,7 +45,7 @@ func nameReadable(tx *store.Tx, er *Order, name ledger.RecordName, asked func(ui
 	}
 	r, err := tx.Record(name.Collection, name.ID)
 	if err != nil || r == nil {
-		return damaged, err
+		return left, err
 	}
 	stands := func(field uint32, c crdt.Cell) {
 		for _, w := range c.Writes {
@@ -59,7 +64,7 @@ func nameReadable(tx *store.Tx, er *Order, name ledger.RecordName, asked func(ui
 			stands(field, r.Sets[field][elem])
 		}
 	}
-	return damaged, nil
+	return left, nil
 }
 
 // opAt returns the Op that identifies operation index of the entry with the given position and hash.
@@ -85,16 +90,17 @@ func (o operation) erased(name ledger.RecordName) Op {
 	return out
 }
 
-// operations returns the operations on a record in all stored entries. damaged reports that some can't be read.
-func operations(tx *store.Tx, name ledger.RecordName) (ops []operation, damaged bool, err error) {
+// operations returns the operations on a record in all readable entries.
+func operations(tx *store.Tx, name ledger.RecordName) (ops []operation, left unread, err error) {
 	err = tx.History(name.ID, func(l store.Log, seq uint64) (bool, error) {
 		entry, err := ledger.Read(tx, l, seq)
 		if errors.Is(err, store.ErrDropped) {
 			return true, nil // what is dropped is about to be swept
 		}
 		if node.CodeOf(err) == node.Damaged {
-			damaged = true
-			return true, nil
+			lost, err := ledger.IsLost(tx, l, seq)
+			left.lost, left.damaged = left.lost || lost, left.damaged || !lost
+			return true, err
 		}
 		if err != nil {
 			return false, err
@@ -110,7 +116,7 @@ func operations(tx *store.Tx, name ledger.RecordName) (ops []operation, damaged 
 		}
 		return true, nil
 	})
-	return ops, damaged, err
+	return ops, left, err
 }
 
 // Widen adds to an order the operations that its set operations replaced: an erased removal no longer removes anything,

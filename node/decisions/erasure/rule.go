@@ -88,10 +88,11 @@ func (r Rule) spared(tx *store.Tx) (map[crdt.Dot]bool, error) {
 }
 
 // Order returns the order that names all that the rule covers here. If damaged is true, an entry of the record can't
-// be read and the order may be incomplete.
+// be read and the order may be incomplete. A lost entry doesn't count, because the rule applies to it if it comes back.
 func (r Rule) Order(tx *store.Tx) (order Order, damaged bool, err error) {
 	order.Number = r.Number
-	if damaged, err = nameReadable(tx, &order, r.record(), r.hasField); err != nil {
+	left, err := nameReadable(tx, &order, r.record(), r.hasField)
+	if damaged = left.damaged; err != nil {
 		return order, damaged, err
 	}
 	spared, err := r.spared(tx)

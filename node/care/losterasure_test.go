@@ -1,0 +1,73 @@
+package care_test
+
+import (
+	"bytes"
+	"os"
+	"testing"
+
+	"github.com/vungxa/vungxa/crdt"
+	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/decisions/erasure"
+	"github.com/vungxa/vungxa/node/internal/testkit"
+)
+
+// eraseForGood erases all fields of a petition by a rule, as an administrator's order does.
+func (o *office) eraseForGood(id crdt.RecordID) {
+	o.t.Helper()
+	rule := erasure.Rule{Number: "12/QĐ", Scope: testkit.CommuneScope, Collection: "petitions", Record: id}
+	petitions, _ := testkit.Pack(o.t).Collection("petitions")
+	for _, f := range petitions.Fields {
+		rule.Fields = append(rule.Fields, f.ID)
+	}
+	if err := o.Engine.EraseFields(rule); err != nil {
+		o.t.Errorf("the erasure fails: %v", err)
+	}
+	if err := o.Engine.Obey(); err != nil {
+		o.t.Errorf("the erasure isn't finished: %v", err)
+	}
+}
+
+func (o *office) wantNowhere(when, text string) {
+	o.t.Helper()
+	check(o.t, o.Store.Loaded(func(key, value []byte) error {
+		if bytes.Contains(value, []byte(text)) {
+			o.t.Errorf("%s, the item %q has the erased text", when, key)
+		}
+		return nil
+	}))
+}
+
+func TestAnErasureRemovesWhatLostEntriesWrote(t *testing.T) {
+	const text = "to be erased"
+	for name, last := range map[string]string{"a hole": entryKey(2), "the log's end": "n\xff"} {
+		t.Run(name, func(t *testing.T) {
+			o := newOffice(t)
+			id := o.save(text)
+			o.save("last")
+			atPeer := o.segments()
+			o.lose(entryKey(2), last)
+			o.mustRepair("")
+			o.backUp(0)
+
+			if _, err := o.Engine.EverWritten("petitions", id); err != nil {
+				t.Errorf("the erasure can't be planned: %v", err)
+			}
+			if _, err := o.Engine.ErasureOf(t.Context(), "11/QĐ", "petitions", id); node.CodeOf(err) != node.Unavailable {
+				t.Errorf("an order that names operations would miss those that peers have, but the error is %v", err)
+			}
+			o.eraseForGood(id)
+			testkit.Must(o.Store.Purge())
+			o.wantNowhere("after the erasure", text)
+			o.wantPetitions("first", "last")
+			if _, err := os.Stat(o.scanFile(text)); !os.IsNotExist(err) {
+				t.Errorf("the scan is left: %v", err)
+			}
+
+			o.mustRepair(o.set)
+			o.wantNowhere("after a repair with an earlier backup", text)
+			check(t, o.Engine.Ingest(t.Context(), atPeer))
+			o.wantNowhere("after a sync", text)
+			o.wantPetitions("first", "last")
+		})
+	}
+}
