@@ -71,3 +71,14 @@ func TestAnErasureRemovesWhatLostEntriesWrote(t *testing.T) {
 		})
 	}
 }
+
+func TestRepairDoesNotBringBackTheDraftOfAnErasedRecord(t *testing.T) {
+	o := newOffice(t)
+	id := o.write("to be erased")[0]
+	check(t, o.Engine.PutDraft("hoa", "petitions/"+id.String(), []byte(`{"NoiDung":"to be erased, and more"}`)))
+	o.backUp(0)
+	o.eraseForGood(id)
+	o.wantNowhere("after the erasure", "to be erased")
+	o.mustRepair(o.set)
+	o.wantNowhere("after a repair", "to be erased")
+}

@@ -13,6 +13,7 @@ import (
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/attach"
+	"github.com/vungxa/vungxa/node/decisions/erasure"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/store"
 	"github.com/vungxa/vungxa/node/store/backup"
@@ -135,7 +136,7 @@ func (m *mender) loadMeta(tx *store.Tx) error {
 // be known, as when the disk was read whole. Otherwise it keeps the disk's, and reports the kind as possibly stale.
 func (m *mender) takeSmall(tx *store.Tx, item localItem, whole bool) error {
 	value := item.value
-	if item.kind == engine.KindErasure {
+	if item.kind == engine.KindErasure || item.kind == erasure.RuleKind {
 		value = engine.Reorder(value)
 	}
 	if k, _ := store.LocalKindOf(item.kind); k.Repair != store.Newest || whole {
