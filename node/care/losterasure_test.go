@@ -2,10 +2,13 @@ package care_test
 
 import (
 	"bytes"
+	"fmt"
 	"os"
+	"slices"
 	"testing"
 
 	"github.com/vungxa/vungxa/crdt"
+	"github.com/vungxa/vungxa/crdt/wire"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/decisions/erasure"
 	"github.com/vungxa/vungxa/node/internal/testkit"
@@ -81,4 +84,39 @@ func TestRepairDoesNotBringBackTheDraftOfAnErasedRecord(t *testing.T) {
 	o.wantNowhere("after the erasure", "to be erased")
 	o.mustRepair(o.set)
 	o.wantNowhere("after a repair", "to be erased")
+}
+
+// An erasure gives each operation of an entry a key of its own, so the entries between two seals can outgrow a segment.
+func TestEntriesThatAnErasureHasEnlargedAreNoDamage(t *testing.T) {
+	o, peer := newOffice(t), newOffice(t)
+	var ids []crdt.RecordID
+	for i := range 3 {
+		ids = append(ids, peer.write(fmt.Sprint("petition ", i))[0])
+	}
+	long := peer.segments()[0]
+	last := testkit.Must(wire.DecodeEntry(long.Entries[len(long.Entries)-1]))
+	for range 4 {
+		next := *last
+		next.Seq, next.Stamp, next.Prev = last.Seq+1, last.Stamp+1, wire.ChainHash(long.Entries[len(long.Entries)-1])
+		op := last.Ops[slices.IndexFunc(last.Ops, func(op crdt.Op) bool { return op.Field != crdt.FieldExistence })]
+		next.Ops = nil
+		for i := range 3000 {
+			op.Field, op.Value = uint32(1000+i), []byte{1}
+			next.Ops = append(next.Ops, op)
+		}
+		long.Entries, last = append(long.Entries, testkit.Must(wire.EncodeEntry(&next))), &next
+	}
+	head := crdt.Head{Seq: long.Last(), Hash: wire.ChainHash(long.Entries[len(long.Entries)-1])}
+	long.Seal, long.Salts = testkit.Must(wire.Sign(long.Log, head, peer.Self.Sign)), nil
+	testkit.Must(wire.EncodeSegmentQuickly(long))
+	check(t, o.Engine.Ingest(t.Context(), []*wire.Segment{long}))
+	rule := erasure.Rule{
+		Number: "12/QĐ", Scope: testkit.CommuneScope, Collection: "petitions", Record: ids[2], Fields: []uint32{1000},
+	}
+	check(t, o.Engine.EraseFields(rule))
+	check(t, o.Engine.Obey())
+	o.wantSound("after the erasure")
+	if r := o.mustRepair(""); len(r.Lost) > 0 {
+		t.Errorf("the repair loses %+v", r.Lost)
+	}
 }

@@ -3,6 +3,7 @@ package verify
 import (
 	"errors"
 	"fmt"
+	"slices"
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/crdt/wire"
@@ -76,7 +77,7 @@ type chain struct {
 	seals []wire.Seal
 	upTo  uint64 // seals past last and up to here are in seals
 
-	open, openBytes int // the entries since the last seal or hole, and their size
+	open, openBytes int // the entries since the last seal or hole, and the size of the unerased ones
 }
 
 func (c *chain) unreadable(seq uint64) error {
@@ -111,7 +112,10 @@ func (c *chain) entry(seq uint64, stored store.Stored) (bool, error) {
 		c.last, c.known = seq, false
 		return true, nil
 	}
-	c.open, c.openBytes = c.open+1, c.openBytes+len(stored.Raw)
+	c.open++
+	if !slices.ContainsFunc(entry.Ops, func(op crdt.Op) bool { return op.Erased != crdt.Hash{} }) {
+		c.openBytes += len(stored.Raw) // An erased entry may be much longer than it was when it was sealed.
+	}
 	if err := c.seal(seq); err != nil {
 		return false, err
 	}
