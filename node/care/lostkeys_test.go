@@ -461,6 +461,12 @@ func TestABackupOfAStoreThatLostKeysKeepsTheOlderOnes(t *testing.T) {
 			if got := o.backupKinds(); !slices.Equal(got, []string{"backup/lacking", "backup/lacking"}) {
 				t.Errorf("verify finds %v in the backups", got)
 			}
+			for number, want := range map[uint64]bool{1: false, 3: true} {
+				r := testkit.Must(care.Restore(t.Context(), t.TempDir(), o.restoreOrder(number), options))
+				if r.Incomplete != want {
+					t.Errorf("the restore of backup %d reports Incomplete = %v, want %v", number, r.Incomplete, want)
+				}
+			}
 			restored := o.restored(0)
 			restored.set = o.set
 			restored.stop()

@@ -59,6 +59,8 @@ type Restored struct {
 	DamagedParts int `json:"damaged_parts,omitempty"`
 	// MissingFiles counts the attachments that the node lacks after such a restore. Package daemon fills it in.
 	MissingFiles int `json:"missing_files,omitempty"`
+	// Incomplete reports that the backup was made after the store had lost records or log entries.
+	Incomplete bool `json:"incomplete,omitempty"`
 }
 
 // Restore makes a node from a backup, in an empty directory. It is the same device with a
@@ -92,7 +94,8 @@ func Restore(ctx context.Context, dir string, o RestoreOrder, opts Options) (r R
 	if err != nil {
 		return r, err
 	}
-	files, gaps, err := restoreStore(ctx, dir, o.From, ring.Keys(), set, m, opts)
+	var census store.Census
+	files, gaps, err := restoreStore(ctx, dir, o.From, ring.Keys(), set, m, &census, opts)
 	if err != nil {
 		return r, err
 	}
@@ -111,7 +114,7 @@ func Restore(ctx context.Context, dir string, o RestoreOrder, opts Options) (r R
 	}
 	r = Restored{
 		Number: m.Number, MadeMS: m.MadeMS, Device: claims.Device.String(), Name: claims.Name, Authority: config.Authority,
-		Items: m.Items, Bytes: m.Bytes, Dir: dir, DamagedParts: gaps,
+		Items: m.Items, Bytes: m.Bytes, Dir: dir, DamagedParts: gaps, Incomplete: !census.Whole(),
 	}
 	return r, home.Finish(dir)
 }
@@ -148,9 +151,10 @@ func IsProtectedBackup(ctx context.Context, o RestoreOrder) (protected bool, err
 }
 
 // restoreStore creates the store and attachments in dir from the backup m. It returns the backup's other files, and how
-// many parts it has passed over. from is the set's directory.
+// many parts it has passed over. from is the set's directory. census counts the store's items.
 func restoreStore(
-	ctx context.Context, dir, from string, keys keyring.Keys, set *backup.Set, m *backup.Manifest, opts Options,
+	ctx context.Context, dir, from string, keys keyring.Keys, set *backup.Set, m *backup.Manifest, census *store.Census,
+	opts Options,
 ) (files nodeFiles, gaps int, err error) {
 	s, err := store.OpenAs(filepath.Join(dir, home.DirStore), store.Options{Log: opts.Log, Keys: keys, Now: opts.Now, Busy: opts.Busy}, m.StoreFormat)
 	if err != nil {
@@ -162,7 +166,7 @@ func restoreStore(
 		return nil, 0, err
 	}
 	attached := &attachSink{ctx: ctx, store: there}
-	if files, err = loadAndCompare(ctx, s, attached, set, m); err != nil {
+	if files, err = loadAndCompare(ctx, s, attached, set, m, census); err != nil {
 		return nil, 0, err
 	}
 	if err := s.Forget(); err != nil {
@@ -189,12 +193,14 @@ func restoreStore(
 
 // loadAndCompare writes a backup's items and attachments, reads them back, and returns its other files.
 func loadAndCompare(
-	ctx context.Context, s *store.Store, attached *attachSink, set *backup.Set, m *backup.Manifest,
+	ctx context.Context, s *store.Store, attached *attachSink, set *backup.Set, m *backup.Manifest, census *store.Census,
 ) (nodeFiles, error) {
 	files, given, stored := nodeFiles{}, sha256.New(), sha256.New()
 	err := s.Load(func(put func(key, value []byte) error) error {
 		return set.Restore(ctx, m, backup.Sink{
-			Item: func(key, value []byte) error { return errors.Join(hashItem(given, key, value), put(key, value)) },
+			Item: func(key, value []byte) error {
+				return errors.Join(hashItem(given, key, value), census.Add(key, value), put(key, value))
+			},
 			File: func(name string, offset uint64, piece []byte) error {
 				if strings.HasPrefix(name, backupAttach) {
 					return attached.piece(name, offset, piece)

@@ -81,6 +81,13 @@ func (r restoreCmd) Run(ctx context.Context, c *console) error {
 	c.say("Đã khôi phục %q vào %s từ bản số %d, lúc %s: %d mẩu dữ liệu, %s.",
 		"Restored %q to %s from backup %d, of %s: %d pieces of data, %s.",
 		done.Name, done.Dir, done.Number, c.when(done.MadeMS), done.Items, c.bytes(done.Bytes))
+	if done.Incomplete {
+		c.say("Bản sao lưu này không đầy đủ: nó được tạo sau khi kho đã mất một số hồ sơ hoặc mục nhật ký. "+
+			"Hãy lấy lại từ các bản cũ hơn: vungxa repair --dir %s --from %s",
+			"This backup is incomplete: it was made after the store had lost records or log entries. "+
+				"Get them back from the older ones: vungxa repair --dir %s --from %s",
+			osfile.Quote(done.Dir), osfile.Quote(order.From))
+	}
 	if done.DamagedParts > 0 {
 		c.say("Bản sao lưu có %d phần bị hỏng, chỉ chứa tệp đính kèm; các hồ sơ vẫn nguyên. "+
 			"Đừng dùng ổ này để sao lưu nữa.",
