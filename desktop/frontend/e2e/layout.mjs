@@ -40,7 +40,7 @@ export const settled = (page) =>
     }
   })
 
-/** Says whether the page scrolls sideways, and which controls are cut off. Scrolling down is no fault. */
+/** Says whether the page scrolls sideways, which controls are cut off, and whether fields touch a border. */
 export const layoutFaults = (page) =>
   page.evaluate(() => {
     const style = (element) => globalThis.getComputedStyle(element)
@@ -63,7 +63,18 @@ export const layoutFaults = (page) =>
     const clipped = [...document.querySelectorAll('a[href], button, input, select, textarea, summary')]
       .filter((control) => control.checkVisibility({ visibilityProperty: true }) && isClipped(control))
       .map((control) => (control.ariaLabel || control.innerText || control.name).slice(0, 40).replaceAll('\n', ' '))
+    // A cell of a grid may be a field itself.
+    const touchesBox = (field) => {
+      const { left } = field.getBoundingClientRect()
+      for (let box = field.parentElement; box.localName !== 'main'; box = box.parentElement)
+        if (style(box).borderLeftWidth !== '0px' && left - box.getBoundingClientRect().left < 4) return true
+      return false
+    }
+    const touching = [...document.querySelectorAll('main .mantine-InputWrapper-root:not(table *)')].filter(
+      (field) => field.checkVisibility() && touchesBox(field),
+    )
     return [
+      ...(touching.length > 0 ? [`${touching.length} fields touch the border of their box`] : []),
       ...([document.documentElement, document.querySelector('main')].some(tooWide) ? ['it scrolls sideways'] : []),
       ...(clipped.length > 0 ? [`${clipped.length} controls are clipped: ${clipped.slice(0, 4).join(' | ')}`] : []),
     ]
