@@ -178,11 +178,17 @@ export async function search({ page }, text) {
   await page.keyboard.press('Enter')
 }
 
-/** Unfolds a list's filters, and switches one of them on or off. */
+/** Adds the filter that a list offers under this name, such as "Quá hạn". */
 export async function filter({ page }, name) {
-  const button = page.getByRole('button', { name: /^Lọc/ })
-  if ((await button.getAttribute('aria-expanded')) === 'false') await button.click()
-  await page.getByRole('search').getByRole('checkbox', { name, exact: true }).click()
+  await page.getByRole('search').getByRole('button', { name: 'Lọc', exact: true }).click()
+  await page.getByRole('dialog').getByRole('combobox').fill(name)
+  await page.getByRole('option', { name, exact: true }).click()
+}
+
+/** Chooses a list's view or its order. */
+export async function view({ page }, name) {
+  await page.locator('[data-views]').click()
+  await page.getByRole('menuitemradio', { name, exact: true }).click()
 }
 
 export async function openImport({ page }) {

@@ -452,7 +452,7 @@ const story = [
       await page.getByRole('button', { name: 'Bỏ lọc' }).click()
       await as.search(laptop, applicant)
       await page.locator('main tbody tr', { hasText: applicant }).waitFor()
-      await page.getByRole('button', { name: 'Bỏ lọc' }).click()
+      await as.search(laptop, '')
     },
   ],
 
@@ -574,10 +574,11 @@ const story = [
       await page.locator('main tbody tr').first().waitFor()
       await page.getByRole('button', { name: /^Lọc/ }).click()
       await accessible(page, 'list')
+      await page.keyboard.press('Escape')
       await as.filter(laptop, 'Đã xóa')
       await page.locator('[data-deleted-list]').waitFor()
       await accessible(page, 'the deleted')
-      await as.filter(laptop, 'Đã xóa')
+      await page.getByRole('button', { name: 'Bỏ điều kiện Đã xóa' }).click()
       await as.openRecord(laptop, known.created)
       await as.openHistory(laptop)
       await accessible(page, 'record and history')

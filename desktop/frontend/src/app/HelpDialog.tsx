@@ -25,6 +25,7 @@ const keys = [
   ['Shift+F3', 'capitals'],
   ['F4', 'papers'],
   ['Esc', 'cancel'],
+  ['f', 'filter'],
   ['j  k  ↓  ↑', 'rows'],
   ['Enter', 'open'],
   ['x  Shift+x  a', 'select'],

@@ -57,6 +57,7 @@ export default {
     cancel: 'stop editing, close a dialog, back to the list',
     select: 'select a row; a range; the whole page',
     selected: 'go to the actions for the selected rows',
+    filter: 'filter the list',
     rows: 'one row down, one row up in a list',
     open: 'open the row',
     pages: 'previous page, next page',

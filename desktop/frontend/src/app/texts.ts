@@ -57,6 +57,7 @@ export const appTexts = defineTexts({
     cancel: 'hủy, đóng hộp thoại, về danh sách',
     select: 'chọn dòng; chọn cả khoảng; chọn cả trang',
     selected: 'tới các việc làm được với dòng đã chọn',
+    filter: 'lọc danh sách',
     rows: 'xuống, lên một dòng trong danh sách',
     open: 'mở dòng đang chọn',
     pages: 'trang trước, trang sau',

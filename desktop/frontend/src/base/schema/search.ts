@@ -7,7 +7,16 @@ import { readNumber } from './numbers'
 export const pageSize = 50
 
 /** The typed conditions on one field. `empty` asks for records where it is missing. */
-export type Condition = { eq?: string; from?: string; to?: string; least?: string; most?: string; empty?: boolean }
+export type Condition = {
+  eq?: string
+  from?: string
+  to?: string
+  least?: string
+  most?: string
+  empty?: boolean
+  /** What a record calls the code in `eq`, if no code list has it. */
+  name?: string | undefined
+}
 
 export type QuickFilter = 'open' | 'overdue' | 'conflicted' | 'flagged'
 
@@ -73,8 +82,8 @@ export function tabOf(collection: Collection, state: ListState): Tab {
   return state.tab ?? (collection.due !== undefined && untouched ? 'open' : 'all')
 }
 
-/** How many of the filters behind the button "Lọc" are set. */
-export function countFilters(state: ListState): number {
+/** How many filters are set, apart from the commune. */
+function countFilters(state: ListState): number {
   const single = [state.deleted, state.whose !== null, state.tick !== null]
   return single.filter(Boolean).length + state.quick.length + activeFields(state).length
 }

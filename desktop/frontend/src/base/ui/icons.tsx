@@ -4,6 +4,7 @@ import {
   BookOpen,
   Calendar,
   ChartColumn,
+  Check,
   ChevronDown,
   ChevronLeft,
   ChevronRight,
@@ -42,6 +43,7 @@ import {
 const icons = {
   search: Search,
   plus: Plus,
+  check: Check,
   warning: TriangleAlert,
   conflict: Split,
   here: Monitor,

@@ -1,88 +1,174 @@
-// The controls above a list: its tabs, at a province the commune, and one button for all other filters.
-import { Button, Checkbox, NativeSelect, Select } from '@mantine/core'
-import { useState, type ReactNode } from 'react'
-import { SuggestionMark } from '../../office/suggest/Suggested'
-import { useAtProvince, useWithheld } from '../../base/api/queries'
-import type { CollectionProps } from '../../base/api/types'
-import { useAtCentre } from '../network/level'
+// The controls above a list: its tabs, its view, and a line with a chip for each filter that is set.
+import { Button, Popover } from '@mantine/core'
+import { useEffect, useRef, useState, type ReactNode } from 'react'
+import { useAtProvince } from '../../base/api/queries'
+import type { CollectionProps, Rec } from '../../base/api/types'
+import { showCount } from '../../base/format/number'
 import { useWords } from '../../base/i18n'
-import { useSuccessors } from '../network/useJoined'
-import { findField } from '../../base/schema/fields'
-import {
-  countFilters,
-  isNarrowed,
-  tabOf,
-  toSearch,
-  type ListState,
-  type QuickFilter,
-  type Tab,
-} from '../../base/schema/search'
+import { tabOf, type ListState, type Tab } from '../../base/schema/search'
 import { Icon } from '../../base/ui/icons'
-import { useTicks } from '../../base/ui/Tick'
-import type { Counts } from './counts'
-import { FieldFilter } from './FieldFilter'
-import css from './list.module.css'
+import { useShortcuts } from '../../base/ui/shortcuts'
 import { TabBar, Tabs } from '../../base/ui/Tabs'
-import { todayTexts } from '../../office/reception/today/texts'
+import { SuggestionMark } from '../../office/suggest/Suggested'
 import { suggestTexts } from '../../office/suggest/texts'
+import type { Counts } from './counts'
+import css from './filter.module.css'
+import { FilterPicker } from './FilterPicker'
+import { useFilters, type Change, type ListFilter } from './filters'
 import { listTexts } from './texts'
+import { ViewMenu } from './ViewMenu'
 
 type Props = CollectionProps & {
   state: ListState
-  set: (change: Partial<ListState>) => void
+  set: (change: Change) => void
   reset: () => void
   counts: Counts
+  records: Rec[]
+  /** How many records the list has found. Undefined while it is being read. */
+  total: number | undefined
   /** What stands before the tabs. */
   children?: ReactNode
 }
 
 export function FilterBar(props: Props) {
-  const { collection, state } = props
+  const { schema, collection, state, set, reset, records } = props
   const { t, label } = useWords(listTexts, suggestTexts)
-  const atProvince = useAtProvince()
-  const hasCommunes = !useAtCentre() && atProvince && collection.place === undefined
-  const filters = countFilters(state)
-  const [unfolded, setUnfolded] = useState(filters > 0 && state.understood === undefined)
-  const narrowing = (
-    <>
-      {hasCommunes && !state.deleted && <CommuneFilter {...props} />}
-      <Button
-        variant="subtle"
-        rightSection={<Icon name={unfolded ? 'up' : 'down'} size={12} />}
-        aria-expanded={unfolded}
-        onClick={() => setUnfolded(!unfolded)}
+  const filters = useFilters(props, state)
+  // Nothing else narrows the deleted records.
+  const chips = filters.filter(({ id, value }) => value !== null && (!state.deleted || id === '_deleted'))
+  const [picking, setPicking] = useState<{ first: string | null } | null>(null)
+  const { button, thenFocus } = useFocusAfter()
+  useShortcuts({ f: () => setPicking({ first: null }) })
+  const close = thenFocus(() => setPicking(null))
+  const pick = (change: Change) => {
+    set({ deleted: false, ...change })
+    close()
+  }
+  const add = (
+    <Popover
+      opened={picking !== null}
+      onDismiss={() => setPicking(null)}
+      position={chips.length > 0 ? 'bottom-start' : 'bottom-end'}
+      offset={4}
+      shadow="md"
+      transitionProps={{ duration: 0 }}
+      hideDetached={false}
+      closeOnEscape={false}
+      withinPortal={false}
+    >
+      <Popover.Target>
+        <Button
+          ref={button}
+          variant="subtle"
+          leftSection={<Icon name="plus" />}
+          rightSection={<kbd aria-hidden>f</kbd>}
+          aria-keyshortcuts="f"
+          onClick={() => setPicking(picking === null ? { first: null } : null)}
+        >
+          {t('list.filters')}
+        </Button>
+      </Popover.Target>
+      <Popover.Dropdown
+        className={css.picker}
+        onKeyDown={({ key }) => key === 'Escape' && close()}
+        onBlur={({ currentTarget, relatedTarget: next }) =>
+          next !== null && next !== button.current && !currentTarget.contains(next) && setPicking(null)
+        }
       >
-        {t('list.filters')}
-        {filters > 0 && ` (${filters})`}
-      </Button>
+        {picking !== null && (
+          <FilterPicker key={picking.first} {...{ schema, collection, filters, records, pick }} first={picking.first} />
+        )}
+      </Popover.Dropdown>
+    </Popover>
+  )
+  const end = (
+    <>
+      {chips.length === 0 && add}
+      {!state.deleted && <ViewMenu {...{ collection, state, set }} />}
     </>
   )
   return (
     <div role="search" className={css.filters}>
-      <TabBar end={narrowing}>
+      <TabBar end={end}>
         {props.children}
-        {!state.deleted && <WorkTabs {...props} atProvince={atProvince} />}
+        {!state.deleted && <WorkTabs {...props} />}
       </TabBar>
+      {chips.length > 0 && (
+        <div className={css.chips}>
+          {chips.map((filter) => (
+            <FilterChip
+              key={filter.id}
+              filter={filter}
+              edit={() => setPicking({ first: filter.id })}
+              clear={thenFocus(() => set(filter.clear))}
+            />
+          ))}
+          {add}
+          <Found {...props} />
+          <Button variant="subtle" onClick={thenFocus(reset)}>
+            {t('list.clear')}
+          </Button>
+        </div>
+      )}
       {state.understood !== undefined && (
-        <p data-understood>
+        <p className={css.understood} data-understood>
           <SuggestionMark /> {t('ai.understood')}: <b>{label(state.understood)}</b>
         </p>
-      )}
-      {unfolded && (
-        <div className={css.panel}>
-          <Toggles {...props} atProvince={atProvince} />
-          {!state.deleted && <Conditions {...props} atProvince={atProvince} />}
-        </div>
       )}
     </div>
   )
 }
 
-/** A province's officers hold none of the communes' work, and all that they see has been delivered. */
-type PartProps = Props & { atProvince: boolean }
+/** The button that adds a filter stands beside the tabs or after the chips, so it gets the focus once it is drawn. */
+function useFocusAfter() {
+  const button = useRef<HTMLButtonElement>(null)
+  const [asked, setAsked] = useState(0)
+  useEffect(() => {
+    if (asked > 0) button.current?.focus()
+  }, [asked])
+  const thenFocus = (run: () => void) => () => {
+    run()
+    setAsked(asked + 1)
+  }
+  return { button, thenFocus }
+}
 
-function WorkTabs({ collection, state, set, counts, atProvince }: PartProps) {
+function FilterChip({ filter, edit, clear }: { filter: ListFilter; edit: () => void; clear: () => void }) {
   const { t } = useWords(listTexts)
+  const { name, value, turnOn } = filter
+  return (
+    <span className={css.chip} data-filter={filter.id}>
+      {turnOn === undefined ? (
+        <button type="button" title={`${name}: ${value}`} onClick={edit}>
+          {!value?.startsWith(`${name} `) && <span className={css.name}>{name}</span>} {value}
+        </button>
+      ) : (
+        <span>{name}</span>
+      )}
+      <button type="button" aria-label={t('filter.remove', { name })} onClick={clear}>
+        <Icon name="cut" size={12} />
+      </button>
+    </span>
+  )
+}
+
+function Found({ collection, state, counts, total }: Props) {
+  const { t, language } = useWords(listTexts)
+  const all = state.deleted ? undefined : counts[tabOf(collection, state)]
+  const shown = (n: number) => showCount(n, language)
+  return (
+    <span className={css.found} role="status">
+      {total !== undefined &&
+        (all !== undefined && all > total
+          ? t('filter.found', { found: shown(total), all: shown(all) })
+          : t('list.total', { total: shown(total) }))}
+    </span>
+  )
+}
+
+function WorkTabs({ collection, state, set, counts }: Props) {
+  const { t } = useWords(listTexts)
+  const atProvince = useAtProvince()
   const tabs: Tab[] = [
     ...(collection.due === undefined ? [] : (['open'] as const)),
     ...(collection.assigned === undefined || atProvince || collection.place !== undefined ? [] : (['mine'] as const)),
@@ -99,116 +185,5 @@ function WorkTabs({ collection, state, set, counts, atProvince }: PartProps) {
       count={(tab) => (tab === 'all' ? undefined : counts[tab])}
       choose={(tab) => set({ tab })}
     />
-  )
-}
-
-function CommuneFilter({ state, set }: Props) {
-  const { t } = useWords(listTexts)
-  const communes = useSuccessors()
-  return (
-    <Select
-      className={css.commune}
-      aria-label={t('list.commune')}
-      placeholder={t('list.allCommunes')}
-      searchable
-      openOnFocus={false}
-      clearable
-      data={communes.map(({ code, name }) => ({ value: code, label: name }))}
-      value={state.commune}
-      onChange={(commune) => set({ commune })}
-    />
-  )
-}
-
-function Toggles({ collection, state, set, reset, atProvince }: PartProps) {
-  const { t } = useWords(listTexts, todayTexts)
-  const quick: Exclude<QuickFilter, 'open'>[] = [
-    ...(collection.due === undefined ? [] : (['overdue'] as const)),
-    'conflicted',
-    'flagged',
-  ]
-  const hasBoard = findField(collection, collection.status ?? '')?.filter === true
-  const toggle = (name: string, on: boolean, change: Partial<ListState>) => (
-    <Checkbox key={name} label={name} checked={on} onChange={() => set(change)} />
-  )
-  const seesDeleted = !useWithheld(collection.id, 'deleted')
-  const concerning = state.whose === 'concerning'
-  return (
-    <div className={css.bar}>
-      <div className={css.bar} role="group" aria-label={t('list.quick')}>
-        {!state.deleted &&
-          quick.map((filter) => {
-            const others = state.quick.filter((other) => other !== filter)
-            const on = others.length < state.quick.length
-            return toggle(t(`list.${filter}`), on, { quick: on ? others : [...others, filter] })
-          })}
-        {!state.deleted &&
-          !atProvince &&
-          collection.assigned !== undefined &&
-          toggle(t('whose.concerning'), concerning, { whose: concerning ? null : 'concerning' })}
-        {(seesDeleted || state.deleted) && toggle(t('deleted.filter'), state.deleted, { deleted: !state.deleted })}
-      </div>
-      {!state.deleted && collection.place === undefined && (
-        <Tabs<ListState['view']>
-          name={t('views.label')}
-          options={hasBoard ? ['list', 'board', 'register'] : ['list', 'register']}
-          chosen={state.view}
-          words={(view) => t(`views.${view}`)}
-          choose={(view) => set({ view })}
-        />
-      )}
-      {isNarrowed(state) && (
-        <Button variant="subtle" onClick={reset}>
-          {t('list.clear')}
-        </Button>
-      )}
-    </div>
-  )
-}
-
-function Conditions({ schema, collection, state, set, atProvince }: PartProps) {
-  const { t, label } = useWords(listTexts)
-  const ticks = useTicks()
-  const sort = toSearch(collection, state).sort ?? collection.sort
-  const orders = collection.fields
-    .filter(({ sortable }) => sortable)
-    .flatMap((field) => [false, true].map((desc) => ({ field, desc, value: `${field.name} ${String(desc)}` })))
-    .filter(({ desc }) => !desc || state.view !== 'register')
-  return (
-    <div className={css.fieldFilters}>
-      <NativeSelect
-        label={t('list.sort')}
-        data={orders.map(({ field, desc, value }) => ({
-          value,
-          label: t(desc ? 'list.descending' : 'list.ascending', { field: label(field.label) }),
-        }))}
-        value={`${sort.field} ${String(sort.desc)}`}
-        onChange={({ currentTarget }) => {
-          const order = orders[currentTarget.selectedIndex]
-          if (order !== undefined) set({ sort: { field: order.field.name, desc: order.desc } })
-        }}
-      />
-      {!atProvince && (
-        <Select
-          clearable
-          label={t('tick.title')}
-          placeholder={t('list.any')}
-          data={ticks.map((value) => ({ value, label: t(`tick.${value}`) }))}
-          value={state.tick}
-          onChange={(value) => set({ tick: ticks.find((known) => known === value) ?? null })}
-        />
-      )}
-      {collection.fields
-        .filter((field) => field.filter && field.link === undefined)
-        .map((field) => (
-          <FieldFilter
-            key={field.name}
-            schema={schema}
-            field={field}
-            condition={state.conditions[field.name] ?? {}}
-            set={(condition) => set({ conditions: { ...state.conditions, [field.name]: condition } })}
-          />
-        ))}
-    </div>
   )
 }

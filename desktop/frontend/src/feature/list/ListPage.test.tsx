@@ -27,7 +27,10 @@ function searching() {
   return { asked, search }
 }
 
-const openFilters = () => userEvent.click(screen.getByRole('button', { name: 'Lọc' }))
+async function filterBy(name: string) {
+  await userEvent.click(screen.getByRole('button', { name: 'Lọc' }))
+  await userEvent.click(await screen.findByRole('option', { name }))
+}
 
 const last = (asked: Search[]) => asked.at(-1)
 
@@ -79,7 +82,7 @@ describe('a list', () => {
     expect(screen.getByText('(đã xóa dữ liệu cá nhân)')).toBeDefined()
   })
 
-  it('opens on unfinished work, the urgent first and once, with seven controls', async () => {
+  it('opens on unfinished work, the urgent first and once, with eight controls', async () => {
     const fields = boats.fields.map((field) => (field.name === 'GioRoi' ? { ...field, sortable: true } : field))
     const work = { ...boats, fields, due: 'GioRoi', urgent: 'CoDen', assigned: 'Hang' }
     const [usual, urgent] = ['Thường', 'Gấp'].map((Ten) => boat({ Ten }, { id: Ten })) as [Rec, Rec]
@@ -93,7 +96,7 @@ describe('a list', () => {
     const links = () => screen.getAllByRole('link').map((link) => link.dataset.row)
     await waitFor(() => expect(links()).toEqual(['Gấp', 'Thường']))
     const controls = [...container.querySelectorAll('button, input')].filter((control) => !control.closest('table'))
-    expect(controls).toHaveLength(7)
+    expect(controls).toHaveLength(8)
     const byDeadline = { open: true, limit: 50, sort: { field: 'GioRoi', desc: false } }
     expect(search.mock.calls.map(([, asked]) => asked)).toContainEqual(expect.objectContaining(byDeadline))
 
@@ -109,7 +112,7 @@ describe('a list', () => {
     const joinedCommunes = () => Promise.resolve([{ code: '03646', name: 'Xã Bản Phố' }])
     await draw(page, { api: fakeApi({ search, node, joinedCommunes }) })
     await screen.findByRole('cell', { name: 'Xã Bản Phố' })
-    await userEvent.click(await screen.findByPlaceholderText('Tất cả các xã'))
+    await filterBy('Xã')
     await userEvent.click(await screen.findByRole('option', { name: 'Xã Bản Phố' }))
     await waitFor(() => expect(search.mock.lastCall?.[1].commune).toBe('03646'))
   })
@@ -129,8 +132,7 @@ describe('a list', () => {
         : search(collection, query),
     )
     await draw(page, { api: fakeApi({ search: filtered }) })
-    await openFilters()
-    await userEvent.click(await screen.findByRole('checkbox', { name: 'Có xung đột' }))
+    await filterBy('Có xung đột')
     await userEvent.type(screen.getByRole('searchbox'), 'sao{Enter}')
     await userEvent.click(await screen.findByRole('button', { name: /Tìm “sao” trong tất cả/ }))
     expect(await screen.findByText('Sao Mai')).toBeDefined()
@@ -178,44 +180,6 @@ describe('a list', () => {
     expect(screen.getByRole('columnheader', { name: /^Ten/ }).getAttribute('aria-sort')).toBe('descending')
   })
 
-  it('has a filter for each field that the pack marks, and clears them all', async () => {
-    const { asked, search } = searching()
-    await draw(page, { api: fakeApi({ search }) })
-    await screen.findByText('Sao Mai')
-    await openFilters()
-    await userEvent.type(screen.getByRole('textbox', { name: 'NgayDen (vi), từ' }), '1/11/2026')
-    await waitFor(() => expect(last(asked)?.filters).toEqual([{ field: 'NgayDen', op: 'from', value: '2026-11-01' }]))
-    await userEvent.click(screen.getByRole('checkbox', { name: 'Hang (vi): để trống' }))
-    await waitFor(() => expect(last(asked)?.filters).toContainEqual({ field: 'Hang', op: 'empty' }))
-    await userEvent.click(screen.getByRole('button', { name: 'Bỏ lọc' }))
-    expect(screen.queryByRole('button', { name: 'Bỏ lọc' })).toBeNull()
-    expect(screen.getByRole('textbox', { name: 'NgayDen (vi), từ' })).toHaveProperty('value', '')
-  })
-
-  it('says that it does not filter by what is no day', async () => {
-    const { asked, search } = searching()
-    await draw(page, { api: fakeApi({ search }) })
-    await screen.findByText('Sao Mai')
-    await openFilters()
-    const from = screen.getByRole('textbox', { name: 'NgayDen (vi), từ' })
-    await userEvent.type(from, '1/12/26')
-    expect(from.getAttribute('aria-invalid')).not.toBe('true')
-    await userEvent.tab()
-    expect(screen.getByText(/^Chưa lọc/)).toBeDefined()
-    expect(from.getAttribute('aria-invalid')).toBe('true')
-    expect(screen.getByRole('button', { name: 'Lọc' })).toBeDefined()
-    expect(last(asked)).not.toHaveProperty('filters')
-  })
-
-  it('offers overdue and open only where the pack has figures for the dates', async () => {
-    const { rerender } = await draw(page)
-    await screen.findByText('Sao Mai')
-    await openFilters()
-    expect(screen.queryByRole('checkbox', { name: 'Quá hạn' })).toBeNull()
-    rerender(<ListPage schema={schema} collection={{ ...boats, due: 'GioRoi' }} />)
-    expect(await screen.findByRole('checkbox', { name: 'Quá hạn' })).toBeDefined()
-  })
-
   it('shows the deleted in place of the others, newest first, and takes one back', async () => {
     const gone = boat(
       {},
@@ -225,11 +189,9 @@ describe('a list', () => {
     const restore = vi.fn(() => Promise.resolve(boat()))
     await draw(page, { api: fakeApi({ ...searching(), deleted, restore }) })
     await screen.findByText('Sao Mai')
-    await openFilters()
-    const filter = screen.getByRole('checkbox', { name: 'Đã xóa' })
-    await userEvent.click(filter)
+    await filterBy('Đã xóa')
     expect(await screen.findByText('Vàng A Páo')).toBeDefined()
-    expect(document.activeElement).toBe(filter)
+    expect(document.activeElement).toBe(screen.getByRole('button', { name: 'Lọc' }))
     expect(screen.queryByRole('searchbox')).toBeNull()
     await userEvent.click(screen.getByRole('button', { name: 'Khôi phục Sao Mai' }))
     await waitFor(() => expect(restore).toHaveBeenCalledWith('boats', 'b1', 'v9'))

@@ -122,7 +122,12 @@ export function ListPage({ schema, collection }: CollectionProps) {
       }
     >
       {collection.id === incoming && mayCreate && <DropOnList />}
-      <FilterBar {...pack} {...{ state, set, reset, counts }}>
+      <FilterBar
+        {...pack}
+        {...{ state, set, reset, counts }}
+        records={found.data?.items ?? []}
+        total={query.isPlaceholderData ? undefined : query.data?.total}
+      >
         <DirectionSwitch {...pack} />
       </FilterBar>
       <SourceLine collection={collection.id} />

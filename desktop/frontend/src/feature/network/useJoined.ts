@@ -9,8 +9,8 @@ export function useJoined(enabled = true) {
 }
 
 /** Today's communes. The offices of merged ones count as their successor, which may have no office of its own yet. */
-export function useSuccessors(): { code: string; name: string }[] {
-  const offices = useJoined().data ?? []
+export function useSuccessors(enabled = true): { code: string; name: string }[] {
+  const offices = useJoined(enabled).data ?? []
   const names = new Map(offices.map((o) => [o.successor ?? o.code, o.successor_name ?? o.name]))
   return [...names].map(([code, name]) => ({ code, name }))
 }

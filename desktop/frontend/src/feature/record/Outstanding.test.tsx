@@ -101,8 +101,8 @@ it('still lets a leader assign such a record from its row', async () => {
 
 it.each(cases)('opens a card that says %s when it is dropped on a column', async (said, more) => {
   const api = await show(<ListPage schema={schema} collection={collection} />, taskWith(more))
-  await userEvent.click(screen.getByRole('button', { name: /^Lọc/ }))
-  await userEvent.click(screen.getByText('Theo trạng thái'))
+  await userEvent.click(screen.getByRole('button', { name: 'Cách xem' }))
+  await userEvent.click(await screen.findByText('Theo trạng thái'))
   fireEvent.dragStart(await screen.findByText(said, { selector: 'a [data-outstanding]' }))
   await waitFor(() => expect(document.querySelector('[data-target]')).not.toBeNull())
   fireEvent.drop(document.querySelector('[data-target]') as Element)
