@@ -95,7 +95,7 @@ export const scenes = [
       await page.locator('main tr :focus').waitFor()
 
       const unanswered = page.locator(`[data-task="${undated.id}"]`)
-      await unanswered.getByText('thiếu 4 thông tin').waitFor()
+      await unanswered.getByText(/thiếu ngày mất và 3 mục khác/).waitFor()
       await unanswered.getByRole('button', { name: 'Trả lại để sửa' }).waitFor()
       await unanswered.getByRole('link').press('Enter')
       await page.locator('[data-open-answers="4"]').waitFor()

@@ -22,14 +22,14 @@ func Outstanding(c *schema.Collection, values map[string]any) (papers []string, 
 	if c.IsFinal(values) {
 		return papers, notes
 	}
-	// A row has one line, so it names only a single question.
-	switch open := Unanswered(c, values); {
-	case len(open) == 1:
+	// A row has one line, so it names only the first question.
+	if open := Unanswered(c, values); len(open) > 0 {
 		f, _ := c.Field(open[0].Field)
 		what := node.Text{VI: strings.ToLower(f.Label.VI), EN: strings.ToLower(f.Label.EN)}
+		if len(open) > 1 {
+			what = node.Textf("%s và %d mục khác", "%s and %d more", what, len(open)-1)
+		}
 		notes = append(notes, node.Textf("thiếu %s", "lacks %s", what))
-	case len(open) > 1:
-		notes = append(notes, node.Textf("thiếu %d thông tin", "lacks %d answers", len(open)))
 	}
 	return papers, notes
 }

@@ -15,7 +15,7 @@ func TestOutstandingAnswersFitARow(t *testing.T) {
 		want       string
 	}{
 		{"one open question", "để sau", "Tại nhà", "thiếu ngày mất"},
-		{"two open questions", "để sau", nil, "thiếu 2 thông tin"},
+		{"two open questions", "để sau", nil, "thiếu ngày mất và 1 mục khác"},
 		{"an impossible date", "31/02/2026", "Tại nhà", "thiếu ngày mất"},
 		{"only a year", "1990", "Tại nhà", ""},
 		{"a date that nobody knows", "không rõ", "Tại nhà", ""},

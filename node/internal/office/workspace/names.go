@@ -30,7 +30,8 @@ func (w *Workspace) CaptionOf(c *schema.Collection, values map[string]any) strin
 	if c.IsSecret(values) {
 		return cmp.Or(c.ShownCode(values), c.Label.VI)
 	}
-	return cmp.Or(w.subjectOf(c, values), w.TitleOf(c, values))
+	subject, _ := w.subjectOf(c, values)
+	return cmp.Or(subject, w.TitleOf(c, values))
 }
 
 // About returns a record's subject: its procedure, or else its first value in a list.

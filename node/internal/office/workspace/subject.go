@@ -12,24 +12,30 @@ import (
 )
 
 // subjectOf returns the name of the person whom a dossier is about, such as the child or the dead. That is the
-// applicant if its procedure is known to ask for no such name. It returns "" if the dossier doesn't say.
-func (w *Workspace) subjectOf(c *schema.Collection, values map[string]any) string {
+// applicant if its procedure is known to ask for no such name. It returns "" if the dossier doesn't say, and reports
+// whether its procedure asks for that name.
+func (w *Workspace) subjectOf(c *schema.Collection, values map[string]any) (name string, isAsked bool) {
 	asked, _ := w.Pack().Successors.AsAsked(c, values)
 	questions := c.Questions(asked)
 	if len(questions) == 0 {
-		return ""
+		return "", false
 	}
 	field := c.Person.Name
 	namesSubject := func(q schema.Question) bool { return slices.Contains(c.Answers.Subjects, q.Field) }
 	if i := slices.IndexFunc(questions, namesSubject); i >= 0 {
-		field = questions[i].Field
+		field, isAsked = questions[i].Field, true
 	}
-	name := strings.TrimSpace(fields.Text(field).Get(values))
+	name = strings.TrimSpace(fields.Text(field).Get(values))
 	if schema.IsNone(name) {
-		return ""
+		return "", isAsked
 	}
-	return name
+	return name, isAsked
 }
+
+var incoming = fields.Declare[struct {
+	fields.Collection
+	Issuer fields.Text `field:"CoQuan"`
+}]("documents", "")
 
 // builtInProcedures returns the names of the built-in procedures, by their codes.
 var builtInProcedures = sync.OnceValues(func() (map[string]procedures.Found, error) {

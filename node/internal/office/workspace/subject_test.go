@@ -21,18 +21,33 @@ func TestTaskNamesADossiersSubject(t *testing.T) {
 	const birth, death, land, applicant = "1.001193", "1.000656", "1.013978", "Quàng Văn Sơn"
 	w := workspaceWithoutRecords(t)
 	c, _ := w.Pack().Collection("dossiers")
-	for _, test := range []struct{ name, procedure, field, answer, want string }{
-		{"the dead", death, "TenNguoiMat", "Quàng Văn Pâng", "Quàng Văn Pâng"},
-		{"the child, under the portal's code", birth + ".000.00.00.H14", "TenTre", "Quàng An", "Quàng An"},
-		{"no name yet", birth, "TenMe", "Lò Thị Mai", ""},
-		{"an unknown dead", death, "TenNguoiMat", "không rõ", ""},
-		{"his own land", land, "SoThua", "12", applicant},
-		{"an answer that another procedure has left", "9.999999", "TenTre", "Quàng An", ""},
+	for _, test := range []struct {
+		name, procedure, field, answer, want string
+		unnamed                              bool
+	}{
+		{"the dead", death, "TenNguoiMat", "Quàng Văn Pâng", "Quàng Văn Pâng", false},
+		{"the child, under the portal's code", birth + ".000.00.00.H14", "TenTre", "Quàng An", "Quàng An", false},
+		{"no name yet", birth, "TenMe", "Lò Thị Mai", "", true},
+		{"an unknown dead", death, "TenNguoiMat", "không rõ", "", true},
+		{"his own land", land, "SoThua", "12", applicant, false},
+		{"an answer that another procedure has left", "9.999999", "TenTre", "Quàng An", "", false},
 	} {
 		values := map[string]any{"MaTTHC": test.procedure, "ChuHoSo": applicant, test.field: test.answer}
 		task := w.TaskWords(c, &engine.View{Collection: c.ID, Values: values})
-		if task.Subject != test.want || task.Unnamed != (test.want == "") || task.Who != applicant {
+		if task.Subject != test.want || task.Unnamed != test.unnamed || task.Who != applicant {
 			t.Errorf("%s: got %+v, want the subject %q", test.name, task, test.want)
+		}
+	}
+}
+
+func TestTaskNamesADocumentsSender(t *testing.T) {
+	testkit.Check(t, incoming.Check(testkit.Pack(t)))
+	w := workspaceWithoutRecords(t)
+	for register, want := range map[string]string{"documents": "Sở Xây dựng", "tasks": ""} {
+		c, _ := w.Pack().Collection(register)
+		view := &engine.View{Collection: c.ID, Values: map[string]any{"CoQuan": "Sở Xây dựng"}}
+		if got := w.TaskWords(c, view).Sender; got != want {
+			t.Errorf("%s: got the sender %q, want %q", register, got, want)
 		}
 	}
 }

@@ -35,8 +35,9 @@ type Task struct {
 	Submission *Submission                      `json:"submission,omitempty" doc:"Its way to the authority; only in the heap official."`
 
 	Subject string `json:"subject,omitempty" doc:"Whom a dossier is about: a child, the dead, or the applicant."`
-	Unnamed bool   `json:"unnamed,omitempty" doc:"It is a dossier that doesn't say whom it is about."`
+	Unnamed bool   `json:"unnamed,omitempty" doc:"It is a dossier whose procedure asks whom it is about, and that name is missing."`
 	Short   string `json:"short,omitempty" doc:"The everyday name of a dossier's procedure."`
+	Sender  string `json:"sender,omitempty" doc:"Who issued an incoming document, unless it is restricted."`
 	Hamlet  string `json:"hamlet,omitempty" doc:"The name of its hamlet, unless it is restricted."`
 
 	Approver *TaskApprover `json:"approver,omitempty" doc:"Who answers for it in the holder's place."`
@@ -117,8 +118,12 @@ func (w *Workspace) TaskWords(c *schema.Collection, v *engine.View) Task {
 		t.Who, t.Phone = said(c.Person.Name), said(c.Person.Phone)
 	}
 	if c.Answers != nil {
-		t.Subject, t.Short = w.subjectOf(c, v.Values), w.shortName(said(c.Clock.Procedure), w.About(v))
-		t.Unnamed = t.Subject == ""
+		subject, isAsked := w.subjectOf(c, v.Values)
+		t.Subject, t.Unnamed = subject, isAsked && subject == ""
+		t.Short = w.shortName(said(c.Clock.Procedure), w.About(v))
+	}
+	if c.ID == incoming.Name() && !t.Secret {
+		t.Sender = Beginning(incoming.Issuer.Get(v.Values))
 	}
 	// A server knows only the codes of a commune's hamlets.
 	if !t.Secret && w.Communes == nil {

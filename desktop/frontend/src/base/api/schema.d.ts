@@ -16434,6 +16434,8 @@ export interface components {
             phone: string;
             /** @description Only a few may see it. */
             secret?: boolean;
+            /** @description Who issued an incoming document, unless it is restricted. */
+            sender?: string;
             /** @description The everyday name of a dossier's procedure. */
             short?: string;
             /** @description The record's status, or null. */
@@ -16442,7 +16444,7 @@ export interface components {
             subject?: string;
             /** @description Its way to the authority; only in the heap official. */
             submission?: components["schemas"]["Submission"];
-            /** @description It is a dossier that doesn't say whom it is about. */
+            /** @description It is a dossier whose procedure asks whom it is about, and that name is missing. */
             unnamed?: boolean;
             /** @description An officer has marked it as urgent. */
             urgent?: boolean;

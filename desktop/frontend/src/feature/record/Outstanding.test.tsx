@@ -58,7 +58,7 @@ const lists: [string, (task: Task) => ReactElement][] = [
 ]
 const cases: [RegExp, Partial<Task>][] = [
   [/thiếu Giấy báo tử/, { missing: ['Giấy báo tử'] }],
-  [/thiếu 2 giấy tờ/, { missing: ['Giấy báo tử', 'Tờ khai đăng ký khai tử'] }],
+  [/thiếu Giấy báo tử và 1 giấy tờ khác/, { missing: ['Giấy báo tử', 'Tờ khai đăng ký khai tử'] }],
   [/chưa ghi: Ngày mất/, { outstanding: [words('chưa ghi: Ngày mất')] }],
 ]
 
@@ -116,6 +116,13 @@ it('offers no step in a row whose record is encrypted on this machine', async ()
   await draw(<ListPage schema={schema} collection={collection} />, { api: fakeApi({ search }) })
   await screen.findByRole('link')
   expect(screen.queryByText('Ký duyệt')).toBeNull()
+})
+
+it('names a document by its sender, and its holder after the subject', async () => {
+  const task = taskWith({ who: '', sender: 'Sở Xây dựng', holder: 'Vi Văn Đức' })
+  await draw(<Tasks {...list} tasks={[task]} />)
+  const name = await screen.findByRole('link', { name: 'Sở Xây dựng' })
+  expect(name.closest('tr')?.textContent).toContain('Vi Văn Đức')
 })
 
 it('names whom a row is about, and tells namesakes apart', async () => {

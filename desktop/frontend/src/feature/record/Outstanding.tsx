@@ -27,15 +27,12 @@ export const rowSteps = (task: Row, steps: Move[]) =>
       id === '' || sendingBack.includes(id) || !(isOutstanding(task) || (task.secret && concludes)),
   )
 
-/** Papers whose names take more letters than this are only counted in a row. */
-const longestPapers = 24
-
 /** Returns what is outstanding in words for a row, or an empty text. */
 export function useOutstanding(task: Row | undefined): string {
   const { t, label } = useWords(todayTexts)
   if (task?.secret === true) return isOutstanding(task) ? t('naming.objected') : ''
-  const names = task?.missing.map((paper) => procedureText(paper)).join(', ') ?? ''
-  const papers = names.length > longestPapers ? t('today.papers', { n: task?.missing.length }) : names
+  const [first = '', ...others] = task?.missing.map((paper) => procedureText(paper)) ?? []
+  const papers = others.length > 0 ? t('today.papers', { first, n: others.length }) : first
   return dotted(papers && t('today.missing', { papers }), ...(task?.outstanding ?? []).map(label))
 }
 

@@ -77,8 +77,8 @@ export function WorkTable({ schema, arrange, ofOne = false, rowProps, ...table }
   const { t, label } = useWords(todayTexts, recordTexts)
   const nameOf = ({ task, collection }: Work) => {
     if (ofOne || task.secret === true) return label(collection.label)
-    // Work that is about no citizen goes by its holder.
-    const other = collection.person === null ? task.holder : (task.hamlet ?? t('today.nobody'))
+    // Work that is about no citizen goes by its sender or its holder.
+    const other = collection.person === null ? (task.sender ?? task.holder) : (task.hamlet ?? t('today.nobody'))
     return namingOf(task, t).name || other || label(collection.label)
   }
   const who = (row: Work) => (

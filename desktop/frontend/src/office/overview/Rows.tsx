@@ -19,8 +19,8 @@ export function Rows({ title, rows, empty, ownKeys = false, brief = false }: Pro
   const work = workOf(schema, rows, ({ task, steps, commune, why, date_ms: date }, collection) => {
     const holder = holderText(task, t)
     const reason = dotted(commune, ...why.map(label))
-    // Work that is about no citizen already goes by its holder.
-    const marksHolder = brief && !commune && holder !== undefined && collection.person !== null
+    const goesByHolder = collection.person === null && task.sender === undefined
+    const marksHolder = brief && !commune && holder !== undefined && !goesByHolder
     return {
       key: task.id + (why[0]?.en ?? ''),
       steps,

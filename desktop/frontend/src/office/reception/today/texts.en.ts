@@ -52,7 +52,7 @@ export default {
     shown: '{{shown}} of {{total}}',
     nobody: 'Name unknown',
     call: 'call {{phone}}',
-    papers: '{{n}} {{n, plural(one: paper; other: papers)}}',
+    papers: '{{first}} and {{n}} more',
     missing: 'missing: {{papers}}',
     mayBeLate: 'likely late',
     table: { due: 'Due', next: 'Next step' },

@@ -52,7 +52,7 @@ export const todayTexts = defineTexts({
     shown: '{{shown}} trên {{total}}',
     nobody: 'Không rõ tên',
     call: 'gọi {{phone}}',
-    papers: '{{n}} giấy tờ',
+    papers: '{{first}} và {{n}} giấy tờ khác',
     missing: 'thiếu {{papers}}',
     mayBeLate: 'dễ trễ',
     table: { due: 'Hạn', next: 'Bước tiếp theo' },
