@@ -41,6 +41,8 @@ type Props<Row> = DataAttributes & {
   onSort?: (sort: Sort) => void
   /** Keeps the headings for screen readers only. */
   hideHeader?: boolean
+  /** The columns keep their widths whatever they hold, and a cell has one line. A width may use the unit `cqw`. */
+  fixed?: boolean
   className?: string | undefined
   /** Offers to print and export the rows, in the order shown. */
   exportable?: boolean
@@ -91,7 +93,7 @@ export function Table<Row>(props: Props<Row>) {
   return (
     <>
       {problem}
-      <div ref={frame} className={`${css.frame} ${props.className ?? ''}`} {...data}>
+      <div ref={frame} className={`${css.frame} ${props.className ?? ''}`} data-fixed={props.fixed} {...data}>
         {body.length === 0 ? (
           <div className={css.empty}>{empty ?? t('table.empty')}</div>
         ) : (
@@ -133,7 +135,7 @@ function Head<Row>({ columns, sort, onSort }: HeadProps<Row>) {
               aria-sort={direction}
               data-kind={kind}
               data-only={only}
-              style={{ width: width === 'fit' || kind === 'actions' ? '1%' : width }}
+              style={{ width: width === 'fit' ? '1%' : (width ?? (kind === 'actions' ? '1%' : undefined)) }}
             >
               {sortable === undefined ? (
                 <span className={kind === 'actions' ? 'visually-hidden' : undefined}>

@@ -62,7 +62,7 @@ describe('a list', () => {
     const search = () => Promise.resolve({ items, total: 2, next: null, as_of_ms: nodeState.now_ms })
     await draw(<ListPage schema={schema} collection={{ ...boats, code_prefix: 'TH' }} />, { api: fakeApi({ search }) })
     await screen.findByText('Đã lưu ở đây, chưa tới tỉnh')
-    expect(screen.getAllByRole('rowheader')[1]?.textContent).toBe('Sao Mai')
+    expect(screen.getAllByRole('rowheader')[1]?.textContent.trim()).toBe('Sao Mai')
     expect(screen.getAllByText('TH 7-1/2026')).toHaveLength(2)
   })
 

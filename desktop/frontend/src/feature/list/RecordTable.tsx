@@ -1,20 +1,22 @@
-// A register's rows. Work with deadlines has the rows that work has everywhere. Any other register shows the pack's
-// columns, with the content first and the number last.
-import { useMediaQuery } from '@mantine/hooks'
+// A register's rows, in columns whose widths never depend on what they hold. Work with deadlines has who or what, the
+// number, the holder or the status, and the deadline. Any other register shows the pack's columns, with the content
+// first and the number last.
 import type { ReactNode } from 'react'
-import type { CollectionProps, Field, Rec, Task } from '../../base/api/types'
+import { useReadOnly } from '../../base/api/queries'
+import type { Collection, CollectionProps, Field, Rec, Task } from '../../base/api/types'
 import { useNow } from '../../base/api/useNow'
 import { dotted } from '../../base/format/text'
 import { showStoredSince } from '../../base/format/time'
 import { useWords } from '../../base/i18n'
 import { findField, shownCode } from '../../base/schema/fields'
 import { isNumber } from '../../base/schema/numbers'
-import type { FieldSort } from '../../base/schema/search'
+import { filterKind, type FieldSort } from '../../base/schema/search'
 import { ProgressChip } from '../../base/ui/Chip'
 import { Passage } from '../../base/ui/Passage'
 import { paths } from '../../base/ui/router'
 import { Table, type Column, type Sort } from '../../base/ui/Table'
 import { useUndelivered } from '../../base/ui/Tick'
+import { incoming } from '../../office/numbering/doubts'
 import { receives } from '../../office/reception/state'
 import { useMergedRecords } from '../../people/duplicates/queries'
 import { duplicatesFirstTexts } from '../../people/duplicates/texts.first'
@@ -23,7 +25,7 @@ import { fieldsTexts } from '../fields/texts'
 import { sentRecords } from '../network/level'
 import { holderText } from '../record/holder'
 import { recordTexts } from '../record/texts'
-import { WorkTable, type Work, type WorkColumns } from '../record/WorkTable'
+import { SubjectLine, WorkTable, type Work, type WorkColumns } from '../record/WorkTable'
 import css from './list.module.css'
 import { listTexts } from './texts'
 import { useSelection, type Selection } from './useSelection'
@@ -41,6 +43,9 @@ type Props = CollectionProps & {
 }
 
 const screenful = 12
+const selectPx = 40
+/** A register with very many columns scrolls sideways before a text gets less than this. */
+const leastSharePx = 50
 
 export function RecordTable(props: Props) {
   const { schema, collection, records, whole, selection, sort, onSort, onOpen, empty, footer } = props
@@ -61,7 +66,8 @@ export function RecordTable(props: Props) {
     return (
       <Table
         {...table}
-        columns={[select, ...columns]}
+        fixed
+        columns={[{ ...select, width: `${selectPx}px` }, ...columns]}
         rows={shown}
         rowKey={({ id }) => id}
         href={({ id }) => paths.record(collection.id, id)}
@@ -73,7 +79,7 @@ export function RecordTable(props: Props) {
     id: select.id,
     header: '',
     kind: 'select',
-    width: 'fit',
+    width: `${selectPx}px`,
     heading: select.heading,
     cell: ({ record }, index) => record && select.cell?.(record, index),
   }
@@ -132,42 +138,75 @@ const namesCommunes = ({ collection }: CollectionProps, records: Rec[]) =>
 
 const isDate = ({ type }: Field) => type === 'date' || type === 'datetime'
 
+/** The pixels that a day, a number or an answer needs. A text has no such width. */
+function pixelsOf({ code }: Collection, field: Field): number | undefined {
+  if (field.name === code) return 120
+  if (isDate(field)) return field.type === 'date' ? 110 : 134
+  if (isNumber(field)) return field.type === 'integer' ? 76 : 116
+  return field.type === 'bool' ? 90 : undefined
+}
+
+/** A cell may be too narrow for its text, which the pointer then shows. */
+const cellText = (text: string | null | undefined, className?: string) =>
+  text && (
+    <span className={className} title={text}>
+      {text}
+    </span>
+  )
+
 function useColumns(pack: CollectionProps, records: Rec[]): Column<Rec>[] {
   const { collection } = pack
   const { t, label } = useWords(listTexts)
   const words = useRecordWords(pack)
+  const names = collection.columns.filter((name) => name !== collection.title)
+  const codeLast = names.toSorted((a, b) => Number(a === collection.code) - Number(b === collection.code))
+  const [titles, others] = [fieldsOf(pack, [collection.title]), fieldsOf(pack, codeLast)]
+  const hasCommune = namesCommunes(pack, records)
+  // The texts share what the other columns leave. The title gets the largest share.
+  const pixels = others.map((field) => pixelsOf(collection, field))
+  const taken = pixels.reduce<number>((sum, px) => sum + (px ?? 0), selectPx + 14)
+  const ofTitle = titles.some(({ type, max }) => type === 'multiline' || max > 200) ? 2.3 : 1.6
+  const weightOf = (field: Field) => (filterKind(pack.schema, field) === 'choice' ? 1 : 1.3)
+  const texts = others.filter((_, i) => pixels[i] === undefined)
+  const shares = texts.reduce((sum, field) => sum + weightOf(field), Number(hasCommune) + ofTitle)
+  const share = (weight: number) =>
+    `calc(max(100cqw - ${taken + 1}px, ${shares * leastSharePx}px) * ${weight / shares})`
   const columnOf = (field: Field): Column<Rec> => ({
     id: field.name,
     header: label(field.label),
-    value: (record) => words.text(record, field),
-    ...(isNumber(field) ? { kind: 'number' } : {}),
-    ...(isDate(field) || field.name === collection.code ? { width: 'fit' } : {}),
+    cell: (record) => cellText(words.text(record, field)),
     ...(field.sortable ? { sortable: 'asc' } : {}),
   })
   const content = (title: Field): Column<Rec> => ({
     ...columnOf(title),
     primary: true,
-    cell: (record) => <span className={css.content}>{words.title(record)}</span>,
-    detail: (record) => {
-      const [merged, amiss] = [words.merged(record), dotted(...words.warnings(record))]
-      return (
-        <>
-          {merged && `${merged} `}
-          {amiss !== '' && <span className={css.amiss}>{amiss} </span>}
-          <ProgressChip progress={record.progress} />
-          {record.secret !== true && <Passage passage={record.passage} />}
-        </>
-      )
-    },
+    width: share(ofTitle),
+    cell: (record) => (
+      <SubjectLine
+        about={words.title(record)}
+        distinction={words.merged(record) || ''}
+        warnings={words.warnings(record)}
+        mark={<ProgressChip progress={record.progress} />}
+      />
+    ),
+    detail: ({ secret, passage }) => secret !== true && passage !== undefined && <Passage passage={passage} />,
   })
-  const commune: Column<Rec> = { id: '_commune', header: t('list.commune'), value: (record) => record.commune }
-  const others = collection.columns.filter((name) => name !== collection.title)
-  const codeLast = others.toSorted((a, b) => Number(a === collection.code) - Number(b === collection.code))
-  return [
-    ...fieldsOf(pack, [collection.title]).map(content),
-    ...(namesCommunes(pack, records) ? [commune] : []),
-    ...fieldsOf(pack, codeLast).map(columnOf),
-  ]
+  const other = (field: Field, i: number): Column<Rec> => {
+    // The last column holds the page's margin too.
+    const px = pixels[i] && pixels[i] + (i === others.length - 1 ? 14 : 0)
+    return {
+      ...columnOf(field),
+      width: px ? `${px}px` : share(weightOf(field)),
+      ...(isNumber(field) ? { kind: 'number' } : {}),
+    }
+  }
+  const commune: Column<Rec> = {
+    id: '_commune',
+    header: t('list.commune'),
+    width: share(1),
+    cell: (record) => cellText(record.commune),
+  }
+  return [...titles.map(content), ...(hasCommune ? [commune] : []), ...others.map(other)]
 }
 
 /** A record that can't be read comes without a task, and still needs a row. */
@@ -179,15 +218,13 @@ function taskOf({ task, collection, id, version }: Rec): Task {
 /** Returns how a register's records become rows of work, and the columns that its list has. */
 function useWork(pack: CollectionProps, records: Rec[]) {
   const { collection } = pack
-  const { t, label } = useWords(listTexts, recordTexts)
+  const { t, label, language } = useWords(listTexts, recordTexts)
   const words = useRecordWords(pack)
   const now = useNow()
   // A dossier is found by its name and number, and moves by its status. Other work is known by its subject and holder.
   const isDossier = receives(collection)
   const hasHolder = collection.assigned !== undefined && !isDossier
-  // On a small screen, a dossier's number gives its column's room to the procedure.
-  const isWide = useMediaQuery('(min-width: 1280px)', false, { getInitialValueInEffect: false })
-  const hasNumber = isWide || !isDossier
+  const readOnly = useReadOnly(collection)
   const brief = (record: Rec, field: Field) => {
     const value = record.values[field.name]
     const isMoment = field.type === 'datetime' && typeof value === 'string' && now !== null
@@ -195,9 +232,9 @@ function useWork(pack: CollectionProps, records: Rec[]) {
   }
   const { title, consecutive, due, status, assigned, code } = collection
   const elsewhere = [title, consecutive, due, status, assigned, code]
-  const facts = fieldsOf(
-    pack,
-    [collection.person?.name, ...collection.columns].filter((name) => !elsewhere.includes(name)),
+  const senders = fieldsOf(pack, collection.id === incoming ? ['CoQuan'] : [])
+  const facts = fieldsOf(pack, [collection.person?.name, ...collection.columns]).filter(
+    (field) => !elsewhere.includes(field.name) && !senders.includes(field),
   )
   const workOf = (record: Rec): Work => {
     const task = taskOf(record)
@@ -205,6 +242,7 @@ function useWork(pack: CollectionProps, records: Rec[]) {
     const isOrphaned = !hasHolder && task.holder_left !== undefined
     // Only a dossier has a step left when its work is done: handing over the result.
     const hasStep = record.locked !== true && (isDossier || task.due?.done !== true)
+    const isAllDone = task.due?.done === true && record.progress?.done === record.progress?.total
     return {
       task: { ...task, about },
       collection,
@@ -212,56 +250,70 @@ function useWork(pack: CollectionProps, records: Rec[]) {
       steps: hasStep && task.next !== null ? [task.next] : [],
       notes: [
         words.merged(record),
-        !hasNumber && shownCode(collection, record),
         hasHolder ? task.status && label(task.status) : !isOrphaned && holderText(task, t),
         ...(isDossier ? [] : facts.map((field) => brief(record, field))),
       ],
       warnings: [...words.warnings(record), isOrphaned && holderText(task, t)],
-      mark: <ProgressChip progress={record.progress} />,
+      mark: !isAllDone && <ProgressChip progress={record.progress} />,
       reason: <Passage passage={record.passage} />,
     }
   }
   const sorting = (name: string | undefined): Partial<Column<Work>> =>
     findField(collection, name ?? '')?.sortable === true ? { id: name ?? '', sortable: 'asc' } : {}
-  const numbers = fieldsOf(pack, [code]).map((field): Column<Work> => ({
+  const heading = (name: string | null) => fieldsOf(pack, [name]).map((field) => label(field.label))[0]
+  const sender = (field: Field): Column<Work> => ({
+    id: field.name,
+    header: t('list.sender'),
+    width: 'clamp(124px, 14cqw, 220px)',
+    cell: ({ record }) => record && cellText(words.text(record, field)),
+    ...sorting(field.name),
+  })
+  const number = (field: Field): Column<Work> => ({
     id: field.name,
     header: t('list.number'),
-    width: 'fit',
-    cell: ({ record }) => <span className={css.number}>{record && words.text(record, field)}</span>,
+    width: isDossier || consecutive !== undefined ? '110px' : '130px',
+    cell: ({ record }) => record && <RecordNumber code={words.text(record, field) ?? ''} />,
     ...sorting(field.name),
-  }))
+  })
   const handling: Column<Work> = {
     id: '_handling',
-    header: t('list.handling'),
-    width: 'fit',
-    cell: ({ task }) =>
-      hasHolder ? <Holder task={task} /> : <span className={css.quiet}>{task.status && label(task.status)}</span>,
+    header: hasHolder ? t('list.holder') : (heading(status) ?? ''),
+    width: hasHolder ? 'clamp(136px, 14cqw, 200px)' : 'clamp(116px, 13cqw, 200px)',
+    cell: ({ task }) => (hasHolder ? <Holder task={task} /> : cellText(task.status && label(task.status), css.quiet)),
   }
   const commune: Column<Work> = {
     id: '_commune',
     header: t('list.commune'),
-    width: 'fit',
-    value: ({ record }) => record?.commune,
+    width: 'clamp(120px, 13cqw, 200px)',
+    cell: ({ record }) => cellText(record?.commune),
   }
-  const arrange = ({ who, what, due: deadline, step }: WorkColumns) => [
-    ...(isDossier ? [{ ...who, ...sorting(title) }] : []),
-    what,
+  const arrange = ({ who, what, due: deadline, step }: WorkColumns): Column<Work>[] => [
+    ...(isDossier ? [{ ...who, header: t('list.who'), width: 'clamp(158px, 17cqw, 240px)', ...sorting(title) }] : []),
+    { ...what, header: isDossier ? t('list.procedure') : (heading(title) ?? what.header) },
+    ...senders.map(sender),
     ...(namesCommunes(pack, records) ? [commune] : []),
-    ...(hasNumber ? numbers : []),
-    handling,
-    { ...deadline, ...sorting(due) },
-    step,
+    ...fieldsOf(pack, [code]).map(number),
+    ...(hasHolder || status !== null ? [handling] : []),
+    { ...deadline, width: readOnly ? '150px' : 'clamp(114px, 12cqw, 170px)', ...sorting(due) },
+    ...(readOnly ? [] : [{ ...step, width: `clamp(${language === 'en' ? 180 : 158}px, 16cqw, 220px)` }]),
   ]
   return { workOf, arrange }
+}
+
+/** A dossier is known by its day and serial. The office's own letters before them are the same in every row. */
+function RecordNumber({ code }: { code: string }) {
+  const [, office, rest = code] = /^(.+-)(\d{6}-\d+)$/.exec(code) ?? []
+  return (
+    <span className={css.quiet} title={code}>
+      {office !== undefined && <span className={css.office}>{office}</span>}
+      {rest}
+    </span>
+  )
 }
 
 function Holder({ task }: { task: Task }) {
   const { t } = useWords(recordTexts)
   const holder = holderText(task, t) ?? task.department
-  if (holder === undefined) return task.due?.done !== true && <span className={css.amiss}>{t('links.unassigned')}</span>
-  return (
-    <span className={task.holder_left === undefined ? css.quiet : css.amiss} title={holder}>
-      {holder}
-    </span>
-  )
+  if (holder === undefined) return task.due?.done !== true && cellText(t('links.unassigned'), css.amiss)
+  return cellText(holder, task.holder_left === undefined ? css.quiet : css.amiss)
 }

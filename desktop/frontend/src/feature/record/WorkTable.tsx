@@ -29,10 +29,12 @@ export type Work = {
   steps: Move[]
   /** Quiet words after the subject, the most useful first. They get the room that is left. */
   notes: Words
-  /** What is amiss, apart from what the node calls outstanding. It is never cut off. */
+  /** What is amiss, apart from what the node calls outstanding. It gets room before the notes. */
   warnings?: Words
   /** A chip after the subject. */
   mark?: ReactNode
+  /** What to do away from the screen, such as whom to call. It stands with the steps. */
+  advice?: string | false
   /** What the row is listed for, such as the words that a search has found. It has a line of its own. */
   reason?: ReactNode
 }
@@ -67,7 +69,7 @@ export type WorkColumns = Record<'who' | 'what' | 'due' | 'step', Column<Work>>
 
 type Props = Omit<ComponentProps<typeof Table<Work>>, 'columns' | 'rowKey' | 'href'> & {
   schema: Schema
-  /** Chooses the columns, and adds the list's own. A table with this has headings. */
+  /** Chooses the columns, and adds the list's own. A table with this has headings, and fixed widths. */
   arrange?: (columns: WorkColumns) => Column<Work>[]
   /** All rows are about one person, whose name needn't stand in each. */
   ofOne?: boolean
@@ -84,7 +86,9 @@ export function WorkTable({ schema, arrange, ofOne = false, rowProps, ...table }
   const who = (row: Work) => (
     <RowName icon={arrange === undefined ? iconOfRegister(row.collection.id) : undefined}>{nameOf(row)}</RowName>
   )
-  const distinctions = tellApart(ofOne ? [] : (table.rows ?? []).map(({ task }) => task))
+  // A list with headings has a column for the numbers.
+  const tasks = (table.rows ?? []).map(({ task }) => (arrange === undefined ? task : { ...task, code: '' }))
+  const distinctions = tellApart(ofOne ? [] : tasks)
   const what = (row: Work) => {
     const { name, role, applicant } = namingOf(row.task, t)
     const distinction = dotted(!ofOne && role && t('naming.applicantsName'), distinctions.get(row.task.id))
@@ -111,6 +115,7 @@ export function WorkTable({ schema, arrange, ofOne = false, rowProps, ...table }
       className={css.work}
       columns={arrange?.(columns) ?? Object.values(columns)}
       hideHeader={arrange === undefined}
+      fixed={arrange !== undefined}
       rowKey={({ key, task }) => key ?? task.id}
       href={({ task }) => paths.record(task.collection, task.id)}
       rowProps={(row, index) => ({
@@ -136,30 +141,50 @@ type SubjectProps = { row: Work; distinction: string; notes: Words }
 function Subject({ row: { task, warnings = [], mark, reason }, distinction, notes }: SubjectProps) {
   const { t } = useWords(todayTexts, recordTexts)
   const outstanding = useOutstanding(task)
-  const [{ about }, amiss] = [namingOf(task, t), dotted(outstanding, ...warnings)]
   return (
     <>
-      <span className={css.subject} title={dotted(about, ...notes)}>
-        {task.urgent === true && task.due?.done !== true && <Chip tone="urgent">{t('ai.urgent')}</Chip>}{' '}
-        {about !== '' && <span className={css.about}>{about}</span>}{' '}
-        {distinction !== '' && <span className={css.distinction}>{distinction}</span>}{' '}
-        {amiss !== '' && (
-          <span className={css.warning} data-outstanding={outstanding !== '' || undefined}>
-            <Icon name="warning" /> {amiss}
-          </span>
-        )}{' '}
-        {mark}{' '}
-        <span className={css.notes}>
-          {notes.filter(Boolean).map((note, i) => (
-            <span key={i}>
-              {i > 0 && ' · '}
-              {note}
-            </span>
-          ))}
-        </span>
-      </span>
+      <SubjectLine
+        about={namingOf(task, t).about}
+        urgent={task.urgent === true && task.due?.done !== true}
+        {...{ distinction, outstanding, warnings, mark, notes }}
+      />
       {task.secret !== true && reason}
     </>
+  )
+}
+
+type LineProps = Partial<Pick<Work, 'warnings' | 'mark' | 'notes'>> & {
+  about: string
+  urgent?: boolean
+  distinction?: string
+  outstanding?: string
+}
+
+/** What a row is about. It keeps to one line, so that a warning that comes or goes moves no other row. */
+export function SubjectLine(props: LineProps) {
+  const { about, urgent = false, distinction = '', outstanding = '', warnings = [], mark, notes = [] } = props
+  const { t } = useWords(todayTexts)
+  const amiss = dotted(outstanding, ...warnings)
+  return (
+    <span className={css.subject} title={dotted(about, distinction, amiss, ...notes)}>
+      {urgent && <Chip tone="urgent">{t('ai.urgent')}</Chip>}{' '}
+      {about !== '' && <span className={css.about}>{about}</span>}{' '}
+      {distinction !== '' && <span className={css.distinction}>{distinction}</span>}{' '}
+      {amiss !== '' && (
+        <span className={css.warning} data-outstanding={outstanding !== '' || undefined}>
+          <Icon name="warning" /> {amiss}
+        </span>
+      )}{' '}
+      {mark}{' '}
+      <span className={css.notes}>
+        {notes.filter(Boolean).map((note, i) => (
+          <span key={i}>
+            {i > 0 && ' · '}
+            {note}
+          </span>
+        ))}
+      </span>
+    </span>
   )
 }
 
@@ -167,7 +192,11 @@ function Due({ due, urgent }: Task) {
   const { label } = useWords()
   if (due === null) return null
   if (due.late || due.urgent || (urgent && !due.done)) return <Chip tone={due.late ? 'bad' : 'wait'}>{label(due)}</Chip>
-  return <span className={css.later}>{label(due)}</span>
+  return (
+    <span className={css.later} title={label(due)}>
+      {label(due)}
+    </span>
+  )
 }
 
 function Steps({ schema, row }: { schema: Schema; row: Work }) {
@@ -187,6 +216,7 @@ function Steps({ schema, row }: { schema: Schema; row: Work }) {
   }
   return (
     <>
+      {Boolean(row.advice) && <span className={css.warning}>{row.advice}</span>}
       {steps.length > 0 && (
         <span className={css.steps} data-many={steps.length > 2}>
           {steps.map((step, i) => (

@@ -11,6 +11,7 @@ import type { LeaderRow } from '../../overview/calls'
 import { StateChip } from '../../submit/state'
 import { useDelays } from '../../suggest/Delay'
 import { todayTexts } from './texts'
+import css from './today.module.css'
 
 type Props = {
   schema: Schema
@@ -42,6 +43,7 @@ export function Tasks({ schema, title, tasks, asked = [], inserts, empty, childr
         .filter((words) => !usual.notes.includes(words))
       // A task that was made from a document or a letter has the same text as its origin.
       const hasTwin = tasks.some((other) => other.about === task.about && other.collection !== task.collection)
+      const obstacles = dotted(submission?.reason, ...(submission?.lacks ?? []).map(label))
       return {
         steps: decisions.length > 0 ? decisions.flatMap(({ steps }) => steps) : usual.steps,
         notes: [
@@ -49,13 +51,14 @@ export function Tasks({ schema, title, tasks, asked = [], inserts, empty, childr
           hasTwin && label(collection.label),
           ...usual.notes,
         ],
-        reason: why.length > 0 && <small>{dotted(...why)}</small>,
-        warnings: [
-          missing.length > 0 && phone && t('today.call', { phone }),
-          ...usual.warnings,
-          submission?.reason,
-          ...(submission?.lacks ?? []).map(label),
-        ],
+        reason: (
+          <>
+            {why.length > 0 && <small>{dotted(...why)}</small>}
+            {obstacles !== '' && <p className={css.obstacles}>{obstacles}</p>}
+          </>
+        ),
+        warnings: usual.warnings,
+        advice: missing.length > 0 && phone && t('today.call', { phone }),
         mark: submission !== undefined && submission.state !== 'unsent' && <StateChip state={submission.state} />,
       }
     },
