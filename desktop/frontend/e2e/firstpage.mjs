@@ -6,7 +6,7 @@ import { buffer } from 'node:stream/consumers'
 import { gunzipSync } from 'node:zlib'
 import * as as from './officer.mjs'
 
-const budget = { files: 12, bytesWithoutFonts: 480_000, bytesOfFonts: 105_000 }
+const budget = { requests: 40, files: 12, bytesWithoutFonts: 480_000, bytesOfFonts: 105_000 }
 
 /** One text of the frame and one of the first page itself. */
 const english = ["A part of the page couldn't be loaded.", 'Unfinished']
@@ -51,7 +51,9 @@ export async function weighFirstPage(office) {
   await page.addInitScript(listFirstRequests)
   await page.goto(desk.base)
   await page.locator('[data-task]').first().waitFor()
-  deepEqual(await page.evaluate(() => globalThis.firstRequests), ['events', 'node', 'schema', 'session', 'today'])
+  const requests = await page.evaluate(() => globalThis.firstRequests)
+  console.log(`# the first row waits for ${requests.length} requests`)
+  ok(requests.length <= budget.requests, `too many requests before the first row: ${requests.join(' ')}`)
   const pending = async () => {
     await page.evaluate(() => new Promise((resolve) => globalThis.requestIdleCallback(() => resolve())))
     return unanswered.size

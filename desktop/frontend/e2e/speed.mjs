@@ -16,7 +16,7 @@ function addStopwatches() {
     await frame()
     return performance.now()
   }
-  globalThis.firstPage = globalThis.painted('main [data-heap]')
+  globalThis.firstPage = globalThis.painted('main:has([data-heap]):not(:has([data-reading]))')
   globalThis.keys = [] // from each press to the next paint
   const observer = new globalThis.PerformanceObserver((list) =>
     globalThis.keys.push(...list.getEntriesByName('keydown').map(({ duration }) => duration)),
@@ -52,7 +52,7 @@ const steps = {
   // This ends when the rows on the screen are painted. Those below follow.
   list: (page) => click(page, 'nav a[href="/c/dossiers"]', 'main [data-total] [data-row]'),
   dossier: (page) => click(page, 'main [data-row]', 'main [data-files]'),
-  today: (page) => click(page, 'nav a[href="/"]', 'main [data-heap]'),
+  today: (page) => click(page, 'nav a[href="/"]', 'main:has([data-heap]):not(:has([data-reading]))'),
   search: (page) => slowestKey(page, 'find', 'nguyen van'),
   reception: (page) => click(page, 'main button[aria-keyshortcuts="n"]', 'input[name="procedure"]'),
   procedure: (page) => slowestKey(page, 'procedure', 'khai sinh'),

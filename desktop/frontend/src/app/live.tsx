@@ -1,6 +1,6 @@
 // Live updates: what the node says has changed is read again, at most a few times a second.
 import { useDocumentVisibility } from '@mantine/hooks'
-import { IsRestoringProvider, useQueryClient, type Query, type QueryClient } from '@tanstack/react-query'
+import { useQueryClient, type Query, type QueryClient } from '@tanstack/react-query'
 import { useCallback, useEffect, useRef, useState, type ReactNode } from 'react'
 import { isConcerned, type Change } from '../base/api/changes'
 import { follow } from '../base/api/events'
@@ -30,33 +30,19 @@ const ofLines: unknown[] = ['node', 'kpis']
 export function LiveUpdates({ children }: { children: ReactNode }) {
   const api = useApi()
   const client = useQueryClient()
-  const [stage, setStage] = useState<'reading' | 'painting' | 'ready'>('reading')
+  const [ready, setReady] = useState(false)
   const begun = useRef(false)
   const begin = useCallback(() => {
     if (begun.current) return false
     begun.current = true
-    void readFirst(client, api).then((hasRows) =>
-      setStage((last) => (hasRows && last === 'reading' ? 'painting' : 'ready')),
-    )
+    void readFirst(client, api).then(() => setReady(true))
     return true
   }, [api, client])
   useEffect(() => {
-    const timer = setTimeout(() => begin() || setStage('ready'), patienceMs)
+    const timer = setTimeout(() => begin() || setReady(true), patienceMs)
     return () => clearTimeout(timer)
   }, [begin])
-  useEffect(() => {
-    if (stage !== 'painting') return
-    const frame = requestAnimationFrame(() => setTimeout(() => setStage('ready')))
-    return () => cancelAnimationFrame(frame)
-  }, [stage])
-  // While this provider is on, queries show what is cached and ask for nothing. So counts and alerts follow the rows.
-  return (
-    <LiveContext value={useEvents(begin)}>
-      <IsRestoringProvider value={stage === 'painting'}>
-        {stage === 'reading' ? <Reading /> : children}
-      </IsRestoringProvider>
-    </LiveContext>
-  )
+  return <LiveContext value={useEvents(begin)}>{ready ? children : <Reading />}</LiveContext>
 }
 
 /** Reads again what some messages concern. A message is "node", the data of a change, or else concerns everything. */

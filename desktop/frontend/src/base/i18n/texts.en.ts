@@ -55,6 +55,7 @@ export default {
     more: 'Show {{n}} more {{n, plural(one: row; other: rows)}}',
     sort: 'Sort by this column',
     actions: 'Actions',
+    gone: 'This row has just changed, and has left the list.',
     print: 'Print',
     printOrExport: 'Print, Excel',
     printedAt: 'Printed at {{at}}',

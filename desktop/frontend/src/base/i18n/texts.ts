@@ -56,6 +56,7 @@ export const sharedTexts = defineTexts({
     more: 'Hiện thêm {{n}} dòng',
     sort: 'Bấm để sắp xếp theo cột này',
     actions: 'Thao tác',
+    gone: 'Dòng này vừa có thay đổi nên không còn trong danh sách.',
     print: 'In',
     printOrExport: 'In, Excel',
     printedAt: 'In lúc {{at}}',

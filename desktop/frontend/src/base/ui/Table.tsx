@@ -1,6 +1,6 @@
 // The one table of the page. On a narrow screen a row takes several lines.
 import { Button } from '@mantine/core'
-import { useRef, useState, type KeyboardEvent, type MouseEvent, type ReactNode, type RefObject } from 'react'
+import { useState, type KeyboardEvent, type MouseEvent, type ReactNode, type RefObject } from 'react'
 import { Link } from './router'
 import { shortcutFor, useShortcuts } from './shortcuts'
 import { useWords } from '../i18n'
@@ -8,6 +8,7 @@ import { cellContent, sortRows, type Column, type Sort } from './columns'
 import { Icon } from './icons'
 import { ProblemNote } from './ProblemNote'
 import { Reading } from './Reading'
+import { useSteadyRows } from './steadyRows'
 import css from './table.module.css'
 import { TableExport } from './TableExport'
 
@@ -43,6 +44,11 @@ type Props<Row> = DataAttributes & {
   hideHeader?: boolean
   /** The columns keep their widths whatever they hold, and a cell has one line. A width may use the unit `cqw`. */
   fixed?: boolean
+  /**
+   * For rows that colleagues change: none then moves under the pointer or the focus. It is any text that tells this
+   * list from the others that she can ask for, such as its search.
+   */
+  steady?: string | undefined
   className?: string | undefined
   /** Offers to print and export the rows, in the order shown. */
   exportable?: boolean
@@ -63,37 +69,45 @@ const batch = 200
 export function Table<Row>(props: Props<Row>) {
   const { label, columns, rows, rowKey, error, empty, footer, onSort } = props
   const { t } = useWords()
-  const frame = useRef<HTMLDivElement>(null)
+  const [frame, setFrame] = useState<HTMLDivElement | null>(null)
   const [ownSort, setOwnSort] = useState(props.sort)
   const [limit, setLimit] = useState(props.allRows === true ? Infinity : batch)
-  const keys = useRowKeys(frame)
+  const keys = useRowKeys({ current: frame })
   useShortcuts(props.pageKeys === true ? keys : {})
 
-  const problem = error !== null && error !== undefined && <ProblemNote error={error} />
-  if (rows === undefined) return problem || <Reading />
-
-  const sorted = onSort === undefined ? sortRows(rows, columns, ownSort) : rows
+  const sorted = onSort === undefined ? sortRows(rows ?? [], columns, ownSort) : (rows ?? [])
   const shown = columns.filter(({ only }) => only !== 'export')
   const primary = shown.find((column) => column.primary === true) ?? shown.find(({ kind }) => kind !== 'select')
-  const exportable = props.exportable === true && rows.length > 0
-  const data = Object.fromEntries(Object.entries(props).filter(([name]) => name.startsWith('data-')))
-  const body = sorted
+  const lines = sorted
     .slice(0, limit)
     .map((row, index) => <BodyRow key={rowKey(row, index)} table={props} {...{ shown, primary, row, index }} />)
   for (const [before, { at, key, content }] of (props.inserts ?? []).toSorted((a, b) => a.at - b.at).entries()) {
     const cell = <td colSpan={shown.length}>{content}</td>
-    body.splice(at + before, 0, <tr key={key}>{cell}</tr>)
+    lines.splice(
+      at + before,
+      0,
+      <tr key={key} data-key={key}>
+        {cell}
+      </tr>,
+    )
   }
+  const body = useSteadyRows(frame, props.steady, lines, shown.length)
+
+  const problem = error !== null && error !== undefined && <ProblemNote error={error} />
+  if (rows === undefined) return problem || <Reading />
+
+  const exportable = props.exportable === true && rows.length > 0
+  const data = Object.fromEntries(Object.entries(props).filter(([name]) => name.startsWith('data-')))
   const onKeyDown = (event: KeyboardEvent) => {
     const move = isInside(event) && props.ownKeys !== true ? shortcutFor(event.nativeEvent, keys) : undefined
-    if (move === undefined || frame.current?.querySelector('[data-row]') === null) return
+    if (move === undefined || frame?.querySelector('[data-row]') === null) return
     event.preventDefault()
     move()
   }
   return (
     <>
       {problem}
-      <div ref={frame} className={`${css.frame} ${props.className ?? ''}`} data-fixed={props.fixed} {...data}>
+      <div ref={setFrame} className={`${css.frame} ${props.className ?? ''}`} data-fixed={props.fixed} {...data}>
         {body.length === 0 ? (
           <div className={css.empty}>{empty ?? t('table.empty')}</div>
         ) : (
@@ -185,6 +199,7 @@ function BodyRow<Row>({ table, shown, primary, row, index }: BodyRowProps<Row>) 
   return (
     <tr
       {...data}
+      data-key={table.rowKey(row, index)}
       data-tone={tone}
       data-opens={opens || undefined}
       aria-current={tone === 'current' || undefined}

@@ -15,9 +15,15 @@ import { recordTexts } from '../record/texts'
 import { titleOf } from '../record/naming'
 import { listTexts } from './texts'
 
-type Props = CollectionProps & { records: Rec[]; readOnly: boolean; onOpen: (id: string) => void; footer: ReactNode }
+type Props = CollectionProps & {
+  records: Rec[]
+  listed: string
+  readOnly: boolean
+  onOpen: (id: string) => void
+  footer: ReactNode
+}
 
-export function DeletedTable({ collection, records, readOnly, onOpen, footer }: Props) {
+export function DeletedTable({ collection, records, listed, readOnly, onOpen, footer }: Props) {
   const { t, label } = useWords(listTexts, recordTexts)
   const notice = useNotice()
   const mayRestore = !useWithheld(collection.id, 'delete') && !readOnly
@@ -62,6 +68,7 @@ export function DeletedTable({ collection, records, readOnly, onOpen, footer }: 
     <Table
       data-deleted-list
       label={t('deleted.filter')}
+      steady={listed}
       columns={columns}
       rows={records}
       rowKey={({ id }) => id}

@@ -151,6 +151,20 @@ describe('a list', () => {
     expect(await screen.findByText('Sao Mai')).toBeDefined()
   })
 
+  it('goes back from a last page that has become empty', async () => {
+    const { search: twoPages } = searching()
+    const search = async (collection: string, query: Search) => {
+      const found = await twoPages(collection, query)
+      return query.cursor === undefined ? found : { ...found, items: [] }
+    }
+    await draw(page, { api: fakeApi({ search }) })
+    await screen.findByText('Sao Mai')
+    await userEvent.keyboard('{ArrowRight}')
+    await waitFor(() => expect(twoPages.mock.lastCall?.[1].cursor).toBe('p2'))
+    expect(await screen.findByText('1–1 trên 2.013')).toBeDefined()
+    expect(screen.getByText('Sao Mai')).toBeDefined()
+  })
+
   it('asks the node for text and goes back to the first page', async () => {
     const { asked, search } = searching()
     await draw(page, { api: fakeApi({ search }) })

@@ -1,8 +1,9 @@
 // The list of one register. The node searches, filters, sorts and pages it.
 import { Button } from '@mantine/core'
-import { useDeferredValue, useEffect, useRef, type RefObject } from 'react'
+import { useDeferredValue, useEffect, useRef, useState, type RefObject } from 'react'
 import { useDeletedPage, useReadOnly, useSearchPage } from '../../base/api/queries'
 import type { Collection, CollectionProps, DeletedPage, Page as Found, Rec, Search } from '../../base/api/types'
+import { useFirstAnswers } from '../../base/api/settled'
 import { navigate, paths } from '../../base/ui/router'
 import { useShortcuts } from '../../base/ui/shortcuts'
 import { EmptyListOffer, listFilledBy } from '../fields/FillList'
@@ -23,6 +24,7 @@ import { firstState, isNarrowed, pageSize, tabOf, toSearch, type ListState } fro
 import { ExportDeleted } from '../../office/exports/ExportDeleted'
 import { Note } from '../../base/ui/Note'
 import { Loaded, Page } from '../../base/ui/Page'
+import { Reading } from '../../base/ui/Reading'
 import { focusRow, useRowKeys } from '../../base/ui/Table'
 import { Board } from './Board'
 import { useCounts, type Counts } from './counts'
@@ -51,10 +53,10 @@ export function ListPage({ schema, collection }: CollectionProps) {
     ...(linksTo(schema, collection.id).length > 0 ? { progress: true } : {}),
     ...(collection.due === undefined ? {} : { tasks: true }),
   }
-  const found = useSearchPage(collection.id, search, !state.deleted)
+  const { found, records, isPending } = useRecords(collection, state, search)
   const deleted = useDeletedPage(collection.id, state.cursors.at(-1), state.deleted)
   const query = state.deleted ? deleted : found
-  const inWorkOrder = useWorkOrder(collection, state, search)
+  const isRead = useFirstAnswers()
   const { markOpened, takeOpened } = useListMemory()
   const readOnly = useReadOnly(collection)
   // What needs an origin is made on the origin's page.
@@ -66,13 +68,20 @@ export function ListPage({ schema, collection }: CollectionProps) {
   const rows = useRef<HTMLDivElement>(null)
   useShortcuts({ ...useRowKeys(rows), ...(mayCreate ? { n: create } : {}) })
   // When the rows arrive, those that fit on the screen are painted first. The others and the counts follow.
-  const whole = useDeferredValue(query.data !== undefined)
+  const whole = useDeferredValue(isRead && query.data !== undefined)
   const counts = useCounts(collection, state, whole)
   useReturnToRow(rows, takeOpened, whole)
 
   const draw = (page: Found | DeletedPage) => {
-    const footer = (page.total > 0 || state.cursors.length > 0) && <Footer page={page} state={state} set={set} />
-    const shared = { ...pack, records: page.items, onOpen: markOpened, footer }
+    if (!isRead) return <Reading />
+    const isTable = !state.deleted && state.view === 'list'
+    const isEmptied = (isTable ? records : page.items).length === 0 && state.cursors.length > 0 && !page.next
+    const goBack =
+      isEmptied && ((isTable ? isPending : query.isPlaceholderData) ? <Reading /> : <GoBack state={state} set={set} />)
+    // The table goes back by itself, once it holds no row's place any more.
+    if (isEmptied && !isTable) return goBack
+    const footer = page.total > 0 && !isEmptied && <Footer page={page} state={state} set={set} />
+    const shared = { ...pack, records: page.items, listed: JSON.stringify(search), onOpen: markOpened, footer }
     if (state.deleted) return <DeletedTable {...shared} readOnly={readOnly} />
     if (state.view === 'board')
       return <Board {...pack} state={state} set={set} total={page.total} onOpen={markOpened} />
@@ -89,11 +98,11 @@ export function ListPage({ schema, collection }: CollectionProps) {
       <RecordTable
         {...shared}
         whole={whole}
-        records={inWorkOrder(page.items)}
+        records={records}
         sort={search.sort ?? collection.sort}
         selection={{ selected, select }}
         onSort={(sort) => set({ sort })}
-        empty={<Nothing collection={collection} state={state} set={set} hasAny={(counts.all ?? 0) > 0} />}
+        empty={goBack || <Nothing collection={collection} state={state} set={set} hasAny={(counts.all ?? 0) > 0} />}
       />
     )
   }
@@ -102,7 +111,7 @@ export function ListPage({ schema, collection }: CollectionProps) {
       title={label(collection.label)}
       width="full"
       back={collection.place === 'settings' ? { to: paths.settings, label: t('other.settings') } : undefined}
-      lead={state.deleted ? t('deleted.order') : <Attention counts={counts} />}
+      lead={state.deleted ? t('deleted.order') : collection.due !== undefined && <Attention counts={counts} />}
       search={
         !state.deleted && (
           <SearchBox text={state.text} onText={(text) => set({ text })} toRows={() => focusRow(rows.current, 1)} />
@@ -152,21 +161,29 @@ export function ListPage({ schema, collection }: CollectionProps) {
  * Unfinished work comes by its deadline, with two exceptions. Urgent records stand at the top of the first page. Those
  * whose term is paused, and whose deadline therefore means little, stand at the end of their page.
  */
-function useWorkOrder(collection: Collection, state: ListState, search: Search): (records: Rec[]) => Rec[] {
+function useRecords(collection: Collection, state: ListState, search: Search) {
+  const found = useSearchPage(collection.id, search, !state.deleted)
   const applies = state.sort === null && tabOf(collection, state) !== 'all' && !state.deleted
   const field = findField(collection, collection.urgent ?? '')
   const { cursor: _cursor, ...firstPage } = search
   const filters: Search['filters'] = [...(search.filters ?? []), { field: field?.name ?? '', op: 'eq', value: true }]
-  const urgent =
-    useSearchPage(collection.id, { ...firstPage, filters }, applies && field?.filter === true).data?.items ?? []
+  const hasUrgent = applies && field?.filter === true
+  const foundUrgent = useSearchPage(collection.id, { ...firstPage, filters }, hasUrgent)
+  // The rows change only when both answers are there, or else the later one would move them.
+  const isPending = [found, ...(hasUrgent ? [foundUrgent] : [])].some((one) => one.isPending || one.isPlaceholderData)
+  const latest = { page: found.data?.items, urgent: hasUrgent ? foundUrgent.data?.items : undefined }
+  const [shown, setShown] = useState({ ...latest, applies, isFirst: state.cursors.length === 0 })
+  const isNew = shown.page !== latest.page || shown.urgent !== latest.urgent || shown.applies !== applies
+  if (isNew && (!isPending || shown.page === undefined))
+    setShown({ ...latest, applies, isFirst: state.cursors.length === 0 })
+
+  const { page = [], urgent = [] } = shown
+  if (!shown.applies) return { found, isPending, records: page }
   const isPaused = ({ values }: Rec) =>
     collection.moves.some(({ clock, to }) => clock === 'pause' && to === values[collection.status ?? ''])
-  return (records) => {
-    if (!applies) return records
-    const others = records.filter(({ id }) => !urgent.some((record) => record.id === id))
-    const running = others.filter((record) => !isPaused(record))
-    return [...(state.cursors.length === 0 ? urgent : []), ...running, ...others.filter(isPaused)]
-  }
+  const others = page.filter(({ id }) => !urgent.some((record) => record.id === id))
+  const running = others.filter((record) => !isPaused(record))
+  return { found, isPending, records: [...(shown.isFirst ? urgent : []), ...running, ...others.filter(isPaused)] }
 }
 
 /** Back from a record, the focus is on its row again. */
@@ -180,15 +197,22 @@ function useReturnToRow(rows: RefObject<HTMLElement | null>, takeOpened: () => s
   }, [ready, rows, takeOpened])
 }
 
+/** It is never empty, so that counts which arrive late take no new line above the rows. */
 function Attention({ counts }: { counts: Counts }) {
   const { t, language } = useWords(listTexts)
-  return (['urgent', 'overdue'] as const)
+  const words = (['urgent', 'overdue'] as const)
     .filter((kind) => (counts[kind] ?? 0) > 0)
     .map((kind) => t(`list.count.${kind}`, { n: showCount(counts[kind] ?? 0, language) }))
-    .join(', ')
+  return words.join(', ') || '\u00a0'
 }
 
 type StateProps = { state: ListState; set: (change: Partial<ListState>) => void }
+
+/** Stands on a page whose last row has left, and turns to the one before. */
+function GoBack({ state, set }: StateProps) {
+  useEffect(() => set({ cursors: state.cursors.slice(0, -1) }), [state, set])
+  return <Reading />
+}
 
 function Footer({ page, state, set }: StateProps & { page: Found | DeletedPage }) {
   const { cursors } = state

@@ -34,6 +34,8 @@ type Props = CollectionProps & {
   records: Rec[]
   /** False draws only the rows that fill a screen. */
   whole: boolean
+  /** What the list was asked for. */
+  listed: string
   selection: Selection
   sort: FieldSort
   onSort: (sort: FieldSort) => void
@@ -56,6 +58,7 @@ export function RecordTable(props: Props) {
   const shown = whole ? records : records.slice(0, screenful)
   const table = {
     label: label(collection.label),
+    steady: props.listed,
     sort: { column: sort.field, desc: sort.desc },
     onSort: ({ column, desc }: Sort) => onSort({ field: column, desc }),
     empty,

@@ -132,6 +132,7 @@ it('names whom a row is about, and tells namesakes apart', async () => {
     { unnamed: true, hamlet: 'Nà Mẫu' },
   ].map((more, i) => taskWith({ ...more, id: `b${i}`, next: null }))
   await draw(<Tasks {...list} tasks={tasks} />)
+  await screen.findAllByRole('link')
   const words = (row: Element) =>
     Array.from(row.children, (cell) => cell.textContent)
       .join(' ')

@@ -39,9 +39,10 @@ export function useRowStep(schema: Schema, collection: Collection, task: Task, r
 
 /** Moves the focus to the next or the previous row of work on the page: to its step, or without one to its link. */
 export function focusStep(direction: 1 | -1) {
-  const rows = Array.from(document.querySelectorAll('[data-task], [data-errand]'))
+  const rows = Array.from(document.querySelectorAll('[data-task], [data-errand], [data-gap]'))
   const now = rows.findIndex((row) => row.closest('tr')?.contains(document.activeElement))
   const row = now === -1 ? rows.at(direction > 0 ? 0 : -1) : (rows[now + direction] ?? rows[now])
-  const target = row?.querySelector<HTMLElement>('[data-next]') ?? row?.querySelector<HTMLElement>('a, button')
+  const target =
+    row?.querySelector<HTMLElement>('[data-next]') ?? row?.querySelector<HTMLElement>('a, button, [data-row]')
   target?.focus()
 }

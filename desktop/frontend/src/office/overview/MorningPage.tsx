@@ -1,5 +1,6 @@
 // The chairman's first page: the main figures, her queue, what is overdue the longest, what has changed, and directives.
 import { useState } from 'react'
+import { useFirstAnswers } from '../../base/api/settled'
 import { useWords } from '../../base/i18n'
 import { Beside } from '../../base/ui/Beside'
 import { Link } from '../../base/ui/router'
@@ -74,7 +75,8 @@ export function MorningPage(queue: QueueProps) {
 export function Overdue({ queued = [], ownKeys = false }: { queued?: string[]; ownKeys?: boolean }) {
   const { t } = useWords(overviewTexts)
   const overdue = useLeaderRows('overdue', 7)
-  const all = overdue.data?.rows ?? []
+  const isRead = useFirstAnswers()
+  const all = (isRead && overdue.data?.rows) || []
   const rows = all.filter(({ task }) => !queued.includes(task.id))
   const above = all.length - rows.length
   return (
@@ -83,7 +85,7 @@ export function Overdue({ queued = [], ownKeys = false }: { queued?: string[]; o
       aside={<Link to={withQuery(overviewPaths.figure('all.overdue'), recent)}>{t('figures.everyRegister')}</Link>}
     >
       <Awaited query={overdue} />
-      {overdue.data && (rows.length > 0 || above === 0) && (
+      {isRead && overdue.data && (rows.length > 0 || above === 0) && (
         <Rows brief title={t('figures.overdue')} rows={rows} ownKeys={ownKeys} empty={t('figures.noOverdue')} />
       )}
       {above > 0 && <p className={css.remark}>{t('figures.queued', { n: above })}</p>}

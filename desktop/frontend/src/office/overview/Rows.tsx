@@ -38,5 +38,5 @@ export function Rows({ title, rows, empty, ownKeys = false, brief = false }: Pro
       ],
     }
   })
-  return <WorkTable schema={schema} label={title} rows={work} empty={empty} ownKeys={ownKeys} />
+  return <WorkTable schema={schema} label={title} rows={work} steady={title} empty={empty} ownKeys={ownKeys} />
 }

@@ -11,10 +11,10 @@ import { type Delay, type Delays, suggestCalls } from './calls'
 import { suggestTexts } from './texts'
 
 /** A request of its own, so that the list never waits for the model. Undefined until known, and when switched off. */
-export function useDelays(of: { collection: string; id: string }[]): Delays | undefined {
+export function useDelays(of: { collection: string; id: string }[], wanted = true): Delays | undefined {
   const api = useApi(suggestCalls)
   const records = of.map(({ collection, id }) => ({ collection, id }))
-  const enabled = useSuggests('late')
+  const enabled = useSuggests('late') && wanted
   const { data } = useQuery({
     queryKey: ['records', 'delays', records],
     ...readsWork,

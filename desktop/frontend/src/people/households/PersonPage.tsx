@@ -58,6 +58,7 @@ export function PersonPage({ schema, collection, id }: { schema: Schema; collect
       <WorkTable
         ofOne
         ownKeys
+        steady={part}
         schema={schema}
         label={t(`person.${part}`)}
         rows={workOf(

@@ -1,5 +1,6 @@
 // The rows of an officer's first page. The arrow keys go from step to step, so that Enter takes the next one.
 import type { ReactNode } from 'react'
+import { useFirstAnswers } from '../../../base/api/settled'
 import type { Schema, Task } from '../../../base/api/types'
 import { dotted } from '../../../base/format/text'
 import { useWords } from '../../../base/i18n'
@@ -16,6 +17,8 @@ import css from './today.module.css'
 type Props = {
   schema: Schema
   title: string
+  /** What the list was asked for, if that is more than its title says. */
+  listed?: string
   tasks: Task[]
   /** What the officer is asked to decide about some of the tasks. It replaces their next step. */
   asked?: LeaderRow[]
@@ -24,11 +27,12 @@ type Props = {
   children?: ReactNode
 }
 
-export function Tasks({ schema, title, tasks, asked = [], inserts, empty, children }: Props) {
+export function Tasks({ schema, title, listed = title, tasks, asked = [], inserts, empty, children }: Props) {
   const { t, label } = useWords(todayTexts)
   useShortcuts({ ArrowDown: () => focusStep(1), ArrowUp: () => focusStep(-1) })
   const usualWork = useUsualWork()
-  const chances = useDelays(tasks)?.chances ?? []
+  const isRead = useFirstAnswers()
+  const chances = useDelays(tasks, isRead)?.chances ?? []
   const rows = workOf(
     schema,
     tasks.map((task) => ({ task })),
@@ -63,5 +67,14 @@ export function Tasks({ schema, title, tasks, asked = [], inserts, empty, childr
       }
     },
   )
-  return <WorkTable {...{ schema, rows, inserts, empty }} label={title} footer={children} ownKeys />
+  return (
+    <WorkTable
+      {...{ schema, inserts, empty }}
+      rows={isRead ? rows : undefined}
+      steady={listed}
+      label={title}
+      footer={children}
+      ownKeys
+    />
+  )
 }

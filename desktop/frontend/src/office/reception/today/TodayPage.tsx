@@ -114,7 +114,13 @@ export function Work({ schema, heap: inAddress, unfolded = false, approvalsFirst
     setWhose(whose) // The list is then the one that its tab has counted.
     navigate(to === null ? todayPaths.today : todayPaths.heap(to))
   }
-  const list = { schema, title, empty: t(heap === null && !shares ? 'today.nothing' : 'today.nothingHere') }
+  const asked = [heap, whose, limit, short, unfolded].join()
+  const list = {
+    schema,
+    title,
+    listed: asked,
+    empty: t(heap === null && !shares ? 'today.nothing' : 'today.nothingHere'),
+  }
   const footer = (listed: Task[], moreApprovals: boolean, shown = listed.length) => {
     if (today.data === undefined || listed.length === 0) return null
     const { tasks, total } = today.data

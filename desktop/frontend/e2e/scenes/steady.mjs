@@ -1,0 +1,134 @@
+// A list's columns and rows keep their places: on a small laptop, while it loads, and when a colleague works.
+import assert from 'node:assert/strict'
+import { accessible } from '../accessible.mjs'
+import { laptop, layoutFaults, settled, watchWork } from '../layout.mjs'
+import * as as from '../officer.mjs'
+
+async function openDesk(office) {
+  const desk = await as.openBeside(office)
+  await desk.page.setViewportSize(laptop)
+  await desk.page.addInitScript(watchWork)
+  return desk
+}
+
+async function open({ page, base }, path) {
+  await page.goto(base + path)
+  await page.locator('main tbody tr').first().waitFor()
+  await settled(page)
+}
+
+async function close({ page, faults }) {
+  assert.deepEqual(faults, [])
+  await page.context().close()
+}
+
+async function columnsStay({ box }) {
+  const desk = await openDesk(box)
+  const { page } = desk
+  const columns = () =>
+    page.locator('main thead th').evaluateAll((all) => all.map((th) => [th.textContent, th.offsetLeft]))
+  for (const [register, headings] of Object.entries({
+    documents: ['Trích yếu', 'Nơi gửi', 'Số', 'Ai giữ', 'Hạn'],
+    petitions: ['Nội dung', 'Số', 'Ai giữ', 'Hạn'],
+    dossiers: ['Về ai', 'Thủ tục', 'Số', 'Trạng thái', 'Hạn'],
+  })) {
+    await open(desk, `/c/${register}`)
+    const first = await columns()
+    assert.deepEqual(first.map(([heading]) => heading).slice(1, -1), headings)
+    assert.deepEqual(await layoutFaults(page), [])
+    await page.getByRole('button', { name: 'Tất cả', exact: true }).click()
+    await settled(page)
+    assert.deepEqual(await columns(), first, `the columns of the ${register} have moved`)
+    const cut = await page
+      .locator('td[data-label="Số"]')
+      .evaluateAll((cells) => cells.filter((td) => td.textContent === '' || td.scrollWidth > td.clientWidth).length)
+    assert.equal(cut, 0, `numbers of the ${register} are missing or cut off`)
+  }
+  const heights = await page.locator('main tbody tr').evaluateAll((rows) => rows.map((row) => row.offsetHeight))
+  assert.ok(Math.max(...heights) - Math.min(...heights) <= 1, `rows are ${[...new Set(heights)]} px high`)
+  await close(desk)
+}
+
+/** Runs before the page's scripts, and notes each row that isn't where it was first painted. */
+function watchRows() {
+  const tops = new WeakMap()
+  globalThis.shifted = new Set()
+  const look = () => {
+    for (const row of document.querySelectorAll('main tbody tr')) {
+      const { top } = row.getBoundingClientRect()
+      if (!tops.has(row)) tops.set(row, top)
+      if (Math.abs(tops.get(row) - top) > 1) globalThis.shifted.add(row.dataset.key)
+    }
+    globalThis.requestAnimationFrame(look)
+  }
+  look()
+}
+
+async function loadingShiftsNothing({ box }) {
+  const desk = await openDesk(box)
+  const { page } = desk
+  await page.addInitScript(watchRows)
+  // What adds rows to the queue, or moves urgent ones to the top, answers late.
+  await page.route(/\/(reminders|approvals|search)\b/, async (route) => {
+    const isLate = !route.request().url().endsWith('/search') || route.request().postData().includes('"Khan"')
+    if (isLate) await new Promise((resolve) => setTimeout(resolve, 200))
+    await route.continue()
+  })
+  const values = { NoiDung: 'Cây đổ chắn đường vào thôn', Khan: true, NgayTiepNhan: new Date().toISOString() }
+  const urgent = await as.post(box, 'collections/petitions/records', { values })
+  for (const path of ['/', '/c/petitions', '/c/dossiers', '/c/documents']) {
+    await open(desk, path)
+    assert.deepEqual(await page.evaluate(() => [...globalThis.shifted]), [], `rows have shifted at ${path}`)
+  }
+  await close(desk)
+  await remove(box, urgent)
+}
+
+const remove = (office, { collection, id, version }) =>
+  as.post(office, `collections/${collection}/records/${id}/delete`, { version })
+
+async function colleagueMovesNothing({ box }) {
+  const add = (ChuHoSo, days) =>
+    as.post(box, 'collections/dossiers/records', {
+      values: {
+        MaTTHC: '1.000894',
+        ChuHoSo,
+        TrangThaiHoSo: '4',
+        NgayTiepNhan: new Date(Date.now() - (days + 1) * 86_400_000).toISOString(),
+        NgayHenTra: new Date(Date.now() - days * 86_400_000).toISOString(),
+      },
+    })
+  // They are overdue longer than any other, so they stand at the top.
+  const [first, second] = [await add('Lò Văn Nhất', 300), await add('Lò Văn Nhì', 299)]
+  const desk = await openDesk(box)
+  const { page } = desk
+  const rowOf = ({ id }) => page.locator(`[data-task="${id}"]`)
+  const topOf = async (record) => (await rowOf(record).boundingBox()).y
+  await open(desk, '/c/dossiers')
+  const top = await topOf(second)
+
+  await rowOf(second).hover()
+  await remove(box, first)
+  await page.locator('[data-gap]').waitFor()
+  const newcomer = await add('Lò Văn Mới', 301)
+  await rowOf(newcomer).waitFor()
+  assert.equal(await topOf(second), top)
+  await accessible(page, 'a list with a gap')
+  await page.locator('main h1').hover()
+  await page.locator('[data-gap]').waitFor({ state: 'detached' })
+  assert.ok((await topOf(newcomer)) < (await topOf(second)))
+
+  await rowOf(newcomer).getByRole('link').focus()
+  await remove(box, newcomer)
+  await page.locator('[data-gap] :focus').waitFor()
+  await page.keyboard.press('ArrowDown')
+  await rowOf(second).locator(':focus').waitFor()
+  await close(desk)
+  await remove(box, second)
+}
+
+export const scenes = [
+  ['each register has its columns on a small laptop, whatever its rows hold', columnsStay],
+  ['late answers shift no row', loadingShiftsNothing],
+  ["a colleague's change moves no row under the pointer or the focus", colleagueMovesNothing],
+]
