@@ -104,10 +104,10 @@ it("joins all that waits for a leader in one list, with today's work before old 
       'Chủ today',
       'Chủ own',
       'Báo cáo tháng',
+      'Chủ old',
       'Báo cáo năm',
       'Khóa sổ năm 2025',
       '1 việc cần quyết định',
-      'Chủ old',
     ]),
   )
   expect(screen.getByRole('link', { name: /^Khóa sổ năm 2025/ }).getAttribute('href')).toBe('/year-end/2025')
@@ -204,7 +204,7 @@ it.each([
 const reportDueToday = () =>
   Promise.resolve([{ id: 'r', title: 'Báo cáo', missing: 1, due_ms: nodeState.now_ms }] as Report[])
 
-it('orders reports, approvals and her own work alike', async () => {
+it('orders reports, approvals and her own work alike, with all that is overdue together', async () => {
   const undated = task('undated', 0)
   delete undated.due_ms
   const lists = {
@@ -212,7 +212,7 @@ it('orders reports, approvals and her own work alike', async () => {
     mine: [task('1', 1), task('7', 7), task('8', 8)],
   }
   await draw(today, { api: office(lists, { reports: reportDueToday }) })
-  const records = ['-7', '1', '7', '-90', '-8', '8', 'undated'].map((id) => `Chủ ${id}`)
+  const records = ['-7', '-8', '-90', '1', '7', '8', 'undated'].map((id) => `Chủ ${id}`)
   await waitFor(() => expect(listed()).toEqual(['Báo cáo', ...records]))
 })
 

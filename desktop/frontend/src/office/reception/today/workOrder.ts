@@ -1,4 +1,4 @@
-// The order of the node's package workorder, by which the page merges lists that it has read separately.
+// Which work a queue shows when it can't show all, and in which order.
 import type { Task } from '../../../base/api/types'
 import { dayMs, officeDay } from '../../../base/format/time'
 
@@ -14,9 +14,22 @@ function rank({ urgent, due_ms: due }: Dated, nowMs: number): number {
   return days <= 7 ? 2 : 4
 }
 
-export const isPressing = (item: Dated, nowMs: number) => rank(item, nowMs) <= 0
-
 const dueOf = (item: Dated) => item.due_ms ?? Number.MAX_SAFE_INTEGER
 
+/** The order of the node's package workorder. A list that is cut in this order keeps coming work before old arrears. */
 export const workOrder = (nowMs: number) => (a: Dated, b: Dated) =>
   rank(a, nowMs) - rank(b, nowMs) || dueOf(a) - dueOf(b)
+
+const groups = { urgent: 0, today: 1, overdue: 2, later: 3 }
+
+function groupOf(item: Dated, nowMs: number): number {
+  if (item.urgent === true) return groups.urgent
+  if (dueOf(item) < nowMs) return groups.overdue
+  return rank(item, nowMs) === 0 ? groups.today : groups.later
+}
+
+export const isPressing = (item: Dated, nowMs: number) => groupOf(item, nowMs) < groups.later
+
+/** What can still be on time today comes first. All overdue work follows, beginning with what has just become late. */
+export const shownOrder = (nowMs: number) => (a: Dated, b: Dated) =>
+  groupOf(a, nowMs) - groupOf(b, nowMs) || (dueOf(a) - dueOf(b)) * (groupOf(a, nowMs) === groups.overdue ? -1 : 1)
