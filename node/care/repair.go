@@ -173,7 +173,7 @@ func kindOf(from string) (isSet, isNode bool, err error) {
 	return err == nil, false, err
 }
 
-// openSet opens the set of backups to repair from, and its newest backup, which must be this device's. The device is
+// openSet opens the set of backups to repair from, and its newest backup, which this device must have signed. It is
 // known by its key, since its certificate may be what needs repair.
 func (n *Node) openSet(o RepairOrder) (*backup.Set, *backup.Manifest, error) {
 	own, err := home.KeysThere(n.Dir, n.Ring.Keys())
@@ -189,7 +189,7 @@ func (n *Node) openSet(o RepairOrder) (*backup.Set, *backup.Manifest, error) {
 		return nil, nil, err
 	}
 	manifest, err := set.Manifest(0)
-	if err == nil && manifest.Device != identity.DeviceOf(identity.Public(own.Seal)) {
+	if err == nil && !manifest.SignedBy(identity.Public(own.Seal)) {
 		err = node.Errorf(node.Invalid,
 			"Bản sao lưu trong %s là của thiết bị khác.", "the backup in %s belongs to another device", o.From)
 	}

@@ -5,14 +5,19 @@ import (
 	"encoding/json"
 	"strings"
 
+	"filippo.io/age"
+
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/daemon"
+	"github.com/vungxa/vungxa/node/home"
+	"github.com/vungxa/vungxa/node/store/backup"
+	"github.com/vungxa/vungxa/node/store/keyring"
 )
 
 type repairCmd struct {
 	Dir      string `required:"" type:"path" help:"The node's directory; the node is not running." vi:"Thư mục của nút; nút không chạy."`
 	From     string `type:"existingdir" help:"Where to find the rest: a directory of backups of this node, or the directory of another node that isn't running." vi:"Nơi có thể lấy thêm: thư mục sao lưu của nút này, hoặc thư mục của một nút khác không chạy."`
-	Identity string `type:"existingfile" placeholder:"FILE" help:"The recovery key that opens the backups; without it, the node's own key does." vi:"Khóa khôi phục mở các bản sao lưu; không có thì dùng khóa của chính nút."`
+	Identity string `type:"existingfile" placeholder:"FILE" help:"The recovery key that opens the backups; without it, the node's own key does, or a protected machine's password or recovery sheet." vi:"Khóa khôi phục mở các bản sao lưu; không có thì dùng khóa của chính nút, hoặc mật khẩu hay tờ khôi phục của máy đã được bảo vệ."`
 	Empty    bool   `help:"If nothing can be read and there is no --from, start with an empty store." vi:"Khi không đọc được gì và không có --from: bắt đầu với một kho trống."`
 	JSON     bool   `help:"Print one JSON object." vi:"In một đối tượng JSON."`
 	unlock
@@ -20,19 +25,15 @@ type repairCmd struct {
 
 // Run repairs a store, and says what came back and what did not.
 func (r repairCmd) Run(ctx context.Context, c *console) error {
-	order := daemon.RepairOrder{From: r.From, Empty: r.Empty}
-	if r.Identity != "" {
-		who, err := readIdentity(r.Identity)
-		if err != nil {
-			return err
-		}
-		order.Who = who
-	}
 	opts, err := r.options(c, r.Dir, nil)
 	if err != nil {
 		return err
 	}
-	done, err := daemon.Repair(ctx, r.Dir, order, opts)
+	who, err := r.who(c, opts.Secrets)
+	if err != nil {
+		return err
+	}
+	done, err := daemon.Repair(ctx, r.Dir, daemon.RepairOrder{From: r.From, Who: who, Empty: r.Empty}, opts)
 	if err != nil {
 		return err
 	}
@@ -45,6 +46,39 @@ func (r repairCmd) Run(ctx context.Context, c *console) error {
 		err = errDamage
 	}
 	return err
+}
+
+// who returns what opens the backups, or nil for the node's own key. A protected machine's backups from before a
+// restore or a change of the data key open as they do for a restore. The node's secrets are tried before asking again.
+func (r repairCmd) who(c *console, secrets []keyring.Secret) ([]age.Identity, error) {
+	if r.Identity != "" {
+		return readIdentity(r.Identity)
+	}
+	if r.From == "" || home.IsNode(r.From) {
+		return nil, nil
+	}
+	if protected, err := keyring.Exists(r.From); err != nil || !protected {
+		return nil, err
+	}
+	ring, err := keyring.ReadOnly(r.Dir, secrets...)
+	if err != nil {
+		return nil, err
+	}
+	set, err := backup.Open(r.From, backup.Own(ring.Keys()))
+	if err == nil {
+		return nil, set.Close()
+	}
+	if node.CodeOf(err) != node.Damaged {
+		return nil, err
+	}
+	if ring, err = keyring.ReadOnly(r.From, secrets...); err != nil {
+		c.warn("Các bản sao lưu này dùng khóa khác. Cần mật khẩu hoặc mã khôi phục của thời điểm sao lưu.",
+			"These backups have another key. They need a password or the recovery code from when they were made.")
+		if ring, _, err = r.openKeysBeside(newAsker(c, r.PasswordStdin), r.From, r.JSON); err != nil {
+			return nil, err
+		}
+	}
+	return []age.Identity{backup.Own(ring.Keys())}, nil
 }
 
 func (r repairCmd) tell(c *console, done daemon.Repaired) {

@@ -47,19 +47,25 @@ func (r restoreCmd) planProtected(ask *asker, order *daemon.RestoreOrder) (more 
 	return append(more, newSlot{secret: password}), err
 }
 
-func (r restoreCmd) openKeyFile(ask *asker, order *daemon.RestoreOrder) (more []newSlot, err error) {
-	if request, _ := keyring.EscrowRequest(r.From); request != "" && !r.JSON { // A damaged file is reported below.
+// openKeysBeside asks for what opens the copy of a protected machine's key file that lies beside its backups.
+func (u unlock) openKeysBeside(ask *asker, backups string, asJSON bool) (*keyring.Ring, []keyring.Secret, error) {
+	if request, _ := keyring.EscrowRequest(backups); request != "" && !asJSON { // A damaged file is reported below.
 		ask.console.warn("Nếu mất cả mật khẩu lẫn tờ khôi phục, hãy gửi tỉnh mã yêu cầu này:\n%s",
 			"If both the passwords and the recovery sheet are lost, send the province this request:\n%s", request)
 	}
-	if !r.JSON {
-		ask.console.showOfficeRequest(r.From)
+	if !asJSON {
+		ask.console.showOfficeRequest(backups)
 	}
-	secrets, err := r.secrets(ask, r.From)
+	secrets, err := u.secrets(ask, backups)
 	if err != nil {
-		return nil, err
+		return nil, nil, err
 	}
-	ring, err := keyring.ReadOnly(r.From, secrets...)
+	ring, err := keyring.ReadOnly(backups, secrets...)
+	return ring, secrets, err
+}
+
+func (r restoreCmd) openKeyFile(ask *asker, order *daemon.RestoreOrder) (more []newSlot, err error) {
+	ring, secrets, err := r.openKeysBeside(ask, r.From, r.JSON)
 	if err != nil {
 		return nil, err
 	}

@@ -1,0 +1,54 @@
+package main
+
+import (
+	"crypto/rand"
+	"errors"
+	"path/filepath"
+	"strings"
+	"testing"
+
+	"github.com/vungxa/vungxa/node/daemon"
+	"github.com/vungxa/vungxa/node/internal/testkit"
+	"github.com/vungxa/vungxa/node/store/keyring"
+)
+
+func TestRepairOpensBackupsFromBeforeARestoreAsRestoreDoes(t *testing.T) {
+	const password, later = "ngô vàng trên nương đá", "mây trắng qua đèo cao"
+	p, typed := newTypist(t), unlock{PasswordStdin: true}
+	opts, sheet := options(p.console, nil), testkit.Must(keyring.NewSheet(rand.Reader))
+	testkit.Must(daemon.Found(t.Context(), p.dir, daemon.Founding{Commune: "01290", Officer: "Nông Thị Hoa"}, opts))
+	protect := daemon.ProtectRequest{Password: password, Sheet: testkit.Must(keyring.SheetSecret(sheet))}
+	testkit.Check(t, daemon.Protect(t.Context(), p.dir, opts, protect, func() {}))
+	backUp := func(dir string, secret keyring.Secret) string {
+		to, opts := filepath.Join(t.TempDir(), "backups"), opts
+		opts.Secrets = []keyring.Secret{secret}
+		d := testkit.Must(daemon.OpenStore(dir, opts))
+		_, err := d.Backup(t.Context(), daemon.BackupOrder{To: to})
+		testkit.Check(t, errors.Join(err, d.Close()))
+		return to
+	}
+	earlier, dir := backUp(p.dir, protect.Sheet), p.dir+" 2"
+	p.types(password + "\n")
+	p.output(restoreCmd{From: earlier, Dir: dir, unlock: typed}.Run(t.Context(), p.console))
+	current := backUp(dir, protect.Sheet)
+	testkit.Check(t, addSlots(dir, protect.Sheet, []newSlot{{secret: keyring.TypedPassword(later)}}))
+
+	for _, c := range []struct {
+		name, from string
+		lines      []string
+		opens      bool
+	}{
+		{"the sheet", earlier, []string{sheet}, true},
+		{"the password", earlier, []string{password}, true},
+		{"a later password, and then the one of that time", earlier, []string{later, password}, true},
+		{"only a later password", earlier, []string{later, later}, false},
+		{"a later password with a backup since the restore", current, []string{later}, true},
+	} {
+		p.types(strings.Join(c.lines, "\n") + "\n")
+		err := repairCmd{Dir: dir, From: c.from, unlock: typed}.Run(t.Context(), p.console)
+		used := strings.Contains(p.output(nil), "More was taken from backup 1.")
+		if (err == nil) != c.opens || used != c.opens {
+			t.Errorf("%s: got the error %v, and the backup was used: %v", c.name, err, used)
+		}
+	}
+}
