@@ -172,7 +172,7 @@ func restoreStore(
 	if err := s.Forget(); err != nil {
 		return nil, 0, err
 	}
-	if err := obeyLater(ctx, s, set, m); err != nil {
+	if err := obeyLater(ctx, s, from, set, m); err != nil {
 		return nil, 0, err
 	}
 	// Package backups notes a backup when it is finished, so the store in it knows at most the one before.
@@ -236,8 +236,8 @@ func hashItem(sum io.Writer, key, value []byte) error {
 }
 
 // obeyLater copies the erasure orders from the set's later backups. The engine carries them out when it opens, before
-// anything is shown.
-func obeyLater(ctx context.Context, s *store.Store, set *backup.Set, m *backup.Manifest) error {
+// anything is shown. from is the set's directory.
+func obeyLater(ctx context.Context, s *store.Store, from string, set *backup.Set, m *backup.Manifest) error {
 	numbers, err := set.Manifests()
 	if err != nil || numbers[len(numbers)-1] == m.Number {
 		return err
@@ -253,12 +253,18 @@ func obeyLater(ctx context.Context, s *store.Store, set *backup.Set, m *backup.M
 			}})
 		})
 	}
-	if err != nil {
-		return node.Errorf(node.Damaged,
-			"Bản sao lưu mới nhất không đọc được, nên không biết sau bản số %d có lệnh xóa nào theo luật. Hãy bỏ tệp của bản hỏng ra khỏi thư mục nếu vẫn muốn khôi phục: %w",
-			"the newest backup can't be read, so nobody knows which erasures by law were ordered after backup %d; to restore all the same, take the damaged backup's file out of the directory: %w", m.Number, err)
+	if err == nil || ctx.Err() != nil || newest != nil && node.CodeOf(err) != node.Damaged {
+		return err
 	}
-	return nil
+	// The cause stays out of the message, because it advises the older backup that has just been asked for.
+	return &node.Error{Code: node.Damaged, Err: err, Message: node.Textf(
+		"Bản sao lưu mới nhất không đọc được, nên không biết sau bản số %d có lệnh xóa nào theo luật. "+
+			"Nếu vẫn muốn khôi phục, hãy chuyển tệp %s ra khỏi thư mục đó rồi chạy lại lệnh này. "+
+			"Sau đó hãy ra lại các lệnh xóa còn thiếu.",
+		"the newest backup can't be read, so nobody knows which erasures by law were ordered after backup %d. "+
+			"To restore all the same, move the file %s out of its folder and repeat this command. "+
+			"Afterwards, order any missing erasures again",
+		m.Number, filepath.Join(from, fmt.Sprintf("%06d.backup", numbers[len(numbers)-1])))}
 }
 
 // sealOwn seals the entries that were still unsealed at the time of the backup, because the device never returns to its

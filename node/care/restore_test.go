@@ -4,6 +4,7 @@ import (
 	"context"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
 
@@ -128,4 +129,28 @@ func TestRestoreOfAnOlderBackupObeysLaterErasures(t *testing.T) {
 	_, err := care.Restore(t.Context(), dir, o.restoreOrder(1), options)
 	wantError(t, err, node.Damaged, "which erasures by law were ordered after backup 1")
 	equal(t, "the directory is a node", home.IsNode(dir), false)
+}
+
+func TestRestoreNamesTheDamagedNewestBackupsFileToMove(t *testing.T) {
+	o := newOffice(t)
+	o.backUp(0)
+	shared := filesIn(t, filepath.Join(o.set, "parts"))
+	o.save("later")
+	o.backUp(0)
+	for _, part := range filesIn(t, filepath.Join(o.set, "parts")) {
+		if !slices.Contains(shared, part) {
+			check(t, flip(part))
+		}
+	}
+	_, err := care.Restore(t.Context(), t.TempDir(), o.restoreOrder(1), options)
+	if err == nil {
+		t.Fatal("the restore passed over erasures that it couldn't read")
+	}
+	for _, said := range []string{node.Reason(err).VI, node.Reason(err).EN} {
+		if !strings.Contains(said, manifestFile(o.set, 2)) || strings.Contains(said, "--number") {
+			t.Errorf("it says: %s", said)
+		}
+	}
+	check(t, os.Rename(manifestFile(o.set, 2), filepath.Join(t.TempDir(), "moved")))
+	o.restored(1).wantPetitions("first")
 }
