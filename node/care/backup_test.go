@@ -77,7 +77,7 @@ func TestVerifyBackupsReportsEachBadBackupOnce(t *testing.T) {
 	o.backUp(0)
 	o.wantBackups("[1 2]", "[]")
 	check(t, truncate(manifestFile(o.set, 1)))
-	o.wantBackups("[1 2]", "[backup/damaged backup/damaged]") // The second no longer follows the first.
+	o.wantBackups("[1 2]", "[backup/damaged]")
 	for _, part := range filesIn(t, filepath.Join(o.set, "parts")) {
 		check(t, flip(part))
 	}

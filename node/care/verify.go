@@ -234,9 +234,12 @@ func (b brokenBackup) finding() Finding {
 	f := Finding{Part: "backup", Kind: "damaged", Place: strings.TrimSpace(fmt.Sprintf("%06d %s", b.first.Number, b.first.Where)), What: b.first.What, Do: node.Text{
 		VI: "Khi nút còn tốt, chạy lại `vungxa backup`: nó ghi lại phần hỏng mà bản mới còn cần.", EN: "While the node is in good order, run `vungxa backup` again: it rewrites what is damaged and still needed.",
 	}}
+	if b.first.Number == 0 {
+		f.Place = b.first.Where
+	}
 	if more := b.count - 1; more > 0 {
 		f.What.VI += fmt.Sprintf(" Bản này còn %d chỗ hỏng nữa.", more)
-		f.What.EN += fmt.Sprintf(" %d more things are wrong with this backup.", more)
+		f.What.EN += fmt.Sprintf(" Further faults in this backup: %d.", more)
 	}
 	return f
 }

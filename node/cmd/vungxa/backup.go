@@ -70,10 +70,18 @@ func (b backupCmd) Run(ctx context.Context, c *console) error {
 		c.say("Chưa có khóa khôi phục: nếu máy này mất, chỉ bản cất giữ của tệp khóa mới mở được bản sao lưu. Hãy thêm --new-recovery TỆP.",
 			"There is no recovery key: if this machine is lost, only a kept copy of its key file opens the backup. Add --new-recovery FILE.")
 	}
-	for _, f := range report.LeftOut {
-		c.say("Không vào được bản sao lưu: %s. %s", "Not in the backup: %s. %s", f.Place, c.text(f.What))
-	}
+	tellLeftOut(c, report.LeftOut)
 	return tellCarried(c, report)
+}
+
+func tellLeftOut(c *console, findings []daemon.Finding) {
+	for _, f := range findings {
+		if f.Part == "store" { // The store is in the backup, except for what it has lost.
+			c.say("%s", "%s", c.text(f.What))
+		} else {
+			c.say("Không vào được bản sao lưu: %s. %s", "Not in the backup: %s. %s", f.Place, c.text(f.What))
+		}
+	}
 }
 
 // tellCarried names the attachments that only the backups still have, and returns the damage that a backup met.

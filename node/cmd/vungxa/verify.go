@@ -71,7 +71,7 @@ func (v verifyCmd) sum(c *console, sum daemon.Verified, running bool) (err error
 		case sum.Findings == 0:
 			c.say("Mọi thứ đúng như lúc ghi.", "Everything is as it was written.")
 		default:
-			c.say("Có %d mục hỏng như trên.", "%d things are wrong, as listed above.", sum.Findings)
+			c.say("Có %d mục hỏng như trên.", "Faults found: %d, as listed above.", sum.Findings)
 		}
 	}
 	if err == nil && sum.Findings > 0 {

@@ -1,9 +1,11 @@
 package main
 
 import (
+	"errors"
 	"strings"
 	"testing"
 
+	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/daemon"
 	"github.com/vungxa/vungxa/node/internal/testkit"
 )
@@ -14,5 +16,24 @@ func TestVerifySaysWhatARunningNodeHasNotRead(t *testing.T) {
 		testkit.Check(t, verifyCmd{}.sum(&console{out: &out, english: true}, daemon.Verified{}, running))
 		testkit.Equal(t, "it vouches for all", strings.Contains(out.String(), "as it was written."), !running)
 		testkit.Equal(t, "it names the limit", strings.Contains(out.String(), "as far as the running node"), running)
+	}
+}
+
+func TestVerifyCountsOneFaultInGoodEnglish(t *testing.T) {
+	p := newTypist(t)
+	err := verifyCmd{}.sum(p.console, daemon.Verified{Findings: 1}, false)
+	if said := p.output(nil); !errors.Is(err, errDamage) || said != "Faults found: 1, as listed above.\n" {
+		t.Errorf("it says %q and returns %v", said, err)
+	}
+}
+
+func TestBackupOfADamagedStoreDoesNotSayThatTheStoreIsLeftOut(t *testing.T) {
+	p := newTypist(t)
+	tellLeftOut(p.console, []daemon.Finding{
+		{Part: "store", Place: "store", What: node.Text{EN: "It is incomplete."}},
+		{Part: "attachments", Place: "scan", What: node.Text{EN: "It is damaged."}},
+	})
+	if said := p.output(nil); said != "It is incomplete.\nNot in the backup: scan. It is damaged.\n" {
+		t.Errorf("it says %q", said)
 	}
 }

@@ -253,7 +253,7 @@ func (s *Service) checkStore() (checks []HealthCheck) {
 	}
 	if damage := s.cfg.Stored.Damage(); damage.Count > 0 {
 		checks = append(checks, troubled(trouble.Damage, "Kho dữ liệu có %d chỗ hỏng.",
-			"The store is damaged in %d places.", damage.Count))
+			"Damaged places in the store: %d.", damage.Count))
 	}
 	if s.cfg.Stored.RecoversOften == nil {
 		return checks

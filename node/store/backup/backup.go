@@ -70,6 +70,7 @@ type Digest [32]byte
 type Set struct {
 	dir        string
 	keyFile    []byte // set.key as it is
+	keyIsCopy  bool   // set.key didn't open, so keyFile is from a manifest
 	keys       keyring.Keys
 	recipients []string
 	unlock     func() error
@@ -235,6 +236,7 @@ func (s *Set) read(who ...age.Identity) error {
 			return copyErr
 		}
 		if copyErr == nil && s.open(b, who) == nil {
+			s.keyIsCopy = true
 			return nil
 		}
 	}
@@ -312,7 +314,7 @@ func (s *Set) wrapFor(keys keyring.Keys, more []string) error {
 	if err := w.Close(); err != nil {
 		return fmt.Errorf("wrap the backup's key: %w", err)
 	}
-	s.keyFile, s.recipients = []byte(b.String()), all
+	s.keyFile, s.keyIsCopy, s.recipients = []byte(b.String()), false, all
 	return explainWrite(s.place().WriteFile(filepath.Join(s.dir, fileKey), s.keyFile))
 }
 

@@ -144,7 +144,7 @@ func (r *reader) part(b []byte) error {
 
 // Problem is a defect that a check found in a set of backups.
 type Problem struct {
-	Number uint64    `json:"number"` // of the backup
+	Number uint64    `json:"number"` // of the backup; 0 for set.key
 	Where  string    `json:"where"`
 	What   node.Text `json:"what"`
 	// OnlyAttachments is set for a part that holds nothing else, so that the rest of the backup can be restored.
@@ -206,16 +206,30 @@ func (s *Set) CheckAll(ctx context.Context, found func(Problem)) (backups int, e
 	if err != nil {
 		return 0, err
 	}
-	checked := map[Digest]bool{}
+	if s.keyIsCopy {
+		found(Problem{Where: fileKey, What: node.Text{
+			VI: "Tệp này bị hỏng hoặc mất. Mỗi bản sao lưu đều giữ một bản sao của nó, nên vẫn khôi phục được.",
+			EN: "This file is damaged or missing. Each backup has a copy of it, so they can still be restored.",
+		}})
+	}
+	checked, previousOpens := map[Digest]bool{}, false
 	for i, n := range numbers {
 		m, err := s.Manifest(n)
 		if err != nil {
-			found(Problem{Number: n, Where: filepath.Base(s.manifestFile(n)), What: node.Reason(err)})
+			previousOpens = false
+			found(s.manifestProblem(n, err))
 			continue
 		}
-		if err := s.follows(m, numbers[:i]); err != nil {
-			found(Problem{Number: n, Where: filepath.Base(s.manifestFile(n)), What: node.Reason(err)})
+		if i > 0 && numbers[i-1] != n-1 {
+			found(s.manifestProblem(n, node.Errorf(node.Damaged,
+				"Bản sao lưu số %d không nối tiếp bản số %d: một bản ở giữa đã mất.",
+				"backup %d does not follow backup %d: one between them is lost.", n, numbers[i-1])))
+		} else if previousOpens {
+			if err := s.checkPrevious(m); err != nil {
+				found(s.manifestProblem(n-1, err))
+			}
 		}
+		previousOpens = true
 		if err := s.Check(ctx, m, checked, found); err != nil {
 			return len(numbers), err
 		}
@@ -223,19 +237,19 @@ func (s *Set) CheckAll(ctx context.Context, found func(Problem)) (backups int, e
 	return len(numbers), nil
 }
 
-// follows checks that m has the digest of the previous backup, if any. before lists the earlier backups' numbers.
-func (s *Set) follows(m *Manifest, before []uint64) error {
-	if len(before) == 0 {
-		return nil // older ones have expired
-	}
-	previous := before[len(before)-1]
-	b, err := s.place().ReadFile(s.manifestFile(previous))
+func (s *Set) manifestProblem(number uint64, err error) Problem {
+	return Problem{Number: number, Where: filepath.Base(s.manifestFile(number)), What: node.Reason(err)}
+}
+
+// checkPrevious checks that the manifest before m still has the digest that m has noted.
+func (s *Set) checkPrevious(m *Manifest) error {
+	b, err := s.place().ReadFile(s.manifestFile(m.Number - 1))
 	if err != nil {
-		return fmt.Errorf("read backup %d: %w", previous, err)
+		return fmt.Errorf("read backup %d: %w", m.Number-1, err)
 	}
-	if previous != m.Number-1 || blake3.Sum256(b) != m.Previous {
-		return node.Errorf(node.Damaged, "Bản sao lưu số %d không nối tiếp bản số %d: một bản ở giữa đã mất hoặc bị thay.",
-			"backup %d does not follow backup %d: one between them is lost or was replaced", m.Number, previous)
+	if blake3.Sum256(b) != m.Previous {
+		return node.Errorf(node.Damaged, "Tệp này đã thay đổi từ khi tạo bản sao lưu số %d: nó bị hỏng hoặc bị thay.",
+			"this file has changed since backup %d was made: it is damaged or was replaced.", m.Number)
 	}
 	return nil
 }
