@@ -3,13 +3,50 @@ package packs
 import (
 	"crypto/sha256"
 	"encoding/json"
+	"errors"
 	"fmt"
 	"io/fs"
 	"os"
+	"path/filepath"
 	"testing"
 
 	"github.com/goccy/go-yaml"
 )
+
+// newVersions holds what -update is going to record, by the name of its file.
+var newVersions = map[string]string{}
+
+func TestMain(m *testing.M) {
+	code := m.Run()
+	if err := recordVersions(newVersions, code == 0); err != nil {
+		fmt.Fprintln(os.Stderr, err)
+		code = 1
+	}
+	os.Exit(code)
+}
+
+// recordVersions records nothing unless all tests have passed, so that correcting a pack costs no further version.
+func recordVersions(versions map[string]string, passed bool) (err error) {
+	if !passed {
+		return nil
+	}
+	for file, version := range versions {
+		err = errors.Join(err, os.WriteFile(file, []byte(version), 0o644))
+	}
+	return err
+}
+
+func TestAVersionIsRecordedOnlyIfAllTestsPass(t *testing.T) {
+	for _, passed := range []bool{false, true} {
+		file := filepath.Join(t.TempDir(), "commune.version")
+		if err := recordVersions(map[string]string{file: "31"}, passed); err != nil {
+			t.Fatal(err)
+		}
+		if recorded, err := os.ReadFile(file); (string(recorded) == "31") != passed {
+			t.Errorf("passed is %v, and the file holds %q: %v", passed, recorded, err)
+		}
+	}
+}
 
 // contentDigest returns a digest of what some YAML files say. Comments and layout don't change it.
 func contentDigest(t *testing.T, sources []fs.FS) string {
@@ -63,9 +100,7 @@ func TestAChangedPackHasAHigherVersion(t *testing.T) {
 		case !*update:
 			t.Errorf("version %d of the pack %s isn't recorded yet; %s", pack.Version, pack.ID, record)
 		default:
-			if err := os.WriteFile(golden, []byte(current), 0o644); err != nil {
-				t.Fatal(err)
-			}
+			newVersions[golden] = current
 		}
 	}
 }
