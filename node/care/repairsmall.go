@@ -298,17 +298,17 @@ func (m *mender) attachedOfSet(o RepairOrder, wants func(attach.Hash) bool) erro
 	return errors.Join(err, set.Close())
 }
 
-// attachedOfOlder looks in the older backups for the attachments that are still damaged, because each backup that was
-// made after the damage has left them out.
+// attachedOfOlder looks in the older backups for the attachments that are still damaged or missing, because a
+// backup that was made after the loss may have left them out.
 func (m *mender) attachedOfOlder(set *backup.Set, wants func(attach.Hash) bool) error {
 	numbers, err := set.Manifests()
 	if err != nil {
 		return err
 	}
-	damaged := map[attach.Hash]bool{}
+	wanted := map[attach.Hash]bool{}
 	err = m.fresh.Attachments(m.ctx, func(h attach.Hash) error {
 		if wants(h) {
-			damaged[h] = true
+			wanted[h] = true
 		}
 		return nil
 	})
@@ -316,14 +316,14 @@ func (m *mender) attachedOfOlder(set *backup.Set, wants func(attach.Hash) bool) 
 		err = nil // A log has a hole. The records' references come first.
 	}
 	for _, number := range slices.Backward(numbers[:len(numbers)-1]) {
-		maps.DeleteFunc(damaged, func(h attach.Hash, _ bool) bool {
+		maps.DeleteFunc(wanted, func(h attach.Hash, _ bool) bool {
 			_, _, err := m.Attached.Piece(h, 0, 1)
-			return node.CodeOf(err) != node.Damaged
+			return err == nil
 		})
-		if err != nil || len(damaged) == 0 {
+		if err != nil || len(wanted) == 0 {
 			break
 		}
-		if err = copyAttachmentsOf(m.ctx, set, number, m.Attached, damaged); node.CodeOf(err) == node.Damaged {
+		if err = copyAttachmentsOf(m.ctx, set, number, m.Attached, wanted); node.CodeOf(err) == node.Damaged {
 			err = nil // A still older backup may have them. What none has is reported as lost.
 		}
 	}
