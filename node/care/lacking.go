@@ -15,10 +15,15 @@ var recoverDo = node.Text{
 	EN: "Stop the node, run `vungxa repair` (with --from BACKUP if there is one), and then let the node sync.",
 }
 
+var recoverOrAcceptDo = node.Text{
+	VI: recoverDo.VI + " Nếu không máy nào, bản sao lưu nào còn phần đã mất, hãy chạy `vungxa repair --accept-loss`.",
+	EN: recoverDo.EN + " If no machine and no backup has what is lost, run `vungxa repair --accept-loss`.",
+}
+
 var storeEmptied = Finding{Part: "store", Kind: "emptied", What: node.Text{
 	VI: "Kho từng mất toàn bộ dữ liệu sau một lần ghi đĩa thất bại. Những gì lưu trước đó có thể vẫn còn thiếu.",
 	EN: "The store once lost all its data after a failed write. What was saved before may still be missing.",
-}, Do: recoverDo}
+}, Do: recoverOrAcceptDo}
 
 var storeLacks = Finding{Part: "store", Kind: "lacking", Place: "store", What: node.Text{
 	VI: "Kho dữ liệu đã mất một số hồ sơ hoặc mục nhật ký, nên bản sao lưu này không đầy đủ. " +
@@ -40,8 +45,8 @@ func (n *Node) export(r *BackupReport) backup.Items {
 		if err != nil {
 			return err
 		}
-		emptied, err := n.Store.Emptied()
-		if emptied || !census.Whole() || len(n.Store.Wants()) > 0 {
+		loss, err := n.openLoss()
+		if loss.any() || !census.Whole() || len(n.Store.Wants()) > 0 {
 			r.LeftOut = append(r.LeftOut, storeLacks)
 		}
 		return err

@@ -29,6 +29,8 @@ type RepairOrder struct {
 	// Empty allows starting with an empty store if nothing can be read from the disk. Only what other nodes have
 	// received then comes back, by syncing.
 	Empty bool
+	// AcceptLoss gives up the entries that are still lost afterwards, unless records or later entries depend on them.
+	AcceptLoss bool
 }
 
 // Repaired reports what a repair recovered and what is lost.
@@ -49,6 +51,7 @@ type Repaired struct {
 	OlderBackups []uint64 `json:"older_backups,omitempty"` // also read, because the newest may lack something
 	Kept         int      `json:"kept,omitempty"`          // records that show what entries in Lost wrote
 	Emptied      bool     `json:"emptied,omitempty"`       // the store had once lost everything, so Lost may be incomplete
+	Unsettled    bool     `json:"unsettled,omitempty"`     // verification goes on reporting a loss, and no backup expires
 
 	Certificates []string  `json:"certificates"`  // taken from the backup
 	Attached     int       `json:"attached"`      // attachments taken from the additional source
@@ -89,6 +92,10 @@ func (n *Node) Repair(ctx context.Context, o RepairOrder, open Openers) (r Repai
 	if r.Emptied, err = m.disk.Emptied(); err != nil {
 		return r, err
 	}
+	if m.earlier, err = readLoss(m.disk.Meta); err != nil {
+		return r, err
+	}
+	r.Emptied = r.Emptied || m.earlier.Emptied
 	if r.Was, err = store.Replace(at, func(next string) error { return m.build(next, o) }); err != nil || r.Orders == 0 {
 		return r, err
 	}
@@ -116,6 +123,8 @@ type mender struct {
 	setMS  int64                 // when that backup was made
 	after  []localItem           // to be taken over once the logs are there
 	staged map[crdt.LogID]uint64 // how far each log went in segments that were staged but not fully applied
+
+	earlier knownLoss // what the last repair found lost
 }
 
 func (m *mender) build(next string, o RepairOrder) (err error) {
@@ -153,10 +162,13 @@ func (m *mender) build(next string, o RepairOrder) (err error) {
 			return err
 		}
 	}
-	for _, step := range []func() error{logs.takeEntries, m.takeAfter, logs.keepRecords, logs.count} {
+	for _, step := range []func() error{logs.takeEntries, m.takeAfter, logs.keepRecords} {
 		if err := step(); err != nil {
 			return err
 		}
+	}
+	if err := logs.count(o); err != nil {
+		return err
 	}
 	return m.mendAttached(o, isSet, isNode)
 }

@@ -43,7 +43,7 @@ func (m *mender) readBackups(o RepairOrder) (locals []localItem, err error) {
 			return nil, err
 		}
 		// A backup that was made after a repair looks whole, but is smaller than the one before the loss.
-		lacking, shrunk := !whole || m.report.Emptied, older.Items > newer.Items
+		lacking, shrunk := !whole || m.report.Emptied || m.earlier.any(), older.Items > newer.Items
 		if newer = older; !lacking && !shrunk || older.StoreFormat != store.Format {
 			continue
 		}

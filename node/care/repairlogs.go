@@ -274,14 +274,19 @@ func (m *mender) span(log crdt.LogID, from, to uint64) Span {
 }
 
 // count reports what is lost, and puts the entries that records or later entries depend on on the store's damage list.
-func (l *logMender) count() error {
+// Other lost entries become the store's known loss.
+func (l *logMender) count(o RepairOrder) error {
 	if l.holes {
 		if _, err := l.store.Scrub(l.ctx, nil); err != nil {
 			return err
 		}
 	}
 	lost := l.store.Wants()
-	for _, reached := range []map[crdt.LogID]uint64{l.staged, l.shown} {
+	known := map[crdt.LogID]uint64{} // A restored store has no other trace of them.
+	for _, end := range l.earlier.Ends {
+		known[end.Log] = end.To
+	}
+	for _, reached := range []map[crdt.LogID]uint64{l.staged, l.shown, known} {
 		for id, last := range reached {
 			l.heads[id] = crdt.Head{Seq: max(last, l.heads[id].Seq)}
 		}
@@ -297,6 +302,7 @@ func (l *logMender) count() error {
 	for _, hole := range lost {
 		l.report.Entries -= hole.To + 1 - hole.From
 	}
+	var ends []store.Want // on which nothing depends
 	for _, id := range slices.SortedFunc(maps.Keys(l.heads), crdt.LogID.Compare) {
 		end := store.Want{Log: id, From: held[id] + 1, To: l.heads[id].Seq}
 		if end.From <= end.To {
@@ -304,6 +310,8 @@ func (l *logMender) count() error {
 		}
 		if l.shown[id] >= end.From {
 			err = errors.Join(err, l.store.Want(end))
+		} else if end.From <= end.To {
+			ends = append(ends, end)
 		}
 	}
 	for _, w := range lost {
@@ -315,9 +323,12 @@ func (l *logMender) count() error {
 		}
 	}
 	if len(l.store.Wants()) > 0 { // Otherwise a staged segment has brought their entries after all.
-		l.report.Kept = len(l.kept)
+		l.report.Kept, l.report.Unsettled = len(l.kept), true
 	}
-	return err
+	if err != nil {
+		return err
+	}
+	return l.rememberLoss(o, ends, held)
 }
 
 // take ingests a segment, and reports whether it fitted its log.

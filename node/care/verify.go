@@ -49,13 +49,11 @@ func (n *Node) Verify(ctx context.Context, tell func(Finding) error) (v Verified
 			err = tell(f)
 		}
 	}
-	for _, x := range scrubbed.Damage {
-		count(ofStore(x))
+	loss, failed := n.openLoss()
+	for _, f := range loss.findings(scrubbed.Damage) {
+		count(f)
 	}
-	emptied, failed := n.Store.Emptied()
-	if err = errors.Join(err, failed); emptied {
-		count(storeEmptied)
-	}
+	err = errors.Join(err, failed)
 	beside := []func() error{func() (failed error) {
 		v.Attached, failed = verifyAttached(ctx, n.Attached, n.Engine, count)
 		return failed

@@ -20,6 +20,8 @@ type repairCmd struct {
 	Identity string `type:"existingfile" placeholder:"FILE" help:"The recovery key that opens the backups; without it, the node's own key does, or a protected machine's password or recovery sheet." vi:"Khóa khôi phục mở các bản sao lưu; không có thì dùng khóa của chính nút, hoặc mật khẩu hay tờ khôi phục của máy đã được bảo vệ."`
 	Empty    bool   `help:"If nothing can be read and there is no --from, start with an empty store." vi:"Khi không đọc được gì và không có --from: bắt đầu với một kho trống."`
 	JSON     bool   `help:"Print one JSON object." vi:"In một đối tượng JSON."`
+
+	AcceptLoss bool `help:"Give up the entries that no machine and no backup has. Old backups then expire again." vi:"Chấp nhận mất những mục mà không máy nào, bản sao lưu nào còn giữ. Sau đó các bản sao lưu cũ lại được xóa dần."`
 	unlock
 }
 
@@ -33,7 +35,8 @@ func (r repairCmd) Run(ctx context.Context, c *console) error {
 	if err != nil {
 		return err
 	}
-	done, err := daemon.Repair(ctx, r.Dir, daemon.RepairOrder{From: r.From, Who: who, Empty: r.Empty}, opts)
+	order := daemon.RepairOrder{From: r.From, Who: who, Empty: r.Empty, AcceptLoss: r.AcceptLoss}
+	done, err := daemon.Repair(ctx, r.Dir, order, opts)
 	if err != nil {
 		return err
 	}
@@ -42,7 +45,8 @@ func (r repairCmd) Run(ctx context.Context, c *console) error {
 	} else {
 		r.tell(c, done)
 	}
-	if err == nil && (len(done.Lost)+len(done.Unused)+len(done.AttachedLost) > 0 || done.Emptied && r.From == "") {
+	lost := done.Unsettled || len(done.Lost)+len(done.Unused) > 0 && !r.AcceptLoss
+	if err == nil && (lost || len(done.AttachedLost) > 0) {
 		err = errDamage
 	}
 	return err
@@ -93,7 +97,9 @@ func (r repairCmd) tell(c *console, done daemon.Repaired) {
 		c.say("Đã đọc cả bản sao lưu cũ hơn, số %d.", "The older backup %d was read too.", number)
 	}
 	c.say("Kho mới có %d mục nhật ký; hồ sơ và mục lục được dựng lại từ đó.", "The new store has %d log entries; records and indexes were computed from them.", done.Entries)
-	tellLost(c, done)
+	r.tellLost(c, done)
+	c.say("Việc sửa kho xóa mọi mã truy cập của phần mềm khác. Nếu có dùng, hãy tạo mã mới.",
+		"A repair removes all tokens of other programs. If you had any, make new ones.")
 	for _, kind := range done.Older {
 		c.say("Có thể là bản cũ hơn lần ghi cuối, hãy kiểm tra lại: %s.", "This may be an older version; check it: %s.", c.text(daemon.OlderSays(kind)))
 	}
@@ -114,7 +120,7 @@ func (r repairCmd) tell(c *console, done daemon.Repaired) {
 }
 
 // tellLost says which entries are missing, what that means for the records, and how to get them back.
-func tellLost(c *console, done daemon.Repaired) {
+func (r repairCmd) tellLost(c *console, done daemon.Repaired) {
 	for _, s := range done.Lost {
 		c.say("Chưa có lại: %s, mục %d-%d.", "Not back yet: %s, entries %d-%d.", s.Log, s.From, s.To)
 	}
@@ -137,6 +143,18 @@ func tellLost(c *console, done daemon.Repaired) {
 	}
 	c.say("Có thể còn thiếu hồ sơ hoặc lần sửa. Hãy kiểm tra cả danh sách cán bộ và các thiết lập của máy này.",
 		"Records or changes may be missing. Check the officers and this machine's settings too.")
+	switch {
+	case r.AcceptLoss && !done.Unsettled:
+		c.say("Đã chấp nhận phần bị mất. `vungxa verify` không báo nữa, và các bản sao lưu cũ lại được xóa dần.",
+			"The loss is accepted. `vungxa verify` no longer reports it, and old backups expire again.")
+		return
+	case r.AcceptLoss:
+		c.say("Không thể chấp nhận mất những mục mà hồ sơ hoặc các mục sau còn cần. `vungxa verify` vẫn báo thiếu chúng.",
+			"Entries on which records or later entries depend can't be given up. `vungxa verify` still reports them.")
+	case done.Unsettled:
+		c.say("Chừng nào phần bị mất chưa về, `vungxa verify` còn báo thiếu và không bản sao lưu cũ nào bị xóa.",
+			"Until what is lost is back, `vungxa verify` reports it, and no old backup expires.")
+	}
 	c.say("Phần mà máy khác đã nhận sẽ tự về khi đồng bộ. "+
 		"Phần còn lại: chạy lại với --from (bản sao lưu, hoặc thư mục của máy khác).",
 		"What other devices have received comes back by syncing. "+

@@ -52,3 +52,23 @@ func TestRepairOpensBackupsFromBeforeARestoreAsRestoreDoes(t *testing.T) {
 		}
 	}
 }
+
+func TestRepairSaysWhatBecomesOfALossAndOfTheTokens(t *testing.T) {
+	for _, test := range []struct {
+		accept, unsettled bool
+		want              string
+	}{
+		{false, true, "no old backup expires"},
+		{true, false, "The loss is accepted"},
+		{true, true, "can't be given up"},
+	} {
+		var out strings.Builder
+		done := daemon.Repaired{Emptied: true, Unsettled: test.unsettled}
+		repairCmd{AcceptLoss: test.accept}.tell(&console{out: &out, english: true}, done)
+		for _, want := range []string{test.want, "removes all tokens"} {
+			if !strings.Contains(out.String(), want) {
+				t.Errorf("with %+v, the repair doesn't say %q:\n%s", test, want, &out)
+			}
+		}
+	}
+}
