@@ -23,15 +23,34 @@ func (v *verifier) locals(g store.Generations) error {
 			return nil
 		}
 		for span := wire.Span(l.Dropped.Seq + 1); span <= wire.Span(l.Head.Seq); span++ {
-			salt, err := v.tx.Local(ledger.KindSalt, ledger.SaltName(l.ID, span))
+			lost, err := v.hasLostSalt(l, span)
 			if err != nil && node.CodeOf(err) != node.Damaged {
 				return err
 			}
-			if err == nil && salt == nil {
+			if lost {
 				v.report(Finding{Kind: LocalMissing, Place: `local "salt"`, Do: doFetch})
 				break
 			}
 		}
 		return nil
 	})
+}
+
+// hasLostSalt reports whether a span of a log has neither a salt nor an erased operation. In the oldest stores an
+// erasure deleted the salt, where it now leaves an empty one.
+func (v *verifier) hasLostSalt(l store.Log, span uint64) (lost bool, err error) {
+	salt, err := v.tx.Local(ledger.KindSalt, ledger.SaltName(l.ID, span))
+	if err != nil || salt != nil {
+		return false, err
+	}
+	lost = true
+	err = v.tx.Entries(l, span*wire.SpanEntries, func(seq uint64, stored store.Stored) (bool, error) {
+		if wire.Span(seq) != span {
+			return false, nil
+		}
+		entry, malformed := wire.DecodeEntry(stored.Raw) // The check of the logs reports that.
+		lost = malformed != nil || !hasErasedOp(entry)
+		return lost, nil
+	})
+	return lost && err == nil, err
 }

@@ -113,7 +113,7 @@ func (c *chain) entry(seq uint64, stored store.Stored) (bool, error) {
 		return true, nil
 	}
 	c.open++
-	if !slices.ContainsFunc(entry.Ops, func(op crdt.Op) bool { return op.Erased != crdt.Hash{} }) {
+	if !hasErasedOp(entry) {
 		c.openBytes += len(stored.Raw) // An erased entry may be much longer than it was when it was sealed.
 	}
 	if err := c.seal(seq); err != nil {
@@ -263,4 +263,8 @@ func (v *verifier) strays() error {
 		v.report(Finding{Kind: EntryExtra, Place: fmt.Sprintf("log %d", n), Do: doFetch})
 	}
 	return err
+}
+
+func hasErasedOp(entry *crdt.Entry) bool {
+	return slices.ContainsFunc(entry.Ops, func(op crdt.Op) bool { return op.Erased != crdt.Hash{} })
 }
