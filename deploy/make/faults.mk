@@ -40,7 +40,7 @@ growth: ## count what each route (or ONLY some) reads after 2 and 20 years, for 
 	@$(WORKSHOP)/in-memory.sh go test -tags integration -count=1 -vet=off -timeout 0 -v ./node/daemon \
 	  -run '^TestTenTimesTheYears' -growth.full -growth.only '$(ONLY)'
 
-disk-faults: ## fail each kind of call on each kind of file (or ONLY some) once, at moments from SEED; takes 15 minutes
+disk-faults: ## fail each kind of call on each kind of file (or ONLY some) once, at moments from SEED; takes 20 minutes
 	@$(WORKSHOP)/in-memory.sh go test -tags integration -count=1 -vet=off -timeout 0 -parallel 4 -run '^TestDiskFaults' \
 	  -v ./node/systemtest -seed $(SEED) -disk.share 1 -disk.only '$(ONLY)'
 

@@ -130,7 +130,7 @@ func seededFault(target string, call diskCall, counts []int) (fault diskFault, l
 	return fault, lot
 }
 
-// TestDiskFaults fails one system call on a file while an office and its province work, at the one and then at the other.
+// TestDiskFaults fails one system call on a file while an office and its province work, at each of them in turn.
 // It takes each kind of call on each kind of file, at a seeded moment. The node must not crash, the work must succeed
 // when it is tried again, and after a restart everything acknowledged is there and `verify` finds nothing.
 func TestDiskFaults(t *testing.T) {
@@ -207,15 +207,17 @@ func TestDiskFaultsOfEachTableLoseNothing(t *testing.T) {
 
 func TestDiskFaultsAreNoticedInAProgramWithoutThePatch(t *testing.T) {
 	testsize.FullOnly(t)
-	testkit.Must(quickProgram()) // The other nodes' program is built with the patch.
+	testkit.Must(quickProgram()) // The province's program has the patch.
+	patched := testkit.Must(buildQuick("9.0.0", nil))
 	t.Setenv("GOWORK", "off")
-	unpatched := testkit.Must(buildQuick("dev", nil))
+	unpatched := testkit.Must(buildQuick("9.0.0", nil))
 
 	dir := t.TempDir()
 	told(t, passphrase+"\n", "update", "key", "--key", filepath.Join(dir, "key"), "--password-stdin")
-	for program, isWarned := range map[string]bool{unpatched: true, testkit.Must(quickProgram()): false} {
+	for program, isWarned := range map[string]bool{unpatched: true, patched: false} {
 		office := &place{dir: filepath.Join(t.TempDir(), "office"), program: program}
-		told(t, "một mật khẩu\n", "new", "--dir", office.dir, "--commune", "01290", "--officer", "Hoa", "--password-stdin")
+		told(t, "một mật khẩu\n", "new", "--dir", office.dir, "--commune", "01290", "--officer", "Hoa",
+			"--password-stdin")
 		doctor := testkit.Must(office.begin("doctor", "--lang", "en", "--dir", office.dir))
 		sign := testkit.Must(beginWith(passphrase+"\n", "update", "sign", "--lang", "en", "--password-stdin",
 			"--key", filepath.Join(dir, "key"), "--version", "9.0.0", "--out", t.TempDir(), "linux/amd64="+program))

@@ -21,8 +21,8 @@ import (
 	"github.com/vungxa/vungxa/node/store"
 )
 
-// faultyDay is the work that TestDiskFaults disturbs, at an office and its province. Like people, it tries again whatever
-// is refused. It remembers what was acknowledged.
+// faultyDay is the work that TestDiskFaults disturbs, at an office and its province. Like people, it tries again
+// whatever is refused. It remembers what was acknowledged.
 type faultyDay struct {
 	dir              string
 	office, province *place
@@ -80,7 +80,7 @@ func (d *faultyDay) backups() string { return filepath.Join(d.disk(), "backups")
 // errBroken marks a failure that trying again must not hide.
 var errBroken = errors.New("it has crashed or hangs")
 
-// persist repeats an action until it succeeds. A node that has ended is a failure at once.
+// persist repeats an action until it succeeds. A node that has ended, or lost a log, is a failure at once.
 func (d *faultyDay) persist(action func() error) error {
 	var final error
 	err := within(patience, func() error {
@@ -88,7 +88,7 @@ func (d *faultyDay) persist(action func() error) error {
 			return nil
 		}
 		err := action()
-		if errors.Is(err, errBroken) {
+		if errors.Is(err, errBroken) || err != nil && strings.Contains(err.Error(), "has vanished from the store") {
 			final, err = err, nil
 		}
 		return err
@@ -198,8 +198,9 @@ func (d *faultyDay) save() error {
 	if d.isDirected = err == nil; err != nil {
 		return err
 	}
-	err = d.persist(func() error { // This is a decision, which Raft orders.
-		return d.province.page.ask("POST", "province/invitations", values{"communes": []string{invitee}, "days": 30}, nil)
+	err = d.persist(func() error {
+		invitation := values{"communes": []string{invitee}, "days": 30}
+		return d.province.page.ask("POST", "province/invitations", invitation, nil)
 	})
 	d.isInvited = err == nil
 	return err
@@ -209,9 +210,9 @@ func (d *faultyDay) save() error {
 const rowsOfALog = 400
 
 func (d *faultyDay) importRows() error {
-	lines := []string{"so,noi_dung,ngay"}
+	lines, text := []string{"so,noi_dung,ngay"}, strings.Repeat("Đường hỏng nặng ở đầu cầu. ", 148)
 	for i := range d.rowCount {
-		lines = append(lines, fmt.Sprintf("%d,%s,01/03/2025 08:30", i, strings.Repeat("Đường hỏng nặng ở đầu cầu. ", 148)))
+		lines = append(lines, fmt.Sprintf("%d,%s,01/03/2025 08:30", i, text))
 		d.rows[fmt.Sprint("thu/", i)] = false
 	}
 	file, mapping := filepath.Join(d.dir, "rows.csv"), filepath.Join(d.dir, "mapping.yaml")
