@@ -43,7 +43,9 @@ async function shootDemo(locale, tour) {
   const open = (path) => page.goto(new URL(path, page.url()).href)
   const become = async (role) => {
     await page.goto(tour)
+    const left = page.waitForURL((url) => url.pathname !== new URL(tour).pathname)
     await page.locator(`button[data-role="${role}"]`).click()
+    await left
   }
   await page.goto(tour)
   if (locale === 'en-GB') await shoot(page, 'tour', '[data-link="province"][data-state="connected"]')
