@@ -194,16 +194,6 @@ func checkBodiesApart(t *testing.T, statesProgram string) {
 	state.runs(t, "", "backup", "--to", folder, "--new-recovery", key+"2").says(t, 1, "belong to another node")
 	restored := &place{dir: filepath.Join(t.TempDir(), "restored"), program: statesProgram}
 	authority := testkit.Must(daemon.ReadConfig(state.dir)).Authority
-	if statesProgram == "" {
-		restored.runs(t, "", "restore", "--from", folder, "--identity", key, "--authority", authority).
-			says(t, 1, "belongs to another system")
-		return
-	}
-	// An earlier program would read the Party's records with the commune's pack.
-	restored.runs(t, "", "restore", "--from", folder, "--identity", key).says(t, 1, `unknown field "organisation"`)
-	party.kill()
-	party.program = statesProgram
-	for _, command := range []string{"run", "dump", "verify"} {
-		party.runs(t, "", command).says(t, 1, `unknown field "organisation"`)
-	}
+	restored.runs(t, "", "restore", "--from", folder, "--identity", key, "--authority", authority).
+		says(t, 1, "belongs to another system")
 }

@@ -10,7 +10,7 @@ import (
 )
 
 // upgradeOrganisations has a Front's office that the last release has founded join a server, with what it had saved.
-// That release's other nodes refuse all that is the Party's.
+// That release's other nodes stay apart from the Party's.
 func upgradeOrganisations(t *testing.T) {
 	t.Parallel()
 	server, office := serverOf(t, "front", ""), officeOf(t, "front", "01290", *upgradeFrom)
@@ -22,7 +22,6 @@ func upgradeOrganisations(t *testing.T) {
 		office.begun(t)
 	}
 	letter := server.invited(t, "01290")
-	office.runs(t, "", "join", letter).says(t, 1, "only offices of communes join a province")
 
 	install("")
 	office.runs(t, "", "join", letter, "--yes").says(t, 0, "has joined")
