@@ -40,9 +40,14 @@ async function columnsStay({ box }) {
     await settled(page)
     assert.deepEqual(await columns(), first, `the columns of the ${register} have moved`)
     const cut = await page
+      .locator('main tbody tr', { hasNotText: 'Đã trả lại' }) // A document that was sent back is never given a number.
       .locator('td[data-label="Số"]')
-      .evaluateAll((cells) => cells.filter((td) => td.textContent === '' || td.scrollWidth > td.clientWidth).length)
-    assert.equal(cut, 0, `numbers of the ${register} are missing or cut off`)
+      .evaluateAll((cells) =>
+        cells
+          .filter((td) => td.textContent === '' || td.scrollWidth > td.clientWidth)
+          .map((td) => `"${td.textContent}" in ${td.parentElement.textContent}`),
+      )
+    assert.deepEqual(cut, [], `numbers of the ${register} are missing or cut off: ${cut}`)
   }
   const heights = await page.locator('main tbody tr').evaluateAll((rows) => rows.map((row) => row.offsetHeight))
   assert.ok(Math.max(...heights) - Math.min(...heights) <= 1, `rows are ${[...new Set(heights)]} px high`)
