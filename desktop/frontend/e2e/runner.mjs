@@ -58,7 +58,7 @@ export async function takePictures(offices, number, folder) {
 
 /** Prints what each page shows, since continuous integration keeps only the log. The demo's people are made up. */
 async function describePages(offices) {
-  for (const [role, { page, faults }] of Object.entries(offices)) {
+  for (const [role, { page, faults = [] }] of Object.entries(offices)) {
     const shown = await page
       .evaluate(() => {
         const { activeElement, body } = globalThis.document
@@ -96,7 +96,6 @@ async function play(steps, offices) {
     } catch (error) {
       console.log(`not ok ${number} - ${name}`)
       console.log(String(error.stack ?? error).replace(/^/gm, '# '))
-      await describePages(offices)
       const own = Object.values(offices).map(({ page }) => page)
       const all = own[0]
         .context()
@@ -104,7 +103,9 @@ async function play(steps, offices) {
         .contexts()
         .flatMap((context) => context.pages())
       const others = all.filter((page) => !own.includes(page)).map((page, n) => [`other${n}`, { page }])
-      await takePictures({ ...offices, ...Object.fromEntries(others) }, number, failures)
+      const open = { ...offices, ...Object.fromEntries(others) }
+      await describePages(open)
+      await takePictures(open, number, failures)
       count.failed++
       break
     }

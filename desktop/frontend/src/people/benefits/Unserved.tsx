@@ -1,6 +1,7 @@
 // For leaders: how many are eligible for the social pension and not yet served. It names nobody.
 import { useState } from 'react'
 import { useApart, useAtProvince, useRights } from '../../base/api/queries'
+import { useFirstAnswers } from '../../base/api/settled'
 import { Link } from '../../base/ui/router'
 import { useAtCentre } from '../../feature/network/level'
 import { showDate } from '../../base/format/time'
@@ -23,7 +24,9 @@ export function Unserved({ commune, quiet = false }: { commune?: string | undefi
   const seesResidents = useSeesResidents()
   const apart = useApart()
   const communes = usePensionCounts(useRights().may('figures') && !atCentre && !apart).data?.communes
-  if (communes === undefined || (quiet && communes.every(({ state }) => state === 'no_list'))) return null
+  // It stands below lists that wait for the same, and whose rows would push it down.
+  const isRead = useFirstAnswers()
+  if (!isRead || communes === undefined || (quiet && communes.every(({ state }) => state === 'no_list'))) return null
   const one = atProvince ? communes.find(({ code }) => code === commune) : communes[0]
   return (
     <Panel
