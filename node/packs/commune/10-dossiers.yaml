@@ -287,10 +287,10 @@ collections:
       NgayNop, NgayTiepNhan, NgayHenTra, HenTraLanDau, NgayYeuCauBoSung, NgayDuGiayTo, NgayKetThucXuLy, NgayTra, _received, _resolved, _due, _first_due, _closed, _extended]
     privacy:
       personal: [GiayToDinhKem, TaiLieuNop, GiayToDaNhan, GiayToConThieu, LyDo, NguoiNhan, CongTraLoi, YKien,
-        LyDoGiaHan, SoanCho, ThanhPhanHoSo]
+        LyDoGiaHan, SoanCho, ThanhPhanHoSo, KhacDanhSach]
       # The procedure with its fees and term, numbers, offices and officers, and what the province notes of a submission.
       not_personal: [TenTTHC, DanhSachLePhi, ThoiHan, CachTinhHan, MaTrenCong, MaKetQua, SoBienLai, NoiTiepNhan,
-        GiaoCho, NguoiTra, NguoiThuPhi, LienThong, VeGui, GuiBang]
+        GiaoCho, NguoiTra, NguoiThuPhi, LienThong, VeGui, GuiBang, NguonDanhSach, CanBoTheoDanhSach]
       disclosed: [MaHoSo, MaTrenCong, TenTTHC, Thon, NgayTiepNhan, NgayHenTra, NgayKetThucXuLy, NgayTra, TrangThaiHoSo,
         MaKetQua, LyDo, GiayToDaNhan, GiayToConThieu, Phi, LyDoMienPhi, NgayThuPhi, SoBienLai, TinhTrangHonNhan,
         MucDich, SoSoDo, SoToBanDo, SoThua, DiaChiNhaDat, DienTich, DatDangDung, DatSeDung, LoaiHo, KhongBaoQuaThon, DaBao,
@@ -379,6 +379,13 @@ collections:
       - {id: 74, name: VeGui, label: {vi: Mã lần gửi, en: Ticket of the handover}, type: text, max: 32, kept_by: submissions, from: province}
       - {id: 75, name: GuiBang, label: {vi: Kiểu kết nối đã dùng, en: Adapter used}, type: text, max: 64, kept_by: submissions, from: province}
       - {id: 76, name: CongTraLoi, label: {vi: Cổng trả lời, en: The authority's reason}, type: text, max: 500, kept_by: submissions, from: province}
+      # What the imports of official lists keep; DESIGN.md beside package node/portal explains them.
+      - {id: 63, name: NguonDanhSach, label: {vi: Nguồn danh sách, en: Source of its lists}, type: text, max: 64,
+         kept_by: portal}
+      - {id: 64, name: CanBoTheoDanhSach, label: {vi: Cán bộ theo danh sách, en: Officers in its lists}, type: list,
+         max: 200, kept_by: listed_holders}
+      - {id: 65, name: KhacDanhSach, label: {vi: Chỗ giữ khác danh sách, en: Differences from its lists}, type: list,
+         max: 100, kept_by: portal}
       # The dossier's way through the office.
       - {id: 79, name: SoTepDaXoa, label: {vi: Số tệp đã xóa, en: Files erased}, type: integer, kept_by: erasures}
       - {id: 80, name: CacBuoc, label: {vi: Các bước, en: Steps}, type: list, max: 8000, kept_by: steps}

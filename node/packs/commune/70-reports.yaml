@@ -74,10 +74,12 @@ collections:
       - {id: 27, name: ChuaNhap, label: {vi: Số dòng của Cổng chưa nhập, en: Portal rows left out}, type: integer}
       - {id: 28, name: SoDem, label: {vi: Số máy đếm lúc gửi, en: Counts when it was sent}, type: list, max: 8000}
       - {id: 29, name: CachDem, label: {vi: Mã cách đếm, en: Digest of the way of counting}, type: text}
+      - {id: 30, name: NguonThieu, label: {vi: Nguồn danh sách chưa đủ kỳ, en: Sources that ended early}, type: list,
+         max: 100}
     sections:
       - {label: {vi: Báo cáo, en: Report},
          fields: [Ma, Lan, So, Cuoi, DaXem, DaSua, ChoQuyet, ThieuKenh, ChuaNhap, SoXaGui, SoXaGiao, DaCu,
-                  SoDem, CachDem]}
+                  SoDem, CachDem, NguonThieu]}
       - {label: {vi: Thiên tai, en: Disaster},
          fields: [SoXaGop, SoThap, SoCao, CacDot, LoaiThienTai, BanDanhSach, TuDem]}
 

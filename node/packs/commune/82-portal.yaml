@@ -64,7 +64,41 @@ collections:
     sections:
       - {label: {vi: Đơn vị, en: Agency}, fields: [DonVi, CuaXa]}
 
-  # How far the lists reach that each machine has imported.
+  # The official systems whose lists the office imports. Of two days that machines note apart, the later one counts.
+  - id: portal_systems
+    label: {vi: Nguồn danh sách, en: Sources of lists}
+    place: settings
+    kept_by: portal
+    title: Ten
+    columns: [Ten, DenLuc, DaNgung]
+    sort: {field: Ten}
+    fields:
+      - {id: 1, name: Ma, label: {vi: Mã, en: Code}, type: text, max: 64, policy: lww}
+      - {id: 2, name: Ten, label: {vi: Tên nguồn, en: Name}, type: text, max: 60, sortable: true, policy: lww}
+      - {id: 3, name: DenLuc, label: {vi: Có số liệu đến, en: Reaches to}, type: datetime, policy: max}
+      - {id: 4, name: DaNgung, label: {vi: Không dùng nữa, en: No longer used}, type: bool, policy: min}
+    sections:
+      - {label: {vi: Nguồn, en: Source}, fields: [Ma, Ten, DenLuc, DaNgung]}
+
+  # How the lists with one row of headings are read. A record's key is a digest of those headings.
+  - id: portal_layouts
+    label: {vi: Cách đọc danh sách, en: Layouts of lists}
+    place: settings
+    kept_by: portal
+    title: Ma
+    columns: [Ma, Nguon]
+    sort: {field: Ma}
+    fields:
+      - {id: 1, name: Ma, label: {vi: Mã, en: Code}, type: text, max: 64, sortable: true, policy: lww}
+      - {id: 2, name: Nguon, label: {vi: Nguồn, en: Source}, type: text, max: 64, policy: lww}
+      - {id: 3, name: CacCot, label: {vi: Các cột đã chọn, en: Chosen columns}, type: list, max: 100, policy: lww}
+      - {id: 4, name: ThuTuNgay, label: {vi: Thứ tự ngày tháng, en: Order of dates}, type: text, max: 8, policy: lww}
+      - {id: 5, name: Trang, label: {vi: Trang tính, en: Sheet}, type: text, max: 200, policy: lww}
+      - {id: 6, name: DongTieuDe, label: {vi: Dòng tiêu đề, en: Row of headings}, type: integer, policy: lww}
+    sections:
+      - {label: {vi: Cách đọc, en: Layout}, fields: [Ma, Nguon, CacCot, ThuTuNgay, Trang, DongTieuDe]}
+
+  # The latest event in the lists that each machine has imported, by which an older list is recognised.
   - id: portal_lists
     label: {vi: Danh sách đã nhập từ Cổng, en: Lists imported from the portal}
     place: settings
@@ -93,5 +127,6 @@ collections:
       - {id: 3, name: DenNgay, label: {vi: Đến ngày, en: Until}, type: date, policy: lww}
       - {id: 4, name: CoHoSo, label: {vi: Xã đã có hồ sơ, en: Its dossier was here}, type: bool, policy: lww}
       - {id: 5, name: DaXong, label: {vi: Đã xử lý, en: Settled}, type: bool, policy: lww}
+      - {id: 6, name: BoQua, label: {vi: Đã chọn bỏ qua, en: Skipped on purpose}, type: text, max: 64, policy: lww}
     sections:
-      - {label: {vi: Dòng, en: Row}, fields: [Ma, TuNgay, DenNgay, CoHoSo, DaXong]}
+      - {label: {vi: Dòng, en: Row}, fields: [Ma, TuNgay, DenNgay, CoHoSo, DaXong, BoQua]}
