@@ -430,7 +430,7 @@ const story = [
       await page.locator('main [data-deleted] button:focus', { hasText: 'Khôi phục' }).waitFor()
       await page.keyboard.press('Enter')
       await page.getByText('Đã khôi phục.').waitFor()
-      await page.getByRole('button', { name: /^Sửa/ }).waitFor()
+      await page.getByRole('button', { name: 'Sửa: Người nộp' }).waitFor()
     },
   ],
 
@@ -528,11 +528,11 @@ const story = [
       const { page } = laptop
       await as.speak(laptop, 'English')
       await page.getByRole('link', { name: 'Dossiers' }).first().waitFor()
-      await page.getByRole('button', { name: 'Edit' }).waitFor()
+      await page.getByRole('button', { name: 'Edit: Applicant' }).waitFor()
       if ((await page.locator('html').getAttribute('lang')) !== 'en')
         throw new Error('the page does not say that it is English')
       await as.speak(laptop, 'Tiếng Việt')
-      await page.getByRole('button', { name: /^Sửa/ }).waitFor()
+      await page.getByRole('button', { name: 'Sửa: Người nộp' }).waitFor()
     },
   ],
 

@@ -39,8 +39,7 @@ async function payAtHandOverAndCorrectTheDate({ box }) {
   await page.locator('[data-field="NgayTra"]').waitFor()
   await page.locator('[data-held="8000"]').waitFor()
 
-  await page.getByRole('button', { name: 'Sửa', exact: true }).click()
-  await page.locator('summary', { hasText: 'Thời hạn' }).click()
+  await page.getByRole('button', { name: 'Sửa: Hồ sơ' }).click()
   await page.locator('#field-NgayKetThucXuLy').fill(`${new Date(daysAgo(2)).toLocaleDateString('en-GB')} 10:00`)
   await page.keyboard.press('Control+Enter')
   await page.getByRole('dialog', { name: 'Đính chính' }).getByRole('textbox').fill('Theo bản giấy')

@@ -117,7 +117,7 @@ export const scenes = [
       }
       await begin('Phản ánh', { NoiDung: petition, BoPhan: ['Văn phòng'] })
       await page.getByRole('radio', { name: /^Không khẩn/ }).check()
-      await press('Thông tin khác')
+      await page.getByRole('button', { name: /^Thêm \d+ ô khác$/ }).click()
       await type({ NgayTiepNhan: day(-45) })
       await save(petition)
       await makeTask()

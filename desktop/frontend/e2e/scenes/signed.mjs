@@ -23,7 +23,7 @@ async function renameAfterSigning({ box, laptop }) {
   await page.locator('[data-move="sign"]').click()
   await page.locator('[data-move="hand-over"]').waitFor()
 
-  await page.getByRole('button', { name: 'Sửa', exact: true }).click()
+  await page.getByRole('button', { name: 'Sửa: Người nộp' }).click()
   await page.locator('#field-ChuHoSo').fill('Lò Thị Sửa Tên')
   await page.keyboard.press('Control+Enter')
   const question = page.getByRole('dialog', { name: 'Sửa nội dung đã ký duyệt?' })

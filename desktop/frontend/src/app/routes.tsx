@@ -46,7 +46,7 @@ export const routes = [
   route('import', '/c/:collection/import', ({ collection }) => <Register name={collection} show="import" />),
   route('record', '/c/:collection/r/:id', ({ collection, id }) => <Register name={collection} show="view" id={id} />),
   route('record', '/c/:collection/r/:id/edit', ({ collection, id }) => (
-    <Register name={collection} show="edit" id={id} />
+    <Register name={collection} show="view" id={id} />
   )),
   route('person', '/people/:collection/:id', ({ collection, id }) =>
     withSchema((schema) => <PersonPage key={id} schema={schema} collection={collection} id={id} />),
@@ -148,7 +148,7 @@ function Redirect({ to }: { to: string }) {
   return null
 }
 
-type RegisterProps = { name: string; show: 'list' | 'new' | 'import' | 'view' | 'edit'; id?: string }
+type RegisterProps = { name: string; show: 'list' | 'new' | 'import' | 'view'; id?: string }
 
 /** The pages of any register. A node that only reads shows the list instead of a form. */
 function Register({ name, show, id }: RegisterProps) {
@@ -160,7 +160,7 @@ function Register({ name, show, id }: RegisterProps) {
       return id === undefined ? <DirectivesPage /> : <DirectivePage key={id} {...{ schema, collection, id }} />
     if (collection === undefined) return <NotFound />
     const pack = { schema, collection }
-    if (id !== undefined) return <RecordPage key={id} {...pack} id={id} editing={show === 'edit'} />
+    if (id !== undefined) return <RecordPage key={id} {...pack} id={id} />
     if (show === 'new' && writes) return <NewPage key={name} {...pack} />
     if (show === 'import' && writes) return <ImportPage key={name} {...pack} />
     if (writes && manages && name in partOfRegister) return <SettingsPage schema={schema} part={partOfRegister[name]} />

@@ -4,13 +4,10 @@ import { useSearch } from 'wouter/use-browser-location'
 import { asProblem } from '../../base/api/problem'
 import { useApi, useNode, useReadOnly, useRecord, useSearchPage } from '../../base/api/queries'
 import type { Collection, CollectionProps, Rec, Values } from '../../base/api/types'
-import { useNotice } from '../../base/ui/notices'
 import { navigate, paths } from '../../base/ui/router'
 import { useShortcuts } from '../../base/ui/shortcuts'
-import { BookLock } from '../../office/books/BookLock'
 import { DossierPage } from '../../office/dossier/DossierPage'
 import { useWords } from '../../base/i18n'
-import { hasProvince } from '../../base/api/hasProvince'
 import { NewDocumentPage } from '../../office/outgoing/NewDocumentPage'
 import { OutgoingPage } from '../../office/outgoing/OutgoingPage'
 import { outgoing } from '../../office/outgoing/proposals'
@@ -19,32 +16,25 @@ import { DropInvitation, useDroppedFiles } from '../../office/reading/dropped'
 import { ReadingPage } from '../../office/reading/ReadingPage'
 import { ReceptionPage } from '../../office/reception/ReceptionPage'
 import { receives } from '../../office/reception/state'
-import { dotted } from '../../base/format/text'
 import { Note } from '../../base/ui/Note'
 import { Page } from '../../base/ui/Page'
 import { ProblemNote } from '../../base/ui/ProblemNote'
 import { Reading } from '../../base/ui/Reading'
-import { useRecordTitle } from '../../feature/record/RecordFrame'
 import { useFocusAfterDeletion } from '../../feature/record/Deletion'
 import { takePrefill } from '../../feature/record/prefill'
 import { RecordForm } from '../../feature/record/RecordForm'
+import { useEditedFields } from '../../feature/record/Editing'
+import { useSavedNotice } from '../../feature/record/useSavedNotice'
 import { RecordView } from './RecordView'
 import { inboxCalls } from '../../office/inbox/calls'
 import { listTexts } from '../../feature/list/texts'
-import { inboxFirstTexts } from '../../office/inbox/texts.first'
 import { readingTexts } from '../../office/reading/texts'
 import { recordPageTexts } from './texts'
 
 function useSaved() {
-  const { t } = useWords(recordPageTexts)
-  const notice = useNotice()
-  const node = useNode().data
-  const joined = node !== undefined && hasProvince(node)
+  const notice = useSavedNotice()
   return (record: Rec) => {
-    notice(
-      t('record.saved'),
-      !joined || record.tick === 'province' || record.tick === 'covered' ? undefined : t('record.savedLater'),
-    )
+    notice(record)
     navigate(paths.record(record.collection, record.id), { replace: true, unguarded: true })
   }
 }
@@ -117,15 +107,14 @@ function officeName(name: string): string {
   return (/^(xã|phường|đặc khu) /i.test(name) ? `Ủy ban nhân dân ${name}` : name).toUpperCase()
 }
 
-type RecordPageProps = CollectionProps & { id: string; editing: boolean }
+type RecordPageProps = CollectionProps & { id: string }
 
-export function RecordPage({ schema, collection, id, editing }: RecordPageProps) {
+export function RecordPage({ schema, collection, id }: RecordPageProps) {
   const { t, label } = useWords(recordPageTexts)
   const record = useRecord(collection.id, id)
   useFocusAfterDeletion(record.data)
   const readOnly = useReadOnly(collection)
-  const onSaved = useSaved()
-  const here = paths.record(collection.id, id)
+  const editing = useEditedFields() !== null
   useShortcuts(readOnly || editing ? {} : { n: () => navigate(paths.new(collection.id)) })
   if (record.data === undefined) {
     const missing = record.isError && asProblem(record.error).code === 'not_found'
@@ -140,48 +129,11 @@ export function RecordPage({ schema, collection, id, editing }: RecordPageProps)
     )
   }
   const deleted = record.data.deleted !== undefined
-  const fixed = readOnly || deleted || record.data.locked === true
-  if (editing && !fixed)
-    return (
-      <EditForm
-        key={id}
-        schema={schema}
-        collection={withoutFrozen(collection, record.data)}
-        record={record.data}
-        onSaved={onSaved}
-        onCancel={() => navigate(here)}
-      />
-    )
   if (collection.id === outgoing && !deleted && record.data.locked !== true)
     return <OutgoingPage key={id} schema={schema} collection={collection} record={record.data} readOnly={readOnly} />
   if (receives(collection) && !deleted)
     return <DossierPage key={id} schema={schema} collection={collection} record={record.data} readOnly={readOnly} />
   return <RecordView key={id} schema={schema} collection={collection} record={record.data} readOnly={readOnly} />
-}
-
-/** The register with only those fields that can still be changed in a record. */
-function withoutFrozen(collection: Collection, { values }: Rec): Collection {
-  const { frozen, status } = collection
-  if (frozen === undefined || !frozen.statuses.some((code) => code === values[status ?? ''])) return collection
-  return { ...collection, fields: collection.fields.filter(({ name }) => frozen.except.includes(name)) }
-}
-
-/** The form of a record, with what wasn't taken of it where the inbox sent the officer here. */
-function EditForm(props: CollectionProps & { record: Rec; onSaved: (record: Rec) => void; onCancel: () => void }) {
-  const { t } = useWords(recordPageTexts, inboxFirstTexts)
-  const [prefill] = useState(() => takePrefill(props.collection.id, props.record.id))
-  const { title, subtitle } = useRecordTitle(props)
-  return (
-    <Frame collection={props.collection} title={`${t('record.edit')}: ${dotted(title, subtitle)}`} focus={false}>
-      <BookLock {...props} />
-      {prefill !== null && (
-        <Note tone="wait" title={t('inbox.resend')}>
-          {t('inbox.resending')}
-        </Note>
-      )}
-      <RecordForm {...props} initial={prefill?.values} again={prefill?.again} begun={prefill !== null} />
-    </Frame>
-  )
 }
 
 type FrameProps = {

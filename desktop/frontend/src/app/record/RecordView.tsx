@@ -26,7 +26,9 @@ import { Links } from '../../feature/record/Links'
 import css from '../../feature/record/view.module.css'
 import { PromisedDates } from '../../office/rules/PromisedDates'
 import { NextSteps } from '../../feature/record/RecordActions'
-import { Fact, Facts } from '../../feature/record/Facts'
+import { EditableFacts } from '../../feature/record/Editing'
+import { Fact } from '../../feature/record/Facts'
+import { recordTexts } from '../../feature/record/texts'
 import { householdsPaths } from '../../people/households/paths'
 import { householdsTexts } from '../../people/households/texts'
 import { recordPageTexts } from './texts'
@@ -34,25 +36,28 @@ import { recordPageTexts } from './texts'
 export function RecordView(props: RecordProps) {
   const { schema, collection, record, readOnly } = props
   const { title } = useRecordTitle(props)
-  const { t, label } = useWords(recordPageTexts, householdsTexts)
+  const { t, label } = useWords(recordPageTexts, recordTexts, householdsTexts)
   const [whole, setWhole] = useState(false)
   const deleted = record.deleted !== undefined
   const locked = record.locked === true
   const isReadable = !deleted && !locked
   const ofHousehold = showsHousehold(collection)
   const isLetter = collection.id === incoming || collection.id === provinceDocuments
-  const all = layout(collection)
+  const all = layout(collection).map((section, i) => ({
+    ...section,
+    label: section.label ?? (i === 0 ? collection.label : { vi: t('record.moreFields'), en: t('record.moreFields') }),
+  }))
   const shown = (field: Field) =>
     (whole && field.retired !== true) ||
     !isEmpty(record.values[field.name]) ||
     isConflicted(record, field.name) ||
     record.flags.some((flag) => flag.fields.includes(field.name))
-  const sections = all
-    .map(({ label, fields }) => ({
-      label,
-      fields: fields.filter((field) => shown(field) && !repeatsTitle(props, title, field)),
-    }))
-    .filter(({ fields }) => fields.length > 0)
+  const sections = all.map((section) => {
+    const filled = section.fields.filter(shown)
+    const fields = filled.filter((field) => !repeatsTitle(props, title, field))
+    // A section that has only the title stays, so that the title can be edited.
+    return { section, fields: fields.length > 0 || readOnly ? fields : filled }
+  })
   const empty = all.flatMap(({ fields }) => fields).filter((field) => !shown(field) && field.retired !== true).length
   // A warning stands once: beside the first of its fields, or with what is outstanding if it names none.
   const names = sections.flatMap(({ fields }) => fields.map(({ name }) => name))
@@ -68,6 +73,7 @@ export function RecordView(props: RecordProps) {
   return (
     <RecordFrame
       {...props}
+      sections={all}
       actions={actions}
       stages={isReadable && <StatusStages {...props} />}
       outstanding={flagsAt(undefined).map(({ check, message }) => (
@@ -91,16 +97,17 @@ export function RecordView(props: RecordProps) {
       {isReadable && ofHousehold && <HouseholdPanel schema={schema} collection={collection} record={record} />}
       {!deleted && isLetter && <FilesPanel record={record} readOnly={readOnly} letter />}
       {!deleted && !readOnly && collection.id === incoming && <SearchableText record={record} />}
-      {sections.map((section, i) => (
-        <Facts
+      {sections.map(({ section, fields }, i) => (
+        <EditableFacts
           key={i}
-          title={section.label === null ? undefined : label(section.label)}
-          aside={!deleted && section.fields.some(({ name }) => name === collection.person?.name) && toPerson}
+          section={section}
+          empty={fields.length === 0}
+          aside={!deleted && fields.some(({ name }) => name === collection.person?.name) && toPerson}
         >
-          {section.fields.map((field) => (
+          {fields.map((field) => (
             <Fact key={field.name} schema={schema} field={field} record={record} flags={flagsAt(field.name)} />
           ))}
-        </Facts>
+        </EditableFacts>
       ))}
       {empty > 0 && !locked && (
         <button type="button" className={css.link} onClick={() => setWhole(true)}>

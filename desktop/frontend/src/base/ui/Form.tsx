@@ -58,6 +58,8 @@ type Props = Omit<ComponentProps<'form'>, 'onSubmit' | 'title'> & {
   enterSubmits?: boolean
   /** Puts the fields and the buttons on one line. */
   inline?: boolean
+  /** For fields in `FieldRows`: the buttons stand below the inputs, stay in sight, and name the key that saves. */
+  rows?: boolean
 }
 
 export function Form({
@@ -81,6 +83,7 @@ export function Form({
   dirty = false,
   enterSubmits = true,
   inline = false,
+  rows = false,
   className = '',
   children,
   ref,
@@ -123,7 +126,7 @@ export function Form({
         noValidate
         {...form}
         ref={useMergedRef(element, ref)}
-        className={`${inline ? css.inline : css.stack} ${className}`}
+        className={`${inline ? css.inline : css.stack} ${rows ? css.withRows : ''} ${className}`}
         aria-busy={busy}
         data-draft-kept={draft?.kept === true || undefined}
         onSubmit={submit}
@@ -139,7 +142,7 @@ export function Form({
         {children}
         {(inline || submitLabel === null) && warnings}
         {submitLabel !== null && (
-          <div className={css.buttons} data-form-buttons data-long={!enterSubmits || undefined}>
+          <div className={css.buttons} data-form-buttons data-long={rows || !enterSubmits || undefined}>
             {!inline && warnings}
             {/* While busy it isn't disabled, because a disabled button loses the focus. */}
             <Button
@@ -147,6 +150,7 @@ export function Form({
               disabled={disabled}
               aria-disabled={busy || undefined}
               onClick={(event) => event.detail > 1 && event.preventDefault()}
+              {...(rows && { 'aria-keyshortcuts': 'Control+Enter', rightSection: <kbd aria-hidden>Ctrl ↵</kbd> })}
               {...submitProps}
             >
               {busy ? (busyLabel ?? submitLabel ?? t('record.saving')) : (submitLabel ?? t('form.save'))}
@@ -188,6 +192,15 @@ export function FieldGrid({ children, wide }: { children: ReactNode; wide?: true
   return (
     <div className={css.grid} data-wide={wide}>
       {children}
+    </div>
+  )
+}
+
+/** Fields one below the other, each beside its label, as a record's page shows values. */
+export function FieldRows({ children }: { children: ReactNode }) {
+  return (
+    <div className={css.rows}>
+      <div>{children}</div>
     </div>
   )
 }

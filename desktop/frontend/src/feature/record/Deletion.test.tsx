@@ -8,7 +8,7 @@ import { boat, boats, schema } from '../../testkit/pack'
 import { draw, fakeApi } from '../../testkit/render'
 import { RecordPage } from '../../app/record/RecordPage'
 
-const page = <RecordPage schema={schema} collection={boats} id="b1" editing={false} />
+const page = <RecordPage schema={schema} collection={boats} id="b1" />
 const deletion = { officer: 'Vàng A Páo', device_name: 'Hộp xã', at_ms: Date.UTC(2026, 10, 23, 9, 30) }
 const gone = (more: Partial<Rec> = {}) => boat({}, { version: 'v9', deleted: deletion, ...more })
 
@@ -17,7 +17,7 @@ it('asks once, says what a deletion does, and offers the way back at once', asyn
   const remove = vi.fn(() => Promise.resolve((now = gone())))
   const restore = vi.fn(() => Promise.resolve((now = boat())))
   await draw(page, { api: fakeApi({ remove, restore, record: () => Promise.resolve(now) }) })
-  await screen.findByRole('button', { name: /^Sửa/ })
+  await screen.findByRole('button', { name: 'Sửa: Con thuyền' })
   await userEvent.keyboard('{Delete}')
   await screen.findByText(/Lịch sử của nó vẫn được giữ/)
   expect(screen.getByText(/ít nhất 90 ngày/)).toBeDefined()
@@ -31,13 +31,13 @@ it('asks once, says what a deletion does, and offers the way back at once', asyn
   await waitFor(() => expect(document.activeElement).toBe(back))
   await userEvent.keyboard('{Enter}')
   await waitFor(() => expect(restore).toHaveBeenCalledWith('boats', 'b1', 'v9'))
-  await screen.findByRole('button', { name: /^Sửa/ })
+  await screen.findByRole('button', { name: 'Sửa: Con thuyền' })
 })
 
 it('closes the question by Escape, and stays on the record', async () => {
   navigate('/c/boats/r/b1')
   await draw(page)
-  await screen.findByRole('button', { name: /^Sửa/ })
+  await screen.findByRole('button', { name: 'Sửa: Con thuyền' })
   await userEvent.keyboard('{Delete}')
   await screen.findByText(/Lịch sử của nó vẫn được giữ/)
   await userEvent.keyboard('{Escape}')
@@ -48,7 +48,7 @@ it('closes the question by Escape, and stays on the record', async () => {
 it('keeps the dialog and says what to do when the node refuses', async () => {
   const remove = vi.fn(() => Promise.reject(new Problem('read_only', 403, 'Đĩa đầy, máy chỉ còn xem.')))
   await draw(page, { api: fakeApi({ remove }) })
-  await screen.findByRole('button', { name: /^Sửa/ })
+  await screen.findByRole('button', { name: 'Sửa: Con thuyền' })
   await userEvent.keyboard('{Delete}{Tab}')
   await userEvent.click(screen.getAllByRole('button', { name: 'Xóa' }).at(-1) ?? document.body)
   expect(await screen.findByText('Đĩa đầy, máy chỉ còn xem.')).toBeDefined()
@@ -62,4 +62,13 @@ it('lets a person decide about a record that was edited after its deletion', asy
   expect(screen.getByRole('button', { name: 'Khôi phục' })).toBeDefined()
   await userEvent.click(screen.getByRole('button', { name: 'Vẫn xóa' }))
   await waitFor(() => expect(remove).toHaveBeenCalledWith('boats', 'b1', 'v9'))
+})
+
+it('keeps the deletion in the menu, even where it is the only further action', async () => {
+  const collection = { ...boats, status: null }
+  await draw(<RecordPage schema={schema} collection={collection} id="b1" />)
+  const menu = await screen.findByRole('button', { name: 'Việc khác' })
+  expect(screen.queryByRole('button', { name: 'Xóa' })).toBeNull()
+  await userEvent.click(menu)
+  expect((await screen.findAllByRole('menuitem')).map((item) => item.textContent)).toEqual(['Xóa'])
 })

@@ -10,7 +10,7 @@ import { showMoment } from '../../base/format/time'
 import { useWords } from '../../base/i18n'
 import { Dialog } from '../../base/ui/Dialog'
 import { focusHeading } from '../../base/ui/focus'
-import { Icon } from '../../base/ui/icons'
+import type { Action } from '../../base/ui/MoreMenu'
 import { Note } from '../../base/ui/Note'
 import { ProblemNote } from '../../base/ui/ProblemNote'
 import css from './record.module.css'
@@ -19,22 +19,8 @@ import { inboxFirstTexts } from '../../office/inbox/texts.first'
 import { titleOf } from './naming'
 import { recordTexts } from './texts'
 
-export function DeleteButton({ record }: { record: Rec }) {
-  const { t } = useWords(recordTexts)
-  const { allowed, ask, dialog } = useDeletion(record)
-  if (!allowed) return null
-  return (
-    <>
-      <Button variant="default" onClick={ask} leftSection={<Icon name="trash" />} aria-keyshortcuts="Delete">
-        {t('deleted.delete')}
-      </Button>
-      {dialog}
-    </>
-  )
-}
-
 /** Asks once, and says what a deletion does. Enter keeps the record. `dialog` has to be drawn. */
-export function useDeletion(record: Rec) {
+export function useDeletion(record: Rec, offered = true) {
   const { t } = useWords(recordTexts)
   const [asking, setAsking] = useState(false)
   const notice = useNotice()
@@ -44,7 +30,7 @@ export function useDeletion(record: Rec) {
   })
   const collection = useSchema().data?.collections.find(({ id }) => id === record.collection)
   const inClosedBook = Boolean(useBookLock(collection, record).data?.year)
-  const allowed = !useWithheld(record.collection, 'delete') && !inClosedBook
+  const allowed = !useWithheld(record.collection, 'delete') && offered && !inClosedBook
   useShortcuts(allowed ? { Delete: () => setAsking(true) } : {})
   const close = () => setAsking(false)
   const dialog = (
@@ -68,7 +54,8 @@ export function useDeletion(record: Rec) {
       </div>
     </Dialog>
   )
-  return { allowed, ask: () => setAsking(true), dialog }
+  const actions: Action[] = allowed ? [{ label: t('deleted.delete'), run: () => setAsking(true), destroys: true }] : []
+  return { actions, dialog }
 }
 
 /** What stands above a deleted record: who deleted it, and the ways on. */

@@ -2,13 +2,13 @@
 import { useQuery } from '@tanstack/react-query'
 import { useEffect, useEffectEvent, useState } from 'react'
 import { useApi } from '../../base/api/queries'
-import type { Collection, Procedure, Values } from '../../base/api/types'
+import type { Collection, Procedure, Rec, Values } from '../../base/api/types'
 import { inputId } from '../fields/FieldInput'
 import { parseDateTime } from '../../base/format/time'
 import { useWords } from '../../base/i18n'
 import { ProcedureFinder } from '../../office/reception/ProcedureFinder'
 import { emptyDraft, fields, missingPapers, papersToKeep, unlisted } from '../../office/reception/state'
-import { typeIn, type Draft } from '../../base/schema/draft'
+import { openDraft, typeIn, type Draft } from '../../base/schema/draft'
 import { splitLines } from '../../base/schema/fields'
 import { Note } from '../../base/ui/Note'
 import { likelyCase, useProcedure } from './MissingPapers'
@@ -17,12 +17,16 @@ import type { FormState } from './useRecordForm'
 import { receptionCalls } from '../../office/reception/calls'
 import { recordTexts } from './texts'
 
-type Props = { collection: Collection; form: FormState; reopened: boolean; overdue: boolean }
+type Props = { collection: Collection; form: FormState; record: Rec | null }
 
 export function ProcedureInput(props: Props) {
-  const { form } = props
+  const { collection, form, record } = props
   const { t } = useWords(recordTexts)
-  const [opened] = useState(() => typedIn(form, [fields.code, ...following]))
+  // This input may appear only when a draft has changed the procedure, so a record's own values count.
+  const [opened] = useState(() => {
+    const stored = openDraft(collection, record)
+    return typedIn(record === null ? form : { typed: (name) => stored[name] ?? '' }, [fields.code, ...following])
+  })
   const [picked, setPicked] = useState(false)
   const [asked, setAsked] = useState<string | null>(null)
   const code = form.typed(fields.code)
@@ -53,7 +57,7 @@ export function ProcedureInput(props: Props) {
 /** The fields that follow from the procedure. */
 const following = [fields.due, 'ThoiHan', 'CachTinhHan', fields.missing]
 
-const typedIn = (form: FormState, names: string[]): Draft =>
+const typedIn = (form: Pick<FormState, 'typed'>, names: string[]): Draft =>
   Object.fromEntries(names.map((name) => [name, form.typed(name)]))
 
 /** The required papers that the office keeps and doesn't hold yet. */
@@ -74,7 +78,8 @@ function stillAskedFor(missing: string[], wrong: Procedure | null, right: Proced
 
 /** Fills in the new procedure's due date and papers, and puts the earlier ones back with the old procedure. */
 function OtherTerms(props: Props & { opened: Draft; fromDraft: boolean }) {
-  const { collection, form, reopened, overdue, opened, fromDraft } = props
+  const { collection, form, record, opened, fromDraft } = props
+  const [reopened, overdue] = [record?.reopened === true, record?.due?.late === true]
   const { t } = useWords(recordTexts)
   const api = useApi(receptionCalls)
   const code = form.typed(fields.code)

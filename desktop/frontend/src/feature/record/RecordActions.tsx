@@ -1,4 +1,4 @@
-// The buttons in a record's heading, alike in every register: editing, a menu with the rest, and last the next step.
+// The buttons in a record's heading, alike in every register: a menu, and last the next step.
 import { Button } from '@mantine/core'
 import { useEffect } from 'react'
 import type { CollectionProps, Move, Rec } from '../../base/api/types'
@@ -7,10 +7,9 @@ import { findField, listOf, nextStatuses } from '../../base/schema/fields'
 import { focusHeading, whenUncovered } from '../../base/ui/focus'
 import { MoreMenu, type Action } from '../../base/ui/MoreMenu'
 import { InHeading } from '../../base/ui/Page'
-import { navigate, paths } from '../../base/ui/router'
-import { useShortcuts } from '../../base/ui/shortcuts'
 import { codeText } from '../fields/FieldValue'
 import { useDeletion } from './Deletion'
+import { useIsEditing } from './Editing'
 import { singleClick, useTakeStep } from './NextSteps'
 import { useTakeBack } from './TakeBack'
 import { recordTexts } from './texts'
@@ -23,6 +22,7 @@ const rareMoves = ['assign-by-field', 'extend', 'request-extension', 'refuse', '
 /** `first` and `last` stand in the menu before and after the other steps. */
 export function StepButtons({ moves, take, first = [], last = [] }: Props & { first?: Action[]; last?: Action[] }) {
   const { label } = useWords()
+  const editing = useIsEditing() // Then saving is the page's main step.
   const next = moves.find((move) => move.next === true)
   // A step may take away the button that was pressed, and the focus with it.
   useEffect(() => whenUncovered(() => document.activeElement === document.body && focusHeading()), [next?.id])
@@ -33,7 +33,7 @@ export function StepButtons({ moves, take, first = [], last = [] }: Props & { fi
   return (
     <>
       <MoreMenu actions={[...first, ...others, ...last]} />
-      {next !== undefined && (
+      {next !== undefined && !editing && (
         <Button data-move={next.id} onClick={singleClick(() => take(next))}>
           {label(next.label)}
         </Button>
@@ -43,20 +43,14 @@ export function StepButtons({ moves, take, first = [], last = [] }: Props & { fi
 }
 
 export function RecordActions({ record, ...steps }: Props & { record: Rec }) {
-  const { t } = useWords(recordTexts)
   const deletion = useDeletion(record)
   const takeBack = useTakeBack(record)
-  const edit = () => navigate(paths.edit(record.collection, record.id))
-  useShortcuts({ e: edit })
   return (
     <>
-      <Button variant="default" onClick={edit} aria-keyshortcuts="e">
-        {t('record.edit')}
-      </Button>
       <StepButtons
         {...steps}
         first={takeBack.title === null ? [] : [{ label: takeBack.title, run: takeBack.ask }]}
-        last={deletion.allowed ? [{ label: t('deleted.delete'), run: deletion.ask }] : []}
+        last={deletion.actions}
       />
       {takeBack.dialog}
       {deletion.dialog}

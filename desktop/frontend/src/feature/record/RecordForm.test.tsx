@@ -72,17 +72,17 @@ describe('the form of a new record', () => {
     await draw(short({ SoNguoi: 3 }))
     expect(names()).toEqual(['GhiChu', 'Ten', 'SoNguoi'])
     expect(document.activeElement).toBe(input('GhiChu'))
-    await userEvent.click(screen.getByRole('button', { name: 'Thông tin khác' }))
+    await userEvent.click(screen.getByRole('button', { name: /^Thêm \d+ ô khác$/ }))
     expect(names()).toContain('So')
+    expect(document.activeElement).toBe(input('So'))
   })
 
-  it('unfolds the rest when something is wrong there', async () => {
-    await draw(short())
-    await userEvent.click(screen.getByRole('button', { name: 'Thông tin khác' }))
-    await userEvent.type(input('SoNguoi'), 'ba')
-    await userEvent.click(await screen.findByRole('button', { name: 'Thông tin khác (đã điền 1 ô)' }))
-    expect(names()).not.toContain('SoNguoi')
-    await userEvent.click(screen.getByRole('button', { name: 'Lưu' }))
+  it('shows a rare field that the node complains of', async () => {
+    const details = [{ location: 'values.SoNguoi', message: 'Cần ghi số người.' }]
+    const create = () => Promise.reject(new Problem('invalid', 422, 'Chưa lưu được.', details))
+    await draw(short(), { api: fakeApi({ create }) })
+    await userEvent.type(input('Ten'), 'A{Control>}{Enter}{/Control}')
+    await waitFor(() => expect(names()).toEqual(['GhiChu', 'Ten', 'SoNguoi']))
     expect(input('SoNguoi').getAttribute('aria-invalid')).toBe('true')
   })
 })

@@ -19,9 +19,11 @@ import { ErasedNote } from '../../personal/privacy/ErasedNote'
 import { RestrictedNote } from '../../personal/restricted/RestrictedNote'
 import { ConflictPanel } from './ConflictPanel'
 import { DeletedNote } from './Deletion'
+import { Editing, useEditedFields } from './Editing'
 import { HistoryPanel } from './HistoryPanel'
 import { nameWithRole, namingOf } from './naming'
 import { Objection, OutstandingItem } from './Outstanding'
+import type { Section } from './shownFields'
 import { SignatureNote } from './SignatureNote'
 import { recordTexts } from './texts'
 import { Timeline } from './Timeline'
@@ -30,7 +32,11 @@ import css from './view.module.css'
 export type RecordProps = CollectionProps & { record: Rec; readOnly: boolean }
 
 type FrameProps = RecordProps & {
-  actions: ReactNode
+  /** What can be edited. The children draw each with `EditableFacts`. */
+  sections: Section[]
+  actions?: ReactNode
+  /** Follows the numbers in the heading. */
+  origin?: ReactNode
   stages: ReactNode
   /** The register's own lines for the box of what is outstanding. */
   outstanding?: ReactNode
@@ -39,11 +45,12 @@ type FrameProps = RecordProps & {
   children: ReactNode
 }
 
-export function RecordFrame({ actions, stages, outstanding, aside, children, ...props }: FrameProps) {
+export function RecordFrame({ actions, origin, stages, outstanding, aside, sections, children, ...props }: FrameProps) {
   const { collection, record, readOnly } = props
-  useShortcuts({ Escape: () => navigate(paths.list(collection.id)) })
+  const editing = useEditedFields() !== null && !readOnly
+  useShortcuts(editing ? {} : { Escape: () => navigate(paths.list(collection.id)) })
   return (
-    <RecordHeading {...props} actions={actions}>
+    <RecordHeading {...props} actions={actions} origin={origin} sections={sections}>
       <div className={css.view}>
         <div className={css.main}>
           {stages}
@@ -78,9 +85,9 @@ export function useRecordTitle({ collection, record }: Omit<RecordProps, 'schema
   return { title: nameWithRole(naming) || record.title, subtitle, applicant: naming.applicant }
 }
 
-type HeadingProps = RecordProps & { actions: ReactNode; origin?: ReactNode; children: ReactNode }
+type HeadingProps = RecordProps & { actions?: ReactNode; sections: Section[]; origin?: ReactNode; children: ReactNode }
 
-export function RecordHeading({ actions, origin, children, ...props }: HeadingProps) {
+export function RecordHeading({ actions, sections, origin, children, ...props }: HeadingProps) {
   const { collection, record } = props
   const { t, label } = useWords(todayTexts)
   const { title, subtitle, applicant } = useRecordTitle(props)
@@ -103,14 +110,16 @@ export function RecordHeading({ actions, origin, children, ...props }: HeadingPr
     </>
   )
   return (
-    <Page
-      {...{ title, subtitle, marks, caption, actions }}
-      tabTitle={label(collection.label)}
-      width="full"
-      data-of-record
-    >
-      {children}
-    </Page>
+    <Editing {...props} sections={sections}>
+      <Page
+        {...{ title, subtitle, marks, caption, actions }}
+        tabTitle={label(collection.label)}
+        width="full"
+        data-of-record
+      >
+        {children}
+      </Page>
+    </Editing>
   )
 }
 

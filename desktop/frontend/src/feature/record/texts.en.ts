@@ -11,7 +11,8 @@ export default {
     nothingChanged: 'Nothing has changed that could be saved.',
     outstanding: 'Outstanding',
     moreFields: 'More details',
-    moreFilled: '({{n}} filled in)',
+    savedLater: 'It is sent to the province when there is a connection.',
+    rareFields: '{{n}} more {{n, plural(one: field; other: fields)}}',
   },
   deleted: {
     delete: 'Delete',
@@ -66,6 +67,7 @@ export default {
     nobody: '(no officer’s name)',
   },
   inbox: {
+    resending: 'This was not accepted. Check it, correct it if needed, and save to send it again.',
     decide: 'A decision is needed',
     choose: 'Choose',
     decided: 'The decision is saved.',

@@ -10,7 +10,8 @@ export const recordTexts = defineTexts({
     nothingChanged: 'Chưa có gì thay đổi để lưu.',
     outstanding: 'Việc còn lại',
     moreFields: 'Thông tin khác',
-    moreFilled: '(đã điền {{n}} ô)',
+    savedLater: 'Dữ liệu sẽ tự gửi lên tỉnh khi có mạng.',
+    rareFields: 'Thêm {{n}} ô khác',
   },
   deleted: {
     delete: 'Xóa',
@@ -62,6 +63,7 @@ export const recordTexts = defineTexts({
     nobody: '(không có tên cán bộ)',
   },
   inbox: {
+    resending: 'Nội dung này chưa được nhận. Hãy xem lại, sửa nếu cần, rồi lưu để gửi lại.',
     decide: 'Cần quyết định',
     choose: 'Chọn',
     decided: 'Đã lưu quyết định.',

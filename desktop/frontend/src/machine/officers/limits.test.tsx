@@ -2,7 +2,7 @@ import { screen, waitFor } from '@testing-library/react'
 import userEvent from '@testing-library/user-event'
 import { expect, it, vi } from 'vitest'
 import type { Schema } from '../../base/api/types'
-import { DeleteButton } from '../../feature/record/Deletion'
+import { RecordActions } from '../../feature/record/RecordActions'
 import { boat, schema } from '../../testkit/pack'
 import { draw, fakeApi } from '../../testkit/render'
 import { ExportMenu } from '../../base/ui/ExportMenu'
@@ -57,7 +57,7 @@ it('hides exporting and deleting from an officer who may not', async () => {
   const buttons = (
     <>
       <ExportMenu title="Sổ" offers={[{ name: 'Sổ', make: vi.fn() }]} />
-      <DeleteButton record={boat()} />
+      <RecordActions moves={[]} take={() => undefined} record={boat()} />
     </>
   )
   await draw(buttons, { api })

@@ -2,7 +2,7 @@ import { screen, waitFor } from '@testing-library/react'
 import userEvent from '@testing-library/user-event'
 import { expect, it } from 'vitest'
 import type { Collection } from '../../base/api/types'
-import { DeleteButton } from '../../feature/record/Deletion'
+import { RecordActions } from '../../feature/record/RecordActions'
 import { boat, boats, schema } from '../../testkit/pack'
 import { draw, fakeApi } from '../../testkit/render'
 import { BookPage } from './BookPage'
@@ -45,11 +45,11 @@ it('offers to delete only the entry that no closed book holds', async () => {
   const entries = ['locked', 'open'].map((id) => (
     <li key={id}>
       {id}
-      <DeleteButton record={boat({}, { id })} />
+      <RecordActions moves={[]} take={() => undefined} record={boat({}, { id })} />
     </li>
   ))
   await draw(<ul>{entries}</ul>, { api })
   await waitFor(() =>
-    expect(screen.getAllByRole('listitem').map((li) => li.textContent)).toEqual(['locked', 'openXóa']),
+    expect(screen.getAllByRole('listitem').map((li) => li.textContent)).toEqual(['locked', 'openViệc khác']),
   )
 })

@@ -44,7 +44,7 @@ async function open(values: Values, entries: Entry[], step = 'withdraw') {
   const recordCash = () => Promise.resolve({ version: 'v1', held, refunded: values.Luc ? 8000 - held : 0, entries })
   await draw(
     <ReasonQuestion>
-      <DossierFee collection={collection} record={record} readOnly={false} />
+      <DossierFee section={{ label: null, fields: [] }} collection={collection} record={record} readOnly={false} />
       <NextSteps schema={schema} collection={collection} record={record} />
     </ReasonQuestion>,
     { api: fakeApi({ ...calls, record: saved, recordCash, node }) },

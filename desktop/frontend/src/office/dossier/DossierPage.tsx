@@ -3,14 +3,16 @@ import { useState } from 'react'
 import type { Field, Move, Rec } from '../../base/api/types'
 import { useWords } from '../../base/i18n'
 import { findField, isConflicted, isEmpty, layout } from '../../base/schema/fields'
-import { Link, paths } from '../../base/ui/router'
-import { Fact, Facts } from '../../feature/record/Facts'
+import { Link } from '../../base/ui/router'
+import { EditableFacts } from '../../feature/record/Editing'
+import { Fact } from '../../feature/record/Facts'
 import { FilesPanel } from '../../feature/record/FilesPanel'
 import { Links } from '../../feature/record/Links'
 import { useTakeStep } from '../../feature/record/NextSteps'
 import { PrintMenu } from '../../feature/record/PrintMenu'
 import { RecordActions } from '../../feature/record/RecordActions'
 import { RecordFrame, type RecordProps } from '../../feature/record/RecordFrame'
+import type { Section } from '../../feature/record/shownFields'
 import css from '../../feature/record/view.module.css'
 import { procedureText } from '../../base/i18n/procedures'
 import { householdsPaths } from '../../people/households/paths'
@@ -29,6 +31,7 @@ import { dossierTexts } from './texts'
 export function DossierPage(props: RecordProps) {
   const { record, readOnly } = props
   const step = useTakeStep(props)
+  const sections = useSections(props)
   const take = readOnly ? null : (move: Move) => step.take(prepared(move, record))
   const actions = (
     <>
@@ -43,11 +46,17 @@ export function DossierPage(props: RecordProps) {
     </>
   )
   return (
-    <RecordFrame {...props} actions={actions} stages={<Progress {...props} take={take} />} outstanding={outstanding}>
+    <RecordFrame
+      {...props}
+      sections={Object.values(sections)}
+      actions={actions}
+      stages={<Progress {...props} take={take} />}
+      outstanding={outstanding}
+    >
       {step.asking}
       <LifeEvents dossier={record.id} />
       <DossierAnswers {...props} />
-      <Details {...props} />
+      <Details {...props} sections={sections} />
       <Links {...props} />
     </RecordFrame>
   )
@@ -82,21 +91,37 @@ function Slips(props: RecordProps) {
 
 const isAdded = ({ name }: Field) => name.startsWith('tinh_')
 
+/** The page joins the pack's sections into its own four. What it doesn't know goes with the dossier's details. */
+function useSections({ collection }: RecordProps) {
+  const { t } = useWords(dossierTexts)
+  const all = layout(collection)
+  const holding = (...names: (string | undefined)[]) =>
+    all.filter((section) => section.fields.some(({ name }) => names.includes(name)))
+  const added = all.filter((section) => section.fields.some(isAdded))
+  const citizen = holding(collection.person?.name).filter((section) => !added.includes(section))
+  const papers = holding(fields.papers, collection.fee?.amount).filter((one) => ![...added, ...citizen].includes(one))
+  const details = all.filter((section) => ![...added, ...citizen, ...papers].includes(section))
+  const joined = (title: string, parts: Section[]): Section => ({
+    label: { vi: title, en: title },
+    fields: parts.flatMap((part) => part.fields),
+  })
+  return {
+    citizen: joined(t('dossier.citizen'), citizen),
+    papers: { ...joined(t('dossier.papersAndFee'), papers), usual: [fields.papers, fields.missing] },
+    added: { ...joined('', added), label: added[0]?.label ?? null },
+    details: joined(t('dossier.details'), details),
+  }
+}
+
 /** The fields that the province has added. The counter doesn't ask for them, so the empty ones are shown too. */
-function AddedFields({ schema, collection, record, readOnly }: RecordProps) {
-  const { t, label } = useWords()
-  const section = layout(collection).find((one) => one.fields.some(isAdded))
-  const shown = section?.fields.filter((field) => field.retired !== true || !isEmpty(record.values[field.name])) ?? []
-  if (!section?.label || shown.length === 0) return null
+function AddedFields({ schema, record, section }: RecordProps & { section: Section }) {
+  const shown = section.fields.filter((field) => field.retired !== true || !isEmpty(record.values[field.name]))
   return (
-    <Facts
-      title={label(section.label)}
-      aside={!readOnly && <Link to={paths.edit(collection.id, record.id, shown[0]?.name)}>{t('record.edit')}</Link>}
-    >
+    <EditableFacts section={section} empty={shown.length === 0}>
       {shown.map((field) => (
         <Fact key={field.name} schema={schema} field={field} record={record} flags={[]} />
       ))}
-    </Facts>
+    </EditableFacts>
   )
 }
 
@@ -114,7 +139,7 @@ const ofCitizen = [
 const ofDossier = [fields.number, fields.what, fields.status, fields.holder, fields.handedOver, fields.collector]
 
 /** The citizen and the few facts that an officer looks for. The others are folded, unless they are amiss. */
-function Details(props: RecordProps) {
+function Details({ sections, ...props }: RecordProps & { sections: ReturnType<typeof useSections> }) {
   const { schema, collection, record, readOnly } = props
   const { t } = useWords(dossierTexts, householdsTexts)
   const [whole, setWhole] = useState(false)
@@ -129,34 +154,39 @@ function Details(props: RecordProps) {
   const inOrder = (names: string[]) => names.flatMap((name) => filled.filter((field) => field.name === name))
   const others = filled.filter(({ name }) => ![...ofCitizen, ...ofDossier].includes(name))
   const folded = others.filter((field) => !whole && !amiss(field))
-  const [citizen, dossier] = [inOrder(ofCitizen), [...inOrder(ofDossier), ...others.filter((f) => !folded.includes(f))]]
+  // A value stands in the section in which it is edited.
+  const unfolded = (section: Section) => others.filter((f) => !folded.includes(f) && section.fields.includes(f))
+  const [ofApplicant, ofPapers] = [unfolded(sections.citizen), unfolded(sections.papers)]
+  const rest = others.filter((field) => ![...folded, ...ofApplicant, ...ofPapers].includes(field))
+  const citizen = [...inOrder(ofCitizen), ...ofApplicant]
+  const dossier = [...inOrder(ofDossier), ...rest]
   // A warning stands once, beside the first of its fields.
   const flagsAt = (name: string) =>
-    flags.filter((flag) => [...citizen, ...dossier].find((f) => flag.fields.includes(f.name))?.name === name)
+    flags.filter(
+      (flag) => [...citizen, ...ofPapers, ...dossier].find((f) => flag.fields.includes(f.name))?.name === name,
+    )
   const fact = (field: Field) => (
     <Fact key={field.name} schema={schema} field={field} record={record} flags={flagsAt(field.name)} />
   )
   const toPerson = <Link to={householdsPaths.person(collection.id, record.id)}>{t('person.page')}</Link>
-  const toProcedure = <Link to={paths.edit(collection.id, record.id, fields.code)}>{t('dossier.changeProcedure')}</Link>
   const received = papersOf(record).received.map((paper) => <p key={paper}>{procedureText(paper)}</p>)
   return (
     <>
-      <Facts title={t('dossier.citizen')} aside={toPerson}>
+      <EditableFacts section={sections.citizen} aside={toPerson}>
         {citizen.map(fact)}
-      </Facts>
-      <DossierFee {...props}>
+      </EditableFacts>
+      <DossierFee {...props} section={sections.papers}>
         {received.length > 0 && (
           <div>
             <dt>{t('dossier.papers')}</dt>
             <dd>{received}</dd>
           </div>
         )}
+        {ofPapers.map(fact)}
       </DossierFee>
-      <AddedFields {...props} />
+      <AddedFields {...props} section={sections.added} />
       <FilesPanel record={record} readOnly={readOnly} />
-      <Facts title={t('dossier.details')} aside={!readOnly && toProcedure}>
-        {dossier.map(fact)}
-      </Facts>
+      <EditableFacts section={sections.details}>{dossier.map(fact)}</EditableFacts>
       {folded.length > 0 && (
         <button type="button" className={css.link} onClick={() => setWhole(true)}>
           {t('dossier.showAll', { count: folded.length })}

@@ -1,8 +1,7 @@
 import { screen, waitFor, within } from '@testing-library/react'
 import userEvent from '@testing-library/user-event'
-import { expect, it, vi } from 'vitest'
+import { expect, it, onTestFinished, vi } from 'vitest'
 import type { Cell, Collection, Field, Move, Rec, Saved, TakenStep, Values, Wrote } from '../../base/api/types'
-import { paths } from '../../base/ui/router'
 import type { FeeFields } from '../reception/payment'
 import { boat, boats, schema, taskWith } from '../../testkit/pack'
 import { draw, fakeApi } from '../../testkit/render'
@@ -271,7 +270,7 @@ it.each([
   [[], 0],
 ])('lists the questions that the node finds unanswered: %j', async (unanswered, notes) => {
   await open(dossier({ [fields.code]: '1.001193', [fields.said]: ['Họ tên mẹ: để sau'] }, { unanswered }))
-  await screen.findByRole('button', { name: 'Ghi câu trả lời' })
+  await screen.findByRole('button', { name: 'Sửa: Nội dung khai' })
   expect(screen.queryAllByText('Còn phải hỏi:')).toHaveLength(notes)
 })
 
@@ -351,9 +350,9 @@ it('shows a field that the province has added while it is empty, with a way to f
   await draw(<DossierPage schema={schema} collection={extended} record={record} readOnly={false} />, { api })
   const card = within(screen.getByText('Diện ưu tiên').closest('section') as HTMLElement)
   expect(card.getByRole('heading').textContent).toBe('Tỉnh yêu cầu thêm')
-  expect(card.getByRole('link', { name: 'Sửa' }).getAttribute('href')).toBe(
-    paths.edit(extended.id, record.id, 'tinh_dien'),
-  )
+  onTestFinished(() => history.replaceState(null, '', '/'))
+  await userEvent.click(card.getByRole('button', { name: 'Sửa: Tỉnh yêu cầu thêm' }))
+  expect(document.activeElement).toBe(screen.getByRole('textbox', { name: 'Diện ưu tiên' }))
 })
 
 it.each([

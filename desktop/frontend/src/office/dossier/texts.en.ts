@@ -17,7 +17,6 @@ export default {
     printReceipt: 'Receipt',
     printMissing: 'Request for missing papers',
     printAgain: 'Print again, as it was',
-    changeProcedure: 'Change the procedure',
     progress: 'Progress',
     stage: {
       unsigned: 'Waits for a signature',

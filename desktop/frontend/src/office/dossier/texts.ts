@@ -17,7 +17,6 @@ export const dossierTexts = defineTexts({
     printReceipt: 'Giấy tiếp nhận',
     printMissing: 'Phiếu yêu cầu bổ sung',
     printAgain: 'In lại đúng như đã lập',
-    changeProcedure: 'Đổi thủ tục',
     progress: 'Tiến độ',
     stage: {
       unsigned: 'Chờ người dân ký',

@@ -143,7 +143,7 @@ describe('the inbox', () => {
     await userEvent.click(screen.getByRole('button', { name: /^Sửa và gửi lại/ }))
     expect(location.pathname).toBe('/c/boats/r/b1/edit')
     unmount()
-    await draw(<RecordPage schema={schema} collection={boats} id="b1" editing />, { api })
+    await draw(<RecordPage schema={schema} collection={boats} id="b1" />, { api })
     expect(await screen.findByText(/rồi lưu để gửi lại/)).toBeDefined()
     await userEvent.keyboard('{Control>}{Enter}{/Control}')
     await waitFor(() =>

@@ -1,4 +1,4 @@
-// The two columns of a document's page: its form or facts, and beside them the page that Word would print.
+// The two columns of a draft's page: its form, and beside them the page that Word would print.
 import type { ReactNode } from 'react'
 import { useRights, useWithheld } from '../../base/api/queries'
 import type { Rec, Values } from '../../base/api/types'
@@ -14,21 +14,23 @@ type Props = {
   record: Rec | null
   /** What is typed and not saved yet. */
   values: Values
-  hidden?: boolean
-  children: ReactNode
 }
 
-export function Beside({ record, values, hidden = false, children }: Props) {
-  const { t } = useWords(outgoingTexts)
+export function Beside({ children, ...shown }: Props & { children: ReactNode }) {
   return (
     <div className={css.beside}>
       <div className={css.column}>{children}</div>
-      {!hidden && (
-        <div className={css.preview}>
-          {(record?.files?.length ?? 0) > 0 && <Note tone="plain">{t('outgoing.hasFiles')}</Note>}
-          <WordPreview collection={outgoing} record={record?.id} values={values} />
-        </div>
-      )}
+      <Preview {...shown} />
+    </div>
+  )
+}
+
+export function Preview({ record, values }: Props) {
+  const { t } = useWords(outgoingTexts)
+  return (
+    <div className={css.preview}>
+      {(record?.files?.length ?? 0) > 0 && <Note tone="plain">{t('outgoing.hasFiles')}</Note>}
+      <WordPreview collection={outgoing} record={record?.id} values={values} />
     </div>
   )
 }

@@ -5,7 +5,6 @@ import type { CollectionProps, Rec, Values } from '../../base/api/types'
 import { FieldInput, inputId } from '../../feature/fields/FieldInput'
 import { codeText } from '../../feature/fields/FieldValue'
 import { useWords } from '../../base/i18n'
-import shared from '../../feature/record/record.module.css'
 import { findField, listOf, splitLines } from '../../base/schema/fields'
 import { Icon } from '../../base/ui/icons'
 import { Card } from '../../base/ui/Page'
@@ -46,7 +45,7 @@ export function DraftFields(props: Props) {
         <NamesInput {...props} name="NoiNhan" />
         {(draft.Loai === 'QĐ' || draft.CanCu !== '') && <Input {...props} name="CanCu" />}
         {open && folded.map((name) => <Input key={name} {...props} name={name} />)}
-        <button type="button" className={shared.empty} aria-expanded={open} onClick={() => setUnfolded(!open)}>
+        <button type="button" className={css.more} aria-expanded={open} onClick={() => setUnfolded(!open)}>
           {t('outgoing.more')} <Icon name={open ? 'up' : 'down'} size={12} />
         </button>
       </Card>

@@ -12,6 +12,7 @@ import { inputId } from '../../feature/fields/FieldInput'
 import { singleClick } from '../../feature/record/NextSteps'
 import { useSecondLook } from '../../feature/record/useSecondLook'
 import { Form } from '../../base/ui/Form'
+import { MoreMenu, type Action } from '../../base/ui/MoreMenu'
 import { InHeading } from '../../base/ui/Page'
 import { Reading } from '../../base/ui/Reading'
 import { DraftFields } from './DraftFields'
@@ -21,14 +22,14 @@ import { Stages } from './Stages'
 import { useDraft, type DraftSource } from './useDraft'
 import { outgoingTexts } from './texts'
 
-type Props = DraftSource & { office: Values | undefined; above?: ReactNode; below?: ReactNode }
+type Props = DraftSource & { office: Values | undefined; actions?: Action[]; above?: ReactNode; below?: ReactNode }
 
 /** What follows the save: nothing, the Word file, or a move. */
 type Then = 'stay' | 'word' | 'submit' | 'sign'
 
 const leaves = (then: Then) => then === 'submit' || then === 'sign'
 
-export function DraftForm({ above, below, ...props }: Props) {
+export function DraftForm({ actions = [], above, below, ...props }: Props) {
   const { collection, record } = props
   const { t, label } = useWords(outgoingTexts)
   const api = useApi()
@@ -80,6 +81,7 @@ export function DraftForm({ above, below, ...props }: Props) {
   return (
     <Beside record={record} values={form.values}>
       <InHeading>
+        <MoreMenu actions={actions} />
         {record?.moves?.some(({ id }) => id === 'sign') === true && button('sign', moveLabel('sign'))}
         {button('submit', moveLabel('submit'))}
       </InHeading>

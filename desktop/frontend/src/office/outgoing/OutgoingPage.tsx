@@ -3,24 +3,27 @@ import { Button } from '@mantine/core'
 import { useMutation } from '@tanstack/react-query'
 import { useLinks, useSearchPage } from '../../base/api/queries'
 import type { CollectionProps, Move, Rec, Values } from '../../base/api/types'
-import { Link, navigate, paths } from '../../base/ui/router'
+import { Link, paths } from '../../base/ui/router'
 import { DispatchCard } from '../dispatch/DispatchCard'
 import { useWords } from '../../base/i18n'
 import { RenumberButton } from '../numbering/Notes'
 import { useNumbering } from '../numbering/series'
-import { DeleteButton } from '../../feature/record/Deletion'
+import { EditableFacts, useEditedFields } from '../../feature/record/Editing'
+import type { Section } from '../../feature/record/shownFields'
+import { useDeletion } from '../../feature/record/Deletion'
 import { FilesPanel } from '../../feature/record/FilesPanel'
 import { captionOf } from '../../feature/record/naming'
-import { RecordHeading, RecordLogs, RecordNotes } from '../../feature/record/RecordFrame'
+import { RecordFrame, RecordHeading, RecordLogs, RecordNotes } from '../../feature/record/RecordFrame'
 import { Timeline } from '../../feature/record/Timeline'
 import { useTakeStep } from '../../feature/record/NextSteps'
 import { StepButtons } from '../../feature/record/RecordActions'
-import { Fact, Facts } from '../../feature/record/Facts'
-import { findField, isEmpty, textIn } from '../../base/schema/fields'
+import { Fact } from '../../feature/record/Facts'
+import { findField, isEmpty, layout, textIn } from '../../base/schema/fields'
+import type { Action } from '../../base/ui/MoreMenu'
 import { InHeading } from '../../base/ui/Page'
 import { ProblemNote } from '../../base/ui/ProblemNote'
 import { Reading } from '../../base/ui/Reading'
-import { Beside, useOpenInWord } from './Beside'
+import { Preview, useOpenInWord } from './Beside'
 import { DraftForm } from './DraftForm'
 import { outgoing } from './proposals'
 import { Stages } from './Stages'
@@ -39,50 +42,55 @@ type Props = CollectionProps & { record: Rec; readOnly: boolean }
 
 export function OutgoingPage(props: Props) {
   const { collection, record, readOnly } = props
-  const { t } = useWords()
   const precedents = usePrecedents()
   const status = textIn(record.values, 'TrangThai')
   const frozen = collection.frozen?.statuses.includes(status) === true || record.values.SoDi !== null
   const erased = (record.erased?.length ?? 0) > 0
-  const drafting = ['', 'draft'].includes(status) && !readOnly && !frozen && !erased
-  const above = <RecordNotes {...props} />
-  const below = (
-    <>
-      <FilesPanel record={record} readOnly={readOnly} keeps={frozen} />
-      <Timeline {...props} />
-      <RecordLogs {...props} />
-    </>
-  )
-  const edit = () => navigate(paths.edit(collection.id, record.id))
+  const editing = useEditedFields() !== null
+  const deletion = useDeletion(record, !readOnly && !frozen)
+  const section = { label: collection.label, fields: layout(collection).flatMap(({ fields }) => fields) }
+  const drafting = ['', 'draft'].includes(status) && !editing && !readOnly && !frozen && !erased
+  const origin = <Origin record={record} />
+  const files = <FilesPanel record={record} readOnly={readOnly} keeps={frozen} />
+  if (drafting)
+    return (
+      <RecordHeading {...props} sections={[]} origin={origin}>
+        {deletion.dialog}
+        {precedents === null ? (
+          <Reading />
+        ) : (
+          <DraftForm
+            {...props}
+            {...precedents}
+            actions={deletion.actions}
+            above={<RecordNotes {...props} />}
+            below={
+              <>
+                {files}
+                <Timeline {...props} />
+                <RecordLogs {...props} />
+              </>
+            }
+          />
+        )}
+      </RecordHeading>
+    )
+  // Whoever signs reads the paper first, and nobody is offered a change meanwhile. Afterwards its dispatch counts.
+  const paper = !erased && <Preview record={record} values={{}} />
   return (
-    <RecordHeading
+    <RecordFrame
       {...props}
-      origin={<Origin record={record} />}
-      actions={
-        !readOnly && (
-          <>
-            {!frozen && <DeleteButton record={record} />}
-            {frozen && (
-              <Button variant="default" onClick={edit}>
-                {t('record.edit')}
-              </Button>
-            )}
-          </>
-        )
-      }
+      sections={frozen || editing ? [section] : []}
+      origin={origin}
+      stages={<Steps {...props} actions={deletion.actions} />}
     >
-      {drafting && precedents === null && <Reading />}
-      {drafting && precedents !== null && <DraftForm {...props} {...precedents} above={above} below={below} />}
-      {!drafting && (
-        <Beside record={record} values={{}} hidden={erased}>
-          <Steps {...props} />
-          {above}
-          {record.values.SoDi !== null && <DispatchCard record={record} readOnly={readOnly} />}
-          <Fields {...props} />
-          {below}
-        </Beside>
-      )}
-    </RecordHeading>
+      {deletion.dialog}
+      {!frozen && paper}
+      {record.values.SoDi !== null && <DispatchCard record={record} readOnly={readOnly} />}
+      <Fields {...props} section={section} />
+      {files}
+      {frozen && paper}
+    </RecordFrame>
   )
 }
 
@@ -103,7 +111,7 @@ function Origin({ record }: { record: Rec }) {
   )
 }
 
-function Steps({ readOnly, ...props }: Props) {
+function Steps({ readOnly, actions, ...props }: Props & { actions: Action[] }) {
   const { record, collection } = props
   const { t } = useWords(outgoingTexts)
   const { take, asking } = useTakeStep(props)
@@ -119,7 +127,7 @@ function Steps({ readOnly, ...props }: Props) {
   return (
     <>
       <InHeading>
-        <StepButtons moves={offered.map((move) => ({ ...move, next: isNext(move) }))} take={take} />
+        <StepButtons moves={offered.map((move) => ({ ...move, next: isNext(move) }))} take={take} last={actions} />
       </InHeading>
       <Stages record={record}>
         {typed && <RenumberButton {...props} />}
@@ -137,16 +145,16 @@ function Steps({ readOnly, ...props }: Props) {
 
 const facts = ['TrichYeu', 'Loai', 'NguoiKy', 'KinhGui', 'NoiNhan', 'BoPhan', 'NguoiSoan']
 
-function Fields({ schema, collection, record }: Props) {
+function Fields({ schema, collection, record, section }: Props & { section: Section }) {
   const dispatch = collection.frozen?.except.filter((name) => name !== 'LyDo') ?? []
   const filled = [...facts, ...dispatch].filter((name) => !isEmpty(record.values[name]))
   return (
-    <Facts>
+    <EditableFacts section={section}>
       {filled
         .flatMap((name) => findField(collection, name) ?? [])
         .map((field) => (
           <Fact key={field.name} schema={schema} field={field} record={record} flags={[]} />
         ))}
-    </Facts>
+    </EditableFacts>
   )
 }

@@ -23,11 +23,13 @@ export function Stages({ record, children }: { record: Rec | null; children: Rea
   }))
   return (
     <StageBar record={record} stages={stages} current={current}>
-      <p className={css.says}>
-        <strong>{issued.number === '' ? t('outgoing.noNumber') : t('outgoing.issued', issued)}</strong>
-        {value('TrangThai') === 'withdrawn' && <em>{t('outgoing.withdrawn', { why: value('LyDo') })}</em>}
-      </p>
-      <div className={css.buttons}>{children}</div>
+      <div className={css.state}>
+        <p className={css.says}>
+          <strong>{issued.number === '' ? t('outgoing.noNumber') : t('outgoing.issued', issued)}</strong>
+          {value('TrangThai') === 'withdrawn' && <em>{t('outgoing.withdrawn', { why: value('LyDo') })}</em>}
+        </p>
+        <div className={css.buttons}>{children}</div>
+      </div>
     </StageBar>
   )
 }

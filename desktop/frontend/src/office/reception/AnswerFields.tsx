@@ -4,7 +4,6 @@ import { FormField } from '../../feature/record/FormField'
 import type { FormState } from '../../feature/record/useRecordForm'
 import { findField } from '../../base/schema/fields'
 import { procedureField, questionsOf } from './answers'
-import css from './reception.module.css'
 
 type Props = { schema: Schema; collection: Collection; form: FormState }
 
@@ -13,11 +12,7 @@ export function AnswerFields({ schema, collection, form }: Props) {
     const year = findField(collection, field.year ?? '')
     return [{ ...field, label: { ...field.label, vi: label } }, ...(year === undefined ? [] : [year])]
   })
-  return (
-    <div className={css.grid}>
-      {fields.map((field) => (
-        <FormField key={field.name} schema={schema} collection={collection} field={field} form={form} />
-      ))}
-    </div>
-  )
+  return fields.map((field) => (
+    <FormField key={field.name} schema={schema} collection={collection} field={field} form={form} />
+  ))
 }

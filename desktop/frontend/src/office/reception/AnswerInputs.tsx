@@ -6,6 +6,7 @@ import { folded } from '../../base/format/fold'
 import { useWords } from '../../base/i18n'
 import { useNow } from '../../base/api/useNow'
 import { DateField } from '../../base/ui/DateField'
+import { FieldRows } from '../../base/ui/Form'
 import { nameInput, offering, type Offer } from '../../base/ui/offers'
 import { TextField } from '../../base/ui/TextField'
 import { readAnswer, type Question, type Said } from './answers'
@@ -38,9 +39,20 @@ type Props = {
   warnings: Preview['warnings']
   /** Answers that can be taken instead of typed, by field. */
   offers?: Record<string, Offer[]>
+  /** Puts each input beside its label, in place of two columns. */
+  rows?: boolean
 }
 
-export function AnswerInputs({ questions, said, set, known = {}, open = [], focus, warnings, offers = {} }: Props) {
+export function AnswerInputs({ rows = false, ...props }: Props) {
+  const inputs = <Inputs {...props} />
+  return (
+    <div className={rows ? undefined : css.grid} data-advice>
+      {rows ? <FieldRows>{inputs}</FieldRows> : inputs}
+    </div>
+  )
+}
+
+function Inputs({ questions, said, set, known = {}, open = [], focus, warnings, offers = {} }: Props) {
   const { t, label } = useWords(receptionTexts)
   const labelOf = useQuestionLabel()
   const now = useNow()
@@ -54,7 +66,7 @@ export function AnswerInputs({ questions, said, set, known = {}, open = [], focu
     return warning && label(warning.message)
   }
   return (
-    <div className={css.grid} data-advice>
+    <>
       {questions.map((question) => {
         const { name, type, list, year, person } = question.field
         const typed = said[name] ?? ''
@@ -103,7 +115,7 @@ export function AnswerInputs({ questions, said, set, known = {}, open = [], focu
           />
         )
       })}
-    </div>
+    </>
   )
 }
 

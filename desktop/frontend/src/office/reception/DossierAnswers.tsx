@@ -1,6 +1,6 @@
 // A saved dossier's answers: what is still open, what was said, and a form to change them.
 import { Button } from '@mantine/core'
-import { useState } from 'react'
+import { useRef, useState, type KeyboardEvent } from 'react'
 import { useSaveValues, useSchema } from '../../base/api/queries'
 import type { Collection, Rec } from '../../base/api/types'
 import { dotted, lowerFirst } from '../../base/format/text'
@@ -10,8 +10,11 @@ import { codeText } from '../../feature/fields/FieldValue'
 import { useWords } from '../../base/i18n'
 import { useNow } from '../../base/api/useNow'
 import { listOf } from '../../base/schema/fields'
-import { FormDialog } from '../../base/ui/Form'
+import { Form, FormDialog } from '../../base/ui/Form'
 import { focusHeading } from '../../base/ui/focus'
+import { Card } from '../../base/ui/Page'
+import { isEscapeTaken } from '../../base/ui/shortcuts'
+import { useEditedApart } from '../../feature/record/Editing'
 import { Facts } from '../../feature/record/Facts'
 import { OutstandingItem } from '../../feature/record/Outstanding'
 import view from '../../feature/record/view.module.css'
@@ -39,6 +42,8 @@ export function DossierAnswers({ collection, record, readOnly }: Props) {
   const labelOf = useQuestionLabel()
   const schema = useSchema().data
   const [editing, setEditing] = useState(false)
+  useEditedApart(editing && !readOnly)
+  const link = useRef<HTMLButtonElement>(null)
   const questions = questionsIn(collection, record.values)
   const unread = unreadLines(collection, record.values)
   if (schema === undefined || questions.length + unread.length === 0) return null
@@ -46,9 +51,20 @@ export function DossierAnswers({ collection, record, readOnly }: Props) {
   const shown = questions.filter(({ field }) => open.includes(field) || typedAnswer(field, record.values) !== '')
   const warningsOn = ({ field }: Question) =>
     record.flags.filter(({ fields }) => fields[0] === field.name || fields[0] === field.year)
+  const close = () => {
+    setEditing(false)
+    setTimeout(() => link.current?.focus())
+  }
+  if (editing && !readOnly) return <AnswersForm collection={collection} record={record} close={close} inPlace />
   const edit = !readOnly && questions.length > 0 && (
-    <button type="button" className={view.link} onClick={() => setEditing(true)}>
-      {t(shown.length === 0 ? 'reception.answer' : 'answers.edit')}
+    <button
+      ref={link}
+      type="button"
+      className={view.link}
+      aria-label={`${t('record.edit')}: ${t('answers.title')}`}
+      onClick={() => setEditing(true)}
+    >
+      {t('record.edit')}
     </button>
   )
   return (
@@ -70,7 +86,6 @@ export function DossierAnswers({ collection, record, readOnly }: Props) {
         ))}
       </Facts>
       {unread.length > 0 && <AsWritten lines={unread} />}
-      {editing && <AnswersDialog collection={collection} record={record} close={() => setEditing(false)} />}
     </>
   )
 }
@@ -97,7 +112,7 @@ export function OpenAnswers({ collection, record, readOnly }: Props) {
           {open.map((question) => lowerFirst(labelOf(question))).join('; ')}
         </OutstandingItem>
       )}
-      {editing && <AnswersDialog collection={collection} record={record} close={close} />}
+      {editing && <AnswersForm collection={collection} record={record} close={close} />}
     </>
   )
 }
@@ -116,8 +131,17 @@ function AsWritten({ lines }: { lines: string[] }) {
   )
 }
 
+type FormProps = Omit<Props, 'readOnly'> & {
+  close: () => void
+  /** It stands in place of the answers' section, and not in a dialog. */
+  inPlace?: boolean
+}
+
+const focusFirst = (form: HTMLFormElement | null) =>
+  (form?.querySelector<HTMLElement>('[data-autofocus]') ?? form?.querySelector('input'))?.focus()
+
 /** Saves only the answers that were typed in, on the version that it opened with, so a colleague's answers stay. */
-function AnswersDialog({ collection, record: current, close }: Omit<Props, 'readOnly'> & { close: () => void }) {
+function AnswersForm({ collection, record: current, close, inPlace = false }: FormProps) {
   const { t } = useWords(receptionTexts)
   const notice = useNotice()
   const now = useNow() ?? 0
@@ -155,18 +179,11 @@ function AnswersDialog({ collection, record: current, close }: Omit<Props, 'read
     draft.saved()
     close()
   }
-  return (
-    <FormDialog
-      title={t('answers.title')}
-      size="lg"
-      onClose={close}
-      mutation={save}
-      draft={draft}
-      errors={tried ? errors : []}
-      onSubmit={submit}
-    >
+  const fields = (
+    <>
       <p className={css.small}>{t('answers.noneHint')}</p>
       <AnswerInputs
+        rows={inPlace}
         questions={questions}
         focus={record.unanswered?.[0]}
         said={{ ...stored, ...typed }}
@@ -174,6 +191,18 @@ function AnswersDialog({ collection, record: current, close }: Omit<Props, 'read
         warnings={preview?.warnings ?? []}
       />
       {unread.length > 0 && <AsWritten lines={unread} />}
-    </FormDialog>
+    </>
+  )
+  const form = { mutation: save, draft, errors: tried ? errors : [], onSubmit: submit, children: fields }
+  if (!inPlace) return <FormDialog title={t('answers.title')} size="lg" onClose={close} {...form} />
+  const closeOnEscape = (event: KeyboardEvent) => {
+    if (event.key !== 'Escape' || isEscapeTaken()) return
+    event.preventDefault()
+    close()
+  }
+  return (
+    <Card title={t('answers.title')}>
+      <Form ref={focusFirst} rows onCancel={close} onKeyDown={closeOnEscape} {...form} />
+    </Card>
   )
 }

@@ -12,22 +12,29 @@ import { useWords } from '../../base/i18n'
 import { procedureText } from '../../base/i18n/procedures'
 import { useNow } from '../../base/api/useNow'
 import { FormDialog } from '../../base/ui/Form'
-import { Facts } from '../../feature/record/Facts'
-import { dossierTexts } from '../dossier/texts'
+import { EditableFacts } from '../../feature/record/Editing'
+import type { Section } from '../../feature/record/shownFields'
 import { FeeInputs } from './FeeInputs'
 import { feeValues, lacksAmount, type FeeDraft, type FeeFields } from './payment'
 import css from '../../feature/record/view.module.css'
 import { Refunds } from '../cash/Refunds'
 import { usePreview } from './usePreview'
 import type { Preview } from './calls'
+import { useRecordTitle } from '../../feature/record/RecordFrame'
 import { titleOf } from '../../feature/record/naming'
 import { receptionTexts } from './texts'
 
 type Props = { collection: Collection; record: Rec; readOnly: boolean }
 
 /** `children` are the lines about the papers, which share the fee's section. */
-export function DossierFee({ collection, record, readOnly, children }: Props & { children?: ReactNode }) {
-  const { t } = useWords(receptionTexts, dossierTexts)
+export function DossierFee({
+  collection,
+  record,
+  readOnly,
+  section,
+  children,
+}: Props & { section: Section; children?: ReactNode }) {
+  const { t } = useWords(receptionTexts)
   const { money } = useMoney()
   const [editing, setEditing] = useState(false)
   const fields = collection.fee
@@ -35,7 +42,7 @@ export function DossierFee({ collection, record, readOnly, children }: Props & {
   const values = Object.fromEntries(Object.entries(record.values).filter(([name]) => name !== fields?.exemption))
   const preview = usePreview(collection.id, values, fields !== undefined && !readOnly)
   const fixed = useWithheld(collection.id, 'fee')
-  if (fields === undefined) return <Facts>{children}</Facts>
+  if (fields === undefined) return <EditableFacts section={section}>{children}</EditableFacts>
   const text = (name: string) => String(record.values[name] ?? '')
   const amount = text(fields.amount) === '' ? null : Number(text(fields.amount))
   const paid = text(fields.paid) !== ''
@@ -47,7 +54,7 @@ export function DossierFee({ collection, record, readOnly, children }: Props & {
     </button>
   )
   return (
-    <Facts title={t('dossier.papersAndFee')} aside={button} data-fee={amount ?? ''} data-paid={paid}>
+    <EditableFacts section={section} data-fee={amount ?? ''} data-paid={paid}>
       {children}
       <div>
         <dt>{t('fee.title')}</dt>
@@ -63,6 +70,7 @@ export function DossierFee({ collection, record, readOnly, children }: Props & {
             ]
               .filter(Boolean)
               .map((part) => ` · ${String(part)}`)}
+            {button && <> · {button}</>}
           </p>
           {quoted !== null && quoted !== amount && text(fields.exemption) === '' && (
             <p className={css.quiet}>
@@ -82,7 +90,7 @@ export function DossierFee({ collection, record, readOnly, children }: Props & {
           )}
         </dd>
       </div>
-    </Facts>
+    </EditableFacts>
   )
 }
 
@@ -99,6 +107,7 @@ function FeeDialog({ collection, record: current, fields, preview, paying, close
   const now = useNow()
   const officer = useSignedIn()?.officer.name
   const [record] = useState(current)
+  const { title, subtitle } = useRecordTitle({ collection, record })
   const text = (name: string) => String(record.values[name] ?? '')
   const stored: FeeDraft = {
     amount: text(fields.exemption) === '' ? text(fields.amount) : '',
@@ -144,13 +153,14 @@ function FeeDialog({ collection, record: current, fields, preview, paying, close
   }
   return (
     <FormDialog
-      title={t('fee.title')}
+      title={dotted(t('fee.title'), title)}
       onClose={close}
       mutation={save}
       draft={kept}
       disabled={now === null || officer === undefined || lacksAmount(draft, quoted)}
       onSubmit={submit}
     >
+      {subtitle !== '' && <p>{subtitle}</p>}
       <FeeInputs
         collection={collection}
         draft={draft}

@@ -256,8 +256,8 @@ it('shows what is open and what can’t be read, and saves only the answer that 
   await screen.findByText('Trẻ sinh ngày: rằm tháng mười')
   screen.getByText('Bến Hạ')
   expect(screen.getByText('Họ tên mẹ').nextSibling?.textContent).toBe('chưa ghi')
-  await userEvent.click(screen.getByRole('button', { name: 'Đổi câu trả lời' }))
-  await userEvent.type(within(screen.getByRole('dialog')).getByLabelText(/^Họ tên mẹ/), 'không có{Enter}')
+  await userEvent.click(screen.getByRole('button', { name: 'Sửa: Nội dung khai' }))
+  await userEvent.type(screen.getByLabelText(/^Họ tên mẹ/), 'không có{Control>}{Enter}{/Control}')
   expect(change.mock.calls[0]?.[2].values).toEqual({ TenMe: 'không có' })
 })
 
@@ -285,7 +285,10 @@ it('copies no choice and no fee of 0 to the portal', () => {
 
 async function editFee(values: Values, button: string) {
   const change = vi.fn<FakeApi['change']>(() => Promise.resolve(stored))
-  await draw(<DossierFee collection={dossiers} record={boat(values)} readOnly={false} />, { api: fakeApi({ change }) })
+  await draw(
+    <DossierFee section={{ label: null, fields: [] }} collection={dossiers} record={boat(values)} readOnly={false} />,
+    { api: fakeApi({ change }) },
+  )
   await userEvent.click(screen.getByRole('button', { name: button }))
   return async () => {
     await userEvent.click(screen.getByRole('button', { name: 'Lưu' }))
@@ -309,9 +312,12 @@ it('keeps the reason for an exemption as a draft, and saves it on the version th
   const change = vi.fn<FakeApi['change']>(() => Promise.resolve(stored))
   const open = async (version: string) => {
     const record = boat({ Phi: 8000 }, { version })
-    await draw(<DossierFee collection={dossiers} record={record} readOnly={false} />, {
-      api: fakeApi({ ...calls, change }),
-    })
+    await draw(
+      <DossierFee section={{ label: null, fields: [] }} collection={dossiers} record={record} readOnly={false} />,
+      {
+        api: fakeApi({ ...calls, change }),
+      },
+    )
     await userEvent.click(screen.getByRole('button', { name: 'Thu phí' }))
   }
   await open('first')

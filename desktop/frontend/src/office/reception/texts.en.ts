@@ -3,7 +3,6 @@ import type { receptionTexts } from './texts'
 export default {
   answers: {
     title: 'Answers',
-    edit: 'Change the answers',
     none: 'not entered',
     noneHint: 'If there is none, write “none”.',
     asWritten: 'Kept as it was written:',

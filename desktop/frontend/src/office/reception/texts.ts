@@ -3,7 +3,6 @@ import { defineTexts } from '../../base/i18n/catalogue'
 export const receptionTexts = defineTexts({
   answers: {
     title: 'Nội dung khai',
-    edit: 'Đổi câu trả lời',
     none: 'chưa ghi',
     noneHint: 'Nếu không có, ghi “không có”.',
     asWritten: 'Giữ nguyên như đã ghi:',
