@@ -2,6 +2,7 @@
 import { Button } from '@mantine/core'
 import { createContext, useContext, useState, type ComponentProps, type ReactNode } from 'react'
 import { createPortal } from 'react-dom'
+import { useFirstAnswers } from '../api/settled'
 import { Link } from './router'
 import { useWords } from '../i18n'
 import { Heading } from './Heading'
@@ -46,8 +47,9 @@ export function Page<Data>(props: PageProps & Content<Data>) {
   const { title, tabTitle = title, lead, actions, back, width = 'normal', focus = true, className = '' } = props
   const data = Object.fromEntries(Object.entries(props).filter(([name]) => name.startsWith('data-')))
   const [end, setEnd] = useState<HTMLElement | null>(null)
+  const isRead = useFirstAnswers()
   return (
-    <div className={`${css.page} ${className}`} data-width={width} {...data}>
+    <div className={`${css.page} ${className}`} data-width={width} data-unread={!isRead || undefined} {...data}>
       <div className={css.head} data-search={Boolean(props.search) || undefined}>
         <div className={css.title}>
           {back !== undefined && (
