@@ -80,6 +80,7 @@ const scenes = [
       await page.getByRole('region', { name: 'So sánh các xã' }).locator('[data-commune]').nth(119).waitFor()
       await accessible(page, 'ranking')
       await page.locator('[data-coverage] [data-caveats]').click()
+      await page.getByRole('dialog').getByText('Các xã chưa đủ số liệu').click()
       const links = page.getByRole('dialog').locator('a[data-row]')
       await links.first().waitFor()
       const gaps = await links.evaluateAll((all) => all.map((link) => link.dataset.row))

@@ -18,6 +18,7 @@ let chairman
 /** Returns what waits behind the page's link to how it counts. */
 async function method(page) {
   await page.locator('[data-caveats]').click()
+  await page.locator('[role="dialog"] details').evaluateAll((topics) => topics.forEach((one) => (one.open = true)))
   const text = await page.getByRole('dialog').innerText()
   await page.keyboard.press('Escape')
   return text

@@ -10,7 +10,7 @@ import { dotted } from '../../base/format/text'
 import { showDate, showMoment } from '../../base/format/time'
 import { Value } from '../overview/Cards'
 import css from '../overview/kpi.module.css'
-import { Mark, Paragraphs } from '../overview/Method'
+import { Mark, Paragraphs, Topic } from '../overview/Method'
 import { periodText, showPeriod } from '../overview/periods'
 import { useFigures, withQuery } from '../overview/queries'
 import { ReachLine } from '../overview/Reach'
@@ -159,7 +159,11 @@ function EffectMethod({ directive }: Props) {
   const atCentre = useAtCentre()
   const covers = (atCentre || directive.from_centre) && t(atCentre ? 'relay.coversProvinces' : 'relay.coversCommunes')
   const verdicts = directive.effects.map((one) => `${label(one.figure.label)}. ${verdict(directive, one, words)}`)
-  return <Paragraphs texts={[covers, ...verdicts, t('directives.lineKey')]} />
+  return (
+    <Topic title={t('directives.effectTopic')} open>
+      <Paragraphs texts={[covers, ...verdicts, t('directives.lineKey')]} />
+    </Topic>
+  )
 }
 
 /** A group of units, or at the centre one province. */

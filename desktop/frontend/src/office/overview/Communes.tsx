@@ -12,7 +12,7 @@ import { Value } from './Cards'
 import { useCoverText } from './Cover'
 import { gapText } from './Coverage'
 import css from './kpi.module.css'
-import { Paragraphs } from './Method'
+import { Paragraphs, Topic } from './Method'
 import { periodText, showPeriod } from './periods'
 import { useFigures, withQuery, type Ask } from './queries'
 import { apartText, rank, rankedValue, type Ranked } from './rank'
@@ -193,7 +193,11 @@ export function Communes({ ask, aside, ...compared }: Compared & { ask: Ask; asi
 /** For the page's `Method`: which units get no rank. */
 export function RankingMethod() {
   const { t } = useWords(overviewTexts)
-  return <Paragraphs texts={[`${t('figures.ranking.whyApart')} ${t('figures.ranking.needsData')}`]} />
+  return (
+    <Topic title={t('figures.topics.ranking')}>
+      <Paragraphs texts={[t('figures.ranking.whyApart'), t('figures.ranking.needsData')]} />
+    </Topic>
+  )
 }
 
 /** Names the one commune that a province's page is about, and leads back to all. */

@@ -10,18 +10,15 @@ import { ExportTasks } from '../exports/ExportTasks'
 import { Beside } from '../../base/ui/Beside'
 import { Table, type Column } from '../../base/ui/Table'
 import { Judged, Value } from './Cards'
-import { sentences, useChangeWords } from './changeWords'
 import { Communes, OneCommune, RankingMethod } from './Communes'
 import { FigureMap } from './FigureMap'
 import { Graph } from './Graph'
 import css from './kpi.module.css'
-import { Paragraphs } from './Method'
 import { PeriodButton } from './PeriodPicker'
 import { recent, useFigures, useQuestion, withQuery } from './queries'
 import { ReachLine, useLacks } from './Reach'
 import { Rows } from './Rows'
 import { Awaited, Panel, Sheet } from './Sheet'
-import { Source } from './Source'
 import { Split } from './Split'
 import { useFigureWords } from './words'
 import { type Explanation, type Question, overviewCalls } from './calls'
@@ -70,8 +67,14 @@ export function FigurePage({ id }: { id: string }) {
     <Sheet
       title={dotted(capital(label(card.label)), only ? label(only.label) : question.key)}
       lead={
-        <ReachLine reach={figure.reach} cards={[card]} compared={figure}>
-          <Definition figure={figure} />
+        <ReachLine
+          reach={figure.reach}
+          cards={[card]}
+          chosen={card.id}
+          question={question}
+          explained={figure}
+          compared={figure}
+        >
           {whole && <RankingMethod />}
         </ReachLine>
       }
@@ -109,38 +112,6 @@ function Trend({ figure: { card, periods, reach } }: { figure: Explanation }) {
         <small data-usual={usual.verdict}>{t(`figures.changes.usual.${usual.back ? 'back' : usual.verdict}`)}</small>
       )}
     </div>
-  )
-}
-
-/** For the page's `Method`: what the figure means, how it was judged, and its formula. */
-function Definition({ figure }: { figure: Explanation }) {
-  const { t, number, range, judgedValue } = useChangeWords()
-  const { card, change } = figure
-  const { usual } = card
-  const value = usual && judgedValue(usual, card)
-  return (
-    <>
-      <Source of={figure} />
-      <Paragraphs
-        texts={[
-          card.target !== null && `${capital(t('figures.target', { value: number(card.target, card.unit) }))}.`,
-          usual &&
-            sentences(
-              usual.left_out > 0 && t('figures.changes.leftOut', { n: usual.left_out }),
-              value && `${value}.`,
-              t(`figures.changes.usual.${usual.back ? 'back' : usual.verdict}`),
-              range(usual, card),
-            ),
-          change && card.unit === 'percent' && t('figures.changes.contributionIs'),
-        ]}
-      />
-      <details className={css.formula}>
-        <summary>{t('figures.definition', { version: figure.pack })}</summary>
-        <pre lang="en">
-          {figure.parts.map((part) => [`${part.id} (${part.file})`, ...part.definition].join('\n  ')).join('\n')}
-        </pre>
-      </details>
-    </>
   )
 }
 

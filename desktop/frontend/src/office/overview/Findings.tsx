@@ -10,7 +10,7 @@ import { Name } from './Cards'
 import { sentences, useChangeWords } from './changeWords'
 import { Graph } from './Graph'
 import css from './kpi.module.css'
-import { Mark, Paragraphs } from './Method'
+import { Mark, Paragraphs, Topic } from './Method'
 import { periodText, showPeriod } from './periods'
 import { useFigures, withQuery } from './queries'
 import { meets } from './words'
@@ -36,7 +36,11 @@ export function FindingsMethod() {
   const { t } = useChangeWords()
   const { data, lacks } = useFindings()
   return (
-    data && <Paragraphs texts={[sentences(t('figures.changes.how', { period: showPeriod(data.period) }), ...lacks)]} />
+    data && (
+      <Topic title={t('figures.topics.findings')}>
+        <Paragraphs texts={[t('figures.changes.how', { period: showPeriod(data.period) }), ...lacks]} />
+      </Topic>
+    )
   )
 }
 

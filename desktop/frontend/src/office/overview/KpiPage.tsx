@@ -18,6 +18,7 @@ import { FigureMap } from './FigureMap'
 import { Findings, FindingsMethod } from './Findings'
 import { Folded } from './Folded'
 import css from './kpi.module.css'
+import { Topic } from './Method'
 import { Overdue } from './MorningPage'
 import { overviewPaths } from './paths'
 import { PeriodButton } from './PeriodPicker'
@@ -66,8 +67,18 @@ export function KpiPage() {
     </div>
   )
   const lead = data && (
-    <ReachLine reach={data.reach} cards={[...cards, ...grouped]} compared={data}>
-      <Source of={data} />
+    <ReachLine
+      reach={data.reach}
+      cards={[...cards, ...grouped]}
+      chosen={whole ? card?.id : undefined}
+      question={question}
+      compared={data}
+    >
+      {(data.note.vi !== '' || data.source !== '') && (
+        <Topic title={t('figures.topics.set')}>
+          <Source of={data} />
+        </Topic>
+      )}
       {whole && <RankingMethod />}
       {withFindings && <FindingsMethod />}
       {withGap && <CatchingUpMethod province={question.commune} />}

@@ -7,9 +7,11 @@ import type { Translate } from '../../base/i18n'
 import { Gaps } from './Coverage'
 import { useRollbackDoubt } from '../../machine/rollback/useRollback'
 import css from './kpi.module.css'
-import { Method, Paragraphs } from './Method'
+import { FigureTopic } from './FigureTopic'
+import { Method, Topic } from './Method'
+import { recent } from './queries'
 import { isShortened, showPeriod } from './periods'
-import type { Card, Period, Reach } from './calls'
+import type { Card, Explanation, Period, Question, Reach } from './calls'
 import type { overviewTexts } from './texts'
 
 function missingText(
@@ -52,15 +54,20 @@ export function useLacks(reach: Reach, directed = false): string[] {
 type Props = {
   reach: Reach
   cards?: Card[]
+  /** The id of the card that she came from, at which the method opens. */
+  chosen?: string | undefined
+  question?: Question
+  explained?: Explanation
   directed?: boolean
   compared?: { period: Period; before: Period }
-  /** What else the page has to say about how it counts. */
+  /** Further `Topic`s. */
   children?: ReactNode
 }
 
 /** Stands beside a page's title. A province and the centre count communes, and an office its own machines. */
-export function ReachLine({ reach, cards = [], directed = false, compared, children }: Props) {
-  const { t, label, bounds, judgedValue, direction } = useChangeWords()
+export function ReachLine(props: Props) {
+  const { reach, cards = [], chosen, question = recent, explained, directed = false, compared, children } = props
+  const { t, label, bounds } = useChangeWords()
   const { coverage, machines, missing, unread, undecided = 0 } = reach
   const mergers = reach.mergers ?? []
   const doubt = useRollbackDoubt()
@@ -77,15 +84,12 @@ export function ReachLine({ reach, cards = [], directed = false, compared, child
   const short = coverage
     ? t(doubt ? 'rollback.communes' : 'figures.coverage.short', counts)
     : !doubt && all > 1 && t('figures.reach.short', counts)
-  const ofCard = (card: Card) => {
-    const { usual } = card
-    const value = usual !== undefined && usual.direction !== 0 && judgedValue(usual, card)
-    const said = [bounds(card.now, card.unit), usual && value && `${value}, ${direction(usual)}`].filter(Boolean)
-    return said.length > 0 && `${label(card.label)} – ${said.join('. ')}.`
-  }
+  const hasCaveat = ({ now, unit, usual }: Card) => Boolean(bounds(now, unit)) || Boolean(usual?.direction)
+  const topicOf = (card: Card) => (
+    <FigureTopic key={card.id} card={card} open={card.id === chosen} question={question} explained={explained} />
+  )
   const caveats = [
     ...lacks,
-    sentences(...cards.map(ofCard)),
     reach.portal_list_ms !== undefined &&
       t(coverage ? 'figures.reach.portalLists' : 'figures.reach.portalList', { day: showDay(reach.portal_list_ms) }),
     reach.no_channel !== undefined && t('figures.reach.noChannel', { n: reach.no_channel }),
@@ -99,14 +103,24 @@ export function ReachLine({ reach, cards = [], directed = false, compared, child
   return (
     <div className={css.reach} data-coverage={complete ? 'complete' : 'incomplete'}>
       <span title={country?.line ?? line}>{country?.short ?? short}</span>
-      <Method marked={caveats.some(Boolean)}>
-        <Paragraphs texts={[...new Set([country?.line ?? line, ...(country?.caveats ?? []), periods, ...caveats])]} />
-        {children}
+      <Method marked={caveats.some(Boolean) || cards.some(hasCaveat)}>
+        {cards.filter(({ id }) => id === chosen).map(topicOf)}
+        <Topic title={t('figures.topics.reach')} open>
+          <ul className={css.facts}>
+            {[...new Set([country?.line ?? line, ...(country?.caveats ?? []), periods, ...caveats])].map(
+              (text) => text && <li key={text}>{text}</li>,
+            )}
+          </ul>
+        </Topic>
         {coverage && lacking > 0 && (
           <div className={css.screenOnly}>
-            <Gaps gaps={coverage.gaps} />
+            <Topic title={t('figures.topics.gaps')} value={String(lacking)}>
+              <Gaps gaps={coverage.gaps} />
+            </Topic>
           </div>
         )}
+        {children}
+        {[...new Map(cards.map((card) => [card.id, card])).values()].filter(({ id }) => id !== chosen).map(topicOf)}
       </Method>
     </div>
   )

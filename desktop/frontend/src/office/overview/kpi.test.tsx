@@ -80,7 +80,7 @@ it('keeps all caveats behind one link', async () => {
   await draw(<ReachLine reach={reach} cards={[card]} />, { language: 'en' })
   fireEvent.click(screen.getByRole('button', { name: 'Method and caveats' }))
   expect((await screen.findByRole('dialog')).textContent).toMatch(
-    /Damaged.*2.*80.*88.*await a decision.*3.*A joined B. C joined D./,
+    /Damaged.*2.*await a decision.*3.*A joined B. C joined D.*80.*88/,
   )
 })
 
@@ -90,6 +90,25 @@ it.each([0, 20])('says why the centre’s ranges are wide only if saves are miss
     language: 'en',
   })
   expect(screen.queryAllByText(/which communes those saves belong to.*wider/)).toHaveLength(Math.sign(unsent))
+})
+
+it('opens the method at the figure that she came from, and reads no other until it is unfolded', async () => {
+  const reach = { as_of_ms: 0, machines: 1, missing: [], unsent: 0, unread: 0 }
+  const cards = ['first', 'second'].map((id) => {
+    return { ...figure, id, label: { vi: id, en: id }, now: known(84), before: known(80), target: null, trend: [] }
+  })
+  const explainFigure = vi.fn((id: string) => {
+    const note = { vi: `Nghĩa của ${id}`, en: '' }
+    return Promise.resolve({ card: cards[0], note, source: '', parts: [] } as unknown as Explanation)
+  })
+  await draw(<ReachLine reach={reach} cards={cards} chosen="second" />, { api: fakeApi({ explainFigure }) })
+  expect(explainFigure).not.toHaveBeenCalled()
+  fireEvent.click(screen.getByRole('button', { name: 'Cách tính' }))
+  await screen.findByText('Nghĩa của second')
+  expect(screen.getByRole('dialog').querySelector('details[open] summary')?.textContent).toMatch(/^Second/)
+  expect(explainFigure).toHaveBeenCalledTimes(1)
+  fireEvent.click(screen.getByText('First'))
+  await screen.findByText('Nghĩa của first')
 })
 
 it('has no mark without a caveat', async () => {

@@ -67,6 +67,13 @@ export default {
     to: 'To',
     split: 'Split by',
     why: 'Method',
+    topics: {
+      reach: 'What the figures cover',
+      gaps: 'Communes with incomplete figures',
+      set: 'Where this set of figures is from',
+      ranking: 'How the ranking is made',
+      findings: 'What counts as unusual',
+    },
     whyAndLacks: 'Method and caveats',
     parts: 'Made up of',
     mark: 'Incomplete: see why',

@@ -62,6 +62,13 @@ export const overviewTexts = defineTexts({
     to: 'Đến ngày',
     split: 'Chia theo',
     why: 'Cách tính',
+    topics: {
+      reach: 'Số liệu gồm những gì',
+      gaps: 'Các xã chưa đủ số liệu',
+      set: 'Nguồn của bộ chỉ số',
+      ranking: 'Cách xếp hạng',
+      findings: 'Thế nào là bất thường',
+    },
     whyAndLacks: 'Cách tính và lưu ý',
     parts: 'Thành phần',
     mark: 'Số liệu chưa đủ: xem lý do',

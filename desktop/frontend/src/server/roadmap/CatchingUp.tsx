@@ -1,7 +1,7 @@
 // Whether the hardest places are catching up, in the country or in the province with a code.
 import { plusDays, showDate } from '../../base/format/time'
 import { Chart } from '../../base/ui/Chart'
-import { Mark, Paragraphs } from '../../office/overview/Method'
+import { Mark, Paragraphs, Topic } from '../../office/overview/Method'
 import { difference, useFigureWords } from '../../office/overview/words'
 import { countedPeriod, freshOnes, groups, type Group } from './progress'
 import { useProgress } from './queries'
@@ -50,7 +50,14 @@ function useGap(province: string | undefined) {
 /** For the page's `Method`. */
 export function CatchingUpMethod({ province }: Props) {
   const gap = useGap(province)
-  return gap && <Paragraphs texts={[[gap.values, ...gap.lacks].filter(Boolean).join(' ')]} />
+  const { t } = useFigureWords(roadmapTexts)
+  return (
+    gap && (
+      <Topic title={t('progress.region_iii')}>
+        <Paragraphs texts={[gap.values, ...gap.lacks]} />
+      </Topic>
+    )
+  )
 }
 
 export function CatchingUp({ province }: Props) {

@@ -5,6 +5,7 @@ import { Bar } from '../../base/ui/Chart'
 import { Card } from '../../base/ui/Page'
 import { ProblemNote } from '../../base/ui/ProblemNote'
 import { Link } from '../../base/ui/router'
+import { Paragraphs, Topic } from '../../office/overview/Method'
 import { Table, type Column } from '../../base/ui/Table'
 import { roadmapPaths } from './paths'
 import { useProgress } from './queries'
@@ -22,7 +23,7 @@ export function Phases({ phases, counts, hardest, linked = false }: Props) {
     id,
     header,
     kind: 'number',
-    width: linked ? 'fit' : '6.6em',
+    width: 'fit',
     cell: (_, i) => showCount(of[i] ?? 0, language),
   })
   const columns: Column<Phase>[] = [
@@ -30,7 +31,7 @@ export function Phases({ phases, counts, hardest, linked = false }: Props) {
     {
       id: 'bar',
       header: '',
-      width: '28%',
+      width: linked ? '28%' : '18%',
       cell: (_, i) => <Bar value={counts[i] ?? 0} most={Math.max(...counts)} />,
     },
     number('communes', t('progress.communes'), counts),
@@ -55,9 +56,8 @@ export function CountryPhases({ linked = false }: { linked?: boolean }) {
 export function Criteria({ phases }: { phases: Phase[] }) {
   const { t, label } = useWords(roadmapTexts)
   return phases.map((phase, i) => (
-    <p key={i}>
-      <b>{`${i + 1} · ${label(phase.label)}.`}</b>{' '}
-      {phase.proof.map((check) => `${label(check.label)}: ${bounds(check, t)}`).join(' · ')}
-    </p>
+    <Topic key={i} title={`${i + 1} · ${label(phase.label)}`} open>
+      <Paragraphs texts={phase.proof.map((check) => `${label(check.label)}: ${bounds(check, t)}`)} />
+    </Topic>
   ))
 }
