@@ -49,6 +49,7 @@ async function play(centre, { page, base }) {
   await page.getByRole('button', { name: /^Gửi \d+ hồ sơ/ }).click()
   await as.toSection(centre, 'Hồ sơ tỉnh gửi')
   await centre.page.locator('main tbody tr', { hasText: 'Xã Bảo Lâm' }).first().waitFor()
+  await centre.page.getByRole('columnheader', { name: 'Ngày giải quyết' }).waitFor()
   await look(centre.page, 'centre-records')
   await as.toSection(centre, 'Tổng quan')
   await centre.page.locator('tr[data-commune="04"]', { hasText: /\d+ \/ 56/ }).waitFor()

@@ -27,6 +27,7 @@ import { holderText } from '../record/holder'
 import { recordTexts } from '../record/texts'
 import { SubjectLine, WorkTable, type Work, type WorkColumns } from '../record/WorkTable'
 import css from './list.module.css'
+import { withSentFields } from './sentFields'
 import { listTexts } from './texts'
 import { useSelection, type Selection } from './useSelection'
 
@@ -50,7 +51,8 @@ const selectPx = 40
 const leastSharePx = 50
 
 export function RecordTable(props: Props) {
-  const { schema, collection, records, whole, selection, sort, onSort, onOpen, empty, footer } = props
+  const { schema, whole, selection, sort, onSort, onOpen, empty, footer } = props
+  const { collection, records } = withSentFields(props.collection, props.records)
   const { label } = useWords()
   const select = useSelection(records, selection)
   const columns = useColumns({ schema, collection }, records)
@@ -144,7 +146,7 @@ const isDate = ({ type }: Field) => type === 'date' || type === 'datetime'
 /** The pixels that a day, a number or an answer needs. A text has no such width. */
 function pixelsOf({ code }: Collection, field: Field): number | undefined {
   if (field.name === code) return 120
-  if (isDate(field)) return field.type === 'date' ? 110 : 134
+  if (isDate(field)) return field.type === 'date' ? 110 : 142
   if (isNumber(field)) return field.type === 'integer' ? 76 : 116
   return field.type === 'bool' ? 90 : undefined
 }

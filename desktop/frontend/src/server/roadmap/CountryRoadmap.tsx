@@ -10,6 +10,7 @@ import { Card, Page } from '../../base/ui/Page'
 import { ProblemNote } from '../../base/ui/ProblemNote'
 import { Reading } from '../../base/ui/Reading'
 import { Table, type Column } from '../../base/ui/Table'
+import { Tabs } from '../../base/ui/Tabs'
 import { TableExport } from '../../base/ui/TableExport'
 import { Method } from '../../office/overview/Method'
 import { CatchingUp, CatchingUpMethod } from './CatchingUp'
@@ -19,7 +20,7 @@ import { useProgress } from './queries'
 import css from './roadmap.module.css'
 import { SplitTable } from './Split'
 import { TargetDialog, TargetTable } from './Targets'
-import type { CommuneCounts, ProvinceProgress, RoadmapProgress } from './calls'
+import type { CommuneCounts, ProvinceProgress, RegionSplit, RoadmapProgress } from './calls'
 import { roadmapTexts } from './texts'
 
 export function CountryRoadmap() {
@@ -65,17 +66,18 @@ export function CountryRoadmap() {
   )
 }
 
-function Provinces({ page, open }: { page: RoadmapProgress; open: (code: string) => void }) {
+/** The provinces' columns, which count all communes or only those of region III. */
+function useColumns(page: RoadmapProgress, onlyHardest: boolean): Column<ProvinceProgress>[] {
   const { t, language } = useWords(roadmapTexts)
-  /** All communes, with those of region III in a second line, or in an export in a second column. */
+  const counted = ({ region_iii: hardest, others }: RegionSplit) => (onlyHardest ? [hardest] : [hardest, others])
+  /** An export has the communes of region III in a second column. */
   const count = (id: string, header: string, of: (counts: CommuneCounts) => number): Column<ProvinceProgress>[] => [
     {
       id,
       header,
       kind: 'number',
       sortable: 'desc',
-      value: ({ split }) => split && of(split.region_iii) + of(split.others),
-      detail: ({ split }) => split && split.region_iii.communes > 0 && `III: ${of(split.region_iii)}`,
+      value: ({ split }) => split && counted(split).reduce((sum, counts) => sum + of(counts), 0),
     },
     {
       id: `${id}/hardest`,
@@ -91,10 +93,11 @@ function Provinces({ page, open }: { page: RoadmapProgress; open: (code: string)
       `${checkText(page.phases, most.check, t, language)} (${most.n} ${t('roadmap.communes', { count: most.n })})`
     )
   }
-  const columns: Column<ProvinceProgress>[] = [
+  return [
     {
       id: 'name',
       header: t('progress.province'),
+      width: '16%',
       sortable: 'asc',
       value: ({ name }) => name,
       detail: ({ split, day, stale, differs, own_roadmap: own }) =>
@@ -117,11 +120,7 @@ function Provinces({ page, open }: { page: RoadmapProgress; open: (code: string)
     {
       id: 'lacks',
       header: t('progress.lacksMost'),
-      value: ({ split }) => split && lacksMost(split.region_iii, split.others),
-      detail: ({ split }) => {
-        const value = split && lacksMost(split.region_iii)
-        return value !== undefined && `III: ${value}`
-      },
+      value: ({ split }) => split && lacksMost(...counted(split)),
     },
     {
       id: 'target',
@@ -138,11 +137,29 @@ function Provinces({ page, open }: { page: RoadmapProgress; open: (code: string)
           : targets.length > 0 && !split && t('progress.unreadable'),
     },
   ]
+}
+
+function Provinces({ page, open }: { page: RoadmapProgress; open: (code: string) => void }) {
+  const { t } = useWords(roadmapTexts)
+  const [onlyHardest, setOnlyHardest] = useState(false)
+  const columns = useColumns(page, onlyHardest)
+  const exported = useColumns(page, false)
   return (
     <Card
       flush
       title={t('progress.provinces')}
-      aside={<TableExport title={t('roadmap.title')} columns={columns} rows={page.provinces} />}
+      aside={
+        <>
+          <Tabs
+            name={t('progress.provinces')}
+            options={[false, true]}
+            chosen={onlyHardest}
+            words={(only) => t(only ? 'progress.region_iii' : 'progress.allCommunes')}
+            choose={setOnlyHardest}
+          />
+          <TableExport title={t('roadmap.title')} columns={exported} rows={page.provinces} />
+        </>
+      }
     >
       <Table
         label={t('progress.provinces')}
@@ -150,7 +167,6 @@ function Provinces({ page, open }: { page: RoadmapProgress; open: (code: string)
         rows={page.provinces}
         rowKey={({ code }) => code}
         onOpen={({ code }) => open(code)}
-        footer={t('progress.legend')}
       />
     </Card>
   )

@@ -83,6 +83,16 @@ it('shows no number for a province that does not report, and the first target th
   expect((await screen.findByRole('dialog')).textContent).toMatch(/Chỉ 4 trên 6 xã khu vực III.*1 trên 2 tỉnh/)
 })
 
+it('counts all communes of a province, or only those of region III', async () => {
+  await draw(<CountryRoadmap />, { api: fakeApi({ roadmapProgress: () => Promise.resolve(page) }) })
+  const row = await screen.findByRole('row', { name: /Cao Bằng/ })
+  const communes = () => Number(row.querySelector('[data-label="Số xã"]')?.textContent)
+  const { region_iii: hardest, others } = split
+  expect(communes()).toBe(hardest.communes + others.communes)
+  await userEvent.click(screen.getByRole('button', { name: 'Khu vực III' }))
+  expect(communes()).toBe(hardest.communes)
+})
+
 it('refuses a day that does not exist, and keeps the date that was not edited', async () => {
   const setPhaseTarget = vi.fn(() => Promise.resolve(undefined))
   await draw(<TargetDialog page={page} chosen={['04']} close={() => {}} />, { api: fakeApi({ setPhaseTarget }) })

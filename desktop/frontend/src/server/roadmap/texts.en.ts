@@ -5,7 +5,7 @@ export default {
   progress: {
     region_iii: 'Region III',
     others: 'Other communes',
-    legend: 'III: those of them in region III, the most disadvantaged.',
+    allCommunes: 'All communes',
     communes: 'Communes',
     of: '{{n}} of {{all}}',
     reporting: 'Provinces that report their progress: {{n}} of the {{all}} joined.',

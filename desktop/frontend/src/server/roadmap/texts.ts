@@ -5,7 +5,7 @@ export const roadmapTexts = defineTexts({
   progress: {
     region_iii: 'Khu vực III',
     others: 'Các xã khác',
-    legend: 'III: trong đó, số xã khu vực III (đặc biệt khó khăn).',
+    allCommunes: 'Mọi xã',
     communes: 'Số xã',
     of: '{{n}} trên {{all}}',
     reporting: '{{n}} trên {{all}} tỉnh đã tham gia có báo tiến độ.',
