@@ -12,7 +12,7 @@ import { HelpDialog } from './HelpDialog'
 import { useIsLive } from '../base/api/isLive'
 import { useSupervises } from './menu'
 import { Nav } from './Nav'
-import { navigate, paths, RouteContext, type Route } from '../base/ui/router'
+import { navigate, paths, RouteContext } from '../base/ui/router'
 import { useMatchedRoute } from './routes'
 import css from './shell.module.css'
 import { useShortcuts } from '../base/ui/shortcuts'
@@ -33,7 +33,7 @@ export function Shell() {
   useShortcuts({
     '?': () => setHelp(true),
     i: () => navigate(inboxPaths.inbox),
-    ...(searched.includes(route.page) && route.part === undefined ? {} : { '/': () => navigate(bar) }),
+    '/': () => (ownSearch() === null ? navigate(bar) : ownSearch()?.focus()),
   })
   useEffect(() => {
     // In braces: newer browsers return a promise from scrollTo, which is no clean-up function.
@@ -63,8 +63,8 @@ export function Shell() {
   )
 }
 
-/** These have a search of their own, which knows the same key. Elsewhere it leads to the bar of the first page. */
-const searched: Route['page'][] = ['home', 'list', 'other', 'settings']
+/** On a page without a search of its own, the key leads to the bar of the first page. */
+const ownSearch = () => document.querySelector<HTMLElement>('main [aria-keyshortcuts="/"]')
 
 function skipToMain(event: { preventDefault: () => void }) {
   event.preventDefault()

@@ -60,6 +60,7 @@ export function LawPage() {
         <SearchField>
           <input
             ref={input}
+            aria-keyshortcuts="/"
             autoFocus
             type="search"
             name="question"
