@@ -1,6 +1,5 @@
 // Where the demo's tour stops. A step of the tour has one stop or several.
 import { paths } from '../../base/ui/router'
-import { sentRecords } from '../../feature/network/level'
 import { directivesPaths } from '../../office/directives/paths'
 import { overviewPaths } from '../../office/overview/paths'
 import { benefitsPaths } from '../../people/benefits/paths'
@@ -39,7 +38,7 @@ export const stops = [
   { id: 'morning', step: 'morning', role: 'chairman' },
   { id: 'communes', step: 'communes', role: 'province' },
   { id: 'register', step: 'communes', role: 'officer', path: ({ register }) => `${paths.list(register)}/new` },
-  { id: 'centre', step: 'loop', role: 'centre', path: () => paths.list(sentRecords) },
+  { id: 'centre', step: 'loop', role: 'centre', path: () => overviewPaths.kpi },
   {
     id: 'direct',
     step: 'loop',

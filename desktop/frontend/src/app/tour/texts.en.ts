@@ -93,8 +93,8 @@ export default {
         type: 'Vang A Pao',
       },
       centre: {
-        text: 'The centre gets figures, under Overview, and only the records that a province chooses to send. Press / to search them for “rác” (waste).',
-        type: 'rac',
+        text: 'These are the country’s figures, as its provinces send them. Press / and ask, in Vietnamese, which province has the most overdue dossiers.',
+        type: 'tinh nao nhieu ho so qua han nhat',
       },
       direct: {
         text: 'Begin a directive on this figure, say what to do and who answers for it, and issue it.',

@@ -90,8 +90,8 @@ export const tourTexts = defineTexts({
         type: 'Vàng A Páo',
       },
       centre: {
-        text: 'Trung ương nhận số liệu, ở mục Tổng quan, và chỉ những hồ sơ tỉnh chọn gửi. Bấm phím / để tìm phản ánh về rác.',
-        type: 'rac',
+        text: 'Đây là số liệu cả nước, do các tỉnh gửi lên. Bấm phím / và hỏi một câu.',
+        type: 'Tỉnh nào nhiều hồ sơ quá hạn nhất?',
       },
       direct: {
         text: 'Bấm Ra chỉ đạo, ghi nội dung và người chịu trách nhiệm, rồi ban hành cho các tỉnh.',
