@@ -132,7 +132,7 @@ smoke: build bin/testsum ## in a real browser, receive a dossier, edit it apart,
 story: build bin/testsum ## run the long end-to-end test in a real browser
 	$(call step,story,$(WORKSHOP)/story.sh)
 
-pages: build bin/testsum ## show each role all its pages on a small laptop's screen; PICTURES=DIR saves them
+pages: build bin/testsum ## check every page and dialog on a small laptop's screen, and write bin/gallery.html
 	$(call step,pages,$(WORKSHOP)/story.sh pages all-pages.mjs)
 
 scenes: build bin/testsum ## run each feature's end-to-end tests in a real browser, or only those of SCENES=NAME,NAME

@@ -26,6 +26,35 @@ export function watchWork() {
   globalThis.clearTimeout = (timer) => (work.delete(timer), clearTimeout(timer))
 }
 
+/** Runs before the page's scripts, and notes each row that isn't where it was first painted. */
+export function watchRows() {
+  let tops, address
+  const look = () => {
+    if (address !== document.location.href) globalThis.forgetRows()
+    const main = document.querySelector('main')
+    for (const row of main?.querySelectorAll('tbody tr') ?? []) {
+      if (!row.checkVisibility({ opacityProperty: true })) continue
+      const top = row.getBoundingClientRect().top + main.scrollTop + globalThis.scrollY
+      if (!tops.has(row)) tops.set(row, top)
+      if (Math.abs(tops.get(row) - top) > 1) globalThis.shiftedRows.add(row)
+    }
+    globalThis.requestAnimationFrame(look)
+  }
+  globalThis.forgetRows = () => {
+    tops = new WeakMap()
+    address = document.location.href
+    globalThis.shiftedRows = new Set()
+  }
+  look()
+}
+
+/** Says whether rows have moved since a page with `watchRows` came to its address. */
+export const shiftFaults = (page) =>
+  page.evaluate(() => {
+    const tables = [...globalThis.shiftedRows].map((row) => row.closest('table')?.ariaLabel ?? 'a table')
+    return [...new Set(tables)].map((table) => `rows of "${table}" have shifted while loading`)
+  })
+
 /** Waits until a page with `watchWork` has had nothing to load or to draw for two frames. */
 export const settled = (page) =>
   page.evaluate(async () => {
@@ -33,15 +62,15 @@ export const settled = (page) =>
     const isBusy = () =>
       globalThis.pendingWork.size > 0 ||
       document.fonts.status === 'loading' ||
-      document.querySelector('[data-reading], [aria-busy="true"]') !== null
+      document.querySelector('[data-reading], [data-unread], [aria-busy="true"]') !== null
     for (let calm = 0; calm < 2; calm = isBusy() ? 0 : calm + 1) {
       if (performance.now() > deadline) throw new Error(`${document.location.pathname} is still loading`)
       await new Promise(globalThis.requestAnimationFrame)
     }
   })
 
-/** Says whether the page scrolls sideways, which controls are cut off, and whether fields touch a border. */
-export const layoutFaults = (page) =>
+/** Says whether the page or a table scrolls sideways, and which controls are cut off. */
+const fitFaults = (page) =>
   page.evaluate(() => {
     const style = (element) => globalThis.getComputedStyle(element)
     const tooWide = (element) => element.scrollWidth > element.clientWidth + 1
@@ -63,19 +92,84 @@ export const layoutFaults = (page) =>
     const clipped = [...document.querySelectorAll('a[href], button, input, select, textarea, summary')]
       .filter((control) => control.checkVisibility({ visibilityProperty: true }) && isClipped(control))
       .map((control) => (control.ariaLabel || control.innerText || control.name).slice(0, 40).replaceAll('\n', ' '))
-    // A cell of a grid may be a field itself.
-    const touchesBox = (field) => {
-      const { left } = field.getBoundingClientRect()
-      for (let box = field.parentElement; box.localName !== 'main'; box = box.parentElement)
-        if (style(box).borderLeftWidth !== '0px' && left - box.getBoundingClientRect().left < 4) return true
+    const scrolls = (table) => {
+      for (let frame = table.parentElement; frame !== document.body; frame = frame.parentElement)
+        if (['auto', 'scroll'].includes(style(frame).overflowX) && tooWide(frame)) return true
       return false
     }
-    const touching = [...document.querySelectorAll('main .mantine-InputWrapper-root:not(table *)')].filter(
-      (field) => field.checkVisibility() && touchesBox(field),
-    )
     return [
-      ...(touching.length > 0 ? [`${touching.length} fields touch the border of their box`] : []),
+      ...[...document.querySelectorAll('table')]
+        .filter(scrolls)
+        .map(({ ariaLabel }) => `"${ariaLabel}" scrolls sideways`),
       ...([document.documentElement, document.querySelector('main')].some(tooWide) ? ['it scrolls sideways'] : []),
       ...(clipped.length > 0 ? [`${clipped.length} controls are clipped: ${clipped.slice(0, 4).join(' | ')}`] : []),
     ]
   })
+
+/** Says which texts and fields touch a border at their side, and which fields have a border that is hard to see. */
+const borderFaults = (page) =>
+  page.evaluate(() => {
+    const style = (element) => globalThis.getComputedStyle(element)
+    const isShown = (element) =>
+      element.checkVisibility({ visibilityProperty: true }) && !element.closest('[data-sheet], .visually-hidden, svg')
+    const shown = (selector) => [...document.querySelectorAll(selector)].filter(isShown)
+    const pen = new globalThis.OffscreenCanvas(1, 1).getContext('2d', { willReadFrequently: true })
+    /** Paints the colours over each other, and returns the relative luminance that WCAG defines. */
+    const luminance = (colours) => {
+      for (const colour of ['white', ...colours]) {
+        pen.fillStyle = colour
+        pen.fillRect(0, 0, 1, 1)
+      }
+      const [red, green, blue] = [...pen.getImageData(0, 0, 1, 1).data]
+        .map((byte) => byte / 255)
+        .map((part) => (part <= 0.04045 ? part / 12.92 : ((part + 0.055) / 1.055) ** 2.4))
+      return 0.2126 * red + 0.7152 * green + 0.0722 * blue
+    }
+    const around = (element) => (element === null ? [] : [...around(element.parentElement), element])
+    const hasBorder = (box, side) =>
+      style(box)[`border${side}Width`] !== '0px' && style(box)[`border${side}Color`] !== 'rgba(0, 0, 0, 0)'
+    const touches = ({ left, right, width }, holder, least) => {
+      const boxes = around(holder).toReversed()
+      for (const box of width > 1 ? boxes : []) {
+        const outer = box.getBoundingClientRect()
+        const isEdge = box.matches('main, [role="dialog"]')
+        if ((isEdge || hasBorder(box, 'Left')) && Math.abs(left - outer.left) < least) return true
+        if ((isEdge || hasBorder(box, 'Right')) && Math.abs(outer.right - right) < least) return true
+        if (isEdge || style(box).overflowX !== 'visible') return false // What is cut off here isn't seen further out.
+      }
+      return false
+    }
+    const textTouches = (element) =>
+      [...element.childNodes].some((node) => {
+        if (node.nodeType !== 3 || node.data.trim() === '') return false
+        const range = document.createRange()
+        range.selectNode(node)
+        return touches(range.getBoundingClientRect(), element, 3)
+      })
+    const contrastOf = (field) => {
+      const frame = around(field).findLast((box) => hasBorder(box, 'Bottom')) ?? field
+      const behind = around(frame.parentElement).map((box) => style(box).backgroundColor)
+      const [border, ground] = [luminance([...behind, style(frame).borderBottomColor]), luminance(behind)]
+      return (Math.max(border, ground) + 0.05) / (Math.min(border, ground) + 0.05)
+    }
+    const isNative = (field) => field.matches('[type="checkbox"], [type="radio"]') && style(field).appearance !== 'none'
+    // It is drawn as a menu's button, with its words and an arrow, and has no border to be known by.
+    const isMenu = (field) => field.localName === 'select' && !hasBorder(field, 'Bottom')
+    const within = ':is(main, [role="dialog"])'
+    const nameOf = (element) => (element.innerText || element.ariaLabel || element.name || element.type).slice(0, 30)
+    const found = {
+      'texts touch a border': shown(`${within} *`).filter(textTouches),
+      // A cell of a grid may be a field itself.
+      'fields touch a border': shown(`${within} .mantine-InputWrapper-root:not(table *)`).filter((field) =>
+        touches(field.getBoundingClientRect(), field.parentElement, 4),
+      ),
+      'fields have a border below 3 to 1': shown(
+        ':is(input, select, textarea):enabled:not([type="file"], [type="range"], :checked, :indeterminate)',
+      ).filter((field) => field.offsetWidth > 1 && !isNative(field) && !isMenu(field) && contrastOf(field) < 3),
+    }
+    return Object.entries(found)
+      .filter(([, all]) => all.length > 0)
+      .map(([fault, all]) => `${all.length} ${fault}: ${all.slice(0, 4).map(nameOf).join(' | ')}`.replaceAll('\n', ' '))
+  })
+
+export const layoutFaults = async (page) => [...(await fitFaults(page)), ...(await borderFaults(page))]

@@ -3,12 +3,12 @@
 // The Party's and the Front's offices and servers follow. The first gate's share has only the Front's.
 //
 // The pages come from the program: the links that a role is shown, the registers of its schema, and the routes in src/.
-// With PICTURES=DIR, each page is saved there as ROLE-PAGE.png.
-import { mkdir, readdir, readFile } from 'node:fs/promises'
+import { readdir, readFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { violations } from './accessible.mjs'
 import { startBody } from './bodies.mjs'
-import { layoutFaults, laptop, settled, watchWork } from './layout.mjs'
+import { visitDialogs } from './dialogs.mjs'
+import { layoutFaults, laptop, settled, shiftFaults, watchRows, watchWork } from './layout.mjs'
 import * as as from './officer.mjs'
 import { countParts } from './parts.mjs'
 
@@ -56,6 +56,7 @@ function kindOf(routes, address, isOwn) {
 async function signIn(browser, url, code) {
   const office = await as.openOffice(browser, { url }, { viewport: laptop, deviceScaleFactor: 1.25 })
   await office.page.addInitScript(watchWork)
+  await office.page.addInitScript(watchRows)
   await office.page.goto(`${office.base}/#code=${code}`)
   // The sign-in page has a heading too, while it sends the code. Only an officer's pages have the menu.
   await office.page.locator('nav a').first().waitFor()
@@ -97,15 +98,20 @@ async function* seats(browser, tour, bodies) {
   }
 }
 
-/** Goes to an address as a link does, unfolds a directory's rare rows, and returns the addresses of all links. */
-async function open(page, address) {
+async function goTo(page, address) {
   await page.evaluate((to) => globalThis.history.pushState(null, '', to), address)
   await settled(page)
+}
+
+/** Goes to an address as a link does, and unfolds a directory's rare rows. Returns all links, and what has shifted. */
+async function open(page, address) {
+  await goTo(page, address)
+  const shifts = await shiftFaults(page)
   await page
     .locator('main section > ul > li > button[aria-expanded="false"]')
     .evaluateAll((buttons) => buttons.forEach((button) => button.click()))
   await settled(page)
-  return linksIn(page, 'body')
+  return { links: await linksIn(page, 'body'), shifts }
 }
 
 const linksIn = (page, within) =>
@@ -153,34 +159,81 @@ async function rowFaults(page) {
   return rows < 10 ? [`it shows only ${rows} rows`] : []
 }
 
-async function inspect({ page, faults, isBody }, name, passed, partFaults) {
-  if (process.env.PICTURES) await page.screenshot({ path: join(process.env.PICTURES, `${name}.png`) })
-  const misplaced = await placeOfStep(page)
+/** Returns the errors that the page has met since the last call. */
+function takeErrors({ faults, isBody }, name) {
   // The browser logs each refusal of a page that isn't meant for the role, and that axe can't run in a Word preview.
   // But a body's page must not ask for a route that its node lacks. A book's address is only this test's guess.
   const refusal = isBody && !name.endsWith('-book') ? /status of 4(?!04)/ : /status of 4\d\d/
-  const errors = faults
+  return faults
     .splice(0)
     .filter((fault) => !refusal.test(fault) && !fault.includes("Blocked script execution in 'about:srcdoc'"))
+}
+
+async function inspect(office, name, passed, partFaults) {
+  const { page } = office
+  const misplaced = await placeOfStep(page)
+  const errors = takeErrors(office, name)
   const found = [...(await layoutFaults(page)), ...(await axeFaults(page, passed)), ...errors]
   found.push(...(await partFaults(page)))
   // In the demo, these two have enough work to fill both pages.
   if (/-(home|c-dossiers)$/.test(name) && /^(clerk|administrator)-/.test(name)) found.push(...(await rowFaults(page)))
   if (misplaced !== null) found.push(`the next step stands ${misplaced}`)
-  console.log(`# ${name}${found.map((fault) => `\n#   ${fault}`).join('')}`)
-  return found.map((fault) => `${name} (${new URL(page.url()).pathname}): ${fault}`)
+  return found
+}
+
+/**
+ * Names what a page looks like, so that the gallery has it once. The roles of a node share their pages, apart from the
+ * first. A page without a field or a row is known by its words, as a refusal or an empty list is.
+ */
+async function lookOf(page, { role, kind }) {
+  if (kind === '/') return role
+  const words = await page.locator('main').evaluate((main) => {
+    if (main.querySelector('tbody tr, form, dl, li') !== null) return null
+    return main.innerText.replace(main.querySelector('h1')?.innerText, '').replace(/\d+/g, '')
+  })
+  const node = ['province', 'centre'].includes(role) ? role : role.endsWith('-server') ? 'province' : 'office'
+  const isGeneric = /^\/c\/\w+\/(import|r\/id\/edit)$|^\/people\//.test(kind)
+  return words ?? node + (isGeneric ? kind.replace(/^(\/\w+)\/\w+/, '$1') : kind)
 }
 
 /**
  * The whole test shows each role every kind of page that it can reach, in every register. The share shows a kind only
  * to the first role that reaches it, apart from what a menu has at each kind of node. There all registers count as one,
  * except for the record's page and the new form of those that have steps.
+ *
+ * Only the whole test has a `gallery`, opens dialogs, and looks for rows that shift, which depends on the order of the
+ * answers. `only` is a pattern for the names of the pages that it inspects.
  */
-export async function checkPages(browser, tour, { whole }) {
-  if (process.env.PICTURES) await mkdir(process.env.PICTURES, { recursive: true })
+export async function checkPages(browser, tour, { gallery, only = /./ } = {}) {
+  const whole = gallery !== undefined
   const routes = await readRoutes()
   const [faults, seen, linked, passed] = [[], new Set(), new Set(), new Set()]
-  const partFaults = countParts()
+  const [partFaults, pressed] = [countParts(), new Set()]
+  const report = async (page, { look, name, found }) => {
+    console.log(`# ${name}${found.map((fault) => `\n#   ${fault}`).join('')}`)
+    faults.push(...found.map((fault) => `${name} (${new URL(page.url()).pathname}): ${fault}`))
+    await gallery?.add(page, { look, name, faults: found })
+  }
+  const check = async (office, { role, kind, route, address, shifts }) => {
+    const { page } = office
+    const name = role + (kind === '/' ? '-home' : kind.replaceAll('/', '-'))
+    if (!only.test(name)) return
+    const found = [...(await inspect(office, name, passed, partFaults)), ...(whole ? shifts : [])]
+    await report(page, { look: whole && (await lookOf(page, { role, kind })), name, found })
+    if (!whole) return
+    // The same button of all registers opens the same dialog.
+    const place = kind.startsWith('/c/') ? route?.pattern : kind
+    await visitDialogs(office, {
+      isNew: (label) => !pressed.has(place + label) && pressed.add(place + label),
+      reopen: () => goTo(page, '/nowhere').then(() => open(page, address)),
+      show: async (label) =>
+        report(page, {
+          look: await page.getByRole('dialog').first().innerText(),
+          name: `${name}--${label.replace(/[^\p{L}]+/gu, '-')}`,
+          found: [...(await layoutFaults(page)), ...takeErrors(office, name)],
+        }),
+    })
+  }
   // Buttons or notices open these pages.
   const unlinked = () =>
     routes.filter((route) => !linked.has(route)).map(({ pattern }) => pattern.replace(/\/:\w+\?/g, ''))
@@ -202,9 +255,9 @@ export async function checkPages(browser, tour, { whole }) {
         if (opened.has(kind) || (seen.has(key) && !isDirect)) continue
         opened.add(kind)
         if (areLinks) linked.add(route)
-        addresses.push(...(await open(page, address)), ...behindButtons(address, collections))
-        const name = role + (kind === '/' ? '-home' : kind.replaceAll('/', '-'))
-        if (!seen.has(key)) faults.push(...(await inspect(office, name, passed, partFaults)))
+        const { links, shifts } = await open(page, address)
+        addresses.push(...links, ...behindButtons(address, collections))
+        if (!seen.has(key)) await check(office, { role, kind, route, address, shifts })
         seen.add(key).add(kind)
       }
     }

@@ -1,7 +1,7 @@
 // A list's columns and rows keep their places: on a small laptop, while it loads, and when a colleague works.
 import assert from 'node:assert/strict'
 import { accessible } from '../accessible.mjs'
-import { laptop, layoutFaults, settled, watchWork } from '../layout.mjs'
+import { laptop, layoutFaults, settled, shiftFaults, watchRows, watchWork } from '../layout.mjs'
 import * as as from '../officer.mjs'
 
 async function openDesk(office) {
@@ -54,21 +54,6 @@ async function columnsStay({ box }) {
   await close(desk)
 }
 
-/** Runs before the page's scripts, and notes each row that isn't where it was first painted. */
-function watchRows() {
-  const tops = new WeakMap()
-  globalThis.shifted = new Set()
-  const look = () => {
-    for (const row of document.querySelectorAll('main tbody tr')) {
-      const { top } = row.getBoundingClientRect()
-      if (!tops.has(row)) tops.set(row, top)
-      if (Math.abs(tops.get(row) - top) > 1) globalThis.shifted.add(row.dataset.key)
-    }
-    globalThis.requestAnimationFrame(look)
-  }
-  look()
-}
-
 async function loadingShiftsNothing({ box }) {
   const desk = await openDesk(box)
   const { page } = desk
@@ -83,7 +68,7 @@ async function loadingShiftsNothing({ box }) {
   const urgent = await as.post(box, 'collections/petitions/records', { values })
   for (const path of ['/', '/c/petitions', '/c/dossiers', '/c/documents']) {
     await open(desk, path)
-    assert.deepEqual(await page.evaluate(() => [...globalThis.shifted]), [], `rows have shifted at ${path}`)
+    assert.deepEqual(await shiftFaults(page), [], `rows have shifted at ${path}`)
   }
   await close(desk)
   await remove(box, urgent)

@@ -98,9 +98,11 @@ const stops = {
   },
   register: (visit) => fillAndSave(visit, visit.page.getByRole('textbox', { name: 'Chủ hộ' })),
   async centre({ page, text }) {
-    await page.getByRole('searchbox').fill(text)
-    await page.keyboard.press('Enter')
-    await page.locator('main tbody tr').first().getByText(/Rác/).first().waitFor()
+    await page.locator('tr[data-commune="04"]').waitFor()
+    await page.keyboard.press('/')
+    await page.keyboard.type(text)
+    await page.getByRole('listbox').getByRole('option').first().click()
+    await page.waitForURL(/\/figures\/dossiers\.overdue/)
   },
   async direct({ page, text, names }) {
     await page.getByRole('button', { name: /^(Ra chỉ đạo|Issue a directive)$/ }).click()
@@ -254,7 +256,7 @@ async function visitDemo({ box }) {
   const browser = box.page.context().browser()
   const { tour, stop } = await startDemo(process.env.VUNGXA, ['--tour'])
   try {
-    await checkPages(browser, tour, { whole: false })
+    await checkPages(browser, tour)
     await visit(browser, tour, 'en-GB', (page) => takeTour(page, 'en'))
     await visit(browser, tour, 'vi-VN', (page) => takeTour(page, 'vi'))
     await visit(browser, tour, 'vi-VN', tryRoles)
