@@ -55,6 +55,9 @@ func (v *converter) stackHeadings(l lexicon) {
 	}
 	t.headerRows, t.paths = t.head[top:end], pathsOf(t.head[top:end])
 	t.sample = slices.DeleteFunc(t.sample, func(row sheet.Row) bool { return row.Number <= t.head[end-1].Number })
+	if top > 0 && t.head[top-1].Number == t.head[top].Number-1 {
+		t.lowerHeadings(t.head[top-1])
+	}
 	t.header, t.headings = sheet.Row{Number: t.head[end-1].Number}, nil
 	var claims []claim
 	for i, path := range t.paths {
@@ -67,6 +70,28 @@ func (v *converter) stackHeadings(l lexicon) {
 	}
 	t.settle(claims)
 	t.dropLeftovers()
+}
+
+// lowerHeadings takes the headings that were typed one row too high. That row has nothing else, and each of its cells
+// stands above a column that has values and no heading.
+func (t *table) lowerHeadings(above sheet.Row) {
+	var lowered []int
+	for i, c := range above.Cells {
+		if c.Text == "" {
+			continue
+		}
+		isHeaded := i < len(t.paths) && len(t.paths[i]) > 0
+		hasValues := slices.ContainsFunc(t.sample, func(row sheet.Row) bool { return row.At(i).Text != "" })
+		isRemark := c.Across > 0 || strings.Contains(c.Text, ":") || notATitle.MatchString(schema.Fold(c.Text))
+		if i == 0 || isHeaded || !hasValues || isRemark || !couldBeHeadings(above) {
+			return
+		}
+		lowered = append(lowered, i)
+	}
+	for _, i := range lowered {
+		t.paths = append(t.paths, make([][]string, max(i+1-len(t.paths), 0))...)
+		t.paths[i] = []string{asHeading(above.Cells[i].Text)}
+	}
 }
 
 // letteredHeading names a column of a list without headings.

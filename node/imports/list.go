@@ -3,6 +3,7 @@ package imports
 import (
 	"cmp"
 	"context"
+	"slices"
 	"strings"
 
 	"github.com/vungxa/vungxa/internal/lazyregexp"
@@ -32,6 +33,7 @@ type ListColumn struct {
 	Serial   bool // it only counts the rows
 	Joined   bool // it stands under the same merged heading as the column before it
 	Cells    []sheet.Cell
+	Totals   []sheet.Cell // what it has in the rows of totals, and in the headings of sections
 	// Label is set for a column that only the layout implies, such as the groups' headings. So are Choices, if all of
 	// its possible values are known.
 	Label   string
@@ -137,11 +139,15 @@ func (v *converter) fill(ctx context.Context, list *List, maxRows int) error {
 	err := v.eachOfList(ctx, func(row listrows.Row) error {
 		if row.Kind != listrows.Data {
 			list.Skipped++
+			list.noteTotals(row)
 			return nil
 		}
 		if list.Rows++; list.Rows > maxRows {
 			return refuse("danh sách có hơn %d dòng; hãy dùng một phần của nó làm mẫu",
 				"the list has more than %d rows; use a part of it as the model", maxRows)
+		}
+		for i := len(list.Columns); i < len(row.Cells); i++ { // Cells may stand right of the last heading.
+			list.Columns = append(list.Columns, ListColumn{Letter: sheet.Letter(i)})
 		}
 		for i := range list.Columns {
 			if cell := row.At(i); len(list.Columns[i].Headings) > 0 || cell.Text != "" {
@@ -164,6 +170,14 @@ func (v *converter) fill(ctx context.Context, list *List, maxRows int) error {
 	return err
 }
 
+func (list *List) noteTotals(row listrows.Row) {
+	for i := range list.Columns {
+		if cell := row.At(i); cell.Text != "" && (row.Kind == listrows.Total || row.Kind == listrows.Section) {
+			list.Columns[i].Totals = append(list.Columns[i].Totals, asImported(cell))
+		}
+	}
+}
+
 // asImported returns a cell with its wide digits made plain. A number that Excel has cut short with an exponent counts
 // as an error value: it is refused in any field, so it says nothing about its column.
 func asImported(c sheet.Cell) sheet.Cell {
@@ -179,7 +193,7 @@ func (t *table) title() (title string) {
 		for _, text := range row.Filled() {
 			line, _, _ := strings.Cut(text, "\n")
 			switch folded := schema.Fold(line); {
-			case notATitle.MatchString(folded):
+			case notATitle.MatchString(folded), slices.Contains(t.headings, asHeading(text)):
 			case surelyATitle.MatchString(folded):
 				return asHeading(line)
 			case title == "" && len(row.Filled()) == 1 && !strings.Contains(line, ":") &&

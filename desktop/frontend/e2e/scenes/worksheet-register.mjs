@@ -7,7 +7,8 @@ const list = `DANH SÁCH HỘ CÓ GIA SÚC CHẾT RÉT
 STT;Họ và tên;Trọng lượng (kg);Thành tiền (đồng)
 1;Giàng A Thử;410,5;12.000.000
 2;Vàng Thị Mẫu;250,25;6.000.000
-;Tổng cộng;660,75;18.000.000
+3;Lù Thị Ví;;chưa có
+;Tổng cộng;660,75;
 `
 const register = 'Hộ có gia súc chết rét'
 
@@ -19,6 +20,10 @@ async function makeAndSend({ province }) {
   const file = { name: 'gia súc.csv', mimeType: 'text/csv', buffer: Buffer.from(list) }
   await page.locator('input[type="file"]').setInputFiles(file)
   await page.getByText('660,75').waitFor()
+  await page.getByText(/^Dòng 5 sẽ không nhập được/).waitFor()
+  // The file has no total of the amounts, so she asks for one.
+  await page.getByRole('checkbox', { name: 'Tổng thành tiền' }).check()
+  await page.getByText('18.000.000 đ').waitFor()
   await accessible(page, 'a proposed register')
   await press(page, 'Gửi cả tỉnh')
   await press(page.getByRole('dialog'), 'Gửi')

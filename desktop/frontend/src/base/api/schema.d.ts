@@ -12979,6 +12979,8 @@ export interface components {
              */
             skipped: number;
             sources: components["schemas"]["ProposalSource"][];
+            /** @description Columns that are left out for lack of a heading. */
+            unheaded?: components["schemas"]["ProposalUnheaded"][];
         };
         ProposalRefusal: {
             /**
@@ -12991,6 +12993,8 @@ export interface components {
              * @description The first row's number in the file.
              */
             first: number;
+            /** @description The numbers of the first 50 rows. */
+            named?: number[];
             reason: components["schemas"]["Text"];
             /** Format: int64 */
             rows: number;
@@ -13020,7 +13024,7 @@ export interface components {
             field: number;
             /** @description One of its values. It may be personal data. */
             sample: string;
-            /** @description The label of the sum that is proposed if it becomes a number. */
+            /** @description The label of its sum, which she may tick while it is a number. */
             sum?: string;
         };
         ProposalTrial: {
@@ -13037,6 +13041,11 @@ export interface components {
         ProposalTrialRequest: {
             definition: components["schemas"]["RegisterDefinition"];
             list: components["schemas"]["ProposalList"];
+        };
+        ProposalUnheaded: {
+            /** Format: int64 */
+            cells: number;
+            letter: string;
         };
         ProposedProcedure: {
             code: string;

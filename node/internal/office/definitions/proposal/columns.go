@@ -25,6 +25,7 @@ type column struct {
 	own     string // the unit that its own heading implies, unless that is money
 	words   string // the whole heading, folded, with single spaces between its words
 	cells   []sheet.Cell
+	totals  []sheet.Cell
 	options []string // the headings of ticked columns, which are the choices
 }
 
@@ -67,6 +68,21 @@ func columnsOf(list *imports.List) (columns []column, dropped []string) {
 		rest = rest[n:]
 	}
 	return columns, dropped
+}
+
+// Unheaded is a column that has values and no heading. No import can tell what it holds.
+type Unheaded struct {
+	Letter string `json:"letter"`
+	Cells  int    `json:"cells"`
+}
+
+func unheadedIn(list *imports.List) (found []Unheaded) {
+	for _, c := range list.Columns {
+		if len(c.Headings) == 0 && len(c.Cells) > 0 {
+			found = append(found, Unheaded{c.Letter, len(c.Cells)})
+		}
+	}
+	return found
 }
 
 // isShareOf reports whether in each row a column has what one of the columns before it is of another, in percent.
@@ -130,7 +146,9 @@ func join(all []imports.ListColumn) (column, int) {
 			return choice, siblings
 		}
 	}
-	return newColumn(first.Headings, first.Cells), 1
+	alone := newColumn(first.Headings, first.Cells)
+	alone.totals = first.Totals
+	return alone, 1
 }
 
 func leavesOf(columns []imports.ListColumn) (leaves []string) {

@@ -1,13 +1,15 @@
 package proposal
 
 import (
+	"math"
+	"slices"
 	"strings"
 	"unicode"
 
 	"github.com/vungxa/vungxa/internal/lazyregexp"
-	"github.com/vungxa/vungxa/node/internal/base/names"
 	"github.com/vungxa/vungxa/node/internal/base/units"
 	"github.com/vungxa/vungxa/node/internal/office/definitions"
+	"github.com/vungxa/vungxa/node/sheet"
 )
 
 // At most so many counts of each kind are proposed. A person adds the others.
@@ -16,15 +18,11 @@ const (
 	maxSums   = 3
 )
 
-var (
-	nouns = lazyregexp.New(`(?:^| )(hộ|học sinh|trẻ|cơ sở|công trình|trường|tuyến)(?: |$)`)
-	// notAdded matches the folded labels of numbers whose sum means nothing.
-	notAdded = lazyregexp.New(`^(?:tuoi|lop|muc|khoang cach|nang suat|do|diem|thang)\b|` +
-		`^so(?: den| di)?$|\b(?:don gia|binh quan|ty le|id|code|key)\b`)
-)
+var nouns = lazyregexp.New(`(?:^| )(hộ|học sinh|trẻ|cơ sở|công trình|trường|tuyến)(?: |$)`)
 
-// countsOf proposes the number of records, split by the first choice, the shares of what was ticked, and sums.
-func countsOf(fields []definitions.Field, kinds []kind) []definitions.Count {
+// countsOf proposes the number of records, split by the first choice, the shares of what was ticked, and the sums
+// that the file has too.
+func countsOf(fields []definitions.Field, kinds []kind, columns []column) []definitions.Count {
 	noun := "mục"
 	if m := nouns.FindStringSubmatch(strings.ToLower(fields[0].Label)); m != nil {
 		noun = m[1]
@@ -48,7 +46,7 @@ func countsOf(fields []definitions.Field, kinds []kind) []definitions.Count {
 				Label: "Tỷ lệ " + noun + " " + lowerFirst(f.Label), Kind: definitions.CountShare,
 				Where: []definitions.Condition{{Field: f.ID, Is: definitions.IsYes}},
 			})
-		case k >= kindInteger && sums < maxSums && isAdded(f):
+		case k >= kindInteger && sums < maxSums && !isPercent(f) && columns[i].hasTotal():
 			sums++
 			add(definitions.Count{Label: sumLabel(f), Kind: definitions.CountSum, Field: f.ID})
 		}
@@ -56,9 +54,23 @@ func countsOf(fields []definitions.Field, kinds []kind) []definitions.Count {
 	return counts
 }
 
-func isAdded(f definitions.Field) bool {
-	return f.Unit != units.Percent && units.Own(strings.Split(f.Label, ": ")...) != units.Percent &&
-		!notAdded.MatchString(names.Folded(f.Label))
+func isPercent(f definitions.Field) bool {
+	return f.Unit == units.Percent || units.Own(strings.Split(f.Label, ": ")...) == units.Percent
+}
+
+// hasTotal reports whether the file adds a column up. A row of totals may also hold an average or a rate, but that is
+// never above the largest value. A total that is out of date still shows that the column is added up.
+func (c column) hasTotal() bool {
+	var sum, largest float64
+	for _, cell := range c.cells {
+		if n, _, ok := numberIn(cell); ok {
+			sum, largest = sum+n, max(largest, n)
+		}
+	}
+	return slices.ContainsFunc(c.totals, func(cell sheet.Cell) bool {
+		total, _, ok := numberIn(cell)
+		return ok && (total > largest || math.Abs(total-sum) < 0.005)
+	})
 }
 
 func sumLabel(f definitions.Field) string {

@@ -11,7 +11,11 @@ import (
 
 // fit loosens a proposal until it refuses no row of its own list. It asks a real import, so no rule is written twice.
 // A refusal that no field avoids, such as that of Excel's error values, leaves the field as it was.
-func (cfg Config) fit(ctx context.Context, d definitions.Definition, list imports.Job) (definitions.Definition, error) {
+//
+// A field of numbers or days keeps its type while it takes most of its column. The trial then names the other rows.
+func (cfg Config) fit(
+	ctx context.Context, d definitions.Definition, list imports.Job, columns []column,
+) (definitions.Definition, error) {
 	for _, loosen := range []func(*definitions.Field){makeOptional, makeText, makeMultiline} {
 		before, err := cfg.refusedRows(ctx, d, list)
 		if err != nil || len(before) == 0 {
@@ -20,7 +24,8 @@ func (cfg Config) fit(ctx context.Context, d definitions.Definition, list import
 		loosened := d
 		loosened.Fields = slices.Clone(d.Fields)
 		for i, f := range d.Fields {
-			if before[f.ID] > 0 {
+			isSlip := isCounted(f) && i < len(columns) && 2*before[f.ID] < len(columns[i].filled())
+			if before[f.ID] > 0 && !isSlip {
 				loosen(&loosened.Fields[i])
 			}
 		}
@@ -35,6 +40,12 @@ func (cfg Config) fit(ctx context.Context, d definitions.Definition, list import
 		}
 	}
 	return d, nil
+}
+
+// isCounted reports whether a field would be of no use to figures and filters as a text.
+func isCounted(f definitions.Field) bool {
+	return slices.Contains(
+		[]definitions.Type{definitions.Integer, definitions.Decimal, definitions.Money, definitions.Date}, f.Type)
 }
 
 func makeOptional(f *definitions.Field) { f.Required = false }

@@ -88,6 +88,7 @@ var (
 )
 
 // nearlyAll reports whether there are cells, and at most one in ten fails a test. A list kept by hand has its slips.
+// Where the heading already says what a column holds, [most] is enough.
 func nearlyAll(cells []sheet.Cell, is func(sheet.Cell) bool) bool {
 	misfits := len(slices.DeleteFunc(slices.Clone(cells), is))
 	return len(cells) > 0 && misfits <= (len(cells)+5)/10
@@ -153,9 +154,9 @@ func (c *column) kindOf() kind {
 	switch {
 	case len(cells) == 0:
 		return c.kindOfEmpty()
-	case birthWords.MatchString(c.words) && nearlyAll(cells, imports.IsDate):
+	case birthWords.MatchString(c.words) && most(cells, imports.IsDate):
 		return kindBirth
-	case nearlyAll(cells, imports.IsDate):
+	case nearlyAll(cells, imports.IsDate), dateWords.MatchString(c.words) && most(cells, imports.IsDate):
 		return kindDate
 	case nearlyAll(cells, matching(identityNumber)):
 		return kindIdentity
@@ -224,7 +225,7 @@ func (c *column) kindOfNumbers(cells []sheet.Cell) (kind, bool) {
 	}
 	isAmount := func(cell sheet.Cell) bool { return isNumber(cell) || hasCurrency(cell) }
 	isMoney := c.isAboutMoney() || c.unit == "" && slices.ContainsFunc(cells, hasCurrency)
-	if isMoney && nearlyAll(cells, isAmount) {
+	if isMoney && most(cells, isAmount) {
 		return kindMoney, true
 	}
 	unit, bare := c.unit, slices.Clone(cells)
@@ -236,7 +237,8 @@ func (c *column) kindOfNumbers(cells []sheet.Cell) (kind, bool) {
 			unit, bare[i].Text = own, strings.TrimSuffix(strings.ToLower(cell.Text), own)
 		}
 	}
-	if !nearlyAll(bare, isNumber) {
+	isNamed := c.unit != "" || c.own != "" || decimalWords.MatchString(c.words) || c.counted() != ""
+	if !nearlyAll(bare, isNumber) && !(isNamed && most(bare, isNumber)) {
 		return 0, false
 	}
 	c.unit = unit

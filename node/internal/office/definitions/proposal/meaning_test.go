@@ -72,11 +72,14 @@ func TestCountsOfPupilsBySexAreNoBirths(t *testing.T) {
 
 func TestAnEmptyColumnSaysWhatItWouldBeWithNumbers(t *testing.T) {
 	p := proposalOf(t, testkit.Must(os.ReadFile("testdata/empty-counts-become-text.xlsx")))
-	for i, want := range []string{"", "", "", "Tổng giảm trong năm: Số lượng", "Tổng giảm trong năm: Nguyên giá"} {
-		testkit.Equal(t, "the sum", []any{p.Sources[i].Countable, p.Sources[i].Sum}, []any{want != "", want})
+	for i, want := range []string{
+		"", "Tổng tăng trong năm: Số lượng", "Tổng tăng trong năm: Nguyên giá",
+		"Tổng giảm trong năm: Số lượng", "Tổng giảm trong năm: Nguyên giá",
+	} {
+		testkit.Equal(t, "the sum", []any{p.Sources[i].Countable, p.Sources[i].Sum}, []any{i > 2, want})
 	}
 	p = proposalOf(t, []byte("STT;Họ và tên;Mã số thuế;Bệnh;Điểm\n1;Lò Văn Thử;;;\n2;Hà Thị Mẫu;;;\n"))
 	for i, want := range []bool{false, false, false, true} {
-		testkit.Equal(t, p.Definition.Fields[i].Label, []any{p.Sources[i].Countable, p.Sources[i].Sum}, []any{want, ""})
+		testkit.Equal(t, p.Definition.Fields[i].Label, []any{p.Sources[i].Countable, sumsOf(p.Definition)}, []any{want, "[]"})
 	}
 }

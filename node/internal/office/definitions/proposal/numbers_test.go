@@ -15,7 +15,7 @@ func TestThreeDecimalsAndEqualRowsAreAllAddedUp(t *testing.T) {
 		"three-decimals-make-a-text.csv": "[decimal [3 3.875]]", "equal-rows-in-the-total.xlsx": "[money [4 5900000]]",
 	} {
 		content := testkit.Must(os.ReadFile("testdata/" + name))
-		d := proposalOf(t, content).Definition
+		d := withSums(proposalOf(t, content))
 		testkit.Equal(t, name, []any{d.Fields[len(d.Fields)-1].Type, results(try(t, d, content))}, want)
 	}
 }

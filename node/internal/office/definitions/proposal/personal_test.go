@@ -91,21 +91,21 @@ func TestAColumnOfStatesBecomesAStatus(t *testing.T) {
 	}
 }
 
-func TestNoTypeRefusesARowOfItsOwnList(t *testing.T) {
+func TestAnOddCellIsTakenAsATextOrNamed(t *testing.T) {
 	t.Parallel()
 	header, usual, odd, want := "Họ và tên", "Lò Văn Thử", "Lò Thị Mẫu", "Họ và tên=name*!"
 	for _, c := range []struct{ heading, usual, odd, want string }{
-		{"Số con", "3", "12 (45)", "text"},
-		{"Ngày nộp", "02/03/2026", "tháng sau", "text"},
-		{"Ngày nhận", "02/03/2026", "Lò Văn Thử nhận thay", "text!"},
-		{"Ngày sinh", "02/03/1951", "không nhớ", "text!"},
+		{"Số con", "3", "12 (45)", "integer"},
+		{"Ngày nộp", "02/03/2026", "tháng sau", "date"},
+		{"Ngày nhận", "02/03/2026", "Lò Văn Thử nhận thay", "date"},
+		{"Ngày sinh", "02/03/1951", "không nhớ", "date!"},
 		{"Điện thoại", "0912000001", "0912000001 (con trai), 0912000002 (con dâu)", "text!"},
-		{"Diện tích (m2)", "120", "1.200", "text"},
+		{"Diện tích (m2)", "120", "1.200", "decimal m2"},
 		{"Có điện", "x", "sắp có", "text"},
 		{"Địa chỉ", "Số 5, ngõ 2", strings.Repeat("đi thẳng, ", 60), "multiline!"},
 	} {
 		header, usual, odd = header+";"+c.heading, usual+";"+c.usual, odd+";"+c.odd
-		want += ", " + c.heading + "=" + c.want
+		want += ", " + strings.TrimSuffix(c.heading, " (m2)") + "=" + c.want
 	}
 	content := []byte(header + "\n")
 	for _, letter := range "ABCDEGHKLMN" {
@@ -115,7 +115,12 @@ func TestNoTypeRefusesARowOfItsOwnList(t *testing.T) {
 	d := proposalOf(t, content).Definition
 	testkit.Equal(t, "the fields", describe(d.Fields), want)
 	trial := try(t, d, content)
-	testkit.Equal(t, "rows taken, and refusals", []any{trial.Rows, trial.Refusals}, "[12 []]")
+	var named []string
+	for _, refusal := range trial.Refusals {
+		named = append(named, fmt.Sprint(d.Fields[refusal.Field-1].Label, refusal.Named))
+	}
+	testkit.Equal(t, "rows taken, and those named", []any{trial.Rows, named},
+		"[11 [Số con[13] Ngày nộp[13] Ngày nhận[13] Ngày sinh[13] Diện tích[13]]]")
 }
 
 func TestUntidyWorkbooksGivePrivateRegistersThatTakeEveryRow(t *testing.T) {

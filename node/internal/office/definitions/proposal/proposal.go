@@ -3,7 +3,7 @@
 //
 // [Config.Propose] has package imports find the table, so it sees the same header and rows as an office's import will.
 // It joins the columns that hold one value (columns.go), judges each by its heading and cells (kinds.go), marks what
-// may be personal (personal.go), folds the spellings of choices (choices.go), loosens what would refuse a row (fit.go),
+// may be personal (personal.go), folds the spellings of choices (choices.go), loosens what would refuse rows (fit.go),
 // suggests what to count (counts.go), and mends what would be invalid (valid.go). The file's headings and spellings
 // stay in the definition, so the same file imports without any mapping, even after a label was changed.
 //
@@ -46,6 +46,8 @@ type Proposal struct {
 	Sheet      string                 `json:"sheet"`
 	Sheets     jsontype.List[string]  `json:"sheets"`
 
+	Unheaded []Unheaded `json:"unheaded,omitempty" nullable:"false" doc:"Columns that are left out for lack of a heading."`
+
 	Layout *listrows.FileLayout `json:"layout,omitempty" doc:"Present if the request has sheets, even none."`
 }
 
@@ -57,7 +59,7 @@ type Source struct {
 	Choices []definitions.Choice `json:"choices,omitempty" nullable:"false" doc:"Its different values, if they are few."`
 
 	Countable bool   `json:"countable,omitempty" doc:"It is empty, and is personal unless it becomes a number."`
-	Sum       string `json:"sum,omitempty" doc:"The label of the sum that is proposed if it becomes a number."`
+	Sum       string `json:"sum,omitempty" doc:"The label of its sum, which she may tick while it is a number."`
 }
 
 var typeOfKind = map[kind]definitions.Type{
@@ -83,13 +85,14 @@ func (cfg Config) Propose(ctx context.Context, file List) (Proposal, error) {
 	}
 	p := Proposal{Rows: list.Rows, Skipped: list.Skipped, Dropped: dropped, Sheet: list.Sheet, Sheets: list.Sheets}
 	p.Definition.Label = labelOf(cmp.Or(list.Title, strings.TrimSuffix(name, path.Ext(name)), "Sổ mới"))
+	p.Unheaded = unheadedIn(list)
 	kinds := p.addAll(columns)
 	p.addTitle(columns)
 	if p.Definition, err = cfg.mend(p.Definition); err != nil {
 		return Proposal{}, err
 	}
 	p.Layout, job.Choices.Sheet, job.Choices.Header = list.Layout, list.Sheet, list.Header
-	if p.Definition, err = cfg.fit(ctx, p.Definition, job); err != nil {
+	if p.Definition, err = cfg.fit(ctx, p.Definition, job, columns); err != nil {
 		return Proposal{}, err
 	}
 	for i, f := range p.Definition.Fields[:len(kinds)] {
@@ -97,7 +100,7 @@ func (cfg Config) Propose(ctx context.Context, file List) (Proposal, error) {
 			p.Definition.Fields[i].Personal = true
 		}
 	}
-	p.Definition.Counts = countsOf(p.Definition.Fields[:len(kinds)], kinds)
+	p.Definition.Counts = countsOf(p.Definition.Fields[:len(kinds)], kinds, columns)
 	p.Definition, err = cfg.mend(p.Definition)
 	return p, err
 }
@@ -163,10 +166,10 @@ func (p *Proposal) add(c column, k kind) {
 	source := Source{Field: f.ID}
 	if len(cells) > 0 {
 		source.Sample = sampleOf(cells[0])
-	} else if k == kindText && f.Personal && c.couldBeCounted() {
-		if source.Countable = true; isAdded(f) {
-			source.Sum = shorten(sumLabel(f), definitions.MaxLabel)
-		}
+	}
+	source.Countable = len(cells) == 0 && k == kindText && f.Personal && c.couldBeCounted()
+	if (source.Countable || k >= kindInteger) && !isPercent(f) {
+		source.Sum = shorten(sumLabel(f), definitions.MaxLabel)
 	}
 	if !k.describesPerson() && k != kindHamlet {
 		source.Choices = c.choices()

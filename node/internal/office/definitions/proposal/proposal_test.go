@@ -5,6 +5,7 @@ import (
 	"io/fs"
 	"maps"
 	"os"
+	"slices"
 	"strings"
 	"testing"
 	"testing/fstest"
@@ -84,6 +85,19 @@ func proposalOf(t *testing.T, content []byte) Proposal {
 	return testkit.Must(province(t, smallPacks).Propose(t.Context(), List{Content: content, Name: "Rà soát.xlsx"}))
 }
 
+// withSums ticks each sum that a proposal offers and doesn't have.
+func withSums(p Proposal) definitions.Definition {
+	d := p.Definition
+	for _, source := range p.Sources {
+		isCounted := slices.ContainsFunc(d.Counts, func(c definitions.Count) bool { return c.Field == source.Field })
+		if source.Sum != "" && !source.Countable && !isCounted {
+			sum := definitions.Count{ID: len(d.Counts) + 1, Label: source.Sum, Kind: definitions.CountSum, Field: source.Field}
+			d.Counts = append(d.Counts, sum)
+		}
+	}
+	return d
+}
+
 // try checks a definition as a province does, and imports the content into it.
 func try(t *testing.T, d definitions.Definition, content []byte) Trial {
 	t.Helper()
@@ -109,7 +123,7 @@ func results(trial Trial) (all []string) {
 func TestAListBecomesARegisterThatImportsItEvenAfterRenaming(t *testing.T) {
 	t.Parallel()
 	p := proposalOf(t, []byte(landslides))
-	d := p.Definition
+	d := withSums(p)
 	testkit.Equal(t, "the name", d.Label, "Nhà ở có nguy cơ sạt lở")
 	testkit.Equal(t, "rows, skipped rows, dropped columns", []any{p.Rows, p.Skipped, p.Dropped}, "[6 1 [STT]]")
 	testkit.Equal(t, "the fields", describe(d.Fields), "Họ tên chủ hộ=name*!, Điện thoại=phone!, Thôn=hamlet, "+
@@ -159,7 +173,7 @@ func TestColumnsUnderATwoRowHeaderAreJoinedAsAnImportJoinsThem(t *testing.T) {
 		"Năm sinh=integer! năm dương lịch, "+
 		"Gia súc chết: Trâu=integer con, Gia súc chết: Bò=integer con, Loại hộ=choice/Nghèo/Cận nghèo, "+
 		"Giới tính=choice/Nam/Nữ")
-	testkit.Equal(t, "the counts", results(try(t, p.Definition, content)), "[3/Nghèo 2/Cận nghèo 1 3 5]")
+	testkit.Equal(t, "the counts", results(try(t, withSums(p), content)), "[3/Nghèo 2/Cận nghèo 1 3 5]")
 }
 
 func TestABlankFormIsJudgedByItsHeadings(t *testing.T) {
@@ -209,7 +223,7 @@ func TestOddlyWrittenNumbersKeepTheirColumnsType(t *testing.T) {
 		"5E+00;1,5E+00;2E+00": "[3 13 10.5 3000000]", // That row is refused.
 	} {
 		content := fmt.Appendf(nil, list, numbers)
-		d := proposalOf(t, content).Definition
+		d := withSums(proposalOf(t, content))
 		testkit.Equal(t, "the fields with "+numbers, strings.ReplaceAll(describe(d.Fields), "*", ""),
 			"Họ và tên=name!, Số người=integer, Diện tích=decimal, Hỗ trợ=money")
 		testkit.Equal(t, "the counts with "+numbers, results(try(t, d, content)), want)

@@ -3,6 +3,7 @@ package proposal
 import (
 	"fmt"
 	"os"
+	"slices"
 	"strings"
 	"testing"
 
@@ -12,11 +13,11 @@ import (
 	"github.com/vungxa/vungxa/node/packs"
 )
 
-// proposeAndTry does what the page does with a dropped list. It returns the trial and its last count.
+// proposeAndTry does what the page does with a dropped list, and ticks all sums. It returns the trial and its last count.
 func proposeAndTry(t *testing.T, cfg Config, content []byte, chosen ...listrows.SheetChoice) (Trial, string) {
 	t.Helper()
 	list := List{Content: content, Sheets: append(listrows.Choices{}, chosen...)}
-	d, problems, pack, err := cfg.Check(testkit.Must(cfg.Propose(t.Context(), list)).Definition)
+	d, problems, pack, err := cfg.Check(withSums(testkit.Must(cfg.Propose(t.Context(), list))))
 	if err != nil || len(problems) > 0 {
 		t.Fatalf("the proposal is refused: %v, %v", problems, err)
 	}
@@ -94,9 +95,9 @@ func TestACodedTotalIsQuestionedAndPeopleWithoutASerialStay(t *testing.T) {
 		t.Errorf("about the coded total it asks %s", asked)
 	}
 	left := listrows.SheetChoice{Name: trial.Layout.Sheets[0].Name, LeaveRows: []int{3}}
-	trial, sum := proposeAndTry(t, cfg, coded, left)
-	if trial.Rows != 6 || sum != "217850000" || len(trial.Layout.Questions) > 0 {
-		t.Errorf("without it, %d rows have %s; %v", trial.Rows, sum, trial.Layout.Questions)
+	trial, _ = proposeAndTry(t, cfg, coded, left)
+	if sums := results(trial); trial.Rows != 6 || !slices.Contains(sums, "217850000") || len(trial.Layout.Questions) > 0 {
+		t.Errorf("without it, %d rows have %s; %v", trial.Rows, sums, trial.Layout.Questions)
 	}
 	trial, _ = proposeAndTry(t, cfg, testkit.Must(os.ReadFile("testdata/staff-numbered-only-at-first.xlsx")))
 	if trial.Rows != 30 || len(trial.Layout.Questions) > 0 {

@@ -32,7 +32,10 @@ type Refusal struct {
 	Rows   int       `json:"rows"`
 	First  int       `json:"first" doc:"The first row's number in the file."`
 	Reason node.Text `json:"reason"`
+	Named  []int     `json:"named,omitempty" nullable:"false" doc:"The numbers of the first 50 rows."`
 }
+
+const maxNamed = 50
 
 // Result is a count's value on the list.
 type Result struct {
@@ -110,10 +113,12 @@ func fieldOf(d definitions.Definition, preview *imports.Preview, named string) i
 
 func (t *Trial) refuse(field int, e imports.RowError) {
 	if i := slices.IndexFunc(t.Refusals, func(r Refusal) bool { return r.Field == field }); i >= 0 {
-		t.Refusals[i].Rows++
+		if t.Refusals[i].Rows++; t.Refusals[i].Rows <= maxNamed {
+			t.Refusals[i].Named = append(t.Refusals[i].Named, e.Row)
+		}
 		return
 	}
-	t.Refusals = append(t.Refusals, Refusal{Field: field, Rows: 1, First: e.Row, Reason: e.Reason})
+	t.Refusals = append(t.Refusals, Refusal{Field: field, Rows: 1, First: e.Row, Reason: e.Reason, Named: []int{e.Row}})
 }
 
 func resultOf(pack *schema.Pack, d definitions.Definition, c definitions.Count, rows records, now time.Time) Result {

@@ -7,23 +7,29 @@ import { Card } from '../../../base/ui/Page'
 import { ProblemNote } from '../../../base/ui/ProblemNote'
 import { CountDialog } from './CountDialog'
 import css from './editor.module.css'
-import { byId, nextId, put, without } from './edits'
+import { byId, nextId, offeredSums, put, without } from './edits'
 import { Problems } from './Problems'
-import type { Editing } from './useEditor'
+import { namedRows, type Editing } from './useEditor'
 import type { Count, Trial } from './calls'
 import { editorTexts } from './texts'
 
 export function CountsCard(editing: Editing) {
   const { t, label } = useWords(editorTexts)
-  const { definition, sent, change, verdict } = editing
+  const { definition, sent, change, verdict, dropped } = editing
   const [opened, setOpened] = useState<Count>()
   // A count that was unticked stays in its row, so that it can be ticked again.
   const [unticked, setUnticked] = useState<Count[]>([])
-  const all = [...definition.counts, ...unticked.filter(({ id }) => !byId(definition.counts, id))].sort(
-    (a, b) => a.id - b.id,
+  const own = [...definition.counts, ...unticked.filter(({ id }) => !byId(definition.counts, id))]
+  const offered = offeredSums(
+    definition,
+    own,
+    dropped?.proposal.sources ?? [],
+    nextId([...own, ...(sent?.counts ?? [])]),
   )
+  const all = [...own, ...offered].sort((a, b) => a.id - b.id)
   const tick = (count: Count, on: boolean) => {
-    setUnticked(on ? without(unticked, count.id) : put(unticked, count))
+    const kept = [...unticked, ...offered] // The offers keep their rows too.
+    setUnticked(on ? without(kept, count.id) : put(kept, count))
     const counts = on ? put(definition.counts, count) : without(definition.counts, count.id)
     change({ ...definition, counts: counts.sort((a, b) => a.id - b.id) })
   }
@@ -69,7 +75,7 @@ export function CountsCard(editing: Editing) {
       })}
       {ofRows && (
         <p className={`${css.line} ${css.doubt}`}>
-          {t('editor.refused', { count: ofRows.rows, row: ofRows.first, reason: label(ofRows.reason) })}
+          {t('editor.refused', { count: ofRows.rows, row: namedRows(ofRows), reason: label(ofRows.reason) })}
         </p>
       )}
       {verdict.trialError !== null && <ProblemNote error={verdict.trialError} title={t('editor.notTried')} />}

@@ -268,6 +268,11 @@ function Editor({ catalog, detail, start, work, definition, set, kept, file, tak
           {file.leftOut.map(label).join('; ')}
         </Note>
       )}
+      {file.dropped?.proposal.unheaded?.map(({ letter, cells }) => (
+        <Note key={letter} tone="wait">
+          {t('editor.unheaded', { letter, count: cells })}
+        </Note>
+      ))}
       <FileLayout
         oneSheet
         layout={verdict.layout}

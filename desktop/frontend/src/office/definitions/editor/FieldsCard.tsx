@@ -8,10 +8,10 @@ import { Card } from '../../../base/ui/Page'
 import { Table, type Column } from '../../../base/ui/Table'
 import { Additions } from './Additions'
 import css from './editor.module.css'
-import { byId, describesPerson, hasChoices, hasRole, nextId, put, retypeColumn } from './edits'
+import { byId, describesPerson, hasChoices, hasRole, isNumber, keepAsText, nextId, put, retypeColumn } from './edits'
 import { FieldDialog } from './FieldDialog'
 import { Problems } from './Problems'
-import type { Editing } from './useEditor'
+import { namedRows, type Editing } from './useEditor'
 import { dotted } from '../../../base/format/text'
 import type { BuiltInRegister, DefinedField, FieldType } from './calls'
 import { editorTexts } from './texts'
@@ -174,7 +174,14 @@ export function FieldsCard({ builtIn, guessed, confirm, ...editing }: Props) {
 }
 
 /** What the row doesn't show: the field's choices or unit, one of its values, and the rows that don't fit it. */
-function Summary({ field, dropped, verdict, open }: Editing & { field: DefinedField; open: () => void }) {
+function Summary({
+  field,
+  definition,
+  change,
+  dropped,
+  verdict,
+  open,
+}: Editing & { field: DefinedField; open: () => void }) {
   const { t, label } = useWords(editorTexts)
   if (field.retired === true) return t('editor.retired')
   const choices = (field.choices ?? []).filter(({ retired }) => retired !== true)
@@ -198,7 +205,12 @@ function Summary({ field, dropped, verdict, open }: Editing & { field: DefinedFi
       )}
       {refusal && (
         <span className={css.doubt}>
-          {t('editor.refused', { count: refusal.rows, row: refusal.first, reason: label(refusal.reason) })}
+          {t('editor.refused', { count: refusal.rows, row: namedRows(refusal), reason: label(refusal.reason) })}{' '}
+          {(isNumber(field.type) || field.type === 'date') && (
+            <button type="button" className={css.link} onClick={() => change(keepAsText(definition, field))}>
+              {t('editor.keepAsText')}
+            </button>
+          )}
         </span>
       )}
     </span>

@@ -6,7 +6,7 @@ import { draw, fakeApi } from '../../../testkit/render'
 import { Additions } from './Additions'
 import { CountDialog } from './CountDialog'
 import { EditorPage } from './EditorPage'
-import { mergeChoice, removeField, retype, retypeColumn, splitChoice } from './edits'
+import { mergeChoice, keepAsText, offeredSums, removeField, retype, retypeColumn, splitChoice } from './edits'
 import { FieldDialog } from './FieldDialog'
 import { SendCard } from './SendCard'
 import type { Editing } from './useEditor'
@@ -42,7 +42,7 @@ it('gives a deadline the status that it needs', () => {
   expect(status?.choices?.at(-1)?.closes).toBe(true)
 })
 
-it('adds up an empty column that becomes a number, and makes it personal again as a text', () => {
+it('offers the sum of an empty column that becomes a number, and makes it personal again as a text', () => {
   const field: DefinedField = { id: 3, label: 'Giảm', type: 'text', personal: true }
   const source = { field: 3, sample: '', countable: true, sum: 'Tổng giảm' }
   let definition: Definition = { ...houses, fields: [field], counts: [] }
@@ -50,8 +50,19 @@ it('adds up an empty column that becomes a number, and makes it personal again a
   for (const type of ['integer', 'money', 'text'] as const) {
     definition = retypeColumn(definition, definition.fields[0] as DefinedField, type, source)
     expect(definition.fields[0]?.personal).toBe(type === 'text')
-    expect(definition.counts).toEqual(type === 'text' ? [] : [{ id: 1, label: 'Tổng giảm', kind: 'sum', field: 3 }])
+    expect(definition.counts).toEqual([])
+    const offered = offeredSums(definition, [], [source], 1)
+    expect(offered).toEqual(type === 'text' ? [] : [{ id: 1, label: 'Tổng giảm', kind: 'sum', field: 3 }])
   }
+})
+
+it('keeps a column as text with its unit in the label, and without its sum', () => {
+  const field: DefinedField = { id: 3, label: 'Diện tích', type: 'decimal', unit: 'ha' }
+  const kept = keepAsText(
+    { ...houses, fields: [field], counts: [{ id: 1, label: 'Tổng', kind: 'sum', field: 3 }] },
+    field,
+  )
+  expect(kept).toMatchObject({ fields: [{ label: 'Diện tích (ha)', type: 'text', unit: '' }], counts: [] })
 })
 
 it('removes a field with the counts that depend on it, and keeps one that was only split by it', () => {

@@ -8,7 +8,7 @@ export const describesPerson = (type: FieldType) => ['name', 'phone', 'identity'
 /** A register has at most one field of such a type, and it stays after an erasure. */
 export const hasRole = (type: FieldType) => ['hamlet', 'officer', 'status', 'deadline'].includes(type)
 export const hasUnit = (type: FieldType) => type === 'integer' || type === 'decimal'
-const isNumber = (type: FieldType) => hasUnit(type) || type === 'money'
+export const isNumber = (type: FieldType) => hasUnit(type) || type === 'money'
 
 const maxCounts = 12
 
@@ -65,14 +65,38 @@ export function retype(definition: Definition, field: DefinedField, type: FieldT
   return { ...definition, fields }
 }
 
-/** An empty column is personal only while it may hold words. As a number, it gets the sum that the node proposes. */
+/** An empty column is personal only while it may hold words. What was counted of it goes with its type. */
 export function retypeColumn(definition: Definition, field: DefinedField, type: FieldType, source?: ProposalSource) {
   if (source?.countable !== true || isNumber(type) === isNumber(field.type))
     return retype(definition, field, type, source?.choices)
   const counts = definition.counts.filter((count) => count.field !== field.id)
-  if (isNumber(type) && source.sum !== undefined && counts.length < maxCounts)
-    counts.push({ id: nextId(counts), label: source.sum, kind: 'sum', field: field.id })
   return retype({ ...definition, counts }, { ...field, personal: !isNumber(type) }, type)
+}
+
+/** The sums that the dropped list's numbers could have, and that `counts` lacks. None counts until she ticks it. */
+export function offeredSums(
+  { fields }: Definition,
+  counts: Count[],
+  sources: ProposalSource[],
+  firstId: number,
+): Count[] {
+  const lacking = sources.filter(({ field: id }) => {
+    const field = byId(fields, id)
+    return field && isNumber(field.type) && field.personal !== true && !counts.some((count) => count.field === id)
+  })
+  return lacking
+    .flatMap(({ field, sum }) => (sum === undefined ? [] : [{ label: sum, kind: 'sum' as const, field }]))
+    .slice(0, Math.min(mostOffered, Math.max(maxCounts - counts.length, 0)))
+    .map((count, i) => ({ ...count, id: firstId + i }))
+}
+
+const mostOffered = 5
+
+/** Makes a text of a field, so that it takes every cell of its column. Nothing can be counted of it then. */
+export function keepAsText(definition: Definition, field: DefinedField): Definition {
+  const counts = definition.counts.filter((count) => !countsField(count, field.id))
+  const label = field.unit ? `${field.label} (${field.unit})` : field.label
+  return retype({ ...definition, counts }, { ...field, label, unit: '' }, 'text')
 }
 
 const countsField = (count: Count, id: number) =>

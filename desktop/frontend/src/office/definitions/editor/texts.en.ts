@@ -85,7 +85,11 @@ export default {
     folded: '{{spellings}} spellings, folded into {{n}}.',
     seeFolded: 'Check them',
     refused_one: "Row {{row}} won't import: {{reason}}",
-    refused_other: "{{count}} rows won't import, such as row {{row}}: {{reason}}",
+    refused_other: "Rows {{row}} won't import: {{reason}}",
+    keepAsText: 'Keep the column as text',
+    unheaded_one: 'Column {{letter}} has 1 cell and no heading. To keep it, add a heading and choose the file again.',
+    unheaded_other:
+      'Column {{letter}} has {{count}} cells and no heading. To keep them, add a heading and choose the file again.',
     place: 'Place',
     first: 'First',
     after: 'After “{{label}}”',

@@ -81,7 +81,11 @@ export const editorTexts = defineTexts({
     folded: '{{spellings}} cách viết, đã gộp còn {{n}}.',
     seeFolded: 'Xem có đúng không',
     refused_one: 'Dòng {{row}} sẽ không nhập được: {{reason}}',
-    refused_other: '{{count}} dòng sẽ không nhập được, như dòng {{row}}: {{reason}}',
+    refused_other: 'Dòng {{row}} sẽ không nhập được: {{reason}}',
+    keepAsText: 'Để cột này là chữ',
+    unheaded_one: 'Cột {{letter}} có 1 ô nhưng không có tiêu đề. Muốn giữ, hãy thêm tiêu đề rồi chọn lại tệp.',
+    unheaded_other:
+      'Cột {{letter}} có {{count}} ô nhưng không có tiêu đề. Muốn giữ, hãy thêm tiêu đề rồi chọn lại tệp.',
     place: 'Vị trí',
     first: 'Đầu tiên',
     after: 'Sau “{{label}}”',

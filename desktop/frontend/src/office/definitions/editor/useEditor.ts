@@ -8,7 +8,7 @@ import { useApi } from '../../../base/api/queries'
 import type { Label } from '../../../base/api/types'
 import { useWords } from '../../../base/i18n'
 import type { SheetChoice } from '../../imports/calls'
-import { type Definition, type DroppedList, type Proposal, editorCalls } from './calls'
+import { type Definition, type DroppedList, type Proposal, type Trial, editorCalls } from './calls'
 import { editorTexts } from './texts'
 
 /** What is kept on this machine while it is typed. It has nothing of the list's rows. */
@@ -98,3 +98,7 @@ export type Editing = {
   verdict: Verdict
   dropped: Dropped | null
 }
+
+/** Lists the numbers of the rows that don't fit, as far as the node has named them. */
+export const namedRows = ({ rows, first, named = [first] }: Trial['refusals'][number]) =>
+  named.join(', ') + (rows > named.length ? '…' : '')
