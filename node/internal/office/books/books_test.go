@@ -3,6 +3,7 @@ package books
 import (
 	"errors"
 	"fmt"
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -67,6 +68,15 @@ func TestOpenWorkGoesOnButStaysInItsBook(t *testing.T) {
 	box.expectWaiting("documents")
 	lock := testkit.Must(box.service.lockOf(t.Context(), box.as("mot-cua"), "documents", open))
 	testkit.Equal(t, "its lock", lock, BookLock{Year: 2025, Unfinished: true})
+}
+
+func TestBookNamesTheFieldUnderEachHeading(t *testing.T) {
+	box, _ := newOffice(t)
+	book := box.page("dossiers")
+	if want := []string{"", "MaHoSo", "TenTTHC"}; len(book.Fields) != len(book.Headings) ||
+		!slices.Equal(book.Fields[:len(want)], want) {
+		t.Errorf("the headings %q have the fields %q", book.Headings, book.Fields)
+	}
 }
 
 func TestOpenWorkKeepsItsNumberDateAndSubject(t *testing.T) {

@@ -31,6 +31,7 @@ type YearBook struct {
 	Changes    []BookChange  `json:"changes,omitempty" nullable:"false" doc:"What waits for a leader."`
 	Machines   []BookMachine `json:"machines,omitempty" nullable:"false"`
 	Headings   []string      `json:"headings" nullable:"false"`
+	Fields     []string      `json:"fields" nullable:"false" doc:"The field under each heading; empty if it has none."`
 	Rows       []BookRow     `json:"rows,omitempty" nullable:"false" doc:"Those of one page that she may see."`
 	Next       int           `json:"next,omitempty" doc:"The offset of the next page."`
 
@@ -88,6 +89,9 @@ func (s *Service) read(ctx context.Context, caller route.Caller, key closing.Key
 		Over: key.Year < s.now().Year(), Leads: s.checkLeader(ctx, caller) == nil,
 		Total: len(found.entries), Unfinished: found.unfinished, Headings: r.form.Headings(),
 		Uncollected: found.uncollected,
+	}
+	for _, column := range r.form.Columns {
+		r.Fields = append(r.Fields, column.Field)
 	}
 	r.Restricted = r.Total - len(r.listed())
 	if r.Machines, err = s.machines(key.Year); err != nil {

@@ -42,6 +42,8 @@ type Task struct {
 
 	Approver *TaskApprover `json:"approver,omitempty" doc:"Who answers for it in the holder's place."`
 
+	Back *PossibleMove `json:"back,omitempty" doc:"The step that sends the work back, if the next step approves it."`
+
 	Outstanding jsontype.List[payload.Label] `json:"outstanding,omitempty" doc:"A leader's objection, and unanswered questions. With these or missing papers, a list should open the record instead of taking a step."`
 }
 
@@ -74,12 +76,23 @@ func (w *Workspace) TaskOf(ctx context.Context, v *engine.View) (Task, error) {
 	if !w.MayStepOn(ctx, v) {
 		return t, nil
 	}
-	_, next, err := w.Registers(ctx).Steps(v)
-	if next != nil {
-		move := w.moveTo(c, v, *next)
-		t.Next.Value = &move
+	steps, next, err := w.Registers(ctx).Steps(v)
+	if next == nil {
+		return t, err
+	}
+	t.Next.Value = new(w.moveTo(c, v, *next))
+	for _, step := range steps {
+		if sendsBackInsteadOf(step.Move, next.Move) {
+			t.Back = new(w.moveTo(c, v, step))
+		}
 	}
 	return t, err
+}
+
+// sendsBackInsteadOf reports whether a move returns to its author the work that another one would approve.
+func sendsBackInsteadOf(m, approval *schema.Move) bool {
+	sameDecision := m.Approves && approval.Approves || m.Decides != "" && m.Decides == approval.Decides
+	return sameDecision && m.ID != approval.ID && (m.ID == "send-back" || m.ID == "return")
 }
 
 // NamedTask is like TaskWords, but a server also looks up the names of the commune's officers.

@@ -16412,6 +16412,8 @@ export interface components {
             about: string;
             /** @description Who answers for it in the holder's place. */
             approver?: components["schemas"]["TaskApprover"];
+            /** @description The step that sends the work back, if the next step approves it. */
+            back?: components["schemas"]["PossibleMove"];
             /** @description The record's number, if it has one. */
             code: string;
             /** @description The id of its register. */
@@ -17034,6 +17036,8 @@ export interface components {
             /** @description Those in force; absent: it is open. */
             closings?: components["schemas"]["BookEvent"][];
             events?: components["schemas"]["BookEvent"][];
+            /** @description The field under each heading; empty if it has none. */
+            fields: string[];
             headings: string[];
             /** @description The officer may close and reopen it. */
             leads: boolean;
