@@ -1,8 +1,9 @@
 // One year of a register, in the columns of its book, with its closing and what has happened since.
 import { Button, NativeSelect } from '@mantine/core'
+import { useElementSize } from '@mantine/hooks'
 import { useMutation, useQuery } from '@tanstack/react-query'
 import { useState } from 'react'
-import { useApi, useWithheld } from '../../base/api/queries'
+import { useApi, useSchema, useWithheld } from '../../base/api/queries'
 import { useNow } from '../../base/api/useNow'
 import { officeDay, showDay } from '../../base/format/time'
 import { useWords } from '../../base/i18n'
@@ -15,6 +16,7 @@ import { Link, navigate, paths } from '../../base/ui/router'
 import { saveFile } from '../../base/ui/saveFile'
 import { Table } from '../../base/ui/Table'
 import { Pager } from '../../feature/list/Pager'
+import { fittingColumns } from './columns'
 import { ReasonDialog } from './Dialogs'
 import { type YearBook, booksCalls } from './calls'
 import { inboxPaths } from '../inbox/paths'
@@ -106,21 +108,7 @@ function Book({ register, year }: { register: string; year: number }) {
           <>
             <Closing register={register} book={data} />
             {data.restricted > 0 && <p>{t('books.restricted', { n: data.restricted })}</p>}
-            <Table
-              label={data.title}
-              rows={data.rows ?? []}
-              columns={data.headings.map((header, i) => ({
-                id: String(i),
-                header,
-                // A book has more columns than fit, which would leave a long text one word a line.
-                cell: ({ cells }: { cells: string[] }) => (
-                  <div style={{ minWidth: `${Math.min((cells[i] ?? '').length / 2, 18)}ch` }}>{cells[i]}</div>
-                ),
-              }))}
-              rowKey={({ id, cells }) => [id, ...cells].join()}
-              href={({ id }) => paths.record(register, id)}
-              empty={t('books.none')}
-            />
+            <Entries register={register} book={data} />
             {(offset > 0 || data.next !== undefined) && (
               <Pager
                 from={offset}
@@ -137,6 +125,36 @@ function Book({ register, year }: { register: string; year: number }) {
       </Loaded>
       {reopening && <ReasonDialog register={register} year={year} close={() => setReopening(false)} />}
     </Page>
+  )
+}
+
+/** A narrow screen gives each value a line, so it has room for as many as a small laptop. */
+const leastWidthPx = 850
+
+function Entries({ register, book }: { register: string; book: YearBook }) {
+  const { t, label } = useWords(booksTexts)
+  const collection = useSchema().data?.collections.find(({ id }) => id === register)
+  const { ref, width } = useElementSize()
+  const columns = collection && fittingColumns(collection, book, Math.max(width, leastWidthPx))
+  return (
+    <div ref={ref}>
+      <Table
+        fixed
+        label={book.title}
+        rows={columns && (book.rows ?? [])}
+        columns={(columns ?? []).map(({ index, px, field, isAmount }) => ({
+          id: String(index),
+          // The law's headings take up to three lines.
+          header: field === undefined ? (book.headings[index] ?? '') : label(field.label),
+          cell: ({ cells }: { cells: string[] }) => cells[index] && <span title={cells[index]}>{cells[index]}</span>,
+          ...(px !== undefined && { width: `${px}px` }),
+          ...(isAmount && { kind: 'number' as const }),
+        }))}
+        rowKey={({ id, cells }) => [id, ...cells].join()}
+        href={({ id }) => paths.record(register, id)}
+        empty={t('books.none')}
+      />
+    </div>
   )
 }
 

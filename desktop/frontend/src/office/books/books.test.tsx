@@ -18,6 +18,7 @@ const book: YearBook = {
   unfinished: 0,
   restricted: 0,
   headings: ['Số'],
+  fields: ['So'],
 }
 
 async function open(more: Partial<YearBook>) {
