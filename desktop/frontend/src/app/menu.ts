@@ -165,8 +165,9 @@ export function useMenu(route: Route): { menu: Entry[]; others: Entry[]; later: 
   )
   const menu = menus[useMenuName()].flatMap((id) => choice.filter((row) => row.id === id))
   const others = rows.filter((row) => !menu.includes(row))
+  // The entries for documents and for households each stand for several of the other registers.
   const current =
-    !menu.some((row) => row.id === 'documents' && row.current) &&
+    !menu.some((row) => ['documents', 'households'].includes(row.id) && row.current) &&
     (route.page === 'other' || others.some((row) => row.current))
   return {
     menu: [...menu, { id: 'other', to: paths.other, label: t('app.other'), current }],

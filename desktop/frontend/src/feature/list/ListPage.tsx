@@ -9,6 +9,10 @@ import { useShortcuts } from '../../base/ui/shortcuts'
 import { EmptyListOffer, listFilledBy } from '../fields/FillList'
 import { showCount } from '../../base/format/number'
 import { CommunesBehind } from '../../office/definitions/CommunesBehind'
+import { benefitsFirstTexts } from '../../people/benefits/texts.first'
+import { HouseholdTabs } from '../../people/households/HouseholdTabs'
+import { isHouseholdRegister } from '../../people/households/registers'
+import { useSeesResidents } from '../../people/households/rights'
 import { SourceLine } from '../../people/residents/SourceLine'
 import { useWords } from '../../base/i18n'
 import { HamletsNote } from '../../office/mergers/HamletsNote'
@@ -44,7 +48,8 @@ import { receives } from '../../office/reception/state'
 import { listTexts } from './texts'
 
 export function ListPage({ schema, collection }: CollectionProps) {
-  const { t, label } = useWords(listTexts)
+  const { t, label } = useWords(listTexts, benefitsFirstTexts)
+  const ofHouseholds = useSeesResidents() && isHouseholdRegister(collection.id)
   const pack = { schema, collection }
   const { state, set, select, reset } = useListState(collection)
   const { selected } = state
@@ -108,7 +113,8 @@ export function ListPage({ schema, collection }: CollectionProps) {
   }
   return (
     <Page
-      title={label(collection.label)}
+      title={ofHouseholds ? t('benefits.menu') : label(collection.label)}
+      tabTitle={label(collection.label)}
       width="full"
       back={collection.place === 'settings' ? { to: paths.settings, label: t('other.settings') } : undefined}
       lead={state.deleted ? t('deleted.order') : collection.due !== undefined && <Attention counts={counts} />}
@@ -138,6 +144,7 @@ export function ListPage({ schema, collection }: CollectionProps) {
         total={query.isPlaceholderData ? undefined : query.data?.total}
       >
         <DirectionSwitch {...pack} />
+        {ofHouseholds && <HouseholdTabs chosen={collection.id} text={state.text} />}
       </FilterBar>
       <SourceLine collection={collection.id} />
       {collection.retired === true && <Note tone="plain">{t('definitions.retiredNote')}</Note>}

@@ -1,6 +1,6 @@
 // What the office's copy of its households says that somebody should do.
 import { Button } from '@mantine/core'
-import { useState, type ReactNode } from 'react'
+import { useRef, useState, type ReactNode } from 'react'
 import { useRights, useSchema } from '../../base/api/queries'
 import type { Schema } from '../../base/api/types'
 import { Link, paths } from '../../base/ui/router'
@@ -11,8 +11,14 @@ import { showDate, showMonth } from '../../base/format/time'
 import { useWords } from '../../base/i18n'
 import { useProtection } from '../../machine/protection/notices'
 import { Note } from '../../base/ui/Note'
-import { Page } from '../../base/ui/Page'
+import { Loaded, Page } from '../../base/ui/Page'
 import { Reading } from '../../base/ui/Reading'
+import { TabBar } from '../../base/ui/Tabs'
+import { folded } from '../../base/format/fold'
+import { dotted } from '../../base/format/text'
+import { SearchBox } from '../../feature/list/SearchBox'
+import { HouseholdTabs } from '../households/HouseholdTabs'
+import { FoundPeople } from './FoundPeople'
 import { countPeople, inLists, useFindings, waitingIn, type List } from './findings'
 import { FindingsCard } from './FindingsCard'
 import { AskTheHeads, HamletChoice } from './Hamlets'
@@ -32,7 +38,7 @@ export function HouseholdsPage() {
   const { may, known } = useRights()
   const seesResidents = useSeesResidents()
   const protection = useProtection().data
-  const title = t('benefits.title')
+  const title = t('benefits.menu')
   if (!known || protection === undefined)
     return (
       <Page title={title}>
@@ -69,18 +75,32 @@ function FindingsPage() {
       {t(hasList ? 'benefits.import' : 'benefits.importFirst')}
     </Button>
   )
+  const [text, setText] = useState('')
+  const rows = useRef<HTMLDivElement>(null)
+  const draw = (found: Findings) => {
+    if (!found.has_list) return <Note tone="plain">{t('benefits.noList')}</Note>
+    return schema === undefined ? <Reading /> : <Lists schema={schema} found={found} text={text.trim()} />
+  }
   return (
     <Page
-      title={t('benefits.title')}
-      lead={findings.data?.has_list === true && <Source found={findings.data} />}
+      title={t('benefits.menu')}
+      width="full"
+      search={
+        <SearchBox
+          text={text}
+          onText={setText}
+          toRows={() => rows.current?.querySelector<HTMLElement>('th a')?.focus()}
+        />
+      }
       actions={findings.data !== undefined && importButton}
-      query={findings}
-      className={css.page}
     >
-      {(found) => {
-        if (!found.has_list) return <Note tone="plain">{t('benefits.noList')}</Note>
-        return schema === undefined ? <Reading /> : <Lists schema={schema} found={found} />
-      }}
+      <TabBar>
+        <HouseholdTabs chosen="review" text={text} />
+      </TabBar>
+      {findings.data?.has_list === true && <Source found={findings.data} />}
+      <div ref={rows}>
+        <Loaded query={findings}>{draw}</Loaded>
+      </div>
     </Page>
   )
 }
@@ -90,25 +110,20 @@ function Source({ found }: { found: Findings }) {
   const { source } = found
   const listDates = showListDates(t, found.list_date, found.list_latest)
   const paymentDates = showListDates(t, found.payment_date, found.payment_latest)
+  const sizes = [
+    t('benefits.households', { n: showCount(found.households, language) }),
+    t('benefits.people', { n: showCount(found.people, language) }),
+  ]
   return (
-    <>
+    <p className={css.quiet}>
       {source === '' ? t('benefits.typedList') : t('benefits.source', { source, date: listDates })}{' '}
-      <Link to={paths.list('households')}>
-        {t('benefits.households', { n: showCount(found.households, language) })}
-      </Link>
-      {', '}
-      <Link to={paths.list('residents')}>{t('benefits.people', { n: showCount(found.people, language) })}</Link>
-      {found.has_payments && (
-        <>
-          {' · '}
-          <Link to={paths.list('payments')}>{t('benefits.paymentList', { date: paymentDates })}</Link>
-        </>
-      )}
-    </>
+      {dotted(sizes.join(', '), found.has_payments && t('benefits.paymentList', { date: paymentDates }))}
+    </p>
   )
 }
 
-function Lists({ schema, found }: { schema: Schema; found: Findings }) {
+/** With a `text`, it has the review's rows about those names, and then whom the whole list has. */
+function Lists({ schema, found, text }: { schema: Schema; found: Findings; text: string }) {
   const { t, language } = useWords(benefitsTexts)
   const { rowOf, dialogs } = useFindingRows(schema, found)
   const [chosen, choose] = useState<string | null>(null)
@@ -121,12 +136,19 @@ function Lists({ schema, found }: { schema: Schema; found: Findings }) {
   // Once a hamlet's last row is done, the whole commune is shown again.
   const hamlet = todo.some((row) => row.hamlet === chosen) ? chosen : null
   const unmatched = found.unmatched ?? []
-  const findings = [...found.findings, ...unmatched].filter((finding) => hamlet === null || finding.hamlet === hamlet)
+  const words = folded(text).split(/\s+/)
+  const findings = [...found.findings, ...unmatched].filter((finding) =>
+    text === ''
+      ? hamlet === null || finding.hamlet === hamlet
+      : words.every((word) => folded(finding.name).includes(word)),
+  )
   const card = (list: List, aside?: ReactNode, first?: number) => {
     const own = inLists(findings, list)
     const name = list === 'due' && !found.has_payments ? 'oldEnough' : list
     const title = t(`benefits.list.${name}`, { n: list === 'unmatched' ? own.length : countPeople(own) })
-    return <FindingsCard title={title} aside={aside} rows={own.map(rowOf)} first={first ?? 3} />
+    return (
+      <FindingsCard title={title} aside={aside} rows={own.map(rowOf)} first={text === '' ? (first ?? 3) : own.length} />
+    )
   }
   const deadline = (
     <span className={css.urgent}>
@@ -141,26 +163,29 @@ function Lists({ schema, found }: { schema: Schema; found: Findings }) {
       <div className={css.column}>
         {found.partial === true && <Note tone="wait">{t('benefits.partial')}</Note>}
         {!found.has_payments && <Note tone="wait">{t('benefits.noPayments')}</Note>}
-        {todo.length + unmatched.length === 0 && <Note tone="plain">{t('benefits.nothing')}</Note>}
+        {text === '' && todo.length + unmatched.length === 0 && <Note tone="plain">{t('benefits.nothing')}</Note>}
         {card('wrong')}
         {card('due', t('benefits.amount', { amount: showCount(found.amount, language) }))}
         {card('gone', deadline)}
         {card('twice', deadline)}
         {card('saidDead')}
         {card('unmatched', t('benefits.unmatchedHint'))}
-        <LifeEvents />
-        <DuplicatesCard hamlet={hamlet} />
+        {text === '' && <LifeEvents />}
+        {text === '' && <DuplicatesCard hamlet={hamlet} />}
         {card('inHand')}
         {card('maybePaid', t('benefits.maybePaidHint'), 0)}
         {card('decided', t('benefits.decidedHint'), 0)}
+        {text !== '' && <FoundPeople text={text} />}
       </div>
-      <div className={css.column}>
-        <HamletChoice schema={schema} rows={todo} chosen={hamlet} choose={choose} />
-        <AskTheHeads schema={schema} found={found} findings={findings} />
-        <p className={css.quiet}>{t('benefits.proposes')}</p>
-        {found.round === 0 && <p className={css.quiet}>{t('benefits.noRound')}</p>}
-        {found.undated > 0 && <p className={css.quiet}>{t('benefits.undated', { n: found.undated })}</p>}
-      </div>
+      {text === '' && (
+        <div className={css.column}>
+          <HamletChoice schema={schema} rows={todo} chosen={hamlet} choose={choose} />
+          <AskTheHeads schema={schema} found={found} findings={findings} />
+          <p className={css.quiet}>{t('benefits.proposes')}</p>
+          {found.round === 0 && <p className={css.quiet}>{t('benefits.noRound')}</p>}
+          {found.undated > 0 && <p className={css.quiet}>{t('benefits.undated', { n: found.undated })}</p>}
+        </div>
+      )}
       {dialogs}
     </div>
   )

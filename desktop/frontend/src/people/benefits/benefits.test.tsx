@@ -1,11 +1,14 @@
 import { screen, waitFor, within } from '@testing-library/react'
 import userEvent from '@testing-library/user-event'
 import { expect, it, onTestFinished, vi } from 'vitest'
+import { usePathname } from 'wouter/use-browser-location'
 import type { Right } from '../../base/api/types'
-import { nodeState, schema } from '../../testkit/pack'
+import { ListPage } from '../../feature/list/ListPage'
+import { boats, nodeState, schema } from '../../testkit/pack'
 import { draw, fakeApi } from '../../testkit/render'
 import { HouseholdsPage } from './HouseholdsPage'
 import { ListImportPage } from '../households/lists/ListImportPage'
+import type { ResidentCard } from '../residents/calls'
 import { SourceLine } from '../residents/SourceLine'
 import { Unserved } from './Unserved'
 import type { CommunePensions, Finding, Findings } from './calls'
@@ -70,6 +73,40 @@ it.each([
   await open(changed, {}, isProtected)
   expect(await screen.findByText(advice)).toBeDefined()
   expect(screen.queryByText(/chưa có trợ cấp hưu trí/)).toBeNull()
+})
+
+it('finds a person by her name without accents, in the review and on the whole list', async () => {
+  const card = { id: 'r9', name: 'Lò Thị Pảo', born: '1990-02-01', hamlet: 'Đoài', head: '', status: 'present' }
+  const findResidents = vi.fn<FakeApi['findResidents']>(() => Promise.resolve({ residents: [card as ResidentCard] }))
+  await open({}, { findResidents })
+  await screen.findByText('Khìn')
+  await userEvent.type(screen.getByRole('searchbox'), 'PAO{Enter}')
+  expect((await screen.findByRole('link', { name: 'Lò Thị Pảo' })).getAttribute('href')).toBe('/c/residents/r/r9')
+  expect(findResidents).toHaveBeenLastCalledWith('PAO', expect.anything(), true)
+  expect([screen.queryByText('Pảo') !== null, screen.queryByText('Khìn') !== null]).toEqual([true, false])
+})
+
+it('has a tab for each of its registers, which takes her search along', async () => {
+  const residents = { ...boats, id: 'residents' }
+  const pack = { ...schema, collections: [{ ...boats, id: 'households' }, residents] }
+  const search = vi.fn<FakeApi['search']>(() => Promise.resolve({ items: [], total: 0, next: null, as_of_ms: 0 }))
+  const Pages = () =>
+    usePathname() === '/c/residents' ? <ListPage schema={pack} collection={residents} /> : <HouseholdsPage />
+  const api = apiOf(['read', 'residents'], {
+    benefits: () => Promise.resolve(found),
+    schema: () => Promise.resolve(pack),
+    findResidents: () => Promise.resolve({ residents: [] }),
+    search,
+  })
+  await draw(<Pages />, { api })
+  const people = await screen.findByRole('button', { name: 'Nhân khẩu' })
+  await userEvent.type(screen.getByRole('searchbox'), 'pao{Enter}')
+  await userEvent.click(people)
+  await screen.findByRole('button', { name: 'Nhân khẩu', pressed: true })
+  expect(search).toHaveBeenCalledWith('residents', expect.objectContaining({ text: 'pao' }), expect.anything())
+  expect(screen.getByRole('heading', { level: 1 }).textContent).toBe('Hộ dân')
+  await userEvent.click(screen.getByRole('button', { name: 'Rà soát trợ cấp' }))
+  expect(location.pathname).toBe('/households')
 })
 
 it.each([true, false])('warns of incomplete numbers only after an unfinished import: %s', async (partial) => {

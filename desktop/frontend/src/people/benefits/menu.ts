@@ -1,11 +1,12 @@
 import { useWords } from '../../base/i18n'
 import type { MenuRow, MenuContext } from '../../base/ui/menu'
+import { isHouseholdRegister } from '../households/registers'
 import { useKeepsHouseholds, useSeesResidents } from '../households/rights'
 import { usePensionCounts } from './findings'
 import { benefitsPaths } from './paths'
 import { benefitsFirstTexts } from './texts.first'
 
-export function useMenuRows({ at, may, counted }: MenuContext): MenuRow[] {
+export function useMenuRows({ at, open, may, counted }: MenuContext): MenuRow[] {
   const { t } = useWords(benefitsFirstTexts)
   const seesResidents = useSeesResidents()
   const keepsHouseholds = useKeepsHouseholds()
@@ -18,7 +19,7 @@ export function useMenuRows({ at, may, counted }: MenuContext): MenuRow[] {
       to: benefitsPaths.households,
       label: t('benefits.menu'),
       hint: t('benefits.menuHint'),
-      current: at('households'),
+      current: at('households') || (!at('person') && isHouseholdRegister(open)),
       ...counted(findings),
     },
   ]

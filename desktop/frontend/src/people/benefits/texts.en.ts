@@ -5,7 +5,10 @@ export default {
   benefits: {
     menu: 'Households',
     menuHint: 'Who is old enough and has no pension, and who has died and is still paid',
-    title: 'Benefits to review',
+    tab: { review: 'Benefits to review', households: 'Households', residents: 'People', payments: 'Payments' },
+    found: 'People on the list of households',
+    about: 'Birth, hamlet and household',
+    nobodyFound: 'Nobody like that is on the list of households.',
     import: 'Import a newer list',
     unprotected: 'Lists of households are kept only on protected machines. This machine is not protected yet.',
     noRight: 'You may not see the households. If your work needs them, ask an administrator for the right.',

@@ -4,6 +4,7 @@ export const benefitsFirstTexts = defineTexts({
   benefits: {
     menu: 'Hộ dân',
     menuHint: 'Ai đủ tuổi mà chưa có trợ cấp, ai đã mất mà còn tên chi trả',
+    tab: { review: 'Rà soát trợ cấp', households: 'Hộ', residents: 'Nhân khẩu', payments: 'Chi trả' },
     person: 'Họ và tên',
     reason: 'Lý do',
     actions: 'Việc cần làm',

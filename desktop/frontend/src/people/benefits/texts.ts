@@ -3,7 +3,9 @@ import { benefitsFirstTexts } from './texts.first'
 
 export const benefitsTexts = defineTexts({
   benefits: {
-    title: 'Rà soát trợ cấp',
+    found: 'Người trong danh sách hộ',
+    about: 'Ngày sinh, thôn, hộ',
+    nobodyFound: 'Không thấy ai trong danh sách hộ.',
     import: 'Nhập bản mới',
     unprotected: 'Danh sách hộ chỉ được giữ trên máy đã bảo vệ dữ liệu. Máy này chưa được bảo vệ.',
     noRight: 'Bạn chưa được xem danh sách hộ. Nếu công việc cần, hãy nhờ người quản trị cấp quyền trong mục Cán bộ.',
