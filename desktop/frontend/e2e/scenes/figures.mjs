@@ -63,13 +63,17 @@ export const scenes = [
       const explained = JSON.parse(vungxa(box, 'kpi', 'explain', 'dossiers.open', '--records', '5000', '--json'))
       assert.equal(explained.records.length, await value(page, 'dossiers.open'))
       for (const part of [
-        '[data-figure="quality.score"]',
+        '[data-figure="all.overdue"]',
         '[data-findings]',
         'table[aria-label="Cần làm"] [data-task]',
       ]) {
         const { y, height } = await page.locator(part).first().boundingBox()
         assert.ok(y + height <= 768, `${part} is on the first screen`)
       }
+      const deadlines = await page
+        .locator('main :is([data-column="due"], [data-due])')
+        .evaluateAll((cells) => cells.map((cell) => Math.round(cell.getBoundingClientRect().left)))
+      assert.equal(new Set(deadlines).size, 1, `the deadlines begin at ${deadlines.join(', ')} px`)
       await picture(page, 'morning')
 
       const queue = page.getByRole('table', { name: 'Cần làm' })
@@ -101,6 +105,8 @@ export const scenes = [
     'a record that fails a rule of quality is one click away, and is mended there',
     async () => {
       const { page } = chairman
+      await as.toSection(chairman, 'Tổng quan')
+      await press(page, 'Chất lượng dữ liệu')
       const before = await value(page, 'quality.score')
       await page.locator('[data-figure="quality.score"] a').click()
       const row = panel(page, 'Chỗ cần sửa').locator('[data-task]', { hasText: /ngày kết thúc.*trạng thái/i })

@@ -54,6 +54,48 @@ async function columnsStay({ box }) {
   await close(desk)
 }
 
+async function warningKeepsItsSubject({ box }) {
+  const values = { MaTTHC: '1.000656', ChuHoSo: 'Lù Văn Dài', TenNguoiMat: 'Lù A Dài', TrangThaiHoSo: '4' }
+  const dossier = await as.post(box, 'collections/dossiers/records', { values })
+  const desk = await openDesk(box)
+  await open(desk, '/c/dossiers')
+  await desk.page.getByRole('searchbox').fill(values.ChuHoSo)
+  const row = desk.page.locator(`[data-task="${dossier.id}"]`)
+  await row.waitFor()
+  await settled(desk.page)
+  const [warning, cell] = await Promise.all(
+    ['[data-outstanding]', '[data-column="what"]'].map((part) => row.locator(part).boundingBox()),
+  )
+  assert.ok(warning.width > cell.width * 0.8, `the warning has ${warning.width} of ${cell.width} px`)
+  assert.ok(cell.height <= 36, `the row is ${cell.height} px high`)
+  assert.ok(await row.getByText('Khai tử').evaluate((about) => about.scrollWidth <= about.clientWidth))
+  await close(desk)
+  await remove(box, dossier)
+}
+
+async function booksFit({ box }) {
+  const desk = await openDesk(box)
+  const { page } = desk
+  const year = new Date(Date.now() - 20 * 86_400_000).getFullYear()
+  for (const register of ['dossiers', 'copies', 'petitions', 'tasks', 'meetings', 'letters', 'documents', 'outgoing']) {
+    await page.goto(`${desk.base}/c/${register}/book/${year}`)
+    await page.getByText(`Năm ${year} có`).waitFor()
+    await settled(page)
+    const beyond = await page
+      .locator('main table')
+      .evaluateAll((tables) => tables.filter((table) => table.offsetWidth > table.parentElement.clientWidth).length)
+    assert.equal(beyond, 0, `the book of ${register} scrolls sideways`)
+    const cut = await page.locator('main tbody span').evaluateAll((texts) =>
+      texts
+        .filter(({ textContent }) => /^[A-Z\d -]*\d[\d/-]{5,}$/.test(textContent))
+        .filter((code) => code.getClientRects().length > 1 || code.offsetWidth > code.parentElement.clientWidth - 12)
+        .map(({ textContent }) => textContent),
+    )
+    assert.deepEqual(cut, [], `codes or days of the ${register} are broken or cut off`)
+  }
+  await close(desk)
+}
+
 async function loadingShiftsNothing({ box }) {
   const desk = await openDesk(box)
   const { page } = desk
@@ -119,6 +161,8 @@ async function colleagueMovesNothing({ box }) {
 
 export const scenes = [
   ['each register has its columns on a small laptop, whatever its rows hold', columnsStay],
+  ['a long warning leaves its row the procedure and its height', warningKeepsItsSubject],
+  ['each yearly book fits on a small laptop, with its codes whole', booksFit],
   ['late answers shift no row', loadingShiftsNothing],
   ["a colleague's change moves no row under the pointer or the focus", colleagueMovesNothing],
 ]

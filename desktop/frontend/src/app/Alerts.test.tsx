@@ -40,7 +40,7 @@ it('puts notices into the queue, and nothing above the page', async () => {
   await draw(<Frame />, { api: fakeApi({ unreadNotices }) })
   await within(screen.getByRole('main')).findByText(/Tin một/)
   expect(line()).toBe('')
-  await userEvent.click(screen.getByRole('button', { name: '2 thông báo', expanded: true }))
+  await userEvent.click(screen.getByRole('button', { name: 'Thông báo 2 thông báo', expanded: true }))
   expect(screen.queryByText(/Tin một/)).toBeNull()
 })
 

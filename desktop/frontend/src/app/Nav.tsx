@@ -130,11 +130,7 @@ function HelpLinks({ onHelp }: { onHelp: () => void }) {
       <button type="button" title="?" aria-keyshortcuts="?" onClick={onHelp}>
         {t('app.help')}
       </button>
-      {useInOffice() && (
-        <>
-          · <AskHelp key={officer.id} />
-        </>
-      )}
+      {useInOffice() && <AskHelp key={officer.id} />}
     </div>
   )
 }
@@ -172,7 +168,6 @@ function Officer() {
         <button type="button" aria-label={t('header.lock')} onClick={lock}>
           {t('header.lockShort')}
         </button>
-        ·
         <button type="button" onClick={signOut}>
           {t('header.changeOfficer')}
         </button>

@@ -28,6 +28,8 @@ type Props = {
   /** The list may have restricted records, so the officer can ask for them. That holds for one print or file. */
   hasRestricted?: boolean | undefined
   onPrint?: ((restricted: boolean) => void) | undefined
+  /** Makes its button a plain one, for a line of tabs. */
+  quiet?: boolean
   /** Further items of the menu. */
   children?: ReactNode
 }
@@ -36,7 +38,7 @@ type Request = { offer: Offer; format: Format; restricted: boolean }
 
 const formats: Format[] = ['xlsx', 'csv']
 
-export function ExportMenu({ title, offers, scope, hasRestricted = false, onPrint, children }: Props) {
+export function ExportMenu({ title, offers, scope, hasRestricted = false, onPrint, quiet, children }: Props) {
   const { t, language } = useWords()
   const notice = useNotice()
   const mayExport = !useWithheld(null, 'export')
@@ -59,7 +61,7 @@ export function ExportMenu({ title, offers, scope, hasRestricted = false, onPrin
       )}
       <Menu position="bottom-end" onOpen={() => setAsked(false)}>
         <Menu.Target>
-          <Button variant="default" rightSection={<Icon name="down" size={12} />}>
+          <Button variant={quiet === true ? 'subtle' : 'default'} rightSection={<Icon name="down" size={12} />}>
             {t(mayExport || children ? name : 'table.print')}
           </Button>
         </Menu.Target>

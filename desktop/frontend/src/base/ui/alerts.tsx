@@ -86,7 +86,16 @@ export function Alert({ tone, title, urgency, detailsLabel, count = 1, children 
     </Note>
   )
   if (board === null) return whole
-  if (urgency === undefined) return board.queue && createPortal(whole, board.queue)
+  if (urgency === undefined)
+    return (
+      board.queue &&
+      createPortal(
+        <Note asRow {...{ tone, title }}>
+          {children}
+        </Note>,
+        board.queue,
+      )
+    )
   if (board.list !== null) return createPortal(whole, board.list)
   if (!board.shown.includes(id) || board.line === null) return null
   if (detailsLabel === undefined) return createPortal(whole, board.line)

@@ -45,6 +45,20 @@ describe('a list', () => {
     expect(screen.getByText('1–1 trên 2.013')).toBeDefined()
   })
 
+  it('offers to send back what it offers to approve, and keeps the keys on the approval', async () => {
+    const step = (id: string) => ({ id, label: { vi: id, en: id }, asks: [], offers: [], values: {}, slip: '' })
+    const named = { collection: 'boats', id: 'b1', version: 'v1', about: '', code: '', who: '', phone: '', missing: [] }
+    const task = { ...named, due: null, status: null, next: step('approve'), back: step('return') }
+    const search = () => Promise.resolve({ items: [boat({}, { task })], total: 1, next: null, as_of_ms: 0 })
+    await draw(<ListPage schema={schema} collection={{ ...boats, due: 'NgayDen' }} />, { api: fakeApi({ search }) })
+    await screen.findByText('Trả lại')
+    const buttons = Array.from(document.querySelectorAll<HTMLElement>('[data-move]'))
+    expect(buttons.map(({ textContent, dataset }) => [textContent, dataset.next])).toEqual([
+      ['Trả lại', undefined],
+      ['Duyệt', 'approve'],
+    ])
+  })
+
   it('shows the passage of a file, or says that this machine has not read it', async () => {
     const passages = [
       { before: 'đăng ký', match: 'hộ tịch', after: 'ở xã' },

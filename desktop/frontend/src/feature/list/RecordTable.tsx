@@ -25,7 +25,7 @@ import { fieldsTexts } from '../fields/texts'
 import { sentRecords } from '../network/level'
 import { holderText } from '../record/holder'
 import { recordTexts } from '../record/texts'
-import { SubjectLine, WorkTable, type Work, type WorkColumns } from '../record/WorkTable'
+import { nextSteps, SubjectLine, WorkTable, type Work, type WorkColumns } from '../record/WorkTable'
 import css from './list.module.css'
 import { withSentFields } from './sentFields'
 import { listTexts } from './texts'
@@ -252,7 +252,7 @@ function useWork(pack: CollectionProps, records: Rec[]) {
       task: { ...task, about },
       collection,
       record,
-      steps: hasStep && task.next !== null ? [task.next] : [],
+      steps: hasStep ? nextSteps(task) : [],
       notes: [
         words.merged(record),
         hasHolder ? task.status && label(task.status) : !isOrphaned && holderText(task, t),
@@ -299,8 +299,8 @@ function useWork(pack: CollectionProps, records: Rec[]) {
     ...(namesCommunes(pack, records) ? [commune] : []),
     ...fieldsOf(pack, [code]).map(number),
     ...(hasHolder || status !== null ? [handling] : []),
-    { ...deadline, width: readOnly ? '150px' : 'clamp(114px, 12cqw, 170px)', ...sorting(due) },
-    ...(readOnly ? [] : [{ ...step, width: `clamp(${language === 'en' ? 180 : 158}px, 16cqw, 220px)` }]),
+    { ...deadline, width: readOnly ? '150px' : 'clamp(120px, 12cqw, 170px)', ...sorting(due) },
+    ...(readOnly ? [] : [{ ...step, width: `clamp(${language === 'en' ? 192 : 164}px, 16cqw, 220px)` }]),
   ]
   return { workOf, arrange }
 }

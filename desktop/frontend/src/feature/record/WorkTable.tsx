@@ -27,9 +27,11 @@ export type Work = {
   record?: Rec
   /** What the row offers. Each decision has its yes and its no. */
   steps: Move[]
-  /** Quiet words after the subject, the most useful first. They get the room that is left. */
+  /** Quiet words after the subject, the most useful first. Only the first is shown, and only if it has room. */
   notes: Words
-  /** What is amiss, apart from what the node calls outstanding. It gets room before the notes. */
+  /** What is told only to the pointer and to screen readers, as the further notes are. */
+  hints?: Words
+  /** What is amiss, apart from what the node calls outstanding. It takes the note's place. */
   warnings?: Words
   /** A chip after the subject. */
   mark?: ReactNode
@@ -51,11 +53,14 @@ export function workOf<Row extends { task: Task }>(
   })
 }
 
+/** A task's next step, and its sending back if that step approves it. */
+export const nextSteps = ({ next, back }: Task) => (next === null ? [] : back === undefined ? [next] : [next, back])
+
 /** Returns a function that describes a task by its usual next step, its status and its holder. */
 export function useUsualWork() {
   const { t, label } = useWords(recordTexts)
   return ({ task }: { task: Task }) => ({
-    steps: task.next === null ? [] : [task.next],
+    steps: nextSteps(task),
     notes: [
       task.status && label(task.status),
       !task.holder_left && (holderText(task, t) ?? task.department),
@@ -138,7 +143,7 @@ export function RowName({ icon, children }: { icon?: IconName | undefined; child
 
 type SubjectProps = { row: Work; distinction: string; notes: Words }
 
-function Subject({ row: { task, warnings = [], mark, reason }, distinction, notes }: SubjectProps) {
+function Subject({ row: { task, warnings = [], hints = [], mark, reason }, distinction, notes }: SubjectProps) {
   const { t } = useWords(todayTexts, recordTexts)
   const outstanding = useOutstanding(task)
   return (
@@ -146,44 +151,62 @@ function Subject({ row: { task, warnings = [], mark, reason }, distinction, note
       <SubjectLine
         about={namingOf(task, t).about}
         urgent={task.urgent === true && task.due?.done !== true}
-        {...{ distinction, outstanding, warnings, mark, notes }}
+        {...{ distinction, outstanding, warnings, mark, notes, hints }}
       />
       {task.secret !== true && reason}
     </>
   )
 }
 
-type LineProps = Partial<Pick<Work, 'warnings' | 'mark' | 'notes'>> & {
+type LineProps = Partial<Pick<Work, 'warnings' | 'mark' | 'notes' | 'hints'>> & {
   about: string
   urgent?: boolean
   distinction?: string
   outstanding?: string
 }
 
-/** What a row is about. It keeps to one line, so that a warning that comes or goes moves no other row. */
+/**
+ * What a row is about, with at most one grey note. A warning that has no room beside it stands below it. The row keeps
+ * its height then, so that a warning that comes or goes moves no other row.
+ */
 export function SubjectLine(props: LineProps) {
-  const { about, urgent = false, distinction = '', outstanding = '', warnings = [], mark, notes = [] } = props
+  const {
+    about,
+    urgent = false,
+    distinction = '',
+    outstanding = '',
+    warnings = [],
+    mark,
+    notes = [],
+    hints = [],
+  } = props
   const { t } = useWords(todayTexts)
   const amiss = dotted(outstanding, ...warnings)
+  const note = (distinction === '' && amiss === '' && notes.find(Boolean)) || ''
+  const unseen = dotted(...new Set([...notes, ...hints].filter((words) => words !== note)))
   return (
-    <span className={css.subject} title={dotted(about, distinction, amiss, ...notes)}>
-      {urgent && <Chip tone="urgent">{t('ai.urgent')}</Chip>}{' '}
-      {about !== '' && <span className={css.about}>{about}</span>}{' '}
-      {distinction !== '' && <span className={css.distinction}>{distinction}</span>}{' '}
+    <span className={css.subject} title={dotted(about, distinction, amiss, note, unseen)}>
+      <span className={css.line}>
+        {urgent && <Chip tone="urgent">{t('ai.urgent')}</Chip>}{' '}
+        {about !== '' && <span className={css.about}>{about}</span>}{' '}
+        {distinction !== '' && (
+          <span className={css.distinction} data-note>
+            {distinction}
+          </span>
+        )}{' '}
+        {mark}{' '}
+        {note !== '' && (
+          <span className={css.note} data-note>
+            <span>{note}</span>
+          </span>
+        )}{' '}
+        {unseen !== '' && <span className="visually-hidden">{unseen}</span>}
+      </span>{' '}
       {amiss !== '' && (
         <span className={css.warning} data-outstanding={outstanding !== '' || undefined}>
           <Icon name="warning" /> {amiss}
         </span>
-      )}{' '}
-      {mark}{' '}
-      <span className={css.notes}>
-        {notes.filter(Boolean).map((note, i) => (
-          <span key={i}>
-            {i > 0 && ' · '}
-            {note}
-          </span>
-        ))}
-      </span>
+      )}
     </span>
   )
 }
@@ -205,6 +228,8 @@ function Steps({ schema, row }: { schema: Schema; row: Work }) {
   const steps = rowSteps(row.task, row.steps)
   // Beside each other, a decision's yes and no need few words.
   const decides = steps.length > 1 && steps.some(({ id }) => sendingBack.includes(id))
+  // The yes stands last, in one column with the other rows' steps.
+  const shown = steps.toSorted((a, b) => Number(sendingBack.includes(b.id)) - Number(sendingBack.includes(a.id)))
   // The node may add an officer's name to the pack's label. A row has room for her given name.
   const shortLabel = (step: Move) => {
     if (decides && sendingBack.includes(step.id)) return t('record.sendBack')
@@ -219,15 +244,15 @@ function Steps({ schema, row }: { schema: Schema; row: Work }) {
       {Boolean(row.advice) && <span className={css.warning}>{row.advice}</span>}
       {steps.length > 0 && (
         <span className={css.steps} data-many={steps.length > 2}>
-          {steps.map((step, i) => (
-            // Keyed by its place, a button keeps the focus when its step changes.
+          {shown.map((step) => (
+            // Keyed by its rank, a button keeps the focus when its step changes.
             <Button
-              key={i}
+              key={steps.indexOf(step)}
               variant="default"
               title={label(step.label)}
               aria-label={decides ? label(step.label) : undefined}
               data-move={step.id}
-              data-next={i === 0 ? step.id : undefined}
+              data-next={step === steps[0] ? step.id : undefined}
               {...button(step)}
             >
               {shortLabel(step)}

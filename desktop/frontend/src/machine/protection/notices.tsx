@@ -23,7 +23,12 @@ export function NotForRealData() {
   const { t } = useWords(protectionFirstTexts)
   const status = useProtection().data
   if (status?.protected !== false) return null
-  return <small>{t(status.demo ? 'protect.demo' : 'protect.unprotected')}</small>
+  if (!status.demo) return <small>{t('protect.unprotected')}</small>
+  return (
+    <small title={t('protect.demo')} data-demo>
+      {t('protect.demoMark')}
+    </small>
+  )
 }
 
 export function ProtectionAsked() {

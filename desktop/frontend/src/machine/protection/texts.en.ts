@@ -28,6 +28,7 @@ export default {
   protect: {
     unprotected: 'Not for real data yet',
     demo: 'Generated people and figures. Enter no real data.',
+    demoMark: 'Demo: no real data',
     demoHow: 'This is the demo. For real work, set up a new office, which is protected from the start.',
     what: 'Once it is protected, the machine needs an officer’s password after each start. You need a printer or a pen for the recovery sheet. Protection can’t be switched off again.',
     atServer:

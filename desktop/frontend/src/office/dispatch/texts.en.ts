@@ -33,6 +33,7 @@ export default {
         "Sending was interrupted, or this commune hasn't synced since the server was restored. Send the same document again; no commune gets it twice.",
     },
     waiting: 'New documents to register',
+    register: 'Read and register',
     more: 'and {{n}} more',
     from: '{{name}} sent it through the program.',
     answers: 'It answers',

@@ -33,6 +33,7 @@ export const dispatchTexts = defineTexts({
         'Lần gửi bị gián đoạn, hoặc xã chưa liên lạc lại từ khi máy chủ được khôi phục. Hãy gửi lại đúng văn bản này; xã đã có sẽ không nhận hai lần.',
     },
     waiting: 'Văn bản mới đến, chờ vào sổ',
+    register: 'Xem và vào sổ',
     more: 'và {{n}} văn bản nữa',
     from: '{{name}} gửi qua phần mềm.',
     answers: 'Trả lời văn bản',

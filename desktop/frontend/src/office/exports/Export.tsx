@@ -11,9 +11,10 @@ type Props<Item> = {
   read: () => Gathered<Item> | Promise<Gathered<Item>>
   table: (items: Item[]) => Table
   hasRestricted: boolean | undefined
+  quiet?: boolean
 }
 
-export function ExportTable<Item extends { secret?: boolean }>({ title, read, table, hasRestricted }: Props<Item>) {
+export function ExportTable<Item extends { secret?: boolean }>({ title, read, table, ...menu }: Props<Item>) {
   const { t } = useWords()
   const api = useApi()
   const make: Offer['make'] = async (format, watch, restricted) => {
@@ -22,5 +23,5 @@ export function ExportTable<Item extends { secret?: boolean }>({ title, read, ta
     const { result, file } = await api.exportTable({ ...table(kept), title: title.slice(0, 100), format }, watch)
     return { result: { ...result, secret: items.length - kept.length }, file, cut }
   }
-  return <ExportMenu title={title} offers={[{ name: t('sheets.thisList'), make }]} hasRestricted={hasRestricted} />
+  return <ExportMenu title={title} offers={[{ name: t('sheets.thisList'), make }]} {...menu} />
 }

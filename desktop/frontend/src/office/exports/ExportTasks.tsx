@@ -16,10 +16,12 @@ const headings = [
   'sheets.remark',
 ] as const
 
-type Tasks = Gathered<Omit<Task, 'next'> & { remark?: string }>
+type Tasks = Gathered<Omit<Task, 'next' | 'back'> & { remark?: string }>
+
+type Props = { title: string; read: () => Tasks | Promise<Tasks>; quiet?: boolean }
 
 /** For rows of work that come from several registers. */
-export function ExportTasks({ title, read }: { title: string; read: () => Tasks | Promise<Tasks> }) {
+export function ExportTasks({ title, read, quiet = false }: Props) {
   const { t, label } = useWords(exportsTexts, todayTexts)
   const table = (items: Tasks['items']) => ({
     columns: headings.map((key) => ({ heading: t(key), moment: key === 'today.table.due' })),
@@ -34,5 +36,5 @@ export function ExportTasks({ title, read }: { title: string; read: () => Tasks 
       remark ?? (due && label(due)),
     ]),
   })
-  return <ExportTable title={title} read={read} table={table} hasRestricted />
+  return <ExportTable {...{ title, read, table, quiet }} hasRestricted />
 }

@@ -1,10 +1,10 @@
 // What a person has to look at, a sentence each, with what settles it.
+import { NativeSelect } from '@mantine/core'
 import { useRef, useState } from 'react'
 import { useNode } from '../../base/api/queries'
 import type { InboxKind, Schema } from '../../base/api/types'
 import { useWords } from '../../base/i18n'
 import { Pager } from '../../feature/list/Pager'
-import { Tabs } from '../../base/ui/Tabs'
 import { Loaded } from '../../base/ui/Page'
 import { countOf, countText, kinds } from './counts'
 import css from './inbox.module.css'
@@ -20,7 +20,7 @@ export function Decisions({ schema }: { schema: Schema }) {
   const { t } = useWords(inboxTexts)
   const [kind, setKind] = useState<InboxKind | null>(null)
   const [cursors, setCursors] = useState<string[]>([])
-  const top = useRef<HTMLParagraphElement>(null)
+  const top = useRef<HTMLUListElement>(null)
   const page = useInbox(kind, cursors.at(-1))
   const readOnly = useNode().data?.read_only !== false
   const next = page.data?.next ?? null
@@ -38,16 +38,14 @@ export function Decisions({ schema }: { schema: Schema }) {
     <Loaded query={page}>
       {({ items }) => (
         <>
-          <p ref={top} className={css.small}>
-            {t(readOnly ? 'inbox.readOnly' : 'inbox.hint')}
-          </p>
-          <Kinds kind={kind} choose={choose} />
+          {readOnly && <p className={css.small}>{t('inbox.readOnly')}</p>}
           {items.length === 0 && <p>{t(kind === null ? 'inbox.none' : 'inbox.noneOfKind')}</p>}
-          <ul className={css.items}>
+          <ul ref={top} className={css.items}>
             {items.map((item) => (
               <Item key={`${item.kind} ${item.id} ${item.record}`} schema={schema} item={item} readOnly={readOnly} />
             ))}
           </ul>
+          {(kind !== null || back !== null || forth !== null) && <Kinds kind={kind} choose={choose} />}
           {(back !== null || forth !== null) && (
             <Pager
               from={cursors.length * pageSize}
@@ -64,7 +62,7 @@ export function Decisions({ schema }: { schema: Schema }) {
   )
 }
 
-/** Offers only the kinds of which something waits. */
+/** Narrows a list of several pages. It offers only the kinds of which something waits. */
 function Kinds({ kind, choose }: { kind: InboxKind | null; choose: (kind: InboxKind | null) => void }) {
   const { t, language } = useWords(listTexts, inboxTexts)
   const counts = useInboxCounts().data
@@ -75,9 +73,14 @@ function Kinds({ kind, choose }: { kind: InboxKind | null; choose: (kind: InboxK
   const nameOf = (one: InboxKind) => t(one === 'conflict' ? 'inbox.toSettle' : `inbox.kind.${one}`)
   const words = (one: InboxKind | null) =>
     one === null ? t('list.any') : `${nameOf(one)} (${countText(countOf(counts, one), language)})`
+  const options = [null, ...waiting]
   return (
-    <div>
-      <Tabs name={t('inbox.kinds')} options={[null, ...waiting]} chosen={kind} words={words} choose={choose} />
-    </div>
+    <NativeSelect
+      className={css.kinds}
+      aria-label={t('inbox.kinds')}
+      data={options.map((one) => ({ value: one ?? '', label: words(one) }))}
+      value={kind ?? ''}
+      onChange={({ currentTarget }) => choose(options[currentTarget.selectedIndex] ?? null)}
+    />
   )
 }

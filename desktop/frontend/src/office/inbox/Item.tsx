@@ -12,7 +12,6 @@ import { leavePrefill } from '../../feature/record/prefill'
 import { saidText } from '../../feature/record/said'
 import { findField } from '../../base/schema/fields'
 import { focusHeading } from '../../base/ui/focus'
-import { Icon } from '../../base/ui/icons'
 import { ProblemNote } from '../../base/ui/ProblemNote'
 import css from './inbox.module.css'
 import { inboxCalls } from './calls'
@@ -27,15 +26,6 @@ import { inboxTexts } from './texts'
 
 type Props = { schema: Schema; item: InboxItem; readOnly: boolean }
 
-const icons = {
-  fork: 'conflict',
-  refused: 'warning',
-  edited: 'trash',
-  late: 'clock',
-  number: 'warning',
-  conflict: 'conflict',
-} as const
-
 /** The finding of an item that stands for a report. Such an item's title is the report's ID. */
 const reportFinding = (item: InboxItem) => item.findings?.find(({ kind }) => kind === 'report_cells')
 
@@ -45,12 +35,11 @@ export function Item({ schema, item, readOnly }: Props) {
   const what = collection === undefined ? item.collection : label(collection.label)
   return (
     <li className={css.item} data-kind={item.kind} data-record={item.record}>
-      <Icon name={icons[item.kind]} size={16} />
+      <div className={css.kind}>
+        {t(item.findings?.[0]?.kind === 'closed_book' ? 'books.waiting' : `inbox.kind.${item.kind}`)}
+        {item.kind !== 'fork' && <small>{what}</small>}
+      </div>
       <div className={css.words}>
-        <span className={css.small}>
-          {t(item.findings?.[0]?.kind === 'closed_book' ? 'books.waiting' : `inbox.kind.${item.kind}`)}
-          {item.kind !== 'fork' && ` · ${what}`}
-        </span>
         <Sentence item={item} collection={collection} />
         {item.findings?.map((finding, index) => (
           <Finding
@@ -65,8 +54,8 @@ export function Item({ schema, item, readOnly }: Props) {
         {(item.kind === 'late' || item.kind === 'refused') && (
           <Content schema={schema} collection={collection} wrote={item.wrote} />
         )}
-        <Actions item={item} collection={collection} readOnly={readOnly} />
       </div>
+      <Actions item={item} collection={collection} readOnly={readOnly} />
     </li>
   )
 }
@@ -177,9 +166,9 @@ function Actions({
         <RefusedActions item={item} title={title} status={collection?.status ?? null} />
       )}
       {item.kind === 'edited' && !readOnly && item.damaged !== true && <EditedActions item={item} title={title} />}
-      <Link to={to} className={css.open} aria-label={`${open}: ${title}`}>
-        {open} <Icon name="right" size={12} />
-      </Link>
+      <Button component={Link} to={to} variant="default" aria-label={`${open}: ${title}`}>
+        {open}
+      </Button>
     </div>
   )
 }
@@ -199,16 +188,11 @@ function EditedActions({ item, title }: { item: InboxItem; title: string }) {
   return (
     <>
       {existence.isError && <ProblemNote error={existence.error} title={t('problem.notSaved')} />}
-      <Button size="compact-sm" onClick={() => go('restore')} aria-label={`${t('inbox.restore')}: ${title}`}>
+      <Button variant="default" onClick={() => go('restore')} aria-label={`${t('inbox.restore')}: ${title}`}>
         {t('inbox.restore')}
       </Button>
       {item.frozen !== true && (
-        <Button
-          size="compact-sm"
-          variant="default"
-          onClick={() => go('remove')}
-          aria-label={`${t('inbox.keepDeleted')}: ${title}`}
-        >
+        <Button variant="default" onClick={() => go('remove')} aria-label={`${t('inbox.keepDeleted')}: ${title}`}>
           {t('inbox.keepDeleted')}
         </Button>
       )}
@@ -233,12 +217,11 @@ function RefusedActions({ item, title, status }: { item: InboxItem; title: strin
     <>
       {dismiss.isError && <ProblemNote error={dismiss.error} />}
       {again.length > 0 && (
-        <Button size="compact-sm" onClick={resend} aria-label={`${t('inbox.resend')}: ${title}`}>
+        <Button variant="default" onClick={resend} aria-label={`${t('inbox.resend')}: ${title}`}>
           {t('inbox.resend')}
         </Button>
       )}
       <Button
-        size="compact-sm"
         variant="default"
         onClick={() => !dismiss.isPending && dismiss.mutate()}
         aria-label={`${t('inbox.dismiss')}: ${title}`}
@@ -276,11 +259,11 @@ function LateActions({ item, collection }: { item: InboxItem; collection: Collec
     <div className={css.actions}>
       {dismiss.isError && <ProblemNote error={dismiss.error} />}
       {Object.keys(values).length > 0 && (
-        <Button size="compact-sm" onClick={remake}>
+        <Button variant="default" onClick={remake}>
           {t('inbox.remake')}
         </Button>
       )}
-      <Button size="compact-sm" variant="default" onClick={() => !dismiss.isPending && dismiss.mutate()}>
+      <Button variant="default" onClick={() => !dismiss.isPending && dismiss.mutate()}>
         {t('inbox.dismiss')}
       </Button>
     </div>

@@ -54,7 +54,7 @@ describe('the inbox', () => {
     expect(screen.getByText('03/11/2026')).toBeDefined()
     expect(screen.getByText(/hai máy cùng sửa BenDau \(vi\)/)).toBeDefined()
     expect(screen.getByRole('link', { name: 'Xem và chọn: Sao Mai' }).getAttribute('href')).toBe('/c/boats/r/b1')
-    expect(await screen.findByRole('button', { name: 'Cần chọn hoặc xác nhận (1.000+)' })).toBeDefined()
+    expect(screen.queryByLabelText('Loại việc')).toBeNull() // One page needs no narrowing.
   })
 
   it('leads from differing figures to their report', async () => {
@@ -73,7 +73,7 @@ describe('the inbox', () => {
     )
     expect(told.textContent).toMatch(/^Hộp xã: /)
     expect(screen.getByText(/Tỉnh đã chọn bản chính thức/).textContent).toMatch(/^Máy chưa rõ tên: /)
-    expect(await screen.findByRole('button', { name: 'Máy bị sao chép (1)' })).toBeDefined()
+    expect(screen.getAllByText('Máy bị sao chép')).toHaveLength(2)
     expect(screen.queryByRole('link', { name: /Xem/ })).toBeNull()
   })
 
@@ -179,7 +179,9 @@ describe('the inbox', () => {
       Promise.resolve({ items: [conflict], next: cursor === undefined ? 'p2' : null }),
     )
     await draw(page, { api: fakeApi({ inbox, inboxCounts: () => Promise.resolve(counts) }) })
-    await userEvent.click(await screen.findByRole('button', { name: /^Cần chọn hoặc xác nhận/ }))
+    const kinds = await screen.findByLabelText('Loại việc')
+    await userEvent.selectOptions(kinds, 'Cần chọn hoặc xác nhận (1.000+)')
+    kinds.blur()
     await waitFor(() => expect(inbox).toHaveBeenLastCalledWith({ kind: 'conflict' }))
     await screen.findByText(/hai máy cùng sửa/)
     await userEvent.keyboard('{ArrowRight}')

@@ -5,7 +5,6 @@ export default {
   inbox: {
     none: 'Nothing needs a decision.',
     noneOfKind: 'Nothing of this kind waits.',
-    hint: 'These need an officer’s decision. No data is lost while they wait.',
     kinds: 'Kinds',
     kind: {
       fork: 'Duplicated machine',

@@ -5,7 +5,6 @@ export const inboxTexts = defineTexts({
   inbox: {
     none: 'Không có việc nào cần xem.',
     noneOfKind: 'Không có việc nào thuộc loại này.',
-    hint: 'Những việc cần cán bộ quyết định. Trong lúc chờ, không dữ liệu nào bị mất.',
     kinds: 'Loại việc',
     kind: {
       fork: 'Máy bị sao chép',

@@ -1,5 +1,6 @@
 import { screen, waitFor } from '@testing-library/react'
 import { expect, it } from 'vitest'
+import { dotted } from '../../base/format/text'
 import { boat, boats, schema } from '../../testkit/pack'
 import { draw, fakeApi } from '../../testkit/render'
 import { useWaitingDocuments } from './waiting'
@@ -7,7 +8,7 @@ import type { FakeApi } from '../../testkit/calls'
 
 function Waiting() {
   const errands = useWaitingDocuments({ ...schema, collections: [{ ...boats, id: 'outgoing' }] })
-  return errands.map(({ to, text, detail = '' }) => <li key={to}>{`${text}: ${detail}`}</li>)
+  return errands.map(({ to, name, text, detail, action }) => <li key={to}>{dotted(name, text, detail, action)}</li>)
 }
 
 it("names arrivals, signed documents and the officer's own drafts, and says which were sent back", async () => {
@@ -27,12 +28,12 @@ it("names arrivals, signed documents and the officer's own drafts, and says whic
   await draw(<Waiting />, { api: fakeApi({ search, arrivals }) })
   await waitFor(() =>
     expect(screen.getAllByRole('listitem').map((item) => item.textContent)).toEqual([
-      '12/UBND E: Văn bản mới đến, chờ vào sổ',
-      'và 2 văn bản nữa: ',
-      'A: Văn bản đi · đã ký, chưa ban hành',
-      'B: Văn bản đi · bị trả lại',
-      'C: Văn bản đi · đang soạn',
-      'Nội dung hạn chế người xem: Văn bản đi · đang soạn',
+      'Văn bản đến · 12/UBND E · Xem và vào sổ',
+      'Văn bản đến · và 2 văn bản nữa',
+      'Văn bản đi · A · đã ký, chưa ban hành',
+      'Văn bản đi · B · bị trả lại',
+      'Văn bản đi · C · đang soạn',
+      'Văn bản đi · Nội dung hạn chế người xem · đang soạn',
     ]),
   )
 })

@@ -1,7 +1,7 @@
 // The documents that wait for this officer. They have no deadline, so the node's list of work doesn't have them.
 import { useRights, useSearchPage, useSignedIn } from '../../base/api/queries'
 import type { Schema, Search } from '../../base/api/types'
-import { dotted, shortened } from '../../base/format/text'
+import { shortened } from '../../base/format/text'
 import { useWords } from '../../base/i18n'
 import { textIn } from '../../base/schema/fields'
 import { paths } from '../../base/ui/router'
@@ -30,21 +30,27 @@ export function useWaitingDocuments(schema: Schema): Errand[] {
   if (!enabled) return []
   const arrived = (arrivals?.first ?? []).map(({ collection, id, number, subject }) => ({
     to: paths.record(collection, id),
+    name: t('numbering.incoming'),
     text: shortened(`${number} ${subject}`, 90),
-    detail: t('dispatch.waiting'),
+    action: t('dispatch.register'),
   }))
   const leaving = [...(signed?.items ?? []), ...(drafts?.items ?? [])].map((record) => {
     const { id, values } = record
     const state = values.TrangThai === 'signed' ? 'signed' : textIn(values, 'LyDo') !== '' ? 'returned' : 'draft'
-    const detail = dotted(t('numbering.outgoing'), t(`outgoing.waits.${state}`))
-    return { to: paths.record(outgoing, id), text: shortened(titleOf(record, t), 90), detail }
+    const detail = t(`outgoing.waits.${state}`)
+    return {
+      to: paths.record(outgoing, id),
+      name: t('numbering.outgoing'),
+      text: shortened(titleOf(record, t), 90),
+      detail,
+    }
   })
-  const rest = (register: string, n: number) =>
-    n > 0 ? [{ to: paths.list(register), text: t('outgoing.waits.more', { n }) }] : []
+  const rest = (register: string, name: string, n: number) =>
+    n > 0 ? [{ to: paths.list(register), name, text: t('outgoing.waits.more', { n }) }] : []
   return [
     ...arrived,
-    ...rest('documents', (arrivals?.total ?? 0) - arrived.length),
+    ...rest('documents', t('numbering.incoming'), (arrivals?.total ?? 0) - arrived.length),
     ...leaving,
-    ...rest(outgoing, (signed?.total ?? 0) + (drafts?.total ?? 0) - leaving.length),
+    ...rest(outgoing, t('numbering.outgoing'), (signed?.total ?? 0) + (drafts?.total ?? 0) - leaving.length),
   ]
 }

@@ -72,20 +72,24 @@ export function Judged({ card, beside = [] }: { card: Card; beside?: Card[] }) {
 
 type Props = { cards: Card[]; frame: Pick<Board, 'periods' | 'reach'>; question: Question }
 
-/** With `choose`, a tile picks the figure by which the units below are compared. */
+/**
+ * With `choose`, a tile picks the figure by which the units below are compared. `short` names lack their brackets, so
+ * they suit only tiles among which no two are alike.
+ */
 export function Tiles({
   cards,
   frame,
   question,
   chosen,
   choose,
-}: Props & { chosen?: Card; choose?: (id: string) => void }) {
-  const { label } = useFigureWords()
+  short = false,
+}: Props & { chosen?: Card; choose?: (id: string) => void; short?: boolean }) {
+  const { label, shortName } = useFigureWords()
   const lacks = useLacks(frame.reach)
   return (
-    <div className={css.tiles}>
+    <div className={css.tiles} data-short={short}>
       {cards.map((card) => {
-        const name = <Name text={label(card.label)} />
+        const name = short ? shortName(card) : <Name text={label(card.label)} />
         return (
           <div key={card.id} className={css.tile} data-figure={card.id} data-chosen={card === chosen}>
             {choose ? (
@@ -93,7 +97,12 @@ export function Tiles({
                 {name}
               </button>
             ) : (
-              <Link to={withQuery(overviewPaths.figure(card.id), question)}>{name}</Link>
+              <Link
+                to={withQuery(overviewPaths.figure(card.id), question)}
+                title={short ? label(card.label) : undefined}
+              >
+                {name}
+              </Link>
             )}
             <Value of={card} amount={card.now} lacks={lacks} />
             <Graph card={card} periods={frame.periods} />

@@ -1,12 +1,11 @@
 // At most three unusual changes, or one line if there is none. Each is a sentence, a chart and a button for a directive.
 import { useState } from 'react'
 import { useAtProvince, useRights } from '../../base/api/queries'
-import { capital, dotted } from '../../base/format/text'
+import { dotted } from '../../base/format/text'
 import { Icon } from '../../base/ui/icons'
 import { Link } from '../../base/ui/router'
 import { useAtCentre } from '../../feature/network/level'
 import { IssueButton } from '../directives/IssueDialog'
-import { Name } from './Cards'
 import { sentences, useChangeWords } from './changeWords'
 import { Graph } from './Graph'
 import css from './kpi.module.css'
@@ -99,11 +98,8 @@ function Row({ finding, wider, open, toggle, lacks }: RowProps) {
     target !== null &&
     !meets(now.value, target, card) &&
     t('figures.changes.stillShort', { target: number(target, unit) })
-  const title = t('figures.changes.finding', {
-    figure: dotted(only && label(only.label), capital(label(card.label))),
-    direction: words.direction(usual),
-  })
-  const values = t(wider ? 'figures.changes.valuesWider' : 'figures.changes.values', {
+  const kind = card.id.endsWith('.punctual') ? 'figures.changes.onTime' : 'figures.changes'
+  const values = t(`${kind}.${wider ? 'valuesWider' : 'values'}`, {
     period: dotted(showPeriod(period), usual.left_out > 0 && t('figures.changes.onlyComplete')),
     value: usual.left_out > 0 ? words.judgedValue(usual, card) : number(now.value, unit),
     low: number(usual.low ?? 0, unit),
@@ -113,8 +109,9 @@ function Row({ finding, wider, open, toggle, lacks }: RowProps) {
   return (
     <li data-finding={(only ?? part)?.key ?? ''} data-worse={worse}>
       <div>
-        <button type="button" aria-expanded={open} onClick={toggle}>
-          {worse && <Icon name="warning" />} <Name text={title} /> <Icon name={open ? 'up' : 'down'} size={12} />
+        <button type="button" aria-expanded={open} title={label(card.label)} onClick={toggle}>
+          {worse && <Icon name="warning" />} {words.headline(finding, usual)}{' '}
+          <Icon name={open ? 'up' : 'down'} size={12} />
         </button>
         <div className={css.soft}>
           {sentences(values, part && words.named(by, part, card), stillShort)} <Mark reasons={lacks} />

@@ -1,6 +1,7 @@
 // The chairman's first page: the main figures, her queue, what is overdue the longest, what has changed, and directives.
 import { useState } from 'react'
 import { useFirstAnswers } from '../../base/api/settled'
+import { dotted } from '../../base/format/text'
 import { useWords } from '../../base/i18n'
 import { Beside } from '../../base/ui/Beside'
 import { Link } from '../../base/ui/router'
@@ -10,6 +11,7 @@ import { AskBar } from '../reception/today/FindBar'
 import { todayTexts } from '../reception/today/texts'
 import { Work, type QueueProps } from '../reception/today/TodayPage'
 import { Tiles } from './Cards'
+import type { Card } from './calls'
 import { besideFinishedShare } from './changeWords'
 import { Findings, FindingsMethod } from './Findings'
 import css from './kpi.module.css'
@@ -22,19 +24,26 @@ import { Awaited, Panel, Sheet, useOffDesk } from './Sheet'
 import { overviewTexts } from './texts'
 import { Urgent } from './Urgent'
 
+/**
+ * The answer keeps the shares of finished work and the data's score for programs. Here the shares that count overdue
+ * work stand for the former, and the overview has the latter.
+ */
+const isMain = (card: Card, all: Card[]) =>
+  card.id !== 'quality.score' && besideFinishedShare(card, 'punctual', all) === undefined
+
 export function MorningPage(queue: QueueProps) {
-  const { t } = useWords(overviewTexts, todayTexts)
+  const { t, label } = useWords(overviewTexts, todayTexts)
   const { question: asked, ask } = useQuestion()
   const question = asked.period === undefined ? recent : { period: asked.period }
   const board = useFigures(['set', 'morning', question], (api) => api.figureSet('morning', question))
   const { data } = board
-  // The answer keeps the shares of finished work for programs. Those that count overdue work stand for them here.
-  const cards = data?.cards.filter((card) => besideFinishedShare(card, 'punctual', data.cards) === undefined) ?? []
+  const cards = data?.cards.filter((card) => isMain(card, data.cards)) ?? []
   const [queued, setQueued] = useState<string[]>([])
   // Her own queue stays off the wall and the paper, so there the other lists leave nothing to it.
   const offDesk = useOffDesk()
-  const lead = data && (
+  const reach = data && (
     <ReachLine reach={data.reach} cards={cards} compared={data}>
+      <p>{dotted(...cards.map((card) => label(card.label)))}</p>
       {question === recent && <FindingsMethod />}
     </ReachLine>
   )
@@ -45,12 +54,13 @@ export function MorningPage(queue: QueueProps) {
     <>
       {question === recent && <Findings />}
       <LatestDirectives />
+      {reach}
     </>
   )
   return (
-    <Sheet title={t('today.title')} lead={lead} focus={false} search={<AskBar first />} tools={tools}>
+    <Sheet title={t('today.title')} focus={false} search={<AskBar first />} tools={tools}>
       {data ? (
-        <Tiles cards={cards} frame={data} question={question} />
+        <Tiles short cards={cards} frame={data} question={question} />
       ) : (
         <div className={css.tiles}>
           <Awaited query={board} />
@@ -62,7 +72,9 @@ export function MorningPage(queue: QueueProps) {
           <Work {...queue} heap={null} onListed={setQueued} />
         </div>
         {offDesk && <Urgent />}
-        <Overdue queued={offDesk ? [] : queued} ownKeys={!offDesk} />
+        <div className={css.belowOwn}>
+          <Overdue queued={offDesk ? [] : queued} ownKeys={!offDesk} />
+        </div>
         <div className={css.screenOnly}>
           <Unserved quiet />
         </div>

@@ -9,7 +9,7 @@ import { workOf, WorkTable } from '../../feature/record/WorkTable'
 import type { LeaderRow } from './calls'
 import { overviewTexts } from './texts'
 
-/** A `brief` row is one line of the overdue work, with its holder and whether it was extended. */
+/** A `brief` row is one line of the overdue work, with its holder. */
 type Props = { title: string; rows: LeaderRow[]; empty: string; ownKeys?: boolean; brief?: boolean }
 
 export function Rows({ title, rows, empty, ownKeys = false, brief = false }: Props) {
@@ -20,22 +20,15 @@ export function Rows({ title, rows, empty, ownKeys = false, brief = false }: Pro
     const holder = holderText(task, t)
     const reason = dotted(commune, ...why.map(label))
     const goesByHolder = collection.person === null && task.sender === undefined
-    const marksHolder = brief && !commune && holder !== undefined && !goesByHolder
+    const handler = !(brief && goesByHolder) && (holder ?? (task.due?.done === false && t('figures.nobody')))
+    const day = date !== null && showDate(officeDay(date))
     return {
       key: task.id + (why[0]?.en ?? ''),
       steps,
       reason: (!brief || Boolean(commune)) && <small>{reason}</small>,
-      // The row's deadline is then the first one, which an officer's page doesn't show.
-      mark: brief && !commune && (
-        <small title={reason}>{dotted(marksHolder && holder, why.length > 0 && t('figures.extended'))}</small>
-      ),
-      notes: [
-        task.secret && commune,
-        !marksHolder && (holder ?? (task.due?.done === false && t('figures.nobody'))),
-        task.department,
-        date !== null && showDate(officeDay(date)),
-        task.code,
-      ],
+      notes: [dotted(task.secret && commune, handler, day)],
+      // A brief row's deadline is the first one, and its reason says so where that was extended.
+      hints: [brief && reason, task.department, task.code],
     }
   })
   return <WorkTable schema={schema} label={title} rows={work} steady={title} empty={empty} ownKeys={ownKeys} />

@@ -1,6 +1,7 @@
 // The sentences that the findings and a figure's page share.
+import { capital, lowerFirst } from '../../base/format/text'
 import { useFigureWords } from './words'
-import type { Card, Contribution, Usual } from './calls'
+import type { Card, Contribution, Finding, Usual } from './calls'
 
 export const sentences = (...all: (string | false | undefined)[]) => all.filter(Boolean).join(' ')
 
@@ -8,15 +9,39 @@ export const sentences = (...all: (string | false | undefined)[]) => all.filter(
 export const besideFinishedShare = ({ id }: Card, figure: string, cards: Card[]) =>
   id.endsWith('.on_time') ? cards.find((other) => other.id === id.replace(/on_time$/, figure)) : undefined
 
+const namedRegisters = ['all', 'dossiers', 'petitions', 'tasks', 'documents'] as const
+
 export function useChangeWords() {
   const words = useFigureWords()
   const { t, label, number, amount } = words
   const partName = (by: string | undefined, part: Pick<Contribution, 'label'>) =>
     by === 'sector' ? t('figures.changes.sector', { name: label(part.label) }) : label(part.label)
+  const direction = (usual: Usual) => t(usual.direction > 0 ? 'figures.changes.higher' : 'figures.changes.lower')
+  const whereOf = ({ by, only }: Finding) => {
+    if (only === undefined) return ''
+    const name = label(only.label)
+    if (by !== 'sector' && by !== 'kind') return t('figures.changes.finding.inPlace', { name })
+    return t('figures.changes.finding.ofSubject', { name: words.language === 'vi' ? lowerFirst(name) : name })
+  }
   return {
     ...words,
     partName,
-    direction: ({ direction }: Usual) => t(direction > 0 ? 'figures.changes.higher' : 'figures.changes.lower'),
+    direction,
+    /** What has happened, in one sentence. */
+    headline: (finding: Finding, usual: Usual) => {
+      const { card, worse } = finding
+      const [of, measure] = card.id.split('.')
+      const register = namedRegisters.find((id) => id === of)
+      const where = whereOf(finding)
+      if (register === undefined || (measure !== 'punctual' && measure !== 'overdue'))
+        return t('figures.changes.finding.other', {
+          figure: capital(label(card.label)),
+          where,
+          direction: direction(usual),
+        })
+      const work = t(`figures.changes.finding.work.${register}`)
+      return capital(t(`figures.changes.finding.${measure}.${worse ? 'worse' : 'better'}`, { work, where }))
+    },
     /** The value that a verdict is about, if that isn't the card's own. */
     judgedValue: ({ left_out, points }: Usual, { unit }: Card) => {
       const now = points.at(-1)

@@ -82,8 +82,20 @@ it('draws the usual range of one finding at a time', async () => {
   const answer = { period, findings: [finding, other], judged: 3, more: 0, unjudged: 0, incomplete: 0 }
   await draw(<Findings />, { api: fakeApi({ figureFindings: () => Promise.resolve(answer) }), language: 'en' })
   await screen.findByRole('img', { name: /11\/2026: 30; usual range: 0 – 12$/ })
-  fireEvent.click(screen.getByRole('button', { name: /^Tasks/ }))
+  fireEvent.click(screen.getByRole('button', { name: 'Late tasks are piling up' }))
   expect(screen.getAllByRole('listitem').map((row) => within(row).queryAllByRole('img').length)).toEqual([0, 1])
+})
+
+it.each([
+  ['dossiers.punctual', 'sector', true, 'Hồ sơ về đất đai trễ nhiều hơn thường lệ', /^Đúng hạn 30,/],
+  ['petitions.punctual', 'hamlet', false, 'Phản ánh ở Đất đai đúng hạn nhiều hơn thường lệ', /^Đúng hạn 30,/],
+  ['all.overdue', 'sector', true, 'Việc trễ hẹn về đất đai đang dồn lại', /^Kỳ này: 30,/],
+  ['tinh_boats.sunk', 'commune', true, 'Overdue ở Đất đai đang cao hơn thường lệ', /^Kỳ này: 30,/],
+] as const)('tells a change of %s in a sentence', async (id, by, worse, name, values) => {
+  const found = { card: { ...card(1), id }, period, worse, by, only: { key: 'land', label: text('Đất đai') } }
+  const answer = { period, findings: [found], judged: 3, more: 0, unjudged: 0, incomplete: 0 }
+  await draw(<Findings />, { api: fakeApi({ figureFindings: () => Promise.resolve(answer) }) })
+  expect((await screen.findByRole('button', { name })).nextElementSibling?.textContent).toMatch(values)
 })
 
 it('gives the value that was judged when communes are left out', async () => {
@@ -166,6 +178,15 @@ it('shows one share on time for each register in the morning', async () => {
   )
   const tiles = () => Array.from(document.querySelectorAll<HTMLElement>('[data-figure]'), (a) => a.dataset.figure)
   await waitFor(() => expect(tiles()).toEqual(['dossiers.punctual', 'tasks.on_time']))
+})
+
+it('names the morning’s figures briefly, and leaves the score of the data to the overview', async () => {
+  const punctual = { ...share('dossiers.punctual'), label: text('Dossiers on time (with overdue)') }
+  await draw(<MorningPage schema={schema} />, withBoard([punctual, card(0), share('quality.score')], []))
+  const link = await screen.findByRole('link', { name: 'Dossiers on time' })
+  expect(link.title).toBe('Dossiers on time (with overdue)')
+  const names = Array.from(document.querySelectorAll('[data-figure] > a'), (a) => a.textContent)
+  expect(names).toEqual(['Dossiers on time', 'Work running late'])
 })
 
 it.each([{ unjudged: 9 }, { incomplete: 1 }])('gives no all-clear with %o', async (lacking) => {

@@ -46,6 +46,9 @@ export function useFigureWords<More extends Texts[] = []>(...more: More) {
     ...words,
     plain,
     number,
+    /** An officer's lists say "overdue" by the current deadline, so work past its first one has another word. */
+    shortName: ({ id, label }: About) =>
+      id === 'all.overdue' ? t('figures.runningLate') : words.label(label).replace(/ \(.*?\)/, ''),
     amount: ({ state, value }: Amount, unit: Unit, target: number | null = null) =>
       value !== null
         ? number(besideTarget(value, unit, target), unit)

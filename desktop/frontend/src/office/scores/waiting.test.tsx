@@ -5,7 +5,7 @@ import { draw, fakeApi } from '../../testkit/render'
 import { MorningPage } from '../overview/MorningPage'
 import { TodayPage } from '../reception/today/TodayPage'
 
-const text = '2 phiếu chấm điểm chờ bạn xác nhận (Tháng 11/2026)'
+const text = 'Chấm điểm 2 phiếu chấm điểm chờ bạn xác nhận (Tháng 11/2026)'
 
 const withSheets = () =>
   fakeApi({

@@ -2,6 +2,9 @@
 import { Button } from '@mantine/core'
 import { useEffect, useId, useState, type ReactNode } from 'react'
 import type { Schema } from '../../../base/api/types'
+import { useNow } from '../../../base/api/useNow'
+import { officeDay, showDay, showMoment, showSince } from '../../../base/format/time'
+import { Chip } from '../../../base/ui/Chip'
 import { Icon } from '../../../base/ui/icons'
 import { dotted } from '../../../base/format/text'
 import { useWords } from '../../../base/i18n'
@@ -11,6 +14,7 @@ import { focusHeading } from '../../../base/ui/focus'
 import { Card, Page } from '../../../base/ui/Page'
 import { ProblemNote } from '../../../base/ui/ProblemNote'
 import { Link } from '../../../base/ui/router'
+import { RowName, SubjectLine } from '../../../feature/record/WorkTable'
 import { countText } from '../../inbox/counts'
 import { todayPaths } from './paths'
 import { groupsOf, urgentAtMost, useReminders } from './queries'
@@ -20,23 +24,41 @@ import css from './today.module.css'
 
 const Decisions = lazyComponent(() => import('../../inbox/Decisions'), 'Decisions')
 
-export function ErrandRow({ to, text, detail, action, icon = 'document' }: Errand) {
+/** It has the columns of a record's row. */
+export function ErrandRow({ to, name, text, detail, action, icon = 'document', due_ms: due }: Errand) {
   const id = useId()
   return (
     <div className={css.errand} data-errand>
       <Link id={id} to={to}>
-        <b>
-          <Icon name={icon} size={16} />
-          {text}
-        </b>{' '}
-        <span>{detail}</span>
+        <RowName icon={icon}>{name}</RowName> <SubjectLine about={text} notes={[detail]} />
       </Link>
+      {due !== undefined && <Deadline ms={due} />}
       {action !== undefined && (
-        <Button component={Link} to={to} variant="default" aria-describedby={id} data-next="">
-          {action}
-        </Button>
+        <span className={css.step}>
+          <Button component={Link} to={to} variant="default" aria-describedby={id} data-next="">
+            {action}
+          </Button>
+        </span>
       )}
     </div>
+  )
+}
+
+function Deadline({ ms }: { ms: number }) {
+  const { t } = useWords(todayTexts)
+  const now = useNow()
+  if (now === null) return null
+  const isToday = officeDay(ms) === officeDay(now)
+  return (
+    <span className={css.due} title={showMoment(ms)} data-due>
+      {ms < now ? (
+        <Chip tone="bad">{t('queue.late')}</Chip>
+      ) : isToday ? (
+        <Chip tone="wait">{t('queue.before', { at: showSince(ms, now) })}</Chip>
+      ) : (
+        showDay(ms)
+      )}
+    </span>
   )
 }
 
@@ -52,14 +74,13 @@ export function useReminderRows(): { key: string; content: ReactNode }[] {
       : t('remind.some', { n: count, reason: t(`remind.${reason}`).toLowerCase() }),
   )
   const detail = dotted(...others) || t('remind.hint')
-  return [
-    { key, content: <ErrandRow to={todayPaths.reminders} icon="bell" text={t('remind.title')} detail={detail} /> },
-  ]
+  return [{ key, content: <ErrandRow to={todayPaths.reminders} icon="bell" name={t('remind.title')} text={detail} /> }]
 }
 
-type FoldProps = { name: string; text: string; unfolded: boolean; children: ReactNode }
+type FoldProps = { name: 'decisions' | 'notices'; text: string; unfolded: boolean; children: ReactNode }
 
 function FoldedRow({ name, text, unfolded, children }: FoldProps) {
+  const { t } = useWords(todayTexts)
   const [open, setOpen] = useState(unfolded)
   // The row leaves with its last item, and takes the button that had the focus along.
   useEffect(
@@ -72,8 +93,10 @@ function FoldedRow({ name, text, unfolded, children }: FoldProps) {
     <>
       <div className={css.errand} data-errand>
         <button type="button" aria-expanded={open} data-next={name} onClick={() => setOpen(!open)}>
-          <Icon name={name === 'decisions' ? 'conflict' : 'bell'} size={16} />
-          <b>{text}</b> <Icon name={open ? 'up' : 'down'} />
+          <RowName icon={name === 'decisions' ? 'conflict' : 'bell'}>{t(`queue.name.${name}`)}</RowName>{' '}
+          <span>
+            {text} <Icon name={open ? 'up' : 'down'} size={12} />
+          </span>
         </button>
       </div>
       {open && <div className={css.unfolded}>{children}</div>}
@@ -86,14 +109,14 @@ export function useMessageRows(schema: Schema, unfolded: boolean): { key: string
   const { t, language } = useWords(todayTexts)
   const { decisions, notices } = useMessages()
   const { setPlace } = useNoticeBoard()
-  const row = (name: string, text: string, items: ReactNode) => ({
+  const row = (name: FoldProps['name'], text: string, items: ReactNode) => ({
     key: name,
     content: <FoldedRow {...{ name, text, unfolded }}>{items}</FoldedRow>,
   })
   return [
     decisions.count > 0 &&
       row('decisions', t('queue.decisions', { n: countText(decisions, language) }), <Decisions schema={schema} />),
-    notices > 0 && row('notices', t('queue.notices', { n: notices }), <div ref={setPlace} className={css.unfolded} />),
+    notices > 0 && row('notices', t('queue.notices', { n: notices }), <div ref={setPlace} />),
   ].filter((one) => one !== false)
 }
 
@@ -106,7 +129,7 @@ export function MessagesPage({ schema }: { schema: Schema }) {
     <Page title={t('today.title')} width="narrow">
       {error !== null && <ProblemNote error={error} />}
       {rows.map(({ key, content }) => (
-        <Card key={key}>{content}</Card>
+        <div key={key}>{content}</div>
       ))}
       {rows.length === 0 && error === null && <Card>{t('today.nothingHere')}</Card>}
     </Page>

@@ -48,13 +48,16 @@ export function Tasks({ schema, title, listed = title, tasks, asked = [], insert
       // A task that was made from a document or a letter has the same text as its origin.
       const hasTwin = tasks.some((other) => other.about === task.about && other.collection !== task.collection)
       const obstacles = dotted(submission?.reason, ...(submission?.lacks ?? []).map(label))
+      const steps = decisions.length > 0 ? decisions.flatMap((row) => row.steps) : usual.steps
       return {
-        steps: decisions.length > 0 ? decisions.flatMap(({ steps }) => steps) : usual.steps,
+        steps,
         notes: [
           chances.some(({ id, level }) => id === task.id && level === 'likely') && t('today.mayBeLate'),
           hasTwin && label(collection.label),
-          ...usual.notes,
+          // A row's step tells where the work stands.
+          steps.length === 0 && task.status && label(task.status),
         ],
+        hints: usual.notes,
         reason: (
           <>
             {why.length > 0 && <small>{dotted(...why)}</small>}

@@ -1,6 +1,7 @@
 // An officer's first page: what do I do next? One bar, tabs that count the kinds of work, and one list.
 import { Button, NativeSelect } from '@mantine/core'
 import { useState } from 'react'
+import { createPortal } from 'react-dom'
 import { useApi, useNode, useRights } from '../../../base/api/queries'
 import { useSeat } from '../../../base/api/seat'
 import type { Heap, Schema, Task, Today } from '../../../base/api/types'
@@ -92,6 +93,8 @@ export function Work({ schema, heap: inAddress, unfolded = false, approvalsFirst
   const shares = onListed !== undefined
   const [short, setShort] = useState(shares && !approvalsFirst)
   const [more, setMore] = useState(0)
+  // Another list follows a leader's queue, so its buttons take no row below it.
+  const [besideTabs, setBesideTabs] = useState<HTMLElement | null>(null)
   const { whose: chosen, setWhose } = useListMemory()
   // The address /today/mine is the first tab with her own work. A leader's first page begins with that too.
   const heap = inAddress === 'mine' ? null : inAddress
@@ -131,24 +134,37 @@ export function Work({ schema, heap: inAddress, unfolded = false, approvalsFirst
     // Approvals may or may not be among the records that weren't read, so with them the total isn't known.
     const knowsTotal = shown === listed.length && shown === tasks.length && !moreApprovals
     const isCut = shown < listed.length || tasks.length < total || moreApprovals
+    const controls = (
+      <>
+        {isCut && more < sizes.length - 1 && (
+          <Button variant={shares ? 'subtle' : 'default'} onClick={() => (short ? setShort(false) : setMore(more + 1))}>
+            {t('today.more')}
+          </Button>
+        )}
+        <ExportTasks title={title} read={readAll} quiet={shares} />
+      </>
+    )
+    if (shares) return besideTabs && createPortal(controls, besideTabs)
     return (
       <>
         <span>
           {knowsTotal ? t('today.shown', { shown: tasks.length, total }) : isCut && t('queue.first', { n: shown })}
         </span>
-        {isCut && more < sizes.length - 1 && (
-          <Button variant="default" onClick={() => (short ? setShort(false) : setMore(more + 1))}>
-            {t('today.more')}
-          </Button>
-        )}
-        <ExportTasks title={title} read={readAll} />
+        {controls}
       </>
     )
   }
   const queue = { ...list, limit, unfolded, approvalsFirst, short, onListed, footer }
   return (
     <div className={css.work}>
-      <TabBar end={<WhoseChoice whose={whose} choose={chooseWhose} />}>
+      <TabBar
+        end={
+          <>
+            <span ref={setBesideTabs} className={css.controls} />
+            <WhoseChoice whose={whose} choose={chooseWhose} />
+          </>
+        }
+      >
         <Heaps heaps={heaps} shown={heap} choose={chooseHeap} />
       </TabBar>
       <Loaded query={today}>

@@ -4,7 +4,7 @@ import { expect, it, vi } from 'vitest'
 import { useMatchedRoute } from '../../../app/routes'
 import { Problem } from '../../../base/api/problem'
 import type { Move, Right, Task } from '../../../base/api/types'
-import { dayMs } from '../../../base/format/time'
+import { dayMs, showDay } from '../../../base/format/time'
 import type { FakeApi } from '../../../testkit/calls'
 import { boat, nodeState, schema } from '../../../testkit/pack'
 import { draw, fakeApi } from '../../../testkit/render'
@@ -73,10 +73,10 @@ const longestOverdue = 'Trễ lâu nhất'
 const today = <TodayPage schema={schema} heap={null} />
 const morning = <MorningPage schema={schema} />
 const Routed = () => useMatchedRoute().page
+/** A record goes by its name, and any other row by the words after its name. */
 const listed = () =>
-  Array.from(
-    document.querySelectorAll('table[aria-label="Cần làm"] tbody tr'),
-    (row) => (row.querySelector('b') ?? row.querySelector('a'))?.textContent,
+  Array.from(document.querySelectorAll('table[aria-label="Cần làm"] tbody tr'), (row) =>
+    (row.querySelector('[data-errand] [data-icon] + *') ?? row.querySelector('a'))?.textContent.trim(),
   )
 const focusedTask = () => document.activeElement?.closest('[data-task]')?.getAttribute('data-task')
 
@@ -106,7 +106,7 @@ it("joins all that waits for a leader in one list, with today's work before old 
       'Báo cáo tháng',
       'Chủ old',
       'Báo cáo năm',
-      'Khóa sổ năm 2025',
+      'Còn 7 sổ chưa khóa',
       '1 việc cần quyết định',
     ]),
   )
@@ -198,7 +198,7 @@ it.each([
   const fold = await screen.findByRole('button', { name: /1 việc cần quyết định/, expanded })
   expect(screen.getByRole('heading', { level: 1 }).textContent).toMatch(/^Hôm nay/)
   if (!expanded) await userEvent.click(fold)
-  await screen.findByText('Cần chọn hoặc xác nhận (1)')
+  await screen.findByText('Không có việc nào cần xem.')
 })
 
 const reportDueToday = () =>
@@ -214,6 +214,43 @@ it('orders reports, approvals and her own work alike, with all that is overdue t
   await draw(today, { api: office(lists, { reports: reportDueToday }) })
   const records = ['-7', '-8', '-90', '1', '7', '8', 'undated'].map((id) => `Chủ ${id}`)
   await waitFor(() => expect(listed()).toEqual(['Báo cáo', ...records]))
+})
+
+it("gives a report's deadline a column, as a record's", async () => {
+  const reports = [-1, 3].map((days) => ({
+    id: `${days}`,
+    title: 'B',
+    missing: 1,
+    due_ms: nodeState.now_ms + days * dayMs,
+  }))
+  await draw(today, { api: office({}, { reports: () => Promise.resolve(reports as Report[]) }) })
+  const deadlines = () => Array.from(document.querySelectorAll('[data-due]'), (due) => due.textContent)
+  await waitFor(() => expect(deadlines()).toEqual(['Quá hạn', showDay(nodeState.now_ms + 3 * dayMs)]))
+})
+
+it('shows at most one grey note in a row, and tells the others when it is pointed at', async () => {
+  const usual = { status: { vi: 'Đang xử lý', en: '' }, holder: 'Lan' }
+  const tasks = [
+    task('idle', 0, usual),
+    task('ready', 1, { ...usual, next: step('finish', 'Xong') }),
+    task('child', 2, { ...usual, subject: 'Bé An' }),
+    task('unnamed', 3, { ...usual, unnamed: true }),
+  ]
+  await draw(today, { api: office({ mine: tasks }) })
+  const subject = (await screen.findAllByText('Neo đậu'))[0]?.closest('[title]')
+  expect(subject?.getAttribute('title')).toBe('Neo đậu · Đang xử lý · Lan · S-idle')
+  const notes = Array.from(document.querySelectorAll('[data-task]'), (row) =>
+    Array.from(row.querySelectorAll('[data-note]'), (note) => note.textContent),
+  )
+  expect(notes).toEqual([['Đang xử lý'], [], ['người nộp: Chủ child'], ['(người nộp)']])
+})
+
+it("has the buttons of a leader's queue beside its tabs", async () => {
+  await draw(morning, { api: office({ approvals: five }) })
+  const more = await screen.findByRole('button', { name: 'Hiện thêm' })
+  const bar = screen.getByRole('group', { name: 'Loại việc' }).parentElement
+  expect([more, screen.getByText('Xuất Excel')].map((button) => bar?.contains(button))).toEqual([true, true])
+  expect(screen.queryByText(/việc đầu tiên/)).toBeNull()
 })
 
 it('leads with the approvals at their own address', async () => {
@@ -243,7 +280,7 @@ it('offers both decisions that one record waits for', async () => {
 
 it.each([
   ['Báo cáo', { reports: reportDueToday }],
-  ['Khóa sổ năm 2025', { booksDue: () => Promise.resolve({ year: 2025, open: 7 }) }],
+  ['Còn 7 sổ chưa khóa', { booksDue: () => Promise.resolve({ year: 2025, open: 7 }) }],
   ['1 việc cần quyết định', { inboxCounts: () => Promise.resolve(oneConflict) }],
 ])("keeps in a leader's short queue: %s", async (name, more) => {
   await draw(morning, { api: office({ approvals: five }, more) })

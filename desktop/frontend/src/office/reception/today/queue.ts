@@ -2,7 +2,6 @@
 import { useNode, useRights } from '../../../base/api/queries'
 import type { IconName } from '../../../base/ui/icons'
 import type { Task } from '../../../base/api/types'
-import { showMoment } from '../../../base/format/time'
 import { useWords } from '../../../base/i18n'
 import { useNoticeBoard } from '../../../base/ui/alerts'
 import { useBooksDue } from '../../books/queries'
@@ -12,7 +11,6 @@ import { useInboxCounts } from '../../inbox/queries'
 import { useLeaderRows } from '../../overview/queries'
 import { useReports } from '../../reports/queries'
 import { reportsPaths } from '../../reports/paths'
-import { reportsFirstTexts } from '../../reports/texts.first'
 import { useChangedSheets, useWaitingSheets } from '../../scores/waiting'
 import { firstRows } from './queries'
 import { todayTexts } from './texts'
@@ -20,8 +18,16 @@ import { todayTexts } from './texts'
 /** How many rows are read at first, and at each “show more”. */
 export const sizes = [firstRows, 100, 200] as const
 
-/** An item of the queue that is done on a page of its own. */
-export type Errand = { to: string; text: string; detail?: string; action?: string; icon?: IconName; due_ms?: number }
+/** An item of the queue that is done on a page of its own. Its `name` stands where a record's row names a person. */
+export type Errand = {
+  to: string
+  name: string
+  text: string
+  detail?: string
+  action?: string
+  icon?: IconName
+  due_ms?: number
+}
 
 /** The decisions and notices, which a server and an officer who reads no records have too. */
 export function useMessages() {
@@ -33,22 +39,22 @@ export function useMessages() {
 
 /** `count` is what waits for her decision or her reading. It leaves out the ordinary work on records. */
 export function useQueue(enabled: boolean, limit: number = sizes[0]) {
-  const { t } = useWords(reportsFirstTexts, todayTexts)
+  const { t } = useWords(todayTexts)
   const writes = useRights().may('write') && enabled
   const inProvince = Boolean(useNode().data?.province)
   const approvals = useLeaderRows('approvals', limit, enabled)
   const messages = useMessages()
   const reports = useReports(writes && inProvince)
   const books = useBooksDue(writes)
-  const review = (sheets: Errand) => ({ ...sheets, action: t('queue.review') })
+  const review = (sheets: Omit<Errand, 'name'>) => ({ ...sheets, name: t('queue.scores'), action: t('queue.review') })
   const errands: Errand[] = [
     ...(writes && inProvince ? (reports.data ?? []) : [])
       .filter(({ missing }) => missing > 0)
       .map(({ id, title, due_ms: due }) => ({
         to: reportsPaths.report(id),
+        name: t('queue.toProvince'),
         text: title,
         ...(due > 0 && { due_ms: due }),
-        detail: due > 0 ? t('reports.due', { at: showMoment(due) }) : '',
         action: t('queue.sendReport'),
         icon: 'table' as const,
       })),
@@ -56,7 +62,7 @@ export function useQueue(enabled: boolean, limit: number = sizes[0]) {
   ]
   if (books.data !== undefined && books.data.open > 0) {
     const { year, open } = books.data
-    const words = { text: t('queue.yearEnd', { year }), detail: t('queue.openBooks', { n: open }) }
+    const words = { name: t('queue.yearEnd', { year }), text: t('queue.openBooks', { n: open }) }
     errands.push({ to: booksPaths.yearEnd(year), ...words, action: t('queue.closeBooks'), icon: 'book' })
   }
   return {

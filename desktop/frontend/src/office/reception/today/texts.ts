@@ -60,6 +60,11 @@ export const todayTexts = defineTexts({
   queue: {
     decisions: '{{n}} việc cần quyết định',
     notices: '{{n}} thông báo',
+    name: { decisions: 'Quyết định', notices: 'Thông báo' },
+    toProvince: 'Gửi tỉnh',
+    scores: 'Chấm điểm',
+    late: 'Quá hạn',
+    before: 'Trước {{at}}',
     first: '{{n}} việc đầu tiên',
     review: 'Xem phiếu',
     sendReport: 'Xem và gửi',
