@@ -88,7 +88,9 @@ async function booksFit({ box }) {
     const cut = await page.locator('main tbody span').evaluateAll((texts) =>
       texts
         .filter(({ textContent }) => /^[A-Z\d -]*\d[\d/-]{5,}$/.test(textContent))
-        .filter((code) => code.getClientRects().length > 1 || code.offsetWidth > code.parentElement.clientWidth - 12)
+        .filter(
+          (code) => code.getClientRects().length > 1 || code.offsetWidth > code.closest('th, td').clientWidth - 12,
+        )
         .map(({ textContent }) => textContent),
     )
     assert.deepEqual(cut, [], `codes or days of the ${register} are broken or cut off`)

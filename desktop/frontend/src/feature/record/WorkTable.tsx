@@ -29,6 +29,8 @@ export type Work = {
   steps: Move[]
   /** Quiet words after the subject, the most useful first. Only the first is shown, and only if it has room. */
   notes: Words
+  /** A note that the list is read for, so that the subject gives way to it. */
+  mainNote?: string | false | undefined
   /** What is told only to the pointer and to screen readers, as the further notes are. */
   hints?: Words
   /** What is amiss, apart from what the node calls outstanding. It takes the note's place. */
@@ -100,6 +102,7 @@ export function WorkTable({ schema, arrange, ofOne = false, rowProps, ...table }
     const notes = [...new Set([ofOne ? applicant && name : applicant, ...row.notes])].filter(
       (note) => !distinction.split(' · ').includes(note || '') && (arrange !== undefined || note !== nameOf(row)),
     )
+    if (row.mainNote) return <Subject row={row} distinction={row.mainNote} notes={[distinction, ...notes]} />
     return <Subject row={row} distinction={distinction} notes={notes} />
   }
   const columns: WorkColumns = {
@@ -182,16 +185,18 @@ export function SubjectLine(props: LineProps) {
   } = props
   const { t } = useWords(todayTexts)
   const amiss = dotted(outstanding, ...warnings)
-  const note = (distinction === '' && amiss === '' && notes.find(Boolean)) || ''
-  const unseen = dotted(...new Set([...notes, ...hints].filter((words) => words !== note)))
+  // Beside a warning, even what tells namesakes apart is shown only if it has room.
+  const kept = amiss === '' ? distinction : ''
+  const note = (amiss === '' ? kept === '' && notes.find(Boolean) : distinction) || ''
+  const unseen = dotted(...new Set([...notes, ...hints].filter((words) => words !== note && words !== kept)))
   return (
-    <span className={css.subject} title={dotted(about, distinction, amiss, note, unseen)}>
+    <span className={css.subject} title={dotted(about, kept, note, amiss, unseen)}>
       <span className={css.line}>
         {urgent && <Chip tone="urgent">{t('ai.urgent')}</Chip>}{' '}
         {about !== '' && <span className={css.about}>{about}</span>}{' '}
-        {distinction !== '' && (
+        {kept !== '' && (
           <span className={css.distinction} data-note>
-            {distinction}
+            {kept}
           </span>
         )}{' '}
         {mark}{' '}

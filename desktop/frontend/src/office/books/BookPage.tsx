@@ -90,7 +90,7 @@ function Book({ register, year }: { register: string; year: number }) {
       title={book?.title ?? t('books.title')}
       width="full"
       back={{ to: paths.list(register), label: t('books.back') }}
-      lead={
+      caption={
         book &&
         `${t('books.total', { year, n: book.total })} ${closed ? '' : t(book.over ? 'books.open' : 'books.running')}`
       }

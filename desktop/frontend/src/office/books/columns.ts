@@ -8,7 +8,7 @@ import type { YearBook } from './calls'
 export type BookColumn = { index: number; px?: number; field?: Field; isAmount: boolean }
 
 const serialPx = 52
-const letterPx = 9
+const letterPx = 10
 const textPx = 156
 const leastSubjectPx = 230
 
@@ -32,7 +32,7 @@ export function fittingColumns(collection: Collection, book: YearBook, widthPx: 
   const isCode = ({ name }: Field) => name === collection.code || name === collection.consecutive
   const pixelsOf = (field: Field, index: number) => {
     const lengths = (book.rows ?? []).map(({ cells }) => cells[index]?.length ?? 0)
-    if (isCode(field)) return Math.min(Math.max(...lengths, 6) * letterPx + 20, 260)
+    if (isCode(field)) return Math.min(Math.max(...lengths, 6) * letterPx + 14, 260)
     if (isDate(field) || isNumber(field)) return 104
     return field.name === subject ? leastSubjectPx : textPx
   }

@@ -8,7 +8,6 @@ import { paths } from '../../base/ui/router'
 import { titleOf } from '../../feature/record/naming'
 import { useArrivals } from '../dispatch/Arrivals'
 import { dispatchTexts } from '../dispatch/texts'
-import { numberingTexts } from '../numbering/texts'
 import type { Errand } from '../reception/today/queue'
 import { outgoing } from './proposals'
 import { outgoingTexts } from './texts'
@@ -21,7 +20,7 @@ const equal = (values: Record<string, string>): Search => ({
 })
 
 export function useWaitingDocuments(schema: Schema): Errand[] {
-  const { t } = useWords(dispatchTexts, numberingTexts, outgoingTexts)
+  const { t } = useWords(dispatchTexts, outgoingTexts)
   const enabled = useRights().may('write') && schema.collections.some(({ id }) => id === outgoing)
   const me = useSignedIn()?.officer.id ?? ''
   const arrivals = useArrivals(enabled).data
@@ -30,7 +29,7 @@ export function useWaitingDocuments(schema: Schema): Errand[] {
   if (!enabled) return []
   const arrived = (arrivals?.first ?? []).map(({ collection, id, number, subject }) => ({
     to: paths.record(collection, id),
-    name: t('numbering.incoming'),
+    name: t('outgoing.waits.incoming'),
     text: shortened(`${number} ${subject}`, 90),
     action: t('dispatch.register'),
   }))
@@ -40,7 +39,7 @@ export function useWaitingDocuments(schema: Schema): Errand[] {
     const detail = t(`outgoing.waits.${state}`)
     return {
       to: paths.record(outgoing, id),
-      name: t('numbering.outgoing'),
+      name: t('outgoing.waits.outgoing'),
       text: shortened(titleOf(record, t), 90),
       detail,
     }
@@ -49,8 +48,8 @@ export function useWaitingDocuments(schema: Schema): Errand[] {
     n > 0 ? [{ to: paths.list(register), name, text: t('outgoing.waits.more', { n }) }] : []
   return [
     ...arrived,
-    ...rest('documents', t('numbering.incoming'), (arrivals?.total ?? 0) - arrived.length),
+    ...rest('documents', t('outgoing.waits.incoming'), (arrivals?.total ?? 0) - arrived.length),
     ...leaving,
-    ...rest(outgoing, t('numbering.outgoing'), (signed?.total ?? 0) + (drafts?.total ?? 0) - leaving.length),
+    ...rest(outgoing, t('outgoing.waits.outgoing'), (signed?.total ?? 0) + (drafts?.total ?? 0) - leaving.length),
   ]
 }

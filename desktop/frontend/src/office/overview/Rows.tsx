@@ -26,6 +26,7 @@ export function Rows({ title, rows, empty, ownKeys = false, brief = false }: Pro
       key: task.id + (why[0]?.en ?? ''),
       steps,
       reason: (!brief || Boolean(commune)) && <small>{reason}</small>,
+      mainNote: brief && !commune && !goesByHolder && holder,
       notes: [dotted(task.secret && commune, handler, day)],
       // A brief row's deadline is the first one, and its reason says so where that was extended.
       hints: [brief && reason, task.department, task.code],

@@ -200,7 +200,7 @@ export default {
       values: '{{value}}, and usually {{low}} to {{high}}.',
       valuesWider: 'Over three periods together ({{period}}); usually {{low}} to {{high}}.',
       onTime: {
-        values: '{{value}} are on time, and usually {{low}} to {{high}}.',
+        values: '{{value}} are on time, against the usual {{low}} to {{high}}.',
         valuesWider: 'Over three periods together ({{period}}); usually {{low}} to {{high}} are on time.',
       },
       higher: 'higher than usual',

@@ -49,15 +49,16 @@ export function Tasks({ schema, title, listed = title, tasks, asked = [], insert
       const hasTwin = tasks.some((other) => other.about === task.about && other.collection !== task.collection)
       const obstacles = dotted(submission?.reason, ...(submission?.lacks ?? []).map(label))
       const steps = decisions.length > 0 ? decisions.flatMap((row) => row.steps) : usual.steps
+      const notes = [
+        chances.some(({ id, level }) => id === task.id && level === 'likely') && t('today.mayBeLate'),
+        hasTwin && label(collection.label),
+        // A row's step tells where the work stands.
+        steps.length === 0 && task.status && label(task.status),
+      ]
       return {
         steps,
-        notes: [
-          chances.some(({ id, level }) => id === task.id && level === 'likely') && t('today.mayBeLate'),
-          hasTwin && label(collection.label),
-          // A row's step tells where the work stands.
-          steps.length === 0 && task.status && label(task.status),
-        ],
-        hints: usual.notes,
+        notes: why.length > 0 ? [] : notes,
+        hints: [...notes, ...usual.notes],
         reason: (
           <>
             {why.length > 0 && <small>{dotted(...why)}</small>}
