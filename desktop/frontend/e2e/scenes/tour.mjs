@@ -76,11 +76,8 @@ const stops = {
   async people({ page, text }) {
     await page.locator('main tbody tr').first().waitFor()
     await page.keyboard.press('/')
-    await page.locator('input[name="find"]').fill(text)
-    await page
-      .getByRole('option', { name: /Văn Sơn/ })
-      .first()
-      .waitFor()
+    await page.locator('input[type="search"]:focus').fill(text)
+    await page.locator('main a[data-row]', { hasText: 'Thào A Dơ' }).first().waitFor()
   },
   async morning({ page, text, say }) {
     await page.locator('[data-finding="Đất đai"]').first().waitFor()

@@ -78,7 +78,7 @@ export default {
       },
       people: {
         text: 'These people are owed a pension, have died and may still be paid, or are listed twice. Press / to find anyone, without typing accents.',
-        type: 'lo van son',
+        type: 'thao a do',
       },
       morning: {
         text: 'Under To do, send something back with a note. Below the figures, the page has found that dossiers in “Đất đai” (land) are piling up.',

@@ -75,7 +75,7 @@ export const tourTexts = defineTexts({
       },
       people: {
         text: 'Máy chỉ ra ai đủ tuổi mà chưa có trợ cấp, ai đã mất mà còn trong danh sách chi trả, ai bị ghi hai lần. Bấm phím / để tìm một người, không cần dấu.',
-        type: 'lo van son',
+        type: 'thao a do',
       },
       morning: {
         text: 'Ở thẻ Cần làm, hãy trả lại một việc kèm ý kiến. Dưới các số liệu, trang cho thấy hồ sơ đất đai đang dồn lại.',
