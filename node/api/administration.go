@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 
+	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node/internal/joining/officejoin"
 	"github.com/vungxa/vungxa/node/internal/joining/provincejoin"
 	"github.com/vungxa/vungxa/node/internal/machine/auditlog"
@@ -50,11 +51,19 @@ func (s *server) registerAdministration() {
 		Pack: s.Pack, Rules: s.Rules, Communes: s.Communes, Asking: s.Asking, Asked: s.Asked, OnRoad: s.OnRoad,
 	}
 	rule := rules.Handlers{Pack: s.Pack, Now: s.Now, Rules: s.Rules, Communes: s.Communes, Roadmap: s.Roadmap}
+	if s.Asked != nil {
+		rule.Office = s.settingsOffice
+	}
 	road := roadmap.Handlers{Pack: s.Pack, Roadmap: s.Roadmap, OnRoad: s.OnRoad}
 	s.addIf(s.Asking != nil || s.Asked != nil, rule.ListRoutes()...)
 	s.addIf(s.Asking != nil, slices.Concat(ask.ProvinceRoutes(), rule.ProvinceRoutes())...)
 	s.addIf(s.Roadmap != nil, road.ProvinceRoutes()...)
 	s.addIf(s.Asked != nil, slices.Concat(ask.OfficeRoutes(), rule.OfficeRoutes(), road.OfficeRoutes())...)
+}
+
+// settingsOffice returns the office whose settings this machine applies. They are the same for every officer.
+func (s *server) settingsOffice() rules.Office {
+	return rules.Office{Engine: s.Unfiltered, Scope: crdt.Scope(s.basicInfo().Scope), Desk: s.desk()}
 }
 
 // machineName returns a device's name, and reports whether it is this machine, which "" also stands for.

@@ -177,11 +177,13 @@ type target struct {
 	scope, figure, from string
 	made                crdt.Stamp
 	value               *float64
+	record              crdt.RecordID // zero for the pack's
+	basis               string
 }
 
 func (d *Desk) readTargets(records Records) error {
 	err := records.EachPlaced("targets", func(p engine.Placed) error {
-		t := target{scope: string(p.Scope), made: p.Stamp}
+		t := target{scope: string(p.Scope), made: p.Stamp, record: p.ID, basis: fields.Text("CanCu").Get(p.Values)}
 		t.figure = fields.Text("ChiSo").Get(p.Values)
 		t.from = fields.Text("TuNgay").Get(p.Values)
 		if n, ok := fields.Number("MucTieu").Lookup(p.Values); ok {
@@ -200,12 +202,36 @@ func (d *Desk) target(f *schema.Figure, q figures.Query) *float64 {
 	if q.Scopes == nil {
 		q = d.Within(q, d.Communes())
 	}
+	return d.targetOn(f, q.Range.To.String(), q.Scopes).value
+}
+
+func (d *Desk) targetOn(f *schema.Figure, day string, scopes []string) target {
 	for _, id := range []string{f.ID, finishedShare(f.ID)} {
-		if value, found := d.ownTarget(id, q); found {
-			return value
+		if own, found := d.ownTarget(id, day, scopes); found {
+			return own
 		}
 	}
-	return f.Target
+	return target{value: f.Target}
+}
+
+// Target is a figure's goal, and the setting that gives it.
+type Target struct {
+	Figure      *schema.Figure
+	Value       *float64      // nil if the office has set that it has none
+	Record      crdt.RecordID // zero for the pack's
+	From, Basis string
+}
+
+// TargetsOn returns the goals that apply on a day in the office with a scope, in the order of the pack's figures.
+func TargetsOn(records Records, pack *schema.Pack, scope crdt.Scope, day string) (all []Target, err error) {
+	d := &Desk{Pack: pack}
+	err = d.readTargets(records)
+	for _, f := range pack.Figures {
+		if t := d.targetOn(f, day, []string{string(scope)}); t.value != nil || t.record != (crdt.RecordID{}) {
+			all = append(all, Target{Figure: f, Value: t.value, Record: t.record, From: t.from, Basis: t.basis})
+		}
+	}
+	return all, err
 }
 
 // finishedShare returns the share of finished work whose place on the first page a figure has taken, or else id.
@@ -216,13 +242,13 @@ func finishedShare(id string) string {
 	return id
 }
 
-func (d *Desk) ownTarget(id string, q figures.Query) (value *float64, found bool) {
+func (d *Desk) ownTarget(id, day string, scopes []string) (own target, found bool) {
 	for _, t := range d.targets {
 		covered := d.Pack.Successors.Communes.Members(strings.TrimPrefix(t.scope, scopePrefix))
 		isOther := func(scope string) bool { return !slices.Contains(covered, strings.TrimPrefix(scope, scopePrefix)) }
-		if t.figure == id && t.from <= q.Range.To.String() && !slices.ContainsFunc(q.Scopes, isOther) {
-			return t.value, true
+		if t.figure == id && t.from <= day && !slices.ContainsFunc(scopes, isOther) {
+			return t, true
 		}
 	}
-	return nil, false
+	return target{}, false
 }

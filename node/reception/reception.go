@@ -87,20 +87,28 @@ func weeksOf(words []rules.Word) (weeks []due.Week) {
 	}
 	slices.Sort(since)
 	for _, day := range slices.Compact(since) {
-		week := due.Week{Since: day, Open: map[time.Weekday][]due.Span{}}
-		for _, w := range words {
-			if w.On(day) {
-				setHours(week, w.Values)
-			}
-		}
+		week, _ := WeekOn(words, day)
 		weeks = append(weeks, week)
 	}
 	return weeks
 }
 
-// setHours sets the hours of some weekdays.
-func setHours(week due.Week, values map[string]any) {
-	var spans []due.Span
+// WeekOn returns the week that the settings of office hours give on a day, and the setting behind each weekday.
+func WeekOn(words []rules.Word, day string) (due.Week, map[time.Weekday]rules.Word) {
+	week, deciding := due.Week{Since: day, Open: map[time.Weekday][]due.Span{}}, map[time.Weekday]rules.Word{}
+	for _, w := range words {
+		for _, code := range fields.List("Thu").Get(w.Values) {
+			if n, err := strconv.Atoi(code); err == nil && w.On(day) {
+				weekday := time.Weekday(n % 7) // 7 is Sunday
+				week.Open[weekday], deciding[weekday] = spansOf(w.Values), w
+			}
+		}
+	}
+	return week, deciding
+}
+
+// spansOf returns the hours that a setting gives to its weekdays.
+func spansOf(values map[string]any) (spans []due.Span) {
 	for _, half := range [][2]string{{"SangTu", "SangDen"}, {"ChieuTu", "ChieuDen"}} {
 		from, errFrom := due.ParseClock(fields.Text(half[0]).Get(values))
 		to, errTo := due.ParseClock(fields.Text(half[1]).Get(values))
@@ -108,11 +116,7 @@ func setHours(week due.Week, values map[string]any) {
 			spans = append(spans, due.Span{From: from, To: to})
 		}
 	}
-	for _, code := range fields.List("Thu").Get(values) {
-		if n, err := strconv.Atoi(code); err == nil {
-			week.Open[time.Weekday(n%7)] = spans // 7 is Sunday
-		}
-	}
+	return spans
 }
 
 // datedProcedure is one version of a procedure, with its first and its last day.

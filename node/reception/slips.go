@@ -170,13 +170,21 @@ func (d *Desk) letterhead(s *slips.Slip) (err error) {
 	}
 	s.Values["where"] = cmp.Or(s.Office["address"], s.Office["name"])
 	s.Values["contact"] = strings.Trim(s.Values["officer"]+", "+s.Office["phone"], ", ")
-	words, err := rules.Words(d.Engine, d.Pack(), formsCollection)
+	form, err := FormOn(d.Engine, d.Pack(), s.Form, s.Received.Format(time.DateOnly))
+	s.Own = fields.Text("NoiDung").Get(form.Values)
+	return err
+}
+
+// FormOn returns the setting that gives a slip's template for dossiers received on a day. It is zero while the
+// built-in template applies.
+func FormOn(records rules.Records, pack *schema.Pack, form, day string) (current rules.Word, err error) {
+	words, err := rules.Words(records, pack, formsCollection)
 	for _, w := range words {
-		if fields.Text("Phieu").Get(w.Values) == s.Form && w.On(s.Received.Format(time.DateOnly)) {
-			s.Own = fields.Text("NoiDung").Get(w.Values)
+		if fields.Text("Phieu").Get(w.Values) == form && w.On(day) {
+			current = w
 		}
 	}
-	return err
+	return current, err
 }
 
 // CheckForm refuses an office's own slip template that can't be rendered, so that it doesn't fail later at the counter.

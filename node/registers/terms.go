@@ -32,11 +32,26 @@ func (o *Office) terms() (terms, error) { return termsAt(o.Desk) }
 
 func termsAt(desk *reception.Desk) (t terms, err error) {
 	t = terms{pack: desk.Pack(), desk: desk, calendars: map[int]*due.Calendar{}}
-	if t.rows, err = rules.Words(desk.Engine, t.pack, termsCollection); err != nil {
-		return t, err
+	t.rows, err = termRows(desk.Engine, t.pack)
+	return t, err
+}
+
+func termRows(records rules.Records, pack *schema.Pack) ([]rules.Word, error) {
+	rows, err := rules.Words(records, pack, termsCollection)
+	slices.SortStableFunc(rows, func(a, b rules.Word) int { return cmp.Compare(specificity(a), specificity(b)) })
+	return rows, err
+}
+
+// TermSettings returns the setting that decides each field of the terms on a day, for a register and a kind of its
+// records. An empty register or kind stands for those that no setting names.
+func TermSettings(records rules.Records, pack *schema.Pack, register, kind, day string) (map[string]rules.Word, error) {
+	rows, err := termRows(records, pack)
+	c, known := pack.Collection(register)
+	isOfKind := func(typed string) bool {
+		isSame := func(field string) bool { return codeOf(pack, c, field, typed) == codeOf(pack, c, field, kind) }
+		return typed == kind || known && c.Work != nil && (isSame(c.Work.Kind) || isSame(c.Work.Type))
 	}
-	slices.SortStableFunc(t.rows, func(a, b rules.Word) int { return cmp.Compare(specificity(a), specificity(b)) })
-	return t, nil
+	return deciding(rows, register, isOfKind, day), err
 }
 
 // compute returns the end of a term by the office's calendar.
@@ -74,22 +89,27 @@ func (t terms) of(c *schema.Collection, values map[string]any, received int64) (
 		code := fields.Text(field).Get(values)
 		return typed == code || codeOf(t.pack, c, field, typed) == code
 	}
-	for _, row := range t.rows {
-		register, only := fields.Text("So").Get(row.Values), fields.Text("LinhVuc").Get(row.Values)
-		isOfKind := only == "" || has(c.Work.Kind, only) || has(c.Work.Type, only)
-		if !row.On(day) || register != "" && register != c.ID || !isOfKind {
-			continue
-		}
-		for name, into := range hours {
-			if n, ok := fields.Number(name).Lookup(row.Values); ok {
-				*into = int(n)
-			}
-		}
+	isOfKind := func(typed string) bool { return has(c.Work.Kind, typed) || has(c.Work.Type, typed) }
+	settings := deciding(t.rows, c.ID, isOfKind, day)
+	for name, into := range hours {
+		*into = int(fields.Number(name).Get(settings[name].Values))
 	}
 	if c.IsUrgent(values) && out.urgent > 0 {
 		out.accept, out.finish = min(out.accept, out.urgent), min(cmp.Or(out.finish, out.urgent), out.urgent)
 	}
 	return out
+}
+
+// deciding returns the row that decides each field of a term on a day, for the records of one register and kind.
+func deciding(all []rules.Word, register string, isOfKind func(typed string) bool, day string) map[string]rules.Word {
+	var rows []rules.Word
+	for _, row := range all {
+		its, only := fields.Text("So").Get(row.Values), fields.Text("LinhVuc").Get(row.Values)
+		if (its == "" || its == register) && (only == "" || isOfKind(only)) {
+			rows = append(rows, row)
+		}
+	}
+	return rules.ByField(rows, day)
 }
 
 // after returns the moment some working hours after another.

@@ -178,6 +178,36 @@ func (b *Book) Preview(d Draft, commune string) (before, after Records, err erro
 	return preview{b, commune, held, Draft{}, nil}, preview{b, commune, held, d, fields.Values(values...)}, err
 }
 
+// ForEveryone returns the records of an office that has no settings of its own, and only the rules that a server has
+// sent to all.
+func (b *Book) ForEveryone() (Records, error) {
+	listed, err := b.listedCopies()
+	if err != nil {
+		return nil, err
+	}
+	listed = slices.DeleteFunc(listed, func(copies []sentCopy) bool { return len(copies) != len(b.Communes) })
+	for i, copies := range listed {
+		listed[i] = copies[:1]
+	}
+	records, err := b.recordsOf(listed)
+	return onlyRules(records), err
+}
+
+type onlyRules map[crdt.RecordID]engine.Placed
+
+func (r onlyRules) EachRecord(collection string, f func(crdt.RecordID, int64, map[string]any) error) error {
+	if collection != Collection {
+		return nil
+	}
+	byStamp := func(a, b engine.Placed) int { return cmp.Compare(a.Stamp, b.Stamp) }
+	for _, p := range slices.SortedFunc(maps.Values(r), byStamp) {
+		if err := f(p.ID, p.MadeMS, p.Values); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
 type preview struct {
 	book    *Book
 	commune string

@@ -69,6 +69,8 @@ type Word struct {
 	Record   crdt.RecordID  // zero for a built-in default
 	// WholeYear reports that it is a day of a calendar which the province has confirmed for that day's year.
 	WholeYear bool
+	// FromCentre reports that it is a rule which the province has passed on from the centre.
+	FromCentre bool
 
 	said   string // the day by which it is sorted
 	madeMS int64  // orders the rules of one day
@@ -114,6 +116,20 @@ func On(records Records, pack *schema.Pack, collection, day string) (current Wor
 		}
 	}
 	return current, err
+}
+
+// ByField returns for each field the last of the words that apply on a day and have a value for it. It is for settings
+// in which an empty field keeps the earlier value.
+func ByField(words []Word, day string) map[string]Word {
+	last := map[string]Word{}
+	for _, w := range words {
+		for name, value := range w.Values {
+			if value != nil && w.On(day) {
+				last[name] = w
+			}
+		}
+	}
+	return last
 }
 
 func (w Word) isWithdrawn() bool { return w.Province && w.Until != "" && w.Until < w.From }
@@ -189,7 +205,7 @@ func (k Kind) own(values map[string]any, made string) Word {
 // ruled converts a province's rule to a Word of collection c. It omits what only a newer program knows.
 func (k Kind) ruled(c *schema.Collection, values map[string]any) (w Word, ok bool) {
 	w = Word{
-		Values: map[string]any{}, Province: true,
+		Values: map[string]any{}, Province: true, FromCentre: stored.FromCentre.Get(values),
 		From: stored.From.Get(values), Until: stored.Until.Get(values), Basis: stored.Basis.Get(values),
 	}
 	w.said = w.From

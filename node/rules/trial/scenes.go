@@ -16,6 +16,7 @@ import (
 	"github.com/vungxa/vungxa/node/reception"
 	"github.com/vungxa/vungxa/node/registers"
 	"github.com/vungxa/vungxa/node/rules"
+	"github.com/vungxa/vungxa/node/schema"
 	"github.com/vungxa/vungxa/node/slips"
 )
 
@@ -219,6 +220,17 @@ func (v *visit) print() error {
 	if err := reception.CheckForm(forms, v.draft.Values); err != nil {
 		return err
 	}
+	return v.fillSlip(slipRule.Slip.Get(v.draft.Values))
+}
+
+// Slip returns a slip as an office with these records would print it for an example, as a whole HTML document.
+func Slip(records rules.Records, pack *schema.Pack, form string, e Example) (string, error) {
+	v := &visit{Example: e, desk: deskOf(pack, records, e)}
+	err := v.fillSlip(form)
+	return v.slip, err
+}
+
+func (v *visit) fillSlip(form string) error {
 	c, _ := v.desk.Pack().Collection("dossiers")
 	values := map[string]any{c.CodeField: "VD-" + v.Received.Format("060102") + "-1001"}
 	for name, value := range map[string]any{
@@ -227,7 +239,7 @@ func (v *visit) print() error {
 	} {
 		values[c.Slips[name]] = value
 	}
-	slip, err := v.desk.Slip(c, values, slipRule.Slip.Get(v.draft.Values), "Cán bộ tiếp nhận")
+	slip, err := v.desk.Slip(c, values, form, "Cán bộ tiếp nhận")
 	if err != nil {
 		return err
 	}

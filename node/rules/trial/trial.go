@@ -145,14 +145,19 @@ func play(pack *schema.Pack, records rules.Records, d rules.Draft, e Example) (*
 	if err != nil {
 		return nil, err
 	}
-	v := &visit{Example: e, draft: d, told: map[node.Text]node.Text{}, desk: &reception.Desk{
-		Engine: settings{records: records}, Pack: func() *schema.Pack { return pack }, Now: func() time.Time { return e.Received }, Commune: e.Commune.Name,
-	}}
+	v := &visit{Example: e, draft: d, told: map[node.Text]node.Text{}, desk: deskOf(pack, records, e)}
 	scene, ok := scenes[d.Kind]
 	if !ok {
 		return v, fmt.Errorf("rules of the kind %q have no example", d.Kind)
 	}
 	return v, scene(v)
+}
+
+func deskOf(pack *schema.Pack, records rules.Records, e Example) *reception.Desk {
+	return &reception.Desk{
+		Engine: settings{records: records}, Commune: e.Commune.Name,
+		Pack: func() *schema.Pack { return pack }, Now: func() time.Time { return e.Received },
+	}
 }
 
 func (v *visit) tell(vi, en string, what node.Text) {

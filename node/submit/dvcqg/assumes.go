@@ -5,9 +5,12 @@ import (
 	"github.com/vungxa/vungxa/node/submit"
 )
 
-// seen returns an assumption that is based on a published client. The portal's own specification wasn't found.
+// seen returns an assumption that is based on a published client, in its file DVCQGIntegrationActionImpl.java. The
+// portal's own specification wasn't found.
 func seen(vi, en string) submit.Assumption {
-	return submit.Assumption{Says: node.Text{VI: vi, EN: en}, Source: "VietOpenCPS/opencps-v2, DVCQGIntegrationActionImpl.java", Dated: "2020", Confidence: "S"}
+	return submit.Assumption{
+		Says: node.Text{VI: vi, EN: en}, Source: "VietOpenCPS/opencps-v2", Dated: "2020", Confidence: "S",
+	}
 }
 
 func guessed(vi, en string) submit.Assumption {

@@ -22,13 +22,17 @@ type Handlers struct {
 	Rules    *rules.Book
 	Communes downlink.Communes
 	Roadmap  *roadmap.Province
+	// Office returns the office whose settings apply here. It is nil on a server.
+	Office func() Office
 }
 
-// ListRoutes returns the route that lists the rules, on both sides.
+// ListRoutes returns the routes that list the rules and what is in force, on both sides.
 func (h Handlers) ListRoutes() []route.Route {
 	return route.Group(route.TagRules, route.Office|route.Servers,
 		route.New(route.Get("/rules", route.Anyone, "rules",
 			"The province's rules, and who has them."), h.listRules),
+		route.New(route.Get("/rules/in-force", route.Anyone, "settings-in-force",
+			"The settings as they apply today, who set each, and the changes to come."), h.listInForce),
 	)
 }
 

@@ -1,11 +1,17 @@
 package scores
 
 import (
+	"cmp"
+	"slices"
 	"strconv"
 	"strings"
 	"time"
 
+	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/base/fields"
 	"github.com/vungxa/vungxa/node/internal/office/scores/formula"
+	settings "github.com/vungxa/vungxa/node/rules"
+	"github.com/vungxa/vungxa/node/schema"
 )
 
 // period is a month such as 202611, or a year such as 202600.
@@ -38,20 +44,32 @@ func dayOf(ms int64, zone *time.Location) string {
 	return time.UnixMilli(ms).In(zone).Format(time.DateOnly)
 }
 
-// rulesOn returns the formula that applies on a day, and its basis. Before the first one, that one is used.
-func (o *Office) rulesOn(day string) (rules formula.Rules, basis string, err error) {
-	c, _ := o.Pack().Collection(storedRules.Name())
-	own, err := storedRules.List(o.Unfiltered)
-	rows := append([]map[string]any{}, c.Defaults...)
-	for _, record := range own {
-		rows = append(rows, record.Values)
+// FormulaOn returns the setting of the formula that applies on a day. Before the first one, that one is used. Of two
+// that begin on the same day, the later counts.
+func FormulaOn(records fields.Records, pack *schema.Pack, day string) (settings.Word, error) {
+	c, _ := pack.Collection(storedRules.Name())
+	own, err := storedRules.List(records)
+	slices.SortStableFunc(own, func(a, b engine.Placed) int { return cmp.Compare(a.Stamp, b.Stamp) })
+	var rows []engine.Placed
+	for _, values := range c.Defaults {
+		rows = append(rows, engine.Placed{Values: values})
 	}
 	row := rows[0]
-	for _, other := range rows {
-		if from := storedRules.From.Get(other); from <= day && from >= storedRules.From.Get(row) {
+	for _, other := range append(rows, own...) {
+		if from := storedRules.From.Get(other.Values); from <= day && from >= storedRules.From.Get(row.Values) {
 			row = other
 		}
 	}
+	return settings.Word{
+		Values: row.Values, Record: row.ID,
+		From: storedRules.From.Get(row.Values), Basis: storedRules.Basis.Get(row.Values),
+	}, err
+}
+
+// rulesOn returns the formula that applies on a day, and its basis.
+func (o *Office) rulesOn(day string) (rules formula.Rules, basis string, err error) {
+	setting, err := FormulaOn(o.Unfiltered, o.Pack(), day)
+	row := setting.Values
 	for number := range strings.FieldsSeq(storedRules.General.Get(row)) {
 		points, _ := strconv.ParseFloat(number, 64) // The pack checks them.
 		rules.General = append(rules.General, points)

@@ -6074,6 +6074,23 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v0/rules/in-force": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** The settings as they apply today, who set each, and the changes to come. */
+        get: operations["settings-in-force"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v0/rules/seen": {
         parameters: {
             query?: never;
@@ -9931,6 +9948,10 @@ export interface components {
             /** @description What it was converted to; else empty. */
             became: string;
             text: string;
+        };
+        InForce: {
+            /** @description On a server: for an office that has only the rules that were sent to all. */
+            settings: components["schemas"]["SettingInForce"][];
         };
         Inbox: {
             items: components["schemas"]["InboxItem"][];
@@ -15592,6 +15613,41 @@ export interface components {
             stale_codes?: boolean;
             /** @description Refused too. */
             withheld?: ("export" | "delete" | "deleted" | "fee")[];
+        };
+        SettingInForce: {
+            /** @description Those that begin on a later day, the earliest first. */
+            coming: components["schemas"]["SettingValue"][];
+            /** @description A register of the settings. */
+            register: string;
+            /** @description Those that apply today. */
+            values: components["schemas"]["SettingValue"][];
+            /** @description A change replaces all its values. Otherwise it changes those that it names. */
+            whole: boolean;
+        };
+        SettingValue: {
+            /** @description The fields that say what it applies to, such as a register. None: everything. */
+            about: {
+                [key: string]: string;
+            };
+            basis: string;
+            /** @enum {string} */
+            by: "default" | "centre" | "province" | "office";
+            field: string;
+            /** @description Its first day. Empty: it has always applied. */
+            from: string;
+            /** @description The office's own record that sets it. */
+            record?: string;
+            /** @description A slip filled in for an example, as a whole HTML document. */
+            slip?: string;
+            /**
+             * @description Of a target: its figure's.
+             * @enum {string}
+             */
+            unit?: "count" | "percent" | "points" | "days" | "minutes" | "dong" | "decimal";
+            /** @description Its last day. Empty: none. */
+            until: string;
+            /** @description Null: it has none. Office hours are a text for each weekday. */
+            value: unknown;
         };
         SettleBody: {
             choice: string;
@@ -28642,6 +28698,35 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["Rules"];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    "settings-in-force": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["InForce"];
                 };
             };
             /** @description A problem */

@@ -30,6 +30,7 @@ var stored = fields.Declare[struct {
 	RoundMonth  fields.Number `field:"ThangRaSoat"`
 	MonthsAhead fields.Number `field:"SoThangXemTruoc"`
 	ListDay     fields.Number `field:"NgayGuiDanhSach"`
+	Basis       fields.Text   `field:"CanCu"`
 }](Collection, "")
 
 // Rule is what holds on one day.
@@ -109,22 +110,15 @@ func Read(records rules.Records, pack *schema.Pack, today time.Time) (Outlook, e
 }
 
 func ruleOn(words []rules.Word, day string) (r Rule) {
-	for _, w := range words {
-		if !w.On(day) {
-			continue
-		}
-		for field, target := range map[fields.Number]*int{
-			stored.Age: &r.Age, stored.LowerAge: &r.LowerAge, stored.RoundMonth: &r.RoundMonth,
-			stored.MonthsAhead: &r.MonthsAhead, stored.ListDay: &r.ListDay,
-		} {
-			if field.Has(w.Values) {
-				*target = int(field.Get(w.Values))
-			}
-		}
-		r.Classes = cmp.Or(stored.Classes.Get(w.Values), r.Classes)
-		r.Amount = cmp.Or(stored.Amount.Get(w.Values), r.Amount)
-		r.YearOnly = cmp.Or(stored.YearOnly.Get(w.Values), r.YearOnly)
-		r.Basis = w.Basis
+	values := map[string]any{}
+	for name, w := range rules.ByField(words, day) {
+		values[name] = w.Values[name]
+	}
+	r = Rule{
+		Age: int(stored.Age.Get(values)), LowerAge: int(stored.LowerAge.Get(values)),
+		Classes: stored.Classes.Get(values), Amount: stored.Amount.Get(values), YearOnly: stored.YearOnly.Get(values),
+		RoundMonth: int(stored.RoundMonth.Get(values)), MonthsAhead: int(stored.MonthsAhead.Get(values)),
+		ListDay: int(stored.ListDay.Get(values)), Basis: stored.Basis.Get(values),
 	}
 	r.MonthsAhead = min(max(r.MonthsAhead, 0), 12) // Syncing takes values that this program would refuse.
 	return r
