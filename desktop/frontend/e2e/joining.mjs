@@ -48,7 +48,7 @@ export async function joinByLetter(binary, province, look) {
       /<b>([^<]+\/)<br>([A-Z0-9-]+)<\/b>/,
     )
     await as.toSection(office, 'Cài đặt')
-    await office.page.getByRole('link', { name: /^Kết nối với tỉnh/ }).click()
+    await as.fromDirectory(office, 'Kết nối với tỉnh')
     await office.page.getByLabel('Mã trên thư mời').fill((address + letters).toLowerCase())
     await office.page.keyboard.press('Enter')
     await office.page.getByText(/còn phải chứng nhận/).waitFor()

@@ -128,7 +128,7 @@ export async function toSection({ page }, name) {
   await page.getByRole('heading', { level: 1 }).waitFor()
 }
 
-/** Opens a row of the settings or of "other registers" by the search box, which also finds the folded ones. */
+/** Opens a page of the settings or a row of "other registers" by the search box. */
 export async function fromDirectory({ page }, name) {
   await page
     .locator('main')

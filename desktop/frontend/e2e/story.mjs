@@ -63,7 +63,7 @@ const story = [
       const { page } = box
       await as.toSection(box, 'Cài đặt')
       await page.getByRole('link', { name: /^Các máy/ }).click()
-      await page.locator('input[value="Số hồ sơ bắt đầu bằng 2"]').waitFor()
+      await page.locator('[data-machine] input[aria-label^="Đầu số"][value="2"]').waitFor()
       await as.until(
         'the digit on the laptop',
         () => as.digit(laptop),
@@ -604,7 +604,7 @@ const story = [
       await laptop.page.goto('about:blank')
       await setPassword(page)
       await as.toSection(province, 'Cài đặt')
-      await page.getByRole('link', { name: /^Máy của các xã/ }).click()
+      await as.fromDirectory(province, 'Máy của các xã')
       await page.getByRole('button', { name: `Thay máy… ${laptop.node.name}` }).click()
       await page.getByLabel('Bị mất hoặc bị trộm').check()
       await page.getByLabel('Lý do').fill('mất ở bến xe')

@@ -1,4 +1,4 @@
-// The settings and a reception on a telephone's screen.
+// Changing a setting, and the settings and a reception on a telephone's screen.
 import { equal } from 'node:assert/strict'
 import { accessible } from '../accessible.mjs'
 import * as as from '../officer.mjs'
@@ -25,14 +25,47 @@ const onTelephone =
 
 export const scenes = [
   [
+    'a fee is changed from a later day where it is read, and the change is taken back',
+    async ({ box: { page, base } }) => {
+      await page.goto(`${base}/c/copy_fees`)
+      const current = page.getByRole('row', { name: /^Mỗi trang, trang 1 và 2 / }).first()
+      await current.getByText('2.000 đồng').waitFor()
+      await accessible(page, 'the fees in force')
+      await current.getByRole('button', { name: /^Đổi/ }).click()
+      await page.getByLabel('Mỗi trang, trang 1 và 2').and(page.locator(':focus')).fill('3000')
+      await page.getByLabel('Áp dụng từ ngày').fill('15/04/2099')
+      await page.getByRole('textbox', { name: 'Căn cứ' }).fill('Quyết định thử')
+      await accessible(page, 'changing a fee')
+      await page.keyboard.press('Enter')
+      const coming = page.getByRole('row', { name: /3\.000 đồng Cơ quan đặt từ 15\/04\/2099/ })
+      await coming.waitFor()
+      await current.getByText('2.000 đồng').waitFor()
+      await coming.getByRole('button', { name: /^Bỏ/ }).click()
+      await page.getByRole('dialog').getByRole('button', { name: 'Bỏ', exact: true }).click()
+      await page.getByRole('heading', { name: 'Sắp áp dụng' }).waitFor({ state: 'detached' })
+    },
+  ],
+  [
+    'the province begins a rule from the term that is in force, and returns there',
+    async ({ province: { page, base } }) => {
+      await page.goto(`${base}/settings/terms`)
+      await page.getByRole('button', { name: 'Đổi: Nhiệm vụ' }).first().click()
+      await page.getByRole('heading', { name: 'Thêm quy định: Thời hạn của các sổ' }).waitFor()
+      equal(await page.getByLabel('Xong trong', { exact: true }).inputValue(), '40')
+      await page.getByRole('button', { name: 'Hủy' }).click()
+      await page.getByRole('row', { name: /^Nhiệm vụ 40 giờ làm việc Mặc định/ }).waitFor()
+    },
+  ],
+  [
     'on a telephone, office hours are found, changed from a later day, and deleted again',
     onTelephone(async ({ page, base }, fits) => {
       await page.goto(`${base}/settings`)
-      await page.getByRole('button', { name: 'Xem thêm: Giờ làm việc' }).click()
-      await page.getByRole('link', { name: /^Giờ làm việc Thứ Hai đến thứ Sáu/ }).waitFor()
+      await page.getByRole('link', { name: 'Ngày nghỉ, giờ làm' }).waitFor()
       await fits('the settings')
       await page.getByRole('searchbox').fill('GIO lam')
       await page.keyboard.press('Enter')
+      await page.getByRole('row', { name: /^Thứ Hai đến thứ Sáu.* Mặc định$/ }).waitFor()
+      await page.getByRole('button', { name: 'Đổi giờ làm việc' }).click()
       await page.getByLabel('Sáng từ').fill('7h')
       await page.getByLabel('Áp dụng từ ngày').fill('15/04/2099')
       await page.getByRole('button', { name: 'Lưu', exact: true }).click()

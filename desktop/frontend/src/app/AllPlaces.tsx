@@ -27,9 +27,7 @@ export function AllPlaces({ route, children }: { route: Route; children: ReactNo
     ...[...menu, ...others].map(({ to, label, hint }) => ({ to, label, keywords: hint })),
     ...useSubpages(),
     ...useDisasterPages(),
-    ...useSettings(useSchema().data).flatMap(({ topics }) =>
-      topics.flat().map(({ to, label, keywords }) => ({ to, label, keywords })),
-    ),
+    ...useSettings(useSchema().data).flatMap(({ topics }) => topics.flatMap(({ pages }) => pages)),
   ]
   const distinct = all.filter(
     (place) => all.find(({ to, label }) => to === place.to && label === place.label) === place,

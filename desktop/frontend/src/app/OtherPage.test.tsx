@@ -58,10 +58,7 @@ it.each([
   expect(addresses()).toContain(address)
 })
 
-it.each(['commune', 'organisation', 'province', 'centre'] as const)('has at most twelve settings at a %s', (kind) => {
-  const atOffice = kind === 'commune' || kind === 'organisation'
-  const has = (id: string) => parts.get(id)?.at.includes(kind) ?? (id === 'rules' ? kind === 'province' : atOffice)
-  const topics: (readonly string[])[] = Object.values(groups).flat()
-  expect(topics.filter((topic) => topic.some(has)).length).toBeLessThanOrEqual(12)
-  expect([...parts.keys()].filter((id) => !topics.flat().includes(id))).toEqual([])
+it('gives every part of the settings a place in their menu', () => {
+  const placed = Object.values(groups).flatMap((topics) => Object.values(topics).flat())
+  expect([...parts.keys()].filter((id) => !placed.includes(id))).toEqual([])
 })

@@ -51,13 +51,13 @@ const nameOf = ({ id, collection }: Entry) => (named.includes(id) ? id : collect
 export function OtherPage({ route }: { route: Route }) {
   const { t } = useWords(appTexts)
   const { others } = useMenu(route)
-  const topicOf = (entry: Entry) => [{ ...entry, keywords: entry.hint, state: <State {...entry} /> }]
-  const topicsOf = (name: string) => others.filter((entry) => nameOf(entry) === name).map(topicOf)
+  const rowOf = (entry: Entry) => ({ ...entry, keywords: entry.hint, state: <State {...entry} /> })
+  const rowsOf = (name: string) => others.filter((entry) => nameOf(entry) === name).map(rowOf)
   return (
     <Directory
       title={t('app.other')}
       searchHint={t('other.search')}
-      groups={groupIds.map((id) => ({ title: t(`other.group.${id}`), topics: groups[id].flatMap(topicsOf) }))}
+      groups={groupIds.map((id) => ({ title: t(`other.group.${id}`), rows: groups[id].flatMap(rowsOf) }))}
     />
   )
 }

@@ -10,7 +10,7 @@ import { CopiesPage } from '../office/reception/copies/CopiesPage'
 import { useWords } from '../base/i18n'
 import { ListPage } from '../feature/list/ListPage'
 import { NewPage, RecordPage } from './record/RecordPage'
-import { partOfRegister } from './settings/parts'
+import { isOfSettings, partOfRegister } from './settings/parts'
 import { SettingsPage } from './settings/SettingsPage'
 import { PersonPage } from '../people/households/PersonPage'
 import { MessagesPage } from '../office/reception/today/QueueRows'
@@ -25,6 +25,7 @@ import { lazyComponent } from '../base/loading'
 import { DirectivePage, DirectivesPage } from '../office/directives/routes'
 import { overviewPaths } from '../office/overview/paths'
 import { KpiPage, MorningPage } from '../office/overview/routes'
+import { SettingPage } from '../office/rules/routes'
 import { OfficeRoadmap, CountryRoadmap, RoadmapPage } from '../server/roadmap/routes'
 import { OfficesPage } from '../server/watch/routes'
 import { routeFiles } from './folders'
@@ -42,6 +43,7 @@ export const routes = [
   route('other', '/other', () => <OtherPage route={{ page: 'other' }} />),
 
   route('list', '/c/:collection', ({ collection }) => <Register name={collection} show="list" />),
+  route('list', '/c/:collection/all', ({ collection }) => <Register name={collection} show="all" />),
   route('new', '/c/:collection/new', ({ collection }) => <Register name={collection} show="new" />),
   route('import', '/c/:collection/import', ({ collection }) => <Register name={collection} show="import" />),
   route('record', '/c/:collection/r/:id', ({ collection, id }) => <Register name={collection} show="view" id={id} />),
@@ -148,9 +150,12 @@ function Redirect({ to }: { to: string }) {
   return null
 }
 
-type RegisterProps = { name: string; show: 'list' | 'new' | 'import' | 'view'; id?: string }
+type RegisterProps = { name: string; show: 'list' | 'all' | 'new' | 'import' | 'view'; id?: string }
 
-/** The pages of any register. A node that only reads shows the list instead of a form. */
+/**
+ * The pages of any register. A node that only reads shows the list instead of a form. A register of the settings shows
+ * what is in force, and has its list under "all".
+ */
 function Register({ name, show, id }: RegisterProps) {
   const writes = useNode().data?.read_only === false
   const manages = useRights().may('manage')
@@ -163,7 +168,9 @@ function Register({ name, show, id }: RegisterProps) {
     if (id !== undefined) return <RecordPage key={id} {...pack} id={id} />
     if (show === 'new' && writes) return <NewPage key={name} {...pack} />
     if (show === 'import' && writes) return <ImportPage key={name} {...pack} />
-    if (writes && manages && name in partOfRegister) return <SettingsPage schema={schema} part={partOfRegister[name]} />
+    const isSetting = show === 'list' && writes && isOfSettings(collection)
+    if (isSetting && manages) return <SettingsPage schema={schema} part={partOfRegister[name] ?? name} />
+    if (isSetting) return <SettingPage key={name} {...pack} />
     if (show === 'list' && collection.copies !== null)
       return <CopiesPage key={name} {...pack} fields={collection.copies} />
     return <ListPage key={name} {...pack} />

@@ -70,6 +70,6 @@ export function topicOf({ page, collection, part }: Route, seat: Seat, atCentre 
   if (page === 'home' && seat === 'leader') return 'leader/README'
   if (page === 'record' && collection === 'dossiers') return 'officer/dossiers#work-on-a-dossier'
   const ofServer = seat === 'province' ? lookUp(atProvince, part ?? page) : undefined
-  const ofRegister = byPage[page] === anyRegister ? lookUp(byRegister, collection) : undefined
+  const ofRegister = byPage[page] === anyRegister ? lookUp(byRegister, collection) : lookUp(byRegister, part)
   return ofServer ?? ofRegister ?? lookUp(bySetting, part) ?? byPage[page] ?? 'README'
 }

@@ -7,4 +7,5 @@ const nothing = () => Promise.resolve({ asks: [], helps: [], unseen_rules: 0 })
 export const fakeAsks = (): Partial<FakeApi> => ({
   provinceAsks: vi.fn(nothing),
   officeAsks: vi.fn(nothing),
+  inForce: vi.fn(() => Promise.resolve({ settings: [] })),
 })

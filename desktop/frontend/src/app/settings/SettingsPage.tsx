@@ -1,65 +1,131 @@
-// The settings: an index in groups, where each row says how its setting stands, and the page behind each row.
+// The settings: one menu with a search, and beside it the open page.
+import { useState } from 'react'
 import { useRights } from '../../base/api/queries'
 import type { Schema } from '../../base/api/types'
-import { navigate, paths } from '../../base/ui/router'
-import { useShortcuts } from '../../base/ui/shortcuts'
 import { useWords } from '../../base/i18n'
-import { Checklist } from '../../machine/protection/Checklist'
-import { Directory } from '../../base/ui/Directory'
+import { lazyComponent } from '../../base/loading'
+import { PlaceSearch, useFound } from '../../base/ui/Directory'
+import { Icon } from '../../base/ui/icons'
 import { Note } from '../../base/ui/Note'
 import { Reading } from '../../base/ui/Reading'
-import { SourceMark } from '../../base/ui/SourceMark'
+import { Link, paths } from '../../base/ui/router'
+import { Checklist } from '../../machine/protection/Checklist'
+import { useIsSetUp } from '../../machine/protection/useChecklist'
+import { SettingPage } from '../../office/rules/routes'
+import css from './frame.module.css'
 import { parts } from './parts'
-import css from '../../base/ui/settings.module.css'
-import { useNodeKind, useSettings } from './useSettings'
-import type { NodeKind } from '../../base/ui/settings'
 import { settingsTexts } from './texts'
+import { useNodeKind, useSettings, type SettingsPlace } from './useSettings'
 
-export function SettingsPage({ schema, part }: { schema: Schema; part: string | undefined }) {
+const UnsurePage = lazyComponent(() => import('./UnsurePage'), 'UnsurePage')
+
+type Props = { schema: Schema; part: string | undefined }
+
+export function SettingsPage(props: Props) {
   const { t } = useWords()
   const { may, known } = useRights()
   const kind = useNodeKind()
-  useShortcuts(part === undefined ? {} : { Escape: () => navigate(paths.settings) })
   if (!known || kind === null) return <Reading />
   if (!may('manage')) return <Note tone="plain">{t('problem.forbidden')}</Note>
-  const chosen = parts.get(part ?? '')
-  return chosen === undefined ? <Index schema={schema} kind={kind} /> : <chosen.Page schema={schema} />
+  return <Frame {...props} atOffice={kind === 'commune' || kind === 'organisation'} />
 }
 
-function Index({ schema, kind }: { schema: Schema; kind: NodeKind }) {
+/** The settings begin with the set-up while some of it is open, and otherwise with their first page. */
+function Frame({ schema, part, atOffice }: Props & { atOffice: boolean }) {
   const { t } = useWords(settingsTexts)
+  const [typed, setTyped] = useState('')
+  const groups = useSettings(schema)
+  const topics = groups.flatMap((group) => group.topics)
+  const isSetUp = useIsSetUp(schema)
+  const isKnown = parts.has(part ?? '') || topics.some(({ pages }) => pages.some(({ id }) => id === part))
+  const first = isSetUp === null ? undefined : isSetUp ? topics[0]?.pages[0]?.id : 'checklist'
+  const open = isKnown ? part : first
+  // The set-up stands alone while the settings begin with it.
+  const topic = topics.find(({ pages }) => pages.some(({ id }) => id === open && (isKnown || isSetUp)))
+  const searched = groups.map(({ title, topics: own }) => ({
+    title,
+    rows: own.flatMap((one) => one.pages.map((page) => ({ ...page, keywords: `${one.title} ${page.keywords}` }))),
+  }))
+  const found = useFound(searched, typed)
+  const entries = groups.map(({ title, topics: own }) => ({
+    title,
+    rows: own.map((one) => ({ to: one.pages[0]?.to ?? '', label: one.title, topic: one })),
+  }))
+  const listed: { title: string; rows: { to: string; label: string; topic?: typeof topic }[] }[] =
+    typed === '' ? entries : found
+  const tabs = topic !== undefined && topic.pages.length > 1 ? topic.pages : undefined
   return (
-    <Directory
-      title={t('settings.title')}
-      above={<Checklist schema={schema} />}
-      searchHint={t(kind === 'commune' || kind === 'organisation' ? 'settings.search' : 'settings.searchProvince')}
-      groups={useSettings(schema)}
-    >
-      {kind !== 'centre' && <Unsure schema={schema} />}
-    </Directory>
+    <div className={css.frame} data-menu={!isKnown || undefined} data-searching={typed !== '' || undefined}>
+      <div className={css.head}>
+        <Link to={paths.settings} className={css.title}>
+          <Icon name="left" /> {t('settings.title')}
+        </Link>
+        <PlaceSearch
+          hint={t(atOffice ? 'settings.search' : 'settings.searchProvince')}
+          typed={typed}
+          onType={setTyped}
+          found={found}
+        />
+      </div>
+      <nav className={css.menu} aria-label={t('settings.menu')}>
+        {listed.length === 0 && <p role="status">{t('other.nothingFound')}</p>}
+        {listed.map(({ title, rows }) => (
+          <div key={title} role="group" aria-label={title}>
+            <small aria-hidden>{title}</small>
+            {rows.map((row) => (
+              <Link
+                key={row.to + row.label}
+                to={row.to}
+                aria-current={topic !== undefined && row.topic === topic ? 'true' : undefined}
+                onClick={() => setTyped('')}
+              >
+                {row.label}
+                <Warnings pages={row.topic?.pages ?? []} />
+              </Link>
+            ))}
+          </div>
+        ))}
+      </nav>
+      <div className={css.pane} data-has-tabs={tabs !== undefined || undefined}>
+        {tabs !== undefined && (
+          <nav className={css.tabs} aria-label={topic?.title}>
+            {tabs.map((page) => (
+              <Link key={page.id} to={page.to} aria-current={page.id === open ? 'page' : undefined}>
+                {page.label}
+                <Warnings pages={[page]} />
+              </Link>
+            ))}
+          </nav>
+        )}
+        {open === undefined ? (
+          <Reading />
+        ) : (
+          <Opened key={open} schema={schema} id={open} title={topic?.pages.find(({ id }) => id === open)?.label} />
+        )}
+      </div>
+    </div>
   )
 }
 
-/** How sure the pack is of its registers and lists: said here, once, and not beside each field. */
-function Unsure({ schema }: { schema: Schema }) {
-  const { t, label } = useWords(settingsTexts)
-  const registers = schema.collections
-    .filter(({ confidence }) => confidence !== null && confidence !== 'V')
-    .map((c) => ({ ...c, open: false }))
-  const lists = Object.entries(schema.code_lists).filter(([, list]) => list.open || list.confidence !== 'V')
-  const unsure = [...registers.map((c) => [c.id, c] as const), ...lists]
-  if (unsure.length === 0) return null
+function Opened({ schema, id, title }: { schema: Schema; id: string; title: string | undefined }) {
+  const part = parts.get(id)
+  const collection = schema.collections.find((known) => known.id === id)
+  if (part !== undefined) return <part.Page schema={schema} />
+  if (collection !== undefined) return <SettingPage schema={schema} collection={collection} title={title} />
+  return id === 'unsure' ? <UnsurePage schema={schema} /> : <Checklist schema={schema} />
+}
+
+function Warnings({ pages }: { pages: SettingsPlace[] }) {
+  return pages.map(({ id, useWarning }) => useWarning !== undefined && <Warning key={id} useWarning={useWarning} />)
+}
+
+function Warning({ useWarning }: { useWarning: () => string | false }) {
+  const warning = useWarning()
   return (
-    <details className={css.unsure}>
-      <summary>{`${t('settings.unsure')} (${unsure.length})`}</summary>
-      <p>{t('settings.unsureHint')}</p>
-      <ul>
-        {unsure.map(([id, list]) => (
-          <li key={id}>
-            {label(list.label)} <SourceMark source={list.source} confidence={list.confidence} open={list.open} />
-          </li>
-        ))}
-      </ul>
-    </details>
+    warning !== false && (
+      <span className={css.warning} role="img" aria-label={warning} title={warning}>
+        <Icon name="warning" />
+      </span>
+    )
   )
 }

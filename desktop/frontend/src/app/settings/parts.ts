@@ -1,40 +1,46 @@
-// The index of the settings. Each page is declared in its folder's settings.tsx.
+// The menu of the settings. Each page is declared in its folder's settings.tsx.
+import type { Collection } from '../../base/api/types'
 import { settingsFiles } from '../folders'
 
 /** By the last part of their address. */
 export const parts = new Map(settingsFiles.flatMap(({ settings }) => Object.entries(settings)))
 
 /**
- * The index: its groups, their topics, and each topic's rows, the most used first. No kind of node has more than twelve
- * topics. A name is a part, or else a register of the settings. "rules" leads to the province's rules, and "*" stands
- * for every register that isn't named here, such as those that a province adds.
+ * The menu: its groups, their topics, and each topic's pages, the most used first. No kind of node has more than twelve
+ * topics. A name is a part, a page of this folder, or a register. "*" stands for every register of the settings that
+ * isn't named here, such as those that a province adds.
  */
-export const groups = {
-  office: [
-    ['office', 'code_items', 'targets'],
-    ['officers', 'departments', 'signin'],
-    ['hamlets', 'hamletMergers'],
-    ['calendar', 'hours'],
-  ],
-  work: [
-    ['own_procedures', 'terms', 'pension_rules', 'score_rules', 'suggestions', 'import_words', '*'],
-    ['copy_fees', 'attestation_fees', 'attestation_wordings'],
-    ['numbering', 'templates', 'slip_forms'],
-  ],
-  communes: [['rules'], ['lost', 'sites', 'alarms'], ['communeMergers']],
-  safety: [['backup'], ['keys', 'restricted', 'erasure'], ['acts', 'access']],
-  connections: [
-    ['machines', 'update'],
-    ['addresses', 'members'],
-    ['public', 'openData'],
-    ['province', 'centre', 'portal', 'submissions', 'tokens', 'api'],
-  ],
-} as const
+export const groups: Record<string, Record<string, string[]>> = {
+  office: {
+    office: ['office'],
+    officers: ['officers', 'departments', 'signin', 'acts', 'access'],
+    hamlets: ['hamlets', 'hamletMergers'],
+    communes: ['lost', 'sites', 'alarms', 'communeMergers'],
+  },
+  rules: {
+    terms: ['terms', 'targets', 'score_rules'],
+    calendar: ['calendar', 'hours', 'office_days', 'office_hours'],
+    fees: ['copy_fees', 'attestation_fees', 'pension_rules'],
+    lists: ['own_procedures', 'code_items', 'import_words', '*', 'unsure'],
+    papers: ['templates', 'attestation_wordings', 'slip_forms', 'numbering'],
+  },
+  machines: {
+    machines: ['machines', 'province', 'update', 'suggestions'],
+    server: ['addresses', 'members', 'centre'],
+    backup: ['backup'],
+    protection: ['keys', 'restricted', 'erasure', 'checklist'],
+    citizens: ['public', 'openData'],
+    programs: ['portal', 'submissions', 'tokens', 'api', 'portal_words'],
+  },
+}
 
-/** Registers that are edited on one of the parts, and so have no row and no list of their own. */
+/** Registers that an office edits on one of the parts, and that so have no page of their own there. */
 export const partOfRegister: Record<string, string> = {
   office_days: 'calendar',
   office_hours: 'hours',
   portal_form: 'portal',
   suggestions: 'suggestions',
 }
+
+/** Whether a register holds settings that people enter. */
+export const isOfSettings = ({ place, kept_by }: Collection) => place === 'settings' && kept_by === undefined

@@ -1,5 +1,6 @@
 import { screen, waitFor, within } from '@testing-library/react'
 import userEvent from '@testing-library/user-event'
+import type { ReactNode } from 'react'
 import { expect, it, vi } from 'vitest'
 import type { OfficeOfficer, Session } from '../../base/api/types'
 import { boat, boats, nodeState, schema } from '../../testkit/pack'
@@ -7,9 +8,20 @@ import { draw, fakeApi } from '../../testkit/render'
 import { SettingsPage } from './SettingsPage'
 import type { FakeApi } from '../../testkit/calls'
 
-async function unfoldAll() {
-  await screen.findByRole('link', { name: /^Sao lưu/ })
-  for (const more of screen.getAllByRole('button', { name: /^Xem thêm:/ })) await userEvent.click(more)
+const menu = () => screen.findByRole('navigation', { name: 'Các cài đặt' })
+
+/** The addresses of all pages that the menu's topics and their tabs lead to. */
+async function allPages(page: ReactNode, api: FakeApi) {
+  await draw(page, { api })
+  const topics = within(await menu())
+    .getAllByRole('link')
+    .map((link) => link.getAttribute('href'))
+  expect(topics.length).toBeLessThanOrEqual(12)
+  // Every page is found by a search without words.
+  await userEvent.type(screen.getByRole('searchbox'), ' ')
+  const pages = await addresses()
+  expect(pages).toEqual(expect.arrayContaining(topics))
+  return pages
 }
 
 const both = (vi: string) => ({ vi, en: vi })
@@ -27,6 +39,13 @@ const office = {
       label: both(name),
       place: 'settings' as const,
     })),
+  ],
+}
+const crowded = {
+  ...office,
+  collections: [
+    ...office.collections,
+    ...['office', 'hamlets', 'terms', 'copy_fees'].map((id) => ({ ...boats, id, place: 'settings' as const })),
   ],
 }
 const hoa: OfficeOfficer = {
@@ -63,21 +82,28 @@ const calendar: FakeApi['calendar'] = (year) =>
     days: year === 2027 ? [newYear] : [],
     weeks: [{ since: '', hours: [usualHours] }],
   })
-const addresses = () => screen.getAllByRole('link').map((link) => link.getAttribute('href'))
+const addresses = async () =>
+  within(await menu())
+    .queryAllByRole('link')
+    .map((link) => link.getAttribute('href'))
 
-it('says in each row how its setting stands', async () => {
-  const officeOfficers = () => Promise.resolve([hoa, { ...hoa, id: 'gone', left: '2026-01-01' }])
-  await draw(<SettingsPage schema={office} part={undefined} />, { api: fakeApi({ calendar, officeOfficers }) })
-  await unfoldAll()
-  for (const name of [
-    'Cán bộ 1 cán bộ',
-    'Giờ làm việc Thứ Hai đến thứ Sáu, 7:30–11:30 và 13:30–17:00',
-    'Ngày nghỉ, ngày làm bù Sắp nghỉ: Tết, 01/01/2027',
-    'Sao lưu Chưa sao lưu lần nào',
-    'Bến đậu 1 mục của cơ quan',
-  ])
-    expect(await screen.findByRole('link', { name })).toBeDefined()
-  expect(addresses().filter((to) => to?.startsWith('/c/'))).toEqual(['/c/moorings'])
+it('marks the topic that needs attention, and says why', async () => {
+  await draw(<SettingsPage schema={office} part="officers" />, { api: fakeApi({ calendar }) })
+  const topics = within(await menu())
+  expect(await topics.findByRole('link', { name: /^Sao lưu ?Chưa sao lưu lần nào$/ })).toBeDefined()
+  expect(topics.getByRole('link', { name: 'Ngày nghỉ, giờ làm' })).toBeDefined()
+  expect(topics.getByRole('link', { current: true }).textContent).toBe('Cán bộ')
+  expect(screen.getByRole('link', { current: 'page' }).getAttribute('href')).toBe('/settings/officers')
+})
+
+it.each([
+  [false, 'Sẵn sàng cho dữ liệu thật'],
+  [true, 'Cán bộ'],
+])('begins with the set-up only while some of it is open (done: %s)', async (done, heading) => {
+  const items = [{ id: 'backup', done, title: both('Sao lưu'), detail: both('') }]
+  const api = fakeApi({ checklist: () => Promise.resolve({ items }) })
+  await draw(<SettingsPage schema={office} part={undefined} />, { api })
+  expect((await screen.findByRole('heading', { level: 1 })).textContent).toBe(heading)
 })
 
 it.each([
@@ -103,11 +129,12 @@ it.each([
   ],
 ])('shows %s only the settings that it can use', async (_, node, has, lacks) => {
   const api = fakeApi({ node: () => Promise.resolve({ ...nodeState, ...node }) })
-  await draw(<SettingsPage schema={office} part={undefined} />, { api })
-  await unfoldAll()
-  for (const part of has) expect(addresses()).toContain(`/settings/${part}`)
-  for (const part of lacks) expect(addresses()).not.toContain(`/settings/${part}`)
-  expect(addresses().includes('/c/moorings')).toBe(!('role' in node))
+  const pages = await allPages(<SettingsPage schema={crowded} part={undefined} />, api)
+  for (const part of has) expect(pages).toContain(`/settings/${part}`)
+  for (const part of lacks) expect(pages).not.toContain(`/settings/${part}`)
+  expect(pages).toContain('/settings/terms')
+  expect(pages.includes('/settings/moorings')).toBe(!('role' in node))
+  expect(pages.includes('/settings/office_hours')).toBe('role' in node)
 })
 
 it('finds a setting without accents or case, and opens the first one on Enter', async () => {
@@ -117,7 +144,7 @@ it('finds a setting without accents or case, and opens the first one on Enter', 
   expect(screen.getByText(/^Không tìm thấy/)).toBeDefined()
   await userEvent.clear(search)
   await userEvent.keyboard('NGHI tet')
-  expect(addresses()).toEqual(['/settings/calendar'])
+  expect(await addresses()).toEqual(['/settings/calendar'])
   await userEvent.keyboard('{Enter}')
   await waitFor(() => expect(location.pathname).toBe('/settings/calendar'))
 })
@@ -125,6 +152,7 @@ it('finds a setting without accents or case, and opens the first one on Enter', 
 it('saves office hours with a Saturday morning, and refuses half a morning', async () => {
   const create = vi.fn<FakeApi['create']>(() => Promise.resolve(boat()))
   await draw(<SettingsPage schema={office} part="hours" />, { api: fakeApi({ calendar, create }) })
+  await userEvent.click(await screen.findByRole('button', { name: 'Đổi giờ làm việc' }))
   await userEvent.click(await screen.findByRole('button', { name: 'Thêm giờ riêng cho một số ngày' }))
   const second = (label: string) => screen.getAllByLabelText(label)[1] as HTMLElement
   await userEvent.click(second('thứ Bảy'))
@@ -221,5 +249,5 @@ it('leads to the hamlets', async () => {
     api: fakeApi({ calendar }),
   })
   await userEvent.type(await screen.findByRole('searchbox'), 'thôn')
-  expect(addresses()).toEqual(['/c/hamlets', '/settings/hamletMergers'])
+  expect(await addresses()).toEqual(['/settings/hamlets', '/settings/hamletMergers'])
 })

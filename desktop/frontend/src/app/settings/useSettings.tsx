@@ -1,14 +1,14 @@
-// The rows of the settings that this kind of node has, each with how its setting stands.
-import { useApart, useNode, useRights, useSearchPage } from '../../base/api/queries'
+// The pages of the settings that this kind of node has, by group and topic.
+import { useApart, useNode, useRights } from '../../base/api/queries'
 import type { Collection, Schema } from '../../base/api/types'
-import { paths } from '../../base/ui/router'
-import { useAtCentre } from '../../feature/network/level'
 import { useWords, type Texts, type Translate } from '../../base/i18n'
-import type { DirectoryRow } from '../../base/ui/Directory'
-import { groups, partOfRegister, parts } from './parts'
-import { RegisterState, RulesState } from './states'
-import type { NodeKind } from '../../base/ui/settings'
-import { rulesPaths } from '../../office/rules/paths'
+import type { Place } from '../../base/ui/places'
+import { paths } from '../../base/ui/router'
+import type { NodeKind, SettingsPart } from '../../base/ui/settings'
+import { useAtCentre } from '../../feature/network/level'
+import { isRuleKind, kindName } from '../../office/rules/kinds'
+import { rulesFirstTexts } from '../../office/rules/texts.first'
+import { groups, isOfSettings, partOfRegister, parts } from './parts'
 import { settingsTexts } from './texts'
 
 export function useNodeKind(): NodeKind | null {
@@ -20,60 +20,63 @@ export function useNodeKind(): NodeKind | null {
   return apart ? 'organisation' : 'commune'
 }
 
+export type SettingsPlace = Place & { id: string; useWarning?: SettingsPart['useWarning'] | undefined }
+
+export type Topic = { title: string; pages: SettingsPlace[] }
+
 /** Every pack has these registers, but only dossiers use them. */
 const ofDossiers = ['own_procedures', 'slip_forms']
 
-const named: string[] = Object.values(groups).flat(2)
-const groupIds = Object.keys(groups) as (keyof typeof groups)[]
+const named: string[] = Object.values(groups).flatMap((topics) => Object.values(topics).flat())
 
-/** The groups of the settings. Whoever may not manage has none. */
-export function useSettings(schema: Schema | undefined): { title: string; topics: DirectoryRow[][] }[] {
-  const { t, label } = useWords(settingsTexts)
+/** Whoever may not manage has no settings. */
+export function useSettings(schema: Schema | undefined): { title: string; topics: Topic[] }[] {
+  const { t, label } = useWords(settingsTexts, rulesFirstTexts)
   const { may } = useRights()
   const kind = useNodeKind()
   const apart = useApart()
-  const collections = (schema?.collections ?? []).filter(({ id }) => !apart || !ofDossiers.includes(id))
-  // A province can't write the settings' registers. It sends rules instead.
+  if (schema === undefined || kind === null || !may('manage')) return []
+  const say = t as Translate<Texts> // Each part has loaded its own texts.
   const atOffice = kind === 'commune' || kind === 'organisation'
-  const registers = collections.filter(
-    ({ id, place, kept_by }) => atOffice && place === 'settings' && kept_by === undefined && !(id in partOfRegister),
-  )
-  // Hamlets are an ordinary register, but people look for them here too.
-  const hamlets = collections.filter(({ id }) => atOffice && may('read') && id === 'hamlets')
-  const hasOffice = may('manage') && registers.some(({ id }) => id === 'office')
-  const office = useSearchPage('office', { limit: 1 }, hasOffice).data
-  if (schema === undefined || !may('manage')) return []
 
-  const addressOf = ({ id }: Collection) => {
-    if (id !== 'office' || office === undefined) return paths.list(id)
-    return office.items[0] === undefined ? paths.new(id) : paths.record(id, office.items[0].id)
-  }
-  const registerRow = (collection: Collection): DirectoryRow => ({
-    to: addressOf(collection),
-    label: collection.id === 'office' ? t('settings.office') : label(collection.label),
-    state: <RegisterState collection={collection} />,
-    keywords: collection.fields.map((field) => label(field.label)).join(' '),
+  const registers = schema.collections.filter((collection) => {
+    const { id } = collection
+    if (apart && ofDossiers.includes(id)) return false
+    // A server can't write the settings' registers. It sends rules instead.
+    if (!atOffice) return isRuleKind(id)
+    // Hamlets are an ordinary register, but people look for them here too.
+    return id === 'hamlets' ? may('read') : isOfSettings(collection) && !(id in partOfRegister)
   })
-  const rulesRow: DirectoryRow = {
-    to: rulesPaths.rules,
-    label: t('settings.rules'),
-    state: <RulesState />,
-    keywords: t('settings.keywords.rules'),
+  const place = (id: string, name: string, keywords = ''): SettingsPlace => ({
+    id,
+    to: paths.setting(id),
+    label: name,
+    keywords,
+  })
+  const nameOf = ({ id, label: name }: Collection) => {
+    if (id === 'office') return t('settings.office')
+    return atOffice ? label(name) : kindName(id, t)
   }
-  const rowsOf = (id: string): DirectoryRow[] => {
-    if (id === '*') return registers.filter((collection) => !named.includes(collection.id)).map(registerRow)
-    if (id === 'hamlets') return hamlets.map(registerRow)
-    if (id === 'rules') return kind === 'province' ? [rulesRow] : []
+  const ofRegister = (collection: Collection) =>
+    place(collection.id, nameOf(collection), collection.fields.map((field) => label(field.label)).join(' '))
+  const pagesOf = (id: string): SettingsPlace[] => {
+    if (id === '*') return registers.filter((collection) => !named.includes(collection.id)).map(ofRegister)
+    if (id === 'checklist' || id === 'unsure') return [place(id, t(`settings.${id}`))]
     const part = parts.get(id)
-    if (part === undefined) return registers.filter((collection) => collection.id === id).map(registerRow)
-    const { State, at, onlyState } = part
-    const say = t as Translate<Texts> // Each part has loaded its own texts.
-    const keywords = part.keywords.map((key) => say(key)).join(' ')
-    const row = { to: paths.setting(id), label: say(part.label), state: <State schema={schema} />, keywords }
-    return at.some((usable) => usable === kind) && !(onlyState && apart) ? [row] : []
+    if (part === undefined) return registers.filter((collection) => collection.id === id).map(ofRegister)
+    if (!part.at.includes(kind) || (part.onlyState && apart)) return []
+    return [
+      { ...place(id, say(part.label), part.keywords.map((key) => say(key)).join(' ')), useWarning: part.useWarning },
+    ]
   }
-  return groupIds.map((id) => ({
-    title: t(id === 'communes' && kind === 'centre' ? 'centre.provinces' : `settings.group.${id}`),
-    topics: groups[id].map((topic: readonly string[]) => topic.flatMap(rowsOf)),
+  // A topic with one page goes by that page's name.
+  const topicOf = ([id, names]: [string, readonly string[]]): Topic[] => {
+    const pages = names.flatMap(pagesOf)
+    const title = pages.length > 1 ? say(`settings.topic.${id}`) : pages[0]?.label
+    return title === undefined ? [] : [{ title, pages }]
+  }
+  return Object.entries(groups).map(([id, topics]) => ({
+    title: say(`settings.group.${id}`),
+    topics: Object.entries(topics).flatMap(topicOf),
   }))
 }

@@ -1,4 +1,4 @@
-// What both a settings page and its row in the index read. The page reads it again whenever the node's records change.
+// What both a settings page and its mark in the menu read. The page reads it again whenever the node's records change.
 import { useQuery } from '@tanstack/react-query'
 import { useApi, useNode } from './queries'
 import { officeDay } from '../format/time'

@@ -6,14 +6,12 @@ import type { Texts, TextKey } from '../i18n'
 /** An organisation is an office of the Party or the Fatherland Front. Their servers count as a province's. */
 export type NodeKind = 'commune' | 'organisation' | 'province' | 'centre'
 
-type View = ComponentType<{ schema: Schema }>
-
 export type SettingsPart<Own extends Texts = Texts> = {
-  Page: View
-  /** How the setting stands now, in a few words for its row. It says nothing until its answer has come. */
-  State: View
+  Page: ComponentType<{ schema: Schema }>
+  /** What needs attention there, in a few words, or false. The menu marks the page with it. */
+  useWarning?: () => string | false
   label: TextKey<Own>
-  /** Further texts by which a search finds the row. */
+  /** Further texts by which a search finds the page. */
   keywords: TextKey<Own>[]
   /** The part of the manual that explains it. */
   topic: string

@@ -8,7 +8,6 @@ export default {
   },
   publicSide: {
     off: 'Off on this server',
-    noAddress: 'On, without an address',
     turnOn: 'To turn it on, enter 127.0.0.1:8742 as its port below, and point your reverse proxy at that port.',
     failed: 'On, but its port can’t be opened',
     serving: 'On at this server, at {{listen}}',

@@ -5,5 +5,5 @@ export const lookupFirstTexts = defineTexts({
     public: 'Trang tra cứu cho người dân',
     publicHint: 'Người dân quét mã trên phiếu hẹn để biết hồ sơ đã xong chưa. Trang đó không hiện tên hay thủ tục.',
   },
-  publicSide: { off: 'Đang tắt trên máy chủ này', noAddress: 'Đã bật, chưa có địa chỉ' },
+  publicSide: { off: 'Đang tắt trên máy chủ này' },
 })

@@ -8,7 +8,6 @@ export default {
   },
   openData: {
     none: 'Nothing is published',
-    since: 'Published on {{day}}',
     stale: 'Over three months old',
     staleTitle: "The open data hasn't been updated for over three months",
     staleHint: 'Decree 47/2020/NĐ-CP asks for an update within three months.',

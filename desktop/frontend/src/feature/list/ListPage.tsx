@@ -32,7 +32,6 @@ import { Reading } from '../../base/ui/Reading'
 import { focusRow, useRowKeys } from '../../base/ui/Table'
 import { Board } from './Board'
 import { useCounts, type Counts } from './counts'
-import { Defaults } from './Defaults'
 import { DeletedTable } from './DeletedTable'
 import { FilterBar } from './FilterBar'
 import css from './list.module.css'
@@ -159,7 +158,6 @@ export function ListPage({ schema, collection }: CollectionProps) {
           <ListMenu {...pack} state={{ ...firstState(), tab: 'all', sort: search.sort ?? null, only: selected }} />
         </SelectionBar>
       </div>
-      {query.data !== undefined && !isNarrowed(state) && <Defaults {...pack} hasOwn={query.data.total > 0} />}
     </Page>
   )
 }

@@ -16,7 +16,6 @@ export default {
     flagged: 'With warnings',
     none: 'No record matches.',
     noneYet: 'No records yet.',
-    defaults: 'Defaults',
     noneHint: 'Remove a filter or search for other words.',
     previous: 'Previous page',
     next: 'Next page',

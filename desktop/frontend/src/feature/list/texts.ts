@@ -16,7 +16,6 @@ export const listTexts = defineTexts({
     flagged: 'Có cảnh báo',
     none: 'Không tìm thấy kết quả nào.',
     noneYet: 'Sổ này chưa có gì.',
-    defaults: 'Mức mặc định',
     noneHint: 'Hãy bỏ bớt điều kiện lọc hoặc tìm bằng từ khác.',
     previous: 'Trang trước',
     next: 'Trang sau',

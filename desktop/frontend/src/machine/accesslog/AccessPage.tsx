@@ -58,13 +58,11 @@ export function AccessPage() {
       )}
     </>
   )
-  const back = may('manage') ? { to: paths.settings, label: t('settings.title') } : undefined
   return (
     <Page
       title={t('settings.access')}
       lead={t(elsewhere ? 'access.othersHint' : 'settings.accessHint')}
       actions={actions}
-      back={back}
     >
       {check.isError && <ProblemNote error={check.error} />}
       {check.isSuccess && !elsewhere && <Checked {...check.data} />}

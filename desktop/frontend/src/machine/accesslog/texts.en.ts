@@ -37,6 +37,5 @@ export default {
     tampered: 'The log was tampered with. Tell the province, and leave this machine as it is.',
     readers: 'Who has opened it on this machine',
     menuHint: 'Who has read or exported what',
-    kept: 'Kept for 6 months',
   },
 } satisfies typeof accessLogTexts.vi & typeof accessLogFirstTexts.vi

@@ -14,6 +14,5 @@ export const accessLogFirstTexts = defineTexts({
     none: 'Không có lượt truy cập nào.',
     readers: 'Ai đã mở trên máy này',
     menuHint: 'Ai đã xem, xuất gì',
-    kept: 'Giữ 6 tháng',
   },
 })

@@ -70,12 +70,7 @@ export function UseButton({ machine }: { machine: MachineAttendance | undefined 
   const label = t(machine.not_in_use ? 'attendance.unmark' : 'attendance.mark')
   return (
     <>
-      <Button
-        size="compact-sm"
-        variant="subtle"
-        aria-label={`${label} ${machine.name}`}
-        onClick={() => setOpened(machine)}
-      >
+      <Button variant="default" aria-label={`${label} ${machine.name}`} onClick={() => setOpened(machine)}>
         {label}
       </Button>
       {opened !== null && <UseDialog machine={opened} close={() => setOpened(null)} />}
@@ -83,7 +78,7 @@ export function UseButton({ machine }: { machine: MachineAttendance | undefined 
   )
 }
 
-function UseDialog({ machine, close }: { machine: MachineAttendance; close: () => void }) {
+export function UseDialog({ machine, close }: { machine: MachineAttendance; close: () => void }) {
   const { t } = useWords(attendanceTexts)
   const api = useApi(attendanceCalls)
   const save = useWrite(['office'], () => api.setMachineUse(machine.device, machine.not_in_use), { onSuccess: close })

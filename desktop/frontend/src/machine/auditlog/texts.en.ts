@@ -5,7 +5,6 @@ export default {
   settings: {
     acts: 'Audit log',
     actsHint: 'Who has invited, certified, revoked, given out codes, backed up or exported. Nobody can change it.',
-    state: { none: 'Nothing yet' },
   },
   acts: {
     find: 'Find in the log',

@@ -5,7 +5,6 @@ export const auditLogTexts = defineTexts({
   settings: {
     acts: 'Nhật ký quản trị',
     actsHint: 'Ai đã mời, chứng nhận, cắt máy, cấp mã, sao lưu hay xuất dữ liệu. Không ai sửa được.',
-    state: { none: 'Chưa có gì' },
   },
   acts: {
     find: 'Tìm trong nhật ký',

@@ -1,16 +1,14 @@
 import { lazyComponent } from '../../base/loading'
 import { everywhere, defineSettings } from '../../base/ui/settings'
 import { useSetting } from '../../base/api/settings'
-import { showDay } from '../../base/format/time'
 import { useWords } from '../../base/i18n'
-import { Chip } from '../../base/ui/Chip'
 import { backupsCalls } from './calls'
 import { backupsFirstTexts } from './texts.first'
 
 export const settings = defineSettings(backupsFirstTexts, {
   backup: {
     Page: lazyComponent(() => import('./BackupPage'), 'BackupPage'),
-    State: BackupState,
+    useWarning,
     label: 'settings.backup',
     keywords: ['settings.backupHint', 'settings.keywords.backup'],
     topic: 'office/backups',
@@ -18,9 +16,7 @@ export const settings = defineSettings(backupsFirstTexts, {
   },
 })
 
-function BackupState() {
+function useWarning() {
   const { t } = useWords(backupsFirstTexts)
-  const last = useSetting(backupsCalls, 'backups').data?.last
-  if (last === null) return <Chip tone="wait">{t('settings.state.noBackup')}</Chip>
-  return last && t('settings.state.latest', { what: showDay(last.made_ms) })
+  return useSetting(backupsCalls, 'backups').data?.last === null && t('settings.state.noBackup')
 }

@@ -1,5 +1,5 @@
 // The office's machines, and what opens the data of this one.
-import { Button, Group, Select } from '@mantine/core'
+import { Select } from '@mantine/core'
 import { useMutation, useQueryClient } from '@tanstack/react-query'
 import { useState } from 'react'
 import { asProblem } from '../../base/api/problem'
@@ -8,11 +8,14 @@ import type { CoveredDevice, MachineAttendance } from '../../base/api/types'
 import { showMoment } from '../../base/format/time'
 import { useWords, type Translate } from '../../base/i18n'
 import { roleText } from '../../feature/network/role'
-import { LostReportButton } from '../../personal/privacy/LostReport'
+import { LostReportDialog } from '../../personal/privacy/LostReport'
+import { privacyTexts } from '../../personal/privacy/texts'
+import { MoreMenu } from '../../base/ui/MoreMenu'
 import { ReplaceAtOffice } from '../../joining/replace/AtOffice'
 import { Table, type Column } from '../../base/ui/Table'
 import { AddMachine } from '../../joining/officejoin/AddMachine'
-import { UnheardNote, UseButton, useAttendance } from '../attendance/Attendance'
+import { UnheardNote, UseButton, UseDialog, useAttendance } from '../attendance/Attendance'
+import { attendanceTexts } from '../attendance/texts'
 import { FirewallNote } from '../../peers/firewallports/FirewallNote'
 import { OpenPage } from './OpenPage'
 import { Part } from '../../base/ui/Part'
@@ -35,6 +38,7 @@ export function MachinesPage() {
     {
       id: 'name',
       header: t('care.machine'),
+      width: '27%',
       value: ({ name }) => name,
       detail: ({ role, lost }) => roleText(role, lost !== undefined, t),
     },
@@ -48,7 +52,7 @@ export function MachinesPage() {
     },
     {
       id: 'contact',
-      header: t('care.contact'),
+      header: t('kpi.lastHeard'),
       value: (machine) => heardText(machine, attending(machine), t),
       detail: (machine) => stateText(attending(machine), t),
     },
@@ -61,21 +65,7 @@ export function MachinesPage() {
           <UseButton machine={attending(machine)} />
         ) : (
           !machine.self && (
-            <Group gap="xs" justify="flex-end" wrap="nowrap">
-              {machine.lost === undefined && <OpenPage machine={machine} />}
-              <UseButton machine={attending(machine)} />
-              {machine.role !== 'province' && <LostReportButton machine={machine} />}
-              {machine.role !== 'province' && (
-                <Button
-                  size="compact-sm"
-                  variant="subtle"
-                  aria-label={`${t('replace.open')} ${machine.name}`}
-                  onClick={() => setLost(machine)}
-                >
-                  {t('replace.open')}
-                </Button>
-              )}
-            </Group>
+            <Actions machine={machine} attendance={attending(machine)} replace={() => setLost(machine)} />
           )
         ),
     },
@@ -95,6 +85,31 @@ export function MachinesPage() {
         footer={t('care.digitHow')}
       />
     </Part>
+  )
+}
+
+type ActionsProps = { machine: CoveredDevice; attendance: MachineAttendance | undefined; replace: () => void }
+
+function Actions({ machine, attendance, replace }: ActionsProps) {
+  const { t } = useWords(machinesTexts, watchTexts, attendanceTexts, privacyTexts)
+  const [marking, setMarking] = useState<MachineAttendance | null>(null)
+  const [reporting, setReporting] = useState(false)
+  const isOwn = machine.role !== 'province'
+  const actions = [
+    attendance?.main === false && {
+      label: t(attendance.not_in_use ? 'attendance.unmark' : 'attendance.mark'),
+      run: () => setMarking(attendance),
+    },
+    isOwn && { label: t('privacy.report'), run: () => setReporting(true) },
+    isOwn && { label: t('replace.open'), run: replace },
+  ]
+  return (
+    <>
+      {machine.lost === undefined && <OpenPage machine={machine} />}
+      <MoreMenu actions={actions.filter((action) => action !== false)} />
+      {marking !== null && <UseDialog machine={marking} close={() => setMarking(null)} />}
+      {reporting && <LostReportDialog device={machine.device} close={() => setReporting(false)} />}
+    </>
   )
 }
 
@@ -120,7 +135,7 @@ function heardText(
     return t(lost.reason === '' ? 'care.lost' : 'care.lostWhy', values)
   }
   if (self) return t('kpi.self')
-  return heard === null ? t('kpi.neverHeard') : `${t('kpi.lastHeard')}: ${showMoment(heard)}`
+  return heard === null ? t('kpi.neverHeard') : showMoment(heard)
 }
 
 /** The digit with which a machine's numbers begin, so that it gives them without asking another one. */
@@ -135,10 +150,11 @@ function DigitChoice({ machine, taken }: { machine: CoveredDevice; taken: number
   const free = [1, 2, 3, 4, 5, 6, 7, 8, 9].filter((digit) => digit === machine.digit || !taken.includes(digit))
   return (
     <Select
+      w={110}
       aria-label={t('care.digit', { name: machine.name })}
       data={[
         { value: '0', label: t('care.noDigit') },
-        ...free.map((digit) => ({ value: String(digit), label: t('care.digitIs', { digit }) })),
+        ...free.map((digit) => ({ value: String(digit), label: String(digit) })),
       ]}
       value={String(machine.digit ?? 0)}
       allowDeselect={false}

@@ -11,12 +11,9 @@ export default {
   },
   care: {
     firstDigit: 'First digit',
-    contact: 'Connection',
     digit: 'Digit of {{name}}',
-    digitIs: 'Its numbers begin with {{digit}}',
-    noDigit: 'Receives no dossiers',
-    digitHow:
-      'Each machine that receives citizens has a digit of its own, so that it gives numbers without a network. One without a digit gives temporary codes. A restored machine takes a new digit when it has synced.',
+    noDigit: 'None',
+    digitHow: 'A machine’s dossier numbers begin with its digit. One without a digit gives temporary codes.',
     openPage: 'Open its page',
     lost: 'Revoked {{at}}',
     lostWhy: 'Revoked {{at}}: {{reason}}',

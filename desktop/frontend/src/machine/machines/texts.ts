@@ -6,12 +6,9 @@ export const machinesTexts = defineTexts({
   attendance: { unheard: 'Vắng tin lâu hơn thường lệ', notInUse: 'Không dùng' },
   care: {
     firstDigit: 'Đầu số',
-    contact: 'Kết nối',
     digit: 'Đầu số của {{name}}',
-    digitIs: 'Số hồ sơ bắt đầu bằng {{digit}}',
-    noDigit: 'Không tiếp nhận hồ sơ',
-    digitHow:
-      'Mỗi máy tiếp nhận hồ sơ có một đầu số riêng, nên vẫn cấp số được khi mất mạng. Máy chưa có đầu số thì dùng mã tạm. Máy vừa khôi phục tự lấy đầu số mới khi đồng bộ.',
+    noDigit: 'Không có',
+    digitHow: 'Số hồ sơ của mỗi máy bắt đầu bằng đầu số của máy đó. Máy không có đầu số dùng mã tạm.',
     lost: 'Đã cắt {{at}}',
     lostWhy: 'Đã cắt {{at}}: {{reason}}',
   },

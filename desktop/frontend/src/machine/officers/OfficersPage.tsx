@@ -6,7 +6,8 @@ import { useSendOnce } from '../../base/api/idempotency'
 import { useApart, useApi, useAtProvince, useNode } from '../../base/api/queries'
 import type { OfficeOfficer, Schema } from '../../base/api/types'
 import { useNotice } from '../../base/ui/notices'
-import { officeDay, showDate } from '../../base/format/time'
+import { dotted } from '../../base/format/text'
+import { officeDay, showDate, showMoment } from '../../base/format/time'
 import { useWords, type Translate } from '../../base/i18n'
 import { Dialog } from '../../base/ui/Dialog'
 import { Form } from '../../base/ui/Form'
@@ -133,29 +134,24 @@ function Officers({ schema, officers, error, open }: OfficersProps) {
     {
       id: 'name',
       header: t('officers.name'),
-      width: '22%',
       value: ({ id, name }) => {
         const collision = collisionOf(id)
         return collision?.undecided === true ? collision.people.map((one) => one.name).join(' / ') : name
       },
+      detail: (officer) => dotted(officer.post, roles(officer).join(', ')),
+    },
+    {
+      id: 'seen',
+      header: t('officers.seen'),
+      width: '27%',
+      // Older programs forgot the last sign-in of an officer who left, so of her "never" may be untrue.
+      value: ({ last_seen_ms: at, left }) =>
+        at === null ? (left === null ? t('officers.never') : null) : showMoment(at),
       detail: ({ id, left }) => {
         if (collisionOf(id)?.retired === true) return t('collision.retired', { id })
         if (reviewOf(id) !== undefined) return t('officerReview.waits', { id })
         return left === null ? id : t('officers.left', { day: showDate(left) })
       },
-    },
-    {
-      id: 'roles',
-      header: t('officers.roles'),
-      value: (officer) => roles(officer).join(', '),
-      detail: ({ post }) => post,
-    },
-    {
-      id: 'seen',
-      header: t('officers.seen'),
-      kind: 'moment',
-      // Older programs forgot the last sign-in of an officer who left, so of her "never" may be untrue.
-      value: (one) => one.last_seen_ms ?? (one.left === null ? t('officers.never') : null),
     },
     {
       id: 'actions',

@@ -6,7 +6,6 @@ export default {
     officers: 'Officers',
     officersHint: 'Who works here, what they may do, and a code for a forgotten password.',
     keywords: { officers: 'account, permission, user' },
-    state: { officers_one: '{{count}} officer', officers_other: '{{count}} officers' },
   },
   officerReview: {
     alert: 'Changes of officers wait for your decision.',

@@ -5,7 +5,6 @@ export const officersFirstTexts = defineTexts({
     officers: 'Cán bộ',
     officersHint: 'Danh sách cán bộ, vai trò, và mã đăng nhập khi quên mật khẩu.',
     keywords: { officers: 'tài khoản, phân quyền, người dùng' },
-    state: { officers_one: '{{count}} cán bộ', officers_other: '{{count}} cán bộ' },
   },
   officerReview: {
     alert: 'Có thay đổi về cán bộ đang chờ bạn quyết định.',

@@ -13,7 +13,7 @@ export const officersTexts = defineTexts({
     fields: 'Lĩnh vực phụ trách',
     standIn: 'Người làm thay khi vắng',
     nobody: 'không có',
-    seen: 'Đăng nhập gần nhất ở máy này',
+    seen: 'Đăng nhập ở máy này',
     never: 'chưa lần nào',
     leave: 'Thôi làm việc',
     leaving: '{{name}} sẽ không đăng nhập được nữa. Hồ sơ đã lưu vẫn giữ tên cán bộ này.',

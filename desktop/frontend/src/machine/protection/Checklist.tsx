@@ -1,11 +1,12 @@
-// At the top of the settings: what is still open before this machine holds real data, and what else the office lacks.
+// The settings' first page: what is still open before this machine holds real data, and what else the office lacks.
 import { Button } from '@mantine/core'
 import { useState } from 'react'
 import type { Schema } from '../../base/api/types'
 import { Link, paths } from '../../base/ui/router'
 import { useWords } from '../../base/i18n'
-import { Card } from '../../base/ui/Page'
+import { Page } from '../../base/ui/Page'
 import { ProblemNote } from '../../base/ui/ProblemNote'
+import { Reading } from '../../base/ui/Reading'
 import { FillDialog, type FillableList } from '../../feature/fields/FillList'
 import css from './protection.module.css'
 import { protectionTexts } from './texts'
@@ -25,7 +26,7 @@ export function Checklist({ schema }: { schema: Schema }) {
     step: id === 'office' ? paths.new(id) : () => setFilling(id),
   }))
   if (error !== null) return <ProblemNote error={error} />
-  if (data === undefined || data.items.length === 0) return null
+  if (data === undefined) return <Reading />
   const items = data.items.map(({ title, detail, page, ...item }) => ({
     ...item,
     title: label(title),
@@ -36,11 +37,7 @@ export function Checklist({ schema }: { schema: Schema }) {
   const advised = [...items.filter(({ optional }) => optional === true), ...entries].filter(({ done }) => !done)
   const counts = { done: required.filter(({ done }) => done).length, all: required.length }
   return (
-    <Card
-      flush
-      title={t('protect.checklist.title')}
-      aside={<span className={css.soft}>{t('protect.checklist.count', counts)}</span>}
-    >
+    <Page title={t('protect.checklist.title')} lead={counts.all > 0 && t('protect.checklist.count', counts)}>
       <Items items={required} />
       {advised.length > 0 && (
         <div className={css.advised}>
@@ -49,7 +46,7 @@ export function Checklist({ schema }: { schema: Schema }) {
         </div>
       )}
       {filling !== null && <FillDialog list={filling} close={() => setFilling(null)} />}
-    </Card>
+    </Page>
   )
 }
 

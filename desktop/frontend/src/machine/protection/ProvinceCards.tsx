@@ -1,11 +1,12 @@
 // What a province does for its offices' keys: it requires protection, and answers an office that is locked out.
-import { Button } from '@mantine/core'
+import { Button, Group } from '@mantine/core'
 import { useMutation } from '@tanstack/react-query'
 import { useState } from 'react'
 import { PasswordInput } from '../../base/ui/literal'
 import { useApi, useWrite } from '../../base/api/queries'
 import { useWords } from '../../base/i18n'
 import { useOffices } from '../../server/watch/useOffices'
+import { Dialog } from '../../base/ui/Dialog'
 import { Form } from '../../base/ui/Form'
 import { Note } from '../../base/ui/Note'
 import { Card } from '../../base/ui/Page'
@@ -19,24 +20,36 @@ import { protectionTexts } from './texts'
 export function ProvinceCards({ required }: { required: boolean }) {
   const { t } = useWords(protectionTexts)
   const change = useWrite(['office'], useApi(protectionCalls).requireProtection)
+  const [answering, setAnswering] = useState(false)
   const offices = useOffices().data?.offices
   return (
     <>
       <Card title={t('protect.province.title')}>
-        {offices !== undefined && offices.length > 0 && (
-          <p>{t('protect.province.count', { n: offices.filter(isProtected).length, all: offices.length })}</p>
-        )}
-        <p role="status">{t(required ? 'protect.province.required' : 'protect.province.notRequired')}</p>
+        <p role="status">
+          {offices !== undefined &&
+            offices.length > 0 &&
+            `${t('protect.province.count', { n: offices.filter(isProtected).length, all: offices.length })} `}
+          {t(required ? 'protect.province.required' : 'protect.province.notRequired')}
+        </p>
         {change.isError && <ProblemNote error={change.error} />}
-        <div>
+        <Group gap="xs">
           <Button variant="default" disabled={change.isPending} onClick={() => change.mutate(!required)}>
             {t(required ? 'protect.province.withdraw' : 'protect.province.require')}
           </Button>
-        </div>
+          <Button variant="default" onClick={() => setAnswering(true)}>
+            {t('protect.answer.title')}
+          </Button>
+        </Group>
       </Card>
-      <Card title={t('protect.answer.title')}>
+      <Dialog
+        size="lg"
+        opened={answering}
+        onClose={() => setAnswering(false)}
+        closeOnClickOutside={false}
+        title={t('protect.answer.title')}
+      >
         <Answer />
-      </Card>
+      </Dialog>
     </>
   )
 }
@@ -61,11 +74,6 @@ function Answer() {
           {t(answer.data.revoked ? 'protect.answer.revoked' : 'protect.answer.callBack')}
         </Note>
         <Digits code={answer.data.code} />
-        <div>
-          <Button variant="default" onClick={() => answer.reset()}>
-            {t('app.close')}
-          </Button>
-        </div>
       </>
     )
   return (

@@ -6,7 +6,7 @@ export default {
     keys: 'Data keys',
     keysHint: 'How this machine’s data is protected if the machine or its disk is stolen.',
     keywords: { keys: 'password, encryption, digital signatures, trusted certificates' },
-    state: { unlocked: 'The key is on the same disk', locked: 'Opened by: {{by}}' },
+    state: { unlocked: 'The key is on the same disk' },
   },
   care: {
     slot: 'Opened by',
@@ -50,7 +50,6 @@ export default {
     renew: 'Print a new recovery sheet',
     replaceSheet: 'Replace the old sheet with this one',
     renewed: 'The recovery sheet is replaced. Make a new backup, and then destroy the old sheet.',
-    state: 'Protected',
     asked: {
       province: 'The province requires every machine to be protected, and this one isn’t.',
       office: 'Another of your machines is protected, and this one isn’t.',

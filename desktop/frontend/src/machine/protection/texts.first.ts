@@ -5,7 +5,7 @@ export const protectionFirstTexts = defineTexts({
     keys: 'Khóa dữ liệu',
     keysHint: 'Cách dữ liệu trên máy này được bảo vệ nếu mất máy hoặc ổ đĩa.',
     keywords: { keys: 'mật khẩu, mã hóa, chữ ký số, chứng thư số tin cậy' },
-    state: { unlocked: 'Khóa để cùng ổ đĩa với dữ liệu', locked: 'Cách mở: {{by}}' },
+    state: { unlocked: 'Khóa để cùng ổ đĩa với dữ liệu' },
   },
   care: { kind: { password: 'mật khẩu', 'key-file': 'tệp khóa', environment: 'biến môi trường', unknown: 'không rõ' } },
   replace: { bySheet: { open: 'Máy chính đã hỏng hoặc mất?' } },
@@ -15,7 +15,6 @@ export const protectionFirstTexts = defineTexts({
     demoMark: 'Bản thử, dữ liệu giả',
     protect: 'Bật bảo vệ',
     working: 'Đang làm, xin chờ…',
-    state: 'Đã bảo vệ',
     asked: {
       province: 'Tỉnh yêu cầu bảo vệ dữ liệu trên mọi máy, mà máy này chưa được bảo vệ.',
       office: 'Máy khác của cơ quan đã được bảo vệ, còn máy này thì chưa.',

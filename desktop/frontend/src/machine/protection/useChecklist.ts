@@ -26,3 +26,12 @@ export function useFirstEntries(schema: Schema): { id: 'office' | FillableList; 
     ...fillableLists.map((id) => ({ id, done: schema.code_lists[id]?.items.length !== 0 })),
   ]
 }
+
+/** Whether all that the checklist requires is done, and a new office has filled its lists. Null until that is known. */
+export function useIsSetUp(schema: Schema): boolean | null {
+  const { data, isPending } = useChecklist()
+  const entries = useFirstEntries(schema)
+  if (isPending) return null
+  const required = data?.items.filter(({ optional }) => optional !== true)
+  return required !== undefined && [...required, ...entries].every(({ done }) => done)
+}

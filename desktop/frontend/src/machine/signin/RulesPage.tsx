@@ -5,7 +5,7 @@ import { useApi, useSignedIn, useWrite } from '../../base/api/queries'
 import { useNotice } from '../../base/ui/notices'
 import { useWords } from '../../base/i18n'
 import { Part } from '../../base/ui/Part'
-import { Form } from '../../base/ui/Form'
+import { FormDialog } from '../../base/ui/Form'
 import { Note } from '../../base/ui/Note'
 import { Card, Loaded } from '../../base/ui/Page'
 import { RenewalDialog } from './StaleCodes'
@@ -23,9 +23,7 @@ export function SignInRulesPage() {
         {(rules) => (
           <>
             {!rules.enforced && <Note tone="wait">{t('signInRules.off')}</Note>}
-            <Card title={t('signInRules.idleTitle')}>
-              <IdleForm minutes={rules.idle_minutes} />
-            </Card>
+            <Idle minutes={rules.idle_minutes} />
             <Card title={t('signInRules.passwords')}>
               <p>
                 {rules.without_password.length === 0
@@ -41,12 +39,33 @@ export function SignInRulesPage() {
   )
 }
 
-function IdleForm({ minutes }: { minutes: number }) {
+function Idle({ minutes }: { minutes: number }) {
+  const { t } = useWords(signInTexts)
+  const [changing, setChanging] = useState(false)
+  const change = (
+    <Button variant="default" onClick={() => setChanging(true)}>
+      {t('signInRules.change')}
+    </Button>
+  )
+  return (
+    <Card title={t('signInRules.idleTitle')} aside={change}>
+      <p>{t('signInRules.state', { minutes })}</p>
+      {changing && <IdleForm minutes={minutes} close={() => setChanging(false)} />}
+    </Card>
+  )
+}
+
+function IdleForm({ minutes, close }: { minutes: number; close: () => void }) {
   const { t } = useWords(signInTexts)
   const notice = useNotice()
   const [typed, setTyped] = useState(String(minutes))
   const [tried, setTried] = useState(false)
-  const save = useWrite([], useApi(signInCalls).setIdleMinutes, { onSuccess: () => notice(t('signInRules.saved')) })
+  const save = useWrite([], useApi(signInCalls).setIdleMinutes, {
+    onSuccess: () => {
+      notice(t('signInRules.saved'))
+      close()
+    },
+  })
   const chosen = Number(typed)
   const valid = Number.isInteger(chosen) && chosen >= idleMinutes.min && chosen <= idleMinutes.max
   const submit = () => {
@@ -54,17 +73,18 @@ function IdleForm({ minutes }: { minutes: number }) {
     if (valid) save.mutate(chosen)
   }
   return (
-    <Form onSubmit={submit} mutation={save}>
+    <FormDialog title={t('signInRules.idleTitle')} onClose={close} onSubmit={submit} mutation={save}>
       <TextInput
         label={t('signInRules.idle')}
         description={t('signInRules.idleHint')}
         error={tried && !valid && t('signInRules.idleRange', idleMinutes)}
         value={typed}
         onChange={(e) => setTyped(e.currentTarget.value)}
+        data-autofocus
         inputMode="numeric"
         styles={{ wrapper: { maxWidth: 96 } }}
       />
-    </Form>
+    </FormDialog>
   )
 }
 

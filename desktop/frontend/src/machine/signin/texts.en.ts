@@ -110,8 +110,8 @@ export default {
   notices: { title: 'Unread notices', read_one: 'Mark as read', read_other: 'Mark {{count}} as read' },
   signInRules: {
     state: 'Locks after {{minutes}} {{minutes, plural(one: minute; other: minutes)}}',
-    stateOff: 'Passwords aren’t required yet',
     off: 'This machine isn’t protected, so the rules below don’t apply to it yet. See the page about its keys.',
+    change: 'Change',
     idleTitle: 'Locking the screen',
     idle: 'Minutes without an action',
     idleHint:

@@ -109,8 +109,8 @@ export const signInTexts = defineTexts({
   notices: { title: 'Thông báo chưa đọc', read_one: 'Đã đọc', read_other: 'Đã đọc ({{count}})' },
   signInRules: {
     state: 'Tự khóa sau {{minutes}} phút',
-    stateOff: 'Chưa bắt buộc mật khẩu',
     off: 'Máy này chưa được bảo vệ nên chưa áp dụng các quy định dưới đây. Xem mục Khóa dữ liệu.',
+    change: 'Đổi',
     idleTitle: 'Tự khóa màn hình',
     idle: 'Số phút không thao tác',
     idleHint: 'Áp dụng cho mọi máy đã được bảo vệ của cơ quan. Nội dung đang nhập dở vẫn còn sau khi đăng nhập lại.',

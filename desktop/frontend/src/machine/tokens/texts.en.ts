@@ -7,12 +7,6 @@ export default {
     tokensHint: 'Tokens by which other software reads or writes registers on this machine.',
     api: 'Programming interface (API)',
     apiHint: 'Documentation for programmers, available with no network.',
-    state: {
-      tokens_one: '{{count}} token in use',
-      tokens_other: '{{count}} tokens in use',
-      noTokens: 'No program has access',
-      api: 'Technical documentation',
-    },
   },
   programs: {
     add: 'Make a token',

@@ -6,11 +6,5 @@ export const tokensFirstTexts = defineTexts({
     tokensHint: 'Mã truy cập để phần mềm khác đọc hoặc ghi các sổ trên máy này.',
     api: 'Giao diện lập trình (API)',
     apiHint: 'Tài liệu cho người viết phần mềm, xem được cả khi mất mạng.',
-    state: {
-      tokens_one: '{{count}} mã truy cập đang dùng',
-      tokens_other: '{{count}} mã truy cập đang dùng',
-      noTokens: 'Chưa có phần mềm nào được truy cập',
-      api: 'Tài liệu kỹ thuật',
-    },
   },
 })

@@ -5,7 +5,7 @@ export default {
   settings: {
     update: 'Updates',
     updateHint: 'The program that runs, and the new one that the province sends.',
-    state: { version: 'Version {{version}}', ready: 'Version {{version}} is ready' },
+    state: { ready: 'Version {{version}} is ready' },
   },
   care: { at: 'At' },
   update: {

@@ -4,6 +4,6 @@ export const updatesFirstTexts = defineTexts({
   settings: {
     update: 'Cập nhật',
     updateHint: 'Phiên bản đang dùng và bản mới do tỉnh gửi.',
-    state: { version: 'Bản {{version}}', ready: 'Đã có bản {{version}}' },
+    state: { ready: 'Đã có bản {{version}}' },
   },
 })

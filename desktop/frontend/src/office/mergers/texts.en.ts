@@ -11,8 +11,6 @@ export default {
   mergers: {
     add: 'Add a change',
     none: 'Nothing has been renamed or merged.',
-    count_one: '{{count}} change',
-    count_other: '{{count}} changes',
     change: 'Change',
     status: 'Status',
     state: {

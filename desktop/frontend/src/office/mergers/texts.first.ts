@@ -9,8 +9,6 @@ export const mergersFirstTexts = defineTexts({
   },
   mergers: {
     none: 'Chưa có lần đổi tên hay sáp nhập nào.',
-    count_one: '{{count}} thay đổi',
-    count_other: '{{count}} thay đổi',
     nowPartOf: '{{name}} nay thuộc {{successor}}.',
     nowCalled: '{{name}} nay là {{today}}.',
   },

@@ -22,7 +22,7 @@ export function SeriesPage({ schema }: { schema: Schema }) {
   const [regrouping, regroup] = useState<Series | null>(null)
   const outgoing = data?.series.find(({ id }) => id === 'outgoing')
   const actions = (series: Series) => (
-    <Group justify="flex-end" gap="xs">
+    <Group justify="flex-end" gap={6} wrap="nowrap">
       <ConfirmButton series={series} />
       {series.kinds.length > 0 && (
         <Button size="compact-sm" variant="default" onClick={() => regroup(series)}>

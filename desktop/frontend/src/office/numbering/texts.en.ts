@@ -5,7 +5,6 @@ export default {
   settings: {
     numbering: 'Document numbers',
     numberingHint: 'Incoming and outgoing numbers run from 01 each year. One machine gives those of each series.',
-    state: { notSet: 'Not entered yet' },
   },
   numbering: {
     incoming: 'Incoming documents',
@@ -31,7 +30,6 @@ export default {
       'If the two are connected and no number comes, open the page of {{name}}: it may be asking for the date.',
     waiting_one: '{{count}} document waits for its number.',
     waiting_other: '{{count}} documents wait for their numbers.',
-    allGive: 'Numbers are given',
     stalled_one: '{{count}} series gives no numbers',
     stalled_other: '{{count}} series give no numbers',
     confirm: 'Confirm the last number',

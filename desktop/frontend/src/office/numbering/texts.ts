@@ -5,7 +5,6 @@ export const numberingTexts = defineTexts({
   settings: {
     numbering: 'Cấp số văn bản',
     numberingHint: 'Số đến và số đi chạy liên tục từ 01 mỗi năm. Mỗi dãy số do một máy cấp.',
-    state: { notSet: 'Chưa khai báo' },
   },
   numbering: {
     incoming: 'Văn bản đến',
@@ -30,7 +29,6 @@ export const numberingTexts = defineTexts({
     askHolder: 'Nếu hai máy đã nối mà vẫn chưa có số, hãy mở trang của {{name}}: có thể máy đó đang hỏi ngày.',
     waiting_one: '{{count}} văn bản đang chờ số.',
     waiting_other: '{{count}} văn bản đang chờ số.',
-    allGive: 'Đang cấp số',
     stalled_one: '{{count}} dãy chưa cấp số',
     stalled_other: '{{count}} dãy chưa cấp số',
     confirm: 'Xác nhận số cuối',

@@ -84,6 +84,5 @@ export default {
   settings: {
     portal: 'Public service portal',
     portalHint: 'In which order fields are copied to the official portal.',
-    state: { portal_one: '{{count}} field to copy per dossier', portal_other: '{{count}} fields to copy per dossier' },
   },
 } satisfies typeof portalTexts.vi & typeof portalFirstTexts.vi

@@ -22,6 +22,5 @@ export const portalFirstTexts = defineTexts({
   settings: {
     portal: 'Cổng dịch vụ công',
     portalHint: 'Thứ tự chép các ô lên Cổng.',
-    state: { portal_one: 'Chép {{count}} ô cho mỗi hồ sơ', portal_other: 'Chép {{count}} ô cho mỗi hồ sơ' },
   },
 })

@@ -22,7 +22,8 @@ import { Note } from '../../base/ui/Note'
 import { Card, Page } from '../../base/ui/Page'
 import { Form } from '../../base/ui/Form'
 import { Table, type Column } from '../../base/ui/Table'
-import { kindName } from './describe'
+import { withUnit } from './describe'
+import { kindName } from './kinds'
 import { useRuleForm, type RuleFormProps } from './useRuleForm'
 import type { RuleTrial } from './calls'
 import { asksTexts } from '../asks/texts'
@@ -53,7 +54,7 @@ export function RuleForm(props: RuleFormProps) {
     <div key={field.name} data-wide={field.type === 'multiline' || field.type === 'list'}>
       <FieldInput
         collection={collection}
-        field={field}
+        field={withUnit(field, t)}
         list={listOf(schema, field)}
         typed={form.draft[field.name] ?? ''}
         onType={form.type}

@@ -2,9 +2,10 @@
 import { Button, Menu } from '@mantine/core'
 import { useQuery } from '@tanstack/react-query'
 import { useState } from 'react'
+import { useSearch } from 'wouter'
 import { useApi, useRights } from '../../base/api/queries'
 import type { Schema } from '../../base/api/types'
-import { Link, paths } from '../../base/ui/router'
+import { Link, navigate, paths } from '../../base/ui/router'
 import { useInOffice, useSend } from '../asks/queries'
 import { folded } from '../../base/format/fold'
 import { dotted } from '../../base/format/text'
@@ -19,8 +20,11 @@ import { Reading } from '../../base/ui/Reading'
 import { Table, type Column } from '../../base/ui/Table'
 import { FilterInput } from '../../base/ui/FilterInput'
 import { ConfirmYear, YearReminder } from './ConfirmYear'
-import { days, describe, kindName, standing } from './describe'
+import { days, describe, standing } from './describe'
+import { kindName } from './kinds'
 import { EndRule } from './EndRule'
+import { unchanged, useInForce } from './inForce'
+import { takePrefill } from '../../feature/record/prefill'
 import { RuleForm } from './RuleForm'
 import { WhoHas } from './WhoHas'
 import { type Rule, type RuleKind, rulesCalls } from './calls'
@@ -37,24 +41,32 @@ export function RulesPage({ schema }: { schema: Schema }) {
   const api = useApi(rulesCalls)
   const now = useNow()
   const inOffice = useInOffice()
-  const writes = useRights().may('manage') && !inOffice
-  const [form, setForm] = useState<{ kind: RuleKind; old: Rule | null } | null>(null)
+  const manages = useRights().may('manage')
+  const writes = manages && !inOffice
+  const [chosen, setForm] = useState<{ kind: RuleKind; old: Rule | null } | null>(null)
+  const asked = new URLSearchParams(useSearch()).get('kind')
+  const [prefill] = useState(() => takePrefill(asked ?? ''))
+  const inForce = useInForce(writes)
   const [calendar, setCalendar] = useState<{ year: number | null } | null>(null)
   const [find, setFind] = useState('')
-  const { data, error } = useQuery({ queryKey: ['records', 'rules'], queryFn: api.rules, enabled: form === null })
+  const { data, error } = useQuery({ queryKey: ['records', 'rules'], queryFn: api.rules, enabled: chosen === null })
   const see = useSend(api.seeRules)
   if (data === undefined || now === null) return error === null ? <Reading /> : <ProblemNote error={error} />
   if (calendar !== null) return <ConfirmYear {...calendar} close={() => setCalendar(null)} />
+  const askedKind = data.kinds.find(({ id }) => writes && id === asked)
+  const form = askedKind === undefined ? chosen : { kind: askedKind, old: null }
   const collection = schema.collections.find(({ id }) => id === form?.kind.id)
+  if (form !== null && inForce.isPending) return <Reading />
   if (form !== null && collection !== undefined)
     return (
       <RuleForm
         {...form}
         schema={schema}
         collection={collection}
+        initial={{ ...unchanged(collection, inForce.data), ...(askedKind && prefill?.values) }}
         slips={data.slips}
         now={now}
-        close={() => setForm(null)}
+        close={() => (askedKind ? navigate(paths.setting(askedKind.id), { unguarded: true }) : setForm(null))}
       />
     )
   const rows = data.rules
@@ -122,6 +134,11 @@ export function RulesPage({ schema }: { schema: Schema }) {
   const actions = (
     <>
       <FilterInput label={t('asks.find')} value={find} onChange={setFind} />
+      {manages && (
+        <Button variant="subtle" component={Link} to={paths.setting('terms')}>
+          {t('inForce.value')}
+        </Button>
+      )}
       {writes && (
         <NewRule
           kinds={data.kinds}

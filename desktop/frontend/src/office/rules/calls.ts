@@ -1,7 +1,7 @@
 // A province's rules, and the promised dates that a day off moves.
 import { at, type Schemas, type Transport } from '../../base/api/calls'
 import { keyed } from '../../base/api/idempotency'
-import type { Values } from '../../base/api/types'
+import type { Value, Values } from '../../base/api/types'
 
 export type Rule = Omit<Schemas['Rule'], 'values'> & { values: Values }
 export type Rules = Omit<Schemas['Rules'], 'rules'> & { rules: Rule[] }
@@ -9,10 +9,13 @@ export type RuleKind = Schemas['RuleKind']
 export type RuleDraft = Schemas['RuleDraft']
 export type RuleExample = Schemas['RuleExample']
 export type RuleTrial = Schemas['RuleTrial']
+export type SettingValue = Omit<Schemas['SettingValue'], 'value'> & { value: Value }
+export type Setting = Omit<Schemas['SettingInForce'], 'values' | 'coming'> & Record<'values' | 'coming', SettingValue[]>
 export type Promised = Schemas['Promise']
 
 export const rulesCalls = ({ client, run }: Transport) => ({
   rules: () => run<Rules>(client.GET('/api/v0/rules')),
+  inForce: () => run<{ settings: Setting[] }>(client.GET('/api/v0/rules/in-force')),
   seeRules: () => run(client.POST('/api/v0/rules/seen')),
   tryRule: (rule: RuleDraft, example: RuleExample) =>
     run(client.POST('/api/v0/province/rules/try', { body: { rule, example } })),

@@ -5,33 +5,15 @@ import { showDate } from '../../base/format/time'
 import { pick, type Language, type Translate } from '../../base/i18n'
 import { isDayKind } from '../../base/schema/fields'
 import type { Rule, RuleKind } from './calls'
+import { kindName } from './kinds'
 import type { fieldsTexts } from '../../feature/fields/texts'
 import type { recordTexts } from '../../feature/record/texts'
 import type { rulesFirstTexts } from './texts.first'
 
-/** The collections are named for an office's own settings, so rules have names of their own. */
-const named = [
-  'own_procedures',
-  'office_days',
-  'office_hours',
-  'terms',
-  'copy_fees',
-  'attestation_fees',
-  'attestation_wordings',
-  'pension_rules',
-  'slip_forms',
-  'code_items',
-] as const
-
-export function kindName(id: string, t: Translate<typeof rulesFirstTexts>): string {
-  const known = named.find((name) => name === id)
-  return known === undefined ? id : t(`rules.kind.${known}`)
-}
-
 export function describe(
   schema: Schema,
   kind: RuleKind,
-  rule: Rule,
+  rule: Pick<Rule, 'values'>,
   language: Language,
   t: Translate<typeof fieldsTexts | typeof recordTexts | typeof rulesFirstTexts>,
 ) {
@@ -51,6 +33,10 @@ export function describe(
     )
   return { title: title?.text ?? kindName(kind.id, t), facts: facts.join(' · ') }
 }
+
+/** A term's input shows its unit. */
+export const withUnit = (field: Field, t: Translate<typeof rulesFirstTexts>): Field =>
+  field.form === 'hours' ? { ...field, unit: t('rules.workingHours') } : field
 
 export function standing(
   kind: RuleKind,

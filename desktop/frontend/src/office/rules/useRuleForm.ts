@@ -23,6 +23,8 @@ export type RuleFormProps = {
   collection: Collection
   kind: RuleKind
   old: Rule | null
+  /** What a new rule begins with: the values in force, or what it is about. */
+  initial?: Values | undefined
   slips: Record<string, string>
   now: number
   close: () => void
@@ -55,13 +57,9 @@ function fieldsOf({ collection, kind }: RuleFormProps, t: Translate<typeof rules
 }
 
 /** A changed rule begins today, so that what held before stays on record. */
-function firstValues({ collection, kind, old, now }: RuleFormProps): Values {
+function firstValues({ kind, old, initial, now }: RuleFormProps): Values {
   const today = officeDay(now)
-  if (old === null)
-    return {
-      ...(collection.defaults?.length === 1 ? (collection.defaults[0] as Values) : {}),
-      from: kind.one_day ? null : today,
-    }
+  if (old === null) return { ...initial, from: kind.one_day ? null : today }
   const from = kind.one_day || old.from > today ? old.from : today
   return { ...old.values, from, until: old.until < from ? null : old.until, basis: old.basis }
 }

@@ -101,6 +101,7 @@ function AddDialog({ content, items, atProvince, close }: DialogProps & { conten
       {items.map((certificate) => (
         <Facts key={certificate.fingerprint} certificate={certificate} />
       ))}
+      <p>{t('signatures.certificates.which')}</p>
       <p>
         {t('signatures.certificates.compare')} {atProvince && t('signatures.certificates.everyCommune')}
       </p>

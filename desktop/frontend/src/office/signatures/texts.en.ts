@@ -61,8 +61,9 @@ export default {
     several: 'Each signature covers the file as it was then, and a later signer may have added to it.',
     certificates: {
       title: 'Trusted certificates',
-      about:
-        'They confirm who signed a PDF file. Add that of the authority which issued the signers’ own; the root alone is usually not enough.',
+      about: 'They confirm who signed a PDF file.',
+      which:
+        'Add the certificate of the authority which issued the signers’ own; the root alone is usually not enough.',
       none: 'There are none yet, so no signer is confirmed.',
       add: 'Add a certificate',
       trust: 'Trust',

@@ -63,8 +63,9 @@ export const signaturesTexts = defineTexts({
     several: 'Mỗi chữ ký chỉ xác nhận tệp như lúc ký; người ký sau có thể đã thêm nội dung.',
     certificates: {
       title: 'Chứng thư số tin cậy',
-      about:
-        'Dùng để xác nhận người ký của tệp PDF. Hãy thêm chứng thư số của tổ chức chứng thực đã trực tiếp cấp cho người ký; chỉ chứng thư số gốc thường chưa đủ.',
+      about: 'Dùng để xác nhận người ký của tệp PDF.',
+      which:
+        'Hãy thêm chứng thư số của tổ chức chứng thực đã trực tiếp cấp cho người ký; chỉ chứng thư số gốc thường chưa đủ.',
       none: 'Chưa có chứng thư số nào, nên chưa người ký nào được xác nhận.',
       add: 'Thêm chứng thư số',
       trust: 'Tin cậy',

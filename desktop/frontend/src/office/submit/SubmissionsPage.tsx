@@ -1,5 +1,5 @@
 // Where a province sends dossiers, what is under way, and what each adapter assumes.
-import { NativeSelect, TextInput } from '@mantine/core'
+import { Button, NativeSelect, TextInput } from '@mantine/core'
 import { useMutation, useQueryClient } from '@tanstack/react-query'
 import { useState } from 'react'
 import { LiteralInput, PasswordInput } from '../../base/ui/literal'
@@ -8,6 +8,7 @@ import { showMoment } from '../../base/format/time'
 import { useWords } from '../../base/i18n'
 import { Part } from '../../base/ui/Part'
 import { useSetting } from '../../base/api/settings'
+import { Dialog } from '../../base/ui/Dialog'
 import { FieldGrid, Form } from '../../base/ui/Form'
 import { Note } from '../../base/ui/Note'
 import { Card, Loaded } from '../../base/ui/Page'
@@ -73,7 +74,7 @@ function Settings({ adapters, overview }: { adapters: Adapters; overview: Submit
           {...field('adapter')}
           data={[
             { value: '', label: t('submit.none') },
-            ...adapters.map(({ id, title }) => ({ value: id, label: `${label(title)} (${id})` })),
+            ...adapters.map(({ id, title }) => ({ value: id, label: label(title) })),
           ]}
         />
         {form.adapter !== '' && (
@@ -127,6 +128,7 @@ function UnderWay({ overview: { counts, open, waiting } }: { overview: SubmitOve
   )
 }
 
+/** The first assumption says how far the adapter has been tried. The others are for whoever connects it. */
 function Assumptions({ adapter }: { adapter: Adapters[number] }) {
   const { t, label } = useWords(submitTexts)
   const columns: Column<Adapters[number]['assumes'][number]>[] = [
@@ -144,9 +146,19 @@ function Assumptions({ adapter }: { adapter: Adapters[number] }) {
       value: ({ source, dated }) => (source === '' ? t('submit.looked', { dated }) : dated),
     },
   ]
+  const [opened, setOpened] = useState(false)
+  const [first] = adapter.assumes
+  const open = (
+    <Button variant="subtle" onClick={() => setOpened(true)}>
+      {t('submit.assumptions', { n: adapter.assumes.length })}
+    </Button>
+  )
   return (
-    <Card title={label(adapter.title)} aside={adapter.id} data-adapter={adapter.id} flush>
-      <Table label={label(adapter.title)} columns={columns} rows={adapter.assumes} rowKey={({ says }) => says.vi} />
+    <Card title={label(adapter.title)} aside={open} data-adapter={adapter.id}>
+      {first !== undefined && <p>{label(first.says)}</p>}
+      <Dialog size="xl" opened={opened} onClose={() => setOpened(false)} title={label(adapter.title)}>
+        <Table label={label(adapter.title)} columns={columns} rows={adapter.assumes} rowKey={({ says }) => says.vi} />
+      </Dialog>
     </Card>
   )
 }

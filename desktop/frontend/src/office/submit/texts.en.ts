@@ -5,7 +5,6 @@ export default {
   settings: {
     submissions: 'Submissions',
     submissionsHint: 'The province sends the communes’ dossiers to the portal, each one once.',
-    state: { on: 'On' },
   },
   submit: {
     title: 'Submission',
@@ -51,6 +50,7 @@ export default {
     trouble: 'This server had trouble with the portal at {{at}}',
     dossiers: "The communes' dossiers",
     waiting: '{{n}} not settled',
+    assumptions: 'See {{n}} technical assumptions',
     looked: 'looked for in {{dated}}',
     column: {
       office: 'Commune',

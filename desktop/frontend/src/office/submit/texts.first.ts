@@ -4,7 +4,6 @@ export const submitFirstTexts = defineTexts({
   settings: {
     submissions: 'Liên thông',
     submissionsHint: 'Tỉnh gửi hồ sơ của các xã lên Cổng dịch vụ công, mỗi hồ sơ một lần.',
-    state: { on: 'Đang bật' },
   },
   submit: {
     title: 'Liên thông',

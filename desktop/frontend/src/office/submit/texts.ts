@@ -22,6 +22,7 @@ export const submitTexts = defineTexts({
     trouble: 'Máy chủ này gặp trục trặc với Cổng lúc {{at}}',
     dossiers: 'Hồ sơ của các xã',
     waiting: '{{n}} chưa xong',
+    assumptions: 'Xem {{n}} giả định kỹ thuật',
     looked: 'đã tìm {{dated}}',
     column: {
       office: 'Xã',

@@ -4,7 +4,6 @@ export default {
   settings: {
     suggestions: 'Suggestions',
     suggestionsHint: 'The machine suggests and an officer decides. It all runs here, with no network.',
-    state: { suggestions: '{{on}} of {{all}} kinds {{on, plural(one: is; other: are)}} on' },
   },
   ai: {
     mark: 'Suggestion',

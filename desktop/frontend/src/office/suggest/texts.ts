@@ -4,7 +4,6 @@ export const suggestTexts = defineTexts({
   settings: {
     suggestions: 'Gợi ý của máy',
     suggestionsHint: 'Máy chỉ gợi ý, cán bộ quyết định. Chạy ngay trên máy này, không cần mạng.',
-    state: { suggestions: 'Đang bật {{on}} trên {{all}} loại' },
   },
   ai: {
     mark: 'Gợi ý',

@@ -4,7 +4,6 @@ import { useMutation } from '@tanstack/react-query'
 import { useState } from 'react'
 import { useApi, useAtProvince, useRights } from '../../base/api/queries'
 import type { Schema } from '../../base/api/types'
-import { paths } from '../../base/ui/router'
 import { showMoment } from '../../base/format/time'
 import { useWords } from '../../base/i18n'
 import { Icon } from '../../base/ui/icons'
@@ -106,7 +105,6 @@ export function TemplatesPage({ schema, register: first }: { schema: Schema; reg
     <Page
       title={t('word.templates')}
       lead={t('settings.templatesHint')}
-      back={mayManage ? { to: paths.settings, label: t('settings.title') } : undefined}
       actions={
         mayManage && (
           <Button leftSection={<Icon name="plus" />} onClick={() => setTask({ kind: 'add' })}>

@@ -32,8 +32,6 @@ export default {
     none: 'There are no templates of your own yet. Download a stock one, edit it in Word, and add it here.',
     noneAsk:
       'There are no templates of your own yet. You can edit a stock one in Word, and ask the administrator to add it.',
-    onlyStock: 'Only the stock templates',
-    count: 'Uploaded: {{n}}',
     register: 'Register',
     ofRegister: 'Show the stock templates and placeholders of',
     isDefault: 'chosen in place of a stock template',

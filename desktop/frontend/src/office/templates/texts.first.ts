@@ -24,7 +24,5 @@ export const templatesFirstTexts = defineTexts({
     skipped: 'Thiếu {{n}} mục mà máy này không đọc được.',
     look: 'Xem trước',
     owner: { office: 'Mẫu của xã', province: 'Mẫu của tỉnh', stock: 'Mẫu có sẵn' },
-    onlyStock: 'Dùng các mẫu có sẵn',
-    count: '{{n}} mẫu riêng',
   },
 })

@@ -14,35 +14,32 @@ import { privacyTexts } from './texts'
 
 export function LostReportButton({ machine }: { machine: { device: string; name: string } }) {
   const { t } = useWords(privacyTexts)
-  const api = useApi(privacyCalls)
   const [opened, setOpened] = useState(false)
-  const report = useQuery({
-    queryKey: ['lost-report', machine.device],
-    queryFn: () => api.lostMachineReport(machine.device),
-    enabled: opened,
-  })
-  const close = () => setOpened(false)
   const label = t('privacy.report')
   return (
     <>
-      <Button
-        size="compact-sm"
-        variant="subtle"
-        aria-label={`${label} ${machine.name}`}
-        onClick={() => setOpened(true)}
-      >
+      <Button variant="subtle" aria-label={`${label} ${machine.name}`} onClick={() => setOpened(true)}>
         {label}
       </Button>
-      <Dialog opened={opened} onClose={close} title={t('privacy.reportTitle')} size="xl">
-        <Loaded query={report}>
-          {(data) => (
-            <Printable close={close}>
-              <Report report={data} />
-            </Printable>
-          )}
-        </Loaded>
-      </Dialog>
+      {opened && <LostReportDialog device={machine.device} close={() => setOpened(false)} />}
     </>
+  )
+}
+
+export function LostReportDialog({ device, close }: { device: string; close: () => void }) {
+  const { t } = useWords(privacyTexts)
+  const api = useApi(privacyCalls)
+  const report = useQuery({ queryKey: ['lost-report', device], queryFn: () => api.lostMachineReport(device) })
+  return (
+    <Dialog onClose={close} title={t('privacy.reportTitle')} size="xl">
+      <Loaded query={report}>
+        {(data) => (
+          <Printable close={close}>
+            <Report report={data} />
+          </Printable>
+        )}
+      </Loaded>
+    </Dialog>
   )
 }
 

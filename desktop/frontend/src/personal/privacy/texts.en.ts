@@ -7,7 +7,6 @@ export default {
     erasureHint: 'Erase for good at a citizen’s request, or when the retention term has ended.',
   },
   privacy: {
-    state: 'By the administrator’s order',
     record: 'Record',
     choose: 'Choose',
     why: 'Why it is listed',

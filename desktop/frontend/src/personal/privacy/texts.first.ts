@@ -6,7 +6,6 @@ export const privacyFirstTexts = defineTexts({
     erasureHint: 'Xóa vĩnh viễn theo đề nghị của người dân, hoặc khi hết thời hạn lưu.',
   },
   privacy: {
-    state: 'Theo lệnh của người quản trị',
     record: 'Hồ sơ',
     choose: 'Chọn',
     why: 'Vì sao có trong danh sách',

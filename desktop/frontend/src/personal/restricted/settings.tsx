@@ -1,14 +1,13 @@
 import { lazyComponent } from '../../base/loading'
 import { defineSettings } from '../../base/ui/settings'
 import { useWords } from '../../base/i18n'
-import { Chip } from '../../base/ui/Chip'
 import { useMarking, markedIn, atProvince } from './queries'
 import { restrictedFirstTexts } from './texts.first'
 
 export const settings = defineSettings(restrictedFirstTexts, {
   restricted: {
     Page: lazyComponent(() => import('./MarkingPage'), 'MarkingPage'),
-    State: MarkingState,
+    useWarning,
     label: 'settings.restricted',
     keywords: ['settings.restrictedHint'],
     topic: 'office/restricted',
@@ -17,12 +16,8 @@ export const settings = defineSettings(restrictedFirstTexts, {
   },
 })
 
-function MarkingState() {
+function useWarning() {
   const { t } = useWords(restrictedFirstTexts)
-  const offices = useMarking(false).data?.offices
-  const office = offices?.[0]
-  if (offices === undefined) return null
-  if (office === undefined || atProvince(office)) return t('restricted.stateProvince', { count: offices.length })
-  const count = markedIn(office).length
-  return count === 0 ? <Chip tone="wait">{t('restricted.stateOff')}</Chip> : t('restricted.state', { count })
+  const office = useMarking(false).data?.offices[0]
+  return office !== undefined && !atProvince(office) && markedIn(office).length === 0 && t('restricted.stateOff')
 }

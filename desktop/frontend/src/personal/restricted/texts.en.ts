@@ -56,8 +56,6 @@ export default {
     encrypted:
       'What is written here is encrypted to the marked machines and the province. If a machine stored this record before it knew of the restriction, somebody may have read or printed its text and files.',
     stateOff: 'No machine is marked',
-    state: 'Marked machines: {{count}}',
-    stateProvince: 'Communes that need their keys: {{count}}',
   },
   slips: {
     marked: {

@@ -17,7 +17,5 @@ export const restrictedFirstTexts = defineTexts({
     encrypted:
       'Nội dung ghi từ nay được mã hóa, chỉ tỉnh và máy được đọc hồ sơ hạn chế mới mở được. Nếu có máy đã lưu hồ sơ này trước khi nhận lệnh hạn chế, nội dung và tệp lúc đó có thể đã có người xem hoặc in.',
     stateOff: 'Chưa đánh dấu máy nào',
-    state: '{{count}} máy được đánh dấu',
-    stateProvince: '{{count}} xã cần cấp lại khóa',
   },
 })

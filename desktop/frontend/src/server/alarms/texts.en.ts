@@ -5,7 +5,6 @@ export default {
   settings: {
     alarms: 'Alarms',
     alarmsHint: 'What needs attention is sent by e-mail or webhook, each thing once.',
-    state: { alarms: 'Sent to {{to}}' },
   },
   alarms: {
     channels: 'Send alarms to',

@@ -4,6 +4,5 @@ export const alarmsFirstTexts = defineTexts({
   settings: {
     alarms: 'Cảnh báo',
     alarmsHint: 'Việc cần xử lý được báo qua thư điện tử hoặc webhook, mỗi việc một lần.',
-    state: { alarms: 'Gửi tới {{to}}' },
   },
 })

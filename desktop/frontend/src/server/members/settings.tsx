@@ -2,14 +2,13 @@ import { lazyComponent } from '../../base/loading'
 import { defineSettings } from '../../base/ui/settings'
 import { useSetting } from '../../base/api/settings'
 import { useWords } from '../../base/i18n'
-import { Chip } from '../../base/ui/Chip'
 import { membersCalls } from './calls'
 import { membersFirstTexts } from './texts.first'
 
 export const settings = defineSettings(membersFirstTexts, {
   members: {
     Page: lazyComponent(() => import('./MembersPage'), 'MembersPage'),
-    State: MembersState,
+    useWarning,
     label: 'settings.members',
     keywords: ['settings.membersHint'],
     topic: 'province/growing#run-three-members',
@@ -17,10 +16,8 @@ export const settings = defineSettings(membersFirstTexts, {
   },
 })
 
-function MembersState() {
+function useWarning() {
   const { t } = useWords(membersFirstTexts)
   const cluster = useSetting(membersCalls, 'provinceMembers').data
-  if (cluster === undefined) return null
-  if (!['alone', 'whole'].includes(cluster.state)) return <Chip tone="wait">{t('settings.state.check')}</Chip>
-  return t('settings.state.machines', { count: Math.max(cluster.members.length, 1) })
+  return cluster !== undefined && !['alone', 'whole'].includes(cluster.state) && t('settings.state.check')
 }

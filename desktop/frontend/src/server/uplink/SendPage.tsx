@@ -48,7 +48,6 @@ function Figures({ list }: { list: CentreList }) {
   const { t, label } = useWords(uplinkTexts)
   return (
     <Card title={t('centre.figures')} data-figures={list.figures_ms > 0}>
-      <p>{t('centre.figuresHow')}</p>
       {list.figures_ms > 0 && (
         <p role="status">
           {t('centre.figuresAt', { at: showMoment(list.figures_ms) })}{' '}
@@ -57,6 +56,7 @@ function Figures({ list }: { list: CentreList }) {
       )}
       <details>
         <summary>{t('centre.counts', { n: list.counts.length })}</summary>
+        <p>{t('centre.figuresHow')}</p>
         <p className={css.soft}>{list.counts.map(label).join('; ')}</p>
       </details>
     </Card>
@@ -92,12 +92,15 @@ function Records({ list, renew }: { list: CentreList; renew: () => Promise<unkno
   ]
   return (
     <Card title={t('centre.waiting')}>
-      <p>{t('centre.waitingHow')}</p>
-      {list.marked.map((one) => (
-        <p key={one.label.vi} className={css.soft}>
-          <b>{label(one.label)}:</b> {one.fields.map(label).join(', ')}
-        </p>
-      ))}
+      <details>
+        <summary>{t('centre.fields')}</summary>
+        <p>{t('centre.waitingHow')}</p>
+        {list.marked.map((one) => (
+          <p key={one.label.vi} className={css.soft}>
+            <b>{label(one.label)}:</b> {one.fields.map(label).join(', ')}
+          </p>
+        ))}
+      </details>
       {send.isError && <ProblemNote error={send.error} />}
       {send.isSuccess && (
         <Note tone={stayed > 0 ? 'wait' : 'plain'} alert>

@@ -5,7 +5,6 @@ export default {
   settings: {
     centre: 'The centre',
     centreHint: 'Connect the province to the centre, and see what goes up.',
-    state: { joined: 'Joined', joining: 'Waiting to join' },
   },
   centre: {
     records: 'Records sent',
@@ -18,6 +17,7 @@ export default {
     noLine: 'The centre can’t be reached; they are sent when there is a connection.',
     counts: 'The {{n}} counts that are sent',
     waiting: 'Records: sent only when you agree',
+    fields: 'The fields that are sent',
     waitingHow:
       'Only the fields below, and never of a restricted record. One that is deleted or restricted later leaves the centre’s list by itself, and an order goes to erase its text from the history there. The centre doesn’t confirm the erasure.',
     standing: 'Sent: {{sent}}. Waiting: {{waiting}}.',

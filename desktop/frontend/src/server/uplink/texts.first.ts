@@ -4,7 +4,6 @@ export const uplinkFirstTexts = defineTexts({
   settings: {
     centre: 'Trung ương',
     centreHint: 'Kết nối tỉnh với trung ương, và xem dữ liệu gửi lên.',
-    state: { joined: 'Đã tham gia', joining: 'Đang chờ kết nối' },
   },
   centre: { records: 'Hồ sơ tỉnh gửi' },
 })

@@ -11,6 +11,7 @@ export const uplinkTexts = defineTexts({
     noLine: 'Chưa kết nối được với trung ương; máy tự gửi khi có mạng.',
     counts: '{{n}} chỉ tiêu được gửi',
     waiting: 'Hồ sơ: chỉ gửi khi bạn đồng ý',
+    fields: 'Những trường được gửi',
     waitingHow:
       'Chỉ những trường dưới đây, và không bao giờ của hồ sơ hạn chế người xem. Hồ sơ bị xóa hoặc bị hạn chế về sau thì tự được rút khỏi danh sách ở trung ương, kèm lệnh xóa nội dung khỏi lịch sử ở đó. Trung ương không báo lại việc đã xóa.',
     standing: 'Đã gửi {{sent}}, đang chờ {{waiting}}.',

@@ -5,7 +5,6 @@ export default {
   settings: {
     sites: 'Regions, feeders, connections',
     sitesHint: 'To find communes by region I to III, and to tell why several fall silent together.',
-    state: { sites: 'Entered for {{placed}} of {{all}} {{all, plural(one: commune; other: communes)}}' },
   },
   replace: {
     open: 'Replace…',

@@ -4,7 +4,6 @@ export const watchFirstTexts = defineTexts({
   settings: {
     sites: 'Khu vực, đường điện, đường truyền',
     sitesHint: 'Để lọc xã theo khu vực I–III, và biết vì sao nhiều xã cùng mất liên lạc.',
-    state: { sites: 'Đã khai báo {{placed}} trên {{all}} xã' },
   },
   offices: { title: 'Các xã' },
 })

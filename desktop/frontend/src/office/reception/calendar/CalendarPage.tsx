@@ -37,11 +37,12 @@ export function CalendarPage() {
       id: 'kind',
       header: t('care.dayKind'),
       kind: 'badge',
+      width: '7em',
       value: ({ work }) => t(work ? 'care.work' : 'care.off'),
       cell: ({ work }) => <Chip tone={work ? 'wait' : 'plain'}>{t(work ? 'care.work' : 'care.off')}</Chip>,
     },
     { id: 'name', header: t('care.dayName'), value: ({ name }) => label(name), detail: (day) => <Basis {...day} /> },
-    { id: 'from', header: t('care.setBy'), cell: (day) => <Origin {...day} /> },
+    { id: 'from', header: t('care.setBy'), width: 'fit', cell: (day) => <Origin {...day} /> },
   ]
   const actions = (
     <>

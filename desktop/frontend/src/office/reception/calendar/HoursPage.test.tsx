@@ -14,7 +14,10 @@ it('keeps changed hours until they are saved', async () => {
     { since: '2026-01-01', hours: [{ weekdays: [1, 2, 3, 4, 5], spans: [{ from: '07:30', to: '11:30' }] }] },
   ]
   const api = fakeApi({ ...calls, create, calendar: (year) => Promise.resolve({ year, known: true, days: [], weeks }) })
-  const open = () => draw(<HoursPage />, { api })
+  const open = async () => {
+    await draw(<HoursPage />, { api })
+    await userEvent.click(await screen.findByRole('button', { name: 'Đổi giờ làm việc' }))
+  }
   await open()
   await userEvent.click(await screen.findByRole('checkbox', { name: /Bảy/i }))
   await userEvent.tripleClick(screen.getByLabelText('Áp dụng từ ngày'))

@@ -11,7 +11,7 @@ import { useKeptDraft } from '../../../base/drafts/useKeptDraft'
 import { useWords } from '../../../base/i18n'
 import { useNow } from '../../../base/api/useNow'
 import { DateField } from '../../../base/ui/DateField'
-import { Form } from '../../../base/ui/Form'
+import { FormDialog } from '../../../base/ui/Form'
 import { Card, Loaded } from '../../../base/ui/Page'
 import { ProblemNote } from '../../../base/ui/ProblemNote'
 import { Part } from '../../../base/ui/Part'
@@ -27,6 +27,10 @@ import {
   weekdays,
   type Schedule,
 } from './week'
+import { Table } from '../../../base/ui/Table'
+import { useInForce } from '../../rules/inForce'
+import { rulesTexts } from '../../rules/texts'
+import { useWho } from '../../rules/useValueWords'
 import { useCalendar } from './useCalendar'
 import type { OfficeWeek } from './calls'
 import { recordTexts } from '../../../feature/record/texts'
@@ -38,25 +42,56 @@ const collection = 'office_hours'
 export function HoursPage() {
   const { t } = useWords(calendarTexts)
   return (
-    <Part title={t('settings.hours')} hint={t('settings.hoursHint')} narrow>
+    <Part title={t('settings.hours')} hint={t('settings.hoursHint')}>
       <Loaded query={useCalendar(useThisYear())}>
         {({ weeks: [current, ...coming] }) =>
           current && (
             <>
-              <Card title={t('hours.current')}>
-                <Week week={current} />
-              </Card>
+              <CurrentWeek week={current} />
               {coming.map((week) => (
                 <ComingWeek key={week.since} week={week} />
               ))}
-              <Card title={t('hours.change')}>
-                <HoursForm key={JSON.stringify(current)} current={current} />
-              </Card>
             </>
           )
         }
       </Loaded>
     </Part>
+  )
+}
+
+function CurrentWeek({ week }: { week: OfficeWeek }) {
+  const { t } = useWords(calendarTexts, rulesTexts)
+  const [changing, setChanging] = useState(false)
+  const who = useWho()
+  const inForce = useInForce()
+  const values = inForce.data?.find(({ register }) => register === collection)?.values ?? []
+  const setBy = ({ weekdays: days }: OfficeWeek['hours'][number]) =>
+    [...new Set(values.filter(({ about }) => days.includes(Number(about['Thu']))).map(who))].join('; ')
+  const change = (
+    <Button variant="default" aria-label={t('hours.change')} onClick={() => setChanging(true)}>
+      {t('inForce.change')}
+    </Button>
+  )
+  return (
+    <Card flush title={t('inForce.value')} aside={change}>
+      <Table
+        hideHeader
+        label={t('settings.hours')}
+        rows={week.hours}
+        error={inForce.error}
+        rowKey={(_, index) => index}
+        columns={[
+          { id: 'hours', header: t('settings.hours'), value: (hours) => describeHours(hours, t) },
+          {
+            id: 'who',
+            header: t('inForce.who'),
+            width: '34%',
+            cell: (hours) => <span className={css.gone}>{setBy(hours)}</span>,
+          },
+        ]}
+      />
+      {changing && <HoursForm current={week} close={() => setChanging(false)} />}
+    </Card>
   )
 }
 
@@ -112,7 +147,7 @@ function useSaveWeek(onSaved: () => void) {
   })
 }
 
-function HoursForm({ current }: { current: OfficeWeek }) {
+function HoursForm({ current, close }: { current: OfficeWeek; close: () => void }) {
   const { t } = useWords(recordTexts, calendarTexts)
   const now = useNow()
   const today = useOfficeDay()
@@ -124,14 +159,16 @@ function HoursForm({ current }: { current: OfficeWeek }) {
   const { schedules = first, day: typedDay = showDate(today) } = typing
   const setSchedules = (changed: Schedule[]) => setTyping({ ...typing, schedules: changed })
   const [tried, setTried] = useState(false)
-  const save = useSaveWeek(draft.saved)
+  const save = useSaveWeek(() => {
+    draft.saved()
+    close()
+  })
   const since = now === null ? null : readDay(typedDay, now)
   const closed = schedules.every((schedule) => schedule.weekdays.length === 0)
   // A weekday belongs to one schedule, so choosing it here takes it from the others.
   const change = (at: number, changed: Schedule) => {
     const without = (other: Schedule) => other.weekdays.filter((day) => !changed.weekdays.includes(day))
     setSchedules(schedules.map((other, i) => (i === at ? changed : { ...other, weekdays: without(other) })))
-    if (save.isSuccess) save.reset()
   }
   const submit = () => {
     setTried(true)
@@ -142,7 +179,7 @@ function HoursForm({ current }: { current: OfficeWeek }) {
     return tried && fault !== null ? t(`hours.${fault}`) : undefined
   }
   return (
-    <Form onSubmit={submit} mutation={save} draft={draft}>
+    <FormDialog title={t('hours.change')} size="xl" onClose={close} onSubmit={submit} mutation={save} draft={draft}>
       {schedules.map((schedule, at) => (
         <ScheduleFields key={at} schedule={schedule} error={faultText(schedule)} onChange={(to) => change(at, to)} />
       ))}
@@ -161,7 +198,7 @@ function HoursForm({ current }: { current: OfficeWeek }) {
         onType={(day) => setTyping({ ...typing, day })}
         error={tried && since === null && t('form.badDate')}
       />
-    </Form>
+    </FormDialog>
   )
 }
 

@@ -8,7 +8,7 @@ export default {
     hours: 'Office hours',
     hoursHint: 'Due dates are counted in office hours.',
     keywords: { hours: 'opening, working, Saturday, summer, winter', calendar: 'holidays, calendar' },
-    state: { nextDayOff: 'Next: {{name}}, {{day}}', noDayOff: 'No coming day off is known' },
+    state: { noDayOff: 'No coming day off is known' },
   },
   hours: {
     weekday1: 'Monday',
@@ -20,7 +20,6 @@ export default {
     weekday7: 'Sunday',
     range: '{{first}} to {{last}}',
     and: 'and',
-    current: 'In force',
     coming: 'From {{day}}',
     change: 'Change the hours',
     days: 'Working days',

@@ -7,7 +7,7 @@ export const calendarFirstTexts = defineTexts({
     hours: 'Giờ làm việc',
     hoursHint: 'Hạn trả hồ sơ được tính theo giờ làm việc.',
     keywords: { hours: 'giờ hành chính, mở cửa, thứ Bảy, mùa hè, mùa đông', calendar: 'nghỉ Tết, nghỉ lễ' },
-    state: { nextDayOff: 'Sắp nghỉ: {{name}}, {{day}}', noDayOff: 'Chưa có lịch nghỉ sắp tới' },
+    state: { noDayOff: 'Chưa có lịch nghỉ sắp tới' },
   },
   hours: {
     weekday1: 'thứ Hai',

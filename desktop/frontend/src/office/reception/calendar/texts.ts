@@ -3,7 +3,6 @@ import { calendarFirstTexts } from './texts.first'
 
 export const calendarTexts = defineTexts({
   hours: {
-    current: 'Đang áp dụng',
     coming: 'Từ ngày {{day}}',
     change: 'Đổi giờ làm việc',
     days: 'Ngày làm việc',

@@ -80,13 +80,20 @@ export function WordingDialog({ collection, record, close }: Props & { close: ()
         </Note>
       )}
       <OnPaper>
-        <div className={css.wording} lang="vi">
-          {text.split('\n').map((line, i) => (
-            <Line key={i} line={line} />
-          ))}
-        </div>
+        <Wording text={text} />
       </OnPaper>
     </FormDialog>
+  )
+}
+
+/** A filled wording, laid out as it is printed. */
+export function Wording({ text }: { text: string }) {
+  return (
+    <div className={css.wording} lang="vi">
+      {text.split('\n').map((line, i) => (
+        <Line key={i} line={line} />
+      ))}
+    </div>
   )
 }
 

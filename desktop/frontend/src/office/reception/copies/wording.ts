@@ -11,8 +11,10 @@ export const books: Record<string, { setting: string; symbol: string } | undefin
   transactions: { setting: 'GiaoDich', symbol: 'SCT/GD' },
 }
 
+type Entry = Pick<Rec, 'values' | 'created_ms'>
+
 /** The day on which an entry was attested, such as "2026-12-23". */
-export function dayOf(collection: Collection, record: Rec): string {
+export function dayOf(collection: Collection, record: Entry): string {
   const at = record.values[collection.copies?.at ?? '']
   return officeDay(typeof at === 'string' ? Date.parse(at) : record.created_ms)
 }
@@ -26,7 +28,7 @@ const blank = '……………'
 export function fillWording(
   wording: string,
   collection: Collection,
-  record: Rec,
+  record: Entry,
   office: { office: string; signer: string },
 ): string {
   const [year = '', month = '', day = ''] = dayOf(collection, record).split('-')

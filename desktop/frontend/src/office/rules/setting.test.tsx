@@ -1,0 +1,151 @@
+import { screen, waitFor, within } from '@testing-library/react'
+import userEvent from '@testing-library/user-event'
+import { expect, it, vi } from 'vitest'
+import type { Collection, Field, Session } from '../../base/api/types'
+import { takePrefill } from '../../feature/record/prefill'
+import type { FakeApi } from '../../testkit/calls'
+import { boat, boats, nodeState, schema } from '../../testkit/pack'
+import { draw, fakeApi } from '../../testkit/render'
+import type { Setting, SettingValue } from './calls'
+import { SettingPage } from './SettingPage'
+
+const both = (vi: string) => ({ vi, en: vi })
+const field = (name: string, type: Field['type'], label: string): Field => ({
+  ...(boats.fields[0] as Field),
+  name,
+  type,
+  label: both(label),
+  list: null,
+  hint: null,
+  required: false,
+})
+const register = (id: string, fields: Field[]): Collection => ({
+  ...boats,
+  id,
+  place: 'settings',
+  fields: [field('TuNgay', 'date', 'Áp dụng từ ngày'), ...fields, field('CanCu', 'text', 'Căn cứ')],
+})
+const fees = register('copy_fees', [
+  field('TrangDau', 'integer', 'Trang đầu (đồng)'),
+  field('TrangSau', 'integer', 'Trang sau (đồng)'),
+])
+const terms = register('terms', [
+  field('So', 'text', 'Sổ'),
+  field('LinhVuc', 'text', 'Lĩnh vực'),
+  field('GioXong', 'integer', 'Xong trong'),
+  field('BaoTruong', 'integer', 'Báo trưởng bộ phận sau'),
+])
+const value = (name: string, amount: SettingValue['value'], more: Partial<SettingValue> = {}): SettingValue => ({
+  about: {},
+  field: name,
+  value: amount,
+  by: 'default',
+  from: '',
+  until: '',
+  basis: '',
+  ...more,
+})
+const ruled = { by: 'province', from: '2026-07-01' } as const
+const own = { by: 'office', from: '2026-11-12', record: 'r1' } as const
+const settings: Setting[] = [
+  {
+    register: 'copy_fees',
+    whole: true,
+    values: [value('TrangDau', 3000, ruled), value('TrangSau', 1500, ruled)],
+    coming: [value('TrangDau', 4000, { ...ruled, from: '2027-01-01' })],
+  },
+  {
+    register: 'terms',
+    whole: false,
+    values: [
+      value('GioXong', 56, { about: { So: 'Phản ánh' } }),
+      value('GioXong', 24, { about: { So: 'Phản ánh', LinhVuc: 'Điện' } }),
+      value('GioXong', 16, { about: { So: 'Phản ánh', LinhVuc: 'Rác' }, ...own }),
+      value('BaoTruong', 8, { about: { So: 'Phản ánh', LinhVuc: 'Rác' }, ...own }),
+    ],
+    coming: [],
+  },
+  { register: 'attestation_wordings', whole: true, values: [value('ChuKy', 'Ông/bà {NguoiYeuCau} đã ký')], coming: [] },
+]
+
+async function open(collection: Collection, answers: Partial<FakeApi> = {}, others: Collection[] = []) {
+  const api = fakeApi({ inForce: () => Promise.resolve({ settings }), ...answers })
+  const pack = { ...schema, collections: [collection, ...others] }
+  await draw(<SettingPage schema={pack} collection={collection} />, { api })
+}
+
+it('shows each value with its unit and who set it, and the changes to come', async () => {
+  await open(fees)
+  await screen.findByRole('row', { name: /^Trang đầu 3\.000 đồng Tỉnh quy định từ 01\/07\/2026/ })
+  const coming = within(screen.getByRole('table', { name: 'Sắp áp dụng' }))
+  expect(coming.getByRole('row', { name: 'Trang đầu 4.000 đồng Tỉnh quy định từ 01/01/2027' })).toBeDefined()
+})
+
+it("keeps the province's other fees when the office changes one", async () => {
+  const create = vi.fn<FakeApi['create']>(() => Promise.resolve(boat()))
+  await open(fees, { create })
+  await userEvent.click(await screen.findByRole('button', { name: 'Đổi: Trang sau' }))
+  await userEvent.clear(await screen.findByLabelText('Trang sau (đồng)'))
+  await userEvent.keyboard('2000')
+  await userEvent.type(screen.getByRole('textbox', { name: 'Căn cứ' }), 'QĐ 5{Enter}')
+  await screen.findByText('Đã lưu.')
+  expect(create.mock.calls[0]?.[1]).toEqual({ TuNgay: '2026-11-23', TrangDau: 3000, TrangSau: 2000, CanCu: 'QĐ 5' })
+})
+
+it('changes only the one term of its row', async () => {
+  const create = vi.fn<FakeApi['create']>(() => Promise.resolve(boat()))
+  await open(terms, { create })
+  await userEvent.click(await screen.findByRole('button', { name: 'Đổi: Phản ánh · Rác' }))
+  await userEvent.clear(await screen.findByLabelText('Xong trong'))
+  await userEvent.keyboard('12{Enter}')
+  await screen.findByText('Đã lưu.')
+  expect(create.mock.calls[0]?.[1]).toEqual({ TuNgay: '2026-11-23', So: 'Phản ánh', LinhVuc: 'Rác', GioXong: 12 })
+})
+
+it("folds the built-in exceptions, but not the office's", async () => {
+  await open(terms)
+  await screen.findByRole('row', { name: /^Phản ánh · Rác 16 giờ làm việc Cơ quan đặt từ 12\/11\/2026/ })
+  expect(screen.queryByText('Phản ánh · Điện')).toBeNull()
+  await userEvent.click(screen.getByRole('button', { name: 'Hiện 1 mức riêng theo lĩnh vực' }))
+  expect(screen.getByRole('row', { name: /^Phản ánh · Điện 24 giờ làm việc Mặc định/ })).toBeDefined()
+})
+
+it('names all that a record sets before it takes that change back', async () => {
+  const record = { ...boat(), collection: 'terms', id: 'r1' }
+  const remove = vi.fn<FakeApi['remove']>(() => Promise.resolve(record))
+  await open(terms, { record: () => Promise.resolve(record), remove })
+  await userEvent.click(await screen.findByRole('button', { name: 'Bỏ: Phản ánh · Rác' }))
+  const dialog = within(await screen.findByRole('dialog'))
+  expect(dialog.getAllByRole('listitem').map((item) => item.textContent)).toEqual([
+    'Phản ánh · Rác: 16 giờ làm việc',
+    'Báo trưởng bộ phận · Phản ánh · Rác: quá hạn 8 giờ làm việc',
+  ])
+  await userEvent.click(dialog.getByRole('button', { name: 'Bỏ' }))
+  await waitFor(() => expect(remove).toHaveBeenCalledWith('terms', 'r1', record.version))
+})
+
+it('shows a wording filled in for an example', async () => {
+  const book = { ...boats, id: 'signatures', fields: [field('NguoiYeuCau', 'text', 'Người yêu cầu')] }
+  await open(register('attestation_wordings', [field('ChuKy', 'multiline', 'Chữ ký')]), {}, [book])
+  expect(await screen.findByText('Ông/bà Nguyễn Văn Ví Dụ đã ký')).toBeDefined()
+})
+
+it('lets an officer who does not manage read the values, and change none', async () => {
+  const session: Session = {
+    officer: { id: 'p', name: 'Páo' },
+    password_set: true,
+    by_code: false,
+    roles: [],
+    rights: ['read', 'write'],
+  }
+  await open(terms, { session: () => Promise.resolve(session) })
+  await screen.findByText('16 giờ làm việc')
+  expect(screen.queryByRole('button', { name: /^(Đổi|Bỏ|Thêm)/ })).toBeNull()
+})
+
+it('begins a rule at a server', async () => {
+  await open(terms, { node: () => Promise.resolve({ ...nodeState, role: 'province', read_only: true }) })
+  await userEvent.click(await screen.findByRole('button', { name: 'Đổi: Phản ánh' }))
+  expect(location.pathname + location.search).toBe('/rules?kind=terms')
+  expect(takePrefill('terms')?.values).toEqual({ So: 'Phản ánh', GioXong: 56 })
+})

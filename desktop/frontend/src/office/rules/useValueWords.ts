@@ -1,0 +1,90 @@
+// A setting's value in words: what it is called, the value with its unit, and who set it.
+import type { CollectionProps, Field } from '../../base/api/types'
+import { showDecimal } from '../../base/format/number'
+import { dotted } from '../../base/format/text'
+import { showDate } from '../../base/format/time'
+import { useWords } from '../../base/i18n'
+import { findField } from '../../base/schema/fields'
+import { useAtCentre } from '../../feature/network/level'
+import { valueText } from '../../feature/fields/FieldValue'
+import { fieldsTexts } from '../../feature/fields/texts'
+import { overviewTexts } from '../overview/texts'
+import type { SettingValue } from './calls'
+import { rulesTexts } from './texts'
+
+/** The fields whose label doesn't end with their unit. */
+const amounts = new Map(
+  Object.entries({
+    GioNhan: 'hours',
+    GioXong: 'hours',
+    GioKhan: 'hours',
+    SapDenHan: 'before',
+    BaoTruong: 'after',
+    BaoChuTich: 'after',
+    Tuoi: 'age',
+    TuoiHoNgheo: 'age',
+    ThangRaSoat: 'month',
+    SoThangXemTruoc: 'months',
+    NgayGuiDanhSach: 'day',
+  } as const),
+)
+
+export const reminders = ['SapDenHan', 'BaoTruong', 'BaoChuTich'] as const
+
+const unitAtEnd = /\s*\(([^()]+)\)$/
+
+export function useValueWords({ schema, collection }: CollectionProps) {
+  const { t, label, language } = useWords(fieldsTexts, overviewTexts, rulesTexts)
+  const who = useWho()
+  const plain = (field: Field | undefined, value: SettingValue['value'] | undefined) =>
+    field === undefined ? null : valueText(schema, field, value, language, t)
+  const labelOf = (name: string) => {
+    const field = findField(collection, name)
+    const whole = field === undefined ? name : label(field.label)
+    const unit = field?.type === 'integer' ? unitAtEnd.exec(whole)?.[1] : undefined
+    return { field, unit, text: unit === undefined ? whole : whole.replace(unitAtEnd, '') }
+  }
+
+  const name = ({ about, field }: SettingValue): string => {
+    const subject = dotted(...collection.fields.map((one) => plain(one, about[one.name])))
+    if (collection.id !== 'terms') return subject || labelOf(field).text
+    const reminder = reminders.find((one) => one === field)
+    if (reminder !== undefined) return dotted(t(`inForce.term.${reminder}`), subject)
+    const register = subject || t('inForce.allRegisters')
+    return field === 'GioKhan' ? t('inForce.term.GioKhan', { name: register }) : register
+  }
+
+  /** Null for a text that nobody has set. */
+  const value = (of: SettingValue): string | null => {
+    const { field, unit } = labelOf(of.field)
+    if (of.value === null) return field?.type === 'integer' ? t('inForce.none') : null
+    if (of.field === 'DiemChung') {
+      const points = String(of.value).split(' ').map(Number)
+      return t('inForce.amount.points', { n: points.map((n) => showDecimal(n, language)).join(' + ') })
+    }
+    if (of.field === 'Thu') return String(of.value)
+    if (typeof of.value !== 'number') return plain(field, of.value)
+    const n = showDecimal(of.value, language)
+    const amount = amounts.get(of.field)
+    if (amount === 'hours' && of.value === 0 && of.field !== 'GioKhan') return t('inForce.noTerm')
+    if (amount !== undefined) return t(`inForce.amount.${amount}`, { n })
+    if (of.unit !== undefined) return t(`figures.unit.${of.unit}`, { n })
+    return unit === '%' ? `${n}%` : `${n} ${unit ?? ''}`.trim()
+  }
+
+  return { name, value, who }
+}
+
+export function useWho() {
+  const { t } = useWords(rulesTexts)
+  const atCentre = useAtCentre()
+  // The centre's server stores its rules as a province does.
+  return ({ by, from, until }: Pick<SettingValue, 'by' | 'from' | 'until'>): string =>
+    [
+      t(`inForce.by.${by === 'province' && atCentre ? 'centre' : by}`),
+      from !== '' && t('rules.since', { day: showDate(from) }),
+      until !== '' && t('inForce.until', { day: showDate(until) }),
+    ]
+      .filter(Boolean)
+      .join(' ')
+}
