@@ -193,7 +193,7 @@ func (v *converter) dated(c *cell, from sheet.Cell, atEnd bool) (any, *RowError)
 	w, ok := d.read(from)
 	lacksYear := !ok && !atEnd && v.takesTitleYear(c, from)
 	if lacksYear {
-		w, ok = readDate(from.Text + "/" + v.table.titleYear())
+		w, ok = readDate(from.Text + "/" + v.table.titleYear(from.Text))
 	}
 	switch {
 	case !ok && atEnd:
@@ -237,11 +237,14 @@ func (v *converter) dated(c *cell, from sheet.Cell, atEnd bool) (any, *RowError)
 	return t.UnixMilli(), finding
 }
 
+const fullDate = `(\d\d?[/.-]\d\d?[/.-]20\d\d)`
+
 var (
 	dayAndMonth = lazyregexp.New(`^\d\d?/\d\d?$`)
 	namedYear   = lazyregexp.New(`\bnam:? (20\d\d)\b`) // in folded text
 	// namedPeriod finds a month or a quarter with its year. A document's number, such as 30/2020, is none.
 	namedPeriod = lazyregexp.New(`\b(?:thang|t|qu[yi])[ .:]*(?:\d\d?|iv|i{1,3}) ?[/.,–-] ?(20\d\d)\b`)
+	namedSpan   = lazyregexp.New(fullDate + ` ?(?:den(?: het)?(?: ngay)?:?|[–-]) ?` + fullDate)
 	yearOfTitle = cause{Doubtful, "title-year", "ô không ghi năm; đã lấy năm ghi ở đầu sổ",
 		"the cell has no year; the one in the list's title was taken"}
 )
@@ -254,20 +257,48 @@ func (v *converter) takesTitleYear(c *cell, from sheet.Cell) bool {
 		dayAndMonth.MatchString(from.Text)
 }
 
-// titleYear returns the year that the rows above the headings name, or "" if they name none or several.
-func (t *table) titleYear() string { return cmp.Or(t.onlyYear(namedYear), t.onlyYear(namedPeriod)) }
-
-func (t *table) onlyYear(named *lazyregexp.Regexp) (year string) {
+// textAbove returns the text of the rows above the headings.
+func (t *table) textAbove() string {
+	var lines []string
 	for _, row := range t.head {
-		if row.Number >= t.header.Number {
-			break
+		if row.Number < t.header.Number {
+			lines = append(lines, strings.Join(row.Filled(), " "))
 		}
-		for _, m := range named.FindAllStringSubmatch(schema.Fold(strings.Join(row.Filled(), " ")), -1) {
-			if year != "" && year != m[1] {
+	}
+	return strings.Join(lines, "\n")
+}
+
+// titleYear returns the year that the title gives a day such as 28/12, or "" if it gives none or several.
+func (t *table) titleYear(day string) string {
+	title := schema.Fold(t.textAbove())
+	return cmp.Or(yearInSpan(title, day), onlyYear(title, namedYear), onlyYear(title, namedPeriod))
+}
+
+// yearInSpan returns the only year in which a day lies between the two dates that a folded title names, or "".
+func yearInSpan(title, day string) (year string) {
+	m := namedSpan.FindStringSubmatch(title)
+	if m == nil {
+		return ""
+	}
+	from, hasFrom := dates.Read(m[1])
+	until, hasUntil := dates.Read(m[2])
+	for y := from.Year(); hasFrom && hasUntil && y <= until.Year(); y++ {
+		if at, ok := dates.Read(day + "/" + strconv.Itoa(y)); ok && !at.Before(from) && !at.After(until) {
+			if year != "" {
 				return ""
 			}
-			year = m[1]
+			year = strconv.Itoa(y)
 		}
+	}
+	return year
+}
+
+func onlyYear(title string, named *lazyregexp.Regexp) (year string) {
+	for _, m := range named.FindAllStringSubmatch(title, -1) {
+		if year != "" && year != m[1] {
+			return ""
+		}
+		year = m[1]
 	}
 	return year
 }

@@ -34,6 +34,10 @@ func TestDatesAroundTheNewYear(t *testing.T) {
 		{sample("deadline-in-the-old-year"), "28/12/2026; 4 deadline-early"},
 		{sample("year-in-a-months-title"), "28/12/2026; 4 title-year; 4 deadline-guess"},
 		{"Quý IV-2025" + head + "a;28/12;28/12/2025\n", "28/12/2025; 3 title-year"},
+		{"Từ ngày 15/12/2026 đến ngày 14/01/2027" + head + "a;28/12;\n", "28/12/2026; 3 title-year"},
+		{"Từ ngày 15/12/2025 đến ngày 14/01/2026" + head + "a;05/01;\n", "5/1/2026; 3 title-year"},
+		{"Từ ngày 15/12/2025 đến ngày 14/01/2027" + head + "a;28/12;\n", "3 not-a-date"},
+		{"Từ ngày 15/12/2026 đến ngày 14/01/2027" + head + "a;28/11;\n", "3 not-a-date"},
 		{"Theo Nghị định 10/2020" + head + "a;28/12;\n", "3 not-a-date"},
 		{head + "a;28/12/2026 15:00;28/12/2026\n", "28/12/2026 15:00"},
 	} {
