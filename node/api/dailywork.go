@@ -104,7 +104,7 @@ func (s *server) registerDailyWork() {
 	s.add(exports.Handlers{Workspace: s.ws, Acts: s.Acts, Stream: s.streamed}.Routes()...)
 	s.add(imports.Handlers{
 		Workspace: s.ws, Scopes: s.Scopes, FeeGuard: s.feeGuard, Spool: spool, Stream: s.streamed,
-		Unfiltered: s.Unfiltered, OlderMachines: s.OlderMachines,
+		Unfiltered: s.Unfiltered, Layouts: held, OlderMachines: s.OlderMachines,
 		CommandLine: route.Guard{Scheme: "control", Check: s.requireControl}, Importer: importerOf,
 		InEnglish: func(r *http.Request) bool { return tongueOf(r.Header.Get("Accept-Language")) == english },
 	}.Routes()...)

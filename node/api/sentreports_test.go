@@ -69,3 +69,36 @@ func TestSentReportNamesTheCellThatALaterPortalListChanges(t *testing.T) {
 	importList("25/11/2026 08:00")
 	wantNoLongerOverdue(t, b, report, func() { importList("02/12/2026 08:00") })
 }
+
+func TestAReportWaitsForAListUntilItsSourceIsEnded(t *testing.T) {
+	b, report := askedForOverdue(t)
+	b.after(7 * 24 * time.Hour)
+	list := []byte("Mã hồ sơ;Tên thủ tục;Người nộp;Ngày tiếp nhận;Tình trạng\n" +
+		"H01.23-261120-0001;Đăng ký khai sinh;Người Mẫu;20/11/2026 08:00;Đang xử lý\n")
+	request := fieldValues{"content": list, "apply": true, "system": "Một cửa tỉnh", "exported": "2026-11-25"}
+	b.ask("POST", "/api/v0/portal/import", request).is(200)
+	var page reports.ReportPage
+	b.ask("GET", report, nil).is(200).read(&page)
+	want := []reports.ReportShortSource{{Name: "Một cửa tỉnh", Until: "2026-11-25"}}
+	if !slices.Equal(page.ShortSources, want) {
+		t.Errorf("the report's short sources are %v, want %v", page.ShortSources, want)
+	}
+	var known struct {
+		Systems []struct {
+			ID         string
+			ExportFrom string `json:"export_from"`
+		}
+	}
+	b.ask("GET", "/api/v0/portal/systems", nil).is(200).read(&known)
+	if len(known.Systems) != 1 || known.Systems[0].ExportFrom != "2026-11-20" {
+		t.Fatalf("the systems are %+v, want one to export from 20 November", known.Systems)
+	}
+	path := "/api/v0/portal/systems/" + known.Systems[0].ID
+	b.ask("PUT", path, fieldValues{"name": " "}).is(422)
+	b.ask("PUT", path, fieldValues{"name": "Cũ", "until": "2036-01-01"}).is(422)
+	b.ask("PUT", path+"0", fieldValues{"name": "Cũ"}).is(404)
+	b.ask("PUT", path, fieldValues{"name": "Cũ", "ended": true}).is(200)
+	if short := b.ask("GET", report, nil).is(200).json["short_sources"]; short != nil {
+		t.Errorf("the report still waits for %v", short)
+	}
+}

@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"encoding/json"
 	"fmt"
+	"net/url"
 	"strings"
 	"testing"
 
@@ -44,6 +45,37 @@ func (b *tab) imported(collection, file string) (r importspart.ImportReport) {
 	b.o.t.Helper()
 	b.ask("POST", "/api/v0/collections/"+collection+"/import", strings.NewReader(file)).pieces(&r)
 	return r
+}
+
+func TestThePageReadsAFileAsTheLastOneWithItsHeadings(t *testing.T) {
+	b := newOffice(t, func(cfg *Config) { cfg.Scopes = []crdt.Scope{"c/03646"} }).signIn("lan")
+	const file = "Việc gì;Ở đâu\nĐèn hỏng;Chợ\n"
+	path := func(register, step, choices string) string {
+		return "/api/v0/collections/" + register + "/import" + step + "choices=" + url.QueryEscape(choices)
+	}
+	firstField := func(register, choices string) string {
+		var preview importspart.ImportPreview
+		b.ask("POST", path(register, "/look?", choices), strings.NewReader(file)).is(200).read(&preview)
+		return preview.Columns[0].Field + " by " + preview.Columns[0].By
+	}
+	const unchosen, chosen = `{"sheets": []}`, `{"sheets": [], "columns": {"A": "NoiDung", "B": "DiaDiem"}}`
+	b.ask("POST", path("petitions", "?dry=true&", chosen), strings.NewReader(file)).pieces(nil)
+	afterTrial := firstField("petitions", unchosen)
+	b.ask("POST", path("petitions", "?", chosen), strings.NewReader(file)).pieces(nil)
+	const remembered = "NoiDung by choice"
+	if got := firstField("petitions", unchosen); got != remembered {
+		t.Errorf("the next file's first column is %s", got)
+	}
+	for when, got := range map[string]string{
+		"after a trial":        afterTrial,
+		"in another register":  firstField("tasks", unchosen),
+		"for a program":        firstField("petitions", "{}"),
+		"after another choice": firstField("petitions", `{"sheets": [], "columns": {"B": "NoiDung"}}`),
+	} {
+		if got == remembered {
+			t.Errorf("%s, the column is read as it was remembered", when)
+		}
+	}
 }
 
 // awkward fills every field with what a spreadsheet would like to change.

@@ -4,11 +4,14 @@ import (
 	"cmp"
 	"context"
 	"fmt"
+	"slices"
+	"strings"
 
 	"golang.org/x/sync/errgroup"
 
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/internal/base/listrows"
+	"github.com/vungxa/vungxa/node/schema"
 	"github.com/vungxa/vungxa/node/sheet"
 )
 
@@ -113,6 +116,8 @@ type saver struct {
 	report   *Report
 	progress Progress
 	known    []Row // the numbers and keys of the rows that were found unchanged by their content
+
+	listed [Unchanged + 1]int // how many rows of each state the report's Taken has
 }
 
 // saveAll saves batches on the caller's goroutine, while produce converts the file's rows on another.
@@ -153,6 +158,27 @@ func (s *saver) foundNotes(notes []node.Text) error {
 	return nil
 }
 
+// noteTaken adds a row to the report's Taken, with its title before its other texts.
+func (s *saver) noteTaken(row Row, state State) {
+	const mostRows, mostTexts = 200, 4
+	if state > Unchanged || s.listed[state] == mostRows {
+		return
+	}
+	var texts []string
+	for _, c := range s.cells {
+		switch text, _ := row.Values[c.field.Name].(string); {
+		case text == "" || c.field.Type != schema.Text && c.field.Type != schema.Multiline:
+		case c.field.Name == s.Collection.TitleField:
+			texts = slices.Insert(texts, 0, text)
+		default:
+			texts = append(texts, text)
+		}
+	}
+	s.listed[state]++
+	cells := fmt.Sprintf("%.200s", strings.Join(texts[:min(len(texts), mostTexts)], " · "))
+	s.report.Taken = append(s.report.Taken, TakenRow{row.Number, state, Private{cells}})
+}
+
 func (s *saver) save(ctx context.Context, b batch) error {
 	outcomes, err := s.upsert(ctx, b.taken)
 	if err != nil {
@@ -167,6 +193,7 @@ func (s *saver) save(ctx context.Context, b batch) error {
 			if outcomes[0].State == Unchanged && isContentKey(j.Key) {
 				s.known = append(s.known, Row{Number: j.Number, Key: j.Key})
 			}
+			s.noteTaken(j.Row, outcomes[0].State)
 			concerns := s.concerned(j.Row, outcomes[0])
 			if outcomes[0].State == Held { // what is said of values that were taken does not apply
 				j.findings = nil

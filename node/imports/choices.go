@@ -117,7 +117,8 @@ type Preview struct {
 	Encoding string   // empty for a workbook
 	Sheets   []string // of a workbook
 	Sheet    string
-	Header   int // its row; 0 if there is none
+	Header   int    // its row; 0 if there is none
+	Title    string // the text above the headings
 	Columns  []Proposal
 	Lacking  []string // required fields that no column fills
 	Notes    []node.Text
@@ -134,6 +135,7 @@ func (j Job) Look() (*Preview, error) {
 		return nil, errors.Join(err, v.book.Close())
 	}
 	p := &Preview{Encoding: v.book.Encoding, Sheet: v.table.sheet.Name, Header: v.table.header.Number, Notes: v.notes()}
+	p.Title = v.table.textAbove()
 	for _, s := range v.book.Sheets {
 		p.Sheets = append(p.Sheets, s.Name)
 	}

@@ -43,6 +43,9 @@ type Report struct {
 	Unended bool
 	Notes   []node.Text // about the file as a whole
 
+	// Taken has the first rows that were created, changed and found unchanged, for showing what an import does.
+	Taken []TakenRow `json:"-"`
+
 	// Learned are the words whose meanings a person gave for this import. The caller remembers them: see [Memory].
 	Learned []Word
 
@@ -52,6 +55,13 @@ type Report struct {
 	Similar *SimilarRows `json:"-"`
 
 	collection string
+}
+
+// TakenRow is a row that a sink has accepted.
+type TakenRow struct {
+	Row   int
+	State State
+	Cells Private // its first texts
 }
 
 // Level is the severity of a finding, which decides whether its row is imported.

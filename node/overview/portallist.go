@@ -1,6 +1,7 @@
 package overview
 
 import (
+	"cmp"
 	"maps"
 	"slices"
 	"strings"
@@ -10,7 +11,7 @@ import (
 	"github.com/vungxa/vungxa/node/views/figures"
 )
 
-// portalListMS returns how far the portal's lists reach in the query's commune that is furthest behind. It returns 0
+// portalListMS returns how far the lists reach in the query's commune and source that are furthest behind. It returns 0
 // if none of them has imported a list, or if the figures count no dossiers.
 func (d *Desk) portalListMS(q figures.Query, ids []string) (int64, error) {
 	onPortal := func(count *schema.Figure) bool { return count.Counted.Collection.OfficialField != "" }
@@ -20,12 +21,14 @@ func (d *Desk) portalListMS(q figures.Query, ids []string) (int64, error) {
 	}) {
 		return 0, nil
 	}
-	latest, err := portallists.Latest(d.source)
+	systems, err := portallists.SystemsByScope(d.source)
 	byCommune := map[string]int64{}
-	for scope, ms := range latest {
-		if q.Scopes == nil || slices.Contains(q.Scopes, string(scope)) {
+	for scope, all := range systems {
+		all = slices.DeleteFunc(all, func(s portallists.System) bool { return s.Ended || s.UntilMS == 0 })
+		if len(all) > 0 && (q.Scopes == nil || slices.Contains(q.Scopes, string(scope))) {
+			behind := slices.MinFunc(all, func(a, b portallists.System) int { return cmp.Compare(a.UntilMS, b.UntilMS) })
 			commune := d.Pack.Successors.Communes.Successor(strings.TrimPrefix(string(scope), scopePrefix))
-			byCommune[commune] = max(byCommune[commune], ms)
+			byCommune[commune] = max(byCommune[commune], behind.UntilMS)
 		}
 	}
 	if err != nil || len(byCommune) == 0 {

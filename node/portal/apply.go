@@ -10,6 +10,7 @@ import (
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/imports"
+	"github.com/vungxa/vungxa/node/internal/base/fields"
 	"github.com/vungxa/vungxa/node/internal/base/naturalkey"
 	"github.com/vungxa/vungxa/node/internal/base/portallists"
 )
@@ -17,11 +18,13 @@ import (
 // rowsPerSave is how many rows of the largest size fit into one entry of the log.
 const rowsPerSave = 10
 
-// Choice says which values of a Line an officer takes.
+// Choice says which values of a Line an officer takes. That she leaves the others is remembered until they change.
 type Choice struct {
 	Row         int
 	ID, Version string // of the dossier, as the preview showed it
 	Fields      []string
+	// Same says that a row which names another person is the dossier's all the same. Taking a field says so too.
+	Same bool
 }
 
 // Apply updates the known dossiers and adds the missing ones. A line without a choice gets what is proposed, but is
@@ -45,24 +48,43 @@ func (p *Plan) Apply(ctx context.Context, choices []Choice, separate []int) (add
 	if err := p.noteSeparate(ctx, rows); err != nil {
 		return 0, updated, err
 	}
-	if rows, err = p.create(ctx, rows, false); err == nil {
-		err = sources.Save(ctx, p.by.Store, p.by.Officer, p.newAnswers()...)
+	if rows, err = p.create(ctx, rows, false); err != nil {
+		return len(rows), updated, err
 	}
-	if err == nil { // This precedes rememberWords, after which a repeated import wouldn't know the former meanings.
-		var recoded []string
-		recoded, err = p.applyMeanings(ctx, rows)
-		updated += len(slices.DeleteFunc(recoded, func(id string) bool { return changed[id] > 0 }))
-	}
+	// This precedes rememberWords, after which a repeated import wouldn't know the former meanings.
+	others, err := p.applyMeanings(ctx, rows)
 	if err == nil {
-		err = p.rememberWords(ctx)
+		var credited []string
+		credited, err = p.rememberRows(ctx, choices)
+		others = slices.Compact(slices.Sorted(slices.Values(append(others, credited...))))
 	}
+	updated += len(slices.DeleteFunc(others, func(id string) bool { return changed[id] > 0 }))
 	if err == nil {
-		err = p.noteLeftOut(ctx, rows, changed)
-	}
-	if err == nil && p.untilMS > 0 && p.Same+len(p.Lines)+len(rows) > 0 {
-		err = portallists.Note(ctx, p.by.Store, p.by.Officer, p.by.Machine, p.untilMS)
+		err = p.remember(ctx, rows, changed)
 	}
 	return len(rows), updated, err
+}
+
+// remember keeps the officer's answers about the whole list, what it left out, and last how far it reaches.
+func (p *Plan) remember(ctx context.Context, added []imports.Row, changed map[string]int) error {
+	if err := sources.Save(ctx, p.by.Store, p.by.Officer, p.newAnswers()...); err != nil {
+		return err
+	}
+	if err := p.rememberWords(ctx); err != nil {
+		return err
+	}
+	if err := p.noteLeftOut(ctx, added, changed); err != nil || len(p.ownRows()) == 0 {
+		return err
+	}
+	layout := p.layouts.After(p.Preview, p.list.job.Choices)
+	layout.System, layout.Dates = p.System.ID, p.Dates
+	if err := p.layouts.Remember(ctx, p.by.Store, p.by.Officer, p.Preview, layout); err != nil {
+		return err
+	}
+	if err := p.rememberReach(ctx); err != nil || p.untilMS == 0 || p.Same+len(p.Lines)+len(added) == 0 {
+		return err
+	}
+	return portallists.Note(ctx, p.by.Store, p.by.Officer, p.by.Machine, p.untilMS)
 }
 
 // update saves what is taken of the lines, and returns the changed dossiers' rows by ID. A row of which anything is
@@ -158,20 +180,20 @@ func (p *Plan) guardUpdates() func(string, []engine.Row) error {
 
 // chosen returns the values to take from a line, and whether an officer has worked on them or on the status here.
 func (p *Plan) chosen(line Line, choices []Choice) (values map[string]any, byHand bool) {
-	c, id, typed := p.list.c, line.Record.ID.String(), p.byHand[line.Record.ID]
-	i := slices.IndexFunc(choices, func(choice Choice) bool { return choice.Row == line.Row && choice.ID == id })
+	c, typed := p.list.c, p.byHand[line.Record.ID]
+	choice, isChosen := choiceFor(line, choices)
 	values, byHand = map[string]any{}, slices.Contains(typed, c.StatusField)
 	for _, change := range line.Changes {
-		if i < 0 && !change.Take || i >= 0 && !slices.Contains(choices[i].Fields, change.Field) {
+		if !isChosen && !change.Take || isChosen && !slices.Contains(choice.Fields, change.Field) {
 			continue
 		}
-		if !change.Take && choices[i].Version != line.Record.Version {
+		if !change.Take && choice.Version != line.Record.Version {
 			p.reject(line.Row, changedMeanwhile)
 			return nil, false
 		}
 		values[change.Field], byHand = change.Theirs, byHand || slices.Contains(typed, change.Field)
 	}
-	if line.By != ByCode && (i < 0 || values[c.OfficialField] == nil) {
+	if line.By != ByCode && (!isChosen || values[c.OfficialField] == nil) {
 		return nil, false
 	}
 	return values, byHand
@@ -182,7 +204,10 @@ func (p *Plan) chosen(line Line, choices []Choice) (values map[string]any, byHan
 func (p *Plan) create(ctx context.Context, rows []imports.Row, dry bool) ([]imports.Row, error) {
 	var fit []imports.Row
 	for _, row := range rows {
-		switch row.Values, row.Defaults = p.newValues(row), nil; {
+		row.Values, row.Defaults = p.newValues(row), nil
+		entries, _ := p.listingsAfter(row, nil)
+		maps.Copy(row.Values, fields.Values(systemField.Set(p.System.ID), listingsField.Set(entries)))
+		switch {
 		case row.Values[p.list.c.Clock.Procedure] == nil:
 			p.reject(row.Number, noProcedure)
 		case row.Values[p.list.c.Person.Name] == nil:

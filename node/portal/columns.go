@@ -6,6 +6,7 @@ import (
 
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/imports"
+	"github.com/vungxa/vungxa/node/internal/office/layouts"
 	"github.com/vungxa/vungxa/node/schema"
 	"github.com/vungxa/vungxa/node/sheet"
 )
@@ -19,10 +20,10 @@ const (
 )
 
 // listFields are those that a list may fill. The portal has collected the fee, which must stay out of the office's
-// cash, and its officers' names are no accounts here.
+// cash.
 var listFields = []string{
 	"MaHoSo", unitField, "MaTTHC", procedureName, sectorField, channelField, "ChuHoSo", "MaDoiTuong", "SoDienThoai",
-	"DiaChi", "NgayTiepNhan", "NgayHenTra", "NgayKetThucXuLy", "NgayTra", "TrangThaiHoSo",
+	"DiaChi", "NgayTiepNhan", "NgayHenTra", "NgayKetThucXuLy", "NgayTra", "TrangThaiHoSo", officerField,
 }
 
 // preferred settles which of several columns fills a field, the best heading first. Unlike an office's own list, the
@@ -63,10 +64,11 @@ func (p *comparing) revise(columns []imports.Proposal) {
 		prefer(columns, field, headings)
 	}
 	for i, c := range columns {
-		if !slices.Contains(listFields, c.Field) || p.isRiskyGuess(c) && p.job.Choices.Sheets == nil {
-			if c.By == imports.ByName {
-				p.barred = append(p.barred, c.Letter)
-			}
+		if c.Field == officerField { // Only a person can say whether it names who did the work.
+			p.officerColumns = append(p.officerColumns, c.Letter)
+		}
+		if !slices.Contains(listFields, c.Field) || c.Field == officerField ||
+			p.isRiskyGuess(c) && p.job.Choices.Sheets == nil {
 			columns[i].Field, columns[i].By = "", ""
 		}
 	}
@@ -105,48 +107,35 @@ func hasCodes(c imports.Proposal) bool {
 	})
 }
 
-// preview shows how the list was read, names the columns that weren't, and asks about those that reports depend on.
+// preview shows how the list was read, and names the columns that weren't and the fields that reports then lack.
 func (p *Plan) preview() (err error) {
 	if p.Preview, err = p.list.job.Look(); err != nil {
 		return err
 	}
 	c, columns := p.list.c, p.Preview.Columns
 	needed := []string{c.KPI.Received, c.KPI.Due, c.KPI.Resolved, c.StatusField, channelField}
-	var unread, unknown []string
-	var questions []node.Text
+	var unread []string
 	for _, column := range columns {
 		if column.IsUnread() {
 			unread = append(unread, column.Heading)
-			if !slices.Contains(p.list.barred, column.Letter) || columnOf(columns, c.StatusField) < 0 {
-				unknown = append(unknown, column.Heading)
-			}
 			if column.Letter == "+1" { // These are the groups' headings.
 				needed = append(needed, sectorField)
 			}
 		}
-		if f, ok := c.Field(column.Field); ok && p.list.isRiskyGuess(column) {
-			questions = append(questions, node.Textf("máy đoán cột “%s” là “%s”; nếu sai, hãy chọn lại ở bảng các cột",
-				"the column “%s” is guessed to be “%s”; if it isn't, choose its field below", column.Heading, f.Label))
+		if p.list.isRiskyGuess(column) {
+			p.Guessed = append(p.Guessed, column.Letter)
 		}
 	}
 	for _, name := range needed {
-		switch f, ok := c.Field(name); {
-		case !ok || unread == nil || columnOf(columns, name) >= 0:
-		case unknown != nil && p.list.report.Layout != nil:
-			questions = append(questions, node.Textf(
-				"chưa có cột nào cho “%s”; nếu nó nằm trong các cột chưa đọc (%s), hãy chọn ở bảng các cột",
-				"no column was found for “%s”; if it is among the unread ones (%s), choose its field below",
-				f.Label, strings.Join(unknown, "; ")))
-		default:
-			p.Preview.Lacking = append(p.Preview.Lacking, f.Name)
+		if _, ok := c.Field(name); ok && unread != nil && columnOf(columns, name) < 0 {
+			p.Preview.Lacking = append(p.Preview.Lacking, name)
 		}
 	}
 	if unread != nil {
 		p.Notes = append(p.Notes,
 			node.Textf("Các cột không được đọc: %s.", "Columns that aren't read: %s.", strings.Join(unread, "; ")))
 	}
-	if p.Preview.Layout = p.list.report.Layout; p.Preview.Layout != nil {
-		p.Preview.Layout.Questions = append(p.Preview.Layout.Questions, questions...)
-	}
+	_, p.Familiar = p.layouts.ByID[layouts.ID(p.Preview)]
+	p.Preview.Layout, p.Dates = p.list.report.Layout, p.list.job.Choices.Dates
 	return nil
 }

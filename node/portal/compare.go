@@ -8,6 +8,7 @@ import (
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/imports"
 	"github.com/vungxa/vungxa/node/internal/base/fields"
+	"github.com/vungxa/vungxa/node/internal/office/layouts"
 	"github.com/vungxa/vungxa/node/reception"
 	"github.com/vungxa/vungxa/node/schema"
 )
@@ -15,7 +16,7 @@ import (
 // Compare reads a list that the official system exported, and compares it with the office's dossiers. If the file can't
 // be read, the error says why.
 func Compare(ctx context.Context, d *reception.Desk, content []byte) (*Comparison, error) {
-	p, err := read(ctx, d, content, imports.Choices{})
+	p, err := read(ctx, d, content, imports.Choices{}, layouts.Known{})
 	if err != nil {
 		return nil, err
 	}
@@ -46,13 +47,25 @@ type comparing struct {
 	units  map[int]string // each row's receiving unit, by its number
 	words  map[int]string // each row's status as it is written, likewise
 	shared []match        // the rows and dossiers that have the same code and person
-	barred []string       // the letters of the columns that were recognised, but may not be read
 	stored []storedWord
 	report *imports.Report
+
+	places         map[int]int    // in all, by a row's number
+	holders        map[int]string // each row's officer as she is written, by its number
+	officerColumns []string       // the letters of the columns whose headings may mean that officer
 
 	// These are nil in a mere comparison.
 	followsLists func(*engine.View) bool
 	byHand       map[crdt.RecordID][]string
+	forget       []string // see Importer.Forget
+}
+
+// row returns the row with a number, as far as it could be read.
+func (p *comparing) row(number int) imports.Row {
+	if i, ok := p.places[number]; ok {
+		return p.all[i]
+	}
+	return imports.Row{Number: number}
 }
 
 // matchCodes compares each row with the dossiers that have its code, and returns the rows that have none.
@@ -69,7 +82,7 @@ func (p *comparing) matchCodes(ctx context.Context) (open []imports.Row, _ error
 			open = append(open, row)
 		}
 		for _, v := range found {
-			if p.namesAnother(row.Values, v) {
+			if p.namesAnother(row, v) && !slices.Contains(p.answersOf(row.Key, v), p.personKey(row)) {
 				p.add(row, v, ByCode, OtherPerson, nil)
 				continue
 			}

@@ -23,9 +23,17 @@ func (p *comparing) unread() []imports.Row {
 
 // noteLeftOut records which of the commune's rows the reports lack after this import, and which they no longer do.
 func (p *Plan) noteLeftOut(ctx context.Context, added []imports.Row, changed map[string]int) error {
-	isLeft, here := p.leftOut(added, changed)
-	kpi, codeless := p.list.c.KPI, map[string]int{}
-	list := portallists.List{IsOlder: p.mayBeOlder, Receipts: map[string]bool{}}
+	if err := portallists.NoteSkipped(ctx, p.by.Store, p.by.Officer, p.skips); err != nil {
+		return err
+	}
+	list, _ := p.accountFor(p.leftOut(added, changed))
+	return portallists.NoteRows(ctx, p.by.Store, p.by.Officer, list)
+}
+
+// accountFor says what became of the list's rows, given what leftOut returns. keys are their codes, by number.
+func (p *Plan) accountFor(isLeft, here map[int]bool) (list portallists.List, keys map[int]string) {
+	kpi, codeless, keys := p.list.c.KPI, map[string]int{}, map[int]string{}
+	list = portallists.List{IsOlder: p.mayBeOlder, Receipts: map[string]bool{}}
 	var firstMS, lastMS int64
 	for _, row := range p.list.all {
 		receivedMS := fields.Number(kpi.Received).Get(row.Values)
@@ -61,11 +69,11 @@ func (p *Plan) noteLeftOut(ctx context.Context, added []imports.Row, changed map
 		case isUnticked && !known && p.mayBeUnavailable(row):
 			r.IsSettled = true
 		}
-		if !p.hidden[row.Key] {
-			list.Rows = append(list.Rows, r)
+		if r.IsSettled = r.IsSettled || p.skipped[row.Number]; !p.hidden[row.Key] {
+			list.Rows, keys[row.Number] = append(list.Rows, r), r.Code
 		}
 	}
-	return portallists.NoteRows(ctx, p.by.Store, p.by.Officer, list)
+	return list, keys
 }
 
 // receipt returns the minute at which a row was received, or "".
@@ -92,7 +100,8 @@ func (p *Plan) leftOut(added []imports.Row, changed map[string]int) (isLeft, sav
 	for _, line := range p.Lines {
 		// A row that differs only in its person adds nothing to the reports, and would otherwise never be settled.
 		isOfWork := func(c Change) bool { return c.Field != person.Name && c.Field != person.Number }
-		isLeft[line.Row] = !line.IsCertain() && !saved[line.Row] && slices.ContainsFunc(line.Changes, isOfWork)
+		isLeft[line.Row] = !line.IsCertain() && !saved[line.Row] && !p.confirmed[line.Row] &&
+			slices.ContainsFunc(line.Changes, isOfWork)
 	}
 	for _, m := range p.list.shared { // Another person's dossier may have the code too.
 		isLeft[m.row.Number] = false

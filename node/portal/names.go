@@ -41,17 +41,24 @@ type meaning struct {
 // follower is a dossier that a list made, and whose procedure follows the meaning of its written name.
 type follower struct{ key, name, code string }
 
+// remembered returns the stored meanings of a field's words, by the key of each word.
+func (p *comparing) remembered(field string, keyOf func(string) string) map[string]meaning {
+	all := map[string]meaning{}
+	for _, w := range p.job.Remembered {
+		if w.Collection == p.c.ID && w.Field == field {
+			m := all[keyOf(w.Text)]
+			m.answered = m.words == nil || m.answered && m.code == w.Meaning
+			m.words, m.code = append(m.words, w), w.Meaning
+			all[keyOf(w.Text)] = m
+		}
+	}
+	return all
+}
+
 // readMeanings reads the remembered meanings, and lets the officer's answers overrule them. A meaning in turn
 // overrules the procedure that the reader has found for the name in the catalogue.
 func (p *Plan) readMeanings() error {
-	for _, w := range p.list.job.Remembered {
-		if w.Collection == p.list.c.ID && w.Field == procedureName {
-			m := p.meanings[plain(w.Text)]
-			m.answered = m.words == nil || m.answered && m.code == w.Meaning
-			m.words, m.code = append(m.words, w), w.Meaning
-			p.meanings[plain(w.Text)] = m
-		}
-	}
+	p.meanings = p.list.remembered(procedureName, plain)
 	for _, text := range slices.Sorted(maps.Keys(p.by.Procedures)) {
 		code, m := p.by.Procedures[text], p.meanings[plain(text)]
 		if known, err := p.by.Desk.Procedure(code); err != nil {

@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/imports"
 	"github.com/vungxa/vungxa/node/internal/base/fields"
 	"github.com/vungxa/vungxa/node/internal/base/names"
 	"github.com/vungxa/vungxa/node/internal/base/naturalkey"
@@ -14,7 +15,8 @@ import (
 
 // namesAnother reports whether a row seems to be about another person than the dossier with its code. One of the two
 // may have a mistyped code.
-func (p *comparing) namesAnother(row map[string]any, v *engine.View) bool {
+func (p *comparing) namesAnother(listed imports.Row, v *engine.View) bool {
+	row := listed.Values
 	name, number := fields.Text(p.c.Person.Name), fields.Text(p.c.Person.Number)
 	theirs, ours := name.Get(row), name.Get(v.Values)
 	if theirs == "" || ours == "" || names.Same(theirs, ours) {
@@ -26,7 +28,10 @@ func (p *comparing) namesAnother(row map[string]any, v *engine.View) bool {
 	}
 	// The portal goes on listing a name that an officer has corrected here.
 	wasRenamed := naturalkey.DossierOf(p.c, v.Values).FromList && slices.Contains(p.byHand[v.ID], p.c.Person.Name)
-	return !isSmallCorrection(theirs, ours) && !(wasRenamed && p.sameDay(row, v.Values) == yes)
+	if wasRenamed && p.sameDay(row, v.Values) == yes {
+		return false
+	}
+	return !isSmallCorrection(theirs, ours) || p.agreeOnProcedure(listed, v) == no
 }
 
 // isSmallCorrection reports whether two names differ only by a remark in brackets, one slip of typing, or a middle name

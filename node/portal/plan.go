@@ -5,6 +5,7 @@ import (
 	"context"
 	"maps"
 	"slices"
+	"strings"
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node"
@@ -12,9 +13,14 @@ import (
 	"github.com/vungxa/vungxa/node/imports"
 	"github.com/vungxa/vungxa/node/internal/base/fields"
 	"github.com/vungxa/vungxa/node/internal/base/naturalkey"
+	"github.com/vungxa/vungxa/node/internal/base/portallists"
+	"github.com/vungxa/vungxa/node/internal/office/layouts"
 	"github.com/vungxa/vungxa/node/reception"
 	"github.com/vungxa/vungxa/node/schema"
 )
+
+// importerName keeps the layouts of official lists apart from those of the ordinary import of dossiers.
+const importerName = ":portal"
 
 // Store holds all of an office's records, whoever may see them. The engine implements it.
 type Store interface {
@@ -35,6 +41,17 @@ type Importer struct {
 	Choices imports.Choices
 	// Procedures are her answers about written names: the code that each means, or "" for none of the catalogue's.
 	Procedures map[string]string
+	// Officers are her answers about the officers' names: the sign-in name that each means, or "" for nobody here.
+	Officers map[string]string
+	// System is the name of the official system that the list is from, and Exported the day of its export, such as
+	// 2026-12-31. Where they are empty, the plan proposes them.
+	System, Exported string
+	// Skip has the numbers of the rows that aren't to be imported, from this list or a later one.
+	Skip []int
+	// Gone has the codes of the Lacking dossiers that the system no longer has.
+	Gone []string
+	// Forget has the codes of the dossiers, and the keys of the skipped rows, whose answers she takes back.
+	Forget []string
 	// Sees reports whether she may see a dossier.
 	Sees func(values map[string]any) bool
 	// Save changes a dossier by the rules of its page.
@@ -60,6 +77,26 @@ type Plan struct {
 	// Names are the written names that the catalogue lacks, in this list and in those before it.
 	Names []Name
 
+	Familiar bool          // a list with these headings has been imported
+	Dates    imports.Order // as it was chosen for the layout, or ""
+	Guessed  []string      // the letters of the columns whose fields a person should confirm
+	Kept     []Line        // the differences that an officer has left as they are
+	Skipped  []SkippedRow
+	Agreeing []Missing // the rows that Same counts
+
+	// OfficerColumn is the letter of a column that may name who did the work, if nobody has said whether it does.
+	OfficerColumn string
+	Officers      []OfficerName
+	Credited      []Missing // the rows whose known dossier gets another officer
+
+	System       System
+	NewSystem    bool
+	OtherSystems int    // how many others the office has
+	Exported     string // the list's day, or "" if nothing tells it
+	Lacking      []Lacking
+	// NewFrom and NewUntil are the first and the last day of receipt among the Missing rows.
+	NewFrom, NewUntil string
+
 	by         Importer
 	list       *comparing
 	held       dossiers
@@ -73,11 +110,28 @@ type Plan struct {
 
 	meanings  map[string]meaning // by a written name's plain words
 	followers []follower
+
+	layouts   layouts.Known
+	skipped   map[int]bool      // by a row's number
+	skips     map[string]string // what changes of portallists.Skipped
+	confirmed map[int]bool      // the rows that she has said are their dossiers'
+
+	officers        map[string]meaning // by writtenKey
+	relisted        []engine.Held
+	forgetsListings bool // the layout's column of officers is no longer read
+
+	systems       []portallists.System
+	exportedMS    int64
+	movesDossiers bool // she has given the list to another system than was proposed
 }
 
 // Plan reads a list and writes nothing. ours has the officer's answers on whether a Source is the commune's.
 func (im Importer) Plan(ctx context.Context, content []byte, ours map[string]bool) (*Plan, error) {
-	list, err := read(ctx, im.Desk, content, im.Choices)
+	known, err := layouts.Read(im.Store, importerName)
+	if err != nil {
+		return nil, err
+	}
+	list, err := read(ctx, im.Desk, content, im.Choices, known)
 	if err != nil {
 		return nil, err
 	}
@@ -86,15 +140,18 @@ func (im Importer) Plan(ctx context.Context, content []byte, ours map[string]boo
 		Remarks: list.report.Remarks, Notes: list.report.Notes, by: im, list: list,
 		byHand: map[crdt.RecordID][]string{}, procedures: map[string]string{}, unknown: map[int]bool{},
 		refused: map[int]bool{}, hidden: map[string]bool{}, Fields: slices.Clone(listFields),
-		meanings: map[string]meaning{},
+		layouts: known, skipped: map[int]bool{}, skips: map[string]string{}, confirmed: map[int]bool{},
 	}
-	if err := cmp.Or(p.preview(), p.readMeanings()); err != nil {
+	if err := p.preview(); err != nil {
+		return nil, err
+	}
+	if err := cmp.Or(p.readMeanings(), p.readOfficers()); err != nil {
 		return nil, err
 	}
 	if p.held, err = p.readDossiers(); err != nil {
 		return nil, err
 	}
-	list.followsLists, list.byHand = p.followsLists, p.byHand
+	list.followsLists, list.byHand, list.forget = p.followsLists, p.byHand, im.Forget
 	open, err := list.matchCodes(ctx)
 	if err != nil {
 		return nil, err
@@ -116,10 +173,20 @@ func (im Importer) Plan(ctx context.Context, content []byte, ours map[string]boo
 		}
 	}
 	slices.SortStableFunc(p.Faults, func(a, b imports.RowError) int { return a.Row - b.Row })
-	if err := p.compareAge(); err != nil {
+	if err := cmp.Or(p.holdSkipped(), p.compareAge(), p.findReach()); err != nil {
 		return nil, err
 	}
+	p.holdKept()
+	p.listOfficers()
+	p.reviewLines()
+	return p, p.listNames()
+}
+
+// reviewLines points out the doubtful dates and deadlines of the lines, and sums the other rows up.
+func (p *Plan) reviewLines() {
+	differs := map[int]bool{}
 	for _, line := range p.Lines {
+		differs[line.Row] = true
 		after := maps.Clone(line.Record.Values)
 		for _, change := range line.Changes {
 			if change.Take || !line.IsCertain() && slices.Contains(line.Safe, change.Field) {
@@ -129,7 +196,16 @@ func (im Importer) Plan(ctx context.Context, content []byte, ours map[string]boo
 		p.checkDates(line.Row, line.Record.Values, after)
 	}
 	p.noteDeadlines()
-	return p, p.listNames()
+	for _, m := range p.Missing {
+		if day, _, _ := strings.Cut(p.list.receipt(p.list.row(m.Row)), " "); day != "" {
+			p.NewFrom, p.NewUntil = min(cmp.Or(p.NewFrom, day), day), max(p.NewUntil, day)
+		}
+	}
+	for _, m := range p.list.shared {
+		if !differs[m.row.Number] {
+			p.Agreeing = append(p.Agreeing, p.list.missing(m.row))
+		}
+	}
 }
 
 // checkDates points out the doubts that a row would add to a dossier.
@@ -158,9 +234,10 @@ func (p *Plan) doubtsAboutDates(values map[string]any) (doubts []node.Text) {
 	return doubts
 }
 
-// dossiers describes all that the office has ever p.held.
+// dossiers describes all that the office has ever held.
 type dossiers struct {
 	exists  map[string]bool // by official code; false if the dossier was deleted
+	coded   []coded         // those with such a code that aren't deleted
 	waiting []*engine.View  // those without a code that a row can be linked to
 	// unavailable are the others without a code, by their person's keys or, once those are erased, their procedure.
 	unavailable map[string][]*engine.View
@@ -171,6 +248,11 @@ func (p *Plan) readDossiers() (dossiers, error) {
 	err := p.by.Store.EachHeld(c, "", func(h engine.Held) {
 		p.byHand[h.ID] = h.ByHand
 		p.noteFollower(h)
+		p.noteRelisted(h)
+		if d := codedOf(c, h.ID, h.Values); d.code != "" && !h.Deleted {
+			d.hidden = d.open && !p.by.Sees(h.Values)
+			all.coded = append(all.coded, d)
+		}
 		name, procedure := plain(p.list.asked(h.Values)), fields.Text(c.Clock.Procedure).Get(h.Values)
 		switch other, seen := p.procedures[name]; {
 		case procedure == unlisted:
@@ -301,3 +383,6 @@ var (
 		EN: "the dossier has changed since the preview; look at it again",
 	}
 )
+
+// AwaitsWord reports whether a row was rejected only because nobody has explained its status.
+func AwaitsWord(fault imports.RowError) bool { return fault.Reason == noStatus }

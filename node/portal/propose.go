@@ -96,14 +96,7 @@ func (p *comparing) mayMean(row imports.Row, v *engine.View) (match, bool) {
 			return m, false // two people of one name
 		}
 	}
-	procedure, day := p.sameProcedure(row.Values, v.Values), p.sameDay(row.Values, v.Values)
-	if procedure == no && row.Defaults != nil { // The catalogue knows the row's procedure under another name.
-		procedure = p.sameProcedure(row.Defaults, v.Values)
-	}
-	code := cmp.Or(row.Values[p.c.Clock.Procedure], row.Defaults[p.c.Clock.Procedure])
-	if procedure == no && (code == nil || code == unlisted) { // An unknown name may be another wording of ours.
-		procedure = perhaps
-	}
+	procedure, day := p.agreeOnProcedure(row, v), p.sameDay(row.Values, v.Values)
 	if procedure == no || day == no {
 		return m, false
 	}
@@ -117,6 +110,19 @@ func (p *comparing) mayMean(row imports.Row, v *engine.View) (match, bool) {
 		m.doubt = NameOnly
 	}
 	return m, true
+}
+
+// agreeOnProcedure returns how surely a row and a dossier are for one procedure, however the row words it.
+func (p *comparing) agreeOnProcedure(row imports.Row, v *engine.View) answer {
+	procedure := p.sameProcedure(row.Values, v.Values)
+	if procedure == no && row.Defaults != nil { // The catalogue knows the row's procedure under another name.
+		procedure = p.sameProcedure(row.Defaults, v.Values)
+	}
+	code := cmp.Or(row.Values[p.c.Clock.Procedure], row.Defaults[p.c.Clock.Procedure])
+	if procedure == no && (code == nil || code == unlisted) { // An unknown name may be another wording of ours.
+		return perhaps
+	}
+	return procedure
 }
 
 // answer is how certain it is that two values agree.

@@ -3,6 +3,7 @@ package portal
 import (
 	"cmp"
 	"context"
+	"fmt"
 	"slices"
 	"strings"
 
@@ -11,6 +12,7 @@ import (
 	"github.com/vungxa/vungxa/node/imports"
 	"github.com/vungxa/vungxa/node/internal/base/fields"
 	"github.com/vungxa/vungxa/node/internal/base/naturalkey"
+	"github.com/vungxa/vungxa/node/internal/office/layouts"
 	"github.com/vungxa/vungxa/node/procedures"
 	"github.com/vungxa/vungxa/node/reception"
 	"github.com/vungxa/vungxa/node/schema"
@@ -25,7 +27,9 @@ const maxCells = 400_000
 var codeBeforeName = lazyregexp.New(`^[\[(]?(\d\.\d{6})[.\w]*[\s\pZ\])_:–-]+(\pL)`)
 
 // read converts a list's rows. The import leaves out those that repeat an earlier row's code.
-func read(ctx context.Context, d *reception.Desk, content []byte, chosen imports.Choices) (*comparing, error) {
+func read(
+	ctx context.Context, d *reception.Desk, content []byte, chosen imports.Choices, known layouts.Known,
+) (*comparing, error) {
 	c, ok := d.Pack().Collection(submit.Collection)
 	if !ok || !naturalkey.HasLists(c) {
 		return nil, node.Errorf(node.NotFound, "Mẫu của văn phòng không có hồ sơ.", "the office's pack has no dossiers")
@@ -34,7 +38,10 @@ func read(ctx context.Context, d *reception.Desk, content []byte, chosen imports
 	if err != nil {
 		return nil, err
 	}
-	p := &comparing{desk: d, c: c, out: &Comparison{}, units: map[int]string{}, words: map[int]string{}}
+	p := &comparing{
+		desk: d, c: c, out: &Comparison{}, units: map[int]string{}, words: map[int]string{},
+		places: map[int]int{}, holders: map[int]string{},
+	}
 	p.job = imports.Job{
 		File: sheet.Bytes(content), Collection: c, CodeLists: d.Pack().CodeLists, Now: d.Now().In(d.Pack().Zone()),
 		Choices: chosen, Sparse: true, MaxCells: maxCells, Revise: p.revise, Read: p.noteRow,
@@ -47,11 +54,15 @@ func read(ctx context.Context, d *reception.Desk, content []byte, chosen imports
 			procedureName: func(text string) string {
 				return p.shortened(procedureName)(codeBeforeName.ReplaceAllString(text, "$2"))
 			},
-			sectorField: p.shortened(sectorField),
-			unitField:   func(string) string { return "" }, // It only tells whose row this is.
+			sectorField:  p.shortened(sectorField),
+			unitField:    func(string) string { return "" }, // It only tells whose row this is.
+			officerField: func(string) string { return "" },
 		},
 	}
 	if err := cmp.Or(checkChoices(chosen), p.recallWords()); err != nil {
+		return nil, err
+	}
+	if err := known.Recall(&p.job); err != nil {
 		return nil, err
 	}
 	if p.report, err = p.job.Run(ctx, p); err != nil {
@@ -68,6 +79,7 @@ func read(ctx context.Context, d *reception.Desk, content []byte, chosen imports
 
 func (p *comparing) noteRow(row imports.Row, texts map[string]string) {
 	row.Key = cmp.Or(row.Key, schema.TypedOfficialCode(texts[p.c.CodeField]))
+	p.places[row.Number], p.holders[row.Number] = len(p.all), fmt.Sprintf("%.100s", texts[officerField])
 	p.all, p.units[row.Number] = append(p.all, row), texts[unitField]
 	if m := codeBeforeName.FindStringSubmatch(texts[procedureName]); m != nil && texts[p.c.Clock.Procedure] == "" {
 		row.Values[p.c.Clock.Procedure] = m[1]

@@ -97,7 +97,7 @@ func TestNoChannelIsStoredThatTheListDoesNotGive(t *testing.T) {
 	m.apply(m.read("Hình thức nộp,"+columns+"Ki-ốt,"+mai+"\n"), nil)
 	testkit.Equal(t, "channels", m.column("KenhThucHien"), "[<nil> <nil>]")
 	m.Choices.Sheets = listrows.Choices{}
-	testkit.Equal(t, "questions on the page", len(m.read(returnedBy).Preview.Layout.Questions), 1)
+	testkit.Equal(t, "questions on the page", m.read(returnedBy).Guessed, "[A]")
 	m.Choices.Columns = map[string]string{"A": "Phi"}
 	_, err := m.Plan(t.Context(), []byte(returnedBy), nil)
 	testkit.Equal(t, "choosing the fee", node.CodeOf(err), node.Invalid)

@@ -10,9 +10,10 @@ import (
 	"github.com/vungxa/vungxa/node/imports"
 	"github.com/vungxa/vungxa/node/internal/base/communes"
 	"github.com/vungxa/vungxa/node/internal/base/fields"
+	"github.com/vungxa/vungxa/node/internal/base/portallists"
 )
 
-const keeper = "portal"
+const keeper = portallists.Keeper
 
 // sources holds the officers' answers on whose rows are the commune's. A record's key is its name.
 var sources = fields.Declare[struct {
@@ -26,13 +27,14 @@ type Source struct {
 	Name string // the first part of its codes, and the receiving unit if the list names one
 	Rows int
 	Ours bool
+	// Answered reports whether an officer has said whose it is, now or before.
+	Answered bool
 
 	unsaved bool // Ours has to be remembered
 }
 
 func (p *Plan) sourceOf(row imports.Row) string {
-	agency, _, _ := strings.Cut(row.Key, "-")
-	return strings.TrimSpace(fmt.Sprintf("%.32s %.60s", agency, p.list.units[row.Number]))
+	return strings.TrimSpace(fmt.Sprintf("%.32s %.60s", agencyOf(row.Key), p.list.units[row.Number]))
 }
 
 // ofCommune lists the rows' sources, and returns the rows of the commune's own. Where nobody has answered, a source is
@@ -73,7 +75,7 @@ func (p *Plan) ofCommune(rows []imports.Row, answers map[string]bool) ([]imports
 			last, known := stored[name]
 			_, answered := answers[name]
 			unsaved := ours != last || answered && !known
-			found[name], p.Sources = len(p.Sources), append(p.Sources, Source{name, 0, ours, unsaved})
+			found[name], p.Sources = len(p.Sources), append(p.Sources, Source{name, 0, ours, known || answered, unsaved})
 		}
 		source := &p.Sources[found[name]]
 		if source.Rows++; source.Ours && i < readable {

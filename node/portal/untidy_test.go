@@ -2,6 +2,7 @@ package portal_test
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 	"testing"
 
@@ -75,7 +76,7 @@ func TestAGroupsHeadingIsOfferedAsAColumn(t *testing.T) {
 		strings.Replace(others, "\n", "\n2,", 1)
 	m.Choices.Sheets = listrows.Choices{}
 	p := m.read(fmt.Sprintf(list, "Lĩnh vực đất đai"))
-	testkit.Equal(t, "it is asked about", strings.Contains(fmt.Sprint(p.Preview.Layout.Questions), "theo đề mục"), true)
+	testkit.Equal(t, "it is asked about", slices.Contains(p.Preview.Lacking, "MaLinhVuc"), true)
 	m.apply(p, nil)
 	m.Choices.Columns = map[string]string{"+1": "MaLinhVuc"}
 	m.apply(m.read(fmt.Sprintf(list, "Lĩnh vực đất đai")), nil)
@@ -107,7 +108,7 @@ func TestAnUnknownColumnIsAskedAboutWhileReportsLackOne(t *testing.T) {
 	m, _, _ := newMachines(t)
 	m.Choices.Sheets = listrows.Choices{}
 	list := "Mã hồ sơ,Chủ hồ sơ,Thủ tục,Ngày nhận,Bước hiện tại,Lệ phí\n" + mau + "Treo,30000\n"
-	testkit.Equal(t, "it is asked", strings.Contains(fmt.Sprint(m.read(list).Preview.Layout.Questions), "Bước"), true)
+	testkit.Equal(t, "it is asked", slices.Contains(m.read(list).Preview.Lacking, "TrangThaiHoSo"), true)
 	m.Choices.Columns = map[string]string{"E": "TrangThaiHoSo"}
-	testkit.Equal(t, "questions once it is chosen", m.read(list).Preview.Layout.Questions, "[]")
+	testkit.Equal(t, "once it is chosen", slices.Contains(m.read(list).Preview.Lacking, "TrangThaiHoSo"), false)
 }

@@ -73,7 +73,7 @@ func (p *Plan) rememberWords(ctx context.Context) error {
 			return err
 		}
 	}
-	learned := slices.Concat(p.list.report.Learned, p.answeredNames())
+	learned := slices.Concat(p.list.report.Learned, p.answeredNames(), p.answeredOfficers())
 	return p.list.memory(p.by.Store).Remember(ctx, p.by.Officer, learned)
 }
 

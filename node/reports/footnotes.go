@@ -3,6 +3,7 @@ package reports
 import (
 	"fmt"
 	"slices"
+	"strings"
 	"time"
 	"unicode"
 	"unicode/utf8"
@@ -18,6 +19,22 @@ func (p *ReportPage) shortfalls() (lines []string) {
 	}
 	if p.LeftOut > 0 {
 		lines = append(lines, fmt.Sprintf("Số liệu còn thiếu %d dòng chưa nhập được từ danh sách của Cổng.", p.LeftOut))
+	}
+	for _, s := range p.ShortSources {
+		if day, err := time.Parse(time.DateOnly, s.Until); err == nil {
+			lines = append(lines, fmt.Sprintf("Số liệu từ %s mới có đến ngày %s.", s.Name, day.Format(form.DayLayout)))
+		} else {
+			lines = append(lines, fmt.Sprintf("Số liệu từ %s chưa đầy đủ.", s.Name))
+		}
+	}
+	var short []string
+	for _, c := range p.Communes {
+		if len(p.ShortByCommune[c.Code]) > 0 {
+			short = append(short, c.Name)
+		}
+	}
+	if short != nil {
+		lines = append(lines, "Chưa nhập danh sách hồ sơ đến hết kỳ: "+strings.Join(short, ", ")+".")
 	}
 	return lines
 }

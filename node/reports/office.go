@@ -174,6 +174,13 @@ func (d *Desk) Send(ctx context.Context, officer, id, seen string, final bool) e
 		if leftOut > 0 {
 			record = append(record, answers.LeftOut.Set(leftOut))
 		}
+		short, err := d.shortSourcesOf(w)
+		if err != nil {
+			return err
+		}
+		if len(short) > 0 {
+			record = append(record, answers.ShortSources.Set(encodeShortSources(short)))
+		}
 		if final {
 			record = append(record, answers.Final.Set(true))
 		}

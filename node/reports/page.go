@@ -33,6 +33,10 @@ type ReportPage struct {
 	Undecided int64 `json:"undecided,omitempty" doc:"Counted records that wait for a decision, or did at the sending."`
 	LeftOut   int64 `json:"left_out,omitempty" doc:"Rows of the portal's lists that its counts lack."`
 
+	ShortSources []ReportShortSource `json:"short_sources,omitempty" doc:"Their lists end before the period does."`
+
+	ShortByCommune map[string][]ReportShortSource `json:"short_by_commune,omitempty" doc:"Beside the total."`
+
 	NoChannel    int64  `json:"no_channel,omitempty" doc:"Dossiers without a channel, which no cell by channel counts."`
 	RecordsBegin string `json:"records_begin,omitempty" doc:"In a draft: the registers know nothing before this day."`
 
@@ -223,6 +227,9 @@ func (d *Desk) open(ctx context.Context, id, commune string, sending int) (*Repo
 		if err == nil {
 			page.LeftOut, err = d.leftOutOf(w)
 		}
+		if err == nil {
+			page.ShortSources, err = d.shortSourcesOf(w)
+		}
 	case p == nil || sending < 0 || max(sending, 1) > len(p.answers):
 		return nil, errNoReport
 	case sending > 0:
@@ -256,6 +263,7 @@ func (d *Desk) open(ctx context.Context, id, commune string, sending int) (*Repo
 	if !page.Editing {
 		sent := p.answers[cmp.Or(sending, len(p.answers))-1]
 		page.Undecided, page.NoChannel, page.LeftOut = sent.undecided, sent.noChannel, sent.leftOut
+		page.ShortSources = decodeShortSources(sent.shortSources)
 	}
 	page.Sendings, err = d.sendings(ctx, p)
 	return page, err

@@ -82,6 +82,8 @@ var answers = fields.Declare[struct {
 	LeftOut   fields.Number `field:"ChuaNhap"`
 	Outdated  fields.Flag   `field:"DaCu"` // of a province's total; the only field that is ever changed
 
+	ShortSources fields.List `field:"NguonThieu"` // see encodeShortSources
+
 	Counts   fields.List `field:"SoDem"`   // see Desk.counts; like Cells
 	Counting fields.Text `field:"CachDem"` // see Desk.countingDigest
 

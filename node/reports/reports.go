@@ -114,6 +114,8 @@ type answer struct {
 	noChannel    int64 // how many dossiers it left out of the cells by channel
 	leftOut      int64 // how many rows of the portal's lists it lacked
 
+	shortSources string // the lines of encodeShortSources
+
 	report       string // the ID under which it was saved
 	seen, covers string // IDs of answers and of disasters, separated by spaces
 	basis        string
@@ -133,6 +135,7 @@ func readAnswer(record engine.Placed) answer {
 		covers: strings.Join(answers.Covers.Get(v), " "), basis: answers.Basis.Get(v), recount: answers.Recount.Get(v),
 		outdated: answers.Outdated.Get(v), beforeAlarms: !answers.Changed.Has(v) && !answers.Covers.Has(v),
 		isTotal: answers.Asked.Has(v), leftOut: max(answers.LeftOut.Get(v), 0),
+		shortSources: strings.Join(answers.ShortSources.Get(v), "\n"),
 	}
 }
 

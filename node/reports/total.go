@@ -50,6 +50,7 @@ func (d *Desk) totalPage(ctx context.Context, r *report) (*ReportPage, error) {
 	}
 	page := newPage(d.summary(r), book, nil)
 	page.Communes, page.Sums = communes, r.sums(f)
+	page.ShortByCommune = map[string][]ReportShortSource{}
 	page.setDifferences(differences)
 	err = page.setRanges(func(end int) (*form.Book, error) {
 		return added.Total(d.now(), d.bySuccessor(added, partsAt(end, parts, open)), missing)
@@ -65,6 +66,9 @@ func (d *Desk) totalPage(ctx context.Context, r *report) (*ReportPage, error) {
 		page.Undecided += p.latest().undecided
 		page.NoChannel += p.latest().noChannel
 		page.LeftOut += p.latest().leftOut
+		if short := decodeShortSources(p.latest().shortSources); short != nil {
+			page.ShortByCommune[c.Code] = short
+		}
 		rows, err := d.doubts(ctx, r, p, parts[c.Code].Values)
 		if err != nil {
 			return nil, err

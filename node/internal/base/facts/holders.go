@@ -11,10 +11,16 @@ import (
 )
 
 // Holders returns who has held a record before, oldest first, and who holds it now. It reads the steps, so the present
-// holder counts wherever they say nothing. Work that ended while nobody held it is its [Finisher]'s from then on.
+// holder counts wherever they say nothing. Work that ended while nobody held it is its [Finisher]'s from then on. Any
+// other time in which nobody here held it goes by its [Listings].
 //
 // An officer is named by her sign-in name, or by her full name where an import or an older step has only that.
 func Holders(c *schema.Collection, values map[string]any) (earlier []tally.Holding, present string) {
+	earlier, present = ownHolders(c, values)
+	return withListed(earlier, present, Listings(c, values))
+}
+
+func ownHolders(c *schema.Collection, values map[string]any) (earlier []tally.Holding, present string) {
 	present, _ = values[c.AssignedField].(string)
 	taken := Steps(c, values)
 	if c.KPI == nil || len(taken) == 0 {

@@ -21,7 +21,8 @@ var leftOut = fields.Declare[struct {
 	Until      fields.Text `field:"DenNgay"`
 	HasDossier fields.Flag `field:"CoHoSo"`
 	IsSettled  fields.Flag `field:"DaXong"`
-}]("portal_left_out", "portal")
+	Skipped    fields.Text `field:"BoQua"` // a digest of the question that an officer has answered by skipping the row
+}]("portal_left_out", Keeper)
 
 // NoCode begins the Code of a row that has none of its own. Its time of receipt follows, then a slash and a serial. The
 // next list with that receipt replaces such a row. If only a day follows, any list that covers the day does.
@@ -53,11 +54,32 @@ func unsettled(records fields.Records) (map[string]Row, error) {
 	all, err := leftOut.List(records)
 	rows := map[string]Row{}
 	for _, r := range all {
-		if v, code := r.Values, leftOut.Code.Get(r.Values); !leftOut.IsSettled.Get(v) {
+		if v, code := r.Values, leftOut.Code.Get(r.Values); !leftOut.IsSettled.Get(v) && !leftOut.Skipped.Has(v) {
 			rows[code] = Row{code, leftOut.From.Get(v), leftOut.Until.Get(v), leftOut.HasDossier.Get(v), false}
 		}
 	}
 	return rows, err
+}
+
+// Skipped returns, by a row's Code, the question that an officer has answered by skipping it.
+func Skipped(records fields.Records) (map[string]string, error) {
+	all, err := leftOut.Where(records, func(r engine.Placed) bool { return leftOut.Skipped.Has(r.Values) })
+	questions := map[string]string{}
+	for _, r := range all {
+		questions[leftOut.Code.Get(r.Values)] = leftOut.Skipped.Get(r.Values)
+	}
+	return questions, err
+}
+
+// NoteSkipped changes what [Skipped] returns. An empty question takes an answer back. A skipped row isn't left out,
+// even if another machine has noted that meanwhile.
+func NoteSkipped(ctx context.Context, office fields.Saver, officer string, questions map[string]string) error {
+	var changes []engine.Change
+	for _, code := range slices.Sorted(maps.Keys(questions)) {
+		changes = append(changes,
+			leftOut.Put(code, leftOut.Code.Set(code), leftOut.Skipped.Set(questions[code]), leftOut.IsSettled.Set(true)))
+	}
+	return leftOut.Save(ctx, office, officer, changes...)
 }
 
 // NoteRows records a list's rows that were left out, and settles those of earlier lists that it has brought in.

@@ -1,7 +1,5 @@
-// Package portallists records how far the imported lists of the national portal reach, and what they left out.
-//
-// Package portal writes this, and the figures show it. Each machine has a record of its own, so an older list that is
-// imported on another machine can't replace a newer one.
+// Package portallists records the official systems whose lists an office imports, how far those lists reach, and what
+// they left out. Package portal writes this, and figures and reports show it.
 package portallists
 
 import (
@@ -11,11 +9,15 @@ import (
 	"github.com/vungxa/vungxa/node/internal/base/fields"
 )
 
+// Keeper is the KeptBy value of what the imports of lists write.
+const Keeper = "portal"
+
+// lists has a record for each machine, so that an older list that is imported on another can't replace a newer one.
 var lists = fields.Declare[struct {
 	fields.Collection
 	Machine fields.Text   `field:"May"`
 	UntilMS fields.Number `field:"DenLuc"`
-}]("portal_lists", "portal")
+}]("portal_lists", Keeper)
 
 // Note records that a machine has imported a list whose latest event was at untilMS.
 func Note(ctx context.Context, office fields.Saver, officer, machine string, untilMS int64) error {

@@ -14,6 +14,7 @@ import (
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/base/portallists"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
 	"github.com/vungxa/vungxa/node/internal/office/saving"
 	"github.com/vungxa/vungxa/node/internal/office/workspace"
@@ -30,6 +31,8 @@ type Handlers struct {
 	Unfiltered interface {
 		Upsert(ctx context.Context, officer, collection string, rows []engine.Row, dry bool) ([]engine.Outcome, error)
 	}
+	// Layouts, unless nil, stores how the office reads files.
+	Layouts portallists.Store
 	// Scopes are those of this node's records. An office has one.
 	Scopes []crdt.Scope
 	// CommandLine admits only the command line, and Importer then returns the name under which its rows are saved.

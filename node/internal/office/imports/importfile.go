@@ -23,6 +23,7 @@ import (
 	"github.com/vungxa/vungxa/node/internal/feature/downlink"
 	"github.com/vungxa/vungxa/node/internal/feature/payload"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
+	"github.com/vungxa/vungxa/node/internal/office/layouts"
 	"github.com/vungxa/vungxa/node/schema"
 	"github.com/vungxa/vungxa/node/sheet"
 )
@@ -96,7 +97,48 @@ func (h Handlers) receive(ctx context.Context, in *uploadInput) (job imports.Job
 		h.uploads.Add(-1)
 		return job, nil, err
 	}
-	return job, func() { discard(); h.uploads.Add(-1) }, nil
+	done = func() { discard(); h.uploads.Add(-1) }
+	if err := h.recallLayout(&job); err != nil {
+		done()
+		return job, nil, err
+	}
+	return job, done, nil
+}
+
+// keepsLayouts reports whether a person at an office sees how a job reads its file. No other import depends on what
+// she has chosen before.
+func (h Handlers) keepsLayouts(job imports.Job) bool {
+	return job.Choices.Sheets != nil && len(h.Scopes) == 1 && h.Layouts != nil
+}
+
+func (h Handlers) recallLayout(job *imports.Job) error {
+	if !h.keepsLayouts(*job) {
+		return nil
+	}
+	known, err := layouts.Read(h.Layouts, job.Collection.ID)
+	if err != nil {
+		return err
+	}
+	return known.Recall(job)
+}
+
+// rememberLayout keeps the columns of a file that has headings, and has been imported.
+func (h Handlers) rememberLayout(ctx context.Context, officer string, job imports.Job) error {
+	if !h.keepsLayouts(job) {
+		return nil
+	}
+	known, err := layouts.Read(h.Layouts, job.Collection.ID)
+	if err != nil {
+		return err
+	}
+	file, err := job.Look()
+	if err != nil {
+		return err
+	}
+	if l := known.After(file, job.Choices); file.Header > 0 && (len(l.Columns) > 0 || l.Header > 0) {
+		return known.Remember(ctx, h.Layouts, officer, file, l)
+	}
+	return nil
 }
 
 func (h Handlers) importMemory() imports.Memory {
@@ -193,9 +235,16 @@ type ImportReport struct {
 	Held      int                          `json:"held" doc:"Rows that were not applied, because they might undo newer work."`
 	Groups    jsontype.List[importGroup]   `json:"groups" doc:"Every kind of finding, by column."`
 	Notes     jsontype.List[payload.Label] `json:"notes"`
+	Taken     jsontype.List[takenRow]      `json:"taken" doc:"The first rows that are created, changed or unchanged."`
 
 	Layout  *listrows.FileLayout `json:"layout,omitempty" doc:"Present if the request has sheets, even none."`
 	Similar *imports.SimilarRows `json:"similar,omitempty" doc:"Only if the request has similar."`
+}
+
+type takenRow struct {
+	Row    int    `json:"row"`
+	Result string `json:"result" enum:"created,changed,unchanged"`
+	Text   string `json:"text" doc:"Its first texts."`
 }
 
 type importGroup struct {
@@ -252,6 +301,9 @@ func (h Handlers) importFile(ctx context.Context, caller route.Caller, in *uploa
 		if err == nil && !in.Dry {
 			err = h.importMemory().Remember(ctx, sink.Officer, report.Learned)
 		}
+		if err == nil && !in.Dry && report.Created+report.Changed+report.Unchanged > 0 {
+			err = h.rememberLayout(ctx, sink.Officer, job)
+		}
 		if err != nil {
 			return nil, err
 		}
@@ -265,6 +317,12 @@ func importReportOf(r *imports.Report) ImportReport {
 		Repeated: r.Repeated, Notes: importNotes(r.Notes), Layout: r.Layout,
 	}
 	out.Held, out.Similar = r.Held, r.Similar
+	results := map[imports.State]string{
+		imports.Created: "created", imports.Changed: "changed", imports.Unchanged: "unchanged",
+	}
+	for _, row := range r.Taken {
+		out.Taken = append(out.Taken, takenRow{row.Row, results[row.State], row.Cells.Reveal()})
+	}
 	for _, g := range r.Groups {
 		group := importGroup{
 			Level: string(g.First[0].Level), Kind: g.First[0].Kind, Column: g.First[0].Column, Count: g.Count,

@@ -22,7 +22,8 @@ func (h Handlers) importRoutes() []route.Route {
 	op := route.Post("/portal/import", schema.Write, "import-portal-list",
 		"Update the known dossiers from the portal's list, and add the commune's missing ones. It can be repeated.")
 	op.Slow = true
-	return route.Group(route.TagReception, route.Office, route.New(op.WithFile(communes.MaxListBytes), h.importList))
+	return route.Group(route.TagReception, route.Office,
+		append(h.systemRoutes(), route.New(op.WithFile(communes.MaxListBytes), h.importList))...)
 }
 
 type portalListInput struct {
@@ -35,6 +36,13 @@ type portalListInput struct {
 		Reading  listReading     `json:"reading,omitzero" doc:"Answers about the file, as for any import."`
 
 		Procedures map[string]string `json:"procedures,omitempty" maxProperties:"400" doc:"Codes by written name."`
+		Officers   map[string]string `json:"officers,omitempty" maxProperties:"100" doc:"Sign-in names by written name."`
+
+		System   string   `json:"system,omitempty" maxLength:"60" doc:"The name of the system that the list is from."`
+		Exported string   `json:"exported,omitempty" maxLength:"10" doc:"The day of its export, as 2026-12-31."`
+		Skip     []int    `json:"skip,omitempty" maxItems:"2000" doc:"Rows to leave out of this list and later ones."`
+		Gone     []string `json:"gone,omitempty" maxItems:"2000" doc:"Lacking codes that the system no longer has."`
+		Forget   []string `json:"forget,omitempty" maxItems:"2000" doc:"Codes or keys whose answers are taken back."`
 	}
 }
 
@@ -50,6 +58,7 @@ type lineChoice struct {
 	ID      string   `json:"id" maxLength:"64"`
 	Version string   `json:"version"`
 	Fields  []string `json:"fields" maxItems:"50" nullable:"false" doc:"Those whose values are taken."`
+	Same    bool     `json:"same,omitempty" doc:"The row is this dossier's, although it names another person."`
 }
 
 type portalImport struct {
@@ -71,6 +80,9 @@ type portalImport struct {
 	Fields  jsontype.List[string]      `json:"fields" doc:"Those that can be chosen for a column."`
 
 	Names jsontype.List[writtenName] `json:"names" doc:"Procedures' names that the catalogue lacks."`
+
+	Memory listMemory `json:"memory"`
+	Reach  listReach  `json:"reach"`
 }
 
 type writtenName struct {
@@ -91,18 +103,24 @@ type portalSource struct {
 	Name string `json:"name"`
 	Rows int    `json:"rows"`
 	Ours bool   `json:"ours"`
+
+	Answered bool `json:"answered,omitempty" doc:"An officer has said whose it is."`
 }
+
+var errCannotImport = node.Errorf(node.Unavailable,
+	"Máy này không nhập được danh sách của Cổng.", "this node can't import the portal's list")
 
 func (h Handlers) importList(ctx context.Context, caller route.Caller, in *portalListInput) (portalImport, error) {
 	if h.Unfiltered == nil {
-		return portalImport{}, node.Errorf(node.Unavailable,
-			"Máy này không nhập được danh sách của Cổng.", "this node can't import the portal's list")
+		return portalImport{}, errCannotImport
 	}
 	h.importing.Lock()
 	defer h.importing.Unlock()
 	im, r := h.importer(ctx, caller), in.Body.Reading
 	im.Choices = imports.Choices{Sheets: r.Sheets, Dates: imports.Order(r.Dates), Columns: r.Columns, Words: r.Words}
-	im.Procedures = in.Body.Procedures
+	im.Procedures, im.Officers = in.Body.Procedures, in.Body.Officers
+	im.System, im.Exported = in.Body.System, in.Body.Exported
+	im.Skip, im.Gone, im.Forget = in.Body.Skip, in.Body.Gone, in.Body.Forget
 	plan, err := im.Plan(ctx, in.Body.Content, in.Body.Sources)
 	if err != nil {
 		return portalImport{}, err
@@ -157,7 +175,7 @@ func (h Handlers) describe(ctx context.Context, plan *portal.Plan, out portalImp
 	out.Deleted, out.Repeated, out.Rejected = plan.Deleted, plan.Repeated, plan.Rejected
 	out.Doubtful, out.Preview, out.Fields = firstRows(plan.Doubtful), importroutes.PreviewOf(plan.Preview), plan.Fields
 	for _, s := range plan.Sources {
-		out.Sources = append(out.Sources, portalSource{s.Name, s.Rows, s.Ours})
+		out.Sources = append(out.Sources, portalSource{s.Name, s.Rows, s.Ours, s.Answered})
 	}
 	for _, n := range plan.Names {
 		name := writtenName{Text: n.Text, New: n.New, Stored: n.Stored}
@@ -172,5 +190,8 @@ func (h Handlers) describe(ctx context.Context, plan *portal.Plan, out portalImp
 	for _, note := range plan.Notes {
 		out.Notes = append(out.Notes, payload.Label(note))
 	}
-	return out, nil
+	var err error
+	out.Memory = h.memoryOf(plan)
+	out.Reach, err = h.reachOf(ctx, plan)
+	return out, err
 }

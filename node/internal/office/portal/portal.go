@@ -109,6 +109,8 @@ type listFault struct {
 	Row    int           `json:"row"`
 	Column string        `json:"column"`
 	Reason payload.Label `json:"reason"`
+
+	AwaitsWord bool `json:"awaits_word,omitempty" doc:"The row only waits for the meaning of its status."`
 }
 
 func (h Handlers) compareList(ctx context.Context, _ route.Caller, in *compareListInput) (comparisonAnswer, error) {
@@ -140,7 +142,7 @@ func firstRows(rows []portal.Missing) (first jsontype.List[missingRow]) {
 
 func faultsOf(findings []imports.RowError) (all jsontype.List[listFault]) {
 	for _, f := range findings {
-		all = append(all, listFault{f.Row, f.Column, payload.Label(f.Reason)})
+		all = append(all, listFault{f.Row, f.Column, payload.Label(f.Reason), portal.AwaitsWord(f)})
 	}
 	return all
 }

@@ -48,6 +48,10 @@ func holdersOf(s staff, p piece, month formula.Month) []formula.Holder {
 		holders = append(holders, change.Holder)
 	}
 	holders[len(holders)-1].Officer = holderOf(s, p, month)
+	if holders[0].Officer == "" && (len(holders) > 1 || p.record.Values[p.register.AssignedField] == nil) {
+		listings := facts.Listings(p.register, p.record.Values)
+		holders[0].Officer = s.idOf(facts.ListedAt(listings, min(month.To, cmp.Or(p.Ended, month.To))))
+	}
 	return holders
 }
 

@@ -1,9 +1,11 @@
 package scores
 
 import (
+	"strconv"
 	"testing"
 	"time"
 
+	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/base/facts"
 	"github.com/vungxa/vungxa/node/internal/base/facts/steps"
 	"github.com/vungxa/vungxa/node/internal/testkit"
@@ -119,5 +121,37 @@ func TestADeadlineThatEndsAMonthIsMissedInThatMonth(t *testing.T) {
 	m.goTo(35)
 	if line := m.sheet("lan").Lines[0]; line.Outcome != "overdue" || line.Delays != 1 {
 		t.Errorf("in December it is %s with %d delays, want overdue with 1", line.Outcome, line.Delays)
+	}
+}
+
+func TestAListsOfficerGetsOnlyWorkThatNobodyHereHasAndNoConfirmedSheetChanges(t *testing.T) {
+	m := newScoringOffice(t)
+	m.choose(map[string]string{"dossiers": "DC.01"})
+	m.goTo(33)
+	m.task("lan", "DC.05", 1, 5, 4)
+	m.settle(december, "lan")
+	confirmed := describe(m.sheet("lan").Lines)
+	for i, c := range []struct{ listed, assigned string }{{"lan", ""}, {"son", ""}, {"son", "head"}} {
+		dossier := values{
+			"MaTTHC": "1.001193", "ChuHoSo": "Thử", "NgayTiepNhan": day(2), "NgayHenTra": day(4), "TrangThaiHoSo": "9",
+			"NgayKetThucXuLy":   day(3),
+			"CanBoTheoDanhSach": []string{facts.Listing{SinceMS: day(2), Officer: c.listed}.String()},
+		}
+		if c.assigned != "" {
+			dossier["GiaoCho"] = c.assigned
+		}
+		rows := []engine.Row{{Key: strconv.Itoa(i), Values: dossier}}
+		testkit.Check(t, testkit.Must(m.node.Upsert(t.Context(), "Lan", "dossiers", rows, false))[0].Err)
+	}
+	for _, officer := range []string{"son", "head"} {
+		if lines := m.sheet(officer).Lines; len(lines) != 1 || lines[0].Outcome != "finished" {
+			t.Errorf("December's sheet of %s has %s, want one finished dossier", officer, describe(lines))
+		}
+	}
+	if lines := m.sheetIn("2027-01", "son").Lines; len(lines) != 0 {
+		t.Errorf("the month of the import has %s", describe(lines))
+	}
+	if sheet := m.sheet("lan"); describe(sheet.Lines) != confirmed || len(sheet.Later) != 1 {
+		t.Errorf("the confirmed sheet has %s, and beside it %s", describe(sheet.Lines), describe(sheet.Later))
 	}
 }

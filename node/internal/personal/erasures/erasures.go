@@ -33,6 +33,7 @@ import (
 	"github.com/vungxa/vungxa/node/internal/base/closing"
 	"github.com/vungxa/vungxa/node/internal/base/fields"
 	"github.com/vungxa/vungxa/node/internal/base/loop"
+	"github.com/vungxa/vungxa/node/internal/base/portallists"
 	"github.com/vungxa/vungxa/node/internal/feature/part"
 	"github.com/vungxa/vungxa/node/schema"
 )
@@ -277,17 +278,21 @@ func (s *Service) decode(item string) (rule erasure.Rule, err error) {
 	return rule, err
 }
 
-// withLaterFields adds the personal fields that the province has defined, the fingerprint of what was signed, the text
-// of a file and the reasons for a return to a rule that erases a person for good. The order's machine may not have had
-// them yet, or they may have become personal since.
+// laterKeepers keep personal fields that earlier releases don't know: the reasons for corrections and returns, the
+// fingerprint of what was signed, the text of a file, and the answers about a list's rows.
+var laterKeepers = []string{
+	schema.KeeperCorrections, schema.KeeperDispatch, schema.KeeperSignature, schema.KeeperReading, portallists.Keeper,
+}
+
+// withLaterFields adds the personal fields of the province and of laterKeepers to a rule that erases a person for good.
+// The order's machine may not have had them yet, or they may have become personal since.
 func (s *Service) withLaterFields(rule erasure.Rule) erasure.Rule {
 	c, known := s.cfg.LoadedPack.Collection(rule.Collection)
 	if !known || !rule.Permanent() {
 		return rule
 	}
 	for _, f := range c.PersonalFields() {
-		later := f.ID >= schema.FirstProvinceField || f.KeptBy == schema.KeeperCorrections ||
-			slices.Contains([]string{schema.KeeperSignature, schema.KeeperReading, schema.KeeperDispatch}, f.KeptBy)
+		later := f.ID >= schema.FirstProvinceField || slices.Contains(laterKeepers, f.KeptBy)
 		if later && !slices.Contains(rule.Fields, f.ID) {
 			rule.Fields = append(rule.Fields, f.ID)
 		}

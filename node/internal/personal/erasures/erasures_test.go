@@ -5,6 +5,7 @@ import (
 	"context"
 	"crypto/ecdh"
 	"errors"
+	"fmt"
 	"strings"
 	"testing"
 	"time"
@@ -173,6 +174,22 @@ func TestErasedFieldsTakeNoValueAgain(t *testing.T) {
 	testkit.Refused(t, "typing the name again", err, node.Invalid)
 	o.box.Edit("petitions", o.petition, map[string]any{"NguoiGui": nil, "DiaDiem": "Chợ"})
 	equal(t, "another field", o.view(o.box).Values["DiaDiem"], "Chợ")
+}
+
+func TestAnOrderOfRelease120ErasesTheAnswersAboutAListsRow(t *testing.T) {
+	o := newOffice(t)
+	id := o.box.Create("dossiers", map[string]any{
+		"MaTTHC": "1.001193", "ChuHoSo": "Thử", "KhacDanhSach": []string{"a1"},
+	})
+	c, _ := testkit.Pack(t).Collection("dossiers")
+	name, _ := c.Field("ChuHoSo")
+	target := fmt.Sprint("dossiers ", id.String(), " ", name.ID)
+	order := []engine.Change{{Collection: erasures.Collection, Values: map[string]any{"HoSo": []string{target}}}}
+	testkit.Must(o.box.Save(t.Context(), engine.Save{Officer: "x", Keeper: schema.KeeperErasures, Changes: order}))
+	o.obey(o.box)
+	if values := testkit.Must(o.box.Get(t.Context(), c.ID, id)).Values; values["KhacDanhSach"] != nil {
+		t.Errorf("the dossier still has %v", values)
+	}
 }
 
 func TestAnOldFileDoesNotBringErasedValuesBack(t *testing.T) {

@@ -49,7 +49,7 @@ var excuses = map[string]string{
 	"Not paired: taking a mark back is meant to win without a question. Package attendance tests that.": `
 		set-machine-use`,
 	"Not paired: package portal tests equal and different lists on machines that are apart.": `
-		import-portal-list`,
+		import-portal-list change-portal-system`,
 	"Not paired: package law tests the same and different texts on machines that are apart.": `
 		save-law withdraw-law`,
 	"Not paired: it needs a province that is connected to the national portal.": `prepare-submissions`,

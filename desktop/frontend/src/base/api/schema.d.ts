@@ -3956,6 +3956,46 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v0/portal/systems": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * The official systems whose lists the office imports, and how far those reach.
+         * @description Needs the right read.
+         */
+        get: operations["list-portal-systems"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v0/portal/systems/{id}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        /**
+         * Rename a system, end or resume it, or correct its reach.
+         * @description Needs the right write.
+         */
+        put: operations["change-portal-system"];
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v0/portal/take": {
         parameters: {
             query?: never;
@@ -9921,6 +9961,8 @@ export interface components {
             rows: number;
             /** @description Only if the request has similar. */
             similar?: components["schemas"]["SimilarRows"];
+            /** @description The first rows that are created, changed or unchanged. */
+            taken: components["schemas"]["TakenRow"][];
             /** Format: int64 */
             unchanged: number;
         };
@@ -10245,6 +10287,14 @@ export interface components {
              */
             value: number | null;
         };
+        LackingDossier: {
+            about: string;
+            code: string;
+            collection: string;
+            day: string;
+            id: string;
+            who: string;
+        };
         LastStep: {
             /** @description The id of the save that took the step. */
             id: string;
@@ -10469,6 +10519,8 @@ export interface components {
             id: string;
             /** Format: int64 */
             row: number;
+            /** @description The row is this dossier's, although it names another person. */
+            same?: boolean;
             version: string;
         };
         LinkChild: {
@@ -10587,6 +10639,8 @@ export interface components {
             field: components["schemas"]["Text"];
         };
         ListFault: {
+            /** @description The row only waits for the meaning of its status. */
+            awaits_word?: boolean;
             column: string;
             reason: components["schemas"]["Label"];
             /** Format: int64 */
@@ -10624,6 +10678,30 @@ export interface components {
             safe: string[];
             version: string;
             who: string;
+        };
+        ListMemory: {
+            /** @description The first of the rows that change nothing. */
+            agreeing: components["schemas"]["MissingRow"][];
+            /** @description The first agreeing rows that only give an officer. */
+            credited: components["schemas"]["MissingRow"][];
+            /**
+             * Format: int64
+             * @description How many those are.
+             */
+            credited_rows: number;
+            /** @description The chosen order of day and month, if any. */
+            dates: string;
+            /** @description A list with these headings has been imported. */
+            familiar: boolean;
+            /** @description The letters of the columns whose fields should be confirmed. */
+            guessed: string[];
+            /** @description The first differences that an officer has left as they are. */
+            kept: components["schemas"]["ListLine"][];
+            /** @description A column that may name who did the work. */
+            officer_column: string;
+            /** @description The names in the column that does. */
+            officers: components["schemas"]["OfficerName"][];
+            skipped: components["schemas"]["SkippedRow"][];
         };
         ListPreview: {
             /** @description The sheets and rows that are no people, and totals that agree. */
@@ -10665,6 +10743,31 @@ export interface components {
             remaining: number;
             /** Format: int64 */
             saved: number;
+        };
+        ListReach: {
+            /** @description The day of the export. Empty: nothing tells it. */
+            exported: string;
+            /** @description The day of receipt of the oldest of those. */
+            from: string;
+            /** @description The system is new, and the office has others. */
+            further_system: boolean;
+            /** @description Open dossiers that the system is said to have no longer. */
+            gone: components["schemas"]["LackingDossier"][];
+            /** @description The system's oldest open dossiers that the list lacks. */
+            lacking: components["schemas"]["LackingDossier"][];
+            /**
+             * Format: int64
+             * @description How many of all those keep the reach from advancing.
+             */
+            lacks: number;
+            /** @description The first day of receipt of the rows to add, if any. */
+            new_from: string;
+            /** @description The last one. */
+            new_until: string;
+            /** @description The office has more than one. */
+            several_systems: boolean;
+            /** @description The one that the list is taken to be from, as it was before. */
+            system: components["schemas"]["PortalSystem"];
         };
         ListReading: {
             /** @description Fields by letter. */
@@ -11619,6 +11722,15 @@ export interface components {
             sees_residents?: boolean;
             stand_in?: string;
             withheld?: ("export" | "delete" | "deleted" | "fee")[];
+        };
+        OfficerName: {
+            /** @description Her sign-in name, once it is known. Empty: nobody here. */
+            officer?: string;
+            /** @description The only officer with that name, if there is one. */
+            proposed: string;
+            /** Format: int64 */
+            rows: number;
+            text: string;
         };
         OfficerReview: {
             /** @description Only for administrators. */
@@ -12673,6 +12785,7 @@ export interface components {
             further: number;
             /** @description As it was before. Its missing rows are those to add. */
             list: components["schemas"]["Comparison"];
+            memory: components["schemas"]["ListMemory"];
             /** @description Procedures' names that the catalogue lacks. */
             names: components["schemas"]["WrittenName"][];
             /** @description About the whole file. */
@@ -12681,6 +12794,7 @@ export interface components {
             older: boolean;
             /** @description Its lacking fields include those that reports need. */
             preview: components["schemas"]["ImportPreview"];
+            reach: components["schemas"]["ListReach"];
             /**
              * Format: int64
              * @description Rows that aren't taken; see the list's faults.
@@ -12707,6 +12821,16 @@ export interface components {
             choices?: components["schemas"]["LineChoice"][] | null;
             /** @description A workbook or CSV of at most 24 MiB. */
             content: string;
+            /** @description The day of its export, as 2026-12-31. */
+            exported?: string;
+            /** @description Codes or keys whose answers are taken back. */
+            forget?: string[] | null;
+            /** @description Lacking codes that the system no longer has. */
+            gone?: string[] | null;
+            /** @description Sign-in names by written name. */
+            officers?: {
+                [key: string]: string;
+            };
             /** @description Codes by written name. */
             procedures?: {
                 [key: string]: string;
@@ -12715,16 +12839,35 @@ export interface components {
             reading?: components["schemas"]["ListReading"];
             /** @description Rows to add despite a possible match. */
             separate?: number[] | null;
+            /** @description Rows to leave out of this list and later ones. */
+            skip?: number[] | null;
             /** @description Whether a source is this commune, by its name. */
             sources?: {
                 [key: string]: boolean;
             };
+            /** @description The name of the system that the list is from. */
+            system?: string;
         };
         PortalSource: {
+            /** @description An officer has said whose it is. */
+            answered?: boolean;
             name: string;
             ours: boolean;
             /** Format: int64 */
             rows: number;
+        };
+        PortalSystem: {
+            /** @description It is no longer used, so no report waits for it. */
+            ended: boolean;
+            /** @description The day of receipt from which the next list has to begin. */
+            export_from?: string;
+            id: string;
+            name: string;
+            /** @description The last day that its lists reach. Empty: none of them was complete. */
+            until: string;
+        };
+        PortalSystems: {
+            systems: components["schemas"]["PortalSystem"][];
         };
         PossibleMove: {
             /** @description The fields that the step needs values for. */
@@ -14466,6 +14609,12 @@ export interface components {
             report: components["schemas"]["Report"];
             /** @description Of the commune shown, the oldest first. */
             sendings?: components["schemas"]["ReportSending"][] | null;
+            /** @description Beside the total. */
+            short_by_commune?: {
+                [key: string]: components["schemas"]["ReportShortSource"][] | null;
+            };
+            /** @description Their lists end before the period does. */
+            short_sources?: components["schemas"]["ReportShortSource"][] | null;
             /** @description Beside the total: what can be switched off. */
             sums?: components["schemas"]["ReportSum"][] | null;
             /** @description In a preview. */
@@ -14528,6 +14677,11 @@ export interface components {
             final: boolean;
             /** @enum {string} */
             tick: "here" | "office" | "province" | "covered";
+        };
+        ReportShortSource: {
+            name: string;
+            /** @description The last day that they reach. Empty: none of them was complete. */
+            until: string;
         };
         ReportSum: {
             /** @enum {string} */
@@ -15995,6 +16149,14 @@ export interface components {
             /** Format: int64 */
             taken: number;
         };
+        SkippedRow: {
+            code: string;
+            /** @description For taking the answer back. */
+            key: string;
+            /** Format: int64 */
+            row: number;
+            who: string;
+        };
         Slip: {
             /**
              * Format: int64
@@ -16386,6 +16548,12 @@ export interface components {
             line: string;
             off: boolean;
         };
+        SystemInputBody: {
+            ended?: boolean;
+            name: string;
+            /** @description As 2026-12-31. Absent: it stays. */
+            until?: string;
+        };
         TakeBackBody: {
             /** @description At most 500 characters. */
             reason: string;
@@ -16413,6 +16581,14 @@ export interface components {
         TakenRefusal: {
             id: string;
             reason: components["schemas"]["Label"];
+        };
+        TakenRow: {
+            /** @enum {string} */
+            result: "created" | "changed" | "unchanged";
+            /** Format: int64 */
+            row: number;
+            /** @description Its first texts. */
+            text: string;
         };
         TakenStep: {
             /**
@@ -24714,6 +24890,70 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["Comparison"];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    "list-portal-systems": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["PortalSystems"];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    "change-portal-system": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["SystemInputBody"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["PortalSystems"];
                 };
             };
             /** @description A problem */

@@ -1,0 +1,125 @@
+package portal_test
+
+import (
+	"maps"
+	"testing"
+	"time"
+
+	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/internal/base/facts"
+	"github.com/vungxa/vungxa/node/internal/testkit"
+	"github.com/vungxa/vungxa/node/portal"
+	"github.com/vungxa/vungxa/node/schema"
+)
+
+var staff = map[string]string{"Bế Văn Sơn": "son", "Hà Thị Lan": "lan", "La Văn Tuấn": "tuan"}
+
+// newStaffedMachines returns machines whose pack lists the staff.
+func newStaffedMachines(t *testing.T) (box, laptop *machine, sync func()) {
+	box, laptop, sync = newMachines(t)
+	pack, officers := *testkit.Pack(t), &schema.CodeList{Open: true}
+	for name, id := range staff {
+		officers.Items = append(officers.Items, schema.Item{Code: id, Label: node.Text{VI: name, EN: name}})
+	}
+	pack.CodeLists = maps.Clone(pack.CodeLists)
+	pack.CodeLists["CanBo"] = officers
+	box.Desk.Pack = func() *schema.Pack { return &pack }
+	laptop.Desk.Pack = box.Desk.Pack
+	return box, laptop, sync
+}
+
+func (m *machine) naming(officer, row string) *portal.Plan {
+	return m.read("Cán bộ xử lý hiện tại," + columns + officer + "," + row + "\n")
+}
+
+func (m *machine) confirmOfficers() {
+	m.Choices.Columns, m.Officers = map[string]string{"A": "GiaoCho"}, staff
+}
+
+// holderAt returns for whom the figures count a dossier at a moment.
+func (m *machine) holderAt(values map[string]any, at time.Time) string {
+	c, _ := m.Desk.Pack().Collection("dossiers")
+	earlier, present := facts.Holders(c, values)
+	for _, h := range earlier {
+		if at.UnixMilli() < h.UntilMS {
+			return h.Officer
+		}
+	}
+	return present
+}
+
+func (m *machine) holder() string { return m.holderAt(m.only().Values, m.Desk.Now()) }
+
+func TestAListsOfficerCountsOnceHerColumnAndNameAreConfirmed(t *testing.T) {
+	box, laptop, sync := newStaffedMachines(t)
+	p := box.naming("Bế Văn Sơn", finished)
+	want(t, "the column that is asked about", p.OfficerColumn, "A")
+	box.click(p)
+	want(t, "the holder without an answer", box.holder(), "")
+
+	box.Choices.Columns = map[string]string{"A": "GiaoCho"}
+	p = box.naming("Bế Văn Sơn", finished)
+	want(t, "the names", p.Officers, []portal.OfficerName{{Text: "Bế Văn Sơn", Rows: 1, Proposed: "son"}})
+	box.click(p)
+	want(t, "the holder with only a proposal", box.holder(), "")
+
+	box.Officers = map[string]string{"Bế Văn Sơn": "son"}
+	want(t, "the import", box.apply(box.naming("Bế Văn Sơn", finished), nil), "0 added, 1 updated")
+	sync()
+	want(t, "the holder on the day of its ending",
+		laptop.holderAt(laptop.only().Values, testkit.Start.AddDate(0, 0, 1)), "son")
+	p = laptop.naming("BẾ VĂN SƠN", returned)
+	want(t, "what is asked next", []any{p.OfficerColumn, p.Officers[0].Answered}, []any{"", true})
+
+	laptop.Officers = map[string]string{"Bế Văn Sơn": "nobody"}
+	_, err := laptop.Plan(t.Context(), []byte(columns+mai), nil)
+	want(t, "an unknown officer", node.CodeOf(err), node.Invalid)
+}
+
+func TestAListsOfficerIsDatedByHerRow(t *testing.T) {
+	m, _, _ := newStaffedMachines(t)
+	m.confirmOfficers()
+	m.click(m.naming("Bế Văn Sơn", working))
+	m.Officers = staff
+	m.click(m.naming("Hà Thị Lan", finished))
+	m.Officers = staff
+	m.click(m.naming("La Văn Tuấn", returned))
+	m.click(m.naming("Bế Văn Sơn", working))
+	want(t, "the holder before the ending", m.holderAt(m.only().Values, testkit.Start), "son")
+	want(t, "after the hand-over and an older list", m.holder(), "lan")
+}
+
+func TestAListsOfficerNeverReplacesOneWhoWasAssignedHere(t *testing.T) {
+	box, laptop, sync := newStaffedMachines(t)
+	box.drop(working)
+	sync()
+	laptop.Edit("dossiers", laptop.only().ID, map[string]any{"GiaoCho": "lan"})
+	box.confirmOfficers()
+	box.click(box.naming("Bế Văn Sơn", finished))
+	sync()
+	want(t, "the holder, and conflicts", []any{box.holder(), len(box.only().Conflicts)}, []any{"lan", 0})
+}
+
+func TestAWrongAnswerAboutOfficersIsCorrectedWithItsDossiers(t *testing.T) {
+	box, laptop, sync := newStaffedMachines(t)
+	box.confirmOfficers()
+	box.click(box.naming("Bế Văn Sơn", finished))
+	id := box.only().ID
+	holder := func() string {
+		return box.holderAt(testkit.Must(box.Get(t.Context(), "dossiers", id)).Values, box.Desk.Now())
+	}
+	laptop.confirmOfficers()
+	laptop.Officers = map[string]string{"Bế Văn Sơn": "lan"}
+	laptop.click(laptop.naming("Bế Văn Sơn", finished))
+	sync()
+	want(t, "it is answered after two machines disagreed", box.naming("Bế Văn Sơn", mai).Officers[0].Answered, false)
+
+	box.Officers = map[string]string{"Bế Văn Sơn": "tuan"}
+	box.click(box.naming("Bế Văn Sơn", mai))
+	want(t, "the holder of an earlier list's dossier", holder(), "tuan")
+
+	box.Choices.Columns = map[string]string{"A": ""}
+	box.click(box.naming("Bế Văn Sơn", finished))
+	want(t, "the holder once the column isn't read", holder(), "")
+	want(t, "the column that is asked about then", box.naming("Bế Văn Sơn", finished).OfficerColumn, "")
+}

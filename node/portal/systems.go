@@ -1,0 +1,93 @@
+package portal
+
+import (
+	"cmp"
+	"context"
+	"slices"
+	"time"
+
+	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/base/naturalkey"
+	"github.com/vungxa/vungxa/node/internal/base/portallists"
+	"github.com/vungxa/vungxa/node/submit"
+)
+
+// System is an official system from which the office gets lists. Days are written as 2026-12-31.
+type System struct {
+	ID, Name string
+	Until    string // the last day that its lists reach, or "" if none of them was complete
+	Ended    bool   // it is no longer used, so no report waits for it
+	// ExportFrom is the day of receipt from which the next list has to begin. Only [Importer.Systems] sets it.
+	ExportFrom string
+}
+
+// Systems returns the office's systems.
+func (im Importer) Systems(ctx context.Context) ([]System, error) {
+	stored, err := portallists.Systems(im.Store)
+	c, ok := im.Desk.Pack().Collection(submit.Collection)
+	if err != nil || len(stored) == 0 || !ok || !naturalkey.HasLists(c) {
+		return nil, err
+	}
+	list, oldest := &comparing{desk: im.Desk, c: c}, map[string]int64{}
+	for q := (engine.Query{Collection: c.ID, Open: true, Limit: engine.MaxPage}); ; {
+		page, err := im.Desk.Engine.Search(ctx, q)
+		if err != nil {
+			return nil, err
+		}
+		for _, v := range page.Items {
+			if d := codedOf(c, v.ID, v.Values); d.open && list.dayInCode(d.code) != 0 {
+				oldest[d.system] = earliest(oldest[d.system], list.dayInCode(d.code))
+			}
+		}
+		if q.Cursor = page.Next; q.Cursor == "" {
+			break
+		}
+	}
+	var all []System
+	for _, s := range stored {
+		one := System{ID: s.ID, Name: s.Name, Ended: s.Ended}
+		if s.UntilMS > 0 {
+			one.Until = list.day(s.UntilMS)
+		}
+		// A dossier that no list has had yet may be any system's.
+		if ms := earliest(earliest(oldest[s.ID], oldest[""]), s.UntilMS); ms > 0 {
+			one.ExportFrom = list.day(ms)
+		}
+		all = append(all, one)
+	}
+	return all, nil
+}
+
+// earliest returns the earlier of two moments, of which 0 is none.
+func earliest(a, b int64) int64 { return min(cmp.Or(a, b), cmp.Or(b, a)) }
+
+// ChangeSystem renames a system, ends or resumes it, or corrects its reach. An empty Until leaves that as it is.
+func (im Importer) ChangeSystem(ctx context.Context, to System) error {
+	stored, err := portallists.Systems(im.Store)
+	if err != nil {
+		return err
+	}
+	i := slices.IndexFunc(stored, func(s portallists.System) bool { return s.ID == to.ID })
+	if i < 0 {
+		return node.Errorf(node.NotFound, "Không có nguồn danh sách này.", "there is no such source of lists")
+	}
+	s := stored[i]
+	if s.Name, err = portallists.ParseName(im.Desk.Pack(), to.Name); err != nil {
+		return err
+	}
+	isNamesake := func(other portallists.System) bool { return other.ID != s.ID && plain(other.Name) == plain(s.Name) }
+	if s.Name == "" || s.Name != stored[i].Name && slices.ContainsFunc(stored, isNamesake) {
+		return node.Errorf(node.Invalid, "Hãy đặt cho nguồn này một tên riêng.", "give this source a name of its own")
+	}
+	zone := im.Desk.Pack().Zone()
+	if to.Until != "" && to.Until != time.UnixMilli(s.UntilMS).In(zone).Format(time.DateOnly) {
+		day, err := pastDay(to.Until, im.Desk.Now().In(zone))
+		if err != nil {
+			return err
+		}
+		s.UntilMS = day.UnixMilli()
+	}
+	s.Ended = to.Ended
+	return portallists.SaveSystem(ctx, im.Store, im.Officer, s)
+}
