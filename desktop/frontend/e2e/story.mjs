@@ -196,13 +196,12 @@ const story = [
       await page
         .locator('input[type="file"]')
         .setInputFiles({ name: 'danh-sach.csv', mimeType: 'text/csv', buffer: Buffer.from(list) })
-      await page
-        .locator(`[data-line="${id}"]`)
-        .getByRole('checkbox', { name: /0912 000 555/ })
-        .check()
+      await page.getByRole('button', { name: 'So sánh' }).click()
+      await page.getByRole('checkbox', { name: /0912 000 555/ }).check()
+      await page.getByRole('button', { name: 'Xong', exact: true }).click()
       await accessible(page, 'a list of the portal')
       await page.getByRole('button', { name: 'Cập nhật 1 hồ sơ' }).click()
-      await page.getByText('1 trên 1 dòng đã khớp').waitFor()
+      await page.getByRole('button', { name: /^Như lần trước 1/ }).waitFor()
       await as.openRecord(laptop, known.created)
     },
   ],

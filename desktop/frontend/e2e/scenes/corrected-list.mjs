@@ -15,26 +15,24 @@ async function tryList({ page, base }, content) {
   await page.goto(`${base}/c/dossiers/import`)
   const file = { name: 'danh-sach.csv', mimeType: 'text/csv', buffer: Buffer.from(content) }
   await page.locator('input[type=file]').setInputFiles(file)
-  await page.getByRole('button', { name: 'Nhập thử' }).click()
 }
 
-async function save({ page }) {
-  await page.getByRole('button', { name: 'Nhập 2 dòng' }).click()
+async function save({ page }, name) {
+  await page.getByRole('button', { name }).click()
   await page.getByText('Đã nhập xong').waitFor()
 }
 
 async function importTwice({ box }) {
   const { page } = box
   await tryList(box, list(0))
-  await save(box)
+  await save(box, 'Thêm 2 mục')
   await tryList(box, list(9))
   await page.getByText('0912000101 → 0912000191').waitFor()
   await accessible(page, 'the rows that resemble records')
   if (process.env.PICTURES) await page.screenshot({ path: join(process.env.PICTURES, 'similar-rows.png') })
   await page.getByLabel('Với tất cả các dòng này').selectOption('update')
   await page.getByLabel('Cách xử lý dòng 5').selectOption('add')
-  await page.getByRole('button', { name: 'Nhập thử' }).click()
-  await save(box)
+  await save(box, 'Thêm 1, cập nhật 1')
   const stored = async (text) =>
     (await as.post(box, 'collections/dossiers/search', { text })).items.map(({ values }) => [
       values.Thon,

@@ -30,21 +30,32 @@ async function drop({ page, base }, content = list) {
 
 const search = async (box, text) => (await as.post(box, 'collections/dossiers/search', { text })).items
 
+const press = (page, name) => page.getByRole('button', { name, exact: true }).click()
+const answer = (page, question, name) => press(page.getByRole('row').filter({ hasText: question }), name)
+const tab = (page, name, count) => page.locator(`[data-tab="${name}"][data-count="${count}"]`)
+
+async function picture(page, name) {
+  if (process.env.PICTURES) await page.screenshot({ path: join(process.env.PICTURES, `${name}.png`) })
+}
+
 async function importList({ box }) {
   const { page } = box
   const values = { MaTTHC: '1.000894', ChuHoSo: 'Chảo Mùi Nhậy', NgayTiepNhan: yesterday.toISOString() }
   await as.post(box, 'collections/dossiers/records', { values })
   await drop(box)
-  await page.getByText('1 dòng có thể trùng').waitFor()
+  await answer(page, 'Đơn vị nào là xã mình?', 'Chọn…')
   await page.getByLabel('H14.71: 1 hồ sơ').press('Space')
-  await page.getByLabel('Đúng là hồ sơ này').press('Space')
-  const button = page.getByRole('button', { name: 'Thêm 1 và cập nhật 1 hồ sơ' })
+  await press(page, 'Xong')
+  await answer(page, 'Có phải hồ sơ', 'So sánh')
+  await accessible(page, 'a row beside its dossier')
+  await press(page, 'Đúng là hồ sơ này')
+  const button = page.getByRole('button', { name: 'Thêm 1, cập nhật 1' })
   await button.waitFor()
   await accessible(page, "the preview of the portal's list")
-  if (process.env.PICTURES) await page.screenshot({ path: join(process.env.PICTURES, 'portal-list.png') })
+  await picture(page, 'portal-list')
   await button.press('Enter')
   await page.getByText('Đã thêm 1 và cập nhật 1 hồ sơ.').waitFor()
-  await page.getByText('2 trên 4 dòng đã khớp').waitFor()
+  await tab(page, 'same', 2).waitFor()
   assert.equal((await search(box, 'Chảo Mùi Nhậy')).length, 1)
   assert.equal((await search(box, 'Phàn Tả Mẩy')).length, 0)
 }
@@ -75,15 +86,78 @@ H14.71-${inCode}-0003;Lý Tả Mẩy;Hỗ trợ xây bể nước;${day};Chờ l
     ['4', 'Cập nhật 1 hồ sơ', '0 và cập nhật 1'],
   ]) {
     await drop(box, unusual)
+    if (status === '4') await press(page, 'Xem cách đọc và các câu đã trả lời')
     await page.getByText('Các cột không được đọc: Lệ phí.').waitFor()
-    if (status === '4') await page.getByText('Các cột và nghĩa của từng chữ').click()
     await page.getByLabel('“Chờ lãnh đạo” nghĩa là').selectOption(status)
     await page.getByRole('button', { name: button }).click()
     await page.getByText(`Đã thêm ${result} hồ sơ.`).waitFor()
     const [{ values }] = await search(box, 'Lý Tả Mẩy')
     assert.deepEqual([values.TrangThaiHoSo, values.KenhThucHien, values.MaTTHC], [status, '2', 'KHAC'])
   }
-  if (process.env.PICTURES) await page.screenshot({ path: join(process.env.PICTURES, 'portal-columns.png') })
+  await picture(page, 'portal-columns')
+}
+
+/** Returns a list with the columns of a real commune's export. A row is a serial, a name, and whether it has ended. */
+const weekly = (officer, ...rows) =>
+  [
+    'STT,Số hồ sơ,Tên thủ tục hành chính,Tên lĩnh vực,Phòng ban,Ngày tiếp nhận,Ngày hẹn trả,Ngày kết thúc xử lý,' +
+      'Cơ quan/đơn vị,Chủ hồ sơ,Số điện thoại,Cán bộ xử lý hiện tại,Trạng thái hồ sơ',
+    ...rows.map(
+      ([n, name, ended]) =>
+        `${n},H14.73-${inCode}-000${n},Đăng ký khai sinh,Hộ tịch,Văn phòng,${day} 08:0${n},${day} 17:00,` +
+        `${ended ? `${day} 15:00` : ''},,${name},,${officer},${ended ? 'Đã xử lý xong' : 'Đang xử lý'}`,
+    ),
+    '',
+  ].join('\n')
+
+async function firstOfficer(box) {
+  const { code_lists: lists } = await as.post(box, 'schema', undefined, 'GET')
+  return lists.CanBo.items[0].label.vi
+}
+
+async function oneClickAWeek({ box }) {
+  const { page } = box
+  const officer = await firstOfficer(box)
+  const values = { MaTTHC: '1.001193', ChuHoSo: 'Sầm Thị Mẹ', MaTrenCong: `H14.73-${inCode}-0001` }
+  await as.post(box, 'collections/dossiers/records', { values })
+  await drop(box, weekly(officer, [1, 'Bàn Thị Oanh'], [2, 'Triệu Mùi Lai']))
+  await answer(page, 'một nguồn danh sách mới', 'Đúng')
+  await answer(page, 'Đơn vị này là xã mình?', 'Đúng')
+  await answer(page, 'người đã giải quyết hồ sơ?', 'Đúng')
+  await answer(page, 'Cán bộ nào của xã?', officer)
+  await answer(page, 'Danh sách ghi tên Bàn Thị Oanh', 'So sánh')
+  await press(page, 'Đúng là hồ sơ này')
+  await press(page, 'Thêm 1, cập nhật 1')
+  await page.getByText('Đã thêm 1 và cập nhật 1 hồ sơ.').waitFor()
+
+  await drop(box, weekly(officer, [1, 'Bàn Thị Oanh', true], [2, 'Triệu Mùi Lai'], [3, 'Đặng Tòn Sểnh']))
+  await page.evaluate(() => {
+    globalThis.clicks = 0
+    document.addEventListener('click', () => globalThis.clicks++, true)
+  })
+  await tab(page, 'questions', 0).waitFor()
+  assert.equal(await page.locator('main').locator('input[type="checkbox"], select').count(), 0)
+  await press(page, 'Thêm 1, cập nhật 1')
+  await page.getByText('Đã thêm 1 và cập nhật 1 hồ sơ.').waitFor()
+  assert.equal(await page.evaluate(() => globalThis.clicks), 1)
+  const [{ values: mother }] = await search(box, 'Sầm Thị Mẹ')
+  assert.equal(mother.TrangThaiHoSo, '9')
+}
+
+async function lackDossiersAndEnd({ box }) {
+  const { page, base } = box
+  const today = new Date().toLocaleDateString('en-GB', { timeZone: 'Asia/Ho_Chi_Minh' })
+  await drop(box, `Ngày xuất: ${today}\n${weekly(await firstOfficer(box), [4, 'Lý Mùi Viện'])}`)
+  await page.getByText(`Danh sách thiếu 2 hồ sơ chưa xong, nhận từ ${day.slice(0, 5)}.`).waitFor()
+  await press(page, 'Thêm 1 hồ sơ')
+  await page.getByText('Đã thêm 1 và cập nhật 0 hồ sơ.').waitFor()
+  await page.goto(`${base}/portal/list`)
+  const source = page.getByRole('row').filter({ hasText: 'Hệ thống H14.73' })
+  await source.getByText(`Đã có số liệu đến ${day}`).waitFor()
+  await accessible(page, 'the sources of lists')
+  // Other scenes' reports shouldn't wait for this source.
+  await press(source, 'Không dùng nữa')
+  await source.getByText('Đã ngừng dùng.').waitFor()
 }
 
 export const scenes = [
@@ -91,4 +165,6 @@ export const scenes = [
   ['the next list does not bring a deleted dossier back', stayDeleted],
   ['the figures say how far the last list reaches', dateTheFigures],
   ['the clerk explains a status wrongly, and puts it right', correctAStatus],
+  ['a familiar list takes a drop and one click', oneClickAWeek],
+  ["a week's receipts alone advance no reach, and a source can be ended", lackDossiersAndEnd],
 ]

@@ -26,24 +26,22 @@ async function tryAList({ box: { page, base } }) {
   await page.getByText('Kéo tệp vào đây').dispatchEvent('drop', { dataTransfer })
   await page.getByText('NguyÔn ThÞ Thö → Nguyễn Thị Thử').waitFor()
   assert.equal(await page.getByLabel('Cột Giấy tùy thân nhập vào').inputValue(), 'MaDoiTuong')
-  await page.getByLabel('“đang làm” nghĩa là').selectOption('Đang xử lý')
-  await press(page, 'Nhập thử')
+  await press(page, 'Chọn…')
+  await page.getByRole('menuitem', { name: 'Đang xử lý', exact: true }).click()
   await page.getByText('dòng 5 2.4099E+10').waitFor()
   await press(page, 'Xem và chọn dòng')
   await page.getByRole('checkbox', { name: 'Dòng 4' }).click()
-  await page.getByText('Bạn đã bỏ chọn').waitFor()
-  await press(page, 'Nhập thử')
+  await page.getByText('Bạn đã bỏ chọn', { exact: true }).waitFor()
   await page.getByText('Dòng 6 ghi tổng số là 3, nhưng có 1 dòng được nhập.').waitFor()
   await press(page, 'Để máy tự chọn lại')
-  await press(page, 'Nhập thử')
-  assert.ok(await page.getByRole('button', { name: 'Nhập 2 dòng' }).isDisabled())
-  await page.getByLabel('Tôi đã xem và chấp nhận các điểm này').check()
+  assert.ok(await page.getByRole('button', { name: 'Thêm 2 mục' }).isDisabled())
+  await press(page, 'Chấp nhận')
   await accessible(page, 'import')
 }
 
 async function stopAndGoOn({ box: { page } }) {
   await page.route(/dry=false/, () => undefined, { times: 1 }) // held, so that there is time to stop it
-  await Promise.all([page.waitForRequest(/dry=false/), press(page, 'Nhập 2 dòng')])
+  await Promise.all([page.waitForRequest(/dry=false/), press(page, 'Thêm 2 mục')])
   await press(page, 'Dừng')
   await page.getByText('Đã dừng giữa chừng').waitFor()
   await page.reload()
@@ -52,7 +50,7 @@ async function stopAndGoOn({ box: { page } }) {
     .locator('input[type="file"]')
     .setInputFiles({ name: 'danh sách.csv', mimeType: 'text/csv', buffer: Buffer.from(list) })
   await press(page, 'Nhập tiếp')
-  await page.getByText('2 mới').waitFor()
+  await page.getByRole('button', { name: 'Mục mới 2' }).waitFor()
   await press(page, 'Xem danh sách')
 }
 
@@ -70,8 +68,7 @@ async function outAndIn({ box: { page, base } }) {
     mimeType: 'application/octet-stream',
     buffer: await readFile(await saved.path()),
   })
-  await press(page, 'Nhập thử')
-  await page.getByText('2 đã có, không đổi').waitFor()
+  await page.getByRole('button', { name: 'Như lần trước 2' }).waitFor()
   await page.goto(`${base}/settings/acts`)
   await page.getByText('đã xuất 2 dòng của “Hồ sơ” ra tệp').waitFor()
 }

@@ -75,7 +75,6 @@ export const scenes = [
         .locator('input[type="file"]')
         .setInputFiles({ name: 'list.csv', mimeType: 'text/csv', buffer: Buffer.from(list) })
       await page.getByLabel('Gợi ý thêm dấu').click()
-      await page.getByRole('button', { name: 'Nhập thử' }).click()
       await page.getByText('nhà ông [Nguyen] [Van] [Hung], gần trường').waitFor()
     },
   ],

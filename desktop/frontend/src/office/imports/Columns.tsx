@@ -2,15 +2,16 @@
 import { Autocomplete, Checkbox, NativeSelect } from '@mantine/core'
 import { useSuggests } from '../suggest/switches'
 import type { CollectionProps } from '../../base/api/types'
+import { dotted } from '../../base/format/text'
 import { useWords } from '../../base/i18n'
-import { findField, listOf } from '../../base/schema/fields'
-import { Note } from '../../base/ui/Note'
+import { findField } from '../../base/schema/fields'
 import { Table, type Column } from '../../base/ui/Table'
 import { FieldChooser } from './FieldChooser'
-import { Converted } from './Outcome'
+import { Converted } from './Converted'
 import css from './sheets.module.css'
 import type { Choices, Preview, PreviewColumn } from './calls'
 import { importsTexts } from './texts'
+import { codesOf, unanswered, withMeaning } from './wordQuestions'
 
 type Props = CollectionProps & { preview: Preview; choices: Choices; choose: (choices: Choices) => void }
 
@@ -26,31 +27,25 @@ export function Columns({ disabled, ...props }: Props & { disabled: boolean }) {
       id: 'column',
       header: t('sheets.column'),
       width: '24%',
-      value: ({ heading }) => heading,
-      detail: ({ heading, letter }) => heading !== letter && !letter.startsWith('+') && letter,
+      value: ({ heading, letter }) => dotted(heading !== letter && !letter.startsWith('+') && letter, heading),
     },
     {
       id: 'samples',
       header: t('sheets.samples'),
-      cell: ({ samples }) =>
-        samples.map((sample, i) => (
-          <div key={i} className={css.sample}>
-            <Converted {...sample} />
-          </div>
-        )),
+      cell: ({ samples }) => (
+        <div className={css.samples}>
+          {samples.map((sample, i) => (
+            <span key={i}>
+              <Converted {...sample} />
+            </span>
+          ))}
+        </div>
+      ),
     },
     { id: 'field', header: t('sheets.field'), width: '33%', cell: (column) => <Target {...props} column={column} /> },
   ]
   return (
     <fieldset className={css.card} disabled={disabled}>
-      <div className={css.options}>
-        <NativeSelect
-          label={t('sheets.dates')}
-          data={orders}
-          value={choices.dates ?? ''}
-          onChange={(e) => choose({ ...choices, dates: e.currentTarget.value })}
-        />
-      </div>
       {[...new Set([...preview.lacking, ...Object.keys(choices.values ?? {})])].map((name) => (
         <Lacking key={name} {...props} name={name} />
       ))}
@@ -65,43 +60,26 @@ export function Columns({ disabled, ...props }: Props & { disabled: boolean }) {
         })}
         allRows
       />
+      <div className={css.options}>
+        <NativeSelect
+          label={t('sheets.dates')}
+          data={orders}
+          value={choices.dates ?? ''}
+          onChange={(e) => choose({ ...choices, dates: e.currentTarget.value })}
+        />
+      </div>
     </fieldset>
   )
 }
 
-function useCodes({ schema, collection }: CollectionProps, name: string) {
+function useCodes(register: CollectionProps, name: string) {
   const { label } = useWords()
-  const field = findField(collection, name)
-  return (field === undefined ? [] : (listOf(schema, field)?.items ?? [])).map((item) => ({
-    value: item.code,
-    label: label(item.label),
-  }))
+  return codesOf(register, name).map((item) => ({ value: item.code, label: label(item.label) }))
 }
-
-const unanswered = ({ field, unknown }: PreviewColumn, { words }: Choices) =>
-  unknown.filter((word) => (words?.[field]?.[word] ?? word) === word)
 
 /** Whether a column's field was guessed, or some of its words still have no meaning. */
 const isDoubtful = (column: PreviewColumn, choices: Choices) =>
   column.by === 'content' || unanswered(column, choices).length > 0
-
-const wordsNamed = 3
-
-/** Names the words that still have no meaning, because their column is often too far down to be seen. */
-export function OpenQuestions({ columns, choices }: { columns: PreviewColumn[]; choices: Choices }) {
-  const { t } = useWords(importsTexts)
-  return columns.map((column) => {
-    const words = unanswered(column, choices).map((word) => `“${word}”`)
-    const named = words.slice(0, wordsNamed).join(', ') + (words.length > wordsNamed ? '…' : '')
-    return (
-      words.length > 0 && (
-        <Note key={column.letter} tone="wait">
-          {t('sheets.unanswered', { words: named, column: column.heading })}
-        </Note>
-      )
-    )
-  })
-}
 
 /** The field that a column goes into, and the questions about it. */
 function Target({ column, ...props }: Props & { column: PreviewColumn }) {
@@ -110,8 +88,6 @@ function Target({ column, ...props }: Props & { column: PreviewColumn }) {
   const { letter, heading, field } = column
   const codes = useCodes(props, field)
   const known = new Map(Object.entries(column.known ?? {}))
-  const mean = (word: string, code: string) =>
-    choose({ ...choices, words: { ...choices.words, [field]: { ...choices.words?.[field], [word]: code } } })
   return (
     <>
       <FieldChooser
@@ -136,7 +112,7 @@ function Target({ column, ...props }: Props & { column: PreviewColumn }) {
             { value: '', label: t('sheets.noValue') },
           ]}
           value={choices.words?.[field]?.[word] ?? known.get(word) ?? word}
-          onChange={(e) => mean(word, e.currentTarget.value)}
+          onChange={(e) => choose(withMeaning(choices, field, word, e.currentTarget.value))}
         />
       ))}
     </>

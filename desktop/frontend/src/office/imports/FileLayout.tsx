@@ -18,7 +18,8 @@ type Props = {
   choices: SheetChoice[] | undefined
   /** `otherColumns` is set if the sheet or its headings have changed. */
   choose: (choices: SheetChoice[], otherColumns: boolean) => void
-  acceptance: Acceptance
+  /** Without it, the caller shows the layout's questions. */
+  acceptance?: Acceptance
   /** The importer reads one sheet at a time. */
   oneSheet?: boolean
   disabled?: boolean
@@ -51,7 +52,7 @@ export function FileLayout({ layout, choices = [], choose, acceptance, oneSheet 
   }
   return (
     <fieldset className={css.layout} aria-label={t('layout.title')} disabled={disabled}>
-      {questions.length > 0 && (
+      {acceptance && questions.length > 0 && (
         <Note tone="wait" title={t('layout.questions')} alert>
           {questions.map((question, i) => (
             <p key={i}>{`${capital(label(question))}.`}</p>

@@ -1,33 +1,31 @@
-// A file on its way into a register: drop it, look at its columns, try, import.
+// A file on its way into a register: drop it, answer its questions, and import it.
 import { Button } from '@mantine/core'
 import { useApi } from '../../base/api/queries'
 import type { Collection, CollectionProps } from '../../base/api/types'
 import { navigate, paths } from '../../base/ui/router'
 import { showCount } from '../../base/format/number'
 import { useWords } from '../../base/i18n'
+import { Meter } from '../../base/ui/Meter'
 import { Note } from '../../base/ui/Note'
 import { Page } from '../../base/ui/Page'
 import { ProblemNote } from '../../base/ui/ProblemNote'
 import { Reading } from '../../base/ui/Reading'
 import { saveFile } from '../../base/ui/saveFile'
-import { Columns, OpenQuestions } from './Columns'
 import { FileChooser } from './FileChooser'
-import { FileLayout } from './FileLayout'
 import { fileName } from '../../base/format/fileName'
 import { dotted } from '../../base/format/text'
-import { Outcome } from './Outcome'
-import { SimilarRows, undecided } from './SimilarRows'
-import css from './sheets.module.css'
+import { ImportPreview } from './ImportPreview'
+import { DropZone } from './ImportTabs'
 import { useImport, type Import } from './useImport'
 import { ImportFrame } from './ImportFrame'
 import { useWork } from '../../base/ui/useWork'
 import { importsTexts } from './texts'
 
 export function ImportPage({ schema, collection }: CollectionProps) {
-  const { t, label } = useWords(importsTexts)
+  const { t, label, language } = useWords(importsTexts)
   const steps = useImport(collection.id)
   const { chosen, preview, look, work } = steps
-  const saved = work.data?.result !== undefined && work.variables?.dry === false
+  const rows = steps.made && t('sheets.rows', { n: showCount(steps.made.result.rows, language) })
   const title = t('sheets.title', { list: label(collection.label) })
   const actions = preview !== null && (
     <>
@@ -36,51 +34,28 @@ export function ImportPage({ schema, collection }: CollectionProps) {
     </>
   )
   return (
-    <ImportFrame pick={steps.pick} running={work.isPending && !work.variables.dry} ifStopped={t('sheets.stoppedHint')}>
+    <ImportFrame pick={steps.pick} running={steps.saving} ifStopped={t('sheets.stoppedHint')}>
       <Page
         title={title}
-        lead={dotted(chosen?.file.name, preview?.encoding)}
-        back={{ to: paths.list(collection.id), label: label(collection.label) }}
+        lead={dotted(rows, chosen?.file.name, preview?.encoding)}
+        back={preview === null ? { to: paths.list(collection.id), label: label(collection.label) } : undefined}
         actions={actions}
         width="full"
       >
         {look.isError && <ProblemNote error={look.error} title={t('sheets.unreadable')} />}
         {preview === null && (look.isPending ? <Reading /> : <Start collection={collection} steps={steps} />)}
-        <FileLayout
-          oneSheet
-          layout={saved ? undefined : steps.layout}
-          choices={chosen?.choices.sheets}
-          choose={(sheets, otherColumns) => steps.choose(otherColumns ? { sheets } : { ...chosen?.choices, sheets })}
-          acceptance={steps.acceptance}
-          disabled={work.isPending}
-        />
-        {steps.pairs !== undefined && (
-          <SimilarRows
-            collection={collection}
-            pairs={steps.pairs}
-            decisions={steps.decisions}
-            decide={steps.decide}
-            disabled={work.isPending}
-          />
+        {work.isError && <ProblemNote error={work.error} />}
+        {work.isPending && (steps.saving || steps.made === undefined) && (
+          <Meter progress={work.progress} stop={work.stop} />
         )}
+        {work.data === null && !work.variables.dry && (
+          <Note tone="wait" title={t('sheets.stopped')} alert>
+            {t('sheets.stoppedHint')}
+          </Note>
+        )}
+        {steps.saved && <Note tone="plain" title={t('sheets.done')} alert />}
         {preview !== null && chosen !== undefined && (
-          <div className={css.sides}>
-            <Columns
-              schema={schema}
-              collection={collection}
-              preview={preview}
-              choices={chosen.choices}
-              choose={steps.choose}
-              disabled={work.isPending}
-            />
-            <Outcome
-              work={work}
-              overwrite={steps.overwrite}
-              unaccepted={!saved && steps.acceptance.waits}
-              notes={preview.notes}
-              questions={<OpenQuestions columns={preview.columns} choices={chosen.choices} />}
-            />
-          </div>
+          <ImportPreview {...{ schema, collection, steps, preview }} choices={chosen.choices} />
         )}
       </Page>
     </ImportFrame>
@@ -109,22 +84,18 @@ function Start({ collection, steps }: { collection: Collection; steps: Import })
         </Note>
       )}
       {template.isError && <ProblemNote error={template.error} />}
-      <div className={css.drop}>
-        <strong>{t('sheets.drop')}</strong>
-        <p>{t('sheets.kinds')}</p>
-        <span className={css.buttons}>
-          <Chooser steps={steps} />
-          <Button variant="default" onClick={() => template.mutate(label(collection.label))}>
-            {t('sheets.template')}
-          </Button>
-        </span>
-      </div>
+      <DropZone hint={t('sheets.kinds')}>
+        <Chooser steps={steps} />
+        <Button variant="default" onClick={() => template.mutate(label(collection.label))}>
+          {t('sheets.template')}
+        </Button>
+      </DropZone>
     </>
   )
 }
 
-function Chooser({ steps: { pick, preview, work } }: { steps: Import }) {
-  return <FileChooser pick={pick} first={preview === null} disabled={work.isPending} />
+function Chooser({ steps: { pick, preview, saving } }: { steps: Import }) {
+  return <FileChooser pick={pick} first={preview === null} disabled={saving} />
 }
 
 /** One button leads through all steps, and keeps the focus. A double click takes just one step. */
@@ -135,13 +106,15 @@ function NextStep({ collection, steps }: { collection: Collection; steps: Import
     const report = work.data?.result
     const saves = work.variables === undefined ? resumes : !work.variables.dry
     if (report === undefined) return [t(saves ? 'sheets.goOn' : 'sheets.try'), () => run(!saves)]
-    if (undecided(report.similar)) return [t('similar.decide'), () => undefined, true]
     const count = report.created + report.changed
     if (saves || count === 0) return [t('sheets.open'), () => navigate(paths.list(collection.id))]
-    return [t('sheets.take', { n: showCount(count, language) }), () => run(false), acceptance.waits]
+    const [added, updated] = [report.created, report.changed].map((n) => showCount(n, language))
+    const takes = report.changed === 0 ? 'add' : report.created === 0 ? 'update' : 'take'
+    return [t(`sheets.${takes}`, { added, updated }), () => run(false), acceptance.waits]
   }
   const [text, act, unaccepted = false] = next()
-  const waits = work.isPending || look.isError || unaccepted
+  const busy = work.isPending || look.isPending
+  const waits = busy || look.isError || unaccepted
   return (
     <Button
       autoFocus
@@ -149,7 +122,7 @@ function NextStep({ collection, steps }: { collection: Collection; steps: Import
       data-disabled={waits}
       onClick={({ detail }) => !waits && detail < 2 && act()}
     >
-      {work.isPending ? t('sheets.reading') : text}
+      {busy ? t('sheets.reading') : text}
     </Button>
   )
 }

@@ -4,7 +4,6 @@ import type { Collection } from '../../base/api/types'
 import { showCount } from '../../base/format/number'
 import { useWords } from '../../base/i18n'
 import { findField } from '../../base/schema/fields'
-import { Note } from '../../base/ui/Note'
 import { Table, type Column } from '../../base/ui/Table'
 import type { Decisions, Similar } from './calls'
 import css from './layout.module.css'
@@ -20,8 +19,6 @@ type Props = {
   decide: (decisions: Decisions) => void
   disabled: boolean
 }
-
-export const undecided = (pairs: Similar | undefined) => pairs?.rows.some(({ decision }) => decision === '') === true
 
 export function SimilarRows({ collection, pairs, decisions, decide, disabled }: Props) {
   const { t, label, language } = useWords(importsTexts)
@@ -78,25 +75,23 @@ export function SimilarRows({ collection, pairs, decisions, decide, disabled }: 
   const title = t('similar.title', { n: showCount(pairs.rows.length, language) })
   return (
     <fieldset className={css.layout} aria-label={title} disabled={disabled}>
-      <Note tone="wait" title={title} alert>
-        <p>{t('similar.hint')}</p>
+      <div className={css.forAll}>
+        <b>{title}</b>
         <NativeSelect
-          maw={320}
-          label={t('similar.all')}
-          data={options(pairs.rows.every(({ several }) => several))}
+          aria-label={t('similar.all')}
+          data={options(pairs.rows.every(({ several }) => several)).map((one) =>
+            one.value === '' ? { ...one, label: t('similar.all') } : one,
+          )}
           value={said.all ?? ''}
           onChange={(event) => decide({ ...said, all: event.currentTarget.value })}
         />
-      </Note>
-      <div className={css.rows}>
-        <Table
-          label={title}
-          columns={columns}
-          rows={pairs.rows.toSorted((a, b) => Number(b.several) - Number(a.several))}
-          rowKey={({ row }) => row}
-          rowProps={(row) => ({ 'data-doubt': answerOf(row) === '' || undefined })}
-        />
       </div>
+      <Table
+        label={title}
+        columns={columns}
+        rows={pairs.rows.toSorted((a, b) => Number(b.several) - Number(a.several))}
+        rowKey={({ row }) => row}
+      />
     </fieldset>
   )
 }

@@ -3,11 +3,12 @@ import { useMutation, useQuery } from '@tanstack/react-query'
 import { useState } from 'react'
 import { Problem } from '../../base/api/problem'
 import { useApi } from '../../base/api/queries'
+import type { Made } from '../../base/api/sheets'
 import { useWords } from '../../base/i18n'
 import { useWork } from '../../base/ui/useWork'
 import { withoutRows } from './withoutRows'
 import { useAcceptance } from './useAcceptance'
-import { type Choices, type Decisions, type ImportMode, type Preview, type Similar, importsCalls } from './calls'
+import { type Choices, type Decisions, type ImportMode, type ImportReport, type Preview, importsCalls } from './calls'
 import { importsTexts } from './texts'
 
 type Chosen = { file: File; choices: Choices }
@@ -20,8 +21,8 @@ export function useImport(collection: string) {
   const api = useApi(importsCalls)
   const draft = `import-${collection}`
   const [preview, setPreview] = useState<Preview | null>(null)
-  // The pairs stay while her answers are tried, so that the keyboard's focus isn't lost.
-  const [pairs, setPairs] = useState<Similar>()
+  // The last result stays while her answers are tried, so that the keyboard's focus isn't lost.
+  const [made, setMade] = useState<Made<ImportReport>>()
   const [decisions, setDecisions] = useState<Decisions>()
   const kept = useQuery({
     queryKey: ['draft', draft],
@@ -42,30 +43,45 @@ export function useImport(collection: string) {
   })
   const work = useWork(async ({ file, choices, dry, overwrite = false, similar }: Chosen & ImportMode, watch) => {
     if (!dry) await api.keepDraft(draft, { name: file.name, size: file.size, choices } satisfies Unfinished)
-    const made = await api.importFile(collection, await stillThere(file), choices, { dry, overwrite, similar }, watch)
-    const open = made.result.similar?.rows.some(({ decision }) => decision === '') === true
-    setPairs(dry || open ? made.result.similar : undefined)
+    const result = await api.importFile(collection, await stillThere(file), choices, { dry, overwrite, similar }, watch)
     if (!dry) forget.mutate()
-    return made
+    return result
   })
+  const start = (order: Chosen & ImportMode) => {
+    work.stop()
+    work.mutate(order, { onSettled: (result) => setMade(result ?? undefined) })
+  }
   const chosen = look.variables
   const unfinished = kept.data ?? null
   const isUnfinished = (file: File) => unfinished?.name === file.name && unfinished.size === file.size
-  const show = (next: Chosen) => {
+  const saving = work.isPending && !work.variables.dry
+  const saved = Boolean(work.data) && work.variables?.dry === false
+  const continues = ({ file, choices }: Chosen) => isUnfinished(file) && choices === unfinished?.choices
+  // A file is tried as soon as its columns are known. An interrupted one has been tried already.
+  const show = (next: Chosen, similar: Decisions | undefined) => {
+    work.stop()
     work.reset()
-    setPairs(undefined)
-    look.mutate(next, { onSuccess: setPreview })
+    look.mutate(next, {
+      onSuccess: (found) => {
+        setPreview(found)
+        if (!continues(next)) start({ ...next, dry: true, similar })
+      },
+    })
   }
-  const layout = work.data?.result.layout ?? preview?.layout
+  const pairs = made?.result.similar
+  const layout = made?.result.layout ?? preview?.layout
   const acceptance = useAcceptance(chosen?.file, layout)
   return {
     layout,
     acceptance,
-    pairs,
+    made,
+    saving,
+    saved,
+    pairs: saved && !pairs?.rows.some(({ decision }) => decision === '') ? undefined : pairs,
     decisions,
     decide: (next: Decisions) => {
-      work.reset()
       setDecisions(next)
+      if (chosen !== undefined) start({ ...chosen, dry: true, similar: next })
     },
     chosen,
     preview,
@@ -73,24 +89,20 @@ export function useImport(collection: string) {
     work,
     unfinished,
     forget: () => forget.mutate(),
-    resumes:
-      pairs === undefined &&
-      chosen !== undefined &&
-      isUnfinished(chosen.file) &&
-      chosen.choices === unfinished?.choices,
+    resumes: chosen !== undefined && continues(chosen),
     /** A file that was corrected and is chosen again keeps its choices, except those of rows, which may have moved. */
     pick: (file: File | null | undefined) => {
-      if (file === null || file === undefined || work.isPending) return
+      if (file === null || file === undefined || saving) return
       const earlier = chosen?.file.name === file.name && !look.isError ? chosen : isUnfinished(file) ? unfinished : null
       setPreview(null)
+      setMade(undefined)
       setDecisions(undefined)
       const choices = earlier?.choices ?? {}
-      show({ file, choices: isUnfinished(file) ? choices : withoutRows(choices) })
+      show({ file, choices: isUnfinished(file) ? choices : withoutRows(choices) }, undefined)
     },
-    choose: (choices: Choices) => chosen !== undefined && show({ ...chosen, choices }),
-    run: (dry: boolean) => chosen !== undefined && work.mutate({ ...chosen, dry, similar: decisions }),
-    overwrite: () =>
-      chosen !== undefined && work.mutate({ ...chosen, dry: false, overwrite: true, similar: decisions }),
+    choose: (choices: Choices) => chosen !== undefined && show({ ...chosen, choices }, decisions),
+    run: (dry: boolean) => chosen !== undefined && start({ ...chosen, dry, similar: decisions }),
+    overwrite: () => chosen !== undefined && start({ ...chosen, dry: false, overwrite: true, similar: decisions }),
   }
 }
 

@@ -1,65 +1,75 @@
-// Which differences of a list an officer takes over. A row belongs to one dossier, and a dossier to one row.
-import type { ListChange, ListLine } from '../../base/api/types'
+// What an officer decides about a list's rows. A row belongs to one dossier, and a dossier to one row.
+import type { ListLine } from '../../base/api/types'
 import type { PortalImport } from './calls'
-import { officialField } from './entry'
 
-export const keyOf = (line: ListLine, { field }: ListChange) => `${line.row} ${line.id} ${field}`
-
-export const proposed = (lines: ListLine[]): Set<string> =>
-  new Set(lines.flatMap((line) => line.changes.filter(({ take }) => take).map((change) => keyOf(line, change))))
-
-/** Stands for the answer that a row is none of the dossiers that it resembles. */
-export const separateKey = (row: number) => `${row} separate`
-
-const codeKey = (line: ListLine) => `${line.row} ${line.id} ${officialField}`
-
-/** A line that only may mean a dossier says nothing of it until its code is taken. */
-export function isOpen(line: ListLine, chosen: ReadonlySet<string>, change: ListChange): boolean {
-  return line.by === 'code' || change.field === officialField || chosen.has(codeKey(line))
+export type Decisions = {
+  /** The fields that she takes, for each line that she has looked at and confirmed. */
+  lines: { line: ListLine; fields: string[] }[]
+  /** The rows that are none of the dossiers that they resemble. */
+  separate: number[]
+  /** Codes by a procedure's written name. An empty one says that the catalogue has no such procedure. */
+  meanings: Record<string, string>
 }
 
-export function toggle(
-  lines: ListLine[],
-  chosen: ReadonlySet<string>,
-  line: ListLine,
-  change: ListChange,
-): Set<string> {
-  const next = new Set(chosen)
-  const key = keyOf(line, change)
-  if (!next.delete(key)) next.add(key)
-  if (change.field !== officialField) return next
-  if (next.has(key)) {
-    next.delete(separateKey(line.row))
-    for (const one of line.changes) if (line.safe.includes(one.field)) next.add(keyOf(line, one))
-  }
-  const rivals = next.has(key)
-    ? lines.filter((other) => other !== line && (other.row === line.row || other.id === line.id) && other.by !== 'code')
-    : [line]
-  for (const rival of rivals) for (const one of rival.changes) next.delete(keyOf(rival, one))
-  return next
+export const undecided: Decisions = { lines: [], separate: [], meanings: {} }
+
+export const isCertain = ({ by, doubt }: ListLine) => by === 'code' && doubt === ''
+
+/** A decision lapses when the list is read anew and the line says something else. */
+const isSame = (a: ListLine, b: ListLine) =>
+  a.row === b.row && a.id === b.id && JSON.stringify(a.changes) === JSON.stringify(b.changes)
+
+const decisionOn = (line: ListLine, { lines }: Decisions) => lines.find((one) => isSame(one.line, line))
+
+export const isConfirmed = (line: ListLine, decisions: Decisions) =>
+  isCertain(line) || decisionOn(line, decisions) !== undefined
+
+/** Returns the fields that are taken of a line if it is confirmed. */
+export const takenOf = (line: ListLine, decisions: Decisions) =>
+  decisionOn(line, decisions)?.fields ??
+  (isCertain(line) ? line.changes.filter(({ take }) => take).map(({ field }) => field) : line.safe)
+
+/** Takes back what she has decided about a row. */
+export const reopen = (decisions: Decisions, row: number): Decisions => ({
+  ...decisions,
+  lines: decisions.lines.filter(({ line }) => line.row !== row),
+  separate: decisions.separate.filter((other) => other !== row),
+})
+
+export function confirm(decisions: Decisions, line: ListLine, fields: string[]): Decisions {
+  const { lines, ...rest } = reopen(decisions, line.row)
+  return { ...rest, lines: [...lines.filter((other) => other.line.id !== line.id), { line, fields }] }
 }
 
-export function toggleSeparate(lines: ListLine[], chosen: ReadonlySet<string>, row: number): Set<string> {
-  const next = new Set(chosen)
-  if (!next.delete(separateKey(row))) next.add(separateKey(row))
-  for (const line of lines) if (line.row === row) next.delete(codeKey(line))
-  return next
+export function separate(decisions: Decisions, row: number): Decisions {
+  const rest = reopen(decisions, row)
+  return { ...rest, separate: [...rest.separate, row] }
 }
 
-/** Returns the officer's answers as the node takes them, and counts what they lead to. */
-export function decided({ list, doubtful, further }: PortalImport, chosen: ReadonlySet<string>) {
-  const choices = list.lines.map((line) => {
-    const taken = line.changes.filter((change) => chosen.has(keyOf(line, change)) && isOpen(line, chosen, change))
-    return { row: line.row, id: line.id, version: line.version, fields: taken.map(({ field }) => field) }
+/** Returns her decisions as the node takes them, and what they lead to. */
+export function outcomeOf({ list, doubtful, further, memory, names }: PortalImport, decisions: Decisions) {
+  const confirmed = list.lines.filter((line) => isConfirmed(line, decisions))
+  const choices = confirmed.map((line) => {
+    const { row, id, version } = line
+    return { row, id, version, fields: takenOf(line, decisions), same: !isCertain(line) }
   })
-  const changed = choices.filter(({ fields }) => fields.length > 0).map(({ row }) => row)
-  const asked = [...new Set(list.lines.filter(({ by }) => by !== 'code').map(({ row }) => row))]
-  const separate = [...asked, ...doubtful.map(({ row }) => row)].filter((row) => chosen.has(separateKey(row)))
+  const resembling = [...list.lines.filter(({ by }) => by !== 'code'), ...doubtful]
+  const added = decisions.separate.flatMap((row) => resembling.find((one) => one.row === row) ?? [])
+  const isOpen = ({ row }: { row: number }) =>
+    !added.some((one) => one.row === row) && !confirmed.some((line) => line.row === row)
+  const recoded = names
+    .filter(({ text, code = '' }) => (decisions.meanings[text] ?? code) !== code)
+    .reduce((sum, { stored }) => sum + stored, 0)
+  const changed = choices.filter(({ fields }) => fields.length > 0).length + further + memory.credited_rows
   return {
     choices,
-    separate,
-    added: list.absent + separate.length,
-    updated: changed.length + further,
-    unanswered: asked.filter((row) => !separate.includes(row) && !changed.includes(row)).length,
+    confirmed,
+    separate: added,
+    openLines: list.lines.filter(isOpen).filter((line, i, all) => all.findIndex(({ row }) => row === line.row) === i),
+    openDoubtful: doubtful.filter(isOpen),
+    added: list.absent + added.length,
+    updated: Math.max(changed, recoded), // A dossier may be among both.
   }
 }
+
+export type Outcome = ReturnType<typeof outcomeOf>

@@ -1,4 +1,4 @@
-import { fireEvent, screen, waitFor } from '@testing-library/react'
+import { fireEvent, screen, waitFor, within } from '@testing-library/react'
 import userEvent from '@testing-library/user-event'
 import { expect, it, vi } from 'vitest'
 import type { Comparison, ListLine } from '../../base/api/types'
@@ -63,6 +63,30 @@ const plan: PortalImport = {
   older: false,
   added: 0,
   updated: 0,
+  memory: {
+    familiar: true,
+    dates: '',
+    guessed: [],
+    agreeing: [],
+    kept: [],
+    skipped: [],
+    officer_column: '',
+    officers: [],
+    credited: [],
+    credited_rows: 0,
+  },
+  reach: {
+    system: { id: 'a', name: 'Cổng', until: '', ended: false },
+    exported: '2026-12-23',
+    further_system: false,
+    several_systems: false,
+    new_from: '',
+    new_until: '',
+    lacking: [],
+    lacks: 0,
+    from: '',
+    gone: [],
+  },
 }
 
 const procedures = vi.fn().mockResolvedValue([{ code: '1.000002', name: 'Đóng thuyền mới' }])
@@ -71,36 +95,46 @@ async function drop(answer: (request: ListRequest) => PortalImport | Promise<Por
   const importPortalList = vi.fn((request: ListRequest) => Promise.resolve(answer(request)))
   const collections = [{ ...boats, fields: [...boats.fields, field('MaTrenCong', 'text')] }]
   await draw(<OfficialListPage schema={{ ...schema, collections }} />, {
-    api: fakeApi({ importPortalList, procedures }),
+    api: fakeApi({ importPortalList, procedures, portalSystems: () => Promise.resolve({ systems: [] }) }),
   })
   fireEvent.drop(screen.getByRole('heading', { level: 1 }), { dataTransfer: { files: [new File(['x'], 'ds.csv')] } })
-  await screen.findByText(/dòng đã khớp/)
+  await screen.findByRole('group', { name: 'Các dòng của tệp' })
   const saves = () => importPortalList.mock.calls.map(([request]) => request).filter(({ apply }) => apply)
   return { user: userEvent.setup(), importPortalList, saves }
 }
 
-it('takes over what is proposed and what is ticked, and one dossier alone for a row', async () => {
+const button = (name: string | RegExp) => screen.findByRole('button', { name })
+
+it('holds back only the row that an open question doubts', async () => {
   const stopped = { vi: 'Ổ đĩa đầy.', en: 'The disk is full.' }
-  const { user, importPortalList, saves } = await drop(({ apply }) => (apply ? { ...plan, updated: 1, stopped } : plan))
-  screen.getByRole('checkbox', { name: 'TinhTrang (vi): Đã đến → Đã rời', checked: true })
-  screen.getByRole('checkbox', { name: 'Ten (vi): Sao Mai → Sao Hôm', checked: false })
-  screen.getByText(/^1 dòng có thể trùng/)
-  for (const same of screen.getAllByLabelText(/^Đúng là hồ sơ này/)) await user.click(same)
-  expect(screen.queryByText(/dòng có thể trùng/)).toBeNull()
-  await user.click(screen.getByRole('button', { name: 'Cập nhật 2 hồ sơ' }))
-  await waitFor(() => expect(importPortalList).toHaveBeenCalledTimes(3))
-  expect(saves()[0]?.choices).toEqual([
-    { row: 1, id: 'a', version: 'v1', fields: ['TinhTrang'] },
-    { row: 2, id: 'b', version: 'v1', fields: [] },
-    { row: 2, id: 'c', version: 'v1', fields: ['MaTrenCong', 'TinhTrang'] },
-  ])
+  const { user, saves } = await drop(({ apply }) => (apply ? { ...plan, updated: 1, stopped } : plan))
+  await button(/^Cần bạn trả lời 1 1 dòng/)
+  await user.click(await button('Cập nhật 1 hồ sơ'))
   expect((await screen.findByRole('alert')).textContent).toMatch(/cập nhật 1 hồ sơ.*Ổ đĩa đầy/)
+  expect(saves()[0]?.choices).toEqual([{ row: 1, id: 'a', version: 'v1', fields: ['TinhTrang'], same: false }])
+})
+
+it('takes what is ticked, and one dossier alone for a row', async () => {
+  const { user, saves } = await drop(() => plan)
+  await user.click(await button('So sánh'))
+  await user.click(within(screen.getByRole('region', { name: 'c' })).getByText('Đúng là hồ sơ này'))
+  await button(/^Cần bạn trả lời 0/)
+  await user.click(await button(/^Có thay đổi 2/))
+  await user.click(within(screen.getByRole('row', { name: /Thuyền a/ })).getByText('So sánh'))
+  await user.click(screen.getByRole('checkbox', { name: 'Sao Hôm', checked: false }))
+  await user.click(await button('Xong'))
+  await user.click(await button('Cập nhật 2 hồ sơ'))
+  await button('Xem hồ sơ')
+  expect(saves()[0]?.choices).toEqual([
+    { row: 1, id: 'a', version: 'v1', fields: ['TinhTrang', 'Ten'], same: false },
+    { row: 2, id: 'c', version: 'v1', fields: ['MaTrenCong', 'TinhTrang'], same: true },
+  ])
 })
 
 it('keeps her answers when she names her commune, and saves once for a double click', async () => {
   const { user, saves } = await drop(({ apply, sources }) => {
     if (apply) return new Promise(() => {})
-    const ours = sources['H01.23'] === true
+    const ours = sources?.['H01.23'] === true
     return {
       ...plan,
       list: { ...told, total: 1, lines: [line(2, 'b', {})], absent: ours ? 4 : 0 },
@@ -108,12 +142,12 @@ it('keeps her answers when she names her commune, and saves once for a double cl
       doubtful: [{ row: 9, code: 'H01.23-261223-0009', who: 'Sao Kim', about: '' }],
     }
   })
-  await user.click(screen.getByLabelText(/^Đúng là hồ sơ này/))
-  await user.click(screen.getByLabelText('Là hồ sơ khác, thêm mới'))
-  await user.click(screen.getByLabelText(/Sao Kim/))
-  await user.click(screen.getByLabelText('H01.23: 4 hồ sơ'))
-  await user.dblClick(await screen.findByRole('button', { name: 'Thêm 6 hồ sơ' }))
-  expect(saves()).toMatchObject([{ sources: { 'H01.23': true }, separate: [2, 9], choices: [{ fields: [] }] }])
+  await user.click(await button('So sánh'))
+  await user.click(await button('Là hồ sơ khác, thêm mới'))
+  await user.click(await button('Là hồ sơ khác'))
+  await user.click(await button('Đúng'))
+  await user.dblClick(await button('Thêm 6 hồ sơ'))
+  expect(saves()).toMatchObject([{ sources: { 'H01.23': true }, separate: [2, 9], choices: [] }])
 })
 
 it('sends only the meanings that she has chosen, from the proposals or by searching', async () => {
@@ -121,12 +155,36 @@ it('sends only the meanings that she has chosen, from the proposals or by search
   const { user, saves } = await drop(() => ({
     ...plan,
     list: { ...told, total: 0, lines: [] },
-    names: ['ĐK thuyền', 'Đóng mới', 'Việc khác'].map((text) => ({ text, new: 0, stored: 2, proposals })),
+    names: ['ĐK thuyền', 'Đóng mới', 'Việc khác'].map((text) => ({ text, new: 1, stored: 2, proposals })),
   }))
-  screen.getByText('Tên thủ tục máy chưa hiểu: 3')
-  await user.selectOptions(screen.getByLabelText('“ĐK thuyền” nghĩa là'), '1.000001 · Đăng ký thuyền')
-  await user.selectOptions(screen.getByLabelText('“Đóng mới” nghĩa là'), 'Tìm thủ tục khác…')
+  for (const [name, answer] of [
+    [/^ĐK thuyền/, '1.000001 · Đăng ký thuyền'],
+    [/^Đóng mới/, 'Tìm thủ tục khác…'],
+  ] as const) {
+    await user.click(within(screen.getByRole('row', { name })).getByText('Chọn…'))
+    await user.click(await screen.findByText(answer))
+  }
   await user.type(screen.getByRole('textbox', { name: 'Thủ tục trong danh mục' }), 'đóng{Enter}')
-  await user.click(await screen.findByRole('button', { name: 'Cập nhật 4 hồ sơ' }))
+  await user.click(await button('Cập nhật 4 hồ sơ'))
+  await button('Xem hồ sơ')
   expect(saves().map((request) => request.procedures)).toEqual([{ 'ĐK thuyền': '1.000001', 'Đóng mới': '1.000002' }])
+})
+
+it('takes an answer back, and waits for a guessed column', async () => {
+  const skipped = [{ row: 7, code: 'H01.23-261223-0007', who: 'Sao Kim', key: 'H01.23-261223-0007' }]
+  const column = { letter: 'C', heading: 'Gọi là', field: 'Ten', by: 'content' as const, samples: [], unknown: [] }
+  const { user, importPortalList, saves } = await drop(({ reading }) => ({
+    ...plan,
+    preview: { ...plan.preview, columns: [column] },
+    memory: { ...plan.memory, skipped, guessed: reading.columns ? [] : ['C'] },
+  }))
+  await user.click(await button('Cập nhật 1 hồ sơ'))
+  expect(saves()).toEqual([])
+  await user.click(await button('Đúng'))
+  await user.click(await button('Xem cách đọc và các câu đã trả lời'))
+  await user.click(await button('Hỏi lại'))
+  await waitFor(() => expect(importPortalList).toHaveBeenCalledTimes(3))
+  await user.click(await button('Cập nhật 1 hồ sơ'))
+  await button('Xem hồ sơ')
+  expect(saves()).toMatchObject([{ forget: ['H01.23-261223-0007'], reading: { columns: { C: 'Ten' } } }])
 })

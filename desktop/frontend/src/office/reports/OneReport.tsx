@@ -37,6 +37,7 @@ import { periodicId, periodicKindOf, type PeriodicKind } from './periodic'
 import { cellsOf, tally, useReport, useReportChange } from './queries'
 import css from './reports.module.css'
 import { SendButton, Warnings, WrongCell } from './SendButton'
+import { ShortSources } from './ShortSources'
 import { Sheets } from './Sheets'
 import { TakeWorkbook } from './TakeWorkbook'
 import { TotalNotes } from './TotalNotes'
@@ -178,6 +179,7 @@ export function OneReport({ id }: { id: string }) {
         )}
         {!report.disaster && <Differences page={page} />}
         <LaterCounts page={page} />
+        <ShortSources page={page} />
         {page.left_out !== undefined && (
           <p className={css.caution}>
             {t(page.editing ? 'reports.leftOut' : 'reports.sentLeftOut', { n: page.left_out })}

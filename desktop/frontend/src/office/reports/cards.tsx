@@ -4,7 +4,7 @@ import { useState } from 'react'
 import { useApi } from '../../base/api/queries'
 import { Link, paths } from '../../base/ui/router'
 import { showDay, showMoment } from '../../base/format/time'
-import { dotted } from '../../base/format/text'
+import { capital, dotted } from '../../base/format/text'
 import { useWords } from '../../base/i18n'
 import { captionOf } from '../../feature/record/naming'
 import { ProblemNote } from '../../base/ui/ProblemNote'
@@ -16,6 +16,7 @@ import { useHasProvince, groupedValue } from './queries'
 import css from './reports.module.css'
 import { type ReportCell, type ReportCommune, type ReportPage, reportsCalls } from './calls'
 import { relayTexts } from '../../server/relay/texts'
+import { reachOf } from './ShortSources'
 import { reportsTexts } from './texts'
 
 export function CellCard({
@@ -183,6 +184,11 @@ export function Communes({ page, onOpen }: { page: ReportPage; onOpen: (code: st
             </button>
           )}
           <small>{dotted(...standing(c))}</small>
+          {page.short_by_commune?.[c.code]?.map((source) => (
+            <small key={source.name} className={css.short}>
+              {capital(reachOf(source, t))}
+            </small>
+          ))}
         </li>
       ))}
     </ul>

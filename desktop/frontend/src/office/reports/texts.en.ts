@@ -141,6 +141,11 @@ export default {
     recordsBegin: 'The registers know nothing of the time before {{day}}. Type or add its numbers yourself.',
     noChannel: 'Dossiers without a channel, which are in none of the cells by channel: {{n}}.',
     leftOut: 'Rows of the portal’s list that these figures lack: {{n}}. Import the list again to see why.',
+    shortSources: 'These figures don’t cover the whole period: {{sources}}.',
+    sentShortSources: 'When they were sent, these figures didn’t cover the whole period: {{sources}}.',
+    sourceUntil: 'the lists from {{name}} reach only to {{day}}',
+    sourceIncomplete: 'the lists from {{name}} lack dossiers',
+    importList: 'Import a list',
     sentLeftOut: 'Rows of the portal’s list that these figures lacked when they were sent: {{n}}.',
     undecided: 'Records in these figures that awaited a decision when they were sent: {{n}}.',
     mergedIn:

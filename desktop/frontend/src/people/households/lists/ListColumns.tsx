@@ -67,8 +67,9 @@ export function ListColumns({ preview, steps: { choices, choose } }: Props) {
 const codeLists = { hamlet: 'Thon', class: 'PhanLoaiHo', kind: 'LoaiChiTra' }
 const [addHamlet, none] = ['+', '-']
 
-/** The hamlets, classes and kinds of payment that the list names. It is open while the node needs an answer. */
-export function ListWords({ schema, preview, steps: { choices, choose } }: Props & { schema: Schema }) {
+/** The hamlets, classes and kinds of payment that the list names: those that are asked about, or the `known` ones. */
+export function ListWords({ schema, preview, steps, known }: Props & { schema: Schema; known?: true }) {
+  const { choices, choose } = steps
   const { t, label } = useWords(householdListsTexts)
   if (preview.words.length === 0) return null
   const chosen = ({ topic, word }: ListWord) => choices.words?.[topic]?.[word]
@@ -101,7 +102,7 @@ export function ListWords({ schema, preview, steps: { choices, choose } }: Props
   const understood = preview.words.filter((word) => !asked.includes(word))
   return (
     <>
-      {asked.length > 0 && (
+      {!known && asked.length > 0 && (
         <Card
           title={t('lists.questions')}
           aside={
@@ -115,11 +116,10 @@ export function ListWords({ schema, preview, steps: { choices, choose } }: Props
           <div className={css.words}>{asked.map(select)}</div>
         </Card>
       )}
-      {understood.length > 0 && (
-        <details className={css.understood}>
-          <summary>{t('lists.understood', { n: understood.length })}</summary>
+      {known && understood.length > 0 && (
+        <Card title={t('lists.understood', { n: understood.length })}>
           <div className={css.words}>{understood.map(select)}</div>
-        </details>
+        </Card>
       )}
     </>
   )

@@ -1,6 +1,6 @@
 // A list on its way into the households' registers: drop it, name it, see what it would change, import.
 import { Button, Checkbox, NativeSelect, TextInput } from '@mantine/core'
-import { useState } from 'react'
+import { useId, useState } from 'react'
 import { useRights } from '../../../base/api/queries'
 import type { Schema } from '../../../base/api/types'
 import { Link } from '../../../base/ui/router'
@@ -10,12 +10,13 @@ import { useWords } from '../../../base/i18n'
 import { useNow } from '../../../base/api/useNow'
 import { FileChooser } from '../../../office/imports/FileChooser'
 import { Meter } from '../../../base/ui/Meter'
-import sheetsCss from '../../../office/imports/sheets.module.css'
+import { ImportRows, useLayoutQuestions } from '../../../office/imports/ImportRows'
+import { DropZone, HowItIsRead } from '../../../office/imports/ImportTabs'
 import { ImportFrame } from '../../../office/imports/ImportFrame'
 import { DateField } from '../../../base/ui/DateField'
 import { Form } from '../../../base/ui/Form'
 import { Note } from '../../../base/ui/Note'
-import { Card, Page } from '../../../base/ui/Page'
+import { InHeading, Page } from '../../../base/ui/Page'
 import { ProblemNote } from '../../../base/ui/ProblemNote'
 import { Reading } from '../../../base/ui/Reading'
 import { useSeesResidents } from '../rights'
@@ -46,11 +47,10 @@ export function ListImportPage({ schema }: { schema: Schema }) {
 }
 
 function Steps({ schema }: { schema: Schema }) {
-  const { t, label } = useWords(importsTexts, benefitsFirstTexts, householdListsTexts)
+  const { t } = useWords(importsTexts, benefitsFirstTexts, householdListsTexts)
   const steps = useListImport()
   const { file, preview, work, error } = steps
   const imported = work.data ?? null
-  const asks = preview?.words.some(({ answer }) => answer === '') === true
   const chooser = <FileChooser pick={steps.pick} first={preview === undefined} disabled={work.isPending} />
   return (
     <ImportFrame pick={steps.pick} running={work.isPending} ifStopped={t('lists.stoppedHint')}>
@@ -62,39 +62,58 @@ function Steps({ schema }: { schema: Schema }) {
       >
         {error !== null && <ProblemNote error={error} title={t('sheets.unreadable')} />}
         {preview === undefined && steps.reading && <Reading />}
-        {preview === undefined && !steps.reading && (
-          <div className={sheetsCss.drop}>
-            <strong>{t('sheets.drop')}</strong>
-            <p>{t('lists.kindsHint')}</p>
-            {chooser}
-          </div>
-        )}
+        {preview === undefined && !steps.reading && <DropZone hint={t('lists.kindsHint')}>{chooser}</DropZone>}
         {imported !== null && <Imported preview={imported} />}
         {imported === null && preview !== undefined && (
           <div className={css.stack} aria-busy={steps.reading}>
             <AboutList key={file?.id} preview={preview} steps={steps} />
             <fieldset className={css.stack} disabled={work.isPending}>
-              {preview.problem !== undefined && <Note tone={asks ? 'wait' : 'bad'}>{label(preview.problem)}</Note>}
-              <FileLayout
-                layout={preview.layout}
-                choices={steps.choices.sheets}
-                choose={(sheets, otherColumns) => steps.choose(otherColumns ? { sheets, take: [] } : { sheets })}
-                acceptance={steps.acceptance}
-              />
-              {withoutQuestions(preview.notes, preview.layout).map((note) => (
-                <Note key={note.vi} tone="wait">
-                  {capital(label(note))}
-                </Note>
-              ))}
-              <ListWords schema={schema} preview={preview} steps={steps} />
-              {!asks && <ListLines preview={preview} steps={steps} />}
-              <FileNotes notes={preview.account} />
-              <ListColumns preview={preview} steps={steps} />
+              <Preview schema={schema} preview={preview} steps={steps} />
             </fieldset>
           </div>
         )}
       </Page>
     </ImportFrame>
+  )
+}
+
+function Preview({ schema, preview, steps }: { schema: Schema; preview: ListPreview; steps: ListImport }) {
+  const { t, label } = useWords(importsTexts, householdListsTexts)
+  const words = preview.words.filter(({ answer }) => answer === '').length
+  const doubts = useLayoutQuestions(preview.layout, steps.acceptance)
+  const unread = preview.columns.filter(({ role, samples }) => role === '' && samples.length > 0)
+  // Rows that agree with the registers show that the columns are read as before.
+  const isKnown = preview.counts.unchanged > 0 && doubts.length === 0 && preview.problem === undefined
+  const content = (
+    <>
+      {doubts.length > 0 && <ImportRows label={t('importing.questions')} rows={doubts} />}
+      <ListWords schema={schema} preview={preview} steps={steps} />
+    </>
+  )
+  const notes = (
+    <>
+      {preview.problem !== undefined && <Note tone={words > 0 ? 'wait' : 'bad'}>{label(preview.problem)}</Note>}
+      {withoutQuestions(preview.notes, preview.layout).map((note) => (
+        <Note key={note.vi} tone="wait">
+          {capital(label(note))}
+        </Note>
+      ))}
+    </>
+  )
+  return (
+    <>
+      <ListLines preview={preview} steps={steps} asked={{ open: words + doubts.length, content }} notes={notes} />
+      <HowItIsRead known={isKnown} unread={unread}>
+        <FileNotes notes={preview.account} />
+        <ListColumns preview={preview} steps={steps} />
+        <ListWords known schema={schema} preview={preview} steps={steps} />
+        <FileLayout
+          layout={preview.layout}
+          choices={steps.choices.sheets}
+          choose={(sheets, otherColumns) => steps.choose(otherColumns ? { sheets, take: [] } : { sheets })}
+        />
+      </HowItIsRead>
+    </>
   )
 }
 
@@ -144,83 +163,85 @@ function AboutList({ preview, steps }: { preview: ListPreview; steps: ListImport
     else choose({ date })
   }
   const years = Array.from({ length: yearsOffered }, (_, i) => String(Number(today.slice(0, 4)) - i))
+  const formId = useId()
+  const waits = preview.saves === 0 || steps.reading || steps.acceptance.waits
   const finished = preview.saves === 0 && preview.problem === undefined
   return (
-    <Card>
-      <Form
-        onSubmit={submit}
-        mutation={work}
-        enterSubmits={false}
-        disabled={preview.saves === 0 || steps.reading || steps.acceptance.waits}
-        submitLabel={t(work.data === null ? 'sheets.goOn' : 'lists.import')}
-        busyLabel={t('lists.importing')}
-        actions={
-          work.isPending ? (
-            <Meter progress={work.progress} stop={work.stop} />
-          ) : (
-            <span className={css.quiet} role="status">
-              {steps.reading
-                ? t('sheets.reading')
-                : finished
-                  ? t('lists.already')
-                  : preview.problem === undefined &&
-                    t(`lists.size.${preview.kind}`, {
-                      households: showCount(preview.counts.households, language),
-                      people: showCount(preview.counts.people, language),
-                    })}
-            </span>
-          )
-        }
-      >
-        <fieldset className={css.fields} disabled={work.isPending}>
+    <Form onSubmit={submit} mutation={work} enterSubmits={false} id={formId} disabled={waits} submitLabel={null}>
+      <fieldset className={css.fields} disabled={work.isPending}>
+        <NativeSelect
+          label={t('lists.kind')}
+          data={kinds.map((value) => ({ value, label: t(`lists.kinds.${value}`) }))}
+          value={choices.kind ?? preview.kind}
+          onChange={(event) => choose({ kind: kinds[event.currentTarget.selectedIndex] ?? 'residents', take: [] })}
+        />
+        {preview.kind === 'poverty' && (
           <NativeSelect
-            label={t('lists.kind')}
-            data={kinds.map((value) => ({ value, label: t(`lists.kinds.${value}`) }))}
-            value={choices.kind ?? preview.kind}
-            onChange={(event) => choose({ kind: kinds[event.currentTarget.selectedIndex] ?? 'residents', take: [] })}
-          />
-          {preview.kind === 'poverty' && (
-            <NativeSelect
-              label={t('lists.year')}
-              data={[...new Set([...years, String(preview.year)])]}
-              value={choices.year ?? preview.year}
-              onChange={(event) => choose({ year: Number(event.currentTarget.value) })}
-            />
-          )}
-          <TextInput
-            label={t('lists.source')}
-            placeholder={t('lists.sourceHint')}
-            maxLength={200}
-            autoFocus
-            value={source}
-            error={tried && source.trim() === '' && t('lists.noSource')}
-            onChange={(event) => setSource(event.currentTarget.value)}
-          />
-          <DateField
-            label={t('lists.date')}
-            typed={typed}
-            onType={type}
-            error={(tried || /\d{4}$/.test(typed)) && date === null && t('lists.noDate')}
-          />
-        </fieldset>
-        {preview.kind === 'residents' && preview.columns.some(({ role }) => role === 'ethnicity') && (
-          <Checkbox
-            label={t('lists.ethnicity')}
-            description={t('lists.ethnicityHint')}
-            disabled={work.isPending}
-            checked={choices.ethnicity === true}
-            onChange={(event) => choose({ ethnicity: event.currentTarget.checked })}
+            label={t('lists.year')}
+            data={[...new Set([...years, String(preview.year)])]}
+            value={choices.year ?? preview.year}
+            onChange={(event) => choose({ year: Number(event.currentTarget.value) })}
           />
         )}
-        {work.data === null && (
-          <Note tone="wait" title={t('sheets.stopped')} alert>
-            {t('lists.stoppedHint')}
-          </Note>
-        )}
-        {preview.date !== '' && !finished && work.isIdle && (
-          <p className={css.quiet}>{t('lists.before', { date: showDate(preview.date) })}</p>
-        )}
-      </Form>
-    </Card>
+        <TextInput
+          label={t('lists.source')}
+          placeholder={t('lists.sourceHint')}
+          maxLength={200}
+          autoFocus
+          value={source}
+          error={tried && source.trim() === '' && t('lists.noSource')}
+          onChange={(event) => setSource(event.currentTarget.value)}
+        />
+        <DateField
+          label={t('lists.date')}
+          typed={typed}
+          onType={type}
+          error={(tried || /\d{4}$/.test(typed)) && date === null && t('lists.noDate')}
+        />
+      </fieldset>
+      {preview.kind === 'residents' && preview.columns.some(({ role }) => role === 'ethnicity') && (
+        <Checkbox
+          label={t('lists.ethnicity')}
+          description={t('lists.ethnicityHint')}
+          disabled={work.isPending}
+          checked={choices.ethnicity === true}
+          onChange={(event) => choose({ ethnicity: event.currentTarget.checked })}
+        />
+      )}
+      {work.isPending ? (
+        <Meter progress={work.progress} stop={work.stop} />
+      ) : (
+        <span className={css.quiet} role="status">
+          {steps.reading
+            ? t('sheets.reading')
+            : finished
+              ? t('lists.already')
+              : preview.problem === undefined &&
+                t(`lists.size.${preview.kind}`, {
+                  households: showCount(preview.counts.households, language),
+                  people: showCount(preview.counts.people, language),
+                })}
+        </span>
+      )}
+      <InHeading>
+        <Button
+          type="submit"
+          form={formId}
+          disabled={waits}
+          aria-disabled={work.isPending}
+          onClick={(event) => event.detail > 1 && event.preventDefault()}
+        >
+          {t(work.isPending ? 'lists.importing' : work.data === null ? 'sheets.goOn' : 'lists.import')}
+        </Button>
+      </InHeading>
+      {work.data === null && (
+        <Note tone="wait" title={t('sheets.stopped')} alert>
+          {t('lists.stoppedHint')}
+        </Note>
+      )}
+      {preview.date !== '' && !finished && work.isIdle && (
+        <p className={css.quiet}>{t('lists.before', { date: showDate(preview.date) })}</p>
+      )}
+    </Form>
   )
 }

@@ -1,22 +1,25 @@
 // Who is new, changed or gone in a list, and which rows are held back or refused.
 import { Checkbox, NativeSelect } from '@mantine/core'
-import { useState } from 'react'
+import type { ReactNode } from 'react'
 import { showCount } from '../../../base/format/number'
-import { Tabs } from '../../../base/ui/Tabs'
 import { showDate } from '../../../base/format/time'
-import { dotted } from '../../../base/format/text'
+import { capital, dotted } from '../../../base/format/text'
 import { useWords } from '../../../base/i18n'
 import { Card } from '../../../base/ui/Page'
 import { Table, type Column } from '../../../base/ui/Table'
 import css from './lists.module.css'
 import type { ListImport } from './useListImport'
 import type { ListLine, ListPreview } from './calls'
+import { ImportTabs } from '../../../office/imports/ImportTabs'
 import { importsTexts } from '../../../office/imports/texts'
 import { householdListsTexts } from './texts'
 
-/** Those that need a look come first. */
-const outcomes = ['died', 'doubtful', 'held', 'unmatched', 'refused', 'gone', 'changed', 'new', 'noted'] as const
-type Outcome = (typeof outcomes)[number]
+const inTab = {
+  questions: ['died', 'doubtful', 'held', 'unmatched', 'refused', 'noted'],
+  added: ['new'],
+  changed: ['gone', 'changed'],
+} as const
+type Outcome = (typeof inTab)[keyof typeof inTab][number]
 
 /** The labels of the ticks for one line and for all. */
 const takeWords = {
@@ -25,14 +28,60 @@ const takeWords = {
   held: ['lists.take', 'lists.takeAll'],
 } as const
 
-/** Without `steps` the list is imported, and nothing can be chosen any more. */
-export function ListLines({ preview, steps }: { preview: ListPreview; steps?: ListImport }) {
-  const { t, label, language } = useWords(importsTexts, householdListsTexts)
-  const [picked, setPicked] = useState<Outcome>()
+type Props = {
+  preview: ListPreview
+  /** Without it the list is imported, and nothing can be chosen any more. */
+  steps?: ListImport
+  /** What is asked about the file's words and totals, and how many of those questions are open. */
+  asked?: { open: number; content: ReactNode }
+  notes?: ReactNode
+}
+
+export function ListLines({ preview, steps, asked, notes }: Props) {
+  const { t, language } = useWords(importsTexts, householdListsTexts)
   const { counts } = preview
-  const present = outcomes.filter((outcome) => counts[outcome] > 0)
-  const shown = picked !== undefined && present.includes(picked) ? picked : present[0]
-  if (shown === undefined && counts.unchanged === 0) return null
+  // The rows mean nothing until every word does.
+  const isKnown = preview.words.every(({ answer }) => answer !== '')
+  const tab = (name: keyof typeof inTab) => {
+    const present = inTab[name].filter((outcome) => isKnown && counts[outcome] > 0)
+    const named = (outcome: Outcome) => `${showCount(counts[outcome], language)} ${t(`lists.outcomes.${outcome}`)}`
+    return {
+      count: isKnown ? present.reduce((sum, outcome) => sum + counts[outcome], 0) : undefined,
+      note: name !== 'added' && present.map(named).join(', '),
+      content: present.map((shown) => <Lines key={shown} {...{ preview, steps, shown }} />),
+    }
+  }
+  const rows = tab('questions')
+  const count = (rows.count ?? 0) + (asked?.open ?? 0)
+  const asksAbsent = counts.gone === 0 && (preview.notes.length > 0 || steps?.choices.absent !== undefined)
+  return (
+    <ImportTabs
+      questions={{
+        ...rows,
+        count,
+        content: (
+          <>
+            {asked?.content}
+            {rows.content}
+            {count === 0 && <p className={`${css.quiet} ${css.options}`}>{t('importing.noQuestions')}</p>}
+          </>
+        ),
+      }}
+      added={tab('added')}
+      changed={tab('changed')}
+      same={{ count: isKnown ? counts.unchanged : undefined, note: t('importing.untouched'), content: null }}
+      notes={
+        <>
+          {notes}
+          {steps !== undefined && isKnown && asksAbsent && <Absent steps={steps} />}
+        </>
+      }
+    />
+  )
+}
+
+function Lines({ preview, steps, shown }: { preview: ListPreview; steps: ListImport | undefined; shown: Outcome }) {
+  const { t, label, language } = useWords(importsTexts, householdListsTexts)
   const lines = preview.lines.filter(({ outcome }) => outcome === shown)
   const taken = steps?.choices.take ?? []
   const take = (ids: string[], checked: boolean) =>
@@ -93,29 +142,13 @@ export function ListLines({ preview, steps }: { preview: ListPreview; steps?: Li
     unmatched: t('lists.unmatchedHint'),
     ...(steps === undefined ? {} : { died: t(`lists.diedHint.${preview.kind}`) }),
   }
-  const hint = shown === undefined ? undefined : hints[shown]
-  const asksAbsent = shown === 'gone' || preview.notes.length > 0 || steps?.choices.absent !== undefined
+  const hint = hints[shown]
+  const asksAbsent = shown === 'gone'
   return (
-    <Card flush aria-label={t('lists.result')}>
-      <div className={css.counts}>
-        <Tabs
-          name={t('lists.result')}
-          options={present}
-          chosen={shown}
-          words={(outcome) => t(`lists.outcomes.${outcome}`)}
-          count={(outcome) => counts[outcome]}
-          tabProps={(outcome) => ({ 'data-outcome': outcome, 'data-late': outcome === 'refused' })}
-          choose={setPicked}
-        />
-        {counts.unchanged > 0 && (
-          <span>
-            <b>{showCount(counts.unchanged, language)}</b> {t('lists.outcomes.unchanged')}
-          </span>
-        )}
-      </div>
-      {(hint !== undefined || asksAbsent) && (
+    <Card flush title={shown === 'new' ? undefined : capital(t(`lists.outcomes.${shown}`))}>
+      {hint !== undefined && (
         <div className={css.options}>
-          {hint !== undefined && <p className={css.quiet}>{hint}</p>}
+          <p className={css.quiet}>{hint}</p>
           {steps !== undefined && takeable.length > 1 && (
             <Checkbox
               label={t(takeAll)}
@@ -126,19 +159,16 @@ export function ListLines({ preview, steps }: { preview: ListPreview; steps?: Li
           {steps !== undefined && asksAbsent && <Absent steps={steps} />}
         </div>
       )}
-      {shown !== undefined && (
-        <div className={css.lines}>
-          <Table
-            key={shown}
-            exportable
-            label={`${t('lists.title')}: ${t(`lists.outcomes.${shown}`)}`}
-            columns={columns}
-            rows={lines}
-            rowKey={(_, index) => index}
-            footer={counts[shown] > lines.length && t('lists.first', { n: showCount(lines.length, language) })}
-          />
-        </div>
-      )}
+      <div className={css.lines}>
+        <Table
+          exportable
+          label={`${t('lists.title')}: ${t(`lists.outcomes.${shown}`)}`}
+          columns={columns}
+          rows={lines}
+          rowKey={(_, index) => index}
+          footer={preview.counts[shown] > lines.length && t('lists.first', { n: showCount(lines.length, language) })}
+        />
+      </div>
     </Card>
   )
 }
@@ -147,6 +177,7 @@ function Absent({ steps: { choices, choose } }: { steps: ListImport }) {
   const { t } = useWords(householdListsTexts)
   return (
     <NativeSelect
+      maw={340}
       label={t('lists.absent.label')}
       data={[
         { value: '', label: t('lists.absent.auto') },

@@ -31,7 +31,6 @@ export default {
     stoppedHint: 'What was imported stays. Import the same file again to finish; nobody is recorded twice.',
     done: 'The list is imported',
     open: 'Open Households',
-    result: 'Comparison',
     outcomes: {
       new: 'new',
       changed: 'changed',
@@ -42,7 +41,6 @@ export default {
       noted: 'worth a look',
       died: 'noted as dead',
       unmatched: 'without a household',
-      unchanged: 'unchanged',
     },
     goneHint: {
       residents: 'These people are marked as no longer listed. Nobody is deleted or recorded as dead.',

@@ -30,7 +30,6 @@ export const householdListsTexts = defineTexts({
     stoppedHint: 'Phần đã nhập vẫn còn. Nhập lại chính tệp này thì máy nhập nốt; không ai bị ghi hai lần.',
     done: 'Đã nhập xong danh sách',
     open: 'Mở trang Hộ dân',
-    result: 'Kết quả so sánh',
     outcomes: {
       new: 'mới',
       changed: 'có thay đổi',
@@ -41,7 +40,6 @@ export const householdListsTexts = defineTexts({
       noted: 'nên xem lại',
       died: 'có ghi chú đã mất',
       unmatched: 'chưa rõ hộ nào',
-      unchanged: 'như cũ',
     },
     goneHint: {
       residents: 'Những người này được ghi là “Không còn trong danh sách”. Không ai bị xóa hay bị ghi là đã mất.',
