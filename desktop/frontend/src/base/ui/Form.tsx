@@ -16,6 +16,7 @@ import { isAtRisk, type FormDraft } from '../drafts/useKeptDraft'
 import { useLeaveGuard } from './router'
 import { useWords } from '../i18n'
 import { Dialog, type DialogProps } from './Dialog'
+import { enterGoesOn } from './enter'
 import css from './form.module.css'
 import { LeaveDialog } from './LeaveDialog'
 import type { DataAttributes } from './Table'
@@ -54,11 +55,11 @@ type Props = Omit<ComponentProps<'form'>, 'onSubmit' | 'title'> & {
   confirmCancel?: boolean
   /** For typing that no draft keeps. While true, leaving the page asks first. */
   dirty?: boolean
-  /** False for a long form: only Ctrl+Enter sends it from a field, and its buttons stay in sight. */
+  /** False for a long form: Enter visits its optional fields too and stops on its button, which stays in sight. */
   enterSubmits?: boolean
   /** Puts the fields and the buttons on one line. */
   inline?: boolean
-  /** For fields in `FieldRows`: the buttons stand below the inputs, stay in sight, and name the key that saves. */
+  /** For a long form with `FieldRows`: the buttons stand below the inputs, and name the key that saves. */
   rows?: boolean
 }
 
@@ -81,9 +82,9 @@ export function Form({
   draft,
   confirmCancel = false,
   dirty = false,
-  enterSubmits = true,
-  inline = false,
   rows = false,
+  enterSubmits = !rows,
+  inline = false,
   className = '',
   children,
   ref,
@@ -112,9 +113,9 @@ export function Form({
   }
   const onKeyDown = (event: KeyboardEvent<HTMLFormElement>) => {
     form.onKeyDown?.(event)
-    if (event.key !== 'Enter' || event.defaultPrevented || !event.currentTarget.contains(event.target as Node)) return
-    if (event.ctrlKey || event.metaKey) submit(event)
-    else if (!enterSubmits && event.target instanceof HTMLInputElement) event.preventDefault()
+    if (event.key !== 'Enter' || !event.currentTarget.contains(event.target as Node)) return
+    if (!event.ctrlKey && !event.metaKey) enterGoesOn(event, enterSubmits)
+    else if (!event.defaultPrevented) submit(event)
   }
   const title = errorTitle ?? t(submitLabel === undefined ? 'problem.notSaved' : 'problem.title')
   const warnings = (
@@ -142,7 +143,7 @@ export function Form({
         {children}
         {(inline || submitLabel === null) && warnings}
         {submitLabel !== null && (
-          <div className={css.buttons} data-form-buttons data-long={rows || !enterSubmits || undefined}>
+          <div className={css.buttons} data-form-buttons data-long={!enterSubmits || undefined}>
             {!inline && warnings}
             {/* While busy it isn't disabled, because a disabled button loses the focus. */}
             <Button

@@ -80,7 +80,6 @@ export function RecordForm({
       onCancel={onCancel}
       cancelLabel={cancelLabel}
       confirmCancel
-      enterSubmits={false}
       rows
       actions={<RareFields {...shown} />}
     >

@@ -61,7 +61,7 @@ it('refunds no more than was paid, and only with a reason', async () => {
   await press('Hoàn tiền')
   const amount = screen.getByLabelText('Số tiền (đồng)')
   await userEvent.clear(amount)
-  await userEvent.type(amount, '9000{Enter}')
+  await userEvent.type(amount, '9000{Enter}{Enter}')
   screen.getByText(/không quá 8.000/, { selector: 'li' })
   screen.getByText('Hãy ghi lý do.')
   await userEvent.type(amount, '{Backspace}')

@@ -33,7 +33,6 @@ import { DueCard } from './DueCard'
 import { FeeCard } from './FeeInputs'
 import { feeText } from './fees'
 import { HamletInput } from './HamletInput'
-import { enterGoesOn } from './nextEmpty'
 import { PapersCard, tickAllKey } from './PapersCard'
 import { lacksAmount, noFee } from './payment'
 import { PersonCard } from './PersonCard'
@@ -251,7 +250,7 @@ function Reception({ collection, begunWith, draft, set: keep, kept, openWhole }:
         }
       >
         <div className={css.columns}>
-          <div className={css.column} onKeyDown={enterGoesOn}>
+          <div className={css.column}>
             <PaperReader
               wanted={['procedure', 'name', 'number', 'born', 'address', 'phone']}
               has={(part) => (part === 'procedure' ? draft.what : draft.person[part])}
