@@ -2,7 +2,7 @@ import { screen, waitFor, within } from '@testing-library/react'
 import userEvent from '@testing-library/user-event'
 import { expect, it, vi } from 'vitest'
 import type { Rec, Sibling } from '../../base/api/types'
-import { boat, boats, nodeState, schema, taskWith } from '../../testkit/pack'
+import { boat, boats, field, nodeState, schema, taskWith } from '../../testkit/pack'
 import { draw, fakeApi } from '../../testkit/render'
 import { RecordView } from './RecordView'
 
@@ -136,4 +136,21 @@ it('keeps a restricted record’s text out of its heading and the window’s tit
   expect(screen.getByRole('heading', { level: 1 }).textContent).toBe('Nội dung hạn chế người xem')
   expect(document.title).not.toContain('Sao Mai')
   expect(screen.getByText('Sao Mai').closest('dd')).not.toBeNull()
+})
+
+it.each([
+  [202612, '12/2026', '/scores/2026-12/lan'],
+  [202600, '2026', '/scores/2026/lan'],
+])("shows a score's period %d as %s, and leads to its sheet in place of the packed points", async (Ky, shown, to) => {
+  const fields = [field('Ky', 'integer'), field('CanBo', 'text'), field('NoiDung', 'list')]
+  const collection = { ...boats, id: 'score_steps', kept_by: 'scores', fields, sections: [] }
+  const record = boat({ Ky, CanBo: 'lan', NoiDung: ['rNY9+/cu'.repeat(20)] }, { collection: collection.id })
+  await draw(<RecordView schema={{ ...schema, collections: [collection] }} {...{ collection, record }} readOnly />)
+  expect(screen.getAllByRole('definition').map((dd) => dd.textContent)).toEqual([shown, 'lan', '(do chương trình lưu)'])
+  expect(screen.getByRole('link', { name: 'Mở phiếu chấm điểm' }).getAttribute('href')).toBe(to)
+})
+
+it('shows a long word that somebody has typed', async () => {
+  await draw(view(boat({ GhiChu: 'a'.repeat(100) })))
+  expect(screen.getByText('a'.repeat(100))).toBeDefined()
 })

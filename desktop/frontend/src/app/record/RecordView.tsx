@@ -8,6 +8,7 @@ import { Refunds } from '../../office/cash/Refunds'
 import { ResidentNote } from '../../people/duplicates/ResidentNote'
 import { HouseholdPanel, showsHousehold } from '../../people/residents/HouseholdPanel'
 import { textOf } from '../../office/dossier/dossier'
+import { SheetLink } from '../../office/scores/SheetLink'
 import { SourceLine } from '../../people/residents/SourceLine'
 import { useWords } from '../../base/i18n'
 import { incoming } from '../../office/numbering/doubts'
@@ -93,6 +94,7 @@ export function RecordView(props: RecordProps) {
         )}
       {!deleted && collection.id === incoming && <OriginNote id={record.id} />}
       {collection.id === provinceDocuments && <ProvinceCard record={record} />}
+      <SheetLink record={record} />
       <SourceLine collection={collection.id} hamlet={textOf(record, 'Thon')} />
       {isReadable && ofHousehold && <HouseholdPanel schema={schema} collection={collection} record={record} />}
       {!deleted && isLetter && <FilesPanel record={record} readOnly={readOnly} letter />}

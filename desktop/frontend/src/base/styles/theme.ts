@@ -53,7 +53,10 @@ export const theme = createTheme({
     Tooltip: {
       defaultProps: { multiline: true, maw: 320, withArrow: true, events: { hover: true, focus: true, touch: true } },
     },
-    Modal: { defaultProps: { centered: true, transitionProps: { duration: 0 } } },
+    Modal: {
+      defaultProps: { centered: true, transitionProps: { duration: 0 } },
+      styles: { title: { fontWeight: 600 } },
+    },
     Menu: { defaultProps: { transitionProps: { duration: 0 } } },
     Select: { defaultProps: { filter: byFolded, comboboxProps: { transitionProps: { duration: 0 } } } },
     MultiSelect: { defaultProps: { filter: byFolded } },

@@ -9,6 +9,7 @@ import { isTemporary, listOf, showMomentOf } from '../../base/schema/fields'
 import { unitOf } from '../../base/schema/numbers'
 import css from './fields.module.css'
 import { batchTexts } from '../../office/batch/texts'
+import { periodOf, scoreSteps } from '../../office/scores/stored'
 import { fieldsTexts } from './texts'
 
 /** The label of a code; a code that the list doesn't know is shown as it is. */
@@ -26,6 +27,13 @@ export function valueText(
   t: Translate<typeof fieldsTexts>,
 ): string | null {
   if (value === null || value === undefined || value === '') return null
+  if (isPacked(schema, field, value)) return t('record.packed')
+  if (
+    typeof value === 'number' &&
+    ownerOf(schema, field)?.id === scoreSteps.register &&
+    field.name === scoreSteps.period
+  )
+    return periodOf(value).split('-').reverse().join('/')
   const list = listOf(schema, field)
   if (Array.isArray(value))
     return value.length === 0 ? null : value.map((v) => procedureText(codeText(list, v, language), language)).join('; ')
@@ -35,6 +43,14 @@ export function valueText(
   if (field.type === 'date') return showDate(value)
   if (field.type === 'datetime') return showMomentOf(field, value)
   return field.label_of ? procedureText(value, language) : codeText(list, value, language)
+}
+
+const ownerOf = ({ collections }: Schema, field: Field) => collections.find(({ fields }) => fields.includes(field))
+
+/** The program keeps files and tables as base64 in some registers of its own. What people type is never taken for it. */
+function isPacked(schema: Schema, field: Field, value: Value): boolean {
+  const first = Array.isArray(value) ? value[0] : value
+  return typeof first === 'string' && /^[\w+/=]{80,}$/.test(first) && ownerOf(schema, field)?.kept_by !== undefined
 }
 
 /** A record's value for a column. Where only the year of a date is known, that stands for the date. */

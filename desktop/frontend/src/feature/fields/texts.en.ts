@@ -3,6 +3,7 @@ import type { fieldsTexts } from './texts'
 export default {
   record: {
     missing: 'missing',
+    packed: '(kept by the program)',
     yes: 'yes',
     no: 'no',
     temporary: 'temporary',

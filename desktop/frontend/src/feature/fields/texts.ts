@@ -3,6 +3,7 @@ import { defineTexts } from '../../base/i18n/catalogue'
 export const fieldsTexts = defineTexts({
   record: {
     missing: 'chưa có',
+    packed: '(do chương trình lưu)',
     yes: 'có',
     no: 'không',
     temporary: 'mã tạm',

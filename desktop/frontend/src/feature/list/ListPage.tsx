@@ -22,6 +22,7 @@ import { DropOnList } from '../../office/reading/dropped'
 import { Arrivals } from '../../office/dispatch/Arrivals'
 import { IssueButton } from '../../office/dispatch/IssueButton'
 import { provinceDocuments } from '../../office/dispatch/queries'
+import { outgoing } from '../../office/outgoing/proposals'
 import { DirectionSwitch } from '../../office/outgoing/DirectionSwitch'
 import { findField, linksTo } from '../../base/schema/fields'
 import { firstState, isNarrowed, pageSize, tabOf, toSearch, type ListState } from '../../base/schema/search'
@@ -55,7 +56,7 @@ export function ListPage({ schema, collection }: CollectionProps) {
   const search: Search = {
     ...toSearch(collection, state),
     ...(linksTo(schema, collection.id).length > 0 ? { progress: true } : {}),
-    ...(collection.due === undefined ? {} : { tasks: true }),
+    ...(collection.due === undefined && collection.id !== outgoing ? {} : { tasks: true }),
   }
   const { found, records, isPending } = useRecords(collection, state, search)
   const deleted = useDeletedPage(collection.id, state.cursors.at(-1), state.deleted)

@@ -28,6 +28,9 @@ import { recordTexts } from '../record/texts'
 import { nextSteps, SubjectLine, WorkTable, type Work, type WorkColumns } from '../record/WorkTable'
 import css from './list.module.css'
 import { withSentFields } from './sentFields'
+import { outgoing } from '../../office/outgoing/proposals'
+import { RowStep } from '../../office/outgoing/RowStep'
+import { todayTexts } from '../../office/reception/today/texts'
 import { listTexts } from './texts'
 import { useSelection, type Selection } from './useSelection'
 
@@ -47,6 +50,7 @@ type Props = CollectionProps & {
 
 const screenful = 12
 const selectPx = 40
+const stepPx = 160
 /** A register with very many columns scrolls sideways before a text gets less than this. */
 const leastSharePx = 50
 
@@ -161,15 +165,18 @@ const cellText = (text: string | null | undefined, className?: string) =>
 
 function useColumns(pack: CollectionProps, records: Rec[]): Column<Rec>[] {
   const { collection } = pack
-  const { t, label } = useWords(listTexts)
+  const { t, label } = useWords(listTexts, todayTexts)
   const words = useRecordWords(pack)
-  const names = collection.columns.filter((name) => name !== collection.title)
+  // An outgoing document's step takes the room of its signer, and of its kind, which its symbol tells.
+  const hasStep = collection.id === outgoing
+  const leftOut = [collection.title, ...(hasStep ? ['Loai', 'NguoiKy'] : [])]
+  const names = collection.columns.filter((name) => !leftOut.includes(name))
   const codeLast = names.toSorted((a, b) => Number(a === collection.code) - Number(b === collection.code))
   const [titles, others] = [fieldsOf(pack, [collection.title]), fieldsOf(pack, codeLast)]
   const hasCommune = namesCommunes(pack, records)
   // The texts share what the other columns leave. The title gets the largest share.
   const pixels = others.map((field) => pixelsOf(collection, field))
-  const taken = pixels.reduce<number>((sum, px) => sum + (px ?? 0), selectPx + 14)
+  const taken = pixels.reduce<number>((sum, px) => sum + (px ?? 0), selectPx + 14 + (hasStep ? stepPx : 0))
   const ofTitle = titles.some(({ type, max }) => type === 'multiline' || max > 200) ? 2.3 : 1.6
   const weightOf = (field: Field) => (filterKind(pack.schema, field) === 'choice' ? 1 : 1.3)
   const texts = others.filter((_, i) => pixels[i] === undefined)
@@ -211,7 +218,14 @@ function useColumns(pack: CollectionProps, records: Rec[]): Column<Rec>[] {
     width: share(1),
     cell: (record) => cellText(record.commune),
   }
-  return [...titles.map(content), ...(hasCommune ? [commune] : []), ...others.map(other)]
+  const step: Column<Rec> = {
+    id: '_step',
+    header: t('today.table.next'),
+    kind: 'actions',
+    width: `${stepPx}px`,
+    cell: (record) => <RowStep {...pack} record={record} task={taskOf(record)} />,
+  }
+  return [...titles.map(content), ...(hasCommune ? [commune] : []), ...others.map(other), ...(hasStep ? [step] : [])]
 }
 
 /** A record that can't be read comes without a task, and still needs a row. */

@@ -68,7 +68,7 @@ export function RecordForm({
   const fields = { schema, collection, record: openedOn, form }
   const named = [...Object.keys(beginning.initial ?? {}), ...(beginning.again ?? []), focus ?? '']
   const shown = useShownFields({ ...fields, named, sections })
-  const ref = useFocus(focus)
+  const ref = useFocus(focus, record !== null)
   useKey(
     (event) => event.key === 'Escape' && !event.defaultPrevented && !isEscapeTaken(),
     onEscape ?? (() => ref.current?.querySelector<HTMLElement>('[data-cancel]')?.click()),
@@ -106,7 +106,8 @@ export function RecordForm({
   )
 }
 
-function useFocus(field: string | undefined) {
+/** A section's form is `amidst` a page, which then scrolls to it. */
+function useFocus(field: string | undefined, amidst: boolean) {
   const ref = useRef<HTMLFormElement>(null)
   useEffect(
     () =>
@@ -118,11 +119,11 @@ function useFocus(field: string | undefined) {
         if (input === named && named instanceof HTMLInputElement) named.select()
         // A page that has just opened scrolls to its top first.
         requestAnimationFrame(() => {
-          if (document.activeElement !== input) return
+          if (!amidst || document.activeElement !== input) return
           for (const element of [ref.current, input]) element?.scrollIntoView({ block: 'nearest' })
         })
       }),
-    [field],
+    [field, amidst],
   )
   return ref
 }

@@ -4,7 +4,9 @@ import { useState } from 'react'
 import { useApi } from '../../base/api/queries'
 import type { Collection, Rec } from '../../base/api/types'
 import { useWords } from '../../base/i18n'
+import { Icon } from '../../base/ui/icons'
 import { Table } from '../../base/ui/Table'
+import history from '../../feature/record/history.module.css'
 import css from './access.module.css'
 import { useAccessColumns, useReadsAccessLog } from './columns'
 import { accessLogCalls } from './calls'
@@ -23,8 +25,10 @@ export function ReadersPanel({ collection, record }: { collection: Collection; r
   })
   if (!useReadsAccessLog() || collection.place === 'settings' || record.deleted !== undefined) return null
   return (
-    <details className={css.readers} onToggle={(event) => setOpen(event.currentTarget.open)}>
-      <summary>{t('access.readers')}</summary>
+    <section className={css.readers}>
+      <button type="button" className={history.toggle} aria-expanded={open} onClick={() => setOpen(!open)}>
+        <Icon name={open ? 'down' : 'right'} /> {t('access.readers')}
+      </button>
       {open && (
         <Table
           label={t('access.readers')}
@@ -35,6 +39,6 @@ export function ReadersPanel({ collection, record }: { collection: Collection; r
           rowKey={(_, index) => index}
         />
       )}
-    </details>
+    </section>
   )
 }

@@ -76,12 +76,13 @@ function RefundDialog({ action, most, version, entry, record, close }: Request &
   const accept = useAcceptRecord()
   const notice = useNotice()
   const title = t(`refund.${action}`)
+  const whose = titleOf(record, t)
   const [typed, setTyped, draft] = useKeptDraft(
     { amount: action === 'more' ? '' : bare(most), reason: '' },
     {
       name: `refund.${record.id}.${entry?.booking ?? action}`,
       register: record.collection,
-      title: dotted(title, titleOf(record, t)),
+      title: dotted(title, whose),
     },
   )
   const [tried, setTried] = useState(false)
@@ -99,7 +100,7 @@ function RefundDialog({ action, most, version, entry, record, close }: Request &
   })
   return (
     <FormDialog
-      title={title}
+      title={dotted(title, whose)}
       submitLabel={title}
       cancelLabel={entry && t('app.close')}
       draft={draft}

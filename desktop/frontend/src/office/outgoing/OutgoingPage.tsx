@@ -7,7 +7,6 @@ import { Link, paths } from '../../base/ui/router'
 import { DispatchCard } from '../dispatch/DispatchCard'
 import { useWords } from '../../base/i18n'
 import { RenumberButton } from '../numbering/Notes'
-import { useNumbering } from '../numbering/series'
 import { EditableFacts, useEditedFields } from '../../feature/record/Editing'
 import type { Section } from '../../feature/record/shownFields'
 import { useDeletion } from '../../feature/record/Deletion'
@@ -26,6 +25,7 @@ import { Reading } from '../../base/ui/Reading'
 import { Preview, useOpenInWord } from './Beside'
 import { DraftForm } from './DraftForm'
 import { outgoing } from './proposals'
+import { useNumberedElsewhere } from './useNumberedElsewhere'
 import { Stages } from './Stages'
 import { recordTexts } from '../../feature/record/texts'
 import { outgoingTexts } from './texts'
@@ -112,14 +112,12 @@ function Origin({ record }: { record: Rec }) {
 }
 
 function Steps({ readOnly, actions, ...props }: Props & { actions: Action[] }) {
-  const { record, collection } = props
+  const { record } = props
   const { t } = useWords(outgoingTexts)
   const { take, asking } = useTakeStep(props)
   const word = useOpenInWord()
   const open = useMutation({ mutationFn: () => word.open(record) })
-  const series = useNumbering().data?.series.filter(({ register }) => register === collection.id) ?? []
-  const own = series.find(({ kinds }) => kinds.includes(textIn(record.values, 'Loai'))) ?? series[0]
-  const external = own?.state === 'external'
+  const external = useNumberedElsewhere(record)
   const offered = ((readOnly ? [] : record.moves) ?? []).filter(({ id }) => !(external && id === 'issue')) as Move[]
   const isNext = ({ id, next }: Move) => (id === 'record' ? external : next === true && id !== 'return')
   // Only a number that was typed can be corrected without a duplicate.

@@ -7,6 +7,7 @@ export default {
     menuHint: "Each officer's month, and the score sheets of Decree 335",
     waiting: '{{n}} score {{n, plural(one: sheet; other: sheets)}} for you to confirm ({{period}})',
     evidence: "This is evidence for the official scoring. It isn't the province's scoring system.",
+    toSheet: 'Open the score sheet',
     period: 'Period',
     month: 'Month {{month}}',
     year: 'The year {{year}}',

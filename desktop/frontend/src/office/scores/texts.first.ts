@@ -5,6 +5,7 @@ export const scoresFirstTexts = defineTexts({
     title: 'Kết quả công việc',
     menuHint: 'Việc của từng người trong tháng, và phiếu chấm điểm theo Nghị định 335',
     waiting: '{{n}} phiếu chấm điểm chờ bạn xác nhận ({{period}})',
+    toSheet: 'Mở phiếu chấm điểm',
     period: 'Kỳ',
     month: 'Tháng {{month}}',
     year: 'Cả năm {{year}}',
