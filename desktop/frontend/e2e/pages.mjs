@@ -192,8 +192,8 @@ async function lookOf(page, { role, kind }) {
     return main.innerText.replace(main.querySelector('h1')?.innerText, '').replace(/\d+/g, '')
   })
   const node = ['province', 'centre'].includes(role) ? role : role.endsWith('-server') ? 'province' : 'office'
-  const isGeneric = /^\/c\/\w+\/(import|r\/id\/edit)$|^\/people\//.test(kind)
-  return words ?? node + (isGeneric ? kind.replace(/^(\/\w+)\/\w+/, '$1') : kind)
+  if (/^\/c\/\w+\/(import|r\/id\/edit)$|^\/people\//.test(kind)) return node + kind.replace(/^(\/\w+)\/\w+/, '$1')
+  return words ?? node + kind.replace(/\/(year|period)$/, '')
 }
 
 /**
@@ -233,6 +233,7 @@ export async function checkPages(browser, tour, { gallery, only = /./ } = {}) {
           found: [...(await layoutFaults(page)), ...takeErrors(office, name)],
         }),
     })
+    faults.push(...takeErrors(office, name).map((error) => `${name}, after a button was pressed: ${error}`))
   }
   // Buttons or notices open these pages.
   const unlinked = () =>

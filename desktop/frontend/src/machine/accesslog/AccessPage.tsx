@@ -33,6 +33,7 @@ export function AccessPage() {
     queryKey: ['access', query],
     queryFn: () => api.accessLog(query),
     placeholderData: keepPreviousData,
+    gcTime: 0, // The log has always grown since the last visit, and its new lines would push the old ones down.
   })
   const check = useMutation({ mutationFn: api.checkAccessLog })
   const elsewhere = query.elsewhere === true
