@@ -12,6 +12,7 @@ import (
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/overview"
+	"github.com/vungxa/vungxa/node/schema"
 	"github.com/vungxa/vungxa/node/submit"
 )
 
@@ -172,4 +173,28 @@ func TestTheFiguresOfAListInTheRealLayoutFollowTheClerksAnswer(t *testing.T) {
 		t.Errorf("the answer updated %d dossiers, want 3", answer.Updated)
 	}
 	wantKinds(map[string]float64{"2.000815": 3, permit.Text: 1})
+}
+
+func TestTheFiguresCountAListsDossiersForItsOfficerAndNotForWhoImportedThem(t *testing.T) {
+	o := newOffice(t, func(cfg *Config) {
+		pack := *cfg.Pack()
+		pack.CodeLists = maps.Clone(pack.CodeLists)
+		pack.CodeLists["CanBo"] = &schema.CodeList{Open: true, Items: []schema.Item{{Code: "son"}}}
+		cfg.Pack = func() *schema.Pack { return &pack }
+	})
+	b := o.signIn("lan")
+	b.received(fieldValues{"ChuHoSo": "Lò Thị Mai", "MaTrenCong": "H01.23-261123-0001"})
+	b.after(24 * time.Hour)
+	const row = "H01.23-261123-000%d;1.001193;Lò Thị Mai;23/11/2026 08:10;Đã giải quyết;23/11/2026 15:00;Sơn\n"
+	list := "Mã hồ sơ;Mã TTHC;Người nộp;Ngày tiếp nhận;Tình trạng;Ngày kết thúc;Cán bộ xử lý hiện tại\n" +
+		fmt.Sprintf(row, 1) + fmt.Sprintf(row, 2)
+	b.ask("POST", "/api/v0/portal/import", fieldValues{
+		"content": []byte(list), "apply": true, "officers": fieldValues{"Sơn": "son"},
+		"reading": fieldValues{"columns": fieldValues{"G": "GiaoCho"}},
+	}).is(200)
+	o.engine.Figures().Wait()
+	const figure = "/api/v0/figures/dossiers.resolved/rows?period=2026-11&by=officer&key=son"
+	if rows := b.ask("GET", figure, nil).is(200).json["rows"].([]any); len(rows) != 2 {
+		t.Errorf("the list's officer has resolved %v, want both dossiers", rows)
+	}
 }

@@ -16,6 +16,7 @@ import (
 	"github.com/vungxa/vungxa/node/internal/base/fields"
 	"github.com/vungxa/vungxa/node/internal/base/naturalkey"
 	"github.com/vungxa/vungxa/node/internal/base/portallists"
+	"github.com/vungxa/vungxa/node/internal/base/savetime"
 	"github.com/vungxa/vungxa/node/internal/office/layouts"
 	"github.com/vungxa/vungxa/node/schema"
 )
@@ -225,11 +226,15 @@ func (p *Plan) noteLacking(notes dossierNotes) {
 	}
 }
 
-// rememberReach stores the list's system. Only a list that lacks no open dossier advances its reach.
+// rememberReach stores the list's system. Only a list that lacks no open dossier advances its reach. It also
+// replaces a reach that lies in the future. If this clock is the wrong one, reports merely warn until the next list.
 func (p *Plan) rememberReach(ctx context.Context) error {
 	s, _ := p.system(p.System.ID)
 	s.ID, s.Name = p.System.ID, p.System.Name
-	if p.exportedMS > s.UntilMS && !slices.ContainsFunc(p.Lacking, func(d Lacking) bool { return !d.Gone }) {
+	nowMS := p.by.Desk.Now().UnixMilli()
+	isStuck := s.UntilMS > savetime.Horizon(nowMS) && 0 < p.exportedMS && p.exportedMS <= nowMS
+	isComplete := !slices.ContainsFunc(p.Lacking, func(d Lacking) bool { return !d.Gone })
+	if isComplete && (p.exportedMS > s.UntilMS || isStuck) {
 		s.UntilMS, s.Ended = p.exportedMS, false
 	}
 	return portallists.SaveSystem(ctx, p.by.Store, p.by.Officer, s)

@@ -1,6 +1,7 @@
 package portal_test
 
 import (
+	"fmt"
 	"strings"
 	"testing"
 	"time"
@@ -48,13 +49,23 @@ func TestTheDayOfAnExportIsProposedFromTheFile(t *testing.T) {
 
 func TestAWrongClockMovesNoReach(t *testing.T) {
 	for _, years := range []int{-17, 3} {
-		t.Run(time.Duration(years).String(), func(t *testing.T) {
+		t.Run(fmt.Sprint(years, " years"), func(t *testing.T) {
 			m, _, _ := newMachines(t)
 			m.Desk.Now = func() time.Time { return testkit.Start.AddDate(years, 0, 0) }
 			m.click(m.preview(nil, working, mai))
 			want(t, "the reach", m.portalReach(), "2026-11-26")
 		})
 	}
+}
+
+func TestTheNextListCorrectsAReachInTheFuture(t *testing.T) {
+	m, _, _ := newMachines(t)
+	now := m.Desk.Now
+	m.Desk.Now, m.Exported = func() time.Time { return now().AddDate(1, 0, 0) }, "2027-11-26"
+	m.click(m.preview(nil, working))
+	m.Desk.Now = now
+	m.click(m.preview(nil, working, mai))
+	want(t, "the reach", m.portalReach(), "2026-11-26")
 }
 
 func TestAListThatLacksAnOpenDossierAdvancesNoReachUnlessThatIsGone(t *testing.T) {

@@ -28,7 +28,7 @@ async function tryAList({ box: { page, base } }) {
   assert.equal(await page.getByLabel('Cột Giấy tùy thân nhập vào').inputValue(), 'MaDoiTuong')
   await press(page, 'Chọn…')
   await page.getByRole('menuitem', { name: 'Đang xử lý', exact: true }).click()
-  await page.getByText('dòng 5 2.4099E+10').waitFor()
+  await page.getByText('dòng 5: 2.4099E+10').waitFor()
   await press(page, 'Xem và chọn dòng')
   await page.getByRole('checkbox', { name: 'Dòng 4' }).click()
   await page.getByText('Bạn đã bỏ chọn', { exact: true }).waitFor()

@@ -20,7 +20,7 @@ import { SimilarRows } from './SimilarRows'
 import { importsTexts } from './texts'
 import { withoutQuestions } from './useAcceptance'
 import type { Import } from './useImport'
-import { wordQuestions } from './wordQuestions'
+import { unanswered, wordQuestions } from './wordQuestions'
 
 type Props = CollectionProps & { steps: Import; preview: Preview; choices: Choices }
 type Group = ImportReport['groups'][number]
@@ -33,7 +33,7 @@ export function ImportPreview(props: Props) {
   const { made, saving, pairs } = steps
   const report = made?.result
   const questions = useQuestions(props)
-  const findings = useFindings()
+  const findings = useFindings(props)
   const suggests = useSuggests('accents')
   const undecided = pairs?.rows.filter(({ decision }) => decision === '').length ?? 0
   const toCheck = gravestFirst.flatMap((level) => findings(report, level))
@@ -133,12 +133,16 @@ function useQuestions({ steps, preview, choices, ...register }: Props): ImportRo
   ]
 }
 
-/** Returns a row for each kind of finding of a level. Rows that resemble records have a table of their own. */
-function useFindings() {
+/** Returns a row for each kind of finding of a level. Similar rows and unknown words have their own questions. */
+function useFindings({ preview, choices }: Props) {
   const { t, label } = useWords(importsTexts)
+  const isAsked = ({ kind, column, first }: Group) => {
+    const words = preview.columns.flatMap((one) => (one.heading === column ? unanswered(one, choices) : []))
+    return kind === 'similar' || first.every(({ value }) => words.includes(value.text))
+  }
   return (report: ImportReport | undefined, level: Group['level']): ImportRow[] =>
     (report?.groups ?? [])
-      .filter((group) => group.level === level && group.kind !== 'similar')
+      .filter((group) => group.level === level && !isAsked(group))
       .map((group) => ({
         key: `${level} ${group.kind} ${group.column}`,
         who: dotted(t(`sheets.${level}`), group.column),
@@ -154,7 +158,8 @@ function Examples({ first, count }: Group) {
     <>
       {first.map(({ row, record, value, stored, reason }, i) => (
         <span key={i} className={css.line}>
-          {dotted(t('sheets.row', { row }), record)}{' '}
+          {dotted(t('sheets.row', { row }), record)}
+          {value.text !== '' || stored !== undefined ? ': ' : ''}
           {stored === undefined ? (
             <Converted {...value} />
           ) : (

@@ -170,3 +170,29 @@ it('separates the thousands of an amount until it is edited', async () => {
   act(() => amount.blur())
   expect(amount.value).toBe('488.000')
 })
+
+it('offers the import while a source ends before the period does, and still lets her send', async () => {
+  const page = {
+    report: { id: 'r', title: 'Tháng 3', asked_ms: 1, due_ms: 0 },
+    blocks: [] as ReportPage['blocks'],
+    editing: true,
+    short_sources: [{ name: 'Nội vụ', until: '2027-03-26' }],
+  } as ReportPage
+  await draw(<OneReport id="r" />, { api: fakeApi({ report: () => Promise.resolve(page) }) })
+  expect((await screen.findByRole('link', { name: 'Nhập danh sách' })).getAttribute('href')).toBe('/portal/list')
+  await userEvent.click(screen.getByRole('button', { name: reportsTexts.vi.reports.send }))
+  expect((await screen.findByRole('dialog')).textContent).toContain('danh sách từ Nội vụ mới có đến 26/03/2027')
+  expect(screen.getByRole('button', { name: reportsTexts.vi.reports.sendNow }).hasAttribute('disabled')).toBe(false)
+})
+
+it('names above the total the communes whose lists end early', async () => {
+  const page = {
+    report: { id: 'r', title: 'Tháng 3', asked_ms: 1, due_ms: 0 },
+    blocks: [] as ReportPage['blocks'],
+    communes: ['Một', 'Hai'].map((name) => ({ code: name, name: `Xã ${name}`, sent_ms: 1 }) as ReportCommune),
+    computable: true,
+    short_by_commune: { Hai: [{ name: 'Nội vụ', until: '' }] } as ReportPage['short_by_commune'],
+  } as ReportPage
+  await draw(<OneReport id="r" />, { api: fakeApi({ report: () => Promise.resolve(page) }) })
+  expect(await screen.findByText('Chưa nhập danh sách hồ sơ đến hết kỳ: Xã Hai.')).toBeDefined()
+})

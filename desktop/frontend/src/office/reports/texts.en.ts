@@ -143,6 +143,7 @@ export default {
     leftOut: 'Rows of the portal’s list that these figures lack: {{n}}. Import the list again to see why.',
     shortSources: 'These figures don’t cover the whole period: {{sources}}.',
     sentShortSources: 'When they were sent, these figures didn’t cover the whole period: {{sources}}.',
+    shortCommunes: 'Lists of dossiers end before the period does in: {{communes}}.',
     sourceUntil: 'the lists from {{name}} reach only to {{day}}',
     sourceIncomplete: 'the lists from {{name}} lack dossiers',
     importList: 'Import a list',

@@ -115,6 +115,7 @@ export const reportsTexts = defineTexts({
     leftOut: 'Số liệu còn thiếu {{n}} dòng chưa nhập được từ danh sách của Cổng. Hãy nhập lại danh sách để xem lý do.',
     shortSources: 'Số liệu chưa đủ kỳ: {{sources}}.',
     sentShortSources: 'Lúc gửi, số liệu chưa đủ kỳ: {{sources}}.',
+    shortCommunes: 'Chưa nhập danh sách hồ sơ đến hết kỳ: {{communes}}.',
     sourceUntil: 'danh sách từ {{name}} mới có đến {{day}}',
     sourceIncomplete: 'danh sách từ {{name}} còn thiếu hồ sơ',
     importList: 'Nhập danh sách',
