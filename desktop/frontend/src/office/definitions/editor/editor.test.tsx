@@ -65,6 +65,11 @@ it('keeps a column as text with its unit in the label, and without its sum', () 
   expect(kept).toMatchObject({ fields: [{ label: 'Diện tích (ha)', type: 'text', unit: '' }], counts: [] })
 })
 
+it('marks a column that is kept as text as personal, because its words may name somebody', () => {
+  const field: DefinedField = { id: 3, label: 'Thành tiền', type: 'money' }
+  expect(keepAsText({ ...houses, fields: [field] }, field).fields[0]?.personal).toBe(true)
+})
+
 it('removes a field with the counts that depend on it, and keeps one that was only split by it', () => {
   expect(removeField(houses, 2).counts).toEqual([{ id: 1, label: 'Số hộ', kind: 'count', by: 0 }])
 })

@@ -92,11 +92,14 @@ export function offeredSums(
 
 const mostOffered = 5
 
-/** Makes a text of a field, so that it takes every cell of its column. Nothing can be counted of it then. */
+/**
+ * Makes a text of a field, so that it takes every cell of its column. Nothing can be counted of it then. Its words may
+ * name somebody, so it is personal until she says otherwise.
+ */
 export function keepAsText(definition: Definition, field: DefinedField): Definition {
   const counts = definition.counts.filter((count) => !countsField(count, field.id))
   const label = field.unit ? `${field.label} (${field.unit})` : field.label
-  return retype({ ...definition, counts }, { ...field, label, unit: '' }, 'text')
+  return retype({ ...definition, counts }, { ...field, label, unit: '', personal: true }, 'text')
 }
 
 const countsField = (count: Count, id: number) =>
