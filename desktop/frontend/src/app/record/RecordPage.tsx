@@ -2,7 +2,7 @@
 import { useEffect, useState, type ReactNode } from 'react'
 import { useSearch } from 'wouter/use-browser-location'
 import { asProblem } from '../../base/api/problem'
-import { useApi, useNode, useReadOnly, useRecord, useSearchPage } from '../../base/api/queries'
+import { useApi, useReadOnly, useRecord } from '../../base/api/queries'
 import type { Collection, CollectionProps, Rec, Values } from '../../base/api/types'
 import { navigate, paths } from '../../base/ui/router'
 import { useShortcuts } from '../../base/ui/shortcuts'
@@ -16,6 +16,7 @@ import { DropInvitation, useDroppedFiles } from '../../office/reading/dropped'
 import { ReadingPage } from '../../office/reading/ReadingPage'
 import { ReceptionPage } from '../../office/reception/ReceptionPage'
 import { receives } from '../../office/reception/state'
+import { useInForce, useUnchanged } from '../../office/rules/inForce'
 import { Note } from '../../base/ui/Note'
 import { Page } from '../../base/ui/Page'
 import { ProblemNote } from '../../base/ui/ProblemNote'
@@ -51,7 +52,9 @@ export function NewPage({ schema, collection }: CollectionProps) {
     if (prefill?.settles !== undefined) void api.dismiss(prefill.settles).catch(() => undefined)
   }
   const [whole, setWhole] = useState<Values | null>(null)
-  const holding = useWhatHolds(collection)
+  const isSetting = collection.place === 'settings' && (collection.single === true || collection.defaults?.length === 1)
+  const inForce = useInForce(isSetting)
+  const unchanged = useUnchanged(collection, inForce.data)
   const dropped = useDroppedFiles(collection.id)
   // These registers have a page of their own, so the address says when a reload or a draft needs the whole form.
   const hasOwnPage = receives(collection) || collection.id === outgoing
@@ -66,45 +69,24 @@ export function NewPage({ schema, collection }: CollectionProps) {
     return <NewDocumentPage schema={schema} collection={collection} />
   if (dropped.files.length > 0)
     return <ReadingPage schema={schema} collection={collection} {...dropped} onSaved={saved} />
-  if (holding === null) return <Reading />
+  if (isSetting && inForce.isPending) return <Reading />
   return (
     <Frame collection={collection} title={title} focus={false}>
       {collection.retired === true && <Note tone="wait">{t('definitions.retiredNote')}</Note>}
+      {isSetting && inForce.isError && <ProblemNote error={inForce.error} />}
       {collection.id === incoming && <DropInvitation add={dropped.add} />}
       <RecordForm
         schema={schema}
         collection={collection}
         record={null}
-        initial={prefill?.values ?? whole ?? holding}
+        initial={prefill?.values ?? whole ?? undefined}
+        untouched={isSetting && !begun ? unchanged : undefined}
         begun={begun}
         onSaved={onSaved}
         onCancel={() => navigate(paths.list(collection.id))}
       />
     </Frame>
   )
-}
-
-/**
- * The values that a new record of dated settings starts with: the newest record's without its day, or else the
- * defaults. Null until they are known.
- */
-function useWhatHolds(collection: Collection): Values | null {
-  // Several rows of defaults are about different things, and a new record changes only what it names.
-  const [defaults] = (collection.defaults?.length === 1 ? collection.defaults : []) as Values[]
-  const newest = useSearchPage(collection.id, { limit: 1, sort: collection.sort }, defaults !== undefined)
-  const node = useNode()
-  if (collection.id === 'office')
-    return node.isPending ? null : { TenCoQuan: officeName(node.data?.commune?.name ?? '') }
-  if (defaults === undefined) return {}
-  if (newest.isPending) return null
-  const values = newest.data?.items[0]?.values ?? defaults
-  const days = collection.fields.filter(({ type }) => type === 'date').map(({ name }) => name)
-  return Object.fromEntries(Object.entries(values).filter(([name, value]) => value !== null && !days.includes(name)))
-}
-
-/** On paper a commune's office is its People's Committee. Any other organisation goes by its own name. */
-function officeName(name: string): string {
-  return (/^(xã|phường|đặc khu) /i.test(name) ? `Ủy ban nhân dân ${name}` : name).toUpperCase()
 }
 
 type RecordPageProps = CollectionProps & { id: string }

@@ -1,7 +1,7 @@
 import { screen } from '@testing-library/react'
 import { expect, it } from 'vitest'
 import type { Collection, Field } from '../../base/api/types'
-import { boats, nodeState, schema } from '../../testkit/pack'
+import { boats, schema } from '../../testkit/pack'
 import { draw, fakeApi } from '../../testkit/render'
 import { NewPage } from '../../app/record/RecordPage'
 
@@ -11,11 +11,27 @@ function registerOf(id: string, name: string, type: Field['type']): Collection {
   return { ...boats, id, fields: like.map((field) => ({ ...field, name })), sections: [] }
 }
 
+async function openSetting(collection: Collection, whole: boolean, value: string | number) {
+  const field = collection.fields[0]?.name ?? ''
+  const values = [{ about: {}, field, value, by: 'province' as const, from: '', until: '', basis: '' }]
+  const inForce = () => Promise.resolve({ settings: [{ register: collection.id, whole, values, coming: [] }] })
+  const page = <NewPage schema={schema} collection={{ ...collection, place: 'settings' }} />
+  await draw(page, { api: fakeApi({ inForce }) })
+}
+
+it('begins new fees with those in force, and not with the built-in ones', async () => {
+  await openSetting({ ...registerOf('copy_fees', 'TrangDau', 'text'), defaults: [{ TrangDau: '2000' }] }, true, '3000')
+  expect(await screen.findByDisplayValue('3000')).toBeDefined()
+})
+
+it('does not begin with the built-in hours where others are in force', async () => {
+  const hours = { ...registerOf('office_hours', 'SangTu', 'text'), defaults: [{ SangTu: '07:30' }] }
+  await openSetting(hours, false, '8:00–11:00')
+  expect(await screen.findByRole('textbox')).toHaveProperty('value', '')
+})
+
 it('proposes the office’s name as papers print it', async () => {
-  const node = () => Promise.resolve({ ...nodeState, commune: { code: '03646', name: 'Xã Bản Phố' } })
-  await draw(<NewPage schema={schema} collection={registerOf('office', 'TenCoQuan', 'text')} />, {
-    api: fakeApi({ node }),
-  })
+  await openSetting({ ...registerOf('office', 'TenCoQuan', 'text'), single: true }, false, 'ỦY BAN NHÂN DÂN XÃ BẢN PHỐ')
   expect(await screen.findByDisplayValue('ỦY BAN NHÂN DÂN XÃ BẢN PHỐ')).toBeDefined()
 })
 

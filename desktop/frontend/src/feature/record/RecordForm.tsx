@@ -2,6 +2,7 @@
 import { useEffect, useImperativeHandle, useRef, useState, type Ref } from 'react'
 import { PaperReader, type FromPaper } from '../../office/suggest/PaperReader'
 import type { Collection, Rec, Schema, Values } from '../../base/api/types'
+import type { Draft } from '../../base/schema/draft'
 import { isEscapeTaken } from '../../base/ui/shortcuts'
 import { useKey, useSaveKeys } from '../../base/ui/useSaveKeys'
 import { inputId } from '../fields/FieldInput'
@@ -30,6 +31,8 @@ type Props = {
   begun?: boolean
   /** Names the file that `initial` was read from. Only a draft that began with the same file replaces it. */
   file?: string
+  /** Returns the values of a new record's fields that she hasn't changed. */
+  untouched?: ((edits: Draft) => Values) | undefined
   /** By default the pack's sections, all of them open. */
   sections?: FormSection[]
   /** The field that takes the focus. By default it is the first that waits for a person. */

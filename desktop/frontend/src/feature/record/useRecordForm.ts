@@ -53,6 +53,8 @@ type Beginning = {
   begun?: boolean | undefined
   /** Names the file that `initial` was read from. Only corrections make it a draft, which returns with that file. */
   file?: string | undefined
+  /** Returns the values of a new record's fields that she hasn't changed. No draft keeps them, so they stay current. */
+  untouched?: ((edits: Draft) => Values) | undefined
 }
 
 /** `record` is what the form was opened on (null for a new one); later versions don't touch it. */
@@ -61,7 +63,7 @@ export function useRecordForm(
   collection: Collection,
   record: Rec | null,
   onSaved: (record: Rec) => void,
-  { initial = {}, again = [], begun = false, file }: Beginning = {},
+  { initial = {}, again = [], begun = false, file, untouched }: Beginning = {},
 ) {
   const { t, label } = useWords(recordTexts, numberingTexts)
   const api = useApi()
@@ -70,8 +72,9 @@ export function useRecordForm(
   const now = useNow()
   const look = useSecondLook()
   const [opened] = useState(() => ({ record, draft: openDraft(collection, record) }))
-  const editsIn = (typed: Draft): Draft =>
-    Object.fromEntries(changedFields(opened.draft, typed).map((name) => [name, typed[name] ?? '']))
+  const below = (edits: Draft): Draft => ({ ...opened.draft, ...typeIn(collection, untouched?.(edits) ?? {}) })
+  const editsIn = (typed: Draft, base = opened.draft): Draft =>
+    Object.fromEntries(changedFields(base, typed).map((name) => [name, typed[name] ?? '']))
   const [first] = useState<Typing>(() => ({
     edits: editsIn(typeIn(collection, initial)),
     version: record?.version ?? null,
@@ -89,9 +92,12 @@ export function useRecordForm(
     begun,
     continues: (earlier) => file === undefined || earlier.file === file,
   })
-  const draft = { ...opened.draft, ...typing.edits }
+  const draft = { ...below(typing.edits), ...typing.edits }
   const setDraft = (next: (last: Draft) => Draft) =>
-    setTyping((last) => ({ ...last, edits: editsIn(next({ ...opened.draft, ...last.edits })) }))
+    setTyping((last) => {
+      const base = below(last.edits)
+      return { ...last, edits: editsIn(next({ ...base, ...last.edits }), base) }
+    })
   const [errors, setErrors] = useState<Record<string, string>>({})
   const [others, setOthers] = useState<string[]>([])
   const [attempt, setAttempt] = useState(0)

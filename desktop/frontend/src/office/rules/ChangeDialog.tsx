@@ -3,15 +3,18 @@ import { useState } from 'react'
 import { useExistence, useRecord, useSearchPage, useWithheld } from '../../base/api/queries'
 import { useOfficeDay } from '../../base/api/settings'
 import type { CollectionProps, Field, Rec, Values } from '../../base/api/types'
+import { showDate } from '../../base/format/time'
 import { useWords } from '../../base/i18n'
 import { Dialog } from '../../base/ui/Dialog'
 import { FieldRows, FormDialog } from '../../base/ui/Form'
+import { Note } from '../../base/ui/Note'
 import { useNotice } from '../../base/ui/notices'
 import { Loaded } from '../../base/ui/Page'
 import { FormField } from '../../feature/record/FormField'
 import { useRecordForm } from '../../feature/record/useRecordForm'
 import type { SettingValue } from './calls'
 import { withUnit } from './describe'
+import { useInForce, useUnchanged } from './inForce'
 import { rulesTexts } from './texts'
 import { useValueWords } from './useValueWords'
 import { WordingExample } from './WordingExample'
@@ -51,13 +54,14 @@ function ChangeForm({
   const notice = useNotice()
   const [record] = useState(given.record)
   const today = useOfficeDay()
+  const unchanged = useUnchanged(collection, useInForce().data)
   const isSingle = collection.single === true
   const onSaved = () => {
     notice(t('officers.saved'))
     close()
   }
   const form = useRecordForm(schema, collection, record, onSaved, {
-    initial: record !== null ? {} : isSingle ? initial : { ...initial, TuNgay: today },
+    ...(record === null && { initial, untouched: (edits) => ({ ...unchanged(edits), TuNgay: today }) }),
     // Some values aren't in sight, so only the draft of this very row may come back.
     file: JSON.stringify([of?.about, of?.field]),
   })
@@ -110,6 +114,8 @@ export function DropDialog({ record: id, values, close, ...pack }: DropProps) {
   const record = useRecord(pack.collection.id, id)
   const existence = useExistence(close)
   const withheld = useWithheld(pack.collection.id, 'delete')
+  const today = useOfficeDay()
+  const from = values[0]?.from ?? ''
   const isShort = ({ value }: SettingValue) => typeof value === 'number'
   return (
     <FormDialog
@@ -128,6 +134,11 @@ export function DropDialog({ record: id, values, close, ...pack }: DropProps) {
           <li key={index}>{isShort(of) ? `${words.name(of)}: ${words.value(of)}` : words.name(of)}</li>
         ))}
       </ul>
+      {!withheld && from < today && (
+        <Note tone="wait" title={t('inForce.dropsPast', { day: showDate(from) })}>
+          {t('inForce.dropsPastHint')}
+        </Note>
+      )}
     </FormDialog>
   )
 }

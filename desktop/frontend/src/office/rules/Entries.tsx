@@ -42,13 +42,17 @@ export function Entries(pack: CollectionProps) {
   const { t, label, language } = useWords(fieldsTexts, recordTexts, rulesTexts)
   const { atServer, mayChange, beginRule } = useChanging(collection)
   const who = useWho()
+  const today = useOfficeDay()
   const { entries, kind, total, error } = useEntries(pack, atServer)
   const shown = kind ?? { id: collection.id, fields: [collection.title], one_day: false }
   const said = (entry: Entry) => describe(schema, shown, entry, language, t)
-  const change = ({ own, values }: Entry) => {
+  const change = ({ own, values, from, until }: Entry) => {
     if (own !== undefined) return navigate(paths.edit(collection.id, own.id))
     if (atServer) return beginRule(values)
-    leavePrefill({ collection: collection.id, values: { ...values, TuNgay: null, DenNgay: null, CanCu: null } })
+    // Without a first day, a procedure would change for all past dossiers. A code's days say when it is in use.
+    const first = collection.id === 'code_items' || from > today ? from : today
+    const days = { TuNgay: first || null, DenNgay: until || null }
+    leavePrefill({ collection: collection.id, values: { ...values, ...days, CanCu: null } })
     navigate(paths.new(collection.id))
   }
   const dated = (entry: Entry) => (shown.one_day ? { ...entry, from: '', until: '' } : entry)

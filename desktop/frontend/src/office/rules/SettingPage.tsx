@@ -12,11 +12,7 @@ export function SettingPage({ title, ...pack }: CollectionProps & { title?: stri
     <Page title={title ?? label(pack.collection.label)} query={useInForce()}>
       {(settings) => {
         const setting = settings.find(({ register }) => register === pack.collection.id)
-        return setting === undefined ? (
-          <Entries {...pack} />
-        ) : (
-          <Values {...pack} settings={settings} setting={setting} />
-        )
+        return setting === undefined ? <Entries {...pack} /> : <Values {...pack} setting={setting} />
       }}
     </Page>
   )

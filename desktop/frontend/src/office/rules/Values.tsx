@@ -14,7 +14,6 @@ import { Table, type Column } from '../../base/ui/Table'
 import asksCss from '../asks/asks.module.css'
 import { rulesCalls, type Setting, type SettingValue } from './calls'
 import { ChangeDialog, DropDialog, type Change } from './ChangeDialog'
-import { unchanged } from './inForce'
 import { rulesPaths } from './paths'
 import css from './setting.module.css'
 import { rulesTexts } from './texts'
@@ -22,7 +21,7 @@ import { useChanging } from './useChanging'
 import { reminders, useValueWords } from './useValueWords'
 import { WordingExample } from './WordingExample'
 
-type Props = CollectionProps & { setting: Setting; settings: Setting[] }
+type Props = CollectionProps & { setting: Setting }
 
 const termSections = { finish: ['GioXong', 'GioKhan'], remind: reminders, accept: ['GioNhan'] } as const
 
@@ -38,7 +37,7 @@ const widths: Record<string, [string, string] | undefined> = {
 
 const keyOf = ({ about, field, from }: SettingValue) => JSON.stringify([about, field, from])
 
-export function Values({ setting, settings, ...pack }: Props) {
+export function Values({ setting, ...pack }: Props) {
   const { collection } = pack
   const { t } = useWords(rulesTexts)
   const words = useValueWords(pack)
@@ -56,7 +55,7 @@ export function Values({ setting, settings, ...pack }: Props) {
     if (atServer) return beginRule(collection.id === 'office_hours' ? {} : own)
     const title =
       of === undefined ? t(collection.id === 'terms' ? 'inForce.addException' : 'inForce.add') : words.name(of)
-    setChange({ title, of, whole: setting.whole, initial: { ...unchanged(collection, settings), ...own } })
+    setChange({ title, of, whole: setting.whole, initial: setting.whole ? {} : own })
   }
   const changeButton = (of: SettingValue) =>
     mayChange && (

@@ -2,17 +2,35 @@
 import { useQuery } from '@tanstack/react-query'
 import { useApi } from '../../base/api/queries'
 import type { Collection, Values } from '../../base/api/types'
-import { rulesCalls, type Setting } from './calls'
+import { useNow } from '../../base/api/useNow'
+import { readDay } from '../../base/format/time'
+import type { Draft } from '../../base/schema/draft'
+import { findField } from '../../base/schema/fields'
+import { rulesCalls, type Setting, type SettingValue } from './calls'
 
 export function useInForce(enabled = true) {
   const api = useApi(rulesCalls)
   return useQuery({ queryKey: ['records', 'inForce'], queryFn: api.inForce, select: (all) => all.settings, enabled })
 }
 
-/** What a change begins with. One that replaces the whole setting has to repeat the values that stay. */
-export function unchanged(collection: Collection, settings: Setting[] | undefined): Values {
-  const setting = settings?.find(({ register }) => register === collection.id)
-  if (setting?.whole === true) return Object.fromEntries(setting.values.map(({ field, value }) => [field, value]))
-  // Office hours begin as the built-in week.
-  return collection.defaults?.length === 1 ? (collection.defaults[0] as Values) : {}
+/**
+ * What a change begins with. One that replaces the whole setting has to repeat the values that stay, as they will be on
+ * its first day. That is today unless `day` is later.
+ */
+export function unchanged(collection: Collection, settings: Setting[] | undefined, day = ''): Values {
+  if (settings === undefined) return {}
+  const { whole = false, values = [], coming = [] } = settings.find(({ register }) => register === collection.id) ?? {}
+  const byField = (some: SettingValue[]) => Object.fromEntries(some.map(({ field, value }) => [field, value]))
+  if (whole) return byField([...values, ...coming.filter(({ from }) => from <= day)])
+  if (collection.single === true && values.length > 0)
+    return byField(values.filter(({ field }) => findField(collection, field)?.required))
+  // Office hours begin as the built-in week while that applies.
+  const isBuiltIn = collection.defaults?.length === 1 && values.every(({ by }) => by === 'default')
+  return isBuiltIn ? (collection.defaults?.[0] as Values) : {}
+}
+
+/** Returns `unchanged` for a form, by the first day that is typed there. */
+export function useUnchanged(collection: Collection, settings: Setting[] | undefined): (edits: Draft) => Values {
+  const now = useNow() ?? 0
+  return (edits) => unchanged(collection, settings, readDay(edits['TuNgay'] ?? '', now) ?? '')
 }

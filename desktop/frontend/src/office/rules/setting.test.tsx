@@ -1,12 +1,13 @@
-import { screen, waitFor, within } from '@testing-library/react'
+import { cleanup, screen, waitFor, within } from '@testing-library/react'
 import userEvent from '@testing-library/user-event'
 import { expect, it, vi } from 'vitest'
 import type { Collection, Field, Session } from '../../base/api/types'
 import { takePrefill } from '../../feature/record/prefill'
 import type { FakeApi } from '../../testkit/calls'
+import { fakeDrafts } from '../../testkit/drafts'
 import { boat, boats, nodeState, schema } from '../../testkit/pack'
 import { draw, fakeApi } from '../../testkit/render'
-import type { Setting, SettingValue } from './calls'
+import type { Rules, Setting, SettingValue } from './calls'
 import { SettingPage } from './SettingPage'
 
 const both = (vi: string) => ({ vi, en: vi })
@@ -68,6 +69,8 @@ const settings: Setting[] = [
   { register: 'attestation_wordings', whole: true, values: [value('ChuKy', 'Ông/bà {NguoiYeuCau} đã ký')], coming: [] },
 ]
 
+const answering = (setting: Setting) => () => Promise.resolve({ settings: [setting] })
+
 async function open(collection: Collection, answers: Partial<FakeApi> = {}, others: Collection[] = []) {
   const api = fakeApi({ inForce: () => Promise.resolve({ settings }), ...answers })
   const pack = { ...schema, collections: [collection, ...others] }
@@ -120,8 +123,78 @@ it('names all that a record sets before it takes that change back', async () => 
     'Phản ánh · Rác: 16 giờ làm việc',
     'Báo trưởng bộ phận · Phản ánh · Rác: quá hạn 8 giờ làm việc',
   ])
+  expect(dialog.getByText(/cả những ngày đã qua, kể từ 12\/11\/2026/)).toBeDefined()
   await userEvent.click(dialog.getByRole('button', { name: 'Bỏ' }))
   await waitFor(() => expect(remove).toHaveBeenCalledWith('terms', 'r1', record.version))
+})
+
+it('says nothing of past days when the change has not begun', async () => {
+  const coming = [value('TrangDau', 4000, { ...own, from: '2027-01-01' })]
+  await open(fees, { inForce: answering({ register: 'copy_fees', whole: true, values: [], coming }) })
+  await userEvent.click(await screen.findByRole('button', { name: 'Bỏ: Trang đầu' }))
+  expect((await screen.findByRole('dialog')).textContent).not.toContain('ngày đã qua')
+})
+
+const wordings = register('attestation_wordings', [
+  field('BanSao', 'multiline', 'Bản sao'),
+  field('ChuKy', 'multiline', 'Chữ ký'),
+])
+const worded = (copy: string, coming: SettingValue[] = []) =>
+  answering({ register: wordings.id, whole: true, values: [value('BanSao', copy), value('ChuKy', 'Đã ký')], coming })
+
+async function saveWithBasis(create: ReturnType<typeof vi.fn<FakeApi['create']>>) {
+  await userEvent.type(screen.getByRole('textbox', { name: 'Căn cứ' }), 'QĐ 5')
+  await userEvent.click(screen.getByRole('button', { name: 'Lưu' }))
+  await screen.findByText('Đã lưu.')
+  return create.mock.calls[0]?.[1]
+}
+
+it('keeps the change of another wording that begins by the same day', async () => {
+  const create = vi.fn<FakeApi['create']>(() => Promise.resolve(boat()))
+  const on = (from: string, copy: string) => [value('BanSao', copy, { from }), value('ChuKy', 'Đã ký', { from })]
+  await open(wordings, { create, inForce: worded('Cũ', [...on('2027-01-01', 'Mới'), ...on('2027-06-01', 'Sau')]) })
+  await userEvent.click(await screen.findByRole('button', { name: 'Đổi: Chữ ký' }))
+  await userEvent.type(await screen.findByRole('textbox', { name: 'Chữ ký' }), ' tên')
+  await userEvent.clear(screen.getByLabelText('Áp dụng từ ngày'))
+  await userEvent.keyboard('01/01/2027')
+  expect(await saveWithBasis(create)).toEqual({
+    TuNgay: '2027-01-01',
+    BanSao: 'Mới',
+    ChuKy: 'Đã ký tên',
+    CanCu: 'QĐ 5',
+  })
+})
+
+it("continues a draft from today, and doesn't undo what a colleague has changed since", async () => {
+  const create = vi.fn<FakeApi['create']>(() => Promise.resolve(boat()))
+  const { calls, kept } = fakeDrafts()
+  await open(wordings, { ...calls, inForce: worded('Cũ') })
+  await userEvent.click(await screen.findByRole('button', { name: 'Đổi: Chữ ký' }))
+  await userEvent.type(await screen.findByRole('textbox', { name: 'Chữ ký' }), ' tên')
+  cleanup()
+  await waitFor(() => expect(kept).toHaveLength(1))
+  const node = () => Promise.resolve({ ...nodeState, now_ms: Date.parse('2026-11-30T02:00:00Z') })
+  await open(wordings, { ...calls, create, node, inForce: worded('Mới') })
+  await userEvent.click(await screen.findByRole('button', { name: 'Đổi: Chữ ký' }))
+  await screen.findByDisplayValue('Đã ký tên')
+  expect(await saveWithBasis(create)).toEqual({
+    TuNgay: '2026-11-30',
+    BanSao: 'Mới',
+    ChuKy: 'Đã ký tên',
+    CanCu: 'QĐ 5',
+  })
+})
+
+it("begins the office's version of a province's procedure today, and not for all past dossiers", async () => {
+  const procedures = { ...register('own_procedures', [field('Ten', 'text', 'Tên')]), title: 'Ten' }
+  const rule = { id: 'q', kind: procedures.id, values: { Ten: 'Khai sinh' }, from: '2026-07-01', until: '', own: [] }
+  const kinds = [{ id: procedures.id, fields: ['Ten'], one_day: false }]
+  await open(procedures, {
+    rules: () => Promise.resolve({ kinds, rules: [rule], slips: {} } as unknown as Rules),
+    search: () => Promise.resolve({ items: [], total: 0, next: null, as_of_ms: 0 }),
+  })
+  await userEvent.click(await screen.findByRole('button', { name: /^Đổi/ }))
+  expect(takePrefill(procedures.id)?.values).toMatchObject({ Ten: 'Khai sinh', TuNgay: '2026-11-23' })
 })
 
 it('shows a wording filled in for an example', async () => {

@@ -118,6 +118,8 @@ export default {
     dropOf: 'Remove: {{name}}',
     dropTitle: 'Take this change back?',
     dropHint: 'These return to what they were before this change.',
+    dropsPast: 'It will be removed for past days too, from {{day}}.',
+    dropsPastHint: 'To use another value only from today, press Cancel and then Change.',
     by: {
       default: 'Default',
       centre: 'Set by the centre',

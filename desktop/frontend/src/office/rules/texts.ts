@@ -89,6 +89,8 @@ export const rulesTexts = defineTexts({
     dropOf: 'Bỏ: {{name}}',
     dropTitle: 'Bỏ lần đổi này?',
     dropHint: 'Các mức dưới đây trở lại như trước lần đặt này.',
+    dropsPast: 'Mức này sẽ bị bỏ cho cả những ngày đã qua, kể từ {{day}}.',
+    dropsPastHint: 'Muốn dùng mức khác chỉ từ hôm nay, hãy bấm Hủy rồi bấm Đổi.',
     by: { default: 'Mặc định', centre: 'Trung ương quy định', province: 'Tỉnh quy định', office: 'Cơ quan đặt' },
     until: 'đến {{day}}',
     overruled: 'Cơ quan đã đặt khác',
