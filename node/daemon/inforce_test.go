@@ -97,3 +97,15 @@ func TestSettingsInForceSayWhoSetEachValue(t *testing.T) {
 		t.Error("the office's own slip isn't filled in for an example")
 	}
 }
+
+func TestSettingsInForceAreOnlyForThoseWhoMayReadTheirRegisters(t *testing.T) {
+	t.Parallel()
+	_, dir := anOffice(t)
+	founder := signIn(t, running(t, dir))
+	for role, want := range map[string]bool{"mot-cua": true, "quan-tri": true, "dang-mat-tran": false} {
+		officer := founder.hires(object{"name": "Cán bộ " + role, "roles": []string{role}})
+		if sees := len(officer.ask("GET", "rules/in-force", nil)["settings"].([]any)) > 0; sees != want {
+			t.Errorf("the role %s sees the settings: got %t, want %t", role, sees, want)
+		}
+	}
+}

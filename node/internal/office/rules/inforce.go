@@ -87,8 +87,13 @@ type settingsReader struct {
 	pack    *schema.Pack
 }
 
-func (h Handlers) listInForce(context.Context, route.Caller, *struct{}) (out inForceAnswer, err error) {
+// listInForce returns no settings to an officer who may not read their registers.
+func (h Handlers) listInForce(_ context.Context, caller route.Caller, _ *struct{}) (out inForceAnswer, err error) {
 	r := settingsReader{pack: h.Pack()}
+	rights := r.pack.Rights(caller.Current().Roles)
+	if !slices.Contains(rights, schema.Read) && !slices.Contains(rights, schema.Manage) {
+		return out, nil
+	}
 	if h.Office != nil {
 		r.office = h.Office()
 		r.records = r.office.Engine
