@@ -56,6 +56,12 @@ it('offers the sum of an empty column that becomes a number, and makes it person
   }
 })
 
+it('makes a column of numbers personal when it becomes a text', () => {
+  const field: DefinedField = { id: 3, label: 'Số tiền', type: 'money' }
+  const { fields } = retypeColumn({ ...houses, fields: [field] }, field, 'text', { field: 3, sample: '500' })
+  expect(fields).toMatchObject([{ type: 'text', personal: true }])
+})
+
 it('keeps a column as text with its unit in the label, and without its sum', () => {
   const field: DefinedField = { id: 3, label: 'Diện tích', type: 'decimal', unit: 'ha' }
   const kept = keepAsText(

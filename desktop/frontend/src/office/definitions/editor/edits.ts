@@ -8,6 +8,7 @@ export const describesPerson = (type: FieldType) => ['name', 'phone', 'identity'
 /** A register has at most one field of such a type, and it stays after an erasure. */
 export const hasRole = (type: FieldType) => ['hamlet', 'officer', 'status', 'deadline'].includes(type)
 export const hasUnit = (type: FieldType) => type === 'integer' || type === 'decimal'
+const isText = (type: FieldType) => type === 'text' || type === 'multiline'
 export const isNumber = (type: FieldType) => hasUnit(type) || type === 'money'
 
 const maxCounts = 12
@@ -67,6 +68,9 @@ export function retype(definition: Definition, field: DefinedField, type: FieldT
 
 /** An empty column is personal only while it may hold words. What was counted of it goes with its type. */
 export function retypeColumn(definition: Definition, field: DefinedField, type: FieldType, source?: ProposalSource) {
+  // The cells that were no numbers or days may name somebody.
+  const mayName = source !== undefined && (isNumber(field.type) || field.type === 'date') && isText(type)
+  if (mayName) return retype(keepAsText(definition, field), { ...field, personal: true }, type)
   if (source?.countable !== true || isNumber(type) === isNumber(field.type))
     return retype(definition, field, type, source?.choices)
   const counts = definition.counts.filter((count) => count.field !== field.id)
