@@ -43,11 +43,14 @@ test('a file is previewed, a role is chosen, and only then is anyone added', asy
     new File(['x'], 'a.csv'),
   )
   expect(await screen.findByText('Thiếu họ tên')).toBeTruthy()
-  expect(screen.getByText('Đã có tài khoản')).toBeTruthy()
+  screen.getByRole('button', { name: 'Cần bạn trả lời 2', pressed: true })
+  screen.getByRole('button', { name: 'Cán bộ mới 1 Một cửa: 1' })
+  screen.getByRole('button', { name: 'Đã có tài khoản 1' })
   await userEvent.click(screen.getByRole('checkbox', { name: 'Sùng A Mẫu' }))
   expect(screen.getByRole('button', { name: 'Thêm 2 cán bộ' })).toHaveProperty('disabled', true)
   await userEvent.click(screen.getAllByLabelText('Vai trò: Sùng A Mẫu')[0] as HTMLElement)
   await userEvent.click(await screen.findByRole('option', { name: 'Lãnh đạo' }))
+  screen.getByRole('checkbox', { name: 'Sùng A Mẫu' }) // The answered row stays where she is.
   expect(acceptStaff).not.toHaveBeenCalled()
   await userEvent.click(screen.getByRole('button', { name: 'Thêm 2 cán bộ' }))
   await waitFor(() => expect(onAdded).toHaveBeenCalled())

@@ -15,6 +15,7 @@ import { useAtCentre } from '../../feature/network/level'
 import { DistributeButton } from '../../office/imports/DistributeDialog'
 import { FileChooser } from '../../office/imports/FileChooser'
 import { FileNotes } from '../../office/imports/FileNotes'
+import { ImportTabs } from '../../office/imports/ImportTabs'
 import { listContent } from '../../office/imports/listContent'
 import { FileLayout } from '../../office/imports/FileLayout'
 import { useAcceptance } from '../../office/imports/useAcceptance'
@@ -107,7 +108,7 @@ function Review({ schema, start, onAdded, onClose }: Props & { start: StaffRow[]
       submitLabel={submitLabel()}
       onSubmit={() => accept.mutate(rows, { onSuccess })}
     >
-      <p>{t(fromProvince ? 'staffList.proposalsHint' : 'staffList.hint')}</p>
+      {chosen === undefined && <p>{t(fromProvince ? 'staffList.proposalsHint' : 'staffList.hint')}</p>}
       {!fromProvince && (
         <div>
           <FileChooser
@@ -127,13 +128,23 @@ function Review({ schema, start, onAdded, onClose }: Props & { start: StaffRow[]
       />
       {preview.isPending && <Reading />}
       {preview.isError && <ProblemNote error={preview.error} title={t('sheets.unreadable')} />}
-      {(fromProvince || preview.isSuccess) && <People schema={schema} rows={rows} setRows={setRows} />}
+      {(fromProvince || preview.isSuccess) && (
+        <People schema={schema} read={preview.data?.rows ?? start} rows={rows} setRows={setRows} />
+      )}
       <FileNotes notes={preview.data?.notes ?? []} />
     </FormDialog>
   )
 }
 
-function People({ schema, rows, setRows }: { schema: Schema; rows: StaffRow[]; setRows: (rows: StaffRow[]) => void }) {
+function tabOf({ state, roles, doubt, namesake }: StaffRow) {
+  if (state === 'present' || state === 'left') return state
+  return state === 'new' && roles.length > 0 && doubt === undefined && namesake !== true ? 'added' : 'questions'
+}
+
+/** A row stays in the tab that it had when it was `read`, also after she has answered. */
+type PeopleProps = { schema: Schema; read: StaffRow[]; rows: StaffRow[]; setRows: (rows: StaffRow[]) => void }
+
+function People({ schema, read, rows, setRows }: PeopleProps) {
   const { t, label } = useWords(officersTexts, staffListTexts, importsTexts)
   const change = (row: StaffRow, to: Partial<StaffRow>) =>
     setRows(rows.map((other) => (other === row ? { ...row, ...to } : other)))
@@ -141,7 +152,6 @@ function People({ schema, rows, setRows }: { schema: Schema; rows: StaffRow[]; s
     dotted(
       fault !== undefined && capital(label(fault)),
       doubt !== undefined && capital(label(doubt)),
-      (state === 'present' || state === 'left') && t(`staffList.${state}`),
       state === 'new' && reviewed === true && t('staffList.dismissed'),
       state === 'new' && roles.length === 0 && t('staffList.noRole'),
       namesake === true && t('staffList.namesake'),
@@ -161,6 +171,7 @@ function People({ schema, rows, setRows }: { schema: Schema; rows: StaffRow[]; s
     {
       id: 'roles',
       header: t('officers.roles'),
+      width: '32%',
       cell: (row) =>
         row.state === 'new' && (
           <MultiSelect
@@ -174,15 +185,34 @@ function People({ schema, rows, setRows }: { schema: Schema; rows: StaffRow[]; s
     },
     { id: 'remark', header: t('staffList.remark'), value: remark },
   ]
+  const tab = (name: ReturnType<typeof tabOf>) => {
+    const own = rows.filter((row, i) => tabOf(read[i] ?? row) === name)
+    const content = (
+      <Table
+        key={name}
+        allRows
+        label={t('staffList.title')}
+        columns={columns}
+        rows={own}
+        empty={t(rows.length === 0 ? 'staffList.nobody' : 'importing.noRows')}
+        rowKey={(_, index) => index}
+        rowProps={({ state }) => ({ 'data-state': state })}
+      />
+    )
+    return { count: own.length, content }
+  }
+  // The roles were guessed, so she sees them even while the questions are open.
+  const guessed = rows.filter((row, i) => row.add && tabOf(read[i] ?? row) === 'added').flatMap(({ roles }) => roles)
+  const byRole = schema.roles.map((role) => {
+    const n = guessed.filter((id) => id === role.id).length
+    return n > 0 && `${label(role.label)}: ${n}`
+  })
   return (
-    <Table
-      allRows
-      label={t('staffList.title')}
-      columns={columns}
-      rows={rows}
-      empty={t('staffList.nobody')}
-      rowKey={(_, index) => index}
-      rowProps={({ state }) => ({ 'data-state': state, tone: state === 'new' ? undefined : 'muted' })}
+    <ImportTabs
+      questions={tab('questions')}
+      added={{ ...tab('added'), label: t('staffList.fresh'), note: dotted(...byRole) }}
+      changed={{ ...tab('left'), label: t('staffList.left') }}
+      same={{ ...tab('present'), label: t('staffList.present') }}
     />
   )
 }

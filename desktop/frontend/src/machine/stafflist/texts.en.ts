@@ -14,6 +14,7 @@ export default {
     added_other: '{{count}} officers were added.',
     dismiss: 'Dismiss the proposals',
     remark: 'Remark',
+    fresh: 'New officers',
     present: 'Has an account already',
     left: 'Has left the office',
     dismissed: 'Dismissed earlier',

@@ -14,6 +14,7 @@ export const staffListTexts = defineTexts({
     added_other: 'Đã thêm {{count}} cán bộ.',
     dismiss: 'Bỏ qua các đề xuất',
     remark: 'Lưu ý',
+    fresh: 'Cán bộ mới',
     present: 'Đã có tài khoản',
     left: 'Đã thôi làm việc ở đây',
     dismissed: 'Đã bỏ qua trước đây',

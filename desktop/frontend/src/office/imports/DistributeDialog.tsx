@@ -13,6 +13,7 @@ import { ProblemNote } from '../../base/ui/ProblemNote'
 import { Reading } from '../../base/ui/Reading'
 import { Table, type Column } from '../../base/ui/Table'
 import { FileChooser } from './FileChooser'
+import { ImportTabs } from './ImportTabs'
 import { FileNotes } from './FileNotes'
 import { listContent } from './listContent'
 import { FileLayout } from './FileLayout'
@@ -23,7 +24,8 @@ import { importsTexts } from './texts'
 type Kind = 'staff' | 'rows'
 type Props = { kind: Kind; distribute: (list: CommuneList) => Promise<Distribution>; onClose: () => void }
 
-const total = (list: Distribution, count: 'new' | 'others') => list.communes.reduce((sum, one) => sum + one[count], 0)
+const total = (list: Distribution, count: 'new' | 'known' | 'others') =>
+  list.communes.reduce((sum, one) => sum + one[count], 0)
 
 export function DistributeButton(props: Omit<Props, 'onClose'>) {
   const { t } = useWords(importsTexts)
@@ -84,7 +86,7 @@ export function DistributeDialog({ kind, distribute, onClose }: Props) {
       }
       onSubmit={() => preview.data !== undefined && send.mutate(preview.data.asked)}
     >
-      <p>{t(`communeLists.${kind}.hint`)}</p>
+      {chosen === undefined && <p>{t(`communeLists.${kind}.hint`)}</p>}
       <div>
         <FileChooser
           pick={(file) => file !== null && read({ file, sheets: [], similar: false })}
@@ -140,27 +142,46 @@ function Shares({ kind, list }: { kind: Kind; list: Distribution }) {
     { id: 'value', header: t('communeLists.value'), value: ({ value }) => value },
     { id: 'reason', header: t('communeLists.reason'), value: ({ reason }) => capital(label(reason)) },
   ]
-  const omitted = t('communeLists.omitted', { count: list.omitted.reduce((sum, { count }) => sum + count, 0) })
+  const omitted = list.omitted.reduce((sum, { count }) => sum + count, 0)
   const mayDouble = kind === 'rows' && list.communes.some((share) => share.new > 0 && share.others > 0)
-  return (
-    <>
-      {list.omitted.length > 0 && (
-        <>
-          <Note tone="wait" title={omitted}>
-            {t('communeLists.omittedHint')}
-          </Note>
-          <Table label={omitted} columns={omissions} rows={list.omitted} rowKey={(_, index) => index} />
-        </>
-      )}
-      {mayDouble && <Note tone="wait">{t('communeLists.mayDouble')}</Note>}
-      <FileNotes notes={withoutQuestions(list.notes, list.layout)} tone={kind === 'rows' ? 'wait' : 'plain'} />
+  const tabOf = (count: 'new' | 'known' | 'others', title: string) => ({
+    count: total(list, count),
+    label: title,
+    content: (
       <Table
-        label={t(`communeLists.${kind}.title`)}
+        label={title}
         columns={shares}
-        rows={list.communes}
+        rows={list.communes.filter((share) => share[count] > 0)}
         rowKey={({ code }) => code}
-        empty={t('communeLists.noShares')}
+        empty={t('importing.noRows')}
       />
-    </>
+    ),
+  })
+  return (
+    <ImportTabs
+      questions={{
+        count: omitted,
+        label: t('communeLists.omitted'),
+        content: (
+          <Table
+            label={t('communeLists.omitted')}
+            columns={omissions}
+            rows={list.omitted}
+            rowKey={(_, index) => index}
+            empty={t('importing.noRows')}
+            footer={omitted > 0 && t('communeLists.omittedHint')}
+          />
+        ),
+      }}
+      added={tabOf('new', t('communeLists.new'))}
+      changed={tabOf('others', t(`communeLists.${kind}.others`))}
+      same={tabOf('known', t('communeLists.known'))}
+      notes={
+        <>
+          {mayDouble && <Note tone="wait">{t('communeLists.mayDouble')}</Note>}
+          <FileNotes notes={withoutQuestions(list.notes, list.layout)} tone={kind === 'rows' ? 'wait' : 'plain'} />
+        </>
+      }
+    />
   )
 }

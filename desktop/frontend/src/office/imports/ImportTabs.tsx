@@ -16,14 +16,18 @@ export type ImportTab = {
   content: ReactNode
 }
 
+/** A file that replaces the earlier one as a whole has nothing to be compared with, and so only the first two. */
+type TabsProps = Partial<Record<Name, ImportTab>> & { questions: ImportTab; added: ImportTab; notes?: ReactNode }
+
 /**
  * The first tab that has anything is open, until she chooses one or begins to work in it. `notes` concern the whole
  * file. They follow the questions, and precede the other tabs' rows, which may be many.
  */
-export function ImportTabs({ notes, ...tabs }: Record<Name, ImportTab> & { notes?: ReactNode }) {
+export function ImportTabs({ notes, ...tabs }: TabsProps) {
   const { t, language } = useWords(importsTexts)
   const [chosen, setChosen] = useState<Name>()
-  const open = chosen ?? names.find((name) => (tabs[name].count ?? 1) > 0) ?? 'questions'
+  const given = names.flatMap((name) => (tabs[name] ? { ...tabs[name], name } : []))
+  const open = chosen ?? given.find(({ count }) => (count ?? 1) > 0)?.name ?? 'questions'
   const frame = useRef<HTMLDivElement>(null)
   const left = tabs.questions.count
   // An answered question takes its buttons with it, so the keyboard goes on with the next one.
@@ -36,8 +40,7 @@ export function ImportTabs({ notes, ...tabs }: Record<Name, ImportTab> & { notes
   return (
     <div ref={frame} className={css.tabs}>
       <div role="group" aria-label={t('importing.counts')}>
-        {names.map((name) => {
-          const { count, label = t(`importing.${name}`), note } = tabs[name]
+        {given.map(({ name, count, label = t(`importing.${name}`), note }) => {
           return (
             <button
               key={name}
@@ -56,7 +59,7 @@ export function ImportTabs({ notes, ...tabs }: Record<Name, ImportTab> & { notes
         {notes}
       </div>
       <div className={css.content} onFocus={() => setChosen(open)}>
-        {tabs[open].content}
+        {tabs[open]?.content}
       </div>
     </div>
   )

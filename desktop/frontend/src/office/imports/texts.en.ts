@@ -153,12 +153,10 @@ export default {
     row: 'Rows',
     value: 'What to correct',
     reason: 'Reason',
-    omitted_one: '{{count}} row won’t be sent',
-    omitted_other: '{{count}} rows won’t be sent',
+    omitted: 'Can’t be sent',
     omittedHint: 'Correct these rows in the file and choose it again, now or later. No row is sent twice.',
     mayDouble:
       'Some communes have records that equal no row of the file. If they are about the same people or matters, they will count twice.',
-    noShares: 'No row can be sent.',
     send: 'Send',
     sendRows: 'Send (rows: {{rows}}, communes: {{communes}})',
     sent: 'Sent. New rows: {{rows}}, communes: {{communes}}.',

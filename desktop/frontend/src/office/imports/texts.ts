@@ -153,12 +153,10 @@ export const importsTexts = defineTexts({
     row: 'Dòng',
     value: 'Chỗ cần sửa',
     reason: 'Lý do',
-    omitted_one: '{{count}} dòng sẽ không được gửi',
-    omitted_other: '{{count}} dòng sẽ không được gửi',
+    omitted: 'Không gửi được',
     omittedHint: 'Hãy sửa các dòng này trong tệp rồi chọn lại, bây giờ hoặc sau. Dòng đã gửi không bị gửi lần nữa.',
     mayDouble:
       'Có xã đã có các mục không giống dòng nào trong tệp. Nếu đó là cùng những người hay việc này thì chúng sẽ bị tính hai lần.',
-    noShares: 'Không có dòng nào gửi được.',
     send: 'Gửi',
     sendRows: 'Gửi {{rows}} dòng cho {{communes}} xã',
     sent: 'Đã gửi {{rows}} dòng mới cho {{communes}} xã.',

@@ -5,10 +5,13 @@ import { useState } from 'react'
 import { base64Of } from '../../base/api/base64'
 import { useWrite } from '../../base/api/queries'
 import { showDecimal } from '../../base/format/number'
+import { dotted } from '../../base/format/text'
 import { useWords } from '../../base/i18n'
 import { FormDialog } from '../../base/ui/Form'
 import { ProblemNote } from '../../base/ui/ProblemNote'
 import { Reading } from '../../base/ui/Reading'
+import { Table, type Column } from '../../base/ui/Table'
+import { ImportTabs } from '../imports/ImportTabs'
 import { FileChooser } from '../imports/FileChooser'
 import { FileNotes } from '../imports/FileNotes'
 import { isYear, periodName, periodsUntil, useThisMonth } from './periods'
@@ -38,6 +41,7 @@ export function CatalogueDialog({ title, look, send, onClose }: Props) {
   return (
     <FormDialog
       title={title}
+      size="xl"
       onClose={onClose}
       mutation={upload}
       disabled={!preview.isSuccess || basis.trim() === ''}
@@ -55,7 +59,6 @@ export function CatalogueDialog({ title, look, send, onClose }: Props) {
       </Input.Wrapper>
       {preview.isPending && <Reading />}
       {preview.isError && <ProblemNote error={preview.error} title={t('sheets.unreadable')} />}
-      {preview.isSuccess && <Found preview={preview.data} />}
       <NativeSelect
         label={t('scores.from')}
         value={month ?? thisMonth}
@@ -69,20 +72,27 @@ export function CatalogueDialog({ title, look, send, onClose }: Props) {
         value={basis}
         onChange={(event) => setBasis(event.currentTarget.value)}
       />
+      {preview.isSuccess && <Found preview={preview.data} />}
     </FormDialog>
   )
 }
 
 function Found({ preview: { products, warnings, notes } }: { preview: CataloguePreview }) {
   const { t, language } = useWords(scoresTexts)
-  const [first] = products
+  const columns: Column<(typeof products)[number]>[] = [
+    { id: 'name', header: t('scores.product'), value: ({ code, name }) => dotted(code, name) },
+    { id: 'factor', header: t('scores.factor'), kind: 'number', value: ({ factor }) => showDecimal(factor, language) },
+  ]
+  const table = <Table label={t('scores.product')} columns={columns} rows={products} rowKey={(_, index) => index} />
   return (
-    <>
-      {first && (
-        <p>{t('scores.found', { ...first, n: products.length, factor: showDecimal(first.factor, language) })}</p>
-      )}
-      <FileNotes notes={warnings} tone="wait" />
-      <FileNotes notes={notes} />
-    </>
+    <ImportTabs
+      questions={{
+        count: warnings.length,
+        label: t('scores.toCheck'),
+        content: <FileNotes notes={warnings} tone="wait" />,
+      }}
+      added={{ count: products.length, label: t('scores.product'), content: table }}
+      notes={<FileNotes notes={notes} />}
+    />
   )
 }
