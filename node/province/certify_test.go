@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/vungxa/vungxa/crdt"
+	"github.com/vungxa/vungxa/node/internal/base/clock"
 	"github.com/vungxa/vungxa/node/internal/joining/admission"
 	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/sync/identity"
@@ -30,6 +31,18 @@ func authoritiesIn(t *testing.T, a *Answer, office commune) int {
 		t.Fatalf("waits: %v, %v; want the office admitted", a.Waiting(), err)
 	}
 	return len(slices.DeleteFunc(slices.Clone(a.Certificates), func(c []byte) bool { return !identity.IsAuthority(c) }))
+}
+
+func TestOpenUntilIsADateWhateverTheUptime(t *testing.T) {
+	w := newWorld(t, "04")
+	uptime := 2 * time.Hour
+	w.Clock = testkit.Must(clock.Open(clock.Config{System: w.Now, Uptime: func() time.Duration { return uptime }}))
+	testkit.Must(w.Open(w.key))
+	want := w.now.Add(keyOpen)
+	w.now, uptime = w.now.Add(time.Minute), uptime+time.Minute
+	if got := w.OpenUntil(); !got.Equal(want) {
+		t.Errorf("the key is open until %v; want %v", got, want)
+	}
 }
 
 func TestAdmissionKeyAdmitsFirstOfficeButNotSecond(t *testing.T) {

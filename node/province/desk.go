@@ -359,5 +359,5 @@ func (d *Desk) OpenUntil() time.Time {
 	if d.opened() == nil {
 		return time.Time{}
 	}
-	return d.until
+	return d.Now().Add(d.until.Sub(d.Clock.Or(d.Now).Steady()))
 }
