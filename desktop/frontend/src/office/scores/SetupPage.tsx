@@ -10,6 +10,7 @@ import { Note } from '../../base/ui/Note'
 import { useNotice } from '../../base/ui/notices'
 import { Card, Page } from '../../base/ui/Page'
 import { CatalogueDialog } from './CatalogueDialog'
+import css from './scores.module.css'
 import { productOptions } from './StepDialog'
 import { type ScoreChoice, type ScoreSetup, scoresCalls } from './calls'
 import { scoresPaths } from './paths'
@@ -104,7 +105,7 @@ function Choices({ setup: { catalogue, officers, ties } }: { setup: ScoreSetup }
       </Card>
       <Card title={t('scores.ties')}>
         <p>{t('scores.tiesHint')}</p>
-        <FieldGrid wide>
+        <div className={css.pairs} data-wide>
           {ties.map((choice) => (
             <Select
               key={choice.key}
@@ -115,7 +116,7 @@ function Choices({ setup: { catalogue, officers, ties } }: { setup: ScoreSetup }
               onChange={(product) => setChanged({ ...changed, [choice.key]: product ?? 'none' })}
             />
           ))}
-        </FieldGrid>
+        </div>
       </Card>
     </Form>
   )

@@ -11,6 +11,7 @@ import { Card, Loaded, Page } from '../../base/ui/Page'
 import { ProblemNote } from '../../base/ui/ProblemNote'
 import { navigate } from '../../base/ui/router'
 import { Table, type Column } from '../../base/ui/Table'
+import { Method } from '../overview/Method'
 import { saveWordFile } from '../templates/files'
 import { filterOf, lineName, Lines, ownHandovers, Work, type Step } from './Lines'
 import { isYear, monthOf, periodName, PeriodSelect, scoredMonths, usePoints } from './periods'
@@ -68,6 +69,7 @@ export function SheetPage({ period, officer, show }: Props) {
       <Group gap="sm">
         <PeriodSelect period={period} onChange={(next) => navigate(scoresPaths.scores(next, officer))} />
         <small>{t('scores.evidence')}</small>
+        {query.data?.score !== undefined && <Choices sheet={query.data} />}
       </Group>
       <Loaded query={query}>
         {(sheet) => (
@@ -84,7 +86,6 @@ export function SheetPage({ period, officer, show }: Props) {
             )}
             {!isYear(period) && <Work period={period} sheet={sheet} filter={filterOf(show)} onStep={setStep} />}
             {sheet.events.length > 0 && <History sheet={sheet} />}
-            {sheet.score !== undefined && <Choices sheet={sheet} />}
             {step !== null && <StepDialog period={period} sheet={sheet} step={step} onClose={() => setStep(null)} />}
           </>
         )}
@@ -110,7 +111,7 @@ function Total({ period, sheet }: { period: string; sheet: ScoreSheet }) {
       <strong className={css.total}>
         {sheet.score?.total === null ? t('scores.none') : `${points(sheet.score?.total)} / 100`}
       </strong>
-      {isProvisional && <p>{t('scores.provisional')}</p>}
+      {isProvisional && sheet.score?.total !== null && <p>{t('scores.provisional')}</p>}
       {isYear(period) && n < 12 && sheet.status !== 'confirmed' && <p>{t('scores.paperHint')}</p>}
     </Card>
   )
@@ -220,6 +221,8 @@ function Numbers({ period, sheet }: { period: string; sheet: ScoreSheet }) {
         },
         { name: t('scores.general'), value: points(score?.general) },
       ]
+  // A month without a result has only its general points.
+  const rows = isYear(period) || score?.result !== null ? terms : terms.slice(-1)
   const columns: Column<Term>[] = [
     { id: 'name', header: t('scores.what'), value: (term) => term.name, detail: (term) => term.detail },
     { id: 'value', header: t('scores.points'), kind: 'number', value: (term) => term.value },
@@ -234,7 +237,7 @@ function Numbers({ period, sheet }: { period: string; sheet: ScoreSheet }) {
       <Table
         label={t('scores.points')}
         columns={columns}
-        rows={terms}
+        rows={rows}
         rowKey={(term) => term.name}
         href={(term) => term.to}
         hideHeader
@@ -275,13 +278,13 @@ function History({ sheet }: { sheet: ScoreSheet }) {
 function Choices({ sheet: { basis, catalogue, fault } }: { sheet: ScoreSheet }) {
   const { t } = useWords(scoresTexts)
   return (
-    <Card title={t('scores.how')}>
+    <Method>
       <p>{t('scores.basis', { basis, catalogue, fault })}</p>
       <ul>
         {(['delay', 'months', 'back', 'handover', 'extra', 'empty'] as const).map((choice) => (
           <li key={choice}>{t(`scores.choices.${choice}`)}</li>
         ))}
       </ul>
-    </Card>
+    </Method>
   )
 }

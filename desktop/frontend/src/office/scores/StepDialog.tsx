@@ -4,6 +4,7 @@ import { useQuery } from '@tanstack/react-query'
 import { Fragment, useState } from 'react'
 import { useApi, useWrite } from '../../base/api/queries'
 import { useKeptDraft } from '../../base/drafts/useKeptDraft'
+import { dotted } from '../../base/format/text'
 import { useWords } from '../../base/i18n'
 import { readQuantity } from '../../base/schema/numbers'
 import { FormDialog } from '../../base/ui/Form'
@@ -79,7 +80,7 @@ export function StepDialog({ period, sheet, step, onClose }: Props) {
   }
   return (
     <FormDialog
-      title={t(`scores.steps.${kind}`)}
+      title={dotted(t(`scores.steps.${kind}`), request.assessment === undefined && sheet.name)}
       size={request.assessment === undefined ? 'md' : 'lg'}
       onClose={onClose}
       mutation={take}
@@ -312,16 +313,22 @@ function AssessmentFields({ period, sheet, request: { kind, assessment }, change
     )
   return (
     <>
-      {sheet.criteria.map((criterion, at) => (
-        <Amount
-          key={criterion.code}
-          label={t('scores.outOf', { code: criterion.code, label: label(criterion.label), max: points(criterion.max) })}
-          value={general[at] ?? 0}
-          max={criterion.max}
-          places={2}
-          set={(n) => set({ general: general.map((old, i) => (i === at ? n : old)) })}
-        />
-      ))}
+      <div className={css.pairs}>
+        {sheet.criteria.map((criterion, at) => (
+          <Amount
+            key={criterion.code}
+            label={t('scores.outOf', {
+              code: criterion.code,
+              label: label(criterion.label),
+              max: points(criterion.max),
+            })}
+            value={general[at] ?? 0}
+            max={criterion.max}
+            places={2}
+            set={(n) => set({ general: general.map((old, i) => (i === at ? n : old)) })}
+          />
+        ))}
+      </div>
       {headsTerms.slice(0, met.length).map((term, at) => (
         <Tick
           key={term}

@@ -34,7 +34,7 @@ export default {
     officer: 'Officer',
     department: 'Department',
     post: 'Post',
-    none: 'Not applicable',
+    none: 'No score',
     sheet: 'Sheet',
     grade: 'Grade',
     general: 'General criteria',
@@ -140,7 +140,6 @@ export default {
     comment: "The head's comment",
     proposal: 'Proposed measures',
     ownGrade: 'Her own grade',
-    how: 'How it is worked out',
     basis:
       "It follows {{basis}}, with the catalogue {{catalogue}}. Each delay or major error takes {{fault}}% of that work's time or quality mark. The decree is silent on the following, so the program chooses:",
     choices: {

@@ -3,7 +3,7 @@ import { defineTexts } from '../../base/i18n/catalogue'
 export const scoresFirstTexts = defineTexts({
   scores: {
     title: 'Kết quả công việc',
-    menuHint: 'Việc của từng người trong tháng, và phiếu chấm điểm theo Nghị định 335',
+    menuHint: 'Phiếu chấm điểm theo Nghị định 335',
     waiting: '{{n}} phiếu chấm điểm chờ bạn xác nhận ({{period}})',
     toSheet: 'Mở phiếu chấm điểm',
     period: 'Kỳ',

@@ -24,7 +24,7 @@ export const scoresTexts = defineTexts({
     officer: 'Cán bộ',
     department: 'Bộ phận',
     post: 'Chức vụ',
-    none: 'Không áp dụng',
+    none: 'Không có điểm',
     sheet: 'Phiếu',
     grade: 'Xếp loại',
     general: 'Điểm tiêu chí chung',
@@ -134,7 +134,6 @@ export const scoresTexts = defineTexts({
     comment: 'Ý kiến nhận xét',
     proposal: 'Đề xuất phương án xử lý',
     ownGrade: 'Tự xếp loại',
-    how: 'Cách tính',
     basis:
       'Theo {{basis}}. Danh mục: {{catalogue}}. Mỗi lần chậm hoặc sai sót lớn trừ {{fault}}% điểm tiến độ hoặc chất lượng của việc đó. Nghị định không quy định các điểm sau, nên chương trình chọn:',
     choices: {
