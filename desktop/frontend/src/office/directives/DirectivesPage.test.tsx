@@ -37,5 +37,6 @@ it.each([
   } as unknown as Directive
   const api = fakeApi({ directives: () => Promise.resolve({ directives: [directive], may_issue: true }) })
   await draw(<DirectiveList limit={5} />, { api })
-  expect(await screen.findByText(`giao 05/11/2026 · “Đúng hạn” ở nơi nhận chỉ đạo: ${periods}`)).toBeDefined()
+  const note = await screen.findByText(/^giao 05/)
+  expect(note.textContent).toBe(`giao 05/11/2026 · “Đúng hạn” ở nơi nhận chỉ đạo: ${periods}`)
 })

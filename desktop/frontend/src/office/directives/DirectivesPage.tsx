@@ -7,6 +7,7 @@ import { Chip } from '../../base/ui/Chip'
 import { Link, paths } from '../../base/ui/router'
 import { Table, type Column } from '../../base/ui/Table'
 import { useAtCentre } from '../../feature/network/level'
+import css from '../overview/kpi.module.css'
 import { showPeriod } from '../overview/periods'
 import { Panel, Sheet } from '../overview/Sheet'
 import { useFigureWords } from '../overview/words'
@@ -63,12 +64,10 @@ export function DirectiveList({ limit, brief = false }: { limit: number; brief?:
       sum('tasks') > 0 && t('directives.tasks', { n: sum('tasks'), done: sum('done') }),
     )
   }
-  const measured = ({ effects: [effect], early, before, after }: Directive) =>
-    effect &&
-    t('directives.measured', {
-      name: label(effect.figure.label),
-      periods: (early ? [before] : [before, after]).map(showPeriod).join(' → '),
-    })
+  const measured = ({ effects: [effect] }: Directive) =>
+    effect && t('directives.measured', { name: label(effect.figure.label) })
+  const periods = ({ effects: [effect], early, before, after }: Directive) =>
+    effect && (early ? [before] : [before, after]).map(showPeriod).join(' → ')
   const elsewhere = ({ effects: [effect], early }: Directive) =>
     !early &&
     effect?.others &&
@@ -82,7 +81,12 @@ export function DirectiveList({ limit, brief = false }: { limit: number; brief?:
       cell: (one) => (
         <span title={dotted(one.text, facts(one))}>{brief ? shortened(one.text, longestBrief) : one.text}</span>
       ),
-      detail: (one) => !brief && dotted(facts(one), measured(one)),
+      detail: (one) =>
+        !brief && (
+          <>
+            {dotted(facts(one), measured(one))} <span className={css.periods}>{periods(one)}</span>
+          </>
+        ),
     },
     {
       id: 'moved',
@@ -91,7 +95,7 @@ export function DirectiveList({ limit, brief = false }: { limit: number; brief?:
       width: 'fit',
       cell: (one) =>
         one.effects[0] && (
-          <span title={dotted(measured(one), elsewhere(one))}>
+          <span title={dotted(`${measured(one)} ${periods(one)}`, elsewhere(one))}>
             <BeforeAndAfter directive={one} effect={one.effects[0]} />
           </span>
         ),

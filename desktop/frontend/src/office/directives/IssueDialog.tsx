@@ -149,7 +149,7 @@ function IssueDialog({ now, proposed, close }: { now: number; proposed: Typed; c
   const picking = { searchable: true, selectFirstOptionOnChange: true, hidePickedOptions: true, openOnFocus: false }
   return (
     <FormDialog
-      size="lg"
+      size={740}
       title={t('directives.issue')}
       onClose={close}
       mutation={issue}
@@ -187,15 +187,6 @@ function IssueDialog({ now, proposed, close }: { now: number; proposed: Typed; c
           error={needs(draft.deadline, 'day')}
           onType={(deadline) => type({ deadline })}
         />
-        <MultiSelect
-          {...picking}
-          label={t('directives.figures')}
-          maxValues={5}
-          data={figures}
-          value={typed.figures}
-          error={needs(draft.aims.length, 'text')}
-          onChange={(chosen) => type({ figures: chosen })}
-        />
         <DateField
           label={t('directives.issued')}
           typed={typed.issued}
@@ -203,6 +194,15 @@ function IssueDialog({ now, proposed, close }: { now: number; proposed: Typed; c
           onType={(issued) => type({ issued })}
         />
       </FieldGrid>
+      <MultiSelect
+        {...picking}
+        label={t('directives.figures')}
+        maxValues={5}
+        data={figures}
+        value={typed.figures}
+        error={needs(draft.aims.length, 'text')}
+        onChange={(chosen) => type({ figures: chosen })}
+      />
       {province ? (
         <CommunePicker value={typed.units} onChange={(units) => type({ units })} />
       ) : (

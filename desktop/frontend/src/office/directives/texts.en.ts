@@ -52,7 +52,7 @@ export default {
     tasks: '{{done}} of {{n}} {{n, plural(one: task; other: tasks)}} done',
     noTasks: 'No tasks yet',
     waitingAt: 'not acknowledged by {{n}}',
-    measured: '“{{name}}” where directed: {{periods}}',
+    measured: '“{{name}}” where directed:',
     elsewhere: 'without a directive: {{moved}}',
     acknowledge: 'Acknowledge',
     acknowledged: 'acknowledged by {{by}}, {{at}}',

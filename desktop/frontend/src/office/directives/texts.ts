@@ -50,7 +50,7 @@ export const directivesTexts = defineTexts({
     tasks: '{{n}} việc, xong {{done}}',
     noTasks: 'Chưa giao việc',
     waitingAt: '{{n}} xã chưa xác nhận',
-    measured: '“{{name}}” ở nơi nhận chỉ đạo: {{periods}}',
+    measured: '“{{name}}” ở nơi nhận chỉ đạo:',
     elsewhere: 'nơi không có chỉ đạo: {{moved}}',
     acknowledge: 'Xác nhận đã nhận',
     acknowledged: '{{by}} xác nhận lúc {{at}}',

@@ -43,7 +43,7 @@ export function MorningPage(queue: QueueProps) {
   const offDesk = useOffDesk()
   const reach = data && (
     <ReachLine reach={data.reach} cards={cards} compared={data}>
-      <p>{dotted(...cards.map((card) => label(card.label)))}</p>
+      <p className={css.onPaper}>{dotted(...cards.map((card) => label(card.label)))}</p>
       {question === recent && <FindingsMethod />}
     </ReachLine>
   )

@@ -25,9 +25,9 @@ export function Rows({ title, rows, empty, ownKeys = false, brief = false }: Pro
     return {
       key: task.id + (why[0]?.en ?? ''),
       steps,
-      reason: (!brief || Boolean(commune)) && <small>{reason}</small>,
+      reason: (!brief || Boolean(commune)) && <small>{dotted(!brief && day, reason)}</small>,
       mainNote: brief && !commune && !goesByHolder && holder,
-      notes: [dotted(task.secret && commune, handler, day)],
+      notes: [dotted(task.secret && commune, handler, brief && day)],
       // A brief row's deadline is the first one, and its reason says so where that was extended.
       hints: [brief && reason, task.department, task.code],
     }
