@@ -158,7 +158,7 @@ function Withdraw({ publication, onClose }: { publication: Publication; onClose:
   const title = t('openData.withdraw')
   return (
     <FormDialog
-      title={title}
+      title={`${title} · ${t('settings.openData')}`}
       submitLabel={title}
       mutation={withdraw}
       onSubmit={() => withdraw.mutate(publication.id)}

@@ -189,7 +189,7 @@ function ClockDialog({ clock, onClose }: { clock: ClockState; onClose?: () => vo
         {/* The field takes the focus, so that a key meant for the form behind confirms no date. */}
         <TextInput
           label={t(offers.length > 0 ? 'clock.other' : 'clock.typed')}
-          placeholder="dd/mm/yyyy hh:mm"
+          placeholder={t('form.dateTimeHint')}
           autoComplete="off"
           data-autofocus
           value={typed}

@@ -4,7 +4,7 @@ export const asksTexts = defineTexts({
   asks: {
     title: 'Hỏi đáp',
     titleOffice: 'Hỏi đáp với tỉnh',
-    menuHint: 'Câu hỏi, lời nhắn và lời nhờ giúp giữa tỉnh và xã',
+    menuHint: 'Câu hỏi, lời nhắn và lời nhờ giúp',
     new: 'Gửi câu hỏi, lời nhắn',
     sent: 'Tỉnh đã hỏi',
     awaited: 'Đã hỏi, chờ trả lời',

@@ -76,7 +76,7 @@ function Books({ year, books, machines, leads, over }: YearEnd & { year: number 
     {
       id: 'book',
       header: t('books.book'),
-      cell: ({ register, title }) => <Link to={booksPaths.book(register, year)}>{title}</Link>,
+      value: ({ title }) => title,
       detail: ({ unfinished, uncollected = 0 }) =>
         [
           unfinished > 0 && t('books.unfinished', { n: unfinished }),
@@ -95,6 +95,7 @@ function Books({ year, books, machines, leads, over }: YearEnd & { year: number 
         columns={columns}
         rows={books}
         rowKey={({ register }) => register}
+        href={({ register }) => booksPaths.book(register, year)}
         empty={t('books.noBooks', { year })}
       />
       {leftOut > 0 && <Note tone="wait">{t('books.leftOut', { n: leftOut })}</Note>}

@@ -11,7 +11,7 @@ import { useWords } from '../../base/i18n'
 import { useNow } from '../../base/api/useNow'
 import { DateField } from '../../base/ui/DateField'
 import { Note } from '../../base/ui/Note'
-import { Loaded, Page } from '../../base/ui/Page'
+import { Card, Loaded, Page } from '../../base/ui/Page'
 import { Table, type Column } from '../../base/ui/Table'
 import { dotted } from '../../base/format/text'
 import { originOf, type Entry } from './cashEntries'
@@ -117,14 +117,16 @@ function Sums({ schema, cash }: { schema: Schema; cash: Cash }) {
     payments.push({ id: 'remark', header: t('cash.remark'), value: remark })
   const entries = (title: string, rows: Entry[]) =>
     rows.length > 0 && (
-      <Table
-        label={title}
-        columns={payments}
-        rows={keyed(rows)}
-        rowKey={({ key }) => key}
-        href={({ collection, id }) => paths.record(collection, id)}
-        exportable
-      />
+      <Card flush title={title}>
+        <Table
+          label={title}
+          columns={payments}
+          rows={keyed(rows)}
+          rowKey={({ key }) => key}
+          href={({ collection, id }) => paths.record(collection, id)}
+          exportable
+        />
+      </Card>
     )
   return (
     <>
@@ -147,7 +149,6 @@ function Sums({ schema, cash }: { schema: Schema; cash: Cash }) {
         exportable
       />
       {entries(t('cash.payments'), cash.payments)}
-      {otherDays.length > 0 && <h2>{t('cash.otherDays')}</h2>}
       {entries(t('cash.otherDays'), otherDays)}
     </>
   )

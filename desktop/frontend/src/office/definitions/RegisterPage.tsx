@@ -4,6 +4,7 @@ import { useState } from 'react'
 import { useApi, useWrite } from '../../base/api/queries'
 import { Link, navigate, paths } from '../../base/ui/router'
 import { showMoment } from '../../base/format/time'
+import { dotted } from '../../base/format/text'
 import { useWords } from '../../base/i18n'
 import { useRoadmap } from '../../server/roadmap/queries'
 import { Chip } from '../../base/ui/Chip'
@@ -189,7 +190,13 @@ function Confirm({ detail, action, onClose }: { detail: RegisterDetail; action: 
   const write = useWrite(definitionsKey, run, { onSuccess: onClose })
   const name = t(`definitions.action.${action}`)
   return (
-    <FormDialog title={name} submitLabel={name} onClose={onClose} mutation={write} onSubmit={() => write.mutate()}>
+    <FormDialog
+      title={dotted(name, (detail.sent ?? detail.draft).label)}
+      submitLabel={name}
+      onClose={onClose}
+      mutation={write}
+      onSubmit={() => write.mutate()}
+    >
       <p>{t(`definitions.confirm.${action}`, { version: detail.version })}</p>
     </FormDialog>
   )

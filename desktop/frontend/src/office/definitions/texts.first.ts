@@ -3,7 +3,7 @@ import { defineTexts } from '../../base/i18n/catalogue'
 export const definitionsFirstTexts = defineTexts({
   definitions: {
     title: 'Các sổ của tỉnh',
-    menuHint: 'Tạo sổ mới, hoặc thêm ô vào sổ có sẵn, cho các xã',
+    menuHint: 'Tạo sổ mới, thêm ô vào sổ có sẵn',
     whoHas: 'Xã nào có bản nào',
     behind: {
       without: 'Chưa báo đã nhận sổ này, nên có thể chưa có số liệu: {{names}}.',

@@ -43,7 +43,7 @@ export const dispatchTexts = defineTexts({
       withdrawn: 'Nơi gửi đã thu hồi văn bản này.',
     },
     menu: 'Văn bản gửi các xã',
-    menuHint: 'Gửi vào sổ văn bản đến của các xã, xem xã nào đã vào sổ và trả lời',
+    menuHint: 'Xã nào đã vào sổ và trả lời',
     issue: 'Gửi văn bản',
     issued: 'Đã gửi văn bản',
     noDate: 'Hãy ghi ngày, ví dụ 23/11/2026',

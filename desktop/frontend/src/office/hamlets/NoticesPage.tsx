@@ -42,7 +42,7 @@ import { todayTexts } from '../reception/today/texts'
 import { hamletsTexts } from './texts'
 
 /** What is being sent: a message with its text, or else paper. It doesn't follow later changes of the list. */
-type Sending = { notices: Notice[]; text?: string }
+type Sending = { notices: Notice[]; text?: string; hamlet?: string }
 
 export function NoticesPage({ schema }: { schema: Schema }) {
   const { t } = useWords(hamletsTexts, todayTexts)
@@ -71,7 +71,11 @@ export function NoticesPage({ schema }: { schema: Schema }) {
     const text = messageText(node?.commune?.name ?? '', hamlet.name, notices, closing)
     return (
       <div className={css.buttons}>
-        <Button variant="default" disabled={notices.length === 0} onClick={() => setSending({ notices, text })}>
+        <Button
+          variant="default"
+          disabled={notices.length === 0}
+          onClick={() => setSending({ notices, text, hamlet: hamlet.name })}
+        >
           {t('hamlets.notices.message')}
         </Button>
         <Button variant="default" disabled={notices.length === 0} onClick={() => setSending({ notices })}>
@@ -232,6 +236,7 @@ function Send({
   schema,
   notices,
   text,
+  hamlet,
   closing,
   close,
 }: Sending & { schema: Schema; closing: string; close: () => void }) {
@@ -255,7 +260,7 @@ function Send({
     notify(t((await copyText(text ?? '')) ? 'hamlets.notices.copied' : 'hamlets.notices.notCopied'))
   return (
     <FormDialog
-      title={t(text === undefined ? 'hamlets.notices.printed' : 'hamlets.notices.message')}
+      title={dotted(t(text === undefined ? 'hamlets.notices.printed' : 'hamlets.notices.message'), hamlet)}
       onClose={close}
       size="lg"
       cancelLabel={t('app.close')}
@@ -268,9 +273,11 @@ function Send({
       {text !== undefined && (
         <>
           <Textarea aria-label={t('hamlets.notices.message')} value={text} rows={8} readOnly />
-          <Button variant="default" onClick={() => void copy()} data-autofocus>
-            {t('hamlets.notices.copy')}
-          </Button>
+          <div>
+            <Button variant="default" onClick={() => void copy()} data-autofocus>
+              {t('hamlets.notices.copy')}
+            </Button>
+          </div>
         </>
       )}
       <p>{t('hamlets.notices.afterSending')}</p>

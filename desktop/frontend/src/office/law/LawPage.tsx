@@ -185,7 +185,7 @@ function Texts({ texts, empty }: { texts: LawText[]; empty: string }) {
       value: (text) => showDate(text.in_force),
       sortValue: (text) => text.in_force,
       sortable: 'desc',
-      width: 'fit',
+      width: '10em',
     },
     {
       id: 'state',

@@ -58,7 +58,9 @@ export function MergersPage() {
         rowKey={({ id }) => id}
         rowProps={({ state }) => ({ tone: state === 'withdrawn' ? 'muted' : undefined })}
       />
-      {open === 'new' && data !== undefined && <NewMerger mergers={data} onClose={close} />}
+      {open === 'new' && data !== undefined && (
+        <NewMerger title={t(`settings.${part}`)} mergers={data} onClose={close} />
+      )}
       {open !== 'new' && open !== null && <Withdraw decision={open} onClose={close} />}
     </Part>
   )

@@ -20,7 +20,9 @@ import { mergersTexts } from './texts'
 
 type Typed = { into: string | null; merged: string[]; name: string; from: string; basis: string }
 
-export function NewMerger({ mergers, onClose }: { mergers: Mergers; onClose: () => void }) {
+type Props = { title: string; mergers: Mergers; onClose: () => void }
+
+export function NewMerger({ title, mergers, onClose }: Props) {
   const { t, label } = useWords(mergersTexts)
   const api = useApi(mergersCalls)
   const [typed, setTyped, kept] = useKeptDraft<Typed>(
@@ -41,7 +43,7 @@ export function NewMerger({ mergers, onClose }: { mergers: Mergers; onClose: () 
     if (typed.into !== null && from !== null) preview.mutate({ ...typed, into: typed.into, from })
   }
   return (
-    <Dialog opened title={t('mergers.add')} onClose={onClose} size="lg" closeOnClickOutside={false}>
+    <Dialog opened title={title} onClose={onClose} size="lg" closeOnClickOutside={false}>
       {preview.isSuccess ? (
         <Form
           key="preview"

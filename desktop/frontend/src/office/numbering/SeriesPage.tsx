@@ -111,6 +111,7 @@ function KindsDialog({ schema, series, close }: DialogProps & { schema: Schema }
       <p>{t(adding ? 'numbering.addHint' : 'numbering.regroupHint')}</p>
       <ManyChoices
         label={t('numbering.kinds')}
+        openOnFocus={false}
         data={
           schema.code_lists.LoaiVanBanDi?.items.map((item) => ({ value: item.code, label: label(item.label) })) ?? []
         }

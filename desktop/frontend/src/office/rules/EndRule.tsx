@@ -28,7 +28,7 @@ export function EndRule({ rule, title, dated, now }: { rule: Rule; title: string
       <FormDialog
         opened={opened}
         onClose={() => setOpened(false)}
-        title={title}
+        title={`${t('rules.end')} · ${title}`}
         mutation={end}
         disabled={dated && last === null}
         submitLabel={t(dated ? 'rules.endAfter' : 'rules.withdraw')}

@@ -152,7 +152,7 @@ export function RulesPage({ schema }: { schema: Schema }) {
     </>
   )
   return (
-    <Page title={heading} lead={t(inOffice ? 'rules.aboutOffice' : 'rules.about')} actions={actions} width="full">
+    <Page title={heading} caption={t(inOffice ? 'rules.aboutOffice' : 'rules.about')} actions={actions} width="full">
       {writes && <YearReminder begin={(year) => setCalendar({ year })} />}
       {inOffice &&
         rows

@@ -39,7 +39,7 @@ const keyOf = ({ about, field, from }: SettingValue) => JSON.stringify([about, f
 
 export function Values({ setting, ...pack }: Props) {
   const { collection } = pack
-  const { t } = useWords(rulesTexts)
+  const { t, label } = useWords(rulesTexts)
   const words = useValueWords(pack)
   const { atServer, mayChange, beginRule } = useChanging(collection)
   const [change, setChange] = useState<Change | null>(null)
@@ -53,8 +53,8 @@ export function Values({ setting, ...pack }: Props) {
     const text = ofSlips ? builtIn?.slips[of?.about['Phieu'] ?? ''] : undefined
     const own = of === undefined ? {} : { ...of.about, [of.field]: of.value ?? text ?? null }
     if (atServer) return beginRule(collection.id === 'office_hours' ? {} : own)
-    const title =
-      of === undefined ? t(collection.id === 'terms' ? 'inForce.addException' : 'inForce.add') : words.name(of)
+    const added = collection.id === 'terms' ? t('inForce.addException') : label(collection.label)
+    const title = of === undefined ? added : words.name(of)
     setChange({ title, of, whole: setting.whole, initial: setting.whole ? {} : own })
   }
   const changeButton = (of: SettingValue) =>

@@ -13,7 +13,7 @@ export const rulesFirstTexts = defineTexts({
   rules: {
     title: 'Quy định',
     titleOffice: 'Quy định của tỉnh',
-    menuHint: 'Thủ tục, thời hạn, phí, lịch, mẫu phiếu và danh mục do tỉnh gửi',
+    menuHint: 'Thủ tục, thời hạn, phí, lịch, mẫu phiếu',
     workingHours: 'giờ làm việc',
     since: 'từ {{day}}',
     kind: {

@@ -89,6 +89,7 @@ export function AskTheHeads({ schema, found, findings }: SheetsProps) {
         onChange={(event) => setList(event.currentTarget.value as List | '')}
       />
       <HamletSheets
+        button={{ style: { alignSelf: 'start' } }}
         schema={schema}
         title="Danh sách nhờ trưởng thôn hỏi giúp"
         remark={found.list_date === '' ? '' : `Theo danh sách hộ ngày ${dates.join(' đến ')}.`}

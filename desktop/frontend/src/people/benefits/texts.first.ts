@@ -3,7 +3,7 @@ import { defineTexts } from '../../base/i18n/catalogue'
 export const benefitsFirstTexts = defineTexts({
   benefits: {
     menu: 'Hộ dân',
-    menuHint: 'Ai đủ tuổi mà chưa có trợ cấp, ai đã mất mà còn tên chi trả',
+    menuHint: 'Hộ, nhân khẩu và rà soát trợ cấp',
     tab: { review: 'Rà soát trợ cấp', households: 'Hộ', residents: 'Nhân khẩu', payments: 'Chi trả' },
     person: 'Họ và tên',
     reason: 'Lý do',

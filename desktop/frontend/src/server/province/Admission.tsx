@@ -15,10 +15,12 @@ export function Admission({ admits, held }: { admits: boolean; held: ProvinceCom
   const state = admits ? 'on' : 'off'
   return (
     <Note tone={held ? 'wait' : 'plain'}>
-      {held ? label(held) : t(`invite.admission.${state}.state`)}{' '}
-      <Button variant="subtle" size="compact-sm" onClick={() => setChanging(true)}>
-        {t(`invite.admission.${state}.change`)}
-      </Button>
+      <p>
+        {held ? label(held) : t(`invite.admission.${state}.state`)}{' '}
+        <Button variant="subtle" size="compact-sm" onClick={() => setChanging(true)}>
+          {t(`invite.admission.${state}.change`)}
+        </Button>
+      </p>
       {changing && <Change state={state} onClose={() => setChanging(false)} />}
     </Note>
   )

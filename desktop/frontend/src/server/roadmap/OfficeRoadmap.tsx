@@ -56,7 +56,7 @@ export function OfficeRoadmap({ later }: { later: { to: string; label: string }[
           {lacks.map(({ check, since }) => (
             <p key={check.id}>
               {`${label(check.label)}: ${bounds(check, t)}`}{' '}
-              <span className={offices.soft}>{t('roadmap.since', { day: showDate(since) })}</span>
+              <span className={offices.soft}>· {t('roadmap.since', { day: showDate(since) })}</span>
             </p>
           ))}
         </Card>

@@ -19,11 +19,11 @@ type Props = { phases: Phase[]; counts: number[]; hardest: number[]; linked?: bo
 export function Phases({ phases, counts, hardest, linked = false }: Props) {
   const { t, label, language } = useWords(roadmapTexts)
   const title = t(linked ? 'roadmap.title' : 'roadmap.byPhase')
-  const number = (id: string, header: string, of: number[]): Column<Phase> => ({
+  const number = (id: string, header: string, of: number[], width = 'fit'): Column<Phase> => ({
     id,
     header,
     kind: 'number',
-    width: 'fit',
+    width,
     cell: (_, i) => showCount(of[i] ?? 0, language),
   })
   const columns: Column<Phase>[] = [
@@ -31,11 +31,11 @@ export function Phases({ phases, counts, hardest, linked = false }: Props) {
     {
       id: 'bar',
       header: '',
-      width: linked ? '28%' : '18%',
+      width: linked ? '28%' : '14%',
       cell: (_, i) => <Bar value={counts[i] ?? 0} most={Math.max(...counts)} />,
     },
-    number('communes', t('progress.communes'), counts),
-    ...(linked ? [] : [number('hardest', t('progress.region_iii'), hardest)]),
+    number('communes', t('progress.communes'), counts, linked ? 'fit' : '4.5em'),
+    ...(linked ? [] : [number('hardest', t('progress.region_iii'), hardest, '7em')]),
   ]
   return (
     <Card flush title={title} aside={linked && <Link to={roadmapPaths.roadmap}>{t('progress.byProvince')}</Link>}>

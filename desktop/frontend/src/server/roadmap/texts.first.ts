@@ -1,5 +1,5 @@
 import { defineTexts } from '../../base/i18n/catalogue'
 
 export const roadmapFirstTexts = defineTexts({
-  roadmap: { title: 'Lộ trình', menuHint: 'Xã đang ở bước nào, còn thiếu gì, và các đợt đang triển khai' },
+  roadmap: { title: 'Lộ trình', menuHint: 'Xã đang ở bước nào, còn thiếu gì' },
 })
