@@ -90,6 +90,29 @@ func TestProvinceNamesTheCommunesOfficerWhoHoldsARecord(t *testing.T) {
 	}
 }
 
+func TestProvinceNamesTheCommunesOfficerWhoHoldsALinkedTask(t *testing.T) {
+	o := newOffice(t, func(c *Config) { c.Communes = struct{ Communes }{} })
+	b := o.signIn("lan")
+	b.ask("POST", staffRoute, hoa("chuyen-mon")).is(201)
+	petition := b.put("petitions", fieldValues{"NoiDung": "Cống tràn"})
+	b.put("tasks", fieldValues{"TuPhanAnh": petition.ID, "NguoiLam": "nong-thi-hoa"})
+	var links struct {
+		Groups []struct {
+			Children []struct{ Record struct{ Holder string } }
+		}
+	}
+	b.ask("GET", petition.path()+"/links", nil).is(200).read(&links)
+	var holders []string
+	for _, group := range links.Groups {
+		for _, child := range group.Children {
+			holders = append(holders, child.Record.Holder)
+		}
+	}
+	if len(holders) != 1 || holders[0] != "Nông Thị Hoa" {
+		t.Errorf("got %q; want one task, with the officer's name", holders)
+	}
+}
+
 func TestProvinceNamesTheCommunesOfficersOnARecordsPage(t *testing.T) {
 	o := newOffice(t, func(c *Config) { c.Communes = struct{ Communes }{} })
 	b := o.signIn("lan")

@@ -99,7 +99,7 @@ func (h Handlers) linkGroupOf(
 			return g, err
 		}
 		g.Children = append(g.Children, linkChild{
-			h.TaskWords(link.Collection, child), registers.Ordinal(link, child), progress,
+			h.NamedTask(ctx, link.Collection, child), registers.Ordinal(link, child), progress,
 		})
 	}
 	return g, err
