@@ -23,3 +23,14 @@ it('asks about a leader’s objection before a draft is signed', async () => {
   await userEvent.click(screen.getByRole('button', { name: 'sign' }))
   await waitFor(() => expect(api.move).toHaveBeenCalledOnce())
 })
+
+it.each([
+  ['sign', 'Thu nhỏ để sửa', 'Phóng to'],
+  ['submit', 'Phóng to', 'Thu nhỏ để sửa'],
+])('sizes a colleague’s draft for whoever may %s it, and lets her change that', async (id, offered, opposite) => {
+  const record = boat({ NguoiSoan: 'somebody-else' }, { moves: [{ id, label: { vi: id, en: id } } as Move] })
+  const api = fakeApi(fakeDrafts().calls)
+  await draw(<DraftForm {...{ schema, record }} collection={boats} recent={[]} office={undefined} />, { api })
+  await userEvent.click(await screen.findByRole('button', { name: offered }))
+  expect(screen.getByRole('button', { name: opposite })).toBeDefined()
+})

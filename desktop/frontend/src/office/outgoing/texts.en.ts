@@ -3,6 +3,7 @@ import type { outgoingTexts } from './texts'
 export default {
   outgoing: {
     draft: 'Draft an outgoing document',
+    showForm: 'Shrink to edit',
     signer: 'Signer',
     otherSigner: 'Somebody else…',
     signerNeeded: 'Name the signer before you submit it',

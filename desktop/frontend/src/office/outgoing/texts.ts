@@ -3,6 +3,7 @@ import { defineTexts } from '../../base/i18n/catalogue'
 export const outgoingTexts = defineTexts({
   outgoing: {
     draft: 'Soạn văn bản đi',
+    showForm: 'Thu nhỏ để sửa',
     signer: 'Người ký',
     otherSigner: 'Người khác…',
     signerNeeded: 'Hãy ghi người ký trước khi trình',
