@@ -153,8 +153,8 @@ function Redirect({ to }: { to: string }) {
 type RegisterProps = { name: string; show: 'list' | 'all' | 'new' | 'import' | 'view'; id?: string }
 
 /**
- * The pages of any register. A node that only reads shows the list instead of a form. A register of the settings shows
- * what is in force, and has its list under "all".
+ * The pages of any register. A node that only reads, and a register that the program keeps, show the list instead of a
+ * form. A register of the settings shows what is in force, and has its list under "all".
  */
 function Register({ name, show, id }: RegisterProps) {
   const writes = useNode().data?.read_only === false
@@ -166,8 +166,9 @@ function Register({ name, show, id }: RegisterProps) {
     if (collection === undefined) return <NotFound />
     const pack = { schema, collection }
     if (id !== undefined) return <RecordPage key={id} {...pack} id={id} />
-    if (show === 'new' && writes) return <NewPage key={name} {...pack} />
-    if (show === 'import' && writes) return <ImportPage key={name} {...pack} />
+    const takesEntries = writes && collection.kept_by === undefined
+    if (show === 'new' && takesEntries) return <NewPage key={name} {...pack} />
+    if (show === 'import' && takesEntries) return <ImportPage key={name} {...pack} />
     const isSetting = show === 'list' && writes && isOfSettings(collection)
     if (isSetting && manages) return <SettingsPage schema={schema} part={partOfRegister[name] ?? name} />
     if (isSetting) return <SettingPage key={name} {...pack} />

@@ -154,3 +154,45 @@ it('shows a long word that somebody has typed', async () => {
   await draw(view(boat({ GhiChu: 'a'.repeat(100) })))
   expect(screen.getByText('a'.repeat(100))).toBeDefined()
 })
+
+it('names the record in the dialog of a step, which may cover the heading', async () => {
+  const move = {
+    id: 'back',
+    label: { vi: 'Đã về', en: 'Back' },
+    asks: ['GhiChu'],
+    offers: [],
+    values: {},
+    slip: '',
+    next: true,
+  }
+  await draw(view(boat({}, { title: 'Sao Mai', moves: [move] })))
+  await userEvent.click(screen.getByRole('button', { name: 'Đã về' }))
+  expect(within(await screen.findByRole('dialog')).getByText('Sao Mai')).toBeDefined()
+})
+
+it.each([
+  ['{"a":1}', 'reports', '(do chương trình lưu)'],
+  [`petitions/${'e1c7'.repeat(8)}`, 'reports', '(do chương trình lưu)'],
+  ['D6=14;6|D13=37,6', 'reports', '(do chương trình lưu)'],
+  ['boats', 'reports', boats.label.vi],
+  ['[Khẩn] Cầu treo', 'reports', '[Khẩn] Cầu treo'],
+  ['{"a":1}', undefined, '{"a":1}'],
+])('shows %s in a register kept by %s as %s', async (Ma, keeper, shown) => {
+  const collection = { ...boats, ...(keeper && { kept_by: keeper }), fields: [field('Ma', 'text')], sections: [] }
+  const record = boat({ Ma })
+  await draw(<RecordView schema={{ ...schema, collections: [collection] }} {...{ collection, record }} readOnly />)
+  expect(screen.getByRole('definition').textContent).toBe(shown)
+})
+
+it('draws no stage between open and done where the register has none', async () => {
+  const status = boats.fields.find(({ name }) => name === boats.status)
+  const list = schema.code_lists[status?.list ?? '']
+  const items = list?.items.slice(0, 2) ?? []
+  const short = {
+    ...schema,
+    code_lists: { ...schema.code_lists, [status?.list ?? '']: { ...list, items } },
+  } as typeof schema
+  const record = boat({ [boats.status ?? '']: items[0]?.code ?? '' })
+  await draw(<RecordView schema={short} collection={{ ...boats, due: 'GioRoi' }} record={record} readOnly />)
+  expect(screen.getByText('Xử lý xong').closest('ol')?.children).toHaveLength(2)
+})

@@ -72,7 +72,11 @@ export function Chart({ description, series, labels, times, target, band, mark, 
           </i>
         )}
         {target && (
-          <i className={css.target} style={{ top: `${y(target.value)}%` }}>
+          <i
+            className={css.target}
+            data-crossed={mark !== undefined && x(mark.at) > 75}
+            style={{ top: `${y(target.value)}%` }}
+          >
             {labels && <small>{target.label}</small>}
           </i>
         )}

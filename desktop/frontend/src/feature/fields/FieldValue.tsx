@@ -34,6 +34,8 @@ export function valueText(
     field.name === scoreSteps.period
   )
     return periodOf(value).split('-').reverse().join('/')
+  const register = schema.collections.find(({ id }) => id === value)
+  if (register !== undefined && ownerOf(schema, field)?.kept_by !== undefined) return pick(register.label, language)
   const list = listOf(schema, field)
   if (Array.isArray(value))
     return value.length === 0 ? null : value.map((v) => procedureText(codeText(list, v, language), language)).join('; ')
@@ -47,10 +49,13 @@ export function valueText(
 
 const ownerOf = ({ collections }: Schema, field: Field) => collections.find(({ fields }) => fields.includes(field))
 
-/** The program keeps files and tables as base64 in some registers of its own. What people type is never taken for it. */
+/** Base64, JSON, a report's cells, or a path of ids. An id that stands alone may be all that tells two rows apart. */
+const packed = /^(?:[\w+/=]{80,}|[[{]\s*["[{].*[\]}]|\S*\|[A-Z]+\d+=\S*|\w+(?:\/[0-9a-f]{16,})+)$/s
+
+/** The program keeps files, tables and ids in some registers of its own. What people type is never taken for them. */
 function isPacked(schema: Schema, field: Field, value: Value): boolean {
   const first = Array.isArray(value) ? value[0] : value
-  return typeof first === 'string' && /^[\w+/=]{80,}$/.test(first) && ownerOf(schema, field)?.kept_by !== undefined
+  return typeof first === 'string' && packed.test(first) && ownerOf(schema, field)?.kept_by !== undefined
 }
 
 /** A record's value for a column. Where only the year of a date is known, that stands for the date. */
@@ -79,6 +84,8 @@ export function FieldValue({ schema, field, value }: Props) {
   const { t, language } = useWords(fieldsTexts, batchTexts)
   const text = valueText(schema, field, value, language, t)
   if (text === null) return <span className={css.missing}>{t('record.missing')}</span>
+  if (typeof value === 'string' && isPacked(schema, field, value))
+    return <span title={value.slice(0, 500)}>{text}</span>
   return (
     <>
       <span className={field.type === 'multiline' ? css.multiline : undefined}>{text}</span>

@@ -132,7 +132,7 @@ export function FillDialog({ list, close }: { list: FillableList; close: () => v
     <FormDialog title={title} draft={draft} onClose={close} onSubmit={submit} mutation={save}>
       <Textarea
         label={t('firstSteps.names')}
-        description={t(proposed.length > 0 ? 'firstSteps.proposed' : 'firstSteps.paste')}
+        description={t(proposed.length > 0 && !apart ? 'firstSteps.proposed' : 'firstSteps.paste')}
         autosize
         minRows={6}
         maxRows={14}

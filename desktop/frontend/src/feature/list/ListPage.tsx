@@ -1,7 +1,7 @@
 // The list of one register. The node searches, filters, sorts and pages it.
 import { Button } from '@mantine/core'
 import { useDeferredValue, useEffect, useRef, useState, type RefObject } from 'react'
-import { useDeletedPage, useReadOnly, useSearchPage } from '../../base/api/queries'
+import { useAtProvince, useDeletedPage, useReadOnly, useSearchPage } from '../../base/api/queries'
 import type { Collection, CollectionProps, DeletedPage, Page as Found, Rec, Search } from '../../base/api/types'
 import { useFirstAnswers } from '../../base/api/settled'
 import { navigate, paths } from '../../base/ui/router'
@@ -53,10 +53,12 @@ export function ListPage({ schema, collection }: CollectionProps) {
   const pack = { schema, collection }
   const { state, set, select, reset } = useListState(collection)
   const { selected } = state
+  // A province learns the name of a commune's officer only from a record's task.
+  const namesHolders = useAtProvince() && collection.assigned !== undefined
   const search: Search = {
     ...toSearch(collection, state),
     ...(linksTo(schema, collection.id).length > 0 ? { progress: true } : {}),
-    ...(collection.due === undefined && collection.id !== outgoing ? {} : { tasks: true }),
+    ...(collection.due !== undefined || collection.id === outgoing || namesHolders ? { tasks: true } : {}),
   }
   const { found, records, isPending } = useRecords(collection, state, search)
   const deleted = useDeletedPage(collection.id, state.cursors.at(-1), state.deleted)

@@ -120,6 +120,9 @@ function useRecordWords({ schema, collection }: CollectionProps) {
       return shownCode(collection, record) ?? (collection.official === undefined ? null : t('record.noNumber'))
     // Any other field of a restricted record may name somebody.
     if (record.secret === true && !isDate(field) && field.name !== collection.status) return null
+    // A province has no list of its communes' officers, so the task brings the name.
+    if (field.name === collection.assigned && record.commune !== undefined && record.task?.holder !== undefined)
+      return record.task.holder
     return valueText(schema, field, valueOrYear(record, field), language, t)
   }
   const titleField = findField(collection, collection.title)
@@ -147,9 +150,10 @@ const namesCommunes = ({ collection }: CollectionProps, records: Rec[]) =>
 
 const isDate = ({ type }: Field) => type === 'date' || type === 'datetime'
 
-/** The pixels that a day, a number or an answer needs. A text has no such width. */
+/** The pixels that a day, a number, a phone or an answer needs. A text has no such width. */
 function pixelsOf({ code }: Collection, field: Field): number | undefined {
   if (field.name === code) return 120
+  if (/DienThoai/.test(field.name)) return 112
   if (isDate(field)) return field.type === 'date' ? 110 : 142
   if (isNumber(field)) return field.type === 'integer' ? 76 : 116
   return field.type === 'bool' ? 90 : undefined
@@ -178,7 +182,8 @@ function useColumns(pack: CollectionProps, records: Rec[]): Column<Rec>[] {
   const pixels = others.map((field) => pixelsOf(collection, field))
   const taken = pixels.reduce<number>((sum, px) => sum + (px ?? 0), selectPx + 14 + (hasStep ? stepPx : 0))
   const ofTitle = titles.some(({ type, max }) => type === 'multiline' || max > 200) ? 2.3 : 1.6
-  const weightOf = (field: Field) => (filterKind(pack.schema, field) === 'choice' ? 1 : 1.3)
+  const weightOf = (field: Field) =>
+    field.name === collection.assigned ? 1.6 : filterKind(pack.schema, field) === 'choice' ? 1 : 1.3
   const texts = others.filter((_, i) => pixels[i] === undefined)
   const shares = texts.reduce((sum, field) => sum + weightOf(field), Number(hasCommune) + ofTitle)
   const share = (weight: number) =>
@@ -290,7 +295,7 @@ function useWork(pack: CollectionProps, records: Rec[]) {
   const number = (field: Field): Column<Work> => ({
     id: field.name,
     header: t('list.number'),
-    width: isDossier || consecutive !== undefined ? '110px' : '130px',
+    width: isDossier ? '110px' : consecutive === undefined ? '130px' : '76px',
     cell: ({ record }) => record && <RecordNumber code={words.text(record, field) ?? ''} />,
     ...sorting(field.name),
   })

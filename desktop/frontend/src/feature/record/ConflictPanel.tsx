@@ -60,8 +60,7 @@ function FieldConflicts({ schema, collection, record, readOnly, fields }: Props 
   return (
     <section className={css.main} aria-label={title}>
       <Note tone={waits ? 'wait' : 'plain'} title={title}>
-        <p>{t(waits ? 'conflict.explain' : 'conflict.explainChosen')}</p>
-        {readOnly && <p>{t('conflict.readOnly')}</p>}
+        <p>{t(readOnly ? 'conflict.readOnly' : waits ? 'conflict.explain' : 'conflict.explainChosen')}</p>
       </Note>
       {settle.isError && <ProblemNote error={settle.error} title={t('problem.notSaved')} />}
       {fields.map((field) => (

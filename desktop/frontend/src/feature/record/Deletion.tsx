@@ -1,14 +1,14 @@
 // Deleting a record, and what its page says while it is deleted. Nothing is lost by it: the record is
 // hidden, and comes back by one button.
 import { Button } from '@mantine/core'
-import { useEffect, useRef, useState } from 'react'
+import { useContext, useEffect, useRef, useState } from 'react'
 import { useExistence, useSchema, useWithheld } from '../../base/api/queries'
 import type { Rec } from '../../base/api/types'
 import { useNotice } from '../../base/ui/notices'
 import { useShortcuts } from '../../base/ui/shortcuts'
 import { showMoment } from '../../base/format/time'
 import { useWords } from '../../base/i18n'
-import { Dialog } from '../../base/ui/Dialog'
+import { Dialog, DialogSubject } from '../../base/ui/Dialog'
 import { focusHeading } from '../../base/ui/focus'
 import type { Action } from '../../base/ui/MoreMenu'
 import { Note } from '../../base/ui/Note'
@@ -32,10 +32,11 @@ export function useDeletion(record: Rec, offered = true) {
   const inClosedBook = Boolean(useBookLock(collection, record).data?.year)
   const allowed = !useWithheld(record.collection, 'delete') && offered && !inClosedBook
   useShortcuts(allowed ? { Delete: () => setAsking(true) } : {})
+  const isNamed = useContext(DialogSubject) !== ''
   const close = () => setAsking(false)
   const dialog = (
     <Dialog opened={asking} onClose={close} title={t('deleted.ask')}>
-      <strong>{titleOf(record, t)}</strong>
+      {!isNamed && <strong>{titleOf(record, t)}</strong>}
       <p>{t('deleted.explain')}</p>
       <p>{t('deleted.until')}</p>
       {existence.isError && <ProblemNote error={existence.error} title={t('problem.notSaved')} />}

@@ -47,12 +47,7 @@ export function DeriveButton(props: Props) {
   return (
     <>
       {collection.id === outgoing && link.to === 'meetings' && (
-        <Button
-          variant="default"
-          size="compact-sm"
-          ml="auto"
-          onClick={() => navigate(`${drafting}&kind=${invitation}`)}
-        >
+        <Button variant="default" size="compact-sm" onClick={() => navigate(`${drafting}&kind=${invitation}`)}>
           {t('outgoing.invite')}
         </Button>
       )}

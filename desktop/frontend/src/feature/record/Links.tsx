@@ -1,5 +1,5 @@
 // Where a record came from, and what came from it.
-import { useLinks } from '../../base/api/queries'
+import { useLinks, useReadOnly } from '../../base/api/queries'
 import type { CollectionProps, LinkGroup, Links as Linked, Rec, Schema } from '../../base/api/types'
 import { Link, paths } from '../../base/ui/router'
 import { useWords } from '../../base/i18n'
@@ -23,7 +23,6 @@ type Props = CollectionProps & {
 }
 
 export function Links({ schema, collection, record, brief = false }: Props) {
-  const { t, label } = useWords(recordTexts)
   const targets = linksTo(schema, collection.id)
   const { data, error } = useLinks(
     collection.id,
@@ -31,35 +30,46 @@ export function Links({ schema, collection, record, brief = false }: Props) {
     targets.length > 0 || collection.fields.some(({ link }) => link !== undefined),
   )
   if (data === undefined) return error && <ProblemNote error={error} />
-  const concluded = unrecordedConclusions(record.values, data.groups)
-  const linesFor = ({ collection: { id } }: (typeof targets)[number]) => (id === conclusions ? concluded : [])
-  const childrenOf = ({ collection: { id }, name }: (typeof targets)[number]) =>
-    data.groups.find((group) => group.collection === id && group.field === name)?.children ?? []
-  const isBare = (target: (typeof targets)[number]) => brief && childrenOf(target).length === 0
   return (
     <>
       <OfferToClose schema={schema} collection={collection} id={record.id} origins={data.origins} />
       {data.origins.length > 0 && <Origins origins={data.origins} />}
       {targets.map((target, i) => (
-        <section key={i} className={isBare(target) ? css.bare : undefined} data-links={target.collection.id}>
-          <div className={css.head}>
-            {!isBare(target) && (
-              <h2>{target.collection.id === collection.id ? t('links.parts') : label(target.collection.label)}</h2>
-            )}
-            {i === 0 && <ProgressChip progress={data.progress} />}
-            <DeriveButton schema={schema} target={target} origin={record.id} lines={linesFor(target)} />
-          </div>
-          {linesFor(target).length > 0 && (
-            <p className={page.small}>{t('outgoing.fromMinutes', { n: concluded.length })}</p>
-          )}
-          <ul className={css.rows}>
-            {childrenOf(target).map((child) => (
-              <Child key={child.record.id} schema={schema} {...child} />
-            ))}
-          </ul>
-        </section>
+        <Derived
+          key={i}
+          {...{ schema, collection, record, brief, target }}
+          links={data}
+          progress={i === 0 ? data.progress : undefined}
+        />
       ))}
     </>
+  )
+}
+
+type DerivedProps = Props & { target: ReturnType<typeof linksTo>[number]; links: Linked; progress: Linked['progress'] }
+
+/** What one register has from the record. It draws nothing if there is nothing to read and nothing to add. */
+function Derived({ schema, collection, record, brief, target, links: { groups }, progress }: DerivedProps) {
+  const { t, label } = useWords(recordTexts)
+  const { id } = target.collection
+  const children = groups.find((group) => group.collection === id && group.field === target.name)?.children ?? []
+  const lines = id === conclusions ? unrecordedConclusions(record.values, groups) : []
+  const isBare = brief === true && children.length === 0
+  if (useReadOnly(target.collection) && children.length === 0 && progress === undefined) return null
+  return (
+    <section className={isBare ? css.bare : undefined} data-links={id}>
+      <div className={css.head}>
+        {!isBare && <h2>{id === collection.id ? t('links.parts') : label(target.collection.label)}</h2>}
+        <ProgressChip progress={progress} />
+        <DeriveButton schema={schema} target={target} origin={record.id} lines={lines} />
+      </div>
+      {lines.length > 0 && <p className={page.small}>{t('outgoing.fromMinutes', { n: lines.length })}</p>}
+      <ul className={css.rows}>
+        {children.map((child) => (
+          <Child key={child.record.id} schema={schema} {...child} />
+        ))}
+      </ul>
+    </section>
   )
 }
 
@@ -89,11 +99,17 @@ function Child({ schema, record, ordinal, progress }: LinkGroup['children'][numb
   const { t, label } = useWords(recordTexts)
   const { due, status } = record
   const targets = ordinal > 0 ? linksTo(schema, record.collection) : []
+  const handling = dotted(
+    ordinal === 0 && record.code,
+    status && (holderText(record, t) ?? record.department),
+    // "Waits for her approval" is the status too.
+    status && record.approver?.waiting !== true && label(status),
+  )
   return (
     <li>
-      <small>{ordinal > 0 ? `${ordinal}.` : record.code}</small>
+      {ordinal > 0 && <small>{ordinal}.</small>}
       <Link to={paths.record(record.collection, record.id)}>{captionOf(record, t)}</Link>
-      {status !== null && <small>{dotted(holderText(record, t) ?? record.department, label(status))}</small>}
+      {handling !== '' && <small className={css.handling}>{handling}</small>}
       {due !== null && <Chip tone={due.late ? 'bad' : due.done ? 'ok' : 'plain'}>{label(due)}</Chip>}
       {progress === undefined && targets.length > 0 ? (
         <Chip tone="wait">{t('links.unassigned')}</Chip>

@@ -5,6 +5,7 @@ import { dotted, shortened } from '../../base/format/text'
 import { useWords } from '../../base/i18n'
 import { findField, isTemporary, shownCode, textIn } from '../../base/schema/fields'
 import { Chip } from '../../base/ui/Chip'
+import { DialogSubject } from '../../base/ui/Dialog'
 import { Page } from '../../base/ui/Page'
 import { Link, navigate, paths } from '../../base/ui/router'
 import { useShortcuts } from '../../base/ui/shortcuts'
@@ -110,16 +111,18 @@ export function RecordHeading({ actions, sections, origin, children, ...props }:
     </>
   )
   return (
-    <Editing {...props} sections={sections}>
-      <Page
-        {...{ title, subtitle, marks, caption, actions }}
-        tabTitle={label(collection.label)}
-        width="full"
-        data-of-record
-      >
-        {children}
-      </Page>
-    </Editing>
+    <DialogSubject value={dotted(title, subtitle)}>
+      <Editing {...props} sections={sections}>
+        <Page
+          {...{ title, subtitle, marks, caption, actions }}
+          tabTitle={label(collection.label)}
+          width="full"
+          data-of-record
+        >
+          {children}
+        </Page>
+      </Editing>
+    </DialogSubject>
   )
 }
 

@@ -37,8 +37,10 @@ export function StatusStages({ schema, collection, record }: CollectionProps & {
   const list = field === undefined ? null : listOf(schema, field)
   const [first, status] = [list?.items[0], textIn(record.values, collection.status ?? '')]
   if (collection.due === undefined || first === undefined || status === '') return null
-  const current = record.task?.due?.done === true ? 2 : Number(status !== first.code)
-  const names = [label(first.label), t('dossier.stage.work'), t('dossier.stage.finished')]
+  // Work that is only open or done has no stage in between.
+  const between = list?.items.length === 2 ? [] : [t('dossier.stage.work')]
+  const names = [label(first.label), ...between, t('dossier.stage.finished')]
+  const current = record.task?.due?.done === true ? names.length - 1 : Number(status !== first.code)
   const stages = names.with(current, codeText(list, status, language)).map((name) => ({ name }))
   return <StageBar record={record} stages={stages} current={current} />
 }

@@ -2,8 +2,8 @@
 import { Button, NativeSelect } from '@mantine/core'
 import { useElementSize } from '@mantine/hooks'
 import { useMutation, useQuery } from '@tanstack/react-query'
-import { useState } from 'react'
-import { useApi, useSchema, useWithheld } from '../../base/api/queries'
+import { useEffect, useState } from 'react'
+import { useApi, useNode, useSchema, useWithheld } from '../../base/api/queries'
 import { useNow } from '../../base/api/useNow'
 import { officeDay, showDay } from '../../base/format/time'
 import { useWords } from '../../base/i18n'
@@ -22,11 +22,18 @@ import { type YearBook, booksCalls } from './calls'
 import { inboxPaths } from '../inbox/paths'
 import { booksPaths } from './paths'
 import { booksTexts } from './texts'
+import { useHasBooks } from './useBookLock'
 
-/** Without a year it shows the present one, and in January the one that has just ended. */
+/** Without a year it shows the present one, and in January the one that has just ended. Without a book, the list. */
 export function BookPage({ register, year }: { register: string; year: string | undefined }) {
   const now = useNow()
-  if (now === null) return <Reading />
+  const collection = useSchema().data?.collections.find(({ id }) => id === register)
+  const isKnown = useNode().data !== undefined && collection !== undefined
+  const hasNoBook = !useHasBooks(collection) && isKnown
+  useEffect(() => {
+    if (hasNoBook) navigate(paths.list(register), { replace: true })
+  }, [hasNoBook, register])
+  if (now === null || hasNoBook) return <Reading />
   const [thisYear, month] = officeDay(now).split('-')
   const shown = year === undefined ? Number(thisYear) - (month === '01' ? 1 : 0) : Number(year)
   return <Book key={`${register} ${shown}`} register={register} year={shown} />

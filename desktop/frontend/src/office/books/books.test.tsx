@@ -21,9 +21,13 @@ const book: YearBook = {
   fields: ['So'],
 }
 
+const yearly = { ...boats, printed: { yearly: true } } as Collection
+
 async function open(more: Partial<YearBook>) {
   const yearBook = () => Promise.resolve({ ...book, ...more })
-  await draw(<BookPage register="boats" year="2025" />, { api: fakeApi({ yearBook }) })
+  await draw(<BookPage register="boats" year="2025" />, {
+    api: fakeApi({ yearBook, schema: () => Promise.resolve({ ...schema, collections: [yearly] }) }),
+  })
   await screen.findByText(/Năm 2025 có 3 mục/)
 }
 
@@ -33,6 +37,11 @@ it("leads to the year's end, with only this book chosen", async () => {
   expect(location.pathname + location.search).toBe('/year-end/2025?only=boats')
 })
 
+it('shows the list of a register that has no yearly book', async () => {
+  await draw(<BookPage register="boats" year="2025" />, { api: fakeApi({ yearBook: () => Promise.resolve(book) }) })
+  await waitFor(() => expect(location.pathname).toBe('/c/boats'))
+})
+
 it.each([{ over: false }, { leads: false }])('offers no closing with %o', async (more) => {
   await open(more)
   expect(screen.queryByText('Khóa sổ…')).toBeNull()
@@ -40,7 +49,7 @@ it.each([{ over: false }, { leads: false }])('offers no closing with %o', async 
 
 it('offers to delete only the entry that no closed book holds', async () => {
   const api = fakeApi({
-    schema: () => Promise.resolve({ ...schema, collections: [{ ...boats, printed: { yearly: true } } as Collection] }),
+    schema: () => Promise.resolve({ ...schema, collections: [yearly] }),
     bookLock: (_, id) => Promise.resolve({ year: id === 'locked' ? 2025 : 0, leads: false, unfinished: false }),
   })
   const entries = ['locked', 'open'].map((id) => (

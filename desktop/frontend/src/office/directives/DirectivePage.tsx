@@ -141,6 +141,7 @@ function Steps({ directive }: Props) {
           button('share')}
       </InHeading>
       <Dialog opened={asking} onClose={() => setAsking(false)} title={t('directives.withdrawAsk')}>
+        <p>{directive.text}</p>
         <div className={css.line}>
           {button('withdraw')}
           <Button variant="default" data-autofocus onClick={() => setAsking(false)}>

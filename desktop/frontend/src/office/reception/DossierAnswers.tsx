@@ -67,6 +67,14 @@ export function DossierAnswers({ collection, record, readOnly }: Props) {
       {t('record.edit')}
     </button>
   )
+  if (shown.length + unread.length === 0)
+    return (
+      edit && (
+        <Card title={t('answers.title')} aside={edit}>
+          <p className={view.quiet}>{t('answers.none')}</p>
+        </Card>
+      )
+    )
   return (
     <>
       <Facts title={t('answers.title')} aside={edit}>

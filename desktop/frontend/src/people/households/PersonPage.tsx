@@ -16,6 +16,7 @@ import { CitizenRequest } from '../../personal/privacy/CitizenRequest'
 import { receives } from '../../office/reception/state'
 import { ExportTasks } from '../../office/exports/ExportTasks'
 import { useUsualWork, workOf, WorkTable } from '../../feature/record/WorkTable'
+import { DialogSubject } from '../../base/ui/Dialog'
 import { Card, Page } from '../../base/ui/Page'
 import { dotted } from '../../base/format/text'
 import { SharedNumber } from './SharedNumber'
@@ -71,41 +72,43 @@ export function PersonPage({ schema, collection, id }: { schema: Schema; collect
     </Card>
   )
   return (
-    <Page
-      title={data.name}
-      tabTitle={t('person.page')}
-      lead={dotted(...facts)}
-      actions={
-        <>
-          <ExportTasks title={t('sheets.ofPerson')} read={() => ({ items: data.tasks, cut: false })} />
-          {node !== undefined && node.role !== 'province' && (
-            <Button variant="default" onClick={() => setAsked(true)}>
-              {t('privacy.request')}
-            </Button>
-          )}
-          {decides && (
-            <Button variant="default" onClick={() => setMerging(true)}>
-              {t('duplicates.mergeWith')}
-            </Button>
-          )}
-          {receiving !== undefined && node?.read_only === false && (
-            <Button onClick={receive} aria-keyshortcuts="n">
-              {t('reception.title')}
-            </Button>
-          )}
-        </>
-      }
-    >
-      {asked && <CitizenRequest collection={collection} id={id} name={data.name} close={() => setAsked(false)} />}
-      <SharedNumber name={data.name} number={data.number} />
-      {work(
-        'open',
-        data.tasks.filter((task) => !done(task)),
-      )}
-      {data.tasks.some(done) && work('done', data.tasks.filter(done))}
-      <PersonsHousehold collection={collection} id={id} number={data.number} />
-      <Decisions of={`${collection}/${id}`} />
-      {merging && <MergeWith of={`${collection}/${id}`} onClose={() => setMerging(false)} />}
-    </Page>
+    <DialogSubject value={data.name}>
+      <Page
+        title={data.name}
+        tabTitle={t('person.page')}
+        lead={dotted(...facts)}
+        actions={
+          <>
+            <ExportTasks title={t('sheets.ofPerson')} read={() => ({ items: data.tasks, cut: false })} />
+            {node !== undefined && node.role !== 'province' && (
+              <Button variant="default" onClick={() => setAsked(true)}>
+                {t('privacy.request')}
+              </Button>
+            )}
+            {decides && (
+              <Button variant="default" onClick={() => setMerging(true)}>
+                {t('duplicates.mergeWith')}
+              </Button>
+            )}
+            {receiving !== undefined && node?.read_only === false && (
+              <Button onClick={receive} aria-keyshortcuts="n">
+                {t('reception.title')}
+              </Button>
+            )}
+          </>
+        }
+      >
+        {asked && <CitizenRequest collection={collection} id={id} name={data.name} close={() => setAsked(false)} />}
+        <SharedNumber name={data.name} number={data.number} />
+        {work(
+          'open',
+          data.tasks.filter((task) => !done(task)),
+        )}
+        {data.tasks.some(done) && work('done', data.tasks.filter(done))}
+        <PersonsHousehold collection={collection} id={id} number={data.number} />
+        <Decisions of={`${collection}/${id}`} />
+        {merging && <MergeWith of={`${collection}/${id}`} onClose={() => setMerging(false)} />}
+      </Page>
+    </DialogSubject>
   )
 }
