@@ -48,7 +48,9 @@ func holdersOf(s staff, p piece, month formula.Month) []formula.Holder {
 		holders = append(holders, change.Holder)
 	}
 	holders[len(holders)-1].Officer = holderOf(s, p, month)
-	if holders[0].Officer == "" && (len(holders) > 1 || p.record.Values[p.register.AssignedField] == nil) {
+	// A list's officer counts only in the months before an assignment here, or she would seem to have given it back.
+	isUnassigned := len(holders) == 1 && p.record.Values[p.register.AssignedField] == nil
+	if holders[0].Officer == "" && (isUnassigned || len(holders) > 1 && holders[1].Since > month.To) {
 		listings := facts.Listings(p.register, p.record.Values)
 		holders[0].Officer = s.idOf(facts.ListedAt(listings, min(month.To, cmp.Or(p.Ended, month.To))))
 	}

@@ -155,3 +155,24 @@ func TestAListsOfficerGetsOnlyWorkThatNobodyHereHasAndNoConfirmedSheetChanges(t 
 		t.Errorf("the confirmed sheet has %s, and beside it %s", describe(sheet.Lines), describe(sheet.Later))
 	}
 }
+
+func TestAListsOfficerGivesNothingBackWhenTheWorkIsAssignedHere(t *testing.T) {
+	m := newScoringOffice(t)
+	m.choose(map[string]string{"dossiers": "DC.01"})
+	m.goTo(2)
+	rows := []engine.Row{{Key: "1", Values: values{
+		"MaTTHC": "1.001193", "ChuHoSo": "Thử", "NgayTiepNhan": day(2), "NgayHenTra": day(20), "TrangThaiHoSo": "4",
+		"CanBoTheoDanhSach": []string{facts.Listing{SinceMS: day(2), Officer: "son"}.String()},
+	}}}
+	added := testkit.Must(m.node.Upsert(t.Context(), "Lan", "dossiers", rows, false))[0]
+	testkit.Check(t, added.Err)
+	m.goTo(10)
+	m.step("head", "dossiers", added.Record, values{"GiaoCho": "lan"}, steps.Step{To: "lan"})
+	m.goTo(12)
+	if lines := m.sheet("lan").Lines; len(lines) != 1 {
+		t.Errorf("the assigned officer's sheet has %s, want the dossier", describe(lines))
+	}
+	if lines := m.sheet("son").Lines; len(lines) != 0 {
+		t.Errorf("the listed officer's sheet has %s, want nothing", describe(lines))
+	}
+}
