@@ -100,7 +100,11 @@ func (p *Plan) questionAbout(row imports.Row, kinds map[int]string) string {
 	if kinds[row.Number] == "" {
 		return ""
 	}
-	return digest(kinds[row.Number], p.list.receipt(row), plain(p.list.asked(row.Values)))
+	parts := []any{kinds[row.Number], p.list.receipt(row), plain(p.list.asked(row.Values))}
+	if p.held.exists[row.Key] && kinds[row.Number] == "fault" { // The dossier would otherwise miss its ending unseen.
+		parts = append(parts, p.list.c.Closed(row.Values))
+	}
+	return digest(parts...)
 }
 
 // kindsOfRows says of the rows that can be skipped what would otherwise become of them.
@@ -178,10 +182,10 @@ func (p *Plan) rememberRows(ctx context.Context, choices []Choice) (credited []s
 	notes := dossierNotes{}
 	p.noteRenamedOfficers(notes)
 	p.noteLacking(notes)
+	for _, id := range p.list.forgotten {
+		notes.set(id, keptField.Set(nil))
+	}
 	for _, m := range p.list.shared {
-		if slices.Contains(p.by.Forget, m.row.Key) && keptField.Has(m.v.Values) {
-			notes.set(m.v.ID, keptField.Set(nil))
-		}
 		p.noteListed(notes, m.row, m.v)
 	}
 	for _, line := range p.Lines {

@@ -36,7 +36,7 @@ func (m *machine) click(p *portal.Plan, choices ...portal.Choice) {
 	}
 	m.apply(p, choices)
 	m.Choices, m.Officers, m.System, m.Exported = imports.Choices{Sheets: listrows.Choices{}}, nil, "", ""
-	m.Skip, m.Gone, m.Forget = nil, nil, nil
+	m.Skip, m.Gone, m.Forget, m.NoReceipts = nil, nil, nil, false
 }
 
 func choiceOf(line portal.Line, fields ...string) portal.Choice {
@@ -191,4 +191,27 @@ func TestASkippedRowReturnsOnceItIsCorrected(t *testing.T) {
 	m.click(m.preview(nil, strings.Replace(working, "Nông Văn Mẫu", "", 1), mai))
 	m.click(m.preview(nil, working, mai))
 	want(t, "applicants", m.column("ChuHoSo"), []string{"Lò Thị Mai", "Nông Văn Mẫu"})
+}
+
+func TestAnAnswerAboutAnotherNameStaysTakenBack(t *testing.T) {
+	m, _, _ := newMachines(t)
+	m.receive(map[string]any{"MaTrenCong": code})
+	relative := func(row string) string { return strings.Replace(row, "Nông Văn Mẫu", "Bàn Thị Oanh", 1) }
+	p := m.preview(nil, relative(working))
+	m.click(p, sameDossier(p.Lines[0]))
+	m.Forget = []string{code}
+	m.click(m.preview(nil, relative(working)))
+	m.click(m.preview(nil, relative(finished)))
+	want(t, "the status after the other person's ending", m.column("TrangThaiHoSo"), []string{"4"})
+}
+
+func TestASkippedRowOfADossierReturnsWhenThatEnds(t *testing.T) {
+	m, _, _ := newMachines(t)
+	m.click(m.preview(nil, working))
+	unreadable := func(row string) string { return strings.Replace(row, "25/11", "32/11", 1) }
+	m.Skip = []int{2}
+	m.click(m.preview(nil, unreadable(working)))
+	want(t, "skipped rows while it is the same", len(m.preview(nil, unreadable(working)).Skipped), 1)
+	m.click(m.preview(nil, unreadable(finished)))
+	want(t, "left out once it has ended", m.leftOut("2026-11"), 1)
 }

@@ -57,7 +57,8 @@ type comparing struct {
 	// These are nil in a mere comparison.
 	followsLists func(*engine.View) bool
 	byHand       map[crdt.RecordID][]string
-	forget       []string // see Importer.Forget
+	forget       []string        // see Importer.Forget
+	forgotten    []crdt.RecordID // the dossiers whose answers that takes back
 }
 
 // row returns the row with a number, as far as it could be read.
@@ -82,6 +83,9 @@ func (p *comparing) matchCodes(ctx context.Context) (open []imports.Row, _ error
 			open = append(open, row)
 		}
 		for _, v := range found {
+			if keptField.Has(v.Values) && slices.Contains(p.forget, row.Key) {
+				p.forgotten = append(p.forgotten, v.ID)
+			}
 			if p.namesAnother(row, v) && !slices.Contains(p.answersOf(row.Key, v), p.personKey(row)) {
 				p.add(row, v, ByCode, OtherPerson, nil)
 				continue

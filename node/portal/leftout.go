@@ -34,6 +34,7 @@ func (p *Plan) noteLeftOut(ctx context.Context, added []imports.Row, changed map
 func (p *Plan) accountFor(isLeft, here map[int]bool) (list portallists.List, keys map[int]string) {
 	kpi, codeless, keys := p.list.c.KPI, map[string]int{}, map[int]string{}
 	list = portallists.List{IsOlder: p.mayBeOlder, Receipts: map[string]bool{}}
+	list.IsForeign = func(code string) bool { return p.foreignAgencies[agencyOf(code)] }
 	var firstMS, lastMS int64
 	for _, row := range p.list.all {
 		receivedMS := fields.Number(kpi.Received).Get(row.Values)
@@ -56,6 +57,9 @@ func (p *Plan) accountFor(isLeft, here map[int]bool) (list portallists.List, key
 			Code: row.Key, From: p.list.day(fromMS), Until: p.list.day(untilMS), HasDossier: exists || here[row.Number],
 			IsSettled: !isLeft[row.Number] || known && !exists || p.isForeign(row),
 		}
+		if s, _ := p.sourceOfNew(row); s.waits {
+			r.IsSettled = false
+		}
 		isUnticked := slices.Contains(p.by.Choices.Sheets.Of(p.Preview.Sheet).LeaveRows, row.Number)
 		isRepeat := row.Key != "" && owners[row.Key].Number != row.Number
 		switch {
@@ -69,7 +73,9 @@ func (p *Plan) accountFor(isLeft, here map[int]bool) (list portallists.List, key
 		case isUnticked && !known && p.mayBeUnavailable(row):
 			r.IsSettled = true
 		}
-		if r.IsSettled = r.IsSettled || p.skipped[row.Number]; !p.hidden[row.Key] {
+		// A hidden dossier isn't compared, so only its ending is known to be missing.
+		isKnown := !p.hidden[row.Key] || p.held.open[row.Key] && p.list.c.Closed(row.Values)
+		if r.IsSettled = r.IsSettled || p.skipped[row.Number]; isKnown {
 			list.Rows, keys[row.Number] = append(list.Rows, r), r.Code
 		}
 	}

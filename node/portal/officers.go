@@ -109,7 +109,8 @@ func (p *Plan) listOfficers() {
 	slices.SortStableFunc(p.Officers, func(a, b OfficerName) int { return b.Rows - a.Rows })
 	p.Officers = p.Officers[:min(len(p.Officers), maxOfficerNames)]
 	for _, m := range p.list.shared {
-		if _, changed := p.listingsAfter(m.row, m.v.Values); changed {
+		_, changed := p.listingsAfter(m.row, m.v.Values)
+		if text := p.list.holders[m.row.Number]; changed && (text == "" || p.officers[writtenKey(text)].answered) {
 			p.Credited = append(p.Credited, p.list.missing(m.row))
 		}
 	}
@@ -131,10 +132,11 @@ func (p *Plan) answeredOfficers() (words []imports.Word) {
 // currentListings returns a dossier's listings with the officers whom their names mean now.
 func (p *Plan) currentListings(values map[string]any) (all []facts.Listing) {
 	for _, l := range facts.Listings(p.list.c, values) {
-		if m := p.officers[l.Written]; m.answered {
+		m := p.officers[l.Written]
+		if m.answered {
 			l.Officer = m.code
 		}
-		if l.Officer != "" {
+		if l.Officer != "" || !m.answered {
 			all = append(all, l)
 		}
 	}
@@ -143,21 +145,26 @@ func (p *Plan) currentListings(values map[string]any) (all []facts.Listing) {
 
 // listingsAfter returns a dossier's listings once a row is imported. The first officer has it from its receipt, and a
 // later one from the row's ending, or else from the list's day. Finished work stays with whoever was named first, since
-// a system may go on to name the clerk who hands the result over.
+// a system may go on to name the clerk who hands the result over. A later name that nobody has explained holds its
+// place until somebody does.
 func (p *Plan) listingsAfter(row imports.Row, stored map[string]any) (entries []string, changed bool) {
 	c, all := p.list.c, p.currentListings(stored)
 	if p.forgetsListings {
 		all = nil
 	}
-	key := writtenKey(p.list.holders[row.Number])
-	if m := p.officers[key]; m.answered && m.code != "" {
-		next := facts.Listing{Written: key, Officer: m.code}
+	text := p.list.holders[row.Number]
+	if m := p.officers[writtenKey(text)]; m.answered && m.code != "" || !m.answered && text != "" && len(all) > 0 {
+		next := facts.Listing{Written: writtenKey(text)}
+		if m.answered {
+			next.Officer = m.code
+		}
 		endedMS := fields.Number(c.KPI.Resolved).Get(row.Values)
 		switch last := len(all) - 1; {
 		case last < 0:
 			next.SinceMS = cmp.Or(fields.Number(c.KPI.Received).Get(row.Values), p.list.dayInCode(row.Key))
 			all = append(all, next)
-		case all[last].Officer == m.code || c.Closed(stored) || p.mayBeOlder && endedMS == 0:
+		case all[last].Written == next.Written || m.answered && all[last].Officer == m.code:
+		case c.Closed(stored) || p.mayBeOlder && endedMS == 0:
 		case endedMS != 0:
 			// Whoever finished it replaces those who were named after that, by a list's day.
 			isLater := func(l facts.Listing) bool { return l.SinceMS >= endedMS }

@@ -123,3 +123,19 @@ func TestAWrongAnswerAboutOfficersIsCorrectedWithItsDossiers(t *testing.T) {
 	want(t, "the holder once the column isn't read", holder(), "")
 	want(t, "the column that is asked about then", box.naming("Bế Văn Sơn", finished).OfficerColumn, "")
 }
+
+func TestWorkThatAnUnexplainedNameFinishedWaitsForTheAnswer(t *testing.T) {
+	for _, c := range []struct{ answer, holder string }{{"lan", "lan"}, {"", "son"}} {
+		t.Run(c.holder, func(t *testing.T) {
+			m, _, _ := newStaffedMachines(t)
+			m.confirmOfficers()
+			m.click(m.naming("Bế Văn Sơn", working))
+			m.click(m.naming("H. T. Lan", finished))
+			want(t, "the holder without an answer", m.holder(), "")
+			m.Officers = map[string]string{"H. T. Lan": c.answer}
+			m.click(m.naming("H. T. Lan", finished))
+			want(t, "the holder before the ending", m.holderAt(m.only().Values, testkit.Start), "son")
+			want(t, "the holder after it", m.holder(), c.holder)
+		})
+	}
+}

@@ -50,6 +50,8 @@ type Importer struct {
 	Skip []int
 	// Gone has the codes of the Lacking dossiers that the system no longer has.
 	Gone []string
+	// NoReceipts says that the system received nothing on the days that the list skips.
+	NoReceipts bool
 	// Forget has the codes of the dossiers, and the keys of the skipped rows, whose answers she takes back.
 	Forget []string
 	// Sees reports whether she may see a dossier.
@@ -94,6 +96,7 @@ type Plan struct {
 	OtherSystems int    // how many others the office has
 	Exported     string // the list's day, or "" if nothing tells it
 	Lacking      []Lacking
+	Gap          Days // between the system's reach and the list's beginning, if it skips any
 	// NewFrom and NewUntil are the first and the last day of receipt among the Missing rows.
 	NewFrom, NewUntil string
 
@@ -107,6 +110,8 @@ type Plan struct {
 	unknown    map[int]bool      // the rows whose code no dossier has
 	hidden     map[string]bool   // the codes of the dossiers that she may not see
 	refused    map[int]bool      // the rows that were read, but can't be saved
+
+	foreignAgencies map[string]bool // by the first part of a code
 
 	meanings  map[string]meaning // by a written name's plain words
 	followers []follower
@@ -237,6 +242,7 @@ func (p *Plan) doubtsAboutDates(values map[string]any) (doubts []node.Text) {
 // dossiers describes all that the office has ever held.
 type dossiers struct {
 	exists  map[string]bool // by official code; false if the dossier was deleted
+	open    map[string]bool // likewise
 	coded   []coded         // those with such a code that aren't deleted
 	waiting []*engine.View  // those without a code that a row can be linked to
 	// unavailable are the others without a code, by their person's keys or, once those are erased, their procedure.
@@ -245,13 +251,14 @@ type dossiers struct {
 
 func (p *Plan) readDossiers() (dossiers, error) {
 	c, all := p.list.c, dossiers{exists: map[string]bool{}, unavailable: map[string][]*engine.View{}}
+	all.open = map[string]bool{}
 	err := p.by.Store.EachHeld(c, "", func(h engine.Held) {
 		p.byHand[h.ID] = h.ByHand
 		p.noteFollower(h)
 		p.noteRelisted(h)
 		if d := codedOf(c, h.ID, h.Values); d.code != "" && !h.Deleted {
 			d.hidden = d.open && !p.by.Sees(h.Values)
-			all.coded = append(all.coded, d)
+			all.coded, all.open[d.code] = append(all.coded, d), all.open[d.code] || d.open
 		}
 		name, procedure := plain(p.list.asked(h.Values)), fields.Text(c.Clock.Procedure).Get(h.Values)
 		switch other, seen := p.procedures[name]; {

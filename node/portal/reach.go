@@ -61,7 +61,7 @@ func (p *Plan) ownRows() []imports.Row {
 	})
 }
 
-// findReach settles the list's system and day, and finds the open dossiers that it lacks.
+// findReach settles the list's system and day, and finds the open dossiers and the days that it lacks.
 func (p *Plan) findReach() (err error) {
 	if p.systems, err = portallists.Systems(p.by.Store); err != nil {
 		return err
@@ -90,7 +90,7 @@ func (p *Plan) findReach() (err error) {
 	slices.SortFunc(p.Lacking, func(a, b Lacking) int {
 		return cmp.Or(cmp.Compare(a.Day, b.Day), cmp.Compare(a.Code, b.Code))
 	})
-	return nil
+	return p.findGap(own)
 }
 
 func (p *Plan) system(id string) (portallists.System, bool) {
@@ -226,14 +226,15 @@ func (p *Plan) noteLacking(notes dossierNotes) {
 	}
 }
 
-// rememberReach stores the list's system. Only a list that lacks no open dossier advances its reach. It also
-// replaces a reach that lies in the future. If this clock is the wrong one, reports merely warn until the next list.
+// rememberReach stores the list's system. Only a list that lacks no open dossier and skips no day advances its reach.
+// It also replaces a reach that lies in the future. If this clock is the wrong one, reports merely warn until the next
+// list.
 func (p *Plan) rememberReach(ctx context.Context) error {
 	s, _ := p.system(p.System.ID)
 	s.ID, s.Name = p.System.ID, p.System.Name
 	nowMS := p.by.Desk.Now().UnixMilli()
 	isStuck := s.UntilMS > savetime.Horizon(nowMS) && 0 < p.exportedMS && p.exportedMS <= nowMS
-	isComplete := !slices.ContainsFunc(p.Lacking, func(d Lacking) bool { return !d.Gone })
+	isComplete := p.Gap == Days{} && !slices.ContainsFunc(p.Lacking, func(d Lacking) bool { return !d.Gone })
 	if isComplete && (p.exportedMS > s.UntilMS || isStuck) {
 		s.UntilMS, s.Ended = p.exportedMS, false
 	}

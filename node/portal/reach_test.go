@@ -1,6 +1,7 @@
 package portal_test
 
 import (
+	"context"
 	"fmt"
 	"strings"
 	"testing"
@@ -11,6 +12,7 @@ import (
 	"github.com/vungxa/vungxa/node/internal/base/portallists"
 	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/portal"
+	"github.com/vungxa/vungxa/node/reception"
 )
 
 // ministry is another system's list, with other columns.
@@ -79,7 +81,7 @@ func TestAListThatLacksAnOpenDossierAdvancesNoReachUnlessThatIsGone(t *testing.T
 	want(t, "the reach", box.portalReach(), "2026-11-23")
 	want(t, "an older list lacks", box.preview(nil, working).Lacking, nil)
 
-	box.Gone = []string{code}
+	box.Gone, box.NoReceipts = []string{code}, true
 	box.click(box.preview(nil, mai))
 	sync()
 	want(t, "the reach once it is gone", laptop.portalReach(), "2026-11-26")
@@ -124,6 +126,18 @@ func TestMachinesThatAreApartKeepOneReachForEachSystem(t *testing.T) {
 	want(t, "the corrected and ended system", laptop.systems()[1], other)
 }
 
+func TestAnImportOnAnotherMachineKeepsASystemsNewName(t *testing.T) {
+	box, laptop, sync := newMachines(t)
+	box.click(box.preview(nil, working))
+	sync()
+	renamed := box.systems()[0]
+	renamed.Name = "Một cửa"
+	testkit.Check(t, box.ChangeSystem(t.Context(), renamed))
+	laptop.click(laptop.preview(nil, working, mai))
+	sync()
+	want(t, "the reaches", box.reaches(), map[string]string{"Một cửa": "2026-11-26"})
+}
+
 func TestTwoSystemsMayHaveOneLayout(t *testing.T) {
 	m, _, _ := newMachines(t)
 	m.click(m.preview(nil, working))
@@ -162,4 +176,80 @@ func TestWhatRelease120ImportedBelongsToThePortal(t *testing.T) {
 	old.importAsRelease120("H04.1-261125-0007", testkit.Start.AddDate(0, 0, 2))
 	sync()
 	want(t, "a list without its later dossier lacks", len(box.preview(nil, working, mai).Lacking), 1)
+}
+
+func TestAListThatSkipsDaysAdvancesNoReachUnlessTheyHadNoReceipts(t *testing.T) {
+	const monday = "H04.1-261130-0001,Lò Thị Mai,Đăng ký kết hôn,30/11/2026 00:00,Đã tiếp nhận,03/12/2026"
+	for name, c := range map[string]struct {
+		reached, title, row string
+		noReceipts          bool
+		gapFrom, reach      string
+	}{
+		"a later first row":   {"2026-11-24", "", monday, false, "2026-11-25", "2026-11-24"},
+		"her answer":          {"2026-11-24", "", monday, true, "", "2026-11-30"},
+		"only a weekend":      {"2026-11-27", "", monday, false, "", "2026-11-30"},
+		"the following day":   {"2026-11-25", "", mai, false, "", "2026-11-26"},
+		"an earlier title":    {"2026-11-24", "Từ ngày 24/11/2026", monday, false, "", "2026-11-30"},
+		"a title's later day": {"2026-11-27", "Từ ngày 30/11/2026", monday, false, "2026-11-28", "2026-11-27"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			m, _, _ := newMachines(t)
+			m.Exported = c.reached
+			m.click(m.preview(nil, finished))
+			m.NoReceipts = c.noReceipts
+			p := m.read("DANH SÁCH " + c.title + ",,,,,,,,\n" + columns + c.row + "\n")
+			m.click(p)
+			var gap portal.Days
+			if c.gapFrom != "" {
+				gap = portal.Days{From: c.gapFrom, Until: "2026-11-29"}
+			}
+			want(t, "the skipped days", p.Gap, gap)
+			want(t, "the reach", m.portalReach(), c.reach)
+		})
+	}
+}
+
+func TestRowsOfAnUnansweredAgencyAreLeftOutUntilSheAnswers(t *testing.T) {
+	other := func(row string) string { return strings.Replace(row, "H04.1", "G09.2", 1) }
+	for name, c := range map[string]struct {
+		ours    bool
+		row     string
+		leftOut int
+	}{
+		"it is ours":                        {true, other(mai), 0},
+		"it is ours, and the row is lost":   {true, other(finished), 1},
+		"it isn't ours":                     {false, other(mai), 0},
+		"it isn't, in a list of other rows": {false, other(finished), 0},
+	} {
+		t.Run(name, func(t *testing.T) {
+			box, laptop, sync := newMachines(t)
+			box.click(box.preview(nil, finished))
+			box.click(box.preview(nil, other(mai)))
+			want(t, "left out without an answer", box.leftOut("2026-11"), 1)
+			sync()
+			laptop.click(laptop.preview(map[string]bool{"G09.2": c.ours}, c.row))
+			want(t, "left out after it", laptop.leftOut("2026-11"), c.leftOut)
+		})
+	}
+}
+
+func TestTheEndingOfAHiddenDossierIsLeftOutUntilAColleagueImportsIt(t *testing.T) {
+	m, _, _ := newMachines(t)
+	m.click(m.preview(nil, working))
+	all, sees := m.Desk.Engine, m.Sees
+	m.Desk.Engine, m.Sees = seeingNothing{all}, func(map[string]any) bool { return false }
+	m.click(m.preview(nil, working))
+	want(t, "left out while it is open there too", m.leftOut("2026-11"), 0)
+	m.click(m.preview(nil, finished))
+	want(t, "left out once it has ended there", m.leftOut("2026-11"), 1)
+	m.Desk.Engine, m.Sees = all, sees
+	m.click(m.preview(nil, finished))
+	want(t, "left out after the colleague's import", m.leftOut("2026-11"), 0)
+}
+
+// seeingNothing is the engine of an officer whose searches find no record.
+type seeingNothing struct{ reception.Engine }
+
+func (seeingNothing) Search(context.Context, engine.Query) (engine.Page, error) {
+	return engine.Page{}, nil
 }

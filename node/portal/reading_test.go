@@ -175,7 +175,7 @@ func TestALeftOutRowCountsInItsPeriodUntilItIsImported(t *testing.T) {
 				}
 				foreign := "H04.2-261123-0001,Vi Thị Lan,Việc lạ,33/11/2026,Treo"
 				for range 2 {
-					m.apply(m.preview(map[string]bool{"H04.1": true}, row, mai, foreign), nil)
+					m.apply(m.preview(map[string]bool{"H04.1": true, "H04.2": false}, row, mai, foreign), nil)
 				}
 				testkit.Equal(t, "October and November", []int{m.leftOut("2026-10"), m.leftOut("2026-11")}, "[0 1]")
 				m.drop(working, mai)

@@ -3,6 +3,7 @@ package portal
 import (
 	"cmp"
 	"fmt"
+	"maps"
 	"slices"
 	"strings"
 
@@ -31,6 +32,7 @@ type Source struct {
 	Answered bool
 
 	unsaved bool // Ours has to be remembered
+	waits   bool // its rows aren't imported, although neither an officer nor its unit's name says that it is another's
 }
 
 func (p *Plan) sourceOf(row imports.Row) string {
@@ -62,9 +64,9 @@ func (p *Plan) ofCommune(rows []imports.Row, answers map[string]bool) ([]imports
 	for i, row := range rows {
 		name := p.sourceOf(row)
 		if _, seen := found[name]; !seen {
-			ours := isSole
+			ours, named := isSole, ""
 			if index != nil {
-				named := index.Find(p.list.units[row.Number]).Code
+				named = index.Find(p.list.units[row.Number]).Code
 				ours = named == p.by.Commune || named == "" && isSole
 			}
 			for _, said := range []map[string]bool{stored, answers} {
@@ -74,8 +76,9 @@ func (p *Plan) ofCommune(rows []imports.Row, answers map[string]bool) ([]imports
 			}
 			last, known := stored[name]
 			_, answered := answers[name]
-			unsaved := ours != last || answered && !known
-			found[name], p.Sources = len(p.Sources), append(p.Sources, Source{name, 0, ours, known || answered, unsaved})
+			s := Source{Name: name, Ours: ours, Answered: known || answered, unsaved: ours != last || answered && !known}
+			s.waits = !ours && !s.Answered && named == ""
+			found[name], p.Sources = len(p.Sources), append(p.Sources, s)
 		}
 		source := &p.Sources[found[name]]
 		if source.Rows++; source.Ours && i < readable {
@@ -83,16 +86,42 @@ func (p *Plan) ofCommune(rows []imports.Row, answers map[string]bool) ([]imports
 		}
 	}
 	slices.SortFunc(p.Sources, func(a, b Source) int { return cmp.Compare(a.Name, b.Name) })
+	p.noteForeignAgencies(stored)
 	return own, nil
 }
 
-// isForeign reports whether a row has no dossier here, and is another agency's.
+// noteForeignAgencies notes the agencies of which an officer has disowned a source, and none may be the commune's.
+func (p *Plan) noteForeignAgencies(stored map[string]bool) {
+	mayBeOurs := maps.Clone(stored)
+	for _, s := range p.Sources {
+		if s.Answered || s.Ours || s.waits {
+			mayBeOurs[s.Name] = s.Ours || s.waits
+		}
+	}
+	p.foreignAgencies = map[string]bool{}
+	for name, may := range mayBeOurs {
+		agency, _, _ := strings.Cut(name, " ")
+		isForeign, seen := p.foreignAgencies[agency]
+		p.foreignAgencies[agency] = !may && (isForeign || !seen)
+	}
+}
+
+// isForeign reports whether a row has no dossier here, and isn't known to be the commune's.
 func (p *Plan) isForeign(row imports.Row) bool {
+	s, found := p.sourceOfNew(row)
+	return found && !s.Ours
+}
+
+// sourceOfNew returns the source of a row that has no dossier here.
+func (p *Plan) sourceOfNew(row imports.Row) (Source, bool) {
 	_, known := p.held.exists[row.Key]
 	i, found := slices.BinarySearchFunc(p.Sources, p.sourceOf(row), func(s Source, name string) int {
 		return cmp.Compare(s.Name, name)
 	})
-	return !known && found && !p.Sources[i].Ours
+	if known || !found {
+		return Source{}, false
+	}
+	return p.Sources[i], true
 }
 
 // newAnswers returns the changes that remember the sources for the next list.

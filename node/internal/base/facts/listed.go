@@ -19,11 +19,13 @@ const KeeperListings = "listed_holders"
 type Listing struct {
 	SinceMS int64
 	Written string // a digest of her name as the list writes it
-	Officer string // her sign-in name
+	Officer string // her sign-in name, or "" while nobody has said who that is
 }
 
 // String returns a listing as it is stored.
-func (l Listing) String() string { return fmt.Sprintf("%d %s %s", l.SinceMS, l.Written, l.Officer) }
+func (l Listing) String() string {
+	return strings.TrimSpace(fmt.Sprintf("%d %s %s", l.SinceMS, l.Written, l.Officer))
+}
 
 // Listings returns whom the lists have named for a record, oldest first. It leaves out an entry that it can't read.
 func Listings(c *schema.Collection, values map[string]any) (all []Listing) {
@@ -36,9 +38,9 @@ func Listings(c *schema.Collection, values map[string]any) (all []Listing) {
 	}
 	entries, _ := values[f.Name].([]string)
 	for _, entry := range entries {
-		parts := strings.SplitN(entry, " ", 3)
+		parts := strings.SplitN(entry+" ", " ", 3)
 		if since, err := strconv.ParseInt(parts[0], 10, 64); err == nil && len(parts) == 3 {
-			all = append(all, Listing{since, parts[1], parts[2]})
+			all = append(all, Listing{since, parts[1], strings.TrimSpace(parts[2])})
 		}
 	}
 	slices.SortStableFunc(all, func(a, b Listing) int { return cmp.Compare(a.SinceMS, b.SinceMS) })

@@ -42,6 +42,8 @@ type List struct {
 	IsOlder     bool // than another that was imported
 	Rows        []Row
 	Receipts    map[string]bool // of all its rows, as they are written after NoCode
+	// IsForeign, unless it is nil, reports whether a code's agency is known not to be the commune.
+	IsForeign func(code string) bool
 }
 
 // Store reads and saves an office's records.
@@ -91,7 +93,8 @@ func NoteRows(ctx context.Context, office Store, officer string, list List) erro
 	after := map[string]Row{}
 	for code, r := range before {
 		when, _, _ := strings.Cut(strings.TrimPrefix(code, NoCode), "/")
-		if r.IsSettled = list.Receipts[when] || when == r.From && list.From <= when && when <= list.Until; r.IsSettled {
+		isCovered := list.Receipts[when] || when == r.From && list.From <= when && when <= list.Until
+		if r.IsSettled = isCovered || !r.HasDossier && list.IsForeign != nil && list.IsForeign(code); r.IsSettled {
 			after[code] = r
 		}
 	}

@@ -43,6 +43,8 @@ type portalListInput struct {
 		Skip     []int    `json:"skip,omitempty" maxItems:"2000" doc:"Rows to leave out of this list and later ones."`
 		Gone     []string `json:"gone,omitempty" maxItems:"2000" doc:"Lacking codes that the system no longer has."`
 		Forget   []string `json:"forget,omitempty" maxItems:"2000" doc:"Codes or keys whose answers are taken back."`
+
+		NoReceipts bool `json:"no_receipts,omitempty" doc:"Nothing was received on the days that the list skips."`
 	}
 }
 
@@ -119,7 +121,7 @@ func (h Handlers) importList(ctx context.Context, caller route.Caller, in *porta
 	im, r := h.importer(ctx, caller), in.Body.Reading
 	im.Choices = imports.Choices{Sheets: r.Sheets, Dates: imports.Order(r.Dates), Columns: r.Columns, Words: r.Words}
 	im.Procedures, im.Officers = in.Body.Procedures, in.Body.Officers
-	im.System, im.Exported = in.Body.System, in.Body.Exported
+	im.System, im.Exported, im.NoReceipts = in.Body.System, in.Body.Exported, in.Body.NoReceipts
 	im.Skip, im.Gone, im.Forget = in.Body.Skip, in.Body.Gone, in.Body.Forget
 	plan, err := im.Plan(ctx, in.Body.Content, in.Body.Sources)
 	if err != nil {

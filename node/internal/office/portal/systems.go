@@ -54,8 +54,11 @@ type listReach struct {
 
 	Lacking jsontype.List[lackingDossier] `json:"lacking" doc:"The system's oldest open dossiers that the list lacks."`
 	Lacks   int                           `json:"lacks" doc:"How many of all those keep the reach from advancing."`
-	From    string                        `json:"from" doc:"The day of receipt of the oldest of those."`
+	From    string                        `json:"from" doc:"The day from which a list would have those, and no gap."`
 	Gone    jsontype.List[lackingDossier] `json:"gone" doc:"Open dossiers that the system is said to have no longer."`
+
+	GapFrom  string `json:"gap_from,omitempty" doc:"The first day that the list skips, so that the reach stays."`
+	GapUntil string `json:"gap_until,omitempty" doc:"The last one."`
 }
 
 type lackingDossier struct {
@@ -96,12 +99,13 @@ func (h Handlers) reachOf(ctx context.Context, plan *portal.Plan) (listReach, er
 	out := listReach{
 		System: portalSystem(plan.System), Exported: plan.Exported, NewFrom: plan.NewFrom, NewUntil: plan.NewUntil,
 		FurtherSystem: plan.NewSystem && plan.OtherSystems > 0, SeveralSystems: plan.OtherSystems > 0,
+		GapFrom: plan.Gap.From, GapUntil: plan.Gap.Until, From: plan.Gap.From,
 	}
 	c, _ := h.Pack().Collection(submit.Collection)
 	for _, d := range plan.Lacking {
 		named := &out.Gone
 		if !d.Gone {
-			named, out.Lacks, out.From = &out.Lacking, out.Lacks+1, cmp.Or(out.From, d.Day)
+			named, out.Lacks, out.From = &out.Lacking, out.Lacks+1, min(cmp.Or(out.From, d.Day), d.Day)
 		}
 		if d.Hidden || len(*named) == mostLines {
 			continue

@@ -10747,10 +10747,14 @@ export interface components {
         ListReach: {
             /** @description The day of the export. Empty: nothing tells it. */
             exported: string;
-            /** @description The day of receipt of the oldest of those. */
+            /** @description The day from which a list would have those, and no gap. */
             from: string;
             /** @description The system is new, and the office has others. */
             further_system: boolean;
+            /** @description The first day that the list skips, so that the reach stays. */
+            gap_from?: string;
+            /** @description The last one. */
+            gap_until?: string;
             /** @description Open dossiers that the system is said to have no longer. */
             gone: components["schemas"]["LackingDossier"][];
             /** @description The system's oldest open dossiers that the list lacks. */
@@ -12827,6 +12831,8 @@ export interface components {
             forget?: string[] | null;
             /** @description Lacking codes that the system no longer has. */
             gone?: string[] | null;
+            /** @description Nothing was received on the days that the list skips. */
+            no_receipts?: boolean;
             /** @description Sign-in names by written name. */
             officers?: {
                 [key: string]: string;

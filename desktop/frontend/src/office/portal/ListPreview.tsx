@@ -12,7 +12,7 @@ import css from '../imports/page.module.css'
 import { importsTexts } from '../imports/texts'
 import { withoutQuestions } from '../imports/useAcceptance'
 import type { PortalImport } from './calls'
-import { isCertain, reopen, takenOf } from './choice'
+import { isCertain, reopen, takenOf, undecided } from './choice'
 import { skipping, useQuestions } from './listQuestions'
 import { dayAndMonth, type ListView, officerField, useChangeWords } from './listView'
 import { portalTexts } from './texts'
@@ -115,6 +115,16 @@ export function ListPreview({ view }: { view: ListView }) {
                 </div>
               </Note>
             )}
+            {reach.lacks === 0 && reach.gap_from && reach.gap_until && (
+              <Note tone="wait">
+                <div className={css.withStep}>
+                  {t('portal.gap', { from: dayAndMonth(reach.gap_from), to: dayAndMonth(reach.gap_until) })}
+                  <Button variant="default" size="compact-sm" onClick={() => steps.answer({ no_receipts: true })}>
+                    {t('portal.noReceipts')}
+                  </Button>
+                </div>
+              </Note>
+            )}
             {plan.older && <Note tone="wait">{t('portal.older')}</Note>}
             {plan.preview.layout?.questions.map((doubt, i) => (
               <Note key={i} tone="wait">{`${capital(label(doubt))}.`}</Note>
@@ -167,6 +177,11 @@ function ListColumns({ view: { schema, collection, plan, steps } }: { view: List
     .filter(({ name }) => plan.fields.includes(name))
     .map((field) => (field.name === officerField ? { ...field, label: didTheWork } : field))
   const lacking = fields.filter(({ name }) => preview.lacking.includes(name)).map((field) => label(field.label))
+  // Answers go by a row's number, which means another row in another sheet.
+  const readOtherRows = (sheets: NonNullable<typeof reading.sheets>) => {
+    steps.decide({ ...undecided, meanings: steps.decisions.meanings })
+    steps.answer({ reading: { sheets }, skip: [], gone: [], no_receipts: false })
+  }
   const notes = [
     ...withoutQuestions(plan.notes, preview.layout),
     ...plan.remarks.flatMap(({ row, reason }) => (row === 0 ? reason : [])),
@@ -191,7 +206,9 @@ function ListColumns({ view: { schema, collection, plan, steps } }: { view: List
         oneSheet
         layout={preview.layout}
         choices={reading.sheets}
-        choose={(sheets, otherColumns) => steps.answer({ reading: otherColumns ? { sheets } : { ...reading, sheets } })}
+        choose={(sheets, otherColumns) =>
+          otherColumns ? readOtherRows(sheets) : steps.answer({ reading: { ...reading, sheets } })
+        }
         disabled={disabled}
       />
     </>

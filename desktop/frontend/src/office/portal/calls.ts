@@ -20,6 +20,7 @@ export type Answers = {
   skip?: number[]
   gone?: string[]
   forget?: string[]
+  no_receipts?: boolean
 }
 
 export type ListRequest = Answers & {

@@ -188,3 +188,31 @@ it('takes an answer back, and waits for a guessed column', async () => {
   await button('Xem hồ sơ')
   expect(saves()).toMatchObject([{ forget: ['H01.23-261223-0007'], reading: { columns: { C: 'Ten' } } }])
 })
+
+it('names the days that a list skips, and takes her word that they had no receipts', async () => {
+  const gap = { from: '2026-12-18', gap_from: '2026-12-18', gap_until: '2026-12-21' }
+  const { user, saves } = await drop((request) =>
+    request.no_receipts ? plan : { ...plan, reach: { ...plan.reach, ...gap } },
+  )
+  await screen.findByText(/Danh sách bỏ trống từ 18\/12 đến 21\/12/)
+  await user.click(await button('Những ngày đó không nhận hồ sơ'))
+  await waitFor(() => expect(screen.queryByText(/Danh sách bỏ trống/)).toBeNull())
+  await user.click(await button('Cập nhật 1 hồ sơ'))
+  expect(saves()).toMatchObject([{ no_receipts: true }])
+})
+
+it('applies no answer about a row to the row with its number in another sheet', async () => {
+  const doubtful = [8, 9].map((row) => ({ row, code: `H01.23-261223-000${row}`, who: `Sao ${row}`, about: '' }))
+  const sheets = [
+    { name: 'Một', header: 1, rows: [] },
+    { name: 'Hai', header: 1, rows: [], left_out: { vi: 'không chọn', en: '' } },
+  ]
+  const preview = { ...plan.preview, layout: { sheets, questions: [] } }
+  const { user, saves } = await drop(() => ({ ...plan, doubtful, preview }))
+  await user.click(within(screen.getByRole('row', { name: /Sao 8/ })).getByText('Bỏ qua dòng này'))
+  await user.click(within(screen.getByRole('row', { name: /Sao 9/ })).getByText('Là hồ sơ khác'))
+  await user.click(await button('Xem cách đọc và các câu đã trả lời'))
+  await user.click(screen.getByRole('radio', { name: /Hai/ }))
+  await user.click(await button(/cập nhật 1/i))
+  expect(saves()).toMatchObject([{ skip: [], separate: [] }])
+})

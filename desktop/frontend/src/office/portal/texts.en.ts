@@ -55,6 +55,8 @@ export default {
     older: 'A list with later events has been imported. This one only adds what is missing.',
     lacks:
       'The list lacks {{n}} open {{n, plural(one: dossier; other: dossiers)}}, received since {{day}}. Export it again from that day.',
+    gap: 'The list skips the days from {{from}} to {{to}}. Export it again from {{from}}.',
+    noReceipts: 'Nothing was received then',
     seeLacking: 'See {{n}} {{n, plural(one: dossier; other: dossiers)}}',
     lackingTitle: 'Open dossiers that the list lacks',
     lackingHint: 'While these are missing, reports say that the figures from {{name}} are incomplete.',

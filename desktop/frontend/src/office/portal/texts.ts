@@ -38,6 +38,8 @@ export const portalTexts = defineTexts({
     skippedRows: '{{n}} dòng bỏ qua',
     older: 'Xã đã nhập một danh sách có số liệu mới hơn. Danh sách này chỉ bổ sung những gì còn thiếu.',
     lacks: 'Danh sách thiếu {{n}} hồ sơ chưa xong, nhận từ {{day}}. Hãy xuất lại từ ngày đó.',
+    gap: 'Danh sách bỏ trống từ {{from}} đến {{to}}. Hãy xuất lại từ ngày {{from}}.',
+    noReceipts: 'Những ngày đó không nhận hồ sơ',
     seeLacking: 'Xem {{n}} hồ sơ',
     lackingTitle: 'Hồ sơ chưa xong mà danh sách không có',
     lackingHint: 'Khi còn thiếu các hồ sơ này, báo cáo vẫn ghi là số liệu từ {{name}} chưa đủ.',
