@@ -59,7 +59,12 @@ export function Values({ setting, ...pack }: Props) {
   }
   const changeButton = (of: SettingValue) =>
     mayChange && (
-      <Button variant="default" aria-label={t('inForce.changeOf', { name: words.name(of) })} onClick={() => begin(of)}>
+      <Button
+        variant="default"
+        disabled={ofSlips && builtIn === undefined}
+        aria-label={t('inForce.changeOf', { name: words.name(of) })}
+        onClick={() => begin(of)}
+      >
         {t('inForce.change')}
       </Button>
     )
