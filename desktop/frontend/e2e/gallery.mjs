@@ -17,6 +17,8 @@ async function photograph(page) {
   })
   await page.setViewportSize({ ...laptop, height: Math.min(laptop.height + hidden, mostHeight) })
   await settled(page)
+  // A button that was pressed on an earlier page may have left a message.
+  await page.locator('[data-toasts] > *').evaluateAll((all) => all.forEach((toast) => (toast.style.display = 'none')))
   const picture = await page.screenshot({ animations: 'disabled' })
   await page.setViewportSize(laptop)
   return picture

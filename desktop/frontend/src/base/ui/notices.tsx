@@ -25,7 +25,7 @@ export function Notices({ children }: { children: ReactNode }) {
   return (
     <NoticeContext value={say}>
       {children}
-      <div role="status" aria-live="polite" className={css.place}>
+      <div role="status" aria-live="polite" className={css.place} data-toasts>
         {notice !== null && (
           <div key={notice.id} className={css.notice}>
             <strong>{notice.text}</strong>
