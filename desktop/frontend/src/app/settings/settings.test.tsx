@@ -149,6 +149,14 @@ it('finds a setting without accents or case, and opens the first one on Enter', 
   await waitFor(() => expect(location.pathname).toBe('/settings/calendar'))
 })
 
+it.each(['hạn phản ánh', 'thoi han giai quyet'])('finds the terms by "%s"', async (typed) => {
+  const terms = { ...boats, id: 'terms', label: both('Thời hạn'), place: 'settings' as const }
+  const petitions = { ...boats, id: 'petitions', label: both('Phản ánh'), due: 'Han' }
+  await draw(<SettingsPage schema={{ ...office, collections: [terms, petitions] }} part="moorings" />)
+  await userEvent.type(await screen.findByRole('searchbox'), typed)
+  expect(await addresses()).toContain('/settings/terms')
+})
+
 it('saves office hours with a Saturday morning, and refuses half a morning', async () => {
   const create = vi.fn<FakeApi['create']>(() => Promise.resolve(boat()))
   await draw(<SettingsPage schema={office} part="hours" />, { api: fakeApi({ calendar, create }) })

@@ -3,6 +3,7 @@ import type { settingsTexts } from './texts'
 export default {
   settings: {
     search: 'Find a setting: password, holidays, who signs…',
+    termWords: 'Deadlines to finish and to accept work, reminders',
     searchProvince: 'Find a setting: password, backup…',
     office: 'Name and contact',
     menu: 'Settings',

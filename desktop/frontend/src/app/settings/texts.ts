@@ -3,6 +3,7 @@ import { defineTexts } from '../../base/i18n/catalogue'
 export const settingsTexts = defineTexts({
   settings: {
     search: 'Tìm cài đặt: mật khẩu, nghỉ Tết, người ký…',
+    termWords: 'Thời hạn giải quyết, nhận việc, nhắc việc',
     searchProvince: 'Tìm cài đặt: mật khẩu, sao lưu…',
     office: 'Tên và liên hệ',
     menu: 'Các cài đặt',

@@ -57,8 +57,16 @@ export function useSettings(schema: Schema | undefined): { title: string; topics
     if (id === 'office') return t('settings.office')
     return atOffice ? label(name) : kindName(id, t)
   }
-  const ofRegister = (collection: Collection) =>
-    place(collection.id, nameOf(collection), collection.fields.map((field) => label(field.label)).join(' '))
+  // People look for a term by the name of its register.
+  const timed = schema.collections.filter(({ due }) => due !== undefined).map((collection) => label(collection.label))
+  const ofRegister = (collection: Collection) => {
+    const rows = collection.id === 'terms' ? [t('settings.termWords'), ...timed] : []
+    return place(
+      collection.id,
+      nameOf(collection),
+      [...collection.fields.map((field) => label(field.label)), ...rows].join(' '),
+    )
+  }
   const pagesOf = (id: string): SettingsPlace[] => {
     if (id === '*') return registers.filter((collection) => !named.includes(collection.id)).map(ofRegister)
     if (id === 'checklist' || id === 'unsure') return [place(id, t(`settings.${id}`))]
