@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"github.com/vungxa/vungxa/node/internal/base/portallists"
+	"github.com/vungxa/vungxa/node/internal/base/savetime"
 	"github.com/vungxa/vungxa/node/schema"
 )
 
@@ -39,15 +40,17 @@ func (d *Desk) leftOutOf(w *filling) (int64, error) {
 	return int64(n), err
 }
 
-// shortSourcesOf returns the systems in use whose lists end before a draft's period does. It doesn't ask the clock.
+// shortSourcesOf returns the systems in use whose lists end before a draft's period does. A reach in the future
+// counts as none, but only once the period has ended, so that a slow clock doubts no true one.
 func (d *Desk) shortSourcesOf(w *filling) (short []ReportShortSource, _ error) {
 	if w.listedRegister() == nil {
 		return nil, nil
 	}
 	systems, err := portallists.Systems(d.Engine)
+	hasEnded, horizonMS := w.to < d.now().Format(time.DateOnly), savetime.Horizon(d.now().UnixMilli())
 	for _, s := range systems {
 		source := ReportShortSource{Name: s.Name}
-		if s.UntilMS > 0 {
+		if s.UntilMS > 0 && (s.UntilMS <= horizonMS || !hasEnded) {
 			source.Until = time.UnixMilli(s.UntilMS).In(d.Pack().Zone()).Format(time.DateOnly)
 		}
 		if !s.Ended && source.Until < w.to {

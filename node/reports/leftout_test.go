@@ -68,3 +68,12 @@ func TestAReportNamesTheSourcesThatEndBeforeItsPeriod(t *testing.T) {
 	w.play("a, meet")
 	want("after sending it again", w.page(w.hub).ShortByCommune[communeCode])
 }
+
+func TestAReachInTheFutureDoesNotSilenceAReportWhosePeriodHasEnded(t *testing.T) {
+	w := newApart(t)
+	w.ask(must(stock.Monthly(2026, 12)), false)
+	w.nodes.Advance(420 * 24 * time.Hour)
+	s := portallists.System{ID: "a", Name: "Nội vụ", UntilMS: w.nodes.Now().AddDate(1, 0, 0).UnixMilli()}
+	testkit.Check(t, portallists.SaveSystem(t.Context(), w.a.node, "Lan", s))
+	wantFootnote(t, w.page(w.a), "Số liệu từ Nội vụ chưa đầy đủ")
+}
