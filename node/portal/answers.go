@@ -5,6 +5,7 @@ import (
 	"crypto/sha256"
 	"fmt"
 	"slices"
+	"strings"
 
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/imports"
@@ -40,9 +41,11 @@ func differenceKey(line Line, change Change) string {
 }
 
 // personKey is the answer that a row is its dossier's, although it seems to be about somebody else.
-func (p *comparing) personKey(row imports.Row) string {
-	text := func(field string) string { return plain(fields.Text(field).Get(row.Values)) }
-	return digest(row.Key, text(p.c.Person.Name), text(p.c.Person.Number), text(procedureName))
+func (p *comparing) personKey(row imports.Row, v *engine.View) string {
+	theirs := func(field string) string { return plain(fields.Text(field).Get(row.Values)) }
+	ours := func(field string) string { return plain(fields.Text(field).Get(v.Values)) }
+	name, number := p.c.Person.Name, p.c.Person.Number
+	return digest(row.Key, theirs(name), theirs(number), theirs(procedureName), ours(name), ours(number))
 }
 
 // holdKept moves the differences that have an answer from the lines to p.Kept.
@@ -78,7 +81,7 @@ func (p *Plan) newKeys(line Line, choice Choice) (keys []string) {
 		return nil
 	}
 	if line.Doubt == OtherPerson {
-		keys = append(keys, p.list.personKey(p.list.row(line.Row)))
+		keys = append(keys, p.list.personKey(p.list.row(line.Row), line.Record))
 	}
 	person := p.list.c.Person
 	for _, change := range line.Changes {
@@ -143,15 +146,16 @@ func (p *Plan) holdSkipped() error {
 	_, keys := p.accountFor(nil, nil)
 	for _, row := range p.list.all {
 		key, question := keys[row.Number], p.questionAbout(row, kinds)
-		holds := stored[key] == question && !slices.Contains(p.by.Forget, key)
-		if key == "" || question == "" || !holds && !slices.Contains(p.by.Skip, row.Number) {
+		lasts := p.isRecognisable(row, key)
+		holds := lasts && stored[key] == question && !slices.Contains(p.by.Forget, key)
+		if question == "" || !holds && !slices.Contains(p.by.Skip, row.Number) {
 			question = ""
 		} else {
 			m := p.list.missing(row)
 			p.Skipped, p.skipped[row.Number] = append(p.Skipped, SkippedRow{m, key}), true
 			delete(p.unknown, row.Number)
 		}
-		if question != stored[key] {
+		if lasts && question != stored[key] {
 			p.skips[key] = question
 		}
 	}
@@ -168,6 +172,16 @@ func (p *Plan) holdSkipped() error {
 	})
 	p.Rejected -= len(dropped)
 	return nil
+}
+
+// isRecognisable reports whether a row's key finds it in a later list. Without a code, it takes a time of day to tell
+// one person's row from another's.
+func (p *Plan) isRecognisable(row imports.Row, key string) bool {
+	if !strings.HasPrefix(key, portallists.NoCode) {
+		return key != ""
+	}
+	receipt := p.list.receipt(row)
+	return receipt != "" && !strings.HasSuffix(receipt, " 00:00")
 }
 
 // SkippedRow is a row that an officer has said isn't to be imported.

@@ -11,6 +11,7 @@ import (
 	"github.com/vungxa/vungxa/node/internal/base/listrows"
 	"github.com/vungxa/vungxa/node/internal/base/portallists"
 	"github.com/vungxa/vungxa/node/internal/testkit"
+	"github.com/vungxa/vungxa/node/internal/testkit/listcases"
 	"github.com/vungxa/vungxa/node/portal"
 )
 
@@ -214,4 +215,51 @@ func TestASkippedRowOfADossierReturnsWhenThatEnds(t *testing.T) {
 	want(t, "skipped rows while it is the same", len(m.preview(nil, unreadable(working)).Skipped), 1)
 	m.click(m.preview(nil, unreadable(finished)))
 	want(t, "left out once it has ended", m.leftOut("2026-11"), 1)
+}
+
+func TestARowWithNeitherCodeNorTimeOfDayIsSkippedOnlyOnce(t *testing.T) {
+	m, _, _ := newMachines(t)
+	row := strings.NewReplacer(code, "", " 09:00", "").Replace(working)
+	m.Skip = []int{2}
+	m.click(m.preview(nil, row, mai))
+	want(t, "left out after she skipped it", m.leftOut("2026-11"), 0)
+	m.click(m.preview(nil, strings.Replace(row, "Nông Văn Mẫu", "Bàn Thị Oanh", 1), mai))
+	want(t, "left out after another person's row", m.leftOut("2026-11"), 1)
+}
+
+func TestTheRowOfAHiddenOpenDossierCanBeSkipped(t *testing.T) {
+	m, _, _ := newMachines(t)
+	m.click(m.preview(nil, working))
+	m.Desk.Engine, m.Sees = seeingNothing{m.Desk.Engine}, func(map[string]any) bool { return false }
+	m.Skip = []int{2}
+	p := m.preview(nil, working)
+	want(t, "faults, rejected and skipped rows", []int{len(p.Faults), p.Rejected, len(p.Skipped)}, []int{0, 0, 1})
+	m.click(p)
+	m.click(m.preview(nil, finished))
+	want(t, "left out once it has ended", m.leftOut("2026-11"), 1)
+}
+
+func TestAnAnswerAboutAnotherNameEndsWhenTheApplicantIsChanged(t *testing.T) {
+	m, _, _ := newMachines(t)
+	m.receive(map[string]any{"MaTrenCong": code})
+	relative := func(row string) string { return strings.Replace(row, "Nông Văn Mẫu", "Bàn Thị Oanh", 1) }
+	p := m.preview(nil, relative(working))
+	m.click(p, sameDossier(p.Lines[0]))
+	m.Edit("dossiers", m.only().ID, map[string]any{"ChuHoSo": "Hoàng Văn Kim"})
+	want(t, "the doubt", m.preview(nil, relative(finished)).Lines[0].Doubt, portal.OtherPerson)
+}
+
+func TestAChosenSheetIsRememberedWithoutItsName(t *testing.T) {
+	m, _, _ := newMachines(t)
+	book := func(name string) []byte {
+		rows := strings.Split(strings.ReplaceAll("Ghi chú,"+columns+","+mai+"\n#"+name+"\n"+columns+working, ",", "|"), "\n")
+		return listcases.Workbook(t, rows...)
+	}
+	m.Choices.Sheets = listrows.Choices{{Name: "Nông Văn Mẫu", Take: new(true)}}
+	m.click(testkit.Must(m.Plan(t.Context(), book("Nông Văn Mẫu"), nil)))
+	if stored := fmt.Sprint(m.All("portal_layouts")); strings.Contains(stored, "Mẫu") {
+		t.Errorf("a citizen's name is stored in %s", stored)
+	}
+	want(t, "the next file's sheet", testkit.Must(m.Plan(t.Context(), book("Tuần 48"), nil)).Preview.Sheet, "Tuần 48")
+	want(t, "rows of a file without that sheet", m.preview(nil, mai).Rows, 1)
 }

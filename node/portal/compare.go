@@ -86,7 +86,7 @@ func (p *comparing) matchCodes(ctx context.Context) (open []imports.Row, _ error
 			if keptField.Has(v.Values) && slices.Contains(p.forget, row.Key) {
 				p.forgotten = append(p.forgotten, v.ID)
 			}
-			if p.namesAnother(row, v) && !slices.Contains(p.answersOf(row.Key, v), p.personKey(row)) {
+			if p.namesAnother(row, v) && !slices.Contains(p.answersOf(row.Key, v), p.personKey(row, v)) {
 				p.add(row, v, ByCode, OtherPerson, nil)
 				continue
 			}

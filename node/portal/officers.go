@@ -78,9 +78,16 @@ func (p *Plan) readOfficers() error {
 		m.code, m.answered = id, true
 		p.officers[writtenKey(text)] = m
 	}
-	before := p.layouts.ByID[layouts.ID(p.Preview)].Columns
+	before, isOnlySource := p.layouts.ByID[layouts.ID(p.Preview)], true
+	for _, l := range p.layouts.ByID { // A listing doesn't say which source has named its officer.
+		if l.System != before.System && slices.Contains(slices.Collect(maps.Values(l.Columns)), officerField) {
+			isOnlySource = false
+		}
+	}
 	for _, c := range p.Preview.Columns {
-		p.forgetsListings = p.forgetsListings || before[c.Letter] == officerField && c.Field != officerField
+		if isOnlySource && before.Columns[c.Letter] == officerField && c.Field != officerField {
+			p.forgetsListings = true
+		}
 		if p.OfficerColumn == "" && columnOf(p.Preview.Columns, officerField) < 0 && p.list.mayNameOfficers(c) {
 			p.OfficerColumn = c.Letter
 		}

@@ -139,3 +139,16 @@ func TestWorkThatAnUnexplainedNameFinishedWaitsForTheAnswer(t *testing.T) {
 		})
 	}
 }
+
+func TestGivingUpAColumnKeepsTheOfficersThatAnotherSourceNamed(t *testing.T) {
+	m, _, _ := newStaffedMachines(t)
+	m.confirmOfficers()
+	m.click(m.naming("Bế Văn Sơn", working))
+	other := "Cán bộ,Ghi chú," + columns + "Bế Văn Sơn,," + working + "\n"
+	m.confirmOfficers()
+	m.System = "Nội vụ"
+	m.click(m.read(other))
+	m.Choices.Columns = map[string]string{"A": ""}
+	m.click(m.read(other))
+	want(t, "the holder", m.holder(), "son")
+}

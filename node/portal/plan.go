@@ -123,7 +123,7 @@ type Plan struct {
 
 	officers        map[string]meaning // by writtenKey
 	relisted        []engine.Held
-	forgetsListings bool // the layout's column of officers is no longer read
+	forgetsListings bool // the layout's column of officers is no longer read, and no other source has one
 
 	systems       []portallists.System
 	exportedMS    int64

@@ -227,15 +227,17 @@ func (p *Plan) noteLacking(notes dossierNotes) {
 }
 
 // rememberReach stores the list's system. Only a list that lacks no open dossier and skips no day advances its reach.
-// It also replaces a reach that lies in the future. If this clock is the wrong one, reports merely warn until the next
-// list.
+// Any list takes back a reach that lies in the future. If this clock is the wrong one, reports merely warn until the
+// next list.
 func (p *Plan) rememberReach(ctx context.Context) error {
 	s, _ := p.system(p.System.ID)
 	s.ID, s.Name = p.System.ID, p.System.Name
 	nowMS := p.by.Desk.Now().UnixMilli()
-	isStuck := s.UntilMS > savetime.Horizon(nowMS) && 0 < p.exportedMS && p.exportedMS <= nowMS
+	if s.UntilMS > savetime.Horizon(nowMS) && 0 < p.exportedMS && p.exportedMS <= nowMS {
+		s.UntilMS = 0
+	}
 	isComplete := p.Gap == Days{} && !slices.ContainsFunc(p.Lacking, func(d Lacking) bool { return !d.Gone })
-	if isComplete && (p.exportedMS > s.UntilMS || isStuck) {
+	if isComplete && p.exportedMS > s.UntilMS {
 		s.UntilMS, s.Ended = p.exportedMS, false
 	}
 	return portallists.SaveSystem(ctx, p.by.Store, p.by.Officer, s)

@@ -70,6 +70,23 @@ func TestTheNextListCorrectsAReachInTheFuture(t *testing.T) {
 	want(t, "the reach", m.portalReach(), "2026-11-26")
 }
 
+func TestAnIncompleteListTakesBackAReachInTheFuture(t *testing.T) {
+	m, _, _ := newMachines(t)
+	now := m.Desk.Now
+	m.Desk.Now, m.Exported = func() time.Time { return now().AddDate(1, 0, 0) }, "2027-11-26"
+	m.click(m.preview(nil, working))
+	m.Desk.Now = now
+	m.click(m.preview(nil, mai))
+	want(t, "the reach", m.reaches(), map[string]string{portallists.PortalName: ""})
+}
+
+func TestTheDayToExportFromCoversAHiddenDossier(t *testing.T) {
+	m, _, _ := newMachines(t)
+	m.click(m.preview(nil, working, mai))
+	m.Desk.Engine, m.Sees = seeingNothing{m.Desk.Engine}, func(map[string]any) bool { return false }
+	want(t, "the day to export from", m.systems()[0].ExportFrom, "2026-11-23")
+}
+
 func TestAListThatLacksAnOpenDossierAdvancesNoReachUnlessThatIsGone(t *testing.T) {
 	box, laptop, sync := newMachines(t)
 	box.click(box.preview(nil, working))

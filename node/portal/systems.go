@@ -30,19 +30,13 @@ func (im Importer) Systems(ctx context.Context) ([]System, error) {
 		return nil, err
 	}
 	list, oldest := &comparing{desk: im.Desk, c: c}, map[string]int64{}
-	for q := (engine.Query{Collection: c.ID, Open: true, Limit: engine.MaxPage}); ; {
-		page, err := im.Desk.Engine.Search(ctx, q)
-		if err != nil {
-			return nil, err
+	err = im.Store.EachHeld(c, "", func(h engine.Held) { // The list also has to cover those that she may not see.
+		if d := codedOf(c, h.ID, h.Values); d.open && !h.Deleted {
+			oldest[d.system] = earliest(oldest[d.system], list.dayInCode(d.code))
 		}
-		for _, v := range page.Items {
-			if d := codedOf(c, v.ID, v.Values); d.open && list.dayInCode(d.code) != 0 {
-				oldest[d.system] = earliest(oldest[d.system], list.dayInCode(d.code))
-			}
-		}
-		if q.Cursor = page.Next; q.Cursor == "" {
-			break
-		}
+	})
+	if err = cmp.Or(err, ctx.Err()); err != nil {
+		return nil, err
 	}
 	var all []System
 	for _, s := range stored {

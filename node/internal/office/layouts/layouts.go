@@ -9,6 +9,7 @@ import (
 	"fmt"
 	"maps"
 	"slices"
+	"strconv"
 	"strings"
 
 	"github.com/vungxa/vungxa/node"
@@ -18,6 +19,7 @@ import (
 	"github.com/vungxa/vungxa/node/internal/base/names"
 	"github.com/vungxa/vungxa/node/internal/base/portallists"
 	"github.com/vungxa/vungxa/node/schema"
+	"github.com/vungxa/vungxa/node/sheet"
 )
 
 var stored = fields.Declare[struct {
@@ -26,14 +28,14 @@ var stored = fields.Declare[struct {
 	System  fields.Text   `field:"Nguon"`
 	Columns fields.List   `field:"CacCot"` // "letter=field"
 	Dates   fields.Text   `field:"ThuTuNgay"`
-	Sheet   fields.Text   `field:"Trang"`
+	Sheet   fields.Text   `field:"Trang"` // its position, since its name could be a person's
 	Header  fields.Number `field:"DongTieuDe"`
 }]("portal_layouts", portallists.Keeper)
 
 // Layout is what officers have chosen or accepted for the files with one row of headings.
 type Layout struct {
 	Columns map[string]string // fields by letter; "" leaves a column unread
-	Sheet   string            // empty unless she has chosen it
+	Sheet   int               // its position from 1, or 0 unless she has chosen it
 	Header  int               // likewise
 	// Only an official system's lists have these.
 	System string
@@ -56,8 +58,11 @@ func Read(records fields.Records, importer string) (Known, error) {
 			continue
 		}
 		l := Layout{
-			Columns: map[string]string{}, Sheet: stored.Sheet.Get(r.Values), Header: int(stored.Header.Get(r.Values)),
+			Columns: map[string]string{}, Header: int(stored.Header.Get(r.Values)),
 			System: stored.System.Get(r.Values), Dates: imports.Order(stored.Dates.Get(r.Values)),
+		}
+		if position, err := strconv.Atoi(stored.Sheet.Get(r.Values)); err == nil {
+			l.Sheet = position
 		}
 		for _, entry := range stored.Columns.Get(r.Values) {
 			letter, field, _ := strings.Cut(entry, "=")
@@ -112,9 +117,13 @@ func (k Known) find(job *imports.Job) (*imports.Preview, error) {
 	places := []listrows.Choices{chosen}
 	for _, id := range slices.Sorted(maps.Keys(k.ByID)) {
 		l := k.ByID[id]
-		place := chosen.Of(l.Sheet)
-		if (l.Sheet != "" || l.Header != 0) && place.Header == 0 && cmp.Or(chosen.Taken(), l.Sheet) == l.Sheet {
-			place.Name, place.Take, place.Header = l.Sheet, new(true), l.Header
+		name, err := sheetAt(job.File, l.Sheet)
+		if err != nil && node.CodeOf(err) != node.Invalid {
+			return nil, err
+		}
+		place := chosen.Of(name)
+		if (name != "" || l.Header != 0) && place.Header == 0 && cmp.Or(chosen.Taken(), name) == name {
+			place.Name, place.Take, place.Header = name, new(true), l.Header
 			places = append(places, listrows.Choices{place})
 		}
 	}
@@ -135,10 +144,28 @@ func (k Known) find(job *imports.Job) (*imports.Preview, error) {
 	return nil, nil
 }
 
+// sheetAt returns the name of the sheet at a position from 1, or "" if the file has none there.
+func sheetAt(file sheet.Opener, position int) (name string, _ error) {
+	if position < 1 {
+		return "", nil
+	}
+	book, err := sheet.Open(file, sheet.Hint{})
+	if err != nil {
+		return "", err
+	}
+	if position <= len(book.Sheets) {
+		name = book.Sheets[position-1].Name
+	}
+	return name, book.Close()
+}
+
 // After returns a file's layout once it has been imported with some choices. Importing it accepts the guessed columns.
 // Those that their headings explain need no memory, and those that make one value together are left to the reader.
 func (k Known) After(file *imports.Preview, chosen imports.Choices) Layout {
-	l := Layout{Columns: map[string]string{}, Sheet: chosen.Sheets.Taken(), Header: chosen.Sheets.Of(file.Sheet).Header}
+	l := Layout{Columns: map[string]string{}, Header: chosen.Sheets.Of(file.Sheet).Header}
+	if chosen.Sheets.Taken() != "" {
+		l.Sheet = slices.Index(file.Sheets, file.Sheet) + 1
+	}
 	maps.Copy(l.Columns, k.ByID[ID(file)].Columns)
 	for _, c := range file.Columns {
 		isJoined := slices.ContainsFunc(file.Columns, func(other imports.Proposal) bool {
@@ -160,5 +187,5 @@ func (k Known) Remember(ctx context.Context, office fields.Saver, officer string
 	key := k.importer + "/" + ID(file)
 	return stored.Save(ctx, office, officer, stored.Put(key, stored.Key.Set(key), stored.System.Set(l.System),
 		stored.Columns.Set(entries[:min(len(entries), schema.MaxItems)]), stored.Dates.Set(string(l.Dates)),
-		stored.Sheet.Set(fmt.Sprintf("%.200s", l.Sheet)), stored.Header.Set(int64(l.Header))))
+		stored.Sheet.Set(strconv.Itoa(l.Sheet)), stored.Header.Set(int64(l.Header))))
 }
