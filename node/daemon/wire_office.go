@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"strings"
 
+	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node/api"
 	"github.com/vungxa/vungxa/node/home"
 	"github.com/vungxa/vungxa/node/internal/office/books"
@@ -20,6 +21,7 @@ import (
 	"github.com/vungxa/vungxa/node/internal/office/signatures"
 	"github.com/vungxa/vungxa/node/internal/office/templates"
 	"github.com/vungxa/vungxa/node/internal/office/workspace"
+	"github.com/vungxa/vungxa/node/overview"
 	"github.com/vungxa/vungxa/node/places"
 	"github.com/vungxa/vungxa/node/reception"
 	"github.com/vungxa/vungxa/sync/identity"
@@ -114,7 +116,9 @@ func (d *Daemon) newLaw() *law.Service {
 func (d *Daemon) newTemplates() *templates.Service {
 	s := &templates.Service{Env: d.env(), Office: d.letterhead}
 	if d.self.Config.Province != nil {
-		s.Province = &templates.Province{Communes: d.communes(), Joined: d.desk.JoinedCommunes, SaveIn: d.SaveIn}
+		s.Province = &templates.Province{
+			Communes: d.communes(), Joined: d.desk.JoinedCommunes, SaveIn: d.SaveIn, Letterhead: d.communeLetterhead,
+		}
 	}
 	return s
 }
@@ -130,6 +134,11 @@ func (d *Daemon) letterhead() (map[string]string, error) {
 		return map[string]string{"place": place}, nil
 	}
 	return (&reception.Desk{Engine: d.engine, Pack: d.Pack, Now: d.opts.Now, Commune: info.Commune.Name}).Office()
+}
+
+func (d *Daemon) communeLetterhead(scope crdt.Scope) (map[string]string, error) {
+	name := overview.OfficeName(d.Pack(), strings.TrimPrefix(string(scope), "c/"))
+	return (&reception.Desk{Pack: d.Pack, Commune: name}).OfficeIn(d.engine, scope)
 }
 
 func (d *Daemon) newScores() *scores.Office {

@@ -147,20 +147,37 @@ func Money(v int64) string {
 // Office returns the office's letterhead values: name, above (its parent body), place, address, phone, signer and
 // position.
 func (d *Desk) Office() (map[string]string, error) {
+	office, read := d.defaultLetterhead()
+	err := d.Engine.EachRecord(officeCollection, read)
+	d.followRenaming(office)
+	return office, err
+}
+
+// OfficeIn is Office at a province, which holds the settings of all its communes. It reads only those in scope.
+func (d *Desk) OfficeIn(all *engine.Engine, scope crdt.Scope) (map[string]string, error) {
+	office, read := d.defaultLetterhead()
+	settings, ok := d.Pack().Collection(officeCollection)
+	if !ok {
+		return office, nil
+	}
+	return office, all.EachInScope(settings, scope, read)
+}
+
+// defaultLetterhead returns the values that follow from the office's name, and a function that lays a record of its
+// settings over them.
+func (d *Desk) defaultLetterhead() (map[string]string, func(crdt.RecordID, int64, map[string]any) error) {
 	office := map[string]string{"name": strings.ToUpper("Ủy ban nhân dân " + d.Commune), "place": placeOf(d.Commune)}
 	if commune, isOther := strings.CutPrefix(d.Commune, d.Pack().Label.VI+" "); isOther { // such as "Đảng ủy xã Bảo Lâm"
 		office["name"], office["place"] = strings.ToUpper(d.Commune), placeOf(commune)
 	}
-	err := d.Engine.EachRecord(officeCollection, func(_ crdt.RecordID, _ int64, values map[string]any) error {
+	return office, func(_ crdt.RecordID, _ int64, values map[string]any) error {
 		for name, field := range map[string]string{
 			"name": "TenCoQuan", "above": "CoQuanCapTren", "place": "DiaDanh", "address": "DiaChi", "phone": "DienThoai", "signer": "NguoiKy", "position": "ChucVuNguoiKy",
 		} {
 			office[name] = cmp.Or(fields.Text(field).Get(values), office[name])
 		}
 		return nil
-	})
-	d.followRenaming(office)
-	return office, err
+	}
 }
 
 // letterhead adds the office's letterhead and contact details to a slip, and its own template if it has one.

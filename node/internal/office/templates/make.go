@@ -117,6 +117,11 @@ func (s *Service) makeOne(j *job, register *schema.Collection, o fileOrder) (Wor
 	if err != nil {
 		return WordFile{}, err
 	}
+	if s.Province != nil && strings.HasPrefix(string(record.Scope), "c/") { // A commune's paper bears its own name.
+		if j.office, err = s.Province.Letterhead(record.Scope); err != nil {
+			return WordFile{}, err
+		}
+	}
 	target := target{register: register}
 	var outgoing, origin *engine.View
 	if register.ID == outgoingRegister {

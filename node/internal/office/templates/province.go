@@ -18,6 +18,9 @@ type Province struct {
 	Communes []places.Commune // all that it has
 	Joined   func() ([]places.Commune, error)
 	SaveIn   downlink.SaveIn
+
+	// Letterhead is Service.Office for one of its communes.
+	Letterhead func(crdt.Scope) (map[string]string, error)
 }
 
 // The states of a commune's copy, beside downlink's Queued and Arrived.

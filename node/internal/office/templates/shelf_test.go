@@ -4,6 +4,7 @@ import (
 	"math/rand/v2"
 	"testing"
 
+	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/base/docx/docxtest"
@@ -11,6 +12,7 @@ import (
 	"github.com/vungxa/vungxa/node/internal/office/templates/stock"
 	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/places"
+	"github.com/vungxa/vungxa/node/reception"
 )
 
 func TestTheCollectionsAgreeWithThePack(t *testing.T) {
@@ -84,6 +86,10 @@ func newProvince(t *testing.T, world *testkit.World) *office {
 	communes := []places.Commune{{Code: "01279"}, {Code: "01290"}}
 	province.Province = &Province{
 		Communes: communes, SaveIn: province.SaveIn, Joined: func() ([]places.Commune, error) { return communes, nil },
+		Letterhead: func(scope crdt.Scope) (map[string]string, error) {
+			desk := reception.Desk{Pack: province.Service.Pack, Commune: "Xã Bảo Lâm"}
+			return desk.OfficeIn(province.Node.Engine, scope)
+		},
 	}
 	return province
 }
@@ -173,4 +179,15 @@ func TestAProvincesTemplateThatIsUnsafeHereIsNamedAndGivesWayToTheStockOne(t *te
 	testkit.Equal(t, "it is named", testkit.Must(box.Uploaded(t.Context()))[0].Problem != nil, true)
 	_, err := box.Download(t.Context(), "tasks", "a")
 	testkit.Refused(t, "downloading it", err, node.Invalid)
+}
+
+func TestAProvinceShowsACommunesPaperUnderThatCommunesLetterhead(t *testing.T) {
+	world := testkit.NewWorld(t)
+	province, box, other := newProvince(t, world), world.Box("01279"), world.Box("01290")
+	box.Create("office", values{"TenCoQuan": "ỦY BAN NHÂN DÂN XÃ NÀ MẪU", "DiaDanh": "Nà Mẫu"})
+	other.Create("office", values{"TenCoQuan": "ỦY BAN NHÂN DÂN XÃ KHÁC", "DiaDanh": "Nơi khác"})
+	id := box.Create(outgoingRegister, draft("KH", "Kiểm tra năm 2027", nil))
+	world.Sync(province.Node, box)
+	world.Sync(province.Node, other)
+	contains(t, province.text(ofRecord(outgoingRegister, id, "")), "XÃ NÀ MẪU", "\nNà Mẫu, ngày")
 }
