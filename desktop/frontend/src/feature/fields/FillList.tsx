@@ -59,10 +59,14 @@ export function EmptyListOffer({ list }: { list: string | null }) {
   return known === undefined ? null : <Offer list={known} />
 }
 
+export function useIsEmptyList(list: FillableList | undefined): boolean {
+  const atProvince = useAtProvince() // It shows its communes' lists, and has none of its own.
+  return useSchema().data?.code_lists[list ?? '']?.items.length === 0 && !atProvince
+}
+
 function Offer({ list }: { list: FillableList }) {
   const { t } = useWords(fieldsTexts)
-  const atProvince = useAtProvince() // It shows its communes' lists, and has none of its own.
-  const empty = useSchema().data?.code_lists[list]?.items.length === 0 && !atProvince
+  const empty = useIsEmptyList(list)
   const [opened, setOpened] = useState(false)
   // The dialog outlives the offer, because the list stops being empty with its first saved name.
   return (

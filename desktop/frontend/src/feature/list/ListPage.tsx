@@ -6,7 +6,7 @@ import type { Collection, CollectionProps, DeletedPage, Page as Found, Rec, Sear
 import { useFirstAnswers } from '../../base/api/settled'
 import { navigate, paths } from '../../base/ui/router'
 import { useShortcuts } from '../../base/ui/shortcuts'
-import { EmptyListOffer, listFilledBy } from '../fields/FillList'
+import { EmptyListOffer, listFilledBy, useIsEmptyList } from '../fields/FillList'
 import { showCount } from '../../base/format/number'
 import { CommunesBehind } from '../../office/definitions/CommunesBehind'
 import { benefitsFirstTexts } from '../../people/benefits/texts.first'
@@ -243,6 +243,8 @@ function Footer({ page, state, set }: StateProps & { page: Found | DeletedPage }
 function Nothing({ collection, state, set, hasAny }: StateProps & { collection: Collection; hasAny: boolean }) {
   const { t } = useWords(listTexts)
   const tab = tabOf(collection, state)
+  const isOffered = useIsEmptyList(listFilledBy(collection.id)) // The offer to fill it says that it is empty.
+  if (!isNarrowed(state) && isOffered) return null
   if (!isNarrowed(state)) return t(tab === 'mine' ? 'list.noneMine' : hasAny ? 'list.noneOpen' : 'list.noneYet')
   return (
     <div className={css.nothing}>

@@ -8,7 +8,7 @@ import { useNow } from '../../base/api/useNow'
 import { dotted } from '../../base/format/text'
 import { showStoredSince } from '../../base/format/time'
 import { useWords } from '../../base/i18n'
-import { findField, shownCode } from '../../base/schema/fields'
+import { findField, listOf, shownCode } from '../../base/schema/fields'
 import { isNumber } from '../../base/schema/numbers'
 import { filterKind, type FieldSort } from '../../base/schema/search'
 import { ProgressChip } from '../../base/ui/Chip'
@@ -24,6 +24,7 @@ import { valueOrYear, valueText } from '../fields/FieldValue'
 import { fieldsTexts } from '../fields/texts'
 import { sentRecords } from '../network/level'
 import { holderText } from '../record/holder'
+import { hidesWords } from '../record/naming'
 import { recordTexts } from '../record/texts'
 import { nextSteps, SubjectLine, WorkTable, type Work, type WorkColumns } from '../record/WorkTable'
 import css from './list.module.css'
@@ -51,6 +52,8 @@ type Props = CollectionProps & {
 const screenful = 12
 const selectPx = 40
 const stepPx = 160
+/** A list with a longer name than this gets a wider column and a second line. */
+const longChoice = 20
 /** A register with very many columns scrolls sideways before a text gets less than this. */
 const leastSharePx = 50
 
@@ -119,7 +122,7 @@ function useRecordWords({ schema, collection }: CollectionProps) {
     if (field.name === collection.code)
       return shownCode(collection, record) ?? (collection.official === undefined ? null : t('record.noNumber'))
     // Any other field of a restricted record may name somebody.
-    if (record.secret === true && !isDate(field) && field.name !== collection.status) return null
+    if (hidesWords(record) && !isDate(field) && field.name !== collection.status) return null
     // A province has no list of its communes' officers, so the task brings the name.
     if (field.name === collection.assigned && record.commune !== undefined && record.task?.holder !== undefined)
       return record.task.holder
@@ -173,17 +176,21 @@ function useColumns(pack: CollectionProps, records: Rec[]): Column<Rec>[] {
   const words = useRecordWords(pack)
   // An outgoing document's step takes the room of its signer, and of its kind, which its symbol tells.
   const hasStep = collection.id === outgoing
-  const leftOut = [collection.title, ...(hasStep ? ['Loai', 'NguoiKy'] : [])]
+  const hasCommune = namesCommunes(pack, records)
+  // In a book of certification, the commune takes the room of the signer and of the number of copies.
+  const ofBook = hasCommune && collection.copies ? [collection.copies.signer, collection.copies.copies] : []
+  const leftOut = [collection.title, ...ofBook, ...(hasStep ? ['Loai', 'NguoiKy'] : [])]
   const names = collection.columns.filter((name) => !leftOut.includes(name))
   const codeLast = names.toSorted((a, b) => Number(a === collection.code) - Number(b === collection.code))
   const [titles, others] = [fieldsOf(pack, [collection.title]), fieldsOf(pack, codeLast)]
-  const hasCommune = namesCommunes(pack, records)
   // The texts share what the other columns leave. The title gets the largest share.
   const pixels = others.map((field) => pixelsOf(collection, field))
   const taken = pixels.reduce<number>((sum, px) => sum + (px ?? 0), selectPx + 14 + (hasStep ? stepPx : 0))
   const ofTitle = titles.some(({ type, max }) => type === 'multiline' || max > 200) ? 2.3 : 1.6
+  const isLong = (field: Field) =>
+    listOf(pack.schema, field)?.items.some((item) => item.label.vi.length > longChoice) === true
   const weightOf = (field: Field) =>
-    field.name === collection.assigned ? 1.6 : filterKind(pack.schema, field) === 'choice' ? 1 : 1.3
+    field.name === collection.assigned ? 1.6 : filterKind(pack.schema, field) === 'choice' && !isLong(field) ? 1 : 1.3
   const texts = others.filter((_, i) => pixels[i] === undefined)
   const shares = texts.reduce((sum, field) => sum + weightOf(field), Number(hasCommune) + ofTitle)
   const share = (weight: number) =>
@@ -191,7 +198,7 @@ function useColumns(pack: CollectionProps, records: Rec[]): Column<Rec>[] {
   const columnOf = (field: Field): Column<Rec> => ({
     id: field.name,
     header: label(field.label),
-    cell: (record) => cellText(words.text(record, field)),
+    cell: (record) => cellText(words.text(record, field), isLong(field) ? css.wraps : undefined),
     ...(field.sortable ? { sortable: 'asc' } : {}),
   })
   const content = (title: Field): Column<Rec> => ({
@@ -313,7 +320,11 @@ function useWork(pack: CollectionProps, records: Rec[]) {
   }
   const arrange = ({ who, what, due: deadline, step }: WorkColumns): Column<Work>[] => [
     ...(isDossier ? [{ ...who, header: t('list.who'), width: 'clamp(158px, 17cqw, 240px)', ...sorting(title) }] : []),
-    { ...what, header: isDossier ? t('list.procedure') : (heading(title) ?? what.header) },
+    {
+      ...what,
+      ...(senders.length > 0 ? { cell: wrapped(what) } : {}),
+      header: isDossier ? t('list.procedure') : (heading(title) ?? what.header),
+    },
     ...senders.map(sender),
     ...(namesCommunes(pack, records) ? [commune] : []),
     ...fieldsOf(pack, [code]).map(number),
@@ -323,6 +334,11 @@ function useWork(pack: CollectionProps, records: Rec[]) {
   ]
   return { workOf, arrange }
 }
+
+/** An incoming document's subject is long and its row has many columns, so the subject may take a second line. */
+const wrapped =
+  ({ cell }: Column<Work>): NonNullable<Column<Work>['cell']> =>
+  (row, index) => <div data-wraps>{cell?.(row, index)}</div>
 
 /** A dossier is known by its day and serial. The office's own letters before them are the same in every row. */
 function RecordNumber({ code }: { code: string }) {

@@ -1,7 +1,7 @@
 // A province sends the centre each record as one text, with a line "label: value" for each field. The centre's list
 // gives those fields columns of their own.
 import type { Collection, Field, Rec } from '../../base/api/types'
-import { findField } from '../../base/schema/fields'
+import { findField, textIn } from '../../base/schema/fields'
 import { sentRecords } from '../network/level'
 
 const content = 'NoiDung'
@@ -13,6 +13,13 @@ function fieldsIn({ values }: Rec): [label: string, value: string][] {
   const text = values[content]
   if (typeof text !== 'string') return []
   return [...text.matchAll(/^([^:\n]+): (.*)$/gm)].map(([, label = '', value = '']) => [label, value])
+}
+
+/** Returns the fields that a record's text consists of, or none if the text holds anything else. */
+export function sentFacts(record: Rec, { name }: Field): [label: string, value: string][] {
+  if (record.collection !== sentRecords || name !== content) return []
+  const fields = fieldsIn(record)
+  return fields.length === textIn(record.values, content).trim().split('\n').length ? fields : []
 }
 
 /** Returns the register and its records as the list shows them. Rows of several registers keep their one text. */

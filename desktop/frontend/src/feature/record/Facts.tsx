@@ -7,6 +7,7 @@ import { Icon } from '../../base/ui/icons'
 import { Card } from '../../base/ui/Page'
 import type { DataAttributes } from '../../base/ui/Table'
 import { FieldValue } from '../fields/FieldValue'
+import { sentFacts } from '../list/sentFields'
 import css from './view.module.css'
 import { recordTexts } from './texts'
 
@@ -16,6 +17,14 @@ export function Fact({ schema, field, record, flags }: FactProps) {
   const { t, label } = useWords(recordTexts)
   const dayKind = isDayKind({ id: record.collection }, field)
   const value = withNames(record, record.values[field.name], listOf(schema, field)?.records === 'officers')
+  const sent = sentFacts(record, field)
+  if (sent.length > 0)
+    return sent.map(([name, text], i) => (
+      <div key={i}>
+        <dt>{name}</dt>
+        <dd>{text}</dd>
+      </div>
+    ))
   return (
     <div data-field={field.name}>
       <dt>{dayKind ? t('record.dayKind.label') : label(field.label)}</dt>

@@ -1,7 +1,8 @@
 import { screen } from '@testing-library/react'
-import { expect, it } from 'vitest'
+import userEvent from '@testing-library/user-event'
+import { expect, it, vi } from 'vitest'
 import type { Collection, Field } from '../../base/api/types'
-import { boats, schema } from '../../testkit/pack'
+import { boat, boats, schema } from '../../testkit/pack'
 import { draw, fakeApi } from '../../testkit/render'
 import { NewPage } from '../../app/record/RecordPage'
 
@@ -38,4 +39,24 @@ it('proposes the office’s name as papers print it', async () => {
 it('asks for the kind of a day, and starts from a day off', async () => {
   await draw(<NewPage schema={schema} collection={registerOf('office_days', 'LamViec', 'bool')} />)
   expect(await screen.findByDisplayValue('Ngày nghỉ')).toBeDefined()
+})
+
+it('does not ask for the name of a disaster, which the program writes', async () => {
+  await draw(<NewPage schema={schema} collection={registerOf('damages', 'Dot', 'text')} />)
+  expect(screen.queryByRole('textbox')).toBeNull()
+})
+
+it('saves a new review with the household that was chosen', async () => {
+  const reviews = registerOf('poverty_reviews', 'Ho', 'text')
+  const link = { to: 'households', label: reviews.label, asks: [], counts: false }
+  const fields = reviews.fields.map((field) => ({ ...field, link }))
+  const household = { ...boat(), id: 'h1', title: 'Vàng A Chá' }
+  const create = vi.fn(() => Promise.resolve(boat()))
+  const search = () => Promise.resolve({ items: [household], total: 1, next: null, as_of_ms: 0 })
+  const api = fakeApi({ create, search, record: () => Promise.resolve(household) })
+  await draw(<NewPage schema={schema} collection={{ ...reviews, fields }} />, { api })
+  await userEvent.click(screen.getByRole('combobox'))
+  await userEvent.click(await screen.findByRole('option', { name: /Vàng A Chá/ }))
+  await userEvent.click(screen.getByRole('button', { name: /^Lưu/ }))
+  expect(create).toHaveBeenCalledWith('poverty_reviews', { Ho: 'h1' }, expect.any(String))
 })

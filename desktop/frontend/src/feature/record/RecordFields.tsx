@@ -11,6 +11,7 @@ import { petitions, SortingSuggestion } from '../../office/suggest/Sorting'
 import { inputId } from '../fields/FieldInput'
 import { FormField } from './FormField'
 import { MissingPapers } from './MissingPapers'
+import { OriginInput, originField } from './OriginInput'
 import { ProcedureInput } from './ProcedureInput'
 import css from './record.module.css'
 import { useShownFields, type Section } from './shownFields'
@@ -72,6 +73,7 @@ function withUrgencyBelowText({ collection }: Props, shown: Field[]): Field[] {
 
 function Input({ record, ...props }: Props & { field: Field }) {
   const { schema, collection, field, form } = props
+  if (record === null && field === originField(collection)) return <OriginInput field={field} form={form} />
   const receiving = receives(collection)
   if (receiving && field.name === fields.code)
     return <ProcedureInput collection={collection} form={form} record={record} />

@@ -22,7 +22,7 @@ import { ConflictPanel } from './ConflictPanel'
 import { DeletedNote } from './Deletion'
 import { Editing, useEditedFields } from './Editing'
 import { HistoryPanel } from './HistoryPanel'
-import { nameWithRole, namingOf } from './naming'
+import { hidesWords, nameWithRole, namingOf } from './naming'
 import { Objection, OutstandingItem } from './Outstanding'
 import type { Section } from './shownFields'
 import { SignatureNote } from './SignatureNote'
@@ -78,7 +78,7 @@ const longestSubtitle = 44
 /** Returns the words of a record's heading. Only a dossier has a subtitle, which is its procedure. */
 export function useRecordTitle({ collection, record }: Omit<RecordProps, 'schema' | 'readOnly'>) {
   const { t, label } = useWords(recordTexts)
-  if (record.secret === true) return { title: t('naming.restricted'), subtitle: '', applicant: '' }
+  if (hidesWords(record)) return { title: t('naming.restricted'), subtitle: '', applicant: '' }
   if (!receives(collection) || record.task === undefined)
     return { title: shortened(record.title, longestTitle) || label(collection.label), subtitle: '', applicant: '' }
   const naming = namingOf(record.task, t)
@@ -90,16 +90,20 @@ type HeadingProps = RecordProps & { actions?: ReactNode; sections: Section[]; or
 
 export function RecordHeading({ actions, sections, origin, children, ...props }: HeadingProps) {
   const { collection, record } = props
-  const { t, label } = useWords(todayTexts)
+  const { t, label } = useWords(todayTexts, recordTexts)
   const { title, subtitle, applicant } = useRecordTitle(props)
   const { task, due, deleted } = record
   const numbers = useNumbers(props).filter((number) => number !== title)
   const facts = dotted(record.commune, ...numbers, task?.hamlet, applicant)
   const urgent = task?.urgent === true && task.due?.done !== true
+  const unsigned = collection.copies !== null && record.values[collection.copies.signer] === null
   const marks = deleted === undefined && (
     <>
       {urgent && <Chip tone="urgent">{t('ai.urgent')}</Chip>}{' '}
-      {due && <Chip tone={due.late ? 'bad' : urgent || task?.due?.urgent ? 'wait' : 'plain'}>{label(due)}</Chip>}
+      {unsigned && <Chip tone="wait">{t('record.unsigned')}</Chip>}
+      {due && !unsigned && (
+        <Chip tone={due.late ? 'bad' : urgent || task?.due?.urgent ? 'wait' : 'plain'}>{label(due)}</Chip>
+      )}
     </>
   )
   const caption = (

@@ -57,7 +57,8 @@ function Saves({ schema, collection, record }: Props) {
             const { sentence, consequences } = sentenceOf({ schema, collection, t, language, earlier }, save)
             // The machine is worth naming only where the record was saved on several.
             const machine = saves.some(({ device }) => device !== save.device) && save.device_name
-            const details = dotted(save.officer, machine, ...consequences)
+            // What the program saves bears its keeper's name in place of an officer's.
+            const details = dotted(save.officer !== collection.kept_by && save.officer, machine, ...consequences)
             return (
               <Event key={save.id} at={save.corrected_ms ?? save.at_ms} uncertain={save.uncertain} details={details}>
                 {sentence}

@@ -3,6 +3,7 @@ import type { Rec, Task } from '../../base/api/types'
 import { dotted } from '../../base/format/text'
 import type { Translate } from '../../base/i18n'
 import { procedureText } from '../../base/i18n/procedures'
+import { scoreSteps } from '../../office/scores/stored'
 
 export type Named = Pick<Task, 'who' | 'about' | 'code' | 'secret' | 'subject' | 'unnamed' | 'short'>
 
@@ -29,6 +30,9 @@ export function namingOf(task: Named, t: Translate): Naming {
     applicant: who === '' || spelling(who) === spelling(name) ? '' : t('naming.applicant', { name: who }),
   }
 }
+
+/** Every officer has a score sheet, so the name of a step, its period and its officer give nothing away. */
+export const hidesWords = ({ secret, collection }: Rec) => secret === true && collection !== scoreSteps.register
 
 export const nameWithRole = ({ name, role }: Naming) => `${name} ${role}`.trim()
 

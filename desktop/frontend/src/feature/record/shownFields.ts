@@ -4,6 +4,7 @@ import type { Collection, CollectionProps, Field, Rec } from '../../base/api/typ
 import { openDraft } from '../../base/schema/draft'
 import { findField, isEmpty, layout, worthAsking } from '../../base/schema/fields'
 import { fields as known, receives } from '../../office/reception/state'
+import { originField } from './OriginInput'
 import type { FormState } from './useRecordForm'
 
 /** A section of a record's page or form. */
@@ -23,6 +24,7 @@ export function isEditable(collection: Collection, record: Rec | null, { name, r
     findField(collection, name) !== undefined &&
     (retired !== true || !isEmpty(record?.values[name])) &&
     name !== collection.first_due &&
+    !(record === null && collection.id === 'damages' && name === 'Dot') && // The relief sheets name the disaster.
     (record === null || name !== collection.status) &&
     !(receives(collection) && name === known.what)
   )
@@ -66,6 +68,12 @@ export function useShownFields({ schema, collection, record, form, named, sectio
     label,
     fields: fields.filter((field) => (open ? !rare.includes(field) : isNeeded(field))),
   }))
+  const origin = record === null && sections === undefined ? originField(collection) : undefined
+  if (origin !== undefined) {
+    for (const section of shown) section.fields = section.fields.filter((field) => field !== origin)
+    shown[0] ??= { label: null, fields: [] }
+    shown[0].fields.unshift(origin)
+  }
   return { sections: shown, rare, showRare: () => setWhole(true) }
 }
 

@@ -2,6 +2,7 @@ import type { recordTexts } from './texts'
 
 export default {
   record: {
+    unsigned: 'Awaiting signature',
     approve: 'Approve',
     sendBack: 'Send back',
     dayKind: { label: 'Kind of day', off: 'Day off', worked: 'Make-up working day' },

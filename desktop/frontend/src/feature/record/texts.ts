@@ -2,6 +2,7 @@ import { defineTexts } from '../../base/i18n/catalogue'
 
 export const recordTexts = defineTexts({
   record: {
+    unsigned: 'Chờ ký',
     approve: 'Duyệt',
     sendBack: 'Trả lại',
     dayKind: { label: 'Loại ngày', off: 'Ngày nghỉ', worked: 'Ngày làm bù' },

@@ -1,11 +1,13 @@
 // A citizen asks to see, correct or erase her data. The officer says which records are hers.
 import { Button } from '@mantine/core'
 import { useMutation, useQuery } from '@tanstack/react-query'
+import { asProblem } from '../../base/api/problem'
 import { useApi, useRights } from '../../base/api/queries'
 import { pick, useWords } from '../../base/i18n'
 import { Dialog } from '../../base/ui/Dialog'
 import { Form } from '../../base/ui/Form'
 import { Note } from '../../base/ui/Note'
+import { problemSentence } from '../../base/ui/ProblemNote'
 import { Loaded } from '../../base/ui/Page'
 import { Sheet } from '../../base/ui/Paper'
 import { Printable } from './Printable'
@@ -23,10 +25,16 @@ export function CitizenRequest(props: Props) {
     queryFn: () => api.personHoldings(props.collection, props.id),
     gcTime: 0,
   })
+  // Who may answer depends on what is found. The node then says whom to ask, and trying again wouldn't help.
+  const refusal = holdings.isError ? asProblem(holdings.error) : null
   return (
     <Dialog onClose={props.close} title={t('privacy.request')} size="xl">
       {holdings.isSuccess && <Unsearched found={holdings.data} />}
-      <Loaded query={holdings}>{({ records }) => <Answer {...props} candidates={records} />}</Loaded>
+      {refusal?.code === 'forbidden' ? (
+        <Note tone="plain" title={problemSentence(refusal, t)} />
+      ) : (
+        <Loaded query={holdings}>{({ records }) => <Answer {...props} candidates={records} />}</Loaded>
+      )}
     </Dialog>
   )
 }

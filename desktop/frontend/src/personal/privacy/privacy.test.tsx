@@ -1,6 +1,7 @@
 import { screen } from '@testing-library/react'
 import userEvent from '@testing-library/user-event'
 import { expect, it, vi } from 'vitest'
+import { Problem } from '../../base/api/problem'
 import { draw, fakeApi } from '../../testkit/render'
 import { CitizenRequest } from './CitizenRequest'
 import { ErasurePage } from './ErasurePage'
@@ -52,6 +53,15 @@ it('says what this machine could not search, and that only a leader sees added w
   })
   expect(await screen.findByText('Phiếu đã mã hóa')).toBeDefined()
   expect(screen.getByText(/Chỉ lãnh đạo xem được nội dung/)).toBeDefined()
+})
+
+it('says whom to ask, and offers no second try, when this officer may not answer', async () => {
+  const personHoldings = () => Promise.reject(new Problem('forbidden', 403, 'Hãy nhờ cán bộ khác.'))
+  await draw(<CitizenRequest collection="dossiers" id="1" name="Lò Thị Mẫu" close={vi.fn()} />, {
+    api: fakeApi({ personHoldings }),
+  })
+  await screen.findByText('Hãy nhờ cán bộ khác.')
+  expect(screen.queryByRole('button', { name: 'Thử lại' })).toBeNull()
 })
 
 it('shows an order as incomplete, and previews what it has missed', async () => {

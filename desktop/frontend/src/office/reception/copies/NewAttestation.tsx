@@ -8,6 +8,7 @@ import { inputId } from '../../../feature/fields/FieldInput'
 import { FormField } from '../../../feature/record/FormField'
 import { useRecordForm } from '../../../feature/record/useRecordForm'
 import { findField } from '../../../base/schema/fields'
+import { typedNumber } from '../../../base/schema/numbers'
 import { Form } from '../../../base/ui/Form'
 import { Card, Loaded } from '../../../base/ui/Page'
 import css from './copies.module.css'
@@ -53,7 +54,11 @@ export function NewAttestation({ onSaved, ...props }: Props) {
 function Entry({ schema, collection, fields, fees, onSaved }: Props & { fees: Values }) {
   const { officer } = useSession().session
   const usual = books[collection.id]?.setting ?? ''
-  const form = useRecordForm(schema, collection, null, onSaved, {
+  // The pack stores the fee as an integer. It is typed as money is, with its thousands apart.
+  const typedAs = collection.fields.map((field) =>
+    field.name === fields.fee ? { ...field, type: 'money' as const } : field,
+  )
+  const form = useRecordForm(schema, { ...collection, fields: typedAs }, null, onSaved, {
     initial: {
       [fields.officer]: officer.name,
       [fields.fee]: fees[usual] ?? null,
@@ -62,7 +67,8 @@ function Entry({ schema, collection, fields, fees, onSaved }: Props & { fees: Va
   })
   const type = (name: string, typed: string) => {
     form.type(name, typed)
-    if (name === kindField && typed !== '') form.type(fields.fee, String(fees[typed] ?? 0))
+    if (name === kindField && typed !== '')
+      form.type(fields.fee, typedNumber({ type: 'money' }, Number(fees[typed] ?? 0)))
   }
   const names = collection.asks ?? [fields.name, fields.paper, fields.fee]
   return (

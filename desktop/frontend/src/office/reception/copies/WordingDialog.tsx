@@ -7,7 +7,6 @@ import type { CollectionProps, Rec, Values } from '../../../base/api/types'
 import { useKeptDraft } from '../../../base/drafts/useKeptDraft'
 import { useWords } from '../../../base/i18n'
 import { FormDialog } from '../../../base/ui/Form'
-import { Note } from '../../../base/ui/Note'
 import { OnPaper } from '../../../base/ui/Paper'
 import { paths } from '../../../base/ui/router'
 import { shortNumber } from './count'
@@ -50,6 +49,7 @@ export function WordingDialog({ collection, record, close }: Props & { close: ()
   const wording = wordings?.[books[collection.id]?.setting ?? '']
   const filled = typeof wording === 'string' && office.data ? fillWording(wording, collection, record, office.data) : ''
   const text = typed ?? filled
+  const [editing, setEditing] = useState(false)
   return (
     <FormDialog
       title={title}
@@ -65,19 +65,30 @@ export function WordingDialog({ collection, record, close }: Props & { close: ()
       submitProps={{ 'data-autofocus': true }}
       cancelLabel={t('copies.wording.close')}
     >
-      <Textarea
-        label={t('copies.wording.text')}
-        description={t('copies.wording.hint')}
-        autosize
-        maxRows={16}
-        lang="vi"
-        value={text}
-        onChange={(event) => setTyping({ typed: event.currentTarget.value })}
-      />
-      {wordings !== undefined && (
-        <Note tone="plain" title={t('copies.wording.basis')}>
-          {String(wordings.CanCu ?? '')}
-        </Note>
+      {editing || typed !== null ? (
+        <Textarea
+          label={t('copies.wording.text')}
+          description={t('copies.wording.hint')}
+          autosize
+          autoFocus={editing}
+          maxRows={16}
+          lang="vi"
+          value={text}
+          onChange={(event) => setTyping({ typed: event.currentTarget.value })}
+        />
+      ) : (
+        <div className={css.preview}>
+          <Wording text={text} />
+          <Button variant="subtle" size="compact-sm" onClick={() => setEditing(true)}>
+            {t('copies.wording.edit')}
+          </Button>
+        </div>
+      )}
+      {wordings?.CanCu && (
+        <details>
+          <summary>{t('copies.wording.basis')}</summary>
+          {String(wordings.CanCu)}
+        </details>
       )}
       <OnPaper>
         <Wording text={text} />
