@@ -13,6 +13,7 @@ import (
 	"github.com/vungxa/vungxa/node/internal/base/fields"
 	"github.com/vungxa/vungxa/node/internal/base/lineage"
 	"github.com/vungxa/vungxa/node/internal/base/naturalkey"
+	"github.com/vungxa/vungxa/node/internal/base/subset"
 	"github.com/vungxa/vungxa/node/places"
 	"github.com/vungxa/vungxa/node/procedures"
 	"github.com/vungxa/vungxa/node/reception"
@@ -173,4 +174,9 @@ type settings struct {
 
 func (s settings) EachRecord(collection string, f func(crdt.RecordID, int64, map[string]any) error) error {
 	return s.records.EachRecord(collection, f)
+}
+
+// EachCandidate keeps the use of the index, where the records have one.
+func (s settings) EachCandidate(c *schema.Collection, among []subset.Subset, f subset.Visit) error {
+	return subset.Each(s.records, c, among, f)
 }
