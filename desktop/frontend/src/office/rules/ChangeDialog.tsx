@@ -1,10 +1,10 @@
 // An office changes a setting by a new dated record, and takes a change back by deleting that record.
-import { useState } from 'react'
+import { useMemo, useState } from 'react'
 import { useExistence, useRecord, useSearchPage, useWithheld } from '../../base/api/queries'
 import { useOfficeDay } from '../../base/api/settings'
-import type { CollectionProps, Field, Rec, Values } from '../../base/api/types'
+import type { Collection, CollectionProps, Field, Rec, Values } from '../../base/api/types'
 import { showDate } from '../../base/format/time'
-import { useWords } from '../../base/i18n'
+import { pick, useWords, type Language } from '../../base/i18n'
 import { Dialog } from '../../base/ui/Dialog'
 import { FieldRows, FormDialog } from '../../base/ui/Form'
 import { Note } from '../../base/ui/Note'
@@ -13,10 +13,12 @@ import { Loaded } from '../../base/ui/Page'
 import { FormField } from '../../feature/record/FormField'
 import { useRecordForm } from '../../feature/record/useRecordForm'
 import type { SettingValue } from './calls'
+import { CriteriaInput } from './CriteriaInput'
 import { withUnit } from './describe'
 import { useInForce, useUnchanged } from './inForce'
+import css from './setting.module.css'
 import { rulesTexts } from './texts'
-import { useValueWords } from './useValueWords'
+import { unitAtEnd, useValueWords } from './useValueWords'
 import { WordingExample } from './WordingExample'
 
 /** Without `of`, it is a setting for something that has no row yet. */
@@ -40,17 +42,21 @@ export function ChangeDialog(props: Props) {
 
 const dating = ['TuNgay', 'CanCu']
 
-function ChangeForm({
-  schema,
-  collection,
-  title,
-  of,
-  whole,
-  initial,
-  close,
-  ...given
-}: Props & { record: Rec | null }) {
-  const { t, label } = useWords(rulesTexts)
+/** Moves the unit that ends a number's label into its input. An amount in đồng is then typed as money is. */
+function withUnitsInInputs(collection: Collection, language: Language): Collection {
+  const fields = collection.fields.map((field): Field => {
+    const whole = pick(field.label, language)
+    const unit = field.type === 'integer' ? unitAtEnd.exec(whole)?.[1] : undefined
+    if (unit === undefined) return field
+    const label = { ...field.label, [language]: whole.replace(unitAtEnd, '') }
+    return unit === 'đồng' ? { ...field, label, type: 'money' } : { ...field, label, unit }
+  })
+  return { ...collection, fields }
+}
+
+function ChangeForm({ schema, title, of, whole, initial, close, ...given }: Props & { record: Rec | null }) {
+  const { t, label, language } = useWords(rulesTexts)
+  const collection = useMemo(() => withUnitsInInputs(given.collection, language), [given.collection, language])
   const notice = useNotice()
   const [record] = useState(given.record)
   const today = useOfficeDay()
@@ -69,9 +75,15 @@ function ChangeForm({
     if (of === undefined || name === of.field) return true
     return isSingle ? record === null && required : whole && type !== 'multiline'
   }
+  const criteria = schema.code_lists['TieuChiChung']
+  const isCriteria = ({ name }: Field) => name === 'DiemChung' && criteria !== undefined
   const input = (field: Field) => (
     <div key={field.name} ref={field.name === of?.field ? markForFocus : undefined}>
-      <FormField schema={schema} collection={collection} field={withUnit(field, t)} form={form} />
+      {isCriteria(field) && criteria !== undefined ? (
+        <CriteriaInput field={field} criteria={criteria} form={form} />
+      ) : (
+        <FormField schema={schema} collection={collection} field={withUnit(field, t)} form={form} />
+      )}
     </div>
   )
   const asked = collection.fields.filter((field) => !dating.includes(field.name) && isAsked(field))
@@ -81,17 +93,32 @@ function ChangeForm({
     <FormDialog
       {...form.props}
       title={whole && !isLong ? label(collection.label) : title}
-      size={isLong ? 'xl' : 'lg'}
+      size={of?.slip !== undefined || asked.some(isCriteria) ? 1040 : isLong ? 'xl' : 'lg'}
       onClose={close}
       onSubmit={record !== null && !form.props.draft.changed ? close : form.props.onSubmit}
     >
       {isLong ? (
         <>
-          <FieldRows>{dated.map(input)}</FieldRows>
-          {asked.map(input)}
+          <div className={css.longLabels}>
+            <FieldRows>{dated.map(input)}</FieldRows>
+          </div>
+          <div className={css.beside}>
+            {asked.map(input)}
+            {of?.slip !== undefined && (
+              <figure className={css.example}>
+                <figcaption>{t('inForce.slipInForce')}</figcaption>
+                <iframe title={t('inForce.slipInForce')} sandbox="" srcDoc={of.slip} />
+              </figure>
+            )}
+          </div>
         </>
       ) : (
-        <FieldRows>{[...asked, ...dated].map(input)}</FieldRows>
+        <>
+          {asked.filter(isCriteria).map(input)}
+          <div className={css.longLabels}>
+            <FieldRows>{[...asked.filter((field) => !isCriteria(field)), ...dated].map(input)}</FieldRows>
+          </div>
+        </>
       )}
       {collection.id === 'attestation_wordings' && of !== undefined && (
         <WordingExample schema={schema} field={of.field} wording={form.typed(of.field)} />

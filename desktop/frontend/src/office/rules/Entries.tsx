@@ -3,7 +3,7 @@ import { Button } from '@mantine/core'
 import { useQuery } from '@tanstack/react-query'
 import { useApi, useSearchPage } from '../../base/api/queries'
 import { useOfficeDay } from '../../base/api/settings'
-import type { CollectionProps, Rec, Values } from '../../base/api/types'
+import type { CollectionProps, Field, Rec, Values } from '../../base/api/types'
 import { showCount } from '../../base/format/number'
 import { dotted } from '../../base/format/text'
 import { showDate } from '../../base/format/time'
@@ -35,6 +35,9 @@ type Entry = Pick<SettingValue, 'by' | 'from' | 'until'> & {
 /** The register's own list has the others, with its search. */
 const mostShown = 50
 
+/** A column of texts up to this length keeps each on one line. The last column takes the room that is left. */
+const longestName = 24
+
 const explained = ['own_procedures', 'code_items', 'office_days', 'import_words', 'portal_words'] as const
 
 export function Entries(pack: CollectionProps) {
@@ -57,13 +60,17 @@ export function Entries(pack: CollectionProps) {
   }
   const dated = (entry: Entry) => (shown.one_day ? { ...entry, from: '', until: '' } : entry)
   // Only the office enters the other registers, so they have their own columns in place of who set each entry.
+  const textOf = (field: Field, { values }: Entry) => valueText(schema, field, values[field.name], language, t)
+  const hasNames = (field: Field) => entries?.every((entry) => (textOf(field, entry) ?? '').length <= longestName)
   const ownColumns = [...new Set([collection.title, ...collection.columns])]
     .flatMap((name) => findField(collection, name) ?? [])
     .slice(0, 4)
-    .map((field): Column<Entry> => ({
+    .map((field, at, all): Column<Entry> => ({
       id: field.name,
       header: label(field.label),
-      value: ({ values }) => valueText(schema, field, values[field.name], language, t),
+      value: (entry) => textOf(field, entry),
+      ...(field.type === 'list' && { cell: (entry: Entry) => <Names text={textOf(field, entry) ?? ''} /> }),
+      ...(at < all.length - 1 && hasNames(field) === true && { width: 'fit' }),
     }))
   const ruledColumns: Column<Entry>[] = [
     {
@@ -128,6 +135,15 @@ export function Entries(pack: CollectionProps) {
         )}
       </div>
     </>
+  )
+}
+
+/** A list breaks between its items before it breaks inside one. */
+function Names({ text }: { text: string }) {
+  return (
+    <span className={css.names}>
+      {text.split(/(?<=;) /).flatMap((name, at) => [<span key={at}>{name}</span>, ' '])}
+    </span>
   )
 }
 

@@ -88,11 +88,44 @@ it("keeps the province's other fees when the office changes one", async () => {
   const create = vi.fn<FakeApi['create']>(() => Promise.resolve(boat()))
   await open(fees, { create })
   await userEvent.click(await screen.findByRole('button', { name: 'Đổi: Trang sau' }))
-  await userEvent.clear(await screen.findByLabelText('Trang sau (đồng)'))
+  await screen.findByDisplayValue('3.000')
+  await userEvent.clear(screen.getByRole('textbox', { name: 'Trang sau' }))
   await userEvent.keyboard('2000')
   await userEvent.type(screen.getByRole('textbox', { name: 'Căn cứ' }), 'QĐ 5{Enter}')
   await screen.findByText('Đã lưu.')
   expect(create.mock.calls[0]?.[1]).toEqual({ TuNgay: '2026-11-23', TrangDau: 3000, TrangSau: 2000, CanCu: 'QĐ 5' })
+})
+
+it.each([
+  ['all days have eight hours', [], '7 ngày làm việc'],
+  ['Saturday is shorter', [{ weekdays: [6], spans: [{ from: '7:30', to: '11:30' }] }], '56 giờ làm việc'],
+])('shows a term in days only where that is exact: %s', async (_, more, want) => {
+  const spans = [
+    { from: '7:30', to: '11:30' },
+    { from: '13:00', to: '17:00' },
+  ]
+  const weeks = [{ since: '', hours: [{ weekdays: [1, 2, 3, 4, 5], spans }, ...more] }]
+  const calendar = vi.fn<FakeApi['calendar']>((year) => Promise.resolve({ year, known: true, days: [], weeks }))
+  const values = [value('GioXong', 56), value('BaoTruong', 12)]
+  await open(terms, { calendar, inForce: answering({ register: 'terms', whole: false, values, coming: [] }) })
+  await waitFor(() => expect(calendar).toHaveResolved())
+  expect(await screen.findByText(want)).toBeDefined()
+  expect(screen.getByText('quá hạn 12 giờ làm việc')).toBeDefined()
+})
+
+it("asks for each criterion's points by its name, and stores them as one text", async () => {
+  const create = vi.fn<FakeApi['create']>(() => Promise.resolve(boat()))
+  const rules = register('score_rules', [field('DiemChung', 'text', 'Điểm tối đa')])
+  const items = ['Kỷ luật', 'Năng lực'].map((name) => ({ code: name, label: both(name) }))
+  const code_lists = { TieuChiChung: { label: both('Tiêu chí'), open: false, items } }
+  const pack = { ...schema, collections: [rules], code_lists } as unknown as typeof schema
+  const inForce = answering({ register: rules.id, whole: true, values: [value('DiemChung', '5 2.5')], coming: [] })
+  await draw(<SettingPage schema={pack} collection={rules} />, { api: fakeApi({ inForce, create }) })
+  await userEvent.click(await screen.findByRole('button', { name: 'Đổi: Điểm tối đa' }))
+  await screen.findByDisplayValue('2,5')
+  await userEvent.clear(screen.getByRole('textbox', { name: 'Kỷ luật' }))
+  await userEvent.keyboard('4,5')
+  expect(await saveWithBasis(create)).toMatchObject({ DiemChung: '4.5 2.5' })
 })
 
 it('changes only the one term of its row', async () => {

@@ -140,6 +140,7 @@ export default {
     registerOf: 'Open the register ({{n}} entries)',
     sent: 'Rules that were sent',
     example: 'Example',
+    slipInForce: 'An example of the template in force',
     showSlip: 'See an example',
     noSlip: 'This machine can’t print this template',
     section: { finish: 'Time to finish', accept: 'Time to accept', remind: 'Reminders' },
@@ -148,6 +149,11 @@ export default {
       SapDenHan: 'Remind the holder',
       BaoTruong: 'Tell the head of department',
       BaoChuTich: 'Tell the chairman',
+    },
+    inDays: {
+      hours: '{{n}} working {{n, plural(one: day; other: days)}}',
+      before: '{{n}} working {{n, plural(one: day; other: days)}} before',
+      after: '{{n}} working {{n, plural(one: day; other: days)}} overdue',
     },
     amount: {
       hours: '{{n}} working {{n, plural(one: hour; other: hours)}}',

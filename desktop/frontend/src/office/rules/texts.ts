@@ -106,6 +106,7 @@ export const rulesTexts = defineTexts({
     registerOf: 'Mở cả sổ ({{n}} mục)',
     sent: 'Các quy định đã gửi',
     example: 'Ví dụ',
+    slipInForce: 'Ví dụ theo mẫu đang áp dụng',
     showSlip: 'Xem bản ví dụ',
     noSlip: 'Máy này không in được mẫu này',
     section: { finish: 'Thời hạn giải quyết', accept: 'Thời hạn nhận việc', remind: 'Nhắc việc' },
@@ -114,6 +115,11 @@ export const rulesTexts = defineTexts({
       SapDenHan: 'Nhắc người giữ việc',
       BaoTruong: 'Báo trưởng bộ phận',
       BaoChuTich: 'Báo chủ tịch',
+    },
+    inDays: {
+      hours: '{{n}} ngày làm việc',
+      before: 'trước hạn {{n}} ngày làm việc',
+      after: 'quá hạn {{n}} ngày làm việc',
     },
     amount: {
       hours: '{{n}} giờ làm việc',

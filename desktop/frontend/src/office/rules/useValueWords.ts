@@ -1,4 +1,5 @@
 // A setting's value in words: what it is called, the value with its unit, and who set it.
+import { useThisYear } from '../../base/api/settings'
 import type { CollectionProps, Field } from '../../base/api/types'
 import { showDecimal } from '../../base/format/number'
 import { dotted } from '../../base/format/text'
@@ -9,8 +10,10 @@ import { useAtCentre } from '../../feature/network/level'
 import { valueText } from '../../feature/fields/FieldValue'
 import { fieldsTexts } from '../../feature/fields/texts'
 import { overviewTexts } from '../overview/texts'
+import { useCalendar } from '../reception/calendar/useCalendar'
 import type { SettingValue } from './calls'
 import { rulesTexts } from './texts'
+import { wholeDays } from './workingDay'
 
 /** The fields whose label doesn't end with their unit. */
 const amounts = new Map(
@@ -31,11 +34,14 @@ const amounts = new Map(
 
 export const reminders = ['SapDenHan', 'BaoTruong', 'BaoChuTich'] as const
 
-const unitAtEnd = /\s*\(([^()]+)\)$/
+export const unitAtEnd = /\s*\(([^()]+)\)$/
 
 export function useValueWords({ schema, collection }: CollectionProps) {
   const { t, label, language } = useWords(fieldsTexts, overviewTexts, rulesTexts)
   const who = useWho()
+  const year = useThisYear()
+  // A server has no weeks, because each office may have its own. It shows hours.
+  const weeks = useCalendar(collection.id === 'terms' ? year : 0).data?.weeks ?? []
   const plain = (field: Field | undefined, value: SettingValue['value'] | undefined) =>
     field === undefined ? null : valueText(schema, field, value, language, t)
   const labelOf = (name: string) => {
@@ -67,6 +73,9 @@ export function useValueWords({ schema, collection }: CollectionProps) {
     const n = showDecimal(of.value, language)
     const amount = amounts.get(of.field)
     if (amount === 'hours' && of.value === 0 && of.field !== 'GioKhan') return t('inForce.noTerm')
+    const days = wholeDays(of.value, weeks)
+    if (days !== null && (amount === 'hours' || amount === 'before' || amount === 'after'))
+      return t(`inForce.inDays.${amount}`, { n: days })
     if (amount !== undefined) return t(`inForce.amount.${amount}`, { n })
     if (of.unit !== undefined) return t(`figures.unit.${of.unit}`, { n })
     return unit === '%' ? `${n}%` : `${n} ${unit ?? ''}`.trim()

@@ -1,0 +1,39 @@
+// The maximum points of the general criteria. They are stored as one text, with a space between the numbers.
+import { Input, TextInput } from '@mantine/core'
+import type { CodeList, Field } from '../../base/api/types'
+import { useWords } from '../../base/i18n'
+import { inputId } from '../../feature/fields/FieldInput'
+import type { FormState } from '../../feature/record/useRecordForm'
+import css from './setting.module.css'
+
+export function CriteriaInput({ field, criteria, form }: { field: Field; criteria: CodeList; form: FormState }) {
+  const { label, language } = useWords()
+  const points = form.typed(field.name).split(' ')
+  const type = (at: number, typed: string) => {
+    const own = typed.replace(/\s/g, '').replace(',', '.')
+    form.type(field.name, criteria.items.map((_, i) => (i === at ? own : (points[i] ?? ''))).join(' '))
+  }
+  return (
+    <Input.Wrapper
+      role="group"
+      aria-label={label(field.label)}
+      labelElement="div"
+      label={label(field.label)}
+      description={field.hint && label(field.hint)}
+      error={form.errors[field.name]}
+    >
+      <div className={css.criteria}>
+        {criteria.items.map((item, at) => (
+          <TextInput
+            key={item.code}
+            id={inputId(at === 0 ? field.name : `${field.name}-${at}`)}
+            label={label(item.label)}
+            inputMode="decimal"
+            value={(points[at] ?? '').replace('.', language === 'vi' ? ',' : '.')}
+            onChange={(event) => type(at, event.currentTarget.value)}
+          />
+        ))}
+      </div>
+    </Input.Wrapper>
+  )
+}
