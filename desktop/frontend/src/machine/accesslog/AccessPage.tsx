@@ -91,7 +91,7 @@ function useAboutColumn(mayRead: boolean): Column<AccessLine> {
     cell: ({ about, collection, record, restricted }) => (
       <>
         {mayRead && collection !== undefined && record !== undefined ? (
-          <Link to={paths.record(collection, record)}>{`${label(about)} #${record.slice(-6)}`}</Link>
+          <Link to={paths.record(collection, record)}>{label(about)}</Link>
         ) : (
           label(about)
         )}{' '}

@@ -32,6 +32,7 @@ import { protectionCalls } from '../protection/calls'
 import { type NameCollision, type OfficerFields, type OfficerReview, type SignInCode, officersCalls } from './calls'
 import { batchTexts } from '../../office/batch/texts'
 import { officersTexts } from './texts'
+import { useRoles } from './useRoles'
 
 type Open = {
   what: 'form' | 'leave' | 'work' | 'code' | 'collision' | 'review'
@@ -123,13 +124,14 @@ type OfficersProps = {
 }
 
 function Officers({ schema, officers, error, open }: OfficersProps) {
-  const { t, label } = useWords(officersTexts)
+  const { t } = useWords(officersTexts)
+  const allRoles = useRoles(schema)
   const collisions = useSetting(officersCalls, 'nameCollisions').data
   const collisionOf = (id: string) => collisions?.find((one) => one.id === id)
   const reviews = useSetting(officersCalls, 'officerReviews').data
   const reviewOf = (id: string) => reviews?.find((one) => one.officer === id)
   const roles = (officer: OfficeOfficer) =>
-    schema.roles.filter(({ id }) => officer.roles.includes(id)).map((role) => label(role.label))
+    allRoles.filter(({ id }) => officer.roles.includes(id)).map(({ name }) => name)
   const columns: Column<OfficeOfficer>[] = [
     {
       id: 'name',
@@ -245,7 +247,8 @@ type FormProps = {
 }
 
 function OfficerForm({ schema, officer, others, onDone, onAdded }: FormProps) {
-  const { t, label } = useWords(officersTexts)
+  const { t } = useWords(officersTexts)
+  const allRoles = useRoles(schema)
   const api = useApi(officersCalls)
   const once = useSendOnce()
   const client = useQueryClient()
@@ -295,8 +298,8 @@ function OfficerForm({ schema, officer, others, onDone, onAdded }: FormProps) {
         onChange={setRoles}
         error={tried && roles.length === 0 ? t('officers.needRole') : undefined}
       >
-        {schema.roles.map((role) => (
-          <Checkbox key={role.id} value={role.id} label={label(role.label)} description={label(role.hint)} mt={6} />
+        {allRoles.map((role) => (
+          <Checkbox key={role.id} value={role.id} label={role.name} description={role.hint} mt={6} />
         ))}
       </Checkbox.Group>
       <OfficerLimits {...{ schema, officer, roles, fields, setFields, limits, setLimits, atProvince }} />

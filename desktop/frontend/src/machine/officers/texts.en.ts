@@ -34,6 +34,8 @@ export default {
     next: 'Separated. Give each a code or a slip, hand over the former account’s work, and sync the machines.',
   },
   officers: {
+    centreRole: 'Administrator of the centre',
+    centreRoleHint: 'Takes in the provinces’ data and manages the node',
     add: 'Add an officer',
     change: 'Edit {{name}}',
     name: 'Name',

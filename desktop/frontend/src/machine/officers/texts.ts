@@ -5,6 +5,8 @@ export const officersTexts = defineTexts({
   officerReview: { waits: '{{id}} · chờ xem lại' },
   collision: { title: 'Trùng tên đăng nhập', separate: 'Tách', retired: '{{id}} · tài khoản cũ, đã tách' },
   officers: {
+    centreRole: 'Quản trị trung ương',
+    centreRoleHint: 'Nhận dữ liệu của các tỉnh và quản lý máy chủ',
     add: 'Thêm cán bộ',
     change: 'Sửa {{name}}',
     name: 'Họ tên',

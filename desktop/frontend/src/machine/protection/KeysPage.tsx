@@ -108,16 +108,21 @@ export function KeysPage() {
 function Unprotected({ demo, onProtect }: { demo: boolean; onProtect: () => void }) {
   const { t, label } = useWords(protectionTexts)
   const node = useNode().data
+  const atServer = node?.role === 'province'
   return (
     <Card title={t('protect.unprotected')}>
       {node !== undefined && <p>{label(node.protection.says)}</p>}
       <p>{t(demo ? 'protect.demoHow' : 'protect.what')}</p>
       {!demo && (
         <>
-          <p>{t(node?.role === 'province' ? 'protect.atServer' : 'protect.withoutScreen')}</p>
           <div>
             <Button onClick={onProtect}>{t('protect.protect')}</Button>
           </div>
+          <details>
+            <summary>{t('protect.unattended')}</summary>
+            <p>{t(atServer ? 'protect.atServer' : 'protect.withoutScreen')}</p>
+            <pre>{atServer ? 'vungxa protect' : 'vungxa protect --tpm\nvungxa protect --key-drive …'}</pre>
+          </details>
         </>
       )}
     </Card>

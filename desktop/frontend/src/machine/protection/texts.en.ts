@@ -31,10 +31,9 @@ export default {
     demoMark: 'Demo: no real data',
     demoHow: 'This is the demo. For real work, set up a new office, which is protected from the start.',
     what: 'Once it is protected, the machine needs an officer’s password after each start. You need a printer or a pen for the recovery sheet. Protection can’t be switched off again.',
-    atServer:
-      'For a server that starts without a person, stop it and run vungxa protect, which also makes a key for systemd.',
-    withoutScreen:
-      'A machine without a screen can’t unlock itself. There, run vungxa protect with --tpm or --key-drive.',
+    unattended: 'Must the machine start without a person?',
+    atServer: 'Stop the program and run this command, which also makes a key for systemd.',
+    withoutScreen: 'A machine without a screen can’t unlock itself. There, run one of these commands.',
     protect: 'Protect this machine',
     yourPassword: 'Your password',
     pause:

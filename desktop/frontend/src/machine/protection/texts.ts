@@ -17,10 +17,9 @@ export const protectionTexts = defineTexts({
   protect: {
     demoHow: 'Đây là bản dùng thử. Để làm việc thật, hãy lập một văn phòng mới: văn phòng đó được bảo vệ ngay từ đầu.',
     what: 'Sau khi bật bảo vệ, mỗi lần bật máy phải có mật khẩu của một cán bộ mới mở được dữ liệu. Bạn cần máy in hoặc giấy bút để ghi tờ khôi phục. Đã bật thì không tắt được.',
-    atServer:
-      'Muốn máy chủ tự khởi động mà không cần người mở khóa, hãy dừng chương trình rồi chạy lệnh vungxa protect. Lệnh này tạo cả khóa cho systemd.',
-    withoutScreen:
-      'Máy không có màn hình sẽ không tự mở được: ở đó, hãy dùng lệnh vungxa protect với --tpm hoặc --key-drive.',
+    unattended: 'Máy cần tự khởi động, không có người mở khóa?',
+    atServer: 'Hãy dừng chương trình rồi chạy lệnh sau. Lệnh này tạo cả khóa cho systemd.',
+    withoutScreen: 'Máy không có màn hình sẽ không tự mở được: ở đó, hãy dùng một trong hai lệnh sau.',
     yourPassword: 'Mật khẩu của bạn',
     pause:
       'Máy sẽ mã hóa lại toàn bộ dữ liệu, và mọi người phải chờ tới khi xong. Mất điện giữa chừng không làm mất gì. Có thể bạn sẽ phải đăng nhập lại.',

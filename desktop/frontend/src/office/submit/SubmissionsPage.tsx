@@ -132,9 +132,10 @@ function UnderWay({ overview: { counts, open, waiting } }: { overview: SubmitOve
 function Assumptions({ adapter }: { adapter: Adapters[number] }) {
   const { t, label } = useWords(submitTexts)
   const columns: Column<Adapters[number]['assumes'][number]>[] = [
-    { id: 'assumes', header: t('submit.column.assumes'), value: ({ says }) => label(says) },
+    { id: 'assumes', header: t('submit.column.assumes'), cell: ({ says }) => <Assumption text={label(says)} /> },
     {
       id: 'source',
+      width: '25%',
       header: t('submit.column.source'),
       cell: ({ confidence }) => <SourceMark source={null} confidence={confidence} />,
       detail: ({ source }) => source,
@@ -160,5 +161,16 @@ function Assumptions({ adapter }: { adapter: Adapters[number] }) {
         <Table label={label(adapter.title)} columns={columns} rows={adapter.assumes} rowKey={({ says }) => says.vi} />
       </Dialog>
     </Card>
+  )
+}
+
+/** The other system's names, such as MaHoSo and error_code. */
+const identifier = /\b([A-Za-z]*[a-z][A-Z_]\w+)\b/
+
+function Assumption({ text }: { text: string }) {
+  return (
+    <span className={css.assumption}>
+      {text.split(identifier).map((part, index) => (index % 2 === 0 ? part : <code key={index}>{part}</code>))}
+    </span>
   )
 }

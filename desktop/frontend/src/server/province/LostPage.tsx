@@ -66,28 +66,26 @@ export function LostPage() {
     {
       id: 'cut',
       header: t('asks.standing'),
-      cell: (machine) => (
-        <>
-          {machine.cut !== null && <WhoHeard cut={machine.cut} />}
-          {(machine.cut === null || !atCentre) && (
-            <div>
-              <Button
-                variant="default"
-                onClick={() => setLost(machine)}
-                aria-label={`${open} ${machineName(machine, t)}`}
-              >
-                {open}
-              </Button>
-            </div>
-          )}
-        </>
-      ),
+      cell: ({ cut }) => cut !== null && <WhoHeard cut={cut} />,
     },
     {
-      id: 'report',
+      id: 'steps',
       header: '',
       kind: 'actions',
-      cell: (machine) => machine.cut !== null && <LostReportButton machine={machine} />,
+      cell: (machine) => (
+        <div className={css.steps}>
+          {machine.cut !== null && <LostReportButton machine={machine} />}
+          {(machine.cut === null || !atCentre) && (
+            <Button
+              variant="default"
+              onClick={() => setLost(machine)}
+              aria-label={`${open} ${machineName(machine, t)}`}
+            >
+              {open}
+            </Button>
+          )}
+        </div>
+      ),
     },
   ]
   return (
@@ -108,7 +106,7 @@ export function LostPage() {
       )}
       <Table
         label={t('settings.lost')}
-        columns={columns}
+        columns={columns.filter(({ id }) => id !== 'cut' || all.some(({ cut }) => cut !== null))}
         rows={machines.data && found}
         error={machines.error}
         empty={t(all.length === 0 ? 'lost.none' : 'lost.nothing')}

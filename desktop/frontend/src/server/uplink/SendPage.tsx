@@ -16,6 +16,7 @@ import { type CentreList, uplinkCalls } from './calls'
 import { provinceJoinCalls } from '../../joining/provincejoin/calls'
 import { asksTexts } from '../../office/asks/texts'
 import { uplinkTexts } from './texts'
+import uplinkCss from './uplink.module.css'
 
 const lookMs = 3_000
 
@@ -88,7 +89,7 @@ function Records({ list, renew }: { list: CentreList; renew: () => Promise<unkno
         />
       ),
     },
-    { id: 'text', header: t('asks.text'), value: ({ text }) => text.replaceAll('\n', ' · ') },
+    { id: 'text', header: t('asks.text'), cell: ({ text }) => <Fields text={text} /> },
   ]
   return (
     <Card title={t('centre.waiting')}>
@@ -133,5 +134,22 @@ function Records({ list, renew }: { list: CentreList; renew: () => Promise<unkno
         </>
       )}
     </Card>
+  )
+}
+
+/** The node gives a line for each field: its label, a colon and its value. */
+function Fields({ text }: { text: string }) {
+  return (
+    <div className={uplinkCss.fields}>
+      {text.split('\n').map((line, index) => {
+        const end = line.indexOf(': ') + 1
+        return (
+          <span key={index}>
+            <small>{line.slice(0, end)}</small>
+            {line.slice(end)}{' '}
+          </span>
+        )
+      })}
+    </div>
   )
 }
