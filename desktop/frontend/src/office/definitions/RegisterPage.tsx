@@ -9,6 +9,7 @@ import { useWords } from '../../base/i18n'
 import { useRoadmap } from '../../server/roadmap/queries'
 import { Chip } from '../../base/ui/Chip'
 import { FormDialog } from '../../base/ui/Form'
+import { MoreMenu } from '../../base/ui/MoreMenu'
 import { Note } from '../../base/ui/Note'
 import { Page } from '../../base/ui/Page'
 import { Table, type Column } from '../../base/ui/Table'
@@ -32,11 +33,18 @@ export function RegisterPage({ id }: { id: string }) {
   const [withdrawing, setWithdrawing] = useState(false)
   const detail = query.data
   const sent = detail?.sent ?? undefined
-  const offer = (one: Action) => (
-    <Button variant="default" onClick={() => setAction(one)}>
-      {t(`definitions.action.${one}`)}
-    </Button>
-  )
+  const offer = (one: Action) => ({
+    label: t(`definitions.action.${one}`),
+    run: () => setAction(one),
+    ...((one === 'retire' || one === 'discard') && { destroys: true as const }),
+  })
+  const isOwn = sent !== undefined && id.startsWith('tinh_')
+  const more = [
+    sent !== undefined && { label: t('definitions.open'), run: () => navigate(paths.list(id)) },
+    isOwn && sent.restricted !== true && { label: t('communeLists.withdraw.title'), run: () => setWithdrawing(true) },
+    isOwn && offer(sent.retired === true ? 'reopen' : 'retire'),
+    detail?.changed === true && offer('discard'),
+  ].filter((one) => one !== false)
   return (
     <Page
       title={(sent ?? detail?.draft)?.label ?? t('definitions.register')}
@@ -46,22 +54,15 @@ export function RegisterPage({ id }: { id: string }) {
       actions={
         detail !== undefined && (
           <>
-            {sent !== undefined && (
-              <Button variant="default" onClick={() => navigate(paths.list(id))}>
-                {t('definitions.open')}
-              </Button>
-            )}
-            {sent !== undefined && id.startsWith('tinh_') && sent.retired !== true && (
+            {isOwn && sent.retired !== true && (
               <DistributeButton kind="rows" distribute={(list) => api.handOutRows(id, list)} />
             )}
-            {sent !== undefined && id.startsWith('tinh_') && sent.restricted !== true && (
-              <Button variant="default" onClick={() => setWithdrawing(true)}>
-                {t('communeLists.withdraw.title')}
+            {!detail.changed && detail.communes.some((row) => row.sent < detail.version) && (
+              <Button variant="default" onClick={() => setAction('sendAll')}>
+                {t('definitions.action.sendAll')}
               </Button>
             )}
-            {sent !== undefined && id.startsWith('tinh_') && offer(sent.retired === true ? 'reopen' : 'retire')}
-            {!detail.changed && detail.communes.some((row) => row.sent < detail.version) && offer('sendAll')}
-            {detail.changed && offer('discard')}
+            <MoreMenu actions={more} />
             <Button onClick={() => navigate(definitionsPaths.editRegister(id))}>{t('definitions.edit')}</Button>
           </>
         )

@@ -57,7 +57,8 @@ test('retiring a register asks first', async () => {
     retireDefinition: vi.fn(() => Promise.resolve(detail)),
   })
   await draw(<RegisterPage id="tinh_sat_lo" />, { api })
-  await userEvent.click(await screen.findByRole('button', { name: 'Ngừng dùng' }))
+  await userEvent.click(await screen.findByRole('button', { name: 'Việc khác' }))
+  await userEvent.click(await screen.findByRole('menuitem', { name: 'Ngừng dùng' }))
   expect(api.retireDefinition).not.toHaveBeenCalled()
   await userEvent.click(within(await screen.findByRole('dialog')).getByRole('button', { name: 'Ngừng dùng' }))
   await waitFor(() => expect(api.retireDefinition).toHaveBeenCalledWith('tinh_sat_lo', true))
