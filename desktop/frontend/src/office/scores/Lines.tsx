@@ -45,6 +45,16 @@ export function lineName(
   return record === undefined ? t('scores.hidden') : (subject ?? `${label(kind)} ${title ?? ''}`.trim())
 }
 
+/** A task's title is its number, which may have a space, and then the beginning of its subject. */
+export function numberOf({
+  collection,
+  title = '',
+  subject = '',
+}: Pick<ScoreLine, 'collection' | 'title' | 'subject'>) {
+  if (collection !== 'tasks') return title
+  return title.slice(0, Math.max(0, title.indexOf(` ${subject.slice(0, 20)}`)))
+}
+
 export const ownHandovers = (sheet: ScoreSheet) =>
   sheet.lines.filter((line) => line.handovers?.some(({ own }) => own)).length
 
@@ -113,9 +123,7 @@ export function Lines({ label, sheet, lines, onStep }: LinesProps) {
       id: 'work',
       header: t('scores.work'),
       value: (line) => lineName(line, words),
-      // A task's title is its number and then its subject.
-      detail: ({ subject, kind, title, collection }) =>
-        subject && kind && dotted(words.label(kind), collection === 'tasks' ? title?.split(' ')[0] : title),
+      detail: (line) => line.subject && line.kind && dotted(words.label(line.kind), numberOf(line)),
     },
     {
       id: 'day',

@@ -1,8 +1,7 @@
-// Beside the findings: the choice of a hamlet, and the sheets for the hamlets' heads.
+// With the findings: the choice of a hamlet, and the sheets for the hamlets' heads.
 import { NativeSelect } from '@mantine/core'
 import { useState } from 'react'
 import type { Schema } from '../../base/api/types'
-import { Tabs } from '../../base/ui/Tabs'
 import { showDate } from '../../base/format/time'
 import { byHamlet } from '../../office/hamlets/byHamlet'
 import { HamletSheets } from '../../office/hamlets/HamletSheets'
@@ -33,17 +32,15 @@ export function HamletChoice({ schema, rows, chosen, choose }: ChoiceProps) {
       ({ code, name, rows: own }) => [code, { name: name || t('benefits.noHamlet'), count: countOf(own) }] as const,
     ),
   ])
+  const codes = [...choices.keys()]
   return (
-    <Card flush title={t('benefits.byHamlet')} aside={t('benefits.tasks')}>
-      <Tabs
-        name={t('benefits.byHamlet')}
-        options={[...choices.keys()]}
-        chosen={chosen}
-        words={(code) => choices.get(code)?.name ?? ''}
-        count={(code) => choices.get(code)?.count}
-        choose={choose}
-      />
-    </Card>
+    <NativeSelect
+      className={css.hamlets}
+      aria-label={t('benefits.byHamlet')}
+      data={[...choices.values()].map(({ name, count }, at) => ({ value: String(at), label: `${name} (${count})` }))}
+      value={codes.indexOf(chosen)}
+      onChange={(event) => choose(codes[Number(event.currentTarget.value)] ?? null)}
+    />
   )
 }
 

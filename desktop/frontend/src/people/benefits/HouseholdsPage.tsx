@@ -161,6 +161,7 @@ function Lists({ schema, found, text }: { schema: Schema; found: Findings; text:
   return (
     <div className={css.columns}>
       <div className={css.column}>
+        {text === '' && todo.length > 0 && <HamletChoice schema={schema} rows={todo} chosen={hamlet} choose={choose} />}
         {found.partial === true && <Note tone="wait">{t('benefits.partial')}</Note>}
         {!found.has_payments && <Note tone="wait">{t('benefits.noPayments')}</Note>}
         {text === '' && todo.length + unmatched.length === 0 && <Note tone="plain">{t('benefits.nothing')}</Note>}
@@ -179,7 +180,6 @@ function Lists({ schema, found, text }: { schema: Schema; found: Findings; text:
       </div>
       {text === '' && (
         <div className={css.column}>
-          <HamletChoice schema={schema} rows={todo} chosen={hamlet} choose={choose} />
           <AskTheHeads schema={schema} found={found} findings={findings} />
           <p className={css.quiet}>{t('benefits.proposes')}</p>
           {found.round === 0 && <p className={css.quiet}>{t('benefits.noRound')}</p>}

@@ -134,13 +134,13 @@ it('stops a payment from a chosen month, and only asks about a likely match', as
 
 it('counts an unconfirmed death and its payment once', async () => {
   await open({ findings: [...found.findings, finding('said_dead', 'Nhì'), finding('said_dead', 'Mót')] })
-  expect(await screen.findByRole('button', { name: 'Nà Mẫu 3' })).toBeDefined()
+  expect(await screen.findByRole('option', { name: 'Nà Mẫu (3)' })).toBeDefined()
 })
 
 it('narrows the lists and the sheets to one hamlet', async () => {
   await open({})
   expect(await screen.findByRole('button', { name: /In cho 2 / })).toBeDefined()
-  await userEvent.click(screen.getByRole('button', { name: 'Đông 1' }))
+  await userEvent.selectOptions(screen.getByRole('combobox', { name: 'Theo thôn' }), 'Đông (1)')
   expect(screen.queryByText('Khìn')).toBeNull()
   expect(screen.getByText('Pảo')).toBeDefined()
   expect(screen.queryByRole('button', { name: /In cho 2 / })).toBeNull()
@@ -196,8 +196,8 @@ it('names the household on the page and on the sheet', async () => {
 
 it('counts what the menu counts, and still offers a hamlet that has only duplicates', async () => {
   await open({}, { duplicates: () => Promise.resolve({ pairs: [], total: 2, by_hamlet: { Tây: 2 } }) })
-  expect(await screen.findByRole('button', { name: 'Tây 0' })).toBeDefined()
-  expect(screen.getByRole('button', { name: 'Cả xã 3' })).toBeDefined()
+  expect(await screen.findByRole('option', { name: 'Tây (0)' })).toBeDefined()
+  expect(screen.getByRole('option', { name: 'Cả xã (3)' })).toBeDefined()
 })
 
 it.each<Right>(['write', 'residents'])('says whom to ask for an import if the only right is %s', async (right) => {

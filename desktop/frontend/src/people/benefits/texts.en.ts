@@ -82,7 +82,6 @@ export default {
     undo: 'Take back',
     saved: 'Noted',
     byHamlet: 'By hamlet',
-    tasks: 'benefits to see to',
     commune: 'Whole commune',
     hamlet: 'Hamlet',
     noHamlet: 'Hamlet unknown',

@@ -72,7 +72,6 @@ export const benefitsTexts = defineTexts({
     undo: 'Thu hồi',
     saved: 'Đã ghi',
     byHamlet: 'Theo thôn',
-    tasks: 'số việc về trợ cấp',
     commune: 'Cả xã',
     hamlet: 'Thôn',
     noHamlet: 'Chưa rõ thôn',

@@ -82,7 +82,9 @@ function MorningSheet({ schema, data, whose }: { schema: Schema; data: Reminders
   const registerOf = useRegisterName(schema)
   const row = ({ record, due_ms, level }: Reminder) => (
     <tr key={record.id}>
-      <td>{dotted(registerOf(record), record.code)}</td>
+      <td>
+        {registerOf(record)} <span className={css.number}>{record.code}</span>
+      </td>
       <td>
         <Link to={paths.record(record.collection, record.id)}>{captionOf(record, t)}</Link>
       </td>
