@@ -270,3 +270,12 @@ type seeingNothing struct{ reception.Engine }
 func (seeingNothing) Search(context.Context, engine.Query) (engine.Page, error) {
 	return engine.Page{}, nil
 }
+
+func TestTheDayToExportFromReachesBackToARowThatIsLeftOut(t *testing.T) {
+	m, _, _ := newMachines(t)
+	m.click(m.preview(nil, mau+"Đã giải quyết,31/02/2026,24/11/2026 10:00", mai))
+	want(t, "rows left out", m.leftOut("2026-11"), 1)
+	want(t, "the day to export from", m.systems()[0].ExportFrom, "2026-11-23")
+	m.click(m.preview(nil, finished, mai))
+	want(t, "the day once the row is in", m.systems()[0].ExportFrom, "2026-11-26")
+}

@@ -38,19 +38,41 @@ func (im Importer) Systems(ctx context.Context) ([]System, error) {
 	if err = cmp.Or(err, ctx.Err()); err != nil {
 		return nil, err
 	}
+	leftOutMS, err := im.firstLeftOut(list)
+	if err != nil {
+		return nil, err
+	}
+	oldest[""] = earliest(oldest[""], leftOutMS)
 	var all []System
 	for _, s := range stored {
 		one := System{ID: s.ID, Name: s.Name, Ended: s.Ended}
 		if s.UntilMS > 0 {
 			one.Until = list.day(s.UntilMS)
 		}
-		// A dossier that no list has had yet may be any system's.
+		// A dossier that no list has had yet, or a row that is left out, may be any system's.
 		if ms := earliest(earliest(oldest[s.ID], oldest[""]), s.UntilMS); ms > 0 {
 			one.ExportFrom = list.day(ms)
 		}
 		all = append(all, one)
 	}
 	return all, nil
+}
+
+// firstLeftOut returns the day on which the earliest row that is still left out was received, or 0.
+func (im Importer) firstLeftOut(list *comparing) (firstMS int64, _ error) {
+	records, ok := im.Store.(portallists.Records) // The released Store lacks a method that the engine has.
+	if !ok {
+		return 0, nil
+	}
+	rows, err := portallists.LeftOutRows(records, list.c, "", "9999-12-31")
+	for code, row := range rows {
+		ms := list.dayInCode(code) // The row's own day may be what is wrong with it.
+		if day, err := time.ParseInLocation(time.DateOnly, row.From, im.Desk.Pack().Zone()); ms == 0 && err == nil {
+			ms = day.UnixMilli()
+		}
+		firstMS = earliest(firstMS, ms)
+	}
+	return firstMS, err
 }
 
 // earliest returns the earlier of two moments, of which 0 is none.

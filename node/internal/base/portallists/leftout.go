@@ -128,13 +128,19 @@ type Records interface {
 // LeftOut counts the rows that a register lacks between two days. A missing dossier that has since been typed, or
 // imported on another machine, doesn't count.
 func LeftOut(records Records, c *schema.Collection, from, until string) (int, error) {
+	rows, err := LeftOutRows(records, c, from, until)
+	return len(rows), err
+}
+
+// LeftOutRows returns the rows that [LeftOut] counts, by their Code.
+func LeftOutRows(records Records, c *schema.Collection, from, until string) (map[string]Row, error) {
 	if !naturalkey.HasLists(c) {
-		return 0, nil
+		return nil, nil
 	}
 	rows, err := unsettled(records)
 	maps.DeleteFunc(rows, func(_ string, r Row) bool { return r.Until < from || until < r.From })
 	if err != nil || len(rows) == 0 {
-		return 0, err
+		return nil, err
 	}
 	var coded []subset.Subset
 	for code, r := range rows {
@@ -149,5 +155,5 @@ func LeftOut(records Records, c *schema.Collection, from, until string) (int, er
 		}
 		return nil
 	})
-	return len(rows), err
+	return rows, err
 }
