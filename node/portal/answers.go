@@ -80,7 +80,7 @@ func (p *Plan) newKeys(line Line, choice Choice) (keys []string) {
 	if choice.Version != line.Record.Version {
 		return nil
 	}
-	if line.Doubt == OtherPerson {
+	if line.Doubt == OtherPerson || line.By == ByMinute {
 		keys = append(keys, p.list.personKey(p.list.row(line.Row), line.Record))
 	}
 	person := p.list.c.Person

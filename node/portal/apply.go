@@ -33,6 +33,9 @@ type Choice struct {
 //
 // A refused row is added to the plan's faults. After an error, importing the list again does the rest.
 func (p *Plan) Apply(ctx context.Context, choices []Choice, separate []int) (added, updated int, err error) {
+	if err := p.wrongFile(); err != nil {
+		return 0, 0, err
+	}
 	wanted := map[int]bool{}
 	for _, row := range separate {
 		wanted[row] = p.unknown[row]
@@ -58,11 +61,27 @@ func (p *Plan) Apply(ctx context.Context, choices []Choice, separate []int) (add
 		credited, err = p.rememberRows(ctx, choices)
 		others = slices.Compact(slices.Sorted(slices.Values(append(others, credited...))))
 	}
-	updated += len(slices.DeleteFunc(others, func(id string) bool { return changed[id] > 0 }))
+	others = slices.DeleteFunc(others, func(id string) bool { return changed[id] > 0 })
+	updated, p.Followed = updated+len(others), p.countUnannounced(others)
 	if err == nil {
 		err = p.remember(ctx, rows, changed)
 	}
 	return len(rows), updated, err
+}
+
+// countUnannounced counts the dossiers that the preview didn't show as merely getting another officer.
+func (p *Plan) countUnannounced(ids []string) int {
+	isCredited, isAnnounced := map[int]bool{}, map[string]bool{}
+	for _, m := range p.Credited {
+		isCredited[m.Row] = true
+	}
+	for _, line := range p.Lines {
+		delete(isCredited, line.Row)
+	}
+	for _, m := range p.list.shared {
+		isAnnounced[m.v.ID.String()] = isCredited[m.row.Number]
+	}
+	return len(slices.DeleteFunc(ids, func(id string) bool { return isAnnounced[id] }))
 }
 
 // remember keeps the officer's answers about the whole list, what it left out, and last how far it reaches.

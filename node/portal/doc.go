@@ -6,7 +6,8 @@
 // the candidates are those that have no code yet and are for the same person (by identity number or by name) and the
 // same procedure. They must have been received on the same day or shortly before, since the official system learns of a
 // dossier only when somebody enters it. Such a match is only a proposal. Because people share names, it counts as
-// certain only if it is by identity number and neither the row nor the dossier has another candidate.
+// certain only if it is by identity number and neither the row nor the dossier has another candidate. A row without
+// a candidate is proposed for the only such dossier of its procedure and minute of receipt, which may be a relative's.
 //
 // Package imports reads the file, as it reads any list of dossiers.
 package portal
@@ -45,6 +46,7 @@ const (
 	ByCode   By = "code"
 	ByNumber By = "number" // the citizen's
 	ByName   By = "name"
+	ByMinute By = "minute" // of receipt, although the row names somebody else
 )
 
 // Doubt is the reason why a proposed match is uncertain. It is empty for a certain one.

@@ -2,6 +2,7 @@ package portal_test
 
 import (
 	"maps"
+	"slices"
 	"testing"
 	"time"
 
@@ -151,4 +152,18 @@ func TestGivingUpAColumnKeepsTheOfficersThatAnotherSourceNamed(t *testing.T) {
 	m.Choices.Columns = map[string]string{"A": ""}
 	m.click(m.read(other))
 	want(t, "the holder", m.holder(), "son")
+}
+
+func TestDossiersThatOnlyFollowAnAnswerAreCountedApart(t *testing.T) {
+	m, _, _ := newStaffedMachines(t)
+	const top = "Số hồ sơ;Người nộp;Tên thủ tục;Ngày nhận;Cán bộ xử lý\n"
+	const lan = "H04.1-261124-0900;Vi Thị Lan;Việc lạ;24/11/2026;Cô Ba\n"
+	ids := slices.Sorted(maps.Values(staff))
+	m.Choices.Columns, m.Officers = map[string]string{"E": "GiaoCho"}, map[string]string{"Cô Ba": ids[0]}
+	m.click(m.read(top + lan + "H04.1-261124-0901;Lò Thị Mai;Việc lạ;24/11/2026;Cô Ba\n"))
+	m.Officers = map[string]string{"Cô Ba": ids[1]}
+	p := m.read(top + lan)
+	want(t, "announced rows", len(p.Credited), 1)
+	want(t, "the import", m.apply(p, nil), "0 added, 2 updated")
+	want(t, "dossiers that only followed", p.Followed, 1)
 }

@@ -100,6 +100,10 @@ type Plan struct {
 	// NewFrom and NewUntil are the first and the last day of receipt among the Missing rows.
 	NewFrom, NewUntil string
 
+	// Followed is set by [Plan.Apply]. It counts the updated dossiers that no row announced: they only follow what the
+	// name of a procedure or an officer means.
+	Followed int
+
 	by         Importer
 	list       *comparing
 	held       dossiers
@@ -159,6 +163,9 @@ func (im Importer) Plan(ctx context.Context, content []byte, ours map[string]boo
 	list.followsLists, list.byHand, list.forget = p.followsLists, p.byHand, im.Forget
 	open, err := list.matchCodes(ctx)
 	if err != nil {
+		return nil, err
+	}
+	if err := p.wrongFile(); err != nil && len(p.Preview.Sheets) <= 1 { // Otherwise she may choose another sheet.
 		return nil, err
 	}
 	open = slices.DeleteFunc(open, func(row imports.Row) bool { return !p.isUnknown(row) })

@@ -60,6 +60,18 @@ func (p *comparing) propose(rows []imports.Row, waiting []*engine.View) (missing
 			claims[m.v.ID]++
 		}
 	}
+	minutes := map[string][]*engine.View{}
+	for _, v := range waiting {
+		if minute := p.receipt(imports.Row{Values: v.Values}); claims[v.ID] == 0 {
+			minutes[minute] = append(minutes[minute], v)
+		}
+	}
+	for _, row := range rows {
+		if v := p.soleOfMinute(row, minutes); v != nil && len(matches[row.Number]) == 0 {
+			matches[row.Number] = []match{{row: row, v: v, by: ByMinute, doubt: OtherPerson}}
+			claims[v.ID]++
+		}
+	}
 	for _, row := range rows {
 		for _, m := range matches[row.Number] {
 			if len(matches[row.Number]) > 1 || claims[m.v.ID] > 1 {
@@ -72,6 +84,21 @@ func (p *comparing) propose(rows []imports.Row, waiting []*engine.View) (missing
 		}
 	}
 	return missing
+}
+
+// soleOfMinute returns the only dossier of a row's procedure that was received in its minute, or nil.
+func (p *comparing) soleOfMinute(row imports.Row, minutes map[string][]*engine.View) *engine.View {
+	minute := p.receipt(row)
+	if minute == "" || strings.HasSuffix(minute, " 00:00") || schema.OfficialCode(row.Key) == "" {
+		return nil
+	}
+	same := slices.DeleteFunc(slices.Clone(minutes[minute]), func(v *engine.View) bool {
+		return p.agreeOnProcedure(row, v) != yes && p.sameProcedure(row.Defaults, v.Values) != yes
+	})
+	if len(same) != 1 {
+		return nil
+	}
+	return same[0]
 }
 
 // keys returns the keys by which a person is looked up: their identity number and their name.

@@ -72,6 +72,7 @@ func (p *Plan) findReach() (err error) {
 		listed[row.Key], agencies[agencyOf(row.Key)] = true, true
 	}
 	if err := cmp.Or(p.chooseSystem(listed, agencies), p.chooseDay(own)); err != nil || len(own) == 0 {
+		p.NewSystem = p.NewSystem && p.wrongFile() == nil
 		return err
 	}
 	for _, d := range p.held.coded { // A dossier that no list has had yet may be any system's that uses its agency.

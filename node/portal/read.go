@@ -68,13 +68,41 @@ func read(
 	if p.report, err = p.job.Run(ctx, p); err != nil {
 		return nil, err
 	}
-	hasCode := func(row imports.Row) bool { return row.Key != "" }
-	if chosen.Sheets == nil && len(p.all) > 0 && !slices.ContainsFunc(p.all, hasCode) {
-		return nil, node.Errorf(node.Invalid, "Tệp không có cột mã hồ sơ. Hãy chọn đúng tệp xuất từ Cổng.",
-			"the file has no column of dossiers' codes; choose the file that the portal has exported")
+	if chosen.Sheets == nil && len(p.all) > 0 && !slices.ContainsFunc(p.all, hasKey) {
+		return nil, errNoCodes
 	}
 	p.out.Rows, p.out.Faults = p.report.Rows, p.report.Faults
 	return p, nil
+}
+
+func hasKey(row imports.Row) bool { return row.Key != "" }
+
+var (
+	errNoCodes = node.Errorf(node.Invalid,
+		"Tệp này không phải danh sách hồ sơ: không có cột mã hồ sơ. Hãy chọn đúng tệp xuất từ Cổng.",
+		"this file isn't a list of dossiers: it has no column of dossiers' codes; choose the portal's export")
+	errOwnCodes = node.Errorf(node.Invalid,
+		"Danh sách này dùng mã riêng, không theo dạng mã của Cổng (như H01.23-261223-0001), nên không nhập ở đây được. "+
+			"Nếu đây là danh sách hồ sơ, hãy mở sổ Hồ sơ và nhập tệp ở đó.",
+		"this list has codes of its own, and only those like the portal's H01.23-261223-0001 can be imported here; "+
+			"if it lists dossiers, open Dossiers and import the file there")
+)
+
+// wrongFile says why no row can be imported, if the layout is new and no code is the portal's or a dossier's.
+func (p *Plan) wrongFile() error {
+	isOfficial := func(row imports.Row) bool { return schema.TypedOfficialCode(row.Key) != "" }
+	isByCode := func(line Line) bool { return line.By == ByCode }
+	switch all := p.list.all; {
+	case p.Familiar || len(all) == 0 || slices.ContainsFunc(all, isOfficial):
+		return nil
+	case len(p.list.shared) > 0 || slices.ContainsFunc(p.Lines, isByCode):
+		return nil
+	case !slices.ContainsFunc(all, hasKey):
+		return errNoCodes
+	case len(all) == 1: // Its code may be mistyped.
+		return nil
+	}
+	return errOwnCodes
 }
 
 func (p *comparing) noteRow(row imports.Row, texts map[string]string) {

@@ -160,11 +160,36 @@ async function lackDossiersAndEnd({ box }) {
   await source.getByText('Đã ngừng dùng.').waitFor()
 }
 
+async function refuseOtherFiles({ box }) {
+  await drop(box, 'Họ và tên,Chức vụ\nHoàng Văn Chủ,Chủ tịch UBND\nLý Thị Hai,Chuyên viên\n')
+  await box.page.getByText('Tệp này không phải danh sách hồ sơ').waitFor()
+  await drop(box, 'Mã biên nhận,Người nộp\nHKD-2026-001,Lò Mí Páo\nHKD-2026-002,Vàng Mí Xuân\n')
+  await box.page.getByText('Danh sách này dùng mã riêng').waitFor()
+  await picture(box.page, 'portal-own-codes')
+}
+
+async function followARefusedCode({ box }) {
+  const { page, base } = box
+  const values = { MaTTHC: '1.001193', ChuHoSo: 'Vàng Văn Cha', NgayTiepNhan: yesterday.toISOString() }
+  await as.post(box, 'collections/dossiers/records', { values })
+  await page.goto(`${base}/today/official`)
+  await page.getByRole('row').filter({ hasText: 'Vàng Văn Cha' }).getByText('Ghi mã trên Cổng').click()
+  await page.getByRole('dialog').getByRole('textbox').fill(`H14.73-${inCode}-0002`)
+  await page.keyboard.press('Enter')
+  const owner = page.getByRole('link', { name: /Mở hồ sơ đang có mã này.*Triệu Mùi Lai/ })
+  await owner.waitFor()
+  await picture(page, 'portal-code-owner')
+  await owner.click()
+  await page.getByRole('heading', { level: 1, name: /Triệu Mùi Lai/ }).waitFor()
+}
+
 export const scenes = [
   ["one click links an offline reception and adds the commune's missing dossier", importList],
   ['the next list does not bring a deleted dossier back', stayDeleted],
   ['the figures say how far the last list reaches', dateTheFigures],
   ['the clerk explains a status wrongly, and puts it right', correctAStatus],
   ['a familiar list takes a drop and one click', oneClickAWeek],
+  ["a file without the portal's codes is refused with its cause", refuseOtherFiles],
+  ['a refused code leads to the dossier that has it', followARefusedCode],
   ["a week's receipts alone advance no reach, and a source can be ended", lackDossiersAndEnd],
 ]

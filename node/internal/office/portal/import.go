@@ -76,6 +76,7 @@ type portalImport struct {
 	Older    bool                         `json:"older" doc:"A list with later events has been imported."`
 	Added    int                          `json:"added"`
 	Updated  int                          `json:"updated"`
+	Followed int                          `json:"followed,omitempty" doc:"Of those, changed only by a name's meaning."`
 	Stopped  *payload.Label               `json:"stopped,omitempty" doc:"Why it stopped after some were saved."`
 
 	Preview importroutes.ImportPreview `json:"preview" doc:"Its lacking fields include those that reports need."`
@@ -174,7 +175,7 @@ func (h Handlers) describe(ctx context.Context, plan *portal.Plan, out portalImp
 		}
 	}
 	out.List, out.Older, out.Remarks = h.answerOf(plan.Comparison), plan.Older, faultsOf(plan.Remarks)
-	out.Deleted, out.Repeated, out.Rejected = plan.Deleted, plan.Repeated, plan.Rejected
+	out.Deleted, out.Repeated, out.Rejected, out.Followed = plan.Deleted, plan.Repeated, plan.Rejected, plan.Followed
 	out.Doubtful, out.Preview, out.Fields = firstRows(plan.Doubtful), importroutes.PreviewOf(plan.Preview), plan.Fields
 	for _, s := range plan.Sources {
 		out.Sources = append(out.Sources, portalSource{s.Name, s.Rows, s.Ours, s.Answered})

@@ -73,8 +73,8 @@ type comparisonAnswer struct {
 type listLine struct {
 	Row        int                       `json:"row" doc:"Of the file, as a spreadsheet counts."`
 	Code       string                    `json:"code"`
-	By         string                    `json:"by" enum:"code,number,name" doc:"Found by its code; or proposed, by the citizen's number or name, the procedure and the day."`
-	Doubt      string                    `json:"doubt" enum:",day,unsaid,name,several,person" doc:"Why a proposal isn't sure: received on another day; unknown when or what for; found by the name alone; the row or the dossier has another match; or they have one code but name different people. Empty: it is sure."`
+	By         string                    `json:"by" enum:"code,number,name,minute" doc:"Found by its code; or proposed, by the citizen's number or name, the procedure and the day, or by the procedure and the minute."`
+	Doubt      string                    `json:"doubt" enum:",day,unsaid,name,several,person" doc:"Why a proposal isn't sure: received on another day; unknown when or what for; found by the name alone; the row or the dossier has another match; or they name different people. Empty: it is sure."`
 	Collection string                    `json:"collection"`
 	ID         string                    `json:"id"`
 	Version    string                    `json:"version"`

@@ -10654,15 +10654,15 @@ export interface components {
         ListLine: {
             about: string;
             /**
-             * @description Found by its code; or proposed, by the citizen's number or name, the procedure and the day.
+             * @description Found by its code; or proposed, by the citizen's number or name, the procedure and the day, or by the procedure and the minute.
              * @enum {string}
              */
-            by: "code" | "number" | "name";
+            by: "code" | "number" | "name" | "minute";
             changes: components["schemas"]["ListChange"][];
             code: string;
             collection: string;
             /**
-             * @description Why a proposal isn't sure: received on another day; unknown when or what for; found by the name alone; the row or the dossier has another match; or they have one code but name different people. Empty: it is sure.
+             * @description Why a proposal isn't sure: received on another day; unknown when or what for; found by the name alone; the row or the dossier has another match; or they name different people. Empty: it is sure.
              * @enum {string}
              */
             doubt: "" | "day" | "unsaid" | "name" | "several" | "person";
@@ -12782,6 +12782,11 @@ export interface components {
             doubtful: components["schemas"]["MissingRow"][];
             /** @description Those that can be chosen for a column. */
             fields: string[];
+            /**
+             * Format: int64
+             * @description Of those, changed only by a name's meaning.
+             */
+            followed?: number;
             /**
              * Format: int64
              * @description Lines beyond those listed that have a proposed change.

@@ -8,6 +8,8 @@ import { paths } from '../../base/ui/router'
 import { useKeptDraft } from '../../base/drafts/useKeptDraft'
 import { useNotice } from '../../base/ui/notices'
 import { extensionRequest } from '../../office/dossier/dossier'
+import { CodeOwner } from '../../office/portal/CodeOwner'
+import { officialField } from '../../office/portal/entry'
 import { StepCaution, useCaution } from '../../office/dossier/StepCaution'
 import { useStepMoney } from '../../office/dossier/useStepMoney'
 import { FieldInput } from '../fields/FieldInput'
@@ -230,6 +232,7 @@ function StepDialog({ schema, collection, record, move, task, error, saving, go,
           return <NewDeadline key={field.name} collection={collection} list={null} {...common} record={record} />
         return <FieldInput key={field.name} collection={collection} list={listOf(schema, field)} {...common} />
       })}
+      {officialField in said.fields && <CodeOwner record={record} typed={draft[officialField] ?? ''} />}
       {money.inputs}
     </FormDialog>
   )

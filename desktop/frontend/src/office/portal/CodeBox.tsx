@@ -8,6 +8,7 @@ import { LiteralInput } from '../../base/ui/literal'
 import { useWords } from '../../base/i18n'
 import { Form } from '../../base/ui/Form'
 import { problemSentence } from '../../base/ui/ProblemNote'
+import { CodeOwner } from './CodeOwner'
 import { officialField } from './entry'
 import { codeInput } from './Fields'
 import css from './portal.module.css'
@@ -39,29 +40,32 @@ export function CodeBox({
   const why =
     problem === null ? undefined : (errorsByField(problem).fields[officialField] ?? problemSentence(problem, t))
   return (
-    <Form
-      className={css.code}
-      onSubmit={() => send(typed)}
-      disabled={typed.trim() === ''}
-      submitLabel={t('portal.save')}
-      submitProps={{ size: 'sm' }}
-      inline
-    >
-      <LiteralInput
-        id={codeInput}
-        label={t('portal.code', { system })}
-        description={typeof has === 'string' ? t('portal.hasCode', { code: has }) : (hint ?? t('portal.codeHint'))}
-        value={typed}
-        error={why}
-        onChange={(event) => setTyped(event.currentTarget.value)}
-        onPaste={(event) => {
-          const pasted = event.clipboardData.getData('text').trim()
-          if (pasted === '' || (typed.trim() !== '' && !save.isError)) return // a part of a code, among what is typed
-          event.preventDefault()
-          setTyped(pasted.replace(/\s+/g, ''))
-          send(pasted)
-        }}
-      />
-    </Form>
+    <>
+      <Form
+        className={css.code}
+        onSubmit={() => send(typed)}
+        disabled={typed.trim() === ''}
+        submitLabel={t('portal.save')}
+        submitProps={{ size: 'sm' }}
+        inline
+      >
+        <LiteralInput
+          id={codeInput}
+          label={t('portal.code', { system })}
+          description={typeof has === 'string' ? t('portal.hasCode', { code: has }) : (hint ?? t('portal.codeHint'))}
+          value={typed}
+          error={why}
+          onChange={(event) => setTyped(event.currentTarget.value)}
+          onPaste={(event) => {
+            const pasted = event.clipboardData.getData('text').trim()
+            if (pasted === '' || (typed.trim() !== '' && !save.isError)) return // a part of a code, among what is typed
+            event.preventDefault()
+            setTyped(pasted.replace(/\s+/g, ''))
+            send(pasted)
+          }}
+        />
+      </Form>
+      {why !== undefined && <CodeOwner record={record} typed={typed} />}
+    </>
   )
 }

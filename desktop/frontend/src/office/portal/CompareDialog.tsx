@@ -72,6 +72,7 @@ function Candidate({ view, line, alone, children }: CandidateProps) {
       ),
     },
   ]
+  const doubt = line.by === 'minute' && line.doubt === 'person' ? 'relative' : line.doubt
   const done = () => {
     decide(confirm(decisions, line, taken))
     view.ask(undefined)
@@ -82,7 +83,7 @@ function Candidate({ view, line, alone, children }: CandidateProps) {
         <Link to={paths.record(line.collection, line.id)}>{line.who}</Link>{' '}
         <span className={css.quiet}>{dotted(line.about, line.number)}</span>
       </p>
-      {line.doubt !== '' && <p className={css.quiet}>{t(`portal.doubt.${line.doubt}`)}</p>}
+      {doubt !== '' && <p className={css.quiet}>{t(`portal.doubt.${doubt}`)}</p>}
       <Table label={t('portal.lines')} columns={columns} rows={line.changes} rowKey={({ field }) => field} />
       <div className={css.buttons}>
         <Button variant={alone ? 'filled' : 'default'} onClick={done}>

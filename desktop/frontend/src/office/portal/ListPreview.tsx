@@ -52,7 +52,7 @@ export function ListPreview({ view }: { view: ListView }) {
     ...outcome.confirmed.map((line) => ({ ...lineRow(line), row: line.row })),
     ...memory.credited.map((one) => ({ ...plainRow(one), row: one.row, says: t('portal.credited') })),
   ])
-  const changes = outcome.confirmed.length + (list.total - list.lines.length) + memory.credited_rows
+  const differing = outcome.confirmed.length + (list.total - list.lines.length) + memory.credited_rows
   const ends = outcome.choices.filter(({ fields }) => fields.includes(endField)).length
   const keeps = outcome.confirmed.filter((line) => takenOf(line, steps.decisions).length < line.changes.length).length
   const toCheck = (rows: { row: number }[]) => {
@@ -85,13 +85,13 @@ export function ListPreview({ view }: { view: ListView }) {
           content: table(t('portal.added'), added, outcome.added),
         }}
         changed={{
-          count: changes,
+          count: outcome.updated,
           note: dotted(
             ends > 0 && t('portal.ends', { n: ends }),
             keeps > 0 && t('portal.kept', { n: keeps }),
             toCheck(changed),
           ),
-          content: table(t('importing.changed'), changed, changes),
+          content: table(t('importing.changed'), changed, differing),
         }}
         same={{
           count: same,

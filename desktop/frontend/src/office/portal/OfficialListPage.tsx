@@ -100,10 +100,11 @@ function MainStep({ view: { plan, outcome, steps, collection } }: { view: ListVi
   )
 }
 
-function Result({ result: { added, updated, stopped } }: { result: PortalImport }) {
+function Result({ result: { added, updated, followed = 0, stopped } }: { result: PortalImport }) {
   const { t, label } = useWords(portalTexts)
   return (
-    <Note tone={stopped ? 'bad' : 'plain'} title={t('portal.taken', { added, updated })} alert>
+    <Note tone={stopped ? 'bad' : 'plain'} title={t('portal.taken', { added, updated: updated - followed })} alert>
+      {followed > 0 && <p>{t('portal.followed', { n: followed })}</p>}
       {stopped && `${t('portal.stopped')} ${label(stopped)}`}
     </Note>
   )

@@ -47,7 +47,7 @@ export function separate(decisions: Decisions, row: number): Decisions {
 }
 
 /** Returns her decisions as the node takes them, and what they lead to. */
-export function outcomeOf({ list, doubtful, further, memory, names }: PortalImport, decisions: Decisions) {
+export function outcomeOf({ list, doubtful, further, memory }: PortalImport, decisions: Decisions) {
   const confirmed = list.lines.filter((line) => isConfirmed(line, decisions))
   const choices = confirmed.map((line) => {
     const { row, id, version } = line
@@ -57,10 +57,6 @@ export function outcomeOf({ list, doubtful, further, memory, names }: PortalImpo
   const added = decisions.separate.flatMap((row) => resembling.find((one) => one.row === row) ?? [])
   const isOpen = ({ row }: { row: number }) =>
     !added.some((one) => one.row === row) && !confirmed.some((line) => line.row === row)
-  const recoded = names
-    .filter(({ text, code = '' }) => (decisions.meanings[text] ?? code) !== code)
-    .reduce((sum, { stored }) => sum + stored, 0)
-  const changed = choices.filter(({ fields }) => fields.length > 0).length + further + memory.credited_rows
   return {
     choices,
     confirmed,
@@ -68,7 +64,7 @@ export function outcomeOf({ list, doubtful, further, memory, names }: PortalImpo
     openLines: list.lines.filter(isOpen).filter((line, i, all) => all.findIndex(({ row }) => row === line.row) === i),
     openDoubtful: doubtful.filter(isOpen),
     added: list.absent + added.length,
-    updated: Math.max(changed, recoded), // A dossier may be among both.
+    updated: choices.filter(({ fields }) => fields.length > 0).length + further + memory.credited_rows,
   }
 }
 

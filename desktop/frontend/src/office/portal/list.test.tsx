@@ -165,7 +165,7 @@ it('sends only the meanings that she has chosen, from the proposals or by search
     await user.click(await screen.findByText(answer))
   }
   await user.type(screen.getByRole('textbox', { name: 'Thủ tục trong danh mục' }), 'đóng{Enter}')
-  await user.click(await button('Cập nhật 4 hồ sơ'))
+  await user.click(await button('Ghi nhận đã đối chiếu'))
   await button('Xem hồ sơ')
   expect(saves().map((request) => request.procedures)).toEqual([{ 'ĐK thuyền': '1.000001', 'Đóng mới': '1.000002' }])
 })
@@ -215,4 +215,24 @@ it('applies no answer about a row to the row with its number in another sheet', 
   await user.click(screen.getByRole('radio', { name: /Hai/ }))
   await user.click(await button(/cập nhật 1/i))
   expect(saves()).toMatchObject([{ skip: [], separate: [] }])
+})
+
+it('gives one count of changes, and names the dossiers that only follow an answer apart', async () => {
+  const kept = line(4, 'd', { by: 'code', doubt: '', changes: [{ field: 'Ten', ours: 'A', theirs: 'B', take: false }] })
+  const names = [{ text: 'ĐK thuyền', new: 1, stored: 5, proposals: [] }]
+  const list = { ...told, total: 4, lines: [...told.lines, kept] }
+  const { user } = await drop(({ apply }) => ({ ...plan, list, names, ...(apply && { updated: 6, followed: 5 }) }))
+  await user.click(within(screen.getByRole('row', { name: /^ĐK thuyền/ })).getByText('Chọn…'))
+  await user.click(await screen.findByText('Không có trong danh mục, giữ nguyên tên'))
+  await button(/^Có thay đổi 1 /)
+  await user.click(await button('Cập nhật 1 hồ sơ'))
+  expect((await screen.findByRole('alert')).textContent).toMatch(/cập nhật 1 hồ sơ\.Ngoài ra.* 5 hồ sơ khác/)
+})
+
+it('says why a row under another name may be a dossier without a code', async () => {
+  const lines = [line(2, 'b', { by: 'minute', doubt: 'person' })]
+  const { user } = await drop(() => ({ ...plan, list: { ...told, total: 1, lines } }))
+  await screen.findByText('Khác tên, nhưng cùng thủ tục và phút tiếp nhận')
+  await user.click(await button('So sánh'))
+  await screen.findByText(/có thể người nhà nộp thay/)
 })

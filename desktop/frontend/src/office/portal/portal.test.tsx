@@ -2,7 +2,7 @@ import { screen, waitFor } from '@testing-library/react'
 import userEvent from '@testing-library/user-event'
 import { expect, it, onTestFinished, vi } from 'vitest'
 import { Problem } from '../../base/api/problem'
-import type { Task } from '../../base/api/types'
+import type { Search, Task } from '../../base/api/types'
 import { boat, boats, nodeState, schema } from '../../testkit/pack'
 import { draw, fakeApi } from '../../testkit/render'
 import { CopyPage } from './CopyPage'
@@ -70,7 +70,10 @@ it('copies by Enter alone, goes to the code, and on to the next dossier; a refus
     today: vi.fn(() =>
       Promise.resolve({ as_of_ms: nodeState.now_ms, heaps: [], tasks: [task('b1'), task('b2')], total: 2 }),
     ),
-    search: vi.fn(() => Promise.resolve({ items: [], total: 0, next: null, as_of_ms: 0 })),
+    search: vi.fn((_c: string, { filters }: Search) => {
+      const items = filters?.[0]?.value === 'H01.23-261223-0001' ? [boat({}, { id: 'b9', title: 'Sao Kim' })] : []
+      return Promise.resolve({ items, total: items.length, next: null, as_of_ms: 0 })
+    }),
     record: vi.fn((_c: string, id: string) =>
       Promise.resolve(boat({ Ten: `Thuyền ${id}` }, { id, title: `Thuyền ${id}` })),
     ),
@@ -85,6 +88,7 @@ it('copies by Enter alone, goes to the code, and on to the next dossier; a refus
   expect(writeText.mock.calls).toEqual([['Thuyền b1'], ['03/11/2026']])
   await user.paste('h01.23-261223-0001')
   await screen.findByText('hồ sơ BL-1 đã có mã này')
+  expect((await screen.findByRole('link', { name: /Sao Kim/ })).getAttribute('href')).toContain('b9')
   await user.paste(' H01.23-261223-0002\n')
   await screen.findByRole('link', { name: 'Thuyền b2' })
   expect(change).toHaveBeenLastCalledWith('boats', 'b1', {

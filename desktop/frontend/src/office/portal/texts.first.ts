@@ -15,6 +15,7 @@ export const portalFirstTexts = defineTexts({
     code: 'Mã hồ sơ do {{system}} cấp',
     codeHint: 'Dán mã vào đây để lưu và chuyển sang hồ sơ tiếp theo.',
     hasCode: 'Hồ sơ này đã có mã {{code}}.',
+    openOwner: 'Mở hồ sơ đang có mã này: {{name}}',
     save: 'Lưu mã',
     closed: 'Đã nhập Cổng: {{name}}',
     list: 'Nhập danh sách từ Cổng',
