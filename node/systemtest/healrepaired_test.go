@@ -50,6 +50,10 @@ func TestARepairedOfficeGetsItsLostEntriesBackBySyncing(t *testing.T) {
 			command(t, "--lang", "en", "repair", "--dir", c.box.dir).says(t, 4, "whose entries are lost were kept")
 			c.run()
 			wellAgain(t, c.box)
+			// The box has begun a new log. The laptop has its first entries once it has this later one.
+			if _, err := c.box.page.create("petitions", values{"NoiDung": "Cầu gãy"}); err != nil {
+				t.Fatal(err)
+			}
 			c.settled()
 			c.stop()
 			c.sameLogs()
