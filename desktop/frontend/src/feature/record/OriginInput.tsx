@@ -42,6 +42,7 @@ export function OriginInput({ field, form }: { field: Field; form: FormState }) 
       withAsterisk={field.required}
       placeholder={t('form.choose')}
       searchable
+      openOnFocus={false}
       data={[...names].map(([value, name]) => ({ value, label: name }))}
       filter={({ options }) => options}
       onSearchChange={setTyped}
