@@ -1,5 +1,5 @@
 // Asks for a catalogue's workbook, its first month and the decision that issued it.
-import { Input, NativeSelect, Text, TextInput } from '@mantine/core'
+import { Box, Input, NativeSelect, TextInput } from '@mantine/core'
 import { useMutation } from '@tanstack/react-query'
 import { useState } from 'react'
 import { base64Of } from '../../base/api/base64'
@@ -48,14 +48,14 @@ export function CatalogueDialog({ title, look, send, onClose }: Props) {
       onSubmit={() => file && upload.mutate(file)}
     >
       <Input.Wrapper label={t('scores.file')} description={t('scores.fileHint')} labelElement="div" required>
-        <Text mt={6}>
+        <Box mt={6}>
           <FileChooser
             pick={(chosen) => chosen !== null && preview.mutate(chosen)}
             first={file === undefined}
             disabled={false}
           />{' '}
           {file?.name}
-        </Text>
+        </Box>
       </Input.Wrapper>
       {preview.isPending && <Reading />}
       {preview.isError && <ProblemNote error={preview.error} title={t('sheets.unreadable')} />}
