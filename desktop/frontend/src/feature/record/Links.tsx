@@ -110,7 +110,9 @@ function Child({ schema, record, ordinal, progress }: LinkGroup['children'][numb
       {ordinal > 0 && <small>{ordinal}.</small>}
       <Link to={paths.record(record.collection, record.id)}>{captionOf(record, t)}</Link>
       {handling !== '' && <small className={css.handling}>{handling}</small>}
-      {due !== null && <Chip tone={due.late ? 'bad' : due.done ? 'ok' : 'plain'}>{label(due)}</Chip>}
+      {due !== null && (
+        <Chip tone={due.late ? 'bad' : due.done ? 'ok' : due.urgent ? 'wait' : 'plain'}>{label(due)}</Chip>
+      )}
       {progress === undefined && targets.length > 0 ? (
         <Chip tone="wait">{t('links.unassigned')}</Chip>
       ) : (

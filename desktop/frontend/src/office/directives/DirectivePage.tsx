@@ -232,12 +232,15 @@ function EffectPanel({ directive, effect }: Props & { effect: Effect }) {
 function Copies({ directive, open }: Props & { open: string }) {
   const { t } = useFigureWords(directivesTexts)
   const province = useAtProvince()
+  const several = directive.copies.length > 1
+  // A single row has no headings in sight, and so nothing to sort by.
+  const sorting = several ? ({ sortable: 'asc' } as const) : {}
   const columns: Column<Directive['copies'][number]>[] = [
-    { id: 'name', header: t('figures.commune'), value: ({ name }) => name, sortable: 'asc' },
+    { id: 'name', header: t('figures.commune'), value: ({ name }) => name, ...sorting },
     {
       id: 'state',
       header: t('asks.standing'),
-      sortable: 'asc',
+      ...sorting,
       value: (copy) =>
         copy.acknowledged_ms !== null
           ? t('directives.acknowledged', { by: copy.acknowledged_by, at: showMoment(copy.acknowledged_ms) })
@@ -252,7 +255,6 @@ function Copies({ directive, open }: Props & { open: string }) {
         copy.tasks === 0 ? t('directives.noTasks') : t('directives.tasks', { n: copy.tasks, done: copy.done }),
     },
   ]
-  const several = directive.copies.length > 1
   return (
     <Panel title={t('directives.copies')}>
       <div className={css.scrolls}>
