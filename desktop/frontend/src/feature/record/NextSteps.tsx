@@ -230,6 +230,8 @@ function StepDialog({ schema, collection, record, move, task, error, saving, go,
           return <PapersToBring key={field.name} {...common} record={record} />
         if (field.name === collection.due)
           return <NewDeadline key={field.name} collection={collection} list={null} {...common} record={record} />
+        // This hint lists the steps that need a reason, and she has already chosen hers.
+        if (field.name === 'LyDo' && !receives(collection)) common.field = { ...field, hint: null }
         return <FieldInput key={field.name} collection={collection} list={listOf(schema, field)} {...common} />
       })}
       {officialField in said.fields && <CodeOwner record={record} typed={draft[officialField] ?? ''} />}

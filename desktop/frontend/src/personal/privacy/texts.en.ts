@@ -68,8 +68,7 @@ export default {
     erased: 'This record’s personal data and files were erased for good by an administrator’s order.',
     request: 'Request about personal data',
     requestHint: 'Check the citizen’s papers, and tick the records that are hers. Restricted records aren’t listed.',
-    correctHint:
-      'To correct something, close this, open the record in the list and edit it. The old value stays in its history.',
+    correctHint: 'To correct something, open the record and edit it. The old value stays in its history.',
     extract: 'Show her data',
     passOn: 'Pass on a request to erase',
     passedOn: 'The request was passed on to the administrator. Nothing is erased until she orders it.',

@@ -24,10 +24,8 @@ export const privacyFirstTexts = defineTexts({
     reasonHint: 'Ví dụ: theo đơn đề nghị ngày 3/12. Lý do được lưu mãi, nên đừng ghi họ tên hay số của người dân.',
     erased: 'Dữ liệu cá nhân và tệp của hồ sơ này đã bị xóa vĩnh viễn theo lệnh của người quản trị.',
     request: 'Yêu cầu về dữ liệu cá nhân',
-    requestHint:
-      'Hãy kiểm tra giấy tờ của người yêu cầu, rồi chọn những hồ sơ đúng là của họ. Hồ sơ hạn chế người xem không có ở đây.',
-    correctHint:
-      'Nếu người dân đề nghị sửa: đóng hộp này, mở hồ sơ trong danh sách và bấm Sửa. Giá trị cũ vẫn còn trong lịch sử.',
+    requestHint: 'Kiểm tra giấy tờ, rồi chọn đúng hồ sơ của họ. Hồ sơ hạn chế người xem không có ở đây.',
+    correctHint: 'Cần sửa thì mở hồ sơ và bấm Sửa. Lịch sử vẫn giữ giá trị cũ.',
     extract: 'Xem bản cung cấp dữ liệu',
     passOn: 'Gửi đề nghị xóa',
     passedOn: 'Đã gửi đề nghị cho người quản trị. Chưa có gì bị xóa cho tới khi người đó ra lệnh.',
