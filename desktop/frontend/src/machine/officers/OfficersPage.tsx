@@ -65,8 +65,8 @@ export function OfficersPage({ schema }: { schema: Schema }) {
       }
     >
       <SlipsNote officers={officers.data ?? []} open={printing} setOpen={setPrinting} />
-      {namesReaders && <Readers />}
       <Officers schema={schema} officers={officers.data} error={officers.error} open={setOpen} />
+      {namesReaders && <Readers />}
       <Dialog
         opened={open !== null}
         onClose={close}

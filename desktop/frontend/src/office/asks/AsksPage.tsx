@@ -45,7 +45,7 @@ function AskingPage() {
   return (
     <Page title={t('asks.title')} actions={actions} width="full">
       <div className={css.halves}>
-        <Card flush title={t('asks.sent')} aside={t('asks.nextContact')}>
+        <Card flush title={t('asks.sent')}>
           {asks.length === 0 && <p className={offices.empty}>{t('asks.none')}</p>}
           <AskRows asks={asks} />
         </Card>

@@ -8,7 +8,6 @@ export default {
     new: 'Ask or tell offices',
     sent: 'The province has asked',
     awaited: 'Asked, awaiting replies',
-    nextContact: 'goes with the next sync',
     all: 'See all',
     find: 'Find',
     commune: 'Commune',

@@ -8,7 +8,6 @@ export const asksTexts = defineTexts({
     new: 'Gửi câu hỏi, lời nhắn',
     sent: 'Tỉnh đã hỏi',
     awaited: 'Đã hỏi, chờ trả lời',
-    nextContact: 'gửi ở lần đồng bộ tới',
     all: 'Xem tất cả',
     find: 'Tìm',
     commune: 'Xã',

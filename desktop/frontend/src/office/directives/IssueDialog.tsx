@@ -219,7 +219,7 @@ function IssueDialog({ now, proposed, close }: { now: number; proposed: Typed; c
       {draft.by && (
         <MultiSelect
           {...picking}
-          label={t('directives.units')}
+          label={t(`figures.by.${draft.by}`)}
           data={preview?.units.map((unit) => ({ value: unit.key, label: label(unit.label) })) ?? []}
           value={typed.units}
           onChange={(units) => type({ units })}

@@ -156,7 +156,7 @@ function Assumptions({ adapter }: { adapter: Adapters[number] }) {
   )
   return (
     <Card title={label(adapter.title)} aside={open} data-adapter={adapter.id}>
-      {first !== undefined && <p>{label(first.says)}</p>}
+      {first !== undefined && <p>{`${t('submit.column.assumes')}: ${label(first.says)}`}</p>}
       <Dialog size="xl" opened={opened} onClose={() => setOpened(false)} title={label(adapter.title)}>
         <Table label={label(adapter.title)} columns={columns} rows={adapter.assumes} rowKey={({ says }) => says.vi} />
       </Dialog>

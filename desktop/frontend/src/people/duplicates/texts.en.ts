@@ -9,7 +9,7 @@ export default {
     found_one: '{{count}} person may be recorded twice',
     found_other: '{{count}} people may be recorded twice',
     undoable: 'a wrong merge can be undone',
-    none: 'Nobody seems to be recorded twice.',
+    none: 'Nobody seems to be recorded twice in the registers that you may see.',
     cut: 'The first {{shown}} pairs are shown. The others follow as you decide.',
     review: 'Compare and merge',
     settle: 'Compare and decide',

@@ -7,7 +7,7 @@ export const duplicatesTexts = defineTexts({
     found_one: '{{count}} người có thể bị ghi hai lần',
     found_other: '{{count}} người có thể bị ghi hai lần',
     undoable: 'gộp nhầm thì tách lại được',
-    none: 'Không thấy ai có thể bị ghi hai lần.',
+    none: 'Không thấy ai bị ghi hai lần ở sổ bạn được xem.',
     cut: 'Đang hiện {{shown}} cặp đầu. Các cặp sau sẽ hiện dần khi bạn xem xong.',
     review: 'Xem và gộp',
     settle: 'Xem và quyết định',

@@ -25,10 +25,11 @@ export function HandedBackPage() {
     queryFn: useApi(handbackCalls).handedBack,
     refetchInterval: 15_000,
   })
+  const isWaiting = query.data !== undefined && query.data.offices.length + query.data.decisions.length > 0
   return (
     <Page
       title={t('handback.title')}
-      lead={t('handback.lead')}
+      lead={isWaiting && t('handback.lead')}
       back={{ to: paths.home, label: t('handback.back') }}
       query={query}
     >
@@ -36,7 +37,7 @@ export function HandedBackPage() {
         <>
           {offices.length > 0 && <Offices offices={offices} />}
           {decisions.length > 0 && <Decisions decisions={decisions} />}
-          {offices.length + decisions.length === 0 && <p role="status">{t('handback.none')}</p>}
+          {!isWaiting && <p role="status">{t('handback.none')}</p>}
         </>
       )}
     </Page>

@@ -1,25 +1,33 @@
 // Whether invited communes join without a person. The passphrase of the province's key turns that on or off.
-import { Button } from '@mantine/core'
 import { useState } from 'react'
 import { PasswordInput } from '../../base/ui/literal'
 import { useApi, useWrite } from '../../base/api/queries'
+import { showMoment } from '../../base/format/time'
 import { useWords } from '../../base/i18n'
 import { FormDialog } from '../../base/ui/Form'
 import { Note } from '../../base/ui/Note'
+import noteCss from '../../base/ui/note.module.css'
 import { type ProvinceCommunes, provinceCalls } from './calls'
 import { provinceTexts } from './texts'
 
-export function Admission({ admits, held }: { admits: boolean; held: ProvinceCommunes['on_hold'] }) {
+type Props = { admits: boolean; held: ProvinceCommunes['on_hold']; openUntil: number | null }
+
+export function Admission({ admits, held, openUntil }: Props) {
   const { t, label } = useWords(provinceTexts)
   const [changing, setChanging] = useState(false)
   const state = admits ? 'on' : 'off'
+  // While the key is open, nobody waits for a person.
+  const usual =
+    openUntil === null || admits
+      ? t(`invite.admission.${state}.state`)
+      : t('invite.open', { until: showMoment(openUntil) })
   return (
     <Note tone={held ? 'wait' : 'plain'}>
       <p>
-        {held ? label(held) : t(`invite.admission.${state}.state`)}{' '}
-        <Button variant="subtle" size="compact-sm" onClick={() => setChanging(true)}>
+        {held ? label(held) : usual}{' '}
+        <button type="button" className={noteCss.inNote} onClick={() => setChanging(true)}>
           {t(`invite.admission.${state}.change`)}
-        </Button>
+        </button>
       </p>
       {changing && <Change state={state} onClose={() => setChanging(false)} />}
     </Note>

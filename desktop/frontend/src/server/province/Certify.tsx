@@ -21,7 +21,7 @@ type CertifyProps = { province: ProvinceCommunes; waits: number }
 export function Certify({ province, waits }: CertifyProps) {
   return (
     <>
-      <Admission admits={province.admits === true} held={province.on_hold} />
+      <Admission admits={province.admits === true} held={province.on_hold} openUntil={province.open_ms} />
       <CertifyForm province={province} waits={waits} />
     </>
   )
@@ -59,7 +59,7 @@ function CertifyForm({ province, waits, drive }: CertifyProps & { drive?: { stic
   return (
     <>
       {certify.isSuccess && <Done done={certify.data} />}
-      {province.open_ms !== null && !admits && (
+      {province.open_ms !== null && !admits && (drive !== undefined || province.on_hold) && (
         <Note tone="plain">{t('invite.open', { until: showMoment(province.open_ms) })}</Note>
       )}
       {(waits > 0 || province.requests > 0) && (
