@@ -8,6 +8,7 @@ import { dotted } from '../../base/format/text'
 import { useWords } from '../../base/i18n'
 import { useRoadmap } from '../../server/roadmap/queries'
 import { Chip } from '../../base/ui/Chip'
+import { DialogSubject } from '../../base/ui/Dialog'
 import { FormDialog } from '../../base/ui/Form'
 import { MoreMenu } from '../../base/ui/MoreMenu'
 import { Note } from '../../base/ui/Note'
@@ -45,9 +46,10 @@ export function RegisterPage({ id }: { id: string }) {
     isOwn && offer(sent.retired === true ? 'reopen' : 'retire'),
     detail?.changed === true && offer('discard'),
   ].filter((one) => one !== false)
+  const title = (sent ?? detail?.draft)?.label ?? t('definitions.register')
   return (
     <Page
-      title={(sent ?? detail?.draft)?.label ?? t('definitions.register')}
+      title={title}
       back={{ to: definitionsPaths.registers, label: t('definitions.title') }}
       lead={detail !== undefined && <Lead detail={detail} />}
       query={query}
@@ -55,7 +57,9 @@ export function RegisterPage({ id }: { id: string }) {
         detail !== undefined && (
           <>
             {isOwn && sent.retired !== true && (
-              <DistributeButton kind="rows" distribute={(list) => api.handOutRows(id, list)} />
+              <DialogSubject value={title}>
+                <DistributeButton kind="rows" distribute={(list) => api.handOutRows(id, list)} />
+              </DialogSubject>
             )}
             {!detail.changed && detail.communes.some((row) => row.sent < detail.version) && (
               <Button variant="default" onClick={() => setAction('sendAll')}>
@@ -73,7 +77,11 @@ export function RegisterPage({ id }: { id: string }) {
           {loaded.changed && loaded.version > 0 && <Note tone="plain">{t('definitions.changedNote')}</Note>}
           <InWaves detail={loaded} />
           <Communes detail={loaded} />
-          {withdrawing && <WithdrawDialog register={id} onClose={() => setWithdrawing(false)} />}
+          {withdrawing && (
+            <DialogSubject value={title}>
+              <WithdrawDialog register={id} onClose={() => setWithdrawing(false)} />
+            </DialogSubject>
+          )}
           {action !== undefined && <Confirm detail={loaded} action={action} onClose={() => setAction(undefined)} />}
         </>
       )}

@@ -29,6 +29,9 @@ export function ReportsPage({ id }: { id: string | undefined }) {
   return id === 'new' ? <RequestPage /> : <OneReport key={periodicKindOf(id) ?? id} id={id} />
 }
 
+/** The two lists stand one below the other, so their names are equally wide. */
+const nameWidth = '45%'
+
 function List() {
   const { t } = useWords(overviewTexts, reportsTexts)
   const { may } = useRights()
@@ -38,7 +41,12 @@ function List() {
   const now = useNow()
   const [disaster, setDisaster] = useState(false)
   const columns: Column<NonNullable<typeof reports.data>[number]>[] = [
-    { id: 'title', header: t('reports.name'), cell: ({ title, missing }) => (missing > 0 ? <b>{title}</b> : title) },
+    {
+      id: 'title',
+      header: t('reports.name'),
+      width: nameWidth,
+      cell: ({ title, missing }) => (missing > 0 ? <b>{title}</b> : title),
+    },
     {
       id: 'facts',
       header: t('asks.standing'),
@@ -101,7 +109,12 @@ function Periodic({ month }: { month: string }) {
         hideHeader
         label={t('reports.periodic.title')}
         columns={[
-          { id: 'title', header: t('reports.name'), value: ({ kind }) => t(`reports.periodic.${kind}`) },
+          {
+            id: 'title',
+            header: t('reports.name'),
+            width: nameWidth,
+            value: ({ kind }) => t(`reports.periodic.${kind}`),
+          },
           { id: 'about', header: t('reports.periodic.about'), value: ({ kind }) => t(`reports.periodic.${kind}About`) },
         ]}
         rows={kinds}

@@ -5,6 +5,7 @@ import { useApi } from '../../base/api/queries'
 import { officeDay, showDate } from '../../base/format/time'
 import { useWords } from '../../base/i18n'
 import { useNow } from '../../base/api/useNow'
+import { DialogSubject } from '../../base/ui/Dialog'
 import { FormDialog } from '../../base/ui/Form'
 import { Note } from '../../base/ui/Note'
 import { Differences } from './Differences'
@@ -30,7 +31,7 @@ export function SendButton({ id, page, saving }: { id: string; page: ReportPage;
     send.reset()
   }
   return (
-    <>
+    <DialogSubject value={page.report.title}>
       <Button onClick={() => setOpened(true)}>{name}</Button>
       <FormDialog
         opened={opened}
@@ -62,7 +63,7 @@ export function SendButton({ id, page, saving }: { id: string; page: ReportPage;
           />
         )}
       </FormDialog>
-    </>
+    </DialogSubject>
   )
 }
 

@@ -5,7 +5,7 @@ import { useState, type ReactNode } from 'react'
 import { useApi } from '../../base/api/queries'
 import type { CollectionProps } from '../../base/api/types'
 import { useWords } from '../../base/i18n'
-import { Dialog } from '../../base/ui/Dialog'
+import { Dialog, DialogSubject } from '../../base/ui/Dialog'
 
 import { Card } from '../../base/ui/Page'
 import { Link, paths } from '../../base/ui/router'
@@ -149,7 +149,11 @@ export function Values({ setting, ...pack }: Props) {
       {current()}
       {setting.coming.length > 0 && draw(setting.coming, t('inForce.coming'), false)}
       <Foot {...pack} values={setting.values} />
-      {change !== null && <ChangeDialog {...pack} {...change} close={() => setChange(null)} />}
+      {change !== null && (
+        <DialogSubject value={label(collection.label)}>
+          <ChangeDialog {...pack} {...change} close={() => setChange(null)} />
+        </DialogSubject>
+      )}
       {dropped?.record !== undefined && (
         <DropDialog
           {...pack}
