@@ -118,7 +118,7 @@ function History({ publications }: { publications: Publication[] }) {
       value: (row) => t('openData.summary', { n: row.choice.figures.length, months: monthsOf(row) }),
       detail: ({ choice: { threshold, licence } }) => t('openData.terms', { threshold, licence }),
     },
-    { id: 'state', header: t('openData.status'), value: ({ state }) => t(`openData.state.${state}`) },
+    { id: 'state', header: t('openData.status'), width: 'fit', value: ({ state }) => t(`openData.state.${state}`) },
     {
       id: 'actions',
       header: '',

@@ -11,11 +11,11 @@ import { useNow } from '../../base/api/useNow'
 import { useJoined } from '../../feature/network/useJoined'
 import { Chip } from '../../base/ui/Chip'
 import { DateField } from '../../base/ui/DateField'
-import { FieldGrid } from '../../base/ui/Form'
 import { Note } from '../../base/ui/Note'
 import { Page } from '../../base/ui/Page'
 import { ProblemNote } from '../../base/ui/ProblemNote'
 import { Table, type Column } from '../../base/ui/Table'
+import css from './access.module.css'
 import { useAccessColumns } from './columns'
 import { type AccessLine, type AccessQuery, accessLogCalls } from './calls'
 import { auditLogTexts } from '../auditlog/texts'
@@ -149,7 +149,7 @@ function Filters({ query, setQuery, lines, byCommune }: FiltersProps) {
     />
   )
   return (
-    <FieldGrid>
+    <div className={css.filters}>
       {byCommune &&
         select(
           'commune',
@@ -162,6 +162,6 @@ function Filters({ query, setQuery, lines, byCommune }: FiltersProps) {
       {select('officer', [...officers])}
       {day('from')}
       {day('to')}
-    </FieldGrid>
+    </div>
   )
 }

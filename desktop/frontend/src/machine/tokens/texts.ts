@@ -25,7 +25,7 @@ export const tokensTexts = defineTexts({
     revoked: 'Đã thu hồi {{at}}',
     find: 'Tìm địa chỉ',
     nothing: 'Không có địa chỉ nào như vậy.',
-    all: 'Hiện cả các địa chỉ chỉ trang này dùng',
+    all: 'Hiện cả địa chỉ dành riêng cho trang này',
     how: 'Phần mềm gửi kèm mã truy cập trong mỗi yêu cầu. Tài liệu dưới đây bằng tiếng Anh.',
     parameters: 'Tham số',
     body: 'Gửi',

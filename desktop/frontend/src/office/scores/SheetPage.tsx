@@ -280,7 +280,7 @@ function Choices({ sheet: { basis, catalogue, fault } }: { sheet: ScoreSheet }) 
   return (
     <Method>
       <p>{t('scores.basis', { basis, catalogue, fault })}</p>
-      <ul>
+      <ul className={css.choices}>
         {(['delay', 'months', 'back', 'handover', 'extra', 'empty'] as const).map((choice) => (
           <li key={choice}>{t(`scores.choices.${choice}`)}</li>
         ))}

@@ -72,7 +72,7 @@ export function UploadDialog({ registers, register: first, old, onClose }: Props
   return (
     <Dialog title={t(old ? 'word.replace' : 'word.add')} size={860} closeOnClickOutside={false} onClose={onClose}>
       <Form mutation={save} disabled={!trial.isSuccess} onSubmit={() => save.mutate()} onCancel={onClose}>
-        <div className={css.buttons}>
+        <div className={`${css.buttons} ${css.file}`}>
           <FileButton accept=".docx,.dotx,.doc,.odt" resetRef={forget} onChange={(picked) => void pick(picked)}>
             {(props) => (
               <Button {...props} variant="default" data-autofocus>

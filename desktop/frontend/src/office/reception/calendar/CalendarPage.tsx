@@ -37,7 +37,7 @@ export function CalendarPage() {
       id: 'kind',
       header: t('care.dayKind'),
       kind: 'badge',
-      width: '7em',
+      width: '8em',
       value: ({ work }) => t(work ? 'care.work' : 'care.off'),
       cell: ({ work }) => <Chip tone={work ? 'wait' : 'plain'}>{t(work ? 'care.work' : 'care.off')}</Chip>,
     },

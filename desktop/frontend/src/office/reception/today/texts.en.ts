@@ -88,7 +88,7 @@ export default {
     ask: {
       label: 'Ask about the figures',
       hint: 'Ask in Vietnamese: {{example}}',
-      findHint: 'A name, a code, or a question: {{example}}',
+      findHint: 'Search, or ask: {{example}}',
       filterHint: 'A name, a state, or a question: {{example}}',
       none: 'That wasn’t understood. Ask in Vietnamese, such as “{{example}}”',
       unsure: 'This may not be what you meant. Choose a row, change the filters, or ask in other words.',

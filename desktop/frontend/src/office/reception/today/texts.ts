@@ -88,7 +88,7 @@ export const todayTexts = defineTexts({
     ask: {
       label: 'Hỏi về số liệu',
       hint: 'Hỏi, ví dụ: {{example}}',
-      findHint: 'Tìm tên, mã hồ sơ, hoặc hỏi: {{example}}',
+      findHint: 'Tìm, hoặc hỏi: {{example}}',
       filterHint: 'Gõ tên, tình trạng, hoặc hỏi: {{example}}',
       none: 'Máy chưa hiểu câu này. Hãy thử hỏi như: “{{example}}”',
       unsure: 'Máy chưa chắc đã hiểu đúng. Hãy chọn một dòng, sửa bộ lọc hoặc hỏi cách khác.',
