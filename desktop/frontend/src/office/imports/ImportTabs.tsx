@@ -11,6 +11,8 @@ type Name = (typeof names)[number]
 export type ImportTab = {
   /** Undefined while it isn't known yet. */
   count: number | undefined
+  /** How many rows it lists, if that is more than it counts. */
+  rows?: number
   label?: string
   note?: string | false
   content: ReactNode
@@ -27,7 +29,7 @@ export function ImportTabs({ notes, ...tabs }: TabsProps) {
   const { t, language } = useWords(importsTexts)
   const [chosen, setChosen] = useState<Name>()
   const given = names.flatMap((name) => (tabs[name] ? { ...tabs[name], name } : []))
-  const open = chosen ?? given.find(({ count }) => (count ?? 1) > 0)?.name ?? 'questions'
+  const open = chosen ?? given.find(({ count, rows }) => (rows ?? count ?? 1) > 0)?.name ?? 'questions'
   const frame = useRef<HTMLDivElement>(null)
   const left = tabs.questions.count
   // An answered question takes its buttons with it, so the keyboard goes on with the next one.

@@ -86,6 +86,7 @@ export function ListPreview({ view }: { view: ListView }) {
         }}
         changed={{
           count: outcome.updated,
+          rows: differing,
           note: dotted(
             ends > 0 && t('portal.ends', { n: ends }),
             keeps > 0 && t('portal.kept', { n: keeps }),
