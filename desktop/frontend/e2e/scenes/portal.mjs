@@ -160,11 +160,18 @@ async function lackDossiersAndEnd({ box }) {
   await source.getByText('Đã ngừng dùng.').waitFor()
 }
 
+/** The browser logs each refusal as an error. */
+function takeRefusal({ faults }, path) {
+  assert.match(faults.pop(), new RegExp(`status of 422.*${path}`))
+}
+
 async function refuseOtherFiles({ box }) {
   await drop(box, 'Họ và tên,Chức vụ\nHoàng Văn Chủ,Chủ tịch UBND\nLý Thị Hai,Chuyên viên\n')
   await box.page.getByText('Tệp này không phải danh sách hồ sơ').waitFor()
+  takeRefusal(box, '/portal/import')
   await drop(box, 'Mã biên nhận,Người nộp\nHKD-2026-001,Lò Mí Páo\nHKD-2026-002,Vàng Mí Xuân\n')
   await box.page.getByText('Danh sách này dùng mã riêng').waitFor()
+  takeRefusal(box, '/portal/import')
   await picture(box.page, 'portal-own-codes')
 }
 
@@ -178,6 +185,7 @@ async function followARefusedCode({ box }) {
   await page.keyboard.press('Enter')
   const owner = page.getByRole('link', { name: /Mở hồ sơ đang có mã này.*Triệu Mùi Lai/ })
   await owner.waitFor()
+  takeRefusal(box, '/dossiers/records/')
   await picture(page, 'portal-code-owner')
   await owner.click()
   await page.getByRole('heading', { level: 1, name: /Triệu Mùi Lai/ }).waitFor()
