@@ -1,6 +1,6 @@
 // The list of one register. The node searches, filters, sorts and pages it.
 import { Button } from '@mantine/core'
-import { useDeferredValue, useEffect, useRef, useState, type RefObject } from 'react'
+import { useDeferredValue, useEffect, useLayoutEffect, useRef, useState, type RefObject } from 'react'
 import { useAtProvince, useDeletedPage, useReadOnly, useSearchPage } from '../../base/api/queries'
 import type { Collection, CollectionProps, DeletedPage, Page as Found, Rec, Search } from '../../base/api/types'
 import { useFirstAnswers } from '../../base/api/settled'
@@ -196,13 +196,19 @@ function useRecords(collection: Collection, state: ListState, search: Search) {
 
 /** Back from a record, the focus is on its row again. */
 function useReturnToRow(rows: RefObject<HTMLElement | null>, takeOpened: () => string | null, ready: boolean) {
+  // It is taken when the list opens. Later it might be the row by which she is just leaving.
+  const opened = useRef<string | null>(null)
+  useLayoutEffect(() => {
+    opened.current ??= takeOpened()
+  }, [takeOpened])
   useEffect(() => {
-    const id = ready ? takeOpened() : null
-    if (id === null) return
+    const id = opened.current
+    if (!ready || id === null) return
+    opened.current = null
     Array.from(rows.current?.querySelectorAll<HTMLElement>('[data-row]') ?? [])
       .find((row) => row.dataset.row === id)
       ?.focus()
-  }, [ready, rows, takeOpened])
+  }, [ready, rows])
 }
 
 /** It is never empty, so that counts which arrive late take no new line above the rows. */
