@@ -19,6 +19,16 @@ async function propose(page) {
   await proposal(page).locator('p:focus').waitFor()
 }
 
+/** The forms' clocks tick all the time and React's scheduler is slow, so a redraw is waiting whenever she types. */
+function keepRedrawWaiting() {
+  const { setInterval, setTimeout, MessagePort } = globalThis
+  globalThis.setInterval = (tick) => setInterval(tick, 5)
+  const { postMessage } = MessagePort.prototype
+  MessagePort.prototype.postMessage = function (...message) {
+    setTimeout(() => postMessage.apply(this, message), 400)
+  }
+}
+
 export const scenes = [
   [
     "the bar suggests a procedure from a citizen's words, with term, fee and papers",
@@ -76,6 +86,30 @@ export const scenes = [
         .setInputFiles({ name: 'list.csv', mimeType: 'text/csv', buffer: Buffer.from(list) })
       await page.getByLabel('Gợi ý thêm dấu').click()
       await page.getByText('nhà ông [Nguyen] [Van] [Hung], gần trường').waitFor()
+    },
+  ],
+
+  [
+    'on a busy PC, the hint for F2 takes no letter out of its field',
+    async ({ box }) => {
+      const { page } = box
+      const values = { MaTTHC: '1.001193', ChuHoSo: 'Lù Thị Chậm' }
+      const { id } = await as.post(box, 'collections/dossiers/records', { values })
+      await page.goto(`${box.base}/c/petitions`)
+      await page.locator('main h1').waitFor()
+      await page.evaluate(keepRedrawWaiting)
+      await page.evaluate((path) => globalThis.history.pushState(null, '', path), `/c/dossiers/r/${id}`)
+      await page.locator('main dl').first().waitFor()
+      await page.locator('main h1').press('e')
+      await page.locator('main form :focus').waitFor()
+      await as.input(box, 'Địa chỉ').focus()
+      await page.evaluate(() => new Promise((ticked) => globalThis.setInterval(ticked)))
+      await page.keyboard.insertText(typed)
+      await page.locator('body > span', { hasText: 'F2' }).waitFor()
+      assert.equal(await as.input(box, 'Địa chỉ').inputValue(), typed)
+      await page.keyboard.press('Control+s')
+      await page.locator('[data-field="DiaChi"]').getByText(typed).waitFor()
+      await page.reload()
     },
   ],
 

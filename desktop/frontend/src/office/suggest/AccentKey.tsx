@@ -48,9 +48,13 @@ function Listening() {
   })
   useEffect(() => {
     const listener = (event: Event) => onEvent(event)
-    const kinds = ['keydown', 'input', 'focusin', 'focusout', 'pointerdown', 'scroll', 'popstate']
-    for (const kind of kinds) window.addEventListener(kind, listener, true)
-    return () => kinds.forEach((kind) => window.removeEventListener(kind, listener, true))
+    const stop = new AbortController()
+    const { signal } = stop
+    for (const kind of ['keydown', 'focusin', 'focusout', 'pointerdown', 'scroll', 'popstate'])
+      window.addEventListener(kind, listener, { capture: true, signal })
+    // The form must get a letter first. A redraw before that would put the field's earlier text back.
+    window.addEventListener('input', listener, { signal })
+    return () => stop.abort()
   }, [])
   if (ask.isIdle || ask.isPending)
     return (
