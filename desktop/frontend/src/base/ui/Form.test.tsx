@@ -7,6 +7,7 @@ import { createPortal } from 'react-dom'
 import { describe, expect, it, vi } from 'vitest'
 import { Problem } from '../api/problem'
 import { Link, navigate } from './router'
+import { useSaveKeys } from './useSaveKeys'
 import { draw } from '../../testkit/render'
 import { Form, FormDialog } from './Form'
 import { Page } from './Page'
@@ -87,6 +88,18 @@ describe('a form', () => {
     expect(onSubmit).not.toHaveBeenCalled()
     await userEvent.keyboard('{Control>}{Enter}{/Control}')
     expect(onSubmit).toHaveBeenCalledOnce()
+  })
+
+  it("takes Ctrl+S while it has the focus, and not the page's other form", async () => {
+    const [own, other] = [vi.fn(), vi.fn()]
+    function TwoForms() {
+      useSaveKeys(other)
+      return <Form onSubmit={own}>{field}</Form>
+    }
+    await draw(<TwoForms />)
+    await userEvent.type(screen.getByLabelText('Tên'), 'Nà Mẫu{Control>}s{/Control}')
+    expect(own).toHaveBeenCalledOnce()
+    expect(other).not.toHaveBeenCalled()
   })
 
   it('asks before unsaved typing is left', async () => {

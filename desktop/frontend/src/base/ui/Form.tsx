@@ -20,6 +20,7 @@ import { enterGoesOn } from './enter'
 import css from './form.module.css'
 import { LeaveDialog } from './LeaveDialog'
 import type { DataAttributes } from './Table'
+import { isSaveKey } from './useSaveKeys'
 import { uncoverFocus, useWarnings, type Warning } from './useWarnings'
 import { Warnings } from './Warnings'
 
@@ -113,9 +114,10 @@ export function Form({
   }
   const onKeyDown = (event: KeyboardEvent<HTMLFormElement>) => {
     form.onKeyDown?.(event)
-    if (event.key !== 'Enter' || !event.currentTarget.contains(event.target as Node)) return
-    if (!event.ctrlKey && !event.metaKey) enterGoesOn(event, enterSubmits)
-    else if (!event.defaultPrevented) submit(event)
+    if (!event.currentTarget.contains(event.target as Node)) return
+    if (isSaveKey(event)) {
+      if (!event.defaultPrevented) submit(event)
+    } else if (event.key === 'Enter') enterGoesOn(event, enterSubmits)
   }
   const title = errorTitle ?? t(submitLabel === undefined ? 'problem.notSaved' : 'problem.title')
   const warnings = (

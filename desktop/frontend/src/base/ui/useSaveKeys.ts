@@ -2,8 +2,11 @@
 import { useEffect, useLayoutEffect, useRef } from 'react'
 import { isKeyTaken } from './shortcuts'
 
+export const isSaveKey = ({ key, ctrlKey, metaKey }: Pick<KeyboardEvent, 'key' | 'ctrlKey' | 'metaKey'>) =>
+  (ctrlKey || metaKey) && ['enter', 's'].includes(key.toLowerCase())
+
 export function useSaveKeys(save: () => void): void {
-  useKey((event) => (event.ctrlKey || event.metaKey) && ['enter', 's'].includes(event.key.toLowerCase()), save)
+  useKey(isSaveKey, save)
 }
 
 /** A key that also works while a person types. */

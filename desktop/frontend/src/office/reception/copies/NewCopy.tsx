@@ -170,7 +170,7 @@ export function NewCopy({ schema, collection, fields, next, rows, last, onSaved 
               {t('copies.fee')}
               <output title={next.fee.basis}>{money(fee)}</output>
             </div>
-            <Button type="submit" rightSection="Enter">
+            <Button type="submit" aria-keyshortcuts="Enter" rightSection={<kbd aria-hidden>↵</kbd>}>
               {t('copies.save')}
             </Button>
           </div>
