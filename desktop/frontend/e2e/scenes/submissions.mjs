@@ -22,8 +22,9 @@ export const scenes = [
       authority.unref()
       const { page } = province
       await page.goto(`${province.base}/settings/submissions`)
-      await page.getByRole('heading', { name: /^Đang tắt/ }).waitFor()
+      await page.getByRole('cell', { name: 'Không gửi' }).waitFor()
       await page.locator(`[data-adapter="${set.adapter}"]`).getByText('chưa từng chạy với Cổng thật').waitFor()
+      await press(page, 'Đổi: Kiểu kết nối')
       await page.getByRole('combobox', { name: 'Kiểu kết nối' }).selectOption(set.adapter)
       const typed = {
         'Địa chỉ đăng nhập': set.sign_in,
@@ -80,9 +81,10 @@ export const scenes = [
       await box.page.goBack()
       await box.page.getByRole('table', { name: 'Chờ nhập Cổng' }).waitFor()
       await box.page.locator(`[data-task="${id}"]`).waitFor({ state: 'detached' })
+      await press(province.page, 'Đổi: Kiểu kết nối')
       await province.page.getByRole('combobox', { name: 'Kiểu kết nối' }).selectOption('')
       await press(province.page, 'Lưu')
-      await province.page.getByRole('heading', { name: /^Đang tắt/ }).waitFor()
+      await province.page.getByRole('cell', { name: 'Không gửi' }).waitFor()
       await box.page.getByRole('button', { name: /^Gửi liên thông/ }).waitFor({ state: 'detached' })
       authority.ref()
       await end(authority)

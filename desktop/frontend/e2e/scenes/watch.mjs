@@ -53,13 +53,16 @@ export const scenes = [
       await page.getByRole('button', { name: 'Đã tìm thấy' }).waitFor()
       await page.goto(`${base}/settings/alarms`)
       const save = async (address, button) => {
+        await page.getByRole('button', { name: 'Đổi: Báo qua webhook' }).click()
         await page.getByLabel('Địa chỉ webhook').fill(address)
         await page.getByRole('button', { name: button, exact: true }).click()
-        await page.getByText('Đã lưu.').waitFor()
+        await page.getByRole('dialog').waitFor({ state: 'detached' })
       }
-      await save(`http://127.0.0.1:${hook.address().port}/`, 'Lưu và gửi thử')
+      const address = `http://127.0.0.1:${hook.address().port}/`
+      await save(address, 'Lưu và gửi thử')
       await page.getByText(/^Webhook đã nhận/).waitFor()
-      await page.getByRole('button', { name: 'Lưu', exact: true }).click()
+      await save(address, 'Lưu')
+      await page.getByRole('button', { name: 'Đổi: Prometheus' }).click()
       await page.getByRole('button', { name: 'Tạo mã truy cập' }).click()
       const headers = { Authorization: `Bearer ${await page.getByLabel(/^Mã truy cập/).inputValue()}` }
       equal((await page.request.get(`${base}/metrics`)).status(), 401)
@@ -68,6 +71,7 @@ export const scenes = [
         /vungxa_office_needs\{commune="01290",kind="lost"/,
       )
       await accessible(page, 'alarms')
+      await page.keyboard.press('Escape')
       await save('', 'Lưu')
       hook.close()
       deepEqual(kinds.filter((kind) => kind === 'lost' || kind === 'test').sort(), ['lost', 'test'])

@@ -1,4 +1,4 @@
-import { screen } from '@testing-library/react'
+import { screen, within } from '@testing-library/react'
 import userEvent from '@testing-library/user-event'
 import { expect, it, vi } from 'vitest'
 import type { components } from '../../base/api/schema'
@@ -19,9 +19,25 @@ it('warns of an address that nothing serves, and of changing one that slips name
   expect(await screen.findByText('Đang tắt trên máy chủ này')).toBeDefined()
   expect(screen.getByText(/Các xã vẫn in địa chỉ/)).toBeDefined()
   expect(screen.getByText('1/2 xã đã nhận địa chỉ này để in lên phiếu')).toBeDefined()
-  expect(screen.getAllByRole('row')[1]?.textContent).toContain('Xã Lý Bôn')
-  await userEvent.clear(screen.getByLabelText('Địa chỉ in trên phiếu hẹn'))
+  const communes = within(screen.getByRole('table', { name: 'Các xã và địa chỉ tra cứu' }))
+  expect(communes.getAllByRole('row')[1]?.textContent).toContain('Xã Lý Bôn')
+  await userEvent.click(screen.getByRole('button', { name: 'Đổi: Địa chỉ in trên phiếu hẹn' }))
+  await userEvent.clear(screen.getByRole('textbox', { name: 'Địa chỉ in trên phiếu hẹn' }))
   expect(screen.getByText(/Các phiếu đã phát vẫn ghi/)).toBeDefined()
   await userEvent.click(screen.getByRole('button', { name: 'Gửi cho các xã' }))
   expect(setPublicAddress).toHaveBeenCalledExactlyOnceWith('')
+})
+
+it('sends only the web settings that were changed, and shows the answer while the server reopens', async () => {
+  const stored = { page_name: 'vungxa.example.org', public: '', public_proxies: [] }
+  const changeWebSettings = vi.fn(() => Promise.resolve({ ...stored, public: '127.0.0.1:8742' }))
+  const side = { port: { listen: '', serving: false }, address: '', communes: [] }
+  const publicSide = () => Promise.resolve(side)
+  await draw(<PublicPage />, {
+    api: fakeApi({ publicSide, webSettings: () => Promise.resolve(stored), changeWebSettings }),
+  })
+  await userEvent.click(await screen.findByRole('button', { name: 'Đổi: Cổng của trang công khai' }))
+  await userEvent.type(screen.getByRole('textbox', { name: 'Cổng của trang công khai' }), '127.0.0.1:8742{Enter}')
+  await screen.findByRole('cell', { name: '127.0.0.1:8742' })
+  expect(changeWebSettings).toHaveBeenCalledExactlyOnceWith({ public: '127.0.0.1:8742' })
 })

@@ -6,16 +6,15 @@ import type { components } from '../../base/api/schema'
 import { useWords } from '../../base/i18n'
 import { Part } from '../../base/ui/Part'
 import { useSetting } from '../../base/api/settings'
-import { Form } from '../../base/ui/Form'
+import { FormDialog } from '../../base/ui/Form'
 import { Note } from '../../base/ui/Note'
-import { Card } from '../../base/ui/Page'
+import { Loaded } from '../../base/ui/Page'
 import { ProblemNote } from '../../base/ui/ProblemNote'
-import { Reading } from '../../base/ui/Reading'
+import { SettingRows, type ChangeProps, type SettingRow } from '../../office/rules/SettingRows'
 import { LearnersTable } from '../../peers/addresses/LearnersTable'
-import { PublicPortForm } from '../../server/websettings/WebSettings'
+import { useWebSetting } from '../../server/websettings/useWebSetting'
 import { lookupCalls } from './calls'
 import { addressesTexts } from '../../peers/addresses/texts'
-import { lookupFirstTexts } from './texts.first'
 import { lookupTexts } from './texts'
 
 type Side = components['schemas']['PublicSide']
@@ -24,67 +23,61 @@ const lookMs = 5_000
 const states = ['queued', 'arrived', 'answered'] as const
 
 export function PublicPage() {
-  const { t } = useWords(lookupFirstTexts)
-  const { data: side, ...status } = useSetting(lookupCalls, 'publicSide', lookMs)
+  const { t } = useWords(lookupTexts)
+  const query = useSetting(lookupCalls, 'publicSide', lookMs)
+  const port = useWebSetting('public', 'public_proxies')
+  const row = ({ address }: Side): SettingRow => ({
+    name: t('publicSide.field'),
+    value: address,
+    remark: address !== '' && (
+      <a href={address} target="_blank" rel="noreferrer">
+        {t('publicSide.open')}
+      </a>
+    ),
+    dialog: (props) => <AddressDialog {...props} address={address} />,
+  })
   return (
     <Part title={t('settings.public')} hint={t('settings.publicHint')}>
-      {status.isError && <ProblemNote error={status.error} />}
-      {status.isPending && <Reading />}
-      {side !== undefined && <Port side={side} />}
-      <PublicPortForm />
-      {side !== undefined && <AddressForm address={side.address} />}
-      {side !== undefined && side.communes.length > 0 && <Learners side={side} />}
+      {port.error !== null && <ProblemNote error={port.error} />}
+      <Loaded query={query}>
+        {(side) => (
+          <>
+            {!side.port.serving && <NotServing side={side} />}
+            <SettingRows rows={[...port.rows, row(side)]} />
+            {side.communes.length > 0 && <Learners side={side} />}
+          </>
+        )}
+      </Loaded>
     </Part>
   )
 }
 
-function Port({ side: { port, address } }: { side: Side }) {
+function NotServing({ side: { port, address } }: { side: Side }) {
   const { t } = useWords(lookupTexts)
-  if (port.serving)
-    return (
-      <Note tone="plain" title={t('publicSide.serving', { listen: port.listen })}>
-        {t('publicSide.members')}
-      </Note>
-    )
   return (
     <Note tone="wait" title={t(port.listen === '' ? 'publicSide.off' : 'publicSide.failed')}>
-      {port.listen === '' ? t('publicSide.turnOn') : port.error} {address !== '' && <b>{t('publicSide.promised')}</b>}
+      {port.error} {address !== '' && t('publicSide.promised')}
     </Note>
   )
 }
 
-function AddressForm({ address }: { address: string }) {
+function AddressDialog({ address, ...dialog }: ChangeProps & { address: string }) {
   const { t } = useWords(lookupTexts, addressesTexts)
   const api = useApi(lookupCalls)
-  const [typed, setTyped] = useState<string>()
-  const send = useWrite([], api.setPublicAddress, { onSuccess: () => setTyped(undefined) })
+  const [typed, setTyped] = useState(address)
+  const send = useWrite([], api.setPublicAddress, { onSuccess: dialog.onClose })
   return (
-    <Card>
-      <Form
-        mutation={send}
-        dirty={typed !== undefined}
-        submitLabel={t('addresses.announce')}
-        onSubmit={() => send.mutate(typed ?? address)}
-        actions={send.isSuccess && typed === undefined && <span role="status">{t('connection.saved')}</span>}
-      >
-        <LiteralInput
-          label={t('publicSide.field')}
-          description={t('publicSide.fieldHint')}
-          name="address"
-          placeholder="https://tracuu.example.org"
-          value={typed ?? address}
-          onChange={(event) => setTyped(event.currentTarget.value)}
-        />
-        {address !== '' && typed !== undefined && typed !== address && (
-          <Note tone="wait">{t('publicSide.keepOld', { address })}</Note>
-        )}
-        {address !== '' && (
-          <a href={address} target="_blank" rel="noreferrer">
-            {t('publicSide.open')}
-          </a>
-        )}
-      </Form>
-    </Card>
+    <FormDialog {...dialog} mutation={send} submitLabel={t('addresses.announce')} onSubmit={() => send.mutate(typed)}>
+      <LiteralInput
+        label={t('publicSide.field')}
+        description={t('publicSide.fieldHint')}
+        name="address"
+        placeholder="https://tracuu.example.org"
+        value={typed}
+        onChange={(event) => setTyped(event.currentTarget.value)}
+      />
+      {address !== '' && typed !== address && <Note tone="wait">{t('publicSide.keepOld', { address })}</Note>}
+    </FormDialog>
   )
 }
 

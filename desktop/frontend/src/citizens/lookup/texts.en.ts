@@ -8,10 +8,7 @@ export default {
   },
   publicSide: {
     off: 'Off on this server',
-    turnOn: 'To turn it on, enter 127.0.0.1:8742 as its port below, and point your reverse proxy at that port.',
     failed: 'On, but its port can’t be opened',
-    serving: 'On at this server, at {{listen}}',
-    members: 'If the province has several servers, turn it on and check it on each.',
     promised: 'The communes still print the address below on their slips.',
     field: 'The address on slips',
     fieldHint: 'Keep it short, and try it on a phone before you send it. If it is empty, slips have no look-up code.',

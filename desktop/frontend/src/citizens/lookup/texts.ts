@@ -3,10 +3,7 @@ import { lookupFirstTexts } from './texts.first'
 
 export const lookupTexts = defineTexts({
   publicSide: {
-    turnOn: 'Để bật, gõ 127.0.0.1:8742 vào ô cổng bên dưới, rồi trỏ máy chủ web (proxy) tới cổng đó.',
     failed: 'Đã bật, nhưng chưa mở được cổng',
-    serving: 'Đang bật trên máy chủ này, tại {{listen}}',
-    members: 'Nếu tỉnh có nhiều máy chủ, hãy bật và kiểm tra trên từng máy.',
     promised: 'Các xã vẫn in địa chỉ bên dưới lên phiếu hẹn.',
     field: 'Địa chỉ in trên phiếu hẹn',
     fieldHint: 'Nên ngắn, và hãy mở thử bằng điện thoại trước khi gửi. Để trống thì phiếu không in mã tra cứu.',

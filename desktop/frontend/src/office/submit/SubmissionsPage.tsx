@@ -1,19 +1,19 @@
 // Where a province sends dossiers, what is under way, and what each adapter assumes.
 import { Button, NativeSelect, TextInput } from '@mantine/core'
-import { useMutation, useQueryClient } from '@tanstack/react-query'
 import { useState } from 'react'
 import { LiteralInput, PasswordInput } from '../../base/ui/literal'
-import { useApi } from '../../base/api/queries'
+import { useApi, useWrite } from '../../base/api/queries'
 import { showMoment } from '../../base/format/time'
 import { useWords } from '../../base/i18n'
 import { Part } from '../../base/ui/Part'
 import { useSetting } from '../../base/api/settings'
 import { Dialog } from '../../base/ui/Dialog'
-import { FieldGrid, Form } from '../../base/ui/Form'
+import { FieldGrid, FormDialog } from '../../base/ui/Form'
 import { Note } from '../../base/ui/Note'
 import { Card, Loaded } from '../../base/ui/Page'
 import { SourceMark } from '../../base/ui/SourceMark'
 import { Table, type Column } from '../../base/ui/Table'
+import { SettingRows, type ChangeProps } from '../rules/SettingRows'
 import { StateChip, states } from './state'
 import css from './submit.module.css'
 import { type Submissions, type SubmitOverview, submitCalls } from './calls'
@@ -45,60 +45,76 @@ export function SubmissionsPage() {
   )
 }
 
-function Settings({ adapters, overview }: { adapters: Adapters; overview: SubmitOverview }) {
-  const { t, label } = useWords(submitTexts, alarmsTexts)
-  const api = useApi(submitCalls)
-  const cache = useQueryClient()
+type Props = { adapters: Adapters; overview: SubmitOverview }
+
+function Settings({ adapters, overview }: Props) {
+  const { t, label } = useWords(submitTexts)
   const { settings, contact_ms: contact } = overview
   const trouble = label(overview.trouble)
+  const adapter = adapters.find(({ id }) => id === settings.adapter)
+  const isOn = settings.adapter !== ''
+  const answered = contact !== 0 && trouble === '' && t('submit.answered', { at: showMoment(contact) })
+  const row = {
+    name: t('submit.form.adapter'),
+    value: isOn
+      ? `${adapter === undefined ? settings.adapter : label(adapter.title)}\n${settings.address}`
+      : t('submit.none'),
+    remark: isOn && answered,
+    dialog: (props: ChangeProps) => <SettingsDialog {...props} adapters={adapters} overview={overview} />,
+  }
+  return (
+    <>
+      {trouble !== '' && (
+        <Note tone="wait" title={t('submit.trouble', { at: showMoment(contact) })}>
+          {trouble}
+        </Note>
+      )}
+      <SettingRows rows={[row]} />
+    </>
+  )
+}
+
+function SettingsDialog({ adapters, overview: { settings }, ...dialog }: Props & ChangeProps) {
+  const { t, label } = useWords(submitTexts, alarmsTexts)
+  const api = useApi(submitCalls)
   const [form, setForm] = useState({
     password: '',
     ...settings,
     wait_s: String(settings.wait_s === 0 ? usualWaitS : settings.wait_s),
   })
-  const save = useMutation({
-    mutationFn: () => api.setSubmissions({ ...form, wait_s: Number(form.wait_s) }),
-    onSuccess: () => cache.invalidateQueries({ queryKey: ['office'] }),
+  const save = useWrite(['office'], () => api.setSubmissions({ ...form, wait_s: Number(form.wait_s) }), {
+    onSuccess: dialog.onClose,
   })
   const field = (name: keyof typeof form) => ({
     label: t(`submit.form.${name}`),
     value: form[name],
     onChange: (e: { currentTarget: { value: string } }) => setForm({ ...form, [name]: e.currentTarget.value }),
   })
-  const answered = contact !== 0 && trouble === ''
-  const status = answered ? t('submit.answered', { at: showMoment(contact) }) : save.isSuccess && t('officers.saved')
   return (
-    <Card title={t(settings.adapter === '' ? 'submit.isOff' : 'submit.isOn')}>
-      <Form onSubmit={() => save.mutate()} mutation={save} actions={<span role="status">{status}</span>}>
-        <NativeSelect
-          {...field('adapter')}
-          data={[
-            { value: '', label: t('submit.none') },
-            ...adapters.map(({ id, title }) => ({ value: id, label: label(title) })),
-          ]}
-        />
-        {form.adapter !== '' && (
-          <FieldGrid>
-            <LiteralInput {...field('sign_in')} placeholder="https://" />
-            <LiteralInput {...field('address')} placeholder="https://" />
-            <TextInput {...field('user')} autoComplete="off" />
-            <PasswordInput
-              {...field('password')}
-              autoComplete="new-password"
-              placeholder={settings.user === '' ? '' : t('alarms.kept')}
-            />
-            <TextInput {...field('unit')} />
-            <TextInput {...field('wait_s')} type="number" min={2} max={604_800} />
-          </FieldGrid>
-        )}
-        {form.adapter !== '' && <p className={css.soft}>{t('submit.waitHint')}</p>}
-        {trouble !== '' && (
-          <Note tone="wait" title={t('submit.trouble', { at: showMoment(contact) })}>
-            {trouble}
-          </Note>
-        )}
-      </Form>
-    </Card>
+    <FormDialog {...dialog} size="lg" onSubmit={() => save.mutate()} mutation={save}>
+      <NativeSelect
+        {...field('adapter')}
+        data={[
+          { value: '', label: t('submit.none') },
+          ...adapters.map(({ id, title }) => ({ value: id, label: label(title) })),
+        ]}
+      />
+      {form.adapter !== '' && (
+        <FieldGrid>
+          <LiteralInput {...field('sign_in')} placeholder="https://" />
+          <LiteralInput {...field('address')} placeholder="https://" />
+          <TextInput {...field('user')} autoComplete="off" />
+          <PasswordInput
+            {...field('password')}
+            autoComplete="new-password"
+            placeholder={settings.user === '' ? '' : t('alarms.kept')}
+          />
+          <TextInput {...field('unit')} />
+          <TextInput {...field('wait_s')} type="number" min={2} max={604_800} />
+        </FieldGrid>
+      )}
+      {form.adapter !== '' && <p className={css.soft}>{t('submit.waitHint')}</p>}
+    </FormDialog>
   )
 }
 

@@ -32,8 +32,6 @@ export default {
     sendReadyAsk:
       'The province will send the ready dossiers of the list shown. If you have typed one into the portal by hand, enter its code first, or the portal will have it twice.',
     atProvince: "The province's administrator switches submissions on. A dossier's page then has the button “Submit”.",
-    isOff: 'Off: no dossier is sent',
-    isOn: 'On',
     none: "Don't send",
     form: {
       adapter: 'Adapter',

@@ -4,8 +4,6 @@ import { submitFirstTexts } from './texts.first'
 export const submitTexts = defineTexts({
   submit: {
     atProvince: 'Quản trị tỉnh bật liên thông ở máy chủ tỉnh. Khi đã bật, trang của hồ sơ có nút “Gửi liên thông”.',
-    isOff: 'Đang tắt: không hồ sơ nào được gửi đi',
-    isOn: 'Đang bật',
     none: 'Không gửi',
     form: {
       adapter: 'Kiểu kết nối',

@@ -7,15 +7,14 @@ import { showMoment } from '../../base/format/time'
 import { useWords } from '../../base/i18n'
 import { Part } from '../../base/ui/Part'
 import { useSetting } from '../../base/api/settings'
-import { Form } from '../../base/ui/Form'
+import { FormDialog } from '../../base/ui/Form'
 import { Note } from '../../base/ui/Note'
-import { Card } from '../../base/ui/Page'
+import { Loaded } from '../../base/ui/Page'
 import { ProblemNote } from '../../base/ui/ProblemNote'
-import { Reading } from '../../base/ui/Reading'
+import { SettingRows, type ChangeProps, type SettingRow } from '../../office/rules/SettingRows'
 import { LearnersTable } from './LearnersTable'
-import { PageNameForm } from '../../server/websettings/WebSettings'
+import { useWebSetting } from '../../server/websettings/useWebSetting'
 import { addressesCalls } from './calls'
-import { addressesFirstTexts } from './texts.first'
 import { addressesTexts } from './texts'
 
 type Addresses = components['schemas']['ServerAddresses']
@@ -26,46 +25,52 @@ const states = ['queued', 'arrived', 'learned', 'reached'] as const
 const hasLearned = (state: Learner['state']) => state === 'learned' || state === 'reached'
 
 export function AddressesPage() {
-  const { t } = useWords(addressesFirstTexts)
-  const status = useSetting(addressesCalls, 'serverAddresses', lookMs)
+  const { t } = useWords(addressesTexts)
+  const query = useSetting(addressesCalls, 'serverAddresses', lookMs)
+  const pageName = useWebSetting('page_name')
+  const row = (status: Addresses): SettingRow => ({
+    name: t('settings.addresses'),
+    value: status.addresses.join('\n'),
+    remark: status.announced_ms === 0 && t('addresses.unset'),
+    dialog: (props) => <AddressDialog {...props} status={status} />,
+  })
   return (
     <Part title={t('settings.addresses')} hint={t('settings.addressesHint')}>
-      {status.isError && <ProblemNote error={status.error} />}
-      {status.isPending && <Reading />}
-      {status.data !== undefined && <AddressForm status={status.data} />}
-      {status.data !== undefined && status.data.communes.length > 0 && <Learners status={status.data} />}
-      <PageNameForm />
+      {pageName.error !== null && <ProblemNote error={pageName.error} />}
+      <Loaded query={query}>
+        {(status) => (
+          <>
+            <SettingRows rows={[row(status), ...pageName.rows]} />
+            {status.communes.length > 0 && <Learners status={status} />}
+          </>
+        )}
+      </Loaded>
     </Part>
   )
 }
 
-function AddressForm({ status }: { status: Addresses }) {
+function AddressDialog({ status, ...dialog }: ChangeProps & { status: Addresses }) {
   const { t } = useWords(addressesTexts)
   const api = useApi(addressesCalls)
-  const [typed, setTyped] = useState<string>()
-  const announce = useWrite([], api.announceAddresses, { onSuccess: () => setTyped(undefined) })
-  const text = typed ?? status.addresses.join('\n')
+  const [typed, setTyped] = useState(status.addresses.join('\n'))
+  const announce = useWrite([], api.announceAddresses, { onSuccess: dialog.onClose })
   return (
-    <Card>
-      <Form
-        mutation={announce}
-        dirty={typed !== undefined}
-        submitLabel={t('addresses.announce')}
-        onSubmit={() => announce.mutate(text.split(/[\s,;]+/).filter((address) => address !== ''))}
-        actions={announce.isSuccess && typed === undefined && <span role="status">{t('connection.saved')}</span>}
-      >
-        {status.announced_ms === 0 && <Note tone="wait">{t('addresses.unset')}</Note>}
-        <LiteralInput
-          label={t('addresses.field')}
-          description={t('addresses.fieldHint')}
-          name="addresses"
-          rows={4}
-          value={text}
-          onChange={(event) => setTyped(event.currentTarget.value)}
-        />
-        {!status.named && <Note tone="plain">{t('addresses.useName')}</Note>}
-      </Form>
-    </Card>
+    <FormDialog
+      {...dialog}
+      mutation={announce}
+      submitLabel={t('addresses.announce')}
+      onSubmit={() => announce.mutate(typed.split(/[\s,;]+/).filter((address) => address !== ''))}
+    >
+      <LiteralInput
+        label={t('addresses.field')}
+        description={t('addresses.fieldHint')}
+        name="addresses"
+        rows={4}
+        value={typed}
+        onChange={(event) => setTyped(event.currentTarget.value)}
+      />
+      {!status.named && <Note tone="plain">{t('addresses.useName')}</Note>}
+    </FormDialog>
   )
 }
 

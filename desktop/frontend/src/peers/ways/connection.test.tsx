@@ -1,4 +1,4 @@
-import { screen } from '@testing-library/react'
+import { screen, within } from '@testing-library/react'
 import userEvent from '@testing-library/user-event'
 import { expect, it, vi } from 'vitest'
 import type { components } from '../../base/api/schema'
@@ -52,8 +52,10 @@ it('announces addresses, recommends a name, and lists the communes that lag firs
   const announceAddresses = vi.fn(() => Promise.resolve(status))
   await draw(<AddressesPage />, { api: fakeApi({ serverAddresses: () => Promise.resolve(status), announceAddresses }) })
   expect(await screen.findByText(/1\/2 xã đã biết, 1 xã đã kết nối được/)).toBeDefined()
+  const communes = within(screen.getByRole('table', { name: 'Các xã đã biết địa chỉ' }))
+  expect(communes.getAllByRole('row')[1]?.textContent).toContain('Xã Lý Bôn')
+  await userEvent.click(screen.getByRole('button', { name: 'Đổi: Địa chỉ máy chủ' }))
   expect(screen.getByText(/Nên dùng tên miền/)).toBeDefined()
-  expect(screen.getAllByRole('row')[1]?.textContent).toContain('Xã Lý Bôn')
   await userEvent.type(screen.getByLabelText('Địa chỉ, mỗi dòng một'), '{Enter}https://tinh.example{Enter}')
   await userEvent.click(screen.getByRole('button', { name: 'Gửi cho các xã' }))
   expect(announceAddresses).toHaveBeenCalledExactlyOnceWith(['192.0.2.1:8740', 'https://tinh.example'])

@@ -1,73 +1,97 @@
 // Where a province's alarms go, and the token for Prometheus.
-import { Button, NativeSelect, TextInput } from '@mantine/core'
+import { Button, Group, NativeSelect, TextInput } from '@mantine/core'
 import { useQuery } from '@tanstack/react-query'
 import { useState } from 'react'
 import { LiteralInput, PasswordInput } from '../../base/ui/literal'
-import { useApi } from '../../base/api/queries'
+import { useApi, useWrite } from '../../base/api/queries'
 import { showMoment } from '../../base/format/time'
 import { useWords } from '../../base/i18n'
-import { Part } from '../../base/ui/Part'
-import { FieldGrid, Form } from '../../base/ui/Form'
+import { Dialog } from '../../base/ui/Dialog'
 import { Note } from '../../base/ui/Note'
-import { Card } from '../../base/ui/Page'
+import { Part } from '../../base/ui/Part'
+import { FieldGrid, FormDialog } from '../../base/ui/Form'
+import { Loaded } from '../../base/ui/Page'
 import { ProblemNote } from '../../base/ui/ProblemNote'
-import { Reading } from '../../base/ui/Reading'
-import css from '../watch/offices.module.css'
-import { useChange } from '../watch/useOffices'
+import { SettingRows, type ChangeProps, type SettingRow } from '../../office/rules/SettingRows'
 import { type Alarms, type Channels, alarmsCalls } from './calls'
-import { watchTexts } from '../watch/texts'
-import { alarmsFirstTexts } from './texts.first'
 import { alarmsTexts } from './texts'
 
+type Channel = Alarms['deliveries'][number]['channel']
+
+/** The rest of a webhook's address is often its secret. */
+const hostOf = (address: string) => /\/\/(?:[^/@]*@)?([^/?#]+)/.exec(address)?.[1] ?? address
+
 export function AlarmsPage() {
-  const { t } = useWords(alarmsFirstTexts)
+  const { t } = useWords(alarmsTexts)
   const api = useApi(alarmsCalls)
-  const alarms = useQuery({ queryKey: ['offices', 'alarms'], queryFn: api.alarms, refetchInterval: 5_000 })
+  const query = useQuery({ queryKey: ['offices', 'alarms'], queryFn: api.alarms, refetchInterval: 5_000 })
   return (
     <Part title={t('settings.alarms')} hint={t('settings.alarmsHint')}>
-      {alarms.isError && <ProblemNote error={alarms.error} />}
-      {alarms.isPending && <Reading />}
-      {alarms.data !== undefined && (
-        <div className={css.left}>
-          <ChannelsForm alarms={alarms.data} />
-          <Metrics open={alarms.data.metrics_open} />
-        </div>
-      )}
+      <Loaded query={query}>{(alarms) => <Settings alarms={alarms} />}</Loaded>
     </Part>
   )
 }
 
-function ChannelsForm({ alarms }: { alarms: Alarms }) {
-  const { t } = useWords(alarmsTexts, watchTexts)
+function Settings({ alarms: { channels, deliveries, metrics_open: open } }: { alarms: Alarms }) {
+  const { t } = useWords(alarmsTexts)
+  const told = ({ channel, at_ms: at, error }: Alarms['deliveries'][number]) =>
+    t(error === '' ? 'alarms.sent' : 'alarms.failed', { by: t(`alarms.by.${channel}`), at: showMoment(at) })
+  const row = (channel: Channel, value: string): SettingRow => ({
+    name: t(`alarms.channels.${channel}`),
+    value,
+    remark: deliveries.filter((last) => last.channel === channel && last.error === '').map(told)[0],
+    dialog: (props) => <ChannelDialog {...props} channel={channel} channels={channels} />,
+  })
+  const rows: SettingRow[] = [
+    row('mail', channels.server === '' ? '' : channels.to),
+    row('webhook', hostOf(channels.webhook)),
+    {
+      name: 'Prometheus',
+      value: open ? t('alarms.metricsOn') : '',
+      dialog: (props) => <MetricsDialog {...props} open={open} />,
+    },
+  ]
+  return (
+    <>
+      {deliveries
+        .filter(({ error }) => error !== '')
+        .map((last) => (
+          <Note key={last.channel} tone="wait" title={told(last)}>
+            {last.error}
+          </Note>
+        ))}
+      <SettingRows rows={rows} />
+    </>
+  )
+}
+
+function ChannelDialog({ channel, channels, ...dialog }: ChangeProps & { channel: Channel; channels: Channels }) {
+  const { t } = useWords(alarmsTexts)
   const api = useApi(alarmsCalls)
-  const [form, setForm] = useState(alarms.channels)
-  const save = useChange(async (test: boolean) => {
+  const [typed, setTyped] = useState<Partial<Channels>>({})
+  const form = { ...channels, ...typed }
+  const send = async (test: boolean) => {
     await api.setAlarms(form)
     if (test) await api.testAlarms()
-  })
+  }
+  const save = useWrite(['offices'], send, { onSuccess: dialog.onClose })
   const field = (name: keyof Channels) => ({
     label: t(`alarms.${name}`),
     value: form[name] ?? '',
-    onChange: (e: { currentTarget: { value: string } }) => setForm({ ...form, [name]: e.currentTarget.value }),
+    onChange: (e: { currentTarget: { value: string } }) => setTyped({ ...typed, [name]: e.currentTarget.value }),
   })
+  const test = (
+    <Button variant="default" disabled={save.isPending} onClick={() => save.mutate(true)}>
+      {t('alarms.test')}
+    </Button>
+  )
   return (
-    <Card title={t('alarms.channels')}>
-      <Form
-        mutation={save}
-        onSubmit={() => save.mutate(false)}
-        actions={
-          <>
-            <Button variant="default" disabled={save.isPending} onClick={() => save.mutate(true)}>
-              {t('alarms.test')}
-            </Button>
-            <span role="status">{save.isSuccess && t('offices.saved')}</span>
-          </>
-        }
-      >
+    <FormDialog {...dialog} size="lg" mutation={save} onSubmit={() => save.mutate(false)} actions={test}>
+      {channel === 'webhook' ? (
+        <LiteralInput {...field('webhook')} placeholder="https://" />
+      ) : (
         <FieldGrid>
           <LiteralInput {...field('server')} placeholder={t('alarms.serverHint')} />
-          <LiteralInput {...field('from')} />
-          <LiteralInput {...field('to')} placeholder={t('alarms.toHint')} />
           <NativeSelect
             {...field('security')}
             data={[
@@ -76,37 +100,26 @@ function ChannelsForm({ alarms }: { alarms: Alarms }) {
               { value: 'none', label: t('alarms.plain') },
             ]}
           />
+          <LiteralInput {...field('from')} />
+          <LiteralInput {...field('to')} placeholder={t('alarms.toHint')} />
           <TextInput {...field('user')} autoComplete="off" />
           <PasswordInput
             {...field('password')}
             autoComplete="new-password"
-            placeholder={alarms.channels.user === '' ? '' : t('alarms.kept')}
+            placeholder={channels.user === '' ? '' : t('alarms.kept')}
           />
         </FieldGrid>
-        <LiteralInput {...field('webhook')} placeholder="https://" />
-      </Form>
-      {alarms.deliveries.map(({ channel, at_ms: at, error }) => (
-        <Note
-          key={channel}
-          tone={error === '' ? 'plain' : 'wait'}
-          title={t(error === '' ? 'alarms.sent' : 'alarms.failed', {
-            by: t(`alarms.by.${channel}`),
-            at: showMoment(at),
-          })}
-        >
-          {error}
-        </Note>
-      ))}
-    </Card>
+      )}
+    </FormDialog>
   )
 }
 
-function Metrics({ open }: { open: boolean }) {
+function MetricsDialog({ open, ...dialog }: ChangeProps & { open: boolean }) {
   const { t } = useWords(alarmsTexts)
   const api = useApi(alarmsCalls)
-  const set = useChange(async (on: boolean) => (on ? api.openMetrics() : api.closeMetrics()))
+  const set = useWrite(['offices'], async (on: boolean) => (on ? api.openMetrics() : api.closeMetrics()))
   return (
-    <Card title="Prometheus">
+    <Dialog {...dialog} closeOnClickOutside={false}>
       <p>{t(open ? 'alarms.metricsOn' : 'alarms.metricsOff')}</p>
       {set.data !== undefined && (
         <TextInput
@@ -117,16 +130,16 @@ function Metrics({ open }: { open: boolean }) {
         />
       )}
       {set.isError && <ProblemNote error={set.error} />}
-      <div className={css.row}>
-        <Button variant="default" onClick={() => set.mutate(true)}>
+      <Group gap="xs">
+        <Button variant={open ? 'default' : 'filled'} onClick={() => set.mutate(true)}>
           {t(open ? 'alarms.renew' : 'alarms.open')}
         </Button>
         {open && (
-          <Button variant="subtle" onClick={() => set.mutate(false)}>
+          <Button variant="default" onClick={() => set.mutate(false)}>
             {t('alarms.close')}
           </Button>
         )}
-      </div>
-    </Card>
+      </Group>
+    </Dialog>
   )
 }

@@ -7,7 +7,7 @@ export default {
     alarmsHint: 'What needs attention is sent by e-mail or webhook, each thing once.',
   },
   alarms: {
-    channels: 'Send alarms to',
+    channels: { mail: 'Alarms by e-mail', webhook: 'Alarms by webhook' },
     server: 'Mail server (SMTP)',
     serverHint: 'host:port',
     from: 'Sender',

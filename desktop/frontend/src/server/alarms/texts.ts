@@ -3,7 +3,7 @@ import { alarmsFirstTexts } from './texts.first'
 
 export const alarmsTexts = defineTexts({
   alarms: {
-    channels: 'Gửi cảnh báo tới',
+    channels: { mail: 'Báo qua thư điện tử', webhook: 'Báo qua webhook' },
     server: 'Máy chủ thư điện tử (SMTP)',
     serverHint: 'tên:cổng',
     from: 'Địa chỉ gửi',

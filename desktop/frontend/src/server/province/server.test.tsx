@@ -6,7 +6,6 @@ import { draw, fakeApi } from '../../testkit/render'
 import { WizardDraft } from '../../joining/setup/draft'
 import { ProvinceSetup } from '../../joining/setup/ProvinceSetup'
 import { Certify } from './Certify'
-import { PublicPortForm } from '../websettings/WebSettings'
 import type { ProvinceCommunes } from './calls'
 
 const province: ProvinceCommunes = {
@@ -34,16 +33,6 @@ it('answers the requests on a USB drive without the passphrase while admission i
   expect(screen.queryByLabelText('Câu mật khẩu của khóa tỉnh')).toBeNull()
   await userEvent.click(screen.getByRole('button', { name: 'Chứng nhận' }))
   expect(await screen.findByText(/Đã ghi 1 câu trả lời lên USB/)).toBeDefined()
-})
-
-it('sends only the web settings that were changed', async () => {
-  const stored = { page_name: 'vungxa.example.org', public: '', public_proxies: [] }
-  const changeWebSettings = vi.fn(() => Promise.resolve({ ...stored, public: '127.0.0.1:8742' }))
-  const api = fakeApi({ webSettings: () => Promise.resolve(stored), changeWebSettings })
-  await draw(<PublicPortForm />, { api })
-  await userEvent.type(await screen.findByLabelText('Cổng của trang công khai'), '127.0.0.1:8742{Enter}')
-  await screen.findByText('Đã lưu.')
-  expect(changeWebSettings).toHaveBeenCalledExactlyOnceWith({ public: '127.0.0.1:8742' })
 })
 
 it('founds a province with one printed document, and asks for no passphrase', async () => {

@@ -8,7 +8,7 @@ export default {
     },
     public: {
       label: 'Port of the public side',
-      hint: 'An IP address with a port, such as 127.0.0.1:8742. Empty turns it off.',
+      hint: 'An IP address with a port, such as 127.0.0.1:8742. Empty turns it off. Each of the servers has its own.',
     },
     public_proxies: {
       label: 'Proxies on other machines',
