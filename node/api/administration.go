@@ -30,7 +30,7 @@ func (s *server) registerAdministration() {
 	s.add(officers.Handlers{
 		Pack: s.Pack, Auth: s.Auth, Office: s.Office, Proxy: s.Proxy, Machine: s.machineName,
 	}.Routes()...)
-	s.add(auditlog.Routes(s.Acts, s.Pack)...)
+	s.add(auditlog.Routes(s.Acts, s.Pack, s.ws.OfficersOf)...)
 	s.add(tokens.Routes(s.Tokens, s.Pack)...)
 	s.add(backups.ManualRoutes(s.Care, s.BeforeBackup)...)
 	s.add(updates.Routes(s.Updating)...)

@@ -2,7 +2,9 @@ package auditlog
 
 import (
 	"context"
+	"strings"
 
+	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node/acts"
 	"github.com/vungxa/vungxa/node/internal/base/jsontype"
 	"github.com/vungxa/vungxa/node/internal/feature/payload"
@@ -31,23 +33,35 @@ type act struct {
 	Reason   payload.Label `json:"reason" doc:"Why, in words; empty if no reason was given."`
 }
 
+// Officers returns the names of a scope's officers, by their sign-in names.
+type Officers func(context.Context, crdt.Scope) map[string]string
+
 // Routes returns the route that lists the audit log.
-func Routes(log *acts.Log, pack func() *schema.Pack) []route.Route {
+func Routes(log *acts.Log, pack func() *schema.Pack, officers Officers) []route.Route {
 	return route.Group(route.TagOfficers, route.Everywhere,
 		route.New(route.Get("/office/acts", schema.Manage, "acts",
 			"What administrators have done. Nobody changes that or takes it away."),
-			func(context.Context, route.Caller, *struct{}) (actsAnswer, error) { return listEvents(log, pack()) }),
+			func(ctx context.Context, _ route.Caller, _ *struct{}) (actsAnswer, error) {
+				return listEvents(ctx, log, pack(), officers)
+			}),
 	)
 }
 
-func listEvents(log *acts.Log, pack *schema.Pack) (actsAnswer, error) {
+func listEvents(ctx context.Context, log *acts.Log, pack *schema.Pack, officers Officers) (actsAnswer, error) {
 	all, err := log.List()
 	out := actsAnswer{Total: len(all)}
 	kinds := pack.CodeLists[acts.Kinds]
+	names := map[crdt.Scope]map[string]string{}
 	for _, a := range all[:min(len(all), maxActs)] {
 		shown := act{
 			AtMS: a.AtMS, By: a.By, Kind: payload.Label{VI: a.Kind, EN: a.Kind},
 			About: a.About, Why: a.Why, Where: a.Where,
+		}
+		if a.Kind == acts.OfficerCode {
+			if names[a.Scope] == nil {
+				names[a.Scope] = officers(ctx, a.Scope)
+			}
+			a.About = withOfficerName(a.About, names[a.Scope])
 		}
 		shown.Sentence = payload.Label(audittext.Sentence(pack, a))
 		shown.Reason = payload.Label(audittext.Reason(a))
@@ -57,4 +71,20 @@ func listEvents(log *acts.Log, pack *schema.Pack) (actsAnswer, error) {
 		out.Acts = append(out.Acts, shown)
 	}
 	return out, err
+}
+
+// withOfficerName puts an officer's name in place of the sign-in name that begins the subject of a sign-in code.
+// Namesakes get both.
+func withOfficerName(about string, names map[string]string) string {
+	id, _, _ := strings.Cut(about, ", ")
+	name := names[id]
+	if name == "" {
+		return about
+	}
+	for otherID, other := range names {
+		if other == name && otherID != id {
+			return name + " (" + id + ")" + about[len(id):]
+		}
+	}
+	return name + about[len(id):]
 }

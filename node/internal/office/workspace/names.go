@@ -69,21 +69,29 @@ func (w *Workspace) CommuneOf(v *engine.View) string {
 // communeOfficer returns the name of a commune's officer, or her sign-in name if that can't be found. A province's code
 // list of officers is empty, because two communes can use the same sign-in name.
 func (w *Workspace) communeOfficer(ctx context.Context, commune crdt.Scope, signInName string) string {
+	if signInName == "" {
+		return ""
+	}
+	return cmp.Or(w.OfficersOf(ctx, commune)[signInName], signInName)
+}
+
+// OfficersOf returns the names of the officers of an office or a server, by their sign-in names.
+func (w *Workspace) OfficersOf(ctx context.Context, scope crdt.Scope) map[string]string {
 	c, known := w.Pack().Collection(officers.Collection)
-	if !known || signInName == "" {
-		return signInName
+	if !known {
+		return nil
 	}
 	// The filter would log this as the viewer's reading of the list of officers.
-	page, err := w.unfiltered.Search(ctx, engine.Query{Collection: c.ID, Scope: commune, Limit: engine.MaxPage})
+	page, err := w.unfiltered.Search(ctx, engine.Query{Collection: c.ID, Scope: scope, Limit: engine.MaxPage})
 	if err != nil {
 		w.Log.Warn("a commune's officers can't be read", "error", err)
 	}
+	names := map[string]string{}
 	for _, officer := range page.Items {
-		if item := registers.ItemOf(c, officer.Values); item.Code == signInName {
-			return item.Label.VI
-		}
+		item := registers.ItemOf(c, officer.Values)
+		names[item.Code] = cmp.Or(names[item.Code], item.Label.VI)
 	}
-	return signInName
+	return names
 }
 
 // OfficerNames returns the names of the commune's officers whom a record's fields name, by their sign-in names.

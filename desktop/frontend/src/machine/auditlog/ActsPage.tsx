@@ -1,8 +1,6 @@
 // What administrators have done, the newest first. It is only read here.
 import { TextInput } from '@mantine/core'
-import { useQuery } from '@tanstack/react-query'
 import { useState } from 'react'
-import { useApi, useNode } from '../../base/api/queries'
 import { folded } from '../../base/format/fold'
 import { useWords } from '../../base/i18n'
 import { Table, type Column } from '../../base/ui/Table'
@@ -11,7 +9,6 @@ import { useSetting } from '../../base/api/settings'
 import css from '../../base/ui/settings.module.css'
 import { type Acts, auditLogCalls } from './calls'
 import { byWhom } from './byWhom'
-import { officersCalls } from '../officers/calls'
 import { readable } from './sentence'
 import { auditLogTexts } from './texts'
 
@@ -20,13 +17,7 @@ export function ActsPage() {
   const log = useSetting(auditLogCalls, 'acts')
   const [typed, setTyped] = useState('')
   const { acts, total } = log.data ?? { acts: [], total: 0 }
-  // A server's log has the events of many offices, whose logins aren't those of its own officers.
-  const role = useNode().data?.role
-  const inOffice = role !== undefined && role !== 'province'
-  const api = useApi(officersCalls)
-  const officers = useQuery({ queryKey: ['office', 'officeOfficers'], queryFn: api.officeOfficers, enabled: inOffice })
-  const sentence = (act: Acts['acts'][number]) =>
-    readable(label(act.sentence), act.about, inOffice ? (officers.data ?? []) : [])
+  const sentence = (act: Acts['acts'][number]) => readable(label(act.sentence), act.about)
   const found = acts.filter((act) =>
     folded([sentence(act), label(act.reason), label(act.kind), act.about, act.where].join(' ')).includes(
       folded(typed.trim()),
