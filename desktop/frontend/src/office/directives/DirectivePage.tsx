@@ -9,6 +9,7 @@ import { paths } from '../../base/ui/router'
 import { dotted } from '../../base/format/text'
 import { showDate, showMoment } from '../../base/format/time'
 import { Value } from '../overview/Cards'
+import { sentences } from '../overview/changeWords'
 import css from '../overview/kpi.module.css'
 import { Mark, Paragraphs, Topic } from '../overview/Method'
 import { periodText, showPeriod } from '../overview/periods'
@@ -156,10 +157,18 @@ function Steps({ directive }: Props) {
 /** For the page's `Method`: what the figures cover, and all that they show and don't show. */
 function EffectMethod({ directive }: Props) {
   const words = useFigureWords(directivesTexts)
-  const { t, label } = words
+  const { t, label, number } = words
   const atCentre = useAtCentre()
   const covers = (atCentre || directive.from_centre) && t(atCentre ? 'relay.coversProvinces' : 'relay.coversCommunes')
-  const verdicts = directive.effects.map((one) => `${label(one.figure.label)}. ${verdict(directive, one, words)}`)
+  // The page shows what is known now, and data that arrived late may have changed the weeks before the directive.
+  const revised = ({ baseline, directed: { before }, figure: { unit } }: Effect) => {
+    if (baseline === null || before.value === null) return false
+    const [then, now] = [number(baseline, unit), number(before.value, unit)]
+    return then !== now && t('directives.revised', { then, now })
+  }
+  const verdicts = directive.effects.map((one) =>
+    sentences(`${label(one.figure.label)}.`, verdict(directive, one, words), revised(one)),
+  )
   return (
     <Topic title={t('directives.effectTopic')} open>
       <Paragraphs texts={[covers, ...verdicts, t('directives.lineKey')]} />
@@ -173,7 +182,7 @@ type EffectRow = Comparison & { name: string; code?: string; silent?: boolean }
 function EffectPanel({ directive, effect }: Props & { effect: Effect }) {
   const words = useFigureWords(directivesTexts)
   const { t, label, number } = words
-  const { figure, baseline, directed, others } = effect
+  const { figure, directed, others } = effect
   const rows: EffectRow[] = [
     { name: t('directives.directed', { n: directed.units }), ...directed },
     ...(others ? [{ name: t('directives.others', { n: others.units }), ...others }] : []),
@@ -211,10 +220,7 @@ function EffectPanel({ directive, effect }: Props & { effect: Effect }) {
   ]
   const outcome = outcomeOf({ directive, effect })
   const judged = (['beyond', 'within'] as const).find((known) => known === others?.rebound?.verdict)
-  const aim = t('directives.aim', {
-    baseline: baseline === null ? t('figures.unknown') : number(baseline, figure.unit),
-    target: number(effect.target, figure.unit),
-  })
+  const aim = t('figures.target', { value: number(effect.target, figure.unit) })
   return (
     <Panel title={label(figure.label)} aside={<small>{aim}</small>}>
       <div className={css.prose} data-verdict={outcome}>

@@ -46,7 +46,7 @@ export default {
     targetOf: 'Target for “{{figure}}”',
     baseline: 'Baseline {{period}}: {{value}}',
     lineMark: 'Issued on {{day}}',
-    aim: 'recorded baseline: {{baseline}} · target: {{target}}',
+    revised: 'When it was issued, the period before stood at {{then}}. With today’s data it is {{now}}.',
     facts: 'Issued by {{by}} on {{issued}} · owner: {{owner}} · due {{deadline}}',
     issuedOn: 'issued {{day}}',
     tasks: '{{done}} of {{n}} {{n, plural(one: task; other: tasks)}} done',

@@ -44,7 +44,7 @@ export const directivesTexts = defineTexts({
     targetOf: 'Mục tiêu của “{{figure}}”',
     baseline: 'Mốc {{period}}: {{value}}',
     lineMark: 'Ban hành {{day}}',
-    aim: 'khi ban hành: {{baseline}} · mục tiêu: {{target}}',
+    revised: 'Lúc ban hành, kỳ trước được tính là {{then}}; tính theo dữ liệu hiện có thì là {{now}}.',
     facts: '{{by}} giao ngày {{issued}} · chịu trách nhiệm: {{owner}} · hạn {{deadline}}',
     issuedOn: 'giao {{day}}',
     tasks: '{{n}} việc, xong {{done}}',
