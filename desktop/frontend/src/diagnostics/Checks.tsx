@@ -105,9 +105,9 @@ function FactList({ diagnosis }: { diagnosis: Diagnosis }) {
   const { disk_free_bytes: free, disk_total_bytes: total, backup_ms: backup } = diagnosis
   const room = t('machine.room', { free: showBytes(free, language), total: showBytes(total, language) })
   const facts = [
-    [t('machine.device'), diagnosis.device],
+    // The province knows a machine by these digits when it asks on the telephone.
+    [t('machine.device'), diagnosis.device.slice(0, 8)],
     [t('machine.version'), diagnosis.version],
-    [t('machine.clock'), showMoment(diagnosis.now_ms)],
     [t('machine.disk'), total === 0 ? '—' : room],
     [t('machine.backup'), backup === undefined ? t('machine.noBackup') : showMoment(backup)],
   ]

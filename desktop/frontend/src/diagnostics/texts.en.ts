@@ -47,7 +47,6 @@ export default {
     facts: 'About this machine',
     device: 'Machine’s code',
     version: 'Version',
-    clock: 'Clock',
     disk: 'Disk',
     room: '{{free}} free of {{total}}',
     backup: 'Backup',

@@ -14,7 +14,6 @@ export const diagnosticsFirstTexts = defineTexts({
     facts: 'Thông tin máy',
     device: 'Mã máy',
     version: 'Phiên bản',
-    clock: 'Đồng hồ',
     disk: 'Ổ đĩa',
     room: 'còn {{free}} trong {{total}}',
     backup: 'Sao lưu',

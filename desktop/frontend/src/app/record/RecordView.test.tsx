@@ -146,8 +146,20 @@ it.each([
   const collection = { ...boats, id: 'score_steps', kept_by: 'scores', fields, sections: [] }
   const record = boat({ Ky, CanBo: 'lan', NoiDung: ['rNY9+/cu'.repeat(20)] }, { collection: collection.id })
   await draw(<RecordView schema={{ ...schema, collections: [collection] }} {...{ collection, record }} readOnly />)
-  expect(screen.getAllByRole('definition').map((dd) => dd.textContent)).toEqual([shown, 'lan', '(do chương trình lưu)'])
+  expect(screen.getAllByRole('definition').map((dd) => dd.textContent)).toEqual([shown, 'lan'])
+  expect(screen.getByRole('heading', { level: 1 }).textContent).toContain(`lan · ${shown}`)
   expect(screen.getByRole('link', { name: 'Mở phiếu chấm điểm' }).getAttribute('href')).toBe(to)
+})
+
+it("shows what a province's rule sets, and nothing that only the program reads", async () => {
+  const terms = { ...boats, id: 'terms', fields: [{ ...field('GioXong', 'integer'), form: 'hours' as const }] }
+  const fields = [field('NoiDung', 'multiline'), field('DaApDung', 'text')]
+  const collection = { ...boats, id: 'province_rules', kept_by: 'rules', fields, sections: [] }
+  const values = { Loai: 'terms', NoiDung: '{"GioXong":24}', DaApDung: 'myi6fu8f' }
+  const record = boat(values, { collection: collection.id })
+  const pack = { ...schema, collections: [collection, terms] }
+  await draw(<RecordView schema={pack} {...{ collection, record }} readOnly />)
+  expect(screen.getAllByRole('definition').map((dd) => dd.textContent)).toEqual(['24 giờ làm việc'])
 })
 
 it('shows a long word that somebody has typed', async () => {
@@ -171,9 +183,9 @@ it('names the record in the dialog of a step, which may cover the heading', asyn
 })
 
 it.each([
-  ['{"a":1}', 'reports', '(do chương trình lưu)'],
-  [`petitions/${'e1c7'.repeat(8)}`, 'reports', '(do chương trình lưu)'],
-  ['D6=14;6|D13=37,6', 'reports', '(do chương trình lưu)'],
+  ['{"a":1}', 'reports', undefined],
+  [`petitions/${'e1c7'.repeat(8)}`, 'reports', undefined],
+  ['D6=14;6|D13=37,6', 'reports', undefined],
   ['boats', 'reports', boats.label.vi],
   ['[Khẩn] Cầu treo', 'reports', '[Khẩn] Cầu treo'],
   ['{"a":1}', undefined, '{"a":1}'],
@@ -181,7 +193,7 @@ it.each([
   const collection = { ...boats, ...(keeper && { kept_by: keeper }), fields: [field('Ma', 'text')], sections: [] }
   const record = boat({ Ma })
   await draw(<RecordView schema={{ ...schema, collections: [collection] }} {...{ collection, record }} readOnly />)
-  expect(screen.getByRole('definition').textContent).toBe(shown)
+  expect(screen.queryByRole('definition')?.textContent).toBe(shown)
 })
 
 it('draws no stage between open and done where the register has none', async () => {

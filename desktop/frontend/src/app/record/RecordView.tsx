@@ -29,6 +29,7 @@ import { PromisedDates } from '../../office/rules/PromisedDates'
 import { NextSteps } from '../../feature/record/RecordActions'
 import { EditableFacts } from '../../feature/record/Editing'
 import { Fact } from '../../feature/record/Facts'
+import { isForProgram } from '../../feature/record/stored'
 import { recordTexts } from '../../feature/record/texts'
 import { householdsPaths } from '../../people/households/paths'
 import { householdsTexts } from '../../people/households/texts'
@@ -46,6 +47,7 @@ export function RecordView(props: RecordProps) {
   const isLetter = collection.id === incoming || collection.id === provinceDocuments
   const all = layout(collection).map((section, i) => ({
     ...section,
+    fields: section.fields.filter((field) => !isForProgram(schema, record, field)),
     label: section.label ?? (i === 0 ? collection.label : { vi: t('record.moreFields'), en: t('record.moreFields') }),
   }))
   const shown = (field: Field) =>

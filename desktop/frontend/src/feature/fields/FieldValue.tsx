@@ -53,7 +53,7 @@ const ownerOf = ({ collections }: Schema, field: Field) => collections.find(({ f
 const packed = /^(?:[\w+/=]{80,}|[[{]\s*["[{].*[\]}]|\S*\|[A-Z]+\d+=\S*|\w+(?:\/[0-9a-f]{16,})+)$/s
 
 /** The program keeps files, tables and ids in some registers of its own. What people type is never taken for them. */
-function isPacked(schema: Schema, field: Field, value: Value): boolean {
+export function isPacked(schema: Schema, field: Field, value: Value | undefined): boolean {
   const first = Array.isArray(value) ? value[0] : value
   return typeof first === 'string' && packed.test(first) && ownerOf(schema, field)?.kept_by !== undefined
 }
@@ -84,8 +84,6 @@ export function FieldValue({ schema, field, value }: Props) {
   const { t, language } = useWords(fieldsTexts, batchTexts)
   const text = valueText(schema, field, value, language, t)
   if (text === null) return <span className={css.missing}>{t('record.missing')}</span>
-  if (typeof value === 'string' && isPacked(schema, field, value))
-    return <span title={value.slice(0, 500)}>{text}</span>
   return (
     <>
       <span className={field.type === 'multiline' ? css.multiline : undefined}>{text}</span>

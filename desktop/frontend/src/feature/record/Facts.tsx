@@ -8,15 +8,23 @@ import { Card } from '../../base/ui/Page'
 import type { DataAttributes } from '../../base/ui/Table'
 import { FieldValue } from '../fields/FieldValue'
 import { sentFacts } from '../list/sentFields'
+import { withUnit } from '../../office/rules/describe'
+import { rulesFirstTexts } from '../../office/rules/texts.first'
+import { ruledValues } from './stored'
 import css from './view.module.css'
 import { recordTexts } from './texts'
 
 type FactProps = { schema: Schema; field: Field; record: Rec; flags: Rec['flags'] }
 
-export function Fact({ schema, field, record, flags }: FactProps) {
-  const { t, label } = useWords(recordTexts)
+export function Fact({ schema, field, record, flags }: FactProps): ReactNode {
+  const { t, label } = useWords(recordTexts, rulesFirstTexts)
   const dayKind = isDayKind({ id: record.collection }, field)
   const value = withNames(record, record.values[field.name], listOf(schema, field)?.records === 'officers')
+  const ruled = ruledValues(schema, record, field)
+  if (ruled !== undefined)
+    return ruled.fields.map((one) => (
+      <Fact key={one.name} schema={schema} field={withUnit(one, t)} record={{ ...record, ...ruled }} flags={[]} />
+    ))
   const sent = sentFacts(record, field)
   if (sent.length > 0)
     return sent.map(([name, text], i) => (

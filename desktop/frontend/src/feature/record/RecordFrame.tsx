@@ -18,6 +18,9 @@ import { todayTexts } from '../../office/reception/today/texts'
 import { SubmissionCard } from '../../office/submit/SubmissionCard'
 import { ErasedNote } from '../../personal/privacy/ErasedNote'
 import { RestrictedNote } from '../../personal/restricted/RestrictedNote'
+import { valueText } from '../fields/FieldValue'
+import { fieldsTexts } from '../fields/texts'
+import { sentFacts } from '../list/sentFields'
 import { ConflictPanel } from './ConflictPanel'
 import { DeletedNote } from './Deletion'
 import { Editing, useEditedFields } from './Editing'
@@ -91,7 +94,9 @@ type HeadingProps = RecordProps & { actions?: ReactNode; sections: Section[]; or
 export function RecordHeading({ actions, sections, origin, children, ...props }: HeadingProps) {
   const { collection, record } = props
   const { t, label } = useWords(todayTexts, recordTexts)
-  const { title, subtitle, applicant } = useRecordTitle(props)
+  const named = useRecordTitle(props)
+  const { title, applicant } = named
+  const subtitle = dotted(named.subtitle, ...useDistinctions(props))
   const { task, due, deleted } = record
   const numbers = useNumbers(props).filter((number) => number !== title)
   const facts = dotted(record.commune, ...numbers, task?.hamlet, applicant)
@@ -128,6 +133,24 @@ export function RecordHeading({ actions, sections, origin, children, ...props }:
       </Editing>
     </DialogSubject>
   )
+}
+
+/** Many records of these registers have the same title, and these fields tell them apart. */
+const distinguishing: Record<string, string[] | undefined> = {
+  score_steps: ['CanBo', 'Ky'],
+  poverty_reviews: ['Nam'],
+  province_records: ['Loai'],
+}
+
+function useDistinctions({ schema, collection, record }: RecordProps) {
+  const { t, language } = useWords(fieldsTexts)
+  const fields = (distinguishing[collection.id] ?? []).flatMap((name) => findField(collection, name) ?? [])
+  const texts = fields.map((field) => {
+    const value = record.values[field.name]
+    return record.officer_names?.[String(value)] ?? valueText(schema, field, value, language, t)
+  })
+  const [firstSent] = collection.fields.flatMap((field) => sentFacts(record, field))
+  return [...texts, firstSent && shortened(firstSent[1], longestSubtitle)]
 }
 
 /** Returns the office's own number, and the portal's code where the register has such. */
