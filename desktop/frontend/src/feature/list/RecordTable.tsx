@@ -54,6 +54,8 @@ const selectPx = 40
 const stepPx = 160
 /** A list with a longer name than this gets a wider column and a second line. */
 const longChoice = 20
+/** A whole number with a longer heading than this gets a wider column. */
+const shortLabel = 8
 /** A register with very many columns scrolls sideways before a text gets less than this. */
 const leastSharePx = 50
 
@@ -158,7 +160,7 @@ function pixelsOf({ code }: Collection, field: Field): number | undefined {
   if (field.name === code) return 120
   if (/DienThoai/.test(field.name)) return 112
   if (isDate(field)) return field.type === 'date' ? 110 : 142
-  if (isNumber(field)) return field.type === 'integer' ? 76 : 116
+  if (isNumber(field)) return field.type === 'integer' && field.label.vi.length <= shortLabel ? 76 : 116
   return field.type === 'bool' ? 90 : undefined
 }
 
@@ -174,23 +176,29 @@ function useColumns(pack: CollectionProps, records: Rec[]): Column<Rec>[] {
   const { collection } = pack
   const { t, label } = useWords(listTexts, todayTexts)
   const words = useRecordWords(pack)
-  // An outgoing document's step takes the room of its signer, and of its kind, which its symbol tells.
-  const hasStep = collection.id === outgoing
+  // An outgoing document's step or commune takes the room of its signer, and of its kind, which its symbol tells.
+  const isOutgoing = collection.id === outgoing
+  const hasStep = !useReadOnly(collection) && isOutgoing
   const hasCommune = namesCommunes(pack, records)
   // In a book of certification, the commune takes the room of the signer and of the number of copies.
   const ofBook = hasCommune && collection.copies ? [collection.copies.signer, collection.copies.copies] : []
-  const leftOut = [collection.title, ...ofBook, ...(hasStep ? ['Loai', 'NguoiKy'] : [])]
+  const leftOut = [collection.title, ...ofBook, ...(isOutgoing ? ['Loai', 'NguoiKy'] : [])]
   const names = collection.columns.filter((name) => !leftOut.includes(name))
   const codeLast = names.toSorted((a, b) => Number(a === collection.code) - Number(b === collection.code))
   const [titles, others] = [fieldsOf(pack, [collection.title]), fieldsOf(pack, codeLast)]
   // The texts share what the other columns leave. The title gets the largest share.
   const pixels = others.map((field) => pixelsOf(collection, field))
   const taken = pixels.reduce<number>((sum, px) => sum + (px ?? 0), selectPx + 14 + (hasStep ? stepPx : 0))
-  const ofTitle = titles.some(({ type, max }) => type === 'multiline' || max > 200) ? 2.3 : 1.6
+  const hasLongTitle = titles.some(({ type, max }) => type === 'multiline' || max > 200)
+  const ofTitle = isOutgoing && !hasStep ? 3.6 : hasLongTitle ? 2.3 : 1.6
   const isLong = (field: Field) =>
     listOf(pack.schema, field)?.items.some((item) => item.label.vi.length > longChoice) === true
   const weightOf = (field: Field) =>
-    field.name === collection.assigned ? 1.6 : filterKind(pack.schema, field) === 'choice' && !isLong(field) ? 1 : 1.3
+    field.name === collection.assigned || field.label.vi.length > longChoice
+      ? 1.6
+      : filterKind(pack.schema, field) === 'choice' && !isLong(field)
+        ? 1
+        : 1.3
   const texts = others.filter((_, i) => pixels[i] === undefined)
   const shares = texts.reduce((sum, field) => sum + weightOf(field), Number(hasCommune) + ofTitle)
   const share = (weight: number) =>

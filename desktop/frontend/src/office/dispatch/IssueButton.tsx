@@ -1,5 +1,5 @@
 // Above a province's documents: sending another one to communes.
-import { Autocomplete, Button, FileInput, Textarea, TextInput } from '@mantine/core'
+import { Autocomplete, Button, FileButton, Group, Input, Textarea, TextInput } from '@mantine/core'
 import { useMutation } from '@tanstack/react-query'
 import { useState } from 'react'
 import { base64Of } from '../../base/api/base64'
@@ -105,16 +105,18 @@ function IssueDialog({
       onSubmit={() => (date === null ? setTried(true) : send.mutate(date))}
       onClose={onClose}
     >
-      <FileInput
-        label={t('dispatch.files')}
-        description={t('dispatch.filesHint')}
-        error={tooLarge && t('dispatch.tooLarge')}
-        required
-        multiple
-        data-autofocus
-        value={files}
-        onChange={choose}
-      />
+      <Input.Wrapper label={t('dispatch.files')} labelElement="div" error={tooLarge && t('dispatch.tooLarge')} required>
+        <Group gap="sm" wrap="nowrap">
+          <FileButton multiple onChange={choose}>
+            {(props) => (
+              <Button {...props} variant="default" flex="none" data-autofocus>
+                {t('dispatch.chooseFiles')}
+              </Button>
+            )}
+          </FileButton>
+          {files.length > 0 ? files.map(({ name }) => name).join(', ') : <small>{t('dispatch.filesHint')}</small>}
+        </Group>
+      </Input.Wrapper>
       <FieldGrid>
         <TextInput
           label={nameOf('SoVanBan')}

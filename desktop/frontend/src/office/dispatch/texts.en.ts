@@ -48,6 +48,7 @@ export default {
     issue: 'Send a document',
     issued: 'The document is sent',
     noDate: 'Type a date, such as 23/11/2026',
+    chooseFiles: 'Choose files…',
     filesHint: 'The signed copy and its annexes, at most 24 MB together',
     tooLarge: 'At most 16 files and 24 MB can be sent together',
     communes: 'Addressed communes',

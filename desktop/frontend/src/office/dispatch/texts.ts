@@ -47,6 +47,7 @@ export const dispatchTexts = defineTexts({
     issue: 'Gửi văn bản',
     issued: 'Đã gửi văn bản',
     noDate: 'Hãy ghi ngày, ví dụ 23/11/2026',
+    chooseFiles: 'Chọn tệp…',
     filesHint: 'Bản đã ký và phụ lục, tổng cộng tối đa 24 MB',
     tooLarge: 'Chỉ gửi được tối đa 16 tệp, tổng cộng 24 MB',
     communes: 'Các xã nhận',

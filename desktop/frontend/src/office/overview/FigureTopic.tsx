@@ -58,19 +58,21 @@ function Definition({ figure }: { figure: Explanation }) {
       <Source of={figure} />
       <Paragraphs
         texts={[
-          card.target !== null && `${capital(t('figures.target', { value: number(card.target, card.unit) }))}.`,
-          usual &&
-            sentences(
-              usual.left_out > 0 && t('figures.changes.leftOut', { n: usual.left_out }),
-              value && `${value}.`,
-              t(`figures.changes.usual.${usual.back ? 'back' : usual.verdict}`),
-              range(usual, card),
-            ),
-          change && card.unit === 'percent' && t('figures.changes.contributionIs'),
+          sentences(
+            card.target !== null && `${capital(t('figures.target', { value: number(card.target, card.unit) }))}.`,
+            usual &&
+              sentences(
+                usual.left_out > 0 && t('figures.changes.leftOut', { n: usual.left_out }),
+                value && `${value}.`,
+                t(`figures.changes.usual.${usual.back ? 'back' : usual.verdict}`),
+                range(usual, card),
+              ),
+          ),
         ]}
       />
       <details className={css.formula}>
         <summary>{t('figures.definition', { version: figure.pack })}</summary>
+        {change && card.unit === 'percent' && <p>{t('figures.changes.contributionIs')}</p>}
         <pre lang="en">
           {figure.parts.map((part) => [`${part.id} (${part.file})`, ...part.definition].join('\n  ')).join('\n')}
         </pre>

@@ -32,7 +32,7 @@ export function Method({ marked = false, children }: { marked?: boolean; childre
 type TopicProps = {
   title: string
   /** It stands at the end of the title's line. */
-  value?: string
+  value?: string | undefined
   open?: boolean
   /** What has to be read from the node. It is drawn only once the topic is unfolded, and isn't printed. */
   more?: ReactNode
@@ -57,8 +57,8 @@ export function Topic({ title, value, open = false, more, children }: TopicProps
         {title} <span>{value}</span>
       </summary>
       <div className={css.stack}>
-        {isOpen && more}
         {children}
+        {isOpen && more}
       </div>
     </details>
   )

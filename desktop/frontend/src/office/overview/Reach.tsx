@@ -105,7 +105,7 @@ export function ReachLine(props: Props) {
       <span title={country?.line ?? line}>{country?.short ?? short}</span>
       <Method marked={caveats.some(Boolean) || cards.some(hasCaveat)}>
         {cards.filter(({ id }) => id === chosen).map(topicOf)}
-        <Topic title={t('figures.topics.reach')} open>
+        <Topic title={t('figures.topics.reach')} value={country?.short} open={!country || chosen === undefined}>
           <ul className={css.facts}>
             {[...new Set([country?.line ?? line, ...(country?.caveats ?? []), periods, ...caveats])].map(
               (text) => text && <li key={text}>{text}</li>,

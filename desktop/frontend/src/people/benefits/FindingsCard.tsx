@@ -4,6 +4,7 @@ import { Link } from '../../base/ui/router'
 import { useWords } from '../../base/i18n'
 import { Card } from '../../base/ui/Page'
 import { Table, type Column } from '../../base/ui/Table'
+import { Pieces } from '../../base/ui/Pieces'
 import css from '../households/households.module.css'
 import { benefitsFirstTexts } from './texts.first'
 
@@ -37,9 +38,9 @@ export function FindingsCard({ title, aside, rows, first = 3 }: Props) {
     {
       id: 'name',
       header: t('benefits.person'),
-      width: '22%',
+      width: '26%',
       cell: ({ name, href }) => (href === undefined ? name : <Link to={href}>{name}</Link>),
-      detail: ({ about }) => about,
+      detail: ({ about }) => <Pieces text={about} after=" ·" />,
     },
     { id: 'reason', header: t('benefits.reason'), cell: ({ reason }) => reason, detail: ({ detail }) => detail },
     {

@@ -188,7 +188,7 @@ it('names the household on the page and on the sheet', async () => {
   })
   onTestFinished(() => print.mockRestore())
   await open({ findings: [finding('due', 'Pảo', { head: 'Mỷ' })] })
-  expect(await screen.findByText('1941 · Nà Mẫu · hộ Mỷ')).toBeDefined()
+  expect((await screen.findByText('hộ Mỷ')).closest('th')?.textContent).toContain('1941 · Nà Mẫu · hộ Mỷ')
   await userEvent.click(screen.getByRole('button', { name: /^In cho/ }))
   await userEvent.click(await screen.findByText(/trưởng thôn/, { selector: '[role=menuitem] *' }))
   await waitFor(() => expect(printed).toContain('Pảo(hộ Mỷ)'))

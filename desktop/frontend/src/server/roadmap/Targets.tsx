@@ -104,7 +104,6 @@ export function TargetDialog({ page, chosen, close }: DialogProps) {
       <NativeSelect
         data-autofocus
         label={t('roadmap.phaseField')}
-        description={t('progress.targetHint')}
         value={String(phase)}
         onChange={(event) => setPhase(Number(event.currentTarget.value))}
         data={page.phases.map((one, i) => ({ value: String(i + 1), label: `${i + 1} · ${label(one.label)}` }))}
@@ -114,13 +113,14 @@ export function TargetDialog({ page, chosen, close }: DialogProps) {
         {groups.map((group) => (
           <DateField
             key={group}
-            label={t(`progress.${group}`)}
+            label={t('progress.by', { group: t(`progress.${group}`) })}
             typed={typed(group)}
             onType={(text) => setEdited({ ...edited, [group]: text })}
             error={tried && day(group) === null && t('progress.notADay')}
           />
         ))}
       </FieldGrid>
+      {current.length > 0 && !empty && <small>{t('progress.targetHint')}</small>}
       {past && <Note tone="wait">{t('progress.pastDay')}</Note>}
     </FormDialog>
   )

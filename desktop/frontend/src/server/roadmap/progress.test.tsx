@@ -96,7 +96,7 @@ it('counts all communes of a province, or only those of region III', async () =>
 it('refuses a day that does not exist, and keeps the date that was not edited', async () => {
   const setPhaseTarget = vi.fn(() => Promise.resolve(undefined))
   await draw(<TargetDialog page={page} chosen={['04']} close={() => {}} />, { api: fakeApi({ setPhaseTarget }) })
-  const field = await screen.findByLabelText('Khu vực III')
+  const field = await screen.findByLabelText('Khu vực III cần đạt vào ngày')
   await userEvent.clear(field)
   await userEvent.type(field, '31/02/2027{Enter}')
   await screen.findByText('Hãy gõ ngày như 30/06/2027.')
@@ -109,9 +109,9 @@ it('refuses a day that does not exist, and keeps the date that was not edited', 
 
 it('warns of a target date before today', async () => {
   await draw(<TargetDialog page={page} chosen={['96']} close={() => {}} />, { api: fakeApi({}) })
-  await userEvent.type(await screen.findByLabelText('Khu vực III'), '23/12/2026')
+  await userEvent.type(await screen.findByLabelText('Khu vực III cần đạt vào ngày'), '23/12/2026')
   expect(screen.queryByText(/Có ngày đã qua/)).toBeNull()
-  await userEvent.type(screen.getByLabelText('Các xã khác'), '22/12/2026')
+  await userEvent.type(screen.getByLabelText('Các xã khác cần đạt vào ngày'), '22/12/2026')
   screen.getByText(/Có ngày đã qua/)
 })
 

@@ -56,8 +56,8 @@ export default {
     queued: 'not at the province yet',
     unreadable: 'the province needs this release to see it',
     setTarget: 'Set target dates',
-    targetHint:
-      'The day by which all communes should have reached the phase. It replaces the phase’s earlier dates. Leave both empty to withdraw them.',
+    by: '{{group}}: reached by',
+    targetHint: 'Leave both days empty to withdraw the dates that were sent.',
     send: 'Send the dates',
     withdraw: 'Withdraw the dates',
     pastDay: 'A date is in the past: provinces that haven’t reached the phase will be overdue at once.',
@@ -164,6 +164,11 @@ export default {
     unplaced: "The province hasn't given this office a phase.",
     here: 'This office is here',
     lacks: 'Still lacking',
+    unmeasured: 'No figure from the province yet',
+    measured: 'The province’s figure',
+    now: 'the province has {{n}}',
+    bounds: 'Needed',
+    sinceWhen: 'Since',
     later: 'These pages come into the menu with later phases, and open already:',
     news: 'New, by a wave',
     newsHint:

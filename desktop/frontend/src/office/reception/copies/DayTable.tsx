@@ -15,6 +15,7 @@ import { holdsCopies, readNumber, shortNumber, sum, type CopiesFields } from './
 import { useTakings } from './takings'
 import { useMoney } from './money'
 import { fieldsTexts } from '../../../feature/fields/texts'
+import { listTexts } from '../../../feature/list/texts'
 import { copiesTexts } from './texts'
 
 type Props = CollectionProps & {
@@ -30,7 +31,7 @@ type Props = CollectionProps & {
 }
 
 export function DayTable({ schema, collection, fields, rows, day, today, book, last, turn, openWhole }: Props) {
-  const { t, label, language } = useWords(fieldsTexts, copiesTexts)
+  const { t, label, language } = useWords(fieldsTexts, listTexts, copiesTexts)
   const { money, bare } = useMoney()
   const all = sum(fields, rows)
   const { total, ofRow, ofOtherDays, officers, error } = useTakings(collection.id, day, rows)
@@ -54,6 +55,7 @@ export function DayTable({ schema, collection, fields, rows, day, today, book, l
       only: 'wide',
       value: (row) => showStoredMoment(Date.parse(text(fields.at)(row))).slice(11),
     },
+    { id: 'commune', header: t('list.commune'), value: ({ commune }) => commune },
     { id: 'name', header: t('copies.name'), value: text(fields.name) },
     {
       id: 'paper',
@@ -69,6 +71,10 @@ export function DayTable({ schema, collection, fields, rows, day, today, book, l
       kind: 'badge',
       cell: (row) => text(fields.signer)(row).replace(/,.*/, '') || <Chip tone="wait">{t('copies.unsigned')}</Chip>,
     },
+  ]
+  const leftOut = [
+    ...(holdsCopies(fields) ? [] : ['pages', 'copies']),
+    rows.some(({ commune }) => commune !== undefined) ? 'time' : 'commune',
   ]
   return (
     <Card flush>
@@ -117,7 +123,7 @@ export function DayTable({ schema, collection, fields, rows, day, today, book, l
       {error !== null && <ProblemNote error={error} />}
       <Table
         label={holdsCopies(fields) ? t('copies.title') : label(collection.label)}
-        columns={columns.filter(({ id }) => holdsCopies(fields) || (id !== 'pages' && id !== 'copies'))}
+        columns={columns.filter(({ id }) => !leftOut.includes(id))}
         rows={rows}
         empty={t('copies.none')}
         rowKey={({ id }) => id}
