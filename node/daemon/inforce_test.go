@@ -109,3 +109,31 @@ func TestSettingsInForceAreOnlyForThoseWhoMayReadTheirRegisters(t *testing.T) {
 		}
 	}
 }
+
+func TestWholeSettingsSayWhatAppliesInEachPeriod(t *testing.T) {
+	t.Parallel()
+	province, dir := anOffice(t)
+	office := running(t, dir)
+	admin, officer := signIn(t, province), signIn(t, office)
+	joinProvince(t, province, office)
+	admin.ask("POST", "province/rules", aRule("copy_fees", "2020-01-01", object{"TrangDau": 3000, "TrangSau": 1500},
+		object{"until": "2020-12-31"}))
+	officer.ask("POST", "collections/copy_fees/records", object{
+		"values": object{"TuNgay": "2022-01-01", "TrangDau": 4000, "TrangSau": 2500, "CanCu": "QĐ 3"},
+	})
+	want := []string{"2020-01-01 | 1500", "2021-01-01 | 1000", "2022-01-01 | 2500"}
+	eventually(t, "the periods of the fees", func() error {
+		var got []string
+		for _, setting := range officer.ask("GET", "rules/in-force", nil)["settings"].([]any) {
+			if pluck(setting, "register") == "copy_fees" {
+				for _, period := range setting.(map[string]any)["periods"].([]any) {
+					got = append(got, pluck(period, "from values.TrangSau"))
+				}
+			}
+		}
+		if !slices.Equal(got[max(0, len(got)-len(want)):], want) {
+			return fmt.Errorf("got %q, want them to end with %q", got, want)
+		}
+		return nil
+	})
+}

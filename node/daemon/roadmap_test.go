@@ -57,6 +57,9 @@ func TestPhasesAndRulesInWaves(t *testing.T) {
 	joinProvince(t, province, office)
 	officer.sees("asks", "roadmap.phase roadmap.later.0", "1 | c/dossiers")
 	admin.sees(road, "communes.0.phase communes.0.lacks.0.check communes.0.lacks.0.value communes.1", "1 | contact | 1 | <nil>")
+	round(t, province)
+	officer.sees("asks", "roadmap.lacks.0.check roadmap.lacks.0.value roadmap.lacks.1.check roadmap.lacks.1.value",
+		"backup | <nil> | contact | 1")
 	admin.isRefused(422, road, object{"do": "phase", "phase": 2}) // nobody is ready
 
 	// The province's own roadmap asks for nothing but a trained officer.

@@ -32,8 +32,13 @@ func (l *List) Sectors(pack *schema.Pack, each EachSetting) (*Sectors, error) {
 	if _, ok := pack.Collection(ownProcedures); !ok {
 		return s, nil
 	}
+	since := map[[2]string]string{} // The latest version that names a sector decides.
 	return s, each(ownProcedures, func(scope string, values map[string]any) {
-		s.own[[2]string{scope, fields.Text("Ma").Get(values)}] = fields.Text("LinhVuc").Get(values)
+		key := [2]string{scope, fields.Text("Ma").Get(values)}
+		sector, from := fields.Text("LinhVuc").Get(values), fields.Text("TuNgay").Get(values)
+		if sector != "" && from >= since[key] {
+			s.own[key], since[key] = sector, from
+		}
 	})
 }
 

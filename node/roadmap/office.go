@@ -64,10 +64,10 @@ func (o *Office) Read() (*OfficePhase, error) {
 	if phaseRecords.Began.Get(record.Values) == starting {
 		out.Later = append(out.Later, strings.Fields(phaseRecords.LaterPages.Get(record.Values))...)
 	}
-	days := daysOf(record)
+	days, measured := daysOf(record), measuredOf(record)
 	for _, check := range slices.Sorted(maps.Keys(days)) {
 		if check != readyKey {
-			out.Lacks = append(out.Lacks, Lack{Check: check, Since: days[check]})
+			out.Lacks = append(out.Lacks, Lack{Check: check, Value: measured[check], Since: days[check]})
 		}
 	}
 	news, err := newsRecords.List(o.Engine)

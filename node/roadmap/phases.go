@@ -4,6 +4,8 @@ import (
 	"cmp"
 	"context"
 	"encoding/json"
+	"errors"
+	"math"
 	"slices"
 	"time"
 
@@ -30,7 +32,7 @@ type CommunePhase struct {
 // Lack is a roadmap check that a commune fails, with the measured value.
 type Lack struct {
 	Check string   `json:"check"`
-	Value *float64 `json:"value" doc:"null: unknown, or not told to an office."`
+	Value *float64 `json:"value" doc:"null: unknown. An office gets it as a whole number."`
 	Since string   `json:"since" doc:"The day on which the province first saw it."`
 }
 
@@ -40,6 +42,30 @@ const readyKey = ""
 func daysOf(record engine.Placed) (days map[string]string) {
 	_ = json.Unmarshal([]byte(phaseRecords.Lacks.Get(record.Values)), &days) // what can't be read begins today
 	return days
+}
+
+// measuredOf returns the values of the failed checks. A province of release 1.2.0 sends none.
+func measuredOf(record engine.Placed) (values map[string]*float64) {
+	_ = json.Unmarshal([]byte(phaseRecords.Measured.Get(record.Values)), &values) // what can't be read is unknown
+	return values
+}
+
+// measured returns the known values of a commune's failed checks. Each is rounded away from its bound, so that it
+// doesn't read as met, and a small change costs no save.
+func (c *CommunePhase) measured(m *Map) map[string]float64 {
+	values := map[string]float64{}
+	for _, check := range m.toLeave(c.Phase) {
+		i := slices.IndexFunc(c.Lacks, func(lack Lack) bool { return lack.Check == check.ID && lack.Value != nil })
+		if i < 0 {
+			continue
+		}
+		if value := *c.Lacks[i].Value; check.AtLeast != nil && value < float64(*check.AtLeast) {
+			values[check.ID] = math.Floor(value)
+		} else {
+			values[check.ID] = math.Ceil(value)
+		}
+	}
+	return values
 }
 
 // stand assesses all communes. change, unless nil, is applied to each before it is assessed.
@@ -103,17 +129,19 @@ func (c *CommunePhase) changed(m *Map) ([]fields.Value, error) {
 	if c.Ready != "" {
 		days[readyKey] = c.Ready
 	}
-	lacks, err := json.Marshal(days)
+	lacks, errLacks := json.Marshal(days)
+	measured, errMeasured := json.Marshal(c.measured(m))
 	f, stored := phaseRecords, c.observed.record.Values
 	values := []fields.Value{
 		f.Phase.Set(int64(c.Phase)), f.Since.Set(c.Since), f.Trained.Set(int64(c.Trained)), f.Lacks.Set(string(lacks)),
+		f.Measured.Set(string(measured)),
 	}
 	if stored == nil && c.observed.Joined {
 		values = append(values, f.KeepsPages.Set(true))
 	} else if !f.KeepsPages.Get(stored) {
 		values = append(values, f.LaterPages.Set(m.pagesAfter(c.Phase)))
 	}
-	return slices.DeleteFunc(values, func(v fields.Value) bool { return v.In(stored) }), err
+	return slices.DeleteFunc(values, func(v fields.Value) bool { return v.In(stored) }), errors.Join(errLacks, errMeasured)
 }
 
 // keepPhases assesses all communes, after applying change as stand does, writes what has changed, and returns those

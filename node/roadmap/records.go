@@ -28,6 +28,7 @@ var phaseRecords = fields.Declare[struct {
 	Since      fields.Text   `field:"TuNgay"`
 	LaterPages fields.Text   `field:"TrangSau"` // rows of the menu, separated by spaces
 	Lacks      fields.Text   `field:"ConThieu"` // the day since which each check has failed, as JSON
+	Measured   fields.Text   `field:"SoLieu"`   // the known values of those checks, as JSON
 	Trained    fields.Number `field:"TapHuan"`
 	KeepsPages fields.Flag   `field:"GiuTrang"`
 	Began      fields.Text   `field:"BatDau"` // starting or working, as the office says

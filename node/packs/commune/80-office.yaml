@@ -182,7 +182,7 @@ collections:
     label: {vi: Thủ tục của xã, en: The office's procedures}
     place: settings
     title: Ten
-    same: [{fields: [Ma]}]
+    same: [{fields: [Ma, TuNgay]}]
     code: Ma
     columns: [Ma, Ten, LinhVuc, Ngung]
     sort: {field: Ten}

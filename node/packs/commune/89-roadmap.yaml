@@ -2,6 +2,7 @@
 
 collections:
   # One record in each commune. TrangSau are rows of the menu, and ConThieu is JSON: days by check.
+  # SoLieu is JSON too: the values of those checks, as far as the province knows them.
   - id: roadmap_phases
     label: {vi: Bước trên lộ trình, en: Phase of the roadmap}
     place: settings
@@ -18,9 +19,11 @@ collections:
       - {id: 5, name: TapHuan, label: {vi: Cán bộ đã tập huấn, en: Trained officers}, type: integer, policy: lww}
       - {id: 6, name: GiuTrang, label: {vi: Kết nối với tỉnh trước khi có lộ trình, en: Joined before the roadmap}, type: bool, policy: lww}
       - {id: 7, name: BatDau, label: {vi: Văn phòng mới hay đã làm việc, en: A new office or one at work}, type: text, max: 16, from: office, policy: lww}
+      - {id: 8, name: SoLieu, label: {vi: Số liệu tỉnh ghi nhận, en: What the province measured}, type: text, max: 4000,
+         policy: lww}
     sections:
       - label: {vi: Bước trên lộ trình, en: Phase of the roadmap}
-        fields: [Buoc, TuNgay, TrangSau, ConThieu, TapHuan, GiuTrang, BatDau]
+        fields: [Buoc, TuNgay, TrangSau, ConThieu, SoLieu, TapHuan, GiuTrang, BatDau]
 
   # In the province's own scope: no office gets them. Viec has events of package node/waves, a line of JSON each.
   - id: rollout_events

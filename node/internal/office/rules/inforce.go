@@ -51,6 +51,12 @@ type settingInForce struct {
 	Whole    bool                        `json:"whole" doc:"A change replaces all its values. Otherwise it changes those that it names."`
 	Values   jsontype.List[settingValue] `json:"values" doc:"Those that apply today."`
 	Coming   jsontype.List[settingValue] `json:"coming" doc:"Those that begin on a later day, the earliest first."`
+	Periods  []settingPeriod             `json:"periods,omitempty" nullable:"false" doc:"Of a whole setting: what applies from each day on which that changes, the earliest first."`
+}
+
+type settingPeriod struct {
+	From   string         `json:"from" doc:"Empty: from the beginning."`
+	Values map[string]any `json:"values" doc:"By field."`
 }
 
 type inForceAnswer struct {
@@ -110,16 +116,19 @@ func (h Handlers) listInForce(_ context.Context, caller route.Caller, _ *struct{
 		if setting.Values, err = reader.on(r, c, today); err != nil {
 			return out, err
 		}
-		days, err := r.firstDays(c)
+		days, err := r.daysOfChange(c)
 		if err != nil {
 			return out, err
 		}
-		for _, day := range slices.DeleteFunc(days, func(day string) bool { return day <= today }) {
+		for _, day := range slices.DeleteFunc(days, func(day string) bool { return day <= today && !reader.whole }) {
 			values, err := reader.on(r, c, day)
 			if err != nil {
 				return out, err
 			}
-			begins := slices.DeleteFunc(values, func(v settingValue) bool { return v.From != day })
+			if reader.whole {
+				setting.Periods = append(setting.Periods, periodOf(day, values))
+			}
+			begins := slices.DeleteFunc(values, func(v settingValue) bool { return day <= today || v.From != day })
 			setting.Coming = append(setting.Coming, begins...)
 		}
 		out.Settings = append(out.Settings, setting)
@@ -135,15 +144,29 @@ func (h Handlers) applies(register string) bool {
 	return slices.ContainsFunc(h.Rules.Kinds(), func(k rules.Kind) bool { return k.Collection == register })
 }
 
-// firstDays returns the days on which a register's settings begin, in order.
-func (r settingsReader) firstDays(c *schema.Collection) (days []string, err error) {
+func periodOf(from string, values []settingValue) settingPeriod {
+	period := settingPeriod{From: from, Values: map[string]any{}}
+	for _, v := range values {
+		period.Values[v.Field] = v.Value
+	}
+	return period
+}
+
+// daysOfChange returns, in order, the days on which a register's settings begin, and those that follow a last day.
+func (r settingsReader) daysOfChange(c *schema.Collection) (days []string, err error) {
 	if _, isRule := rules.KindOf(c.ID); isRule {
 		var words []rules.Word
 		words, err = rules.Words(r.records, r.pack, c.ID)
 		for _, w := range words {
 			days = append(days, w.From)
+			if last, err := time.Parse(time.DateOnly, w.Until); err == nil {
+				days = append(days, last.AddDate(0, 0, 1).Format(time.DateOnly))
+			}
 		}
 	} else {
+		for _, values := range c.Defaults {
+			days = append(days, fromField.Get(values))
+		}
 		err = r.records.EachRecord(c.ID, func(_ crdt.RecordID, _ int64, values map[string]any) error {
 			days = append(days, fromField.Get(values))
 			return nil

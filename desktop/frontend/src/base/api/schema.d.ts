@@ -10283,7 +10283,7 @@ export interface components {
             since: string;
             /**
              * Format: double
-             * @description null: unknown, or not told to an office.
+             * @description null: unknown. An office gets it as a whole number.
              */
             value: number | null;
         };
@@ -15782,12 +15782,22 @@ export interface components {
         SettingInForce: {
             /** @description Those that begin on a later day, the earliest first. */
             coming: components["schemas"]["SettingValue"][];
+            /** @description Of a whole setting: what applies from each day on which that changes, the earliest first. */
+            periods?: components["schemas"]["SettingPeriod"][];
             /** @description A register of the settings. */
             register: string;
             /** @description Those that apply today. */
             values: components["schemas"]["SettingValue"][];
             /** @description A change replaces all its values. Otherwise it changes those that it names. */
             whole: boolean;
+        };
+        SettingPeriod: {
+            /** @description Empty: from the beginning. */
+            from: string;
+            /** @description By field. */
+            values: {
+                [key: string]: unknown;
+            };
         };
         SettingValue: {
             /** @description The fields that say what it applies to, such as a register. None: everything. */

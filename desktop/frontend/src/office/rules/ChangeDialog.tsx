@@ -1,5 +1,6 @@
 // An office changes a setting by a new dated record, and takes a change back by deleting that record.
 import { useMemo, useState } from 'react'
+import { flushSync } from 'react-dom'
 import { useExistence, useRecord, useSearchPage, useWithheld } from '../../base/api/queries'
 import { useOfficeDay } from '../../base/api/settings'
 import type { Collection, CollectionProps, Field, Rec, Values } from '../../base/api/types'
@@ -10,6 +11,7 @@ import { FieldRows, FormDialog } from '../../base/ui/Form'
 import { Note } from '../../base/ui/Note'
 import { useNotice } from '../../base/ui/notices'
 import { Loaded } from '../../base/ui/Page'
+import { inputId } from '../../feature/fields/FieldInput'
 import { FormField } from '../../feature/record/FormField'
 import { useRecordForm } from '../../feature/record/useRecordForm'
 import type { SettingValue } from './calls'
@@ -23,6 +25,9 @@ import { WordingExample } from './WordingExample'
 
 /** Without `of`, it is a setting for something that has no row yet. */
 export type Change = { title: string; of: SettingValue | undefined; whole: boolean; initial: Values }
+
+/** Names a value's row in a draft. */
+export const rowOf = (of: SettingValue | undefined) => JSON.stringify([of?.about, of?.field])
 
 type Props = CollectionProps & Change & { close: () => void }
 
@@ -69,7 +74,7 @@ function ChangeForm({ schema, title, of, whole, initial, close, ...given }: Prop
   const form = useRecordForm(schema, collection, record, onSaved, {
     ...(record === null && { initial, untouched: (edits) => ({ ...unchanged(edits), TuNgay: today }) }),
     // Some values aren't in sight, so only the draft of this very row may come back.
-    file: JSON.stringify([of?.about, of?.field]),
+    file: rowOf(of),
   })
   const isAsked = ({ name, type, required }: Field) => {
     if (of === undefined || name === of.field) return true
@@ -89,27 +94,37 @@ function ChangeForm({ schema, title, of, whole, initial, close, ...given }: Prop
   const asked = collection.fields.filter((field) => !dating.includes(field.name) && isAsked(field))
   const dated = collection.fields.filter(({ name }) => dating.includes(name))
   const isLong = asked.some(({ type }) => type === 'multiline')
+  // A slip opens as it is printed. Its template is code, which waits until she asks for it or has changed it.
+  const [unfolded, setUnfolded] = useState(of?.slip === undefined)
+  if (!unfolded && (form.props.draft.restoredMs !== null || form.props.errors.length > 0)) setUnfolded(true)
+  const unfold = () => {
+    flushSync(() => setUnfolded(true))
+    document.getElementById(inputId(of?.field ?? ''))?.focus()
+  }
   return (
     <FormDialog
       {...form.props}
       title={whole && !isLong ? label(collection.label) : title}
-      size={of?.slip !== undefined || asked.some(isCriteria) ? 1040 : isLong ? 'xl' : 'lg'}
+      size={(of?.slip !== undefined && unfolded) || asked.some(isCriteria) ? 1040 : isLong ? 'xl' : 'lg'}
       onClose={close}
       onSubmit={record !== null && !form.props.draft.changed ? close : form.props.onSubmit}
+      {...(!unfolded && { submitLabel: t('inForce.editSlip'), onSubmit: unfold })}
     >
       {isLong ? (
         <>
-          <div className={css.longLabels}>
-            <FieldRows>{dated.map(input)}</FieldRows>
-          </div>
+          {unfolded && (
+            <div className={css.longLabels}>
+              <FieldRows>{dated.map(input)}</FieldRows>
+            </div>
+          )}
           <div className={css.beside}>
-            {asked.map(input)}
             {of?.slip !== undefined && (
               <figure className={css.example}>
                 <figcaption>{t('inForce.slipInForce')}</figcaption>
                 <iframe title={t('inForce.slipInForce')} sandbox="" srcDoc={of.slip} />
               </figure>
             )}
+            {unfolded && asked.map(input)}
           </div>
         </>
       ) : (

@@ -11,6 +11,7 @@ import { useWords } from '../../base/i18n'
 import { findField } from '../../base/schema/fields'
 import { valueText } from '../../feature/fields/FieldValue'
 import { Card } from '../../base/ui/Page'
+import { Pieces } from '../../base/ui/Pieces'
 import { Link, navigate, paths } from '../../base/ui/router'
 import { Table, type Column } from '../../base/ui/Table'
 import { fieldsTexts } from '../../feature/fields/texts'
@@ -35,8 +36,10 @@ type Entry = Pick<SettingValue, 'by' | 'from' | 'until'> & {
 /** The register's own list has the others, with its search. */
 const mostShown = 50
 
-/** A column of texts up to this length keeps each on one line. The last column takes the room that is left. */
+/** A column of texts up to this length keeps each on one line, and leaves its room to longer texts. */
 const longestName = 24
+
+const procedures = 'own_procedures'
 
 const explained = ['own_procedures', 'code_items', 'office_days', 'import_words', 'portal_words'] as const
 
@@ -50,7 +53,9 @@ export function Entries(pack: CollectionProps) {
   const shown = kind ?? { id: collection.id, fields: [collection.title], one_day: false }
   const said = (entry: Entry) => describe(schema, shown, entry, language, t)
   const change = ({ own, values, from, until }: Entry) => {
-    if (own !== undefined) return navigate(paths.edit(collection.id, own.id))
+    // A procedure that has applied before today gets a new version, so that earlier dossiers keep their terms.
+    const isCorrection = collection.id !== procedures || from >= today
+    if (own !== undefined && isCorrection) return navigate(paths.edit(collection.id, own.id))
     if (atServer) return beginRule(values)
     // Without a first day, a procedure would change for all past dossiers. A code's days say when it is in use.
     const first = collection.id === 'code_items' || from > today ? from : today
@@ -69,8 +74,8 @@ export function Entries(pack: CollectionProps) {
       id: field.name,
       header: label(field.label),
       value: (entry) => textOf(field, entry),
-      ...(field.type === 'list' && { cell: (entry: Entry) => <Names text={textOf(field, entry) ?? ''} /> }),
-      ...(at < all.length - 1 && hasNames(field) === true && { width: 'fit' }),
+      ...(field.type === 'list' && { cell: (entry: Entry) => <Pieces text={textOf(field, entry) ?? ''} after=";" /> }),
+      ...(at < all.length - 1 && hasNames(field) === true && !all.every(hasNames) && { width: 'fit' }),
     }))
   const ruledColumns: Column<Entry>[] = [
     {
@@ -138,13 +143,9 @@ export function Entries(pack: CollectionProps) {
   )
 }
 
-/** A list breaks between its items before it breaks inside one. */
-function Names({ text }: { text: string }) {
-  return (
-    <span className={css.names}>
-      {text.split(/(?<=;) /).flatMap((name, at) => [<span key={at}>{name}</span>, ' '])}
-    </span>
-  )
+/** Reports whether the office has a later version of a procedure that applies by today. */
+function isSuperseded({ values, from }: Entry, all: Entry[], today: string): boolean {
+  return all.some((other) => other.values['Ma'] === values['Ma'] && from < other.from && other.from <= today)
 }
 
 /** The rules that apply or will, and the office's own records. A server lists only the rules that all offices have. */
@@ -176,10 +177,11 @@ function useEntries({ collection }: CollectionProps, atServer: boolean) {
       own: record,
     }
   })
+  const current = records.filter((entry) => collection.id !== procedures || !isSuperseded(entry, records, today))
   const isRead = (!isRuled || rules.data !== undefined) && (atServer || own.data !== undefined)
   return {
     kind,
-    entries: isRead ? [...ruled, ...records] : undefined,
+    entries: isRead ? [...ruled, ...current] : undefined,
     total: own.data?.total ?? 0,
     error: rules.error ?? own.error,
   }

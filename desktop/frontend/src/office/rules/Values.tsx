@@ -4,6 +4,8 @@ import { useQuery } from '@tanstack/react-query'
 import { useState, type ReactNode } from 'react'
 import { useApi } from '../../base/api/queries'
 import type { CollectionProps } from '../../base/api/types'
+import { chosenDraft } from '../../base/drafts/choice'
+import { draftsKey } from '../../base/drafts/useKeptDraft'
 import { useWords } from '../../base/i18n'
 import { Dialog, DialogSubject } from '../../base/ui/Dialog'
 
@@ -13,7 +15,7 @@ import { SourceMark } from '../../base/ui/SourceMark'
 import { Table, type Column } from '../../base/ui/Table'
 import asksCss from '../asks/asks.module.css'
 import { rulesCalls, type Setting, type SettingValue } from './calls'
-import { ChangeDialog, DropDialog, type Change } from './ChangeDialog'
+import { ChangeDialog, DropDialog, rowOf, type Change } from './ChangeDialog'
 import { rulesPaths } from './paths'
 import css from './setting.module.css'
 import { rulesTexts } from './texts'
@@ -57,6 +59,8 @@ export function Values({ setting, ...pack }: Props) {
     const title = of === undefined ? added : words.name(of)
     setChange({ title, of, whole: setting.whole, initial: setting.whole ? {} : own })
   }
+  const mayBegin = mayChange && !atServer && (!ofSlips || builtIn !== undefined)
+  useChosenDraft(collection.id, mayBegin, setting.values, begin)
   const changeButton = (of: SettingValue) =>
     mayChange && (
       <Button
@@ -164,6 +168,19 @@ export function Values({ setting, ...pack }: Props) {
       )}
     </>
   )
+}
+
+/** Opens the dialog of the draft that was chosen on the first page. */
+function useChosenDraft(register: string, isReady: boolean, values: SettingValue[], open: (of?: SettingValue) => void) {
+  const api = useApi()
+  const [key, setKey] = useState(chosenDraft)
+  const enabled = isReady && key?.startsWith(`record.${register}.`) === true
+  const { data } = useQuery({ queryKey: draftsKey, queryFn: api.drafts, enabled, gcTime: 0 })
+  const row: unknown = data?.find((draft) => draft.key === key)?.form.file
+  if (!enabled || row === undefined) return
+  setKey(null)
+  const of = values.find((one) => rowOf(one) === row)
+  if (of !== undefined || row === rowOf(undefined)) open(of)
 }
 
 type RowsProps = {

@@ -14,14 +14,15 @@ export function useInForce(enabled = true) {
 }
 
 /**
- * What a change begins with. One that replaces the whole setting has to repeat the values that stay, as they will be on
- * its first day. That is today unless `day` is later.
+ * What a change begins with. One that replaces the whole setting has to repeat the values that stay, as they are on
+ * its first day. Without a `day`, that is today.
  */
 export function unchanged(collection: Collection, settings: Setting[] | undefined, day = ''): Values {
   if (settings === undefined) return {}
-  const { whole = false, values = [], coming = [] } = settings.find(({ register }) => register === collection.id) ?? {}
+  const { whole = false, values = [], periods = [] } = settings.find(({ register }) => register === collection.id) ?? {}
   const byField = (some: SettingValue[]) => Object.fromEntries(some.map(({ field, value }) => [field, value]))
-  if (whole) return byField([...values, ...coming.filter(({ from }) => from <= day)])
+  const period = periods.findLast(({ from }) => from <= day) ?? periods[0]
+  if (whole) return day === '' || period === undefined ? byField(values) : (period.values as Values)
   if (collection.single === true && values.length > 0)
     return byField(values.filter(({ field }) => findField(collection, field)?.required))
   // Office hours begin as the built-in week while that applies.

@@ -2,6 +2,7 @@ import { cleanup, screen, waitFor, within } from '@testing-library/react'
 import userEvent from '@testing-library/user-event'
 import { expect, it, vi } from 'vitest'
 import type { Collection, Field, Session } from '../../base/api/types'
+import { chooseDraft } from '../../base/drafts/choice'
 import { takePrefill } from '../../feature/record/prefill'
 import type { FakeApi } from '../../testkit/calls'
 import { fakeDrafts } from '../../testkit/drafts'
@@ -125,6 +126,8 @@ it("asks for each criterion's points by its name, and stores them as one text", 
   await screen.findByDisplayValue('2,5')
   await userEvent.clear(screen.getByRole('textbox', { name: 'Kỷ luật' }))
   await userEvent.keyboard('4,5')
+  screen.getByText('7,5 điểm')
+  await screen.findByText('Cộng 7 điểm; điểm kết quả là 93')
   expect(await saveWithBasis(create)).toMatchObject({ DiemChung: '4.5 2.5' })
 })
 
@@ -172,8 +175,14 @@ const wordings = register('attestation_wordings', [
   field('BanSao', 'multiline', 'Bản sao'),
   field('ChuKy', 'multiline', 'Chữ ký'),
 ])
-const worded = (copy: string, coming: SettingValue[] = []) =>
-  answering({ register: wordings.id, whole: true, values: [value('BanSao', copy), value('ChuKy', 'Đã ký')], coming })
+const worded = (copy: string, periods: Setting['periods'] = []) =>
+  answering({
+    register: wordings.id,
+    whole: true,
+    values: [value('BanSao', copy), value('ChuKy', 'Đã ký')],
+    coming: [],
+    periods,
+  })
 
 async function saveWithBasis(create: ReturnType<typeof vi.fn<FakeApi['create']>>) {
   await userEvent.type(screen.getByRole('textbox', { name: 'Căn cứ' }), 'QĐ 5')
@@ -182,17 +191,21 @@ async function saveWithBasis(create: ReturnType<typeof vi.fn<FakeApi['create']>>
   return create.mock.calls[0]?.[1]
 }
 
-it('keeps the change of another wording that begins by the same day', async () => {
+it.each([
+  ['01/01/2027', '2027-01-01', 'Mới'],
+  ['30/06/2026', '2026-06-30', 'Xưa'],
+])('repeats the other wordings as they are on the first day %s', async (typed, day, want) => {
   const create = vi.fn<FakeApi['create']>(() => Promise.resolve(boat()))
-  const on = (from: string, copy: string) => [value('BanSao', copy, { from }), value('ChuKy', 'Đã ký', { from })]
-  await open(wordings, { create, inForce: worded('Cũ', [...on('2027-01-01', 'Mới'), ...on('2027-06-01', 'Sau')]) })
+  const byDay = { '': 'Xưa', '2026-07-01': 'Cũ', '2027-01-01': 'Mới', '2027-06-01': 'Sau' }
+  const periods = Object.entries(byDay).map(([from, BanSao]) => ({ from, values: { BanSao, ChuKy: 'Đã ký' } }))
+  await open(wordings, { create, inForce: worded('Cũ', periods) })
   await userEvent.click(await screen.findByRole('button', { name: 'Đổi: Chữ ký' }))
   await userEvent.type(await screen.findByRole('textbox', { name: 'Chữ ký' }), ' tên')
   await userEvent.clear(screen.getByLabelText('Áp dụng từ ngày'))
-  await userEvent.keyboard('01/01/2027')
+  await userEvent.keyboard(typed)
   expect(await saveWithBasis(create)).toEqual({
-    TuNgay: '2027-01-01',
-    BanSao: 'Mới',
+    TuNgay: day,
+    BanSao: want,
     ChuKy: 'Đã ký tên',
     CanCu: 'QĐ 5',
   })
@@ -228,6 +241,49 @@ it("begins the office's version of a province's procedure today, and not for all
   })
   await userEvent.click(await screen.findByRole('button', { name: /^Đổi/ }))
   expect(takePrefill(procedures.id)?.values).toMatchObject({ Ten: 'Khai sinh', TuNgay: '2026-11-23' })
+})
+
+it("gives the office's own procedure a new version from today, and lists only the version in force", async () => {
+  const procedures = { ...register('own_procedures', [field('Ten', 'text', 'Tên')]), title: 'Ten' }
+  const kinds = [{ id: procedures.id, fields: ['Ten'], one_day: false }]
+  const items = [
+    boat({ Ma: 'X1', Ten: 'Tên cũ' }, { id: 'a' }),
+    boat({ Ma: 'X1', Ten: 'Tên mới', TuNgay: '2026-07-01' }, { id: 'b' }),
+  ]
+  await open(procedures, {
+    rules: () => Promise.resolve({ kinds, rules: [], slips: {} }),
+    search: () => Promise.resolve({ items, total: 2, next: null, as_of_ms: 0 }),
+  })
+  const change = await screen.findByRole('button', { name: 'Đổi: Tên mới' })
+  expect(screen.queryByText('Tên cũ')).toBeNull()
+  await userEvent.click(change)
+  expect(takePrefill(procedures.id)?.values).toMatchObject({ Ma: 'X1', Ten: 'Tên mới', TuNgay: '2026-11-23' })
+})
+
+it('opens the dialog of the draft that she chose on the first page', async () => {
+  const { calls, kept } = fakeDrafts()
+  await open(wordings, { ...calls, inForce: worded('Cũ') })
+  await userEvent.click(await screen.findByRole('button', { name: 'Đổi: Chữ ký' }))
+  await userEvent.type(await screen.findByRole('textbox', { name: 'Chữ ký' }), ' tên')
+  cleanup()
+  await waitFor(() => expect(kept).toHaveLength(1))
+  chooseDraft(kept[0]?.key ?? '')
+  await open(wordings, { ...calls, inForce: worded('Cũ') })
+  expect(await screen.findByDisplayValue('Đã ký tên')).toBeDefined()
+})
+
+it("opens a slip as it is printed, and shows its template's code on request", async () => {
+  const slips = register('slip_forms', [field('NoiDung', 'multiline', 'Nội dung')])
+  const values = [value('NoiDung', '{{.V.name}}', { slip: '<p>Ví dụ</p>' })]
+  const inForce = answering({ register: slips.id, whole: false, values, coming: [] })
+  await open(slips, { inForce, rules: () => Promise.resolve({ kinds: [], rules: [], slips: {} }) })
+  const change = await screen.findByRole<HTMLButtonElement>('button', { name: 'Đổi: Nội dung' })
+  await waitFor(() => expect(change.disabled).toBe(false))
+  await userEvent.click(change)
+  await screen.findByTitle('Ví dụ theo mẫu đang áp dụng')
+  expect(screen.queryByDisplayValue('{{.V.name}}')).toBeNull()
+  await userEvent.click(screen.getByRole('button', { name: 'Sửa lời văn của mẫu' }))
+  expect(document.activeElement).toBe(screen.getByDisplayValue('{{.V.name}}'))
 })
 
 it('shows a wording filled in for an example', async () => {

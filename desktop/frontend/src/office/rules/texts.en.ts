@@ -141,6 +141,8 @@ export default {
     sent: 'Rules that were sent',
     example: 'Example',
     slipInForce: 'An example of the template in force',
+    editSlip: 'Edit the template’s text',
+    criteriaTotal: '{{general}} points in all, which leaves {{rest}} for results',
     showSlip: 'See an example',
     noSlip: 'This machine can’t print this template',
     section: { finish: 'Time to finish', accept: 'Time to accept', remind: 'Reminders' },

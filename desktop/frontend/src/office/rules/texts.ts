@@ -107,6 +107,8 @@ export const rulesTexts = defineTexts({
     sent: 'Các quy định đã gửi',
     example: 'Ví dụ',
     slipInForce: 'Ví dụ theo mẫu đang áp dụng',
+    editSlip: 'Sửa lời văn của mẫu',
+    criteriaTotal: 'Cộng {{general}} điểm; điểm kết quả là {{rest}}',
     showSlip: 'Xem bản ví dụ',
     noSlip: 'Máy này không in được mẫu này',
     section: { finish: 'Thời hạn giải quyết', accept: 'Thời hạn nhận việc', remind: 'Nhắc việc' },

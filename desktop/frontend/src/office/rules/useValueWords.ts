@@ -36,6 +36,10 @@ export const reminders = ['SapDenHan', 'BaoTruong', 'BaoChuTich'] as const
 
 export const unitAtEnd = /\s*\(([^()]+)\)$/
 
+/** Adds up the criteria's points, which have one decimal place. */
+export const sumOfPoints = (text: string) =>
+  text.split(' ').reduce((sum, n) => sum + Math.round(10 * Number(n)), 0) / 10
+
 export function useValueWords({ schema, collection }: CollectionProps) {
   const { t, label, language } = useWords(fieldsTexts, overviewTexts, rulesTexts)
   const who = useWho()
@@ -64,10 +68,8 @@ export function useValueWords({ schema, collection }: CollectionProps) {
   const value = (of: SettingValue): string | null => {
     const { field, unit } = labelOf(of.field)
     if (of.value === null) return field?.type === 'integer' ? t('inForce.none') : null
-    if (of.field === 'DiemChung') {
-      const points = String(of.value).split(' ').map(Number)
-      return t('inForce.amount.points', { n: points.map((n) => showDecimal(n, language)).join(' + ') })
-    }
+    if (of.field === 'DiemChung')
+      return t('inForce.amount.points', { n: showDecimal(sumOfPoints(String(of.value)), language) })
     if (of.field === 'Thu') return String(of.value)
     if (typeof of.value !== 'number') return plain(field, of.value)
     const n = showDecimal(of.value, language)

@@ -4,6 +4,7 @@ import { useApi } from '../../base/api/queries'
 import { useKeptText } from '../../base/drafts/useKeptDraft'
 import { Link } from '../../base/ui/router'
 import { useOfficeAsks, useSend } from '../../office/asks/queries'
+import { showCount } from '../../base/format/number'
 import { showDate } from '../../base/format/time'
 import { useWords } from '../../base/i18n'
 import offices from '../watch/offices.module.css'
@@ -11,9 +12,10 @@ import { Form } from '../../base/ui/Form'
 import { Card, Page } from '../../base/ui/Page'
 import { ProblemNote } from '../../base/ui/ProblemNote'
 import { Reading } from '../../base/ui/Reading'
+import { Table, type Column } from '../../base/ui/Table'
 import css from './roadmap.module.css'
 import { bounds, checkOf, titleOf } from './words'
-import { type OfficeNews, roadmapCalls } from './calls'
+import { type Lack, type OfficeNews, type PhaseCheck, roadmapCalls } from './calls'
 import { roadmapTexts } from './texts'
 
 /** `later` has the menu's entries that wait for a later phase. */
@@ -24,7 +26,7 @@ export function OfficeRoadmap({ later }: { later: { to: string; label: string }[
   const road = data?.roadmap
   const lacks = (road?.lacks ?? []).flatMap((lack) => {
     const check = checkOf(road?.phases ?? [], lack)
-    return check === undefined ? [] : [{ check, since: lack.since }]
+    return check === undefined ? [] : [{ ...lack, check }]
   })
   return (
     <Page title={t('roadmap.title')}>
@@ -51,16 +53,8 @@ export function OfficeRoadmap({ later }: { later: { to: string; label: string }[
           ))}
         </Card>
       )}
-      {lacks.length > 0 && (
-        <Card title={t('roadmap.lacks')}>
-          {lacks.map(({ check, since }) => (
-            <p key={check.id}>
-              {`${label(check.label)}: ${bounds(check, t)}`}{' '}
-              <span className={offices.soft}>· {t('roadmap.since', { day: showDate(since) })}</span>
-            </p>
-          ))}
-        </Card>
-      )}
+      <Checks title={t('roadmap.lacks')} rows={lacks.filter(({ value }) => value !== null)} />
+      <Checks title={t('roadmap.unmeasured')} rows={lacks.filter(({ value }) => value === null)} />
       {later.length > 0 && (
         <p className={css.later}>
           {t('roadmap.later')}
@@ -72,6 +66,33 @@ export function OfficeRoadmap({ later }: { later: { to: string; label: string }[
         </p>
       )}
     </Page>
+  )
+}
+
+type Row = Omit<Lack, 'check'> & { check: PhaseCheck }
+
+function Checks({ title, rows }: { title: string; rows: Row[] }) {
+  const { t, label, language } = useWords(roadmapTexts)
+  if (rows.length === 0) return null
+  const columns: Column<Row>[] = [
+    { id: 'check', header: t('progress.what'), width: '42%', value: ({ check }) => label(check.label) },
+    {
+      id: 'value',
+      header: t('roadmap.measured'),
+      width: '18%',
+      value: ({ value }) => (value === null ? '–' : t('roadmap.now', { n: showCount(value, language) })),
+    },
+    { id: 'bounds', header: t('roadmap.bounds'), width: '20%', value: ({ check }) => bounds(check, t) },
+    {
+      id: 'since',
+      header: t('roadmap.sinceWhen'),
+      cell: ({ since }) => <span className={offices.soft}>{t('roadmap.since', { day: showDate(since) })}</span>,
+    },
+  ]
+  return (
+    <Card flush title={title}>
+      <Table hideHeader label={title} columns={columns} rows={rows} rowKey={({ check }) => check.id} />
+    </Card>
   )
 }
 
