@@ -27,7 +27,7 @@ import { Links } from '../../feature/record/Links'
 import css from '../../feature/record/view.module.css'
 import { PromisedDates } from '../../office/rules/PromisedDates'
 import { NextSteps } from '../../feature/record/RecordActions'
-import { EditableFacts } from '../../feature/record/Editing'
+import { EditableFacts, useIsEditing } from '../../feature/record/Editing'
 import { Fact } from '../../feature/record/Facts'
 import { isForProgram } from '../../feature/record/stored'
 import { recordTexts } from '../../feature/record/texts'
@@ -113,15 +113,22 @@ export function RecordView(props: RecordProps) {
           ))}
         </EditableFacts>
       ))}
-      {empty > 0 && !locked && (
-        <button type="button" className={css.link} onClick={() => setWhole(true)}>
-          {t('reception.showEmpty', { count: empty })}
-        </button>
-      )}
+      {empty > 0 && !locked && <EmptyFields count={empty} show={() => setWhole(true)} />}
       {!deleted && <Refunds {...props} />}
       {isReadable && !isLetter && !ofHousehold && <Links schema={schema} collection={collection} record={record} />}
       {!deleted && !isLetter && <FilesPanel record={record} readOnly={readOnly} />}
     </RecordFrame>
+  )
+}
+
+/** An open form has its own link to its empty fields. */
+function EmptyFields({ count, show }: { count: number; show: () => void }) {
+  const { t } = useWords(recordPageTexts)
+  if (useIsEditing()) return null
+  return (
+    <button type="button" className={css.link} onClick={show}>
+      {t('reception.showEmpty', { count })}
+    </button>
   )
 }
 

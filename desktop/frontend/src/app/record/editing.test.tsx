@@ -66,6 +66,7 @@ it('undoes nothing that a colleague saves meanwhile, in this section or another'
 it('keeps rare empty fields behind one link, and a field that she empties in sight', async () => {
   const { saved } = await open()
   await userEvent.click(link('Thuyền viên'))
+  expect(screen.queryByRole('button', { name: /ô còn trống/ })).toBeNull()
   await userEvent.clear(input('MayTruong'))
   await userEvent.click(screen.getByRole('button', { name: 'Thêm 2 ô khác' }))
   expect(inputs()).toEqual(crew)

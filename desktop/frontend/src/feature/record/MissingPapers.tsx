@@ -70,7 +70,12 @@ export function MissingPapers({ field, code, held, typed, onType, error }: Props
     <div className={css.papers} role="group" aria-label={label(field.label)} data-papers={names.length}>
       {names.length > 0 && <b>{label(field.label)}</b>}
       {procedure !== null && (
-        <CaseSelect procedure={procedure} value={variant} onChange={(next) => setChosen({ code, variant: next })} />
+        <CaseSelect
+          labelled
+          procedure={procedure}
+          value={variant}
+          onChange={(next) => setChosen({ code, variant: next })}
+        />
       )}
       {names.map((name, i) => (
         <Checkbox

@@ -111,6 +111,7 @@ function RefundDialog({ action, most, version, entry, record, close }: Request &
       <p>{entry ? t('refund.cancelLead', { amount: money(most), day: showDay(entry.paid_ms) }) : t('refund.today')}</p>
       {entry === undefined && (
         <TextInput
+          data-autofocus={action === 'more' || undefined} // Only this one proposes no amount.
           name="refund-amount"
           label={t('fee.amount')}
           inputMode="numeric"

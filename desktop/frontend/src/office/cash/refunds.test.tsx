@@ -129,7 +129,8 @@ it('does not ask for a refunded overcharge at the hand-over', async () => {
 it('takes a further payment', async () => {
   const api = await open(paid, [payment])
   await press('Thu thêm')
-  await userEvent.type(screen.getByLabelText('Số tiền (đồng)'), '3000')
+  await waitFor(() => expect(document.activeElement).toBe(screen.getByLabelText('Số tiền (đồng)')))
+  await userEvent.keyboard('3000')
   await giveReason('Thiếu{Enter}')
   expect(api.refund.mock.calls).toEqual([['boats', 'b1', { version: 'v1', amount: -3000, reason: 'Thiếu' }]])
 })

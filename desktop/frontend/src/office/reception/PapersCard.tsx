@@ -75,14 +75,15 @@ export function PapersCard({ procedure, warned, draft, set }: Props) {
   )
 }
 
-type CaseProps = { procedure: Procedure; value: number; onChange: (variant: number) => void }
+type CaseProps = { procedure: Procedure; value: number; onChange: (variant: number) => void; labelled?: boolean }
 
 /** Chooses among a procedure's cases, if it has several. */
-export function CaseSelect({ procedure: { cases }, value, onChange }: CaseProps) {
+export function CaseSelect({ procedure: { cases }, value, onChange, labelled = false }: CaseProps) {
   const { t } = useWords(receptionTexts)
   if (cases.length < 2) return null
   return (
     <Select
+      label={labelled ? t('reception.case') : undefined}
       aria-label={t('reception.case')}
       data={cases.map(({ name }, i) => ({ value: String(i), label: procedureText(name) || t('reception.usualCase') }))}
       value={String(value)}
