@@ -3,6 +3,7 @@ package api
 import (
 	"encoding/json"
 	"fmt"
+	"slices"
 	"testing"
 	"time"
 
@@ -36,6 +37,19 @@ func TestCalendarListsCurrentAndComingHours(t *testing.T) {
 		"{2027-04-01 [{[1 2 3 4] [{7:30 11:30} {13:30 17:00}]} {[5 6] [{7:00 11:00}]}]}]"
 	if got := workingWeeksOf(t, b); got != want {
 		t.Errorf("got %s; want %s", got, want)
+	}
+}
+
+func TestCalendarListsClosedDaysByHoursAndDaysOff(t *testing.T) {
+	b := newOffice(t).signIn("lan")
+	setHours(b, "2026-12-10", "08:00", "6")
+	b.put("office_days", fieldValues{"Ngay": "2026-12-15", "Ten": "Lễ hội"})
+	b.put("office_days", fieldValues{"Ngay": "2026-12-20", "Ten": "Làm bù", "LamViec": true})
+	var answer struct{ Closed []string }
+	b.ask("GET", "/api/v0/office/calendar?year=2026", nil).is(200).read(&answer)
+	got := slices.DeleteFunc(answer.Closed, func(day string) bool { return day < "2026-12" })
+	if want := []string{"2026-12-05", "2026-12-06", "2026-12-13", "2026-12-15", "2026-12-27"}; !slices.Equal(got, want) {
+		t.Errorf("closed in December: got %v, want %v", got, want)
 	}
 }
 

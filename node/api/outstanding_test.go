@@ -1,9 +1,12 @@
 package api
 
 import (
+	"slices"
+	"strings"
 	"testing"
 	"time"
 
+	"github.com/vungxa/vungxa/node/internal/office/workspace"
 	"github.com/vungxa/vungxa/node/internal/testkit"
 )
 
@@ -109,4 +112,68 @@ func TestObjectionStandsUntilTheWorkIsSubmittedAgain(t *testing.T) {
 		o.signIn("head").press(c.r, "submit", c.result).is(200)
 		testkit.Equal(t, "once it is submitted again", worker.outstanding(c.r), "[]")
 	}
+}
+
+// warnings returns the titles of what a record's page says before a step.
+func (b *tab) warnings(e entered, move string) (titles []string) {
+	b.o.t.Helper()
+	var record struct{ Moves []workspace.PossibleMove }
+	b.ask("GET", e.path(), nil).is(200).read(&record)
+	i := slices.IndexFunc(record.Moves, func(m workspace.PossibleMove) bool { return m.ID == move })
+	if i < 0 {
+		b.o.t.Fatalf("the step %s isn't offered", move)
+	}
+	for _, warning := range record.Moves[i].Warnings {
+		titles = append(titles, warning.Title.EN)
+	}
+	return titles
+}
+
+func wantTexts(t *testing.T, what string, got []string, want ...string) {
+	t.Helper()
+	if !slices.Equal(got, want) {
+		t.Errorf("%s: got %q, want %q", what, got, want)
+	}
+}
+
+func TestUndecidedExtensionIsOutstandingExceptForItsDecision(t *testing.T) {
+	o := staffed(t)
+	worker, chairman := o.signIn("worker"), o.signIn("chairman")
+	r := worker.putDeath(nil)
+	later := fieldValues{"NgayHenTra": o.Now().Add(3 * day).Format(time.RFC3339), "LyDo": "Chờ xác minh"}
+	worker.press(r, "request-extension", later).is(200)
+
+	wantTexts(t, "the holder's row", worker.outstanding(r), "extension undecided")
+	wantTexts(t, "finishing", worker.warnings(r, "finish"), "Nobody has decided on the extension")
+	wantTexts(t, "the row that offers its approval", chairman.outstanding(r))
+	wantTexts(t, "the approval", chairman.warnings(r, "approve-extension"))
+	var approvals struct {
+		Rows []struct{ Task struct{ Outstanding []label } }
+	}
+	chairman.ask("GET", "/api/v0/overview/approvals", nil).is(200).read(&approvals)
+	if len(approvals.Rows) != 1 || len(approvals.Rows[0].Task.Outstanding) > 0 {
+		t.Errorf("the approvals are %+v, want one row with nothing outstanding", approvals.Rows)
+	}
+	row := fieldValues{"collection": r.Collection, "id": r.ID, "version": worker.ask("GET", r.path(), nil).json["version"]}
+	batch := worker.ask("POST", "/api/v0/batches", fieldValues{"action": "submit", "rows": []fieldValues{row}}).is(200)
+	if !strings.Contains(string(batch.raw), "extension undecided") {
+		t.Errorf("a batch answers %s, want it to name the extension", batch.raw)
+	}
+
+	chairman.press(r, "approve-extension", nil).is(200)
+	wantTexts(t, "the row afterwards", worker.outstanding(r))
+	wantTexts(t, "finishing afterwards", worker.warnings(r, "finish"))
+}
+
+func TestConcludingStepsCarryTheirWarnings(t *testing.T) {
+	o := staffed(t)
+	worker, chairman := o.signIn("worker"), o.signIn("chairman")
+	r := worker.putDeath(fieldValues{"TenNguoiMat": "Vàng A Sử", "GiayToConThieu": []string{"Giấy báo tử"}})
+	const papers, questions = "Still missing", "Required questions are still unanswered"
+	wantTexts(t, "finishing", worker.warnings(r, "finish"), papers, questions)
+	wantTexts(t, "submitting", worker.warnings(r, "submit"))
+	worker.press(r, "submit", nil).is(200)
+	wantTexts(t, "signing", chairman.warnings(r, "sign"), papers, questions)
+	wantTexts(t, "handing over unsigned", worker.warnings(r, "hand-over"), papers, questions,
+		"The dossier awaits a signature. Hand it over only if a leader has signed on paper.")
 }

@@ -37,6 +37,7 @@ func (t today) playOffice() tourState {
 	awaitSheet := t.box.meanwhile(func(s *script) { confirmSheet(s, sheet) })
 	t.attest()
 	t.submitForSignature()
+	t.finishUnanswered()
 	dossier := t.receive("1.000894", "Đăng ký kết hôn", "Giàng Thị Mai")
 	t.province.version(dossier)
 	t.followDirective()
@@ -66,6 +67,19 @@ func (t today) receive(code, procedure, applicant string) (dossier string) {
 func (t today) submitForSignature() {
 	dossier := t.receive("1.000894", "Đăng ký kết hôn", "Hoàng Văn Dũng")
 	t.box.do("POST "+dossier+"/moves/submit", `{"version": %s}`, t.box.version(dossier))
+}
+
+// finishUnanswered hands over two results whose dossiers lack required answers, as the figure of completeness shows.
+func (t today) finishUnanswered() {
+	for _, d := range [][4]string{
+		{"1.004873", "Cấp giấy xác nhận tình trạng hôn nhân", "Nông Văn Tuấn", `"MucDich": "Vay vốn", "SoBan": 1`},
+		{"2.000635", "Cấp bản sao trích lục hộ tịch", "Lý Thị Sen", `"NoiDungDeNghi": "Khai sinh",
+			"TenDuongSu": "Lý Thị Sen", "SoBan": 2`},
+	} {
+		dossier := t.receive(d[0], d[1], d[2])
+		t.box.do("PATCH "+dossier, `{"version": %s, "values": {%s}}`, t.box.version(dossier), d[3])
+		t.box.do("POST "+dossier+"/moves/hand-over", `{"version": %s}`, t.box.version(dossier))
+	}
 }
 
 var lookupCodeOnSlip = lazyregexp.New(`\b\w{4}(-\w{4}){2,}\b`)

@@ -76,6 +76,9 @@ func (c *Calendar) open(t time.Time) []Span {
 	return c.Weeks[i].hours(t.Weekday(), works)
 }
 
+// IsOpen reports whether the office opens on a day.
+func (c *Calendar) IsOpen(day time.Time) bool { return len(c.open(day)) > 0 }
+
 // Closing returns when the office closes on a day, or the last minute of a day off.
 func (c *Calendar) Closing(day time.Time) time.Time {
 	if spans := c.open(day); len(spans) > 0 {

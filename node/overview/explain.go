@@ -158,7 +158,10 @@ func Mend(hit figures.Hit) (fields []string) {
 			fields = append(fields, f.Name)
 			continue
 		}
-		for _, flag := range hit.Flags { // the name is "flagged"
+		if name != "flagged" { // Questions are answered on the record's own page.
+			continue
+		}
+		for _, flag := range hit.Flags {
 			for _, field := range flag.Fields {
 				if !slices.Contains(fields, field) {
 					fields = append(fields, field)

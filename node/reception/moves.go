@@ -230,7 +230,7 @@ func (d *Desk) take(c *schema.Collection, m *schema.Move, before, said map[strin
 	}
 	now := d.Now().UnixMilli()
 	for _, name := range m.Sets {
-		if before[name] == nil {
+		if before[name] == nil || slices.Contains(m.Renews, name) {
 			unlessSaid(out, name, now)
 		}
 	}

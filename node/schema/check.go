@@ -61,7 +61,7 @@ type Flag struct {
 // Flags returns a record's warnings: its failed checks of severity flag, and any change since it was signed. values is
 // the whole record as it is shown.
 func (c *Collection) Flags(values map[string]any) []Flag {
-	return append(c.failing(SeverityFlag, values), c.signatureFlags(values)...)
+	return append(c.failing(SeverityFlag, values), c.SignatureFlags(values)...)
 }
 
 // Violations returns what no single save leaves behind: the failed checks of severity refuse and, from among a record's

@@ -197,7 +197,7 @@ func (v *verifier) counting(key string, f *Figure, c *Collection) {
 	in.Measures = append(in.Measures, f.Measure)
 	for _, name := range f.Mend {
 		_, ok := in.FieldFor(name)
-		v.want(ok || name == "flagged", key+".mend", "%s has no field %s", c.ID, name)
+		v.want(ok || name == "flagged" || name == "unanswered", key+".mend", "%s has no field %s", c.ID, name)
 	}
 }
 

@@ -22,6 +22,7 @@ type Counted struct {
 type Standing struct {
 	Values              map[string]any
 	Flagged, Conflicted bool
+	Unanswered          bool // It was finished here without a required answer.
 }
 
 func newCounted(c *Collection) *Counted {
@@ -112,6 +113,9 @@ func (c *Counted) reader(name string) (formula.Name, func(Standing) formula.Valu
 	}
 	if _, taken := of.Field("ever_open"); !taken {
 		conditions["ever_open"] = func(s Standing) bool { return of.EverOpen(s.Values) }
+	}
+	if _, taken := of.Field("unanswered"); !taken {
+		conditions["unanswered"] = func(s Standing) bool { return s.Unanswered }
 	}
 	if holds := conditions[name]; holds != nil {
 		return formula.Name{Type: formula.Condition}, func(s Standing) formula.Value { return formula.Whether(holds(s)) }

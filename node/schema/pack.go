@@ -273,6 +273,7 @@ type Move struct {
 	Asks   []string  `yaml:"asks"`   // fields that the officer must fill in
 	Offers []string  `yaml:"offers"` // may be left out
 	Sets   []string  `yaml:"sets"`   // datetime fields that default to now
+	Renews []string  `yaml:"renews"` // those of Sets that do so even if they have a value
 	Clock  string    `yaml:"clock"`  // what it does to the due date: one of the following, or nothing
 	Slip   string    `yaml:"slip"`   // the form that is printed with it
 

@@ -203,8 +203,8 @@ func (c *Collection) RefuseSigned(stored, row map[string]any) error {
 		labels.VI, labels.EN)
 }
 
-// signatureFlags returns the flag of a record that has changed since it was signed.
-func (c *Collection) signatureFlags(values map[string]any) []Flag {
+// SignatureFlags returns the flag of a record that has changed since it was signed.
+func (c *Collection) SignatureFlags(values map[string]any) []Flag {
 	fingerprint := c.storedFingerprint(values)
 	if fingerprint == "" {
 		return nil

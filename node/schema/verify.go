@@ -360,6 +360,9 @@ func (v *verifier) moves(key string, c *Collection, fields map[string]*Field) {
 		for _, name := range m.Sets {
 			v.named(fields, name, at+".sets", Datetime)
 		}
+		for _, name := range m.Renews {
+			v.want(slices.Contains(m.Sets, name), at+".renews", "%s isn't among the fields in sets", name)
+		}
 		v.want(slices.Contains([]string{"", ClockStart, ClockPause, ClockResume, ClockExtend}, m.Clock), at+".clock",
 			"want %s, %s, %s, %s or nothing, not %q", ClockStart, ClockPause, ClockResume, ClockExtend, m.Clock)
 		v.handling(at, c, m, fields)

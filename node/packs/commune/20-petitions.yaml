@@ -128,6 +128,7 @@ collections:
         to: forwarded
         asks: [TraLoi]
         sets: [NgayChuyen, NgayGiaiQuyet]
+        renews: [NgayChuyen]
       - id: refuse
         label: {vi: Từ chối, en: Refuse}
         from: [received, sorting]
@@ -135,7 +136,8 @@ collections:
         asks: [TraLoi]
         sets: [NgayGiaiQuyet]
       - {id: sort, label: {vi: Phân loại, en: Sort}, from: [received], to: sorting, offers: [LinhVuc, Thon, Khan]}
-      - {id: assign, label: {vi: Chuyển bộ phận, en: Pass to a department}, from: [received, sorting, assigned, processing], to: assigned, asks: [BoPhan], offers: [CanBoXuLy], sets: [NgayChuyen]}
+      - {id: assign, label: {vi: Chuyển bộ phận, en: Pass to a department}, from: [received, sorting, assigned, processing], to: assigned, asks: [BoPhan], offers: [CanBoXuLy], sets: [NgayChuyen],
+         renews: [NgayChuyen]}
       - {id: extend, label: {vi: Gia hạn, en: Extend}, from: [assigned, processing, supplement], asks: [HanGiaiQuyet, LyDo], clock: extend}
       - {id: confirm, label: {vi: Hỏi lại người dân, en: Ask the citizen}, from: [resolved], to: confirming, sets: [NgayGiaiQuyet]}
       - {id: close, label: {vi: Ghi đánh giá, en: Note the rating}, from: [resolved, confirming], to: closed, asks: [HaiLong], sets: [NgayGiaiQuyet]}

@@ -12,9 +12,9 @@ figures:
   - id: incomplete
     of: [dossiers, petitions, tasks, letters, all]
     rare: true
-    label: {vi: "thiếu ngày nhận, hạn hoặc trạng thái", en: "no date, deadline or status"}
-    where: "!prepared && (!has(received) || !has(status) || !(has(due) || waiting || closed))"
-    mend: [received, due, status]
+    label: {vi: "thiếu ngày nhận, hạn, trạng thái hoặc mục bắt buộc", en: "no date, deadline, status or required answer"}
+    where: "unanswered || !prepared && (!has(received) || !has(status) || !(has(due) || waiting || closed))"
+    mend: [received, due, status, unanswered]
   - {id: incomplete, of: [documents], rare: true, label: {vi: "thiếu ngày đến, số hoặc cơ quan gửi", en: "no date, number or sender"}, where: "!has(received) || !has(SoVanBan) || !has(CoQuan)", mend: [received, SoVanBan, CoQuan]}
   - {id: conflicting, of: [dossiers, petitions, tasks, letters, documents, all], rare: true, label: {vi: có xung đột chưa xử lý, en: two values to choose from}, where: conflicted}
   - id: bad_phone
@@ -61,12 +61,12 @@ figure_sets:
     note:
       vi: >-
         Xét mọi dòng nhận đến cuối kỳ, theo nội dung hôm nay, và chỉ tính các lỗi nêu ở mục Chỗ cần sửa. 100% chưa có
-        nghĩa là mọi thông tin đều đúng: điểm không xét một số định danh mang hai tên, hay câu hỏi chưa trả lời.
+        nghĩa là mọi thông tin đều đúng: điểm không xét một số định danh mang hai tên.
         Bấm vào một số để sửa các dòng chưa đạt.
       en: >-
         Of all records received by the period's end, as they read today. Only the faults under Things to correct count.
-        100% doesn't mean that everything is right: the score doesn't look for one identity number under two names, or
-        for unanswered questions. Open a figure to mend the records that fail.
+        100% doesn't mean that everything is right: the score doesn't look for one identity number under two names.
+        Open a figure to mend the records that fail.
     source: Cách chấm và các ngưỡng 75, 90 theo nguồn thứ cấp; các quy tắc là của chương trình
     confidence: S
     figures: [quality.score, quality.right, quality.complete, quality.clean, quality.live]

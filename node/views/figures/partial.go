@@ -4,6 +4,7 @@ import (
 	"encoding/json"
 
 	"github.com/vungxa/vungxa/kpi/tally"
+	"github.com/vungxa/vungxa/node/internal/base/facts"
 	"github.com/vungxa/vungxa/node/schema"
 	"github.com/vungxa/vungxa/node/store"
 	"github.com/vungxa/vungxa/node/views"
@@ -62,6 +63,7 @@ func (f *Figures) counting(c *schema.Collection) (all []any) {
 	}
 	all = append(all, counted.Dimensions, c.StatusField, c.Working().First, views.Merging(c))
 	all = append(all, c.FilingFields(), f.keepsNames())
+	all = append(all, facts.UnansweredForm(c)...)
 	if f.splits() && c.Secret != nil { // This decides which records count for no hamlet.
 		all = append(all, c.Secret.About)
 	}

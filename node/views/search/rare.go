@@ -8,6 +8,7 @@ import (
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/kpi/formula"
 	"github.com/vungxa/vungxa/kpi/tally"
+	"github.com/vungxa/vungxa/node/internal/base/facts"
 	"github.com/vungxa/vungxa/node/schema"
 	"github.com/vungxa/vungxa/node/store"
 	"github.com/vungxa/vungxa/node/views"
@@ -37,7 +38,7 @@ func rareForm(c *schema.Collection, figures []*schema.Figure) []any {
 	for _, f := range figures {
 		form = append(form, f.ID, f.Clauses(), f.Rare)
 	}
-	return form
+	return append(form, facts.UnansweredForm(c)...)
 }
 
 func addRare(r *views.Record, figures []*schema.Figure, add func(kind byte, parts ...[]byte)) {

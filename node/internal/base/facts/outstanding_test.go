@@ -20,13 +20,13 @@ func TestOutstandingAnswersFitARow(t *testing.T) {
 		{"only a year", "1990", "Tại nhà", ""},
 		{"a date that nobody knows", "không rõ", "Tại nhà", ""},
 	} {
-		_, notes := facts.Outstanding(c, map[string]any{
+		warnings := facts.Outstanding(c, map[string]any{
 			"MaTTHC": "1.000656", "TenNguoiMat": "Vàng A Thử", "NoiOCuoi": "Bản Cũ", "QuanHe": "con",
 			"NoiMat": test.place, "NoiDungKhai": []string{"Ngày mất (dương lịch): " + test.date},
-		})
+		}, nil)
 		got := ""
-		for _, note := range notes {
-			got += note.VI
+		for _, warning := range warnings {
+			got += warning.Note.VI
 		}
 		if got != test.want {
 			t.Errorf("%s: got %q, want %q", test.name, got, test.want)

@@ -15,7 +15,7 @@ func Row(
 ) *tally.Row {
 	return RowWith(counted.Collection, record.Values, func(values map[string]any) *tally.Row {
 		part := record
-		part.Values = values
+		part.Values, part.Unanswered = values, len(LeftUnanswered(counted.Collection, values)) > 0
 		row := counted.Row(scope, part)
 		if delayedBy != nil {
 			row.DelayedBy = delayedBy(counted.Collection, values)

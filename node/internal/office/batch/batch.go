@@ -165,12 +165,14 @@ func (r Runner) submit(ctx context.Context, c *schema.Collection, v *engine.View
 			"Lúc này bạn không trình được: việc đã trình, chưa đến bước trình, do người khác giữ, hoặc không có ai duyệt.",
 			"you can't submit it now: it is submitted, isn't at that step, is somebody else's, or nobody could approve it")
 	}
-	switch papers, notes := facts.Outstanding(c, v.Values); {
-	case len(notes) > 0:
-		return nil, node.Errorf(node.Conflict, "Hãy mở ra xem (%s).", "look at it first (%s)", notes[0])
-	case len(papers) > 0:
-		return nil, node.Errorf(node.Conflict, "Hãy mở ra xem (thiếu %s).", "look at it first (missing: %s)",
-			strings.Join(papers, ", "))
+	for _, warning := range facts.Outstanding(c, v.Values, m) {
+		note := warning.Note
+		if len(warning.Papers) > 0 {
+			note = node.Textf("thiếu %s", "missing: %s", strings.Join(warning.Papers, ", "))
+		}
+		if note != (node.Text{}) {
+			return nil, node.Errorf(node.Conflict, "Hãy mở ra xem (%s).", "look at it first (%s)", note)
+		}
 	}
 	said := map[string]any{}
 	for _, name := range m.Asks {

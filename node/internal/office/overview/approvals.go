@@ -1,12 +1,13 @@
 package overview
 
 import (
+	"cmp"
 	"context"
+	"math"
 	"slices"
 
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/base/facts"
-	"github.com/vungxa/vungxa/node/internal/base/workorder"
 	"github.com/vungxa/vungxa/node/internal/feature/payload"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
 	"github.com/vungxa/vungxa/node/internal/office/workspace"
@@ -21,13 +22,14 @@ type approvalsInput struct {
 
 // approval is a record that waits in one of its register's queues.
 type approval struct {
-	workorder.Item
+	rank     int   // 0 if it is urgent, and else 1
+	dueMS    int64 // the largest number if it has no deadline
 	register *schema.Collection
 	view     *engine.View
 	queue    registers.ApprovalQueue
 }
 
-// approvals lists what waits for approval in all registers, in the order of a person's queue.
+// approvals lists what waits for approval in all registers, the urgent first and then by deadline.
 func (h Handlers) approvals(ctx context.Context, caller route.Caller, in *approvalsInput) (leaderRows, error) {
 	read := h.decidable
 	if !in.Mine || h.Pack().Oversees(caller.Officer.Roles) {
@@ -43,8 +45,9 @@ func (h Handlers) approvals(ctx context.Context, caller route.Caller, in *approv
 			waiting = append(waiting, some...)
 		}
 	}
-	order := workorder.At(h.Now().In(h.Pack().Zone()))
-	slices.SortStableFunc(waiting, func(a, b approval) int { return order.Compare(a.Item, b.Item) })
+	slices.SortStableFunc(waiting, func(a, b approval) int {
+		return cmp.Or(cmp.Compare(a.rank, b.rank), cmp.Compare(a.dueMS, b.dueMS))
+	})
 	out := leaderRows{Total: len(waiting), More: len(waiting) > in.Limit}
 	for _, a := range waiting[:min(len(waiting), in.Limit)] {
 		row, err := h.approvalRow(ctx, a)
@@ -68,8 +71,14 @@ func (h Handlers) waitingIn(
 			return nil, err
 		}
 		for _, v := range page.Items {
-			due := facts.Stored(c, v.Values).RunningDue()
-			all = append(all, approval{workorder.Item{Urgent: c.IsUrgent(v.Values), DueMS: due}, c, v, queue})
+			a := approval{rank: 1, dueMS: math.MaxInt64, register: c, view: v, queue: queue}
+			if c.IsUrgent(v.Values) {
+				a.rank = 0
+			}
+			if due := facts.Stored(c, v.Values).RunningDue(); due != nil {
+				a.dueMS = *due
+			}
+			all = append(all, a)
 		}
 		q.Cursor = page.Next
 	}
@@ -102,6 +111,9 @@ func (h Handlers) decidable(
 // approvalRow returns a leader's list row for a record that awaits approval, with its notes and the deciding steps.
 func (h Handlers) approvalRow(ctx context.Context, a approval) (row leaderRow, err error) {
 	row = h.leaderRow(ctx, a.register, a.view)
+	if i := slices.IndexFunc(a.register.Moves, a.queue.DecidedBy); i >= 0 {
+		row.Task.NoteOutstanding(a.register, a.view, a.register.Moves[i])
+	}
 	for _, said := range a.queue.Says(a.view.Values) {
 		row.Why = append(row.Why, payload.Label{VI: workspace.Beginning(said.VI), EN: workspace.Beginning(said.EN)})
 	}

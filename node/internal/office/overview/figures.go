@@ -200,6 +200,13 @@ func (h Handlers) rowBehind(ctx context.Context, hit figures.Hit) (leaderRow, er
 			row.Why = append(row.Why, payload.Label(flag.Message))
 		}
 	}
+	mendable := overview.Mend(hit)
+	if open := facts.LeftUnanswered(c, v.Values); len(open) > 0 && slices.Contains(hit.In.Mend, "unanswered") {
+		// The reason names all of them, and the record's own page asks for them.
+		lacks := node.Textf("thiếu %s", "lacks %s", facts.NameQuestions(c, open))
+		row.Why = jsontype.List[payload.Label]{payload.Label(lacks)}
+		row.Task.Outstanding, mendable = nil, nil
+	}
 	if facts.Stored(c, v.Values).Reopened != nil { // Its status may then be that of a later month.
 		row.Why = append(row.Why, payload.Label{VI: "đã từng mở lại", EN: "has been reopened"})
 	}
@@ -207,9 +214,9 @@ func (h Handlers) rowBehind(ctx context.Context, hit figures.Hit) (leaderRow, er
 		row.Why = append(row.Why, extended...)
 		h.markLateness(&row.Task, c, v)
 	}
-	if fields := overview.Mend(hit); len(fields) > 0 && h.MayStep(ctx) {
-		mend := workspace.PossibleMove{Label: payload.Label{VI: "Sửa", EN: "Mend"}, Offers: fields, Values: map[string]any{}}
-		for _, name := range fields {
+	if len(mendable) > 0 && h.MayStep(ctx) {
+		mend := workspace.PossibleMove{Label: payload.Label{VI: "Sửa", EN: "Mend"}, Offers: mendable, Values: map[string]any{}}
+		for _, name := range mendable {
 			f, _ := c.Field(name)
 			mend.Values[name] = f.Present(v.Values[name])
 		}

@@ -46,6 +46,8 @@ type calendarAnswer struct {
 	Days  jsontype.List[calendarDay] `json:"days"`
 	Weeks jsontype.List[OfficeWeek]  `json:"weeks" doc:"The hours that apply today, then those that begin later. Empty at a province."`
 
+	Closed jsontype.List[string] `json:"closed,omitempty" doc:"The year's days on which the office doesn't open, by its hours and days off. Absent at a province."`
+
 	ToConfirm int `json:"to_confirm,omitempty" doc:"The year whose days off the province should confirm now."`
 }
 
@@ -101,8 +103,27 @@ func (h Handlers) calendar(_ context.Context, _ route.Caller, in *calendarInput)
 	for _, day := range slices.Sorted(maps.Keys(days)) {
 		out.Days = append(out.Days, days[day])
 	}
-	if err == nil && !elsewhere {
-		out.Weeks, err = h.workingWeeks()
+	if err != nil || elsewhere {
+		return out, err
 	}
+	if out.Weeks, err = h.workingWeeks(); err != nil {
+		return out, err
+	}
+	out.Closed, err = h.closedDays(out.Year)
 	return out, err
+}
+
+// closedDays asks the calendar by which deadlines are computed.
+func (h Handlers) closedDays(year int) (closed []string, _ error) {
+	calendar, err := h.Desk().CalendarSince(year)
+	if err != nil {
+		return nil, err
+	}
+	for day := time.Date(year, time.January, 1, 0, 0, 0, 0, calendar.Zone); day.Year() == year; {
+		if !calendar.IsOpen(day) {
+			closed = append(closed, day.Format(time.DateOnly))
+		}
+		day = day.AddDate(0, 0, 1)
+	}
+	return closed, nil
 }

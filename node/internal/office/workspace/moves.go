@@ -22,9 +22,28 @@ type PossibleMove struct {
 	Slip   string                `json:"slip" doc:"The form to print with it; empty: none."`
 	Next   bool                  `json:"next,omitempty" doc:"It is the record's next step. No step has this while the next is somebody else's."`
 
-	Concludes bool `json:"concludes,omitempty" doc:"It signs or finishes, so a page asks about what is outstanding."`
+	Concludes bool                       `json:"concludes,omitempty" doc:"It signs or finishes."`
+	Warnings  jsontype.List[StepWarning] `json:"warnings,omitempty" doc:"What is outstanding, if it concludes. A page shows it before it takes the step."`
 
 	Reopening *payload.Label `json:"reopening,omitempty" doc:"How the record counts if the step reopens it."`
+}
+
+// StepWarning is something that speaks against taking a step.
+type StepWarning struct {
+	Title  payload.Label         `json:"title" doc:"What is outstanding."`
+	Text   *payload.Label        `json:"text,omitempty" doc:"Its details."`
+	Papers jsontype.List[string] `json:"papers,omitempty" doc:"Instead of text: the papers that are missing."`
+}
+
+func warningsBefore(c *schema.Collection, v *engine.View, step *schema.Move) (all []StepWarning) {
+	for _, found := range facts.Outstanding(c, v.Values, step) {
+		warning := StepWarning{Title: payload.Label(found.Title), Papers: found.Papers}
+		if found.Text.VI != "" {
+			warning.Text = new(payload.Label(found.Text))
+		}
+		all = append(all, warning)
+	}
+	return all
 }
 
 // MovesOf returns the workflow steps that are available for a record, or none if it can't be changed here.
@@ -51,6 +70,9 @@ func (w *Workspace) moveTo(c *schema.Collection, v *engine.View, step reception.
 	after := map[string]any{c.StatusField: step.To}
 	_, drops := c.Dropped(after)
 	m.Concludes = c.Closed(after) && !drops || step.Approves && len(step.Asks) == 0
+	if m.Concludes {
+		m.Warnings = warningsBefore(c, v, step.Move)
+	}
 	triggers := func(other *schema.Move) bool {
 		return other.When != nil && slices.Contains(step.Asks, other.When.Field)
 	}

@@ -44,7 +44,7 @@ type Task struct {
 
 	Back *PossibleMove `json:"back,omitempty" doc:"The step that sends the work back, if the next step approves it."`
 
-	Outstanding jsontype.List[payload.Label] `json:"outstanding,omitempty" doc:"A leader's objection, and unanswered questions. With these or missing papers, a list should open the record instead of taking a step."`
+	Outstanding jsontype.List[payload.Label] `json:"outstanding,omitempty" doc:"A leader's objection, unanswered questions, and an extension that the row's step doesn't decide. With these or missing papers, a list should open the record instead of taking a step."`
 }
 
 // Mark says how a task stands to its deadline.
@@ -81,6 +81,9 @@ func (w *Workspace) TaskOf(ctx context.Context, v *engine.View) (Task, error) {
 		return t, err
 	}
 	t.Next.Value = new(w.moveTo(c, v, *next))
+	if next.Decides != "" {
+		t.NoteOutstanding(c, v, next.Move)
+	}
 	for _, step := range steps {
 		if sendsBackInsteadOf(step.Move, next.Move) {
 			t.Back = new(w.moveTo(c, v, step))
@@ -151,15 +154,22 @@ func (w *Workspace) TaskWords(c *schema.Collection, v *engine.View) Task {
 	if pending := c.Pending(v.Values); len(pending) > 0 {
 		t.Status.Value = new(payload.Label(pending[0].Label))
 	}
-	papers, notes := facts.Outstanding(c, v.Values)
-	t.Missing = papers
-	for _, note := range notes {
-		t.Outstanding = append(t.Outstanding, payload.Label{VI: Beginning(note.VI), EN: Beginning(note.EN)})
-	}
+	t.NoteOutstanding(c, v, nil)
 	if m := w.Desk().Mark(c, v.Values); m != nil {
 		t.Due.Value = &Mark{m.Says.VI, m.Says.EN, m.Late, m.Urgent, m.Done}
 	}
 	return t
+}
+
+// NoteOutstanding sets what the row says against going on. step is the one that it offers, or nil.
+func (t *Task) NoteOutstanding(c *schema.Collection, v *engine.View, step *schema.Move) {
+	t.Missing, t.Outstanding = nil, nil
+	for _, warning := range facts.Outstanding(c, v.Values, step) {
+		t.Missing = append(t.Missing, warning.Papers...)
+		if note := warning.Note; note.VI != "" {
+			t.Outstanding = append(t.Outstanding, payload.Label{VI: Beginning(note.VI), EN: Beginning(note.EN)})
+		}
+	}
 }
 
 // Beginning shortens a text to one line that fits into a row.

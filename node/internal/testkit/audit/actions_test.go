@@ -27,6 +27,7 @@ const (
 // record is a record of the office, with its history in the model.
 type record struct {
 	history
+	questions
 	c        *schema.Collection
 	id, name string
 	machine  *machine  // where it was last worked on
@@ -168,6 +169,7 @@ func (o *office) prepare() *record {
 	resident := o.search(r.machine, r, "residents", "HoTen").text("id")
 	r.id = r.machine.do(o.leader, "POST", "benefits/residents/"+resident, object{"action": "prepare"}).text("dossier")
 	r.states = []state{{since: o.now(), status: "1"}}
+	r.questions = questions{unanswered: true, isPrepared: true}
 	o.note(r, "prepared")
 	return r
 }

@@ -124,6 +124,7 @@ func (o *office) play() {
 	o.planCases()
 	o.planHolders()
 	o.planPortal()
+	o.planCompleteness()
 	o.plan(dayOf(march.last).Add(14*time.Hour), o.audit)
 	o.plan(april.first.Add(15*oneDay+10*time.Hour), o.audit)
 	for len(o.agenda) > 0 && o.agenda[0].at.Before(may.last.Add(8*time.Hour)) {

@@ -33,6 +33,8 @@ var readers = []struct {
 	{"figures of the centre", true, func(a *reading) { a.readFigures(a.centre) }},
 	{"figures by officer", true, (*reading).readOfficers},
 	{"the time before the first record", false, (*reading).readFebruary},
+	{"completeness", true, (*reading).readCompleteness},
+	{"warnings of steps", false, (*reading).readWarnings},
 	{"kpis", true, (*reading).readKPIs},
 	{"report forms", true, (*reading).readForms},
 	{"sent reports", true, (*reading).readSentReport},

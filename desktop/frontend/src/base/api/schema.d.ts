@@ -7658,6 +7658,8 @@ export interface components {
             year: number;
         };
         Calendar: {
+            /** @description The year's days on which the office doesn't open, by its hours and days off. Absent at a province. */
+            closed?: string[];
             days: components["schemas"]["CalendarDay"][];
             /** @description The year is announced or confirmed. Otherwise the country's days are proposed. */
             known: boolean;
@@ -12883,7 +12885,7 @@ export interface components {
         PossibleMove: {
             /** @description The fields that the step needs values for. */
             asks: string[];
-            /** @description It signs or finishes, so a page asks about what is outstanding. */
+            /** @description It signs or finishes. */
             concludes?: boolean;
             /** @description The step's id, for the path of /moves/{move}. */
             id: string;
@@ -12901,6 +12903,8 @@ export interface components {
             values: {
                 [key: string]: unknown;
             };
+            /** @description What is outstanding, if it concludes. A page shows it before it takes the step. */
+            warnings?: components["schemas"]["StepWarning"][];
         };
         PostedFigure: {
             cells: string[];
@@ -16320,6 +16324,14 @@ export interface components {
                 [key: string]: string[];
             } | null;
         };
+        StepWarning: {
+            /** @description Instead of text: the papers that are missing. */
+            papers?: string[];
+            /** @description Its details. */
+            text?: components["schemas"]["Label"];
+            /** @description What is outstanding. */
+            title: components["schemas"]["Label"];
+        };
         StickContents: {
             /** @description Communes whose requests to join this province are on it. */
             asks?: string[];
@@ -16692,7 +16704,7 @@ export interface components {
             missing: string[];
             /** @description The step that is most likely next; null: there is none, or the officer may take none. With an empty id, the fields that it asks for are saved as any. */
             next: components["schemas"]["PossibleMove"] | null;
-            /** @description A leader's objection, and unanswered questions. With these or missing papers, a list should open the record instead of taking a step. */
+            /** @description A leader's objection, unanswered questions, and an extension that the row's step doesn't decide. With these or missing papers, a list should open the record instead of taking a step. */
             outstanding?: components["schemas"]["Label"][];
             /** @description The telephone number of the person whom it is about, if it is known. */
             phone: string;

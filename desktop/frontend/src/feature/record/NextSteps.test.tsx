@@ -95,13 +95,15 @@ async function expectOneWarning(button: string, name: string, typed: string, war
 it.each([
   ['outgoing', field('NgayChuyen', 'date'), '20/11/2026', /sớm hơn ngày văn bản 23\/11\/2026/],
   ['dossiers', field('NgayHenTra', 'datetime'), '1/1/2027', /01\/01\/2027 là ngày nghỉ \(Tết\)/],
+  ['dossiers', field('NgayHenTra', 'datetime'), '2/1/2027', /02\/01\/2027 là ngày nghỉ hằng tuần/],
 ])('warns once of a doubtful date in a step of %s', async (collection, asked, typed, warning) => {
   const move: Move = { id: 'go', label: words('Ghi'), asks: [asked.name], offers: [], values: {}, slip: '', next: true }
   const record = boat({ NgayBanHanh: '2026-11-23' }, { collection, moves: [move] })
   const taken = vi.fn(() => Promise.resolve(record))
   const calendar: FakeApi['calendar'] = (year) => {
     const day = { day: '2027-01-01', name: words('Tết'), work: false, basis: '', confidence: null }
-    return Promise.resolve({ year, known: true, weeks: [], days: [{ ...day, from: 'country' }] })
+    const closed = ['2027-01-01', '2027-01-02']
+    return Promise.resolve({ year, known: true, weeks: [], closed, days: [{ ...day, from: 'country' }] })
   }
   await draw(<NextSteps schema={schema} collection={{ ...boats, fields: [asked] }} record={record} />, {
     api: fakeApi({ move: taken, calendar, record: () => Promise.resolve(record) }),

@@ -7,7 +7,6 @@ import type { Collection, Field, Move, Rec, Schema, Values } from '../../base/ap
 import { paths } from '../../base/ui/router'
 import { useKeptDraft } from '../../base/drafts/useKeptDraft'
 import { useNotice } from '../../base/ui/notices'
-import { extensionRequest } from '../../office/dossier/dossier'
 import { CodeOwner } from '../../office/portal/CodeOwner'
 import { officialField } from '../../office/portal/entry'
 import { StepCaution, useCaution } from '../../office/dossier/StepCaution'
@@ -27,7 +26,6 @@ import { ProblemNote } from '../../base/ui/ProblemNote'
 import { complaintTexts, placeErrors } from './complaints'
 import { MissingPapers } from './MissingPapers'
 import { nameWithRole, namingOf, type Named } from './naming'
-import { isOutstanding } from './Outstanding'
 import { doubtsAboutStep } from './stepDoubts'
 import { useSecondLook } from './useSecondLook'
 import { dotted, lowerFirst, shortened } from '../../base/format/text'
@@ -37,7 +35,7 @@ import { receptionTexts } from '../../office/reception/texts'
 import { recordTexts } from './texts'
 
 /** What a step is taken with: a record, or a row that stands for one. */
-type Stepping = Pick<Rec, 'collection' | 'id' | 'version' | 'task' | 'requests'>
+type Stepping = Pick<Rec, 'collection' | 'id' | 'version'>
 type Props = { schema: Schema; collection: Collection; record: Stepping }
 
 /** A step's button gives way to that of the next step, which the second half of a double click must not take. */
@@ -77,7 +75,7 @@ export function useTakeStep({
   const take = (move: Move) => {
     if (step.isPending || look.isPending) return
     step.reset()
-    const warns = move.concludes === true && (isOutstanding(record.task) || extensionRequest(record) !== undefined)
+    const warns = move.warnings !== undefined
     if (warns || move.asks.length + move.offers.length > 0 || move.reopening !== undefined) setChosen(move)
     else if (submitsDraft(record, move)) look.mutate(move)
     else step.mutate({ move, values: {} })
@@ -173,7 +171,7 @@ function StepDialog({ schema, collection, record, move, task, error, saving, go,
   const entered = { ...proposed, ...edits }
   const written = useWrittenAnswer(schema, record, move.asks.includes(answerField))
   const draft = written === '' ? entered : { [answerField]: written, ...entered }
-  const caution = useCaution(collection, record, move)
+  const caution = useCaution(record, move)
   const money = useStepMoney(collection, record, move)
   const [wrong, setWrong] = useState<Record<string, string>>({})
   const type = (name: string, text: string) => setEdits((last) => ({ ...last, [name]: text }))
@@ -209,7 +207,7 @@ function StepDialog({ schema, collection, record, move, task, error, saving, go,
       data-step={move.id}
       doubts={look.doubts}
       onSubmit={submit}
-      busy={saving || caution.loading || money.busy}
+      busy={saving || money.busy}
       error={Object.keys(said.fields).length === 0 ? (problem ?? money.error) : null}
       errorTitle={t('problem.notSaved')}
       submitLabel={

@@ -1,5 +1,6 @@
-// What has to be seen before a record goes on: missing papers, open questions and a leader's objection. They are
-// settled in one box on the record's own page, so such a row takes it no further. The node decides what they are.
+// What has to be seen before a record goes on: missing papers, open questions, a leader's objection and an undecided
+// extension. They are settled in one box on the record's own page, so such a row takes it no further. The node decides
+// what they are.
 import type { ReactNode } from 'react'
 import type { Move, Rec, Task } from '../../base/api/types'
 import { dotted } from '../../base/format/text'
@@ -12,7 +13,7 @@ import css from './view.module.css'
 
 type Row = Pick<Task, 'missing' | 'outstanding' | 'secret'>
 
-export const isOutstanding = (task: Row | undefined) =>
+const isOutstanding = (task: Row | undefined) =>
   task !== undefined && task.missing.length + (task.outstanding?.length ?? 0) > 0
 
 export const sendingBack = ['send-back', 'return']

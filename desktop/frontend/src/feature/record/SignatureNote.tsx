@@ -10,7 +10,7 @@ import { recordTexts } from './texts'
 
 const afterHandOver = 'changed-after-hand-over'
 
-export const signatureFlag = (record: Rec) =>
+const signatureFlag = (record: Rec) =>
   record.flags.find(({ check }) => check === 'changed-after-signing' || check === afterHandOver)
 
 export function SignatureNote({ record, readOnly }: { record: Rec; readOnly: boolean }) {

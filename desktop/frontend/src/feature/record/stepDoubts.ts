@@ -32,9 +32,10 @@ async function dayOff(api: Api, { t, label }: Words, values: Values) {
   const due = textIn(values, fields.due)
   if (due === '') return null
   const promised = officeDay(Date.parse(due))
-  const { days, known } = await api.with(calendarCalls).calendar(Number(promised.slice(0, 4)))
-  const off = days.find(({ day, work }) => day === promised && !work)
-  if (off === undefined) return null
+  const { closed, days, known } = await api.with(calendarCalls).calendar(Number(promised.slice(0, 4)))
+  if (closed?.includes(promised) !== true) return null
+  const off = days.find(({ day }) => day === promised)
+  if (off === undefined) return t('links.closedDay', { day: showDate(promised) })
   const isProposed = !known && off.from === 'country'
   return t(isProposed ? 'links.proposedDayOff' : 'links.dayOff', { day: showDate(promised), name: label(off.name) })
 }

@@ -139,6 +139,7 @@ export default {
     lines: 'Each line is one item and gets its number. You can paste from the minutes.',
     past: 'This deadline has passed, so the task starts overdue.',
     dayOff: '{{day}} is a day off ({{name}}).',
+    closedDay: '{{day}} is a weekly day off.',
     proposedDayOff: '{{day}} is expected to be a day off ({{name}}).',
     sentEarly: 'The day of sending, {{sent}}, is before the document’s date, {{dated}}.',
     currentDue: 'Current deadline: {{at}}',

@@ -133,6 +133,7 @@ export const recordTexts = defineTexts({
     lines: 'Mỗi dòng là một mục, được đánh số tự động. Có thể dán từ biên bản.',
     past: 'Hạn này đã qua, nên việc sẽ quá hạn ngay.',
     dayOff: 'Ngày {{day}} là ngày nghỉ ({{name}}).',
+    closedDay: 'Ngày {{day}} là ngày nghỉ hằng tuần.',
     proposedDayOff: 'Ngày {{day}} dự kiến là ngày nghỉ ({{name}}).',
     sentEarly: 'Ngày chuyển {{sent}} sớm hơn ngày văn bản {{dated}}.',
     currentDue: 'Hạn hiện tại: {{at}}',

@@ -39,10 +39,10 @@ export function DossierPage(props: RecordProps) {
       {take !== null && <RecordActions record={record} moves={movesOf(record)} take={take} />}
     </>
   )
-  const outstanding = isInOffice(record) && (
+  const outstanding = (
     <>
       <OpenAnswers {...props} />
-      <PapersToCome record={record} take={take} />
+      {isInOffice(record) && <PapersToCome record={record} take={take} />}
     </>
   )
   return (

@@ -90,11 +90,11 @@ it('has one button for the next step, which a double click takes once, and the r
   expect(api.move).toHaveBeenCalledTimes(1)
 })
 
+const openQuestion = { title: words('Còn câu hỏi bắt buộc'), text: words('Họ tên mẹ') }
+
 it('asks before handing over with required answers open', async () => {
-  const moves = [move('hand-over', 'Trả kết quả', { offers: [fields.collector] })]
-  const api = await open(
-    dossier({ [fields.code]: '1.001193', [fields.said]: ['Họ tên mẹ: để sau'] }, { moves, unanswered: ['TenMe'] }),
-  )
+  const moves = [move('hand-over', 'Trả kết quả', { offers: [fields.collector], warnings: [openQuestion] })]
+  const api = await open(dossier({}, { moves }))
   await userEvent.click(screen.getByRole('button', { name: 'Trả kết quả' }))
   const dialog = within(await screen.findByRole('dialog'))
   expect((await dialog.findByRole('alert')).textContent).toContain('Họ tên mẹ')
@@ -103,13 +103,12 @@ it('asks before handing over with required answers open', async () => {
   expect(api.move).toHaveBeenCalledTimes(1)
 })
 
-const objection = { label: words('Trả lại để sửa'), officer: 'Páo', note: 'Sai tên trẻ' } as TakenStep
-
 it.each([
-  ['Sai tên trẻ', dossier({}, { objection })],
-  ['Giấy chứng sinh', dossier({ [fields.missing]: ['Giấy chứng sinh'] })],
-])('warns of “%s” at the hand-over, where a second Enter does nothing', async (warning, record) => {
-  const api = await open({ ...record, moves: [move('hand-over', 'Trả kết quả', { offers: [fields.collector] })] })
+  ['Sai tên trẻ', { title: words('Trả lại để sửa · Páo'), text: words('Sai tên trẻ') }],
+  ['Giấy chứng sinh', { title: words('Còn thiếu'), papers: ['Giấy chứng sinh'] }],
+])('warns of “%s” at the hand-over, where a second Enter does nothing', async (warning, found) => {
+  const moves = [move('hand-over', 'Trả kết quả', { offers: [fields.collector], warnings: [found] })]
+  const api = await open(dossier({}, { moves }))
   await userEvent.click(screen.getByRole('button', { name: 'Trả kết quả' }))
   const dialog = within(await screen.findByRole('dialog'))
   await dialog.findByRole('button', { name: 'Vẫn trả kết quả' })
@@ -274,6 +273,11 @@ it.each([
   expect(screen.queryAllByText('Còn phải hỏi:')).toHaveLength(notes)
 })
 
+it('still lists an unanswered question after the hand-over', async () => {
+  await open(dossier({ [fields.code]: '1.001193', [fields.status]: '10' }, { unanswered: ['TenMe'] }))
+  within(screen.getByLabelText('Việc còn lại')).getByRole('button', { name: 'Ghi câu trả lời' })
+})
+
 it("shows a leader's objection", async () => {
   const label = { vi: 'Trả lại để sửa', en: 'Send back' }
   await open(dossier({}, { objection: { move: 'send-back', label, at_ms: 1, officer: 'Páo', note: 'Sai tên mẹ' } }))
@@ -296,9 +300,7 @@ it.each([
   ['sign', 'Ký duyệt', 'Vẫn ký duyệt'],
   ['finish', 'Xử lý xong', 'Vẫn xử lý xong'],
 ])('asks about an open answer before the step %s, and a second Enter does nothing', async (id, name, anyway) => {
-  const task = taskWith({ outstanding: [words('chưa ghi: Họ tên mẹ')] })
-  const moves = [move(id, name, { next: true })]
-  const api = await open(dossier({ [fields.code]: '1.001193' }, { task, moves, unanswered: ['TenMe'] }))
+  const api = await open(dossier({}, { moves: [move(id, name, { next: true, warnings: [openQuestion] })] }))
   await userEvent.click(screen.getByRole('button', { name }))
   const confirm = await screen.findByRole('button', { name: anyway })
   await waitFor(() => expect(document.activeElement?.textContent).toContain('Họ tên mẹ'))
@@ -317,8 +319,8 @@ it('shows no box while a complete dossier awaits its signature, which takes one 
 })
 
 it('asks before finishing a dossier whose extension nobody has decided', async () => {
-  const requests = [{ field: 'XinGiaHanLuc', label: words('Chờ duyệt gia hạn'), since_ms: 0, details: [] }]
-  const api = await open(dossier({}, { requests, moves: [move('finish', 'Xử lý xong', { next: true })] }))
+  const warnings = [{ title: words('Chờ duyệt gia hạn') }]
+  const api = await open(dossier({}, { moves: [move('finish', 'Xử lý xong', { next: true, warnings })] }))
   await userEvent.click(screen.getByRole('button', { name: 'Xử lý xong' }))
   const confirm = await screen.findByRole('button', { name: 'Vẫn xử lý xong' })
   within(screen.getByRole('dialog')).getByText('Chờ duyệt gia hạn')

@@ -65,9 +65,6 @@ export const isInOffice = (record: Rec) => !isDropped(record) && textOf(record, 
 
 export const signatureRequest = (record: Rec) => record.requests?.find(({ field }) => field === 'TrinhKyLuc')
 
-export const extensionRequest = ({ requests }: Pick<Rec, 'requests'>) =>
-  requests?.find(({ field }) => field === 'XinGiaHanLuc')
-
 /** Earlier releases left the list of missing papers as it was when they came, so a list from before then has come. */
 export function papersOf(record: Rec): { missing: string[]; received: string[] } {
   const [listed, received] = [listIn(record, fields.missing), listIn(record, fields.papers)]

@@ -8,7 +8,6 @@ export default {
     takeWithStep: 'Take {{amount}} now',
   },
   correction: { dated: '{{what}} entered as {{at}}' },
-  signed: { beforeHandOver: 'Open the dossier and submit it again before you hand it over.' },
   dossier: {
     temporaryCode: 'no number yet, known as {{code}}',
     noOfficialCode: 'no portal code yet',
@@ -43,8 +42,6 @@ export default {
     citizen: 'Applicant',
     details: 'Dossier',
     showAll: 'Show {{count}} more {{count, plural(one: detail; other: details)}}',
-    openAnswers: 'Required questions are still unanswered',
-    unsigned: 'The dossier awaits a signature. Hand it over only if a leader has signed on paper.',
     papersCome: 'These will be recorded as received: {{papers}}.',
     story: {
       title: 'What has happened',

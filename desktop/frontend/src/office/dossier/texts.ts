@@ -8,7 +8,6 @@ export const dossierTexts = defineTexts({
     takeWithStep: 'Thu {{amount}} ngay bây giờ',
   },
   correction: { dated: '{{what}} ghi là {{at}}' },
-  signed: { beforeHandOver: 'Hãy mở hồ sơ và trình ký lại trước khi trả kết quả.' },
   dossier: {
     temporaryCode: 'chưa có số, đang dùng mã {{code}}',
     noOfficialCode: 'chưa có mã trên Cổng',
@@ -43,8 +42,6 @@ export const dossierTexts = defineTexts({
     citizen: 'Người nộp',
     details: 'Hồ sơ',
     showAll: 'Xem thêm {{count}} thông tin',
-    openAnswers: 'Còn câu hỏi bắt buộc chưa có trả lời',
-    unsigned: 'Hồ sơ đang chờ ký. Chỉ trả kết quả nếu lãnh đạo đã ký trên giấy.',
     papersCome: 'Sẽ ghi là đã nhận: {{papers}}.',
     story: {
       title: 'Diễn biến',
