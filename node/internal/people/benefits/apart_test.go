@@ -139,6 +139,36 @@ func TestDeathInAMergedRecordStopsAReceivedDossier(t *testing.T) {
 	testkit.Equal(t, "the status", dossiers.Status.Get(a.values(dossierCollection, dossier)), "8")
 }
 
+func TestPreparedRequestOfSomebodyWhoIsPaidIsAsked(t *testing.T) {
+	const number = "099141000001"
+	for choice, status := range map[string]string{"refuse the dossier": "3", "somebody else's": newlyRegistered} {
+		t.Run(choice, func(t *testing.T) {
+			a := newOffice(t)
+			her := a.add(resident{Name: "Khìn", Born: "1941", Number: number})
+			b := a.laptop()
+			dossier := testkit.Must(crdt.ParseRecordID(testkit.Must(b.pension(her, "prepare", "")).Dossier))
+			a.add(payment{Name: "Khìn", Number: number, Kind: households.SocialPension})
+			a.meet(b, "pension_request")
+			testkit.Refused(t, "without the right", a.chooseWithout(schema.SeeResidents, choice), node.Forbidden)
+			a.choose(choice)
+			a.meet(b)
+			if got := dossiers.Status.Get(b.values(dossierCollection, dossier)); got != status {
+				t.Errorf("the dossier's status is %s, want %s", got, status)
+			}
+		})
+	}
+}
+
+func TestPaymentDoesNotQuestionAReceivedRequest(t *testing.T) {
+	const number = "099141000001"
+	a := newOffice(t)
+	her := a.add(resident{Name: "Khìn", Born: "1941", Number: number})
+	dossier := testkit.Must(crdt.ParseRecordID(testkit.Must(a.pension(her, "prepare", "")).Dossier))
+	a.Edit(dossierCollection, dossier, map[string]any{"TrangThaiHoSo": "2", "NgayTiepNhan": a.world.Now().UnixMilli()})
+	a.add(payment{Name: "Khìn", Number: number, Kind: households.SocialPension})
+	a.meet(a.laptop())
+}
+
 func TestLapsedIneligibilityDoesNotQuestionARequest(t *testing.T) {
 	a := newOffice(t)
 	her := a.add(resident{Name: "Khìn", Born: "1954", Household: a.home(2025, households.Poor)})

@@ -194,6 +194,7 @@ type survey struct {
 	version   version
 	summary   Findings // without findings
 	entitled  []entitled
+	served    map[households.ID]households.ID // the row that pays a resident who would else be entitled
 	rows      []rowFinding
 	unmatched []rowFinding
 }
@@ -225,7 +226,8 @@ func (s *Service) currentSurvey() (*survey, error) {
 		if err != nil {
 			return nil, err
 		}
-		found := &survey{version: current, summary: c.summary, entitled: c.entitled(), unmatched: c.unmatched()}
+		found := &survey{version: current, summary: c.summary, unmatched: c.unmatched()}
+		found.entitled, found.served = c.entitled()
 		payments := c.rowFindings()
 		found.rows = slices.Concat(payments, c.givenReviews(), c.saidDead(payments))
 		for _, rows := range [][]rowFinding{found.rows, found.unmatched} {

@@ -145,10 +145,7 @@ func (s *Service) DecidePayment(ctx context.Context, officer, payment string, wa
 	case "same":
 		after.Resident, after.NotResident = resident, without(after.NotResident, resident)
 	case "different":
-		after.NotResident = append(without(after.NotResident, resident), resident)
-		if after.Resident == resident {
-			after.Resident = households.ID{}
-		}
+		after = deniedFor(after, resident)
 	case "forget":
 		after.Resident, after.NotResident = households.ID{}, nil
 	case "stop":
@@ -182,6 +179,15 @@ func (s *Service) DecidePayment(ctx context.Context, officer, payment string, wa
 	}
 	_, err = s.save(ctx, officer, change)
 	return err
+}
+
+// deniedFor returns a row with the answer that it isn't a resident's.
+func deniedFor(p households.Payment, resident households.ID) households.Payment {
+	p.NotResident = append(without(p.NotResident, resident), resident)
+	if p.Resident == resident {
+		p.Resident = households.ID{}
+	}
+	return p
 }
 
 func without(ids []households.ID, unwanted households.ID) []households.ID {

@@ -22,8 +22,10 @@ type entitled struct {
 	maybe   []households.Payment // that would exclude her if they were hers
 }
 
-// entitled returns those people, with who reached the age first at the top.
-func (c *commune) entitled() (all []entitled) {
+// entitled returns those people, with who reached the age first at the top. served has a row of the payment list for
+// each of the others who is old enough.
+func (c *commune) entitled() (all []entitled, served map[households.ID]households.ID) {
+	served = map[households.ID]households.ID{}
 	possible := map[*person][]*row{}
 	for _, r := range c.rows {
 		for _, p := range r.candidates {
@@ -41,13 +43,15 @@ func (c *commune) entitled() (all []entitled) {
 		if excluding, e.smaller = e.weigh(c.owned[p]); len(excluding) == 0 {
 			e.maybe, _ = e.weigh(possible[p])
 			all = append(all, e)
+		} else {
+			served[p.ID] = excluding[0].ID
 		}
 	}
 	for i := range all { // In a loop of its own, so that the copies lie together.
 		all[i].person = all[i].clone()
 	}
 	slices.SortStableFunc(all, func(a, b entitled) int { return cmp.Compare(a.Birthday, b.Birthday) })
-	return all
+	return all, served
 }
 
 // saidDead asks about each death that nobody has confirmed. The note may be wrong or misread, so she stays in sight,

@@ -17,7 +17,7 @@ import (
 )
 
 // This file asks in the inbox about an open request that was prepared for somebody who has died, left, declined or been
-// found ineligible. The households' page wouldn't have offered to prepare it.
+// found ineligible, or is paid already. The households' page wouldn't have offered to prepare it.
 
 // stopReason is what the dossier says. More officers see a dossier than a resident, so it gives no details.
 const stopReason = "Không còn thuộc diện đề nghị trợ cấp hưu trí xã hội"
@@ -70,6 +70,9 @@ func (s *Service) askAboutRequest(
 		return nil, nil
 	}
 	o, err := s.obstacleFor(ctx, resident, merges)
+	if o == nil && err == nil && r.received == "" { // Once it is received, the payment may be its result.
+		return s.askAboutPayment(ctx, dossier, merges.Kept(duplicates.Resident(resident)).ID)
+	}
 	if o == nil || err != nil {
 		return nil, err
 	}
@@ -95,6 +98,45 @@ func (s *Service) askAboutRequest(
 		},
 		Question: node.Text(say("Hồ sơ trợ cấp hưu trí xã hội này còn mở, nhưng sổ nhân khẩu ghi: %s.",
 			"This request for the social pension is open, but the register of residents says: %s.", o.reason)),
+		Choices: []findings.Choice{stop, lift},
+	}}, nil
+}
+
+// askAboutPayment asks about a prepared request if the payment list has a row that stands for her pension.
+func (s *Service) askAboutPayment(ctx context.Context, dossier, resident crdt.RecordID) ([]findings.Finding, error) {
+	s.mu.Lock()
+	survey, err := s.currentSurvey()
+	s.mu.Unlock()
+	if err != nil {
+		return nil, err
+	}
+	id, isServed := survey.served[resident]
+	if !isServed {
+		return nil, nil
+	}
+	v, err := s.cfg.Unfiltered.Get(ctx, households.Payments, id)
+	if err != nil {
+		return nil, err
+	}
+	payment := households.PaymentOf(v.ID, v.Values)
+	denial := households.Update(payment, deniedFor(payment, resident))
+	denial.Seen = v.Version
+	lift := s.choice("go_on", Reason{
+		"Dòng đó là của người khác, tiếp tục hồ sơ", "That row is somebody else's: go on with the dossier",
+	}, denial)
+	stop := findings.Choice{
+		ID: "stop", Text: node.Text{VI: "Đúng vậy: không tiếp nhận hồ sơ", EN: "That is right: refuse the dossier"},
+		Check: lift.Check,
+		Apply: func(ctx context.Context, caller route.Caller) error { return stopDossier(ctx, caller, dossier) },
+	}
+	return []findings.Finding{{
+		Kind: "pension_request",
+		Records: []findings.Record{
+			{Collection: dossierCollection, ID: dossier}, {Collection: households.Residents, ID: resident},
+			{Collection: households.Payments, ID: id},
+		},
+		Question: node.Text(say("Hồ sơ trợ cấp hưu trí xã hội này còn mở, nhưng danh sách chi trả đã có %s.",
+			"This request for the social pension is open, but the payment list already has %s.", payee(payment))),
 		Choices: []findings.Choice{stop, lift},
 	}}, nil
 }
@@ -163,7 +205,7 @@ func (s *Service) deletionOf(ctx context.Context, id households.ID) (*obstacle, 
 	}, nil
 }
 
-// hasLapsed reports whether a resident was found ineligible under other circumstances. Only that needs the survey.
+// hasLapsed reports whether a resident was found ineligible under other circumstances.
 func (s *Service) hasLapsed(id households.ID, d decision) (bool, error) {
 	if Kind(d.kind) != Ineligible {
 		return false, nil
