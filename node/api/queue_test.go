@@ -10,13 +10,13 @@ import (
 )
 
 // queueOrder names the dossiers of submitDossiers in the order of a queue.
-var queueOrder = []string{"Today", "Yesterday", "Tomorrow", "Months Late", "Weeks Late", "Next Month"}
+var queueOrder = []string{"Months Late", "Weeks Late", "Yesterday", "Today", "Tomorrow", "Next Month"}
 
-// submitDossiers has the worker submit dossiers for signing, today's last.
+// submitDossiers has the worker submit dossiers for signing, the oldest last.
 func submitDossiers(o *office) {
 	clerk, worker := o.signIn("clerk"), o.signIn("worker")
 	at := func(d time.Duration) string { return o.Now().Add(d).UTC().Format(time.RFC3339) }
-	for i, due := range slices.Backward([]time.Duration{time.Hour, -day, day, -136 * day, -20 * day, 30 * day}) {
+	for i, due := range slices.Backward([]time.Duration{-136 * day, -20 * day, -day, time.Hour, day, 30 * day}) {
 		r := clerk.put("dossiers", fieldValues{
 			"MaTTHC": "1.001193", "ChuHoSo": queueOrder[i], "TrangThaiHoSo": "4",
 			"NgayTiepNhan": at(-150 * day), "NgayHenTra": at(due),
@@ -27,7 +27,7 @@ func submitDossiers(o *office) {
 	}
 }
 
-func TestQueueHasTodaysWorkBeforeOldArrearsAtEveryLimit(t *testing.T) {
+func TestQueueHasOverdueWorkTogetherAtEveryLimit(t *testing.T) {
 	o := staffed(t)
 	submitDossiers(o)
 	worker := o.signIn("worker")

@@ -46,8 +46,8 @@ func TestToday(t *testing.T) {
 	}
 	for heap, want := range map[string][]string{
 		"": {
-			"Late since eight: Quá 1 giờ, Finish", "Sender: Trước 11:00, Accept", "Today: Trước 12:00, Finish",
-			"Late since Friday: Quá 3 ngày, Apologise and extend", "Tomorrow: Ngày mai, Finish",
+			"Late since Friday: Quá 3 ngày, Apologise and extend", "Late since eight: Quá 1 giờ, Finish",
+			"Sender: Trước 11:00, Accept", "Today: Trước 12:00, Finish", "Tomorrow: Ngày mai, Finish",
 		},
 		"&heap=today":  {"Sender: Trước 11:00, Accept", "Today: Trước 12:00, Finish"},
 		"&heap=mine":   {"Today: Trước 12:00, Finish"},

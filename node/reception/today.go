@@ -9,7 +9,6 @@ import (
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/base/facts"
-	"github.com/vungxa/vungxa/node/internal/base/workorder"
 	"github.com/vungxa/vungxa/node/schema"
 )
 
@@ -75,8 +74,8 @@ func (d *Desk) Figures(ctx context.Context, who Officer) (all []Figure, err erro
 	return all, nil
 }
 
-// Work returns up to limit of the records that a Figure counts, the most urgent first, and their total. An empty id
-// selects all that have a due date. There and in her own work, what is due today comes before what is overdue.
+// Work returns up to limit of the records that a Figure counts, and their total. Those that are marked as urgent come
+// first, and then the earliest deadlines. An empty id selects all that have a due date.
 func (d *Desk) Work(ctx context.Context, who Officer, id string, limit int) (engine.Page, error) {
 	for _, f := range append([]figure{dated, coming}, figures...) {
 		if f.id == id {
@@ -100,9 +99,6 @@ func (d *Desk) work(ctx context.Context, who Officer, f figure, limit int) (engi
 		if c.KPI != nil && c.Place == "" {
 			w.Collections = append(w.Collections, c.ID)
 		}
-	}
-	if limit > 0 && (f.id == dated.id || f.heap == engine.HeapAssigned) {
-		return d.queue(ctx, w, workorder.At(now))
 	}
 	return d.Engine.Work(ctx, w)
 }

@@ -10,7 +10,7 @@ import { distinct, useQueue } from './queue'
 import { ErrandRow, useMessageRows, useReminderRows } from './QueueRows'
 import { Tasks } from './Tasks'
 import { Unfinished, useUnfinished } from './Unfinished'
-import { isPressing, shownOrder, workOrder } from './workOrder'
+import { isPressing, workOrder } from './workOrder'
 
 /** So many records come before the rows without a deadline, even if none is due today. A short queue ends there. */
 const recordsFirst = 3
@@ -40,11 +40,10 @@ export function QueueList(props: Props) {
   // A leader also sees the urgent work that others hold. Its next step is theirs.
   const watched = (urgent.data?.rows ?? []).filter(({ task }) => !work.some(({ id }) => id === task.id))
   const toDecide = [...watched.map(({ task }) => ({ ...task, next: null })), ...asked.map(({ task }) => task)]
-  const order = shownOrder(nowMs)
+  const order = workOrder(nowMs)
   const first = approvalsFirst ? distinct(approvals.data?.rows.map(({ task }) => task) ?? []) : []
-  const inOrder = (some: Task[]) => [...some.slice(0, first.length), ...some.slice(first.length).sort(order)]
-  const read = distinct([...first, ...[...toDecide, ...work].sort(workOrder(nowMs))])
-  const tasks = inOrder(short === true ? read.slice(0, read.filter((task) => task.urgent).length + recordsFirst) : read)
+  const read = distinct([...first, ...[...toDecide, ...work].sort(order)])
+  const tasks = short === true ? read.slice(0, read.filter((task) => task.urgent).length + recordsFirst) : read
   const ids = tasks.map(({ id }) => id).join(' ')
   useLayoutEffect(() => onListed?.(ids.split(' ')), [onListed, ids])
   const placeAfter = (isAhead: (task: Task) => boolean) =>
@@ -70,7 +69,7 @@ export function QueueList(props: Props) {
     <>
       {problem !== null && <ProblemNote error={problem} />}
       <Tasks {...list} {...{ tasks, asked, inserts }} empty={approvals.isPending ? <Reading /> : list.empty}>
-        {footer(inOrder(read), approvals.data?.more === true, tasks.length)}
+        {footer(read, approvals.data?.more === true, tasks.length)}
       </Tasks>
     </>
   )

@@ -80,11 +80,11 @@ const listed = () =>
   )
 const focusedTask = () => document.activeElement?.closest('[data-task]')?.getAttribute('data-task')
 
-it("joins all that waits for a leader in one list, with today's work before old arrears", async () => {
+it('joins all that waits for a leader in one list, with all overdue work together at the top', async () => {
   const lists = {
     approvals: [task('today', 0), task('old', -136)],
-    mine: [task('own', 0), task('old', -136)],
-    urgent: [task('urgent', 5, { urgent: true })],
+    mine: [task('own', 0), task('old', -136), task('late', -3)],
+    urgent: [task('urgent', 5, { urgent: true }), task('both', -1, { urgent: true })],
     office: [task('other', 0)],
   }
   const reports = [
@@ -101,10 +101,12 @@ it("joins all that waits for a leader in one list, with today's work before old 
   await waitFor(() =>
     expect(listed()).toEqual([
       'Chủ urgent',
+      'Chủ both',
+      'Chủ old',
+      'Chủ late',
       'Chủ today',
       'Chủ own',
       'Báo cáo tháng',
-      'Chủ old',
       'Báo cáo năm',
       'Còn 7 sổ chưa khóa',
       '1 việc cần quyết định',
@@ -212,8 +214,8 @@ it('orders reports, approvals and her own work alike, with all that is overdue t
     mine: [task('1', 1), task('7', 7), task('8', 8)],
   }
   await draw(today, { api: office(lists, { reports: reportDueToday }) })
-  const records = ['-7', '-8', '-90', '1', '7', '8', 'undated'].map((id) => `Chủ ${id}`)
-  await waitFor(() => expect(listed()).toEqual(['Báo cáo', ...records]))
+  const records = ['-90', '-8', '-7', '1', '7', '8', 'undated'].map((id) => `Chủ ${id}`)
+  await waitFor(() => expect(listed()).toEqual([...records.slice(0, 3), 'Báo cáo', ...records.slice(3)]))
 })
 
 it("gives a report's deadline a column, as a record's", async () => {
@@ -305,7 +307,8 @@ it('leads everybody else from /morning to the overview', async () => {
 
 it('shows a leader each record once, and all of his queue on request', async () => {
   const old = task('old', -90)
-  await draw(morning, { api: office({ approvals: [...five, old], overdue: [old, task('late', -80)] }) })
+  const older = [0, 1, 2, 3, 4].map((n) => task(String(n), n - 100))
+  await draw(morning, { api: office({ approvals: [...older, old], overdue: [old, task('late', -80)] }) })
   const overdue = within(await screen.findByRole('region', { name: longestOverdue }))
   await overdue.findByText(/Chủ old/)
   await waitFor(() => expect(listed()).toEqual(['Chủ 0', 'Chủ 1', 'Chủ 2']))
