@@ -97,7 +97,11 @@ func (s *Service) Holdings(ctx context.Context, ref string, sees sight) (all []C
 	hits, err := s.recordsAbout(ctx, ref, sees)
 	for _, h := range hits {
 		var details []string
-		for _, fact := range append(s.facts(h.record, h.c.Details(h.as)), h.mentions...) {
+		names := h.c.Details(h.as)
+		if h.c.ID == households.Payments { // They have no number, and one person may have several.
+			names = append(names, "Loai", "MucHuong", "TuNgay")
+		}
+		for _, fact := range append(s.facts(h.record, names), h.mentions...) {
 			details = append(details, fact.Value)
 		}
 		candidate := s.candidate(h)

@@ -188,3 +188,20 @@ func TestAHeadsErasureCoversHerDamageAndLeavesItsNumbers(t *testing.T) {
 	equal(t, "what is left", left.text("ChuHo")+left.text("PhanLoai")+left.text("Nha"), "5")
 	equal(t, "her namesake", o.record(namesakes).text("ChuHo"), name)
 }
+
+func TestHoldingsTellTwoPaymentsOfOnePersonApart(t *testing.T) {
+	o := newOffice(t)
+	_, resident, _, her := o.head(number)
+	for _, amount := range []int64{500_000, 540_000} {
+		o.copied(households.Payments, households.Payment{Name: name, Kind: households.Pension, Resident: her, Amount: amount})
+	}
+	rows := map[string]bool{}
+	for _, c := range testkit.Must(o.Holdings(t.Context(), resident, seesAll)) {
+		if strings.HasPrefix(c.Ref, households.Payments) {
+			rows[c.Details] = true
+		}
+	}
+	if len(rows) != 2 {
+		t.Errorf("her two payments are shown as %v, want two different rows", rows)
+	}
+}
