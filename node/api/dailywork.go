@@ -87,7 +87,7 @@ func (s *server) registerDailyWork() {
 		},
 		Save: func(ctx context.Context, c string, change engine.Change, values map[string]any) error {
 			by := s.saver(ctx)
-			by.Office.Relays = true // The portal's list says it, so it needs no leader's approval.
+			by.Office.Relays, by.Office.Listed = true, true // The portal's list says it, so it needs no leader's approval.
 			by.Office.KeepSignature = true
 			_, err := s.save(ctx, by, c, change, values)
 			return err

@@ -42,7 +42,11 @@ func TestADayOffMovesWhatWasPromised(t *testing.T) {
 		t.Errorf("moved, and still there: %s", got)
 	}
 	for until, r := range map[string]map[string]any{"01/12": promised, "30/11": typed} {
-		values := b.ask("GET", pathOf(r), nil).is(200).json["values"].(map[string]any)
+		record := b.ask("GET", pathOf(r), nil).is(200).json
+		if steps, _ := record["steps"].([]any); len(steps) != 1 || steps[0].(map[string]any)["note"] != "Cơ quan nghỉ" {
+			t.Errorf("the steps are %v, want one for the day off", steps)
+		}
+		values := record["values"].(map[string]any)
 		why := values["CachTinhHan"].([]any)
 		if got := why[len(why)-1].(string); !strings.HasPrefix(got, "Cơ quan nghỉ 27/11/2026 (Mưa lũ): trước 17:00 "+until) {
 			t.Errorf("the reason is %q", got)

@@ -177,7 +177,7 @@ func TestLaterDateOnTheFormExtendsOnlyAMissedDeadline(t *testing.T) {
 		first  any
 	}{
 		"missed":            {b.dossier(missed), nil, missed},
-		"not due yet":       {b.dossier("2026-12-01T10:00:00Z"), nil, nil},
+		"not due yet":       {b.dossier("2026-12-01T10:00:00Z"), fieldValues{"LyDo": "Ghi nhầm"}, nil},
 		"a mistyped year":   {b.dossier("2025-10-30T10:00:00Z"), nil, nil},
 		"another procedure": {b.dossier(missed), fieldValues{"MaTTHC": "1.001193", "LyDo": "Ghi nhầm"}, missed},
 	} {
@@ -187,7 +187,10 @@ func TestLaterDateOnTheFormExtendsOnlyAMissedDeadline(t *testing.T) {
 		if got := b.fresh(c.record).Values["HenTraLanDau"]; got != c.first {
 			t.Errorf("%s: the first deadline is %v, want %v", name, got, c.first)
 		}
-		b.edit(c.record, fieldValues{"HenTraLanDau": nil}).is(200) // a correction
+		if c.first != nil {
+			b.edit(c.record, fieldValues{"HenTraLanDau": nil}).is(422)
+			b.edit(c.record, fieldValues{"HenTraLanDau": nil, "LyDo": "Ghi nhầm hạn"}).is(200)
+		}
 	}
 	o.counts("2026-10", "dossiers.overdue=0")
 }

@@ -33,3 +33,13 @@ func TestEditedExportDoesNotMakeAnImportedListNew(t *testing.T) {
 	x.take(x.open().set(1, "Địa chỉ", "Thôn Hai").saved(), onPage, "0 new, 1 changed, 0 held, 0 rejected")
 	x.take(list, onPage, nothingDone)
 }
+
+func TestAnExportCannotPutOffAFirstDeadline(t *testing.T) {
+	o := staffed(t)
+	b := o.signIn("chairman")
+	late := b.dossier("2026-10-30T17:00:00+07:00")
+	b.press(late, "extend", fieldValues{"NgayHenTra": "2026-12-28", "LyDo": "x"}).is(200)
+	x := exportOf(t, b)
+	x.take(x.open().set(1, "Hẹn trả lần đầu", "25/12/2026").saved(), onPage, "0 new, 0 changed, 0 held, 1 rejected")
+	o.counts("2026-10", "dossiers.overdue=1")
+}

@@ -93,6 +93,8 @@ type recordAnswer struct {
 	Requests list[pendingRequest] `json:"requests,omitempty" doc:"What waits for a leader. Not in lists."`
 	TakeBack *lastStep            `json:"take_back,omitempty" doc:"The step that the officer may take back. Not in lists."`
 
+	FirstDueByTermMS *int64 `json:"first_due_by_term_ms,omitempty" doc:"For a leader: the later first deadline that a late dossier's procedure gives it. Not in lists."`
+
 	Objection  *takenStep   `json:"objection,omitempty" doc:"The step with which a leader has turned it down, while that stands. Not in lists."`
 	Unanswered list[string] `json:"unanswered,omitempty" doc:"The fields of its required questions without an answer. Not in lists."`
 

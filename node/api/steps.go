@@ -27,6 +27,10 @@ type takenStep struct {
 	Handover steps.Handover `json:"handover,omitempty" enum:"left,away" doc:"Why it took the record from its holder."`
 	From     string         `json:"from,omitempty" doc:"With handover: the name of that holder."`
 
+	Edit          bool  `json:"edit,omitempty" doc:"The program wrote the step for a save without a move."`
+	WasFirstDueMS int64 `json:"was_first_due_ms,omitempty" doc:"The first deadline that such a save replaced."`
+	FirstDueMS    int64 `json:"first_due_ms,omitempty" doc:"The first deadline that such a save set."`
+
 	Timing facts.Timing `json:"timing,omitempty" enum:"early,on_time,late" doc:"By the first deadline; only in steps."`
 }
 
@@ -55,6 +59,7 @@ func (s *server) takenStepOf(c *schema.Collection, step steps.Step) takenStep {
 	return takenStep{
 		Move: step.Move, Label: labelOf(steplog.Label(c, step)),
 		AtMS: step.AtMS, Officer: step.Officer, To: step.To, Note: step.Note, Back: step.Back && !step.Settles,
+		Edit: step.Edit, WasFirstDueMS: step.WasFirstMS, FirstDueMS: step.FirstMS,
 		Handover: step.Handover, From: s.ws.NameIn(c, c.AssignedField, map[string]any{c.AssignedField: step.From}),
 	}
 }
@@ -95,10 +100,14 @@ func (s *server) addSteps(c *schema.Collection, v *engine.View, out *recordAnswe
 	}
 }
 
-// addTakeBack adds to a record's answer the step that the officer may take back.
+// addTakeBack adds to a record's answer the step that the officer may take back, and the deadline that she may correct.
 func (s *server) addTakeBack(ctx context.Context, c *schema.Collection, v *engine.View, out *recordAnswer) error {
 	if _, logs := c.Kept(schema.KeeperSteps); !logs || v.Edited || sessionOf(ctx) == nil || !s.mayStep(ctx) {
 		return nil
+	}
+	var err error
+	if out.FirstDueByTermMS, err = s.registers(ctx).FirstDueByTerm(v); err != nil {
+		return err
 	}
 	// The officer may just have passed a restricted record on, and is still answered with it.
 	history, err := s.Unfiltered.History(ctx, c.ID, v.ID, "", savesSearched)

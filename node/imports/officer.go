@@ -1,6 +1,7 @@
 package imports
 
 import (
+	"cmp"
 	"maps"
 
 	"github.com/vungxa/vungxa/node"
@@ -25,11 +26,27 @@ func (j Job) Allow(officer *schema.Viewer) func(stored, after map[string]any) er
 					"“%[2]s” of an existing record is changed on its page only; leave it as it was, or leave the column out", f.Label.VI, f.Label.EN)
 			}
 		}
+		if putsOffFirstDue(c, stored, after) {
+			return refuse("tệp không lùi được ngày hẹn lần đầu; hãy để như cũ, và nhờ lãnh đạo sửa trên trang của hồ sơ",
+				"a file can't put off the first due date; leave it as it was, and ask a leader to correct it on its page")
+		}
 		if c.ConsecutiveNumber(stored) != "" && c.ConsecutiveNumber(stored) != c.ConsecutiveNumber(after) {
 			return refuse("số của văn bản đã có thì không sửa bằng tệp được", "a file can't change a document's number")
 		}
 		return c.RefuseFrozen(stored, after, nil)
 	}
+}
+
+// putsOffFirstDue reports whether a row's own column for the first deadline gives a stored record more time. No other
+// system has that column, so somebody has typed the date.
+func putsOffFirstDue(c *schema.Collection, stored, after map[string]any) bool {
+	first := c.FirstDueField()
+	if c.KPI == nil || stored[first] == after[first] {
+		return false
+	}
+	was := cmp.Or(c.Moment(first, stored), c.Moment(c.KPI.Due, stored))
+	next := cmp.Or(c.Moment(first, after), c.Moment(c.KPI.Due, after))
+	return was != nil && (next == nil || *next > *was)
 }
 
 // NameAuthor makes an officer the author of the records that some rows add to a restricted register, unless a row names

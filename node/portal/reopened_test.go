@@ -19,7 +19,7 @@ func withPageRules(t *testing.T, days int) *machine {
 	now := m.Desk.Now().AddDate(0, 0, days)
 	m.Desk.Now = func() time.Time { return now }
 	c, _ := m.Desk.Pack().Collection("dossiers")
-	rules := registers.Office{Engine: m.Node, Whole: m.Node, Desk: m.Desk, Relays: true}
+	rules := registers.Office{Engine: m.Node, Whole: m.Node, Desk: m.Desk, Relays: true, Listed: true}
 	m.Importer.Save = func(ctx context.Context, v *engine.View, values map[string]any) error {
 		values = testkit.Must(m.Desk.Follow(c, v.Values, portal.ValuesToSave(c, v.Values, values)))
 		m.Write(testkit.Must(rules.Complete(ctx, c, engine.Change{Collection: c.ID, Record: &v.ID, Values: values}))[0])

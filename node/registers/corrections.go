@@ -5,10 +5,8 @@ import (
 	"context"
 	"maps"
 	"slices"
-	"strings"
 
 	"github.com/vungxa/vungxa/node/engine"
-	"github.com/vungxa/vungxa/node/internal/base/facts"
 	"github.com/vungxa/vungxa/node/internal/base/fields"
 )
 
@@ -32,86 +30,56 @@ func (s *saving) settlePapers(context.Context) error {
 }
 
 // redate gives an open dossier whose procedure is corrected the term of the right one. The due date stays if the
-// officer gives one with the correction, if it was extended, or if the procedure has no known term.
-//
-// A later date for a dossier that has missed its deadline is an extension. Without the right or a reason for one, the
-// procedure is corrected and the date stays.
+// officer gives one with the correction, if it was extended, if the procedure has no known term, or if a later one
+// would need a leader.
 func (s *saving) redate(ctx context.Context) error {
 	clock, after := s.c.Clock, s.after()
 	if !s.correctsProcedure() || s.c.KPI == nil {
-		return nil
-	}
-	if s.changes(s.c.KPI.Due) {
-		if _, err := s.allowLaterDeadline(ctx, s.said); err != nil {
-			return err
-		}
-	}
-	if s.c.Done(after) {
 		return nil
 	}
 	computed, err := s.Desk.Recompute(s.c, after)
 	if err != nil {
 		return err
 	}
+	corrects := s.correctFirstByTerm(s.c.Moment(s.c.KPI.Due, computed))
+	if s.c.Done(after) {
+		return nil
+	}
 	if _, given := s.said[clock.Term]; !given && clock.Term != "" {
 		s.said[clock.Term] = computed[clock.Term]
 	}
-	if s.changes(s.c.KPI.Due) || after[clock.First] != nil {
+	if corrects || s.changes(s.c.KPI.Due) || after[clock.First] != nil {
 		return nil
 	}
-	if allowed, err := s.allowLaterDeadline(ctx, computed); err != nil || !allowed {
-		return err
+	redated := *s
+	redated.said = maps.Clone(s.said)
+	redated.said[clock.Steps] = nil // the explanation is that of the wrong procedure
+	maps.Copy(redated.said, computed)
+	delete(redated.said, "") // A pack needn't have fields for the term and its explanation.
+	if isLater(storedFirst(s.c, redated.after()), storedFirst(s.c, s.before)) && (!s.Relays || s.wasLate()) {
+		if free, err := redated.anybodyMayPutOff(ctx); !free || err != nil {
+			return err
+		}
 	}
-	s.said[clock.Steps] = nil // the explanation is that of the wrong procedure
-	maps.Copy(s.said, computed)
-	delete(s.said, "") // a pack needn't have fields for the term and its explanation
+	s.said = redated.said
 	return nil
 }
 
-// allowLaterDeadline reports whether a change of procedure may set the deadline in next, and keeps the first deadline
-// if that makes it an extension. It refuses a date that the officer has given and may not set.
-func (s *saving) allowLaterDeadline(ctx context.Context, next map[string]any) (bool, error) {
-	dates, clock, now := s.c.KPI, s.c.Clock, s.Desk.Now().UnixMilli()
-	state, due := facts.Now(s.c, s.before, now), s.c.Moment(dates.Due, next)
-	was := s.c.Moment(dates.Due, s.before)
-	if _, sets := next[dates.Due]; !sets || !state.Late || was == nil || due != nil && *due <= *was {
-		return true, nil
+// correctFirstByTerm clears as much of a dossier's lateness as its wrong procedure had caused, if a leader corrects
+// that with a reason. Whatever more time she gives is an extension. It reports whether it has set the first deadline.
+func (s *saving) correctFirstByTerm(byTerm *int64) bool {
+	first, was := s.c.Clock.First, storedFirst(s.c, s.before)
+	if byTerm == nil || first == "" || s.changes(first) || !s.wasLate() || !s.decides() || s.Listed {
+		return false
 	}
-	began := func(values map[string]any) *int64 {
-		return cmp.Or(s.c.Moment(clock.Elsewhere, values), s.c.Moment(dates.Received, values))
+	next := byTerm
+	if given := s.c.Moment(s.c.KPI.Due, s.said); s.changes(s.c.KPI.Due) && isLater(given, was) {
+		next = new(min(max(*byTerm, *was), *cmp.Or(given, byTerm)))
+	} else if s.changes(s.c.KPI.Due) || !isLater(byTerm, was) || s.reason() == "" {
+		return false
 	}
-	from, to := began(s.before), began(s.after())
-	if from == nil || to == nil || *was < *from || *state.FirstDue+*to-*from >= *cmp.Or(state.Ended, &now) {
-		return true, nil // The date was impossible, or a corrected receipt shows that it wasn't missed.
-	}
-	if undoes, err := s.undoesCorrection(ctx, due); undoes || err != nil {
-		return undoes, err
-	}
-	reason := s.c.Slips["reason"]
-	hasReason := reason == "" || strings.TrimSpace(fields.Text(reason).Get(s.said)) != ""
-	switch hasRight := !s.reservesExtensions() || s.decides(); {
-	case hasRight && hasReason:
-		s.fill(clock.First, s.before[dates.Due])
-		return true, nil
-	case !s.changes(dates.Due):
-		return false, nil
-	case hasRight:
-		return false, refuse(reason, "hồ sơ đã quá hạn, nên lùi ngày hẹn là gia hạn; hãy ghi lý do",
-			"the dossier is overdue, so a later date is an extension; give its reason")
-	}
-	return false, refuseExtension(dates.Due)
-}
-
-// undoesCorrection reports whether a dossier gets back the deadline that a change of procedure has taken away today.
-func (s *saving) undoesCorrection(ctx context.Context, due *int64) (bool, error) {
-	if s.History == nil || due == nil {
-		return false, nil
-	}
-	history, err := s.History(ctx, s.c.ID, *s.id, "", engine.MaxPage)
-	return slices.ContainsFunc(history.Saves, func(save engine.Saved) bool {
-		was := s.c.Moment(s.c.KPI.Due, map[string]any{s.c.KPI.Due: replaced(save, s.c.KPI.Due)})
-		return s.isToday(save.AtMS) && replaced(save, s.c.Clock.Procedure) != nil && was != nil && *due <= *was
-	}), err
+	s.said[first] = *next
+	return true
 }
 
 // correctsProcedure reports whether the save gives a stored record another procedure.

@@ -1,13 +1,10 @@
 package registers_test
 
 import (
-	"errors"
 	"maps"
 	"testing"
 	"time"
 
-	"github.com/vungxa/vungxa/node"
-	"github.com/vungxa/vungxa/node/auth"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/base/facts"
 	"github.com/vungxa/vungxa/node/internal/testkit"
@@ -101,46 +98,6 @@ func overdueDossier(t *testing.T) *record {
 	return newRecord(t, "dossiers", values{
 		"MaTTHC": birth, "ChuHoSo": "Vàng Thị Thử", "TrangThaiHoSo": "2", "NgayTiepNhan": in(0), "NgayHenTra": in(day),
 	}, clerk, chairman).after(20 * day)
-}
-
-func TestAnotherProcedureExtendsAnOverdueDossierOnlyWithRightAndReason(t *testing.T) {
-	const reason = "Ghi nhầm thủ tục"
-	finished := values{"NgayHenTra": in(30 * day), "TrangThaiHoSo": "9", "NgayKetThucXuLy": in(20 * day)}
-	for name, c := range map[string]struct {
-		by       auth.Officer
-		said     values
-		refuses  string // a field
-		extended bool
-	}{
-		"a clerk":                        {by: clerk, said: values{"LyDo": reason}},
-		"a clerk who moves the receipt":  {by: clerk, said: values{"NgayTiepNhan": in(time.Minute)}},
-		"a leader without a reason":      {by: chairman, said: values{}},
-		"a leader with a reason":         {by: chairman, said: values{"LyDo": reason}, extended: true},
-		"a clerk's date":                 {clerk, values{"NgayHenTra": in(30 * day), "LyDo": reason}, "NgayHenTra", false},
-		"a clerk's date, as she ends it": {clerk, finished, "NgayHenTra", false},
-		"a leader's date":                {chairman, values{"NgayHenTra": in(30 * day)}, "LyDo", false},
-		"a leader's date and reason":     {chairman, values{"NgayHenTra": in(30 * day), "LyDo": reason}, "", true},
-	} {
-		t.Run(name, func(t *testing.T) {
-			r := overdueDossier(t)
-			c.said["MaTTHC"] = parentage
-			refused := ""
-			if problem, ok := errors.AsType[*node.Error](r.edit(c.by, c.said)); ok {
-				refused = problem.Fields[0].Field
-			}
-			now := r.view().Values
-			state := facts.Now(r.c, now, in(20*day))
-			if refused != c.refuses || (now["MaTTHC"] == parentage) != (c.refuses == "") {
-				t.Errorf("refused %q, want %q; the procedure is %v", refused, c.refuses, now["MaTTHC"])
-			}
-			if *state.FirstDue != in(day) || *state.Due > in(day) != c.extended || (state.Extended != nil) != c.extended {
-				t.Errorf("first due %d, due %d, extended %v", *state.FirstDue, *state.Due, state.Extended)
-			}
-			if !facts.At(r.c, now, in(2*day)).Overdue {
-				t.Error("it was no longer overdue on its second day")
-			}
-		})
-	}
 }
 
 func TestAProcedureThatWasChangedByMistakeGetsItsDeadlineBackThatDay(t *testing.T) {

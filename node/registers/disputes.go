@@ -97,7 +97,7 @@ func (s *saving) chooseByStatus() (change engine.Change, chosen bool, err error)
 		return change, false, nil
 	}
 	dispute := disputedSteps(s.view)
-	if _, byMove := s.said[s.stepsField()]; dispute == nil || byMove || !s.view.Cells[name].Conflict {
+	if dispute == nil || s.byMove || !s.view.Cells[name].Conflict {
 		return change, false, nil
 	}
 	for _, side := range dispute.Sides {

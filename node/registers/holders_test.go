@@ -82,10 +82,13 @@ func TestUnheldWorkCountsForWhoeverTakesOrFinishesItInNoEarlierMonth(t *testing.
 	}
 }
 
+// Release 1.2.0 writes no step for a change in the form, and neither does an import.
 func TestThePresentHolderCountsWithoutAStep(t *testing.T) {
 	r := newDossier(t, clerk, specialist, chairman)
-	testkit.Check(t, r.after(12*day).edit(chairman, values{"GiaoCho": clerk.ID}))
+	r.after(12*day).node.Edit(r.c.ID, r.id, values{"GiaoCho": clerk.ID})
 	r.wantOfficers("overdue", map[string]string{"2026-11": "hoa"})
+	testkit.Check(t, r.after(45*day).edit(chairman, values{"GiaoCho": specialist.ID}))
+	r.wantOfficers("overdue", map[string]string{"2026-11": "hoa", "2026-12": "hoa", "2027-01": "son"})
 }
 
 func TestADeadlineThatEndsAMonthIsMissedInIt(t *testing.T) {

@@ -33,6 +33,10 @@ type Office struct {
 	Officers []auth.Officer // all who work here today
 	Me       auth.Officer
 	Relays   bool // the request reports what was decided elsewhere: by another program, or on the portal
+	Listed   bool // with Relays: an official list says it, so it leaves no step
+
+	// Reason is why the officer puts off a first deadline.
+	Reason string
 
 	// KeepSignature refuses a change to what was signed, instead of sending the record back for signature.
 	KeepSignature bool

@@ -93,7 +93,7 @@ func (s *saving) endRequests(context.Context) error {
 
 // guardDeadline refuses a direct edit of a due date that would bypass a leader's approval. Anybody may still correct a
 // due date on the day of receipt, replace an impossible one, settle a conflict, or change it together with what it
-// follows from.
+// follows from. What that does to the first deadline is for [saving.guardFirst] to judge.
 func (s *saving) guardDeadline(context.Context) error {
 	if !s.reservesExtensions() || s.id == nil || s.c.Clock == nil || s.decides() || s.c.Done(s.before) {
 		return nil

@@ -29,6 +29,7 @@ type saving struct {
 	anew      bool            // values are written even if they are unchanged
 
 	givesDeadline bool // the deadline was changed before any rule ran
+	byMove        bool // the change came with its step
 }
 
 // Complete adds to an officer's change everything that follows from the pack's rules. It returns that change first,
@@ -44,6 +45,7 @@ func (o *Office) Complete(ctx context.Context, c *schema.Collection, change engi
 		s.view, s.before, s.conflicts = v, v.Values, v.Conflicts
 	}
 	s.givesDeadline = c.KPI != nil && s.changes(c.KPI.Due) && s.said[c.KPI.Due] != nil
+	_, s.byMove = s.said[s.stepsField()]
 	if choice, chosen, err := s.chooseByStatus(); chosen {
 		return []engine.Change{choice}, err
 	}
@@ -51,7 +53,8 @@ func (o *Office) Complete(ctx context.Context, c *schema.Collection, change engi
 		s.guardDispute, s.clearDisputedEnd,
 		s.refuseFixed, s.guardFrozen, s.keepRestricted, s.readNames, s.keepCode, s.inherit, s.enter, s.move, s.receive,
 		s.sendBack, s.refuseAccused, s.locate, s.place, s.settlePapers, s.endRequests, s.guardDeadline, s.redate,
-		s.restoreAnswers, s.completeInherited, s.requote, s.keepFirst, s.date, s.noteExtension, s.reopen, s.markOrigin,
+		s.restoreAnswers, s.completeInherited, s.requote, s.keepFirst, s.keepFirstAfterWait, s.date, s.noteExtension,
+		s.reopen, s.guardFirst, s.joinDeadlines, s.logEdit, s.markOrigin,
 		s.hide, s.checkTypedNumber, s.keepYear, s.askForNumber, s.seal, s.keepFingerprint,
 	} {
 		if err := step(ctx); err != nil {
@@ -292,8 +295,11 @@ func (s *saving) markOrigin(ctx context.Context) (err error) {
 		return err
 	}
 	s.others = append(s.others, engine.Change{Collection: c.ID, Record: &v.ID, Seen: v.Version, Values: values})
-	origin := &saving{Office: s.Office, c: c, w: c.Working(), id: &v.ID, before: v.Values, said: values}
-	if err := origin.receive(ctx); err != nil || c.Numbering == nil || !origin.changes(c.Numbering.Entered) {
+	origin := &saving{Office: s.Office, c: c, w: c.Working(), id: &v.ID, view: v, before: v.Values, said: values}
+	if err := origin.receive(ctx); err != nil {
+		return err
+	}
+	if err := origin.logEdit(ctx); err != nil || c.Numbering == nil || !origin.changes(c.Numbering.Entered) {
 		return err
 	}
 	return origin.askForNumber(ctx)

@@ -334,7 +334,7 @@ func TestCorrectedProcedureBringsItsTerm(t *testing.T) {
 
 	r.take(clerk, "papers-missing", values{"GiayToConThieu": []string{"Tờ khai"}, "LyDo": "Thiếu"})
 	r.world.Advance(7 * day)
-	r.take(clerk, "papers-came", values{"NgayHenTra": closing(12, 25)})
+	r.take(clerk, "papers-came", values{"NgayHenTra": closing(12, 3)})
 	testkit.Check(t, r.edit(clerk, values{"MaTTHC": maritalStatus}))
 	r.has(values{"NgayHenTra": closing(12, 7)})
 }

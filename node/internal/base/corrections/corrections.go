@@ -5,10 +5,14 @@
 package corrections
 
 import (
+	"errors"
 	"slices"
 
 	"github.com/vungxa/vungxa/node/schema"
 )
+
+// ErrNoReason is wrapped by the error that refuses a correction without a reason.
+var ErrNoReason = errors.New("the correction needs a reason")
 
 // Dates returns the fields that say when work ended: the one that figures count by, and those that only ending steps
 // set.

@@ -58,6 +58,8 @@ type Dispute struct {
 	Message node.Text
 	// Sides are the decisions to choose from, oldest first. [Record.Explain] fills them in.
 	Sides []Side
+	// OnlyHolder says that the disputed steps can all stand once somebody has said who holds the work.
+	OnlyHolder bool
 
 	key string // the field whose concurrent writes tell the sides apart
 }
@@ -87,7 +89,7 @@ func (r Record) Find(values map[string]any, flags []schema.Flag) (found []Disput
 		if slices.Contains(r.sealedFields(), key) {
 			field = key
 		}
-		found = append(found, Dispute{Kind: Steps, Fields: []string{field}, key: key})
+		found = append(found, Dispute{Kind: Steps, Fields: []string{field}, OnlyHolder: r.onlyHoldersClash(), key: key})
 	} else if r.passedOver() != nil {
 		found = append(found, Dispute{Kind: PassedOver, Fields: []string{r.stepsField()}, key: r.stepsField()})
 	}

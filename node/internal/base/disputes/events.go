@@ -192,7 +192,8 @@ func (r Record) isSame(a, b *event) bool {
 		}
 		return r.Cache.decrypts && a.wrote(name) && b.wrote(name) && !reflect.DeepEqual(r.value(name, x), r.value(name, y))
 	}
-	return a.move.ID != "" && a.move.ID == b.move.ID && a.To == b.To && !slices.ContainsFunc(inputsOf(a.move), differs)
+	return a.move.ID != "" && a.move.ID == b.move.ID && a.To == b.To && (!a.Edit || !b.Edit || a.FirstMS == b.FirstMS) &&
+		!slices.ContainsFunc(inputsOf(a.move), differs)
 }
 
 // repeatsAmong maps each event that another machine has also made to the earliest of them. A machine's second step of a

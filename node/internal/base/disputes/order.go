@@ -75,11 +75,17 @@ func (r Record) stepsAgree(heads []crdt.Write) bool {
 	return f.arrange()
 }
 
+// onlyHoldersClash reports whether a record's concurrent steps agree in everything but the holder.
+func (r Record) onlyHoldersClash() bool {
+	f := r.forkOf(r.current(r.stepsField()))
+	return f != nil && f.place(progress{}) && !f.valuesClash(r.Collection.AssignedField)
+}
+
 func (f *fork) original(e *event) *event { return cmp.Or(f.originals[e], e) }
 
 // arrange looks for an order in which one machine would have accepted all the events, as near to their times as
 // possible. It reports false if there is none, or if the events contradict each other.
-func (f *fork) arrange() bool { return f.place(progress{}) && !f.valuesClash() }
+func (f *fork) arrange() bool { return f.place(progress{}) && !f.valuesClash("") }
 
 func (f *fork) place(p progress) bool {
 	if len(f.order) == len(f.events) {

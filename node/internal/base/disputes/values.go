@@ -144,11 +144,12 @@ func lastWriters(events []*event, name string) []*event {
 	})
 }
 
-// valuesClash reports whether the events have decided differently about a field that nobody has settled since.
-func (f *fork) valuesClash() bool {
+// valuesClash reports whether the events have decided differently about a field that nobody has settled since. It
+// leaves one field out.
+func (f *fork) valuesClash(except string) bool {
 	return slices.ContainsFunc(f.courseFields(), func(name string) bool {
 		own := slices.DeleteFunc(slices.Clone(f.current(name)), func(w crdt.Write) bool { return !f.saves.made(w) })
-		if !differ(own...) || f.mergesByItself(name) {
+		if name == except || !differ(own...) || f.mergesByItself(name) {
 			return false
 		}
 		_, clash := f.winner(name)

@@ -78,10 +78,14 @@ func assignments(c *schema.Collection, taken []steps.Step) (all []tally.Holding)
 	for _, step := range taken {
 		m, known := c.Move(step.Move)
 		switch takes := known && m.Takes && step.Taker != ""; {
+		case step.Move == steps.CorrectHolder: // She has had it since the step before.
+			givenTo = step.To
 		case step.To != "" && step.To == last.To && step.From == last.From: // Two machines have done the same.
 		case step.To != "" || step.From != "":
 			all = append(all, tally.Holding{Officer: cmp.Or(step.From, givenTo), UntilMS: step.AtMS})
-			givenTo, last = cmp.Or(step.To, step.Officer), step
+			if givenTo, last = step.To, step; givenTo == "" && known && m.Takes {
+				givenTo = step.Officer
+			}
 		case takes:
 			all, givenTo, last = append(all, tally.Holding{UntilMS: step.AtMS}), step.Taker, step
 		}

@@ -1,9 +1,10 @@
 // Package steplog keeps the steps that officers took with a record, and works out how to take the last one back.
 //
-// A step is a move of the pack that somebody made. The record keeps its steps in the list field with kept_by: steps,
-// one line of JSON each, so they sync with it and outlive the compaction of old log entries. The lines say who did
-// what and why. They don't hold the values that a step replaced: [Last] reads those from the record's history, which
-// also lets an officer take back a change of status that was made in the form or by an older program.
+// A step is a move of the pack that somebody made, or a change of the holder or the first deadline in a form. The
+// record keeps its steps in the list field with kept_by: steps, one line of JSON each, so they sync with it and outlive
+// the compaction of old log entries. The lines say who did what and why. They don't hold the values that a step
+// replaced: [Last] reads those from the record's history, which also lets an officer take back a change of status that
+// was made in the form or by an older program.
 //
 // Nothing is ever removed by taking a step back. It is a new save that restores the earlier values and adds a line
 // with the reason.
@@ -37,6 +38,12 @@ func Label(c *schema.Collection, s steps.Step) node.Text {
 	switch m, ok := c.Move(s.Move); {
 	case s.Settles:
 		return node.Text{VI: "Chọn quyết định được giữ", EN: "Choose which decision stands"}
+	case s.Move == steps.CorrectHolder:
+		return node.Text{VI: "Sửa người đã xử lý", EN: "Correct who did the work"}
+	case s.Move == steps.CorrectDeadline:
+		return node.Text{VI: "Sửa hạn ban đầu", EN: "Correct the first deadline"}
+	case s.Move == Assign && s.Edit && s.To == "":
+		return node.Text{VI: "Bỏ phân công", EN: "Remove the assignment"}
 	case s.Handover != "" && s.Move == Assign:
 		return node.Text{VI: "Bàn giao", EN: "Hand over"}
 	case ok && m.Assigns || !ok && s.Move == Assign:

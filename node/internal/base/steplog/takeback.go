@@ -56,9 +56,13 @@ func Last(c *schema.Collection, v *engine.View, saves []engine.Saved) *Reversal 
 		if !logged {
 			step = steps.Step{Officer: save.Officer, AtMS: save.AtMS}
 		}
-		values, ok := restore(c, now, save, logged)
+		belongs := func(f *schema.Field) bool { return belongsToStep(c, f, logged) }
+		if step.Edit {
+			belongs = func(f *schema.Field) bool { return belongsToEdit(c, f, step, save) }
+		}
+		values, ok := restore(c, now, save, belongs)
 		if v.Timeline.Before != nil {
-			values, ok = withMerged(c, values, v.Timeline.Before, logged), true
+			values, ok = withMerged(c, values, v.Timeline.Before, belongs), true
 		}
 		if ok {
 			clearCorrectedDates(c, save, values)
@@ -87,11 +91,11 @@ func clearCorrectedDates(c *schema.Collection, save engine.Saved, values map[str
 }
 
 // withMerged corrects the values that a save replaced by those that other machines' steps have left meanwhile.
-func withMerged(c *schema.Collection, replaced, merged map[string]any, logged bool) map[string]any {
+func withMerged(c *schema.Collection, replaced, merged map[string]any, belongs func(*schema.Field) bool) map[string]any {
 	values := map[string]any{}
 	maps.Copy(values, replaced)
 	for name, value := range merged {
-		if f, _ := c.Field(name); belongsToStep(c, f, logged) {
+		if f, _ := c.Field(name); belongs(f) {
 			values[name] = value
 		}
 	}
@@ -112,13 +116,15 @@ func writes(save engine.Saved, matches func(engine.Wrote) bool) bool {
 }
 
 // restore returns the values that a save replaced. A field that somebody has changed since keeps its newer value.
-func restore(c *schema.Collection, now map[string]any, save engine.Saved, logged bool) (map[string]any, bool) {
+func restore(
+	c *schema.Collection, now map[string]any, save engine.Saved, belongs func(*schema.Field) bool,
+) (map[string]any, bool) {
 	values := map[string]any{}
 	_, reopened := c.ReopeningFields()
 	newTerm := reopened != "" && writes(save, func(w engine.Wrote) bool { return w.Field == reopened })
 	for _, w := range save.Wrote {
 		f, known := c.Field(w.Field)
-		if !known || !belongsToStep(c, f, logged) && !(newTerm && c.IsDeadline(f.Name)) {
+		if !known || !belongs(f) && !(newTerm && c.IsDeadline(f.Name)) {
 			continue
 		}
 		unchanged := reflect.DeepEqual(now[f.Name], w.Value)
@@ -156,4 +162,21 @@ func belongsToStep(c *schema.Collection, f *schema.Field, logged bool) bool {
 		names = append(names, c.KPI.Due, c.Clock.First, c.Clock.Steps, c.Slips["missing"], c.Slips["papers"])
 	}
 	return slices.Contains(names, f.Name)
+}
+
+// belongsToEdit is like belongsToStep for a step that was written for a form. What else the officer corrected there
+// stays, but a deadline goes back with what it followed from, and a procedure with its answers, papers and fee.
+func belongsToEdit(c *schema.Collection, f *schema.Field, step steps.Step, save engine.Saved) bool {
+	work := c.Working()
+	names := []string{c.AssignedField, work.Department}
+	if step.FirstMS != step.WasFirstMS {
+		names = append(names, c.KPI.Due, c.FirstDueField(), c.KPI.Received, work.Kind, work.Urgent)
+	}
+	if step.FirstMS != step.WasFirstMS && c.Clock != nil {
+		if writes(save, func(w engine.Wrote) bool { return w.Field == c.Clock.Procedure }) {
+			return belongsToStep(c, f, true)
+		}
+		names = append(names, c.Clock.Elsewhere, c.Clock.Term)
+	}
+	return slices.Contains(names, f.Name) || belongsToStep(c, f, false)
 }

@@ -124,7 +124,7 @@ func (d *closedDays) promisedFor(
 				ID: "move",
 				Text: node.Textf("Dời ngày hẹn sang %s", "Move it to %s",
 					time.UnixMilli(r.Due).In(c.Zone()).Format("15:04 02/01/2006")),
-				Apply: func(ctx context.Context, caller route.Caller) error { return moveDueDate(ctx, caller, r) },
+				Apply: func(ctx context.Context, caller route.Caller) error { return moveDueDate(ctx, d.desk, caller, r) },
 			}},
 		})
 	}

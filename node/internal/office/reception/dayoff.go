@@ -8,6 +8,7 @@ import (
 	"github.com/vungxa/vungxa/node/internal/base/jsontype"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
 	"github.com/vungxa/vungxa/node/reception"
+	"github.com/vungxa/vungxa/node/registers"
 	"github.com/vungxa/vungxa/node/rules"
 	"github.com/vungxa/vungxa/node/schema"
 )
@@ -75,16 +76,25 @@ func (h Handlers) redate(ctx context.Context, caller route.Caller, in *dayOffInp
 		return nil, err
 	}
 	for _, r := range all { // one by one, so a record that fails is listed again next time
-		if err := moveDueDate(ctx, caller, r); err != nil {
+		if err := moveDueDate(ctx, h.Desk(), caller, r); err != nil {
 			return nil, err
 		}
 	}
 	return h.promised(ctx, caller, in)
 }
 
-func moveDueDate(ctx context.Context, caller route.Caller, r reception.Redated) error {
-	change := engine.Change{Collection: r.View.Collection, Record: &r.View.ID, Seen: r.View.Version, Values: r.Values}
-	_, err := caller.Records.Save(ctx, engine.Save{
+// moveDueDate saves the date to which a day off moves a dossier. If that is its first deadline, it takes a step.
+func moveDueDate(ctx context.Context, desk *reception.Desk, caller route.Caller, r reception.Redated) error {
+	v, err := caller.Records.Get(ctx, r.View.Collection, r.View.ID)
+	if err != nil {
+		return err
+	}
+	office := registers.Office{Desk: desk, Me: caller.Officer, Reason: "Cơ quan nghỉ"}
+	change := engine.Change{Collection: v.Collection, Record: &v.ID, Seen: r.View.Version, Values: r.Values}
+	if err := office.LogEdit(ctx, v, change.Values); err != nil {
+		return err
+	}
+	_, err = caller.Records.Save(ctx, engine.Save{
 		Officer: caller.Officer.Name, Class: crdt.ClassRecords, Changes: []engine.Change{change},
 	})
 	return err

@@ -3,7 +3,6 @@ package saving
 import (
 	"cmp"
 	"context"
-	"errors"
 	"maps"
 	"slices"
 	"strings"
@@ -21,7 +20,7 @@ import (
 )
 
 // ErrNoReason is wrapped by the error that refuses a correction or a refund without [Saver.Reason].
-var ErrNoReason = errors.New("the correction needs a reason")
+var ErrNoReason = corrections.ErrNoReason
 
 // checkCorrection requires a reason for a change to a recorded date or to a past day's cash, and a leader if it reaches
 // into a closed year. It also asks why a certification's count changes without its fee. A program reports what was

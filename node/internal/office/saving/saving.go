@@ -7,7 +7,8 @@
 //  2. A new record gets its starting values.
 //  3. The portal's code must be well formed and unused.
 //  4. A change of status brings its dates.
-//  5. The register's rules add numbers, deadlines, fees, signatures and changes of linked records.
+//  5. The register's rules add numbers, deadlines, fees, signatures and changes of linked records. A change of
+//     the holder or the first deadline gets its step, and putting that deadline off needs a leader and a reason.
 //  6. Where the officer has corrected a suggestion, the model's answer is noted.
 //  7. A change to a fee needs its right.
 //  8. A change to a recorded date or to a past day's cash needs a reason, and in a closed year a leader. A
@@ -146,7 +147,9 @@ func (s Saver) TakeBack(
 // complete takes the steps that forms and moves share.
 func (s Saver) complete(ctx context.Context, c *schema.Collection, change engine.Change) (*engine.View, error) {
 	change.Collection = c.ID
-	changes, err := s.Office.Complete(ctx, c, change) // It also checks that the officer sees the record.
+	office := *s.Office
+	office.Reason = s.Reason
+	changes, err := office.Complete(ctx, c, change) // It also checks that the officer sees the record.
 	if err != nil {
 		return nil, err
 	}

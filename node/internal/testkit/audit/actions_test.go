@@ -282,14 +282,15 @@ func (o *office) handOver(r *record, to string) {
 	o.note(r, "handed to "+to)
 }
 
-// changeProcedure gives an overdue dossier a procedure with a longer term. Only a leader's reason extends it.
+// changeProcedure gives an overdue dossier a procedure with a longer term. Only a leader's reason corrects its
+// deadline.
 func (o *office) changeProcedure(r *record, officer string, reason any) {
 	changed := o.send(r, officer, "PATCH", "", object{"values": object{"MaTTHC": longProcedure, "LyDo": reason}})
 	if due := r.promiseIn(changed).due; officer == o.leader && reason != nil {
 		if !due.After(r.latest().due) {
 			o.t.Fatalf("%v: the other procedure gives no later deadline", r)
 		}
-		r.extend(o.now(), due)
+		r.correctFirst(due)
 	}
 	o.note(r, "another procedure")
 }

@@ -123,6 +123,7 @@ func (o *office) play() {
 	}
 	o.planCases()
 	o.planHolders()
+	o.planEdits()
 	o.planPortal()
 	o.planCompleteness()
 	o.plan(dayOf(march.last).Add(14*time.Hour), o.audit)

@@ -247,6 +247,12 @@ var particulars = map[string]func(register){
 			u.records = map[string]string{primary: recordPath("dossiers", id)}
 		})
 		r.addState("prepared")
+		r.add("correct-deadline", ordinary, func(u *user, path string) {
+			record := u.open(path)
+			u.need(record.text("values.NgayHenTra") != "", "a deadline")
+			values := object{"HenTraLanDau": u.typed(u.day(60 + u.side))}
+			u.call("PATCH", path, object{"version": record.text("version"), "values": values, "reason": u.says()})
+		})
 	},
 	"documents": func(r register) {
 		r.install = holdSeries

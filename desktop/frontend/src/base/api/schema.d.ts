@@ -13689,6 +13689,11 @@ export interface components {
             erased?: string[];
             /** @description Its scans and other files, by name. Not in lists; absent where its register keeps none. */
             files?: components["schemas"]["RecordFile"][];
+            /**
+             * Format: int64
+             * @description For a leader: the later first deadline that a late dossier's procedure gives it. Not in lists.
+             */
+            first_due_by_term_ms?: number;
             /** @description Checks that the record fails. They mark it, and don't refuse a save. */
             flags: components["schemas"]["Flag"][];
             /** @description The record's id, which is the same on all machines. */
@@ -16631,6 +16636,13 @@ export interface components {
             at_ms: number;
             /** @description The move was taken back here. */
             back?: boolean;
+            /** @description The program wrote the step for a save without a move. */
+            edit?: boolean;
+            /**
+             * Format: int64
+             * @description The first deadline that such a save set.
+             */
+            first_due_ms?: number;
             /** @description With handover: the name of that holder. */
             from?: string;
             /**
@@ -16653,6 +16665,11 @@ export interface components {
             timing?: "early" | "on_time" | "late";
             /** @description The name of the officer to whom it gave the record. */
             to?: string;
+            /**
+             * Format: int64
+             * @description The first deadline that such a save replaced.
+             */
+            was_first_due_ms?: number;
         };
         Takings: {
             /** Format: int64 */

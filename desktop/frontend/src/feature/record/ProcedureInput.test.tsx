@@ -121,7 +121,7 @@ it('leaves the due date of a reopened dossier to the node', async () => {
 
 it('gives an overdue dossier no later date with another procedure', async () => {
   const { change } = await pickProcedure({ ...birth, due: { vi: 'Quá 18 ngày', en: '18 days overdue', late: true } })
-  await screen.findByText('Hồ sơ đã quá hạn. Muốn lùi ngày hẹn thì phải gia hạn.')
+  await screen.findByText(/ngày hẹn không tự lùi. Sau khi lưu, lãnh đạo/)
   await userEvent.click(screen.getByRole('button', { name: 'Lưu' }))
   await waitFor(() => expect(change).toHaveBeenCalled())
   expect(change.mock.lastCall?.[2].values).toMatchObject({ [fields.code]: '1.2' })

@@ -1,6 +1,6 @@
 // The buttons in a record's heading, alike in every register: a menu, and last the next step.
 import { Button } from '@mantine/core'
-import { useEffect } from 'react'
+import { useEffect, useState } from 'react'
 import type { CollectionProps, Move, Rec } from '../../base/api/types'
 import { useWords } from '../../base/i18n'
 import { findField, listOf, nextStatuses } from '../../base/schema/fields'
@@ -10,6 +10,7 @@ import { InHeading } from '../../base/ui/Page'
 import { codeText } from '../fields/FieldValue'
 import { useDeletion } from './Deletion'
 import { useIsEditing } from './Editing'
+import { FirstDueDialog } from './FirstDueDialog'
 import { singleClick, useTakeStep } from './NextSteps'
 import { useTakeBack } from './TakeBack'
 import { recordTexts } from './texts'
@@ -45,14 +46,21 @@ export function StepButtons({ moves, take, first = [], last = [] }: Props & { fi
 export function RecordActions({ record, ...steps }: Props & { record: Rec }) {
   const deletion = useDeletion(record)
   const takeBack = useTakeBack(record)
+  const { t } = useWords(recordTexts)
+  const [corrects, setCorrects] = useState(false)
+  const byTerm = record.first_due_by_term_ms
+  const correction = byTerm === undefined ? [] : [{ label: t('correction.byTerm'), run: () => setCorrects(true) }]
   return (
     <>
       <StepButtons
         {...steps}
         first={takeBack.title === null ? [] : [{ label: takeBack.title, run: takeBack.ask }]}
-        last={deletion.actions}
+        last={[...correction, ...deletion.actions]}
       />
       {takeBack.dialog}
+      {corrects && byTerm !== undefined && (
+        <FirstDueDialog record={record} dueMs={byTerm} close={() => setCorrects(false)} />
+      )}
       {deletion.dialog}
     </>
   )

@@ -39,7 +39,8 @@ export function fieldText(
 export function stepSentence(step: TakenStep, t: Translate<typeof recordTexts>, language: Language): string {
   const { label, to, note, back, handover, from } = step
   const given = handover === undefined ? t('dossier.givenTo', { to }) : t(`batch.step.${handover}`, { to, from })
-  const taken = to === undefined ? pick(label, language) : given
+  const named = step.edit === true && step.move !== 'assign' // Its name says more than who got the work.
+  const taken = to === undefined ? pick(label, language) : named ? `${pick(label, language)} (${to})` : given
   const what = back === true ? takeBackTitle(step, t, language) : taken
   return note === undefined ? what : `${what}: ${note}`
 }

@@ -124,6 +124,10 @@ export default {
     reason: 'Reason',
     needsReason: 'Give a reason.',
     save: 'Save the correction',
+    byTerm: 'Recompute the deadline',
+    firstDue:
+      'By its procedure, the first deadline is {{at}}. The dossier is then judged by that, in earlier months too.',
+    moved: 'first deadline from {{from}} to {{to}}',
     sentence: 'Corrected {{what}}',
     noReason: 'no reason is recorded',
   },
@@ -173,7 +177,8 @@ export default {
       fee: 'Saving recomputes the fee, unless it was paid or typed in. Check it on the dossier.',
       due: 'By the new procedure it is due before {{at}}. Print the receipt again after saving.',
       onSave: 'Saving recomputes the due date from the term of the new procedure.',
-      overdue: 'The dossier is overdue, so a later due date needs an extension.',
+      overdue:
+        'The dossier is overdue, so it gets no later date by itself. After you save, a leader can recompute the deadline.',
       noTerm: 'The term of the new procedure is not known, so the due date stays. Check it.',
       extended: 'The dossier was extended, so the due date stays.',
       papers: 'Recorded as missing: {{papers}}.',

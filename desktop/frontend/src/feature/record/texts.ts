@@ -120,6 +120,10 @@ export const recordTexts = defineTexts({
     save: 'Lưu đính chính',
     sentence: 'Đính chính {{what}}',
     noReason: 'không có lý do kèm theo',
+    byTerm: 'Tính lại hạn theo thủ tục',
+    firstDue:
+      'Theo thủ tục, hạn ban đầu là {{at}}. Đúng hạn hay trễ hạn sẽ tính theo hạn này, kể cả ở các tháng trước.',
+    moved: 'hạn ban đầu từ {{from}} thành {{to}}',
   },
   redating: {
     inHistory: 'Sửa lại ngày giờ do đồng hồ của máy sai',
@@ -166,7 +170,7 @@ export const recordTexts = defineTexts({
       fee: 'Khi lưu, phí được tính lại, trừ khoản đã thu hoặc do bạn tự ghi. Hãy xem lại phí trên hồ sơ.',
       due: 'Ngày hẹn theo thủ tục mới: trước {{at}}. Sau khi lưu, hãy in lại giấy tiếp nhận.',
       onSave: 'Khi lưu, ngày hẹn được tính lại theo thời hạn của thủ tục mới.',
-      overdue: 'Hồ sơ đã quá hạn. Muốn lùi ngày hẹn thì phải gia hạn.',
+      overdue: 'Hồ sơ đã quá hạn, nên ngày hẹn không tự lùi. Sau khi lưu, lãnh đạo có thể tính lại hạn theo thủ tục.',
       noTerm: 'Chưa biết thời hạn của thủ tục mới, nên ngày hẹn giữ nguyên. Hãy xem lại.',
       extended: 'Hồ sơ đã gia hạn, nên ngày hẹn giữ nguyên.',
       papers: 'Đã ghi là còn thiếu: {{papers}}.',

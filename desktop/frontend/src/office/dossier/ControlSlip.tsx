@@ -92,7 +92,7 @@ function handovers(record: Rec, t: Translate<typeof dossierTexts>, language: Lan
     note: t('dossier.stage.received'),
   }
   const between = steps.flatMap((step, i) => {
-    if (step.to === undefined && !handing.includes(step.move)) return []
+    if (step.move === 'correct-holder' || (step.to === undefined && !handing.includes(step.move))) return []
     const following = steps.slice(i + 1).find(({ officer }) => officer !== step.officer)
     const note = [step.to === undefined && pick(step.label, language), step.note].filter(Boolean).join(': ')
     return [

@@ -158,6 +158,20 @@ it('receives no paper while the status is undecided', async () => {
   expect(screen.queryByRole('button', { name: 'Đã nhận: Tờ khai' })).toBeNull()
 })
 
+it('tells a step that was written for a form, with what else was saved', async () => {
+  const wrote = (field: string, value: string) => ({ what: 'written', field, value, replaced: [] }) as unknown as Wrote
+  const [was_first_due_ms, first_due_ms] = [Date.parse('2026-11-24T10:00:00Z'), Date.parse('2026-11-27T10:00:00Z')]
+  const deadline = { ...step('correct-deadline', 'Sửa hạn ban đầu', 'Páo'), was_first_due_ms, first_due_ms }
+  const saves = [
+    { step: { ...deadline, edit: true, note: 'Ghi nhầm' }, wrote: [wrote(fields.code, '1.2')] },
+    { step: { ...step('correct-holder', 'Sửa người đã xử lý', 'Páo'), edit: true, to: 'Sơn' }, wrote: [] },
+  ].map((save, i) => ({ id: String(i), officer: 'Páo', at_ms: 0, ...save }) as unknown as Saved)
+  await open(dossier({}), { history: () => Promise.resolve({ saves, total: 2, next: null, older: false, damaged: 0 }) })
+  const told = await screen.findByText('Sửa hạn ban đầu: Ghi nhầm')
+  expect(told.textContent).toMatch(/hạn ban đầu từ .*24\/11\/2026.* thành .*27\/11\/2026.* đổi thủ tục sang “1.2”/)
+  screen.getByText('Sửa người đã xử lý (Sơn)')
+})
+
 it('tells choices, refunds, corrections and dates from paper', async () => {
   const over = (field: string, value: unknown, ...old: unknown[]) =>
     ({ field, value, replaced: old.map((was) => ({ field, value: was })) }) as Wrote

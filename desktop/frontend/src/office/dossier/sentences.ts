@@ -41,11 +41,14 @@ export function sentenceOf(context: Context, save: Saved): { sentence: string; c
   const movesOn = save.step !== undefined || status !== null
   const consequences = [
     movesOn && correction !== null && correction,
+    ...(save.step?.edit === true ? besideStep(context, save) : []),
     ...backdated(context, save),
     chooses && status !== null && status,
     missing !== null && pauses && t('dossier.story.missing', { what: lowerFirst(missing) }),
     pauses && !chooses && t('dossier.story.paused'),
-    due !== null && t('dossier.story.due', { at: due.replace(noHour, '') }),
+    due !== null &&
+      save.step?.was_first_due_ms === undefined &&
+      t('dossier.story.due', { at: due.replace(noHour, '') }),
     save.corrected_ms !== undefined && t('redating.corrected', { at: showMoment(save.at_ms) }),
     save.wrote.some(({ hidden }) => hidden !== undefined) && t('dossier.story.hidden'),
   ].filter((part) => part !== false)
@@ -67,8 +70,8 @@ function mainSentence(context: Context, { step, wrote, at_ms, redates }: Saved, 
   if (typeof received === 'string' && officeDay(Date.parse(received)) !== officeDay(at_ms))
     return t('dossier.story.entered', { day: showDay(Date.parse(received)) })
   for (const what of ['created', 'deleted', 'restored'] as const) if (did(what)) return t(`dossier.story.${what}`)
-  if (to(fields.code) && receives(collection))
-    return t('dossier.story.procedure', { what: shortened(String((to(fields.what) ?? to(fields.code))?.value), 60) })
+  const procedure = newProcedure(context, wrote)
+  if (procedure !== null) return procedure
   if (status !== null) return t('dossier.story.status', { what: status })
   if (to(fields.feePaid)?.value) return payment(context, wrote)
   if (to(fields.toldAt)) return t(to(fields.toldAt)?.value ? 'hamlets.notices.told' : 'hamlets.notices.untold')
@@ -85,6 +88,27 @@ function mainSentence(context: Context, { step, wrote, at_ms, redates }: Saved, 
       what: came.map((paper) => lowerFirst(procedureText(paper, language))).join('; '),
     })
   return edits(context, wrote)
+}
+
+function newProcedure({ collection, t }: Context, wrote: Wrote[]): string | null {
+  const [code, name] = [fields.code, fields.what].map((name) => wrote.find(({ field }) => field === name))
+  if (code === undefined || !receives(collection)) return null
+  return t('dossier.story.procedure', { what: shortened(String((name ?? code).value), 60) })
+}
+
+/** What a form's save did apart from the step that the program wrote for it. */
+function besideStep(context: Context, { step, wrote }: Saved): string[] {
+  const { collection, t } = context
+  const [was, first] = [step?.was_first_due_ms, step?.first_due_ms]
+  const show = (ms?: number) => (ms === undefined ? t('conflict.emptyValue') : showMoment(ms).replace(noHour, ''))
+  const deadlines = was === first ? [] : [collection.due, collection.first_due, 'HenTraLanDau']
+  const told = [collection.assigned, collection.status, ...deadlines]
+  const others = wrote.filter(({ field = '' }) => !told.includes(field) && !derived.includes(field))
+  const edited = others.some(({ field = '' }) => findField(collection, field)) && edits(context, others)
+  return [
+    was !== first && t('correction.moved', { from: show(was), to: show(first) }),
+    newProcedure(context, wrote) ?? edited,
+  ].flatMap((part) => (part === false ? [] : lowerFirst(part)))
 }
 
 /** The amount is the one that stood when it was paid, which a later correction doesn't change. */

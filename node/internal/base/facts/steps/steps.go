@@ -17,6 +17,12 @@ const (
 	Away Handover = "away"
 )
 
+// The Move of a step that no move of a pack makes.
+const (
+	CorrectHolder   = "correct-holder" // says who did work that has ended
+	CorrectDeadline = "correct-deadline"
+)
+
 // Step is one line of a record's steps.
 type Step struct {
 	N       int    `json:"n"` // counts from 1; two machines that are apart may give the same number
@@ -35,6 +41,12 @@ type Step struct {
 	// DueMS is the deadline that an extension replaced. Release 1.0.0 doesn't note it.
 	DueMS int64 `json:"due,omitempty"`
 
+	// Edit marks a step that the program wrote for a save without a move. Release 1.2.0 writes none.
+	Edit bool `json:"edit,omitempty"`
+	// WasFirstMS and FirstMS are the first deadline before and after such a save, if it changed. Zero means none.
+	WasFirstMS int64 `json:"was_first,omitempty"`
+	FirstMS    int64 `json:"first,omitempty"`
+
 	Back bool `json:"back,omitempty"` // the line takes a step back
 	Of   int  `json:"of,omitempty"`   // the N of that step, or 0 if it has no line
 
@@ -51,7 +63,8 @@ func (s Step) Is(other Step) bool { return s.original() == other.original() }
 
 func (s Step) original() Step {
 	s.AtMS, s.WasMS = cmp.Or(s.WasMS, s.AtMS), 0
-	s.DueMS, s.Taker = 0, "" // Earlier releases drop these when they correct a time.
+	// Earlier releases drop these when they correct a time.
+	s.DueMS, s.Taker, s.Edit, s.WasFirstMS, s.FirstMS = 0, "", false, 0, 0
 	return s
 }
 

@@ -29,3 +29,13 @@ func TestStandingLeavesOutWhatWasTakenBackOrIsUnreadable(t *testing.T) {
 		t.Errorf("got %v, want the other machine's signature too", got)
 	}
 }
+
+func TestAFormsStepCountsOnceAfterRelease120HasCorrectedItsTime(t *testing.T) {
+	const (
+		written = `{"n":1,"at":10,"move":"correct-deadline","by":"A","edit":true,"was_first":5,"first":50}`
+		redated = `{"n":1,"at":15,"move":"correct-deadline","by":"A","was":10}`
+	)
+	if got := Join([]string{written, redated}); !slices.Equal(got, []string{redated}) {
+		t.Errorf("got %v, want only the corrected line", got)
+	}
+}

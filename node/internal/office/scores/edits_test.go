@@ -1,0 +1,57 @@
+package scores
+
+import (
+	"testing"
+
+	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/testkit"
+	counter "github.com/vungxa/vungxa/node/reception"
+	"github.com/vungxa/vungxa/node/registers"
+)
+
+func TestAHolderInTheFormScoresAlikeWithItsStepAndWithout(t *testing.T) {
+	for name, c := range map[string]struct {
+		by       string
+		finished bool
+		lan, son string
+	}{
+		"overdue work":           {"head", false, "47.5", "-"},
+		"finished work":          {"head", true, "100", "94.17"},
+		"her own, finished late": {"lan", true, "95.63", "-"},
+	} {
+		for _, release := range []string{"1.2.0", "this release"} {
+			m, id := withOpenTask(t, 8)
+			if c.finished {
+				m.finish(id)
+			}
+			m.goTo(10)
+			change := engine.Change{Collection: "tasks", Record: &id, Values: values{"NguoiLam": "son"}}
+			if release != "1.2.0" {
+				desk := &counter.Desk{Engine: m.node, Pack: m.Pack, Now: m.Now}
+				office := registers.Office{Desk: desk, Me: m.as(c.by).Officer}
+				v := testkit.Must(m.node.Get(t.Context(), "tasks", id))
+				testkit.Check(t, office.LogEdit(t.Context(), v, change.Values))
+			}
+			m.save(c.by, change)
+			lan, son := show(m.sheet("lan").Score.Total), show(m.sheet("son").Score.Total)
+			if lan != c.lan || son != c.son {
+				t.Errorf("%s with %s: the scores are %s and %s, want %s and %s", name, release, lan, son, c.lan, c.son)
+			}
+		}
+	}
+}
+
+func TestAConfirmedSheetKeepsItsScoreAfterACorrectingStep(t *testing.T) {
+	m, id := withOpenTask(t, 8)
+	m.finish(id)
+	m.goTo(33)
+	m.settle(december, "lan")
+	change := values{"NguoiLam": "son"}
+	office := registers.Office{Desk: &counter.Desk{Engine: m.node, Pack: m.Pack, Now: m.Now}, Me: m.as("head").Officer}
+	testkit.Check(t, office.LogEdit(t.Context(), testkit.Must(m.node.Get(t.Context(), "tasks", id)), change))
+	m.save("head", engine.Change{Collection: "tasks", Record: &id, Values: change})
+	m.wantTotal("her month", "lan", 95.63)
+	if len(m.sheet("lan").Later) == 0 {
+		t.Error("the sheet doesn't say what has changed since")
+	}
+}
