@@ -33,6 +33,7 @@ const widths: Record<string, [string, string] | undefined> = {
   terms: ['30%', '30%'],
   office_hours: ['22%', '36%'],
   pension_rules: ['40%', '24%'],
+  score_rules: ['48%', '14%'],
   slip_forms: ['52%', '17%'],
   targets: ['50%', '12%'],
 }
