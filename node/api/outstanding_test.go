@@ -1,6 +1,7 @@
 package api
 
 import (
+	"fmt"
 	"slices"
 	"strings"
 	"testing"
@@ -176,4 +177,26 @@ func TestConcludingStepsCarryTheirWarnings(t *testing.T) {
 	wantTexts(t, "signing", chairman.warnings(r, "sign"), papers, questions)
 	wantTexts(t, "handing over unsigned", worker.warnings(r, "hand-over"), papers, questions,
 		"The dossier awaits a signature. Hand it over only if a leader has signed on paper.")
+}
+
+func TestListBehindCompleteDataNamesWhatEachLacks(t *testing.T) {
+	b := staffed(t).signIn("chairman")
+	answers := fieldValues{"TenNguoiMat": "Vàng A Sử", "NoiOCuoi": "Nà Mẫu", "QuanHe": "con"}
+	b.putDeath(answers) // Open work can still be completed.
+	b.press(b.putDeath(nil), "hand-over", nil).is(200)
+	b.press(b.putDeath(answers), "hand-over", nil).is(200)
+	b.put("dossiers", fieldValues{"MaTTHC": "1.000656", "ChuHoSo": "Lò Thị Mẫu", "TrangThaiHoSo": "4"})
+
+	var list struct {
+		Rows []struct {
+			Why   []label
+			Steps []struct{ Offers []string }
+		}
+	}
+	b.ask("GET", "/api/v0/figures/quality.complete/rows", nil).is(200).read(&list)
+	var got []string
+	for _, row := range list.Rows {
+		got = append(got, fmt.Sprintf("%s (steps: %d)", row.Why[0].EN, len(row.Steps)))
+	}
+	wantTexts(t, "the rows", got, "lacks received, due (steps: 1)", "lacks date of death; place of death (steps: 0)")
 }

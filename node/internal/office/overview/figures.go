@@ -4,8 +4,10 @@ import (
 	"cmp"
 	"context"
 	"slices"
+	"strings"
 
 	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/base/access"
 	"github.com/vungxa/vungxa/node/internal/base/facts"
 	"github.com/vungxa/vungxa/node/internal/base/jsontype"
@@ -201,11 +203,14 @@ func (h Handlers) rowBehind(ctx context.Context, hit figures.Hit) (leaderRow, er
 		}
 	}
 	mendable := overview.Mend(hit)
-	if open := facts.LeftUnanswered(c, v.Values); len(open) > 0 && slices.Contains(hit.In.Mend, "unanswered") {
-		// The reason names all of them, and the record's own page asks for them.
-		lacks := node.Textf("thiếu %s", "lacks %s", facts.NameQuestions(c, open))
-		row.Why = jsontype.List[payload.Label]{payload.Label(lacks)}
-		row.Task.Outstanding, mendable = nil, nil
+	if slices.Contains(hit.In.Mend, "unanswered") {
+		what := nameEmpty(c, v, mendable)
+		if open := facts.LeftUnanswered(c, v.Values); len(open) > 0 { // The record's own page asks for these.
+			what, row.Task.Outstanding, mendable = facts.NameQuestions(c, open), nil, nil
+		}
+		if what.VI != "" {
+			row.Why = jsontype.List[payload.Label]{payload.Label(node.Textf("thiếu %s", "lacks %s", what))}
+		}
 	}
 	if facts.Stored(c, v.Values).Reopened != nil { // Its status may then be that of a later month.
 		row.Why = append(row.Why, payload.Label{VI: "đã từng mở lại", EN: "has been reopened"})
@@ -223,4 +228,16 @@ func (h Handlers) rowBehind(ctx context.Context, hit figures.Hit) (leaderRow, er
 		row.Steps = jsontype.List[workspace.PossibleMove]{mend}
 	}
 	return row, nil
+}
+
+// nameEmpty returns the labels, in lower case, of those among some fields that a record has left empty.
+func nameEmpty(c *schema.Collection, v *engine.View, names []string) node.Text {
+	var empty []*schema.Field
+	for _, name := range names {
+		if f, ok := c.Field(name); ok && v.Values[name] == nil {
+			empty = append(empty, f)
+		}
+	}
+	labels := schema.Labels(empty)
+	return node.Text{VI: strings.ToLower(labels.VI), EN: strings.ToLower(labels.EN)}
 }

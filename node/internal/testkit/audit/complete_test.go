@@ -113,10 +113,12 @@ func (a *reading) readCompleteness() {
 		})
 		a.lists("incomplete at "+m.name, ofDossiers, "task.id", want)
 		for _, r := range want {
-			namesIt := slices.ContainsFunc(list.find("rows", "task.id", r.id).list("why"), func(why answer) bool {
-				return why.text("en") == lacksTheDate || r.isPrepared && strings.HasPrefix(why.text("en"), "lacks ")
+			got := list.find("rows", "task.id", r.id).list("why")
+			namesIt := slices.ContainsFunc(got, func(why answer) bool {
+				text := why.text("en")
+				return text == lacksTheDate || (r.isPrepared || !isLeftUnanswered(r)) && strings.HasPrefix(text, "lacks ")
 			})
-			a.equal("says what it lacks at "+m.name, namesIt, isLeftUnanswered(r), r)
+			a.equal("says what it lacks at "+m.name, namesIt, true, r)
 		}
 	}
 }

@@ -68,7 +68,6 @@ export function MissingPapers({ field, code, held, typed, onType, error }: Props
     )
   return (
     <div className={css.papers} role="group" aria-label={label(field.label)} data-papers={names.length}>
-      {names.length > 0 && <b>{label(field.label)}</b>}
       {procedure !== null && (
         <CaseSelect
           labelled
@@ -77,6 +76,7 @@ export function MissingPapers({ field, code, held, typed, onType, error }: Props
           onChange={(next) => setChosen({ code, variant: next })}
         />
       )}
+      {names.length > 0 && <b>{label(field.label)}</b>}
       {names.map((name, i) => (
         <Checkbox
           key={name}
