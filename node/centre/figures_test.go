@@ -75,6 +75,7 @@ func TestACountThatAProvinceCannotSendIsUnknownAndItsOthersAreMarked(t *testing.
 			},
 		}
 	}
+	var beside []overview.UnknownPart
 	read := func(province string) (shown []any) {
 		for _, uplink := range uplinks {
 			w.Sync(uplink, centre)
@@ -90,7 +91,9 @@ func TestACountThatAProvinceCannotSendIsUnknownAndItsOthersAreMarked(t *testing.
 				shown = append(shown, v.State.String())
 			}
 		}
-		reach := testkit.Must(desk.Explain(t.Context(), q, "dossiers.online_share")).Reach
+		share := testkit.Must(desk.Explain(t.Context(), q, "dossiers.online_share"))
+		reach := share.Reach
+		beside = share.Card.Unknown
 		return append(shown, reach.NoChannel, reach.Cover.Differs)
 	}
 	testkit.Check(t, post("04").SendFigures(t.Context()))
@@ -105,6 +108,9 @@ func TestACountThatAProvinceCannotSendIsUnknownAndItsOthersAreMarked(t *testing.
 		testkit.Equal(t, "the newer province", read("04"), []any{3, 0, 50, 1, 1, false})
 		testkit.Equal(t, "the older province", read("96"), []any{3, 0, "unknown", "unknown", 0, true})
 		testkit.Equal(t, "the country", read(""), []any{6, 0, "unknown", "unknown", 0, true})
+		if len(beside) != 1 || beside[0].Count != 1 || !beside[0].AtLeast {
+			t.Errorf("the country's unknown part: got %+v, want at least 1", beside)
+		}
 
 		testkit.Check(t, post("96").SendFigures(t.Context()))
 		testkit.Equal(t, "the country after the update", read(""), []any{6, 0, 50, 2, 2, false})

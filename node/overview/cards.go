@@ -38,6 +38,8 @@ type Card struct {
 	Band   string     `json:"band,omitempty" enum:"good,fair,poor" doc:"Its rating, if it has bands. good meets the target."`
 	Trend  []*float64 `json:"trend" nullable:"false" doc:"Its value in each of the frame's periods, or null."`
 	Usual  *Usual     `json:"usual,omitempty" doc:"Whether its value is unusual. Absent without a value, and for one key at a province."`
+
+	Unknown []UnknownPart `json:"unknown,omitempty" doc:"Dossiers that lack a fact on which it depends."`
 }
 
 // Frame describes the periods and machines that a set of cards covers.
@@ -60,8 +62,14 @@ func (d *Desk) frame(ctx context.Context, q figures.Query, ids ...string) (Frame
 	if f.Reach.RecordsBegin, err = d.Figures.RecordsBegin(q); err != nil {
 		return f, err
 	}
-	if f.Reach.NoChannel, err = d.noChannel(ctx, q, ids); err != nil {
-		return f, err
+	if slices.Contains(ids, "dossiers.online_share") {
+		parts, err := d.unknownParts(ctx, q, []string{noChannel})
+		if err != nil {
+			return f, err
+		}
+		if len(parts) > 0 && !parts[0].AtLeast {
+			f.Reach.NoChannel = parts[0].Count
+		}
 	}
 	if f.Reach.PortalListMS, err = d.portalListMS(q, ids); err != nil || d.Undecided == nil {
 		return f, err
@@ -73,19 +81,6 @@ func (d *Desk) frame(ctx context.Context, q figures.Query, ids ...string) (Frame
 	counted, err := d.Figures.Among(q, records, ids...)
 	f.Reach.Undecided = len(counted)
 	return f, err
-}
-
-// noChannel returns how many dossiers the share online leaves out, if that is among some figures.
-func (d *Desk) noChannel(ctx context.Context, q figures.Query, ids []string) (int, error) {
-	const id = "dossiers.no_channel"
-	if _, defined := d.Pack.Figure(id); !defined || !slices.Contains(ids, "dossiers.online_share") {
-		return 0, nil
-	}
-	values, err := d.Figures.Values(ctx, q, id)
-	if err != nil {
-		return 0, err
-	}
-	return int(values[0].N), nil
 }
 
 // before returns the previous period, shortened to the days elapsed in r, so that a partial month isn't compared with a
@@ -131,6 +126,9 @@ func (d *Desk) cards(ctx context.Context, q figures.Query, ids ...string) ([]Car
 		if c.Now.Value != nil {
 			c.Band = band(f, c.Target, *c.Now.Value)
 		}
+	}
+	if err := d.addUnknown(ctx, q, cards); err != nil {
+		return nil, err
 	}
 	return cards, d.addUsual(ctx, q, cards)
 }

@@ -64,6 +64,9 @@ func sqlFigures() map[string]string {
 		"dossiers.scanned_share":      share("dossiers", "came", "v->>'TepDinhKem' notnull"),
 		"dossiers.supplement_share":   share("dossiers", "came", "v->>'NgayYeuCauBoSung' notnull"),
 		"dossiers.no_channel":         n("dossiers", "came and v->>'KenhThucHien' isnull"),
+		"dossiers.no_ending":          n("dossiers", "came and closed and ended isnull"),
+		"dossiers.no_status":          n("dossiers", "(open or went) and status isnull"),
+		"dossiers.no_receipt":         n("dossiers", "(open or went) and began isnull"),
 		"dossiers.fees":               "total(iif(v->>'NgayThuPhi' between $from and $to, v->>'Phi', 0))",
 		"signatures.fees":             "0", // These two books stay empty.
 		"transactions.fees":           "0",

@@ -66,6 +66,9 @@ func (p *Plan) Apply(ctx context.Context, choices []Choice, separate []int) (add
 	if err == nil {
 		err = p.remember(ctx, rows, changed)
 	}
+	if err == nil {
+		err = p.applyUsualChannels(ctx)
+	}
 	return len(rows), updated, err
 }
 

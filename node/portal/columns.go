@@ -6,6 +6,7 @@ import (
 
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/imports"
+	"github.com/vungxa/vungxa/node/internal/base/facts"
 	"github.com/vungxa/vungxa/node/internal/office/layouts"
 	"github.com/vungxa/vungxa/node/schema"
 	"github.com/vungxa/vungxa/node/sheet"
@@ -13,7 +14,7 @@ import (
 
 const (
 	unitField     = "MaDonViTiepNhan"
-	channelField  = "KenhThucHien"
+	channelField  = facts.ChannelField
 	sectorField   = "MaLinhVuc"
 	procedureName = "TenTTHC"
 	handedInField = "NgayNop"

@@ -19,7 +19,8 @@ func (p *comparing) differences(theirs, ours map[string]any) (all []Change) {
 		if ms, ok := said.(int64); ok && f.Type == schema.Datetime {
 			said = p.moment(f, ms, ours)
 		}
-		all = append(all, Change{f.Name, said, ours[f.Name] == nil || f.Name == p.c.StatusField && p.goesOn(ours, said)})
+		fills := ours[f.Name] == nil || f.Name == channelField && hasUsualChannel(ours)
+		all = append(all, Change{f.Name, said, fills || f.Name == p.c.StatusField && p.goesOn(ours, said)})
 	}
 	return all
 }

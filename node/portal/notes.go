@@ -24,6 +24,9 @@ func (p *Plan) noteListed(notes dossierNotes, row imports.Row, v *engine.View) {
 	if p.takesSystem(row, v) {
 		notes.set(v.ID, systemField.Set(p.System.ID))
 	}
+	if hasUsualChannel(v.Values) && row.Values[channelField] == v.Values[channelField] { // It is the dossier's own now.
+		notes.set(v.ID, usualField.Set(""))
+	}
 	if entries, changed := p.listingsAfter(row, v.Values); changed {
 		notes.set(v.ID, listingsField.Set(entries))
 	}

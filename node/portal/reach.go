@@ -131,6 +131,7 @@ func (p *Plan) chooseSystem(listed, agencies map[string]bool) error {
 	}
 	_, exists := p.system(chosen.ID)
 	p.System, p.movesDossiers = System{ID: chosen.ID, Name: chosen.Name, Ended: chosen.Ended}, chosen.ID != proposed.ID
+	p.System.Channel = chosen.Channel
 	if p.NewSystem, p.OtherSystems = !exists, len(p.systems); exists {
 		p.OtherSystems--
 	}

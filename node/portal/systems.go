@@ -8,6 +8,7 @@ import (
 
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/base/facts"
 	"github.com/vungxa/vungxa/node/internal/base/naturalkey"
 	"github.com/vungxa/vungxa/node/internal/base/portallists"
 	"github.com/vungxa/vungxa/node/submit"
@@ -20,6 +21,9 @@ type System struct {
 	Ended    bool   // it is no longer used, so no report waits for it
 	// ExportFrom is the day of receipt from which the next list has to begin. Only [Importer.Systems] sets it.
 	ExportFrom string
+
+	Channel   string // the code of its usual one, or ""
+	NoChannel int    // how many of its dossiers lack one; only [Importer.Systems] sets it
 }
 
 // Systems returns the office's systems.
@@ -30,9 +34,13 @@ func (im Importer) Systems(ctx context.Context) ([]System, error) {
 		return nil, err
 	}
 	list, oldest := &comparing{desk: im.Desk, c: c}, map[string]int64{}
+	noChannel := map[string]int{}
 	err = im.Store.EachHeld(c, "", func(h engine.Held) { // The list also has to cover those that she may not see.
 		if d := codedOf(c, h.ID, h.Values); d.open && !h.Deleted {
 			oldest[d.system] = earliest(oldest[d.system], list.dayInCode(d.code))
+		}
+		if facts.Lacks(c, h.Values, facts.Channel) {
+			noChannel[followedSystem(c, h, stored)]++
 		}
 	})
 	if err = cmp.Or(err, ctx.Err()); err != nil {
@@ -45,7 +53,7 @@ func (im Importer) Systems(ctx context.Context) ([]System, error) {
 	oldest[""] = earliest(oldest[""], leftOutMS)
 	var all []System
 	for _, s := range stored {
-		one := System{ID: s.ID, Name: s.Name, Ended: s.Ended}
+		one := System{ID: s.ID, Name: s.Name, Ended: s.Ended, Channel: s.Channel, NoChannel: noChannel[s.ID]}
 		if s.UntilMS > 0 {
 			one.Until = list.day(s.UntilMS)
 		}
@@ -86,7 +94,7 @@ func (im Importer) ChangeSystem(ctx context.Context, to System) error {
 	}
 	i := slices.IndexFunc(stored, func(s portallists.System) bool { return s.ID == to.ID })
 	if i < 0 {
-		return node.Errorf(node.NotFound, "Không có nguồn danh sách này.", "there is no such source of lists")
+		return portallists.ErrNoSystem
 	}
 	s := stored[i]
 	if s.Name, err = portallists.ParseName(im.Desk.Pack(), to.Name); err != nil {

@@ -51,11 +51,13 @@ func (d *Desk) Steps(v *engine.View) (steps []Step, err error) {
 	return steps, nil
 }
 
-// offered reports whether a move is available in the record's status. A record without a status counts as new.
+// offered reports whether a move is available in the record's status. If that is unknown, she may take any step
+// with which work can begin.
 func (d *Desk) offered(c *schema.Collection, m *schema.Move, values map[string]any) bool {
 	status := fields.Text(c.StatusField).Get(values)
+	fits := slices.Contains(m.From, status)
 	if f, ok := c.Field(c.StatusField); ok && status == "" && len(d.Pack().CodeLists[f.List].Items) > 0 {
-		status = d.Pack().CodeLists[f.List].Items[0].Code
+		fits = slices.Contains(m.From, d.Pack().CodeLists[f.List].Items[0].Code) || slices.Contains(m.From, c.Starts)
 	}
 	extendable := m.Clock != schema.ClockExtend || values[c.KPI.Due] != nil && (c.Clock == nil || values[c.Clock.First] == nil)
 	if c.KPI != nil && m.Clock != schema.ClockStart && c.IsPrepared(values) && !c.Closed(values) {
@@ -63,7 +65,7 @@ func (d *Desk) offered(c *schema.Collection, m *schema.Move, values map[string]a
 			return false
 		}
 	}
-	return slices.Contains(m.From, status) && extendable && m.Applies(values)
+	return fits && extendable && m.Applies(values)
 }
 
 // may returns the optional fields of a move.

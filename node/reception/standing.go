@@ -25,6 +25,11 @@ func (d *Desk) Standing(c *schema.Collection, values map[string]any) *Standing {
 		day := time.UnixMilli(*state.Reopened).In(c.Zone()).Format("02/01/2006")
 		standing.Says = node.Textf("%s (mở lại ngày %s)", "%s (reopened on %s)", standing.Says, day)
 	}
+	for _, fact := range []facts.Fact{facts.Status, facts.Ending} {
+		if standing != nil && facts.Lacks(c, values, fact) {
+			standing.Says = node.Textf("%s · %s", "%s · %s", standing.Says, fact.Label())
+		}
+	}
 	return standing
 }
 

@@ -39,6 +39,7 @@ type TotalPreview struct {
 
 	Ranges       []ReportRange    `json:"ranges,omitempty"`
 	WithoutTotal []ReportWithheld `json:"without_total,omitempty" doc:"Formulas for which the centre gets nothing."`
+	Unknown      []ReportUnknown  `json:"unknown,omitempty" doc:"Records that lack a fact. Their numbers go too."`
 }
 
 // TotalLongNumber is a commune's number that could be an identity number. Sums leave it out unless it is confirmed.
@@ -147,6 +148,9 @@ func (c totalFields) write(id string, number int64, total provinceTotal) []field
 		c.Answered.Set(total.coverage.Answered), c.Asked.Set(total.coverage.Asked),
 		c.Low.Set(chunks(total.ends[0])), c.High.Set(chunks(total.ends[1])),
 	}
+	if total.unknown != "" {
+		values = append(values, c.Unknown.Set(chunks(total.unknown)))
+	}
 	if total.merged > 0 {
 		values = append(values, c.Merged.Set(total.merged))
 	}
@@ -240,6 +244,16 @@ func (t *Totals) propose(ctx context.Context, id string, confirmed []string) (*p
 	if err != nil {
 		return nil, err
 	}
+	reader, err := d.unknownReader(ctx, r)
+	if err != nil {
+		return nil, err
+	}
+	lacking, err := d.unknownOf(ctx, r, parts)
+	if err != nil {
+		return nil, err
+	}
+	unknown := reader.forCentre(added, lacking)
+	book.AddUndivided(reader.place(decodeUnknown(unknown)))
 	open, merged, err := d.openSums(ctx, r, added, confirmed, sums)
 	page := newPage(Report{}, book, nil)
 	if err := cmp.Or(err, d.setSumRanges(page, f, sums, open)); err != nil {
@@ -247,7 +261,7 @@ func (t *Totals) propose(ctx context.Context, id string, confirmed []string) (*p
 	}
 	p := &proposal{basis: r.basis(), total: provinceTotal{
 		sums: sums.Encode(), coverage: ReportCoverage{int64(len(parts)), int64(len(r.parts))},
-		ends: [2]string{open[0].Encode(), open[1].Encode()}, merged: merged,
+		ends: [2]string{open[0].Encode(), open[1].Encode()}, merged: merged, unknown: unknown,
 	}}
 	for _, request := range answered {
 		p.number = max(p.number, approvals.Number.Get(latest[request.id].Values)+1, request.own().latest().number+1)
@@ -258,7 +272,7 @@ func (t *Totals) propose(ctx context.Context, id string, confirmed []string) (*p
 	p.TotalPreview = TotalPreview{
 		Request: d.summary(asked), Blocks: page.Blocks, Ranges: page.Ranges, Coverage: p.total.coverage,
 		Withheld: withheldParts(f), LongNumbers: long, Version: downlink.Digest(fmt.Append(nil, p.total, p.basis)),
-		WithoutTotal: withoutTotal(book),
+		WithoutTotal: withoutTotal(book), Unknown: lacking.list(),
 	}
 	p.Approved, err = t.approved(ctx, up, asked.own(), last, p)
 	return p, err
@@ -287,6 +301,9 @@ func (t *Totals) approved(
 			return nil, err
 		}
 		out.AtMS, out.By = last.MadeMS, record.UpdatedBy
+	}
+	if total.unknown == "" && len(now.Unknown) == 0 { // An earlier release has approved it, and left out nothing.
+		total.unknown = now.total.unknown
 	}
 	out.Coverage, out.Outdated = total.coverage, total != now.total || approvals.Basis.Get(last.Values) != now.basis
 	return out, nil

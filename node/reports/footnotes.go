@@ -17,6 +17,12 @@ func (p *ReportPage) shortfalls() (lines []string) {
 	if day, err := time.Parse(time.DateOnly, p.RecordsBegin); err == nil {
 		lines = append(lines, "Sổ chưa có số liệu của thời gian trước ngày "+day.Format(form.DayLayout)+".")
 	}
+	for _, part := range p.Unknown {
+		lines = append(lines, part.Says.VI)
+	}
+	if p.UnknownUntold > 0 {
+		lines = append(lines, fmt.Sprintf("Số chưa rõ có thể còn thiếu ở %d xã, phường gửi qua bản cũ.", p.UnknownUntold))
+	}
 	if p.LeftOut > 0 {
 		lines = append(lines, fmt.Sprintf("Số liệu còn thiếu %d dòng chưa nhập được từ danh sách của Cổng.", p.LeftOut))
 	}

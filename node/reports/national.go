@@ -86,12 +86,14 @@ type provinceTotal struct {
 	coverage ReportCoverage
 	ends     [2]string // like sums, for those that aren't settled
 	merged   int64     // how many communes may have counted something twice
+	unknown  string    // an encoded unknownPart, or "" if the form can have none
 }
 
 func (c totalFields) read(values map[string]any) provinceTotal {
 	return provinceTotal{
 		sums: joined(c.Cells.Get(values)), coverage: ReportCoverage{c.Answered.Get(values), c.Asked.Get(values)},
 		ends: [2]string{joined(c.Low.Get(values)), joined(c.High.Get(values))}, merged: c.Merged.Get(values),
+		unknown: joined(c.Unknown.Get(values)),
 	}
 }
 
@@ -101,6 +103,7 @@ type receivedTotal struct {
 	ends             ends
 	coverage         ReportCoverage
 	merged, outdated bool
+	unknown          string
 }
 
 func (d *Desk) sentTotal(ctx context.Context, a answer) (receivedTotal, error) {
@@ -112,8 +115,9 @@ func (d *Desk) sentTotal(ctx context.Context, a answer) (receivedTotal, error) {
 	sums, errSums := form.Decode(total.sums)
 	low, errLow := form.Decode(total.ends[0])
 	high, errHigh := form.Decode(total.ends[1])
-	return receivedTotal{sums, ends{low, high}, total.coverage, total.merged > 0, answers.Outdated.Get(record.Values)},
-		cmp.Or(errSums, errLow, errHigh)
+	return receivedTotal{
+		sums, ends{low, high}, total.coverage, total.merged > 0, answers.Outdated.Get(record.Values), total.unknown,
+	}, cmp.Or(errSums, errLow, errHigh)
 }
 
 // mayRepeat lowers a total's low ends to nothing, since another total of its province may have the same communes.
@@ -130,6 +134,11 @@ func (d *Desk) nationalPage(ctx context.Context, r *report) (*ReportPage, error)
 	if err != nil {
 		return nil, err
 	}
+	reader, err := d.unknownReader(ctx, r)
+	if err != nil {
+		return nil, err
+	}
+	lacking := newUnknownPart()
 	var parts []form.Part
 	var open []ends // of each part
 	var missing []string
@@ -152,7 +161,10 @@ func (d *Desk) nationalPage(ctx context.Context, r *report) (*ReportPage, error)
 				total.mayRepeat()
 			}
 			province.Merged, province.Outdated = province.Merged || total.merged, province.Outdated || total.outdated
-			parts = append(parts, form.Part{Commune: province.Name, At: d.at(a.atMS), Values: total.sums})
+			own := reader.ofTotal(total)
+			lacking.add(own)
+			parts = append(parts,
+				form.Part{Commune: province.Name, At: d.at(a.atMS), Values: total.sums, Undivided: reader.place(own)})
 			open = append(open, total.ends)
 		}
 		if province.Coverage == nil {
@@ -170,6 +182,7 @@ func (d *Desk) nationalPage(ctx context.Context, r *report) (*ReportPage, error)
 	page.Communes, page.Sums = provinces, r.sums(f)
 	page.setCoverage(f, all, provinces)
 	page.setDifferences(nil)
+	page.setUnknownOfTotal(reader, lacking)
 	return page, page.setRanges(func(end int) (*form.Book, error) {
 		atEnd := slices.Clone(parts)
 		for i := range atEnd {
@@ -198,7 +211,14 @@ func (d *Desk) provincePage(ctx context.Context, r *report, code string, sending
 	if err != nil {
 		return nil, err
 	}
+	reader, err := d.unknownReader(ctx, r)
+	if err != nil {
+		return nil, err
+	}
+	lacking := reader.ofTotal(total)
+	book.AddUndivided(reader.place(lacking))
 	page := newPage(d.summary(r), book, nil)
+	page.setUnknownOfTotal(reader, lacking)
 	province.Coverage, province.Outdated, page.Merged = &total.coverage, total.outdated, total.merged
 	if err := d.setSumRanges(page, f.SwitchedOff(r.off), total.sums, total.ends); err != nil {
 		return nil, err

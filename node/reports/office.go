@@ -7,6 +7,7 @@ import (
 
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/base/facts"
 	"github.com/vungxa/vungxa/node/internal/base/fields"
 	"github.com/vungxa/vungxa/node/reports/form"
 )
@@ -152,7 +153,11 @@ func (d *Desk) Send(ctx context.Context, officer, id, seen string, final bool) e
 		if len(values)+len(changed) <= maxAnswer { // Without it, readers ask about every cell that differs.
 			record = append(record, answers.Changed.Set(chunks(changed)))
 		}
-		counts, err := d.countFields(ctx, w, answer, maxAnswer-len(values)-len(changed))
+		unknown, room := w.unknown(), maxAnswer-len(values)-len(changed)
+		if len(unknown.encode()) > room {
+			unknown.forgetCells()
+		}
+		counts, err := d.countFields(ctx, w, answer, room-len(unknown.encode()))
 		if err != nil {
 			return err
 		}
@@ -164,7 +169,10 @@ func (d *Desk) Send(ctx context.Context, officer, id, seen string, final bool) e
 		if undecided > 0 {
 			record = append(record, answers.Undecided.Set(undecided))
 		}
-		if n := w.plan.NoChannel(); n > 0 {
+		if w.isCompared() {
+			record = append(record, answers.Unknown.Set(chunks(unknown.encode())))
+		}
+		if n := unknown.counts[facts.Channel]; n > 0 { // A province with release 1.2.0 reads only this.
 			record = append(record, answers.NoChannel.Set(n))
 		}
 		leftOut, err := d.leftOutOf(w)

@@ -40,6 +40,9 @@ type ReportPage struct {
 	NoChannel    int64  `json:"no_channel,omitempty" doc:"Dossiers without a channel, which no cell by channel counts."`
 	RecordsBegin string `json:"records_begin,omitempty" doc:"In a draft: the registers know nothing before this day."`
 
+	Unknown       []ReportUnknown `json:"unknown,omitempty" doc:"Records that lack a fact on which its cells depend."`
+	UnknownUntold int64           `json:"unknown_untold,omitempty" doc:"Communes whose unknown part may be missing."`
+
 	Later []ReportLaterCount `json:"later,omitempty" doc:"At the office: counts that have changed since it was sent."`
 
 	CountedOtherwise bool `json:"counted_otherwise,omitempty" doc:"Instead of later: the way of counting has changed."`
@@ -96,6 +99,7 @@ type ReportCell struct {
 	Blocked bool         `json:"blocked,omitempty"`
 	Words   bool         `json:"words,omitempty"`
 	Input   *ReportInput `json:"input,omitempty"`
+	Unknown int64        `json:"unknown,omitempty" doc:"Records that a sum includes, and none of its parts."`
 }
 
 // ReportInput is a cell that a commune fills in.
@@ -159,7 +163,10 @@ func newPage(r Report, book *form.Book, inputs map[form.Ref]*ReportInput) *Repor
 		for _, row := range b.Rows {
 			cells := make([]ReportCell, len(row))
 			for i, c := range row {
-				cells[i] = ReportCell{c.String(), c.Text, c.Rows, c.Cols, c.Head, c.Bold, c.Sum, c.Blocked, c.Words, inputs[c.Ref]}
+				cells[i] = ReportCell{
+					c.String(), c.Text, c.Rows, c.Cols, c.Head, c.Bold, c.Sum, c.Blocked, c.Words, inputs[c.Ref],
+					book.UndividedIn(c.Ref),
+				}
 			}
 			block.Rows = append(block.Rows, ReportRow{cells})
 		}
@@ -235,7 +242,8 @@ func (d *Desk) open(ctx context.Context, id, commune string, sending int) (*Repo
 	case sending > 0:
 		var values form.Values
 		if values, err = d.sent(ctx, p.answers[sending-1]); err == nil {
-			page, err = d.sentPage(ctx, r, p, p.answers[sending-1], values, w.cells)
+			a := p.answers[sending-1]
+			page, err = d.sentPage(ctx, r, p, a, a.unknown(), values, w.cells)
 		}
 	default:
 		if w.sent == nil {
@@ -262,7 +270,7 @@ func (d *Desk) open(ctx context.Context, id, commune string, sending int) (*Repo
 	}
 	if !page.Editing {
 		sent := p.answers[cmp.Or(sending, len(p.answers))-1]
-		page.Undecided, page.NoChannel, page.LeftOut = sent.undecided, sent.noChannel, sent.leftOut
+		page.Undecided, page.LeftOut = sent.undecided, sent.leftOut
 		page.ShortSources = decodeShortSources(sent.shortSources)
 	}
 	page.Sendings, err = d.sendings(ctx, p)
@@ -285,6 +293,8 @@ func (d *Desk) draftPage(w *filling) (*ReportPage, error) {
 	if err != nil {
 		return nil, err
 	}
+	lacking := w.unknown()
+	book.AddUndivided(unknownReader{}.place(lacking))
 	if w.plan.Unrecorded {
 		var unknown []form.Ref
 		for _, in := range w.inputs {
@@ -296,7 +306,8 @@ func (d *Desk) draftPage(w *filling) (*ReportPage, error) {
 	}
 	page := newPage(d.summary(w.report), book, w.cells)
 	page.Editing, page.Version, page.Footnotes = true, w.version(), w.options()
-	page.NoChannel, page.RecordsBegin = w.plan.NoChannel(), w.recordsBegin
+	page.RecordsBegin = w.recordsBegin
+	page.setUnknown(lacking)
 	page.Findings = append(page.Findings, w.outliers()...)
 	page.setDifferences(w.differences())
 	for _, in := range w.inputs {
@@ -312,7 +323,7 @@ func (d *Desk) draftPage(w *filling) (*ReportPage, error) {
 func (d *Desk) mergedPage(
 	ctx context.Context, r *report, p *part, m *merged, today map[form.Ref]*ReportInput,
 ) (*ReportPage, error) {
-	page, err := d.sentPage(ctx, r, p, p.latest(), m.values, today)
+	page, err := d.sentPage(ctx, r, p, p.latest(), p.unknown(m.combinesAnswers()), m.values, today)
 	if err != nil {
 		return nil, err
 	}
@@ -325,7 +336,8 @@ func (d *Desk) mergedPage(
 // sentPage builds the page for a submitted answer. At the office, today has the cells as they are counted now, so that
 // they still link to their records.
 func (d *Desk) sentPage(
-	ctx context.Context, r *report, p *part, a answer, v form.Values, today map[form.Ref]*ReportInput,
+	ctx context.Context, r *report, p *part, a answer, lacking *unknownPart, v form.Values,
+	today map[form.Ref]*ReportInput,
 ) (*ReportPage, error) {
 	f, err := d.form(ctx, r)
 	if err != nil {
@@ -341,5 +353,12 @@ func (d *Desk) sentPage(
 	if err != nil {
 		return nil, err
 	}
-	return newPage(d.summary(r), book, today), nil
+	reader, err := d.unknownReader(ctx, r)
+	if err != nil {
+		return nil, err
+	}
+	book.AddUndivided(reader.place(lacking))
+	page := newPage(d.summary(r), book, today)
+	page.setUnknown(lacking)
+	return page, nil
 }

@@ -55,6 +55,8 @@ type totalFields struct {
 	Low  fields.List `field:"SoThap"`
 	High fields.List `field:"SoCao"`
 
+	Unknown fields.List `field:"ChuaRo"` // see unknownPart; in chunks
+
 	// Covers has the IDs of the disasters whose earlier answers it continues. An earlier release doesn't write it.
 	Covers fields.List `field:"CacDot"`
 }

@@ -115,6 +115,8 @@ type answer struct {
 	leftOut      int64 // how many rows of the portal's lists it lacked
 
 	shortSources string // the lines of encodeShortSources
+	unknownLines string // see unknownPart
+	isCounted    bool   // it says how its cells were counted, as release 1.2.0 was the first to do
 
 	report       string // the ID under which it was saved
 	seen, covers string // IDs of answers and of disasters, separated by spaces
@@ -136,6 +138,7 @@ func readAnswer(record engine.Placed) answer {
 		outdated: answers.Outdated.Get(v), beforeAlarms: !answers.Changed.Has(v) && !answers.Covers.Has(v),
 		isTotal: answers.Asked.Has(v), leftOut: max(answers.LeftOut.Get(v), 0),
 		shortSources: strings.Join(answers.ShortSources.Get(v), "\n"),
+		unknownLines: joined(answers.Unknown.Get(v)), isCounted: answers.Counting.Has(v),
 	}
 }
 

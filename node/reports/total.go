@@ -18,6 +18,11 @@ func (d *Desk) totalPage(ctx context.Context, r *report) (*ReportPage, error) {
 	if err != nil {
 		return nil, err
 	}
+	reader, err := d.unknownReader(ctx, r)
+	if err != nil {
+		return nil, err
+	}
+	lacking := newUnknownPart()
 	parts, open := map[string]form.Part{}, map[string]ends{}
 	var missing []string
 	var communes []ReportCommune
@@ -33,7 +38,9 @@ func (d *Desk) totalPage(ctx context.Context, r *report) (*ReportPage, error) {
 		default:
 			c.SentMS, differences = p.latest().atMS, append(differences, s.differences...)
 			c.Merged, open[c.Code] = s.merged, s.ends
-			parts[c.Code] = form.Part{Commune: c.Name, At: d.at(c.SentMS), Values: s.values}
+			own := p.unknown(s.merged)
+			lacking.add(own)
+			parts[c.Code] = form.Part{Commune: c.Name, At: d.at(c.SentMS), Values: s.values, Undivided: reader.place(own)}
 		}
 		communes = append(communes, c)
 	}
@@ -52,6 +59,7 @@ func (d *Desk) totalPage(ctx context.Context, r *report) (*ReportPage, error) {
 	page.Communes, page.Sums = communes, r.sums(f)
 	page.ShortByCommune = map[string][]ReportShortSource{}
 	page.setDifferences(differences)
+	page.setUnknownOfTotal(reader, lacking)
 	err = page.setRanges(func(end int) (*form.Book, error) {
 		return added.Total(d.now(), d.bySuccessor(added, partsAt(end, parts, open)), missing)
 	}, slices.Collect(maps.Values(open))...)
@@ -64,7 +72,6 @@ func (d *Desk) totalPage(ctx context.Context, r *report) (*ReportPage, error) {
 		}
 		p := r.parts[downlink.ScopeOf(c.Code)]
 		page.Undecided += p.latest().undecided
-		page.NoChannel += p.latest().noChannel
 		page.LeftOut += p.latest().leftOut
 		if short := decodeShortSources(p.latest().shortSources); short != nil {
 			page.ShortByCommune[c.Code] = short
@@ -114,7 +121,7 @@ func (d *Desk) summand(ctx context.Context, r *report, p *part, commune string) 
 // doubts names the rows of a commune's values that fail a check or have words for numbers, which totals hide.
 func (d *Desk) doubts(ctx context.Context, r *report, p *part, v form.Values) ([]string, error) {
 	return cached(&d.kept, "doubts "+r.id+string(p.scope), fmt.Sprint(p.answers), func() ([]string, error) {
-		page, err := d.sentPage(ctx, r, p, p.latest(), v, nil)
+		page, err := d.sentPage(ctx, r, p, p.latest(), p.unknown(false), v, nil)
 		if err != nil {
 			return nil, err
 		}

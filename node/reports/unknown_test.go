@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"fmt"
 	"maps"
+	"slices"
 	"strings"
 	"testing"
 
@@ -12,6 +13,7 @@ import (
 	"github.com/vungxa/vungxa/node/internal/base/facts"
 	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/reports"
+	"github.com/vungxa/vungxa/node/reports/form"
 	"github.com/vungxa/vungxa/node/reports/stock"
 )
 
@@ -48,6 +50,9 @@ func TestADossierWithoutAChannelIsInTheTotalAndInNoChannel(t *testing.T) {
 		textsAt(page, "C7", "D7", "E7", "F7", "C25"), []string{"7", "1", "2", "1", "3"})
 	testkit.Equal(t, "the books' entries, in person", textsAt(page, "E8"), []string{"3"})
 	testkit.Equal(t, "the note", page.NoChannel, 3)
+	check(o.desk.Type(t.Context(), "dossiers"+november, must(form.Decode("F7=5"))))
+	typed := must(o.desk.Open(t.Context(), "dossiers"+november, "", 0))
+	testkit.Equal(t, "the total after a part was typed over", textsAt(typed, "C7"), []string{"11"})
 	testkit.Equal(t, "rows that don't add up", len(page.Doubts), 0)
 }
 
@@ -120,5 +125,25 @@ func TestAReopenedRecordHasTheEndingOfTheReportsPeriod(t *testing.T) {
 	maps.Copy(values, change)
 	for period, day := range map[string]int{november: 3, "_2026-12-01_2026-12-31": 36} {
 		testkit.Equal(t, period, *must(o.desk.Ending("dossiers"+period, c, values)), onDay(day, 8))
+	}
+}
+
+func TestAFormGuessesNeitherAReceiptNorAnEndingNorAStatus(t *testing.T) {
+	o := newLoneOffice(t)
+	for _, lacks := range []map[string]any{
+		{}, {"NgayTiepNhan": nil}, {"TrangThaiHoSo": "3"}, {"TrangThaiHoSo": "9"}, {"TrangThaiHoSo": nil},
+	} {
+		values := birthBy("1", onDay(2, 8))
+		values["TrangThaiHoSo"] = "4"
+		maps.Copy(values, lacks)
+		o.Create("dossiers", values)
+	}
+	page := must(o.desk.Open(t.Context(), "dossiers"+november, "", 0))
+	got, want := textsAt(page, "C7", "E7", "F7", "G7", "K7"), []string{"5", "4", "0", "0", "3"}
+	if !slices.Equal(got, want) {
+		t.Errorf("total, in person, carried over, resolved and open: got %v, want %v", got, want)
+	}
+	for _, note := range []string{"Chưa rõ trạng thái: 1", "Chưa rõ ngày nhận: 1", "Chưa rõ ngày kết thúc: 2"} {
+		wantFootnote(t, page, note)
 	}
 }

@@ -290,7 +290,8 @@ collections:
         LyDoGiaHan, SoanCho, ThanhPhanHoSo, KhacDanhSach]
       # The procedure with its fees and term, numbers, offices and officers, and what the province notes of a submission.
       not_personal: [TenTTHC, DanhSachLePhi, ThoiHan, CachTinhHan, MaTrenCong, MaKetQua, SoBienLai, NoiTiepNhan,
-        GiaoCho, NguoiTra, NguoiThuPhi, LienThong, VeGui, GuiBang, NguonDanhSach, CanBoTheoDanhSach]
+        GiaoCho, NguoiTra, NguoiThuPhi, LienThong, VeGui, GuiBang, NguonDanhSach, CanBoTheoDanhSach,
+        KenhTheoNguon]
       disclosed: [MaHoSo, MaTrenCong, TenTTHC, Thon, NgayTiepNhan, NgayHenTra, NgayKetThucXuLy, NgayTra, TrangThaiHoSo,
         MaKetQua, LyDo, GiayToDaNhan, GiayToConThieu, Phi, LyDoMienPhi, NgayThuPhi, SoBienLai, TinhTrangHonNhan,
         MucDich, SoSoDo, SoToBanDo, SoThua, DiaChiNhaDat, DienTich, DatDangDung, DatSeDung, LoaiHo, KhongBaoQuaThon, DaBao,
@@ -386,6 +387,8 @@ collections:
          max: 200, kept_by: listed_holders}
       - {id: 65, name: KhacDanhSach, label: {vi: Chỗ giữ khác danh sách, en: Differences from its lists}, type: list,
          max: 100, kept_by: portal}
+      - {id: 66, name: KenhTheoNguon, label: {vi: Kênh ghi theo nguồn, en: Channel taken from its source}, type: code,
+         list: KenhThucHien, kept_by: portal}
       # The dossier's way through the office.
       - {id: 79, name: SoTepDaXoa, label: {vi: Số tệp đã xóa, en: Files erased}, type: integer, kept_by: erasures}
       - {id: 80, name: CacBuoc, label: {vi: Các bước, en: Steps}, type: list, max: 8000, kept_by: steps}

@@ -139,6 +139,29 @@ figures:
        en: "How many of the month's new dossiers are known to have come in person, online or by post."}}
   - {id: no_channel, of: [dossiers], rare: true, label: {vi: chưa rõ kênh nộp, en: channel unknown}, at: received,
      where: "!has(KenhThucHien)", mend: [KenhThucHien]}
+  # The other facts that a dossier may lack. The overview shows each count beside the figures that depend on it.
+  - {id: no_ending, of: [dossiers], rare: true, label: {vi: chưa rõ ngày kết thúc, en: day of ending unknown},
+     note: {vi: "Nhận trong kỳ và đã kết thúc, nhưng không tính là đã giải quyết ở kỳ nào.",
+       en: "They were received in the period and have ended, but count as resolved in no period."},
+     at: received, where: "closed && !has(resolved)", mend: [resolved]}
+  - {id: no_status_open, of: [dossiers], rare: true,
+     label: {vi: "chưa rõ trạng thái, chưa ghi kết thúc", en: "status unknown, without an ending"},
+     where: "ever_open && !has(status)", until: resolved, mend: [status]}
+  - {id: no_status_ended, of: [dossiers], rare: true,
+     label: {vi: "chưa rõ trạng thái, đã kết thúc", en: "status unknown, ended"},
+     at: resolved, where: "!has(status)", mend: [status]}
+  - {id: no_status, of: [dossiers], label: {vi: chưa rõ trạng thái, en: status unknown},
+     value: no_status_open + no_status_ended}
+  - {id: no_receipt_open, of: [dossiers], rare: true,
+     label: {vi: "chưa rõ ngày nhận, chưa xong", en: "day of receipt unknown, open"},
+     where: "ever_open && !has(received)", until: resolved, mend: [received]}
+  - {id: no_receipt_ended, of: [dossiers], rare: true,
+     label: {vi: "chưa rõ ngày nhận, đã kết thúc", en: "day of receipt unknown, ended"},
+     at: resolved, where: "!has(received) && !prepared", mend: [received]}
+  - {id: no_receipt, of: [dossiers], label: {vi: chưa rõ ngày nhận, en: day of receipt unknown},
+     note: {vi: "Kết thúc trong kỳ hoặc chưa xong lúc cuối kỳ, nhưng không tính là tiếp nhận ở kỳ nào.",
+       en: "They ended in the period or were open at its end, but count as received in no period."},
+     value: no_receipt_open + no_receipt_ended}
   - {id: online_share, of: [dossiers], label: {vi: tỷ lệ trực tuyến, en: share online}, value: "share(online, with_channel)", rows: online, unit: percent, better: high,
      public: {vi: "Phần trăm hồ sơ nộp trực tuyến, trong số hồ sơ tiếp nhận trong tháng đã rõ kênh nộp.",
        en: "The percentage submitted online, of the month's new dossiers whose channel is known."}}
@@ -172,7 +195,8 @@ figure_sets:
       - label: {vi: Hồ sơ, en: Dossiers}
         figures: [dossiers.received, dossiers.reopened,
           dossiers.resolved, dossiers.open, dossiers.overdue, dossiers.on_time, dossiers.punctual, dossiers.extended, dossiers.days, dossiers.online_share, dossiers.supplement_share,
-          dossiers.withdrawn, dossiers.refused, dossiers.stopped, dossiers.no_channel, dossiers.fees]
+          dossiers.withdrawn, dossiers.refused, dossiers.stopped, dossiers.no_channel, dossiers.no_status,
+          dossiers.no_receipt, dossiers.no_ending, dossiers.fees]
       - label: {vi: Phản ánh, en: Petitions}
         figures: [petitions.received, petitions.reopened,
           petitions.resolved, petitions.open, petitions.overdue, petitions.on_time, petitions.punctual, petitions.extended, petitions.days, petitions.satisfaction]

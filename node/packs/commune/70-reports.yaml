@@ -76,10 +76,11 @@ collections:
       - {id: 29, name: CachDem, label: {vi: Mã cách đếm, en: Digest of the way of counting}, type: text}
       - {id: 30, name: NguonThieu, label: {vi: Nguồn danh sách chưa đủ kỳ, en: Sources that ended early}, type: list,
          max: 100}
+      - {id: 31, name: ChuaRo, label: {vi: Phần chưa rõ, en: Unknown parts}, type: list, max: 8000}
     sections:
       - {label: {vi: Báo cáo, en: Report},
          fields: [Ma, Lan, So, Cuoi, DaXem, DaSua, ChoQuyet, ThieuKenh, ChuaNhap, SoXaGui, SoXaGiao, DaCu,
-                  SoDem, CachDem, NguonThieu]}
+                  SoDem, CachDem, NguonThieu, ChuaRo]}
       - {label: {vi: Thiên tai, en: Disaster},
          fields: [SoXaGop, SoThap, SoCao, CacDot, LoaiThienTai, BanDanhSach, TuDem]}
 
@@ -104,8 +105,9 @@ collections:
       - {id: 21, name: SoThap, label: {vi: Số thấp nhất, en: Low ends}, type: list, max: 8000}
       - {id: 22, name: SoCao, label: {vi: Số cao nhất, en: High ends}, type: list, max: 8000}
       - {id: 23, name: CacDot, label: {vi: Các đợt thiên tai, en: Disasters covered}, type: list}
+      - {id: 24, name: ChuaRo, label: {vi: Phần chưa rõ, en: Unknown parts}, type: list, max: 8000}
     sections:
-      - {label: {vi: Báo cáo, en: Report}, fields: [Ma, Lan, So, SoXaGui, SoXaGiao, CanCu, XacNhan]}
+      - {label: {vi: Báo cáo, en: Report}, fields: [Ma, Lan, So, SoXaGui, SoXaGiao, CanCu, XacNhan, ChuaRo]}
       - {label: {vi: Thiên tai, en: Disaster},
          fields: [SoXaGop, SoThap, SoCao, CacDot]}
 

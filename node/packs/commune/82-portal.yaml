@@ -77,8 +77,10 @@ collections:
       - {id: 2, name: Ten, label: {vi: Tên nguồn, en: Name}, type: text, max: 60, sortable: true, policy: lww}
       - {id: 3, name: DenLuc, label: {vi: Có số liệu đến, en: Reaches to}, type: datetime, policy: max}
       - {id: 4, name: DaNgung, label: {vi: Không dùng nữa, en: No longer used}, type: bool, policy: min}
+      - {id: 5, name: Kenh, label: {vi: Kênh nộp thường dùng, en: Usual channel}, type: code, list: KenhThucHien,
+         policy: lww}
     sections:
-      - {label: {vi: Nguồn, en: Source}, fields: [Ma, Ten, DenLuc, DaNgung]}
+      - {label: {vi: Nguồn, en: Source}, fields: [Ma, Ten, DenLuc, DaNgung, Kenh]}
 
   # How the lists with one row of headings are read. A record's key is a digest of those headings.
   - id: portal_layouts

@@ -36,6 +36,10 @@ type Book struct {
 	parsed       map[string]*expression // by the formulas' texts
 	summedUp     []*Table               // in a total: the lists whose last added row has their sums
 	withoutTotal []Finding
+
+	// See AddUndivided.
+	undivided map[Ref]int64
+	leastGaps map[Ref]gap
 }
 
 // Fill returns the template filled in with an office's values on a day.

@@ -50,7 +50,8 @@ type gapFinder struct {
 }
 
 func (c *calculator) spreadGaps(formulas []Ref) {
-	if !slices.ContainsFunc(slices.Collect(maps.Values(c.gaps)), func(g gap) bool { return g != complete }) {
+	isGap := func(g gap) bool { return g != complete }
+	if len(c.leastGaps) == 0 && !slices.ContainsFunc(slices.Collect(maps.Values(c.gaps)), isGap) {
 		return
 	}
 	c.room = maxSteps
@@ -72,7 +73,7 @@ func (c gapFinder) ofCell(r Ref) gap {
 		if _, isNumber := c.results[r].(float64); !isNumber {
 			g = g.undirected()
 		}
-		c.gaps[r] = g
+		c.gaps[r] = max(g, c.leastGaps[r])
 	}
 	return c.gaps[r]
 }

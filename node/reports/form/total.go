@@ -20,6 +20,8 @@ type Part struct {
 	At      time.Time
 	Values  Values
 
+	Undivided []Undivided // its records that fit no cell
+
 	gaps    map[Ref]gap    // of its incomplete values
 	offices []*Part        // of a commune that Merge has made
 	results map[Ref]result // of its formulas, if they aren't to be computed from its values
@@ -90,6 +92,7 @@ func (f *Form) total(kind totalKind, day time.Time, a *adder, missing []string) 
 	}
 	a.addDetails(b, kind.details, slices.DeleteFunc(fixed, withheld), a.replaceFormulas(b), missing)
 	b.fill()
+	b.AddUndivided(a.undividedOf())
 	b.addReasons()
 	for _, in := range f.Inputs(v) {
 		b.makeRoom(in.Ref)

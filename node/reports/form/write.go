@@ -49,6 +49,7 @@ func (b *Book) Bytes() ([]byte, error) {
 	if !b.isTotal {
 		b.formatTexts()
 	}
+	b.formatUndivided()
 	b.formatRanges()
 	b.formatConstants()
 	b.try(b.file.SetCalcProps(&excelize.CalcPropsOptions{FullCalcOnLoad: new(true)}))

@@ -54,6 +54,8 @@ type record struct {
 	rounds []*record             // of reopened work; see [facts.Rounds]
 	hamlet func() string         // today's, in plain letters
 	sector string                // while it is counted as an entry in a sector's book
+
+	unknown []facts.Fact
 }
 
 // tally accumulates one report cell's value, and the records behind it, while its register is read.
@@ -127,7 +129,7 @@ func (p *Plan) newCounter(records Records, period Period) (*counter, error) {
 			return nil
 		})
 	})
-	p.noChannel = map[crdt.RecordID]bool{}
+	p.unknown = map[form.Ref]lacking{}
 	return &counter{
 		Plan: p, records: records, period: period, procedures: all, sectors: sectors,
 		names: map[string]string{}, matches: map[[2]string]bool{}, found: map[form.Ref]Found{},
@@ -172,7 +174,10 @@ func (c *counter) isHamlet(t *tally) bool {
 func (c *counter) newRecord(r *register, id crdt.RecordID, madeMS int64, values map[string]any) *record {
 	read := func(values map[string]any) *record {
 		of := r.collection
-		return &record{id: id, madeMS: madeMS, of: of, values: of.Groupable(values), state: facts.Stored(of, values)}
+		return &record{
+			id: id, madeMS: madeMS, of: of, values: of.Groupable(values), state: facts.Stored(of, values),
+			unknown: facts.Unknown(of, values),
+		}
 	}
 	x := read(values)
 	x.hamlet = sync.OnceValue(func() string { return form.Plain(c.hamletToday(r, x.values)) })
@@ -211,7 +216,10 @@ func (c *counter) add(r *register, t *tally, s *Source, x *record, amount any) {
 		return
 	}
 	// A merged hamlet's households count for its successor, until they are entered there and cleared here.
-	if c.isMergedHamlet(r, x.values) && amount == nil || c.lacksChannel(s, x) {
+	if c.isMergedHamlet(r, x.values) && amount == nil {
+		return
+	}
+	if c.noteUnknown(t.ref, s, x); s.lacksChannel(x) {
 		return
 	}
 	n, has := amount.(int64)
@@ -397,8 +405,8 @@ func (c *counter) list(t *form.Table, typed form.Values) error {
 	s := c.Of(columns[0].Ref)
 	var rows []*record
 	err := c.each(s.register, []*Source{s}, func(x *record) {
-		if !c.lacksChannel(s, x) && c.times(s, x) > 0 && !s.register.collection.IsSecret(x.values) &&
-			!c.isMergedHamlet(s.register, x.values) {
+		if c.noteUnknown(columns[0].Ref, s, x); !s.lacksChannel(x) && c.times(s, x) > 0 &&
+			!s.register.collection.IsSecret(x.values) && !c.isMergedHamlet(s.register, x.values) {
 			rows = append(rows, x)
 		}
 	})

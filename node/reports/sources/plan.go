@@ -4,7 +4,6 @@ import (
 	"slices"
 	"time"
 
-	"github.com/vungxa/vungxa/crdt"
 	days "github.com/vungxa/vungxa/kpi/tally"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/reports/form"
@@ -59,7 +58,7 @@ type Plan struct {
 	figures   map[string]*schema.Figure // by their gist
 	sources   map[form.Ref]*Source
 	shares    []share
-	noChannel map[crdt.RecordID]bool // see NoChannel
+	unknown   map[form.Ref]lacking // of the last count
 
 	// Only in a plan that follows ties:
 	ties    map[string]Tie // by their lines' keys

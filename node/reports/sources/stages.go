@@ -25,7 +25,8 @@ func (x *record) at(untilMS int64) facts.State {
 }
 
 // atStage reports whether a record was at the source's stage, such as received or done, in the period. One that was
-// closed on an unknown day counts only as received. One that was received on an unknown day counts as carried over.
+// closed on an unknown day is neither done nor open. One that was received on an unknown day is neither received nor
+// carried over, but belongs to their sum.
 func (c *counter) atStage(s *Source, x *record) bool {
 	from, until := c.span(s)
 	within := func(at *int64) bool { return at != nil && from <= *at && *at < until }
@@ -33,7 +34,7 @@ func (c *counter) atStage(s *Source, x *record) bool {
 	case received:
 		return within(x.state.Received) && x.state.Reopened == nil
 	case carried:
-		return within(x.state.Reopened) || x.at(from).Open()
+		return within(x.state.Reopened) || x.at(from).Open() && !slices.Contains(x.unknown, facts.Receipt)
 	case load:
 		return within(x.state.Began()) || x.at(from).Open()
 	case done:

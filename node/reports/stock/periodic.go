@@ -41,7 +41,7 @@ func (p Periodic) Template(from, to time.Time) ([]byte, error) {
 // dossierTables sketches the periodic report on dossiers. It has the 13 columns of form II.06a/VPCP/KSTT, as secondary
 // sources give them. That form counts withdrawn and refused dossiers as resolved on time, so a second table tells them
 // apart. The hidden last column points out a row that doesn't add up, such as one with a dossier that was closed on an
-// unknown day. The total received is counted, because a dossier without a channel is in none of its parts.
+// unknown day.
 func dossierTables() string {
 	return table([]string{
 		"TT|Lĩnh vực|Số hồ sơ tiếp nhận|<|<|<|Số hồ sơ đã giải quyết|<|<|<|Số hồ sơ đang giải quyết|<|<|~Kiểm tra",
@@ -51,7 +51,7 @@ func dossierTables() string {
 	}, []string{
 		"Hộ tịch", "Chứng thực", "Đất đai", "Bảo trợ xã hội", "Người có công", "Hộ kinh doanh", "Quy hoạch, xây dựng",
 		"Giáo dục", "Cư trú", "Lĩnh vực khác",
-	}, "{0}|{0}|{0}|{0}|=SUM(H#:J#)|{0}|{0}|{0}|=SUM(L#:M#)|{0}|{0}|=C#-G#-K#") + `
+	}, "=SUM(D#:F#)|{0}|{0}|{0}|=SUM(H#:J#)|{0}|{0}|{0}|=SUM(L#:M#)|{0}|{0}|=C#-G#-K#") + `
 TRONG SỐ HỒ SƠ ĐÃ GIẢI QUYẾT
 !TT|Kết quả|Số hồ sơ
 |1|Xin rút|{0}

@@ -7,6 +7,7 @@ import (
 	"slices"
 
 	"github.com/vungxa/vungxa/crdt"
+	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/base/fields"
 	"github.com/vungxa/vungxa/node/schema"
@@ -18,6 +19,7 @@ var systems = fields.Declare[struct {
 	Title   fields.Text   `field:"Ten"`
 	UntilMS fields.Number `field:"DenLuc"`
 	Ended   fields.Flag   `field:"DaNgung"`
+	Channel fields.Text   `field:"Kenh"`
 }]("portal_systems", Keeper)
 
 // Former is the ID of the system that stands for all lists which releases up to 1.2.0 have imported.
@@ -31,6 +33,8 @@ type System struct {
 	ID, Name string
 	UntilMS  int64 // a moment of the last day that its lists reach, or 0 if none of them was complete
 	Ended    bool  // it is no longer used, so no report waits for it
+
+	Channel string // the code of its usual one, or ""; only SaveChannel stores it
 }
 
 // SystemsByScope returns the systems of each commune that has imported a list.
@@ -42,8 +46,9 @@ func SystemsByScope(records fields.Records) (map[crdt.Scope][]System, error) {
 	all := map[crdt.Scope][]System{}
 	for _, r := range stored {
 		v := r.Values
-		all[r.Scope] = append(all[r.Scope],
-			System{systems.ID.Get(v), systems.Title.Get(v), systems.UntilMS.Get(v), systems.Ended.Get(v)})
+		all[r.Scope] = append(all[r.Scope], System{
+			systems.ID.Get(v), systems.Title.Get(v), systems.UntilMS.Get(v), systems.Ended.Get(v), systems.Channel.Get(v),
+		})
 	}
 	latest, err := Latest(records)
 	for scope, ms := range latest {
@@ -66,6 +71,31 @@ func Systems(office fields.Records) ([]System, error) {
 func ParseName(pack *schema.Pack, name string) (string, error) {
 	parsed, err := systems.Parse(pack, systems.Title.Set(name))
 	return systems.Title.Get(fields.Values(parsed...)), err
+}
+
+// ErrNoSystem is returned for an ID that no system has.
+var ErrNoSystem = node.Errorf(node.NotFound, "Không có nguồn danh sách này.", "there is no such source of lists")
+
+// SaveChannel stores a system's usual channel, or with an empty code that it has none.
+func SaveChannel(ctx context.Context, office Store, pack *schema.Pack, officer, id, code string) error {
+	known, err := Systems(office)
+	if err != nil {
+		return err
+	}
+	i := slices.IndexFunc(known, func(s System) bool { return s.ID == id })
+	if i < 0 {
+		return ErrNoSystem
+	}
+	channel, err := systems.Parse(pack, systems.Channel.Set(code))
+	if err != nil {
+		return err
+	}
+	if id == Former { // It may not be stored yet.
+		if err := SaveSystem(ctx, office, officer, known[i]); err != nil {
+			return err
+		}
+	}
+	return systems.Save(ctx, office, officer, systems.Put(id, channel...))
 }
 
 // SaveSystem stores a system. The first one also stores [Former], which would otherwise be forgotten.

@@ -16,7 +16,7 @@ func (h Handlers) systemRoutes() []route.Route {
 		route.New(route.Get("/portal/systems", schema.Read, "list-portal-systems",
 			"The official systems whose lists the office imports, and how far those reach."), h.listSystems),
 		route.New(route.Put("/portal/systems/{id}", schema.Write, "change-portal-system",
-			"Rename a system, end or resume it, or correct its reach."), h.changeSystem),
+			"Rename a system, end or resume it, correct its reach, or name its usual channel."), h.changeSystem),
 	}
 }
 
@@ -26,6 +26,9 @@ type portalSystem struct {
 	Until      string `json:"until" doc:"The last day that its lists reach. Empty: none of them was complete."`
 	Ended      bool   `json:"ended" doc:"It is no longer used, so no report waits for it."`
 	ExportFrom string `json:"export_from,omitempty" doc:"The day of receipt from which the next list has to begin."`
+
+	Channel   string `json:"channel,omitempty" doc:"The code of its usual channel, for rows that name none."`
+	NoChannel int    `json:"no_channel,omitempty" doc:"How many of its dossiers have no channel."`
 }
 
 type portalSystems struct {
@@ -38,6 +41,8 @@ type systemInput struct {
 		Name  string `json:"name" maxLength:"60"`
 		Until string `json:"until,omitempty" maxLength:"10" doc:"As 2026-12-31. Absent: it stays."`
 		Ended bool   `json:"ended,omitempty"`
+
+		Channel *string `json:"channel,omitempty" maxLength:"64" doc:"Its usual one. Empty: none. Absent: it stays."`
 	}
 }
 
@@ -90,6 +95,11 @@ func (h Handlers) changeSystem(ctx context.Context, caller route.Caller, in *sys
 	to := portal.System{ID: in.ID, Name: in.Body.Name, Until: in.Body.Until, Ended: in.Body.Ended}
 	if err := h.importer(ctx, caller).ChangeSystem(ctx, to); err != nil {
 		return portalSystems{}, err
+	}
+	if in.Body.Channel != nil {
+		if err := h.importer(ctx, caller).SetUsualChannel(ctx, in.ID, *in.Body.Channel); err != nil {
+			return portalSystems{}, err
+		}
 	}
 	return h.listSystems(ctx, caller, nil)
 }

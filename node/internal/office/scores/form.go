@@ -95,6 +95,18 @@ var groups = map[string]string{
 
 const gap = "……………"
 
+// unknownNote says how much of a month's work isn't scored because its day of ending is unknown, or nothing.
+func unknownNote(entries []ScoreEntry) string {
+	n := 0
+	for _, e := range entries {
+		n += count(e.NoEnding)
+	}
+	if n == 0 {
+		return ""
+	}
+	return fmt.Sprintf(" Chưa rõ ngày kết thúc, nên không tính điểm: %d việc.", n)
+}
+
 func (r *reading) formValues(row ScoreRow, letterhead map[string]string) formValues {
 	st, score := r.state(row.Officer), row.Score
 	decided := st.confirmation.assessment()
@@ -117,6 +129,7 @@ func (r *reading) formValues(row ScoreRow, letterhead map[string]string) formVal
 		}
 	}
 	if !r.period.isYear() {
+		f.texts["GhiChu"] = strings.TrimSpace(f.texts["GhiChu"] + unknownNote(r.shown(row.Officer).Entries))
 		r.addCriteria(&f, r.shown(row.Officer).Maxima, st.own.General)
 		return f
 	}

@@ -5,6 +5,7 @@ import (
 	"context"
 	"slices"
 
+	"github.com/vungxa/vungxa/node/internal/base/facts"
 	"github.com/vungxa/vungxa/node/internal/office/scores/formula"
 )
 
@@ -22,6 +23,8 @@ type ScoreEntry struct {
 	AsTask   bool            `json:"as_task,omitempty" doc:"Her task that was made from it counts instead."`
 	// HandedLate isn't derived from Delays, because the sheets of earlier releases were confirmed without it.
 	HandedLate bool `json:"handed_late,omitempty" doc:"Handed over late: it is unfinished, unless that is excused."`
+	NoReceipt  bool `json:"no_receipt,omitempty" doc:"Its day of receipt is unknown, so it was received in no month."`
+	NoEnding   bool `json:"no_ending,omitempty" doc:"It has ended on an unknown day, and isn't scored."`
 	ScoreMark
 }
 
@@ -103,7 +106,9 @@ func (o *Office) read(ctx context.Context, text string) (r *reading, err error) 
 				Key: p.key, Percent: share.Percent, Outcome: share.Outcome, Delays: share.Delays, Extra: share.Extra,
 				Received: share.Received, AsTask: r.countsAsTask(p, share), HandedLate: share.HandedLate,
 			}
-			e.Received = e.Received && !(p.isReopened && share.Officer == p.Holders[0].Officer)
+			e.NoReceipt = facts.Lacks(p.register, p.record.Values, facts.Receipt)
+			e.NoEnding = facts.Lacks(p.register, p.record.Values, facts.Ending)
+			e.Received = e.Received && !((p.isReopened || e.NoReceipt) && share.Officer == p.Holders[0].Officer)
 			code, quantity := p.product(r.staff)
 			r.work[share.Officer] = append(r.work[share.Officer], r.weigh(e, code, quantity))
 		}

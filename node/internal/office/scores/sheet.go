@@ -225,6 +225,9 @@ func (r *reading) line(ctx context.Context, caller route.Caller, officer string,
 	}
 	line.Collection, line.Record, line.Title = c.ID, v.ID.String(), c.ShownCode(v.Values)
 	line.Subject, line.DayMS = p.subject(r.staff), p.Holders[0].Since
+	if e.NoReceipt {
+		line.DayMS = 0
+	}
 	if c.ID == tasks.Name() && line.Subject != "" {
 		line.Title = shorten(line.Title+" "+line.Subject, 100)
 	}

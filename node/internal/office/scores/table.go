@@ -30,6 +30,9 @@ type ScoreRow struct {
 	Late     int `json:"late" doc:"Work of the month, finished or not, whose deadline passed while she had it."`
 	Open     int `json:"open" doc:"At the month's end."`
 
+	NoReceipt int `json:"no_receipt,omitempty" doc:"Beside received: work whose day of receipt is unknown."`
+	NoEnding  int `json:"no_ending,omitempty" doc:"Beside finished: work that has ended on an unknown day."`
+
 	Score    *formula.Score `json:"score,omitempty" doc:"Absent if she isn't scored. A year has only its total."`
 	Months   []*float64     `json:"months,omitempty" nullable:"false" doc:"Of a year: the confirmed totals, or null."`
 	OnPaper  []int          `json:"on_paper,omitempty" nullable:"false" doc:"The months, from 1, scored on paper."`
@@ -78,6 +81,8 @@ func (r *reading) row(officer Officer) ScoreRow {
 	for _, e := range r.work[officer.ID] {
 		row.Received += count(e.Received)
 		row.Finished += count(e.Outcome == formula.Finished)
+		row.NoReceipt += count(e.NoReceipt)
+		row.NoEnding += count(e.NoEnding)
 		row.Late += count(e.Delays > 0)
 		row.Open += count(e.Outcome == formula.Overdue || e.Outcome == formula.Running)
 	}

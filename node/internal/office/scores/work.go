@@ -13,6 +13,7 @@ import (
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/base/facts"
 	"github.com/vungxa/vungxa/node/internal/base/fields"
+	"github.com/vungxa/vungxa/node/internal/base/subset"
 	"github.com/vungxa/vungxa/node/internal/base/turns"
 	"github.com/vungxa/vungxa/node/internal/office/scores/formula"
 	"github.com/vungxa/vungxa/node/schema"
@@ -138,6 +139,11 @@ func (o *Office) recordsOf(ctx context.Context, c *schema.Collection, m formula.
 		open, err = searchAll(ctx, o.Unfiltered, engine.Query{Collection: c.ID, Open: true})
 		found = append(found, open...)
 	}
+	if err == nil && c.KPI != nil && c.StatusField != "" {
+		var undated []*engine.View
+		undated, err = o.endedUndated(ctx, c, m)
+		found = append(found, undated...)
+	}
 	seen := map[crdt.RecordID]bool{} // A record may be reopened between the two searches.
 	return slices.DeleteFunc(found, func(v *engine.View) bool {
 		twice := seen[v.ID]
@@ -145,6 +151,22 @@ func (o *Office) recordsOf(ctx context.Context, c *schema.Collection, m formula.
 		return twice || receivedAt(c, v) > m.To || c.IsPrepared(v.Values) ||
 			c.KPI == nil && c.ConsecutiveNumber(v.Values) == ""
 	}), err
+}
+
+// endedUndated returns a month's work that has ended without a day. It stands in the month in which it began.
+func (o *Office) endedUndated(ctx context.Context, c *schema.Collection, m formula.Month) ([]*engine.View, error) {
+	var found []*engine.View
+	subsets := []subset.Subset{
+		subset.Dated{Field: c.KPI.Received, FromMS: m.From, ToMS: m.To}, subset.Equal{Field: c.KPI.Received},
+	}
+	err := o.Unfiltered.EachCandidate(c, subsets, func(id crdt.RecordID, madeMS int64, values map[string]any) error {
+		v := &engine.View{ID: id, CreatedMS: madeMS, Values: values}
+		if facts.Lacks(c, values, facts.Ending) && receivedAt(c, v) >= m.From {
+			found = append(found, v)
+		}
+		return ctx.Err()
+	})
+	return found, err
 }
 
 func endedAt(c *schema.Collection, v *engine.View) int64 {
@@ -167,7 +189,8 @@ func endedBy(c *schema.Collection, v *engine.View) int64 {
 	return at
 }
 
-// receivedAt returns when a record's work began. Without a date, that is when it was entered, or ended if earlier.
+// receivedAt returns since when a record's work is known to have been here. Without a day of receipt, that is when it
+// was entered, or ended if earlier, and nobody answers for a deadline before that.
 func receivedAt(c *schema.Collection, v *engine.View) int64 {
 	received, _, _ := c.Fact(v.Values)
 	at := cmp.Or(orZero(received), v.CreatedMS)
@@ -194,12 +217,15 @@ func (o *Office) pieceOf(
 		}
 	}
 	state, stored := facts.At(c, v.Values, month.To), facts.Stored(c, v.Values)
-	p.Undated, p.Dropped, p.isReopened = stored.Received == nil, stored.Dropped, stored.Reopened != nil
+	p.Dropped, p.isReopened = stored.Dropped, stored.Reopened != nil
 	p.FirstDue, p.Due, p.Ended = orZero(state.FirstDue), orZero(state.Due), endedAt(c, v)
 	p.Entered, p.Extended = v.CreatedMS, orZero(state.Extended)
 	p.Waits = turns.WaitsOf(c, v.Values)
 	if status, ok := withoutResult[c.ID]; ok && v.Values[c.StatusField] == status {
 		p.Dropped = true
+	}
+	if facts.Lacks(c, v.Values, facts.Ending) { // It has ended, but counts for no month.
+		p.Dropped, p.Ended, p.FirstDue, p.Due = true, receivedAt(c, v), 0, 0
 	}
 	p.Unplanned = c.ID == tasks.Name() && tasks.Unplanned.Get(v.Values)
 	p.changes, err = o.changesOfHolder(ctx, s, c, whole)

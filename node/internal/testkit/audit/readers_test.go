@@ -38,6 +38,7 @@ var readers = []struct {
 	{"kpis", true, (*reading).readKPIs},
 	{"report forms", true, (*reading).readForms},
 	{"sent reports", true, (*reading).readSentReport},
+	{"unknown parts", true, (*reading).readUnknownChannels},
 	{"signed books", true, (*reading).readSignedBooks},
 	{"books", false, (*reading).readBooks},
 	{"slips", false, (*reading).readSlips},

@@ -3985,7 +3985,7 @@ export interface paths {
         };
         get?: never;
         /**
-         * Rename a system, end or resume it, or correct its reach.
+         * Rename a system, end or resume it, correct its reach, or name its usual channel.
          * @description Needs the right write.
          */
         put: operations["change-portal-system"];
@@ -11930,6 +11930,8 @@ export interface components {
              * @enum {string}
              */
             unit: "count" | "percent" | "points" | "days" | "minutes" | "dong" | "decimal";
+            /** @description Dossiers that lack a fact on which it depends. */
+            unknown?: components["schemas"]["OverviewUnknownPart"][] | null;
             /** @description Whether its value is unusual. Absent without a value, and for one key at a province. */
             usual?: components["schemas"]["OverviewUsual"];
         };
@@ -12288,6 +12290,19 @@ export interface components {
             /** @description The value by which requests name it. */
             key: string;
             /** @description Its name for people. */
+            label: components["schemas"]["Text"];
+        };
+        OverviewUnknownPart: {
+            /** @description At the centre: some provinces don't send this count. */
+            at_least?: boolean;
+            /**
+             * Format: int64
+             * @description How many dossiers lack it.
+             */
+            count: number;
+            /** @description The figure that counts and lists them. */
+            id: string;
+            /** @description Which fact is unknown. */
             label: components["schemas"]["Text"];
         };
         OverviewUsual: {
@@ -12870,12 +12885,19 @@ export interface components {
             rows: number;
         };
         PortalSystem: {
+            /** @description The code of its usual channel, for rows that name none. */
+            channel?: string;
             /** @description It is no longer used, so no report waits for it. */
             ended: boolean;
             /** @description The day of receipt from which the next list has to begin. */
             export_from?: string;
             id: string;
             name: string;
+            /**
+             * Format: int64
+             * @description How many of its dossiers have no channel.
+             */
+            no_channel?: number;
             /** @description The last day that its lists reach. Empty: none of them was complete. */
             until: string;
         };
@@ -14460,6 +14482,11 @@ export interface components {
             rows: number;
             sum?: boolean;
             text: string;
+            /**
+             * Format: int64
+             * @description Records that a sum includes, and none of its parts.
+             */
+            unknown?: number;
             words?: boolean;
         };
         ReportCommune: {
@@ -14646,6 +14673,13 @@ export interface components {
             undecided?: number;
             /** @description Machines whose work a draft's counted cells may lack. */
             unheard?: components["schemas"]["Colleague"][] | null;
+            /** @description Records that lack a fact on which its cells depend. */
+            unknown?: components["schemas"]["ReportUnknown"][] | null;
+            /**
+             * Format: int64
+             * @description Communes whose unknown part may be missing.
+             */
+            unknown_untold?: number;
             /** @description Of the draft; sending needs it. */
             version?: string;
             /** @description At the centre: what provinces never send. */
@@ -14762,6 +14796,14 @@ export interface components {
             registers: components["schemas"]["TieRegister"][];
             to: string;
             total?: components["schemas"]["ReportTrialTotal"];
+        };
+        ReportUnknown: {
+            /** Format: int64 */
+            count: number;
+            /** @enum {string} */
+            fact: "channel" | "status" | "receipt" | "ending";
+            /** @description The number, and where the form has these records. */
+            says: components["schemas"]["ReportText"];
         };
         ReportValue: {
             /** @description Empty for this machine's draft. */
@@ -15417,6 +15459,10 @@ export interface components {
             key: string;
             /** @description Absent for a statement, and if its record has left the month. */
             kind?: components["schemas"]["Text"];
+            /** @description It has ended on an unknown day, and isn't scored. */
+            no_ending?: boolean;
+            /** @description Its day of receipt is unknown, so it was received in no month. */
+            no_receipt?: boolean;
             /** @description It doesn't count for this officer. */
             omitted?: boolean;
             /** @enum {string} */
@@ -15519,6 +15565,16 @@ export interface components {
             /** @description Of a year: the confirmed totals, or null. */
             months?: (number | null)[];
             name: string;
+            /**
+             * Format: int64
+             * @description Beside finished: work that has ended on an unknown day.
+             */
+            no_ending?: number;
+            /**
+             * Format: int64
+             * @description Beside received: work whose day of receipt is unknown.
+             */
+            no_receipt?: number;
             /** @description She has objected since it was confirmed. */
             objected?: boolean;
             /** @description Her sign-in name. */
@@ -15585,6 +15641,16 @@ export interface components {
             /** @description Of a year: the confirmed totals, or null. */
             months?: (number | null)[];
             name: string;
+            /**
+             * Format: int64
+             * @description Beside finished: work that has ended on an unknown day.
+             */
+            no_ending?: number;
+            /**
+             * Format: int64
+             * @description Beside received: work whose day of receipt is unknown.
+             */
+            no_receipt?: number;
             /** @description She has objected since it was confirmed. */
             objected?: boolean;
             /** @description Her sign-in name. */
@@ -16587,6 +16653,8 @@ export interface components {
             off: boolean;
         };
         SystemInputBody: {
+            /** @description Its usual one. Empty: none. Absent: it stays. */
+            channel?: string;
             ended?: boolean;
             name: string;
             /** @description As 2026-12-31. Absent: it stays. */
@@ -16938,6 +17006,8 @@ export interface components {
             ranges?: components["schemas"]["ReportRange"][] | null;
             /** @description As the centre asked for it, with its deadline and reminder. */
             request: components["schemas"]["Report"];
+            /** @description Records that lack a fact. Their numbers go too. */
+            unknown?: components["schemas"]["ReportUnknown"][] | null;
             /** @description Approving needs it. */
             version: string;
             withheld?: components["schemas"]["ReportWithheld"][] | null;

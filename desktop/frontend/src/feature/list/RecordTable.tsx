@@ -128,7 +128,8 @@ function useRecordWords({ schema, collection }: CollectionProps) {
     // A province has no list of its communes' officers, so the task brings the name.
     if (field.name === collection.assigned && record.commune !== undefined && record.task?.holder !== undefined)
       return record.task.holder
-    return valueText(schema, field, valueOrYear(record, field), language, t)
+    const value = valueText(schema, field, valueOrYear(record, field), language, t)
+    return value ?? (field.name === collection.status && collection.due !== undefined ? t('list.unknown') : null)
   }
   const titleField = findField(collection, collection.title)
   return {

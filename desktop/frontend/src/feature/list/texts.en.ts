@@ -22,6 +22,7 @@ export default {
     pages: 'Turn pages',
     range: '{{from}}–{{to}} of {{total}}',
     rangeOnly: '{{from}}–{{to}}',
+    unknown: 'Unknown',
     damaged: 'This record is damaged on this machine. It will be fetched again from another one.',
     badDate: 'Write the day as dd/mm/yyyy.',
     noSuchDay: 'The calendar has no such day.',

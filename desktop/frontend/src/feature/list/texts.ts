@@ -22,6 +22,7 @@ export const listTexts = defineTexts({
     pages: 'Chuyển trang',
     range: '{{from}}–{{to}} trên {{total}}',
     rangeOnly: '{{from}}–{{to}}',
+    unknown: 'Chưa rõ',
     damaged: 'Mục này bị hỏng trên máy này và sẽ được lấy lại từ máy khác.',
     badDate: 'Hãy viết ngày theo dạng nn/tt/nnnn.',
     noSuchDay: 'Lịch không có ngày này.',

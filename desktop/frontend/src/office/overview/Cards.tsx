@@ -70,6 +70,18 @@ export function Judged({ card, beside = [] }: { card: Card; beside?: Card[] }) {
   return <small data-remark>{tone ? <b data-tone={tone}>{capital(text)}</b> : capital(text)}</small>
 }
 
+/** The dossiers that lack a fact on which a figure depends. Each number opens its list. */
+export function UnknownParts({ card, question }: { card: Card; question: Question }) {
+  const { label, number } = useFigureWords()
+  return card.unknown?.map(({ id, label: name, count, at_least: atLeast }) => (
+    <small key={id} className={css.unknownPart}>
+      <Link to={withQuery(overviewPaths.figure(id), question)}>
+        {`${label(name)}: ${atLeast ? '≥ ' : ''}${number(count, 'count')}`}
+      </Link>
+    </small>
+  ))
+}
+
 type Props = { cards: Card[]; frame: Pick<Board, 'periods' | 'reach'>; question: Question }
 
 /**
@@ -107,6 +119,7 @@ export function Tiles({
             <Value of={card} amount={card.now} lacks={lacks} />
             <Graph card={card} periods={frame.periods} />
             <Judged card={card} beside={cards} />
+            <UnknownParts card={card} question={question} />
           </div>
         )
       })}
@@ -118,7 +131,12 @@ export function CardTable({ title, cards, frame, question }: Props & { title: st
   const { t, label } = useFigureWords()
   const lacks = useLacks(frame.reach)
   const columns: Column<Card>[] = [
-    { id: 'name', header: t('figures.figure'), value: (card) => capital(label(card.name)) },
+    {
+      id: 'name',
+      header: t('figures.figure'),
+      value: (card) => capital(label(card.name)),
+      detail: (card) => card.unknown && <UnknownParts card={card} question={question} />,
+    },
     {
       id: 'now',
       header: t('figures.value'),

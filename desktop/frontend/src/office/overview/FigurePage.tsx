@@ -9,7 +9,7 @@ import { capital, dotted } from '../../base/format/text'
 import { ExportTasks } from '../exports/ExportTasks'
 import { Beside } from '../../base/ui/Beside'
 import { Table, type Column } from '../../base/ui/Table'
-import { Judged, Value } from './Cards'
+import { Judged, UnknownParts, Value } from './Cards'
 import { Communes, OneCommune, RankingMethod } from './Communes'
 import { FigureMap } from './FigureMap'
 import { Graph } from './Graph'
@@ -84,7 +84,7 @@ export function FigurePage({ id }: { id: string }) {
       <Awaited query={explained} />
       <CommunesBehind register={registerOfFigure(card.id)} commune={question.commune} />
       <Beside aside={aside}>
-        <Trend figure={figure} />
+        <Trend figure={figure} question={question} />
         {whole && <Communes {...compared} ask={ask} />}
         {figure.listed.counts &&
           (may('read') ? (
@@ -97,7 +97,7 @@ export function FigurePage({ id }: { id: string }) {
   )
 }
 
-function Trend({ figure: { card, periods, reach } }: { figure: Explanation }) {
+function Trend({ figure: { card, periods, reach }, question }: { figure: Explanation; question: Question }) {
   const { t, amount } = useFigureWords()
   const { usual } = card
   return (
@@ -106,6 +106,7 @@ function Trend({ figure: { card, periods, reach } }: { figure: Explanation }) {
         <Value of={card} amount={card.now} lacks={useLacks(reach)} />
         <Judged card={card} />
         {card.before.value !== null && <small>{t('figures.before', { value: amount(card.before, card.unit) })}</small>}
+        <UnknownParts card={card} question={question} />
       </div>
       <Graph card={card} periods={periods} large />
       {usual?.left_out === 0 && (

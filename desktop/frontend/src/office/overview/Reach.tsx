@@ -92,7 +92,6 @@ export function ReachLine(props: Props) {
     ...lacks,
     reach.portal_list_ms !== undefined &&
       t(coverage ? 'figures.reach.portalLists' : 'figures.reach.portalList', { day: showDay(reach.portal_list_ms) }),
-    reach.no_channel !== undefined && t('figures.reach.noChannel', { n: reach.no_channel }),
     undecided > 0 && t('figures.reach.undecided', { n: undecided }),
     mergers.length > 0 && sentences(...mergers.map(label), t('mergers.regrouped')),
   ]

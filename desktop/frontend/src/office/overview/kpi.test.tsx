@@ -2,7 +2,7 @@ import { fireEvent, screen } from '@testing-library/react'
 import { expect, it, vi } from 'vitest'
 import { verdict } from '../directives/verdict'
 import { draw, fakeApi } from '../../testkit/render'
-import { Value } from './Cards'
+import { UnknownParts, Value } from './Cards'
 import { Communes } from './Communes'
 import { Gaps } from './Coverage'
 import { FigurePage } from './FigurePage'
@@ -66,11 +66,19 @@ it.each([0, 3])('mentions undecided records only if there are any: %i', async (u
   expect(screen.queryAllByText(new RegExp(`await a decision.*: ${undecided}`))).toHaveLength(Math.sign(undecided))
 })
 
-it('says which time and how many channels are unknown', async () => {
+it('says which time is unknown', async () => {
   const reach = { as_of_ms: 0, machines: 1, missing: [], unsent: 0, unread: 0 }
-  await draw(<ReachLine reach={{ ...reach, no_channel: 3, records_begin: '2026-11-02' }} />, { language: 'en' })
+  await draw(<ReachLine reach={{ ...reach, records_begin: '2026-11-02' }} />, { language: 'en' })
   expect(screen.getByText(/time before 02\/11\/2026/)).toBeDefined()
-  expect(screen.getByText(/without a channel.*: 3/)).toBeDefined()
+})
+
+it('shows the unknown part beside a figure, and opens its list', async () => {
+  const label = { vi: 'Hồ sơ chưa rõ kênh nộp', en: 'Dossiers without a channel' }
+  const unknown = [{ id: 'dossiers.no_channel', label, count: 3, at_least: true }]
+  const card = { ...figure, now: known(84), before: known(80), target: null, trend: [], unknown }
+  await draw(<UnknownParts card={card} question={{}} />, { language: 'en' })
+  const link = screen.getByRole('link', { name: 'Dossiers without a channel: ≥ 3' })
+  expect(link.getAttribute('href')).toContain('dossiers.no_channel')
 })
 
 it('keeps all caveats behind one link', async () => {

@@ -254,7 +254,6 @@ export default {
       portalList: 'The last list from the portal reaches only to {{day}}.',
       portalLists: 'In some commune, the last list from the portal reaches only to {{day}}.',
       recordsBegin: 'Nothing is known of the time before {{day}}.',
-      noChannel: 'Dossiers without a channel, which the share online leaves out: {{n}}.',
       undecided: 'Records in these figures that await a decision after syncing: {{n}}.',
       unread: 'Damaged records, in no figure: {{n}}.',
     },

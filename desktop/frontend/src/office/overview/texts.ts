@@ -243,7 +243,6 @@ export const overviewTexts = defineTexts({
       portalList: 'Danh sách gần nhất nhập từ Cổng chỉ có số liệu đến {{day}}.',
       portalLists: 'Có xã mà danh sách gần nhất nhập từ Cổng chỉ có số liệu đến {{day}}.',
       recordsBegin: 'Chưa có số liệu của thời gian trước ngày {{day}}.',
-      noChannel: 'Tỷ lệ trực tuyến không tính {{n}} hồ sơ chưa rõ kênh nộp.',
       undecided: 'Số liệu này có {{n}} mục đang chờ quyết định sau khi đồng bộ.',
       unread: '{{n}} hồ sơ bị hỏng nên không được tính.',
     },

@@ -50,11 +50,12 @@ export function OfficialListPage({ schema }: { schema: Schema }) {
         {preview.isError && <ProblemNote error={preview.error} />}
         {save.isError && <ProblemNote error={save.error} />}
         {save.data !== undefined && <Result result={save.data} />}
+        {view && save.isSuccess && <Systems schema={schema} lackingChannels />}
         {view === undefined && preview.isPending && <Reading />}
         {view === undefined && !preview.isPending && (
           <>
             <DropZone hint={t('portal.listHint')}>{chooser}</DropZone>
-            <Systems />
+            <Systems schema={schema} />
           </>
         )}
         {view && <ListPreview view={view} />}

@@ -1,9 +1,11 @@
 // The official systems whose lists the office imports: how far each reaches, and from which day to export next.
-import { Autocomplete } from '@mantine/core'
+import { Autocomplete, Radio, Stack } from '@mantine/core'
 import { useQuery } from '@tanstack/react-query'
 import { useState, type ComponentProps } from 'react'
 import { useApi, useWrite } from '../../base/api/queries'
 import { useNow } from '../../base/api/useNow'
+import type { Schema } from '../../base/api/types'
+import { dotted } from '../../base/format/text'
 import { readDay, showDate } from '../../base/format/time'
 import { useWords } from '../../base/i18n'
 import { DateField } from '../../base/ui/DateField'
@@ -16,28 +18,45 @@ import { portalTexts } from './texts'
 const useSystems = () =>
   useQuery({ queryKey: ['records', 'portal-systems'], queryFn: useApi(portalCalls).portalSystems })
 
-export function Systems() {
-  const { t } = useWords(portalTexts)
+type Change = PortalSystem & { usual?: string }
+
+/** With `lackingChannels`, it lists only the systems that have dossiers without a channel. */
+export function Systems({ schema, lackingChannels = false }: { schema: Schema; lackingChannels?: boolean }) {
+  const { t, label } = useWords(portalTexts)
+  const api = useApi(portalCalls)
+  const channels = schema.code_lists['KenhThucHien']?.items ?? []
   const known = useSystems()
   const [editing, setEditing] = useState<PortalSystem>()
-  const change = useWrite(['records'], useApi(portalCalls).changePortalSystem, {
+  const [usual, setUsual] = useState<string>()
+  const change = useWrite(['records'], (to: Change) => api.changePortalSystem(to, to.usual), {
     onSuccess: () => setEditing(undefined),
   })
-  const edit = (system: PortalSystem | undefined) => {
+  const edit = (system: PortalSystem | undefined, channel?: string) => {
     change.reset()
     setEditing(system)
+    setUsual(channel)
   }
-  const rows = (known.data?.systems ?? []).map((system) => {
+  const listed = (known.data?.systems ?? []).filter(({ no_channel: n }) => !lackingChannels || n !== undefined)
+  const rows = listed.map((system) => {
+    const channel = channels.find(({ code }) => code === system.channel)
     const { id, name, until, ended, export_from: from } = system
     const reach = until === '' ? t('portal.noReach') : t('portal.reaches', { day: showDate(until) })
     return {
       key: id,
       who: name,
       says: ended ? t('portal.ended') : from !== undefined && t('portal.exportFrom', { day: showDate(from) }),
-      hint: reach,
+      hint: dotted(
+        reach,
+        channel && `${t('portal.usualChannel')}: ${label(channel.label)}`,
+        system.no_channel !== undefined && t('portal.noChannel', { n: system.no_channel }),
+      ),
       answers: [
-        { label: t('portal.edit'), run: () => edit(system) },
-        {
+        (channel !== undefined || system.no_channel !== undefined) && {
+          label: t('portal.usualChannel'),
+          run: () => edit(system, system.channel ?? ''),
+        },
+        !lackingChannels && { label: t('portal.edit'), run: () => edit(system) },
+        !lackingChannels && {
           label: t(ended ? 'portal.resume' : 'portal.end'),
           run: () => change.mutate({ ...system, until: '', ended: !ended }),
         },
@@ -49,7 +68,30 @@ export function Systems() {
       {known.isError && <ProblemNote error={known.error} />}
       {change.isError && editing === undefined && <ProblemNote error={change.error} />}
       {rows.length > 0 && <ImportRows label={t('portal.systems')} rows={rows} />}
-      {editing && (
+      {editing && usual !== undefined && (
+        <FormDialog
+          title={editing.name}
+          submitLabel={t('portal.done')}
+          mutation={change}
+          onClose={() => edit(undefined)}
+          onSubmit={() => change.mutate({ ...editing, until: '', usual })}
+        >
+          <Radio.Group
+            label={t('portal.usualChannel')}
+            description={t('portal.usualChannelHint')}
+            value={usual}
+            onChange={setUsual}
+          >
+            <Stack gap="xs" mt="xs">
+              {channels.map((item) => (
+                <Radio key={item.code} value={item.code} label={label(item.label)} />
+              ))}
+              <Radio value="" label={t('portal.noUsualChannel')} />
+            </Stack>
+          </Radio.Group>
+        </FormDialog>
+      )}
+      {editing && usual === undefined && (
         <SystemDialog
           title={editing.name}
           dayLabel={t('portal.reach')}

@@ -10,6 +10,7 @@ import { FormDialog } from '../../base/ui/Form'
 import { Note } from '../../base/ui/Note'
 import { ProblemNote } from '../../base/ui/ProblemNote'
 import css from './reports.module.css'
+import { UnknownParts } from './SendButton'
 import { Sheets } from './Sheets'
 import { Withheld, WithoutTotal } from './Withheld'
 import { type TotalPreview, reportsCalls } from './calls'
@@ -128,6 +129,7 @@ function Preview({ id, first, close }: { id: string; first: TotalPreview; close:
         </Note>
       )}
       <Sheets blocks={total.blocks} ranges={total.ranges} chosen={null} onChoose={() => undefined} />
+      <UnknownParts parts={total.unknown} />
       <WithoutTotal parts={total.without_total} />
       <Withheld parts={total.withheld} />
     </FormDialog>

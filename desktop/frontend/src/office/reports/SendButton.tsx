@@ -96,7 +96,7 @@ export function Warnings({ page, atCells = false }: { page: ReportPage; atCells?
       {page.records_begin !== undefined && (
         <Note tone="wait">{t('reports.recordsBegin', { day: showDate(page.records_begin) })}</Note>
       )}
-      {page.no_channel !== undefined && <Note tone="wait">{t('reports.noChannel', { n: page.no_channel })}</Note>}
+      <UnknownParts parts={page.unknown} untold={page.unknown_untold} />
       {page.doubts && <Note tone="wait">{t('reports.doubts', { rows: page.doubts.join('; ') })}</Note>}
       {!atCells && page.findings && (
         <Note tone="wait" title={t('reports.findings', { n: page.findings.length })}>
@@ -108,6 +108,20 @@ export function Warnings({ page, atCells = false }: { page: ReportPage; atCells?
       {!atCells && page.fallen && <Note tone="wait">{t('reports.fallen', { rows: page.fallen.join('; ') })}</Note>}
       {!page.computable && <Note tone="plain">{t('reports.notComputed')}</Note>}
     </>
+  )
+}
+
+/** The records that lack a fact, and how many communes' releases can't tell theirs. */
+export function UnknownParts({ parts, untold }: { parts: ReportPage['unknown']; untold?: number | undefined }) {
+  const { t, label } = useWords(reportsTexts)
+  if (!parts && !untold) return null
+  return (
+    <Note tone="wait">
+      {parts?.map(({ fact, says }) => (
+        <p key={fact}>{label(says)}</p>
+      ))}
+      {untold && <p>{t('reports.unknownUntold', { n: untold })}</p>}
+    </Note>
   )
 }
 

@@ -148,7 +148,15 @@ function Content({ cell, onChoose, onType, ranges, anyCell = false }: Handlers &
     if (typed === null) return
     return beforeLeaving(() => void onType?.({ [ref]: typed }).catch(shownAbove))
   }, [typed, ref, onType])
-  if (input === undefined && (!anyCell || cell.sum === true)) return <span>{anyCell ? 'Σ' : shown}</span>
+  if (input === undefined && (!anyCell || cell.sum === true))
+    return (
+      <span>
+        {anyCell ? 'Σ' : shown}
+        {cell.unknown && (
+          <small className={css.unknownPart}>{t('reports.unknownPart', { n: cell.unknown, lng: 'vi' })}</small>
+        )}
+      </span>
+    )
   if (input === undefined || onType === undefined) {
     const trial = input?.kind === 'number' || input?.kind === 'rate' ? input.tie?.trial : undefined
     const text = trial !== undefined ? withSeparators(trial) : cell.text === '' && lookOf(cell) === 'tied' ? '✓' : shown

@@ -23,6 +23,7 @@ const filters = {
   finished: (line) => !line.stated && isFinished(line),
   late: (line) => !line.stated && line.delays !== undefined,
   open: (line) => !line.stated && (line.outcome === 'overdue' || line.outcome === 'running'),
+  unknown: (line) => line.no_receipt === true || line.no_ending === true,
   assigned: (line) => line.counts && !line.extra,
   extra: (line) => isScored(line) && line.extra === true,
   quantity: isScored,
@@ -63,18 +64,21 @@ type WorkProps = { period: string; sheet: ScoreSheet; filter: Filter; onStep: (s
 export function Work({ period, sheet, filter, onStep }: WorkProps) {
   const { t } = useWords(scoresTexts)
   const offered = sheet.score === undefined ? filterNames.slice(0, filterNames.indexOf('assigned')) : filterNames
+  const unknown = sheet.lines.filter(filters.unknown).length
   const choice = (
     <NativeSelect
       aria-label={t('scores.work')}
       value={filter}
-      data={offered.map((value) => ({ value, label: t(`scores.show.${value}`) }))}
+      data={offered
+        .filter((name) => name !== 'unknown' || name === filter || unknown > 0)
+        .map((value) => ({ value, label: t(`scores.show.${value}`) }))}
       onChange={(event) =>
         navigate(scoresPaths.scores(period, sheet.officer, event.currentTarget.value), { replace: true })
       }
     />
   )
   return (
-    <Card title={t('scores.work')} aside={choice} flush>
+    <Card title={dotted(t('scores.work'), unknown > 0 && t('scores.unknownPart', { n: unknown }))} aside={choice} flush>
       <Lines label={t('scores.work')} sheet={sheet} lines={sheet.lines.filter(filters[filter])} onStep={onStep} />
     </Card>
   )
@@ -88,6 +92,7 @@ export function Lines({ label, sheet, lines, onStep }: LinesProps) {
   const points = usePoints()
   const fault = (text: string, excused: boolean | undefined) => (excused ? t('scores.excused', { fault: text }) : text)
   const remarks = (line: ScoreLine) => [
+    line.no_receipt && t('scores.noReceipt'),
     line.extra && t('scores.extra'),
     line.percent !== 100 && t('scores.part', { n: line.percent }),
     line.delays && fault(t('scores.delays', { n: line.delays }), line.delays_excused),
@@ -137,8 +142,10 @@ export function Lines({ label, sheet, lines, onStep }: LinesProps) {
       id: 'outcome',
       header: t('scores.outcomeOf'),
       sortable: 'asc',
-      value: ({ outcome, counts }) =>
-        t(outcome === 'handed_over' && counts ? 'scores.handedUnfinished' : `scores.outcome.${outcome}`),
+      value: ({ outcome, counts, no_ending: noEnding }) =>
+        noEnding
+          ? t('scores.noEnding')
+          : t(outcome === 'handed_over' && counts ? 'scores.handedUnfinished' : `scores.outcome.${outcome}`),
       detail: (line) => dotted(...remarks(line)),
     },
     {

@@ -79,6 +79,10 @@ function useColumns(period: string, scored: boolean): Column<ScoreRow>[] {
     ...number(id, t(`scores.show.${id}`), (row) => row[id]),
     cell: (row: ScoreRow) =>
       row[id] === 0 ? 0 : <Link to={scoresPaths.scores(period, row.officer, id)}>{row[id]}</Link>,
+    detail: (row: ScoreRow) => {
+      const n = id === 'received' ? row.no_receipt : id === 'finished' && row.no_ending
+      return n && <Link to={scoresPaths.scores(period, row.officer, 'unknown')}>{t('scores.unknownPart', { n })}</Link>
+    },
   }))
   const details = [
     ...(['quantity', 'quality', 'timeliness'] as const).map((id) =>

@@ -17,7 +17,6 @@ type Work struct {
 	Extended      int64    // when that was first done
 	Entered       int64    // when it was registered, which may be days after its receipt
 	Ended         int64
-	Undated       bool // the day of its receipt is unknown, so its first holder answers for any deadline
 	Dropped       bool // it ended without a result
 	Unplanned     bool
 	Parts         []Part
@@ -185,7 +184,7 @@ func (w Work) missed(officer string, before int64, m Month) (delays int) {
 	for i, holder := range w.Holders {
 		until, _ := w.until(i)
 		for _, due := range deadlines {
-			hadIt := holder.Since <= due || i == 0 && w.Undated
+			hadIt := holder.Since <= due
 			if holder.Officer == officer && due != 0 && hadIt && due < min(until, before) && facts.Missed(due, m.To) {
 				delays++
 			}

@@ -150,10 +150,6 @@ func TestSharesInThreeMonths(t *testing.T) {
 		"given when its deadline had passed": {
 			work(alone, 1, 1, 65), [3]string{"[lan running]", "[lan overdue]", "[lan finished]"},
 		},
-		"entered without a date of receipt after its deadline": {
-			Work{Holders: alone, FirstDue: day, Due: day, Ended: 3 * day, Undated: true},
-			[3]string{"[lan finished late:1]"},
-		},
 		"handed over for leave": {
 			work(then(5*day, true), 10, 10, 9), [3]string{"[lan handed_over][son finished extra]"},
 		},
