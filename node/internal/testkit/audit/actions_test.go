@@ -169,7 +169,7 @@ func (o *office) prepare() *record {
 	resident := o.search(r.machine, r, "residents", "HoTen").text("id")
 	r.id = r.machine.do(o.leader, "POST", "benefits/residents/"+resident, object{"action": "prepare"}).text("dossier")
 	r.states = []state{{since: o.now(), status: "1"}}
-	r.questions = questions{unanswered: true, isPrepared: true}
+	r.questions = questions{unanswered: true, isOther: true} // Only the citizen can answer some of them.
 	o.note(r, "prepared")
 	return r
 }
@@ -292,6 +292,7 @@ func (o *office) changeProcedure(r *record, officer string, reason any) {
 		}
 		r.correctFirst(due)
 	}
+	r.questions = questions{unanswered: true, isOther: true} // The new procedure has questions of its own.
 	o.note(r, "another procedure")
 }
 

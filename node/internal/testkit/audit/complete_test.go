@@ -26,7 +26,7 @@ const lacksTheDate = "lacks date of death"
 type questions struct {
 	unanswered        bool
 	finishedElsewhere bool
-	isPrepared        bool // A prepared request leaves open what only the citizen can say.
+	isOther           bool // What is open isn't the date of a death.
 }
 
 func (o *office) planCompleteness() {
@@ -116,7 +116,7 @@ func (a *reading) readCompleteness() {
 			got := list.find("rows", "task.id", r.id).list("why")
 			namesIt := slices.ContainsFunc(got, func(why answer) bool {
 				text := why.text("en")
-				return text == lacksTheDate || (r.isPrepared || !isLeftUnanswered(r)) && strings.HasPrefix(text, "lacks ")
+				return text == lacksTheDate || (r.isOther || !isLeftUnanswered(r)) && strings.HasPrefix(text, "lacks ")
 			})
 			a.equal("says what it lacks at "+m.name, namesIt, true, r)
 		}

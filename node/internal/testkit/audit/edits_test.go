@@ -95,6 +95,7 @@ func (o *office) putOff(r *record, until time.Time) {
 func (o *office) moveReceipt(r *record) {
 	values := object{"MaTTHC": longProcedure, "NgayDenCoQuanGiaiQuyet": o.now()}
 	o.send(r, o.clerk, "PATCH", "", object{"values": values})
+	r.questions = questions{unanswered: true, isOther: true} // The new procedure has questions of its own.
 	o.note(r, "another procedure and day of arrival")
 }
 
