@@ -125,3 +125,11 @@ func TestAHolderWhoIsSetUnderAWrongClockCountsBetweenTheStepsAroundIt(t *testing
 		a.wantOfficers("late", map[string]string{"2026-12": "hoa"})
 	}
 }
+
+func TestWorkThatIsTakenInTheFormAndGivenToAnotherIsAskedAbout(t *testing.T) {
+	a := newRecord(t, "tasks", values{"NoiDung": "Thử", "TrangThai": "new"}, specialist, chairman, deputy)
+	apart(a, form(values{"TrangThai": "accepted"}), step("assign", values{"NguoiLam": specialist.ID}))
+	a.asks(true)
+	testkit.Check(t, a.edit(chairman, values{"NguoiLam": deputy.ID}))
+	a.asks(false)
+}

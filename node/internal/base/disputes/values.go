@@ -76,6 +76,8 @@ func (r Record) yields(name string, e *event) bool {
 	switch {
 	case e == nil:
 		return false
+	case e.Edit: // A form or a new task may have named the holder on purpose.
+		return false
 	case !e.wrote(r.stepsField()):
 		return name == r.Collection.AssignedField && e.move.Takes && r.repeatsHolder(e.writes[name])
 	case e.Back:
@@ -184,7 +186,8 @@ func (f *fork) between(name string, a, b *event) (kept *event, clash bool) {
 		return earlier, false
 	case name == c.StatusField:
 		return b, false
-	case f.isHolder(name) && (f.yields(name, a) || f.yields(name, b)):
+	case f.isHolder(name) && (f.yields(name, a) || f.yields(name, b)),
+		f.isHolder(name) && (a.Edit && a.Taker != "" || b.Edit && b.Taker != ""):
 		return nil, false
 	case name == c.SignatureField() && x != nil && y != nil:
 		return f.oneSignature(a, b)

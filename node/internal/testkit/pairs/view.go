@@ -104,7 +104,8 @@ func (u *user) showRecord(v view, role string, record answer) {
 		}
 	}
 	for _, step := range record.list("steps") {
-		if move := step.text("move"); move != "" && step.text("back") == "" {
+		// A step that the program wrote for a form only repeats the values above.
+		if move := step.text("move"); move != "" && step.text("back") == "" && step.text("edit") == "" {
 			v[role+".step:"+move] = "true"
 		}
 	}
