@@ -133,3 +133,10 @@ func TestWorkThatIsTakenInTheFormAndGivenToAnotherIsAskedAbout(t *testing.T) {
 	testkit.Check(t, a.edit(chairman, values{"NguoiLam": deputy.ID}))
 	a.asks(false)
 }
+
+func TestAHolderWhoWasNamedBeforeTheStartDoesNotGiveWayToWorkTakenElsewhere(t *testing.T) {
+	a := newRecord(t, "tasks", values{"NoiDung": "Thử", "TrangThai": "new"}, specialist, chairman, deputy)
+	start := form(values{"TrangThai": "accepted"})
+	apart(a, both(form(values{"NguoiLam": specialist.ID}), start), start)
+	a.asks(true)
+}

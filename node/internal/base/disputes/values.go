@@ -25,7 +25,7 @@ func (r Record) inOrder(name string, writes []crdt.Write) (crdt.Write, bool) {
 		return crdt.Write{}, false
 	}
 	if r.isHolder(name) {
-		chosen := slices.DeleteFunc(slices.Clone(writes), func(w crdt.Write) bool { return r.yields(name, r.eventOf(w)) })
+		chosen := slices.DeleteFunc(slices.Clone(writes), func(w crdt.Write) bool { return r.givesWay(name, w, writes) })
 		if len(chosen) == 0 && name == r.Collection.AssignedField && slices.ContainsFunc(writes, r.repeatsHolder) {
 			chosen = slices.DeleteFunc(slices.Clone(writes), r.takesHolderBack) // A later step has accepted the start.
 		}
@@ -87,15 +87,36 @@ func (r Record) yields(name string, e *event) bool {
 	return e.move.Takes && !mayHaveChosen
 }
 
-// repeatsHolder reports whether a write of the holder belongs to a change of status in the form, and only names again
-// the officer who had the work.
-func (r Record) repeatsHolder(w crdt.Write) bool {
-	name := r.Collection.AssignedField
-	if e := r.eventOf(w); e == nil || e.wrote(r.stepsField()) || r.value(name, w) == nil {
+// givesWay is like yields for one of some concurrent writes. A write that repeats a holder of whom the others didn't
+// know gives way only if the write that it repeats would.
+func (r Record) givesWay(name string, w crdt.Write, writes []crdt.Write) bool {
+	if !r.yields(name, r.eventOf(w)) {
 		return false
 	}
+	if name != r.Collection.AssignedField {
+		return true
+	}
+	for _, old := range r.repeatedHolders(w) {
+		missedIt := func(other crdt.Write) bool { return differ(other, w) && !crdt.Covers(other.Over, old.Pos()) }
+		if byAge(old, w) < 0 && slices.ContainsFunc(writes, missedIt) && !r.givesWay(name, old, writes) {
+			return false
+		}
+	}
+	return true
+}
+
+// repeatsHolder reports whether a write of the holder belongs to a change of status in the form, and only names again
+// the officer who had the work.
+func (r Record) repeatsHolder(w crdt.Write) bool { return len(r.repeatedHolders(w)) > 0 }
+
+// repeatedHolders returns the writes that such a write repeats.
+func (r Record) repeatedHolders(w crdt.Write) []crdt.Write {
+	name := r.Collection.AssignedField
+	if e := r.eventOf(w); e == nil || e.wrote(r.stepsField()) || r.value(name, w) == nil {
+		return nil
+	}
 	replaced := slices.DeleteFunc(r.past(name), func(old crdt.Write) bool { return !crdt.Covers(w.Over, old.Pos()) })
-	return slices.ContainsFunc(survivors(replaced, nil), func(old crdt.Write) bool { return !differ(old, w) })
+	return slices.DeleteFunc(survivors(replaced, nil), func(old crdt.Write) bool { return differ(old, w) })
 }
 
 // takesHolderBack reports whether a write of the holder belongs to a step that left the work without one. It doesn't
