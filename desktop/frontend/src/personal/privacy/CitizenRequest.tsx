@@ -25,12 +25,12 @@ export function CitizenRequest(props: Props) {
     queryFn: () => api.personHoldings(props.collection, props.id),
     gcTime: 0,
   })
-  // Who may answer depends on what is found. The node then says whom to ask, and trying again wouldn't help.
+  // If the node refuses this officer or this record, it says what to do instead, and trying again wouldn't help.
   const refusal = holdings.isError ? asProblem(holdings.error) : null
   return (
     <Dialog onClose={props.close} title={t('privacy.request')} size="xl">
       {holdings.isSuccess && <Unsearched found={holdings.data} />}
-      {refusal?.code === 'forbidden' ? (
+      {refusal?.code === 'forbidden' || refusal?.code === 'not_found' ? (
         <Note tone="plain" title={problemSentence(refusal, t)} />
       ) : (
         <Loaded query={holdings}>{({ records }) => <Answer {...props} candidates={records} />}</Loaded>

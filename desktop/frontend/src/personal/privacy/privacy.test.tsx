@@ -55,12 +55,15 @@ it('says what this machine could not search, and that only a leader sees added w
   expect(screen.getByText(/Chỉ lãnh đạo xem được nội dung/)).toBeDefined()
 })
 
-it('says whom to ask, and offers no second try, when this officer may not answer', async () => {
-  const personHoldings = () => Promise.reject(new Problem('forbidden', 403, 'Hãy nhờ cán bộ khác.'))
+it.each([
+  ['forbidden', 403, 'Hãy nhờ cán bộ khác.'],
+  ['not_found', 404, 'Hãy mở từ một hồ sơ khác.'],
+] as const)('says what to do, and offers no second try, after the refusal %s', async (code, status, advice) => {
+  const personHoldings = () => Promise.reject(new Problem(code, status, advice))
   await draw(<CitizenRequest collection="dossiers" id="1" name="Lò Thị Mẫu" close={vi.fn()} />, {
     api: fakeApi({ personHoldings }),
   })
-  await screen.findByText('Hãy nhờ cán bộ khác.')
+  await screen.findByText(advice)
   expect(screen.queryByRole('button', { name: 'Thử lại' })).toBeNull()
 })
 
