@@ -252,7 +252,7 @@ function Copies({ directive, open }: Props & { open: string }) {
           ? t('directives.acknowledged', { by: copy.acknowledged_by, at: showMoment(copy.acknowledged_ms) })
           : copy.record === ''
             ? t('handback.unconfirmed')
-            : t(copy.arrived || !province ? 'directives.arrived' : 'directives.onItsWay'),
+            : t(!province ? 'directives.waiting' : copy.arrived ? 'directives.arrived' : 'directives.onItsWay'),
     },
     {
       id: 'tasks',

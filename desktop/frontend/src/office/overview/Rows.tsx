@@ -26,7 +26,8 @@ export function Rows({ title, rows, empty, ownKeys = false, brief = false }: Pro
       key: task.id + (why[0]?.en ?? ''),
       steps,
       reason: (!brief || Boolean(commune)) && <small>{dotted(!brief && day, reason)}</small>,
-      mainNote: brief && !commune && !goesByHolder && holder,
+      // Its own list shows an extended record as on time, so a brief row says why it is late here.
+      mainNote: brief && !commune && dotted(!goesByHolder && holder, why.length > 0 && t('figures.extended')),
       notes: [dotted(task.secret && commune, handler, brief && day)],
       // A brief row's deadline is the first one, and its reason says so where that was extended.
       hints: [brief && reason, task.department, task.code],

@@ -1,6 +1,6 @@
 import { fireEvent, screen, waitFor, within } from '@testing-library/react'
 import { expect, it } from 'vitest'
-import { schema } from '../../testkit/pack'
+import { schema, taskWith } from '../../testkit/pack'
 import { draw, fakeApi } from '../../testkit/render'
 import { Judged, Tiles } from './Cards'
 import { roundTogether } from './changeWords'
@@ -8,6 +8,7 @@ import { Findings } from './Findings'
 import { KpiPage } from './KpiPage'
 import { MorningPage } from './MorningPage'
 import { ReachLine } from './Reach'
+import { Rows } from './Rows'
 import { Split } from './Split'
 import type { Amount, Card, Explanation, Finding } from './calls'
 
@@ -187,6 +188,17 @@ it('names the morning’s figures briefly, and leaves the score of the data to t
   expect(link.title).toBe('Dossiers on time (with overdue)')
   const names = Array.from(document.querySelectorAll('[data-figure] > a'), (a) => a.textContent)
   expect(names).toEqual(['Dossiers on time', 'Work running late'])
+})
+
+it('says which of the longest overdue were extended, because their own lists show them as on time', async () => {
+  const rows = [[text('extended, first due on 07/12/2026')], []].map((why, i) => ({
+    task: taskWith({ id: String(i), who: `Person ${i}` }),
+    why,
+    steps: [],
+    date_ms: null,
+  }))
+  await draw(<Rows brief title="Late" rows={rows} empty="" />, { language: 'en' })
+  expect((await screen.findByText('extended')).closest('tr')?.textContent).toContain('Person 0')
 })
 
 it.each([{ unjudged: 9 }, { incomplete: 1 }])('gives no all-clear with %o', async (lacking) => {

@@ -45,6 +45,7 @@ export default {
     noOverdue: 'Nothing is past its first deadline.',
     runningLate: 'Work running late',
     nobody: 'unassigned',
+    extended: 'extended',
     meeting: 'Meeting room',
     endMeeting: 'End the meeting',
     back: 'Back',

@@ -12,7 +12,9 @@ const sheetStyle = `
   html { overflow: hidden }
   body { margin: 0; width: max-content; font-family: 'Times New Roman', 'Liberation Serif', serif }
   section.docx { background: white; color: black; outline: 1px solid #d5dbe3; margin: 1px 1px 16px }
-  section.docx:last-of-type { margin-bottom: 1px }`
+  section.docx:last-of-type { margin-bottom: 1px }
+  /* Shading is taller than its line, and would hide the dots below the letters of the line above. */
+  span[style*='background-color'] { mix-blend-mode: multiply }`
 
 /** Returns the file's style sheets and pages. Its links lead nowhere. */
 export async function draw(file: Uint8Array | Blob): Promise<Node[]> {

@@ -13,7 +13,7 @@ export const todayTexts = defineTexts({
     partial: 'Có quá nhiều việc chưa xong: đây chỉ là những việc đến hạn sớm nhất.',
     asOf: 'Theo dữ liệu trên máy này lúc {{at}}',
     overdue: 'Quá hạn',
-    nobody: 'Chưa phân công',
+    nobody: 'Chưa giao người',
     unaccepted: 'Chưa nhận việc',
     approval: 'Chờ duyệt',
     soon: 'Sắp đến hạn',
