@@ -135,16 +135,18 @@ func (s *saving) keepFirstAfterWait(ctx context.Context) error {
 }
 
 // anybodyMayPutOff reports whether the save's later first deadline needs no leader. That is so on the day of receipt,
-// for an impossible date, for a choice in a conflict, when she undoes her own change of today, and when the term of
-// work that isn't late has been computed again.
+// for a receipt that is corrected on the day of entry, for an impossible date, for a choice in a conflict, when she
+// undoes her own change of today, and when the term of work that isn't late has been computed again.
 func (s *saving) anybodyMayPutOff(ctx context.Context) (bool, error) {
 	was, next := storedFirst(s.c, s.before), storedFirst(s.c, s.after())
 	received, err := s.earliestReceipt(ctx)
 	switch {
 	case err != nil:
 		return false, err
-	case received == nil || s.isToday(*received) || was != nil && *was < *received:
+	case received == nil || s.isToday(*received) || s.enteredToday() && s.changes(s.c.KPI.Received):
 		return true, nil
+	case was != nil && *was < *received:
+		return !isLater(next, s.lastPossibleFirst(*received)), nil
 	case !isLater(next, was): // The dates of a wait have put it off.
 		return false, nil
 	case s.choosesDeadline(next) || s.undoesOwnChange(next):
@@ -156,22 +158,39 @@ func (s *saving) anybodyMayPutOff(ctx context.Context) (bool, error) {
 	case !s.correctsProcedure():
 		return false, nil
 	}
-	computed, err := s.Desk.Recompute(s.c, withValue(s.before, s.c.Clock.Procedure, s.said[s.c.Clock.Procedure]))
+	corrected := withValue(s.before, s.c.Clock.Procedure, s.said[s.c.Clock.Procedure])
+	computed, err := s.Desk.Recompute(s.c, withValue(corrected, s.c.KPI.Received, *received))
 	byTerm := s.c.Moment(s.c.KPI.Due, computed)
 	return byTerm != nil && !isLater(next, byTerm), err
 }
 
-// earliestReceipt returns the earliest receipt that the record has ever had, or nil if it has none. Moving the receipt
-// therefore neither brings its day back nor makes a missed deadline impossible.
+// enteredToday reports whether an officer has typed the record in today, when she could have given it any dates.
+func (s *saving) enteredToday() bool { return !s.view.Imported && s.isToday(s.view.CreatedMS) }
+
+// lastPossibleFirst returns the last first deadline not before the receipt that a step has replaced, or nil. Typing an
+// impossible date therefore gains no time.
+func (s *saving) lastPossibleFirst(receivedMS int64) *int64 {
+	for _, step := range slices.Backward(steplog.Standing(s.c, s.view)) {
+		if step.WasFirstMS >= receivedMS {
+			return &step.WasFirstMS
+		}
+	}
+	return nil
+}
+
+// earliestReceipt returns the earliest receipt that the record has ever had, or nil if it never had one.
+// Moving or emptying the receipt therefore neither brings its day back nor makes a missed deadline impossible.
+// On the day of entry only the present receipt counts.
 func (s *saving) earliestReceipt(ctx context.Context) (*int64, error) {
 	earliest, _, _ := s.c.Fact(s.before)
-	if earliest == nil || s.History == nil {
+	if s.History == nil || s.enteredToday() {
 		return earliest, nil
 	}
 	history, err := s.History(ctx, s.c.ID, *s.id, "", engine.MaxPage)
 	for _, save := range history.Saves {
 		name := s.c.KPI.Received
-		if was := s.c.Moment(name, map[string]any{name: replaced(save, name)}); was != nil && *was < *earliest {
+		was := s.c.Moment(name, map[string]any{name: replaced(save, name)})
+		if was != nil && (earliest == nil || *was < *earliest) {
 			earliest = was
 		}
 	}
