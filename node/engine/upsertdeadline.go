@@ -2,6 +2,7 @@ package engine
 
 import (
 	"maps"
+	"time"
 
 	"github.com/vungxa/vungxa/node/schema"
 )
@@ -22,6 +23,25 @@ func (w *writer) withFirstDeadline(c *schema.Collection, stored, given map[strin
 	c.KeepFirstDeadline(before, values, w.engine.nowMS())
 	c.NoteExtension(stored, values, w.engine.nowMS())
 	return values
+}
+
+// keepPromise adds the first deadline to the edits of an exported row that put a dossier's due date off after the day
+// of receipt. Somebody has typed that date, so unlike a source's it corrects only an impossible one.
+func (w *writer) keepPromise(c *schema.Collection, stored, edits map[string]any) {
+	first := c.FirstDueField()
+	if c.KPI == nil || c.Clock == nil || first == "" || stored[first] != nil || edits[first] != nil {
+		return
+	}
+	_, edited := edits[c.KPI.Due]
+	was, next := c.Moment(c.KPI.Due, stored), c.Moment(c.KPI.Due, edits)
+	received, _, _ := c.Fact(stored)
+	if !edited || was == nil || next != nil && *next <= *was || received == nil || *was < *received {
+		return
+	}
+	day := func(ms int64) string { return time.UnixMilli(ms).In(c.Zone()).Format(time.DateOnly) }
+	if day(*received) != day(w.engine.nowMS()) {
+		edits[first] = stored[c.KPI.Due]
+	}
 }
 
 // withoutBlankFirstDeadline keeps the empty cell of a row without a mark from erasing the first deadline, unless the

@@ -76,6 +76,7 @@ func (w *writer) upsertEdits(c *schema.Collection, row Row, from export) (Outcom
 		return o, nil
 	}
 	o.Concerns = concerns
+	w.keepPromise(c, t.before.Values, edits)
 	return w.applyRow(c, row, t, Change{Collection: c.ID, Record: new(o.Record), Values: edits}, said, o)
 }
 
