@@ -147,3 +147,18 @@ func TestAFormGuessesNeitherAReceiptNorAnEndingNorAStatus(t *testing.T) {
 		wantFootnote(t, page, note)
 	}
 }
+
+func TestReopenedWorkWithoutAReceiptIsInTheTotalOnce(t *testing.T) {
+	o := newLoneOffice(t)
+	c, _ := o.desk.Pack().Collection("dossiers")
+	values := birthBy("1", 0)
+	maps.Copy(values, map[string]any{c.KPI.Received: nil, c.KPI.Resolved: onDay(-5, 8), c.StatusField: "9"})
+	change := map[string]any{c.KPI.Resolved: nil, c.StatusField: "4"}
+	check(facts.Reopen(c, values, change, onDay(5, 8)))
+	maps.Copy(values, change)
+	o.Create("dossiers", values)
+	page := must(o.desk.Open(t.Context(), "dossiers"+november, "", 0))
+	if got, want := textsAt(page, "C7", "F7", "K7"), []string{"1", "1", "1"}; !slices.Equal(got, want) {
+		t.Errorf("total, carried over and open: got %v, want %v", got, want)
+	}
+}

@@ -70,7 +70,12 @@ func (c *counter) noteUnknown(cell form.Ref, s *Source, x *record) {
 		if wider == nil {
 			continue
 		}
-		if n := c.times(wider, x); n > 0 {
+		n := c.times(wider, x)
+		if fact == facts.Receipt && wider.stage == load { // What was reopened in the period is carried over already.
+			wider.stage = carried
+			n -= c.times(wider, x)
+		}
+		if n > 0 {
 			if c.unknown[cell] == nil {
 				c.unknown[cell] = lacking{}
 			}

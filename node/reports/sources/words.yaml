@@ -54,7 +54,7 @@ registers:
       en: withdrawn and refused dossiers always count as on time}
     phrases:
       - {say: [trực tuyến], field: KenhThucHien, codes: ["2"]}
-      - {say: [trực tiếp], field: KenhThucHien, codes: ["1", ""]} # "" is for the books alone: see channel.go
+      - {say: [trực tiếp], field: KenhThucHien, codes: ["1", ""]} # "" is for the books alone: see unknown.go
       - {say: [chưa rõ kênh nộp], field: KenhThucHien, codes: [""]}
       - {say: [bưu chính, dịch vụ bưu chính, bưu chính công ích, dịch vụ bưu chính công ích], field: KenhThucHien, codes: ["3"]}
       - {say: [xin rút, rút hồ sơ], stage: done, field: TrangThaiHoSo, codes: ["7"]}
