@@ -313,6 +313,10 @@ func (t *Totals) approved(
 func (d *Desk) screenedAnswers(
 	ctx context.Context, r *report, f *form.Form, confirmed []string, valuesOf func(summand) form.Values,
 ) (parts map[string]form.Part, long []TotalLongNumber, err error) {
+	reader, err := d.unknownReader(ctx, r)
+	if err != nil {
+		return nil, nil, err
+	}
 	parts = map[string]form.Part{}
 	screen := f.Screen()
 	for _, scope := range slices.Sorted(maps.Keys(r.parts)) {
@@ -325,7 +329,8 @@ func (d *Desk) screenedAnswers(
 		if err != nil {
 			return nil, nil, err
 		}
-		parts[code] = screen(form.Part{Commune: name, Values: valuesOf(s)}, func(in *form.Input, value string) bool {
+		answer := form.Part{Commune: name, Values: valuesOf(s), Undivided: reader.place(p.unknown(s.merged))}
+		parts[code] = screen(answer, func(in *form.Input, value string) bool {
 			key := downlink.Digest(fmt.Appendln(nil, code, in.Ref, value))[:10]
 			n := TotalLongNumber{key, name, cmp.Or(in.Name(), in.Cell()), value, slices.Contains(confirmed, key)}
 			long = append(long, n)

@@ -168,9 +168,9 @@ func decodeUnknown(text string) *unknownPart {
 		case fact == "silent":
 			u.silent = n
 		case !slices.Contains(facts.All, fact):
-		case len(cells) > 1:
+		case len(cells) > 0:
 			u.undivided = append(u.undivided, undivided{fact, form.Undivided{Cells: cells, Count: n, Inexact: isInexact}})
-		case len(cells) == 0 && n > 0:
+		case n > 0:
 			u.counts[fact] = n
 		}
 	}

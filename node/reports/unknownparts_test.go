@@ -23,9 +23,12 @@ KẾT QUẢ GIẢI QUYẾT THỦ TỤC HÀNH CHÍNH
 |2|Đất đai|=D6+E6||||=C6-F6
 !|Tổng cộng|=SUM(D7:E7)|=SUM(D5:D6)|=SUM(E5:E6)|=SUM(F5:F6)|=SUM(G5:G6)`
 
-func newCountryByChannel(t *testing.T) *country {
+func newCountryByChannel(t *testing.T) *country { return newCountryAsking(t, byChannel) }
+
+// newCountryAsking has the centre ask for a form, with the ties that the program proposes.
+func newCountryAsking(t *testing.T, sketch string) *country {
 	c := newCountry(t)
-	c.order.Template, c.order.Title, c.order.To = testkit.Must(stock.Bytes(byChannel)), "Hồ sơ", "2026-12-31"
+	c.order.Template, c.order.Title, c.order.To = testkit.Must(stock.Bytes(sketch)), "Hồ sơ", "2026-12-31"
 	for _, line := range testkit.Must(c.centre.Preview(c.order.Template, nil)).Tying.Lines {
 		line.Tie.Confirmed = true
 		c.order.Ties = append(c.order.Ties, line.Tie)
@@ -114,6 +117,51 @@ func TestASumOfChannelsIncludesTheUnknownPartUpToTheCentre(t *testing.T) {
 		!strings.HasSuffix(*style.CustomNumFmt, `" (chưa rõ: 4)"`) {
 		t.Errorf("the workbook has %s in the format %s", formula, *style.CustomNumFmt)
 	}
+}
+
+func TestTheProvinceAndTheCentreGetTheOfficesResultOfAnyFormula(t *testing.T) {
+	for name, test := range map[string]struct {
+		old, new string // in byChannel
+		channels []any
+		cell     string
+		want     string
+	}{
+		"a formula over the sum": {"=C5-F5", "=MAX(C5,1)", []any{nil, nil, "2"}, "G5", "3"},
+		"a sum in a condition":   {"=D5+E5", `=IF(D5+E5=0,"",D5+E5)`, []any{nil, "2"}, "C5", "1 (chưa đủ)"},
+		"a sum that stays blank": {"=D5+E5", `=IF(D5+E5=0,"",D5+E5)`, []any{nil}, "C7", "chưa có số"},
+		"one cell for all channels": {
+			"Trực tuyến|Trực tiếp, bưu chính", "Trong kỳ (trực tuyến, trực tiếp, bưu chính)|Từ kỳ trước",
+			[]any{nil, nil, "2"}, "C5", "3",
+		},
+	} {
+		t.Run(name, func(t *testing.T) {
+			sketch := strings.NewReplacer(test.old, test.new, "=SUM(D7:E7)", "=SUM(C5:C6)").Replace(byChannel)
+			c := newCountryAsking(t, sketch)
+			p := c.join("04", "00001")
+			office := p.sendBirths(0, "", test.channels...)
+			p.approve()
+			p.deliver()
+			for what, page := range map[string]*ReportPage{
+				"the office":   testkit.Must(office.Open(t.Context(), c.id, "", 0)),
+				"the province": p.total(), "the centre": c.page(""),
+			} {
+				if got := cellText(page.Blocks, test.cell); got != test.want {
+					t.Errorf("%s, %s: got %q, want %q", what, test.cell, got, test.want)
+				}
+			}
+		})
+	}
+}
+
+func cellText(blocks []ReportBlock, ref string) string {
+	for _, b := range blocks {
+		for _, row := range b.Rows {
+			if i := slices.IndexFunc(row.Cells, func(c ReportCell) bool { return c.Ref == ref }); i >= 0 {
+				return row.Cells[i].Text
+			}
+		}
+	}
+	return ""
 }
 
 func TestChannelsThatWereTypedOverCountNoDossierTwice(t *testing.T) {

@@ -60,6 +60,7 @@ func (s *rules) compute(p *Part) map[Ref]result {
 	maps.Copy(b.gaps, p.gaps)
 	b.name(p.Commune, p.At)
 	b.fill()
+	b.AddUndivided(p.Undivided)
 	results, c := make(map[Ref]result, len(b.formulas)), newCalculator(b)
 	for r := range b.formulas {
 		results[r] = result{b.shown[r], b.gaps[r]}

@@ -99,7 +99,7 @@ func (f *Form) Screen() func(p Part, confirmed func(in *Input, value string) boo
 		return in.Withheld() != "" && (len(sent) == 0 || !s.read[in.Ref] || in.isPrivate())
 	})
 	return func(p Part, confirmed func(*Input, string) bool) Part {
-		out := Part{Commune: p.Commune, At: p.At, Values: Values{}, gaps: map[Ref]gap{}}
+		out := Part{Commune: p.Commune, At: p.At, Values: Values{}, Undivided: p.Undivided, gaps: map[Ref]gap{}}
 		for _, in := range inputs {
 			value := p.Values[in.Ref]
 			_, isNumber := ParseNumber(value)

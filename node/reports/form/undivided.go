@@ -94,7 +94,7 @@ func (u undivider) complete(r Ref) *reading {
 	if n := u.takeWhole(got.subtracted, r, eitherWay); n > 0 {
 		u.formulas[r] = fmt.Sprintf("%s-%d", u.formulas[r], n)
 	}
-	if _, isNumber := u.shown[r].(float64); isNumber && got.isDerived {
+	if _, isNumber := u.shown[r].(float64); got.isDerived && (isNumber || u.hidesSum(r)) {
 		u.leastGaps[r] = eitherWay
 	}
 	if !got.isSum {
@@ -102,6 +102,18 @@ func (u undivider) complete(r Ref) *reading {
 	}
 	u.undivided[r], u.read[r] = got.included, got
 	return got
+}
+
+// hidesSum reports whether a formula is blank in place of a number from the cells, as IF(B2+C2=0,"",B2+C2) can be.
+func (u undivider) hidesSum(r Ref) bool {
+	e, branches := u.expression(r), &reading{}
+	if u.shown[r] != "" || e.op != "IF" {
+		return false
+	}
+	for _, branch := range e.args[1:] {
+		u.readTerm(branches, branch, r, 0)
+	}
+	return branches.isDerived
 }
 
 // takeWhole removes the records of which a formula has read all cells, and returns their number. If that is inexact,
