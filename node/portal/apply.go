@@ -67,7 +67,7 @@ func (p *Plan) Apply(ctx context.Context, choices []Choice, separate []int) (add
 		err = p.remember(ctx, rows, changed)
 	}
 	if err == nil {
-		err = p.applyUsualChannels(ctx)
+		err = p.by.applyUsualChannels(ctx)
 	}
 	return len(rows), updated, err
 }

@@ -20,7 +20,7 @@ import (
 // because a province counts from the dossiers alone, whichever release it runs.
 
 // usualField repeats a channel that a dossier has only from its system, so that a list or a new answer can replace it.
-const usualField = fields.Text("KenhTheoNguon")
+const usualField = fields.Text(facts.UsualChannelField)
 
 // hasUsualChannel reports whether a dossier's channel is only its system's usual one.
 func hasUsualChannel(values map[string]any) bool {
@@ -46,24 +46,16 @@ func (im Importer) SetUsualChannel(ctx context.Context, system, code string) err
 	if err := portallists.SaveChannel(ctx, im.Store, im.Desk.Pack(), im.Officer, system, code); err != nil {
 		return err
 	}
+	return im.applyUsualChannels(ctx)
+}
+
+// applyUsualChannels also follows each import, and so reaches what other machines have imported before they knew that
+// an answer was given, changed or taken back. It leaves a dossier that can't change, such as one of a closed year.
+func (im Importer) applyUsualChannels(ctx context.Context) error {
 	systems, err := portallists.Systems(im.Store)
 	if err != nil {
 		return err
 	}
-	return im.applyChannels(ctx, systems)
-}
-
-// applyUsualChannels follows each import, and so also reaches what other machines have imported without the answer.
-func (p *Plan) applyUsualChannels(ctx context.Context) error {
-	systems, err := portallists.Systems(p.by.Store)
-	if err != nil || !slices.ContainsFunc(systems, func(s portallists.System) bool { return s.Channel != "" }) {
-		return err
-	}
-	return p.by.applyChannels(ctx, systems)
-}
-
-// applyChannels leaves a dossier as it is if it can't change, such as one in a closed year's book.
-func (im Importer) applyChannels(ctx context.Context, systems []portallists.System) error {
 	c, ok := im.Desk.Pack().Collection(submit.Collection)
 	if !ok || !naturalkey.HasLists(c) {
 		return nil
@@ -75,7 +67,7 @@ func (im Importer) applyChannels(ctx context.Context, systems []portallists.Syst
 		}
 	}
 	var rows []engine.Row
-	err := im.Store.EachHeld(c, "", func(h engine.Held) {
+	err = im.Store.EachHeld(c, "", func(h engine.Held) {
 		code, follows := usual[followedSystem(c, h, systems)]
 		was := h.Values[channelField]
 		if !follows || code == was || !im.Sees(h.Values) {

@@ -3,6 +3,7 @@ package portal_test
 import (
 	"slices"
 	"testing"
+	"time"
 
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/internal/testkit"
@@ -20,6 +21,11 @@ func (m *machine) wantChannels(what string, want ...string) {
 	if got := m.column("KenhThucHien"); !slices.Equal(got, want) {
 		m.t.Errorf("%s: got the channels %v, want %v", what, got, want)
 	}
+}
+
+func (m *machine) dropWithChannel(word string) {
+	const head = "Mã hồ sơ,Chủ hồ sơ,Thủ tục,Ngày tiếp nhận,Trạng thái,Hẹn trả,Ngày kết thúc,Hình thức nộp\n"
+	m.apply(m.read(head+finished+","+word+"\n"), nil)
 }
 
 const none = "<nil>"
@@ -56,8 +62,7 @@ func TestAListsChannelWinsOverTheUsualOne(t *testing.T) {
 			m, _, _ := newMachines(t)
 			m.drop(finished)
 			m.sayUsual(online)
-			list := "Mã hồ sơ,Chủ hồ sơ,Thủ tục,Ngày tiếp nhận,Trạng thái,Hẹn trả,Ngày kết thúc,Hình thức nộp\n"
-			m.apply(m.read(list+finished+","+word+"\n"), nil)
+			m.dropWithChannel(word)
 			m.sayUsual(inPerson)
 			m.wantChannels("after a new answer", code)
 		})
@@ -89,4 +94,37 @@ func TestMachinesThatWereApartAgreeOnTheUsualChannelAfterTheNextList(t *testing.
 	usual := box.systems()[0].Channel
 	box.wantChannels("the box", usual, usual)
 	laptop.wantChannels("the laptop", usual, usual)
+}
+
+func TestAUsualChannelThatWasTakenBackLeavesWhatAnotherMachineImportedMeanwhile(t *testing.T) {
+	box, laptop, sync := newMachines(t)
+	box.drop(working)
+	box.sayUsual(online)
+	sync()
+	box.sayUsual("")
+	laptop.drop(working, mai)
+	sync()
+	box.drop(working, mai)
+	box.wantChannels("after the next list", none, none)
+}
+
+func TestALaterUsualChannelKeepsTheChannelThatAnotherMachineHasLearned(t *testing.T) {
+	for name, learn := range map[string]func(*machine){
+		"from an officer": func(m *machine) { m.Edit("dossiers", m.only().ID, map[string]any{"KenhThucHien": byPost}) },
+		"from a list":     func(m *machine) { m.dropWithChannel("Bưu chính") },
+	} {
+		t.Run(name, func(t *testing.T) {
+			box, laptop, sync := newMachines(t)
+			box.drop(finished)
+			sync()
+			learn(laptop)
+			box.Clock.Shift(time.Minute)
+			box.sayUsual(online)
+			sync()
+			box.wantChannels("the box", byPost)
+			laptop.wantChannels("the laptop", byPost)
+			box.sayUsual(inPerson)
+			box.wantChannels("after a new answer", byPost)
+		})
+	}
 }

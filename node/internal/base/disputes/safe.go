@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/vungxa/vungxa/crdt"
+	"github.com/vungxa/vungxa/node/internal/base/facts"
 	"github.com/vungxa/vungxa/node/schema"
 )
 
@@ -38,6 +39,9 @@ func (r Record) Read(f *schema.Field, read crdt.Reading) crdt.Reading {
 		return r.mergeLists(f, read)
 	case c.Fee != nil && slices.Contains([]string{c.Fee.Paid, c.Fee.Amount, c.Fee.Officer, c.Fee.Receipt}, f.Name):
 		return prefer(read, r.followsValueOf(c.Fee.Paid))
+	case f.Name == facts.ChannelField: // What an officer or a list says beats the source's usual channel.
+		usual := savesOf(r.past(facts.UsualChannelField))
+		return prefer(read, func(w crdt.Write) bool { return !usual.made(w) })
 	case c.Numbering != nil && f.Name == c.Numbering.Number:
 		return prefer(read, isFilled)
 	case slices.Contains(r.fieldsOfNumber(), f.Name):

@@ -24,6 +24,9 @@ var All = []Fact{Channel, Status, Receipt, Ending}
 // ChannelField is the field in which a dossier has its [Channel].
 const ChannelField = "KenhThucHien"
 
+// UsualChannelField repeats a channel that a dossier has only from its source's usual one. Both are saved together.
+const UsualChannelField = "KenhTheoNguon"
+
 // Label says that a fact is unknown, as pages and papers do.
 func (f Fact) Label() node.Text {
 	switch f {
