@@ -60,7 +60,6 @@ func call(t *testing.T, method, url, secret string, body any) (status int, answe
 // its first officer signs in with the password.
 func TestAnOfficeIsFoundedOnThePage(t *testing.T) {
 	// It isn't parallel, because the wizard takes the default ports.
-	t.Cleanup(http.DefaultClient.CloseIdleConnections)
 	dir := filepath.Join(t.TempDir(), "office")
 	setup, err := daemon.NewSetup(dir, foundingOptions())
 	if err != nil {

@@ -42,7 +42,6 @@ func TestAMachineJoinsByStick(t *testing.T) {
 			return call(t, method, page+"api/v0/"+path, secret, body)
 		}
 		return setup, ask, func() {
-			http.DefaultClient.CloseIdleConnections()
 			stop()
 			if err := <-ended; err != nil {
 				t.Error(err)

@@ -26,8 +26,8 @@ func TestMain(m *testing.M) {
 	}
 	maintenance.ShareProcess()
 	debug.SetGCPercent(400)
-	// Closing idle connections can break another test's request, and httptest does that to the default transport.
-	http.DefaultClient.Transport = &http.Transport{}
+	// Tests restart nodes at the same address, where a kept connection would fail the next request.
+	http.DefaultClient.Transport = &http.Transport{DisableKeepAlives: true}
 	os.Exit(m.Run())
 }
 

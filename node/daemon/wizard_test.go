@@ -20,7 +20,6 @@ import (
 
 // wizardAt serves the wizard of an empty directory. opened delivers the node that it makes, which doesn't run.
 func wizardAt(t *testing.T, dir string) (api, secret string, opened <-chan *daemon.Daemon) {
-	t.Cleanup(http.DefaultClient.CloseIdleConnections)
 	setup := testkit.Must(daemon.NewSetup(dir, foundingOptions()))
 	page, secret, _ := strings.Cut(setup.URL(), "#setup=")
 	ctx, stop := context.WithCancel(context.Background())
