@@ -193,6 +193,7 @@ it('names the morning’s figures briefly, and leaves the score of the data to t
 it('says which of the longest overdue were extended, because their own lists show them as on time', async () => {
   const rows = [[text('extended, first due on 07/12/2026')], []].map((why, i) => ({
     task: taskWith({ id: String(i), who: `Person ${i}` }),
+    commune: '',
     why,
     steps: [],
     date_ms: null,
