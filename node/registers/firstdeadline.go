@@ -135,15 +135,15 @@ func (s *saving) keepFirstAfterWait(ctx context.Context) error {
 }
 
 // anybodyMayPutOff reports whether the save's later first deadline needs no leader. That is so on the day of receipt,
-// for a receipt that is corrected on the day of entry, for an impossible date, for a choice in a conflict, when she
-// undoes her own change of today, and when the term of work that isn't late has been computed again.
+// for an impossible date, for a choice in a conflict, when she undoes her own change of today, and when a term has been
+// computed again for work that isn't late or that she has entered today.
 func (s *saving) anybodyMayPutOff(ctx context.Context) (bool, error) {
 	was, next := storedFirst(s.c, s.before), storedFirst(s.c, s.after())
 	received, err := s.earliestReceipt(ctx)
 	switch {
 	case err != nil:
 		return false, err
-	case received == nil || s.isToday(*received) || s.enteredToday() && s.changes(s.c.KPI.Received):
+	case received == nil || s.isToday(*received):
 		return true, nil
 	case was != nil && *was < *received:
 		return !isLater(next, s.lastPossibleFirst(*received)), nil
@@ -151,11 +151,12 @@ func (s *saving) anybodyMayPutOff(ctx context.Context) (bool, error) {
 		return false, nil
 	case s.choosesDeadline(next) || s.undoesOwnChange(next):
 		return true, nil
-	case s.wasLate():
-		return false, nil
-	case s.timed():
-		return !s.givesDeadline, nil
-	case !s.correctsProcedure():
+	case s.timed() && !s.givesDeadline:
+		if s.wasLate() {
+			return s.correctsOwnEntry(ctx)
+		}
+		return true, nil
+	case s.wasLate() || s.timed() || !s.correctsProcedure():
 		return false, nil
 	}
 	corrected := withValue(s.before, s.c.Clock.Procedure, s.said[s.c.Clock.Procedure])
@@ -164,8 +165,16 @@ func (s *saving) anybodyMayPutOff(ctx context.Context) (bool, error) {
 	return byTerm != nil && !isLater(next, byTerm), err
 }
 
-// enteredToday reports whether an officer has typed the record in today, when she could have given it any dates.
-func (s *saving) enteredToday() bool { return !s.view.Imported && s.isToday(s.view.CreatedMS) }
+// correctsOwnEntry reports whether the officer changes the receipt of a record that she has typed in today, when she
+// could have given it any dates.
+func (s *saving) correctsOwnEntry(ctx context.Context) (bool, error) {
+	if s.History == nil || s.view.Imported || !s.isToday(s.view.CreatedMS) || !s.changes(s.c.KPI.Received) {
+		return false, nil
+	}
+	history, err := s.History(ctx, s.c.ID, *s.id, "", engine.MaxPage)
+	n := len(history.Saves)
+	return n > 0 && history.Next == "" && history.Saves[n-1].Officer == s.Me.Name, err
+}
 
 // lastPossibleFirst returns the last first deadline not before the receipt that a step has replaced, or nil. Typing an
 // impossible date therefore gains no time.
@@ -180,10 +189,9 @@ func (s *saving) lastPossibleFirst(receivedMS int64) *int64 {
 
 // earliestReceipt returns the earliest receipt that the record has ever had, or nil if it never had one.
 // Moving or emptying the receipt therefore neither brings its day back nor makes a missed deadline impossible.
-// On the day of entry only the present receipt counts.
 func (s *saving) earliestReceipt(ctx context.Context) (*int64, error) {
 	earliest, _, _ := s.c.Fact(s.before)
-	if s.History == nil || s.enteredToday() {
+	if s.History == nil {
 		return earliest, nil
 	}
 	history, err := s.History(ctx, s.c.ID, *s.id, "", engine.MaxPage)

@@ -3,6 +3,10 @@ package registers_test
 import (
 	"testing"
 
+	"github.com/vungxa/vungxa/crdt"
+	"github.com/vungxa/vungxa/node/auth"
+	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/base/facts"
 	"github.com/vungxa/vungxa/node/internal/testkit"
 )
 
@@ -38,23 +42,36 @@ func TestAnotherProcedureCountsFromTheEarliestReceipt(t *testing.T) {
 	r.wantDeadlines(in(3*day), in(3*day))
 }
 
-func TestAReceiptThatWasMistypedIsCorrectedOnTheDayOfEntry(t *testing.T) {
-	t.Run("a petition", func(t *testing.T) {
-		r := newRecord(t, "petitions", values{"NoiDung": "Rác", "TrangThai": "received"}, clerk, chairman)
-		received := r.c.KPI.Received
-		testkit.Check(t, r.edit(clerk, values{received: in(-60 * day)}))
-		testkit.Check(t, r.edit(clerk, values{received: in(-day)}))
-		due := r.view().Values[r.c.KPI.Due].(int64)
-		if r.wantDeadlines(due, due); due < in(0) {
-			t.Error("the deadline hasn't followed the receipt")
-		}
-	})
-	t.Run("a dossier, in two saves", func(t *testing.T) {
-		r := newRecord(t, "dossiers", values{
-			"MaTTHC": birth, "ChuHoSo": "Thử", "TrangThaiHoSo": "2", "NgayTiepNhan": in(-31 * day), "NgayHenTra": in(-30 * day),
-		}, clerk, chairman)
-		testkit.Check(t, r.edit(clerk, values{"NgayTiepNhan": in(0)}))
-		testkit.Check(t, r.edit(clerk, values{"NgayHenTra": in(day)}))
-		r.wantDeadlines(in(day), in(day))
-	})
+func TestOnlyWhoEnteredALatePetitionTodayGainsTimeByCorrectingItsReceipt(t *testing.T) {
+	for _, by := range []auth.Officer{clerk, specialist} {
+		t.Run(by.Name, func(t *testing.T) {
+			said := values{"NoiDung": "Rác", "TrangThai": "received"}
+			r := newRecord(t, "petitions", said, clerk, specialist, chairman)
+			r.id = testkit.Must(r.node.Save(t.Context(), engine.Save{
+				Officer: clerk.Name, Class: crdt.ClassRecords, Changes: []engine.Change{{Collection: r.c.ID, Values: said}},
+			}))[0]
+			received := r.c.KPI.Received
+			testkit.Check(t, r.edit(clerk, values{received: in(-60 * day)}))
+			testkit.Check(t, r.edit(by, values{received: in(-day)}))
+			state := facts.Stored(r.c, r.view().Values)
+			if *state.Due < in(0) {
+				t.Error("the deadline hasn't followed the receipt")
+			}
+			if onTime := *state.FirstDue > in(0); onTime != (by.ID == clerk.ID) {
+				t.Errorf("it is on time: %t", onTime)
+			}
+		})
+	}
+}
+
+func TestALateDossierThatWasEnteredTodayKeepsItsFirstDeadline(t *testing.T) {
+	r := newRecord(t, "dossiers", values{
+		"MaTTHC": birth, "ChuHoSo": "Thử", "TrangThaiHoSo": "2", "NgayTiepNhan": in(-31 * day), "NgayHenTra": in(-30 * day),
+	}, clerk, chairman)
+	testkit.Check(t, r.edit(clerk, values{"NgayTiepNhan": in(0)}))
+	if got := refusal(t, r.edit(clerk, values{"NgayHenTra": in(day)})); got != "NgayHenTra" {
+		t.Errorf("refused at %q, want the due date", got)
+	}
+	testkit.Check(t, r.edit(clerk, values{"MaTTHC": parentage, "NgayTiepNhan": in(-day)}))
+	r.wantDeadlines(in(-30*day), in(-30*day))
 }
