@@ -4,7 +4,9 @@ import { Combobox, InputBase, useCombobox } from '@mantine/core'
 import { useDebouncedValue } from '@mantine/hooks'
 import { useQuery, useQueryClient } from '@tanstack/react-query'
 import { useRef, type FocusEventHandler, type KeyboardEvent, type KeyboardEventHandler, type ReactNode } from 'react'
+import { flushSync } from 'react-dom'
 import { useOwnText } from '../drafts/ownText'
+import { goOnFrom } from './enter'
 import css from './finder.module.css'
 
 const pauseMs = 120
@@ -109,7 +111,9 @@ export function Finder<T>({
     })
     first.then(
       ([item]) => {
-        if (latest.current === wanted && isSure(item)) take(item)
+        if (latest.current !== wanted || item === undefined || !isSure(item)) return
+        flushSync(() => take(item)) // The fields that it fills are passed.
+        if (optional) goOnFrom(event.target)
       },
       () => undefined, // the list says that nothing came
     )

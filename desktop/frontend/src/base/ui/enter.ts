@@ -34,6 +34,12 @@ function nextEmpty(form: HTMLFormElement, from: HTMLInputElement, onlyRequired: 
     .find((input) => isEmpty(input) || (isOpenChoice(input) && input.name !== from.name))
 }
 
+/** Goes on from an input of a long form whose Enter had to wait for the node's answer. */
+export function goOnFrom(input: EventTarget): void {
+  if (input instanceof HTMLInputElement && input === document.activeElement && input.form !== null)
+    nextEmpty(input.form, input, false)?.focus()
+}
+
 /** A `short` form waits only for required fields, and is then sent. A long one waits for all, and on its button. */
 export function enterGoesOn(event: KeyboardEvent<HTMLFormElement>, short: boolean): void {
   const { nativeEvent, target, currentTarget: form, defaultPrevented: taken } = event

@@ -258,6 +258,7 @@ it('waits for the visitor whose number was entered quickly', async () => {
   await openWithVisitors(visitor)
   await userEvent.keyboard(`${visitor.number}{Enter}`)
   await waitFor(() => expect(input('person-name').value).toBe(visitor.name))
+  expect(document.activeElement).toBe(input('said-TenTre'))
 })
 
 it.each(['Lò Thị Mới', 'Lò Thị Hòa'])('keeps "%s" at Enter, who may be somebody new', async (name) => {
