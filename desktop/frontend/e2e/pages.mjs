@@ -89,6 +89,8 @@ async function* seats(browser, tour, bodies) {
         if (kind === 'office') {
           const values = { NoiDung: 'Họp thôn', NgayGiao: new Date(), Han: new Date(Date.now() + 86_400_000) }
           await as.post(office, 'collections/tasks/records', { values })
+          await office.page.reload() // Its arrival on the open page would count as a shift while loading.
+          await office.page.locator('[data-task]').waitFor()
         }
         yield { role: `${body}-${kind}`, office: { ...office, isBody: true } }
       }
