@@ -86,7 +86,7 @@ export const scoresTexts = defineTexts({
     noCatalogue: 'Kỳ này chưa có danh mục sản phẩm, nên chỉ đếm việc, chưa chấm điểm.',
     notScored: 'Người này không thuộc diện chấm điểm.',
     outside: 'Phiếu này do cơ quan cấp trên đánh giá: hãy tải tệp Word để gửi đi. Lãnh đạo ghi kết quả vào đây khi có.',
-    unweighed: 'Việc chưa gắn với sản phẩm nào nên chưa được tính điểm: {{n}}.',
+    unweighed: '{{n}} việc chưa gắn với sản phẩm nào nên chưa được tính điểm.',
     provisional: 'Tạm tính với điểm tiêu chí chung tối đa, cho tới khi gửi phiếu.',
     work: 'Công việc',
     product: 'Sản phẩm',
