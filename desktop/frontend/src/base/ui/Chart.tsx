@@ -54,6 +54,9 @@ export function Chart({ description, series, labels, times, target, band, mark, 
   const every = Math.max(1, times ? last : Math.ceil(last / (mostLabels - 1)))
   const highestEnd = Math.max(...series.map(({ values }) => values[last] ?? -Infinity))
   const highest = series.find(({ values }) => values[last] === highestEnd)
+  // The target's name stands just above its line.
+  const hidesTarget = (i: number) =>
+    series.some(({ values }) => Math.abs(y(target?.value ?? NaN) - 6 - y(values[i] ?? NaN)) < 10)
   const room = {
     '--ticks': Math.max(0, ...ticks.map(({ text }) => text.length)),
     '--names': Math.max(0, ...series.map(({ name = '' }) => name.length)),
@@ -74,7 +77,7 @@ export function Chart({ description, series, labels, times, target, band, mark, 
         {target && (
           <i
             className={css.target}
-            data-crossed={mark !== undefined && x(mark.at) > 75}
+            data-crossed={(mark !== undefined && x(mark.at) > 75) || (hidesTarget(last) && !hidesTarget(0))}
             style={{ top: `${y(target.value)}%` }}
           >
             {labels && <small>{target.label}</small>}

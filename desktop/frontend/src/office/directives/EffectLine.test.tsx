@@ -24,6 +24,15 @@ it('describes the line in words, and shows a gap as unknown', async () => {
   )
 })
 
+it.each([
+  [[60, 70, 91], 'true'],
+  [[60, 70, 70], 'false'],
+  [[91, 70, 91], 'false'],
+])('moves the name of the target away from a line that ends on it: %j', async (values, crossed) => {
+  await draw(<Drawing values={values} />)
+  expect(screen.getByText('mục tiêu 90 %').parentElement?.dataset.crossed).toBe(crossed)
+})
+
 it('draws nothing while no value is known', async () => {
   await draw(<Drawing values={[]} />)
   expect(screen.queryByRole('img')).toBeNull()

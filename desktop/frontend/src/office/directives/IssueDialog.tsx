@@ -231,6 +231,7 @@ function IssueDialog({ now, proposed, close }: { now: number; proposed: Typed; c
           inputMode="decimal"
           label={t('directives.targetOf', { figure: figures.find(({ value }) => value === figure)?.label ?? figure })}
           description={baseline(figure)}
+          rightSection={preview?.figures.find(({ id }) => id === figure)?.unit === 'percent' && '%'}
           value={typed.targets[figure] ?? ''}
           error={needs(!Number.isNaN(target), 'number')}
           onChange={(event) => type({ targets: { ...typed.targets, [figure]: event.currentTarget.value } })}
