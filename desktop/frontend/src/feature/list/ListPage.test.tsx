@@ -45,6 +45,13 @@ describe('a list', () => {
     expect(screen.getByText('1–1 trên 2.013')).toBeDefined()
   })
 
+  it('says in the heading that a column also names whom a record is about', async () => {
+    const items = [{ ...boat({}), whose: 'Lò Văn Mẫu' }]
+    const search = () => Promise.resolve({ items, total: 1, next: null, as_of_ms: 0 })
+    await draw(page, { api: fakeApi({ search }) })
+    expect(await screen.findByRole('columnheader', { name: 'Về ai · Ten (vi)' })).toBeDefined()
+  })
+
   it('offers to send back what it offers to approve, and keeps the keys on the approval', async () => {
     const step = (id: string) => ({ id, label: { vi: id, en: id }, asks: [], offers: [], values: {}, slip: '' })
     const named = { collection: 'boats', id: 'b1', version: 'v1', about: '', code: '', who: '', phone: '', missing: [] }

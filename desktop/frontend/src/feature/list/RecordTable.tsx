@@ -212,6 +212,7 @@ function useColumns(pack: CollectionProps, records: Rec[]): Column<Rec>[] {
   })
   const content = (title: Field): Column<Rec> => ({
     ...columnOf(title),
+    header: dotted(records.some(({ whose }) => whose) && t('list.who'), label(title.label)),
     primary: true,
     width: share(ofTitle),
     cell: (record) => (
@@ -318,7 +319,7 @@ function useWork(pack: CollectionProps, records: Rec[]) {
   const handling: Column<Work> = {
     id: '_handling',
     header: hasHolder ? t('list.holder') : (heading(status) ?? ''),
-    width: hasHolder ? 'clamp(136px, 14cqw, 200px)' : 'clamp(116px, 13cqw, 200px)',
+    width: hasHolder ? `clamp(${senders.length > 0 ? 136 : 172}px, 14cqw, 200px)` : 'clamp(116px, 13cqw, 200px)',
     cell: ({ task }) => (hasHolder ? <Holder task={task} /> : cellText(task.status && label(task.status), css.quiet)),
   }
   const commune: Column<Work> = {
