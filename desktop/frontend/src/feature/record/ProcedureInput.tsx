@@ -38,7 +38,7 @@ export function ProcedureInput(props: Props) {
       <ProcedureFinder
         id={inputId(fields.code)}
         label={t('reception.procedure')}
-        description={code === unlisted ? undefined : code}
+        description={code === unlisted || code === '' ? undefined : t('reception.procedureCode', { code })}
         text={asked ?? (name === '' ? code : name)}
         onText={setAsked}
         onPick={(choice) => {

@@ -204,7 +204,7 @@ export default {
     fromMinutes: "Conclusions in the minutes that aren't recorded yet: {{n}}.",
   },
   limits: { askColleague: 'Ask someone who may delete and restore records.' },
-  reception: { procedure: 'Procedure', held: 'received', otherPapers: 'Other papers' },
+  reception: { procedure: 'Procedure', procedureCode: 'Code {{code}}', held: 'received', otherPapers: 'Other papers' },
   allowance: {
     fileWaits: 'waits for next month or a USB drive',
     fileUnsent:

@@ -193,7 +193,7 @@ export const recordTexts = defineTexts({
     fromMinutes: 'Biên bản có {{n}} kết luận chưa được ghi.',
   },
   limits: { askColleague: 'Hãy nhờ người có quyền xóa và khôi phục hồ sơ.' },
-  reception: { procedure: 'Thủ tục', held: 'đã nhận', otherPapers: 'Giấy tờ khác' },
+  reception: { procedure: 'Thủ tục', procedureCode: 'Mã {{code}}', held: 'đã nhận', otherPapers: 'Giấy tờ khác' },
   allowance: {
     fileWaits: 'chờ tháng sau hoặc USB',
     fileUnsent: 'Tệp này chưa tới tỉnh. Xã đã dùng gần hết hạn mức dữ liệu di động, nên tệp chờ tháng sau hoặc USB.',
