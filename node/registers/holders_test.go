@@ -139,3 +139,11 @@ func TestHandingOverAResultMakesNobodyTheFinisherOfAnEarlierMonth(t *testing.T) 
 	r.after(12*day).take(clerk, "hand-over", nil)
 	r.wantOfficers("late", map[string]string{"2026-11": nobody})
 }
+
+func TestUnheldWorkWhoseEndingIsEnteredNextMonthCountsForWhoFinishesIt(t *testing.T) {
+	r := newDossier(t, clerk, specialist, chairman)
+	r.after(12*day).take(specialist, "finish", values{"NgayKetThucXuLy": in(day)})
+	r.wantOfficers("resolved", map[string]string{"2026-11": "son"})
+	r.after(13*day).take(clerk, "hand-over", nil)
+	r.wantOfficers("resolved", map[string]string{"2026-11": "son"})
+}

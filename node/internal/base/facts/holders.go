@@ -40,11 +40,12 @@ func ownHolders(c *schema.Collection, values map[string]any) (earlier []tally.Ho
 		if i < 0 || all[i].Officer != "" {
 			continue
 		}
-		finisher, _ := Finisher(c, round, c.KPI.Resolved)
-		finished := tally.Holding{Officer: finisher, UntilMS: all[i].UntilMS}
+		nextMS := int64(math.MaxInt64)
 		if n+1 < len(rounds) {
-			finished.UntilMS = min(finished.UntilMS, *Stored(c, rounds[n+1]).Began())
+			nextMS = *Stored(c, rounds[n+1]).Began()
 		}
+		finisher, _ := Finisher(c, round, c.KPI.Resolved, nextMS)
+		finished := tally.Holding{Officer: finisher, UntilMS: min(all[i].UntilMS, nextMS)}
 		if finished.Officer != "" {
 			all = slices.Insert(all, i, tally.Holding{UntilMS: *ended}, finished)
 			all = slices.CompactFunc(all, func(a, b tally.Holding) bool { return a.UntilMS == b.UntilMS })
@@ -94,19 +95,28 @@ func assignments(c *schema.Collection, taken []steps.Step) (all []tally.Holding)
 }
 
 // Finisher returns who did the work of one of a record's [Rounds], or "", and when. That is the first officer whose
-// step set the field with its end, unless she only signed or approved it, or the work had ended in an earlier month.
-func Finisher(c *schema.Collection, round map[string]any, endField string) (officer string, atMS int64) {
+// step set the field with its end, unless she only signed or approved it. A step in a later month than the ending counts
+// only if it needs open work, and was taken before nextMS, when the next round began.
+func Finisher(c *schema.Collection, round map[string]any, endField string, nextMS int64) (officer string, atMS int64) {
 	state := Stored(c, round)
 	for _, step := range Steps(c, round) {
-		if state.Ended != nil && monthOf(c, step.AtMS) > monthOf(c, *state.Ended) {
+		m, known := c.Move(step.Move)
+		if !known || !Finishes(m, endField) || state.Reopened != nil && step.AtMS < *state.Reopened {
 			continue
 		}
-		m, known := c.Move(step.Move)
-		if known && Finishes(m, endField) && (state.Reopened == nil || step.AtMS >= *state.Reopened) {
+		isLater := state.Ended != nil && monthOf(c, step.AtMS) > monthOf(c, *state.Ended)
+		if !isLater || step.AtMS < nextMS && needsOpenWork(c, m) {
 			return cmp.Or(step.Taker, step.Officer), step.AtMS
 		}
 	}
 	return "", 0
+}
+
+// needsOpenWork reports whether a move can't follow an ending, as handing over a result can.
+func needsOpenWork(c *schema.Collection, m *schema.Move) bool {
+	return !slices.ContainsFunc(m.From, func(status string) bool {
+		return c.Closed(map[string]any{c.StatusField: status})
+	})
 }
 
 // Finishes reports whether a move ends work as the officer's own.

@@ -3,6 +3,7 @@ package scores
 import (
 	"cmp"
 	"context"
+	"math"
 	"slices"
 	"time"
 
@@ -113,8 +114,8 @@ func (r *reading) handoversFrom(p piece, officer string) (all []ScoreHandover) {
 	return all
 }
 
-// holderOf returns who has a record now. One that was never assigned is the work of whoever finished it, from that
-// month on.
+// holderOf returns who has a record now. One that was never assigned is the work of whoever finished it, from the
+// month of its ending on.
 func holderOf(s staff, p piece, month formula.Month) string {
 	c, v := p.register, p.record
 	if name := v.Values[c.AssignedField]; name != nil {
@@ -123,8 +124,8 @@ func holderOf(s staff, p piece, month formula.Month) string {
 	if len(c.Moves) == 0 && c.StatusField == "" && !v.Imported { // An entry in a book is finished by entering it.
 		return s.idOf(enteredBy(v, endField(c).Name))
 	}
-	finisher, at := facts.Finisher(c, v.Values, endField(c).Name)
-	if max(p.Ended, at) > month.To {
+	finisher, at := facts.Finisher(c, v.Values, endField(c).Name, cmp.Or(p.nextRoundMS, math.MaxInt64))
+	if cmp.Or(p.Ended, at) > month.To {
 		return ""
 	}
 	return s.idOf(finisher)

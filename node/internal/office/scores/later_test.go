@@ -114,6 +114,37 @@ func TestWorkThatNobodyHeldCountsInNoMonthBeforeItWasTakenOrFinished(t *testing.
 	}
 }
 
+func TestUnheldWorkCountsInTheMonthOfItsEndingOnlyForWhoEndedIt(t *testing.T) {
+	for name, want := range map[string]int{"finish": 1, "hand-over": 0, "finish after reopening": 0} {
+		m := newScoringOffice(t)
+		m.goTo(2)
+		c, _ := m.Pack().Collection("dossiers")
+		id := m.node.Create(c.ID, values{
+			"MaTTHC": "1.001193", "ChuHoSo": "Thử", "NgayTiepNhan": day(2), "NgayHenTra": day(4), "TrangThaiHoSo": "2",
+		})
+		ending := values{"TrangThaiHoSo": "9", "NgayKetThucXuLy": day(3)}
+		m.goTo(35)
+		switch name {
+		case "finish":
+			m.step("son", c.ID, id, ending, steps.Step{Move: name})
+		case "hand-over":
+			m.node.Edit(c.ID, id, ending)
+			m.step("son", c.ID, id, values{"TrangThaiHoSo": "10"}, steps.Step{Move: name})
+		default:
+			m.node.Edit(c.ID, id, ending)
+			change := values{"TrangThaiHoSo": "4", "NgayKetThucXuLy": nil, "NgayHenTra": day(40)}
+			testkit.Check(t, facts.Reopen(c, testkit.Must(m.node.Get(t.Context(), c.ID, id)).Values, change, day(35)))
+			m.node.Edit(c.ID, id, change)
+			m.goTo(36)
+			m.step("son", c.ID, id, values{"TrangThaiHoSo": "9", "NgayKetThucXuLy": day(36)}, steps.Step{Move: "finish"})
+		}
+		testkit.Equal(t, "his lines in December after "+name, len(m.sheet("son").Lines), want)
+		if want > 0 {
+			testkit.Equal(t, "his lines in January", len(m.sheetIn("2027-01", "son").Lines), 0)
+		}
+	}
+}
+
 func TestADeadlineThatEndsAMonthIsMissedInThatMonth(t *testing.T) {
 	m := newScoringOffice(t)
 	m.goTo(2)
