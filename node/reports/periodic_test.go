@@ -249,7 +249,7 @@ func TestADossierClosedOnAnUnknownDayIsPointedOut(t *testing.T) {
 	o.Create("dossiers", map[string]any{
 		"MaTTHC": "1.001193", "ChuHoSo": "Người Mẫu", "TrangThaiHoSo": "10", "NgayTiepNhan": onDay(2, 8),
 	})
-	testkit.Equal(t, "doubts", must(o.desk.Open(t.Context(), "dossiers"+november, "", 0)).Doubts, "[Hộ tịch]")
+	testkit.Equal(t, "doubts", must(o.desk.Open(t.Context(), "dossiers"+november, "", 0)).Doubts, "[Hộ tịch lệch 1]")
 }
 
 func TestAPeriodicReportKeepsCorrectionsAndIsNeverSent(t *testing.T) {

@@ -327,7 +327,7 @@ var (
 )
 
 // Doubts name the rows that fail the form's own checks: a formula says "SAI" (wrong) or the like, or a column of checks
-// isn't 0. So does a closing balance below zero.
+// isn't 0. So does a closing balance below zero. A check that subtracts also says by how much the row is off.
 func (b *Book) Doubts() (rows []string) {
 	described := map[Ref]*Input{}
 	for _, in := range b.form.expand(b.form.sums, b.values) {
@@ -345,11 +345,21 @@ func (b *Book) Doubts() (rows []string) {
 		differs := checkHead.MatchString(heads) && math.Abs(n) > 1e-6 && (in.Hidden || strings.Contains(formula, "-"))
 		wrong := differs || n < 0 && closing.MatchString(heads)
 		if failed.MatchString(Plain(words)) || wrong && asked[Ref{r.Sheet, r.Row, 0, r.Extra}] {
-			rows = append(rows, b.rowName(r))
+			name := b.rowName(r)
+			if differs && isDifference(formula) {
+				name += " lệch " + strings.TrimPrefix(b.Text(r), "-")
+			}
+			rows = append(rows, name)
 		}
 	}
 	slices.Sort(rows)
 	return slices.Compact(rows)
+}
+
+// isDifference reports whether a formula's result is a difference, and not a flag such as that of IF(B2-C2=0,0,1).
+func isDifference(formula string) bool {
+	e := parse(formula)
+	return e != nil && (e.op == "-" || e.op == "+") && strings.Contains(formula, "-")
 }
 
 // rowName returns the name of a cell's row in a table. Elsewhere it returns the words before the cell, and its own.

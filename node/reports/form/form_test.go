@@ -91,7 +91,7 @@ func TestOldFontsShadingSharedFormulasAndHiddenChecks(t *testing.T) {
 	b := must(f.Fill("Phường Thử", day, must(Decode("B3=5;7|C3=5;6"))))
 	shows(t, b, "A1=Phường Thử")
 	font := must(b.file.GetStyle(must(b.file.GetCellStyle(stock.Sheet, "A1")))).Font.Family
-	if got := fmt.Sprint(kinds(f), b.Doubts(), font); got != "B3=n;n|C3=n;n[Tử]Times New Roman" {
+	if got := fmt.Sprint(kinds(f), b.Doubts(), font); got != "B3=n;n|C3=n;n[Tử lệch 1]Times New Roman" {
 		t.Error(got)
 	}
 }

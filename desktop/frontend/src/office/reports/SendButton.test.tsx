@@ -1,7 +1,7 @@
 import { fireEvent, screen } from '@testing-library/react'
 import { expect, it } from 'vitest'
 import { draw, fakeApi } from '../../testkit/render'
-import { SendButton } from './SendButton'
+import { SendButton, Warnings } from './SendButton'
 import type { ReportPage } from './calls'
 
 it('names the report, and says which number cells hold words, since no sum includes them', async () => {
@@ -17,4 +17,13 @@ it('names the report, and says which number cells hold words, since no sum inclu
   fireEvent.click(screen.getByRole('button', { name: 'Gửi tỉnh' }))
   expect(await screen.findByText(/^1 ô số đang ghi bằng chữ, như ô “Đã xử lý”/)).toBeDefined()
   expect(screen.getByRole('dialog').textContent).toContain(report.title)
+})
+
+it.each([
+  ['ending', /Hộ tịch lệch 1.*Có 1 việc chưa rõ ngày kết thúc/],
+  ['channel', /Hộ tịch lệch 1$/],
+])('says whether an unknown %s can be why a row doesn’t add up', async (fact, said) => {
+  const page = { computable: true, doubts: ['Hộ tịch lệch 1'], unknown: [{ fact, count: 1, says: { vi: '', en: '' } }] }
+  await draw(<Warnings page={page as unknown as ReportPage} />)
+  expect(screen.getByText(/^Chưa khớp/).closest('[data-tone]')?.textContent).toMatch(said)
 })

@@ -91,13 +91,19 @@ const findingsShown = 3
 /** With `atCells`, it leaves out what the cells themselves say. */
 export function Warnings({ page, atCells = false }: { page: ReportPage; atCells?: boolean }) {
   const { t, label } = useWords(reportsTexts)
+  const undated = page.unknown?.find(({ fact }) => fact === 'ending')
   return (
     <>
       {page.records_begin !== undefined && (
         <Note tone="wait">{t('reports.recordsBegin', { day: showDate(page.records_begin) })}</Note>
       )}
       <UnknownParts parts={page.unknown} untold={page.unknown_untold} />
-      {page.doubts && <Note tone="wait">{t('reports.doubts', { rows: page.doubts.join('; ') })}</Note>}
+      {page.doubts && (
+        <Note tone="wait">
+          <p>{t('reports.doubts', { rows: page.doubts.join('; ') })}</p>
+          {undated && <p>{t('reports.undated', { n: undated.count })}</p>}
+        </Note>
+      )}
       {!atCells && page.findings && (
         <Note tone="wait" title={t('reports.findings', { n: page.findings.length })}>
           {page.findings.slice(0, page.communes ? undefined : findingsShown).map(({ ref, name, says }) => (

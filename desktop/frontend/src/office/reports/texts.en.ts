@@ -137,6 +137,7 @@ export default {
       '{{n}} number {{n, plural(one: cell is; other: cells are)}} empty. Unlike a 0, a blank can leave a ratio incomplete.',
     running: "The period hasn't ended: the registers are counted up to now.",
     doubts: "The form's own check fails: {{rows}}",
+    undated: 'Work that ended on an unknown day ({{n}}) can make received larger than resolved plus open.',
     unheard: 'The figures may lack work that was entered on these machines',
     recordsBegin: 'The registers know nothing of the time before {{day}}. Type or add its numbers yourself.',
     unknownPart: 'Unknown: {{n}}',

@@ -109,6 +109,8 @@ export const reportsTexts = defineTexts({
     stillEmpty: '{{n}} ô số còn trống. Nếu là 0, hãy ghi 0: tỷ lệ tính từ ô trống có thể bị đánh dấu là chưa đủ.',
     running: 'Kỳ báo cáo chưa hết: số từ sổ mới tính đến lúc này.',
     doubts: 'Chưa khớp phép kiểm tra của biểu: {{rows}}',
+    undated:
+      'Có {{n}} việc chưa rõ ngày kết thúc, nên số tiếp nhận có thể lớn hơn số đã giải quyết cộng số đang giải quyết.',
     unheard: 'Số liệu có thể thiếu việc đã ghi trên các máy này',
     recordsBegin: 'Sổ chưa có số liệu của thời gian trước ngày {{day}}. Hãy tự điền hoặc cộng thêm phần đó.',
     unknownPart: 'Chưa rõ: {{n}}',
