@@ -15,6 +15,7 @@ import { FigureMap } from './FigureMap'
 import { Graph } from './Graph'
 import css from './kpi.module.css'
 import { PeriodButton } from './PeriodPicker'
+import { isShortened, showPeriod } from './periods'
 import { recent, useFigures, useQuestion, withQuery } from './queries'
 import { ReachLine, useLacks } from './Reach'
 import { Rows } from './Rows'
@@ -97,18 +98,21 @@ export function FigurePage({ id }: { id: string }) {
   )
 }
 
-function Trend({ figure: { card, periods, reach }, question }: { figure: Explanation; question: Question }) {
+function Trend({ figure: { card, before, period, periods, reach }, question }: Props) {
   const { t, amount } = useFigureWords()
   const { usual } = card
+  const shortened = isShortened(before, period)
+  const was = { days: showPeriod(before), value: amount(card.before, card.unit) }
   return (
     <div className={css.trend} data-figure={card.id}>
       <div className={css.line}>
         <Value of={card} amount={card.now} lacks={useLacks(reach)} />
         <Judged card={card} />
-        {card.before.value !== null && <small>{t('figures.before', { value: amount(card.before, card.unit) })}</small>}
+        {card.before.value !== null && <small>{t(shortened ? 'figures.beforeDays' : 'figures.before', was)}</small>}
         <UnknownParts card={card} question={question} />
       </div>
       <Graph card={card} periods={periods} large />
+      {shortened && <small>{t('figures.shortened')} </small>}
       {usual?.left_out === 0 && (
         <small data-usual={usual.verdict}>{t(`figures.changes.usual.${usual.back ? 'back' : usual.verdict}`)}</small>
       )}

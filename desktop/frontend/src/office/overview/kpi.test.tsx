@@ -237,3 +237,24 @@ it.each([
   await draw(<ReachLine reach={reach} compared={{ period, before }} />, { language: 'en' })
   expect(/have passed: (.*?)\./.exec(document.body.textContent)?.[1]).toBe(shortened)
 })
+
+it.each([
+  ['2026-12-01..2026-12-05', /cùng kỳ 01\/12 – 05\/12\/2026: 2.*Các kỳ trước chỉ tính cùng số ngày/],
+  ['2026-12-01..2026-12-31', /kỳ trước 2(?!.*cùng số ngày)/],
+])('says beside a figure that it is compared with %s', async (before, said) => {
+  const card = { ...figure, now: known(5), before: known(2), target: null, trend: [] }
+  const explained = {
+    period: periodOf('2027-01-01..2027-01-31'),
+    before: periodOf(before),
+    periods: [],
+    reach: { as_of_ms: 0, machines: 1, missing: [], unsent: 0, unread: 0 },
+    card,
+    listed: card,
+    note: words,
+    parts: [],
+    dimensions: [],
+    split: [],
+  } as unknown as Explanation
+  await draw(<FigurePage id={figure.id} />, { api: fakeApi({ explainFigure: () => Promise.resolve(explained) }) })
+  expect((await screen.findByText(/^Tăng 3/)).closest('[data-figure]')?.textContent).toMatch(said)
+})

@@ -57,6 +57,8 @@ export default {
     unbounded: 'the true value may differ',
     same: 'as before',
     before: 'was {{value}}',
+    beforeDays: 'was {{value}} for {{days}}',
+    shortened: 'Earlier periods count only as many days as have passed of this one.',
     compared: '{{period}}, compared with {{before}}.',
     sameDays: 'The period before counts only as many days as have passed: {{before}}.',
     target: 'target {{value}}',

@@ -52,6 +52,8 @@ export const overviewTexts = defineTexts({
     unbounded: 'số thực tế có thể khác',
     same: 'như kỳ trước',
     before: 'kỳ trước {{value}}',
+    beforeDays: 'cùng kỳ {{days}}: {{value}}',
+    shortened: 'Các kỳ trước chỉ tính cùng số ngày đã qua của kỳ này.',
     compared: 'Kỳ {{period}}, so với {{before}}.',
     sameDays: 'Kỳ trước chỉ tính cùng số ngày đã qua: {{before}}.',
     target: 'mục tiêu {{value}}',
