@@ -160,7 +160,7 @@ export const scenes = [
       await as.setLines(laptop, 'cut')
       await as.toSection(province, 'Tổng quan')
       // A line that has just been cut is no gap: the commune is still within its rhythm of contact.
-      await province.page.getByText(/^Đủ số liệu: [01] trên 1 xã$/).waitFor()
+      await province.page.getByText(/^Đã đồng bộ: [01] trên 1 xã$/).waitFor()
       await panel(province.page, 'So sánh các xã').locator('[data-commune="01290"]').waitFor()
       await picture(province.page, 'province')
       await panel(province.page, 'So sánh các xã').getByRole('link', { name: 'Xem chi tiết' }).click()

@@ -55,7 +55,7 @@ it('names the machines that are missing, and what they declared', async () => {
   await draw(<ReachLine reach={{ as_of_ms: 0, machines: 5, missing: [machine], unsent: 6, unread: 0 }} />, {
     language: 'en',
   })
-  expect(screen.getByText('Complete: 4 of 5 machines').parentElement?.textContent).toMatch(
+  expect(screen.getByText('Synced: 4 of 5 machines').parentElement?.textContent).toMatch(
     /Police not heard from since .*22\/12\/2026.*unsent: 6.*can’t be known/,
   )
 })
@@ -129,6 +129,13 @@ const never: Gap = { code: '1', name: 'Lũng Cú', reason: 'never', last_ms: nul
 it('doesn’t count the unsent saves of a commune that was never in touch as 0', async () => {
   await draw(<Gaps gaps={[never]} />, { language: 'en' })
   expect((await screen.findByRole('row', { name: /Lũng Cú/ })).textContent).toMatch(/unknown$/)
+})
+
+it('says of the communes only that they have synced, since their lists may be short', async () => {
+  const reach = { as_of_ms: 0, machines: 1, missing: [], unsent: 0, unread: 0, coverage: { communes: 1, gaps: [] } }
+  await draw(<ReachLine reach={reach} />)
+  expect(screen.getByText('Đã đồng bộ: 1 trên 1 xã')).toBeDefined()
+  expect(document.body.innerHTML).not.toMatch(/đủ số liệu/i)
 })
 
 it('says that the total includes the rows handed out to a commune whose figures are unknown', async () => {
