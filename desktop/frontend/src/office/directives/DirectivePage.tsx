@@ -226,7 +226,7 @@ function EffectPanel({ directive, effect }: Props & { effect: Effect }) {
       <div className={css.prose} data-verdict={outcome}>
         <BeforeAndAfter directive={directive} effect={effect} /> · <Outcome directive={directive} effect={effect} />{' '}
         {judged && t(`directives.says.rebound.${others?.rebound?.back ? 'back' : judged}`)}
-        {!judged && <Mark reasons={[verdict(directive, effect, words)]} />}
+        {!judged && <Mark reasons={[verdict(directive, effect, words)]} words={t('directives.why')} />}
       </div>
       <EffectLine effect={effect} issued={directive.issued} />
       <Table label={label(figure.label)} columns={columns} rows={rows} rowKey={({ name }) => name} />

@@ -29,6 +29,7 @@ export default {
       withdrawn: 'Withdrawn',
     },
     waiting: 'Unacknowledged',
+    why: 'Why?',
     effectTopic: 'Before and after the directive',
     lineKey: 'Each point of the chart covers the four weeks up to its day, where the directive went.',
     issueTo: 'Direct those off target ({{n}})',

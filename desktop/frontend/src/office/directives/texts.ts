@@ -27,6 +27,7 @@ export const directivesTexts = defineTexts({
       withdrawn: 'Đã thu hồi',
     },
     waiting: 'Chưa xác nhận',
+    why: 'Vì sao?',
     effectTopic: 'Trước và sau chỉ đạo',
     lineKey: 'Mỗi điểm trên biểu đồ tính cho bốn tuần đến ngày đó, ở nơi nhận chỉ đạo.',
     issueTo: 'Chỉ đạo {{n}} xã chưa đạt',

@@ -69,8 +69,11 @@ export function Paragraphs({ texts }: { texts: (string | false | undefined)[] })
   return texts.filter(Boolean).map((text, i) => <p key={i}>{text}</p>)
 }
 
-/** Marks a figure as incomplete, outdated or unknown, and opens the reasons. It draws nothing without any. */
-export function Mark({ reasons }: { reasons: (string | false | undefined)[] }) {
+/**
+ * Marks a figure as incomplete, outdated or unknown, and opens the reasons. It draws nothing without any. Reasons that
+ * tell of no such lack stand behind `words` instead.
+ */
+export function Mark({ reasons, words }: { reasons: (string | false | undefined)[]; words?: string }) {
   const { t } = useWords(overviewTexts)
   const [opened, setOpened] = useState(false)
   if (!reasons.some(Boolean)) return null
@@ -79,12 +82,12 @@ export function Mark({ reasons }: { reasons: (string | false | undefined)[] }) {
       <Popover.Target>
         <button
           type="button"
-          className={css.markButton}
-          aria-label={t('figures.mark')}
-          title={t('figures.mark')}
+          className={words ? css.method : css.markButton}
+          aria-label={words ?? t('figures.mark')}
+          title={words ?? t('figures.mark')}
           onClick={() => setOpened(!opened)}
         >
-          <i className={css.mark} />
+          {words ?? <i className={css.mark} />}
         </button>
       </Popover.Target>
       <Popover.Dropdown className={css.stack}>

@@ -87,7 +87,7 @@ export default {
     urgent: 'Urgent',
     ask: {
       label: 'Ask about the figures',
-      hint: 'Ask in Vietnamese: {{example}}',
+      hint: 'Ask in Vietnamese…',
       findHint: 'Search, or ask: {{example}}',
       filterHint: 'A name, a state, or a question: {{example}}',
       none: 'That wasn’t understood. Ask in Vietnamese, such as “{{example}}”',

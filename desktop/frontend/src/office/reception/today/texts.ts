@@ -87,7 +87,7 @@ export const todayTexts = defineTexts({
     urgent: 'Khẩn',
     ask: {
       label: 'Hỏi về số liệu',
-      hint: 'Hỏi, ví dụ: {{example}}',
+      hint: 'Hỏi về số liệu…',
       findHint: 'Tìm, hoặc hỏi: {{example}}',
       filterHint: 'Gõ tên, tình trạng, hoặc hỏi: {{example}}',
       none: 'Máy chưa hiểu câu này. Hãy thử hỏi như: “{{example}}”',
