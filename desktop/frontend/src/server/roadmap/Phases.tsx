@@ -5,7 +5,7 @@ import { Bar } from '../../base/ui/Chart'
 import { Card } from '../../base/ui/Page'
 import { ProblemNote } from '../../base/ui/ProblemNote'
 import { Link } from '../../base/ui/router'
-import { Paragraphs, Topic } from '../../office/overview/Method'
+import { Topic } from '../../office/overview/Method'
 import { Table, type Column } from '../../base/ui/Table'
 import { roadmapPaths } from './paths'
 import { useProgress } from './queries'
@@ -52,12 +52,21 @@ export function CountryPhases({ linked = false }: { linked?: boolean }) {
   return <Phases phases={data.phases} counts={counts} hardest={hardest.phases} linked={linked} />
 }
 
-/** For the page's `Method`: what a commune has to show in each phase. */
+/** For the page's `Method`: what a commune needs for each phase, and has to show in it. */
 export function Criteria({ phases }: { phases: Phase[] }) {
   const { t, label } = useWords(roadmapTexts)
   return phases.map((phase, i) => (
     <Topic key={i} title={`${i + 1} · ${label(phase.label)}`} open>
-      <Paragraphs texts={phase.proof.map((check) => `${label(check.label)}: ${bounds(check, t)}`)} />
+      {(['needs', 'proof'] as const)
+        .filter((part) => phase[part].length > 0)
+        .map((part) => (
+          <div key={part}>
+            <small>{t(`roadmap.${part}`)}</small>
+            {phase[part].map((check) => (
+              <div key={check.id}>{`${label(check.label)}: ${bounds(check, t)}`}</div>
+            ))}
+          </div>
+        ))}
     </Topic>
   ))
 }

@@ -42,7 +42,13 @@ const page: RoadmapProgress = {
   today: '2026-12-23',
   preview: false,
   total: split,
-  phases: [{ label: { vi: 'Đã lắp', en: 'Installed' }, needs: [], proof: [] }],
+  phases: [
+    {
+      label: { vi: 'Đã lắp', en: 'Installed' },
+      needs: [{ id: 'machine', label: { vi: 'Số máy', en: 'Machines' }, at_least: 1 }],
+      proof: [],
+    },
+  ],
   provinces: [{ ...outdated, code: '04', name: 'Tỉnh Cao Bằng', day: '2026-12-23', split, targets }, outdated],
 }
 
@@ -80,6 +86,7 @@ it('shows no number for a province that does not report, and the first target th
   screen.getByText('Khu vực III đang bắt kịp: còn kém 5 điểm, trước đó 20.')
   screen.getByRole('img', { name: 'Đúng hạn; Khu vực III: 70 % → 85 %; Các xã khác: 90 % → 90 %' })
   await userEvent.click(screen.getByRole('button', { name: 'Cách tính' }))
+  within(await screen.findByRole('dialog')).getByText('Số máy: cần ít nhất 1')
   expect((await screen.findByRole('dialog')).textContent).toMatch(/Chỉ 4 trên 6 xã khu vực III.*1 trên 2 tỉnh/)
 })
 

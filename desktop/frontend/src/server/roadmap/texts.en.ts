@@ -89,6 +89,8 @@ export default {
     unknown: 'not known',
     atLeast: 'needs {{n}}',
     atMost: 'at most {{n}}',
+    needs: 'To enter this phase',
+    proof: 'To complete this phase',
     ready: 'Has met every condition since {{day}}',
     raise: 'To phase {{n}}',
     raiseAll: 'Move {{ready}} to phase {{n}} in waves',

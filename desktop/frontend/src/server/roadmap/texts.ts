@@ -87,6 +87,8 @@ export const roadmapTexts = defineTexts({
     unknown: 'chưa có số liệu',
     atLeast: 'cần ít nhất {{n}}',
     atMost: 'tối đa {{n}}',
+    needs: 'Để vào bước này',
+    proof: 'Để xong bước này',
     ready: 'Đủ mọi điều kiện từ {{day}}',
     raise: 'Lên bước {{n}}',
     raiseAll: 'Đưa {{ready}} xã lên bước {{n}} theo đợt',
