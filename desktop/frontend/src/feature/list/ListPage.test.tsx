@@ -132,7 +132,7 @@ describe('a list', () => {
     const node = () => Promise.resolve({ ...nodeState, role: 'province' as const })
     const joinedCommunes = () => Promise.resolve([{ code: '03646', name: 'Xã Bản Phố' }])
     await draw(page, { api: fakeApi({ search, node, joinedCommunes }) })
-    await screen.findByRole('cell', { name: 'Xã Bản Phố' })
+    await screen.findByRole('cell', { name: 'Bản Phố' })
     await filterBy('Xã')
     await userEvent.click(await screen.findByRole('option', { name: 'Xã Bản Phố' }))
     await waitFor(() => expect(search.mock.lastCall?.[1].commune).toBe('03646'))

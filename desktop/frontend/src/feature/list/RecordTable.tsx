@@ -23,6 +23,7 @@ import { duplicatesFirstTexts } from '../../people/duplicates/texts.first'
 import { valueOrYear, valueText } from '../fields/FieldValue'
 import { fieldsTexts } from '../fields/texts'
 import { sentRecords } from '../network/level'
+import { shortName } from '../network/shortName'
 import { holderText } from '../record/holder'
 import { hidesWords } from '../record/naming'
 import { recordTexts } from '../record/texts'
@@ -173,6 +174,8 @@ const cellText = (text: string | null | undefined, className?: string) =>
     </span>
   )
 
+const communeCell = (name: string | undefined) => name && <span title={name}>{shortName(name)}</span>
+
 function useColumns(pack: CollectionProps, records: Rec[]): Column<Rec>[] {
   const { collection } = pack
   const { t, label } = useWords(listTexts, todayTexts)
@@ -238,7 +241,7 @@ function useColumns(pack: CollectionProps, records: Rec[]): Column<Rec>[] {
     id: '_commune',
     header: t('list.commune'),
     width: share(1),
-    cell: (record) => cellText(record.commune),
+    cell: (record) => communeCell(record.commune),
   }
   const step: Column<Rec> = {
     id: '_step',
@@ -326,7 +329,7 @@ function useWork(pack: CollectionProps, records: Rec[]) {
     id: '_commune',
     header: t('list.commune'),
     width: 'clamp(120px, 13cqw, 200px)',
-    cell: ({ record }) => cellText(record?.commune),
+    cell: ({ record }) => communeCell(record?.commune),
   }
   const arrange = ({ who, what, due: deadline, step }: WorkColumns): Column<Work>[] => [
     ...(isDossier ? [{ ...who, header: t('list.who'), width: 'clamp(158px, 17cqw, 240px)', ...sorting(title) }] : []),

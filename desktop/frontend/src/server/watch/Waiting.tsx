@@ -25,7 +25,8 @@ import type { ProvinceOffices } from './calls'
 import css from './offices.module.css'
 import { watchTexts } from './texts'
 import { useAdvice, useCommunes } from './useOffices'
-import { namesText, shortName } from './words'
+import { shortName } from '../../feature/network/shortName'
+import { namesText } from './words'
 
 type Item = { id: string; text: string; detail?: string; tone?: 'needs' | 'support'; step: ReactNode }
 

@@ -8,7 +8,8 @@ import { ContactStrip } from './graphs'
 import css from './offices.module.css'
 import { states, type Row } from './rows'
 import type { watchTexts } from './texts'
-import { dayText, nearText, regionText, shortName } from './words'
+import { shortName } from '../../feature/network/shortName'
+import { dayText, nearText, regionText } from './words'
 
 type T = Translate<typeof watchTexts>
 

@@ -5,7 +5,8 @@ import { currentLanguage, pick, type Translate } from '../../base/i18n'
 import type { ProvinceCommune } from '../province/calls'
 import type { AdviceItem, NextStep, ProvinceOffices } from './calls'
 import type { watchTexts } from './texts'
-import { heapOf, otherNeeds, shortName, shortNeedText, shortSilenceText } from './words'
+import { shortName } from '../../feature/network/shortName'
+import { heapOf, otherNeeds, shortNeedText, shortSilenceText } from './words'
 
 /** From the worst to the best. `idle` is new or revoked, and `absent` hasn't joined. */
 export const states = ['needs', 'support', 'explained', 'late', 'idle', 'well', 'absent'] as const

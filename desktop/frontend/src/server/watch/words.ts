@@ -1,5 +1,6 @@
 // How an office is, in words.
 import type { Office } from '../../base/api/types'
+import { shortName } from '../../feature/network/shortName'
 import { dotted } from '../../base/format/text'
 import { dayMs, officeDay, showDay, showSince } from '../../base/format/time'
 import { currentLanguage, pick, type Translate } from '../../base/i18n'
@@ -161,9 +162,6 @@ export const regionText = (region: number): string => 'I'.repeat(region)
 /** The names of the offices' feeders, or of their lines. */
 export const supplies = (offices: Office[], by: 'feeder' | 'line'): string[] =>
   [...new Set(offices.map(({ site }) => site[by]))].filter((name) => name !== '').sort()
-
-/** Leaves out the title that every name begins with. */
-export const shortName = (name: string) => name.replace(/^(Xã|Phường|Tỉnh|Thành phố|(Đảng ủy|MTTQ) (xã|phường)) /, '')
 
 /** How many are named; the rest is counted. */
 const named = 3
