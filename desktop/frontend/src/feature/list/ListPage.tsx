@@ -7,6 +7,7 @@ import { useFirstAnswers } from '../../base/api/settled'
 import { navigate, paths } from '../../base/ui/router'
 import { useShortcuts } from '../../base/ui/shortcuts'
 import { EmptyListOffer, listFilledBy, useIsEmptyList } from '../fields/FillList'
+import { conclusions } from '../record/conclusions'
 import { showCount } from '../../base/format/number'
 import { CommunesBehind } from '../../office/definitions/CommunesBehind'
 import { benefitsFirstTexts } from '../../people/benefits/texts.first'
@@ -251,7 +252,8 @@ function Nothing({ collection, state, set, hasAny }: StateProps & { collection: 
   const tab = tabOf(collection, state)
   const isOffered = useIsEmptyList(listFilledBy(collection.id)) // The offer to fill it says that it is empty.
   if (!isNarrowed(state) && isOffered) return null
-  if (!isNarrowed(state)) return t(tab === 'mine' ? 'list.noneMine' : hasAny ? 'list.noneOpen' : 'list.noneYet')
+  const noneYet = collection.id === conclusions ? 'list.noConclusions' : 'list.noneYet'
+  if (!isNarrowed(state)) return t(tab === 'mine' ? 'list.noneMine' : hasAny ? 'list.noneOpen' : noneYet)
   return (
     <div className={css.nothing}>
       <strong>{t('list.none')}</strong>

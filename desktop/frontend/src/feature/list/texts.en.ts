@@ -16,6 +16,7 @@ export default {
     flagged: 'With warnings',
     none: 'No record matches.',
     noneYet: 'No records yet.',
+    noConclusions: 'No conclusions yet. They are recorded on each meeting’s page.',
     noneHint: 'Remove a filter or search for other words.',
     previous: 'Previous page',
     next: 'Next page',

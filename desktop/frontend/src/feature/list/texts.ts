@@ -16,6 +16,7 @@ export const listTexts = defineTexts({
     flagged: 'Có cảnh báo',
     none: 'Không tìm thấy kết quả nào.',
     noneYet: 'Sổ này chưa có gì.',
+    noConclusions: 'Chưa có kết luận nào. Kết luận được ghi ở trang của từng cuộc họp.',
     noneHint: 'Hãy bỏ bớt điều kiện lọc hoặc tìm bằng từ khác.',
     previous: 'Trang trước',
     next: 'Trang sau',
