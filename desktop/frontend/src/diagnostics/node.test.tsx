@@ -223,8 +223,11 @@ it('cuts a line of the demo and says that it is cut', async () => {
   })
   const node = () => Promise.resolve({ ...nodeState, demo: true, peers: [peer({ cut, connected: !cut })] })
   await draw(<DemoPage />, { api: fakeApi({ cutLine, node }) })
-  await userEvent.click(await screen.findByRole('button', { name: 'Cắt đường tới Hộp xã' }))
+  const button = await screen.findByRole('button', { name: 'Cắt đường tới Hộp xã' })
+  expect(screen.queryByText(/liên lạc lần cuối/)).toBeNull()
+  await userEvent.click(button)
   expect(await screen.findByRole('button', { name: 'Nối lại đường tới Hộp xã' })).toBeDefined()
+  expect(screen.getByText(/liên lạc lần cuối/)).toBeDefined()
   expect(cutLine).toHaveBeenCalledWith('p', true)
 })
 

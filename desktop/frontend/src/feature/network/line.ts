@@ -20,7 +20,9 @@ export function refuserOf(peers: Peer[]): Peer | undefined {
   return peers.find(({ refuses, role }) => refuses === true && (role === 'province' || !connected))
 }
 
+/** Empty while the line is up, when the last contact is now. */
 export function contactText(peer: Peer, t: Translate<typeof networkTexts | typeof provinceJoinFirstTexts>): string {
+  if (lineState(peer) === 'connected' && !peer.why_not) return ''
   const last =
     peer.last_contact_ms === null ? t('line.never') : t('line.lastContact', { at: showMoment(peer.last_contact_ms) })
   const why = peer.why_not === null || peer.why_not === '' ? '' : ` · ${t('line.reason', { why: peer.why_not })}`
