@@ -190,10 +190,14 @@ describe('the inbox', () => {
 
   it('settles nothing on a page that is for viewing', async () => {
     await draw(page, {
-      api: fakeApi({ ...inboxOf(edited, late), node: () => Promise.resolve({ ...nodeState, read_only: true }) }),
+      api: fakeApi({
+        ...inboxOf(edited, late, conflict),
+        node: () => Promise.resolve({ ...nodeState, read_only: true }),
+      }),
     })
     await screen.findByText(/Lần sửa này chưa được áp dụng/)
     expect(screen.queryByRole('button', { name: /Khôi phục|Vẫn xóa|Lập bản ghi|bỏ khỏi/ })).toBeNull()
     expect(screen.getByText(/giải quyết tại cơ quan xã/)).toBeDefined()
+    expect(screen.queryByText(/hãy chọn/)).toBeNull()
   })
 })

@@ -15,7 +15,7 @@ export default {
       conflict: 'Conflict',
     },
     toSettle: 'To choose or confirm',
-    conflict: 'two machines changed {{fields}} in different ways. Both values are kept; choose the right one.',
+    conflict: 'two machines changed {{fields}} in different ways. Both values are kept.',
     number:
       'another record has the number {{number}} too. Open one of them, empty the field of the number and save: it gets a new one.',
     edited:

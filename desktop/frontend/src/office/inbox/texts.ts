@@ -15,7 +15,7 @@ export const inboxTexts = defineTexts({
       conflict: 'Chưa khớp nhau',
     },
     toSettle: 'Cần chọn hoặc xác nhận',
-    conflict: 'hai máy cùng sửa {{fields}} và ghi khác nhau. Cả hai nội dung đều còn; hãy chọn nội dung đúng.',
+    conflict: 'hai máy cùng sửa {{fields}} và ghi khác nhau. Cả hai nội dung đều còn.',
     number:
       'số {{number}} trùng với một hồ sơ khác. Mở một trong hai hồ sơ, xóa trống ô số rồi lưu: máy sẽ cấp số mới.',
     edited: '{{by}} đã sửa lúc {{at}}, khi chưa biết {{who}} đã xóa mục này lúc {{deletedAt}}. Mục này đang bị ẩn.',
