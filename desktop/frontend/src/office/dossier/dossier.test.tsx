@@ -235,6 +235,7 @@ it('tells the history in sentences', async () => {
   const save = (id: string, wrote: Partial<Wrote>[], taken?: TakenStep) =>
     ({ id, officer: 'Hoa', at_ms: 0, step: taken, wrote: wrote.map((w) => ({ replaced: [], lost: 0, ...w })) }) as Saved
   const saves = [
+    save('10', [{ field: 'ChuHoSo', value: 'Mai', replaced: [{ value: 'Mai' }] as Wrote['replaced'] }]),
     save('9', [], step('', 'Chuyển trạng thái', 'Hoa', { back: true })),
     save('8', [{ field: 'ChuHoSo', value: 'Mai', replaced: [{ value: 'Mài' }] as Wrote['replaced'] }]),
     save('7', [{ field: 'Phi', value: 9000 }]),
@@ -252,6 +253,7 @@ it('tells the history in sentences', async () => {
     'Sửa số điện thoại',
     'Thu phí 8.000 đ',
     'Sửa chuHoSo từ “Mài” thành “Mai”',
+    'Sửa chuHoSo',
     'Thu hồi lần đổi trạng thái',
     'Vào sổ hồ sơ đã tiếp nhận ngày 21/10/2026',
   ])

@@ -144,7 +144,7 @@ function edits({ collection, t, language }: Context, wrote: Wrote[]): string {
     const what = lowerFirst(pick(known.label, language))
     const from = replaced[0]?.value
     const renames = field === collection.person?.name && typeof from === 'string' && typeof to === 'string'
-    return [{ name: renames ? t('dossier.story.fromTo', { what, from, to }) : what, corrects }]
+    return [{ name: renames && from !== to ? t('dossier.story.fromTo', { what, from, to }) : what, corrects }]
   })
   if (edited.length === 0) return t(readsFiles(wrote) ? 'reading.inHistory' : 'dossier.story.other')
   const named = edited
