@@ -35,6 +35,7 @@ export function Handover({ schema, officer, why, standIn = '', first, onClose, c
   const { t } = useWords(batchTexts)
   const api = useApi(batchCalls)
   const may = useMayHandOver()
+  const holdsWork = useNode().data?.role !== 'province'
   const assignees = useAssignees(may)
   const work = useQuery({
     queryKey: ['open-work', officer],
@@ -67,7 +68,7 @@ export function Handover({ schema, officer, why, standIn = '', first, onClose, c
       onCancel={onClose}
     >
       {children}
-      {!may && <p>{t('batch.mayNot')}</p>}
+      {holdsWork && !may && <p>{t('batch.mayNot')}</p>}
       {work.data !== undefined && <Holdings schema={schema} rows={rows} />}
       {rows.length > 0 && (
         <OfficerSelect
@@ -81,7 +82,7 @@ export function Handover({ schema, officer, why, standIn = '', first, onClose, c
       {request !== null && (batch.planned !== undefined || error === null) && (
         <Plan rows={batch.planned} to={to?.name} />
       )}
-      {why === 'left' && <p>{t('batch.restUnassigned')}</p>}
+      {holdsWork && why === 'left' && <p>{t('batch.restUnassigned')}</p>}
     </Form>
   )
 }
