@@ -10,7 +10,9 @@ import { FormDialog } from '../../base/ui/Form'
 import { type Rule, rulesCalls } from './calls'
 import { rulesTexts } from './texts'
 
-export function EndRule({ rule, title, dated, now }: { rule: Rule; title: string; dated: boolean; now: number }) {
+type Props = { rule: Rule; title: string; facts: string; dated: boolean; now: number }
+
+export function EndRule({ rule, title, facts, dated, now }: Props) {
   const { t } = useWords(rulesTexts)
   const api = useApi(rulesCalls)
   const [opened, setOpened] = useState(false)
@@ -41,6 +43,7 @@ export function EndRule({ rule, title, dated, now }: { rule: Rule; title: string
           )
         }
       >
+        {facts !== '' && <p>{facts}</p>}
         <p>{t('rules.endHint')}</p>
         {dated && (
           <DateField

@@ -89,13 +89,13 @@ export function RulesPage({ schema }: { schema: Schema }) {
     .sort((a, b) => Number(a.past) - Number(b.past) || a.day.localeCompare(b.day))
   const heading = t(inOffice ? 'rules.titleOffice' : 'rules.title')
   type Row = (typeof rows)[number]
-  const buttons = ({ rule, kind, title, state, past }: Row) => (
+  const buttons = ({ rule, kind, title, facts, state, past }: Row) => (
     <>
       <Button variant="default" onClick={() => setForm({ kind, old: rule })}>
         {t(past ? 'rules.again' : 'rules.edit')}
       </Button>
       {state !== 'withdrawn' && (
-        <EndRule rule={rule} title={title} dated={state === 'holds' && !kind.one_day} now={now} />
+        <EndRule rule={rule} title={title} facts={facts} dated={state === 'holds' && !kind.one_day} now={now} />
       )}
     </>
   )

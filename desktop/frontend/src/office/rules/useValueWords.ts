@@ -32,6 +32,10 @@ const amounts = new Map(
   } as const),
 )
 
+/** A month's or a day's value begins with the word that ends its label. */
+const withoutDateWord = (field: string, label: string) =>
+  ['month', 'day'].includes(amounts.get(field) ?? '') ? label.replace(/ (tháng|ngày|the month|the day)$/, '') : label
+
 export const reminders = ['SapDenHan', 'BaoTruong', 'BaoChuTich'] as const
 
 export const unitAtEnd = /\s*\(([^()]+)\)$/
@@ -57,7 +61,7 @@ export function useValueWords({ schema, collection }: CollectionProps) {
 
   const name = ({ about, field }: SettingValue): string => {
     const subject = dotted(...collection.fields.map((one) => plain(one, about[one.name])))
-    if (collection.id !== 'terms') return subject || labelOf(field).text
+    if (collection.id !== 'terms') return subject || withoutDateWord(field, labelOf(field).text)
     const reminder = reminders.find((one) => one === field)
     if (reminder !== undefined) return dotted(t(`inForce.term.${reminder}`), subject)
     const register = subject || t('inForce.allRegisters')
