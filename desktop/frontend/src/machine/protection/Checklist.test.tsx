@@ -49,7 +49,7 @@ it('has a new office’s first entries, and is ready without them or a leader', 
   await open(0, true)
   const line = await screen.findByRole('link', { name: 'Thiết lập văn phòng: còn 3 việc' })
   expect(line.getAttribute('href')).toBe(paths.settings)
-  expect(screen.queryByText('xong 1 trên 1 việc')).not.toBeNull()
+  expect(screen.queryByText('Đã xong 1 trên 1 việc')).not.toBeNull()
   expect(screen.getByRole('link', { name: /Tên cơ quan/ }).getAttribute('href')).toBe(paths.new('office'))
   await userEvent.click(screen.getByRole('button', { name: /Các thôn/ }))
   await screen.findByRole('dialog', { name: 'Thêm các thôn' })

@@ -35,7 +35,7 @@ export const protectionTexts = defineTexts({
     renewed: 'Đã thay tờ khôi phục. Hãy sao lưu lại, rồi hủy tờ cũ.',
     checklist: {
       title: 'Sẵn sàng cho dữ liệu thật',
-      count: 'xong {{done}} trên {{all}} việc',
+      count: 'Đã xong {{done}} trên {{all}} việc',
       done: 'Đã xong',
       open: 'Chưa xong',
       doIt: 'Làm ngay',

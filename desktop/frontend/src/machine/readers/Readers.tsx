@@ -40,7 +40,12 @@ function ReadersDialog({ by_role, officers, close }: Schemas['RestrictedReaders'
   return (
     <FormDialog title={t('restrictedReaders.title')} onClose={close} mutation={save} onSubmit={() => save.mutate()}>
       <p>{t('restrictedReaders.effect')}</p>
-      <Checkbox.Group label={t('restrictedReaders.title')} value={chosen} onChange={setChosen}>
+      <Checkbox.Group
+        label={t('restrictedReaders.title')}
+        labelProps={{ className: 'visually-hidden' }}
+        value={chosen}
+        onChange={setChosen}
+      >
         {officers.map(({ id, name }) => (
           <Checkbox key={id} value={id} label={`${name} (${id})`} mt={6} />
         ))}

@@ -49,11 +49,12 @@ export function NewAsk({ communes, first, variant = 'filled' }: Props) {
         {t('asks.new')}
       </Button>
       <Dialog size="lg" opened={opened} onClose={() => setOpened(false)} title={t('asks.new')}>
-        <Group role="radiogroup" aria-label={t('asks.new')}>
+        <Group gap="xs" role="radiogroup" aria-label={t('asks.new')}>
           {kinds.map((one) => (
             <Radio
               key={one}
               name="kind"
+              w={176}
               label={t(`asks.kind.${one}`)}
               checked={one === kind}
               onChange={() => setKind(one)}
