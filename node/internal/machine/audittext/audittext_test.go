@@ -37,6 +37,7 @@ func TestStoredSubjectsBecomeSentences(t *testing.T) {
 		{acts.Export, "e-mail, webhook", "đã đổi nơi nhận cảnh báo", "changed where alarms are sent"},
 		{acts.Export, "vungxa dump", "đã xuất toàn bộ dữ liệu", "exported all the data"},
 		{acts.Join, "vungxa join yes", "đã đồng ý kết nối với cấp trên", "agreed to join the level above"},
+		{acts.Join, "Trung ương", "đã kết nối cơ quan với Trung ương", "connected the office to Trung ương"},
 		{acts.Certify, "3", "đã chứng nhận 3 văn phòng", "certified 3 offices"},
 		{acts.Certify, "vungxa province member remove",
 			"đã bỏ một máy chủ", "removed a server"},

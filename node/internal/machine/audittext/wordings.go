@@ -12,7 +12,7 @@ var wordings = map[string][]wording{
 		when(`.*`, "đã mời thêm một máy vào văn phòng", "invited another machine into the office"),
 	},
 	acts.CertifyMachine: {when(`.*`, "đã nhận máy “$0” vào văn phòng", "took the machine “$0” into the office")},
-	acts.Join:           {when(`.*`, "đã tham gia $0", "joined $0")},
+	acts.Join:           {when(`.*`, "đã kết nối cơ quan với $0", "connected the office to $0")},
 	acts.Invite: {
 		when(`(\d+) xã`, "đã mời $0 kết nối", "invited $1 communes to connect"),
 		when(`(\d+) tỉnh`, "đã mời $0 kết nối", "invited $1 provinces to connect"),
