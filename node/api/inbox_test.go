@@ -143,6 +143,30 @@ func (o *office) carry(from, to *engine.Engine) {
 	}
 }
 
+func TestOnlyAProvinceNamesTheCommuneOfAConflictAndOfAPerson(t *testing.T) {
+	for want, communes := range map[any]Communes{"Phường Tô Hiệu": struct{ Communes }{}, nil: nil} {
+		o := newOffice(t, func(c *Config) { c.Communes = communes })
+		b, laptop := o.signIn("lan"), o.laptop()
+		made := b.saved("petitions", fieldValues{"NoiDung": "Cống tràn", "NguoiGui": "Lý Thị Thử"})
+		o.carry(o.engine, laptop)
+		id, err := crdt.ParseRecordID(made["id"].(string))
+		o.must(err)
+		_, err = laptop.Save(t.Context(), engine.Save{Officer: "Páo", Class: crdt.ClassRecords, Changes: []engine.Change{
+			{Collection: "petitions", Record: &id, Values: fieldValues{"NoiDung": "Cống vỡ"}},
+		}})
+		o.must(err)
+		path := petitions + "records/" + id.String()
+		b.ask("PATCH", path, fieldValues{"version": made["version"], "values": fieldValues{"NoiDung": "Cống tắc"}}).is(200)
+		o.carry(laptop, o.engine)
+
+		ofConflict := items(b.ask("GET", "/api/v0/inbox", nil).is(200), "items")[0]["commune"]
+		ofPerson := b.ask("GET", path+"/person", nil).is(200).json["commune"]
+		if ofConflict != want || ofPerson != want {
+			t.Errorf("the conflict is of %v and the person of %v; want %v", ofConflict, ofPerson, want)
+		}
+	}
+}
+
 // The inbox tells conflicts and records that were edited after their deletion, in
 // pages and by kind, and is empty when they are settled.
 func TestInbox(t *testing.T) {

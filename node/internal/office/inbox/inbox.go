@@ -74,6 +74,8 @@ type inboxItem struct {
 
 	Frozen bool `json:"frozen,omitempty" doc:"Of an edited one: it was signed, so it can only be restored."`
 
+	Commune string `json:"commune,omitempty" doc:"At a province: the name of the commune whose record it is."`
+
 	Findings jsontype.List[openFinding] `json:"findings,omitempty" doc:"Of a conflict: what can be settled as a whole."`
 }
 
@@ -184,6 +186,7 @@ func (h Handlers) inbox(ctx context.Context, _ route.Caller, in *inboxInput) (In
 		}
 		for _, item := range items {
 			if !h.Records.HidesSave(ctx, item.Collection, item.Record, h.valuesOf(item)) {
+				item.Commune = h.communeOf(ctx, item)
 				out.Items = append(out.Items, item)
 			}
 		}
@@ -196,6 +199,20 @@ func (h Handlers) inbox(ctx context.Context, _ route.Caller, in *inboxInput) (In
 		out.Next = jsontype.OrNull(at.String())
 	}
 	return out, nil
+}
+
+// communeOf names the commune of an item's record at a province. It is empty if the record can't be read.
+func (h Handlers) communeOf(ctx context.Context, item inboxItem) string {
+	id, err := crdt.ParseRecordID(item.Record)
+	if err != nil || h.Communes == nil {
+		return ""
+	}
+	// She hasn't asked for this record, so the access log has nothing to note.
+	v, err := involvedRecord(ctx, h.Unfiltered, findings.Record{Collection: item.Collection, ID: id})
+	if err != nil {
+		return ""
+	}
+	return h.CommuneOf(v)
 }
 
 // valuesOf returns what an item's save wrote. The inbox decrypts nothing, so a complaint that names an officer counts

@@ -134,6 +134,8 @@ type PersonOfAnswer struct {
 	Email   string                        `json:"email"`
 	Born    string                        `json:"born" doc:"As 1996-12-23, or the year alone; empty: unknown."`
 	Tasks   jsontype.List[workspace.Task] `json:"tasks" doc:"Everything that they have here, newest first."`
+
+	Commune string `json:"commune,omitempty" doc:"At a province: the name of the commune whose record it is."`
 }
 
 func (h Handlers) personOf(ctx context.Context, _ route.Caller, in *workspace.RecordInput) (PersonOfAnswer, error) {
@@ -147,6 +149,9 @@ func (h Handlers) personOf(ctx context.Context, _ route.Caller, in *workspace.Re
 	}
 	out := PersonOfAnswer{
 		Name: p.Name, Number: p.Number, Phone: p.Phone, Address: p.Address, Email: p.Email, Born: p.Born,
+	}
+	if h.Communes != nil {
+		out.Commune = h.CommuneOf(v)
 	}
 	for _, v := range views {
 		t, err := h.TaskOf(ctx, v)

@@ -10049,6 +10049,8 @@ export interface components {
             /** @description What a row shows for the title. */
             caption?: string;
             collection: string;
+            /** @description At a province: the name of the commune whose record it is. */
+            commune?: string;
             /** @description Fields of a conflict. */
             conflicts: string[];
             /** @description The record can't be read here. */
@@ -12670,6 +12672,8 @@ export interface components {
             address: string;
             /** @description As 1996-12-23, or the year alone; empty: unknown. */
             born: string;
+            /** @description At a province: the name of the commune whose record it is. */
+            commune?: string;
             email: string;
             name: string;
             number: string;

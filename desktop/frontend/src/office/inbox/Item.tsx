@@ -5,6 +5,7 @@ import { useApi, useExistence, useWithheld } from '../../base/api/queries'
 import type { Collection, InboxItem, Said, Schema, Values } from '../../base/api/types'
 import { useNotice } from '../../base/ui/notices'
 import { Link, navigate, paths } from '../../base/ui/router'
+import { dotted } from '../../base/format/text'
 import { showMoment } from '../../base/format/time'
 import { useWords } from '../../base/i18n'
 import { Finding } from '../../feature/record/Finding'
@@ -37,7 +38,7 @@ export function Item({ schema, item, readOnly }: Props) {
     <li className={css.item} data-kind={item.kind} data-record={item.record}>
       <div className={css.kind}>
         {t(item.findings?.[0]?.kind === 'closed_book' ? 'books.waiting' : `inbox.kind.${item.kind}`)}
-        {item.kind !== 'fork' && <small>{what}</small>}
+        {item.kind !== 'fork' && <small>{dotted(item.commune, what)}</small>}
       </div>
       <div className={css.words}>
         <Sentence item={item} collection={collection} />

@@ -57,6 +57,11 @@ describe('the inbox', () => {
     expect(screen.queryByLabelText('Loại việc')).toBeNull() // One page needs no narrowing.
   })
 
+  it('names the commune at a province', async () => {
+    await draw(page, { api: fakeApi(inboxOf({ ...conflict, commune: 'Xã Bảo Lâm' })) })
+    expect((await screen.findByRole('listitem')).textContent).toContain('Xã Bảo Lâm')
+  })
+
   it('leads from differing figures to their report', async () => {
     const question = { vi: 'Số liệu khác nhau', en: 'The figures differ' }
     const findings = [{ id: 'f1', kind: 'report_cells', question, records: [], fields: [], choices: [] }]

@@ -51,6 +51,7 @@ export function PersonPage({ schema, collection, id }: { schema: Schema; collect
     data.phone,
     data.number,
     data.address,
+    data.commune,
     data.email,
   ]
   const done = (task: Task) => task.due?.done === true
