@@ -17,6 +17,7 @@ import { Table, type Column } from '../../base/ui/Table'
 import { fieldsTexts } from '../../feature/fields/texts'
 import { leavePrefill } from '../../feature/record/prefill'
 import { recordTexts } from '../../feature/record/texts'
+import { CalendarCard } from '../reception/calendar/CalendarPage'
 import { rulesCalls, type SettingValue } from './calls'
 import { describe, standing } from './describe'
 import { isRuleKind } from './kinds'
@@ -130,6 +131,7 @@ export function Entries(pack: CollectionProps) {
           empty={t(`inForce.empty.${explained.find((id) => id === collection.id) ?? 'other'}`)}
         />
       </Card>
+      {atServer && collection.id === 'office_days' && <CalendarCard />}
       <div className={css.foot}>
         {atServer ? (
           <Link to={rulesPaths.rules}>{t('inForce.sent')}</Link>

@@ -1,7 +1,7 @@
 import { cleanup, screen, waitFor, within } from '@testing-library/react'
 import userEvent from '@testing-library/user-event'
 import { expect, it, vi } from 'vitest'
-import type { Collection, Field, Session } from '../../base/api/types'
+import type { Calendar, Collection, Field, Session } from '../../base/api/types'
 import { chooseDraft } from '../../base/drafts/choice'
 import { takePrefill } from '../../feature/record/prefill'
 import type { FakeApi } from '../../testkit/calls'
@@ -310,4 +310,14 @@ it('begins a rule at a server', async () => {
   await userEvent.click(await screen.findByRole('button', { name: 'Đổi: Phản ánh' }))
   expect(location.pathname + location.search).toBe('/rules?kind=terms')
   expect(takePrefill('terms')?.values).toEqual({ So: 'Phản ánh', GioXong: 56 })
+})
+
+it('shows the days off by law at a server', async () => {
+  const day = { day: '2026-09-02', work: false, name: both('Quốc khánh'), basis: '', from: 'country' }
+  await open(register('office_days', [field('Ten', 'text', 'Tên')]), {
+    node: () => Promise.resolve({ ...nodeState, role: 'province', read_only: true }),
+    rules: () => Promise.resolve({ kinds: [], rules: [], slips: {} } as unknown as Rules),
+    calendar: (year) => Promise.resolve({ year, known: true, days: [day], weeks: [] } as unknown as Calendar),
+  })
+  expect((await screen.findByRole('row', { name: /Quốc khánh/ })).textContent).toContain('02/09/2026')
 })

@@ -9,6 +9,7 @@ import { useWords } from '../../../base/i18n'
 import { Chip } from '../../../base/ui/Chip'
 import { Icon } from '../../../base/ui/icons'
 import { Note } from '../../../base/ui/Note'
+import { Card } from '../../../base/ui/Page'
 import { SourceMark } from '../../../base/ui/SourceMark'
 import { Table, type Column } from '../../../base/ui/Table'
 import { Part } from '../../../base/ui/Part'
@@ -24,34 +25,12 @@ type Day = Calendar['days'][number]
 const collection = 'office_days'
 
 export function CalendarPage() {
-  const { t, label } = useWords(listTexts, calendarTexts, rulesTexts)
-  const today = useOfficeDay()
-  const thisYear = useThisYear()
+  const { t } = useWords(listTexts, calendarTexts, rulesTexts)
   const writable = useNode().data?.read_only === false
-  const [picked, setPicked] = useState<number | null>(null)
-  const year = picked ?? thisYear
-  const { data, error } = useCalendar(year)
-  const columns: Column<Day>[] = [
-    { id: 'day', header: t('care.day'), value: ({ day }) => showDate(day), width: 'fit' },
-    {
-      id: 'kind',
-      header: t('care.dayKind'),
-      kind: 'badge',
-      width: '8em',
-      value: ({ work }) => t(work ? 'care.work' : 'care.off'),
-      cell: ({ work }) => <Chip tone={work ? 'wait' : 'plain'}>{t(work ? 'care.work' : 'care.off')}</Chip>,
-    },
-    { id: 'name', header: t('care.dayName'), value: ({ name }) => label(name), detail: (day) => <Basis {...day} /> },
-    { id: 'from', header: t('care.setBy'), width: 'fit', cell: (day) => <Origin {...day} /> },
-  ]
+  const { year, years } = useYear()
   const actions = (
     <>
-      <NativeSelect
-        aria-label={t('care.year')}
-        data={[thisYear - 1, thisYear, thisYear + 1, thisYear + 2].map(String)}
-        value={year}
-        onChange={(event) => setPicked(Number(event.currentTarget.value))}
-      />
+      {years}
       {writable && (
         <>
           <Button variant="default" onClick={() => navigate(paths.import(collection))}>
@@ -66,6 +45,57 @@ export function CalendarPage() {
   )
   return (
     <Part title={t('settings.calendar')} hint={t('settings.calendarHint')} action={actions}>
+      <Days year={year} />
+    </Part>
+  )
+}
+
+/** A year's days at a server, which has them below its rules for single days. */
+export function CalendarCard() {
+  const { t } = useWords(rulesTexts)
+  const { year, years } = useYear()
+  return (
+    <Card flush title={t('rules.year.title')} aside={years}>
+      <Days year={year} />
+    </Card>
+  )
+}
+
+function useYear() {
+  const { t } = useWords(rulesTexts)
+  const thisYear = useThisYear()
+  const [picked, setPicked] = useState<number | null>(null)
+  const year = picked ?? thisYear
+  const years = (
+    <NativeSelect
+      aria-label={t('care.year')}
+      data={[thisYear - 1, thisYear, thisYear + 1, thisYear + 2].map(String)}
+      value={year}
+      onChange={(event) => setPicked(Number(event.currentTarget.value))}
+    />
+  )
+  return { year, years }
+}
+
+function Days({ year }: { year: number }) {
+  const { t, label } = useWords(calendarTexts, rulesTexts)
+  const today = useOfficeDay()
+  const { data, error } = useCalendar(year)
+  const columns: Column<Day>[] = [
+    { id: 'day', header: t('care.day'), value: ({ day }) => showDate(day), width: 'fit' },
+    {
+      id: 'kind',
+      header: t('care.dayKind'),
+      kind: 'badge',
+      width: '8em',
+      value: ({ work }) => t(work ? 'care.work' : 'care.off'),
+      cell: ({ work }) => <Chip tone={work ? 'wait' : 'plain'}>{t(work ? 'care.work' : 'care.off')}</Chip>,
+    },
+    { id: 'name', header: t('care.dayName'), value: ({ name }) => label(name), detail: (day) => <Basis {...day} /> },
+    { id: 'from', header: t('care.setBy'), width: 'fit', cell: (day) => <Origin {...day} /> },
+  ]
+  return (
+    <>
       {data?.known === false && <Note tone="wait">{t('care.unknownYear')}</Note>}
       <Table
         label={`${t('settings.calendar')} ${year}`}
@@ -78,7 +108,7 @@ export function CalendarPage() {
         rowProps={({ day }) => ({ tone: day < today ? 'muted' : undefined })}
         exportable
       />
-    </Part>
+    </>
   )
 }
 
