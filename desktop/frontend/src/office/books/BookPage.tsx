@@ -16,6 +16,7 @@ import { Link, navigate, paths } from '../../base/ui/router'
 import { saveFile } from '../../base/ui/saveFile'
 import { Table } from '../../base/ui/Table'
 import { Pager } from '../../feature/list/Pager'
+import css from './books.module.css'
 import { fittingColumns } from './columns'
 import { ReasonDialog } from './Dialogs'
 import { type YearBook, booksCalls } from './calls'
@@ -149,11 +150,16 @@ function Entries({ register, book }: { register: string; book: YearBook }) {
         fixed
         label={book.title}
         rows={columns && (book.rows ?? [])}
-        columns={(columns ?? []).map(({ index, px, field, isAmount }) => ({
+        columns={(columns ?? []).map(({ index, px, field, isAmount, wraps }) => ({
           id: String(index),
           // The law's headings take up to three lines.
           header: field === undefined ? (book.headings[index] ?? '') : label(field.label),
-          cell: ({ cells }: { cells: string[] }) => cells[index] && <span title={cells[index]}>{cells[index]}</span>,
+          cell: ({ cells }: { cells: string[] }) =>
+            cells[index] && (
+              <span className={wraps === true ? css.wraps : undefined} title={cells[index]}>
+                {cells[index]}
+              </span>
+            ),
           ...(px !== undefined && { width: `${px}px` }),
           ...(isAmount && { kind: 'number' as const }),
         }))}

@@ -32,3 +32,8 @@ it('gives a long code its room at the cost of another column', () => {
   expect([short?.length, long?.length]).toEqual([5, 4])
   expect(long?.[1]?.px).toBeGreaterThan(21 * 8)
 })
+
+it('lets names and states take a second line, but no code, date or subject', () => {
+  const columns = fittingColumns(register, bookWith('1/2026'), 1600)
+  expect(columns.filter(({ wraps }) => wraps).map(({ field }) => field?.name)).toEqual(['DiaChi', 'GhiChu'])
+})

@@ -5,7 +5,7 @@ import { isNumber } from '../../base/schema/numbers'
 import type { YearBook } from './calls'
 
 /** The one column without `px` takes the room that the others leave. */
-export type BookColumn = { index: number; px?: number; field?: Field; isAmount: boolean }
+export type BookColumn = { index: number; px?: number; field?: Field; isAmount: boolean; wraps?: boolean }
 
 const serialPx = 52
 const letterPx = 10
@@ -44,7 +44,9 @@ export function fittingColumns(collection: Collection, book: YearBook, widthPx: 
     const px = pixelsOf(field, index)
     if (px > left) continue
     left -= px
-    chosen.push({ index, field, ...(field.name !== subject && { px }), isAmount: isNumber(field) && !isCode(field) })
+    const isAmount = isNumber(field) && !isCode(field)
+    const wraps = px === textPx && !isCode(field)
+    chosen.push({ index, field, ...(field.name !== subject && { px }), isAmount, wraps })
   }
   return chosen.sort((a, b) => a.index - b.index)
 }
