@@ -73,6 +73,22 @@ async function warningKeepsItsSubject({ box }) {
   await remove(box, dossier)
 }
 
+async function arrowKeepsItsWord({ box }) {
+  const desk = await openDesk(box)
+  await open(desk, '/c/dossiers')
+  const button = desk.page.locator('main thead button').first()
+  await button.click()
+  await button.locator('svg').waitFor()
+  await settled(desk.page)
+  const indent = await button.evaluate((heading) => {
+    heading.style.width = 'min-content'
+    heading.firstChild.textContent = 'Hạn'
+    return heading.querySelector('svg').getBoundingClientRect().left - heading.getBoundingClientRect().left
+  })
+  assert.ok(indent > 20, 'the arrow has a line of its own')
+  await close(desk)
+}
+
 async function booksFit({ box }) {
   const desk = await openDesk(box)
   const { page } = desk
@@ -85,6 +101,11 @@ async function booksFit({ box }) {
       .locator('main table')
       .evaluateAll((tables) => tables.filter((table) => table.offsetWidth > table.parentElement.clientWidth).length)
     assert.equal(beyond, 0, `the book of ${register} scrolls sideways`)
+    const heights = await page.locator('main tr[data-opens]').evaluateAll((rows) => rows.map((row) => row.offsetHeight))
+    assert.ok(
+      Math.max(...heights) - Math.min(...heights) <= 1,
+      `rows of ${register} are ${[...new Set(heights)]} px high`,
+    )
     const cut = await page.locator('main tbody span').evaluateAll((texts) =>
       texts
         .filter(({ textContent }) => /^[A-Z\d -]*\d[\d/-]{5,}$/.test(textContent))
@@ -164,6 +185,7 @@ async function colleagueMovesNothing({ box }) {
 export const scenes = [
   ['each register has its columns on a small laptop, whatever its rows hold', columnsStay],
   ['a long warning leaves its row the procedure and its height', warningKeepsItsSubject],
+  ["a narrow heading's arrow stays beside its last word", arrowKeepsItsWord],
   ['each yearly book fits on a small laptop, with its codes whole', booksFit],
   ['late answers shift no row', loadingShiftsNothing],
   ["a colleague's change moves no row under the pointer or the focus", colleagueMovesNothing],
