@@ -369,8 +369,14 @@ func TestMemberThatCannotReadACommittedEntryLeavesRaft(t *testing.T) {
 func TestFilledMemberThatCouldNotDropItsOldLogCatchesUp(t *testing.T) {
 	t.Parallel()
 	g, disks := newFailingGroup(t)
-	g.check(g.propose(g.hubs[2]), g.hubs[2].Close(), g.propose(g.hubs[0]), g.propose(g.hubs[0]))
-	g.check(g.hubs[0].Scrub(t.Context()))
+	g.check(g.propose(g.hubs[2]), g.hubs[2].Close())
+	// It must need filling, whoever leads by then, and even if a request that was read before the snapshot reaches it.
+	for range commandsAhead + 1 {
+		g.check(g.propose(g.hubs[0]))
+	}
+	for _, h := range g.hubs[:2] {
+		g.check(h.Ready(t.Context()), h.snapshotWithoutTrail())
+	}
 	disks[2].failOnce("note the files")
 	wantDiskFailure(t, g.join(2))
 	g.reopen(2)
