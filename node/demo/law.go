@@ -38,7 +38,7 @@ var sampleLaw = []law.LawSave{{
 }, {
 	LawFacts: law.LawFacts{
 		Number: "07/2026/MẪU", Title: "Quy chế giả định sửa đổi quy chế về hộ tịch", InForce: "2026-09-01",
-		Amends: []string{"01/2026/MẪU"},
+		Effects: []statute.Effect{{Number: "01/2026/MẪU", Articles: "3"}},
 	},
 	Articles: []statute.Article{madeUp, {
 		Number: "1", Heading: "Sửa đổi Điều 3",

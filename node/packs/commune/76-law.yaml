@@ -19,9 +19,14 @@ collections:
       - {id: 7, name: Co, label: {vi: Số byte của nội dung, en: Bytes of text}, type: integer}
       - {id: 8, name: LuuLuc, label: {vi: Lưu lúc, en: Saved at}, type: datetime}
       - {id: 9, name: DaRut, label: {vi: Đã rút, en: Withdrawn}, type: bool}
+      - {id: 10, name: ChiTiet, label: {vi: Bãi bỏ và sửa đổi theo điều, en: Effects by article}, type: list, max: 2000}
+      - {id: 11, name: DenNgay, label: {vi: Có hiệu lực đến hết, en: Last day}, type: date}
+      - {id: 12, name: HopNhat, label: {vi: Là bản hợp nhất của, en: Consolidates}, type: text, max: 64}
+      - {id: 13, name: DaXet, label: {vi: Đã xét hiệu lực theo điều, en: Effects were confirmed}, type: bool}
       - {id: 60, name: Tep, label: {vi: Nội dung đã nén, en: The compressed text}, type: files, kind: set, kept_by: files}
     sections:
       - {label: {vi: Văn bản, en: Text}, fields: [Ma, So, Ten, HieuLuc, ThayThe, SuaDoi, Co, LuuLuc, DaRut]}
+      - {label: {vi: Hiệu lực, en: Force}, fields: [ChiTiet, DenNgay, HopNhat, DaXet]}
 
   - id: province_law_texts
     label: {vi: Văn bản để tra cứu của tỉnh, en: The province's texts of law}
@@ -41,6 +46,11 @@ collections:
       - {id: 7, name: Co, label: {vi: Số byte của nội dung, en: Bytes of text}, type: integer}
       - {id: 8, name: LuuLuc, label: {vi: Lưu lúc, en: Saved at}, type: datetime}
       - {id: 9, name: DaRut, label: {vi: Đã rút, en: Withdrawn}, type: bool}
+      - {id: 10, name: ChiTiet, label: {vi: Bãi bỏ và sửa đổi theo điều, en: Effects by article}, type: list, max: 2000}
+      - {id: 11, name: DenNgay, label: {vi: Có hiệu lực đến hết, en: Last day}, type: date}
+      - {id: 12, name: HopNhat, label: {vi: Là bản hợp nhất của, en: Consolidates}, type: text, max: 64}
+      - {id: 13, name: DaXet, label: {vi: Đã xét hiệu lực theo điều, en: Effects were confirmed}, type: bool}
       - {id: 60, name: Tep, label: {vi: Nội dung đã nén, en: The compressed text}, type: files, kind: set, kept_by: files}
     sections:
       - {label: {vi: Văn bản, en: Text}, fields: [Ma, So, Ten, HieuLuc, ThayThe, SuaDoi, Co, LuuLuc, DaRut]}
+      - {label: {vi: Hiệu lực, en: Force}, fields: [ChiTiet, DenNgay, HopNhat, DaXet]}

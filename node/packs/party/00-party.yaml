@@ -6,7 +6,7 @@
 # committees have published, and the lists are open, so that an office can add to them.
 pack:
   id: party
-  version: 7
+  version: 8
   label: {vi: Đảng ủy, en: Party committee}
   utc_offset: "+07:00"
   layout: party

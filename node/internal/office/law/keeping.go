@@ -21,7 +21,8 @@ const (
 	maxLibraryBytes = 40 << 20
 )
 
-// LawSave adds a text, or corrects one.
+// LawSave adds a text, or corrects one. A correction with no effects, last day or consolidated law at all, as a client
+// of 1.2.0 sends it, keeps those that are stored. An empty list of effects takes them back.
 type LawSave struct {
 	ID string `json:"id,omitempty" maxLength:"64" doc:"Of the text to correct. A new one replaces its namesake."`
 	LawFacts
@@ -32,15 +33,15 @@ type LawSave struct {
 func (s *Service) Save(ctx context.Context, officer string, in LawSave) (id string, err error) {
 	s.saving.Lock()
 	defer s.saving.Unlock()
-	values, err := s.check(in.LawFacts)
-	if err != nil {
-		return "", err
-	}
 	all, err := s.stored()
 	if err != nil {
 		return "", err
 	}
 	text, err := s.place(all, in)
+	if err != nil {
+		return "", err
+	}
+	values, err := s.check(in.LawFacts, text.reviewed)
 	if err != nil {
 		return "", err
 	}
@@ -62,14 +63,20 @@ func (s *Service) Save(ctx context.Context, officer string, in LawSave) (id stri
 // confirmed returns what was confirmed of the text that a file would take the place of, or else the proposal.
 func (s *Service) confirmed(proposed LawFacts) (LawFacts, error) {
 	all, err := s.stored()
-	if i := slices.IndexFunc(all, func(t LawText) bool { return t.Own && keyOf(t.LawFacts) == keyOf(proposed) }); i >= 0 {
+	i := slices.IndexFunc(all, func(t LawText) bool { return t.Own && keyOf(t.LawFacts) == keyOf(proposed) })
+	switch {
+	case i < 0:
+		return proposed, err
+	case all[i].reviewed:
 		return all[i].LawFacts, err
 	}
-	return proposed, err
+	facts, _ := withProposal(all[i].LawFacts, statute.Proposal{Effects: proposed.Effects, LastDay: proposed.LastDay,
+		LastDaySentence: proposed.LastDaySentence, Consolidates: proposed.Consolidates})
+	return facts, err
 }
 
-// check returns the values of what was confirmed.
-func (s *Service) check(f LawFacts) ([]fields.Value, error) {
+// check returns the values of what was confirmed about a text, which may have been reviewed before.
+func (s *Service) check(f LawFacts, wasReviewed bool) ([]fields.Value, error) {
 	seen := map[string]bool{statute.NumberKey(f.Number): true, "": true}
 	for _, number := range slices.Concat(f.Replaces, f.Amends) {
 		if seen[statute.NumberKey(number)] {
@@ -81,9 +88,26 @@ func (s *Service) check(f LawFacts) ([]fields.Value, error) {
 	if strings.TrimSpace(f.Title) == "" || strings.TrimSpace(f.InForce) == "" {
 		return nil, invalid("Hãy ghi tên văn bản và ngày có hiệu lực.", "give the text's title and its day of force")
 	}
-	r := s.own()
-	return r.Parse(s.Pack(), r.Number.Set(f.Number), r.Title.Set(f.Title), r.InForce.Set(f.InForce),
-		r.Replaces.Set(f.Replaces), r.Amends.Set(f.Amends))
+	if f.LastDay != "" && f.LastDay < f.InForce {
+		return nil, invalid("Ngày cuối cùng không thể trước ngày có hiệu lực.", "the last day can't be before the first")
+	}
+	if key := statute.NumberKey(f.Consolidates); key != "" && key == statute.NumberKey(f.Number) {
+		return nil, invalid("Văn bản hợp nhất có số riêng, khác số của văn bản gốc.",
+			"a consolidated text has a number of its own, which isn't its law's")
+	}
+	effects, err := checkEffects(f)
+	if err != nil {
+		return nil, err
+	}
+	r, reviews := s.own(), f.Effects != nil || f.LastDay != "" || f.Consolidates != ""
+	replaces, amends := statute.Summarise(effects)
+	values := []fields.Value{r.Number.Set(f.Number), r.Title.Set(f.Title), r.InForce.Set(f.InForce),
+		r.Replaces.Set(replaces), r.Amends.Set(amends)}
+	if reviews || !wasReviewed {
+		values = append(values, r.Details.Set(detailsOf(effects)), r.LastDay.Set(f.LastDay),
+			r.Consolidates.Set(f.Consolidates), r.Reviewed.Set(reviews))
+	}
+	return r.Parse(s.Pack(), values...)
 }
 
 // place returns the text that a save changes, or a new one. Its id follows from the number, so two machines that add
@@ -160,6 +184,14 @@ func (s *Service) Withdraw(ctx context.Context, officer, id string) error {
 			return node.Errorf(node.Conflict,
 				"Rút văn bản này thì “%s” lại hiện như còn hiệu lực. Hãy rút văn bản đó trước, hoặc sửa thông tin.",
 				"“%s” would then seem to be in force again; withdraw that first, or edit this one's details", t.Title)
+		}
+		repeals := func(l LawLink) bool { return l.ID == id && l.Repeals && !l.Future }
+		if !t.hasEnded() && slices.ContainsFunc(t.AmendedBy, repeals) {
+			return node.Errorf(node.Conflict,
+				"Rút văn bản này thì các điều đã bị bãi bỏ của “%s” lại hiện như còn hiệu lực. "+
+					"Nếu đúng vậy, hãy bỏ dòng bãi bỏ đó ở Sửa thông tin trước.",
+				"the repealed articles of “%s” would then seem to be in force again; "+
+					"if they are, first remove that repeal from this text's details", t.Title)
 		}
 	}
 	r := s.own()

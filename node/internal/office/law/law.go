@@ -9,7 +9,7 @@
 // carrier, and a release that doesn't know its collections only passes it on.
 //
 // Texts name each other by number, so they can be added in any order. What is replaced or amended is worked out at each
-// reading, from the machine's own day.
+// reading, from the machine's own day, so a wrong clock leaves nothing behind. force.go has the effects by article.
 //
 // # Cost
 //
@@ -26,6 +26,7 @@ import (
 	"github.com/vungxa/vungxa/node/internal/base/memo"
 	"github.com/vungxa/vungxa/node/internal/feature/downlink"
 	"github.com/vungxa/vungxa/node/internal/feature/part"
+	"github.com/vungxa/vungxa/node/internal/office/law/statute"
 	"github.com/vungxa/vungxa/node/places"
 )
 
@@ -54,6 +55,9 @@ type Service struct {
 	listing sync.Mutex // guards listed
 	listed  memo.Cache[uint64, []LawText]
 
+	proposing sync.Mutex // guards proposed
+	proposed  map[proposalKey]statute.Proposal
+
 	searching sync.Mutex // guards what follows
 	index     *index     // nil while nobody asks
 	used      bool       // since the last look at whether it is idle
@@ -62,7 +66,8 @@ type Service struct {
 
 // New returns the library of a node.
 func New(env part.Env, files Files, province *Province) *Service {
-	return &Service{Env: env, Files: files, Province: province, built: loop.NewSignal()}
+	return &Service{Env: env, Files: files, Province: province, built: loop.NewSignal(),
+		proposed: map[proposalKey]statute.Proposal{}}
 }
 
 // Part declares the loop that frees the index.

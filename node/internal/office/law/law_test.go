@@ -160,7 +160,7 @@ func TestAReplacedTextIsLeftOutFromItsSuccessorsFirstDay(t *testing.T) {
 	amendment.Replaces, amendment.Amends = nil, successor.Replaces
 	office.add(amendment)
 	for _, hit := range office.wantFound(ferry, oldNumber, newNumber).Hits {
-		want := []LawLink{{id, newNumber, "2026-11-24", false}}
+		want := []LawLink{{ID: id, Name: newNumber, InForce: "2026-11-24"}}
 		if hit.Text.ID != id && !slices.Equal(hit.Text.AmendedBy, want) {
 			t.Errorf("the amended text names %+v, want %+v", hit.Text.AmendedBy, want)
 		}

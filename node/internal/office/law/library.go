@@ -19,16 +19,20 @@ import (
 // records describes a collection of texts.
 type records struct {
 	fields.Collection
-	ID        fields.Text   `field:"Ma"`
-	Number    fields.Text   `field:"So"`
-	Title     fields.Text   `field:"Ten"`
-	InForce   fields.Text   `field:"HieuLuc"`
-	Replaces  fields.List   `field:"ThayThe"`
-	Amends    fields.List   `field:"SuaDoi"`
-	Bytes     fields.Number `field:"Co"`
-	SavedMS   fields.Number `field:"LuuLuc"`
-	Withdrawn fields.Flag   `field:"DaRut"`
-	File      fields.List   `field:"Tep"`
+	ID           fields.Text   `field:"Ma"`
+	Number       fields.Text   `field:"So"`
+	Title        fields.Text   `field:"Ten"`
+	InForce      fields.Text   `field:"HieuLuc"`
+	Replaces     fields.List   `field:"ThayThe"`
+	Amends       fields.List   `field:"SuaDoi"`
+	Details      fields.List   `field:"ChiTiet"`
+	LastDay      fields.Text   `field:"DenNgay"`
+	Consolidates fields.Text   `field:"HopNhat"`
+	Reviewed     fields.Flag   `field:"DaXet"`
+	Bytes        fields.Number `field:"Co"`
+	SavedMS      fields.Number `field:"LuuLuc"`
+	Withdrawn    fields.Flag   `field:"DaRut"`
+	File         fields.List   `field:"Tep"`
 }
 
 var (
@@ -43,6 +47,12 @@ type LawFacts struct {
 	InForce  string   `json:"in_force" maxLength:"10" doc:"Its first day, such as 2016-01-01."`
 	Replaces []string `json:"replaces,omitempty" maxItems:"64" doc:"The numbers of the texts that it replaces wholly."`
 	Amends   []string `json:"amends,omitempty" maxItems:"64" doc:"Those of the texts that it amends or partly replaces."`
+
+	Effects []statute.Effect `json:"effects,omitempty" maxItems:"128" doc:"These beat replaces and amends."`
+
+	LastDay         string `json:"last_day,omitempty" maxLength:"10" doc:"The last on which it applies."`
+	LastDaySentence string `json:"last_day_sentence,omitempty" maxLength:"8000" doc:"The words behind a proposal."`
+	Consolidates    string `json:"consolidates,omitempty" maxLength:"200" doc:"The number of its law."`
 }
 
 // LawText is a text in the library, as it stands today.
@@ -54,21 +64,26 @@ type LawText struct {
 
 	Future     bool      `json:"future,omitempty" doc:"It isn't in force yet."`
 	Replaced   bool      `json:"replaced,omitempty" doc:"A text that replaces it is in force."`
+	Ends       string    `json:"ends,omitempty" doc:"Its last day, or that of the law that it consolidates."`
+	Expired    bool      `json:"expired,omitempty" doc:"That day has passed."`
 	ReplacedBy []LawLink `json:"replaced_by,omitempty"`
-	AmendedBy  []LawLink `json:"amended_by,omitempty"`
+	AmendedBy  []LawLink `json:"amended_by,omitempty" doc:"All other effects on it, also those on single articles."`
 
 	file       schema.File
 	bytes      int64
 	savedMS    int64
 	ofProvince bool
+	reviewed   bool // Somebody has confirmed its effects by article.
 }
 
 // LawLink names a text that replaces or amends another.
 type LawLink struct {
-	ID      string `json:"id"`
-	Name    string `json:"name" doc:"Its number, or else its title."`
-	InForce string `json:"in_force"`
-	Future  bool   `json:"future,omitempty"`
+	ID       string `json:"id"`
+	Name     string `json:"name" doc:"Its number, or else its title."`
+	InForce  string `json:"in_force" doc:"The effect's first day."`
+	Future   bool   `json:"future,omitempty"`
+	Articles string `json:"articles,omitempty" doc:"Those that it changes. Absent: the whole text."`
+	Repeals  bool   `json:"repeals,omitempty"`
 }
 
 // LawLibrary lists the texts that a machine can search.
@@ -101,10 +116,11 @@ func isCopyOf(own LawFacts, t LawText) bool {
 	return t.ofProvince && keyOf(t.LawFacts) == keyOf(own) && t.InForce == own.InForce
 }
 
-// reaches reports whether a text means another, if it names that one's number. An office's never means the province's.
-func (t LawText) reaches(other LawText) bool {
-	return t.ID != other.ID && (other.InForce <= t.InForce || numberWithYear.MatchString(other.Number)) &&
-		(t.ofProvince == other.ofProvince || t.ofProvince && !localNumber.MatchString(schema.Fold(other.Number)))
+// reaches reports whether a text means another, if it names one of that one's numbers. An office's never means the
+// province's.
+func (t LawText) reaches(other LawText, number string) bool {
+	return t.ID != other.ID && (other.InForce <= t.InForce || numberWithYear.MatchString(number)) &&
+		(t.ofProvince == other.ofProvince || t.ofProvince && !localNumber.MatchString(schema.Fold(number)))
 }
 
 // own returns the collection that this node writes.
@@ -144,8 +160,11 @@ func (s *Service) collect(all *[]LawText, r records) func(crdt.RecordID, int64, 
 			LawFacts: LawFacts{
 				Number: r.Number.Get(values), Title: r.Title.Get(values), InForce: r.InForce.Get(values),
 				Replaces: r.Replaces.Get(values), Amends: r.Amends.Get(values),
+				Effects: effectsOf(r.Replaces.Get(values), r.Amends.Get(values), r.Details.Get(values)),
+				LastDay: r.LastDay.Get(values), Consolidates: r.Consolidates.Get(values),
 			},
-			file: file, bytes: r.Bytes.Get(values), savedMS: r.SavedMS.Get(values),
+			reviewed: r.Reviewed.Get(values),
+			file:     file, bytes: r.Bytes.Get(values), savedMS: r.SavedMS.Get(values),
 		})
 		return err
 	}
@@ -175,47 +194,17 @@ func (s *Service) Library() (LawLibrary, error) {
 			library.UpdatedMS = max(library.UpdatedMS, t.savedMS)
 		}
 	}
-	relate(library.Texts)
+	relate(library.Texts, today)
 	slices.SortFunc(library.Texts, func(a, b LawText) int {
 		return cmp.Or(cmp.Compare(schema.Fold(a.Title), schema.Fold(b.Title)), cmp.Compare(a.ID, b.ID))
 	})
 	return library, nil
 }
 
-// relate marks each text that another one names as replaced or amended.
-func relate(texts []LawText) {
-	byNumber := map[string][]*LawText{}
-	for i, t := range texts {
-		byNumber[statute.NumberKey(t.Number)] = append(byNumber[statute.NumberKey(t.Number)], &texts[i])
-	}
-	for _, t := range texts {
-		link := LawLink{t.ID, cmp.Or(t.Number, t.Title), t.InForce, t.Future}
-		for n, number := range slices.Concat(t.Replaces, t.Amends) {
-			var meant *LawText // of a number that recurs, the newest
-			for _, other := range byNumber[statute.NumberKey(number)] {
-				if t.reaches(*other) && (meant == nil || other.InForce > meant.InForce) {
-					meant = other
-				}
-			}
-			switch {
-			case meant == nil, n < len(t.Replaces) && meant.InForce > t.InForce: // No text replaces a later one.
-			case n < len(t.Replaces):
-				meant.ReplacedBy, meant.Replaced = append(meant.ReplacedBy, link), meant.Replaced || !t.Future
-			default:
-				meant.AmendedBy = append(meant.AmendedBy, link)
-			}
-		}
-	}
-	byDay := func(a, b LawLink) int { return cmp.Or(cmp.Compare(a.InForce, b.InForce), cmp.Compare(a.ID, b.ID)) }
-	for _, t := range texts {
-		slices.SortFunc(t.ReplacedBy, byDay)
-		slices.SortFunc(t.AmendedBy, byDay)
-	}
-}
-
 // LawPart is an article, or another part of a text.
 type LawPart struct {
 	statute.Article
+	LawForce
 	District bool   `json:"district,omitempty" doc:"It names the district level, which ended in July 2025."`
 	Within   string `json:"within,omitempty" doc:"The heading of the attached regulation that it belongs to."`
 }
@@ -264,8 +253,9 @@ func (s *Service) Whole(id string) (LawWhole, error) {
 		return whole, nil
 	}
 	parts, err := s.load(whole.Text.file)
+	force := forceOf(whole.Text, numbersOf(parts))
 	for i, within := range attachments(parts) {
-		whole.Parts = append(whole.Parts, LawPart{parts[i], ranking.NamesDistrict(parts[i]), within})
+		whole.Parts = append(whole.Parts, LawPart{parts[i], force[i], ranking.NamesDistrict(parts[i]), within})
 	}
 	return whole, err
 }

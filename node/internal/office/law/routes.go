@@ -33,9 +33,12 @@ type LawSaved struct {
 // Routes returns the library's routes. A question is a request's body, so that no proxy logs it.
 func (s *Service) Routes() []route.Route {
 	read := route.Post("/law/drafts", schema.Manage, "read-law",
-		"Propose a text of law's number, title, day of force and articles from its file. Nothing is saved.")
+		"Propose a text of law's number, title, force, effects and articles from its file. Nothing is saved.")
 	save := route.Post("/law/texts", schema.Manage, "save-law",
 		"Add a text to the library, or correct one. A province's goes to all its communes.")
+	proposals := route.Get("/law/proposals", schema.Manage, "law-proposals",
+		"The effects by article that are proposed for texts which were added without any, until each is saved with some.")
+	proposals.Slow = true
 	read.MaxFileBytes, save.MaxBodyBytes, save.Slow = statute.MaxFileBytes, 2*maxTextBytes, true
 	return route.Group(route.TagRules, route.Office|route.Province,
 		route.New(route.Get("/law/texts", route.Anyone, "law-library", "The texts of law on this machine."),
@@ -46,6 +49,9 @@ func (s *Service) Routes() []route.Route {
 			func(ctx context.Context, _ route.Caller, in *struct{ Body LawQuestion }) (LawAnswer, error) {
 				return s.Search(ctx, in.Body)
 			}),
+		route.New(proposals, func(ctx context.Context, _ route.Caller, _ *struct{}) (LawProposals, error) {
+			return s.Proposals(ctx)
+		}),
 		route.New(read, s.readFile),
 		route.New(save, func(ctx context.Context, caller route.Caller, in *struct{ Body LawSave }) (LawSaved, error) {
 			id, err := s.Save(ctx, caller.Officer.Name, in.Body)
@@ -69,6 +75,9 @@ func (s *Service) readFile(_ context.Context, _ route.Caller, in *struct{ Body L
 	if err != nil {
 		return LawDraft{}, err
 	}
-	facts, err := s.confirmed(LawFacts{d.Number, d.Title, d.InForce, d.Replaces, d.Amends})
+	replaces, amends := statute.Summarise(d.Effects)
+	facts, err := s.confirmed(LawFacts{
+		d.Number, d.Title, d.InForce, replaces, amends, d.Effects, d.LastDay, d.LastDaySentence, d.Consolidates,
+	})
 	return LawDraft{facts, d.Gaps, d.Articles}, err
 }

@@ -5,7 +5,9 @@ import (
 	"context"
 	"errors"
 	"slices"
+	"strings"
 	"time"
+	"unicode"
 
 	"github.com/vungxa/vungxa/internal/lazyregexp"
 	"github.com/vungxa/vungxa/node/infer/ask"
@@ -18,43 +20,50 @@ import (
 type LawQuestion struct {
 	Question string `json:"question" maxLength:"500"`
 	Limit    int    `json:"limit,omitempty" minimum:"1" maximum:"20" doc:"10 if absent."`
-	Replaced bool   `json:"replaced,omitempty" doc:"Search replaced texts too. A citation always does."`
+	Replaced bool   `json:"replaced,omitempty" doc:"Search what is no longer in force too. A citation always does."`
 	OnlyRule bool   `json:"only_rule,omitempty" doc:"Search only if the words cite an article or ask about a rule."`
 }
 
 // LawAnswer has the nearest articles. None of them need answer the question.
 type LawAnswer struct {
 	Hits   []LawHit `json:"hits" nullable:"false"`
-	Cited  bool     `json:"cited,omitempty" doc:"The question names an article, and gets no others."`
-	Absent bool     `json:"absent,omitempty" doc:"It names an article that the library lacks."`
+	Cited  bool     `json:"cited,omitempty" doc:"The question names an article or a text, and gets no others."`
+	Absent bool     `json:"absent,omitempty" doc:"It names an article or a text that the library lacks."`
 	Rule   bool     `json:"rule,omitempty" doc:"Its words are those of a question about a rule."`
 }
 
-// LawHit quotes one clause of an article.
+// LawHit quotes an article, or names a whole text.
 type LawHit struct {
 	Text     LawText            `json:"text"`
+	Whole    bool               `json:"whole,omitempty" doc:"The question names the text, so nothing is quoted."`
 	Part     int                `json:"part" doc:"The article's place among the text's parts, from 0."`
 	Number   string             `json:"number,omitempty"`
 	Heading  string             `json:"heading,omitempty"`
 	Within   string             `json:"within,omitempty" doc:"The heading of the attached regulation that it belongs to."`
 	Lead     []ranking.Fragment `json:"lead,omitempty" doc:"What introduces the article's clauses."`
-	Quote    []ranking.Fragment `json:"quote" nullable:"false"`
+	Quote    []ranking.Fragment `json:"quote" nullable:"false" doc:"The nearest clause."`
 	Clause   string             `json:"clause,omitempty" doc:"The number of the quoted clause."`
 	Clauses  int                `json:"clauses" doc:"How many the article has."`
 	District bool               `json:"district,omitempty" doc:"It names the district level, which ended in July 2025."`
+	Excerpt  []ranking.Fragment `json:"excerpt,omitempty" doc:"A short article whole, or the lead and two clauses."`
+	Shown    []string           `json:"shown,omitempty" doc:"The excerpt's clauses. Absent if it is the whole article."`
+	LawForce
 }
 
-func hitOf(text LawText, parts []statute.Article, part int, q ranking.Quotation) LawHit {
+func hitOf(text LawText, parts []statute.Article, part int, force LawForce, q ranking.Quotation) LawHit {
 	a := parts[part]
 	return LawHit{
 		Within: attachments(parts)[part],
 		Text:   text, Part: part, Number: a.Number, Heading: a.Heading, District: ranking.NamesDistrict(a),
 		Lead: q.Lead, Quote: append([]ranking.Fragment{}, q.Clause...), Clause: q.Number, Clauses: q.Clauses,
+		Excerpt: q.Excerpt, Shown: q.Shown, LawForce: force,
 	}
 }
 
-// citation matches a folded question that begins with an article and a kind of text.
-var citation = lazyregexp.New(`^(khoan \d+ )?dieu \d+[a-z]? (cua )?(bo luat|luat|nghi |nd|thong tu|tt|quyet dinh|qd)`)
+// citation matches a folded question that begins with an article and a kind of text, or with a kind and a number.
+var citation = lazyregexp.New(`^(khoan \d+ )?dieu \d+[a-z]? (cua )?` + kindWords + `|^` + kindWords + `\D*[\d.]+/\S+$`)
+
+const kindWords = `(bo luat|luat|nghi |nd|thong tu|tt|quyet dinh|qd)`
 
 // Search returns the articles that are nearest to a question, or the one that it cites.
 func (s *Service) Search(ctx context.Context, q LawQuestion) (LawAnswer, error) {
@@ -64,10 +73,27 @@ func (s *Service) Search(ctx context.Context, q LawQuestion) (LawAnswer, error) 
 	if err != nil || len(texts) == 0 {
 		return answer, err
 	}
-	if hits, err := s.cited(q.Question, texts); hits != nil || err != nil {
-		return LawAnswer{Hits: hits, Cited: true}, err
+	names := make([]ranking.Name, len(texts))
+	for i, t := range texts {
+		names[i] = ranking.Name{Number: t.Number, Title: t.Title, Consolidates: t.Consolidates}
 	}
-	answer.Absent = citation.MatchString(schema.Fold(q.Question))
+	limit := cmp.Or(q.Limit, 10)
+	if cited, ok := ranking.Cite(q.Question, names); ok {
+		if hits, err := s.cited(cited, texts); hits != nil || err != nil {
+			return LawAnswer{Hits: hits, Cited: true}, err
+		}
+	}
+	// Bare digits, such as 12/2026, are more often a month or a record's number.
+	named, only := ranking.NameTexts(q.Question, names)
+	if !q.OnlyRule || strings.ContainsFunc(q.Question, unicode.IsLetter) && (only || answer.Rule) {
+		for _, i := range named[:min(len(named), limit)] {
+			answer.Hits = append(answer.Hits, LawHit{Text: texts[i], Whole: true, Quote: []ranking.Fragment{}})
+		}
+	}
+	if answer.Cited = only && len(answer.Hits) > 0; answer.Cited {
+		return answer, nil
+	}
+	answer.Absent = named == nil && citation.MatchString(schema.Fold(q.Question))
 	if q.OnlyRule && !answer.Rule {
 		return answer, nil
 	}
@@ -75,8 +101,14 @@ func (s *Service) Search(ctx context.Context, q LawQuestion) (LawAnswer, error) 
 	if err != nil {
 		return answer, err
 	}
-	wanted, loaded := func(i int) bool { return q.Replaced || !texts[i].Replaced }, map[int][]statute.Article{}
-	for _, hit := range x.Find(q.Question, wanted, cmp.Or(q.Limit, 10)) {
+	force, loaded := make([][]LawForce, len(texts)), map[int][]statute.Article{}
+	for i, t := range texts {
+		force[i] = forceOf(t, x.numbers[i])
+	}
+	wanted := func(h ranking.Hit) bool {
+		return q.Replaced || !texts[h.Text].hasEnded() && !force[h.Text][h.Article].Repealed
+	}
+	for _, hit := range x.Find(q.Question, wanted, limit-len(answer.Hits)) {
 		if loaded[hit.Text] == nil {
 			if loaded[hit.Text], err = s.load(texts[hit.Text].file); err != nil {
 				return answer, err
@@ -84,30 +116,24 @@ func (s *Service) Search(ctx context.Context, q LawQuestion) (LawAnswer, error) 
 		}
 		parts := loaded[hit.Text]
 		quotation := x.Quote(q.Question, parts[hit.Article])
-		answer.Hits = append(answer.Hits, hitOf(texts[hit.Text], parts, hit.Article, quotation))
+		found := hitOf(texts[hit.Text], parts, hit.Article, force[hit.Text][hit.Article], quotation)
+		answer.Hits = append(answer.Hits, found)
 	}
 	return answer, nil
 }
 
 // cited returns the article that a question names. A decision and its attached regulation may each have one with that
 // number. Of several texts with the same title, the one in force is meant.
-func (s *Service) cited(question string, texts []LawText) (hits []LawHit, err error) {
-	var names []ranking.Name
-	for _, t := range texts {
-		names = append(names, ranking.Name{Number: t.Number, Title: t.Title})
-	}
-	named, ok := ranking.Cite(question, names)
-	if !ok {
-		return nil, nil
-	}
+func (s *Service) cited(named ranking.Citation, texts []LawText) (hits []LawHit, err error) {
 	text := texts[named.Texts[0]]
 	for _, i := range named.Texts {
-		if other := texts[i]; (text.Future || text.Replaced) && !other.Future && !other.Replaced &&
+		if other := texts[i]; (text.Future || text.hasEnded()) && !other.Future && !other.hasEnded() &&
 			schema.Fold(other.Title) == schema.Fold(text.Title) {
 			text = other
 		}
 	}
 	parts, err := s.load(text.file)
+	force := forceOf(text, numbersOf(parts))
 	for i, a := range parts {
 		if a.Number != named.Article {
 			continue
@@ -115,8 +141,9 @@ func (s *Service) cited(question string, texts []LawText) (hits []LawHit, err er
 		quotation, ok := ranking.QuoteClause(a, named.Clause)
 		if !ok || named.Clause == "" {
 			quotation = ranking.Quotation{Clause: []ranking.Fragment{{Text: a.Text}}}
+			quotation.Excerpt = quotation.Clause
 		}
-		hits = append(hits, hitOf(text, parts, i, quotation))
+		hits = append(hits, hitOf(text, parts, i, force[i], quotation))
 	}
 	return hits, err
 }
@@ -124,7 +151,8 @@ func (s *Service) cited(question string, texts []LawText) (hits []LawHit, err er
 // index is a ranking of some texts, which it numbers in their order.
 type index struct {
 	ranking.Index
-	of []LawText
+	of      []LawText
+	numbers [][]string // of each text's parts
 }
 
 // indexOf returns the index of some texts. A text of an unknown format is in it without articles.
@@ -152,6 +180,7 @@ func (s *Service) indexOf(ctx context.Context, texts []LawText) (*index, error) 
 			}
 		}
 		x.Add(t.Title, parts)
+		x.numbers = append(x.numbers, numbersOf(parts))
 	}
 	s.index = x
 	s.built.Notify()

@@ -17,16 +17,19 @@ type Citation struct {
 	Texts           []int // the texts that it may mean, the likeliest first
 }
 
-// Name is what a text is called, such as 60/2014/QH13 and Luật Hộ tịch.
-type Name struct{ Number, Title string }
+// Name is what a text is called, such as 60/2014/QH13 and Luật Hộ tịch. A consolidated text also goes by the number of
+// its law.
+type Name struct{ Number, Title, Consolidates string }
 
 // These read a folded question.
 var (
 	citedArticle = lazyregexp.New(`(?:^|[ ,;(])(?:dieu|d)\.? ?0*(\d{1,4}[a-z]?)\b`)
 	citedClause  = lazyregexp.New(`(?:\bdiem [a-z]\b\W*)?\b(?:khoan|k)\.? ?0*(\d{1,3}[a-z]?)\b`)
 	citedYear    = lazyregexp.New(`(?:\bnam)? ((?:19|20)\d\d)(?:$|[ ,.?])`)
-	citedNumber  = lazyregexp.New(`(?:\bso:? ?)?(\d+(?:[/-][a-z0-9]+)*)`)
-	aroundName   = lazyregexp.New(`^(?:(?:theo|tai|xem|cua|trong|noi dung) )+|` +
+	citedNumber  = lazyregexp.New(`(?:\bso:? ?)?(\d+(?:\.\d+)?[a-z]?(?:[/-][a-z0-9]+)*)`)
+	// afterNumber matches the day and the issuer with which a document cites a text.
+	afterNumber = lazyregexp.New(` ngay \d+(?:[/-]| thang )\d+(?:[/-]| nam )\d{4}| cua (?:chinh phu|quoc hoi)`)
+	aroundName  = lazyregexp.New(`^(?:(?:theo|tai|xem|cua|trong|noi dung) )+|` +
 		` (?:(?:qui dinh|noi|la) gi|(?:qui dinh )?(?:nhu )?the nao)$`) // in plain words, where "quy" is "qui"
 )
 
@@ -42,34 +45,62 @@ var kinds = []struct{ kind, names, symbol string }{
 func Cite(question string, texts []Name) (Citation, bool) {
 	var c Citation
 	rest := fold.Text(question)
-	take := func(found []string) string {
-		if found == nil {
-			return ""
-		}
-		rest = strings.Replace(rest, found[0], " ", 1)
-		return found[1]
-	}
-	if c.Article = take(citedArticle.FindStringSubmatch(rest)); c.Article == "" {
+	if c.Article = take(&rest, citedArticle.FindStringSubmatch(rest)); c.Article == "" {
 		return Citation{}, false
 	}
-	c.Clause = take(citedClause.FindStringSubmatch(rest))
-	year := take(citedYear.FindStringSubmatch(rest))
-	number := numberParts(take(citedNumber.FindStringSubmatch(rest)))
+	c.Clause = take(&rest, citedClause.FindStringSubmatch(rest))
+	if c.Texts, _ = textsNamed(rest, texts, false); c.Texts == nil {
+		return Citation{}, false
+	}
+	return c, true
+}
+
+// NameTexts returns the texts whose number a question gives without an article, such as "Nghị định 56/2017/NĐ-CP", the
+// likeliest first. It also reports whether the question only names them.
+func NameTexts(question string, texts []Name) (named []int, only bool) {
+	rest := fold.Text(question)
+	if citedArticle.MatchString(rest) {
+		return nil, false
+	}
+	return textsNamed(rest, texts, true)
+}
+
+// take removes a match from some words, and returns its first group.
+func take(rest *string, found []string) string {
+	if found == nil {
+		return ""
+	}
+	*rest = strings.Replace(*rest, found[0], " ", 1)
+	return found[1]
+}
+
+// textsNamed returns the texts that some folded words may mean, and whether all the words fit the first of them.
+// Where only a number shows that a text is meant, it needs more than digits, as in "thôn 1" or "luật cho 15 ngày".
+func textsNamed(rest string, texts []Name, byNumber bool) (named []int, fits bool) {
+	rest = afterNumber.ReplaceAllString(rest, " ")
+	year := take(&rest, citedYear.FindStringSubmatch(rest))
+	number := numberParts(take(&rest, citedNumber.FindStringSubmatch(rest)))
 	kind, subject := splitKind(aroundName.ReplaceAllString(plainWords(rest), ""))
 	if subject == "" && len(number) == 0 && year != "" { // "Quyết định 2014" is a number
 		number, year = []string{year}, ""
 	}
 	if subject == "" && len(number) == 0 {
-		return Citation{}, false
+		return nil, false
 	}
 	distances, years := map[int]int{}, map[int]string{}
 	for i, t := range texts {
 		parts := numberParts(fold.Text(t.Number))
+		if t.Consolidates != "" && (len(number) == 0 || !hasNumber(parts, number)) {
+			parts = numberParts(fold.Text(t.Consolidates))
+		}
 		itsKind, itsSubject := kindOf(t.Title, parts)
 		// A law's name begins its title. A law that only mentions it is another one.
 		at := strings.Index(" "+itsSubject+" ", " "+subject+" ")
 		titled := subject == "" || at == 0 || at > 0 && kind != "law"
 		numbered := len(number) > 1 || len(number) == 1 && kind != ""
+		if byNumber && !(titled && numbered || len(number) > 2 || len(number) > 1 && kind != "") {
+			continue
+		}
 		if kind != "" && itsKind != "" && kind != itsKind || !titled && !numbered || !hasNumber(parts, number) ||
 			year != "" && !slices.Contains(parts, year) && !strings.Contains(t.Title, year) {
 			continue
@@ -82,15 +113,14 @@ func Cite(question string, texts []Name) (Citation, bool) {
 		if len(parts) > 1 && len(parts[1]) == len("2015") {
 			years[i] = parts[1]
 		}
-		c.Texts = append(c.Texts, i)
+		named = append(named, i)
 	}
-	if c.Texts == nil {
-		return Citation{}, false
-	}
-	slices.SortStableFunc(c.Texts, func(a, b int) int {
-		return cmp.Or(distances[a]-distances[b], cmp.Compare(years[b], years[a]))
+	// A consolidated text has the present wording, so it comes before its law.
+	slices.SortStableFunc(named, func(a, b int) int {
+		return cmp.Or(distances[a]-distances[b], cmp.Compare(years[b], years[a]),
+			cmp.Compare(texts[b].Consolidates, texts[a].Consolidates))
 	})
-	return c, true
+	return named, named != nil && distances[named[0]] != math.MaxInt32
 }
 
 // plainWords returns a name's words without accents or abbreviations, and without those that people leave out.
@@ -131,7 +161,7 @@ func kindOf(title string, number []string) (kind, subject string) {
 // numberParts cuts a folded number such as 05/2015/nd-cp into 5, 2015, nd and cp.
 func numberParts(number string) []string {
 	return strings.FieldsFunc(strings.TrimLeft(number, "0"), func(r rune) bool {
-		return !unicode.IsLetter(r) && !unicode.IsDigit(r)
+		return !unicode.IsLetter(r) && !unicode.IsDigit(r) && r != '.'
 	})
 }
 

@@ -6,15 +6,15 @@ import (
 )
 
 var names = []Name{
-	0: {"123/2015/NĐ-CP", "Nghị định quy định chi tiết một số điều của Luật Chợ phiên"},
-	1: {"60/2014/QH13", "Luật Chợ phiên"},
-	2: {"07/2020/QH14", "Luật sửa đổi, bổ sung một số điều của Luật Chợ phiên"},
-	3: {"123/2020/NĐ-CP", "Quy định về loa"},
-	4: {"123/2021/TT-BTP", "Thông tư hướng dẫn về loa"},
-	5: {"31/2024/QH15", "Bộ luật Ao và hồ năm 2024"},
-	6: {"45/2013/QH13", "Luật Ao và hồ"},
-	7: {"01/2026", "Quy chế mẫu"},
-	8: {"2014/QĐ-UBND", "Giá thóc"},
+	0: {Number: "123/2015/NĐ-CP", Title: "Nghị định quy định chi tiết một số điều của Luật Chợ phiên"},
+	1: {Number: "60/2014/QH13", Title: "Luật Chợ phiên"},
+	2: {Number: "07/2020/QH14", Title: "Luật sửa đổi, bổ sung một số điều của Luật Chợ phiên"},
+	3: {Number: "123/2020/NĐ-CP", Title: "Quy định về loa"},
+	4: {Number: "123/2021/TT-BTP", Title: "Thông tư hướng dẫn về loa"},
+	5: {Number: "31/2024/QH15", Title: "Bộ luật Ao và hồ năm 2024"},
+	6: {Number: "45/2013/QH13", Title: "Luật Ao và hồ"},
+	7: {Number: "01/2026", Title: "Quy chế mẫu"},
+	8: {Number: "2014/QĐ-UBND", Title: "Giá thóc"},
 }
 
 func TestCiteReadsTheArticleAndNamesItsTexts(t *testing.T) {

@@ -31,9 +31,9 @@ type candidate struct {
 	score  float64
 }
 
-// Find returns at most so many articles of the wanted texts, the nearest first. A nil wanted takes all texts.
+// Find returns at most so many wanted articles, the nearest first. A nil wanted takes all.
 // It returns no article without text, and none that shares no meaningful word with the question.
-func (x *Index) Find(question string, wanted func(text int) bool, most int) (hits []Hit) {
+func (x *Index) Find(question string, wanted func(Hit) bool, most int) (hits []Hit) {
 	m := newMatcher(termsOf(question), x.vocabulary)
 	n := len(m.terms)
 	if n == 0 || most <= 0 {
@@ -76,19 +76,16 @@ func (x *Index) Find(question string, wanted func(text int) bool, most int) (hit
 	return hits
 }
 
-// scan counts the terms in each article of the wanted texts. It also returns each term's weight, and for each text how
+// scan counts the terms in each wanted article. It also returns each term's weight, and for each text how
 // many occurrences the term is worth as that text's subject.
-func (x *Index) scan(m *matcher, wanted func(int) bool) (found []candidate, weights []float64, subjects [][]float64) {
+func (x *Index) scan(m *matcher, wanted func(Hit) bool) (found []candidate, weights []float64, subjects [][]float64) {
 	n, searched := len(m.terms), 0
 	found, subjects = make([]candidate, 0, x.articles), make([][]float64, len(x.texts))
 	having, counts := make([]int, n), make([]uint8, 2*n)
 	for i, t := range x.texts {
-		if wanted != nil && !wanted(i) {
-			continue
-		}
 		subjects[i] = make([]float64, n)
 		for j, a := range t.articles {
-			if a.body == nil {
+			if a.body == nil || wanted != nil && !wanted(Hit{i, j}) {
 				continue
 			}
 			searched++

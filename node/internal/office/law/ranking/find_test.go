@@ -67,7 +67,7 @@ func TestFindReturnsNothingWithoutAMeaningfulWord(t *testing.T) {
 }
 
 func TestFindLeavesOutUnwantedTextsAndEmptyParts(t *testing.T) {
-	got := library().Find("giờ mở cửa, đèn", func(text int) bool { return text == 0 }, 10)
+	got := library().Find("giờ mở cửa, đèn", func(h Hit) bool { return h.Text == 0 }, 10)
 	if want := []Hit{{0, 3}}; !slices.Equal(got, want) {
 		t.Errorf("got %v, want %v", got, want)
 	}

@@ -6,7 +6,8 @@
 // syllables and their pairs. A term also counts if it is in the heading, in the text's title, or common in that text.
 // The leading articles then gain by their best paragraph, and by how much of their heading the question has.
 //
-// [Index.Quote] chooses an article's clause, and [Cite] reads a question that names an article.
+// [Index.Quote] chooses an article's clauses. [Cite] reads a question that names an article, and [NameTexts] one that
+// names a text.
 // `vungxa bench law` measures the search.
 package ranking
 

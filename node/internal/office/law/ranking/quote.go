@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 	"strings"
+	"unicode/utf8"
 
 	"github.com/vungxa/vungxa/node/internal/office/law/statute"
 )
@@ -20,7 +21,15 @@ type Quotation struct {
 	Lead, Clause []Fragment
 	Number       string
 	Clauses      int // how many the article has
+
+	// Excerpt is what to show, since the nearest clause alone may be the wrong one: a short article whole, or else the
+	// lead-in and the two nearest clauses, with a mark for what is left out.
+	Excerpt []Fragment
+	Shown   []string // the numbers of its clauses, or nil if it is the whole article
 }
+
+// shortArticle is the most characters of an article that is shown whole, which is about eight lines.
+const shortArticle = 900
 
 // mostMarks is the number of phrases that are marked in a clause, or in a lead-in.
 const mostMarks = 3
@@ -48,23 +57,48 @@ func (x *Index) Quote(question string, a statute.Article) Quotation {
 	for t, count := range m.count(above, counts) {
 		context[t] = aboveCount * float64(count)
 	}
-	best, bestScore := clauses[0], 0.0
+	scores, order := make([]float64, len(clauses)), make([]int, len(clauses))
 	for i, ids := range encoded {
-		if score := passageScore(weights, context, m.count(ids, counts), len(ids)); score > bestScore {
-			best, bestScore = clauses[i], score
+		scores[i], order[i] = passageScore(weights, context, m.count(ids, counts), len(ids)), i
+	}
+	slices.SortStableFunc(order, func(a, b int) int { return cmp.Compare(scores[b], scores[a]) })
+	marked := func(text string) []Fragment { return spans(text, local.marks(m, weights, text)) }
+	q.Number, q.Lead, q.Clause = clauses[order[0]].number, marked(lead), marked(clauses[order[0]].text)
+	if len(clauses) <= 2 || utf8.RuneCountInString(a.Text) <= shortArticle {
+		q.Excerpt = marked(strings.TrimSpace(a.Text))
+	} else {
+		q.excerpt(clauses, order[:2], marked)
+	}
+	return q
+}
+
+// excerpt shows the lead-in and the chosen clauses in the article's order.
+func (q *Quotation) excerpt(clauses []clause, chosen []int, marked func(string) []Fragment) {
+	q.Excerpt = slices.Clone(q.Lead)
+	addLine := func(line ...Fragment) {
+		if len(q.Excerpt) > 0 {
+			q.Excerpt = append(q.Excerpt, Fragment{Text: "\n"})
+		}
+		q.Excerpt = append(q.Excerpt, line...)
+	}
+	for i, c := range clauses {
+		if slices.Contains(chosen, i) {
+			addLine(marked(c.text)...)
+			q.Shown = append(q.Shown, c.number)
+		} else if i == 0 || slices.Contains(chosen, i-1) {
+			addLine(Fragment{Text: "[…]"})
 		}
 	}
-	q.Number = best.number
-	q.Lead, q.Clause = spans(lead, local.marks(m, weights, lead)), spans(best.text, local.marks(m, weights, best.text))
-	return q
 }
 
 // QuoteClause returns the article's clause with that number, and reports whether it has one.
 func QuoteClause(a statute.Article, number string) (Quotation, bool) {
 	lead, clauses := clausesOf(a.Text)
-	for _, c := range clauses {
+	for i, c := range clauses {
 		if c.number == number {
-			return Quotation{spans(lead, nil), spans(c.text, nil), number, len(clauses)}, true
+			q := Quotation{Lead: spans(lead, nil), Clause: spans(c.text, nil), Number: number, Clauses: len(clauses)}
+			q.excerpt(clauses, []int{i}, func(text string) []Fragment { return spans(text, nil) })
+			return q, true
 		}
 	}
 	return Quotation{}, false

@@ -103,7 +103,8 @@ func FuzzQuotationsAreWordForWord(f *testing.F) {
 		var x Index
 		x.Add(question, []statute.Article{a})
 		x.Find(question, nil, 1)
-		Cite(question, []Name{{text, text}})
+		Cite(question, []Name{{text, text, question}})
+		NameTexts(question, []Name{{text, text, question}})
 		q := x.Quote(question, a)
 		lead, clause := joined(q.Lead, "", ""), joined(q.Clause, "", "")
 		if !strings.HasPrefix(strings.TrimSpace(text), lead) || !strings.Contains(text, clause) ||
@@ -120,6 +121,23 @@ func TestNamesDistrictKnowsItsUnitsAndOffices(t *testing.T) {
 	} {
 		if got := NamesDistrict(statute.Article{Text: text}); got != want {
 			t.Errorf("%q: got %v, want %v", text, got, want)
+		}
+	}
+}
+
+func TestAnExcerptIsAShortArticleWholeOrItsTwoBestClauses(t *testing.T) {
+	if q := library().Quote("đèn", lending); joined(q.Excerpt, "", "") != lending.Text || q.Shown != nil {
+		t.Errorf("a short article is shown as %+v", q)
+	}
+	long := lending
+	long.Text += "\n3. " + strings.Repeat("Sổ được giữ. ", 80)
+	for question, want := range map[string]string{
+		"đèn và loa": "Thôn mượn đồ như sau:\n1. <Loa> được mượn ba ngày.\n[…]\n2a. <Đèn> do UBND giữ.\n[…]",
+		"đèn đám cưới": "Thôn mượn đồ như sau:\n[…]\n2. Bàn ghế được mượn khi:\na) Có <đám cưới>;\nb) Có hội làng.\n" +
+			"Bàn ghế hỏng thì phải sửa.\n2a. <Đèn> do UBND giữ.\n[…]",
+	} {
+		if q := library().Quote(question, long); joined(q.Excerpt, "<", ">") != want || len(q.Shown) != 2 {
+			t.Errorf("%q: got %q of the clauses %q, want %q", question, joined(q.Excerpt, "<", ">"), q.Shown, want)
 		}
 	}
 }

@@ -95,6 +95,9 @@ func labelsOf(paragraphs []paragraph) []label {
 		if !ok {
 			continue
 		}
+		if len(labels) > 0 {
+			labels = append(labels, labelsInGap(paragraphs[:i], labels[len(labels)-1], l.number)...)
+		}
 		if l.number == 1 && l.letter == "" {
 			// Contents repeat the first heading, and have hardly more lines than entries.
 			if run++; run == 2 && len(labels) > 2 && l.rest != "" && strings.HasPrefix(labels[0].rest, l.rest) &&
@@ -109,6 +112,20 @@ func labelsOf(paragraphs []paragraph) []label {
 		labels = append(labels, l)
 	}
 	return labels
+}
+
+// labelsInGap returns the headings without a full stop, such as "Điều 49 Phí", that have the numbers which are missing
+// between the last label and the next one.
+func labelsInGap(paragraphs []paragraph, last label, next int) (found []label) {
+	for i := last.at + 1; i < len(paragraphs) && last.number+1 < next; i++ {
+		p := paragraphs[i]
+		p.bold = !endsIn(p.text, ".;:,")
+		if l, ok := labelOf(p); ok && l.number == last.number+1 {
+			l.at, l.run = i, last.run
+			found, last = append(found, l), l
+		}
+	}
+	return found
 }
 
 // cutText is a text in parts. Its body ends before the first signature.

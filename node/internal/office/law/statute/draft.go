@@ -3,6 +3,7 @@ package statute
 import (
 	"slices"
 	"strings"
+	"time"
 	"unicode"
 
 	"golang.org/x/text/unicode/norm"
@@ -24,8 +25,7 @@ type Draft struct {
 	Title   string // in ordinary case, beginning with the kind of text
 	InForce string // such as 2016-01-01
 
-	Replaces []string // the numbers of the texts that it replaces wholly
-	Amends   []string // the numbers of those that it amends, or replaces in part
+	Proposal
 	Gaps     []string // the missing articles, such as 7 or 12–14
 	Articles []Article
 }
@@ -74,8 +74,31 @@ func draftOf(paragraphs []paragraph) (Draft, error) {
 	draft := Draft{Number: head.number, Title: head.title, Gaps: text.gaps, Articles: text.parts}
 	// A council's resolution gives its day in the sentence that closes it.
 	draft.InForce = dayOfForce(paragraphs[:min(len(body)+1, len(paragraphs))], head)
-	draft.Replaces, draft.Amends = relationsOf(body, draft)
+	if m := consolidation.FindStringSubmatch(firstText(text.parts)); m != nil {
+		// Its own number may stand beside the signature, and its day is that of its law.
+		for i := 0; i < len(paragraphs) && !strings.Contains(draft.Number, "VBHN"); i++ {
+			if own := ownNumber.FindStringSubmatch(paragraphs[i].text); own != nil && strings.Contains(own[1], "VBHN") {
+				draft.Number = tidyNumber(own[1])
+			}
+		}
+		if day := dateOf(fromDay.FindStringSubmatch(m[2])); !day.IsZero() {
+			draft.InForce = day.Format(time.DateOnly)
+		}
+	}
+	draft.Proposal = Propose(draft)
 	return draft, nil
+}
+
+// firstText returns the words above a text's first article.
+func firstText(parts []Article) string {
+	var all strings.Builder
+	for _, a := range parts {
+		if a.Number != "" || all.Len() > 2*maxPartText {
+			break
+		}
+		all.WriteString(a.Heading + "\n" + a.Text + "\n")
+	}
+	return strings.TrimSpace(all.String())
 }
 
 // legibility counts the words of a text that show how it was encoded.

@@ -14,7 +14,7 @@ import (
 const (
 	kinds = `Bộ luật|Luật|Hiến pháp|Pháp lệnh|Nghị quyết liên tịch|Nghị quyết|Nghị định|Thông tư liên tịch|Thông tư|` +
 		`Quyết định|Chỉ thị|Kế hoạch|Hướng dẫn|Quy chế|Quy định|Thông báo|Kết luận|Lệnh`
-	numberForm = `\d{1,5}[a-zA-Z]?(?: ?/ ?\d{2,4})?(?: ?/ ?|-)[A-ZĐ][A-ZĐa-z\d]*` +
+	numberForm = `\d{1,5}(?:\.\d{1,3})?[a-zA-Z]?(?: ?/ ?\d{2,4})?(?: ?/ ?|-)[A-ZĐ][A-ZĐa-z\d]*` +
 		`(?:(?: ?[-–] ?|[/&])[A-ZĐ][A-ZĐ\d]+[a-z]?)*`
 	dateForm = `(?i:ngày) ?(\d ?\d?) ?(?:(?i:tháng)|[/.-]) ?(\d ?\d?) ?(?:(?i:năm)|[/.-]) ?(\d{4})`
 	maxTitle = 300
@@ -76,7 +76,8 @@ func headOf(paragraphs []paragraph) head {
 				h.number, h.signed = tidyNumber(text[m[2]:m[3]]), dateOf(signedOn.FindStringSubmatch(text))
 			}
 		}
-		if strings.HasPrefix(text, "Căn cứ") || articleStart.MatchString(text) || isDivision(text) {
+		if strings.HasPrefix(text, "Căn cứ") || articleStart.MatchString(text) || isDivision(text) ||
+			consolidation.MatchString(text) {
 			break
 		}
 		if h.kind != "" {

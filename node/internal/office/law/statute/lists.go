@@ -39,6 +39,33 @@ type style struct {
 	BasedOn value  `xml:"basedOn"`
 	List    value  `xml:"pPr>numPr>numId"`
 	Level   value  `xml:"pPr>numPr>ilvl"`
+
+	Hidden      *value `xml:"rPr>vanish"`
+	Struck      *value `xml:"rPr>strike"`
+	StruckTwice *value `xml:"rPr>dstrike"`
+	Align       *value `xml:"rPr>vertAlign"`
+}
+
+// look is what a run's formatting does to its meaning.
+type look struct{ bold, hidden, struck, struckTwice, raised, lifted bool }
+
+func isOn(value string) bool { return value != "0" && value != "false" && value != "off" }
+
+// apply gives a look what a style says, after what the styles say on which it is based.
+func (l *lists) apply(to *look, id string, depth int) {
+	s, ok := l.styles[id]
+	if !ok || depth > 10 {
+		return
+	}
+	l.apply(to, s.BasedOn.Val, depth+1)
+	for i, flag := range []*bool{&to.hidden, &to.struck, &to.struckTwice} {
+		if set := []*value{s.Hidden, s.Struck, s.StruckTwice}[i]; set != nil {
+			*flag = isOn(set.Val)
+		}
+	}
+	if s.Align != nil {
+		to.raised = s.Align.Val == "superscript"
+	}
 }
 
 type listLevel struct {

@@ -1,13 +1,17 @@
 package statute
 
 import (
+	"slices"
 	"strings"
 	"time"
 
 	"github.com/vungxa/vungxa/internal/lazyregexp"
 )
 
-const maxRelations = 200
+const (
+	maxEffects       = 128
+	maxSentenceBytes = 3000 // of the sentences that are shown beside an effect
+)
 
 var (
 	// Each of these matches a sentence about other texts. Its first group has their names.
@@ -27,72 +31,289 @@ var (
 	guidance      = lazyregexp.New(`hướng dẫn|chi tiết|thi hành|thực hiện`)
 	reservation   = lazyregexp.New(`[ (]trừ |tiếp tục|vẫn |(đối với|về) (phần|nội dung|các nội dung|các quy định)|` +
 		`phần (quy định|liên quan)`)
-	fromDay     = lazyregexp.New(` từ ngày .*`)
-	aside       = lazyregexp.New(` ?\([^()]*\)`)
-	sentenceEnd = lazyregexp.New(`\. `)
+	fromDay      = lazyregexp.New(`(?:[Tt]ừ|vào) ` + dateForm)
+	quoted       = lazyregexp.New(`“[^”]*”|"[^"]*"`)
+	limitedAside = lazyregexp.New(`\((?i:khoản|điểm) `)
+	aside        = lazyregexp.New(` ?\([^()]*\)`)
+	sentenceEnd  = lazyregexp.New(`\. `)
+
+	// These match the instructions of an amending text, which don't repeat the name of the text that they change.
+	instruction = lazyregexp.New(`^(?:(Bãi bỏ)|Sửa đổi|Bổ sung|Thay|Bỏ)(.*)`)
+	passive     = lazyregexp.New(`^((?:Điều|Khoản|Điểm|Các|Tên) .*?) (?:được|bị) (?:(bãi bỏ)|sửa đổi|bổ sung|thay)`)
+	lawByName   = lazyregexp.New(`((?:Bộ luật|Luật|Pháp lệnh) [^\d:]+?)(?: như sau)?:?$`)
+
+	ownEnd = lazyregexp.New(`^(?:` + kinds + `) này (?:có hiệu lực[^;,]{0,90}? và )?(?:hết hiệu lực(?: thi hành)? ` +
+		`(?:kể )?(từ|vào|sau)|(?:có hiệu lực|được (?:áp dụng|thực hiện))[^;,]{0,90}? đến(?: hết)?) ` + dateForm)
+	enactment = lazyregexp.New(`(?m)^(?:Quốc hội|Chính phủ|Bộ trưởng|Thủ tướng|[ỦU][yỷ] ban).{0,80}? ban hành (.*)`)
+	// consolidation matches the sentence with which a consolidated text begins.
+	consolidation = lazyregexp.New(`(?m)^(?:` + kinds + `) [^\d\n]*(` + numberForm + `)(.*)được sửa đổi.{0,40} bởi ?:?$`)
 )
 
-// relations collects what a text does to others. A text that is replaced vanishes from the search, so whatever may be
-// partial or come later counts as an amendment.
-type relations struct {
-	numbers []string
-	partial map[string]bool // by NumberKey
-	kept    map[string]bool // those of which something stays in force
+// Proposal is what a text says about its own force and that of others.
+type Proposal struct {
+	Effects         []Effect
+	LastDay         string // such as 2027-02-28
+	LastDaySentence string
+	Consolidates    string // the number of the text of which this one is the consolidated version
 }
 
-func relationsOf(body []paragraph, own Draft) (replaced, amended []string) {
-	r := relations{partial: map[string]bool{}, kept: map[string]bool{}}
-	if m := amends.FindStringSubmatch(strings.TrimSuffix(own.Title, "…")); m != nil {
-		r.add(m[1], true)
+// relations collects what a text does to others. What is repealed vanishes from the search, so whatever may be partial
+// counts as an amendment.
+type relations struct {
+	Proposal
+	own      Draft
+	preamble string
+	found    []*finding
+	kept     map[string]bool // by NumberKey, the texts of which something stays in force
+
+	sentence, from string // what is being read, and the day that it gives
+	isHeading      bool   // It only announces instructions.
+	named          string // the text that it named last
+}
+
+// finding is an effect that may still gain articles.
+type finding struct {
+	Effect
+	key       string
+	articles  []string
+	announced bool // Only headings name it, so any other effect on that text says more.
+}
+
+// Propose reads a text's force from its number, title, first day and articles. So it serves a stored text too.
+func Propose(own Draft) Proposal {
+	r := relations{own: own, preamble: firstText(own.Articles), kept: map[string]bool{}, isHeading: true}
+	first := slices.IndexFunc(own.Articles, func(a Article) bool { return a.Number != "" })
+	if m := consolidation.FindStringSubmatch(r.preamble); m != nil && NumberKey(m[1]) != NumberKey(own.Number) {
+		r.Consolidates = tidyNumber(m[1])
 	}
-	listed, listPartial := 0, false // the rank of a lead-in whose list is being read, and whether it limits them all
-	for _, p := range body {
-		if p.inert || p.row {
+	enacted := ""
+	if m := enactment.FindStringSubmatch(r.preamble); m != nil {
+		enacted = m[1]
+	}
+	for _, r.sentence = range []string{own.Title, enacted} {
+		if m := amends.FindStringSubmatch(strings.TrimSuffix(r.sentence, "…")); m != nil && r.Consolidates == "" {
+			r.add(m[1], true)
+		}
+	}
+	subject := ""
+	if len(r.found) == 1 {
+		subject = r.found[0].Number
+	}
+	for i, a := range own.Articles {
+		if a.Number == "1" && i > first { // An attached regulation begins.
+			break
+		}
+		if (a.Number != "" || first < 0) && speaksOfForce(a.Heading+a.Text) {
+			r.read(a, subject)
+		}
+	}
+	return r.proposal()
+}
+
+// speaksOfForce spares most of a text the patterns, which are slow.
+func speaksOfForce(words string) bool {
+	return slices.ContainsFunc([]string{"ửa đổi", "ổ sung", "ãi bỏ", "Bỏ ", "Thay ", " thay ", "hiệu lực", " này được "},
+		func(sign string) bool { return strings.Contains(words, sign) })
+}
+
+// read notes the effects of an article. Its instructions mean the subject, unless it names another text for them.
+func (r *relations) read(a Article, subject string) {
+	var body []paragraph
+	for line := range strings.SplitSeq(strings.TrimSpace(a.Heading+"\n"+a.Text), "\n") {
+		body = append(body, paragraph{text: line})
+	}
+	markQuotations(body)
+	var list struct { // the lead-in whose list is being read
+		rank    int
+		partial bool // It limits all the items.
+		from    string
+	}
+	targets := [5]string{subject, subject, subject, subject, subject} // for each rank
+	for i, p := range body {
+		if p.inert || strings.Contains(p.text, " | ") {
 			continue
 		}
 		text, rank := withoutLabel(p.text)
-		reserved := reservation.MatchString(text)
+		r.sentence, r.named = text, ""
+		text = quoted.ReplaceAllString(text, "“”")
+		reserved := reservation.MatchString(text) || limitedAside.MatchString(text)
 		text = aside.ReplaceAllString(text, "")
-		if listed > 0 && rank > listed {
-			r.add(text, listPartial || reserved)
+		leadsIn := strings.HasSuffix(text, ":") || i == 0 && a.Heading != ""
+		r.isHeading = leadsIn && !namedDivision.MatchString(text)
+		if list.rank > 0 && rank > list.rank {
+			sure := r.readDay(text, list.from)
+			r.add(text, list.partial || reserved || !sure)
 			continue
 		}
-		listed = 0
+		list.rank = 0
 		for _, sentence := range sentenceEnd.Split(text, -1) {
-			names, partial := "", reserved
+			if !speaksOfForce(sentence) {
+				continue
+			}
+			partial := !r.readDay(sentence, "") || reserved
+			if r.readEnd(sentence); !namedKind.MatchString(sentence) && r.instruct(targets[rank], sentence, rank, partial) {
+				continue
+			}
+			names := ""
 			if m := amends.FindStringSubmatch(sentence); m != nil {
-				names, partial = m[1], true
+				names, partial = r.withNumber(m[1]), true
 			} else if m := repeals.FindStringSubmatch(sentence); m != nil {
-				day := dateOf(anyDate.FindStringSubmatch(fromDay.FindString(m[1])))
-				names, partial = m[1], partial || !day.IsZero() && day.Format(time.DateOnly) != own.InForce
+				names, partial = m[1], partial || strings.HasPrefix(sentence, "Thay") && strings.Contains(m[1], " bằng ")
 			} else if m := expires.FindStringSubmatch(sentence); m != nil && !strings.Contains(m[1], "có hiệu lực") {
-				day := dateOf(anyDate.FindStringSubmatch(sentence[len(m[0]):]))
-				names, partial = m[1], partial || !day.IsZero() && day.Format(time.DateOnly) != own.InForce
+				names = m[1]
 			} else {
 				r.limitIfKept(sentence)
 				continue
 			}
-			leadsIn := strings.HasSuffix(sentence, ":")
-			if leadsIn && !anyNumber.MatchString(names) {
-				listed, listPartial = min(rank, 3), partial || portion.MatchString(names)
+			opens := strings.HasSuffix(sentence, ":")
+			if opens && !anyNumber.MatchString(names) {
+				list.rank, list.partial, list.from = min(rank, 3), partial || limitsList(names), r.from
 			}
-			r.add(names, partial || leadsIn)
+			r.add(names, partial || opens)
+		}
+		target := targets[rank]
+		if leadsIn && namedKind.MatchString(text) {
+			target = r.named
+		}
+		for below := rank + 1; below < len(targets) && (rank > 1 || leadsIn); below++ {
+			targets[below] = target
+		}
+		if i == 0 {
+			targets[1] = target
 		}
 	}
-	for _, number := range r.numbers {
-		if key := NumberKey(number); key != NumberKey(own.Number) && (r.partial[key] || r.kept[key]) {
-			amended = append(amended, number)
-		} else if key != NumberKey(own.Number) {
-			replaced = append(replaced, number)
+}
+
+// limitsList reports whether a lead-in says that only parts of the listed texts are meant.
+func limitsList(names string) bool {
+	return portion.MatchString(strings.NewReplacer("các quy định sau", "", "các điều khoản sau", "").Replace(names))
+}
+
+// readDay notes the day from which a sentence applies, and reports false if it gives several.
+func (r *relations) readDay(sentence, otherwise string) bool {
+	days := map[string]bool{}
+	r.from = otherwise
+	for _, m := range fromDay.FindAllStringSubmatch(sentence, 4) {
+		if day := dateOf(m); !day.IsZero() && day.Format(time.DateOnly) != r.own.InForce {
+			r.from = day.Format(time.DateOnly)
+			days[r.from] = true
 		}
 	}
-	return replaced, amended
+	return len(days) < 2
+}
+
+// readEnd notes the last day that a sentence gives to its own text.
+func (r *relations) readEnd(sentence string) {
+	m := ownEnd.FindStringSubmatch(sentence)
+	if m == nil || dateOf(m[1:]).IsZero() {
+		return
+	}
+	day := dateOf(m[1:])
+	if m[1] == "từ" || m[1] == "vào" {
+		day = day.AddDate(0, 0, -1)
+	}
+	r.LastDay, r.LastDaySentence = day.Format(time.DateOnly), clip(r.sentence)
+}
+
+// withNumber adds its number to a law's name at the end of some words, if the preamble has it.
+func (r *relations) withNumber(words string) string {
+	if m := lawByName.FindStringSubmatchIndex(words); m != nil && !anyNumber.MatchString(words) {
+		if _, rest, ok := strings.Cut(r.preamble, words[m[2]:m[3]]+" số "); ok {
+			return words[:m[3]] + " số " + anyNumber.FindString(rest)
+		}
+	}
+	return words
+}
+
+// instruct notes what a sentence does to the text that is being amended, and reports whether it is such an instruction.
+func (r *relations) instruct(target, sentence string, rank int, partial bool) bool {
+	words, repeal := "", ""
+	if m := instruction.FindStringSubmatch(sentence); m != nil {
+		repeal, words = m[1], m[2]
+	} else if m := passive.FindStringSubmatch(sentence); m != nil {
+		repeal, words = m[2], m[1]
+	}
+	if target == "" || words == "" || anyNumber.MatchString(sentence) || strings.Contains(words, "văn bản") {
+		return false
+	}
+	// A point that names only a clause belongs to the article that its lead-in has named.
+	if rank < 3 || namedArticles.MatchString(words) || namedDivision.MatchString(words) {
+		r.noteParts(target, words, repeal == "" || partial || strings.HasSuffix(sentence, ":"))
+	}
+	return true
+}
+
+// noteParts notes the effects on the parts of a text that some words name.
+func (r *relations) noteParts(number, words string, partial bool) {
+	whole, partly, other := articlesIn(words)
+	if whole != nil {
+		r.note(number, !partial, whole)
+	}
+	if partly != nil {
+		r.note(number, false, partly)
+	}
+	if other {
+		r.note(number, false, nil)
+	}
+}
+
+// note adds an effect, or adds its articles to one of the same kind.
+func (r *relations) note(number string, repeals bool, articles []string) {
+	key := NumberKey(number)
+	if key == NumberKey(r.own.Number) || key == NumberKey(r.Consolidates) {
+		return
+	}
+	r.named = number
+	i := slices.IndexFunc(r.found, func(f *finding) bool {
+		return f.key == key && f.Repeals == repeals && f.From == r.from && (f.articles == nil) == (articles == nil)
+	})
+	if i < 0 {
+		if i = len(r.found); i == maxEffects {
+			return
+		}
+		r.found = append(r.found, &finding{Effect: Effect{Number: number, Repeals: repeals, From: r.from}, key: key})
+		r.found[i].announced = !repeals && articles == nil
+	}
+	f := r.found[i]
+	if f.announced && !r.isHeading { // It is now an effect of its own, and takes its place in the text's order.
+		f.announced, f.Sentence, r.found = false, "", append(slices.Delete(r.found, i, i+1), f)
+	}
+	f.articles = append(f.articles, articles...)
+	if sentence := clip(r.sentence); len(f.Sentence) < maxSentenceBytes && !strings.HasSuffix(f.Sentence, sentence) {
+		f.Sentence = strings.TrimSpace(f.Sentence + "\n" + sentence)
+	}
+}
+
+func clip(sentence string) string {
+	if len(sentence) > maxSentenceBytes {
+		return strings.ToValidUTF8(sentence[:maxSentenceBytes], "") + "…"
+	}
+	return sentence
+}
+
+func (r *relations) proposal() Proposal {
+	count := map[string]int{}
+	for _, f := range r.found {
+		count[f.key]++
+	}
+	for _, f := range r.found {
+		if f.announced && count[f.key] > 1 {
+			count[f.key]--
+			r.kept[f.key] = true
+			continue
+		}
+		list, ok := ParseArticles(strings.Join(f.articles, ","))
+		f.Articles = list.String()
+		f.Repeals = f.Repeals && ok && !(f.Replaces() && count[f.key] > 1) && !(f.Articles == "" && r.kept[f.key])
+		r.Effects = append(r.Effects, f.Effect)
+	}
+	return r.Proposal
 }
 
 // limitIfKept notes the texts that a sentence keeps in force, wholly or in part.
 func (r *relations) limitIfKept(sentence string) {
 	if before, _, keeps := strings.Cut(sentence, "tiếp tục có hiệu lực"); keeps && startsPortion.MatchString(before) {
-		for _, number := range anyNumber.FindAllString(before, maxRelations) {
+		for _, number := range anyNumber.FindAllString(before, maxEffects) {
 			r.kept[NumberKey(number)] = true
 		}
 	}
@@ -121,9 +342,9 @@ func withoutLabel(text string) (string, int) {
 
 // add notes the texts in a list of names. A name's title may cite further texts, which aren't meant.
 func (r *relations) add(names string, partial bool) {
-	end, previous := 0, ""
+	end, previous, afterPart := 0, "", false
 	inAmendment, inTitle := false, false // whether a name may still belong to the title before it
-	for i, at := range anyNumber.FindAllStringIndex(names, maxRelations) {
+	for i, at := range anyNumber.FindAllStringIndex(names, maxEffects) {
 		before := names[end:at[0]]
 		end = at[1]
 		if i > 0 {
@@ -152,15 +373,12 @@ func (r *relations) add(names string, partial bool) {
 		if !isWhole && !portion.MatchString(before) {
 			return
 		}
-		partial = partial || !isWhole
-		number := tidyNumber(names[at[0]:at[1]])
-		key := NumberKey(number)
-		if _, known := r.partial[key]; !known {
-			if len(r.numbers) == maxRelations {
-				return
-			}
-			r.numbers = append(r.numbers, number)
+		// After a part of one text, a bare name may mean the same part of another.
+		if number := tidyNumber(names[at[0]:at[1]]); isWhole {
+			r.note(number, !partial && !afterPart, nil)
+		} else {
+			afterPart = true
+			r.noteParts(number, before, partial)
 		}
-		r.partial[key] = r.partial[key] || partial
 	}
 }

@@ -63,7 +63,7 @@ Mẫu số 01
 			{Heading: "Điều 3. Nghị định này có hiệu lực kể từ ngày ký."},
 		}}
 	if !reflect.DeepEqual(got, want) {
-		t.Errorf("got\n%q, want\n%q", got, want)
+		t.Errorf("got\n%+v, want\n%+v", got, want)
 	}
 }
 
@@ -74,6 +74,9 @@ func TestOnlyATextsOwnArticlesAreCut(t *testing.T) {
 	}{
 		"gaps":            {"Điều 1. Một\nĐiều 3. Ba\nĐiều 7. Bảy", []string{"1", "3", "7"}, []string{"2", "4–6"}},
 		"mistyped number": {"Điều 1. Một\nĐiều 22. Hai\nĐiều 3. Ba", []string{"1", "3"}, []string{"2"}},
+		"no full stop":    {"Điều 1. Một\nĐược.\nĐiều 2 Hai\nĐược.\nĐiều 3. Ba", []string{"1", "2", "3"}, nil},
+		"reference in a gap": {"Điều 1. Một\nĐiều 2 Luật Thả diều được áp dụng.\nĐiều 3. Ba", []string{"1", "3"},
+			[]string{"2"}},
 		"quoted": {"Điều 1. Sửa đổi\n“Điều 1a. Dây\nĐiều 2. Sáo\nSáo bằng tre.”\nĐiều 2. Hiệu lực",
 			[]string{"1", "2"}, nil},
 		"introduced": {"Điều 1. Sửa đổi Điều 9 như sau:\nĐiều 9. Sáo\nSáo bằng tre.", []string{"1"}, nil},
@@ -132,6 +135,7 @@ func TestNumberAndTitle(t *testing.T) {
 		"Luật số: 99/2030/QH16\nLUẬT\nTHẢ DIỀU":                      {"99/2030/QH16", "Luật Thả diều"},
 		"LUẬT\nThả diều\n(số 99/2030/QH16 ngày 29-6-2030)":           {"99/2030/QH16", "Luật Thả diều"},
 		"Số: 5/QĐ- UBND\nQUYẾT ĐỊNH\nVề bãi thả\nCHỦ TỊCH ỦY BAN XÃ": {"5/QĐ-UBND", "Quyết định về bãi thả"},
+		"Số: 66.18/2031/NQ-CP\nNGHỊ QUYẾT\nVề bãi thả":               {"66.18/2031/NQ-CP", "Nghị quyết về bãi thả"},
 		"Số: /2031/TT-BVH\nTHÔNG TƯ\nHướng dẫn Nghị định số 07/2031/NĐ-CP": {
 			"", "Thông tư hướng dẫn Nghị định số 07/2031/NĐ-CP"},
 		"THÔNG TƯ\n" + strings.Repeat("diều ", 99): {"", "Thông tư" + strings.Repeat(" diều", 58) + "…"},
@@ -193,9 +197,9 @@ func TestOnlyAWholeAndImmediateEndIsAReplacement(t *testing.T) {
 		{"Khoản 2 Điều 9 có hiệu lực từ ngày @A hết hiệu lực.", "", ""},
 	} {
 		draft := read(t, decreeHead+"Điều 1. Hiệu lực\n"+names.Replace(c.text))
-		if !slices.Equal(draft.Replaces, numbers(c.replaces)) || !slices.Equal(draft.Amends, numbers(c.amends)) {
-			t.Errorf("%s: replaces %q and amends %q, want %q and %q", c.text, draft.Replaces, draft.Amends,
-				c.replaces, c.amends)
+		replaces, amends := Summarise(draft.Effects)
+		if !slices.Equal(replaces, numbers(c.replaces)) || !slices.Equal(amends, numbers(c.amends)) {
+			t.Errorf("%s: replaces %q and amends %q, want %q and %q", c.text, replaces, amends, c.replaces, c.amends)
 		}
 	}
 }

@@ -6,10 +6,13 @@ import (
 	"cmp"
 	"encoding/xml"
 	"errors"
+	"fmt"
 	"io"
 	"slices"
 	"strings"
+	"unicode"
 
+	"github.com/vungxa/vungxa/internal/lazyregexp"
 	"github.com/vungxa/vungxa/node/internal/base/docx"
 )
 
@@ -29,7 +32,8 @@ var (
 		"a part of this text is embedded from another file; open it in Word and save it again as .docx")
 )
 
-// FromWord reads a .docx file as Word shows it once all changes are accepted, without headers, footers and footnotes.
+// FromWord reads a .docx file as Word shows it once all changes are accepted, without headers, footers, footnotes
+// and struck or hidden words. What plain text can't hold, such as a formula, becomes a pointer to the original.
 func FromWord(content []byte) (Draft, error) {
 	parts, err := partsOf(content)
 	if err != nil {
@@ -100,11 +104,24 @@ type wordReader struct {
 	path    []string // the open elements
 	skipped int      // the depth of the element whose content is left out, or 0
 	open    []*openParagraph
-	carried []byte  // the text of paragraphs whose mark was deleted, which joins the next one
-	rows    [][]int // for each open row, where its cells start among the paragraphs
-	fields  []bool  // for each open field, whether its code is still running
-	inCodes int     // how many of those are true
-	run     struct{ bold, hidden, raised bool }
+	carried []byte           // the text of paragraphs whose mark was deleted, which joins the next one
+	rows    []row            // the open ones
+	above   []map[int]string // for each open table, the latest cell of each column
+	inBody  bool             // An article has begun.
+	fields  []bool           // for each open field, whether its code is still running
+	inCodes int              // how many of those are true
+	run     look
+}
+
+// row is a table's row that is being read.
+type row struct {
+	cells   []cell
+	columns int // those that it has passed
+}
+
+type cell struct {
+	start, column int  // its first paragraph, and its first column
+	continues     bool // It is merged with the cell above.
 }
 
 // openParagraph is one that is being read. Another is opened within it by a text box.
@@ -143,6 +160,8 @@ func (r *wordReader) read(body *zip.File) error {
 		case xml.CharData:
 			if r.skipped == 0 && r.within("t") {
 				r.write(string(next))
+			} else if r.skipped == 0 && r.within("instrText") && bytes.HasPrefix(bytes.TrimSpace(next), []byte("EQ ")) {
+				r.append(seeOriginal)
 			}
 		case xml.EndElement:
 			if r.skipped == 0 {
@@ -174,12 +193,20 @@ var symbols = map[string]string{
 	"F0B0": "°", "F06D": "µ", "F02D": "-", "F02B": "+", "F025": "%", "F0B7": "•",
 }
 
+// seeOriginal stands for whatever can't be written as text. It is in the law's language, because it is stored and
+// copied with the law's words.
+const seeOriginal = " [xem bản gốc] "
+
+// inRun has the elements of a run that are understood, or that have no bearing on a rule.
+var inRun = strings.Fields(`rPr t tab ptab br cr sym noBreakHyphen softHyphen fldChar instrText delText delInstrText
+	drawing pict AlternateContent lastRenderedPageBreak footnoteReference endnoteReference
+	commentReference annotationRef`)
+
 // paragraphsOfHead is about how many stand above a text's first article, where a picture is an emblem or a line.
 const paragraphsOfHead = 15
 
 func (r *wordReader) start(e xml.StartElement) {
 	name, value := e.Name.Local, attribute(e, "val")
-	isOn := value != "0" && value != "false" && value != "off"
 	p := &openParagraph{}
 	if len(r.open) > 0 {
 		p = r.open[len(r.open)-1]
@@ -190,6 +217,9 @@ func (r *wordReader) start(e xml.StartElement) {
 		r.skipped = len(r.path)
 	case name == "Fallback" || strings.HasSuffix(name, "PrChange"):
 		r.skipped = len(r.path)
+	case name == "oMath", name == "chart", name == "relIds", r.within("r", name) && !slices.Contains(inRun, name):
+		r.append(seeOriginal)
+		r.skipped = len(r.path)
 	case name == "p":
 		r.open, r.carried = append(r.open, &openParagraph{text: r.carried}), nil
 	case name == "pStyle":
@@ -199,13 +229,10 @@ func (r *wordReader) start(e xml.StartElement) {
 	case name == "ilvl":
 		p.level = value
 	case name == "r":
-		r.run.bold, r.run.hidden, r.run.raised = false, false, false
-	case r.within("r", "rPr", "b"):
-		r.run.bold = isOn
-	case r.within("r", "rPr", "vanish"):
-		r.run.hidden = isOn
-	case r.within("r", "rPr", "vertAlign"):
-		r.run.raised = value == "superscript"
+		r.run = look{}
+		r.lists.apply(&r.run, p.style, 0)
+	case r.within("r", "rPr", name):
+		r.format(name, value)
 	case r.within("r", "tab"), name == "ptab":
 		r.write(" ")
 	case name == "br" || name == "cr":
@@ -213,24 +240,54 @@ func (r *wordReader) start(e xml.StartElement) {
 	case name == "noBreakHyphen":
 		r.write("-")
 	case name == "sym" && attribute(e, "font") == "Symbol":
-		r.write(cmp.Or(symbols[strings.ToUpper(attribute(e, "char"))], "□"))
-	case name == "sym":
+		r.write(cmp.Or(symbols[strings.ToUpper(attribute(e, "char"))], seeOriginal))
+	case name == "sym": // a form's box
 		r.write("□")
-	case name == "num": // of a fraction
-		r.write("(")
-	case name == "den":
-		r.write(")/(")
 	case name == "fldChar":
 		r.field(attribute(e, "fldCharType"))
 	case name == "blip" || name == "imagedata":
-		if r.pictures++; len(r.paragraphs) > paragraphsOfHead { // It may be a formula, which mustn't vanish unseen.
-			r.write("□")
+		if r.pictures++; r.inBody || len(r.paragraphs) > paragraphsOfHead {
+			r.append(seeOriginal)
 		}
+	case name == "tbl":
+		r.above = append(r.above, map[int]string{})
 	case name == "tr":
-		r.rows = append(r.rows, nil)
-	case name == "tc" && len(r.rows) > 0:
-		r.rows[len(r.rows)-1] = append(r.rows[len(r.rows)-1], len(r.paragraphs))
+		r.rows = append(r.rows, row{})
+	case len(r.rows) > 0:
+		r.startInRow(&r.rows[len(r.rows)-1], name, value)
+	}
+}
+
+func (r *wordReader) format(name, setting string) {
+	switch name {
+	case "rStyle":
+		r.lists.apply(&r.run, setting, 0)
+	case "b":
+		r.run.bold = isOn(setting)
+	case "vanish":
+		r.run.hidden = isOn(setting)
+	case "strike":
+		r.run.struck = isOn(setting)
+	case "dstrike":
+		r.run.struckTwice = isOn(setting)
+	case "vertAlign":
+		r.run.raised = setting == "superscript"
+	case "position": // in half points
+		r.run.lifted = value{setting}.number(0) >= 6
+	}
+}
+
+func (r *wordReader) startInRow(in *row, name, setting string) {
+	switch {
+	case name == "tc":
+		in.cells, in.columns = append(in.cells, cell{start: len(r.paragraphs), column: in.columns}), in.columns+1
 		r.size += len(" | ")
+	case r.within("trPr", "gridBefore"):
+		in.columns += value{setting}.number(0)
+	case r.within("tcPr", "gridSpan"):
+		in.columns += value{setting}.number(1) - 1
+	case r.within("tcPr", "vMerge") && len(in.cells) > 0:
+		in.cells[len(in.cells)-1].continues = setting != "restart"
 	}
 }
 
@@ -250,14 +307,34 @@ func (r *wordReader) field(step string) {
 
 // raise keeps a typed footnote mark or an exponent apart from the number before it.
 var raise = strings.NewReplacer("0", "⁰", "1", "¹", "2", "²", "3", "³", "4", "⁴", "5", "⁵", "6", "⁶", "7", "⁷",
-	"8", "⁸", "9", "⁹")
+	"8", "⁸", "9", "⁹", "-", "⁻", "−", "⁻", "+", "⁺")
 
 func (r *wordReader) write(text string) {
-	if len(r.open) == 0 || r.run.hidden || r.inCodes > 0 {
+	if r.inCodes > 0 {
 		return
 	}
-	if r.run.raised {
+	if strings.ContainsFunc(text, func(c rune) bool { return unicode.Is(unicode.Co, c) }) {
+		text = privateUse.ReplaceAllStringFunc(text, func(c string) string {
+			return cmp.Or(symbols[fmt.Sprintf("%X", []rune(c)[0])], seeOriginal)
+		})
+	}
+	switch {
+	case r.run.raised && strings.ContainsFunc(text, unicode.IsLetter):
+		text = "^(" + text + ")"
+	case r.run.raised, r.run.lifted && exponent.MatchString(text):
 		text = raise.Replace(text)
+	}
+	r.append(text)
+}
+
+var (
+	privateUse = lazyregexp.New(`\p{Co}`) // where Word keeps the characters of symbol fonts
+	exponent   = lazyregexp.New(`^-?\d{1,2}$`)
+)
+
+func (r *wordReader) append(text string) {
+	if len(r.open) == 0 || r.run.hidden || r.run.struck || r.run.struckTwice {
+		return
 	}
 	p := r.open[len(r.open)-1]
 	p.text, r.size = append(p.text, text...), r.size+len(text)
@@ -266,8 +343,10 @@ func (r *wordReader) write(text string) {
 
 func (r *wordReader) end(name string) {
 	switch name {
-	case "den":
-		r.write(")")
+	case "r":
+		r.run = look{}
+	case "tbl":
+		r.above = r.above[:len(r.above)-1]
 	case "p":
 		p := r.open[len(r.open)-1]
 		r.open = r.open[:len(r.open)-1]
@@ -277,7 +356,7 @@ func (r *wordReader) end(name string) {
 			r.endParagraph(p)
 		}
 	case "tr":
-		r.endRow(r.rows[len(r.rows)-1])
+		r.endRow(r.rows[len(r.rows)-1].cells)
 		r.rows = r.rows[:len(r.rows)-1]
 	}
 }
@@ -300,32 +379,45 @@ func (r *wordReader) endParagraph(p *openParagraph) {
 	}
 	for line := range strings.Lines(strings.TrimSpace(text.String())) {
 		if len(r.paragraphs) <= maxParagraphs {
+			r.inBody = r.inBody || articleStart.MatchString(line)
 			r.paragraphs = append(r.paragraphs, paragraph{text: strings.TrimSpace(line),
 				bold: !p.plain || strings.HasPrefix(name, "heading"), inert: strings.HasPrefix(name, "toc ")})
 		}
 	}
 }
 
-// endRow makes one line of a row. A row that only frames a stretch of the text keeps its paragraphs.
-func (r *wordReader) endRow(starts []int) {
+// endRow makes one line of a row, in which a merged cell repeats the one above. A row that only frames a stretch of the
+// text keeps its paragraphs.
+func (r *wordReader) endRow(cells []cell) {
 	const mostInRow = 60
-	if len(starts) < 2 || len(r.paragraphs)-starts[0] > mostInRow {
+	if len(cells) == 0 || len(r.above) == 0 {
 		return
 	}
-	var cells []string
-	for i, start := range starts {
+	above, first := r.above[len(r.above)-1], cells[0].start
+	isFrame := len(cells) < 2 || len(r.paragraphs)-first > mostInRow
+	var texts []string
+	for i, c := range cells {
 		end := len(r.paragraphs)
-		if i+1 < len(starts) {
-			end = starts[i+1]
+		if i+1 < len(cells) {
+			end = cells[i+1].start
 		}
-		var cell []string
-		for _, p := range r.paragraphs[start:end] {
-			if _, isArticle := labelOf(p); isArticle && end-start > 2 && end-start == len(r.paragraphs)-starts[0] {
-				return
-			}
-			cell = append(cell, p.text)
+		var lines []string
+		for _, p := range r.paragraphs[c.start:end] {
+			_, isArticle := labelOf(p)
+			isFrame = isFrame || isArticle && end-c.start > 2 && end-c.start == len(r.paragraphs)-first
+			lines = append(lines, p.text)
 		}
-		cells = append(cells, strings.Join(cell, " "))
+		if c.continues && lines == nil {
+			r.size += len(above[c.column])
+		} else {
+			above[c.column] = strings.Join(lines, " ")
+		}
+		if r.size > MaxTextBytes {
+			return
+		}
+		texts = append(texts, above[c.column])
 	}
-	r.paragraphs = append(r.paragraphs[:starts[0]], paragraph{text: tidy(strings.Join(cells, " | ")), row: true})
+	if !isFrame {
+		r.paragraphs = append(r.paragraphs[:first], paragraph{text: tidy(strings.Join(texts, " | ")), row: true})
+	}
 }

@@ -116,3 +116,48 @@ func FuzzFromWord(f *testing.F) {
 		}
 	})
 }
+
+func TestWordKeepsTheMeaningOrPointsToTheOriginal(t *testing.T) {
+	styled := func(properties, text string) string {
+		return `<w:r><w:rPr>` + properties + `</w:rPr><w:t>` + text + `</w:t></w:r>`
+	}
+	cell := func(properties, text string) string {
+		return `<w:tc><w:tcPr>` + properties + `</w:tcPr>` + docxtest.Paragraph(text) + `</w:tc>`
+	}
+	const starts, goesOn, raised = `<w:vMerge w:val="restart"/>`, `<w:vMerge/>`, `<w:vertAlign w:val="superscript"/>`
+	for name, c := range map[string]struct{ runs, table, want string }{
+		"struck":       {runs: styled(`<w:strike/>`, "15") + run("10 ngày"), want: "10 ngày"},
+		"struck twice": {runs: styled(`<w:dstrike/>`, "15") + styled(`<w:strike w:val="0"/>`, "10"), want: "10"},
+		"hidden style": {runs: styled(`<w:rStyle w:val="Child"/>`, "15") + run("10"), want: "10"},
+		"struck style": {runs: `<w:pPr><w:pStyle w:val="Old"/></w:pPr>` + run("15") +
+			styled(`<w:strike w:val="0"/>`, "10"), want: "10"},
+		"raised style":  {runs: run("5×10") + styled(`<w:rStyle w:val="Up"/>`, "6"), want: "5×10⁶"},
+		"lifted":        {runs: run("5×10") + styled(`<w:position w:val="8"/>`, "6"), want: "5×10⁶"},
+		"signed power":  {runs: run("10") + styled(raised, "-3"), want: "10⁻³"},
+		"raised letter": {runs: run("2") + styled(raised, "k"), want: "2^(k)"},
+		"symbol font":   {runs: run("5 \uf0a3 6 \uf0e5"), want: "5 ≤ 6 [xem bản gốc]"},
+		"formula": {runs: run("Bằng") +
+			`<m:oMath><m:sSup><m:r><m:t>10</m:t></m:r><m:r><m:t>6</m:t></m:r></m:sSup></m:oMath>` +
+			run("đồng"), want: "Bằng [xem bản gốc] đồng"},
+		"old formula": {runs: `<w:r><w:object><v:imagedata/></w:object></w:r>`, want: "[xem bản gốc]"},
+		"formula field": {runs: fieldStep("begin") + `<w:r><w:instrText> EQ \f(1,2)</w:instrText></w:r>` + fieldStep("end"),
+			want: "[xem bản gốc]"},
+		"picture": {runs: `<w:r><w:drawing><a:blip/></w:drawing></w:r>` + run(strings.Repeat("ở", 70)),
+			want: "[xem bản gốc] " + strings.Repeat("ở", 70)},
+		"unknown": {runs: run("Được") + `<w:r><w:novelty><w:t>7</w:t></w:novelty></w:r>`, want: "Được [xem bản gốc]"},
+		"merged cells": {table: `<w:tr>` + cell(`<w:gridSpan w:val="2"/>`, "Diều") + cell(starts, "5 đồng") +
+			`</w:tr><w:tr>` + cell(starts, "Sáo") + cell("", "nhỏ") + cell(goesOn, "") + `</w:tr><w:tr>` +
+			cell(goesOn, "") + cell("", "lớn") + cell("", "") + `</w:tr>`,
+			want: "Diều | 5 đồng\nSáo | nhỏ | 5 đồng\nSáo | lớn |"},
+	} {
+		parts := docxtest.Parts(docxtest.Paragraph("Điều 1. Phạm vi điều chỉnh") + `<w:p>` + c.runs + `</w:p><w:tbl>` +
+			c.table + `</w:tbl>`)
+		parts["word/styles.xml"] = `<w:styles><w:style w:styleId="Child"><w:basedOn w:val="Hidden"/></w:style>` +
+			`<w:style w:styleId="Hidden"><w:rPr><w:vanish/></w:rPr></w:style>` +
+			`<w:style w:styleId="Old"><w:rPr><w:strike/></w:rPr></w:style>` +
+			`<w:style w:styleId="Up"><w:rPr>` + raised + `</w:rPr></w:style></w:styles>`
+		if got := readParts(t, parts)[0].Text; got != c.want {
+			t.Errorf("%s: got %q, want %q", name, got, c.want)
+		}
+	}
+}

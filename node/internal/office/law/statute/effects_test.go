@@ -1,0 +1,116 @@
+package statute
+
+import (
+	"slices"
+	"strings"
+	"testing"
+)
+
+func TestEffectsAreProposedByArticle(t *testing.T) {
+	const a, b = "1/2020/NĐ-CP", "2/2020/NĐ-CP"
+	names := strings.NewReplacer("@A", "Nghị định số "+a, "@B", "Nghị định số "+b, "@", "Nghị định này")
+	repeal := func(number, articles string) Effect { return Effect{Number: number, Repeals: true, Articles: articles} }
+	amend := func(number, articles string) Effect { return Effect{Number: number, Articles: articles} }
+	later := Effect{Number: a, Repeals: true, From: "2040-01-01"}
+	for text, want := range map[string][]Effect{
+		"Bãi bỏ các Điều 3, 5 và 44 của @A.":                           {repeal(a, "3, 5, 44")},
+		"Điều 1 và Điều 3a @A; Điều 9 @B hết hiệu lực.":                {repeal(a, "1, 3a"), repeal(b, "9")},
+		"Bãi bỏ khoản 1, khoản 2 Điều 6, Điều 8 @A.":                   {repeal(a, "8"), amend(a, "6")},
+		"Bãi bỏ Điều 6 khoản 2 @A.":                                    {amend(a, "6")},
+		"Bãi bỏ Điều 6 (khoản 2) @A.":                                  {amend(a, "6")},
+		"Bãi bỏ Điều 6 @A, trừ khoản 2.":                               {amend(a, "6")},
+		"Bãi bỏ cụm từ “Điều 9” tại Điều 6, Điều 7 @A.":                {amend(a, "6, 7")},
+		"Bãi bỏ quy định về sáo tại Điều 6 và Điều 7 @A.":              {amend(a, "6, 7")},
+		"Bãi bỏ Điều 6 và Chương V @A.":                                {repeal(a, "6"), amend(a, "")},
+		"Bãi bỏ Điều 2 của Luật Diều và Điều 6 @A.":                    {amend(a, "6")},
+		"Bãi bỏ Điều 2 Mẫu số 3 kèm theo @A.":                          {amend(a, "2"), amend(a, "")},
+		"Thay thế Điều 6 @A bằng Điều 2 @.":                            {amend(a, "6")},
+		"Bãi bỏ Điều 6.":                                               nil,
+		"Kể từ ngày 01/01/2040, @A hết hiệu lực.":                      {later},
+		"1. Từ ngày 01/01/2040, các văn bản sau hết hiệu lực:\na) @A.": {later},
+		"2. Bãi bỏ các quy định sau đây:\na) @B;\nb) Từ Mục 1 đến Mục 2 Chương II gồm các điều từ Điều 9 đến Điều 20 " +
+			"và Điểm a Khoản 1 Điều 30 của @A.": {repeal(b, ""), repeal(a, "9–20"), amend(a, "30")},
+		"Điều 2. Sửa đổi một số điều của @A\n1. Sửa đổi Điều 3 như sau:\na) Bãi bỏ khoản 2;\n2. Khoản 1 Điều 4 được sửa " +
+			"đổi như sau:\n“Bãi bỏ Điều 5.”\n3. Bãi bỏ Điều 7.\nĐiều 3. Thi hành\nBãi bỏ Điều 8.": {
+			amend(a, "3, 4"), repeal(a, "7")},
+		"Điều 2. Sửa đổi một số điều của @A\n1. Bãi bỏ Điều 7.\n2. Thay thế Phụ lục I.": {repeal(a, "7"), amend(a, "")},
+	} {
+		got := read(t, decreeHead+"Điều 1. Hiệu lực\n"+names.Replace(text)).Effects
+		for i := range got {
+			if got[i].Sentence == "" {
+				t.Errorf("%s: effect %d has no sentence", text, i)
+			}
+			got[i].Sentence = ""
+		}
+		if !slices.Equal(got, want) {
+			t.Errorf("%s:\n got %+v\nwant %+v", text, got, want)
+		}
+	}
+}
+
+func TestAnAmendingLawProposesTheLawInItsTitle(t *testing.T) {
+	got := read(t, `Luật số: 5/2032/QH16
+LUẬT
+SỬA ĐỔI, BỔ SUNG MỘT SỐ ĐIỀU CỦA LUẬT THẢ DIỀU
+Căn cứ Hiến pháp;
+Quốc hội ban hành Luật sửa đổi, bổ sung một số điều của Luật Thả diều số 99/2030/QH16.
+Điều 1. Sửa đổi, bổ sung một số điều của Luật Thả diều
+1. Bãi bỏ Điều 4.
+Điều 2. Sửa đổi, bổ sung một số điều của Luật Sáo
+1. Bãi bỏ Điều 5.`).Effects
+	if want := []Effect{{"99/2030/QH16", true, "4", "", "Bãi bỏ Điều 4."}}; !slices.Equal(got, want) {
+		t.Errorf("got %+v, want %+v", got, want)
+	}
+}
+
+func TestLastDayIsProposedOnlyForTheWholeText(t *testing.T) {
+	for sentence, want := range map[string]string{
+		"2. Nghị định này hết hiệu lực kể từ ngày 01 tháng 3 năm 2033 trừ các trường hợp sau:":  "2033-02-28",
+		"Nghị định này có hiệu lực từ ngày 01/3/2031 đến hết ngày 31/12/2033.":                  "2033-12-31",
+		"Điều 2 của Nghị định này hết hiệu lực kể từ ngày 01 tháng 3 năm 2033.":                 "",
+		"Nghị định này có hiệu lực từ ngày 01/3/2031; giấy cũ được dùng đến hết ngày 1/1/2033.": "",
+	} {
+		got := read(t, decreeHead+"Điều 1. Hiệu lực\n"+sentence)
+		if got.LastDay != want || (got.LastDaySentence == "") != (want == "") {
+			t.Errorf("%s: got %q from %q, want %q", sentence, got.LastDay, got.LastDaySentence, want)
+		}
+	}
+}
+
+func TestAConsolidatedTextNamesItsLaw(t *testing.T) {
+	got := read(t, `LUẬT
+THẢ DIỀU
+Luật Thả diều số 99/2030/QH16 ngày 18 tháng 01 năm 2030 của Quốc hội, có hiệu lực kể từ ngày 01 tháng 8 năm 2030, `+
+		`được sửa đổi, bổ sung bởi:
+1. Luật số 5/2032/QH16 ngày 29 tháng 6 năm 2032 của Quốc hội, có hiệu lực kể từ ngày 01 tháng 8 năm 2032.
+Điều 1. Phạm vi
+Diều được thả ở bãi trống.
+Nơi nhận:
+Số: 44/VBHN-VPQH`)
+	if got.Number != "44/VBHN-VPQH" || got.Consolidates != "99/2030/QH16" || got.InForce != "2030-08-01" ||
+		got.Title != "Luật Thả diều" || got.Effects != nil {
+		t.Errorf("got %+v", got)
+	}
+}
+
+func TestArticleListsAreReadAsTheyAreTyped(t *testing.T) {
+	for typed, want := range map[string]string{
+		"": "", "63; 19-50": "19–50, 63", "Điều 3 và điều 05a": "3, 5a", "từ 2 đến 9, 4, 8 – 12": "2–12",
+		"4e, 4đ": "4đ, 4e",
+	} {
+		if got, ok := ParseArticles(typed); !ok || got.String() != want {
+			t.Errorf("%q is read as %q, want %q", typed, got, want)
+		}
+	}
+	for _, typed := range []string{"khoản 2 Điều 5", "50-19", "1-2-3", "0", "Chương II", ",", "3.5", "123456"} {
+		if got, ok := ParseArticles(typed); ok {
+			t.Errorf("%q is read as %q", typed, got)
+		}
+	}
+	list, _ := ParseArticles("3, 19-50")
+	for number, want := range map[string]bool{"3": true, "3a": false, "20a": true, "50": true, "50a": false, "": false} {
+		if list.Has(number) != want {
+			t.Errorf("Has(%q) is not %v", number, want)
+		}
+	}
+}
