@@ -1,10 +1,11 @@
 // Finds a page's dialogs by pressing its buttons. No press reaches the node unless it only reads.
+import { decision } from './lawtexts.mjs'
 import { settled } from './layout.mjs'
 
 const isApi = (url) => url.pathname.startsWith('/api/')
 
 /** These are posted only to keep what is asked out of an address. */
-const reads = /\/(search|find|preview|due|similar|plan|try|activity)$|\/suggestions\//
+const reads = /\/(search|find|preview|due|similar|plan|try|activity|law\/drafts)$|\/suggestions\//
 
 const buttons = 'main button:enabled:visible:not([aria-pressed], [aria-expanded], [role], th *, figure *)'
 const moreSteps = 'main [data-page-actions] [data-more-steps]'
@@ -28,6 +29,9 @@ async function pressesOf(page) {
     label,
     press: () => press(buttons, index),
   }))
+  const file = page.locator('main input[type="file"]')
+  if (page.url().endsWith('/law') && (await file.count()) > 0)
+    presses.push({ label: 'Tệp văn bản', press: () => file.setInputFiles(decision) })
   if ((await page.locator(moreSteps).count()) === 0) return presses
   await unfold()
   for (const { label, index } of await labelsOf(page, menuItems))

@@ -8,6 +8,7 @@ import { join } from 'node:path'
 import { violations } from './accessible.mjs'
 import { startBody } from './bodies.mjs'
 import { visitDialogs } from './dialogs.mjs'
+import { earlierText } from './lawtexts.mjs'
 import { layoutFaults, laptop, settled, shiftFaults, watchRows, watchWork } from './layout.mjs'
 import * as as from './officer.mjs'
 import { countParts } from './parts.mjs'
@@ -242,6 +243,7 @@ export async function checkPages(browser, tour, { gallery, only = /./ } = {}) {
     routes.filter((route) => !linked.has(route)).map(({ pattern }) => pattern.replace(/\/:\w+\?/g, ''))
   for await (const { role, office, manages } of seats(browser, tour, whole ? ['party', 'front'] : ['front'])) {
     const { page, base } = office
+    if (whole && role === 'province') await as.post(office, 'law/texts', earlierText)
     const headers = await as.sessionHeaders(office)
     const { collections } = await (await page.request.get(`${base}/api/v0/schema`, { headers })).json()
     await settled(page)

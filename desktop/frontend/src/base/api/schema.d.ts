@@ -2188,10 +2188,30 @@ export interface paths {
         get?: never;
         put?: never;
         /**
-         * Propose a text of law's number, title, day of force and articles from its file. Nothing is saved.
+         * Propose a text of law's number, title, force, effects and articles from its file. Nothing is saved.
          * @description Needs the right manage.
          */
         post: operations["read-law"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v0/law/proposals": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * The effects by article that are proposed for texts which were added without any, until each is saved with some.
+         * @description Needs the right manage.
+         */
+        get: operations["law-proposals"];
+        put?: never;
+        post?: never;
         delete?: never;
         options?: never;
         head?: never;
@@ -9041,6 +9061,18 @@ export interface components {
             /** @description They are one person. Otherwise they are different people. */
             same: boolean;
         };
+        Effect: {
+            /** @description Such as 19–50, 63. Absent: the whole text. */
+            articles?: string;
+            /** @description Absent: from this text's first day. */
+            from?: string;
+            /** @description Of the other text. */
+            number: string;
+            /** @description Otherwise it amends, or repeals only parts of articles. */
+            repeals?: boolean;
+            /** @description The words behind a proposal. They aren't stored. */
+            sentence?: string;
+        };
         Emergency: {
             /** @description What an acknowledgement of this covers. */
             answers: string[];
@@ -10306,9 +10338,9 @@ export interface components {
             step: components["schemas"]["TakenStep"];
         };
         Law: {
-            /** @description It names an article that the library lacks. */
+            /** @description It names an article or a text that the library lacks. */
             absent?: boolean;
-            /** @description The question names an article, and gets no others. */
+            /** @description The question names an article or a text, and gets no others. */
             cited?: boolean;
             hits: components["schemas"]["LawHit"][];
             /** @description Its words are those of a question about a rule. */
@@ -10318,10 +10350,18 @@ export interface components {
             /** @description Those of the texts that it amends or partly replaces. */
             amends?: string[] | null;
             articles: components["schemas"]["Article"][];
+            /** @description The number of a consolidated text's law. */
+            consolidates?: string;
+            /** @description These beat replaces and amends, which sum them up. */
+            effects?: components["schemas"]["Effect"][] | null;
             /** @description The numbers of the articles that are missing. */
             gaps?: string[] | null;
             /** @description Its first day, such as 2016-01-01. */
             in_force: string;
+            /** @description The last on which it applies. */
+            last_day?: string;
+            /** @description The words behind a proposal. */
+            last_day_sentence?: string;
             /** @description Such as 60/2014/QH13. It may be empty. */
             number: string;
             /** @description The numbers of the texts that it replaces wholly. */
@@ -10335,6 +10375,8 @@ export interface components {
             pages?: string[] | null;
         };
         LawHit: {
+            /** @description The effects that name this article. */
+            changed_by?: components["schemas"]["LawLink"][] | null;
             /** @description The number of the quoted clause. */
             clause?: string;
             /**
@@ -10344,6 +10386,8 @@ export interface components {
             clauses: number;
             /** @description It names the district level, which ended in July 2025. */
             district?: boolean;
+            /** @description A short article whole, or the lead and two clauses. */
+            excerpt?: components["schemas"]["Fragment"][] | null;
             heading?: string;
             /** @description What introduces the article's clauses. */
             lead?: components["schemas"]["Fragment"][] | null;
@@ -10353,8 +10397,15 @@ export interface components {
              * @description The article's place among the text's parts, from 0.
              */
             part: number;
+            /** @description The nearest clause. */
             quote: components["schemas"]["Fragment"][];
+            /** @description The article's repeal is in force. */
+            repealed?: boolean;
+            /** @description The excerpt's clauses. Absent if it is the whole article. */
+            shown?: string[] | null;
             text: components["schemas"]["LawText"];
+            /** @description The question names the text, so nothing is quoted. */
+            whole?: boolean;
             /** @description The heading of the attached regulation that it belongs to. */
             within?: string;
         };
@@ -10367,22 +10418,53 @@ export interface components {
             updated_ms?: number;
         };
         LawLink: {
+            /** @description Those that it changes. Absent: the whole text. */
+            articles?: string;
             future?: boolean;
             id: string;
+            /** @description The effect's first day. */
             in_force: string;
             /** @description Its number, or else its title. */
             name: string;
+            repeals?: boolean;
         };
         LawPart: {
+            /** @description The effects that name this article. */
+            changed_by?: components["schemas"]["LawLink"][] | null;
             /** @description It names the district level, which ended in July 2025. */
             district?: boolean;
             heading?: string;
             /** @description Such as 16 or 16a. Absent if the part is no article. */
             number?: string;
+            /** @description The article's repeal is in force. */
+            repealed?: boolean;
             /** @description Its paragraphs, each on one line. */
             text: string;
             /** @description The heading of the attached regulation that it belongs to. */
             within?: string;
+        };
+        LawProposal: {
+            /** @description Those of the texts that it amends or partly replaces. */
+            amends?: string[] | null;
+            /** @description The number of a consolidated text's law. */
+            consolidates?: string;
+            /** @description These beat replaces and amends, which sum them up. */
+            effects?: components["schemas"]["Effect"][] | null;
+            id: string;
+            /** @description Its first day, such as 2016-01-01. */
+            in_force: string;
+            /** @description The last on which it applies. */
+            last_day?: string;
+            /** @description The words behind a proposal. */
+            last_day_sentence?: string;
+            /** @description Such as 60/2014/QH13. It may be empty. */
+            number: string;
+            /** @description The numbers of the texts that it replaces wholly. */
+            replaces?: string[] | null;
+            title: string;
+        };
+        LawProposals: {
+            texts: components["schemas"]["LawProposal"][];
         };
         LawQuestion: {
             /**
@@ -10393,7 +10475,7 @@ export interface components {
             /** @description Search only if the words cite an article or ask about a rule. */
             only_rule?: boolean;
             question: string;
-            /** @description Search replaced texts too. A citation always does. */
+            /** @description Search what is no longer in force too. A citation always does. */
             replaced?: boolean;
         };
         LawSave: {
@@ -10401,10 +10483,18 @@ export interface components {
             amends?: string[] | null;
             /** @description Absent: a corrected text keeps its own. */
             articles?: components["schemas"]["Article"][] | null;
+            /** @description The number of a consolidated text's law. */
+            consolidates?: string;
+            /** @description These beat replaces and amends, which sum them up. */
+            effects?: components["schemas"]["Effect"][] | null;
             /** @description Of the text to correct. A new one replaces its namesake. */
             id?: string;
             /** @description Its first day, such as 2016-01-01. */
             in_force: string;
+            /** @description The last on which it applies. */
+            last_day?: string;
+            /** @description The words behind a proposal. */
+            last_day_sentence?: string;
             /** @description Such as 60/2014/QH13. It may be empty. */
             number: string;
             /** @description The numbers of the texts that it replaces wholly. */
@@ -10415,14 +10505,27 @@ export interface components {
             id: string;
         };
         LawText: {
+            /** @description All other effects on it, also those on single articles. */
             amended_by?: components["schemas"]["LawLink"][] | null;
             /** @description Those of the texts that it amends or partly replaces. */
             amends?: string[] | null;
+            /** @description The number of a consolidated text's law. */
+            consolidates?: string;
+            /** @description These beat replaces and amends, which sum them up. */
+            effects?: components["schemas"]["Effect"][] | null;
+            /** @description Its last day, or that of the law that it consolidates. */
+            ends?: string;
+            /** @description That day has passed. */
+            expired?: boolean;
             /** @description It isn't in force yet. */
             future?: boolean;
             id: string;
             /** @description Its first day, such as 2016-01-01. */
             in_force: string;
+            /** @description The last on which it applies. */
+            last_day?: string;
+            /** @description The words behind a proposal. */
+            last_day_sentence?: string;
             /** @description Its articles haven't reached this machine yet. */
             missing?: boolean;
             /** @description Such as 60/2014/QH13. It may be empty. */
@@ -21616,6 +21719,35 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["LawDraft"];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    "law-proposals": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["LawProposals"];
                 };
             };
             /** @description A problem */

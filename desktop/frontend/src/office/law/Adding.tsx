@@ -1,5 +1,5 @@
 // Adding texts to the library: each dropped file in turn, with what the node proposes for it.
-import { Button, Textarea, TextInput } from '@mantine/core'
+import { Button, NativeSelect, Textarea, TextInput } from '@mantine/core'
 import { useQuery } from '@tanstack/react-query'
 import { useId, useState } from 'react'
 import { base64Of } from '../../base/api/base64'
@@ -13,12 +13,13 @@ import { load } from '../../base/loading'
 import { DateField } from '../../base/ui/DateField'
 import { Dialog } from '../../base/ui/Dialog'
 import { FieldGrid, Form } from '../../base/ui/Form'
-import { ManyChoices } from '../../base/ui/ManyChoices'
 import { Note } from '../../base/ui/Note'
 import { useNotice } from '../../base/ui/notices'
 import { ProblemNote } from '../../base/ui/ProblemNote'
 import { Reading } from '../../base/ui/Reading'
 import { lawCalls, lawKey, type LawDraft, type LawText } from './calls'
+import { Effects, rowOf, Sentence } from './Effects'
+import { closeGaps } from './gaps'
 import css from './law.module.css'
 import { headingOf } from './Quotation'
 import { lawTexts } from './texts'
@@ -53,7 +54,7 @@ export function Adding({ files, texts, onClose }: { files: File[]; texts: LawTex
   const next = () => (i + 1 < files.length ? setI(i + 1) : onClose())
   const title = t('library.file', { name: file?.name, i: i + 1, n: files.length })
   return (
-    <Dialog title={title} size="lg" closeOnClickOutside={false} onClose={onClose}>
+    <Dialog title={title} size="xl" closeOnClickOutside={false} onClose={onClose}>
       {draft.isPending && <Reading />}
       {draft.isError && <ProblemNote error={draft.error} />}
       {typeof draft.data === 'string' && (
@@ -72,17 +73,21 @@ export function Adding({ files, texts, onClose }: { files: File[]; texts: LawTex
   )
 }
 
+type Facts = Omit<Schemas['LawProposal'], 'id'>
+
 type FormProps = {
   /** Of the text that is corrected. A new one has a `draft` instead. */
   id?: string
   draft?: LawDraft
-  proposed: Pick<LawText, 'number' | 'title' | 'in_force' | 'replaces' | 'amends'>
+  proposed: Facts
+  /** What was confirmed before these proposals, which she may keep. */
+  before?: Facts | undefined
   texts: LawText[]
   onSaved: () => void
   onCancel: () => void
 }
 
-export function FactsForm({ id, draft, proposed, texts, onSaved, onCancel }: FormProps) {
+export function FactsForm({ id, draft, proposed, before, texts, onSaved, onCancel }: FormProps) {
   const { t } = useWords(lawTexts)
   const api = useApi(lawCalls)
   const notice = useNotice()
@@ -90,14 +95,20 @@ export function FactsForm({ id, draft, proposed, texts, onSaved, onCancel }: For
   const [number, setNumber] = useState(proposed.number)
   const [title, setTitle] = useState(proposed.title)
   const [typedDay, setTypedDay] = useState(proposed.in_force && showDate(proposed.in_force))
-  const [replaces, setReplaces] = useState(proposed.replaces ?? [])
-  const [amends, setAmends] = useState(proposed.amends ?? [])
+  const [typedEnd, setTypedEnd] = useState(proposed.last_day === undefined ? '' : showDate(proposed.last_day))
+  const [consolidates, setConsolidates] = useState(proposed.consolidates ?? '')
+  const [rows, setRows] = useState(() => (proposed.effects ?? []).map(rowOf))
+  const [starts, setStarts] = useState<Record<number, string>>({})
   const [tried, setTried] = useState(false)
-  const day = now === null ? parseDate(typedDay) : readDay(typedDay, now)
+  const dayOf = (typed: string) => (now === null ? parseDate(typed) : readDay(typed, now))
+  const isBadDay = (typed: string) => typed.trim() !== '' && dayOf(typed) === null
+  const day = dayOf(typedDay)
   const facts = { number: number.trim(), title: title.replaceAll(/\s+/g, ' ').trim(), in_force: day ?? '' }
+  const outline = draft && closeGaps(draft, starts)
   const save = useWrite(
     lawKey,
-    () => api.saveLaw({ ...facts, replaces, amends, ...(draft ? { articles: draft.articles } : { id: id ?? '' }) }),
+    (confirmed: Facts) =>
+      api.saveLaw({ ...confirmed, ...(outline ? { articles: outline.articles } : { id: id ?? '' }) }),
     {
       onSuccess: () => {
         notice(t('library.saved', facts))
@@ -108,18 +119,32 @@ export function FactsForm({ id, draft, proposed, texts, onSaved, onCancel }: For
   const keyOf = (text: typeof facts) =>
     folded(text.number || text.title) + (/\/\d{4}/.test(text.number) ? '' : text.in_force.slice(0, 4))
   const namesake = draft && texts.find((text) => text.own === true && keyOf(text) === keyOf(facts))
-  // A text that it names may be added later.
-  const numbers = [...(proposed.replaces ?? []), ...(proposed.amends ?? []), ...texts.map((text) => text.number)]
-  const choices = (taken: string[]) =>
-    [...new Set(numbers)]
-      .filter((one) => ![facts.number, '', ...taken].includes(one))
-      .map((value) => ({ value, label: `${value} ${texts.find((text) => text.number === value)?.title ?? ''}`.trim() }))
   const submit = () => {
     setTried(true)
-    if (facts.title !== '' && day !== null) save.mutate()
+    if (facts.title === '' || day === null || [typedEnd, ...rows.map(({ from }) => from)].some(isBadDay)) return
+    const effects = rows
+      .filter((row) => (row.number + row.articles).trim() !== '')
+      .map((row) => ({ number: row.number, repeals: row.repeals, articles: row.articles, from: dayOf(row.from) ?? '' }))
+    save.mutate({ ...facts, effects, last_day: dayOf(typedEnd) ?? '', consolidates: consolidates.trim() })
   }
+  const keep = before && (
+    <Button
+      variant="default"
+      disabled={save.isPending}
+      onClick={() =>
+        save.mutate({
+          number: before.number,
+          title: before.title,
+          in_force: before.in_force,
+          effects: before.effects ?? [],
+        })
+      }
+    >
+      {t('library.keep')}
+    </Button>
+  )
   return (
-    <Form mutation={save} onSubmit={submit} onCancel={onCancel} cancelLabel={draft && t('library.skip')}>
+    <Form mutation={save} onSubmit={submit} onCancel={onCancel} cancelLabel={draft && t('library.skip')} actions={keep}>
       <Textarea
         label={t('library.name')}
         autosize
@@ -143,21 +168,53 @@ export function FactsForm({ id, draft, proposed, texts, onSaved, onCancel }: For
           error={tried && day === null && t('library.needsDay')}
           onType={setTypedDay}
         />
+        <DateField
+          label={t('library.lastDay')}
+          typed={typedEnd}
+          error={tried && isBadDay(typedEnd) && t('library.badDay')}
+          onType={setTypedEnd}
+        />
+        {(consolidates !== '' || proposed.consolidates !== undefined || /vbhn/i.test(number)) && (
+          <TextInput
+            label={t('library.consolidates')}
+            maxLength={64}
+            value={consolidates}
+            onChange={(event) => setConsolidates(event.currentTarget.value)}
+          />
+        )}
       </FieldGrid>
-      <ManyChoices label={t('library.replaces')} data={choices(amends)} value={replaces} onChange={setReplaces} />
-      <ManyChoices label={t('library.amends')} data={choices(replaces)} value={amends} onChange={setAmends} />
-      {draft && <Outline draft={draft} />}
+      <Sentence words={proposed.last_day_sentence} />
+      <Effects rows={rows} texts={texts} isBadDay={(typed) => tried && isBadDay(typed)} onChange={setRows} />
+      {outline && <Outline {...outline} starts={starts} onStarts={setStarts} />}
       {namesake && <Note tone="wait">{t('library.takesPlace', { title: namesake.title })}</Note>}
     </Form>
   )
 }
 
-function Outline({ draft: { articles, gaps } }: { draft: LawDraft }) {
+type OutlineProps = ReturnType<typeof closeGaps> & {
+  starts: Record<number, string>
+  onStarts: (starts: Record<number, string>) => void
+}
+
+function Outline({ articles, open, choices, starts, onStarts }: OutlineProps) {
   const { t } = useWords(lawTexts)
   const n = articles.filter(({ number }) => number !== undefined).length
   return (
     <>
-      {gaps && <Note tone="wait">{t('library.gaps', { gaps: gaps.join(', ') })}</Note>}
+      {open.length > 0 && <Note tone="wait">{t('library.gaps', { gaps: open.join(', ') })}</Note>}
+      {choices.map(({ number, lines }, i) => (
+        <NativeSelect
+          key={i}
+          label={t('library.startsAt', { number })}
+          data={[
+            { value: '', label: t('library.noStart') },
+            ...lines.map((line, at) => ({ value: String(at), label: line.slice(0, 100) })),
+          ]}
+          value={starts[number] ?? ''}
+          // The next article's paragraphs are counted from this one's.
+          onChange={(event) => onStarts({ ...starts, [number]: event.currentTarget.value, [number + 1]: '' })}
+        />
+      ))}
       <details className={css.outline}>
         <summary>{n > 0 ? t('library.articles', { n }) : t('library.parts', { n: articles.length })}</summary>
         <p lang="vi">{articles.map(headingOf).filter(Boolean).join('\n')}</p>

@@ -1,7 +1,7 @@
 // The library: the articles that are nearest to a question, and the list of its texts.
 import { Button, Checkbox, FileButton } from '@mantine/core'
 import { useDebouncedValue } from '@mantine/hooks'
-import { useQuery, useQueryClient } from '@tanstack/react-query'
+import { useMutation, useQuery, useQueryClient } from '@tanstack/react-query'
 import { useRef, useState } from 'react'
 import { useApi, useRights } from '../../base/api/queries'
 import { showDate, showDay } from '../../base/format/time'
@@ -10,6 +10,7 @@ import { Chip } from '../../base/ui/Chip'
 import type { Column } from '../../base/ui/columns'
 import { Note } from '../../base/ui/Note'
 import { Loaded, Page } from '../../base/ui/Page'
+import { navigate } from '../../base/ui/router'
 import { SearchField } from '../../base/ui/SearchField'
 import { useShortcuts } from '../../base/ui/shortcuts'
 import { Table } from '../../base/ui/Table'
@@ -19,6 +20,7 @@ import { Adding } from './Adding'
 import { lawCalls, lawKey, type LawHit, type LawText } from './calls'
 import css from './law.module.css'
 import { lawPaths } from './paths'
+import { Proposals } from './Proposals'
 import { useCopyCitation, useLibrary } from './queries'
 import { Marks, Quotation } from './Quotation'
 import { lawTexts } from './texts'
@@ -47,6 +49,12 @@ export function LawPage() {
     setFiles((last) => [...last, ...more])
     forget.current?.() // so that a file can be chosen again
   }
+  const api = useApi(lawCalls)
+  // Enter asks for itself, because the list may still answer the letters before.
+  const openCited = useMutation({
+    mutationFn: () => api.searchLaw({ question, limit: 1 }),
+    onSuccess: ({ cited, hits: [first] }) => cited === true && first !== undefined && navigate(lawPaths.hit(first)),
+  })
   useIncoming(manages, add)
   useShortcuts({ '/': () => input.current?.focus() })
   const { texts = [], updated_ms: updated } = library.data ?? {}
@@ -73,6 +81,7 @@ export function LawPage() {
               setQuestion(event.currentTarget.value)
               setListing(false)
             }}
+            onKeyDown={(event) => event.key === 'Enter' && !event.nativeEvent.isComposing && openCited.mutate()}
           />
         </SearchField>
       }
@@ -91,7 +100,7 @@ export function LawPage() {
       <TabBar
         end={
           <>
-            {view === 'related' && texts.some(({ replaced }) => replaced === true) && (
+            {view === 'related' && texts.some((text) => hasEnded(text) || hasRepeals(text)) && (
               <Checkbox
                 label={t('library.withReplaced')}
                 checked={withReplaced}
@@ -106,7 +115,7 @@ export function LawPage() {
           name={t('law.title')}
           options={views}
           chosen={view}
-          words={(option) => t(option === 'related' ? 'law.related' : 'library.texts')}
+          words={(option) => t(option === 'related' ? 'library.related' : 'library.texts')}
           count={(option) => (option === 'texts' ? library.data?.texts.length : undefined)}
           choose={(option) => {
             setListing(option === 'texts')
@@ -114,6 +123,7 @@ export function LawPage() {
           }}
         />
       </TabBar>
+      {manages && view === 'texts' && <Proposals texts={texts} />}
       <Loaded query={library}>
         {() =>
           view === 'related' && texts.length > 0 ? (
@@ -128,15 +138,18 @@ export function LawPage() {
   )
 }
 
-const wordsOf = ({ lead, quote }: LawHit) =>
-  [lead, quote].flatMap((spans) => spans?.map(({ text }) => text).join('') ?? []).join('\n')
+const wordsOf = ({ excerpt }: LawHit) => excerpt?.map(({ text }) => text).join('') ?? ''
+
+const hasEnded = (text: LawText) => text.replaced === true || text.expired === true
+
+const hasRepeals = (text: LawText) => text.amended_by?.some((link) => link.repeals === true) === true
 
 function Related({ question: typed, replaced, texts }: { question: string; replaced: boolean; texts: LawText[] }) {
   const { t } = useWords(lawTexts)
   const api = useApi(lawCalls)
   const copy = useCopyCitation()
   const [question] = useDebouncedValue(typed, 200)
-  const n = texts.filter((text) => text.missing !== true && (replaced || text.replaced !== true)).length
+  const n = texts.filter((text) => text.missing !== true && (replaced || !hasEnded(text))).length
   const missing = texts.filter((text) => text.missing === true).length
   const answer = useQuery({
     queryKey: [...lawKey, 'search', question, replaced, n],
@@ -150,7 +163,7 @@ function Related({ question: typed, replaced, texts }: { question: string; repla
           {absent === true && <Note tone="wait">{t('library.absent')}</Note>}
           <ol className={css.hits}>
             {hits.map((hit) => (
-              <li key={`${hit.text.id} ${hit.part}`}>
+              <li key={lawPaths.hit(hit)}>
                 <Quotation
                   hit={hit}
                   action={

@@ -1,14 +1,14 @@
-// One clause of an article, word for word, with its source and all that may have outdated it.
+// An article or some of its clauses, word for word, with its source and all that may have outdated it.
 import type { ReactNode } from 'react'
 import { dotted } from '../../base/format/text'
 import { showDate } from '../../base/format/time'
-import { useWords } from '../../base/i18n'
+import { useWords, type Translate } from '../../base/i18n'
 import { Chip } from '../../base/ui/Chip'
 import { Link } from '../../base/ui/router'
 import type { LawHit, LawText } from './calls'
 import css from './law.module.css'
 import { lawPaths } from './paths'
-import { lawFirstTexts } from './texts.first'
+import { lawTexts } from './texts'
 
 /** An article's heading stays in the law's own language. */
 export const headingOf = ({ number, heading }: { number?: string; heading?: string }) =>
@@ -17,71 +17,85 @@ export const headingOf = ({ number, heading }: { number?: string; heading?: stri
 /** A decree and its like have their number after their kind, and a law after its name. */
 const kind = /^(Nghị định|Nghị quyết|Thông tư liên tịch|Thông tư|Quyết định|Chỉ thị|Kế hoạch|Công văn)(?= |$)/
 
-export function sourceOf({ title, number }: LawText, within?: string): string {
+/** A consolidated text is cited by its law's number. */
+export function sourceOf({ title, number: own, consolidates }: LawText, within?: string): string {
+  const number = consolidates ?? own
   const numbered = kind.test(title) ? title.replace(kind, (name) => `${name} số ${number}`) : `${title} số ${number}`
-  return `${within === undefined ? '' : `${within} ban hành kèm theo `}${number === '' ? title : numbered}`
+  const version = consolidates === undefined ? '' : ` (văn bản hợp nhất${own && ` số ${own}`})`
+  return `${within === undefined ? '' : `${within} ban hành kèm theo `}${number === '' ? title : numbered}${version}`
 }
 
-type MarksProps = { text: LawText; district?: boolean | undefined; links?: boolean }
+export const daysOf = (t: Translate<typeof lawTexts>, { in_force: first, ends }: LawText) =>
+  [t('library.inForce', { day: showDate(first) }), ends && t('library.until', { day: showDate(ends) })].join(' ').trim()
 
-/** Within a control that leads somewhere else, it has no `links`. */
-export function Marks({ text, district = false, links = true }: MarksProps) {
-  const { t } = useWords(lawFirstTexts)
-  const others = (all: NonNullable<LawText['amended_by']>) =>
-    all.map(({ id, name, future, in_force: day }, i) => {
-      const words = future === true ? t('law.later', { name, day: showDate(day) }) : name
-      return (
-        <span key={id}>
-          {i > 0 && ','} {links ? <Link to={lawPaths.text(id)}>{words}</Link> : words}
-        </span>
-      )
-    })
+type Links = NonNullable<LawText['amended_by']>
+
+type MarksProps = {
+  text?: LawText
+  /** With it, the marks leave out what was done to the text's other articles. */
+  article?: Pick<LawHit, 'changed_by' | 'repealed' | 'district'> | undefined
+  /** Within a control that leads somewhere else, it has none. */
+  links?: boolean
+}
+
+export function Marks({ text, article, links = true }: MarksProps) {
+  const { t } = useWords(lawTexts)
+  const chip = (words: string, all: Links, isOver = false) =>
+    all.length > 0 && (
+      <Chip tone={isOver ? 'bad' : 'wait'}>
+        {words}
+        {all
+          .filter(({ id }, i) => all.findIndex((other) => other.id === id) === i)
+          .map(({ id, name, future, in_force: day }, i) => {
+            const named = future === true ? t('library.later', { name, day: showDate(day) }) : name
+            return (
+              <span key={id}>
+                {i > 0 && ','} {links ? <Link to={lawPaths.text(id)}>{named}</Link> : named}
+              </span>
+            )
+          })}
+      </Chip>
+    )
+  const [replaced, repealed] = [text?.replaced === true, article?.repealed === true]
+  const changes = (repeals: boolean) => article?.changed_by?.filter((link) => (link.repeals ?? false) === repeals) ?? []
+  const amendments = text?.amended_by?.filter((link) => article === undefined || link.articles === undefined) ?? []
   return (
     <span className={css.marks}>
-      {text.future === true && <Chip tone="bad">{t('law.future')}</Chip>}
-      {text.replaced_by && (
-        <Chip tone={text.replaced === true ? 'bad' : 'wait'}>
-          {t(text.replaced === true ? 'law.replaced' : 'law.replacedLater')}
-          {others(text.replaced_by)}
-        </Chip>
-      )}
-      {text.amended_by && (
-        <Chip tone="wait">
-          {t('law.amended')}
-          {others(text.amended_by)}
-        </Chip>
-      )}
-      {district && <Chip tone="wait">{t('law.district')}</Chip>}
+      {text?.future === true && <Chip tone="bad">{t('library.future')}</Chip>}
+      {text?.expired === true && <Chip tone="bad">{t('library.expired')}</Chip>}
+      {chip(t(replaced ? 'library.replaced' : 'library.replacedLater'), text?.replaced_by ?? [], replaced)}
+      {chip(t(repealed ? 'library.repealed' : 'library.repealedLater'), changes(true), repealed)}
+      {chip(t('library.articleAmended'), changes(false))}
+      {chip(t('library.amended'), amendments)}
+      {article?.district === true && <Chip tone="wait">{t('library.district')}</Chip>}
     </span>
   )
 }
 
-const marked = (spans: LawHit['quote']) =>
-  spans.map(({ text, marked: isMarked }, i) => (isMarked === true ? <mark key={i}>{text}</mark> : text))
-
 export function Quotation({ hit, links = true, action }: { hit: LawHit; links?: boolean; action?: ReactNode }) {
-  const { t } = useWords(lawFirstTexts)
-  const { text, clause, clauses } = hit
+  const { t } = useWords(lawTexts)
+  const { text, excerpt, shown, clauses } = hit
   const heading = headingOf(hit) || text.title
   return (
     <div className={css.quotation}>
       <div>
-        <b lang="vi">{links ? <Link to={lawPaths.text(text.id, hit.part)}>{heading}</Link> : heading}</b>{' '}
-        <Marks text={text} district={hit.district} links={links} />
+        <b lang="vi">{links ? <Link to={lawPaths.hit(hit)}>{heading}</Link> : heading}</b>{' '}
+        <Marks text={text} article={hit.whole === true ? undefined : hit} links={links} />
       </div>
-      <p lang="vi">
-        {hit.lead && [...marked(hit.lead), '\n']}
-        {marked(hit.quote)}
-      </p>
+      {excerpt && (
+        <p lang="vi">
+          {excerpt.map(({ text: words, marked }, i) => (marked === true ? <mark key={i}>{words}</mark> : words))}
+        </p>
+      )}
       <div className={css.source}>
         <small>
           {dotted(
             sourceOf(text, hit.within),
-            clause !== undefined && clauses > 1 && t('law.clauseOf', { clause, n: clauses }),
-            t('law.inForce', { day: showDate(text.in_force) }),
+            shown && clauses > 1 && t('library.clauseOf', { clauses: shown.join(', '), n: clauses }),
+            daysOf(t, text),
           )}
         </small>
-        {action}
+        {excerpt && action}
       </div>
     </div>
   )

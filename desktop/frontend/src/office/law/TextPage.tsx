@@ -4,12 +4,11 @@ import { useQuery, type UseMutationResult } from '@tanstack/react-query'
 import { useEffect, useRef, useState } from 'react'
 import { useApi, useRights, useWrite } from '../../base/api/queries'
 import { dotted } from '../../base/format/text'
-import { showDate } from '../../base/format/time'
 import { useWords } from '../../base/i18n'
 import { Chip } from '../../base/ui/Chip'
 import { Dialog } from '../../base/ui/Dialog'
 import { FormDialog } from '../../base/ui/Form'
-import { Page } from '../../base/ui/Page'
+import { Loaded, Page } from '../../base/ui/Page'
 import { navigate } from '../../base/ui/router'
 import type { Schemas } from '../../base/api/calls'
 import { readsRegisters } from '../../base/api/changes'
@@ -17,8 +16,8 @@ import { FactsForm } from './Adding'
 import { lawCalls, lawKey, type LawText } from './calls'
 import css from './law.module.css'
 import { lawPaths } from './paths'
-import { useCopyCitation, useLibrary, whileMissing } from './queries'
-import { headingOf, Marks } from './Quotation'
+import { useCopyCitation, useLibrary, useProposals, whileMissing } from './queries'
+import { daysOf, headingOf, Marks } from './Quotation'
 import { lawTexts } from './texts'
 import { lawFirstTexts } from './texts.first'
 
@@ -42,7 +41,14 @@ export function TextPage({ id, part }: { id: string; part: string | undefined })
     <Page
       title={text?.title ?? t('law.title')}
       back={{ to: lawPaths.law, label: t('law.title') }}
-      caption={text && dotted(text.number, t('law.inForce', { day: showDate(text.in_force) }))}
+      caption={
+        text &&
+        dotted(
+          text.number,
+          text.consolidates && t('library.consolidating', { number: text.consolidates }),
+          daysOf(t, text),
+        )
+      }
       width="narrow"
       focus={part === undefined}
       actions={manages && text?.own === true && <Changes text={text} withdraw={withdraw} />}
@@ -63,7 +69,7 @@ export function TextPage({ id, part }: { id: string; part: string | undefined })
 }
 
 function Part({ text, part, isAsked }: { text: LawText; part: Schemas['LawPart']; isAsked: boolean }) {
-  const { t } = useWords(lawTexts, lawFirstTexts)
+  const { t } = useWords(lawTexts)
   const copy = useCopyCitation()
   const section = useRef<HTMLElement>(null)
   useEffect(() => {
@@ -76,7 +82,7 @@ function Part({ text, part, isAsked }: { text: LawText; part: Schemas['LawPart']
     <section ref={section} tabIndex={-1} data-asked={isAsked || undefined}>
       <div className={css.source}>
         {heading !== '' && <h2 lang="vi">{heading}</h2>}
-        {part.district === true && <Chip tone="wait">{t('law.district')}</Chip>}
+        <Marks article={part} />
         {part.number !== undefined && (
           <Button variant="subtle" onClick={() => void copy(text, part, part.text)}>
             {t('library.copy')}
@@ -91,6 +97,9 @@ function Part({ text, part, isAsked }: { text: LawText; part: Schemas['LawPart']
 function Changes({ text, withdraw }: { text: LawText; withdraw: UseMutationResult<unknown, Error, void> }) {
   const { t } = useWords(lawTexts)
   const texts = useLibrary().data?.texts ?? []
+  // Saving confirms its effects, so she must have seen what is proposed.
+  const proposals = useProposals()
+  const proposal = proposals.data?.texts.find(({ id }) => id === text.id)
   const [open, setOpen] = useState<'edit' | 'withdraw' | null>(null)
   const close = () => setOpen(null)
   return (
@@ -102,8 +111,19 @@ function Changes({ text, withdraw }: { text: LawText; withdraw: UseMutationResul
         {t('library.withdraw')}
       </Button>
       {open === 'edit' && (
-        <Dialog title={t('library.edit')} size="lg" closeOnClickOutside={false} onClose={close}>
-          <FactsForm id={text.id} proposed={text} texts={texts} onSaved={close} onCancel={close} />
+        <Dialog title={t('library.edit')} size="xl" closeOnClickOutside={false} onClose={close}>
+          <Loaded query={proposals}>
+            {() => (
+              <FactsForm
+                id={text.id}
+                proposed={proposal ?? text}
+                before={proposal && text}
+                texts={texts}
+                onSaved={close}
+                onCancel={close}
+              />
+            )}
+          </Loaded>
         </Dialog>
       )}
       {open === 'withdraw' && (

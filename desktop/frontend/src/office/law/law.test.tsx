@@ -5,7 +5,10 @@ import { expect, it, vi } from 'vitest'
 import { draw, fakeApi } from '../../testkit/render'
 import { Adding } from './Adding'
 import type { lawCalls, LawHit, LawText } from './calls'
+import { closeGaps } from './gaps'
 import { LawPage } from './LawPage'
+import { Proposals } from './Proposals'
+import { Quotation } from './Quotation'
 import { TextPage } from './TextPage'
 
 type Calls = ReturnType<typeof lawCalls>
@@ -19,6 +22,12 @@ const hit: LawHit = {
   heading: 'Giá',
   lead: [{ text: 'Người đi đò nộp:' }],
   quote: [{ text: '2. ' }, { text: '<b>Xe máy</b>', marked: true }, { text: ' trả theo bảng giá.' }],
+  excerpt: [
+    { text: 'Người đi đò nộp:\n2. ' },
+    { text: '<b>Xe máy</b>', marked: true },
+    { text: ' trả theo bảng giá.' },
+  ],
+  shown: ['2'],
   clause: '2',
   clauses: 4,
   district: true,
@@ -85,4 +94,58 @@ it('does not read a text again while it is being withdrawn', async () => {
   fireEvent.click(screen.getByText('news'))
   await waitFor(() => expect(lawLibrary).toHaveBeenCalledTimes(2))
   expect(lawText).toHaveBeenCalledOnce()
+})
+
+it('marks an article with what was done to it, and not to the others', async () => {
+  const repeal = { ...link, articles: '2', repeals: true }
+  const changed = { ...hit, text: { ...text, amended_by: [repeal, { ...link, id: 'c', articles: '9' }] } }
+  await draw(<Quotation hit={{ ...changed, repealed: true, changed_by: [repeal] }} />)
+  expect(screen.getByText(/Điều này đã bị bãi bỏ/).textContent).toContain('07/2026')
+  expect(screen.queryByText(/có sửa đổi/)).toBeNull()
+})
+
+it('offers each earlier text’s proposals once, to correct or to decline', async () => {
+  const effects = [
+    { number: '5/2019', repeals: true, articles: '3–4', sentence: 'Bãi bỏ Điều 3 và Điều 4.' },
+    { number: '6/2019' },
+  ]
+  const texts = [text, { ...text, id: 'b', number: '02/2020', effects: [{ number: '5/2019' }] }]
+  const saveLaw = vi.fn<Calls['saveLaw']>(() => Promise.resolve({ id: 'a' }))
+  const lawProposals = () => Promise.resolve({ texts: texts.map((one) => ({ ...one, effects })) })
+  await draw(<Proposals texts={texts} />, { api: fakeApi<typeof lawCalls>({ lawProposals, saveLaw }) })
+  await userEvent.click(await screen.findByRole('button', { name: 'Xem đề xuất' }))
+  const row = within(await screen.findByRole('group', { name: /5\/2019/ }))
+  row.getByText('Bãi bỏ Điều 3 và Điều 4.')
+  await userEvent.click(within(screen.getByRole('group', { name: /6\/2019/ })).getByRole('button', { name: 'Bỏ dòng' }))
+  await userEvent.type(row.getByRole('textbox', { name: 'Từ ngày' }), '31/2/2027{Enter}')
+  expect(saveLaw).not.toHaveBeenCalled()
+  await userEvent.clear(row.getByRole('textbox', { name: 'Từ ngày' }))
+  await userEvent.type(row.getByRole('textbox', { name: 'Từ ngày' }), '1/3/2027')
+  await userEvent.click(screen.getByRole('button', { name: 'Lưu' }))
+  await screen.findByDisplayValue('02/2020')
+  await userEvent.click(screen.getByRole('button', { name: 'Giữ như cũ' }))
+  await waitFor(() => expect(screen.queryByText(/Có đề xuất/)).toBeNull())
+  expect(saveLaw.mock.calls.map(([saved]) => [saved.id, saved.effects])).toEqual([
+    ['a', [{ number: '5/2019', repeals: true, articles: '3–4', from: '2027-03-01' }]],
+    ['b', [{ number: '5/2019' }]],
+  ])
+})
+
+it('closes a gap at the chosen paragraphs, and keeps the gaps that stay', () => {
+  const last = { number: '5', text: 'Năm.' }
+  const articles = [
+    { number: '1', text: 'Một.\nĐiểu 22. Hai\nChữ hai.\nChữ ba.' },
+    { heading: 'Chương II', text: '' },
+    last,
+  ]
+  const draft = { ...text, articles, gaps: ['2–4', '6–…'] }
+  expect(closeGaps(draft, {})).toMatchObject({ articles, open: draft.gaps, choices: [{ number: 2 }] })
+  const closed = closeGaps(draft, { 2: '1', 3: '1' })
+  expect(closed.open).toEqual(['4', '6–…'])
+  expect(closed.articles).toEqual([
+    { number: '1', text: 'Một.' },
+    { number: '2', heading: 'Hai', text: 'Chữ hai.' },
+    { number: '3', text: 'Chữ ba.' },
+    ...articles.slice(1),
+  ])
 })

@@ -3,7 +3,7 @@ import { useApi } from '../../base/api/queries'
 import { useWords } from '../../base/i18n'
 import { copyText } from '../../base/ui/clipboard'
 import { useNotice } from '../../base/ui/notices'
-import { lawCalls, lawKey, type LawText } from './calls'
+import { lawCalls, lawKey, type LawHit, type LawText } from './calls'
 import { sourceOf } from './Quotation'
 import { lawTexts } from './texts'
 
@@ -18,14 +18,17 @@ export function useLibrary() {
   })
 }
 
-type Place = { number?: string; heading?: string; clause?: string; within?: string }
+export const useProposals = () =>
+  useQuery({ queryKey: [...lawKey, 'proposals'], queryFn: useApi(lawCalls).lawProposals })
+
+type Place = Pick<LawHit, 'number' | 'heading' | 'shown' | 'within'>
 
 /** Copies a citation as a document has it: the clause, the article and the text, and then the quoted words. */
 export function useCopyCitation() {
   const { t } = useWords(lawTexts)
   const notice = useNotice()
-  return async (text: LawText, { number, heading, clause, within }: Place, words: string) => {
-    const place = number === undefined ? [heading] : [clause && `khoản ${clause}`, `Điều ${number}`]
+  return async (text: LawText, { number, heading, shown, within }: Place, words: string) => {
+    const place = number === undefined ? [heading] : [shown && `khoản ${shown.join(' và ')}`, `Điều ${number}`]
     const copied = await copyText(`${[...place, sourceOf(text, within)].filter(Boolean).join(' ')}:\n“${words}”`)
     notice(t(copied ? 'library.copied' : 'library.notCopied'))
   }

@@ -29,7 +29,7 @@ import css from './find.module.css'
 import { type FoundGroup, type FoundItem, todayCalls } from './calls'
 import { receptionPaths } from '../paths'
 import { householdsPaths } from '../../../people/households/paths'
-import { articleKey, BarArticles, useBarLaw } from '../../law/BarArticles'
+import { articleKey, BarArticles, useBarLaw } from '../../law/bar'
 import { lawPaths } from '../../law/paths'
 import { suggestTexts } from '../../suggest/texts'
 import { todayTexts } from './texts'
@@ -102,10 +102,11 @@ export function FindBar({ schema, leads = false, first = false, filter }: Props)
   const firstReading = asking ? readings[0] : undefined
   const doubted = leads && firstReading?.sure === false
   const isSure = firstReading?.sure === true || sureKey !== undefined
-  const law = useBarLaw(asked, ready && combobox.dropdownOpened, isSure)
+  const isProcedure = !pagesLead && groups[0]?.kind === 'procedures'
+  const law = useBarLaw(asked, ready && combobox.dropdownOpened, isSure, isProcedure)
   const lawKey = law.leads ? law.hits.map(articleKey)[0] : undefined
   const firstKey = lawKey ?? (doubted ? undefined : firstReading === undefined ? sureKey : readingKey(firstReading))
-  const articles = <BarArticles hits={law.hits} first={firstKey} />
+  const articles = law.hits.length > 0 && <BarArticles hits={law.hits} first={firstKey} />
   const name = filter?.label ?? t(leads ? 'ai.ask.label' : 'find.label')
   const takesFocus = !leads || first || filter !== undefined
   const hint = filter ? 'filterHint' : first ? 'findHint' : 'hint'
@@ -131,7 +132,7 @@ export function FindBar({ schema, leads = false, first = false, filter }: Props)
     const article = law.hits.find((one) => articleKey(one) === key)
     if (article !== undefined) {
       filter?.onText('')
-      return navigate(lawPaths.text(article.text.id, article.part))
+      return navigate(lawPaths.hit(article))
     }
     const page = pages.find((one) => pageKey(one) === key)
     if (page !== undefined) return navigate(page.to)

@@ -1,0 +1,43 @@
+// Texts that were added before force was kept by article. Each one's proposals are offered until she answers.
+import { Button } from '@mantine/core'
+import { useState } from 'react'
+import { useWords } from '../../base/i18n'
+import { Dialog } from '../../base/ui/Dialog'
+import { Note } from '../../base/ui/Note'
+import { FactsForm } from './Adding'
+import type { LawText } from './calls'
+import { useProposals } from './queries'
+import { lawTexts } from './texts'
+
+export function Proposals({ texts }: { texts: LawText[] }) {
+  const { t } = useWords(lawTexts)
+  const [answered, setAnswered] = useState<string[]>([])
+  const [open, setOpen] = useState(false)
+  const waiting = useProposals().data?.texts.filter(({ id }) => !answered.includes(id)) ?? []
+  const [next] = waiting
+  const close = () => setOpen(false)
+  if (next === undefined) return null
+  return (
+    <>
+      <Note tone="wait" asRow>
+        {t('library.proposals', { n: waiting.length })}{' '}
+        <Button variant="default" onClick={() => setOpen(true)}>
+          {t('library.review')}
+        </Button>
+      </Note>
+      {open && (
+        <Dialog title={t('library.review')} size="xl" closeOnClickOutside={false} onClose={close}>
+          <FactsForm
+            key={next.id}
+            id={next.id}
+            proposed={next}
+            before={texts.find(({ id }) => id === next.id)}
+            texts={texts}
+            onSaved={() => setAnswered([...answered, next.id])}
+            onCancel={close}
+          />
+        </Dialog>
+      )}
+    </>
+  )
+}
