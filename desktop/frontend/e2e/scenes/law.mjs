@@ -41,7 +41,7 @@ async function ask({ laptop }) {
   await page.locator('input[name="find"]').fill('Thời hạn giải quyết khiếu nại lần đầu là bao lâu?')
   await page.locator('[data-first]').getByText('Điều 4. Thời hạn giải quyết khiếu nại').waitFor()
   await page.keyboard.press('Enter')
-  await page.getByRole('link', { name: '07/2026/MẪU' }).waitFor()
+  await page.getByText('Điều này có sửa đổi').getByRole('link', { name: '07/2026/MẪU' }).waitFor()
   await as.setLines(laptop, 'restore')
 }
 

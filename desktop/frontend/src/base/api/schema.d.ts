@@ -10350,9 +10350,9 @@ export interface components {
             /** @description Those of the texts that it amends or partly replaces. */
             amends?: string[] | null;
             articles: components["schemas"]["Article"][];
-            /** @description The number of a consolidated text's law. */
+            /** @description The number of its law. */
             consolidates?: string;
-            /** @description These beat replaces and amends, which sum them up. */
+            /** @description These beat replaces and amends. */
             effects?: components["schemas"]["Effect"][] | null;
             /** @description The numbers of the articles that are missing. */
             gaps?: string[] | null;
@@ -10446,9 +10446,9 @@ export interface components {
         LawProposal: {
             /** @description Those of the texts that it amends or partly replaces. */
             amends?: string[] | null;
-            /** @description The number of a consolidated text's law. */
+            /** @description The number of its law. */
             consolidates?: string;
-            /** @description These beat replaces and amends, which sum them up. */
+            /** @description These beat replaces and amends. */
             effects?: components["schemas"]["Effect"][] | null;
             id: string;
             /** @description Its first day, such as 2016-01-01. */
@@ -10483,9 +10483,9 @@ export interface components {
             amends?: string[] | null;
             /** @description Absent: a corrected text keeps its own. */
             articles?: components["schemas"]["Article"][] | null;
-            /** @description The number of a consolidated text's law. */
+            /** @description The number of its law. */
             consolidates?: string;
-            /** @description These beat replaces and amends, which sum them up. */
+            /** @description These beat replaces and amends. */
             effects?: components["schemas"]["Effect"][] | null;
             /** @description Of the text to correct. A new one replaces its namesake. */
             id?: string;
@@ -10509,9 +10509,9 @@ export interface components {
             amended_by?: components["schemas"]["LawLink"][] | null;
             /** @description Those of the texts that it amends or partly replaces. */
             amends?: string[] | null;
-            /** @description The number of a consolidated text's law. */
+            /** @description The number of its law. */
             consolidates?: string;
-            /** @description These beat replaces and amends, which sum them up. */
+            /** @description These beat replaces and amends. */
             effects?: components["schemas"]["Effect"][] | null;
             /** @description Its last day, or that of the law that it consolidates. */
             ends?: string;

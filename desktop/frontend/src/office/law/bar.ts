@@ -25,10 +25,18 @@ export function useBarLaw(question: string, enabled: boolean, isSure: boolean, i
   const onlyRule = !isProcedure && (isSure || words < fewestWords.ofAnyQuestion)
   const query = useQuery({
     queryKey: [...lawKey, 'bar', question, onlyRule],
-    queryFn: ({ signal }) => api.searchLaw({ question, limit: 3, only_rule: onlyRule }, signal),
+    queryFn: async ({ signal }) => ({
+      question,
+      ...(await api.searchLaw({ question, limit: 3, only_rule: onlyRule }, signal)),
+    }),
     enabled: asks,
     placeholderData: (last) => last,
   })
   const { hits = [], cited = false, rule = false } = (asks ? query.data : undefined) ?? {}
-  return { hits, leads: hits.length > 0 && (cited || (rule && !isSure)), stale: query.isPlaceholderData }
+  return {
+    hits,
+    cited,
+    leads: hits.length > 0 && (cited || (rule && !isSure)),
+    stale: query.data?.question !== question,
+  }
 }

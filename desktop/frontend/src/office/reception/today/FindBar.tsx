@@ -154,7 +154,9 @@ export function FindBar({ schema, leads = false, first = false, filter }: Props)
     if (event.key === 'Escape' && (typed === '' || !combobox.dropdownOpened)) input.current?.blur()
     // What was typed a moment ago isn't answered yet: what stands there is of other words.
     const stale =
-      answer.stale || (law.leads && law.stale) || (found.isPlaceholderData && !(leads && firstReading?.sure))
+      answer.stale ||
+      (law.leads && law.stale) ||
+      (found.isPlaceholderData && !law.cited && !(leads && firstReading?.sure))
     if (event.key === 'Enter' && combobox.getSelectedOptionIndex() < 0 && !stale) take(firstKey)
   }
   return (
