@@ -86,8 +86,14 @@ func ParseArticles(typed string) (list ArticleList, ok bool) {
 // Has reports whether the list has the article with that number.
 func (l ArticleList) Has(number string) bool {
 	rank := rankOf(number)
-	i, _ := slices.BinarySearchFunc(l, rank, func(span [2]int, rank int) int { return span[1] - rank })
-	return i < len(l) && l[i][0] <= rank
+	return l.overlaps(ArticleList{{rank, rank}})
+}
+
+func (l ArticleList) overlaps(other ArticleList) bool {
+	return slices.ContainsFunc(other, func(o [2]int) bool {
+		i, _ := slices.BinarySearchFunc(l, o[0], func(span [2]int, rank int) int { return span[1] - rank })
+		return i < len(l) && l[i][0] <= o[1]
+	})
 }
 
 func (l ArticleList) String() string {
@@ -111,13 +117,17 @@ var (
 	namedClauses  = lazyregexp.New(`(?i)(khoản|điểm)(,? (và |đến )?(\d+[a-zđ]?|[a-zđ]))+( của)?([ ,;]|$)`)
 	namedDivision = lazyregexp.New(`(?i)(chương|mục|phần) [\dIVX]+|phụ lục|mẫu`)
 	namedKind     = lazyregexp.New(`(?:Bộ luật|Luật|Pháp lệnh|Nghị quyết|Nghị định|Thông tư|Quyết định) `)
-	onlyJoins     = lazyregexp.New(`^(?i:[ ,;:.“”]|và|các|những|từ|đến|điều|toàn bộ|quy định|tại)*$`)
+	onlyJoins     = lazyregexp.New(`^(?i:[ ,;:.“”]|và|các|những|từ|đến|điều|toàn bộ|quy định|tại|gồm)*$`)
+	namesPart     = lazyregexp.New(`^(?:\.\d|(?: của)? (?i:khoản|điểm|đoạn|mẫu|phụ lục))`)
+	// twoTexts matches a name without a number, which another text's name follows.
+	twoTexts = lazyregexp.New(`(?:` + kinds + `) .*(?:(?:được|bị) sửa đổi|(?:[,;]| và) (?:` + kinds + `) )`)
 )
 
 // articlesIn returns the articles that some words name as a whole, and those of which they name only a part. It also
 // reports whether they name something else, such as a chapter or an annex. In doubt, an article is named in part.
 func articlesIn(words string) (whole, partly []string, other bool) {
-	if _, listed, ok := strings.Cut(words, " gồm "); ok && namedArticles.MatchString(listed) {
+	if head, listed, _ := strings.Cut(words, " gồm "); namedArticles.MatchString(listed) &&
+		!namedArticles.MatchString(head) && !namedClauses.MatchString(head) {
 		words = listed // A chapter's articles are spelled out.
 	}
 	end, limited := 0, false // Words such as "the rule on fees in" limit all that follows.
@@ -131,17 +141,18 @@ func articlesIn(words string) (whole, partly []string, other bool) {
 			whole, partly = nil, nil
 		}
 		plain := namedDivision.ReplaceAllString(before, "")
-		limited = limited || !onlyJoins.MatchString(namedClauses.ReplaceAllString(plain, ""))
+		hasClauses := namedClauses.MatchString(before)
+		limited = limited || !onlyJoins.MatchString(namedClauses.ReplaceAllString(plain, "")) ||
+			hasClauses && strings.HasSuffix(before, "các ")
 		other = other || plain != before
-		next := strings.ToLower(strings.TrimPrefix(after, " của"))
-		isPart := strings.HasPrefix(next, " khoản") || strings.HasPrefix(next, " điểm") ||
-			strings.HasPrefix(next, " mẫu") || strings.HasPrefix(next, " phụ lục") ||
-			i+1 == len(places) && namedClauses.MatchString(after)
-		if limited || isPart || namedClauses.MatchString(before) {
+		if limited || hasClauses || namesPart.MatchString(after) || i+1 == len(places) && namedClauses.MatchString(after) {
 			partly = append(partly, words[at[0]:at[1]])
 		} else {
 			whole = append(whole, words[at[0]:at[1]])
 		}
+	}
+	if twoTexts.MatchString(words[end:]) {
+		return nil, nil, true
 	}
 	return whole, partly, other || len(places) == 0 || namedDivision.MatchString(words[end:])
 }

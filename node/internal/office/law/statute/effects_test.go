@@ -48,6 +48,61 @@ func TestEffectsAreProposedByArticle(t *testing.T) {
 	}
 }
 
+func TestNothingThatMayStayInForceIsProposedAsRepealed(t *testing.T) {
+	names := strings.NewReplacer("@A", "Nghị định số 1/2020/NĐ-CP", "@B", "Nghị định số 2/2020/NĐ-CP",
+		"@C", "Thông tư số 3/2020/TT-BVH", "@", "Nghị định này")
+	// An effect is written as its text's first digit and its articles, after a minus if it repeals.
+	for _, c := range [][2]string{
+		{"@A hết hiệu lực,trừ Điều 5.", "1[]"},
+		{"Trừ Điều 5, @A hết hiệu lực.", "1[]"},
+		{"@A hết hiệu lực một phần.", "1[]"},
+		{"@A bị bãi bỏ Điều 5 và Điều 6.", "1[]"},
+		{"@A không bị bãi bỏ.", ""},
+		{"Điều 5 @A được áp dụng cho đến khi @B hết hiệu lực.", ""},
+		{"Điều 5 @A hết hiệu lực sau ngày 31/12/2040.", "1[5]"},
+		{"@A hết hiệu lực sau 12 tháng kể từ ngày @ có hiệu lực.", "1[]"},
+		{"@A hết hiệu lực kể từ ngày Luật Sáo có hiệu lực.", "1[]"},
+		{"@A hết hiệu lực thi hành kể từ ngày @ có hiệu lực.", "-1[]"},
+		{"Bãi bỏ @A có hiệu lực từ ngày 01/01/2020.\n@ có hiệu lực từ ngày 01/3/2031.", "-1[]"},
+		{"1. Bãi bỏ @A.\n2. Điều 5 của @A tiếp tục được áp dụng đến hết ngày 31/12/2040.", "1[]"},
+		{"1. Bãi bỏ @A.\n2. Riêng Điều 5 của @A vẫn có hiệu lực.", "1[]"},
+		{"1. Bãi bỏ @A.\n2. Quy định về sáo tại @A tiếp tục có hiệu lực.", "1[]"},
+		{"1. Bãi bỏ Điều 4 đến Điều 6 @A.\n2. Khoản 2 Điều 5 của @A tiếp tục có hiệu lực.", "1[4–6]"},
+		{"1. Bãi bỏ Điều 5 @A.\n2. Các quy định khác của @A tiếp tục có hiệu lực.", "-1[5]"},
+		{"1. Bãi bỏ @A.\n2. Điều 5 @A tiếp tục được áp dụng đối với hồ sơ đã nộp.", "-1[]"},
+		{"Bãi bỏ khoản 2 của các Điều 5, Điều 6 và Điều 7 @A.", "1[5, 6, 7]"},
+		{"Bãi bỏ Điều 5.2 @A.", "1[5]"},
+		{"Bãi bỏ Điều 5 đoạn 2 @A.", "1[5]"},
+		{"Bãi bỏ Điều 5 (phần về sáo) @A.", "1[5]"},
+		{"Bãi bỏ “sáo diều” tại Điều 5 @A.", "1[5]"},
+		{"Bãi bỏ từ “sáo” tại Điều 5, Điều 6 @A.", "1[5, 6]"},
+		{"Bãi bỏ cụm từ “sáo” tại Điều 5 @A; Điều 6 @B.", "1[5] 2[6]"},
+		{"Bãi bỏ Điều 5 @A đối với hộ nghèo.", "1[5]"},
+		{"Bãi bỏ @A ngày 02/01/2020 của Chính phủ tại Điều 5, Điều 6.", "1[]"},
+		{"Bãi bỏ Điều 3 và Chương II gồm Điều 5, Điều 6 @A.", "-1[3, 5, 6] 1[]"},
+		{"Bãi bỏ Điều 5 @A, Điều 6 @B và Điều 7, Điều 8 @C.", "-1[5] -2[6] -3[7, 8]"},
+		{"Bãi bỏ Điều 5 @A và sửa đổi Điều 6 @B; Điều 7 @C.", "-1[5] 2[6] 3[7]"},
+		{"Bãi bỏ @C hướng dẫn Điều 7 và Điều 8 @B.", "-3[]"},
+		{"Bãi bỏ @C hướng dẫn khoản 1 và khoản 2 Điều 8 @B.", "-3[]"},
+		{"Bãi bỏ @C hướng dẫn Luật Diều, Điều 8 @B.", "-3[] 2[8]"},
+		{"Bãi bỏ @C về mức, điều kiện thả diều theo @A; @B.", "-3[] -2[]"},
+		{"@ thay thế @A; @B sửa đổi, bổ sung Điều 5 của @A; Điều 4 @C.", "-1[] -2[] -3[4]"},
+		{"Bãi bỏ Điều 5 Luật Diều đã được sửa đổi theo @B.", "2[]"},
+		{"Bãi bỏ Điều 5 của Luật Diều và @B.", "2[]"},
+		{"1. Bãi bỏ các thủ tục tại các văn bản sau:\na) @A.", "1[]"},
+		{"1. Bãi bỏ các quy định sau:\na) @A:\n- Điều 5;\n- Điều 6.", "1[]"},
+		{"1. Bãi bỏ các văn bản sau:\na) @A về diều, gồm Điều 5 và Điều 6.", "1[]"},
+	} {
+		var got []string
+		for _, e := range read(t, decreeHead+"Điều 1. Hiệu lực\n"+names.Replace(c[0])).Effects {
+			got = append(got, map[bool]string{true: "-"}[e.Repeals]+e.Number[:1]+"["+e.Articles+"]"+e.From)
+		}
+		if strings.Join(got, " ") != c[1] {
+			t.Errorf("%s: got %q, want %q", c[0], got, c[1])
+		}
+	}
+}
+
 func TestAnAmendingLawProposesTheLawInItsTitle(t *testing.T) {
 	got := read(t, `Luật số: 5/2032/QH16
 LUẬT
@@ -67,6 +122,8 @@ func TestLastDayIsProposedOnlyForTheWholeText(t *testing.T) {
 	for sentence, want := range map[string]string{
 		"2. Nghị định này hết hiệu lực kể từ ngày 01 tháng 3 năm 2033 trừ các trường hợp sau:":  "2033-02-28",
 		"Nghị định này có hiệu lực từ ngày 01/3/2031 đến hết ngày 31/12/2033.":                  "2033-12-31",
+		"Nghị định này hết hiệu lực từ ngày 01/3/2033 đối với xã miền núi.":                     "",
+		"Nghị định này được áp dụng cho các khoản vay đến hết ngày 31/12/2033.":                 "",
 		"Điều 2 của Nghị định này hết hiệu lực kể từ ngày 01 tháng 3 năm 2033.":                 "",
 		"Nghị định này có hiệu lực từ ngày 01/3/2031; giấy cũ được dùng đến hết ngày 1/1/2033.": "",
 	} {

@@ -11,6 +11,8 @@ import (
 const (
 	maxEffects       = 128
 	maxSentenceBytes = 3000 // of the sentences that are shown beside an effect
+
+	portionWords = `(?i:điều|khoản|điểm|chương|mục|phụ lục|mẫu|các (?:quy định|điều|khoản)) `
 )
 
 var (
@@ -18,8 +20,18 @@ var (
 	repeals = lazyregexp.New(`^(?:(?:` + kinds + `) này (?:.{0,160}?(?:và|,|;) )?(?:thay thế|bãi bỏ)|Bãi bỏ|Thay thế)` +
 		`(?: cho| toàn bộ)?(.*)`)
 	expires = lazyregexp.New(`^(?:(?:Kể từ|Từ|Khi) .{0,80}?(?:,| thì) |(?:` + kinds + `) này có hiệu lực.{0,80}?[,;] )?` +
-		`(.*) (?:hết hiệu lực|bị bãi bỏ|được bãi bỏ)`)
+		`(.*) (?:hết hiệu lực|bị bãi bỏ|được bãi bỏ)(.*)`)
 	amends = lazyregexp.New(`^(?:(?:` + kinds + `) (?:này )?(?:về việc )?)?(?:[Ss]ửa đổi|[Bb]ổ sung)(.*)`)
+
+	// notEnding matches words before "expires" that deny it, or that only use it to give a time.
+	notEnding = lazyregexp.New(`có hiệu lực| (không|chưa)$| đến (khi|(ngày|thời điểm) \pL)`)
+	// endsOutright matches what may follow "expires" if there is no limit, and the day is known.
+	endsOutright = lazyregexp.New(`^( thi hành| pháp luật| toàn bộ)*( ?[.;:]|$|,? (và |theo |gồm|bao gồm)|` +
+		`,? (kể )?(từ|vào|khi) (` + dateForm + `|ngày ký|.{0,60} này))`)
+	// limitedAfter matches what limits a text right after its number, day and issuer, or lists its parts.
+	limitedAfter = lazyregexp.New(`^(,? ` + dateForm + `)?( của Chính phủ)?,? (đối với|tại|ở) |gồm:? (các )?[Đđ]iều \d|:$`)
+	staysInForce = lazyregexp.New(`^(?:Riêng )?((?:` + portionWords + `|[Qq]uy định ).*)` +
+		`(?:tiếp tục|vẫn|còn) (?:(?:có |còn )?hiệu lực|(?:được )?(?:áp dụng|thực hiện)(?:\.?$| (?:cho )?đến ))`)
 
 	// wholeName matches all that may stand before the number of a text that is meant as a whole.
 	wholeName = lazyregexp.New(`^[ :]*(?:các )?(?:(?:` + kinds + `)|(?:Bộ luật|Luật|Pháp lệnh) [^\d]{1,150}?) ` +
@@ -27,13 +39,17 @@ var (
 	nextName = lazyregexp.New(`(?:[;,]| và) (?:và )?((` + kinds + `)(?: [^\d;,]{1,100}?)? (?:số:? ?)?)$`)
 	portion  = lazyregexp.New(`(?i)(^| )(điều|khoản|điểm|chương|mục|phần) ([\dIVX]|\pL[ ,)])|phụ lục|mẫu|cụm từ|` +
 		`một số|một phần|nội dung|(các|những) (quy định|điều)|^ ?quy định (tại|về)`)
-	startsPortion = lazyregexp.New(`^ ?(?i:điều|khoản|điểm|chương|mục|phụ lục|mẫu|các (quy định|điều|khoản)) `)
-	guidance      = lazyregexp.New(`hướng dẫn|chi tiết|thi hành|thực hiện`)
-	reservation   = lazyregexp.New(`[ (]trừ |tiếp tục|vẫn |(đối với|về) (phần|nội dung|các nội dung|các quy định)|` +
-		`phần (quy định|liên quan)`)
+	startsPortion = lazyregexp.New(`^ ?` + portionWords)
+	nextPortion   = lazyregexp.New(`(?:,|(?:;| và)( sửa đổi(?:, bổ sung)?)?) ` +
+		`((?i:(?:các )?(?:điều|khoản|chương|mục) [\dIVX]+|điểm \pL |phụ lục|mẫu số|các quy định))`)
+	guidance    = lazyregexp.New(`hướng dẫn|chi tiết|thi hành|thực hiện`)
+	reservation = lazyregexp.New(`[ (,;]trừ |^Trừ |tiếp tục|vẫn |(đối với|về) (phần|nội dung|các nội dung|các quy định)|` +
+		`phần (quy định|liên quan)|cụm từ|(từ|chữ|câu) “”|“” (tại|trong|ở) `)
+	exception    = lazyregexp.New(`(^Trừ|(,|, |ngoại )trừ) `)
+	forSome      = lazyregexp.New(` (đối với|cho các|cho những) `)
 	fromDay      = lazyregexp.New(`(?:[Tt]ừ|vào) ` + dateForm)
 	quoted       = lazyregexp.New(`“[^”]*”|"[^"]*"`)
-	limitedAside = lazyregexp.New(`\((?i:khoản|điểm) `)
+	limitedAside = lazyregexp.New(`\((?i:khoản|điểm|đoạn|phần|chỉ|riêng|nội dung|đối với) `)
 	aside        = lazyregexp.New(` ?\([^()]*\)`)
 	sentenceEnd  = lazyregexp.New(`\. `)
 
@@ -64,7 +80,7 @@ type relations struct {
 	own      Draft
 	preamble string
 	found    []*finding
-	kept     map[string]bool // by NumberKey, the texts of which something stays in force
+	kept     map[string][]string // by NumberKey, the texts of which something stays in force, with the articles named
 
 	sentence, from string // what is being read, and the day that it gives
 	isHeading      bool   // It only announces instructions.
@@ -81,7 +97,7 @@ type finding struct {
 
 // Propose reads a text's force from its number, title, first day and articles. So it serves a stored text too.
 func Propose(own Draft) Proposal {
-	r := relations{own: own, preamble: firstText(own.Articles), kept: map[string]bool{}, isHeading: true}
+	r := relations{own: own, preamble: firstText(own.Articles), kept: map[string][]string{}, isHeading: true}
 	first := slices.IndexFunc(own.Articles, func(a Article) bool { return a.Number != "" })
 	if m := consolidation.FindStringSubmatch(r.preamble); m != nil && NumberKey(m[1]) != NumberKey(own.Number) {
 		r.Consolidates = tidyNumber(m[1])
@@ -112,8 +128,8 @@ func Propose(own Draft) Proposal {
 
 // speaksOfForce spares most of a text the patterns, which are slow.
 func speaksOfForce(words string) bool {
-	return slices.ContainsFunc([]string{"ửa đổi", "ổ sung", "ãi bỏ", "Bỏ ", "Thay ", " thay ", "hiệu lực", " này được "},
-		func(sign string) bool { return strings.Contains(words, sign) })
+	return slices.ContainsFunc([]string{"ửa đổi", "ổ sung", "ãi bỏ", "Bỏ ", "Thay ", " thay ", "hiệu lực", " này được ",
+		"tiếp tục", "vẫn "}, func(sign string) bool { return strings.Contains(words, sign) })
 }
 
 // read notes the effects of an article. Its instructions mean the subject, unless it names another text for them.
@@ -159,8 +175,8 @@ func (r *relations) read(a Article, subject string) {
 				names, partial = r.withNumber(m[1]), true
 			} else if m := repeals.FindStringSubmatch(sentence); m != nil {
 				names, partial = m[1], partial || strings.HasPrefix(sentence, "Thay") && strings.Contains(m[1], " bằng ")
-			} else if m := expires.FindStringSubmatch(sentence); m != nil && !strings.Contains(m[1], "có hiệu lực") {
-				names = m[1]
+			} else if m := expires.FindStringSubmatch(sentence); m != nil && !notEnding.MatchString(m[1]) {
+				names, partial = m[1], partial || !endsOutright.MatchString(m[2])
 			} else {
 				r.limitIfKept(sentence)
 				continue
@@ -186,15 +202,16 @@ func (r *relations) read(a Article, subject string) {
 
 // limitsList reports whether a lead-in says that only parts of the listed texts are meant.
 func limitsList(names string) bool {
-	return portion.MatchString(strings.NewReplacer("các quy định sau", "", "các điều khoản sau", "").Replace(names))
+	return strings.Contains(names, " tại các ") || strings.Contains(names, " trong các ") ||
+		portion.MatchString(strings.NewReplacer("các quy định sau", "", "các điều khoản sau", "").Replace(names))
 }
 
-// readDay notes the day from which a sentence applies, and reports false if it gives several.
+// readDay notes the later day from which a sentence applies, and reports false if it gives several.
 func (r *relations) readDay(sentence, otherwise string) bool {
 	days := map[string]bool{}
 	r.from = otherwise
 	for _, m := range fromDay.FindAllStringSubmatch(sentence, 4) {
-		if day := dateOf(m); !day.IsZero() && day.Format(time.DateOnly) != r.own.InForce {
+		if day := dateOf(m); !day.IsZero() && day.Format(time.DateOnly) > r.own.InForce {
 			r.from = day.Format(time.DateOnly)
 			days[r.from] = true
 		}
@@ -205,7 +222,8 @@ func (r *relations) readDay(sentence, otherwise string) bool {
 // readEnd notes the last day that a sentence gives to its own text.
 func (r *relations) readEnd(sentence string) {
 	m := ownEnd.FindStringSubmatch(sentence)
-	if m == nil || dateOf(m[1:]).IsZero() {
+	if m == nil || dateOf(m[1:]).IsZero() || forSome.MatchString(m[0]) ||
+		strings.HasPrefix(sentence[len(m[0]):], " đối với ") {
 		return
 	}
 	day := dateOf(m[1:])
@@ -299,12 +317,14 @@ func (r *relations) proposal() Proposal {
 	for _, f := range r.found {
 		if f.announced && count[f.key] > 1 {
 			count[f.key]--
-			r.kept[f.key] = true
+			r.kept[f.key] = append(r.kept[f.key], "")
 			continue
 		}
+		kept, _ := ParseArticles(strings.Join(r.kept[f.key], " "))
 		list, ok := ParseArticles(strings.Join(f.articles, ","))
 		f.Articles = list.String()
-		f.Repeals = f.Repeals && ok && !(f.Replaces() && count[f.key] > 1) && !(f.Articles == "" && r.kept[f.key])
+		f.Repeals = f.Repeals && ok && !(f.Replaces() && count[f.key] > 1) && !list.overlaps(kept) &&
+			!(f.Articles == "" && r.kept[f.key] != nil)
 		r.Effects = append(r.Effects, f.Effect)
 	}
 	return r.Proposal
@@ -312,10 +332,14 @@ func (r *relations) proposal() Proposal {
 
 // limitIfKept notes the texts that a sentence keeps in force, wholly or in part.
 func (r *relations) limitIfKept(sentence string) {
-	if before, _, keeps := strings.Cut(sentence, "tiếp tục có hiệu lực"); keeps && startsPortion.MatchString(before) {
-		for _, number := range anyNumber.FindAllString(before, maxEffects) {
-			r.kept[NumberKey(number)] = true
-		}
+	m := staysInForce.FindStringSubmatch(sentence)
+	if m == nil {
+		return
+	}
+	end := 0
+	for _, at := range anyNumber.FindAllStringIndex(m[1], maxEffects) {
+		key, articles := NumberKey(m[1][at[0]:at[1]]), namedArticles.FindAllString(m[1][end:at[0]], maxEffects)
+		r.kept[key], end = append(r.kept[key], strings.Join(articles, " ")), at[1]
 	}
 }
 
@@ -344,9 +368,12 @@ func withoutLabel(text string) (string, int) {
 func (r *relations) add(names string, partial bool) {
 	end, previous, afterPart := 0, "", false
 	inAmendment, inTitle := false, false // whether a name may still belong to the title before it
-	for i, at := range anyNumber.FindAllStringIndex(names, maxEffects) {
-		before := names[end:at[0]]
-		end = at[1]
+	places := anyNumber.FindAllStringIndex(names, maxEffects)
+	for i, at := range places {
+		before, after := names[end:at[0]], names[at[1]:]
+		if end = at[1]; i+1 < len(places) {
+			after = names[end:places[i+1][0]]
+		}
 		if i > 0 {
 			item := before[strings.LastIndex(before, ";")+1:]
 			inAmendment = inAmendment || strings.Contains(before, "sửa đổi") || strings.Contains(before, "bãi bỏ")
@@ -355,13 +382,18 @@ func (r *relations) add(names string, partial bool) {
 			// A circular on a statute and a decree is one text, but a circular and another circular are two.
 			isCited := next == nil || inAmendment || inTitle ||
 				item == before && guidance.MatchString(before) && !strings.HasPrefix(previous, next[2])
-			switch last := item[strings.LastIndex(item, " và ")+1:]; {
+			part, title := nextPortion.FindStringSubmatchIndex(before), ""
+			if part != nil {
+				title = before[:part[0]]
+			}
+			switch {
 			case item != before && startsPortion.MatchString(item):
 				before = item
 			case !isCited:
 				before = next[1]
-			case !inAmendment && !inTitle && last != item && startsPortion.MatchString(last[len("và"):]):
-				before = last
+			case part != nil && !inTitle && (part[2] >= 0 || !inAmendment) &&
+				!namedArticles.MatchString(title) && !namedClauses.MatchString(title):
+				before, partial = before[part[4]:], partial || part[2] >= 0 || guidance.MatchString(title)
 			default:
 				inTitle = true
 				continue
@@ -374,11 +406,12 @@ func (r *relations) add(names string, partial bool) {
 			return
 		}
 		// After a part of one text, a bare name may mean the same part of another.
-		if number := tidyNumber(names[at[0]:at[1]]); isWhole {
-			r.note(number, !partial && !afterPart, nil)
+		limited := partial || limitedAfter.MatchString(after)
+		if number := tidyNumber(names[at[0]:at[1]]); isWhole || exception.MatchString(before) {
+			r.note(number, isWhole && !limited && !afterPart, nil)
 		} else {
 			afterPart = true
-			r.noteParts(number, before, partial)
+			r.noteParts(number, before, limited)
 		}
 	}
 }
