@@ -160,7 +160,7 @@ func (r *wordReader) read(body *zip.File) error {
 		case xml.CharData:
 			if r.skipped == 0 && r.within("t") {
 				r.write(string(next))
-			} else if r.skipped == 0 && r.within("instrText") && bytes.HasPrefix(bytes.TrimSpace(next), []byte("EQ ")) {
+			} else if r.skipped == 0 && r.within("instrText") && formulaField.MatchString(string(next)) {
 				r.append(seeOriginal)
 			}
 		case xml.EndElement:
@@ -217,11 +217,16 @@ func (r *wordReader) start(e xml.StartElement) {
 		r.skipped = len(r.path)
 	case name == "Fallback" || strings.HasSuffix(name, "PrChange"):
 		r.skipped = len(r.path)
-	case name == "oMath", name == "chart", name == "relIds", r.within("r", name) && !slices.Contains(inRun, name):
+	case name == "oMath", name == "chart", name == "relIds", r.within("r", name) && !slices.Contains(inRun, name),
+		name == "fldSimple" && formulaField.MatchString(attribute(e, "instr")):
 		r.append(seeOriginal)
 		r.skipped = len(r.path)
 	case name == "p":
 		r.open, r.carried = append(r.open, &openParagraph{text: r.carried}), nil
+	case name == "tbl":
+		r.above = append(r.above, map[int]string{})
+	case name == "tr":
+		r.rows = append(r.rows, row{})
 	case name == "pStyle":
 		p.style = value
 	case name == "numId":
@@ -249,10 +254,6 @@ func (r *wordReader) start(e xml.StartElement) {
 		if r.pictures++; r.inBody || len(r.paragraphs) > paragraphsOfHead {
 			r.append(seeOriginal)
 		}
-	case name == "tbl":
-		r.above = append(r.above, map[int]string{})
-	case name == "tr":
-		r.rows = append(r.rows, row{})
 	case len(r.rows) > 0:
 		r.startInRow(&r.rows[len(r.rows)-1], name, value)
 	}
@@ -328,8 +329,9 @@ func (r *wordReader) write(text string) {
 }
 
 var (
-	privateUse = lazyregexp.New(`\p{Co}`) // where Word keeps the characters of symbol fonts
-	exponent   = lazyregexp.New(`^-?\d{1,2}$`)
+	privateUse   = lazyregexp.New(`\p{Co}`) // where Word keeps the characters of symbol fonts
+	formulaField = lazyregexp.New(`^\s*(?i:eq)\b`)
+	exponent     = lazyregexp.New(`^-?\d{1,2}$`)
 )
 
 func (r *wordReader) append(text string) {

@@ -142,6 +142,10 @@ func TestWordKeepsTheMeaningOrPointsToTheOriginal(t *testing.T) {
 		"old formula": {runs: `<w:r><w:object><v:imagedata/></w:object></w:r>`, want: "[xem bản gốc]"},
 		"formula field": {runs: fieldStep("begin") + `<w:r><w:instrText> EQ \f(1,2)</w:instrText></w:r>` + fieldStep("end"),
 			want: "[xem bản gốc]"},
+		"split field": {runs: fieldStep("begin") + `<w:r><w:instrText>eq</w:instrText></w:r>` +
+			`<w:r><w:instrText> \f(1,2)</w:instrText></w:r>` + fieldStep("end"), want: "[xem bản gốc]"},
+		"simple field":    {runs: `<w:fldSimple w:instr=" EQ \f(1,2)"/>`, want: "[xem bản gốc]"},
+		"misplaced table": {runs: styled(`<w:tbl/><w:tr/>`, "10"), want: "10"},
 		"picture": {runs: `<w:r><w:drawing><a:blip/></w:drawing></w:r>` + run(strings.Repeat("ở", 70)),
 			want: "[xem bản gốc] " + strings.Repeat("ở", 70)},
 		"unknown": {runs: run("Được") + `<w:r><w:novelty><w:t>7</w:t></w:novelty></w:r>`, want: "Được [xem bản gốc]"},
