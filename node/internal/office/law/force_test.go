@@ -42,12 +42,13 @@ func TestARepealedArticleLeavesTheSearchOnItsDay(t *testing.T) {
 	old := province.add(ferryRules(oldNumber, "2020-01-01"))
 	world.Sync(province.node, office.node)
 	office.fetch(province)
+	world.Advance(time.Date(2026, 11, 23, 16, 59, 0, 0, time.UTC).Sub(office.Now())) // 23:59 in Vietnam
 	link := LawLink{ID: id, Name: newNumber, InForce: tomorrow.From, Future: true, Articles: "2", Repeals: true}
 	if hit := office.wantFound(ferry, oldNumber).Hits[0]; hit.Repealed || !slices.Equal(hit.ChangedBy, []LawLink{link}) {
 		t.Errorf("on the day before, the article is %+v", hit.LawForce)
 	}
 
-	world.Advance(24 * time.Hour)
+	world.Advance(time.Minute)
 	office.wantFound(ferry)
 	if hit := office.wantFound(hours, oldNumber).Hits[0]; hit.ChangedBy != nil || hit.Text.Replaced {
 		t.Errorf("the other article is %+v", hit)
@@ -225,6 +226,8 @@ func TestANumberFindsItsText(t *testing.T) {
 	}
 	for question, want := range map[string]string{
 		"Quyết định số 01/2020/QĐ-UBND": oldNumber, "1/2020/qd-ubnd": oldNumber, "qd 1/2020": oldNumber,
+		"01 / 2020 / QĐ - UBND": oldNumber, "Quyết định 01/2020/QĐ–UBND.": oldNumber, "01/2020/QĐUBND": oldNumber,
+		"QĐ01/2020": oldNumber, "quyet dinh 01/2020 qd-ubnd": oldNumber, "nq 66.18": "66.18/2026/NQ-CP",
 		"Nghị quyết 66.18/2026/NQ-CP ngày 5/1/2026 của Chính phủ": "66.18/2026/NQ-CP", "NQ 66": "66/2026/NQ-CP",
 	} {
 		got := office.wantFound(LawQuestion{Question: question, OnlyRule: true}, want)

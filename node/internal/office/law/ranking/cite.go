@@ -27,6 +27,10 @@ var (
 	citedClause  = lazyregexp.New(`(?:\bdiem [a-z]\b\W*)?\b(?:khoan|k)\.? ?0*(\d{1,3}[a-z]?)\b`)
 	citedYear    = lazyregexp.New(`(?:\bnam)? ((?:19|20)\d\d)(?:$|[ ,.?])`)
 	citedNumber  = lazyregexp.New(`(?:\bso:? ?)?(\d+(?:\.\d+)?[a-z]?(?:[/-][a-z0-9]+)*)`)
+	// These match other ways to type a number, such as "56 / 2017 / nd – cp", "56/2017 nd-cp" and "56/2017/ndcp".
+	looseSlash   = lazyregexp.New(` ?/ ?`)
+	looseDash    = lazyregexp.New(`(/[a-z]+) ?[-–] ?`)
+	joinedSymbol = lazyregexp.New(`(\d)[/ -](nd|nq|qd|tt)[ –-]?(cp|ttg|ubnd|hdnd)\b`)
 	// afterNumber matches the day and the issuer with which a document cites a text.
 	afterNumber = lazyregexp.New(` ngay \d+(?:[/-]| thang )\d+(?:[/-]| nam )\d{4}| cua (?:chinh phu|quoc hoi)`)
 	aroundName  = lazyregexp.New(`^(?:(?:theo|tai|xem|cua|trong|noi dung) )+|` +
@@ -78,6 +82,8 @@ func take(rest *string, found []string) string {
 // Where only a number shows that a text is meant, it needs more than digits, as in "thôn 1" or "luật cho 15 ngày".
 func textsNamed(rest string, texts []Name, byNumber bool) (named []int, fits bool) {
 	rest = afterNumber.ReplaceAllString(rest, " ")
+	rest = looseDash.ReplaceAllString(looseSlash.ReplaceAllString(rest, "/"), "$1-")
+	rest = joinedSymbol.ReplaceAllString(rest, "$1/$2-$3")
 	year := take(&rest, citedYear.FindStringSubmatch(rest))
 	number := numberParts(take(&rest, citedNumber.FindStringSubmatch(rest)))
 	kind, subject := splitKind(aroundName.ReplaceAllString(plainWords(rest), ""))
