@@ -1,9 +1,9 @@
 // Texts that were added before force was kept by article. Each one's proposals are offered until she answers.
-import { Button } from '@mantine/core'
 import { useState } from 'react'
 import { useWords } from '../../base/i18n'
 import { Dialog } from '../../base/ui/Dialog'
 import { Note } from '../../base/ui/Note'
+import noteCss from '../../base/ui/note.module.css'
 import { FactsForm } from './Adding'
 import type { LawText } from './calls'
 import { useProposals } from './queries'
@@ -21,9 +21,9 @@ export function Proposals({ texts }: { texts: LawText[] }) {
     <>
       <Note tone="wait" asRow>
         {t('library.proposals', { n: waiting.length })}{' '}
-        <Button variant="default" onClick={() => setOpen(true)}>
+        <button type="button" className={noteCss.inNote} onClick={() => setOpen(true)}>
           {t('library.review')}
-        </Button>
+        </button>
       </Note>
       {open && (
         <Dialog title={t('library.review')} size="xl" closeOnClickOutside={false} onClose={close}>
