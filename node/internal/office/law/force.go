@@ -10,48 +10,63 @@ import (
 
 	"github.com/vungxa/vungxa/node/attach"
 	"github.com/vungxa/vungxa/node/internal/office/law/statute"
+	"github.com/vungxa/vungxa/node/schema"
 )
 
 // A record has a text's effects in two layers. The lists of replaced and of amended texts are all that 1.2.0 reads and
-// writes, and they decide which texts are touched. A third list has the details of the amended ones, each as
+// writes, and they decide which texts are touched. A third list has the effects in their order, each as
 // "NUMBER|KIND|ARTICLES|FROM". So 1.2.0 shows an amendment wherever it can't be exact, and its corrections hold.
 const repealKind, amendKind = "repeals", "amends"
 
 func detailsOf(effects []statute.Effect) (details []string) {
+	count := map[string]int{}
+	for _, e := range effects {
+		count[statute.NumberKey(e.Number)]++
+	}
 	for _, e := range effects {
 		kind := amendKind
 		if e.Repeals {
 			kind = repealKind
 		}
-		if !e.Replaces() {
+		// A plain replacement is here only for its place in the order, which a full list does without.
+		if len(effects) <= schema.MaxItems || !e.Replaces() || count[statute.NumberKey(e.Number)] > 1 {
 			details = append(details, strings.Join([]string{e.Number, kind, e.Articles, e.From}, "|"))
 		}
 	}
 	return details
 }
 
-// effectsOf returns the effects that a record's lists give. A detail that it can't read is an amendment of the whole.
+// effectsOf returns the effects that a record's lists give, in the order of the details. A text's details hold only
+// while they put it in the list that it is in. A detail that it can't read is an amendment of the whole.
 func effectsOf(replaces, amends, details []string) (effects []statute.Effect) {
-	byNumber := map[string][]statute.Effect{}
 	for _, detail := range details {
 		f := strings.Split(detail, "|")
 		e := statute.Effect{Number: f[0]}
 		if len(f) == 4 {
 			e = statute.Effect{Number: f[0], Repeals: f[1] == repealKind, Articles: f[2], From: f[3]}
 		}
-		byNumber[statute.NumberKey(f[0])] = append(byNumber[statute.NumberKey(f[0])], e)
+		effects = append(effects, e)
 	}
-	for _, number := range replaces {
-		effects = append(effects, statute.Effect{Number: number, Repeals: true})
-	}
-	for _, number := range amends {
-		if known := byNumber[statute.NumberKey(number)]; known != nil {
-			effects = append(effects, known...)
-		} else {
-			effects = append(effects, statute.Effect{Number: number})
+	replaced, amended := statute.Summarise(effects)
+	holds := map[string]bool{}
+	var plain []statute.Effect
+	compare := func(listed, detailed []string, repeals bool) {
+		known := map[string]bool{}
+		for _, number := range detailed {
+			known[statute.NumberKey(number)] = true
+		}
+		for _, number := range listed {
+			if key := statute.NumberKey(number); known[key] {
+				holds[key] = true
+			} else {
+				plain = append(plain, statute.Effect{Number: number, Repeals: repeals})
+			}
 		}
 	}
-	return effects
+	compare(replaces, replaced, true)
+	compare(amends, amended, false)
+	isStale := func(e statute.Effect) bool { return !holds[statute.NumberKey(e.Number)] }
+	return slices.Concat(slices.DeleteFunc(effects, isStale), plain)
 }
 
 // checkEffects returns the effects that a save confirms, as they are stored.

@@ -60,19 +60,44 @@ func (s *Service) Save(ctx context.Context, officer string, in LawSave) (id stri
 	return text.ID, s.send(ctx, officer, change)
 }
 
-// confirmed returns what was confirmed of the text that a file would take the place of, or else the proposal.
-func (s *Service) confirmed(proposed LawFacts) (LawFacts, error) {
+// confirmed returns what was confirmed of the text that a file would take the place of, or else the proposal. What
+// the file still proposes of it has its sentence.
+func (s *Service) confirmed(proposed LawFacts) (facts LawFacts, err error) {
 	all, err := s.stored()
 	i := slices.IndexFunc(all, func(t LawText) bool { return t.Own && keyOf(t.LawFacts) == keyOf(proposed) })
 	switch {
 	case i < 0:
 		return proposed, err
 	case all[i].reviewed:
-		return all[i].LawFacts, err
+		facts = all[i].LawFacts
+	default:
+		facts, _ = withProposal(all[i].LawFacts, statute.Proposal{Effects: proposed.Effects, LastDay: proposed.LastDay,
+			Consolidates: proposed.Consolidates})
 	}
-	facts, _ := withProposal(all[i].LawFacts, statute.Proposal{Effects: proposed.Effects, LastDay: proposed.LastDay,
-		LastDaySentence: proposed.LastDaySentence, Consolidates: proposed.Consolidates})
+	facts.Effects = slices.Clone(facts.Effects)
+	for k, e := range facts.Effects {
+		if j := slices.IndexFunc(proposed.Effects, sameAs(e)); j >= 0 {
+			facts.Effects[k].Sentence = proposed.Effects[j].Sentence
+		}
+	}
+	if facts.LastDay == proposed.LastDay {
+		facts.LastDaySentence = proposed.LastDaySentence
+	}
 	return facts, err
+}
+
+// unsaved returns the proposed effects that aren't among the confirmed ones. She may have removed them on purpose.
+func unsaved(proposed, confirmed []statute.Effect) []statute.Effect {
+	return slices.DeleteFunc(slices.Clone(proposed), func(e statute.Effect) bool {
+		return slices.ContainsFunc(confirmed, sameAs(e))
+	})
+}
+
+func sameAs(a statute.Effect) func(statute.Effect) bool {
+	key := statute.NumberKey(a.Number)
+	return func(b statute.Effect) bool {
+		return a.Repeals == b.Repeals && a.Articles == b.Articles && a.From == b.From && key == statute.NumberKey(b.Number)
+	}
 }
 
 // check returns the values of what was confirmed about a text, which may have been reviewed before.

@@ -21,6 +21,7 @@ type LawFile struct {
 // LawDraft is what the program proposes for a file.
 type LawDraft struct {
 	LawFacts
+	Unsaved  []statute.Effect  `json:"unsaved,omitempty" doc:"The file's effects that its saved namesake lacks."`
 	Gaps     []string          `json:"gaps,omitempty" doc:"The numbers of the articles that are missing."`
 	Articles []statute.Article `json:"articles" nullable:"false"`
 }
@@ -79,5 +80,5 @@ func (s *Service) readFile(_ context.Context, _ route.Caller, in *struct{ Body L
 	facts, err := s.confirmed(LawFacts{
 		d.Number, d.Title, d.InForce, replaces, amends, d.Effects, d.LastDay, d.LastDaySentence, d.Consolidates,
 	})
-	return LawDraft{facts, d.Gaps, d.Articles}, err
+	return LawDraft{facts, unsaved(d.Effects, facts.Effects), d.Gaps, d.Articles}, err
 }

@@ -10367,6 +10367,8 @@ export interface components {
             /** @description The numbers of the texts that it replaces wholly. */
             replaces?: string[] | null;
             title: string;
+            /** @description The file's effects that its saved namesake lacks. */
+            unsaved?: components["schemas"]["Effect"][] | null;
         };
         LawFile: {
             /** @description A Word file. */
