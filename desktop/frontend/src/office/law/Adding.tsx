@@ -11,14 +11,14 @@ import { parseDate, readDay, showDate } from '../../base/format/time'
 import { useWords } from '../../base/i18n'
 import { load } from '../../base/loading'
 import { DateField } from '../../base/ui/DateField'
-import { Dialog } from '../../base/ui/Dialog'
 import { FieldGrid, Form } from '../../base/ui/Form'
 import { Note } from '../../base/ui/Note'
 import { useNotice } from '../../base/ui/notices'
 import { ProblemNote } from '../../base/ui/ProblemNote'
 import { Reading } from '../../base/ui/Reading'
 import { lawCalls, lawKey, type LawDraft, type LawText } from './calls'
-import { Effects, rowOf, Sentence } from './Effects'
+import { Effects, isArticleList, rowOf, Sentence } from './Effects'
+import { FactsDialog, useGuarded } from './FactsDialog'
 import { closeGaps } from './gaps'
 import css from './law.module.css'
 import { headingOf } from './Quotation'
@@ -54,7 +54,7 @@ export function Adding({ files, texts, onClose }: { files: File[]; texts: LawTex
   const next = () => (i + 1 < files.length ? setI(i + 1) : onClose())
   const title = t('library.file', { name: file?.name, i: i + 1, n: files.length })
   return (
-    <Dialog title={title} size="xl" closeOnClickOutside={false} onClose={onClose}>
+    <FactsDialog title={title} onClose={onClose}>
       {draft.isPending && <Reading />}
       {draft.isError && <ProblemNote error={draft.error} />}
       {typeof draft.data === 'string' && (
@@ -69,7 +69,7 @@ export function Adding({ files, texts, onClose }: { files: File[]; texts: LawTex
           {t('library.skip')}
         </Button>
       )}
-    </Dialog>
+    </FactsDialog>
   )
 }
 
@@ -119,20 +119,29 @@ export function FactsForm({ id, draft, proposed, before, texts, onSaved, onCance
   const keyOf = (text: typeof facts) =>
     folded(text.number || text.title) + (/\/\d{4}/.test(text.number) ? '' : text.in_force.slice(0, 4))
   const namesake = draft && texts.find((text) => text.own === true && keyOf(text) === keyOf(facts))
+  const [wasSaved] = useState(namesake !== undefined)
+  const entered = JSON.stringify([number, title, typedDay, typedEnd, consolidates, rows, starts])
+  useGuarded(entered)
+  const [sent, setSent] = useState(entered)
+  const send = (confirmed: Facts) => {
+    setSent(entered)
+    save.mutate(confirmed)
+  }
   const submit = () => {
     setTried(true)
     if (facts.title === '' || day === null || [typedEnd, ...rows.map(({ from }) => from)].some(isBadDay)) return
+    if (!rows.every(({ articles }) => isArticleList(articles))) return
     const effects = rows
       .filter((row) => (row.number + row.articles).trim() !== '')
       .map((row) => ({ number: row.number, repeals: row.repeals, articles: row.articles, from: dayOf(row.from) ?? '' }))
-    save.mutate({ ...facts, effects, last_day: dayOf(typedEnd) ?? '', consolidates: consolidates.trim() })
+    send({ ...facts, effects, last_day: dayOf(typedEnd) ?? '', consolidates: consolidates.trim() })
   }
   const keep = before && (
     <Button
       variant="default"
       disabled={save.isPending}
       onClick={() =>
-        save.mutate({
+        send({
           number: before.number,
           title: before.title,
           in_force: before.in_force,
@@ -144,7 +153,15 @@ export function FactsForm({ id, draft, proposed, before, texts, onSaved, onCance
     </Button>
   )
   return (
-    <Form mutation={save} onSubmit={submit} onCancel={onCancel} cancelLabel={draft && t('library.skip')} actions={keep}>
+    <Form
+      mutation={save}
+      error={sent === entered ? save.error : null}
+      onSubmit={submit}
+      onCancel={onCancel}
+      cancelLabel={draft && t('library.skip')}
+      actions={keep}
+    >
+      {wasSaved && <Note tone="plain">{t('library.wasSaved')}</Note>}
       <Textarea
         label={t('library.name')}
         autosize
@@ -184,7 +201,14 @@ export function FactsForm({ id, draft, proposed, before, texts, onSaved, onCance
         )}
       </FieldGrid>
       <Sentence words={proposed.last_day_sentence} />
-      <Effects rows={rows} texts={texts} isBadDay={(typed) => tried && isBadDay(typed)} onChange={setRows} />
+      <Effects
+        rows={rows}
+        unsaved={draft?.unsaved ?? []}
+        texts={texts}
+        tried={tried}
+        isBadDay={isBadDay}
+        onChange={setRows}
+      />
       {outline && <Outline {...outline} starts={starts} onStarts={setStarts} />}
       {namesake && <Note tone="wait">{t('library.takesPlace', { title: namesake.title })}</Note>}
     </Form>

@@ -1,11 +1,13 @@
 // What a text does to others: one row for each effect, above the sentence that it was read from.
-import { Autocomplete, Button, NativeSelect, TextInput } from '@mantine/core'
+import { Autocomplete, Button, NativeSelect, Textarea } from '@mantine/core'
 import { folded } from '../../base/format/fold'
+import { dotted } from '../../base/format/text'
 import { showDate } from '../../base/format/time'
 import { useWords } from '../../base/i18n'
 import { DateField } from '../../base/ui/DateField'
 import type { LawEffect, LawText } from './calls'
 import css from './law.module.css'
+import { headingOf } from './Quotation'
 import { lawTexts } from './texts'
 
 /** An effect as it is typed. */
@@ -18,15 +20,30 @@ export const rowOf = ({ from, ...effect }: LawEffect, key: number): Row => ({
   key,
 })
 
+/** Reads a list such as "3, 5a, 19-50" as the node does, whose refusal couldn't point at the row. */
+export const isArticleList = (typed: string) =>
+  typed
+    .toLowerCase()
+    .replaceAll(/điều|các|từ|hết|và|[,;]/g, ' ')
+    .replaceAll(/\s*(?:[-–]|đến)\s*/g, '-')
+    .split(/\s+/)
+    .every((item) => {
+      const [, from, to = from] = /^(\d{1,4})[a-zđ]?(?:-(\d{1,4})[a-zđ]?)?$/.exec(item) ?? []
+      return item === '' || Number(from) <= Number(to)
+    })
+
 type Props = {
   rows: Row[]
+  /** What a file proposes beyond the saved rows. */
+  unsaved: LawEffect[]
   texts: LawText[]
-  /** Whether to show that a typed day is none. */
+  /** Whether to show what is wrong. */
+  tried: boolean
   isBadDay: (typed: string) => boolean
   onChange: (rows: Row[]) => void
 }
 
-export function Effects({ rows, texts, isBadDay, onChange }: Props) {
+export function Effects({ rows, unsaved, texts, tried, isBadDay, onChange }: Props) {
   const { t } = useWords(lawTexts)
   // A text that it names may be added later.
   const numbers = [...new Set(texts.flatMap((text) => [text.number, text.consolidates ?? '']))].filter(Boolean)
@@ -36,6 +53,8 @@ export function Effects({ rows, texts, isBadDay, onChange }: Props) {
       [folded(number), title],
     ]),
   )
+  // An offered row has a key below 0, by which it is known once she has added it.
+  const offered = unsaved.map((one, i) => rowOf(one, -1 - i)).filter(({ key }) => !rows.some((row) => row.key === key))
   return (
     <>
       {rows.map((row, i) => {
@@ -57,18 +76,25 @@ export function Effects({ rows, texts, isBadDay, onChange }: Props) {
               value={row.number}
               onChange={(number) => change({ number })}
             />
-            <TextInput
+            <Textarea
+              autosize
               label={t('library.which')}
               placeholder={t('library.allOfIt')}
               maxLength={1500}
               value={row.articles}
+              error={tried && !isArticleList(row.articles) && t('library.badArticles')}
+              onKeyDown={(event) => {
+                if (event.key !== 'Enter' || event.ctrlKey || event.nativeEvent.isComposing) return
+                event.preventDefault()
+                event.currentTarget.form?.requestSubmit()
+              }}
               onChange={(event) => change({ articles: event.currentTarget.value })}
             />
             <DateField
               label={t('library.from')}
               placeholder={t('library.sameDay')}
               typed={row.from}
-              error={isBadDay(row.from) && t('library.badDay')}
+              error={tried && isBadDay(row.from) && t('library.badDay')}
               onType={(from) => change({ from })}
             />
             <Button variant="subtle" onClick={() => onChange(rows.filter((other) => other !== row))}>
@@ -79,10 +105,28 @@ export function Effects({ rows, texts, isBadDay, onChange }: Props) {
           </div>
         )
       })}
+      {offered.map((row) => (
+        <div key={row.key} className={css.offered}>
+          <div className={css.source}>
+            <span>
+              <b>{t('library.unsaved')}</b>{' '}
+              {dotted(
+                `${t(row.repeals ? 'library.repeals' : 'library.amends')} ${row.number}`,
+                row.articles === '' ? t('library.allOfIt') : headingOf({ number: row.articles }),
+                row.from,
+              )}
+            </span>
+            <Button variant="subtle" onClick={() => onChange([...rows, row])}>
+              {t('library.addRow')}
+            </Button>
+          </div>
+          <Sentence words={row.sentence} />
+        </div>
+      ))}
       <div>
         <Button
           variant="default"
-          onClick={() => onChange([...rows, rowOf({ number: '' }, (rows.at(-1)?.key ?? 0) + 1)])}
+          onClick={() => onChange([...rows, rowOf({ number: '' }, Math.max(0, ...rows.map(({ key }) => key)) + 1)])}
         >
           {t('library.addEffect')}
         </Button>

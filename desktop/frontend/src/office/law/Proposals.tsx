@@ -1,11 +1,11 @@
 // Texts that were added before force was kept by article. Each one's proposals are offered until she answers.
 import { useState } from 'react'
 import { useWords } from '../../base/i18n'
-import { Dialog } from '../../base/ui/Dialog'
 import { Note } from '../../base/ui/Note'
 import noteCss from '../../base/ui/note.module.css'
 import { FactsForm } from './Adding'
 import type { LawText } from './calls'
+import { FactsDialog } from './FactsDialog'
 import { useProposals } from './queries'
 import { lawTexts } from './texts'
 
@@ -26,7 +26,7 @@ export function Proposals({ texts }: { texts: LawText[] }) {
         </button>
       </Note>
       {open && (
-        <Dialog title={t('library.review')} size="xl" closeOnClickOutside={false} onClose={close}>
+        <FactsDialog title={t('library.review')} onClose={close}>
           <FactsForm
             key={next.id}
             id={next.id}
@@ -36,7 +36,7 @@ export function Proposals({ texts }: { texts: LawText[] }) {
             onSaved={() => setAnswered([...answered, next.id])}
             onCancel={close}
           />
-        </Dialog>
+        </FactsDialog>
       )}
     </>
   )

@@ -25,6 +25,21 @@ export function sourceOf({ title, number: own, consolidates }: LawText, within?:
   return `${within === undefined ? '' : `${within} ban hành kèm theo `}${number === '' ? title : numbered}${version}`
 }
 
+export type Place = Pick<LawHit, 'number' | 'heading' | 'shown' | 'within' | 'changed_by'>
+
+/** Cites as a document does: the clause, the article and the text, and what ends them. */
+export function citationOf(text: LawText, { number, heading, shown, within, changed_by: changes }: Place): string {
+  const place = number === undefined ? [heading] : [shown && `khoản ${shown.join(' và ')}`, `Điều ${number}`]
+  const since = ({ in_force: day, name }: Links[number]) => `từ ngày ${showDate(day)} theo ${name}`
+  const [repeal, replacement] = [changes?.find(({ repeals }) => repeals === true), text.replaced_by?.[0]]
+  const ends = [
+    repeal && `điều này bị bãi bỏ ${since(repeal)}`,
+    replacement && `văn bản hết hiệu lực ${since(replacement)}`,
+    text.expired === true && `văn bản hết hiệu lực sau ngày ${showDate(text.ends ?? '')}`,
+  ].filter(Boolean)
+  return [...place, sourceOf(text, within), ends.length > 0 && `(${ends.join('; ')})`].filter(Boolean).join(' ')
+}
+
 export const daysOf = (t: Translate<typeof lawTexts>, { in_force: first, ends }: LawText) =>
   [t('library.inForce', { day: showDate(first) }), ends && t('library.until', { day: showDate(ends) })].join(' ').trim()
 

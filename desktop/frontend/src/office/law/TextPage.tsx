@@ -6,14 +6,15 @@ import { useApi, useRights, useWrite } from '../../base/api/queries'
 import { dotted } from '../../base/format/text'
 import { useWords } from '../../base/i18n'
 import { Chip } from '../../base/ui/Chip'
-import { Dialog } from '../../base/ui/Dialog'
 import { FormDialog } from '../../base/ui/Form'
+import { Note } from '../../base/ui/Note'
 import { Loaded, Page } from '../../base/ui/Page'
 import { navigate } from '../../base/ui/router'
 import type { Schemas } from '../../base/api/calls'
 import { readsRegisters } from '../../base/api/changes'
 import { FactsForm } from './Adding'
 import { lawCalls, lawKey, type LawText } from './calls'
+import { FactsDialog } from './FactsDialog'
 import css from './law.module.css'
 import { lawPaths } from './paths'
 import { useCopyCitation, useLibrary, useProposals, whileMissing } from './queries'
@@ -57,6 +58,7 @@ export function TextPage({ id, part }: { id: string; part: string | undefined })
       {({ text: shown, parts }) => (
         <div className={css.whole}>
           <div className={css.standing}>
+            {part !== undefined && <b lang="vi">{dotted(shown.number, shown.title)}</b>}
             <Marks text={shown} /> {shown.missing === true && <Chip tone="plain">{t('library.missing')}</Chip>}
           </div>
           {parts.map((one, i) => (
@@ -100,6 +102,12 @@ function Changes({ text, withdraw }: { text: LawText; withdraw: UseMutationResul
   // Saving confirms its effects, so she must have seen what is proposed.
   const proposals = useProposals()
   const proposal = proposals.data?.texts.find(({ id }) => id === text.id)
+  const revived = texts
+    .filter(({ replaced_by: whole, amended_by: parts }) =>
+      [...(whole ?? []), ...(parts ?? [])].some(({ id, repeals }) => id === text.id && repeals === true),
+    )
+    .filter(({ expired }) => expired !== true)
+    .map(({ number, title }) => number || title)
   const [open, setOpen] = useState<'edit' | 'withdraw' | null>(null)
   const close = () => setOpen(null)
   return (
@@ -111,7 +119,7 @@ function Changes({ text, withdraw }: { text: LawText; withdraw: UseMutationResul
         {t('library.withdraw')}
       </Button>
       {open === 'edit' && (
-        <Dialog title={t('library.edit')} size="xl" closeOnClickOutside={false} onClose={close}>
+        <FactsDialog title={t('library.edit')} onClose={close}>
           <Loaded query={proposals}>
             {() => (
               <FactsForm
@@ -124,7 +132,7 @@ function Changes({ text, withdraw }: { text: LawText; withdraw: UseMutationResul
               />
             )}
           </Loaded>
-        </Dialog>
+        </FactsDialog>
       )}
       {open === 'withdraw' && (
         <FormDialog
@@ -135,6 +143,7 @@ function Changes({ text, withdraw }: { text: LawText; withdraw: UseMutationResul
           onClose={close}
         >
           <p>{t('library.withdrawing', { title: text.title })}</p>
+          {revived.length > 0 && <Note tone="wait">{t('library.revives', { texts: revived.join(', ') })}</Note>}
         </FormDialog>
       )}
     </>

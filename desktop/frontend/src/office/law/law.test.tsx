@@ -4,11 +4,11 @@ import userEvent from '@testing-library/user-event'
 import { expect, it, vi } from 'vitest'
 import { draw, fakeApi } from '../../testkit/render'
 import { Adding } from './Adding'
-import type { lawCalls, LawHit, LawText } from './calls'
+import type { lawCalls, LawDraft, LawHit, LawText } from './calls'
 import { closeGaps } from './gaps'
 import { LawPage } from './LawPage'
 import { Proposals } from './Proposals'
-import { Quotation } from './Quotation'
+import { citationOf, Quotation } from './Quotation'
 import { TextPage } from './TextPage'
 
 type Calls = ReturnType<typeof lawCalls>
@@ -148,4 +148,67 @@ it('closes a gap at the chosen paragraphs, and keeps the gaps that stay', () => 
     { number: '3', text: 'Chữ ba.' },
     ...articles.slice(1),
   ])
+})
+
+async function drop(draft: Partial<LawDraft>, texts: LawText[] = []) {
+  const [saveLaw, onClose] = [vi.fn<Calls['saveLaw']>(() => Promise.reject(new Error('refused'))), vi.fn()]
+  const api = fakeApi<typeof lawCalls>({ readLaw: () => Promise.resolve({ ...text, articles: [], ...draft }), saveLaw })
+  await draw(<Adding files={[new File(['a'], 'a.docx')]} texts={texts} onClose={onClose} />, { api })
+  await screen.findByLabelText('Tên văn bản')
+  return { saveLaw, onClose }
+}
+
+it('asks before Escape discards a correction', async () => {
+  const { onClose } = await drop({ effects: [{ number: '5/2019' }] })
+  await userEvent.keyboard('{Escape}')
+  expect(onClose).toHaveBeenCalledOnce()
+  await userEvent.click(screen.getByRole('button', { name: 'Bỏ dòng' }))
+  await userEvent.keyboard('{Escape}')
+  await waitFor(() => expect(screen.getAllByRole('dialog')).toHaveLength(2))
+  await userEvent.keyboard('{Escape}')
+  await waitFor(() => expect(screen.getAllByRole('dialog')).toHaveLength(1))
+  expect(onClose).toHaveBeenCalledOnce()
+})
+
+it('leads to a wrong list of articles, and forgets a refusal once she corrects something', async () => {
+  const { saveLaw } = await drop({ effects: [{ number: '5/2019', articles: '50-19' }] })
+  const list = screen.getByRole('textbox', { name: /Các điều/ })
+  await userEvent.click(screen.getByRole('button', { name: 'Lưu' }))
+  await waitFor(() => expect(document.activeElement).toBe(list))
+  expect(saveLaw).not.toHaveBeenCalled()
+  fireEvent.change(list, { target: { value: 'Điều 5đ, từ 9 đến hết 50' } })
+  await userEvent.keyboard('{Enter}')
+  await waitFor(() => expect(saveLaw).toHaveBeenCalled())
+  await screen.findByText('Chưa lưu được')
+  await userEvent.type(list, '0')
+  await waitFor(() => expect(screen.queryByText('Chưa lưu được')).toBeNull())
+})
+
+it('says what was saved when a file comes again, and adds a missing row only when told to', async () => {
+  await drop({ unsaved: [{ number: '5/2019', repeals: true, sentence: 'Bãi bỏ 5/2019.' }] }, [{ ...text, own: true }])
+  screen.getByText(/đã lưu trước đây/)
+  expect(screen.queryByRole('group', { name: /5\/2019/ })).toBeNull()
+  await userEvent.click(screen.getByRole('button', { name: 'Thêm dòng' }))
+  within(screen.getByRole('group', { name: /5\/2019/ })).getByText('Bãi bỏ 5/2019.')
+  expect(screen.queryByRole('button', { name: 'Thêm dòng' })).toBeNull()
+})
+
+it('cites an article with what has ended it', () => {
+  const cited = 'Điều 2 Quy chế bến đò số 01/2020'
+  const cite = (of: Partial<LawText>, changes: LawHit['changed_by'] = []) =>
+    citationOf({ ...text, ...of }, { number: '2', changed_by: changes })
+  expect(cite({}, [link])).toBe(cited)
+  expect(cite({}, [{ ...link, repeals: true }])).toBe(`${cited} (điều này bị bãi bỏ từ ngày 01/09/2026 theo 07/2026)`)
+  expect(cite({ replaced_by: [link] })).toBe(`${cited} (văn bản hết hiệu lực từ ngày 01/09/2026 theo 07/2026)`)
+  expect(cite({ ends: '2025-12-31', expired: true })).toBe(`${cited} (văn bản hết hiệu lực sau ngày 31/12/2025)`)
+})
+
+it('says what a withdrawal would bring back into force', async () => {
+  const api = fakeApi<typeof lawCalls>({
+    lawText: () => Promise.resolve({ text: { ...text, id: 'b', own: true }, parts: [] }),
+    lawLibrary: () => Promise.resolve({ texts: [{ ...text, amended_by: [{ ...link, repeals: true }] }] }),
+  })
+  await draw(<TextPage id="b" part={undefined} />, { api })
+  await userEvent.click(await screen.findByRole('button', { name: 'Rút văn bản' }))
+  await screen.findByText(/01\/2020.*lại hiện như còn hiệu lực/)
 })
