@@ -6,6 +6,7 @@ import noteCss from '../../base/ui/note.module.css'
 import { FactsForm } from './Adding'
 import type { LawText } from './calls'
 import { FactsDialog } from './FactsDialog'
+import css from './law.module.css'
 import { useProposals } from './queries'
 import { lawTexts } from './texts'
 
@@ -19,12 +20,14 @@ export function Proposals({ texts }: { texts: LawText[] }) {
   if (next === undefined) return null
   return (
     <>
-      <Note tone="wait" asRow>
-        {t('library.proposals', { n: waiting.length })}{' '}
-        <button type="button" className={noteCss.inNote} onClick={() => setOpen(true)}>
-          {t('library.review')}
-        </button>
-      </Note>
+      <div className={css.proposals}>
+        <Note tone="wait" asRow>
+          {t('library.proposals', { n: waiting.length })}{' '}
+          <button type="button" className={noteCss.inNote} onClick={() => setOpen(true)}>
+            {t('library.review')}
+          </button>
+        </Note>
+      </div>
       {open && (
         <FactsDialog title={t('library.review')} onClose={close}>
           <FactsForm
