@@ -20,6 +20,7 @@ const (
 	maxBodyBytes = 48 << 20 // of XML; a text of a hundred pages has about 2 MB
 	maxPartBytes = 4 << 20  // of styles or lists
 	maxDepth     = 120      // of elements
+	maxColumns   = 63       // of a table, as in Word
 )
 
 var (
@@ -121,6 +122,7 @@ type row struct {
 
 type cell struct {
 	start, column int  // its first paragraph, and its first column
+	repeats       int  // the further columns that it spans
 	continues     bool // It is merged with the cell above.
 }
 
@@ -285,9 +287,14 @@ func (r *wordReader) startInRow(in *row, name, setting string) {
 		r.size += len(" | ")
 	case r.within("trPr", "gridBefore"):
 		in.columns += value{setting}.number(0)
+	case len(in.cells) == 0:
 	case r.within("tcPr", "gridSpan"):
-		in.columns += value{setting}.number(1) - 1
-	case r.within("tcPr", "vMerge") && len(in.cells) > 0:
+		more := min(max(0, value{setting}.number(1)-1), maxColumns)
+		in.cells[len(in.cells)-1].repeats, in.columns = more, in.columns+more
+	case r.within("tcPr", "hMerge") && setting != "restart" && len(in.cells) > 1:
+		in.cells = in.cells[:len(in.cells)-1]
+		in.cells[len(in.cells)-1].repeats++
+	case r.within("tcPr", "vMerge"):
 		in.cells[len(in.cells)-1].continues = setting != "restart"
 	}
 }
@@ -388,8 +395,8 @@ func (r *wordReader) endParagraph(p *openParagraph) {
 	}
 }
 
-// endRow makes one line of a row, in which a merged cell repeats the one above. A row that only frames a stretch of the
-// text keeps its paragraphs.
+// endRow makes one line of a row, in which a merged cell stands in each of its rows and columns. A row that has one
+// cell, or only frames a stretch of the text, keeps its paragraphs.
 func (r *wordReader) endRow(cells []cell) {
 	const mostInRow = 60
 	if len(cells) == 0 || len(r.above) == 0 {
@@ -414,10 +421,13 @@ func (r *wordReader) endRow(cells []cell) {
 		} else {
 			above[c.column] = strings.Join(lines, " ")
 		}
-		if r.size > MaxTextBytes {
+		if isFrame {
+			continue
+		}
+		if r.size += c.repeats * (len(above[c.column]) + len(" | ")); r.size > MaxTextBytes {
 			return
 		}
-		texts = append(texts, above[c.column])
+		texts = append(texts, slices.Repeat([]string{above[c.column]}, c.repeats+1)...)
 	}
 	if !isFrame {
 		r.paragraphs = append(r.paragraphs[:first], paragraph{text: tidy(strings.Join(texts, " | ")), row: true})

@@ -152,7 +152,12 @@ func TestWordKeepsTheMeaningOrPointsToTheOriginal(t *testing.T) {
 		"merged cells": {table: `<w:tr>` + cell(`<w:gridSpan w:val="2"/>`, "Diều") + cell(starts, "5 đồng") +
 			`</w:tr><w:tr>` + cell(starts, "Sáo") + cell("", "nhỏ") + cell(goesOn, "") + `</w:tr><w:tr>` +
 			cell(goesOn, "") + cell("", "lớn") + cell("", "") + `</w:tr>`,
-			want: "Diều | 5 đồng\nSáo | nhỏ | 5 đồng\nSáo | lớn |"},
+			want: "Diều | Diều | 5 đồng\nSáo | nhỏ | 5 đồng\nSáo | lớn |"},
+		"merged columns": {table: `<w:tr>` + cell(`<w:gridSpan w:val="3"/>`, "Mức thu") + `</w:tr><w:tr>` +
+			cell("", "Diều") + cell(`<w:gridSpan w:val="2"/>`+starts, "Miễn") + `</w:tr><w:tr>` +
+			cell("", "Sáo") + cell(`<w:gridSpan w:val="2"/>`+goesOn, "") + `</w:tr><w:tr>` +
+			cell("", "Cờ") + cell(`<w:hMerge w:val="restart"/>`, "5") + cell(`<w:hMerge/>`, "") + `</w:tr>`,
+			want: "Mức thu\nDiều | Miễn | Miễn\nSáo | Miễn | Miễn\nCờ | 5 | 5"},
 	} {
 		parts := docxtest.Parts(docxtest.Paragraph("Điều 1. Phạm vi điều chỉnh") + `<w:p>` + c.runs + `</w:p><w:tbl>` +
 			c.table + `</w:tbl>`)
