@@ -44,10 +44,39 @@ type style struct {
 	Struck      *value `xml:"rPr>strike"`
 	StruckTwice *value `xml:"rPr>dstrike"`
 	Align       *value `xml:"rPr>vertAlign"`
+	Fonts       fonts  `xml:"rPr>rFonts"`
 }
 
 // look is what a run's formatting does to its meaning.
-type look struct{ bold, hidden, struck, struckTwice, raised, lifted bool }
+type look struct {
+	bold, hidden, struck, struckTwice, raised, lifted bool
+	fonts                                             fonts
+}
+
+// fonts names the font of a run's ASCII characters, and that of the others.
+type fonts struct {
+	ASCII string `xml:"ascii,attr"`
+	Other string `xml:"hAnsi,attr"`
+}
+
+func (f *fonts) set(to fonts) { *f = fonts{cmp.Or(to.ASCII, f.ASCII), cmp.Or(to.Other, f.Other)} }
+
+// show returns what a text looks like in these fonts, with one pointer for a row of unknown signs.
+func (f *fonts) show(text string) string {
+	var all strings.Builder
+	last := ""
+	for _, c := range text {
+		font := f.Other
+		if c <= unicode.MaxASCII {
+			font = f.ASCII
+		}
+		if next := shown(c, font); next != seeOriginal || last != seeOriginal {
+			all.WriteString(next)
+			last = next
+		}
+	}
+	return all.String()
+}
 
 func isOn(value string) bool { return value != "0" && value != "false" && value != "off" }
 
@@ -58,6 +87,7 @@ func (l *lists) apply(to *look, id string, depth int) {
 		return
 	}
 	l.apply(to, s.BasedOn.Val, depth+1)
+	to.fonts.set(s.Fonts)
 	for i, flag := range []*bool{&to.hidden, &to.struck, &to.struckTwice} {
 		if set := []*value{s.Hidden, s.Struck, s.StruckTwice}[i]; set != nil {
 			*flag = isOn(set.Val)

@@ -6,9 +6,9 @@ import (
 	"cmp"
 	"encoding/xml"
 	"errors"
-	"fmt"
 	"io"
 	"slices"
+	"strconv"
 	"strings"
 	"unicode"
 
@@ -161,7 +161,7 @@ func (r *wordReader) read(body *zip.File) error {
 			}
 		case xml.CharData:
 			if r.skipped == 0 && r.within("t") {
-				r.write(string(next))
+				r.write(r.run.fonts.show(string(next)))
 			} else if r.skipped == 0 && r.within("instrText") && formulaField.MatchString(string(next)) {
 				r.append(seeOriginal)
 			}
@@ -189,10 +189,27 @@ func attribute(e xml.StartElement, name string) string {
 	return ""
 }
 
-// symbols has the characters of the font Symbol that carry meaning in a rule.
-var symbols = map[string]string{
-	"F0A3": "≤", "F0B3": "≥", "F03C": "<", "F03E": ">", "F03D": "=", "F0B1": "±", "F0B4": "×", "F0B8": "÷",
-	"F0B0": "°", "F06D": "µ", "F02D": "-", "F02B": "+", "F025": "%", "F0B7": "•",
+// symbols has, for each font of signs, those that carry meaning in a rule or a form.
+var symbols = map[string]map[rune]string{
+	"Symbol": {0xA3: "≤", 0xB3: "≥", 0xB9: "≠", 0xB1: "±", 0xB4: "×", 0xB8: "÷", 0xB0: "°", 0x6D: "µ", 0x2D: "-",
+		0xB7: "•"},
+	"Wingdings":   {0x6F: "□", 0x70: "□", 0x71: "□", 0x72: "□", 0xA8: "□"},
+	"Wingdings 2": {0xA3: "□"}, "Wingdings 3": {}, "Webdings": {}, "MT Extra": {},
+}
+
+// shown returns what a character looks like in a font. Word keeps a sign under its code, or under that plus 0xF000.
+func shown(c rune, font string) string {
+	if unicode.Is(unicode.Co, c) {
+		if c -= 0xF000; symbols[font] == nil {
+			font = "Symbol"
+		}
+	} else if symbols[font] == nil || c > 0xFF {
+		return string(c)
+	}
+	if unicode.IsSpace(c) || font == "Symbol" && strings.ContainsRune("0123456789!%()+,./:;<=>?[]_", c) {
+		return string(c)
+	}
+	return cmp.Or(symbols[font][c], seeOriginal)
 }
 
 // seeOriginal stands for whatever can't be written as text. It is in the law's language, because it is stored and
@@ -238,6 +255,8 @@ func (r *wordReader) start(e xml.StartElement) {
 	case name == "r":
 		r.run = look{}
 		r.lists.apply(&r.run, p.style, 0)
+	case r.within("r", "rPr", "rFonts"):
+		r.run.fonts.set(fonts{attribute(e, "ascii"), attribute(e, "hAnsi")})
 	case r.within("r", "rPr", name):
 		r.format(name, value)
 	case r.within("r", "tab"), name == "ptab":
@@ -246,10 +265,13 @@ func (r *wordReader) start(e xml.StartElement) {
 		r.write("\n")
 	case name == "noBreakHyphen":
 		r.write("-")
-	case name == "sym" && attribute(e, "font") == "Symbol":
-		r.write(cmp.Or(symbols[strings.ToUpper(attribute(e, "char"))], seeOriginal))
-	case name == "sym": // a form's box
-		r.write("□")
+	case name == "sym":
+		code, err := strconv.ParseUint(attribute(e, "char"), 16, 16)
+		if font := attribute(e, "font"); err == nil && (symbols[font] != nil || unicode.IsGraphic(rune(code))) {
+			r.write(shown(rune(code), font))
+		} else {
+			r.write(seeOriginal)
+		}
 	case name == "fldChar":
 		r.field(attribute(e, "fldCharType"))
 	case name == "blip" || name == "imagedata":
@@ -321,11 +343,6 @@ func (r *wordReader) write(text string) {
 	if r.inCodes > 0 {
 		return
 	}
-	if strings.ContainsFunc(text, func(c rune) bool { return unicode.Is(unicode.Co, c) }) {
-		text = privateUse.ReplaceAllStringFunc(text, func(c string) string {
-			return cmp.Or(symbols[fmt.Sprintf("%X", []rune(c)[0])], seeOriginal)
-		})
-	}
 	switch {
 	case r.run.raised && strings.ContainsFunc(text, unicode.IsLetter):
 		text = "^(" + text + ")"
@@ -336,7 +353,6 @@ func (r *wordReader) write(text string) {
 }
 
 var (
-	privateUse   = lazyregexp.New(`\p{Co}`) // where Word keeps the characters of symbol fonts
 	formulaField = lazyregexp.New(`^\s*(?i:eq)\b`)
 	exponent     = lazyregexp.New(`^-?\d{1,2}$`)
 )

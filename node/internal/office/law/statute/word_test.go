@@ -125,6 +125,7 @@ func TestWordKeepsTheMeaningOrPointsToTheOriginal(t *testing.T) {
 		return `<w:tc><w:tcPr>` + properties + `</w:tcPr>` + docxtest.Paragraph(text) + `</w:tc>`
 	}
 	const starts, goesOn, raised = `<w:vMerge w:val="restart"/>`, `<w:vMerge/>`, `<w:vertAlign w:val="superscript"/>`
+	const symbolFont = `<w:rFonts w:ascii="Symbol" w:hAnsi="Symbol"/>`
 	for name, c := range map[string]struct{ runs, table, want string }{
 		"struck":       {runs: styled(`<w:strike/>`, "15") + run("10 ngày"), want: "10 ngày"},
 		"struck twice": {runs: styled(`<w:dstrike/>`, "15") + styled(`<w:strike w:val="0"/>`, "10"), want: "10"},
@@ -136,6 +137,12 @@ func TestWordKeepsTheMeaningOrPointsToTheOriginal(t *testing.T) {
 		"signed power":  {runs: run("10") + styled(raised, "-3"), want: "10⁻³"},
 		"raised letter": {runs: run("2") + styled(raised, "k"), want: "2^(k)"},
 		"symbol font":   {runs: run("5 \uf0a3 6 \uf0e5"), want: "5 ≤ 6 [xem bản gốc]"},
+		"typed symbol":  {runs: styled(symbolFont, "³ 2,5 ≤") + run(" m³"), want: "≥ 2,5 ≤ m³"},
+		"greek letters": {runs: styled(symbolFont, "ab"), want: "[xem bản gốc]"},
+		"symbol style":  {runs: styled(`<w:rStyle w:val="Sign"/>`, "£"), want: "≤"},
+		"wingdings":     {runs: styled(`<w:rFonts w:hAnsi="Wingdings"/>`, "a\uf0a3"), want: "a [xem bản gốc]"},
+		"boxes": {runs: `<w:r><w:sym w:font="Wingdings" w:char="F0A8"/><w:t>Có</w:t>` +
+			`<w:sym w:font="Wingdings" w:char="F0FE"/></w:r>`, want: "□Có [xem bản gốc]"},
 		"formula": {runs: run("Bằng") +
 			`<m:oMath><m:sSup><m:r><m:t>10</m:t></m:r><m:r><m:t>6</m:t></m:r></m:sSup></m:oMath>` +
 			run("đồng"), want: "Bằng [xem bản gốc] đồng"},
@@ -164,6 +171,7 @@ func TestWordKeepsTheMeaningOrPointsToTheOriginal(t *testing.T) {
 		parts["word/styles.xml"] = `<w:styles><w:style w:styleId="Child"><w:basedOn w:val="Hidden"/></w:style>` +
 			`<w:style w:styleId="Hidden"><w:rPr><w:vanish/></w:rPr></w:style>` +
 			`<w:style w:styleId="Old"><w:rPr><w:strike/></w:rPr></w:style>` +
+			`<w:style w:styleId="Sign"><w:rPr>` + symbolFont + `</w:rPr></w:style>` +
 			`<w:style w:styleId="Up"><w:rPr>` + raised + `</w:rPr></w:style></w:styles>`
 		if got := readParts(t, parts)[0].Text; got != c.want {
 			t.Errorf("%s: got %q, want %q", name, got, c.want)
