@@ -119,6 +119,9 @@ var (
 	namedKind     = lazyregexp.New(`(?:Bộ luật|Luật|Pháp lệnh|Nghị quyết|Nghị định|Thông tư|Quyết định) `)
 	onlyJoins     = lazyregexp.New(`^(?i:[ ,;:.“”]|và|các|những|từ|đến|điều|toàn bộ|quy định|tại|gồm)*$`)
 	namesPart     = lazyregexp.New(`^(?:\.\d|(?: của)? (?i:khoản|điểm|đoạn|mẫu|phụ lục))`)
+	// endsInClause matches a range of articles that ends within one.
+	endsInClause = lazyregexp.New(`(?i)(điều (\d{1,4})[a-zđ]?) đến (?:hết )?` +
+		`((?:(?:điểm|khoản) \S+ )+(?:của )?điều (\d{1,4}))`)
 	// twoTexts matches a name without a number, which another text's name follows.
 	twoTexts = lazyregexp.New(`(?:` + kinds + `) .*(?:(?:được|bị) sửa đổi|(?:[,;]| và) (?:` + kinds + `) )`)
 )
@@ -130,6 +133,13 @@ func articlesIn(words string) (whole, partly []string, other bool) {
 		!namedArticles.MatchString(head) && !namedClauses.MatchString(head) {
 		words = listed // A chapter's articles are spelled out.
 	}
+	words = endsInClause.ReplaceAllStringFunc(words, func(span string) string {
+		m := endsInClause.FindStringSubmatch(span)
+		if last := (value{m[4]}).number(0) - 1; last > (value{m[2]}).number(0) {
+			return m[1] + "-" + strconv.Itoa(last) + ", " + m[3]
+		}
+		return span
+	})
 	end, limited := 0, false // Words such as "the rule on fees in" limit all that follows.
 	places := namedArticles.FindAllStringIndex(words, maxEffects)
 	for i, at := range places {

@@ -55,6 +55,11 @@ func TestNothingThatMayStayInForceIsProposedAsRepealed(t *testing.T) {
 	for _, c := range [][2]string{
 		{"@A hết hiệu lực,trừ Điều 5.", "1[]"},
 		{"Trừ Điều 5, @A hết hiệu lực.", "1[]"},
+		{"1. Bãi bỏ các văn bản sau:\na) @A;\nb) @B.\nTrừ Điều 5.\n2. Bãi bỏ @C.", "1[] 2[] -3[]"},
+		{"Các văn bản sau hết hiệu lực:\n- @A;\n(ngoại trừ quy định về sáo).", "1[]"},
+		{"Bãi bỏ từ Điều 5 đến khoản 2 Điều 9 @A.", "-1[5–8] 1[9]"},
+		{"Bãi bỏ từ khoản 3 Điều 5 đến hết điểm a khoản 2 Điều 9 @A.", "1[5–8, 9]"},
+		{"Bãi bỏ từ khoản 1 Điều 5 đến khoản 3 Điều 5 @A.", "1[5]"},
 		{"@A hết hiệu lực một phần.", "1[]"},
 		{"@A bị bãi bỏ Điều 5 và Điều 6.", "1[]"},
 		{"@A không bị bãi bỏ.", ""},

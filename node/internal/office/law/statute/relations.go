@@ -53,6 +53,8 @@ var (
 	aside        = lazyregexp.New(` ?\([^()]*\)`)
 	sentenceEnd  = lazyregexp.New(`\. `)
 
+	startsException = lazyregexp.New(`^\(?(?i:(ngoại )?trừ) `)
+
 	// These match the instructions of an amending text, which don't repeat the name of the text that they change.
 	instruction = lazyregexp.New(`^(?:(Bãi bỏ)|Sửa đổi|Bổ sung|Thay|Bỏ)(.*)`)
 	passive     = lazyregexp.New(`^((?:Điều|Khoản|Điểm|Các|Tên) .*?) (?:được|bị) (?:(bãi bỏ)|sửa đổi|bổ sung|thay)`)
@@ -145,6 +147,12 @@ func (r *relations) read(a Article, subject string) {
 		from    string
 	}
 	targets := [5]string{subject, subject, subject, subject, subject} // for each rank
+	excepted := 0                                                     // A paragraph that begins with "except" may limit all above it.
+	for i, p := range body {
+		if text, _ := withoutLabel(p.text); !p.inert && startsException.MatchString(text) {
+			excepted = i
+		}
+	}
 	for i, p := range body {
 		if p.inert || strings.Contains(p.text, " | ") {
 			continue
@@ -152,7 +160,7 @@ func (r *relations) read(a Article, subject string) {
 		text, rank := withoutLabel(p.text)
 		r.sentence, r.named = text, ""
 		text = quoted.ReplaceAllString(text, "“”")
-		reserved := reservation.MatchString(text) || limitedAside.MatchString(text)
+		reserved := i < excepted || reservation.MatchString(text) || limitedAside.MatchString(text)
 		text = aside.ReplaceAllString(text, "")
 		leadsIn := strings.HasSuffix(text, ":") || i == 0 && a.Heading != ""
 		r.isHeading = leadsIn && !namedDivision.MatchString(text)
