@@ -69,9 +69,30 @@ func effectsOf(replaces, amends, details []string) (effects []statute.Effect) {
 	return slices.Concat(slices.DeleteFunc(effects, isStale), plain)
 }
 
+// firstYear is that of the country's oldest texts.
+const firstYear = "1945"
+
+// checkDays refuses a text's first and last day if they can't be true.
+func checkDays(f LawFacts) error {
+	first, firstErr := time.Parse(time.DateOnly, f.InForce)
+	last, lastErr := time.Parse(time.DateOnly, f.LastDay)
+	switch {
+	case firstErr == nil && f.InForce < firstYear:
+		return invalid("Ngày có hiệu lực không thể trước năm %s. Hãy xem lại năm.",
+			"the first day can't be before %s; check its year", firstYear)
+	case f.LastDay == "":
+	case firstErr != nil || lastErr != nil:
+		return invalid("Hãy xem lại ngày có hiệu lực và ngày cuối cùng.",
+			"give the first and the last day in the form 2026-01-31")
+	case last.Before(first):
+		return invalid("Ngày cuối cùng không thể trước ngày có hiệu lực.", "the last day can't be before the first")
+	}
+	return nil
+}
+
 // checkEffects returns the effects that a save confirms, as they are stored.
 func checkEffects(f LawFacts) (effects []statute.Effect, err error) {
-	named := map[string]bool{}
+	named, signed := map[string]bool{}, max(firstYear, strings.TrimPrefix(numberWithYear.FindString(f.Number), "/"))
 	for _, e := range f.Effects {
 		key := statute.NumberKey(e.Number)
 		articles, ok := statute.ParseArticles(e.Articles)
@@ -87,6 +108,9 @@ func checkEffects(f LawFacts) (effects []statute.Effect, err error) {
 				"%s: give the articles' numbers, such as “3, 19-50”; an article that loses a clause is amended", e.Number)
 		case e.From == f.InForce:
 			e.From = ""
+		case e.From != "" && e.From < signed:
+			return nil, invalid("%s: ngày bãi bỏ hoặc sửa đổi không thể trước năm %s. Hãy xem lại năm.",
+				"%s: the day of the repeal or amendment can't be before %s; check its year", e.Number, signed)
 		}
 		e.Number, e.Articles, e.Sentence = strings.TrimSpace(e.Number), articles.String(), ""
 		if named[key] = true; !slices.Contains(effects, e) {

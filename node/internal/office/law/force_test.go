@@ -217,6 +217,28 @@ func TestBadEffectsAreRefused(t *testing.T) {
 	}
 }
 
+func TestImpossibleDaysAreRefused(t *testing.T) {
+	office := newOffice(t, testkit.NewWorld(t))
+	with := func(number, first, last, from string) LawSave {
+		in := changes()
+		if in.Number, in.InForce, in.LastDay = number, first, last; from != "" {
+			in.Effects = []statute.Effect{{Number: oldNumber, From: from}}
+		}
+		return in
+	}
+	for name, in := range map[string]LawSave{
+		"a mistyped year":       with("9/QĐ-UBND", "2026-02-02", "", "0216-01-01"),
+		"before it was signed":  with(newNumber, "2026-02-02", "", "2025-12-31"),
+		"a mistyped first day":  with(newNumber, "0216-02-02", "", ""),
+		"last day in any form":  with(newNumber, "2026-02-02", "31/01/2026", ""),
+		"first day in any form": with(newNumber, "02/02/2026", "2026-01-31", ""),
+	} {
+		office.wantRefusal(name, in, node.Invalid)
+	}
+	office.add(with(newNumber, "2026-02-02", "2026-02-02", "2026-01-15")) // A provision may apply before the rest.
+	office.add(with(newNumber, "2025-12-01", "", "2025-12-01"))           // A text may apply retroactively.
+}
+
 func TestANumberFindsItsText(t *testing.T) {
 	office := newOffice(t, testkit.NewWorld(t))
 	for _, number := range []string{oldNumber, "66.18/2026/NQ-CP", "66/2026/NQ-CP"} {

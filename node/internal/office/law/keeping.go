@@ -113,8 +113,8 @@ func (s *Service) check(f LawFacts, wasReviewed bool) ([]fields.Value, error) {
 	if strings.TrimSpace(f.Title) == "" || strings.TrimSpace(f.InForce) == "" {
 		return nil, invalid("Hãy ghi tên văn bản và ngày có hiệu lực.", "give the text's title and its day of force")
 	}
-	if f.LastDay != "" && f.LastDay < f.InForce {
-		return nil, invalid("Ngày cuối cùng không thể trước ngày có hiệu lực.", "the last day can't be before the first")
+	if err := checkDays(f); err != nil {
+		return nil, err
 	}
 	if key := statute.NumberKey(f.Consolidates); key != "" && key == statute.NumberKey(f.Number) {
 		return nil, invalid("Văn bản hợp nhất có số riêng, khác số của văn bản gốc.",
