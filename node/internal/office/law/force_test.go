@@ -268,3 +268,19 @@ func TestANumberFindsItsText(t *testing.T) {
 		t.Errorf("a question with a number gets %+v", got)
 	}
 }
+
+func TestAMissingTextsNumberFindsWhatRepealsIt(t *testing.T) {
+	office, repeal := newOffice(t, testkit.NewWorld(t)), changes(repealOfFees)
+	repeal.Articles = []statute.Article{{Number: "1", Text: "Hồ sơ đã nộp theo Quyết định số " + oldNumber + " được giữ."},
+		{Number: "2", Text: repeal.Articles[0].Text}}
+	other := ferryRules("7/2020/QĐ-UBND", "2020-01-01")
+	other.Articles[1].Text = "Quyết định 01 năm 2020 của UBND."
+	office.add(other)
+	office.add(repeal)
+	for _, onlyRule := range []bool{false, true} {
+		got := office.wantFound(LawQuestion{Question: "Quyết định " + oldNumber, OnlyRule: onlyRule}, newNumber)
+		if !got.Absent || got.Cited || got.Hits[0].Number != "2" || got.Hits[0].Excerpt == nil {
+			t.Errorf("got %+v", got)
+		}
+	}
+}

@@ -94,6 +94,12 @@ func (s *Service) Search(ctx context.Context, q LawQuestion) (LawAnswer, error) 
 		return answer, nil
 	}
 	answer.Absent = named == nil && citation.MatchString(schema.Fold(q.Question))
+	if answer.Absent {
+		if hits, err := s.changing(ctx, q.Question, texts); hits != nil || err != nil {
+			answer.Hits = hits[:min(len(hits), limit)]
+			return answer, err
+		}
+	}
 	if q.OnlyRule && !answer.Rule {
 		return answer, nil
 	}
@@ -120,6 +126,36 @@ func (s *Service) Search(ctx context.Context, q LawQuestion) (LawAnswer, error) 
 		answer.Hits = append(answer.Hits, found)
 	}
 	return answer, nil
+}
+
+// changing quotes the articles that repeal or amend a text which a question names and the library lacks, the newest
+// text's first.
+func (s *Service) changing(ctx context.Context, question string, texts []LawText) (hits []LawHit, err error) {
+	for _, t := range texts {
+		var names []ranking.Name
+		for _, e := range t.Effects {
+			names = append(names, ranking.Name{Number: e.Number})
+		}
+		named, _ := ranking.NameTexts(question, names)
+		if named == nil {
+			continue
+		}
+		x, indexErr := s.indexOf(ctx, texts)
+		parts, err := s.load(t.file)
+		if err := cmp.Or(indexErr, err); err != nil && !errors.Is(err, errFormat) {
+			return nil, err
+		}
+		for _, e := range statute.Propose(statute.Draft{Number: t.Number, InForce: t.InForce, Articles: parts}).Effects {
+			words, _, _ := strings.Cut(strings.TrimSuffix(e.Sentence, "…"), "\n")
+			i := slices.IndexFunc(parts, func(a statute.Article) bool { return strings.Contains(a.Heading+a.Text, words) })
+			if i >= 0 && statute.NumberKey(e.Number) == statute.NumberKey(names[named[0]].Number) {
+				hits = append(hits, hitOf(t, parts, i, forceOf(t, numbersOf(parts))[i], x.Quote(words, parts[i])))
+				break
+			}
+		}
+	}
+	slices.SortStableFunc(hits, func(a, b LawHit) int { return cmp.Compare(b.Text.InForce, a.Text.InForce) })
+	return hits, nil
 }
 
 // cited returns the article that a question names. A decision and its attached regulation may each have one with that
