@@ -2,8 +2,8 @@
 import { Combobox } from '@mantine/core'
 import { useWords } from '../../base/i18n'
 import css from '../reception/today/find.module.css'
-import { articleKey } from './bar'
 import type { LawHit } from './calls'
+import { articleKey } from './hits'
 import { Quotation } from './Quotation'
 import { lawTexts } from './texts'
 

@@ -19,6 +19,7 @@ import { useIncoming } from '../../feature/record/useUpload'
 import { Adding } from './Adding'
 import { lawCalls, lawKey, type LawHit, type LawText } from './calls'
 import css from './law.module.css'
+import { hitPath } from './hits'
 import { lawPaths } from './paths'
 import { Proposals } from './Proposals'
 import { useCopyCitation, useLibrary } from './queries'
@@ -53,7 +54,7 @@ export function LawPage() {
   // Enter asks for itself, because the list may still answer the letters before.
   const openCited = useMutation({
     mutationFn: () => api.searchLaw({ question, limit: 1 }),
-    onSuccess: ({ cited, hits: [first] }) => cited === true && first !== undefined && navigate(lawPaths.hit(first)),
+    onSuccess: ({ cited, hits: [first] }) => cited === true && first !== undefined && navigate(hitPath(first)),
   })
   useIncoming(manages, add)
   useShortcuts({ '/': () => input.current?.focus() })
@@ -163,7 +164,7 @@ function Related({ question: typed, replaced, texts }: { question: string; repla
           {absent === true && <Note tone="wait">{t('library.absent')}</Note>}
           <ol className={css.hits}>
             {hits.map((hit) => (
-              <li key={lawPaths.hit(hit)}>
+              <li key={hitPath(hit)}>
                 <Quotation
                   hit={hit}
                   action={

@@ -7,6 +7,7 @@ import { Chip } from '../../base/ui/Chip'
 import { Link } from '../../base/ui/router'
 import type { LawHit, LawText } from './calls'
 import css from './law.module.css'
+import { hitPath } from './hits'
 import { lawPaths } from './paths'
 import { lawTexts } from './texts'
 
@@ -94,7 +95,7 @@ export function Quotation({ hit, links = true, action }: { hit: LawHit; links?: 
   return (
     <div className={css.quotation}>
       <div>
-        <b lang="vi">{links ? <Link to={lawPaths.hit(hit)}>{heading}</Link> : heading}</b>{' '}
+        <b lang="vi">{links ? <Link to={hitPath(hit)}>{heading}</Link> : heading}</b>{' '}
         <Marks text={text} article={hit.whole === true ? undefined : hit} links={links} />
       </div>
       {excerpt && (

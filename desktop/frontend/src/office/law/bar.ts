@@ -3,12 +3,9 @@ import { useQuery } from '@tanstack/react-query'
 import { useApi } from '../../base/api/queries'
 import { lazyComponent } from '../../base/loading'
 import { useAtCentre } from '../../feature/network/level'
-import { lawCalls, lawKey, type LawHit } from './calls'
-import { lawPaths } from './paths'
+import { lawCalls, lawKey } from './calls'
 
 export const BarArticles = lazyComponent(() => import('./BarArticles'), 'BarArticles', { quiet: true })
-
-export const articleKey = (hit: LawHit) => `law ${lawPaths.hit(hit)}`
 
 /** Fewer words are a name or a number, and so may be up to five. */
 const fewestWords = { ofRule: 3, ofAnyQuestion: 6 }

@@ -29,8 +29,8 @@ import css from './find.module.css'
 import { type FoundGroup, type FoundItem, todayCalls } from './calls'
 import { receptionPaths } from '../paths'
 import { householdsPaths } from '../../../people/households/paths'
-import { articleKey, BarArticles, useBarLaw } from '../../law/bar'
-import { lawPaths } from '../../law/paths'
+import { BarArticles, useBarLaw } from '../../law/bar'
+import { articleKey, hitPath } from '../../law/hits'
 import { suggestTexts } from '../../suggest/texts'
 import { todayTexts } from './texts'
 
@@ -132,7 +132,7 @@ export function FindBar({ schema, leads = false, first = false, filter }: Props)
     const article = law.hits.find((one) => articleKey(one) === key)
     if (article !== undefined) {
       filter?.onText('')
-      return navigate(lawPaths.hit(article))
+      return navigate(hitPath(article))
     }
     const page = pages.find((one) => pageKey(one) === key)
     if (page !== undefined) return navigate(page.to)
