@@ -64,7 +64,7 @@ async function play(centre, { page, base }) {
     ([there, here]) => there === here,
   )
   await look(centre.page, 'centre-overview')
-  const complete = async (at) => (await at.locator('main').textContent()).match(/ủ số liệu của (\d+ trên \d+) xã/)?.[1]
+  const complete = async (at) => (await at.locator('main').textContent()).match(/ã đồng bộ (\d+ trên \d+) xã/)?.[1]
   await as.until(
     'the same complete communes at both',
     async () => [await complete(centre.page), await complete(page)],
