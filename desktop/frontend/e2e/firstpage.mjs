@@ -5,6 +5,7 @@ import { get } from 'node:http'
 import { buffer } from 'node:stream/consumers'
 import { gunzipSync } from 'node:zlib'
 import * as as from './officer.mjs'
+import { silenceEvents } from './reads.mjs'
 
 const budget = { requests: 40, files: 12, bytesWithoutFonts: 480_000, bytesOfFonts: 105_000 }
 
@@ -48,6 +49,7 @@ export async function weighFirstPage(office) {
   page.on('response', (response) => unanswered.delete(response.request()))
   page.on('requestfailed', (request) => unanswered.delete(request))
 
+  await page.addInitScript(silenceEvents)
   await page.addInitScript(listFirstRequests)
   await page.goto(desk.base)
   await page.locator('[data-task]').first().waitFor()

@@ -51,14 +51,16 @@ async function save(colleague, register, values) {
   equal(answer.status(), 201, await answer.text())
 }
 
+/** An event, or a stream that opens late, would rightly have the page ask again. This stream is open and silent. */
+export function silenceEvents() {
+  const send = globalThis.fetch
+  globalThis.fetch = async (url, init) =>
+    url === '/api/v0/events' ? new Response(new ReadableStream()) : send(url, init)
+}
+
 export async function checkFirstReads(office) {
   const { page, base, settled } = await openWatched(office)
-  // An event, or a stream that opens late, would rightly have the page ask again. This stream is open and silent.
-  await page.addInitScript(() => {
-    const send = globalThis.fetch
-    globalThis.fetch = async (url, init) =>
-      url === '/api/v0/events' ? new Response(new ReadableStream()) : send(url, init)
-  })
+  await page.addInitScript(silenceEvents)
   await page.goto(base)
   await page.locator('[data-heap]').first().waitFor()
   const asked = (await settled()).map((read) => read.asked)
