@@ -147,7 +147,8 @@ func (r *relations) read(a Article, subject string) {
 		from    string
 	}
 	targets := [5]string{subject, subject, subject, subject, subject} // for each rank
-	excepted := 0                                                     // A paragraph that begins with "except" may limit all above it.
+	// A paragraph that begins with "except" may limit all above it.
+	excepted := 0
 	for i, p := range body {
 		if text, _ := withoutLabel(p.text); !p.inert && startsException.MatchString(text) {
 			excepted = i
