@@ -31,7 +31,10 @@ func (w *Watch) Office(commune string) (out officestatus.OfficeHistory, err erro
 		if err != nil {
 			return out, err
 		}
-		out.Machines = append(out.Machines, s.history(m, beats))
+		machine := s.history(m, beats)
+		known := fleet.Known{Joined: o.known.Joined, Last: time.UnixMilli(m.lastMS(s.Now)), Touched: m.Touched}
+		machine.ContactDays = contactDays(known, s.Now)
+		out.Machines = append(out.Machines, machine)
 	}
 	return out, nil
 }

@@ -1,7 +1,9 @@
 package watch
 
 import (
+	"cmp"
 	"slices"
+	"strings"
 	"time"
 
 	"github.com/vungxa/vungxa/firmware/update"
@@ -56,7 +58,8 @@ func (s *survey) office(c Commune, said expected) *office {
 		o.known.Cut = time.UnixMilli(cut)
 	}
 	o.agree(said, s.level, s.Now)
-	o.BackupWarning, o.ContactDays = o.backupWarning(), o.contactDays(s.Now)
+	o.BackupWarning, o.ContactDays = o.backupWarning(), contactDays(o.known, s.Now)
+	o.Phone = cmp.Or(strings.TrimSpace(said.Phone), c.Phone)
 	o.FilesWait = slices.ContainsFunc(o.alive, func(m *Machine) bool {
 		replaced := m.Role == "box" && o.hasNewerMain(m)
 		return m.Last.FilesWaitAt(s.Now) && !m.NotInUse && !replaced
@@ -67,21 +70,21 @@ func (s *survey) office(c Commune, said expected) *office {
 // contactDaysShown is the length of [officestatus.Office.ContactDays].
 const contactDaysShown = 14
 
-// contactDays returns on which recent days the office was in touch. Days begin at midnight in now's zone.
-func (o *office) contactDays(now time.Time) string {
+// contactDays returns on which recent days there was a contact. Days begin at midnight in now's zone.
+func contactDays(known fleet.Known, now time.Time) string {
 	days := make([]byte, contactDaysShown)
 	for i := range days {
 		start := time.Date(now.Year(), now.Month(), now.Day()+i+1-len(days), 0, 0, 0, 0, now.Location())
 		end := start.AddDate(0, 0, 1)
 		// A connection that has stayed open since yesterday may not have marked an hour of today yet.
-		inTouch := !o.known.Last.Before(start) && o.known.Last.Before(end)
+		inTouch := !known.Last.Before(start) && known.Last.Before(end)
 		for hour := start; !inTouch && hour.Before(end); hour = hour.Add(time.Hour) {
-			inTouch = o.known.Touched.Has(hour)
+			inTouch = known.Touched.Has(hour)
 		}
 		switch {
 		case inTouch:
 			days[i] = '1'
-		case o.known.Joined.Before(end):
+		case known.Joined.Before(end):
 			days[i] = '0'
 		default:
 			days[i] = '-'

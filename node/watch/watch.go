@@ -42,6 +42,8 @@ type Commune struct {
 	Machines   []Machine
 	// Unheard are its machines that have been unheard for too long. Machines lacks those that have sent nothing.
 	Unheard []attendance.Machine
+	// Phone is the telephone number in the office's own settings, or empty.
+	Phone string
 }
 
 // Machine is what the province knows about one machine of an office.

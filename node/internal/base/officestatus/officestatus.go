@@ -83,6 +83,8 @@ type Office struct {
 	FilesWait bool `json:"files_wait,omitempty" doc:"A machine's data allowance is low, so files and updates wait."`
 
 	ContactDays string `json:"contact_days,omitempty" doc:"A character for each of the last 14 days, today last. 1: in touch; 0: not; -: it hadn't joined."`
+
+	Phone string `json:"phone,omitempty" doc:"The number to call: the one in expected, or else the one in the office's own settings."`
 }
 
 // Expected says when an office is to be in touch, and whom to call if it isn't.
@@ -159,6 +161,8 @@ type OfficeMachine struct {
 	Version   string                       `json:"version"`
 	Stretches jsontype.List[OfficeStretch] `json:"stretches" doc:"What is known of it, from its first word on."`
 	Points    jsontype.List[OfficePoint]   `json:"points"`
+
+	ContactDays string `json:"contact_days,omitempty" doc:"As the office's, for this machine alone."`
 }
 
 // OfficeStretch is a period in which a machine was on, off, or not heard of.

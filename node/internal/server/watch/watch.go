@@ -62,6 +62,7 @@ type Service struct {
 	*watch.Watch
 	cfg          Config
 	notesChanged atomic.Bool // by a shared item, since the watch last read them
+	phones       phoneBook
 }
 
 // New returns a Service. It reads nothing yet.
@@ -118,11 +119,15 @@ func (s *Service) Facts() (watch.Facts, error) {
 		}
 	}
 	machines := s.machinesByCommune(devices, heard, spare)
+	phones, err := s.phones.read(s.cfg.Unfiltered, s.cfg.Pack())
+	if err != nil {
+		return facts, err
+	}
 	communes, err := s.cfg.Communes()
 	for _, c := range communes {
 		facts.Communes = append(facts.Communes, watch.Commune{
 			Code: c.Code, Name: c.Name, JoinedMS: c.JoinedMS, Machines: machines[c.Code], Unheard: unheard[c.Code],
-			Uninvited: c.State == province.Uninvited && c.JoinedMS == 0,
+			Uninvited: c.State == province.Uninvited && c.JoinedMS == 0, Phone: phones[c.Code],
 		})
 	}
 	return facts, err

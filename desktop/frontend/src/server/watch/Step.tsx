@@ -6,6 +6,7 @@ import { useAtCentre } from '../../feature/network/level'
 import { OpenPage } from '../../machine/machines/OpenPage'
 import { machinesOf } from '../province/machinesOf'
 import { provincePaths } from '../province/paths'
+import { CallButton } from './CallButton'
 import type { Lost } from './Lost'
 import { watchPaths } from './paths'
 import { isStep, type Row } from './rows'
@@ -22,7 +23,6 @@ export function Step({ row: { office, reason }, revoke }: { row: Row; revoke: (m
   const atCentre = useAtCentre()
   if (office === undefined) return null
   const need = reason.tab === 'needs' ? office.needs[0] : undefined
-  const { phone } = office.expected
   if (need?.kind === 'lost')
     return (
       <Button color="red" onClick={() => revoke({ device: need.device, name: `${need.machine}, ${office.name}` })}>
@@ -37,12 +37,7 @@ export function Step({ row: { office, reason }, revoke }: { row: Row; revoke: (m
     )
   if (need !== undefined && need.device !== '' && !outOfReach.includes(need.kind) && office.connected)
     return <OpenPage machine={need} />
-  if (phone !== '')
-    return (
-      <Button component="a" variant="default" href={`tel:${phone.replace(/[^\d+]/g, '')}`}>
-        {t('offices.call', { phone })}
-      </Button>
-    )
+  if (office.phone !== undefined) return <CallButton phone={office.phone} />
   return (
     need !== undefined && (
       <Button component={Link} to={watchPaths.office(office.code)} variant="subtle">

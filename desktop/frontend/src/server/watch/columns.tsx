@@ -99,5 +99,5 @@ export function figureColumns(t: T): Column<Row>[] {
 export const phoneColumn = (t: T): Column<Row> => ({
   id: 'phone',
   header: t('offices.column.phone'),
-  value: ({ office }) => office?.expected.phone,
+  value: ({ office }) => office?.phone,
 })

@@ -24,6 +24,7 @@ const coBa = office('Xã Cô Ba', {
   last_ms: now - 8 * dayMs,
   contact_days: '--101100000000',
   expected: fridays,
+  phone: fridays.phone,
   needs: [{ kind: 'silent', device: '', machine: '', since_ms: now - dayMs, value: 0, days: null }],
 })
 const province: ProvinceOffices = {
