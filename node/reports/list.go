@@ -5,8 +5,10 @@ import (
 	"slices"
 	"time"
 
+	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/base/derived"
+	"github.com/vungxa/vungxa/node/internal/feature/downlink"
 	"github.com/vungxa/vungxa/node/reports/form"
 )
 
@@ -28,6 +30,29 @@ func (d *Desk) List() ([]Report, error) {
 			list[i].Title = cmp.Or(row.TitleWithHour, row.Report.Title)
 		}
 	}
+	sortByUrgency(list)
+	return list, err
+}
+
+// ListFor is like List at a server, but has only one commune's reports, each as it stands for that commune.
+func (d *Desk) ListFor(commune string) ([]Report, error) {
+	all, err := d.allCached()
+	if err != nil {
+		return nil, err
+	}
+	var list []Report
+	for _, r := range all {
+		if p := r.parts[downlink.ScopeOf(commune)]; p != nil {
+			own := *r
+			own.parts = map[crdt.Scope]*part{p.scope: p}
+			list = append(list, d.summary(&own))
+		}
+	}
+	sortByUrgency(list)
+	return list, nil
+}
+
+func sortByUrgency(list []Report) {
 	rank := func(r Report) int {
 		return slices.Index([]bool{r.DueMS > 0 && r.Disaster, r.DueMS > 0, true}, true)
 	}
@@ -35,7 +60,6 @@ func (d *Desk) List() ([]Report, error) {
 		return cmp.Or(rank(a)-rank(b), cmp.Compare(a.DueMS, b.DueMS),
 			cmp.Compare(max(b.SentMS, b.AskedMS), max(a.SentMS, a.AskedMS)), cmp.Compare(a.ID, b.ID))
 	})
-	return list, err
 }
 
 // listRow is what the list keeps of a report.

@@ -100,6 +100,7 @@ type ReportCell struct {
 	Words   bool         `json:"words,omitempty"`
 	Input   *ReportInput `json:"input,omitempty"`
 	Unknown int64        `json:"unknown,omitempty" doc:"Records that a sum includes, and none of its parts."`
+	Amount  bool         `json:"amount,omitempty" doc:"It takes a number that can be added, and not a code or a date."`
 }
 
 // ReportInput is a cell that a commune fills in.
@@ -165,7 +166,7 @@ func newPage(r Report, book *form.Book, inputs map[form.Ref]*ReportInput) *Repor
 			for i, c := range row {
 				cells[i] = ReportCell{
 					c.String(), c.Text, c.Rows, c.Cols, c.Head, c.Bold, c.Sum, c.Blocked, c.Words, inputs[c.Ref],
-					book.UndividedIn(c.Ref),
+					book.UndividedIn(c.Ref), c.Amount,
 				}
 			}
 			block.Rows = append(block.Rows, ReportRow{cells})

@@ -26,6 +26,7 @@ type Shown struct {
 	Rows, Cols               int
 	Head, Bold, Sum, Blocked bool
 	Words                    bool // its text is aligned to the left
+	Amount                   bool // it takes a number that can be added, and not a code, a date or a rate
 }
 
 // Blocks are the visible parts of the workbook, in order.
@@ -56,7 +57,12 @@ func visible(from, to int, hidden map[int]bool) (n int) {
 
 // block returns the view model of a sheet's area. body is a table's first row under its headings, or 0 between tables.
 func (b *Book) block(s *sheet, a area, body int) Block {
-	out := Block{Sheet: s.name, Boxed: body > 0}
+	out, amounts := Block{Sheet: s.name, Boxed: body > 0}, map[Ref]bool{}
+	for _, in := range b.form.inputs {
+		if in.Kind == Number && in.Sheet == s.index && a.top <= in.Row && in.Row <= a.bottom {
+			amounts[in.Ref] = true
+		}
+	}
 	for row := a.top; row <= a.bottom; row++ {
 		extra := 0
 		if t := b.form.tableAt(Ref{Sheet: s.index, Row: row}); t != nil && row == t.Last {
@@ -74,6 +80,7 @@ func (b *Book) block(s *sheet, a area, body int) Block {
 					Ref: r, Text: b.Text(r), Rows: visible(row, c.bottom, s.hiddenRow), Cols: visible(c.left, c.right, s.hiddenCol), Head: row < body,
 					Bold: c.bold || b.totalRow[r], Sum: c.formula != "" || b.totalRow[r], Blocked: c.shaded, Words: (words || !written && c.worded()) && c.align != "center" && c.formula == "",
 				}
+				shown.Amount = amounts[Ref{s.index, row, c.left, 0}]
 				if shown.Cols > 0 && a.left <= c.left && c.left <= a.right && (out.Boxed || written || shown.Text != "") {
 					cells = append(cells, shown)
 				}

@@ -94,7 +94,14 @@ type (
 	}
 )
 
-func (h Handlers) list(context.Context, route.Caller, *struct{}) (jsontype.List[reports.Report], error) {
+type listInput struct {
+	Commune string `query:"commune" maxLength:"16" doc:"Only this commune's reports, each as it stands for it."`
+}
+
+func (h Handlers) list(_ context.Context, _ route.Caller, in *listInput) (jsontype.List[reports.Report], error) {
+	if in.Commune != "" {
+		return h.desk().ListFor(in.Commune)
+	}
 	return h.desk().List()
 }
 

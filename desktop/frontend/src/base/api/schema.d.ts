@@ -11542,6 +11542,8 @@ export interface components {
              * @description Of the oldest of them.
              */
             oldest_ms: number | null;
+            /** @description The number to call: the one in expected, or else the one in the office's own settings. */
+            phone?: string;
             /**
              * Format: int64
              * @description How many of its machines have said that they are protected.
@@ -11594,6 +11596,8 @@ export interface components {
             /** @description It said that it stops. */
             bye: boolean;
             connected: boolean;
+            /** @description As the office's, for this machine alone. */
+            contact_days?: string;
             /** @description The province has revoked it. */
             cut: boolean;
             /**
@@ -14580,6 +14584,8 @@ export interface components {
             sheet: string;
         };
         ReportCell: {
+            /** @description It takes a number that can be added, and not a code or a date. */
+            amount?: boolean;
             blocked?: boolean;
             bold?: boolean;
             /** Format: int64 */
@@ -28278,7 +28284,10 @@ export interface operations {
     };
     reports: {
         parameters: {
-            query?: never;
+            query?: {
+                /** @description Only this commune's reports, each as it stands for it. */
+                commune?: string;
+            };
             header?: never;
             path?: never;
             cookie?: never;

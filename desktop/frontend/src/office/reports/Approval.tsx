@@ -19,7 +19,8 @@ import { reportsTexts } from './texts'
 /** The centre's receipt changes none of the province's records, so no event announces it. */
 const receiptPollMs = 5000
 
-export function Approval({ id }: { id: string }) {
+/** It is `quiet` while the page has another main step. */
+export function Approval({ id, quiet = false }: { id: string; quiet?: boolean }) {
   const { t } = useWords(reportsTexts)
   const api = useApi(reportsCalls)
   const writes = useRights().may('write')
@@ -59,7 +60,7 @@ export function Approval({ id }: { id: string }) {
       )}
       {writes && (coverage.answered > 0 || approved) && (
         <li>
-          <Button variant={needed ? 'filled' : 'default'} onClick={() => setOpened(true)}>
+          <Button variant={needed && !quiet ? 'filled' : 'default'} onClick={() => setOpened(true)}>
             {t('reports.centre.preview')}
           </Button>
           {opened && <Preview id={id} first={total} close={() => setOpened(false)} />}
@@ -128,7 +129,7 @@ function Preview({ id, first, close }: { id: string; first: TotalPreview; close:
           ))}
         </Note>
       )}
-      <Sheets blocks={total.blocks} ranges={total.ranges} chosen={null} onChoose={() => undefined} />
+      <Sheets grouped blocks={total.blocks} ranges={total.ranges} chosen={null} onChoose={() => undefined} />
       <UnknownParts parts={total.unknown} />
       <WithoutTotal parts={total.without_total} />
       <Withheld parts={total.withheld} />

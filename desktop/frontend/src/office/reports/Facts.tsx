@@ -10,8 +10,10 @@ import type { Report } from './calls'
 import { directivesTexts } from '../directives/texts'
 import { reportsTexts } from './texts'
 
+type Props = { report: Report; withDeadline?: boolean; children?: ReactNode }
+
 /** One line on how a report stands. */
-export function Facts({ report, children }: { report: Report; children?: ReactNode }) {
+export function Facts({ report, withDeadline = true, children }: Props) {
   const { t } = useWords(directivesTexts, reportsTexts)
   const province = useSeat() === 'province'
   const unsent = !useHasProvince() && report.disaster
@@ -26,7 +28,7 @@ export function Facts({ report, children }: { report: Report; children?: ReactNo
       {!province && report.sent_ms > 0 && (
         <span>{t(unsent ? 'relief.keptAt' : 'reports.sentAt', { at: showMoment(report.sent_ms) })}</span>
       )}
-      {report.due_ms > 0 && (
+      {withDeadline && report.due_ms > 0 && (
         <b data-late={late}>{t(late ? 'reports.overdue' : 'reports.due', { at: showMoment(report.due_ms) })}</b>
       )}
       {!province && report.reminded_ms > 0 && (
@@ -34,7 +36,7 @@ export function Facts({ report, children }: { report: Report; children?: ReactNo
       )}
       {province && <span>{t('reports.answered', { n: report.answered, of: report.communes })}</span>}
       {doubt && <b data-late>{doubt}</b>}
-      {report.closed && <span>{t('reports.closed')}</span>}
+      {withDeadline && report.closed && <span>{t('reports.closed')}</span>}
       {children}
     </p>
   )

@@ -53,19 +53,6 @@ it('leaves an empty cell of a merged report empty, and prints one line instead o
   expect(document.querySelector('[data-sheets]')?.textContent).toBe('Số liệu chưa thống nhất (1 ô)')
 })
 
-it('names beside the total, and on paper, the communes whose answers were combined', async () => {
-  const communes = [
-    { code: '1', name: 'Xã Một', sent_ms: 1, merged: true },
-    { code: '2', name: 'Xã Hai', sent_ms: 1 },
-  ]
-  const blocks: ReportPage['blocks'] = []
-  const page = { report: { id: 'r', title: 'Lũ quét', asked_ms: 1, due_ms: 0 }, blocks, communes } as ReportPage
-  await draw(<OneReport id="r" />, { api: fakeApi({ report: () => Promise.resolve(page) }) })
-  const [onScreen] = await screen.findAllByText(/^Số liệu của Xã Một được gộp.*tính trùng/)
-  expect(onScreen?.closest(`.${css.onScreen}`)).not.toBeNull()
-  expect(document.querySelector('[data-sheets]')?.textContent).toBe(onScreen?.textContent)
-})
-
 it('says that a sent number differs from the list, and credits it neither to the list nor to last time', async () => {
   const counts = { vi: 'Theo danh sách', en: 'From the list' }
   const input = { name: 'Mất tích', kind: 'number', origin: 'register', value: '2', last: '2', counted: '1', counts }
@@ -183,16 +170,4 @@ it('offers the import while a source ends before the period does, and still lets
   await userEvent.click(screen.getByRole('button', { name: reportsTexts.vi.reports.send }))
   expect((await screen.findByRole('dialog')).textContent).toContain('danh sách từ Nội vụ mới có đến 26/03/2027')
   expect(screen.getByRole('button', { name: reportsTexts.vi.reports.sendNow }).hasAttribute('disabled')).toBe(false)
-})
-
-it('names above the total the communes whose lists end early', async () => {
-  const page = {
-    report: { id: 'r', title: 'Tháng 3', asked_ms: 1, due_ms: 0 },
-    blocks: [] as ReportPage['blocks'],
-    communes: ['Một', 'Hai'].map((name) => ({ code: name, name: `Xã ${name}`, sent_ms: 1 }) as ReportCommune),
-    computable: true,
-    short_by_commune: { Hai: [{ name: 'Nội vụ', until: '' }] } as ReportPage['short_by_commune'],
-  } as ReportPage
-  await draw(<OneReport id="r" />, { api: fakeApi({ report: () => Promise.resolve(page) }) })
-  expect(await screen.findByText('Chưa nhập danh sách hồ sơ đến hết kỳ: Xã Hai.')).toBeDefined()
 })

@@ -1,82 +1,66 @@
-// One report: an office checks it, and sends or prints it; the province sees the total and who is missing.
+// One report: an office checks it, and sends or prints it; the province sees the total, or one commune's answer.
 import { Button } from '@mantine/core'
-import { useMutation } from '@tanstack/react-query'
 import { useState } from 'react'
 import { Redirect } from 'wouter'
 import { useSearch } from 'wouter/use-browser-location'
 import { folded } from '../../base/format/fold'
 import { useApi, useRights } from '../../base/api/queries'
-import { useNotice } from '../../base/ui/notices'
 import { navigate } from '../../base/ui/router'
 import { officeDay } from '../../base/format/time'
-import { Unheard } from '../../feature/network/Unheard'
 import { useWords } from '../../base/i18n'
 import { PeriodPicker } from '../overview/PeriodPicker'
 import { around, showPeriod } from '../overview/periods'
 import { useNow } from '../../base/api/useNow'
 import { useSeat } from '../../base/api/seat'
-import { Note } from '../../base/ui/Note'
 import { Page } from '../../base/ui/Page'
 import { ProblemNote } from '../../base/ui/ProblemNote'
 import { Reading } from '../../base/ui/Reading'
-import { saveFile } from '../../base/ui/saveFile'
-import { useAtCentre } from '../../feature/network/level'
-import { DeliveriesButton } from '../../server/relay/Deliveries'
 import { Signers } from './relief/ReliefSheets'
-import { Approval } from './Approval'
-import { CellCard, Communes, Sendings } from './cards'
+import { answerAddress } from './address'
+import { CellCard, Sendings } from './cards'
+import { Cautions, paperFootnote } from './Cautions'
 import { CellDoubts } from './CellDoubts'
-import { CentreNotice } from './CentreNotice'
-import { Differences } from './Differences'
-import { Acknowledgement } from '../../server/emergencies/Emergencies'
 import { Facts } from './Facts'
 import { FilingCard } from './Filing'
-import { LaterCounts } from './LaterCounts'
-import { OfficeStep, ServerStep, TollLine } from './NextStep'
+import { OfficeStep } from './NextStep'
 import { periodicId, periodicKindOf, type PeriodicKind } from './periodic'
-import { cellsOf, tally, useReport, useReportChange } from './queries'
+import { cellsOf, tally, useDownload, useReport, useReportChange } from './queries'
 import css from './reports.module.css'
 import { SendButton, Warnings, WrongCell } from './SendButton'
-import { ShortSources } from './ShortSources'
 import { Sheets } from './Sheets'
 import { TakeWorkbook } from './TakeWorkbook'
-import { TotalNotes } from './TotalNotes'
-import { Withheld } from './Withheld'
+import { TotalLegend } from './TotalNotes'
+import { TotalPage } from './TotalPage'
+import { Withheld, WithoutTotal } from './Withheld'
 import { type Report, type ReportCell, type ReportChange, type ReportPage, type Which, reportsCalls } from './calls'
 import { reportsPaths } from './paths'
-import { overviewTexts } from '../overview/texts'
 import { reliefTexts } from './relief/texts'
 import { reportsTexts } from './texts'
 
 export function OneReport({ id }: { id: string }) {
-  const { t, label } = useWords(overviewTexts, reliefTexts, reportsTexts)
+  const { t } = useWords(reliefTexts, reportsTexts)
   const api = useApi(reportsCalls)
   const province = useSeat() === 'province'
-  const atCentre = useAtCentre()
+  const address = new URLSearchParams(useSearch())
   // She hasn't chosen this month, so it gives way to the first one with records.
-  const opening = new URLSearchParams(useSearch()).has('opening')
-  const [which, setWhich] = useState<Which>({})
+  const opening = address.has('opening')
+  const commune = address.get('commune') ?? undefined
+  const sending = Number(address.get('sending')) || undefined
+  const which: Which = { ...(commune && { commune }), ...(sending && { sending }) }
   const [chosen, setChosen] = useState<string | null>(null)
-  const { data: page, error } = useReport(id, which)
+  const { data: page, error, isPlaceholderData } = useReport(id, which)
   const change = useReportChange(id)
-  const download = useMutation({
-    scope: { id },
-    mutationFn: async (name: string) => saveFile(await api.reportWorkbook(id, which), `${name.slice(0, 100)}.xlsx`),
-  })
+  const download = useDownload(id, which)
   const current = Object.keys(which).length === 0
   const writes = useRights().may('write') && current
-  if (page === undefined)
+  // The total and an answer have different layouts, so neither stands in for the other.
+  if (page === undefined || (province && isPlaceholderData && !sending))
     return <Page title={t('reports.title')}>{error === null ? <Reading /> : <ProblemNote error={error} />}</Page>
+  if (province && current) return <TotalPage id={id} page={page} error={error} />
   const { report, editing, disaster } = page
   const counts = tally(page)
   const cells = cellsOf(page)
-  const combined = (page.communes ?? []).filter(({ merged }) => merged).map(({ name }) => name)
-  const footnotes = [
-    page.ranges && t('reports.storm.rangeOnPaper', { lng: 'vi' }),
-    page.differences && t('reports.differences.title', { n: page.differences.length, lng: 'vi' }),
-    combined.length > 0 && t('reports.mergedIn', { communes: combined.join(', '), lng: 'vi' }),
-  ]
-  const marked = [...(page.findings ?? []), ...(page.later ?? []), ...(page.communes ? [] : (page.differences ?? []))]
+  const marked = [...(page.findings ?? []), ...(page.later ?? []), ...(page.differences ?? [])]
   const failure = download.error ?? error
   const types = editing && writes
   const fill = (body: ReportChange) => change.mutate(() => api.fillReport(id, body))
@@ -97,9 +81,7 @@ export function OneReport({ id }: { id: string }) {
       {editing && !report.disaster && counts.register > 0 && (
         <span>{t('reports.filled', { n: counts.register, of: counts.all })}</span>
       )}
-      {page.coverage && page.coverage.asked > 0 && (
-        <span>{t(current ? 'reports.centre.national' : 'reports.centre.coverage', page.coverage)}</span>
-      )}
+      {page.coverage && page.coverage.asked > 0 && <span>{t('reports.centre.coverage', page.coverage)}</span>}
     </Facts>
   )
   const actions = kind ? (
@@ -116,14 +98,13 @@ export function OneReport({ id }: { id: string }) {
     </>
   ) : (
     <>
-      {atCentre && current && <DeliveriesButton id={`report/${id}`} title={report.title} />}
       {!current && (
-        <Button variant="subtle" onClick={() => setWhich({})}>
+        <Button variant="subtle" onClick={() => navigate(reportsPaths.report(id))}>
           {t(province ? 'reports.toTotal' : 'reports.current')}
         </Button>
       )}
       <Button variant="default" loading={download.isPending} onClick={() => download.mutate(report.title)}>
-        {t(province && current ? 'reports.totalExcel' : 'reports.excel')}
+        {t('reports.excel')}
       </Button>
       {report.disaster && !editing && (
         <Button variant="default" onClick={() => window.print()}>
@@ -135,12 +116,7 @@ export function OneReport({ id }: { id: string }) {
           {t('relief.title')}
         </Button>
       )}
-      {writes &&
-        (province ? (
-          <ProvinceActions id={id} page={page} change={change} />
-        ) : (
-          <OfficeActions id={id} page={page} change={change} />
-        ))}
+      {writes && <OfficeActions id={id} page={page} change={change} />}
     </>
   )
   return (
@@ -164,43 +140,17 @@ export function OneReport({ id }: { id: string }) {
       )}
       {change.isError && <ProblemNote error={change.error} title={t('problem.notSaved')} />}
       {failure !== null && <ProblemNote error={failure} />}
-      {page.no_total && <Note tone="wait">{label(page.no_total)}</Note>}
-      {disaster && province && <TollLine disaster={disaster} />}
-      <div className={css.onScreen}>
-        {disaster && province && <ServerStep page={page} disaster={disaster} writes={writes} />}
-        {disaster && !province && writes && (
+      <Cautions page={page} writes={writes}>
+        {disaster && writes && (
           <OfficeStep page={page} disaster={disaster} onTakeList={() => fill({ take_list: true })} />
         )}
-        <Acknowledgement page={page} />
-        <Unheard title={t('reports.unheard')} machines={page.unheard ?? []} />
-        {page.merged && !(disaster && writes) && <Note tone="plain">{t('reports.merged')}</Note>}
-        {combined.length > 0 && (
-          <p className={css.caution}>{t('reports.mergedIn', { communes: combined.join(', ') })}</p>
-        )}
-        {!report.disaster && <Differences page={page} />}
-        <LaterCounts page={page} />
-        <ShortSources page={page} />
-        {page.left_out !== undefined && (
-          <p className={css.caution}>
-            {t(page.editing ? 'reports.leftOut' : 'reports.sentLeftOut', { n: page.left_out })}
-          </p>
-        )}
-      </div>
-      {page.undecided !== undefined && (
-        <p className={css.facts}>
-          {t(page.editing ? 'figures.reach.undecided' : 'reports.undecided', { n: page.undecided })}
-        </p>
-      )}
-      <div className={css.cards}>
-        {disaster && province && !atCentre && <CentreNotice id={report.id} writes={writes} />}
-        {province && current && report.from_centre && <Approval id={id} />}
-        <TotalNotes id={id} page={page} writes={writes} />
-      </div>
+      </Cautions>
       <div>
         <Sheets
+          grouped={province}
           blocks={page.blocks}
           notes={page.footnotes}
-          footnote={footnotes.filter(Boolean).join('. ')}
+          footnote={paperFootnote(page, t)}
           chosen={chosen}
           marked={marked.map(({ ref }) => ref)}
           ranges={page.ranges}
@@ -208,7 +158,7 @@ export function OneReport({ id }: { id: string }) {
             repeatsHeading(row) || (report.households === true && !editing && !province && isUnanswered(row))
           }
           below={(cell) =>
-            report.disaster && <CellDoubts page={page} cell={cell} onChange={writes && !province ? fill : undefined} />
+            report.disaster && <CellDoubts page={page} cell={cell} onChange={writes ? fill : undefined} />
           }
           onChoose={setChosen}
           onType={types ? (typed) => change.mutateAsync(() => api.fillReport(id, { cells: typed })) : undefined}
@@ -222,10 +172,10 @@ export function OneReport({ id }: { id: string }) {
       </div>
       <div className={css.cards}>
         <Warnings page={page} atCells={report.disaster} />
-        {cells.some(({ text }) => text.startsWith('≥ ')) && <Note tone="plain">{t('reports.atLeast')}</Note>}
         {disaster && report.households && <FilingCard disaster={disaster} writes={writes} />}
-        <Sendings page={page} shown={which.sending} onOpen={(sending) => setWhich({ ...which, sending })} />
-        <Communes page={page} onOpen={(commune) => setWhich({ commune })} />
+        <Sendings page={page} shown={which.sending} onOpen={(n) => navigate(answerAddress(id, commune, n))} />
+        <TotalLegend page={page} />
+        <WithoutTotal parts={page.without_total} />
         <Withheld parts={page.withheld} />
       </div>
       {report.households && !province && <Signers titles={['Người lập biểu', 'Chủ tịch UBND']} />}
@@ -275,31 +225,6 @@ function OfficeActions({ id, page, change }: Actions) {
     <>
       <TakeWorkbook id={id} change={change} />
       <SendButton id={id} page={page} saving={change.isPending} />
-    </>
-  )
-}
-
-function ProvinceActions({ id, page: { report }, change }: Actions) {
-  const { t } = useWords(reportsTexts)
-  const api = useApi(reportsCalls)
-  const say = useNotice()
-  // A province that has sent a total may still be collecting from its communes.
-  const atCentre = useAtCentre()
-  return (
-    <>
-      {(atCentre || report.closed || report.due_ms > 0) && (
-        <Button variant="default" onClick={() => change.mutate(() => api.closeReport(id, !report.closed))}>
-          {t(report.closed ? 'reports.reopen' : 'reports.close')}
-        </Button>
-      )}
-      {report.missing > 0 && (
-        <Button
-          loading={change.isPending}
-          onClick={() => change.mutate(() => api.remindReport(id), { onSuccess: () => say(t('reports.remindDone')) })}
-        >
-          {t('reports.remind', { n: report.missing })}
-        </Button>
-      )}
     </>
   )
 }

@@ -15,6 +15,8 @@ type Handlers = {
   onType?: ((cells: Record<string, string>) => Promise<unknown>) | undefined
   /** Cells that aren't inputs can be chosen too. */
   anyCell?: boolean
+  /** Separates the thousands of all amounts and sums, whatever format the template gives their cells. */
+  grouped?: boolean
   /** Cells to point out: the line that is being tied, or those that fail a check. */
   marked?: string[] | undefined
   /** Numbers that aren't settled. Their cells show the range. */
@@ -76,6 +78,8 @@ function lookOf({ input, sum, blocked }: ReportCell) {
   return input?.origin ?? (sum === true ? 'sum' : blocked === true ? 'blocked' : undefined)
 }
 
+const isAmount = ({ amount, sum, words }: ReportCell) => amount === true || (sum === true && words !== true)
+
 const looks = (cell: ReportCell, { chosen, marked, ranges }: Handlers) => ({
   title: cell.text === unknown ? unknown : undefined,
   'data-cell': cell.ref,
@@ -84,10 +88,12 @@ const looks = (cell: ReportCell, { chosen, marked, ranges }: Handlers) => ({
   'data-kind': cell.input?.kind,
   'data-bold': cell.bold,
   'data-words': cell.words,
+  'data-amount': isAmount(cell) || undefined,
   'data-chosen': cell.ref === chosen || undefined,
 })
 
 function Table({ rows, ...handlers }: Handlers & Pick<ReportBlock, 'rows'>) {
+  const amounts = new Set(rows.flatMap(({ cells }) => cells.filter(isAmount).map(({ ref }) => columnOf(ref))))
   return (
     <table>
       <tbody>
@@ -95,7 +101,13 @@ function Table({ rows, ...handlers }: Handlers & Pick<ReportBlock, 'rows'>) {
           <tr key={cells[0]?.ref ?? i} className={handlers.paperOnly?.(cells) ? css.onPaper : undefined}>
             {cells.map((cell) =>
               cell.head === true && cell.text !== '' ? (
-                <th key={cell.ref} rowSpan={cell.rows} colSpan={cell.cols} scope="col">
+                <th
+                  key={cell.ref}
+                  rowSpan={cell.rows}
+                  colSpan={cell.cols}
+                  scope="col"
+                  data-amount={amounts.has(columnOf(cell.ref)) || undefined}
+                >
                   {cell.text}
                 </th>
               ) : (
@@ -136,13 +148,21 @@ const unknownMark = (
   </>
 )
 
-function Content({ cell, onChoose, onType, ranges, anyCell = false }: Handlers & { cell: ReportCell }) {
+function Content({
+  cell,
+  onChoose,
+  onType,
+  ranges,
+  grouped: groups,
+  anyCell = false,
+}: Handlers & { cell: ReportCell }) {
   const { t, label } = useWords(reportsTexts)
   const [typed, setTyped] = useState<string | null>(null)
   const [focused, setFocused] = useState(false)
   const { input, ref } = cell
   const range = ranges?.find((one) => one.ref === ref)
-  const shown = range ? t('reports.storm.range', range) : cell.text === unknown ? unknownMark : cell.text
+  const written = groups && isAmount(cell) ? withSeparators(cell.text) : cell.text
+  const shown = range ? t('reports.storm.range', range) : cell.text === unknown ? unknownMark : written
   // The report keeps a cell when the focus leaves it, which a reload or a lock doesn't wait for.
   useEffect(() => {
     if (typed === null) return

@@ -1,7 +1,6 @@
 // Says which official systems' lists end before a report's period does, and offers their import.
 import { Button } from '@mantine/core'
 import { useRights } from '../../base/api/queries'
-import { shortened } from '../../base/format/text'
 import { showDate } from '../../base/format/time'
 import { type Translate, useWords } from '../../base/i18n'
 import { Note } from '../../base/ui/Note'
@@ -19,9 +18,6 @@ export const reachOf = ({ name, until }: Source, t: Translate<typeof reportsText
 export function ShortSources({ page }: { page: ReportPage }) {
   const { t } = useWords(reportsTexts)
   const { may } = useRights()
-  const communes = (page.communes ?? []).filter(({ code }) => page.short_by_commune?.[code]).map(({ name }) => name)
-  if (communes.length > 0)
-    return <Note tone="wait">{t('reports.shortCommunes', { communes: shortened(communes.join(', '), 200) })}</Note>
   if (!page.short_sources) return null
   const sources = page.short_sources.map((source) => reachOf(source, t)).join('; ')
   return (

@@ -1,22 +1,16 @@
-// What stands below a report: the records behind a cell, the sendings, the communes.
+// What stands below a report: the records behind a cell, and the sendings.
 import { useInfiniteQuery } from '@tanstack/react-query'
 import { useState } from 'react'
 import { useApi } from '../../base/api/queries'
 import { Link, paths } from '../../base/ui/router'
 import { showDay, showMoment } from '../../base/format/time'
-import { capital, dotted } from '../../base/format/text'
 import { useWords } from '../../base/i18n'
 import { captionOf } from '../../feature/record/naming'
 import { ProblemNote } from '../../base/ui/ProblemNote'
 import { TickMark } from '../../base/ui/Tick'
-import { useAtCentre } from '../../feature/network/level'
-import { useDeliveries } from '../../server/relay/Deliveries'
-import { stateOf } from '../../server/relay/words'
 import { useHasProvince, groupedValue } from './queries'
 import css from './reports.module.css'
-import { type ReportCell, type ReportCommune, type ReportPage, reportsCalls } from './calls'
-import { relayTexts } from '../../server/relay/texts'
-import { reachOf } from './ShortSources'
+import { type ReportCell, type ReportPage, reportsCalls } from './calls'
 import { reportsTexts } from './texts'
 
 export function CellCard({
@@ -142,55 +136,4 @@ export function Sendings({
       )}
     </ul>
   )
-}
-
-export function Communes({ page, onOpen }: { page: ReportPage; onOpen: (code: string) => void }) {
-  const { t, label } = useWords(reportsTexts, relayTexts)
-  const partOf = (c: ReportCommune) => page.disaster?.parts?.find(({ code }) => code === c.code)
-  const all = [...(page.communes ?? [])].sort((a, b) => a.name.localeCompare(b.name, 'vi'))
-  const lacks = (c: ReportCommune) => c.missing || (c.sent_ms === 0 && !partOf(c)?.told)
-  const atCentre = useAtCentre()
-  const deliveries = useDeliveries(`report/${page.report.id}`, atCentre).data?.provinces
-  const arrival = (c: ReportCommune) => {
-    if (!atCentre) return t(c.arrived ? 'reports.arrived' : 'reports.onWay')
-    const delivery = deliveries?.find(({ code }) => code === c.code)
-    return delivery !== undefined && stateOf(delivery, t)
-  }
-  const standing = (c: ReportCommune, part = partOf(c)) => [
-    part !== undefined && label(part.summary),
-    part?.told === true && t('reports.storm.centre.told', { at: showMoment(part.at_ms) }),
-    c.sent_ms > 0 && t('reports.sentAt', { at: showMoment(c.sent_ms) }),
-    c.coverage !== undefined && t('reports.centre.coverage', c.coverage),
-    c.final && t('reports.isFinal'),
-    c.missing && c.reminded_ms > c.sent_ms && t('reports.reminded', { at: showMoment(c.reminded_ms) }),
-    c.missing && arrival(c),
-  ]
-  const groups = [
-    [page.report.disaster ? 'missingToday' : 'missing', all.filter(lacks)],
-    ['have', all.filter((c) => !lacks(c))],
-  ] as const
-  return groups.map(([title, communes]) => (
-    <ul key={title} className={css.card} data-card={title} hidden={communes.length === 0}>
-      <li>
-        <h2>{t(`reports.${title}`, { n: communes.length })}</h2>
-      </li>
-      {communes.map((c) => (
-        <li key={c.code}>
-          {c.sent_ms === 0 ? (
-            c.name
-          ) : (
-            <button type="button" className={css.link} onClick={() => onOpen(c.code)}>
-              {c.name}
-            </button>
-          )}
-          <small>{dotted(...standing(c))}</small>
-          {page.short_by_commune?.[c.code]?.map((source) => (
-            <small key={source.name} className={css.short}>
-              {capital(reachOf(source, t))}
-            </small>
-          ))}
-        </li>
-      ))}
-    </ul>
-  ))
 }

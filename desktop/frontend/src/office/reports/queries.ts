@@ -3,6 +3,7 @@ import { base64Of } from '../../base/api/base64'
 import { Problem } from '../../base/api/problem'
 import { useApi, useNode, useRights } from '../../base/api/queries'
 import type { Translate } from '../../base/i18n'
+import { saveFile } from '../../base/ui/saveFile'
 import { useKeepsHouseholds } from '../../people/households/rights'
 import { type ReportCell, type ReportPage, type Which, reportsCalls } from './calls'
 import type { reportsFirstTexts } from './texts.first'
@@ -56,6 +57,15 @@ export function useReportChange(id: string) {
   })
 }
 
+/** Saves the report as a workbook with the given name, once its pending changes have been made. */
+export function useDownload(id: string, which: Which) {
+  const api = useApi(reportsCalls)
+  return useMutation({
+    scope: { id },
+    mutationFn: async (name: string) => saveFile(await api.reportWorkbook(id, which), `${name.slice(0, 100)}.xlsx`),
+  })
+}
+
 export const cellsOf = (page: ReportPage) => page.blocks.flatMap(({ rows }) => rows.flatMap(({ cells }) => cells))
 
 /** How many of the cells that take a figure come from where. */
@@ -87,6 +97,6 @@ export async function encoded(file: File, t: Translate<typeof reportsFirstTexts>
 export const groupedValue = ({ text, input }: ReportCell) =>
   text.replaceAll('.', '') === input?.value ? text : (input?.value ?? '')
 
-/** A counted number, such as "488000,5", with its thousands separated. */
+/** A number, such as "488000,5" or "≥ 1250", with its thousands separated. */
 export const withSeparators = (value: string) =>
-  value.replace(/^-?\d+/, (whole) => whole.replace(/\B(?=(\d{3})+$)/g, '.'))
+  value.replace(/^(≥ )?-?\d+/, (whole) => whole.replace(/\d(?=(\d{3})+$)/g, '$&.'))

@@ -6,7 +6,6 @@ import { fakeDrafts } from '../../testkit/drafts'
 import { draw, fakeApi } from '../../testkit/render'
 import { OneReport } from './OneReport'
 import { RequestPage } from './RequestPage'
-import { TotalNotes } from './TotalNotes'
 import type { ReportPage } from './calls'
 import type { FakeApi } from '../../testkit/calls'
 import { reportsTexts } from './texts'
@@ -41,22 +40,6 @@ it('shows the trial total again when a column is no longer added, and makes a ce
       { line: 'cell:C4', type: 'amount' },
     ]),
   )
-})
-
-it('says what a total lacks, and switches a sum off', async () => {
-  const page = pageWith({
-    blocks: table('D2', '140 (chưa đủ)'),
-    sums: [{ line: 'column:C2', axis: 'column', name: 'Ngày', off: false }],
-    communes: [{ name: 'Tỉnh Một', outdated: true }, { name: 'Tỉnh Hai' }],
-    without_total: [{ why: { vi: 'Không cộng được', en: 'No sum' }, names: ['Xếp loại'], refs: ['E2'] }],
-  })
-  const switchReportSum = vi.fn<FakeApi['switchReportSum']>().mockResolvedValue(page)
-  const { container } = await draw(<TotalNotes id="r" page={page} writes />, { api: fakeApi({ switchReportSum }) })
-  for (const text of ['Tỉnh Một: số liệu đã thay đổi', reportsTexts.vi.totals.incomplete, 'Không cộng được: Xếp loại'])
-    expect(container.textContent).toContain(text)
-  await userEvent.click(screen.getByText(reportsTexts.vi.totals.switches))
-  await userEvent.click(screen.getByRole('checkbox', { name: /Ngày/ }))
-  expect(switchReportSum.mock.calls).toEqual([['r', 'column:C2', true]])
 })
 
 it('takes a workbook for another period only after a question', async () => {
