@@ -20,6 +20,9 @@ var lettersPage string
 
 var lettersForm = template.Must(template.New("letters").Parse(lettersPage))
 
+// bodies names each organisation as the form that founds an office does.
+var bodies = map[string]string{"": "Ủy ban nhân dân", "party": "Cơ quan Đảng", "front": "Mặt trận Tổ quốc"}
+
 // printed is the content of an invitation letter.
 type printed struct {
 	Commune, Address, Code, Until, By string
@@ -47,9 +50,10 @@ func (d *Desk) Letters(address string, invitations []*Invitation) ([]byte, error
 		all = append(all, letter)
 	}
 	var out bytes.Buffer
+	organisation := packs.Organisation(d.Province.Code)
 	err := lettersForm.Execute(&out, map[string]any{
 		"Province": d.Province.Name, "Letters": all, "Centre": d.Province == places.Country,
-		"Organisation": packs.Organisation(d.Province.Code),
+		"Organisation": organisation, "Body": bodies[organisation],
 	})
 	return out.Bytes(), err
 }

@@ -281,3 +281,18 @@ func TestLetterNamesOnlyAPersonAsTheInviter(t *testing.T) {
 		}
 	}
 }
+
+func TestLetterTellsAnOfficeWithoutANetworkWhichBodyToChoose(t *testing.T) {
+	for suffix, body := range map[string]string{
+		"": "Ủy ban nhân dân", "/party": "Cơ quan Đảng", "/front": "Mặt trận Tổ quốc",
+	} {
+		w := newWorld(t, "04"+suffix)
+		invitations := testkit.Must(w.Invite("Lò Thị Mẫu", []string{"01290" + suffix}, DaysDefault))
+		letter := string(testkit.Must(w.Letters("tinh.example.org", invitations)))
+		for _, want := range []string{"Cơ quan: <strong>" + body, "ô <b>Cơ quan</b> chọn <b>" + body} {
+			if !strings.Contains(letter, want) {
+				t.Errorf("the letter of 04%s lacks %q", suffix, want)
+			}
+		}
+	}
+}

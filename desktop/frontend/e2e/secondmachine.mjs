@@ -39,6 +39,7 @@ async function typeSheetBack(page) {
 
 export async function found({ page }, setup, accessible) {
   await page.goto(setup)
+  await page.locator('select[name="body"]').selectOption('state')
   await page.locator('input[name="commune"]').fill('bao lam cao bang')
   await page.getByRole('option', { name: /Xã Bảo Lâm/ }).click()
   await page.locator('input[name="officer"]').fill('Nông Thị Thử')

@@ -15,6 +15,10 @@ import (
 )
 
 func (b *box) found() {
+	organisation, chosen := b.askOrganisation()
+	if !chosen {
+		return
+	}
 	commune := b.ask("Tên xã và tỉnh, không cần dấu (ví dụ: dong van, tuyen quang):", "The commune and its province, without accents (such as: dong van, tuyen quang):")
 	name := b.ask("Họ tên người quản trị, không cần dấu (sửa được sau, ở Cài đặt):", "The administrator's name, without accents (the settings can change it):")
 	password := b.askSecret("Mật khẩu của người đó:", "Their password:")
@@ -23,7 +27,8 @@ func (b *box) found() {
 		return
 	}
 	var founded struct{ Officer string }
-	if b.result(&founded, password+"\n", "new", "--commune="+commune, "--officer="+name, "--machine=Hộp Vùng Xa", "--password-stdin") {
+	if b.result(&founded, password+"\n", "new", "--commune="+commune, "--organisation="+organisation,
+		"--officer="+name, "--machine=Hộp Vùng Xa", "--password-stdin") {
 		b.say("Đã lập văn phòng. Tên đăng nhập: %s", "The office is set up. Sign in as: %s", founded.Officer)
 		b.password = password + "\n"
 		defer func() { b.password = "" }()
@@ -33,6 +38,16 @@ func (b *box) found() {
 		b.startNode()
 		b.invite()
 	}
+}
+
+// askOrganisation asks whose office it is, with no default. The People's Committee's is the empty organisation.
+func (b *box) askOrganisation() (organisation string, chosen bool) {
+	typed := b.ask("Cơ quan nào? Gõ 1 (Ủy ban nhân dân), 2 (Cơ quan Đảng) hoặc 3 (Mặt trận Tổ quốc):",
+		"Which body? Type 1 (People's Committee), 2 (the Party) or 3 (Fatherland Front):")
+	if organisation, chosen = map[string]string{"1": "", "2": "party", "3": "front"}[typed]; !chosen {
+		b.say("Chưa lập văn phòng, vì chưa chọn cơ quan.", "No office was set up, because no body was chosen.")
+	}
+	return organisation, chosen
 }
 
 // admission returns the administrator's password line for a command's standard input, or "" if the box isn't protected.

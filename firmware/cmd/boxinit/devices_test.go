@@ -56,6 +56,22 @@ func TestAMistypedNumberPicksNoBackup(t *testing.T) {
 	contains(t, "the screen", b.shown(), "2  USB2/vungxa-daily/box, ")
 }
 
+func TestFoundingAsksForTheBodyWithoutADefault(t *testing.T) {
+	type answer struct {
+		organisation string
+		chosen       bool
+	}
+	b := newBox(t)
+	for typed, want := range map[string]answer{
+		"1": {"", true}, "2": {"party", true}, " 3 ": {"front", true}, "": {}, "4": {},
+	} {
+		b.lines <- typed
+		if organisation, chosen := b.askOrganisation(); (answer{organisation, chosen}) != want {
+			t.Errorf("%q chose %q, %v; want %+v", typed, organisation, chosen, want)
+		}
+	}
+}
+
 func TestAFileSystemCheckFailsOnlyIfErrorsAreLeft(t *testing.T) {
 	check(t, mended(tool("", "sh", "-c", "exit 1")))
 	contains(t, "the error", mended(tool("", "sh", "-c", "echo bad block; exit 4")), "exit status 4: bad block")

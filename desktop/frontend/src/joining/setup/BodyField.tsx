@@ -4,27 +4,37 @@ import { useWords } from '../../base/i18n'
 import { useDraft } from './draft'
 import { setupTexts } from './texts'
 
-/** Returns the code of the chosen body's office or server in a place. It is empty until there is a place. */
+const bodies = ['state', 'party', 'front'] as const
+
+/** The body that an office's code belongs to. */
+export const bodyOf = (code: string) => code.split('/')[1] ?? 'state'
+
+/** Returns the code of the chosen body's office or server in a place. It is empty until both are chosen. */
 export function useCodeIn(place: string): string {
   const [body] = useDraft('body')
-  return place === '' || body === '' ? place : `${place}/${body}`
+  if (place === '' || body === '') return ''
+  return body === 'state' ? place : `${place}/${body}`
 }
 
-/** `addressee` is the code of the office that a letter is for, which leaves no choice. */
-export function BodyField({ addressee }: { addressee?: string | undefined }) {
+/**
+ * It has no default, because a wrong body can't be changed afterwards. `addressee` is the code of the office that a
+ * letter is for, which leaves no choice.
+ */
+export function BodyField({ addressee, tried }: { addressee?: string | undefined; tried: boolean }) {
   const { t } = useWords(setupTexts)
-  const [body, setBody] = useDraft('body')
+  const [chosen, setBody] = useDraft('body')
+  const body = addressee === undefined ? chosen : bodyOf(addressee)
   return (
     <NativeSelect
       label={t('setup.body')}
       name="body"
-      value={addressee === undefined ? body : (addressee.split('/')[1] ?? '')}
+      value={body}
       disabled={addressee !== undefined}
       onChange={(event) => setBody(event.currentTarget.value)}
+      error={tried && body === '' ? t('setup.bodyNeeded') : undefined}
       data={[
-        { value: '', label: t('setup.bodies.state') },
-        { value: 'party', label: t('setup.bodies.party') },
-        { value: 'front', label: t('setup.bodies.front') },
+        { value: '', label: t('setup.chooseBody'), disabled: true },
+        ...bodies.map((value) => ({ value, label: t(`setup.bodies.${value}`) })),
       ]}
     />
   )

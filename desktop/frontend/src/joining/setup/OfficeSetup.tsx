@@ -14,7 +14,7 @@ import { navigate, paths } from '../../base/ui/router'
 import { wideButton } from '../../machine/signin/Entrance'
 import { shortestPassword } from '../../machine/signin/PasswordDialog'
 import css from '../../machine/signin/signin.module.css'
-import { BodyField, useCodeIn } from './BodyField'
+import { BodyField, bodyOf, useCodeIn } from './BodyField'
 import { useDraft } from './draft'
 import { LetterField, useLetter } from './LetterField'
 import { useFounding, type FoundingProps } from './useFounding'
@@ -43,7 +43,7 @@ export function OfficeSetup({ api, secret, onFounded }: FoundingProps) {
   const places = useQuery({
     queryKey: ['setup-backup-places'],
     queryFn: () => api.with(setupCalls).backupPlaces(secret),
-    refetchInterval: commune === '' ? false : plugMs, // Until then, the machine may join another office instead.
+    refetchInterval: commune === '' && chosen === '' ? false : plugMs, // Until then, the machine may join another office instead.
     enabled: step === '', // the place is chosen by then, and a founded office no longer answers this
   }).data?.map(({ path }) => path)
   const [backups, setBackups] = useDraft('backups', places?.[0])
@@ -83,9 +83,8 @@ export function OfficeSetup({ api, secret, onFounded }: FoundingProps) {
     setTried(true)
     if (Object.values(faults).some(Boolean)) return
     // What she has seen counts, even if the line fails after a reload or another drive is plugged in.
-    const [place = '', body = ''] = commune.split('/')
-    setChosen(place)
-    setBody(body)
+    setChosen(commune.split('/')[0] ?? '')
+    setBody(bodyOf(commune))
     setChosenName(communeName)
     setBackups(backups)
     check.mutate(officer)
@@ -94,10 +93,10 @@ export function OfficeSetup({ api, secret, onFounded }: FoundingProps) {
   const say = (wrong: boolean, words: string) => (tried && wrong ? words : undefined)
   return (
     <Form onSubmit={submit} mutation={check} submitLabel={t('protect.sheet.next')} submitProps={wideButton}>
-      <BodyField addressee={addressee?.code} />
       <LetterField state={letter} tried={tried} />
+      <BodyField addressee={addressee?.code} tried={tried} />
       {addressee === undefined ? (
-        <CommuneField api={api} secret={secret} error={say(faults.commune, t('setup.communeNeeded'))} />
+        <CommuneField api={api} secret={secret} error={say(chosen === '', t('setup.communeNeeded'))} />
       ) : (
         <TextInput label={t('setup.commune')} name="commune" value={communeName} readOnly tabIndex={-1} />
       )}

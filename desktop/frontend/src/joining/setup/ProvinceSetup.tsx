@@ -48,7 +48,7 @@ export function ProvinceSetup({ api, secret, onFounded }: FoundingProps) {
     <Form onSubmit={submit} mutation={check} submitLabel={t('protect.sheet.next')} submitProps={wideButton}>
       <p>{t('foundProvince.about')}</p>
       {provinces.isError && <ProblemNote error={provinces.error} />}
-      <BodyField />
+      <BodyField tried={tried} />
       <Select
         label={t('foundProvince.province')}
         name="province"
@@ -57,7 +57,7 @@ export function ProvinceSetup({ api, secret, onFounded }: FoundingProps) {
         data={(provinces.data ?? []).map(({ code, name: label }) => ({ value: code, label }))}
         value={place === '' ? null : place}
         onChange={(code) => setPlace(code ?? '')}
-        error={say(province === '', t('foundProvince.needed'))}
+        error={say(place === '', t('foundProvince.needed'))}
       />
       <TextInput
         label={t('setup.name')}

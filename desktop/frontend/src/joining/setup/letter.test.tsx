@@ -66,7 +66,7 @@ it('takes the commune from the letter, and keeps everything and the same sheet t
 
 it('founds nothing with half a letter, or with one that the province refuses', async () => {
   const api = fakeApi({
-    setupDraft: () => Promise.resolve({ commune: '01290', communeName: 'Xã Bảo Lâm' }),
+    setupDraft: () => Promise.resolve({ commune: '01290', communeName: 'Xã Bảo Lâm', body: 'state' }),
     readLetter: () => Promise.reject(new Problem('forbidden', 403, 'Mã gõ sai.')),
   })
   await open(api)
@@ -81,7 +81,8 @@ it('founds nothing with half a letter, or with one that the province refuses', a
 
 it('refuses a wrong folder for backups before the sheet, until it is corrected', async () => {
   const api = fakeApi({
-    setupDraft: () => Promise.resolve({ commune: '01290', communeName: 'Xã Bảo Lâm', backups: '/media/us' }),
+    setupDraft: () =>
+      Promise.resolve({ commune: '01290', communeName: 'Xã Bảo Lâm', body: 'state', backups: '/media/us' }),
     backupPlaces: (_, check) =>
       check === '/media/us' ? Promise.reject(new Problem('not_found', 404, 'Không có thư mục.')) : Promise.resolve([]),
   })
@@ -127,4 +128,20 @@ it('founds the chosen body’s office, and says who can read it before a letter 
   await waitFor(() =>
     expect(api.found).toHaveBeenCalledWith('xyz', expect.objectContaining({ commune: '01290/front' })),
   )
+})
+
+it('founds nothing without a network until the body has been chosen', async () => {
+  const api = fakeApi({
+    setupDraft: () => Promise.resolve({ commune: '01290', communeName: 'Xã Bảo Lâm' }),
+    readLetter: vi.fn().mockResolvedValue({ reached: false, code: '', name: '', province: '' }),
+  })
+  await open(api)
+  await paste('Thư mời của tỉnh', letter)
+  await screen.findByText(/Tỉnh chưa xác nhận/)
+  await enterOfficer()
+  await screen.findByText(/Hãy chọn cơ quan/, { selector: 'li' })
+  expect(api.checkFirstPassword).not.toHaveBeenCalled()
+  await userEvent.selectOptions(screen.getByLabelText('Cơ quan'), 'Ủy ban nhân dân')
+  await userEvent.type(screen.getByLabelText('Chức vụ'), '{Enter}')
+  await waitFor(() => expect(api.checkFirstPassword).toHaveBeenCalled())
 })

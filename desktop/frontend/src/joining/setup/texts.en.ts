@@ -50,6 +50,8 @@ export default {
     backupsHint: 'Another disk, or a USB drive that stays in the office. Leave it empty to choose later.',
     backupsNoDrive: 'Plug in a USB drive that serves only for this. Leave it empty to choose later.',
     body: 'Body',
+    chooseBody: 'Choose the body…',
+    bodyNeeded: 'Choose the body. It can’t be changed afterwards.',
     bodies: { state: 'People’s Committee', party: 'Party committee', front: 'Fatherland Front' },
     readAbove:
       'The server’s administrator can read all of this office’s records, including citizens’ opinions. Enter no state secrets.',

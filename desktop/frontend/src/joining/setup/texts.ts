@@ -36,7 +36,7 @@ export const setupTexts = defineTexts({
     first: 'Đây là máy đầu tiên của văn phòng',
     further: 'Văn phòng đã có máy chính',
     letter: 'Thư mời của tỉnh',
-    letterHint: 'Gõ dòng trong khung của thư. Hồ sơ của văn phòng sẽ được gửi lên tỉnh. Chưa có thư thì để trống.',
+    letterHint: 'Gõ dòng trong khung của thư. Dữ liệu của văn phòng sẽ được gửi lên tỉnh. Chưa có thư thì để trống.',
     letterShort: 'Hãy gõ đủ địa chỉ, dấu gạch chéo và 20 chữ của mã, hoặc để trống ô này.',
     letterAsking: 'Đang hỏi tỉnh…',
     letterLater: 'Tỉnh chưa xác nhận được thư này. Bạn cứ tiếp tục: máy sẽ tự kết nối lại, hoặc bạn gửi qua USB.',
@@ -47,6 +47,8 @@ export const setupTexts = defineTexts({
     backupsHint: 'Một ổ đĩa khác, hoặc một USB luôn ở lại cơ quan. Để trống nếu muốn chọn sau.',
     backupsNoDrive: 'Hãy cắm một USB dành riêng cho việc này. Để trống nếu muốn chọn sau.',
     body: 'Cơ quan',
+    chooseBody: 'Chọn cơ quan…',
+    bodyNeeded: 'Hãy chọn cơ quan. Lập xong thì không đổi được.',
     bodies: { state: 'Ủy ban nhân dân', party: 'Cơ quan Đảng', front: 'Mặt trận Tổ quốc' },
     readAbove:
       'Quản trị viên của máy chủ đọc được mọi sổ của văn phòng này, kể cả ý kiến của nhân dân. Không nhập bí mật nhà nước.',
@@ -71,7 +73,7 @@ export const setupTexts = defineTexts({
     title: 'Lập máy chủ tỉnh',
     back: 'Lập văn phòng xã',
     about:
-      'Máy này sẽ nhận hồ sơ của các xã trong tỉnh. Máy cần chạy liên tục và có địa chỉ để các xã kết nối tới. Nên dùng tên miền, để sau này dễ chuyển máy chủ.',
+      'Máy này sẽ nhận dữ liệu của các xã trong tỉnh. Máy cần chạy liên tục và có địa chỉ để các xã kết nối tới. Nên dùng tên miền, để sau này dễ chuyển máy chủ.',
     province: 'Tỉnh, thành phố',
     needed: 'Chọn tỉnh.',
     document: 'Tài liệu cất két',
