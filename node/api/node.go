@@ -293,12 +293,14 @@ type role struct {
 	Rights list[schema.Right] `json:"rights" enum:"read,write,figures,manage" doc:"What the role allows."`
 
 	Withholds []schema.Right `json:"withholds,omitempty" enum:"export,delete,deleted,fee" nullable:"false" doc:"From a new officer."`
+	Oversees  bool           `json:"oversees,omitempty" doc:"It leads the office."`
 }
 
 type packAnswer struct {
 	ID      string `json:"id" doc:"The pack's id, such as commune."`
 	Version string `json:"version" doc:"The pack's version."`
 	Label   label  `json:"label" doc:"Its name for people."`
+	Record  *label `json:"record,omitempty" doc:"What it calls a record. Absent: a dossier."`
 }
 
 type collection struct {
@@ -449,8 +451,11 @@ type codeItem struct {
 
 func schemaOf(p *schema.Pack, rights []schema.Right, province bool) schemaAnswer {
 	out := schemaAnswer{
-		Pack:      packAnswer{p.ID, strconv.FormatUint(uint64(p.Version), 10), labelOf(p.Label)},
+		Pack:      packAnswer{p.ID, strconv.FormatUint(uint64(p.Version), 10), labelOf(p.Label), nil},
 		CodeLists: map[string]codeList{},
+	}
+	if p.Record.VI != "" {
+		out.Pack.Record = new(labelOf(p.Record))
 	}
 	for _, c := range p.Collections {
 		if may(rights, schema.Read, c) {
@@ -458,7 +463,7 @@ func schemaOf(p *schema.Pack, rights []schema.Right, province bool) schemaAnswer
 		}
 	}
 	for _, r := range p.RolesAt(province) {
-		out.Roles = append(out.Roles, role{r.ID, labelOf(r.Label), labelOf(r.Hint), r.Rights, r.Withholds})
+		out.Roles = append(out.Roles, role{r.ID, labelOf(r.Label), labelOf(r.Hint), r.Rights, r.Withholds, r.Oversees})
 	}
 	for id, l := range p.CodeLists {
 		out.CodeLists[id] = codeListOf(l)

@@ -144,6 +144,9 @@ type SessionAnswer struct {
 	Rights      list[schema.Right] `json:"rights" enum:"read,write,figures,manage,residents" doc:"What needs another one is refused, and needn't be shown."`
 	Withheld    []schema.Right     `json:"withheld,omitempty" enum:"export,delete,deleted,fee" nullable:"false" doc:"Refused too."`
 
+	Leads bool   `json:"leads,omitempty" doc:"One of her roles leads the office."`
+	Desk  string `json:"desk,omitempty" enum:"counter,specialist" doc:"The work that her pages are arranged for."`
+
 	NextStep     string `json:"next_step,omitempty" enum:"second_factor,password,enrol" doc:"To be done before any work."`
 	IdleSeconds  int    `json:"idle_seconds,omitempty" doc:"The session ends after this long without reported activity."`
 	PrintedCodes *int   `json:"printed_codes,omitempty" doc:"How many are unused. Absent without a second factor."`
@@ -159,7 +162,7 @@ func (s *server) as(session *auth.Session) SessionAnswer {
 	policy, _ := s.Auth.Policy()
 	answer := SessionAnswer{
 		Officer: officerBody{o.ID, o.Name}, PasswordSet: o.PasswordSet, ByCode: s.Auth.ByCode(session),
-		Roles: o.Roles, Rights: s.officerRights(o),
+		Roles: o.Roles, Rights: s.officerRights(o), Leads: s.Pack().Oversees(o.Roles), Desk: s.Pack().Desk(o.Roles),
 		NextStep: string(s.Auth.NextStep(session)), IdleSeconds: int(policy.Idle.Seconds()),
 		Shared: s.Auth.UsesShared(session), Reused: s.Auth.IsReused(session),
 	}

@@ -24,7 +24,7 @@ import (
 const RegistersJob = "register-overlays"
 
 func (d *Daemon) registerOverlays(context.Context, struct{}) ([]string, error) {
-	return d.registers.Overlays(), nil
+	return d.registers.Overlays(d.Pack()), nil
 }
 
 // packWith loads the pack for this kind of node, extended by the overlays in Options.Packs and then by overlays.

@@ -57,6 +57,7 @@ type Directive struct {
 	Effects    []Effect        `json:"effects" nullable:"false"`
 	Reach      overview.Reach  `json:"reach"`
 	FromCentre bool            `json:"from_centre,omitempty" doc:"The province has passed it on from the centre."`
+	Reminded   bool            `json:"reminded,omitempty" doc:"At an office: the province's reminder is unanswered."`
 
 	issued, deadline tally.Day
 	records          []engine.Placed // one for each of Copies
@@ -75,6 +76,8 @@ type Copy struct {
 	AcknowledgedBy string `json:"acknowledged_by"`
 	Tasks          int    `json:"tasks"`
 	Done           int    `json:"done"`
+	RemindedMS     int64  `json:"reminded_ms,omitempty" doc:"The province's last reminder."`
+	Remindable     bool   `json:"remindable,omitempty" doc:"The commune hasn't acknowledged it, or has open tasks from it."`
 
 	scope crdt.Scope
 }
@@ -137,7 +140,7 @@ func (b *Book) copyOf(p engine.Placed) Copy {
 	c := Copy{
 		Record: p.ID.String(), Commune: code, Name: overview.OfficeName(b.Pack, code), scope: p.Scope,
 		Arrived:        downlink.StatusOf(p, acknowledged) != downlink.Queued,
-		AcknowledgedBy: common.AcknowledgedBy.Get(p.Values),
+		AcknowledgedBy: common.AcknowledgedBy.Get(p.Values), RemindedMS: ofProvince.RemindedMS.Get(p.Values),
 	}
 	if acknowledged {
 		c.AcknowledgedMS = new(common.AcknowledgedMS.Get(p.Values))
@@ -176,9 +179,13 @@ func listedBatch(values map[string]any) string {
 // own reports whether this node's level issued a directive: the province at a province, or the commune at an office.
 func (b *Book) own(d *Directive) bool { return (b.SaveIn != nil) == (d.Collection == OfProvince) }
 
-// List returns the newest directives with their effects. A province lists only its own.
+// List returns the newest directives with their effects. A province lists only its own, and an office begins with those
+// that it has been reminded of.
 func (b *Book) List(ctx context.Context, limit int) (list []Directive, err error) {
 	all, err := b.all()
+	if err == nil && limit > 0 {
+		all, err = b.remindedFirst(ctx, all)
+	}
 	for _, d := range all {
 		if len(list) < limit && (b.SaveIn == nil || b.own(d)) {
 			if err := cmp.Or(b.follow(ctx, d, all), b.addUnconfirmed(d)); err != nil {
@@ -218,7 +225,23 @@ func (b *Book) addUnconfirmed(d *Directive) error {
 	return err
 }
 
+// addProgress counts the tasks of d's copies, and works out which communes still owe something.
+func (b *Book) addProgress(ctx context.Context, d *Directive) error {
+	// Provinces don't acknowledge the centre's directives: they pass them on.
+	stands := d.Collection == OfProvince && d.Withdrawn == "" && !b.Figures.Summed()
+	for i := range d.Copies {
+		c := &d.Copies[i]
+		if err := b.countTasks(ctx, d.Collection, c); err != nil {
+			return err
+		}
+		c.Remindable = stands && (c.AcknowledgedMS == nil || c.Done < c.Tasks)
+	}
+	d.Reminded = b.SaveIn == nil && d.Copies[0].hasUnansweredReminder()
+	return nil
+}
+
 func (b *Book) countTasks(ctx context.Context, collection string, c *Copy) error {
+	c.Tasks, c.Done = 0, 0
 	for _, link := range b.Pack.LinksTo(collection) {
 		q := engine.Query{Collection: link.Collection.ID, Filters: []engine.Filter{{Field: link.Field.Name, Op: engine.Equal, Value: c.Record}}, Limit: 1}
 		all, err := b.Records.Search(ctx, q)

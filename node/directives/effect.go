@@ -79,10 +79,8 @@ func (b *Book) follow(ctx context.Context, d *Directive, all []*Directive) error
 	q := b.Within(figures.Query{Range: after, By: d.By, Keys: d.keys}, d.communes())
 	d.Before, d.After, d.Early, d.Reach = overview.PeriodOf(d.before()), overview.PeriodOf(after), after.To >= b.Clock.Today(), b.Reach(q)
 	slices.SortFunc(d.Copies, func(x, y Copy) int { return cmp.Compare(x.Commune, y.Commune) })
-	for i := range d.Copies {
-		if err := b.countTasks(ctx, d.Collection, &d.Copies[i]); err != nil {
-			return err
-		}
+	if err := b.addProgress(ctx, d); err != nil {
+		return err
 	}
 	for _, aim := range d.aims {
 		f, known := b.Pack.Figure(aim.Figure)
@@ -101,7 +99,33 @@ func (b *Book) follow(ctx context.Context, d *Directive, all []*Directive) error
 		}
 		d.Effects = append(d.Effects, e)
 	}
+	if f := b.widestFigure(d.By); f != nil { // The units have no names yet if the directive has no figure.
+		for _, key := range d.keys[len(d.Units):] {
+			d.Units = append(d.Units, b.UnitOf(f, d.By, key))
+		}
+	}
 	return nil
+}
+
+// widestFigure returns the figure that splits the most registers by a dimension, or nil if none does. It finds and
+// names the units of a directive that has no figure of its own.
+func (b *Book) widestFigure(by string) (widest *schema.Figure) {
+	if by == "" {
+		return nil
+	}
+	most := 0
+	for _, f := range b.Pack.Figures {
+		registers := map[*schema.Counted]bool{}
+		for _, count := range f.Counts() {
+			if _, splits := count.Counted.FieldFor(by); splits {
+				registers[count.Counted] = true
+			}
+		}
+		if len(registers) > most {
+			widest, most = f, len(registers)
+		}
+	}
+	return widest
 }
 
 // alongside returns the directives, d among them, that aimed at a figure during the days compared.

@@ -24,7 +24,7 @@ type Draft struct {
 	Deadline string   `json:"deadline" maxLength:"10"`
 	By       string   `json:"by,omitempty" enum:"hamlet,department,kind,officer" doc:"At a commune, what its units are. Absent: the whole office."`
 	Units    []string `json:"units" maxItems:"200" nullable:"false" doc:"At a province, communes' codes; none means all."`
-	Aims     []Aim    `json:"aims" minItems:"1" maxItems:"5" nullable:"false"`
+	Aims     []Aim    `json:"aims" maxItems:"5" nullable:"false" doc:"Empty: no effect is measured."`
 }
 
 // Preview is what a leader needs to finish a draft.
@@ -50,7 +50,8 @@ func (b *Book) baseline(d Draft) (q figures.Query, err error) {
 	return b.Within(q, nil), nil
 }
 
-func (b *Book) amounts(ctx context.Context, q figures.Query, aims []Aim) (amounts []overview.Amount, err error) {
+func (b *Book) amounts(ctx context.Context, q figures.Query, aims []Aim) ([]overview.Amount, error) {
+	amounts := []overview.Amount{}
 	for _, aim := range aims {
 		values, err := b.Values(ctx, q, q.Range, aim.Figure)
 		if err != nil {
@@ -61,13 +62,13 @@ func (b *Book) amounts(ctx context.Context, q figures.Query, aims []Aim) (amount
 	return amounts, nil
 }
 
-// Preview returns a draft's baselines, and the units that have work in its first figure.
+// Preview returns a draft's baselines, and the units that have work in its first figure, or any work if it has none.
 func (b *Book) Preview(ctx context.Context, d Draft) (p Preview, err error) {
 	q, err := b.baseline(d)
 	if err != nil {
 		return p, err
 	}
-	p = Preview{Before: overview.PeriodOf(q.Range), Units: []overview.Unit{}}
+	p = Preview{Before: overview.PeriodOf(q.Range), Figures: []overview.About{}, Units: []overview.Unit{}}
 	if p.Baselines, err = b.amounts(ctx, q, d.Aims); err != nil {
 		return p, err
 	}
@@ -75,7 +76,13 @@ func (b *Book) Preview(ctx context.Context, d Draft) (p Preview, err error) {
 		f, _ := b.Pack.Figure(aim.Figure)
 		p.Figures = append(p.Figures, overview.AboutOf(f))
 	}
-	first, _ := b.Pack.Figure(d.Aims[0].Figure)
+	first := b.widestFigure(d.By)
+	if len(d.Aims) > 0 {
+		first, _ = b.Pack.Figure(d.Aims[0].Figure)
+	}
+	if first == nil {
+		return p, nil
+	}
 	q.Range.To = b.Clock.Today()
 	units, err := b.Units(ctx, q, first)
 	p.Units = append(p.Units, units...)
@@ -90,6 +97,9 @@ func (b *Book) check(d Draft) error {
 		return refuse("Chỉ đạo của tỉnh gửi cho cả xã, và cần ít nhất một xã đã tham gia tỉnh.", "a province directs whole communes, and at least one must have joined")
 	case d.By != "" && len(d.Units) == 0:
 		return refuse("Hãy chọn ít nhất một đơn vị.", "choose at least one unit")
+	case d.By != "" && b.widestFigure(d.By) == nil:
+		return refuse("Công việc của cơ quan không chia theo loại đơn vị này.",
+			"the office's work isn't split by this kind of unit")
 	}
 	for i, aim := range d.Aims {
 		switch f, ok := b.Pack.Figure(aim.Figure); {
@@ -200,7 +210,7 @@ func (b *Book) keptAims(ctx context.Context, q figures.Query, aims []Aim, togeth
 	if err != nil {
 		return "", err
 	}
-	var kept []keptAim
+	kept := []keptAim{}
 	for i, aim := range aims {
 		kept = append(kept, keptAim{aim, own[i].Value, together[i].Value})
 	}

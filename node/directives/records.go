@@ -35,9 +35,10 @@ var ofCommune = fields.Declare[struct {
 var ofProvince = fields.Declare[struct {
 	fields.Collection
 	commonFields
-	Batch       fields.Text `field:"Ma"`
-	Comparisons fields.Text `field:"SoSanh"` // a Comparison for each figure, as JSON
-	FromCentre  fields.Flag `field:"TrungUong"`
+	Batch       fields.Text   `field:"Ma"`
+	Comparisons fields.Text   `field:"SoSanh"` // a Comparison for each figure, as JSON
+	FromCentre  fields.Flag   `field:"TrungUong"`
+	RemindedMS  fields.Number `field:"Nhac"`
 }](OfProvince, keeper)
 
 // common reads and writes the common fields in either collection.

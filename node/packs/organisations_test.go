@@ -50,3 +50,38 @@ func TestOrganisationsCountAsTheCommuneDoes(t *testing.T) {
 		}
 	}
 }
+
+func TestNoTwoFiguresForDirectivesShareALabel(t *testing.T) {
+	for _, pack := range shippedPacks(t) {
+		seen := map[string]string{}
+		for _, item := range pack.CodeLists["ChiSo"].Items {
+			for _, label := range []string{item.Label.VI, item.Label.EN} {
+				if other, taken := seen[label]; taken && other != item.Code {
+					t.Errorf("%s: %s and %s are both called %q", pack.ID, other, item.Code, label)
+				}
+				seen[label] = item.Code
+			}
+		}
+	}
+}
+
+func TestEveryPackMakesTasksFromDirectives(t *testing.T) {
+	for _, pack := range shippedPacks(t) {
+		for _, directives := range []string{"directives", "province_directives"} {
+			if links := pack.LinksTo(directives); len(links) != 1 || links[0].Collection.ID != "tasks" {
+				t.Errorf("%s: the links to %s are %v, want one from tasks", pack.ID, directives, links)
+			}
+		}
+	}
+}
+
+func TestOnlyPacksWithoutDossiersRenameTheirWorkAndHideTheirFields(t *testing.T) {
+	for _, pack := range shippedPacks(t) {
+		_, hasDossiers := pack.Collection("dossiers")
+		office, _ := pack.Collection("office")
+		letters, _ := office.Field("KyHieu")
+		if renames := pack.Record.VI != ""; renames == hasDossiers || letters.Retired == hasDossiers {
+			t.Errorf("%s calls its work %q, and KyHieu is retired: %v", pack.ID, pack.Record.VI, letters.Retired)
+		}
+	}
+}

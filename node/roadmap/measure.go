@@ -142,6 +142,9 @@ func (o *observed) takeProvinceDirective(r engine.Placed) {
 
 // countDirective counts a directive that isn't withdrawn, and whose four weeks of measuring ended in the last 90 days.
 func (o *observed) countDirective(f directiveFields, values map[string]any) {
+	if f.Aims.Get(values) == "[]" { // Without a figure, nothing was measured.
+		return
+	}
 	ago := func(days int) string { return o.now.AddDate(0, 0, -days).Format(time.DateOnly) }
 	if issued := f.Issued.Get(values); f.WithdrawnOn.Get(values) == "" && ago(28+90) <= issued && issued <= ago(28) {
 		o.directives++

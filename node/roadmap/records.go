@@ -63,6 +63,7 @@ type directiveFields struct {
 	Issued         fields.Text   `field:"NgayGiao"`
 	AcknowledgedMS fields.Number `field:"NgayNhan"`
 	WithdrawnOn    fields.Text   `field:"NgayRut"`
+	Aims           fields.Text   `field:"MucTieu"` // a list as JSON
 }
 
 var (

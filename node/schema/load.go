@@ -36,6 +36,7 @@ type head struct {
 	Label     node.Text `yaml:"label"`
 	UTCOffset string    `yaml:"utc_offset"`
 	Layout    string    `yaml:"layout"`
+	Record    node.Text `yaml:"record"`
 }
 
 // source is a parsed file of a pack, with what is needed to report the position of a mistake.
@@ -139,6 +140,7 @@ func join(files []*source) (*Pack, []*yamlfile.Problem) {
 				problems = append(problems, s.file.Problem("pack.utc_offset", "want the office's offset from UTC as \"+07:00\", in quotes"))
 			}
 			p.ID, p.Version, p.Label, p.OffsetMinutes, p.Layout = h.ID, h.Version, h.Label, offset, h.Layout
+			p.Record = h.Record
 		}
 		if s.overlay && s.Roles != nil {
 			problems = append(problems, s.file.Problem("roles", "only the base pack has this key; delete it here"))
@@ -168,6 +170,7 @@ func parseOffset(s string) (minutes int, ok bool) {
 
 // resolve fills in what is derived: defaults, lookups, lists made by the program.
 func (p *Pack) resolve() {
+	p.completeReleasedRoles()
 	for id, l := range p.CodeLists {
 		l.ID = id
 	}
@@ -194,6 +197,9 @@ func (p *Pack) resolve() {
 		for _, f := range c.Fields {
 			f.codes = p.CodeLists[f.List]
 			f.setDefaults()
+			if _, has := p.Collection(f.Needs); f.Needs != "" && !has {
+				f.Retired = true
+			}
 			c.byName[f.Name], c.byID[f.ID] = f, f
 		}
 		c.resolveAnswers()

@@ -25,6 +25,9 @@ type Pack struct {
 	Days          []Day // by day
 	Holidays      []Holiday
 
+	// Record is what the pages call a record of any register, in the singular and in lower case. Empty means a dossier.
+	Record node.Text
+
 	Figures    []*Figure
 	FigureSets []FigureSet
 	Counted    map[string]*Counted // the collections that figures count, by id
@@ -57,6 +60,10 @@ type Role struct {
 	Oversees bool      `yaml:"oversees"` // leads the office: approves, and is the last to be told of what is late
 	// Withholds lists those of SeparateRights that a new officer with this role doesn't get at first.
 	Withholds []Right `yaml:"withholds"`
+	// Desk is DeskCounter or DeskSpecialist for a role whose pages are arranged for that work, and else empty.
+	Desk string `yaml:"desk"`
+	// Cleared says that the role reads the restricted registers that a province defines.
+	Cleared bool `yaml:"cleared"`
 }
 
 // RolesAt returns the roles for a province's officers, or for a commune's.
@@ -427,6 +434,9 @@ type Field struct {
 
 	// Retired hides the field from forms in which it is empty. It is left out of JSON, as Link is.
 	Retired bool `yaml:"retired" json:"-" cbor:"Retired"`
+
+	// Needs names a collection without which the field is of no use. A pack that lacks it has the field as retired.
+	Needs string `yaml:"needs" json:"-" cbor:"Needs"`
 
 	// Link is left out of JSON, from which views take their digests: it changes no index row.
 	Link *Link `yaml:"link" json:"-" cbor:"Link"`

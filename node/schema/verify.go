@@ -75,6 +75,9 @@ func (v *verifier) head() {
 	v.want(idForm.MatchString(h.ID), "pack.id", "want 1 to 48 of a-z, 0-9, - and _, beginning with a letter, not %q", h.ID)
 	v.want(h.Version > 0, "pack.version", "want a number from 1 that goes up with every change")
 	v.label(h.Label, "pack.label")
+	if h.Record != (node.Text{}) {
+		v.label(h.Record, "pack.record")
+	}
 	v.want(h.Layout == "" || h.Layout == LayoutParty, "pack.layout", "want %s or nothing, not %q", LayoutParty, h.Layout)
 }
 
@@ -190,6 +193,8 @@ func (v *verifier) officerRoles() {
 		seen[r.ID] = true
 		v.label(r.Label, key+".label")
 		v.label(r.Hint, key+".hint")
+		v.want(slices.Contains([]string{"", DeskCounter, DeskSpecialist}, r.Desk), key+".desk",
+			"want %s, %s or nothing, not %q", DeskCounter, DeskSpecialist, r.Desk)
 		known := !slices.ContainsFunc(r.Rights, func(right Right) bool { return !slices.Contains(allRights, right) })
 		v.want(known && len(r.Rights) > 0, key+".rights", "want some of %v, not %v", allRights, r.Rights)
 		for _, right := range r.Withholds {

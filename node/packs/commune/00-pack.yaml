@@ -7,7 +7,7 @@
 # imports it into the collection code_items when it has the text.
 pack:
   id: commune
-  version: 35
+  version: 36
   label: {vi: Văn phòng xã, en: Commune office}
   # Vietnam has kept UTC+7 without summer time since 1975-06-13 (IANA time zone
   # database, Asia/Ho_Chi_Minh). Days, months and due dates are judged in it.
@@ -19,17 +19,20 @@ roles:
   - id: mot-cua
     label: {vi: Một cửa, en: One-stop officer}
     hint: {vi: "Tiếp nhận, cập nhật và trả hồ sơ", en: "Receives, updates and hands over dossiers"}
+    desk: counter
     rights: [read, write, figures]
     withholds: [delete, deleted]
   - id: chuyen-mon
     label: {vi: Chuyên môn, en: Specialist}
     hint: {vi: "Xử lý hồ sơ của lĩnh vực mình", en: "Works on the dossiers of a field"}
+    desk: specialist
     rights: [read, write, figures]
     withholds: [export, delete, deleted, fee]
   - id: lanh-dao
     label: {vi: Lãnh đạo, en: Leader}
     hint: {vi: "Xem tình hình, duyệt và giao việc", en: "Sees how things stand, approves and assigns"}
     oversees: true
+    cleared: true
     rights: [read, write, figures]
   - id: quan-tri
     label: {vi: Quản trị, en: Administrator}
@@ -49,6 +52,7 @@ roles:
     province: true
     label: {vi: Giám sát, en: Supervisor}
     hint: {vi: "Xem hồ sơ và số liệu, không sửa gì", en: "Sees records and figures, and changes nothing"}
+    cleared: true
     rights: [read, figures]
   - id: tinh-xem
     province: true

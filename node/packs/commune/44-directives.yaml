@@ -42,7 +42,8 @@ collections:
       - {id: 12, name: Ma, label: {vi: Mã, en: Code}, type: text, required: true}
       - {id: 13, name: SoSanh, label: {vi: Các xã không nhận chỉ đạo, en: Communes without it}, type: multiline, max: 8000}
       - {id: 14, name: TrungUong, label: {vi: Của trung ương, en: From the centre}, type: bool}
+      - {id: 15, name: Nhac, label: {vi: Nhắc lúc, en: Reminded at}, type: datetime}
     sections:
       - {label: {vi: Chỉ đạo, en: Directive},
          fields: [NoiDung, ChuTri, NgayGiao, Han, NguoiGiao, MucTieu, NgayNhan, NguoiNhan, NgayRut, Ma, SoSanh,
-                  TrungUong]}
+                  TrungUong, Nhac]}

@@ -63,6 +63,7 @@ collections:
       - {id: 5, name: NguoiKy, label: {vi: Người ký, en: Who signs}, type: text, max: 100, person: true}
       - {id: 6, name: ChucVuNguoiKy, label: {vi: Chức vụ người ký, en: Their position}, type: text, max: 100}
       - {id: 7, name: KyHieu, label: {vi: Chữ đầu của mã hồ sơ, en: Letters of the numbers}, type: text, max: 6,
+         needs: dossiers,
          hint: {vi: "Ví dụ BL cho xã Bảo Lâm; để trống thì lấy chữ đầu của tên xã", en: "Such as BL; left empty, the initials of the commune"}}
       - {id: 8, name: CoQuanCapTren, label: {vi: Cơ quan chủ quản, en: Parent authority}, type: text, max: 200}
       - {id: 9, name: DiaDanh, label: {vi: Địa danh trước ngày tháng, en: Place beside the date}, type: text, max: 100}

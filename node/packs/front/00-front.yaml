@@ -2,9 +2,10 @@
 # settings are the commune pack's. Outgoing documents and figures are in ../organisation.
 pack:
   id: front
-  version: 15
+  version: 16
   label: {vi: MTTQ, en: Fatherland Front}
   utc_offset: "+07:00"
+  record: {vi: bản ghi, en: record}
 
 roles:
   - id: can-bo
@@ -73,8 +74,11 @@ collections:
         fields: [NoiDung, Ngay, LinhVuc, Thon, So]
 
   - id: tasks
-    label: {vi: Công việc, en: Tasks}
+    label: {vi: Nhiệm vụ, en: Tasks}
     title: NoiDung
+    same:
+      - {fields: [TuChiDao, NoiDung]}
+      - {fields: [TuChiDaoTinh, NoiDung]}
     status: TrangThai
     assigned: NguoiLam
     columns: [NgayGiao, NoiDung, NguoiLam, Han, TrangThai]
@@ -102,6 +106,13 @@ collections:
       - {id: 11, name: TuVanBan, label: {vi: Từ văn bản đến, en: From the document}, type: text, filter: true,
          link: {to: documents, label: {vi: Giao việc, en: Make a task}, asks: [NoiDung, NguoiLam, Han], marks: assigned,
            copies: {NoiDung: TrichYeu, Han: Han, NguoiLam: NguoiLam}}}
+      - {id: 40, name: TuChiDao, label: {vi: Từ chỉ đạo, en: From the directive}, type: text, max: 64, filter: true,
+         link: {to: directives, label: {vi: Giao việc, en: Make a task}, asks: [NoiDung, NguoiLam, Han],
+           copies: {NoiDung: NoiDung, Han: Han}}}
+      - {id: 41, name: TuChiDaoTinh, label: {vi: Từ chỉ đạo của tỉnh, en: From the province's directive}, type: text,
+         max: 64, filter: true,
+         link: {to: province_directives, label: {vi: Giao việc, en: Make a task}, asks: [NoiDung, NguoiLam, Han],
+           copies: {NoiDung: NoiDung, Han: Han}}}
       - {id: 63, name: CacBuoc, label: {vi: Các bước, en: Steps}, type: list, max: 8000, kept_by: steps}
       - {id: 95, name: LyDoDinhChinh, label: {vi: Lý do đính chính, en: Reason for the correction}, type: text,
          max: 500, kept_by: corrections}
@@ -110,5 +121,5 @@ collections:
       - {id: 99, name: MoLaiLuc, label: {vi: Mở lại lúc, en: Reopened at}, type: datetime, sortable: true,
          kept_by: reopenings}
     sections:
-      - label: {vi: Công việc, en: Task}
+      - label: {vi: Nhiệm vụ, en: Task}
         fields: [NoiDung, NguoiLam, Han, HanDau, TrangThai, NguoiGiao, NgayGiao, NgayXong]

@@ -6,9 +6,10 @@
 # committees have published, and the lists are open, so that an office can add to them.
 pack:
   id: party
-  version: 8
+  version: 9
   label: {vi: Đảng ủy, en: Party committee}
   utc_offset: "+07:00"
+  record: {vi: bản ghi, en: record}
   layout: party
 
 roles:
@@ -91,6 +92,8 @@ collections:
     label: {vi: Nhiệm vụ, en: Tasks}
     title: NoiDung
     same:
+      - {fields: [TuChiDao, NoiDung]}
+      - {fields: [TuChiDaoTinh, NoiDung]}
       - {fields: [TuVanBan, NoiDung]}
       - {fields: [TuKetLuan, NoiDung]}
     status: TrangThai
@@ -124,6 +127,13 @@ collections:
       - {id: 11, name: TuVanBan, label: {vi: Từ văn bản đến, en: From the document}, type: text, filter: true,
          link: {to: documents, label: {vi: Giao việc, en: Make a task}, asks: [NoiDung, NguoiLam, Han], marks: assigned,
            copies: {NoiDung: TrichYeu, Han: Han, NguoiLam: NguoiLam}}}
+      - {id: 40, name: TuChiDao, label: {vi: Từ chỉ đạo, en: From the directive}, type: text, max: 64, filter: true,
+         link: {to: directives, label: {vi: Giao việc, en: Make a task}, asks: [NoiDung, NguoiLam, Han],
+           copies: {NoiDung: NoiDung, Han: Han}}}
+      - {id: 41, name: TuChiDaoTinh, label: {vi: Từ chỉ đạo của tỉnh, en: From the province's directive}, type: text,
+         max: 64, filter: true,
+         link: {to: province_directives, label: {vi: Giao việc, en: Make a task}, asks: [NoiDung, NguoiLam, Han],
+           copies: {NoiDung: NoiDung, Han: Han}}}
       - {id: 60, name: TepDinhKem, label: {vi: Tệp, en: Files}, type: files, kind: set, kept_by: files}
       - {id: 63, name: CacBuoc, label: {vi: Các bước, en: Steps}, type: list, max: 8000, kept_by: steps}
       - {id: 95, name: LyDoDinhChinh, label: {vi: Lý do đính chính, en: Reason for the correction}, type: text,

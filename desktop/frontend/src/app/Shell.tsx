@@ -3,7 +3,7 @@ import { useEffect, useState } from 'react'
 import { usePathname } from 'wouter/use-browser-location'
 import { AccentKey } from '../office/suggest/AccentKey'
 import { BackgroundReader } from '../office/reading/SearchableText'
-import { useCentreWords } from '../feature/network/level'
+import { useNodeWords } from '../feature/network/level'
 import { useWords } from '../base/i18n'
 import { NoticeBoard } from '../base/ui/alerts'
 import { useAlerts } from './Alerts'
@@ -29,7 +29,7 @@ export function Shell() {
   const supervises = useSupervises()
   const bar = supervises ? todayPaths.today : paths.home
   const alerts = useAlerts(useIsLive())
-  useCentreWords()
+  useNodeWords()
   useShortcuts({
     '?': () => setHelp(true),
     i: () => navigate(inboxPaths.inbox),

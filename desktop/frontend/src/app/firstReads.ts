@@ -8,11 +8,8 @@ import { firstRows, todayQuery } from '../office/reception/today/queries'
 /** Reads what the first drawing needs, so that the frame isn't drawn again for each answer. Pages show a failure. */
 export async function readFirst(client: QueryClient, api: Api): Promise<void> {
   const readWork = async () => {
-    const [{ role }, { roles, rights }] = await Promise.all([
-      client.query(nodeQuery(api)),
-      client.query(sessionQuery(api)),
-    ])
-    const isOfficer = rights.includes('read') && seatOf(role === 'province', roles) === 'officer'
+    const [{ role }, session] = await Promise.all([client.query(nodeQuery(api)), client.query(sessionQuery(api))])
+    const isOfficer = session.rights.includes('read') && seatOf(role === 'province', session) === 'officer'
     if (location.pathname === paths.home && isOfficer) await client.query(todayQuery(api, null, firstRows))
   }
   await Promise.allSettled([readWork(), client.query(schemaQuery(api))])

@@ -1,6 +1,6 @@
 import { screen, waitFor } from '@testing-library/react'
 import { expect, it, vi } from 'vitest'
-import type { Right } from '../base/api/types'
+import type { Right, Session } from '../base/api/types'
 import { boats, nodeState, schema } from '../testkit/pack'
 import { draw, fakeApi } from '../testkit/render'
 import { useMenu } from './menu'
@@ -25,11 +25,18 @@ const collections = Object.entries({ dossiers: 'A', copies: 'B', petitions: 'C',
     label: { vi: name, en: name },
   }),
 )
-const as = (roles: string[], ...rights: Right[]): Partial<FakeApi> => ({
+const as = (seat: Pick<Session, 'leads' | 'desk'>, ...rights: Right[]): Partial<FakeApi> => ({
   session: () =>
-    Promise.resolve({ officer: { id: 'o', name: 'O' }, password_set: true, by_code: false, roles, rights }),
+    Promise.resolve({
+      officer: { id: 'o', name: 'O' },
+      password_set: true,
+      by_code: false,
+      roles: [],
+      rights,
+      ...seat,
+    }),
 })
-const may = (...rights: Right[]) => as([], ...rights)
+const may = (...rights: Right[]) => as({}, ...rights)
 const stick = { sticks: [{ path: '/media/usb', label: 'USB', free: 1 }], readers: [], ready: true }
 
 const counter = may('read', 'write', 'figures', 'residents')
@@ -42,12 +49,12 @@ it.each([
   ['an officer who sees residents', counter, whole],
   [
     'a specialist who sees residents',
-    as(['chuyen-mon'], 'read', 'write', 'figures', 'residents'),
+    as({ desk: 'specialist' }, 'read', 'write', 'figures', 'residents'),
     'Hôm nay, A, C, Văn bản, Hộ dân, Báo cáo, Sổ khác',
   ],
   [
     'a chairman',
-    as(['lanh-dao'], 'read', 'write', 'figures', 'residents'),
+    as({ leads: true }, 'read', 'write', 'figures', 'residents'),
     'Hôm nay, Việc đã giao, Tổng quan, Báo cáo, Sổ khác',
   ],
   ['an administrator who sees no records', may('manage'), 'Quy định của tỉnh, Cài đặt, Sổ khác'],
@@ -56,6 +63,16 @@ it.each([
     'the Fatherland Front',
     { ...may('read', 'write'), ...at({ commune: { code: '01290/front', name: 'MTTQ' } }) },
     'Hôm nay, D, Văn bản, Báo cáo, Sổ khác',
+  ],
+  [
+    "the Front's chair",
+    { ...as({ leads: true }, 'read', 'write', 'figures'), ...at({ commune: { code: '01290/front', name: 'MTTQ' } }) },
+    'Hôm nay, Việc đã giao, Văn bản, Chỉ đạo, Tổng quan, Báo cáo, Sổ khác',
+  ],
+  [
+    'a chairman who also works at the counter',
+    as({ leads: true, desk: 'counter' }, 'read', 'write', 'figures', 'residents'),
+    whole,
   ],
   ['a province', { ...may('read', 'figures'), ...atProvince }, 'Báo cáo, Chỉ đạo, Quy định, Tổng quan, Sổ khác'],
   [
@@ -77,7 +94,7 @@ it('counts the reports that are owed among what waits for a leader', async () =>
     leaderRows: () => Promise.resolve({ rows: [], total: 2 }),
     reports: () => Promise.resolve([{ missing: 1 }, { missing: 0 }]),
   } as unknown as Partial<FakeApi>
-  await draw(<Count />, { api: fakeApi({ ...as(['lanh-dao'], 'read', 'write', 'figures'), ...answers }) })
+  await draw(<Count />, { api: fakeApi({ ...as({ leads: true }, 'read', 'write', 'figures'), ...answers }) })
   expect(await screen.findByText('3')).toBeDefined()
 })
 

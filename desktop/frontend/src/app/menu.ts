@@ -22,6 +22,7 @@ const menus = {
   specialist: ['today', 'c/dossiers', 'c/petitions', 'documents', 'households', 'reports'],
   leader: ['today', 'c/tasks', 'overview', 'reports'],
   apart: ['today', 'c/opinions', 'c/tasks', 'documents', 'c/meetings', 'reports'],
+  apartLeader: ['today', 'c/opinions', 'c/tasks', 'documents', 'directives', 'overview', 'reports'],
   province: ['offices', 'reports', 'directives', 'rules', 'overview', 'roadmap', 'sent'],
   withoutRecords: ['offices', 'overview', 'directives', 'rules', 'roadmap', 'settings'],
 }
@@ -29,10 +30,10 @@ const menus = {
 function useMenuName(): keyof typeof menus {
   const seat = useSeat()
   const apart = useApart()
-  const { roles, may } = useRights()
+  const { desk, may } = useRights()
   if (!may('read')) return 'withoutRecords'
-  if (apart && seat !== 'province') return 'apart'
-  return seat === 'officer' && roles.includes('chuyen-mon') && !roles.includes('mot-cua') ? 'specialist' : seat
+  if (apart && seat !== 'province') return seat === 'leader' ? 'apartLeader' : 'apart'
+  return seat === 'officer' && desk === 'specialist' ? 'specialist' : seat
 }
 
 /** The order of the rows. "*" stands for the registers, and a row that isn't named comes last. */
@@ -100,7 +101,7 @@ export function useSupervises(): boolean {
 /** Every place that this officer can go to, in the order of "other registers". */
 function useRows(route: Route): MenuRow[] {
   const { t, label, language } = useWords(appTexts, listTexts)
-  const { may } = useRights()
+  const { may, leads } = useRights()
   const seat = useSeat()
   const registers = (useSchema().data?.collections ?? []).filter(
     // Poverty reviews name nobody, and are shown on their households' pages.
@@ -112,7 +113,6 @@ function useRows(route: Route): MenuRow[] {
   const inProvince = node !== undefined && node.province !== ''
   const atCentre = useAtCentre()
   const road = useOfficeAsks().data?.roadmap
-  const leads = useRights().roles.includes('lanh-dao')
   const at = (...pages: Route['page'][]) => pages.includes(route.page)
   const counted = (count: number, more = false) => (count === 0 ? {} : { count: countText({ count, more }, language) })
   const open =

@@ -43,16 +43,19 @@ func proposeRoles(pack *schema.Pack, named, post, department string, under []str
 			roles = append(roles, role.ID)
 		}
 	}
-	suggested := roleOfPost(names.Folded(post), names.Folded(post+" "+department))
-	if suggested == "lanh-dao" && !committeeChair.MatchString(names.Folded(post+" "+department)) &&
+	suggested := kindOfPost(names.Folded(post), names.Folded(post+" "+department))
+	if suggested == leaderPost && !committeeChair.MatchString(names.Folded(post+" "+department)) &&
 		slices.ContainsFunc(under, namesOtherBody) {
 		suggested = ""
 	}
-	if suggested == "lanh-dao" && planned.MatchString(names.Folded(strings.Join(under, " "))) {
+	if suggested == leaderPost && planned.MatchString(names.Folded(strings.Join(under, " "))) {
 		suggested = ""
 	}
+	// The patterns are a People's Committee's posts, and its chair doesn't lead the Party's or the Front's office.
+	_, isCommittee := pack.Collection("dossiers")
 	for _, role := range known {
-		if role.ID == suggested && len(roles) == 0 {
+		fits := suggested == leaderPost && role.Oversees && isCommittee || suggested != "" && role.Desk == suggested
+		if fits && len(roles) == 0 {
 			roles = append(roles, role.ID)
 		}
 	}
@@ -64,20 +67,24 @@ func namesOtherBody(heading string) bool {
 	return otherBody.MatchString(strings.ReplaceAll(names.Folded(heading), "xa hoi", ""))
 }
 
-func roleOfPost(post, withDepartment string) string {
+// leaderPost is the kind of a chair's post.
+const leaderPost = "leader"
+
+// kindOfPost returns leaderPost, a desk, or "".
+func kindOfPost(post, withDepartment string) string {
 	switch {
 	case notInOffice.MatchString(post), notChairHere.MatchString(post):
 		return ""
 	case committeeChair.MatchString(withDepartment):
-		return "lanh-dao"
+		return leaderPost
 	case bareChair.MatchString(post) && !otherBody.MatchString(withDepartment):
-		return "lanh-dao"
+		return leaderPost
 	case chair.MatchString(post):
 		return ""
 	case counter.MatchString(withDepartment):
-		return "mot-cua"
+		return schema.DeskCounter
 	case specialist.MatchString(withDepartment):
-		return "chuyen-mon"
+		return schema.DeskSpecialist
 	}
 	return ""
 }

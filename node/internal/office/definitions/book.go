@@ -188,7 +188,7 @@ func (b *Book) check(d Definition, all map[string]register) ([]Problem, *schema.
 	if _, err := encode(d, 1); err != nil {
 		c.note(node.Reason(err))
 	}
-	pack, err := b.Packs(Files(string(Overlay(d))))
+	pack, err := b.Packs(Files(string(Overlay(d, builtIn))))
 	c.want(err == nil, "Chương trình không dùng được sổ này: %v", "The program can't use this register: %v", err)
 	if len(c.problems) > 0 {
 		return c.problems, nil, nil

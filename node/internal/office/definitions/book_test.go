@@ -207,7 +207,7 @@ func TestADraftOrAFileDoesNotTakeOverTheNumberOfAFieldThatWasSent(t *testing.T) 
 	testkit.Check(t, p.trySend(grown(p.draft(houses), "Trâu"), codes[0]))
 
 	testkit.Check(t, p.store(t.Context(), "long", value(encode(other, draftNumber)))) // as a backup has it
-	file := &struct{ Body File }{File{YAML: string(Overlay(other))}}
+	file := &struct{ Body File }{File{YAML: string(Overlay(other, value(smallPack())))}}
 	for _, d := range []Definition{p.draft(houses), value(p.readYAML(t.Context(), route.Caller{}, file)).Definition} {
 		field, choice, count := d.Fields[7], d.Fields[4].Choices[2], d.Counts[1]
 		equal(t, "the new ones", []any{field.ID, field.Name, choice.ID, choice.Code}, []any{9, "tinh_bo", 4, "tinh_bo"})

@@ -91,7 +91,7 @@ func (c *checker) register(builtIn *schema.Pack) (labels []string) {
 		"Cần một ô chữ ngắn, họ tên hoặc chọn một, để gọi tên từng mục trong danh sách.",
 		"Lists need a short text, a name or a choice by which to call each record.")
 	c.want(len(c.Fields) > 0, "Hãy thêm ít nhất một ô.", "Add at least one field.")
-	c.want(!c.Restricted || slices.ContainsFunc(builtIn.Roles, func(r *schema.Role) bool { return r.ID == leaderRole }),
+	c.want(!c.Restricted || len(builtIn.ClearedRoles()) > 0,
 		"Cơ quan này không có sổ hạn chế người xem.", "This organisation has no restricted registers.")
 	c.want(len(c.Additions) == 0, "Chỉ thêm lựa chọn vào sổ có sẵn.", "Only a built-in register takes additions.")
 	for _, other := range builtIn.Collections {

@@ -116,8 +116,8 @@ func TestAnOverlayReadsBackAsItsDefinition(t *testing.T) {
 	for _, d := range []Definition{landslides(), everyType, noDeadline, retiredStatus} {
 		d = completed(d)
 		equal(t, "problems", check(d, Definition{}, value(smallPacks())), []Problem{})
-		value(smallPacks(Files(string(Overlay(d)))))
-		read, leftOut, err := ReadOverlay(Overlay(d), value(smallPacks()))
+		value(smallPacks(Files(string(Overlay(d, value(smallPack()))))))
+		read, leftOut, err := ReadOverlay(Overlay(d, value(smallPack())), value(smallPacks()))
 		testkit.Check(t, err)
 		equal(t, "left out", leftOut, []node.Text{})
 		equal(t, "the definition", string(canonical(read.numberedLike(d).complete(d))), string(canonical(d)))
@@ -135,7 +135,7 @@ func FuzzALabelStaysText(f *testing.F) {
 		if d = completed(d); len(check(d, Definition{}, value(smallPacks()))) > 0 {
 			return
 		}
-		pack, err := smallPacks(Files(string(Overlay(d))))
+		pack, err := smallPacks(Files(string(Overlay(d, value(smallPack())))))
 		testkit.Check(t, err)
 		c, _ := pack.Collection(houses)
 		field := c.Fields[0]
@@ -188,10 +188,10 @@ func TestEveryBuiltInRegisterTakesFieldsAndChoices(t *testing.T) {
 		}
 		d = completed(d)
 		equal(t, base.ID, check(d, Definition{}, builtIn), []Problem{})
-		read, _, err := ReadOverlay(Overlay(d), builtIn)
+		read, _, err := ReadOverlay(Overlay(d, value(smallPack())), builtIn)
 		testkit.Check(t, err)
 		equal(t, "the fields read back", read.complete(Definition{}).Fields, d.Fields)
-		overlays = append(overlays, string(Overlay(d)))
+		overlays = append(overlays, string(Overlay(d, value(smallPack()))))
 	}
 	pack := value(packs.Commune(Files(overlays...)))
 	letters, _ := pack.Collection("letters")
@@ -210,7 +210,7 @@ func TestEveryBuiltInRegisterTakesFieldsAndChoices(t *testing.T) {
 func TestPersonalAndRestrictedDataAreMarkedInThePack(t *testing.T) {
 	d := landslides()
 	d.Restricted = true
-	c, _ := value(smallPacks(Files(string(Overlay(completed(d)))))).Collection(houses)
+	c, _ := value(smallPacks(Files(string(Overlay(completed(d), value(smallPack())))))).Collection(houses)
 	var erased []string
 	for _, f := range c.PersonalFields() {
 		erased = append(erased, f.Name)

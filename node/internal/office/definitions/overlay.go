@@ -96,7 +96,10 @@ func (d Definition) ownFields() []ownField {
 }
 
 // yamlWriter writes lines of YAML. Labels reach it only through text, so they can't add a key.
-type yamlWriter struct{ strings.Builder }
+type yamlWriter struct {
+	strings.Builder
+	cleared []string // the roles that read a restricted register
+}
 
 func (w *yamlWriter) line(format string, args ...any) { fmt.Fprintf(w, format+"\n", args...) }
 
@@ -131,9 +134,9 @@ func mapping(pairs ...any) string {
 	return "{" + strings.Join(entries, ", ") + "}"
 }
 
-// Overlay returns a definition that has no problems as the YAML of a pack's overlay.
-func Overlay(d Definition) []byte {
-	w := &yamlWriter{}
+// Overlay returns a definition that has no problems as the YAML of an overlay on the built-in pack.
+func Overlay(d Definition, builtIn *schema.Pack) []byte {
+	w := &yamlWriter{cleared: builtIn.ClearedRoles()}
 	w.codeLists(d)
 	if d.extends() {
 		w.extension(d)
@@ -324,7 +327,7 @@ func (w *yamlWriter) privacy(d Definition) {
 	w.line("    privacy:\n      personal: %s", sequence(d.names(isPersonal)))
 	w.line("      disclosed: %s\n      people: %s", sequence(d.names(disclosed)), sequence(people))
 	if d.Restricted {
-		w.line("    secret: {always: true, flag: %s, roles: [%s, tinh-giam-sat]}", secretFlag, leaderRole)
+		w.line("    secret: {always: true, flag: %s, roles: %s}", secretFlag, sequence(w.cleared))
 	}
 }
 
@@ -374,6 +377,3 @@ func (w *yamlWriter) work(d Definition) {
 			mapping("received", enteredAt, "resolved", finishedAt, "due", deadline.Name, "closed", sequence(closed)))
 	}
 }
-
-// leaderRole reads restricted registers at an office. The Party's and the Front's packs don't have it.
-const leaderRole = "lanh-dao"

@@ -239,7 +239,11 @@ func (b *Book) writeYAML(_ context.Context, _ route.Caller, in *struct{ Body Def
 	if len(problems) > 0 {
 		return File{}, refusal(d, problems)
 	}
-	return File{Name: d.ID + ".yaml", YAML: string(Overlay(d))}, nil
+	builtIn, err := b.Packs()
+	if err != nil {
+		return File{}, err
+	}
+	return File{Name: d.ID + ".yaml", YAML: string(Overlay(d, builtIn))}, nil
 }
 
 func (b *Book) readYAML(_ context.Context, _ route.Caller, in *struct{ Body File }) (Imported, error) {

@@ -35,14 +35,20 @@ type selected struct {
 }
 
 // Overlays returns the YAML of each register.
-func (s Selection) Overlays() (overlays []string) {
+func (s Selection) Overlays(builtIn *schema.Pack) (overlays []string) {
 	for _, id := range slices.Sorted(maps.Keys(s)) {
-		overlays = append(overlays, string(Overlay(s[id].definition)))
+		overlays = append(overlays, string(Overlay(s[id].definition, builtIn)))
 	}
 	return overlays
 }
 
-func (s Selection) pack(packs Packs) (*schema.Pack, error) { return packs(Files(s.Overlays()...)) }
+func (s Selection) pack(packs Packs) (*schema.Pack, error) {
+	builtIn, err := packs()
+	if err != nil {
+		return nil, err
+	}
+	return packs(Files(s.Overlays(builtIn)...))
+}
 
 func (s Selection) equal(other Selection) bool {
 	return maps.EqualFunc(s, other, func(a, b selected) bool { return a.same(b.version) })

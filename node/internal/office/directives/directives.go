@@ -42,6 +42,9 @@ func (h Handlers) Routes() []route.Route {
 		route.New(route.Patch("/directives/{id}", schema.Write, "step-directive",
 			"Acknowledge or withdraw a directive, or send its communes the comparison with the others."),
 			withBook(h, h.stepDirective)),
+		route.New(route.Post("/directives/{id}/remind", schema.Write, "remind-directive",
+			"Remind communes of a province's directive.").
+			With(route.Policy{On: route.Province}), withBook(h, remindDirective)),
 	)
 	return append(routes, h.observerRoutes()...)
 }
@@ -64,8 +67,7 @@ func withBook[I, O any](
 
 // directs reports whether the officer may issue directives.
 func (h Handlers) directs(ctx context.Context) bool {
-	roles := h.Viewer(ctx).Roles
-	leads := slices.ContainsFunc(h.Pack().Roles, func(r *schema.Role) bool { return r.Oversees && slices.Contains(roles, r.ID) })
+	leads := h.Pack().Oversees(h.Viewer(ctx).Roles)
 	return slices.Contains(h.Rights(ctx), schema.Write) && (h.Communes != nil || leads && h.MayStep(ctx))
 }
 
@@ -158,6 +160,26 @@ func (h Handlers) stepDirective(ctx context.Context, book *directives.Book, in *
 	}
 	steps := map[string]func(context.Context, directives.Directive) error{"acknowledge": book.Acknowledge, "withdraw": book.Withdraw, "share": book.Share}
 	if err := steps[in.Body.Step](ctx, d); err != nil {
+		return d, err
+	}
+	return book.Get(ctx, in.ID)
+}
+
+type remindDirectiveInput struct {
+	ID   string `path:"id" maxLength:"64"`
+	Body directiveReminder
+}
+
+type directiveReminder struct {
+	Communes []string `json:"communes,omitempty" maxItems:"200" nullable:"false" doc:"Absent: all that haven't acknowledged it."`
+}
+
+func remindDirective(ctx context.Context, book *directives.Book, in *remindDirectiveInput) (directives.Directive, error) {
+	d, err := book.Get(ctx, in.ID)
+	if err != nil {
+		return d, err
+	}
+	if err := book.Remind(context.WithoutCancel(ctx), d, in.Body.Communes); err != nil {
 		return d, err
 	}
 	return book.Get(ctx, in.ID)

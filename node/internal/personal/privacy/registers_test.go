@@ -25,7 +25,9 @@ func provincePack() *schema.Pack {
 		{ID: 1, Name: "tinh_benh", Label: "Bệnh", Type: definitions.Text, Personal: true},
 		{ID: 2, Name: "tinh_dot", Label: "Đợt", Type: definitions.Integer},
 	}}
-	files := definitions.Files(string(definitions.Overlay(houses)), string(definitions.Overlay(dossiers)))
+	builtIn := testkit.Must(packs.Commune())
+	files := definitions.Files(
+		string(definitions.Overlay(houses, builtIn)), string(definitions.Overlay(dossiers, builtIn)))
 	return testkit.Must(packs.Commune(files))
 }
 

@@ -19,7 +19,8 @@ func TestARestrictedRegisterOfTheProvinceIsReadOnlyOnMarkedMachines(t *testing.T
 		{ID: 1, Name: "tinh_ten", Label: "Họ tên", Type: definitions.Name, Personal: true},
 		{ID: 2, Name: "tinh_lan", Label: "Số lần", Type: definitions.Integer},
 	}}
-	w.pack = testkit.Must(packs.Commune(definitions.Files(string(definitions.Overlay(cases)))))
+	builtIn := testkit.Must(packs.Commune())
+	w.pack = testkit.Must(packs.Commune(definitions.Files(string(definitions.Overlay(cases, builtIn)))))
 	c, _ := w.pack.Collection(cases.ID)
 	marked, pc, province := w.laptop("marked"), w.laptop("pc"), w.province()
 	enter := func() crdt.RecordID {

@@ -78,9 +78,10 @@ export function useSignedIn() {
 }
 
 /** What the signed-in officer may do; nothing until the node has said it. */
-export function useRights(): { may: (right: Right) => boolean; roles: string[]; known: boolean } {
+export function useRights() {
   const data = useSignedIn()
-  return { may: (right) => data?.rights.includes(right) === true, roles: data?.roles ?? [], known: data !== undefined }
+  const may = (right: Right) => data?.rights.includes(right) === true
+  return { may, leads: data?.leads === true, desk: data?.desk, known: data !== undefined }
 }
 
 /** Whether an administrator has withheld any of these rights. In the settings' registers, only exporting can be. */

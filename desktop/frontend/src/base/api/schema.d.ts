@@ -1580,6 +1580,26 @@ export interface paths {
         patch: operations["step-directive"];
         trace?: never;
     };
+    "/api/v0/directives/{id}/remind": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Remind communes of a province's directive.
+         * @description Needs the right write.
+         */
+        post: operations["remind-directive"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v0/dispatch/incoming": {
         parameters: {
             query?: never;
@@ -8601,6 +8621,10 @@ export interface components {
             directives: components["schemas"]["DirectivesDirective"][];
             may_issue: boolean;
         };
+        DirectiveReminder: {
+            /** @description Absent: all that haven't acknowledged it. */
+            communes?: string[];
+        };
         DirectiveStep: {
             /** @enum {string} */
             step: "acknowledge" | "withdraw" | "share";
@@ -8634,6 +8658,13 @@ export interface components {
             name: string;
             /** @description Empty while a restored province doesn't know whether it went to this commune. */
             record: string;
+            /** @description The commune hasn't acknowledged it, or has open tasks from it. */
+            remindable?: boolean;
+            /**
+             * Format: int64
+             * @description The province's last reminder.
+             */
+            reminded_ms?: number;
             /** Format: int64 */
             tasks: number;
         };
@@ -8657,12 +8688,15 @@ export interface components {
             issued_by: string;
             owner: string;
             reach: components["schemas"]["OverviewReach"];
+            /** @description At an office: the province's reminder is unanswered. */
+            reminded?: boolean;
             text: string;
             units: components["schemas"]["OverviewUnit"][];
             /** @description The day; empty: it stands. */
             withdrawn: string;
         };
         DirectivesDraft: {
+            /** @description Empty: no effect is measured. */
             aims: components["schemas"]["DirectivesAim"][];
             /**
              * @description At a commune, what its units are. Absent: the whole office.
@@ -12500,6 +12534,8 @@ export interface components {
             id: string;
             /** @description Its name for people. */
             label: components["schemas"]["Label"];
+            /** @description What it calls a record. Absent: a dossier. */
+            record?: components["schemas"]["Label"];
             /** @description The pack's version. */
             version: string;
         };
@@ -15111,6 +15147,8 @@ export interface components {
             id: string;
             /** @description Its name for people. */
             label: components["schemas"]["Label"];
+            /** @description It leads the office. */
+            oversees?: boolean;
             /** @description What the role allows. */
             rights: ("read" | "write" | "figures" | "manage")[];
             /** @description From a new officer. */
@@ -15941,10 +15979,17 @@ export interface components {
             /** @description A code has just signed them in: a password can be set without the old one. */
             by_code: boolean;
             /**
+             * @description The work that her pages are arranged for.
+             * @enum {string}
+             */
+            desk?: "counter" | "specialist";
+            /**
              * Format: int64
              * @description The session ends after this long without reported activity.
              */
             idle_seconds?: number;
+            /** @description One of her roles leads the office. */
+            leads?: boolean;
             /**
              * @description To be done before any work.
              * @enum {string}
@@ -16263,10 +16308,17 @@ export interface components {
             /** @description A code has just signed them in: a password can be set without the old one. */
             by_code: boolean;
             /**
+             * @description The work that her pages are arranged for.
+             * @enum {string}
+             */
+            desk?: "counter" | "specialist";
+            /**
              * Format: int64
              * @description The session ends after this long without reported activity.
              */
             idle_seconds?: number;
+            /** @description One of her roles leads the office. */
+            leads?: boolean;
             /**
              * @description To be done before any work.
              * @enum {string}
@@ -20480,6 +20532,41 @@ export interface operations {
         requestBody: {
             content: {
                 "application/json": components["schemas"]["DirectiveStep"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["DirectivesDirective"];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    "remind-directive": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["DirectiveReminder"];
             };
         };
         responses: {

@@ -4,12 +4,12 @@ import { useAtProvince, useRights } from './queries'
 export type Seat = 'officer' | 'leader' | 'province'
 
 /** A leader who also works at the counter has an officer's menu. */
-export function seatOf(atProvince: boolean, roles: string[]): Seat {
+export function seatOf(atProvince: boolean, { leads, desk }: { leads?: boolean; desk?: string | undefined }): Seat {
   if (atProvince) return 'province'
-  return roles.includes('lanh-dao') && !roles.includes('mot-cua') ? 'leader' : 'officer'
+  return leads && desk !== 'counter' ? 'leader' : 'officer'
 }
 
-export const useSeat = () => seatOf(useAtProvince(), useRights().roles)
+export const useSeat = () => seatOf(useAtProvince(), useRights())
 
 /** A province's viewer of figures is told nothing about machines. */
 export function useSeesOnlyFigures(): boolean {

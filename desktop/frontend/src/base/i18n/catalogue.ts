@@ -1,6 +1,6 @@
 // Holds the texts that have arrived. A folder's Vietnamese comes with its code, and all English when it is chosen.
 import i18next from 'i18next'
-import { centreTexts, type Language, type Tree } from './level'
+import { centreTexts, packTexts, type Language, type Tree } from './level'
 
 type WithoutPlural<Name> = Name extends `${infer Stem}_${'zero' | 'one' | 'other'}` ? Stem : Name
 
@@ -21,10 +21,15 @@ type Defined<Own, Key extends string> = {
 }
 
 const arrived = new Map<Tree, Language>()
-let atCentre = false
+
+/** How a node words the texts. `record` is its pack's word for a record, if that isn't a dossier. */
+type Wording = { atCentre: boolean; record?: Record<Language, string> | undefined }
+let wording: Wording = { atCentre: false }
 
 function publish(language: Language, texts: Tree) {
-  for (const layer of [texts, ...(atCentre ? centreTexts(texts, language) : [])])
+  const { atCentre, record } = wording
+  const own = record ? packTexts(texts, record[language]) : texts
+  for (const layer of [own, ...(atCentre ? centreTexts(texts, language) : [])])
     i18next.addResourceBundle(language, 'translation', layer, true, true)
 }
 
@@ -34,9 +39,9 @@ export function addTexts(language: Language, texts: Tree) {
   if (i18next.isInitialized) publish(language, texts)
 }
 
-/** Gives i18next all texts, as the centre or any other node words them. Those that arrive later are worded alike. */
-export function publishTexts(level: { atCentre: boolean }) {
-  atCentre = level.atCentre
+/** Gives i18next all texts, as this node words them. Those that arrive later are worded alike. */
+export function publishTexts(ofNode: Wording) {
+  wording = ofNode
   arrived.forEach(publish)
 }
 

@@ -1,4 +1,5 @@
 // The centre has a province's pages, one level up: where they say commune and province, it says province and centre.
+// A pack without dossiers has its own word for a record.
 // Only the page's own texts are reworded, before names and users' texts are inserted into them.
 
 export type Language = 'vi' | 'en'
@@ -51,8 +52,9 @@ const vocabulary: Record<Language, Record<string, string>> = {
 }
 
 /** Rewords one text. The names of its placeholders stay. */
-export function raise(text: string, language: Language): string {
-  const words = vocabulary[language]
+export const raise = (text: string, language: Language) => reword(text, vocabulary[language])
+
+function reword(text: string, words: Record<string, string>): string {
   const pattern = new RegExp(`(?<!\\p{L}|\\{\\{)(?:${Object.keys(words).join('|')})(?!\\p{L})`, 'giu')
   return text.replace(pattern, (found) => {
     const word = words[found.toLowerCase()] ?? found
@@ -61,13 +63,13 @@ export function raise(text: string, language: Language): string {
 }
 
 /** Whatever has "centre" in its key was written with the centre in mind, and stays as it is. */
-function raiseAll(texts: Tree, language: Language, prefix = ''): Tree {
+function rewordAll(texts: Tree, change: (text: string) => string, prefix = ''): Tree {
   return Object.fromEntries(
     Object.entries(texts)
       .filter(([key]) => !/centre/i.test(key) && !aboutCommunes.includes(prefix + key))
       .map(([key, text]) => [
         key,
-        typeof text === 'string' ? raise(text, language) : raiseAll(text, language, `${prefix}${key}.`),
+        typeof text === 'string' ? change(text) : rewordAll(text, change, `${prefix}${key}.`),
       ]),
   )
 }
@@ -75,5 +77,12 @@ function raiseAll(texts: Tree, language: Language, prefix = ''): Tree {
 /** What replaces these texts at the centre, in order: the reworded ones, and then their own section `atCentre`. */
 export function centreTexts({ atCentre, ...texts }: Tree, language: Language): Tree[] {
   const ofBothLevels = Object.fromEntries(Object.entries(texts).filter(([section]) => shared.includes(section)))
-  return [raiseAll(ofBothLevels, language), typeof atCentre === 'object' ? atCentre : {}]
+  return [rewordAll(ofBothLevels, (text) => raise(text, language)), typeof atCentre === 'object' ? atCentre : {}]
 }
+
+/** Rewords one text for a pack that has its own word for a record. */
+export const withRecordWord = (text: string, word: string) =>
+  reword(text, { 'hồ sơ giấy': 'sổ giấy', 'hồ sơ': word, dossiers: `${word}s`, dossier: word })
+
+/** What replaces these texts under such a pack. */
+export const packTexts = (texts: Tree, word: string) => rewordAll(texts, (text) => withRecordWord(text, word))

@@ -1,7 +1,7 @@
 // The centre has a province's pages, one level up.
 import i18next from 'i18next'
 import { useLayoutEffect } from 'react'
-import { useNode } from '../../base/api/queries'
+import { useNode, useSchema } from '../../base/api/queries'
 import { publishTexts } from '../../base/i18n/catalogue'
 
 /** The register of the records that provinces have sent. */
@@ -9,12 +9,13 @@ export const sentRecords = 'province_records'
 
 export const useAtCentre = () => useNode().data?.scope === 'n'
 
-/** Where those pages say communes and province, they say provinces and centre from here on. */
-export function useCentreWords() {
+/** From here on, the centre's pages say provinces and centre, and all pages call a record what the pack calls it. */
+export function useNodeWords() {
   const atCentre = useAtCentre()
+  const record = useSchema().data?.pack.record
   useLayoutEffect(() => {
-    if (!atCentre) return
-    publishTexts({ atCentre })
+    if (!atCentre && !record) return
+    publishTexts({ atCentre, record })
     void i18next.changeLanguage(i18next.language)
-  }, [atCentre])
+  }, [atCentre, record])
 }

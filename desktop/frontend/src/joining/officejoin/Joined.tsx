@@ -11,6 +11,7 @@ import { Note } from '../../base/ui/Note'
 import { ProblemNote } from '../../base/ui/ProblemNote'
 import css from '../../base/ui/settings.module.css'
 import { officersCalls } from '../../machine/officers/calls'
+import { useIsLeader } from '../../machine/officers/useRoles'
 import { restrictedCalls } from '../../personal/restricted/calls'
 import type { Office } from '../../personal/restricted/queries'
 import { restrictedTexts } from '../../personal/restricted/texts'
@@ -80,7 +81,8 @@ function SignInCode({ invitation, onDone, forLeader, offer }: JoinedProps & { fo
   const officers = useQuery({ queryKey: ['office', 'officers'], queryFn: api.officeOfficers })
   const here = (officers.data ?? []).filter(({ left }) => left === null)
   const [picked, setPicked] = useState<string | null>(null)
-  const leader = here.find(({ roles }) => forLeader && roles.includes('lanh-dao'))
+  const isLeader = useIsLeader()
+  const leader = here.find((one) => forLeader && isLeader(one))
   const officer = picked ?? leader?.id ?? here[0]?.id ?? null
   const code = useMutation({ mutationFn: (id: string) => api.officerCode(id, invitation.device) })
   const repick = (id: string | null) => {

@@ -1,5 +1,5 @@
 // The columns of the access log, which its page and a record's panel share.
-import { useRights } from '../../base/api/queries'
+import { useAtProvince, useRights } from '../../base/api/queries'
 import { useWords } from '../../base/i18n'
 import { Chip } from '../../base/ui/Chip'
 import type { Column } from '../../base/ui/Table'
@@ -10,8 +10,8 @@ import { accessLogFirstTexts } from './texts.first'
 
 /** Whether the officer may read the access log. */
 export function useReadsAccessLog(): boolean {
-  const { may, roles } = useRights()
-  return may('manage') || roles.includes('lanh-dao') || roles.includes('tinh-giam-sat')
+  const { may, leads } = useRights()
+  return (useAtProvince() && may('read')) || may('manage') || leads
 }
 
 export function useAccessColumns(): Column<AccessLine>[] {

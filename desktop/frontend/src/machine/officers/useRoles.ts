@@ -1,4 +1,5 @@
-import type { Schema } from '../../base/api/types'
+import { useSchema } from '../../base/api/queries'
+import type { Officer, Schema } from '../../base/api/types'
 import { useWords } from '../../base/i18n'
 import { useAtCentre } from '../../feature/network/level'
 import { officersTexts } from './texts'
@@ -8,8 +9,14 @@ export function useRoles(schema: Schema) {
   const { t, label } = useWords(officersTexts)
   const atCentre = useAtCentre()
   return schema.roles.map((role) =>
-    atCentre && role.id === 'tinh-quan-tri'
+    atCentre && role.rights.includes('manage')
       ? { id: role.id, name: t('officers.centreRole'), hint: t('officers.centreRoleHint') }
       : { id: role.id, name: label(role.label), hint: label(role.hint) },
   )
+}
+
+/** Returns a test of whether one of an officer's roles leads the office. */
+export function useIsLeader() {
+  const all = useSchema().data?.roles ?? []
+  return ({ roles }: Pick<Officer, 'roles'>) => all.some(({ id, oversees }) => oversees && roles.includes(id))
 }

@@ -176,7 +176,9 @@ it("moves a slip's code to the password, and waits for the name, when it is type
 it("offers the leader's code for a machine as soon as it is marked", async () => {
   const machines = [{ device: 'PC 1', name: 'PC 1', marked: false, self: false, all_keys: false }]
   const marking = { offices: [{ encrypts: false, province: false, machines }], exposed: 0, waiting: [] }
+  const leader = { id: 'lanh-dao', label: schema.pack.label, hint: schema.pack.label, rights: [], oversees: true }
   const api = office('Hộp', {
+    schema: () => Promise.resolve({ ...schema, roles: [leader] }),
     marking: () => Promise.resolve(marking),
     markMachine: vi.fn<FakeApi['markMachine']>().mockResolvedValue(marking),
     officerCode: vi.fn(() => Promise.resolve({ code: 'AAAA-BBBB-CCCC', device_name: 'PC 1', until_ms: 0 })),

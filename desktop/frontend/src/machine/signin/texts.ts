@@ -2,7 +2,7 @@ import { defineTexts } from '../../base/i18n/catalogue'
 
 export const signInTexts = defineTexts({
   enter: {
-    arriving: 'Đang nhận hồ sơ của văn phòng: {{percent}} %',
+    arriving: 'Đang nhận dữ liệu của văn phòng: {{percent}} %',
     arrivingHow:
       'Hãy để máy chính bật, hoặc cắm USB mang từ đó về. Bạn có thể đăng nhập bằng mật khẩu chung, phiếu hoặc mã do máy chính cấp và làm việc ngay.',
   },

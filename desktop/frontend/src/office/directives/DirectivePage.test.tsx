@@ -1,6 +1,7 @@
 import { screen } from '@testing-library/react'
-import { expect, it } from 'vitest'
-import { nodeState, schema } from '../../testkit/pack'
+import userEvent from '@testing-library/user-event'
+import { expect, it, vi } from 'vitest'
+import { boats, nodeState, schema } from '../../testkit/pack'
 import { draw, fakeApi } from '../../testkit/render'
 import type { Directive } from './calls'
 import { DirectivePage } from './DirectivePage'
@@ -18,14 +19,16 @@ const shell = {
   effects: [],
 }
 
+const amount = (value: number) => ({ value, low: value, high: value, state: 'known' })
+const figure = { id: 'dossiers.punctual', label: { vi: 'Đúng hạn', en: 'On time' }, unit: 'percent' }
+const directed = { before: amount(83.5), after: amount(84), until: '2026-11-23', units: 1, few: false }
+const line = { points: ['2026-11-01', '2026-11-08'].map((day) => ({ day, value: 83.5 })) }
+const period = { from: '2026-10-08', to: '2026-11-04' }
+const effects = [{ figure, baseline: 89.3, target: 95, directed, line }]
+const measured = { ...shell, early: true, before: period, after: period, effects }
+
 it('shows one figure for the weeks before, and explains under the method that it was once another', async () => {
-  const amount = (value: number) => ({ value, low: value, high: value, state: 'known' })
-  const figure = { id: 'dossiers.punctual', label: { vi: 'Đúng hạn', en: 'On time' }, unit: 'percent' }
-  const directed = { before: amount(83.5), after: amount(84), until: '2026-11-23', units: 1, few: false }
-  const line = { points: ['2026-11-01', '2026-11-08'].map((day) => ({ day, value: 83.5 })) }
-  const period = { from: '2026-10-08', to: '2026-11-04' }
-  const effects = [{ figure, baseline: 89.3, target: 95, directed, line }]
-  const directive = { ...shell, early: true, before: period, after: period, effects } as unknown as Directive
+  const directive = measured as unknown as Directive
   const api = fakeApi({ overviewDirective: () => Promise.resolve(directive) })
   await draw(<DirectivePage schema={schema} collection={undefined} id="r1" />, { api })
   const said = await screen.findAllByText(/89,3/)
@@ -36,11 +39,51 @@ it.each([
   ['n', /^Số liệu ở đây tính cả tỉnh/],
   ['p/04', /^Số liệu ở đây chỉ tính các xã/],
 ])('says what the figures of the centre’s directive cover in the scope %s', async (scope, sentence) => {
-  const directive = { ...shell, from_centre: scope !== 'n' } as unknown as Directive
+  const directive = { ...measured, from_centre: scope !== 'n' } as unknown as Directive
   const api = fakeApi({
     node: () => Promise.resolve({ ...nodeState, scope }),
     overviewDirective: () => Promise.resolve(directive),
   })
   await draw(<DirectivePage schema={schema} collection={undefined} id="r1" />, { api })
   expect(await screen.findByText(sentence)).toBeDefined()
+})
+
+const copy = (commune: string, more = {}) => ({
+  record: `r${commune}`,
+  commune,
+  name: `Xã ${commune}`,
+  acknowledged_ms: null,
+  tasks: 0,
+  done: 0,
+  remindable: true,
+  ...more,
+})
+const sent = { ...shell, collection: 'province_directives' }
+
+it('lets a province remind one commune, or all that haven’t acknowledged', async () => {
+  const copies = [copy('1'), copy('2'), copy('3', { acknowledged_ms: 1, remindable: false })]
+  const directive = { ...sent, copies } as unknown as Directive
+  const remindDirective = vi.fn(() => Promise.resolve(directive))
+  const api = fakeApi({
+    node: () => Promise.resolve({ ...nodeState, role: 'province' as const }),
+    directives: () => Promise.resolve({ directives: [], may_issue: true }),
+    directive: () => Promise.resolve(directive),
+    remindDirective,
+  })
+  await draw(<DirectivePage schema={schema} collection={boats} id="r1" />, { api })
+  await userEvent.click(await screen.findByRole('button', { name: 'Nhắc Xã 2' }))
+  await userEvent.click(await screen.findByRole('button', { name: 'Nhắc 2 xã chưa xác nhận' }))
+  expect(remindDirective.mock.calls).toEqual([
+    ['r1', ['2']],
+    ['r1', []],
+  ])
+  expect(screen.queryByRole('button', { name: 'Nhắc Xã 3' })).toBeNull()
+})
+
+it('shows an office the reminder, and no way to send one', async () => {
+  const copies = [copy('1', { reminded_ms: nodeState.now_ms })]
+  const api = fakeApi({ directive: () => Promise.resolve({ ...sent, reminded: true, copies } as unknown as Directive) })
+  await draw(<DirectivePage schema={schema} collection={boats} id="r1" />, { api })
+  await screen.findByText(/tỉnh nhắc lúc/i, { selector: 'b' })
+  expect(screen.queryByRole('button', { name: /^Nhắc/ })).toBeNull()
 })

@@ -55,7 +55,7 @@ export function DirectivePage({ schema, collection, id }: PageProps) {
             : t('directives.title')
       }
       lead={
-        directive && (
+        directive?.effects[0] && (
           <ReachLine reach={directive.reach} directed>
             <EffectMethod directive={directive} />
           </ReachLine>
@@ -77,6 +77,11 @@ export function DirectivePage({ schema, collection, id }: PageProps) {
               })}
             </small>
             {units && <small>{`${t('directives.units')}: ${units}`}</small>}
+            {directive.reminded && (
+              <b data-tone="poor">
+                {t('directives.remindedAt', { at: showMoment(directive.copies[0]?.reminded_ms ?? 0) })}
+              </b>
+            )}
             {directive.withdrawn !== '' && (
               <b data-tone="poor">{t('directives.withdrawn', { day: showDate(directive.withdrawn) })}</b>
             )}
@@ -100,6 +105,20 @@ export function DirectivePage({ schema, collection, id }: PageProps) {
   )
 }
 
+/** Sends a reminder to some communes, or to all that haven't acknowledged the directive. */
+function useRemind({ id }: Directive) {
+  const { t } = useFigureWords(directivesTexts)
+  const api = useApi(directivesCalls)
+  const client = useQueryClient()
+  const notice = useNotice()
+  return useMutation({
+    mutationFn: (communes: string[]) => api.remindDirective(id, communes),
+    onSuccess: () => notice(t('record.done', { action: t('directives.remind') }), t('directives.travels')),
+    // A refusal means that a commune has answered meanwhile, or that the directive was withdrawn.
+    onSettled: () => client.invalidateQueries({ queryKey: ['kpis'] }),
+  })
+}
+
 function Steps({ directive }: Props) {
   const { t } = useFigureWords(directivesTexts)
   const api = useApi(directivesCalls)
@@ -118,6 +137,8 @@ function Steps({ directive }: Props) {
     },
     onSettled: () => setAsking(false),
   })
+  const remind = useRemind(directive)
+  const silent = directive.copies.filter((copy) => copy.remindable && copy.acknowledged_ms === null).length
   const button = (name: DirectiveStep) => (
     <Button disabled={step.isPending} data-move={name} onClick={() => step.mutate(name)}>
       {t(`directives.${name}`)}
@@ -127,10 +148,16 @@ function Steps({ directive }: Props) {
   return (
     <>
       {step.isError && <ProblemNote error={step.error} />}
+      {remind.isError && <ProblemNote error={remind.error} />}
       <InHeading>
         {own && (
           <Button variant="default" onClick={() => setAsking(true)}>
             {t('directives.withdraw')}
+          </Button>
+        )}
+        {province && own && silent > 0 && (
+          <Button variant="default" disabled={remind.isPending} onClick={() => remind.mutate([])}>
+            {t('directives.remindAll', { n: silent })}
           </Button>
         )}
         {!province && writes && directive.copies[0]?.acknowledged_ms === null && button('acknowledge')}
@@ -238,6 +265,8 @@ function EffectPanel({ directive, effect }: Props & { effect: Effect }) {
 function Copies({ directive, open }: Props & { open: string }) {
   const { t } = useFigureWords(directivesTexts)
   const province = useAtProvince()
+  const reminds = useRights().may('write') && province && directive.copies.some(({ remindable }) => remindable)
+  const remind = useRemind(directive)
   const several = directive.copies.length > 1
   // A single row has no headings in sight, and so nothing to sort by.
   const sorting = several ? ({ sortable: 'asc' } as const) : {}
@@ -253,6 +282,8 @@ function Copies({ directive, open }: Props & { open: string }) {
           : copy.record === ''
             ? t('handback.unconfirmed')
             : t(!province ? 'directives.waiting' : copy.arrived ? 'directives.arrived' : 'directives.onItsWay'),
+      detail: ({ reminded_ms: at }) =>
+        at !== undefined && !directive.reminded && t('directives.remindedAt', { at: showMoment(at) }),
     },
     {
       id: 'tasks',
@@ -261,14 +292,32 @@ function Copies({ directive, open }: Props & { open: string }) {
         copy.tasks === 0 ? t('directives.noTasks') : t('directives.tasks', { n: copy.tasks, done: copy.done }),
     },
   ]
+  const reminding: Column<Directive['copies'][number]> = {
+    id: 'remind',
+    header: t('directives.remind'),
+    kind: 'actions',
+    cell: ({ remindable, commune, name }) =>
+      remindable && (
+        <Button
+          variant="default"
+          size="compact-sm"
+          aria-label={t('directives.remindOne', { name })}
+          disabled={remind.isPending}
+          onClick={() => remind.mutate([commune])}
+        >
+          {t('directives.remind')}
+        </Button>
+      ),
+  }
   return (
     <Panel title={t('directives.copies')}>
+      {remind.isError && <ProblemNote error={remind.error} />}
       <div className={css.scrolls}>
         <Table
           hideHeader={!several}
           exportable={several}
           label={t('directives.copies')}
-          columns={columns}
+          columns={reminds ? [...columns, reminding] : columns}
           rows={directive.copies}
           rowKey={({ record, commune }) => record + commune}
           href={({ record }) => (record === '' ? undefined : paths.record(directive.collection, record))}

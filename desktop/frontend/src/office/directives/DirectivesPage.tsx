@@ -127,8 +127,9 @@ export function DirectiveList({ limit, brief = false }: { limit: number; brief?:
 function State({ directive }: { directive: Directive }) {
   const { t } = useFigureWords(directivesTexts)
   const atCentre = useAtCentre()
-  const { copies, withdrawn, effects } = directive
+  const { copies, withdrawn, effects, reminded, deadline } = directive
   if (withdrawn) return <span title={showDate(withdrawn)}>{t('directives.outcome.withdrawn')}</span>
+  if (reminded) return <Chip tone="bad">{t('directives.reminded')}</Chip>
   // A copy without a record is a restored server's guess: the directive may never have gone to that commune.
   const waiting =
     !atCentre && directive.collection === 'province_directives'
@@ -138,5 +139,6 @@ function State({ directive }: { directive: Directive }) {
     return (
       <Chip tone="wait">{copies.length > 1 ? t('directives.waitingAt', { n: waiting }) : t('directives.waiting')}</Chip>
     )
-  return effects[0] && <Outcome directive={directive} effect={effects[0]} />
+  if (effects[0] === undefined) return <span>{t('directives.dueOn', { day: showDate(deadline) })}</span>
+  return <Outcome directive={directive} effect={effects[0]} />
 }

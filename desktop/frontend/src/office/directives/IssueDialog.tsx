@@ -118,7 +118,8 @@ function IssueDialog({ now, proposed, close }: { now: number; proposed: Typed; c
     deadline: '',
     aims: typed.figures.map((figure) => ({ figure, target: 0 })),
   }
-  const preview = useFigures(['preview', asked], () => api.previewDirective(asked), asked.aims.length > 0).data
+  const isAsked = asked.aims.length > 0 || asked.by !== undefined
+  const preview = useFigures(['preview', asked], () => api.previewDirective(asked), isAsked).data
   const issue = useMutation({
     mutationFn: () => once(draft, (key) => api.issueDirective(draft, key)),
     onSuccess: ({ collection, id }) => {
@@ -130,7 +131,7 @@ function IssueDialog({ now, proposed, close }: { now: number; proposed: Typed; c
   const submit = () => {
     setTried(true)
     const filled =
-      [draft.text, draft.owner, draft.issued, draft.deadline, draft.aims.length].every(Boolean) &&
+      [draft.text, draft.owner, draft.issued, draft.deadline].every(Boolean) &&
       draft.aims.every(({ target }) => !Number.isNaN(target))
     if (filled) issue.mutate()
   }
@@ -200,7 +201,7 @@ function IssueDialog({ now, proposed, close }: { now: number; proposed: Typed; c
         maxValues={5}
         data={figures}
         value={typed.figures}
-        error={needs(draft.aims.length, 'text')}
+        placeholder={typed.figures.length === 0 ? t('directives.noFigure') : undefined}
         onChange={(chosen) => type({ figures: chosen })}
       />
       {province ? (

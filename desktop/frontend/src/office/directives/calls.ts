@@ -19,4 +19,7 @@ export const directivesCalls = ({ client, run }: Transport) => ({
     run(client.POST('/api/v0/directives', { body, ...keyed(key) })),
   stepDirective: (id: string, step: DirectiveStep) =>
     run(client.PATCH('/api/v0/directives/{id}', { ...at({ id }), body: { step } })),
+  /** Without `communes`, it reminds all that haven't acknowledged the directive. */
+  remindDirective: (id: string, communes: string[] = []) =>
+    run(client.POST('/api/v0/directives/{id}/remind', { ...at({ id }), body: { communes } })),
 })

@@ -1,6 +1,7 @@
 // The three one-page papers of deploy/papers, to read and to print. They are in Vietnamese alone.
 import { Button } from '@mantine/core'
 import { useState } from 'react'
+import { useSchema } from '../../base/api/queries'
 import { useWords } from '../../base/i18n'
 import { Tabs } from '../../base/ui/Tabs'
 import { Page } from '../../base/ui/Page'
@@ -8,6 +9,7 @@ import { OnPaper } from '../../base/ui/Paper'
 import { usePages } from '../../base/manual/Manual'
 import css from './papers.module.css'
 import { useSeat } from '../../base/api/seat'
+import { forPack } from './forPack'
 import { papersTexts } from './texts'
 
 const papers = { officer: 'can-bo', helper: 'nguoi-ho-tro', province: 'quan-tri-tinh' }
@@ -19,6 +21,7 @@ export function PapersPage() {
   const [chosen, choose] = useState<Reader | null>(null)
   const reader = chosen ?? (seat === 'province' ? 'province' : 'officer')
   const query = usePages()
+  const pack = useSchema().data?.pack
   const actions = (
     <>
       <Tabs
@@ -36,9 +39,10 @@ export function PapersPage() {
   return (
     <Page title={t('papers.title')} actions={actions} width="narrow" query={query}>
       {({ Markdown, textOf }) => {
+        if (pack === undefined) return null
         const paper = (
           <article lang="vi" className={css.paper} data-sheet>
-            <Markdown text={textOf(`/deploy/papers/${papers[reader]}.md`)} />
+            <Markdown text={forPack(textOf(`/deploy/papers/${papers[reader]}.md`), pack)} />
           </article>
         )
         return (

@@ -10,6 +10,7 @@ import { ProblemNote } from '../../base/ui/ProblemNote'
 import { MadeCode } from '../../machine/officers/CodeForm'
 import { officersCalls } from '../../machine/officers/calls'
 import { officersTexts } from '../../machine/officers/texts'
+import { useIsLeader } from '../../machine/officers/useRoles'
 import { restrictedTexts } from './texts'
 
 type Props = { machine: { device: string; name: string; self: boolean }; close: () => void }
@@ -18,7 +19,7 @@ export function MarkedCodes({ machine, close }: Props) {
   const { t } = useWords(officersTexts, restrictedTexts)
   const api = useApi(officersCalls)
   const officers = useSetting(officersCalls, 'officeOfficers').data ?? []
-  const leaders = officers.filter(({ roles, left }) => left === null && roles.includes('lanh-dao'))
+  const leaders = officers.filter(useIsLeader()).filter(({ left }) => left === null)
   const make = useMutation({ mutationFn: (officer: Officer) => api.officerCode(officer.id, machine.device), gcTime: 0 })
   return (
     <Dialog onClose={close} title={t('slips.marked.title', { name: machine.name })} closeOnClickOutside={false}>

@@ -61,8 +61,9 @@ func newFixture(t *testing.T) *fixture {
 		{ID: 2, Name: "tinh_dien_tich", Label: "Diện tích", Type: definitions.Decimal, Unit: "ha"},
 		{ID: 3, Name: "tinh_so_tien", Label: "Số tiền", Type: definitions.Money},
 	}}
-	overlays := definitions.Files(
-		string(definitions.Overlay(d)), string(definitions.Overlay(restricted)), string(definitions.Overlay(paid)))
+	builtIn := testkit.Must(packs.Commune())
+	overlays := definitions.Files(string(definitions.Overlay(d, builtIn)),
+		string(definitions.Overlay(restricted, builtIn)), string(definitions.Overlay(paid, builtIn)))
 	f.world.Pack = testkit.Must(packs.Commune(overlays))
 	f.province = f.world.Province(baoLam, lyBon, namQuang, coBa)
 	sent := definitions.Detail{Communes: []definitions.Delivery{

@@ -34,7 +34,7 @@ export function QueueList(props: Props) {
   const messages = useMessageRows(list.schema, unfolded)
   const reminders = useReminderRows()
   const drafts = useUnfinished()
-  const urgent = useLeaderRows('urgent', 200, useRights().roles.includes('lanh-dao'))
+  const urgent = useLeaderRows('urgent', 200, useRights().leads)
   const toAssign = urgent.data?.rows.filter(({ steps }) => steps.length > 0) ?? []
   const asked = [...(approvals.data?.rows ?? []), ...toAssign]
   // A leader also sees the urgent work that others hold. Its next step is theirs.

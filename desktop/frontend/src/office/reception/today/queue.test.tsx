@@ -3,7 +3,7 @@ import userEvent from '@testing-library/user-event'
 import { expect, it, vi } from 'vitest'
 import { useMatchedRoute } from '../../../app/routes'
 import { Problem } from '../../../base/api/problem'
-import type { Move, Right, Task } from '../../../base/api/types'
+import type { Move, Right, Session, Task } from '../../../base/api/types'
 import { dayMs, showDay } from '../../../base/format/time'
 import type { FakeApi } from '../../../testkit/calls'
 import { boat, nodeState, schema } from '../../../testkit/pack'
@@ -39,10 +39,22 @@ const step = (id: string, name: string): Move => ({
 const steps = [step('sign', 'Ký duyệt'), step('back', 'Trả lại')]
 const oneConflict = { forks: 0, refused: 0, edited: 0, late: 0, numbers: 0, conflicts: 1, counted_to: 1000 }
 
+const seats: Record<string, Pick<Session, 'leads' | 'desk'>> = {
+  'lanh-dao': { leads: true },
+  'mot-cua': { desk: 'counter' },
+  'chuyen-mon': { desk: 'specialist' },
+}
 const signedIn =
   (role: string, rights: Right[] = ['read', 'write', 'figures']) =>
   () =>
-    Promise.resolve({ officer: { id: 'o', name: 'O' }, password_set: true, by_code: false, roles: [role], rights })
+    Promise.resolve({
+      officer: { id: 'o', name: 'O' },
+      password_set: true,
+      by_code: false,
+      roles: [role],
+      rights,
+      ...seats[role],
+    })
 
 type Lists = Partial<Record<'approvals' | 'urgent' | 'overdue' | 'mine' | 'office', Task[]>>
 
