@@ -5,6 +5,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { promisify } from 'node:util'
 import { end, firstLine } from './demo.mjs'
+import * as as from './officer.mjs'
 
 const passphrase = 'một câu dài của tỉnh\n'
 const password = 'mùa lúa chín vàng\n'
@@ -46,4 +47,28 @@ export async function startBody(binary, body) {
     await stop()
     throw error
   }
+}
+
+/**
+ * Gives a body's office a clerk, a task for each of the two, and a directive without a figure of which its server has
+ * sent a reminder. Resolves to the clerk's sign-in code.
+ */
+export async function giveWork(chair, server) {
+  const { officer, code } = await as.post(chair, 'office/officers', { name: 'Vàng A Mẫu', roles: ['can-bo'] })
+  const [NgayGiao, Han] = [new Date(), new Date(Date.now() + 86_400_000)]
+  const assign = (values) => as.post(chair, 'collections/tasks/records', { values: { NgayGiao, Han, ...values } })
+  await assign({ NoiDung: 'Họp thôn' })
+  await assign({ NoiDung: 'Tổng hợp ý kiến của các thôn', NguoiLam: officer.id })
+  const deadline = new Date(Date.now() + 30 * 86_400_000).toISOString().slice(0, 10)
+  const draft = { text: 'Thăm các hộ nghèo trước Tết', owner: 'Thường trực', deadline, units: [], aims: [] }
+  const { id } = await as.post(server, 'directives', draft)
+  await as.post(server, `directives/${id}/remind`, {})
+  await chair.page.getByText('Tỉnh đã nhắc').waitFor()
+  return code
+}
+
+/** Returns a fault for each line in which a body's page speaks of dossiers or procedures, which its pack lacks. */
+export async function dossierWords(page) {
+  const lines = (await page.locator('body').innerText()).split('\n')
+  return [...new Set(lines.filter((line) => /hồ sơ|thủ tục/i.test(line)))].map((line) => `it says: ${line}`)
 }

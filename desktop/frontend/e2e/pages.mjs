@@ -6,7 +6,7 @@
 import { readdir, readFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { violations } from './accessible.mjs'
-import { startBody } from './bodies.mjs'
+import { dossierWords, giveWork, startBody } from './bodies.mjs'
 import { visitDialogs } from './dialogs.mjs'
 import { earlierText } from './lawtexts.mjs'
 import { layoutFaults, laptop, settled, shiftFaults, watchRows, watchWork } from './layout.mjs'
@@ -78,23 +78,24 @@ async function enter(browser, tour, { role = 'colleague', officer }) {
   return signIn(browser, url, own.code)
 }
 
+/** Signs in whoever founded a body's node. At its office she has every role, and so is the chair. */
+async function founderAt(browser, { url, sign_in: link }) {
+  return { ...(await signIn(browser, url, link.split('#code=')[1])), isBody: true }
+}
+
 /** Yields each role, signed in. A body's nodes run only while their pages are visited. */
 async function* seats(browser, tour, bodies) {
   for (const [role, seat] of Object.entries(roles)) yield { role, ...seat, office: await enter(browser, tour, seat) }
   for (const body of bodies) {
     const nodes = await startBody(process.env.VUNGXA, body)
     try {
-      for (const kind of ['office', 'server']) {
-        const { url, sign_in: link } = nodes[kind]
-        const office = await signIn(browser, url, link.split('#code=')[1])
-        if (kind === 'office') {
-          const values = { NoiDung: 'Họp thôn', NgayGiao: new Date(), Han: new Date(Date.now() + 86_400_000) }
-          await as.post(office, 'collections/tasks/records', { values })
-          await office.page.reload() // Its arrival on the open page would count as a shift while loading.
-          await office.page.locator('[data-task]').waitFor()
-        }
-        yield { role: `${body}-${kind}`, office: { ...office, isBody: true } }
-      }
+      const [chair, server] = [await founderAt(browser, nodes.office), await founderAt(browser, nodes.server)]
+      const { code } = await giveWork(chair, server)
+      await chair.page.reload() // The work's arrival on the open page would count as a shift while loading.
+      await chair.page.locator('[data-task]').first().waitFor()
+      yield { role: `${body}-office`, office: chair }
+      yield { role: `${body}-clerk`, office: { ...(await signIn(browser, nodes.office.url, code)), isBody: true } }
+      yield { role: `${body}-server`, office: server }
     } finally {
       await nodes.stop()
     }
@@ -177,7 +178,7 @@ async function inspect(office, name, passed, partFaults) {
   const misplaced = await placeOfStep(page)
   const errors = takeErrors(office, name)
   const found = [...(await layoutFaults(page)), ...(await axeFaults(page, passed)), ...errors]
-  found.push(...(await partFaults(page)))
+  found.push(...(await partFaults(page)), ...(office.isBody ? await dossierWords(page) : []))
   // In the demo, these two have enough work to fill both pages.
   if (/-(home|c-dossiers)$/.test(name) && /^(clerk|administrator)-/.test(name)) found.push(...(await rowFaults(page)))
   if (misplaced !== null) found.push(`the next step stands ${misplaced}`)
