@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 
+	"github.com/vungxa/vungxa/node/acts"
 	"github.com/vungxa/vungxa/node/api"
 	"github.com/vungxa/vungxa/node/asks"
 	"github.com/vungxa/vungxa/node/internal/feature/part"
@@ -76,6 +77,10 @@ func (d *Daemon) roadmapPart() part.Part {
 		Map:      roadmappart.Current(d.roadmapFile(), d.pack, d.cluster.RoadmapOverride),
 		Communes: func() ([]roadmap.Commune, error) { return roadmappart.Communes(d.watch) },
 		Rules:    d.rules, Releases: d.provinceUpdates.Releases, Now: d.opts.Now, Rand: d.opts.Rand,
+		CatchUp: d.provinceUpdates.CatchUp,
+		Audit: func(ctx context.Context, by, action, version string) error {
+			return d.acts().Note(ctx, acts.Act{Kind: acts.Update, By: by, About: action + " " + version})
+		},
 	}
 	if d.isCentre() { // A round writes to communes, which the centre may not do.
 		return part.Part{Name: "roadmap"}

@@ -55,6 +55,11 @@ func (d *Daemon) newProvinceUpdates() *updatespart.Province {
 		OpenKey: d.desk.OpenKey, Fleet: d.machinesInUse,
 	}
 	cfg.Communes = d.communes()
+	if d.roadmapFile() != nil { // The roadmap is built after this part.
+		cfg.WithdrawAll = func(ctx context.Context, by, version string) error {
+			return d.roadmap.WithdrawRelease(ctx, by, version)
+		}
+	}
 	if d.cluster.Clustered() {
 		cfg.Cluster = &updatespart.Cluster{
 			Ready: d.cluster.CatchUp,

@@ -17,7 +17,7 @@ import (
 
 // RoadmapOrder is a request by the province's administrator to set phases, or to start or steer a rollout.
 type RoadmapOrder struct {
-	Do       string   `json:"do" enum:"set,release,phase,pause,resume,onward,back" doc:"set: the phase or trained officers of communes, at once; release, phase: begin waves; onward: open the next wave without waiting for evidence."`
+	Do       string   `json:"do" enum:"set,release,phase,pause,resume,onward,back,offer,withdraw" doc:"set: the phase or trained officers of communes, at once; release, phase: begin waves; onward: open the next wave without waiting for evidence; offer: a release without waves; withdraw: a release, from the named communes or from all."`
 	Communes []string `json:"communes,omitempty" maxItems:"256" nullable:"false" doc:"For waves, none: all that have joined."`
 	Phase    int      `json:"phase,omitempty" minimum:"1" maximum:"100"`
 	Trained  *int     `json:"trained,omitempty" minimum:"0" maximum:"1000"`
@@ -35,8 +35,14 @@ var (
 func (p *Province) Do(ctx context.Context, by string, o RoadmapOrder) error {
 	p.busy.Lock()
 	defer p.busy.Unlock()
+	if err := p.catchUp(ctx); err != nil {
+		return err
+	}
 	if _, steers := steering[o.Do]; steers || o.Do == "onward" {
 		return p.steer(ctx, by, o)
+	}
+	if o.Do == Release || o.Do == "offer" || o.Do == "withdraw" {
+		return p.orderRelease(ctx, by, o)
 	}
 	m, chosen, err := p.choose(ctx, o.Communes)
 	switch {
@@ -44,8 +50,6 @@ func (p *Province) Do(ctx context.Context, by string, o RoadmapOrder) error {
 		return err
 	case o.Phase > len(m.Phases) || o.Do == NextPhase && o.Phase < 2:
 		return node.Errorf(node.Invalid, "Lộ trình không có bước %d để lên.", "the roadmap has no phase %d to move to", o.Phase)
-	case o.Do == Release:
-		return p.beginRelease(ctx, m, by, o.Version, chosen)
 	case o.Do == NextPhase:
 		ready := slices.DeleteFunc(chosen, func(c *CommunePhase) bool { return c.Phase != o.Phase-1 || c.Ready == "" })
 		return p.begin(ctx, m, waves.RolloutEvent{By: by, Kind: NextPhase, Subject: strconv.Itoa(o.Phase), Title: strconv.Itoa(o.Phase)}, rules.Letter{}, ready)
@@ -75,15 +79,24 @@ func (p *Province) choose(ctx context.Context, codes []string) (*Map, []*Commune
 		return nil, nil, err
 	}
 	list, err := p.stand(ctx, m, nil)
-	if list = joined(list); err != nil || len(codes) == 0 {
-		return m, list, err
+	if err != nil {
+		return nil, nil, err
+	}
+	list, err = only(joined(list), codes)
+	return m, list, err
+}
+
+// only returns the communes with the given codes, or all if there are none.
+func only(list []*CommunePhase, codes []string) ([]*CommunePhase, error) {
+	if len(codes) == 0 {
+		return list, nil
 	}
 	for _, code := range codes {
 		if !slices.ContainsFunc(list, func(c *CommunePhase) bool { return c.Code == code }) {
-			return nil, nil, node.Errorf(node.Invalid, "Không có xã nào mang mã %.8q đã tham gia tỉnh.", "no office with the code %.8q has joined the province", code)
+			return nil, node.Errorf(node.Invalid, "Không có xã nào mang mã %.8q đã tham gia tỉnh.", "no office with the code %.8q has joined the province", code)
 		}
 	}
-	return m, slices.DeleteFunc(list, func(c *CommunePhase) bool { return !slices.Contains(codes, c.Code) }), nil
+	return slices.DeleteFunc(list, func(c *CommunePhase) bool { return !slices.Contains(codes, c.Code) }), nil
 }
 
 // SendRule starts rolling out a rule in waves, and returns the rule's ID.
@@ -116,7 +129,7 @@ func (p *Province) begin(ctx context.Context, m *Map, plan waves.RolloutEvent, l
 		return err
 	case len(to) == 0:
 		return node.Errorf(node.Invalid, "Chưa có xã nào cần hoặc đủ điều kiện nhận.", "no commune needs this or is ready for it")
-	case slices.ContainsFunc(list, func(r *rollout) bool {
+	case slices.ContainsFunc(p.current(list), func(r *rollout) bool { // A superseded release can no longer be steered.
 		return r.EndedMS == 0 && r.Kind == plan.Kind && (r.Kind == Release || r.Subject == plan.Subject)
 	}):
 		return node.Errorf(node.Conflict, "Lần triển khai trước chưa xong. Hãy chờ nó xong, hoặc cho nó quay về.", "the rollout before hasn't ended; wait for it, or take it back")
@@ -184,5 +197,8 @@ func (p *Province) steer(ctx context.Context, by string, o RoadmapOrder) error {
 		return errMoved
 	}
 	e.By = by
-	return p.turn(ctx, r, e)
+	if err := p.turn(ctx, r, e); err != nil || r.Kind != Release {
+		return err
+	}
+	return p.audit(ctx, by, o.Do, r.Subject)
 }

@@ -42,6 +42,11 @@ type Province struct {
 
 	Registers Registers // nil: no register goes out in waves
 
+	// CatchUp, unless nil, waits until this server has everything that the cluster's other members have committed.
+	CatchUp func(context.Context) error
+	// Audit, unless nil, records that a person has offered, steered or withdrawn a release.
+	Audit func(ctx context.Context, by, action, version string) error
+
 	busy sync.Mutex // held from reading the rollouts until what follows is written
 	read memo.Cache[uint64, []*rollout]
 }
@@ -52,6 +57,13 @@ func (p *Province) send(ctx context.Context, out *downlink.Outbox) error {
 		return nil
 	}
 	return out.Send(ctx, p.SaveIn)
+}
+
+func (p *Province) catchUp(ctx context.Context) error {
+	if p.CatchUp == nil {
+		return nil
+	}
+	return p.CatchUp(ctx)
 }
 
 // followed is how long the offices' reports still count after a rollout has ended.
@@ -179,7 +191,10 @@ func (p *Province) turn(ctx context.Context, r *rollout, e waves.RolloutEvent) (
 		return err
 	}
 	e.AtMS = p.Now().UnixMilli()
-	return p.note(ctx, r, e)
+	if err := p.note(ctx, r, e); err != nil || r.Kind != Release {
+		return err
+	}
+	return p.keepWithdrawn(ctx, by, r.ID)
 }
 
 // Roadmap is the view model of the province's roadmap page.
@@ -220,7 +235,7 @@ func (p *Province) Read(ctx context.Context) (out Roadmap, err error) {
 		if i >= mostShown && r.EndedMS != 0 {
 			continue
 		}
-		shown, err := p.show(r, slices.Contains(current, r), out.Communes)
+		shown, err := p.show(r, slices.Contains(current, r), observedOf(out.Communes))
 		if err != nil {
 			return out, err
 		}
@@ -231,9 +246,9 @@ func (p *Province) Read(ctx context.Context) (out Roadmap, err error) {
 	return out, err
 }
 
-func (p *Province) show(r *rollout, current bool, standing []*CommunePhase) (RolloutShown, error) {
+func (p *Province) show(r *rollout, current bool, communes []*observed) (RolloutShown, error) {
 	if current {
-		said, err := p.evidence(r, observedOf(standing), false)
+		said, err := p.evidence(r, communes, false)
 		if err != nil {
 			return RolloutShown{}, err
 		}

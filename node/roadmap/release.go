@@ -6,9 +6,7 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/vungxa/vungxa/firmware/update"
 	"github.com/vungxa/vungxa/node"
-	"github.com/vungxa/vungxa/node/rules"
 	"github.com/vungxa/vungxa/node/updates"
 	"github.com/vungxa/vungxa/node/waves"
 )
@@ -76,26 +74,6 @@ func traitsOf(m updates.Report) (traits []string) {
 		traits = append(traits, "system:"+m.System)
 	}
 	return traits
-}
-
-// beginRelease starts rolling out a version to the chosen communes that have a machine with an older one.
-func (p *Province) beginRelease(ctx context.Context, m *Map, by, version string, chosen []*CommunePhase) error {
-	versions, err := p.versions()
-	if err != nil {
-		return err
-	}
-	if !slices.Contains(versions, version) {
-		return node.Errorf(node.NotFound, "Tỉnh không có bản %q. Hãy thêm nó bằng vungxa update add.", "the province has no release %q; add it with vungxa update add", version)
-	}
-	behind := slices.DeleteFunc(chosen, func(c *CommunePhase) bool {
-		for _, machine := range c.observed.Machines {
-			if update.Compare(machine.Last.Version, version) < 0 {
-				return false
-			}
-		}
-		return true
-	})
-	return p.begin(ctx, m, waves.RolloutEvent{By: by, Kind: Release, Subject: version, Title: version}, rules.Letter{}, behind)
 }
 
 func (p *Province) versions() ([]string, error) {

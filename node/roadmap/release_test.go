@@ -108,3 +108,29 @@ func TestAnOfficeIsSilentIfAllItsLaggingMachinesAre(t *testing.T) {
 		}
 	}
 }
+
+func TestACommunesStateFollowsFromItsOfferAndItsMachines(t *testing.T) {
+	says := func(state updates.State) updates.Outcome {
+		return updates.Outcome{State: state, Machines: []updates.Report{{Device: "main", State: state}}}
+	}
+	withdrawn := func(o updates.Outcome) updates.Outcome { o.Withdrawn = true; return o }
+	for name, c := range map[string]struct {
+		outcome   updates.Outcome
+		heartbeat string
+		state     string
+		updated   int
+	}{
+		"never offered":             {updates.Outcome{}, "1.0.0", "unsent", 0},
+		"installed from a package":  {updates.Outcome{}, "1.1.0", "running", 1},
+		"reported before its beat":  {says(updates.Running), "1.0.0", "running", 1},
+		"failed after a trial beat": {says(updates.Failed), "1.1.0", "failed", 0},
+		"withdrawn and running":     {withdrawn(says(updates.Running)), "1.1.0", "returning", 1},
+		"withdrawn and back":        {withdrawn(says(updates.Back)), "1.1.0", "back", 0},
+		"withdrawn before it began": {withdrawn(updates.Outcome{State: updates.Arrived}), "1.0.0", "back", 0},
+	} {
+		got := releaseIn(Commune{}, "1.1.0", c.outcome, []updates.FleetMachine{{Device: "main", Version: c.heartbeat}})
+		if got.State != c.state || got.Updated != c.updated {
+			t.Errorf("%s: got %+v", name, got)
+		}
+	}
+}

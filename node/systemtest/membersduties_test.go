@@ -26,6 +26,7 @@ import (
 	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/submit"
 	"github.com/vungxa/vungxa/node/submit/testauthority"
+	"github.com/vungxa/vungxa/node/roadmap"
 	"github.com/vungxa/vungxa/node/updates"
 )
 
@@ -165,6 +166,16 @@ func TestMembersRelease(t *testing.T) {
 		}
 	}
 	told(t, "", "update", "offer", "8.0.0", "--all", "--dir", lost.dir) // it has the trusted key again
+	c.must(c.members[0].page.ask("POST", "province/roadmap", values{"do": "release", "version": "9.0.0"}, nil))
+	told(t, "", "update", "withdraw", "9.0.0", "--all", "--dir", c.members[1].dir)
+	c.must(c.members[2].page.ask("POST", "province/roadmap", values{"do": "withdraw", "version": "8.0.0"}, nil))
+	for _, version := range []string{"8.0.0", "9.0.0"} {
+		var page roadmap.ReleaseProgress
+		c.must(c.members[2].page.ask("GET", "province/release?version="+version, nil, &page))
+		if page.InWaves != "" || len(page.Communes) != 1 || page.Communes[0].Offered {
+			t.Errorf("after both were withdrawn, the page of %s has %+v", version, page)
+		}
+	}
 }
 
 // shelved waits until a node has the parts in a release's folder.

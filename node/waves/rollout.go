@@ -119,6 +119,9 @@ func (r *Rollout) Apply(events ...RolloutEvent) {
 }
 
 func (r *Rollout) turn(e RolloutEvent) {
+	if r.State == Back && e.What != Opened {
+		return // Another member of the province's cluster hadn't heard of the rollback, which is final.
+	}
 	switch e.What {
 	case Planned:
 		r.Kind, r.Subject, r.Title, r.State, r.BeganMS = e.Kind, e.Subject, e.Title, Going, e.AtMS

@@ -184,6 +184,9 @@ func (r *Replica) Carried(to crdt.Device) (entries uint64, err error) {
 	return entries, nil
 }
 
+// HasSentBundle reports whether this node has ever read a bundle that a device wrote.
+func (r *Replica) HasSentBundle(by crdt.Device) bool { return r.counts(by).In > 0 }
+
 // Carrying is the content of a received bundle part, whose signature has been verified.
 type Carrying struct {
 	By          crdt.Device

@@ -89,6 +89,9 @@ func TestCarriedThereAndBack(t *testing.T) {
 			}
 		}
 		back := province.write(replica.Order{}, office)
+		if !province.r.HasSentBundle(office.node.Claims.Device) || office.r.HasSentBundle(province.node.Claims.Device) {
+			t.Error("only the office's bundle has been read so far")
+		}
 		took := office.take(back, province)
 		if took.Receipts != 1 || office.carried(province) != 0 {
 			t.Fatalf("%+v; %d still carried", took, office.carried(province))

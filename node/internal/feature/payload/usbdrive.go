@@ -25,6 +25,9 @@ type StickReader struct {
 	Proposed  bool   `json:"proposed" doc:"A USB drive is for it: no connection reaches it, or connections reach all. Where there are many, none is."`
 	Key       bool   `json:"key" doc:"Its certificate names a key for bundles."`
 	Carried   uint64 `json:"carried" doc:"Saves that are on their way to it and not known to have arrived."`
+
+	Commune    string `json:"commune,omitempty" doc:"The code of an office's machine's commune."`
+	UsesDrives bool   `json:"uses_drives,omitempty" doc:"It has sent a USB drive here before."`
 }
 
 // StickContents lists the bundles on a USB drive.

@@ -78,8 +78,11 @@ func (p *Province) followItems(context.Context) error {
 	return err
 }
 
-// catchUp makes the shelf show what another member may just have trusted or added.
-func (p *Province) catchUp(ctx context.Context) error {
+// CatchUp makes the records and the shelf show what another member may just have written, trusted or added.
+func (p *Province) CatchUp(ctx context.Context) error {
+	if p.cfg.Cluster == nil {
+		return nil
+	}
 	if err := p.cfg.Cluster.Ready(ctx); err != nil {
 		return err
 	}

@@ -34,6 +34,8 @@ type ProvinceConfig struct {
 	Joined   func() ([]places.Commune, error)
 	// Fleet returns the machines in use, by commune.
 	Fleet func() (map[string][]updates.FleetMachine, error)
+	// WithdrawAll, unless nil, takes a release back from all communes, and ends its waves too.
+	WithdrawAll func(ctx context.Context, by, version string) error
 	// OpenKey opens the province's key. It looks in the folder too, unless that is empty.
 	OpenKey func(folder, passphrase string) (ed25519.PrivateKey, error)
 	// Cluster is nil if the province has one server.
@@ -85,8 +87,8 @@ func (p *Province) Part() part.Part {
 }
 
 func (p *Province) handle(ctx context.Context, r Request) (response Response, err error) {
-	if p.cfg.Cluster != nil && r.Do != "status" {
-		if err := p.catchUp(ctx); err != nil {
+	if r.Do != "status" {
+		if err := p.CatchUp(ctx); err != nil {
 			return response, err
 		}
 	}
@@ -106,7 +108,11 @@ func (p *Province) handle(ctx context.Context, r Request) (response Response, er
 			err = p.Releases.Offer(ctx, p.cfg.Console.by(ctx), r.Version, r.Communes, r.AtOnce)
 		}
 	case "withdraw":
-		err = p.Releases.Withdraw(ctx, p.cfg.Console.by(ctx), r.Version, r.Communes)
+		if len(r.Communes) == 0 && p.cfg.WithdrawAll != nil {
+			err = p.cfg.WithdrawAll(ctx, p.cfg.Console.by(ctx), r.Version)
+		} else {
+			err = p.Releases.Withdraw(ctx, p.cfg.Console.by(ctx), r.Version, r.Communes)
+		}
 	case "now":
 		err = updates.ErrNoUpdates
 	}

@@ -7,6 +7,7 @@ import (
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/internal/feature/downlink"
 	"github.com/vungxa/vungxa/node/internal/feature/payload"
 	"github.com/vungxa/vungxa/sync/bundle"
 	"github.com/vungxa/vungxa/sync/identity"
@@ -33,6 +34,10 @@ func (s *Service) recipients() (all []payload.StickReader, err error) {
 		r := payload.StickReader{
 			Device: c.Device.String(), Name: s.cfg.DeviceName(c.Device), Role: s.cfg.RoleNames[c.Role],
 			Connected: connected[c.Device] || reachesProvince && s.cfg.IsMember(c.Device), Key: c.HPKEKey != nil,
+			UsesDrives: syncer.HasSentBundle(c.Device),
+		}
+		if c.Role != identity.RoleHub && len(c.Scopes) > 0 {
+			r.Commune = downlink.CommuneOf(c.Scopes[0])
 		}
 		r.Proposed = connected[c.Device] && s.cfg.FilesWait != nil && s.cfg.FilesWait(c.Device)
 		if r.Carried, err = syncer.Carried(c.Device); err != nil {

@@ -31,6 +31,8 @@ type Syncer interface {
 	bundle.Exchange
 	// Peers returns the state of each connection.
 	Peers() []replica.State
+	// HasSentBundle reports whether a drive has ever brought something that a device wrote.
+	HasSentBundle(crdt.Device) bool
 }
 
 // Deliveries keeps the delivery status of saves. The engine implements it.

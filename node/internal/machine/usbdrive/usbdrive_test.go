@@ -25,11 +25,13 @@ import (
 // connections is a Syncer whose connections a test sets. It has given five entries to a courier for each device.
 type connections struct {
 	bundle.Exchange
-	peers []replica.State
+	peers  []replica.State
+	sender crdt.Device // the one whose drive has arrived
 }
 
 func (c *connections) Peers() []replica.State              { return c.peers }
 func (c *connections) Carried(crdt.Device) (uint64, error) { return 5, nil }
+func (c *connections) HasSentBundle(d crdt.Device) bool    { return d == c.sender }
 
 // newBox returns the Service of a box, and the devices that it knows by their names.
 func newBox(t *testing.T) (*Service, *connections, map[string]crdt.Device) {
@@ -81,6 +83,18 @@ func TestNothingIsOnItsWayToAProvinceThatHasSignedForEverything(t *testing.T) {
 	all, err := s.recipients()
 	if err != nil || len(all) != 3 || all[0].Carried != 0 || all[2].Carried != 5 {
 		t.Errorf("got %+v, %v", all, err)
+	}
+}
+
+func TestRecipientsNameTheirCommuneAndWhetherTheyUseDrives(t *testing.T) {
+	s, syncer, devices := newBox(t)
+	syncer.sender = devices["Laptop"]
+	all, err := s.recipients()
+	if err != nil || len(all) != 3 {
+		t.Fatalf("got %+v, %v", all, err)
+	}
+	if server, laptop := all[0], all[2]; server.UsesDrives || server.Commune != "" || !laptop.UsesDrives || laptop.Commune != "01290" {
+		t.Errorf("got %+v and %+v", server, laptop)
 	}
 }
 

@@ -22,7 +22,9 @@ func (h Handlers) ProvinceRoutes() []route.Route {
 		route.New(route.Get("/province/roadmap", schema.Manage, "roadmap",
 			"Each commune's phase and what it lacks, and what goes out in waves."), h.readRoadmap),
 		route.Raw(route.Post("/province/roadmap", schema.Manage, "steer-roadmap",
-			"Set phases, begin waves, pause them or go back."), h.steerRoadmap),
+			"Set phases, offer or withdraw a release, begin waves, pause them or go back."), h.steerRoadmap),
+		route.New(route.Get("/province/release", schema.Manage, "release",
+			"How far a release has come in each commune.").With(route.Policy{On: route.Province}), h.readRelease),
 	)
 }
 
@@ -37,6 +39,14 @@ func (h Handlers) OfficeRoutes() []route.Route {
 
 func (h Handlers) readRoadmap(ctx context.Context, _ route.Caller, _ *struct{}) (roadmap.Roadmap, error) {
 	return h.Roadmap.Read(ctx)
+}
+
+type releaseInput struct {
+	Version string `query:"version" maxLength:"16" doc:"Absent: the one that is going out in waves, or else the newest."`
+}
+
+func (h Handlers) readRelease(_ context.Context, _ route.Caller, in *releaseInput) (roadmap.ReleaseProgress, error) {
+	return h.Roadmap.ReadRelease(in.Version)
 }
 
 type steerRoadmapInput struct{ Body roadmap.RoadmapOrder }

@@ -5162,6 +5162,26 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v0/province/release": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * How far a release has come in each commune.
+         * @description Needs the right manage.
+         */
+        get: operations["release"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v0/province/roadmap": {
         parameters: {
             query?: never;
@@ -5176,7 +5196,7 @@ export interface paths {
         get: operations["roadmap"];
         put?: never;
         /**
-         * Set phases, begin waves, pause them or go back.
+         * Set phases, offer or withdraw a release, begin waves, pause them or go back.
          * @description Needs the right manage.
          */
         post: operations["steer-roadmap"];
@@ -14482,6 +14502,67 @@ export interface components {
             /** Format: double */
             value: number;
         };
+        Release: {
+            /**
+             * Format: int64
+             * @description The most that one with a delta has to; 0: there is none.
+             */
+            delta_bytes: number;
+            /** Format: int64 */
+            made_ms: number;
+            minimum: string;
+            notes: string;
+            systems: string[];
+            version: string;
+            /**
+             * Format: int64
+             * @description The most that a machine without a delta has to fetch.
+             */
+            whole_bytes: number;
+        };
+        ReleaseCommune: {
+            /** @description The machines that have to change and haven't answered. */
+            awaited?: string[] | null;
+            code: string;
+            /**
+             * Format: int64
+             * @description The last contact; 0 if there was none.
+             */
+            heard_ms: number;
+            /**
+             * Format: int64
+             * @description Those in use.
+             */
+            machines: number;
+            name: string;
+            /** @description It has an offer that isn't withdrawn. */
+            offered: boolean;
+            /** @description Why a machine waits or has failed. */
+            reason: string;
+            /** @description unsent, queued, arrived, fetching, waiting, running or failed; after a withdrawal, returning or back. */
+            state: string;
+            /**
+             * Format: int64
+             * @description Those of them that run this version or a later one.
+             */
+            updated: number;
+        };
+        ReleaseProgress: {
+            /** @description Those that have joined. */
+            communes: components["schemas"]["ReleaseCommune"][];
+            /** @description The version whose waves haven't ended; empty if there is none. */
+            in_waves: string;
+            /** @description Sentences for the reasons here and in the rollout's story. */
+            reasons: {
+                [key: string]: components["schemas"]["Text"];
+            };
+            /** @description All that the province has, the newest first. */
+            releases: components["schemas"]["Release"][];
+            /** @description The newest waves of the shown version. */
+            rollout?: components["schemas"]["RolloutShown"];
+            /** @description The one that is shown; empty if the province has none. */
+            version: string;
+        };
         ReliefList: {
             /** @description The disaster's first day, which new entries get. */
             day: string;
@@ -15113,10 +15194,10 @@ export interface components {
             /** @description For waves, none: all that have joined. */
             communes?: string[];
             /**
-             * @description set: the phase or trained officers of communes, at once; release, phase: begin waves; onward: open the next wave without waiting for evidence.
+             * @description set: the phase or trained officers of communes, at once; release, phase: begin waves; onward: open the next wave without waiting for evidence; offer: a release without waves; withdraw: a release, from the named communes or from all.
              * @enum {string}
              */
-            do: "set" | "release" | "phase" | "pause" | "resume" | "onward" | "back";
+            do: "set" | "release" | "phase" | "pause" | "resume" | "onward" | "back" | "offer" | "withdraw";
             /** Format: int64 */
             phase?: number;
             rollout?: string;
@@ -16661,6 +16742,8 @@ export interface components {
              * @description Saves that are on their way to it and not known to have arrived.
              */
             carried: number;
+            /** @description The code of an office's machine's commune. */
+            commune?: string;
             connected: boolean;
             device: string;
             /** @description Its certificate names a key for bundles. */
@@ -16670,6 +16753,8 @@ export interface components {
             proposed: boolean;
             /** @enum {string} */
             role: "box" | "laptop" | "province";
+            /** @description It has sent a USB drive here before. */
+            uses_drives?: boolean;
         };
         StickSwapped: {
             /**
@@ -27401,6 +27486,38 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["EscrowReply"];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    release: {
+        parameters: {
+            query?: {
+                /** @description Absent: the one that is going out in waves, or else the newest. */
+                version?: string;
+            };
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["ReleaseProgress"];
                 };
             };
             /** @description A problem */
