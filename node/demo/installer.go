@@ -8,8 +8,8 @@ import (
 	"path/filepath"
 
 	"github.com/vungxa/vungxa/firmware/update"
+	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/reception"
-	"github.com/vungxa/vungxa/node/schema"
 	"github.com/vungxa/vungxa/node/updates"
 )
 
@@ -24,15 +24,15 @@ type installer struct {
 	waits   bool // for time to pass
 }
 
-func (t *traveller) newInstaller(r *road, memoryMiB int64) *installer {
-	now, device := t.road.Now, t.machines[0].keys.Device().String()
-	i := &installer{keys: r.past.Roadmap().Releases.Keys, room: r.room}
-	i.desk = &reception.Desk{Engine: t.engine, Pack: func() *schema.Pack { return t.road.Pack }, Now: now}
+// newInstaller returns the installer of an office's first machine, which runs releaseOld.
+func (s *story) newInstaller(n *neighbour, desk *reception.Desk, e *engine.Engine, room string, memoryMiB int64) *installer {
+	device := n.machines[0].keys.Device().String()
+	i := &installer{desk: desk, keys: s.past.Roadmap().Releases.Keys, room: room}
 	i.machine = &updates.Machine{
-		Records: t.engine, Save: t.engine.Save, Node: i, Now: now, Wake: func() {}, Dir: r.room, Format: 1,
-		Version: releaseOld, File: programFile(r.room, releaseOld),
+		Records: e, Save: e.Save, Node: i, Now: desk.Now, Wake: func() {}, Dir: room, Format: 1,
+		Version: releaseOld, File: programFile(room, releaseOld),
 		Self:    updates.Report{Device: device, Name: Nodes[founder].Title, System: system, MemoryMiB: memoryMiB},
-		Carrier: &updates.Carrier{Records: t.engine, Shelf: update.OpenShelf(filepath.Join(r.room, device), now), Device: device, Arrived: func() {}},
+		Carrier: &updates.Carrier{Records: e, Shelf: update.OpenShelf(filepath.Join(room, device), desk.Now), Device: device, Arrived: func() {}},
 	}
 	return i
 }
@@ -75,7 +75,8 @@ func (i *installer) fetch(province *update.Shelf) (fetched bool, err error) {
 	return true, carrier.Append(part, wanted.Have, uint64(part.Size), piece)
 }
 
-// launch simulates the launcher starting the current or trial release. The bad release dies at once in 1 GiB of RAM.
+// launch simulates the launcher starting the current or trial release. The bad release dies at once in 1 GiB of RAM,
+// and any release in half of that.
 func (i *installer) launch(ctx context.Context) error {
 	m, shelf := i.machine, i.machine.Carrier.Shelf
 	state, err := shelf.State()
@@ -83,7 +84,7 @@ func (i *installer) launch(ctx context.Context) error {
 	if state.Running != nil {
 		m.Version = state.Running.Version
 	}
-	if state.Trial && state.Next.Version == releaseBad && m.Self.MemoryMiB <= 1024 {
+	if state.Trial && (state.Next.Version == releaseBad && m.Self.MemoryMiB <= 1024 || m.Self.MemoryMiB <= 512) {
 		err = errors.Join(err, shelf.Fail(*state.Next, update.Start, "signal: killed"))
 	} else if state.Trial {
 		m.Version = state.Next.Version

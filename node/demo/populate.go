@@ -71,6 +71,11 @@ func (s *story) populate(
 	if err := p.instruct(ctx, home); err != nil {
 		return fmt.Errorf("instruct the neighbours: %w", err)
 	}
+	if o.Tour {
+		if err := p.sendRelease(ctx); err != nil {
+			return fmt.Errorf("send the neighbours a release: %w", err)
+		}
+	}
 	for _, n := range all {
 		if err := s.playDays(n); err != nil {
 			return fmt.Errorf("tell what %s did: %w", n.office.Commune.Name, err)

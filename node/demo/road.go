@@ -67,7 +67,7 @@ func (s *story) travel(ctx context.Context, all []*neighbour, o Order, pack *sch
 			return err
 		}
 	}
-	if err := errors.Join(s.importSites(all), r.publish(random)); err != nil {
+	if err := errors.Join(s.importSites(all), s.publish(r.room, random, releaseGood, releaseBad)); err != nil {
 		return err
 	}
 	for n, day := 0, first; day.Add(calls).Before(s.now); n, day = n+1, day.AddDate(0, 0, 1) {
@@ -78,34 +78,34 @@ func (s *story) travel(ctx context.Context, all []*neighbour, o Order, pack *sch
 	return nil
 }
 
-// publish gives the province two signed releases, whose files are no programs.
-func (r *road) publish(random io.Reader) error {
+// publish gives the province signed releases, whose files are no programs.
+func (s *story) publish(room string, random io.Reader, versions ...string) error {
 	public, key, err := ed25519.GenerateKey(random)
 	if err != nil {
 		return err
 	}
-	if _, err := writeProgram(r.room, releaseOld); err != nil {
+	if _, err := writeProgram(room, releaseOld); err != nil {
 		return err
 	}
-	if err := r.past.Trust(public); err != nil {
+	if err := s.past.Trust(public); err != nil {
 		return err
 	}
-	for _, version := range []string{releaseGood, releaseBad} {
-		content, err := writeProgram(r.room, version)
+	for _, version := range versions {
+		content, err := writeProgram(room, version)
 		if err != nil {
 			return err
 		}
-		file, err := update.Pack(r.room, system, content, nil)
+		file, err := update.Pack(room, system, content, nil)
 		if err != nil {
 			return err
 		}
-		m := update.Manifest{Version: version, Reads: []uint32{1}, Notes: "Dữ liệu mẫu", MadeMS: r.clock.UnixMilli(), Files: []update.File{file}}
+		m := update.Manifest{Version: version, Reads: []uint32{1}, Notes: "Dữ liệu mẫu", MadeMS: s.clock.UnixMilli(), Files: []update.File{file}}
 		signed, err := m.Sign(key)
 		if err == nil {
-			err = os.WriteFile(filepath.Join(r.room, update.ManifestFile), signed, 0o600)
+			err = os.WriteFile(filepath.Join(room, update.ManifestFile), signed, 0o600)
 		}
 		if err == nil {
-			_, err = r.past.Roadmap().Releases.Add(r.room)
+			_, err = s.past.Roadmap().Releases.Add(room)
 		}
 		if err != nil {
 			return err

@@ -12,6 +12,7 @@ import (
 	"github.com/vungxa/vungxa/crdt/wire"
 	"github.com/vungxa/vungxa/node/daemon"
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/reception"
 	"github.com/vungxa/vungxa/node/roadmap"
 	"github.com/vungxa/vungxa/node/sample"
 	"github.com/vungxa/vungxa/node/schema"
@@ -46,7 +47,8 @@ func (r *road) set(n *neighbour, i int, records []sample.Record, pack *schema.Pa
 	now := func() time.Time { return *r.clock }
 	t.engine, t.close, err = n.open(filepath.Join(r.room, n.office.Commune.Code), pack, now, random)
 	t.road = &roadmap.Office{Engine: t.engine, Pack: pack, Now: now}
-	t.installer = t.newInstaller(r, []int64{3900, 960, 1950, 7800, 3900}[i%5])
+	desk := &reception.Desk{Engine: t.engine, Pack: func() *schema.Pack { return pack }, Now: now}
+	t.installer = r.newInstaller(n, desk, t.engine, r.room, []int64{3900, 960, 1950, 7800, 3900}[i%5])
 	return t, err
 }
 

@@ -37,6 +37,7 @@ func TestTheTourIsCompleteWhenItIsAnnouncedAndAfterARestart(t *testing.T) {
 	first, secret, pages := startTour(t, dir)
 	checkTourRecords(t, pages)
 	checkTourPhases(t, pages[0])
+	checkTourRelease(t, pages[0])
 	checkTourHistories(t, pages[0])
 	testkit.Equal(t, "the exit code", first.stop(t, syscall.SIGINT), 0)
 
@@ -73,6 +74,18 @@ func checkTourPhases(t *testing.T, province *page) {
 	}
 	if len(inPhase) < 4 {
 		t.Errorf("the communes by phase are %v", inPhase)
+	}
+}
+
+func checkTourRelease(t *testing.T, province *page) {
+	var release struct{ Communes []struct{ State string } }
+	testkit.Check(t, province.ask("GET", "province/release", nil, &release))
+	inState := map[string]int{}
+	for _, c := range release.Communes {
+		inState[c.State]++
+	}
+	if inState["running"] == 0 || inState["failed"] != 1 || inState["unsent"] == 0 {
+		t.Errorf("the communes by the state of the release are %v", inState)
 	}
 }
 
