@@ -5,6 +5,7 @@ import { Table, type Column } from '../../base/ui/Table'
 import { Graph } from './Graph'
 import css from './kpi.module.css'
 import { Mark } from './Method'
+import { shortenedDays } from './periods'
 import { withQuery } from './queries'
 import { useLacks } from './Reach'
 import { remarkOn } from './remark'
@@ -65,8 +66,10 @@ export function Name({ text }: { text: string }) {
   )
 }
 
-export function Judged({ card, beside = [] }: { card: Card; beside?: Card[] }) {
-  const { text, tone } = remarkOn(card, beside, useFigureWords())
+type JudgedProps = { card: Card; beside?: Card[]; periods?: Board['periods'] }
+
+export function Judged({ card, beside = [], periods = [] }: JudgedProps) {
+  const { text, tone } = remarkOn(card, beside, useFigureWords(), shortenedDays(periods))
   return <small data-remark>{tone ? <b data-tone={tone}>{capital(text)}</b> : capital(text)}</small>
 }
 
@@ -118,7 +121,7 @@ export function Tiles({
             )}
             <Value of={card} amount={card.now} lacks={lacks} />
             <Graph card={card} periods={frame.periods} />
-            <Judged card={card} beside={cards} />
+            <Judged card={card} beside={cards} periods={frame.periods} />
             <UnknownParts card={card} question={question} />
           </div>
         )
@@ -150,7 +153,12 @@ export function CardTable({ title, cards, frame, question }: Props & { title: st
       only: 'wide',
       cell: (card) => <Graph card={card} periods={frame.periods} />,
     },
-    { id: 'judged', header: t('figures.earlier'), width: '28%', cell: (card) => <Judged card={card} beside={cards} /> },
+    {
+      id: 'judged',
+      header: t('figures.earlier'),
+      width: '28%',
+      cell: (card) => <Judged card={card} beside={cards} periods={frame.periods} />,
+    },
   ]
   return (
     <Table

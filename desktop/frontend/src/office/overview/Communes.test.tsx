@@ -1,4 +1,4 @@
-import { screen } from '@testing-library/react'
+import { fireEvent, screen } from '@testing-library/react'
 import { expect, it } from 'vitest'
 import { draw, fakeApi } from '../../testkit/render'
 import { Communes } from './Communes'
@@ -55,4 +55,24 @@ it('shows communes with few cases or incomplete data in grey, without a rank, an
   expect((await screen.findByRole('link', { name: /^Silent · 20%/ })).dataset['heap']).toBe('quiet')
   // Rounded to 95%, it would seem to meet the target.
   expect(screen.getByRole('link', { name: 'Close · 94.9% · needs attention' }).dataset['heap']).toBe('wait')
+})
+
+it('begins a long ranking with those that miss the target, and turns it round on request', async () => {
+  const communes = Array.from({ length: 120 }, (_, i) => commune(`C${i}`, [80, 90][i] ?? 100, { cases: 50 }))
+  communes.push(commune('Small', 10, { cases: 10, apart: 'few' }))
+  const api = fakeApi({
+    figuresByCommune: () => Promise.resolve(communes),
+    directives: () => Promise.resolve({ may_issue: false, directives: [] }),
+  })
+  const period = { from: '2026-12-01', to: '2026-12-31' }
+  await draw(<Communes cards={[card]} card={card} period={period} ask={() => {}} />, { api, language: 'en' })
+  await screen.findByText('C0')
+  const first = () =>
+    Array.from(document.querySelectorAll<HTMLTableRowElement>('tbody tr'), ({ cells }) => cells[0]?.textContent).slice(
+      0,
+      3,
+    )
+  expect(first()).toEqual(['120', '119', '1'])
+  fireEvent.click(screen.getByText('Value'))
+  expect(first()).toEqual(['1', '1', '1'])
 })

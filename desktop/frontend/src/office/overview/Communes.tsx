@@ -158,6 +158,8 @@ export function Communes({ ask, aside, ...compared }: Compared & { ask: Ask; asi
   ]
   // A directive measures the whole figure, which a commune may meet although it misses the target in one part.
   const behind = compared.only?.key === undefined ? (rows ?? []).filter(missesTarget).map(({ code }) => code) : []
+  // A long ranking would show only its best, so it begins at the other end while some miss the target.
+  const worstFirst = rows !== undefined && rows.length >= searchableFrom && rows.some(missesTarget)
   const tools = (
     <div className={css.tools}>
       {rows !== undefined && rows.length >= searchableFrom && (
@@ -176,6 +178,8 @@ export function Communes({ ask, aside, ...compared }: Compared & { ask: Ask; asi
   return (
     <Panel title={t('figures.communes')} aside={tools}>
       <Table
+        key={`${card.id} ${worstFirst}`}
+        sort={worstFirst ? { column: 'now', desc: card.better === 'low' } : undefined}
         exportable
         className={css.compared}
         label={`${label(card.label)} ${showPeriod(period)}`}

@@ -107,7 +107,7 @@ function Trend({ figure: { card, before, period, periods, reach }, question }: P
     <div className={css.trend} data-figure={card.id}>
       <div className={css.line}>
         <Value of={card} amount={card.now} lacks={useLacks(reach)} />
-        <Judged card={card} />
+        <Judged card={card} periods={periods} />
         {card.before.value !== null && <small>{t(shortened ? 'figures.beforeDays' : 'figures.before', was)}</small>}
         <UnknownParts card={card} question={question} />
       </div>

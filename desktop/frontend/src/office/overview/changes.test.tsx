@@ -232,3 +232,18 @@ it('shows no rows of one split under the heading of the next', async () => {
   rerender(<Split figure={figure} question={{ by: 'kind' }} whole ask={() => {}} outdated />)
   expect(screen.queryByText('Đất')).toBeNull()
 })
+
+it.each([
+  ['2026-12-31', 30, 'Như kỳ trước'],
+  ['2026-12-05', 30, 'Như cùng kỳ 01/12–05/12'],
+  ['2026-12-05', 4, 'Tăng 26 so với 01/12–05/12'],
+  ['2026-12-05', null, 'Cùng kỳ 01/12–05/12 chưa có số liệu'],
+])('names the days that a card compares with, if the month before counts until %s', async (to, value, text) => {
+  const before = { state: value === null ? 'unknown' : 'known', value, low: value, high: value } as const
+  const periods = [
+    { from: '2026-12-01', to },
+    { from: '2027-01-01', to: '2027-01-31' },
+  ]
+  await draw(<Judged card={{ ...card(0), before }} periods={periods} />)
+  expect(remark().text).toBe(text)
+})

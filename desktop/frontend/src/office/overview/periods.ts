@@ -49,6 +49,15 @@ export function showPeriod(period: Period): string {
 /** Whether the period before was cut to as many days as have passed of a running one. */
 export const isShortened = (before: Period, period: Period) => plusDays(before.to, 1) < period.from
 
+/** Names the days with which the last of some periods is compared, if they are only a part of the period before. */
+export function shortenedDays(periods: Period[]): string | undefined {
+  const [before, now] = [periods.at(-2), periods.at(-1)]
+  if (!before || !now || !isShortened(before, now)) return undefined
+  const [from, to] = [showDate(before.from), showDate(before.to)]
+  if (lengthOf(now) === 'year') return showPeriod(before)
+  return from === to ? to.slice(0, 5) : `${from.slice(0, 5)}–${to.slice(0, 5)}`
+}
+
 /** Names a point by its month, quarter or year, or else by its last day. `latest` ends with the page's period. */
 export function axisLabel(point: Period, latest: Period[]): string {
   const [before, now = point] = [latest.at(-2), latest.at(-1)]

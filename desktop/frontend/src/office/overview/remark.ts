@@ -12,11 +12,11 @@ export const isWorse = ({ usual, better }: Card) =>
 
 type Words = ReturnType<typeof useFigureWords<[]>>
 
-/** Bad news comes first. `beside` has the figures that stand with this one. */
-export function remarkOn(card: Card, beside: Card[], words: Words): Remark {
+/** Bad news comes first. `beside` has the figures that stand with this one, and `days` are from `shortenedDays`. */
+export function remarkOn(card: Card, beside: Card[], words: Words, days?: string): Remark {
   const { t, number } = words
   const { now, target, band, better, unit } = card
-  if (now.value === null) return change(card, words)
+  if (now.value === null) return change(card, words, days)
   // With communes left out, the judgement is about another value, and stands among the page's caveats.
   const usual = card.usual?.left_out === 0 ? card.usual : undefined
   const direction = usual?.direction ?? 0
@@ -32,15 +32,17 @@ export function remarkOn(card: Card, beside: Card[], words: Words): Remark {
   if (band === 'fair' || band === 'poor') return { text: t(`figures.band.${band}`), tone }
   if (direction !== 0) return { text: unusual }
   if (usual?.back) return { text: t('figures.changes.back') }
-  return aim ? { text: t('figures.met', aim) } : change(card, words)
+  return aim ? { text: t('figures.met', aim) } : change(card, words, days)
 }
 
-function change({ before, now, unit }: Card, { t, plain, number, amount }: Words): Remark {
+function change({ before, now, unit }: Card, { t, plain, number, amount }: Words, days: string | undefined): Remark {
   const by = difference(before, now, unit)
   if (now.value === null && before.value === null) return { text: '' }
-  if (before.state === 'unknown') return { text: t('figures.noBefore') }
-  if (by === null) return { text: t('figures.before', { value: amount(before, unit) }) }
-  if (by === 0) return { text: t('figures.same') }
+  if (before.state === 'unknown') return { text: days ? t('figures.noBeforeDays', { days }) : t('figures.noBefore') }
+  const value = amount(before, unit)
+  if (by === null) return { text: days ? t('figures.beforeDays', { days, value }) : t('figures.before', { value }) }
+  if (by === 0) return { text: days ? t('figures.sameAsDays', { days }) : t('figures.same') }
   const size = unit === 'percent' ? t('figures.points', { n: plain(Math.abs(by)) }) : number(Math.abs(by), unit)
-  return { text: t(by > 0 ? 'figures.rose' : 'figures.fell', { size }) }
+  const text = t(by > 0 ? 'figures.rose' : 'figures.fell', { size })
+  return { text: days ? t('figures.againstDays', { change: text, days }) : text }
 }
