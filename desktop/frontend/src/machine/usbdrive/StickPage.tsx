@@ -1,6 +1,7 @@
 // Carrying by USB: which USB drive, what lies on it, for whom, and one button for both ways.
 import { Checkbox, Radio, TextInput } from '@mantine/core'
 import { useEffect, useRef, useState } from 'react'
+import { useSearch } from 'wouter'
 import { useApi, useAtProvince, useWrite } from '../../base/api/queries'
 import type { StickPlace } from '../../base/api/types'
 import { showBytes, showCount } from '../../base/format/number'
@@ -16,8 +17,7 @@ import { CertifyDrive } from '../../server/province/Certify'
 import css from './stick.module.css'
 import { useStick, useSticks } from './queries'
 import { type StickFile, type StickReader, type StickSwapped, usbDriveCalls } from './calls'
-import { diagnosticsTexts } from '../../diagnostics/texts'
-import { provinceJoinFirstTexts } from '../../joining/provincejoin/texts.first'
+import { areMany, Readers } from './Readers'
 import { usbDriveTexts } from './texts'
 
 export function StickPage() {
@@ -36,7 +36,14 @@ export function StickPage() {
   const readers = places.data?.readers ?? []
   // A commune's PCs get the province's data from their main machine. A PC's own drive is answered anyway.
   const atProvince = useAtProvince()
-  const proposed = (reader: StickReader) => reader.proposed && !(atProvince && reader.role === 'laptop')
+  const commune = new URLSearchParams(useSearch()).get('commune')
+  const proposed = (reader: StickReader) => {
+    if (!atProvince) return reader.proposed
+    const isMain = reader.role !== 'laptop'
+    const sendsDrives = reader.uses_drives === true
+    if (commune !== null) return reader.key && reader.commune === commune && (isMain || sendsDrives)
+    return (reader.proposed && isMain) || (reader.key && sendsDrives && !reader.connected)
+  }
   const to = readers.filter((reader) => marked[reader.device] ?? proposed(reader)).map((reader) => reader.device)
   const submit = () => path !== null && swap.mutate({ path, to, ...(goOn ? { go_on: true } : {}) })
   const done = swap.data
@@ -55,17 +62,22 @@ export function StickPage() {
             disabled={path === null}
             submitLabel={t('stick.swap')}
             busyLabel={t('stick.working')}
+            enterSubmits={!areMany(readers)}
             submitProps={{ 'data-action': 'swap' }}
             actions={
               <small role={swap.isPending ? 'status' : undefined} className={css.quiet}>
-                {swap.isPending ? t('stick.dontPull') : path === null && t('stick.plugIn')}
+                {swap.isPending
+                  ? t('stick.dontPull')
+                  : path === null
+                    ? t('stick.plugIn')
+                    : areMany(readers) && t('stick.chosen', { n: to.length })}
               </small>
             }
           >
             {!ready && <Note tone="wait">{t('stick.noKey')}</Note>}
             <Sticks sticks={sticks} path={path} typed={typed} choose={setChosen} type={setTyped} />
+            <Readers {...{ readers, to, marked }} mark={(device, on) => setMarked({ ...marked, [device]: on })} />
             {path !== null && <Contents path={path} />}
-            <Readers readers={readers} to={to} mark={(device, on) => setMarked({ ...marked, [device]: on })} />
             {done?.written.some((one) => one.more) === true && (
               <Checkbox
                 label={t('stick.goOn')}
@@ -178,39 +190,6 @@ function Files({ files }: { files: StickFile[] }) {
       rowKey={({ name }) => name}
       rowProps={({ state }) => ({ 'data-state': state })}
     />
-  )
-}
-
-function Readers({
-  readers,
-  to,
-  mark,
-}: {
-  readers: StickReader[]
-  to: string[]
-  mark: (device: string, on: boolean) => void
-}) {
-  const { t, language } = useWords(diagnosticsTexts, provinceJoinFirstTexts, usbDriveTexts)
-  return (
-    <Card title={t('stick.for')} role="group" aria-label={t('stick.for')}>
-      {readers.length === 0 && <p className={css.quiet}>{t('stick.nobody')}</p>}
-      <div className={css.choices}>
-        {readers.map((reader) => (
-          <Checkbox
-            key={reader.device}
-            label={reader.name}
-            checked={to.includes(reader.device)}
-            disabled={!reader.key}
-            onChange={(event) => mark(reader.device, event.currentTarget.checked)}
-            description={[
-              reader.connected ? t('line.connected') : t('line.down'),
-              ...(reader.key ? [] : [t('stick.readerNoKey')]),
-              ...(reader.carried > 0 ? [t('stick.carried', { n: showCount(reader.carried, language) })] : []),
-            ].join(' · ')}
-          />
-        ))}
-      </div>
-    </Card>
   )
 }
 

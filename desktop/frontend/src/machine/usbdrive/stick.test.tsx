@@ -1,6 +1,6 @@
 import { screen, waitFor } from '@testing-library/react'
 import userEvent from '@testing-library/user-event'
-import { expect, it, vi } from 'vitest'
+import { expect, it, onTestFinished, vi } from 'vitest'
 import { Problem } from '../../base/api/problem'
 import type { StickContents, StickPlaces } from '../../base/api/types'
 import { nodeState } from '../../testkit/pack'
@@ -208,4 +208,37 @@ it('does not report two zeros for a drive that may have brought attachments', as
   await open({ swapStick: () => Promise.resolve({ ...done, entries: 0, receipts: 0 }) }).drawn
   await userEvent.click(await screen.findByRole('button', { name: /Nhận/ }))
   expect(await screen.findByText(/kể cả tệp đính kèm/)).toBeDefined()
+})
+
+function openAtLargeProvince() {
+  const readers = ['Đồng Văn', 'Khâu Vai', ...Array.from({ length: 180 }, (_, i) => `Số ${i}`)].map((name) => ({
+    ...{ device: name, name: `Máy chính, Xã ${name}`, commune: name, role: 'box' as const, key: true, carried: 0 },
+    ...{ connected: false, proposed: false, uses_drives: name === 'Khâu Vai' },
+  }))
+  return open({
+    node: () => Promise.resolve({ ...nodeState, role: 'province' }),
+    sticks: () => Promise.resolve({ ...places, readers }),
+  })
+}
+
+it('proposes the communes that use drives among many, and finds the others without accents', async () => {
+  const { swapStick, drawn } = openAtLargeProvince()
+  await drawn
+  await screen.findByRole('checkbox', { name: 'Máy chính, Xã Khâu Vai', checked: true })
+  expect(screen.getAllByRole('checkbox')).toHaveLength(1)
+  await userEvent.type(screen.getByLabelText('Tìm xã hoặc máy'), 'DONG van{Enter}')
+  expect(swapStick).not.toHaveBeenCalled()
+  await userEvent.click(screen.getByRole('checkbox'))
+  await userEvent.clear(screen.getByLabelText('Tìm xã hoặc máy'))
+  expect(screen.getAllByRole('checkbox', { checked: true })).toHaveLength(2)
+  await userEvent.click(screen.getByRole('button', { name: 'Nhận từ USB và ghi lên USB' }))
+  expect(swapStick).toHaveBeenCalledWith({ path, to: ['Đồng Văn', 'Khâu Vai'] })
+})
+
+it('proposes only the commune that its address names', async () => {
+  history.replaceState(null, '', '/stick?commune=Số 7')
+  onTestFinished(() => history.replaceState(null, '', '/'))
+  await openAtLargeProvince().drawn
+  await screen.findByRole('checkbox', { name: 'Máy chính, Xã Số 7', checked: true })
+  expect(screen.getAllByRole('checkbox', { checked: true })).toHaveLength(1)
 })

@@ -4,8 +4,7 @@ import type { usbDriveTexts } from './texts'
 export default {
   stick: {
     title: 'Carry by USB',
-    explain:
-      'Where there is no network: plug in a USB drive, press the button, take the USB drive to the other machine and press the button there too. Whoever carries it can read nothing. The data counts as on its way until the other machine’s confirmation is back.',
+    explain: 'Whoever carries the drive can read nothing on it.',
     which: 'Which USB drive',
     none: 'No USB drive is plugged in. Plug one into this machine.',
     path: 'Or the path of the USB drive',
@@ -23,6 +22,12 @@ export default {
     saves: '{{n}} {{n, plural(one: save; other: saves)}}',
     part: 'part {{n}}',
     for: 'Write for',
+    find: 'Find a commune or machine',
+    noMatch: 'No machine matches.',
+    noneLikely: 'No commune has sent a drive to this machine yet. Find the one to write for.',
+    showAll: 'Show all {{n}} machines',
+    usesDrives: 'has sent drives',
+    chosen: '{{n}} chosen',
     nobody: 'This machine knows no other.',
     carried: '{{n}} {{n, plural(one: save; other: saves)}} sent by USB drive, not yet confirmed by that machine',
     noKey:

@@ -4,8 +4,7 @@ import { usbDriveFirstTexts } from './texts.first'
 export const usbDriveTexts = defineTexts({
   stick: {
     title: 'Mang bằng USB',
-    explain:
-      'Dùng khi không có mạng: cắm USB, bấm nút bên dưới, rồi mang USB tới máy nhận và làm tương tự. Người mang USB không đọc được dữ liệu. Dữ liệu chỉ được tính là đã tới khi máy nhận gửi xác nhận về.',
+    explain: 'Người mang USB không đọc được dữ liệu.',
     which: 'Chọn USB',
     none: 'Chưa thấy USB nào. Hãy cắm USB vào máy này.',
     path: 'Hoặc đường dẫn tới thư mục của USB',
@@ -23,6 +22,12 @@ export const usbDriveTexts = defineTexts({
     saves: '{{n}} lần lưu',
     part: 'phần {{n}}',
     for: 'Gửi cho máy nào',
+    find: 'Tìm xã hoặc máy',
+    noMatch: 'Không tìm thấy máy nào.',
+    noneLikely: 'Chưa xã nào gửi USB tới máy này. Hãy tìm xã cần gửi.',
+    showAll: 'Xem cả {{n}} máy',
+    usesDrives: 'đã từng gửi USB',
+    chosen: 'Đã chọn {{n}} máy',
     nobody: 'Máy này chưa kết nối với máy nào khác.',
     carried: '{{n}} việc đã gửi bằng USB, máy đó chưa xác nhận',
     noKey: 'Chứng thư của máy này đã cũ nên chưa nhận được dữ liệu qua USB. Hãy đề nghị tỉnh cấp lại.',
