@@ -5,46 +5,54 @@ import { accessible } from './accessible.mjs'
 import { atProvince } from './browser.mjs'
 import * as as from './officer.mjs'
 
-const card = (page, title) => page.locator('[data-rollout]').filter({ hasText: title }).first()
-const button = (within, name) => within.getByRole('button', { name })
+const button = (within, name) => within.getByRole('button', { name, exact: true })
+const inDialog = (page, name) => button(page.getByRole('dialog'), name).click()
+
+async function fromMenu(page, name) {
+  await button(page, 'Việc khác').click()
+  await page.getByRole('menuitem', { name }).click()
+}
 
 const scenes = [
   [
-    'the page names the phases, and how each rollout went',
+    'the page names the phases, and how their rollout went',
     async (page) => {
       await as.toSection({ page }, 'Lộ trình')
-      await card(page, 'Bản 1.4.0').getByText('đã xong', { exact: true }).waitFor()
+      await page.locator('[data-rollout="phase"]').waitFor()
       await accessible(page, 'roadmap')
     },
   ],
   [
     'the bad release says why it stopped',
     async (page) => {
-      await card(page, 'Bản 1.5.0')
-        .getByText(/^Tự dừng.*không khởi động được.*máy 1 GB bộ nhớ/)
-        .first()
-        .click()
-      await card(page, 'Bản 1.5.0').locator('[data-what="back"]').scrollIntoViewIfNeeded()
+      await page.getByRole('link', { name: 'Cập nhật chương trình' }).click()
+      await page.getByText(/^Tự dừng.*không khởi động được.*máy 1 GB bộ nhớ/).waitFor()
+      await accessible(page, 'release')
+    },
+  ],
+  [
+    'a release is sent again, paused, resumed and withdrawn',
+    async (page) => {
+      await button(page, 'Gửi cho các xã').click()
+      await inDialog(page, 'Mở đợt 1')
+      await button(page, 'Thu hồi bản này').waitFor()
+      await fromMenu(page, 'Tạm dừng')
+      await inDialog(page, 'Tạm dừng')
+      await page.getByRole('dialog').waitFor({ state: 'detached' })
+      await fromMenu(page, 'Tiếp tục')
+      await inDialog(page, 'Tiếp tục')
+      await button(page, 'Thu hồi bản này').click()
+      await inDialog(page, 'Thu hồi')
+      await button(page, 'Gửi cho các xã').waitFor()
     },
   ],
   [
     'the good one shows who was reached by day',
     async (page) => {
-      await card(page, 'Bản 1.4.0').getByText('Bản 1.4.0').click()
-      await card(page, 'Bản 1.4.0')
-        .getByText(/^Xong:/)
-        .scrollIntoViewIfNeeded()
-    },
-  ],
-  [
-    'a release is sent again, paused, resumed and taken back',
-    async (page) => {
-      await button(page, 'Gửi bản 1.5.0 theo đợt').click()
-      await button(page.getByRole('dialog'), 'Mở đợt 1').click()
-      const again = card(page, 'Bản 1.5.0')
-      for (const name of ['Tạm dừng', 'Tiếp tục', 'Thu hồi']) await button(again, name).click()
-      await button(page.getByRole('dialog'), 'Thu hồi').click()
-      await button(page, 'Gửi bản 1.5.0 theo đợt').waitFor()
+      await fromMenu(page, 'Xem bản 1.4.0')
+      await page.getByRole('heading', { name: 'Cập nhật lên 1.4.0' }).waitFor()
+      await fromMenu(page, 'Diễn biến')
+      await page.getByText(/^Xong:/).scrollIntoViewIfNeeded()
     },
   ],
 ]

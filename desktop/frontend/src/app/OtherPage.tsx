@@ -39,6 +39,7 @@ const groups = {
     'asks',
     'rules',
     'roadmap',
+    'release',
   ],
   tools: ['demo', 'machine', 'stick', 'papers', 'access', 'settings', '?'],
 }

@@ -1,12 +1,10 @@
-// What goes out in waves: one card for each release, rule and phase.
+// What goes out in waves: one card for each rule, register and phase. A release has its own page.
 import { Button } from '@mantine/core'
 import { useState } from 'react'
 import { Link } from '../../base/ui/router'
 import asks from '../../office/asks/asks.module.css'
-import { showDay } from '../../base/format/time'
 import { useWords } from '../../base/i18n'
 import offices from '../watch/offices.module.css'
-import { Chart } from '../../base/ui/Chart'
 import { Chip } from '../../base/ui/Chip'
 import { FormDialog } from '../../base/ui/Form'
 import { Card } from '../../base/ui/Page'
@@ -17,8 +15,8 @@ import css from './roadmap.module.css'
 import { eventText, nameOf, titleOf } from './words'
 import type { Roadmap, RoadmapOrder, Rollout } from './calls'
 import { watchPaths } from '../watch/paths'
-import { byWhom } from '../../machine/auditlog/byWhom'
-import { auditLogTexts } from '../../machine/auditlog/texts'
+import { roadmapPaths } from './paths'
+import { Story } from './Story'
 import { roadmapTexts } from './texts'
 
 const tones = { going: 'ok', paused: 'wait', stopped: 'bad', done: 'plain', back: 'plain' } as const
@@ -32,26 +30,17 @@ export function Rollouts({ page }: { page: Roadmap }) {
   const { t } = useWords(roadmapTexts)
   const order = useOrder()
   const [asking, setAsking] = useState<{ text: string; what: RoadmapOrder } | null>(null)
-  const { rollouts, communes, phases } = page
-  const busy = (kind: string, subject?: string) =>
-    rollouts.some((r) => !ended(r) && r.kind === kind && (subject ?? r.subject) === r.subject)
-  const done = page.releases.findIndex((version) =>
-    rollouts.some((r) => r.kind === 'release' && r.subject === version && r.state === 'done'),
-  )
-  const versions = busy('release') ? [] : page.releases.slice(0, done < 0 ? 2 : Math.min(2, done))
-  const starts = [
-    ...versions.map((version) => ({
-      text: t('roadmap.send', { version }),
-      what: { do: 'release', version } satisfies RoadmapOrder,
-    })),
-    ...phases
-      .map((_, i) => ({ n: i + 1, ready: communes.filter((c) => c.phase === i && c.ready !== '').length }))
-      .filter(({ n, ready }) => ready > 1 && !busy('phase', String(n)))
-      .map(({ n, ready }) => ({
-        text: t('roadmap.raiseAll', { n, ready }),
-        what: { do: 'phase', phase: n } satisfies RoadmapOrder,
-      })),
-  ]
+  const { communes, phases } = page
+  const rollouts = page.rollouts.filter(({ kind }) => kind !== 'release')
+  const starts = phases
+    .map((_, i) => ({ n: i + 1, ready: communes.filter((c) => c.phase === i && c.ready !== '').length }))
+    .filter(
+      ({ n, ready }) => ready > 1 && !rollouts.some((r) => !ended(r) && r.kind === 'phase' && r.subject === String(n)),
+    )
+    .map(({ n, ready }) => ({
+      text: t('roadmap.raiseAll', { n, ready }),
+      what: { do: 'phase', phase: n } satisfies RoadmapOrder,
+    }))
   return (
     <section className={offices.right} aria-label={t('roadmap.waves')}>
       {order.isError && <ProblemNote error={order.error} />}
@@ -71,6 +60,11 @@ export function Rollouts({ page }: { page: Roadmap }) {
             {start.text}
           </Button>
         ))}
+        {page.releases.length > 0 && (
+          <Button component={Link} to={roadmapPaths.release} variant="subtle">
+            {t('release.plainTitle')}
+          </Button>
+        )}
       </div>
       {asking !== null && (
         <FormDialog
@@ -82,7 +76,6 @@ export function Rollouts({ page }: { page: Roadmap }) {
           onSubmit={() => order.mutate(asking.what, { onSettled: () => setAsking(null) })}
         >
           <p>{t('roadmap.beginAsk')}</p>
-          {asking.what.do === 'release' && <p>{t('roadmap.installs')}</p>}
         </FormDialog>
       )}
     </section>
@@ -90,7 +83,7 @@ export function Rollouts({ page }: { page: Roadmap }) {
 }
 
 function RolloutCard({ page, r }: { page: Roadmap; r: Rollout }) {
-  const { t, language } = useWords(auditLogTexts, roadmapTexts)
+  const { t, language } = useWords(roadmapTexts)
   const [open] = useState(!ended(r))
   const stop =
     r.state === 'stopped' || r.state === 'back' ? r.story.filter(({ what }) => what === 'stopped').at(-1) : undefined
@@ -121,17 +114,7 @@ function RolloutCard({ page, r }: { page: Roadmap; r: Rollout }) {
       {r.current && r.state !== 'back' && !(stays(r) && ended(r)) && <Steering r={r} />}
       <details className={css.story} open={!open}>
         <summary>{t('roadmap.story')}</summary>
-        <ByDay r={r} />
-        <ol>
-          {r.story.map((e, i) => (
-            <li key={i} data-what={e.what}>
-              <small>{showDay(e.at_ms)}</small>
-              <span>
-                {eventText(page, r, e, t, language)} <small>{e.by && byWhom(e.by, t)}</small>
-              </span>
-            </li>
-          ))}
-        </ol>
+        <Story page={page} r={r} />
       </details>
     </details>
   )
@@ -160,9 +143,8 @@ function WaveCell({ page, r, n }: { page: Roadmap; r: Rollout; n: number }) {
     <>
       <div className={css.tiles}>
         {heaps.flatMap(({ state, of }) =>
-          of.map(({ code, unheard }) => {
-            const machines = unheard?.length ? ` (${unheard.join(', ')})` : ''
-            const says = `${nameOf(page, code)}${machines}: ${stateText(state)}`
+          of.map(({ code }) => {
+            const says = `${nameOf(page, code)}: ${stateText(state)}`
             return <Link key={code} to={watchPaths.office(code)} title={says} aria-label={says} data-state={state} />
           }),
         )}
@@ -214,32 +196,5 @@ function Steering({ r }: { r: Rollout }) {
         </FormDialog>
       )}
     </div>
-  )
-}
-
-function ByDay({ r: { days, recipients } }: { r: Rollout }) {
-  const { t } = useWords(roadmapTexts)
-  const of = { all: recipients.length, hard: recipients.filter(({ hard }) => hard).length }
-  const shares = (who: 'all' | 'hard') => days.map((day) => Math.round((100 * day[who]) / Math.max(1, of[who])))
-  const lines = of.hard === 0 ? (['all'] as const) : (['hard', 'all'] as const)
-  return (
-    <figure className={css.days}>
-      <Chart
-        description={`${t('roadmap.byDay')}: ${shares('all').join(', ')}`}
-        labels={[0, ...days].map((_, day) => t('roadmap.day', { day }))}
-        series={lines.map((who) => ({
-          name: t(`roadmap.line.${who}`),
-          values: [0, ...shares(who)],
-          quiet: who === 'all',
-        }))}
-      />
-      <figcaption className={offices.soft}>
-        {t('roadmap.reached', {
-          day: days.length,
-          all: shares('all').at(-1),
-          hard: of.hard === 0 ? '–' : shares('hard').at(-1),
-        })}
-      </figcaption>
-    </figure>
   )
 }

@@ -1,11 +1,12 @@
 import { useWords } from '../../base/i18n'
 import type { MenuRow, MenuContext } from '../../base/ui/menu'
+import { updatesFirstTexts } from '../../machine/updates/texts.first'
 import { useOfficeAsks } from '../../office/asks/queries'
 import { roadmapPaths } from './paths'
 import { roadmapFirstTexts } from './texts.first'
 
 export function useMenuRows({ at, may, hasOffices, atCentre }: MenuContext): MenuRow[] {
-  const { t } = useWords(roadmapFirstTexts)
+  const { t } = useWords(roadmapFirstTexts, updatesFirstTexts)
   const road = useOfficeAsks().data?.roadmap
   return [
     {
@@ -15,6 +16,13 @@ export function useMenuRows({ at, may, hasOffices, atCentre }: MenuContext): Men
       label: t('roadmap.title'),
       hint: t('roadmap.menuHint'),
       current: at('roadmap'),
+    },
+    {
+      id: 'release',
+      shown: hasOffices && !atCentre,
+      to: roadmapPaths.release,
+      label: t('settings.update'),
+      current: at('release'),
     },
   ]
 }

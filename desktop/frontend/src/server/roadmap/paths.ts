@@ -1,3 +1,4 @@
 export const roadmapPaths = {
   roadmap: '/roadmap',
+  release: '/release',
 }

@@ -10,6 +10,17 @@ export function useRoadmap(enabled = true) {
   return useQuery({ queryKey: ['roadmap'], queryFn: api.roadmap, refetchInterval: lookMs, staleTime: 0, enabled })
 }
 
+/** The empty version stands for the one that is going out, or else the newest. */
+export function useRelease(version: string) {
+  const api = useApi(roadmapCalls)
+  return useQuery({
+    queryKey: ['roadmap', 'release', version],
+    queryFn: () => api.release(version),
+    refetchInterval: lookMs / 6,
+    staleTime: 0,
+  })
+}
+
 export function useOrder() {
   const api = useApi(roadmapCalls)
   return useWrite(['roadmap'], api.steerRoadmap)

@@ -38,10 +38,13 @@ function traitText(trait: string, t: Translate<typeof roadmapTexts>): string {
     : t(`roadmap.trait.${known}`, { value: known === 'region' ? regionText(Number(rest[0])) : rest.join(':') })
 }
 
-export const nameOf = (page: Roadmap, code: string) => page.communes.find((c) => c.code === code)?.name ?? code
+/** What the sentences need of a page. */
+export type Names = Pick<Roadmap, 'reasons'> & { communes: { code: string; name: string }[] }
+
+export const nameOf = (page: Names, code: string) => page.communes.find((c) => c.code === code)?.name ?? code
 
 export function eventText(
-  page: Roadmap,
+  page: Names,
   { kind }: Rollout,
   e: RolloutEvent,
   t: Translate<typeof roadmapTexts>,

@@ -15,6 +15,7 @@ import { asksPaths } from '../../office/asks/paths'
 import { useWaitingAsks } from '../../office/asks/queries'
 import { asksTexts } from '../../office/asks/texts'
 import { CatchingUp } from '../roadmap/CatchingUp'
+import { roadmapPaths } from '../roadmap/paths'
 import { CountryPhases } from '../roadmap/Phases'
 import { useProgress } from '../roadmap/queries'
 import { listAddress } from './address'
@@ -71,7 +72,7 @@ export function ServerFacts({ province: { offices, unsent, now_ms: now } }: { pr
     facts.push({
       name: t('offices.newest', { version: newest }),
       value: t('offices.some', { n: updated, all: offices.length }),
-      to: listAddress({ view: 'table', sort: 'version' }),
+      to: roadmapPaths.release,
     })
 
   if (!atCentre && unsent.some((n) => n > 0)) {
