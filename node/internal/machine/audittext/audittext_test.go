@@ -42,7 +42,7 @@ func TestStoredSubjectsBecomeSentences(t *testing.T) {
 		{acts.Certify, "vungxa province member remove",
 			"đã bỏ một máy chủ", "removed a server"},
 		{acts.Update, "back 1.3.0", "đã thu hồi bản 1.3.0", "withdrew release 1.3.0"},
-		{acts.Update, "vungxa update withdraw 1.3.0", "đã thu hồi bản 1.3.0", "withdrew release 1.3.0"},
+		{acts.Update, "withdraw 1.3.0", "đã thu hồi bản 1.3.0", "withdrew release 1.3.0"},
 		{acts.Invite, "38 xã", "đã mời 38 xã kết nối", "invited 38 communes to connect"},
 		{acts.DailyBackup, "− /mnt/usb", "đã thôi tự sao lưu hằng ngày vào /mnt/usb", "turned off daily backups to /mnt/usb"},
 		{acts.Failed, "vungxa backup", "đã thử sao lưu dữ liệu nhưng không thành công", "failed to back up the data"},

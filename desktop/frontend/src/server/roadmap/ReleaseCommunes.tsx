@@ -77,14 +77,14 @@ export function ReleaseCommunes({ page, communes }: { page: ReleaseProgress; com
     {
       id: 'machines',
       header: t('release.machines'),
-      width: 'fit',
+      width: '10em',
       value: ({ updated, machines }) => t('progress.of', { n: updated, all: machines }),
     },
     {
       id: 'heard',
       header: t('release.heard'),
       kind: 'moment',
-      width: 'fit',
+      width: '8em',
       value: ({ heard_ms: heard }) => heard || null,
       cell: ({ heard_ms: heard }) => (heard === 0 ? '–' : showSince(heard, now ?? 0)),
     },
