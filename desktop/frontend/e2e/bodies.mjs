@@ -57,13 +57,13 @@ export async function giveWork(chair, server) {
   const { officer, code } = await as.post(chair, 'office/officers', { name: 'Vàng A Mẫu', roles: ['can-bo'] })
   const [NgayGiao, Han] = [new Date(), new Date(Date.now() + 86_400_000)]
   const assign = (values) => as.post(chair, 'collections/tasks/records', { values: { NgayGiao, Han, ...values } })
-  await assign({ NoiDung: 'Họp thôn' })
+  await assign({ NoiDung: 'Họp thôn', NguoiLam: 'nong-thi-mau' })
   await assign({ NoiDung: 'Tổng hợp ý kiến của các thôn', NguoiLam: officer.id })
   const deadline = new Date(Date.now() + 30 * 86_400_000).toISOString().slice(0, 10)
   const draft = { text: 'Thăm các hộ nghèo trước Tết', owner: 'Thường trực', deadline, units: [], aims: [] }
   const { id } = await as.post(server, 'directives', draft)
   await as.post(server, `directives/${id}/remind`, {})
-  await chair.page.getByText('Tỉnh đã nhắc').waitFor()
+  await chair.page.getByText('Tỉnh đã nhắc').first().waitFor()
   return code
 }
 

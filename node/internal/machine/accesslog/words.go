@@ -1,6 +1,10 @@
 package accesslog
 
 import (
+	"strings"
+	"unicode"
+	"unicode/utf8"
+
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/internal/base/access"
 	"github.com/vungxa/vungxa/node/schema"
@@ -71,7 +75,17 @@ func describe(pack *schema.Pack, event access.Event) AccessLine {
 	if c, known := pack.Collection(event.Collection); known {
 		out.About = c.Label
 	} else {
-		out.About = operationWords[event.Operation]
+		out.About = inWordsOf(pack, operationWords[event.Operation])
 	}
+	out.What = inWordsOf(pack, out.What)
 	return out
+}
+
+// inWordsOf calls a record what the pack calls it. The English texts here say "record" already.
+func inWordsOf(pack *schema.Pack, text node.Text) node.Text {
+	if word := pack.Record.VI; word != "" {
+		first, size := utf8.DecodeRuneInString(word)
+		text.VI = strings.NewReplacer("hồ sơ", word, "Hồ sơ", string(unicode.ToUpper(first))+word[size:]).Replace(text.VI)
+	}
+	return text
 }

@@ -198,8 +198,11 @@ func valueOf(w rules.Word, field string, about map[string]string) settingValue {
 // eachField returns the values of a register that has one setting, given the version that decides each field.
 func eachField(c *schema.Collection, deciding func(field string) rules.Word) (all []settingValue) {
 	for _, f := range c.Fields {
-		if f.Name != fromField.Name() && f.Name != basisField.Name() {
-			all = append(all, valueOf(deciding(f.Name), f.Name, nil))
+		if f.Name == fromField.Name() || f.Name == basisField.Name() {
+			continue
+		}
+		if word := deciding(f.Name); !f.Retired || word.Values[f.Name] != nil {
+			all = append(all, valueOf(word, f.Name, nil))
 		}
 	}
 	return all

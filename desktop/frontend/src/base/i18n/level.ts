@@ -80,9 +80,21 @@ export function centreTexts({ atCentre, ...texts }: Tree, language: Language): T
   return [rewordAll(ofBothLevels, (text) => raise(text, language)), typeof atCentre === 'object' ? atCentre : {}]
 }
 
+/** Phrases of the counter's work, and what a pack without dossiers says in their place. */
+const withoutDossiers = {
+  'hồ sơ giấy': 'sổ giấy',
+  'hạn trả hồ sơ': 'thời hạn',
+  'trả hôm nay': 'hạn hôm nay',
+  'thủ tục, danh mục': 'danh mục',
+  'thủ tục, phí và lịch': 'lịch',
+  'thủ tục, thời hạn, phí, lịch, mẫu phiếu': 'thời hạn, lịch',
+  'procedures and lists': 'lists',
+  'procedures, terms, fees, calendars, slips': 'terms, calendars',
+}
+
 /** Rewords one text for a pack that has its own word for a record. */
 export const withRecordWord = (text: string, word: string) =>
-  reword(text, { 'hồ sơ giấy': 'sổ giấy', 'hồ sơ': word, dossiers: `${word}s`, dossier: word })
+  reword(text, { ...withoutDossiers, 'hồ sơ': word, dossiers: `${word}s`, dossier: word })
 
 /** What replaces these texts under such a pack. */
 export const packTexts = (texts: Tree, word: string) => rewordAll(texts, (text) => withRecordWord(text, word))

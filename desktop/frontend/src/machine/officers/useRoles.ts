@@ -1,5 +1,5 @@
 import { useSchema } from '../../base/api/queries'
-import type { Officer, Schema } from '../../base/api/types'
+import type { Schema } from '../../base/api/types'
 import { useWords } from '../../base/i18n'
 import { useAtCentre } from '../../feature/network/level'
 import { officersTexts } from './texts'
@@ -18,5 +18,5 @@ export function useRoles(schema: Schema) {
 /** Returns a test of whether one of an officer's roles leads the office. */
 export function useIsLeader() {
   const all = useSchema().data?.roles ?? []
-  return ({ roles }: Pick<Officer, 'roles'>) => all.some(({ id, oversees }) => oversees && roles.includes(id))
+  return ({ roles }: { roles: string[] }) => all.some(({ id, oversees }) => oversees && roles.includes(id))
 }

@@ -11,6 +11,7 @@ import css from '../overview/kpi.module.css'
 import { showPeriod } from '../overview/periods'
 import { Panel, Sheet } from '../overview/Sheet'
 import { useFigureWords } from '../overview/words'
+import type { Errand } from '../reception/today/queue'
 import { todayTexts } from '../reception/today/texts'
 import { IssueButton } from './IssueDialog'
 import { BeforeAndAfter, Outcome } from './Outcome'
@@ -38,6 +39,22 @@ export function DirectivesPage() {
   )
 }
 
+const latest = 3
+
+/** The directives whose reminder is unanswered, as rows of a leader's queue. The node lists those first. */
+export function useRemindedDirectives(): Errand[] {
+  const { t } = useFigureWords(directivesTexts)
+  const all = useDirectives(latest).data?.directives ?? []
+  return all
+    .filter(({ reminded }) => reminded)
+    .map(({ collection, id, text }) => ({
+      to: paths.record(collection, id),
+      name: t('directives.reminded'),
+      text: shortened(text, longestBrief),
+      icon: 'flag',
+    }))
+}
+
 export function LatestDirectives() {
   const { t } = useFigureWords(directivesTexts)
   return (
@@ -45,7 +62,7 @@ export function LatestDirectives() {
       title={t('directives.results')}
       aside={<Link to={directivesPaths.directives}>{t('figures.everyRegister')}</Link>}
     >
-      <DirectiveList limit={3} brief />
+      <DirectiveList limit={latest} brief />
     </Panel>
   )
 }

@@ -6,7 +6,7 @@ import { useWords } from '../../base/i18n'
 import { Beside } from '../../base/ui/Beside'
 import { Link } from '../../base/ui/router'
 import { Unserved } from '../../people/benefits/Unserved'
-import { LatestDirectives } from '../directives/DirectivesPage'
+import { LatestDirectives, useRemindedDirectives } from '../directives/DirectivesPage'
 import { AskBar } from '../reception/today/FindBar'
 import { todayTexts } from '../reception/today/texts'
 import { Work, type QueueProps } from '../reception/today/TodayPage'
@@ -39,6 +39,7 @@ export function MorningPage(queue: QueueProps) {
   const { data } = board
   const cards = data?.cards.filter((card) => isMain(card, data.cards)) ?? []
   const [queued, setQueued] = useState<string[]>([])
+  const reminded = useRemindedDirectives()
   // Her own queue stays off the wall and the paper, so there the other lists leave nothing to it.
   const offDesk = useOffDesk()
   const reach = data && (
@@ -69,7 +70,7 @@ export function MorningPage(queue: QueueProps) {
       <Beside aside={aside}>
         {data && <Awaited query={board} />}
         <div className={css.own}>
-          <Work {...queue} heap={null} onListed={setQueued} />
+          <Work {...queue} heap={null} onListed={setQueued} reminded={reminded} />
         </div>
         {offDesk && <Urgent />}
         <div className={css.belowOwn}>

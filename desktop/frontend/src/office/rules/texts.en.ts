@@ -26,7 +26,7 @@ export default {
       "They go with each office's next sync. What an office has added itself stays; of two rules about one thing, the later first day counts.",
     aboutOffice:
       "They apply by themselves. The office's own additions stay; where both speak of one thing, the later first day counts.",
-    none: 'There are no rules from the province yet. The procedures, fees and calendar that ship with the program apply.',
+    none: 'There are no rules from the province yet. Those that ship with the program apply.',
     seen: 'Mark as seen',
     fresh: 'new',
     here: 'In this office',

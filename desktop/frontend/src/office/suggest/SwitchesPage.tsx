@@ -1,7 +1,7 @@
 // The settings' switch for each kind of suggestion. They hold for the whole office.
 import { Checkbox } from '@mantine/core'
 import { useSendOnce } from '../../base/api/idempotency'
-import { useApi, useSchema, useWrite } from '../../base/api/queries'
+import { useApi, useWrite } from '../../base/api/queries'
 import { useWords } from '../../base/i18n'
 import { Part } from '../../base/ui/Part'
 import { ProblemNote } from '../../base/ui/ProblemNote'
@@ -9,9 +9,6 @@ import css from './ai.module.css'
 import { useDelays } from './Delay'
 import { fields, switchesRegister, useSwitches } from './switches'
 import { suggestTexts } from './texts'
-
-/** The switches that serve only one register, which the Party's and the Front's offices don't keep. */
-const serves: Record<string, string> = { [fields.procedure]: 'dossiers', [fields.petition]: 'petitions' }
 
 export function SwitchesPage() {
   const { t, label } = useWords(suggestTexts)
@@ -23,8 +20,6 @@ export function SwitchesPage() {
       ? once(values, (key) => api.create(switchesRegister, values, key))
       : api.change(switchesRegister, record.id, { version: record.version, values }),
   )
-  const kept = useSchema().data?.collections ?? []
-  const isOfUse = (name: string) => !(name in serves) || kept.some(({ id }) => id === serves[name])
   const delays = useDelays([])
   const problem = turn.error ?? error
   return (
@@ -32,7 +27,7 @@ export function SwitchesPage() {
       {problem !== null && <ProblemNote error={problem} />}
       <div className={css.switches}>
         {register?.fields
-          .filter(({ name }) => Object.values<string>(fields).includes(name) && isOfUse(name))
+          .filter(({ name, retired }) => Object.values<string>(fields).includes(name) && !retired)
           .map((field) => (
             <Checkbox
               key={field.name}

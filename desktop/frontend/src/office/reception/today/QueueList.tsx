@@ -6,7 +6,7 @@ import { ProblemNote } from '../../../base/ui/ProblemNote'
 import { Reading } from '../../../base/ui/Reading'
 import { useWaitingDocuments } from '../../outgoing/waiting'
 import { useLeaderRows } from '../../overview/queries'
-import { distinct, useQueue } from './queue'
+import { distinct, useQueue, type Errand } from './queue'
 import { ErrandRow, useMessageRows, useReminderRows } from './QueueRows'
 import { Tasks } from './Tasks'
 import { Unfinished, useUnfinished } from './Unfinished'
@@ -23,12 +23,14 @@ type Props = Omit<ComponentProps<typeof Tasks>, 'children'> & {
   approvalsFirst: boolean
   short?: boolean
   onListed?: ((ids: string[]) => void) | undefined
+  /** The directives of which the province has reminded a leader. Her page has read them already. */
+  reminded?: Errand[] | undefined
   /** Draws the footer, given the records that were read, whether more approvals wait, and how many are shown. */
   footer: (read: Task[], more: boolean, shown: number) => ReactNode
 }
 
 export function QueueList(props: Props) {
-  const { tasks: work, nowMs, limit, unfolded, approvalsFirst, short, onListed, footer, ...list } = props
+  const { tasks: work, nowMs, limit, unfolded, approvalsFirst, short, onListed, footer, reminded = [], ...list } = props
   const { approvals, errands, error } = useQueue(true, limit)
   const documents = useWaitingDocuments(list.schema)
   const messages = useMessageRows(list.schema, unfolded)
@@ -56,6 +58,7 @@ export function QueueList(props: Props) {
   const unfinished = { at: 0, key: 'drafts', content: <Unfinished drafts={drafts} /> }
   const inserts = [
     ...(drafts.length > 0 ? [unfinished] : []),
+    ...reminded.map((one) => ({ at: 0, key: one.to, content: <ErrandRow {...one} /> })),
     ...[...errands, ...documents].sort(order).map((one) => ({
       at: one.due_ms === undefined ? at : placeAfter((task) => order(task, one) <= 0),
       key: one.to + one.text,

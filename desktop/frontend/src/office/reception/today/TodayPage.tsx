@@ -26,7 +26,7 @@ import { FirstSteps } from './FirstSteps'
 import { todayPaths } from './paths'
 import { ProvinceRegisters } from './ProvinceRegisters'
 import { useToday } from './queries'
-import { distinct, sizes } from './queue'
+import { distinct, sizes, type Errand } from './queue'
 import { QueueList } from './QueueList'
 import { Tasks } from './Tasks'
 import { todayTexts } from './texts'
@@ -84,9 +84,10 @@ export function TodayPage(props: Props) {
 }
 
 /** With `onListed`, the work shares its page with a leader's figures. It begins short, and reports its records. */
-type WorkProps = Props & { onListed?: (ids: string[]) => void }
+type WorkProps = Props & { onListed?: (ids: string[]) => void; reminded?: Errand[] }
 
-export function Work({ schema, heap: inAddress, unfolded = false, approvalsFirst = false, onListed }: WorkProps) {
+export function Work(props: WorkProps) {
+  const { schema, heap: inAddress, unfolded = false, approvalsFirst = false, onListed, reminded } = props
   const { t } = useWords(todayTexts)
   const node = useNode().data
   const mayReceive = useMayReceive()
@@ -154,7 +155,7 @@ export function Work({ schema, heap: inAddress, unfolded = false, approvalsFirst
       </>
     )
   }
-  const queue = { ...list, limit, unfolded, approvalsFirst, short, onListed, footer }
+  const queue = { ...list, limit, unfolded, approvalsFirst, short, onListed, reminded, footer }
   return (
     <div className={css.work}>
       <TabBar

@@ -92,6 +92,15 @@ const listed = () =>
   )
 const focusedTask = () => document.activeElement?.closest('[data-task]')?.getAttribute('data-task')
 
+it('begins a leader’s queue with a directive of which the province has reminded her', async () => {
+  const directive = (text: string, reminded: boolean) =>
+    ({ id: text, text, reminded, issued: '2026-11-05', deadline: '2026-12-05', copies: [], effects: [] }) as never
+  const directives = [directive('Thăm hộ nghèo', true), directive('Họp thôn', false)]
+  const api = office({ mine: [task('own', 0)] }, { directives: () => Promise.resolve({ directives, may_issue: true }) })
+  await draw(morning, { api })
+  await waitFor(() => expect(listed()).toEqual(['Thăm hộ nghèo', 'Chủ own']))
+})
+
 it('joins all that waits for a leader in one list, with all overdue work together at the top', async () => {
   const lists = {
     approvals: [task('today', 0), task('old', -136)],
