@@ -109,6 +109,21 @@ func TestTheChairmanFindsOutWhatCuriousColleaguesTried(t *testing.T) {
 			t.Errorf("%s: got %q, want %q", path, got, want)
 		}
 	}
+	// The log names a dossier by its number, but no restricted record, and none to one who may not read records.
+	namedFor := func(reader *browser) (registers []string) {
+		for _, line := range reader.ask("GET", "access?only=refusals", nil)["lines"].([]any) {
+			if line := line.(values); line["code"] != nil {
+				registers = append(registers, line["collection"].(string))
+			}
+		}
+		return slices.Compact(registers)
+	}
+	if got := namedFor(chairman); !slices.Equal(got, []string{"dossiers"}) {
+		t.Errorf("the chairman is told the numbers of %q, want only those of dossiers", got)
+	}
+	if got := namedFor(founder.hires(values{"name": "Minh", "roles": []string{"quan-tri"}})); len(got) > 0 {
+		t.Errorf("an administrator is told the numbers of %q, want none", got)
+	}
 	told := fmt.Sprint(chairman.ask("GET", "notices", nil))
 	if !strings.Contains(told, "Lan has granted the role") || !strings.Contains(told, "Lan asked for a backup") {
 		t.Errorf("the chairman's notices are %s", told)

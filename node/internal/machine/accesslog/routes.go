@@ -106,7 +106,29 @@ func (l *Log) list(ctx context.Context, caller route.Caller, request *listReques
 	f := l.filterOf(*request)
 	f.hides = l.hiddenFrom(ctx, caller)
 	lines, err := find(ctx, f)
-	return AccessLines{Lines: lines[:min(len(lines), maxLines)], More: len(lines) > maxLines}, err
+	shown := lines[:min(len(lines), maxLines)]
+	l.addCodes(ctx, caller, shown)
+	return AccessLines{Lines: shown, More: len(lines) > maxLines}, err
+}
+
+// addCodes names each line's record by its number. The log holds only ids, and a record that is gone or can't be read
+// stays unnamed.
+func (l *Log) addCodes(ctx context.Context, caller route.Caller, lines []AccessLine) {
+	pack := l.cfg.Pack()
+	if !slices.Contains(pack.Rights(caller.Officer.Roles), schema.Read) {
+		return
+	}
+	for i, line := range lines {
+		c, known := pack.Collection(line.Collection)
+		id, notAnID := crdt.ParseRecordID(line.Record)
+		if !known || notAnID != nil || line.Restricted {
+			continue
+		}
+		v, unreadable := l.cfg.Unfiltered.Get(ctx, c.ID, id)
+		if unreadable == nil && !c.IsSecret(v.Values) && caller.Records.Sees(ctx, c.ID, v.Values) {
+			lines[i].Code = c.ShownCode(v.Values)
+		}
+	}
 }
 
 // hiddenFrom returns a test for the events about encrypted complaints that the caller can't open. They would tell the

@@ -4,6 +4,7 @@ import { keepPreviousData, useMutation, useQuery } from '@tanstack/react-query'
 import { useState } from 'react'
 import { useApi, useAtProvince, useRights } from '../../base/api/queries'
 import { Link, paths } from '../../base/ui/router'
+import { dotted } from '../../base/format/text'
 import { readDay } from '../../base/format/time'
 import { useWords } from '../../base/i18n'
 import { Tabs } from '../../base/ui/Tabs'
@@ -87,11 +88,11 @@ function useAboutColumn(mayRead: boolean): Column<AccessLine> {
   return {
     id: 'about',
     header: t('access.about'),
-    value: (line) => label(line.about),
-    cell: ({ about, collection, record, restricted }) => (
+    value: (line) => dotted(label(line.about), line.code),
+    cell: ({ about, code, collection, record, restricted }) => (
       <>
         {mayRead && collection !== undefined && record !== undefined ? (
-          <Link to={paths.record(collection, record)}>{label(about)}</Link>
+          <Link to={paths.record(collection, record)}>{dotted(label(about), code)}</Link>
         ) : (
           label(about)
         )}{' '}
