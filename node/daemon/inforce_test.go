@@ -45,8 +45,9 @@ func TestSettingsInForceSayWhoSetEachValue(t *testing.T) {
 		officer.ask("POST", "collections/"+register+"/records", object{"values": values})
 	}
 	const petitions, waste = "So:petitions", "LinhVuc:waste So:petitions"
-	seesInForce(officer, "office", "", "DienThoai <nil> default")
-	set("office", object{"TenCoQuan": "UBND XÃ THỬ", "DienThoai": "0206"})
+	seesInForce(officer, "office", "", "DienThoai <nil> default", "KyHieu BL default")
+	set("office", object{"TenCoQuan": "UBND XÃ THỬ", "DienThoai": "0206", "KyHieu": "th"})
+	seesInForce(officer, "office", "", "KyHieu TH office")
 	seesInForce(officer, "office", "", "TenCoQuan UBND XÃ THỬ office", "DienThoai 0206 office", "Email <nil> default")
 	seesInForce(officer, "terms", waste, "GioXong 24 default")
 	seesInForce(officer, "pension_rules", "", "Tuoi 75 default")

@@ -60,7 +60,7 @@ func (n *Numbers) readDesks() error {
 	})
 	if err == nil {
 		err = n.Engine.EachRecord(officeCollection, func(_ crdt.RecordID, _ int64, values map[string]any) error {
-			letters = lettersOf(fields.Text("KyHieu").Get(values))
+			letters = lettersField.Get(values)
 			return nil
 		})
 	}
@@ -70,8 +70,15 @@ func (n *Numbers) readDesks() error {
 	if err != nil {
 		return err
 	}
-	n.desks, n.letter = desks, cmp.Or(letters, initials(n.Commune), "X")
+	n.desks, n.letter = desks, lettersInForce(letters, n.Commune)
 	return nil
+}
+
+const lettersField fields.Text = "KyHieu"
+
+// lettersInForce returns the letters with which an office's dossier numbers begin, given those that it has set.
+func lettersInForce(set, commune string) string {
+	return cmp.Or(lettersOf(set), initials(commune), "X")
 }
 
 // Series returns this machine's number series. The engine calls it before it assigns a number.

@@ -167,6 +167,7 @@ func (d *Desk) OfficeIn(all *engine.Engine, scope crdt.Scope) (map[string]string
 // settings over them.
 func (d *Desk) defaultLetterhead() (map[string]string, func(crdt.RecordID, int64, map[string]any) error) {
 	office := map[string]string{"name": strings.ToUpper("Ủy ban nhân dân " + d.Commune), "place": placeOf(d.Commune)}
+	office["letters"] = lettersInForce("", d.Commune)
 	if commune, isOther := strings.CutPrefix(d.Commune, d.Pack().Label.VI+" "); isOther { // such as "Đảng ủy xã Bảo Lâm"
 		office["name"], office["place"] = strings.ToUpper(d.Commune), placeOf(commune)
 	}
@@ -176,6 +177,7 @@ func (d *Desk) defaultLetterhead() (map[string]string, func(crdt.RecordID, int64
 		} {
 			office[name] = cmp.Or(fields.Text(field).Get(values), office[name])
 		}
+		office["letters"] = lettersInForce(lettersField.Get(values), d.Commune)
 		return nil
 	}
 }

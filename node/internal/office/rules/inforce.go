@@ -208,7 +208,7 @@ func eachField(c *schema.Collection, deciding func(field string) rules.Word) (al
 	return all
 }
 
-// letterhead has the office's name and place as they are printed, which they are even while it has set none.
+// letterhead has the office's name, its place and its numbers' letters as they are printed, also while it has set none.
 func (r settingsReader) letterhead(c *schema.Collection, _ string) ([]settingValue, error) {
 	var own []rules.Word
 	err := r.records.EachRecord(c.ID, func(id crdt.RecordID, _ int64, values map[string]any) error {
@@ -220,7 +220,7 @@ func (r settingsReader) letterhead(c *schema.Collection, _ string) ([]settingVal
 	}
 	deciding := rules.ByField(own, "")
 	printed, err := r.office.Desk.Office()
-	for field, name := range map[string]string{"TenCoQuan": "name", "DiaDanh": "place"} {
+	for field, name := range map[string]string{"TenCoQuan": "name", "DiaDanh": "place", "KyHieu": "letters"} {
 		deciding[field] = rules.Word{Record: deciding[field].Record, Values: map[string]any{field: printed[name]}}
 	}
 	return eachField(c, func(field string) rules.Word { return deciding[field] }), err
