@@ -1,5 +1,6 @@
 // The whole size of the test in pages.mjs, on a demo of its own. `make pages` runs it, and it writes bin/gallery.html.
 // With ONLY=PATTERN it inspects the pages whose names match, and with PICTURES=DIR it also saves each picture there.
+// ROLES=province,front visits only the pages of those roles and bodies, which is much quicker.
 import { join } from 'node:path'
 import { launch } from './browser.mjs'
 import { startDemo } from './demo.mjs'
@@ -11,7 +12,11 @@ const demo = await startDemo(process.env.VUNGXA, ['--tour'])
 let browser
 try {
   browser = await launch()
-  await checkPages(browser, demo.tour, { gallery, only: new RegExp(process.env.ONLY ?? '') })
+  await checkPages(browser, demo.tour, {
+    gallery,
+    only: new RegExp(process.env.ONLY ?? ''),
+    onlyRoles: process.env.ROLES?.split(','),
+  })
   console.log("1..1\nok 1 - every page of each role fits a laptop's screen")
 } finally {
   await browser?.close()

@@ -84,9 +84,10 @@ async function founderAt(browser, { url, sign_in: link }) {
 }
 
 /** Yields each role, signed in. A body's nodes run only while their pages are visited. */
-async function* seats(browser, tour, bodies) {
-  for (const [role, seat] of Object.entries(roles)) yield { role, ...seat, office: await enter(browser, tour, seat) }
-  for (const body of bodies) {
+async function* seats(browser, tour, bodies, isWanted) {
+  for (const [role, seat] of Object.entries(roles).filter(([name]) => isWanted(name)))
+    yield { ...seat, role, office: await enter(browser, tour, seat) }
+  for (const body of bodies.filter(isWanted)) {
     const nodes = await startBody(process.env.VUNGXA, body)
     try {
       const [chair, server] = [await founderAt(browser, nodes.office), await founderAt(browser, nodes.server)]
@@ -206,9 +207,10 @@ async function lookOf(page, { role, kind }) {
  * except for the record's page and the new form of those that have steps.
  *
  * Only the whole test has a `gallery`, opens dialogs, and looks for rows that shift, which depends on the order of the
- * answers. `only` is a pattern for the names of the pages that it inspects.
+ * answers. `only` is a pattern for the names of the pages that it inspects, and `onlyRoles` names the roles and
+ * bodies whose pages it visits.
  */
-export async function checkPages(browser, tour, { gallery, only = /./ } = {}) {
+export async function checkPages(browser, tour, { gallery, only = /./, onlyRoles } = {}) {
   const whole = gallery !== undefined
   const routes = await readRoutes()
   const [faults, seen, linked, passed] = [[], new Set(), new Set(), new Set()]
@@ -242,7 +244,13 @@ export async function checkPages(browser, tour, { gallery, only = /./ } = {}) {
   // Buttons or notices open these pages.
   const unlinked = () =>
     routes.filter((route) => !linked.has(route)).map(({ pattern }) => pattern.replace(/\/:\w+\?/g, ''))
-  for await (const { role, office, manages } of seats(browser, tour, whole ? ['party', 'front'] : ['front'])) {
+  const isWanted = (role) => onlyRoles?.includes(role) ?? true
+  for await (const { role, office, manages } of seats(
+    browser,
+    tour,
+    whole ? ['party', 'front'] : ['front'],
+    isWanted,
+  )) {
     const { page, base } = office
     if (whole && role === 'province') await as.post(office, 'law/texts', earlierText)
     const headers = await as.sessionHeaders(office)

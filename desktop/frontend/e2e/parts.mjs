@@ -61,10 +61,14 @@ const measure = (page) =>
       ),
     }
     const focused = document.activeElement
+    // A form scrolls to a focused field that its buttons cover.
+    const main = document.querySelector('main')
+    const scrolled = main.scrollTop
     const kinds = new Map(controls.filter((one) => !one.disabled).map((one) => [one.localName + one.className, one]))
     found['focus ring'] = looks([...kinds.values()], ringOf)
     document.activeElement.blur() // A field's list closes with that.
     focused.focus({ preventScroll: true })
+    main.scrollTop = scrolled
     return found
   })
 
