@@ -121,7 +121,7 @@ export function FactsForm({ id, draft, proposed, before, texts, onSaved, onCance
   const namesake = draft && texts.find((text) => text.own === true && keyOf(text) === keyOf(facts))
   const [wasSaved] = useState(namesake !== undefined)
   const entered = JSON.stringify([number, title, typedDay, typedEnd, consolidates, rows, starts])
-  useGuarded(entered)
+  const leave = useGuarded(entered)
   const [sent, setSent] = useState(entered)
   const send = (confirmed: Facts) => {
     setSent(entered)
@@ -157,7 +157,7 @@ export function FactsForm({ id, draft, proposed, before, texts, onSaved, onCance
       mutation={save}
       error={sent === entered ? save.error : null}
       onSubmit={submit}
-      onCancel={onCancel}
+      onCancel={() => leave(onCancel)}
       cancelLabel={draft && t('library.skip')}
       actions={keep}
     >

@@ -170,6 +170,14 @@ it('asks before Escape discards a correction', async () => {
   expect(onClose).toHaveBeenCalledOnce()
 })
 
+it('asks before skipping a file discards a correction', async () => {
+  const { onClose } = await drop({ effects: [{ number: '5/2019' }] })
+  await userEvent.click(screen.getByRole('button', { name: 'Bỏ dòng' }))
+  await userEvent.click(screen.getByRole('button', { name: /^Bỏ qua/ }))
+  await waitFor(() => expect(screen.getAllByRole('dialog')).toHaveLength(2))
+  expect(onClose).not.toHaveBeenCalled()
+})
+
 it('leads to a wrong list of articles, and forgets a refusal once she corrects something', async () => {
   const { saveLaw } = await drop({ effects: [{ number: '5/2019', articles: '50-19' }] })
   const list = screen.getByRole('textbox', { name: /Các điều/ })
