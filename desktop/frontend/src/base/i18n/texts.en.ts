@@ -124,6 +124,7 @@ export default {
     reason: 'Reason',
     reasonHint: 'Such as: lost at the bus station on 3 December. It goes into the audit log.',
     password: 'Your password',
+    setPassword: 'Set a password first',
   },
   drafts: {
     earlier: 'Open the unfinished draft ({{at}})',

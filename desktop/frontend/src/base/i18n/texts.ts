@@ -123,6 +123,7 @@ export const sharedTexts = defineTexts({
     reason: 'Lý do',
     reasonHint: 'Ví dụ: mất ở bến xe ngày 3/12. Được ghi vào nhật ký quản trị.',
     password: 'Mật khẩu của bạn',
+    setPassword: 'Đặt mật khẩu trước',
   },
   drafts: {
     earlier: 'Mở bản nháp đang nhập dở ({{at}})',

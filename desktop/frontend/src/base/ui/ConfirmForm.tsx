@@ -1,10 +1,11 @@
 // Confirms something that can't be undone, with a reason and the administrator's password.
-import { TextInput } from '@mantine/core'
+import { Button, Input, TextInput } from '@mantine/core'
 import { useState, type ReactNode } from 'react'
 import { PasswordInput } from './literal'
 import { asProblem } from '../api/problem'
 import { useWords } from '../i18n'
 import { Form } from './Form'
+import { useSessionControl } from './session'
 
 export type Confirmation = { reason: string; password: string }
 
@@ -48,15 +49,44 @@ export function ConfirmForm({ mutation, submitLabel, reasonHint, onCancel, child
         value={reason}
         onChange={(event) => setReason(event.currentTarget.value)}
       />
-      <PasswordInput
-        label={t('lost.password')}
-        name="password"
-        autoComplete="current-password"
-        required
-        value={password}
-        error={wrong}
-        onChange={(event) => setPassword(event.currentTarget.value)}
-      />
+      <OwnPassword value={password} onChange={setPassword} error={wrong} />
     </Form>
+  )
+}
+
+type PasswordProps = {
+  value: string
+  onChange: (value: string) => void
+  error?: string | undefined
+  /** It is the first thing that its form asks. */
+  first?: boolean
+}
+
+/** Asks for the officer's password again. One who has none yet sets it from here. */
+export function OwnPassword({ value, onChange, error, first }: PasswordProps) {
+  const { t } = useWords()
+  const control = useSessionControl()
+  if (control?.session.passwordSet === false)
+    return (
+      <Input.Wrapper label={t('lost.password')} labelElement="div" required>
+        <div>
+          <Button variant="default" onClick={control.askPassword} data-autofocus={first}>
+            {t('lost.setPassword')}
+          </Button>
+        </div>
+      </Input.Wrapper>
+    )
+  return (
+    <PasswordInput
+      label={t('lost.password')}
+      name="password"
+      autoComplete="current-password"
+      required
+      autoFocus={first}
+      data-autofocus={first}
+      value={value}
+      error={error}
+      onChange={(event) => onChange(event.currentTarget.value)}
+    />
   )
 }

@@ -16,8 +16,11 @@ export type SessionControl = {
 const SessionContext = createContext<SessionControl | null>(null)
 export const SessionProvider = SessionContext.Provider
 
+/** Null while nobody is signed in. */
+export const useSessionControl = () => useContext(SessionContext)
+
 export function useSession(): SessionControl {
-  const control = useContext(SessionContext)
+  const control = useSessionControl()
   if (control === null) throw new Error('useSession outside of SessionProvider')
   return control
 }

@@ -2,11 +2,11 @@
 import { Button, Group, Select } from '@mantine/core'
 import { useMutation, useQueryClient } from '@tanstack/react-query'
 import { useState } from 'react'
-import { PasswordInput } from '../../base/ui/literal'
 import { useApi } from '../../base/api/queries'
 import { showDate } from '../../base/format/time'
 import { useWords } from '../../base/i18n'
 import type { Column } from '../../base/ui/columns'
+import { OwnPassword } from '../../base/ui/ConfirmForm'
 import { Form } from '../../base/ui/Form'
 import { Note } from '../../base/ui/Note'
 import { Card } from '../../base/ui/Page'
@@ -158,18 +158,5 @@ export function SheetAtPC({ office, day }: { office: OfficeSheet; day: string })
         </Form>
       )}
     </Card>
-  )
-}
-
-export function OwnPassword({ value, onChange }: { value: string; onChange: (value: string) => void }) {
-  const { t } = useWords(protectionTexts)
-  return (
-    <PasswordInput
-      label={t('protect.yourPassword')}
-      name="password"
-      autoComplete="current-password"
-      value={value}
-      onChange={(event) => onChange(event.currentTarget.value)}
-    />
   )
 }

@@ -21,7 +21,7 @@ async function drawKeys(office: Partial<OfficeSheet>, answers: Partial<FakeApi> 
 }
 
 const press = async (name: string) => userEvent.click(await screen.findByRole('button', { name }))
-const typePassword = () => userEvent.type(screen.getByLabelText('Mật khẩu của bạn'), 'mùa lúa{Enter}')
+const typePassword = () => userEvent.type(screen.getByLabelText(/^Mật khẩu của bạn/), 'mùa lúa{Enter}')
 
 it('moves an office to one sheet, and leads on to the slips', async () => {
   const api = await drawKeys({}, { renewSheet: vi.fn(() => Promise.resolve({})) })

@@ -128,7 +128,7 @@ it('asks for protection, converts the machine, and then warns of the old backups
   await userEvent.click(await screen.findByRole('button', { name: 'Bật bảo vệ' }))
   await userEvent.click(await screen.findByRole('button', { name: 'Tôi đã in hoặc chép xong' }))
   await userEvent.keyboard('000014006697')
-  await userEvent.type(screen.getByLabelText('Mật khẩu của bạn'), 'mùa lúa chín{Enter}')
+  await userEvent.type(screen.getByLabelText(/^Mật khẩu của bạn/), 'mùa lúa chín{Enter}')
   await screen.findByText(/bản sao lưu làm trước lúc này/)
   expect(api.protect).toHaveBeenCalledExactlyOnceWith({
     password: 'mùa lúa chín',

@@ -35,7 +35,6 @@ export default {
     atServer: 'Stop the program and run this command, which also makes a key for systemd.',
     withoutScreen: 'A machine without a screen can’t unlock itself. There, run one of these commands.',
     protect: 'Protect this machine',
-    yourPassword: 'Your password',
     pause:
       'The machine encrypts all its data again, and everybody has to wait until it is done. A power cut loses nothing. You may have to sign in again.',
     working: 'Working, please wait…',

@@ -20,7 +20,6 @@ export const protectionTexts = defineTexts({
     unattended: 'Máy cần tự khởi động, không có người mở khóa?',
     atServer: 'Hãy dừng chương trình rồi chạy lệnh sau. Lệnh này tạo cả khóa cho systemd.',
     withoutScreen: 'Máy không có màn hình sẽ không tự mở được: ở đó, hãy dùng một trong hai lệnh sau.',
-    yourPassword: 'Mật khẩu của bạn',
     pause:
       'Máy sẽ mã hóa lại toàn bộ dữ liệu, và mọi người phải chờ tới khi xong. Mất điện giữa chừng không làm mất gì. Có thể bạn sẽ phải đăng nhập lại.',
     converted: 'Máy này đã được bảo vệ.',

@@ -8,6 +8,7 @@ import { Part } from '../../base/ui/Part'
 import { FormDialog } from '../../base/ui/Form'
 import { Note } from '../../base/ui/Note'
 import { Card, Loaded } from '../../base/ui/Page'
+import { Link, paths } from '../../base/ui/router'
 import { RenewalDialog } from './StaleCodes'
 import { signInCalls } from './calls'
 import { useRules } from './queries'
@@ -18,11 +19,15 @@ const idleMinutes = { min: 5, max: 120 }
 export function SignInRulesPage() {
   const { t } = useWords(signInTexts)
   return (
-    <Part title={t('settings.signin')} hint={t('settings.signinHint')}>
+    <Part title={t('settings.signin')}>
       <Loaded query={useRules()}>
         {(rules) => (
           <>
-            {!rules.enforced && <Note tone="wait">{t('signInRules.off')}</Note>}
+            {!rules.enforced && (
+              <Note tone="wait">
+                {t('signInRules.off')} <Link to={paths.setting('keys')}>{t('signInRules.protect')}</Link>
+              </Note>
+            )}
             <Idle minutes={rules.idle_minutes} />
             <Card title={t('signInRules.passwords')}>
               <p>

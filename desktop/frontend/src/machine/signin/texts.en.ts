@@ -110,7 +110,8 @@ export default {
   notices: { title: 'Unread notices', read_one: 'Mark as read', read_other: 'Mark {{count}} as read' },
   signInRules: {
     state: 'Locks after {{minutes}} {{minutes, plural(one: minute; other: minutes)}}',
-    off: 'This machine isn’t protected, so the rules below don’t apply to it yet. See the page about its keys.',
+    off: 'This machine isn’t protected, so the rules below don’t apply to it yet.',
+    protect: 'Protect it',
     change: 'Change',
     idleTitle: 'Locking the screen',
     idle: 'Minutes without an action',

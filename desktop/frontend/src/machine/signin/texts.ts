@@ -109,7 +109,8 @@ export const signInTexts = defineTexts({
   notices: { title: 'Thông báo chưa đọc', read_one: 'Đã đọc', read_other: 'Đã đọc ({{count}})' },
   signInRules: {
     state: 'Tự khóa sau {{minutes}} phút',
-    off: 'Máy này chưa được bảo vệ nên chưa áp dụng các quy định dưới đây. Xem mục Khóa dữ liệu.',
+    off: 'Máy này chưa được bảo vệ nên chưa áp dụng các quy định dưới đây.',
+    protect: 'Bảo vệ máy',
     change: 'Đổi',
     idleTitle: 'Tự khóa màn hình',
     idle: 'Số phút không thao tác',

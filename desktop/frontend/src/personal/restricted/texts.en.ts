@@ -5,8 +5,7 @@ export default {
   links: { secretHint: 'Only leaders, who entered it and those who work on it can see this.' },
   settings: {
     restricted: 'Machines for restricted records',
-    restrictedHint:
-      'Denunciations and other restricted records can be read only on marked machines and at the province.',
+    restrictedHint: 'Choose the machines that may read denunciations and other restricted records.',
   },
   restricted: {
     machine: 'Machine',

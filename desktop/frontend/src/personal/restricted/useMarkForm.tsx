@@ -3,8 +3,7 @@ import { useState } from 'react'
 import { useApi, useWrite } from '../../base/api/queries'
 import { useSetting } from '../../base/api/settings'
 import { useWords } from '../../base/i18n'
-import { passwordError } from '../../base/ui/ConfirmForm'
-import { PasswordInput } from '../../base/ui/literal'
+import { OwnPassword, passwordError } from '../../base/ui/ConfirmForm'
 import { passwordsCalls } from '../../machine/passwords/calls'
 import { restrictedCalls } from './calls'
 import { atProvince, type Office } from './queries'
@@ -35,17 +34,7 @@ export function useMarkForm(office: Office, device: string, marked: boolean, onD
         <p>{t(`restricted.${effect}`)}</p>
         {!office.encrypts && <p>{t('restricted.markFirst')}</p>}
         {endsSharing && <p>{t('slips.marked.before')}</p>}
-        <PasswordInput
-          label={t('lost.password')}
-          name="password"
-          autoComplete="current-password"
-          required
-          autoFocus
-          data-autofocus
-          value={password}
-          error={wrong}
-          onChange={(e) => setPassword(e.currentTarget.value)}
-        />
+        <OwnPassword value={password} onChange={setPassword} error={wrong} first />
       </>
     ),
   }
