@@ -54,6 +54,20 @@ async function columnsStay({ box }) {
   await close(desk)
 }
 
+async function extensionShows({ box }) {
+  const values = { MaTTHC: '1.000894', ChuHoSo: 'Lù Văn Chậm', TrangThaiHoSo: '4' }
+  const { id, version } = await as.post(box, 'collections/dossiers/records', { values })
+  const desk = await openDesk(box)
+  await open(desk, '/c/dossiers')
+  await desk.page.getByRole('searchbox').fill(values.ChuHoSo)
+  const row = desk.page.locator(`[data-task="${id}"]`)
+  await row.getByText('Đang xử lý').waitFor()
+  const later = { NgayHenTra: new Date(Date.now() + 40 * 86_400_000), LyDo: 'Chờ xác minh' }
+  await as.post(box, `collections/dossiers/records/${id}/moves/extend`, { version, values: later })
+  await row.getByText('Đã gia hạn').waitFor()
+  await close(desk)
+}
+
 async function warningKeepsItsSubject({ box }) {
   const values = { MaTTHC: '1.000656', ChuHoSo: 'Lù Văn Dài', TenNguoiMat: 'Lù A Dài', TrangThaiHoSo: '4' }
   const dossier = await as.post(box, 'collections/dossiers/records', { values })
@@ -184,6 +198,7 @@ async function colleagueMovesNothing({ box }) {
 
 export const scenes = [
   ['each register has its columns on a small laptop, whatever its rows hold', columnsStay],
+  ['a row says that its deadline was extended', extensionShows],
   ['a long warning leaves its row the procedure and its height', warningKeepsItsSubject],
   ["a narrow heading's arrow stays beside its last word", arrowKeepsItsWord],
   ['each yearly book fits on a small laptop, with its codes whole', booksFit],

@@ -70,7 +70,7 @@ func (h Handlers) today(ctx context.Context, caller route.Caller, in *todayInput
 			if t.Submission, err = h.SubmissionOf(ctx, v); err != nil {
 				return todayAnswer{}, err
 			}
-			t.Next.Value = nil // a submission is looked at on its dossier's page
+			t.Next.Value, t.Back = nil, nil // a submission is looked at on its dossier's page
 			if h.MayStep(ctx) && (t.Submission == nil || t.Submission.State == string(submit.Unsent)) {
 				t.Next.Value = h.official(v.Collection)
 			}

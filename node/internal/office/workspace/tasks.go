@@ -34,11 +34,12 @@ type Task struct {
 	Next       jsontype.Optional[PossibleMove]  `json:"next" doc:"The step that is most likely next; null: there is none, or the officer may take none. With an empty id, the fields that it asks for are saved as any."`
 	Submission *Submission                      `json:"submission,omitempty" doc:"Its way to the authority; only in the heap official."`
 
-	Subject string `json:"subject,omitempty" doc:"Whom a dossier is about: a child, the dead, or the applicant."`
-	Unnamed bool   `json:"unnamed,omitempty" doc:"It is a dossier whose procedure asks whom it is about, and that name is missing."`
-	Short   string `json:"short,omitempty" doc:"The everyday name of a dossier's procedure."`
-	Sender  string `json:"sender,omitempty" doc:"Who issued an incoming document, unless it is restricted."`
-	Hamlet  string `json:"hamlet,omitempty" doc:"The name of its hamlet, unless it is restricted."`
+	Subject  string `json:"subject,omitempty" doc:"Whom a dossier is about: a child, the dead, or the applicant."`
+	Unnamed  bool   `json:"unnamed,omitempty" doc:"It is a dossier whose procedure asks whom it is about, and that name is missing."`
+	Extended bool   `json:"extended,omitempty" doc:"It is open, and its deadline has been extended."`
+	Short    string `json:"short,omitempty" doc:"The everyday name of a dossier's procedure."`
+	Sender   string `json:"sender,omitempty" doc:"Who issued an incoming document, unless it is restricted."`
+	Hamlet   string `json:"hamlet,omitempty" doc:"The name of its hamlet, unless it is restricted."`
 
 	Approver *TaskApprover `json:"approver,omitempty" doc:"Who answers for it in the holder's place."`
 
@@ -128,7 +129,7 @@ func (w *Workspace) TaskWords(c *schema.Collection, v *engine.View) Task {
 	}
 	t.Approver = w.approverOf(c, v.Values)
 	state := facts.Stored(c, v.Values)
-	t.DueMS = state.RunningDue()
+	t.DueMS, t.Extended = state.RunningDue(), state.Extended != nil && state.Ended == nil
 	t.Urgent = c.IsUrgent(v.Values)
 	if c.Person != nil {
 		t.Who, t.Phone = said(c.Person.Name), said(c.Person.Phone)

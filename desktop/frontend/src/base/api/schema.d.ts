@@ -7160,6 +7160,8 @@ export interface components {
              * @description By the clock of the machine where it happened.
              */
             at_ms: number;
+            /** @description The record's number, if the caller may read it and it isn't restricted. */
+            code?: string;
             collection?: string;
             /** @enum {string} */
             kind: "sign-in" | "sign-in-failed" | "open" | "search" | "listed" | "export" | "download" | "refused" | "lost";
@@ -17029,6 +17031,8 @@ export interface components {
              * @description Its deadline, in Unix milliseconds.
              */
             due_ms?: number;
+            /** @description It is open, and its deadline has been extended. */
+            extended?: boolean;
             /** @description The name of its hamlet, unless it is restricted. */
             hamlet?: string;
             /** @description The name of who holds it. */

@@ -20,7 +20,7 @@ import { incoming } from '../../office/numbering/doubts'
 import { receives } from '../../office/reception/state'
 import { useMergedRecords } from '../../people/duplicates/queries'
 import { duplicatesFirstTexts } from '../../people/duplicates/texts.first'
-import { valueOrYear, valueText } from '../fields/FieldValue'
+import { codeText, valueOrYear, valueText } from '../fields/FieldValue'
 import { fieldsTexts } from '../fields/texts'
 import { sentRecords } from '../network/level'
 import { shortName } from '../network/shortName'
@@ -50,6 +50,8 @@ type Props = CollectionProps & {
   footer: ReactNode
 }
 
+/** The status of a dossier that is being worked on. */
+const processing = '4'
 const screenful = 12
 const selectPx = 40
 const stepPx = 160
@@ -218,13 +220,16 @@ function useColumns(pack: CollectionProps, records: Rec[]): Column<Rec>[] {
     header: dotted(records.some(({ whose }) => whose) && t('list.who'), label(title.label)),
     primary: true,
     width: share(ofTitle),
+    // The settings' menu leaves a list little room, so a name may take a second line there.
     cell: (record) => (
-      <SubjectLine
-        about={words.title(record)}
-        distinction={words.merged(record) || ''}
-        warnings={words.warnings(record)}
-        mark={<ProgressChip progress={record.progress} />}
-      />
+      <div data-wraps={collection.place === 'settings' || undefined}>
+        <SubjectLine
+          about={words.title(record)}
+          distinction={words.merged(record) || ''}
+          warnings={words.warnings(record)}
+          mark={<ProgressChip progress={record.progress} />}
+        />
+      </div>
     ),
     detail: ({ secret, passage }) => secret !== true && passage !== undefined && <Passage passage={passage} />,
   })
@@ -294,6 +299,7 @@ function useWork(pack: CollectionProps, records: Rec[]) {
       steps: hasStep ? nextSteps(task) : [],
       notes: [
         words.merged(record),
+        hasHolder && task.extended === true && t('list.extended'),
         hasHolder ? task.status && label(task.status) : !isOrphaned && holderText(task, t),
         ...(isDossier ? [] : facts.map((field) => brief(record, field))),
       ],
@@ -319,11 +325,15 @@ function useWork(pack: CollectionProps, records: Rec[]) {
     cell: ({ record }) => record && <RecordNumber code={words.text(record, field) ?? ''} />,
     ...sorting(field.name),
   })
+  // An extension says more than the usual status, but less than any other one, such as a signature that is awaited.
+  const usualStatus = fieldsOf(pack, [status]).map((field) => codeText(listOf(pack.schema, field), processing, 'vi'))
+  const stateOf = ({ extended, status: state }: Task) =>
+    state && (extended === true && usualStatus.includes(state.vi) ? t('list.extended') : label(state))
   const handling: Column<Work> = {
     id: '_handling',
     header: hasHolder ? t('list.holder') : (heading(status) ?? ''),
     width: hasHolder ? `clamp(${senders.length > 0 ? 136 : 172}px, 14cqw, 200px)` : 'clamp(116px, 13cqw, 200px)',
-    cell: ({ task }) => (hasHolder ? <Holder task={task} /> : cellText(task.status && label(task.status), css.quiet)),
+    cell: ({ task }) => (hasHolder ? <Holder task={task} /> : cellText(stateOf(task), css.quiet)),
   }
   const commune: Column<Work> = {
     id: '_commune',
@@ -332,7 +342,7 @@ function useWork(pack: CollectionProps, records: Rec[]) {
     cell: ({ record }) => communeCell(record?.commune),
   }
   const arrange = ({ who, what, due: deadline, step }: WorkColumns): Column<Work>[] => [
-    ...(isDossier ? [{ ...who, header: t('list.who'), width: 'clamp(158px, 17cqw, 240px)', ...sorting(title) }] : []),
+    ...(isDossier ? [{ ...who, header: t('list.who'), width: 'clamp(176px, 17cqw, 240px)', ...sorting(title) }] : []),
     {
       ...what,
       ...(senders.length > 0 ? { cell: wrapped(what) } : {}),

@@ -4,6 +4,7 @@ export default {
   list: {
     total: 'Records: {{total}}',
     new: 'New',
+    extended: 'Extended',
     receive: 'Reception',
     search: 'Text, name or number…',
     searchShort: 'Search',

@@ -4,6 +4,7 @@ export const listTexts = defineTexts({
   list: {
     total: 'Có {{total}} mục',
     new: 'Thêm mới',
+    extended: 'Đã gia hạn',
     receive: 'Tiếp nhận',
     search: 'Tìm nội dung, tên, số…',
     searchShort: 'Tìm kiếm',

@@ -1,7 +1,7 @@
 import { fireEvent, screen, waitFor } from '@testing-library/react'
 import userEvent from '@testing-library/user-event'
 import { expect, it, vi } from 'vitest'
-import type { Move } from '../../base/api/types'
+import type { Collection, Move } from '../../base/api/types'
 import { boat, boats, field, schema } from '../../testkit/pack'
 import { draw, fakeApi } from '../../testkit/render'
 import { DeriveButton } from './Derive'
@@ -78,6 +78,29 @@ it('says how reopened work counts before it takes the step', async () => {
   await userEvent.click(screen.getByRole('button', { name: 'Mở lại' }))
   await screen.findByText(reopening.vi)
   expect(taken).not.toHaveBeenCalled()
+})
+
+it('asks where work is passed on to, and when', async () => {
+  const asked = { asks: ['LyDo'], offers: ['GioRoi'], values: {} }
+  const move: Move = { id: 'pass', label: words('Chuyển nơi khác'), ...asked, slip: '', next: true }
+  const collection = { ...boats, fields: [...boats.fields, field('LyDo', 'text')] }
+  await draw(<NextSteps schema={schema} collection={collection} record={boat({}, { moves: [move] })} />)
+  await userEvent.click(screen.getByRole('button', { name: move.label.vi }))
+  expect(await screen.findByLabelText(/Chuyển đến đâu/)).toBeDefined()
+  expect(screen.getByLabelText(/Ngày chuyển/)).toBeDefined()
+})
+
+it("names an unsigned certification's signer as its next step", async () => {
+  const collection = { ...boats, copies: { signer: 'GhiChu' } as Collection['copies'] }
+  const change = vi.fn(() => Promise.resolve(boat()))
+  await draw(<NextSteps schema={schema} collection={collection} record={boat({ GhiChu: null })} />, {
+    api: fakeApi({ change }),
+  })
+  await userEvent.click(screen.getByRole('button', { name: 'Ghi người ký' }))
+  await userEvent.type(await screen.findByLabelText(/GhiChu/), 'Chủ tịch{Control>}{Enter}{/Control}')
+  await waitFor(() =>
+    expect(change).toHaveBeenCalledWith('boats', 'b1', { version: 'v1', values: { GhiChu: 'Chủ tịch' } }),
+  )
 })
 
 /** Types a date into a button's dialog, and expects one warning before the save. */

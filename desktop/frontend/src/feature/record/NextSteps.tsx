@@ -230,6 +230,11 @@ function StepDialog({ schema, collection, record, move, task, error, saving, go,
           return <NewDeadline key={field.name} collection={collection} list={null} {...common} record={record} />
         // This hint lists the steps that need a reason, and she has already chosen hers.
         if (field.name === 'LyDo' && !receives(collection)) common.field = { ...field, hint: null }
+        // Work that is passed on keeps where it went as its reason, and the day as its ending.
+        if (move.id === 'pass') {
+          const asked = t(field.name === 'LyDo' ? 'links.passedTo' : 'links.passedAt')
+          common.field = { ...common.field, label: { vi: asked, en: asked } }
+        }
         return <FieldInput key={field.name} collection={collection} list={listOf(schema, field)} {...common} />
       })}
       {officialField in said.fields && <CodeOwner record={record} typed={draft[officialField] ?? ''} />}

@@ -84,11 +84,13 @@ export function NextSteps(props: CollectionProps & { record: Rec }) {
   )
 }
 
-/** A register without steps gets one for each status that may follow, or one that asks where it names no order. */
+/**
+ * A register without steps gets one for each status that may follow, or one that asks where it names no order.
+ * A certification's only step is to name who has signed it.
+ */
 function useStatusMoves({ schema, collection, record }: CollectionProps & { record: Rec }): Move[] {
   const { t, language } = useWords(recordTexts)
   const field = findField(collection, collection.status ?? '')
-  if (field === undefined || collection.moves.length > 0) return []
   const change = (text: string) => ({
     id: '',
     label: { vi: text, en: text },
@@ -97,6 +99,10 @@ function useStatusMoves({ schema, collection, record }: CollectionProps & { reco
     values: {},
     slip: '',
   })
+  const signer = collection.copies?.signer
+  if (signer !== undefined && record.values[signer] === null)
+    return [{ ...change(t('record.nameSigner')), asks: [signer], next: true }]
+  if (field === undefined || collection.moves.length > 0) return []
   const codes = nextStatuses(collection, record.values[field.name])
   if (codes === null) return [{ ...change(t('status.move')), asks: [field.name], next: true }]
   return codes.map((code, i) => ({

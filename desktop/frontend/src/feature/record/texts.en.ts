@@ -3,6 +3,7 @@ import type { recordTexts } from './texts'
 export default {
   record: {
     unsigned: 'Awaiting signature',
+    nameSigner: 'Name the signer',
     approve: 'Approve',
     sendBack: 'Send back',
     dayKind: { label: 'Kind of day', off: 'Day off', worked: 'Make-up working day' },
@@ -146,6 +147,8 @@ export default {
     closedDay: '{{day}} is a weekly day off.',
     proposedDayOff: '{{day}} is expected to be a day off ({{name}}).',
     sentEarly: 'The day of sending, {{sent}}, is before the document’s date, {{dated}}.',
+    passedTo: 'Where to, and why',
+    passedAt: 'Passed on at',
     currentDue: 'Current deadline: {{at}}',
     similar: 'Somebody of this name has written recently',
   },

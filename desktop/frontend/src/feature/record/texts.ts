@@ -3,6 +3,7 @@ import { defineTexts } from '../../base/i18n/catalogue'
 export const recordTexts = defineTexts({
   record: {
     unsigned: 'Chờ ký',
+    nameSigner: 'Ghi người ký',
     approve: 'Duyệt',
     sendBack: 'Trả lại',
     dayKind: { label: 'Loại ngày', off: 'Ngày nghỉ', worked: 'Ngày làm bù' },
@@ -140,6 +141,8 @@ export const recordTexts = defineTexts({
     closedDay: 'Ngày {{day}} là ngày nghỉ hằng tuần.',
     proposedDayOff: 'Ngày {{day}} dự kiến là ngày nghỉ ({{name}}).',
     sentEarly: 'Ngày chuyển {{sent}} sớm hơn ngày văn bản {{dated}}.',
+    passedTo: 'Chuyển đến đâu, vì sao',
+    passedAt: 'Ngày chuyển',
     currentDue: 'Hạn hiện tại: {{at}}',
     similar: 'Người cùng tên đã gửi gần đây',
   },

@@ -145,7 +145,7 @@ function Entries({ register, book }: { register: string; book: YearBook }) {
   const { ref, width } = useElementSize()
   const columns = collection && fittingColumns(collection, book, Math.max(width, leastWidthPx))
   return (
-    <div ref={ref}>
+    <div ref={ref} className={css.book}>
       <Table
         fixed
         label={book.title}

@@ -45,7 +45,7 @@ export function fittingColumns(collection: Collection, book: YearBook, widthPx: 
     if (px > left) continue
     left -= px
     const isAmount = isNumber(field) && !isCode(field)
-    const wraps = px === textPx && !isCode(field)
+    const wraps = field.name === subject || (px === textPx && !isCode(field))
     chosen.push({ index, field, ...(field.name !== subject && { px }), isAmount, wraps })
   }
   return chosen.sort((a, b) => a.index - b.index)

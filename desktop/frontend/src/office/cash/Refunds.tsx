@@ -1,5 +1,5 @@
 // What has happened to a record's fee since it was paid, and the buttons to give it back.
-import { Button, TextInput } from '@mantine/core'
+import { Button, Group, TextInput } from '@mantine/core'
 import { useMutation } from '@tanstack/react-query'
 import { useState } from 'react'
 import { useAcceptRecord, useApi, useWithheld } from '../../base/api/queries'
@@ -61,9 +61,10 @@ export function Refunds({ collection, record, readOnly }: { collection: Collecti
             {entry.booking !== undefined && button('cancel', Math.abs(entry.amount), entry)}
           </p>
         ))}
-      <p>
-        {button('give', held)} {refunded > 0 ? button('retake', refunded) : held > 0 && button('more', maxPayment)}
-      </p>
+      <Group gap={8}>
+        {button('give', held)}
+        {refunded > 0 ? button('retake', refunded) : held > 0 && button('more', maxPayment)}
+      </Group>
       {request !== null && <RefundDialog {...request} record={record} close={() => setRequest(null)} />}
     </div>
   )

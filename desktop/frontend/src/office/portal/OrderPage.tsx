@@ -82,6 +82,10 @@ function Lines({ collection, order, proposed }: { collection: Collection; order:
         required
         onChange={(event) => set({ system: event.currentTarget.value, lines })}
       />
+      <p className={css.headings} aria-hidden>
+        <span>{t('portal.fields')}</span>
+        <span>{t('portal.calledThere')}</span>
+      </p>
       <ol aria-label={t('portal.fields')}>
         {lines.map((line, at) => (
           <li

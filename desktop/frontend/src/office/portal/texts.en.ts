@@ -139,6 +139,7 @@ export default {
     stopped: 'The rest couldn’t be saved.',
     ifLeft: 'The dossiers that were saved stay. Drop the file again to see what is left.',
     system: 'System to enter dossiers in',
+    calledThere: 'Name in that system',
     called: 'What that system calls “{{field}}”',
     up: 'Up: {{field}}',
     down: 'Down: {{field}}',

@@ -121,6 +121,7 @@ export const portalTexts = defineTexts({
     stopped: 'Phần còn lại chưa lưu được.',
     ifLeft: 'Những hồ sơ đã lưu vẫn được giữ. Thả lại tệp này để xem còn thiếu gì.',
     system: 'Tên hệ thống cần nhập',
+    calledThere: 'Tên ô ở hệ thống đó',
     called: 'Tên ô “{{field}}” ở hệ thống đó',
     up: 'Đưa lên: {{field}}',
     down: 'Đưa xuống: {{field}}',
