@@ -129,7 +129,6 @@ func (d *Daemon) partList() part.List {
 		part.Wired(province, d.provinceHandoutsPart),
 		part.Wired(province, d.newStaffProposals),
 		part.Wired(province, d.newNextSteps),
-		part.Wired(province, d.newAdvisor),
 		part.Wired(province, d.newBenefitCounts).If(d.packHas("benefit_counts")),
 		part.Wired(province, d.newScoreCounts).If(d.packHas(scores.StepsCollection)),
 		part.Wired(province, d.openData).If(servesCitizens),

@@ -72,6 +72,8 @@ func (d *Daemon) openHealth() (err error) {
 		Protected:    d.self.Config.Protected,
 		Troubles:     d.troubles,
 		Ready:        ready,
+		Boot:         heartbeat.BootID(),
+		Uptime:       d.opts.Uptime,
 	})
 	d.attendance = d.newAttendance()
 	d.watch = d.newWatch()

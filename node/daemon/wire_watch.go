@@ -26,6 +26,12 @@ func (d *Daemon) newWatch() *watchpart.Service {
 			return err
 		},
 		Unusable: d.outdatedMachines().Count,
+		ExpectingEntries: func() (map[string]string, error) {
+			if d.roadmap == nil {
+				return nil, nil
+			}
+			return d.roadmap.ExpectingEntries()
+		},
 	})
 	service.Alarms.PageURL = d.self.Config.PublicURL()
 	return service
@@ -46,12 +52,4 @@ func (d *Daemon) newNextSteps() *watchpart.Steps {
 	return &watchpart.Steps{
 		Unfiltered: d.engine, Pack: d.Pack, Monitor: d.watch, EachSignIn: d.accessLog().EachSignIn,
 	}
-}
-
-func (d *Daemon) newAdvisor() *watchpart.Advisor {
-	advisor := &watchpart.Advisor{Env: d.env(), Monitor: d.watch}
-	if d.roadmap != nil {
-		advisor.ExpectingEntries = d.roadmap.ExpectingEntries
-	}
-	return advisor
 }

@@ -70,6 +70,24 @@ type listRow struct {
 	Basis         string
 	// SteadyMS is the time from which the row no longer depends on the clock.
 	SteadyMS int64
+	Owed     []Owed
+}
+
+// Owed is an answer that a commune has yet to send.
+type Owed struct {
+	Report, Title string
+	Commune       string // its code
+	DueMS         int64
+	RemindedMS    int64 // 0 if no reminder is unanswered
+}
+
+// Owed returns the answers that the communes have yet to send, whether they are overdue or not.
+func (d *Desk) Owed() (all []Owed, err error) {
+	rows, err := d.listRows()
+	for _, row := range rows {
+		all = append(all, row.Owed...)
+	}
+	return all, err
 }
 
 // steadyAfter is more than it takes for a disaster's answer to be neither today's nor dated in the future.
@@ -82,6 +100,13 @@ func (d *Desk) rowsOf(reports []*report) (rows []listRow) {
 			row.TitleWithHour = r.titleWith(form.MomentLayout)
 		}
 		for _, p := range r.parts {
+			if due := r.due(p); due > 0 && !p.unconfirmed {
+				owed := Owed{Report: r.id, Title: r.title, Commune: downlink.CommuneOf(p.scope), DueMS: due}
+				if p.remindedMS > p.answeredMS {
+					owed.RemindedMS = p.remindedMS
+				}
+				row.Owed = append(row.Owed, owed)
+			}
 			if r.disaster && r.due(p) > 0 {
 				row.SteadyMS = max(row.SteadyMS, p.dueMS+steadyAfter.Milliseconds())
 				for _, a := range p.answers {
@@ -89,6 +114,7 @@ func (d *Desk) rowsOf(reports []*report) (rows []listRow) {
 				}
 			}
 		}
+		slices.SortFunc(row.Owed, func(a, b Owed) int { return cmp.Compare(a.Commune, b.Commune) })
 		rows = append(rows, row)
 	}
 	return rows

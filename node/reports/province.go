@@ -140,6 +140,20 @@ func (d *Desk) Remind(ctx context.Context, officer, id string) error {
 	return d.tell(ctx, officer, id, requests.RemindedMS.Set(d.Now().UnixMilli()), d.owes)
 }
 
+// RemindCommune is like [Desk.Remind] for the commune with a code. It refuses if that commune owes no answer.
+func (d *Desk) RemindCommune(ctx context.Context, officer, id, commune string) error {
+	found := false
+	err := d.tell(ctx, officer, id, requests.RemindedMS.Set(d.Now().UnixMilli()), func(r *report, p *part) bool {
+		is := p.scope == downlink.ScopeOf(commune) && d.owes(r, p)
+		found = found || is
+		return is
+	})
+	if err == nil && !found {
+		return invalid("Nơi này không còn phải gửi báo cáo này.", "that office owes no answer to this report")
+	}
+	return err
+}
+
 // Close stops asking the communes for a report, or asks for it again if closed is false. Late answers still count.
 func (d *Desk) Close(ctx context.Context, officer, id string, closed bool) error {
 	return d.tell(ctx, officer, id, requests.Closed.Set(closed), func(*report, *part) bool { return true })

@@ -104,6 +104,7 @@ var localKinds = map[string]LocalKind{
 	"machine": {true, Dropped, NoValues},
 	"beat":    {true, Dropped, NoValues},
 	"beats/":  {true, Dropped, NoValues},
+	"runs":    {false, Dropped, NoValues},
 
 	// A province's object store: its settings and key, what it holds, and what is still to be deleted there.
 	"scanstore":     {true, Newest, NoValues},

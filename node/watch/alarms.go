@@ -1,7 +1,11 @@
 package watch
 
 import (
+	"context"
+	"errors"
+	"maps"
 	"slices"
+	"strconv"
 	"time"
 
 	"github.com/vungxa/vungxa/node"
@@ -38,9 +42,11 @@ func (s *survey) alarms() (all []alarms.Alarm) {
 	names := map[string]string{}
 	for _, o := range s.offices {
 		names[o.Code] = o.Name
-		for _, need := range o.Needs {
-			text := clause(need.Kind, need.Version, need.Value)
-			all = append(all, newAlarm(need.Kind, o.Code+"/"+need.Device, o.Name, text, o.Code))
+		for _, item := range o.Attention {
+			if need := item.Need; need != nil {
+				text := clause(need.Kind, need.Version, need.Value)
+				all = append(all, newAlarm(need.Kind, o.Code+"/"+need.Device, o.Name, text, o.Code))
+			}
 		}
 	}
 	for _, g := range s.alarming() {
@@ -60,6 +66,40 @@ func (s *survey) alarms() (all []alarms.Alarm) {
 		all = append(all, serverAlarm(trouble.Centre, s.level, ""))
 	}
 	return all
+}
+
+// groupWork is the group of the alarms that follow from records. They don't end while those can't be read.
+const groupWork = "work"
+
+// raiseWork sends the alarms about the offices' work. They have the commune and a count, and nothing of a record. One
+// is sent again when more work has become overdue, and not when some of it is done.
+func (w *Watch) raiseWork(ctx context.Context, s *survey) error {
+	offices := s.statuses()
+	errRecords := w.cfg.Attend(ctx, s.Facts, offices)
+	var told map[string]int64 // the last missed deadline that an alarm was about, by its kind and commune
+	if err := w.load(kindWatch, nameTold, &told); err != nil {
+		return errors.Join(errRecords, err)
+	}
+	var all []alarms.Alarm
+	next := map[string]int64{}
+	for _, o := range offices {
+		for _, item := range o.Attention {
+			if t := trouble.Of(trouble.Code(item.Kind)); t.Alarm {
+				key := item.Kind + "/" + o.Code
+				next[key] = max(told[key], item.SinceMS)
+				of := o.Code + "/" + strconv.FormatInt(next[key], 10)
+				all = append(all, newAlarm(item.Kind, of, o.Name, t.Clause(s.level, "", item.Value), o.Code))
+			}
+		}
+	}
+	if errRecords != nil && all == nil {
+		return errRecords
+	}
+	var errSave error
+	if !maps.Equal(next, told) {
+		errSave = w.save(kindWatch, nameTold, next)
+	}
+	return errors.Join(errRecords, errSave, w.Alarms.RaiseGroup(ctx, groupWork, all))
 }
 
 // alarming returns the silences that are worth an alarm. One whose cause is over isn't: an office

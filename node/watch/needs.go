@@ -53,7 +53,28 @@ func (s *survey) findNeeds() {
 		}
 		o.Needs = describe(o.Needs, s.level)
 		o.Well = len(o.Needs) == 0 && (o.is(fleet.Well) || o.is(fleet.Due))
+		o.listMachines(s.level)
 	}
+}
+
+// listMachines begins the office's list of what needs attention, with its needs and what else its machines have said.
+func (o *office) listMachines(at level.Level) {
+	for _, need := range o.Needs {
+		item := officestatus.NewItem(trouble.Code(need.Kind), at, need.Device, need.Version, need.Value)
+		item.Machine, item.SinceMS, item.Need = need.Machine, need.SinceMS, &need
+		o.Attention = append(o.Attention, item)
+	}
+	for _, m := range o.alive {
+		if bit := uint64(trouble.SetOf(trouble.Crashes)); m.Last.Codes&bit != 0 && !m.NotInUse && at == level.Province {
+			item := officestatus.NewItem(trouble.Crashes, at, m.Device.String(), "", 0)
+			item.Machine, item.SinceMS = m.Name, m.CodesSinceMS[bit]
+			o.Attention = append(o.Attention, item)
+		}
+	}
+	if o.FilesWait {
+		o.Attention = append(o.Attention, officestatus.NewItem(trouble.Allowance, at, "", "", 0))
+	}
+	officestatus.SortAttention(o.Attention)
 }
 
 // addUnheard adds a need for each machine that has been unheard for too long, unless another need says why. A main

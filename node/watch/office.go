@@ -49,6 +49,7 @@ func (s *survey) office(c Commune, said expected) *office {
 		last, cut = max(last, m.lastMS(s.Now)), max(cut, m.CutMS)
 		if m.CutMS == 0 {
 			o.add(m)
+			o.SyncedMS = max(o.SyncedMS, m.syncedMS(s.Now))
 		}
 	}
 	if last > 0 {
@@ -207,6 +208,15 @@ func (m *Machine) lastMS(now time.Time) int64 {
 		return now.UnixMilli()
 	}
 	return m.TouchMS
+}
+
+// syncedMS returns as of when the province has a machine's saves. What a USB drive or a colleague has brought is as old
+// as the heartbeat that came with it.
+func (m *Machine) syncedMS(now time.Time) int64 {
+	if cameWithIt := m.TouchMS <= minMS(m.Last.GotMin+2); cameWithIt && m.Last.Late() && !m.Last.Direct && !m.Connected {
+		return measuredMS(m.Last)
+	}
+	return min(m.lastMS(now), now.UnixMilli())
 }
 
 // unsent returns how many saves the machine reported as unsent, or 0 if the province has all of its saves by now.

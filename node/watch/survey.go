@@ -142,11 +142,15 @@ func (w *Watch) Offices() (officestatus.ProvinceOffices, error) {
 		return officestatus.ProvinceOffices{}, err
 	}
 	out := officestatus.ProvinceOffices{NowMS: s.Now.UnixMilli(), Unsent: s.unsent(), Silences: s.silences(), Notices: s.Notices}
-	out.Needs = s.provinceNeeds()
-	for _, o := range s.offices {
-		out.Offices = append(out.Offices, o.Office)
-	}
+	out.Needs, out.Offices = s.provinceNeeds(), s.statuses()
 	return out, nil
+}
+
+func (s *survey) statuses() (all []officestatus.Office) {
+	for _, o := range s.offices {
+		all = append(all, o.Office)
+	}
+	return all
 }
 
 // unsentDays is for how many days the page shows what had not reached the province.

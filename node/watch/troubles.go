@@ -11,8 +11,8 @@ import (
 	"github.com/vungxa/vungxa/sync/fleet"
 )
 
-// troubles returns what a machine has reported, and what follows from its measurements. An older program reports only
-// those.
+// troubles returns the needs that a machine has reported, and those that follow from its measurements. An older program
+// reports only the latter.
 func (m *Machine) troubles(now time.Time) (all []officestatus.OfficeNeed) {
 	sinceMS := map[trouble.Code]int64{}
 	for _, code := range trouble.Set(m.Last.Codes).Codes() {
@@ -22,7 +22,7 @@ func (m *Machine) troubles(now time.Time) (all []officestatus.OfficeNeed) {
 		sinceMS[trouble.Code(kind)] = since
 	}
 	for code, since := range sinceMS {
-		if m.NotInUse && !trouble.Of(code).Loss {
+		if t := trouble.Of(code); !t.IsNeed() || m.NotInUse && !t.Loss {
 			continue
 		}
 		need := m.need(code, since, 0)

@@ -15,9 +15,11 @@ import (
 	"time"
 
 	"github.com/vungxa/vungxa/crdt"
+	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/alarms"
 	"github.com/vungxa/vungxa/node/internal/base/clock"
 	"github.com/vungxa/vungxa/node/internal/base/loop"
+	"github.com/vungxa/vungxa/node/internal/base/officestatus"
 	"github.com/vungxa/vungxa/node/internal/machine/attendance"
 	"github.com/vungxa/vungxa/sync/fleet"
 )
@@ -73,6 +75,7 @@ const (
 	nameExcuses  = "excuses"
 	nameAlarms   = "alarms"
 	nameToken    = "token"
+	nameTold     = "told"
 )
 
 // Config configures a Watch.
@@ -90,6 +93,9 @@ type Config struct {
 	AtCentre bool
 	// Unusable, unless nil, counts the things that each machine was sent and that its program is too old for.
 	Unusable func(Facts) (map[crdt.Device]int, error)
+	// Attend, unless nil, adds what their records say to the offices' lists of what needs attention, for the alarms. It
+	// adds what it can even if it fails. [Watch.Offices] doesn't call it, since figures and waves don't depend on that.
+	Attend func(context.Context, Facts, []officestatus.Office) error
 }
 
 // Watch monitors a province's offices and raises alarms. It implements api.Offices and api.Watch, and is safe for
@@ -136,7 +142,13 @@ func (w *Watch) round(ctx context.Context) error {
 	if next := s.nextExcuses(); !maps.Equal(next, s.excuses) {
 		err = w.save(kindWatch, nameExcuses, next)
 	}
-	return errors.Join(err, w.Alarms.Raise(ctx, s.alarms()))
+	if err = errors.Join(err, w.Alarms.Raise(ctx, s.alarms())); w.cfg.Attend == nil {
+		return err
+	}
+	if errWork := w.raiseWork(ctx, s); node.CodeOf(errWork) != node.Unavailable { // The index is being built.
+		err = errors.Join(err, errWork)
+	}
+	return err
 }
 
 // load decodes a stored JSON item into a value, which it leaves unchanged if there is no such item.

@@ -20,7 +20,7 @@ import (
 )
 
 func TestEveryTroubleReachesEachReaderAndClears(t *testing.T) {
-	isAdvice := func(declared trouble.Trouble) bool { return declared.Gravity == trouble.Advisory }
+	isAdvice := func(declared trouble.Trouble) bool { return !declared.IsNeed() }
 	all := slices.DeleteFunc(slices.Clone(trouble.All), isAdvice) // Package server/watch plants those.
 	testkit.Equal(t, "rows", len(planted), len(all))
 	for _, declared := range all {

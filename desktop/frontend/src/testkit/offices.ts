@@ -1,6 +1,26 @@
 // An office as its province sees it, for tests.
 import type { Office } from '../base/api/types'
 
+type Item = NonNullable<Office['attention']>[number]
+
+/** An item of a commune's list, which is advice unless `rest` says otherwise. */
+export function attentionItem(kind: string, words: string, rest: Partial<Item> = {}): Item {
+  const [text, advice] = [
+    { vi: words, en: words },
+    { vi: 'Hãy gọi.', en: 'Call.' },
+  ]
+  return { id: kind, kind, gravity: 'advisory', rank: 99, topic: 'office', step: 'call', text, advice, ...rest }
+}
+
+const itemOfNeed = (need: Office['needs'][number]) =>
+  attentionItem(need.kind, '', {
+    id: need.kind + need.device,
+    gravity: 'failed',
+    topic: 'machine',
+    rank: need.rank ?? 0,
+    need,
+  })
+
 export function office(name: string, rest: Partial<Office> = {}): Office {
   return {
     code: name,
@@ -21,6 +41,7 @@ export function office(name: string, rest: Partial<Office> = {}): Office {
     machines: 1,
     needs: [],
     site: { region: 0, feeder: '', line: '' },
+    ...(rest.needs && { attention: rest.needs.map(itemOfNeed) }),
     ...rest,
   }
 }

@@ -11,7 +11,7 @@ func (OfficeNeed) TransformSchema(_ huma.Registry, s *huma.Schema) *huma.Schema 
 	kind := s.Properties["kind"]
 	kind.Enum = []any{string(trouble.Unknown)}
 	for _, t := range trouble.All {
-		if t.Gravity != trouble.Advisory {
+		if t.IsNeed() {
 			kind.Enum = append(kind.Enum, string(t.Code))
 		}
 	}

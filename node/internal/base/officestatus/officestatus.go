@@ -85,6 +85,10 @@ type Office struct {
 	ContactDays string `json:"contact_days,omitempty" doc:"A character for each of the last 14 days, today last. 1: in touch; 0: not; -: it hadn't joined."`
 
 	Phone string `json:"phone,omitempty" doc:"The number to call: the one in expected, or else the one in the office's own settings."`
+
+	Attention           []AttentionItem `json:"attention,omitempty" nullable:"false" doc:"All that needs attention, with the needs, the most urgent first."`
+	AttentionIncomplete bool            `json:"attention_incomplete,omitempty" doc:"Some of its records couldn't be read just now."`
+	SyncedMS            int64           `json:"synced_ms,omitempty" doc:"As of when the province has its records, and judges what is overdue."`
 }
 
 // Expected says when an office is to be in touch, and whom to call if it isn't.

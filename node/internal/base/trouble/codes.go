@@ -80,6 +80,15 @@ const (
 	Unmarked       Code = "unmarked"
 	SoleKey        Code = "sole-key"
 	FounderLeads   Code = "founder-leads"
+
+	UrgentOverdue    Code = "urgent-overdue"
+	ReportOverdue    Code = "report-overdue"
+	DirectiveOverdue Code = "directive-overdue"
+	TasksOverdue     Code = "directive-unfinished"
+	Crashes          Code = "crashes"
+	Allowance        Code = "allowance"
+	ManyDeleted      Code = "many-deleted"
+	OwnDaysOff       Code = "own-days-off"
 )
 
 // Unknown stands for the troubles that only a later program declares.

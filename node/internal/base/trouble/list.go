@@ -16,6 +16,8 @@ var (
 		"Set up daily backups under Settings › Backup.")
 	askAboutOutage = text("Hãy gọi hỏi một trong các xã đó, và ghi lại nếu là sự cố đã biết.",
 		"Call one of those offices, and enter the outage if it is a known one.")
+	remindOfDirective = text("Hãy nhắc, hoặc rút chỉ đạo nếu không cần nữa.",
+		"Send a reminder, or withdraw the directive if it is no longer needed.")
 	checkServer = text("Kiểm tra tường lửa, tên miền và đường truyền của máy chủ, bằng nút “Kiểm tra máy” ở "+
 		"trang Máy này.",
 		"Check the server’s firewall, name and connection with “Check this machine” on the page This machine.")
@@ -23,6 +25,11 @@ var (
 
 // All has every trouble, the most urgent first.
 var All = append([]Trouble{
+	{Code: UrgentOverdue, Gravity: Failed, Mender: Officer, Topic: OfUrgentWork, Alarm: true,
+		Text:     text("có việc khẩn đã quá hạn", "urgent work is overdue"),
+		Detailed: text("{n} việc khẩn đã quá hạn", "urgent work is overdue (records: {n})"),
+		Advice: text("Hãy gọi hỏi xã đã xử lý tới đâu, và có cần giúp không.",
+			"Call and ask how far the office has got, and whether it needs help.")},
 	{Code: Lost, Gravity: Failed, Mender: Province, AtCentre: true,
 		Text:   text("một máy được báo mất và chưa bị cắt", "a machine was reported lost and isn't revoked"),
 		Advice: text("Hãy cắt máy đó khỏi hệ thống, hoặc báo đã tìm thấy.", "Revoke it, or report that it was found.")},
@@ -248,6 +255,11 @@ var All = append([]Trouble{
 			"thư mục dữ liệu.",
 			"The disk may be failing. Back up now, have the disk checked, and exclude the data directory from the "+
 				"antivirus program's scans.")},
+	{Code: Crashes, Bit: 29, Gravity: Warning, Mender: Administrator, Topic: OfProgram,
+		Text: text("chương trình dừng đột ngột từ 3 lần trở lên trong một ngày",
+			"the program died three times or more in a day"),
+		Advice: text("Hãy yêu cầu kiểm tra máy đó. Có thể máy thiếu bộ nhớ, hoặc phần mềm diệt vi-rút tắt chương trình.",
+			"Ask that machine for a check. It may lack memory, or an antivirus program may be ending the program.")},
 	{Code: Power, Gravity: Warning, Mender: Administrator,
 		Text: text("mất điện nhiều lần trong tuần", "several power cuts within a week"),
 		Advice: text("Hãy kiểm tra bộ lưu điện, và tắt máy đúng cách.",
@@ -337,6 +349,36 @@ var All = append([]Trouble{
 		Text: text("không xã nào kết nối được; hãy kiểm tra đường truyền của tỉnh",
 			"no office is heard; check the province's own connection"),
 		Advice: checkServer},
+	{Code: ReportOverdue, Gravity: Advisory, Mender: Officer, Topic: OfReport, Step: Remind,
+		Text:     text("một báo cáo chưa gửi", "a report isn't sent"),
+		Detailed: text("báo cáo “{name}” chưa gửi", "the report “{name}” isn't sent"),
+		Advice: text("Hãy nhắc, hoặc kết thúc báo cáo nếu không cần nữa.",
+			"Send a reminder, or close the report if it is no longer needed.")},
+	{Code: DirectiveOverdue, Gravity: Advisory, Mender: Officer, Topic: OfDirective, Step: Remind,
+		Text:     text("một chỉ đạo chưa được nhận", "a directive isn't acknowledged"),
+		Detailed: text("chỉ đạo “{name}” chưa được nhận", "the directive “{name}” isn't acknowledged"),
+		Advice:   remindOfDirective},
+	{Code: TasksOverdue, Gravity: Advisory, Mender: Officer, Topic: OfDirective, Step: Remind,
+		Text:     text("một chỉ đạo còn việc chưa xong", "a directive has open tasks"),
+		Detailed: text("chỉ đạo “{name}” còn {n} việc chưa xong", "the directive “{name}” has open tasks ({n})"),
+		Advice:   remindOfDirective},
+	{Code: ManyDeleted, Gravity: Advisory, Mender: Province, Topic: OfDeletions, Step: Seen,
+		Text:     text("nhiều việc chưa xong được xóa trong một ngày", "many open records were deleted in one day"),
+		Detailed: text("{n} việc chưa xong được xóa trong một ngày", "{n} open records were deleted in one day"),
+		Advice: text("Số liệu không còn tính các việc này. Có thể đó là bản nhập trùng hoặc nhập nhầm.",
+			"The figures no longer count them. They may have been entered twice or by mistake.")},
+	{Code: OwnDaysOff, Gravity: Advisory, Mender: Province, Topic: OfCalendar, Step: Seen,
+		Text: text("xã có nhiều ngày nghỉ riêng trong một tháng", "the office has many days off of its own in a month"),
+		Detailed: text("xã có {n} ngày nghỉ riêng trong tháng {name}",
+			"the office has {n} days off of its own in {name}"),
+		Advice: text("Ngày nghỉ làm lùi hạn giải quyết. Có thể xã nghỉ vì thiên tai hoặc lễ hội.",
+			"Days off move deadlines back. The office may have closed for a storm or a festival.")},
+	{Code: Allowance, Gravity: Advisory, Mender: Administrator, Topic: OfProgram,
+		Text: text("tệp chờ vì hạn mức dữ liệu", "files wait because of the data allowance"),
+		Advice: text("Xã đã dùng gần hết hạn mức dữ liệu di động, nên tệp đính kèm và bản cập nhật chờ tháng sau hoặc "+
+			"USB. Hồ sơ và báo cáo không phải chờ.",
+			"The office has nearly used up its mobile data, so attachments and updates wait for next month or a USB "+
+				"drive. Records and reports don't wait.")},
 	{Code: DaysOff, Gravity: Advisory, Mender: Administrator, Page: "/rules",
 		Text:     text("lịch nghỉ chưa được xác nhận", "a year's days off aren't confirmed"),
 		Detailed: text("lịch nghỉ năm {n} chưa được xác nhận", "the days off of {n} aren't confirmed"),

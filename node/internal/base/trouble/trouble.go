@@ -27,8 +27,31 @@ type Gravity string
 const (
 	Warning Gravity = "warning" // work goes on, but is at risk
 	Failed  Gravity = "failed"  // something doesn't work now
-	// Advisory is for the province's first page only. Nothing is broken, so it has no Bit and is no office's need.
+	// Advisory is only for a commune's list at the province. Nothing is broken, so it has no Bit and is no need.
 	Advisory Gravity = "advisory"
+)
+
+// Topic is what an item of a commune's list is about, unless that is its machines or how the office is set up.
+type Topic string
+
+// The topics. All but the first follow from the commune's records.
+const (
+	OfProgram    Topic = "program"
+	OfUrgentWork Topic = "urgent"
+	OfReport     Topic = "report"
+	OfDirective  Topic = "directive"
+	OfDeletions  Topic = "deleted"
+	OfCalendar   Topic = "calendar"
+)
+
+// Step is what the province does about an item of a commune's list.
+type Step string
+
+// The steps.
+const (
+	Call   Step = "call"
+	Remind Step = "remind"
+	Seen   Step = "seen" // It is a fact that may have a good reason, and only waits to be marked as seen.
 )
 
 // Mender is who can end a trouble.
@@ -81,7 +104,16 @@ type Trouble struct {
 	Item int
 	// OfOffice is set if that item is about the whole office, and not about the machine that reports it.
 	OfOffice bool
+
+	Topic Topic
+	Step  Step // empty means Call
+	// Alarm is set if it raises an alarm although it is no need. Its Detailed must then have no {name}.
+	Alarm bool
 }
+
+// IsNeed reports whether an office with this trouble isn't well. Needs raise alarms and are counted in the metrics, and
+// some decide the coverage of figures. Other troubles are only in the commune's list.
+func (t Trouble) IsNeed() bool { return t.Gravity != Advisory && t.Topic == "" }
 
 // Outage is a trouble of a service outside the node, such as a database.
 type Outage struct {

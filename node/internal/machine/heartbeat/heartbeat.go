@@ -7,6 +7,7 @@ package heartbeat
 import (
 	"context"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"github.com/vungxa/vungxa/crdt"
@@ -50,6 +51,9 @@ type Config struct {
 	Ready func(context.Context) (bool, trouble.Items, error)
 	// Announce tells the open sync sessions that there is a new heartbeat.
 	Announce func()
+	// Boot is the [BootID]. Where that is empty, Uptime says for how long the machine has been on. It may be nil.
+	Boot   string
+	Uptime func() time.Duration
 }
 
 // Sender sends one machine's heartbeats.
@@ -57,6 +61,7 @@ type Sender struct {
 	cfg    Config
 	wake   loop.Signal
 	damper damper
+	runs   atomic.Pointer[runs] // nil until the program runs
 }
 
 // New returns a Sender that does nothing until its loops run.
@@ -129,11 +134,20 @@ func (s *Sender) send(ctx context.Context, stopping bool) error {
 // UntilGoodbye returns a context that ends shortly after ctx does: when a last heartbeat has told the province that
 // this machine is stopping, or at once if the province isn't connected. Call the function before closing the store.
 func (s *Sender) UntilGoodbye(ctx context.Context) (context.Context, context.CancelFunc) {
+	if err := s.noteRun(true); err != nil { // A machine with a full disk must still start.
+		s.cfg.Log.Warn("this start isn't recorded, so a crash may go uncounted", "error", err)
+	}
+	noteStop := sync.OnceFunc(func() {
+		if err := s.noteRun(false); err != nil {
+			s.cfg.Log.Warn("this stop isn't recorded, so it will count as a crash", "error", err)
+		}
+	})
 	running, stop := context.WithCancel(context.WithoutCancel(ctx))
 	done := make(chan struct{})
 	unhook := context.AfterFunc(ctx, func() {
 		defer close(done)
 		defer stop()
+		noteStop()
 		sent := s.cfg.Keeper.Said()
 		if err := s.send(ctx, true); err != nil {
 			s.cfg.Log.Warn("this machine stops without a last heartbeat", "error", err)
@@ -154,5 +168,6 @@ func (s *Sender) UntilGoodbye(ctx context.Context) (context.Context, context.Can
 		if !unhook() {
 			<-done
 		}
+		noteStop()
 	})
 }

@@ -78,7 +78,8 @@ func (s *Sender) codes(ctx context.Context) uint64 {
 	if s.cfg.Troubles == nil || ctx.Err() != nil {
 		return reported
 	}
-	return uint64(s.damper.next(trouble.Set(reported), s.cfg.Troubles(ctx), s.cfg.Clock.Or(s.cfg.Now).Steady()))
+	found := s.cfg.Troubles(ctx) | s.crashes()
+	return uint64(s.damper.next(trouble.Set(reported), found, s.cfg.Clock.Or(s.cfg.Now).Steady()))
 }
 
 // lookLoop asks for a heartbeat when a trouble begins or ends. Otherwise it writes and sends nothing.

@@ -312,12 +312,16 @@ func (h Handlers) send(ctx context.Context, caller route.Caller, in *sendReportI
 }
 
 type remindReportInput struct {
-	ID string `path:"id" maxLength:"64"`
+	ID      string `path:"id" maxLength:"64"`
+	Commune string `query:"commune" maxLength:"16" doc:"The code of the only one to remind."`
 }
 
 func (h Handlers) remind(
 	ctx context.Context, caller route.Caller, in *remindReportInput,
 ) (*reports.ReportPage, error) {
+	if in.Commune != "" {
+		return h.after(ctx, in.ID, h.desk().RemindCommune(ctx, caller.Officer.Name, in.ID, in.Commune))
+	}
 	return h.after(ctx, in.ID, h.desk().Remind(ctx, caller.Officer.Name, in.ID))
 }
 

@@ -4,24 +4,23 @@ import (
 	"context"
 	"errors"
 	"slices"
-	"sync"
 	"time"
 
+	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/kpi/formula"
 	"github.com/vungxa/vungxa/kpi/tally"
 	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/base/jsontype"
 	"github.com/vungxa/vungxa/node/internal/base/level"
 	"github.com/vungxa/vungxa/node/internal/base/memo"
 	"github.com/vungxa/vungxa/node/internal/base/officestatus"
 	"github.com/vungxa/vungxa/node/internal/base/trouble"
 	"github.com/vungxa/vungxa/node/internal/feature/downlink"
-	"github.com/vungxa/vungxa/node/internal/feature/part"
-	"github.com/vungxa/vungxa/node/internal/feature/route"
 	"github.com/vungxa/vungxa/node/internal/machine/attendance"
 	"github.com/vungxa/vungxa/node/internal/office/reception"
+	"github.com/vungxa/vungxa/node/officers"
 	"github.com/vungxa/vungxa/node/rules"
-	"github.com/vungxa/vungxa/node/schema"
 	"github.com/vungxa/vungxa/node/views/figures"
 	"github.com/vungxa/vungxa/node/watch"
 	"github.com/vungxa/vungxa/sync/fleet"
@@ -44,52 +43,34 @@ type AdviceItem struct {
 	Page     string                `json:"page,omitempty" doc:"Where the province mends its own."`
 }
 
-// Advisor finds the advisory troubles. It only reads what monitoring has judged, so advice can't reach an alarm, a
-// metric, the coverage of figures or a wave.
-type Advisor struct {
-	part.Env
-	Monitor interface {
-		Facts() (watch.Facts, error)
-		Offices() (officestatus.ProvinceOffices, error)
+// adviceOf returns the lists' advice about how the offices are set up and used, by trouble, as release 1.2.0 did. It
+// also has the province's own.
+func (a *Attention) adviceOf(offices []officestatus.Office) (all ProvinceAdvice, err error) {
+	communes := map[string][]string{}
+	for _, o := range offices {
+		for _, item := range o.Attention {
+			if item.Topic == officestatus.TopicOffice {
+				communes[item.Kind] = append(communes[item.Kind], o.Code)
+			}
+		}
 	}
-	// ExpectingEntries is the method of roadmap.Province. It is nil at a province without a roadmap.
-	ExpectingEntries func() (map[string]string, error)
-
-	mu        sync.Mutex // guards toConfirm
-	toConfirm memo.Cache[memo.Daily, int]
-}
-
-// Routes returns the routes.
-func (a *Advisor) Routes() []route.Route {
-	op := route.Get("/province/advice", schema.Manage, "province-advice",
-		"What deserves a call although nothing is broken, such as an office that enters nothing.")
-	return route.Group(route.TagFleet, route.Province,
-		route.New(op, func(ctx context.Context, _ route.Caller, _ *struct{}) (ProvinceAdvice, error) {
-			return a.List(ctx)
-		}),
-	)
-}
-
-// List returns the advice.
-func (a *Advisor) List(ctx context.Context) (all ProvinceAdvice, err error) {
-	communes, errOffices := a.communesByTrouble(ctx)
-	year, errYear := a.yearToConfirm()
+	year, err := a.yearToConfirm()
 	for _, t := range trouble.All {
 		n := 0
 		if t.Code == trouble.DaysOff {
 			n = year
 		}
-		if n != 0 || communes[t.Code] != nil {
+		if having := communes[string(t.Code)]; n != 0 || having != nil {
 			all.Items = append(all.Items, AdviceItem{
 				Kind: string(t.Code), Text: t.Title(level.Province, "", n), Advice: t.Advice,
-				Communes: communes[t.Code], Page: t.Page,
+				Communes: having, Page: t.Page,
 			})
 		}
 	}
-	return all, errors.Join(errOffices, errYear)
+	return all, err
 }
 
-func (a *Advisor) yearToConfirm() (int, error) {
+func (a *Attention) yearToConfirm() (int, error) {
 	a.mu.Lock()
 	defer a.mu.Unlock()
 	now := a.Now().In(a.Pack().Zone())
@@ -100,47 +81,43 @@ func (a *Advisor) yearToConfirm() (int, error) {
 	})
 }
 
-// communesByTrouble leaves out the offices that are revoked, or were merged into others.
-func (a *Advisor) communesByTrouble(ctx context.Context) (_ map[trouble.Code][]string, err error) {
+// addAdvice adds what deserves a call although nothing is broken. It leaves out the offices that are revoked.
+func (a *Attention) addAdvice(ctx context.Context, l lists) (err error) {
 	var expectedSince map[string]string
 	if a.ExpectingEntries != nil {
 		expectedSince, err = a.ExpectingEntries()
 	}
-	facts, errFacts := a.Monitor.Facts()
-	status, errStatus := a.Monitor.Offices()
-	staff, errStaff := staffByScope(a.Unfiltered)
-	if err := errors.Join(err, errFacts, errStatus, errStaff); err != nil {
-		return nil, err
+	staff, errStaff := a.staff.Get(a.Unfiltered.Revision(officers.Collection),
+		func() (map[crdt.Scope][]engine.Placed, error) { return staffByScope(a.Unfiltered) })
+	if err := errors.Join(err, errStaff); err != nil {
+		return err
 	}
-	machines, found := map[string][]watch.Machine{}, map[trouble.Code][]string{}
-	for _, c := range facts.Communes {
-		machines[c.Code] = c.Machines
-	}
-	for _, o := range status.Offices {
-		if o.Machines == 0 || a.Pack().Successors.Communes.IsMerged(o.Code) {
+	for _, c := range l.Communes {
+		o := l.offices[c.Code]
+		if o == nil || o.Machines == 0 {
 			continue
 		}
-		lacks, errLacks := a.lacks(machines[o.Code], staff[downlink.ScopeOf(o.Code)])
-		unused, errUnused := a.isUnused(ctx, facts, o, expectedSince[o.Code])
+		lacks, errLacks := a.lacks(c.Machines, staff[downlink.ScopeOf(o.Code)])
+		unused, errUnused := a.isUnused(ctx, l.Facts, *o, expectedSince[o.Code])
 		if errors.Is(errUnused, figures.ErrCounting) { // The other advice doesn't wait for the figures.
 			unused, errUnused = false, nil
 		}
 		if err := errors.Join(errLacks, errUnused); err != nil {
-			return nil, err
+			return err
 		}
 		if unused {
 			lacks = append(lacks, trouble.Unused)
 		}
 		for _, code := range trouble.Causes(lacks) {
-			found[code] = append(found[code], o.Code)
+			o.Attention = append(o.Attention, officestatus.NewItem(code, a.Level, "", "", 0))
 		}
 	}
-	return found, nil
+	return nil
 }
 
 // isUnused reports whether an office is known to have received and resolved nothing in the working days before its
 // last contact. Saves would prove nothing, because machines make some by themselves.
-func (a *Advisor) isUnused(ctx context.Context, facts watch.Facts, o officestatus.Office, since string) (bool, error) {
+func (a *Attention) isUnused(ctx context.Context, facts watch.Facts, o officestatus.Office, since string) (bool, error) {
 	inTouch := o.LastMS != nil && (o.State == string(fleet.Well) || o.State == string(fleet.Due))
 	if since == "" || !inTouch || o.Unsent > 0 || slices.ContainsFunc(o.Needs, officestatus.LacksMachine) {
 		return false, nil
@@ -157,16 +134,24 @@ func (a *Advisor) isUnused(ctx context.Context, facts watch.Facts, o officestatu
 			working++
 		}
 	}
-	if first.Format(time.DateOnly) <= since {
+	firstDay := first.Format(time.DateOnly)
+	if firstDay <= since || a.inUse[o.Code] == firstDay {
 		return false, nil
 	}
 	q := figures.Query{Range: days, Scopes: []string{string(downlink.ScopeOf(o.Code))}}
 	values, err := a.Unfiltered.Figures().Values(ctx, q, a.signsOfUse()...)
-	return !slices.ContainsFunc(values, func(v formula.Value) bool { return v.N > 0 }), err
+	if !slices.ContainsFunc(values, func(v formula.Value) bool { return v.N > 0 }) {
+		return true, err
+	}
+	if a.inUse == nil {
+		a.inUse = map[string]string{}
+	}
+	a.inUse[o.Code] = firstDay
+	return false, err
 }
 
 // signsOfUse returns the figures that only an office's own officers can raise. Some books count nothing but fees.
-func (a *Advisor) signsOfUse() (ids []string) {
+func (a *Attention) signsOfUse() (ids []string) {
 	for _, c := range a.Pack().Collections {
 		ids = append(ids, c.ID+".resolved", c.ID+".fees")
 		if c.Numbering == nil || c.Numbering.Sender == "" { // Otherwise other offices deliver into the register.

@@ -1,6 +1,7 @@
 package watch
 
 import (
+	"context"
 	"fmt"
 	"testing"
 	"time"
@@ -8,6 +9,7 @@ import (
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node/due"
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/base/level"
 	"github.com/vungxa/vungxa/node/internal/base/officestatus"
 	"github.com/vungxa/vungxa/node/internal/base/trouble"
 	"github.com/vungxa/vungxa/node/internal/feature/part"
@@ -21,7 +23,7 @@ import (
 
 // advised is a province with one office, which is well.
 type advised struct {
-	*Advisor
+	*Attention
 	t           *testing.T
 	world       *testkit.World
 	server, box *testkit.Node
@@ -36,23 +38,25 @@ func newAdvised(t *testing.T) *advised {
 	p := &advised{t: t, world: w, server: w.Province(testkit.Commune), box: w.Box(testkit.Commune)}
 	p.office = officestatus.Office{Code: testkit.Commune, State: "well", Machines: 1}
 	p.machine.Role = "box"
-	p.Advisor = &Advisor{
-		Env: part.Env{Unfiltered: p.server.Engine, Now: w.Now, Pack: func() *schema.Pack { return testkit.Pack(t) }},
+	p.Attention = &Attention{
+		Env:   part.Env{Unfiltered: p.server.Engine, Now: w.Now, Pack: func() *schema.Pack { return testkit.Pack(t) }},
+		Level: level.Province,
 		ExpectingEntries: func() (map[string]string, error) {
 			return map[string]string{testkit.Commune: p.phaseSince}, nil
 		},
-		Monitor: p,
 	}
 	return p
 }
 
-func (p *advised) Facts() (watch.Facts, error) {
+// List returns the advice as its released route does.
+func (p *advised) List(ctx context.Context) (ProvinceAdvice, error) {
 	communes := []watch.Commune{{Code: testkit.Commune, Machines: []watch.Machine{p.machine}}}
-	return watch.Facts{Now: p.Now().In(due.Vietnam), DaysOff: p.daysOff, Communes: communes}, nil
-}
-
-func (p *advised) Offices() (officestatus.ProvinceOffices, error) {
-	return officestatus.ProvinceOffices{Offices: []officestatus.Office{p.office}}, nil
+	facts := watch.Facts{Now: p.Now().In(due.Vietnam), DaysOff: p.daysOff, Communes: communes}
+	offices := []officestatus.Office{p.office}
+	if err := p.Add(ctx, facts, offices); err != nil {
+		return ProvinceAdvice{}, err
+	}
+	return p.adviceOf(offices)
 }
 
 // callOn moves to the morning of a day on which the office is in touch.

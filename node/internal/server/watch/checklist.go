@@ -13,7 +13,7 @@ import (
 
 // lacks returns the open items of an office's checklist, some of them repeatedly. The records of its officers are
 // counted only if its main machine sends no items. Release 1.1.0 sends none.
-func (a *Advisor) lacks(machines []watch.Machine, staff []engine.Placed) ([]trouble.Code, error) {
+func (a *Attention) lacks(machines []watch.Machine, staff []engine.Placed) ([]trouble.Code, error) {
 	lacks, hasItems := reportedLacks(machines)
 	if hasItems {
 		return lacks, nil

@@ -27,18 +27,26 @@ type expectInput struct {
 	Body    officestatus.Expected
 }
 
-// OfficeRoutes returns the routes that show how the offices are doing.
+// OfficeRoutes returns the routes that show how the offices are doing. Only a [Service] has their records too.
 func OfficeRoutes(offices Offices) []route.Route {
 	return route.Group(route.TagFleet, route.Servers,
 		route.New(route.Get("/province/offices", schema.Manage, "province-offices",
 			"How the province's offices are: who is late, who is silent and why, what needs a hand."),
-			func(context.Context, route.Caller, *struct{}) (officestatus.ProvinceOffices, error) {
-				return offices.Offices()
+			func(ctx context.Context, caller route.Caller, _ *struct{}) (officestatus.ProvinceOffices, error) {
+				all, err := offices.Offices()
+				if s, ok := offices.(*Service); ok && err == nil {
+					err = s.attend(ctx, caller, all.Offices)
+				}
+				return all, err
 			}),
 		route.New(route.Get("/province/offices/{commune}", schema.Manage, "province-office",
 			"One office: its machines and the last 90 days."),
-			func(_ context.Context, _ route.Caller, in *officeHistoryInput) (officestatus.OfficeHistory, error) {
-				return offices.Office(in.Commune)
+			func(ctx context.Context, caller route.Caller, in *officeHistoryInput) (officestatus.OfficeHistory, error) {
+				history, err := offices.Office(in.Commune)
+				if s, ok := offices.(*Service); ok && err == nil {
+					history.Office, err = s.attendOne(ctx, caller, history.Office)
+				}
+				return history, err
 			}),
 		route.Raw(route.Put("/province/offices/{commune}", schema.Manage, "expect-office",
 			"Say when an office is expected, how long it may be silent, and whom to call."),

@@ -1,7 +1,8 @@
 // Package watch is the part with which a province watches its offices, and the centre its provinces.
 //
 // It gathers the facts: who has joined, which machines they have, and what their heartbeats said. Package node/watch
-// judges those facts, and the cluster's leader sends the alarms that follow.
+// judges those facts, and the cluster's leader sends the alarms that follow. [Attention] adds what the communes'
+// records say to their lists of what needs attention.
 package watch
 
 import (
@@ -13,6 +14,7 @@ import (
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/health"
+	"github.com/vungxa/vungxa/node/internal/base/level"
 	"github.com/vungxa/vungxa/node/internal/base/loop"
 	"github.com/vungxa/vungxa/node/internal/base/officestatus"
 	"github.com/vungxa/vungxa/node/internal/feature/part"
@@ -55,23 +57,31 @@ type Config struct {
 	Unusable func(watch.Facts) (map[crdt.Device]int, error)
 	// MajorityLost reports whether this member can't reach most of the province's members.
 	MajorityLost func() bool
+	// ExpectingEntries is for [Attention].
+	ExpectingEntries func() (map[string]string, error)
 }
 
 // Service implements api.Offices and api.Watch.
 type Service struct {
 	*watch.Watch
 	cfg          Config
+	attention    *Attention
 	notesChanged atomic.Bool // by a shared item, since the watch last read them
 	phones       phoneBook
 }
 
 // New returns a Service. It reads nothing yet.
 func New(cfg Config) *Service {
-	s := &Service{cfg: cfg}
+	s := &Service{cfg: cfg, attention: &Attention{
+		Env: cfg.Env, Level: level.Province, Store: cfg.Store, ExpectingEntries: cfg.ExpectingEntries,
+	}}
+	if cfg.AtCentre {
+		s.attention.Level = level.Centre
+	}
 	s.Watch = watch.New(watch.Config{
 		Store: cfg.Store, Stale: func() bool { return s.notesChanged.Swap(false) },
 		Facts: s.Facts, Beats: cfg.Heartbeats.Beats, Now: cfg.Now, Clock: cfg.Clock, Rand: cfg.Rand, Log: cfg.Log,
-		Unusable: cfg.Unusable, AtCentre: cfg.AtCentre,
+		Unusable: cfg.Unusable, AtCentre: cfg.AtCentre, Attend: s.attention.Add,
 	})
 	return s
 }

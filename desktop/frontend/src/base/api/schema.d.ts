@@ -5054,6 +5054,26 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v0/province/offices/{commune}/seen": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        /**
+         * Mark an unusual fact in a commune's list as seen.
+         * @description Needs the right manage.
+         */
+        put: operations["mark-seen"];
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v0/province/progress": {
         parameters: {
             query?: never;
@@ -7490,6 +7510,54 @@ export interface components {
         };
         Assignees: {
             officers: components["schemas"]["Assignee"][];
+        };
+        AttentionItem: {
+            advice: components["schemas"]["Text"];
+            /**
+             * Format: int64
+             * @description The deadline that was missed; of several, the first.
+             */
+            due_ms?: number;
+            /** @enum {string} */
+            gravity: "failed" | "warning" | "advisory";
+            /** @description It stays while the item does, and is unique within the commune. */
+            id: string;
+            /** @description A trouble's code. Later versions add more. */
+            kind: string;
+            /** @description The name of the machine that it is about. */
+            machine?: string;
+            /** @description Its particulars, if it is one of the office's needs. */
+            need?: components["schemas"]["OfficeNeed"];
+            /**
+             * Format: int64
+             * @description The lower, the more urgent.
+             */
+            rank: number;
+            /**
+             * Format: int64
+             * @description The last reminder.
+             */
+            reminded_ms?: number;
+            /**
+             * Format: int64
+             * @description When it began or happened; for urgent work, the last missed deadline.
+             */
+            since_ms?: number;
+            /**
+             * @description seen: it is a fact that may have a good reason.
+             * @enum {string}
+             */
+            step: "call" | "remind" | "seen";
+            /** @description The ID of the report, or of the commune's copy of the directive. */
+            subject?: string;
+            text: components["schemas"]["Text"];
+            /** @enum {string} */
+            topic: "machine" | "office" | "urgent" | "report" | "directive" | "deleted" | "calendar";
+            /**
+             * Format: int64
+             * @description The number in its text.
+             */
+            value?: number;
         };
         BackupAge: {
             /** @description What is decided now is copied to no place for backups. */
@@ -11559,6 +11627,10 @@ export interface components {
             today: string;
         };
         Office: {
+            /** @description All that needs attention, with the needs, the most urgent first. */
+            attention?: components["schemas"]["AttentionItem"][];
+            /** @description Some of its records couldn't be read just now. */
+            attention_incomplete?: boolean;
             /**
              * Format: int64
              * @description The newest backup of any of its machines.
@@ -11618,6 +11690,11 @@ export interface components {
              * @enum {string}
              */
             state: "well" | "due" | "late" | "explained" | "silent" | "cut" | "new";
+            /**
+             * Format: int64
+             * @description As of when the province has its records, and judges what is overdue.
+             */
+            synced_ms?: number;
             /**
              * Format: int64
              * @description Saves that had not reached the province, as its machines said last.
@@ -16028,6 +16105,15 @@ export interface components {
             answers: string[];
             commune: string;
             report: string;
+        };
+        SeenInputBody: {
+            /** @description Of an item whose step is seen. */
+            id: string;
+            /**
+             * Format: int64
+             * @description The item's value that was seen. If it grows, the item shows again.
+             */
+            value: number;
         };
         SendOrder: {
             /** @description From the list. A record that has changed since stays. */
@@ -27284,6 +27370,39 @@ export interface operations {
             };
         };
     };
+    "mark-seen": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                commune: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["SeenInputBody"];
+            };
+        };
+        responses: {
+            /** @description No Content */
+            204: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
     "roadmap-progress": {
         parameters: {
             query?: never;
@@ -28867,7 +28986,10 @@ export interface operations {
     };
     "remind-report": {
         parameters: {
-            query?: never;
+            query?: {
+                /** @description The code of the only one to remind. */
+                commune?: string;
+            };
             header?: never;
             path: {
                 id: string;

@@ -39,7 +39,8 @@ export const reportsCalls = ({ client, run }: Transport) => ({
     run(client.PATCH('/api/v0/reports/{id}', { ...at({ id }), body, keepalive: canOutlivePage(body) })),
   sendReport: (id: string, version: string, final: boolean) =>
     run(client.POST('/api/v0/reports/{id}/send', { ...at({ id }), body: { version, final } })),
-  remindReport: (id: string) => run(client.POST('/api/v0/reports/{id}/remind', at({ id }))),
+  remindReport: (id: string, commune?: string) =>
+    run(client.POST('/api/v0/reports/{id}/remind', { params: { path: { id }, query: commune ? { commune } : {} } })),
   closeReport: (id: string, closed: boolean) =>
     run(client.PUT('/api/v0/reports/{id}/closed', { ...at({ id }), body: { closed } })),
   switchReportSum: (id: string, line: string, off: boolean) =>

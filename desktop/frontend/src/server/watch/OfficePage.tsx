@@ -13,8 +13,8 @@ import { OpenPage } from '../../machine/machines/OpenPage'
 import { Card, Page } from '../../base/ui/Page'
 import { ProblemNote } from '../../base/ui/ProblemNote'
 import { Reading } from '../../base/ui/Reading'
-import { OfficeAdvice } from './Advice'
 import { listAddress } from './address'
+import { Attention } from './Attention'
 import { ContractForm } from './ContractForm'
 import { PointGraphs, TimelineGraph, TouchedGraph } from './graphs'
 import { ReportLost } from './Lost'
@@ -22,17 +22,7 @@ import css from './offices.module.css'
 import { SiteForm } from './Sites'
 import { useAtCentre } from '../../feature/network/level'
 import { useOffices } from './useOffices'
-import {
-  adviceText,
-  heapOf,
-  lastText,
-  needDetail,
-  needText,
-  oldestText,
-  otherNeeds,
-  reasonText,
-  silenceText,
-} from './words'
+import { heapOf, lastText, oldestText, silenceText } from './words'
 import { type OfficeMachine, watchCalls } from './calls'
 import { machinesTexts } from '../../machine/machines/texts'
 import { watchTexts } from './texts'
@@ -60,20 +50,18 @@ export function OfficePage({ commune }: { commune: string }) {
   const lead = (
     <>
       <b data-heap={heapOf(office)} className={css.state}>
-        {reasonText(office, now, t)}
+        {t(`offices.state.${office.state}`)}
       </b>
-      {office.needs[0]?.kind === 'unheard' && ` (${office.needs[0].machine})`}
       {' · '}
       {office.connected ? t('offices.connectedNow') : t('offices.lastSeen', { at: lastText(office, now, t) })}
     </>
   )
   return (
     <Page title={office.name} lead={lead} back={{ to: paths.home, label: t('offices.back') }} width="full">
-      {office.needs[0] && <p>{needDetail(office.needs[0], office, now, t)}</p>}
-      <OfficeAdvice commune={commune} />
       <Why commune={commune} />
       <div className={css.columns}>
         <div className={css.left}>
+          <Attention office={office} now={now} />
           {!atCentre && <Waiting office={office} now={now} />}
           {!atCentre && <OfficeAsks commune={commune} />}
           <Card flush title={t('offices.machines')} aside={<Link to={paths.setting('lost')}>{t('offices.lost')}</Link>}>
@@ -113,20 +101,18 @@ function Why({ commune }: { commune: string }) {
 function Waiting({ office, now }: { office: Office; now: number }) {
   const { t, language } = useWords(watchTexts)
   const lines = [
-    ...otherNeeds(office).map((need) => dotted(need.machine, needText(need, office, now, t), adviceText(need))),
     ...(office.unsent > 0
       ? [t('offices.waitingUnsent', { n: showCount(office.unsent, language), age: oldestText(office, now, t) })]
       : []),
-    ...(office.files_wait === true ? [t('allowance.office')] : []),
     ...(office.conflicts > 0 ? [t('offices.waitingConflicts', { n: showCount(office.conflicts, language) })] : []),
   ]
+  if (lines.length === 0) return null
   return (
     <Card flush title={t('offices.waiting')}>
       <ul className={css.lines}>
         {lines.map((line) => (
           <li key={line}>{line}</li>
         ))}
-        {lines.length === 0 && <li>{t('offices.waitingNothing')}</li>}
       </ul>
     </Card>
   )

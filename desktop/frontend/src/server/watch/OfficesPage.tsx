@@ -1,7 +1,7 @@
 // The first page of a province's administrator: all communes in one table, the worst first, with the map beside it.
 import { Button } from '@mantine/core'
 import { useMediaQuery } from '@mantine/hooks'
-import { useEffect, useMemo, useRef, useState, type ReactNode } from 'react'
+import { useEffect, useMemo, useRef, type ReactNode } from 'react'
 import { useRights } from '../../base/api/queries'
 import { folded } from '../../base/format/fold'
 import { useWords } from '../../base/i18n'
@@ -25,17 +25,16 @@ import { FromCentre } from '../relay/FromCentre'
 import { show, useShown } from './address'
 import type { ProvinceOffices } from './calls'
 import { figureColumns, mainColumns, phoneColumn } from './columns'
-import { CutDialog, type Lost } from './Lost'
 import { Announce, Notices } from './Notices'
 import css from './offices.module.css'
 import { watchPaths } from './paths'
 import { isStep, rowsUnder, states, steps, toRows, type Row, type Tab } from './rows'
 import { isFilter, readSearch } from './search'
-import { hasStep, Step } from './Step'
+import { Step } from './Step'
 import { CountryProgress, Questions, Rollout, ServerFacts } from './summaries'
 import { watchTexts } from './texts'
 import { Tiles } from './Tiles'
-import { useAdvice, useCommunes, useNextSteps, useOffices } from './useOffices'
+import { useCommunes, useNextSteps, useOffices } from './useOffices'
 import { Waiting } from './Waiting'
 
 export function OfficesPage() {
@@ -77,14 +76,10 @@ function Province({ province }: { province: ProvinceOffices }) {
   const seesFigures = useRights().may('figures')
   // Below this width the side column follows the long table, where nobody would see the work that waits.
   const isWide = useMediaQuery('(min-width: 1200px)', false, { getInitialValueInEffect: false })
-  const { data: advice, error: adviceError } = useAdvice()
   const communes = useCommunes().data?.communes
   const rollout = useNextSteps(province.offices)
   const nextSteps = rollout.data?.communes
-  const all = useMemo(
-    () => toRows({ province, advice, communes, nextSteps }, t),
-    [province, advice, communes, nextSteps, t],
-  )
+  const all = useMemo(() => toRows({ province, communes, nextSteps }, t), [province, communes, nextSteps, t])
   const text = shown.q.trim()
   const found = useMemo(() => search(all, text, province.now_ms), [all, text, province.now_ms])
   // The name of a state stays a filter, even if no office is in that state.
@@ -147,10 +142,8 @@ function Province({ province }: { province: ProvinceOffices }) {
         </div>
       )}
       {!isWide && text === '' && <div className={css.above}>{waiting}</div>}
-      {adviceError !== null && (
-        <div className={css.above}>
-          <ProblemNote error={adviceError} />
-        </div>
+      {province.offices.some(({ attention_incomplete: incomplete }) => incomplete === true) && (
+        <p className={`${css.above} ${css.soft}`}>{t('attention.incomplete')}</p>
       )}
       <Communes
         rows={rows}
@@ -175,7 +168,6 @@ function Communes({ rows, now, aside, status, empty }: CommunesProps) {
   const { t } = useWords(watchTexts)
   const shown = useShown()
   const atCentre = useAtCentre()
-  const [lost, setLost] = useState<Lost | null>(null)
   const chosen = tabs.find((tab) => tab === shown.tab) ?? 'all'
   const count = (tab: Tab) => rowsUnder(tab, rows).length
   const detailed = shown.view === 'table'
@@ -190,7 +182,9 @@ function Communes({ rows, now, aside, status, empty }: CommunesProps) {
     id: 'step',
     header: '',
     kind: 'actions',
-    cell: (row) => hasStep(row) && <Step row={row} revoke={setLost} />,
+    cell: ({ office, reason: { tab, item } }) =>
+      office !== undefined &&
+      (item !== undefined || tab === 'needs' || isStep(tab)) && <Step office={office} item={item} />,
   }
   const sort = { column: shown.sort, desc: shown.desc === '1' }
   const listed = sortRows(rowsUnder(chosen, rows), columns, sort)
@@ -238,7 +232,6 @@ function Communes({ rows, now, aside, status, empty }: CommunesProps) {
           onSort={({ column, desc }) => show({ sort: column, desc: desc ? '1' : '' })}
         />
       </Beside>
-      {lost !== null && <CutDialog machine={lost} close={() => setLost(null)} />}
     </>
   )
 }

@@ -6,6 +6,7 @@ export type Notice = Schemas['Notice']
 export type Silence = Schemas['Silence']
 export type Site = Schemas['Site']
 export type AdviceItem = Schemas['AdviceItem']
+export type AttentionItem = Schemas['AttentionItem']
 export type NextStep = Schemas['NextStep']
 export type ProvinceOffices = Schemas['ProvinceOffices']
 export type OfficeNeed = Schemas['OfficeNeed']
@@ -21,6 +22,8 @@ export const watchCalls = ({ client, run }: Transport) => ({
   reportLost: (device: string, lost: boolean) =>
     run(client.PUT('/api/v0/province/machines/{device}/lost', { ...at({ device }), body: { lost } })),
   provinceAdvice: () => run(client.GET('/api/v0/province/advice')),
+  markSeen: (commune: string, body: { id: string; value: number }) =>
+    run(client.PUT('/api/v0/province/offices/{commune}/seen', { ...at({ commune }), body })),
   nextSteps: () => run(client.GET('/api/v0/province/next-steps')),
   offices: () => run(client.GET('/api/v0/province/offices')),
   office: (commune: string) => run(client.GET('/api/v0/province/offices/{commune}', at({ commune }))),

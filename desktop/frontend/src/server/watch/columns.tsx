@@ -39,7 +39,6 @@ export function mainColumns(now: number, t: T): Column<Row>[] {
           </span>
         </span>
       ),
-      detail: ({ office }) => office?.files_wait === true && t('allowance.officeShort'),
     },
     {
       id: 'days',

@@ -3,7 +3,7 @@ import { screen, waitFor, within } from '@testing-library/react'
 import userEvent from '@testing-library/user-event'
 import { beforeEach, expect, it, vi } from 'vitest'
 import type { Office, OfficeHistory } from '../../base/api/types'
-import { office } from '../../testkit/offices'
+import { attentionItem, office } from '../../testkit/offices'
 import { nodeState } from '../../testkit/pack'
 import { draw, fakeApi } from '../../testkit/render'
 import { trouble, troubled } from '../../testkit/troubles'
@@ -310,16 +310,16 @@ const calmApi = (more: Partial<FakeApi>) =>
   })
 
 it('leads with the offices that have advice, counts each once, and opens their list', async () => {
-  const items = [advice('unused', 'Không ghi gì', '00003'), advice('sole-admin', 'Một người', '00003')]
-  await draw(<OfficesPage />, { api: calmApi({ provinceAdvice: () => Promise.resolve({ items }) }) })
+  const attention = [attentionItem('unused', 'Không ghi gì'), attentionItem('sole-admin', 'Một người')]
+  await draw(<OfficesPage />, { api: withOffices([office('Xã Ba', { attention }), office('Xã Tư')]) })
   await press('Cần hỗ trợ 1')
   expect(tabs()).toEqual(['Tất cả 2', 'Cần xử lý 0', 'Cần hỗ trợ 1', 'Bình thường 1'])
   expect([cellsOf('name'), cellsOf('state')]).toEqual([['Ba'], ['10 ngày không ghi việc nào +1']])
 })
 
 it('shows a silent office’s advice under the tab for support', async () => {
-  const items = [advice('sole-admin', 'Một người', coBa.code)]
-  await draw(<OfficesPage />, { api: withOffices([coBa], { provinceAdvice: () => Promise.resolve({ items }) }) })
+  const attention = [...(coBa.attention ?? []), attentionItem('sole-admin', 'Một người')]
+  await draw(<OfficesPage />, { api: withOffices([{ ...coBa, attention }]) })
   await screen.findByRole('button', { name: 'Cần hỗ trợ 1' })
   expect(cellsOf('state')).toEqual(['Mất liên lạc 8 ngày'])
   await press('Cần hỗ trợ 1')

@@ -3,10 +3,10 @@ import type { Office } from '../../base/api/types'
 import { capital, dotted } from '../../base/format/text'
 import { currentLanguage, pick, type Translate } from '../../base/i18n'
 import type { ProvinceCommune } from '../province/calls'
-import type { AdviceItem, NextStep, ProvinceOffices } from './calls'
+import type { AttentionItem, NextStep, ProvinceOffices } from './calls'
 import type { watchTexts } from './texts'
 import { shortName } from '../../feature/network/shortName'
-import { heapOf, otherNeeds, shortNeedText, shortSilenceText } from './words'
+import { heapOf, itemsOf, shortNeedText, shortSilenceText } from './words'
 
 /** From the worst to the best. `idle` is new or revoked, and `absent` hasn't joined. */
 export const states = ['needs', 'support', 'explained', 'late', 'idle', 'well', 'absent'] as const
@@ -19,15 +19,14 @@ export type Tab = 'all' | State | NextStep['step']
 
 export const isStep = (tab: string): tab is NextStep['step'] => steps.some((step) => step === tab)
 
-/** `more` counts the further troubles of the same tab. */
-export type Reason = { tab: Exclude<Tab, 'all'>; text: string; more?: number }
+/** `item` is the first of the commune's list that belongs under the tab, and `more` counts the others. */
+export type Reason = { tab: Exclude<Tab, 'all'>; text: string; item?: AttentionItem; more?: number }
 
 /** `reason` is the one that the row shows. A commune that hasn't joined has no `office`. */
 export type Row = { code: string; name: string; office?: Office; reason: Reason; reasons: Reason[] }
 
 export type Sources = {
   province: ProvinceOffices
-  advice?: AdviceItem[] | undefined
   communes?: ProvinceCommune[] | undefined
   nextSteps?: NextStep[] | undefined
 }
@@ -36,14 +35,18 @@ type T = Translate<typeof watchTexts>
 
 const alphabet = new Intl.Collator('vi')
 
-export function toRows({ province, advice = [], communes = [], nextSteps = [] }: Sources, t: T): Row[] {
+export function toRows({ province, communes = [], nextSteps = [] }: Sources, t: T): Row[] {
   const stepOf = new Map(nextSteps.map((next) => [next.code, stepReason(next, t)]))
   const withStep = (code: string, reasons: Reason[]) => reasons.concat(stepOf.get(code) ?? [])
   const rows: Row[] = province.offices.map((office) => {
     const { code, name } = office
-    const state = stateReason(office, province, t)
-    const own = advice.filter((item) => item.communes.includes(code))
-    const support = own[0] && { tab: 'support' as const, text: shortAdviceText(own[0], t), more: own.length - 1 }
+    const listed = (tab: 'needs' | 'support'): Reason | undefined => {
+      const [item, ...others] = itemsOf(office).filter(
+        ({ gravity }) => (gravity === 'advisory') === (tab === 'support'),
+      )
+      return item && { tab, item, text: shortText(item, office, province.now_ms, t), more: others.length }
+    }
+    const [state, support] = [listed('needs') ?? stateReason(office, province, t), listed('support')]
     // A silence says more than advice does. Only an office without either is counted as well.
     const reason = state.tab === 'well' ? (support ?? state) : state
     const reasons = support === undefined || support === reason ? [reason] : [reason, support]
@@ -60,11 +63,11 @@ export function toRows({ province, advice = [], communes = [], nextSteps = [] }:
 
 function worstFirst(a: Row, b: Row): number {
   const place = ({ reason }: Row) => states.findIndex((state) => state === reason.tab)
-  const [first, second] = [a.office?.needs[0], b.office?.needs[0]]
+  const [first, second] = [a.reason.item, b.reason.item]
   return (
     place(a) - place(b) ||
     (first?.rank ?? 0) - (second?.rank ?? 0) ||
-    (first?.since_ms ?? 0) - (second?.since_ms ?? 0) ||
+    (first?.due_ms ?? first?.since_ms ?? 0) - (second?.due_ms ?? second?.since_ms ?? 0) ||
     (a.reason.tab === 'explained' && alphabet.compare(a.reason.text, b.reason.text)) ||
     alphabet.compare(shortName(a.name), shortName(b.name))
   )
@@ -77,9 +80,6 @@ export function rowsUnder(tab: Tab, rows: Row[]): Row[] {
 }
 
 function stateReason(office: Office, province: ProvinceOffices, t: T): Reason {
-  const [need] = office.needs
-  if (need !== undefined)
-    return { tab: 'needs', text: shortNeedText(need, office, province.now_ms, t), more: otherNeeds(office).length }
   const text = capital(t(`offices.state.${office.state}`))
   if (office.state === 'explained') {
     const silence = province.silences.find(({ communes }) => communes.includes(office.code))
@@ -88,8 +88,10 @@ function stateReason(office: Office, province: ProvinceOffices, t: T): Reason {
   return { tab: ({ bad: 'needs', wait: 'late', quiet: 'idle', well: 'well' } as const)[heapOf(office)], text }
 }
 
-const shortAdviceText = ({ kind, text }: AdviceItem, t: T) =>
-  kind === 'unused' || kind === 'unprotected' ? t(`offices.short.${kind}`) : pick(text, currentLanguage())
+function shortText({ kind, need, text }: AttentionItem, office: Office, now: number, t: T): string {
+  if (need !== undefined) return shortNeedText(need, office, now, t)
+  return kind === 'unused' || kind === 'unprotected' ? t(`offices.short.${kind}`) : pick(text, currentLanguage())
+}
 
 const stepReason = ({ step, machines }: NextStep, t: T): Reason => ({
   tab: step,

@@ -12,7 +12,7 @@ const hourMs = 3_600_000
 /** Words for a state, in both languages, without accents. */
 const words: [string[], Test][] = [
   [['can xu ly', 'needs attention', 'needs a hand'], needsHand],
-  [['tot', 'binh thuong', 'well'], ({ well }) => well === true],
+  [['tot', 'binh thuong', 'well'], ({ well, attention }) => well === true && !attention],
   [['den hen', 'due'], ({ state }) => state === 'due'],
   [['tre', 'late'], ({ state }) => state === 'late'],
   [['im co ly do', 'mat lien lac co ly do', 'explained'], ({ state }) => state === 'explained'],
@@ -78,8 +78,8 @@ const compares: Record<string, (order: number) => boolean> = {
   '>=': (order) => order >= 0,
 }
 
-export function needsHand({ needs }: Office): boolean {
-  return needs.length > 0
+export function needsHand({ attention }: Office): boolean {
+  return attention?.some(({ gravity }) => gravity !== 'advisory') === true
 }
 
 /** A bound ends after its number or unit, so a space is enough before the next words. */

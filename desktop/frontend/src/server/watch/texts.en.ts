@@ -17,6 +17,18 @@ export default {
     unknown: 'The server’s state can’t be read',
     approveAgain: '{{title}}: its figures have changed, so approve it again',
     openData: 'The open data is over three months old',
+    list: 'Needs attention',
+    nothing: 'Nothing, as of the last contact.',
+    incomplete: 'Some records can’t be read just now, so more may need attention than is shown here.',
+    urgent: 'Urgent',
+    daysLate: '{{n}} {{n, plural(one: day; other: days)}} late',
+    hoursLate: '{{n}} {{n, plural(one: hour; other: hours)}} late',
+    call: 'Call',
+    remind: 'Remind',
+    reminded: 'Reminded',
+    remindedAt: 'reminded {{at}}',
+    seen: 'Seen',
+    openReport: 'Open the report',
   },
   nextSteps: {
     title: 'Roll-out',
@@ -178,7 +190,6 @@ export default {
     waitingUnsent:
       '{{n}} {{n, plural(one: save lacks; other: saves lack)}} the province’s receipt, the oldest for {{age}}',
     waitingConflicts: 'Records in which a person has to choose between two answers: {{n}}',
-    waitingNothing: 'Nothing, by its last report.',
     machines: 'Machines',
     lost: 'Is one lost?',
     saidAt: 'last report {{at}}',
@@ -269,11 +280,6 @@ export default {
     template: 'Download the table',
     imported: 'Rows imported: {{n}}.',
     elsewhere: 'Rows of other provinces, left out: {{n}}.',
-  },
-  allowance: {
-    officeShort: 'files wait for the data allowance',
-    office:
-      'The commune has reported that its allowance of mobile data is low, so attachments and updates wait for the next month or a USB drive. Records and reports don’t wait.',
   },
   progress: {
     lateReport:

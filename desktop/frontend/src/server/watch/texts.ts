@@ -13,6 +13,18 @@ export const watchTexts = defineTexts({
     unknown: 'Không đọc được tình trạng của máy chủ',
     approveAgain: '{{title}}: số liệu đã đổi, cần duyệt lại',
     openData: 'Dữ liệu mở đã quá ba tháng chưa cập nhật',
+    list: 'Cần chú ý',
+    nothing: 'Không có gì, theo lần liên lạc cuối.',
+    incomplete: 'Lúc này chưa đọc được hết hồ sơ, nên có thể còn việc cần chú ý chưa hiện ở đây.',
+    urgent: 'Khẩn',
+    daysLate: 'Quá {{n}} ngày',
+    hoursLate: 'Quá {{n}} giờ',
+    call: 'Gọi',
+    remind: 'Nhắc',
+    reminded: 'Đã nhắc',
+    remindedAt: 'đã nhắc {{at}}',
+    seen: 'Đã xem',
+    openReport: 'Mở báo cáo',
   },
   nextSteps: {
     title: 'Triển khai',
@@ -166,7 +178,6 @@ export const watchTexts = defineTexts({
     waiting: 'Việc còn tồn ở xã',
     waitingUnsent: '{{n}} việc chưa có biên nhận của tỉnh, lâu nhất {{age}}',
     waitingConflicts: '{{n}} hồ sơ có hai nội dung khác nhau, chờ cán bộ chọn',
-    waitingNothing: 'Không còn việc tồn, theo lần báo cuối.',
     machines: 'Các máy',
     lost: 'Máy bị mất?',
     saidAt: 'báo lần cuối {{at}}',
@@ -257,11 +268,6 @@ export const watchTexts = defineTexts({
     template: 'Tải bảng để điền',
     imported: 'Đã nhập {{n}} dòng.',
     elsewhere: 'Bỏ qua {{n}} dòng của tỉnh khác.',
-  },
-  allowance: {
-    officeShort: 'tệp chờ vì hạn mức dữ liệu',
-    office:
-      'Xã báo đã dùng gần hết hạn mức dữ liệu di động, nên tệp đính kèm và bản cập nhật chờ tháng sau hoặc USB. Hồ sơ và báo cáo không phải chờ.',
   },
   progress: { lateReport: '{{title}}: {{n}} tỉnh chưa trả lời, hạn {{at}}' },
   atCentre: {

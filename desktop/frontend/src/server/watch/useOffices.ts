@@ -14,7 +14,7 @@ export function useOffices(enabled = true) {
   return useQuery({ queryKey: ['offices'], queryFn: api.offices, refetchInterval: lookMs, enabled })
 }
 
-/** What deserves a call although nothing is broken. Only a province has advice. */
+/** It is read for the province's own advice. That about a commune is in the commune's list. */
 export function useAdvice() {
   const api = useApi(watchCalls)
   return useQuery({

@@ -5,7 +5,7 @@ import { dotted } from '../../base/format/text'
 import { dayMs, officeDay, showDay, showSince } from '../../base/format/time'
 import { currentLanguage, pick, type Translate } from '../../base/i18n'
 import { needsHand } from './search'
-import type { Expected, OfficeNeed, ProvinceOffices, Silence } from './calls'
+import type { AttentionItem, Expected, OfficeNeed, ProvinceOffices, Silence } from './calls'
 import type { watchTexts } from './texts'
 
 /** The bits of a contract's days, from the lowest. */
@@ -35,8 +35,6 @@ export function expectedText(e: Expected, t: Translate<typeof watchTexts>): stri
   if (e.days === 0) return t('offices.expected.any', { silent: spanText(e.silent_hours, t) })
   return t('offices.expected.days', { days: daysText(e.days, t), from: e.from, to: e.to })
 }
-
-export const adviceText = ({ advice }: OfficeNeed) => (advice === undefined ? '' : pick(advice, currentLanguage()))
 
 /** The node words every need. Those that have a time or a schedule to tell are worded more exactly here. */
 export function needText(need: OfficeNeed, office: Office, now: number, t: Translate<typeof watchTexts>): string {
@@ -104,23 +102,14 @@ export function shortNeedText(need: OfficeNeed, office: Office, now: number, t: 
   }
 }
 
-/** What else is known of an office's first need, and what to do about it. */
-export function needDetail(need: OfficeNeed, office: Office, now: number, t: Translate<typeof watchTexts>): string {
+/** What else is known of a need, and what to do about it. */
+export function needDetail(need: OfficeNeed, office: Office, t: Translate<typeof watchTexts>): string {
   const isSilent = need.kind === 'silent'
-  const isDated = !isSilent && need.last_ms === undefined && need.since_ms > 0
   return dotted(
-    need.machine,
     isSilent && t(need.value > 0 ? 'watch.neighbours' : 'watch.noReason'),
     isSilent && office.expected.note,
-    isDated && t('offices.needSince', { at: showSince(need.since_ms, now) }),
-    adviceText(need),
+    need.advice !== undefined && pick(need.advice, currentLanguage()),
   )
-}
-
-/** The state, or what needs attention. */
-export function reasonText(office: Office, now: number, t: Translate<typeof watchTexts>): string {
-  const [first] = office.needs
-  return first === undefined ? t(`offices.state.${office.state}`) : needText(first, office, now, t)
 }
 
 export const dayAndMonth = (ms: number) => showDay(ms).slice(0, 5)
@@ -149,8 +138,8 @@ export function dayText(ms: number | null, t: Translate<typeof watchTexts>): str
 export type Heap = 'well' | 'wait' | 'bad' | 'quiet'
 
 export function heapOf(office: Office): Heap {
-  if (office.well === true) return 'well'
   if (needsHand(office) || office.state === 'silent') return 'bad'
+  if (office.well === true) return 'well'
   return office.state === 'cut' || office.state === 'new' ? 'quiet' : 'wait'
 }
 
@@ -202,8 +191,8 @@ export function shortSilenceText(silence: Silence, province: ProvinceOffices, t:
   return t('offices.short.until', { what: chip, at: nearText(notice.until_ms, province.now_ms) })
 }
 
-/** Returns the needs after the first. A full disk is also reported as nearly full, which only alarms need. */
-export function otherNeeds({ needs }: Office): Office['needs'] {
-  const full = new Set(needs.filter(({ kind }) => kind === 'disk-full').map(({ device }) => device))
-  return needs.slice(1).filter(({ kind, device }) => kind !== 'disk' || !full.has(device))
+/** Returns an office's list. A full disk is also reported as nearly full, which only alarms need. */
+export function itemsOf({ attention = [] }: Office): AttentionItem[] {
+  const full = new Set(attention.filter(({ kind }) => kind === 'disk-full').map(({ need }) => need?.device))
+  return attention.filter(({ kind, need }) => kind !== 'disk' || !full.has(need?.device))
 }

@@ -1,0 +1,108 @@
+// A commune's list of what needs attention: a row each, with its lateness or its day, and one step.
+import type { Office } from '../../base/api/types'
+import { dotted } from '../../base/format/text'
+import { dayMs } from '../../base/format/time'
+import { useWords } from '../../base/i18n'
+import { Chip } from '../../base/ui/Chip'
+import { Icon, type IconName } from '../../base/ui/icons'
+import { Card } from '../../base/ui/Page'
+import { Link } from '../../base/ui/router'
+import { Table, type Column } from '../../base/ui/Table'
+import { reportsPaths } from '../../office/reports/paths'
+import css from './attention.module.css'
+import type { AttentionItem } from './calls'
+import { Step } from './Step'
+import { watchTexts } from './texts'
+import { itemsOf, nearText, needDetail, needText } from './words'
+
+const icons: Record<AttentionItem['topic'], IconName> = {
+  machine: 'here',
+  office: 'office',
+  urgent: 'message',
+  report: 'table',
+  directive: 'flag',
+  deleted: 'folder',
+  calendar: 'calendar',
+}
+
+type Props = { office: Office; now: number }
+
+export function Attention({ office, now }: Props) {
+  const { t } = useWords(watchTexts)
+  const items = itemsOf(office)
+  const title = t('attention.list')
+  const isIncomplete = office.attention_incomplete === true
+  const columns: Column<AttentionItem>[] = [
+    { id: 'what', header: title, cell: (item) => <What item={item} office={office} now={now} /> },
+    {
+      id: 'when',
+      header: '',
+      kind: 'badge',
+      width: 'fit',
+      cell: (item) => <When item={item} office={office} now={now} />,
+    },
+    { id: 'step', header: '', kind: 'actions', cell: (item) => <Step office={office} item={item} short /> },
+  ]
+  return (
+    <Card
+      flush
+      data-attention
+      title={
+        <>
+          {title} {items.length > 0 && <span className={css.count}>{items.length}</span>}
+        </>
+      }
+    >
+      {items.length > 0 && (
+        <Table
+          hideHeader
+          label={title}
+          className={css.list}
+          columns={columns}
+          rows={items}
+          rowKey={({ id }) => id}
+          rowProps={({ kind }) => ({ 'data-kind': kind })}
+        />
+      )}
+      {(isIncomplete || items.length === 0) && (
+        <p className={css.quiet}>{t(isIncomplete ? 'attention.incomplete' : 'attention.nothing')}</p>
+      )}
+    </Card>
+  )
+}
+
+function What({ item, office, now }: Props & { item: AttentionItem }) {
+  const { t, label } = useWords(watchTexts)
+  const { need, topic, subject = '' } = item
+  const reminded = item.reminded_ms !== undefined && t('attention.remindedAt', { at: nearText(item.reminded_ms, now) })
+  return (
+    <details className={css.what} data-gravity={item.gravity} data-topic={topic}>
+      <summary>
+        <Icon name={need === undefined && item.gravity !== 'warning' ? icons[topic] : 'warning'} />
+        <span>
+          {topic === 'urgent' && <Chip tone="urgent">{t('attention.urgent')}</Chip>}{' '}
+          <span>{need === undefined ? label(item.text) : needText(need, office, now, t)}</span>{' '}
+          <small>{dotted(item.machine, reminded)}</small> <Icon name="down" size={12} />
+        </span>
+      </summary>
+      <p>
+        {need === undefined ? label(item.advice) : needDetail(need, office, t)}{' '}
+        {topic === 'report' && <Link to={reportsPaths.report(subject)}>{t('attention.openReport')}</Link>}
+      </p>
+    </details>
+  )
+}
+
+/** Lateness is counted until the last sync, since the work may have been done after it. */
+function When({ item: { due_ms: due, since_ms: since }, office, now }: Props & { item: AttentionItem }) {
+  const { t } = useWords(watchTexts)
+  if (due === undefined) return since !== undefined && <span className={css.day}>{nearText(since, now)}</span>
+  const late = (office.synced_ms ?? now) - due
+  return (
+    <Chip tone="bad">
+      {late < dayMs
+        ? t('attention.hoursLate', { n: Math.max(1, Math.floor(late / 3_600_000)) })
+        : t('attention.daysLate', { n: Math.floor(late / dayMs) })}
+    </Chip>
+  )
+}

@@ -1,0 +1,102 @@
+package watch
+
+import (
+	"context"
+	"math"
+	"slices"
+	"strings"
+
+	"github.com/vungxa/vungxa/node/directives"
+	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/base/facts"
+	"github.com/vungxa/vungxa/node/internal/base/level"
+	"github.com/vungxa/vungxa/node/internal/base/memo"
+	"github.com/vungxa/vungxa/node/internal/base/officestatus"
+	"github.com/vungxa/vungxa/node/internal/base/trouble"
+	"github.com/vungxa/vungxa/node/internal/feature/downlink"
+	"github.com/vungxa/vungxa/node/reports"
+	"github.com/vungxa/vungxa/node/schema"
+	"github.com/vungxa/vungxa/node/views/search"
+)
+
+// This file has the work that was overdue at an office's last sync. What fell due later may have been done since.
+
+// public sees no restricted record, and none of the confidential registers.
+var public = &schema.Viewer{NoSecrets: true}
+
+// addUrgent counts the overdue records that are marked as urgent. The index lists just those.
+func (a *Attention) addUrgent(ctx context.Context, l lists) error {
+	work := engine.Work{
+		Heap: engine.HeapUrgent, From: math.MinInt64, To: l.Now.UnixMilli(), Viewer: public, Limit: search.MaxCounted,
+	}
+	for _, c := range a.Pack().Collections {
+		if c.KPI != nil && c.Working().Urgent != "" {
+			work.Collections = append(work.Collections, c.ID)
+		}
+	}
+	page, err := a.Unfiltered.Work(ctx, work)
+	if err != nil {
+		return err
+	}
+	missed := map[*officestatus.Office][]int64{}
+	for _, v := range page.Items {
+		c, _ := a.Pack().Collection(v.Collection)
+		if o := l.offices[a.Pack().Successors.Communes.Successor(downlink.CommuneOf(v.Scope))]; o != nil {
+			if state := facts.Now(c, v.Values, o.SyncedMS); state.Overdue {
+				missed[o] = append(missed[o], *state.Due)
+			}
+		}
+	}
+	for o, deadlines := range missed {
+		item := officestatus.NewItem(trouble.UrgentOverdue, a.Level, "", "", len(deadlines))
+		item.DueMS, item.SinceMS = slices.Min(deadlines), slices.Max(deadlines)
+		o.Attention = append(o.Attention, item)
+	}
+	return nil
+}
+
+func (a *Attention) addReports(_ context.Context, l lists) error {
+	if a.reports == nil {
+		a.reports = &reports.Desk{Engine: a.Unfiltered, Pack: a.Pack, Now: a.Now, Centre: a.Level == level.Centre}
+	}
+	key := minutely{memo.Revision(a.Unfiltered, reports.Collections()...), l.Now.Unix() / 60}
+	all, err := a.owed.Get(key, a.reports.Owed)
+	for _, owed := range all {
+		if o := l.offices[owed.Commune]; o != nil && owed.DueMS < o.SyncedMS {
+			item := officestatus.NewItem(trouble.ReportOverdue, a.Level, owed.Report, shortened(owed.Title), 0)
+			item.Subject, item.DueMS, item.RemindedMS = owed.Report, owed.DueMS, owed.RemindedMS
+			o.Attention = append(o.Attention, item)
+		}
+	}
+	return err
+}
+
+func (a *Attention) addDirectives(_ context.Context, l lists) error {
+	all, err := directives.ListOutstanding(a.Unfiltered, a.Pack())
+	for _, d := range all {
+		if o := l.offices[d.Commune]; o != nil && d.DeadlineMS > 0 && d.DeadlineMS < o.SyncedMS {
+			code, tasks := trouble.DirectiveOverdue, 0
+			if d.Acknowledged {
+				code, tasks = trouble.TasksOverdue, d.OpenTasks
+			}
+			item := officestatus.NewItem(code, a.Level, d.Record.String(), shortened(d.Text), tasks)
+			item.Subject, item.DueMS, item.RemindedMS = d.Record.String(), d.DeadlineMS, d.RemindedMS
+			o.Attention = append(o.Attention, item)
+		}
+	}
+	return err
+}
+
+// shortened returns as much of a title as fits a row.
+func shortened(title string) string {
+	const most = 60
+	letters := []rune(strings.Join(strings.Fields(title), " "))
+	if len(letters) <= most {
+		return string(letters)
+	}
+	start := string(letters[:most])
+	if space := strings.LastIndex(start, " "); space > 0 {
+		start = start[:space]
+	}
+	return start + "…"
+}
