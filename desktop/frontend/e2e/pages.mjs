@@ -91,12 +91,12 @@ async function* seats(browser, tour, bodies, isWanted) {
     const nodes = await startBody(process.env.VUNGXA, body)
     try {
       const [chair, server] = [await founderAt(browser, nodes.office), await founderAt(browser, nodes.server)]
-      const { code } = await giveWork(chair, server)
+      const code = await giveWork(chair, server)
       await chair.page.reload() // The work's arrival on the open page would count as a shift while loading.
       await chair.page.locator('[data-task]').first().waitFor()
       yield { role: `${body}-office`, office: chair }
-      yield { role: `${body}-clerk`, office: { ...(await signIn(browser, nodes.office.url, code)), isBody: true } }
       yield { role: `${body}-server`, office: server }
+      yield { role: `${body}-clerk`, office: { ...(await signIn(browser, nodes.office.url, code)), isBody: true } }
     } finally {
       await nodes.stop()
     }
