@@ -66,10 +66,9 @@ const scenes = [
     'a commune that always speaks on Fridays is expected only then',
     async ({ page, base }, { offices }) => {
       await page.goto(`${base}/offices/${offices.find(({ expected }) => expected.note.includes('thứ Sáu')).code}`)
-      await page
-        .locator('main b[data-heap]')
-        .getByText(/bình thường|chờ kết nối/)
-        .waitFor()
+      await page.getByText(/^Thường kết nối thứ Sáu/).waitFor()
+      equal(await page.getByText(/trễ lịch|mất liên lạc/i).count(), 0)
+      await page.getByRole('button', { name: 'Sửa', exact: true }).click()
       equal(await page.getByRole('checkbox', { checked: true }).getAttribute('aria-label'), 'thứ Sáu')
     },
   ],

@@ -49,6 +49,7 @@ export const scenes = [
       })
       await once(hook.listen(0, '127.0.0.1').unref(), 'listening')
       await page.goto(`${base}/offices/01290`)
+      await page.getByRole('button', { name: 'Biểu đồ' }).click()
       await page.getByRole('button', { name: 'Báo mất' }).first().click()
       await page.getByRole('button', { name: 'Đã tìm thấy' }).waitFor()
       await page.goto(`${base}/settings/alarms`)
@@ -76,6 +77,7 @@ export const scenes = [
       hook.close()
       deepEqual(kinds.filter((kind) => kind === 'lost' || kind === 'test').sort(), ['lost', 'test'])
       await page.goto(`${base}/offices/01290`)
+      await page.getByRole('button', { name: 'Biểu đồ' }).click()
       await page.getByRole('button', { name: 'Đã tìm thấy' }).click()
       await page.getByRole('button', { name: 'Đã tìm thấy' }).waitFor({ state: 'detached' })
     },

@@ -20,7 +20,7 @@ import { asksTexts } from './texts'
 /** Long enough for an office that is in touch once a week. */
 const usualMs = 7 * dayMs
 
-type Props = { communes: string[]; first?: Ask['kind'] | undefined; variant?: 'filled' | 'subtle' }
+type Props = { communes: string[]; first?: Ask['kind'] | undefined; variant?: 'filled' | 'default' | 'subtle' }
 
 /** With a kind to begin with, the form is open at once. */
 export function NewAsk({ communes, first, variant = 'filled' }: Props) {

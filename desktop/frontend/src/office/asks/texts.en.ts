@@ -13,7 +13,6 @@ export default {
     commune: 'Commune',
     kindOf: 'Kind',
     none: 'There is nothing here.',
-    noneAwaited: 'No question is waiting.',
     noneOffice: 'No question or message from the province has reached this machine.',
     note: 'A note, if needed',
     due: 'Reply by',

@@ -13,7 +13,6 @@ export const asksTexts = defineTexts({
     commune: 'Xã',
     kindOf: 'Loại',
     none: 'Không có mục nào.',
-    noneAwaited: 'Không có câu hỏi nào đang chờ.',
     noneOffice: 'Chưa có câu hỏi hay lời nhắn nào của tỉnh tới máy này.',
     note: 'Ghi chú, nếu cần',
     due: 'Hạn trả lời',

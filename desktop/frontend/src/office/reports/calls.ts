@@ -29,6 +29,7 @@ export type Which = { commune?: string; sending?: number }
 
 export const reportsCalls = ({ client, run }: Transport) => ({
   reports: () => run(client.GET('/api/v0/reports')),
+  communeReports: (commune: string) => run(client.GET('/api/v0/reports', { params: { query: { commune } } })),
   report: (id: string, query: Which) => run(client.GET('/api/v0/reports/{id}', { params: { path: { id }, query } })),
   reportWorkbook: (id: string, query: Which) =>
     run<Blob>(client.GET('/api/v0/reports/{id}/workbook', { params: { path: { id }, query }, parseAs: 'blob' })),

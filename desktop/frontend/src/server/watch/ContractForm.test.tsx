@@ -11,7 +11,7 @@ it('keeps a note about an office’s line until it is saved', async () => {
   const { kept, calls } = fakeDrafts()
   const expectOffice = vi.fn<FakeApi['expectOffice']>()
   const api = fakeApi({ ...calls, expectOffice })
-  const open = () => draw(<ContractForm office={office('Xã Thử')} proposed={null} />, { api })
+  const open = () => draw(<ContractForm office={office('Xã Thử')} proposed={null} close={() => undefined} />, { api })
   await open()
   await userEvent.type(screen.getByLabelText('Ghi chú về đường truyền'), 'Mất điện khi mưa')
   await reopen(kept, open)

@@ -1,59 +1,18 @@
-// Region, feeder and line: of one office in a form, or of all from a table.
-import { Autocomplete, Button, FileButton, NativeSelect } from '@mantine/core'
-import { useRef, useState } from 'react'
+// The regions, feeders and lines of all offices, from a table.
+import { Button, FileButton } from '@mantine/core'
+import { useRef } from 'react'
 import { useApi } from '../../base/api/queries'
-import type { Office } from '../../base/api/types'
 import { useWords } from '../../base/i18n'
 import { Part } from '../../base/ui/Part'
-import { Form } from '../../base/ui/Form'
 import { Note } from '../../base/ui/Note'
-import { Card } from '../../base/ui/Page'
 import { ProblemNote } from '../../base/ui/ProblemNote'
 import { saveFile } from '../../base/ui/saveFile'
 import { Table, type Column } from '../../base/ui/Table'
 import css from './offices.module.css'
 import { useChange, useOffices } from './useOffices'
-import { regionText, supplies } from './words'
-import { type Site, watchCalls } from './calls'
+import { regionText } from './words'
+import { watchCalls } from './calls'
 import { watchTexts } from './texts'
-
-export function SiteForm({ office }: { office: Office }) {
-  const { t } = useWords(watchTexts)
-  const api = useApi(watchCalls)
-  const offices = useOffices().data?.offices ?? []
-  const [site, setSite] = useState(office.site)
-  const save = useChange((body: Site) => api.setSite(office.code, body))
-  return (
-    <Card title={t('settings.sites')}>
-      <Form
-        mutation={save}
-        onSubmit={() => save.mutate(site)}
-        submitLabel={t('watch.saveSite')}
-        submitProps={{ variant: 'default' }}
-        actions={<span role="status">{save.isSuccess && t('offices.saved')}</span>}
-      >
-        <div className={css.fields}>
-          <NativeSelect
-            label={t('offices.column.region')}
-            data={[0, 1, 2, 3].map((n) => ({ value: String(n), label: regionText(n) || '–' }))}
-            value={String(site.region)}
-            onChange={(e) => setSite({ ...site, region: Number(e.currentTarget.value) })}
-          />
-          {(['feeder', 'line'] as const).map((by) => (
-            <Autocomplete
-              key={by}
-              label={t(`watch.${by}`)}
-              maxLength={60}
-              data={supplies(offices, by)}
-              value={site[by]}
-              onChange={(name) => setSite({ ...site, [by]: name })}
-            />
-          ))}
-        </div>
-      </Form>
-    </Card>
-  )
-}
 
 /** Text that Excel would take for a formula begins with an apostrophe there. */
 const cell = (text: string) => `"${text.replace(/^(?=[=+\-@\t\r])/, "'").replaceAll('"', '""')}"`

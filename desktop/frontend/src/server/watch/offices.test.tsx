@@ -146,9 +146,10 @@ it('explains one office’s need, and takes when it is expected', async () => {
   })
   await screen.findByText('Mất liên lạc 8 ngày; thường kết nối thứ Sáu, 7–9 giờ')
   screen.getByText('chưa rõ lý do · Xe máy thứ Sáu')
+  await press('Sửa')
   await userEvent.click(await screen.findByLabelText('thứ Hai'))
   await userEvent.click(screen.getByRole('button', { name: 'Lưu' }))
-  expect(await screen.findByText('Đã lưu.')).toBeDefined()
+  await waitFor(() => expect(screen.queryByRole('dialog')).toBeNull())
   expect(expectOffice).toHaveBeenCalledExactlyOnceWith('Xã Cô Ba', { ...fridays, days: 17 })
 })
 
