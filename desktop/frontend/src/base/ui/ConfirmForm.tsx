@@ -70,7 +70,7 @@ export function OwnPassword({ value, onChange, error, first }: PasswordProps) {
     return (
       <Input.Wrapper label={t('lost.password')} labelElement="div" required>
         <div>
-          <Button variant="default" onClick={control.askPassword} data-autofocus={first}>
+          <Button variant="default" mt={4} onClick={control.askPassword} data-autofocus={first}>
             {t('lost.setPassword')}
           </Button>
         </div>

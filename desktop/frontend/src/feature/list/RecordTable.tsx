@@ -220,7 +220,7 @@ function useColumns(pack: CollectionProps, records: Rec[]): Column<Rec>[] {
     header: dotted(records.some(({ whose }) => whose) && t('list.who'), label(title.label)),
     primary: true,
     width: share(ofTitle),
-    // The settings' menu leaves a list little room, so a name may take a second line there.
+    // A setting's rows are few and differ only by name, so that may take a second line.
     cell: (record) => (
       <div data-wraps={collection.place === 'settings' || undefined}>
         <SubjectLine
