@@ -13,21 +13,20 @@ import type { StickReader } from './calls'
 import css from './stick.module.css'
 import { usbDriveTexts } from './texts'
 
-export const areMany = (readers: StickReader[]) => readers.length > 8
-
 type Props = {
   readers: StickReader[]
+  /** Whether they are too many to list. */
+  many: boolean
   to: string[]
   /** The machines that she has ticked or unticked herself. They stay in sight. */
   marked: Record<string, boolean>
   mark: (device: string, on: boolean) => void
 }
 
-export function Readers({ readers, to, marked, mark }: Props) {
+export function Readers({ readers, many, to, marked, mark }: Props) {
   const { t, language } = useWords(diagnosticsTexts, provinceJoinFirstTexts, usbDriveTexts)
   const [words, setWords] = useState('')
   const [all, setAll] = useState(false)
-  const many = areMany(readers)
   const searches = words.trim() !== ''
   const isLikely = ({ device, uses_drives: uses }: StickReader) => uses || to.includes(device) || device in marked
   const shown = readers.filter((reader) => (searches ? hasTyped(reader.name, words) : all || !many || isLikely(reader)))

@@ -17,8 +17,11 @@ import { CertifyDrive } from '../../server/province/Certify'
 import css from './stick.module.css'
 import { useStick, useSticks } from './queries'
 import { type StickFile, type StickReader, type StickSwapped, usbDriveCalls } from './calls'
-import { areMany, Readers } from './Readers'
+import { Readers } from './Readers'
 import { usbDriveTexts } from './texts'
+
+/** A server with more machines than this has a search in place of their list. */
+const mostListed = 8
 
 export function StickPage() {
   const { t } = useWords(usbDriveTexts)
@@ -36,6 +39,7 @@ export function StickPage() {
   const readers = places.data?.readers ?? []
   // A commune's PCs get the province's data from their main machine. A PC's own drive is answered anyway.
   const atProvince = useAtProvince()
+  const many = atProvince && readers.length > mostListed
   const commune = new URLSearchParams(useSearch()).get('commune')
   const proposed = (reader: StickReader) => {
     if (!atProvince) return reader.proposed
@@ -62,7 +66,7 @@ export function StickPage() {
             disabled={path === null}
             submitLabel={t('stick.swap')}
             busyLabel={t('stick.working')}
-            enterSubmits={!areMany(readers)}
+            enterSubmits={!many}
             submitProps={{ 'data-action': 'swap' }}
             actions={
               <small role={swap.isPending ? 'status' : undefined} className={css.quiet}>
@@ -70,13 +74,13 @@ export function StickPage() {
                   ? t('stick.dontPull')
                   : path === null
                     ? t('stick.plugIn')
-                    : areMany(readers) && t('stick.chosen', { n: to.length })}
+                    : many && t('stick.chosen', { n: to.length })}
               </small>
             }
           >
             {!ready && <Note tone="wait">{t('stick.noKey')}</Note>}
             <Sticks sticks={sticks} path={path} typed={typed} choose={setChosen} type={setTyped} />
-            <Readers {...{ readers, to, marked }} mark={(device, on) => setMarked({ ...marked, [device]: on })} />
+            <Readers {...{ readers, many, to, marked }} mark={(device, on) => setMarked({ ...marked, [device]: on })} />
             {path !== null && <Contents path={path} />}
             {done?.written.some((one) => one.more) === true && (
               <Checkbox

@@ -97,7 +97,7 @@ function useColumns(page: RoadmapProgress, onlyHardest: boolean): Column<Provinc
     {
       id: 'name',
       header: t('progress.province'),
-      width: '16%',
+      width: '13%',
       sortable: 'asc',
       value: ({ name }) => name,
       detail: ({ split, day, stale, differs, own_roadmap: own }) =>
@@ -142,14 +142,15 @@ function useColumns(page: RoadmapProgress, onlyHardest: boolean): Column<Provinc
 function Provinces({ page, open }: { page: RoadmapProgress; open: (code: string) => void }) {
   const { t } = useWords(roadmapTexts)
   const [onlyHardest, setOnlyHardest] = useState(false)
-  const columns = useColumns(page, onlyHardest)
+  const hasTargets = page.provinces.some(({ targets }) => targets.length > 0)
+  const columns = useColumns(page, onlyHardest).filter(({ id }) => id !== 'target' || hasTargets)
   const exported = useColumns(page, false)
   return (
     <Card
       flush
       title={t('progress.provinces')}
       aside={
-        <>
+        <div className={css.tools}>
           <Tabs
             name={t('progress.provinces')}
             options={[false, true]}
@@ -158,7 +159,7 @@ function Provinces({ page, open }: { page: RoadmapProgress; open: (code: string)
             choose={setOnlyHardest}
           />
           <TableExport title={t('roadmap.title')} columns={exported} rows={page.provinces} />
-        </>
+        </div>
       }
     >
       <Table

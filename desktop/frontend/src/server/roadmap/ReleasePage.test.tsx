@@ -108,8 +108,8 @@ it('withdraws a release after a question, and keeps a refusal in sight', async (
 
 it('follows a withdrawal until the communes have gone back', async () => {
   const communes = [commune('Cô Ba', 'back', { offered: false }), commune('Lý Bôn', 'returning', { offered: false })]
-  await open({ ...unsent, communes })
+  await open({ ...unsent, communes: [...communes, commune('Bảo Lâm', 'failed', { offered: false })] })
   expect(screen.getByText('Đã thu hồi')).toBeDefined()
-  expect(screen.getByRole('button', { name: /^Mọi xã/ }).textContent).toBe('Mọi xã · 2 xã1 đã về bản trước')
+  expect(screen.getByRole('button', { name: /^Mọi xã/ }).textContent).toBe('Mọi xã · 3 xã2 đã về bản trước')
   expect(screen.queryByRole('button', { name: 'Thu hồi bản này' })).toBeNull()
 })

@@ -33,7 +33,7 @@ function ByDay({ r: { days, recipients } }: { r: Rollout }) {
   const { t } = useWords(roadmapTexts)
   const of = { all: recipients.length, hard: recipients.filter(({ hard }) => hard).length }
   const shares = (who: 'all' | 'hard') => days.map((day) => Math.round((100 * day[who]) / Math.max(1, of[who])))
-  const lines = of.hard === 0 ? (['all'] as const) : (['hard', 'all'] as const)
+  const lines = of.hard === 0 || of.hard === of.all ? (['all'] as const) : (['hard', 'all'] as const)
   return (
     <figure className={css.days}>
       <Chart

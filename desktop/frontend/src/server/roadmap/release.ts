@@ -21,11 +21,13 @@ export const recipientOf = (page: ReleaseProgress, { code }: ReleaseCommune) =>
 
 export function groupsOf(page: ReleaseProgress): Group[] {
   const waves = (wavesOf(page)?.waves ?? []).map((_, i) => i + 1)
-  const goal = isWithdrawn(page) ? 'back' : 'running'
+  const withdrawn = isWithdrawn(page)
+  const isDone = ({ state, updated }: ReleaseCommune) =>
+    withdrawn ? state === 'back' || (state === 'failed' && updated === 0) : state === 'running'
   return [...waves, 0]
     .map((wave) => {
       const communes = page.communes.filter((commune) => (recipientOf(page, commune)?.wave ?? 0) === wave)
-      const done = communes.filter(({ state }) => state === goal).length
+      const done = communes.filter(isDone).length
       return { wave, communes, done, begun: communes.some(({ state }) => state !== 'unsent') }
     })
     .filter(({ communes }) => communes.length > 0)
