@@ -2,6 +2,7 @@ package roadmap
 
 import (
 	"context"
+	"errors"
 	"slices"
 
 	"github.com/vungxa/vungxa/firmware/update"
@@ -64,20 +65,14 @@ func (p *Province) chooseUnassessed(codes []string) ([]*CommunePhase, error) {
 	return only(joined(list), codes)
 }
 
-// offerRelease sends a version to the chosen communes. Waves leave out those in which no machine has an older one.
+// offerRelease sends a version to the chosen communes.
 func (p *Province) offerRelease(ctx context.Context, by string, o RoadmapOrder) error {
 	chosen, err := p.chooseUnassessed(o.Communes)
 	if err != nil {
 		return err
 	}
 	if o.Do == Release {
-		m, err := p.Map()
-		if err != nil {
-			return err
-		}
-		behind := slices.DeleteFunc(chosen, func(c *CommunePhase) bool { return !c.observed.lacks(o.Version) })
-		plan := waves.RolloutEvent{By: by, Kind: Release, Subject: o.Version, Title: o.Version}
-		return p.begin(ctx, m, plan, rules.Letter{}, behind)
+		return p.beginRelease(ctx, by, o.Version, chosen)
 	}
 	list, err := p.rollouts()
 	if err != nil {
@@ -93,6 +88,20 @@ func (p *Province) offerRelease(ctx context.Context, by string, o RoadmapOrder) 
 		return errInWaves
 	}
 	return p.Releases.Offer(ctx, by, o.Version, codes, false)
+}
+
+// beginRelease starts waves to those of the chosen communes that lack a version, or will once a withdrawal arrives.
+func (p *Province) beginRelease(ctx context.Context, by, version string, chosen []*CommunePhase) error {
+	m, errMap := p.Map()
+	outcomes, errOutcomes := p.Releases.Outcomes(version)
+	if err := errors.Join(errMap, errOutcomes); err != nil {
+		return err
+	}
+	behind := slices.DeleteFunc(chosen, func(c *CommunePhase) bool {
+		withdrawn := slices.ContainsFunc(outcomes, func(o updates.Outcome) bool { return o.Commune == c.Code && o.Withdrawn })
+		return !withdrawn && !c.observed.lacks(version)
+	})
+	return p.begin(ctx, m, waves.RolloutEvent{By: by, Kind: Release, Subject: version, Title: version}, rules.Letter{}, behind)
 }
 
 // lacks reports whether one of a commune's machines has something older than a version.

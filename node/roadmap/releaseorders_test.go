@@ -202,3 +202,17 @@ func TestMemberCatchesUpBeforeItJudgesAnOrder(t *testing.T) {
 	err := member.Do(t.Context(), "Mai", roadmap.RoadmapOrder{Do: "offer", Version: version})
 	testkit.Refused(t, "an offer to all after another member has begun waves", err, node.Conflict)
 }
+
+func TestNewWavesIncludeACommuneThatStillRunsTheWithdrawnRelease(t *testing.T) {
+	c := newCluster(t)
+	c.do(roadmap.RoadmapOrder{Do: "offer", Version: version})
+	c.do(roadmap.RoadmapOrder{Do: "withdraw", Version: version, Communes: twoCommunes[:1]})
+	member := c.member()
+	for _, commune := range testkit.Must(member.Communes()) {
+		commune.Machines[crdt.Device{1}] = fleet.Machine{Last: fleet.Heard{Beat: fleet.Beat{Version: version}}}
+	}
+	testkit.Check(t, member.Do(t.Context(), "Lan", roadmap.RoadmapOrder{Do: "release", Version: version}))
+	if to := c.read().Rollout.Recipients; len(to) != 1 || to[0].Code != twoCommunes[0] {
+		t.Errorf("the waves go to %+v", to)
+	}
+}

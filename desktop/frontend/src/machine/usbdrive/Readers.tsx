@@ -30,6 +30,7 @@ export function Readers({ readers, many, to, marked, mark }: Props) {
   const searches = words.trim() !== ''
   const isLikely = ({ device, uses_drives: uses }: StickReader) => uses || to.includes(device) || device in marked
   const shown = readers.filter((reader) => (searches ? hasTyped(reader.name, words) : all || !many || isLikely(reader)))
+  if (many) shown.sort((a, b) => Number(a.role === 'laptop') - Number(b.role === 'laptop'))
   const empty = readers.length === 0 ? 'nobody' : searches ? 'noMatch' : 'noneLikely'
   return (
     <Card

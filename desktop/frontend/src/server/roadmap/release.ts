@@ -28,7 +28,8 @@ export function groupsOf(page: ReleaseProgress): Group[] {
     .map((wave) => {
       const communes = page.communes.filter((commune) => (recipientOf(page, commune)?.wave ?? 0) === wave)
       const done = communes.filter(isDone).length
-      return { wave, communes, done, begun: communes.some(({ state }) => state !== 'unsent') }
+      const begun = wave <= (page.rollout?.open ?? 0) && communes.some(({ state }) => state !== 'unsent')
+      return { wave, communes, done, begun }
     })
     .filter(({ communes }) => communes.length > 0)
 }
