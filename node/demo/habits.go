@@ -23,6 +23,8 @@ type habit struct {
 	fills   int     // percent of the disk that it fills in ten days
 	backup  int     // age of the newest backup in days; 0 means daily backups
 	cuts    bool    // it lost power every evening of the last week
+	dies    bool    // its program has died several times in the last day
+	behind  bool    // see [openOffice.fallBehind]
 	version string  // program version; empty means the newest
 	update  string  // the version that it got on its last day
 	reset   bool    // its clock went back to 1970 a few days ago
@@ -57,8 +59,8 @@ var habits = []habit{
 	{of: 1, days: workDays, often: 1, reset: true},
 	{of: 1, days: everyDay, often: 1, always: true, stolen: true},
 	{of: 2, least: 2, days: everyDay, often: 1, always: true, silent: [2]int{10, 10}, update: versionBad},
-	{of: 1, days: workDays, often: 1, cuts: true, note: "Điện yếu, hay mất lúc chiều."},
-	{of: 1, days: workDays, often: 1, fills: 5},
+	{of: 1, days: workDays, often: 1, cuts: true, behind: true, note: "Điện yếu, hay mất lúc chiều."},
+	{of: 1, days: workDays, often: 1, fills: 5, dies: true},
 	{of: 1, days: workDays, often: 1, backup: 52},
 	{of: 2, days: workDays, often: 1, newFor: 2},
 	{of: 3, days: workDays, often: 0.95, version: versionOld},
@@ -74,8 +76,8 @@ var habits = []habit{
 // tourHabits are those of the tour's eleven neighbours. Only the two in the valley are out of touch, because the centre
 // ranks a province only if four fifths of its communes are complete.
 var tourHabits = []habit{
-	alwaysOn, alwaysOn, {days: workDays, often: 1, fills: 5, region: 1}, inValley, inValley,
-	{days: workDays, often: 1, cuts: true, region: 2, note: "Điện yếu, hay mất lúc chiều."},
+	alwaysOn, alwaysOn, {days: workDays, often: 1, fills: 5, dies: true, region: 1}, inValley, inValley,
+	{days: workDays, often: 1, cuts: true, behind: true, region: 2, note: "Điện yếu, hay mất lúc chiều."},
 	{days: fridays, often: 1, region: 3, note: "Xe máy mang USB ra thị trấn mỗi thứ Sáu."},
 	{days: workDays, often: 1, backup: 52, region: 2}, {days: workDays, often: 1, region: 1},
 	{days: workDays, often: 1, reset: true, region: 2}, {days: everyDay, often: 1, newFor: 4, region: 2},

@@ -10,6 +10,7 @@ import (
 
 	"github.com/vungxa/vungxa/node/daemon"
 	"github.com/vungxa/vungxa/node/internal/base/loop"
+	"github.com/vungxa/vungxa/node/internal/base/trouble"
 	"github.com/vungxa/vungxa/node/internal/server/uplink"
 )
 
@@ -146,12 +147,14 @@ func (v visit) machines() map[string]machineState {
 		connected := slices.DeleteFunc(centre.Peers, func(p peer) bool { return !p.Connected })
 		all[Centre.Name] = machineState{Provinces: len(connected)}
 	}
+	type item struct{ Gravity trouble.Gravity }
 	type office struct {
-		State string
-		Needs []struct{}
+		State     string
+		Attention []item
 	}
+	isGrave := func(i item) bool { return i.Gravity != trouble.Advisory }
 	for _, o := range read[struct{ Offices []office }](v.at(atProvince), "province/offices").Offices {
-		if len(o.Needs) > 0 || o.State == "silent" {
+		if slices.ContainsFunc(o.Attention, isGrave) || o.State == "silent" {
 			province.Attention++
 		}
 	}

@@ -76,6 +76,11 @@ func (s *story) populate(
 			return fmt.Errorf("send the neighbours a release: %w", err)
 		}
 	}
+	if home.Code != "" && !o.Tour { // The tour follows one directive.
+		if err := p.directInVain(ctx); err != nil {
+			return fmt.Errorf("direct the neighbours that are behind: %w", err)
+		}
+	}
 	for _, n := range all {
 		if err := s.playDays(n); err != nil {
 			return fmt.Errorf("tell what %s did: %w", n.office.Commune.Name, err)
@@ -127,7 +132,11 @@ func (p *population) work(ctx context.Context, seed uint64) error {
 		if p.replays {
 			save = o.replay
 		}
-		if err := save(ctx, records); err != nil || o.phase < 4 {
+		err := save(ctx, records)
+		if err == nil && o.behind {
+			err = o.fallBehind(ctx)
+		}
+		if err != nil || o.phase < 4 {
 			return err
 		}
 		o.setClock(o.lastContact())

@@ -13,6 +13,7 @@ import (
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node/daemon"
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/base/trouble"
 	"github.com/vungxa/vungxa/node/reception"
 	"github.com/vungxa/vungxa/node/schema"
 	"github.com/vungxa/vungxa/node/store"
@@ -150,6 +151,9 @@ func (s *story) say(h habit, m *machine, at time.Time, bye uint64) error {
 	b.Unsent, b.Saves, b.Single = b.Unsent+m.waiting, b.Saves+m.waiting, min(1, m.waiting)
 	if h.reset && at.After(s.now.AddDate(0, 0, -4)) {
 		b.AtMin = b.UpMin
+	}
+	if h.dies && at.After(s.now.AddDate(0, 0, -4)) {
+		b.Codes = uint64(trouble.SetOf(trouble.Crashes))
 	}
 	if h.backup > 0 {
 		b.BackupDay = uint64(max(1, h.backup-int(s.now.Sub(at).Hours()/24)))
