@@ -99,6 +99,21 @@ const scenes = [
     },
   ],
   [
+    'a commune’s list has its overdue work and unusual facts, with a reminder and a mark',
+    async ({ page }) => {
+      await rows(page, '1 việc khẩn đã quá hạn').getByRole('link').first().click()
+      const item = (kind) => page.locator(`[data-attention] [data-kind="${kind}"]`)
+      await item('own-days-off').waitFor()
+      await accessible(page, 'attention')
+      await item('directive-overdue').getByRole('button', { name: 'Nhắc' }).click()
+      await item('directive-overdue')
+        .getByText(/đã nhắc \d/)
+        .waitFor()
+      await item('many-deleted').getByRole('button', { name: 'Đã xem' }).click()
+      await item('many-deleted').waitFor({ state: 'detached' })
+    },
+  ],
+  [
     'a stolen box is cut off by its one button',
     async ({ page }) => {
       await rows(page, 'Máy báo mất vẫn kết nối').getByRole('button', { name: 'Cắt khỏi tỉnh' }).click()

@@ -1,4 +1,5 @@
 // A commune's list of what needs attention: a row each, with its lateness or its day, and one step.
+import { useState } from 'react'
 import type { Office } from '../../base/api/types'
 import { dotted } from '../../base/format/text'
 import { dayMs } from '../../base/format/time'
@@ -11,6 +12,7 @@ import { Table, type Column } from '../../base/ui/Table'
 import { reportsPaths } from '../../office/reports/paths'
 import css from './attention.module.css'
 import type { AttentionItem } from './calls'
+import { CutDialog, type Lost } from './Lost'
 import { Step } from './Step'
 import { watchTexts } from './texts'
 import { itemsOf, nearText, needDetail, needText } from './words'
@@ -29,6 +31,7 @@ type Props = { office: Office; now: number }
 
 export function Attention({ office, now }: Props) {
   const { t } = useWords(watchTexts)
+  const [lost, setLost] = useState<Lost | null>(null) // The dialog outlasts the row, to say what was done.
   const items = itemsOf(office)
   const title = t('attention.list')
   const isIncomplete = office.attention_incomplete === true
@@ -41,7 +44,12 @@ export function Attention({ office, now }: Props) {
       width: 'fit',
       cell: (item) => <When item={item} office={office} now={now} />,
     },
-    { id: 'step', header: '', kind: 'actions', cell: (item) => <Step office={office} item={item} short /> },
+    {
+      id: 'step',
+      header: '',
+      kind: 'actions',
+      cell: (item) => <Step office={office} item={item} revoke={setLost} short />,
+    },
   ]
   return (
     <Card
@@ -67,6 +75,7 @@ export function Attention({ office, now }: Props) {
       {(isIncomplete || items.length === 0) && (
         <p className={css.quiet}>{t(isIncomplete ? 'attention.incomplete' : 'attention.nothing')}</p>
       )}
+      {lost !== null && <CutDialog machine={lost} close={() => setLost(null)} />}
     </Card>
   )
 }

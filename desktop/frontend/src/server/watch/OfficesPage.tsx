@@ -1,7 +1,7 @@
 // The first page of a province's administrator: all communes in one table, the worst first, with the map beside it.
 import { Button } from '@mantine/core'
 import { useMediaQuery } from '@mantine/hooks'
-import { useEffect, useMemo, useRef, type ReactNode } from 'react'
+import { useEffect, useMemo, useRef, useState, type ReactNode } from 'react'
 import { useRights } from '../../base/api/queries'
 import { folded } from '../../base/format/fold'
 import { useWords } from '../../base/i18n'
@@ -25,6 +25,7 @@ import { FromCentre } from '../relay/FromCentre'
 import { show, useShown } from './address'
 import type { ProvinceOffices } from './calls'
 import { figureColumns, mainColumns, phoneColumn } from './columns'
+import { CutDialog, type Lost } from './Lost'
 import { Announce, Notices } from './Notices'
 import css from './offices.module.css'
 import { watchPaths } from './paths'
@@ -168,6 +169,7 @@ function Communes({ rows, now, aside, status, empty }: CommunesProps) {
   const { t } = useWords(watchTexts)
   const shown = useShown()
   const atCentre = useAtCentre()
+  const [lost, setLost] = useState<Lost | null>(null)
   const chosen = tabs.find((tab) => tab === shown.tab) ?? 'all'
   const count = (tab: Tab) => rowsUnder(tab, rows).length
   const detailed = shown.view === 'table'
@@ -184,7 +186,7 @@ function Communes({ rows, now, aside, status, empty }: CommunesProps) {
     kind: 'actions',
     cell: ({ office, reason: { tab, item } }) =>
       office !== undefined &&
-      (item !== undefined || tab === 'needs' || isStep(tab)) && <Step office={office} item={item} />,
+      (item !== undefined || tab === 'needs' || isStep(tab)) && <Step office={office} item={item} revoke={setLost} />,
   }
   const sort = { column: shown.sort, desc: shown.desc === '1' }
   const listed = sortRows(rowsUnder(chosen, rows), columns, sort)
@@ -232,6 +234,7 @@ function Communes({ rows, now, aside, status, empty }: CommunesProps) {
           onSort={({ column, desc }) => show({ sort: column, desc: desc ? '1' : '' })}
         />
       </Beside>
+      {lost !== null && <CutDialog machine={lost} close={() => setLost(null)} />}
     </>
   )
 }

@@ -1,6 +1,5 @@
 // The one step for an item of a commune's list: a reminder, a mark, the machine's own page, or else the telephone.
 import { Button } from '@mantine/core'
-import { useState } from 'react'
 import { useApi, useRights } from '../../base/api/queries'
 import type { Office } from '../../base/api/types'
 import { useWords } from '../../base/i18n'
@@ -14,7 +13,7 @@ import { machinesOf } from '../province/machinesOf'
 import { provincePaths } from '../province/paths'
 import { CallButton } from './CallButton'
 import { watchCalls, type AttentionItem } from './calls'
-import { CutDialog } from './Lost'
+import type { Lost } from './Lost'
 import { watchPaths } from './paths'
 import { watchTexts } from './texts'
 import { useChange } from './useOffices'
@@ -23,29 +22,20 @@ import { useChange } from './useOffices'
 const outOfReach = ['missing', 'locked', 'unheard']
 
 /** Without an `item`, the step is the telephone. `short` leaves out the number, where the page has it already. */
-type Props = { office: Office; item: AttentionItem | undefined; short?: boolean }
+type Props = { office: Office; item: AttentionItem | undefined; short?: boolean; revoke: (machine: Lost) => void }
 
-export function Step({ office, item, short = false }: Props) {
+export function Step({ office, item, short = false, revoke }: Props) {
   const { t } = useWords(watchTexts)
   const atCentre = useAtCentre()
   const { may } = useRights()
-  const [revoking, setRevoking] = useState(false)
   const need = item?.need
   if (item?.step === 'seen' || (item?.step === 'remind' && may('write')))
     return <Settle key={item.id} commune={office.code} item={item} />
   if (need?.kind === 'lost')
     return (
-      <>
-        <Button color="red" onClick={() => setRevoking(true)}>
-          {t('watch.cut')}
-        </Button>
-        {revoking && (
-          <CutDialog
-            machine={{ device: need.device, name: `${need.machine}, ${office.name}` }}
-            close={() => setRevoking(false)}
-          />
-        )}
-      </>
+      <Button color="red" onClick={() => revoke({ device: need.device, name: `${need.machine}, ${office.name}` })}>
+        {t('watch.cut')}
+      </Button>
     )
   if (need?.kind === 'replace')
     return (
