@@ -9,14 +9,14 @@ import { ProblemNote } from '../../base/ui/ProblemNote'
 import { Reading } from '../../base/ui/Reading'
 import { FillDialog, type FillableList } from '../../feature/fields/FillList'
 import css from './protection.module.css'
-import { protectionTexts } from './texts'
+import { protectionFirstTexts } from './texts.first'
 import { useChecklist, useFirstEntries } from './useChecklist'
 
 /** `step` is the address of the page where it is done, or opens a dialog. */
 type Item = { id: string; done: boolean; title: string; detail?: string; step: string | (() => void) | undefined }
 
 export function Checklist({ schema }: { schema: Schema }) {
-  const { t, label } = useWords(protectionTexts)
+  const { t, label } = useWords(protectionFirstTexts)
   const { data, error } = useChecklist()
   const [filling, setFilling] = useState<FillableList | null>(null)
   const entries = useFirstEntries(schema).map(({ id, done }) => ({
@@ -51,7 +51,7 @@ export function Checklist({ schema }: { schema: Schema }) {
 }
 
 function Items({ items }: { items: Item[] }) {
-  const { t } = useWords(protectionTexts)
+  const { t } = useWords(protectionFirstTexts)
   const doIt = t('protect.checklist.doIt')
   return (
     <ul className={css.checklist}>

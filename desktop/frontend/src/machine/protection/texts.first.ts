@@ -10,6 +10,20 @@ export const protectionFirstTexts = defineTexts({
   care: { kind: { password: 'mật khẩu', 'key-file': 'tệp khóa', environment: 'biến môi trường', unknown: 'không rõ' } },
   replace: { bySheet: { open: 'Máy chính đã hỏng hoặc mất?' } },
   protect: {
+    checklist: {
+      title: 'Sẵn sàng cho dữ liệu thật',
+      count: 'Đã xong {{done}} trên {{all}} việc',
+      done: 'Đã xong',
+      open: 'Chưa xong',
+      doIt: 'Làm ngay',
+      advised: 'Nên có thêm',
+      entry: {
+        office: 'Tên cơ quan và người ký, để in trên phiếu',
+        Thon: 'Các thôn, tổ dân phố',
+        BoPhan: 'Các bộ phận',
+        LinhVuc: 'Các lĩnh vực phụ trách',
+      },
+    },
     unprotected: 'Chưa dùng cho dữ liệu thật',
     demo: 'Người và số liệu do máy sinh. Đừng nhập dữ liệu thật.',
     demoMark: 'Bản thử, dữ liệu giả',

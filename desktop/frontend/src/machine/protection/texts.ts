@@ -32,20 +32,6 @@ export const protectionTexts = defineTexts({
     renew: 'In tờ khôi phục mới',
     replaceSheet: 'Thay tờ cũ bằng tờ này',
     renewed: 'Đã thay tờ khôi phục. Hãy sao lưu lại, rồi hủy tờ cũ.',
-    checklist: {
-      title: 'Sẵn sàng cho dữ liệu thật',
-      count: 'Đã xong {{done}} trên {{all}} việc',
-      done: 'Đã xong',
-      open: 'Chưa xong',
-      doIt: 'Làm ngay',
-      advised: 'Nên có thêm',
-      entry: {
-        office: 'Tên cơ quan và người ký, để in trên phiếu',
-        Thon: 'Các thôn, tổ dân phố',
-        BoPhan: 'Các bộ phận',
-        LinhVuc: 'Các lĩnh vực phụ trách',
-      },
-    },
     holders: {
       title: 'Cán bộ mở được máy này',
       officer: 'Cán bộ',
