@@ -67,14 +67,14 @@ function Settle({
 }) {
   const { t } = useWords(watchTexts)
   const [watch, reports, directives] = [useApi(watchCalls), useApi(reportsCalls), useApi(directivesCalls)]
-  const change = useChange<void, unknown>(() => {
+  const change = useChange<undefined, unknown>(() => {
     if (step === 'seen') return watch.markSeen(commune, { id, value })
     return topic === 'report' ? reports.remindReport(subject, commune) : directives.remindDirective(subject, [commune])
   })
   const isReminded = step === 'remind' && change.isSuccess
   return (
     <>
-      <Button variant="default" loading={change.isPending} disabled={isReminded} onClick={() => change.mutate()}>
+      <Button variant="default" loading={change.isPending} disabled={isReminded} onClick={() => change.mutate(undefined)}>
         {t(step === 'seen' ? 'attention.seen' : isReminded ? 'attention.reminded' : 'attention.remind')}
       </Button>
       {change.isError && <ProblemNote error={change.error} />}
