@@ -80,6 +80,7 @@ export const scenes = [
       await page.getByRole('button', { name: 'Biểu đồ' }).click()
       await page.getByRole('button', { name: 'Đã tìm thấy' }).click()
       await page.getByRole('button', { name: 'Đã tìm thấy' }).waitFor({ state: 'detached' })
+      await page.getByRole('dialog').getByRole('button', { name: 'Đóng' }).click()
     },
   ],
 ]

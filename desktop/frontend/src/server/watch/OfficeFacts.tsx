@@ -40,15 +40,7 @@ export function OfficeFacts({ history: { office, proposed, now_ms: now } }: { hi
     [t('offices.column.unsent'), unsent > 0 && waiting],
     [t('offices.column.conflicts'), conflicts > 0 && showCount(conflicts, language)],
   ] as const
-  const ofProvince = [
-    t('offices.file.centre.name'),
-    split &&
-      t('offices.file.centre.counts', {
-        all: communes('communes'),
-        joined: communes('joined'),
-        well: communes('well'),
-      }),
-  ] as const
+  const counts = { all: communes('communes'), joined: communes('joined'), well: communes('well') }
   const overview = period && (
     <Link to={withQuery(overviewPaths.kpi, { commune: office.code })}>{showPeriod(period)}</Link>
   )
@@ -57,7 +49,7 @@ export function OfficeFacts({ history: { office, proposed, now_ms: now } }: { hi
     [t('offices.contract'), capital(expectedText(expected, t))] as const,
     [t('watch.line'), dotted(site.line, expected.note)] as const,
     [t('watch.feeder'), site.feeder] as const,
-    ...(atCentre ? [ofProvince] : reported),
+    ...(atCentre ? [] : reported),
   ].filter(([, value]) => value)
   const change = (
     <Button variant="subtle" size="compact-sm" onClick={() => edit(true)}>
@@ -73,6 +65,12 @@ export function OfficeFacts({ history: { office, proposed, now_ms: now } }: { hi
             <dd>{value}</dd>
           </div>
         ))}
+        {split && (
+          <div data-country>
+            <dt>{t('offices.file.centre.name')}</dt>
+            <dd>{t('offices.file.centre.counts', counts)}</dd>
+          </div>
+        )}
       </dl>
       {progress.isError && <ProblemNote error={progress.error} />}
       {editing && <ContractForm office={office} proposed={proposed} close={() => edit(false)} />}
