@@ -111,7 +111,7 @@ func TestTheChairmanFindsOutWhatCuriousColleaguesTried(t *testing.T) {
 	}
 	// The log names a dossier by its number, but no restricted record, and none to one who may not read records.
 	namedFor := func(reader *browser) (registers []string) {
-		for _, line := range reader.ask("GET", "access?only=refusals", nil)["lines"].([]any) {
+		for _, line := range reader.ask("GET", "access?only=refusals&codes=true", nil)["lines"].([]any) {
 			if line := line.(values); line["code"] != nil {
 				registers = append(registers, line["collection"].(string))
 			}

@@ -87,6 +87,7 @@ const (
 // growthInputs has the queries, or for a POST the bodies, of the routes for which an empty one isn't enough.
 // A split by hamlet, department or officer reads the period's records, and no page offers it for a whole province.
 var growthInputs = map[string][]string{
+	"GET access":                {"", "codes=true"},
 	"GET cash":                  {"from=2049-06-01&to=2049-06-23"},
 	"GET changes":               {"limit=20"},
 	"GET directives":            {"limit=5"},

@@ -50,6 +50,7 @@ type listRequest struct {
 	To        string `query:"to" format:"date" doc:"The last day, in office time."`
 	Officer   string `query:"officer" maxLength:"100" doc:"A sign-in name."`
 	Only      string `query:"only" enum:"sign-ins,records,restricted,exports,refusals"`
+	Codes     bool   `query:"codes" doc:"Also look up the records' numbers."`
 }
 
 // filter is a parsed listRequest.
@@ -107,7 +108,9 @@ func (l *Log) list(ctx context.Context, caller route.Caller, request *listReques
 	f.hides = l.hiddenFrom(ctx, caller)
 	lines, err := find(ctx, f)
 	shown := lines[:min(len(lines), maxLines)]
-	l.addCodes(ctx, caller, shown)
+	if request.Codes {
+		l.addCodes(ctx, caller, shown)
+	}
 	return AccessLines{Lines: shown, More: len(lines) > maxLines}, err
 }
 
@@ -118,16 +121,22 @@ func (l *Log) addCodes(ctx context.Context, caller route.Caller, lines []AccessL
 	if !slices.Contains(pack.Rights(caller.Officer.Roles), schema.Read) {
 		return
 	}
+	codes := map[[2]string]string{} // Most records have several lines.
 	for i, line := range lines {
 		c, known := pack.Collection(line.Collection)
 		id, notAnID := crdt.ParseRecordID(line.Record)
-		if !known || notAnID != nil || line.Restricted {
+		if !known || c.CodeField == "" || notAnID != nil || line.Restricted {
 			continue
 		}
-		v, unreadable := l.cfg.Unfiltered.Get(ctx, c.ID, id)
-		if unreadable == nil && !c.IsSecret(v.Values) && caller.Records.Sees(ctx, c.ID, v.Values) {
-			lines[i].Code = c.ShownCode(v.Values)
+		key := [2]string{c.ID, line.Record}
+		if _, read := codes[key]; !read {
+			codes[key] = ""
+			v, unreadable := l.cfg.Unfiltered.Get(ctx, c.ID, id)
+			if unreadable == nil && !c.IsSecret(v.Values) && caller.Records.Sees(ctx, c.ID, v.Values) {
+				codes[key] = c.ShownCode(v.Values)
+			}
 		}
+		lines[i].Code = codes[key]
 	}
 }
 

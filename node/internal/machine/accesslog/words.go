@@ -64,7 +64,7 @@ type AccessLine struct {
 	access.Event
 	What    node.Text `json:"what"`
 	About   node.Text `json:"about" doc:"The register, or what else it is about; may be empty."`
-	Code    string    `json:"code,omitempty" doc:"The record's number, if the caller may read it and it isn't restricted."`
+	Code    string    `json:"code,omitempty" doc:"With codes: the record's number, unless it is restricted or hidden."`
 	Machine string    `json:"machine,omitempty" doc:"Of an event from a digest: its machine and office."`
 }
 

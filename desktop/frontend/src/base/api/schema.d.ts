@@ -7180,7 +7180,7 @@ export interface components {
              * @description By the clock of the machine where it happened.
              */
             at_ms: number;
-            /** @description The record's number, if the caller may read it and it isn't restricted. */
+            /** @description With codes: the record's number, unless it is restricted or hidden. */
             code?: string;
             collection?: string;
             /** @enum {string} */
@@ -17814,6 +17814,8 @@ export interface operations {
                 /** @description A sign-in name. */
                 officer?: string;
                 only?: "sign-ins" | "records" | "restricted" | "exports" | "refusals";
+                /** @description Also look up the records' numbers. */
+                codes?: boolean;
             };
             header?: never;
             path?: never;

@@ -74,7 +74,12 @@ function Settle({
   const isReminded = step === 'remind' && change.isSuccess
   return (
     <>
-      <Button variant="default" loading={change.isPending} disabled={isReminded} onClick={() => change.mutate(undefined)}>
+      <Button
+        variant="default"
+        loading={change.isPending}
+        disabled={isReminded}
+        onClick={() => change.mutate(undefined)}
+      >
         {t(step === 'seen' ? 'attention.seen' : isReminded ? 'attention.reminded' : 'attention.remind')}
       </Button>
       {change.isError && <ProblemNote error={change.error} />}
