@@ -83,7 +83,13 @@ function Progress({ page, words, clear }: { page: ReleaseProgress; words: string
     <>
       <div className={css.waves} role="group" aria-label={t('roadmap.waves')}>
         {groups.map((one) => (
-          <button key={one.wave} type="button" aria-pressed={one === group} onClick={() => choose(one)}>
+          <button
+            key={one.wave}
+            type="button"
+            data-figure={one.wave}
+            aria-current={one === group}
+            onClick={() => choose(one)}
+          >
             <span>{dotted(nameOf(one), t('release.communes', { n: one.communes.length }))}</span>
             <span>
               <b>{one.begun ? one.done : '–'}</b>{' '}
