@@ -88,12 +88,12 @@ const looks = (cell: ReportCell, { chosen, marked, ranges }: Handlers) => ({
   'data-kind': cell.input?.kind,
   'data-bold': cell.bold,
   'data-words': cell.words,
-  'data-amount': isAmount(cell) || undefined,
   'data-chosen': cell.ref === chosen || undefined,
 })
 
 function Table({ rows, ...handlers }: Handlers & Pick<ReportBlock, 'rows'>) {
   const amounts = new Set(rows.flatMap(({ cells }) => cells.filter(isAmount).map(({ ref }) => columnOf(ref))))
+  const inAmounts = ({ ref, cols }: ReportCell) => (cols === 1 && amounts.has(columnOf(ref))) || undefined
   return (
     <table>
       <tbody>
@@ -101,17 +101,17 @@ function Table({ rows, ...handlers }: Handlers & Pick<ReportBlock, 'rows'>) {
           <tr key={cells[0]?.ref ?? i} className={handlers.paperOnly?.(cells) ? css.onPaper : undefined}>
             {cells.map((cell) =>
               cell.head === true && cell.text !== '' ? (
-                <th
-                  key={cell.ref}
-                  rowSpan={cell.rows}
-                  colSpan={cell.cols}
-                  scope="col"
-                  data-amount={amounts.has(columnOf(cell.ref)) || undefined}
-                >
+                <th key={cell.ref} rowSpan={cell.rows} colSpan={cell.cols} scope="col" data-amount={inAmounts(cell)}>
                   {cell.text}
                 </th>
               ) : (
-                <td key={cell.ref} rowSpan={cell.rows} colSpan={cell.cols} {...looks(cell, handlers)}>
+                <td
+                  key={cell.ref}
+                  rowSpan={cell.rows}
+                  colSpan={cell.cols}
+                  data-amount={inAmounts(cell)}
+                  {...looks(cell, handlers)}
+                >
                   <Content cell={cell} {...handlers} />
                   {handlers.below?.(cell)}
                 </td>

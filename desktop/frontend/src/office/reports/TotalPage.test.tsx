@@ -51,6 +51,11 @@ it('separates the thousands of all amounts and sums, and leaves years and codes 
   ])
 })
 
+it('aligns a crossed-out cell with the amounts of its column', async () => {
+  await show(pageWith({ blocks: [block(true, { text: 'x', words: true }, { text: '5', amount: true })] }))
+  expect(textsOf('td[data-amount]')).toEqual(['x', '5'])
+})
+
 it('leaves the form’s letterhead to paper, but not its unit or a table’s caption', async () => {
   const repeated = ['TOÀN TỈNH (1/1 XÃ, PHƯỜNG)', 'Từ ngày 15/11/2026 đến ngày 14/12/2026']
   const lines = [...repeated, 'ĐVT: HA', 'I. VỤ ĐÔNG', '2027'].map((text) => ({ text }))
