@@ -160,6 +160,25 @@ func TestDirectiveGoesOnWithoutAnotherCommunesBaseline(t *testing.T) {
 	testkit.Equal(t, "the aims", v["MucTieu"], `[{"figure":"f","target":95,"together":70}]`)
 }
 
+func TestReminderOfADirectiveDoesNotGoOnToOtherCommunes(t *testing.T) {
+	const directives = "province_directives"
+	s := newServer(t)
+	restore := s.backUp()
+	s.send(directives, "d1", values{
+		"Ma": "d1", "NoiDung": "Rà soát", "ChuTri": "Chủ tịch", "NgayGiao": "2026-11-02", "Han": int64(1), "MucTieu": "[]",
+	}, a, b)
+	s.send(directives, "d1", values{"Nhac": int64(2)}, a)
+	s.contact(a)
+	restore()
+	s.contact(a)
+	s.decide(true, b)
+	s.contact(b)
+	copies := s.boxes[b].All(directives)
+	if len(copies) != 1 || copies[0].Values["Nhac"] != nil {
+		t.Errorf("the commune that wasn't reminded has %+v, want the directive without a reminder", copies)
+	}
+}
+
 func TestCollectionWithoutRulesIsListedAndSpared(t *testing.T) {
 	s := newServer(t)
 	restore := s.backUp()

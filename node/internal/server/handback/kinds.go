@@ -43,7 +43,8 @@ var kinds = map[string]kind{
 		withdrawal: flag("Dong"), adapt: func(v values) { delete(v, "Nhac") },
 	},
 	"province_directives": {
-		title: []string{"NoiDung"}, key: keyOf("Ma"), own: []string{"MucTieu"}, adapt: dropBaselines,
+		title: []string{"NoiDung"}, key: keyOf("Ma"), own: []string{"MucTieu", "Nhac"},
+		adapt:      func(v values) { dropBaselines(v); delete(v, "Nhac") },
 		withdrawal: func(_ values, today string) values { return values{"NgayRut": today} },
 	},
 	"province_rules": {
