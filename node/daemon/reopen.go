@@ -203,6 +203,7 @@ func (d *Daemon) successor() (*Daemon, error) {
 		return nil, err
 	}
 	next.keepsFront = false
+	next.heartbeats.NoteReopened()
 	next.guard.TakeGrants(d.guard)
 	next.accessLog().TakePending(d.accessLog())
 	return next, nil

@@ -5,6 +5,7 @@ package daemon_test
 import (
 	"context"
 	"crypto/rand"
+	"encoding/json"
 	"errors"
 	"fmt"
 	"net/http"
@@ -88,6 +89,32 @@ func TestAProtectedOfficeRecoversFromAStoppedStoreWithoutAPassword(t *testing.T)
 	d = testkit.Must(daemon.OpenOffice(dir, opts))
 	defer closed(t, d)
 	wantSound(t, d)
+}
+
+func TestARecoveryFromAStoppedStoreIsNoCrash(t *testing.T) {
+	t.Parallel()
+	dir := filepath.Join(t.TempDir(), "office")
+	testkit.Must(daemon.Found(t.Context(), dir, founding(), foundingOptions()))
+	d := testkit.Must(daemon.New(dir, foundingOptions()))
+	url, stop := d.URL(), runUntilStopped(t, d)
+	awaitPageStatus(t, url, http.StatusOK)
+	release := stopStore(t, d)
+	awaitPageStatus(t, url, http.StatusServiceUnavailable)
+	release()
+	awaitPageStatus(t, url, http.StatusOK)
+	stop()
+
+	d = testkit.Must(daemon.OpenOffice(dir, foundingOptions()))
+	defer closed(t, d)
+	var runs struct {
+		CrashesMS []int64 `json:"crashes_ms"`
+	}
+	testkit.Check(t, d.Store().View(func(tx *store.Tx) error {
+		return json.Unmarshal(testkit.Must(tx.Local("runs", "own")), &runs)
+	}))
+	if len(runs.CrashesMS) > 0 {
+		t.Errorf("the crashes are %v, want none", runs.CrashesMS)
+	}
 }
 
 func TestAServerWithAStoppedStoreRecoversOrEndsWhenAsked(t *testing.T) {

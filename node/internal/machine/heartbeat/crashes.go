@@ -31,6 +31,10 @@ func (r runs) within(now time.Time) []int64 {
 	})
 }
 
+// NoteReopened says that this process has run the node before. That run didn't die, even if a disk that refused writes
+// kept it from recording its stop. Call it before [Sender.UntilGoodbye].
+func (s *Sender) NoteReopened() { s.reopened = true }
+
 // noteRun records that the program has begun to run, or is stopping. A run that never stopped counts as a crash, unless
 // the machine was restarted meanwhile, as after a power cut.
 func (s *Sender) noteRun(running bool) error {
@@ -46,7 +50,7 @@ func (s *Sender) noteRun(running bool) error {
 		}
 		next := runs{Boot: s.cfg.Boot, CrashesMS: r.within(now)}
 		if running {
-			if next.BeganMS = now.UnixMilli(); r.BeganMS != 0 && s.stayedOn(r, now) {
+			if next.BeganMS = now.UnixMilli(); r.BeganMS != 0 && !s.reopened && s.stayedOn(r, now) {
 				next.CrashesMS = append(next.CrashesMS[max(0, len(next.CrashesMS)+1-crashesInADay):], now.UnixMilli())
 			}
 		}

@@ -62,6 +62,8 @@ type Sender struct {
 	wake   loop.Signal
 	damper damper
 	runs   atomic.Pointer[runs] // nil until the program runs
+
+	reopened bool // see NoteReopened
 }
 
 // New returns a Sender that does nothing until its loops run.
@@ -139,7 +141,7 @@ func (s *Sender) UntilGoodbye(ctx context.Context) (context.Context, context.Can
 	}
 	noteStop := sync.OnceFunc(func() {
 		if err := s.noteRun(false); err != nil {
-			s.cfg.Log.Warn("this stop isn't recorded, so it will count as a crash", "error", err)
+			s.cfg.Log.Warn("this stop isn't recorded, so it may count as a crash", "error", err)
 		}
 	})
 	running, stop := context.WithCancel(context.WithoutCancel(ctx))
