@@ -71,23 +71,39 @@ func (s *survey) alarms() (all []alarms.Alarm) {
 // groupWork is the group of the alarms that follow from records. They don't end while those can't be read.
 const groupWork = "work"
 
+// told is what the last round found of one kind of a commune's work.
+type told struct {
+	LastMS int64 `json:"last_ms"` // the latest missed deadline
+	Count  int   `json:"count"`
+	Alarms int   `json:"alarms"` // how many it has raised since there was last none of it
+}
+
+// after returns what is told once an item is as given. More has become overdue if there is a later deadline, or if the
+// count has grown, as when older work arrives late or is marked as urgent.
+func (t told) after(item officestatus.AttentionItem) told {
+	if item.SinceMS > t.LastMS || item.Value > t.Count {
+		t.Alarms++
+	}
+	return told{item.SinceMS, item.Value, t.Alarms}
+}
+
 // raiseWork sends the alarms about the offices' work. They have the commune and a count, and nothing of a record. One
 // is sent again when more work has become overdue, and not when some of it is done.
 func (w *Watch) raiseWork(ctx context.Context, s *survey) error {
 	offices := s.statuses()
 	errRecords := w.cfg.Attend(ctx, s.Facts, offices)
-	var told map[string]int64 // the last missed deadline that an alarm was about, by its kind and commune
-	if err := w.load(kindWatch, nameTold, &told); err != nil {
+	var before map[string]told // by kind and commune
+	if err := w.load(kindWatch, nameTold, &before); err != nil {
 		return errors.Join(errRecords, err)
 	}
 	var all []alarms.Alarm
-	next := map[string]int64{}
+	next := map[string]told{}
 	for _, o := range offices {
 		for _, item := range o.Attention {
 			if t := trouble.Of(trouble.Code(item.Kind)); t.Alarm {
 				key := item.Kind + "/" + o.Code
-				next[key] = max(told[key], item.SinceMS)
-				of := o.Code + "/" + strconv.FormatInt(next[key], 10)
+				next[key] = before[key].after(item)
+				of := o.Code + "/" + strconv.Itoa(next[key].Alarms)
 				all = append(all, newAlarm(item.Kind, of, o.Name, t.Clause(s.level, "", item.Value), o.Code))
 			}
 		}
@@ -96,7 +112,7 @@ func (w *Watch) raiseWork(ctx context.Context, s *survey) error {
 		return errRecords
 	}
 	var errSave error
-	if !maps.Equal(next, told) {
+	if !maps.Equal(next, before) {
 		errSave = w.save(kindWatch, nameTold, next)
 	}
 	return errors.Join(errRecords, errSave, w.Alarms.RaiseGroup(ctx, groupWork, all))

@@ -59,9 +59,10 @@ func (a *Attention) Add(ctx context.Context, facts watch.Facts, offices []office
 			l.offices[o.Code] = &offices[i]
 		}
 	}
-	sources := []func(context.Context, lists) error{a.addReports, a.addDirectives}
-	if a.Level == level.Province { // The centre has no records of the communes.
-		sources = append(sources, a.addUrgent, a.addUnusual, a.addAdvice)
+	sources := []func(context.Context, lists) error{a.addReports}
+	// The centre has no records of the communes, and provinces pass its directives on without acknowledging them.
+	if a.Level == level.Province {
+		sources = append(sources, a.addDirectives, a.addUrgent, a.addUnusual, a.addAdvice)
 	}
 	a.mu.Lock()
 	defer a.mu.Unlock()

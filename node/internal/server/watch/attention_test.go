@@ -280,6 +280,15 @@ func TestADirectiveIsListedAfterItsDeadlineWhileSomethingIsLeftToDo(t *testing.T
 	p.want("once it is withdrawn")
 }
 
+// A province passes the centre's directive on, and has no way to acknowledge it.
+func TestTheCentreListsNoDirectiveAsUnacknowledged(t *testing.T) {
+	p := newAttended(t)
+	p.direct()
+	p.syncAfter(3 * day)
+	p.Level = level.Centre
+	p.want("after the deadline")
+}
+
 func TestAProgramThatDiedThreeTimesIsListed(t *testing.T) {
 	p := newAttended(t)
 	p.say(fleet.Beat{AtMin: minuteOf(p.Now()), Codes: crashes, FilesWait: 1}, true)
@@ -453,6 +462,11 @@ func TestOfTheNewItemsOnlyUrgentWorkSendsAnAlarm(t *testing.T) {
 	p.box.Edit("petitions", second, values{"TrangThai": "resolved", "NgayGiaiQuyet": p.Now().UnixMilli()})
 	p.sync()
 	wantAlarms("when that is done")
+	old := p.petition(values{"HanGiaiQuyet": testkit.Start.UnixMilli()})
+	p.box.Edit("petitions", old, values{"Khan": true})
+	p.sync()
+	wantAlarms("when older work is marked as urgent", "Xã Mẫu: 2 việc khẩn đã quá hạn.")
+	wantAlarms("in the next round")
 	p.say(fleet.Beat{AtMin: minuteOf(p.Now()), Refused: 1}, true)
 	wantAlarms("with a machine's trouble", "Xã Mẫu: "+trouble.Of(trouble.Refused).Clause(level.Province, "", 1).VI+".")
 }
