@@ -184,4 +184,7 @@ func (o Options) WithPositionalIDs(positional bool) Options {
 }
 
 // DaysOff returns the days off by which machines are judged.
-func (d *Daemon) DaysOff() (map[string]bool, error) { return d.daysOff() }
+func (d *Daemon) DaysOff() (map[string]bool, error) {
+	days, err := d.daysOff()
+	return days.Of(""), err
+}

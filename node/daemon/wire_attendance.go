@@ -6,14 +6,18 @@ import (
 
 	"github.com/vungxa/vungxa/node/internal/base/memo"
 	"github.com/vungxa/vungxa/node/internal/machine/attendance"
-	"github.com/vungxa/vungxa/node/reception"
+	watchpart "github.com/vungxa/vungxa/node/internal/server/watch"
 	"github.com/vungxa/vungxa/node/rules"
 )
 
 func (d *Daemon) newAttendance() *attendance.Service {
 	return attendance.New(attendance.Config{
 		Self: d.self.Claims, Unfiltered: d.engine, Certified: d.self.Directory.All, IsLost: d.isLost,
-		Heartbeats: d.health.Machines, Connected: d.cluster.Connected, DaysOff: d.daysOff,
+		Heartbeats: d.health.Machines, Connected: d.cluster.Connected,
+		DaysOff: func(commune string) (map[string]bool, error) {
+			days, err := d.daysOff()
+			return days.Of(commune), err
+		},
 		Now: func() time.Time { return d.opts.Now().In(d.Pack().Zone()) },
 	})
 }
@@ -21,23 +25,16 @@ func (d *Daemon) newAttendance() *attendance.Service {
 // daysOffCache spares each look at the fleet a reading of the rules, of which a province has a copy for every commune.
 type daysOffCache struct {
 	sync.Mutex
-	memo.Cache[memo.Daily, map[string]bool]
+	memo.Cache[memo.Daily, watchpart.DaysOff]
 }
 
-// daysOff returns the result of [attendance.DaysOff], which the caller must not change.
-func (d *Daemon) daysOff() (map[string]bool, error) {
+// daysOff returns the days by which machines are judged.
+func (d *Daemon) daysOff() (watchpart.DaysOff, error) {
 	d.daysOffCache.Lock()
 	defer d.daysOffCache.Unlock()
 	now := d.officeTime()
 	key := memo.Daily{Revision: memo.Revision(d.engine, rules.Collection, "office_days"), Day: now.Format(time.DateOnly)}
-	return d.daysOffCache.Get(key, func() (map[string]bool, error) {
-		desk := &reception.Desk{Engine: d.engine, Pack: d.Pack, Now: d.opts.Now}
-		calendar, err := desk.CalendarSince(now.Year() - 1)
-		if err != nil {
-			return nil, err
-		}
-		return attendance.DaysOff(calendar, now), nil
-	})
+	return d.daysOffCache.Get(key, func() (watchpart.DaysOff, error) { return watchpart.ReadDaysOff(d.env()) })
 }
 
 func (d *Daemon) unheardMachines() (names []string, err error) {

@@ -42,6 +42,9 @@ func (s *survey) office(c Commune, said expected) *office {
 		known:   fleet.Known{Joined: time.UnixMilli(c.JoinedMS), Set: said.Set, DaysOff: s.DaysOff, Ran: s.Hub.Touched},
 		unheard: c.Unheard,
 	}
+	if c.DaysOff != nil {
+		o.known.DaysOff = c.DaysOff
+	}
 	var last, cut int64
 	for i := range c.Machines {
 		m := &c.Machines[i]

@@ -46,6 +46,8 @@ type Commune struct {
 	Unheard []attendance.Machine
 	// Phone is the telephone number in the office's own settings, or empty.
 	Phone string
+	// DaysOff, unless nil, replaces those of [Facts] for an office that has entered days of its own.
+	DaysOff map[string]bool
 }
 
 // Machine is what the province knows about one machine of an office.

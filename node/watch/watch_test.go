@@ -117,6 +117,19 @@ var scenes = []struct {
 		p.pass(24)
 		p.shows("0 silent")
 	}},
+	{"a goodbye before a week that only one office takes off", "silent", func(p *province) {
+		p.Communes[0].DaysOff = map[string]bool{}
+		for day := 9; day <= 13; day++ {
+			p.Communes[0].DaysOff[fmt.Sprintf("2026-11-%02d", day)] = true
+		}
+		p.pass(4*24 + 16)
+		p.say(0, fleet.Beat{Bye: 1, Version: "v1.0.0"})
+		p.fail(0)
+		p.pass(9*24 + 17)
+		p.shows("bye of 1, sure")
+		p.pass(24)
+		p.shows("0 silent")
+	}},
 	{"a PC that isn't heard", "unheard lost", func(p *province) {
 		c, pc := &p.Communes[0], crdt.Device{0, 0, 1}
 		c.Machines = append(c.Machines, Machine{Device: pc, Role: "laptop"})

@@ -39,8 +39,8 @@ type Config struct {
 	IsLost     func(identity.Claims) bool
 	Heartbeats func() map[crdt.Device]fleet.Machine
 	Connected  func() map[crdt.Device]bool
-	// DaysOff returns the days that differ from their weekday, as the function [DaysOff] does.
-	DaysOff func() (map[string]bool, error)
+	// DaysOff returns a commune's days that differ from their weekday, as the function [DaysOff] does.
+	DaysOff func(commune string) (map[string]bool, error)
 	Now     func() time.Time // in the offices' zone
 }
 
@@ -118,10 +118,6 @@ func (s *Service) From(devices []engine.Device, heartbeats map[crdt.Device]fleet
 	if err != nil {
 		return nil, err
 	}
-	daysOff, err := s.cfg.DaysOff()
-	if err != nil {
-		return nil, err
-	}
 	held, connected := map[crdt.Device]engine.Device{}, s.cfg.Connected()
 	for _, d := range devices {
 		held[d.Device] = d
@@ -138,6 +134,10 @@ func (s *Service) From(devices []engine.Device, heartbeats map[crdt.Device]fleet
 		offices[m.Scope] = append(offices[m.Scope], m)
 	}
 	for _, office := range offices {
+		daysOff, err := s.cfg.DaysOff(office[0].Commune())
+		if err != nil {
+			return nil, err
+		}
 		for _, m := range office {
 			if !m.NotInUse && s.canHear(m, office) {
 				m.UnheardMS = unheardSince(m, office, calendar{now.Location(), daysOff})

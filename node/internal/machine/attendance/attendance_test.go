@@ -47,7 +47,7 @@ func (o *office) at(n *testkit.Node) *Service {
 		IsLost:     func(c identity.Claims) bool { return c.Device == o.lost },
 		Heartbeats: func() map[crdt.Device]fleet.Machine { return o.heard },
 		Connected:  func() map[crdt.Device]bool { return nil },
-		DaysOff:    func() (map[string]bool, error) { return nil, nil },
+		DaysOff:    func(string) (map[string]bool, error) { return nil, nil },
 	})
 }
 

@@ -98,7 +98,11 @@ func (a *Attention) addAdvice(ctx context.Context, l lists) (err error) {
 			continue
 		}
 		lacks, errLacks := a.lacks(c.Machines, staff[downlink.ScopeOf(o.Code)])
-		unused, errUnused := a.isUnused(ctx, l.Facts, *o, expectedSince[o.Code])
+		facts := l.Facts
+		if c.DaysOff != nil {
+			facts.DaysOff = c.DaysOff
+		}
+		unused, errUnused := a.isUnused(ctx, facts, *o, expectedSince[o.Code])
 		if errors.Is(errUnused, figures.ErrCounting) { // The other advice doesn't wait for the figures.
 			unused, errUnused = false, nil
 		}

@@ -14,13 +14,10 @@ import (
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/base/derived"
 	"github.com/vungxa/vungxa/node/internal/base/facts"
-	"github.com/vungxa/vungxa/node/internal/base/fields"
 	"github.com/vungxa/vungxa/node/internal/base/memo"
 	"github.com/vungxa/vungxa/node/internal/base/officestatus"
-	"github.com/vungxa/vungxa/node/internal/base/subset"
 	"github.com/vungxa/vungxa/node/internal/base/trouble"
 	"github.com/vungxa/vungxa/node/internal/feature/downlink"
-	"github.com/vungxa/vungxa/node/reception"
 	"github.com/vungxa/vungxa/node/rules"
 	"github.com/vungxa/vungxa/node/schema"
 )
@@ -32,7 +29,6 @@ const (
 	leastDeleted    = 10 // open records in a day
 	mostOwnDaysOff  = 3  // in a month
 	unusualStays    = 90 * 24 * time.Hour
-	daysCollection  = "office_days"
 	seenNamesPrefix = "seen/"
 )
 
@@ -211,20 +207,19 @@ func (a *Attention) manyDaysOff() (all []unusual, err error) {
 	if _, known := a.Pack().Collection(daysCollection); !known {
 		return nil, nil
 	}
-	desk := &reception.Desk{Engine: withoutOwnDays{a.Unfiltered}, Pack: a.Pack, Now: a.Now}
-	calendar, err := desk.CalendarSince(a.Now().Year() - 1)
+	calendar, err := provinceCalendar(a.Env)
 	if err != nil {
 		return nil, err
 	}
 	months, counted := map[string]*unusual{}, map[string]bool{}
 	err = a.Unfiltered.EachPlaced(daysCollection, func(p engine.Placed) error {
-		text, commune := fields.Text("Ngay").Get(p.Values), downlink.CommuneOf(p.Scope)
+		text, commune := dayField.Get(p.Values), downlink.CommuneOf(p.Scope)
 		day, notADay := time.ParseInLocation(time.DateOnly, text, calendar.Zone)
 		works, differs := calendar.Exception(day)
 		if !differs {
 			works = day.Weekday() != time.Saturday && day.Weekday() != time.Sunday
 		}
-		if notADay != nil || !works || fields.Flag("LamViec").Get(p.Values) || counted[commune+text] {
+		if notADay != nil || !works || worksField.Get(p.Values) || counted[commune+text] {
 			return nil
 		}
 		counted[commune+text] = true // Two machines may have entered the same day.
@@ -243,14 +238,4 @@ func (a *Attention) manyDaysOff() (all []unusual, err error) {
 		}
 	}
 	return all, err
-}
-
-// withoutOwnDays leaves a calendar with the days of the pack and of the province's rules.
-type withoutOwnDays struct{ *engine.Engine }
-
-func (e withoutOwnDays) EachRecord(collection string, f subset.Visit) error {
-	if collection == daysCollection {
-		return nil
-	}
-	return e.Engine.EachRecord(collection, f)
 }

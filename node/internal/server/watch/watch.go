@@ -47,7 +47,7 @@ type Config struct {
 	Connected func() map[crdt.Device]bool
 	// Attendance says which machines have been unheard for too long, and which aren't in use.
 	Attendance func([]engine.Device, map[crdt.Device]fleet.Machine) ([]attendance.Machine, error)
-	DaysOff    func() (map[string]bool, error)
+	DaysOff    func() (DaysOff, error)
 	// RevokedAtMS returns when a machine was revoked, or 0.
 	RevokedAtMS func(identity.Claims) int64
 	RoleNames   map[identity.Role]string
@@ -110,10 +110,11 @@ func (s *Service) Facts() (watch.Facts, error) {
 	if err := s.cfg.ClusterFacts(&facts); err != nil {
 		return facts, err
 	}
-	var err error
-	if facts.DaysOff, err = s.cfg.DaysOff(); err != nil {
+	daysOff, err := s.cfg.DaysOff()
+	if err != nil {
 		return facts, err
 	}
+	facts.DaysOff = daysOff.Of("")
 	devices, err := s.cfg.Unfiltered.Devices()
 	if err != nil {
 		return facts, err
@@ -138,6 +139,7 @@ func (s *Service) Facts() (watch.Facts, error) {
 		facts.Communes = append(facts.Communes, watch.Commune{
 			Code: c.Code, Name: c.Name, JoinedMS: c.JoinedMS, Machines: machines[c.Code], Unheard: unheard[c.Code],
 			Uninvited: c.State == province.Uninvited && c.JoinedMS == 0, Phone: phones[c.Code],
+			DaysOff: daysOff.own[c.Code],
 		})
 	}
 	return facts, err
