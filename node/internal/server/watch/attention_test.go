@@ -40,6 +40,8 @@ const day = 24 * time.Hour
 
 var crashes = uint64(trouble.SetOf(trouble.Crashes))
 
+var seesAll = reader{records: true, deleted: true}
+
 type values = map[string]any
 
 // attended is a province that watches one office, whose machine is well. A second commune has no office.
@@ -315,15 +317,15 @@ func TestTenOpenRecordsDeletedInADayAreStatedUntilTheyAreSeen(t *testing.T) {
 	p.deletePetitions(1, nil)
 	seen := p.office().Attention[0]
 	p.deletePetitions(2, nil)
-	testkit.Check(t, p.markSeen("Lan", p.office(), seen.ID, seen.Value))
+	testkit.Check(t, p.markSeen(seesAll, "Lan", p.office(), seen.ID, seen.Value))
 	p.want("after a mark of fewer than there are by now", "12 open records were deleted in one day")
-	testkit.Check(t, p.markSeen("Lan", p.office(), seen.ID, 1000))
-	testkit.Check(t, p.markSeen("Mai", p.office(), seen.ID, 10))
+	testkit.Check(t, p.markSeen(seesAll, "Lan", p.office(), seen.ID, 1000))
+	testkit.Check(t, p.markSeen(seesAll, "Mai", p.office(), seen.ID, 10))
 	p.start()
 	p.want("after two marks and a restart")
 	p.deletePetitions(1, nil)
 	p.want("after one more", "13 open records were deleted in one day")
-	testkit.Check(t, p.markSeen("Lan", p.office(), seen.ID, 13))
+	testkit.Check(t, p.markSeen(seesAll, "Lan", p.office(), seen.ID, 13))
 	p.world.Advance(day)
 	p.deletePetitions(10, nil)
 	p.want("on another day", ten)
@@ -335,8 +337,16 @@ func TestOnlyAnUnusualFactOfTheListCanBeMarkedAsSeen(t *testing.T) {
 	p := newAttended(t)
 	p.plantAll()
 	o := p.office()
-	testkit.Refused(t, "urgent work", p.markSeen("Lan", o, o.Attention[0].ID, 1), node.Invalid)
-	testkit.Refused(t, "a day to come", p.markSeen("Lan", o, "many-deleted/2027-06-01", 99), node.NotFound)
+	testkit.Refused(t, "urgent work", p.markSeen(seesAll, "Lan", o, o.Attention[0].ID, 1), node.Invalid)
+	testkit.Refused(t, "a day to come", p.markSeen(seesAll, "Lan", o, "many-deleted/2027-06-01", 99), node.NotFound)
+}
+
+func TestAMarkTellsNothingToWhoMayNotSeeItsFact(t *testing.T) {
+	p := newAttended(t)
+	p.deletePetitions(10, nil)
+	id := p.office().Attention[0].ID
+	testkit.Check(t, p.markSeen(seesAll, "Lan", p.office(), id, 10))
+	testkit.Refused(t, "a guess of the count", p.markSeen(reader{records: true}, "Mai", p.office(), id, 10), node.NotFound)
 }
 
 func TestOverThreeDaysOffOfItsOwnInAMonthAreStated(t *testing.T) {
@@ -348,7 +358,7 @@ func TestOverThreeDaysOffOfItsOwnInAMonthAreStated(t *testing.T) {
 	p.takeOff("2026-12-04")
 	p.want("four", "The office has 4 days off of its own in 12/2026")
 	item := p.office().Attention[0]
-	testkit.Check(t, p.markSeen("Lan", p.office(), item.ID, item.Value))
+	testkit.Check(t, p.markSeen(seesAll, "Lan", p.office(), item.ID, item.Value))
 	p.want("once they are seen")
 	p.takeOff("2026-12-08")
 	p.want("five", "The office has 5 days off of its own in 12/2026")

@@ -66,5 +66,5 @@ func (s *Service) markSeen(ctx context.Context, caller route.Caller, in *seenInp
 	if err != nil {
 		return nil, err
 	}
-	return nil, s.attention.markSeen(caller.Officer.Name, o, in.Body.ID, in.Body.Value)
+	return nil, s.attention.markSeen(s.attention.readerOf(ctx, caller), caller.Officer.Name, o, in.Body.ID, in.Body.Value)
 }

@@ -7,6 +7,7 @@ import (
 	"errors"
 	"fmt"
 	"slices"
+	"strings"
 	"time"
 
 	"github.com/vungxa/vungxa/crdt"
@@ -85,9 +86,15 @@ func (a *Attention) markOf(commune, id string) (mark seenMark, err error) {
 	return mark, nil
 }
 
+var errNotListed = node.Errorf(node.NotFound, "Mục này không còn trong danh sách của xã.",
+	"this item is no longer in the commune's list")
+
 // markSeen hides an unusual fact of an office's list. count is what the officer had before her, so what has been added
 // since stays in sight.
-func (a *Attention) markSeen(by string, o officestatus.Office, id string, count int) error {
+func (a *Attention) markSeen(r reader, by string, o officestatus.Office, id string, count int) error {
+	if kind, _, _ := strings.Cut(id, "/"); !r.sees(officestatus.AttentionItem{Kind: kind}) {
+		return errNotListed
+	}
 	mark, err := a.markOf(o.Code, id)
 	if err != nil || mark.Count >= count { // A colleague was quicker.
 		return err
@@ -95,8 +102,7 @@ func (a *Attention) markSeen(by string, o officestatus.Office, id string, count 
 	at := slices.IndexFunc(o.Attention, func(item officestatus.AttentionItem) bool { return item.ID == id })
 	switch {
 	case at < 0:
-		return node.Errorf(node.NotFound, "Mục này không còn trong danh sách của xã.",
-			"this item is no longer in the commune's list")
+		return errNotListed
 	case o.Attention[at].Step != string(trouble.Seen):
 		return node.Errorf(node.Invalid, "Mục này chỉ hết khi đã được xử lý.", "this item ends only when it is dealt with")
 	}
