@@ -142,7 +142,8 @@ func (o *observed) takeProvinceDirective(r engine.Placed) {
 
 // countDirective counts a directive that isn't withdrawn, and whose four weeks of measuring ended in the last 90 days.
 func (o *observed) countDirective(f directiveFields, values map[string]any) {
-	if f.Aims.Get(values) == "[]" { // Without a figure, nothing was measured.
+	// Without a figure, nothing was measured. Release 1.2.0 writes null when it passes such a directive on.
+	if aims := f.Aims.Get(values); aims == "[]" || aims == "null" {
 		return
 	}
 	ago := func(days int) string { return o.now.AddDate(0, 0, -days).Format(time.DateOnly) }
