@@ -1,7 +1,9 @@
 package directives
 
 import (
+	"context"
 	"math"
+	"slices"
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node/engine"
@@ -26,7 +28,7 @@ type Outstanding struct {
 
 // ListOutstanding returns what the communes have yet to do about the directives that stand, overdue or not. After the
 // first call it reads only the records that have changed.
-func ListOutstanding(e *engine.Engine, pack *schema.Pack) (all []Outstanding, err error) {
+func ListOutstanding(ctx context.Context, e *engine.Engine, pack *schema.Pack) (all []Outstanding, err error) {
 	if _, known := pack.Collection(OfProvince); !known {
 		return nil, nil
 	}
@@ -36,8 +38,17 @@ func ListOutstanding(e *engine.Engine, pack *schema.Pack) (all []Outstanding, er
 		if err != nil {
 			return nil, err
 		}
-		for _, of := range tasks {
-			open[of]++
+		for id, task := range tasks {
+			if task.HasOtherOrigin { // Restricting that restricts the task, without changing it.
+				v, err := e.Get(ctx, link.Collection.ID, id)
+				if err != nil {
+					return nil, err
+				}
+				if link.Collection.IsSecret(v.Values) {
+					continue
+				}
+			}
+			open[task.Copy]++
 		}
 	}
 	copies, err := standingCopies(e)
@@ -70,16 +81,26 @@ func standingCopies(e *engine.Engine) (map[crdt.RecordID]Outstanding, error) {
 	return derived.Table(e.Derived(), "standing directives", []string{OfProvince}, read)
 }
 
-// openTasks returns the commune and the copy of the directive that each open record of a register was made from.
-func openTasks(e *engine.Engine, c *schema.Collection, link fields.Text) (map[crdt.RecordID]string, error) {
-	read := func(only []crdt.RecordID, add func(crdt.RecordID, string)) error {
+// openTask is an open record that was made from a directive.
+type openTask struct {
+	Copy           string // the commune, and its copy of the directive
+	HasOtherOrigin bool
+}
+
+// openTasks returns those of a register. Only the ones with another origin may be restricted.
+func openTasks(e *engine.Engine, c *schema.Collection, link fields.Text) (map[crdt.RecordID]openTask, error) {
+	read := func(only []crdt.RecordID, add func(crdt.RecordID, openTask)) error {
 		var among subset.Subset = subset.Active{FromMS: math.MaxInt64 / 2}
 		if only != nil {
 			among = subset.Named{IDs: only}
 		}
 		return e.EachPlacedCandidate(c.ID, []subset.Subset{among}, func(p engine.Placed) error {
-			if of := link.Get(p.Values); of != "" && !c.IsSecret(p.Values) && facts.Stored(c, p.Values).Open() {
-				add(p.ID, downlink.CommuneOf(p.Scope)+"/"+of)
+			of := link.Get(p.Values)
+			hasOther := slices.ContainsFunc(c.Fields, func(f *schema.Field) bool {
+				return f.Link != nil && f.Name != link.Name() && fields.Text(f.Name).Get(p.Values) != ""
+			})
+			if of != "" && (hasOther || !c.IsSecret(p.Values)) && facts.Stored(c, p.Values).Open() {
+				add(p.ID, openTask{downlink.CommuneOf(p.Scope) + "/" + of, hasOther})
 			}
 			return nil
 		})

@@ -273,6 +273,15 @@ func TestADirectiveIsListedAfterItsDeadlineWhileSomethingIsLeftToDo(t *testing.T
 	p.box.Edit("tasks", first, values{"TrangThai": "done", "NgayXong": p.Now().UnixMilli()})
 	p.sync()
 	p.want("when one is done", "The directive “Trả lời sớm” has open tasks (1)")
+	origin := p.petition(nil)
+	p.box.Create("tasks", values{
+		"NoiDung": "Xác minh", "NgayGiao": p.Now().UnixMilli(), "TuChiDaoTinh": id, "TuPhanAnh": origin.String(),
+	})
+	p.sync()
+	p.want("with a task from a petition", "The directive “Trả lời sớm” has open tasks (2)")
+	p.box.Edit("petitions", origin, values{"HanChe": true})
+	p.sync()
+	p.want("once that petition is restricted", "The directive “Trả lời sớm” has open tasks (1)")
 	p.server.Restart()
 	p.start()
 	p.want("after a restart", "The directive “Trả lời sớm” has open tasks (1)")

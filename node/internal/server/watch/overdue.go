@@ -71,8 +71,8 @@ func (a *Attention) addReports(_ context.Context, l lists) error {
 	return err
 }
 
-func (a *Attention) addDirectives(_ context.Context, l lists) error {
-	all, err := directives.ListOutstanding(a.Unfiltered, a.Pack())
+func (a *Attention) addDirectives(ctx context.Context, l lists) error {
+	all, err := directives.ListOutstanding(ctx, a.Unfiltered, a.Pack())
 	for _, d := range all {
 		if o := l.offices[d.Commune]; o != nil && d.DeadlineMS > 0 && d.DeadlineMS < o.SyncedMS {
 			code, tasks := trouble.DirectiveOverdue, 0
