@@ -40,7 +40,7 @@ export const scenes = [
     async ({ box }) => {
       await as.toSection(box, 'Hôm nay')
       await box.page.locator('[data-task]', { hasText: 'dễ trễ' }).getByRole('link').first().click()
-      await box.page.locator('[data-delay="likely"]', { hasText: /trễ \(.* trên 10\): ./ }).waitFor()
+      await box.page.locator('[data-delay="likely"]', { hasText: /trễ \(.* trên 10 việc như thế này\): ./ }).waitFor()
     },
   ],
 

@@ -97,7 +97,7 @@ it("names an unsigned certification's signer as its next step", async () => {
     api: fakeApi({ change }),
   })
   await userEvent.click(screen.getByRole('button', { name: 'Ghi người ký' }))
-  await userEvent.type(await screen.findByLabelText(/GhiChu/), 'Chủ tịch{Control>}{Enter}{/Control}')
+  await userEvent.type(await screen.findByLabelText(/chức danh người ký/), 'Chủ tịch{Control>}{Enter}{/Control}')
   await waitFor(() =>
     expect(change).toHaveBeenCalledWith('boats', 'b1', { version: 'v1', values: { GhiChu: 'Chủ tịch' } }),
   )

@@ -228,11 +228,15 @@ function StepDialog({ schema, collection, record, move, task, error, saving, go,
           return <PapersToBring key={field.name} {...common} record={record} />
         if (field.name === collection.due)
           return <NewDeadline key={field.name} collection={collection} list={null} {...common} record={record} />
-        // This hint lists the steps that need a reason, and she has already chosen hers.
+        // These hints say when the field is needed, and she has already chosen her step.
         if (field.name === 'LyDo' && !receives(collection)) common.field = { ...field, hint: null }
-        // Work that is passed on keeps where it went as its reason, and the day as its ending.
-        if (move.id === 'pass') {
-          const asked = t(field.name === 'LyDo' ? 'links.passedTo' : 'links.passedAt')
+        if (field.name === collection.copies?.signer) {
+          const asked = t('record.signedBy')
+          common.field = { ...field, label: { vi: asked, en: asked }, hint: null }
+        }
+        // Work that is passed on keeps where it went as its reason or answer, and the day as its ending.
+        if (move.id === 'pass' || (move.id === 'forward' && move.asks.includes(field.name))) {
+          const asked = t(move.asks.includes(field.name) ? 'links.passedTo' : 'links.passedAt')
           common.field = { ...common.field, label: { vi: asked, en: asked } }
         }
         return <FieldInput key={field.name} collection={collection} list={listOf(schema, field)} {...common} />

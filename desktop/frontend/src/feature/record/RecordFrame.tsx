@@ -29,6 +29,7 @@ import { hidesWords, nameWithRole, namingOf } from './naming'
 import { Objection, OutstandingItem } from './Outstanding'
 import type { Section } from './shownFields'
 import { SignatureNote } from './SignatureNote'
+import { incoming } from '../../office/numbering/doubts'
 import { recordTexts } from './texts'
 import { Timeline } from './Timeline'
 import css from './view.module.css'
@@ -156,7 +157,11 @@ function useDistinctions({ schema, collection, record }: RecordProps) {
 /** Returns the office's own number, and the portal's code where the register has such. */
 function useNumbers({ collection, record }: RecordProps) {
   const { t } = useWords(dossierTexts)
-  if (collection.official === undefined) return [shownCode(collection, record)]
+  if (collection.official === undefined) {
+    // An incoming document's facts stand below its pages, so its heading has the number that its sender gave it.
+    const isIncoming = collection.id === incoming && record.secret !== true
+    return [shownCode(collection, record), isIncoming && textIn(record.values, 'SoVanBan')]
+  }
   const [number, official] = [textIn(record.values, collection.code ?? ''), textIn(record.values, collection.official)]
   const field = findField(collection, collection.code ?? '')
   const temporary = field !== undefined && isTemporary(field, number)

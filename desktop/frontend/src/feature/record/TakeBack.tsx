@@ -7,7 +7,7 @@ import type { Rec } from '../../base/api/types'
 import { useKeptText } from '../../base/drafts/useKeptDraft'
 import { useNotice } from '../../base/ui/notices'
 import { showMoment } from '../../base/format/time'
-import { useWords } from '../../base/i18n'
+import { pick, useWords } from '../../base/i18n'
 import { FormDialog } from '../../base/ui/Form'
 import { takeBackTitle } from './said'
 import { recordTexts } from './texts'
@@ -58,6 +58,7 @@ function TakeBackDialog({ record, last: { id, step }, close }: { record: Rec; la
       mutation={takeBack}
       submitLabel={t('takeBack.submit')}
     >
+      {step.move === '' && <b>{pick(step.label, language)}</b>}
       <p>{t('takeBack.explain', { who: step.officer, at: showMoment(step.at_ms) })}</p>
       {record.printed?.some(({ at_ms }) => at_ms > step.at_ms - 1000) === true && <p>{t('takeBack.slip')}</p>}
       <TextInput

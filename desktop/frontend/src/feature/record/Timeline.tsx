@@ -55,6 +55,7 @@ function Saves({ schema, collection, record }: Props) {
           {saves.map((save, i) => {
             const earlier = saves.slice(i + 1)
             const { sentence, consequences } = sentenceOf({ schema, collection, t, language, earlier }, save)
+            if (sentence === t('reading.inHistory')) return null // The program did that, and the history has it.
             // The machine is worth naming only where the record was saved on several.
             const machine = saves.some(({ device }) => device !== save.device) && save.device_name
             // What the program saves bears its keeper's name in place of an officer's.

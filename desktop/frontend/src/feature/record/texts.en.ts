@@ -3,6 +3,7 @@ import type { recordTexts } from './texts'
 export default {
   record: {
     unsigned: 'Awaiting signature',
+    signedBy: 'The signer’s name and position',
     nameSigner: 'Name the signer',
     approve: 'Approve',
     sendBack: 'Send back',
@@ -21,8 +22,7 @@ export default {
     ask: 'Delete this record?',
     explain:
       'The record is hidden from every list and figure, on all machines. It is not lost: its history stays whole.',
-    until:
-      'It can be restored, from the list filter “Deleted”, until every machine and the province have received the deletion, and for at least 90 days.',
+    until: 'You have at least 90 days to restore it, from the list filter “Deleted”.',
     done: 'Deleted.',
     doneHint: 'The record is only hidden. Press “Restore” to take it back at once.',
     said: '{{who}} deleted this record at {{at}}, on {{device}}',

@@ -3,6 +3,7 @@ import { defineTexts } from '../../base/i18n/catalogue'
 export const recordTexts = defineTexts({
   record: {
     unsigned: 'Chờ ký',
+    signedBy: 'Họ tên, chức danh người ký',
     nameSigner: 'Ghi người ký',
     approve: 'Duyệt',
     sendBack: 'Trả lại',
@@ -19,8 +20,7 @@ export const recordTexts = defineTexts({
     delete: 'Xóa',
     ask: 'Xóa mục này?',
     explain: 'Mục này sẽ không còn trong danh sách và số liệu, trên mọi máy. Lịch sử của nó vẫn được giữ.',
-    until:
-      'Bạn có thể khôi phục ở Lọc › Đã xóa, trong ít nhất 90 ngày và cho đến khi mọi máy và tỉnh đều đã nhận việc xóa.',
+    until: 'Bạn có ít nhất 90 ngày để khôi phục, ở Lọc › Đã xóa.',
     done: 'Đã xóa.',
     doneHint: 'Nếu xóa nhầm, hãy bấm “Khôi phục”.',
     said: '{{who}} đã xóa mục này lúc {{at}} ({{device}})',
