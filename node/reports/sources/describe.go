@@ -95,7 +95,11 @@ func (p *Plan) describe(s *Source, in func(node.Text) string) string {
 		if cond.not {
 			between += name("not") + " "
 		}
-		parts = append(parts, name(cond.field)+between+strings.Join(labels, ", "))
+		separator := ", "
+		if slices.ContainsFunc(labels, func(label string) bool { return strings.Contains(label, ",") }) {
+			separator = "; "
+		}
+		parts = append(parts, name(cond.field)+between+strings.Join(labels, separator))
 	}
 	for _, option := range s.Options() {
 		parts = append(parts, in(option))
