@@ -113,7 +113,8 @@ export function Lines({ label, sheet, lines, onStep }: LinesProps) {
     {
       id: 'product',
       header: t('scores.product'),
-      value: ({ product }) => product,
+      value: ({ product, as_task: asTask, outcome }) =>
+        product || (asTask || outcome === 'dropped' ? '–' : t('scores.untied')),
       detail: ({ product }) => sheet.products.find(({ code }) => code === product)?.name,
     },
     {
@@ -128,7 +129,10 @@ export function Lines({ label, sheet, lines, onStep }: LinesProps) {
       id: 'work',
       header: t('scores.work'),
       value: (line) => lineName(line, words),
-      detail: (line) => line.subject && line.kind && dotted(words.label(line.kind), numberOf(line)),
+      detail: (line) =>
+        line.subject
+          ? line.kind && dotted(words.label(line.kind), numberOf(line))
+          : line.record && t('scores.noSubject'),
     },
     {
       id: 'day',

@@ -24,6 +24,7 @@ export function PreviewedTotal({ period, sheet, assessment: { general = [], met 
     <div role="status">
       <p>{[sheet.name, periodName(period, t), t(isYear(period) ? 'scores.mean' : 'scores.total')].join(' · ')}</p>
       <strong className={css.total}>{total}</strong>
+      {!isYear(period) && data?.total === null && <p>{t('scores.whyNone')}</p>}
       {error !== null && <ProblemNote error={error} />}
     </div>
   )

@@ -2,16 +2,16 @@
 import { Button, Group } from '@mantine/core'
 import { useMutation, useQuery } from '@tanstack/react-query'
 import { useState } from 'react'
-import { useApi, useSignedIn, useWithheld } from '../../base/api/queries'
+import { useApi, useRights, useSignedIn, useWithheld } from '../../base/api/queries'
 import { dotted } from '../../base/format/text'
 import { Unheard } from '../../feature/network/Unheard'
 import { useWords } from '../../base/i18n'
 import { Note } from '../../base/ui/Note'
 import { Card, Loaded, Page } from '../../base/ui/Page'
 import { ProblemNote } from '../../base/ui/ProblemNote'
-import { navigate } from '../../base/ui/router'
+import { Link, navigate } from '../../base/ui/router'
 import { Table, type Column } from '../../base/ui/Table'
-import { Method } from '../overview/Method'
+import { Method, Topic } from '../overview/Method'
 import { saveWordFile } from '../templates/files'
 import { filterOf, lineName, Lines, ownHandovers, Work, type Step } from './Lines'
 import { isYear, monthOf, periodName, PeriodSelect, scoredMonths, usePoints } from './periods'
@@ -111,6 +111,7 @@ function Total({ period, sheet }: { period: string; sheet: ScoreSheet }) {
       <strong className={css.total}>
         {sheet.score?.total === null ? t('scores.none') : `${points(sheet.score?.total)} / 100`}
       </strong>
+      {!isYear(period) && sheet.score?.total === null && <p>{t('scores.whyNone')}</p>}
       {isProvisional && sheet.score?.total !== null && <p>{t('scores.provisional')}</p>}
       {isYear(period) && n < 12 && sheet.status !== 'confirmed' && <p>{t('scores.paperHint')}</p>}
     </Card>
@@ -154,6 +155,7 @@ function Changes({ period, sheet }: { period: string; sheet: ScoreSheet }) {
 
 function Notes({ sheet }: { sheet: ScoreSheet }) {
   const { t } = useWords(scoresTexts)
+  const manages = useRights().may('manage')
   if (sheet.locked) {
     const n = stepsOf(sheet, 'state').length
     return (
@@ -169,7 +171,14 @@ function Notes({ sheet }: { sheet: ScoreSheet }) {
       {sheet.score === undefined ? (
         <Note tone="plain">{t(sheet.catalogue === '' ? 'scores.noCatalogue' : 'scores.notScored')}</Note>
       ) : (
-        unweighed > 0 && <Note tone="wait">{t('scores.unweighed', { n: unweighed })}</Note>
+        unweighed > 0 && (
+          <Note tone="wait">
+            <p>
+              {t('scores.unweighed', { n: unweighed })}{' '}
+              {manages ? <Link to={scoresPaths.scores('setup')}>{t('scores.setup')}</Link> : t('scores.askToTie')}
+            </p>
+          </Note>
+        )
       )}
       {sheet.scored_as === 'head_outside' && <Note tone="plain">{t('scores.outside')}</Note>}
       {sheet.may.includes('mark') && ownHandovers(sheet) > 0 && (
@@ -275,16 +284,22 @@ function History({ sheet }: { sheet: ScoreSheet }) {
   )
 }
 
-function Choices({ sheet: { basis, catalogue, fault } }: { sheet: ScoreSheet }) {
+function Choices({ sheet: { basis, catalogue, fault, criteria } }: { sheet: ScoreSheet }) {
   const { t } = useWords(scoresTexts)
+  const points = usePoints()
+  const general = criteria.reduce((sum, { max }) => sum + max, 0)
   return (
     <Method>
-      <p>{t('scores.basis', { basis, catalogue, fault })}</p>
-      <ul className={css.choices}>
-        {(['delay', 'months', 'back', 'handover', 'extra', 'empty'] as const).map((choice) => (
-          <li key={choice}>{t(`scores.choices.${choice}`)}</li>
-        ))}
-      </ul>
+      <Topic title={t('scores.total')} open>
+        <p>{t('scores.formula', { general: points(general), result: points(100 - general) })}</p>
+        <p>{t('scores.shares', { fault })}</p>
+        <p>{t('scores.basis', { basis, catalogue })}</p>
+      </Topic>
+      {(['delay', 'months', 'back', 'handover', 'extra', 'empty'] as const).map((choice) => (
+        <Topic key={choice} title={t(`scores.topics.${choice}`)}>
+          <p>{t(`scores.choices.${choice}`)}</p>
+        </Topic>
+      ))}
     </Method>
   )
 }

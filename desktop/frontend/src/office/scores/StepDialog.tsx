@@ -78,6 +78,17 @@ export function StepDialog({ period, sheet, step, onClose }: Props) {
     request,
     change: (part: Partial<ScoreRequest>) => setEdits({ ...edits, ...part }),
   }
+  // A reason that is needed whatever she enters stands above the long list of points.
+  const [reasonFirst] = useState(kind === 'confirm' && (sheet.status === 'open' || sheet.scored_as === 'head_outside'))
+  const reason = !['state', 'retract', 'submit'].includes(kind) && (
+    <Textarea
+      label={t('scores.reason')}
+      description={kind === 'confirm' && t('scores.reasonIfChanged')}
+      maxLength={2000}
+      value={request.reason ?? ''}
+      onChange={(event) => fields.change({ reason: event.currentTarget.value })}
+    />
+  )
   return (
     <FormDialog
       title={dotted(t(`scores.steps.${kind}`), request.assessment === undefined && sheet.name)}
@@ -101,6 +112,7 @@ export function StepDialog({ period, sheet, step, onClose }: Props) {
       {kind === 'submit' && sheet.locked && sheet.events.some((event) => event.kind === 'submit') && (
         <Note tone="wait">{t('scores.submitAgain')}</Note>
       )}
+      {reasonFirst && reason}
       <Fragment key={draft.restoredMs}>
         <StatementFields {...fields} />
         <MarkFields {...fields} />
@@ -108,15 +120,7 @@ export function StepDialog({ period, sheet, step, onClose }: Props) {
         {isYear(period) && <PaperFields {...fields} />}
         <AssessmentFields {...fields} />
       </Fragment>
-      {!['state', 'retract', 'submit'].includes(kind) && (
-        <Textarea
-          label={t('scores.reason')}
-          description={kind === 'confirm' && t('scores.reasonIfChanged')}
-          maxLength={2000}
-          value={request.reason ?? ''}
-          onChange={(event) => fields.change({ reason: event.currentTarget.value })}
-        />
-      )}
+      {!reasonFirst && reason}
     </FormDialog>
   )
 }

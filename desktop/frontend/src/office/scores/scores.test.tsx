@@ -305,3 +305,20 @@ it('names a task once, and lets a head refuse its handover after it came back', 
   expect(screen.getByRole('row', { name: /Đo đất/ }).textContent.match(/Đo đất/g)).toHaveLength(1)
   expect((await open('Nhận xét')).getByLabelText('Bàn giao không có lý do chính đáng')).toBeTruthy()
 })
+
+it('says why a month has no score, and which work has no product', async () => {
+  const lines = [line('one', { product: '', counts: false })]
+  await drawSheet(sheet({ score: { ...score, result: null, total: null }, lines }))
+  expect(screen.getByText(/không có việc nào được tính điểm/)).toBeTruthy()
+  expect(screen.getByRole('row', { name: /Nhiệm vụ one.*Chưa gắn/ })).toBeTruthy()
+  expect(screen.getByText(/1 việc chưa gắn/).textContent).toContain('Thiết lập chấm điểm')
+})
+
+it.each([
+  ['open', 0],
+  ['submitted', -1],
+] as const)('puts the reason first only where a confirmation surely needs it (%s)', async (status, at) => {
+  await drawSheet(sheet({ status, may: ['confirm'] }))
+  const dialog = await open('Xác nhận phiếu')
+  expect(dialog.getAllByRole('textbox').at(at)).toBe(dialog.getByLabelText('Lý do'))
+})

@@ -35,6 +35,7 @@ export default {
     department: 'Department',
     post: 'Post',
     none: 'No score',
+    whyNone: 'No work counts in this month, so there are no points for results to add to the general points.',
     sheet: 'Sheet',
     grade: 'Grade',
     general: 'General criteria',
@@ -94,6 +95,9 @@ export default {
     notScored: "This officer isn't scored.",
     outside: 'A body outside the office judges this sheet, so send it the Word file. A leader enters the result here.',
     unweighed: 'Pieces of work that have no product, and so are not scored: {{n}}.',
+    askToTie: 'Ask an administrator to give them one in Set up scoring.',
+    untied: 'None yet',
+    noSubject: 'Its subject shows only in the record',
     provisional: 'It assumes full general points until the sheet is submitted.',
     work: 'Work',
     product: 'Product',
@@ -130,7 +134,7 @@ export default {
     errorHint: 'Sending back for a small correction is no major error.',
     errorsExcused: 'The errors had an outside cause',
     delaysExcused: 'The delays had an outside cause',
-    percent: 'Percent of the work',
+    percent: 'Share of the work (%)',
     splitHint: 'This part counts in the month on show, and the holder keeps the rest. 0 undoes it.',
     outOf: '{{code}}. {{label}} (at most {{max}})',
     terms: {
@@ -144,8 +148,18 @@ export default {
     comment: "The head's comment",
     proposal: 'Proposed measures',
     ownGrade: 'Her own grade',
-    basis:
-      "It follows {{basis}}, with the catalogue {{catalogue}}. Each delay or major error takes {{fault}}% of that work's time or quality mark. The decree is silent on the following, so the program chooses:",
+    formula: 'Total = general points (at most {{general}}) + points for results (at most {{result}}).',
+    shares:
+      "Points for results follow the mean of three shares: quantity, quality and timeliness. A head has three more terms. Each delay or major error takes {{fault}}% of that work's time or quality mark.",
+    basis: 'It follows {{basis}} and {{catalogue}}. The decree is silent on the following, so the program chooses:',
+    topics: {
+      delay: 'What one delay is',
+      months: 'In which month work counts',
+      back: 'Work that goes to somebody else',
+      handover: 'Work that is handed over late',
+      extra: 'Extra and unplanned work',
+      empty: 'A month without work, and rounding',
+    },
     choices: {
       delay:
         'One delay is one missed deadline, however long: the first, and then an extended one. It belongs to whoever had the work then. Time spent waiting for approval does not count.',

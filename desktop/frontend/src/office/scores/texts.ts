@@ -25,6 +25,7 @@ export const scoresTexts = defineTexts({
     department: 'Bộ phận',
     post: 'Chức vụ',
     none: 'Không có điểm',
+    whyNone: 'Tháng này không có việc nào được tính điểm, nên không có điểm kết quả để cộng với điểm tiêu chí chung.',
     sheet: 'Phiếu',
     grade: 'Xếp loại',
     general: 'Điểm tiêu chí chung',
@@ -87,6 +88,9 @@ export const scoresTexts = defineTexts({
     notScored: 'Người này không thuộc diện chấm điểm.',
     outside: 'Phiếu này do cơ quan cấp trên đánh giá: hãy tải tệp Word để gửi đi. Lãnh đạo ghi kết quả vào đây khi có.',
     unweighed: '{{n}} việc chưa gắn với sản phẩm nào nên chưa được tính điểm.',
+    askToTie: 'Hãy nhờ người quản trị gắn ở trang Thiết lập chấm điểm.',
+    untied: 'Chưa gắn',
+    noSubject: 'Nội dung chỉ xem trong hồ sơ',
     provisional: 'Tạm tính với điểm tiêu chí chung tối đa, cho tới khi gửi phiếu.',
     work: 'Công việc',
     product: 'Sản phẩm',
@@ -124,7 +128,7 @@ export const scoresTexts = defineTexts({
     errorHint: 'Trả lại để sửa lỗi nhỏ không phải là sai sót lớn.',
     errorsExcused: 'Sai sót do nguyên nhân khách quan',
     delaysExcused: 'Chậm do nguyên nhân khách quan',
-    percent: 'Phần trăm của việc',
+    percent: 'Tỷ lệ đóng góp (%)',
     splitHint: 'Phần này tính vào tháng đang xem; phần còn lại thuộc người giữ việc. Ghi 0 để bỏ.',
     outOf: '{{code}}. {{label}} (tối đa {{max}})',
     terms: {
@@ -138,8 +142,18 @@ export const scoresTexts = defineTexts({
     comment: 'Ý kiến nhận xét',
     proposal: 'Đề xuất phương án xử lý',
     ownGrade: 'Tự xếp loại',
-    basis:
-      'Theo {{basis}}. Danh mục: {{catalogue}}. Mỗi lần chậm hoặc sai sót lớn trừ {{fault}}% điểm tiến độ hoặc chất lượng của việc đó. Nghị định không quy định các điểm sau, nên chương trình chọn:',
+    formula: 'Tổng điểm = điểm tiêu chí chung (tối đa {{general}}) + điểm kết quả (tối đa {{result}}).',
+    shares:
+      'Điểm kết quả tính theo trung bình ba tỷ lệ: số lượng, chất lượng và tiến độ; lãnh đạo, quản lý có thêm ba tiêu chí. Mỗi lần chậm hoặc sai sót lớn trừ {{fault}}% điểm tiến độ hoặc chất lượng của việc đó.',
+    basis: 'Căn cứ: {{basis}} và {{catalogue}}. Nghị định không quy định các điểm sau, nên chương trình chọn:',
+    topics: {
+      delay: 'Thế nào là một lần chậm',
+      months: 'Việc tính vào tháng nào',
+      back: 'Việc chuyển cho người khác',
+      handover: 'Việc bàn giao khi đã chậm',
+      extra: 'Việc nhận thêm, việc đột xuất',
+      empty: 'Tháng không có việc; làm tròn',
+    },
     choices: {
       delay:
         'Một lần chậm là một lần lỡ hạn, dù trễ bao lâu: hạn ban đầu, rồi hạn đã gia hạn. Lần chậm thuộc người giữ việc lúc lỡ hạn. Không tính thời gian chờ duyệt.',
