@@ -1,7 +1,7 @@
 // Bảng niêm yết: an office prints its procedures and its own figures for the notice board.
 import { Button, Checkbox } from '@mantine/core'
 import { useMutation, useQuery } from '@tanstack/react-query'
-import { useState, type ReactNode } from 'react'
+import { useId, useState, type ReactNode } from 'react'
 import { useApi } from '../../base/api/queries'
 import { Tabs } from '../../base/ui/Tabs'
 import { useWords } from '../../base/i18n'
@@ -49,6 +49,7 @@ type Props = { data: PosterOffer; shown: boolean }
 function Procedures({ data, shown }: Props) {
   const { t } = useWords(openDataTexts)
   const api = useApi(openDataCalls, receptionCalls)
+  const listName = useId()
   const [text, setText] = useState('')
   const [added, setAdded] = useState<PosterOffer['procedures']>([])
   const [chosen, setChosen] = useState(() => data.procedures.map(({ code }) => code))
@@ -86,13 +87,16 @@ function Procedures({ data, shown }: Props) {
             checked={printed.length === all.length}
             onChange={(event) => setChosen(event.currentTarget.checked ? all.map(({ code }) => code) : [])}
           />
-          <Checkbox.Group label={t('posters.chosen', { n: printed.length })} value={chosen} onChange={setChosen}>
-            <div className={css.choices} data-long>
-              {all.map(({ code, name }) => (
-                <Checkbox key={code} value={code} label={procedureText(name)} />
-              ))}
-            </div>
-          </Checkbox.Group>
+          <details className={css.chosen}>
+            <summary id={listName}>{t('posters.chosen', { n: printed.length })}</summary>
+            <Checkbox.Group aria-labelledby={listName} value={chosen} onChange={setChosen}>
+              <div className={css.choices} data-long>
+                {all.map(({ code, name }) => (
+                  <Checkbox key={code} value={code} label={procedureText(name)} />
+                ))}
+              </div>
+            </Checkbox.Group>
+          </details>
         </div>
       </Card>
       {unknown > 0 && (

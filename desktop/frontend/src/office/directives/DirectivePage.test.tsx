@@ -87,3 +87,10 @@ it('shows an office the reminder, and no way to send one', async () => {
   await screen.findByText(/tỉnh nhắc lúc/i, { selector: 'b' })
   expect(screen.queryByRole('button', { name: /^Nhắc/ })).toBeNull()
 })
+
+it('names the only commune that a directive’s figures are of', async () => {
+  const directive = { ...measured, copies: [copy('1')] } as unknown as Directive
+  const api = fakeApi({ overviewDirective: () => Promise.resolve(directive) })
+  await draw(<DirectivePage schema={schema} collection={undefined} id="r1" />, { api })
+  expect(await screen.findByRole('row', { name: /^Xã 1.*83,5/ })).toBeDefined()
+})

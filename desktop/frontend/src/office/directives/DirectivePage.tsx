@@ -1,5 +1,5 @@
 // A directive: what was ordered, who has it, its tasks, and its figures before and after.
-import { Button } from '@mantine/core'
+import { Box, Button } from '@mantine/core'
 import { useMutation, useQueryClient } from '@tanstack/react-query'
 import { useState } from 'react'
 import { useApi, useAtProvince, useRights } from '../../base/api/queries'
@@ -210,8 +210,14 @@ function EffectPanel({ directive, effect }: Props & { effect: Effect }) {
   const words = useFigureWords(directivesTexts)
   const { t, label, number } = words
   const { figure, directed, others } = effect
+  const atCentre = useAtCentre()
+  const names =
+    directive.units.length > 0
+      ? directive.units.map((unit) => label(unit.label))
+      : directive.copies.map(({ name }) => name)
+  const onlyName = !atCentre && directed.units === 1 && names.length === 1 ? names[0] : undefined
   const rows: EffectRow[] = [
-    { name: t('directives.directed', { n: directed.units }), ...directed },
+    { name: onlyName || t('directives.directed', { n: directed.units }), ...directed },
     ...(others ? [{ name: t('directives.others', { n: others.units }), ...others }] : []),
     ...(effect.provinces ?? []),
   ]
@@ -251,11 +257,14 @@ function EffectPanel({ directive, effect }: Props & { effect: Effect }) {
   return (
     <Panel title={label(figure.label)} aside={<small>{aim}</small>}>
       <div className={css.prose} data-verdict={outcome}>
-        <BeforeAndAfter directive={directive} effect={effect} /> · <Outcome directive={directive} effect={effect} />{' '}
+        <BeforeAndAfter directive={directive} effect={effect} /> · <Outcome directive={directive} effect={effect} />
+        {' · '}
         {judged && t(`directives.says.rebound.${others?.rebound?.back ? 'back' : judged}`)}
         {!judged && <Mark reasons={[verdict(directive, effect, words)]} words={t('directives.why')} />}
       </div>
-      <EffectLine effect={effect} issued={directive.issued} />
+      <Box mb="md">
+        <EffectLine effect={effect} issued={directive.issued} />
+      </Box>
       <Table label={label(figure.label)} columns={columns} rows={rows} rowKey={({ name }) => name} />
     </Panel>
   )

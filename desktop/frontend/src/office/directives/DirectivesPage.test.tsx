@@ -37,6 +37,8 @@ it.each([
   } as unknown as Directive
   const api = fakeApi({ directives: () => Promise.resolve({ directives: [directive], may_issue: true }) })
   await draw(<DirectiveList limit={5} />, { api })
-  const note = await screen.findByText(/^giao 05/)
-  expect(note.textContent).toBe(`giao 05/11/2026 · “Đúng hạn” ở nơi nhận chỉ đạo: ${periods}`)
+  await screen.findByText('Đúng hạn · giao 05/11/2026')
+  const numbers = screen.getByTitle(/^“Đúng hạn”/)
+  expect(numbers.title.split(' · ')[0]).toBe(`“Đúng hạn” ở nơi nhận chỉ đạo: ${periods}`)
+  expect(numbers.textContent.includes('→')).toBe(!early)
 })

@@ -7,7 +7,6 @@ import { Chip } from '../../base/ui/Chip'
 import { Link, paths } from '../../base/ui/router'
 import { Table, type Column } from '../../base/ui/Table'
 import { useAtCentre } from '../../feature/network/level'
-import css from '../overview/kpi.module.css'
 import { showPeriod } from '../overview/periods'
 import { Panel, Sheet } from '../overview/Sheet'
 import { useFigureWords } from '../overview/words'
@@ -98,12 +97,7 @@ export function DirectiveList({ limit, brief = false }: { limit: number; brief?:
       cell: (one) => (
         <span title={dotted(one.text, facts(one))}>{brief ? shortened(one.text, longestBrief) : one.text}</span>
       ),
-      detail: (one) =>
-        !brief && (
-          <>
-            {dotted(facts(one), measured(one))} <span className={css.periods}>{periods(one)}</span>
-          </>
-        ),
+      detail: (one) => !brief && dotted(one.effects[0] && label(one.effects[0].figure.label), facts(one)),
     },
     {
       id: 'moved',

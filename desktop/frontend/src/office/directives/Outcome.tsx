@@ -7,10 +7,12 @@ import { directivesTexts } from './texts'
 type Props = { directive: Pick<Directive, 'early'>; effect: Effect }
 
 export function BeforeAndAfter({ directive: { early }, effect: { figure, directed, target } }: Props) {
-  const { amount } = useFigureWords()
+  const { t, amount } = useFigureWords(directivesTexts)
+  const before = amount(directed.before, figure.unit)
+  if (early) return t('directives.onlyBefore', { value: before })
   return (
     <>
-      {amount(directed.before, figure.unit)} → <b>{early ? '…' : amount(directed.after, figure.unit, target)}</b>
+      {before} → <b>{amount(directed.after, figure.unit, target)}</b>
     </>
   )
 }

@@ -19,6 +19,7 @@ export default {
     results: 'Directives issued',
     none: 'None yet.',
     beforeAndAfter: 'Before → after',
+    onlyBefore: 'Before: {{value}}',
     outcome: {
       early: 'Too early',
       unclear: 'Unclear',

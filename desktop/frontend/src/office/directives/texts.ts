@@ -17,6 +17,7 @@ export const directivesTexts = defineTexts({
     results: 'Chỉ đạo đã ra',
     none: 'Chưa có chỉ đạo nào.',
     beforeAndAfter: 'Trước → sau',
+    onlyBefore: 'Trước: {{value}}',
     outcome: {
       early: 'Chưa đủ 4 tuần',
       unclear: 'Chưa rõ',

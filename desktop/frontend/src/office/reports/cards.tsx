@@ -27,13 +27,16 @@ export function CellCard({
 }) {
   const { t, label } = useWords(reportsTexts)
   if (cell?.input === undefined) return <p className={css.facts}>{t('reports.choose')}</p>
-  const { name, value, counts, counted, last } = cell.input
+  const { name, kind, value, counts, counted, last } = cell.input
+  const source = counts
+    ? t('reports.takenFrom', { source: label(counts) })
+    : t(kind === 'number' || kind === 'rate' ? 'reports.byHand' : 'reports.wordsByHand')
   const differs = counted !== undefined && counted !== value
   return (
     <ul className={css.card} data-card="cell">
       <li>
         <h2>{value === '' ? name : `${name}: ${groupedValue(cell)}`}</h2>
-        {!differs && <small>{counts ? label(counts) : t('reports.byHand')}</small>}
+        {!differs && <small>{source}</small>}
         {showsLast && last !== undefined && <small>{t('reports.last', { value: last })}</small>}
       </li>
       {differs && (
@@ -44,7 +47,7 @@ export function CellCard({
               {t('reports.reset')}
             </button>
           )}
-          {counts && <small>{label(counts)}</small>}
+          {counts && <small>{source}</small>}
         </li>
       )}
       {counts && <Rows id={id} cell={cell.ref} />}

@@ -119,7 +119,7 @@ export default {
     willFill: '{{n}} of {{of}} {{of, plural(one: cell; other: cells)}} will be filled from the registers',
     keyRegister: 'from a register; choose it to see the records',
     keyHand: 'for a person to fill in',
-    keyLast: 'for a person to fill in; shows the last value',
+    keyLast: 'for a person to fill in; a value in it is last time’s',
     keyTyped: 'typed',
     keySum: 'adds itself up',
     excel: 'Open in Excel',
@@ -217,6 +217,8 @@ export default {
     choose:
       'Choose a cell to see where its number comes from. Enter and the arrow keys move. Registers are counted as this machine has them.',
     byHand: "The registers don't have this.",
+    wordsByHand: 'Whoever makes the report writes this.',
+    takenFrom: 'From the registers: {{source}}',
     last: 'Last time: {{value}}',
     counted: 'The register now says {{value}}.',
     reset: "Use the register's number",

@@ -93,7 +93,7 @@ export const reportsTexts = defineTexts({
     willFill: '{{n}} trên {{of}} ô sẽ tự điền từ sổ của xã',
     keyRegister: 'lấy từ sổ, bấm để xem từng hồ sơ',
     keyHand: 'cần người điền',
-    keyLast: 'cần người điền, đang để số lần trước',
+    keyLast: 'cần người điền; số có sẵn là của lần trước',
     keyTyped: 'đã điền tay',
     keySum: 'tự cộng',
     excel: 'Mở trong Excel',
@@ -182,6 +182,8 @@ export const reportsTexts = defineTexts({
     choose:
       'Chọn một ô để xem số lấy từ đâu. Enter và phím mũi tên chuyển ô. Số từ sổ tính theo những gì máy này đang có.',
     byHand: 'Sổ của xã không có số này.',
+    wordsByHand: 'Ô này do người lập báo cáo ghi.',
+    takenFrom: 'Lấy từ sổ: {{source}}',
     last: 'Lần trước: {{value}}',
     counted: 'Sổ hiện ghi {{value}}.',
     reset: 'Dùng số của sổ',

@@ -26,6 +26,7 @@ import { EndRule } from './EndRule'
 import { unchanged, useInForce } from './inForce'
 import { takePrefill } from '../../feature/record/prefill'
 import { RuleForm } from './RuleForm'
+import css from './setting.module.css'
 import { WhoHas } from './WhoHas'
 import { type Rule, type RuleKind, rulesCalls } from './calls'
 import { fieldsTexts } from '../../feature/fields/texts'
@@ -104,8 +105,12 @@ export function RulesPage({ schema }: { schema: Schema }) {
       id: 'title',
       header: t('rules.title'),
       value: ({ title }) => title,
-      detail: ({ kind, title, facts }) =>
-        [kindName(kind.id, t), facts].filter((text) => text !== '' && text !== title).join(' · '),
+      cell: ({ title, facts }) => (
+        <>
+          <span>{title}</span> <span className={css.ruleFacts}>{facts}</span>
+        </>
+      ),
+      detail: ({ kind, title }) => title !== kindName(kind.id, t) && kindName(kind.id, t),
     },
     { id: 'facts', header: t('asks.text'), only: 'export', value: ({ facts }) => facts },
     {

@@ -22,16 +22,18 @@ export function describe(
     .filter(({ name, type }) => kind.fields.includes(name) && type !== 'multiline')
     .map((field) => ({ field, text: valueText(schema, field, rule.values[field.name], language, t) }))
     .filter(({ text }) => text !== null)
-  const title = said.find(({ field }) => field.name === collection?.title && kind.id !== 'office_hours')
+  // A term is named for the register and the sector that it is about.
+  const naming = kind.id === 'terms' ? ['So', 'LinhVuc'] : kind.id === 'office_hours' ? [] : [collection?.title]
+  const title = said.filter(({ field }) => naming.includes(field.name))
   const unit = ({ form }: Field) => (form === 'hours' ? ` ${t('rules.workingHours')}` : '')
   const facts = said
-    .filter((one) => one !== title)
+    .filter((one) => !title.includes(one))
     .map(({ field, text }) =>
       isDayKind(kind, field)
         ? t(rule.values[field.name] === true ? 'record.dayKind.worked' : 'record.dayKind.off')
         : `${pick(field.label, language)}: ${text ?? ''}${unit(field)}`,
     )
-  return { title: title?.text ?? kindName(kind.id, t), facts: facts.join(' · ') }
+  return { title: title.map(({ text }) => text).join(' · ') || kindName(kind.id, t), facts: facts.join(' · ') }
 }
 
 /** A term's input shows its unit. */

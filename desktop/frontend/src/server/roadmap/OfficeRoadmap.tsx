@@ -71,27 +71,39 @@ export function OfficeRoadmap({ later }: { later: { to: string; label: string }[
 
 type Row = Omit<Lack, 'check'> & { check: PhaseCheck }
 
+/** The label of any other check says what is counted. */
+const measures = ['machines', 'trained', 'power_cuts', 'disk_full', 'contact_weeks', 'backup_days'] as const
+
 function Checks({ title, rows }: { title: string; rows: Row[] }) {
   const { t, label, language } = useWords(roadmapTexts)
   if (rows.length === 0) return null
+  const withUnit = (amount: string, { measure }: PhaseCheck) => {
+    const known = measures.find((one) => one === measure)
+    return known === undefined ? amount : t(`roadmap.unit.${known}`, { amount })
+  }
   const columns: Column<Row>[] = [
     { id: 'check', header: t('progress.what'), width: '42%', value: ({ check }) => label(check.label) },
     {
       id: 'value',
       header: t('roadmap.measured'),
       width: '18%',
-      value: ({ value }) => (value === null ? '–' : t('roadmap.now', { n: showCount(value, language) })),
+      value: ({ value, check }) => (value === null ? '–' : withUnit(showCount(value, language), check)),
     },
-    { id: 'bounds', header: t('roadmap.bounds'), width: '20%', value: ({ check }) => bounds(check, t) },
+    {
+      id: 'bounds',
+      header: t('roadmap.bounds'),
+      width: '20%',
+      value: ({ check }) => withUnit(bounds(check, t), check),
+    },
     {
       id: 'since',
       header: t('roadmap.sinceWhen'),
-      cell: ({ since }) => <span className={offices.soft}>{t('roadmap.since', { day: showDate(since) })}</span>,
+      value: ({ since }) => showDate(since),
     },
   ]
   return (
     <Card flush title={title}>
-      <Table hideHeader label={title} columns={columns} rows={rows} rowKey={({ check }) => check.id} />
+      <Table label={title} columns={columns} rows={rows} rowKey={({ check }) => check.id} />
     </Card>
   )
 }

@@ -227,9 +227,16 @@ export default {
     lacks: 'Still lacking',
     unmeasured: 'No figure from the province yet',
     measured: 'The province’s figure',
-    now: 'the province has {{n}}',
+    unit: {
+      machines: '{{amount}}',
+      trained: '{{amount}}',
+      power_cuts: '{{amount}}',
+      disk_full: '{{amount}} %',
+      contact_weeks: '{{amount}} weeks',
+      backup_days: '{{amount}} days',
+    },
     bounds: 'Needed',
-    sinceWhen: 'Since',
+    sinceWhen: 'Lacking since',
     later: 'These pages come into the menu with later phases, and open already:',
     news: 'New, by a wave',
     newsHint:

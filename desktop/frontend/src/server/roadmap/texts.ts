@@ -220,9 +220,16 @@ export const roadmapTexts = defineTexts({
     lacks: 'Còn thiếu',
     unmeasured: 'Chưa có số liệu từ tỉnh',
     measured: 'Tỉnh ghi nhận',
-    now: 'tỉnh ghi nhận {{n}}',
+    unit: {
+      machines: '{{amount}} máy',
+      trained: '{{amount}} người',
+      power_cuts: '{{amount}} lần',
+      disk_full: '{{amount}} %',
+      contact_weeks: '{{amount}} tuần',
+      backup_days: '{{amount}} ngày',
+    },
     bounds: 'Mức cần đạt',
-    sinceWhen: 'Từ ngày',
+    sinceWhen: 'Thiếu từ ngày',
     later: 'Các trang này sẽ hiện trong danh sách ở bước sau, nhưng đã dùng được:',
     news: 'Mới triển khai',
     newsHint:
