@@ -47,7 +47,7 @@ export function CellCard({
               {t('reports.reset')}
             </button>
           )}
-          {counts && <small>{source}</small>}
+          {counts && <small>{label(counts)}</small>}
         </li>
       )}
       {counts && <Rows id={id} cell={cell.ref} />}

@@ -218,7 +218,7 @@ export default {
       'Choose a cell to see where its number comes from. Enter and the arrow keys move. Registers are counted as this machine has them.',
     byHand: "The registers don't have this.",
     wordsByHand: 'Whoever makes the report writes this.',
-    takenFrom: 'From the registers: {{source}}',
+    takenFrom: 'How it is counted: {{source}}',
     last: 'Last time: {{value}}',
     counted: 'The register now says {{value}}.',
     reset: "Use the register's number",

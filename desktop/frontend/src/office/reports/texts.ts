@@ -183,7 +183,7 @@ export const reportsTexts = defineTexts({
       'Chọn một ô để xem số lấy từ đâu. Enter và phím mũi tên chuyển ô. Số từ sổ tính theo những gì máy này đang có.',
     byHand: 'Sổ của xã không có số này.',
     wordsByHand: 'Ô này do người lập báo cáo ghi.',
-    takenFrom: 'Lấy từ sổ: {{source}}',
+    takenFrom: 'Cách tính ô này: {{source}}',
     last: 'Lần trước: {{value}}',
     counted: 'Sổ hiện ghi {{value}}.',
     reset: 'Dùng số của sổ',
