@@ -41,6 +41,16 @@ var (
 	backupWords = node.Text{VI: "Bản sao lưu", EN: "A backup"}
 	findWords   = node.Text{VI: "Ô tìm kiếm", EN: "The search bar"}
 	peopleWords = node.Text{VI: "Người dân", EN: "People"}
+
+	directiveWords = node.Text{VI: "Chỉ đạo", EN: "Directives"}
+	dispatchWords  = node.Text{VI: "Văn bản gửi và nhận", EN: "Documents sent and received"}
+	documentWords  = node.Text{VI: "Tệp của văn bản đến", EN: "The files of incoming documents"}
+	duplicateWords = node.Text{VI: "Người bị ghi hai lần", EN: "People recorded twice"}
+	erasureWords   = node.Text{VI: "Xóa dữ liệu cá nhân", EN: "Erasing personal data"}
+	misdatedWords  = node.Text{VI: "Hồ sơ có thể sai ngày", EN: "Records that may be misdated"}
+	reportWords    = node.Text{VI: "Báo cáo", EN: "A report"}
+	scoreWords     = node.Text{VI: "Kết quả công việc", EN: "Work scores"}
+	yearEndWords   = node.Text{VI: "Khóa sổ cuối năm", EN: "Closing the year's books"}
 )
 
 // operationWords say what an event is about if it names no register.
@@ -49,14 +59,38 @@ var operationWords = map[string]node.Text{
 	"vungxa backup": backupWords, "vungxa backup-daily": backupWords,
 	"find": findWords, "find-by-body": findWords,
 	"people": peopleWords, "people-by-body": peopleWords, "person": peopleWords, "person-by-body": peopleWords,
+	"directives": directiveWords, "directive": directiveWords,
+	"dispatch-arrivals": dispatchWords, "dispatch-origin": dispatchWords, "dispatch-status": dispatchWords,
+	"province-document-status": dispatchWords, "unread-files": documentWords, "registered-file": documentWords,
+	"duplicates": duplicateWords, "compare-duplicates": duplicateWords, "duplicate-decisions": duplicateWords,
+	"merged-residents": duplicateWords, "erasure-plan": erasureWords, "erasure-search": erasureWords,
+	"misdated-records": misdatedWords, "dates-waiting": misdatedWords,
+	"report": reportWords, "report-rows": reportWords, "report-total": reportWords, "report-workbook": reportWords,
+	"centre-notice": reportWords, "books-due": yearEndWords, "year-end": yearEndWords,
+	"score-table": scoreWords, "score-sheet": scoreWords, "score-form": scoreWords, "preview-score": scoreWords,
+	"scores-waiting": scoreWords,
 
 	"vungxa dump":     {VI: "Mọi sổ", EN: "All registers"},
 	"today":           {VI: "Hôm nay", EN: "Today"},
 	"reminders":       {VI: "Nhắc việc", EN: "Reminders"},
 	"approvals":       {VI: "Chờ duyệt", EN: "Approvals"},
-	"figure-rows":     {VI: "Hồ sơ sau một số liệu", EN: "The records behind a figure"},
-	"report-workbook": {VI: "Báo cáo", EN: "A report"},
+	"figure-rows":     {VI: "Hồ sơ được tính trong số liệu", EN: "The records behind a figure"},
 	"changes":         {VI: "Các thay đổi", EN: "The change feed"},
+	"inbox":           {VI: "Việc cần quyết định", EN: "What waits for a decision"},
+	"urgent":          {VI: "Việc khẩn", EN: "Urgent work"},
+	"longest-overdue": {VI: "Việc quá hạn lâu nhất", EN: "The longest overdue work"},
+	"promised":        {VI: "Hồ sơ đổi hạn vì ngày nghỉ", EN: "Dossiers moved by a day off"},
+	"cash":            {VI: "Phí đã thu", EN: "Fees taken"},
+	"benefits":        {VI: "Rà soát trợ cấp", EN: "The review of benefits"},
+	"life-events":     {VI: "Khai sinh, khai tử", EN: "Births and deaths"},
+	"resident-search": {VI: "Nhân khẩu", EN: "Residents"},
+	"relief-list":     {VI: "Hộ bị thiệt hại", EN: "Households hit by a disaster"},
+	"suggest-delays":  {VI: "Việc có nguy cơ trễ hạn", EN: "Work that may be late"},
+	"suggest-sorting": {VI: "Gợi ý phân loại phản ánh", EN: "Suggestions for a petition"},
+
+	"list-portal-systems":    {VI: "Nguồn nhập hồ sơ", EN: "The sources of imported dossiers"},
+	"procedures-by-body":     {VI: "Thủ tục", EN: "Procedures"},
+	"preview-household-list": {VI: "Danh sách hộ đang nhập", EN: "A list of households being imported"},
 }
 
 // AccessLine is an event as the page and the command line show it.
