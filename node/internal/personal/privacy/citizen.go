@@ -51,8 +51,8 @@ func (s *Service) recordsAbout(ctx context.Context, ref string, sees sight) ([]h
 	}
 	if anchor.restricted() || anchor.text(her.Name) == "" {
 		return nil, node.Errorf(node.NotFound,
-			"Hãy mở trang của người dân từ một hồ sơ có ghi tên và không hạn chế người xem.",
-			"open the person's page from a record that names her and isn't restricted")
+			"Trang này được mở từ một hồ sơ hạn chế người xem hoặc không ghi tên. Hãy tìm một hồ sơ khác của người này.",
+			"this page was opened from a record that is restricted or names nobody; look for another record of hers")
 	}
 	hits, err := s.recordsOf(ctx, anchor.person(her))
 	for i := range hits {
@@ -101,14 +101,33 @@ func (s *Service) Holdings(ctx context.Context, ref string, sees sight) (all []C
 		if h.c.ID == households.Payments { // They have no number, and one person may have several.
 			names = append(names, "Loai", "MucHuong", "TuNgay")
 		}
+		if h.c.ID == households.Residents {
+			names = append(names, households.FieldHamlet)
+		}
 		for _, fact := range append(s.facts(h.record, names), h.mentions...) {
 			details = append(details, fact.Value)
+		}
+		if head := s.headOfHousehold(h.record); head != "" { // One person may be listed in two households.
+			details = append(details, "hộ "+head)
 		}
 		candidate := s.candidate(h)
 		candidate.Details, candidate.Hidden = strings.Join(details, " · "), h.hidden
 		all = append(all, candidate)
 	}
 	return all, err
+}
+
+// headOfHousehold returns the name of the head of a resident's household. It is empty for any other record, and if she
+// has no household that can be read here.
+func (s *Service) headOfHousehold(r record) string {
+	if r.c.ID != households.Residents {
+		return ""
+	}
+	home, err := s.get(households.Households + "/" + households.ResidentOf(r.ID, r.Values).Household.String())
+	if err != nil {
+		return ""
+	}
+	return households.HouseholdOf(home.ID, home.Values).Head
 }
 
 // chosen returns those of a person's records that an officer has chosen.

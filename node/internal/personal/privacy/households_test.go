@@ -205,3 +205,19 @@ func TestHoldingsTellTwoPaymentsOfOnePersonApart(t *testing.T) {
 		t.Errorf("her two payments are shown as %v, want two different rows", rows)
 	}
 }
+
+func TestHoldingsNameTheHouseholdOfEachRowOfAResident(t *testing.T) {
+	o := newOffice(t)
+	_, resident, _, _ := o.head(number)
+	_, other := o.copied(households.Households, households.Household{Head: "Ma Văn Khác"})
+	again, _ := o.copied(households.Residents, households.Resident{Name: name, Number: number, Household: other})
+	details := map[string]string{}
+	for _, c := range testkit.Must(o.Holdings(t.Context(), resident, seesAll)) {
+		details[c.Ref] = c.Details
+	}
+	for ref, want := range map[string]string{resident: "hộ " + name, again: "hộ Ma Văn Khác"} {
+		if !strings.HasSuffix(details[ref], want) {
+			t.Errorf("a row is shown as %q, want it to end in %q", details[ref], want)
+		}
+	}
+}

@@ -54,6 +54,9 @@ export function PersonPage({ schema, collection, id }: { schema: Schema; collect
     data.commune,
     data.email,
   ]
+  // The node answers no request from a restricted record, so another of her records stands in for it.
+  const isRestricted = data.tasks.some((task) => task.id === id && task.secret === true)
+  const requested = isRestricted ? data.tasks.find(({ secret }) => secret !== true) : { collection, id }
   const done = (task: Task) => task.due?.done === true
   const work = (part: 'open' | 'done', tasks: Task[]) => (
     <Card flush title={t(`person.${part}`)}>
@@ -81,7 +84,7 @@ export function PersonPage({ schema, collection, id }: { schema: Schema; collect
         actions={
           <>
             <ExportTasks title={t('sheets.ofPerson')} read={() => ({ items: data.tasks, cut: false })} />
-            {node !== undefined && node.role !== 'province' && (
+            {node !== undefined && node.role !== 'province' && requested !== undefined && (
               <Button variant="default" onClick={() => setAsked(true)}>
                 {t('privacy.request')}
               </Button>
@@ -99,7 +102,14 @@ export function PersonPage({ schema, collection, id }: { schema: Schema; collect
           </>
         }
       >
-        {asked && <CitizenRequest collection={collection} id={id} name={data.name} close={() => setAsked(false)} />}
+        {asked && requested && (
+          <CitizenRequest
+            collection={requested.collection}
+            id={requested.id}
+            name={data.name}
+            close={() => setAsked(false)}
+          />
+        )}
         <SharedNumber name={data.name} number={data.number} />
         {work(
           'open',
