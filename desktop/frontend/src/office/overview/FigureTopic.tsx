@@ -12,20 +12,23 @@ type Props = {
   card: Card
   open: boolean
   question: Question
+  /** The page's tiles have their short names. */
+  short: boolean
   /** The figure's explanation, if the page has read it. Then it is printed too. */
   explained: Explanation | undefined
 }
 
-export function FigureTopic({ card, open, question, explained }: Props) {
-  const { label, amount, bounds, judgedValue, direction } = useChangeWords()
+export function FigureTopic({ card, open, question, short, explained }: Props) {
+  const { label, shortName, amount, bounds, judgedValue, direction } = useChangeWords()
   const { usual } = card
+  const name = label(card.label)
   const value = usual !== undefined && usual.direction !== 0 && judgedValue(usual, card)
   const caveats = [bounds(card.now, card.unit), usual && value && `${value}, ${direction(usual)}`].flatMap((text) =>
     text ? `${capital(text)}.` : [],
   )
   return (
     <Topic
-      title={capital(label(card.label))}
+      title={capital(short && !name.startsWith(shortName(card)) ? shortName(card) : name)}
       value={amount(card.now, card.unit)}
       open={open}
       more={explained === undefined && <ReadDefinition id={card.id} question={question} />}

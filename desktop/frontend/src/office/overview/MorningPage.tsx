@@ -43,7 +43,7 @@ export function MorningPage(queue: QueueProps) {
   // Her own queue stays off the wall and the paper, so there the other lists leave nothing to it.
   const offDesk = useOffDesk()
   const reach = data && (
-    <ReachLine reach={data.reach} cards={cards} compared={data}>
+    <ReachLine shortNames reach={data.reach} cards={cards} compared={data}>
       <p className={css.onPaper}>{dotted(...cards.map((card) => label(card.label)))}</p>
       {question === recent && <FindingsMethod />}
     </ReachLine>

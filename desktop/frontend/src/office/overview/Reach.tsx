@@ -59,6 +59,7 @@ type Props = {
   question?: Question
   explained?: Explanation
   directed?: boolean
+  shortNames?: boolean
   compared?: { period: Period; before: Period }
   /** Further `Topic`s. */
   children?: ReactNode
@@ -86,7 +87,14 @@ export function ReachLine(props: Props) {
     : !doubt && all > 1 && t('figures.reach.short', counts)
   const hasCaveat = ({ now, unit, usual }: Card) => Boolean(bounds(now, unit)) || Boolean(usual?.direction)
   const topicOf = (card: Card) => (
-    <FigureTopic key={card.id} card={card} open={card.id === chosen} question={question} explained={explained} />
+    <FigureTopic
+      key={card.id}
+      card={card}
+      open={card.id === chosen}
+      question={question}
+      short={props.shortNames === true}
+      explained={explained}
+    />
   )
   const caveats = [
     ...lacks,
