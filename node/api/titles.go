@@ -6,6 +6,7 @@ import (
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/base/fields"
 	"github.com/vungxa/vungxa/node/internal/office/workspace"
+	"github.com/vungxa/vungxa/node/internal/people/households"
 	"github.com/vungxa/vungxa/node/schema"
 )
 
@@ -22,9 +23,20 @@ func (s *server) addWhose(ctx context.Context, c *schema.Collection, v *engine.V
 	if len(origins) > 0 && origins[0].View != nil {
 		from, _ := s.Pack().Collection(origins[0].View.Collection)
 		r.Whose = s.ws.TitleOf(from, origins[0].View.Values)
+		r.WhoseDetails = s.whoseDetails(from, origins[0].View)
 	} else if people := c.People(); len(people) > 0 {
 		r.Whose = fields.Text(people[0].Name).Get(v.Values)
+		r.WhoseDetails = s.whoseDetails(c, v)
 	}
 	r.Title = workspace.Joined(r.Whose, r.Title)
 	return nil
+}
+
+// whoseDetails returns what tells a household, or a row of the poverty list, from its namesakes.
+func (s *server) whoseDetails(c *schema.Collection, v *engine.View) string {
+	if c.ID != households.Households && c.ID != households.Reviews {
+		return ""
+	}
+	hamlet := s.ws.NameIn(c, households.FieldHamlet, v.Values)
+	return workspace.Joined(hamlet, households.HouseholdOf(v.ID, v.Values).Number)
 }

@@ -4,7 +4,6 @@ import type { Collection } from '../base/api/types'
 import { useSeat } from '../base/api/seat'
 import { useOfficeAsks } from '../office/asks/queries'
 import { useAtCentre } from '../feature/network/level'
-import { useSeesResidents } from '../people/households/rights'
 import { countText } from '../office/inbox/counts'
 import { useWords } from '../base/i18n'
 import { documentRegisters } from '../office/outgoing/proposals'
@@ -159,10 +158,7 @@ export function useMenu(route: Route): { menu: Entry[]; others: Entry[]; later: 
   const { t } = useWords(appTexts, outgoingTexts)
   const all = useRows(route)
   const rows = all.filter((row) => row.later !== true)
-  const seesResidents = useSeesResidents()
-  const choice = [...rows, ...documentsRow(rows, t('outgoing.documents'))].filter(
-    ({ id }) => id !== 'households' || seesResidents,
-  )
+  const choice = [...rows, ...documentsRow(rows, t('outgoing.documents'))]
   const menu = menus[useMenuName()].flatMap((id) => choice.filter((row) => row.id === id))
   const others = rows.filter((row) => !menu.includes(row))
   // The entries for documents and for households each stand for several of the other registers.

@@ -4,7 +4,7 @@ import { useSearch } from 'wouter/use-browser-location'
 import { asProblem } from '../../base/api/problem'
 import { useApi, useReadOnly, useRecord } from '../../base/api/queries'
 import type { Collection, CollectionProps, Rec, Values } from '../../base/api/types'
-import { navigate, paths } from '../../base/ui/router'
+import { Link, navigate, paths } from '../../base/ui/router'
 import { useShortcuts } from '../../base/ui/shortcuts'
 import { DossierPage } from '../../office/dossier/DossierPage'
 import { useWords } from '../../base/i18n'
@@ -30,6 +30,8 @@ import { RecordView } from './RecordView'
 import { inboxCalls } from '../../office/inbox/calls'
 import { listTexts } from '../../feature/list/texts'
 import { readingTexts } from '../../office/reading/texts'
+import { householdRegisters, povertyReviews } from '../../people/households/registers'
+import { householdsTexts } from '../../people/households/texts'
 import { recordPageTexts } from './texts'
 
 function useSaved() {
@@ -41,8 +43,10 @@ function useSaved() {
 }
 
 export function NewPage({ schema, collection }: CollectionProps) {
-  const { t, label } = useWords(listTexts, readingTexts)
-  const title = t('record.new', { what: label(collection.label) })
+  const { t, label } = useWords(listTexts, readingTexts, householdsTexts)
+  // These registers are named after their lists, and what is added is one row.
+  const ofHouseholds = ([...householdRegisters, povertyReviews] as const).find((id) => id === collection.id)
+  const title = ofHouseholds ? t(`adding.${ofHouseholds}`) : t('record.new', { what: label(collection.label) })
   const api = useApi(inboxCalls)
   const saved = useSaved()
   const [prefill] = useState(() => takePrefill(collection.id))
@@ -73,6 +77,14 @@ export function NewPage({ schema, collection }: CollectionProps) {
   return (
     <Frame collection={collection} title={title} focus={false}>
       {collection.retired === true && <Note tone="wait">{t('definitions.retiredNote')}</Note>}
+      {(ofHouseholds === 'residents' || ofHouseholds === povertyReviews) && prefill?.values['Ho'] === undefined && (
+        <Note tone="plain">
+          <p>
+            {t('adding.noHousehold', { button: title })}{' '}
+            <Link to={paths.list('households')}>{t('adding.findHousehold')}</Link>
+          </p>
+        </Note>
+      )}
       {isSetting && inForce.isError && <ProblemNote error={inForce.error} />}
       {collection.id === incoming && <DropInvitation add={dropped.add} />}
       <RecordForm

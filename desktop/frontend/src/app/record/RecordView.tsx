@@ -5,6 +5,8 @@ import type { Field } from '../../base/api/types'
 import { Link } from '../../base/ui/router'
 import { WordingButton } from '../../office/reception/copies/WordingDialog'
 import { Refunds } from '../../office/cash/Refunds'
+import { PaymentFindings } from '../../people/benefits/PaymentFindings'
+import { povertyReviews } from '../../people/households/registers'
 import { ResidentNote } from '../../people/duplicates/ResidentNote'
 import { HouseholdPanel, showsHousehold } from '../../people/residents/HouseholdPanel'
 import { textOf } from '../../office/dossier/dossier'
@@ -44,6 +46,11 @@ export function RecordView(props: RecordProps) {
   const locked = record.locked === true
   const isReadable = !deleted && !locked
   const ofHousehold = showsHousehold(collection)
+  const household = isReadable && ofHousehold && (
+    <HouseholdPanel schema={schema} collection={collection} record={record} />
+  )
+  // A payment and a review are read for their own facts, and the household is only their background.
+  const isHouseholdLast = collection.id === 'payments' || collection.id === povertyReviews
   const isLetter = collection.id === incoming || collection.id === provinceDocuments
   const all = layout(collection).map((section, i) => ({
     ...section,
@@ -98,7 +105,8 @@ export function RecordView(props: RecordProps) {
       {collection.id === provinceDocuments && <ProvinceCard record={record} />}
       <SheetLink record={record} />
       <SourceLine collection={collection.id} hamlet={textOf(record, 'Thon')} />
-      {isReadable && ofHousehold && <HouseholdPanel schema={schema} collection={collection} record={record} />}
+      {isReadable && collection.id === 'payments' && <PaymentFindings schema={schema} payment={record.id} />}
+      {!isHouseholdLast && household}
       {!deleted && isLetter && <FilesPanel record={record} readOnly={readOnly} letter />}
       {!deleted && !readOnly && collection.id === incoming && <SearchableText record={record} />}
       {sections.map(({ section, fields }, i) => (
@@ -114,6 +122,7 @@ export function RecordView(props: RecordProps) {
         </EditableFacts>
       ))}
       {empty > 0 && !locked && <EmptyFields count={empty} show={() => setWhole(true)} />}
+      {isHouseholdLast && household}
       {!deleted && <Refunds {...props} />}
       {isReadable && !isLetter && !ofHousehold && <Links schema={schema} collection={collection} record={record} />}
       {!deleted && !isLetter && <FilesPanel record={record} readOnly={readOnly} />}

@@ -14031,6 +14031,8 @@ export interface components {
             version: string;
             /** @description Where the title field is a code: the title of the record that this one came from, or its person's name. */
             whose?: string;
+            /** @description With whose: the hamlet and the household's number, which tell namesakes apart. */
+            whose_details?: string;
         };
         RecordCash: {
             /** @description In the order in which they were saved. */

@@ -52,6 +52,16 @@ describe('a list', () => {
     expect(await screen.findByRole('columnheader', { name: 'Về ai · Ten (vi)' })).toBeDefined()
   })
 
+  it('tells the poverty reviews of namesakes apart, and gives the class a column of its own', async () => {
+    const items = [{ ...boat({}), whose: 'Lò Văn Mẫu', whose_details: 'Thôn Hạ · H0050' }]
+    const search = () => Promise.resolve({ items, total: 1, next: null, as_of_ms: 0 })
+    await draw(<ListPage schema={schema} collection={{ ...boats, id: 'poverty_reviews' }} />, {
+      api: fakeApi({ search }),
+    })
+    expect((await screen.findByText('Thôn Hạ · H0050')).closest('th, td')?.textContent).toContain('Lò Văn Mẫu')
+    for (const name of ['Hộ', 'Ten (vi)']) expect(screen.getByRole('columnheader', { name })).toBeDefined()
+  })
+
   it('offers to send back what it offers to approve, and keeps the keys on the approval', async () => {
     const step = (id: string) => ({ id, label: { vi: id, en: id }, asks: [], offers: [], values: {}, slip: '' })
     const named = { collection: 'boats', id: 'b1', version: 'v1', about: '', code: '', who: '', phone: '', missing: [] }

@@ -120,7 +120,13 @@ export function ListPage({ schema, collection }: CollectionProps) {
       tabTitle={label(collection.label)}
       width="full"
       back={collection.place === 'settings' ? { to: paths.settings, label: t('other.settings') } : undefined}
-      lead={state.deleted ? t('deleted.order') : collection.due !== undefined && <Attention counts={counts} />}
+      lead={
+        state.deleted
+          ? t('deleted.order')
+          : (collection.due !== undefined || state.cursors.length > 0) && (
+              <Attention counts={counts} page={state.cursors.length + 1} />
+            )
+      }
       search={
         !state.deleted && (
           <SearchBox text={state.text} onText={(text) => set({ text })} toRows={() => focusRow(rows.current, 1)} />
@@ -213,11 +219,13 @@ function useReturnToRow(rows: RefObject<HTMLElement | null>, takeOpened: () => s
 }
 
 /** It is never empty, so that counts which arrive late take no new line above the rows. */
-function Attention({ counts }: { counts: Counts }) {
+function Attention({ counts, page }: { counts: Counts; page: number }) {
   const { t, language } = useWords(listTexts)
   const words = (['urgent', 'overdue'] as const)
     .filter((kind) => (counts[kind] ?? 0) > 0)
     .map((kind) => t(`list.count.${kind}`, { n: showCount(counts[kind] ?? 0, language) }))
+  // The pager is below the rows, and a list is found on the page on which it was left.
+  if (page > 1) words.push(t('list.page', { n: page }))
   return words.join(', ') || '\u00a0'
 }
 

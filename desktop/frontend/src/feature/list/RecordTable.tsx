@@ -20,6 +20,7 @@ import { incoming } from '../../office/numbering/doubts'
 import { receives } from '../../office/reception/state'
 import { useMergedRecords } from '../../people/duplicates/queries'
 import { duplicatesFirstTexts } from '../../people/duplicates/texts.first'
+import { povertyReviews } from '../../people/households/registers'
 import { codeText, valueOrYear, valueText } from '../fields/FieldValue'
 import { fieldsTexts } from '../fields/texts'
 import { sentRecords } from '../network/level'
@@ -188,7 +189,9 @@ function useColumns(pack: CollectionProps, records: Rec[]): Column<Rec>[] {
   const hasCommune = namesCommunes(pack, records)
   // In a book of certification, the commune takes the room of the signer and of the number of copies.
   const ofBook = hasCommune && collection.copies ? [collection.copies.signer, collection.copies.copies] : []
-  const leftOut = [collection.title, ...ofBook, ...(isOutgoing ? ['Loai', 'NguoiKy'] : [])]
+  // A poverty review goes by its household, so its title, the class, has a column of its own.
+  const isReview = collection.id === povertyReviews
+  const leftOut = [...(isReview ? [] : [collection.title]), ...ofBook, ...(isOutgoing ? ['Loai', 'NguoiKy'] : [])]
   const names = collection.columns.filter((name) => !leftOut.includes(name))
   const codeLast = names.toSorted((a, b) => Number(a === collection.code) - Number(b === collection.code))
   const [titles, others] = [fieldsOf(pack, [collection.title]), fieldsOf(pack, codeLast)]
@@ -196,7 +199,7 @@ function useColumns(pack: CollectionProps, records: Rec[]): Column<Rec>[] {
   const pixels = others.map((field) => pixelsOf(collection, field))
   const taken = pixels.reduce<number>((sum, px) => sum + (px ?? 0), selectPx + 14 + (hasStep ? stepPx : 0))
   const hasLongTitle = titles.some(({ type, max }) => type === 'multiline' || max > 200)
-  const ofTitle = isOutgoing && !hasStep ? 3.6 : hasLongTitle ? 2.3 : 1.6
+  const ofTitle = isOutgoing && !hasStep ? 3.6 : hasLongTitle || isReview ? 2.3 : 1.6
   const isLong = (field: Field) =>
     listOf(pack.schema, field)?.items.some((item) => item.label.vi.length > longChoice) === true
   const weightOf = (field: Field) =>
@@ -216,16 +219,18 @@ function useColumns(pack: CollectionProps, records: Rec[]): Column<Rec>[] {
     ...(field.sortable ? { sortable: 'asc' } : {}),
   })
   const content = (title: Field): Column<Rec> => ({
-    ...columnOf(title),
-    header: dotted(records.some(({ whose }) => whose) && t('list.who'), label(title.label)),
+    ...(isReview ? { id: '_whose' } : columnOf(title)),
+    header: isReview
+      ? t('list.household')
+      : dotted(records.some(({ whose }) => whose) && t('list.who'), label(title.label)),
     primary: true,
     width: share(ofTitle),
     // A setting's rows are few and differ only by name, so that may take a second line.
     cell: (record) => (
       <div data-wraps={collection.place === 'settings' || undefined}>
         <SubjectLine
-          about={words.title(record)}
-          distinction={words.merged(record) || ''}
+          about={(isReview && record.whose) || words.title(record)}
+          distinction={words.merged(record) || (record.whose_details ?? '')}
           warnings={words.warnings(record)}
           mark={<ProgressChip progress={record.progress} />}
         />
@@ -378,5 +383,7 @@ function Holder({ task }: { task: Task }) {
   const { t } = useWords(recordTexts)
   const holder = holderText(task, t) ?? task.department
   if (holder === undefined) return task.due?.done !== true && cellText(t('links.unassigned'), css.amiss)
-  return cellText(holder, task.holder_left === undefined ? css.quiet : css.amiss)
+  // Words around a name need a second line, or else they would be cut off.
+  const wraps = task.approver !== undefined || task.holder_left !== undefined ? css.wraps : ''
+  return cellText(holder, `${task.holder_left === undefined ? css.quiet : css.amiss} ${wraps}`)
 }

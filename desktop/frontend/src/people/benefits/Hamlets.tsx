@@ -37,7 +37,10 @@ export function HamletChoice({ schema, rows, chosen, choose }: ChoiceProps) {
     <NativeSelect
       className={css.hamlets}
       aria-label={t('benefits.byHamlet')}
-      data={[...choices.values()].map(({ name, count }, at) => ({ value: String(at), label: `${name} (${count})` }))}
+      data={[...choices.values()].map(({ name, count }, at) => ({
+        value: String(at),
+        label: t('benefits.waitingIn', { name, n: count }),
+      }))}
       value={codes.indexOf(chosen)}
       onChange={(event) => choose(codes[Number(event.currentTarget.value)] ?? null)}
     />

@@ -10,6 +10,7 @@ import { HouseholdsPage } from './HouseholdsPage'
 import { ListImportPage } from '../households/lists/ListImportPage'
 import type { ResidentCard } from '../residents/calls'
 import { SourceLine } from '../residents/SourceLine'
+import { PaymentFindings } from './PaymentFindings'
 import { Unserved } from './Unserved'
 import type { CommunePensions, Finding, Findings } from './calls'
 import type { FakeApi } from '../../testkit/calls'
@@ -134,13 +135,13 @@ it('stops a payment from a chosen month, and only asks about a likely match', as
 
 it('counts an unconfirmed death and its payment once', async () => {
   await open({ findings: [...found.findings, finding('said_dead', 'Nhì'), finding('said_dead', 'Mót')] })
-  expect(await screen.findByRole('option', { name: 'Nà Mẫu (3)' })).toBeDefined()
+  expect(await screen.findByRole('option', { name: 'Nà Mẫu (3 trợ cấp cần xử lý)' })).toBeDefined()
 })
 
 it('narrows the lists and the sheets to one hamlet', async () => {
   await open({})
   expect(await screen.findByRole('button', { name: /In cho 2 / })).toBeDefined()
-  await userEvent.selectOptions(screen.getByRole('combobox', { name: 'Theo thôn' }), 'Đông (1)')
+  await userEvent.selectOptions(screen.getByRole('combobox', { name: 'Theo thôn' }), 'Đông (1 trợ cấp cần xử lý)')
   expect(screen.queryByText('Khìn')).toBeNull()
   expect(screen.getByText('Pảo')).toBeDefined()
   expect(screen.queryByRole('button', { name: /In cho 2 / })).toBeNull()
@@ -196,8 +197,8 @@ it('names the household on the page and on the sheet', async () => {
 
 it('counts what the menu counts, and still offers a hamlet that has only duplicates', async () => {
   await open({}, { duplicates: () => Promise.resolve({ pairs: [], total: 2, by_hamlet: { Tây: 2 } }) })
-  expect(await screen.findByRole('option', { name: 'Tây (0)' })).toBeDefined()
-  expect(screen.getByRole('option', { name: 'Cả xã (3)' })).toBeDefined()
+  expect(await screen.findByRole('option', { name: 'Tây (0 trợ cấp cần xử lý)' })).toBeDefined()
+  expect(screen.getByRole('option', { name: 'Cả xã (3 trợ cấp cần xử lý)' })).toBeDefined()
 })
 
 it.each<Right>(['write', 'residents'])('says whom to ask for an import if the only right is %s', async (right) => {
@@ -238,4 +239,14 @@ it('asks about a death that nobody has confirmed, and offers no request', async 
   await open({ findings: [finding('said_dead', 'Bhlóo')] })
   expect(await screen.findByRole('button', { name: 'Sửa tình trạng: Bhlóo' })).toBeDefined()
   expect(screen.queryByText(/chưa có trợ cấp hưu trí/)).toBeNull()
+})
+
+it('offers to stop a payment on its own page, and says nothing there of other payments', async () => {
+  const decidePayment = vi.fn(() => Promise.resolve({}))
+  const api = apiOf(['read', 'write', 'residents'], { benefits: () => Promise.resolve(found), decidePayment })
+  await draw(<PaymentFindings schema={schema} payment="p1" />, { api })
+  await userEvent.click(await screen.findByRole('button', { name: 'Dừng chi trả: Khìn' }))
+  expect(screen.queryByText(/Nhì/)).toBeNull()
+  await userEvent.click(within(await screen.findByRole('dialog')).getByRole('button', { name: /^Dừng chi trả/ }))
+  await waitFor(() => expect(decidePayment).toHaveBeenCalledWith('p1', { action: 'stop', from: '2026-11' }))
 })

@@ -3,8 +3,8 @@ import { useMutation, useQuery, useQueryClient } from '@tanstack/react-query'
 import { useApi } from '../../base/api/queries'
 import { type Finding, type PaymentDecision, type PensionDecision, type ReviewDecision, benefitsCalls } from './calls'
 
-export function useFindings() {
-  return useQuery({ queryKey: ['records', 'benefits'], queryFn: useApi(benefitsCalls).benefits })
+export function useFindings(enabled = true) {
+  return useQuery({ queryKey: ['records', 'benefits'], queryFn: useApi(benefitsCalls).benefits, enabled })
 }
 
 /** The menu reads these on every page, so they follow the clock and not each change of a record. */

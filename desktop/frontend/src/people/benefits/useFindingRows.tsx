@@ -113,16 +113,20 @@ export function useFindingRows(schema: Schema, found: Findings) {
         codeText(schema.code_lists['Thon'] ?? null, hamlet, language),
         head !== undefined && t('residents.ofHead', { head }),
       ),
-      reason: label(finding.reason),
-      detail: (
+      reason: (
         <>
-          {label(finding.detail)}
+          <span>{label(finding.reason)}</span>
           {links.map(({ to, text }) => (
             <span key={to}>
               {' · '}
               <Link to={to}>{text}</Link>
             </span>
           ))}
+        </>
+      ),
+      detail: (
+        <>
+          {label(finding.detail)}
           {note !== undefined && <div className={css.note}>{t('benefits.note', { note })}</div>}
         </>
       ),

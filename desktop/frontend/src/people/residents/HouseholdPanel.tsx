@@ -2,6 +2,7 @@
 import { Button, Group } from '@mantine/core'
 import { useQuery } from '@tanstack/react-query'
 import { useState } from 'react'
+import { asProblem } from '../../base/api/problem'
 import { useApi, useReadOnly } from '../../base/api/queries'
 import type { Collection, Rec, Schema } from '../../base/api/types'
 import { Link, paths } from '../../base/ui/router'
@@ -11,11 +12,13 @@ import { useWords } from '../../base/i18n'
 import { CitizenRequest } from '../../personal/privacy/CitizenRequest'
 import { receives } from '../../office/reception/state'
 import { DeriveButton } from '../../feature/record/Derive'
+import { Links } from '../../feature/record/Links'
 import { linksTo } from '../../base/schema/fields'
 import { Card } from '../../base/ui/Page'
 import { ProblemNote } from '../../base/ui/ProblemNote'
 import { Table, type Column } from '../../base/ui/Table'
 import { statusOf } from './residents'
+import { isHouseholdRegister, povertyReviews } from '../households/registers'
 import { useSeesResidents } from '../households/rights'
 import { SourceLine } from './SourceLine'
 import { type HouseholdReview, type HouseholdView, type ResidentCard, residentsCalls } from './calls'
@@ -24,7 +27,7 @@ import { privacyFirstTexts } from '../../personal/privacy/texts.first'
 import { residentsTexts } from './texts'
 
 /** The registers whose pages show a household instead of their links. */
-export const showsHousehold = ({ id }: Collection) => ['households', 'residents', 'payments'].includes(id)
+export const showsHousehold = ({ id }: Collection) => isHouseholdRegister(id) || id === povertyReviews
 
 export function useHousehold(collection: string, id: string, number = '') {
   const api = useApi(residentsCalls)
@@ -50,6 +53,20 @@ export function PersonsHousehold({ collection, id, number }: { collection: strin
 type Props = { schema: Schema; collection: Collection; record: Rec }
 
 export function HouseholdPanel(props: Props) {
+  if (props.collection.id !== povertyReviews) return <OwnHousehold {...props} />
+  const home = props.record.values['Ho']
+  return typeof home === 'string' && <ReviewedHousehold {...props} home={home} />
+}
+
+function ReviewedHousehold({ home, ...props }: Props & { home: string }) {
+  const { data, error } = useHousehold('households', home)
+  if (data === undefined && error === null) return null
+  if (data !== undefined && data.id !== '') return <HerHousehold household={data} />
+  if (error && asProblem(error).code !== 'not_found') return <ProblemNote error={error} />
+  return <Links {...props} /> // It says that the household is gone.
+}
+
+function OwnHousehold(props: Props) {
   const { t } = useWords(residentsTexts)
   const { schema, collection, record } = props
   const { data, error } = useHousehold(collection.id, record.id)

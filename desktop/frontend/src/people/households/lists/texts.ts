@@ -3,7 +3,7 @@ import { defineTexts } from '../../../base/i18n/catalogue'
 export const householdListsTexts = defineTexts({
   lists: {
     title: 'Nhập danh sách',
-    lead: 'Bạn sẽ thấy ai mới, ai thay đổi, ai không còn trước khi có gì được ghi.',
+    lead: 'Trước khi lưu, bạn được xem ai mới, ai có thay đổi và ai không còn trong danh sách.',
     kindsHint:
       'Danh sách hộ và nhân khẩu, danh sách hộ nghèo, cận nghèo, hoặc danh sách chi trả. Tệp .xlsx, .xls hoặc .csv, để nguyên như đang có; cả xã hay một thôn đều được.',
     tooLarge: 'Tệp lớn hơn {{n}} MB. Hãy nhập vài thôn một lần.',
