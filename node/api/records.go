@@ -74,7 +74,7 @@ type recordAnswer struct {
 	Whose   string          `json:"whose,omitempty" doc:"Where the title field is a code: the title of the record that this one came from, or its person's name."`
 	Task    *workspace.Task `json:"task,omitempty" doc:"The record as a line of a to-do list. In a search, only if it asks for tasks."`
 
-	WhoseDetails string `json:"whose_details,omitempty" doc:"With whose: the hamlet and the household's number, which tell namesakes apart."`
+	WhoseDetails string `json:"whose_details,omitempty" doc:"With whose: the hamlet and the household's number."`
 
 	Passage *workspace.Passage `json:"passage,omitempty" doc:"In a search by text: where the record's files have it."`
 

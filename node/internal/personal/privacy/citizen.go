@@ -51,7 +51,7 @@ func (s *Service) recordsAbout(ctx context.Context, ref string, sees sight) ([]h
 	}
 	if anchor.restricted() || anchor.text(her.Name) == "" {
 		return nil, node.Errorf(node.NotFound,
-			"Trang này được mở từ một hồ sơ hạn chế người xem hoặc không ghi tên. Hãy tìm một hồ sơ khác của người này.",
+			"Trang này mở từ hồ sơ hạn chế người xem hoặc không ghi tên. Hãy tìm hồ sơ khác của người này.",
 			"this page was opened from a record that is restricted or names nobody; look for another record of hers")
 	}
 	hits, err := s.recordsOf(ctx, anchor.person(her))

@@ -14031,7 +14031,7 @@ export interface components {
             version: string;
             /** @description Where the title field is a code: the title of the record that this one came from, or its person's name. */
             whose?: string;
-            /** @description With whose: the hamlet and the household's number, which tell namesakes apart. */
+            /** @description With whose: the hamlet and the household's number. */
             whose_details?: string;
         };
         RecordCash: {
