@@ -15,6 +15,13 @@ async function photograph(page) {
     if (frames.length === 0) frames.push(document.documentElement, ...document.querySelectorAll('main'))
     return Math.max(...frames.map((frame) => frame.scrollHeight - frame.clientHeight))
   })
+  // The test of the focus rings opens lists of choices, and moves on too quickly for them to close.
+  await page.locator('main input[aria-haspopup][data-expanded]:not(:focus)').evaluateAll((inputs) =>
+    inputs.forEach((input) => {
+      input.focus({ preventScroll: true })
+      input.blur()
+    }),
+  )
   await page.setViewportSize({ ...laptop, height: Math.min(laptop.height + hidden, mostHeight) })
   await settled(page)
   // A button that was pressed on an earlier page may have left a message.

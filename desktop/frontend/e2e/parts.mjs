@@ -67,7 +67,6 @@ const measure = (page) =>
     const kinds = new Map(controls.filter((one) => !one.disabled).map((one) => [one.localName + one.className, one]))
     found['focus ring'] = looks([...kinds.values()], ringOf)
     document.activeElement.blur() // A field's list closes with that.
-    document.activeElement.blur() // A list of choices stays open while its input has the focus.
     focused.focus({ preventScroll: true })
     main.scrollTop = scrolled
     return found

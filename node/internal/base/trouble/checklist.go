@@ -17,8 +17,10 @@ var checklist = []Trouble{
 			"Ask it to add a leader under Settings › Officers, who signs and reads complaints.")},
 	{Code: SoleAdmin, Item: 4, OfOffice: true, Gravity: Advisory, Mender: Administrator,
 		Text: text("chỉ có một người quản trị", "it has only one administrator"),
-		Advice: text("Hãy đề nghị xã cử thêm một người ở Cài đặt › Cán bộ, phòng khi người này vắng hoặc chuyển đi.",
-			"Ask it to appoint a second one under Settings › Officers, in case the first is away or leaves.")},
+		Advice: text("Hãy đề nghị xã cử thêm một người ở Cài đặt › Cán bộ, phòng khi người này vắng hoặc chuyển đi. "+
+			"Người mới chỉ được tính khi đã đăng nhập và đặt mật khẩu.",
+			"Ask it to appoint a second one under Settings › Officers, in case the first is away or leaves. "+
+				"The new one counts once she has signed in and set a password.")},
 	{Code: Unprotected, Item: 5, Gravity: Advisory, Mender: Administrator, Advice: finishChecklist,
 		Text: text("có máy chưa bật bảo vệ dữ liệu", "a machine isn't protected")},
 	{Code: NoSheet, Item: 6, Gravity: Advisory, Mender: Administrator, Advice: finishChecklist,

@@ -33,7 +33,7 @@ test('a decision is saved only after its preview', async () => {
   await user.click(await screen.findByRole('button', { name: 'Xem trước' }))
   expect(await screen.findByText('Hãy chọn trong danh sách')).toBeTruthy()
 
-  await user.type(screen.getByRole('combobox', { name: 'Thôn tiếp tục' }), 'na')
+  await user.type(screen.getByRole('combobox', { name: 'Thôn giữ lại' }), 'na')
   expect(screen.queryByText('Nà Cũ')).toBeNull()
   await user.keyboard('{Enter}')
   await user.type(screen.getByLabelText('Tên mới'), 'Đoàn Kết')

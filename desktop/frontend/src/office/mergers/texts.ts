@@ -38,7 +38,7 @@ export const mergersTexts = defineTexts({
     },
     hamlets: {
       unit: 'Thôn',
-      into: 'Thôn tiếp tục',
+      into: 'Thôn giữ lại',
       intoHint: 'Thôn được đổi tên, hoặc thôn nhận các thôn khác.',
       merged: 'Các thôn sáp nhập vào',
       mergedHint: 'Để trống nếu chỉ đổi tên.',

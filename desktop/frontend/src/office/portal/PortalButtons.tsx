@@ -12,7 +12,11 @@ export function PortalButtons({ waiting, children }: { waiting: boolean; childre
   return (
     <div className={css.buttons}>
       {children}
-      {waiting && <Button onClick={() => navigate(portalPaths.portal)}>{t('portal.open')}</Button>}
+      {waiting && (
+        <Button variant="default" onClick={() => navigate(portalPaths.portal)}>
+          {t('portal.open')}
+        </Button>
+      )}
       <Button variant="default" onClick={() => navigate(portalPaths.portalList)}>
         {t('portal.list')}
       </Button>

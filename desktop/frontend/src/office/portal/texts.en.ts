@@ -147,7 +147,7 @@ export default {
     addField: 'Add a field',
     proposed: 'Back to the first order',
     noOfficialOrder:
-      'No official list of the order of the portal’s fields was found. The first order is that of a dossier’s fields in the national system; rearrange it to fit the page in which your office enters them.',
+      'The first order is only a proposal, without an official text. Rearrange it to fit the page that your office fills in.',
   },
   settings: {
     portal: 'Public service portal',

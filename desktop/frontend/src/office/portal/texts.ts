@@ -129,6 +129,6 @@ export const portalTexts = defineTexts({
     addField: 'Thêm một ô',
     proposed: 'Về thứ tự ban đầu',
     noOfficialOrder:
-      'Không tìm thấy danh sách chính thức về thứ tự các ô trên Cổng. Thứ tự ban đầu theo các trường của hồ sơ trong hệ thống quốc gia; hãy sắp lại cho khớp với trang mà xã đang nhập.',
+      'Thứ tự ban đầu chỉ là đề xuất, chưa có văn bản gốc. Hãy sắp lại cho khớp với trang mà xã đang nhập.',
   },
 }).including(portalFirstTexts)

@@ -184,7 +184,7 @@ export default {
     catalogue: '{{basis}}, from {{from}}. Products: {{n}}.',
     importFirst: "Import the commune's catalogue of products, or wait for the province's.",
     whoIsScored: 'Who is scored',
-    whoHint: 'The decree covers civil servants, and not elected officials.',
+    whoHint: 'Scores are for civil servants, and not for elected officials.',
     as: {
       none: 'Not scored',
       officer: 'Civil servant',

@@ -179,7 +179,7 @@ export const scoresTexts = defineTexts({
     catalogue: '{{basis}}, áp dụng từ {{from}}. Số sản phẩm: {{n}}.',
     importFirst: 'Hãy nhập danh mục sản phẩm của xã, hoặc chờ tỉnh gửi.',
     whoIsScored: 'Ai được chấm điểm',
-    whoHint: 'Nghị định áp dụng cho công chức, không áp dụng cho cán bộ do bầu cử.',
+    whoHint: 'Chỉ chấm điểm công chức, không chấm cán bộ do bầu cử.',
     as: {
       none: 'Không chấm',
       officer: 'Công chức',

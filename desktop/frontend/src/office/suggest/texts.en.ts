@@ -49,7 +49,7 @@ export default {
       likely: 'Likely to be late',
       inTen: 'about {{inTen}} in 10 like it',
       rarely: 'under 1 in 10 like it',
-      learned: 'Tried on the office’s recent records, it did better than the plain share of late ones.',
+      learned: 'Tried on the office’s recent records, it proved good enough to warn you.',
     },
     understood: 'Understood as',
     didYouMean: 'Which do you mean?',

@@ -49,7 +49,7 @@ export const suggestTexts = defineTexts({
       likely: 'Dễ bị trễ',
       inTen: 'khoảng {{inTen}} trên 10 việc như thế này',
       rarely: 'dưới 1 trên 10 việc như thế này',
-      learned: 'Máy đã thử trên các việc gần đây của cơ quan và đoán tốt hơn tỷ lệ trễ chung.',
+      learned: 'Đã thử trên các việc gần đây của cơ quan, và đủ tin cậy để báo.',
     },
     understood: 'Đang tìm theo',
     didYouMean: 'Bạn muốn xem gì?',

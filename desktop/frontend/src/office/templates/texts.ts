@@ -23,7 +23,7 @@ export const templatesTexts = defineTexts({
     unreadable: 'Không đọc được tệp này. Hãy đóng tệp trong Word rồi chọn lại.',
     refused: 'Tệp này không dùng làm mẫu được',
     name: 'Tên mẫu',
-    replaces: 'Chọn sẵn thay cho mẫu',
+    replaces: 'Dùng thay mẫu',
     replacesNone: 'Không thay mẫu nào',
     added: 'Đã lưu mẫu.',
     nowSend: 'Các xã chỉ nhận được khi bạn gửi.',

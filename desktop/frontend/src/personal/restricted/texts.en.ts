@@ -24,7 +24,7 @@ export default {
     markEffect:
       'Whoever holds this machine will be able to read all restricted records, older ones too. So will whoever can open an earlier backup of it. Choose only a leader’s machine, or one in a locked room. The leaders will be told.',
     markFirst:
-      'From then on the other machines can’t read these records, and nobody can search them by name or text. Encryption can’t be turned off again.',
+      'This turns encryption on for good. The other machines won’t read restricted records, and nobody can search them by name or text.',
     markProvince: 'This machine will get the keys to all restricted records of its commune. Call its leader first.',
     unmarkTitle: 'Unmark {{name}}',
     unmarkSubmit: 'Unmark',

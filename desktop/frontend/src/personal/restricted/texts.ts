@@ -19,7 +19,7 @@ export const restrictedTexts = defineTexts({
     markEffect:
       'Ai giữ máy này sẽ đọc được mọi hồ sơ hạn chế người xem, cả hồ sơ cũ. Ai mở được một bản sao lưu trước đây của máy cũng vậy. Chỉ chọn máy của lãnh đạo hoặc máy đặt trong phòng có khóa. Lãnh đạo sẽ được báo.',
     markFirst:
-      'Từ đó các máy khác không đọc được những hồ sơ này nữa, và không ai tìm được theo tên hay nội dung. Đã bật mã hóa thì không tắt được.',
+      'Việc này bật mã hóa, và không tắt lại được. Các máy khác sẽ không đọc được hồ sơ hạn chế nữa, và không ai tìm được theo tên hay nội dung.',
     markProvince: 'Máy này sẽ nhận khóa của mọi hồ sơ hạn chế của xã. Hãy gọi cho lãnh đạo xã để xác nhận trước.',
     unmarkTitle: 'Bỏ đánh dấu {{name}}',
     unmarkSubmit: 'Bỏ đánh dấu',

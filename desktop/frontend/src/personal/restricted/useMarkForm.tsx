@@ -4,6 +4,7 @@ import { useApi, useWrite } from '../../base/api/queries'
 import { useSetting } from '../../base/api/settings'
 import { useWords } from '../../base/i18n'
 import { OwnPassword, passwordError } from '../../base/ui/ConfirmForm'
+import { Note } from '../../base/ui/Note'
 import { passwordsCalls } from '../../machine/passwords/calls'
 import { restrictedCalls } from './calls'
 import { atProvince, type Office } from './queries'
@@ -31,8 +32,8 @@ export function useMarkForm(office: Office, device: string, marked: boolean, onD
     onSubmit: () => change.mutate(),
     children: (
       <>
+        {!office.encrypts && <Note tone="wait">{t('restricted.markFirst')}</Note>}
         <p>{t(`restricted.${effect}`)}</p>
-        {!office.encrypts && <p>{t('restricted.markFirst')}</p>}
         {endsSharing && <p>{t('slips.marked.before')}</p>}
         <OwnPassword value={password} onChange={setPassword} error={wrong} first />
       </>
