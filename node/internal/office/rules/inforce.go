@@ -221,7 +221,9 @@ func (r settingsReader) letterhead(c *schema.Collection, _ string) ([]settingVal
 	deciding := rules.ByField(own, "")
 	printed, err := r.office.Desk.Office()
 	for field, name := range map[string]string{"TenCoQuan": "name", "DiaDanh": "place", "KyHieu": "letters"} {
-		deciding[field] = rules.Word{Record: deciding[field].Record, Values: map[string]any{field: printed[name]}}
+		if f, has := c.Field(field); has && !f.Retired {
+			deciding[field] = rules.Word{Record: deciding[field].Record, Values: map[string]any{field: printed[name]}}
+		}
 	}
 	return eachField(c, func(field string) rules.Word { return deciding[field] }), err
 }

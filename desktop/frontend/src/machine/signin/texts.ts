@@ -119,7 +119,7 @@ export const signInTexts = defineTexts({
     saved: 'Đã lưu.',
     passwords: 'Mật khẩu ở máy này',
     allHavePassword: 'Mọi cán bộ đều đã đặt mật khẩu.',
-    withoutPassword: 'Chưa đặt mật khẩu, nên cần phiếu hoặc mã đăng nhập nếu làm việc ở máy này: {{names}}.',
+    withoutPassword: '{{names}} chưa đặt mật khẩu, nên cần phiếu hoặc mã đăng nhập để làm việc ở máy này.',
     printedLeft_one: 'Bạn còn {{count}} mã dự phòng cho máy chủ này.',
     printedLeft_other: 'Bạn còn {{count}} mã dự phòng cho máy chủ này.',
     withoutFactor: 'Sẽ phải thiết lập ở lần đăng nhập tới: {{names}}.',

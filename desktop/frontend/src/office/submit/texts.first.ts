@@ -3,7 +3,7 @@ import { defineTexts } from '../../base/i18n/catalogue'
 export const submitFirstTexts = defineTexts({
   settings: {
     submissions: 'Liên thông',
-    submissionsHint: 'Tỉnh gửi hồ sơ của các xã lên Cổng dịch vụ công, mỗi hồ sơ một lần.',
+    submissionsHint: 'Tỉnh có thể gửi hồ sơ của các xã lên Cổng dịch vụ công, mỗi hồ sơ một lần.',
   },
   submit: {
     title: 'Liên thông',

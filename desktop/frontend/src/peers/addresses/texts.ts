@@ -3,7 +3,7 @@ import { addressesFirstTexts } from './texts.first'
 
 export const addressesTexts = defineTexts({
   addresses: {
-    field: 'Địa chỉ, mỗi dòng một',
+    field: 'Các địa chỉ, mỗi dòng một địa chỉ',
     fieldHint:
       'Dạng https://tên-miền (qua reverse proxy), tên-miền, hoặc tên-miền:cổng. Tối đa bốn dòng; dòng đầu được in trên thư mời.',
     announce: 'Gửi cho các xã',

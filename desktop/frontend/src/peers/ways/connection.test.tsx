@@ -56,7 +56,7 @@ it('announces addresses, recommends a name, and lists the communes that lag firs
   expect(communes.getAllByRole('row')[1]?.textContent).toContain('Xã Lý Bôn')
   await userEvent.click(screen.getByRole('button', { name: 'Đổi: Địa chỉ máy chủ' }))
   expect(screen.getByText(/Nên dùng tên miền/)).toBeDefined()
-  await userEvent.type(screen.getByLabelText('Địa chỉ, mỗi dòng một'), '{Enter}https://tinh.example{Enter}')
+  await userEvent.type(screen.getByLabelText('Các địa chỉ, mỗi dòng một địa chỉ'), '{Enter}https://tinh.example{Enter}')
   await userEvent.click(screen.getByRole('button', { name: 'Gửi cho các xã' }))
   expect(announceAddresses).toHaveBeenCalledExactlyOnceWith(['192.0.2.1:8740', 'https://tinh.example'])
 })

@@ -5,7 +5,7 @@ export default {
   links: { secretHint: 'Only leaders, who entered it and those who work on it can see this.' },
   settings: {
     restricted: 'Machines for restricted records',
-    restrictedHint: 'Choose the machines that may read denunciations and other restricted records.',
+    restrictedHint: 'Which machines may read denunciations and other restricted records.',
   },
   restricted: {
     machine: 'Machine',

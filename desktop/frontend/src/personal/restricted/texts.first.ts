@@ -4,7 +4,7 @@ export const restrictedFirstTexts = defineTexts({
   links: { secretHint: 'Chỉ lãnh đạo, người ghi và những người được giao mới thấy việc này.' },
   settings: {
     restricted: 'Máy được đọc hồ sơ hạn chế',
-    restrictedHint: 'Chọn những máy được đọc đơn tố cáo và các hồ sơ hạn chế người xem.',
+    restrictedHint: 'Những máy nào được đọc đơn tố cáo và các hồ sơ hạn chế người xem.',
   },
   restricted: {
     waiting: 'Các máy chưa xác nhận đã xóa bản chưa mã hóa',

@@ -74,7 +74,7 @@ export function FromCentre() {
   )
   return (
     <Card flush title={t('relay.title')} aside={toggle}>
-      {(showAll || waiting.length > 0 || error !== null) && (
+      {showAll || waiting.length > 0 || error !== null ? (
         <Table
           hideHeader
           label={t('relay.title')}
@@ -84,6 +84,8 @@ export function FromCentre() {
           rowKey={({ id }) => id}
           href={pageOf}
         />
+      ) : (
+        <small>{t('relay.noneWaits')}</small>
       )}
       {opened !== null && <PassOnDialog message={opened} close={() => setOpened(null)} />}
     </Card>

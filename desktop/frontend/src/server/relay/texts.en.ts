@@ -4,6 +4,7 @@ export default {
   relay: {
     title: 'From the centre',
     showAll: 'show all ({{n}})',
+    noneWaits: 'Nothing waits for the province’s decision.',
     showWaiting: 'show only what waits',
     kind: { directive: 'Directive', report: 'Report request', rule: 'Rule', calendar: 'Rule' },
     calendar: 'Days off in {{year}}',

@@ -4,6 +4,7 @@ export const relayTexts = defineTexts({
   relay: {
     title: 'Trung ương gửi xuống',
     showAll: 'xem tất cả ({{n}})',
+    noneWaits: 'Không có gì chờ tỉnh quyết định.',
     showWaiting: 'chỉ xem việc đang chờ',
     kind: { directive: 'Chỉ đạo', report: 'Yêu cầu báo cáo', rule: 'Quy định', calendar: 'Quy định' },
     calendar: 'Lịch nghỉ năm {{year}}',

@@ -174,7 +174,7 @@ export const watchTexts = defineTexts({
     daysLong: '{{n}} ngày',
     file: {
       region: 'khu vực {{region}}',
-      phase: 'giai đoạn {{n}}',
+      phase: 'bước {{n}} của lộ trình',
       lastContact: 'liên lạc lần cuối {{at}}',
       work: 'Báo cáo và chỉ đạo',
       all: 'Xem tất cả',
