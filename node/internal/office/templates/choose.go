@@ -119,7 +119,7 @@ func (s *Service) use(j *job, c chosen) error {
 	if err != nil {
 		return err
 	}
-	j.catalogue = newCatalogue(s.Pack(), register)
+	j.catalogue = newCatalogue(s.Pack().WithItems(j.units), register)
 	j.coversList = j.catalogue.coversList(c.file.Placeholders)
 	j.namesAddressees = slices.ContainsFunc(c.file.Placeholders, func(placeholder string) bool {
 		e, _ := j.catalogue.find(placeholder)

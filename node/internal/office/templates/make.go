@@ -15,8 +15,10 @@ import (
 	"github.com/vungxa/vungxa/node/internal/base/docx"
 	"github.com/vungxa/vungxa/node/internal/base/facts/feebook"
 	"github.com/vungxa/vungxa/node/internal/base/fields"
+	"github.com/vungxa/vungxa/node/internal/base/subset"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
 	"github.com/vungxa/vungxa/node/internal/office/templates/stock"
+	"github.com/vungxa/vungxa/node/registers"
 	"github.com/vungxa/vungxa/node/schema"
 )
 
@@ -121,6 +123,9 @@ func (s *Service) makeOne(j *job, register *schema.Collection, o fileOrder) (Wor
 		if j.office, err = s.Province.Letterhead(record.Scope); err != nil {
 			return WordFile{}, err
 		}
+		if j.units, err = registers.Items(inScope{s.Unfiltered, s.Pack(), record.Scope}, s.Pack(), ""); err != nil {
+			return WordFile{}, err
+		}
 	}
 	target := target{register: register}
 	var outgoing, origin *engine.View
@@ -151,6 +156,18 @@ func (s *Service) makeOne(j *job, register *schema.Collection, o fileOrder) (Wor
 	file.Content, err = chosen.file.Fill(page)
 	file.Changed = j.changedLabels(chosen.file.Placeholders)
 	return file, err
+}
+
+// inScope has only one commune's records of a province's.
+type inScope struct {
+	*engine.Engine
+	pack  *schema.Pack
+	scope crdt.Scope
+}
+
+func (e inScope) EachRecord(collection string, f subset.Visit) error {
+	c, _ := e.pack.Collection(collection)
+	return e.EachInScope(c, e.scope, f)
 }
 
 // isOwnWork reports whether one record's file is part of writing that record, and so needs no right to export: an

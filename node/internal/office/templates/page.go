@@ -23,6 +23,7 @@ type job struct {
 	caller    route.Caller
 	catalogue *catalogue
 	office    map[string]string
+	units     []schema.ListItem // at a province: the officers, departments and hamlets of the record's commune
 	now       time.Time
 	highlight bool
 

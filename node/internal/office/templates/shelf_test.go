@@ -191,3 +191,18 @@ func TestAProvinceShowsACommunesPaperUnderThatCommunesLetterhead(t *testing.T) {
 	world.Sync(province.Node, other)
 	contains(t, province.text(ofRecord(outgoingRegister, id, "")), "XÃ NÀ MẪU", "\nNà Mẫu, ngày")
 }
+
+func TestAProvinceNamesTheOfficersOfARecordsOwnCommune(t *testing.T) {
+	world := testkit.NewWorld(t)
+	province, box, other := newProvince(t, world), world.Box("01279"), world.Box("01290")
+	for office, name := range map[*testkit.Node]string{box: "Lò Văn Mẫu", other: "Vi Thị Khác"} {
+		officer := engine.Change{Collection: "officers", Values: values{"TenDangNhap": "ho-tich", "HoTen": name}}
+		testkit.Must(office.Save(t.Context(), engine.Save{
+			Officer: "admin", Class: crdt.ClassRecords, Keeper: "officers", Changes: []engine.Change{officer},
+		}))
+	}
+	id := box.Create("tasks", values{"NoiDung": "Rà soát", "NguoiLam": "ho-tich"})
+	world.Sync(province.Node, box)
+	world.Sync(province.Node, other)
+	contains(t, province.text(ofRecord("tasks", id, "")), "Lò Văn Mẫu")
+}

@@ -35,7 +35,7 @@ export default {
     machines: 'As of {{at}}, from {{n}} of {{all}} {{all, plural(one: machine; other: machines)}}.',
   },
   figures: {
-    queued: 'This leaves out {{n}} already listed under To do.',
+    queued: 'The comparison with the usual level leaves out {{n}} already listed under To do.',
     firstOf: '{{n}} of {{all}}',
     overdue: 'Longest overdue',
     urgent: 'Urgent work',
@@ -182,8 +182,7 @@ export default {
       how: 'Unusual changes are looked for in {{period}}, beside the periods before.',
       unavailable: 'Changes in the figures can’t be checked just now.',
       unjudged: 'Figures with few cases or a short history weren’t judged.',
-      leftOut:
-        'This leaves out {{n}} {{n, plural(one: commune; other: communes)}} whose data are either incomplete or too old to judge.',
+      leftOut: 'This leaves out {{n}} {{n, plural(one: commune; other: communes)}} with incomplete or old data.',
       ofComplete: 'In the communes with complete data: {{value}}',
       more: 'Further changes: {{n}}.',
       stillShort: 'It still misses the target of {{target}}.',

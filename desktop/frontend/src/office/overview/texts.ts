@@ -173,7 +173,7 @@ export const overviewTexts = defineTexts({
       how: 'Thay đổi bất thường được tìm trong kỳ {{period}}, so với các kỳ trước.',
       unavailable: 'Lúc này chưa xét được các thay đổi trong số liệu.',
       unjudged: 'Chưa xét những chỉ số còn ít việc hoặc ít kỳ để so.',
-      leftOut: 'Không tính {{n}} xã có số liệu chưa đủ, hoặc đủ nhưng đã cũ.',
+      leftOut: 'Khi so với mức thường lệ thì không tính {{n}} xã có số liệu chưa đủ hoặc đã cũ.',
       ofComplete: 'Riêng các xã đủ số liệu: {{value}}',
       more: 'Còn {{n}} thay đổi khác.',
       stillShort: 'Vẫn chưa đạt mục tiêu {{target}}.',
