@@ -123,7 +123,7 @@ var wordings = map[string][]wording{
 		when(`offer (.*)`, "đã gửi bản $1 cho xã", "offered release $1 to communes"),
 		when(`pause (.*)`, "đã tạm dừng gửi bản $1", "paused the waves of release $1"),
 		when(`resume (.*)`, "đã tiếp tục gửi bản $1", "resumed the waves of release $1"),
-		when(`onward (.*)`, "đã cho bản $1 qua một đợt mà không chờ", "moved release $1 past a wave without waiting"),
+		when(`onward (.*)`, "đã kết thúc sớm một đợt gửi bản $1", "ended a wave of release $1 early"),
 		when(`(?:back|withdraw) (.*)`, "đã thu hồi bản $1", "withdrew release $1"),
 		when(`.*`, "đã cập nhật chương trình lên phiên bản $0", "updated the program to version $0"),
 	},

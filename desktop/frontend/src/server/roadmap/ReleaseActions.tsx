@@ -14,8 +14,11 @@ import { unserved } from './release'
 import { releaseAddress } from './releaseAddress'
 import { Story } from './Story'
 import { roadmapTexts } from './texts'
+import { onwardKey } from './words'
 
 type Step = 'pause' | 'resume' | 'onward'
+
+const stepKey = (step: Step, seen: Rollout) => (step === 'onward' ? onwardKey(seen) : step)
 
 export function ReleaseActions({ page }: { page: ReleaseProgress }) {
   const { t } = useWords(roadmapTexts)
@@ -26,7 +29,10 @@ export function ReleaseActions({ page }: { page: ReleaseProgress }) {
   const steps: Step[] = !inWaves ? [] : rollout?.state === 'going' ? ['pause', 'onward'] : ['resume']
   const offer = unserved(page).length > 0 && { label: t('release.offer'), run: () => setDialog('offer') }
   const actions: (Action | false | undefined)[] = [
-    ...steps.map((step) => rollout && { label: t(`roadmap.${step}`), run: () => setDialog({ step, seen: rollout }) }),
+    ...steps.map(
+      (step) =>
+        rollout && { label: t(`roadmap.${stepKey(step, rollout)}`), run: () => setDialog({ step, seen: rollout }) },
+    ),
     inWaves && offer && { ...offer, label: t('release.offerOutside') },
     rollout && { label: t('roadmap.story'), run: () => setDialog('story') },
     ...page.releases.map(
@@ -119,11 +125,15 @@ function StepDialog({ step, seen, close }: { step: Step; seen: Rollout; close: (
       title={t('roadmap.kind.release', { title: seen.title })}
       onClose={close}
       mutation={order}
-      submitLabel={t(`roadmap.${step}`)}
+      submitLabel={t(`roadmap.${stepKey(step, seen)}`)}
       submitProps={{ 'data-autofocus': true }}
       onSubmit={() => order.mutate({ do: step, rollout: seen.id, wave: seen.open }, { onSuccess: close })}
     >
-      <p>{t(step === 'onward' ? 'roadmap.onwardAsk' : `release.${step}Ask`)}</p>
+      <p>
+        {step === 'onward'
+          ? t(`roadmap.${onwardKey(seen)}Ask`, { n: seen.open, next: seen.open + 1 })
+          : t(`release.${step}Ask`)}
+      </p>
     </FormDialog>
   )
 }
@@ -133,8 +143,11 @@ type SomeProps = { communes: ReleaseCommune[]; chosen: string[]; choose: (codes:
 /** Choosing none stands for all of them. */
 function SomeCommunes({ communes, chosen, choose }: SomeProps) {
   const { t } = useWords(roadmapTexts)
+  const [only] = communes
+  if (only && communes.length === 1) return <b>{only.name}</b>
   return (
     <ManyChoices
+      openOnFocus={false}
       label={t('release.which')}
       placeholder={chosen.length === 0 ? t('release.allOf', { n: communes.length }) : ''}
       data={communes.map(({ code, name }) => ({ value: code, label: name }))}

@@ -93,6 +93,13 @@ it('offers it without waves to a chosen commune', async () => {
   expect(steer.mock.calls).toEqual([[{ do: 'offer', version: '1.3.0', communes: ['Cô Ba'] }]])
 })
 
+it('names the wave that would open early', async () => {
+  await open(going)
+  await press('Việc khác')
+  await userEvent.click(await screen.findByRole('menuitem', { name: 'Mở đợt sau ngay' }))
+  expect(await screen.findByText(/^Đợt 2 chưa đủ xã báo tốt. Vẫn mở đợt 3\?/)).toBeDefined()
+})
+
 it('withdraws a release after a question, and keeps a refusal in sight', async () => {
   const refusal = new Problem('conflict', 409, 'Tình hình vừa thay đổi.')
   const steer = await open(

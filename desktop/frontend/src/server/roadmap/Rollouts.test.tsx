@@ -4,7 +4,7 @@ import { draw, fakeApi } from '../../testkit/render'
 import { Rollouts } from './Rollouts'
 import type { Rollout } from './calls'
 
-it('names the state of each commune of a phase, and leaves releases to their own page', async () => {
+it('names the state of each commune of a phase, and only the wave of a release', async () => {
   const waiting = { wave: 1, hard: false, state: 'waiting', why: '' } as const
   const rollout: Rollout = {
     id: 'r',
@@ -24,7 +24,7 @@ it('names the state of each commune of a phase, and leaves releases to their own
     story: [],
   }
   const page = {
-    rollouts: [rollout, { ...rollout, id: 's', kind: 'release' as const }],
+    rollouts: [rollout, { ...rollout, id: 's', kind: 'release' as const, title: '1.4.0' }],
     communes: [],
     phases: [],
     releases: [],
@@ -35,4 +35,6 @@ it('names the state of each commune of a phase, and leaves releases to their own
     '01291: chưa nhận',
     '01290: mất liên lạc, chưa tính',
   ])
+  expect(screen.getByText('Bản 1.4.0').parentElement?.textContent).toBe('Bản 1.4.0 đang triển khai đợt 1 trên 1')
+  expect(screen.getByRole('button', { name: 'Kết thúc ngay' })).toBeDefined()
 })

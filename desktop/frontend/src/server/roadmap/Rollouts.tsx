@@ -12,7 +12,7 @@ import { ProblemNote } from '../../base/ui/ProblemNote'
 import { Table, type Column } from '../../base/ui/Table'
 import { useOrder } from './queries'
 import css from './roadmap.module.css'
-import { eventText, nameOf, titleOf } from './words'
+import { eventText, nameOf, onwardKey, titleOf } from './words'
 import type { Roadmap, RoadmapOrder, Rollout } from './calls'
 import { watchPaths } from '../watch/paths'
 import { roadmapPaths } from './paths'
@@ -32,6 +32,7 @@ export function Rollouts({ page }: { page: Roadmap }) {
   const [asking, setAsking] = useState<{ text: string; what: RoadmapOrder } | null>(null)
   const { communes, phases } = page
   const rollouts = page.rollouts.filter(({ kind }) => kind !== 'release')
+  const releases = page.rollouts.filter((r) => r.kind === 'release' && r.current && !ended(r))
   const starts = phases
     .map((_, i) => ({ n: i + 1, ready: communes.filter((c) => c.phase === i && c.ready !== '').length }))
     .filter(
@@ -44,9 +45,15 @@ export function Rollouts({ page }: { page: Roadmap }) {
   return (
     <section className={offices.right} aria-label={t('roadmap.waves')}>
       {order.isError && <ProblemNote error={order.error} />}
-      {rollouts.length === 0 && (
+      {(rollouts.length === 0 || releases.length > 0) && (
         <Card title={t('roadmap.waves')}>
-          <p className={offices.soft}>{t('roadmap.none')}</p>
+          {releases.length === 0 && <p className={offices.soft}>{t('roadmap.none')}</p>}
+          {releases.map((r) => (
+            <p key={r.id}>
+              <b>{titleOf(r, t)}</b> <Chip tone={tones[r.state]}>{t(`roadmap.state.${r.state}`)}</Chip>{' '}
+              <small>{t('roadmap.waveOf', { n: r.open, of: r.waves.length })}</small>
+            </p>
+          ))}
         </Card>
       )}
       {[...rollouts]
@@ -160,7 +167,7 @@ function Steering({ r }: { r: Rollout }) {
   const [asking, setAsking] = useState<'back' | 'onward' | null>(null)
   const give = (what: RoadmapOrder['do']) =>
     order.mutate({ do: what, rollout: r.id, wave: r.open }, { onSettled: () => setAsking(null) })
-  const keyOf = (what: 'back' | 'onward') => (stays(r) && what === 'back' ? 'register.back' : what)
+  const keyOf = (what: 'back' | 'onward') => (what === 'onward' ? onwardKey(r) : stays(r) ? 'register.back' : what)
   const toggle = r.state === 'going' ? 'pause' : 'resume'
   return (
     <div className={css.foot}>
@@ -179,7 +186,7 @@ function Steering({ r }: { r: Rollout }) {
       </Button>
       {r.state === 'going' && (
         <Button variant="default" onClick={() => setAsking('onward')}>
-          {t('roadmap.onward')}
+          {t(`roadmap.${onwardKey(r)}`)}
         </Button>
       )}
       {order.isError && <ProblemNote error={order.error} />}
@@ -192,7 +199,7 @@ function Steering({ r }: { r: Rollout }) {
           submitProps={{ 'data-autofocus': true }}
           onSubmit={() => give(asking)}
         >
-          <p>{t(`roadmap.${keyOf(asking)}Ask`)}</p>
+          <p>{t(`roadmap.${keyOf(asking)}Ask`, { n: r.open, next: r.open + 1 })}</p>
         </FormDialog>
       )}
     </div>

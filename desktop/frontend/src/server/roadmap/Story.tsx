@@ -46,10 +46,10 @@ function ByDay({ r: { days, recipients } }: { r: Rollout }) {
         }))}
       />
       <figcaption className={offices.soft}>
-        {t('roadmap.reached', {
+        {t(lines.length === 1 ? 'roadmap.reachedAll' : 'roadmap.reached', {
           day: days.length,
           all: shares('all').at(-1),
-          hard: of.hard === 0 ? '–' : shares('hard').at(-1),
+          hard: shares('hard').at(-1),
         })}
       </figcaption>
     </figure>

@@ -40,7 +40,7 @@ export default {
     notCompared: 'Region III can’t be compared with the others yet.',
     few: 'There are too few cases to compare.',
     chance: 'Chance could give the difference.',
-    chart: '{{name}}, in %, each point for 30 days',
+    chart: '{{name}}: the percentage for each period of 30 days',
     gap: {
       unclear: 'Region III may or may not be behind.',
       none: 'Region III isn’t behind the others.',
@@ -133,7 +133,7 @@ export default {
     menuHint: "A commune's phase, what it lacks, and what goes out in waves",
     byPhase: 'Communes in each phase',
     day: 'day {{day}}',
-    line: { all: 'All', hard: 'Hard places' },
+    line: { all: 'All (%)', hard: 'Hard places (%)' },
     power: 'Waiting for steady power: {{n}}.',
     print: 'Print',
     nobody: 'No commune has joined yet.',
@@ -191,8 +191,9 @@ export default {
     pause: 'Pause',
     resume: 'Go on',
     onward: 'Stop waiting',
-    onwardAsk:
-      'Too few offices have said that they are well. Open the next wave anyway, or end if this is the last? It is noted with your name.',
+    onwardAsk: 'Too few offices of wave {{n}} are well. Open wave {{next}} anyway? It is noted with your name.',
+    finish: 'Finish now',
+    finishAsk: 'Too few offices of the last wave are well. Finish anyway? It is noted with your name.',
     back: 'Go back',
     backAsk: 'Every commune that has it returns to what it had, at its next sync. What was saved stays.',
     register: {
@@ -203,6 +204,7 @@ export default {
     },
     story: 'What happened',
     byDay: 'Share of communes reached, by day',
+    reachedAll: 'By day {{day}}: {{all}}% of the communes',
     reached: 'By day {{day}}: {{all}}% of all, {{hard}}% of the hard ones',
     event: {
       planned: 'Begun',
@@ -218,7 +220,8 @@ export default {
     common: 'Only those with a fault have: {{traits}}.',
     trait: {
       memory: 'a machine with {{value}} GB of memory',
-      system: 'the system {{value}}',
+      system: 'running {{value}}',
+      simulated: 'a simulated system',
       region: 'region {{value}}',
       line: 'the connection {{value}}',
     },

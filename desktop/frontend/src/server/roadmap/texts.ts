@@ -40,7 +40,7 @@ export const roadmapTexts = defineTexts({
     notCompared: 'Chưa so được khu vực III với các xã khác.',
     few: 'Còn quá ít việc để so.',
     chance: 'Chênh lệch có thể chỉ do ngẫu nhiên.',
-    chart: '{{name}}, %, mỗi điểm 30 ngày',
+    chart: '{{name}}: tỷ lệ % của từng kỳ 30 ngày',
     gap: {
       unclear: 'Chưa rõ khu vực III hơn hay kém.',
       none: 'Khu vực III không kém các xã khác.',
@@ -130,7 +130,7 @@ export const roadmapTexts = defineTexts({
   roadmap: {
     byPhase: 'Số xã ở mỗi bước',
     day: 'ngày {{day}}',
-    line: { all: 'Các xã', hard: 'Xã khó khăn' },
+    line: { all: 'Các xã (%)', hard: 'Xã khó khăn (%)' },
     power: '{{n}} xã chờ điện ổn định.',
     print: 'In',
     nobody: 'Chưa có xã nào tham gia.',
@@ -183,8 +183,9 @@ export const roadmapTexts = defineTexts({
     pause: 'Tạm dừng',
     resume: 'Tiếp tục',
     onward: 'Mở đợt sau ngay',
-    onwardAsk:
-      'Chưa đủ xã báo tốt. Vẫn mở đợt sau, hoặc kết thúc nếu đây là đợt cuối? Việc này được ghi lại cùng tên bạn.',
+    onwardAsk: 'Đợt {{n}} chưa đủ xã báo tốt. Vẫn mở đợt {{next}}? Việc này được ghi lại cùng tên bạn.',
+    finish: 'Kết thúc ngay',
+    finishAsk: 'Đợt cuối chưa đủ xã báo tốt. Vẫn kết thúc? Việc này được ghi lại cùng tên bạn.',
     back: 'Thu hồi',
     backAsk: 'Mọi xã đã nhận sẽ trở lại như trước ở lần đồng bộ tới. Dữ liệu đã lưu vẫn giữ nguyên.',
     register: {
@@ -196,6 +197,7 @@ export const roadmapTexts = defineTexts({
     },
     story: 'Diễn biến',
     byDay: 'Tỷ lệ xã đã nhận, theo ngày',
+    reachedAll: 'Đến ngày thứ {{day}}: {{all}}% số xã đã nhận',
     reached: 'Đến ngày thứ {{day}}: {{all}}% các xã, {{hard}}% xã khó khăn',
     event: {
       planned: 'Bắt đầu',
@@ -211,7 +213,8 @@ export const roadmapTexts = defineTexts({
     common: 'Điểm chung của các xã gặp lỗi: {{traits}}.',
     trait: {
       memory: 'máy {{value}} GB bộ nhớ',
-      system: 'hệ thống {{value}}',
+      system: 'chạy {{value}}',
+      simulated: 'hệ điều hành giả lập',
       region: 'khu vực {{value}}',
       line: 'đường truyền {{value}}',
     },

@@ -30,9 +30,22 @@ export function titleOf({ kind, title }: { kind: string; title: string }, t: Tra
   return known === undefined ? title : t(`roadmap.kind.${known}`, { title })
 }
 
+const systems: Record<string, string> = { linux: 'Linux', windows: 'Windows', darwin: 'macOS' }
+
+/** Words a platform such as "linux/arm64", or the demo's "sample/none". */
+function systemText(platform: string, t: Translate<typeof roadmapTexts>): string {
+  if (platform === 'sample/none') return t('roadmap.trait.simulated')
+  const [system = '', ...processor] = platform.split('/')
+  return t('roadmap.trait.system', { value: [systems[system] ?? system, ...processor].join(' ') })
+}
+
+/** Going on from the last wave opens no other: it ends the rollout. */
+export const onwardKey = ({ open, waves }: Rollout) => (open < waves.length ? 'onward' : 'finish')
+
 function traitText(trait: string, t: Translate<typeof roadmapTexts>): string {
   const [name, ...rest] = trait.split(':')
-  const known = (['memory', 'system', 'region', 'line'] as const).find((one) => one === name)
+  if (name === 'system') return systemText(rest.join(':'), t)
+  const known = (['memory', 'region', 'line'] as const).find((one) => one === name)
   return known === undefined
     ? trait
     : t(`roadmap.trait.${known}`, { value: known === 'region' ? regionText(Number(rest[0])) : rest.join(':') })
