@@ -1,8 +1,10 @@
 import type { ReactNode } from 'react'
+import { capital } from '../../base/format/text'
 import { showDay, showMoment } from '../../base/format/time'
 import { useWords } from '../../base/i18n'
 import { useNow } from '../../base/api/useNow'
 import { useSeat } from '../../base/api/seat'
+import { Chip } from '../../base/ui/Chip'
 import { useRollbackDoubt } from '../../machine/rollback/useRollback'
 import { useHasProvince } from './queries'
 import css from './reports.module.css'
@@ -10,10 +12,10 @@ import type { Report } from './calls'
 import { directivesTexts } from '../directives/texts'
 import { reportsTexts } from './texts'
 
-type Props = { report: Report; withDeadline?: boolean; children?: ReactNode }
+type Props = { report: Report; withDeadline?: boolean; withCount?: boolean; children?: ReactNode }
 
 /** One line on how a report stands. */
-export function Facts({ report, withDeadline = true, children }: Props) {
+export function Facts({ report, withDeadline = true, withCount = true, children }: Props) {
   const { t } = useWords(directivesTexts, reportsTexts)
   const province = useSeat() === 'province'
   const unsent = !useHasProvince() && report.disaster
@@ -34,10 +36,18 @@ export function Facts({ report, withDeadline = true, children }: Props) {
       {!province && report.reminded_ms > 0 && (
         <b data-late>{t('reports.reminded', { at: showMoment(report.reminded_ms) })}</b>
       )}
-      {province && <span>{t('reports.answered', { n: report.answered, of: report.communes })}</span>}
+      {province && withCount && <span>{t('reports.answered', { n: report.answered, of: report.communes })}</span>}
       {doubt && <b data-late>{doubt}</b>}
       {withDeadline && report.closed && <span>{t('reports.closed')}</span>}
       {children}
     </p>
   )
+}
+
+export function Deadline({ report: { closed, due_ms: due } }: { report: Report }) {
+  const { t } = useWords(reportsTexts)
+  const late = due < (useNow() ?? 0)
+  if (closed) return <Chip tone="plain">{capital(t('reports.closed'))}</Chip>
+  const text = t(late ? 'reports.overdue' : 'reports.due', { at: `${showMoment(due).slice(-5)}, ${showDay(due)}` })
+  return due > 0 && <Chip tone={late ? 'bad' : 'wait'}>{capital(text)}</Chip>
 }

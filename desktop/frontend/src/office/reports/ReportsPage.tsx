@@ -13,7 +13,7 @@ import { useSeat } from '../../base/api/seat'
 import { Card, Page } from '../../base/ui/Page'
 import { Table, type Column } from '../../base/ui/Table'
 import { BeginDisaster } from './BeginDisaster'
-import { Facts } from './Facts'
+import { Deadline, Facts } from './Facts'
 import { OneReport } from './OneReport'
 import { periodicId, periodicKindOf, periodicKinds } from './periodic'
 import { useOwnDisasters, useReports } from './queries'
@@ -44,15 +44,30 @@ function List() {
     {
       id: 'title',
       header: t('reports.name'),
-      width: nameWidth,
+      width: province ? '35%' : nameWidth,
       cell: ({ title, missing }) => (missing > 0 ? <b>{title}</b> : title),
     },
     {
       id: 'facts',
       header: t('asks.standing'),
-      cell: (report) => <Facts report={report}>{province && <ApprovalState report={report} />}</Facts>,
+      cell: (report) => (
+        <Facts report={report} withDeadline={!province} withCount={false}>
+          {province && <ApprovalState report={report} />}
+        </Facts>
+      ),
     },
   ]
+  if (province)
+    columns.push(
+      { id: 'due', header: t('reports.deadline'), width: 'fit', cell: (report) => <Deadline report={report} /> },
+      {
+        id: 'answered',
+        header: t('reports.answers'),
+        kind: 'number',
+        width: 'fit',
+        cell: ({ answered, communes }) => t('reports.answered', { n: answered, of: communes }),
+      },
+    )
   const atCommune = useOwnDisasters() !== null
   const apart = useApart() // The form for disasters is the People's Committee's.
   const actions = may('write') && (joined || atCommune) && (

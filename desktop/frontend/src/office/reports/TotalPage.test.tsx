@@ -63,6 +63,12 @@ it('leaves the form’s letterhead to paper, but not its unit or a table’s cap
   expect(textsOf(`.${css.onPaper}`)).toEqual(repeated)
 })
 
+it('leaves the labels of the form’s last blanks to paper, but not one that heads a text', async () => {
+  const lines = ['Ghi chú:', 'Tính cả hồ sơ kỳ trước', 'Tỷ lệ (%):', 'Khó khăn, đề nghị:']
+  await show(pageWith({ blocks: [block(true, { text: '5' }), block(false, ...lines.map((text) => ({ text })))] }))
+  expect(textsOf(`.${css.onPaper}`)).toEqual(lines.slice(2))
+})
+
 it('lists who needs attention beside the total, the gravest first, and opens an answer by its address', async () => {
   const communes = [
     commune('An', { sent_ms: 1 }),

@@ -1,13 +1,9 @@
 // A report at a province or the centre: its total, and beside it who needs attention.
 import { Button } from '@mantine/core'
 import { useRights, useApi } from '../../base/api/queries'
-import { useNow } from '../../base/api/useNow'
 import { folded } from '../../base/format/fold'
-import { capital } from '../../base/format/text'
-import { showMoment } from '../../base/format/time'
 import { useWords } from '../../base/i18n'
 import { Beside } from '../../base/ui/Beside'
-import { Chip } from '../../base/ui/Chip'
 import { MoreMenu } from '../../base/ui/MoreMenu'
 import { Note } from '../../base/ui/Note'
 import { useNotice } from '../../base/ui/notices'
@@ -20,7 +16,7 @@ import { Approval } from './Approval'
 import { Cautions, paperFootnote } from './Cautions'
 import { CellDoubts } from './CellDoubts'
 import { CentreNotice } from './CentreNotice'
-import { Facts } from './Facts'
+import { Deadline, Facts } from './Facts'
 import { FilingCard } from './Filing'
 import { ServerStep, TollLine } from './NextStep'
 import { useDownload, useReportChange } from './queries'
@@ -111,7 +107,7 @@ export function TotalPage({ id, page, error }: { id: string; page: ReportPage; e
           chosen={null}
           marked={page.findings?.map(({ ref }) => ref)}
           ranges={page.ranges}
-          paperOnly={(row) => isLetterhead(page, row)}
+          paperOnly={(row) => isLetterhead(page, row) || isBlankEnding(page, row)}
           below={(cell) => report.disaster && <CellDoubts page={page} cell={cell} onChange={undefined} />}
           onChoose={() => undefined}
         />
@@ -133,10 +129,10 @@ function isLetterhead({ blocks: [first], report }: ReportPage, row: ReportCell[]
   return first?.boxed === false && first.rows.some(({ cells }) => cells === row) && row.every(repeats)
 }
 
-function Deadline({ report: { closed, due_ms: due } }: { report: Report }) {
-  const { t } = useWords(reportsTexts)
-  const late = due < (useNow() ?? 0)
-  if (closed) return <Chip tone="plain">{capital(t('reports.closed'))}</Chip>
-  const text = t(late ? 'reports.overdue' : 'reports.due', { at: showMoment(due) })
-  return due > 0 && <Chip tone={late ? 'bad' : 'wait'}>{capital(text)}</Chip>
+/** One of the form's last lines that only label a blank, such as a rate or a remark, which a total leaves empty. */
+function isBlankEnding({ blocks }: ReportPage, row: ReportCell[]): boolean {
+  const last = blocks.at(-1)
+  if (last?.boxed !== false) return false
+  const at = last.rows.findIndex(({ cells }) => cells === row)
+  return at >= 0 && last.rows.slice(at).every(({ cells }) => cells.every(({ text }) => /(^|:)\s*$/.test(text)))
 }

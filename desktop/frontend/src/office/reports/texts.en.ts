@@ -112,6 +112,7 @@ export default {
     reminded: 'reminded at {{at}}',
     sentAt: 'sent at {{at}}',
     closed: 'closed',
+    answers: 'Sent',
     answered:
       '{{n}} of {{of}} {{of, plural(one: commune; other: communes)}} {{n, plural(one: has; other: have)}} answered',
     filled:

@@ -88,6 +88,7 @@ export const reportsTexts = defineTexts({
     unasked: 'Xã tự báo',
     reminded: 'tỉnh nhắc lúc {{at}}',
     closed: 'đã kết thúc',
+    answers: 'Đã gửi',
     answered: '{{n}} trên {{of}} xã đã gửi',
     filled: '{{n}} trên {{of}} ô đã tự điền từ sổ của xã',
     willFill: '{{n}} trên {{of}} ô sẽ tự điền từ sổ của xã',
