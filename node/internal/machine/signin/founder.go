@@ -12,6 +12,7 @@ import (
 	"github.com/vungxa/vungxa/node/internal/feature/notices"
 	"github.com/vungxa/vungxa/node/internal/machine/protection"
 	"github.com/vungxa/vungxa/node/officers"
+	"github.com/vungxa/vungxa/node/schema"
 )
 
 // leadersPost matches the folded words of a chair's or a party secretary's post, or of a deputy's.
@@ -70,6 +71,10 @@ func (s *Service) founderItem() ([]protection.ChecklistItem, error) {
 		ID: "founder", Lack: trouble.FounderLeads, Page: "officers",
 		Title: node.Text{VI: "Trả lại vai trò Lãnh đạo", EN: "Give up the leader's role"},
 	}
+	post := node.Text{VI: "(Phó) Chủ tịch", EN: "(vice) chair"}
+	if s.cfg.Pack().Layout == schema.LayoutParty {
+		post = node.Text{VI: "(Phó) Bí thư", EN: "(deputy) secretary"}
+	}
 	switch {
 	case !leads(founder):
 		item.Done, item.Detail = true, node.Textf("%s không giữ vai trò này", "%s doesn't have that role", founder.Name)
@@ -78,11 +83,15 @@ func (s *Service) founderItem() ([]protection.ChecklistItem, error) {
 		item.Done, item.Detail = true, node.Textf("%s, %s", "%s, %s", founder.Name, founder.Post)
 		item.Title = node.Text{VI: "Người lập văn phòng là lãnh đạo", EN: "The founder is a leader"}
 	case slices.ContainsFunc(all, func(o officers.Officer) bool { return o.ID != founder.ID && leads(o) }):
-		item.Detail = node.Textf("%s đang xem được đơn tố cáo; nếu đúng là (Phó) Chủ tịch, hãy ghi chức vụ",
-			"%s can see complaints; a (vice) chair enters that post instead", founder.Name)
+		item.Detail = node.Text{
+			VI: founder.Name + " đang xem được đơn tố cáo; nếu đúng là " + post.VI + ", hãy ghi chức vụ",
+			EN: founder.Name + " can see complaints; a " + post.EN + " enters that post instead",
+		}
 	default:
-		item.Detail = node.Textf("thêm một lãnh đạo trước; nếu %s là (Phó) Chủ tịch, hãy ghi chức vụ",
-			"add a leader first; if %s is the (vice) chair, enter that post instead", founder.Name)
+		item.Detail = node.Text{
+			VI: "thêm một lãnh đạo trước; nếu " + founder.Name + " là " + post.VI + ", hãy ghi chức vụ",
+			EN: "add a leader first; if " + founder.Name + " is the " + post.EN + ", enter that post instead",
+		}
 	}
 	return []protection.ChecklistItem{item}, nil
 }

@@ -16,7 +16,7 @@ export default {
   handback: { unconfirmed: 'not known to have been sent; waits for an administrator' },
   directives: {
     title: 'Directives',
-    results: 'Directives issued',
+    results: 'Recent directives',
     none: 'None yet.',
     beforeAndAfter: 'Before → after',
     onlyBefore: 'Before: {{value}}',

@@ -14,7 +14,7 @@ export const directivesTexts = defineTexts({
   },
   handback: { unconfirmed: 'chưa rõ đã gửi chưa; chờ quản trị viên xác nhận' },
   directives: {
-    results: 'Chỉ đạo đã ra',
+    results: 'Các chỉ đạo gần đây',
     none: 'Chưa có chỉ đạo nào.',
     beforeAndAfter: 'Trước → sau',
     onlyBefore: 'Trước: {{value}}',

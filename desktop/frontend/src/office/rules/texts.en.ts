@@ -150,7 +150,7 @@ export default {
       GioKhan: '{{name}}, urgent',
       SapDenHan: 'Remind the holder',
       BaoTruong: 'Tell the head of department',
-      BaoChuTich: 'Tell the chairman',
+      BaoChuTich: 'Tell the leaders',
     },
     inDays: {
       hours: '{{n}} working {{n, plural(one: day; other: days)}}',

@@ -116,7 +116,7 @@ export const rulesTexts = defineTexts({
       GioKhan: '{{name}} khẩn',
       SapDenHan: 'Nhắc người giữ việc',
       BaoTruong: 'Báo trưởng bộ phận',
-      BaoChuTich: 'Báo chủ tịch',
+      BaoChuTich: 'Báo lãnh đạo',
     },
     inDays: {
       hours: '{{n}} ngày làm việc',

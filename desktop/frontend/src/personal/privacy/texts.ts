@@ -7,7 +7,7 @@ export const privacyTexts = defineTexts({
     find: 'Tìm',
     findLabel: 'Số hồ sơ hoặc số định danh',
     findHint:
-      'Nếu người dân không có số định danh, hãy nhờ cán bộ một cửa chuyển đề nghị từ trang của người đó. Hồ sơ hạn chế người xem chỉ tìm được theo số hồ sơ.',
+      'Nếu người dân không có số định danh, hãy nhờ đồng nghiệp chuyển đề nghị từ trang của người đó. Hồ sơ hạn chế người xem chỉ tìm được theo số hồ sơ.',
     preview: 'Xem trước…',
     planTitle: 'Những gì sẽ bị xóa',
     goes: 'Các ô sẽ xóa, cả trong lịch sử',
