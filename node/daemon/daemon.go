@@ -51,6 +51,7 @@ import (
 	"github.com/vungxa/vungxa/node/internal/machine/usbdrive"
 	"github.com/vungxa/vungxa/node/internal/office/asks"
 	"github.com/vungxa/vungxa/node/internal/office/definitions"
+	"github.com/vungxa/vungxa/node/internal/office/hamletforms"
 	"github.com/vungxa/vungxa/node/internal/peers/attachsync"
 	"github.com/vungxa/vungxa/node/internal/peers/blocklist"
 	"github.com/vungxa/vungxa/node/internal/peers/carrier"
@@ -230,6 +231,7 @@ type services struct {
 	scheduler   *backups.Scheduler // see dailyBackups
 	losses      *lostfiles.Service // see lostFiles
 	eraser      *erasures.Service  // see erasures
+	hamlets     *hamletforms.Service
 	heartbeats  *heartbeat.Sender
 	usb         *usbdrive.Service
 	remotePages *remotepage.Service

@@ -15,6 +15,7 @@ import (
 	"github.com/vungxa/vungxa/node/internal/office/books"
 	"github.com/vungxa/vungxa/node/internal/office/cash"
 	"github.com/vungxa/vungxa/node/internal/office/exports"
+	"github.com/vungxa/vungxa/node/internal/office/hamletforms"
 	"github.com/vungxa/vungxa/node/internal/office/reception"
 	"github.com/vungxa/vungxa/node/internal/office/reports"
 	"github.com/vungxa/vungxa/node/internal/office/scores"
@@ -138,6 +139,7 @@ func (d *Daemon) partList() part.List {
 		part.Wired(office, d.newNumbering),
 		part.Wired(office|province, d.newMergers),
 		part.Wired(office|province, d.newDispatch),
+		part.Wired(office|province, d.hamletForms).If(d.packHas(hamletforms.Collection)),
 		part.Wired(office, d.newResidents).If(keepsHouseholds),
 		part.Wired(office|province, d.newSignatures),
 		part.Wired(office|servers, d.newTemplates),

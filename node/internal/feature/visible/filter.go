@@ -28,10 +28,10 @@ func (l Limits) KeepOut(c *schema.Collection) bool {
 }
 
 // IsUnlisted reports whether nobody may list a collection, whatever her rights: the access log, the credentials, and
-// decisions that only their own feature shows.
+// the decisions and hamlets' forms that only their own feature shows.
 func IsUnlisted(c *schema.Collection) bool {
 	unlisted := []string{access.Digests, "person_decisions", naturalkey.Decisions, closing.Collection}
-	return slices.Contains(unlisted, c.ID) || c.KeptBy == "passwords"
+	return slices.Contains(unlisted, c.ID) || c.KeptBy == "passwords" || c.KeptBy == "hamletforms"
 }
 
 // Sees reports whether the caller may see a record that the unfiltered engine's Get has returned. It logs nothing.

@@ -1,0 +1,119 @@
+package hamletforms
+
+import (
+	"fmt"
+	"math/rand/v2"
+	"testing"
+
+	"github.com/vungxa/vungxa/crdt"
+	"github.com/vungxa/vungxa/node/auth"
+	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/base/fields"
+	"github.com/vungxa/vungxa/node/internal/feature/downlink"
+	"github.com/vungxa/vungxa/node/internal/feature/part"
+	"github.com/vungxa/vungxa/node/internal/feature/route"
+	"github.com/vungxa/vungxa/node/internal/feature/visible/visibletest"
+	"github.com/vungxa/vungxa/node/internal/personal/erasures"
+	"github.com/vungxa/vungxa/node/internal/testkit"
+	"github.com/vungxa/vungxa/node/schema"
+)
+
+type values = map[string]any
+
+// Two communes of Cao Bằng, and a hamlet of the first.
+const (
+	baoLam, otherCommune = "01290", "01273"
+	naPong               = "na-pong"
+)
+
+var officeScope = downlink.ScopeOf(baoLam)
+
+// machine is a node with the feature, and an officer who is signed in there.
+type machine struct {
+	*Service
+	node   *testkit.Node
+	eraser *erasures.Service
+	caller route.Caller
+	t      *testing.T
+}
+
+// network is a province, and two machines of the office of baoLam.
+type network struct {
+	*testkit.World
+	t           *testing.T
+	server      *machine
+	box, laptop *machine
+	delivered   int
+}
+
+func newNetwork(t *testing.T) *network {
+	t.Parallel()
+	n := &network{World: testkit.NewWorld(t), t: t}
+	n.server = n.serveProvince(n.Province(baoLam, otherCommune))
+	n.box, n.laptop = n.serve(n.Box(baoLam)), n.serve(n.Laptop(baoLam))
+	return n
+}
+
+func (n *network) serve(at *testkit.Node) *machine {
+	pack := testkit.Pack(n.t)
+	env := part.Env{
+		Unfiltered: at.Engine, Pack: func() *schema.Pack { return pack }, Scope: officeScope,
+		Now: at.Clock.Now, Rand: rand.NewChaCha8([32]byte{0: at.ID[0], 1: at.ID[1]}),
+	}
+	return &machine{
+		Service: &Service{Env: env},
+		eraser:  erasures.New(erasures.Config{Env: env, LoadedPack: pack, SaveIn: at.SaveIn}),
+		caller:  route.Caller{Officer: auth.Officer{Name: "Lý Văn Sơn"}, Records: visibletest.All(at)},
+		node:    at, t: n.t,
+	}
+}
+
+func (n *network) serveProvince(at *testkit.Node) *machine {
+	m := n.serve(at)
+	m.Scope, m.Province = testkit.ProvinceScope, &Province{SaveIn: at.SaveIn}
+	return m
+}
+
+// call has machines sync with the province one after the other, and both sides obey the orders to erase.
+func (n *network) call(machines ...*machine) {
+	n.t.Helper()
+	for _, m := range machines {
+		n.Sync(m.node, n.server.node)
+		testkit.Check(n.t, n.server.eraser.Apply(n.t.Context()))
+		testkit.Check(n.t, m.eraser.Apply(n.t.Context()))
+	}
+}
+
+// saveAtProvince saves a change to a form without the checks of a phone's request.
+func (n *network) saveAtProvince(change engine.Change) crdt.RecordID {
+	n.t.Helper()
+	save := forms.NewSave(program, change)
+	save.Scope = officeScope
+	ids, err := n.server.node.SaveIn(n.t.Context(), []engine.Save{save})
+	testkit.Check(n.t, err)
+	return ids[0][0]
+}
+
+// arrived puts a form from naPong at the province and on both machines. Its first answer is its name.
+func (n *network) arrived(form string, answers []answer, more ...fields.Value) crdt.RecordID {
+	n.t.Helper()
+	var items []string
+	for _, a := range answers {
+		items = append(items, a.item())
+	}
+	n.delivered++
+	id := n.saveAtProvince(forms.Put(fmt.Sprintf("%032x", n.delivered), append([]fields.Value{
+		forms.Hamlet.Set(naPong), forms.Form.Set(form), forms.Name.Set(answers[0].Value), forms.Answers.Set(items),
+		forms.Received.Set(n.Now().UnixMilli()),
+	}, more...)...))
+	n.call(n.box, n.laptop)
+	return id
+}
+
+// form returns the values of a form on this machine.
+func (m *machine) form(id crdt.RecordID) values {
+	m.t.Helper()
+	v, err := m.Unfiltered.Get(m.t.Context(), Collection, id)
+	testkit.Check(m.t, err)
+	return v.Values
+}

@@ -1,0 +1,38 @@
+// Package hamletforms takes the forms that the heads of hamlets fill in on their phones into an office's registers.
+//
+// # The way of a form
+//
+// The office prints a slip for a hamlet. A phone that has scanned it sends forms to the province, which saves each as a
+// record in the commune's scope, with its photos as ordinary attachments. They reach the office by any carrier. There
+// an officer enters a form in its register, or returns it with a reason. Nothing counts before that.
+//
+// # Exactly once
+//
+// Only the province creates a form's record, under the ID that the phone has given it. The key of the record that it is
+// entered as follows from that, so two machines that enter one form make one record.
+//
+// # Older programs
+//
+// A machine of 1.2.0 stores and passes on slips and forms without reading them.
+package hamletforms
+
+import (
+	"github.com/vungxa/vungxa/node/internal/feature/downlink"
+	"github.com/vungxa/vungxa/node/internal/feature/part"
+)
+
+// Service has the slips and forms of one office, or of all communes of a province.
+type Service struct {
+	part.Env
+	Province *Province // nil at an office
+}
+
+// Province is what a province needs to deliver forms.
+type Province struct {
+	SaveIn downlink.SaveIn
+}
+
+// Part returns what the feature adds to a node.
+func (s *Service) Part() part.Part {
+	return part.Part{Name: "hamletforms"}
+}
