@@ -25,7 +25,7 @@ import { Warnings } from './SendButton'
 import { Senders } from './Senders'
 import { Sheets } from './Sheets'
 import { HowAdded, TotalLegend } from './TotalNotes'
-import { type Report, type ReportCell, type ReportPage, reportsCalls } from './calls'
+import { type ReportCell, type ReportPage, reportsCalls } from './calls'
 import { reportsTexts } from './texts'
 
 /** `error` is that of the latest attempt to read the page again. */
