@@ -113,7 +113,8 @@ ui-install: ## install what the page is built with, as its lock file says
 ui-check: $(UI)/node_modules/.stamp ## check the format and types of the page and lint it, if anything of it has changed
 	$(call step,ui-check,$(MAKE) --no-print-directory $(UI)/node_modules/.checked)
 
-$(UI)/node_modules/.checked: $(UI)/node_modules/.stamp $(UI_SOURCES) $(wildcard $(UI)/.ox*rc.json $(UI)/e2e/* $(UI)/e2e/scenes/*)
+$(UI)/node_modules/.checked: $(UI)/node_modules/.stamp $(UI_SOURCES) $(wildcard $(UI)/.ox*rc.json $(UI)/e2e/* $(UI)/e2e/scenes/*) \
+  $(wildcard node/internal/citizens/phone/page/* node/internal/citizens/phone/*.json)
 	@cd $(UI) && npm run --silent format:check && npm run --silent lint
 	@touch $@
 

@@ -15,6 +15,7 @@ fingerprint() {
   node --version
   echo "${TZ:-} ${NODE_OPTIONS:-} ${CLOCK_OFFSET_S:-}" # See on-day.sh.
   find desktop docs deploy/papers deploy/workshop/ui-test.sh node/procedures/data node/internal/base/numbers/testdata \
+    node/internal/citizens/phone/page \
     \( -name node_modules -o -name dist -o -name prebuilt -o -name e2e \) -prune -o -type f -exec sha256sum {} + | sort
 }
 passed=bin/ui-test-passed

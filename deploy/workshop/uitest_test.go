@@ -12,6 +12,7 @@ func TestPageTestsAreRepeatedUnlessTheyPassedWithTheSameFiles(t *testing.T) {
 	inputs := []string{
 		"desktop/frontend/src/a.ts", "desktop/frontend/package-lock.json", "desktop/window/a.go", "docs/a.md",
 		"deploy/papers/a.md", "node/procedures/data/a.json", "node/internal/base/numbers/testdata/a.json",
+		"node/internal/citizens/phone/page/a.js",
 	}
 	for _, file := range append(inputs, "bin/test/steps") {
 		place(t, root, file, "")

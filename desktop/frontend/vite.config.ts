@@ -81,7 +81,15 @@ export default defineConfig({
     },
   },
   server: {
-    fs: { allow: ['.', '../../deploy/papers', '../../docs', '../../node/procedures/data'] },
+    fs: {
+      allow: [
+        '.',
+        '../../deploy/papers',
+        '../../docs',
+        '../../node/procedures/data',
+        '../../node/internal/citizens/phone',
+      ],
+    },
     ...(node === undefined ? {} : { proxy: { '/api': { target: node, changeOrigin: true } } }),
   },
   test: {

@@ -1,0 +1,374 @@
+// The page of a hamlet's phone: its first visit, its screens, and when it sends.
+//
+// It has no framework and no bundler, and keeps to JavaScript of 2018, which Chrome 66 and Safari 12 understand.
+import { button, h, handler, header, icon, note, reportFailure } from './dom.js'
+import { editor } from './editor.js'
+import { alarmOf, isOnItsWay, Sender } from './sender.js'
+import { Draft, hex, Store } from './store.js'
+
+/** @import { Child } from './dom.js' */
+/** @import { Form, Slip } from './store.js' */
+/** @typedef {{screen?: 'editor' | 'alarm' | 'list', id?: string, form?: string}} Place An entry of the history. */
+
+const store = new Store(indexedDB)
+const sender = new Sender(store, (path, request) => fetch(path, request), Date.now)
+const newId = () => hex(crypto.getRandomValues(new Uint8Array(16)))
+const keyIn = (/** @type {string} */ address) => (/#(\d+\.[\w-]{16,64})$/.exec(address.trim()) || [])[1]
+
+const agent = navigator.userAgent
+const isApple = /iPhone|iPad/.test(agent) || (/Macintosh/.test(agent) && navigator.maxTouchPoints > 1)
+const isIcon = matchMedia('(display-mode: standalone)').matches || Reflect.get(navigator, 'standalone') === true
+/** Such a browser has its own storage, which it may clear, and no icon leads back to it. */
+const isInChat = /Zalo|FBAN|FBAV|FB_IAB|Messenger|Instagram|Viber|TikTok|musical_ly|; wv\)(?!.*Browser)/i.test(agent)
+
+let opensOffline = false
+/** @type {(Event & {prompt: () => Promise<unknown>}) | undefined} */
+let installOffer
+/** Counts the calls of draw, so that only the last one shows its screen. */
+let drawings = 0
+/** @type {Place | undefined} */
+let editing
+
+function place() {
+  /** @type {unknown} */
+  const state = history.state
+  return /** @type {Place} */ (state || {})
+}
+
+/** @param {Place} to */
+function go(to, replace = false) {
+  history[replace ? 'replaceState' : 'pushState'](to, '')
+  return arrive()
+}
+
+function arrive() {
+  editing = undefined
+  scrollTo(0, 0)
+  return draw()
+}
+
+/** Leaves a screen that looks the same alone, so that it keeps its focus and a tap isn't lost. @param {Child[]} parts */
+function show(parts, always = false) {
+  const [old, main] = [document.querySelector('main'), h('main', {}, ...parts)]
+  if (old && (always || !old.isEqualNode(main))) old.replaceWith(main)
+}
+
+/** @param {Parameters<typeof icon>[0]} name @param {string} title @param {string} hint @param {() => unknown} open */
+const row = (name, title, hint, open, end = '›') =>
+  h(
+    'button',
+    { className: 'row', onclick: handler(open) },
+    icon(name),
+    h('span', {}, h('b', {}, title), h('small', {}, hint)),
+    end,
+  )
+
+/** @param {Child[]} parts */
+const middle = (...parts) => h('div', { className: 'middle' }, ...parts)
+const mark = () => h('img', { src: 'icon.png', alt: '', className: 'mark' })
+
+/** @param {Slip} slip @param {string} text */
+const callLink = ({ phone }, text, className = '') =>
+  phone && h('a', { href: `tel:${phone.replace(/[^\d+]/g, '')}`, className: `button ${className}` }, `${text} ${phone}`)
+
+const copyButton = () =>
+  button('Sao chép đường dẫn', () =>
+    new Promise((resolve) => resolve(navigator.clipboard.writeText(location.href))).then(
+      () => alert('Đã sao chép.'),
+      () => prompt('Hãy sao chép đường dẫn này:', location.href),
+    ),
+  )
+
+function leaveChatScreen() {
+  const browser = isApple ? 'Safari' : 'Chrome'
+  const href = `${location.href.replace(/^\w+/, 'intent')}#Intent;scheme=${location.protocol.slice(0, -1)};package=com.android.chrome;end`
+  return [
+    middle(
+      mark(),
+      h('h1', {}, `Hãy mở bằng ${browser}`),
+      h('p', {}, 'Mở trong Zalo hay Facebook thì phiếu có thể bị mất.'),
+      h('p', {}, 'Bấm dấu ', h('b', {}, '⋯'), ' ở góc màn hình, rồi chọn ', h('b', {}, 'Mở bằng trình duyệt'), '.'),
+    ),
+    h('footer', {}, !isApple && h('a', { href, className: 'button go' }, 'Mở bằng Chrome'), copyButton()),
+  ]
+}
+
+/** @param {Slip} slip */
+function iconScreen(slip) {
+  const close = () => store.run((t) => t.set({ welcomed: true })).then(draw)
+  const offer = installOffer
+  const how = isApple
+    ? 'Bấm nút Chia sẻ, chọn “Thêm vào MH chính”, rồi mở biểu tượng đó ngay khi còn mạng. Từ đó chỉ ghi phiếu trong biểu tượng.'
+    : 'Bấm dấu ⋮ ở góc trên, rồi chọn “Thêm vào màn hình chính”.'
+  return [
+    middle(
+      mark(),
+      h('h1', {}, slip.hamlet),
+      h('p', {}, 'Thêm biểu tượng này vào màn hình chính để mở được cả khi mất mạng.'),
+      !offer && h('p', {}, h('b', {}, how)),
+    ),
+    h(
+      'footer',
+      {},
+      offer && button('Thêm vào màn hình chính', () => offer.prompt().then(close, close), 'go'),
+      isApple && h('small', {}, 'Đã có biểu tượng? Sao chép đường dẫn, mở biểu tượng và bấm “Dán mã mới”.'),
+      isApple && copyButton(),
+      button('Tiếp tục', close),
+    ),
+  ]
+}
+
+/** An iPhone opens a scanned slip in Safari, whose storage the icon doesn't share. */
+const pasteButton = () =>
+  isApple &&
+  isIcon &&
+  button('Dán mã mới', () => takeSlip(keyIn(prompt('Dán đường dẫn của mã QR mới:') || '')), 'quiet')
+
+/** @param {string} code @param {string} which */
+function slipNote(code, which) {
+  if (code === 'withdrawn')
+    return note(`${which} đã bị thu hồi.`, 'Hãy xin xã mã mới rồi quét. Phiếu chưa gửi vẫn còn.', 'bad')
+  return (
+    code === 'unknown_slip' &&
+    note(
+      `Tỉnh chưa biết ${which.toLowerCase().replace('qr', 'QR')}.`,
+      'Máy sẽ tự thử lại. Nếu chờ lâu, hãy gọi cho xã.',
+    )
+  )
+}
+
+/** @param {boolean} isScanned */
+function waitingScreen(isScanned) {
+  const trouble = slipNote(sender.scanTrouble, 'Mã QR này')
+  const text = isScanned ? 'Lần đầu cần có mạng. Đang lấy mẫu phiếu…' : 'Hãy quét mã QR mà xã đã phát cho thôn.'
+  return [middle(mark(), h('h1', {}, 'Phiếu thôn'), trouble || h('p', {}, text)), pasteButton()]
+}
+
+/** @param {Slip} old @param {Slip} scanned @param {Form[]} forms */
+function foreignScreen(old, scanned, forms) {
+  const settle = (/** @type {Slip | undefined} */ slip) => () => sender.settleScan(slip).then(send).then(draw)
+  const count = forms.filter(({ content }) => content).length
+  const question = `Máy còn ${count} phiếu của ${old.hamlet}. Nếu đổi, phiếu chưa gửi sẽ thành phiếu của ${scanned.hamlet}.`
+  return [
+    middle(h('h1', {}, `Mã QR này của ${scanned.hamlet}`), h('small', {}, scanned.office), h('p', {}, question)),
+    h(
+      'footer',
+      {},
+      button(`Giữ ${old.hamlet}`, settle(undefined), 'go'),
+      button(`Đổi sang ${scanned.hamlet}`, settle(scanned)),
+    ),
+  ]
+}
+
+/** @param {Form[]} forms */
+function sendingNotes(forms) {
+  const unsent = forms.filter(({ state }) => state === 'phone').length
+  const photos = forms.filter(({ id }) => (sender.wanted.get(id) || []).length > 0).length
+  const isBusy = sender.trouble === 'slow_down' || sender.trouble === 'later'
+  const advice = isBusy
+    ? 'Tỉnh đang bận. Máy sẽ tự gửi lại.'
+    : sender.trouble
+      ? 'Khi có mạng, hãy mở lại đây.'
+      : 'Đang gửi, hãy để trang mở.'
+  const stopped = slipNote(sender.trouble, 'Mã QR của máy này')
+  const isRefused = forms.some(({ refused }) => refused) && !sender.trouble
+  return [
+    stopped,
+    slipNote(sender.scanTrouble, 'Mã QR vừa quét'),
+    unsent > 0 &&
+      note(`${unsent} phiếu chưa gửi.`, !stopped && (isRefused ? 'Có phiếu tỉnh không nhận. Hãy gọi cho xã.' : advice)),
+    unsent === 0 && photos > 0 && note(`${photos} phiếu còn ảnh chưa gửi.`, !stopped && advice),
+    sender.photosWait && note('Tỉnh tạm chưa nhận thêm ảnh.', 'Ảnh vẫn còn trong máy và sẽ gửi sau.'),
+  ]
+}
+
+/** @param {Slip} slip @param {Form[]} forms */
+function homeScreen(slip, forms) {
+  const saved = forms.filter(({ state }) => state !== 'draft')
+  const alarms = Array.from(new Set(forms.map(alarmOf).filter(Boolean))).join('; ')
+  const kindOf = (/** @type {string} */ id) => (id === 'danger' || id === 'damage' ? id : 'register')
+  return [
+    h('header', {}, mark(), h('div', {}, h('h1', {}, slip.hamlet), h('small', {}, `Gửi về ${slip.office}`))),
+    alarms && note('Hãy gọi ngay cho xã.', `Xã chưa nhận được: ${alarms}.`, 'bad'),
+    ...sendingNotes(forms),
+    !opensOffline && note('Chưa mở được khi mất mạng.', 'Hãy để trang mở thêm một lúc ở nơi có mạng.'),
+    ...forms.map(
+      ({ id, state, name }) =>
+        state === 'draft' && row('draft', name, 'Đang ghi dở, chưa gửi', () => go({ screen: 'editor', id })),
+    ),
+    ...slip.forms.map(({ id, title, hint }) => row(kindOf(id), title, hint, () => go({ screen: 'editor', form: id }))),
+    row('list', 'Phiếu đã ghi', '', () => go({ screen: 'list' }), `${saved.length} ›`),
+    !isIcon &&
+      row('phone', 'Thêm vào màn hình chính', '', () => store.run((t) => t.set({ welcomed: false })).then(draw)),
+    pasteButton(),
+    h('p', {}, h('small', {}, 'Khiếu nại, tố cáo cán bộ: hãy đến gặp trực tiếp, đừng ghi ở đây.')),
+    h('footer', {}, alarms ? callLink(slip, 'Gọi ngay', 'go urgent') : callLink(slip, 'Gọi xã:')),
+  ]
+}
+
+/** @param {Slip} slip @param {Form | undefined} form @param {string} kind */
+function alarmScreen(slip, form, kind) {
+  const alarm = form && alarmOf(form)
+  const where = form && form.state === 'province' ? 'đã lên tỉnh, nhưng chưa tới xã.' : 'đã lưu trong máy này.'
+  const hasNext = kind === 'damage' && slip.forms.some(({ id }) => id === kind)
+  return [
+    alarm
+      ? middle(
+          h('div', { className: 'bad' }, icon('danger'), h('h1', {}, 'Xã chưa nhận được')),
+          h('p', {}, kind === 'danger' ? 'Phiếu ' : 'Phiếu có ', h('b', {}, alarm), ` ${where}`),
+          !slip.phone && h('b', {}, 'Hãy gọi ngay cho xã.'),
+        )
+      : middle(
+          h('div', { className: 'good' }, icon('list'), h('h1', {}, 'Phiếu đã tới xã')),
+          h('p', {}, 'Có thể chưa ai đọc. Việc gấp thì vẫn nên gọi.'),
+        ),
+    h(
+      'footer',
+      {},
+      callLink(slip, 'Gọi ngay', alarm ? 'go urgent' : ''),
+      hasNext && button('Ghi hộ tiếp theo', () => go({ screen: 'editor', form: kind }, true)),
+      button('Về trang đầu', () => history.back(), hasNext ? 'quiet' : ''),
+    ),
+  ]
+}
+
+/** @param {Form} form */
+function listRow({ id, name, state, reason, left, refused, content }) {
+  const text = {
+    draft: '',
+    phone: refused ? 'Tỉnh không nhận phiếu này' : content && content.definition.title,
+    province: 'Đã lên tỉnh, xã chưa nhận',
+    office: 'Xã đã nhận',
+    entered: 'Xã đã vào sổ',
+    returned: `Xã trả lại: ${reason || ''}`,
+  }[state]
+  const photos = (sender.wanted.get(id) || []).length > 0 && ' · còn ảnh chưa gửi'
+  const className = state === 'entered' ? 'good' : state === 'returned' || refused ? 'bad' : ''
+  const about = h('span', {}, state === 'phone' ? h('b', {}, name) : name, h('small', { className }, text, photos))
+  const chip = state === 'phone' && h('em', {}, 'Chưa gửi')
+  if (left) return h('div', { className: 'row' }, about, chip)
+  return h('button', { className: 'row', onclick: handler(() => go({ screen: 'editor', id })) }, about, chip, '›')
+}
+
+/** @param {Form[]} forms */
+function listScreen(forms) {
+  const saved = forms.filter(({ state }) => state !== 'draft').reverse()
+  return [
+    header('Phiếu đã ghi'),
+    ...sendingNotes(forms),
+    ...[...saved.filter(isOnItsWay), ...saved.filter((form) => !isOnItsWay(form))].map(listRow),
+    h('p', {}, h('small', {}, saved.length > 0 ? 'Phiếu đã tới xã chỉ hiện ở đây một tuần.' : 'Chưa có phiếu nào.')),
+    h('footer', {}, button('Gửi ngay', send)),
+  ]
+}
+
+/** @param {Slip} slip @param {Place} at */
+async function openEditor(slip, at) {
+  editing = at
+  const definition = slip.forms.find(({ id }) => id === at.form)
+  const draft = at.id ? await Draft.open(store, newId, at.id) : definition && new Draft(store, newId, definition)
+  if (editing !== at) return
+  if (!draft) return go({}, true)
+  // A phone may close the page while its camera is open. The history then leads back to this draft.
+  const kept = () => editing === at && history.replaceState({ screen: 'editor', id: draft.id }, '')
+  const saved = (/** @type {string} */ alarm) => {
+    askToPersist()
+    void send()
+    if (editing !== at) return draw()
+    return alarm ? go({ screen: 'alarm', id: draft.id, form: draft.content.definition.id }, true) : history.back()
+  }
+  show(editor(draft, { kept, saved }, Date.now), true)
+}
+
+/** @returns {Promise<void>} */
+async function draw() {
+  const drawing = ++drawings
+  const [forms, { slip, scanned, welcomed }] = await store.run((t) => Promise.all([t.forms(), t.settings()]))
+  if (editing || drawing !== drawings) return
+  const at = place()
+  if (!slip) return show(waitingScreen(Boolean(scanned)))
+  // What an iPhone adds to its home screen is this address, and the icon begins with an empty storage.
+  if (isApple && !isIcon) history.replaceState(at, '', `#${scanned || slip.key}`)
+  if (at.screen === 'editor') return openEditor(slip, at)
+  if (at.screen === 'alarm')
+    return show(
+      alarmScreen(
+        slip,
+        forms.find(({ id }) => id === at.id),
+        at.form || '',
+      ),
+    )
+  if (sender.foreign) return show(foreignScreen(slip, sender.foreign, forms))
+  if (!welcomed && !isIcon) return show(iconScreen(slip))
+  show(at.screen === 'list' ? listScreen(forms) : homeScreen(slip, forms))
+}
+
+let [timer, isSending, isAskedAgain] = [0, false, false]
+
+/** Sends now, and then again by itself while the page is open. */
+async function send() {
+  isAskedAgain = isSending
+  if (isSending) return
+  isSending = true
+  clearTimeout(timer)
+  if (!opensOffline) keepPage()
+  const waitMs = await sender.run(draw)
+  isSending = false
+  timer = window.setTimeout(() => void send(), isAskedAgain ? 0 : waitMs)
+  await draw().catch(reportFailure)
+}
+
+/** Installs the service worker. Until that has worked, the first page says so, and each attempt to send tries again. */
+function keepPage() {
+  if (!('serviceWorker' in navigator)) return
+  navigator.serviceWorker.register('sw.js').catch(() => undefined)
+  void navigator.serviceWorker.ready.then(() => {
+    opensOffline = true
+    handler(draw)()
+  })
+}
+
+/** A browser that refuses still keeps the forms, unless the disk fills up. */
+function askToPersist() {
+  if ('storage' in navigator && 'persist' in navigator.storage) navigator.storage.persist().catch(() => undefined)
+}
+
+/** @param {string | undefined} key */
+async function takeSlip(key) {
+  await store.run(async (t) => {
+    const { slip } = await t.settings()
+    if (key) await t.set({ scanned: slip && slip.key === key ? undefined : key })
+    if (key && slip && slip.key !== key && isApple) await t.set({ welcomed: false })
+  })
+  if (!isApple) history.replaceState(history.state, '', location.pathname)
+  if (key) Object.assign(sender, { scanTrouble: '', foreign: undefined })
+  void send()
+  await draw()
+}
+
+async function start() {
+  if (isInChat) return show(leaveChatScreen())
+  // With a manifest, an iPhone's icon would open its start_url, without the slip.
+  if (!isApple) document.head.append(h('link', { rel: 'manifest', href: 'manifest.json' }))
+  addEventListener('beforeinstallprompt', (event) => {
+    event.preventDefault()
+    installOffer = /** @type {typeof installOffer} */ (event)
+    handler(draw)()
+  })
+  addEventListener('popstate', handler(arrive))
+  addEventListener(
+    'hashchange',
+    handler(() => takeSlip(keyIn(location.href))),
+  )
+  addEventListener('online', handler(send))
+  document.addEventListener(
+    'visibilitychange',
+    handler(() => document.hidden || send()),
+  )
+  askToPersist()
+  // An iPhone's icon opens with its first slip for ever.
+  const isStale = isApple && isIcon && (await store.run((t) => t.settings())).slip
+  await takeSlip(isStale ? undefined : keyIn(location.href))
+}
+
+handler(start)()

@@ -1,0 +1,282 @@
+// Sends the forms, and learns their states. All progress is kept, so a link that lasts for one request is enough.
+
+/** @import { Form, Slip, Store } from './store.js' */
+/**
+ * @typedef {{sha256: string, offset: number}} Wanted
+ * @typedef {{id: string, state: Form['state'] | 'unknown', reason?: string, held: boolean, wanted?: Wanted[]}} Status
+ */
+
+const weekMs = 7 * 24 * 60 * 60 * 1000
+/** A request and its answer stay within about a second at 40 kbit/s. */
+const [idsPerRequest, smallestPiece, largestPiece] = [25, 2000, 16000]
+
+/** An answer other than success. */
+class Refusal extends Error {
+  /** @param {Response} response @param {{error?: string, offset?: number}} body */
+  constructor(response, body) {
+    super(`the province has answered ${response.status}`)
+    this.status = response.status
+    this.code = body.error || ''
+    this.offset = body.offset
+    this.waitMs = Math.min(600, Number(response.headers.get('Retry-After')) || 0) * 1000
+  }
+}
+
+/** Returns the refusal if it concerns only what was sent, and throws the error if it would stop anything else too. */
+function ownRefusal(/** @type {unknown} */ error) {
+  if (error instanceof Refusal && [400, 403, 409, 413, 500, 507].includes(error.status)) return error
+  throw error
+}
+
+/** Reports whether the office doesn't have a saved form yet. @param {Form} form */
+export const isOnItsWay = ({ state }) => state === 'phone' || state === 'province'
+
+/** Returns why he must telephone about a form, or ''. @param {Form} form */
+export const alarmOf = (form) => (isOnItsWay(form) && form.content && form.content.alarm) || ''
+
+export class Sender {
+  /**
+   * @param {Store} store
+   * @param {(path: string, request: RequestInit) => Promise<Response>} fetch
+   * @param {() => number} now The phone's clock, which may say anything.
+   */
+  constructor(store, fetch, now) {
+    this.store = store
+    this.fetch = fetch
+    this.now = now
+    /** Why the last attempt has failed: an error's code, or 'link'. */
+    this.trouble = ''
+    /** The error's code for the slip that was scanned last. */
+    this.scanTrouble = ''
+    /** @type {Slip | undefined} A slip of another hamlet, which waits for his consent. */
+    this.foreign = undefined
+    this.photosWait = false
+    this.piece = 2 * smallestPiece
+    this.failures = 0
+    this.idlePasses = 0
+    /** @type {Set<string>} What this pass has done. A broken link doesn't begin a new pass. */
+    this.done = new Set()
+    /** @type {Map<string, Wanted[]>} The photos that the province lacks, by form. */
+    this.wanted = new Map()
+    /** @type {Set<string>} Forms that the province has just said it doesn't know. */
+    this.unknown = new Set()
+  }
+
+  /**
+   * Works until nothing is left or a request fails. Returns the milliseconds until the next attempt.
+   * @param {() => unknown} progressed
+   */
+  async run(progressed) {
+    try {
+      await this.forgetOld()
+      while (await this.step()) {
+        this.failures = 0
+        this.trouble = ''
+        await progressed()
+      }
+      this.done.clear()
+      return Math.min(120000, 2000 * 1.5 ** this.idlePasses++)
+    } catch (error) {
+      this.unknown.clear()
+      if (error instanceof Refusal) this.done.clear()
+      this.trouble = (error instanceof Refusal && error.code) || 'link'
+      return Math.max(error instanceof Refusal ? error.waitMs : 0, Math.min(30000, 500 * 1.5 ** this.failures++))
+    }
+  }
+
+  /** Makes the most urgent request, and returns false if there is none. It looks again each time, for new forms. */
+  async step() {
+    const [all, { slip, scanned }] = await this.store.run((t) => Promise.all([t.forms(), t.settings()]))
+    if (scanned && !this.done.has(scanned)) return this.checkScanned(scanned)
+    if (!slip) return false
+    const saved = all.filter(({ state }) => state !== 'draft')
+    const forms = [...saved.filter(alarmOf), ...saved.filter((form) => !alarmOf(form))]
+    const unsent = forms.filter(({ id, state }) => (state === 'phone' || this.unknown.has(id)) && !this.done.has(id))
+    // Asking first shows that the link is up, so a form stays open to correction while there is no signal.
+    const [first] = unsent
+    if (first) return this.unknown.has(first.id) ? this.sendText(slip, first.id) : this.askStates(slip, unsent)
+    const unasked = forms.filter(({ id, state, content }) => (content || state !== 'entered') && !this.done.has(id))
+    if (unasked.length > 0) return this.askStates(slip, unasked)
+    if (!this.done.has('slip')) return this.renew(slip)
+    for (const { id } of forms) {
+      const [photo] = this.wanted.get(id) || []
+      if (photo) return this.sendPiece(slip, id, photo)
+    }
+    return false
+  }
+
+  /**
+   * @template T
+   * @param {string} key
+   * @param {string} path
+   * @param {{method: string, body?: string | ArrayBuffer, headers?: Record<string, string>}} request
+   * @returns {Promise<{body: T, response: Response}>}
+   */
+  async call(key, path, request) {
+    const limit = new AbortController()
+    const timer = setTimeout(() => limit.abort(), 20000)
+    try {
+      const type = typeof request.body === 'string' ? 'application/json' : 'application/octet-stream'
+      const headers = { 'X-Slip': key, 'Content-Type': type, ...request.headers }
+      const response = await this.fetch(path, { ...request, headers, cache: 'no-store', signal: limit.signal })
+      // A network's own page in place of the answer fails here, as a broken link does.
+      /** @type {unknown} */
+      const body = await (response.ok ? response.json() : response.json().catch(() => ({})))
+      if (response.ok || response.status === 304) return { body: /** @type {T} */ (body), response }
+      throw new Refusal(response, /** @type {object} */ (body))
+    } finally {
+      clearTimeout(timer)
+    }
+  }
+
+  /** Returns what a slip offers, or undefined if `etag` is still current. @param {string} key */
+  async fetchSlip(key, etag = '') {
+    /** @type {{body: Slip, response: Response}} */
+    const { body, response } = await this.call(key, 'slip', {
+      method: 'GET',
+      headers: etag ? { 'If-None-Match': etag } : {},
+    })
+    return response.ok ? { ...body, key, etag: response.headers.get('ETag') || '' } : undefined
+  }
+
+  /** @param {Slip} slip */
+  async renew({ key, etag }) {
+    const slip = await this.fetchSlip(key, etag)
+    await this.store.run(async (t) => {
+      const present = (await t.settings()).slip
+      if (slip && present && present.key === key) await t.set({ slip })
+    })
+    this.done.add('slip')
+    return true
+  }
+
+  /** A scanned slip replaces the present one only once the province has confirmed it. @param {string} key */
+  async checkScanned(key) {
+    try {
+      const slip = await this.fetchSlip(key)
+      const [forms, { slip: old }] = await this.store.run((t) => Promise.all([t.forms(), t.settings()]))
+      const isForeign = slip && old && (slip.commune !== old.commune || slip.hamlet_code !== old.hamlet_code)
+      this.scanTrouble = ''
+      this.foreign = isForeign && forms.some(({ content }) => content) ? slip : undefined
+      if (!this.foreign) await this.settleScan(slip)
+    } catch (error) {
+      if (!(error instanceof Refusal) || !['unknown_slip', 'withdrawn'].includes(error.code)) throw error
+      this.scanTrouble = error.code
+      if (error.code === 'withdrawn') await this.settleScan(undefined)
+    }
+    this.done.add(key)
+    return true
+  }
+
+  /** Goes on with the scanned slip, or without one with the present slip. @param {Slip | undefined} slip */
+  async settleScan(slip) {
+    await this.store.run((t) => t.set(slip ? { slip, scanned: undefined } : { scanned: undefined }))
+    this.foreign = undefined
+    this.done.clear()
+    if (slip) this.done.add('slip')
+  }
+
+  /** @param {Slip} slip @param {Form[]} forms */
+  async askStates({ key }, forms) {
+    const ids = forms.slice(0, idsPerRequest).map(({ id }) => id)
+    /** @type {{body: {now_ms: number, forms: Status[]}}} */
+    const { body } = await this.call(key, 'status', { method: 'POST', body: JSON.stringify({ ids }) })
+    await this.note(body.forms, body.now_ms)
+    for (const id of ids) if (!this.unknown.has(id)) this.done.add(id)
+    return true
+  }
+
+  /** @param {Slip} slip @param {string} id */
+  async sendText({ key }, id) {
+    const form = await this.change(id, { left: true })
+    try {
+      if (!form || !form.content) return true
+      /** @type {{body: Status}} */
+      const { body } = await this.call(key, `forms/${id}`, { method: 'PUT', body: JSON.stringify(form.content.body) })
+      await this.note([{ ...body, held: false }], 0) // Only a status has the time that `held` needs.
+    } catch (error) {
+      const isFinal = [400, 413].includes(ownRefusal(error).status) && form && form.state === 'phone'
+      await this.change(id, { refused: true, left: !isFinal })
+    } finally {
+      this.unknown.delete(id)
+    }
+    this.done.add(id)
+    return true
+  }
+
+  /** Changes a form, unless it has been deleted, and returns it. @param {string} id @param {Partial<Form>} change */
+  change(id, change) {
+    return this.store.run(async (t) => {
+      const form = await t.form(id)
+      if (form) t.put({ ...form, ...change })
+      return form
+    })
+  }
+
+  /** @param {Status[]} statuses @param {number} provinceMs */
+  note(statuses, provinceMs) {
+    return this.store.run(async (t) => {
+      for (const { id, state, reason = '', held, wanted } of statuses) {
+        const form = await t.form(id)
+        if (!form) continue
+        const before = JSON.stringify(form)
+        this.wanted.set(id, (form.content && wanted) || [])
+        if (state === 'unknown' && form.content) this.unknown.add(id)
+        else this.unknown.delete(id)
+        // A province that was restored from a backup knows less, but the office still has what it had.
+        if (state === 'unknown' || state === 'province') {
+          if (isOnItsWay(form)) form.state = state === 'unknown' ? 'phone' : state
+        } else Object.assign(form, { state, reason })
+        if (state !== 'unknown') Object.assign(form, { left: true, refused: false })
+        if (held && form.content) {
+          delete form.content
+          form.heldAt = { province: provinceMs, phone: this.now() }
+          t.setPictures(id, [])
+        }
+        if (form.heldAt && provinceMs - form.heldAt.province > weekMs) t.remove(id)
+        else if (JSON.stringify(form) !== before) {
+          this.idlePasses = 0
+          t.put(form)
+        }
+      }
+    })
+  }
+
+  /** Forgets delivered forms after a week, also without a signal. A clock that was set back begins the week again. */
+  forgetOld() {
+    return this.store.run(async (t) => {
+      const phone = this.now()
+      for (const form of await t.forms()) {
+        if (!form.heldAt) continue
+        if (phone - form.heldAt.phone > weekMs) t.remove(form.id)
+        else if (phone < form.heldAt.phone) t.put({ ...form, heldAt: { ...form.heldAt, phone } })
+      }
+    })
+  }
+
+  /** Pieces shrink while the link breaks, and grow while it holds. @param {Slip} slip @param {string} id @param {Wanted} photo */
+  async sendPiece({ key }, id, photo) {
+    const picture = await this.store.run((t) => t.picture(id, photo.sha256))
+    const [size, from] = [this.piece, photo.offset]
+    this.piece = Math.max(smallestPiece, Math.floor(size / 2))
+    try {
+      const path = `forms/${id}/photos/${photo.sha256}?offset=${from}`
+      /** @type {{body: {offset: number}} | undefined} */
+      const answer =
+        picture && (await this.call(key, path, { method: 'PUT', body: picture.bytes.slice(from, from + size) }))
+      if (answer) photo.offset = answer.body.offset
+      this.piece = Math.min(largestPiece, size + smallestPiece)
+      this.photosWait = false
+      this.idlePasses = 0
+    } catch (error) {
+      const { offset, code } = ownRefusal(error)
+      if (offset !== undefined) photo.offset = offset
+      this.photosWait = code === 'photos_full'
+    }
+    const goesOn = picture && photo.offset !== from && photo.offset < picture.bytes.byteLength
+    if (!goesOn) this.wanted.set(id, (this.wanted.get(id) || []).slice(1))
+    // Photos take minutes, and he should learn meanwhile that the office has a form.
+    if (picture && photo.offset === picture.bytes.byteLength) this.done = new Set(['slip'])
+    return true
+  }
+}

@@ -1,0 +1,272 @@
+// What the phone keeps, in IndexedDB. Each change is one transaction that reads what it changes, so that two tabs can't
+// undo each other's work, and it counts as done only once it is on the disk.
+
+/**
+ * @typedef {object} Field
+ * @property {string} name
+ * @property {string} label
+ * @property {string} type text, long, count, number, date, choice or flag
+ * @property {boolean} [required]
+ * @property {string} [unit]
+ * @property {number} [max] The most characters of a text, or the highest count.
+ * @property {{code: string, label: string}[]} [choices]
+ * @property {string} [group] Fields of one group are folded behind a row of this name.
+ * @property {string} [casualty] Whom it counts, if a count above 0 means that he must telephone.
+ *
+ * @typedef {{id: string, title: string, hint: string, name_field: string, fields: Field[]}} Definition
+ * @typedef {{commune: string, office: string, hamlet_code: string, hamlet: string, phone: string}} Hamlet
+ * @typedef {Hamlet & {key: string, etag: string, forms: Definition[]}} Slip
+ * @typedef {{sha256: string, size: number}} Photo
+ * @typedef {{sha256: string, bytes: ArrayBuffer}} Picture
+ * @typedef {{name: string, label: string, value: string}} Answer
+ * @typedef {{form: string, name: string, written_ms: number, answers: Answer[], photos: Photo[]}} Body
+ *
+ * @typedef {object} Content What is forgotten once the office holds the form.
+ * @property {Definition} definition As it was when he began, so that a later change of it loses nothing.
+ * @property {Record<string, string>} typed
+ * @property {Photo[]} photos
+ * @property {Body} [body] What is sent. A draft has none.
+ * @property {string} [alarm] Why he must telephone, such as "1 người mất tích".
+ * @property {string} [replaces] The ID of the form that this draft corrects.
+ *
+ * @typedef {object} Form
+ * @property {string} id
+ * @property {number} order Counts up. The phone's clock orders nothing.
+ * @property {number} revision Counts a draft's writes, to notice those of another tab.
+ * @property {string} name
+ * @property {'draft' | 'phone' | 'province' | 'office' | 'entered' | 'returned'} state
+ * @property {Content} [content]
+ * @property {boolean} [left] It may have reached the province, so it can no longer be changed.
+ * @property {boolean} [refused] The province has answered that it can't take it.
+ * @property {string} [reason] Why the office has returned it.
+ * @property {{province: number, phone: number}} [heldAt] When the office held it, by both clocks.
+ *
+ * @typedef {object} Settings
+ * @property {Slip} [slip]
+ * @property {string | undefined} [scanned] The key of a slip that hasn't replaced the present one yet.
+ * @property {boolean} [welcomed] He has been shown how to get the icon.
+ */
+
+/**
+ * @template T
+ * @param {IDBRequest} request
+ * @returns {Promise<T>}
+ */
+const resultOf = (request) =>
+  new Promise((resolve, reject) => {
+    request.onsuccess = () => resolve(/** @type {IDBRequest<T>} */ (request).result)
+    request.onerror = () => reject(request.error || new Error('the storage has failed'))
+  })
+
+/** @param {string} id */
+const photosOf = (id) => IDBKeyRange.bound([id], [id, []])
+
+/** The reads and writes of one transaction. */
+class Transaction {
+  /** @param {IDBTransaction} open */
+  constructor(open) {
+    this.formStore = open.objectStore('forms')
+    this.photoStore = open.objectStore('photos')
+    this.settingStore = open.objectStore('settings')
+  }
+
+  /** Returns all forms and drafts, the oldest first. */
+  async forms() {
+    /** @type {Form[]} */
+    const all = await resultOf(this.formStore.getAll())
+    return all.sort((a, b) => a.order - b.order)
+  }
+
+  /** @type {(id: string) => Promise<Form | undefined>} */
+  form(id) {
+    return resultOf(this.formStore.get(id))
+  }
+
+  /** @type {(id: string, sha256: string) => Promise<Picture | undefined>} */
+  picture(id, sha256) {
+    return resultOf(this.photoStore.get([id, sha256]))
+  }
+
+  /** @type {(id: string) => Promise<Picture[]>} */
+  pictures(id) {
+    return resultOf(this.photoStore.getAll(photosOf(id)))
+  }
+
+  /** @type {(id: string, pictures: Picture[]) => void} */
+  setPictures(id, pictures) {
+    this.photoStore.delete(photosOf(id))
+    for (const picture of pictures) this.photoStore.put(picture, [id, picture.sha256])
+  }
+
+  /** @param {Form} form */
+  put(form) {
+    this.formStore.put(form)
+  }
+
+  /** @param {string} id */
+  remove(id) {
+    this.formStore.delete(id)
+    this.setPictures(id, [])
+  }
+
+  /** Removes a form, unless it may have reached the province. Returns whether it is gone. @param {string} id */
+  async takeBack(id) {
+    const form = await this.form(id)
+    if (form && form.left) return false
+    this.remove(id)
+    return true
+  }
+
+  async settings() {
+    /** @type {Settings | undefined} */
+    const stored = await resultOf(this.settingStore.get(0))
+    return stored || {}
+  }
+
+  /** @param {Settings} change */
+  async set(change) {
+    this.settingStore.put({ ...(await this.settings()), ...change }, 0)
+  }
+}
+
+export class Store {
+  /** @param {IDBFactory} factory */
+  constructor(factory) {
+    this.factory = factory
+  }
+
+  /**
+   * Runs `work` in one transaction, and resolves when that is on the disk. `work` may wait only for the transaction.
+   * It opens the database each time, because phones close the connections of a page in the background.
+   * @template T
+   * @param {(t: Transaction) => T | Promise<T>} work
+   * @returns {Promise<T>}
+   */
+  async run(work) {
+    const opening = this.factory.open('thon', 1)
+    opening.onupgradeneeded = () => {
+      opening.result.createObjectStore('forms', { keyPath: 'id' })
+      opening.result.createObjectStore('photos')
+      opening.result.createObjectStore('settings')
+    }
+    /** @type {IDBDatabase} */
+    const database = await resultOf(opening)
+    const open = database.transaction(['forms', 'photos', 'settings'], 'readwrite', { durability: 'strict' })
+    database.close() // It closes when the transaction has ended.
+    /** @type {Promise<void>} */
+    const committed = new Promise((resolve, reject) => {
+      open.oncomplete = () => resolve()
+      open.onabort = () => reject(open.error || new Error('the save was cancelled'))
+    })
+    const working = Promise.resolve(new Transaction(open)).then(work)
+    const undone = working.catch(() => open.error || open.abort())
+    return (await Promise.all([working, committed, undone]))[0]
+  }
+}
+
+/** @param {Uint8Array} bytes */
+export const hex = (bytes) => Array.from(bytes, (byte) => byte.toString(16).padStart(2, '0')).join('')
+
+/** One tab's copy of a form that is being written. */
+export class Draft {
+  /**
+   * @param {Store} store
+   * @param {() => string} newId
+   * @param {Definition} definition
+   */
+  constructor(store, newId, definition) {
+    this.store = store
+    this.newId = newId
+    this.id = newId()
+    this.revision = 0
+    /** @type {Content} */
+    this.content = { definition, typed: {}, photos: [] }
+    /** @type {Picture[]} */
+    this.pictures = []
+    /** @type {Promise<unknown>} */
+    this.writing = Promise.resolve()
+  }
+
+  /**
+   * Continues a stored draft, or begins the correction of a saved form. That form stays as it is, and can still be
+   * sent, until the correction is saved.
+   * @param {Store} store
+   * @param {() => string} newId
+   * @param {string} chosen
+   */
+  static open(store, newId, chosen) {
+    return store.run(async (t) => {
+      const all = await t.forms()
+      const correction = all.find(({ state, content }) => state === 'draft' && content && content.replaces === chosen)
+      const form = correction || all.find(({ id }) => id === chosen)
+      if (!form || !form.content || form.left) return undefined
+      const { id } = form
+      const { definition, typed, photos } = form.content
+      const draft = Object.assign(new Draft(store, newId, definition), { pictures: await t.pictures(id) })
+      if (form.state === 'draft') return Object.assign(draft, { id, revision: form.revision, content: form.content })
+      return Object.assign(draft, { content: { definition, typed, photos, replaces: id } })
+    })
+  }
+
+  /** Returns the name or the kind of danger that the form is about. */
+  name() {
+    const { definition, typed } = this.content
+    const field = definition.fields.find(({ name }) => name === definition.name_field)
+    const text = (typed[definition.name_field] || '').trim()
+    const choice = ((field && field.choices) || []).find(({ code }) => code === text)
+    return choice ? choice.label : text || definition.title
+  }
+
+  /**
+   * Stores the draft as it is now. With `finished`, it becomes a form that waits to be sent. The result is `late` if it
+   * corrects a form that has left meanwhile, so that the office gets both.
+   * @param {{answers: Answer[], written_ms: number, alarm: string}} [finished]
+   */
+  write(finished) {
+    const written = this.writing.then(async () => {
+      const { form, late } = await this.store.run((t) => this.writeIn(t, finished))
+      Object.assign(this, { id: form.id, revision: form.revision })
+      return { late }
+    })
+    this.writing = written.catch(() => undefined) // The caller gets the error, and the next write is still tried.
+    return written
+  }
+
+  /**
+   * @param {Transaction} t
+   * @param {Parameters<Draft['write']>[0]} finished
+   */
+  async writeIn(t, finished) {
+    const all = await t.forms()
+    const stored = all.find(({ id }) => id === this.id)
+    const photos = this.pictures.map(({ sha256, bytes }) => ({ sha256, size: bytes.byteLength }))
+    const content = { ...this.content, photos }
+    const has = (/** @type {'typed' | 'photos'} */ part) =>
+      stored && stored.content && JSON.stringify(stored.content[part]) === JSON.stringify(content[part])
+    const isSaved = stored && stored.state !== 'draft'
+    if (isSaved && has('typed') && has('photos')) return { form: stored, late: false }
+    // If another tab has changed or saved it, both versions are kept.
+    const id = isSaved || (stored && stored.revision !== this.revision) ? this.newId() : this.id
+    const order = Math.max(0, ...all.map((form) => form.order)) + 1
+    /** @type {Form} */
+    const form = { id, order, revision: this.revision + 1, name: this.name(), state: 'draft', content }
+    if (id !== this.id || !has('photos')) t.setPictures(id, this.pictures)
+    if (finished) {
+      const { answers, written_ms, alarm } = finished
+      const body = { form: content.definition.id, name: form.name, written_ms, answers, photos }
+      Object.assign(form, { state: 'phone', content: { ...content, body, alarm } })
+    }
+    t.put(form)
+    return { form, late: Boolean(finished && content.replaces && !(await t.takeBack(content.replaces))) }
+  }
+
+  /** Deletes the draft, and the form that it corrects. Returns false if that has left meanwhile. */
+  async discard() {
+    await this.writing
+    return this.store.run(async (t) => {
+      const stored = await t.form(this.id)
+      if (stored && stored.state === 'draft') t.remove(this.id)
+      return !this.content.replaces || t.takeBack(this.content.replaces)
+    })
+  }
+}
