@@ -110,6 +110,7 @@ func (d *Daemon) partList() part.List {
 		part.Wired(office, d.fallbackPart),
 		part.Wired(office, d.windowPart),
 		part.Plain(office, lookup.OfficePart).If(servesCitizens),
+		part.Wired(office, d.newFormAcknowledger).If(servesCitizens),
 		part.Wired(office, d.firstSync),
 		part.Built(office, d.officeSheet),
 		part.Wired(office, d.newPasswords),

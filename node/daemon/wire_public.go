@@ -2,13 +2,17 @@ package daemon
 
 import (
 	"context"
+	"errors"
+	"io"
 
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/internal/base/ports"
 	"github.com/vungxa/vungxa/node/internal/citizens/lookup"
 	"github.com/vungxa/vungxa/node/internal/citizens/lookup/slipcode"
 	"github.com/vungxa/vungxa/node/internal/citizens/opendata"
+	"github.com/vungxa/vungxa/node/internal/citizens/phone"
 	"github.com/vungxa/vungxa/node/internal/citizens/public"
+	"github.com/vungxa/vungxa/node/internal/office/hamletforms"
 	"github.com/vungxa/vungxa/node/places"
 	"github.com/vungxa/vungxa/node/reception"
 )
@@ -25,7 +29,30 @@ func (d *Daemon) publicMounts() []public.Mount {
 		Find: finder.Find, Province: d.self.Config.Province.Name, Now: d.opts.Now, Log: d.opts.Log,
 		Links: func() []lookup.Link { return openDataLinks(openData) }, Demo: d.self.Config.Demo,
 	}
-	return []public.Mount{lookup.Mount(frontPage), openData.Mount()}
+	return []public.Mount{lookup.Mount(frontPage), openData.Mount(), phone.Mount(d.phoneSite(finder))}
+}
+
+func (d *Daemon) phoneSite(finder *lookup.Finder) phone.Site {
+	return phone.Site{
+		IsOn: func(ctx context.Context) (bool, error) {
+			return slipcode.ServesPhones(ctx, d.engine, d.self.Config.Scopes[0])
+		},
+		Intake: &hamletforms.Intake{
+			Env: d.env(), SaveIn: d.SaveIn, CatchUp: d.cluster.CatchUp, HasFile: d.attachments.Has,
+			PutFile: func(ctx context.Context, content io.Reader) error {
+				hash, _, err := d.attachments.Put(ctx, content)
+				if err == nil {
+					d.currentReplica().Came(hash) // After a restore, an office may have asked for it already.
+				}
+				return err
+			},
+		},
+		Office: finder.OfficeOf, Now: d.opts.Now, Log: d.opts.Log,
+	}
+}
+
+func (d *Daemon) newFormAcknowledger() *hamletforms.Acknowledger {
+	return &hamletforms.Acknowledger{Env: d.env(), HasFile: d.attachments.HasLocal}
 }
 
 func (d *Daemon) newPublicSide() *public.Server {
@@ -39,7 +66,9 @@ func (d *Daemon) newPublicSide() *public.Server {
 func (d *Daemon) newLookup() *lookup.Province {
 	p := &lookup.Province{Env: d.env(), Joined: d.desk.JoinedCommunes, SaveIn: d.SaveIn, Port: d.publicSide.Status}
 	if config := d.self.Config; config.Demo && ports.Number(config.Public) > 0 {
-		p.SetDemoAddress = func(ctx context.Context) error { return p.Set(ctx, d.atConsole(), "http://"+config.Public) }
+		p.SetDemoAddress = func(ctx context.Context) error {
+			return errors.Join(p.Set(ctx, d.atConsole(), "http://"+config.Public), p.SetPhones(ctx, d.atConsole(), true))
+		}
 	}
 	d.handback.AddSource(slipcode.AddressCollection, p)
 	return p

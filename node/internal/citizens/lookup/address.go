@@ -25,10 +25,8 @@ import (
 
 var addresses = slipcode.Addresses
 
-// addressKey names the one record of each scope.
-const addressKey = "address"
-
-// Province keeps the address of the public side. It is a record, so all members of a province have the same.
+// Province keeps the address of the public side, and whether it serves hamlets' phones. They are a record, so all
+// members of a province have the same.
 type Province struct {
 	part.Env
 	Joined func() ([]places.Commune, error)
@@ -43,10 +41,16 @@ type PublicAddressRequest struct {
 	Address string `json:"address" maxLength:"200" doc:"https://host or https://host/path. Empty: slips name none."`
 }
 
+// HamletPhonesRequest switches hamlets' phones on or off.
+type HamletPhonesRequest struct {
+	On bool `json:"on"`
+}
+
 // PublicSide is the state of a province's public side.
 type PublicSide struct {
 	Port     public.PortStatus `json:"port"`
 	Address  string            `json:"address" doc:"What slips name; empty if they name none."`
+	Phones   bool              `json:"phones,omitempty" doc:"Whether it takes forms from hamlets' phones."`
 	Communes []PublicLearner   `json:"communes" nullable:"false" doc:"Empty until an address has been set."`
 }
 
@@ -76,6 +80,14 @@ func (p *Province) Routes() []route.Route {
 			"Set the address for citizens' look-ups, and tell the communes."),
 			func(ctx context.Context, caller route.Caller, in *struct{ Body PublicAddressRequest }) (PublicSide, error) {
 				if err := p.Set(ctx, caller.Officer.Name, in.Body.Address); err != nil {
+					return PublicSide{}, err
+				}
+				return p.Status()
+			}),
+		route.New(route.Put("/province/public/phones", schema.Manage, "set-hamlet-phones",
+			"Switch the forms from hamlets' phones on or off, and tell the communes."),
+			func(ctx context.Context, caller route.Caller, in *struct{ Body HamletPhonesRequest }) (PublicSide, error) {
+				if err := p.SetPhones(ctx, caller.Officer.Name, in.Body.On); err != nil {
 					return PublicSide{}, err
 				}
 				return p.Status()
@@ -115,12 +127,24 @@ func (p *Province) Set(ctx context.Context, by, typed string) error {
 	if err != nil || addresses.Address.Get(records[p.Scope].Values) == address {
 		return err
 	}
-	about := "Tra cứu hồ sơ: " + cmp.Or(address, "ngừng")
+	return p.decide(ctx, by, "Tra cứu hồ sơ: "+cmp.Or(address, "ngừng"), addresses.Address.Set(address))
+}
+
+// SetPhones switches the forms from hamlets' phones on or off, on all members, and tells the communes.
+func (p *Province) SetPhones(ctx context.Context, by string, on bool) error {
+	if was, err := slipcode.ServesPhones(ctx, p.Unfiltered, p.Scope); err != nil || was == on {
+		return err
+	}
+	about := "Phiếu từ điện thoại của thôn: " + map[bool]string{true: "nhận", false: "ngừng"}[on]
+	return p.decide(ctx, by, about, addresses.Phones.Set(on))
+}
+
+func (p *Province) decide(ctx context.Context, by, about string, value fields.Value) error {
 	if err := p.Audit(ctx, acts.Act{Kind: acts.Connection, By: by, About: about}); err != nil {
 		return err
 	}
 	out := downlink.NewOutbox(addresses, by)
-	out.Add(p.Scope, addresses.Put(addressKey, addresses.Address.Set(address)))
+	out.Add(p.Scope, addresses.Put(slipcode.AddressKey, value))
 	if err := out.Send(ctx, p.SaveIn); err != nil {
 		return err
 	}
@@ -133,10 +157,11 @@ func (p *Province) Publish(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	address, out := addresses.Address.Get(records[p.Scope].Values), downlink.NewOutbox(addresses, "")
+	own, out := records[p.Scope].Values, downlink.NewOutbox(addresses, "")
 	for _, commune := range communes {
-		if scope := downlink.ScopeOf(commune.Code); addresses.Address.Get(records[scope].Values) != address {
-			out.Add(scope, addresses.Put(addressKey, addresses.Address.Set(address)))
+		if scope := downlink.ScopeOf(commune.Code); !agree(records[scope].Values, own) {
+			out.Add(scope, addresses.Put(slipcode.AddressKey,
+				addresses.Address.Set(addresses.Address.Get(own)), addresses.Phones.Set(addresses.Phones.Get(own))))
 		}
 	}
 	if out.Empty() {
@@ -145,16 +170,23 @@ func (p *Province) Publish(ctx context.Context) error {
 	return out.Send(ctx, p.SaveIn)
 }
 
+// agree reports whether two records say the same about the public side.
+func agree(a, b map[string]any) bool {
+	return addresses.Address.Get(a) == addresses.Address.Get(b) && addresses.Phones.Get(a) == addresses.Phones.Get(b)
+}
+
 // Status returns the state of the public side.
 func (p *Province) Status() (PublicSide, error) {
 	records, communes, err := p.recipients()
+	own := records[p.Scope].Values
 	side := PublicSide{
-		Port: p.Port(), Address: addresses.Address.Get(records[p.Scope].Values), Communes: []PublicLearner{},
+		Port: p.Port(), Address: addresses.Address.Get(own), Phones: addresses.Phones.Get(own),
+		Communes: []PublicLearner{},
 	}
 	for _, commune := range communes {
 		record := records[downlink.ScopeOf(commune.Code)]
 		state := downlink.StatusOf(record, addresses.Confirmed.Get(record.Values) == side.Address)
-		if addresses.Address.Get(record.Values) != side.Address {
+		if !agree(record.Values, own) {
 			state = downlink.Queued
 		}
 		side.Communes = append(side.Communes, PublicLearner{commune.Code, commune.Name, state})

@@ -77,6 +77,14 @@ func (f *Finder) Find(ctx context.Context, code slipcode.Code) (*Answer, error) 
 	return &answer, nil
 }
 
+// OfficeOf returns what a commune's office shows on its door.
+func (f *Finder) OfficeOf(scope crdt.Scope) (Office, error) {
+	pack := f.Pack()
+	f.mu.Lock()
+	defer f.mu.Unlock()
+	return f.office(pack, scope, f.Now().In(pack.Zone()))
+}
+
 // sidesShareStatus reports whether a disputed dossier keeps its status and its signed text, whichever side is chosen.
 func sidesShareStatus(c *schema.Collection, dossier *engine.View) bool {
 	dispute := disputes.Of(dossier.Disputes, disputes.Steps)

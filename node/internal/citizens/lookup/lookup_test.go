@@ -161,10 +161,35 @@ func TestTheAddressReachesTheCommuneAndSlipsFollowIt(t *testing.T) {
 	Equal(t, "the state until the office confirms that", state() == downlink.Answered, false)
 }
 
+func TestOfficesLearnWhetherPhonesAreServed(t *testing.T) {
+	s := newScene(t).announce(address)
+	want := func(when string, on bool, printed string) {
+		t.Helper()
+		s.Sync(s.hub, s.box)
+		served := Must(slipcode.ServesPhones(t.Context(), s.hub, ProvinceScope))
+		if got := Must(slipcode.PhoneAddress(s.box)); got != printed || served != on || Must(s.province.Status()).Phones != on {
+			t.Errorf("%s: the office prints %q, and the province serves phones: %t", when, got, served)
+		}
+	}
+	want("by default", false, "")
+	Check(t, s.province.SetPhones(t.Context(), "admin", true))
+	want("switched on", true, address+"/thon/")
+	handedBack := Must(addresses.List(s.box))
+	Check(t, s.province.SetPhones(t.Context(), "admin", false))
+	want("switched off", false, "")
+	if Must(s.province.Explains(handedBack[0])) {
+		t.Error("a copy that says on follows from a switch that is off")
+	}
+	Check(t, s.province.Adopt(t.Context(), "admin", handedBack))
+	want("after an office has handed the decision back", true, address+"/thon/")
+	s.announce("")
+	want("without an address", true, "")
+}
+
 func TestAnAddressThatAnOfficesMachineWroteIsNotPrinted(t *testing.T) {
 	s := newScene(t)
 	impostor, out := s.Impostor(commune), downlink.NewOutbox(addresses, "")
-	out.Add("c/"+commune, addresses.Put(addressKey, addresses.Address.Set("https://false.example.org")))
+	out.Add("c/"+commune, addresses.Put(slipcode.AddressKey, addresses.Address.Set("https://false.example.org")))
 	Check(t, out.Send(t.Context(), impostor.SaveIn))
 	s.Push(impostor, s.box)
 	Equal(t, "the address", s.print(s.box, s.receive()).LookupAddress, "")

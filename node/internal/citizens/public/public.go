@@ -4,6 +4,7 @@
 //
 // It has a listener of its own, which is off unless node.json has the key "public". It shares nothing with the
 // officers' page: there is no session, no cookie and no route into the node, and only GET and HEAD are answered.
+// The one exception is the folder for hamlets' phones, whose package says what it allows instead.
 //
 // # Adding pages
 //
@@ -30,37 +31,48 @@ type Mount struct {
 	// that folder, beginning with a slash.
 	Path    string
 	Handler http.Handler
+	// Writes lets requests of every method through. The handler must then limit their bodies.
+	Writes bool
 }
 
 // NewHandler returns the whole public site. proxies are the addresses beside loopback whose X-Forwarded-For counts.
 func NewHandler(mounts []Mount, proxies []netip.Prefix) http.Handler {
 	routes := http.NewServeMux()
-	routes.HandleFunc("/", NotFound)
+	routes.Handle("/", readOnly(http.HandlerFunc(NotFound)))
 	for _, mount := range mounts {
+		if !mount.Writes {
+			mount.Handler = readOnly(mount.Handler)
+		}
 		folder := strings.TrimSuffix(mount.Path, "/")
 		if folder == "" {
 			routes.Handle("/{$}", mount.Handler)
 			continue
 		}
 		routes.Handle(mount.Path, http.StripPrefix(folder, mount.Handler))
-		routes.HandleFunc(folder, func(w http.ResponseWriter, _ *http.Request) {
+		routes.Handle(folder, readOnly(http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) {
 			w.Header().Set("Location", "."+mount.Path) // The mux's own redirect would lose a proxy's path.
 			w.WriteHeader(http.StatusMovedPermanently)
-		})
+		})))
 	}
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		setHeaders(w.Header())
+		r = withClient(r, proxies)
+		// A browser sends the cookies of the officers' page here too, if both have the same host name.
+		r.Header.Del("Cookie")
+		r.Header.Del("Authorization")
+		routes.ServeHTTP(w, r)
+	})
+}
+
+func readOnly(next http.Handler) http.Handler {
+	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		if r.Method != http.MethodGet && r.Method != http.MethodHead {
 			w.Header().Set("Allow", "GET, HEAD")
 			w.Header().Set("Connection", "close")
 			w.WriteHeader(http.StatusMethodNotAllowed)
 			return
 		}
-		r = withClient(r, proxies)
-		// A browser sends the cookies of the officers' page here too, if both have the same host name.
-		r.Header.Del("Cookie")
-		r.Header.Del("Authorization")
-		routes.ServeHTTP(w, r)
+		next.ServeHTTP(w, r)
 	})
 }
 

@@ -20,10 +20,13 @@ func TestOnlyMountedPathsAnswerAndTheyGetNoCredentials(t *testing.T) {
 	echo := http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		fmt.Fprint(w, r.URL.Path, r.Header.Get("Cookie"), r.Header.Get("Authorization"))
 	})
-	site := NewHandler([]Mount{{"/", echo}, {"/data/", echo}}, nil)
+	site := NewHandler([]Mount{
+		{Path: "/", Handler: echo}, {Path: "/data/", Handler: echo}, {Path: "/forms/", Handler: echo, Writes: true},
+	}, nil)
 	for request, want := range map[string]string{
 		"GET /": "200 /", "GET /data/a.csv": "200 /a.csv", "GET /data": "301 ./data/",
 		"GET /api/v0/node": "404 <!doctype", "POST /": "405 ", "PUT /data/a.csv": "405 ",
+		"PUT /forms/a": "200 /a", "PUT /forms": "405 ", "PUT /formsa": "405 ", "POST /api/v0/node": "405 ",
 	} {
 		method, path, _ := strings.Cut(request, " ")
 		r, w := httptest.NewRequest(method, path, nil), httptest.NewRecorder()

@@ -77,6 +77,7 @@ var kinds = map[string]kind{
 	"commune_successors": {title: []string{"Ten"}, key: keyOf("TuNgay", "MaXa"), note: successorNote},
 	"lookup_address":     {title: []string{"DiaChi"}, key: keyOf("DiaChi")},
 
+	"hamlet_forms":               {noDecision: true},
 	"report_acknowledgements":    {noDecision: true},
 	"report_approvals":           {noDecision: true},
 	"disaster_consents":          {noDecision: true},

@@ -5138,6 +5138,26 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v0/province/public/phones": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        /**
+         * Switch the forms from hamlets' phones on or off, and tell the communes.
+         * @description Needs the right manage.
+         */
+        put: operations["set-hamlet-phones"];
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v0/province/readers": {
         parameters: {
             query?: never;
@@ -9843,6 +9863,9 @@ export interface components {
              */
             unsure: number;
         };
+        HamletPhonesRequest: {
+            on: boolean;
+        };
         HandBackCommune: {
             code: string;
             name: string;
@@ -13767,6 +13790,8 @@ export interface components {
             address: string;
             /** @description Empty until an address has been set. */
             communes: components["schemas"]["PublicLearner"][];
+            /** @description Whether it takes forms from hamlets' phones. */
+            phones?: boolean;
             port: components["schemas"]["PortStatus"];
         };
         Publication: {
@@ -27508,6 +27533,39 @@ export interface operations {
         requestBody: {
             content: {
                 "application/json": components["schemas"]["PublicAddressRequest"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["PublicSide"];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    "set-hamlet-phones": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["HamletPhonesRequest"];
             };
         };
         responses: {

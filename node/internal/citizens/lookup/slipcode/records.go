@@ -28,9 +28,33 @@ var codes = fields.Declare[struct {
 // Addresses has the address of the public side: one record at the province, and a copy for each commune.
 var Addresses = fields.Declare[struct {
 	fields.Collection
-	Address   fields.Text `field:"DiaChi"` // empty once the province has ended look-ups
-	Confirmed fields.Text `field:"DaNhan"` // the address that the office now prints
+	Address   fields.Text `field:"DiaChi"`        // empty once the province has ended look-ups
+	Confirmed fields.Text `field:"DaNhan"`        // the address that the office now prints
+	Phones    fields.Flag `field:"DienThoaiThon"` // whether the public side takes forms from hamlets' phones
 }](AddressCollection, Keeper)
+
+// AddressKey names the one record of [Addresses] in each scope.
+const AddressKey = "address"
+
+// PhonePath is the folder of the public side that serves hamlets' phones.
+const PhonePath = "/thon/"
+
+// PhoneAddress returns the address that an office prints on a hamlet's slip, or "" if its province serves no phones.
+func PhoneAddress(office fields.Records) (string, error) {
+	on, err := Addresses.Where(office, func(record engine.Placed) bool {
+		return Addresses.Phones.Get(record.Values) && Addresses.Address.Has(record.Values)
+	})
+	if len(on) == 0 {
+		return "", err
+	}
+	return Addresses.Address.Get(on[0].Values) + PhonePath, err
+}
+
+// ServesPhones reports whether the province with a scope has switched hamlets' phones on.
+func ServesPhones(ctx context.Context, province downlink.Getter, scope crdt.Scope) (bool, error) {
+	record, err := get(ctx, province, AddressCollection, Addresses.IDOf(scope, AddressKey))
+	return record != nil && Addresses.Phones.Get(record.Values), err
+}
 
 // Register returns the change that makes a code lead to a dossier, or none if it does so already.
 func Register(ctx context.Context, records downlink.Getter, code Code, dossier *engine.View) ([]engine.Change, error) {
