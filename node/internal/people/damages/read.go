@@ -42,6 +42,18 @@ type List struct {
 	Version, Held Version
 }
 
+// DayOf returns the day of the disaster as an entry gives it, and whether the list has that entry.
+func (l List) DayOf(entry crdt.RecordID) (date string, listed bool) {
+	for _, h := range l.Households {
+		for _, e := range h.Entries {
+			if e.ID == entry {
+				return day.Get(e.Values), true
+			}
+		}
+	}
+	return "", false
+}
+
 // Read returns the list of the wanted disasters. It checks nobody's rights.
 func Read(ctx context.Context, from Records, pack *schema.Pack, scope crdt.Scope, all []Disaster) (List, error) {
 	c, kept := pack.Collection(Collection)
