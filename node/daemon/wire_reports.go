@@ -2,6 +2,7 @@ package daemon
 
 import (
 	"github.com/vungxa/vungxa/node/internal/feature/downlink"
+	"github.com/vungxa/vungxa/node/internal/office/hamletforms"
 	"github.com/vungxa/vungxa/node/internal/server/emergencies"
 	"github.com/vungxa/vungxa/node/internal/server/totals"
 	"github.com/vungxa/vungxa/node/reports"
@@ -22,5 +23,17 @@ func (d *Daemon) newTotals() totals.Service {
 
 func (d *Daemon) newEmergencies() *emergencies.Service {
 	desk := &reports.Desk{Engine: d.engine, Pack: d.Pack, Now: d.opts.Now, SaveIn: d.SaveIn, Centre: d.isCentre()}
-	return &emergencies.Service{Reports: desk, Revisions: d.engine, Alarms: d.watch.Alarms}
+	s := &emergencies.Service{Reports: desk, Revisions: d.engine, Alarms: d.watch.Alarms}
+	if _, has := d.Pack().Collection(hamletforms.Collection); has && !d.isCentre() {
+		s.Hamlets = d.newHamletDangers().List
+	}
+	return s
+}
+
+func (d *Daemon) newHamletDangers() *hamletforms.Dangers {
+	desk := &reports.Desk{Engine: d.engine, Pack: d.Pack, Now: d.opts.Now}
+	if d.self.Config.Province != nil {
+		desk.SaveIn = d.SaveIn
+	}
+	return &hamletforms.Dangers{Env: d.env(), Covers: desk.CoversCasualties}
 }

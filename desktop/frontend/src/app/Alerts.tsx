@@ -10,6 +10,7 @@ import { DuplicateNumbers } from '../office/numbering/Notes'
 import { DatesAlert } from '../office/redating/DatesAlert'
 import { RunningDisasters } from '../office/reports/Disasters'
 import { Emergencies } from '../server/emergencies/Emergencies'
+import { HamletDangers } from '../server/emergencies/HamletDangers'
 import { SharedPasswordAlert } from '../machine/signin/SecondPassword'
 import { StaleCodesAlert } from '../machine/signin/StaleCodes'
 import { UnreadNotices } from '../machine/signin/UnreadNotices'
@@ -61,6 +62,7 @@ export function useAlerts(live: boolean): { above: ReactNode; notices: NoticeBoa
         />
       </Dialog>
       <Emergencies />
+      <HamletDangers />
       <RunningDisasters />
       <OfThisMachine live={live} />
       <TroubleAlerts />

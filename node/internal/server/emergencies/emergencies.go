@@ -1,7 +1,8 @@
 // Package emergencies alerts a province or the centre to dead or missing people, and a province to requests for help.
 //
 // Package reports derives them from the communes' disaster reports and the province's acknowledgements, so all members
-// have the same ones. This package serves them to the page, and the cluster's leader sends them as alarms.
+// have the same ones. This package serves them to the page, and the cluster's leader sends them as alarms. It also
+// sends an alarm for a danger or a casualty that comes from a hamlet's phone.
 package emergencies
 
 import (
@@ -15,12 +16,14 @@ import (
 	"github.com/vungxa/vungxa/node/internal/base/memo"
 	"github.com/vungxa/vungxa/node/internal/feature/part"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
+	"github.com/vungxa/vungxa/node/internal/office/hamletforms"
 	"github.com/vungxa/vungxa/node/reports"
 	"github.com/vungxa/vungxa/node/schema"
 )
 
 const (
-	alarmKind = "disaster"
+	alarmKind   = "disaster"
+	hamletGroup = "hamlets"
 	// retryEvery is the wait before a failed delivery is retried, or new recipients are told.
 	retryEvery = time.Minute
 )
@@ -33,6 +36,8 @@ type Service struct {
 	Reports   *reports.Desk
 	Revisions memo.Revisions
 	Alarms    *alarms.Sender
+	// Hamlets returns the dangers that hamlets have sent. It is nil on a server that takes no forms from them.
+	Hamlets func(context.Context) ([]hamletforms.HamletDanger, error)
 
 	mu   sync.Mutex // guards open
 	open memo.Cache[uint64, OpenEmergencies]
@@ -41,10 +46,17 @@ type Service struct {
 // Part returns what emergencies add to a province's server. They have a loop of their own, because the other alarms
 // must wait after a start until the offices have reconnected.
 func (s *Service) Part() part.Part {
-	return part.Part{Name: "emergencies", Loops: []loop.Loop{{
+	loops := []loop.Loop{{
 		Name: "emergencies.alarms", Run: s.raise, LeaderOnly: true, Watch: sources, Every: retryEvery, InStep: true,
 		Backoff: loop.Backoff{Max: retryEvery},
-	}}}
+	}}
+	if s.Hamlets != nil {
+		loops = append(loops, loop.Loop{
+			Name: "emergencies.hamlets", Run: s.raiseHamlets, LeaderOnly: true, Watch: []string{hamletforms.Collection},
+			Every: retryEvery, InStep: true, Backoff: loop.Backoff{Max: retryEvery},
+		})
+	}
+	return part.Part{Name: "emergencies", Loops: loops}
 }
 
 func (s *Service) list(ctx context.Context) (OpenEmergencies, error) {
@@ -83,6 +95,25 @@ func (s *Service) raise(ctx context.Context) error {
 		all = append(all, alarm)
 	}
 	return s.Alarms.RaiseGroup(ctx, alarmKind, all)
+}
+
+// raiseHamlets sends an alarm for each hamlet with forms that its office hasn't entered, and again with each new one.
+func (s *Service) raiseHamlets(ctx context.Context) error {
+	dangers, err := s.Hamlets(ctx)
+	if err != nil {
+		return err
+	}
+	var all []alarms.Alarm
+	for _, d := range dangers {
+		if d.Waiting {
+			all = append(all, alarms.Alarm{
+				ID: hamletGroup + "/" + d.Latest.String(), Kind: alarmKind, Communes: []string{d.Commune},
+				Text:    d.Office + ", " + d.Hamlet + " báo: " + d.Summary.VI + ". Xã chưa xác nhận.",
+				English: d.Office + ", " + d.Hamlet + " reports: " + d.Summary.EN + ". The commune hasn't confirmed it.",
+			})
+		}
+	}
+	return s.Alarms.RaiseGroup(ctx, hamletGroup, all)
 }
 
 // OpenEmergencies lists what waits for an acknowledgement.

@@ -1,15 +1,19 @@
 package emergencies
 
 import (
+	"context"
 	"io"
 	"net/http"
 	"net/http/httptest"
 	"strings"
 	"testing"
 
+	"github.com/vungxa/vungxa/crdt"
+	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/alarms"
 	"github.com/vungxa/vungxa/node/auth"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
+	"github.com/vungxa/vungxa/node/internal/office/hamletforms"
 	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/reports"
 	"github.com/vungxa/vungxa/node/reports/form"
@@ -65,6 +69,42 @@ func TestEachRecipientGetsTheAlarmOnceAndWithoutTheText(t *testing.T) {
 		}
 		if got := <-messages + <-messages; !strings.Contains(got, "2 missing") || strings.Contains(got, help) {
 			t.Errorf("%s got %s", recipient, got)
+		}
+	}
+}
+
+func TestAHamletsDangerSendsOneAlarmForEachNewForm(t *testing.T) {
+	s, messages := newService(t), make(chan string, 10)
+	hook := httptest.NewServer(http.HandlerFunc(func(_ http.ResponseWriter, r *http.Request) {
+		messages <- string(testkit.Must(io.ReadAll(r.Body)))
+	}))
+	defer hook.Close()
+	testkit.Check(t, s.Alarms.Set(alarms.Channels{Webhook: hook.URL}))
+	for _, c := range []struct {
+		name    string
+		latest  byte
+		waiting bool
+		want    int
+	}{
+		{"a form arrives", 1, true, 1},
+		{"it still waits", 1, true, 0},
+		{"a second form arrives", 2, true, 1},
+		{"both are entered", 2, false, 0},
+	} {
+		s.Hamlets = func(context.Context) ([]hamletforms.HamletDanger, error) {
+			return []hamletforms.HamletDanger{{
+				Commune: "00001", Office: "Xã Thử", Hamlet: "Nà Mẫu", Summary: node.Text{VI: "sạt lở"},
+				Latest: crdt.RecordID{c.latest}, Waiting: c.waiting,
+			}}, nil
+		}
+		testkit.Check(t, s.raiseHamlets(t.Context()))
+		if len(messages) != c.want {
+			t.Fatalf("%s: %d messages, want %d", c.name, len(messages), c.want)
+		}
+		for range c.want {
+			if got := <-messages; !strings.Contains(got, "Xã Thử, Nà Mẫu báo: sạt lở. Xã chưa xác nhận.") {
+				t.Errorf("%s: the message is %s", c.name, got)
+			}
 		}
 	}
 }

@@ -2027,6 +2027,26 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v0/hamlet-dangers": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * The dangers and casualties from hamlets' phones that no petition or disaster report covers.
+         * @description Needs the right figures.
+         */
+        get: operations["hamlet-dangers"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v0/help": {
         parameters: {
             query?: never;
@@ -9838,6 +9858,22 @@ export interface components {
             except: string[];
             /** @description The statuses in which a record is frozen. */
             statuses: string[];
+        };
+        HamletDanger: {
+            commune: string;
+            hamlet: string;
+            office: string;
+            /**
+             * Format: int64
+             * @description When the province received the latest of them.
+             */
+            received_ms: number;
+            summary: components["schemas"]["Text"];
+            /** @description Some aren't entered yet. Otherwise they lack only the disaster report. */
+            waiting: boolean;
+        };
+        HamletDangers: {
+            hamlets: components["schemas"]["HamletDanger"][];
         };
         HamletPensions: {
             /**
@@ -21696,6 +21732,35 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["Find"];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    "hamlet-dangers": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["HamletDangers"];
                 };
             };
             /** @description A problem */

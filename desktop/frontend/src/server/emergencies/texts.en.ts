@@ -1,6 +1,16 @@
 import type { emergenciesTexts } from './texts'
 
 export default {
+  hamletDanger: {
+    line: '{{place}} reports: {{summary}}.',
+    several: '{{n}} hamlets have sent urgent news.',
+    unconfirmed: 'The commune hasn’t confirmed it.',
+    unreported: 'It isn’t in a disaster report yet.',
+    details: 'See each hamlet',
+    forms: 'See the forms',
+    report: 'Report it now',
+    unknown: 'The hamlets’ urgent news couldn’t be checked.',
+  },
   reports: {
     storm: {
       sum: 'In all: {{summary}}.',

@@ -1,6 +1,16 @@
 import { defineTexts } from '../../base/i18n/catalogue'
 
 export const emergenciesTexts = defineTexts({
+  hamletDanger: {
+    line: '{{place}} báo: {{summary}}.',
+    several: '{{n}} thôn báo tin khẩn.',
+    unconfirmed: 'Xã chưa xác nhận.',
+    unreported: 'Chưa có trong báo cáo thiên tai.',
+    details: 'Xem từng thôn',
+    forms: 'Xem phiếu',
+    report: 'Báo cáo ngay',
+    unknown: 'Chưa kiểm tra được tin khẩn từ các thôn.',
+  },
   reports: {
     storm: {
       sum: 'Tổng cộng: {{summary}}.',

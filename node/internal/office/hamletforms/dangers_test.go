@@ -1,0 +1,109 @@
+package hamletforms
+
+import (
+	"slices"
+	"testing"
+	"time"
+
+	"github.com/vungxa/vungxa/crdt"
+	"github.com/vungxa/vungxa/node/internal/base/fields"
+	"github.com/vungxa/vungxa/node/internal/testkit"
+	"github.com/vungxa/vungxa/node/reports"
+	"github.com/vungxa/vungxa/node/reports/form"
+)
+
+// dangerRow is what a test compares of a [HamletDanger].
+type dangerRow struct {
+	summary string
+	waiting bool
+}
+
+func (m *machine) reports() *reports.Desk {
+	desk := &reports.Desk{Engine: m.node, Pack: m.Pack, Now: m.Now}
+	if m.Province != nil {
+		desk.SaveIn = m.Province.SaveIn
+	}
+	return desk
+}
+
+func (m *machine) dangers() []HamletDanger {
+	return testkit.Must((&Dangers{Env: m.Env, Covers: m.reports().CoversCasualties}).List(m.t.Context()))
+}
+
+func (m *machine) wantDangers(when string, want ...dangerRow) {
+	m.t.Helper()
+	var got []dangerRow
+	for _, row := range m.dangers() {
+		got = append(got, dangerRow{row.Summary.VI, row.Waiting})
+	}
+	if !slices.Equal(got, want) {
+		m.t.Errorf("%s: the dangers are %+v, want %+v", when, got, want)
+	}
+}
+
+// settleForm saves what the office has done with a form, and tells the province.
+func (n *network) settleForm(id crdt.RecordID, outcome fields.Value) {
+	testkit.Must(n.box.node.Save(n.t.Context(), forms.NewSave("Hoa", forms.Update(id, outcome))))
+	n.call(n.box)
+}
+
+func TestTheProvinceSeesADangerBeforeTheOfficeAndWithoutNames(t *testing.T) {
+	n := newNetwork(t)
+	send := func(key string, more ...fields.Value) {
+		name := answer{Name: "ChuHo", Value: "Lý A Chứ"}
+		n.saveAtProvince(forms.Put(key, append(more, forms.Hamlet.Set(naPong), forms.Name.Set(name.Value),
+			forms.Answers.Set([]string{name.item()}), forms.Received.Set(n.Now().UnixMilli()))...))
+	}
+	send("a", forms.Form.Set(DamageForm))
+	n.server.wantDangers("after a form without casualties")
+	send("b", forms.Missing.Set(1))
+	send("c", forms.Missing.Set(1), forms.Injured.Set(3))
+	send("d", forms.Danger.Set("landslide"))
+	want := dangerRow{"2 người mất tích, 3 người bị thương, sạt lở", true}
+	n.server.wantDangers("while the commune's link is down", want)
+	n.box.wantDangers("while its link is down")
+	n.call(n.box)
+	n.box.wantDangers("after a sync", want)
+}
+
+func TestADangerStaysUntilItIsEnteredOrReturned(t *testing.T) {
+	n := newNetwork(t)
+	id := n.arrived(DangerForm, []answer{{Name: DangerKind, Value: "fire"}}, forms.Danger.Set("fire"))
+	n.settleForm(id, forms.Returned.Set("duplicate"))
+	n.server.wantDangers("after a return")
+	n.settleForm(id, forms.Returned.Set(""))
+	n.server.wantDangers("after the return is taken back", dangerRow{"cháy", true})
+	petition := n.box.node.Create("petitions", values{"NoiDung": "Cháy"})
+	n.settleForm(id, forms.Record.Set(petition.String()))
+	n.server.wantDangers("after it has become a petition")
+}
+
+func TestAnEnteredCasualtyStaysUntilADisasterReportCoversIt(t *testing.T) {
+	n, ctx := newNetwork(t), t.Context()
+	id := n.arrived(DamageForm, []answer{{Name: "ChuHo", Value: "Lý A Chứ"}}, forms.Missing.Set(2))
+	today := n.Now().In(n.box.Pack().Zone()).Format(time.DateOnly)
+	entry := n.box.node.Create("damages", values{"ChuHo": "Lý A Chứ", "Ngay": today, "MatTich": int64(1)})
+	n.settleForm(id, forms.Record.Set(entry.String()))
+	n.server.wantDangers("after the officer has entered one of the two", dangerRow{"1 người mất tích", false})
+
+	desk := n.box.reports()
+	report := testkit.Must(desk.BeginDisaster(ctx, "Hoa", n.Now(), nil))
+	testkit.Check(t, desk.Type(ctx, report, testkit.Must(form.Decode("D9=1"))))
+	n.call(n.box)
+	n.server.wantDangers("while the report is a draft", dangerRow{"1 người mất tích", false})
+	testkit.Check(t, desk.Send(ctx, "Hoa", report, testkit.Must(desk.Open(ctx, report, "", 0)).Version, false))
+	n.call(n.box)
+	n.server.wantDangers("after the report")
+	n.box.wantDangers("after the report")
+}
+
+func TestAHamletsLatestFormChangesOnlyWhenAnotherArrives(t *testing.T) {
+	n := newNetwork(t)
+	n.arrived(DangerForm, []answer{{Name: DangerKind, Value: "fire"}}, forms.Danger.Set("fire"))
+	n.Advance(time.Minute)
+	second := n.arrived(DangerForm, []answer{{Name: DangerKind, Value: "road"}}, forms.Danger.Set("road"))
+	n.settleForm(second, forms.Returned.Set("duplicate"))
+	if got := n.server.dangers()[0].Latest; got != second {
+		t.Errorf("the latest form is %s, want %s, or its return would raise a new alarm", got, second)
+	}
+}
