@@ -58,10 +58,12 @@ var wordings = map[string][]wording{
 		when(`.*`, "đã cấp mã đăng nhập cho cán bộ “$0”", "gave the officer “$0” a code to sign in"),
 	},
 	acts.Token: {
+		when(`Mã QR của (“.*”)`, "đã in mã QR cho $1", "printed a QR slip for $1"),
 		when(`(.*?): .*`, "đã cấp mã truy cập cho chương trình “$1”", "gave the program “$1” an access token"),
 		when(`.*`, "đã cấp mã truy cập cho chương trình “$0”", "gave the program “$0” an access token"),
 	},
 	acts.TokenRevoked: {
+		when(`Mã QR của (“.*”)`, "đã thu hồi mã QR của $1", "withdrew a QR slip of $1"),
 		when(`.*`, "đã thu hồi mã truy cập của chương trình “$0”", "revoked the access token of the program “$0”"),
 	},
 	acts.Trust: {

@@ -61,7 +61,7 @@ type Sender struct {
 
 // Sender finds the slip that has a secret in a commune.
 func (in *Intake) Sender(commune, secret string) (Sender, error) {
-	scope, key := downlink.ScopeOf(commune), fmt.Sprintf("%x", sha256.Sum256([]byte(secret)))
+	scope, key := downlink.ScopeOf(commune), slipKey(secret)
 	slip, err := in.find(slips.Name(), slips.IDOf(scope, key))
 	switch {
 	case err != nil:

@@ -52,6 +52,8 @@ var excuses = map[string]string{
 		import-portal-list change-portal-system`,
 	"Not paired: package law tests the same and different texts on machines that are apart.": `
 		save-law withdraw-law`,
+	"Not paired: it needs a province that serves phones. Package hamletforms tests slips on machines that are apart.": `
+		create-hamlet-slip change-hamlet-slip withdraw-hamlet-slip`,
 	"Not paired: it needs a province that is connected to the national portal.": `prepare-submissions`,
 }
 
