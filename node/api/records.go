@@ -338,6 +338,15 @@ func (s *server) saver(ctx context.Context) saving.Saver {
 	}
 }
 
+func (s *server) saveThrough(
+	ctx context.Context, c *schema.Collection, change engine.Change,
+	store func(context.Context, engine.Save) ([]crdt.RecordID, error),
+) (*engine.View, error) {
+	saver := s.saver(ctx)
+	saver.SaveUnfiltered = store
+	return saver.Save(ctx, c, change)
+}
+
 // save parses a form's values, saves them, and answers with the record.
 func (s *server) save(
 	ctx context.Context, saver saving.Saver, collection string, change engine.Change, given map[string]any,

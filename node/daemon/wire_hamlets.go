@@ -7,7 +7,7 @@ func (d *Daemon) hamletForms() *hamletforms.Service {
 	if d.hamlets != nil {
 		return d.hamlets
 	}
-	d.hamlets = &hamletforms.Service{Env: d.env()}
+	d.hamlets = &hamletforms.Service{Env: d.env(), Erasures: d.erasures(), Photos: d.attachments}
 	if d.self.Config.Province != nil {
 		d.hamlets.Province = &hamletforms.Province{SaveIn: d.SaveIn}
 	}

@@ -16,6 +16,7 @@ import (
 
 	"github.com/danielgtaylor/huma/v2"
 
+	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node/auth"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/feature/visible"
@@ -42,6 +43,12 @@ type Caller struct {
 	Query func(ctx context.Context, collection string, search SearchBody) (engine.Query, error)
 	// Move takes a step of a record's workflow in her name, with the step's rights and all the rules of a save.
 	Move func(ctx context.Context, record *engine.View, move string, values map[string]any) error
+	// Save saves parsed values in her name, with all the rules of a save, but doesn't check her right to the register.
+	// It leaves the storing to store, which may add changes of its own to the entry.
+	Save func(
+		ctx context.Context, c *schema.Collection, change engine.Change,
+		store func(context.Context, engine.Save) ([]crdt.RecordID, error),
+	) (*engine.View, error)
 	// OpenFile opens an attachment of a record that she may see, and decrypts it if need be.
 	OpenFile func(ctx context.Context, collection, record, hash string) (schema.File, io.ReadCloser, error)
 }

@@ -11,20 +11,33 @@
 // Only the province creates a form's record, under the ID that the phone has given it. The key of the record that it is
 // entered as follows from that, so two machines that enter one form make one record.
 //
+// # Mistakes and erasures
+//
+// A return can be taken back. Deleting a record leaves its form entered, and an officer can then make the form wait
+// again. Erasing or restricting a record erases its form, which keeps its state and can never be filled again.
+//
 // # Older programs
 //
 // A machine of 1.2.0 stores and passes on slips and forms without reading them.
 package hamletforms
 
 import (
+	"sync"
+
+	"github.com/vungxa/vungxa/node/attach"
 	"github.com/vungxa/vungxa/node/internal/feature/downlink"
 	"github.com/vungxa/vungxa/node/internal/feature/part"
+	"github.com/vungxa/vungxa/node/internal/personal/erasures"
 )
 
 // Service has the slips and forms of one office, or of all communes of a province.
 type Service struct {
 	part.Env
 	Province *Province // nil at an office
+	Erasures *erasures.Service
+	Photos   *attach.Store
+
+	deciding sync.Mutex // held from reading a form's state until the officer's decision is saved
 }
 
 // Province is what a province needs to deliver forms.
@@ -34,5 +47,9 @@ type Province struct {
 
 // Part returns what the feature adds to a node.
 func (s *Service) Part() part.Part {
-	return part.Part{Name: "hamletforms"}
+	p := part.Part{Name: "hamletforms"}
+	if s.Province == nil {
+		p.Loops = append(p.Loops, s.followLoop())
+	}
+	return p
 }

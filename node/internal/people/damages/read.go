@@ -13,6 +13,8 @@ import (
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/base/collation"
+	"github.com/vungxa/vungxa/node/internal/base/names"
+	"github.com/vungxa/vungxa/node/internal/people/households"
 	"github.com/vungxa/vungxa/node/schema"
 )
 
@@ -99,6 +101,19 @@ func Read(ctx context.Context, from Records, pack *schema.Pack, scope crdt.Scope
 	list.Households = combine(pack, entries)
 	slices.SortStableFunc(list.Households, compareHouseholds)
 	return list, nil
+}
+
+// Find returns the first household that a new entry may be about, or nil.
+func (l List) Find(pack *schema.Pack, values map[string]any) *Household {
+	name := names.Key(head.Get(values))
+	place := households.HamletName(pack, pack.Successors.Hamlets.Successor(hamlet.Get(values)))
+	for _, h := range l.Households {
+		isNear := place == "" || h.Hamlet == "" || names.Same(place, h.Hamlet)
+		if name != "" && name == names.Key(head.Get(h.Values)) && isNear && !(Entry{Values: values}).hasOtherHead(h) {
+			return h
+		}
+	}
+	return nil
 }
 
 func entryOf(view *engine.View) Entry {

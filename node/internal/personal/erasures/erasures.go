@@ -58,7 +58,8 @@ const (
 
 	// targetsPerOrder leaves room in one entry for the order and for a change to each of its records.
 	targetsPerOrder = 25
-	// An order may name these two collections, although the program keeps them.
+	// An order may name these collections, although the program keeps them.
+	hamletForms       = "hamlet_forms"
 	provinceDocuments = "province_documents"
 	centreCopies      = "province_records"
 	centreText        = "NoiDung"
@@ -241,7 +242,7 @@ func (s *Service) encode(t Target) (string, error) {
 // mayErase keeps orders away from the audit log, the settings and the books that are kept for ever. Restricted
 // records that the program keeps aren't exempt, since their readable values must go once they are encrypted.
 func mayErase(c *schema.Collection) bool {
-	return c.ID == centreCopies || c.ID == provinceDocuments || c.ID == closing.Collection ||
+	return c.ID == centreCopies || c.ID == provinceDocuments || c.ID == closing.Collection || c.ID == hamletForms ||
 		(c.Erasable() || c.Secret != nil) && c.Privacy.Keep != schema.KeepForever
 }
 

@@ -75,7 +75,7 @@ func (s *Service) recordsAbout(ctx context.Context, ref string, sees sight) ([]h
 		}
 	}
 	switch i := slices.IndexFunc(hits, func(h hit) bool { return !h.hidden && !sees(h.record) }); {
-	case i >= 0 && hits[i].c.Confidential:
+	case i >= 0 && (hits[i].c.Confidential || hits[i].isHamletForm()):
 		return nil, node.Errorf(node.Forbidden,
 			"Có thể còn dữ liệu trong danh sách hộ. Hãy nhờ cán bộ có quyền xem hộ dân trả lời yêu cầu này.",
 			"there may be data in the list of households; ask an officer who may see them to answer this request")

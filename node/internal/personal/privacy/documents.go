@@ -63,8 +63,10 @@ func (s *Service) withDocuments(ctx context.Context, p person, hits []hit) ([]hi
 	})
 	stated, statedErr := s.inStatements(clues)
 	reasons, reasonsErr := s.inBookReasons(clues)
-	hits = append(hits, slices.DeleteFunc(append(stated, reasons...), func(h hit) bool { return found[h.ref()] })...)
-	return hits, errors.Join(err, failed, statedErr, reasonsErr)
+	forms, formsErr := s.inHamletForms(clues)
+	kept := slices.Concat(stated, reasons, forms)
+	hits = append(hits, slices.DeleteFunc(kept, func(h hit) bool { return found[h.ref()] })...)
+	return hits, errors.Join(err, failed, statedErr, reasonsErr, formsErr)
 }
 
 // clue is something by which a text names a person, with the match that it gives.

@@ -24,6 +24,7 @@ import (
 	"github.com/vungxa/vungxa/node/internal/base/fields"
 	"github.com/vungxa/vungxa/node/internal/feature/notices"
 	"github.com/vungxa/vungxa/node/internal/feature/part"
+	"github.com/vungxa/vungxa/node/internal/office/hamletforms"
 	"github.com/vungxa/vungxa/node/internal/office/scores"
 	"github.com/vungxa/vungxa/node/internal/people/duplicates"
 	"github.com/vungxa/vungxa/node/internal/personal/erasures"
@@ -115,7 +116,8 @@ func (s *Service) get(ref string) (record, error) {
 	collection, name, _ := strings.Cut(ref, "/")
 	c, known := s.cfg.Pack().Collection(collection)
 	id, err := crdt.ParseRecordID(name)
-	if !known || err != nil || !c.Erasable() && c.ID != scores.StepsCollection && c.ID != closing.Collection {
+	kept := []string{scores.StepsCollection, closing.Collection, hamletforms.Collection}
+	if !known || err != nil || !c.Erasable() && !slices.Contains(kept, c.ID) {
 		return record{}, errNoRecord
 	}
 	held, err := s.cfg.Unfiltered.GetHeld(c, id)
@@ -123,7 +125,7 @@ func (s *Service) get(ref string) (record, error) {
 	switch {
 	case err != nil:
 		return r, err
-	case held.Scope != s.cfg.OfficeScope || !c.Erasable() && !r.isStatement() && !r.isBookReason():
+	case held.Scope != s.cfg.OfficeScope || !c.Erasable() && !r.isStatement() && !r.isBookReason() && !r.isHamletForm():
 		return r, errNoRecord
 	case r.isStatement():
 		return s.readStatement(r)

@@ -12,6 +12,7 @@ import (
 	"github.com/vungxa/vungxa/node/internal/feature/part"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
 	"github.com/vungxa/vungxa/node/internal/machine/cmdguard"
+	"github.com/vungxa/vungxa/node/internal/office/hamletforms"
 	"github.com/vungxa/vungxa/node/schema"
 )
 
@@ -67,6 +68,9 @@ type (
 	}
 	personInput struct {
 		C  string `path:"c" maxLength:"48"`
+		ID string `path:"id" maxLength:"64"`
+	}
+	formInput struct {
 		ID string `path:"id" maxLength:"64"`
 	}
 	choiceInput struct {
@@ -139,8 +143,11 @@ func needToAnswer(ctx context.Context, caller route.Caller, right schema.Right) 
 	return caller.Need(ctx, right)
 }
 
-func sightOf(ctx context.Context, caller route.Caller) sight {
+func (s *Service) sightOf(ctx context.Context, caller route.Caller) sight {
 	return func(r record) bool {
+		if r.isHamletForm() {
+			return hamletforms.Sees(ctx, caller, s.cfg.Pack(), r.Values)
+		}
 		if r.Deleted {
 			_, err := caller.Records.DeletedRecord(ctx, r.c.ID, r.ID)
 			return err == nil && needToAnswer(ctx, caller, schema.SeeDeleted) == nil
@@ -156,7 +163,7 @@ func officerRoutes(s *Service) []route.Route {
 		route.New(route.Get(person+"/holdings", schema.Read, "person-holdings",
 			"The records that may be about the person of a record, without restricted ones."),
 			func(ctx context.Context, caller route.Caller, in *personInput) (Candidates, error) {
-				found, err := s.Holdings(ctx, in.C+"/"+in.ID, sightOf(ctx, caller))
+				found, err := s.Holdings(ctx, in.C+"/"+in.ID, s.sightOf(ctx, caller))
 				return s.candidates(ctx, found, err)
 			}),
 		route.New(route.Post(person+"/extract", schema.Read, "person-extract",
@@ -166,13 +173,18 @@ func officerRoutes(s *Service) []route.Route {
 				if err := needToAnswer(ctx, caller, schema.Export); err != nil {
 					return PersonExtract{}, err
 				}
-				records, err := s.Extract(ctx, in.C+"/"+in.ID, in.Body.Records, sightOf(ctx, caller))
+				records, err := s.Extract(ctx, in.C+"/"+in.ID, in.Body.Records, s.sightOf(ctx, caller))
 				return PersonExtract{records}, err
 			}),
 		route.New(route.Post(person+"/erasure-request", schema.Write, "request-erasure",
 			"Ask the administrator to erase the chosen records."),
 			func(ctx context.Context, caller route.Caller, in *choiceInput) (RequestSaved, error) {
-				return RequestSaved{}, s.PassOn(ctx, caller.Officer, in.C+"/"+in.ID, in.Body.Records, sightOf(ctx, caller))
+				return RequestSaved{}, s.PassOn(ctx, caller.Officer, in.C+"/"+in.ID, in.Body.Records, s.sightOf(ctx, caller))
+			}),
+		route.New(route.Post("/hamlet-forms/{id}/erasure-request", schema.Write, "request-form-erasure",
+			"Ask the administrator to erase a form from a hamlet.").With(route.Policy{On: route.Office}),
+			func(ctx context.Context, caller route.Caller, in *formInput) (RequestSaved, error) {
+				return RequestSaved{}, s.passOnForm(ctx, caller.Officer, in.ID, s.sightOf(ctx, caller))
 			}),
 	}
 }

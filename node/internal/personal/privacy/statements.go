@@ -7,6 +7,7 @@ import (
 
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/office/hamletforms"
 	"github.com/vungxa/vungxa/node/internal/office/scores"
 	"github.com/vungxa/vungxa/node/internal/personal/erasures"
 	"github.com/vungxa/vungxa/node/schema"
@@ -28,6 +29,10 @@ func (r record) personalFields() []*schema.Field {
 	}
 	if f, ok := r.c.Field(erasures.BookReason); ok && r.isBookReason() {
 		return []*schema.Field{f}
+	}
+	if r.isHamletForm() {
+		isKept := func(f *schema.Field) bool { return !slices.Contains(hamletforms.PersonalFields(), f.Name) }
+		return slices.DeleteFunc(slices.Clone(r.c.Fields), isKept)
 	}
 	return r.c.PersonalFields()
 }

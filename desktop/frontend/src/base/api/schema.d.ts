@@ -2047,6 +2047,251 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v0/hamlet-forms": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** How many forms from hamlets wait for the officer. It names nobody. */
+        get: operations["count-hamlet-forms"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v0/hamlet-forms/entries": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Enter forms as they are proposed. One that needs a look is refused, and the others are saved.
+         * @description Needs the right write.
+         */
+        post: operations["enter-hamlet-forms"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v0/hamlet-forms/erasure": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Erase the names, answers and photos of entered and returned forms for good. The records stay.
+         * @description Needs the right manage.
+         */
+        post: operations["erase-hamlet-forms"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v0/hamlet-forms/search": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * The forms from hamlets that the officer may see, dangers and casualties first.
+         * @description Needs the right read.
+         */
+        post: operations["search-hamlet-forms"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v0/hamlet-forms/{id}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * A hamlet's form with its answers and photos, and the values that are proposed for its record.
+         * @description Needs the right read.
+         */
+        get: operations["hamlet-form"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v0/hamlet-forms/{id}/entry": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Enter a form that the officer has read, as a new record or into an existing one.
+         * @description Needs the right write.
+         */
+        post: operations["enter-hamlet-form"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v0/hamlet-forms/{id}/erasure-request": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Ask the administrator to erase a form from a hamlet.
+         * @description Needs the right write.
+         */
+        post: operations["request-form-erasure"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v0/hamlet-forms/{id}/photos/{hash}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * A photo of a hamlet's form.
+         * @description Needs the right read.
+         */
+        get: operations["hamlet-form-photo"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v0/hamlet-forms/{id}/reopening": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Make a form wait again: take back its return, or its entry once the record made from it is deleted.
+         * @description Needs the right write.
+         */
+        post: operations["reopen-hamlet-form"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v0/hamlet-forms/{id}/return": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Return a form to its hamlet with a fixed reason.
+         * @description Needs the right write.
+         */
+        post: operations["return-hamlet-form"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v0/hamlet-slips": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * The hamlets' QR slips, and the forms that they can offer.
+         * @description Needs the right write.
+         */
+        get: operations["hamlet-slips"];
+        put?: never;
+        /**
+         * Make a QR slip for a hamlet. Its secret is answered only now.
+         * @description Needs the right write.
+         */
+        post: operations["create-hamlet-slip"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v0/hamlet-slips/{id}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        post?: never;
+        /**
+         * Withdraw a slip for good.
+         * @description Needs the right write.
+         */
+        delete: operations["withdraw-hamlet-slip"];
+        options?: never;
+        head?: never;
+        /**
+         * Choose the forms of a slip. It needn't be printed again.
+         * @description Needs the right write.
+         */
+        patch: operations["change-hamlet-slip"];
+        trace?: never;
+    };
     "/api/v0/help": {
         parameters: {
             query?: never;
@@ -9859,6 +10104,13 @@ export interface components {
             /** @description The statuses in which a record is frozen. */
             statuses: string[];
         };
+        Hamlet: {
+            label: string;
+            name: string;
+            /** @description The register doesn't take it, so it isn't among the values. */
+            unfit?: boolean;
+            value: string;
+        };
         HamletDanger: {
             commune: string;
             hamlet: string;
@@ -9874,6 +10126,207 @@ export interface components {
         };
         HamletDangers: {
             hamlets: components["schemas"]["HamletDanger"][];
+        };
+        HamletEntries: {
+            /**
+             * Format: date
+             * @description The day of the disaster, for the households among them.
+             */
+            day?: string;
+            ids: string[];
+        };
+        HamletEntry: {
+            /** @description An existing record. It gets only the given values. */
+            into?: string;
+            /** @description Her changes to the proposed values, or with into to that record. */
+            values?: {
+                [key: string]: unknown;
+            };
+            /** @description Of that record, as she saw it. */
+            version?: string;
+        };
+        HamletErased: {
+            /** Format: int64 */
+            forms: number;
+        };
+        HamletErasure: {
+            /**
+             * Format: date
+             * @description Only the forms that were received before this day.
+             */
+            before?: string;
+            /** @description Her own. */
+            password: string;
+        };
+        HamletForm: {
+            /** @description The name of its kind. */
+            danger?: string;
+            /** Format: int64 */
+            dead?: number;
+            /** @description It can't be entered any more. */
+            erased?: boolean;
+            /** @description danger, damage, or register:COLLECTION. */
+            form: string;
+            /** @description Its name today. */
+            hamlet: string;
+            id: string;
+            /** Format: int64 */
+            injured?: number;
+            /** @description While it waits: a record that is about the same household or person. */
+            listed?: string;
+            /** @description It can be made to wait again. */
+            may_reopen?: boolean;
+            /** Format: int64 */
+            missing?: number;
+            /** @description Whom it is about; empty for a danger. */
+            name: string;
+            /** @description The hashes of those on this machine. */
+            photos: string[];
+            /** Format: int64 */
+            photos_coming?: number;
+            /**
+             * @description Of its return.
+             * @enum {string}
+             */
+            reason?: "duplicate" | "unclear" | "elsewhere" | "call";
+            /**
+             * Format: int64
+             * @description By the province.
+             */
+            received_ms: number;
+            /** @description What it was entered as. */
+            record?: string;
+            record_deleted?: boolean;
+            /** @description The collection that it is entered in; empty if this machine lacks it. */
+            register: string;
+            /** @enum {string} */
+            state: "waiting" | "entered" | "returned";
+            /** @description Its answers, without the name, the kind of danger and the casualties. */
+            summary: string;
+            /** @description Of the form. */
+            title: string;
+            /**
+             * Format: int64
+             * @description While it waits: how many answers the register doesn't take.
+             */
+            unfit?: number;
+        };
+        HamletFormCounts: {
+            /** @description The province has switched phones on, or the office has a form. */
+            in_use: boolean;
+            /**
+             * Format: int64
+             * @description The entered and returned forms that an administrator can erase.
+             */
+            settled: number;
+            /**
+             * Format: int64
+             * @description Of those that the officer may see.
+             */
+            waiting: number;
+        };
+        HamletFormDetails: {
+            answers: components["schemas"]["Hamlet"][];
+            /** @description The name of its kind. */
+            danger?: string;
+            /** Format: int64 */
+            dead?: number;
+            /** @description It can't be entered any more. */
+            erased?: boolean;
+            /** @description danger, damage, or register:COLLECTION. */
+            form: string;
+            /** @description Its name today. */
+            hamlet: string;
+            id: string;
+            /** Format: int64 */
+            injured?: number;
+            /** @description While it waits: a record that is about the same household or person. */
+            listed?: string;
+            /** @description It can be made to wait again. */
+            may_reopen?: boolean;
+            /** Format: int64 */
+            missing?: number;
+            /** @description Whom it is about; empty for a danger. */
+            name: string;
+            /** @description The hashes of those on this machine. */
+            photos: string[];
+            /** Format: int64 */
+            photos_coming?: number;
+            /**
+             * @description Of its return.
+             * @enum {string}
+             */
+            reason?: "duplicate" | "unclear" | "elsewhere" | "call";
+            /**
+             * Format: int64
+             * @description By the province.
+             */
+            received_ms: number;
+            /** @description What it was entered as. */
+            record?: string;
+            record_deleted?: boolean;
+            /** @description The collection that it is entered in; empty if this machine lacks it. */
+            register: string;
+            /** @enum {string} */
+            state: "waiting" | "entered" | "returned";
+            /** @description Its answers, without the name, the kind of danger and the casualties. */
+            summary: string;
+            /** @description Of the form. */
+            title: string;
+            /**
+             * Format: int64
+             * @description While it waits: how many answers the register doesn't take.
+             */
+            unfit?: number;
+            /** @description While it waits: what is proposed for a new record. */
+            values: {
+                [key: string]: unknown;
+            };
+            /**
+             * Format: int64
+             * @description By the phone's clock, which may be wrong.
+             */
+            written_ms: number;
+        };
+        HamletFormList: {
+            /** @description How many the search finds in each state. */
+            counts: {
+                [key: string]: number;
+            };
+            forms: components["schemas"]["HamletForm"][];
+            /** Format: int64 */
+            total: number;
+        };
+        HamletFormSearch: {
+            /** Format: int64 */
+            offset?: number;
+            /** @description Only the forms that were entered as this record. */
+            record?: string;
+            /** @enum {string} */
+            state?: "waiting" | "entered" | "returned";
+            /** @description Words of the name, hamlet or answers, with or without accents. */
+            text?: string;
+        };
+        HamletOutcome: {
+            /**
+             * Format: int64
+             * @description The dead, missing and injured, who belong in a disaster report.
+             */
+            casualties?: number;
+            /** @description Of a household's disaster. */
+            day?: string;
+            id: string;
+            record?: string;
+            /** @description Why nothing was saved. */
+            refused?: components["schemas"]["Text"];
+            register?: string;
+            /** @description The open report on that disaster. Without one, it has to be begun. */
+            report?: string;
+            /** @description Of the register's checks. */
+            warnings?: components["schemas"]["Text"][] | null;
+        };
+        HamletOutcomes: {
+            outcomes: components["schemas"]["HamletOutcome"][];
         };
         HamletPensions: {
             /**
@@ -9901,6 +10354,33 @@ export interface components {
         };
         HamletPhonesRequest: {
             on: boolean;
+        };
+        HamletReturn: {
+            /** @enum {string} */
+            reason: "duplicate" | "unclear" | "elsewhere" | "call";
+        };
+        HamletSlip: {
+            /** @description The province has the slip as it is now. */
+            at_province: boolean;
+            forms: string[];
+            /** @description The hamlet's code. */
+            hamlet: string;
+            id: string;
+            /** Format: int64 */
+            printed_ms: number;
+            /** @description It is listed, and still works, until the province has learned that. */
+            withdrawn: boolean;
+        };
+        HamletSlipForm: {
+            id: string;
+            title: string;
+        };
+        HamletSlips: {
+            forms: components["schemas"]["HamletSlipForm"][];
+            /** @description The province serves phones, as far as this machine knows. */
+            phones_on: boolean;
+            /** @description The newest first. */
+            slips: components["schemas"]["HamletSlip"][];
         };
         HandBackCommune: {
             code: string;
@@ -11539,6 +12019,15 @@ export interface components {
         };
         NewRecoveryCode: {
             code: string;
+        };
+        NewSlip: {
+            /** @description What the QR code holds. */
+            address: string;
+            /** @description A whole document of A5. */
+            html: string;
+            id: string;
+            /** @description The QR code, in a data URL. */
+            picture: string;
         };
         Next: {
             /** @description The values of that setting which are in force. */
@@ -16672,6 +17161,16 @@ export interface components {
             /** @description The slip's title. */
             title: components["schemas"]["Label"];
         };
+        SlipFormsInputBody: {
+            forms: string[];
+        };
+        SlipRequest: {
+            forms: string[];
+            /** @description The hamlet's code. */
+            hamlet: string;
+            /** @description A slip of that hamlet, which the same save withdraws. */
+            replaces?: string;
+        };
         SlipsRequest: {
             /** @description Their sign-in names. */
             officers: string[];
@@ -21761,6 +22260,462 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["HamletDangers"];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    "count-hamlet-forms": {
+        parameters: {
+            query?: {
+                /** @description Count as settled only the forms received before this day. */
+                before?: string;
+            };
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["HamletFormCounts"];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    "enter-hamlet-forms": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["HamletEntries"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["HamletOutcomes"];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    "erase-hamlet-forms": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["HamletErasure"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["HamletErased"];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    "search-hamlet-forms": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["HamletFormSearch"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["HamletFormList"];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    "hamlet-form": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["HamletFormDetails"];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    "enter-hamlet-form": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["HamletEntry"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["HamletOutcome"];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    "request-form-erasure": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["RequestSaved"];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    "hamlet-form-photo": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                id: string;
+                hash: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    "Content-Security-Policy"?: string;
+                    "Content-Type"?: string;
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": string;
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    "reopen-hamlet-form": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["HamletFormDetails"];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    "return-hamlet-form": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["HamletReturn"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["HamletFormDetails"];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    "hamlet-slips": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["HamletSlips"];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    "create-hamlet-slip": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["SlipRequest"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["NewSlip"];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    "withdraw-hamlet-slip": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["HamletSlips"];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    "change-hamlet-slip": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["SlipFormsInputBody"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["HamletSlips"];
                 };
             };
             /** @description A problem */

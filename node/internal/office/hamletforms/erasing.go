@@ -1,0 +1,101 @@
+package hamletforms
+
+import (
+	"context"
+	"fmt"
+	"slices"
+
+	"github.com/vungxa/vungxa/crdt"
+	"github.com/vungxa/vungxa/node/acts"
+	"github.com/vungxa/vungxa/node/internal/feature/route"
+	"github.com/vungxa/vungxa/node/internal/personal/erasures"
+	"github.com/vungxa/vungxa/node/schema"
+)
+
+// The reasons of this package's orders to erase.
+const (
+	followReason  = "Xóa phiếu từ thôn theo hồ sơ của phiếu"
+	settledReason = "Xóa các phiếu từ thôn đã xử lý xong"
+)
+
+// PersonalFields names what an erasure removes from a form. Its hamlet, its counts and its state stay.
+func PersonalFields() []string {
+	return []string{forms.Name.Name(), forms.Answers.Name(), forms.Announced.Name(), files.Name()}
+}
+
+// erase empties the forms' fields for good, so that no phone can fill them again.
+func (s *Service) erase(ctx context.Context, request erasures.Request, all []received) error {
+	if len(all) == 0 {
+		return nil
+	}
+	for _, f := range all {
+		request.Targets = append(request.Targets,
+			erasures.Target{Collection: Collection, Record: f.id, Fields: PersonalFields()})
+	}
+	_, err := s.Erasures.Order(ctx, request)
+	return err
+}
+
+// Lines returns a form's answers, each written out with its label.
+func Lines(pack *schema.Pack, form map[string]any) (lines []string) {
+	f := receivedOf(pack, crdt.RecordID{}, form)
+	for _, a := range answersOf(form) {
+		lines = append(lines, f.present(a).Label+": "+f.present(a).Value)
+	}
+	return lines
+}
+
+// Unentered returns the record that a form would become, unless it was entered. A citizen's erasure has to name that
+// too, since another machine may be entering the form.
+func Unentered(pack *schema.Pack, scope crdt.Scope, id crdt.RecordID, form map[string]any) (targets []erasures.Target) {
+	f := receivedOf(pack, id, form)
+	if f.c == nil || stateOf(form) == stateEntered || f.c.Privacy.Keep != "" || len(f.c.PersonalFields()) == 0 {
+		return nil
+	}
+	target := erasures.Target{Collection: f.c.ID, Record: f.ownID(scope)}
+	for _, field := range f.c.PersonalFields() {
+		target.Fields = append(target.Fields, field.Name)
+	}
+	return []erasures.Target{target}
+}
+
+// settled returns the entered and returned forms that aren't erased, and were received before a day unless that is "".
+func (s *Service) settled(all []received, before string) []received {
+	return slices.DeleteFunc(slices.Clone(all), func(f received) bool {
+		return stateOf(f.values) == stateWaiting || isErased(f.values) || before != "" && s.dayOf(f) >= before
+	})
+}
+
+// HamletErasure is an administrator's order.
+type HamletErasure struct {
+	Before   string `json:"before,omitempty" format:"date" doc:"Only the forms that were received before this day."`
+	Password string `json:"password" maxLength:"1024" doc:"Her own."`
+}
+
+// HamletErased says how many forms were erased.
+type HamletErased struct {
+	Forms int `json:"forms"`
+}
+
+func (s *Service) eraseSettled(
+	ctx context.Context, caller route.Caller, in *struct{ Body HamletErasure },
+) (HamletErased, error) {
+	if err := caller.Confirm(ctx, in.Body.Password); err != nil {
+		return HamletErased{}, err
+	}
+	s.deciding.Lock()
+	defer s.deciding.Unlock()
+	if err := s.Follow(ctx); err != nil { // The records get their photos first.
+		return HamletErased{}, err
+	}
+	all, err := s.allReceived()
+	if all = s.settled(all, in.Body.Before); len(all) == 0 || err != nil {
+		return HamletErased{}, err
+	}
+	by := caller.Officer
+	act := acts.Act{Kind: acts.Erase, By: by.Name, About: fmt.Sprint(len(all), " phiếu từ thôn"), Why: settledReason}
+	if err := s.Audit(ctx, act); err != nil {
+		return HamletErased{}, err
+	}
+	return HamletErased{len(all)}, s.erase(ctx, erasures.Request{Officer: by.ID, By: by.Name, Reason: settledReason}, all)
+}

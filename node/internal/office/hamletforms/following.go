@@ -1,0 +1,99 @@
+package hamletforms
+
+import (
+	"context"
+	"errors"
+	"slices"
+
+	"github.com/vungxa/vungxa/crdt"
+	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/base/fields"
+	"github.com/vungxa/vungxa/node/internal/base/loop"
+	"github.com/vungxa/vungxa/node/internal/personal/erasures"
+	"github.com/vungxa/vungxa/node/schema"
+)
+
+// This file keeps a form and its record in step. It is a loop, because a photo can arrive after its form was entered,
+// and a record can be erased or restricted by a machine that knows nothing of forms.
+
+func (s *Service) followLoop() loop.Loop {
+	return loop.Loop{
+		Name: "hamletforms.follow", Run: s.Follow, Watch: []string{Collection, erasures.Collection, "petitions"},
+	}
+}
+
+// Follow attaches the photos of entered forms to their records, and erases the forms of erased and restricted records.
+func (s *Service) Follow(ctx context.Context) error {
+	all, err := s.allReceived()
+	if all = slices.DeleteFunc(all, func(f received) bool { return isErased(f.values) }); len(all) == 0 || err != nil {
+		return err
+	}
+	orders, err := s.Erasures.Orders()
+	erased := map[string]bool{}
+	for _, order := range orders {
+		for _, rule := range order.Rules {
+			erased[rule.Record.String()] = erased[rule.Record.String()] || rule.Permanent()
+		}
+	}
+	var due []received
+	for _, f := range all {
+		if slices.ContainsFunc(f.records(s.Scope), func(id string) bool { return erased[id] }) {
+			due = append(due, f)
+		} else if stateOf(f.values) == stateEntered && f.c != nil {
+			restricted, failed := s.isRestricted(f)
+			if err = errors.Join(err, failed, s.attachPhotos(ctx, f)); restricted {
+				due = append(due, f)
+			}
+		}
+	}
+	return errors.Join(err, s.erase(ctx, erasures.Request{Officer: program, Reason: followReason}, due))
+}
+
+// isRestricted also looks at deleted records, since those can be restored.
+func (s *Service) isRestricted(f received) (bool, error) {
+	for _, name := range f.records(s.Scope) {
+		if id, err := crdt.ParseRecordID(name); err == nil && f.c.Secret != nil {
+			record, err := s.Unfiltered.GetHeld(f.c, id)
+			if err == nil && f.c.IsSecret(record.Values) || err != nil && node.CodeOf(err) != node.NotFound {
+				return err == nil, err
+			}
+		}
+	}
+	return false, nil
+}
+
+// attachPhotos leaves out those that an officer has removed from the record.
+func (s *Service) attachPhotos(ctx context.Context, f received) error {
+	field, keepsFiles := f.c.Kept(schema.KeeperFiles)
+	if !keepsFiles || !files.Has(f.values) {
+		return nil
+	}
+	record, err := s.record(f, forms.Record.Get(f.values))
+	if record == nil || err != nil {
+		return err
+	}
+	attached := fields.List(field.Name).Get(record.Values)
+	lacking := slices.DeleteFunc(slices.Clone(files.Get(f.values)), func(item string) bool {
+		return slices.Contains(attached, item)
+	})
+	if len(lacking) == 0 {
+		return nil
+	}
+	written, err := s.Unfiltered.EverWritten(f.c.ID, record.ID)
+	lacking = slices.DeleteFunc(lacking, func(item string) bool {
+		elem, invalid := field.EncodeElem(item)
+		return invalid != nil || slices.Contains(written[field.ID], string(elem))
+	})
+	if len(lacking) == 0 || err != nil {
+		return err
+	}
+	_, err = s.Unfiltered.Save(ctx, engine.Save{Officer: program, Class: crdt.ClassBulk, Changes: []engine.Change{{
+		Collection: f.c.ID, Record: &record.ID, Seen: record.Version,
+		Values: map[string]any{field.Name: slices.Concat(attached, lacking)},
+	}}})
+	if isRefusal(err) { // The record is full, or its book is closed. The form still shows the photos.
+		return nil
+	}
+	return err
+}

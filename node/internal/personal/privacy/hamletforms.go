@@ -1,0 +1,44 @@
+package privacy
+
+import (
+	"context"
+
+	"github.com/vungxa/vungxa/node/auth"
+	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/office/hamletforms"
+)
+
+// This file finds a person in the forms from hamlets. One that waits or was returned has no record to be erased with.
+
+func (r record) isHamletForm() bool { return r.c.ID == hamletforms.Collection }
+
+// inHamletForms returns the forms that have a person's name or number.
+func (s *Service) inHamletForms(clues []clue) (hits []hit, err error) {
+	pack := s.cfg.Pack()
+	c, has := pack.Collection(hamletforms.Collection)
+	if !has {
+		return nil, nil
+	}
+	err = s.cfg.Unfiltered.EachHeld(c, s.cfg.OfficeScope, func(held engine.Held) {
+		h := hit{record: record{Held: held, c: c}}
+		for _, line := range hamletforms.Lines(pack, held.Values) {
+			h.note(clues, c.Label, line)
+		}
+		if h.match != "" {
+			hits = append(hits, h)
+		}
+	})
+	return hits, err
+}
+
+// passOnForm asks the administrators to erase a form, whose person may have no record from which to ask.
+func (s *Service) passOnForm(ctx context.Context, by auth.Officer, id string, sees sight) error {
+	form, err := s.get(hamletforms.Collection + "/" + id)
+	if err != nil {
+		return err
+	}
+	if !sees(form) {
+		return errNoRecord
+	}
+	return s.request(ctx, by, []string{form.ref()})
+}
