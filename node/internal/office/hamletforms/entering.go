@@ -54,6 +54,8 @@ type HamletEntry struct {
 type HamletEntries struct {
 	IDs []string `json:"ids" nullable:"false" maxItems:"200"`
 	Day string   `json:"day,omitempty" format:"date" doc:"The day of the disaster, for the households among them."`
+
+	Houses map[string]string `json:"houses,omitempty" doc:"The officer's grades of houses, by the ID of the form."`
 }
 
 // HamletOutcome is what became of a form.
@@ -113,7 +115,7 @@ func (s *Service) enterAll(
 	v := s.visit(context.WithoutCancel(ctx), caller) // A closed tab must not leave half of them.
 	out := HamletOutcomes{Outcomes: []HamletOutcome{}}
 	for _, id := range in.Body.IDs {
-		outcome, err := v.enterUnread(id, in.Body.Day)
+		outcome, err := v.enterUnread(id, in.Body.Day, in.Body.Houses[id])
 		if refusal, ok := errors.AsType[*node.Error](err); ok && isRefusal(err) {
 			outcome = HamletOutcome{ID: id, Refused: &refusal.Message}
 		} else if err != nil {
@@ -131,7 +133,7 @@ func isRefusal(err error) bool {
 }
 
 // enterUnread enters a form as it is proposed, unless the officer has to look at it.
-func (v *visit) enterUnread(id, day string) (HamletOutcome, error) {
+func (v *visit) enterUnread(id, day, house string) (HamletOutcome, error) {
 	f, err := v.openToEnter(id)
 	if err != nil {
 		return HamletOutcome{}, err
@@ -146,6 +148,9 @@ func (v *visit) enterUnread(id, day string) (HamletOutcome, error) {
 	case p.listed != "" && p.listed != f.ownID(v.Scope).String():
 		return HamletOutcome{}, errListed
 	default:
+		if house != "" {
+			p.values["Nha"] = house // The save checks it.
+		}
 		return v.enter(f, engine.Change{Key: f.ownKey(), Values: p.values})
 	}
 }

@@ -145,6 +145,7 @@ type HamletForm struct {
 	Hamlet     string `json:"hamlet" doc:"Its name today."`
 	Name       string `json:"name" doc:"Whom it is about; empty for a danger."`
 	Summary    string `json:"summary" doc:"Its answers, without the name, the kind of danger and the casualties."`
+	House      string `json:"house,omitempty" doc:"How it describes a house, which an officer has to grade."`
 	Danger     string `json:"danger,omitempty" doc:"The name of its kind."`
 	Dead       int64  `json:"dead,omitempty"`
 	Missing    int64  `json:"missing,omitempty"`
@@ -270,6 +271,9 @@ func (v *visit) describe(f received) (out HamletFormDetails, err error) {
 	}
 	for _, a := range answersOf(f.values) {
 		out.Answers = append(out.Answers, f.present(a))
+		if a.Name == HouseText {
+			out.House = a.Value
+		}
 	}
 	here, err := v.photosHere(f.values)
 	if err != nil {

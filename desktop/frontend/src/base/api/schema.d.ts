@@ -10133,6 +10133,10 @@ export interface components {
              * @description The day of the disaster, for the households among them.
              */
             day?: string;
+            /** @description The officer's grades of houses, by the ID of the form. */
+            houses?: {
+                [key: string]: string;
+            };
             ids: string[];
         };
         HamletEntry: {
@@ -10169,6 +10173,8 @@ export interface components {
             form: string;
             /** @description Its name today. */
             hamlet: string;
+            /** @description How it describes a house, which an officer has to grade. */
+            house?: string;
             id: string;
             /** Format: int64 */
             injured?: number;
@@ -10237,6 +10243,8 @@ export interface components {
             form: string;
             /** @description Its name today. */
             hamlet: string;
+            /** @description How it describes a house, which an officer has to grade. */
+            house?: string;
             id: string;
             /** Format: int64 */
             injured?: number;
