@@ -25,7 +25,7 @@ const groups = {
     'registers',
     '*',
   ],
-  people: ['households', 'c/households', 'c/residents', 'c/payments', 'c/hamlets', 'duplicates'],
+  people: ['hamletForms', 'households', 'c/households', 'c/residents', 'c/payments', 'c/hamlets', 'duplicates'],
   work: [
     'today',
     'reminders',

@@ -33,6 +33,7 @@ import type { definitionsCalls } from '../office/definitions/calls'
 import type { editorCalls } from '../office/definitions/editor/calls'
 import type { directivesCalls } from '../office/directives/calls'
 import type { dispatchCalls } from '../office/dispatch/calls'
+import type { hamletCountCalls } from '../office/hamletforms/queries'
 import type { importsCalls } from '../office/imports/calls'
 import type { inboxCalls } from '../office/inbox/calls'
 import type { mergersCalls } from '../office/mergers/calls'
@@ -98,6 +99,7 @@ export type FakeApi = Api &
   ReturnType<typeof editorCalls> &
   ReturnType<typeof emergenciesCalls> &
   ReturnType<typeof firewallCalls> &
+  ReturnType<typeof hamletCountCalls> &
   ReturnType<typeof handbackCalls> &
   ReturnType<typeof householdListsCalls> &
   ReturnType<typeof importsCalls> &

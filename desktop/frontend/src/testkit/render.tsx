@@ -49,6 +49,7 @@ const usualAnswers = (): Partial<FakeApi> => ({
   provinceAdvice: () => Promise.resolve({ items: [] }),
   nextSteps: () => Promise.resolve({ done: 0, communes: [] }),
   emergencies: () => Promise.resolve({ emergencies: [] }),
+  hamletCounts: () => Promise.resolve({ in_use: false, waiting: 0, settled: 0 }),
   hamletDangers: () => Promise.resolve({ hamlets: [] }),
   centreNotice: () => Promise.resolve({ title: '', joined: false, on: false, acknowledged: false }),
   assignees: () => Promise.resolve({ officers: [] }),

@@ -16,6 +16,7 @@ import { useWords } from '../../base/i18n'
 import { incoming } from '../../office/numbering/doubts'
 import { SearchableText } from '../../office/reading/SearchableText'
 import { OriginNote } from '../../office/dispatch/Arrivals'
+import { HamletOrigin } from '../../office/hamletforms/Origin'
 import { ProvinceCard } from '../../office/dispatch/ProvinceCard'
 import { provinceDocuments } from '../../office/dispatch/queries'
 import { DossierAnswers } from '../../office/reception/DossierAnswers'
@@ -103,6 +104,7 @@ export function RecordView(props: RecordProps) {
         )}
       {!deleted && collection.id === incoming && <OriginNote id={record.id} />}
       {collection.id === provinceDocuments && <ProvinceCard record={record} />}
+      {isReadable && <HamletOrigin record={record} />}
       <SheetLink record={record} />
       <SourceLine collection={collection.id} hamlet={textOf(record, 'Thon')} />
       {isReadable && collection.id === 'payments' && <PaymentFindings schema={schema} payment={record.id} />}

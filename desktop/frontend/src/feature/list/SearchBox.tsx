@@ -8,9 +8,9 @@ import { listTexts } from './texts'
 
 const pauseMs = 250
 
-type Props = { text: string; onText: (text: string) => void; toRows: () => void }
+type Props = { text: string; onText: (text: string) => void; toRows: () => void; hint?: string }
 
-export function SearchBox({ text, onText, toRows }: Props) {
+export function SearchBox({ text, onText, toRows, hint }: Props) {
   const { t } = useWords(listTexts)
   const [typed, setTyped] = useState(text)
   const [asked, setAsked] = useState(text)
@@ -39,7 +39,7 @@ export function SearchBox({ text, onText, toRows }: Props) {
       <input
         ref={input}
         type="search"
-        placeholder={t('list.search')}
+        placeholder={hint ?? t('list.search')}
         aria-label={t('list.searchShort')}
         aria-keyshortcuts="/"
         value={typed}

@@ -6,6 +6,9 @@ import { useWords } from '../../../base/i18n'
 import { useNoticeBoard } from '../../../base/ui/alerts'
 import { useBooksDue } from '../../books/queries'
 import { booksPaths } from '../../books/paths'
+import { hamletFormsPaths } from '../../hamletforms/paths'
+import { useHamletCounts } from '../../hamletforms/queries'
+import { hamletFormsFirstTexts } from '../../hamletforms/texts.first'
 import { total } from '../../inbox/counts'
 import { useInboxCounts } from '../../inbox/queries'
 import { useLeaderRows } from '../../overview/queries'
@@ -39,13 +42,14 @@ export function useMessages() {
 
 /** `count` is what waits for her decision or her reading. It leaves out the ordinary work on records. */
 export function useQueue(enabled: boolean, limit: number = sizes[0]) {
-  const { t } = useWords(todayTexts)
+  const { t } = useWords(todayTexts, hamletFormsFirstTexts)
   const writes = useRights().may('write') && enabled
   const inProvince = Boolean(useNode().data?.province)
   const approvals = useLeaderRows('approvals', limit, enabled)
   const messages = useMessages()
   const reports = useReports(writes && inProvince)
   const books = useBooksDue(writes)
+  const forms = useHamletCounts()?.waiting ?? 0
   const review = (sheets: Omit<Errand, 'name'>) => ({ ...sheets, name: t('queue.scores'), action: t('queue.review') })
   const errands: Errand[] = [
     ...(writes && inProvince ? (reports.data ?? []) : [])
@@ -60,6 +64,10 @@ export function useQueue(enabled: boolean, limit: number = sizes[0]) {
       })),
     ...[...useWaitingSheets(), ...useChangedSheets()].map(review),
   ]
+  if (writes && forms > 0) {
+    const words = { name: t('hamletForms.title'), text: t('hamletForms.waiting', { n: forms }) }
+    errands.push({ to: hamletFormsPaths.forms, ...words, action: t('queue.review'), icon: 'inbox' })
+  }
   if (books.data !== undefined && books.data.open > 0) {
     const { year, open } = books.data
     const words = { name: t('queue.yearEnd', { year }), text: t('queue.openBooks', { n: open }) }

@@ -1,0 +1,1 @@
+export const hamletFormsPaths = { forms: '/hamlet-forms', slips: '/hamlet-forms/slips' }
