@@ -12,9 +12,9 @@ type rate struct {
 }
 
 var (
-	textRate     = rate{600, time.Second}            // 300 forms go at once, and each may be sent twice
-	pieceRate    = rate{2000, 50 * time.Millisecond} // 2.6 Mbit/s in whole pieces
-	strangerRate = rate{30, 6 * time.Second}         // as for unknown look-up codes
+	textRate     = rate{1000, 100 * time.Millisecond} // 300 forms go at once, each with a question about its state
+	pieceRate    = rate{2000, 50 * time.Millisecond}  // 2.6 Mbit/s in whole pieces
+	strangerRate = rate{30, 6 * time.Second}          // as for unknown look-up codes
 	logRate      = rate{1, time.Minute}
 )
 

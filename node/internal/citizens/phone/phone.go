@@ -114,7 +114,7 @@ var refusals = []struct {
 }{
 	{errOff, http.StatusNotFound, "later", ""},
 	{errLater, http.StatusServiceUnavailable, "later", "30"},
-	{errSlowDown, http.StatusTooManyRequests, "slow_down", "30"},
+	{errSlowDown, http.StatusTooManyRequests, "slow_down", "10"},
 	{errTooLarge, http.StatusRequestEntityTooLarge, "too_large", ""},
 	{hamletforms.ErrUnknownSlip, http.StatusUnauthorized, "unknown_slip", ""},
 	{hamletforms.ErrWithdrawn, http.StatusGone, "withdrawn", ""},

@@ -10,6 +10,7 @@ import (
 	"io"
 	"slices"
 	"sync"
+	"time"
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node"
@@ -125,6 +126,8 @@ func (in *Intake) Accept(ctx context.Context, from Sender, id string, sent Submi
 	if err != nil {
 		return err
 	}
+	ctx, cancel := context.WithTimeout(ctx, saveTime)
+	defer cancel()
 	if err := in.CatchUp(ctx); err != nil { // Another member may have taken it just now.
 		return err
 	}
@@ -138,14 +141,20 @@ func (in *Intake) Accept(ctx context.Context, from Sender, id string, sent Submi
 	}
 	values = append(values,
 		forms.Hamlet.Set(from.Hamlet), forms.Slip.Set(from.Key), forms.Received.Set(in.Now().UnixMilli()))
-	return in.save(ctx, from, forms.Put(id, values...), amount{forms: 1})
+	return in.save(from, forms.Put(id, values...), amount{forms: 1})
 }
 
-func (in *Intake) save(ctx context.Context, from Sender, change engine.Change, adds amount) error {
+// saveTime bounds the wait for a cluster that has lost its majority.
+const saveTime = 20 * time.Second
+
+// save doesn't use the request's context. That comes from a loop, and so is derived. It also ends when a link breaks,
+// which shouldn't undo what has taken so long to arrive.
+func (in *Intake) save(from Sender, change engine.Change, adds amount) error {
 	save := forms.NewSave(program, change)
 	save.Scope = from.Scope
-	// A link that breaks now doesn't undo what has taken so long to arrive.
-	_, err := in.SaveIn(context.WithoutCancel(ctx), []engine.Save{save})
+	ctx, cancel := context.WithTimeout(context.Background(), saveTime)
+	defer cancel()
+	_, err := in.SaveIn(ctx, []engine.Save{save})
 	if code := node.CodeOf(err); code == node.Invalid || code == node.TooLarge {
 		return ErrInvalid // Its text could quote an answer.
 	} else if err == nil {
@@ -249,5 +258,5 @@ func (in *Intake) AddPhoto(ctx context.Context, from Sender, id string, content 
 	file := schema.File{Hash: photo.Hash, Size: int64(photo.Size), Type: "image/jpeg", Name: fmt.Sprintf("anh-%d.jpg", number)}
 	change := forms.Update(form.ID, files.Set(append(slices.Clip(files.Get(form.Values)), file.Item())))
 	change.Seen = form.Version // This keeps a photo that another member adds meanwhile.
-	return in.save(ctx, from, change, amount{photos: 1})
+	return in.save(from, change, amount{photos: 1})
 }

@@ -55,13 +55,14 @@ func (s Submission) values(pack *schema.Pack) ([]fields.Value, error) {
 		}
 		given[a.Name], items = a.Value, append(items, a.item())
 	}
+	sizes := map[attach.Hash]int{}
 	for _, p := range s.Photos {
 		hash, isHash := attach.ParseHash(p.SHA256)
-		if !isHash || p.Size < 1 || p.Size > MaxPhotoBytes {
+		if !isHash || p.Size < 1 || p.Size > MaxPhotoBytes || sizes[hash] != 0 && sizes[hash] != p.Size {
 			return nil, ErrInvalid
 		}
-		if item := fmt.Sprint(hash, " ", p.Size); !slices.Contains(photos, item) {
-			photos = append(photos, item)
+		if sizes[hash] == 0 { // He may have chosen one photo twice.
+			sizes[hash], photos = p.Size, append(photos, fmt.Sprint(hash, " ", p.Size))
 		}
 	}
 	values := append(alarms(s.Form, given),
