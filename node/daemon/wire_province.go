@@ -5,6 +5,8 @@ import (
 	"slices"
 
 	"github.com/vungxa/vungxa/crdt"
+	"github.com/vungxa/vungxa/node/internal/base/level"
+	"github.com/vungxa/vungxa/node/internal/citizens/lookup/slipcode"
 	"github.com/vungxa/vungxa/node/internal/feature/part"
 	"github.com/vungxa/vungxa/node/internal/machine/usbdrive"
 	"github.com/vungxa/vungxa/node/internal/peers/addresses"
@@ -34,7 +36,13 @@ func (d *Daemon) makeDesk() (err error) {
 	return err
 }
 
-func (d *Daemon) newWebSettings() *websettings.Service { return d.webSettings(d.reload) }
+func (d *Daemon) newWebSettings() *websettings.Service {
+	s := d.webSettings(d.reload)
+	if d.packHas(slipcode.AddressCollection)() && level.Of(d.self.Config.Province.Code) != level.Centre {
+		s.Phones = d.publicSettings()
+	}
+	return s
+}
 
 func (d *Daemon) webSettings(apply func(context.Context, func(dir string) error) error) *websettings.Service {
 	return &websettings.Service{Config: d.self.Config, Audit: d.acts().Note, Console: d.atConsole(), Apply: apply}

@@ -34,9 +34,7 @@ func (d *Daemon) publicMounts() []public.Mount {
 
 func (d *Daemon) phoneSite(finder *lookup.Finder) phone.Site {
 	return phone.Site{
-		IsOn: func(ctx context.Context) (bool, error) {
-			return slipcode.ServesPhones(ctx, d.engine, d.self.Config.Scopes[0])
-		},
+		IsOn: d.publicSettings().ServesPhones,
 		Intake: &hamletforms.Intake{
 			Env: d.env(), SaveIn: d.SaveIn, CatchUp: d.cluster.CatchUp, HasFile: d.attachments.Has,
 			PutFile: func(ctx context.Context, content io.Reader) error {
@@ -62,9 +60,14 @@ func (d *Daemon) newPublicSide() *public.Server {
 	return d.publicSide
 }
 
+func (d *Daemon) publicSettings() *lookup.Province {
+	return &lookup.Province{Env: d.env(), Joined: d.desk.JoinedCommunes, SaveIn: d.SaveIn}
+}
+
 // newLookup must be listed after newPublicSide.
 func (d *Daemon) newLookup() *lookup.Province {
-	p := &lookup.Province{Env: d.env(), Joined: d.desk.JoinedCommunes, SaveIn: d.SaveIn, Port: d.publicSide.Status}
+	p := d.publicSettings()
+	p.Port = d.publicSide.Status
 	if config := d.self.Config; config.Demo && ports.Number(config.Public) > 0 {
 		p.SetDemoAddress = func(ctx context.Context) error {
 			return errors.Join(p.Set(ctx, d.atConsole(), "http://"+config.Public), p.SetPhones(ctx, d.atConsole(), true))

@@ -90,6 +90,7 @@ func TestGuidedSetupFoundsServerThatAdmitsByItself(t *testing.T) {
 	join(founded(t, t.TempDir(), "again", "01290"), letter("01290"), "--yes").says(t, 0, "still has to certify")
 	atServer([]string{phrase}, "province", "certify").says(t, 0, "(joins again)")
 	atServer(nil, "audit").says(t, 0, "Phường Thục Phán (")
+	atServer(nil, "province", "web", "--hamlet-phones", "on").says(t, 0, "Hamlets' phones: on")
 	atServer(nil, "province", "web", "--page-name", "vungxa.example.org").says(t, 0, "vungxa.example.org")
 	eventually(t, "the reopened server", func() error {
 		if shown := atServer(nil, "province", "web"); !strings.Contains(shown.out.String(), "vungxa.example.org") {

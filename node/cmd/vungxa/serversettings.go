@@ -6,6 +6,7 @@ import (
 	"encoding/json"
 	"strings"
 
+	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/api"
 	"github.com/vungxa/vungxa/node/daemon"
 	"github.com/vungxa/vungxa/node/internal/server/province"
@@ -48,6 +49,7 @@ type provinceWeb struct {
 	PageName      *string   `placeholder:"NAME" help:"The name under which a reverse proxy serves the page over HTTPS. Empty turns that off." vi:"Tên miền mà reverse proxy dùng để mở trang qua HTTPS. Để trống là tắt."`
 	Public        *string   `placeholder:"IP:PORT" help:"Where a province's public side listens, such as 127.0.0.1:8742. Empty turns it off." vi:"Nơi trang công khai của tỉnh nhận kết nối, ví dụ 127.0.0.1:8742. Để trống là tắt."`
 	PublicProxies *[]string `placeholder:"IP" help:"The addresses or networks of its reverse proxies on other machines." vi:"Địa chỉ hoặc dải mạng của các reverse proxy của trang đó ở máy khác."`
+	HamletPhones  *string   `enum:"on,off" placeholder:"on|off" help:"Whether the public side takes forms from hamlets' phones, on all members. The server must be running." vi:"Trang công khai có nhận phiếu từ điện thoại của thôn hay không, trên mọi máy chủ của tỉnh. Máy chủ phải đang chạy."`
 	atProvince
 }
 
@@ -56,8 +58,20 @@ func (p provinceWeb) Run(ctx context.Context, c *console) error {
 	if err := checkLevel(c, p.Dir); err != nil {
 		return err
 	}
-	request := websettings.WebSettings{PageName: p.PageName, Public: p.Public, PublicProxies: p.PublicProxies}
-	stopped := func(d *daemon.Daemon) (websettings.WebSettings, error) { return d.ChangeWebSettings(ctx, request) }
+	request := websettings.Command{
+		WebSettings: websettings.WebSettings{PageName: p.PageName, Public: p.Public, PublicProxies: p.PublicProxies},
+	}
+	if p.HamletPhones != nil {
+		request.HamletPhones = new(*p.HamletPhones == "on")
+	}
+	stopped := func(d *daemon.Daemon) (now websettings.Command, err error) {
+		if request.HamletPhones != nil {
+			return now, node.Errorf(node.Unavailable, "Hãy khởi động máy chủ trước khi dùng --hamlet-phones.",
+				"start the server before you use --hamlet-phones")
+		}
+		now.WebSettings, err = d.ChangeWebSettings(ctx, request.WebSettings)
+		return now, err
+	}
 	now, err := ask(p.node(ctx, c), websettings.Job, request, stopped, nil)
 	if err != nil || p.JSON {
 		return firstOf(err, func() error { return json.NewEncoder(c.out).Encode(now) })
@@ -65,5 +79,8 @@ func (p provinceWeb) Run(ctx context.Context, c *console) error {
 	c.say("Tên miền của trang: %s", "The page's name: %s", cmp.Or(*now.PageName, "-"))
 	c.say("Trang công khai:    %s", "The public side: %s", cmp.Or(*now.Public, "-"))
 	c.say("Proxy ở máy khác:   %s", "Its proxies:     %s", cmp.Or(strings.Join(*now.PublicProxies, ", "), "-"))
+	if now.HamletPhones != nil && *now.HamletPhones {
+		c.say("Điện thoại thôn:    đang nhận phiếu", "Hamlets' phones: on")
+	}
 	return nil
 }

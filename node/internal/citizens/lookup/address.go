@@ -130,9 +130,18 @@ func (p *Province) Set(ctx context.Context, by, typed string) error {
 	return p.decide(ctx, by, "Tra cứu hồ sơ: "+cmp.Or(address, "ngừng"), addresses.Address.Set(address))
 }
 
+// ServesPhones reports whether hamlets' phones are switched on.
+func (p *Province) ServesPhones(ctx context.Context) (bool, error) {
+	record, err := p.Unfiltered.Get(ctx, addresses.Name(), addresses.IDOf(p.Scope, slipcode.AddressKey))
+	if node.CodeOf(err) == node.NotFound {
+		return false, nil
+	}
+	return err == nil && addresses.Phones.Get(record.Values), err
+}
+
 // SetPhones switches the forms from hamlets' phones on or off, on all members, and tells the communes.
 func (p *Province) SetPhones(ctx context.Context, by string, on bool) error {
-	if was, err := slipcode.ServesPhones(ctx, p.Unfiltered, p.Scope); err != nil || was == on {
+	if was, err := p.ServesPhones(ctx); err != nil || was == on {
 		return err
 	}
 	about := "Phiếu từ điện thoại của thôn: " + map[bool]string{true: "nhận", false: "ngừng"}[on]

@@ -166,7 +166,7 @@ func TestOfficesLearnWhetherPhonesAreServed(t *testing.T) {
 	want := func(when string, on bool, printed string) {
 		t.Helper()
 		s.Sync(s.hub, s.box)
-		served := Must(slipcode.ServesPhones(t.Context(), s.hub, ProvinceScope))
+		served := Must(s.province.ServesPhones(t.Context()))
 		if got := Must(slipcode.PhoneAddress(s.box)); got != printed || served != on || Must(s.province.Status()).Phones != on {
 			t.Errorf("%s: the office prints %q, and the province serves phones: %t", when, got, served)
 		}

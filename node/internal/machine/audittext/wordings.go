@@ -168,6 +168,9 @@ var wordings = map[string][]wording{
 	acts.Connection: {
 		when(`Tra cứu hồ sơ: ngừng`, "đã ngừng trang tra cứu hồ sơ", "closed the page for looking up dossiers"),
 		when(`Tra cứu hồ sơ: (.*)`, "đã đặt địa chỉ tra cứu hồ sơ là $1", "set the address for looking up dossiers to $1"),
+		when(`Phiếu từ điện thoại của thôn: nhận`, "đã bật nhận phiếu từ điện thoại của thôn", "switched hamlets' phones on"),
+		when(`Phiếu từ điện thoại của thôn: ngừng`, "đã ngừng nhận phiếu từ điện thoại của thôn",
+			"switched hamlets' phones off"),
 		when(`Hạn mức dữ liệu: 0 MB`, "đã bỏ hạn mức dữ liệu di động", "removed the allowance of mobile data"),
 		when(`Hạn mức dữ liệu: (.*)`, "đã đặt hạn mức dữ liệu di động là $1", "set the allowance of mobile data to $1"),
 		when(`proxy ".*`, "đã đổi địa chỉ web của máy chủ", "changed the server's web addresses"),

@@ -34,18 +34,32 @@ type WebSettings struct {
 	PublicProxies *[]string `json:"public_proxies,omitempty" maxItems:"32" doc:"Its proxies on other machines."`
 }
 
+// Command is the job's request and its answer. Hamlets' phones are switched for the whole province, which only a
+// running server can do.
+type Command struct {
+	WebSettings
+	HamletPhones *bool `json:"hamlet_phones,omitempty"`
+}
+
+// Phones is the switch for hamlets' phones.
+type Phones interface {
+	ServesPhones(context.Context) (bool, error)
+	SetPhones(ctx context.Context, by string, on bool) error
+}
+
 // Service reads and changes the settings.
 type Service struct {
 	Config  *home.Config
 	Audit   func(context.Context, acts.Act) error
 	Console string // the audit log's name for whoever uses the command line
 	// Apply makes a change in the data directory, and has the node follow it.
-	Apply func(ctx context.Context, change func(dir string) error) error
+	Apply  func(ctx context.Context, change func(dir string) error) error
+	Phones Phones // nil on a server without a public side
 }
 
 // Part returns the routes and the command.
 func (s *Service) Part() part.Part {
-	return part.Part{Name: "web settings", Jobs: []part.Job{part.NewJob(Job, s.Do)}}
+	return part.Part{Name: "web settings", Jobs: []part.Job{part.NewJob(Job, s.run)}}
 }
 
 // Routes returns the feature's routes.
@@ -65,6 +79,29 @@ func (s *Service) Routes() []route.Route {
 // Do carries out a request of the command line.
 func (s *Service) Do(ctx context.Context, request WebSettings) (WebSettings, error) {
 	return s.change(ctx, cmp.Or(cmdguard.OperatorOf(ctx).Name, s.Console), request)
+}
+
+// run switches the phones first, because another change reopens the node.
+func (s *Service) run(ctx context.Context, request Command) (now Command, err error) {
+	if err := request.applyTo(new(*s.Config)); err != nil {
+		return now, err
+	}
+	if request.HamletPhones != nil {
+		if s.Phones == nil {
+			return now, node.Errorf(node.Invalid, "Máy chủ này không có trang công khai.", "this server has no public side")
+		}
+		if err := s.Phones.SetPhones(ctx, cmp.Or(cmdguard.OperatorOf(ctx).Name, s.Console), *request.HamletPhones); err != nil {
+			return now, err
+		}
+	}
+	if s.Phones != nil {
+		now.HamletPhones = new(bool)
+		if *now.HamletPhones, err = s.Phones.ServesPhones(ctx); err != nil {
+			return now, err
+		}
+	}
+	now.WebSettings, err = s.Do(ctx, request.WebSettings)
+	return now, err
 }
 
 func settingsOf(c *home.Config) WebSettings {

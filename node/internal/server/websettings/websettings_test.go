@@ -36,6 +36,14 @@ func TestChangeKeepsOtherSettings(t *testing.T) {
 	}
 }
 
+func TestServerWithoutAPublicSideRefusesPhonesAndChangesNothing(t *testing.T) {
+	s, _, reopened := newService(t)
+	_, err := s.run(t.Context(), Command{WebSettings{PageName: new("vungxa.example.org")}, new(true)})
+	if node.CodeOf(err) != node.Invalid || *reopened != 0 {
+		t.Errorf("got %v after %d reopenings", err, *reopened)
+	}
+}
+
 func TestBadSettingsAreRefused(t *testing.T) {
 	s, _, reopened := newService(t)
 	for name, request := range map[string]WebSettings{

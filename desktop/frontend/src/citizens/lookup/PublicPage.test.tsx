@@ -28,6 +28,20 @@ it('warns of an address that nothing serves, and of changing one that slips name
   expect(setPublicAddress).toHaveBeenCalledExactlyOnceWith('')
 })
 
+it.each([
+  { phones: false, button: 'Bắt đầu nhận', hint: /họ tên người dân/ },
+  { phones: true, button: 'Ngừng nhận', hint: /kể cả báo nguy hiểm/ },
+])('says what follows before it switches hamlets’ phones from $phones', async ({ phones, button, hint }) => {
+  const side = { port: { listen: '', serving: false }, address: '', phones, communes: [] }
+  const setHamletPhones = vi.fn(() => Promise.resolve(side))
+  await draw(<PublicPage />, { api: fakeApi({ publicSide: () => Promise.resolve(side), setHamletPhones }) })
+  await userEvent.click(await screen.findByRole('button', { name: 'Đổi: Phiếu từ điện thoại của thôn' }))
+  expect(screen.queryByText(/chưa in được mã QR/) !== null).toBe(phones)
+  expect(screen.getByText(hint)).toBeDefined()
+  await userEvent.click(screen.getByRole('button', { name: button }))
+  expect(setHamletPhones).toHaveBeenCalledExactlyOnceWith(!phones)
+})
+
 it('sends only the web settings that were changed, and shows the answer while the server reopens', async () => {
   const stored = { page_name: 'vungxa.example.org', public: '', public_proxies: [] }
   const changeWebSettings = vi.fn(() => Promise.resolve({ ...stored, public: '127.0.0.1:8742' }))

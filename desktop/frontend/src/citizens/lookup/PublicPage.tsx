@@ -26,7 +26,7 @@ export function PublicPage() {
   const { t } = useWords(lookupTexts)
   const query = useSetting(lookupCalls, 'publicSide', lookMs)
   const port = useWebSetting('public', 'public_proxies')
-  const row = ({ address }: Side): SettingRow => ({
+  const row = ({ address, phones = false }: Side): SettingRow => ({
     name: t('publicSide.field'),
     value: address,
     remark: address !== '' && (
@@ -34,7 +34,13 @@ export function PublicPage() {
         {t('publicSide.open')}
       </a>
     ),
-    dialog: (props) => <AddressDialog {...props} address={address} />,
+    dialog: (props) => <AddressDialog {...props} address={address} phones={phones} />,
+  })
+  const phonesRow = ({ address, phones = false }: Side): SettingRow => ({
+    name: t('publicSide.phones.name'),
+    value: t(phones ? 'publicSide.phones.on' : 'publicSide.phones.off'),
+    remark: phones && address === '' && t('publicSide.phones.noAddress'),
+    dialog: (props) => <PhonesDialog {...props} turn={phones ? 'turnOff' : 'turnOn'} />,
   })
   return (
     <Part title={t('settings.public')} hint={t('settings.publicHint')}>
@@ -43,7 +49,7 @@ export function PublicPage() {
         {(side) => (
           <>
             {!side.port.serving && <NotServing side={side} />}
-            <SettingRows rows={[...port.rows, row(side)]} />
+            <SettingRows rows={[...port.rows, row(side), phonesRow(side)]} />
             {side.communes.length > 0 && <Learners side={side} />}
           </>
         )}
@@ -61,7 +67,7 @@ function NotServing({ side: { port, address } }: { side: Side }) {
   )
 }
 
-function AddressDialog({ address, ...dialog }: ChangeProps & { address: string }) {
+function AddressDialog({ address, phones, ...dialog }: ChangeProps & { address: string; phones: boolean }) {
   const { t } = useWords(lookupTexts, addressesTexts)
   const api = useApi(lookupCalls)
   const [typed, setTyped] = useState(address)
@@ -77,6 +83,23 @@ function AddressDialog({ address, ...dialog }: ChangeProps & { address: string }
         onChange={(event) => setTyped(event.currentTarget.value)}
       />
       {address !== '' && typed !== address && <Note tone="wait">{t('publicSide.keepOld', { address })}</Note>}
+      {address !== '' && typed !== address && phones && <Note tone="wait">{t('publicSide.phones.keepOld')}</Note>}
+    </FormDialog>
+  )
+}
+
+function PhonesDialog({ turn, ...dialog }: ChangeProps & { turn: 'turnOn' | 'turnOff' }) {
+  const { t } = useWords(lookupTexts)
+  const api = useApi(lookupCalls)
+  const send = useWrite([], api.setHamletPhones, { onSuccess: dialog.onClose })
+  return (
+    <FormDialog
+      {...dialog}
+      mutation={send}
+      submitLabel={t(`publicSide.phones.${turn}`)}
+      onSubmit={() => send.mutate(turn === 'turnOn')}
+    >
+      <p>{t(`publicSide.phones.${turn}Hint`)}</p>
     </FormDialog>
   )
 }

@@ -21,6 +21,20 @@ export default {
     behind: 'The others get it at their next sync, or by USB drive.',
     older: 'If it doesn’t confirm soon, its program needs an update.',
     communes: 'Communes and the look-up address',
+    phones: {
+      name: 'Forms from hamlets’ phones',
+      on: 'On',
+      off: 'Off',
+      noAddress: 'Communes can’t print a hamlet’s QR slip until there is an address above.',
+      keepOld:
+        'Hamlets’ phones also send only to the old address. Keep it until they have sent all forms and scanned a new slip.',
+      turnOn: 'Switch on',
+      turnOnHint:
+        'Communes print QR slips for the heads of hamlets. Their forms and photos, with citizens’ names, then pass through the public side and are stored on the province’s server.',
+      turnOff: 'Switch off',
+      turnOffHint:
+        'Hamlets can then send nothing, not even a danger. Unsent forms stay on their phones until you switch this on again.',
+    },
     states: { queued: 'Not received', arrived: 'Received, not confirmed', answered: 'Applied' },
   },
 } satisfies typeof lookupTexts.vi & typeof lookupFirstTexts.vi

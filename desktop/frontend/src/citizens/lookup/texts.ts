@@ -14,6 +14,20 @@ export const lookupTexts = defineTexts({
     behind: 'Các xã còn lại sẽ nhận ở lần đồng bộ tới, hoặc qua USB.',
     older: 'Nếu lâu không xác nhận, xã cần cập nhật chương trình.',
     communes: 'Các xã và địa chỉ tra cứu',
+    phones: {
+      name: 'Phiếu từ điện thoại của thôn',
+      on: 'Đang nhận',
+      off: 'Không nhận',
+      noAddress: 'Chưa có địa chỉ ở trên, nên các xã chưa in được mã QR cho thôn.',
+      keepOld:
+        'Điện thoại của các thôn cũng chỉ gửi phiếu tới địa chỉ cũ. Hãy giữ nó tới khi các thôn gửi hết phiếu và quét mã mới.',
+      turnOn: 'Bắt đầu nhận',
+      turnOnHint:
+        'Xã in mã QR cho trưởng thôn. Phiếu và ảnh của thôn, có cả họ tên người dân, sẽ đi qua trang công khai và được lưu ở máy chủ của tỉnh.',
+      turnOff: 'Ngừng nhận',
+      turnOffHint:
+        'Các thôn sẽ không gửi được phiếu, kể cả báo nguy hiểm. Phiếu chưa gửi vẫn nằm trên điện thoại tới khi tỉnh nhận lại.',
+    },
     states: { queued: 'Chưa nhận', arrived: 'Đã nhận, chưa xác nhận', answered: 'Đã áp dụng' },
   },
 }).including(lookupFirstTexts)

@@ -50,12 +50,6 @@ func PhoneAddress(office fields.Records) (string, error) {
 	return Addresses.Address.Get(on[0].Values) + PhonePath, err
 }
 
-// ServesPhones reports whether the province with a scope has switched hamlets' phones on.
-func ServesPhones(ctx context.Context, province downlink.Getter, scope crdt.Scope) (bool, error) {
-	record, err := get(ctx, province, AddressCollection, Addresses.IDOf(scope, AddressKey))
-	return record != nil && Addresses.Phones.Get(record.Values), err
-}
-
 // Register returns the change that makes a code lead to a dossier, or none if it does so already.
 func Register(ctx context.Context, records downlink.Getter, code Code, dossier *engine.View) ([]engine.Change, error) {
 	id, found, err := dossierID(ctx, records, dossier.Scope, code)
