@@ -1,11 +1,14 @@
 package hamletforms
 
 import (
+	"cmp"
+	"context"
 	"fmt"
 	"math/rand/v2"
 	"testing"
 
 	"github.com/vungxa/vungxa/crdt"
+	"github.com/vungxa/vungxa/node/attach"
 	"github.com/vungxa/vungxa/node/auth"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/base/fields"
@@ -13,9 +16,13 @@ import (
 	"github.com/vungxa/vungxa/node/internal/feature/part"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
 	"github.com/vungxa/vungxa/node/internal/feature/visible/visibletest"
+	"github.com/vungxa/vungxa/node/internal/office/saving"
 	"github.com/vungxa/vungxa/node/internal/personal/erasures"
 	"github.com/vungxa/vungxa/node/internal/testkit"
+	"github.com/vungxa/vungxa/node/reception"
+	"github.com/vungxa/vungxa/node/registers"
 	"github.com/vungxa/vungxa/node/schema"
+	"github.com/vungxa/vungxa/node/store/keyring"
 )
 
 type values = map[string]any
@@ -55,17 +62,28 @@ func newNetwork(t *testing.T) *network {
 }
 
 func (n *network) serve(at *testkit.Node) *machine {
-	pack := testkit.Pack(n.t)
+	pack := cmp.Or(n.Pack, testkit.Pack(n.t))
 	env := part.Env{
 		Unfiltered: at.Engine, Pack: func() *schema.Pack { return pack }, Scope: officeScope,
 		Now: at.Clock.Now, Rand: rand.NewChaCha8([32]byte{0: at.ID[0], 1: at.ID[1]}),
 	}
-	return &machine{
-		Service: &Service{Env: env},
-		eraser:  erasures.New(erasures.Config{Env: env, LoadedPack: pack, SaveIn: at.SaveIn}),
-		caller:  route.Caller{Officer: auth.Officer{Name: "Lý Văn Sơn"}, Records: visibletest.All(at)},
-		node:    at, t: n.t,
-	}
+	eraser := erasures.New(erasures.Config{Env: env, LoadedPack: pack, SaveIn: at.SaveIn})
+	photos := testkit.Must(attach.OpenStore(n.t.TempDir(), attach.Options{Keys: keyring.Keys{Data: [32]byte{1}}}))
+	m := &machine{Service: &Service{Env: env, Erasures: eraser, Photos: photos}, eraser: eraser, node: at, t: n.t}
+	officer := auth.Officer{ID: fmt.Sprintf("son%x", at.ID[0]), Name: "Lý Văn Sơn", Roles: []string{"mot-cua"}}
+	m.caller = route.Caller{Officer: officer, Records: visibletest.As(at, pack, nil), Save: m.save}
+	return m
+}
+
+// save is what package api gives a caller.
+func (m *machine) save(
+	ctx context.Context, c *schema.Collection, change engine.Change,
+	store func(context.Context, engine.Save) ([]crdt.RecordID, error),
+) (*engine.View, error) {
+	desk := &reception.Desk{Engine: m.node, Pack: m.Pack, Now: m.Now}
+	office := &registers.Office{Engine: m.caller.Records, Whole: m.node, Desk: desk, Me: m.caller.Officer}
+	saver := saving.Saver{Office: office, SaveUnfiltered: store, Unfiltered: m.Unfiltered, Author: office.Me.Name}
+	return saver.Save(ctx, c, change)
 }
 
 func (n *network) serveProvince(at *testkit.Node) *machine {
