@@ -153,7 +153,7 @@ func machineForPairs(t *testing.T, d *daemon.Daemon) *pairs.Machine {
 	seen := map[string]uint64{}
 	return &pairs.Machine{
 		Page: d.Page(), URL: d.URL(), Device: d.ClaimsOf().Device.String(), Engine: d.Engine(), Pack: d.Pack,
-		Files: d.Attachments(),
+		Files: d.Attachments(), SaveIn: d.SaveIn,
 		Code: func(officer string) string {
 			_, code, _ := strings.Cut(testkit.Must(d.SignIn(officer)).URL, "#code=")
 			return code

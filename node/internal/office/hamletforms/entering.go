@@ -12,6 +12,7 @@ import (
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
 	"github.com/vungxa/vungxa/node/internal/people/damages"
+	"github.com/vungxa/vungxa/node/schema"
 )
 
 var (
@@ -103,7 +104,7 @@ func (s *Service) enterOne(
 	if err != nil {
 		return HamletOutcome{}, err
 	}
-	out, err := v.enter(f, change)
+	out, err := v.enter(f, change, given)
 	return out, route.At("values.", err)
 }
 
@@ -151,7 +152,7 @@ func (v *visit) enterUnread(id, day, house string) (HamletOutcome, error) {
 		if house != "" {
 			p.values["Nha"] = house // The save checks it.
 		}
-		return v.enter(f, engine.Change{Key: f.ownKey(), Values: p.values})
+		return v.enter(f, engine.Change{Key: f.ownKey(), Values: p.values}, nil)
 	}
 }
 
@@ -170,27 +171,33 @@ func (v *visit) openToEnter(id string) (received, error) {
 	}
 }
 
-// enter saves a record by the ordinary rules, and marks the form in the same entry.
-func (v *visit) enter(f received, change engine.Change) (HamletOutcome, error) {
+// enter saves a record by the ordinary rules, and marks the form in the same entry. typed are those of the change's
+// values that the officer has given.
+func (v *visit) enter(f received, change engine.Change, typed map[string]any) (HamletOutcome, error) {
 	own, err := v.record(f, f.ownID(v.Scope).String())
 	if err != nil {
 		return HamletOutcome{}, err
 	}
 	target := f.ownID(v.Scope)
 	if own != nil && change.Record == nil { // It was restored, and may have been corrected since.
-		change = engine.Change{Record: &own.ID, Values: map[string]any{}}
+		change = engine.Change{Record: &own.ID, Values: typed}
 	} else if change.Record != nil {
 		target = *change.Record
 	}
+	var saved map[string]any
 	record, err := v.caller.Save(v.ctx, f.c, change, func(ctx context.Context, save engine.Save) ([]crdt.RecordID, error) {
 		if change.Record == nil {
 			// As with a file that two machines import, the engine then lets one machine's later work on the record
 			// prevail over the other's first values.
 			save.Class = crdt.ClassBulk
 		}
+		saved = save.Changes[0].Values
 		save.Keeper, save.Changes = keeper, append(save.Changes, forms.Update(f.id, forms.Record.Set(target.String())))
 		return v.Unfiltered.Save(ctx, save)
 	})
+	if err == nil && change.Record == nil {
+		record, err = v.dropOldValues(f.c, record, saved)
+	}
 	if err != nil {
 		return HamletOutcome{}, err
 	}
@@ -215,6 +222,27 @@ func (v *visit) enter(f received, change engine.Change) (HamletOutcome, error) {
 		out.Report = d.report
 	}
 	return out, err
+}
+
+// dropOldValues empties what a record had before it was deleted, since creating it again under its key restores that.
+func (v *visit) dropOldValues(c *schema.Collection, record *engine.View, saved map[string]any) (*engine.View, error) {
+	old := map[string]any{}
+	for _, f := range c.Fields {
+		if record.Values[f.Name] != nil && saved[f.Name] == nil && f.KeptBy == "" && f.Generated == "" {
+			old[f.Name] = nil
+		}
+	}
+	if len(old) == 0 {
+		return record, nil
+	}
+	_, err := v.Unfiltered.Save(v.ctx, engine.Save{
+		Officer: v.caller.Officer.Name, Class: crdt.ClassRecords,
+		Changes: []engine.Change{{Collection: c.ID, Record: &record.ID, Seen: record.Version, Values: old}},
+	})
+	if err != nil {
+		return nil, err
+	}
+	return v.Unfiltered.Get(v.ctx, c.ID, record.ID)
 }
 
 // HamletReturn says why a form is returned.

@@ -16,6 +16,7 @@ import (
 	"github.com/vungxa/vungxa/crdt/wire"
 	"github.com/vungxa/vungxa/node/attach"
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/feature/downlink"
 	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/schema"
 )
@@ -28,6 +29,7 @@ type Machine struct {
 	Engine *engine.Engine
 	Files  *attach.Store
 	Pack   func() *schema.Pack
+	SaveIn downlink.SaveIn // of a province
 	// Code returns a one-time code with which an officer signs in.
 	Code func(officer string) string
 	// Work makes a pass of the background loops that react to records. The sweep for restricted ones reads whole

@@ -15,6 +15,8 @@ func officeSubjects() []*subject {
 	return []*subject{
 		reception(), counter(), imports(), batches(), papers(), disasterReport(), monthlyReport(),
 		directive("directives", "TuChiDao"), directive("province_directives", "TuChiDaoTinh"), asks(), scores(),
+		hamletForm("damage", "damages", "ChuHo", object{"Nha": "3"}),
+		hamletForm("danger", "petitions", "MoTa", object{"LinhVuc": "roads"}),
 	}
 }
 

@@ -20,7 +20,7 @@ var excuses = map[string]string{
 		find-by-body preview-merger person-by-body people-by-body compare-list figures-poster procedures-by-body
 		recognise-words preview-report resident-search score-form inspect-stick suggest-accents suggest-delays
 		read-paper read-question suggest-sorting word-try probe-way node-doctor visit preview-score-catalogue
-		preview-score read-law search-law`,
+		preview-score read-law search-law search-hamlet-forms`,
 	"The generated test of package reports merges disasters apart, also in opposite directions.": `file-disaster`,
 	"Only a province's server has it, where Raft puts all writes into one order.": `
 		send-province-document withdraw-province-document erase-province-document require-protection answer-recovery
@@ -41,7 +41,7 @@ var excuses = map[string]string{
 	"Not paired: it changes which machines and passwords are trusted, which these unprotected machines share.": `
 		block-machine mark-machine set-password officer-code sign-in-slips renew-recovery-sheet`,
 	"Not paired: an erasure is meant to win over whatever was saved apart, without a question.": `
-		erase request-erasure dismiss-erasure-request`,
+		erase request-erasure dismiss-erasure-request erase-hamlet-forms request-form-erasure`,
 	"Not paired: it needs a wrong clock. Package redating tests it on machines that are apart.": `
 		decide-dates`,
 	"Not paired: it needs a year that is over. Package books tests it on machines that are apart.": `
