@@ -146,6 +146,7 @@ func provinceForPairs(t *testing.T, office *daemon.Daemon) (*daemon.Daemon, stri
 // loopsForPairs are the loops whose work officers see in their records and rights.
 var loopsForPairs = []string{
 	"numbers.follow", "officers.follow", "numbering.give", "restricted.share", "restricted.sweep", "erasures.apply",
+	"hamletforms.follow",
 }
 
 func machineForPairs(t *testing.T, d *daemon.Daemon) *pairs.Machine {

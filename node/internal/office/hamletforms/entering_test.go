@@ -276,6 +276,20 @@ func TestAFormWhoseRecordWasDeletedCanBeEnteredAgain(t *testing.T) {
 	}
 }
 
+func TestEnteringAgainBeatsALaterReturnOnAnotherMachine(t *testing.T) {
+	n := newNetwork(t)
+	id := n.damage("Lý A Chứ")
+	n.box.remove(n.box.entered(id))
+	n.meet()
+	testkit.Check(t, n.box.reopenForm(id))
+	n.box.entered(id)
+	n.Advance(time.Hour)
+	testkit.Check(t, errors.Join(n.laptop.reopenForm(id), n.laptop.giveFormBack(id)))
+	n.meet()
+	n.box.wantState(id, stateEntered)
+	n.laptop.wantState(id, stateEntered)
+}
+
 func TestEnteringAgainLeavesARestoredRecordAsItIs(t *testing.T) {
 	n := newNetwork(t)
 	id := n.damage("Lý A Chứ", "Chet", "1")

@@ -45,9 +45,20 @@ func (s *Service) Follow(ctx context.Context) error {
 			if err = errors.Join(err, failed, s.attachPhotos(ctx, f)); restricted {
 				due = append(due, f)
 			}
+		} else {
+			err = errors.Join(err, s.markIfEntered(ctx, f))
 		}
 	}
 	return errors.Join(err, s.erase(ctx, erasures.Request{Officer: program, Reason: followReason}, due))
+}
+
+// markIfEntered marks a form whose record stands: one machine has entered it while another made it wait again.
+func (s *Service) markIfEntered(ctx context.Context, f received) error {
+	own, err := s.record(f, f.ownID(s.Scope).String())
+	if own == nil || err != nil {
+		return err
+	}
+	return forms.Save(ctx, s.Unfiltered, program, forms.Update(f.id, forms.Record.Set(own.ID.String())))
 }
 
 // isRestricted also looks at deleted records, since those can be restored.

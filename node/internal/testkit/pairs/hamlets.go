@@ -36,14 +36,21 @@ func hamletForm(form, register, question string, correction object) *subject {
 		},
 		actions: []action{
 			does("enter", enter),
-			does("enter-changed", func(u *user) { u.post(address(u)+"/entry", object{"values": correction}) }),
-			does("enter-and-correct", func(u *user) { enter(u); u.edit(u.find(register, ""), correction) }),
-			does("delete", func(u *user) { u.remove(u.find(register, "")) }),
-			does("return", func(u *user) { u.post(address(u)+"/return", object{"reason": "unclear"}) }),
-			does("reopen", func(u *user) {
-				u.need(u.get(address(u)).text("may_reopen") != "", "a form that can wait again")
-				u.post(address(u)+"/reopening", nil)
+			does("enter-changed", func(u *user) {
+				if u.get(address(u)).text("state") == "entered" { // The page then leads to the record.
+					u.edit(u.find(register, ""), correction)
+					return
+				}
+				u.post(address(u)+"/entry", object{"values": correction})
 			}),
+			does("enter-and-correct", func(u *user) { enter(u); u.edit(u.find(register, ""), correction) }),
+			does("delete", func(u *user) {
+				if u.get(address(u)).text("record_deleted") == "" {
+					u.remove(u.find(register, ""))
+				}
+			}),
+			does("return", func(u *user) { u.post(address(u)+"/return", object{"reason": "unclear"}) }),
+			does("reopen", func(u *user) { u.post(address(u)+"/reopening", nil) }),
 		},
 		show: func(u *user, v view) {
 			u.showRows(v, "form", []answer{u.get(address(u))}, "state", "reason", "record_deleted")
