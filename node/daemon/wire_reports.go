@@ -31,9 +31,9 @@ func (d *Daemon) newEmergencies() *emergencies.Service {
 }
 
 func (d *Daemon) newHamletDangers() *hamletforms.Dangers {
-	desk := &reports.Desk{Engine: d.engine, Pack: d.Pack, Now: d.opts.Now}
-	if d.self.Config.Province != nil {
-		desk.SaveIn = d.SaveIn
+	dangers := &hamletforms.Dangers{Env: d.env()}
+	if d.self.Config.Province == nil {
+		dangers.Reports = &reports.Desk{Engine: d.engine, Pack: d.Pack, Now: d.opts.Now}
 	}
-	return &hamletforms.Dangers{Env: d.env(), Covers: desk.CoversCasualties}
+	return dangers
 }

@@ -10,35 +10,33 @@ import (
 	"github.com/vungxa/vungxa/node/internal/people/damages"
 )
 
-// CoversCasualties reports whether a commune has sent a disaster report that covers an entry of its list of affected
+// CoversCasualties reports whether an office has sent a disaster report that covers an entry of its list of affected
 // households. The report must have counted, at some time, as many casualties as that disaster's whole list has, since
 // a smaller number may be about other people. It checks no rights.
-func (d *Desk) CoversCasualties(ctx context.Context, scope crdt.Scope, entry crdt.RecordID) (bool, error) {
+func (d *Desk) CoversCasualties(ctx context.Context, entry crdt.RecordID) (bool, error) {
 	records, readable := d.Engine.(damages.Records)
 	all, err := d.disasters()
 	if err != nil || !readable {
 		return false, err
 	}
-	all = filter(all, func(r *report) bool {
-		return r.disaster && r.parts[scope] != nil && len(r.parts[scope].answers) > 0
-	})
+	all = filter(all, func(r *report) bool { return r.disaster && len(r.parts) > 0 && len(r.own().answers) > 0 })
 	for _, r := range slices.Backward(all) {
 		var disasters []damages.Disaster
 		for _, other := range all {
 			// A report on a province's own form may have no first day.
-			day := cmp.Or(other.from, d.at(other.parts[scope].answers[0].atMS).Format(time.DateOnly))
+			day := cmp.Or(other.from, d.at(other.own().answers[0].atMS).Format(time.DateOnly))
 			disasters = append(disasters, damages.Disaster{ID: other.id, FirstDay: day, Wanted: other == r})
 		}
-		list, err := damages.Read(ctx, records, d.Pack(), scope, disasters)
+		list, err := damages.Read(ctx, records, d.Pack(), r.own().scope, disasters)
 		if err != nil {
 			return false, err
 		}
 		// A report that was last sent before the entry's day is about an earlier disaster.
 		day, listed := list.DayOf(entry)
-		if !listed || d.at(r.parts[scope].latest().atMS).Format(time.DateOnly) < day {
+		if !listed || d.at(r.own().latest().atMS).Format(time.DateOnly) < day {
 			continue
 		}
-		m, err := d.merge(ctx, r, r.parts[scope])
+		m, err := d.merge(ctx, r, r.own())
 		if isUnreadable(err) {
 			continue
 		} else if err != nil {

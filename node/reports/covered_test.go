@@ -9,7 +9,7 @@ import (
 
 func (w *apart) isCovered(entry crdt.RecordID) bool {
 	w.meet()
-	return must(w.hub.CoversCasualties(w.Context(), "c/"+communeCode, entry))
+	return must(w.b.CoversCasualties(w.Context(), entry))
 }
 
 func TestAReportCoversAnEntryOnceItHasCountedTheWholeList(t *testing.T) {

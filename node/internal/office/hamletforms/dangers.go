@@ -6,19 +6,21 @@ import (
 	"fmt"
 	"slices"
 	"strings"
-	"sync"
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/base/derived"
 	"github.com/vungxa/vungxa/node/internal/base/fields"
+	"github.com/vungxa/vungxa/node/internal/base/loop"
 	"github.com/vungxa/vungxa/node/internal/base/subset"
 	"github.com/vungxa/vungxa/node/internal/feature/downlink"
 	"github.com/vungxa/vungxa/node/internal/feature/part"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
 	"github.com/vungxa/vungxa/node/internal/people/damages"
+	"github.com/vungxa/vungxa/node/internal/people/households"
 	"github.com/vungxa/vungxa/node/overview"
+	"github.com/vungxa/vungxa/node/reports"
 	"github.com/vungxa/vungxa/node/schema"
 )
 
@@ -26,10 +28,7 @@ import (
 // their forms are returned. It shows nothing that anybody has typed, so that it needs no right to a register.
 type Dangers struct {
 	part.Env
-	// Covers reports whether a commune has sent a disaster report that covers an entry of its affected households.
-	Covers func(ctx context.Context, scope crdt.Scope, entry crdt.RecordID) (bool, error)
-
-	covered sync.Map // the IDs of the entries for which Covers was true, so that old disasters are read only once
+	Reports *reports.Desk // nil at a province, which doesn't read the lists of households
 }
 
 // HamletDanger adds up a hamlet's uncovered forms.
@@ -56,6 +55,17 @@ type urgentForm struct {
 	Dead, Missing, Injured int64
 	ReceivedMS             int64
 	State, Record          string
+	Reported               bool
+}
+
+// Part returns the office's loop that notes which forms its disaster reports cover.
+func (d *Dangers) Part() part.Part {
+	p := part.Part{Name: "hamletforms.dangers"}
+	if d.Reports != nil {
+		watched := append(reports.Collections(), Collection, damages.Collection)
+		p.Loops = []loop.Loop{{Name: "hamletforms.reported", Run: d.NoteReported, Watch: watched}}
+	}
+	return p
 }
 
 // Routes returns the route of the dangers.
@@ -64,15 +74,15 @@ func (d *Dangers) Routes() []route.Route {
 		"The dangers and casualties from hamlets' phones that no petition or disaster report covers.").
 		With(route.Policy{Impersonal: true})
 	return route.Group(route.TagReports, route.Office|route.Province,
-		route.New(op, func(ctx context.Context, _ route.Caller, _ *struct{}) (HamletDangers, error) {
-			all, err := d.List(ctx)
+		route.New(op, func(context.Context, route.Caller, *struct{}) (HamletDangers, error) {
+			all, err := d.List()
 			return HamletDangers{all}, err
 		}))
 }
 
 // List returns a row for each hamlet that has uncovered forms, the newest first.
-func (d *Dangers) List(ctx context.Context) ([]HamletDanger, error) {
-	table, err := derived.Table(derived.Of(d.Unfiltered), "urgent hamlet forms", []string{Collection}, d.readUrgent)
+func (d *Dangers) List() ([]HamletDanger, error) {
+	table, err := d.urgentForms()
 	if err != nil {
 		return nil, err
 	}
@@ -92,9 +102,7 @@ func (d *Dangers) List(ctx context.Context) ([]HamletDanger, error) {
 		if _, known := latest[at]; !known {
 			latest[at] = id
 		}
-		if form, err = d.uncoveredPart(ctx, form); err != nil {
-			return nil, err
-		} else if !form.isUrgent() {
+		if form.State != stateWaiting && !form.awaitsReport() {
 			continue
 		}
 		if uncovered[at] = append(uncovered[at], form); len(uncovered[at]) == 1 {
@@ -106,7 +114,7 @@ func (d *Dangers) List(ctx context.Context) ([]HamletDanger, error) {
 		commune, all := downlink.CommuneOf(at.scope), uncovered[at]
 		rows = append(rows, HamletDanger{
 			Commune: commune, Office: overview.OfficeName(pack, commune),
-			Hamlet:  pack.Successors.HamletsIn(commune).Name(at.hamlet, at.hamlet),
+			Hamlet:  d.hamletName(commune, at.hamlet),
 			Summary: summarizeUrgent(all), ReceivedMS: all[0].ReceivedMS, Latest: latest[at],
 			Waiting: slices.ContainsFunc(all, func(f urgentForm) bool { return f.State == stateWaiting }),
 		})
@@ -114,7 +122,22 @@ func (d *Dangers) List(ctx context.Context) ([]HamletDanger, error) {
 	return rows, nil
 }
 
-func (f urgentForm) isUrgent() bool { return f.Danger != "" || f.Dead+f.Missing+f.Injured > 0 }
+// hamletName returns today's name at an office. A province has no list of hamlets, and knows only of mergers.
+func (d *Dangers) hamletName(commune, code string) string {
+	if d.Reports != nil {
+		return households.HamletName(d.Pack(), code)
+	}
+	return d.Pack().Successors.HamletsIn(commune).Name(code, code)
+}
+
+// awaitsReport reports whether a form's casualties are entered, but not yet reported. An entered danger is a petition.
+func (f urgentForm) awaitsReport() bool {
+	return f.State == stateEntered && f.Danger == "" && !f.Reported
+}
+
+func (d *Dangers) urgentForms() (map[crdt.RecordID]urgentForm, error) {
+	return derived.Table(derived.Of(d.Unfiltered), "urgent hamlet forms", []string{Collection}, d.readUrgent)
+}
 
 func (d *Dangers) readUrgent(only []crdt.RecordID, add func(crdt.RecordID, urgentForm)) error {
 	var records fields.Records = d.Unfiltered
@@ -127,41 +150,55 @@ func (d *Dangers) readUrgent(only []crdt.RecordID, add func(crdt.RecordID, urgen
 			Scope: record.Scope, Hamlet: forms.Hamlet.Get(v), Danger: forms.Danger.Get(v),
 			Dead: forms.Dead.Get(v), Missing: forms.Missing.Get(v), Injured: forms.Injured.Get(v),
 			ReceivedMS: forms.Received.Get(v), State: stateOf(v), Record: forms.Record.Get(v),
+			Reported: forms.Reported.Get(v),
 		}
 		// Nobody could enter or return a form that was erased while it waited.
-		if form.isUrgent() && (form.State != stateWaiting || !isErased(v)) {
+		if (form.Danger != "" || casualties(v) > 0) && (form.State != stateWaiting || !isErased(v)) {
 			add(record.ID, form)
 		}
 		return nil
 	})
 }
 
-// uncoveredPart returns what is still to be shown of a form. Once it is entered, the officer's numbers count.
-func (d *Dangers) uncoveredPart(ctx context.Context, form urgentForm) (urgentForm, error) {
-	if form.State == stateWaiting {
-		return form, nil
+// NoteReported marks the entered forms whose casualties need no further report, and unmarks those that wait again.
+func (d *Dangers) NoteReported(ctx context.Context) error {
+	table, err := d.urgentForms()
+	if err != nil {
+		return err
 	}
-	id, unreadable := crdt.ParseRecordID(form.Record)
-	if _, covered := d.covered.Load(id); covered || unreadable != nil || form.Danger != "" {
-		return urgentForm{}, nil
+	var changes []engine.Change
+	for _, id := range derived.InOrder(table) {
+		switch form := table[id]; {
+		case form.Reported && form.State != stateEntered:
+			changes = append(changes, forms.Update(id, forms.Reported.Set(false)))
+		case form.awaitsReport():
+			if reported, err := d.isReported(ctx, form); err != nil {
+				return err
+			} else if reported {
+				changes = append(changes, forms.Update(id, forms.Reported.Set(true)))
+			}
+		}
+	}
+	return forms.Save(ctx, d.Unfiltered, program, changes...)
+}
+
+// isReported is also true if the officer has found that there are no casualties, or has deleted the entry.
+func (d *Dangers) isReported(ctx context.Context, form urgentForm) (bool, error) {
+	id, err := crdt.ParseRecordID(form.Record)
+	if err != nil {
+		return false, err
 	}
 	register, _ := d.Pack().Collection(damages.Collection)
 	entry, err := d.Unfiltered.GetHeld(register, id)
-	if node.CodeOf(err) == node.NotFound { // Another machine of the office has written it, and it is on its way.
-		return form, nil
-	} else if err != nil || entry.Deleted || entry.Scope != form.Scope {
-		return urgentForm{}, err
+	switch {
+	case node.CodeOf(err) == node.NotFound: // Another machine of the office has written it, and it is on its way.
+		return false, nil
+	case err != nil:
+		return false, err
+	case entry.Deleted || casualties(entry.Values) == 0: // The entry has these fields under the same names.
+		return true, nil
 	}
-	v := entry.Values // It has these fields under the same names.
-	form.Dead, form.Missing, form.Injured = forms.Dead.Get(v), forms.Missing.Get(v), forms.Injured.Get(v)
-	if !form.isUrgent() {
-		return form, nil
-	}
-	if covered, err := d.Covers(ctx, form.Scope, id); err != nil || !covered {
-		return form, err
-	}
-	d.covered.Store(id, true)
-	return urgentForm{}, nil
+	return d.Reports.CoversCasualties(ctx, id)
 }
 
 // summarizeUrgent returns a text such as "1 người mất tích, sạt lở".

@@ -19,15 +19,25 @@ type dangerRow struct {
 }
 
 func (m *machine) reports() *reports.Desk {
-	desk := &reports.Desk{Engine: m.node, Pack: m.Pack, Now: m.Now}
-	if m.Province != nil {
-		desk.SaveIn = m.Province.SaveIn
-	}
-	return desk
+	return &reports.Desk{Engine: m.node, Pack: m.Pack, Now: m.Now}
 }
 
-func (m *machine) dangers() []HamletDanger {
-	return testkit.Must((&Dangers{Env: m.Env, Covers: m.reports().CoversCasualties}).List(m.t.Context()))
+func (m *machine) dangersService() *Dangers {
+	d := &Dangers{Env: m.Env}
+	if m.Province == nil {
+		d.Reports = m.reports()
+	} else {
+		d.Pack = m.Pack().ForProvince
+	}
+	return d
+}
+
+func (m *machine) dangers() []HamletDanger { return testkit.Must(m.dangersService().List()) }
+
+// tellProvince runs the box's loop, and syncs.
+func (n *network) tellProvince() {
+	testkit.Check(n.t, n.box.dangersService().NoteReported(n.t.Context()))
+	n.call(n.box)
 }
 
 func (m *machine) wantDangers(when string, want ...dangerRow) {
@@ -44,7 +54,7 @@ func (m *machine) wantDangers(when string, want ...dangerRow) {
 // settleForm saves what the office has done with a form, and tells the province.
 func (n *network) settleForm(id crdt.RecordID, outcome fields.Value) {
 	testkit.Must(n.box.node.Save(n.t.Context(), forms.NewSave("Hoa", forms.Update(id, outcome))))
-	n.call(n.box)
+	n.tellProvince()
 }
 
 func TestTheProvinceSeesADangerBeforeTheOfficeAndWithoutNames(t *testing.T) {
@@ -80,21 +90,29 @@ func TestADangerStaysUntilItIsEnteredOrReturned(t *testing.T) {
 
 func TestAnEnteredCasualtyStaysUntilADisasterReportCoversIt(t *testing.T) {
 	n, ctx := newNetwork(t), t.Context()
-	id := n.arrived(DamageForm, []answer{{Name: "ChuHo", Value: "Lý A Chứ"}}, forms.Missing.Set(2))
+	id := n.arrived(DamageForm, []answer{{Name: "ChuHo", Value: "Lý A Chứ"}}, forms.Missing.Set(1))
 	today := n.Now().In(n.box.Pack().Zone()).Format(time.DateOnly)
 	entry := n.box.node.Create("damages", values{"ChuHo": "Lý A Chứ", "Ngay": today, "MatTich": int64(1)})
 	n.settleForm(id, forms.Record.Set(entry.String()))
-	n.server.wantDangers("after the officer has entered one of the two", dangerRow{"1 người mất tích", false})
+	n.server.wantDangers("after the officer has entered it", dangerRow{"1 người mất tích", false})
 
 	desk := n.box.reports()
 	report := testkit.Must(desk.BeginDisaster(ctx, "Hoa", n.Now(), nil))
 	testkit.Check(t, desk.Type(ctx, report, testkit.Must(form.Decode("D9=1"))))
-	n.call(n.box)
+	n.tellProvince()
 	n.server.wantDangers("while the report is a draft", dangerRow{"1 người mất tích", false})
 	testkit.Check(t, desk.Send(ctx, "Hoa", report, testkit.Must(desk.Open(ctx, report, "", 0)).Version, false))
-	n.call(n.box)
+	n.tellProvince()
 	n.server.wantDangers("after the report")
 	n.box.wantDangers("after the report")
+
+	n.settleForm(id, forms.Record.Set(""))
+	other := n.box.node.Create("damages", values{"ChuHo": "Lý A Páo", "Ngay": today, "MatTich": int64(1)})
+	n.settleForm(id, forms.Record.Set(other.String()))
+	n.server.wantDangers("after it has proved to be a second person", dangerRow{"1 người mất tích", false})
+	n.box.node.Edit("damages", other, values{"MatTich": int64(0)})
+	n.tellProvince()
+	n.server.wantDangers("after that person was found")
 }
 
 func TestAHamletsLatestFormChangesOnlyWhenAnotherArrives(t *testing.T) {

@@ -41,7 +41,8 @@ var forms = fields.Declare[struct {
 	// The office writes these.
 	Held     fields.Number `field:"XaNhan"`
 	Record   fields.Text   `field:"BanGhi"`
-	Returned fields.Text   `field:"TraLai"` // a key of reasons
+	Returned fields.Text   `field:"TraLai"`   // a key of reasons
+	Reported fields.Flag   `field:"DaBaoCao"` // a disaster report covers the casualties that it was entered with
 }](Collection, keeper)
 
 // files is the field of a form's photos, as [schema.File] items.

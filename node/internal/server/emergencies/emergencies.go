@@ -37,7 +37,7 @@ type Service struct {
 	Revisions memo.Revisions
 	Alarms    *alarms.Sender
 	// Hamlets returns the dangers that hamlets have sent. It is nil on a server that takes no forms from them.
-	Hamlets func(context.Context) ([]hamletforms.HamletDanger, error)
+	Hamlets func() ([]hamletforms.HamletDanger, error)
 
 	mu   sync.Mutex // guards open
 	open memo.Cache[uint64, OpenEmergencies]
@@ -99,7 +99,7 @@ func (s *Service) raise(ctx context.Context) error {
 
 // raiseHamlets sends an alarm for each hamlet with forms that its office hasn't entered, and again with each new one.
 func (s *Service) raiseHamlets(ctx context.Context) error {
-	dangers, err := s.Hamlets(ctx)
+	dangers, err := s.Hamlets()
 	if err != nil {
 		return err
 	}

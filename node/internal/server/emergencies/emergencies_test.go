@@ -1,7 +1,6 @@
 package emergencies
 
 import (
-	"context"
 	"io"
 	"net/http"
 	"net/http/httptest"
@@ -91,7 +90,7 @@ func TestAHamletsDangerSendsOneAlarmForEachNewForm(t *testing.T) {
 		{"a second form arrives", 2, true, 1},
 		{"both are entered", 2, false, 0},
 	} {
-		s.Hamlets = func(context.Context) ([]hamletforms.HamletDanger, error) {
+		s.Hamlets = func() ([]hamletforms.HamletDanger, error) {
 			return []hamletforms.HamletDanger{{
 				Commune: "00001", Office: "Xã Thử", Hamlet: "Nà Mẫu", Summary: node.Text{VI: "sạt lở"},
 				Latest: crdt.RecordID{c.latest}, Waiting: c.waiting,
