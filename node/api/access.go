@@ -109,6 +109,11 @@ func (t *trail) saw(pack *schema.Pack, inList bool, views ...*engine.View) {
 	})
 }
 
+func noteOpened(ctx context.Context, c *schema.Collection, id crdt.RecordID) {
+	t := trailOf(ctx)
+	t.update(func() { t.collection, t.record = c, id.String() })
+}
+
 // LogRestricted adds a restricted record to the access log of the request that ctx belongs to. It is for features that
 // decide by rules of their own who may read a record.
 func LogRestricted(ctx context.Context, collection string, id crdt.RecordID) {

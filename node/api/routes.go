@@ -97,7 +97,7 @@ func (s *server) serve(ctx context.Context, r route.Route, in any, handle route.
 func (s *server) caller(session *auth.Session) route.Caller {
 	return route.Caller{
 		Officer: session.Officer, Records: s.Records,
-		Query: s.listQuery, OpenFile: s.openAttachment, Move: s.moveRecord, Save: s.saveThrough,
+		Query: s.listQuery, OpenFile: s.openAttachment, Move: s.moveRecord, Save: s.saveThrough, Opened: noteOpened,
 		Confirm: func(ctx context.Context, password string) error { return s.Auth.Confirm(ctx, session, password) },
 		Current: func() auth.Officer { return s.Auth.Officer(session) }, SeesOnlyFigures: s.seesOnlyFigures,
 		Keys: func() []*ecdh.PrivateKey { return s.Auth.PersonalKeys(session) },

@@ -49,6 +49,8 @@ type Caller struct {
 		ctx context.Context, c *schema.Collection, change engine.Change,
 		store func(context.Context, engine.Save) ([]crdt.RecordID, error),
 	) (*engine.View, error)
+	// Opened names a record in the access log, for a route that shows its content without reading it from Records.
+	Opened func(context.Context, *schema.Collection, crdt.RecordID)
 	// OpenFile opens an attachment of a record that she may see, and decrypts it if need be.
 	OpenFile func(ctx context.Context, collection, record, hash string) (schema.File, io.ReadCloser, error)
 }

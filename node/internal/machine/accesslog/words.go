@@ -42,15 +42,16 @@ var (
 	findWords   = node.Text{VI: "Ô tìm kiếm", EN: "The search bar"}
 	peopleWords = node.Text{VI: "Người dân", EN: "People"}
 
-	directiveWords = node.Text{VI: "Chỉ đạo", EN: "Directives"}
-	dispatchWords  = node.Text{VI: "Văn bản gửi và nhận", EN: "Documents sent and received"}
-	documentWords  = node.Text{VI: "Tệp của văn bản đến", EN: "The files of incoming documents"}
-	duplicateWords = node.Text{VI: "Người bị ghi hai lần", EN: "People recorded twice"}
-	erasureWords   = node.Text{VI: "Xóa dữ liệu cá nhân", EN: "Erasing personal data"}
-	misdatedWords  = node.Text{VI: "Hồ sơ có thể sai ngày", EN: "Records that may be misdated"}
-	reportWords    = node.Text{VI: "Báo cáo", EN: "A report"}
-	scoreWords     = node.Text{VI: "Kết quả công việc", EN: "Work scores"}
-	yearEndWords   = node.Text{VI: "Khóa sổ cuối năm", EN: "Closing the year's books"}
+	directiveWords  = node.Text{VI: "Chỉ đạo", EN: "Directives"}
+	dispatchWords   = node.Text{VI: "Văn bản gửi và nhận", EN: "Documents sent and received"}
+	documentWords   = node.Text{VI: "Tệp của văn bản đến", EN: "The files of incoming documents"}
+	duplicateWords  = node.Text{VI: "Người bị ghi hai lần", EN: "People recorded twice"}
+	erasureWords    = node.Text{VI: "Xóa dữ liệu cá nhân", EN: "Erasing personal data"}
+	hamletFormWords = node.Text{VI: "Phiếu từ thôn", EN: "Forms from hamlets"}
+	misdatedWords   = node.Text{VI: "Hồ sơ có thể sai ngày", EN: "Records that may be misdated"}
+	reportWords     = node.Text{VI: "Báo cáo", EN: "A report"}
+	scoreWords      = node.Text{VI: "Kết quả công việc", EN: "Work scores"}
+	yearEndWords    = node.Text{VI: "Khóa sổ cuối năm", EN: "Closing the year's books"}
 )
 
 // operationWords say what an event is about if it names no register.
@@ -64,6 +65,7 @@ var operationWords = map[string]node.Text{
 	"province-document-status": dispatchWords, "unread-files": documentWords, "registered-file": documentWords,
 	"duplicates": duplicateWords, "compare-duplicates": duplicateWords, "duplicate-decisions": duplicateWords,
 	"merged-residents": duplicateWords, "erasure-plan": erasureWords, "erasure-search": erasureWords,
+	"search-hamlet-forms": hamletFormWords, "hamlet-form": hamletFormWords, "hamlet-form-photo": hamletFormWords,
 	"misdated-records": misdatedWords, "dates-waiting": misdatedWords,
 	"report": reportWords, "report-rows": reportWords, "report-total": reportWords, "report-workbook": reportWords,
 	"centre-notice": reportWords, "books-due": yearEndWords, "year-end": yearEndWords,

@@ -293,5 +293,5 @@ func (s *Service) decide(
 	if err != nil {
 		return form, err
 	}
-	return v.details(name)
+	return s.read(ctx, caller, &formInput{name})
 }

@@ -72,6 +72,7 @@ func (n *network) serve(at *testkit.Node) *machine {
 	m := &machine{Service: &Service{Env: env, Erasures: eraser, Photos: photos}, eraser: eraser, node: at, t: n.t}
 	officer := auth.Officer{ID: fmt.Sprintf("son%x", at.ID[0]), Name: "Lý Văn Sơn", Roles: []string{"mot-cua"}}
 	m.caller = route.Caller{Officer: officer, Records: visibletest.As(at, pack, nil), Save: m.save}
+	m.caller.Opened = func(context.Context, *schema.Collection, crdt.RecordID) {}
 	return m
 }
 

@@ -247,15 +247,26 @@ type HamletAnswer struct {
 }
 
 func (s *Service) read(ctx context.Context, caller route.Caller, in *formInput) (HamletFormDetails, error) {
-	return s.visit(ctx, caller).details(in.ID)
-}
-
-func (v *visit) details(id string) (HamletFormDetails, error) {
-	f, err := v.open(id)
+	v := s.visit(ctx, caller)
+	f, err := v.openToShow(in.ID)
 	if err != nil {
 		return HamletFormDetails{}, err
 	}
 	return v.describe(f)
+}
+
+// openToShow notes in the access log that she has read the record that the form is, or will become.
+func (v *visit) openToShow(name string) (received, error) {
+	f, err := v.open(name)
+	if err != nil || f.c == nil {
+		return f, err
+	}
+	id, unentered := crdt.ParseRecordID(forms.Record.Get(f.values))
+	if unentered != nil {
+		id = f.ownID(v.Scope)
+	}
+	v.caller.Opened(v.ctx, f.c, id)
+	return f, nil
 }
 
 func (v *visit) describe(f received) (out HamletFormDetails, err error) {

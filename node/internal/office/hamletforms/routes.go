@@ -66,7 +66,7 @@ type photoOutput struct {
 
 // photo serves whatever a phone has sent as a JPEG that belongs to no origin.
 func (s *Service) photo(ctx context.Context, caller route.Caller, in *photoInput) (*photoOutput, error) {
-	f, err := s.visit(ctx, caller).open(in.ID)
+	f, err := s.visit(ctx, caller).openToShow(in.ID)
 	if err != nil {
 		return nil, err
 	}
