@@ -38,15 +38,18 @@ func (f received) ownID(scope crdt.Scope) crdt.RecordID {
 	return crdt.RefByKey(scope, f.form.Collection, f.ownKey()).ID()
 }
 
-// records returns the IDs of the records that may hold what a form says. They are two if one machine has made a new
-// record from it while another has entered it into an existing one.
-func (f received) records(scope crdt.Scope) []string {
-	return slices.Compact([]string{f.ownID(scope).String(), forms.Record.Get(f.values)})
+// records returns the IDs of the records that may hold what a form says: the one that it was entered as, and the one
+// that any machine would make of it.
+func (f received) records(scope crdt.Scope) []crdt.RecordID {
+	if id, err := crdt.ParseRecordID(forms.Record.Get(f.values)); err == nil && id != f.ownID(scope) {
+		return []crdt.RecordID{id, f.ownID(scope)}
+	}
+	return []crdt.RecordID{f.ownID(scope)}
 }
 
 // HamletEntry is how an officer enters a form that she has read.
 type HamletEntry struct {
-	Values  map[string]any `json:"values,omitempty" doc:"Her changes to the proposed values, or with into to that record."`
+	Values  map[string]any `json:"values,omitempty" doc:"Her changes to the proposal, or with into to that record."`
 	Into    string         `json:"into,omitempty" maxLength:"64" doc:"An existing record. It gets only the given values."`
 	Version string         `json:"version,omitempty" doc:"Of that record, as she saw it."`
 }
@@ -185,7 +188,7 @@ func (v *visit) enter(f received, change engine.Change, typed map[string]any) (H
 		target = *change.Record
 	}
 	var saved map[string]any
-	record, err := v.caller.Save(v.ctx, f.c, change, func(ctx context.Context, save engine.Save) ([]crdt.RecordID, error) {
+	store := func(ctx context.Context, save engine.Save) ([]crdt.RecordID, error) {
 		if change.Record == nil {
 			// As with a file that two machines import, the engine then lets one machine's later work on the record
 			// prevail over the other's first values.
@@ -194,7 +197,8 @@ func (v *visit) enter(f received, change engine.Change, typed map[string]any) (H
 		saved = save.Changes[0].Values
 		save.Keeper, save.Changes = keeper, append(save.Changes, forms.Update(f.id, forms.Record.Set(target.String())))
 		return v.Unfiltered.Save(ctx, save)
-	})
+	}
+	record, err := v.caller.Save(v.ctx, f.c, change, store)
 	if err == nil && change.Record == nil {
 		record, err = v.dropOldValues(f.c, record, saved)
 	}

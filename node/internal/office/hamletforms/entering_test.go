@@ -417,7 +417,7 @@ func TestAFormNeedsTheRightToItsRegister(t *testing.T) {
 	photo := n.addPhoto(household, "roof")
 	testkit.Must(n.box.enterWith(restricted, HamletEntry{Values: values{"HanChe": true}}))
 	m := n.box
-	m.caller.Records = visibletest.As(m.node, m.Pack(), &schema.Viewer{Names: []string{"lan"}, Roles: []string{"mot-cua"}})
+	m.caller.Records = visibletest.As(m.node, m.Pack(), &schema.Viewer{Names: []string{"lan"}})
 
 	if got := m.list(HamletFormSearch{}); len(got.Forms) != 1 || got.Forms[0].ID != danger.String() ||
 		!maps.Equal(got.Counts, map[string]int{stateWaiting: 1}) {

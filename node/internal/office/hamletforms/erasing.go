@@ -7,8 +7,9 @@ import (
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node/acts"
+	"github.com/vungxa/vungxa/node/auth"
+	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
-	"github.com/vungxa/vungxa/node/internal/personal/erasures"
 	"github.com/vungxa/vungxa/node/schema"
 )
 
@@ -24,16 +25,15 @@ func PersonalFields() []string {
 }
 
 // erase empties the forms' fields for good, so that no phone can fill them again.
-func (s *Service) erase(ctx context.Context, request erasures.Request, all []received) error {
-	if len(all) == 0 {
+func (s *Service) erase(ctx context.Context, by auth.Officer, reason string, all []received) error {
+	var ids []crdt.RecordID
+	for _, f := range all {
+		ids = append(ids, f.id)
+	}
+	if len(ids) == 0 {
 		return nil
 	}
-	for _, f := range all {
-		request.Targets = append(request.Targets,
-			erasures.Target{Collection: Collection, Record: f.id, Fields: PersonalFields()})
-	}
-	_, err := s.Erasures.Order(ctx, request)
-	return err
+	return s.Erasures.OrderAll(ctx, by, reason, Collection, ids, PersonalFields())
 }
 
 // Lines returns a form's answers, each written out with its label.
@@ -45,18 +45,13 @@ func Lines(pack *schema.Pack, form map[string]any) (lines []string) {
 	return lines
 }
 
-// Unentered returns the record that a form would become, unless it was entered. A citizen's erasure has to name that
-// too, since another machine may be entering the form.
-func Unentered(pack *schema.Pack, scope crdt.Scope, id crdt.RecordID, form map[string]any) (targets []erasures.Target) {
-	f := receivedOf(pack, id, form)
-	if f.c == nil || stateOf(form) == stateEntered || f.c.Privacy.Keep != "" || len(f.c.PersonalFields()) == 0 {
-		return nil
+// Unentered returns the record that a form would become. The register is nil if the form was entered, or has none.
+func Unentered(pack *schema.Pack, form engine.Held) (*schema.Collection, crdt.RecordID) {
+	f := receivedOf(pack, form.ID, form.Values)
+	if stateOf(form.Values) == stateEntered {
+		return nil, crdt.RecordID{}
 	}
-	target := erasures.Target{Collection: f.c.ID, Record: f.ownID(scope)}
-	for _, field := range f.c.PersonalFields() {
-		target.Fields = append(target.Fields, field.Name)
-	}
-	return []erasures.Target{target}
+	return f.c, f.ownID(form.Scope)
 }
 
 // settled returns the entered and returned forms that aren't erased, and were received before a day unless that is "".
@@ -97,5 +92,5 @@ func (s *Service) eraseSettled(
 	if err := s.Audit(ctx, act); err != nil {
 		return HamletErased{}, err
 	}
-	return HamletErased{len(all)}, s.erase(ctx, erasures.Request{Officer: by.ID, By: by.Name, Reason: settledReason}, all)
+	return HamletErased{len(all)}, s.erase(ctx, by, settledReason, all)
 }

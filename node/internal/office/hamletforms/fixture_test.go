@@ -12,6 +12,7 @@ import (
 	"github.com/vungxa/vungxa/node/auth"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/base/fields"
+	"github.com/vungxa/vungxa/node/internal/citizens/lookup/slipcode"
 	"github.com/vungxa/vungxa/node/internal/feature/downlink"
 	"github.com/vungxa/vungxa/node/internal/feature/part"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
@@ -69,7 +70,8 @@ func (n *network) serve(at *testkit.Node) *machine {
 	}
 	eraser := erasures.New(erasures.Config{Env: env, LoadedPack: pack, SaveIn: at.SaveIn})
 	photos := testkit.Must(attach.OpenStore(n.t.TempDir(), attach.Options{Keys: keyring.Keys{Data: [32]byte{1}}}))
-	m := &machine{Service: &Service{Env: env, Erasures: eraser, Photos: photos}, eraser: eraser, node: at, t: n.t}
+	service := &Service{Env: env, Erasures: eraser, Photos: photos, PhoneAddress: slipcode.PhoneAddress}
+	m := &machine{Service: service, eraser: eraser, node: at, t: n.t}
 	officer := auth.Officer{ID: fmt.Sprintf("son%x", at.ID[0]), Name: "Lý Văn Sơn", Roles: []string{"mot-cua"}}
 	m.caller = route.Caller{Officer: officer, Records: visibletest.As(at, pack, nil), Save: m.save}
 	m.caller.Opened = func(context.Context, *schema.Collection, crdt.RecordID) {}

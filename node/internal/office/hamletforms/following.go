@@ -7,10 +7,10 @@ import (
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/auth"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/base/fields"
 	"github.com/vungxa/vungxa/node/internal/base/loop"
-	"github.com/vungxa/vungxa/node/internal/personal/erasures"
 	"github.com/vungxa/vungxa/node/schema"
 )
 
@@ -19,7 +19,7 @@ import (
 
 func (s *Service) followLoop() loop.Loop {
 	return loop.Loop{
-		Name: "hamletforms.follow", Run: s.Follow, Watch: []string{Collection, erasures.Collection, "petitions"},
+		Name: "hamletforms.follow", Run: s.Follow, Watch: []string{Collection, "erasures", "petitions"},
 	}
 }
 
@@ -29,16 +29,10 @@ func (s *Service) Follow(ctx context.Context) error {
 	if all = slices.DeleteFunc(all, func(f received) bool { return isErased(f.values) }); len(all) == 0 || err != nil {
 		return err
 	}
-	orders, err := s.Erasures.Orders()
-	erased := map[string]bool{}
-	for _, order := range orders {
-		for _, rule := range order.Rules {
-			erased[rule.Record.String()] = erased[rule.Record.String()] || rule.Permanent()
-		}
-	}
+	erased, err := s.Erasures.Ordered()
 	var due []received
 	for _, f := range all {
-		if slices.ContainsFunc(f.records(s.Scope), func(id string) bool { return erased[id] }) {
+		if slices.ContainsFunc(f.records(s.Scope), func(id crdt.RecordID) bool { return erased[id] }) {
 			due = append(due, f)
 		} else if stateOf(f.values) == stateEntered && f.c != nil {
 			restricted, failed := s.isRestricted(f)
@@ -49,7 +43,7 @@ func (s *Service) Follow(ctx context.Context) error {
 			err = errors.Join(err, s.markIfEntered(ctx, f))
 		}
 	}
-	return errors.Join(err, s.erase(ctx, erasures.Request{Officer: program, Reason: followReason}, due))
+	return errors.Join(err, s.erase(ctx, auth.Officer{ID: program}, followReason, due))
 }
 
 // markIfEntered marks a form whose record stands: one machine has entered it while another made it wait again.
@@ -63,12 +57,16 @@ func (s *Service) markIfEntered(ctx context.Context, f received) error {
 
 // isRestricted also looks at deleted records, since those can be restored.
 func (s *Service) isRestricted(f received) (bool, error) {
-	for _, name := range f.records(s.Scope) {
-		if id, err := crdt.ParseRecordID(name); err == nil && f.c.Secret != nil {
-			record, err := s.Unfiltered.GetHeld(f.c, id)
-			if err == nil && f.c.IsSecret(record.Values) || err != nil && node.CodeOf(err) != node.NotFound {
-				return err == nil, err
-			}
+	if f.c.Secret == nil {
+		return false, nil
+	}
+	for _, id := range f.records(s.Scope) {
+		switch record, err := s.Unfiltered.GetHeld(f.c, id); {
+		case node.CodeOf(err) == node.NotFound:
+		case err != nil:
+			return false, err
+		case f.c.IsSecret(record.Values):
+			return true, nil
 		}
 	}
 	return false, nil

@@ -28,7 +28,7 @@ func (n *network) wantErased(id crdt.RecordID, state string, want bool) {
 	n.call(n.box, n.laptop)
 	for _, m := range []*machine{n.box, n.laptop, n.server} {
 		form := m.form(id)
-		if left := slices.ContainsFunc(PersonalFields(), func(name string) bool { return form[name] != nil }); left == want {
+		if slices.ContainsFunc(PersonalFields(), func(name string) bool { return form[name] != nil }) == want {
 			n.t.Errorf("the form has %v", form)
 		}
 		m.wantState(id, state)
@@ -153,7 +153,8 @@ func TestOnlyAnAdministratorsOrderErasesSettledForms(t *testing.T) {
 	_, err := m.eraseSettled(t.Context(), m.caller, &struct{ Body HamletErasure }{})
 	wantError(t, err, errWrong)
 	counted := testkit.Must(m.count(t.Context(), m.caller, &countInput{n.today()})).Settled
-	done := testkit.Must(m.eraseSettled(t.Context(), m.caller, &struct{ Body HamletErasure }{HamletErasure{n.today(), "x"}}))
+	order := &struct{ Body HamletErasure }{HamletErasure{n.today(), "x"}}
+	done := testkit.Must(m.eraseSettled(t.Context(), m.caller, order))
 	if counted != 2 || done.Forms != 2 || len(m.auditSentences()) != 1 {
 		t.Errorf("it counted %d, erased %d, and noted %q", counted, done.Forms, m.auditSentences())
 	}

@@ -22,22 +22,33 @@
 package hamletforms
 
 import (
+	"context"
 	"sync"
 
+	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node/attach"
+	"github.com/vungxa/vungxa/node/auth"
+	"github.com/vungxa/vungxa/node/internal/base/fields"
 	"github.com/vungxa/vungxa/node/internal/feature/downlink"
 	"github.com/vungxa/vungxa/node/internal/feature/part"
-	"github.com/vungxa/vungxa/node/internal/personal/erasures"
 )
 
 // Service has the slips and forms of one office, or of all communes of a province.
 type Service struct {
 	part.Env
 	Province *Province // nil at an office
-	Erasures *erasures.Service
+	Erasures Erasures
 	Photos   *attach.Store
+	// PhoneAddress returns where the province serves phones, or "" while it doesn't.
+	PhoneAddress func(fields.Records) (string, error)
 
 	deciding sync.Mutex // held from reading a form's state until the officer's decision is saved
+}
+
+// Erasures is the part of package erasures that forms need.
+type Erasures interface {
+	OrderAll(ctx context.Context, by auth.Officer, reason, collection string, ids []crdt.RecordID, fields []string) error
+	Ordered() (map[crdt.RecordID]bool, error)
 }
 
 // Province is what a province needs to deliver forms.

@@ -10,7 +10,6 @@ import (
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/attach"
 	"github.com/vungxa/vungxa/node/engine"
-	"github.com/vungxa/vungxa/node/internal/citizens/lookup/slipcode"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
 	"github.com/vungxa/vungxa/node/internal/people/households"
 	"github.com/vungxa/vungxa/node/schema"
@@ -115,7 +114,7 @@ func (s *Service) count(ctx context.Context, caller route.Caller, in *countInput
 			out.Waiting++
 		}
 	}
-	address, err := slipcode.PhoneAddress(s.Unfiltered)
+	address, err := s.PhoneAddress(s.Unfiltered)
 	out.InUse, out.Settled = len(all) > 0 || address != "", len(s.settled(all, in.Before))
 	return out, err
 }
@@ -123,7 +122,7 @@ func (s *Service) count(ctx context.Context, caller route.Caller, in *countInput
 // HamletFormSearch chooses forms.
 type HamletFormSearch struct {
 	State  string `json:"state,omitempty" enum:"waiting,entered,returned"`
-	Text   string `json:"text,omitempty" maxLength:"200" doc:"Words of the name, hamlet or answers, with or without accents."`
+	Text   string `json:"text,omitempty" maxLength:"200" doc:"Words of its hamlet or answers; accents are ignored."`
 	Record string `json:"record,omitempty" maxLength:"64" doc:"Only the forms that were entered as this record."`
 	Offset int    `json:"offset,omitempty" minimum:"0"`
 }
@@ -140,7 +139,7 @@ type HamletForm struct {
 	ID         string `json:"id"`
 	Form       string `json:"form" doc:"danger, damage, or register:COLLECTION."`
 	Title      string `json:"title" doc:"Of the form."`
-	Register   string `json:"register" doc:"The collection that it is entered in; empty if this machine lacks it."`
+	Register   string `json:"register" doc:"Where it is entered; empty if this machine lacks it."`
 	State      string `json:"state" enum:"waiting,entered,returned"`
 	Hamlet     string `json:"hamlet" doc:"Its name today."`
 	Name       string `json:"name" doc:"Whom it is about; empty for a danger."`
@@ -176,8 +175,9 @@ func (s *Service) search(
 	if err != nil {
 		return out, err
 	}
+	isWanted := func(id crdt.RecordID) bool { return id.String() == q.Record }
 	all = slices.DeleteFunc(all, func(f received) bool {
-		if q.Record != "" && !slices.Contains(f.records(s.Scope), q.Record) || !v.hasWords(f, q.Text) ||
+		if q.Record != "" && !slices.ContainsFunc(f.records(s.Scope), isWanted) || !v.hasWords(f, q.Text) ||
 			!f.isFor(ctx, caller) {
 			return true
 		}
@@ -261,11 +261,7 @@ func (v *visit) openToShow(name string) (received, error) {
 	if err != nil || f.c == nil {
 		return f, err
 	}
-	id, unentered := crdt.ParseRecordID(forms.Record.Get(f.values))
-	if unentered != nil {
-		id = f.ownID(v.Scope)
-	}
-	v.caller.Opened(v.ctx, f.c, id)
+	v.caller.Opened(v.ctx, f.c, f.records(v.Scope)[0])
 	return f, nil
 }
 
@@ -365,7 +361,8 @@ func (f received) present(a answer) HamletAnswer {
 		slices.Reverse(day)
 		a.Value = strings.Join(day, "/")
 	}
-	return HamletAnswer{Name: a.Name, Label: cmp.Or(q.Label, a.Label, a.Name), Value: strings.TrimSpace(a.Value + " " + q.Unit)}
+	a.Label, a.Value = cmp.Or(q.Label, a.Label, a.Name), strings.TrimSpace(a.Value+" "+q.Unit)
+	return HamletAnswer{Name: a.Name, Label: a.Label, Value: a.Value}
 }
 
 func (f received) summary() string {

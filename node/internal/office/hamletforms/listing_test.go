@@ -75,7 +75,8 @@ func TestARowSumsUpItsFormAndCountsOnlyThePhotosThatAreHere(t *testing.T) {
 	if got := n.laptop.details(id); len(got.Photos) != 0 || got.Coming != 2 {
 		t.Errorf("the laptop has %v, and awaits %d", got.Photos, got.Coming)
 	}
-	if got := testkit.Must(n.box.photo(t.Context(), n.box.caller, &photoInput{id.String(), hash})); string(got.Body) != "roof" {
+	got := testkit.Must(n.box.photo(t.Context(), n.box.caller, &photoInput{id.String(), hash}))
+	if string(got.Body) != "roof" {
 		t.Errorf("the photo is %q", got.Body)
 	}
 	_, err := n.box.photo(t.Context(), n.box.caller, &photoInput{n.landslide().String(), hash})

@@ -17,7 +17,6 @@ import (
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/acts"
 	"github.com/vungxa/vungxa/node/engine"
-	"github.com/vungxa/vungxa/node/internal/citizens/lookup/slipcode"
 	"github.com/vungxa/vungxa/node/internal/feature/downlink"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
 	"github.com/vungxa/vungxa/node/places"
@@ -112,7 +111,7 @@ func slipKey(secret string) string {
 }
 
 func (s *Service) listSlips(ctx context.Context) (HamletSlips, error) {
-	address, err := slipcode.PhoneAddress(s.Unfiltered)
+	address, err := s.PhoneAddress(s.Unfiltered)
 	if err != nil {
 		return HamletSlips{}, err
 	}
@@ -231,7 +230,7 @@ var slipSheet string
 
 // drawSlip draws a secret, and returns its sheet and its key.
 func (s *Service) drawSlip(hamlet string) (slip NewSlip, key string, err error) {
-	address, err := slipcode.PhoneAddress(s.Unfiltered)
+	address, err := s.PhoneAddress(s.Unfiltered)
 	if err != nil || address == "" {
 		return slip, "", cmp.Or[error](err, node.Errorf(node.Conflict,
 			"Tỉnh chưa bật việc nhận phiếu từ điện thoại.", "the province hasn't switched hamlets' phones on"))

@@ -28,6 +28,7 @@ import (
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/auth"
 	"github.com/vungxa/vungxa/node/decisions/erasure"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/base/closing"
@@ -161,6 +162,30 @@ func (s *Service) save(ctx context.Context, r Request) (orders []crdt.RecordID, 
 	return orders, nil
 }
 
+// OrderAll is like Order for the same fields of some records, which are erased for good.
+func (s *Service) OrderAll(
+	ctx context.Context, by auth.Officer, reason, collection string, ids []crdt.RecordID, fields []string,
+) error {
+	r := Request{Officer: by.ID, By: by.Name, Reason: reason}
+	for _, id := range ids {
+		r.Targets = append(r.Targets, Target{Collection: collection, Record: id, Fields: fields})
+	}
+	_, err := s.Order(ctx, r)
+	return err
+}
+
+// Ordered returns the records of which an order erases something for good.
+func (s *Service) Ordered() (map[crdt.RecordID]bool, error) {
+	orders, err := s.Orders()
+	ordered := map[crdt.RecordID]bool{}
+	for _, order := range orders {
+		for _, rule := range order.Rules {
+			ordered[rule.Record] = ordered[rule.Record] || rule.Permanent()
+		}
+	}
+	return ordered, err
+}
+
 // OrderAtProvince is like Order for a few records in a province's own scope. The order is committed on all members.
 func (s *Service) OrderAtProvince(ctx context.Context, scope crdt.Scope, r Request) error {
 	save, err := s.compose(r, r.Targets)
@@ -176,12 +201,7 @@ func (s *Service) OrderAtProvince(ctx context.Context, scope crdt.Scope, r Reque
 
 // EraseCopies orders the texts erased that a province has sent to the centre, with all their earlier versions.
 func (s *Service) EraseCopies(ctx context.Context, copies []crdt.RecordID) error {
-	r := Request{Officer: program}
-	for _, id := range copies {
-		r.Targets = append(r.Targets, Target{Collection: centreCopies, Record: id, Fields: []string{centreText}})
-	}
-	_, err := s.Order(ctx, r)
-	return err
+	return s.OrderAll(ctx, auth.Officer{ID: program}, "", centreCopies, copies, []string{centreText})
 }
 
 func (s *Service) compose(r Request, targets []Target) (engine.Save, error) {

@@ -6,6 +6,7 @@ import (
 	"github.com/vungxa/vungxa/node/auth"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/office/hamletforms"
+	"github.com/vungxa/vungxa/node/internal/personal/erasures"
 )
 
 // This file finds a person in the forms from hamlets. One that waits or was returned has no record to be erased with.
@@ -29,6 +30,15 @@ func (s *Service) inHamletForms(clues []clue) (hits []hit, err error) {
 		}
 	})
 	return hits, err
+}
+
+// futureRecord names the record that another machine may be making of a form, unless its register has to keep that.
+func (s *Service) futureRecord(form record) []erasures.Target {
+	c, id := hamletforms.Unentered(s.cfg.Pack(), form.Held)
+	if c == nil || c.Privacy.Keep != "" || len(c.PersonalFields()) == 0 {
+		return nil
+	}
+	return []erasures.Target{record{Held: engine.Held{ID: id}, c: c}.target()}
 }
 
 // passOnForm asks the administrators to erase a form, whose person may have no record from which to ask.

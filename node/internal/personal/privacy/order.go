@@ -16,7 +16,6 @@ import (
 	"github.com/vungxa/vungxa/node/internal/base/fields"
 	"github.com/vungxa/vungxa/node/internal/base/names"
 	"github.com/vungxa/vungxa/node/internal/feature/notices"
-	"github.com/vungxa/vungxa/node/internal/office/hamletforms"
 	"github.com/vungxa/vungxa/node/internal/office/scores"
 	"github.com/vungxa/vungxa/node/internal/personal/erasures"
 	"github.com/vungxa/vungxa/node/schema"
@@ -198,7 +197,7 @@ func (s *Service) Order(
 		}
 		request.Targets = append(request.Targets, r.target())
 		if r.isHamletForm() {
-			request.Targets = append(request.Targets, hamletforms.Unentered(s.cfg.Pack(), r.Scope, r.ID, r.Values)...)
+			request.Targets = append(request.Targets, s.futureRecord(r)...)
 		}
 	}
 	orders, err := s.cfg.Erasures.Order(ctx, request)

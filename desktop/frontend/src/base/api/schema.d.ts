@@ -10142,7 +10142,7 @@ export interface components {
         HamletEntry: {
             /** @description An existing record. It gets only the given values. */
             into?: string;
-            /** @description Her changes to the proposed values, or with into to that record. */
+            /** @description Her changes to the proposal, or with into to that record. */
             values?: {
                 [key: string]: unknown;
             };
@@ -10203,7 +10203,7 @@ export interface components {
             /** @description What it was entered as. */
             record?: string;
             record_deleted?: boolean;
-            /** @description The collection that it is entered in; empty if this machine lacks it. */
+            /** @description Where it is entered; empty if this machine lacks it. */
             register: string;
             /** @enum {string} */
             state: "waiting" | "entered" | "returned";
@@ -10273,7 +10273,7 @@ export interface components {
             /** @description What it was entered as. */
             record?: string;
             record_deleted?: boolean;
-            /** @description The collection that it is entered in; empty if this machine lacks it. */
+            /** @description Where it is entered; empty if this machine lacks it. */
             register: string;
             /** @enum {string} */
             state: "waiting" | "entered" | "returned";
@@ -10312,7 +10312,7 @@ export interface components {
             record?: string;
             /** @enum {string} */
             state?: "waiting" | "entered" | "returned";
-            /** @description Words of the name, hamlet or answers, with or without accents. */
+            /** @description Words of its hamlet or answers; accents are ignored. */
             text?: string;
         };
         HamletOutcome: {
