@@ -153,7 +153,11 @@ func (v *visit) enterUnread(id, day, house string) (HamletOutcome, error) {
 		return HamletOutcome{}, errListed
 	default:
 		if house != "" {
-			p.values["Nha"] = house // The save checks it.
+			graded, err := route.ParseValues(f.c, map[string]any{"Nha": house})
+			if err != nil {
+				return HamletOutcome{}, err
+			}
+			maps.Copy(p.values, graded)
 		}
 		return v.enter(f, engine.Change{Key: f.ownKey(), Values: p.values}, nil)
 	}

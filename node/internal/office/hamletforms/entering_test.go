@@ -439,3 +439,24 @@ func TestAFormNeedsTheRightToItsRegister(t *testing.T) {
 		t.Errorf("an administrator is told %+v", got)
 	}
 }
+
+func TestHousesAreGradedWhenFormsAreEnteredTogether(t *testing.T) {
+	n := newNetwork(t)
+	graded, wrong := n.damage("Lý A Chứ", HouseText, "Sập"), n.damage("Hờ A Dơ", HouseText, "Ngập")
+	if got := n.box.details(graded).House; got != "Sập" {
+		t.Errorf("the house is described as %q", got)
+	}
+	out, err := n.box.enterAll(t.Context(), n.box.caller, &struct{ Body HamletEntries }{HamletEntries{
+		IDs:    []string{graded.String(), wrong.String()},
+		Houses: map[string]string{graded.String(): "5", wrong.String(): "9"},
+	}})
+	testkit.Check(t, err)
+	record := n.box.view("damages", testkit.Must(crdt.ParseRecordID(out.Outcomes[0].Record)))
+	if got := record.Values["Nha"]; got != "5" {
+		t.Errorf("the house has the grade %v", got)
+	}
+	if out.Outcomes[1].Refused == nil {
+		t.Error("an unknown grade was saved")
+	}
+	n.box.wantState(wrong, stateWaiting)
+}

@@ -8,6 +8,7 @@ import { showMoment } from '../../base/format/time'
 import { useWords } from '../../base/i18n'
 import { Dialog } from '../../base/ui/Dialog'
 import { FormDialog } from '../../base/ui/Form'
+import { MoreMenu } from '../../base/ui/MoreMenu'
 import { Note } from '../../base/ui/Note'
 import { useNotice } from '../../base/ui/notices'
 import { Loaded } from '../../base/ui/Page'
@@ -15,6 +16,7 @@ import { ProblemNote } from '../../base/ui/ProblemNote'
 import { Link, paths } from '../../base/ui/router'
 import { Turnable } from '../../base/ui/Turnable'
 import { Shown } from '../../feature/record/Shown'
+import { privacyFirstTexts } from '../../personal/privacy/texts.first'
 import { hamletFormsCalls, type HamletFormDetails, type HamletOutcome, type Reason } from './calls'
 import { Entry } from './Entry'
 import css from './hamletforms.module.css'
@@ -25,25 +27,39 @@ import { hamletFormsTexts } from './texts'
 type Props = { id: string; close: () => void; onEntered?: (outcome: HamletOutcome, form: HamletFormDetails) => void }
 
 export function HamletFormDialog({ id, close, onEntered }: Props) {
-  const { t } = useWords(hamletFormsTexts)
+  const { t } = useWords(hamletFormsTexts, privacyFirstTexts)
   const api = useApi(hamletFormsCalls)
   const schema = useSchema().data
   const writes = useRights().may('write')
   const query = useQuery({ queryKey: [...hamletFormsKey, 'one', id], queryFn: () => api.hamletForm(id), gcTime: 0 })
   const [returning, setReturning] = useState(false)
   const reopen = useWrite(['records'], () => api.reopenHamletForm(id))
+  const say = useNotice()
+  const passOn = useWrite(['inbox'], () => api.requestFormErasure(id), { onSuccess: () => say(t('privacy.passedOn')) })
   const { data } = query
   const collection = schema?.collections.find((one) => one.id === data?.register)
-  const giveBack = (
-    <Button variant="default" onClick={() => setReturning(true)}>
-      {t('inbound.giveBack')}
-    </Button>
+  const actions = (form: HamletFormDetails) => (
+    <>
+      {form.state === 'waiting' && (
+        <Button variant="default" onClick={() => setReturning(true)}>
+          {t('inbound.giveBack')}
+        </Button>
+      )}
+      {form.may_reopen && !form.erased && (
+        <Button variant="default" onClick={() => reopen.mutate()}>
+          {t('inbound.reopen')}
+        </Button>
+      )}
+      {!form.erased && (
+        <MoreMenu actions={[{ label: t('privacy.passOn'), run: () => passOn.mutate(), destroys: true }]} />
+      )}
+    </>
   )
   const content = (form: HamletFormDetails) =>
     writes && form.state === 'waiting' && !form.erased && schema && collection ? (
       <Entry
         {...{ form, schema, collection, close }}
-        actions={giveBack}
+        actions={actions(form)}
         onEntered={(outcome) => onEntered?.(outcome, form)}
       >
         <Evidence form={form} />
@@ -59,15 +75,7 @@ export function HamletFormDialog({ id, close, onEntered }: Props) {
             </Link>
           )}
         </Note>
-        {reopen.isError && <ProblemNote error={reopen.error} />}
-        <div className={css.line}>
-          {writes && form.state === 'waiting' && giveBack}
-          {writes && form.may_reopen && !form.erased && (
-            <Button variant="default" onClick={() => reopen.mutate()}>
-              {t('inbound.reopen')}
-            </Button>
-          )}
-        </div>
+        {writes && <div className={css.line}>{actions(form)}</div>}
         <Evidence form={form} />
       </>
     )
@@ -79,6 +87,7 @@ export function HamletFormDialog({ id, close, onEntered }: Props) {
       closeOnClickOutside={false}
       closeOnEscape={!returning}
     >
+      {(reopen.isError || passOn.isError) && <ProblemNote error={reopen.error ?? passOn.error} />}
       <Loaded query={query}>{content}</Loaded>
       {returning && data && <ReturnDialog form={data} cancel={() => setReturning(false)} done={close} />}
     </Dialog>
@@ -153,7 +162,7 @@ function ReturnDialog({ form, cancel, done }: { form: HamletFormDetails; cancel:
       mutation={giveBack}
       submitLabel={t('inbound.giveBack')}
     >
-      <Radio.Group label={t('inbound.why')} value={reason} onChange={(one) => setReason(one as Reason)}>
+      <Radio.Group label={t('inbound.why')} value={reason} onChange={setReason}>
         <Stack gap="xs" mt="xs">
           {reasons.map((one) => (
             <Radio

@@ -20,6 +20,7 @@ export const hamletFormsCalls = ({ client, run }: Transport) => ({
   returnHamletForm: (id: string, reason: Reason) =>
     run(client.POST('/api/v0/hamlet-forms/{id}/return', { ...at({ id }), body: { reason } })),
   reopenHamletForm: (id: string) => run(client.POST('/api/v0/hamlet-forms/{id}/reopening', at({ id }))),
+  requestFormErasure: (id: string) => run(client.POST('/api/v0/hamlet-forms/{id}/erasure-request', at({ id }))),
   eraseHamletForms: (body: Schemas['HamletErasure']) => run(client.POST('/api/v0/hamlet-forms/erasure', { body })),
 
   hamletSlips: () => run(client.GET('/api/v0/hamlet-slips')),

@@ -173,6 +173,15 @@ it('takes a return back', async () => {
   await waitFor(() => expect(api.reopenHamletForm).toHaveBeenCalledWith('Chứ'))
 })
 
+it("passes a citizen's request to erase a form on to the administrator", async () => {
+  const api = await list([form('Chứ')], { requestFormErasure: answer(undefined) })
+  await press('Chứ')
+  await press('Việc khác')
+  fireEvent.click(await screen.findByRole('menuitem', { name: 'Gửi đề nghị xóa' }))
+  await screen.findByText(/Chưa có gì bị xóa/)
+  expect(api.requestFormErasure).toHaveBeenCalledWith('Chứ')
+})
+
 it('shows markup from a phone as text', async () => {
   const markup = '<img src=x onerror=alert(1)>'
   await list([form(markup, { summary: markup, answers: [{ name: 'x', label: markup, value: markup }] })])
