@@ -460,3 +460,13 @@ func TestHousesAreGradedWhenFormsAreEnteredTogether(t *testing.T) {
 	}
 	n.box.wantState(wrong, stateWaiting)
 }
+
+func TestFlagsOfAFieldWithSeveralChoicesBecomeItsList(t *testing.T) {
+	n := herdsNetwork(t)
+	id := n.arrived(RegisterForm+"tinh_dan",
+		answering("tinh_chu", "Lý A Chứ", "tinh_tiem.tinh_trau", "true", "tinh_tiem.tinh_de", "true"))
+	got := fields.List("tinh_tiem").Get(n.box.entered(id).Values)
+	if want := []string{"tinh_trau", "tinh_de"}; !slices.Equal(got, want) {
+		t.Errorf("the list is %v, want %v", got, want)
+	}
+}

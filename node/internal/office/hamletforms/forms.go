@@ -144,14 +144,23 @@ func fromProvince(name string) bool { return strings.HasPrefix(name, schema.Prov
 
 var questionTypes = map[schema.Type]string{
 	schema.Text: "text", schema.Multiline: "long", schema.Integer: "count", schema.Money: "count",
-	schema.Decimal: "number", schema.Date: "date", schema.Code: "choice", schema.Bool: "flag",
+	schema.Decimal: "number", schema.Date: "date", schema.Code: "choice", schema.List: "choice", schema.Bool: "flag",
 }
 
-// questions returns those of the wanted fields that a hamlet can answer, in the register's order.
+// questions returns those of the wanted fields that a hamlet can answer, in the register's order. A field that
+// takes several choices becomes a flag for each, named FIELD.CODE.
 func questions(pack *schema.Pack, c *schema.Collection, wanted func(name string) bool) (asked []Field) {
 	for _, f := range c.Fields {
-		if wanted(f.Name) && answerable(c, f) {
-			asked = append(asked, question(pack, f))
+		if !wanted(f.Name) || !answerable(c, f) {
+			continue
+		}
+		q := question(pack, f)
+		if f.Type != schema.List {
+			asked = append(asked, q)
+			continue
+		}
+		for _, choice := range q.Choices {
+			asked = append(asked, Field{Name: f.Name + "." + choice.Code, Label: choice.Label, Type: "flag", Group: q.Label})
 		}
 	}
 	return asked
@@ -160,7 +169,7 @@ func questions(pack *schema.Pack, c *schema.Collection, wanted func(name string)
 // answerable admits only lists that the province has typed in: the others may name officers or citizens.
 func answerable(c *schema.Collection, f *schema.Field) bool {
 	return questionTypes[f.Type] != "" && !f.Retired && f.KeptBy == "" && f.Link == nil && f.Name != c.StatusField &&
-		(f.List == "" || fromProvince(f.List))
+		(f.List == "" && f.Type != schema.List || fromProvince(f.List))
 }
 
 func question(pack *schema.Pack, f *schema.Field) Field {
@@ -170,7 +179,7 @@ func question(pack *schema.Pack, f *schema.Field) Field {
 		field.Max = min(f.Max, longestAnswer)
 	case schema.Money:
 		field.Unit = "đồng"
-	case schema.Code:
+	case schema.Code, schema.List:
 		for _, item := range pack.CodeLists[f.List].Items {
 			if !item.Ended {
 				field.Choices = append(field.Choices, Choice{item.Code, item.Label.VI})

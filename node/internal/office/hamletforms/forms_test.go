@@ -31,6 +31,7 @@ func herdsDefinition(id string) definitions.Definition {
 		{ID: 11, Name: "tinh_can_bo", Label: "Phụ trách", Type: definitions.Officer},
 		{ID: 12, Name: "tinh_buoc", Label: "Tình hình", Type: definitions.Status, Choices: choices},
 		{ID: 13, Name: "tinh_han", Label: "Hạn", Type: definitions.Deadline},
+		{ID: 14, Name: "tinh_tiem", Label: "Đã tiêm", Type: definitions.Choices, Choices: choices},
 	}}
 }
 
@@ -95,6 +96,8 @@ func TestRegisterFormLeavesOutTheOfficesFields(t *testing.T) {
 			{Name: "tinh_ngay", Label: "Ngày tiêm", Type: "date"},
 			{Name: "tinh_chuong", Label: "Có chuồng", Type: "flag"},
 			{Name: "tinh_ghi", Label: "Ghi chú", Type: "long", Max: 1000},
+			{Name: "tinh_tiem.tinh_trau", Label: "Trâu", Type: "flag", Group: "Đã tiêm"},
+			{Name: "tinh_tiem.tinh_de", Label: "Dê", Type: "flag", Group: "Đã tiêm"},
 		},
 	}
 	if !reflect.DeepEqual(got, want) {

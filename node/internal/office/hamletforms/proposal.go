@@ -76,6 +76,12 @@ func (f received) take(a answer, values map[string]any) bool {
 	if !asked || q.Type == "choice" && !slices.ContainsFunc(q.Choices, func(c Choice) bool { return c.Code == a.Value }) {
 		return false
 	}
+	if name, code, isOneOfMany := strings.Cut(a.Name, "."); isOneOfMany {
+		if a.Value == "true" {
+			values[name] = append(fields.List(name).Get(values), code)
+		}
+		return true
+	}
 	name, given := a.Name, any(a.Value)
 	switch {
 	case name == DangerKind:
