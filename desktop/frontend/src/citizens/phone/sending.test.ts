@@ -1,3 +1,4 @@
+import { IDBObjectStore } from 'fake-indexeddb'
 import { expect, it, vi } from 'vitest'
 import { alarmOf } from '../../../../../node/internal/citizens/phone/page/sender.js'
 import { damage, dayMs, openPhone, photo } from './fixture'
@@ -67,6 +68,16 @@ it("takes a network's own page for a broken link", async () => {
   province.link = (path) => (path === 'status' ? undefined : new Response('<p>Hết dung lượng</p>'))
   await send()
   expect([await states(), sender.trouble]).toEqual([['An: phone'], 'link'])
+})
+
+it("doesn't blame the link for a full disk", async () => {
+  const { save, send, sender } = await openPhone()
+  await save({ ChuHo: 'An' })
+  vi.spyOn(IDBObjectStore.prototype, 'put').mockImplementation(() => {
+    throw new DOMException('full', 'QuotaExceededError')
+  })
+  await send()
+  expect(sender.trouble).toBe('full')
 })
 
 it('keeps a form and its photo until the office holds both, and then only its name and state', async () => {

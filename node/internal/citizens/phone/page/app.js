@@ -174,6 +174,7 @@ function sendingNotes(forms) {
   const isRefused = forms.some(({ refused }) => refused) && !sender.trouble
   return [
     stopped,
+    sender.trouble === 'full' && note('Máy hết chỗ nên chưa gửi được.', 'Hãy xóa bớt ảnh hoặc video trong máy.', 'bad'),
     slipNote(sender.scanTrouble, 'Mã QR vừa quét'),
     unsent > 0 &&
       note(`${unsent} phiếu chưa gửi.`, !stopped && (isRefused ? 'Có phiếu tỉnh không nhận. Hãy gọi cho xã.' : advice)),
@@ -247,7 +248,13 @@ function listRow({ id, name, state, reason, left, refused, content }) {
   const about = h('span', {}, state === 'phone' ? h('b', {}, name) : name, h('small', { className }, text, photos))
   const chip = state === 'phone' && h('em', {}, 'Chưa gửi')
   if (left) return h('div', { className: 'row' }, about, chip)
-  return h('button', { className: 'row', onclick: handler(() => go({ screen: 'editor', id })) }, about, chip, '›')
+  return h(
+    'button',
+    { className: 'row', value: id, onclick: handler(() => go({ screen: 'editor', id })) },
+    about,
+    chip,
+    '›',
+  )
 }
 
 /** @param {Form[]} forms */

@@ -44,7 +44,7 @@ export class Sender {
     this.store = store
     this.fetch = fetch
     this.now = now
-    /** Why the last attempt has failed: an error's code, or 'link'. */
+    /** Why the last attempt has failed: an error's code, 'full' for the phone's own disk, or 'link'. */
     this.trouble = ''
     /** The error's code for the slip that was scanned last. */
     this.scanTrouble = ''
@@ -79,7 +79,8 @@ export class Sender {
     } catch (error) {
       this.unknown.clear()
       if (error instanceof Refusal) this.done.clear()
-      this.trouble = (error instanceof Refusal && error.code) || 'link'
+      const isFull = error instanceof DOMException && error.name === 'QuotaExceededError'
+      this.trouble = (error instanceof Refusal && error.code) || (isFull ? 'full' : 'link')
       return Math.max(error instanceof Refusal ? error.waitMs : 0, Math.min(30000, 500 * 1.5 ** this.failures++))
     }
   }
