@@ -7,6 +7,7 @@ import (
 
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/api"
+	"github.com/vungxa/vungxa/node/internal/citizens/lookup/slipcode"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
 	"github.com/vungxa/vungxa/node/sample"
 )
@@ -19,14 +20,14 @@ var (
 	atCentre   = seat{node: Centre.Name}
 )
 
-// seats are the roles that sign in. The citizen doesn't.
+// seats are the roles that sign in. The citizen and the hamlet's phone don't.
 var seats = map[string]seat{
 	"officer": atLaptop, "colleague": atBox, "chairman": asChairman, "province": atProvince, "centre": atCentre,
 }
 
 type tourRequest struct {
 	Key  string `json:"key"`
-	Role string `json:"role,omitempty" enum:"officer,colleague,chairman,province,centre,citizen"`
+	Role string `json:"role,omitempty" enum:"officer,colleague,chairman,province,centre,citizen,phone"`
 	// Offline is set at a stop of the tour. It cuts or restores the laptop's link, and restores all others.
 	Offline *bool `json:"offline,omitempty"`
 	// Link names the machine whose link to the next level is cut or restored.
@@ -79,6 +80,8 @@ func (t *Tour) answer(
 		}
 		if seat, signsIn := seats[r.Role]; signsIn && v.err == nil {
 			out.Page, out.Code, v.err = seat.signInCode(v.ctx, t.dir)
+		} else if r.Role == "phone" {
+			out.Page = v.at(atProvince).publicPage() + slipcode.PhonePath + "#" + state.HamletSlip
 		} else if r.Role != "" {
 			out.Page = v.at(atProvince).publicPage() + "/"
 		} else {

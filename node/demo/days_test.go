@@ -20,6 +20,7 @@ import (
 	"github.com/vungxa/vungxa/node/directives"
 	"github.com/vungxa/vungxa/node/internal/machine/loopstatus"
 	"github.com/vungxa/vungxa/node/internal/machine/maintenance"
+	"github.com/vungxa/vungxa/node/internal/office/hamletforms"
 	"github.com/vungxa/vungxa/node/internal/office/scores"
 	"github.com/vungxa/vungxa/node/internal/server/progress"
 	"github.com/vungxa/vungxa/node/internal/testkit"
@@ -41,6 +42,7 @@ func TestTourIsRightOnAnyDay(t *testing.T) {
 			s := runTour(t, testkit.Must(time.Parse(time.RFC3339, day.now)).UTC())
 			chairman, province, centre := s.signIn(asChairman), s.signIn(atProvince), s.signIn(atCentre)
 			checkDesk(t, s.signIn(atBox))
+			checkHamletForms(t, s.signIn(atLaptop))
 			checkSentReport(t, chairman)
 			checkCards(t, chairman, "morning")
 			checkCards(t, province, "province")
@@ -121,6 +123,22 @@ func checkDesk(t *testing.T, clerk *session) {
 	}
 	if counts["overdue"] != 2 || counts["papers"] == 0 || counts["ready"] == 0 || counts["official"] == 0 {
 		t.Errorf("the clerk's first page counts %v, want two overdue and some of each other kind", counts)
+	}
+}
+
+// checkHamletForms checks that the phone's forms wait at the office, with answers that their registers take.
+func checkHamletForms(t *testing.T, clerk *session) {
+	hasAll := func(list hamletforms.HamletFormList) bool { return list.Total == 4 }
+	list := repeat(clerk, hasAll, "POST hamlet-forms/search", `{"state": "waiting"}`)
+	testkit.Check(t, clerk.err)
+	photos := 0
+	for _, form := range list.Forms {
+		if photos += len(form.Photos) + form.Coming; form.Unfit > 0 {
+			t.Errorf("the register doesn't take %d answers of %+v", form.Unfit, form)
+		}
+	}
+	if photos != 1 {
+		t.Errorf("the forms have %d photos, want 1", photos)
 	}
 }
 

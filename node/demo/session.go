@@ -70,12 +70,13 @@ func (s *script) meanwhile(play func(*script)) (await func()) {
 type session struct {
 	*script
 	page, secret string
+	slip         string // of a hamlet's phone
 	cookies      []*http.Cookie
 }
 
 // answer has the fields that scripts read of the API's answers.
 type answer struct {
-	ID, Secret, Digest, HTML string
+	ID, Secret, Digest, HTML, Address string
 
 	Version    json.RawMessage
 	Offer      json.RawMessage
@@ -143,13 +144,14 @@ func repeat[T any](s *session, ready func(T) bool, request, body string) (none T
 
 func (s *session) send(request, body string, into any) (status int, err error) {
 	method, path, _ := strings.Cut(request, " ")
-	r, err := http.NewRequestWithContext(s.ctx, method, s.page+"api/v0/"+path, strings.NewReader(body))
+	r, err := http.NewRequestWithContext(s.ctx, method, s.address(path), strings.NewReader(body))
 	if err != nil {
 		return 0, err
 	}
 	r.Close = true
 	r.Header.Set("Content-Type", "application/json")
 	r.Header.Set("X-Vungxa-Session", s.secret)
+	r.Header.Set("X-Slip", s.slip)
 	for _, cookie := range s.cookies {
 		r.AddCookie(cookie)
 	}

@@ -44,8 +44,10 @@ func (t today) playOffice() tourState {
 	// The laptop restarts to take up the province's register. That must be over before it is used.
 	t.laptop.until(func(a answer) bool { return a.Total > 0 }, "POST collections/"+repairsID+"/search", "{}")
 	awaitSheet()
+	slip := t.printHamletSlip()
+	t.sendHamletForms(slip)
 	t.disagree()
-	return tourState{Dossier: path.Base(dossier), LookupCode: t.printSlip(dossier)}
+	return tourState{Dossier: path.Base(dossier), LookupCode: t.printSlip(dossier), HamletSlip: slip}
 }
 
 // playCountry does the rest. A visitor may have cut the commune's links by now, so it must not wait for the commune.

@@ -38,6 +38,7 @@ type tourState struct {
 	Secret     string `json:"secret"`
 	Dossier    string `json:"dossier"`     // the one that a visitor edits on two machines
 	LookupCode string `json:"lookup_code"` // on that dossier's slip
+	HamletSlip string `json:"hamlet_slip"` // what stands after its #
 }
 
 // makeTour creates the nodes and their past.

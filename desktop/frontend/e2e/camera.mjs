@@ -55,7 +55,37 @@ function drawPhoto({ lines, modules }) {
 
 /** Returns a JPEG of a paper with some lines, a stamp, a signature, and a QR code of 20 mm with these `modules`. */
 export async function photograph(page, lines, modules = []) {
-  const jpeg = Buffer.from((await page.evaluate(drawPhoto, { lines, modules })).split(',')[1], 'base64')
+  return withExif(await page.evaluate(drawPhoto, { lines, modules }))
+}
+
+/** Runs in the browser. A house with a torn roof stands among leaves, whose detail costs bytes as a real hill does. */
+function drawHouse({ width, leaves }) {
+  const canvas = Object.assign(globalThis.document.createElement('canvas'), { width, height: (width * 3) / 4 })
+  const pen = canvas.getContext('2d')
+  pen.scale(width / 400, width / 400)
+  const fill = (fillStyle, path) => Object.assign(pen, { fillStyle }).fill(new globalThis.Path2D(path))
+  fill('#c3cfd8', 'M0 0H400V300H0z')
+  fill('#8fa89b', 'M0 130L70 50 150 120 260 30 400 140V300H0z')
+  fill('#5d8a54', 'M0 170Q120 90 400 180V300H0z')
+  let seed = 1
+  const random = (most) => ((seed = (Math.imul(seed, 1664525) + 1013904223) >>> 0) / 2 ** 32) * most
+  for (let i = 0; i < leaves; i++)
+    fill(`hsl(${70 + random(60)} 40% ${12 + random(45)}%)`, `M${random(400)} ${110 + random(190)}l2 ${random(2)} -1 2z`)
+  fill('#a98c66', 'M60 300L130 240H300L360 300z')
+  fill('#8a6238', 'M130 175H290V250H130z')
+  fill(
+    '#3b2a1a',
+    'M195 200h30v50h-30zM150 195h25v22h-25zM215 176l-4-46h5l6 46zM245 176l-13-46h5l15 46zM275 176l-22-46h5l24 46zM190 128h70v5h-70z',
+  )
+  fill('#70787e', 'M112 178L155 126h45l-8 24 10 28zM285 268l45-14 28 18-48 16z')
+  return canvas.toDataURL('image/jpeg', leaves > 0 ? 0.92 : 0.6)
+}
+
+/** Returns a JPEG of a damaged house. node/demo/house.jpg is the same drawing, 400 wide and without leaves. */
+export const photographHouse = async (page) => withExif(await page.evaluate(drawHouse, { width: 4000, leaves: 40_000 }))
+
+function withExif(dataURL) {
+  const jpeg = Buffer.from(dataURL.split(',')[1], 'base64')
   return Buffer.concat([jpeg.subarray(0, 2), exif, jpeg.subarray(2)])
 }
 

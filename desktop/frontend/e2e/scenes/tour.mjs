@@ -79,6 +79,15 @@ const stops = {
     await page.locator('input[type="search"]:focus').fill(text)
     await page.locator('main a[data-row]', { hasText: 'Thào A Dơ' }).first().waitFor()
   },
+  async hamlet({ page, text }) {
+    const [phone] = await Promise.all([page.waitForEvent('popup'), page.locator('aside[data-stop] button').click()])
+    await phone.getByRole('button', { name: 'Tiếp tục' }).click()
+    await phone.getByRole('button', { name: 'Thiệt hại do thiên tai' }).click()
+    await phone.getByLabel('Chủ hộ').fill(text)
+    await phone.getByRole('button', { name: 'Lưu phiếu' }).click()
+    await page.locator('main').getByText(text).first().waitFor()
+    await phone.close()
+  },
   async morning({ page, text, say }) {
     await page.locator('[data-finding="Đất đai"]').first().waitFor()
     await page.getByRole('link', { name: say.directive }).waitFor()
@@ -155,7 +164,7 @@ async function takeTour(page, language) {
     await bar.getByRole('link', { name: id === 'follow' ? say.finish : say.next, exact: true }).click()
   }
   await page.locator('[data-stop="centre"] [data-done="true"]').waitFor()
-  equal(await page.locator('[data-done="true"]').count(), 6, 'steps that are marked as done')
+  equal(await page.locator('[data-done="true"]').count(), 7, 'steps that are marked as done')
   const opening = page.waitForRequest(/[?&]m=/)
   await page.locator('button[data-role="citizen"]').click()
   const lookup = new URL((await opening).url())

@@ -20,13 +20,22 @@ type Props = {
   setLink: (link: MachineName, cut: boolean) => void
 }
 
-export function Machines(props: Props) {
+export function Machines({ openPhone, ...props }: Props & { openPhone: () => void }) {
   const { t } = useWords(tourTexts)
   return (
     <section className={css.machines} aria-label={t('tour.system')}>
       {levels.map((level) => (
         <Level key={level.name} level={level} {...props} />
       ))}
+      <div className={css.phone}>
+        <Icon name="mobile" size={22} />
+        <p>
+          <b>{t('tour.phone.name')}</b> <small>{t('tour.phone.does')}</small>
+        </p>
+        <Button variant="default" data-role="phone" disabled={!('province' in props.machines)} onClick={openPhone}>
+          {t('tour.phone.enter')}
+        </Button>
+      </div>
     </section>
   )
 }

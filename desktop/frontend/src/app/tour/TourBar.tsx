@@ -4,7 +4,7 @@ import { useNode } from '../../base/api/queries'
 import { useWords } from '../../base/i18n'
 import { steps, stops, type Stop } from './stops'
 import css from './tour.module.css'
-import { readVisit, withLanguage } from './visit'
+import { openPhone, readVisit, withLanguage } from './visit'
 import { tourTexts } from './texts'
 
 export function TourBar() {
@@ -31,6 +31,11 @@ export function TourBar() {
           </>
         )}
       </div>
+      {stop?.id === 'hamlet' && (
+        <Button variant="default" onClick={() => openPhone(visit.link)}>
+          {t('tour.phone.enter')}
+        </Button>
+      )}
       <a href={`${visit.link}&${withLanguage({})}`}>{t('tour.overview')}</a>
       {stop !== undefined && (
         <Button component="a" href={`${visit.link}&${withLanguage({ next: next?.id ?? '' })}`}>

@@ -26,10 +26,11 @@ it('shows the progress, and opens only the roles and steps whose machines are re
   await screen.findByRole('progressbar', { name: /Đang tạo trung ương/ })
   screen.getByText('3 xã cần xử lý')
   expect(button('Vào vai cán bộ').disabled).toBe(false)
+  expect(button('Mở điện thoại').disabled).toBe(false)
   expect(button('Vào vai trung ương').disabled).toBe(true)
   expect(screen.getAllByRole('button', { name: 'Cắt mạng' })).toHaveLength(2)
   const starts = screen.getAllByRole<HTMLButtonElement>('button', { name: 'Bắt đầu' })
-  expect(starts.map(({ disabled }) => disabled)).toEqual([false, false, false, false, false, true])
+  expect(starts.map(({ disabled }) => disabled)).toEqual([false, false, false, false, false, false, true])
 })
 
 it('shows saves waiting behind a cut link, and arriving once it is restored', async () => {

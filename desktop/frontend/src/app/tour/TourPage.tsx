@@ -15,16 +15,19 @@ import { Machines } from './Machines'
 import { machineOf, steps, stops, stopsOf, type Step, type Stop } from './stops'
 import { tourTexts } from './texts'
 import css from './tour.module.css'
-import { noteStop, seenStops, withLanguage } from './visit'
+import { noteStop, openPhone, seenStops, withLanguage } from './visit'
 
 /** The stages of the start, in the order of node/demo/tour.go. */
 const stages = ['past', 'today', 'country', 'joining'] as const
 
 type Destination = Pick<Stop, 'role'> & Partial<Stop>
 
+const phone: Destination = { role: 'phone' }
+
 /** A stop sets the links as it needs them. A role leaves them as the visitor has set them. */
 async function addressOf(key: string, { id, role, offline = false, path }: Destination) {
   const demo = await askTour(key, { role, offline: id === undefined ? undefined : offline })
+  if (role === 'phone') return demo.page ?? ''
   // Nobody has told the citizen a code, so she arrives as if by her slip's QR code.
   if (demo.code === undefined) return `${demo.page}?lang=${currentLanguage()}&m=${demo.lookup_code}`
   if (id !== undefined) noteStop(id)
@@ -37,7 +40,8 @@ export function TourPage() {
   const { t } = useWords(tourTexts)
   const fragment = new URLSearchParams(useLocationProperty(() => location.hash).slice(1))
   const key = fragment.get('key') ?? ''
-  const passing = stops.find(({ id }) => id === fragment.get('next'))
+  const next = fragment.get('next')
+  const passing = next === 'phone' ? phone : stops.find(({ id }) => id === next)
   const { mutate: go, error } = useMutation({
     mutationFn: (to: Destination) => addressOf(key, to),
     onSuccess: (address) => (passing === undefined ? location.assign(address) : location.replace(address)),
@@ -62,7 +66,12 @@ export function TourPage() {
         {({ machines = {}, stage, passphrase }) => (
           <>
             {problem !== null && <ProblemNote error={problem} />}
-            <Machines machines={machines} enter={enter} setLink={(name, cut) => link.mutate({ link: name, cut })} />
+            <Machines
+              machines={machines}
+              enter={enter}
+              openPhone={() => openPhone(`${location.origin}/tour#key=${key}`)}
+              setLink={(name, cut) => link.mutate({ link: name, cut })}
+            />
             <Progress stage={stage} />
             <Steps machines={machines} go={go} />
             <small>{t('tour.passphrase', { passphrase })}</small>

@@ -3,7 +3,7 @@ import { problemFrom } from '../../base/api/problem'
 import { currentLanguage } from '../../base/i18n'
 
 export type MachineName = 'laptop' | 'box' | 'province' | 'centre'
-export type Role = 'officer' | 'colleague' | 'chairman' | 'province' | 'centre' | 'citizen'
+export type Role = 'officer' | 'colleague' | 'chairman' | 'province' | 'centre' | 'citizen' | 'phone'
 
 export type Machine = {
   /** To the next level, once that is ready. */

@@ -1,6 +1,7 @@
 // Where the demo's tour stops. A step of the tour has one stop or several.
 import { paths } from '../../base/ui/router'
 import { directivesPaths } from '../../office/directives/paths'
+import { hamletFormsPaths } from '../../office/hamletforms/paths'
 import { overviewPaths } from '../../office/overview/paths'
 import { benefitsPaths } from '../../people/benefits/paths'
 import type { Demo, MachineName, Role } from './calls'
@@ -11,10 +12,11 @@ export const machineOf: Record<Role, MachineName> = {
   chairman: 'box',
   province: 'province',
   citizen: 'province',
+  phone: 'province',
   centre: 'centre',
 }
 
-export const steps = ['receive', 'merge', 'people', 'morning', 'communes', 'loop'] as const
+export const steps = ['receive', 'merge', 'people', 'hamlet', 'morning', 'communes', 'loop'] as const
 
 export type Step = (typeof steps)[number]
 
@@ -35,6 +37,7 @@ export const stops = [
   { id: 'box', step: 'merge', role: 'colleague', offline: true, path: editApplicant },
   { id: 'merge', step: 'merge', role: 'officer', path: ({ dossier }) => paths.record('dossiers', dossier) },
   { id: 'people', step: 'people', role: 'officer', path: () => benefitsPaths.households },
+  { id: 'hamlet', step: 'hamlet', role: 'officer', path: () => hamletFormsPaths.forms },
   { id: 'morning', step: 'morning', role: 'chairman' },
   { id: 'communes', step: 'communes', role: 'province' },
   { id: 'register', step: 'communes', role: 'officer', path: ({ register }) => `${paths.list(register)}/new` },

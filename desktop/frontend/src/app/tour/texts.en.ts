@@ -35,6 +35,11 @@ export default {
       province: { name: 'The province', does: 'Looks after its communes', enter: 'Be the province' },
       centre: { name: 'The centre', does: 'Directs the provinces', enter: 'Be the centre' },
     },
+    phone: {
+      name: 'A hamlet’s phone',
+      does: 'Works without a signal, and sends through the province',
+      enter: 'Open the phone',
+    },
     links: {
       laptop: 'The link from the laptop to the box',
       box: 'The link from the box to the province',
@@ -53,6 +58,7 @@ export default {
       receive: { name: 'Receive a citizen', shows: 'From her first words to a printed slip' },
       merge: { name: 'Edit one dossier on two machines', shows: 'Cut the link, change both, and see them merge' },
       people: { name: 'Leave nobody out', shows: 'Who is owed a pension, and who is listed twice' },
+      hamlet: { name: 'Hear from a hamlet', shows: 'Its head reports damage by phone, and the office enters it' },
       morning: { name: 'The chairman’s morning', shows: 'Land dossiers are piling up' },
       communes: {
         name: 'See which commune needs help',
@@ -79,6 +85,10 @@ export default {
       people: {
         text: 'These people are owed a pension, have died and may still be paid, or are listed twice. Press / to find anyone, without typing accents.',
         type: 'thao a do',
+      },
+      hamlet: {
+        text: 'Open the phone, choose “Thiệt hại do thiên tai” (storm damage), type a name and press “Lưu phiếu” (save). The form arrives here for you to enter.',
+        type: 'Sung A De',
       },
       morning: {
         text: 'Under To do, send something back with a note. Below the figures, the page has found that dossiers in “Đất đai” (land) are piling up.',

@@ -35,6 +35,11 @@ export const tourTexts = defineTexts({
       province: { name: 'Tỉnh', does: 'Theo dõi, hỗ trợ các xã', enter: 'Vào vai tỉnh' },
       centre: { name: 'Trung ương', does: 'Chỉ đạo các tỉnh', enter: 'Vào vai trung ương' },
     },
+    phone: {
+      name: 'Điện thoại của trưởng thôn',
+      does: 'Ghi phiếu cả khi mất sóng, gửi về xã qua tỉnh',
+      enter: 'Mở điện thoại',
+    },
     links: {
       laptop: 'Đường truyền từ máy xách tay tới máy chính',
       box: 'Đường truyền từ xã lên tỉnh',
@@ -53,6 +58,7 @@ export const tourTexts = defineTexts({
       receive: { name: 'Tiếp nhận hồ sơ', shows: 'Từ lời người dân tới phiếu hẹn' },
       merge: { name: 'Hai máy cùng sửa một hồ sơ', shows: 'Cắt mạng, sửa ở cả hai máy, rồi xem máy gộp lại' },
       people: { name: 'Không bỏ sót ai', shows: 'Ai chưa được hưởng trợ cấp, ai bị ghi hai lần' },
+      hamlet: { name: 'Phiếu từ thôn', shows: 'Trưởng thôn ghi thiệt hại trên điện thoại, xã vào sổ' },
       morning: { name: 'Buổi sáng của chủ tịch', shows: 'Hồ sơ đất đai đang dồn lại' },
       communes: { name: 'Xã nào cần giúp', shows: 'Xã nào mất liên lạc, vì sao, và một sổ do tỉnh tự tạo' },
       loop: { name: 'Chỉ đạo cả nước', shows: 'Chỉ đạo đi xuống xã, kết quả báo về trung ương' },
@@ -76,6 +82,10 @@ export const tourTexts = defineTexts({
       people: {
         text: 'Máy chỉ ra ai đủ tuổi mà chưa có trợ cấp, ai đã mất mà còn trong danh sách chi trả, ai bị ghi hai lần. Bấm phím / để tìm một người, không cần dấu.',
         type: 'thao a do',
+      },
+      hamlet: {
+        text: 'Mở điện thoại, chọn Thiệt hại do thiên tai, ghi tên chủ hộ rồi lưu. Phiếu sẽ hiện ở đây để bạn vào sổ.',
+        type: 'Sùng A Dế',
       },
       morning: {
         text: 'Ở thẻ Cần làm, hãy trả lại một việc kèm ý kiến. Dưới các số liệu, trang cho thấy hồ sơ đất đai đang dồn lại.',

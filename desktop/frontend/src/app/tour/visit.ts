@@ -32,3 +32,6 @@ export function withLanguage(parts: Record<string, string>): string {
   const lang = chosenLanguage()
   return String(new URLSearchParams(lang === null ? parts : { ...parts, lang }))
 }
+
+/** Opens the hamlet's phone in a window of its size, by way of the tour's page at `link`. */
+export const openPhone = (link: string) => void open(`${link}&next=phone`, '_blank', 'width=360,height=680')
