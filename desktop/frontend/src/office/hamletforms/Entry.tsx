@@ -1,7 +1,7 @@
 // An officer corrects what a form proposes, and enters it as a new record or into the one that it is already listed as.
 import { Button, Radio } from '@mantine/core'
 import { useQuery } from '@tanstack/react-query'
-import { useState, type ReactNode } from 'react'
+import { useEffect, useRef, useState, type ReactNode } from 'react'
 import { asProblem } from '../../base/api/problem'
 import { useApi, useWrite } from '../../base/api/queries'
 import type { Collection, Field, Rec, Schema, Values } from '../../base/api/types'
@@ -48,6 +48,9 @@ export function Entry({ form, schema, collection, actions, onEntered, close, chi
   const api = useApi(hamletFormsCalls)
   const now = useNow()
   const proposed = form.values as Values
+  // The dialog has opened before the form was read, so it couldn't give a field the focus.
+  const ref = useRef<HTMLFormElement>(null)
+  useEffect(() => ref.current?.querySelector('input')?.focus(), [])
   const listed = useQuery({
     queryKey: ['records', collection.id, 'one', form.listed],
     queryFn: () => api.record(collection.id, form.listed ?? ''),
@@ -86,6 +89,7 @@ export function Entry({ form, schema, collection, actions, onEntered, close, chi
   const asked = all.filter(isAsked).toSorted((a, b) => Number(b.name === 'Nha') - Number(a.name === 'Nha'))
   return (
     <Form
+      ref={ref}
       onSubmit={submit}
       mutation={enter}
       error={enter.error ?? listed.error}
@@ -97,7 +101,6 @@ export function Entry({ form, schema, collection, actions, onEntered, close, chi
     >
       <div className={css.halves}>
         <div className={css.stack}>
-          {form.listed && listed.data && <Comparison {...{ schema, all, proposed }} listed={listed.data.values} />}
           {form.listed && (
             <Radio.Group
               label={t('inbound.which')}
@@ -132,7 +135,10 @@ export function Entry({ form, schema, collection, actions, onEntered, close, chi
             </div>
           )}
         </div>
-        {children}
+        <div className={css.stack}>
+          {form.listed && listed.data && <Comparison {...{ schema, all, proposed }} listed={listed.data.values} />}
+          {children}
+        </div>
       </div>
     </Form>
   )
@@ -153,10 +159,10 @@ function Comparison({ schema, all, proposed, listed }: ComparisonProps) {
       header: t('inbound.inForm'),
       cell: (field) => {
         const said = text(field, proposed)
-        return said === null || said === text(field, listed) ? said : <mark>{said}</mark>
+        return said === null || said === text(field, listed) ? said : <mark className={css.differs}>{said}</mark>
       },
     },
   ]
-  const rows = all.filter(({ name }) => name in proposed || name in listed)
+  const rows = all.filter((field) => text(field, proposed) !== null || text(field, listed) !== null)
   return <Table label={t('inbound.compare')} columns={columns} rows={rows} rowKey={({ name }) => name} ownKeys />
 }

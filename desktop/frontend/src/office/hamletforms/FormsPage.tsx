@@ -17,6 +17,7 @@ import { useSelection } from '../../feature/list/useSelection'
 import { hamletFormsCalls, type HamletForm, type HamletOutcome } from './calls'
 import { EraseDialog } from './EraseDialog'
 import { HamletFormDialog } from './FormDialog'
+import css from './hamletforms.module.css'
 import { hamletFormsPaths } from './paths'
 import { hamletFormsKey } from './queries'
 import { alarmsOf, nameOf, Summary } from './Summary'
@@ -98,6 +99,10 @@ function List({ search, onSearch, writes }: { search: Search; onSearch: (next: S
   const decides = writes && state === 'waiting'
   // Only what she can see is entered, whatever she has ticked in another search.
   const chosen = forms.filter((form) => form.state === 'waiting' && selected.includes(form.id))
+  const enterChosen = () => {
+    if (chosen.some(({ form }) => form === 'damage')) setGrading(chosen)
+    else if (!enter.isPending) enter.mutate({ some: chosen })
+  }
   const titled = forms.map((form) => ({ id: form.id, title: nameOf(form, t) }))
   const ticks = useSelection(titled, { selected, select }, Infinity)
   const step = (form: HamletForm) => {
@@ -122,7 +127,7 @@ function List({ search, onSearch, writes }: { search: Search; onSearch: (next: S
     { id: 'hamlet', header: t('inbound.hamlet'), width: 'fit', value: (form) => form.hamlet },
     { id: 'name', header: t('inbound.about'), width: '20%', primary: true, value: (form) => nameOf(form, t) },
     { id: 'content', header: t('inbound.content'), cell: (form) => <Summary form={form} /> },
-    { id: 'at', header: t('inbound.received'), width: 'fit', value: (form) => showSince(form.received_ms, now ?? 0) },
+    { id: 'at', header: t('inbound.received'), width: '104px', value: (form) => showSince(form.received_ms, now ?? 0) },
     decides && { id: 'step', header: '', kind: 'actions', cell: (form) => form.state === 'waiting' && step(form) },
   ]
   const turn = (by: number, label: string) => (
@@ -133,21 +138,7 @@ function List({ search, onSearch, writes }: { search: Search; onSearch: (next: S
   const total = data?.total ?? 0
   return (
     <>
-      <TabBar
-        end={
-          decides &&
-          chosen.length > 0 && (
-            <Button
-              onClick={() => {
-                if (chosen.some(({ form }) => form === 'damage')) setGrading(chosen)
-                else if (!enter.isPending) enter.mutate({ some: chosen })
-              }}
-            >
-              {t('inbound.enterSome', { n: chosen.length })}
-            </Button>
-          )
-        }
-      >
+      <TabBar>
         <Tabs
           name={t('hamletForms.title')}
           options={states}
@@ -176,7 +167,17 @@ function List({ search, onSearch, writes }: { search: Search; onSearch: (next: S
           {total > offset + perPage && turn(perPage, t('inbound.later'))}
         </Button.Group>
       )}
-      {entered.length > 0 && <Outcomes entered={entered} open={open} close={() => setEntered([])} />}
+      {writes && entered.length + chosen.length > 0 && (
+        // It stands below the list, so that no row moves under the pointer.
+        <div className={css.bar}>
+          {entered.length > 0 && <Outcomes entered={entered} open={open} close={() => setEntered([])} />}
+          {chosen.length > 0 && (
+            <div>
+              <Button onClick={enterChosen}>{t('inbound.enterSome', { n: chosen.length })}</Button>
+            </div>
+          )}
+        </div>
+      )}
       {grading && (
         <GradesDialog
           forms={grading}

@@ -76,7 +76,6 @@ export type Entered = HamletOutcome & { form: HamletForm }
 
 type OutcomesProps = { entered: Entered[]; open: (id: string) => void; close: () => void }
 
-/** It stands below the list, so that no row moves under the pointer. */
 export function Outcomes({ entered, open, close }: OutcomesProps) {
   const { t, label } = useWords(hamletFormsTexts)
   const now = useNow()
@@ -87,7 +86,7 @@ export function Outcomes({ entered, open, close }: OutcomesProps) {
   const toReport = () => (casualty?.report ? navigate(reportsPaths.report(casualty.report)) : setBeginning(true))
   const who = ({ form }: Entered) => dotted(nameOf(form, t), form.hamlet)
   return (
-    <section className={css.outcomes} role="status">
+    <section className={css.stack} role="status">
       <div className={css.line}>
         {saved.length > 0 && <strong>{t('inbound.entered', { n: saved.length })}</strong>}
         {saved
