@@ -71,10 +71,15 @@ func (p *snapshotProvince) snapshot() (putBack func()) {
 }
 
 // admit founds a commune's office, and has it join.
-func (p *snapshotProvince) admit(commune string) *daemon.Daemon {
+func (p *snapshotProvince) admit(commune string, adjust ...func(*daemon.Config)) *daemon.Daemon {
 	dir, request := filepath.Join(p.t.TempDir(), "office"), founding()
 	request.Commune = commune
 	testkit.Must(daemon.Found(p.t.Context(), dir, request, foundingOptions()))
+	for _, change := range adjust {
+		config := testkit.Must(daemon.ReadConfig(dir))
+		change(config)
+		testkit.Check(p.t, config.Write(dir))
+	}
 	office, desk := running(p.t, dir), testkit.Must(p.Province())
 	if !testkit.Must(desk.Communes()).Admits {
 		testkit.Must(desk.Certify(api.CertifyOrder{Passphrase: passphrase}))
