@@ -15,6 +15,7 @@ import (
 	"github.com/vungxa/vungxa/node/internal/office/hamletforms"
 	"github.com/vungxa/vungxa/node/places"
 	"github.com/vungxa/vungxa/node/reception"
+	"github.com/vungxa/vungxa/node/store"
 )
 
 // This file wires the side of a province that citizens see.
@@ -37,6 +38,7 @@ func (d *Daemon) phoneSite(finder *lookup.Finder) phone.Site {
 		IsOn: d.publicSettings().ServesPhones,
 		Intake: &hamletforms.Intake{
 			Env: d.env(), SaveIn: d.SaveIn, CatchUp: d.cluster.CatchUp, HasFile: d.attachments.Has,
+			Room: func() (store.Room, error) { return store.RoomAt(d.dir) },
 			PutFile: func(ctx context.Context, content io.Reader) error {
 				hash, _, err := d.attachments.Put(ctx, content)
 				if err == nil {

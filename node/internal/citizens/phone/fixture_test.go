@@ -25,6 +25,7 @@ import (
 	"github.com/vungxa/vungxa/node/internal/office/hamletforms"
 	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/schema"
+	"github.com/vungxa/vungxa/node/store"
 	"github.com/vungxa/vungxa/node/store/keyring"
 )
 
@@ -44,13 +45,14 @@ type province struct {
 	hub, box *testkit.Node
 	files    *attach.Store
 	on       bool
+	room     store.Room
 	log      bytes.Buffer
 	site     http.Handler
 }
 
 func newProvince(t *testing.T) *province {
 	t.Parallel()
-	p := &province{World: testkit.NewWorld(t), t: t, on: true}
+	p := &province{World: testkit.NewWorld(t), t: t, on: true, room: store.Room{Free: 1 << 40, Total: 1 << 40}}
 	p.hub, p.box = p.Province(commune, neighbour), p.Box(commune)
 	p.files = testkit.Must(attach.OpenStore(t.TempDir(), attach.Options{Keys: keyring.Keys{Data: [32]byte{1}}}))
 	p.box.Create("hamlets", object{"Ten": "Nà Pồng", "TruongThon": "Hoàng Văn Trưởng"})
@@ -72,6 +74,7 @@ func (p *province) start() {
 			Intake: &hamletforms.Intake{
 				Env: part.Env{Unfiltered: p.hub.Engine, Pack: pack, Now: p.Now}, SaveIn: p.hub.SaveIn,
 				CatchUp: func(context.Context) error { return nil }, HasFile: p.files.Has,
+				Room: func() (store.Room, error) { return p.room, nil },
 				PutFile: func(ctx context.Context, content io.Reader) error {
 					_, _, err := p.files.Put(ctx, content)
 					return err

@@ -252,6 +252,17 @@ func TestOnlyAnAnnouncedJPEGIsStored(t *testing.T) {
 	p.want("the right bytes", p.sendPhoto(1, photo, 0), reached(len(photo)))
 }
 
+func TestPhotoWithoutRoomIsRefusedUnreadWhileTextPasses(t *testing.T) {
+	p, photo := newProvince(t), picture(1, 64, 64)
+	p.room.Free = 1 << 30
+	p.want("the form", p.send(1, damage(photo)), accepted)
+	piece := bytes.NewReader(photo)
+	p.want("its photo", p.sendPiece(1, photo, 0, piece), answer{Code: http.StatusInsufficientStorage, Error: "photos_full"})
+	if piece.Len() != len(photo) || len(p.status(1).Wanted) != 1 {
+		t.Errorf("%d bytes were left unread, and the form has %+v", piece.Len(), p.status(1))
+	}
+}
+
 func TestGuessersAreSlowedWithoutTheirNeighbours(t *testing.T) {
 	p, guess := newProvince(t), commune+"."+strings.Repeat("x", 22)
 	for range strangerRate.burst {

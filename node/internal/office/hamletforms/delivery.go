@@ -2,6 +2,7 @@ package hamletforms
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	"crypto/sha256"
 	"errors"
@@ -21,6 +22,7 @@ import (
 	"github.com/vungxa/vungxa/node/internal/feature/part"
 	"github.com/vungxa/vungxa/node/registers"
 	"github.com/vungxa/vungxa/node/schema"
+	"github.com/vungxa/vungxa/node/store"
 )
 
 // Why a province refuses what a phone asks.
@@ -44,6 +46,7 @@ type Intake struct {
 	CatchUp func(context.Context) error
 	HasFile func(attach.Hash) (bool, error)
 	PutFile func(context.Context, io.Reader) error
+	Room    func() (store.Room, error) // on the disk of the data directory
 
 	saving sync.Mutex // held from looking for a form until it is saved
 	quota  quota
@@ -214,7 +217,7 @@ func lacking(form map[string]any, hasFile func(attach.Hash) (bool, error)) (phot
 func (in *Intake) Expect(from Sender, id string, hash attach.Hash) (size int, wanted bool, err error) {
 	form, err := in.find(Collection, forms.IDOf(from.Scope, id))
 	if form == nil || err != nil {
-		return 0, false, errors.Join(ErrInvalid, err)
+		return 0, false, cmp.Or(err, ErrInvalid)
 	}
 	isThis := func(p Photo) bool { return p.Hash == hash }
 	all := announced(form.Values)
@@ -224,7 +227,7 @@ func (in *Intake) Expect(from Sender, id string, hash attach.Hash) (size int, wa
 	}
 	progress, err := in.Progress(from, id)
 	if wanted = slices.ContainsFunc(progress.Wanted, isThis); wanted && err == nil {
-		err = in.quota.check(in.Env, from, amount{photos: 1})
+		err = in.checkRoomForPhoto(from)
 	}
 	return all[i].Size, wanted, err
 }
@@ -255,7 +258,8 @@ func (in *Intake) AddPhoto(ctx context.Context, from Sender, id string, content 
 	if err := in.PutFile(context.WithoutCancel(ctx), bytes.NewReader(content)); err != nil || photo.isIn(form.Values) {
 		return err
 	}
-	file := schema.File{Hash: photo.Hash, Size: int64(photo.Size), Type: "image/jpeg", Name: fmt.Sprintf("anh-%d.jpg", number)}
+	name := fmt.Sprintf("anh-%d.jpg", number)
+	file := schema.File{Hash: photo.Hash, Size: int64(photo.Size), Type: "image/jpeg", Name: name}
 	change := forms.Update(form.ID, files.Set(append(slices.Clip(files.Get(form.Values)), file.Item())))
 	change.Seen = form.Version // This keeps a photo that another member adds meanwhile.
 	return in.save(from, change, amount{photos: 1})

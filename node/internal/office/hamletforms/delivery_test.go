@@ -25,6 +25,7 @@ import (
 	"github.com/vungxa/vungxa/node/internal/personal/erasures"
 	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/schema"
+	"github.com/vungxa/vungxa/node/store"
 	"github.com/vungxa/vungxa/node/store/keyring"
 )
 
@@ -41,11 +42,12 @@ func newPhotoStore(t *testing.T) *attach.Store {
 
 // intake returns the phones' side of a province's server, which has no photos yet.
 func (m *machine) intake() *Intake {
-	store := newPhotoStore(m.t)
+	photos := newPhotoStore(m.t)
 	return &Intake{
-		Env: m.Env, SaveIn: m.node.SaveIn, CatchUp: func(context.Context) error { return nil }, HasFile: store.Has,
+		Env: m.Env, SaveIn: m.node.SaveIn, CatchUp: func(context.Context) error { return nil }, HasFile: photos.Has,
+		Room: func() (store.Room, error) { return store.Room{Free: keptFree, Total: 100 << 30}, nil },
 		PutFile: func(ctx context.Context, content io.Reader) error {
-			_, _, err := store.Put(ctx, content)
+			_, _, err := photos.Put(ctx, content)
 			return err
 		},
 	}
@@ -54,12 +56,12 @@ func (m *machine) intake() *Intake {
 // acknowledge has an office's machine, which holds some photos, tell the province so.
 func (n *network) acknowledge(m *machine, photos ...[]byte) {
 	n.t.Helper()
-	store := newPhotoStore(n.t)
+	held := newPhotoStore(n.t)
 	for _, photo := range photos {
-		_, _, err := store.Put(n.t.Context(), bytes.NewReader(photo))
+		_, _, err := held.Put(n.t.Context(), bytes.NewReader(photo))
 		testkit.Check(n.t, err)
 	}
-	testkit.Check(n.t, (&Acknowledger{Env: m.Env, HasFile: store.HasLocal}).Acknowledge(n.t.Context()))
+	testkit.Check(n.t, (&Acknowledger{Env: m.Env, HasFile: held.HasLocal}).Acknowledge(n.t.Context()))
 	n.call(m)
 }
 
@@ -333,6 +335,8 @@ func TestFullQuotaRefusesPhotosWhileTextPasses(t *testing.T) {
 	want("after a restart", "stolen", ErrPhotosFull)
 	n.Advance(quotaPeriod + time.Second)
 	want("a month later", "stolen", nil)
+	in.Room = func() (store.Room, error) { return store.Room{Free: keptFree - 1, Total: 100 << 30}, nil }
+	want("on a disk that is nearly full", "honest", ErrPhotosFull)
 }
 
 func TestSlipsFormsAreLimited(t *testing.T) {

@@ -16,10 +16,24 @@ const (
 	formsPerSlip  = 1500
 	photosPerSlip = 1500
 	photosInTotal = 50_000 // at most 10 GB
+	// keptFree is twice the room below which a large store stops writing. A small disk keeps a quarter free.
+	keptFree = 2 << 30
 
 	// recountEvery is how long a member goes without learning what the others have taken.
 	recountEvery = 10 * time.Minute
 )
+
+// checkRoomForPhoto keeps photos from taking the room that texts and the offices' syncing need.
+func (in *Intake) checkRoomForPhoto(from Sender) error {
+	room, err := in.Room()
+	if err != nil {
+		return err
+	}
+	if room.Free < min(keptFree, room.Total/4) {
+		return ErrPhotosFull
+	}
+	return in.quota.check(in.Env, from, amount{photos: 1})
+}
 
 type amount struct{ forms, photos int }
 
