@@ -150,9 +150,9 @@ func readBody(w http.ResponseWriter, r *http.Request) ([]byte, error) {
 	if r.ContentLength > maxBody {
 		return nil, errTooLarge
 	}
-	// A connection's deadlines follow the system's clock.
-	control, deadline := http.NewResponseController(w), time.Now().Add(bodyTime)
-	err := errors.Join(control.SetReadDeadline(deadline), control.SetWriteDeadline(deadline.Add(bodyTime)))
+	control := http.NewResponseController(w)
+	err := errors.Join(
+		control.SetReadDeadline(time.Now().Add(bodyTime)), control.SetWriteDeadline(time.Now().Add(2*bodyTime)))
 	if err != nil && !errors.Is(err, http.ErrNotSupported) {
 		return nil, errLater
 	}
