@@ -24,7 +24,7 @@ var excuses = map[string]string{
 	"The generated test of package reports merges disasters apart, also in opposite directions.": `file-disaster`,
 	"Only a province's server has it, where Raft puts all writes into one order.": `
 		send-province-document withdraw-province-document erase-province-document require-protection answer-recovery
-		set-submissions request-report close-report remind-report remind-directive switch-report-sum word-send`,
+		set-submissions request-report close-report remind-report switch-report-sum word-send`,
 	"It concerns one machine's own drafts, sessions, keys, disks, program or connections.": `
 		cut-line keep-form drop-form drop-draft keep-draft dismiss change-connection accept-lost-files search-lost-files
 		set-allowance
