@@ -6,7 +6,7 @@ set -euo pipefail
 cd "$(dirname "$0")/../.."
 ui=desktop/frontend
 ./bin/vungxa openapi >bin/test/openapi.json
-(cd $ui && npx --no-install openapi-typescript "$OLDPWD/bin/test/openapi.json" -o "$OLDPWD/bin/test/schema.d.ts" >/dev/null)
+(cd $ui && "$OLDPWD/deploy/workshop/api-types.sh" "$OLDPWD"/bin/test/{openapi.json,schema.d.ts})
 same() { diff -u "$1" "$2" | head -n 60 && cmp -s "$1" "$2"; }
 same $ui/openapi.json bin/test/openapi.json && same $ui/src/base/api/schema.d.ts bin/test/schema.d.ts && exit 0
 echo "the UI's picture of the API is old: run 'make write-api' and commit what changes in $ui" >&2
