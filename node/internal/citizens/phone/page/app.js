@@ -279,6 +279,9 @@ async function openEditor(slip, at) {
   // A phone may close the page while its camera is open. The history then leads back to this draft.
   const kept = () => editing === at && history.replaceState({ screen: 'editor', id: draft.id }, '')
   const saved = (/** @type {string} */ alarm) => {
+    // The second half of a double tap would land on the next screen's button.
+    document.body.classList.add('settling')
+    setTimeout(() => document.body.classList.remove('settling'), 500)
     askToPersist()
     void send()
     if (editing !== at) return draw()

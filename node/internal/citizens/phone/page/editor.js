@@ -73,7 +73,7 @@ async function shrink(file) {
 
 /** @param {Field} field @param {string} value @param {(value: string) => void} set */
 function control({ name, label, type, unit, max, choices = [] }, value, set) {
-  const title = unit ? `${label} (${unit})` : label
+  const title = unit && !label.toLowerCase().split(' ').includes(unit) ? `${label} (${unit})` : label
   const row = (/** @type {string} */ text, /** @type {HTMLElement} */ input) =>
     h('label', { className: 'row' }, h('span', {}, text), input)
   if (type === 'flag') {
@@ -227,8 +227,8 @@ export function editor(draft, on, now) {
   return [
     header(definition.title),
     ...parts.filter(({ field }) => !field.group).map(({ element }) => element),
-    ...folded,
     photos.element,
+    ...folded,
     button('Xóa phiếu', discard, 'quiet bad'),
     h('footer', {}, button('Lưu phiếu', save, 'go')),
   ]

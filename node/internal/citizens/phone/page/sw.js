@@ -16,13 +16,14 @@ async function install() {
   await worker.skipWaiting()
 }
 
-async function dropOlderReleases() {
+async function takeOver() {
+  await worker.clients.claim()
   const older = (await caches.keys()).filter((name) => name.startsWith('thon-') && name !== cacheName)
   await Promise.all(older.map((name) => caches.delete(name)))
 }
 
 worker.addEventListener('install', (event) => event.waitUntil(install()))
-worker.addEventListener('activate', (event) => event.waitUntil(dropOlderReleases()))
+worker.addEventListener('activate', (event) => event.waitUntil(takeOver()))
 worker.addEventListener('fetch', (event) => {
   const address = event.request.url.replace(/[?#].*/, '')
   if (!addresses.includes(address)) return
