@@ -4,7 +4,7 @@ COMMUNES ?= 168
 ROWS ?= 100000
 
 .PHONY: bench budgets bench-sync bench-peers bench-peers-sync bench-members province-year long-list fleet roadmap
-.PHONY: comeback bench-links bench-start bench-households
+.PHONY: comeback bench-links bench-start bench-households phone
 
 bench: build ## measure this machine: the Go benchmarks, a save, a figure, a start
 	@go test $(ALL_TIERS) -run '^$$' -bench . -benchmem \
@@ -63,6 +63,9 @@ long-list: build ## import ROWS rows (100000), killed once; export them and impo
 fleet: build ## a province of 120 communes in a browser, how fast its page is, and how well silences are explained
 	@go test -count=1 -v -run '^TestSilencesAreExplainedRightly$$' -bench Offices -benchtime 100x ./node/watch -provinces 50
 	@VUNGXA=$(CURDIR)/bin/vungxa node $(UI)/e2e/fleet.mjs
+
+phone: build ## the bytes and seconds that a hamlet's phone needs at 40 kbit/s, in a browser
+	@VUNGXA=$(CURDIR)/bin/vungxa node $(UI)/e2e/phone-speed.mjs
 
 roadmap: build ## 60 communes get a good release, a bad one and a phase: who is reached by day, and the page in a browser
 	@$(WORKSHOP)/in-memory.sh go test -tags ondemand -count=1 -timeout 30m -v -run '^TestRoadmapsStory$$' ./node/demo

@@ -16,8 +16,12 @@ const flags = [
   '--disable-sync',
 ]
 
-export const launch = () =>
-  chromium.launch({ executablePath: process.env.CHROMIUM || debians.find(existsSync), args: flags })
+const program = { executablePath: process.env.CHROMIUM || debians.find(existsSync), args: flags }
+
+export const launch = () => chromium.launch(program)
+
+/** Starts a browser whose storage is in a folder, and so outlasts it. */
+export const launchProfile = (folder, options) => chromium.launchPersistentContext(folder, { ...program, ...options })
 
 /** Starts a demo with a large province, and gives `play` its page and a way to play a scene there. */
 export async function atProvince(demoFlags, play) {
