@@ -11,11 +11,12 @@ import { completeDraft, openDraft, readChanges, typeIn, type Draft } from '../..
 import { layout, listOf, textIn } from '../../base/schema/fields'
 import { Form } from '../../base/ui/Form'
 import { Table, type Column } from '../../base/ui/Table'
-import { FieldInput } from '../../feature/fields/FieldInput'
+import { FieldInput, inputId } from '../../feature/fields/FieldInput'
 import { valueText } from '../../feature/fields/FieldValue'
 import { fieldsTexts } from '../../feature/fields/texts'
 import { complaintTexts, placeErrors } from '../../feature/record/complaints'
 import { recordTexts } from '../../feature/record/texts'
+import { useSecondLook } from '../../feature/record/useSecondLook'
 import { hamletFormsCalls, type HamletFormDetails, type HamletOutcome } from './calls'
 import css from './hamletforms.module.css'
 import { hamletFormsTexts } from './texts'
@@ -47,6 +48,7 @@ export function Entry({ form, schema, collection, actions, onEntered, close, chi
   const { t } = useWords(hamletFormsTexts, recordTexts)
   const api = useApi(hamletFormsCalls)
   const now = useNow()
+  const look = useSecondLook()
   const proposed = form.values as Values
   // The dialog has opened before the form was read, so it couldn't give a field the focus.
   const ref = useRef<HTMLFormElement>(null)
@@ -80,7 +82,9 @@ export function Entry({ form, schema, collection, actions, onEntered, close, chi
     const complete = now === null ? draft : { ...draft, ...pick(completeDraft(collection, draft, now), typed) }
     const { values, complaints } = readChanges(schema, collection, opened, complete, required)
     setWrong(complaintTexts(complaints, t))
-    if (Object.keys(complaints).length === 0) enter.mutate(values)
+    if (Object.keys(complaints).length > 0) return
+    const doubts = form.house && !draft.Nha ? [{ key: 'Nha', input: inputId('Nha'), says: t('inbound.noGrade') }] : []
+    void look.passes(() => doubts).then((passes) => passes && enter.mutate(values))
   }
   const errors = { ...(enter.error && placeErrors(collection, asProblem(enter.error)).fields), ...wrong }
   const isAsked = ({ name, required }: Field) =>
@@ -92,6 +96,7 @@ export function Entry({ form, schema, collection, actions, onEntered, close, chi
       ref={ref}
       onSubmit={submit}
       mutation={enter}
+      doubts={look.doubts}
       error={enter.error ?? listed.error}
       submitLabel={t('inbound.enter')}
       onCancel={close}

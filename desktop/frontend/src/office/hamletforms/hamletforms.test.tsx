@@ -116,10 +116,21 @@ it("opens a form that describes a house, shows the phone's time as evidence, and
   await submit('Vào sổ')
   expect(api.enterHamletForm).not.toHaveBeenCalled()
   await type('Gia súc', '')
-  await waitFor(() => submit('Vào sổ').then(() => expect(api.enterHamletForm).toHaveBeenCalled()))
+  await submit('Vào sổ')
+  await waitFor(() => expect(api.enterHamletForm).toHaveBeenCalled())
   const values = { ChuHo: 'Chứ', Ngay: '2026-07-20', GiaSuc: null, Nha: '2' }
   expect(api.enterHamletForm).toHaveBeenCalledExactlyOnceWith('Chứ', { values })
   expect(api.enterHamletForms).not.toHaveBeenCalled()
+})
+
+it('warns once before a described house is entered without a grade', async () => {
+  const api = await list([form('Chứ', { house: 'Nhà không sao' })])
+  await press('Chứ')
+  await submit('Vào sổ')
+  await screen.findByText(/nhà này sẽ không được tính/)
+  expect(api.enterHamletForm).not.toHaveBeenCalled()
+  await submit('Vào sổ')
+  await waitFor(() => expect(api.enterHamletForm).toHaveBeenCalledOnce())
 })
 
 const proposed = { ChuHo: 'Son', Ngay: '2026-07-21', GiaSuc: 2, GhiChu: 'Nhà: tốc mái' }
@@ -140,7 +151,8 @@ it.each([
   await screen.findAllByText(/Hãy chọn một cách/)
   expect(api.enterHamletForm).not.toHaveBeenCalled()
   fireEvent.click(screen.getByLabelText(way))
-  await waitFor(() => submit('Vào sổ').then(() => expect(api.enterHamletForm).toHaveBeenCalled()))
+  await submit('Vào sổ')
+  await waitFor(() => expect(api.enterHamletForm).toHaveBeenCalled())
   expect(api.enterHamletForm).toHaveBeenCalledExactlyOnceWith('Son', body)
 })
 
@@ -174,7 +186,7 @@ it('takes a return back', async () => {
 })
 
 it("passes a citizen's request to erase a form on to the administrator", async () => {
-  const api = await list([form('Chứ')], { requestFormErasure: answer(undefined) })
+  const api = await list([form('Chứ')], { requestFormErasure: answer({}) })
   await press('Chứ')
   await press('Việc khác')
   fireEvent.click(await screen.findByRole('menuitem', { name: 'Gửi đề nghị xóa' }))

@@ -44,6 +44,7 @@ export default {
     dayHint: 'If empty, that of the open report, or the day of receipt',
     grade: 'Damage to the house',
     ungraded: "Don't count the house",
+    noGrade: "The house has no grade, so it won't be counted.",
     times: 'The province received it on {{received}}.',
     written: "Written on {{written}} by the phone's clock, which may be wrong.",
     photo: 'Photo {{n}}',

@@ -42,6 +42,7 @@ export const hamletFormsTexts = defineTexts({
     dayHint: 'Để trống thì lấy đợt đang báo cáo, hoặc ngày nhận phiếu',
     grade: 'Mức hỏng của nhà',
     ungraded: 'Không tính là nhà hỏng',
+    noGrade: 'Chưa chọn mức hỏng, nên nhà này sẽ không được tính.',
     times: 'Tỉnh nhận lúc {{received}}.',
     written: 'Ghi lúc {{written}} theo giờ điện thoại, có thể sai.',
     photo: 'Ảnh {{n}}',
