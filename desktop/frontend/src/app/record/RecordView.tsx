@@ -17,7 +17,6 @@ import { incoming } from '../../office/numbering/doubts'
 import { SearchableText } from '../../office/reading/SearchableText'
 import { OriginNote } from '../../office/dispatch/Arrivals'
 import { HamletOrigin } from '../../office/hamletforms/Origin'
-import { ProvinceCard } from '../../office/dispatch/ProvinceCard'
 import { provinceDocuments } from '../../office/dispatch/queries'
 import { DossierAnswers } from '../../office/reception/DossierAnswers'
 import { isConflicted, isEmpty, layout } from '../../base/schema/fields'
@@ -28,7 +27,7 @@ import { StatusStages } from '../../feature/record/StageBar'
 import { OutstandingItem } from '../../feature/record/Outstanding'
 import { Links } from '../../feature/record/Links'
 import css from '../../feature/record/view.module.css'
-import { PromisedDates } from '../../office/rules/PromisedDates'
+import { lazyComponent } from '../../base/loading'
 import { NextSteps } from '../../feature/record/RecordActions'
 import { EditableFacts, useIsEditing } from '../../feature/record/Editing'
 import { Fact } from '../../feature/record/Facts'
@@ -37,6 +36,9 @@ import { recordTexts } from '../../feature/record/texts'
 import { householdsPaths } from '../../people/households/paths'
 import { householdsTexts } from '../../people/households/texts'
 import { recordPageTexts } from './texts'
+
+const PromisedDates = lazyComponent(() => import('../../office/rules/PromisedDates'), 'PromisedDates', { quiet: true })
+const ProvinceCard = lazyComponent(() => import('../../office/dispatch/ProvinceCard'), 'ProvinceCard', { quiet: true })
 
 export function RecordView(props: RecordProps) {
   const { schema, collection, record, readOnly } = props

@@ -12,7 +12,7 @@ import { useDuplicateRights } from '../duplicates/queries'
 import { showDate } from '../../base/format/time'
 import { PersonsHousehold } from '../residents/HouseholdPanel'
 import { useWords } from '../../base/i18n'
-import { CitizenRequest } from '../../personal/privacy/CitizenRequest'
+import { lazyComponent } from '../../base/loading'
 import { receives } from '../../office/reception/state'
 import { ExportTasks } from '../../office/exports/ExportTasks'
 import { useUsualWork, workOf, WorkTable } from '../../feature/record/WorkTable'
@@ -25,6 +25,10 @@ import { receptionPaths } from '../../office/reception/paths'
 import { duplicatesTexts } from '../duplicates/texts'
 import { privacyFirstTexts } from '../../personal/privacy/texts.first'
 import { householdsTexts } from './texts'
+
+const CitizenRequest = lazyComponent(() => import('../../personal/privacy/CitizenRequest'), 'CitizenRequest', {
+  quiet: true,
+})
 
 /** The address names one of the person's records, and so nothing of theirs. */
 export function PersonPage({ schema, collection, id }: { schema: Schema; collection: string; id: string }) {

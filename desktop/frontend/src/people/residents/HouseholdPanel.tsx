@@ -9,7 +9,7 @@ import { Link, paths } from '../../base/ui/router'
 import { showDate } from '../../base/format/time'
 import { dotted } from '../../base/format/text'
 import { useWords } from '../../base/i18n'
-import { CitizenRequest } from '../../personal/privacy/CitizenRequest'
+import { lazyComponent } from '../../base/loading'
 import { receives } from '../../office/reception/state'
 import { DeriveButton } from '../../feature/record/Derive'
 import { Links } from '../../feature/record/Links'
@@ -25,6 +25,10 @@ import { type HouseholdReview, type HouseholdView, type ResidentCard, residentsC
 import { receptionPaths } from '../../office/reception/paths'
 import { privacyFirstTexts } from '../../personal/privacy/texts.first'
 import { residentsTexts } from './texts'
+
+const CitizenRequest = lazyComponent(() => import('../../personal/privacy/CitizenRequest'), 'CitizenRequest', {
+  quiet: true,
+})
 
 /** The registers whose pages show a household instead of their links. */
 export const showsHousehold = ({ id }: Collection) => isHouseholdRegister(id) || id === povertyReviews
