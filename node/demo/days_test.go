@@ -128,7 +128,7 @@ func checkDesk(t *testing.T, clerk *session) {
 
 // checkHamletForms checks that the phone's forms wait at the office, with answers that their registers take.
 func checkHamletForms(t *testing.T, clerk *session) {
-	hasAll := func(list hamletforms.HamletFormList) bool { return list.Total == 4 }
+	hasAll := func(list hamletforms.HamletFormList) bool { return list.Total == 3 }
 	list := repeat(clerk, hasAll, "POST hamlet-forms/search", `{"state": "waiting"}`)
 	testkit.Check(t, clerk.err)
 	photos := 0

@@ -27,10 +27,11 @@ func (t today) printHamletSlip() (key string) {
 	return key
 }
 
-// sendHamletForms has a hamlet's phone send some forms, which then wait at the office.
+// sendHamletForms has a hamlet's phone list some households, whose forms then wait at the office. None is a
+// danger, which would put a red line above every page of the tour.
 func (t today) sendHamletForms(key string) {
 	phone := &session{script: t.box.script, page: t.province.publicPage(), slip: key}
-	send := func(id int, form, name, photos string, answers ...string) {
+	send := func(id int, name, photos string, answers ...string) {
 		var given []string
 		for _, answer := range answers {
 			field, value, _ := strings.Cut(answer, ": ")
@@ -38,15 +39,14 @@ func (t today) sendHamletForms(key string) {
 		}
 		phone.do(fmt.Sprintf("PUT forms/%032x", id),
 			`{"form": %q, "name": %q, "written_ms": %d, "answers": [%s], "photos": [%s]}`,
-			form, name, t.now.UnixMilli(), strings.Join(given, ","), photos)
+			hamletforms.DamageForm, name, t.now.UnixMilli(), strings.Join(given, ","), photos)
 	}
 	hash := sha256.Sum256([]byte(housePhoto))
 	photo := fmt.Sprintf(`{"sha256": "%x", "size": %d}`, hash, len(housePhoto))
-	send(1, hamletforms.DamageForm, "Vàng Mí Sính", photo, "ChuHo: Vàng Mí Sính", "MoTaNha: Tốc hết mái", "Lua: 0.3")
+	send(1, "Vàng Mí Sính", photo, "ChuHo: Vàng Mí Sính", "MoTaNha: Tốc hết mái", "Lua: 0.3")
 	phone.do(fmt.Sprintf("PUT forms/%032x/photos/%x?offset=0", 1, hash), "%s", housePhoto)
-	send(2, hamletforms.DamageForm, "Giàng A Pháo", "", "ChuHo: Giàng A Pháo", "MoTaNha: Đất tràn vào bếp", "GiaSuc: 2")
-	send(3, hamletforms.DamageForm, "Thào Seo Súa", "", "ChuHo: Thào Seo Súa", "HoaMau: 0.5", "GiaCam: 30")
-	send(4, hamletforms.DangerForm, "Sạt lở", "", "NguyHiem: landslide", "MoTa: Đất nứt phía trên điểm trường")
+	send(2, "Giàng A Pháo", "", "ChuHo: Giàng A Pháo", "MoTaNha: Đất tràn vào bếp", "GiaSuc: 2")
+	send(3, "Thào Seo Súa", "", "ChuHo: Thào Seo Súa", "HoaMau: 0.5", "GiaCam: 30")
 }
 
 // address returns where a session's request goes. A phone has a slip in place of a sign-in.

@@ -29,9 +29,8 @@ export function Machines({ openPhone, ...props }: Props & { openPhone: () => voi
       ))}
       <div className={css.phone}>
         <Icon name="mobile" size={22} />
-        <p>
-          <b>{t('tour.phone.name')}</b> <small>{t('tour.phone.does')}</small>
-        </p>
+        <b>{t('tour.phone.name')}</b>
+        <small>{t('tour.phone.does')}</small>
         <Button variant="default" data-role="phone" disabled={!('province' in props.machines)} onClick={openPhone}>
           {t('tour.phone.enter')}
         </Button>
