@@ -5,7 +5,6 @@ import type { Field } from '../../base/api/types'
 import { Link } from '../../base/ui/router'
 import { WordingButton } from '../../office/reception/copies/WordingDialog'
 import { Refunds } from '../../office/cash/Refunds'
-import { PaymentFindings } from '../../people/benefits/PaymentFindings'
 import { povertyReviews } from '../../people/households/registers'
 import { ResidentNote } from '../../people/duplicates/ResidentNote'
 import { HouseholdPanel, showsHousehold } from '../../people/residents/HouseholdPanel'
@@ -14,7 +13,6 @@ import { SheetLink } from '../../office/scores/SheetLink'
 import { SourceLine } from '../../people/residents/SourceLine'
 import { useWords } from '../../base/i18n'
 import { incoming } from '../../office/numbering/doubts'
-import { SearchableText } from '../../office/reading/SearchableText'
 import { OriginNote } from '../../office/dispatch/Arrivals'
 import { HamletOrigin } from '../../office/hamletforms/Origin'
 import { provinceDocuments } from '../../office/dispatch/queries'
@@ -37,6 +35,12 @@ import { householdsPaths } from '../../people/households/paths'
 import { householdsTexts } from '../../people/households/texts'
 import { recordPageTexts } from './texts'
 
+const PaymentFindings = lazyComponent(() => import('../../people/benefits/PaymentFindings'), 'PaymentFindings', {
+  quiet: true,
+})
+const SearchableText = lazyComponent(() => import('../../office/reading/SearchableText'), 'SearchableText', {
+  quiet: true,
+})
 const PromisedDates = lazyComponent(() => import('../../office/rules/PromisedDates'), 'PromisedDates', { quiet: true })
 const ProvinceCard = lazyComponent(() => import('../../office/dispatch/ProvinceCard'), 'ProvinceCard', { quiet: true })
 
