@@ -31,8 +31,11 @@ func (l Limits) KeepOut(c *schema.Collection) bool {
 // the decisions and hamlets' forms that only their own feature shows.
 func IsUnlisted(c *schema.Collection) bool {
 	unlisted := []string{access.Digests, "person_decisions", naturalkey.Decisions, closing.Collection}
-	return slices.Contains(unlisted, c.ID) || c.KeptBy == "passwords" || c.KeptBy == "hamletforms"
+	return slices.Contains(unlisted, c.ID) || c.KeptBy == "passwords" || isFromHamlets(c)
 }
+
+// isFromHamlets reports whether a collection is kept from every caller, since a form needs the rights of its register.
+func isFromHamlets(c *schema.Collection) bool { return c.KeptBy == "hamletforms" }
 
 // Sees reports whether the caller may see a record that the unfiltered engine's Get has returned. It logs nothing.
 func (r *Records) Sees(ctx context.Context, collection string, values map[string]any) bool {
@@ -46,7 +49,7 @@ func (r *Records) sees(
 ) bool {
 	limits := r.cfg.Limits(ctx)
 	open := !c.IsSecret(values) && !limits.Narrow(c) && !limits.KeepOut(c)
-	return !r.cfg.BeyondToken(ctx, c) && (open || viewer(ctx).Sees(c, values))
+	return !isFromHamlets(c) && !r.cfg.BeyondToken(ctx, c) && (open || viewer(ctx).Sees(c, values))
 }
 
 func (r *Records) beyondToken(ctx context.Context, collection string) bool {
@@ -76,7 +79,8 @@ func (r *Records) admit(ctx context.Context, v *engine.View) error {
 func (r *Records) check(ctx context.Context, collection string, id crdt.RecordID) error {
 	c, ok := r.cfg.Pack().Collection(collection)
 	limits := r.cfg.Limits(ctx)
-	if !ok || c.Secret == nil && !limits.Narrow(c) && !limits.KeepOut(c) && !r.cfg.BeyondToken(ctx, c) {
+	if !ok || c.Secret == nil && !limits.Narrow(c) && !limits.KeepOut(c) && !isFromHamlets(c) &&
+		!r.cfg.BeyondToken(ctx, c) {
 		return nil
 	}
 	v, err := r.lastView(ctx, collection, id)

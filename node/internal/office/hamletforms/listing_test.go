@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/vungxa/vungxa/crdt"
+	"github.com/vungxa/vungxa/node/internal/feature/visible"
 	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/schema"
 )
@@ -81,4 +82,20 @@ func TestARowSumsUpItsFormAndCountsOnlyThePhotosThatAreHere(t *testing.T) {
 	}
 	_, err := n.box.photo(t.Context(), n.box.caller, &photoInput{n.landslide().String(), hash})
 	wantError(t, err, errNoForm)
+}
+
+// Some routes name a collection in their body or query, and the inbox shows any save that was set aside.
+func TestAFormIsKeptFromRoutesThatReadAnyCollection(t *testing.T) {
+	n := newNetwork(t)
+	id := n.damage("Lý A Chứ")
+	records := n.box.caller.Records
+	_, err := records.Get(t.Context(), Collection, id)
+	wantError(t, err, visible.ErrNoRecord)
+	_, err = records.History(t.Context(), Collection, id, "", 10)
+	wantError(t, err, visible.ErrNoRecord)
+	for _, record := range []crdt.RecordID{id, {1}} {
+		if !records.HidesSave(t.Context(), Collection, record.String(), n.box.form(id)) {
+			t.Errorf("the inbox would show a save to %s", record)
+		}
+	}
 }
