@@ -51,7 +51,6 @@ import (
 	"github.com/vungxa/vungxa/node/internal/machine/usbdrive"
 	"github.com/vungxa/vungxa/node/internal/office/asks"
 	"github.com/vungxa/vungxa/node/internal/office/definitions"
-	"github.com/vungxa/vungxa/node/internal/office/hamletforms"
 	"github.com/vungxa/vungxa/node/internal/peers/attachsync"
 	"github.com/vungxa/vungxa/node/internal/peers/blocklist"
 	"github.com/vungxa/vungxa/node/internal/peers/carrier"
@@ -231,7 +230,6 @@ type services struct {
 	scheduler   *backups.Scheduler // see dailyBackups
 	losses      *lostfiles.Service // see lostFiles
 	eraser      *erasures.Service  // see erasures
-	hamlets     *hamletforms.Service
 	heartbeats  *heartbeat.Sender
 	usb         *usbdrive.Service
 	remotePages *remotepage.Service

@@ -140,7 +140,7 @@ func (d *Daemon) partList() part.List {
 		part.Wired(office, d.newNumbering),
 		part.Wired(office|province, d.newMergers),
 		part.Wired(office|province, d.newDispatch),
-		part.Wired(office|province, d.hamletForms).If(d.packHas(hamletforms.Collection)),
+		part.Wired(office, d.newHamletForms).If(d.packHas(hamletforms.Collection)),
 		part.Wired(office|province, d.newHamletDangers).If(d.packHas(hamletforms.Collection)),
 		part.Wired(office, d.newResidents).If(keepsHouseholds),
 		part.Wired(office|province, d.newSignatures),

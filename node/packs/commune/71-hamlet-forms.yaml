@@ -47,8 +47,10 @@ collections:
       - {id: 21, name: BanGhi, label: {vi: Đã vào sổ thành, en: Entered as}, type: text, max: 64, from: office}
       - {id: 22, name: TraLai, label: {vi: Lý do trả lại, en: Reason for the return}, type: text, max: 16, from: office}
       - {id: 23, name: DaBaoCao, label: {vi: Đã báo cáo thương vong, en: Casualties reported}, type: bool, from: office}
+      - {id: 24, name: KhongThuongVong, label: {vi: Sổ không ghi thương vong, en: Entered without casualties},
+         type: bool, from: office}
       - {id: 60, name: TepDinhKem, label: {vi: Ảnh, en: Photos}, type: files, kind: set, kept_by: files}
     sections:
       - label: {vi: Phiếu, en: Form}
         fields: [Thon, Mau, MaQR, VeAi, TraLoi, GhiLuc, NhanLuc, NguyHiem, Chet, MatTich, BiThuong, AnhSeGui, XaNhan,
-                 BanGhi, TraLai, DaBaoCao]
+                 BanGhi, TraLai, DaBaoCao, KhongThuongVong]

@@ -3,6 +3,7 @@ package hamletforms
 import (
 	"cmp"
 	"context"
+	"crypto/subtle"
 	"fmt"
 	"slices"
 	"strings"
@@ -18,7 +19,6 @@ import (
 	"github.com/vungxa/vungxa/node/internal/feature/part"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
 	"github.com/vungxa/vungxa/node/internal/people/damages"
-	"github.com/vungxa/vungxa/node/internal/people/households"
 	"github.com/vungxa/vungxa/node/overview"
 	"github.com/vungxa/vungxa/node/reports"
 	"github.com/vungxa/vungxa/node/schema"
@@ -29,6 +29,8 @@ import (
 type Dangers struct {
 	part.Env
 	Reports *reports.Desk // nil at a province, which doesn't read the lists of households
+
+	names hamletNames
 }
 
 // HamletDanger adds up a hamlet's uncovered forms.
@@ -39,8 +41,8 @@ type HamletDanger struct {
 	Summary    node.Text `json:"summary"`
 	ReceivedMS int64     `json:"received_ms" doc:"When the province received the latest of them."`
 	Waiting    bool      `json:"waiting" doc:"Some aren't entered yet. Otherwise they lack only the disaster report."`
-	// Latest is the hamlet's newest urgent form in any state, so it changes only when another one arrives.
-	Latest crdt.RecordID `json:"-"`
+	// Mark changes whenever another urgent form arrives from the hamlet, whatever the clock says, and only then.
+	Mark crdt.RecordID `json:"-"`
 }
 
 // HamletDangers has the newest first.
@@ -55,7 +57,7 @@ type urgentForm struct {
 	Dead, Missing, Injured int64
 	ReceivedMS             int64
 	State, Record          string
-	Reported               bool
+	Reported, Unharmed     bool
 }
 
 // Part returns the office's loop that notes which forms its disaster reports cover.
@@ -86,22 +88,18 @@ func (d *Dangers) List() ([]HamletDanger, error) {
 	if err != nil {
 		return nil, err
 	}
-	type place struct {
-		scope  crdt.Scope
-		hamlet string
-	}
 	ids := derived.InOrder(table)
 	slices.SortStableFunc(ids, func(a, b crdt.RecordID) int {
 		return cmp.Compare(table[b].ReceivedMS, table[a].ReceivedMS)
 	})
 	var places []place
-	latest, uncovered := map[place]crdt.RecordID{}, map[place][]urgentForm{}
+	marks, uncovered := map[place]crdt.RecordID{}, map[place][]urgentForm{}
 	for _, id := range ids {
 		form := table[id]
 		at := place{form.Scope, form.Hamlet}
-		if _, known := latest[at]; !known {
-			latest[at] = id
-		}
+		mark := marks[at]
+		subtle.XORBytes(mark[:], mark[:], id[:])
+		marks[at] = mark
 		if form.State != stateWaiting && !form.awaitsReport() {
 			continue
 		}
@@ -112,27 +110,22 @@ func (d *Dangers) List() ([]HamletDanger, error) {
 	rows, pack := []HamletDanger{}, d.Pack()
 	for _, at := range places {
 		commune, all := downlink.CommuneOf(at.scope), uncovered[at]
+		hamlet, err := d.names.of(d.Env, at)
+		if err != nil {
+			return nil, err
+		}
 		rows = append(rows, HamletDanger{
-			Commune: commune, Office: overview.OfficeName(pack, commune),
-			Hamlet:  d.hamletName(commune, at.hamlet),
-			Summary: summarizeUrgent(all), ReceivedMS: all[0].ReceivedMS, Latest: latest[at],
+			Commune: commune, Office: overview.OfficeName(pack, commune), Hamlet: hamlet,
+			Summary: summarizeUrgent(all), ReceivedMS: all[0].ReceivedMS, Mark: marks[at],
 			Waiting: slices.ContainsFunc(all, func(f urgentForm) bool { return f.State == stateWaiting }),
 		})
 	}
 	return rows, nil
 }
 
-// hamletName returns today's name at an office. A province has no list of hamlets, and knows only of mergers.
-func (d *Dangers) hamletName(commune, code string) string {
-	if d.Reports != nil {
-		return households.HamletName(d.Pack(), code)
-	}
-	return d.Pack().Successors.HamletsIn(commune).Name(code, code)
-}
-
 // awaitsReport reports whether a form's casualties are entered, but not yet reported. An entered danger is a petition.
 func (f urgentForm) awaitsReport() bool {
-	return f.State == stateEntered && f.Danger == "" && !f.Reported
+	return f.State == stateEntered && f.Danger == "" && !f.Reported && !f.Unharmed
 }
 
 func (d *Dangers) urgentForms() (map[crdt.RecordID]urgentForm, error) {
@@ -150,10 +143,9 @@ func (d *Dangers) readUrgent(only []crdt.RecordID, add func(crdt.RecordID, urgen
 			Scope: record.Scope, Hamlet: forms.Hamlet.Get(v), Danger: forms.Danger.Get(v),
 			Dead: forms.Dead.Get(v), Missing: forms.Missing.Get(v), Injured: forms.Injured.Get(v),
 			ReceivedMS: forms.Received.Get(v), State: stateOf(v), Record: forms.Record.Get(v),
-			Reported: forms.Reported.Get(v),
+			Reported: forms.Reported.Get(v), Unharmed: forms.Unharmed.Get(v),
 		}
-		// Nobody could enter or return a form that was erased while it waited.
-		if (form.Danger != "" || casualties(v) > 0) && (form.State != stateWaiting || !isErased(v)) {
+		if form.Danger != "" || casualties(v) > 0 {
 			add(record.ID, form)
 		}
 		return nil
@@ -168,37 +160,40 @@ func (d *Dangers) NoteReported(ctx context.Context) error {
 	}
 	var changes []engine.Change
 	for _, id := range derived.InOrder(table) {
-		switch form := table[id]; {
-		case form.Reported && form.State != stateEntered:
-			changes = append(changes, forms.Update(id, forms.Reported.Set(false)))
-		case form.awaitsReport():
-			if reported, err := d.isReported(ctx, form); err != nil {
-				return err
-			} else if reported {
-				changes = append(changes, forms.Update(id, forms.Reported.Set(true)))
-			}
+		form := table[id]
+		reported, unharmed, err := d.cover(ctx, form)
+		if err != nil {
+			return err
+		}
+		if reported != form.Reported || unharmed != form.Unharmed {
+			changes = append(changes, forms.Update(id, forms.Reported.Set(reported), forms.Unharmed.Set(unharmed)))
 		}
 	}
 	return forms.Save(ctx, d.Unfiltered, program, changes...)
 }
 
-// isReported is also true if the officer has found that there are no casualties, or has deleted the entry.
-func (d *Dangers) isReported(ctx context.Context, form urgentForm) (bool, error) {
+// cover returns what a form should say about its casualties. A report covers them for good, whereas an entry that was
+// deleted or corrected can be put back.
+func (d *Dangers) cover(ctx context.Context, form urgentForm) (reported, unharmed bool, err error) {
+	if isEntered := form.State == stateEntered && form.Danger == ""; !isEntered || form.Reported {
+		return isEntered, false, nil
+	}
 	id, err := crdt.ParseRecordID(form.Record)
 	if err != nil {
-		return false, err
+		return false, false, err
 	}
 	register, _ := d.Pack().Collection(damages.Collection)
 	entry, err := d.Unfiltered.GetHeld(register, id)
 	switch {
 	case node.CodeOf(err) == node.NotFound: // Another machine of the office has written it, and it is on its way.
-		return false, nil
+		return false, form.Unharmed, nil
 	case err != nil:
-		return false, err
+		return false, false, err
 	case entry.Deleted || casualties(entry.Values) == 0: // The entry has these fields under the same names.
-		return true, nil
+		return false, true, nil
 	}
-	return d.Reports.CoversCasualties(ctx, id)
+	reported, err = d.Reports.CoversCasualties(ctx, id)
+	return reported, false, err
 }
 
 // summarizeUrgent returns a text such as "1 người mất tích, sạt lở".

@@ -1,11 +1,13 @@
 package hamletforms
 
 import (
+	"fmt"
 	"slices"
 	"testing"
 	"time"
 
 	"github.com/vungxa/vungxa/crdt"
+	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/base/fields"
 	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/reports"
@@ -24,7 +26,7 @@ func (m *machine) reports() *reports.Desk {
 
 func (m *machine) dangersService() *Dangers {
 	d := &Dangers{Env: m.Env}
-	if m.Province == nil {
+	if m.Scope == officeScope {
 		d.Reports = m.reports()
 	} else {
 		d.Pack = m.Pack().ForProvince
@@ -115,13 +117,45 @@ func TestAnEnteredCasualtyStaysUntilADisasterReportCoversIt(t *testing.T) {
 	n.server.wantDangers("after that person was found")
 }
 
-func TestAHamletsLatestFormChangesOnlyWhenAnotherArrives(t *testing.T) {
+func TestACasualtyComesBackWhenAMistakeInItsEntryIsUndone(t *testing.T) {
 	n := newNetwork(t)
-	n.arrived(DangerForm, []answer{{Name: DangerKind, Value: "fire"}}, forms.Danger.Set("fire"))
-	n.Advance(time.Minute)
-	second := n.arrived(DangerForm, []answer{{Name: DangerKind, Value: "road"}}, forms.Danger.Set("road"))
-	n.settleForm(second, forms.Returned.Set("duplicate"))
-	if got := n.server.dangers()[0].Latest; got != second {
-		t.Errorf("the latest form is %s, want %s, or its return would raise a new alarm", got, second)
+	entry := n.box.entered(n.arrived(DamageForm, answering("ChuHo", "Lý A Chứ", "MatTich", "1"), forms.Missing.Set(1)))
+	for name, changes := range map[string][2]engine.Change{
+		"a deletion":   {{Delete: true}, {Restore: true}},
+		"a correction": {{Values: values{"MatTich": int64(0)}}, {Values: values{"MatTich": int64(1)}}},
+	} {
+		for i, want := range [][]dangerRow{nil, {{"1 người mất tích", false}}} {
+			changes[i].Collection, changes[i].Record = entry.Collection, &entry.ID
+			n.box.node.Write(changes[i])
+			n.tellProvince()
+			n.server.wantDangers(fmt.Sprint("after step ", i+1, " of ", name), want...)
+		}
+	}
+}
+
+func TestACasualtyWhoseFormIsErasedStaysUntilItIsReturned(t *testing.T) {
+	n := newNetwork(t)
+	id := n.arrived(DamageForm, answering("ChuHo", "Lý A Chứ", "MatTich", "1"), forms.Missing.Set(1))
+	testkit.Check(t, n.box.erase(t.Context(), n.box.caller.Officer, "Theo đơn", []received{{id: id}}))
+	n.wantErased(id, stateWaiting, true)
+	n.server.wantDangers("after the erasure", dangerRow{"1 người mất tích", true})
+	testkit.Check(t, n.box.giveFormBack(id))
+	n.tellProvince()
+	n.server.wantDangers("after its return")
+}
+
+func TestAHamletsMarkChangesOnlyWhenAnotherFormArrives(t *testing.T) {
+	n := newNetwork(t)
+	n.landslide()
+	first := n.server.dangers()[0].Mark
+	setBack := forms.Received.Set(n.Now().Add(-time.Hour).UnixMilli())
+	id := n.arrived(DangerForm, answering(DangerKind, "road"), forms.Danger.Set("road"), setBack)
+	second := n.server.dangers()[0].Mark
+	if second == first {
+		t.Error("a form that arrives after the province's clock was set back would raise no alarm")
+	}
+	n.settleForm(id, forms.Returned.Set("duplicate"))
+	if n.server.dangers()[0].Mark != second {
+		t.Error("a return would raise a new alarm")
 	}
 }

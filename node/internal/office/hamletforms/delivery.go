@@ -17,10 +17,8 @@ import (
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/attach"
 	"github.com/vungxa/vungxa/node/engine"
-	"github.com/vungxa/vungxa/node/internal/base/memo"
 	"github.com/vungxa/vungxa/node/internal/feature/downlink"
 	"github.com/vungxa/vungxa/node/internal/feature/part"
-	"github.com/vungxa/vungxa/node/registers"
 	"github.com/vungxa/vungxa/node/schema"
 	"github.com/vungxa/vungxa/node/store"
 )
@@ -50,9 +48,7 @@ type Intake struct {
 
 	saving sync.Mutex // held from looking for a form until it is saved
 	quota  quota
-
-	mu      sync.Mutex // guards hamlets
-	hamlets memo.Cache[uint64, map[hamletOf]string]
+	names  hamletNames
 }
 
 // Sender is a slip that is in force.
@@ -95,32 +91,9 @@ func (in *Intake) Offered(from Sender) []Form {
 	return slices.DeleteFunc(Forms(&pack), func(form Form) bool { return !slices.Contains(from.forms, form.ID) })
 }
 
-type hamletOf struct {
-	scope crdt.Scope
-	code  string
-}
-
 // HamletName returns today's name of a slip's hamlet, or of the one that it was merged into.
 func (in *Intake) HamletName(from Sender) (string, error) {
-	pack := in.Pack()
-	c, _ := pack.Collection(pack.CodeLists[schema.HamletList].Records)
-	in.mu.Lock()
-	defer in.mu.Unlock()
-	names, err := in.hamlets.Get(in.Unfiltered.Revision(c.ID), func() (map[hamletOf]string, error) {
-		names := map[hamletOf]string{}
-		return names, in.Unfiltered.EachPlaced(c.ID, func(record engine.Placed) error {
-			item := registers.ItemOf(c, record.Values)
-			names[hamletOf{record.Scope, item.Code}] = item.Label.VI
-			return nil
-		})
-	})
-	changes := pack.Successors.HamletsOf[downlink.CommuneOf(from.Scope)]
-	code := changes.Successor(from.Hamlet)
-	name := changes.OwnName(code, code) // A hamlet's code is its first name.
-	if listed := names[hamletOf{from.Scope, code}]; listed != "" && name == code {
-		name = listed
-	}
-	return name, err
+	return in.names.of(in.Env, place{from.Scope, from.Hamlet})
 }
 
 // Accept saves a form, unless the commune has one with its ID.

@@ -281,11 +281,15 @@ func TestSlipFollowsItsRenamedOrMergedHamlet(t *testing.T) {
 	in.Pack = func() *schema.Pack {
 		return testkit.Must(mergers.AddTo(testkit.Pack(t), n.server.node, "2030-01-01", true))
 	}
+	n.saveAtProvince(forms.Create(forms.Hamlet.Set("Nà Pù"), forms.Danger.Set("fire"), forms.Answers.Set([]string{"x"})))
 	wantName := func(want string) {
 		t.Helper()
 		n.call(n.box)
 		if got := testkit.Must(in.HamletName(Sender{Scope: officeScope, Hamlet: "Nà Pù"})); got != want {
 			t.Errorf("the hamlet is called %q, want %q", got, want)
+		}
+		if got := testkit.Must((&Dangers{Env: in.Env}).List())[0].Hamlet; got != want {
+			t.Errorf("its danger is shown under %q, want %q", got, want)
 		}
 	}
 	n.box.node.Create("hamlets", values{"Ten": "Nà Pù Mới", "Ma": "Nà Pù"})

@@ -91,7 +91,7 @@ func (m *machine) save(
 
 func (n *network) serveProvince(at *testkit.Node) *machine {
 	m := n.serve(at)
-	m.Scope, m.Province = testkit.ProvinceScope, &Province{SaveIn: at.SaveIn}
+	m.Scope = testkit.ProvinceScope
 	return m
 }
 

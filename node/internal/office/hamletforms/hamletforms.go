@@ -29,14 +29,13 @@ import (
 	"github.com/vungxa/vungxa/node/attach"
 	"github.com/vungxa/vungxa/node/auth"
 	"github.com/vungxa/vungxa/node/internal/base/fields"
-	"github.com/vungxa/vungxa/node/internal/feature/downlink"
+	"github.com/vungxa/vungxa/node/internal/base/loop"
 	"github.com/vungxa/vungxa/node/internal/feature/part"
 )
 
-// Service has the slips and forms of one office, or of all communes of a province.
+// Service has the slips and forms of one office.
 type Service struct {
 	part.Env
-	Province *Province // nil at an office
 	Erasures Erasures
 	Photos   *attach.Store
 	// PhoneAddress returns where the province serves phones, or "" while it doesn't.
@@ -51,16 +50,7 @@ type Erasures interface {
 	Ordered() (map[crdt.RecordID]bool, error)
 }
 
-// Province is what a province needs to deliver forms.
-type Province struct {
-	SaveIn downlink.SaveIn
-}
-
 // Part returns what the feature adds to a node.
 func (s *Service) Part() part.Part {
-	p := part.Part{Name: "hamletforms"}
-	if s.Province == nil {
-		p.Loops = append(p.Loops, s.followLoop())
-	}
-	return p
+	return part.Part{Name: "hamletforms", Loops: []loop.Loop{s.followLoop()}}
 }

@@ -41,8 +41,9 @@ var forms = fields.Declare[struct {
 	// The office writes these.
 	Held     fields.Number `field:"XaNhan"`
 	Record   fields.Text   `field:"BanGhi"`
-	Returned fields.Text   `field:"TraLai"`   // a key of reasons
-	Reported fields.Flag   `field:"DaBaoCao"` // a disaster report covers the casualties that it was entered with
+	Returned fields.Text   `field:"TraLai"`          // a key of reasons
+	Reported fields.Flag   `field:"DaBaoCao"`        // a disaster report covers its casualties
+	Unharmed fields.Flag   `field:"KhongThuongVong"` // its record has no casualties now, or is deleted
 }](Collection, keeper)
 
 // files is the field of a form's photos, as [schema.File] items.

@@ -107,7 +107,7 @@ func (s *Service) raiseHamlets(ctx context.Context) error {
 	for _, d := range dangers {
 		if d.Waiting {
 			all = append(all, alarms.Alarm{
-				ID: hamletGroup + "/" + d.Latest.String(), Kind: alarmKind, Communes: []string{d.Commune},
+				ID: hamletGroup + "/" + d.Mark.String(), Kind: alarmKind, Communes: []string{d.Commune},
 				Text:    d.Office + ", " + d.Hamlet + " báo: " + d.Summary.VI + ". Xã chưa xác nhận.",
 				English: d.Office + ", " + d.Hamlet + " reports: " + d.Summary.EN + ". The commune hasn't confirmed it.",
 			})

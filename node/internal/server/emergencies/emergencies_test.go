@@ -81,7 +81,7 @@ func TestAHamletsDangerSendsOneAlarmForEachNewForm(t *testing.T) {
 	testkit.Check(t, s.Alarms.Set(alarms.Channels{Webhook: hook.URL}))
 	for _, c := range []struct {
 		name    string
-		latest  byte
+		mark    byte
 		waiting bool
 		want    int
 	}{
@@ -93,7 +93,7 @@ func TestAHamletsDangerSendsOneAlarmForEachNewForm(t *testing.T) {
 		s.Hamlets = func() ([]hamletforms.HamletDanger, error) {
 			return []hamletforms.HamletDanger{{
 				Commune: "00001", Office: "Xã Thử", Hamlet: "Nà Mẫu", Summary: node.Text{VI: "sạt lở"},
-				Latest: crdt.RecordID{c.latest}, Waiting: c.waiting,
+				Mark: crdt.RecordID{c.mark}, Waiting: c.waiting,
 			}}, nil
 		}
 		testkit.Check(t, s.raiseHamlets(t.Context()))
