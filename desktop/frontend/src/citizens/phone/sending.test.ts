@@ -1,6 +1,6 @@
 import { IDBObjectStore } from 'fake-indexeddb'
 import { expect, it, vi } from 'vitest'
-import { alarmOf } from '../../../../../node/internal/citizens/phone/page/sender.js'
+import { Sender, alarmOf } from '../../../../../node/internal/citizens/phone/page/sender.js'
 import { damage, dayMs, openPhone, photo } from './fixture'
 
 const withoutRepeats = (log: string[]) => log.filter((line, i) => /^(text|photo)/.test(line) && line !== log[i - 1])
@@ -159,6 +159,33 @@ it.each(['province', 'phone', 'phone set back'])(
     expect([await after(0), await after(6), await after(2)]).toEqual([['An: office'], ['An: office'], []])
   },
 )
+
+it('keeps a delivered form for its week when a clock that said 2009 is corrected', async () => {
+  const { save, send, province, states, clock } = await openPhone()
+  clock.ms = Date.UTC(2009, 0)
+  await save({ ChuHo: 'An' })
+  await send()
+  province.settle('returned', true)
+  await send()
+  province.link = () => 'request lost'
+  const on = async (day: number) => {
+    clock.ms = province.nowMs + day * dayMs
+    await send()
+    return states()
+  }
+  expect([await on(1), await on(8)]).toEqual([['An: returned'], []])
+})
+
+it('learns of the return of an entered form when the page is opened again', async () => {
+  const { save, send, province, states, sender, store, clock } = await openPhone()
+  await save({ ChuHo: 'An' })
+  await send()
+  province.settle('entered', true)
+  await send()
+  province.settle('returned', true)
+  await new Sender(store, sender.fetch, () => clock.ms).run(() => undefined)
+  expect(await states()).toEqual(['An: returned'])
+})
 
 it('lets a refused form be corrected, and sends the others', async () => {
   const { save, send, province, states, reopen } = await openPhone()

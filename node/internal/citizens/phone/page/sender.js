@@ -60,6 +60,8 @@ export class Sender {
     this.wanted = new Map()
     /** @type {Set<string>} Forms that the province has just said it doesn't know. */
     this.unknown = new Set()
+    /** @type {Set<string>} Entered forms that it has asked about. An office rarely undoes that, so it asks only once. */
+    this.entered = new Set()
   }
 
   /**
@@ -96,7 +98,7 @@ export class Sender {
     // Asking first shows that the link is up, so a form stays open to correction while there is no signal.
     const [first] = unsent
     if (first) return this.unknown.has(first.id) ? this.sendText(slip, first.id) : this.askStates(slip, unsent)
-    const unasked = forms.filter(({ id, state, content }) => (content || state !== 'entered') && !this.done.has(id))
+    const unasked = forms.filter(({ id, content }) => (content || !this.entered.has(id)) && !this.done.has(id))
     if (unasked.length > 0) return this.askStates(slip, unasked)
     if (!this.done.has('slip')) return this.renew(slip)
     for (const { id } of forms) {
@@ -228,6 +230,8 @@ export class Sender {
         if (state === 'unknown' || state === 'province') {
           if (isOnItsWay(form)) form.state = state === 'unknown' ? 'phone' : state
         } else Object.assign(form, { state, reason })
+        if (state === 'entered') this.entered.add(id)
+        else this.entered.delete(id)
         if (state !== 'unknown') Object.assign(form, { left: true, refused: false })
         if (held && form.content) {
           delete form.content
@@ -249,7 +253,9 @@ export class Sender {
       const phone = this.now()
       for (const form of await t.forms()) {
         if (!form.heldAt) continue
-        if (phone - form.heldAt.phone > weekMs) t.remove(form.id)
+        // A clock that was behind the province's, and no longer is, may have been corrected.
+        const since = Math.max(form.heldAt.phone, phone >= form.heldAt.province ? form.heldAt.province : 0)
+        if (phone - since > weekMs) t.remove(form.id)
         else if (phone < form.heldAt.phone) t.put({ ...form, heldAt: { ...form.heldAt, phone } })
       }
     })
