@@ -35,5 +35,5 @@ Từ ngày %s đến ngày %s
 	for _, col := range "CDEFGHIJ" {
 		sketch += fmt.Sprintf("|=SUM(%c6:%[1]c11){#,##0}", col)
 	}
-	return Bytes(sketch + "\nTỷ lệ hồ sơ trực tuyến (%):|<|<|{0.0}\nKhó khăn, đề nghị:|<|<||<|<|<|<|<|<")
+	return Bytes(sketch + "\nTỷ lệ hồ sơ trực tuyến (%):|<|<|{0.0}|<|<|<|<|<|<\nKhó khăn, đề nghị:|<|<||<|<|<|<|<|<")
 }

@@ -158,7 +158,7 @@ export const scenes = [
       await press(ourRule(page), 'Ngừng')
       await press(page, 'Thu hồi')
       await box.page.locator('[data-rule][data-state="withdrawn"]').waitFor()
-      await press(box.page, 'Đã xem')
+      await press(box.page, 'Đánh dấu đã xem')
       await as.until(
         'the old term on the laptop',
         () => termOfBirths(laptop),

@@ -77,7 +77,7 @@ export function NewPage({ schema, collection }: CollectionProps) {
   return (
     <Frame collection={collection} title={title} focus={false}>
       {collection.retired === true && <Note tone="wait">{t('definitions.retiredNote')}</Note>}
-      {(ofHouseholds === 'residents' || ofHouseholds === povertyReviews) && prefill?.values['Ho'] === undefined && (
+      {ofHouseholds === 'residents' && prefill?.values['Ho'] === undefined && (
         <Note tone="plain">
           <p>
             {t('adding.noHousehold', { button: title })}{' '}

@@ -260,7 +260,12 @@ function Nothing({ collection, state, set, hasAny }: StateProps & { collection: 
   const tab = tabOf(collection, state)
   const isOffered = useIsEmptyList(listFilledBy(collection.id)) // The offer to fill it says that it is empty.
   if (!isNarrowed(state) && isOffered) return null
-  const noneYet = collection.id === conclusions ? 'list.noConclusions' : 'list.noneYet'
+  const noneYet =
+    collection.id === conclusions
+      ? 'list.noConclusions'
+      : collection.id === 'damages'
+        ? 'list.noDamages'
+        : 'list.noneYet'
   if (!isNarrowed(state)) return t(tab === 'mine' ? 'list.noneMine' : hasAny ? 'list.noneOpen' : noneYet)
   return (
     <div className={css.nothing}>

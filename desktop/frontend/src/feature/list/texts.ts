@@ -18,6 +18,7 @@ export const listTexts = defineTexts({
     none: 'Không tìm thấy kết quả nào.',
     noneYet: 'Sổ này chưa có gì.',
     noConclusions: 'Chưa có kết luận nào. Kết luận được ghi ở trang của từng cuộc họp.',
+    noDamages: 'Chưa ghi thiệt hại nào. Sau thiên tai, hãy ghi từng thiệt hại vào sổ này.',
     noneHint: 'Hãy bỏ bớt điều kiện lọc hoặc tìm bằng từ khác.',
     previous: 'Trang trước',
     next: 'Trang sau',

@@ -222,7 +222,7 @@ function Opened({
           {t('files.save')}
         </Button>
         {!readOnly && record.locked !== true && (
-          <Button variant="default" onClick={() => remove.mutate()}>
+          <Button variant="subtle" color="red" ml="auto" onClick={() => remove.mutate()}>
             {t('files.remove')}
           </Button>
         )}

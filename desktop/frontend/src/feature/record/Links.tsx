@@ -81,7 +81,7 @@ function Origins({ origins }: Pick<Linked, 'origins'>) {
       <ol className={css.rows}>
         {origins.map(({ label: how, record }, i) => (
           <li key={i}>
-            <small>{label(how)}</small>
+            <span className={css.how}>{label(how)}</span>
             {record === null ? (
               t('links.gone')
             ) : (

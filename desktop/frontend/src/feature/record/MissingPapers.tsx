@@ -70,6 +70,7 @@ export function MissingPapers({ field, code, held, typed, onType, error }: Props
     <div className={css.papers} role="group" aria-label={label(field.label)} data-papers={names.length}>
       {procedure !== null && (
         <CaseSelect
+          narrow
           labelled
           procedure={procedure}
           value={variant}

@@ -121,7 +121,7 @@ export function RecordHeading({ actions, sections, origin, children, ...props }:
     </>
   )
   return (
-    <DialogSubject value={dotted(title, subtitle)}>
+    <DialogSubject value={dotted(hidesWords(record) && numbers[0], title, subtitle)}>
       <Editing {...props} sections={sections}>
         <Page
           {...{ title, subtitle, marks, caption, actions }}

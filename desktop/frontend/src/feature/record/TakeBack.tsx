@@ -38,6 +38,7 @@ function TakeBackDialog({ record, last: { id, step }, close }: { record: Rec; la
     register: record.collection,
     title,
   })
+  const [status] = useState(record.task?.status) // What the step led to, whatever a colleague does meanwhile.
   const [tried, setTried] = useState(false)
   const takeBack = useMutation({
     mutationFn: () => api.takeBack(record.collection, record.id, { step: id, reason }),
@@ -58,7 +59,9 @@ function TakeBackDialog({ record, last: { id, step }, close }: { record: Rec; la
       mutation={takeBack}
       submitLabel={t('takeBack.submit')}
     >
-      {step.move === '' && <b>{pick(step.label, language)}</b>}
+      {step.move === '' && (
+        <b>{status ? t('status.to', { status: pick(status, language) }) : pick(step.label, language)}</b>
+      )}
       <p>{t('takeBack.explain', { who: step.officer, at: showMoment(step.at_ms) })}</p>
       {record.printed?.some(({ at_ms }) => at_ms > step.at_ms - 1000) === true && <p>{t('takeBack.slip')}</p>}
       <TextInput

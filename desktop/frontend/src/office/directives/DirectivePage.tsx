@@ -21,6 +21,7 @@ import { useAtCentre } from '../../feature/network/level'
 import { Deliveries } from '../../server/relay/Deliveries'
 import { Links } from '../../feature/record/Links'
 import { Dialog } from '../../base/ui/Dialog'
+import { MoreMenu } from '../../base/ui/MoreMenu'
 import { Card, InHeading } from '../../base/ui/Page'
 import { ProblemNote } from '../../base/ui/ProblemNote'
 import { Table, type Column } from '../../base/ui/Table'
@@ -95,7 +96,7 @@ export function DirectivePage({ schema, collection, id }: PageProps) {
             </Panel>
           ) : (
             <>
-              <Copies directive={directive} open={id} />
+              <Copies directive={directive} open={id} listsTasks={collection !== undefined} />
               {collection && <Links schema={schema} collection={collection} record={{ id }} />}
             </>
           )}
@@ -151,9 +152,7 @@ function Steps({ directive }: Props) {
       {remind.isError && <ProblemNote error={remind.error} />}
       <InHeading>
         {own && (
-          <Button variant="default" onClick={() => setAsking(true)}>
-            {t('directives.withdraw')}
-          </Button>
+          <MoreMenu actions={[{ label: t('directives.withdraw'), run: () => setAsking(true), destroys: true }]} />
         )}
         {province && own && silent > 0 && (
           <Button variant="default" disabled={remind.isPending} onClick={() => remind.mutate([])}>
@@ -271,7 +270,7 @@ function EffectPanel({ directive, effect }: Props & { effect: Effect }) {
 }
 
 /** The tasks below this table are those of the open copy. */
-function Copies({ directive, open }: Props & { open: string }) {
+function Copies({ directive, open, listsTasks }: Props & { open: string; listsTasks: boolean }) {
   const { t } = useFigureWords(directivesTexts)
   const province = useAtProvince()
   const reminds = useRights().may('write') && province && directive.copies.some(({ remindable }) => remindable)
@@ -294,13 +293,15 @@ function Copies({ directive, open }: Props & { open: string }) {
       detail: ({ reminded_ms: at }) =>
         at !== undefined && !directive.reminded && t('directives.remindedAt', { at: showMoment(at) }),
     },
-    {
+  ]
+  // An office's own tasks are counted where they are listed.
+  if (province || several || !listsTasks)
+    columns.push({
       id: 'tasks',
       header: t('directives.assigned'),
       value: (copy) =>
         copy.tasks === 0 ? t('directives.noTasks') : t('directives.tasks', { n: copy.tasks, done: copy.done }),
-    },
-  ]
+    })
   const reminding: Column<Directive['copies'][number]> = {
     id: 'remind',
     header: t('directives.remind'),

@@ -29,7 +29,7 @@ export default {
       worse: 'Worse',
       withdrawn: 'Withdrawn',
     },
-    waiting: 'Unacknowledged',
+    waiting: 'Receipt unconfirmed',
     why: 'Why?',
     effectTopic: 'Before and after the directive',
     lineKey: 'Each point of the chart covers the four weeks up to its day, where the directive went.',

@@ -27,7 +27,7 @@ export const directivesTexts = defineTexts({
       worse: 'Kém đi',
       withdrawn: 'Đã thu hồi',
     },
-    waiting: 'Chưa xác nhận',
+    waiting: 'Chưa báo đã nhận',
     why: 'Vì sao?',
     effectTopic: 'Trước và sau chỉ đạo',
     lineKey: 'Mỗi điểm trên biểu đồ tính cho bốn tuần đến ngày đó, ở nơi nhận chỉ đạo.',

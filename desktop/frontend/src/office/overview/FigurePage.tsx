@@ -18,6 +18,7 @@ import { PeriodButton } from './PeriodPicker'
 import { isShortened, showPeriod } from './periods'
 import { recent, useFigures, useQuestion, withQuery } from './queries'
 import { ReachLine, useLacks } from './Reach'
+import { remarkOn } from './remark'
 import { Rows } from './Rows'
 import { Awaited, Panel, Sheet } from './Sheet'
 import { Split } from './Split'
@@ -99,8 +100,12 @@ export function FigurePage({ id }: { id: string }) {
 }
 
 function Trend({ figure: { card, before, period, periods, reach }, question }: Props) {
-  const { t, amount } = useFigureWords()
+  const words = useFigureWords()
+  const { t, amount } = words
   const { usual } = card
+  const remark = remarkOn(card, [], words).text
+  const isTold =
+    usual?.verdict === 'outside' && [t('figures.changes.higher'), t('figures.changes.lower')].includes(remark)
   const shortened = isShortened(before, period)
   const was = { days: showPeriod(before), value: amount(card.before, card.unit) }
   return (
@@ -113,7 +118,7 @@ function Trend({ figure: { card, before, period, periods, reach }, question }: P
       </div>
       <Graph card={card} periods={periods} large />
       {shortened && <small>{t('figures.shortened')} </small>}
-      {usual?.left_out === 0 && (
+      {usual?.left_out === 0 && !isTold && (
         <small data-usual={usual.verdict}>{t(`figures.changes.usual.${usual.back ? 'back' : usual.verdict}`)}</small>
       )}
     </div>

@@ -199,7 +199,7 @@ it('says which of the longest overdue were extended, because their own lists sho
     date_ms: null,
   }))
   await draw(<Rows brief title="Late" rows={rows} empty="" />, { language: 'en' })
-  expect((await screen.findByText('extended')).closest('tr')?.textContent).toContain('Person 0')
+  expect((await screen.findByText('by first deadline')).closest('tr')?.textContent).toContain('Person 0')
 })
 
 it.each([{ unjudged: 9 }, { incomplete: 1 }])('gives no all-clear with %o', async (lacking) => {

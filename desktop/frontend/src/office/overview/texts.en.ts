@@ -45,7 +45,7 @@ export default {
     noOverdue: 'Nothing is past its first deadline.',
     runningLate: 'Work running late',
     nobody: 'unassigned',
-    extended: 'extended',
+    extended: 'by first deadline',
     meeting: 'Meeting room',
     endMeeting: 'End the meeting',
     back: 'Back',

@@ -40,7 +40,7 @@ export const overviewTexts = defineTexts({
     noOverdue: 'Không có việc nào quá hạn.',
     runningLate: 'Việc đang trễ hẹn',
     nobody: 'chưa giao người',
-    extended: 'đã gia hạn',
+    extended: 'theo hạn ban đầu',
     meeting: 'Họp giao ban',
     endMeeting: 'Kết thúc họp',
     back: 'Quay lại',

@@ -75,17 +75,28 @@ export function PapersCard({ procedure, warned, draft, set }: Props) {
   )
 }
 
-type CaseProps = { procedure: Procedure; value: number; onChange: (variant: number) => void; labelled?: boolean }
+type CaseProps = {
+  procedure: Procedure
+  value: number
+  onChange: (variant: number) => void
+  labelled?: boolean
+  narrow?: boolean
+}
 
-/** Chooses among a procedure's cases, if it has several. */
-export function CaseSelect({ procedure: { cases }, value, onChange, labelled = false }: CaseProps) {
+/** About so many letters fit a narrow field. Cases often differ only in their last words. */
+const longestCase = 45
+
+/** Chooses among a procedure's cases, if it has several. A `narrow` field has a long name in full below it. */
+export function CaseSelect({ procedure: { cases }, value, onChange, labelled = false, narrow = false }: CaseProps) {
   const { t } = useWords(receptionTexts)
   if (cases.length < 2) return null
+  const whole = procedureText(cases[value]?.name ?? '')
   return (
     <Select
       label={labelled ? t('reception.case') : undefined}
       aria-label={t('reception.case')}
       data={cases.map(({ name }, i) => ({ value: String(i), label: procedureText(name) || t('reception.usualCase') }))}
+      description={narrow && whole.length > longestCase ? whole : undefined}
       value={String(value)}
       allowDeselect={false}
       onChange={(chosen) => onChange(Number(chosen ?? 0))}

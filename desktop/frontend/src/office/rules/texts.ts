@@ -15,7 +15,7 @@ export const rulesTexts = defineTexts({
     about: 'Xã nhận ở lần đồng bộ tới. Nếu xã có quy định riêng về cùng nội dung, áp dụng bản có hiệu lực sau.',
     aboutOffice: 'Máy tự áp dụng. Nếu xã có quy định riêng về cùng nội dung, áp dụng bản có hiệu lực sau.',
     none: 'Chưa có quy định nào của tỉnh. Thủ tục, phí và lịch có sẵn trong chương trình vẫn được dùng.',
-    seen: 'Đã xem',
+    seen: 'Đánh dấu đã xem',
     fresh: 'mới',
     here: 'Ở xã',
     ownHere: 'xã có quy định riêng',

@@ -1,6 +1,8 @@
+import { Button } from '@mantine/core'
 import type { Rec } from '../../base/api/types'
 import { useWords } from '../../base/i18n'
 import { textIn } from '../../base/schema/fields'
+import { InHeading } from '../../base/ui/Page'
 import { Link } from '../../base/ui/router'
 import { scoresPaths } from './paths'
 import { periodOf, scoreSteps } from './stored'
@@ -12,6 +14,10 @@ export function SheetLink({ record: { collection, values } }: { record: Rec }) {
   const period = values[scoreSteps.period]
   if (collection !== scoreSteps.register || typeof period !== 'number') return null
   return (
-    <Link to={scoresPaths.scores(periodOf(period), textIn(values, scoreSteps.officer))}>{t('scores.toSheet')}</Link>
+    <InHeading>
+      <Button component={Link} to={scoresPaths.scores(periodOf(period), textIn(values, scoreSteps.officer))}>
+        {t('scores.toSheet')}
+      </Button>
+    </InHeading>
   )
 }

@@ -3,6 +3,7 @@ import { Group } from '@mantine/core'
 import type { Schema } from '../../base/api/types'
 import { dotted } from '../../base/format/text'
 import { useWords } from '../../base/i18n'
+import { DialogSubject } from '../../base/ui/Dialog'
 import { Note } from '../../base/ui/Note'
 import { ProblemNote } from '../../base/ui/ProblemNote'
 import { useSeesResidents } from '../households/rights'
@@ -34,7 +35,8 @@ function Notes({ schema, payment, found }: Props & { found: Findings }) {
           </Note>
         )
       })}
-      {dialogs}
+      {/* They name the person themselves. */}
+      <DialogSubject value="">{dialogs}</DialogSubject>
     </>
   )
 }

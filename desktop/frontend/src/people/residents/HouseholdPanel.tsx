@@ -4,7 +4,7 @@ import { useQuery } from '@tanstack/react-query'
 import { useState } from 'react'
 import { asProblem } from '../../base/api/problem'
 import { useApi, useReadOnly } from '../../base/api/queries'
-import type { Collection, Rec, Schema } from '../../base/api/types'
+import type { Collection, Rec, Schema, Value } from '../../base/api/types'
 import { Link, paths } from '../../base/ui/router'
 import { showDate } from '../../base/format/time'
 import { dotted } from '../../base/format/text'
@@ -14,7 +14,7 @@ import { receives } from '../../office/reception/state'
 import { DeriveButton } from '../../feature/record/Derive'
 import { Links } from '../../feature/record/Links'
 import { linksTo } from '../../base/schema/fields'
-import { Card } from '../../base/ui/Page'
+import { Card, InHeading } from '../../base/ui/Page'
 import { ProblemNote } from '../../base/ui/ProblemNote'
 import { Table, type Column } from '../../base/ui/Table'
 import { statusOf } from './residents'
@@ -22,6 +22,7 @@ import { isHouseholdRegister, povertyReviews } from '../households/registers'
 import { useSeesResidents } from '../households/rights'
 import { SourceLine } from './SourceLine'
 import { type HouseholdReview, type HouseholdView, type ResidentCard, residentsCalls } from './calls'
+import { useIsEditing } from '../../feature/record/Editing'
 import { receptionPaths } from '../../office/reception/paths'
 import { privacyFirstTexts } from '../../personal/privacy/texts.first'
 import { residentsTexts } from './texts'
@@ -65,7 +66,8 @@ export function HouseholdPanel(props: Props) {
 function ReviewedHousehold({ home, ...props }: Props & { home: string }) {
   const { data, error } = useHousehold('households', home)
   if (data === undefined && error === null) return null
-  if (data !== undefined && data.id !== '') return <HerHousehold household={data} />
+  if (data !== undefined && data.id !== '')
+    return <HerHousehold household={data} shownYear={props.record.values['Nam']} />
   if (error && asProblem(error).code !== 'not_found') return <ProblemNote error={error} />
   return <Links {...props} /> // It says that the household is gone.
 }
@@ -103,18 +105,21 @@ function OwnHousehold(props: Props) {
 function Services({ schema, collection, resident }: Props & { resident: ResidentCard }) {
   const { t } = useWords(privacyFirstTexts)
   const [asked, setAsked] = useState(false)
+  const editing = useIsEditing() // Then saving is the page's main step.
   const receiving = schema.collections.find(receives)
   const readOnly = useReadOnly(collection)
   return (
     <Group gap="xs">
       {receiving !== undefined && !readOnly && resident.status !== 'died' && (
-        <Button
-          variant="default"
-          component={Link}
-          to={receptionPaths.receiveFor(receiving.id, collection.id, resident.id)}
-        >
-          {t('reception.title')}
-        </Button>
+        <InHeading>
+          <Button
+            variant={editing ? 'default' : 'filled'}
+            component={Link}
+            to={receptionPaths.receiveFor(receiving.id, collection.id, resident.id)}
+          >
+            {t('reception.title')}
+          </Button>
+        </InHeading>
       )}
       <Button variant="default" onClick={() => setAsked(true)}>
         {t('privacy.request')}
@@ -131,11 +136,14 @@ function Services({ schema, collection, resident }: Props & { resident: Resident
   )
 }
 
-function HerHousehold({ household }: { household: HouseholdView }) {
+/** `shownYear` is the round whose class the page has already. */
+function HerHousehold({ household, shownYear }: { household: HouseholdView; shownYear?: Value | undefined }) {
   const { t } = useWords(residentsTexts)
   const [newest] = household.reviews
   const poverty =
-    newest !== undefined && t('residents.inRound', { class: t(`residents.class.${newest.class}`), year: newest.year })
+    newest !== undefined &&
+    newest.year !== shownYear &&
+    t('residents.inRound', { class: t(`residents.class.${newest.class}`), year: newest.year })
   const title = (
     <Link to={paths.record('households', household.id)}>{t('residents.household', { head: household.head })}</Link>
   )
