@@ -32,6 +32,9 @@ async function pressesOf(page) {
   const file = page.locator('main input[type="file"]')
   if (page.url().endsWith('/law') && (await file.count()) > 0)
     presses.push({ label: 'Tệp văn bản', press: () => file.setInputFiles(decision) })
+  // A hamlet's form opens from its row's name, which the buttons above leave out.
+  if (page.url().endsWith('/hamlet-forms') && (await page.locator('main [data-row]').count()) > 0)
+    presses.push({ label: 'Phiếu', press: () => press('main [data-row]', 0) })
   if ((await page.locator(moreSteps).count()) === 0) return presses
   await unfold()
   for (const { label, index } of await labelsOf(page, menuItems))
