@@ -36,8 +36,12 @@ const isFirstRead = ({ state }: Query) => state.data === undefined && state.erro
  */
 export function useFirstAnswers(): boolean {
   const [waits, setWaits] = useState(true)
-  const busy = useClientTest((client) => waits && client.isFetching({ predicate: isFirstRead }) > 0)
-  useEndWhenIdle(waits, busy, setWaits)
+  const client = useQueryClient()
+  const isReading = useCallback(() => client.isFetching({ predicate: isFirstRead }) > 0, [client])
+  const busy = useClientTest(() => waits && isReading())
+  // A parent starts its reads after this component's effects, and their news comes after the moment has ended.
+  const end = useCallback(() => isReading() || setWaits(false), [isReading])
+  useEndWhenIdle(waits, busy, end)
   useEffect(() => {
     const timer = setTimeout(() => setWaits(false), patienceMs)
     return () => clearTimeout(timer)

@@ -66,6 +66,30 @@ it('leaves no gap after her own step', async () => {
   await waitFor(() => expect(rows()).toEqual(['An', 'Cúc']))
 })
 
+it('draws nothing until a read that its parent starts in the same drawing is answered', async () => {
+  let answer: ((text: string) => void) | undefined
+  const drawn = new Set<string | undefined>()
+  function Rows({ above }: { above: string | undefined }) {
+    const isRead = useFirstAnswers()
+    if (isRead) drawn.add(above)
+    return isRead && 'rows'
+  }
+  function Queue() {
+    const { data } = useQuery({ queryKey: ['above'], queryFn: () => new Promise<string>((done) => (answer = done)) })
+    return <Rows above={data} />
+  }
+  function Page() {
+    const [open, setOpen] = useState(false)
+    return open ? <Queue /> : <button onClick={() => setOpen(true)}>open</button>
+  }
+  await draw(<Page />)
+  await userEvent.click(screen.getByText('open'))
+  await waitFor(() => expect(answer).toBeDefined())
+  act(() => answer?.('reminders'))
+  await screen.findByText('rows')
+  expect([...drawn]).toEqual(['reminders'])
+})
+
 it('draws nothing until an answer that leads to another read has been followed', async () => {
   const answers = new Map<string, (text: string) => void>()
   const ask = (name: string) => () => new Promise<string>((resolve) => answers.set(name, resolve))
