@@ -58,7 +58,7 @@ export async function joinByLetter(binary, province, look) {
     await page.keyboard.press('Enter')
     await page.locator('tr[data-state="joined"]').waitFor()
     await office.page.getByRole('button', { name: 'Kết nối với Tỉnh Cao Bằng' }).click()
-    await office.page.getByText('Văn phòng đã tham gia Tỉnh Cao Bằng.').waitFor()
+    await office.page.getByText('Đã kết nối với Tỉnh Cao Bằng.').waitFor()
     await office.page.getByText('Mọi việc đã tới tỉnh.').waitFor()
   } finally {
     await stop()

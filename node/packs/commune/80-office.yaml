@@ -46,7 +46,7 @@ code_lists:
 
 collections:
   - id: office
-    label: {vi: Văn phòng, en: Office}
+    label: {vi: Cơ quan, en: Office}
     place: settings
     single: true
     title: TenCoQuan
@@ -68,7 +68,7 @@ collections:
       - {id: 8, name: CoQuanCapTren, label: {vi: Cơ quan chủ quản, en: Parent authority}, type: text, max: 200}
       - {id: 9, name: DiaDanh, label: {vi: Địa danh trước ngày tháng, en: Place beside the date}, type: text, max: 100}
     sections:
-      - label: {vi: Văn phòng, en: Office}
+      - label: {vi: Tên và liên hệ, en: Name and contact}
         fields: [TenCoQuan, CoQuanCapTren, DiaDanh, DiaChi, DienThoai, Email, NguoiKy, ChucVuNguoiKy, KyHieu]
 
   # Names of officers, not of citizens. An officer who leaves stays here, with a date:

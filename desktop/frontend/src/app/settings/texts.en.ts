@@ -26,6 +26,6 @@ export default {
       programs: 'Portal and programs',
     },
     unsure: 'To be checked',
-    unsureHint: 'These lists have no official text. Compare them with what the province issues.',
+    unsureHint: 'Compare these with what the province issues.',
   },
 } satisfies typeof settingsTexts.vi

@@ -26,6 +26,6 @@ export const settingsTexts = defineTexts({
       programs: 'Cổng, phần mềm khác',
     },
     unsure: 'Cần đối chiếu',
-    unsureHint: 'Các danh mục này chưa có văn bản gốc. Hãy so với văn bản của tỉnh.',
+    unsureHint: 'Hãy so các mục này với văn bản của tỉnh.',
   },
 })

@@ -43,7 +43,7 @@ export function Join({ children }: { children?: ReactNode }) {
   })
   const state = joining.data
   return (
-    <Part title={t(`${of}.title`)} hint={t(`${of}.hint`)}>
+    <Part title={t(`${of}.title`)} {...((of !== 'join' || !state?.province) && { hint: t(`${of}.hint`) })}>
       {joining.isError && <ProblemNote error={joining.error} />}
       {ask.isError && <ProblemNote error={ask.error} />}
       {state !== undefined && (

@@ -10,7 +10,7 @@ export default {
   join: {
     title: 'Join the province',
     hint: 'Connect the office to the province’s server, by the code on its letter.',
-    joined: 'The office has joined {{province}}.',
+    joined: 'Connected to {{province}}.',
     joinedHow:
       'What is saved here is sent whenever there is a connection. Where there is none, a USB drive carries it. A record that hasn’t reached the province says so.',
     moved: 'The province has sent a new code?',

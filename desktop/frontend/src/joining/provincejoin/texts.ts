@@ -5,7 +5,7 @@ export const provinceJoinTexts = defineTexts({
   join: {
     title: 'Kết nối với tỉnh',
     hint: 'Kết nối văn phòng với máy chủ của tỉnh, bằng mã trên thư mời.',
-    joined: 'Văn phòng đã tham gia {{province}}.',
+    joined: 'Đã kết nối với {{province}}.',
     joinedHow:
       'Dữ liệu lưu ở đây tự gửi lên tỉnh khi có mạng. Nơi không có mạng thì chuyển bằng USB. Hồ sơ chưa tới tỉnh có ghi chú bên cạnh.',
     moved: 'Tỉnh gửi mã mới?',

@@ -152,7 +152,12 @@ function Officers({ schema, officers, error, open }: OfficersProps) {
       detail: ({ id, left }) => {
         if (collisionOf(id)?.retired === true) return t('collision.retired', { id })
         if (reviewOf(id) !== undefined) return t('officerReview.waits', { id })
-        return left === null ? t('officers.signsInAs', { id }) : t('officers.left', { day: showDate(left) })
+        if (left !== null) return t('officers.left', { day: showDate(left) })
+        return (
+          <>
+            {t('officers.signsInAs')} <span style={{ display: 'inline-block' }}>{id}</span>
+          </>
+        )
       },
     },
     {

@@ -46,7 +46,7 @@ export default {
     nobody: 'nobody',
     seen: 'Signed in at this machine',
     never: 'never',
-    signsInAs: 'signs in as {{id}}',
+    signsInAs: 'signs in as',
     left: 'Left on {{day}}',
     leave: 'Has left',
     leaving: '{{name}} won’t be able to sign in any more. What they saved keeps their name.',

@@ -15,7 +15,7 @@ export const officersTexts = defineTexts({
     fields: 'Lĩnh vực phụ trách',
     standIn: 'Người làm thay khi vắng',
     nobody: 'không có',
-    signsInAs: 'tên đăng nhập: {{id}}',
+    signsInAs: 'tên đăng nhập:',
     seen: 'Đăng nhập ở máy này',
     never: 'chưa lần nào',
     leave: 'Thôi làm việc',

@@ -116,7 +116,7 @@ function Book({ register, year }: { register: string; year: number }) {
           <>
             <Closing register={register} book={data} />
             {data.restricted > 0 && <p>{t('books.restricted', { n: data.restricted })}</p>}
-            <Entries register={register} book={data} />
+            <Entries register={register} year={year} book={data} />
             {(offset > 0 || data.next !== undefined) && (
               <Pager
                 from={offset}
@@ -139,10 +139,11 @@ function Book({ register, year }: { register: string; year: number }) {
 /** A narrow screen gives each value a line, so it has room for as many as a small laptop. */
 const leastWidthPx = 850
 
-function Entries({ register, book }: { register: string; book: YearBook }) {
+function Entries({ register, year, book }: { register: string; year: number; book: YearBook }) {
   const { t, label } = useWords(booksTexts)
   const collection = useSchema().data?.collections.find(({ id }) => id === register)
   const { ref, width } = useElementSize()
+  const latest = Math.max(...book.years)
   const columns = collection && fittingColumns(collection, book, Math.max(width, leastWidthPx))
   return (
     <div ref={ref} className={css.book}>
@@ -165,7 +166,13 @@ function Entries({ register, book }: { register: string; book: YearBook }) {
         }))}
         rowKey={({ id, cells }) => [id, ...cells].join()}
         href={({ id }) => paths.record(register, id)}
-        empty={t('books.none')}
+        empty={
+          book.total === 0 && latest > year ? (
+            <Link to={booksPaths.book(register, latest)}>{t('books.ofYear', { year: latest })}</Link>
+          ) : (
+            t('books.none')
+          )
+        }
       />
     </div>
   )

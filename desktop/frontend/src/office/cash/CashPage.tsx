@@ -82,7 +82,9 @@ function Sums({ schema, cash }: { schema: Schema; cash: Cash }) {
   const { t, label } = useWords(recordTexts, cashTexts, receptionTexts)
   const { bare, money } = useMoney()
   const registers = schema.collections.filter(({ fee }) => fee !== undefined)
-  const nameOf = (id: string) => registers.flatMap((one) => (one.id === id ? label(one.label) : [])).join('')
+  // The pack's name for copies would read as the total of all three books of attestations.
+  const nameOf = (id: string) =>
+    id === 'copies' ? t('cash.copies') : registers.flatMap((one) => (one.id === id ? label(one.label) : [])).join('')
   const officer = (row: { officer: string }) => row.officer || t('cash.nobody')
   function amount<Row>(id: string, header: string, value: (row: Row) => number): Column<Row> {
     return { id, header, kind: 'number', value, cell: (row) => bare(value(row)) }

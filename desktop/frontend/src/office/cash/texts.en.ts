@@ -15,6 +15,7 @@ export default {
     removed: 'the record was deleted',
   },
   cash: {
+    copies: 'Certified copies',
     title: 'The day’s cash',
     short: 'Cash',
     lead: 'Fees for dossiers and certification, as far as this machine has them. This is no receipt.',

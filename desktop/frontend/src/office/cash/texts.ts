@@ -3,6 +3,7 @@ import { cashFirstTexts } from './texts.first'
 
 export const cashTexts = defineTexts({
   cash: {
+    copies: 'Chứng thực bản sao',
     lead: 'Phí hồ sơ và phí chứng thực, theo dữ liệu đã có trên máy này. Bảng này không thay biên lai.',
     from: 'Từ ngày',
     to: 'Đến ngày',

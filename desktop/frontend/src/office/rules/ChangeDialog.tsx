@@ -4,6 +4,7 @@ import { flushSync } from 'react-dom'
 import { useExistence, useRecord, useSearchPage, useWithheld } from '../../base/api/queries'
 import { useOfficeDay } from '../../base/api/settings'
 import type { Collection, CollectionProps, Field, Rec, Values } from '../../base/api/types'
+import { dotted } from '../../base/format/text'
 import { showDate } from '../../base/format/time'
 import { pick, useWords, type Language } from '../../base/i18n'
 import { Dialog } from '../../base/ui/Dialog'
@@ -94,6 +95,7 @@ function ChangeForm({ schema, title, of, whole, initial, close, ...given }: Prop
   const asked = collection.fields.filter((field) => !dating.includes(field.name) && isAsked(field))
   const dated = collection.fields.filter(({ name }) => dating.includes(name))
   const isLong = asked.some(({ type }) => type === 'multiline')
+  const isWording = collection.id === 'attestation_wordings'
   // A slip opens as it is printed. Its template is code, which waits until she asks for it or has changed it.
   const [unfolded, setUnfolded] = useState(of?.slip === undefined)
   if (!unfolded && (form.props.draft.restoredMs !== null || form.props.errors.length > 0)) setUnfolded(true)
@@ -104,7 +106,7 @@ function ChangeForm({ schema, title, of, whole, initial, close, ...given }: Prop
   return (
     <FormDialog
       {...form.props}
-      title={whole && !isLong ? label(collection.label) : title}
+      title={whole && !isLong ? label(collection.label) : dotted(isWording && label(collection.label), title)}
       size={(of?.slip !== undefined && unfolded) || asked.some(isCriteria) ? 1040 : isLong ? 'xl' : 'lg'}
       onClose={close}
       onSubmit={record !== null && !form.props.draft.changed ? close : form.props.onSubmit}
@@ -135,7 +137,7 @@ function ChangeForm({ schema, title, of, whole, initial, close, ...given }: Prop
           </div>
         </>
       )}
-      {collection.id === 'attestation_wordings' && of !== undefined && (
+      {isWording && of !== undefined && (
         <WordingExample schema={schema} field={of.field} wording={form.typed(of.field)} />
       )}
     </FormDialog>

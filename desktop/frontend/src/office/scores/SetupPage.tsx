@@ -67,7 +67,7 @@ function Choices({ setup: { catalogue, officers, ties } }: { setup: ScoreSetup }
   )
   const field = (choice: ScoreChoice) => ({
     label: label(choice.label),
-    description: choice.chosen === '' && t('scores.proposed'),
+    description: choice.chosen === '' && choice.proposed !== 'none' && t('scores.proposed'),
     value: valueOf(choice),
   })
   const products = [{ value: 'none', label: t('scores.noProduct') }, ...productOptions(catalogue.products)]

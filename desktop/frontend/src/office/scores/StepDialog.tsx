@@ -89,9 +89,14 @@ export function StepDialog({ period, sheet, step, onClose }: Props) {
       onChange={(event) => fields.change({ reason: event.currentTarget.value })}
     />
   )
+  const stepLabel = request.assessment === undefined && kind !== 'retract' ? undefined : t(`scores.steps.${kind}`)
   return (
     <FormDialog
-      title={dotted(t(`scores.steps.${kind}`), request.assessment === undefined && sheet.name)}
+      title={
+        kind === 'object'
+          ? t('scores.objectTo', { period: periodName(period, t) })
+          : dotted(t(`scores.steps.${kind}`), request.assessment === undefined && sheet.name)
+      }
       size={request.assessment === undefined ? 'md' : 'lg'}
       onClose={onClose}
       mutation={take}
@@ -99,7 +104,7 @@ export function StepDialog({ period, sheet, step, onClose }: Props) {
       onSubmit={() => {
         if (valid) take.mutate()
       }}
-      submitLabel={request.assessment === undefined && kind !== 'retract' ? undefined : t(`scores.steps.${kind}`)}
+      submitLabel={kind === 'object' ? t('scores.sendObjection') : stepLabel}
     >
       {request.assessment !== undefined && (
         <PreviewedTotal {...{ period, sheet, valid }} assessment={request.assessment} />

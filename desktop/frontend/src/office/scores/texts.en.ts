@@ -79,6 +79,8 @@ export default {
       object: 'Object',
     },
     form: 'Download form {{number}} (Word)',
+    objectTo: 'Object to the score · {{period}}',
+    sendObjection: 'Send the objection',
     objected: 'Objected to',
     outdatedShort: 'Changed since',
     outdated:

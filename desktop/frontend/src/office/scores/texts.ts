@@ -73,6 +73,8 @@ export const scoresTexts = defineTexts({
       object: 'Kiến nghị',
     },
     form: 'Tải mẫu số {{number}} (Word)',
+    objectTo: 'Kiến nghị về điểm · {{period}}',
+    sendObjection: 'Gửi kiến nghị',
     objected: 'Có kiến nghị',
     outdatedShort: 'Có thay đổi sau xác nhận',
     outdated: 'Dữ liệu hoặc cách tính đã thay đổi sau khi xác nhận. Phiếu giữ nguyên số; cấp trên có thể mở lại.',

@@ -58,7 +58,13 @@ function Answer({ collection, id, name, close, candidates }: Props & { candidate
     )
   const none = choice.chosen.length === 0
   const passOn = may('write') && (
-    <Button variant="default" disabled={none || request.isPending} onClick={() => request.mutate()}>
+    <Button
+      variant="subtle"
+      color="red"
+      ml="auto"
+      disabled={none || request.isPending}
+      onClick={() => request.mutate()}
+    >
       {t('privacy.passOn')}
     </Button>
   )

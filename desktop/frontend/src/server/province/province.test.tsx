@@ -87,5 +87,5 @@ it('joins by the code, and shows why the province refuses', async () => {
   await userEvent.type(await screen.findByLabelText('Mã trên thư mời'), '10.0.0.1/abcd{Enter}')
   expect(await screen.findByText('Thư mời này là của Xã Lý Bôn.')).toBeDefined()
   await userEvent.click(screen.getByRole('button', { name: 'Kết nối với tỉnh' }))
-  expect(await screen.findByText('Văn phòng đã tham gia Tỉnh Cao Bằng.')).toBeDefined()
+  expect(await screen.findByText('Đã kết nối với Tỉnh Cao Bằng.')).toBeDefined()
 })
