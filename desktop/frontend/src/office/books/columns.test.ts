@@ -33,7 +33,7 @@ it('gives a long code its room at the cost of another column', () => {
   expect(long?.[1]?.px).toBeGreaterThan(21 * 8)
 })
 
-it('lets names and states take a second line, but no code, date or subject', () => {
+it('lets names, states and the subject take a second line, but no code or date', () => {
   const columns = fittingColumns(register, bookWith('1/2026'), 1600)
-  expect(columns.filter(({ wraps }) => wraps).map(({ field }) => field?.name)).toEqual(['DiaChi', 'GhiChu'])
+  expect(columns.filter(({ wraps }) => wraps).map(({ field }) => field?.name)).toEqual(['DiaChi', 'NoiDung', 'GhiChu'])
 })
