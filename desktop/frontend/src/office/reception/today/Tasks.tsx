@@ -51,12 +51,12 @@ export function Tasks({ schema, title, listed = title, tasks, asked = [], insert
       const steps = decisions.length > 0 ? decisions.flatMap((row) => row.steps) : usual.steps
       const notes = [
         chances.some(({ id, level }) => id === task.id && level === 'likely') && t('today.mayBeLate'),
-        hasTwin && label(collection.label),
         // A row's step tells where the work stands.
         steps.length === 0 && task.status && label(task.status),
       ]
       return {
         steps,
+        mainNote: hasTwin && why.length === 0 && label(collection.label),
         notes: why.length > 0 ? [] : notes,
         hints: [...notes, ...usual.notes],
         reason: (
