@@ -331,7 +331,7 @@ func (s *Service) checkBackup(d *Diagnosis) (checks []HealthCheck) {
 	case writing:
 		return append(checks, check(id, Note, "Đang sao lưu.", "A backup is being made."))
 	case d.BackupMS == 0:
-		found = troubled(trouble.NoBackup, "Máy này chưa sao lưu lần nào.", "This machine has never been backed up.")
+		found = troubled(trouble.NoBackup, "Chưa sao lưu lần nào.", "A backup has never been made.")
 	}
 	if connected {
 		return append(checks, found.advise(

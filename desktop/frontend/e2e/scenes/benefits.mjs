@@ -41,7 +41,7 @@ async function stopAndRestore({ province }) {
   await page.context().close()
 
   await province.page.goto(`${province.base}/kpi`)
-  await button(unserved(province.page), /xã chưa biết/).waitFor()
+  await button(unserved(province.page), /xã vì thiếu danh sách/).waitFor()
 }
 
 export const scenes = [

@@ -98,7 +98,8 @@ export const scenes = [
       await openArrival(laptop, '906/QĐ-UBND')
       await as.takeStep(laptop, 'return', { LyDo: 'Xã không có biển' })
       await rowOfCommune(province).getByText('Xã không có biển').waitFor()
-      await press(province.page, 'Thu hồi văn bản')
+      await province.page.locator('[data-more-steps]').click()
+      await province.page.getByRole('menuitem', { name: 'Thu hồi văn bản' }).click()
       await press(province.page.getByRole('dialog'), 'Thu hồi văn bản')
       await laptop.page.getByText('Nơi gửi đã thu hồi văn bản này.').waitFor()
     },

@@ -86,7 +86,7 @@ export function Nav({ route, onHelp }: { route: Route; onHelp: () => void }) {
           </li>
         ))}
       </ul>
-      <QueueLink />
+      <QueueLink current={route.page === 'inbox'} />
       <DriveLink />
       <HelpLinks onHelp={onHelp} />
       <div className={css.standing}>{node !== undefined && <Standing node={node} />}</div>
@@ -99,12 +99,12 @@ export function Nav({ route, onHelp }: { route: Route; onHelp: () => void }) {
 }
 
 /** Somebody without work on records is led to her queue only while something waits there. */
-function QueueLink() {
+function QueueLink({ current }: { current: boolean }) {
   const { t } = useWords(todayTexts)
   const { count } = useMessages()
   if (useHasToday() !== false || count === 0) return null
   return (
-    <Link to={inboxPaths.inbox} className={css.entry}>
+    <Link to={inboxPaths.inbox} className={css.entry} aria-current={current ? 'page' : undefined}>
       <Icon name="bell" size={17} /> <span>{t('today.title')}</span> <small>{count}</small>
     </Link>
   )

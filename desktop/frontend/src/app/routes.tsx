@@ -130,7 +130,8 @@ function Queue({ unfolded }: { unfolded: boolean }) {
   return withSchema((schema) => {
     const queue = { schema, unfolded, approvalsFirst: !unfolded }
     if (hasMorning) return <MorningPage key={String(unfolded)} {...queue} />
-    return hasToday ? <TodayPage key={String(unfolded)} {...queue} heap={null} /> : <MessagesPage schema={schema} />
+    if (hasToday) return <TodayPage key={String(unfolded)} {...queue} heap={null} />
+    return unfolded ? <MessagesPage schema={schema} /> : <Redirect to="/inbox" />
   })
 }
 

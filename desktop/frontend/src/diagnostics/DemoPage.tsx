@@ -32,9 +32,10 @@ export function DemoPage() {
         <Button
           variant={cut ? 'filled' : 'default'}
           onClick={() => line.mutate({ device, cut: !cut })}
+          aria-label={`${t(cut ? 'demo.restore' : 'demo.cut')}: ${name}`}
           data-action={cut ? 'restore' : 'cut'}
         >
-          {t(cut ? 'demo.restore' : 'demo.cut', { name })}
+          {t(cut ? 'demo.restore' : 'demo.cut')}
         </Button>
       ),
     },

@@ -1,7 +1,7 @@
 // This machine: its lines, what hasn't arrived, and how well its data are kept. For when someone asks.
 import { useNode, useRights } from '../base/api/queries'
 import type { NodeState, Peer } from '../base/api/types'
-import { Link } from '../base/ui/router'
+import { Link, paths } from '../base/ui/router'
 import { showCount } from '../base/format/number'
 import { pick, useWords } from '../base/i18n'
 import { Card, Page } from '../base/ui/Page'
@@ -56,7 +56,9 @@ function Connections({ peers }: { peers: Peer[] }) {
       id: 'name',
       header: t('care.machine'),
       value: ({ name }) => name,
-      detail: ({ role, lost }) => roleText(role, lost === true, t),
+      // A main machine is usually named after its role.
+      detail: ({ name, role, lost }) =>
+        (lost === true || role !== 'box' || !name.startsWith('Máy chính')) && roleText(role, lost === true, t),
     },
     {
       id: 'state',
@@ -106,8 +108,12 @@ const megabytes = (bytes: number) => Math.ceil(bytes / 1_000_000)
 /** What protects the disk, and what is being read or made anew behind the office's back. */
 function Keeping({ node: { protection, checking, views } }: { node: NodeState }) {
   const { t, language } = useWords(diagnosticsTexts)
+  const { may } = useRights()
+  const protect = protection.class === 'none' && may('manage') && (
+    <Link to={paths.setting('keys')}>{t('machine.protect')}</Link>
+  )
   return (
-    <Card title={t('machine.keeping')}>
+    <Card title={t('machine.keeping')} aside={protect}>
       <p data-protection={protection.class}>{pick(protection.says, language)}</p>
       {protection.damaged && <p>{t('protection.damaged')}</p>}
       {protection.rotating && <p>{t('protection.rotating')}</p>}

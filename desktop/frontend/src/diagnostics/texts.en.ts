@@ -25,8 +25,8 @@ export default {
     title: 'Demo: cut and restore connections',
     explain:
       'Cut a connection to see that work goes on: saving still works, the unsent count grows, and everything goes out by itself when the connection is back.',
-    cut: 'Cut the connection to {{name}}',
-    restore: 'Restore the connection to {{name}}',
+    cut: 'Cut the connection',
+    restore: 'Restore the connection',
     line: 'Connection to',
     state: 'State',
     action: 'Action',
@@ -36,6 +36,7 @@ export default {
     lines: 'Connections',
     alone: 'This machine isn’t connected to any other. Everything is saved here all the same.',
     keeping: 'Data safety',
+    protect: 'Protect this machine',
     health: 'Health',
     check: 'Check this machine',
     checking: 'Trying the network and comparing clocks. This can take 20 seconds.',

@@ -31,8 +31,8 @@ export const diagnosticsTexts = defineTexts({
   demo: {
     title: 'Trình diễn: cắt và nối đường truyền',
     explain: 'Cắt một đường để thấy mọi việc vẫn chạy: lưu vẫn được, số chưa gửi tăng lên, rồi tự gửi khi nối lại.',
-    cut: 'Cắt đường tới {{name}}',
-    restore: 'Nối lại đường tới {{name}}',
+    cut: 'Cắt đường truyền',
+    restore: 'Nối lại đường truyền',
     line: 'Đường tới',
     state: 'Trạng thái',
     action: 'Thao tác',
@@ -42,6 +42,7 @@ export const diagnosticsTexts = defineTexts({
     lines: 'Kết nối',
     alone: 'Máy này chưa kết nối với máy nào. Mọi việc vẫn được lưu trên máy.',
     keeping: 'An toàn dữ liệu',
+    protect: 'Bảo vệ máy này',
     unsentRefused:
       'Những việc này sẽ không tự gửi khi máy còn bị từ chối. Dữ liệu vẫn nằm trên máy này; hãy gọi người quản trị.',
   },

@@ -29,6 +29,7 @@ import { lazyComponent } from '../../base/loading'
 import { NextSteps } from '../../feature/record/RecordActions'
 import { EditableFacts, useIsEditing } from '../../feature/record/Editing'
 import { Fact } from '../../feature/record/Facts'
+import { isRepeated } from '../../feature/record/repeats'
 import { isForProgram } from '../../feature/record/stored'
 import { recordTexts } from '../../feature/record/texts'
 import { householdsPaths } from '../../people/households/paths'
@@ -71,7 +72,7 @@ export function RecordView(props: RecordProps) {
     record.flags.some((flag) => flag.fields.includes(field.name))
   const sections = all.map((section) => {
     const filled = section.fields.filter(shown)
-    const fields = filled.filter((field) => !repeatsTitle(props, title, field))
+    const fields = filled.filter((field) => !repeatsTitle(props, title, field) && !isRepeated(props, field.name))
     // A section that has only the title stays, so that the title can be edited.
     return { section, fields: fields.length > 0 || readOnly ? fields : filled }
   })

@@ -19,7 +19,6 @@ export default {
   },
   naming: {
     restricted: 'Restricted content',
-    applicantsName: 'as applicant',
     isApplicant: '(applicant)',
     applicant: 'applicant: {{name}}',
     assigned: 'Assigned',
@@ -38,7 +37,7 @@ export default {
     unjoinedHint: 'Saved at the office. The office has not joined a province yet.',
     boxHint: 'Saved safely on this machine, the office’s main one. It hasn’t reached the province.',
     provinceHint: 'The province has received and saved it.',
-    coveredHint: 'Most of the province’s servers have confirmed it.',
+    coveredHint: 'The province has stored and confirmed it.',
     notAtProvince: 'Saved here, not yet at the province',
     onTheWay: 'On its way to the province',
     notAtOffice: 'Saved here, not yet on the main machine',

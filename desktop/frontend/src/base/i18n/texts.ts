@@ -20,7 +20,6 @@ export const sharedTexts = defineTexts({
   },
   naming: {
     restricted: 'Nội dung hạn chế người xem',
-    applicantsName: '(người nộp)',
     isApplicant: '(người nộp)',
     applicant: 'người nộp: {{name}}',
     assigned: 'Đã giao',
@@ -39,7 +38,7 @@ export const sharedTexts = defineTexts({
     unjoinedHint: 'Đã lưu tại cơ quan. Cơ quan chưa tham gia tỉnh.',
     boxHint: 'Đã lưu an toàn trên máy này, là máy chính của cơ quan. Chưa tới tỉnh.',
     provinceHint: 'Tỉnh đã nhận và lưu.',
-    coveredHint: 'Đã được đa số máy chủ của tỉnh ký xác nhận.',
+    coveredHint: 'Tỉnh đã nhận, lưu và ký xác nhận.',
     notAtProvince: 'Đã lưu ở đây, chưa tới tỉnh',
     onTheWay: 'Đang mang đi, chưa tới tỉnh',
     notAtOffice: 'Đã lưu ở đây, chưa tới máy chính',

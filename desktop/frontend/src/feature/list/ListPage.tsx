@@ -224,9 +224,8 @@ function Attention({ counts, page }: { counts: Counts; page: number }) {
   const words = (['urgent', 'overdue'] as const)
     .filter((kind) => (counts[kind] ?? 0) > 0)
     .map((kind) => t(`list.count.${kind}`, { n: showCount(counts[kind] ?? 0, language) }))
-  // The pager is below the rows, and a list is found on the page on which it was left.
-  if (page > 1) words.push(t('list.page', { n: page }))
-  return words.join(', ') || '\u00a0'
+  // The pager is below the rows, and a list is found on the page on which it was left. The counts are of all pages.
+  return (page > 1 ? t('list.page', { n: page }) : words.join(', ')) || '\u00a0'
 }
 
 type StateProps = { state: ListState; set: (change: Partial<ListState>) => void }

@@ -203,7 +203,9 @@ function useColumns(pack: CollectionProps, records: Rec[]): Column<Rec>[] {
   const isLong = (field: Field) =>
     listOf(pack.schema, field)?.items.some((item) => item.label.vi.length > longChoice) === true
   const weightOf = (field: Field) =>
-    field.name === collection.assigned || field.label.vi.length > longChoice
+    listOf(pack.schema, field)?.records === 'officers' ||
+    field.name === collection.assigned ||
+    field.label.vi.length > longChoice
       ? 1.6
       : filterKind(pack.schema, field) === 'choice' && !isLong(field)
         ? 1

@@ -141,6 +141,7 @@ const distinguishing: Record<string, string[] | undefined> = {
   score_steps: ['CanBo', 'Ky'],
   poverty_reviews: ['Nam'],
   province_records: ['Loai'],
+  province_documents: ['SoVanBan', 'NgayVanBan'],
 }
 
 function useDistinctions({ schema, collection, record }: RecordProps) {

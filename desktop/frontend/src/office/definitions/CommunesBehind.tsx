@@ -34,8 +34,8 @@ function Behind({ register, commune }: Props & { register: string }) {
   if (behind.length === 0) return null
   const sentence = (which: 'without' | 'older', rows: typeof behind) => {
     const named = rows.slice(0, mostNamed).map(({ name }) => name)
-    if (rows.length > mostNamed) named.push(t('definitions.behind.others', { n: rows.length - mostNamed }))
-    return rows.length > 0 && `${t(`definitions.behind.${which}`, { names: named.join(', ') })} `
+    const others = rows.length > mostNamed ? ` ${t('definitions.behind.others', { n: rows.length - mostNamed })}` : ''
+    return rows.length > 0 && `${t(`definitions.behind.${which}`, { names: named.join(', ') + others })} `
   }
   const without = behind.filter(({ using }) => using === 0)
   const older = behind.filter(({ using }) => using > 0)

@@ -85,7 +85,7 @@ test("a register's figures name the communes that lack its latest version, also 
   })
   await draw(<CommunesBehind register={registerOfFigure('tinh_sat_lo.tinh_1')} />, { api })
   expect(
-    await screen.findByText(/^Chưa báo đã nhận[^:]*: Quảng Lâm\. Còn dùng bản cũ[^:]*: Cô Ba, Lý Bôn\.$/),
+    await screen.findByText(/^Quảng Lâm chưa xác nhận đã nhận[^.]*\. Cô Ba, Lý Bôn còn dùng bản cũ[^.]*\.$/),
   ).toBeTruthy()
   expect(api.communesBehind).toHaveBeenCalledWith('tinh_sat_lo')
   expect(screen.queryByRole('link')).toBeNull()

@@ -4,10 +4,10 @@ export const definitionsFirstTexts = defineTexts({
   definitions: {
     title: 'Các sổ của tỉnh',
     menuHint: 'Tạo sổ mới, thêm ô vào sổ có sẵn',
-    whoHas: 'Xã nào có bản nào',
+    whoHas: 'Tình hình nhận sổ',
     behind: {
-      without: 'Chưa báo đã nhận sổ này, nên có thể chưa có số liệu: {{names}}.',
-      older: 'Còn dùng bản cũ của sổ, nên có thể thiếu số liệu của các ô và lựa chọn mới: {{names}}.',
+      without: '{{names}} chưa xác nhận đã nhận sổ này nên số liệu có thể còn thiếu.',
+      older: '{{names}} còn dùng bản cũ của sổ nên có thể thiếu số liệu của các ô và lựa chọn mới.',
       others: 'và {{n}} xã khác',
     },
     pending: {

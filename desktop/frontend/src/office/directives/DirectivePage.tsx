@@ -225,8 +225,10 @@ function EffectPanel({ directive, effect }: Props & { effect: Effect }) {
       id: 'name',
       header: t('directives.units'),
       value: ({ name }) => name,
-      detail: ({ until, code, silent, few }) =>
+      detail: ({ until, code, silent, few, before, after }) =>
         dotted(
+          (directive.early ? [before] : [before, after]).some((one) => words.bounds(one, figure.unit)) &&
+            t('figures.coverage.incomplete'),
           until !== directed.until && t('directives.sharedUntil', { day: showDate(until) }),
           silent && t('relay.silent'),
           code !== undefined && few && !directive.early && t('relay.few'),
@@ -254,9 +256,18 @@ function EffectPanel({ directive, effect }: Props & { effect: Effect }) {
   const judged = (['beyond', 'within'] as const).find((known) => known === others?.rebound?.verdict)
   const aim = t('figures.target', { value: number(effect.target, figure.unit) })
   return (
-    <Panel title={label(figure.label)} aside={<small>{aim}</small>}>
+    <Panel
+      title={label(figure.label)}
+      aside={!effect.line?.points.some(({ value }) => value !== null) && <small>{aim}</small>}
+    >
       <div className={css.prose} data-verdict={outcome}>
-        <BeforeAndAfter directive={directive} effect={effect} /> · <Outcome directive={directive} effect={effect} />
+        {!directive.early && (
+          <>
+            <BeforeAndAfter directive={directive} effect={effect} />
+            {' · '}
+          </>
+        )}
+        <Outcome directive={directive} effect={effect} />
         {' · '}
         {judged && t(`directives.says.rebound.${others?.rebound?.back ? 'back' : judged}`)}
         {!judged && <Mark reasons={[verdict(directive, effect, words)]} words={t('directives.why')} />}
@@ -264,7 +275,13 @@ function EffectPanel({ directive, effect }: Props & { effect: Effect }) {
       <Box mb="md">
         <EffectLine effect={effect} issued={directive.issued} />
       </Box>
-      <Table label={label(figure.label)} columns={columns} rows={rows} rowKey={({ name }) => name} />
+      <Table
+        className={css.effects}
+        label={label(figure.label)}
+        columns={columns}
+        rows={rows}
+        rowKey={({ name }) => name}
+      />
     </Panel>
   )
 }

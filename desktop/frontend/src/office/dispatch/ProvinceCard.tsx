@@ -1,5 +1,4 @@
 // On the page of a province's document: what each commune has done with it, and withdrawing or erasing it.
-import { Button, Group } from '@mantine/core'
 import { useQuery } from '@tanstack/react-query'
 import { useState } from 'react'
 import { useApi, useRights, useWrite } from '../../base/api/queries'
@@ -9,7 +8,8 @@ import { ConfirmForm, type Confirmation } from '../../base/ui/ConfirmForm'
 import { Dialog } from '../../base/ui/Dialog'
 import { Note } from '../../base/ui/Note'
 import { FormDialog } from '../../base/ui/Form'
-import { Card, Loaded } from '../../base/ui/Page'
+import { MoreMenu, type Action } from '../../base/ui/MoreMenu'
+import { Card, InHeading, Loaded } from '../../base/ui/Page'
 import { useOffices } from '../../server/watch/useOffices'
 import { Addressees } from './Addressees'
 import { dispatchKey } from './queries'
@@ -27,37 +27,33 @@ const progressOf = (all: Addressee[]) => ({
   answered: all.filter(({ replies }) => replies.length > 0).length,
 })
 
+type Step = 'withdraw' | 'erase'
+
 export function ProvinceCard({ record }: { record: Rec }) {
   const { t } = useWords(dispatchTexts)
   const api = useApi(dispatchCalls)
-  const [asking, setAsking] = useState(false)
+  const [asking, setAsking] = useState<Step | null>(null)
   const status = useQuery({
     queryKey: [...dispatchKey, record.id],
     queryFn: () => api.provinceDocumentStatus(record.id),
     refetchInterval: againMs,
   })
-  const close = () => setAsking(false)
+  const close = () => setAsking(null)
   const withdraw = useWrite(['records'], () => api.withdrawProvinceDocument(record.id), { onSuccess: close })
   const { may } = useRights()
   const hasFiles = (record.files ?? []).length > 0
   const offices = useOffices(hasFiles && may('manage')).data?.offices ?? []
   const filesWaitAt = offices.filter(({ files_wait }) => hasFiles && files_wait === true).map(({ code }) => code)
-  const button = may('write') && record.values.DaThuHoi !== true && (
-    <Button variant="default" onClick={() => setAsking(true)}>
-      {t('dispatch.withdraw')}
-    </Button>
-  )
+  const action = (step: Step): Action => ({ label: t(`dispatch.${step}`), run: () => setAsking(step), destroys: true })
+  const actions = [
+    may('write') && record.values.DaThuHoi !== true && action('withdraw'),
+    may('manage') && !record.erased?.length && action('erase'),
+  ]
   return (
-    <Card
-      title={t('dispatch.communes')}
-      aria-label={t('dispatch.communes')}
-      aside={
-        <Group gap="xs">
-          {button}
-          {may('manage') && !record.erased?.length && <EraseButton id={record.id} />}
-        </Group>
-      }
-    >
+    <Card title={t('dispatch.communes')} aria-label={t('dispatch.communes')}>
+      <InHeading>
+        <MoreMenu actions={actions.filter((one) => one !== false)} />
+      </InHeading>
       <Loaded query={status}>
         {({ addressees }) => (
           <>
@@ -66,7 +62,8 @@ export function ProvinceCard({ record }: { record: Rec }) {
           </>
         )}
       </Loaded>
-      {asking && (
+      {asking === 'erase' && <EraseDialog id={record.id} close={close} />}
+      {asking === 'withdraw' && (
         <FormDialog
           title={t('dispatch.withdraw')}
           submitLabel={t('dispatch.withdraw')}
@@ -81,32 +78,23 @@ export function ProvinceCard({ record }: { record: Rec }) {
   )
 }
 
-function EraseButton({ id }: { id: string }) {
+function EraseDialog({ id, close }: { id: string; close: () => void }) {
   const { t } = useWords(dispatchTexts, privacyFirstTexts)
   const api = useApi(dispatchCalls)
-  const [asking, setAsking] = useState(false)
-  const close = () => setAsking(false)
   const send = (confirmation: Confirmation) => api.eraseProvinceDocument(id, confirmation)
   const erase = useWrite(['records'], send, { onSuccess: close, gcTime: 0 })
   return (
-    <>
-      <Button variant="default" onClick={() => setAsking(true)}>
-        {t('dispatch.erase')}
-      </Button>
-      {asking && (
-        <Dialog onClose={close} title={t('dispatch.erase')}>
-          <ConfirmForm
-            mutation={erase}
-            submitLabel={t('dispatch.erase')}
-            reasonHint={t('privacy.reasonHint')}
-            onCancel={close}
-          >
-            <Note tone="bad" title={t('privacy.forGood')}>
-              {t('dispatch.eraseHint')}
-            </Note>
-          </ConfirmForm>
-        </Dialog>
-      )}
-    </>
+    <Dialog onClose={close} title={t('dispatch.erase')}>
+      <ConfirmForm
+        mutation={erase}
+        submitLabel={t('dispatch.erase')}
+        reasonHint={t('privacy.reasonHint')}
+        onCancel={close}
+      >
+        <Note tone="bad" title={t('privacy.forGood')}>
+          {t('dispatch.eraseHint')}
+        </Note>
+      </ConfirmForm>
+    </Dialog>
   )
 }

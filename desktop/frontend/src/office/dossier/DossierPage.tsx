@@ -2,6 +2,7 @@
 import { useState } from 'react'
 import type { Field, Move, Rec } from '../../base/api/types'
 import { useWords } from '../../base/i18n'
+import { lazyComponent } from '../../base/loading'
 import { findField, isConflicted, isEmpty, layout } from '../../base/schema/fields'
 import { Link } from '../../base/ui/router'
 import { EditableFacts } from '../../feature/record/Editing'
@@ -12,6 +13,7 @@ import { useTakeStep } from '../../feature/record/NextSteps'
 import { PrintMenu } from '../../feature/record/PrintMenu'
 import { RecordActions } from '../../feature/record/RecordActions'
 import { RecordFrame, type RecordProps } from '../../feature/record/RecordFrame'
+import { isRepeated } from '../../feature/record/repeats'
 import type { Section } from '../../feature/record/shownFields'
 import css from '../../feature/record/view.module.css'
 import { procedureText } from '../../base/i18n/procedures'
@@ -22,11 +24,12 @@ import { DossierAnswers, OpenAnswers } from '../reception/DossierAnswers'
 import { DossierFee } from '../reception/DossierFee'
 import { declinedField } from '../reception/state'
 import { receipt, usePrintSlip } from '../slips/usePrintSlip'
-import { ControlSlip } from './ControlSlip'
 import { awaitsPapers, fields, isInOffice, isUnsigned, moves, movesOf, papersOf } from './dossier'
 import { PapersToCome } from './Papers'
 import { Progress } from './Progress'
 import { dossierTexts } from './texts'
+
+const ControlSlip = lazyComponent(() => import('./ControlSlip'), 'ControlSlip', { quiet: true })
 
 export function DossierPage(props: RecordProps) {
   const { record, readOnly } = props
@@ -152,14 +155,16 @@ function Details({ sections, ...props }: RecordProps & { sections: ReturnType<ty
     .filter((field) => field.answer !== true && !isAdded(field))
     .filter((field) => amiss(field) || (!isEmpty(record.values[field.name]) && !onCards.includes(field.name)))
   const inOrder = (names: string[]) => names.flatMap((name) => filled.filter((field) => field.name === name))
-  const others = filled.filter(({ name }) => ![...ofCitizen, ...ofDossier].includes(name))
+  // Where nothing can be edited, what the heading and the stages tell is folded too.
+  const inSight = readOnly ? [fields.holder, fields.handedOver, fields.collector] : ofDossier
+  const others = filled.filter(({ name }) => ![...ofCitizen, ...inSight].includes(name))
   const folded = others.filter((field) => !whole && !amiss(field))
   // A value stands in the section in which it is edited.
   const unfolded = (section: Section) => others.filter((f) => !folded.includes(f) && section.fields.includes(f))
   const [ofApplicant, ofPapers] = [unfolded(sections.citizen), unfolded(sections.papers)]
   const rest = others.filter((field) => ![...folded, ...ofApplicant, ...ofPapers].includes(field))
-  const citizen = [...inOrder(ofCitizen), ...ofApplicant]
-  const dossier = [...inOrder(ofDossier), ...rest]
+  const citizen = [...inOrder(ofCitizen).filter(({ name }) => !isRepeated(props, name)), ...ofApplicant]
+  const dossier = [...inOrder(inSight), ...rest]
   // A warning stands once, beside the first of its fields.
   const flagsAt = (name: string) =>
     flags.filter(
@@ -186,7 +191,9 @@ function Details({ sections, ...props }: RecordProps & { sections: ReturnType<ty
       </DossierFee>
       <AddedFields {...props} section={sections.added} />
       <FilesPanel record={record} readOnly={readOnly} />
-      <EditableFacts section={sections.details}>{dossier.map(fact)}</EditableFacts>
+      <EditableFacts section={sections.details} empty={readOnly && dossier.length === 0}>
+        {dossier.map(fact)}
+      </EditableFacts>
       {folded.length > 0 && (
         <button type="button" className={css.link} onClick={() => setWhole(true)}>
           {t('dossier.showAll', { count: folded.length })}

@@ -272,7 +272,7 @@ it('prints a control slip with a row for each handover, as the node has judged i
   await open(record)
   await userEvent.click(screen.getByRole('button', { name: 'In' }))
   await userEvent.click(await screen.findByRole('menuitem', { name: /Phiếu kiểm soát/ }))
-  expect(print).toHaveBeenCalled()
+  await waitFor(() => expect(print).toHaveBeenCalled())
   expect(Array.from(document.querySelectorAll('[data-paper] tbody tr'), (row) => row.textContent).slice(1, 4)).toEqual([
     '1. Giao: Hoa2. Nhận: Sơn23/11/2026 10:00Trước hạn',
     '1. Giao: Sơn2. Nhận: Páo23/11/2026 10:00Trước hạnTrình ký',

@@ -38,7 +38,6 @@ export function Decisions({ schema }: { schema: Schema }) {
     <Loaded query={page}>
       {({ items }) => (
         <>
-          {readOnly && <p className={css.small}>{t('inbox.readOnly')}</p>}
           {items.length === 0 && <p>{t(kind === null ? 'inbox.none' : 'inbox.noneOfKind')}</p>}
           <ul ref={top} className={css.items}>
             {items.map((item) => (

@@ -202,7 +202,6 @@ describe('the inbox', () => {
     })
     await screen.findByText(/Lần sửa này chưa được áp dụng/)
     expect(screen.queryByRole('button', { name: /Khôi phục|Vẫn xóa|Lập bản ghi|bỏ khỏi/ })).toBeNull()
-    expect(screen.getByText(/giải quyết tại cơ quan xã/)).toBeDefined()
     expect(screen.queryByText(/hãy chọn/)).toBeNull()
   })
 })

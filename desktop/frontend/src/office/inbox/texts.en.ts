@@ -45,7 +45,7 @@ export default {
     remake: 'Make a new record of this',
     dismiss: 'Seen, take it off this machine’s list',
     dismissed: 'It was taken off the list. The save itself is kept.',
-    readOnly: 'These are settled at the commune office, not on this page.',
+    readOnly: 'This waits for the commune to decide.',
   },
   cash: { paidAndDeleted: 'A fee of {{amount}} đồng was taken. If this stays deleted, it leaves the day’s cash.' },
 } satisfies typeof inboxTexts.vi & typeof inboxFirstTexts.vi

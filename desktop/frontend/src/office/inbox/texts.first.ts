@@ -5,6 +5,6 @@ export const inboxFirstTexts = defineTexts({
     resend: 'Sửa và gửi lại',
     restore: 'Khôi phục',
     keepDeleted: 'Vẫn xóa',
-    readOnly: 'Những việc này được giải quyết tại cơ quan xã, không ở trang này.',
+    readOnly: 'Việc này chờ xã quyết định.',
   },
 })

@@ -73,16 +73,19 @@ export function Judged({ card, beside = [], periods = [] }: JudgedProps) {
   return <small data-remark>{tone ? <b data-tone={tone}>{capital(text)}</b> : capital(text)}</small>
 }
 
-/** The dossiers that lack a fact on which a figure depends. Each number opens its list. */
-export function UnknownParts({ card, question }: { card: Card; question: Question }) {
+/** The dossiers that lack a fact on which a figure depends, unless a figure `before` it has named them. */
+export function UnknownParts({ card, question, before = [] }: { card: Card; question: Question; before?: Card[] }) {
   const { label, number } = useFigureWords()
-  return card.unknown?.map(({ id, label: name, count, at_least: atLeast }) => (
-    <small key={id} className={css.unknownPart}>
-      <Link to={withQuery(overviewPaths.figure(id), question)}>
-        {`${label(name)}: ${atLeast ? '≥ ' : ''}${number(count, 'count')}`}
-      </Link>
-    </small>
-  ))
+  const named = before.flatMap(({ unknown }) => unknown ?? []).map(({ id }) => id)
+  return card.unknown
+    ?.filter(({ id }) => !named.includes(id))
+    .map(({ id, label: name, count, at_least: atLeast }) => (
+      <small key={id} className={css.unknownPart}>
+        <Link to={withQuery(overviewPaths.figure(id), question)}>
+          {`${label(name)}: ${atLeast ? '≥ ' : ''}${number(count, 'count')}`}
+        </Link>
+      </small>
+    ))
 }
 
 type Props = { cards: Card[]; frame: Pick<Board, 'periods' | 'reach'>; question: Question }
@@ -103,7 +106,7 @@ export function Tiles({
   const lacks = useLacks(frame.reach)
   return (
     <div className={css.tiles} data-short={short}>
-      {cards.map((card) => {
+      {cards.map((card, i) => {
         const name = short ? shortName(card) : <Name text={label(card.label)} />
         return (
           <div key={card.id} className={css.tile} data-figure={card.id} data-chosen={card === chosen}>
@@ -122,7 +125,7 @@ export function Tiles({
             <Value of={card} amount={card.now} lacks={lacks} />
             <Graph card={card} periods={frame.periods} />
             <Judged card={card} beside={cards} periods={frame.periods} />
-            <UnknownParts card={card} question={question} />
+            <UnknownParts card={card} question={question} before={cards.slice(0, i)} />
           </div>
         )
       })}

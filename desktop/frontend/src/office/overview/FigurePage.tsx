@@ -113,7 +113,9 @@ function Trend({ figure: { card, before, period, periods, reach }, question }: P
       <div className={css.line}>
         <Value of={card} amount={card.now} lacks={useLacks(reach)} />
         <Judged card={card} periods={periods} />
-        {card.before.value !== null && <small>{t(shortened ? 'figures.beforeDays' : 'figures.before', was)}</small>}
+        {card.before.value !== null && remark !== t('figures.same') && (
+          <small>{t(shortened ? 'figures.beforeDays' : 'figures.before', was)}</small>
+        )}
         <UnknownParts card={card} question={question} />
       </div>
       <Graph card={card} periods={periods} large />

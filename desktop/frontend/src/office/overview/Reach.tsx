@@ -103,6 +103,8 @@ export function ReachLine(props: Props) {
     undecided > 0 && t('figures.reach.undecided', { n: undecided }),
     mergers.length > 0 && sentences(...mergers.map(label), t('mergers.regrouped')),
   ]
+  // The communes with gaps have a topic of their own.
+  const ofGaps = t('figures.coverage.lacking', { n: lacking })
   const complete = !doubt && (country?.complete ?? lacking + unread === 0)
   const dates = compared && { period: showPeriod(compared.period), before: showPeriod(compared.before) }
   const running = dates && isShortened(compared.before, compared.period)
@@ -115,7 +117,7 @@ export function ReachLine(props: Props) {
         <Topic title={t('figures.topics.reach')} value={country?.short} open={!country || chosen === undefined}>
           <ul className={css.facts}>
             {[...new Set([country?.line ?? line, ...(country?.caveats ?? []), periods, ...caveats])].map(
-              (text) => text && <li key={text}>{text}</li>,
+              (text) => text && text !== ofGaps && <li key={text}>{text}</li>,
             )}
           </ul>
         </Topic>

@@ -11,8 +11,14 @@ export const rankedValue = ({ values, standings }: CommuneFigures, index: number
   standings[index]?.apart === undefined ? (values[index]?.value ?? null) : null
 
 /** Why a commune isn't ranked by the figure with this index. It is empty if it is ranked. */
-export function apartText({ standings }: CommuneFigures, index: number, t: Translate<typeof overviewTexts>): string {
+export function apartText(
+  { standings, reach }: CommuneFigures,
+  index: number,
+  t: Translate<typeof overviewTexts>,
+): string {
   const standing = standings[index]
+  // A commune that keeps to its own rhythm counts as synchronised, even if its last contact is too old for a rank.
+  if (standing?.apart === 'incomplete' && reach.coverage?.gaps.length === 0) return t('figures.ranking.outdated')
   return standing?.apart === undefined ? '' : t(`figures.ranking.apart.${standing.apart}`, { n: standing.cases })
 }
 

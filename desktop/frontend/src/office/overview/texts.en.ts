@@ -136,6 +136,7 @@ export default {
       },
     },
     ranking: {
+      outdated: 'old data',
       apart: {
         few: 'only {{n}} {{n, plural(one: case; other: cases)}}',
         incomplete: 'incomplete data',

@@ -131,6 +131,7 @@ export const overviewTexts = defineTexts({
       },
     },
     ranking: {
+      outdated: 'số liệu đã cũ',
       apart: { few: 'chỉ có {{n}} việc', incomplete: 'chưa đủ số liệu', no_value: 'không có số để so' },
       whyApart:
         'Xã có quá ít việc hoặc chưa đủ số liệu không được xếp hạng, và không bị đề xuất chỉ đạo theo chỉ số này. Kỳ dài hơn sẽ có nhiều việc hơn.',
@@ -173,7 +174,8 @@ export const overviewTexts = defineTexts({
       how: 'Thay đổi bất thường được tìm trong kỳ {{period}}, so với các kỳ trước.',
       unavailable: 'Lúc này chưa xét được các thay đổi trong số liệu.',
       unjudged: 'Chưa xét những chỉ số còn ít việc hoặc ít kỳ để so.',
-      leftOut: 'Khi so với mức thường lệ thì không tính {{n}} xã có số liệu chưa đủ hoặc đã cũ.',
+      leftOut:
+        'Khi so với mức thường lệ thì không tính xã chưa đủ số liệu và xã có số liệu đã cũ, cộng lại là {{n}} xã.',
       ofComplete: 'Riêng các xã đủ số liệu: {{value}}',
       more: 'Còn {{n}} thay đổi khác.',
       stillShort: 'Vẫn chưa đạt mục tiêu {{target}}.',

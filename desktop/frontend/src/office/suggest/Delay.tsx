@@ -32,7 +32,7 @@ function DelayWords({ delay: { level, chance, why } }: { delay: Delay }) {
   return (
     <span className={css.delay} data-delay={level}>
       <SuggestionMark /> <b>{t(`ai.late.${level}`)}</b> (
-      {inTen === 0 ? t('ai.late.rarely') : t('ai.late.inTen', { inTen })}): {label(why)}
+      {inTen === 0 ? t('ai.late.rarely') : t('ai.late.inTen', { inTen })}){level !== 'low' && `: ${label(why)}`}
     </span>
   )
 }

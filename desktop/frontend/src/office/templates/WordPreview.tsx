@@ -1,6 +1,7 @@
 // The preview of the Word file that a record, a form's unsaved values or a list would give.
 import { useDebouncedValue } from '@mantine/hooks'
 import { keepPreviousData, useQuery } from '@tanstack/react-query'
+import { useState } from 'react'
 import { useApi } from '../../base/api/queries'
 import { useWords } from '../../base/i18n'
 import { Note } from '../../base/ui/Note'
@@ -32,6 +33,7 @@ export function WordPreview(source: WordSource) {
 
 export function PreviewOf({ query }: { query: ReturnType<typeof useWordPreview> }) {
   const { t, label } = useWords(templatesFirstTexts)
+  const [marked, setMarked] = useState(false)
   const file = query.data
   if (query.isError) return <ProblemNote error={query.error} title={t('word.notMade')} />
   if (file === undefined) return <Reading />
@@ -45,8 +47,10 @@ export function PreviewOf({ query }: { query: ReturnType<typeof useWordPreview> 
       {file.changed !== undefined && (
         <Note tone="wait">{t('word.changed', { names: file.changed.map((name) => label(name)).join(', ') })}</Note>
       )}
-      <WordSheets content={file.content} />
-      <small>{t('word.approximate')}</small>
+      <WordSheets content={file.content} onMarked={setMarked} />
+      <small>
+        {t('word.approximate')} {marked && t('word.marked')}
+      </small>
     </div>
   )
 }

@@ -13,9 +13,9 @@ const a4 = { width: 796, height: 1125 }
 
 /**
  * `content` is the file, or its base64. It is drawn in a frame that may run no script, so neither the file's styles nor
- * anything else in it can reach the page.
+ * anything else in it can reach the page. `onMarked` learns whether any of its text is shaded.
  */
-export function WordSheets({ content }: { content: string | Blob }) {
+export function WordSheets({ content, onMarked }: { content: string | Blob; onMarked?: (marked: boolean) => void }) {
   const { t } = useWords(templatesFirstTexts)
   const { ref, width: room } = useElementSize<HTMLDivElement>()
   const [body, setBody] = useState<HTMLElement | null>(null)
@@ -31,12 +31,13 @@ export function WordSheets({ content }: { content: string | Blob }) {
         body.replaceChildren(...nodes)
         setDrawn({ width: body.offsetWidth || a4.width, height: body.offsetHeight + 2 })
         setFailed(false)
+        onMarked?.(body.querySelector("span[style*='background-color']") !== null)
       })
       .catch(() => current && setFailed(true))
     return () => {
       current = false
     }
-  }, [body, content])
+  }, [body, content, onMarked])
   const size = drawn ?? a4
   const scale = room > 0 ? Math.min(1, room / size.width) : 1
   return (

@@ -8,7 +8,8 @@ export default {
   },
   word: {
     preview: 'Preview',
-    approximate: 'The preview is approximate. Blue only marks what was filled in, and isn’t printed.',
+    approximate: 'The preview is approximate.',
+    marked: 'Blue only marks what was filled in, and isn’t printed.',
     changed: 'The quoted record has changed since the signing: {{names}}. That is left blank; see the signed paper.',
     notDrawn: 'The preview could not be drawn. You can still download the file and open it in Word.',
     notMade: 'The Word file was not made',

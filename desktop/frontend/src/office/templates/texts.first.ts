@@ -4,7 +4,8 @@ export const templatesFirstTexts = defineTexts({
   settings: { templates: 'Mẫu văn bản', templatesHint: 'Mẫu là tệp Word có các chỗ để máy điền từ hồ sơ.' },
   word: {
     preview: 'Bản xem trước',
-    approximate: 'Bản xem trước chỉ gần đúng. Nền xanh chỉ đánh dấu chỗ được điền sẵn, và không in ra.',
+    approximate: 'Bản xem trước chỉ gần đúng.',
+    marked: 'Nền xanh chỉ đánh dấu chỗ được điền sẵn, và không in ra.',
     changed: 'Sau khi ký, hồ sơ gốc đã thay đổi ở: {{names}}. Phần đó được để trống; hãy đối chiếu với bản đã ký.',
     notDrawn: 'Không vẽ được bản xem trước. Bạn vẫn tải tệp về để mở bằng Word được.',
     notMade: 'Chưa lập được tệp Word',

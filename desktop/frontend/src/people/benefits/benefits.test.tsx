@@ -165,7 +165,7 @@ it('shows a province a commune without a list as unknown, and never as zero', as
     pensionCounts: () => Promise.resolve({ communes, waiting: 0 }),
   })
   await draw(<Unserved />, { api })
-  await userEvent.click(await screen.findByRole('button', { name: /^1 xã chưa biết/ }))
+  await userEvent.click(await screen.findByRole('button', { name: /^Chưa có số liệu của 1 xã/ }))
   expect(screen.getByRole('row', { name: /Xã A/ }).textContent).toBe('Xã AChưa biếtchưa có danh sách hộ')
   await userEvent.click(screen.getByRole('button', { name: 'Xã B' }))
   const dialog = within(screen.getByRole('dialog'))

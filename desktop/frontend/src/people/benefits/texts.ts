@@ -101,6 +101,6 @@ export const benefitsTexts = defineTexts({
     moreHamlets: 'và {{n}} thôn nữa',
     communeName: 'Xã',
     listDate: 'Ngày của danh sách hộ cũ nhất',
-    unknownCommunes: '{{n}} xã chưa biết, vì chưa có đủ danh sách',
+    unknownCommunes: 'Chưa có số liệu của {{n}} xã vì thiếu danh sách',
   },
 }).including(benefitsFirstTexts)

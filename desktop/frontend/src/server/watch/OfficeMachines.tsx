@@ -105,19 +105,29 @@ function Machine({ machine, from, now }: { machine: OfficeMachine; from: number;
           ...(machine.cuts > 0 ? [t('offices.cuts', { n: machine.cuts })] : []),
           t(machine.protected === true ? 'protect.province.machine' : 'protect.province.machineNot'),
           ...(machine.keys === 'none' ? [t('offices.keysNone')] : []),
-          machine.version,
+          t('offices.runs', { version: machine.version }),
         ]
+  const amiss = [t('offices.backupNone'), t('protect.province.machineNot'), t('offices.keysNone')]
+  const last = lastText(machine, now, t)
+  const isTold = !atCentre && said !== null && last === showSince(said, now)
   return (
     <article className={shared.machine} data-device={machine.device}>
       <div className={shared.row}>
         <h3>
-          {machine.name} <small>{machine.cut ? t('offices.wasCut') : lastText(machine, now, t)}</small>
+          {machine.name} <small>{machine.cut ? t('offices.wasCut') : !isTold && last}</small>
         </h3>
         {!machine.cut && <ReportLost machine={machine} />}
         {!atCentre && machine.connected && !machine.cut && <OpenPage machine={machine} />}
       </div>
       {!atCentre && (
-        <p className={shared.soft}>{dotted(machine.not_in_use === true && t('attendance.notInUse'), ...facts)}</p>
+        <ul className={shared.said}>
+          {machine.not_in_use === true && <li>{t('attendance.notInUse')}</li>}
+          {facts.map((fact) => (
+            <li key={fact} data-amiss={amiss.includes(fact)}>
+              {amiss.includes(fact) && <Icon name="warning" />} {capital(fact)}
+            </li>
+          ))}
+        </ul>
       )}
       {machine.stretches.length > 0 && <TimelineGraph stretches={machine.stretches} from={from} until={now} />}
       <PointGraphs points={machine.points} />

@@ -190,7 +190,12 @@ function Communes({ rows, now, aside, status, empty }: CommunesProps) {
   }
   const sort = { column: shown.sort, desc: shown.desc === '1' }
   const listed = sortRows(rowsUnder(chosen, rows), columns, sort)
-  const nameOf = (tab: Tab) => (isStep(tab) ? t(`nextSteps.step.${tab}`) : t(`offices.tab.${tab}`))
+  // The tab of new and revoked communes names only what it holds.
+  const [idle, ...otherIdle] = new Set(rowsUnder('idle', rows).map(({ reason }) => reason.text))
+  const nameOf = (tab: Tab) => {
+    if (tab === 'idle' && idle !== undefined && otherIdle.length === 0) return idle
+    return isStep(tab) ? t(`nextSteps.step.${tab}`) : t(`offices.tab.${tab}`)
+  }
   const title = chosen === 'all' ? t('offices.title') : `${t('offices.title')}: ${nameOf(chosen)}`
   return (
     <>

@@ -99,7 +99,7 @@ it('says until when a silence was announced, and how sure an inferred reason is'
   const offices = ['A', 'B'].map((name) => office(name, { state: 'explained' }))
   await draw(<OfficesPage />, { api: withOffices(offices, {}, { silences, notices: [notice] }) })
   await press('Đã rõ lý do 2')
-  expect(cellsOf('state')).toEqual(['Bão lũ, tới 24/12', 'Mất điện (có thể)'])
+  expect(cellsOf('state')).toEqual(['Bão lũ, tới 24/12', 'Có thể mất điện'])
   await userEvent.click(screen.getByRole('button', { name: /^Bão lũ: A/ }))
   await screen.findByRole('button', { name: 'Xóa thông báo' })
 })

@@ -209,6 +209,7 @@ export default {
     machines: 'Machines',
     lost: 'Is one lost?',
     saidAt: 'last report {{at}}',
+    runs: 'version {{version}}',
     saidNever: 'hasn’t said how it is: an older program, or never connected',
     wasCut: 'Revoked by the province',
     bye: 'reported shutting down',

@@ -1,7 +1,7 @@
 // How an office is, in words.
 import type { Office } from '../../base/api/types'
 import { shortName } from '../../feature/network/shortName'
-import { dotted } from '../../base/format/text'
+import { capital, dotted } from '../../base/format/text'
 import { dayMs, officeDay, showDay, showSince } from '../../base/format/time'
 import { currentLanguage, pick, type Translate } from '../../base/i18n'
 import { needsHand } from './search'
@@ -187,7 +187,8 @@ export function silenceText(
 export function shortSilenceText(silence: Silence, province: ProvinceOffices, t: Translate<typeof watchTexts>): string {
   const { chip, sure } = silenceText(silence, province, t)
   const notice = province.notices.find(({ id }) => silence.cause === 'notice' && id === silence.name)
-  if (notice === undefined) return silence.sure === 'sure' ? chip : `${chip} (${sure})`
+  if (notice === undefined)
+    return silence.sure === 'sure' ? chip : capital(`${sure} ${chip.charAt(0).toLowerCase()}${chip.slice(1)}`)
   return t('offices.short.until', { what: chip, at: nearText(notice.until_ms, province.now_ms) })
 }
 

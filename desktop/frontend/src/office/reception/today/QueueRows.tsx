@@ -1,6 +1,7 @@
 // The rows of a queue that stand for no single record.
 import { Button } from '@mantine/core'
 import { useEffect, useId, useState, type ReactNode } from 'react'
+import { useAtProvince } from '../../../base/api/queries'
 import type { Schema } from '../../../base/api/types'
 import { useNow } from '../../../base/api/useNow'
 import { officeDay, showDay, showMoment, showSince } from '../../../base/format/time'
@@ -108,6 +109,7 @@ function FoldedRow({ name, text, unfolded, children }: FoldProps) {
 export function useMessageRows(schema: Schema, unfolded: boolean): { key: string; content: ReactNode }[] {
   const { t, language } = useWords(todayTexts)
   const { decisions, notices } = useMessages()
+  const atProvince = useAtProvince()
   const { setPlace } = useNoticeBoard()
   const row = (name: FoldProps['name'], text: string, items: ReactNode) => ({
     key: name,
@@ -115,7 +117,11 @@ export function useMessageRows(schema: Schema, unfolded: boolean): { key: string
   })
   return [
     decisions.count > 0 &&
-      row('decisions', t('queue.decisions', { n: countText(decisions, language) }), <Decisions schema={schema} />),
+      row(
+        'decisions',
+        t(atProvince ? 'queue.theirs' : 'queue.decisions', { n: countText(decisions, language) }),
+        <Decisions schema={schema} />,
+      ),
     notices > 0 && row('notices', t('queue.notices', { n: notices }), <div ref={setPlace} />),
   ].filter((one) => one !== false)
 }

@@ -218,7 +218,8 @@ it.each([
     },
   )
   await draw(<Routed />, { api })
-  const fold = await screen.findByRole('button', { name: /1 việc cần quyết định/, expanded })
+  const name = role === 'province' ? /1 việc chờ xã quyết định/ : /1 việc cần quyết định/
+  const fold = await screen.findByRole('button', { name, expanded })
   expect(screen.getByRole('heading', { level: 1 }).textContent).toMatch(/^Hôm nay/)
   if (!expanded) await userEvent.click(fold)
   await screen.findByText('Không có việc nào cần xem.')
@@ -265,7 +266,8 @@ it('shows at most one grey note in a row, and tells the others when it is pointe
   const notes = Array.from(document.querySelectorAll('[data-task]'), (row) =>
     Array.from(row.querySelectorAll('[data-note]'), (note) => note.textContent),
   )
-  expect(notes).toEqual([['Đang xử lý'], [], ['người nộp: Chủ child'], ['(người nộp)']])
+  expect(notes).toEqual([['Đang xử lý'], [], ['người nộp: Chủ child'], ['Đang xử lý']])
+  expect(screen.getByText('(người nộp)').closest('[data-column]')?.getAttribute('data-column')).toBe('who')
 })
 
 it("has the buttons of a leader's queue beside its tabs", async () => {

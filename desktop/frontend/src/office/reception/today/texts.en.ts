@@ -59,6 +59,7 @@ export default {
   },
   queue: {
     decisions: '{{n}} to decide',
+    theirs: '{{n}} for communes to decide',
     name: { decisions: 'Decisions', notices: 'Notices' },
     toProvince: 'To the province',
     scores: 'Scores',

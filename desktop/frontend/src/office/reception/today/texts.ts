@@ -59,6 +59,7 @@ export const todayTexts = defineTexts({
   },
   queue: {
     decisions: '{{n}} việc cần quyết định',
+    theirs: '{{n}} việc chờ xã quyết định',
     notices: '{{n}} thông báo',
     name: { decisions: 'Quyết định', notices: 'Thông báo' },
     toProvince: 'Gửi tỉnh',
