@@ -46,6 +46,9 @@ func TestAHamletsFormNeedsItsRegistersRightsAndIsErasedWithItsRecord(t *testing.
 	lan.sees(form, "photos.0", photo.String())
 
 	clerk.sees("hamlet-forms", "waiting", "0")
+	if list := clerk.ask("POST", "hamlet-forms/search", object{}); fmt.Sprint(list["total"], list["unseen"]) != "0 1" {
+		t.Errorf("the clerk's list is %v, want no form and one that she can't see", list)
+	}
 	clerk.gets(http.StatusNotFound, "GET", form, nil)
 	clerk.gets(http.StatusNotFound, "GET", form+"/photos/"+photo.String(), nil)
 	clerk.gets(http.StatusNotFound, "POST", form+"/entry", object{})

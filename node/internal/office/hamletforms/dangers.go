@@ -45,7 +45,7 @@ type HamletDanger struct {
 	Mark crdt.RecordID `json:"-"`
 }
 
-// HamletDangers has the newest first.
+// HamletDangers has the gravest first.
 type HamletDangers struct {
 	Hamlets []HamletDanger `json:"hamlets" nullable:"false"`
 }
@@ -82,7 +82,7 @@ func (d *Dangers) Routes() []route.Route {
 		}))
 }
 
-// List returns a row for each hamlet that has uncovered forms, the newest first.
+// List returns a row for each hamlet that has uncovered forms: the most dead and missing first, and then the newest.
 func (d *Dangers) List() ([]HamletDanger, error) {
 	table, err := d.urgentForms()
 	if err != nil {
@@ -107,6 +107,13 @@ func (d *Dangers) List() ([]HamletDanger, error) {
 			places = append(places, at)
 		}
 	}
+	lost := func(at place) (people int64) {
+		for _, form := range uncovered[at] {
+			people += form.Dead + form.Missing
+		}
+		return people
+	}
+	slices.SortStableFunc(places, func(a, b place) int { return cmp.Compare(lost(b), lost(a)) })
 	rows, pack := []HamletDanger{}, d.Pack()
 	for _, at := range places {
 		commune, all := downlink.CommuneOf(at.scope), uncovered[at]

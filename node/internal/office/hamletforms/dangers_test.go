@@ -78,6 +78,14 @@ func TestTheProvinceSeesADangerBeforeTheOfficeAndWithoutNames(t *testing.T) {
 	n.box.wantDangers("after a sync", want)
 }
 
+func TestTheHamletWithAMissingPersonComesBeforeNewerDangers(t *testing.T) {
+	n := newNetwork(t)
+	n.arrived(DamageForm, []answer{{Name: "ChuHo", Value: "Lý A Chứ"}}, forms.Missing.Set(1))
+	n.Advance(time.Minute)
+	n.arrived(DangerForm, []answer{{Name: DangerKind, Value: "fire"}}, forms.Danger.Set("fire"), forms.Hamlet.Set("khac"))
+	n.server.wantDangers("with two hamlets", dangerRow{"1 người mất tích", true}, dangerRow{"cháy", true})
+}
+
 func TestADangerStaysUntilItIsEnteredOrReturned(t *testing.T) {
 	n := newNetwork(t)
 	id := n.arrived(DangerForm, []answer{{Name: DangerKind, Value: "fire"}}, forms.Danger.Set("fire"))

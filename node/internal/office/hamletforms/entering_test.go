@@ -239,7 +239,7 @@ func TestEnteringBeatsALaterReturnOnAnotherMachine(t *testing.T) {
 	testkit.Check(t, n.laptop.reopenForm(id))
 	testkit.Check(t, n.laptop.giveFormBack(id))
 	n.meet()
-	if form := n.laptop.details(id); form.State != stateEntered || form.Reason != "" || form.MayReopen {
+	if form := n.laptop.details(id); form.State != stateEntered || form.Reason != "unclear" || form.MayReopen {
 		t.Errorf("the form is %+v", form.HamletForm)
 	}
 }

@@ -24,6 +24,9 @@ const (
 // longestAnswer is in characters. It keeps a form well within what the province accepts.
 const longestAnswer = 1000
 
+// mostHectares is more than a household farms, and less than most fields measure in square metres.
+const mostHectares = 99
+
 // Form is what a phone asks for one record, in Vietnamese. It names no citizen and no officer.
 type Form struct {
 	ID    string `json:"id"`
@@ -117,6 +120,8 @@ func damageForm(pack *schema.Pack, c *schema.Collection) Form {
 			field.Group = group
 			if field.Type == "count" {
 				field.Max = highest // as in the register's checks
+			} else if field.Type == "number" {
+				field.Max = mostHectares
 			}
 			if slices.Contains([]string{"Chet", "MatTich", "BiThuong"}, field.Name) {
 				field.Casualty = strings.ToLower(field.Label)

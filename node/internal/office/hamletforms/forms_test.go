@@ -68,6 +68,9 @@ func TestDamageFormAsksOnlyWhatAHamletKnows(t *testing.T) {
 	if !reflect.DeepEqual(form.Fields[2], missing) {
 		t.Errorf("the missing are asked as %+v, want %+v", form.Fields[2], missing)
 	}
+	if paddy := form.Fields[5]; paddy.Unit != "ha" || paddy.Max != 99 {
+		t.Errorf("paddy is asked as %+v, want at most 99 ha", paddy)
+	}
 }
 
 func TestDangerFormHasFixedKindsAndNothingThatRestricts(t *testing.T) {

@@ -132,6 +132,7 @@ type HamletFormList struct {
 	Forms  []HamletForm   `json:"forms" nullable:"false"`
 	Total  int            `json:"total"`
 	Counts map[string]int `json:"counts" doc:"How many the search finds in each state."`
+	Unseen int            `json:"unseen,omitempty" doc:"All waiting forms of registers that the officer may not see."`
 }
 
 // HamletForm is a row of the list.
@@ -157,7 +158,7 @@ type HamletForm struct {
 
 	Listed string `json:"listed,omitempty" doc:"While it waits: a record that is about the same household or person."`
 	Unfit  int    `json:"unfit,omitempty" doc:"While it waits: how many answers the register doesn't take."`
-	Reason string `json:"reason,omitempty" enum:"duplicate,unclear,elsewhere,call" doc:"Of its return."`
+	Reason string `json:"reason,omitempty" enum:"duplicate,unclear,elsewhere,call" doc:"Of its return, even an overruled one."`
 	Record string `json:"record,omitempty" doc:"What it was entered as."`
 	// A deleted record leaves its form entered, because it may have been deleted as a duplicate.
 	RecordDeleted bool `json:"record_deleted,omitempty"`
@@ -177,6 +178,9 @@ func (s *Service) search(
 	}
 	isWanted := func(id crdt.RecordID) bool { return id.String() == q.Record }
 	all = slices.DeleteFunc(all, func(f received) bool {
+		if stateOf(f.values) == stateWaiting && !caller.Records.Sees(ctx, f.form.Collection, nil) {
+			out.Unseen++
+		}
 		if q.Record != "" && !slices.ContainsFunc(f.records(s.Scope), isWanted) || !v.hasWords(f, q.Text) ||
 			!f.isFor(ctx, caller) {
 			return true
@@ -271,7 +275,7 @@ func (v *visit) describe(f received) (out HamletFormDetails, err error) {
 		State: stateOf(f.values), Hamlet: v.hamletOf(f), Name: forms.Name.Get(f.values), Summary: f.summary(),
 		Dead: forms.Dead.Get(f.values), Missing: forms.Missing.Get(f.values), Injured: forms.Injured.Get(f.values),
 		ReceivedMS: forms.Received.Get(f.values), Erased: isErased(f.values), Record: forms.Record.Get(f.values),
-		Photos: []string{},
+		Reason: forms.Returned.Get(f.values), Photos: []string{},
 	}, WrittenMS: forms.Written.Get(f.values), Answers: []HamletAnswer{}, Values: map[string]any{}}
 	if kind, is := forms.Danger.Lookup(f.values); is {
 		out.Name, out.Danger = "", DangerLabel(kind)
@@ -292,7 +296,7 @@ func (v *visit) describe(f received) (out HamletFormDetails, err error) {
 	out.Coming = max(0, len(forms.Announced.Get(f.values))-len(here))
 	switch out.State {
 	case stateReturned:
-		out.Reason, out.MayReopen = forms.Returned.Get(f.values), true
+		out.MayReopen = true
 	case stateEntered:
 		return out, v.describeEntered(f, &out)
 	default:

@@ -10191,7 +10191,7 @@ export interface components {
 			/** Format: int64 */
 			photos_coming?: number;
 			/**
-			 * @description Of its return.
+			 * @description Of its return, even an overruled one.
 			 * @enum {string}
 			 */
 			reason?: "duplicate" | "unclear" | "elsewhere" | "call";
@@ -10261,7 +10261,7 @@ export interface components {
 			/** Format: int64 */
 			photos_coming?: number;
 			/**
-			 * @description Of its return.
+			 * @description Of its return, even an overruled one.
 			 * @enum {string}
 			 */
 			reason?: "duplicate" | "unclear" | "elsewhere" | "call";
@@ -10304,6 +10304,11 @@ export interface components {
 			forms: components["schemas"]["HamletForm"][];
 			/** Format: int64 */
 			total: number;
+			/**
+			 * Format: int64
+			 * @description All waiting forms of registers that the officer may not see.
+			 */
+			unseen?: number;
 		};
 		HamletFormSearch: {
 			/** Format: int64 */

@@ -132,3 +132,8 @@ it.each([
 ])('reads the %s "%s"', (type, typed, read) => {
   expect(readValue({ name: 'So', label: 'Số', type }, typed)).toEqual(read)
 })
+
+it('notices square metres that were typed as hectares', () => {
+  const paddy = { name: 'Lua', label: 'Lúa', type: 'number', unit: 'ha', max: 99 }
+  expect(readValue(paddy, '3600')).toEqual({ problem: 'Hãy ghi theo ha: 3.600 m² là 0,36 ha.' })
+})

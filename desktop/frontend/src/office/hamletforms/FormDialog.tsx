@@ -67,7 +67,7 @@ export function HamletFormDialog({ id, close, onEntered }: Props) {
     ) : (
       <>
         <Note tone="plain" title={t(`inbound.state.${form.state}`)}>
-          {form.reason && t(`inbound.reason.${form.reason}`)}
+          {form.state === 'returned' && form.reason && t(`inbound.reason.${form.reason}`)}
           {form.record && form.record_deleted && t('inbound.recordDeleted')}
           {form.record && !form.record_deleted && (
             <Link to={paths.record(form.register, form.record)} onClick={close}>

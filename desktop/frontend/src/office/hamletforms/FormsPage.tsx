@@ -161,6 +161,9 @@ function List({ search, onSearch, writes }: { search: Search; onSearch: (next: S
         steady={isPlaceholderData ? undefined : JSON.stringify(search)}
         pageKeys
       />
+      {state === 'waiting' && Boolean(data?.unseen) && (
+        <p className={css.quiet}>{t('inbound.unseen', { n: data?.unseen })}</p>
+      )}
       {(offset > 0 || total > perPage) && (
         <Button.Group>
           {offset > 0 && turn(-perPage, t('inbound.earlier'))}

@@ -23,14 +23,16 @@ export const alarmsOf = (form: HamletForm, t: T) => [
 export function Summary({ form }: { form: HamletForm }) {
   const { t } = useWords(hamletFormsTexts)
   const { photos, photos_coming: coming, listed, unfit, reason, state } = form
+  const why = reason && t(`inbound.reason.${reason}`)
   const notes = dotted(
     photos.length > 0 && t('inbound.photos', { n: photos.length }),
     coming && t('inbound.coming'),
-    reason && t(`inbound.reason.${reason}`),
+    state === 'returned' && why,
   )
   const doubts = dotted(
     listed && t(form.form === 'damage' ? 'inbound.listedHousehold' : 'inbound.listed'),
     unfit && t('inbound.unfit'),
+    state === 'entered' && why && t('inbound.overruled', { why }),
     form.record_deleted && t('inbound.recordDeleted'),
   )
   const text = dotted(form.form.startsWith('register:') && form.title, shortened(form.summary, 120))

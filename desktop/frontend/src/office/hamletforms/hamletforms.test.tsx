@@ -291,3 +291,13 @@ it("prints nothing while phones are off, and still withdraws a merged hamlet's s
   await submit('Thu hồi')
   await waitFor(() => expect(api.withdrawHamletSlip).toHaveBeenCalledWith('lost'))
 })
+
+it('says how many forms wait for somebody with more rights', async () => {
+  await list([], { hamletForms: answer({ forms: [], total: 0, counts: {}, unseen: 17 }) })
+  expect(await screen.findByText(/^Còn 17 phiếu đang chờ/)).toBeDefined()
+})
+
+it('shows a return that entering has overruled', async () => {
+  await list([form('Mét', { state: 'entered', reason: 'duplicate' })])
+  expect(await screen.findByText(/đã vào sổ dù có người trả lại: Trùng phiếu/)).toBeDefined()
+})

@@ -28,6 +28,8 @@ export const hamletFormsTexts = defineTexts({
     listedHousehold: 'hộ này đã có trong danh sách',
     listed: 'đã có trong sổ',
     unfit: 'có ô không hợp với sổ',
+    overruled: 'đã vào sổ dù có người trả lại: {{why}}',
+    unseen: 'Còn {{n}} phiếu đang chờ, chỉ cán bộ có quyền “Xem hộ dân” mới mở được.',
     recordDeleted: 'dòng trong sổ đã bị xóa',
     enter: 'Vào sổ',
     enterSome: 'Vào sổ {{n}} phiếu',

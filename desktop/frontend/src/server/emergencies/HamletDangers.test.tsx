@@ -39,3 +39,8 @@ it('tells the province that the commune has not confirmed it', async () => {
   const line = await screen.findByText('Xã Bảo Lâm, Khe Mẫu báo: 1 người mất tích.')
   expect(line.parentElement?.textContent).toContain('Xã chưa xác nhận.')
 })
+
+it('names the gravest of several hamlets in its title', async () => {
+  await show([missing, { ...missing, hamlet: 'Đoài', summary: { vi: 'cháy', en: 'a fire' } }])
+  expect(await screen.findByText('Khe Mẫu báo: 1 người mất tích. Còn 1 thôn khác báo tin khẩn.')).toBeDefined()
+})

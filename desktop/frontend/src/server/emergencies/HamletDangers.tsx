@@ -26,11 +26,12 @@ export function HamletDangers() {
   // The line of an office's running disaster says itself what is still unreported.
   const isReporting = useOwnDisasters()?.some(({ due_ms: due }) => due > 0) === true
   const all = data?.hamlets.filter(({ waiting }) => waiting || !isReporting) ?? []
-  const line = ({ commune, office, hamlet, summary, waiting, received_ms: received }: Danger) => (
-    <p key={commune + hamlet}>
-      <strong>
-        {t('hamletDanger.line', { place: atProvince ? `${office}, ${hamlet}` : hamlet, summary: label(summary) })}
-      </strong>{' '}
+  const headline = ({ office, hamlet, summary }: Danger) =>
+    t('hamletDanger.line', { place: atProvince ? `${office}, ${hamlet}` : hamlet, summary: label(summary) })
+  const headlines = all.map(headline)
+  const lines = all.map(({ commune, office, waiting, received_ms: received }, i) => (
+    <p key={i}>
+      <strong>{headlines[i]}</strong>{' '}
       {(atProvince || !waiting) && t(waiting ? 'hamletDanger.unconfirmed' : 'hamletDanger.unreported')}{' '}
       {showMoment(received)}{' '}
       {atProvince ? (
@@ -43,7 +44,7 @@ export function HamletDangers() {
         )
       )}
     </p>
-  )
+  ))
   if (all.length === 0)
     return (
       isError &&
@@ -54,12 +55,12 @@ export function HamletDangers() {
       )
     )
   const folded = all.length > 1 && {
-    title: t('hamletDanger.several', { n: all.length }),
+    title: `${headlines[0]} ${t('hamletDanger.several', { n: all.length - 1 })}`,
     detailsLabel: t('hamletDanger.details'),
   }
   return (
     <Alert tone="bad" urgency="disaster" {...folded}>
-      {all.map(line)}
+      {lines}
     </Alert>
   )
 }

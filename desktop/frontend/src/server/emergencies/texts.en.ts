@@ -3,7 +3,7 @@ import type { emergenciesTexts } from './texts'
 export default {
   hamletDanger: {
     line: '{{place}} reports: {{summary}}.',
-    several: '{{n}} hamlets have sent urgent news.',
+    several: 'Other hamlets with urgent news: {{n}}.',
     unconfirmed: 'The commune hasn’t confirmed it.',
     unreported: 'It isn’t in a disaster report yet.',
     details: 'See each hamlet',

@@ -3,7 +3,7 @@ import { defineTexts } from '../../base/i18n/catalogue'
 export const emergenciesTexts = defineTexts({
   hamletDanger: {
     line: '{{place}} báo: {{summary}}.',
-    several: '{{n}} thôn báo tin khẩn.',
+    several: 'Còn {{n}} thôn khác báo tin khẩn.',
     unconfirmed: 'Xã chưa xác nhận.',
     unreported: 'Chưa có trong báo cáo thiên tai.',
     details: 'Xem từng thôn',

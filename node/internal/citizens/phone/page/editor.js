@@ -13,7 +13,7 @@ const [mostPhotos, mostPhotoBytes, mostAnswerBytes] = [3, 120000, 14000]
  * @param {string} typed
  * @returns {{value: string, problem?: undefined} | {problem: string}}
  */
-export function readValue({ type, required, max }, typed) {
+export function readValue({ type, required, max, unit }, typed) {
   const text = typed.trim()
   if (text === '') return required && type !== 'flag' ? { problem: 'Hãy điền mục này.' } : { value: '' }
   if (type !== 'count' && type !== 'number') return { value: text }
@@ -23,7 +23,8 @@ export function readValue({ type, required, max }, typed) {
   const value = (/^[1-9]\d{0,2}(\.\d{3})+(,\d+)?$/.test(text) ? text.replace(/\./g, '') : text).replace(',', '.')
   if (type === 'count' && !/^\d{1,15}$/.test(value)) return { problem: 'Hãy ghi một số nguyên, ví dụ 2.' }
   if (!/^\d{1,15}(\.\d{1,6})?$/.test(value)) return { problem: 'Hãy chỉ ghi số, ví dụ 0,5.' }
-  return max && Number(value) > max ? { problem: `Nhiều nhất là ${max}.` } : { value: String(Number(value)) }
+  if (!max || Number(value) <= max) return { value: String(Number(value)) }
+  return { problem: unit === 'ha' ? 'Hãy ghi theo ha: 3.600 m² là 0,36 ha.' : `Nhiều nhất là ${max}.` }
 }
 
 /** Returns the answers that are given, the problems by field, and why he must telephone. @param {Content} content */
