@@ -16,7 +16,7 @@ const scenes = [
     'a valley without power has one reason; a storm has its own',
     async ({ page }) => {
       await page.getByRole('button', { name: /^Đã rõ lý do/ }).click()
-      equal(await rows(page, 'Mất điện (khá chắc)').count(), 9)
+      equal(await rows(page, 'Khá chắc mất điện').count(), 9)
       equal(await rows(page, /Bão lũ, tới/).count(), 4)
       await accessible(page, 'communes')
     },
@@ -37,7 +37,7 @@ const scenes = [
   [
     'a row opens the explanation, which leads to all nine offices',
     async ({ page }) => {
-      await rows(page, 'Mất điện (khá chắc)').first().getByRole('link').click()
+      await rows(page, 'Khá chắc mất điện').first().getByRole('link').click()
       await page
         .getByText(/chung đường điện Lộ 371/)
         .getByRole('link', { name: '9 xã' })

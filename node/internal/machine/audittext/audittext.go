@@ -11,11 +11,16 @@ import (
 	"github.com/vungxa/vungxa/internal/lazyregexp"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/acts"
+	"github.com/vungxa/vungxa/node/places"
 	"github.com/vungxa/vungxa/node/schema"
 )
 
 // Sentence says who did what.
 func Sentence(pack *schema.Pack, event acts.Act) node.Text {
+	// The program records the centre's answer, after the event of the officer who asked.
+	if event.Kind == acts.Join && event.By == "" && event.About == places.Country.Name {
+		return node.Text{VI: "Trung ương đã chấp nhận kết nối của tỉnh.", EN: "The centre accepted the province."}
+	}
 	return node.Textf("%s %s.", "%s %s.", actor(event.By), predicate(pack, event))
 }
 

@@ -82,6 +82,13 @@ func TestASentenceSaysWhenNoOfficerIsKnown(t *testing.T) {
 	}
 }
 
+func TestTheCentresAnswerIsNotToldAsASecondRequest(t *testing.T) {
+	got := Sentence(testkit.Pack(t), acts.Act{Kind: acts.Join, About: "Trung ương"})
+	if want := "The centre accepted the province."; got.EN != want {
+		t.Errorf("got %q, want %q", got.EN, want)
+	}
+}
+
 func TestOnlyTheProgramsOwnReasonsAreTranslated(t *testing.T) {
 	for why, want := range map[string]string{
 		"":                                      "",

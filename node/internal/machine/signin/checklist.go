@@ -37,6 +37,7 @@ func (s *Service) passwordsItem(state SignInState) protection.ChecklistItem {
 	case !state.Enforced:
 		item.Title = node.Text{VI: "Bắt buộc mật khẩu", EN: "Require passwords"}
 		item.Detail = node.Text{VI: "tự có khi máy được bảo vệ", EN: "this comes with protecting the machine"}
+		item.Page = ""
 	case !slices.ContainsFunc(all, canRunCommands):
 		item.Title = node.Text{VI: "Đặt mật khẩu quản trị ở máy này", EN: "Set an administrator's password here"}
 		item.Detail = node.Text{VI: "chưa có thì các lệnh cần tờ khôi phục", EN: "until then, commands need the sheet"}
@@ -58,6 +59,7 @@ func secondFactorItem(state SignInState) protection.ChecklistItem {
 	switch missing := len(state.WithoutSecondFactor); {
 	case !state.Enforced:
 		item.Detail = node.Text{VI: "sau khi máy được bảo vệ", EN: "once the machine is protected"}
+		item.Page = ""
 	case missing > 0:
 		item.Detail = node.Textf("còn %d người quản trị chưa bật ở máy chủ này",
 			"administrators without one on this server: %d", missing)

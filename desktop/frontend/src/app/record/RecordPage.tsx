@@ -2,7 +2,7 @@
 import { useEffect, useState, type ReactNode } from 'react'
 import { useSearch } from 'wouter/use-browser-location'
 import { asProblem } from '../../base/api/problem'
-import { useApi, useReadOnly, useRecord } from '../../base/api/queries'
+import { useApi, useReadOnly, useRecord, useSearchPage } from '../../base/api/queries'
 import type { Collection, CollectionProps, Rec, Values } from '../../base/api/types'
 import { Link, navigate, paths } from '../../base/ui/router'
 import { useShortcuts } from '../../base/ui/shortcuts'
@@ -42,7 +42,24 @@ function useSaved() {
   }
 }
 
-export function NewPage({ schema, collection }: CollectionProps) {
+export function NewPage(props: CollectionProps) {
+  return props.collection.id === 'office' ? <NewOffice {...props} /> : <NewRecord {...props} />
+}
+
+/** An office has one record of itself. Once that exists, it is changed in the settings. */
+function NewOffice(props: CollectionProps) {
+  const { id } = props.collection
+  const found = useSearchPage(id, { limit: 1 })
+  // Only the first answer counts, so that the form stays while she types and saves.
+  const [exists, setExists] = useState<boolean | null>(null)
+  if (exists === null && !found.isPending) setExists((found.data?.total ?? 0) > 0)
+  useEffect(() => {
+    if (exists === true) navigate(paths.list(id), { replace: true })
+  }, [exists, id])
+  return exists === false ? <NewRecord {...props} /> : <Reading />
+}
+
+function NewRecord({ schema, collection }: CollectionProps) {
   const { t, label } = useWords(listTexts, readingTexts, householdsTexts)
   // These registers are named after their lists, and what is added is one row.
   const ofHouseholds = ([...householdRegisters, povertyReviews] as const).find((id) => id === collection.id)

@@ -1,6 +1,10 @@
 // How sure the pack is of its registers and lists: said here, once, and not beside each field.
+import { Button } from '@mantine/core'
+import { useState } from 'react'
 import type { Confidence, Schema } from '../../base/api/types'
+import { shortened } from '../../base/format/text'
 import { useWords } from '../../base/i18n'
+import { Dialog } from '../../base/ui/Dialog'
 import { Part } from '../../base/ui/Part'
 import { SourceMark } from '../../base/ui/SourceMark'
 import { Table } from '../../base/ui/Table'
@@ -12,25 +16,68 @@ export function UnsurePage({ schema }: { schema: Schema }) {
   const { t, label } = useWords(settingsTexts)
   const registers = schema.collections
     .filter(({ confidence }) => isUnsure(confidence))
-    .map((collection) => ({ ...collection, open: false }))
-  const lists = Object.values(schema.code_lists).filter(({ open, confidence }) => open || isUnsure(confidence))
+    .map((collection) => ({ ...collection, open: false, items: collection.fields, holds: t('settings.fields') }))
+  const lists = Object.values(schema.code_lists)
+    .filter(({ open, confidence }) => open || isUnsure(confidence))
+    .map((list) => ({ ...list, holds: t(list.items.length === 0 ? 'settings.noChoices' : 'settings.choices') }))
+  const rows = [...registers, ...lists].map(({ source, confidence, open, holds, ...list }) => ({
+    source,
+    confidence,
+    open,
+    holds,
+    name: label(list.label),
+    values: list.items.map((item) => label(item.label)),
+  }))
+  const [shown, show] = useState<(typeof rows)[number] | null>(null)
   return (
     <Part title={t('settings.unsure')} hint={t('settings.unsureHint')}>
       <Table
         hideHeader
         label={t('settings.unsure')}
-        rows={[...registers, ...lists]}
+        rows={rows}
         rowKey={(_, index) => index}
         columns={[
-          { id: 'name', header: t('settings.unsure'), value: (list) => label(list.label) },
+          {
+            id: 'name',
+            header: t('settings.unsure'),
+            value: ({ name }) => name,
+            detail: ({ holds, values }) =>
+              values.length === 0 ? holds : shortened(`${holds}: ${values.join(', ')}`, 64),
+          },
           {
             id: 'source',
             header: t('settings.source'),
             kind: 'badge',
             cell: ({ source, confidence, open }) => <SourceMark source={source} confidence={confidence} open={open} />,
           },
+          {
+            id: 'view',
+            header: '',
+            kind: 'actions',
+            cell: (row) =>
+              row.values.length > 0 && (
+                <Button
+                  variant="default"
+                  aria-label={t('settings.viewOf', { name: row.name })}
+                  onClick={() => show(row)}
+                >
+                  {t('settings.view')}
+                </Button>
+              ),
+          },
         ]}
       />
+      {shown !== null && (
+        <Dialog title={shown.name} size="lg" onClose={() => show(null)}>
+          {Boolean(shown.source) && <p>{t('source.named', { source: shown.source ?? '' })}</p>}
+          <Table
+            label={shown.name}
+            rows={shown.values}
+            rowKey={(_, index) => index}
+            columns={[{ id: 'value', header: shown.holds, value: (value) => value }]}
+          />
+        </Dialog>
+      )}
     </Part>
   )
 }

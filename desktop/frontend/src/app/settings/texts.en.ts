@@ -8,6 +8,12 @@ export default {
     office: 'Name and contact',
     menu: 'Settings',
     checklist: 'Set-up',
+    regrant: 'New keys for restricted records',
+    view: 'View',
+    viewOf: 'View: {{name}}',
+    fields: 'The register’s fields',
+    choices: 'The choices',
+    noChoices: 'The list is empty',
     source: 'Source',
     group: { office: 'Office', rules: 'Rules', machines: 'Machines and data' },
     topic: {

@@ -8,6 +8,12 @@ export const settingsTexts = defineTexts({
     office: 'Tên và liên hệ',
     menu: 'Các cài đặt',
     checklist: 'Thiết lập',
+    regrant: 'Cấp lại khóa hồ sơ hạn chế',
+    view: 'Xem',
+    viewOf: 'Xem: {{name}}',
+    fields: 'Các ô của sổ',
+    choices: 'Các lựa chọn',
+    noChoices: 'Danh mục còn trống',
     source: 'Nguồn',
     group: { office: 'Cơ quan', rules: 'Quy định', machines: 'Máy và dữ liệu' },
     topic: {

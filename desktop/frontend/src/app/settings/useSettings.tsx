@@ -73,9 +73,8 @@ export function useSettings(schema: Schema | undefined): { title: string; topics
     const part = parts.get(id)
     if (part === undefined) return registers.filter((collection) => collection.id === id).map(ofRegister)
     if (!part.at.includes(kind) || (part.onlyState && apart)) return []
-    return [
-      { ...place(id, say(part.label), part.keywords.map((key) => say(key)).join(' ')), useWarning: part.useWarning },
-    ]
+    const name = id === 'restricted' && !atOffice ? t('settings.regrant') : say(part.label)
+    return [{ ...place(id, name, part.keywords.map((key) => say(key)).join(' ')), useWarning: part.useWarning }]
   }
   // A topic with one page goes by that page's name.
   const topicOf = ([id, names]: [string, readonly string[]]): Topic[] => {

@@ -31,6 +31,9 @@ export function FigureFields({ offer, choice, onChange, checked, children }: Pro
   const months = offer.months.map((value) => ({ value, label: showMonth(value) }))
   const names = offer.restricted.map(label).join(', ')
   const example = { low: 4 * choice.threshold, high: 5 * choice.threshold - 1 }
+  // This rate's usual name reads like that of the count beside it.
+  const nameOf = ({ id, label: name }: FigureOffer['figures'][number]) =>
+    id.endsWith('.on_time') ? t('openData.rate', { of: label(name).toLowerCase() }) : label(name)
   return (
     <>
       <Checkbox.Group
@@ -42,7 +45,7 @@ export function FigureFields({ offer, choice, onChange, checked, children }: Pro
       >
         <div className={css.choices}>
           {offer.figures.map((figure) => (
-            <Checkbox key={figure.id} value={figure.id} label={label(figure.label)} title={label(figure.definition)} />
+            <Checkbox key={figure.id} value={figure.id} label={nameOf(figure)} title={label(figure.definition)} />
           ))}
         </div>
       </Checkbox.Group>

@@ -2,7 +2,7 @@
 import { Button, Checkbox } from '@mantine/core'
 import { useMutation, useQuery } from '@tanstack/react-query'
 import { useId, useState, type ReactNode } from 'react'
-import { useApi } from '../../base/api/queries'
+import { useApi, useAtProvince } from '../../base/api/queries'
 import { Tabs } from '../../base/ui/Tabs'
 import { useWords } from '../../base/i18n'
 import { procedureText } from '../../base/i18n/procedures'
@@ -11,6 +11,7 @@ import { Note } from '../../base/ui/Note'
 import { Card, Loaded, Page } from '../../base/ui/Page'
 import { OnPaper } from '../../base/ui/Paper'
 import { ProblemNote } from '../../base/ui/ProblemNote'
+import { Link, paths } from '../../base/ui/router'
 import { emptyChoice, FigureFields } from './FigureFields'
 import css from './opendata.module.css'
 import { FiguresSheet, ProceduresSheet } from './PosterSheets'
@@ -21,6 +22,18 @@ import { openDataTexts } from './texts'
 const kinds = ['procedures', 'figures'] as const
 
 export function PostersPage() {
+  const { t } = useWords(openDataTexts)
+  if (!useAtProvince()) return <Posters />
+  return (
+    <Page title={t('posters.title')}>
+      <p>
+        {t('posters.atOffices')} <Link to={paths.other}>{t('posters.back')}</Link>
+      </p>
+    </Page>
+  )
+}
+
+function Posters() {
   const { t } = useWords(openDataTexts)
   const [kind, setKind] = useState<(typeof kinds)[number]>('procedures')
   const query = useQuery({ queryKey: ['records', 'posters'], queryFn: useApi(openDataCalls).posters })

@@ -40,7 +40,7 @@ export default {
     join: {
       title: 'The centre',
       hint: 'The centre gets only what this page lists. It has no access to the communes’ records.',
-      joined: 'The province has joined {{province}}.',
+      joined: 'The province is connected to {{province}}.',
       joinedHow: 'Its key, its communes and all records stay as they are.',
       moved: 'The centre has sent a new code?',
       movedHow: 'Its server has another address: type the new code.',

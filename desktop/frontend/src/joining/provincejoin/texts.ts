@@ -33,7 +33,7 @@ export const provinceJoinTexts = defineTexts({
     join: {
       title: 'Trung ương',
       hint: 'Trung ương chỉ nhận những gì nêu ở trang này, và không truy cập được hồ sơ của các xã.',
-      joined: 'Tỉnh đã tham gia {{province}}.',
+      joined: 'Tỉnh đã kết nối với {{province}}.',
       joinedHow: 'Khóa, các xã và mọi hồ sơ của tỉnh giữ nguyên.',
       moved: 'Trung ương gửi mã mới?',
       movedHow: 'Máy chủ trung ương đã đổi địa chỉ: gõ mã mới.',

@@ -25,6 +25,12 @@ import { asksTexts } from './texts'
 export function AskRows({ asks }: { asks: Ask[] }) {
   const { t } = useWords(asksTexts)
   const [shown, setShown] = useState<Ask | null>(null)
+  const standing = (ask: Ask) => {
+    const office = ask.offices?.[0]
+    if (office === undefined) return <small>{countsText(ask, t)}</small>
+    const showsAnswer = ask.kind === 'question' && office.state === 'answered' && Boolean(office.replies?.length)
+    return !showsAnswer && <small>{officeText(ask, office, t)}</small>
+  }
   const columns: Column<Ask>[] = [
     { id: 'kind', header: t('asks.kindOf'), width: '110px', value: ({ kind }) => t(`asks.kind.${kind}`) },
     {
@@ -33,7 +39,7 @@ export function AskRows({ asks }: { asks: Ask[] }) {
       cell: (ask) => (
         <div className={css.said}>
           {brief(ask.text)}
-          <small>{ask.offices?.[0] === undefined ? countsText(ask, t) : officeText(ask, ask.offices[0], t)}</small>
+          {standing(ask)}
           <div className={css.replies}>
             <Replies office={ask.offices?.[0]} />
           </div>
@@ -47,6 +53,7 @@ export function AskRows({ asks }: { asks: Ask[] }) {
       {asks.length > 0 && (
         <Table
           hideHeader
+          className={css.rows}
           label={t('asks.sent')}
           columns={columns}
           rows={asks}

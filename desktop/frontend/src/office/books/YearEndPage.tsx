@@ -3,7 +3,7 @@ import { Checkbox } from '@mantine/core'
 import { useQuery } from '@tanstack/react-query'
 import { Fragment, useState } from 'react'
 import { useSearch } from 'wouter/use-browser-location'
-import { useApi, useWrite } from '../../base/api/queries'
+import { useApi, useAtProvince, useWrite } from '../../base/api/queries'
 import { useNow } from '../../base/api/useNow'
 import { officeDay, showMoment } from '../../base/format/time'
 import { useWords } from '../../base/i18n'
@@ -24,7 +24,16 @@ type Book = YearEnd['books'][number]
 
 /** Without a year it shows the last one that has ended. */
 export function YearEndPage({ year }: { year: string | undefined }) {
+  const { t } = useWords(booksTexts)
   const now = useNow()
+  if (useAtProvince())
+    return (
+      <Page title={t('books.yearEnd')}>
+        <p>
+          {t('books.atOffices')} <Link to={paths.other}>{t('books.toOther')}</Link>
+        </p>
+      </Page>
+    )
   if (now === null) return <Reading />
   return <Year key={year} year={year === undefined ? Number(officeDay(now).slice(0, 4)) - 1 : Number(year)} />
 }

@@ -29,6 +29,8 @@ export default {
     missing:
       'The folder lacks {{n}} {{n, plural(one: file; other: files)}}, missing or damaged on this machine. Its list of contents names each. Sync, and download it again.',
     closeYear: 'Close the books of {{year}}',
+    atOffices: 'Each commune closes its books on its own machine.',
+    toOther: 'Back to the other registers',
     closeHint: 'Once a book is closed, adding, changing or deleting an entry needs a leader’s reason.',
     unfinished: 'Unfinished work goes on: {{n}} {{n, plural(one: entry; other: entries)}}.',
     uncollected: 'Results that await the citizen: {{n}}.',

@@ -4,6 +4,8 @@ import { booksFirstTexts } from './texts.first'
 export const booksTexts = defineTexts({
   books: {
     closeYear: 'Khóa sổ năm {{year}}',
+    atOffices: 'Mỗi xã tự khóa sổ trên máy của xã.',
+    toOther: 'Về Sổ khác',
     closeHint: 'Sau khi khóa, muốn thêm, sửa hay xóa phải có lý do của lãnh đạo.',
     unfinished: '{{n}} mục chưa xong vẫn được giải quyết tiếp.',
     uncollected: '{{n}} kết quả còn chờ người dân nhận hoặc xác nhận.',

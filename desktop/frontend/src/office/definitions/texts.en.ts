@@ -65,7 +65,12 @@ export default {
       too_old: '{{name}}: needs an update (it runs {{program}})',
       failed: '{{name}}: {{reason}}',
     },
-    action: { retire: 'Retire', reopen: 'Use again', discard: 'Delete the draft', sendAll: 'Send to all communes' },
+    action: {
+      retire: 'Retire',
+      reopen: 'Use again',
+      discard: 'Delete the draft',
+      sendAll: 'Send the blank register to all communes',
+    },
     confirm: {
       retire:
         'Communes will add no new records, and the register leaves the overview. Its records can still be read, corrected and exported.',

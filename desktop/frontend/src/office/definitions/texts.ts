@@ -56,7 +56,7 @@ export const definitionsTexts = defineTexts({
       too_old: '{{name}}: cần cập nhật chương trình (đang chạy {{program}})',
       failed: '{{name}}: {{reason}}',
     },
-    action: { retire: 'Ngừng dùng', reopen: 'Dùng lại', discard: 'Xóa bản nháp', sendAll: 'Gửi mọi xã' },
+    action: { retire: 'Ngừng dùng', reopen: 'Dùng lại', discard: 'Xóa bản nháp', sendAll: 'Gửi mẫu sổ cho mọi xã' },
     confirm: {
       retire:
         'Các xã sẽ không thêm được mục mới, và sổ không còn hiện ở Tổng quan. Những gì đã ghi vẫn xem, sửa và xuất được.',

@@ -83,19 +83,22 @@ function ChangeForm({ schema, title, of, whole, initial, close, ...given }: Prop
   }
   const criteria = schema.code_lists['TieuChiChung']
   const isCriteria = ({ name }: Field) => name === 'DiemChung' && criteria !== undefined
+  const isWording = collection.id === 'attestation_wordings'
+  // The title says which wording it is.
+  const named = (field: Field) =>
+    isWording && field.name === of?.field ? { ...field, label: collection.label } : field
   const input = (field: Field) => (
     <div key={field.name} ref={field.name === of?.field ? markForFocus : undefined}>
       {isCriteria(field) && criteria !== undefined ? (
         <CriteriaInput field={field} criteria={criteria} form={form} />
       ) : (
-        <FormField schema={schema} collection={collection} field={withUnit(field, t)} form={form} />
+        <FormField schema={schema} collection={collection} field={withUnit(named(field), t)} form={form} />
       )}
     </div>
   )
   const asked = collection.fields.filter((field) => !dating.includes(field.name) && isAsked(field))
   const dated = collection.fields.filter(({ name }) => dating.includes(name))
   const isLong = asked.some(({ type }) => type === 'multiline')
-  const isWording = collection.id === 'attestation_wordings'
   // A slip opens as it is printed. Its template is code, which waits until she asks for it or has changed it.
   const [unfolded, setUnfolded] = useState(of?.slip === undefined)
   if (!unfolded && (form.props.draft.restoredMs !== null || form.props.errors.length > 0)) setUnfolded(true)

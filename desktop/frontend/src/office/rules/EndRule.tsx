@@ -37,7 +37,7 @@ export function EndRule({ rule, title, facts, dated, now }: Props) {
         onSubmit={() => end.mutate(dated ? last : null)}
         actions={
           dated && (
-            <Button variant="default" disabled={end.isPending} onClick={() => end.mutate(null)}>
+            <Button variant="subtle" color="red" ml="auto" disabled={end.isPending} onClick={() => end.mutate(null)}>
               {t('rules.withdraw')}
             </Button>
           )
@@ -54,6 +54,7 @@ export function EndRule({ rule, title, facts, dated, now }: Props) {
             error={last === null && t('form.dateHint')}
           />
         )}
+        {dated && <p>{t('rules.withdrawHint')}</p>}
       </FormDialog>
     </>
   )

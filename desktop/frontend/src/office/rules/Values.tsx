@@ -155,7 +155,7 @@ export function Values({ setting, ...pack }: Props) {
       {setting.coming.length > 0 && draw(setting.coming, t('inForce.coming'), false)}
       <Foot {...pack} values={setting.values} />
       {change !== null && (
-        <DialogSubject value={collection.single === true || ofSlips ? '' : label(collection.label)}>
+        <DialogSubject value={collection.single === true || ofSlips || isWording ? '' : label(collection.label)}>
           <ChangeDialog {...pack} {...change} close={() => setChange(null)} />
         </DialogSubject>
       )}

@@ -50,9 +50,9 @@ export default {
     end: 'End',
     endAfter: 'End after this day',
     withdraw: 'Withdraw it altogether',
-    endHint:
-      "Offices go back to the earlier rule, if that hasn't ended. Dossiers already received keep their due dates.",
-    replaces: 'The old rule ends everywhere when this one begins. Dossiers already received keep their due dates.',
+    withdrawHint: 'If it was sent by mistake, withdraw it: the rule is then void from its first day.',
+    endHint: "Offices go back to the earlier rule, if that hasn't ended. Work already received keeps its deadline.",
+    replaces: 'The old rule ends everywhere when this one begins. Work already received keeps its deadline.',
     replacesDay: 'This replaces the day that was sent before.',
     basis: 'Basis',
     when: 'In force',
@@ -162,9 +162,9 @@ export default {
       before: '{{n}} working {{n, plural(one: hour; other: hours)}} before',
       after: '{{n}} working {{n, plural(one: hour; other: hours)}} overdue',
       age: '{{n}} years',
-      month: 'month {{n}}',
+      month: 'Month {{n}}',
       months: '{{n}} {{n, plural(one: month; other: months)}}',
-      day: 'day {{n}}',
+      day: 'Before day {{n}}',
       points: '{{n}} points',
     },
     empty: {
@@ -187,9 +187,9 @@ export default {
       about:
         'A province gets a rule with its next sync. It applies in communes only once the province has passed it on.',
       endHint:
-        'The rule holds in communes until their province passes on its end or withdrawal. Dossiers already received keep their due dates.',
+        'The rule holds in communes until their province passes on its end or withdrawal. Work already received keeps its deadline.',
       replaces:
-        'This replaces the old rule in communes only once their province has passed it on. Dossiers already received keep their due dates.',
+        'This replaces the old rule in communes only once their province has passed it on. Work already received keeps its deadline.',
     },
   },
 } satisfies typeof rulesTexts.vi & typeof rulesFirstTexts.vi

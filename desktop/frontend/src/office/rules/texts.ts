@@ -38,8 +38,9 @@ export const rulesTexts = defineTexts({
     end: 'Ngừng',
     endAfter: 'Ngừng sau ngày này',
     withdraw: 'Thu hồi',
-    endHint: 'Các xã trở lại quy định trước đó, nếu còn hiệu lực. Hồ sơ đã tiếp nhận vẫn giữ ngày hẹn trả.',
-    replaces: 'Bản cũ ngừng ở mọi xã từ ngày bản này bắt đầu. Hồ sơ đã tiếp nhận vẫn giữ ngày hẹn trả.',
+    withdrawHint: 'Nếu gửi nhầm, hãy bấm Thu hồi: quy định bị bỏ hẳn, kể từ ngày bắt đầu.',
+    endHint: 'Các xã trở lại quy định trước đó, nếu còn hiệu lực. Việc đã tiếp nhận vẫn giữ hạn cũ.',
+    replaces: 'Bản cũ ngừng ở mọi xã từ ngày bản này bắt đầu. Việc đã tiếp nhận vẫn giữ hạn cũ.',
     replacesDay: 'Bản này thay cho ngày đã gửi trước.',
     basis: 'Căn cứ',
     when: 'Hiệu lực',
@@ -128,9 +129,9 @@ export const rulesTexts = defineTexts({
       before: 'trước hạn {{n}} giờ làm việc',
       after: 'quá hạn {{n}} giờ làm việc',
       age: '{{n}} tuổi',
-      month: 'tháng {{n}}',
+      month: 'Tháng {{n}}',
       months: '{{n}} tháng',
-      day: 'ngày {{n}}',
+      day: 'Trước ngày {{n}}',
       points: '{{n}} điểm',
     },
     empty: {
@@ -152,8 +153,8 @@ export const rulesTexts = defineTexts({
     rules: {
       about: 'Tỉnh nhận ở lần đồng bộ tới. Quy định chỉ được áp dụng sau khi tỉnh chuyển xuống.',
       endHint:
-        'Các xã vẫn áp dụng quy định này cho tới khi tỉnh chuyển việc ngừng hoặc thu hồi xuống. Hồ sơ đã tiếp nhận vẫn giữ ngày hẹn trả.',
-      replaces: 'Bản này chỉ thay bản cũ ở xã sau khi tỉnh chuyển xuống. Hồ sơ đã tiếp nhận vẫn giữ ngày hẹn trả.',
+        'Các xã vẫn áp dụng quy định này cho tới khi tỉnh chuyển việc ngừng hoặc thu hồi xuống. Việc đã tiếp nhận vẫn giữ hạn cũ.',
+      replaces: 'Bản này chỉ thay bản cũ ở xã sau khi tỉnh chuyển xuống. Việc đã tiếp nhận vẫn giữ hạn cũ.',
     },
   },
 }).including(rulesFirstTexts)

@@ -32,9 +32,11 @@ const amounts = new Map(
   } as const),
 )
 
-/** A month's or a day's value begins with the word that ends its label. */
+/** A month's or a day's value begins with the words that end its label. */
 const withoutDateWord = (field: string, label: string) =>
-  ['month', 'day'].includes(amounts.get(field) ?? '') ? label.replace(/ (tháng|ngày|the month|the day)$/, '') : label
+  ['month', 'day'].includes(amounts.get(field) ?? '')
+    ? label.replace(/ (tháng|trước ngày|the month|before the day)$/, '')
+    : label
 
 export const reminders = ['SapDenHan', 'BaoTruong', 'BaoChuTich'] as const
 

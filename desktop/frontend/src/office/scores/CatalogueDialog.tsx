@@ -20,12 +20,13 @@ import { scoresTexts } from './texts'
 
 type Props = {
   title: string
+  submitLabel?: string
   look: (content: string) => Promise<CataloguePreview>
   send: (file: CatalogueFile) => Promise<unknown>
   onClose: () => void
 }
 
-export function CatalogueDialog({ title, look, send, onClose }: Props) {
+export function CatalogueDialog({ look, send, onClose, ...words }: Props) {
   const { t } = useWords(scoresTexts)
   const thisMonth = useThisMonth() ?? ''
   const preview = useMutation({ gcTime: 0, mutationFn: async (chosen: File) => look(await base64Of(chosen)) })
@@ -40,7 +41,7 @@ export function CatalogueDialog({ title, look, send, onClose }: Props) {
   )
   return (
     <FormDialog
-      title={title}
+      {...words}
       size="xl"
       onClose={onClose}
       mutation={upload}

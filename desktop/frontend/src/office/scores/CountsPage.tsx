@@ -54,6 +54,7 @@ export function CountsPage({ period }: { period: string }) {
       {sending && (
         <CatalogueDialog
           title={t('scores.send')}
+          submitLabel={t('scores.sendNow')}
           look={api.previewProvinceCatalogue}
           send={send}
           onClose={() => setSending(false)}

@@ -2,6 +2,7 @@
 import { Button, Group, Stack } from '@mantine/core'
 import { useState } from 'react'
 import type { Schemas } from '../../base/api/calls'
+import { useAtProvince } from '../../base/api/queries'
 import { pick, useWords } from '../../base/i18n'
 import { OpenPage } from '../../machine/machines/OpenPage'
 import { Part } from '../../base/ui/Part'
@@ -20,8 +21,12 @@ type Machine = Schemas['MarkingMachine']
 export function MarkingPage() {
   const { t } = useWords(restrictedTexts)
   const marking = useMarking(10_000)
+  const atServer = useAtProvince()
   return (
-    <Part title={t('settings.restricted')} hint={t('settings.restrictedHint')}>
+    <Part
+      title={t(atServer ? 'restricted.regrant' : 'settings.restricted')}
+      {...(!atServer && { hint: t('settings.restrictedHint') })}
+    >
       <Loaded query={marking}>
         {({ offices, exposed, waiting }) => (
           <Stack>

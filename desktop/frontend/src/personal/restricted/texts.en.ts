@@ -42,6 +42,7 @@ export default {
     keysDue:
       'A waiting machine gets its keys when another marked machine syncs. If the one that held them is lost, ask the province’s administrator to grant them.',
     province: 'The province’s server holds the keys too, and can grant them again if the marked machines are lost.',
+    regrant: 'New keys for restricted records',
     noOffice: 'No commune needs its keys again. One appears here once all its marked machines are revoked.',
     exposed: 'Restricted records that this machine still holds unencrypted: {{count}}',
     exposedHint: 'A marked machine encrypts them once it has received them and their files.',

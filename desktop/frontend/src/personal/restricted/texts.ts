@@ -37,6 +37,7 @@ export const restrictedTexts = defineTexts({
     keysDue:
       'Máy đang chờ sẽ nhận được khóa sau khi máy giữ khóa đồng bộ. Nếu máy giữ khóa đã mất, hãy nhờ người quản trị của tỉnh cấp khóa.',
     province: 'Máy chủ của tỉnh cũng giữ khóa, và cấp lại được khi các máy được đánh dấu bị mất.',
+    regrant: 'Cấp lại khóa hồ sơ hạn chế',
     noOffice:
       'Không có xã nào cần cấp lại khóa. Xã chỉ có tên ở đây khi mọi máy được đọc hồ sơ hạn chế của xã đã bị cắt khỏi hệ thống.',
     exposed: '{{count}} hồ sơ hạn chế còn nội dung chưa mã hóa trên máy này',

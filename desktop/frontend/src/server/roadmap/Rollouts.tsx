@@ -51,7 +51,7 @@ export function Rollouts({ page }: { page: Roadmap }) {
           {releases.map((r) => (
             <p key={r.id}>
               <b>{titleOf(r, t)}</b> <Chip tone={tones[r.state]}>{t(`roadmap.state.${r.state}`)}</Chip>{' '}
-              <small>{t('roadmap.waveOf', { n: r.open, of: r.waves.length })}</small>
+              <small className={css.wave}>{t('roadmap.waveOf', { n: r.open, of: r.waves.length })}</small>
             </p>
           ))}
         </Card>
@@ -68,7 +68,7 @@ export function Rollouts({ page }: { page: Roadmap }) {
           </Button>
         ))}
         {page.releases.length > 0 && (
-          <Button component={Link} to={roadmapPaths.release} variant="subtle">
+          <Button component={Link} to={roadmapPaths.release} variant="default">
             {t('release.plainTitle')}
           </Button>
         )}

@@ -1,8 +1,9 @@
 // Where a province joins the centre, and its administrator sees what goes there before it does.
 import { Button, Checkbox } from '@mantine/core'
 import { useMutation, useQuery } from '@tanstack/react-query'
-import { useState } from 'react'
+import { useState, type ReactNode } from 'react'
 import { useApi } from '../../base/api/queries'
+import { dotted } from '../../base/format/text'
 import { showMoment } from '../../base/format/time'
 import { useWords } from '../../base/i18n'
 import { SentProgress } from '../roadmap/Split'
@@ -16,7 +17,8 @@ import { type CentreList, uplinkCalls } from './calls'
 import { provinceJoinCalls } from '../../joining/provincejoin/calls'
 import { asksTexts } from '../../office/asks/texts'
 import { uplinkTexts } from './texts'
-import uplinkCss from './uplink.module.css'
+
+type Waiting = CentreList['waiting'][number]
 
 const lookMs = 3_000
 
@@ -65,7 +67,7 @@ function Figures({ list }: { list: CentreList }) {
 }
 
 function Records({ list, renew }: { list: CentreList; renew: () => Promise<unknown> }) {
-  const { t, label } = useWords(asksTexts, uplinkTexts)
+  const { t, label } = useWords(uplinkTexts)
   const api = useApi(uplinkCalls)
   // Nothing is chosen for her: what comes into the list while she reads it stays.
   const [chosen, setChosen] = useState<string[]>([])
@@ -73,26 +75,24 @@ function Records({ list, renew }: { list: CentreList; renew: () => Promise<unkno
   const marks = list.waiting.map(({ mark }) => mark)
   const going = marks.filter((mark) => chosen.includes(mark))
   const stayed = send.isSuccess ? send.variables.length - send.data.sent : 0
-  const columns: Column<CentreList['waiting'][number]>[] = [
-    {
-      id: 'commune',
-      header: t('asks.commune'),
-      width: 'fit',
-      cell: ({ mark, commune, register, again }) => (
-        <Checkbox
-          label={`${commune}, ${register}`}
-          description={again && t('centre.again')}
-          checked={chosen.includes(mark)}
-          onChange={(e) =>
-            setChosen(e.currentTarget.checked ? [...chosen, mark] : chosen.filter((other) => other !== mark))
-          }
-        />
-      ),
-    },
-    { id: 'text', header: t('asks.text'), cell: ({ text }) => <Fields text={text} /> },
-  ]
+  const choice = ({ mark, commune, register, again }: Waiting) => (
+    <Checkbox
+      label={commune}
+      aria-label={`${commune}, ${register}`}
+      description={again && t('centre.again')}
+      checked={chosen.includes(mark)}
+      onChange={(e) =>
+        setChosen(e.currentTarget.checked ? [...chosen, mark] : chosen.filter((other) => other !== mark))
+      }
+    />
+  )
+  const button = marks.length > 0 && (
+    <Button disabled={going.length === 0} loading={send.isPending} onClick={() => send.mutate(going)}>
+      {going.length === 0 ? t('centre.sendChosen') : t('centre.send', { n: going.length })}
+    </Button>
+  )
   return (
-    <Card title={t('centre.waiting')}>
+    <Card title={t('centre.waiting')} aside={button}>
       <details>
         <summary>{t('centre.fields')}</summary>
         <p>{t('centre.waitingHow')}</p>
@@ -112,44 +112,54 @@ function Records({ list, renew }: { list: CentreList; renew: () => Promise<unkno
         <p data-sent={list.sent}>{t('centre.standing', { sent: list.sent, waiting: marks.length + list.more })}</p>
       )}
       {marks.length > 0 && (
-        <>
-          <div className={css.bar}>
-            <Checkbox
-              label={t('centre.all', { n: marks.length })}
-              checked={going.length === marks.length}
-              onChange={(e) => setChosen(e.currentTarget.checked ? marks : [])}
-            />
-            <Button disabled={going.length === 0} loading={send.isPending} onClick={() => send.mutate(going)}>
-              {t('centre.send', { n: going.length })}
-            </Button>
-          </div>
-          <Table
-            hideHeader
-            label={t('centre.waiting')}
-            columns={columns}
-            rows={list.waiting}
-            rowKey={({ mark }) => mark}
-            rowProps={({ mark }) => ({ 'data-mark': mark })}
-          />
-        </>
+        <Checkbox
+          label={t('centre.all', { n: marks.length })}
+          checked={going.length === marks.length}
+          onChange={(e) => setChosen(e.currentTarget.checked ? marks : [])}
+        />
       )}
+      {[...new Set(list.waiting.map(({ register }) => register))].map((name) => (
+        <OfRegister
+          key={name}
+          name={name}
+          records={list.waiting.filter(({ register }) => register === name)}
+          choice={choice}
+        />
+      ))}
     </Card>
   )
 }
 
-/** The node gives a line for each field: its label, a colon and its value. */
-function Fields({ text }: { text: string }) {
+type OfRegisterProps = { name: string; records: Waiting[]; choice: (record: Waiting) => ReactNode }
+
+function OfRegister({ name, records, choice }: OfRegisterProps) {
+  const { t } = useWords(asksTexts)
+  const rows = records.map((record) => ({ ...record, fields: fieldsOf(record.text) }))
+  const labels = [...new Set(rows.flatMap(({ fields }) => [...fields.keys()]))]
+  type Row = (typeof rows)[number]
+  const columns: Column<Row>[] = [
+    { id: 'commune', header: dotted(name, t('asks.commune')), width: 'fit', cell: choice },
+    ...labels.map((header, i) => ({ id: `field${i}`, header, value: ({ fields }: Row) => fields.get(header) ?? '' })),
+  ]
   return (
-    <div className={uplinkCss.fields}>
-      {text.split('\n').map((line, index) => {
-        const end = line.indexOf(': ') + 1
-        return (
-          <span key={index}>
-            <small>{line.slice(0, end)}</small>
-            {line.slice(end)}{' '}
-          </span>
-        )
-      })}
-    </div>
+    <Table
+      label={name}
+      columns={columns}
+      rows={rows}
+      rowKey={({ mark }) => mark}
+      rowProps={({ mark }) => ({ 'data-mark': mark })}
+    />
   )
+}
+
+/** The node gives a line for each field: its label, a colon and its value. Any other line continues a value. */
+function fieldsOf(text: string): Map<string, string> {
+  const fields = new Map<string, string>()
+  let label = ''
+  for (const line of text.split('\n').filter(Boolean)) {
+    const end = line.indexOf(': ')
+    if (end >= 0) label = line.slice(0, end)
+    fields.set(label, dotted(fields.get(label), end < 0 ? line : line.slice(end + 2)))
+  }
+  return fields
 }

@@ -23,6 +23,7 @@ export default {
     standing: 'Sent: {{sent}}. Waiting: {{waiting}}.',
     all: 'Choose all ({{n}})',
     send: 'Send records ({{n}})',
+    sendChosen: 'Send the chosen records',
     again: 'sent before, and changed since',
     sent: 'Records released: {{n}}.',
     stayed: 'Changed meanwhile and not sent: {{n}}. Look at them again.',

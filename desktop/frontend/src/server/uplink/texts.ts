@@ -17,6 +17,7 @@ export const uplinkTexts = defineTexts({
     standing: 'Đã gửi {{sent}}, đang chờ {{waiting}}.',
     all: 'Chọn cả {{n}} hồ sơ',
     send: 'Gửi {{n}} hồ sơ',
+    sendChosen: 'Gửi hồ sơ đã chọn',
     again: 'đã gửi trước đây, nay có thay đổi',
     sent: 'Đã cho gửi {{n}} hồ sơ.',
     stayed: '{{n}} hồ sơ vừa thay đổi nên chưa gửi; hãy xem lại.',

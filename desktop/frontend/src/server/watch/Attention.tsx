@@ -41,13 +41,14 @@ export function Attention({ office, now }: Props) {
       id: 'when',
       header: '',
       kind: 'badge',
-      width: 'fit',
+      width: '170px',
       cell: (item) => <When item={item} office={office} now={now} />,
     },
     {
       id: 'step',
       header: '',
       kind: 'actions',
+      width: '130px',
       cell: (item) => <Step office={office} item={item} revoke={setLost} short />,
     },
   ]

@@ -65,7 +65,7 @@ export function OfficeWork({ office, now }: { office: Office; now: number }) {
         </span>
       ),
     },
-    { id: 'state', header: t('asks.standing'), width: '34%', cell: ({ state }) => state },
+    { id: 'state', header: t('asks.standing'), width: '300px', cell: ({ state }) => state },
   ]
   const more = hasMore && (
     <Button variant="subtle" size="compact-sm" onClick={() => setWhole(true)}>

@@ -1,6 +1,7 @@
 // What must not be forgotten: all of it on a sheet to print each morning.
 import { Button } from '@mantine/core'
 import { Fragment, useState } from 'react'
+import { useAtProvince } from '../../../base/api/queries'
 import type { Schema } from '../../../base/api/types'
 import { Link, paths } from '../../../base/ui/router'
 import { useSession } from '../../../base/ui/session'
@@ -80,15 +81,31 @@ const columns = [
 function MorningSheet({ schema, data, whose }: { schema: Schema; data: Reminders; whose: string }) {
   const { t } = useWords(listTexts, recordTexts, overviewTexts, todayTexts)
   const registerOf = useRegisterName(schema)
-  const row = ({ record, due_ms, level }: Reminder) => (
+  const holderOf = ({ record }: Reminder) => record.secret !== true && dotted(holderText(record, t), record.department)
+  // A server has a copy of one document for each office. Without numbers, their rows would all read the same.
+  const atServer = useAtProvince()
+  const folded = (items: Reminder[]) => {
+    const rows = new Map<string, { item: Reminder; count: number }>()
+    for (const item of items) {
+      const { record, due_ms, level } = item
+      const shown = [record.collection, captionOf(record, t), holderOf(item), due_ms, level]
+      const key = atServer && record.code === '' && record.secret !== true ? JSON.stringify(shown) : record.id
+      rows.set(key, { item, count: (rows.get(key)?.count ?? 0) + 1 })
+    }
+    return [...rows.values()]
+  }
+  const row = ({ item, item: { record, due_ms, level }, count }: { item: Reminder; count: number }) => (
     <tr key={record.id}>
       <td>
         {registerOf(record)} <span className={css.number}>{record.code}</span>
       </td>
       <td>
-        <Link to={paths.record(record.collection, record.id)}>{captionOf(record, t)}</Link>
+        <Link to={count > 1 ? paths.list(record.collection) : paths.record(record.collection, record.id)}>
+          {captionOf(record, t)}
+        </Link>
+        {count > 1 && ` (${t('remind.alike', { n: count })})`}
       </td>
-      <td>{record.secret !== true && dotted(holderText(record, t), record.department)}</td>
+      <td>{holderOf(item)}</td>
       <td>{due_ms !== null && showMoment(due_ms)}</td>
       <td>{level !== 'holder' && t(`remind.${level}`)}</td>
     </tr>
@@ -115,7 +132,7 @@ function MorningSheet({ schema, data, whose }: { schema: Schema; data: Reminders
                 ))}
               </tr>
             </thead>
-            <tbody>{items.map(row)}</tbody>
+            <tbody>{folded(items).map(row)}</tbody>
           </table>
         </Fragment>
       ))}

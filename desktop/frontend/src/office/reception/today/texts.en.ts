@@ -20,6 +20,7 @@ export default {
     undated: 'Without a deadline',
     head: 'Head of department',
     chairman: 'Chairman',
+    alike: '{{n}} alike',
     reached: 'Has reached',
     register: 'Register, number',
     what: 'What',

@@ -20,6 +20,7 @@ export const todayTexts = defineTexts({
     undated: 'Chưa có hạn',
     head: 'Trưởng bộ phận',
     chairman: 'Chủ tịch',
+    alike: '{{n}} việc cùng nội dung',
     reached: 'Đã báo lên',
     register: 'Sổ, số',
     what: 'Nội dung',
