@@ -36,7 +36,7 @@ it('answers the requests on a USB drive without the passphrase while admission i
 })
 
 it('founds a province with one printed document, and asks for no passphrase', async () => {
-  const values = { province: '04', name: 'Lò Thị Mẫu', password: 'một mật khẩu dài', step: 'sheet' }
+  const values = { body: 'state', province: '04', name: 'Lò Thị Mẫu', password: 'một mật khẩu dài', step: 'sheet' }
   const foundProvince = vi.fn(() => new Promise<never>(() => undefined))
   const api = fakeApi({
     setupDraft: () => Promise.resolve(values),
