@@ -56,9 +56,8 @@ function Connections({ peers }: { peers: Peer[] }) {
       id: 'name',
       header: t('care.machine'),
       value: ({ name }) => name,
-      // A main machine is usually named after its role.
       detail: ({ name, role, lost }) =>
-        (lost === true || role !== 'box' || !name.startsWith('Máy chính')) && roleText(role, lost === true, t),
+        (lost === true || !isNamedAfter(role, name)) && roleText(role, lost === true, t),
     },
     {
       id: 'state',
@@ -102,6 +101,10 @@ function Waiting({ node: { unsent, peers } }: { node: NodeState }) {
     </Card>
   )
 }
+
+/** Main machines and provinces' servers are usually named after their role. */
+const isNamedAfter = (role: string, name: string) =>
+  (role === 'box' && name.startsWith('Máy chính')) || (role === 'province' && name.startsWith('Máy chủ tỉnh'))
 
 const megabytes = (bytes: number) => Math.ceil(bytes / 1_000_000)
 

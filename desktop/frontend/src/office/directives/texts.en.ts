@@ -7,7 +7,7 @@ export default {
     origin: 'from the centre, passed on by the province',
     directive: "The centre's directive",
     coversProvinces:
-      'These figures cover whole provinces, including communes that didn’t get the directive, and are compared with other provinces. The centre has only totals, so its ranges may be wider than a province’s.',
+      'These figures cover whole provinces, including communes that didn’t get the directive, and are compared with other provinces that have figures. The centre has only totals, so its ranges may be wider than a province’s.',
     coversCommunes:
       'These figures cover only the communes listed below. The centre uses the whole province’s totals, so its values and ranges may differ.',
     silent: 'no figures for over a week',

@@ -6,7 +6,7 @@ export const directivesTexts = defineTexts({
     origin: 'của trung ương, do tỉnh chuyển',
     directive: 'Chỉ đạo của trung ương',
     coversProvinces:
-      'Số liệu ở đây tính cả tỉnh, kể cả các xã không được chuyển chỉ đạo, và so với các tỉnh khác. Trung ương chỉ có số tổng, nên khoảng ước tính có thể rộng hơn ở tỉnh.',
+      'Số liệu ở đây tính cả tỉnh, kể cả các xã không được chuyển chỉ đạo, và so với các tỉnh khác nếu có số liệu. Trung ương chỉ có số tổng, nên khoảng ước tính có thể rộng hơn ở tỉnh.',
     coversCommunes:
       'Số liệu ở đây chỉ tính các xã trong bảng bên dưới. Trung ương tính theo số tổng của cả tỉnh, nên con số và khoảng ước tính ở đó có thể khác.',
     silent: 'hơn một tuần chưa gửi số liệu',

@@ -17,10 +17,10 @@ export default {
       silent: 'the province is out of touch',
       silentOnes: 'Out of touch: {{names}}',
       complete: 'synced: {{n}} of {{all}} joined {{all, plural(one: commune; other: communes)}}',
-      since: 'the longest gap dates from {{at}}',
+      since: 'a commune’s figures have been incomplete since {{at}}',
       outdated: 'its earlier release doesn’t report how many have synced',
       outdatedOnes: 'provinces whose earlier release doesn’t report how many have synced: {{n}}',
-      unsent: 'saves declared and not at the province: {{n}}',
+      unsent: 'saves that communes report as not yet at the province: {{n}}',
       ranges:
         'the centre doesn’t know which communes those saves belong to, so its ranges may be wider than a province’s',
       unread: 'damaged records, in no figure: {{n}}',

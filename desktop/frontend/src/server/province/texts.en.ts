@@ -79,8 +79,7 @@ export default {
       'There is a backup: restore it on a new machine (vungxa restore). The key comes back with it, and no new code is needed. If the backup is older than the joining, the office types its old code again.',
     lostNew:
       'There is no backup: press the button below to print a letter with a new code. On a new machine the commune founds its office again and types that code. The province certifies the new key, and all records that had reached the province come back by themselves.',
-    lostStill:
-      'A new code doesn’t shut the old machine out. If somebody has it, revoke it at this server: vungxa revoke.',
+    lostStill: 'A new code doesn’t shut the old machine out.',
     lostMake: 'Make a new code and print',
   },
   lost: {
@@ -126,7 +125,7 @@ export default {
       lostIntro: 'If the province’s server is lost or broken:',
       lostBackup: 'The province restores it from a backup (vungxa restore). It connects again without a letter.',
       lostNew:
-        'If it was stolen, revoke it first. Then, or if it doesn’t connect again, press the button below to print a letter with a new code, which the province types. Nothing is counted twice.',
+        'If it was revoked or doesn’t connect again, press the button below to print a letter with a new code, which the province types. Nothing is counted twice.',
     },
     settings: { lost: 'The provinces’ machines', lostHint: 'Revoke a province’s stolen server.' },
     lost: {

@@ -73,7 +73,7 @@ export const provinceTexts = defineTexts({
       'Xã còn bản sao lưu: khôi phục vào máy mới (vungxa restore). Khóa trở lại cùng bản sao lưu, không cần mã mới. Nếu bản sao lưu có từ trước khi kết nối với tỉnh, xã gõ lại mã cũ.',
     lostNew:
       'Không còn bản sao lưu: bấm nút dưới đây để in thư có mã mới. Trên máy mới, xã lập lại văn phòng của mình rồi gõ mã đó. Tỉnh chứng nhận khóa mới, và mọi hồ sơ đã tới tỉnh tự về máy.',
-    lostStill: 'Mã mới không chặn máy cũ. Nếu có người đang giữ máy đó, hãy cắt nó ở máy chủ này: vungxa revoke.',
+    lostStill: 'Mã mới không chặn máy cũ.',
     lostMake: 'Tạo mã mới và in thư',
   },
   lost: {
@@ -118,7 +118,7 @@ export const provinceTexts = defineTexts({
       lostIntro: 'Nếu máy chủ của tỉnh mất hoặc hỏng:',
       lostBackup: 'Tỉnh khôi phục máy chủ từ bản sao lưu (vungxa restore). Máy tự kết nối lại, không cần thư mời.',
       lostNew:
-        'Nếu máy bị mất cắp, hãy cắt nó trước. Khi đó, hoặc khi máy không tự kết nối lại, bấm nút dưới đây để in thư có mã mới, và tỉnh gõ mã đó. Không có gì bị tính hai lần.',
+        'Nếu máy đã bị cắt hoặc không tự kết nối lại, bấm nút dưới đây để in thư có mã mới, và tỉnh gõ mã đó. Không có gì bị tính hai lần.',
     },
     lost: {
       find: 'Tìm máy hoặc tỉnh',
