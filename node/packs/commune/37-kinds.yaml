@@ -3,7 +3,7 @@
 code_lists:
   # A code is the kind's abbreviation in a symbol. An official letter has none there, so CV is only its code.
   LoaiVanBanDi:
-    label: {vi: Loại văn bản, en: Kind of document}
+    label: {vi: Loại văn bản đi, en: Kind of outgoing document}
     source: Nghị định 30/2020/NĐ-CP, Điều 7 và Phụ lục III
     confidence: V
     items:

@@ -54,7 +54,7 @@ collections:
     sort: {field: TenCoQuan}
     fields:
       - {id: 1, name: TenCoQuan, label: {vi: Tên cơ quan trên giấy tờ, en: Name on paper}, type: text, max: 200, required: true, sortable: true,
-         hint: {vi: "Như in trên phiếu và báo cáo, ví dụ ỦY BAN NHÂN DÂN XÃ …", en: "As printed on slips and reports"}}
+         hint: {vi: "Như in trên phiếu và báo cáo", en: "As printed on slips and reports"}}
       - {id: 2, name: DiaChi, label: {vi: Địa chỉ, en: Address}, type: text, max: 300}
       - {id: 3, name: DienThoai, label: {vi: Điện thoại, en: Telephone}, type: text, max: 40,
          hint: {vi: "Nếu để trống, phiếu và trang tra cứu không có số nào để người dân gọi",

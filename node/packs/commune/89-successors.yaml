@@ -13,7 +13,7 @@ collections:
     fields:
       - {id: 1, name: TuNgay, label: {vi: Từ ngày, en: From}, type: date, sortable: true}
       - {id: 2, name: SapNhap, label: {vi: Xã được sáp nhập, en: Merged communes}, type: list, max: 64}
-      - {id: 3, name: Vao, label: {vi: Xã tiếp tục, en: Continuing commune}, type: text, max: 64}
+      - {id: 3, name: Vao, label: {vi: Xã giữ lại, en: Continuing commune}, type: text, max: 64}
       - {id: 4, name: TenMoi, label: {vi: Tên mới, en: New name}, type: text, max: 64}
       - {id: 5, name: TenCu, label: {vi: Tên lúc ghi, en: Name when it was saved}, type: text, max: 64}
       - {id: 6, name: CanCu, label: {vi: Căn cứ, en: Basis}, type: text, max: 200}

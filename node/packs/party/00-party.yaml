@@ -53,7 +53,7 @@ code_lists:
     items:
       - {code: ĐU, label: {vi: Đảng ủy, en: Party committee}}
   LoaiVanBanDi:
-    label: {vi: Loại văn bản, en: Kind of document}
+    label: {vi: Loại văn bản đi, en: Kind of outgoing document}
     confidence: "?"
     open: true
     items:

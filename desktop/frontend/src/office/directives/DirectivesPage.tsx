@@ -120,11 +120,12 @@ export function DirectiveList({ limit, brief = false }: { limit: number; brief?:
       cell: (one) => <State directive={one} />,
     },
   ]
+  const hasFigures = list.data?.directives.some(({ effects }) => effects.length > 0) ?? true
   return (
     <Table
       hideHeader={brief}
       label={t('directives.results')}
-      columns={brief ? columns.slice(0, 2) : columns}
+      columns={brief ? columns.slice(0, 2) : columns.filter(({ id }) => hasFigures || id !== 'moved')}
       rows={list.data?.directives}
       error={list.error}
       empty={t('directives.none')}

@@ -29,7 +29,7 @@ export const mergersTexts = defineTexts({
     withdrawHint: 'Tên gọi và số liệu trở lại như chưa có thay đổi này. Không hồ sơ nào bị sửa.',
     communes: {
       unit: 'Xã',
-      into: 'Xã tiếp tục',
+      into: 'Xã giữ lại',
       intoHint: 'Xã được đổi tên, hoặc xã giữ mã sau khi sáp nhập.',
       merged: 'Các xã sáp nhập vào',
       mergedHint: 'Để trống nếu chỉ đổi tên.',

@@ -37,7 +37,8 @@ export function SitesPage() {
     header,
     primary: n === 1,
     sortable: 'asc',
-    value: (row) => row[n],
+    // The code of a Party's or Front's office ends in its body, which only the file needs.
+    value: (row) => (n === 0 ? row[0]?.split('/')[0] : row[n]),
   }))
   const chosen = (file: File | null) => {
     if (file !== null) take.mutate(file)
