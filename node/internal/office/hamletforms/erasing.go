@@ -54,6 +54,16 @@ func Unentered(pack *schema.Pack, form engine.Held) (*schema.Collection, crdt.Re
 	return f.c, f.ownID(form.Scope)
 }
 
+// EnteredAs returns the records that may hold what an entered form says, each as "COLLECTION/ID". Some may not exist.
+func EnteredAs(pack *schema.Pack, form engine.Held) (refs []string) {
+	if f := receivedOf(pack, form.ID, form.Values); stateOf(form.Values) == stateEntered {
+		for _, id := range f.records(form.Scope) {
+			refs = append(refs, f.form.Collection+"/"+id.String())
+		}
+	}
+	return refs
+}
+
 // settled returns the entered and returned forms that aren't erased, and were received before a day unless that is "".
 func (s *Service) settled(all []received, before string) []received {
 	return slices.DeleteFunc(slices.Clone(all), func(f received) bool {

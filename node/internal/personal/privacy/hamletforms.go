@@ -41,7 +41,8 @@ func (s *Service) futureRecord(form record) []erasures.Target {
 	return []erasures.Target{record{Held: engine.Held{ID: id}, c: c}.target()}
 }
 
-// passOnForm asks the administrators to erase a form, whose person may have no record from which to ask.
+// passOnForm asks the administrators to erase a form and the record that it was entered as. Its person may have no
+// page from which to ask.
 func (s *Service) passOnForm(ctx context.Context, by auth.Officer, id string, sees sight) error {
 	form, err := s.get(hamletforms.Collection + "/" + id)
 	if err != nil {
@@ -50,5 +51,6 @@ func (s *Service) passOnForm(ctx context.Context, by auth.Officer, id string, se
 	if !sees(form) {
 		return errNoRecord
 	}
-	return s.request(ctx, by, []string{form.ref()})
+	// A request lists only those of its records that exist.
+	return s.request(ctx, by, append(hamletforms.EnteredAs(s.cfg.Pack(), form.Held), form.ref()))
 }

@@ -74,3 +74,27 @@ func TestAFormAloneCanBePassedOnForErasure(t *testing.T) {
 		t.Errorf("the administrator finds %+v", requests)
 	}
 }
+
+func TestPassingOnAnEnteredFormErasesItsHouseholdToo(t *testing.T) {
+	o := newOffice(t)
+	form := o.record(o.hamletForm(o.Province("00001"), name))
+	entry := o.box.Create("damages", map[string]any{"ChuHo": name, "Ngay": "2026-11-20", "Chet": int64(1)})
+	testkit.Must(o.box.Save(t.Context(), engine.Save{
+		Keeper: "hamletforms", Class: crdt.ClassRecords, Changes: []engine.Change{{
+			Collection: hamletforms.Collection, Record: &form.ID, Values: map[string]any{"BanGhi": entry.String()},
+		}},
+	}))
+	check(t, o.passOnForm(t.Context(), admin, form.ID.String(), seesAll))
+	var refs []string
+	for _, r := range testkit.Must(o.Requests())[0].Records {
+		refs = append(refs, r.Ref)
+	}
+	slices.Sort(refs)
+	if want := []string{"damages/" + entry.String(), form.ref()}; !slices.Equal(refs, want) {
+		t.Fatalf("the request has %v, want %v", refs, want)
+	}
+	check(t, o.erase("Theo đơn đề nghị", refs...))
+	if got := o.record(refs[0]).Values; got["ChuHo"] != nil || got["Chet"] != int64(1) {
+		t.Errorf("the household has %v", got)
+	}
+}

@@ -187,11 +187,13 @@ function sendingNotes(forms) {
 function homeScreen(slip, forms) {
   const saved = forms.filter(({ state }) => state !== 'draft')
   const alarms = Array.from(new Set(forms.map(alarmOf).filter(Boolean))).join('; ')
+  const returned = forms.filter(({ state }) => state === 'returned').length
   const kindOf = (/** @type {string} */ id) => (id === 'danger' || id === 'damage' ? id : 'register')
   return [
     h('header', {}, mark(), h('div', {}, h('h1', {}, slip.hamlet), h('small', {}, `Gửi về ${slip.office}`))),
     alarms && note('Hãy gọi ngay cho xã.', `Xã chưa nhận được: ${alarms}.`, 'bad'),
     ...sendingNotes(forms),
+    returned > 0 && note(`Xã trả lại ${returned} phiếu.`, 'Hãy mở “Phiếu đã ghi” để xem lý do.'),
     !opensOffline && note('Chưa mở được khi mất mạng.', 'Hãy để trang mở thêm một lúc ở nơi có mạng.'),
     ...forms.map(
       ({ id, state, name }) =>
