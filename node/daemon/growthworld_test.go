@@ -33,6 +33,7 @@ import (
 	"github.com/vungxa/vungxa/node/reports/stock"
 	"github.com/vungxa/vungxa/node/rules"
 	"github.com/vungxa/vungxa/node/sample"
+	"github.com/vungxa/vungxa/node/schema"
 )
 
 // presentYear is the last year of every aged office. It lies so far ahead that no history begins before this program.
@@ -381,6 +382,14 @@ func (o *agedOffice) addPresent() {
 	file := "collections/documents/records/" + o.names["documents"]
 	office.do("POST", file+"/files?name=scan.txt", "scan")
 	o.names["hash"] = fmt.Sprintf("%x", sha256.Sum256([]byte(`"scan"`)))
+	photo := schema.File{Hash: sha256.Sum256([]byte(`"scan"`)), Size: 6, Type: "image/jpeg", Name: "anh-1.jpg"}
+	o.names["form"] = testkit.Must(o.province.SaveIn(ctx, []engine.Save{{
+		Officer: "vungxa", Keeper: "hamletforms", Class: crdt.ClassRecords, Scope: agedScope(),
+		Changes: []engine.Change{{Collection: "hamlet_forms", Key: "1", Values: object{
+			"Mau": "damage", "Thon": "Thôn Thượng", "VeAi": "Lý A Mẫu", "NhanLuc": o.now().UnixMilli(),
+			"TraLoi": []string{`{"name": "ChuHo", "value": "Lý A Mẫu"}`}, "TepDinhKem": []string{photo.Item()},
+		}}},
+	}}))[0][0].String()
 	o.names["machine"] = office.ClaimsOf().Device.String()
 	o.sync()
 }

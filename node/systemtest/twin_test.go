@@ -361,8 +361,8 @@ var notCompared = map[string]string{
 var volatile = map[string]string{
 	"now_ms": "the clock", "as_of_ms": "the clock", "until_ms": "the clock, in a stretch that is going on",
 	"heard_ms": "the latest contact", "last_ms": "the latest contact", "last_heard_ms": "the latest contact",
-	"last_seen_ms": "the latest sign-in",
-	"connected":    "a connection", "proposed": "a connection, which makes a USB drive needless",
+	"last_seen_ms": "the latest sign-in", "synced_ms": "the latest contact",
+	"connected": "a connection", "proposed": "a connection, which makes a USB drive needless",
 	"stretches": "when an office was connected", "full": "how full a disk is",
 	"contact_ms": "the latest call to the portal", "trouble": "the latest call to the portal",
 	"deliveries": "the latest attempt to send an alarm",

@@ -136,6 +136,7 @@ func (d *workingDay) decideEverything() {
 	d.sendRegister()
 	d.changeSettings()
 	d.publish()
+	d.markDeletionsSeen()
 	merger := values{
 		"basis": "NQ 1", "from": "2026-06-01", "into": d.commune(offlineAt), "merged": []string{d.commune(mergedAt)},
 		"name": "Xã Mới",
@@ -243,6 +244,7 @@ func (d *workingDay) reportForm() []byte {
 }
 
 func (d *workingDay) withdrawWork() {
+	d.do("POST", "directives/"+d.ids["directives/"]+"/remind", values{})
 	d.do("PATCH", "directives/"+d.ids["directives/"], values{"step": "withdraw"})
 	d.do("DELETE", "province/asks/"+d.ids["province/asks/"], nil)
 	notices, _ := d.do("GET", "province/offices", nil)["notices"].([]any)
@@ -295,11 +297,34 @@ func (d *workingDay) changeSettings() {
 		"user": "tinh", "password": "của cổng", "unit": "000.00.00.H35", "wait_s": 3600,
 	})
 	d.do("PUT", "province/public", values{"address": outside.Listener.Addr().String()})
+	d.do("PUT", "province/public/phones", values{"on": true})
 	d.do("PUT", "office/sign-in", values{"idle_minutes": 90})
 	d.do("PUT", "province/protection", values{"required": true})
 	d.do("POST", "province/metrics", nil)
 	d.do("DELETE", "province/metrics", nil)
 	d.do("POST", "province/metrics", nil)
+}
+
+// markDeletionsSeen has an office delete ten open dossiers, and marks that unusual fact as seen.
+func (d *workingDay) markDeletionsSeen() {
+	for i := range 10 {
+		r := d.online.dossier(d.T, fmt.Sprint("Lò Văn Mẫu ", i))
+		d.must(d.online.page.ask("POST", "collections/dossiers/records/"+r.ID+"/delete", values{"version": r.Version}, nil))
+	}
+	path := "province/offices/" + d.commune(onlineAt)
+	var seen values
+	eventually(d.T, "the deletions in the commune's list", func() error {
+		var page struct{ Office struct{ Attention []values } }
+		err := d.server.page.ask("GET", path, nil, &page)
+		for _, item := range page.Office.Attention {
+			if item["step"] == "seen" {
+				seen = values{"id": item["id"], "value": item["value"]}
+				return nil
+			}
+		}
+		return errors.Join(err, fmt.Errorf("it has %v", page))
+	})
+	d.do("PUT", path+"/seen", seen)
 }
 
 // notOfTheDay are the deciding requests that the day doesn't make, with the reason.
