@@ -23,7 +23,7 @@ export const scenes = [
         await page.keyboard.press('Control+Enter')
       }
       await enter()
-      await page.getByText(/^Số \d+$/).waitFor()
+      await page.getByText(/^Số \d+ · 9912\/SXD-GT$/).waitFor()
       const entry = page.url()
       await enter()
       await page.getByText(/đã vào sổ với số đến \d+/).waitFor()

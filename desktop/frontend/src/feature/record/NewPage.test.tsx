@@ -17,7 +17,9 @@ async function openSetting(collection: Collection, whole: boolean, value: string
   const values = [{ about: {}, field, value, by: 'province' as const, from: '', until: '', basis: '' }]
   const inForce = () => Promise.resolve({ settings: [{ register: collection.id, whole, values, coming: [] }] })
   const page = <NewPage schema={schema} collection={{ ...collection, place: 'settings' }} />
-  await draw(page, { api: fakeApi({ inForce }) })
+  await draw(page, {
+    api: fakeApi({ inForce, search: () => Promise.resolve({ items: [], total: 0, next: null, as_of_ms: 0 }) }),
+  })
 }
 
 it('begins new fees with those in force, and not with the built-in ones', async () => {

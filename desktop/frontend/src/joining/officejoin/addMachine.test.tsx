@@ -63,7 +63,7 @@ it.each([true, false])('offers to mark the PC only if the node does: %s', async 
   await waitFor(() => expect(offer() !== null).toBe(offer_first))
   if (!offer_first) return
   await userEvent.click(screen.getByText(/^Đánh dấu để/))
-  await screen.findByText(/không tắt được/)
+  await screen.findByText(/không tắt lại được/)
   await userEvent.keyboard('lúa{Enter}')
   await screen.findByText('Đã đánh dấu Máy số 2')
   expect(api.markMachine).toHaveBeenCalledExactlyOnceWith('pc', { marked: true, password: 'lúa' })
