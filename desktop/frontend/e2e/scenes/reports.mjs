@@ -188,6 +188,8 @@ export const scenes = [
       await province.page.getByRole('checkbox', { name: /Kinh phí/ }).click()
       await province.page.getByText('Những ô không có số tổng hợp').waitFor()
       await accessible(province.page, 'total')
+      await province.page.keyboard.press('Escape')
+      await province.page.getByRole('dialog').waitFor({ state: 'hidden' })
     },
   ],
 ]
