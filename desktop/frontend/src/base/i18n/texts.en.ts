@@ -19,6 +19,7 @@ export default {
   },
   naming: {
     restricted: 'Restricted content',
+    applicantsName: 'as applicant',
     isApplicant: '(applicant)',
     applicant: 'applicant: {{name}}',
     assigned: 'Assigned',

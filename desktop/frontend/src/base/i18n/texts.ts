@@ -20,6 +20,7 @@ export const sharedTexts = defineTexts({
   },
   naming: {
     restricted: 'Nội dung hạn chế người xem',
+    applicantsName: '(người nộp)',
     isApplicant: '(người nộp)',
     applicant: 'người nộp: {{name}}',
     assigned: 'Đã giao',

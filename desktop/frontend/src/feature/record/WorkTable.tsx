@@ -97,8 +97,8 @@ export function WorkTable({ schema, arrange, ofOne = false, rowProps, ...table }
   const tasks = (table.rows ?? []).map(({ task }) => (arrange === undefined ? task : { ...task, code: '' }))
   const distinctions = tellApart(ofOne ? [] : tasks)
   const what = (row: Work) => {
-    const { name, applicant } = namingOf(row.task, t)
-    const distinction = distinctions.get(row.task.id) ?? ''
+    const { name, role, applicant } = namingOf(row.task, t)
+    const distinction = dotted(!ofOne && role && t('naming.applicantsName'), distinctions.get(row.task.id))
     const notes = [...new Set([ofOne ? applicant && name : applicant, ...row.notes])].filter(
       (note) => !distinction.split(' · ').includes(note || '') && (arrange !== undefined || note !== nameOf(row)),
     )
@@ -106,7 +106,7 @@ export function WorkTable({ schema, arrange, ofOne = false, rowProps, ...table }
     return <Subject row={row} distinction={distinction} notes={notes} />
   }
   const columns: WorkColumns = {
-    who: { id: 'who', header: t('today.table.who'), cell: who, detail: ({ task }) => !ofOne && namingOf(task, t).role },
+    who: { id: 'who', header: t('today.table.who'), cell: who },
     what: { id: 'what', header: t('today.table.what'), cell: what },
     due: {
       id: 'due',
