@@ -55,7 +55,8 @@ async function columnsStay({ box }) {
 }
 
 async function extensionShows({ box }) {
-  const values = { MaTTHC: '1.000894', ChuHoSo: 'Lù Văn Chậm', TrangThaiHoSo: '4' }
+  const NgayHenTra = new Date(Date.now() + 10 * 86_400_000)
+  const values = { MaTTHC: '1.000894', ChuHoSo: 'Lù Văn Chậm', TrangThaiHoSo: '4', NgayHenTra }
   const { id, version } = await as.post(box, 'collections/dossiers/records', { values })
   const desk = await openDesk(box)
   await open(desk, '/c/dossiers')
