@@ -2,14 +2,13 @@ package reports
 
 import (
 	"fmt"
-	"slices"
 	"strings"
 	"time"
 	"unicode"
 	"unicode/utf8"
 
+	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node/reports/form"
-	"github.com/vungxa/vungxa/node/reports/sources"
 )
 
 // shortfalls says what a report's numbers lack, for whoever has only its paper or its workbook.
@@ -59,14 +58,25 @@ func (w *filling) options() (lines []string) {
 			}
 		}
 	}
-	if slices.ContainsFunc(w.inputs, w.mayCountTwice) {
-		lines = append(lines, "Việc chứng thực vừa có hồ sơ (kể cả trên Cổng) vừa ghi sổ chứng thực được tính hai lần.")
+	if n := w.bookEntries(); n > 0 {
+		lines = append(lines, fmt.Sprintf("Ngoài hồ sơ, số liệu gồm %d việc trong sổ chứng thực. "+
+			"Việc vừa có hồ sơ (kể cả trên Cổng) vừa ghi sổ được tính hai lần.", n))
 	}
 	return lines
 }
 
-// mayCountTwice reports whether a cell adds a book's entries to dossiers. Nothing tells which of them are one request.
-func (w *filling) mayCountTwice(in *form.Input) bool {
-	hasEntries := func(book sources.BookEntries) bool { return len(book.Records) > 0 }
-	return w.cells[in.Ref].Origin == fromRegister && slices.ContainsFunc(w.found[in.Ref].Books, hasEntries)
+// bookEntries counts the entries of books that cells add to dossiers. Nothing tells which of them are one request.
+func (w *filling) bookEntries() int {
+	entries := map[crdt.RecordID]bool{}
+	for _, in := range w.inputs {
+		if w.cells[in.Ref].Origin != fromRegister {
+			continue
+		}
+		for _, book := range w.found[in.Ref].Books {
+			for _, id := range book.Records {
+				entries[id] = true
+			}
+		}
+	}
+	return len(entries)
 }
