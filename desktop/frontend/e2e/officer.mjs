@@ -232,6 +232,12 @@ export async function receive({ page }, { what, name, number = '', phone = '' })
   return { html, keys }
 }
 
+/** The number of the open dossier, as its heading has it. */
+export async function shownNumber({ page }) {
+  const number = /\S+-\d{6}-\d{4}/
+  return number.exec(await page.locator('main p', { hasText: number }).first().innerText())[0]
+}
+
 /** What stands on a slip, and what its QR code says. */
 export async function readSlip({ page }, html) {
   const sheet = await page.context().newPage()

@@ -95,7 +95,7 @@ const story = [
         await as.toSection(office, 'Hồ sơ')
         const { html, keys } = await as.receive(office, citizen)
         if (keys > 40) throw new Error(`${keys} keys beyond what the citizen says; at most 40 are meant`)
-        const number = await office.page.locator('[data-field="MaHoSo"] dd').innerText()
+        const number = await as.shownNumber(office)
         const asked = plain(await office.page.locator('[data-field="TenTTHC"] dd').innerText())
         if (!asked.includes(citizen.what)) throw new Error(`${citizen.what} became ${asked}`)
         const slip = await as.readSlip(office, html)
@@ -144,7 +144,7 @@ const story = [
       await as.takeStep(laptop, 'papers-missing', { GiayToConThieu: 'Giấy chứng sinh', LyDo: 'Chưa mang theo' })
       await page.getByText('Đang chờ giấy tờ').waitFor()
       await as.takeStep(laptop, 'papers-came')
-      await page.locator('[data-field="TrangThaiHoSo"]').getByText('Đang xử lý').waitFor()
+      await page.locator('main [aria-current="step"]').getByText('Đang xử lý').waitFor()
     },
   ],
 
@@ -498,7 +498,7 @@ const story = [
       const { page } = laptop
       await as.openRecord(laptop, known.created)
       await as.takeStep(laptop, 'hand-over')
-      await page.locator('[data-field="TrangThaiHoSo"]').getByText('Đã trả kết quả').waitFor()
+      await page.locator('main [aria-current="step"]').getByText('Trả kết quả').waitFor()
       await page.locator('[data-field="NgayTra"]').waitFor()
       await page.locator('[data-more-steps]').click()
       await page.getByRole('menuitem', { name: 'Thu hồi bước “Trả kết quả”' }).click()

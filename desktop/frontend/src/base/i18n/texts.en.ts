@@ -122,7 +122,7 @@ export default {
   officers: { saved: 'Saved.' },
   lost: {
     reason: 'Reason',
-    reasonHint: 'Such as: lost at the bus station on 3 December. It goes into the audit log.',
+    reasonHint: 'Such as: stolen on 3 December. It goes into the audit log.',
     password: 'Your password',
     setPassword: 'Set a password first',
   },

@@ -20,7 +20,7 @@ export const sharedTexts = defineTexts({
   },
   naming: {
     restricted: 'Nội dung hạn chế người xem',
-    applicantsName: '(người nộp)',
+    applicantsName: 'theo tên người nộp',
     isApplicant: '(người nộp)',
     applicant: 'người nộp: {{name}}',
     assigned: 'Đã giao',
@@ -121,7 +121,7 @@ export const sharedTexts = defineTexts({
   officers: { saved: 'Đã lưu.' },
   lost: {
     reason: 'Lý do',
-    reasonHint: 'Ví dụ: mất ở bến xe ngày 3/12. Được ghi vào nhật ký quản trị.',
+    reasonHint: 'Ví dụ: bị mất cắp ngày 3/12. Được ghi vào nhật ký quản trị.',
     password: 'Mật khẩu của bạn',
     setPassword: 'Đặt mật khẩu trước',
   },

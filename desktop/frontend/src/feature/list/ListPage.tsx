@@ -158,7 +158,7 @@ export function ListPage({ schema, collection }: CollectionProps) {
       <SourceLine collection={collection.id} />
       {collection.retired === true && <Note tone="plain">{t('definitions.retiredNote')}</Note>}
       {collection.consecutive !== undefined && <StalledSeries collection={collection} />}
-      {collection.id === incoming && <Arrivals />}
+      {collection.id === incoming && isRead && found.data && <Arrivals inSight={records.slice(0, firstScreen)} />}
       {collection.id.startsWith('tinh_') && <CommunesBehind register={collection.id} />}
       {collection.id === 'hamlets' && <HamletsNote schema={pack.schema} />}
       <EmptyListOffer list={listFilledBy(collection.id) ?? null} />
@@ -171,6 +171,9 @@ export function ListPage({ schema, collection }: CollectionProps) {
     </Page>
   )
 }
+
+/** The rows that a small laptop shows without scrolling. */
+const firstScreen = 8
 
 /**
  * Unfinished work comes by its deadline, with two exceptions. Urgent records stand at the top of the first page. Those
@@ -264,7 +267,9 @@ function Nothing({ collection, state, set, hasAny }: StateProps & { collection: 
       ? 'list.noConclusions'
       : collection.id === 'damages'
         ? 'list.noDamages'
-        : 'list.noneYet'
+        : collection.id === 'terms'
+          ? 'list.noChanges'
+          : 'list.noneYet'
   if (!isNarrowed(state)) return t(tab === 'mine' ? 'list.noneMine' : hasAny ? 'list.noneOpen' : noneYet)
   return (
     <div className={css.nothing}>

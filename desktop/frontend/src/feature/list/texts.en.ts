@@ -18,6 +18,7 @@ export default {
     none: 'No record matches.',
     noneYet: 'No records yet.',
     noConclusions: 'No conclusions yet. They are recorded on each meeting’s page.',
+    noChanges: 'The office has changed nothing. Settings show what is in force.',
     noDamages: 'No damage yet. After a disaster, record each loss here.',
     noneHint: 'Remove a filter or search for other words.',
     previous: 'Previous page',

@@ -18,6 +18,7 @@ export const listTexts = defineTexts({
     none: 'Không tìm thấy kết quả nào.',
     noneYet: 'Sổ này chưa có gì.',
     noConclusions: 'Chưa có kết luận nào. Kết luận được ghi ở trang của từng cuộc họp.',
+    noChanges: 'Cơ quan chưa đổi mức nào. Các mức đang áp dụng có trong Cài đặt.',
     noDamages: 'Chưa ghi thiệt hại nào. Sau thiên tai, hãy ghi từng thiệt hại vào sổ này.',
     noneHint: 'Hãy bỏ bớt điều kiện lọc hoặc tìm bằng từ khác.',
     previous: 'Trang trước',

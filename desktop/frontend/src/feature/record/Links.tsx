@@ -102,8 +102,8 @@ function Child({ schema, record, ordinal, progress }: LinkGroup['children'][numb
   const handling = dotted(
     ordinal === 0 && record.code,
     status && (holderText(record, t) ?? record.department),
-    // "Waits for her approval" is the status too.
-    status && record.approver?.waiting !== true && label(status),
+    // "Waits for her approval" is the status too, and the chip says that work has ended.
+    status && record.approver?.waiting !== true && due?.done !== true && label(status),
   )
   return (
     <li>

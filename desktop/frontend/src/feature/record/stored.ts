@@ -21,5 +21,6 @@ export function ruledValues(schema: Schema, { collection, values }: Rec, { name 
 /** Reports whether a field holds only what the program reads. A record's history still lists it. */
 export function isForProgram(schema: Schema, record: Rec, field: Field): boolean {
   if (record.collection === rules.register && rules.editions.includes(field.name)) return true
+  if (record.collection === 'damages' && field.name === 'Dot') return true // The relief sheets name the disaster.
   return isPacked(schema, field, record.values[field.name]) && ruledValues(schema, record, field) === undefined
 }

@@ -12,6 +12,13 @@ import { byWhom } from './byWhom'
 import { readable } from './sentence'
 import { auditLogTexts } from './texts'
 
+/** The log has "machine, office". A server's name often ends with its office's, which is then said once. */
+function placeOf(where: string): string {
+  const comma = where.lastIndexOf(', ')
+  const [machine, office] = [where.slice(0, comma), where.slice(comma + 2)]
+  return comma > 0 && folded(machine).endsWith(folded(office)) ? machine : where
+}
+
 export function ActsPage() {
   const { t, label } = useWords(auditLogTexts)
   const log = useSetting(auditLogCalls, 'acts')
@@ -35,7 +42,7 @@ export function ActsPage() {
     { id: 'why', header: t('sheets.why'), only: 'export', value: (act) => label(act.reason) },
     { id: 'by', header: t('acts.by'), only: 'export', value: (act) => byWhom(act.by, t) },
     { id: 'about', header: t('acts.about'), only: 'export', value: (act) => act.about },
-    { id: 'where', header: t('sheets.where'), value: (act) => act.where },
+    { id: 'where', header: t('sheets.where'), value: (act) => act.where, cell: (act) => placeOf(act.where) },
   ]
   const search = acts.length > 0 && (
     <TextInput

@@ -100,7 +100,12 @@ function Book({ register, year }: { register: string; year: number }) {
       back={{ to: paths.list(register), label: t('books.back') }}
       caption={
         book &&
-        `${t('books.total', { year, n: book.total })} ${closed ? '' : t(book.over ? 'books.open' : 'books.running')}`
+        [
+          book.total > 0 && t('books.total', { year, n: book.total }),
+          !closed && t(book.over ? 'books.open' : 'books.running'),
+        ]
+          .filter(Boolean)
+          .join(' ')
       }
       actions={actions}
     >
@@ -168,9 +173,12 @@ function Entries({ register, year, book }: { register: string; year: number; boo
         href={({ id }) => paths.record(register, id)}
         empty={
           book.total === 0 && latest > year ? (
-            <Link to={booksPaths.book(register, latest)}>{t('books.ofYear', { year: latest })}</Link>
+            <>
+              {t('books.empty', { year })}{' '}
+              <Link to={booksPaths.book(register, latest)}>{t('books.ofYear', { year: latest })}</Link>
+            </>
           ) : (
-            t('books.none')
+            t(book.total === 0 ? 'books.empty' : 'books.none', { year })
           )
         }
       />

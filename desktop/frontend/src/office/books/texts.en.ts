@@ -20,6 +20,7 @@ export default {
     total: '{{year}} has {{n}} {{n, plural(one: entry; other: entries)}}.',
     running: 'A leader can close it when the year is over.',
     open: 'No leader has closed it yet.',
+    empty: '{{year}} has no entries.',
     ofYear: 'See the book of {{year}}',
     none: 'There are no entries to show.',
     restricted:

@@ -31,6 +31,7 @@ export const booksTexts = defineTexts({
     running: 'Hết năm, lãnh đạo mới khóa sổ được.',
     open: 'Lãnh đạo chưa khóa sổ.',
     ofYear: 'Xem sổ năm {{year}}',
+    empty: 'Năm {{year}} không có mục nào.',
     none: 'Không có mục nào để hiện.',
     restricted: '{{n}} mục hạn chế người xem được tính vào tổng số, nhưng không hiện, không in và không xuất.',
     print: 'In sổ',

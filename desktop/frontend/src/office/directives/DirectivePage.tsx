@@ -261,7 +261,7 @@ function EffectPanel({ directive, effect }: Props & { effect: Effect }) {
       aside={!effect.line?.points.some(({ value }) => value !== null) && <small>{aim}</small>}
     >
       <div className={css.prose} data-verdict={outcome}>
-        {!directive.early && (
+        {!directive.early && rows.length > 1 && (
           <>
             <BeforeAndAfter directive={directive} effect={effect} />
             {' · '}

@@ -54,22 +54,28 @@ export function useRemindedDirectives(): Errand[] {
     }))
 }
 
-export function LatestDirectives() {
+/** It leaves out those that the province has reminded her of, if they are `queued` in her own work. */
+export function LatestDirectives({ queued = false }: { queued?: boolean }) {
   const { t } = useFigureWords(directivesTexts)
+  const all = useDirectives(latest).data?.directives ?? []
+  const isShown = ({ reminded }: Directive) => !(queued && reminded)
+  if (all.length > 0 && !all.some(isShown)) return null
   return (
     <Panel
       title={t('directives.results')}
       aside={<Link to={directivesPaths.directives}>{t('figures.everyRegister')}</Link>}
     >
-      <DirectiveList limit={latest} brief />
+      <DirectiveList limit={latest} only={isShown} brief />
     </Panel>
   )
 }
 
 const longestBrief = 64
 
+type ListProps = { limit: number; only?: (directive: Directive) => boolean; brief?: boolean }
+
 /** A `brief` row suits a narrow column, and tells the rest when it is pointed at. */
-export function DirectiveList({ limit, brief = false }: { limit: number; brief?: boolean }) {
+export function DirectiveList({ limit, only = () => true, brief = false }: ListProps) {
   const { t, label, amount } = useFigureWords(directivesTexts)
   const list = useDirectives(limit)
   const facts = ({ copies, from_centre: fromCentre, issued }: Directive) => {
@@ -126,7 +132,7 @@ export function DirectiveList({ limit, brief = false }: { limit: number; brief?:
       hideHeader={brief}
       label={t('directives.results')}
       columns={brief ? columns.slice(0, 2) : columns.filter(({ id }) => hasFigures || id !== 'moved')}
-      rows={list.data?.directives}
+      rows={list.data?.directives.filter(only)}
       error={list.error}
       empty={t('directives.none')}
       rowKey={({ id }) => id}

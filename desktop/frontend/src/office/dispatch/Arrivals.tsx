@@ -12,11 +12,12 @@ import { dispatchTexts } from './texts'
 export const useArrivals = (enabled = true) =>
   useQuery({ queryKey: [...dispatchKey, 'arrivals'], queryFn: useApi(dispatchCalls).arrivals, enabled })
 
-/** They belong to nobody and have no deadline yet, so no list of work has them. */
-export function Arrivals() {
+/** They have no deadline yet, and so stand last in a long list. The note is left out if all of them are `inSight`. */
+export function Arrivals({ inSight }: { inSight: { id: string }[] }) {
   const { t } = useWords(dispatchTexts)
   const { data } = useArrivals()
-  if (data === undefined || data.total === 0) return null
+  if (data === undefined || data.first.filter(({ id }) => inSight.some((row) => row.id === id)).length === data.total)
+    return null
   return (
     <Note tone="wait" title={t('dispatch.waiting')}>
       {data.first.map(({ collection, id, number, subject }) => (

@@ -87,9 +87,23 @@ test('each addressee has its state, with the number, the reason or the reply', a
 })
 
 test('the clerk sees what waits, and how many more there are', async () => {
-  await draw(<Arrivals />, { api: fakeApi({ arrivals: () => Promise.resolve({ total: 3, first: [reply] }) }) })
+  await draw(<Arrivals inSight={[reply]} />, {
+    api: fakeApi({ arrivals: () => Promise.resolve({ total: 3, first: [reply] }) }),
+  })
   expect((await screen.findByRole('link', { name: '05/UBND Đồng ý' })).getAttribute('href')).toBe('/c/documents/r/in')
   screen.getByRole('link', { name: 'và 2 văn bản nữa' })
+})
+
+test('a document that the list shows already gets no note above it', async () => {
+  const api = fakeApi({ arrivals: () => Promise.resolve({ total: 1, first: [reply] }) })
+  await draw(
+    <>
+      <Arrivals inSight={[reply]} />
+      <Arrivals inSight={[]} />
+    </>,
+    { api },
+  )
+  expect(await screen.findAllByRole('link', { name: '05/UBND Đồng ý' })).toHaveLength(1)
 })
 
 test('an incoming document names its sender, what it answers, and an erasure there', async () => {

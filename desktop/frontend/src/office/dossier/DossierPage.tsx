@@ -139,7 +139,7 @@ const ofCitizen = [
   'Thon',
   declinedField,
 ]
-const ofDossier = [fields.number, fields.what, fields.status, fields.holder, fields.handedOver, fields.collector]
+const ofDossier = [fields.holder, fields.handedOver, fields.collector]
 
 /** The citizen and the few facts that an officer looks for. The others are folded, unless they are amiss. */
 function Details({ sections, ...props }: RecordProps & { sections: ReturnType<typeof useSections> }) {
@@ -155,8 +155,8 @@ function Details({ sections, ...props }: RecordProps & { sections: ReturnType<ty
     .filter((field) => field.answer !== true && !isAdded(field))
     .filter((field) => amiss(field) || (!isEmpty(record.values[field.name]) && !onCards.includes(field.name)))
   const inOrder = (names: string[]) => names.flatMap((name) => filled.filter((field) => field.name === name))
-  // Where nothing can be edited, what the heading and the stages tell is folded too.
-  const inSight = readOnly ? [fields.holder, fields.handedOver, fields.collector] : ofDossier
+  // The heading and the stages tell the number and the status. The procedure stands where it can be corrected.
+  const inSight = readOnly ? ofDossier : [fields.what, ...ofDossier]
   const others = filled.filter(({ name }) => ![...ofCitizen, ...inSight].includes(name))
   const folded = others.filter((field) => !whole && !amiss(field))
   // A value stands in the section in which it is edited.

@@ -136,6 +136,8 @@ function List({ search, onSearch, writes }: { search: Search; onSearch: (next: S
     </Button>
   )
   const total = data?.total ?? 0
+  const unseen = state === 'waiting' && Boolean(data?.unseen) && t('inbound.unseen', { n: data?.unseen })
+  const isAllUnseen = unseen !== false && text === '' && forms.length === 0
   return (
     <>
       <TabBar>
@@ -157,13 +159,11 @@ function List({ search, onSearch, writes }: { search: Search; onSearch: (next: S
         rowKey={({ id }) => id}
         rowProps={(form) => ({ tone: form.state === 'waiting' && alarmsOf(form, t).length > 0 ? 'urgent' : undefined })}
         onOpen={({ id }) => open(id)}
-        empty={t(text === '' ? `inbound.empty.${state}` : 'inbound.notFound')}
+        empty={isAllUnseen ? unseen : t(text === '' ? `inbound.empty.${state}` : 'inbound.notFound')}
         steady={isPlaceholderData ? undefined : JSON.stringify(search)}
         pageKeys
       />
-      {state === 'waiting' && Boolean(data?.unseen) && (
-        <p className={css.quiet}>{t('inbound.unseen', { n: data?.unseen })}</p>
-      )}
+      {unseen && !isAllUnseen && <p className={css.quiet}>{unseen}</p>}
       {(offset > 0 || total > perPage) && (
         <Button.Group>
           {offset > 0 && turn(-perPage, t('inbound.earlier'))}

@@ -31,7 +31,7 @@ export default {
     listed: 'already in the register',
     unfit: "some answers don't fit the register",
     overruled: 'entered although somebody returned it: {{why}}',
-    unseen: 'Waiting for an officer with the right “Sees households”: {{n}} more.',
+    unseen: 'Waiting for an officer with the right “Sees households”: {{n}}.',
     recordDeleted: 'its record was deleted',
     enter: 'Enter',
     enterSome: 'Enter {{n}} {{n, plural(one: form; other: forms)}}',

@@ -15,6 +15,8 @@ export function Graph({ card, periods: last, large = false }: Props) {
   const band = large && judged ? { low, high, label: t('figures.changes.band') } : undefined
   const periods = band ? points : last
   const values = band ? points.map(({ value }) => value) : card.trend
+  // A single value makes no trend, and would be a stray dot.
+  if (!large && values.filter((value) => value !== null).length < 2) return null
   const target =
     card.target === null || card.target === 0 || band
       ? undefined

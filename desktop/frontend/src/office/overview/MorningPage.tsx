@@ -54,7 +54,7 @@ export function MorningPage(queue: QueueProps) {
   const aside = (
     <>
       {question === recent && <Findings />}
-      <LatestDirectives />
+      <LatestDirectives queued={!offDesk} />
       {reach}
     </>
   )

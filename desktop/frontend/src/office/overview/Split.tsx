@@ -54,7 +54,8 @@ export function Split({ figure, question, whole, ask, outdated = false }: Props)
   const offered = splits.filter(
     (by) => dimensions.includes(by) && (whole ? by === 'sector' || by === 'kind' : by !== 'officer' || may('read')),
   )
-  if (offered.length === 0 && change === undefined) return null
+  const isEmpty = shown === undefined && card.now.value === null
+  if (change === undefined && (offered.length === 0 || isEmpty)) return null
   const tabs = (
     <Tabs
       name={t('figures.split')}

@@ -34,7 +34,7 @@ export const relayTexts = defineTexts({
     deliveries: 'Tình hình ở các tỉnh',
     byProvince: 'Xem theo tỉnh',
     province: 'Tỉnh',
-    communes: 'Xã đã nhận',
+    communes: 'Ở các xã',
     have: '{{n}} trên {{of}} xã đã nhận',
     withdrawal: 'Thu hồi: {{state}}',
     state: {

@@ -50,7 +50,13 @@ export function CountryRoadmap() {
       <Provinces page={data} open={setOpenCode} />
       {total && (
         <Card flush title={t('progress.country')}>
-          <SplitTable title={t('progress.country')} split={total} provinces={freshOnes(provinces)} phases={phases} />
+          <SplitTable
+            withoutPhases
+            title={t('progress.country')}
+            split={total}
+            provinces={freshOnes(provinces)}
+            phases={phases}
+          />
         </Card>
       )}
       {open && targeted === null && (
@@ -90,7 +96,7 @@ function useColumns(page: RoadmapProgress, onlyHardest: boolean): Column<Provinc
     const [most] = lacking(...counts)
     return (
       most &&
-      `${checkText(page.phases, most.check, t, language)} (${most.n} ${t('roadmap.communes', { count: most.n })})`
+      `${most.n} ${t('roadmap.communes', { count: most.n })}: ${checkText(page.phases, most.check, t, language)}`
     )
   }
   return [

@@ -13,15 +13,23 @@ import { roadmapTexts } from './texts'
 
 type Row = { id: string; name: string; value: (group: Group) => string; detail?: (group: Group) => string }
 
-type TableProps = { title: string; split: RegionSplit; phases: Phase[]; provinces: ProvinceProgress[] }
+type TableProps = {
+  title: string
+  split: RegionSplit
+  phases: Phase[]
+  provinces: ProvinceProgress[]
+  /** Set where the page has the communes of each phase in a table of their own. */
+  withoutPhases?: boolean
+}
 
-export function SplitTable({ title, split, phases, provinces }: TableProps) {
+export function SplitTable({ title, split, phases, provinces, withoutPhases = false }: TableProps) {
   const { t, label, language, plain, amount } = useFigureWords(roadmapTexts)
   const count = (id: string, name: string, of: (counts: CommuneCounts) => number | undefined): Row => ({
     id,
     name,
     value: (group) => plain(of(split[group]) ?? 0),
   })
+  const figures = [...(split.gap ? [split.gap.figure] : []), ...split.figures]
   const rows: Row[] = [
     {
       id: 'joined',
@@ -29,10 +37,12 @@ export function SplitTable({ title, split, phases, provinces }: TableProps) {
       value: (group) => t('progress.of', { n: plain(split[group].joined), all: plain(split[group].communes) }),
     },
     ...(['well', 'silent'] as const).map((id) => count(id, t(`progress.${id}`), (counts) => counts[id])),
-    ...phases.map((_, i) => count(`phase/${i}`, t('progress.phase', { n: i + 1 }), (counts) => counts.phases[i])),
-    ...[...(split.gap ? [split.gap.figure] : []), ...split.figures].map((figure): Row => ({
+    ...(withoutPhases ? [] : phases).map((_, i) =>
+      count(`phase/${i}`, t('progress.phase', { n: i + 1 }), (counts) => counts.phases[i]),
+    ),
+    ...figures.map((figure): Row => ({
       id: figure.id,
-      name: t('progress.figure', { name: label(figure.label), period: countedPeriod(provinces, t) }),
+      name: label(figure.label),
       value: (group) => amount(figure[group].now, figure.unit),
       detail: (group) => t('progress.before', { value: amount(figure[group].before, figure.unit) }),
     })),
@@ -54,7 +64,8 @@ export function SplitTable({ title, split, phases, provinces }: TableProps) {
       detail: ({ detail }) => detail?.(group),
     })),
   ]
-  return <Table label={title} columns={columns} rows={rows} rowKey={({ id }) => id} />
+  const period = figures.length > 0 && t('progress.period', { period: countedPeriod(provinces, t) })
+  return <Table label={title} columns={columns} rows={rows} rowKey={({ id }) => id} footer={period} />
 }
 
 /** At a province: what the centre is told about its roadmap. */

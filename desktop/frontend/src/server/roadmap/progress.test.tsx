@@ -129,7 +129,7 @@ it.each([
 ])('dates the figures if another province counted on %s', async (day, stale, dates) => {
   const provinces = [...page.provinces, { ...outdated, code: '12', day, stale, split }]
   await draw(<CountryRoadmap />, { api: fakeApi({ roadmapProgress: () => Promise.resolve({ ...page, provinces }) }) })
-  await screen.findByText(`Đúng hạn, ${dates}`)
+  await screen.findByText(`Kỳ của các chỉ số: ${dates}`)
   expect(screen.getByText(/khu vực III 85/).textContent).toContain(`(${dates})`)
 })
 

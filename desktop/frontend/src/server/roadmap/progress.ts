@@ -22,7 +22,7 @@ export function lacking(...all: CommuneCounts[]): { check: string; n: number }[]
 
 export function checkText(phases: Phase[], id: string, t: Translate<typeof roadmapTexts>, language: Language): string {
   const check = checkOf(phases, { check: id })
-  return check === undefined ? t('progress.ownCheck') : `${pick(check.label, language)}, ${bounds(check, t)}`
+  return check === undefined ? t('progress.ownCheck') : `${pick(check.label, language)} (${bounds(check, t)})`
 }
 
 /** Whether a group has a date, and isn't known to have reached its phase. */

@@ -28,7 +28,7 @@ export default {
     lacksMost: 'Most often lacking',
     lacks: 'Not met, or no figures yet: {{check}}',
     ownCheck: 'a check of the province’s own',
-    figure: '{{name}}, {{period}}',
+    period: 'The figures’ period: {{period}}',
     before: 'the 30 days before: {{value}}',
     line: '{{name}} ({{period}}): {{hardest}} in region III, {{others}} elsewhere.',
     partial: 'Region III communes that send their figures regularly: only {{n}} of {{all}}.',

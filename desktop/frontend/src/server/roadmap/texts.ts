@@ -28,7 +28,7 @@ export const roadmapTexts = defineTexts({
     lacksMost: 'Hay thiếu nhất',
     lacks: 'Chưa đạt hoặc chưa có số liệu: {{check}}',
     ownCheck: 'điều kiện riêng của tỉnh',
-    figure: '{{name}}, {{period}}',
+    period: 'Kỳ của các chỉ số: {{period}}',
     before: '30 ngày trước đó: {{value}}',
     line: '{{name}} ({{period}}): khu vực III {{hardest}}, các xã khác {{others}}.',
     partial: 'Chỉ {{n}} trên {{all}} xã khu vực III gửi số liệu đều.',

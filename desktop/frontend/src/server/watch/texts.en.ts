@@ -207,7 +207,7 @@ export default {
       phoneHint: 'If it is empty, the number in the office’s own settings is used.',
     },
     machines: 'Machines',
-    lost: 'Is one lost?',
+    lost: 'Cut off a machine that is gone',
     saidAt: 'last report {{at}}',
     runs: 'version {{version}}',
     saidNever: 'hasn’t said how it is: an older program, or never connected',

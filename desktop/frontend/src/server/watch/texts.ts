@@ -196,7 +196,7 @@ export const watchTexts = defineTexts({
       phoneHint: 'Để trống thì dùng số mà xã ghi trong cài đặt của mình.',
     },
     machines: 'Các máy',
-    lost: 'Máy bị mất?',
+    lost: 'Cắt máy đã mất hẳn',
     saidAt: 'báo lần cuối {{at}}',
     runs: 'phiên bản {{version}}',
     saidNever: 'chưa báo tình trạng: phần mềm cũ, hoặc chưa kết nối',

@@ -91,7 +91,7 @@ export const todayTexts = defineTexts({
       label: 'Hỏi về số liệu',
       hint: 'Hỏi về số liệu…',
       findHint: 'Tìm, hoặc hỏi: {{example}}',
-      filterHint: 'Gõ tên, tình trạng, hoặc hỏi: {{example}}',
+      filterHint: 'Tên, tình trạng, hoặc hỏi: {{example}}',
       none: 'Máy chưa hiểu câu này. Hãy thử hỏi như: “{{example}}”',
       unsure: 'Máy chưa chắc đã hiểu đúng. Hãy chọn một dòng, sửa bộ lọc hoặc hỏi cách khác.',
     },
