@@ -176,6 +176,6 @@ func TestFormSaysThatACertificationMayCountTwice(t *testing.T) {
 		t.Errorf("without an entry in a book, the notes are %q", notes)
 	}
 	o.certify(5)
-	wantFootnote(t, open(), "gồm 1 việc trong sổ chứng thực")
+	wantFootnote(t, open(), "gồm 3 việc trong sổ chứng thực")
 	wantFootnote(t, open(), "được tính hai lần")
 }
