@@ -125,7 +125,12 @@ func (m *upgradeMachine) beginSession() {
 func (m *upgradeMachine) giveSecondFactor() {
 	if codes := m.progress.printedCodes; len(codes) > 0 {
 		eventually(m.t, "the second factor at "+m.name, func() error { // It needs a majority of the members.
-			return m.page.ask("POST", "session/second-factor", values{"code": codes[0]}, nil)
+			err := m.page.ask("POST", "session/second-factor", values{"code": codes[0]}, nil)
+			if refusedWith(err, http.StatusUnauthorized) {
+				// A member that has just started ends her sessions when it hears of a factor that another has enrolled.
+				m.signIn(m.password)
+			}
+			return err
 		})
 		m.progress.printedCodes = codes[1:]
 	}
