@@ -91,7 +91,7 @@ members: build $(or $(OLDER),$(WITHOUT_MEMBERS)) $(or $(EARLIER),$(WITHOUT_BOOKS
 
 one-port: build $(or $(OLDER),$(LATEST)) ## join, sync and move a province that has only port 443, with NAT, nginx and a proxy; the latest release (OLDER) joins too
 	@$(WORKSHOP)/one-port.sh bin/vungxa $(or $(OLDER),$(LATEST))
-	@go test -count=1 -v -run '^TestNginxExample' ./node/internal/citizens/phone
+	@go test -tags integration -count=1 -v -run '^TestNginxExample' ./node/internal/citizens/phone
 
 postgres: build ## keep a real PostgreSQL in step: the page's figures in SQL, crashes, lag, and rows a second with ROWS (100000)
 	@$(WORKSHOP)/postgres.sh bin/vungxa $(ROWS)
