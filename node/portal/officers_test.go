@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/base/facts"
 	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/portal"
@@ -166,4 +167,26 @@ func TestDossiersThatOnlyFollowAnAnswerAreCountedApart(t *testing.T) {
 	want(t, "announced rows", len(p.Credited), 1)
 	want(t, "the import", m.apply(p, nil), "0 added, 2 updated")
 	want(t, "dossiers that only followed", p.Followed, 1)
+}
+
+func TestTheFilterOfHoldersFindsAListsOfficerUntilSomebodyIsAssignedHere(t *testing.T) {
+	m, _, _ := newStaffedMachines(t)
+	wantGivenTo := func(when, holder string) {
+		t.Helper()
+		for _, officer := range staff {
+			filters := []engine.Filter{{Field: "GiaoCho", Op: engine.Equal, Value: officer}}
+			found := testkit.Must(m.Search(t.Context(), engine.Query{Collection: "dossiers", Filters: filters, Limit: 9}))
+			if (found.Total == 1) != (officer == holder) {
+				t.Errorf("%s: the filter finds %d dossiers of %s, and the holder is %s", when, found.Total, officer, holder)
+			}
+		}
+	}
+	m.confirmOfficers()
+	m.click(m.naming("Bế Văn Sơn", working))
+	wantGivenTo("after the first list", "son")
+	m.Officers = staff
+	m.click(m.naming("Hà Thị Lan", finished))
+	wantGivenTo("after the second", "lan")
+	m.Edit("dossiers", m.only().ID, map[string]any{"GiaoCho": "tuan"})
+	wantGivenTo("after an assignment", "tuan")
 }

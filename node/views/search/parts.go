@@ -13,6 +13,7 @@ import (
 	"github.com/vungxa/vungxa/crdt/wire"
 	"github.com/vungxa/vungxa/node/internal/base/claims"
 	"github.com/vungxa/vungxa/node/internal/base/collation"
+	"github.com/vungxa/vungxa/node/internal/base/facts"
 	"github.com/vungxa/vungxa/node/internal/base/naturalkey"
 	"github.com/vungxa/vungxa/node/schema"
 	"github.com/vungxa/vungxa/node/store"
@@ -148,6 +149,10 @@ func (p *parts) collection(pack *schema.Pack, c *schema.Collection, byScope bool
 		if f.Search {
 			searched = append(searched, form)
 		}
+	}
+	if f := listedField(c); f != nil {
+		listings, _ := c.Kept(facts.KeeperListings)
+		add([]any{views.FieldForm(f), packing, views.FieldForm(listings)}, indexEqual, fieldBytes(f))
 	}
 	add([]any{searched, packing, schema.FoldVersion, wordsVersion}, indexToken)
 	add([]any{searched, packing, schema.FoldVersion, wordsVersion, packedDigits}, indexDigits)

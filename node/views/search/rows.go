@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"crypto/sha256"
 	"encoding/binary"
+	"math"
 	"slices"
 
 	"github.com/vungxa/vungxa/crdt"
@@ -93,6 +94,11 @@ func (x *Index) addShown(r *views.Record, add func(kind byte, parts ...[]byte)) 
 			add(indexEqual, fieldBytes(f), equalKey(f, r.Values[f.Name]))
 		}
 	}
+	if f := listedField(c); f != nil && r.Values[f.Name] == nil {
+		if officer := facts.ListedAt(facts.Listings(c, r.Values), math.MaxInt64); officer != "" {
+			add(indexEqual, fieldBytes(f), equalKey(f, officer))
+		}
+	}
 	for _, word := range c.Tokens(r.Values) {
 		add(indexToken, wordKey(word), []byte{0})
 		if beginsWithDigit(word) {
@@ -119,6 +125,19 @@ func (x *Index) addShown(r *views.Record, add func(kind byte, parts ...[]byte)) 
 		}
 		addWork(r, state, add)
 	}
+}
+
+// listedField returns the holder's field, if it is a filter and imported lists may name an officer in its place. Such a
+// record is found under that officer, and also as unassigned.
+func listedField(c *schema.Collection) *schema.Field {
+	if c.OfficialField == "" {
+		return nil
+	}
+	f, ok := c.Field(c.AssignedField)
+	if _, listed := c.Kept(facts.KeeperListings); !ok || !listed || !f.Filter || sortTells(f) {
+		return nil
+	}
+	return f
 }
 
 // maxKeyPart bounds what one value gives to an index key.
