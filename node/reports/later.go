@@ -3,9 +3,10 @@ package reports
 import (
 	"cmp"
 	"context"
+	"crypto/sha256"
 	"fmt"
+	"maps"
 	"slices"
-	"strconv"
 	"strings"
 
 	"github.com/vungxa/vungxa/node/internal/base/fields"
@@ -39,23 +40,23 @@ func (d *Desk) countingDigest(w *filling) string {
 }
 
 // counts returns the numbers that the registers give for an answer's cells. The answer only names the rows of its
-// lists. A list of records gets its length, in its first cell, because its texts show each record as it is today.
+// lists. A list of records gets its [lengthAndDigest] in its first cell, since its texts show records as they are today.
 func (d *Desk) counts(ctx context.Context, w *filling, answer form.Values) (form.Values, error) {
 	inRows, err := d.count(ctx, w.report, w.form, answer)
 	if err != nil {
 		return nil, err
 	}
-	counts, lists := form.Values{}, map[*form.Table]int{}
+	counts, lists := form.Values{}, map[*form.Table]map[int]string{}
 	for _, in := range w.form.InputsOf(d.Office, answer) {
 		found := w.found[in.Ref]
 		if in.Table.Grows() {
 			found = inRows.found[in.Ref]
 		}
-		if found.Value != "" && (in.Kind == form.Number || in.Kind == form.Rate) {
+		if found.Value != "" && isNumeric(in) {
 			counts[in.Ref] = found.Value
 		}
 		if in.Table.Grows() && in.Table.Shape == form.List && w.plan.Of(in.Ref) != nil {
-			lists[in.Table] = 0
+			lists[in.Table] = map[int]string{}
 		}
 	}
 	if len(lists) == 0 {
@@ -71,13 +72,36 @@ func (d *Desk) counts(ctx context.Context, w *filling, answer form.Values) (form
 	}
 	for _, in := range w.form.Inputs(listed) {
 		if rows, isList := lists[in.Table]; isList && listed[in.Ref] != "" {
-			lists[in.Table] = max(rows, in.Table.Index(in.Ref)+1)
+			rows[in.Table.Index(in.Ref)] = fmt.Sprint(afresh.found[in.Ref].Records)
 		}
 	}
 	for t, rows := range lists {
-		counts[t.At(0, t.NameColumn)] = strconv.Itoa(rows)
+		counts[t.At(0, t.NameColumn)] = lengthAndDigest(rows)
 	}
 	return counts, nil
+}
+
+func isNumeric(in *form.Input) bool { return in.Kind == form.Number || in.Kind == form.Rate }
+
+// lengthAndDigest returns a list's length, a space, and a short digest of its records' IDs, which are given by row.
+func lengthAndDigest(rows map[int]string) string {
+	digest := sha256.Sum256(fmt.Append(nil, slices.Sorted(maps.Values(rows))))
+	return fmt.Sprintf("%d %x", len(rows), digest[:4])
+}
+
+// uncounted is kept for a cell among the [filling.presumedCounts] that had no count.
+const uncounted = "-"
+
+// presumedCounts returns an answer's numbers that are tied to the registers. Nearly all are sent as they were counted,
+// so an answer keeps only the counts that differ from these, and even the longest has room for them.
+func (w *filling) presumedCounts(office string, answer form.Values) form.Values {
+	presumed := form.Values{}
+	for _, in := range w.form.InputsOf(office, answer) {
+		if answer[in.Ref] != "" && isNumeric(in) && w.plan.Of(in.Ref) != nil {
+			presumed[in.Ref] = answer[in.Ref]
+		}
+	}
+	return presumed
 }
 
 // isCompared reports whether a report has cells that are compared with the registers after it was sent. A disaster's
@@ -86,7 +110,10 @@ func (w *filling) isCompared() bool {
 	return !w.disaster && slices.ContainsFunc(w.inputs, func(in *form.Input) bool { return w.plan.Of(in.Ref) != nil })
 }
 
-// countFields returns the fields in which an answer keeps its counts, unless they need more than room bytes.
+// tooManyCounts takes the place of the counting digest in an answer that has no room for its counts.
+const tooManyCounts = "too many"
+
+// countFields returns the fields in which an answer keeps its counts, within room bytes.
 func (d *Desk) countFields(ctx context.Context, w *filling, answer form.Values, room int) ([]fields.Value, error) {
 	if !w.isCompared() {
 		return nil, nil
@@ -98,8 +125,17 @@ func (d *Desk) countFields(ctx context.Context, w *filling, answer form.Values, 
 	for ref := range w.shares { // These follow from other cells, typed ones included.
 		delete(counts, ref)
 	}
+	for ref, sent := range w.presumedCounts(d.Office, answer) {
+		if counts[ref] = cmp.Or(counts[ref], uncounted); counts[ref] == sent {
+			delete(counts, ref)
+		}
+	}
+	encoded := counts.Encode()
+	if len(encoded) > max(room, 0) {
+		return []fields.Value{answers.Counting.Set(tooManyCounts)}, nil
+	}
 	kept := []fields.Value{answers.Counting.Set(d.countingDigest(w))}
-	if encoded := counts.Encode(); encoded != "" && len(encoded) <= room {
+	if encoded != "" {
 		kept = append(kept, answers.Counts.Set(chunks(encoded)))
 	}
 	return kept, nil
@@ -133,22 +169,29 @@ func (d *Desk) compareWithRegisters(ctx context.Context, w *filling, page *Repor
 	if err != nil {
 		return err
 	}
+	presumed := w.presumedCounts(d.Office, answer)
 	for _, in := range w.form.InputsOf(d.Office, answer) {
-		if was := then[in.Ref]; was != "" && was != now[in.Ref] {
-			page.Later = append(page.Later, ReportLaterCount{in.Ref.String(), countName(in, answer), was, now[in.Ref]})
+		if was := cmp.Or(then[in.Ref], presumed[in.Ref], uncounted); was != uncounted && was != now[in.Ref] {
+			page.Later = append(page.Later, laterCount(in, answer, was, now[in.Ref]))
 		}
 	}
 	return nil
 }
 
-// countName returns the name of what [Desk.counts] has in a cell.
-func countName(in *form.Input, answer form.Values) string {
+// laterCount describes a cell for which [Desk.counts] has given two different values.
+func laterCount(in *form.Input, answer form.Values, was, now string) ReportLaterCount {
 	name, t := cmp.Or(in.Name(), in.Cell()), in.Table
 	switch {
 	case !t.Grows():
-		return name
 	case t.Shape == form.List && in.Col == t.NameColumn:
-		return name + " (số dòng)"
+		was, _, _ = strings.Cut(was, " ")
+		if now, _, _ = strings.Cut(now, " "); was == now {
+			name += " (số dòng; có dòng đã thay bằng dòng khác)"
+		} else {
+			name += " (số dòng)"
+		}
+	default:
+		name = strings.TrimPrefix(answer[t.At(t.Index(in.Ref), t.NameColumn)]+", "+name, ", ")
 	}
-	return strings.TrimPrefix(answer[t.At(t.Index(in.Ref), t.NameColumn)]+", "+name, ", ")
+	return ReportLaterCount{in.Ref.String(), name, was, now}
 }

@@ -1,6 +1,7 @@
 package reports_test
 
 import (
+	"fmt"
 	"slices"
 	"strings"
 	"testing"
@@ -11,6 +12,7 @@ import (
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/packs"
 	"github.com/vungxa/vungxa/node/reports"
+	"github.com/vungxa/vungxa/node/reports/form"
 	"github.com/vungxa/vungxa/node/reports/stock"
 	"github.com/vungxa/vungxa/node/schema"
 )
@@ -94,7 +96,7 @@ func TestSentReportComparesCountsAndNotWhatWasTyped(t *testing.T) {
 	w.wantLater("the count is as it was", w.a)
 }
 
-func TestSentListIsComparedByItsLength(t *testing.T) {
+func TestSentListIsComparedByItsRecords(t *testing.T) {
 	w, _ := newClosedOn14th(t, must(stock.Bytes("NHIỆM VỤ\n!TT|Nội dung nhiệm vụ|Thời hạn|Tiến độ\n|1|||")))
 	task := func(what string) crdt.RecordID {
 		return w.a.node.Create("tasks", map[string]any{"NoiDung": what, "NgayGiao": onDay(2, 8), "Han": onDay(20, 8)})
@@ -105,6 +107,54 @@ func TestSentListIsComparedByItsLength(t *testing.T) {
 	w.wantLater("after a change of words", w.a)
 	task("Đắp đường")
 	w.wantLater("after a late entry", w.a, later{"B3", "1", "2"})
+	w.a.node.Write(engine.Change{Collection: "tasks", Record: &first, Delete: true})
+	w.wantLater("with another record in its place", w.a, later{"B3", "1", "1"})
+	for _, c := range w.page(w.a).Later {
+		if !strings.HasSuffix(c.Name, "có dòng đã thay bằng dòng khác)") {
+			t.Errorf("the cell is called %q", c.Name)
+		}
+	}
+}
+
+// sendLongReport sends a table of 40 hamlets with notes that fill all but some bytes of an answer. It returns the first
+// hamlet, whose households are in C3.
+func sendLongReport(t *testing.T, spare int, typeOver bool) (*apart, crdt.RecordID) {
+	const hamlets, mostBytes = 40, 60_000
+	w, _ := newClosedOn14th(t, must(stock.Bytes("HỘ NGHÈO\n!TT|Thôn|Tổng số hộ|Ghi chú\n|1|||\n!Tổng cộng|<||")))
+	var ids []crdt.RecordID
+	typed, whole := form.Values{}, form.Values{}
+	at := func(column string, row int) form.Ref {
+		ref := must(form.ParseRef(column + "3"))
+		ref.Extra = row
+		return ref
+	}
+	for i := range hamlets {
+		name := fmt.Sprint("Thôn ", 10+i)
+		ids = append(ids, w.a.node.Create("hamlets", map[string]any{"Ten": name, "SoHo": int64(150)}))
+		whole[at("B", i)], whole[at("C", i)], whole[at("D", i)] = name, "150", "x"
+		if typeOver {
+			typed[at("C", i)] = "149"
+		}
+	}
+	left := mostBytes - spare - len(whole.Encode())
+	for i := range hamlets {
+		n := left / (hamlets - i)
+		typed[at("D", i)], left = strings.Repeat("x", 1+n), left-n
+	}
+	w.submit(w.a, typed.Encode())
+	return w, ids[0]
+}
+
+func TestSentReportThatFillsItsAnswerIsCompared(t *testing.T) {
+	w, first := sendLongReport(t, 60, false)
+	w.wantLater("as it was sent", w.a)
+	w.a.node.Edit("hamlets", first, map[string]any{"SoHo": int64(151)})
+	w.wantLater("after a correction", w.a, later{"C3", "150", "151"})
+}
+
+func TestSentReportWithoutRoomForItsCountsSaysThatItIsNotCompared(t *testing.T) {
+	w, _ := sendLongReport(t, 60, true)
+	w.wantCountedOtherwise("with all counts typed over", w.a)
 }
 
 func TestSentTableOfHamletsIsComparedByItsOwnRows(t *testing.T) {

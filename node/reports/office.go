@@ -150,10 +150,10 @@ func (d *Desk) Send(ctx context.Context, officer, id, seen string, final bool) e
 		if w.disaster {
 			record = append(record, answers.Covers.Set(ids), answers.Basis.Set(w.list.basis))
 		}
-		if len(values)+len(changed) <= maxAnswer { // Without it, readers ask about every cell that differs.
-			record = append(record, answers.Changed.Set(chunks(changed)))
+		unknown, room := w.unknown(), maxAnswer-len(values)
+		if len(changed) <= room { // Without it, readers ask about every cell that differs.
+			record, room = append(record, answers.Changed.Set(chunks(changed))), room-len(changed)
 		}
-		unknown, room := w.unknown(), maxAnswer-len(values)-len(changed)
 		if len(unknown.encode()) > room {
 			unknown.forgetCells()
 		}

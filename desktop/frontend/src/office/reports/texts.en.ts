@@ -161,7 +161,7 @@ export default {
       gone: 'no number now',
       advice: 'The report keeps its numbers. To send the new ones, press “{{button}}”.',
       otherwise:
-        'The way of counting has changed, so this report isn’t compared with the registers. It keeps its numbers.',
+        'This report isn’t compared with the registers: the counting has changed, or it is too long. Its numbers stay.',
     },
     differences: {
       title: 'Cells that aren’t settled ({{n}})',

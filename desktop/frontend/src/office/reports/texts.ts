@@ -132,7 +132,8 @@ export const reportsTexts = defineTexts({
       now: 'nay là {{value}}',
       gone: 'nay không có số',
       advice: 'Báo cáo giữ nguyên số đã gửi. Để gửi số mới, bấm “{{button}}”.',
-      otherwise: 'Cách tính đã thay đổi nên không so được báo cáo này với sổ. Báo cáo giữ nguyên số đã gửi.',
+      otherwise:
+        'Không so được báo cáo này với sổ, vì cách tính đã đổi hoặc báo cáo quá dài. Số đã gửi vẫn giữ nguyên.',
     },
     differences: {
       title: 'Số liệu chưa thống nhất ({{n}} ô)',
