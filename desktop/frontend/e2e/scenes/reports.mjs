@@ -181,7 +181,7 @@ export const scenes = [
       await type(box, 'C4', '10')
       await type(box, 'D4', '500.000')
       await type(box, 'E4', '12')
-      await shows(box, 'F6', '60000000')
+      await shows(box, 'F6', '60.000.000')
       await send(box)
       await shows(province, 'F6', '60.000.000')
       await button(province, 'Cách cộng').click()

@@ -129,7 +129,7 @@ function Preview({ id, first, close }: { id: string; first: TotalPreview; close:
           ))}
         </Note>
       )}
-      <Sheets grouped blocks={total.blocks} ranges={total.ranges} chosen={null} onChoose={() => undefined} />
+      <Sheets blocks={total.blocks} ranges={total.ranges} chosen={null} onChoose={() => undefined} />
       <UnknownParts parts={total.unknown} />
       <WithoutTotal parts={total.without_total} />
       <Withheld parts={total.withheld} />

@@ -147,7 +147,6 @@ export function OneReport({ id }: { id: string }) {
       </Cautions>
       <div>
         <Sheets
-          grouped={province}
           blocks={page.blocks}
           notes={page.footnotes}
           footnote={paperFootnote(page, t)}

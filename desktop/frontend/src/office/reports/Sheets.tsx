@@ -15,8 +15,6 @@ type Handlers = {
   onType?: ((cells: Record<string, string>) => Promise<unknown>) | undefined
   /** Cells that aren't inputs can be chosen too. */
   anyCell?: boolean
-  /** Separates the thousands of all amounts and sums, whatever format the template gives their cells. */
-  grouped?: boolean
   /** Cells to point out: the line that is being tied, or those that fail a check. */
   marked?: string[] | undefined
   /** Numbers that aren't settled. Their cells show the range. */
@@ -148,20 +146,13 @@ const unknownMark = (
   </>
 )
 
-function Content({
-  cell,
-  onChoose,
-  onType,
-  ranges,
-  grouped: groups,
-  anyCell = false,
-}: Handlers & { cell: ReportCell }) {
+function Content({ cell, onChoose, onType, ranges, anyCell = false }: Handlers & { cell: ReportCell }) {
   const { t, label } = useWords(reportsTexts)
   const [typed, setTyped] = useState<string | null>(null)
   const [focused, setFocused] = useState(false)
   const { input, ref } = cell
   const range = ranges?.find((one) => one.ref === ref)
-  const written = groups && isAmount(cell) ? withSeparators(cell.text) : cell.text
+  const written = isAmount(cell) ? withSeparators(cell.text) : cell.text
   const shown = range ? t('reports.storm.range', range) : cell.text === unknown ? unknownMark : written
   // The report keeps a cell when the focus leaves it, which a reload or a lock doesn't wait for.
   useEffect(() => {

@@ -100,7 +100,6 @@ export function TotalPage({ id, page, error }: { id: string; page: ReportPage; e
           {disaster && <ServerStep page={page} disaster={disaster} writes={writes} />}
         </Cautions>
         <Sheets
-          grouped
           blocks={page.blocks}
           notes={page.footnotes}
           footnote={paperFootnote(page, t)}

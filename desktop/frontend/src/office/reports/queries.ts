@@ -93,9 +93,12 @@ export async function encoded(file: File, t: Translate<typeof reportsFirstTexts>
   return base64Of(file)
 }
 
-/** An input's value with the separators of its cell's format, unless that format rounds it or adds to it. */
-export const groupedValue = ({ text, input }: ReportCell) =>
-  text.replaceAll('.', '') === input?.value ? text : (input?.value ?? '')
+/** An input's value with its thousands separated, if it is an amount or its cell's format does only that. */
+export function groupedValue({ text, input, amount }: ReportCell) {
+  const value = input?.value ?? ''
+  if (amount === true && input?.fault === undefined) return withSeparators(value)
+  return text.replaceAll('.', '') === value ? text : value
+}
 
 /** A number, such as "488000,5" or "≥ 1250", with its thousands separated. */
 export const withSeparators = (value: string) =>
