@@ -1,9 +1,19 @@
 // The window's own page: shown until the node listens, and when it has ended.
 
 // How the node's page was left: #close or #back, its language, and after #back the address to return to.
-const [why, language = navigator.language, back] = decodeURIComponent(location.hash).split(' ')
+const [why, language, back] = decodeURIComponent(location.hash).split(' ')
 
-const english = language.startsWith('en')
+// At a start, the language is the one in which the node's page was last left.
+function remembered() {
+  try {
+    if (language) localStorage.setItem('language', language)
+    return localStorage.getItem('language')
+  } catch {
+    return language // A web view may give this origin no storage, and the program must open all the same.
+  }
+}
+
+const english = remembered() === 'en'
 const say = (vi, en) => (english ? en : vi)
 const at = (id) => document.getElementById(id)
 

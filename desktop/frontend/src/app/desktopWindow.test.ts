@@ -37,6 +37,11 @@ function leave(how: 'close' | 'back', chosen: string, system: string) {
       addEventListener: () => {},
     },
   )
+  return { document: start(new URL(replace.mock.calls[0]?.[0] ?? '').hash, system, localStorage, replace), replace }
+}
+
+/** Opens the window's own page. */
+function start(hash: string, system: string, storage: Storage | undefined, replace = vi.fn<(to: string) => void>()) {
   const document = parse(windowFiles('start/index.html'))
   const Shell = {
     Left: () => Promise.resolve({ goesOn: true }),
@@ -45,11 +50,12 @@ function leave(how: 'close' | 'back', chosen: string, system: string) {
   runInNewContext(windowFiles('start/closing.js', 'start/start.js'), {
     window: { go: { main: { Shell } }, runtime: { EventsOn: () => {} } },
     document,
-    location: { replace, hash: new URL(replace.mock.calls[0]?.[0] ?? '').hash },
+    location: { replace, hash },
+    localStorage: storage,
     navigator: { language: system },
     URL,
   })
-  return { document, replace }
+  return document
 }
 
 test.each([
@@ -60,4 +66,18 @@ test.each([
   const { document, replace } = leave('back', chosen, system)
   expect(document.documentElement.lang).toBe(chosen)
   await vi.waitFor(() => expect(replace).toHaveBeenLastCalledWith('http://127.0.0.1:8700/c/dossiers?q=a%20b'))
+})
+
+test('the starting screen is in Vietnamese on an English system, until she has chosen English', () => {
+  localStorage.clear()
+  expect(start('', 'en-US', localStorage).documentElement.lang).toBe('vi')
+  for (const chosen of ['en', 'vi']) {
+    leave('close', chosen, 'fr')
+    expect(start('', 'fr', localStorage).documentElement.lang).toBe(chosen)
+  }
+})
+
+test("the window's own page opens in a web view that gives it no storage", () => {
+  expect(start('', 'en-US', undefined).documentElement.lang).toBe('vi')
+  expect(start('#close%20en', 'vi', undefined).documentElement.lang).toBe('en')
 })
