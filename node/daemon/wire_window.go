@@ -18,5 +18,8 @@ func (d *Daemon) windowPart() part.Part {
 		Calendar:  (&reception.Desk{Engine: d.engine, Pack: d.Pack, Now: d.opts.Now}).Calendar,
 		Protected: d.Protected, Now: d.opts.Now,
 	}
+	if !reporter.IsMain() {
+		d.files.Sent = reporter.Fetched
+	}
 	return reporter.Part()
 }

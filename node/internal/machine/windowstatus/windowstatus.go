@@ -9,6 +9,7 @@ import (
 	"encoding/json"
 	"io"
 	"slices"
+	"sync"
 	"time"
 
 	"github.com/vungxa/vungxa/crdt"
@@ -45,13 +46,18 @@ type Reporter struct {
 	Now        func() time.Time
 
 	written *status
+
+	mu      sync.Mutex           // guards fetched
+	fetched map[attach.Hash]bool // since the start
+	wake    loop.Signal
 }
 
 // Part returns the reporter's loop.
 func (r *Reporter) Part() part.Part {
 	report := loop.Loop{Name: "window.status", Run: r.report, Every: time.Minute, InStep: true}
 	if !r.IsMain() {
-		report.Changed = append(report.Changed, r.Unfiltered.Changed, r.Files.Sent)
+		r.wake = loop.NewSignal()
+		report.Changed, report.Wake = append(report.Changed, r.Unfiltered.Changed, r.Files.Sent), r.wake
 	}
 	return part.Part{Name: "window", Loops: []loop.Loop{report}}
 }
@@ -78,10 +84,8 @@ func (r *Reporter) report(context.Context) (err error) {
 // hasUnsent reports whether this machine may have made a save for which no other machine has signed, or attached a file
 // that none has fetched.
 func (r *Reporter) hasUnsent() (unsent bool, err error) {
-	for _, h := range r.Files.Unsent() {
-		if attached, err := r.Unfiltered.PointsTo(r.Scopes, h); attached || err != nil {
-			return true, err
-		}
+	if files, err := r.unsentFiles(); len(files) > 0 || err != nil {
+		return true, err
 	}
 	err = r.Store.View(func(tx *store.Tx) error {
 		return tx.Logs(func(log store.Log) error {

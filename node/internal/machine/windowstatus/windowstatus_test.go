@@ -10,6 +10,8 @@ import (
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node/attach"
 	"github.com/vungxa/vungxa/node/due"
+	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/peers/attachsync"
 	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/schema"
 	"github.com/vungxa/vungxa/node/store/keyring"
@@ -69,8 +71,9 @@ func TestAPCReportsAnAttachedFileAsUnsentUntilItIsFetched(t *testing.T) {
 	pc.Create("petitions", map[string]any{"NoiDung": "Đường hỏng", "TepDinhKem": []string{item}})
 	world.Sync(pc, box)
 	want("once the save is confirmed", true)
+	peer := attachsync.Files{Attachments: files, Engine: func() *engine.Engine { return pc.Engine }, Sent: r.Fetched}
 	for offset, unsent := range []bool{true, false} {
-		_, _, err := files.Piece(h, uint64(offset*len(scan)/2), len(scan)/2)
+		_, _, err := peer.Piece(r.Scopes, h, uint64(offset*len(scan)/2), len(scan)/2)
 		testkit.Check(t, err)
 		want(fmt.Sprint("after piece ", offset), unsent)
 		testkit.Equal(t, "the loop is woken", len(files.Sent()) > 0, !unsent)
@@ -78,4 +81,44 @@ func TestAPCReportsAnAttachedFileAsUnsentUntilItIsFetched(t *testing.T) {
 	_, _, err = files.Put(t.Context(), strings.NewReader(scan))
 	testkit.Check(t, err)
 	want("when the same file is attached again", false)
+}
+
+func TestAPCReportsAFileThatWasUnsentBeforeItsLastStart(t *testing.T) {
+	for _, ending := range []string{"fetched", "at the province"} {
+		world, dir := testkit.NewWorld(t), t.TempDir()
+		box, pc := world.Box(testkit.Commune), world.Laptop(testkit.Commune)
+		start := func() *Reporter {
+			files := testkit.Must(attach.OpenStore(dir, attach.Options{Keys: keyring.Keys{Data: [32]byte{1}}}))
+			scopes := []crdt.Scope{testkit.CommuneScope}
+			return &Reporter{Device: pc.ID, Scopes: scopes, Store: pc.Store, Files: files, Unfiltered: pc.Engine}
+		}
+		want := func(when string, r *Reporter, unsent bool) {
+			t.Helper()
+			if got := testkit.Must(r.hasUnsent()); got != unsent {
+				t.Errorf("%s, %s: unsent is %t", ending, when, got)
+			}
+		}
+		r := start()
+		h, size, err := r.Files.Put(t.Context(), strings.NewReader("the scan of a petition"))
+		testkit.Check(t, err)
+		item := schema.File{Hash: h, Size: size, Type: "text/plain", Name: "scan.txt"}.Item()
+		pc.Create("petitions", map[string]any{"NoiDung": "Đường hỏng", "TepDinhKem": []string{item}})
+		world.Sync(pc, box)
+		want("before the start", r, true)
+		want("after it", start(), true)
+		r = start()
+		want("after another", r, true)
+		if ending == "fetched" {
+			peer := attachsync.Files{Attachments: r.Files, Engine: func() *engine.Engine { return pc.Engine }, Sent: r.Fetched}
+			_, _, err = peer.Piece(r.Scopes, h, 0, 1)
+			testkit.Check(t, err)
+			want("after its first piece", r, true)
+			_, _, err = peer.Piece(r.Scopes, h, 1, int(size))
+			testkit.Check(t, err)
+		} else {
+			testkit.Check(t, pc.ArrivedAtProvince([]attach.Hash{h}))
+		}
+		want("once it has left", r, false)
+		want("after a further start", start(), false)
+	}
 }

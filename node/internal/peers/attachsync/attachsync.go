@@ -32,6 +32,8 @@ type Files struct {
 	AmongMembers func([]crdt.Scope) bool
 	Bucket       Bucket // nil except on a server
 	Log          *slog.Logger
+	// Sent, unless nil, is called when a peer is given an attachment's last piece. It is set before syncing begins.
+	Sent func(attach.Hash)
 
 	// appending is held while a piece is checked and stored, and during an erasure, so that nothing erased comes back.
 	appending sync.Mutex
@@ -119,6 +121,9 @@ func (f *Files) Piece(scopes []crdt.Scope, hash [32]byte, offset uint64, most in
 	code := node.CodeOf(err)
 	if code == node.NotFound || code == node.Unavailable || code == node.Damaged || f.Attachments.IsDamaged(hash) {
 		return nil, 0, nil // Records keep syncing, also while the object store is down.
+	}
+	if err == nil && f.Sent != nil && offset+uint64(len(b)) >= total {
+		f.Sent(hash)
 	}
 	return b, total, err
 }
