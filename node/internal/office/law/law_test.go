@@ -332,3 +332,22 @@ func TestACitedArticleComesWholeOrIsSaidToBeAbsent(t *testing.T) {
 		}
 	}
 }
+
+func TestACitationOfTwoArticlesGivesBoth(t *testing.T) {
+	office := newOffice(t, testkit.NewWorld(t))
+	office.add(ferryRules(oldNumber, "2020-01-01"))
+	for articles, want := range map[string][]string{
+		"Điều 2 và Điều 1": {"2", "1"}, "Điều 1, 2": {"1", "2"}, "khoản 1 Điều 1 và khoản 1 Điều 2": {"1", "2"},
+		"Điều 2 và Điều 2": {"2"}, "Điều 1 và 9": {"1"},
+	} {
+		answer := testkit.Must(office.Search(t.Context(), LawQuestion{Question: articles + " Quyết định 01/2020"}))
+		var got []string
+		for _, hit := range answer.Hits {
+			got = append(got, hit.Number)
+		}
+		lacksOne := strings.HasSuffix(articles, "9")
+		if !slices.Equal(got, want) || answer.Absent != lacksOne || answer.Cited == lacksOne {
+			t.Errorf("%s: got %v, want %v; cited: %t, absent: %t", articles, got, want, answer.Cited, answer.Absent)
+		}
+	}
+}

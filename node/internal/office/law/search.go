@@ -65,7 +65,7 @@ var citation = lazyregexp.New(`^(khoan \d+ )?dieu \d+[a-z]? (cua )?` + kindWords
 
 const kindWords = `(bo luat|luat|nghi |nd|thong tu|tt|quyet dinh|qd)`
 
-// Search returns the articles that are nearest to a question, or the one that it cites.
+// Search returns the articles that are nearest to a question, or those that it cites.
 func (s *Service) Search(ctx context.Context, q LawQuestion) (LawAnswer, error) {
 	answer := LawAnswer{Hits: []LawHit{}, Rule: ask.AboutRule(q.Question)}
 	library, err := s.Library()
@@ -79,8 +79,8 @@ func (s *Service) Search(ctx context.Context, q LawQuestion) (LawAnswer, error) 
 	}
 	limit := cmp.Or(q.Limit, 10)
 	if cited, ok := ranking.Cite(q.Question, names); ok {
-		if hits, err := s.cited(cited, texts); hits != nil || err != nil {
-			return LawAnswer{Hits: hits, Cited: true}, err
+		if found, err := s.allCited(cited, texts); found.Hits != nil || err != nil {
+			return found, err
 		}
 	}
 	// Bare digits, such as 12/2026, are more often a month or a record's number.
@@ -156,6 +156,26 @@ func (s *Service) changing(ctx context.Context, question string, texts []LawText
 	}
 	slices.SortStableFunc(hits, func(a, b LawHit) int { return cmp.Compare(b.Text.InForce, a.Text.InForce) })
 	return hits, nil
+}
+
+// allCited returns each article that a question names once. If their text lacks one of them, the answer says so.
+func (s *Service) allCited(named []ranking.Citation, texts []LawText) (answer LawAnswer, err error) {
+	for i, one := range named {
+		isSame := func(other ranking.Citation) bool { return other.Article == one.Article }
+		if slices.ContainsFunc(named[:i], isSame) {
+			continue
+		}
+		if slices.ContainsFunc(named[i+1:], isSame) { // Several of its clauses are meant.
+			one.Clause = ""
+		}
+		hits, err := s.cited(one, texts)
+		if err != nil {
+			return answer, err
+		}
+		answer.Hits, answer.Absent = append(answer.Hits, hits...), answer.Absent || hits == nil
+	}
+	answer.Cited = !answer.Absent
+	return answer, nil
 }
 
 // cited returns the article that a question names. A decision and its attached regulation may each have one with that

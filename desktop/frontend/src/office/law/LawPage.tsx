@@ -54,7 +54,9 @@ export function LawPage() {
   // Enter asks for itself, because the list may still answer the letters before.
   const openCited = useMutation({
     mutationFn: () => api.searchLaw({ question, limit: 1 }),
-    onSuccess: ({ cited, hits: [first] }) => cited === true && first !== undefined && navigate(hitPath(first)),
+    onSuccess: ({ cited, hits: [first, ...others] }) => {
+      if (cited && first && others.every(({ number }) => number === first.number)) navigate(hitPath(first))
+    },
   })
   useIncoming(manages, add)
   useShortcuts({ '/': () => input.current?.focus() })

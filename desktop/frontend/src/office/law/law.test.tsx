@@ -220,3 +220,18 @@ it('says what a withdrawal would bring back into force', async () => {
   await userEvent.click(await screen.findByRole('button', { name: 'Rút văn bản' }))
   await screen.findByText(/01\/2020.*lại hiện như còn hiệu lực/)
 })
+
+it('opens a cited article with Enter, and stays with the list if two are cited', async () => {
+  const both = [hit, { ...hit, part: 4, number: '9' }]
+  const searchLaw = vi.fn<Calls['searchLaw']>(({ question }) =>
+    Promise.resolve({ cited: true, hits: question.includes(',') ? both : [hit] }),
+  )
+  const api = fakeApi<typeof lawCalls>({ searchLaw, lawLibrary: () => Promise.resolve({ texts: [text] }) })
+  await draw(<LawPage />, { api })
+  const before = location.pathname
+  await userEvent.type(screen.getByLabelText(/Câu hỏi/), 'Điều 2,9{Enter}')
+  await waitFor(() => expect(screen.getAllByRole('listitem')).toHaveLength(2))
+  expect(location.pathname).toBe(before)
+  await userEvent.keyboard('{Backspace}{Backspace}{Enter}')
+  await waitFor(() => expect(location.pathname).toBe('/law/a/3'))
+})

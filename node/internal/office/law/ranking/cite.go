@@ -25,14 +25,19 @@ type Name struct{ Number, Title, Consolidates string }
 var (
 	citedArticle = lazyregexp.New(`(?:^|[ ,;(])(?:dieu|d)\.? ?0*(\d{1,4}[a-z]?)\b`)
 	citedClause  = lazyregexp.New(`(?:\bdiem [a-z]\b\W*)?\b(?:khoan|k)\.? ?0*(\d{1,3}[a-z]?)\b`)
-	citedYear    = lazyregexp.New(`(?:\bnam)? ((?:19|20)\d\d)(?:$|[ ,.?])`)
-	citedNumber  = lazyregexp.New(`(?:\bso:? ?)?(\d+(?:\.\d+)?[a-z]?(?:[/-][a-z0-9]+)*)`)
+	// nextArticle matches a further article directly after a cited one, as in "Điều 16, 17 và khoản 2 Điều 18".
+	nextArticle = lazyregexp.New(`^(?: ?[,;]| va)+ ?(?:(?:diem [a-z] )?khoan 0*(\d{1,3}[a-z]?),? dieu |dieu )?` +
+		`0*(\d{1,3}[a-z]?)($|[ ,;?].*)`)
+	citedYear   = lazyregexp.New(`(?:\bnam)? ((?:19|20)\d\d)(?:$|[ ,.?])`)
+	citedNumber = lazyregexp.New(`(?:\bso:? ?)?(\d+(?:\.\d+)?[a-z]?(?:[/-][a-z0-9]+)*)`)
 	// These match other ways to type a number, such as "56 / 2017 / nd – cp", "56/2017 nd-cp" and "56/2017/ndcp".
 	looseSlash   = lazyregexp.New(` ?/ ?`)
 	looseDash    = lazyregexp.New(`(/[a-z]+) ?[-–] ?`)
 	joinedSymbol = lazyregexp.New(`(\d)[/ -](nd|nq|qd|tt)[ –-]?(cp|ttg|ubnd|hdnd)\b`)
 	// afterNumber matches the day and the issuer with which a document cites a text.
 	afterNumber = lazyregexp.New(` ngay \d+(?:[/-]| thang )\d+(?:[/-]| nam )\d{4}| cua (?:chinh phu|quoc hoi)`)
+	// titleRemark matches what may follow a law's name in the plain words of its title.
+	titleRemark = lazyregexp.New(`^(?:$| (?:so \d|\d|sua doi|(?:van )?(?:ban )?hop nhat|cua quoc hoi))`)
 	aroundName  = lazyregexp.New(`^(?:(?:theo|tai|xem|cua|trong|noi dung) )+|` +
 		` (?:(?:qui dinh|noi|la) gi|(?:qui dinh )?(?:nhu )?the nao)$`) // in plain words, where "quy" is "qui"
 )
@@ -44,19 +49,27 @@ var kinds = []struct{ kind, names, symbol string }{
 	{"law", "bo luat,luat", "qh"},
 }
 
-// Cite reads a question such as "khoản 2 Điều 16 Luật Hộ tịch" or "Đ16 NĐ 123/2015". It reports false if the question
-// is no citation, or names none of the texts. It doesn't know whether they have that article.
-func Cite(question string, texts []Name) (Citation, bool) {
-	var c Citation
-	rest := fold.Text(question)
-	if c.Article = take(&rest, citedArticle.FindStringSubmatch(rest)); c.Article == "" {
-		return Citation{}, false
+// Cite reads a question such as "khoản 2 Điều 16 Luật Hộ tịch" or "Điều 16 và 17 NĐ 123/2015", and returns a citation
+// for each article. It reports false if the question is no citation, or names none of the texts. It doesn't know
+// whether they have those articles.
+func Cite(question string, texts []Name) ([]Citation, bool) {
+	folded := fold.Text(question)
+	first := citedArticle.FindStringSubmatch(folded)
+	if first == nil {
+		return nil, false
 	}
-	c.Clause = take(&rest, citedClause.FindStringSubmatch(rest))
-	if c.Texts, _ = textsNamed(rest, texts, false); c.Texts == nil {
-		return Citation{}, false
+	all := []Citation{{Article: first[1]}}
+	before, after, _ := strings.Cut(folded, first[0])
+	for next := nextArticle.FindStringSubmatch(after); next != nil; next = nextArticle.FindStringSubmatch(after) {
+		all, after = append(all, Citation{Article: next[2], Clause: next[1]}), next[3]
 	}
-	return c, true
+	rest := before + " " + after
+	all[0].Clause = take(&rest, citedClause.FindStringSubmatch(rest))
+	named, _ := textsNamed(rest, texts, false)
+	for i := range all {
+		all[i].Texts = named
+	}
+	return all, named != nil
 }
 
 // NameTexts returns the texts whose number a question gives without an article, such as "Nghị định 56/2017/NĐ-CP", the
@@ -100,9 +113,12 @@ func textsNamed(rest string, texts []Name, byNumber bool) (named []int, fits boo
 			parts = numberParts(fold.Text(t.Consolidates))
 		}
 		itsKind, itsSubject := kindOf(t.Title, parts)
-		// A law's name begins its title. A law that only mentions it is another one.
+		// A law's name begins its title. A law that only mentions it is another one, and so is one with a longer name.
 		at := strings.Index(" "+itsSubject+" ", " "+subject+" ")
 		titled := subject == "" || at == 0 || at > 0 && kind != "law"
+		if at == 0 && subject != "" && kind == "law" && len(number) == 0 {
+			titled = titleRemark.MatchString(itsSubject[len(subject):])
+		}
 		numbered := len(number) > 1 || len(number) == 1 && kind != ""
 		if byNumber && !(titled && numbered || len(number) > 2 || len(number) > 1 && kind != "") {
 			continue

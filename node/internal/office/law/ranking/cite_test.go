@@ -39,7 +39,7 @@ func TestCiteReadsTheArticleAndNamesItsTexts(t *testing.T) {
 		"Điều 6 Quy chế mẫu số 01/2026":                {"6", "", []int{7}},
 		"Điều 2 QĐ 2014":                               {"2", "", []int{8}},
 	} {
-		if got, ok := Cite(question, names); !ok || !reflect.DeepEqual(got, want) {
+		if got, ok := Cite(question, names); !ok || !reflect.DeepEqual(got, []Citation{want}) {
 			t.Errorf("%q: got %v, want %v", question, got, want)
 		}
 	}
@@ -55,5 +55,32 @@ func TestCiteRefusesWhatNamesNoArticleOfTheseTexts(t *testing.T) {
 	}
 	if got, ok := Cite("Điều 16 Luật Chợ phiên", []Name{names[0], names[2]}); ok {
 		t.Errorf("a text that only mentions the law is taken for it: %v", got)
+	}
+}
+
+func TestCiteTakesNoLawForOneWithALongerName(t *testing.T) {
+	for title, want := range map[string]bool{
+		"Luật Giáo dục đại học": false, "Luật Giáo dục nghề nghiệp năm 2014": false, "Luật Giáo dục 2019": true,
+		"Luật Giáo dục (sửa đổi)": true, "Luật Giáo dục số 43/2019/QH14": true, "Luật Giáo dục - bản hợp nhất": true,
+		"Luật Giáo dục của Quốc hội": true, "Luật Giáo dục, sửa đổi năm 2025": true, "Luật Giáo dục, dạy nghề": false,
+	} {
+		if _, got := Cite("Điều 5 Luật Giáo dục", []Name{{Number: "43/2019/QH14", Title: title}}); got != want {
+			t.Errorf("%q is taken for it: %t, want %t", title, got, want)
+		}
+	}
+}
+
+func TestCiteReadsSeveralArticlesOfOneText(t *testing.T) {
+	law := []int{1}
+	for question, want := range map[string][]Citation{
+		"Điều 16, 17 và 18a Luật Chợ phiên":               {{"16", "", law}, {"17", "", law}, {"18a", "", law}},
+		"khoản 1 Điều 2 và khoản 3 Điều 5 Luật Chợ phiên": {{"2", "1", law}, {"5", "3", law}},
+		"Luật Chợ phiên, Điều 2, Điều 5":                  {{"2", "", law}, {"5", "", law}},
+		"Điều 2, 60/2014/QH13":                            {{"2", "", law}},
+		"Điều 2, khoản 3 Luật Chợ phiên":                  {{"2", "3", law}},
+	} {
+		if got, ok := Cite(question, names); !ok || !reflect.DeepEqual(got, want) {
+			t.Errorf("%q: got %v, want %v", question, got, want)
+		}
 	}
 }
