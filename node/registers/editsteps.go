@@ -3,6 +3,7 @@ package registers
 import (
 	"cmp"
 	"context"
+	"math"
 	"slices"
 
 	"github.com/vungxa/vungxa/node/engine"
@@ -83,7 +84,7 @@ func (s *saving) noteHolder(step *steps.Step) bool {
 	}
 	switch ended := facts.Stored(s.c, after).Ended; {
 	case s.c.Done(s.before) && s.c.Done(after):
-		if from != s.Me.ID || !s.wasLate() { // She can't rid herself of a delay by naming a colleague afterwards.
+		if !s.wasMine(from) || to == s.Me.ID || !s.wasLate() { // She can't rid herself of a delay by naming a colleague afterwards.
 			step.Move = cmp.Or(step.Move, steps.CorrectHolder)
 		}
 	case ended != nil && step.Edit: // The work that the save ends is the new holder's.
@@ -91,6 +92,16 @@ func (s *saving) noteHolder(step *steps.Step) bool {
 	}
 	step.Move = cmp.Or(step.Move, steplog.Assign)
 	return true
+}
+
+// wasMine reports whether finished work with this holder counted for the saving officer. Without a holder, it does if
+// she finished it.
+func (s *saving) wasMine(holder string) bool {
+	if holder == "" && s.c.KPI != nil {
+		finisher, _ := facts.Finisher(s.c, s.before, s.c.KPI.Resolved, math.MaxInt64)
+		holder = s.holderID(s.c, map[string]any{s.c.AssignedField: finisher})
+	}
+	return holder == s.Me.ID
 }
 
 // noteFirstDeadline adds a change of the first deadline to a step that isn't a move's, and reports whether it did.

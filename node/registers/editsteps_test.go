@@ -140,3 +140,12 @@ func TestAHolderWhoWasNamedBeforeTheStartDoesNotGiveWayToWorkTakenElsewhere(t *t
 	apart(a, both(form(values{"NguoiLam": specialist.ID}), start), start)
 	a.asks(true)
 }
+
+func TestAnOfficerKeepsTheDelayOfUnassignedWorkThatSheFinished(t *testing.T) {
+	for want, by := range map[string]auth.Officer{"hoa": chairman, "son": specialist} {
+		r := newDossier(t, clerk, specialist, chairman)
+		r.after(5*day).take(specialist, "finish", nil)
+		testkit.Check(t, r.after(12*day).edit(by, values{"GiaoCho": clerk.ID}))
+		r.wantOfficers("late", map[string]string{"2026-11": want})
+	}
+}

@@ -4,6 +4,7 @@ import (
 	"testing"
 
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/base/facts/steps"
 	"github.com/vungxa/vungxa/node/internal/testkit"
 	counter "github.com/vungxa/vungxa/node/reception"
 	"github.com/vungxa/vungxa/node/registers"
@@ -53,5 +54,24 @@ func TestAConfirmedSheetKeepsItsScoreAfterACorrectingStep(t *testing.T) {
 	m.wantTotal("her month", "lan", 95.63)
 	if len(m.sheet("lan").Later) == 0 {
 		t.Error("the sheet doesn't say what has changed since")
+	}
+}
+
+func TestAnOfficerCannotMoveUnassignedWorkThatSheFinishedLate(t *testing.T) {
+	for by, want := range map[string]string{"hoa": "hoa", "head": "son"} {
+		m := newScoringOffice(t)
+		m.goTo(2)
+		id := m.node.Create("dossiers", values{
+			"MaTTHC": "1.001193", "ChuHoSo": "Thử", "NgayTiepNhan": day(2), "NgayHenTra": day(4), "TrangThaiHoSo": "2",
+		})
+		m.goTo(7)
+		m.step("hoa", "dossiers", id, values{"TrangThaiHoSo": "9", "NgayKetThucXuLy": day(7)}, steps.Step{Move: "finish"})
+		m.goTo(9)
+		m.save(by, engine.Change{Collection: "dossiers", Record: &id, Values: values{"GiaoCho": "son"}})
+		for _, officer := range []string{"hoa", "son"} {
+			if lines := m.sheet(officer).Lines; (len(lines) == 1) != (officer == want) {
+				t.Errorf("after %s has named son, %s has the lines %s", by, officer, describe(lines))
+			}
+		}
 	}
 }

@@ -34,6 +34,12 @@ func holdersOf(s staff, p piece, month formula.Month) []formula.Holder {
 			if last.Officer != "" && (wasLate && latest.by == last.Officer || latest.why != "") {
 				return holders
 			}
+			if finisher, _ := finisherOf(s, p); last.Officer == "" && wasLate && finisher != "" && latest.by == finisher {
+				if p.Ended <= month.To {
+					last.Officer = finisher
+				}
+				return holders
+			}
 			break // It corrects who did the work.
 		}
 		// Who takes work that nobody has, answers for it from its receipt, but in no earlier month.
@@ -124,11 +130,18 @@ func holderOf(s staff, p piece, month formula.Month) string {
 	if len(c.Moves) == 0 && c.StatusField == "" && !v.Imported { // An entry in a book is finished by entering it.
 		return s.idOf(enteredBy(v, endField(c).Name))
 	}
-	finisher, at := facts.Finisher(c, v.Values, endField(c).Name, cmp.Or(p.nextRoundMS, math.MaxInt64))
+	finisher, at := finisherOf(s, p)
 	if cmp.Or(p.Ended, at) > month.To {
 		return ""
 	}
-	return s.idOf(finisher)
+	return finisher
+}
+
+// finisherOf returns whose step finished a piece of work, or "", and when.
+func finisherOf(s staff, p piece) (officer string, atMS int64) {
+	c := p.register
+	name, atMS := facts.Finisher(c, p.record.Values, endField(c).Name, cmp.Or(p.nextRoundMS, math.MaxInt64))
+	return s.idOf(name), atMS
 }
 
 // change is a change of a record's holder.
