@@ -95,13 +95,15 @@ export const photo = (size: number) => ({
 /** Returns a phone that has made its first visit. */
 export async function openPhone() {
   vi.stubGlobal('IDBKeyRange', IDBKeyRange)
-  const [province, store, clock] = [new Province(), new Store(new IDBFactory()), { ms: Date.UTC(2027, 0, 5) }]
+  const database = new IDBFactory()
+  const [province, store, clock] = [new Province(), new Store(database), { ms: Date.UTC(2027, 0, 5) }]
   let ids = 1000
   const newId = () => String(ids--) // Later forms have smaller IDs, so no order follows from them.
   const newTab = () => new Sender(store, province.fetch, () => clock.ms)
   const sender = newTab()
   const phone = {
     province,
+    database,
     store,
     clock,
     sender,

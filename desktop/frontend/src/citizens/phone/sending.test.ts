@@ -80,7 +80,7 @@ it("doesn't blame the link for a full disk", async () => {
   expect(sender.trouble).toBe('full')
 })
 
-it('keeps a form and its photo until the office holds both, and then only its name and state', async () => {
+it('keeps a form and its photo until the office holds both, and then only its name, kind and state', async () => {
   const { save, send, province, forms, store, clock } = await openPhone()
   const id = await save({ ChuHo: 'An', MatTich: '2' }, [photo(100)])
   await send()
@@ -98,6 +98,7 @@ it('keeps a form and its photo until the office holds both, and then only its na
       order: 1,
       revision: 1,
       name: 'An',
+      title: damage.title,
       state: 'returned',
       reason: 'trùng phiếu',
       left: true,

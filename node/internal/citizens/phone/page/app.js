@@ -236,14 +236,15 @@ function alarmScreen(slip, form, kind) {
 }
 
 /** @param {Form} form */
-function listRow({ id, name, state, reason, left, refused, content }) {
+function listRow({ id, name, state, reason, left, refused, content, title }) {
+  const kind = content ? content.definition.title : title
   const text = {
     draft: '',
-    phone: refused ? 'Tỉnh không nhận phiếu này' : content && content.definition.title,
+    phone: refused ? 'Tỉnh không nhận phiếu này' : kind,
     province: 'Đã lên tỉnh, xã chưa nhận',
     office: 'Xã đã nhận',
     entered: 'Xã đã vào sổ',
-    returned: `Xã trả lại: ${reason || ''}`,
+    returned: `${kind ? `${kind} · ` : ''}Xã trả lại: ${reason || ''}`,
   }[state]
   const photos = (sender.wanted.get(id) || []).length > 0 && ' · còn ảnh chưa gửi'
   const className = state === 'entered' ? 'good' : state === 'returned' || refused ? 'bad' : ''

@@ -234,6 +234,7 @@ export class Sender {
         else this.entered.delete(id)
         if (state !== 'unknown') Object.assign(form, { left: true, refused: false })
         if (held && form.content) {
+          form.title = form.content.definition.title
           delete form.content
           form.heldAt = { province: provinceMs, phone: this.now() }
           t.setPictures(id, [])

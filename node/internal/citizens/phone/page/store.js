@@ -36,6 +36,7 @@
  * @property {string} name
  * @property {'draft' | 'phone' | 'province' | 'office' | 'entered' | 'returned'} state
  * @property {Content} [content]
+ * @property {string} [title] Of its definition, once the content is forgotten.
  * @property {boolean} [left] It may have reached the province, so it can no longer be changed.
  * @property {boolean} [refused] The province has answered that it can't take it.
  * @property {string} [reason] Why the office has returned it.
