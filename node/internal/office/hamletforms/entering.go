@@ -10,6 +10,7 @@ import (
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/base/closing"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
 	"github.com/vungxa/vungxa/node/internal/people/damages"
 	"github.com/vungxa/vungxa/node/schema"
@@ -30,6 +31,12 @@ var (
 	errRecordStands = node.Errorf(node.Conflict, "Phiếu này đã thành một dòng trong sổ. Hãy xóa dòng đó trước.",
 		"this form has become a record; delete that first")
 )
+
+// closedYear stands at the date that would put a form's new record into a closed book.
+var closedYear = node.Text{
+	VI: "sổ của năm đó đã khóa; hãy ghi ngày xã nhận phiếu, hoặc đề nghị lãnh đạo mở lại sổ",
+	EN: "that year's book is closed; enter the day on which the office got the form, or ask a leader to reopen it",
+}
 
 // ownKey is the key of the new record that a form becomes.
 func (f received) ownKey() string { return "hamlet/" + f.id.String() }
@@ -108,6 +115,9 @@ func (s *Service) enterOne(
 		return HamletOutcome{}, err
 	}
 	out, err := v.enter(f, change, given)
+	if errors.Is(err, closing.ErrClosed) && change.Record == nil && f.c.Book != nil {
+		err = route.Invalid(node.FieldError{Field: f.c.Book.Date, Message: closedYear})
+	}
 	return out, route.At("values.", err)
 }
 

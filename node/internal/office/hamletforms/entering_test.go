@@ -11,6 +11,7 @@ import (
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/base/closing"
 	"github.com/vungxa/vungxa/node/internal/base/fields"
 	"github.com/vungxa/vungxa/node/internal/feature/visible/visibletest"
 	"github.com/vungxa/vungxa/node/internal/people/damages"
@@ -468,5 +469,26 @@ func TestFlagsOfAFieldWithSeveralChoicesBecomeItsList(t *testing.T) {
 	got := fields.List("tinh_tiem").Get(n.box.entered(id).Values)
 	if want := []string{"tinh_trau", "tinh_de"}; !slices.Equal(got, want) {
 		t.Errorf("the list is %v, want %v", got, want)
+	}
+}
+
+func TestADangerOfAClosedYearIsEnteredWithAnotherDayOfReceipt(t *testing.T) {
+	n := newNetwork(t)
+	id := n.landslide()
+	year := closing.Key{Register: "petitions", Year: n.Now().Year()}
+	n.Advance(60 * 24 * time.Hour)
+	event := closing.Event{Key: year, Action: closing.Close, Seq: 1, Leader: "Huệ"}
+	testkit.Must(n.box.node.Save(t.Context(), engine.Save{
+		Officer: event.Leader, Class: crdt.ClassRecords, Keeper: closing.Keeper,
+		Changes: []engine.Change{{Collection: closing.Collection, Values: testkit.Must(event.Values())}},
+	}))
+	_, err := n.box.enterWith(id, HamletEntry{})
+	refusal, _ := errors.AsType[*node.Error](err)
+	if refusal == nil || len(refusal.Fields) != 1 || refusal.Fields[0].Field != "values.NgayTiepNhan" {
+		t.Fatalf("the refusal doesn't name the day of receipt: %#v", err)
+	}
+	testkit.Must(n.box.enterWith(id, HamletEntry{Values: values{"NgayTiepNhan": n.Now().Format(time.RFC3339)}}))
+	if got := n.box.node.All("petitions")[0].Values["NgayTiepNhan"]; got != n.Now().UnixMilli() {
+		t.Errorf("it was received at %v, want %d", got, n.Now().UnixMilli())
 	}
 }

@@ -6,6 +6,8 @@ import { asProblem } from '../../base/api/problem'
 import { useApi, useWrite } from '../../base/api/queries'
 import type { Collection, Field, Rec, Schema, Values } from '../../base/api/types'
 import { useNow } from '../../base/api/useNow'
+import { useKeptDraft } from '../../base/drafts/useKeptDraft'
+import { dotted } from '../../base/format/text'
 import { useWords } from '../../base/i18n'
 import { completeDraft, openDraft, readChanges, typeIn, type Draft } from '../../base/schema/draft'
 import { layout, listOf, textIn } from '../../base/schema/fields'
@@ -17,8 +19,12 @@ import { fieldsTexts } from '../../feature/fields/texts'
 import { complaintTexts, placeErrors } from '../../feature/record/complaints'
 import { recordTexts } from '../../feature/record/texts'
 import { useSecondLook } from '../../feature/record/useSecondLook'
+import { useUnitDoubts } from '../reports/relief/relief'
 import { hamletFormsCalls, type HamletFormDetails, type HamletOutcome } from './calls'
 import css from './hamletforms.module.css'
+import { hamletFormsPaths } from './paths'
+import { draftName } from './queries'
+import { nameOf } from './Summary'
 import { hamletFormsTexts } from './texts'
 
 type Props = {
@@ -32,8 +38,11 @@ type Props = {
   children: ReactNode
 }
 
+/** She is asked for it only if the node refuses the province's, as it does once that year's book is closed. */
+const receipt = 'NgayTiepNhan'
+
 /** The program fills these in. */
-const unasked = ['Dot', 'HoKhac', 'MaPhanAnh', 'NgayTiepNhan', 'Kenh']
+const unasked = ['Dot', 'HoKhac', 'MaPhanAnh', receipt, 'Kenh']
 
 /** What a form changes in a listed record. That keeps its name, its disaster, its receipt and its own note. */
 function updateOf(collection: Collection, proposed: Values, listed: Rec): Values {
@@ -62,7 +71,16 @@ export function Entry({ form, schema, collection, actions, onEntered, close, chi
   const [way, setWay] = useState<Rec | 'another' | null>(null)
   const into = way === 'another' ? null : way
   const undecided = Boolean(form.listed) && way === null
-  const [typed, setTyped] = useState<Draft>({})
+  const [typed, setTyped, kept] = useKeptDraft<Draft>(
+    {},
+    {
+      name: draftName(form.id),
+      register: collection.id,
+      title: dotted(form.title, nameOf(form, t), form.hamlet),
+      address: hamletFormsPaths.forms,
+    },
+  )
+  const unitDoubts = useUnitDoubts({ schema, collection })
   const [whole, setWhole] = useState(Boolean(form.unfit))
   const [wrong, setWrong] = useState<Record<string, string>>({})
   const opened = { ...openDraft(collection, into), ...(into ? {} : typeIn(collection, proposed)) }
@@ -70,7 +88,9 @@ export function Entry({ form, schema, collection, actions, onEntered, close, chi
   const enter = useWrite([], async (values: Values) => {
     const namesake = way === 'another' && form.form === 'damage' && { HoKhac: true }
     const body = into ? { values, into: into.id, version: into.version } : { values: { ...values, ...namesake } }
-    onEntered(await api.enterHamletForm(form.id, body))
+    const outcome = await api.enterHamletForm(form.id, body)
+    kept.saved()
+    onEntered(outcome)
     close()
   })
   const all = layout(collection)
@@ -84,13 +104,20 @@ export function Entry({ form, schema, collection, actions, onEntered, close, chi
     setWrong(complaintTexts(complaints, t))
     if (Object.keys(complaints).length > 0) return
     const doubts = form.house && !draft.Nha ? [{ key: 'Nha', input: inputId('Nha'), says: t('inbound.noGrade') }] : []
-    void look.passes(() => doubts).then((passes) => passes && enter.mutate(values))
+    const odd = form.form === 'damage' ? unitDoubts(into ? values : { ...proposed, ...values }) : []
+    void look.passes(() => [...doubts, ...odd]).then((passes) => passes && enter.mutate(values))
   }
   const errors = { ...(enter.error && placeErrors(collection, asProblem(enter.error)).fields), ...wrong }
   const isAsked = ({ name, required }: Field) =>
-    whole || required || name in proposed || name in errors || (name === 'Nha' && form.form === 'damage')
+    whole ||
+    required ||
+    name in proposed ||
+    name in typed ||
+    name in errors ||
+    (name === 'Nha' && form.form === 'damage')
   // The grade is what the hamlet couldn't fill in, so it comes first.
   const asked = all.filter(isAsked).toSorted((a, b) => Number(b.name === 'Nha') - Number(a.name === 'Nha'))
+  const received = collection.fields.filter(({ name }) => name === receipt && (name in errors || name in typed))
   return (
     <Form
       ref={ref}
@@ -101,7 +128,7 @@ export function Entry({ form, schema, collection, actions, onEntered, close, chi
       submitLabel={t('inbound.enter')}
       onCancel={close}
       actions={actions}
-      dirty={Object.keys(typed).length > 0 && !enter.isSuccess}
+      draft={kept}
       enterSubmits={false}
     >
       <div className={css.halves}>
@@ -119,7 +146,7 @@ export function Entry({ form, schema, collection, actions, onEntered, close, chi
           )}
           {!undecided && (
             <div className={css.fields}>
-              {asked.map((field) => (
+              {[...received, ...asked].map((field) => (
                 <FieldInput
                   key={field.name}
                   collection={collection}

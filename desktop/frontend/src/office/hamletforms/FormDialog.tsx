@@ -97,13 +97,22 @@ export function HamletFormDialog({ id, close, onEntered }: Props) {
 /** What the head has written and photographed. */
 function Evidence({ form }: { form: HamletFormDetails }) {
   const { t } = useWords(hamletFormsTexts)
+  const fields = useSchema().data?.collections.find(({ id }) => id === form.register)?.fields
+  // An answer is named FIELD or FIELD.CODE. Only the stock forms also have questions that are no field.
+  const hasField = (answer: string) => {
+    const field = fields?.find(({ name }) => name === answer.split('.')[0])
+    return field ? field.retired !== true : !form.form.startsWith('register:')
+  }
   return (
     <div className={css.stack}>
       <dl className={css.answers}>
-        {form.answers.flatMap(({ label, value, unfit }, i) => [
+        {form.answers.flatMap(({ name, label, value, unfit }, i) => [
           <dt key={`label${i}`}>{label}</dt>,
           <dd key={i}>
-            {value} {unfit && <span className={css.doubt}>({t('inbound.answerUnfit')})</span>}
+            {value}{' '}
+            {unfit && (
+              <span className={css.doubt}>({t(hasField(name) ? 'inbound.answerUnfit' : 'inbound.noField')})</span>
+            )}
           </dd>,
         ])}
       </dl>

@@ -5,6 +5,8 @@ import { useRef, useState } from 'react'
 import type { Schemas } from '../../base/api/calls'
 import { useApi, useRights, useWrite } from '../../base/api/queries'
 import { useNow } from '../../base/api/useNow'
+import { chosenDraft } from '../../base/drafts/choice'
+import { draftsKey } from '../../base/drafts/useKeptDraft'
 import { showSince } from '../../base/format/time'
 import { useWords } from '../../base/i18n'
 import { Page } from '../../base/ui/Page'
@@ -19,7 +21,7 @@ import { EraseDialog } from './EraseDialog'
 import { HamletFormDialog } from './FormDialog'
 import css from './hamletforms.module.css'
 import { hamletFormsPaths } from './paths'
-import { hamletFormsKey } from './queries'
+import { formOfDraft, hamletFormsKey } from './queries'
 import { alarmsOf, nameOf, Summary } from './Summary'
 import { hamletFormsTexts } from './texts'
 import { hamletFormsFirstTexts } from './texts.first'
@@ -85,7 +87,8 @@ function List({ search, onSearch, writes }: { search: Search; onSearch: (next: S
     placeholderData: keepPreviousData,
   })
   const forms = data?.forms ?? []
-  const [opened, open] = useState<string | null>(null)
+  const [opened, open] = useState(() => formOfDraft(chosenDraft()) ?? null)
+  const drafts = useQuery({ queryKey: draftsKey, queryFn: api.drafts, enabled: writes, gcTime: 0 }).data
   const [selected, select] = useState<string[]>([])
   const [grading, setGrading] = useState<HamletForm[] | null>(null)
   const [entered, setEntered] = useState<Entered[]>([])
@@ -106,7 +109,8 @@ function List({ search, onSearch, writes }: { search: Search; onSearch: (next: S
   const titled = forms.map((form) => ({ id: form.id, title: nameOf(form, t) }))
   const ticks = useSelection(titled, { selected, select }, Infinity)
   const step = (form: HamletForm) => {
-    const needsLook = form.listed || form.unfit || form.erased || !form.register
+    const corrected = drafts?.some(({ key }) => formOfDraft(key) === form.id)
+    const needsLook = corrected || form.listed || form.unfit || form.erased || !form.register
     // The second half of a double click would hit the row that has moved up.
     const press = ({ detail }: { detail: number }) => {
       if (detail > 1 || enter.isPending) return

@@ -1,8 +1,10 @@
-import { fireEvent, screen, waitFor, within } from '@testing-library/react'
+import { cleanup, fireEvent, screen, waitFor, within } from '@testing-library/react'
 import { expect, it, vi } from 'vitest'
 import { OtherPage } from '../../app/OtherPage'
 import { Problem } from '../../base/api/problem'
 import type { Right, Schema, Session } from '../../base/api/types'
+import { chooseDraft } from '../../base/drafts/choice'
+import { fakeDrafts, keptDraft } from '../../testkit/drafts'
 import { withHamlets } from '../../testkit/hamlets'
 import { boat, boats, field, nodeState } from '../../testkit/pack'
 import { printedHtml } from '../../testkit/print'
@@ -20,6 +22,9 @@ const fields = [
   field('GiaSuc', 'integer', { label: named('Gia súc') }),
   field('Nha', 'text', { label: named('Nhà ở') }),
   field('GhiChu', 'text', { label: named('Ghi chú') }),
+  field('Lua', 'decimal', { label: named('Lúa (ha)') }),
+  field('NgayTiepNhan', 'datetime', { label: named('Ngày tiếp nhận'), required: true }),
+  field('Cu', 'text', { label: named('Ô cũ'), retired: true }),
 ]
 const sections = [{ label: boats.label, fields: fields.map(({ name }) => name) }]
 const grades = { label: named('Mức'), source: null, confidence: null, open: false }
@@ -163,6 +168,69 @@ it('keeps the corrections when the node refuses them', async () => {
   await submit('Vào sổ')
   await screen.findByText('Sổ đã khóa.')
   expect(screen.getByLabelText<HTMLInputElement>('Gia súc').value).toBe('3')
+})
+
+it('keeps the corrections of a closed dialog until the form is entered with them', async () => {
+  const { kept, calls } = fakeDrafts()
+  await list([form('Chứ')], calls)
+  await press('Chứ')
+  await type('Gia súc', '3')
+  cleanup()
+  await waitFor(() => expect(kept).toHaveLength(1))
+  expect(kept[0]).toMatchObject({ address: '/hamlet-forms', register: 'damages' })
+  const api = await list([form('Chứ')], calls)
+  await press('Xem')
+  await screen.findByDisplayValue('3')
+  await submit('Vào sổ')
+  await waitFor(() => expect(kept).toHaveLength(0))
+  expect(api.enterHamletForm).toHaveBeenCalledWith('Chứ', { values: { ChuHo: 'Chứ', Ngay: '2026-07-20', GiaSuc: 3 } })
+})
+
+it('opens the form whose draft was chosen on the first page', async () => {
+  const { calls } = fakeDrafts(keptDraft('hamlet-form.Súa~1', { GiaSuc: '7' }))
+  chooseDraft('hamlet-form.Súa~1')
+  await list([form('Chứ'), form('Súa')], calls)
+  await screen.findByDisplayValue('7')
+  expect(screen.getByRole('dialog', { name: /^Súa/ })).toBeDefined()
+})
+
+it('asks for the day of receipt only once the node has refused it', async () => {
+  const closed = new Problem('invalid', 422, '', [{ location: 'body.values.NgayTiepNhan', message: 'sổ đã khóa' }])
+  const enterHamletForm = vi.fn(() => Promise.resolve(saved('Chứ'))).mockRejectedValueOnce(closed)
+  const values = { ChuHo: 'Chứ', Ngay: '2025-12-31', NgayTiepNhan: '2025-12-31T16:00:30Z' }
+  await list([form('Chứ', { values })], { enterHamletForm })
+  await press('Chứ')
+  await screen.findByLabelText(/^Chủ hộ/)
+  expect(screen.queryByLabelText(/^Ngày tiếp nhận/)).toBeNull()
+  await submit('Vào sổ')
+  fireEvent.change(await screen.findByLabelText(/^Ngày tiếp nhận/), { target: { value: '05/01/2026 08:00' } })
+  await submit('Vào sổ')
+  await waitFor(() => expect(enterHamletForm).toHaveBeenCalledTimes(2))
+  expect(enterHamletForm.mock.calls).toEqual([
+    ['Chứ', { values: { ...values, NgayTiepNhan: undefined } }],
+    ['Chứ', { values: { ...values, NgayTiepNhan: '2026-01-05T01:00:00Z' } }],
+  ])
+})
+
+it('warns once of more hectares than a household farms', async () => {
+  const api = await list([form('Chứ', { values: { ChuHo: 'Chứ', Ngay: '2026-07-20', Lua: '50' } })])
+  await press('Chứ')
+  await submit('Vào sổ')
+  await screen.findByText(/Lúa \(ha\): 50\. Hãy xem lại con số và đơn vị tính/)
+  expect(api.enterHamletForm).not.toHaveBeenCalled()
+  await submit('Vào sổ')
+  await waitFor(() => expect(api.enterHamletForm).toHaveBeenCalledOnce())
+})
+
+it('asks her to fill in only those refused answers for which the register has a field', async () => {
+  const answers = ['GiaSuc', 'Cu', 'Mat'].map((name) => ({ name, label: name, value: name, unfit: true }))
+  await list([form('Chứ', { form: 'register:damages', answers, unfit: 3 })])
+  await press('Chứ')
+  expect((await screen.findAllByRole('definition')).map(({ textContent }) => textContent)).toEqual([
+    'GiaSuc (sổ không nhận, hãy tự điền)',
+    'Cu (sổ không còn ô này)',
+    'Mat (sổ không còn ô này)',
+  ])
 })
 
 it('returns a form with a fixed reason', async () => {

@@ -17,3 +17,9 @@ export function useHamletCounts() {
   const enabled = !useApart() && role !== undefined && role !== 'province'
   return useQuery({ queryKey: hamletFormsKey, queryFn: () => api.hamletCounts(), ...readsSettings, enabled }).data
 }
+
+/** Names the draft with an officer's corrections to a form. */
+export const draftName = (id: string) => `hamlet-form.${id}`
+
+/** Returns the ID of the form that a draft's key belongs to, if any. */
+export const formOfDraft = (key: string | null) => /^hamlet-form\.(.+)~/.exec(key ?? '')?.[1]

@@ -51,6 +51,7 @@ export default {
     written: "Written on {{written}} by the phone's clock, which may be wrong.",
     photo: 'Photo {{n}}',
     answerUnfit: "the register doesn't take this, so fill it in yourself",
+    noField: 'the register no longer has this field',
     otherFields: 'Show the other fields',
     field: 'Field',
     inRegister: 'In the register',

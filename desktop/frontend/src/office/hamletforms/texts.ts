@@ -49,6 +49,7 @@ export const hamletFormsTexts = defineTexts({
     written: 'Ghi lúc {{written}} theo giờ điện thoại, có thể sai.',
     photo: 'Ảnh {{n}}',
     answerUnfit: 'sổ không nhận, hãy tự điền',
+    noField: 'sổ không còn ô này',
     otherFields: 'Hiện các ô khác',
     field: 'Mục',
     inRegister: 'Trong sổ',

@@ -3,7 +3,7 @@ import { Button, Checkbox } from '@mantine/core'
 import { useRef, useState } from 'react'
 import { useSendOnce } from '../../../base/api/idempotency'
 import { asProblem } from '../../../base/api/problem'
-import { useApi, useWrite } from '../../../base/api/queries'
+import { useApi, useRecord, useWrite } from '../../../base/api/queries'
 import type { Values } from '../../../base/api/types'
 import { useKeptDraft } from '../../../base/drafts/useKeptDraft'
 import { nameKey } from '../../../base/format/fold'
@@ -19,7 +19,7 @@ import { FieldInput } from '../../../feature/fields/FieldInput'
 import { complaintTexts, placeErrors } from '../../../feature/record/complaints'
 import { useSecondLook } from '../../../feature/record/useSecondLook'
 import { Matches } from './Matches'
-import { damageFields, damages, namingOf, useTexts, valuesOf, type Pack } from './relief'
+import { damageFields, damages, namingOf, useTexts, useUnitDoubts, valuesOf, type Pack } from './relief'
 import css from './relief.module.css'
 import type { AffectedHousehold } from '../calls'
 import { recordTexts } from '../../../feature/record/texts'
@@ -37,10 +37,6 @@ type Props = {
   close: () => void
 }
 
-/** A smaller sum was probably meant in millions or thousands, and a larger area in square metres. */
-const leastDong = 10_000
-const mostHectares = 30
-
 /** Stands in for a household's size that nobody has entered. */
 const usualSize = 5
 
@@ -56,6 +52,7 @@ export function DamageDialog({ pack, day, disaster, homes, listed, onSaved, clos
   const once = useSendOnce()
   const look = useSecondLook()
   const { text, describe } = useTexts(pack)
+  const unitDoubts = useUnitDoubts(pack)
   const isNew = homes.length === 0
   const one = homes.length === 1 ? homes[0] : undefined
   const [wrong, setWrong] = useState<Record<string, string>>({})
@@ -106,14 +103,6 @@ export function DamageDialog({ pack, day, disaster, homes, listed, onSaved, clos
     close()
   }
   const save = useWrite(['records'], write, { onSuccess: done })
-  const doubtsAbout = (values: Values) =>
-    collection.fields.flatMap(({ name, type }) => {
-      const n = Number(values[name] ?? 0)
-      const odd = type === 'money' ? n !== 0 && n < leastDong : type === 'decimal' && (n < 0 || n > mostHectares)
-      return odd
-        ? [{ key: `${name} ${n}`, input: name, says: t('relief.oddUnit', { value: describe({ values }, [name]) }) }]
-        : []
-    })
   const tooManyCasualties = (changes: Values) => {
     if (![...casualties, 'SoKhau'].some((name) => name in changes)) return []
     return (isNew ? [changes] : homes.map((home) => ({ ...valuesOf(home), ...changes }))).flatMap((values, i) => {
@@ -138,7 +127,7 @@ export function DamageDialog({ pack, day, disaster, homes, listed, onSaved, clos
     if (Object.keys(complaints).length > 0) return
     if (Object.keys(values).length === 0) return done()
     void look
-      .passes(() => [...doubtsAbout(values), ...tooManyCasualties(values)])
+      .passes(() => [...unitDoubts(values), ...tooManyCasualties(values)])
       .then((passes) => passes && save.mutate(values))
   }
   const errors = { ...(save.error === null ? {} : placeErrors(collection, asProblem(save.error)).fields), ...wrong }
@@ -160,6 +149,7 @@ export function DamageDialog({ pack, day, disaster, homes, listed, onSaved, clos
     >
       {homes.length > 1 && <p>{t('relief.manyHint')}</p>}
       {one && <Entries pack={pack} home={one} close={close} />}
+      {one?.differing && one.entries.map(({ id }) => <Conflicts key={id} pack={pack} id={id} />)}
       {one?.ranges && <p>{t('reports.storm.unsettled', { range: describe(one, Object.keys(one.ranges)) })}</p>}
       {one?.differing?.includes('Dot') && <p>{t('relief.unassigned')}</p>}
       {one && isUnsettled(one) && (
@@ -210,6 +200,24 @@ export function DamageDialog({ pack, day, disaster, homes, listed, onSaved, clos
       )}
     </FormDialog>
   )
+}
+
+/** The values that machines gave one entry while they were apart. The dialog's fields have only one of each. */
+function Conflicts({ pack, id }: { pack: Pack; id: string }) {
+  const { t } = useWords(reliefTexts)
+  const { heading, text } = useTexts(pack)
+  const { data, error } = useRecord(damages, id)
+  if (error) return <ProblemNote error={error} />
+  return data?.conflicts.map((name) => {
+    const said = data.cells?.[name]?.siblings.map(
+      ({ value, officer }) => `${text({ values: { [name]: value } }, name) || '—'} (${officer})`,
+    )
+    return (
+      <Note key={name} tone="wait">
+        {t('relief.conflict', { field: heading(name), values: said?.join('; ') })}
+      </Note>
+    )
+  })
 }
 
 function Entries({ pack, home, close }: { pack: Pack; home: AffectedHousehold; close: () => void }) {

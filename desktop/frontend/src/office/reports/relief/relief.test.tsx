@@ -2,7 +2,7 @@ import { cleanup, fireEvent, screen, waitFor } from '@testing-library/react'
 import { expect, it, vi } from 'vitest'
 import type { Schemas } from '../../../base/api/calls'
 import { Problem } from '../../../base/api/problem'
-import type { Values } from '../../../base/api/types'
+import type { Sibling, Values } from '../../../base/api/types'
 import { chooseDraft } from '../../../base/drafts/choice'
 import { useSelection, type Selection } from '../../../feature/list/useSelection'
 import { fakeDrafts } from '../../../testkit/drafts'
@@ -55,6 +55,20 @@ it.each([
   if (confirmed) fireEvent.click(screen.getByLabelText(/Đúng là một hộ/))
   save()
   await waitFor(() => expect(change).toHaveBeenCalledWith('damages', 'typed', { version: 'opened', values }))
+})
+
+it('shows both grades that two machines have given to one entry', async () => {
+  const house = field('Nha', 'text', { label: { vi: 'Nhà ở', en: 'House' } })
+  const siblings = [
+    { value: 'Tốc mái', officer: 'Lan' },
+    { value: 'Sập', officer: 'Hoa' },
+  ] as Sibling[]
+  const record = () => Promise.resolve(boat({}, { conflicts: ['Nha'], cells: { Nha: { conflict: true, siblings } } }))
+  const homes = [{ ...home('Hòa'), differing: ['Nha'] }]
+  const graded = { schema, collection: { ...pack.collection, fields: [...fields, house] } }
+  const dialog = <DamageDialog pack={graded} day={day} homes={homes} listed={homes} onSaved={vi.fn()} close={vi.fn()} />
+  await draw(dialog, { api: fakeApi({ record }) })
+  expect(await screen.findByText('Nhà ở được ghi khác nhau: Tốc mái (Lan); Sập (Hoa)')).toBeDefined()
 })
 
 it('goes on after a household that fails, names it, and retries from the saved versions', async () => {

@@ -6,6 +6,7 @@ import { valueText } from '../../../feature/fields/FieldValue'
 import type { AffectedHousehold } from '../calls'
 import { fieldsTexts } from '../../../feature/fields/texts'
 import { reportsTexts } from '../texts'
+import { reliefTexts } from './texts'
 
 export const damages = 'damages'
 
@@ -39,4 +40,22 @@ export function useTexts({ schema, collection }: Pack, onPaper = false) {
       .map((name) => (valuesOf(of)[name] === true ? heading(name) : `${heading(name)}: ${text(of, name)}`))
       .join('; ')
   return { heading, text, describe }
+}
+
+/** A smaller sum was probably meant in millions or thousands, and a larger area in square metres. */
+const leastDong = 10_000
+const mostHectares = 30
+
+/** Returns a function that finds those of a household's values that were probably written in another unit. */
+export function useUnitDoubts(pack: Pack) {
+  const { t } = useWords(reliefTexts)
+  const { describe } = useTexts(pack)
+  return (values: Values) =>
+    pack.collection.fields.flatMap(({ name, type }) => {
+      const n = Number(values[name] ?? 0)
+      const odd = type === 'money' ? n !== 0 && n < leastDong : type === 'decimal' && (n < 0 || n > mostHectares)
+      return odd
+        ? [{ key: `${name} ${n}`, input: name, says: t('relief.oddUnit', { value: describe({ values }, [name]) }) }]
+        : []
+    })
 }

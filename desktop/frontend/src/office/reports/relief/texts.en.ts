@@ -26,6 +26,7 @@ export default {
     partlySaved: 'Saved for {{n}} {{n, plural(one: household; other: households)}}. Not saved: {{who}}.',
     maybeTwice: 'may duplicate another row',
     by: 'by {{by}}',
+    conflict: '{{field}} was entered differently: {{values}}',
     unassigned: 'This household may belong to another disaster. Settling it here counts it for this one.',
     deleted: 'deleted on one machine and edited on another: decide on Today',
     separate: 'This is another household',

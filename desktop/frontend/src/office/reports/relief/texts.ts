@@ -26,6 +26,7 @@ export const reliefTexts = defineTexts({
     partlySaved: 'Đã lưu cho {{n}} hộ. Chưa lưu được: {{who}}.',
     maybeTwice: 'có thể trùng với một dòng khác',
     by: '{{by}} ghi',
+    conflict: '{{field}} được ghi khác nhau: {{values}}',
     unassigned: 'Chưa rõ hộ này thuộc đợt thiên tai nào. Chốt ở đây thì hộ được tính vào đợt này.',
     deleted: 'một máy xóa, máy khác sửa: hãy quyết định ở trang Hôm nay',
     separate: 'Đây là hộ khác',
