@@ -318,7 +318,7 @@ export async function deleteRecord({ page }) {
   await page.keyboard.press('Delete')
   const dialog = page.getByRole('dialog', { name: 'Xóa mục này?' })
   await dialog.getByRole('button', { name: 'Hủy' }).and(page.locator(':focus')).waitFor()
-  await page.keyboard.press('Tab')
+  await page.keyboard.press('Shift+Tab')
   await page.keyboard.press('Enter')
   await dialog.waitFor({ state: 'detached' })
   await page.locator('main [data-deleted]').waitFor()

@@ -45,8 +45,8 @@ func (c Class) Says() node.Text {
 	switch c {
 	case ClassNone:
 		return node.Text{
-			VI: "Khóa nằm cùng đĩa với dữ liệu: ai lấy được đĩa thì mở được kho.",
-			EN: "The key lies on the disk with the data: whoever takes the disk can open the store.",
+			VI: "Máy chưa được bảo vệ: ai lấy được ổ cứng sẽ đọc được dữ liệu.",
+			EN: "This machine isn't protected: whoever takes its disk can read the data.",
 		}
 	case ClassEnvironment:
 		return node.Text{

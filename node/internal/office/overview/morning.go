@@ -100,7 +100,7 @@ func (h Handlers) leaderWork(ctx context.Context, work engine.Work) (leaderRows,
 // earlier months stay with whoever held the work then.
 func assigning(c *schema.Collection, v *engine.View) workspace.PossibleMove {
 	button := workspace.PossibleMove{
-		Label: payload.Label{VI: "Giao người", EN: "Assign"},
+		Label: payload.Label{VI: "Phân công", EN: "Assign"},
 		Asks:  jsontype.List[string]{c.AssignedField}, Values: map[string]any{},
 	}
 	m, known := c.Move(steplog.Assign)

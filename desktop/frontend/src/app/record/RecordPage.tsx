@@ -131,8 +131,12 @@ export function RecordPage({ schema, collection, id }: RecordPageProps) {
     const missing = record.isError && asProblem(record.error).code === 'not_found'
     return (
       <Frame collection={collection} title={label(collection.label)}>
-        {record.isError ? (
-          <ProblemNote error={record.error} title={missing ? t('record.notFound') : t('problem.title')} />
+        {missing ? (
+          <Note tone="wait" title={t('record.notFound')} alert>
+            {t('record.notFoundHint')}
+          </Note>
+        ) : record.isError ? (
+          <ProblemNote error={record.error} title={t('problem.title')} />
         ) : (
           <Reading />
         )}

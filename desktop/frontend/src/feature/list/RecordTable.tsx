@@ -352,7 +352,7 @@ function useWork(pack: CollectionProps, records: Rec[]) {
     ...(isDossier ? [{ ...who, header: t('list.who'), width: 'clamp(176px, 17cqw, 240px)', ...sorting(title) }] : []),
     {
       ...what,
-      ...(senders.length > 0 || collection.id === 'petitions' ? { cell: wrapped(what) } : {}),
+      ...(senders.length > 0 || ['petitions', 'tasks'].includes(collection.id) ? { cell: wrapped(what) } : {}),
       header: isDossier ? t('list.procedure') : (heading(title) ?? what.header),
     },
     ...senders.map(sender),

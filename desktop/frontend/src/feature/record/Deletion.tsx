@@ -41,16 +41,15 @@ export function useDeletion(record: Rec, offered = true) {
       <p>{t('deleted.until')}</p>
       {existence.isError && <ProblemNote error={existence.error} title={t('problem.notSaved')} />}
       <div className={css.noteButtons}>
-        <Button onClick={close} data-autofocus>
-          {t('form.cancel')}
-        </Button>
         <Button
           color="red"
-          variant="default"
           aria-disabled={existence.isPending}
           onClick={() => !existence.isPending && existence.mutate({ to: 'remove', of: record })}
         >
           {t('deleted.delete')}
+        </Button>
+        <Button variant="default" onClick={close} data-autofocus>
+          {t('form.cancel')}
         </Button>
       </div>
     </Dialog>

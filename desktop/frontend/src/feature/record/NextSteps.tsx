@@ -137,6 +137,8 @@ function useStep(record: Stepping, task: Named | undefined, done: () => void) {
   })
 }
 
+const [forwardedField, endedField] = ['NgayChuyen', 'NgayGiaiQuyet']
+
 type DialogProps = Props & {
   move: Move
   task: Named | undefined
@@ -153,7 +155,10 @@ function StepDialog({ schema, collection, record, move, task, error, saving, go,
   const look = useSecondLook()
   const naming = task && namingOf(task, t)
   const name = naming && nameWithRole(naming)
+  // A petition that goes elsewhere ends on the day on which it is forwarded, so she is asked for that day once.
+  const endsAtOnce = move.offers.includes(forwardedField) && move.offers.includes(endedField)
   const fields = [...move.asks, ...worthAsking(schema, collection, move.offers)]
+    .filter((name) => !endsAtOnce || name !== forwardedField)
     .map((name) => findField(collection, name))
     .filter((field) => field !== undefined)
     // An officer is chosen from the list, because a mistyped name would give the work to nobody.
@@ -192,6 +197,7 @@ function StepDialog({ schema, collection, record, move, task, error, saving, go,
     setWrong(complaintTexts(complaints, t))
     if (Object.keys(complaints).length > 0 || saving) return
     const values = Object.fromEntries(read.map(([{ name }, { value }]) => [name, value ?? null]))
+    if (endsAtOnce && endedField in values) values[forwardedField] = values[endedField] ?? null
     void look
       .passes(() => doubtsAboutStep(api, { t, label }, record, values))
       .then((passes) => passes && money.before(() => go(values, kept.saved)))
@@ -235,9 +241,13 @@ function StepDialog({ schema, collection, record, move, task, error, saving, go,
           common.field = { ...field, label: { vi: asked, en: asked }, hint: null }
         }
         // Work that is passed on keeps where it went as its reason or answer, and the day as its ending.
-        if (move.id === 'pass' || (move.id === 'forward' && move.asks.includes(field.name))) {
+        if (move.id === 'pass' || endsAtOnce) {
           const asked = t(move.asks.includes(field.name) ? 'links.passedTo' : 'links.passedAt')
-          common.field = { ...common.field, label: { vi: asked, en: asked } }
+          common.field = {
+            ...common.field,
+            label: { vi: asked, en: asked },
+            ...(field.name === endedField && { hint: null }),
+          }
         }
         return <FieldInput key={field.name} collection={collection} list={listOf(schema, field)} {...common} />
       })}

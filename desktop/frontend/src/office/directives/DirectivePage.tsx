@@ -96,7 +96,9 @@ export function DirectivePage({ schema, collection, id }: PageProps) {
             </Panel>
           ) : (
             <>
-              <Copies directive={directive} open={id} listsTasks={collection !== undefined} />
+              {!isUnanswered(directive, collection) && (
+                <Copies directive={directive} open={id} listsTasks={collection !== undefined} />
+              )}
               {collection && <Links schema={schema} collection={collection} record={{ id }} />}
             </>
           )}
@@ -105,6 +107,10 @@ export function DirectivePage({ schema, collection, id }: PageProps) {
     </Sheet>
   )
 }
+
+/** An office's own directive has only the office as its addressee, which is worth a row once somebody has taken it. */
+const isUnanswered = ({ copies }: Directive, collection: Collection | undefined) =>
+  collection?.id === 'directives' && copies.length === 1 && copies[0]?.acknowledged_ms === null
 
 /** Sends a reminder to some communes, or to all that haven't acknowledged the directive. */
 function useRemind({ id }: Directive) {

@@ -22,7 +22,7 @@ export default {
     onlyBefore: 'Before: {{value}}',
     outcome: {
       early: 'Too early',
-      unclear: 'Unclear',
+      unclear: 'No verdict yet',
       met: 'Target met',
       better: 'Better',
       same: 'Unchanged',

@@ -20,7 +20,7 @@ export const directivesTexts = defineTexts({
     onlyBefore: 'Trước: {{value}}',
     outcome: {
       early: 'Chưa đủ 4 tuần',
-      unclear: 'Chưa rõ',
+      unclear: 'Chưa kết luận được',
       met: 'Đạt mục tiêu',
       better: 'Khá hơn',
       same: 'Không đổi',

@@ -248,7 +248,7 @@ function SplitFields({ period, request, change }: Fields) {
   return (
     <>
       <NativeSelect
-        label={t('scores.officer')}
+        label={t('scores.splitTo')}
         value={request.to}
         data={(table.data?.rows ?? []).map(({ officer, name }) => ({ value: officer, label: name }))}
         onChange={(event) => change({ to: event.currentTarget.value })}

@@ -137,7 +137,8 @@ export default {
     errorsExcused: 'The errors had an outside cause',
     delaysExcused: 'The delays had an outside cause',
     percent: 'Share of the work (%)',
-    splitHint: 'This part counts in the month on show, and the holder keeps the rest. 0 undoes it.',
+    splitTo: 'Count a part of this work in this month for',
+    splitHint: 'The rest counts for its holder when the work ends. With 0, it isn’t shared.',
     outOf: '{{code}}. {{label}} (at most {{max}})',
     terms: {
       unit: 'Nobody under her has failed',

@@ -131,7 +131,8 @@ export const scoresTexts = defineTexts({
     errorsExcused: 'Sai sót do nguyên nhân khách quan',
     delaysExcused: 'Chậm do nguyên nhân khách quan',
     percent: 'Tỷ lệ đóng góp (%)',
-    splitHint: 'Phần này tính vào tháng đang xem; phần còn lại thuộc người giữ việc. Ghi 0 để bỏ.',
+    splitTo: 'Tính một phần việc trong tháng này cho',
+    splitHint: 'Phần còn lại tính cho người giữ việc khi việc xong. Để 0 thì không chia.',
     outOf: '{{code}}. {{label}} (tối đa {{max}})',
     terms: {
       unit: 'Mọi công chức thuộc quyền đều hoàn thành nhiệm vụ',

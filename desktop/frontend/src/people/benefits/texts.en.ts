@@ -61,7 +61,7 @@ export default {
     findHint: 'Type the name or the identity number, and add the year of birth if there are many.',
     noneChosen: 'Choose one of the people who are suggested.',
     note: 'Note: {{note}}',
-    row: 'payment row',
+    row: 'See it in the list of payments',
     prepare: 'Prepare the request',
     prepared: 'The request is prepared',
     existed: 'This person has a dossier already, so no other was made',

@@ -51,7 +51,7 @@ export const benefitsTexts = defineTexts({
     findHint: 'Gõ họ tên hoặc số định danh; thêm năm sinh nếu có nhiều người.',
     noneChosen: 'Hãy chọn một người trong danh sách gợi ý.',
     note: 'Ghi chú: {{note}}',
-    row: 'dòng chi trả',
+    row: 'Xem trong danh sách chi trả',
     prepare: 'Soạn đề nghị',
     prepared: 'Đã soạn đề nghị',
     existed: 'Người này đã có hồ sơ, không lập thêm',

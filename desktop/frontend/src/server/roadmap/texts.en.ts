@@ -149,7 +149,7 @@ export default {
     since: 'since {{day}}',
     unknown: 'not known',
     atLeast: 'needs {{n}}',
-    atMost: 'only {{n}} allowed',
+    atMost: 'at most {{n}}',
     needs: 'To enter this phase',
     proof: 'To complete this phase',
     ready: 'Has met every condition since {{day}}',

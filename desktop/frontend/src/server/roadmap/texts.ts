@@ -146,7 +146,7 @@ export const roadmapTexts = defineTexts({
     since: 'từ {{day}}',
     unknown: 'chưa có số liệu',
     atLeast: 'cần ít nhất {{n}}',
-    atMost: 'chỉ cho phép {{n}}',
+    atMost: 'không quá {{n}}',
     needs: 'Để vào bước này',
     proof: 'Để xong bước này',
     ready: 'Đủ mọi điều kiện từ {{day}}',
