@@ -33,7 +33,7 @@ const conflicted = boat(
 it('asks nobody to settle what the field’s rule has chosen, and keeps the other value at hand', async () => {
   await draw(view({ ...conflicted, conflicts: [] }))
   expect(await screen.findByText('Hai nơi đã ghi khác nhau')).toBeDefined()
-  expect(screen.queryByText('Xung đột cần người quyết định')).toBeNull()
+  expect(screen.queryByText('Hai máy ghi khác nhau, cần chọn một')).toBeNull()
   expect(screen.getAllByRole('button', { name: /^Chọn .* cho / }).length).toBeGreaterThan(0)
 })
 

@@ -202,10 +202,11 @@ function useColumns(pack: CollectionProps, records: Rec[]): Column<Rec>[] {
   const ofTitle = isOutgoing && !hasStep ? 3.6 : hasLongTitle || isReview ? 2.3 : 1.6
   const isLong = (field: Field) =>
     listOf(pack.schema, field)?.items.some((item) => item.label.vi.length > longChoice) === true
+  // She is known by her given name, which comes last and so mustn't be cut.
+  const isOfficer = (field: Field) =>
+    listOf(pack.schema, field)?.records === 'officers' || field.name === collection.assigned
   const weightOf = (field: Field) =>
-    listOf(pack.schema, field)?.records === 'officers' ||
-    field.name === collection.assigned ||
-    field.label.vi.length > longChoice
+    isOfficer(field) || field.label.vi.length > longChoice
       ? 1.6
       : filterKind(pack.schema, field) === 'choice' && !isLong(field)
         ? 1
@@ -217,7 +218,7 @@ function useColumns(pack: CollectionProps, records: Rec[]): Column<Rec>[] {
   const columnOf = (field: Field): Column<Rec> => ({
     id: field.name,
     header: label(field.label),
-    cell: (record) => cellText(words.text(record, field), isLong(field) ? css.wraps : undefined),
+    cell: (record) => cellText(words.text(record, field), isLong(field) || isOfficer(field) ? css.wraps : undefined),
     ...(field.sortable ? { sortable: 'asc' } : {}),
   })
   const content = (title: Field): Column<Rec> => ({
@@ -227,9 +228,9 @@ function useColumns(pack: CollectionProps, records: Rec[]): Column<Rec>[] {
       : dotted(records.some(({ whose }) => whose) && t('list.who'), label(title.label)),
     primary: true,
     width: share(ofTitle),
-    // A setting's rows are few and differ only by name, so that may take a second line.
+    // Settings and long titles often differ only in their last words, so those may take a second line.
     cell: (record) => (
-      <div data-wraps={collection.place === 'settings' || undefined}>
+      <div data-wraps={collection.place === 'settings' || hasLongTitle || undefined}>
         <SubjectLine
           about={(isReview && record.whose) || words.title(record)}
           distinction={words.merged(record) || (record.whose_details ?? '')}

@@ -81,7 +81,7 @@ export default {
   },
   conflict: {
     mark: 'conflict',
-    title: 'Conflicts for an officer to settle',
+    title: 'Two machines differ, and one value has to be chosen',
     explain:
       'Two places changed the same field before seeing each other. No value was lost. Choose the right one to keep.',
     chosen: 'Two places wrote different things',
@@ -96,7 +96,7 @@ export default {
     keepNamed: 'Choose {{value}} for {{field}}',
     settled: 'Your choice was saved.',
     emptyValue: '(empty)',
-    readOnly: 'Conflicts are settled at the commune office, not on this page.',
+    readOnly: 'An officer of the commune will choose the right value.',
   },
   form: {
     urgencyNeeded: 'Press 1 if it is urgent, and 2 if it isn’t.',

@@ -77,7 +77,7 @@ export const recordTexts = defineTexts({
   },
   conflict: {
     mark: 'xung đột',
-    title: 'Xung đột cần người quyết định',
+    title: 'Hai máy ghi khác nhau, cần chọn một',
     explain: 'Hai nơi cùng sửa một ô khi chưa thấy bản của nhau. Cả hai giá trị vẫn còn. Hãy chọn giá trị đúng.',
     chosen: 'Hai nơi đã ghi khác nhau',
     explainChosen: 'Giá trị đang hiển thị được chọn tự động. Nếu giá trị còn lại mới đúng, hãy chọn lại.',
@@ -90,7 +90,7 @@ export const recordTexts = defineTexts({
     keepNamed: 'Chọn {{value}} cho {{field}}',
     settled: 'Đã lưu lựa chọn.',
     emptyValue: '(để trống)',
-    readOnly: 'Xung đột được giải quyết tại cơ quan xã, không ở trang này.',
+    readOnly: 'Cán bộ của xã sẽ chọn giá trị đúng.',
   },
   form: {
     urgencyNeeded: 'Hãy nhấn 1 nếu khẩn, 2 nếu không khẩn.',

@@ -84,9 +84,7 @@ test("a register's figures name the communes that lack its latest version, also 
     communesBehind: vi.fn(() => Promise.resolve({ communes })),
   })
   await draw(<CommunesBehind register={registerOfFigure('tinh_sat_lo.tinh_1')} />, { api })
-  expect(
-    await screen.findByText(/^Quảng Lâm chưa xác nhận đã nhận[^.]*\. Cô Ba, Lý Bôn còn dùng bản cũ[^.]*\.$/),
-  ).toBeTruthy()
+  expect(await screen.findByText(/chưa thấy sổ này ở Quảng Lâm\. Cô Ba, Lý Bôn còn dùng bản cũ[^.]*\.$/)).toBeTruthy()
   expect(api.communesBehind).toHaveBeenCalledWith('tinh_sat_lo')
   expect(screen.queryByRole('link')).toBeNull()
 })

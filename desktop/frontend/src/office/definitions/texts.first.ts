@@ -6,7 +6,7 @@ export const definitionsFirstTexts = defineTexts({
     menuHint: 'Tạo sổ mới, thêm ô vào sổ có sẵn',
     whoHas: 'Tình hình nhận sổ',
     behind: {
-      without: '{{names}} chưa xác nhận đã nhận sổ này nên số liệu có thể còn thiếu.',
+      without: 'Số liệu có thể còn thiếu, vì chưa thấy sổ này ở {{names}}.',
       older: '{{names}} còn dùng bản cũ của sổ nên có thể thiếu số liệu của các ô và lựa chọn mới.',
       others: 'và {{n}} xã khác',
     },

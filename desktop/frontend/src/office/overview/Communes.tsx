@@ -79,7 +79,8 @@ export function Communes({ ask, aside, ...compared }: Compared & { ask: Ask; asi
       one && (one.value === null ? amount(one, 'count') : Number(one.value.toFixed(figure.unit === 'decimal' ? 4 : 2))),
   })
   const columns: (Column<Ranked> | false)[] = [
-    {
+    // A figure that has no better side is only listed, since a first place would praise the largest count.
+    card.better !== undefined && {
       id: 'place',
       header: t('figures.ranking.place'),
       width: 'fit',

@@ -14,7 +14,7 @@ import { unserved } from './release'
 import { releaseAddress } from './releaseAddress'
 import { Story } from './Story'
 import { roadmapTexts } from './texts'
-import { onwardKey } from './words'
+import { onwardKey, titleOf } from './words'
 
 type Step = 'pause' | 'resume' | 'onward'
 
@@ -55,7 +55,7 @@ export function ReleaseActions({ page }: { page: ReleaseProgress }) {
       {dialog === 'offer' && <OfferDialog page={page} close={close} />}
       {dialog === 'withdraw' && <WithdrawDialog page={page} close={close} />}
       {dialog === 'story' && rollout && (
-        <Dialog title={t('roadmap.story')} size="lg" onClose={close}>
+        <Dialog title={`${t('roadmap.story')} · ${titleOf(rollout, t)}`} size="lg" onClose={close}>
           <Story page={page} r={rollout} />
         </Dialog>
       )}

@@ -69,7 +69,7 @@ it('opens at the wave with a failure, and gives each commune that needs help its
   expect(rows()).toEqual([
     ['Cô Ba', 'Vẫn chạy bản cũ: chương trình mới không khởi động được', '0 trên 2', '–', 'Gọi 0000 771 527'],
     ['Nam Quang', 'Chờ USB mang bản mới tới', '0 trên 2', '–', 'Chép ra USB'],
-    ['Lý Bôn', 'Chờ máy: Máy tư phápMất liên lạc; đợt sau không chờ xã này', '1 trên 2', '–', ''],
+    ['Lý Bôn', 'Chờ máy: Máy tư phápMấy ngày chưa kết nối; đợt sau không chờ xã này', '1 trên 2', '–', ''],
   ])
   await press(/^Đợt 1/)
   expect(rows()).toEqual([['Bảo Lâm', 'Xong', '2 trên 2', '–', '']])

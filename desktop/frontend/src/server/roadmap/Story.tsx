@@ -19,9 +19,8 @@ export function Story({ page, r }: { page: Names; r: Rollout }) {
         {r.story.map((e, i) => (
           <li key={i} data-what={e.what}>
             <small>{showDay(e.at_ms)}</small>
-            <span>
-              {eventText(page, r, e, t, language)} <small>{e.by && byWhom(e.by, t)}</small>
-            </span>
+            <span>{eventText(page, r, e, t, language)}</span>
+            <small>{e.by && byWhom(e.by, t)}</small>
           </li>
         ))}
       </ol>

@@ -94,7 +94,7 @@ export default {
     drive: 'Waits for a USB drive with the release',
     driveBack: 'Waits for a USB drive with the withdrawal',
     awaits: 'Waits for: {{names}}',
-    silent: 'Silent, so the next wave doesn’t wait for it',
+    silent: 'Not connected for days, so the next wave doesn’t wait for it',
     copy: 'Copy to USB',
     offer: 'Send to communes',
     offerOutside: 'Send to communes in no wave',

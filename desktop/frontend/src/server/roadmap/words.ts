@@ -22,7 +22,7 @@ export function lackText(phases: Phase[], lack: Lack, t: Translate<typeof roadma
   if (check === undefined) return lack.check
   const value =
     lack.value === null ? t('roadmap.unknown') : (check.at_least === undefined ? Math.ceil : Math.floor)(lack.value)
-  return `${pick(check.label, language)}: ${value} (${bounds(check, t)})`
+  return `${pick(check.label, language)}: ${value} (${bounds(check, t).replaceAll(' ', '\u00a0')})`
 }
 
 export function titleOf({ kind, title }: { kind: string; title: string }, t: Translate<typeof roadmapTexts>): string {

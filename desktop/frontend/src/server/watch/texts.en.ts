@@ -121,8 +121,7 @@ export default {
     count: '{{n}} {{n, plural(one: commune; other: communes)}}',
     by: 'Colour by',
     unsentTitle: 'Saves without the province’s receipt',
-    unsentGraph:
-      'In 30 days {{most}} at most; {{today}} today. A commune counts its machine with the most. Some may have arrived.',
+    unsentGraph: 'Saves without a receipt today: about {{today}}. The highest count in 30 days was {{most}}.',
     found: '{{n}} {{n, plural(one: commune; other: communes)}} found',
     nothing: 'No commune was found.',
     noName: 'No commune’s name matches those words.',

@@ -110,8 +110,7 @@ export const watchTexts = defineTexts({
     count: '{{n}} xã',
     by: 'Tô màu theo',
     unsentTitle: 'Việc chưa có biên nhận của tỉnh',
-    unsentGraph:
-      'Trong 30 ngày, nhiều nhất {{most}}; hôm nay {{today}}. Mỗi xã tính theo máy báo nhiều nhất; một phần có thể đã tới.',
+    unsentGraph: 'Hôm nay còn khoảng {{today}} việc chưa có biên nhận. Trong 30 ngày qua, cao nhất là {{most}} việc.',
     found: 'Tìm thấy {{n}} xã',
     nothing: 'Không tìm thấy xã nào.',
     noName: 'Không có tên xã nào khớp với chữ đã gõ.',
