@@ -86,8 +86,12 @@ func TestAnErasureInEveryRegisterRemovesTheDraftsWithHerNumber(t *testing.T) {
 		if len(c.People()) == 0 || c.Privacy.Keep == schema.KeepForever || c.Privacy.Reusable {
 			continue
 		}
+		person := c.People()[0]
+		if person.Number == "" && person.Phone == "" {
+			continue // The register knows only her name.
+		}
 		t.Run(c.ID, func(t *testing.T) {
-			o, person := newOffice(t), c.People()[0]
+			o := newOffice(t)
 			values := map[string]any{person.Name: name, person.Number: number, person.Phone: number}
 			delete(values, "")
 			if c.KPI != nil {

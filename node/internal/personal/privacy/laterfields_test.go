@@ -27,6 +27,10 @@ func packOfTheRecipe(t *testing.T) *schema.Pack {
 	if len(blocks) != 2 {
 		t.Fatalf("the manual has %d blocks of YAML, want the field and its classification", len(blocks))
 	}
+	shipped, _ := testkit.Pack(t).Collection("letters")
+	if _, followed := shipped.Field("Email"); followed {
+		return testkit.Pack(t)
+	}
 	dir := t.TempDir()
 	check(t, os.CopyFS(dir, os.DirFS(packFolder)))
 	file := filepath.Join(dir, "34-letters.yaml")
@@ -35,7 +39,11 @@ func packOfTheRecipe(t *testing.T) *schema.Pack {
 	letters = strings.Replace(letters, "fields: [NguoiGui, ", "fields: [Email, NguoiGui, ", 1)
 	letters = regexp.MustCompile(`(?m)^    person: .*$`).ReplaceAllLiteralString(letters, "    "+blocks[1][1])
 	check(t, os.WriteFile(file, []byte(letters), 0o600))
-	return testkit.Must(schema.Load(os.DirFS(dir)))
+	pack, err := schema.Load(os.DirFS(dir))
+	if err != nil {
+		t.Fatalf("change the example of a field in docs/extending.md, which no longer fits the letters: %v", err)
+	}
+	return pack
 }
 
 func TestTheManualsEmailAddressIsErasedAndNoLongerFound(t *testing.T) {
