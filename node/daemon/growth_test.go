@@ -163,7 +163,7 @@ func compareSweeps(
 		case b.shareOfLimit(a) <= 1:
 			t.Logf("%s is at %.2f of its limit%s", r, b.shareOfLimit(a), b.readers())
 		default:
-			t.Errorf("%s: %d items, %d KB and %d rows become %d, %d and %d%s",
+			t.Errorf("%s: %d items, %d KB and %d rows become %d, %d and %d; read only a period or a page%s",
 				r, a.items, a.bytes>>10, a.rows, b.items, b.bytes>>10, b.rows, b.readers())
 		}
 	}
