@@ -79,6 +79,9 @@ type Owed struct {
 	Commune       string // its code
 	DueMS         int64
 	RemindedMS    int64 // 0 if no reminder is unanswered
+	// Collection and Request name the commune's copy of the request. Request is zero if it has reported unasked.
+	Collection string
+	Request    crdt.RecordID
 }
 
 // Owed returns the answers that the communes have yet to send, whether they are overdue or not.
@@ -102,6 +105,7 @@ func (d *Desk) rowsOf(reports []*report) (rows []listRow) {
 		for _, p := range r.parts {
 			if due := r.due(p); due > 0 && !p.unconfirmed {
 				owed := Owed{Report: r.id, Title: r.title, Commune: downlink.CommuneOf(p.scope), DueMS: due}
+				owed.Collection, owed.Request = requests.Name(), p.requestID
 				if p.remindedMS > p.answeredMS {
 					owed.RemindedMS = p.remindedMS
 				}

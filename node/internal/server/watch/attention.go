@@ -33,6 +33,7 @@ type Attention struct {
 	mu        sync.Mutex // guards the rest, and is held while the sources are read
 	reports   *reports.Desk
 	owed      memo.Cache[minutely, []reports.Owed]
+	reached   map[crdt.RecordID]bool // the copies of reports and directives that their offices have signed for
 	ownDays   memo.Cache[uint64, []unusual]
 	staff     memo.Cache[uint64, map[crdt.Scope][]engine.Placed]
 	inUse     map[string]string // the first day of the period in which a commune was last seen to enter work
@@ -48,12 +49,18 @@ type minutely struct {
 // lists is what the sources work on: the offices that are in service, by their codes.
 type lists struct {
 	watch.Facts
-	offices map[string]*officestatus.Office
+	offices   map[string]*officestatus.Office
+	inOffices map[crdt.Device]bool // the machines that aren't servers of this level
 }
 
 // Add adds to the offices' lists. If a source fails, the others still add theirs, and the lists are marked incomplete.
 func (a *Attention) Add(ctx context.Context, facts watch.Facts, offices []officestatus.Office) (err error) {
-	l := lists{facts, map[string]*officestatus.Office{}}
+	l := lists{facts, map[string]*officestatus.Office{}, map[crdt.Device]bool{}}
+	for _, c := range facts.Communes {
+		for _, m := range c.Machines {
+			l.inOffices[m.Device] = true
+		}
+	}
 	for i, o := range offices {
 		if !a.Pack().Successors.Communes.IsMerged(o.Code) {
 			l.offices[o.Code] = &offices[i]
@@ -66,6 +73,9 @@ func (a *Attention) Add(ctx context.Context, facts watch.Facts, offices []office
 	}
 	a.mu.Lock()
 	defer a.mu.Unlock()
+	if a.reached == nil {
+		a.reached = map[crdt.RecordID]bool{}
+	}
 	for _, add := range sources {
 		err = errors.Join(err, add(ctx, l))
 	}

@@ -164,14 +164,18 @@ func (p *attended) directivesAt(n *testkit.Node) *directives.Book {
 	return book
 }
 
-// direct issues a directive that is due at the end of tomorrow, and returns the commune's copy.
+// direct issues a directive and delivers it.
 func (p *attended) direct() string {
-	id := testkit.Must(p.directivesAt(p.server).Issue(p.t.Context(), directives.Draft{
+	defer p.sync()
+	return p.issue()
+}
+
+// issue issues a directive that is due at the end of tomorrow, and returns the commune's copy.
+func (p *attended) issue() string {
+	return testkit.Must(p.directivesAt(p.server).Issue(p.t.Context(), directives.Draft{
 		Text: "Trả lời sớm", Owner: "Chủ tịch", Deadline: p.Now().Add(day).In(due.Vietnam).Format(time.DateOnly),
 		Units: []string{testkit.Commune}, Aims: []directives.Aim{{Figure: "petitions.on_time", Target: 95}},
 	}))
-	p.sync()
-	return id
 }
 
 // plantAll gives the office one of each kind of item that isn't a need or older advice.
@@ -246,6 +250,23 @@ func TestAReportIsListedFromItsDeadlineUntilItIsAnsweredOrClosed(t *testing.T) {
 	p.want("once it is answered")
 	testkit.Refused(t, "a reminder after the answer", desk.RemindCommune(t.Context(), "Lan", id, testkit.Commune),
 		node.Invalid)
+}
+
+func TestAReportOrDirectiveIsNotOverdueBeforeItHasReachedTheOffice(t *testing.T) {
+	p := newAttended(t)
+	desk, id := p.requestReport()
+	p.issue()
+	p.world.Advance(3 * day)
+	p.machine.Touch(p.Now())
+	p.want("a USB drive has come from the office, and none has gone there")
+	testkit.Check(t, desk.RemindCommune(t.Context(), "Lan", id, testkit.Commune))
+	p.want("after a reminder that waits for the same drive")
+
+	p.sync()
+	testkit.Check(t, desk.RemindCommune(t.Context(), "Lan", id, testkit.Commune))
+	p.start()
+	p.want("when only the last reminder is still on its way",
+		"The report “Tháng 11” isn't sent", "The directive “Trả lời sớm” isn't acknowledged")
 }
 
 func TestADirectiveIsListedAfterItsDeadlineWhileSomethingIsLeftToDo(t *testing.T) {

@@ -2,10 +2,12 @@ package watch
 
 import (
 	"context"
+	"errors"
 	"math"
 	"slices"
 	"strings"
 
+	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node/directives"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/base/facts"
@@ -55,7 +57,7 @@ func (a *Attention) addUrgent(ctx context.Context, l lists) error {
 	return nil
 }
 
-func (a *Attention) addReports(_ context.Context, l lists) error {
+func (a *Attention) addReports(ctx context.Context, l lists) error {
 	if a.reports == nil {
 		a.reports = &reports.Desk{Engine: a.Unfiltered, Pack: a.Pack, Now: a.Now, Centre: a.Level == level.Centre}
 	}
@@ -63,6 +65,10 @@ func (a *Attention) addReports(_ context.Context, l lists) error {
 	all, err := a.owed.Get(key, a.reports.Owed)
 	for _, owed := range all {
 		if o := l.offices[owed.Commune]; o != nil && owed.DueMS < o.SyncedMS {
+			reached, errReached := a.hasReached(ctx, l, o.Code, owed.Collection, owed.Request)
+			if err = errors.Join(err, errReached); !reached {
+				continue
+			}
 			item := officestatus.NewItem(trouble.ReportOverdue, a.Level, owed.Report, shortened(owed.Title), 0)
 			item.Subject, item.DueMS, item.RemindedMS = owed.Report, owed.DueMS, owed.RemindedMS
 			o.Attention = append(o.Attention, item)
@@ -75,6 +81,10 @@ func (a *Attention) addDirectives(ctx context.Context, l lists) error {
 	all, err := directives.ListOutstanding(ctx, a.Unfiltered, a.Pack())
 	for _, d := range all {
 		if o := l.offices[d.Commune]; o != nil && d.DeadlineMS > 0 && d.DeadlineMS < o.SyncedMS {
+			reached, errReached := a.hasReached(ctx, l, o.Code, directives.OfProvince, d.Record)
+			if err = errors.Join(err, errReached); !reached && !d.Acknowledged {
+				continue
+			}
 			code, tasks := trouble.DirectiveOverdue, 0
 			if d.Acknowledged {
 				code, tasks = trouble.TasksOverdue, d.OpenTasks
@@ -85,6 +95,29 @@ func (a *Attention) addDirectives(ctx context.Context, l lists) error {
 		}
 	}
 	return err
+}
+
+// hasReached reports whether a machine of a commune has signed for any version of its copy of a message. A record's own
+// Arrived wouldn't do, because each reminder clears it.
+func (a *Attention) hasReached(ctx context.Context, l lists, commune, collection string, id crdt.RecordID) (bool, error) {
+	if id == (crdt.RecordID{}) || a.reached[id] {
+		return true, nil
+	}
+	receipts, errReceipts := a.Unfiltered.Receipts(downlink.ScopeOf(commune))
+	history, errHistory := a.Unfiltered.History(ctx, collection, id, "", engine.MaxPage)
+	if err := errors.Join(errReceipts, errHistory); err != nil {
+		return false, err
+	}
+	for _, receipt := range receipts {
+		covers := func(save engine.Saved) bool {
+			head, _ := receipt.Head(save.At.Log)
+			return head.Seq >= save.At.Seq
+		}
+		if l.inOffices[receipt.Signer] && slices.ContainsFunc(history.Saves, covers) {
+			a.reached[id] = true
+		}
+	}
+	return a.reached[id], nil
 }
 
 // shortened returns as much of a title as fits a row.
