@@ -23,11 +23,15 @@ func (d *Daemon) newTotals() totals.Service {
 
 func (d *Daemon) newEmergencies() *emergencies.Service {
 	desk := &reports.Desk{Engine: d.engine, Pack: d.Pack, Now: d.opts.Now, SaveIn: d.SaveIn, Centre: d.isCentre()}
-	s := &emergencies.Service{Reports: desk, Revisions: d.engine, Alarms: d.watch.Alarms}
-	if _, has := d.Pack().Collection(hamletforms.Collection); has && !d.isCentre() {
-		s.Hamlets = d.newHamletDangers().List
+	return &emergencies.Service{Reports: desk, Revisions: d.engine, Alarms: d.watch.Alarms, Hamlets: d.dangersAtServer()}
+}
+
+// dangersAtServer returns nil on a server that takes no forms from hamlets.
+func (d *Daemon) dangersAtServer() func() ([]hamletforms.HamletDanger, error) {
+	if _, has := d.Pack().Collection(hamletforms.Collection); !has || d.isCentre() {
+		return nil
 	}
-	return s
+	return d.newHamletDangers().List
 }
 
 func (d *Daemon) newHamletDangers() *hamletforms.Dangers {

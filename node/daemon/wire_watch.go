@@ -25,7 +25,7 @@ func (d *Daemon) newWatch() *watchpart.Service {
 			}
 			return err
 		},
-		Unusable: d.outdatedMachines().Count,
+		Unusable: d.outdatedMachines().Count, Dangers: d.dangersAtServer(),
 		ExpectingEntries: func() (map[string]string, error) {
 			if d.roadmap == nil {
 				return nil, nil

@@ -81,6 +81,7 @@ const (
 	SoleKey        Code = "sole-key"
 	FounderLeads   Code = "founder-leads"
 
+	HamletDanger     Code = "hamlet-danger"
 	UrgentOverdue    Code = "urgent-overdue"
 	ReportOverdue    Code = "report-overdue"
 	DirectiveOverdue Code = "directive-overdue"

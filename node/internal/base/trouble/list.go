@@ -25,6 +25,12 @@ var (
 
 // All has every trouble, the most urgent first.
 var All = append([]Trouble{
+	// Package emergencies sends the alarm for it.
+	{Code: HamletDanger, Gravity: Failed, Mender: Officer, Topic: OfUrgentWork,
+		Text:     text("có thôn báo nguy hiểm hoặc thương vong", "a hamlet reports a danger or a casualty"),
+		Detailed: text("{n} thôn báo nguy hiểm hoặc thương vong", "a danger or a casualty is reported (hamlets: {n})"),
+		Advice: text("Hãy gọi hỏi xã đã biết chưa, và có cần giúp không.",
+			"Call and ask whether the office knows of it, and whether it needs help.")},
 	{Code: UrgentOverdue, Gravity: Failed, Mender: Officer, Topic: OfUrgentWork, Alarm: true,
 		Text:     text("có việc khẩn đã quá hạn", "urgent work is overdue"),
 		Detailed: text("{n} việc khẩn đã quá hạn", "urgent work is overdue (records: {n})"),

@@ -14,6 +14,7 @@ import (
 	"github.com/vungxa/vungxa/node/internal/base/trouble"
 	"github.com/vungxa/vungxa/node/internal/feature/part"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
+	"github.com/vungxa/vungxa/node/internal/office/hamletforms"
 	"github.com/vungxa/vungxa/node/reports"
 	"github.com/vungxa/vungxa/node/schema"
 	"github.com/vungxa/vungxa/node/watch"
@@ -29,6 +30,8 @@ type Attention struct {
 	Store watch.Store
 	// ExpectingEntries is the method of roadmap.Province. It may be nil.
 	ExpectingEntries func() (map[string]string, error)
+	// Dangers lists what hamlets have sent. It is nil on a server that takes no forms from them.
+	Dangers func() ([]hamletforms.HamletDanger, error)
 
 	mu        sync.Mutex // guards the rest, and is held while the sources are read
 	reports   *reports.Desk
@@ -69,7 +72,7 @@ func (a *Attention) Add(ctx context.Context, facts watch.Facts, offices []office
 	sources := []func(context.Context, lists) error{a.addReports}
 	// The centre has no records of the communes, and provinces pass its directives on without acknowledging them.
 	if a.Level == level.Province {
-		sources = append(sources, a.addDirectives, a.addUrgent, a.addUnusual, a.addAdvice)
+		sources = append(sources, a.addDirectives, a.addDangers, a.addUrgent, a.addUnusual, a.addAdvice)
 	}
 	a.mu.Lock()
 	defer a.mu.Unlock()
@@ -82,6 +85,26 @@ func (a *Attention) Add(ctx context.Context, facts watch.Facts, offices []office
 	for _, o := range l.offices {
 		o.AttentionIncomplete = err != nil
 		officestatus.SortAttention(o.Attention)
+	}
+	return err
+}
+
+// addDangers counts the hamlets that have a red line on the province's pages.
+func (a *Attention) addDangers(_ context.Context, l lists) error {
+	if a.Dangers == nil {
+		return nil
+	}
+	all, err := a.Dangers()
+	received := map[*officestatus.Office][]int64{}
+	for _, danger := range all {
+		if o := l.offices[a.Pack().Successors.Communes.Successor(danger.Commune)]; o != nil {
+			received[o] = append(received[o], danger.ReceivedMS)
+		}
+	}
+	for o, times := range received {
+		item := officestatus.NewItem(trouble.HamletDanger, a.Level, "", "", len(times))
+		item.SinceMS = slices.Max(times)
+		o.Attention = append(o.Attention, item)
 	}
 	return err
 }

@@ -19,6 +19,7 @@ import (
 	"github.com/vungxa/vungxa/node/internal/base/officestatus"
 	"github.com/vungxa/vungxa/node/internal/feature/part"
 	"github.com/vungxa/vungxa/node/internal/machine/attendance"
+	"github.com/vungxa/vungxa/node/internal/office/hamletforms"
 	"github.com/vungxa/vungxa/node/province"
 	"github.com/vungxa/vungxa/node/watch"
 	"github.com/vungxa/vungxa/sync/fleet"
@@ -57,8 +58,9 @@ type Config struct {
 	Unusable func(watch.Facts) (map[crdt.Device]int, error)
 	// MajorityLost reports whether this member can't reach most of the province's members.
 	MajorityLost func() bool
-	// ExpectingEntries is for [Attention].
+	// ExpectingEntries and Dangers are for [Attention].
 	ExpectingEntries func() (map[string]string, error)
+	Dangers          func() ([]hamletforms.HamletDanger, error)
 }
 
 // Service implements api.Offices and api.Watch.
@@ -74,6 +76,7 @@ type Service struct {
 func New(cfg Config) *Service {
 	s := &Service{cfg: cfg, attention: &Attention{
 		Env: cfg.Env, Level: level.Province, Store: cfg.Store, ExpectingEntries: cfg.ExpectingEntries,
+		Dangers: cfg.Dangers,
 	}}
 	if cfg.AtCentre {
 		s.attention.Level = level.Centre
