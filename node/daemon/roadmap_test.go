@@ -48,6 +48,23 @@ func round(t *testing.T, province *daemon.Daemon) {
 
 const road = "province/roadmap"
 
+func TestAnOfficeThatJoinsRightAfterTheFirstStartGetsTheMenuOfItsPhase(t *testing.T) {
+	t.Parallel()
+	province, office, _ := onRoad(t)
+	untilSo(t, func() error {
+		missing := errors.New("the commune has no phase yet")
+		err := province.Engine().EachPlaced(roadmap.Phases, func(record engine.Placed) error {
+			if record.Scope == daemon.ScopeOf(firstCommune) {
+				missing = nil
+			}
+			return nil
+		})
+		return errors.Join(err, missing)
+	})
+	joinProvince(t, province, office)
+	signIn(t, office).sees("asks", "roadmap.phase roadmap.later.0", "1 | c/dossiers")
+}
+
 func TestPhasesAndRulesInWaves(t *testing.T) {
 	t.Parallel()
 	province, office, dir := onRoad(t)

@@ -5,7 +5,9 @@
 package roadmap
 
 import (
+	"context"
 	"errors"
+	"slices"
 	"sync"
 	"time"
 
@@ -29,8 +31,21 @@ func Part(province *roadmap.Province) part.Part {
 		Loops: []loop.Loop{{
 			Name: "rollout.round", Run: province.Round, LeaderOnly: true,
 			Delay: roundEvery, Every: roundEvery, Backoff: loop.Backoff{Min: roundEvery},
+		}, {
+			Name: "rollout.first", LeaderOnly: true,
+			Run: func(ctx context.Context) error { return roundIfNobodyHasJoined(ctx, province) },
 		}},
 	}
+}
+
+// roundIfNobodyHasJoined gives a new province's communes their phases at once, since there is no office to wait for.
+// One that joined before it had a phase would keep its full menu.
+func roundIfNobodyHasJoined(ctx context.Context, province *roadmap.Province) error {
+	communes, err := province.Communes()
+	if err != nil || slices.ContainsFunc(communes, func(c roadmap.Commune) bool { return c.Joined }) {
+		return err
+	}
+	return province.Round(ctx)
 }
 
 // Shipped returns a function that parses the built-in roadmap, once, when it is first needed.
