@@ -106,7 +106,13 @@ func (p *Province) open(signed []byte) (m *update.Manifest, grant []byte, err er
 	if err != nil {
 		return nil, nil, err
 	}
-	m, err = update.Open(signed, g.Keys)
+	if m, err = update.Open(signed, g.Keys); errors.Is(err, update.ErrSignature) {
+		return nil, nil, node.Errorf(node.Forbidden,
+			"Bản phát hành này không do khóa được tin ký, hoặc đã bị sửa. Hãy so khóa của nơi phát hành với khóa "+
+				"đang được tin: %x",
+			"this release isn't signed by a trusted key, or has been changed; compare its maker's key with what "+
+				"is trusted: %x", g.Keys)
+	}
 	return m, grant, worded(err)
 }
 

@@ -69,6 +69,10 @@ func (u updateTrust) Run(ctx context.Context, c *console) (err error) {
 		if err != nil || len(key) != ed25519.PublicKeySize {
 			return node.Errorf(node.Invalid, "%q không phải khóa công khai: cần 64 chữ số thập lục phân.", "%q is no public key: that has 64 hexadecimal digits", text)
 		}
+		if !isPublicKey(key) {
+			return node.Errorf(node.Invalid, "Khóa %s bị gõ sai. Hãy so lại từng chữ, hoặc dán khóa vào.",
+				"the key %s is mistyped; compare each digit, or paste it", text)
+		}
 		o.Keys = append(o.Keys, key)
 	}
 	config, err := daemon.ReadConfig(u.Dir)

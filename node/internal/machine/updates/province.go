@@ -127,8 +127,20 @@ func (p *Province) handle(ctx context.Context, r Request) (response Response, er
 
 // recipients returns the codes of the named communes, or of all that have joined if none is named.
 func (p *Province) recipients(named []string) (codes []string, err error) {
+	joined, err := p.cfg.Joined()
+	if err != nil {
+		return nil, err
+	}
+	for _, c := range joined {
+		codes = append(codes, c.Code)
+	}
 	for _, code := range named {
-		if !slices.ContainsFunc(p.cfg.Communes, func(c places.Commune) bool { return c.Code == code }) {
+		switch {
+		case slices.Contains(codes, code):
+		case slices.ContainsFunc(p.cfg.Communes, func(c places.Commune) bool { return c.Code == code }):
+			return nil, node.Errorf(node.NotFound, "Xã %s chưa tham gia tỉnh, nên chưa gửi cho xã nào. Hãy bỏ xã đó ra.",
+				"the commune %s hasn't joined the province, so nothing was offered; leave it out", code)
+		default:
 			return nil, node.Errorf(node.NotFound,
 				"Xã %s không thuộc tỉnh này.", "the commune %s isn't in this province", code)
 		}
@@ -136,9 +148,5 @@ func (p *Province) recipients(named []string) (codes []string, err error) {
 	if len(named) > 0 {
 		return named, nil
 	}
-	joined, err := p.cfg.Joined()
-	for _, c := range joined {
-		codes = append(codes, c.Code)
-	}
-	return codes, err
+	return codes, nil
 }

@@ -3,6 +3,7 @@ package updates
 import (
 	"context"
 	"crypto/ed25519"
+	"encoding/hex"
 	"errors"
 	"iter"
 	"net/http"
@@ -10,6 +11,7 @@ import (
 	"os"
 	"path/filepath"
 	"slices"
+	"strings"
 	"testing"
 
 	"github.com/vungxa/vungxa/crdt"
@@ -134,6 +136,32 @@ func TestOfferGoesToTheJoinedCommunesAndOnlyChangesAreAudited(t *testing.T) {
 	want := []string{"vungxa update trust", "vungxa update add", "vungxa update offer " + version}
 	if !slices.Equal(s.audited, want) {
 		t.Errorf("the audit log has %q, want %q", s.audited, want)
+	}
+}
+
+func TestOfferThatNamesACommuneWhichHasNotJoinedIsRefusedWhole(t *testing.T) {
+	s := newServer(t, testkit.NewAuthority(t), nil)
+	add, _ := newRelease(t)
+	s.do(trust)
+	s.do(add)
+	_, err := s.try(Request{Do: "offer", Version: version, Communes: []string{testkit.Commune, otherCommune}})
+	if node.CodeOf(err) != node.NotFound || !strings.Contains(err.Error(), otherCommune+" hasn't joined") {
+		t.Errorf("the offer gives %v", err)
+	}
+	if got := s.do(Request{Do: "status"}).Outcomes; len(got) != 0 {
+		t.Errorf("the status has %+v", got)
+	}
+}
+
+func TestReleaseOfAnotherKeyIsRefusedWithTheKeyThatIsTrusted(t *testing.T) {
+	s := newServer(t, testkit.NewAuthority(t), nil)
+	add, _ := newRelease(t)
+	mistyped := slices.Clone(trust.Keys[0])
+	mistyped[0]++
+	s.do(Request{Do: "trust", Keys: []ed25519.PublicKey{mistyped}})
+	_, err := s.try(add)
+	if node.CodeOf(err) != node.Forbidden || !strings.Contains(err.Error(), hex.EncodeToString(mistyped)) {
+		t.Errorf("adding gives %v", err)
 	}
 }
 
