@@ -269,6 +269,12 @@ func TestAKeyThatWasTypedWithTelexNamesTheInputMethod(t *testing.T) {
 	}
 }
 
+func TestTheKeysPaperSaysToSwitchTheInputMethodOff(t *testing.T) {
+	if page := string(testkit.Must(PaperPage("Tỉnh Mẫu", testkit.Must(newKey())))); !strings.Contains(page, "tắt bộ gõ") {
+		t.Errorf("the paper lacks the advice: %s", page)
+	}
+}
+
 func TestLetterNamesOnlyAPersonAsTheInviter(t *testing.T) {
 	for by, want := range map[string]bool{
 		"Lò Thị Mẫu": true, "console:root": false, "program:cron": false, "tờ khôi phục": false,
