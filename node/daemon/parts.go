@@ -63,6 +63,7 @@ func (d *Daemon) partList() part.List {
 		part.Wired(servers, d.newProvinceUpdates),
 		part.Wired(servers, d.newRules),
 		part.Wired(servers, d.roadmapPart),
+		part.Wired(servers, d.keyCommandsPart),
 
 		// Every node.
 		part.Built(all, part.Part{Name: "sync", Loops: []loop.Loop{loop.Service("sync", d.runSync)}}),

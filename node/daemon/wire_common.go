@@ -201,6 +201,11 @@ func (d *Daemon) auditPart() part.Part {
 	}
 }
 
+// keyCommandsPart records the commands that have handled a server's key, which don't open its store.
+func (d *Daemon) keyCommandsPart() part.Part {
+	return part.Part{Name: "key commands", Loops: []loop.Loop{auditlog.CollectLoop(d.dir, d.acts())}}
+}
+
 // dataPart returns the part with the jobs that hand records and figures to the command line.
 func (d *Daemon) dataPart() part.Part {
 	return part.Part{Name: "data", Jobs: []part.Job{

@@ -9,6 +9,7 @@ import (
 	"path/filepath"
 	"slices"
 	"strings"
+	"time"
 	"unicode"
 
 	"golang.org/x/term"
@@ -19,6 +20,7 @@ import (
 	"github.com/vungxa/vungxa/node/daemon"
 	"github.com/vungxa/vungxa/node/internal/base/level"
 	"github.com/vungxa/vungxa/node/internal/joining/founding"
+	"github.com/vungxa/vungxa/node/internal/machine/auditlog"
 	provincepart "github.com/vungxa/vungxa/node/internal/server/province"
 	"github.com/vungxa/vungxa/node/places"
 	"github.com/vungxa/vungxa/node/province"
@@ -381,6 +383,17 @@ type provinceKey struct {
 	Enter provinceKeyEnter `cmd:"" help:"Type the key from the paper, with a new passphrase." vi:"Gõ lại khóa từ giấy, với câu mật khẩu mới."`
 }
 
+// auditKeyCommand runs a command on the key, and leaves its event at the first of dirs that is a server's.
+func auditKeyCommand(verb string, run func() error, dirs ...string) error {
+	for _, dir := range dirs {
+		if serverIn(dir) != "" {
+			user := "console:" + strings.TrimPrefix(importer(), "import:")
+			return auditlog.Outside{Dir: dir, User: user, Now: time.Now}.Run("province key "+verb, run)
+		}
+	}
+	return run()
+}
+
 type provinceKeyMove struct {
 	Dir string `required:"" type:"existingdir" help:"Where the key is: the {province}'s directory, or the USB drive." vi:"Nơi đang có khóa: thư mục của {tỉnh}, hoặc USB."`
 	To  string `required:"" type:"existingdir" help:"Where it goes." vi:"Nơi chuyển tới."`
@@ -388,7 +401,7 @@ type provinceKeyMove struct {
 
 // Run moves the key.
 func (k provinceKeyMove) Run(c *console) error {
-	if err := province.MoveKey(k.Dir, k.To); err != nil {
+	if err := auditKeyCommand("move", func() error { return province.MoveKey(k.Dir, k.To) }, k.Dir, k.To); err != nil {
 		return err
 	}
 	c.say("Khóa của {tỉnh} đã nằm trong %s. Khi chứng nhận {văn phòng} mới, hãy để USB đó cắm ở máy chủ.",
@@ -411,10 +424,13 @@ func (k provinceKeyPrint) Run(c *console) error {
 	if err != nil {
 		return err
 	}
-	page, err := daemon.ProvinceKeyPage(k.Dir, k.Stick, passphrase, rand.Reader)
-	if err == nil {
-		err = durable.WriteFile(k.To, page)
-	}
+	err = auditKeyCommand("print", func() error {
+		page, err := daemon.ProvinceKeyPage(k.Dir, k.Stick, passphrase, rand.Reader)
+		if err != nil {
+			return err
+		}
+		return durable.WriteFile(k.To, page)
+	}, k.Dir)
 	if err != nil {
 		return err
 	}
@@ -440,7 +456,8 @@ func (k provinceKeyEnter) Run(c *console) error {
 	if err != nil {
 		return err
 	}
-	if err := daemon.EnterProvinceKey(k.Dir, paper, passphrase, rand.Reader); err != nil {
+	enter := func() error { return daemon.EnterProvinceKey(k.Dir, paper, passphrase, rand.Reader) }
+	if err := auditKeyCommand("enter", enter, k.Dir); err != nil {
 		return err
 	}
 	c.say("Khóa của {tỉnh} đã ở lại trong %s, niêm phong bằng câu mật khẩu mới.",

@@ -27,6 +27,9 @@ func Sentence(pack *schema.Pack, event acts.Act) node.Text {
 // Postponed begins the stored reason of an event that has waited for the disk. The time of the action follows.
 const Postponed = "ổ đĩa không ghi được lúc "
 
+// Collected begins the stored reason of an event that a command has left in the data directory. Its time follows.
+const Collected = "lệnh chạy lúc "
+
 // Reason returns why it was done. A reason that a person typed stays in her words.
 func Reason(event acts.Act) node.Text {
 	if strings.HasPrefix(event.Why, "vungxa run: off") {
@@ -38,6 +41,9 @@ func Reason(event acts.Act) node.Text {
 	if at, ok := strings.CutPrefix(event.Why, Postponed); ok {
 		return node.Textf("Làm lúc %s, ghi vào nhật ký khi ổ đĩa ghi được trở lại",
 			"Done at %s, and recorded once the disk took writes again", at)
+	}
+	if at, ok := strings.CutPrefix(event.Why, Collected); ok {
+		return node.Textf("Lệnh chạy lúc %s", "The command ran at %s", at)
 	}
 	if known, ok := reasons[event.Why]; ok {
 		return known
