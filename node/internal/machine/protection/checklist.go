@@ -23,7 +23,7 @@ type ChecklistItem struct {
 	Page   string    `json:"page,omitempty" doc:"The page of the settings where it is done, such as backup."`
 
 	Optional bool `json:"optional,omitempty" doc:"It is advised, but the machine is ready without it."`
-	// Lack is what an office tells its province while the item is open.
+	// Lack is what an office tells its province while the item is open. An optional item without one tells nothing.
 	Lack trouble.Code `json:"-"`
 }
 
@@ -40,7 +40,7 @@ const settingsPage = "keys"
 func (c Checklist) summary() (ready bool, open trouble.Items) {
 	ready, open = true, trouble.ItemsOf()
 	for _, item := range c.Items {
-		if !item.Done {
+		if !item.Done && (!item.Optional || item.Lack != "") {
 			ready = ready && item.Optional
 			open |= trouble.ItemsOf(cmp.Or(item.Lack, trouble.Unready))
 		}

@@ -27,6 +27,7 @@ func TestOnlyRequiredItemsDecideWhetherAMachineIsReady(t *testing.T) {
 		"done":     {ChecklistItem{Lack: trouble.Unmarked, Done: true}, true, trouble.ItemsOf()},
 		"required": {ChecklistItem{Lack: trouble.Unmarked}, false, trouble.ItemsOf(trouble.Unmarked)},
 		"optional": {ChecklistItem{Lack: trouble.NoLeader, Optional: true}, true, trouble.ItemsOf(trouble.NoLeader)},
+		"private":  {ChecklistItem{Optional: true}, true, trouble.ItemsOf()},
 		"unnamed":  {ChecklistItem{}, false, trouble.ItemsOf(trouble.Unready)},
 	} {
 		if ready, open := (Checklist{Items: []ChecklistItem{c.item}}).summary(); ready != c.ready || open != c.open {

@@ -2,6 +2,7 @@ package signin
 
 import (
 	"crypto/rand"
+	"slices"
 	"strings"
 	"testing"
 
@@ -12,6 +13,7 @@ import (
 	"github.com/vungxa/vungxa/node/internal/feature/notices"
 	"github.com/vungxa/vungxa/node/internal/feature/part"
 	"github.com/vungxa/vungxa/node/internal/machine/cmdguard"
+	"github.com/vungxa/vungxa/node/internal/machine/protection"
 	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/officers"
 	"github.com/vungxa/vungxa/node/schema"
@@ -115,6 +117,31 @@ func TestLeadersAreToldOfAFirstCodeOnAMarkedMachineButNotWhoseItIs(t *testing.T)
 	testkit.Check(t, s.cfg.Notices.ForgetRead("hoa")) // This is how her other machines see it.
 	if told := takeNotices(t, s, "hoa"); !strings.Contains(told, "opened your account on Máy một") {
 		t.Errorf("she is told %q", told)
+	}
+}
+
+func TestAMarkedMachinesChecklistAdvisesThatThoseWhoInquireSignInBeforehand(t *testing.T) {
+	s := newOffice(t, true)
+	isAdvised := func() bool {
+		return slices.ContainsFunc(testkit.Must(s.Checklist(t.Context())), func(item protection.ChecklistItem) bool {
+			return item.ID == "inquirers" && item.Optional && !item.Done
+		})
+	}
+	if isAdvised() {
+		t.Error("it is advised on a machine that isn't marked")
+	}
+	s.cfg.IsMarked = func(device crdt.Device) bool { return device == s.cfg.Self.Claims.Device }
+	for _, officer := range []string{"lan", "thang", "hoa"} {
+		if !isAdvised() {
+			t.Errorf("it isn't advised before %s has a password here", officer)
+		}
+		code := testkit.Must(s.Office.NewCode(t.Context(), "Lan", officer, ""))
+		session, _, err := s.Auth.SignInByCode("here", code.Code)
+		testkit.Check(t, err)
+		testkit.Check(t, s.Auth.SetPassword(t.Context(), session, "một câu dài khó đoán", ""))
+	}
+	if isAdvised() {
+		t.Error("it is still advised after the clerk has a password here")
 	}
 }
 

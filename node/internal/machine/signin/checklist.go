@@ -8,6 +8,7 @@ import (
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/auth"
 	"github.com/vungxa/vungxa/node/internal/base/trouble"
+	"github.com/vungxa/vungxa/node/internal/feature/notices"
 	"github.com/vungxa/vungxa/node/internal/machine/protection"
 	"github.com/vungxa/vungxa/node/schema"
 )
@@ -20,6 +21,8 @@ func (s *Service) Checklist(context.Context) ([]protection.ChecklistItem, error)
 	items := []protection.ChecklistItem{s.passwordsItem(state)}
 	if s.Office.Province {
 		items = append(items, secondFactorItem(state))
+	} else if s.cfg.IsMarked(s.cfg.Self.Claims.Device) {
+		items = append(items, s.inquirersItem())
 	}
 	founder, founderErr := s.founderItem()
 	return append(items, founder...), errors.Join(err, founderErr)
@@ -49,6 +52,26 @@ func (s *Service) passwordsItem(state SignInState) protection.ChecklistItem {
 			len(all)-len(state.WithoutPassword), len(all), state.IdleMinutes)
 	}
 	return item
+}
+
+// inquirersItem is for a marked machine, where a first sign-in during an inquiry would show a leader who conducts it.
+// Nothing says who may inquire, so any password beside those of leaders and administrators counts.
+func (s *Service) inquirersItem() protection.ChecklistItem {
+	pack := s.cfg.Pack()
+	return protection.ChecklistItem{
+		ID: "inquirers", Optional: true,
+		Done: slices.ContainsFunc(s.Auth.Officers(), func(o auth.Officer) bool {
+			return o.PasswordSet && !notices.Leads(pack, o.Roles) && !slices.Contains(pack.Rights(o.Roles), schema.Manage)
+		}),
+		Title: node.Text{
+			VI: "Cấp trước mã đăng nhập máy này cho những người có thể xác minh đơn",
+			EN: "Give sign-in codes for this machine to all who may inquire into complaints",
+		},
+		Detail: node.Text{
+			VI: "nếu đợi có đơn, lần đăng nhập đầu sẽ để lộ ai xác minh",
+			EN: "a first sign-in after a complaint would show who inquires",
+		},
+	}
 }
 
 func secondFactorItem(state SignInState) protection.ChecklistItem {
