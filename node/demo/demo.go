@@ -216,7 +216,7 @@ func vacant(dir string, more ...Node) error {
 	_, begun := os.Stat(filepath.Join(dir, fileBegun))
 	for _, n := range slices.Concat(Nodes, more) {
 		at := filepath.Join(dir, n.Name)
-		if _, err := os.Stat(at); err == nil && begun != nil {
+		if _, err := os.Stat(at); err == nil && (begun != nil || holdsRealData(at, n)) {
 			return node.Errorf(node.Conflict,
 				"Thư mục %s đã có và không phải do lệnh demo tạo. Hãy chọn --dir khác.",
 				"the directory %s exists and wasn't made by a demo; choose another --dir", at)
@@ -226,6 +226,16 @@ func vacant(dir string, more ...Node) error {
 		}
 	}
 	return durable.WriteFile(filepath.Join(dir, fileBegun), []byte("{\"format\": 0}\n"))
+}
+
+// holdsRealData reports whether dir has backups, or a node that isn't the demo's n. Founding comes a moment before the
+// demo's mark, and until then the node is known by its only officer.
+func holdsRealData(dir string, n Node) bool {
+	if !daemon.IsNode(dir) {
+		return backup.Exists(dir)
+	}
+	c, err := daemon.ReadConfig(dir)
+	return err != nil || !c.Demo && (c.Protected || len(c.Officers) != 1 || c.Officers[0].Name != n.Officer.Name)
 }
 
 // portsWanted counts an HTTP port and a sync port for each node, and the province's ports for joining and the public.
