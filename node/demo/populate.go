@@ -127,7 +127,7 @@ func (p *population) work(ctx context.Context, seed uint64) error {
 	}
 	return p.visit(ctx, func(ctx context.Context, i int, o *openOffice) error {
 		records := o.workload.Records(seed<<16+uint64(i), o.lastContact(), p.pack)
-		records = append(records, report.answerOf(o.neighbour, rand.New(rand.NewPCG(seed, uint64(i))))...)
+		records = append(records, report.answerOf(o.neighbour, records, rand.New(rand.NewPCG(seed, uint64(i))))...)
 		save := o.saveAll
 		if p.replays {
 			save = o.replay

@@ -10,6 +10,7 @@ import (
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node/daemon"
+	"github.com/vungxa/vungxa/node/internal/base/fields"
 	"github.com/vungxa/vungxa/node/reports"
 	"github.com/vungxa/vungxa/node/reports/form"
 	"github.com/vungxa/vungxa/node/reports/sources"
@@ -39,28 +40,39 @@ func monthly(now time.Time, before time.Month) (r sampleReport, err error) {
 	return r, nil
 }
 
-// invent makes up a commune's figures, in which no more is resolved than was received.
-func (r sampleReport) invent(draw *rand.Rand) form.Values {
+// invent spreads the dossiers that a commune has received in the period over the form. It makes up their sectors,
+// channels and results, of which there are no more than it has received.
+func (r sampleReport) invent(records []sample.Record) form.Values {
+	left := 0
+	for _, record := range records {
+		at := time.UnixMilli(fields.Number("NgayTiepNhan").Get(record.Values))
+		if record.Collection == "dossiers" && !at.Before(r.period.From) && at.Before(r.period.Until) {
+			left++
+		}
+	}
 	const firstColumn = 4
-	shares := []int{40, 55, 8, 30, 60, 3}
-	v, size := form.Values{}, 0
+	ofRest := []int{30, 35, 30, 45, 50, 100} // each sector's percentage of what the rows above have left
+	v, row := form.Values{}, []int(nil)
 	for _, in := range r.form.Inputs(nil) {
+		if in.Table == nil {
+			continue
+		}
 		if in.Col == firstColumn {
-			size = 20 + draw.IntN(70)
+			size := left * ofRest[0] / 100
+			left, ofRest = left-size, ofRest[1:]
+			row = []int{size * 40 / 100, size - size*40/100, size * 8 / 100, size * 30 / 100, size * 60 / 100, size * 3 / 100}
 		}
-		if in.Table != nil {
-			v[in.Ref] = fmt.Sprint(size * shares[in.Col-firstColumn] / 100)
-		}
+		v[in.Ref] = fmt.Sprint(row[in.Col-firstColumn])
 	}
 	return v
 }
 
 // answerOf returns a neighbour's answer to the report. Most neighbours that were in touch after the period have one.
-func (r sampleReport) answerOf(n *neighbour, draw *rand.Rand) []sample.Record {
+func (r sampleReport) answerOf(n *neighbour, records []sample.Record, draw *rand.Rand) []sample.Record {
 	if n.lastContact().Before(r.period.Until) || draw.IntN(8) == 0 {
 		return nil
 	}
-	c := reports.Answer(r.ID(), 1, r.invent(draw))
+	c := reports.Answer(r.ID(), 1, r.invent(records))
 	officer := Nodes[founder].Officer.Name
 	return []sample.Record{{Collection: c.Collection, Values: c.Values, Officer: officer, At: n.lastContact()}}
 }
@@ -89,7 +101,7 @@ func askForReports(
 	return last, nil
 }
 
-// sendFrom sends the report from an office that has the request. It invents what the registers don't fill in.
+// sendFrom sends the report from an office that has the request. What the registers don't fill in is zero.
 func (r sampleReport) sendFrom(ctx context.Context, office *daemon.Daemon, name string, now time.Time) error {
 	desk := &reports.Desk{Engine: office.Engine(), Pack: office.Pack, Now: func() time.Time { return now }, Office: name}
 	office.Engine().Figures().Wait()
@@ -105,7 +117,7 @@ func (r sampleReport) sendFrom(ctx context.Context, office *daemon.Daemon, name 
 			}
 		}
 	}
-	typed := r.invent(rand.New(rand.NewPCG(1, 1)))
+	typed := r.invent(nil)
 	maps.DeleteFunc(typed, func(ref form.Ref, _ string) bool { return counted[ref.String()] })
 	if err := desk.Type(ctx, r.ID(), typed); err != nil {
 		return err
