@@ -55,7 +55,7 @@ var answers = map[string]string{
 
 	"page":         "why quality news remaining",
 	"/overview":    "where received " + trendAnswers,
-	"/ranking":     "points " + trendAnswers,
+	"/ranking":     "points dossiers procedure handling than", // It compares units, and not periods.
 	"/qd766":       "qd766.measured points change than most where average share",
 	"/quality":     "quality.score points change than most where share dossiers",
 	"/morning":     "urgent handling most mine",
