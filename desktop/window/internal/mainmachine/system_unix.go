@@ -3,6 +3,7 @@
 package mainmachine
 
 import (
+	"context"
 	"errors"
 	"fmt"
 	"io"
@@ -10,7 +11,10 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"slices"
 	"strings"
+
+	"github.com/godbus/dbus/v5"
 )
 
 // startAtSignIn adds or removes an XDG autostart entry. It leaves alone what the user has changed in it, and never
@@ -40,14 +44,50 @@ func startAtSignIn(program, home string, on bool) error {
 	return os.WriteFile(name, []byte(head+program+command), 0o600)
 }
 
-// inhibitor holds systemd's lock on sleep through a process that ends with its input. It takes no lock on idleness,
-// which would also keep the screen from locking.
+// inhibitor keeps the PC from sleeping. It takes no lock on idleness, which would also keep the screen from locking.
 type inhibitor struct {
 	input   io.Closer
 	process *exec.Cmd
+	session *dbus.Conn
 }
 
-func (i *inhibitor) set(on bool) error {
+const inhibitorName, inhibitorReason = "Vùng Xa", "Máy chính của văn phòng"
+
+func (i *inhibitor) set(on bool) error { return errors.Join(i.setAtSystemd(on), i.setAtDesktop(on)) }
+
+// setAtDesktop asks the session manager of GNOME, Cinnamon or MATE, for as long as the connection lasts. Before systemd
+// 257, logind ignores a user's own lock when her desktop asks it to suspend.
+func (i *inhibitor) setAtDesktop(on bool) error {
+	address := os.Getenv("DBUS_SESSION_BUS_ADDRESS")
+	if address == "" || on == (i.session != nil) {
+		return nil
+	}
+	if !on {
+		defer func() { i.session = nil }()
+		return i.session.Close()
+	}
+	session, err := dbus.Connect(address)
+	if err != nil {
+		return err
+	}
+	ctx, cancel := context.WithTimeout(context.Background(), checkEvery)
+	defer cancel()
+	const manager, noWindow, suspending = "org.gnome.SessionManager", uint32(0), uint32(4)
+	err = session.Object(manager, "/org/gnome/SessionManager").CallWithContext(ctx, manager+".Inhibit",
+		dbus.FlagNoAutoStart, inhibitorName, noWindow, inhibitorReason, suspending).Err
+	if err == nil {
+		i.session = session
+		return nil
+	}
+	absent := []string{"org.freedesktop.DBus.Error.ServiceUnknown", "org.freedesktop.DBus.Error.NameHasNoOwner"}
+	if refusal := (dbus.Error{}); errors.As(err, &refusal) && slices.Contains(absent, refusal.Name) {
+		err = nil // It is another desktop.
+	}
+	return errors.Join(err, session.Close())
+}
+
+// setAtSystemd holds logind's lock on sleep through a process that ends with its input.
+func (i *inhibitor) setAtSystemd(on bool) error {
 	if on == (i.process != nil) {
 		return nil
 	}
@@ -56,7 +96,7 @@ func (i *inhibitor) set(on bool) error {
 		i.process = nil
 		return err
 	}
-	process := exec.Command("systemd-inhibit", "--what=sleep", "--who=Vùng Xa", "--why=Máy chính của văn phòng",
+	process := exec.Command("systemd-inhibit", "--what=sleep", "--who="+inhibitorName, "--why="+inhibitorReason,
 		"sh", "-c", "echo; exec cat")
 	var refusal strings.Builder
 	process.Stderr = &refusal
