@@ -65,6 +65,13 @@ describe('a table', () => {
     expect(onOpen).toHaveBeenCalledTimes(2)
   })
 
+  it('adds one step to the history for a double click on a row', async () => {
+    await draw(<Table {...table} href={({ homes }) => `/hamlets/${homes ?? 0}`} />)
+    const before = history.length
+    await userEvent.dblClick(screen.getByText('Dền'))
+    expect([location.pathname, history.length]).toEqual(['/hamlets/40', before + 1])
+  })
+
   it('draws a long list in batches', async () => {
     const rows = Array.from({ length: 203 }, (_, n) => ({ name: `Thôn ${n}`, homes: n }))
     const { container } = await draw(<Table {...table} columns={columns.slice(0, 1)} rows={rows} />)

@@ -85,9 +85,10 @@ type LinkProps = Omit<AnchorHTMLAttributes<HTMLAnchorElement>, 'href'> & { to: s
 export function Link({ to, onClick, className = '', ...props }: LinkProps) {
   const follow: LinkProps['onClick'] = (event) => {
     onClick?.(event)
-    if (event.defaultPrevented || guardBefore(to) === undefined) return
+    if (event.defaultPrevented) return
     event.preventDefault()
-    navigate(to)
+    // The second half of a double click must add no step to the history.
+    navigate(to, { replace: to === location.pathname + location.search })
   }
   return <RouterLink {...props} to={to} className={className} onClick={follow} />
 }

@@ -25,8 +25,8 @@ import { FindBar } from './FindBar'
 import { FirstSteps } from './FirstSteps'
 import { todayPaths } from './paths'
 import { ProvinceRegisters } from './ProvinceRegisters'
-import { useToday } from './queries'
-import { distinct, sizes, type Errand } from './queue'
+import { firstRows, useToday } from './queries'
+import { distinct, type Errand } from './queue'
 import { QueueList } from './QueueList'
 import { Tasks } from './Tasks'
 import { todayTexts } from './texts'
@@ -104,7 +104,7 @@ export function Work(props: WorkProps) {
   const narrowed = whose === 'all' ? null : whose
   // Her own work includes what has no deadline.
   const source = heap ?? (whose === 'mine' ? 'mine' : null)
-  const limit = sizes[more] ?? 200
+  const limit = [firstRows, 100][more] ?? Math.min(200 * (more - 1), maxRows)
   const today = useToday(source, limit, narrowed)
   // Beside the office's figures, the counts of a leader's own work would be taken for the office's.
   const heaps = shares && whose === 'mine' ? [] : (today.data?.heaps ?? [])
@@ -137,7 +137,7 @@ export function Work(props: WorkProps) {
     const isCut = shown < listed.length || tasks.length < total || moreApprovals
     const controls = (
       <>
-        {isCut && more < sizes.length - 1 && (
+        {(more < 2 ? isCut : tasks.length < total) && (
           <Button variant={shares ? 'subtle' : 'default'} onClick={() => (short ? setShort(false) : setMore(more + 1))}>
             {t('today.more')}
           </Button>

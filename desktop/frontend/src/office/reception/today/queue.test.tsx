@@ -196,6 +196,19 @@ it('reads more approvals on request', async () => {
   expect(screen.queryByText('Hiện thêm')).toBeNull()
 })
 
+it('reads on beyond 200 records, and asks for no more approvals than the node gives', async () => {
+  const work = vi.fn<FakeApi['today']>(() =>
+    Promise.resolve({ as_of_ms: nodeState.now_ms, heaps: [], tasks: [task('a', -1)], total: 450 }),
+  )
+  const leaderRows = vi.fn<FakeApi['leaderRows']>(() => Promise.resolve({ rows: [], more: false }))
+  await draw(today, { api: office({}, { today: work, leaderRows }) })
+  for (const limit of [100, 200, 400, 600]) {
+    await userEvent.click(await screen.findByText('Hiện thêm'))
+    await waitFor(() => expect(work.mock.lastCall?.[1]).toBe(limit))
+  }
+  expect(Math.max(...leaderRows.mock.calls.map(([, limit]) => limit))).toBe(200)
+})
+
 it('says so when a part of the queue cannot be read', async () => {
   const booksDue = () => Promise.reject(new Problem('conflict', 409, 'Chưa đọc được sổ.'))
   await draw(today, { api: office({ mine: [task('a', 0)] }, { booksDue }) })

@@ -18,9 +18,6 @@ import { useChangedSheets, useWaitingSheets } from '../../scores/waiting'
 import { firstRows } from './queries'
 import { todayTexts } from './texts'
 
-/** How many rows are read at first, and at each “show more”. */
-export const sizes = [firstRows, 100, 200] as const
-
 /** An item of the queue that is done on a page of its own. Its `name` stands where a record's row names a person. */
 export type Errand = {
   to: string
@@ -41,11 +38,11 @@ export function useMessages() {
 }
 
 /** `count` is what waits for her decision or her reading. It leaves out the ordinary work on records. */
-export function useQueue(enabled: boolean, limit: number = sizes[0]) {
+export function useQueue(enabled: boolean, limit = firstRows) {
   const { t } = useWords(todayTexts, hamletFormsFirstTexts)
   const writes = useRights().may('write') && enabled
   const inProvince = Boolean(useNode().data?.province)
-  const approvals = useLeaderRows('approvals', limit, enabled)
+  const approvals = useLeaderRows('approvals', Math.min(limit, 200), enabled)
   const messages = useMessages()
   const reports = useReports(writes && inProvince)
   const books = useBooksDue(writes)
