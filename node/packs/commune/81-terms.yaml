@@ -42,10 +42,10 @@ collections:
       - {id: 4, name: GioNhan, label: {vi: Nhận trong, en: Accept within}, type: integer, form: hours}
       - {id: 5, name: GioXong, label: {vi: Xong trong, en: Finish within}, type: integer, form: hours}
       - {id: 10, name: GioKhan, label: {vi: Việc khẩn xong trong, en: Finish urgent work within}, type: integer, form: hours,
-         hint: {vi: "Cho phản ánh khẩn; 8 giờ là đề xuất của chương trình, chưa có văn bản gốc", en: "For urgent petitions; 8 hours is the program's proposal, not a legal term"}}
+         hint: {vi: "Chỉ cho phản ánh khẩn; mức mặc định chưa có văn bản gốc", en: "Only for urgent petitions; the default is not a legal term"}}
       - {id: 6, name: SapDenHan, label: {vi: Nhắc khi còn, en: Remind with}, type: integer, form: hours}
-      - {id: 7, name: BaoTruong, label: {vi: Báo trưởng bộ phận sau, en: Tell the head after}, type: integer, form: hours}
-      - {id: 8, name: BaoChuTich, label: {vi: Báo chủ tịch sau, en: Tell the chairman after}, type: integer, form: hours}
+      - {id: 7, name: BaoTruong, label: {vi: Báo trưởng bộ phận khi quá hạn, en: Tell the head when overdue by}, type: integer, form: hours}
+      - {id: 8, name: BaoChuTich, label: {vi: Báo lãnh đạo khi quá hạn, en: Tell the leaders when overdue by}, type: integer, form: hours}
       - {id: 9, name: CanCu, label: {vi: Căn cứ, en: Basis}, type: text, max: 300, required: true,
          hint: {vi: "Số, ngày và cơ quan ban hành", en: "Its number, date and issuer"}}
     sections:
