@@ -14,12 +14,15 @@ const isUnsure = (confidence: Confidence | null) => confidence === 'S' || confid
 
 export function UnsurePage({ schema }: { schema: Schema }) {
   const { t, label } = useWords(settingsTexts)
+  // A rule's own page shows its default values, with their source.
   const registers = schema.collections
-    .filter(({ confidence }) => isUnsure(confidence))
+    .filter(({ confidence, defaults = [] }) => isUnsure(confidence) && defaults.length === 0)
     .map((collection) => ({ ...collection, open: false, items: collection.fields, holds: t('settings.fields') }))
+  // No official text gives an office's own lists, such as its officers.
   const lists = Object.values(schema.code_lists)
+    .filter(({ records, items }) => records === undefined && items.length > 0)
     .filter(({ open, confidence }) => open || isUnsure(confidence))
-    .map((list) => ({ ...list, holds: t(list.items.length === 0 ? 'settings.noChoices' : 'settings.choices') }))
+    .map((list) => ({ ...list, holds: t('settings.choices') }))
   const rows = [...registers, ...lists].map(({ source, confidence, open, holds, ...list }) => ({
     source,
     confidence,
@@ -41,8 +44,7 @@ export function UnsurePage({ schema }: { schema: Schema }) {
             id: 'name',
             header: t('settings.unsure'),
             value: ({ name }) => name,
-            detail: ({ holds, values }) =>
-              values.length === 0 ? holds : shortened(`${holds}: ${values.join(', ')}`, 64),
+            detail: ({ holds, values }) => shortened(`${holds}: ${values.join(', ')}`, 64),
           },
           {
             id: 'source',
@@ -54,21 +56,17 @@ export function UnsurePage({ schema }: { schema: Schema }) {
             id: 'view',
             header: '',
             kind: 'actions',
-            cell: (row) =>
-              row.values.length > 0 && (
-                <Button
-                  variant="default"
-                  aria-label={t('settings.viewOf', { name: row.name })}
-                  onClick={() => show(row)}
-                >
-                  {t('settings.view')}
-                </Button>
-              ),
+            cell: (row) => (
+              <Button variant="default" aria-label={t('settings.viewOf', { name: row.name })} onClick={() => show(row)}>
+                {t('settings.view')}
+              </Button>
+            ),
           },
         ]}
       />
       {shown !== null && (
-        <Dialog title={shown.name} size="lg" onClose={() => show(null)}>
+        <Dialog title={t('settings.compare', { name: shown.name })} size="lg" onClose={() => show(null)}>
+          <p>{t('settings.compareHow')}</p>
           {Boolean(shown.source) && <p>{t('source.named', { source: shown.source ?? '' })}</p>}
           <Table
             label={shown.name}

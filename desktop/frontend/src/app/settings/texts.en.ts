@@ -13,7 +13,9 @@ export default {
     viewOf: 'View: {{name}}',
     fields: 'The register’s fields',
     choices: 'The choices',
-    noChoices: 'The list is empty',
+    compare: 'Check: {{name}}',
+    compareHow:
+      'Compare these with the texts and forms that the province uses. If they differ, tell its administrator.',
     source: 'Source',
     group: { office: 'Office', rules: 'Rules', machines: 'Machines and data' },
     topic: {

@@ -13,7 +13,9 @@ export const settingsTexts = defineTexts({
     viewOf: 'Xem: {{name}}',
     fields: 'Các ô của sổ',
     choices: 'Các lựa chọn',
-    noChoices: 'Danh mục còn trống',
+    compare: 'Đối chiếu: {{name}}',
+    compareHow:
+      'Hãy so các mục dưới đây với văn bản, biểu mẫu tỉnh đang dùng. Nếu khác, hãy báo người quản trị của tỉnh.',
     source: 'Nguồn',
     group: { office: 'Cơ quan', rules: 'Quy định', machines: 'Máy và dữ liệu' },
     topic: {

@@ -46,8 +46,8 @@ export default {
   record: { edit: 'Edit', saving: 'Saving…', done: 'Done: {{action}}.', saved: 'Saved on this machine.' },
   source: {
     none: 'no official text found',
-    noneHint: 'No official text of this list was found. Its values are suggestions only; any other text is accepted.',
-    secondary: 'from a secondary source',
+    noneHint: 'No official text was found. The values are only suggestions, and can be changed.',
+    secondary: 'not checked against the original',
     named: 'Source: {{source}}',
   },
   table: {

@@ -47,8 +47,8 @@ export const sharedTexts = defineTexts({
   record: { edit: 'Sửa', saving: 'Đang lưu…', done: 'Đã thực hiện: {{action}}.', saved: 'Đã lưu trên máy này.' },
   source: {
     none: 'chưa có văn bản gốc',
-    noneHint: 'Chưa tìm được văn bản gốc của danh mục này. Các giá trị chỉ là gợi ý, gõ giá trị khác cũng được.',
-    secondary: 'theo nguồn thứ cấp',
+    noneHint: 'Chưa tìm được văn bản gốc. Các giá trị chỉ là gợi ý, có thể đổi.',
+    secondary: 'chưa đối chiếu bản gốc',
     named: 'Nguồn: {{source}}',
   },
   table: {

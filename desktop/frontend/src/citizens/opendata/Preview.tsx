@@ -54,7 +54,7 @@ export function Preview({ preview, choice, onAgain, onClose }: Props) {
       </p>
       <NativeSelect
         label={t('openData.file')}
-        data={files}
+        data={files.map((value) => ({ value, label: value === 'index.html' ? t('openData.firstPage') : value }))}
         value={name}
         onChange={(event) => setName(event.currentTarget.value)}
       />

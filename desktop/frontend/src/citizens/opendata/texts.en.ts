@@ -28,11 +28,12 @@ export default {
     preview: 'Preview',
     previewing: 'Building…',
     previewAgain: 'Preview again',
-    previewTitle: 'This is exactly what will go out',
+    previewTitle: 'Preview of the open data to be published',
     size: '{{files}} files, {{size}} KB compressed.',
     coverage:
       'Of {{communes}} {{communes, plural(one: commune; other: communes)}}: {{complete}} complete, {{partial}} with missing months, {{none}} without figures.',
     file: 'File',
+    firstPage: 'First page',
     moreLines: 'Further lines: {{n}}. Download the ZIP file to see them all.',
     irrevocable: "Once it is published, anybody can copy it. Withdrawing it doesn't take those copies back.",
     publish: 'Publish',

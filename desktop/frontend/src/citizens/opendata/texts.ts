@@ -22,11 +22,12 @@ export const openDataTexts = defineTexts({
     preview: 'Xem trước',
     previewing: 'Đang tạo…',
     previewAgain: 'Xem trước lần nữa',
-    previewTitle: 'Đây là đúng những gì sẽ ra ngoài',
+    previewTitle: 'Xem trước dữ liệu mở sẽ công bố',
     size: '{{files}} tệp, {{size}} KB khi nén.',
     coverage:
       'Trong {{communes}} xã: {{complete}} đủ số liệu, {{partial}} thiếu một số tháng, {{none}} chưa có số liệu.',
     file: 'Tệp',
+    firstPage: 'Trang đầu',
     moreLines: 'Còn {{n}} dòng nữa. Hãy tải tệp ZIP để xem hết.',
     irrevocable: 'Sau khi công bố, ai cũng có thể sao chép. Thu hồi không lấy lại được các bản sao đó.',
     publish: 'Công bố',

@@ -29,7 +29,7 @@ export default {
     unprotected: 'Not for real data yet',
     demo: 'Generated people and figures. Enter no real data.',
     demoMark: 'Demo: no real data',
-    demoHow: 'This is the demo. For real work, set up a new office, which is protected from the start.',
+    demoHow: 'This is the demo. For real work, install the program as the manual describes, and start with new data.',
     what: 'Once it is protected, the machine needs an officer’s password after each start. You need a printer or a pen for the recovery sheet. Protection can’t be switched off again.',
     unattended: 'Must the machine start without a person?',
     atServer: 'Stop the program and run this command, which also makes a key for systemd.',

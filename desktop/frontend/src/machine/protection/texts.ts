@@ -15,7 +15,8 @@ export const protectionTexts = defineTexts({
     keysHow: 'Để đổi khóa, chạy lệnh vungxa keys trên máy này.',
   },
   protect: {
-    demoHow: 'Đây là bản dùng thử. Để làm việc thật, hãy lập một văn phòng mới: văn phòng đó được bảo vệ ngay từ đầu.',
+    demoHow:
+      'Đây là bản dùng thử. Để làm việc thật, hãy cài chương trình theo mục Hướng dẫn và bắt đầu với dữ liệu mới.',
     what: 'Sau khi bật bảo vệ, mỗi lần bật máy phải có mật khẩu của một cán bộ mới mở được dữ liệu. Bạn cần máy in hoặc giấy bút để ghi tờ khôi phục. Đã bật thì không tắt được.',
     unattended: 'Máy cần tự khởi động, không có người mở khóa?',
     atServer: 'Hãy dừng chương trình rồi chạy lệnh sau. Lệnh này tạo cả khóa cho systemd.',

@@ -30,17 +30,33 @@ export function SignInRulesPage() {
             )}
             <Idle minutes={rules.idle_minutes} />
             <Card title={t('signInRules.passwords')}>
-              <p>
-                {rules.without_password.length === 0
-                  ? t('signInRules.allHavePassword')
-                  : t('signInRules.withoutPassword', { names: rules.without_password.join(', ') })}
-              </p>
+              <WithoutPassword names={rules.without_password} />
             </Card>
             {rules.enforced && <SecondFactor missing={rules.without_second_factor} />}
           </>
         )}
       </Loaded>
     </Part>
+  )
+}
+
+function WithoutPassword({ names }: { names: string[] }) {
+  const { t } = useWords(signInTexts)
+  if (names.length === 0) return <p>{t('signInRules.allHavePassword')}</p>
+  return (
+    <>
+      <details>
+        <summary>{t('signInRules.withoutPassword', { n: names.length })}</summary>
+        <ul>
+          {names.map((name, i) => (
+            <li key={i}>{name}</li>
+          ))}
+        </ul>
+      </details>
+      <p>
+        {t('signInRules.needCode')} <Link to={paths.setting('officers')}>{t('signInRules.toCodes')}</Link>
+      </p>
+    </>
   )
 }
 

@@ -158,9 +158,10 @@ export function FactsForm({ id, draft, proposed, before, texts, onSaved, onCance
       error={sent === entered ? save.error : null}
       onSubmit={submit}
       onCancel={() => leave(onCancel)}
-      cancelLabel={draft && t('library.skip')}
+      cancelLabel={draft ? t('library.skip') : before && t('library.putOff')}
       actions={keep}
     >
+      {before && <p>{t('library.proposed')}</p>}
       {wasSaved && <Note tone="plain">{t('library.wasSaved')}</Note>}
       <Textarea
         label={t('library.name')}

@@ -123,7 +123,7 @@ it('offers each earlier text’s proposals once, to correct or to decline', asyn
   await userEvent.type(row.getByRole('textbox', { name: 'Từ ngày' }), '1/3/2027')
   await userEvent.click(screen.getByRole('button', { name: 'Lưu' }))
   await screen.findByDisplayValue('02/2020')
-  await userEvent.click(screen.getByRole('button', { name: 'Giữ như cũ' }))
+  await userEvent.click(screen.getByRole('button', { name: 'Bỏ đề xuất' }))
   await waitFor(() => expect(screen.queryByText(/Có đề xuất/)).toBeNull())
   expect(saveLaw.mock.calls.map(([saved]) => [saved.id, saved.effects])).toEqual([
     ['a', [{ number: '5/2019', repeals: true, articles: '3–4', from: '2027-03-01' }]],

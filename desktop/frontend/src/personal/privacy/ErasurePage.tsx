@@ -193,10 +193,7 @@ function Orders({ orders, preview }: { orders: Order[]; preview: Preview }) {
 
 function Retention({ overview: { terms, expired }, preview }: { overview: ErasureOverview; preview: Preview }) {
   const { t, language } = useWords(privacyTexts)
-  const termOf = ({ forever, years }: Term) => {
-    if (forever) return t('privacy.forever')
-    return years === 0 ? t('privacy.noTerm') : t('privacy.years', { years })
-  }
+  const termOf = ({ forever, years }: Term) => (forever ? t('privacy.forever') : t('privacy.years', { years }))
   const columns: Column<Term>[] = [
     { id: 'register', header: t('privacy.register'), value: ({ register }) => pick(register, language) },
     { id: 'term', header: t('privacy.term'), value: termOf, detail: ({ source }) => source },
@@ -212,7 +209,7 @@ function Retention({ overview: { terms, expired }, preview }: { overview: Erasur
       <Table
         label={t('privacy.term')}
         columns={columns}
-        rows={terms}
+        rows={terms.filter(({ forever, years }) => forever || years > 0)}
         rowKey={({ register }) => register.vi}
         footer={t('privacy.termHint')}
       />

@@ -60,11 +60,11 @@ export default {
     register: 'Register',
     term: 'Retention',
     forever: 'For ever',
-    noTerm: 'No rule is known',
     years: '{{years}} {{years, plural(one: year; other: years)}}',
     expired: 'Past the term',
     previewExpired: 'Preview the {{count}} past their term…',
-    termHint: 'What is past its term is only proposed here. The program never erases by itself.',
+    termHint:
+      'Other registers have no term, and are kept. What is past its term is only proposed here. The program never erases by itself.',
     erased: 'This record’s personal data and files were erased for good by an administrator’s order.',
     request: 'Request about personal data',
     requestHint: 'Check the citizen’s papers, and tick the records that are hers. Restricted records aren’t listed.',

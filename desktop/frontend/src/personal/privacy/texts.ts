@@ -37,11 +37,11 @@ export const privacyTexts = defineTexts({
     register: 'Sổ',
     term: 'Thời hạn lưu',
     forever: 'Vĩnh viễn',
-    noTerm: 'Chưa tìm thấy quy định',
     years: '{{years}} năm',
     expired: 'Quá thời hạn',
     previewExpired: 'Xem trước {{count}} hồ sơ quá thời hạn…',
-    termHint: 'Hồ sơ quá thời hạn chỉ được đề xuất ở đây. Chương trình không bao giờ tự xóa.',
+    termHint:
+      'Các sổ khác chưa đặt thời hạn và vẫn được lưu. Hồ sơ quá thời hạn chỉ được đề xuất ở đây. Chương trình không bao giờ tự xóa.',
     report: 'Dữ liệu trên máy',
     reportTitle: 'Báo cáo dữ liệu trên máy bị mất',
     protection: {

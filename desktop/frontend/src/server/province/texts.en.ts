@@ -63,7 +63,7 @@ export default {
         state: 'Whoever asks to join waits until you certify them.',
         change: 'Turn admission on',
         effect:
-          'The server admits whoever has a valid letter and has never joined, with a separate key that opens no data. Someone who copies a letter and uses it first is admitted too, so send the letters as confidential mail.',
+          'Whoever joins for the first time with a valid letter is admitted at once, without your approval. Anybody who has a letter can use its code, so send the letters as confidential mail.',
       },
       heldHow:
         'The server has gone back in time, so their letters may have been used before. Ask each by telephone whether the machine is theirs, and then type the passphrase to certify all who wait.',

@@ -57,7 +57,7 @@ export const provinceTexts = defineTexts({
         state: 'Nơi nào gửi yêu cầu tham gia cũng phải chờ bạn chứng nhận.',
         change: 'Bật tự tiếp nhận',
         effect:
-          'Máy chủ sẽ tự nhận nơi có thư mời còn hạn và chưa từng tham gia, bằng một khóa riêng không mở được dữ liệu nào. Ai chép được thư mà dùng trước cũng được nhận, nên hãy gửi thư như gửi tài liệu mật.',
+          'Nơi tham gia lần đầu và có thư mời còn hạn sẽ được tiếp nhận ngay, không cần bạn duyệt. Ai có thư cũng dùng được mã trong đó, nên hãy gửi thư như gửi tài liệu mật.',
       },
       heldHow:
         'Máy chủ đã lùi về trạng thái cũ, nên thư mời của họ có thể đã được dùng. Hãy gọi hỏi từng nơi có đúng máy của họ không, rồi gõ câu mật khẩu để chứng nhận tất cả.',

@@ -138,17 +138,24 @@ function OfRegister({ name, records, choice }: OfRegisterProps) {
   const labels = [...new Set(rows.flatMap(({ fields }) => [...fields.keys()]))]
   type Row = (typeof rows)[number]
   const columns: Column<Row>[] = [
-    { id: 'commune', header: dotted(name, t('asks.commune')), width: 'fit', cell: choice },
-    ...labels.map((header, i) => ({ id: `field${i}`, header, value: ({ fields }: Row) => fields.get(header) ?? '' })),
+    { id: 'commune', header: t('asks.commune'), width: 'fit', cell: choice },
+    ...labels.map((header, i): Column<Row> => {
+      const value = ({ fields }: Row) => fields.get(header) ?? ''
+      const isCodeOrDate = rows.every((row) => /^[\d/: -]{0,20}$/.test(value(row)))
+      return { id: `field${i}`, header, value, ...(isCodeOrDate && { width: 'fit' }) }
+    }),
   ]
   return (
-    <Table
-      label={name}
-      columns={columns}
-      rows={rows}
-      rowKey={({ mark }) => mark}
-      rowProps={({ mark }) => ({ 'data-mark': mark })}
-    />
+    <>
+      <b>{name}</b>
+      <Table
+        label={name}
+        columns={columns}
+        rows={rows}
+        rowKey={({ mark }) => mark}
+        rowProps={({ mark }) => ({ 'data-mark': mark })}
+      />
+    </>
   )
 }
 

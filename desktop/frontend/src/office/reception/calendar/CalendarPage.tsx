@@ -124,9 +124,7 @@ function Origin({ from, confidence }: Day) {
   return (
     <>
       {t('care.country')}
-      <small>
-        <SourceMark source={null} confidence={confidence} />
-      </small>
+      <small>{confidence === '?' ? t('care.derived') : <SourceMark source={null} confidence={confidence} />}</small>
     </>
   )
 }

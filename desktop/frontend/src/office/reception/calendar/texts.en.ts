@@ -39,6 +39,7 @@ export default {
   care: {
     setBy: 'Calendar',
     country: 'national',
+    derived: 'worked out from the law',
     noDays: 'This year has no days off yet.',
     own: 'the office’s own',
     unknownYear: 'This year’s days off are only proposed. Due dates are provisional until the province confirms them.',

@@ -22,6 +22,7 @@ export const calendarTexts = defineTexts({
   care: {
     setBy: 'Theo lịch',
     country: 'cả nước',
+    derived: 'tạm tính theo quy định',
     noDays: 'Năm này chưa có ngày nghỉ nào.',
     own: 'của cơ quan',
     unknownYear: 'Lịch nghỉ năm này mới là dự kiến. Ngày hẹn chỉ là tạm tính cho đến khi tỉnh xác nhận.',

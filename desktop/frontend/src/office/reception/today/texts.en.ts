@@ -8,7 +8,7 @@ export default {
     hint: 'A sheet to print each morning',
     sheet: 'Morning sheet',
     print: 'Print the sheet',
-    some: '{{n}} {{reason}}',
+    some: 'For you: {{n}} {{reason}}',
     nothing: 'There are no reminders.',
     partial: 'Too much is open: these are only the items due earliest.',
     asOf: 'By the records on this machine at {{at}}',

@@ -8,7 +8,7 @@ export const todayTexts = defineTexts({
     hint: 'Tờ nhắc việc để in mỗi sáng',
     sheet: 'Tờ nhắc việc',
     print: 'In tờ nhắc việc',
-    some: '{{n}} việc {{reason}}',
+    some: 'Bạn có {{n}} việc {{reason}}',
     nothing: 'Không có việc nào cần nhắc.',
     partial: 'Có quá nhiều việc chưa xong: đây chỉ là những việc đến hạn sớm nhất.',
     asOf: 'Theo dữ liệu trên máy này lúc {{at}}',

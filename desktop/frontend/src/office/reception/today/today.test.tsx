@@ -81,7 +81,7 @@ it('shows a reminded record once, and gives no second count of what is overdue',
     })
   const api = fakeApi({ today: answer({ overdue: 19, mine: 2 }, [task('a')]), reminders })
   await draw(<TodayPage schema={schema} heap={null} />, { api })
-  await screen.findByRole('link', { name: 'Nhắc việc 3 việc chưa giao người' })
+  await screen.findByRole('link', { name: 'Nhắc việc Bạn có 3 việc chưa giao người' })
   for (const once of [/Chủ a/, /quá hạn/i, /Của tôi/]) expect(screen.getAllByText(once)).toHaveLength(1)
 })
 
