@@ -10,8 +10,8 @@ import (
 )
 
 var (
-	// translatedPage matches the pages that need a translation: the READMEs, and the pages in the folders of docs.
-	translatedPage  = regexp.MustCompile(`^(README|docs/README|docs/[^/]+/[^/.]+)\.md$`)
+	// translatedPage matches the pages that need a translation: the READMEs, the known issues, and the manual.
+	translatedPage  = regexp.MustCompile(`^(README|docs/README|docs/known-issues|docs/[^/]+/[^/.]+)\.md$`)
 	translationMark = regexp.MustCompile(`<!-- Translated from the English page with the checksum \w+ -->`)
 	shellLine       = regexp.MustCompile(`^\s*([$#] .*?)(?:\s+# .*)?\s*$`)
 )

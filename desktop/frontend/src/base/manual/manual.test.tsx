@@ -37,7 +37,9 @@ describe('Markdown', () => {
 })
 
 describe('the pages of the manual', () => {
-  const paths = Object.keys(import.meta.glob('../../../../../docs/*/*.md')).map((path) => path.replace(/^[./]+/, '/'))
+  const paths = Object.keys(
+    import.meta.glob(['../../../../../docs/*/*.md', '../../../../../docs/known-issues*.md']),
+  ).map((path) => path.replace(/^[./]+/, '/'))
 
   function read(path: string) {
     const links: (Place | null)[] = []

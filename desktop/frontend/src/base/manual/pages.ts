@@ -6,7 +6,12 @@ export { Markdown } from './Markdown'
 
 const root = '../../../../..'
 const files = import.meta.glob<string>(
-  ['../../../../../docs/README*.md', '../../../../../docs/*/*.md', '../../../../../deploy/papers/*.md'],
+  [
+    '../../../../../docs/README*.md',
+    '../../../../../docs/known-issues*.md',
+    '../../../../../docs/*/*.md',
+    '../../../../../deploy/papers/*.md',
+  ],
   { query: '?raw', import: 'default', eager: true },
 )
 

@@ -22,7 +22,7 @@ it('asks once, says what a deletion does, and offers the way back at once', asyn
   await screen.findByText(/Lịch sử của nó vẫn được giữ/)
   expect(screen.getByText(/ít nhất 90 ngày/)).toBeDefined()
   expect(document.activeElement?.textContent).toBe('Hủy')
-  await userEvent.tab()
+  await userEvent.tab({ shift: true })
   await userEvent.keyboard('{Enter}')
   await waitFor(() => expect(remove).toHaveBeenCalledWith('boats', 'b1', 'v1'))
   const back = await screen.findByRole('button', { name: 'Khôi phục' })
