@@ -138,7 +138,7 @@ export const scenes = [
       await page.getByRole('img', { name: /mức thường lệ: / }).waitFor()
       await press(page, 'Lĩnh vực')
       await panel(page, 'Chia theo').locator('[data-key="Hộ tịch"]').waitFor()
-      await page.locator('[data-parts]', { hasText: 'Các phần cộng lại' }).waitFor()
+      await page.locator('[data-parts]', { hasText: 'Thay đổi chung so với kỳ trước' }).waitFor()
       assert.match(await method(page), /Mức thường lệ là từ.*tùy cả tỷ lệ lẫn lượng việc/s)
       await press(page, 'Loại việc')
       await page.locator('[data-key="2.000815"] button').click()

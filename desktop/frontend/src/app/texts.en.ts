@@ -17,7 +17,7 @@ export default {
     changeOfficer: 'Change officer',
     lock: 'Lock',
     lockShort: 'Lock',
-    setPassword: 'Set a password',
+    setPassword: 'Set a new password',
     changePassword: 'Change password',
   },
   trouble: { tell: 'Tell the administrator.', open: 'See the details' },

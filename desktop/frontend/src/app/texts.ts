@@ -17,7 +17,7 @@ export const appTexts = defineTexts({
     changeOfficer: 'Đổi người',
     lock: 'Khóa màn hình',
     lockShort: 'Khóa',
-    setPassword: 'Đặt mật khẩu',
+    setPassword: 'Đặt mật khẩu mới',
     changePassword: 'Đổi mật khẩu',
   },
   trouble: { tell: 'Hãy báo người quản trị.', open: 'Xem chi tiết' },

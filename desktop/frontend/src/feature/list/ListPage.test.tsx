@@ -244,6 +244,13 @@ describe('a list', () => {
     expect(await screen.findByRole('searchbox')).toBeDefined()
   })
 
+  it('says at a province that the communes keep an empty register', async () => {
+    const search = () => Promise.resolve({ items: [], total: 0, next: null, as_of_ms: nodeState.now_ms })
+    const node = () => Promise.resolve({ ...nodeState, role: 'province' as const, read_only: true })
+    await draw(page, { api: fakeApi({ search, node }) })
+    expect(await screen.findByText(/^Sổ này do các xã ghi/)).toBeDefined()
+  })
+
   it('offers nothing new on a page that is for viewing', async () => {
     await draw(page, { api: fakeApi({ node: () => Promise.resolve({ ...nodeState, read_only: true }) }) })
     await screen.findByText('Sao Mai')

@@ -7,6 +7,7 @@ import { useFirstAnswers } from '../../base/api/settled'
 import { navigate, paths } from '../../base/ui/router'
 import { useShortcuts } from '../../base/ui/shortcuts'
 import { EmptyListOffer, listFilledBy, useIsEmptyList } from '../fields/FillList'
+import { useAtCentre } from '../network/level'
 import { conclusions } from '../record/conclusions'
 import { showCount } from '../../base/format/number'
 import { CommunesBehind } from '../../office/definitions/CommunesBehind'
@@ -261,7 +262,9 @@ function Nothing({ collection, state, set, hasAny }: StateProps & { collection: 
   const { t } = useWords(listTexts)
   const tab = tabOf(collection, state)
   const isOffered = useIsEmptyList(listFilledBy(collection.id)) // The offer to fill it says that it is empty.
+  const [atProvince, atCentre] = [useAtProvince(), useAtCentre()]
   if (!isNarrowed(state) && isOffered) return null
+  const ofCommunes = atProvince && !atCentre && collection.place === undefined && collection.kept_by === undefined
   const noneYet =
     collection.id === conclusions
       ? 'list.noConclusions'
@@ -270,7 +273,8 @@ function Nothing({ collection, state, set, hasAny }: StateProps & { collection: 
         : collection.id === 'terms'
           ? 'list.noChanges'
           : 'list.noneYet'
-  if (!isNarrowed(state)) return t(tab === 'mine' ? 'list.noneMine' : hasAny ? 'list.noneOpen' : noneYet)
+  if (!isNarrowed(state))
+    return t(tab === 'mine' ? 'list.noneMine' : hasAny ? 'list.noneOpen' : ofCommunes ? 'list.noneSent' : noneYet)
   return (
     <div className={css.nothing}>
       <strong>{t('list.none')}</strong>

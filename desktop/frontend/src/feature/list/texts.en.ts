@@ -17,6 +17,7 @@ export default {
     flagged: 'With warnings',
     none: 'No record matches.',
     noneYet: 'No records yet.',
+    noneSent: 'The communes keep this register. The province has received no records yet.',
     noConclusions: 'No conclusions yet. They are recorded on each meeting’s page.',
     noChanges: 'The office has changed nothing. Settings show what is in force.',
     noDamages: 'No damage yet. After a disaster, record each loss here.',

@@ -17,6 +17,7 @@ export const listTexts = defineTexts({
     flagged: 'Có cảnh báo',
     none: 'Không tìm thấy kết quả nào.',
     noneYet: 'Sổ này chưa có gì.',
+    noneSent: 'Sổ này do các xã ghi. Tỉnh chưa nhận được nội dung nào.',
     noConclusions: 'Chưa có kết luận nào. Kết luận được ghi ở trang của từng cuộc họp.',
     noChanges: 'Cơ quan chưa đổi mức nào. Các mức đang áp dụng có trong Cài đặt.',
     noDamages: 'Chưa ghi thiệt hại nào. Sau thiên tai, hãy ghi từng thiệt hại vào sổ này.',

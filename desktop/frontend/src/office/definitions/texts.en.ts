@@ -20,7 +20,7 @@ export default {
     menuHint: 'Make a register for the communes, or add fields to a built-in one',
     lead: "The province's registers reach the communes by themselves, over a connection or by USB drive.",
     add: 'Add a register',
-    none: 'The province has made no register yet. Press “Add a register”, and drop in the Excel list that you use today.',
+    none: 'The province has made no register yet. Press “Add a register”, and choose the Excel file that you use today.',
     register: 'Register',
     latest: 'Latest version',
     version: 'Version {{version}}',

@@ -18,7 +18,7 @@ export const definitionsTexts = defineTexts({
   definitions: {
     lead: 'Tỉnh tạo sổ một lần, các xã nhận qua mạng hoặc USB.',
     add: 'Thêm sổ',
-    none: 'Tỉnh chưa tạo sổ nào. Hãy bấm “Thêm sổ”, rồi thả vào danh sách Excel đang dùng.',
+    none: 'Tỉnh chưa tạo sổ nào. Hãy bấm “Thêm sổ”, rồi chọn tệp Excel đang dùng.',
     register: 'Sổ',
     latest: 'Bản mới nhất',
     version: 'Bản {{version}}',

@@ -88,8 +88,10 @@ export function Split({ figure, question, whole, ask, outdated = false }: Props)
     kind: 'number',
     cell: ({ change: n = 0 }) => sign(n) + plain(Math.abs(n)),
   }
+  const isOnlySplit = shown === 'commune' && offered.length === 0
+  const title = isOnlySplit ? `${t('figures.split')} ${t('figures.by.commune').toLowerCase()}` : t('figures.split')
   return (
-    <Panel title={t('figures.split')} aside={<div className={css.sets}>{tabs}</div>}>
+    <Panel title={title} aside={!isOnlySplit && <div className={css.sets}>{tabs}</div>}>
       {question.key !== undefined && <p className={css.remark}>{t('figures.changes.allParts')}</p>}
       {change && <Verdict total={total} change={change} card={card} ask={ask} />}
       {shown !== answered && <Reading />}

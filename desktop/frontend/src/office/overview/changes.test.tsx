@@ -205,7 +205,7 @@ it('says which of the longest overdue were extended, because their own lists sho
 it.each([{ unjudged: 9 }, { incomplete: 1 }])('gives no all-clear with %o', async (lacking) => {
   const answer = { period, findings: [], judged: 3, more: 0, unjudged: 0, incomplete: 0, ...lacking }
   await draw(<Findings />, { api: fakeApi({ figureFindings: () => Promise.resolve(answer) }), language: 'en' })
-  expect(await screen.findByText(/in what could be judged/)).toBeDefined()
+  expect(await screen.findByText(/No figure with enough data to compare/)).toBeDefined()
 })
 
 it('keeps the morning’s period in every link to a figure', async () => {
@@ -222,6 +222,14 @@ it.each([
   const figure = { card: of, change, dimensions: ['sector'] } as Explanation
   await draw(<Split figure={figure} question={question} whole={false} ask={() => {}} />, { language: 'en' })
   expect(screen.queryByText(/about all parts/) !== null).toBe(said)
+})
+
+it('names the only split in its heading, and offers no tab', async () => {
+  const change = { by: 'commune', total: 24, parts: [part], verdict: 'none' }
+  const figure = { card: card(0), change, dimensions: ['hamlet'] } as Explanation
+  await draw(<Split figure={figure} question={{}} whole ask={() => {}} />)
+  screen.getByRole('heading', { name: 'Chia theo xã' })
+  expect(screen.queryByRole('button', { name: 'Xã' })).toBeNull()
 })
 
 it('shows no rows of one split under the heading of the next', async () => {

@@ -178,8 +178,8 @@ export default {
     changes: {
       title: 'Notable changes',
       nothing: 'No change is unusual.',
-      cannotTell: 'It is too early to tell what is unusual.',
-      partly: 'Nothing is unusual in what could be judged.',
+      cannotTell: 'It is too early to tell whether a figure rose or fell unusually.',
+      partly: 'No figure with enough data to compare rose or fell unusually.',
       how: 'Unusual changes are looked for in {{period}}, beside the periods before.',
       unavailable: 'Changes in the figures can’t be checked just now.',
       unjudged: 'Figures with few cases or a short history weren’t judged.',
@@ -237,7 +237,7 @@ export default {
       contributionIs:
         'A contribution depends on both a part’s rate and its volume, so a part whose rate fell can have a plus sign if it has more of the work, and vice versa.',
       allParts: 'The number above is that of the chosen part alone. What follows is about all parts.',
-      total: 'The parts add up to {{change}} against the period before.',
+      total: 'The overall change from the period before is {{change}}.',
       points: '{{n}} (in percentage points)',
     },
     by: {

@@ -169,8 +169,8 @@ export const overviewTexts = defineTexts({
     changes: {
       title: 'Thay đổi đáng chú ý',
       nothing: 'Không có thay đổi nào bất thường.',
-      cannotTell: 'Chưa xét được có gì bất thường hay không.',
-      partly: 'Phần đã xét không có gì bất thường.',
+      cannotTell: 'Chưa đủ số liệu để biết chỉ số nào tăng, giảm bất thường.',
+      partly: 'Các chỉ số đủ số liệu để so đều không tăng, giảm bất thường.',
       how: 'Thay đổi bất thường được tìm trong kỳ {{period}}, so với các kỳ trước.',
       unavailable: 'Lúc này chưa xét được các thay đổi trong số liệu.',
       unjudged: 'Chưa xét những chỉ số còn ít việc hoặc ít kỳ để so.',
@@ -228,7 +228,7 @@ export const overviewTexts = defineTexts({
       contributionIs:
         'Mức góp của một phần tùy cả tỷ lệ lẫn lượng việc của nó, nên phần có tỷ lệ giảm vẫn có thể mang dấu cộng khi chiếm nhiều việc hơn, và ngược lại.',
       allParts: 'Số ở trên là của riêng phần đang chọn. Dưới đây là tất cả các phần.',
-      total: 'Các phần cộng lại: {{change}} so với kỳ trước.',
+      total: 'Thay đổi chung so với kỳ trước là {{change}}.',
       points: '{{n}} điểm phần trăm',
     },
     by: {

@@ -72,7 +72,7 @@ export default {
     },
     certified: 'Offices certified: {{n}}.',
     answers: 'Answers written on the USB drive: {{n}}. Send the drive back to the commune.',
-    open: 'The province’s key is open until {{until}}: whoever joins is certified at once.',
+    open: 'The province’s key is open until {{until}}: an invited commune is certified at once. After that, it waits for you.',
     lostTitle: 'Replace the lost machine of {{name}}',
     lostIntro: 'An office’s main machine holds the office’s key. If it is lost or broken:',
     lostBackup:
@@ -121,7 +121,7 @@ export default {
       away: 'The centre’s key isn’t on this machine: plug in the USB drive that holds it first.',
       passphrase: 'Passphrase of the centre’s key',
       certified: 'Provinces certified: {{n}}.',
-      open: 'The centre’s key is open until {{until}}: whoever joins is certified at once.',
+      open: 'The centre’s key is open until {{until}}: an invited province is certified at once. After that, it waits for you.',
       lostIntro: 'If the province’s server is lost or broken:',
       lostBackup: 'The province restores it from a backup (vungxa restore). It connects again without a letter.',
       lostNew:

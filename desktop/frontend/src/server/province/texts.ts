@@ -66,7 +66,7 @@ export const provinceTexts = defineTexts({
     },
     certified: 'Đã chứng nhận {{n}} văn phòng.',
     answers: 'Đã ghi {{n}} câu trả lời lên USB: hãy gửi USB về xã.',
-    open: 'Khóa của tỉnh đang mở đến {{until}}: xã nào gửi yêu cầu cũng được chứng nhận ngay.',
+    open: 'Khóa của tỉnh đang mở đến {{until}}: xã có mã mời được chứng nhận ngay. Sau đó, xã phải chờ bạn chứng nhận.',
     lostTitle: 'Thay máy đã mất của {{name}}',
     lostIntro: 'Máy chính của văn phòng giữ khóa của văn phòng. Nếu nó mất hoặc hỏng:',
     lostBackup:
@@ -114,7 +114,7 @@ export const provinceTexts = defineTexts({
       away: 'Khóa của trung ương không ở máy này: hãy cắm USB giữ khóa trước.',
       passphrase: 'Câu mật khẩu của khóa trung ương',
       certified: 'Đã chứng nhận {{n}} tỉnh.',
-      open: 'Khóa của trung ương đang mở đến {{until}}: tỉnh nào gửi yêu cầu cũng được chứng nhận ngay.',
+      open: 'Khóa của trung ương đang mở đến {{until}}: tỉnh có mã mời được chứng nhận ngay. Sau đó, tỉnh phải chờ bạn chứng nhận.',
       lostIntro: 'Nếu máy chủ của tỉnh mất hoặc hỏng:',
       lostBackup: 'Tỉnh khôi phục máy chủ từ bản sao lưu (vungxa restore). Máy tự kết nối lại, không cần thư mời.',
       lostNew:

@@ -72,6 +72,8 @@ export function CountryRoadmap() {
   )
 }
 
+const hasTargets = ({ provinces }: RoadmapProgress) => provinces.some(({ targets }) => targets.length > 0)
+
 /** The provinces' columns, which count all communes or only those of region III. */
 function useColumns(page: RoadmapProgress, onlyHardest: boolean): Column<ProvinceProgress>[] {
   const { t, language } = useWords(roadmapTexts)
@@ -103,7 +105,7 @@ function useColumns(page: RoadmapProgress, onlyHardest: boolean): Column<Provinc
     {
       id: 'name',
       header: t('progress.province'),
-      width: '13%',
+      width: hasTargets(page) ? '13%' : '18%',
       sortable: 'asc',
       value: ({ name }) => name,
       detail: ({ split, day, stale, differs, own_roadmap: own }) =>
@@ -148,8 +150,7 @@ function useColumns(page: RoadmapProgress, onlyHardest: boolean): Column<Provinc
 function Provinces({ page, open }: { page: RoadmapProgress; open: (code: string) => void }) {
   const { t } = useWords(roadmapTexts)
   const [onlyHardest, setOnlyHardest] = useState(false)
-  const hasTargets = page.provinces.some(({ targets }) => targets.length > 0)
-  const columns = useColumns(page, onlyHardest).filter(({ id }) => id !== 'target' || hasTargets)
+  const columns = useColumns(page, onlyHardest).filter(({ id }) => id !== 'target' || hasTargets(page))
   const exported = useColumns(page, false)
   return (
     <Card

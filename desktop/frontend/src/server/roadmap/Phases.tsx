@@ -18,7 +18,7 @@ type Props = { phases: Phase[]; counts: number[]; hardest: number[]; linked?: bo
 
 export function Phases({ phases, counts, hardest, linked = false }: Props) {
   const { t, label, language } = useWords(roadmapTexts)
-  const title = t(linked ? 'roadmap.title' : 'roadmap.byPhase')
+  const title = t(linked ? 'roadmap.byPhaseElsewhere' : 'roadmap.byPhase')
   const number = (id: string, header: string, of: number[], width = 'fit'): Column<Phase> => ({
     id,
     header,

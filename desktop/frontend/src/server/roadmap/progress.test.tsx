@@ -76,7 +76,7 @@ it("leads the centre's first page with the country's figures and the roadmap", a
   expect((await screen.findByRole('link', { name: 'Đúng hạn' })).parentElement?.textContent).toContain('88')
   await screen.findByText(/^Khu vực III đang bắt kịp/)
   expect(screen.getAllByRole('heading', { level: 2 })[0]?.textContent).toContain('12/2026')
-  within(screen.getByRole('table', { name: 'Lộ trình' })).getByRole('row', { name: /1 · Đã lắp.*10/ })
+  within(screen.getByRole('table', { name: 'Lộ trình: số xã ở mỗi bước' })).getByRole('row', { name: /1 · Đã lắp.*10/ })
 })
 
 it('shows no number for a province that does not report, and the first target that is missed', async () => {

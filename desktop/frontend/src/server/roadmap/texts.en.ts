@@ -132,6 +132,7 @@ export default {
     title: 'Roadmap',
     menuHint: "A commune's phase, what it lacks, and what goes out in waves",
     byPhase: 'Communes in each phase',
+    byPhaseElsewhere: 'Roadmap: communes in each phase',
     day: 'day {{day}}',
     line: { all: 'All (%)', hard: 'Hard places (%)' },
     power: 'Waiting for steady power: {{n}}.',

@@ -129,6 +129,7 @@ export const roadmapTexts = defineTexts({
   },
   roadmap: {
     byPhase: 'Số xã ở mỗi bước',
+    byPhaseElsewhere: 'Lộ trình: số xã ở mỗi bước',
     day: 'ngày {{day}}',
     line: { all: 'Các xã (%)', hard: 'Xã khó khăn (%)' },
     power: '{{n}} xã chờ điện ổn định.',

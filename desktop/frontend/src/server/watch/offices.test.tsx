@@ -327,6 +327,13 @@ it('shows a silent office’s advice under the tab for support', async () => {
   expect(cellsOf('state')).toEqual(['Một người'])
 })
 
+it('says in a new office’s row why it needs support', async () => {
+  const attention = [attentionItem('sole-admin', 'Một người')]
+  await draw(<OfficesPage />, { api: withOffices([office('Xã Ba', { state: 'new', well: false, attention })]) })
+  await screen.findByRole('button', { name: 'Cần hỗ trợ 1' })
+  expect(cellsOf('state')).toEqual(['Mới · Cần hỗ trợ: Một người'])
+})
+
 it('lists unconfirmed days off among the needs of the province itself', async () => {
   const items = [{ ...advice('days-off', 'Lịch nghỉ năm 2028'), page: '/rules' }]
   await draw(<OfficesPage />, { api: calmApi({ provinceAdvice: () => Promise.resolve({ items }) }) })

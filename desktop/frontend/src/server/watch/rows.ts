@@ -48,7 +48,9 @@ export function toRows({ province, communes = [], nextSteps = [] }: Sources, t: 
     }
     const [state, support] = [listed('needs') ?? stateReason(office, province, t), listed('support')]
     // A silence says more than advice does. Only an office without either is counted as well.
-    const reason = state.tab === 'well' ? (support ?? state) : state
+    let reason = state.tab === 'well' ? (support ?? state) : state
+    if (state.tab === 'idle' && support !== undefined)
+      reason = { ...state, text: dotted(state.text, `${t('offices.tab.support')}: ${support.text}`) }
     const reasons = support === undefined || support === reason ? [reason] : [reason, support]
     return { code, name, office, reason, reasons: withStep(code, reasons) }
   })
