@@ -88,7 +88,7 @@ collections:
     moves:
       - {id: register, label: {vi: Vào sổ, en: Register}, from: [new], sets: [VaoSoLuc],
          if: [{field: NoiGui, set: true}, {field: VaoSoLuc, set: false}, {field: SoDen, set: false}]}
-      - {id: finish, label: {vi: Đã xử lý, en: Finish}, from: [assigned], to: done, sets: [NgayXong]}
+      - {id: finish, label: {vi: Xử lý xong, en: Finish}, from: [assigned], to: done, sets: [NgayXong]}
       - {id: assign, label: {vi: Chuyển xử lý, en: Pass on}, from: [new, assigned], to: assigned, offers: [BoPhan, NguoiLam, YKien], sets: [NgayChuyen]}
       - {id: extend, label: {vi: Gia hạn, en: Extend}, from: [new, assigned], asks: [Han, LyDo], clock: extend}
       - {id: keep, label: {vi: Lưu để biết, en: File}, from: [new, assigned], to: kept, sets: [NgayXong]}

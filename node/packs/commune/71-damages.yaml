@@ -44,7 +44,8 @@ collections:
       - {id: 6, name: SoKhau, label: {vi: Số khẩu, en: Household size}, type: integer, policy: review}
       - {id: 7, name: PhanLoai, label: {vi: Diện hộ, en: Poverty class}, type: code, list: PhanLoaiHo, filter: true}
       - {id: 8, name: HoKhac, label: {vi: "Là hộ khác, chỉ trùng tên", en: Another household with the same name},
-         type: bool}
+         type: bool, hint: {vi: "Chỉ chọn Có khi sổ đã có một hộ khác cùng tên chủ hộ",
+                            en: "Choose Yes only if the register has another household with this head's name"}}
       - {id: 9, name: SoDienThoai, label: {vi: Số điện thoại, en: Telephone}, type: text, max: 32, search: true}
       - {id: 10, name: Chet, label: {vi: Người chết, en: Dead}, type: integer, unit: người, policy: review}
       - {id: 11, name: MatTich, label: {vi: Người mất tích, en: Missing}, type: integer, unit: người, policy: review}
