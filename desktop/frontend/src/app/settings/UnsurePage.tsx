@@ -8,7 +8,11 @@ import { Dialog } from '../../base/ui/Dialog'
 import { Part } from '../../base/ui/Part'
 import { SourceMark } from '../../base/ui/SourceMark'
 import { Table } from '../../base/ui/Table'
+import { receives } from '../../office/reception/state'
 import { settingsTexts } from './texts'
+
+/** The slips are for dossiers, which the Party and the Front don't receive. */
+const slips = 'MauPhieu'
 
 const isUnsure = (confidence: Confidence | null) => confidence === 'S' || confidence === '?'
 
@@ -19,7 +23,9 @@ export function UnsurePage({ schema }: { schema: Schema }) {
     .filter(({ confidence, defaults = [] }) => isUnsure(confidence) && defaults.length === 0)
     .map((collection) => ({ ...collection, open: false, items: collection.fields, holds: t('settings.fields') }))
   // No official text gives an office's own lists, such as its officers.
-  const lists = Object.values(schema.code_lists)
+  const lists = Object.entries(schema.code_lists)
+    .filter(([id]) => id !== slips || schema.collections.some(receives))
+    .map(([, list]) => list)
     .filter(({ records, items }) => records === undefined && items.length > 0)
     .filter(({ open, confidence }) => open || isUnsure(confidence))
     .map((list) => ({ ...list, holds: t('settings.choices') }))

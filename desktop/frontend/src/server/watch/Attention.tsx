@@ -90,7 +90,6 @@ function What({ item, office, now }: Props & { item: AttentionItem }) {
       <summary>
         <Icon name={need === undefined && item.gravity !== 'warning' ? icons[topic] : 'warning'} />
         <span>
-          {topic === 'urgent' && <Chip tone="urgent">{t('attention.urgent')}</Chip>}{' '}
           <span>{need === undefined ? label(item.text) : needText(need, office, now, t)}</span>{' '}
           <small>{dotted(item.machine, reminded)}</small> <Icon name="down" size={12} />
         </span>

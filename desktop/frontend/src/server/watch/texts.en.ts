@@ -20,7 +20,6 @@ export default {
     list: 'Needs attention',
     nothing: 'Nothing, as of the last contact.',
     incomplete: 'Some records can’t be read just now, so more may need attention than is shown here.',
-    urgent: 'Urgent',
     daysLate: '{{n}} {{n, plural(one: day; other: days)}} late',
     hoursLate: '{{n}} {{n, plural(one: hour; other: hours)}} late',
     call: 'Call',

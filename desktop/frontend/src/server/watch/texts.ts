@@ -16,7 +16,6 @@ export const watchTexts = defineTexts({
     list: 'Cần chú ý',
     nothing: 'Không có gì, theo lần liên lạc cuối.',
     incomplete: 'Lúc này chưa đọc được hết hồ sơ, nên có thể còn việc cần chú ý chưa hiện ở đây.',
-    urgent: 'Khẩn',
     daysLate: 'Quá {{n}} ngày',
     hoursLate: 'Quá {{n}} giờ',
     call: 'Gọi',
