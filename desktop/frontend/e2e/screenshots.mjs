@@ -38,6 +38,17 @@ async function fillReception(page) {
   await page.locator('input[value="TenMe"]').check()
 }
 
+async function dropPortalList(page) {
+  const day = new Date(Date.now() - 86_400_000).toLocaleDateString('en-GB', { timeZone: 'Asia/Ho_Chi_Minh' })
+  const inCode = day.split('/').toReversed().join('').slice(2)
+  const rows = ['Chảo Thị Thử', 'Tẩn Văn Thử', 'Phàn Thị Mẫu', 'Lý Văn Mẫu'].map(
+    (name, i) => `Z99.99-${inCode}-900${i};${name};Đăng ký kết hôn;${day};Đang xử lý`,
+  )
+  const text = ['Mã hồ sơ;Người nộp;Thủ tục;Ngày tiếp nhận;Tình trạng', ...rows, ''].join('\n')
+  const file = { name: 'danh-sach.csv', mimeType: 'text/csv', buffer: Buffer.from(text) }
+  await page.locator('main input[type="file"]').setInputFiles(file)
+}
+
 async function shootDemo(locale, tour) {
   const page = await newPage(locale)
   const open = (path) => page.goto(new URL(path, page.url()).href)
@@ -54,14 +65,29 @@ async function shootDemo(locale, tour) {
   await shoot(page, 'morning', '[data-figure]')
   await open('/kpi')
   await shoot(page, 'overview', '[data-figure] [data-value]')
+  await open('/hamlet-forms')
+  await shoot(page, 'hamlet-forms', 'main tbody tr button')
 
   await become('province')
   await shoot(page, 'communes', 'a[href^="/offices/"]')
 
   await become('officer')
   await shoot(page, 'today', 'main tbody tr')
-  await open('/households')
-  await shoot(page, 'households', 'main tbody tr')
+  const lists = { households: '/households', documents: '/c/documents', notices: '/hamlet-notices' }
+  for (const [name, path] of Object.entries(lists)) {
+    await open(path)
+    await shoot(page, name, 'main :is(tbody tr, li)')
+  }
+  await open('/c/copies')
+  await shoot(page, 'copies', 'main form input')
+  await open('/cash')
+  await shoot(page, 'cash', 'main h1')
+  await open('/c/dossiers')
+  await page.locator('main tbody tr a').first().click()
+  await shoot(page, 'dossier', '[data-field="TenTTHC"]')
+  await open('/portal/list')
+  await dropPortalList(page)
+  await shoot(page, 'portal-list', '[data-tab]')
   await open('/c/dossiers/new')
   await fillReception(page)
   await shoot(page, 'reception', '[data-due]:not([data-due=""])')
