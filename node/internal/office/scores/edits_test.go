@@ -4,6 +4,7 @@ import (
 	"testing"
 
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/base/facts"
 	"github.com/vungxa/vungxa/node/internal/base/facts/steps"
 	"github.com/vungxa/vungxa/node/internal/testkit"
 	counter "github.com/vungxa/vungxa/node/reception"
@@ -73,5 +74,25 @@ func TestAnOfficerCannotMoveUnassignedWorkThatSheFinishedLate(t *testing.T) {
 				t.Errorf("after %s has named son, %s has the lines %s", by, officer, describe(lines))
 			}
 		}
+	}
+}
+
+func TestAListsOfficerKeepsAnOverdueMonthWhenSheNamesAColleagueAfterFinishing(t *testing.T) {
+	m := newScoringOffice(t)
+	m.goTo(2)
+	rows := []engine.Row{{Key: "1", Values: values{
+		"MaTTHC": "1.001193", "ChuHoSo": "Thử", "NgayTiepNhan": day(2), "NgayHenTra": day(4), "TrangThaiHoSo": "4",
+		"CanBoTheoDanhSach": []string{facts.Listing{SinceMS: day(2), Officer: "hoa"}.String()},
+	}}}
+	added := testkit.Must(m.node.Upsert(t.Context(), "Lan", "dossiers", rows, false))[0]
+	testkit.Check(t, added.Err)
+	m.goTo(36)
+	finished := values{"TrangThaiHoSo": "9", "NgayKetThucXuLy": day(36)}
+	m.step("hoa", "dossiers", added.Record, finished, steps.Step{Move: "finish"})
+	before := m.sheet("hoa").Lines
+	m.goTo(38)
+	m.save("hoa", engine.Change{Collection: "dossiers", Record: &added.Record, Values: values{"GiaoCho": "son"}})
+	if after := m.sheet("hoa").Lines; len(before) != 1 || describe(after) != describe(before) {
+		t.Errorf("her sheet for December had %s, and now has %s", describe(before), describe(after))
 	}
 }

@@ -38,7 +38,7 @@ func holdersOf(s staff, p piece, month formula.Month) []formula.Holder {
 				if p.Ended <= month.To {
 					last.Officer = finisher
 				}
-				return holders
+				return withListed(s, p, month, holders, true)
 			}
 			break // It corrects who did the work.
 		}
@@ -55,9 +55,13 @@ func holdersOf(s staff, p piece, month formula.Month) []formula.Holder {
 		holders = append(holders, change.Holder)
 	}
 	holders[len(holders)-1].Officer = holderOf(s, p, month)
-	// A list's officer counts only in the months before an assignment here, or she would seem to have given it back.
-	isUnassigned := len(holders) == 1 && p.record.Values[p.register.AssignedField] == nil
-	if holders[0].Officer == "" && (isUnassigned || len(holders) > 1 && holders[1].Since > month.To) {
+	return withListed(s, p, month, holders, p.record.Values[p.register.AssignedField] == nil)
+}
+
+// withListed gives work that nobody had to a list's officer. She counts only in the months before an assignment here,
+// or she would seem to have given it back.
+func withListed(s staff, p piece, month formula.Month, holders []formula.Holder, unassigned bool) []formula.Holder {
+	if holders[0].Officer == "" && (len(holders) == 1 && unassigned || len(holders) > 1 && holders[1].Since > month.To) {
 		listings := facts.Listings(p.register, p.record.Values)
 		holders[0].Officer = s.idOf(facts.ListedAt(listings, min(month.To, cmp.Or(p.Ended, month.To))))
 	}
