@@ -5,7 +5,7 @@ import { useRef, useState } from 'react'
 import type { Schemas } from '../../base/api/calls'
 import { useApi, useRights, useWrite } from '../../base/api/queries'
 import { useNow } from '../../base/api/useNow'
-import { chosenDraft } from '../../base/drafts/choice'
+import { chooseDraft, chosenDraft } from '../../base/drafts/choice'
 import { draftsKey } from '../../base/drafts/useKeptDraft'
 import { showSince } from '../../base/format/time'
 import { useWords } from '../../base/i18n'
@@ -89,6 +89,12 @@ function List({ search, onSearch, writes }: { search: Search; onSearch: (next: S
   const forms = data?.forms ?? []
   const [opened, open] = useState(() => formOfDraft(chosenDraft()) ?? null)
   const drafts = useQuery({ queryKey: draftsKey, queryFn: api.drafts, enabled: writes, gcTime: 0 }).data
+  const isCorrected = (form: HamletForm) => drafts?.some(({ key }) => formOfDraft(key) === form.id) === true
+  const close = () => {
+    // A form that no longer waits has no fields to take the chosen draft, and would open at each visit.
+    if (formOfDraft(chosenDraft()) === opened) chooseDraft('')
+    open(null)
+  }
   const [selected, select] = useState<string[]>([])
   const [grading, setGrading] = useState<HamletForm[] | null>(null)
   const [entered, setEntered] = useState<Entered[]>([])
@@ -100,17 +106,18 @@ function List({ search, onSearch, writes }: { search: Search; onSearch: (next: S
     setGrading(null)
   })
   const decides = writes && state === 'waiting'
+  // Her corrections are sent only from a form's own dialog.
+  const plain = forms.filter((form) => !isCorrected(form))
   // Only what she can see is entered, whatever she has ticked in another search.
-  const chosen = forms.filter((form) => form.state === 'waiting' && selected.includes(form.id))
+  const chosen = plain.filter((form) => form.state === 'waiting' && selected.includes(form.id))
   const enterChosen = () => {
     if (chosen.some(({ form }) => form === 'damage')) setGrading(chosen)
     else if (!enter.isPending) enter.mutate({ some: chosen })
   }
-  const titled = forms.map((form) => ({ id: form.id, title: nameOf(form, t) }))
+  const titled = plain.map((form) => ({ id: form.id, title: nameOf(form, t) }))
   const ticks = useSelection(titled, { selected, select }, Infinity)
   const step = (form: HamletForm) => {
-    const corrected = drafts?.some(({ key }) => formOfDraft(key) === form.id)
-    const needsLook = corrected || form.listed || form.unfit || form.erased || !form.register
+    const needsLook = isCorrected(form) || form.listed || form.unfit || form.erased || !form.register
     // The second half of a double click would hit the row that has moved up.
     const press = ({ detail }: { detail: number }) => {
       if (detail > 1 || enter.isPending) return
@@ -126,7 +133,7 @@ function List({ search, onSearch, writes }: { search: Search; onSearch: (next: S
   const columns: (Column<HamletForm> | false)[] = [
     decides && {
       ...(ticks as Column<HamletForm>),
-      cell: (form, i) => ticks.cell?.({ ...form, title: nameOf(form, t) }, i),
+      cell: (form, i) => !isCorrected(form) && ticks.cell?.({ ...form, title: nameOf(form, t) }, i),
     },
     { id: 'hamlet', header: t('inbound.hamlet'), width: 'fit', value: (form) => form.hamlet },
     { id: 'name', header: t('inbound.about'), width: '20%', primary: true, value: (form) => nameOf(form, t) },
@@ -194,7 +201,7 @@ function List({ search, onSearch, writes }: { search: Search; onSearch: (next: S
         />
       )}
       {opened !== null && (
-        <HamletFormDialog id={opened} close={() => open(null)} onEntered={(outcome, form) => show([outcome], [form])} />
+        <HamletFormDialog id={opened} close={close} onEntered={(outcome, form) => show([outcome], [form])} />
       )}
     </>
   )

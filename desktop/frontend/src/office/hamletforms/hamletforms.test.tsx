@@ -194,6 +194,30 @@ it('opens the form whose draft was chosen on the first page', async () => {
   expect(screen.getByRole('dialog', { name: /^Súa/ })).toBeDefined()
 })
 
+it('never enters a corrected form together with others, which would leave out the corrections', async () => {
+  const { calls } = fakeDrafts(keptDraft('hamlet-form.Súa~1', { GiaSuc: '7' }))
+  const api = await list([form('Chứ'), form('Súa'), form('Dơ')], calls)
+  await screen.findByRole('button', { name: 'Xem' })
+  expect(screen.queryByRole('checkbox', { name: /Súa/ })).toBeNull()
+  fireEvent.click(within(screen.getAllByRole('row')[0] ?? document.body).getByRole('checkbox'))
+  await press('Vào sổ 2 phiếu')
+  await submit('Vào sổ 2 phiếu')
+  await waitFor(() => expect(api.enterHamletForms).toHaveBeenCalledOnce())
+  expect(api.enterHamletForms).toHaveBeenCalledWith(expect.objectContaining({ ids: ['Chứ', 'Dơ'] }))
+})
+
+it("opens a chosen draft's form only once if a colleague has returned it", async () => {
+  const { calls } = fakeDrafts(keptDraft('hamlet-form.Súa~1', { GiaSuc: '7' }))
+  chooseDraft('hamlet-form.Súa~1')
+  await list([form('Súa', { state: 'returned' })], calls)
+  fireEvent.keyDown(await screen.findByRole('dialog', { name: /^Súa/ }), { key: 'Escape' })
+  await waitFor(() => expect(screen.queryByRole('dialog')).toBeNull())
+  cleanup()
+  await list([form('Chứ')], calls)
+  await screen.findByText('Chứ')
+  expect(screen.queryByRole('dialog')).toBeNull()
+})
+
 it('asks for the day of receipt only once the node has refused it', async () => {
   const closed = new Problem('invalid', 422, '', [{ location: 'body.values.NgayTiepNhan', message: 'sổ đã khóa' }])
   const enterHamletForm = vi.fn(() => Promise.resolve(saved('Chứ'))).mockRejectedValueOnce(closed)
