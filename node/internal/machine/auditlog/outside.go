@@ -51,7 +51,8 @@ func (o Outside) leave(kind, command string) error {
 	}
 	name := fmt.Sprintf("%s%020d=%s", waitingPrefix, now.UnixNano(), event.Encode())
 	err := errors.Join(os.WriteFile(filepath.Join(o.Dir, name), nil, 0o600), osfile.SyncDir(o.Dir))
-	if err != nil && !oserr.Is(err, syscall.ENOSPC) && !oserr.Is(err, syscall.EROFS) {
+	diskFails := oserr.Is(err, syscall.ENOSPC) || oserr.Is(err, syscall.EROFS) || oserr.Is(err, syscall.EIO)
+	if err != nil && !diskFails {
 		return fmt.Errorf("note the command for the audit log: %w", err)
 	}
 	return nil
