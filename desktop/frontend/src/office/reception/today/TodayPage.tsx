@@ -137,7 +137,7 @@ export function Work(props: WorkProps) {
     const isCut = shown < listed.length || tasks.length < total || moreApprovals
     const controls = (
       <>
-        {(more < 2 ? isCut : tasks.length < total) && (
+        {(more < 2 ? isCut : tasks.length < total && limit < maxRows) && (
           <Button variant={shares ? 'subtle' : 'default'} onClick={() => (short ? setShort(false) : setMore(more + 1))}>
             {t('today.more')}
           </Button>
