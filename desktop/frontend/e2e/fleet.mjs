@@ -89,7 +89,7 @@ const scenes = [
       }
       await page.keyboard.press('Escape')
       for (const code of gaps) await page.locator(`[data-commune="${code}"][data-tone="muted"]`).waitFor()
-      await page.getByText(`Đã đồng bộ: ${120 - gaps.length} trên 120 xã`, { exact: true }).waitFor()
+      await page.getByText(`Có số liệu: ${120 - gaps.length} trên 120 xã`, { exact: true }).waitFor()
       await page.goto(`${base}/roadmap`)
       for (const phase of [1, 2, 3, 4])
         await page

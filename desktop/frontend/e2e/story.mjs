@@ -360,7 +360,7 @@ const story = [
         () => as.figure(province, 'dossiers', 'received'),
         (n) => n === known.received + 5,
       )
-      await province.page.locator('[data-coverage]', { hasText: 'Đã đồng bộ' }).waitFor()
+      await province.page.locator('[data-coverage]', { hasText: 'Có số liệu' }).waitFor()
     },
   ],
 

@@ -26,7 +26,7 @@ code_lists:
 
   KenhThucHien:
     label: {vi: Kênh thực hiện, en: Channel}
-    source: Danh mục KenhThucHien của hệ thống quốc gia, theo nguồn thứ cấp; chưa đọc được văn bản gốc
+    source: Danh mục KenhThucHien của hệ thống quốc gia, chưa đối chiếu bản gốc
     confidence: S
     items:
       - {code: "1", label: {vi: Trực tiếp, en: In person}}
@@ -35,7 +35,7 @@ code_lists:
 
   LoaiDoiTuong:
     label: {vi: Loại đối tượng, en: Kind of applicant}
-    source: Danh mục LoaiDoiTuong của hệ thống quốc gia, theo nguồn thứ cấp; chưa đọc được văn bản gốc
+    source: Danh mục LoaiDoiTuong của hệ thống quốc gia, chưa đối chiếu bản gốc
     confidence: S
     items:
       - {code: "0", label: {vi: Công dân, en: Citizen}}
@@ -46,7 +46,7 @@ code_lists:
   # here so that an import or a form that needs them finds the codes in one place.
   LoaiBan:
     label: {vi: Loại bản, en: Kind of copy}
-    source: Danh mục LoaiBan của hệ thống quốc gia, theo nguồn thứ cấp; chưa đọc được văn bản gốc
+    source: Danh mục LoaiBan của hệ thống quốc gia, chưa đối chiếu bản gốc
     confidence: S
     items:
       - {code: "0", label: {vi: Bản chính, en: Original}}
@@ -55,7 +55,7 @@ code_lists:
 
   TrangThaiSoHoa:
     label: {vi: Trạng thái số hóa, en: Digitisation}
-    source: Danh mục TrangThaiSoHoa của hệ thống quốc gia, theo nguồn thứ cấp; chưa đọc được văn bản gốc
+    source: Danh mục TrangThaiSoHoa của hệ thống quốc gia, chưa đối chiếu bản gốc
     confidence: S
     items:
       - {code: "0", label: {vi: Chưa số hóa, en: None}}
@@ -66,11 +66,11 @@ code_lists:
   # The codes are known, what they mean is not.
   DuocThanhToanTrucTuyen:
     label: {vi: Được thanh toán trực tuyến, en: Online payment}
-    source: Các mã 1 và 2 theo nguồn thứ cấp; chưa rõ nghĩa, chưa đọc được văn bản gốc
+    source: Các mã 1 và 2 của hệ thống quốc gia; chưa rõ nghĩa, chưa đối chiếu bản gốc
     confidence: S
     items:
-      - {code: "1", label: {vi: "1 (chưa rõ nghĩa)", en: "1 (meaning unknown)"}}
-      - {code: "2", label: {vi: "2 (chưa rõ nghĩa)", en: "2 (meaning unknown)"}}
+      - {code: "1", label: {vi: "Mã 1 của Cổng", en: "The portal's code 1"}}
+      - {code: "2", label: {vi: "Mã 2 của Cổng", en: "The portal's code 2"}}
 
   # A commune receives some 320 procedures, which come and go by date, and no full
   # list was at hand: so the list is open, and these seven are suggestions.
@@ -108,7 +108,7 @@ code_lists:
 collections:
   - id: dossiers
     label: {vi: Hồ sơ, en: Dossiers}
-    source: Tên trường và mã của hệ thống quốc gia, theo nguồn thứ cấp; chưa đọc được văn bản gốc
+    source: Tên trường và mã của hệ thống quốc gia, chưa đối chiếu bản gốc
     confidence: S
     title: ChuHoSo
     code: MaHoSo

@@ -21,7 +21,7 @@ code_lists:
 
   DanToc:
     label: {vi: Dân tộc, en: Ethnicity}
-    source: Danh mục các dân tộc Việt Nam theo nguồn thứ cấp; chưa đọc được văn bản gốc; mã 55 và 56 là quy ước
+    source: Danh mục các dân tộc Việt Nam, chưa đối chiếu bản gốc; mã 55 và 56 là quy ước
     confidence: S
     items:
       - {code: "01", label: {vi: Kinh, en: Kinh}}

@@ -160,12 +160,12 @@ export const scenes = [
       await as.setLines(laptop, 'cut')
       await as.toSection(province, 'Tổng quan')
       // A line that has just been cut is no gap: the commune is still within its rhythm of contact.
-      await province.page.getByText(/^Đã đồng bộ: [01] trên 1 xã$/).waitFor()
+      await province.page.getByText(/^Có số liệu: [01] trên 1 xã$/).waitFor()
       await panel(province.page, 'So sánh các xã').locator('[data-commune="01290"]').waitFor()
       await picture(province.page, 'province')
       await panel(province.page, 'So sánh các xã').getByRole('link', { name: 'Xem chi tiết' }).click()
       await issue(province.page, ofProvince)
-      await province.page.getByText('sẽ tới ở lần đồng bộ tới').first().waitFor()
+      await province.page.getByText('Chưa tới xã').first().waitFor()
       for (const office of [box, laptop]) await as.setLines(office, 'restore')
 
       const { page } = chairman

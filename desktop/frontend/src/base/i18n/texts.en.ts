@@ -19,7 +19,6 @@ export default {
   },
   naming: {
     restricted: 'Restricted content',
-    applicantsName: 'as applicant',
     isApplicant: '(applicant)',
     applicant: 'applicant: {{name}}',
     assigned: 'Assigned',
@@ -112,7 +111,7 @@ export default {
     notExported: 'Not exported',
   },
   other: { nothingFound: 'Nothing was found. Try another word.', elsewhere: 'Elsewhere' },
-  links: { progress: '{{done}} of {{total}} done' },
+  links: { progress: '{{done}} of {{total}} parts done' },
   dossier: { more: 'More', rare: 'Less usual ({{n}})' },
   addMachine: { same: 'The same', different: 'Different' },
   settings: {

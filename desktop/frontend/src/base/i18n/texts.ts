@@ -20,7 +20,6 @@ export const sharedTexts = defineTexts({
   },
   naming: {
     restricted: 'Nội dung hạn chế người xem',
-    applicantsName: 'theo tên người nộp',
     isApplicant: '(người nộp)',
     applicant: 'người nộp: {{name}}',
     assigned: 'Đã giao',
@@ -111,7 +110,7 @@ export const sharedTexts = defineTexts({
     notExported: 'Chưa xuất được',
   },
   other: { nothingFound: 'Không tìm thấy. Hãy thử từ khác.', elsewhere: 'Ở nơi khác' },
-  links: { progress: 'Xong {{done}}/{{total}}' },
+  links: { progress: 'Xong {{done}}/{{total}} phần' },
   dossier: { more: 'Việc khác', rare: 'Việc ít gặp ({{n}})' },
   addMachine: { same: 'Giống hệt', different: 'Khác' },
   settings: {

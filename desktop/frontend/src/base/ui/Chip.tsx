@@ -14,7 +14,5 @@ export function Chip({ tone, children }: { tone: 'plain' | 'ok' | 'wait' | 'bad'
 
 export function ProgressChip({ progress }: { progress: LinkProgress | undefined }) {
   const { t } = useWords()
-  return (
-    progress && <Chip tone={progress.done === progress.total ? 'ok' : 'plain'}>{t('links.progress', progress)}</Chip>
-  )
+  return progress && <Chip tone="plain">{t('links.progress', progress)}</Chip>
 }

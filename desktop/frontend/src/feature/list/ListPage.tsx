@@ -270,7 +270,7 @@ function Nothing({ collection, state, set, hasAny }: StateProps & { collection: 
       ? 'list.noConclusions'
       : collection.id === 'damages'
         ? 'list.noDamages'
-        : collection.id === 'terms'
+        : (collection.defaults ?? []).length > 0
           ? 'list.noChanges'
           : 'list.noneYet'
   if (!isNarrowed(state))

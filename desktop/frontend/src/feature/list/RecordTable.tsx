@@ -341,7 +341,12 @@ function useWork(pack: CollectionProps, records: Rec[]) {
     id: '_handling',
     header: hasHolder ? t('list.holder') : (heading(status) ?? ''),
     width: hasHolder ? `clamp(${senders.length > 0 ? 136 : 172}px, 14cqw, 200px)` : 'clamp(116px, 13cqw, 200px)',
-    cell: ({ task }) => (hasHolder ? <Holder task={task} /> : cellText(stateOf(task), css.quiet)),
+    cell: ({ task, record }) => {
+      if (!hasHolder) return cellText(stateOf(task), css.quiet)
+      // Nobody can hold a document that is still on its way, or that the clerk hasn't registered.
+      const isUnregistered = collection.id === incoming && !task.holder && !task.due && !record?.values.SoDen
+      return isUnregistered ? cellText(t('list.unregistered'), css.quiet) : <Holder task={task} />
+    },
   }
   const commune: Column<Work> = {
     id: '_commune',

@@ -20,6 +20,7 @@ export default {
     noneSent: 'The communes keep this register. The province has received no records yet.',
     noConclusions: 'No conclusions yet. They are recorded on each meeting’s page.',
     noChanges: 'The office has changed nothing. Settings show what is in force.',
+    unregistered: 'Not registered',
     noDamages: 'No damage yet. After a disaster, record each loss here.',
     noneHint: 'Remove a filter or search for other words.',
     previous: 'Previous page',

@@ -20,6 +20,7 @@ export const listTexts = defineTexts({
     noneSent: 'Sổ này do các xã ghi. Tỉnh chưa nhận được nội dung nào.',
     noConclusions: 'Chưa có kết luận nào. Kết luận được ghi ở trang của từng cuộc họp.',
     noChanges: 'Cơ quan chưa đổi mức nào. Các mức đang áp dụng có trong Cài đặt.',
+    unregistered: 'Chưa vào sổ',
     noDamages: 'Chưa ghi thiệt hại nào. Sau thiên tai, hãy ghi từng thiệt hại vào sổ này.',
     noneHint: 'Hãy bỏ bớt điều kiện lọc hoặc tìm bằng từ khác.',
     previous: 'Trang trước',

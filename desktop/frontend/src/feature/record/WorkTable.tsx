@@ -98,7 +98,7 @@ export function WorkTable({ schema, arrange, ofOne = false, rowProps, ...table }
   const distinctions = tellApart(ofOne ? [] : tasks)
   const what = (row: Work) => {
     const { name, role, applicant } = namingOf(row.task, t)
-    const distinction = dotted(!ofOne && role && t('naming.applicantsName'), distinctions.get(row.task.id))
+    const distinction = dotted(!ofOne && role && t('naming.applicant', { name }), distinctions.get(row.task.id))
     const notes = [...new Set([ofOne ? applicant && name : applicant, ...row.notes])].filter(
       (note) => !distinction.split(' · ').includes(note || '') && (arrange !== undefined || note !== nameOf(row)),
     )

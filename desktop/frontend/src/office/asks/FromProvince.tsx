@@ -44,16 +44,21 @@ export function FromProvince() {
         </Alert>
       )}
       {asked && (
-        <Alert tone="plain" count={1 + more.length}>
+        <Alert
+          tone="plain"
+          count={1 + more.length}
+          title={<Link to={asksPaths.asks}>{t(`asks.from.${ask.kind}`)}</Link>}
+        >
           <p className={css.said}>
-            <Link to={asksPaths.asks}>{t(`asks.from.${ask.kind}`)}</Link>
-            {ask.text !== '' && `: ${brief(ask.text)}`} <Due ask={ask} />{' '}
-            {more.length > 0 && t('asks.more', { n: more.length })}
+            {brief(ask.text)} {more.length > 0 && t('asks.more', { n: more.length })}
           </p>
+          <span className={css.deadline}>
+            <Due ask={ask} />
+          </span>
         </Alert>
       )}
       {ruled && (
-        <Alert tone="plain">
+        <Alert tone="plain" title={t('rules.notice')}>
           <Link to={rulesPaths.rules}>{t('rules.unseen', { n: data.unseen_rules })}</Link>
         </Alert>
       )}

@@ -119,5 +119,5 @@ export default {
       noLog: 'The log has no errors or warnings.',
     },
   },
-  rules: { unseen: 'New or changed rules from the province: {{n}}' },
+  rules: { notice: 'Rules', unseen: 'New or changed rules from the province: {{n}}' },
 } satisfies typeof asksTexts.vi

@@ -120,5 +120,5 @@ export const asksTexts = defineTexts({
       noLog: 'Nhật ký không có lỗi hay cảnh báo nào.',
     },
   },
-  rules: { unseen: 'Tỉnh có {{n}} quy định mới hoặc vừa đổi' },
+  rules: { notice: 'Quy định', unseen: 'Tỉnh có {{n}} quy định mới hoặc vừa đổi' },
 })

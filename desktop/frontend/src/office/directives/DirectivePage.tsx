@@ -21,7 +21,7 @@ import { useAtCentre } from '../../feature/network/level'
 import { Deliveries } from '../../server/relay/Deliveries'
 import { Links } from '../../feature/record/Links'
 import { Dialog } from '../../base/ui/Dialog'
-import { MoreMenu } from '../../base/ui/MoreMenu'
+import { MoreMenu, type Action } from '../../base/ui/MoreMenu'
 import { Card, InHeading } from '../../base/ui/Page'
 import { ProblemNote } from '../../base/ui/ProblemNote'
 import { Table, type Column } from '../../base/ui/Table'
@@ -151,21 +151,26 @@ function Steps({ directive }: Props) {
       {t(`directives.${name}`)}
     </Button>
   )
+  const isUnseen = !province && writes && directive.copies[0]?.acknowledged_ms === null
+  // The province waits for her confirmation. For the office's own directive it is no main step.
+  const isAwaited = directive.collection === 'province_directives'
+  const others: Action[] = [
+    ...(isUnseen && !isAwaited ? [{ label: t('directives.acknowledge'), run: () => step.mutate('acknowledge') }] : []),
+    ...(own ? [{ label: t('directives.withdraw'), run: () => setAsking(true), destroys: true }] : []),
+  ]
   if (directive.withdrawn !== '') return null
   return (
     <>
       {step.isError && <ProblemNote error={step.error} />}
       {remind.isError && <ProblemNote error={remind.error} />}
       <InHeading>
-        {own && (
-          <MoreMenu actions={[{ label: t('directives.withdraw'), run: () => setAsking(true), destroys: true }]} />
-        )}
+        {others.length > 0 && <MoreMenu actions={others} />}
         {province && own && silent > 0 && (
           <Button variant="default" disabled={remind.isPending} onClick={() => remind.mutate([])}>
             {t('directives.remindAll', { n: silent })}
           </Button>
         )}
-        {!province && writes && directive.copies[0]?.acknowledged_ms === null && button('acknowledge')}
+        {isUnseen && isAwaited && button('acknowledge')}
         {province &&
           !atCentre &&
           own &&

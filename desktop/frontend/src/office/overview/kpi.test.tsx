@@ -134,7 +134,7 @@ it('doesn’t count the unsent saves of a commune that was never in touch as 0',
 it('says of the communes only that they have synced, since their lists may be short', async () => {
   const reach = { as_of_ms: 0, machines: 1, missing: [], unsent: 0, unread: 0, coverage: { communes: 1, gaps: [] } }
   await draw(<ReachLine reach={reach} />)
-  expect(screen.getByText('Đã đồng bộ: 1 trên 1 xã')).toBeDefined()
+  expect(screen.getByText('Có số liệu: 1 trên 1 xã')).toBeDefined()
   expect(document.body.innerHTML).not.toMatch(/đủ số liệu/i)
 })
 

@@ -46,16 +46,12 @@ export function SplitTable({ title, split, phases, provinces, withoutPhases = fa
       value: (group) => amount(figure[group].now, figure.unit),
       detail: (group) => t('progress.before', { value: amount(figure[group].before, figure.unit) }),
     })),
-    ...lacking(split.region_iii, split.others).map(({ check }) =>
-      count(
-        `lack/${check}`,
-        t('progress.lacks', { check: checkText(phases, check, t, language) }),
-        ({ lacks }) => lacks[check],
-      ),
-    ),
   ]
-  const columns: Column<Row>[] = [
-    { id: 'name', header: t('progress.what'), value: ({ name }) => name },
+  const unmet = lacking(split.region_iii, split.others).map(({ check }) =>
+    count(check, checkText(phases, check, t, language), ({ lacks }) => lacks[check]),
+  )
+  const columns = (header: string): Column<Row>[] => [
+    { id: 'name', header, width: '55%', value: ({ name }) => name },
     ...groups.map((group): Column<Row> => ({
       id: group,
       header: t(`progress.${group}`),
@@ -65,7 +61,19 @@ export function SplitTable({ title, split, phases, provinces, withoutPhases = fa
     })),
   ]
   const period = figures.length > 0 && t('progress.period', { period: countedPeriod(provinces, t) })
-  return <Table label={title} columns={columns} rows={rows} rowKey={({ id }) => id} footer={period} />
+  return (
+    <>
+      <Table label={title} columns={columns(t('progress.what'))} rows={rows} rowKey={({ id }) => id} footer={period} />
+      {unmet.length > 0 && (
+        <Table
+          label={t('progress.lacks')}
+          columns={columns(t('progress.lacks'))}
+          rows={unmet}
+          rowKey={({ id }) => id}
+        />
+      )}
+    </>
+  )
 }
 
 /** At a province: what the centre is told about its roadmap. */

@@ -26,7 +26,7 @@ export default {
     silent: 'Silent',
     phase: 'Phase {{n}}',
     lacksMost: 'Most often lacking',
-    lacks: 'Not met, or no figures yet: {{check}}',
+    lacks: 'Communes that don’t meet a condition, or have no figures yet',
     ownCheck: 'a check of the province’s own',
     period: 'The figures’ period: {{period}}',
     before: 'the 30 days before: {{value}}',

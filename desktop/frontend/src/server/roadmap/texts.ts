@@ -26,7 +26,7 @@ export const roadmapTexts = defineTexts({
     silent: 'Mất liên lạc',
     phase: 'Bước {{n}}',
     lacksMost: 'Hay thiếu nhất',
-    lacks: 'Chưa đạt hoặc chưa có số liệu: {{check}}',
+    lacks: 'Số xã chưa đạt điều kiện, hoặc chưa có số liệu',
     ownCheck: 'điều kiện riêng của tỉnh',
     period: 'Kỳ của các chỉ số: {{period}}',
     before: '30 ngày trước đó: {{value}}',

@@ -14,7 +14,7 @@ export const uplinkTexts = defineTexts({
     fields: 'Những trường được gửi',
     waitingHow:
       'Chỉ những trường dưới đây, và không bao giờ của hồ sơ hạn chế người xem. Hồ sơ bị xóa hoặc bị hạn chế về sau thì tự được rút khỏi danh sách ở trung ương, kèm lệnh xóa nội dung khỏi lịch sử ở đó. Trung ương không báo lại việc đã xóa.',
-    standing: 'Đã gửi {{sent}}, đang chờ {{waiting}}.',
+    standing: 'Đã gửi {{sent}} mục lên trung ương, còn {{waiting}} mục chưa gửi.',
     all: 'Chọn cả {{n}} dòng',
     send: 'Gửi {{n}} hồ sơ',
     sendChosen: 'Gửi hồ sơ đã chọn',

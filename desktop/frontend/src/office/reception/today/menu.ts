@@ -16,7 +16,8 @@ export function useMenuRows({ at, registers, hasToday, counted }: MenuContext): 
       label: t('today.title'),
       hint: t('other.todayHint'),
       current: at('home', 'inbox', 'person', 'cash', 'hamletNotices', 'portal', 'portalList'),
-      ...counted(count),
+      // It counts only what waits for her decision or her reading, and says so, since the page has more rows.
+      ...(count > 0 && { count: t('today.waiting', { n: counted(count).count }) }),
     },
     {
       id: 'reminders',

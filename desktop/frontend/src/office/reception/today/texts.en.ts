@@ -37,6 +37,7 @@ export default {
     locked: 'An encrypted draft, which opens only with the password that you had then',
   },
   today: {
+    waiting: '{{n}} to see',
     title: 'Today',
     first: 'To do',
     kinds: 'Kinds of work',
