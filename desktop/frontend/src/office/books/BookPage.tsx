@@ -172,13 +172,17 @@ function Entries({ register, year, book }: { register: string; year: number; boo
         rowKey={({ id, cells }) => [id, ...cells].join()}
         href={({ id }) => paths.record(register, id)}
         empty={
-          book.total === 0 && latest > year ? (
+          book.total === 0 ? (
             <>
               {t('books.empty', { year })}{' '}
-              <Link to={booksPaths.book(register, latest)}>{t('books.ofYear', { year: latest })}</Link>
+              {latest > year ? (
+                <Link to={booksPaths.book(register, latest)}>{t('books.ofYear', { year: latest })}</Link>
+              ) : (
+                <Link to={paths.list(register)}>{t('books.enter')}</Link>
+              )}
             </>
           ) : (
-            t(book.total === 0 ? 'books.empty' : 'books.none', { year })
+            t('books.none')
           )
         }
       />

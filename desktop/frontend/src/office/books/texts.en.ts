@@ -21,6 +21,7 @@ export default {
     running: 'A leader can close it when the year is over.',
     open: 'No leader has closed it yet.',
     empty: '{{year}} has no entries.',
+    enter: 'Open the list to make an entry',
     ofYear: 'See the book of {{year}}',
     none: 'There are no entries to show.',
     restricted:

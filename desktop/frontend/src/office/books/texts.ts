@@ -30,6 +30,7 @@ export const booksTexts = defineTexts({
     total: 'Năm {{year}} có {{n}} mục.',
     running: 'Hết năm, lãnh đạo mới khóa sổ được.',
     open: 'Lãnh đạo chưa khóa sổ.',
+    enter: 'Mở danh sách để vào sổ',
     ofYear: 'Xem sổ năm {{year}}',
     empty: 'Năm {{year}} không có mục nào.',
     none: 'Không có mục nào để hiện.',

@@ -154,10 +154,9 @@ function Steps({ directive }: Props) {
   const isUnseen = !province && writes && directive.copies[0]?.acknowledged_ms === null
   // The province waits for her confirmation. For the office's own directive it is no main step.
   const isAwaited = directive.collection === 'province_directives'
-  const others: Action[] = [
-    ...(isUnseen && !isAwaited ? [{ label: t('directives.acknowledge'), run: () => step.mutate('acknowledge') }] : []),
-    ...(own ? [{ label: t('directives.withdraw'), run: () => setAsking(true), destroys: true }] : []),
-  ]
+  const others: Action[] = []
+  if (isUnseen && !isAwaited) others.push({ label: t('directives.acknowledge'), run: () => step.mutate('acknowledge') })
+  if (own) others.push({ label: t('directives.withdraw'), run: () => setAsking(true), destroys: true })
   if (directive.withdrawn !== '') return null
   return (
     <>

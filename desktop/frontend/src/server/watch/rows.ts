@@ -48,11 +48,12 @@ export function toRows({ province, communes = [], nextSteps = [] }: Sources, t: 
     }
     const [state, support] = [listed('needs') ?? stateReason(office, province, t), listed('support')]
     // A silence says more than advice does. Only an office without either is counted as well.
-    let reason = state.tab === 'well' ? (support ?? state) : state
-    if (state.tab === 'idle' && support !== undefined)
-      reason = { ...state, text: dotted(state.text, `${t('offices.tab.support')}: ${support.text}`) }
+    const reason = state.tab === 'well' ? (support ?? state) : state
     const reasons = support === undefined || support === reason ? [reason] : [reason, support]
-    return { code, name, office, reason, reasons: withStep(code, reasons) }
+    // A new office's row tells the advice too. Its tab is named from `reasons`, and so stays short.
+    const advice = state.tab === 'idle' && support && `${t('offices.tab.support')}: ${support.text}`
+    const shown = { ...reason, text: dotted(reason.text, advice) }
+    return { code, name, office, reason: shown, reasons: withStep(code, reasons) }
   })
   const joined = new Set(rows.map(({ code }) => code))
   for (const { code, name, state, forgotten } of communes) {
