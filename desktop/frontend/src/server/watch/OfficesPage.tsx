@@ -191,9 +191,7 @@ function Communes({ rows, now, aside, status, empty }: CommunesProps) {
   const sort = { column: shown.sort, desc: shown.desc === '1' }
   const listed = sortRows(rowsUnder(chosen, rows), columns, sort)
   // The tab of new and revoked communes names only what it holds.
-  const [idle, ...otherIdle] = new Set(
-    rows.flatMap(({ reasons }) => reasons.filter(({ tab }) => tab === 'idle').map(({ text }) => text)),
-  )
+  const [idle, ...otherIdle] = new Set(rowsUnder('idle', rows).map(({ reason }) => reason.text))
   const nameOf = (tab: Tab) => {
     if (tab === 'idle' && idle !== undefined && otherIdle.length === 0) return idle
     return isStep(tab) ? t(`nextSteps.step.${tab}`) : t(`offices.tab.${tab}`)
