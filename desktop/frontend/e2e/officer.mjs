@@ -116,7 +116,7 @@ export async function toSection({ page }, name) {
   const menu = page.getByRole('navigation', { name: 'Các mục' })
   await menu.and(page.locator('[aria-busy=false]')).waitFor()
   // An entry ends with a count whenever something waits there.
-  const entry = menu.getByRole('link', { name: new RegExp(`^${name}( [\\d.,+]+( chờ xem| to see)?)?$`) })
+  const entry = menu.getByRole('link', { name: new RegExp(`^${name}( [\\d.,+]+( chờ| to see)?)?$`) })
   if ((await entry.count()) > 0) await entry.click()
   else if (name === 'Cài đặt') {
     await menu.getByRole('button', { name: /^Cán bộ:/ }).click()

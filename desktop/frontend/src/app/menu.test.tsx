@@ -135,7 +135,7 @@ it('leaves out the pages that a later phase brings, even if something waits ther
       ...may('read', 'write', 'figures'),
     }),
   })
-  const reachable = (await screen.findByText('Hôm nay 1 chờ xem, A, B, Sổ khác')).title
+  const reachable = (await screen.findByText('Hôm nay 1 chờ, A, B, Sổ khác')).title
   expect(reachable).toContain('/roadmap')
   expect(reachable).not.toMatch(/petitions|tasks|kpi/)
 })

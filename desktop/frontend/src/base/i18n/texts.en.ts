@@ -111,7 +111,7 @@ export default {
     notExported: 'Not exported',
   },
   other: { nothingFound: 'Nothing was found. Try another word.', elsewhere: 'Elsewhere' },
-  links: { progress: '{{done}} of {{total}} parts done' },
+  links: { progress: '{{done}} of {{total}} done', partsDone: '{{done}}/{{total}} parts' },
   dossier: { more: 'More', rare: 'Less usual ({{n}})' },
   addMachine: { same: 'The same', different: 'Different' },
   settings: {

@@ -110,7 +110,7 @@ export const sharedTexts = defineTexts({
     notExported: 'Chưa xuất được',
   },
   other: { nothingFound: 'Không tìm thấy. Hãy thử từ khác.', elsewhere: 'Ở nơi khác' },
-  links: { progress: 'Xong {{done}}/{{total}} phần' },
+  links: { progress: 'Xong {{done}}/{{total}}', partsDone: '{{done}}/{{total}} việc' },
   dossier: { more: 'Việc khác', rare: 'Việc ít gặp ({{n}})' },
   addMachine: { same: 'Giống hệt', different: 'Khác' },
   settings: {

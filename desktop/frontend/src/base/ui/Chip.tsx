@@ -12,7 +12,8 @@ export function Chip({ tone, children }: { tone: 'plain' | 'ok' | 'wait' | 'bad'
   )
 }
 
-export function ProgressChip({ progress }: { progress: LinkProgress | undefined }) {
+export function ProgressChip({ progress, inRow = false }: { progress: LinkProgress | undefined; inRow?: boolean }) {
   const { t } = useWords()
-  return progress && <Chip tone="plain">{t('links.progress', progress)}</Chip>
+  // In a list's row, "done" would seem to be about the record itself.
+  return progress && <Chip tone="plain">{t(inRow ? 'links.partsDone' : 'links.progress', progress)}</Chip>
 }

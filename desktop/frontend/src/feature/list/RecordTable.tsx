@@ -235,7 +235,7 @@ function useColumns(pack: CollectionProps, records: Rec[]): Column<Rec>[] {
           about={(isReview && record.whose) || words.title(record)}
           distinction={words.merged(record) || (record.whose_details ?? '')}
           warnings={words.warnings(record)}
-          mark={<ProgressChip progress={record.progress} />}
+          mark={<ProgressChip inRow progress={record.progress} />}
         />
       </div>
     ),
@@ -312,7 +312,7 @@ function useWork(pack: CollectionProps, records: Rec[]) {
         ...(isDossier ? [] : facts.map((field) => brief(record, field))),
       ],
       warnings: [...words.warnings(record), isOrphaned && holderText(task, t)],
-      mark: !isAllDone && <ProgressChip progress={record.progress} />,
+      mark: !isAllDone && <ProgressChip inRow progress={record.progress} />,
       reason: <Passage passage={record.passage} />,
     }
   }

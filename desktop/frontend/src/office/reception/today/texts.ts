@@ -37,7 +37,7 @@ export const todayTexts = defineTexts({
     locked: 'Bản nháp đã mã hóa, chỉ mở bằng mật khẩu lúc nhập',
   },
   today: {
-    waiting: '{{n}} chờ xem',
+    waiting: '{{n}} chờ',
     title: 'Hôm nay',
     first: 'Cần làm',
     kinds: 'Loại việc',
