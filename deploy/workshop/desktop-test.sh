@@ -235,7 +235,7 @@ save_reception() {
 until_true test -e at/desktop
 open_window
 sees 'Thiết lập máy này' 01-new
-keys Tab Tab # The office has no letter.
+keys Tab Tab Down Tab # The office has no letter, and is a People's Committee.
 types 'dong van tuyen quang'
 sees 'Xã Đồng Văn'
 keys Return Tab
@@ -301,7 +301,7 @@ convert rose: png:- | pastes image/png
 sees 'ảnh dán.png' 10-pasted
 clicks 'Trích lục'
 sees 'Hình con dấu hay chữ ký'
-xdotool mousemove 300 240 click 1 # Tải về
+xdotool mousemove 300 270 click 1 # Tải về
 until_true cmp -s "$scan" "${scan#at/}"
 echo "ok: dropped and pasted files are attached, and a download has the same bytes"
 
@@ -433,17 +433,53 @@ sees 'nhưng chưa rời máy này' 19-unsent
 quits tee at/sent <<<'{"office":{"unsent":false}}' >/dev/null
 echo "ok: another PC doesn't start at sign-in, warns of unsent saves, and quits once they are sent"
 
+# That stand-in names no page, so the window stays on its starting screen.
+starts_with() {
+  open_window other/vungxa-window
+  sees "$@"
+  wmctrl -c 'Vùng Xa'
+  quits tee at/sent <<<'{"office":{"unsent":false}}' >/dev/null
+}
+# switches_language BEFORE AFTER KEY... chooses the other language on the locked page, and closes the window.
+switches_language() {
+  open_window
+  sees "$1"
+  keys "${@:3}" space
+  sees "$2"
+  quits wmctrl -c 'Vùng Xa'
+}
+switches_language 'Máy đang khóa' 'This machine is locked' shift+Tab
+starts_with "Opening this machine's data" 20-english
+switches_language 'This machine is locked' 'Máy đang khóa' shift+Tab shift+Tab
+LANG=en_US.UTF-8 starts_with 'Đang mở dữ liệu' 20-vietnamese
+echo "ok: the starting screen has the language that she chose last, whatever the system's is"
+
 open_window "${older@Q}/vungxa-window"
 sees 'Máy đang khóa'
 sign_in "$password"
-sees 'Cần làm' 20-older
+begin_reception 'khai tu' 'đăng ký khai tử' 'Pham Thi Lan'
+kill -9 "$(child vungxa-node)"
+sees 'Máy đang khóa'
+types "$password"
+keys Return
+sees 'Pham Thi Lan'
+save_reception
+print_dialog
+print_to 21-older-slip 148x210 1 'Pham Thi Lan'
+drops "$scan" 'Thả để thêm vào hồ sơ này'
+keys End
+sees 'Trích lục' 21-older
+open_today
+begin_reception 'khai sinh' 'đăng ký khai sinh' 'Vang Thi Sinh'
 close_window
 start_again
 sees 'Mật khẩu'
 ! shows 'Máy đang khóa' || failed "the machine stays unlocked"
+sign_in "$password"
+sees 'Vang Thi Sinh'
 ask_to_close
 quits keys Tab Tab Return
-echo "ok: the last release's window runs this node, and starting this program brings that window back"
+echo "ok: the last release's window runs and restarts this node, prints, attaches, keeps a draft, and is brought back"
 
 open_window
 sees 'Máy đang khóa'
