@@ -19,6 +19,7 @@ export default {
   },
   naming: {
     restricted: 'Restricted content',
+    onlyApplicant: 'only the applicant is named',
     isApplicant: '(applicant)',
     applicant: 'applicant: {{name}}',
     assigned: 'Assigned',

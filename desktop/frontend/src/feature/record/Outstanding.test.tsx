@@ -141,6 +141,6 @@ it('names whom a row is about, and tells namesakes apart', async () => {
   expect(Array.from(document.querySelectorAll('[data-task]'), words)).toEqual([
     'Lò Văn Inh Khai tử Bản Cũ người nộp: Vàng A Páo',
     'Lò Văn Inh Khai tử Nà Mẫu người nộp: Vàng A Páo',
-    'Vàng A Páo Khai tử người nộp: Vàng A Páo',
+    'Vàng A Páo Khai tử chỉ có tên người nộp',
   ])
 })

@@ -98,8 +98,9 @@ export function WorkTable({ schema, arrange, ofOne = false, rowProps, ...table }
   const distinctions = tellApart(ofOne ? [] : tasks)
   const what = (row: Work) => {
     const { name, role, applicant } = namingOf(row.task, t)
-    const distinction = dotted(!ofOne && role && t('naming.applicant', { name }), distinctions.get(row.task.id))
-    const notes = [...new Set([ofOne ? applicant && name : applicant, ...row.notes])].filter(
+    const distinction = distinctions.get(row.task.id) ?? ''
+    const first = ofOne ? applicant && name : role ? t('naming.onlyApplicant') : applicant
+    const notes = [...new Set([first, ...row.notes])].filter(
       (note) => !distinction.split(' · ').includes(note || '') && (arrange !== undefined || note !== nameOf(row)),
     )
     if (row.mainNote) return <Subject row={row} distinction={row.mainNote} notes={[distinction, ...notes]} />

@@ -279,7 +279,7 @@ it('shows at most one grey note in a row, and tells the others when it is pointe
   const notes = Array.from(document.querySelectorAll('[data-task]'), (row) =>
     Array.from(row.querySelectorAll('[data-note]'), (note) => note.textContent),
   )
-  expect(notes).toEqual([['Đang xử lý'], [], ['người nộp: Chủ child'], ['người nộp: Chủ unnamed']])
+  expect(notes).toEqual([['Đang xử lý'], [], ['người nộp: Chủ child'], ['chỉ có tên người nộp']])
 })
 
 it("has the buttons of a leader's queue beside its tabs", async () => {
