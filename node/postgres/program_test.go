@@ -127,7 +127,12 @@ var figuresInSQL = map[string]string{
 	"made":             "sum(SoBan) FILTER (WHERE _received IN_YEAR)",
 	"fees":             "coalesce(sum(Phi) FILTER (WHERE _received IN_YEAR), 0)",
 	"no_channel":       "count(*) FILTER (WHERE _received IN_YEAR AND KenhThucHien IS NULL)",
+	"no_ending":        "count(*) FILTER (WHERE _received IN_YEAR AND _closed AND _resolved IS NULL)",
 
+	"no_status": `count(*) FILTER (WHERE TrangThaiHoSo IS NULL AND (_resolved IN_YEAR
+		OR coalesce(_received <= now(), true) AND coalesce(_resolved > now(), true)))`,
+	"no_receipt": `count(*) FILTER (WHERE _received IS NULL AND (_resolved IN_YEAR
+		OR NOT DROPPED AND (_resolved > now() OR _resolved IS NULL AND NOT _closed)))`,
 	"punctual": `100 * avg(coalesce(_resolved <= _first_due, false)::int) FILTER (
 		WHERE _resolved IN_YEAR AND _first_due IS NOT NULL
 		OR _first_due < now() AND (_resolved > now() OR _resolved IS NULL AND NOT _closed))`,
@@ -169,7 +174,12 @@ func TestSQLGivesTheFiguresOfTheProvincesPage(t *testing.T) {
 			if card.ID == "dossiers.fees" || figure == "reopened" {
 				continue // The database has no date of payment or reopening, as its README says.
 			}
-			said := s.sql("SELECT " + expand.Replace(figuresInSQL[figure]) + " FROM " + table)
+			query, known := figuresInSQL[figure]
+			if !known {
+				t.Errorf("figuresInSQL lacks %s", card.ID)
+				continue
+			}
+			said := s.sql("SELECT " + expand.Replace(query) + " FROM " + table)
 			if card.Now.Value == nil && said == "" {
 				continue
 			}
