@@ -95,7 +95,7 @@ it('counts the reports that are owed among what waits for a leader', async () =>
     reports: () => Promise.resolve([{ missing: 1 }, { missing: 0 }]),
   } as unknown as Partial<FakeApi>
   await draw(<Count />, { api: fakeApi({ ...as({ leads: true }, 'read', 'write', 'figures'), ...answers }) })
-  expect(await screen.findByText('3')).toBeDefined()
+  expect(await screen.findByText('3 chờ')).toBeDefined()
 })
 
 it('keeps its entries with a USB drive, entered documents, owed reports and a new register', async () => {
