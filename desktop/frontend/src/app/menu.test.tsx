@@ -114,7 +114,7 @@ it('keeps its entries with a USB drive, entered documents, owed reports and a ne
   await draw(nav, { api: fakeApi({ ...counter, ...answers }) })
   expect((await screen.findByRole('link', { name: 'Mang bằng USB' })).getAttribute('href')).toBe('/stick')
   const entries = () => screen.getAllByRole('listitem').map((entry) => entry.textContent)
-  await waitFor(() => expect(entries().join(', ')).toBe(whole.replace(/Hôm nay|Báo cáo/g, '$&2')))
+  await waitFor(() => expect(entries().join(', ')).toBe(whole.replace('Hôm nay', '$&2 chờ').replace('Báo cáo', '$&2')))
 })
 
 it('leaves out the pages that a later phase brings, even if something waits there', async () => {
