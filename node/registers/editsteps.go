@@ -84,7 +84,8 @@ func (s *saving) noteHolder(step *steps.Step) bool {
 	}
 	switch ended := facts.Stored(s.c, after).Ended; {
 	case s.c.Done(s.before) && s.c.Done(after):
-		if !s.wasMine(from) || to == s.Me.ID || !s.wasLate() { // She can't rid herself of a delay by naming a colleague afterwards.
+		// She can't rid herself of a delay by naming a colleague afterwards.
+		if !s.wasMine(from) || to == s.Me.ID || !s.wasLate() {
 			step.Move = cmp.Or(step.Move, steps.CorrectHolder)
 		}
 	case ended != nil && step.Edit: // The work that the save ends is the new holder's.

@@ -40,7 +40,8 @@ func (d *Desk) countingDigest(w *filling) string {
 }
 
 // counts returns the numbers that the registers give for an answer's cells. The answer only names the rows of its
-// lists. A list of records gets its [lengthAndDigest] in its first cell, since its texts show records as they are today.
+// lists. A list of records gets its [lengthAndDigest] in its first cell, since its texts show records as they are
+// today.
 func (d *Desk) counts(ctx context.Context, w *filling, answer form.Values) (form.Values, error) {
 	inRows, err := d.count(ctx, w.report, w.form, answer)
 	if err != nil {

@@ -99,7 +99,9 @@ func (a *Attention) addDirectives(ctx context.Context, l lists) error {
 
 // hasReached reports whether a machine of a commune has signed for any version of its copy of a message. A record's own
 // Arrived wouldn't do, because each reminder clears it.
-func (a *Attention) hasReached(ctx context.Context, l lists, commune, collection string, id crdt.RecordID) (bool, error) {
+func (a *Attention) hasReached(
+	ctx context.Context, l lists, commune, collection string, id crdt.RecordID,
+) (bool, error) {
 	if id == (crdt.RecordID{}) || a.reached[id] {
 		return true, nil
 	}
