@@ -24,6 +24,7 @@ import (
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/daemon"
+	"github.com/vungxa/vungxa/node/home"
 	"github.com/vungxa/vungxa/node/sample"
 	"github.com/vungxa/vungxa/node/store/backup"
 	"github.com/vungxa/vungxa/node/store/durable"
@@ -144,11 +145,20 @@ func provision(dir string, home daemon.Commune, nodes []Node, opts daemon.Option
 // enrol creates a node's data directory with its own certificate and those of the others. Its data key is stored beside
 // its data, so that a demo starts without a prompt.
 func enrol(dir string, c *daemon.Config, k daemon.Keys, rand io.Reader, own []byte, others [][]byte) error {
+	if err := os.MkdirAll(dir, 0o700); err != nil {
+		return err
+	}
+	if err := home.Begin(dir, home.FileFounding); err != nil {
+		return err
+	}
 	ring, err := keyring.Create(dir, keyring.BesideSecret(), "", rand)
 	if err != nil {
 		return err
 	}
-	return daemon.Enrol(dir, c, k, ring.Keys(), own, others...)
+	if err := daemon.Enrol(dir, c, k, ring.Keys(), own, others...); err != nil {
+		return err
+	}
+	return home.Finish(dir)
 }
 
 // Certify ensures that a demo's nodes are certified by their office's key. Earlier versions used an authority whose key
@@ -211,31 +221,34 @@ func Has(dir string, communes int) error {
 	return nil
 }
 
-// vacant removes the node directories of an incomplete demo. It fails if directories with these names aren't a demo's.
+// vacant removes the node directories of an incomplete demo. It fails, and removes none, if a directory with one of
+// these names may be anything else.
 func vacant(dir string, more ...Node) error {
 	_, begun := os.Stat(filepath.Join(dir, fileBegun))
-	for _, n := range slices.Concat(Nodes, more) {
+	nodes := slices.Concat(Nodes, more)
+	for _, n := range nodes {
 		at := filepath.Join(dir, n.Name)
-		if _, err := os.Stat(at); err == nil && (begun != nil || holdsRealData(at, n)) {
+		if _, err := os.Lstat(at); !errors.Is(err, os.ErrNotExist) && (begun != nil || !isDisposable(at)) {
 			return node.Errorf(node.Conflict,
-				"Thư mục %s đã có và không phải do lệnh demo tạo. Hãy chọn --dir khác.",
-				"the directory %s exists and wasn't made by a demo; choose another --dir", at)
+				"Thư mục %s đã có và có thể không phải do lệnh demo tạo, nên chưa có gì bị xóa. Hãy chọn --dir khác.",
+				"the directory %s exists and may not be a demo's, so nothing was deleted; choose another --dir", at)
 		}
-		if err := os.RemoveAll(at); err != nil {
+	}
+	for _, n := range nodes {
+		if err := os.RemoveAll(filepath.Join(dir, n.Name)); err != nil {
 			return fmt.Errorf("clear what was left half made: %w", err)
 		}
 	}
 	return durable.WriteFile(filepath.Join(dir, fileBegun), []byte("{\"format\": 0}\n"))
 }
 
-// holdsRealData reports whether dir has backups, or a node that isn't the demo's n. Founding comes a moment before the
-// demo's mark, and until then the node is known by its only officer.
-func holdsRealData(dir string, n Node) bool {
-	if !daemon.IsNode(dir) {
-		return backup.Exists(dir)
+// isDisposable reports whether dir is empty, is marked as a node that was never finished, or has a demo's node.
+func isDisposable(dir string) bool {
+	if daemon.MayFound(dir) == nil {
+		return true
 	}
 	c, err := daemon.ReadConfig(dir)
-	return err != nil || !c.Demo && (c.Protected || len(c.Officers) != 1 || c.Officers[0].Name != n.Officer.Name)
+	return err == nil && c.Demo
 }
 
 // portsWanted counts an HTTP port and a sync port for each node, and the province's ports for joining and the public.

@@ -2,12 +2,15 @@ package demo
 
 import (
 	"crypto/rand"
+	"os"
 	"path/filepath"
 	"testing"
 
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/daemon"
+	"github.com/vungxa/vungxa/node/home"
 	"github.com/vungxa/vungxa/node/internal/testkit"
+	"github.com/vungxa/vungxa/sync/identity"
 )
 
 func TestAnInterruptedDemoIsClearedButNeverARealNodeAmongIt(t *testing.T) {
@@ -19,17 +22,41 @@ func TestAnInterruptedDemoIsClearedButNeverARealNodeAmongIt(t *testing.T) {
 	}
 
 	actual := filepath.Join(dir, Centre.Name)
-	found := func(officer string) {
-		founding := daemon.Founding{Commune: commune.Code, Machine: "Máy", Officer: officer, HTTP: "127.0.0.1:0"}
-		testkit.Must(daemon.Found(t.Context(), actual, founding, daemon.Options{Rand: rand.Reader, NoReserves: true}))
+	founding := daemon.Founding{Commune: commune.Code, Officer: Centre.Officer.Name, HTTP: "127.0.0.1:0"}
+	testkit.Check(t, Provision(dir, rand.Reader))
+	testkit.Must(daemon.Found(t.Context(), actual, founding, daemon.Options{Rand: rand.Reader, NoReserves: true}))
+	wantRefusal := func(what string) {
+		t.Helper()
+		err := vacant(dir, Centre)
+		if node.CodeOf(err) != node.Conflict || !home.IsThere(actual, home.DirStore) {
+			t.Errorf("%s: got %v, and its store is left: %t", what, err, home.IsThere(actual, home.DirStore))
+		}
+		if !daemon.IsNode(filepath.Join(dir, "box")) {
+			t.Errorf("%s: the demo's box was cleared before the refusal", what)
+		}
 	}
-	found(Centre.Officer.Name)
-	if err := vacant(dir, Centre); err != nil || daemon.IsNode(actual) {
-		t.Fatalf("a demo's node that was founded and not yet marked isn't cleared: %v", err)
-	}
-
-	found("Lò Thị Mẫu")
-	if err := vacant(dir, Centre); node.CodeOf(err) != node.Conflict || !daemon.IsNode(actual) {
-		t.Errorf("got %v, and the real node is left: %t", err, daemon.IsNode(actual))
-	}
+	testkit.Check(t, os.MkdirAll(filepath.Join(actual, home.DirStore), 0o700))
+	config := filepath.Join(actual, home.FileConfig)
+	testkit.Check(t, os.Rename(config, config+".away"))
+	wantRefusal("a real node without its configuration")
+	testkit.Check(t, os.Rename(config+".away", config))
+	wantRefusal("a real node whose officer has the name of the demo's")
 }
+
+func TestADemoThatWasInterruptedWhileItEnrolledANodeIsCleared(t *testing.T) {
+	dir := t.TempDir()
+	testkit.Check(t, vacant(dir))
+	laptop, keys := filepath.Join(dir, "laptop"), testkit.Must(identity.NewKeys(rand.Reader))
+	obstruct := readerFunc(func(b []byte) (int, error) {
+		testkit.Check(t, os.MkdirAll(filepath.Join(laptop, home.FileCertificate, "obstacle"), 0o700))
+		return rand.Read(b)
+	})
+	if err := enrol(laptop, &daemon.Config{}, keys, obstruct, nil, nil); err == nil || daemon.IsNode(laptop) {
+		t.Fatalf("the enrolment wasn't interrupted: %v", err)
+	}
+	testkit.Check(t, Provision(dir, rand.Reader))
+}
+
+type readerFunc func([]byte) (int, error)
+
+func (f readerFunc) Read(b []byte) (int, error) { return f(b) }
