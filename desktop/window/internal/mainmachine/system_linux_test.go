@@ -2,7 +2,9 @@ package mainmachine
 
 import (
 	"bufio"
+	"context"
 	"errors"
+	"net"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -126,6 +128,29 @@ func TestADesktopsSessionManagerIsAskedNotToSuspend(t *testing.T) {
 		if strings.HasSuffix(signal.Name, ".NameOwnerChanged") {
 			break
 		}
+	}
+}
+
+func TestASilentBusIsGivenUp(t *testing.T) {
+	socket := filepath.Join(t.TempDir(), "bus")
+	listener, err := net.Listen("unix", socket)
+	check(t, err)
+	defer func() { check(t, listener.Close()) }()
+	ctx, timeIsUp := context.WithCancel(t.Context())
+	defer timeIsUp()
+	ended := make(chan error)
+	go func() {
+		_, err := connectBus(ctx, "unix:path="+socket)
+		ended <- err
+	}()
+	silent, err := listener.Accept()
+	check(t, err)
+	defer func() { check(t, silent.Close()) }()
+	_, err = bufio.NewReader(silent).ReadString('\n') // The client now waits for the answer to its first line.
+	check(t, err)
+	timeIsUp()
+	if err := <-ended; !errors.Is(err, context.Canceled) {
+		t.Errorf("got %v, want the end of the wait", err)
 	}
 }
 

@@ -66,12 +66,12 @@ func (i *inhibitor) setAtDesktop(on bool) error {
 		defer func() { i.session = nil }()
 		return i.session.Close()
 	}
-	session, err := dbus.Connect(address)
+	ctx, cancel := context.WithTimeout(context.Background(), checkEvery)
+	defer cancel()
+	session, err := connectBus(ctx, address)
 	if err != nil {
 		return err
 	}
-	ctx, cancel := context.WithTimeout(context.Background(), checkEvery)
-	defer cancel()
 	const manager, noWindow, suspending = "org.gnome.SessionManager", uint32(0), uint32(4)
 	err = session.Object(manager, "/org/gnome/SessionManager").CallWithContext(ctx, manager+".Inhibit",
 		dbus.FlagNoAutoStart, inhibitorName, noWindow, inhibitorReason, suspending).Err
@@ -84,6 +84,17 @@ func (i *inhibitor) setAtDesktop(on bool) error {
 		err = nil // It is another desktop.
 	}
 	return errors.Join(err, session.Close())
+}
+
+// connectBus gives up on a silent bus when ctx ends. A connection that it returns outlasts ctx.
+func connectBus(ctx context.Context, address string) (*dbus.Conn, error) {
+	lifetime, hangUp := context.WithCancel(context.Background())
+	keep := context.AfterFunc(ctx, hangUp)
+	bus, err := dbus.Connect(address, dbus.WithContext(lifetime))
+	if !keep() {
+		return nil, fmt.Errorf("wait for the session's bus: %w", ctx.Err())
+	}
+	return bus, err
 }
 
 // setAtSystemd holds logind's lock on sleep through a process that ends with its input.
