@@ -4,6 +4,7 @@ package daemon_test
 
 import (
 	"bufio"
+	"errors"
 	"fmt"
 	"net/http"
 	"net/http/httptest"
@@ -13,12 +14,15 @@ import (
 	"regexp"
 	"strings"
 	"sync"
+	"syscall"
 	"testing"
 
+	"github.com/vungxa/vungxa/internal/osfile"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/api/client"
 	"github.com/vungxa/vungxa/node/daemon"
 	"github.com/vungxa/vungxa/node/home"
+	"github.com/vungxa/vungxa/node/internal/machine/auditlog"
 	"github.com/vungxa/vungxa/node/internal/machine/cmdguard"
 	"github.com/vungxa/vungxa/node/internal/machine/maintenance"
 	"github.com/vungxa/vungxa/node/internal/testkit"
@@ -59,6 +63,22 @@ func failSystemCall(t *testing.T, name string, paths ...string) (mend func()) {
 		t.Skipf("it needs the right to trace this process: %s%v", line, err)
 	}
 	return mend
+}
+
+func TestAKeyCommandRunsAlthoughItsAuditNoteMeetsAnIOError(t *testing.T) {
+	outside := auditlog.Outside{Dir: t.TempDir(), User: "console:lan", Now: testkit.Now}
+	failSystemCall(t, "fsync", outside.Dir)
+	if err := osfile.SyncDir(outside.Dir); !errors.Is(err, syscall.EIO) {
+		t.Fatalf("syncing the directory: %v; want an I/O error", err)
+	}
+	ran := false
+	err := outside.Run("province key export", func() error {
+		ran = true
+		return nil
+	})
+	if err != nil || !ran {
+		t.Errorf("got %v, and the command ran: %t", err, ran)
+	}
 }
 
 func (b *tab) savePetition(text string) error {
