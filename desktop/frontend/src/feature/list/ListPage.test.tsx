@@ -2,6 +2,7 @@ import { screen, waitFor } from '@testing-library/react'
 import userEvent from '@testing-library/user-event'
 import { describe, expect, it, vi } from 'vitest'
 import type { Page, Rec, Search } from '../../base/api/types'
+import { incoming } from '../../office/numbering/doubts'
 import { boat, boats, nodeState, schema } from '../../testkit/pack'
 import { draw, fakeApi } from '../../testkit/render'
 import { ListPage } from './ListPage'
@@ -266,4 +267,13 @@ it('shows the node’s cells in the printed view, and counts the drafts that it 
   await screen.findByRole('link', { name: '7' })
   expect(screen.getAllByRole('cell').map((cell) => cell.textContent)).toEqual(rows[0]?.cells)
   expect(screen.getByText('Không gồm 2 văn bản chưa có số')).toBeDefined()
+})
+
+it('says that an incoming document is not registered until it has its number', async () => {
+  const items = [null, 7].map((SoDen) => boat({ SoDen }, { id: `number ${SoDen}` }))
+  const search = () => Promise.resolve({ items, total: 2, next: null, as_of_ms: 0 })
+  const collection = { ...boats, id: incoming, due: 'NgayDen', assigned: 'Hang' }
+  await draw(<ListPage schema={schema} collection={collection} />, { api: fakeApi({ search }) })
+  const rows = await screen.findAllByRole('row', { name: /Sao Mai/ })
+  expect(rows.map(({ textContent }) => textContent.includes('Chưa vào sổ'))).toEqual([true, false])
 })

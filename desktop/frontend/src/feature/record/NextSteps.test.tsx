@@ -142,3 +142,24 @@ it('warns once of a new task whose typed deadline has passed', async () => {
   await draw(<DeriveButton schema={schema} target={target} origin="b1" />, { api: fakeApi({ create, links }) })
   await expectOneWarning('Giao việc', 'GioRoi', '6/1/2026', /Hạn này đã qua/, create)
 })
+
+it.each([
+  ['20/11/2026 09:00', { NgayChuyen: '2026-11-20T02:00:00Z', NgayGiaiQuyet: '2026-11-20T02:00:00Z' }],
+  // The node then gives both its own time.
+  ['23/11/2026 10:00', {}],
+])('asks once for the day on which a petition is forwarded: %s', async (typed, dates) => {
+  const values = { NgayChuyen: '2026-11-23T03:00:00Z', NgayGiaiQuyet: '2026-11-23T03:00:00Z' }
+  const asked = { asks: ['TraLoi'], offers: Object.keys(values), values }
+  const move: Move = { id: 'forward', label: words('Chuyển đi'), ...asked, slip: '', next: true }
+  const fields = [field('TraLoi', 'multiline'), ...asked.offers.map((name) => field(name, 'datetime'))]
+  const record = boat({ NgayChuyen: '2026-11-18T01:00:00Z' }, { moves: [move] })
+  const taken = vi.fn(() => Promise.resolve(record))
+  await draw(<NextSteps schema={schema} collection={{ ...boats, fields }} record={record} />, {
+    api: fakeApi({ move: taken }),
+  })
+  await userEvent.click(screen.getByRole('button', { name: move.label.vi }))
+  fireEvent.change(await screen.findByLabelText(/Ngày chuyển/), { target: { value: typed } })
+  await userEvent.type(screen.getByLabelText(/Chuyển đến đâu/), 'Tỉnh{Control>}{Enter}{/Control}')
+  await waitFor(() => expect(taken).toHaveBeenCalledOnce())
+  expect(taken).toHaveBeenCalledWith('boats', 'b1', 'forward', { version: 'v1', values: { TraLoi: 'Tỉnh', ...dates } })
+})

@@ -94,3 +94,15 @@ it('names the only commune that a directive’s figures are of', async () => {
   await draw(<DirectivePage schema={schema} collection={undefined} id="r1" />, { api })
   expect(await screen.findByRole('row', { name: /^Xã 1.*83,5/ })).toBeDefined()
 })
+
+it.each([
+  ['directives', null, false],
+  ['directives', 1, true],
+  ['province_directives', null, true],
+])('lists an office’s own directive only once it is taken: %s, %s', async (id, acknowledged_ms, isListed) => {
+  const directive = { ...shell, collection: id, copies: [copy('1', { acknowledged_ms })] } as unknown as Directive
+  const api = fakeApi({ directive: () => Promise.resolve(directive) })
+  await draw(<DirectivePage schema={schema} collection={{ ...boats, id }} id="r1" />, { api })
+  await screen.findAllByText(/Minh/)
+  expect(screen.queryByRole('table') !== null).toBe(isListed)
+})

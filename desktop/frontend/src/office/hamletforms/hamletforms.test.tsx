@@ -14,6 +14,7 @@ import type { hamletFormsCalls, HamletFormDetails, HamletSlip } from './calls'
 import { FormsPage } from './FormsPage'
 import { HamletOrigin } from './Origin'
 import { SlipsPage } from './SlipsPage'
+import { hamletFormsTexts } from './texts'
 
 const named = (name: string) => ({ vi: name, en: name })
 const fields = [
@@ -392,4 +393,11 @@ it('says how many forms wait for somebody with more rights', async () => {
 it('shows a return that entering has overruled', async () => {
   await list([form('Mét', { state: 'entered', reason: 'duplicate' })])
   expect(await screen.findByText(/đã vào sổ dù có người trả lại: Trùng phiếu/)).toBeDefined()
+})
+
+it.each([0, 17])('says that no form waits only if none waits for others either: %i', async (unseen) => {
+  await list([], { hamletForms: answer({ forms: [], total: 0, counts: {}, unseen }) })
+  const none = hamletFormsTexts.vi.inbound.empty.waiting
+  expect(await screen.findAllByText(unseen === 0 ? none : /^Còn 17 phiếu đang chờ/)).toHaveLength(1)
+  expect(screen.queryByText(unseen === 0 ? /^Còn/ : none)).toBeNull()
 })

@@ -171,3 +171,20 @@ it('offers the import while a source ends before the period does, and still lets
   expect((await screen.findByRole('dialog')).textContent).toContain('danh sách từ Nội vụ mới có đến 26/03/2027')
   expect(screen.getByRole('button', { name: reportsTexts.vi.reports.sendNow }).hasAttribute('disabled')).toBe(false)
 })
+
+it('leaves the unanswered rows of a sent disaster report to the paper', async () => {
+  const rows = [
+    ['1', 'Nhà sập', 'cái', '2', 'x'],
+    ['2', 'Nhà ngập', 'cái', '', 'x'],
+  ].map((texts, row) => ({ cells: texts.map((text, i) => ({ ref: `${'ABCDE'[i]}${row + 1}`, text })) }))
+  const report = { id: 'r', title: 'Lũ quét', asked_ms: 1, due_ms: 0, disaster: true, households: true }
+  const page = {
+    report,
+    blocks: [{ boxed: true, rows }],
+    sendings: [{ at_ms: 1, by: 'Lan', tick: 'here' }],
+  } as ReportPage
+  await draw(<OneReport id="r" />, { api: fakeApi({ report: () => Promise.resolve(page) }) })
+  await userEvent.click(await screen.findByText(/^Lần 1/))
+  expect((await screen.findByText('Nhà ngập')).closest(`.${css.onPaper}`)).not.toBeNull()
+  expect(screen.getByText('Nhà sập').closest(`.${css.onPaper}`)).toBeNull()
+})
