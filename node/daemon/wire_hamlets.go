@@ -1,6 +1,7 @@
 package daemon
 
 import (
+	"github.com/vungxa/vungxa/node/auth"
 	"github.com/vungxa/vungxa/node/internal/citizens/lookup/slipcode"
 	"github.com/vungxa/vungxa/node/internal/office/hamletforms"
 )
@@ -8,5 +9,6 @@ import (
 func (d *Daemon) newHamletForms() *hamletforms.Service {
 	return &hamletforms.Service{
 		Env: d.env(), Erasures: d.erasures(), Photos: d.attachments, PhoneAddress: slipcode.PhoneAddress,
+		Officers: func() []auth.Officer { return d.signIn.Auth.Officers() },
 	}
 }

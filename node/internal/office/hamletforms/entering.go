@@ -5,6 +5,7 @@ import (
 	"errors"
 	"maps"
 	"slices"
+	"strings"
 	"time"
 
 	"github.com/vungxa/vungxa/crdt"
@@ -28,6 +29,11 @@ var (
 		"this household or person is in the register already; open the form and compare them")
 	errUnfit = node.Errorf(node.Conflict, "Có câu trả lời không còn hợp với sổ. Hãy mở ra xem.",
 		"some answers no longer fit the register; look at the form")
+	errCorrected = node.Errorf(node.Conflict,
+		"Có cán bộ đang sửa phiếu này mà chưa lưu. Hãy để người đó vào sổ, hoặc mở ra xem.",
+		"an officer has unsaved corrections to this form; let that officer enter it, or look at the form")
+	errOddArea = node.Errorf(node.Conflict, "Diện tích có thể ghi nhầm đơn vị. Hãy mở ra xem.",
+		"an area may be in the wrong unit; look at the form")
 	errRecordStands = node.Errorf(node.Conflict, "Phiếu này đã thành một dòng trong sổ. Hãy xóa dòng đó trước.",
 		"this form has become a record; delete that first")
 )
@@ -128,8 +134,12 @@ func (s *Service) enterAll(
 	defer s.deciding.Unlock()
 	v := s.visit(context.WithoutCancel(ctx), caller) // A closed tab must not leave half of them.
 	out := HamletOutcomes{Outcomes: []HamletOutcome{}}
+	corrected, err := s.correctedForms()
+	if err != nil {
+		return out, err
+	}
 	for _, id := range in.Body.IDs {
-		outcome, err := v.enterUnread(id, in.Body.Day, in.Body.Houses[id])
+		outcome, err := v.enterUnread(id, in.Body.Day, in.Body.Houses[id], corrected)
 		if refusal, ok := errors.AsType[*node.Error](err); ok && isRefusal(err) {
 			outcome = HamletOutcome{ID: id, Refused: &refusal.Message}
 		} else if err != nil {
@@ -147,7 +157,7 @@ func isRefusal(err error) bool {
 }
 
 // enterUnread enters a form as it is proposed, unless the officer has to look at it.
-func (v *visit) enterUnread(id, day, house string) (HamletOutcome, error) {
+func (v *visit) enterUnread(id, day, house string, corrected map[string]bool) (HamletOutcome, error) {
 	f, err := v.openToEnter(id)
 	if err != nil {
 		return HamletOutcome{}, err
@@ -161,6 +171,10 @@ func (v *visit) enterUnread(id, day, house string) (HamletOutcome, error) {
 		return HamletOutcome{}, errUnfit
 	case p.listed != "" && p.listed != f.ownID(v.Scope).String():
 		return HamletOutcome{}, errListed
+	case corrected[f.id.String()]:
+		return HamletOutcome{}, errCorrected
+	case f.form.ID == DamageForm && hasOddArea(f.c, p.values):
+		return HamletOutcome{}, errOddArea
 	default:
 		if house != "" {
 			graded, err := route.ParseValues(f.c, map[string]any{"Nha": house})
@@ -171,6 +185,38 @@ func (v *visit) enterUnread(id, day, house string) (HamletOutcome, error) {
 		}
 		return v.enter(f, engine.Change{Key: f.ownKey(), Values: p.values}, nil)
 	}
+}
+
+// correctedForms returns the IDs of the forms to which an officer has a draft of corrections on this machine. The page
+// gives such a draft the key "hamlet-form.ID~WINDOW".
+func (s *Service) correctedForms() (map[string]bool, error) {
+	ids := map[string]bool{}
+	for _, officer := range s.Officers() {
+		drafts, err := s.Unfiltered.Drafts(officer.ID, nil)
+		if err != nil {
+			return nil, err
+		}
+		for _, draft := range drafts {
+			if rest, ok := strings.CutPrefix(draft.Key, "hamlet-form."); ok {
+				id, _, _ := strings.Cut(rest, "~")
+				ids[id] = true
+			}
+		}
+	}
+	return ids, nil
+}
+
+// plausibleHectares is also the page's limit, above which it warns that an area was probably meant in square metres.
+const plausibleHectares = 30
+
+func hasOddArea(c *schema.Collection, household map[string]any) bool {
+	for _, field := range c.Fields {
+		area, _ := household[field.Name].(schema.Fixed)
+		if field.Type == schema.Decimal && (area < 0 || area.Float() > plausibleHectares) {
+			return true
+		}
+	}
+	return false
 }
 
 func (v *visit) openToEnter(id string) (received, error) {

@@ -329,6 +329,26 @@ func TestAListedHouseholdHasToBeCompared(t *testing.T) {
 	n.box.wantRecords(damages.Collection, 4)
 }
 
+func TestAFormWithAColleaguesDraftIsNotEnteredUnread(t *testing.T) {
+	n := newNetwork(t)
+	corrected, plain := n.damage("Lý A Chứ"), n.damage("Hờ A Dơ")
+	draft := []byte(`{"GiaSuc":"7"}`)
+	testkit.Check(t, n.box.Unfiltered.PutDraft(colleague, "hamlet-form."+corrected.String()+"~1", draft))
+	wantRefusal(t, n.box.enterTogether("", corrected, plain)[0], errCorrected)
+	n.box.wantState(corrected, stateWaiting)
+	n.box.wantState(plain, stateEntered)
+	testkit.Must(n.box.enterWith(corrected, HamletEntry{}))
+}
+
+func TestAFormWithTooManyHectaresIsNotEnteredUnread(t *testing.T) {
+	n := newNetwork(t)
+	odd, plain := n.damage("Lý A Chứ", "Ao", "30.5"), n.damage("Hờ A Dơ", "Lua", "30", "GiaCam", "200")
+	wantRefusal(t, n.box.enterTogether("", odd, plain)[0], errOddArea)
+	n.box.wantState(odd, stateWaiting)
+	n.box.wantState(plain, stateEntered)
+	testkit.Must(n.box.enterWith(odd, HamletEntry{}))
+}
+
 func TestTheRegistersChecksRefuseOneFormAndLeaveTheOthers(t *testing.T) {
 	n := newNetwork(t)
 	bad, good := n.damage("Lý A Chứ", "SoKhau", "500"), n.damage("Hờ A Dơ")

@@ -34,6 +34,9 @@ const (
 	naPong               = "na-pong"
 )
 
+// colleague is the ID of a second officer on each machine.
+const colleague = "hoa"
+
 var officeScope = downlink.ScopeOf(baoLam)
 
 // machine is a node with the feature, and an officer who is signed in there.
@@ -73,6 +76,7 @@ func (n *network) serve(at *testkit.Node) *machine {
 	service := &Service{Env: env, Erasures: eraser, Photos: photos, PhoneAddress: slipcode.PhoneAddress}
 	m := &machine{Service: service, eraser: eraser, node: at, t: n.t}
 	officer := auth.Officer{ID: fmt.Sprintf("son%x", at.ID[0]), Name: "Lý Văn Sơn", Roles: []string{"mot-cua"}}
+	service.Officers = func() []auth.Officer { return []auth.Officer{officer, {ID: colleague}} }
 	m.caller = route.Caller{Officer: officer, Records: visibletest.As(at, pack, nil), Save: m.save}
 	m.caller.Opened = func(context.Context, *schema.Collection, crdt.RecordID) {}
 	return m

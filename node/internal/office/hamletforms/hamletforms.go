@@ -40,6 +40,8 @@ type Service struct {
 	Photos   *attach.Store
 	// PhoneAddress returns where the province serves phones, or "" while it doesn't.
 	PhoneAddress func(fields.Records) (string, error)
+	// Officers returns those who can have drafts on this machine.
+	Officers func() []auth.Officer
 
 	deciding sync.Mutex // held from reading a form's state until the officer's decision is saved
 }
