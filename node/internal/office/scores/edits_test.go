@@ -1,6 +1,7 @@
 package scores
 
 import (
+	"slices"
 	"testing"
 
 	"github.com/vungxa/vungxa/node/engine"
@@ -94,5 +95,39 @@ func TestAListsOfficerKeepsAnOverdueMonthWhenSheNamesAColleagueAfterFinishing(t 
 	m.save("hoa", engine.Change{Collection: "dossiers", Record: &added.Record, Values: values{"GiaoCho": "son"}})
 	if after := m.sheet("hoa").Lines; len(before) != 1 || describe(after) != describe(before) {
 		t.Errorf("her sheet for December had %s, and now has %s", describe(before), describe(after))
+	}
+}
+
+func TestLateWorkStaysWithTheFiguresOfficerWhenItsSecondHolderPassesItOn(t *testing.T) {
+	for first, want := range map[string]string{"lan": "lan", "head": "son"} {
+		m := newScoringOffice(t)
+		m.goTo(1)
+		id := m.task("lan", "DC.05", 1, 5, 0)
+		m.goTo(7)
+		m.finish(id)
+		ended := m.nowMS()
+		get := func() *engine.View { return testkit.Must(m.node.Get(t.Context(), "tasks", id)) }
+		for i, edit := range []struct{ by, to string }{{first, "son"}, {"son", "hoa"}} {
+			m.goTo(9 + i)
+			change, desk := values{"NguoiLam": edit.to}, &counter.Desk{Engine: m.node, Pack: m.Pack, Now: m.Now}
+			office := registers.Office{Desk: desk, Me: m.as(edit.by).Officer}
+			testkit.Check(t, office.LogEdit(t.Context(), get(), change))
+			m.save(edit.by, engine.Change{Collection: "tasks", Record: &id, Values: change})
+		}
+		c, _ := m.Pack().Collection("tasks")
+		earlier, inFigures := facts.Holders(c, get().Values)
+		for _, holding := range slices.Backward(earlier) {
+			if holding.UntilMS > ended {
+				inFigures = holding.Officer
+			}
+		}
+		if inFigures != want {
+			t.Errorf("after %s has named son, the figures count it for %s, want %s", first, inFigures, want)
+		}
+		for _, officer := range []string{"lan", "son", "hoa"} {
+			if lines := m.sheet(officer).Lines; (len(lines) == 1) != (officer == want) {
+				t.Errorf("after %s has named son, %s has the lines %q", first, officer, describe(lines))
+			}
+		}
 	}
 }

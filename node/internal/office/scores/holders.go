@@ -25,13 +25,12 @@ const (
 // holdersOf returns who has had a piece of work, from its changes of holder, as far as it matters in a month.
 func holdersOf(s staff, p piece, month formula.Month) []formula.Holder {
 	holders := []formula.Holder{{Since: receivedAt(p.register, p.record)}}
-	for _, change := range p.changes {
+	for i, change := range p.changes {
 		last := &holders[len(holders)-1]
 		if last.Officer = cmp.Or(last.Officer, change.from); p.Ended != 0 && change.Since > endedBy(p.register, p.record) {
-			// She can't rid herself of a delay by naming a colleague afterwards. Nor does a handover move finished work:
-			// its machine hadn't heard of the end.
 			wasLate, latest := p.FirstDue != 0 && p.Ended > p.Waits.Deadline(p.FirstDue, 0), p.changes[len(p.changes)-1]
-			if last.Officer != "" && (wasLate && latest.by == last.Officer || latest.why != "") {
+			if keeper := keeperOf(last.Officer, p.changes[i:], wasLate); keeper != "" {
+				last.Officer = keeper
 				return holders
 			}
 			if finisher, _ := finisherOf(s, p); last.Officer == "" && wasLate && finisher != "" && latest.by == finisher {
@@ -56,6 +55,20 @@ func holdersOf(s staff, p piece, month formula.Month) []formula.Holder {
 	}
 	holders[len(holders)-1].Officer = holderOf(s, p, month)
 	return withListed(s, p, month, holders, p.record.Values[p.register.AssignedField] == nil)
+}
+
+// keeperOf returns who keeps finished work in spite of the changes after its end, or "" if the last one corrects who
+// did it. Nobody can rid herself of a delay by naming a colleague afterwards. Nor does a handover move finished work:
+// its machine hadn't heard of the end.
+func keeperOf(holder string, later []change, wasLate bool) (keeper string) {
+	for _, c := range later {
+		if holder != "" && (c.why != "" || wasLate && (c.by == holder || c.by != "" && c.by == c.from)) {
+			keeper = holder
+		} else {
+			holder, keeper = c.Officer, ""
+		}
+	}
+	return keeper
 }
 
 // withListed gives work that nobody had to a list's officer. She counts only in the months before an assignment here,
