@@ -1,10 +1,11 @@
-import { screen } from '@testing-library/react'
+import { screen, waitFor } from '@testing-library/react'
 import userEvent from '@testing-library/user-event'
 import { expect, it, vi } from 'vitest'
 import { boats, nodeState, schema } from '../../testkit/pack'
 import { draw, fakeApi } from '../../testkit/render'
 import type { Directive } from './calls'
 import { DirectivePage } from './DirectivePage'
+import { DirectiveList } from './DirectivesPage'
 
 const shell = {
   id: 'r1',
@@ -46,6 +47,40 @@ it.each([
   })
   await draw(<DirectivePage schema={schema} collection={undefined} id="r1" />, { api })
   expect(await screen.findByText(sentence)).toBeDefined()
+})
+
+it.each([
+  { arrived: 1, communes: 18, judged: false },
+  { arrived: 1, communes: 1, judged: false },
+  { arrived: 9, communes: 18, judged: true },
+])('judges at the centre only if half of 18 communes have it: $arrived of $communes', async (c) => {
+  const rebound = { verdict: 'beyond', gain: 9, most: 2 }
+  const effect = { ...effects[0], directed: { ...directed, after: amount(93) }, others: { ...directed, rebound } }
+  const directive = {
+    ...measured,
+    collection: 'province_directives',
+    early: false,
+    reach: { ...shell.reach, cover: { heard: 18, communes: 56, provinces: 1, behind: 0 } },
+    effects: [effect],
+  } as unknown as Directive
+  const provinces = [{ ...c, code: '04', name: 'Cao Bằng', state: 'passed' as const, edition: '', withdrawn: false }]
+  const api = fakeApi({
+    node: () => Promise.resolve({ ...nodeState, scope: 'n' }),
+    overviewDirective: () => Promise.resolve(directive),
+    directives: () => Promise.resolve({ directives: [directive], may_issue: false }),
+    centreDeliveries: () => Promise.resolve({ provinces }),
+  })
+  await draw(
+    <>
+      <DirectivePage schema={schema} collection={undefined} id="r1" />
+      <DirectiveList limit={5} />
+    </>,
+    { api },
+  )
+  await screen.findByText('đã chuyển xuống xã')
+  await waitFor(() => expect(screen.getAllByText(c.judged ? 'Khá hơn' : 'Chưa kết luận được')).toHaveLength(2))
+  expect(screen.queryAllByText(/có vẻ đã có tác dụng/).length > 0).toBe(c.judged)
+  expect(screen.queryAllByText(/chưa đến một nửa số xã/).length > 0).toBe(!c.judged)
 })
 
 const copy = (commune: string, more = {}) => ({

@@ -26,7 +26,7 @@ import { Card, InHeading } from '../../base/ui/Page'
 import { ProblemNote } from '../../base/ui/ProblemNote'
 import { Table, type Column } from '../../base/ui/Table'
 import { EffectLine } from './EffectLine'
-import { BeforeAndAfter, Outcome, outcomeOf } from './Outcome'
+import { BeforeAndAfter, Outcome, outcomeOf, useUnreceived } from './Outcome'
 import { verdict } from './verdict'
 import { type Comparison, type Directive, type DirectiveStep, type Effect, directivesCalls } from './calls'
 import { useDirectives } from './queries'
@@ -195,6 +195,7 @@ function EffectMethod({ directive }: Props) {
   const words = useFigureWords(directivesTexts)
   const { t, label, number } = words
   const atCentre = useAtCentre()
+  const unreceived = useUnreceived(directive)
   const covers = (atCentre || directive.from_centre) && t(atCentre ? 'relay.coversProvinces' : 'relay.coversCommunes')
   // The page shows what is known now, and data that arrived late may have changed the weeks before the directive.
   const revised = ({ baseline, directed: { before }, figure: { unit } }: Effect) => {
@@ -203,7 +204,11 @@ function EffectMethod({ directive }: Props) {
     return then !== now && t('directives.revised', { then, now })
   }
   const verdicts = directive.effects.map((one) =>
-    sentences(`${label(one.figure.label)}.`, verdict(directive, one, words), revised(one)),
+    sentences(
+      `${label(one.figure.label)}.`,
+      unreceived ? t('relay.unreceived') : verdict(directive, one, words),
+      revised(one),
+    ),
   )
   return (
     <Topic title={t('directives.effectTopic')} open>
@@ -262,8 +267,9 @@ function EffectPanel({ directive, effect }: Props & { effect: Effect }) {
       ),
     })),
   ]
-  const outcome = outcomeOf({ directive, effect })
-  const judged = (['beyond', 'within'] as const).find((known) => known === others?.rebound?.verdict)
+  const unreceived = useUnreceived(directive)
+  const outcome = outcomeOf({ directive, effect }, unreceived)
+  const judged = !unreceived && (['beyond', 'within'] as const).find((known) => known === others?.rebound?.verdict)
   const aim = t('figures.target', { value: number(effect.target, figure.unit) })
   return (
     <Panel
@@ -280,7 +286,12 @@ function EffectPanel({ directive, effect }: Props & { effect: Effect }) {
         <Outcome directive={directive} effect={effect} />
         {' · '}
         {judged && t(`directives.says.rebound.${others?.rebound?.back ? 'back' : judged}`)}
-        {!judged && <Mark reasons={[verdict(directive, effect, words)]} words={t('directives.why')} />}
+        {!judged && (
+          <Mark
+            reasons={[unreceived ? t('relay.unreceived') : verdict(directive, effect, words)]}
+            words={t('directives.why')}
+          />
+        )}
       </div>
       <Box mb="md">
         <EffectLine effect={effect} issued={directive.issued} />

@@ -1,5 +1,7 @@
 // A directive's figure before and after, and what came of it in a word or two. Neither claims a cause.
 import { Chip } from '../../base/ui/Chip'
+import { useAtCentre } from '../../feature/network/level'
+import { useDeliveries } from '../../server/relay/Deliveries'
 import { difference, meets, useFigureWords } from '../overview/words'
 import type { Directive, Effect } from './calls'
 import { directivesTexts } from './texts'
@@ -17,11 +19,27 @@ export function BeforeAndAfter({ directive: { early }, effect: { figure, directe
   )
 }
 
+/**
+ * The centre's figures cover whole provinces. They say nothing about a directive unless at least half of the communes
+ * in them are known to have it.
+ */
+export function useUnreceived({ id, early, effects, reach }: Directive) {
+  const needsCounts = useAtCentre() && !early && effects.length > 0
+  const provinces = useDeliveries(id, needsCounts).data?.provinces ?? []
+  if (!needsCounts) return false
+  const total = (count: 'arrived' | 'communes') => provinces.reduce((sum, one) => sum + one[count], 0)
+  return 2 * total('arrived') < Math.max(1, total('communes'), reach.cover?.heard ?? 0)
+}
+
 /** A change of a share by fewer points than this is no news. */
 const leastPoints = 3
 
-export function outcomeOf({ directive: { early }, effect: { figure, directed, others, target } }: Props) {
+export function outcomeOf(
+  { directive: { early }, effect: { figure, directed, others, target } }: Props,
+  unreceived = false,
+) {
   if (early) return 'early'
+  if (unreceived) return 'unclear'
   const rise = difference(directed.before, directed.after, figure.unit)
   const { low, high } = directed.after
   // Saves that are still missing may put the true value on either side of the target.
@@ -34,9 +52,9 @@ export function outcomeOf({ directive: { early }, effect: { figure, directed, ot
   return isSmall || others?.rebound?.verdict === 'within' || others?.rebound?.back ? 'unclear' : 'better'
 }
 
-export function Outcome(props: Props) {
+export function Outcome(props: Props & { directive: Directive }) {
   const { t } = useFigureWords(directivesTexts)
-  const outcome = outcomeOf(props)
+  const outcome = outcomeOf(props, useUnreceived(props.directive))
   const text = t(`directives.outcome.${outcome}`)
   if (outcome === 'met' || outcome === 'worse') return <Chip tone={outcome === 'met' ? 'ok' : 'bad'}>{text}</Chip>
   return <span>{text}</span>

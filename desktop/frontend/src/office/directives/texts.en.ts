@@ -10,6 +10,8 @@ export default {
       'These figures cover whole provinces, including communes that didn’t get the directive, and are compared with other provinces that have figures. The centre has only totals, so its ranges may be wider than a province’s.',
     coversCommunes:
       'These figures cover only the communes listed below. The centre uses the whole province’s totals, so its values and ranges may differ.',
+    unreceived:
+      'Fewer than half of the communes are known to have the directive, so the figures don’t show its effect.',
     silent: 'no figures for over a week',
     few: 'few records, so the figure moves by chance',
   },
