@@ -48,8 +48,8 @@ installed: ## install this commit as `go install` does from a git URL, and see i
 packages-test: $(UI)/dist/index.html ## install, upgrade and remove the packages in fresh Debians; ONLY=server picks one; needs root
 	@deploy/packages/test.sh $(ONLY)
 
-desktop-test: desktop ## work in the window as an officer would, on a screen in memory; pictures in bin/desktop/pictures
-	@$(WORKSHOP)/desktop-test.sh $(notdir $(LATEST))
+desktop-test: desktop $(LATEST) ## work in the window as an officer would, on a screen in memory; pictures in bin/desktop/pictures
+	@$(WORKSHOP)/desktop-test.sh $(LATEST)
 
 windows-test: $(UI)/dist/index.html windows-powercut ## also install, use and remove the Windows program; needs root
 	@deploy/packages/windows/test.sh

@@ -19,13 +19,14 @@ officer='Nguyen Thi Thu' password='mot cau de nho'
 patience=${PATIENCE:-120} # seconds that one step may take
 rm -rf "$pictures"
 mkdir -p "$pictures"
-# The window of an earlier commit, which is this script's argument, has to work with this node.
+# This script's argument is the program of an earlier release, named after its commit. That release's window has to work
+# with this node.
 older=$PWD/bin/desktop/older source=$(mktemp -d)
-git archive "$1" go.mod go.sum desktop/window | tar -x -C "$source"
+git archive "$(basename "$1")" go.mod go.sum desktop/window | tar -x -C "$source"
 CGO_ENABLED=1 deploy/workshop/go.sh -C "$source" build -buildvcs=false -ldflags "-s -w" \
   -tags desktop,production,webkit2_41 -o "$older/vungxa-window" ./desktop/window
 rm -r "$source"
-ln -sf ../vungxa-node "$older"
+cp --remove-destination "$1" "$older/vungxa-node"
 export HOME XDG_DATA_HOME XDG_CONFIG_HOME XDG_CACHE_HOME LANG=C.UTF-8 OMP_THREAD_LIMIT=1
 HOME=$(mktemp -d)
 XDG_DATA_HOME=$HOME/data XDG_CONFIG_HOME=$HOME/config XDG_CACHE_HOME=$HOME/cache
@@ -454,18 +455,45 @@ switches_language 'This machine is locked' 'Máy đang khóa' shift+Tab shift+Ta
 LANG=en_US.UTF-8 starts_with 'Đang mở dữ liệu' 20-vietnamese
 echo "ok: the starting screen has the language that she chose last, whatever the system's is"
 
-open_window "${older@Q}/vungxa-window"
+# The PC has only what the last release's installer put there, and gets this release as an update.
+newer=$program program=$older
+signer() { "$newer/vungxa-node" update "$@" --key at/key --password-stdin <<<'mot cau that dai de ky' 2>>at/says; }
+version=$("$newer/vungxa-node" version | cut -d ' ' -f 2)
+runs_update() { [ "$("$(readlink "/proc/$(pgrep -P "$(child vungxa-node)")/exe")" version)" = "vungxa $version" ]; }
+public_key=$(signer key)
+signer sign --version "$version" --out at/release "linux/$(dpkg --print-architecture)=$newer/vungxa-node" >/dev/null
+open_window
 sees 'Máy đang khóa'
 sign_in "$password"
 begin_reception 'khai tu' 'đăng ký khai tử' 'Pham Thi Lan'
+node update trust "$public_key" >/dev/null || failed "the key is trusted"
+"$program/vungxa-node" update add at/release --dir "$office" >>at/says 2>&1 || failed "the release is added"
+# Outside office hours the machine has begun by itself, and may not answer.
+"$program/vungxa-node" update now --dir "$office" >>at/says 2>&1 || true
+until_true runs_update 2>/dev/null
+sees 'Mật khẩu' 21-updated
+! shows 'Máy đang khóa' || failed "the machine stays unlocked"
+types "$password"
+keys Return
+sees 'Pham Thi Lan' 21-updated-form
+save_reception
+print_dialog
+print_to 21-updated-slip 148x210 1 'Pham Thi Lan'
+echo "ok: the last release updates itself under its own window, and what she was typing is saved"
+
+keys F5
+sees 'Pham Thi Lan'
+open_today
+begin_reception 'khai tu' 'đăng ký khai tử' 'Ly Van Pao'
 kill -9 "$(child vungxa-node)"
 sees 'Máy đang khóa'
 types "$password"
 keys Return
-sees 'Pham Thi Lan'
+sees 'Ly Van Pao'
+runs_update || failed "the update runs again"
 save_reception
 print_dialog
-print_to 21-older-slip 148x210 1 'Pham Thi Lan'
+print_to 21-older-slip 148x210 1 'Ly Van Pao'
 drops "$scan" 'Thả để thêm vào hồ sơ này'
 keys End
 sees 'Trích lục' 21-older
@@ -481,6 +509,7 @@ ask_to_close
 quits keys Tab Tab Return
 echo "ok: the last release's window runs and restarts this node, prints, attaches, keeps a draft, and is brought back"
 
+program=$newer
 open_window
 sees 'Máy đang khóa'
 sign_in "$password"
