@@ -114,7 +114,8 @@ func (f *Files) isStored(h attach.Hash) (bool, error) {
 // Piece returns part of an attachment. It returns nothing of a damaged one, which package lostfiles then gets back.
 func (f *Files) Piece(scopes []crdt.Scope, hash [32]byte, offset uint64, most int) ([]byte, uint64, error) {
 	points, err := f.Engine().PointsTo(scopes, hash)
-	if err != nil || !points {
+	// Another member may apply a save before the member that made it does, and wouldn't ask for its file again.
+	if err != nil || !points && !f.AmongMembers(scopes) {
 		return nil, 0, err
 	}
 	b, total, err := f.Attachments.Piece(hash, offset, most)

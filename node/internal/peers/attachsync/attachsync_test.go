@@ -159,6 +159,15 @@ func TestAScanThatNoRecordRefersToIsNeitherTakenNorSent(t *testing.T) {
 	equal(t, "the request to another commune", testkit.Must(province.Lacks(neighbour, nil)), "<nil>")
 }
 
+func TestAMemberSendsAnotherAScanWhoseRecordItHasNotAppliedYet(t *testing.T) {
+	_, province := synced(t)
+	_, _, err := province.Attachments.Put(t.Context(), strings.NewReader(scan))
+	check(t, err)
+	equal(t, "the scan, to another member", province.offered(members, scan), scan)
+	equal(t, "the scan, to an office", province.offered(commune, scan), "")
+	equal(t, "a scan that isn't here", province.offered(members, otherScan), "")
+}
+
 func TestADiskErrorRefusesOnlyThePiece(t *testing.T) {
 	_, province := synced(t, scan)
 	check(t, os.WriteFile(province.dir, nil, 0o600)) // Nothing can be written below a file.
