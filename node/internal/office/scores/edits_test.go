@@ -78,6 +78,25 @@ func TestAnOfficerCannotMoveUnassignedWorkThatSheFinishedLate(t *testing.T) {
 	}
 }
 
+func TestUnassignedLateWorkStaysWithItsFinisherWhenHerColleaguePassesItOn(t *testing.T) {
+	m := newScoringOffice(t)
+	m.goTo(2)
+	id := m.node.Create("dossiers", values{
+		"MaTTHC": "1.001193", "ChuHoSo": "Thử", "NgayTiepNhan": day(2), "NgayHenTra": day(4), "TrangThaiHoSo": "2",
+	})
+	m.goTo(7)
+	m.step("hoa", "dossiers", id, values{"TrangThaiHoSo": "9", "NgayKetThucXuLy": day(7)}, steps.Step{Move: "finish"})
+	for i, edit := range []struct{ by, to string }{{"hoa", "son"}, {"son", "head"}} {
+		m.goTo(9 + i)
+		m.save(edit.by, engine.Change{Collection: "dossiers", Record: &id, Values: values{"GiaoCho": edit.to}})
+	}
+	for _, officer := range []string{"hoa", "son", "head"} {
+		if lines := m.sheet(officer).Lines; (len(lines) == 1) != (officer == "hoa") {
+			t.Errorf("%s has the lines %q", officer, describe(lines))
+		}
+	}
+}
+
 func TestAListsOfficerKeepsAnOverdueMonthWhenSheNamesAColleagueAfterFinishing(t *testing.T) {
 	m := newScoringOffice(t)
 	m.goTo(2)

@@ -28,16 +28,18 @@ func holdersOf(s staff, p piece, month formula.Month) []formula.Holder {
 	for i, change := range p.changes {
 		last := &holders[len(holders)-1]
 		if last.Officer = cmp.Or(last.Officer, change.from); p.Ended != 0 && change.Since > endedBy(p.register, p.record) {
-			wasLate, latest := p.FirstDue != 0 && p.Ended > p.Waits.Deadline(p.FirstDue, 0), p.changes[len(p.changes)-1]
-			if keeper := keeperOf(last.Officer, p.changes[i:], wasLate); keeper != "" {
-				last.Officer = keeper
-				return holders
-			}
-			if finisher, _ := finisherOf(s, p); last.Officer == "" && wasLate && finisher != "" && latest.by == finisher {
+			wasLate, later := p.FirstDue != 0 && p.Ended > p.Waits.Deadline(p.FirstDue, 0), p.changes[i:]
+			finisher, _ := finisherOf(s, p)
+			passedOn := keeperOf(finisher, later, wasLate) == finisher || later[len(later)-1].by == finisher
+			if last.Officer == "" && wasLate && finisher != "" && passedOn {
 				if p.Ended <= month.To {
 					last.Officer = finisher
 				}
 				return withListed(s, p, month, holders, true)
+			}
+			if keeper := keeperOf(last.Officer, later, wasLate); keeper != "" {
+				last.Officer = keeper
+				return holders
 			}
 			break // It corrects who did the work.
 		}
