@@ -5,6 +5,7 @@ import (
 	"crypto/ed25519"
 	"encoding/hex"
 	"encoding/json"
+	"slices"
 	"strings"
 
 	"github.com/vungxa/vungxa/node"
@@ -123,17 +124,24 @@ func (t toCommunes) order(ctx context.Context, c *console, o daemon.UpdateOrder)
 		o.Communes = append(o.Communes, commune.Code)
 	}
 	o.Version = t.Version
-	return t.atRunning.order(ctx, c, o, func(a daemon.UpdateAnswer) { c.offersOf(t.Version, a.Outcomes) })
+	return t.atRunning.order(ctx, c, o, func(a daemon.UpdateAnswer) { c.offersOf(t.Version, o.Communes, a.Outcomes) })
 }
 
-// offersOf prints what has become of an offer or a withdrawal, which a mistyped version leaves without effect.
-func (c *console) offersOf(version string, all []updates.Outcome) {
-	if len(all) > 0 {
-		c.outcomes(all)
+// offersOf prints what has become of an offer or a withdrawal, which a mistyped version or commune leaves without
+// effect.
+func (c *console) offersOf(version string, named []string, all []updates.Outcome) {
+	if len(all) == 0 {
+		c.say("Không có gì thay đổi, vì chưa xã nào được gửi bản %s. Xem các bản đã gửi bằng vungxa update status.",
+			"Nothing has changed, because no commune has been offered %s. vungxa update status lists the offers.", version)
 		return
 	}
-	c.say("Không có gì thay đổi, vì chưa xã nào được gửi bản %s. Xem các bản đã gửi bằng vungxa update status.",
-		"Nothing has changed, because no commune has been offered %s. vungxa update status lists the offers.", version)
+	c.outcomes(all)
+	for _, code := range named {
+		if !slices.ContainsFunc(all, func(o updates.Outcome) bool { return o.Commune == code }) {
+			c.say("Không có gì thay đổi ở xã %s, vì xã này chưa được gửi bản %s.",
+				"Nothing has changed for the commune %s, which hasn't been offered %s.", code, version)
+		}
+	}
 }
 
 type updateOffer struct {

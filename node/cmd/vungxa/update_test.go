@@ -20,8 +20,18 @@ func TestUpdateStatusNamesUnansweredMachines(t *testing.T) {
 
 func TestWithdrawingAMistypedVersionSaysThatNothingHasChanged(t *testing.T) {
 	var out strings.Builder
-	(&console{out: &out, english: true}).offersOf("1.2.1", nil)
+	(&console{out: &out, english: true}).offersOf("1.2.1", nil, nil)
 	if said := out.String(); !strings.HasPrefix(said, "Nothing has changed") || !strings.Contains(said, "1.2.1") {
+		t.Errorf("it says %q", said)
+	}
+}
+
+func TestWithdrawingFromACommuneWithoutTheOfferSaysSo(t *testing.T) {
+	var out strings.Builder
+	offers := []updates.Outcome{{Version: "1.3.0", Commune: "00769", State: updates.Waiting}}
+	(&console{out: &out, english: true}).offersOf("1.3.0", []string{"00769", "00721"}, offers)
+	said := out.String()
+	if strings.Count(said, "Nothing has changed") != 1 || !strings.Contains(said, "for the commune 00721") {
 		t.Errorf("it says %q", said)
 	}
 }
