@@ -80,7 +80,7 @@ it.each([
   await screen.findByText('đã chuyển xuống xã')
   await waitFor(() => expect(screen.getAllByText(c.judged ? 'Khá hơn' : 'Chưa kết luận được')).toHaveLength(2))
   expect(screen.queryAllByText(/có vẻ đã có tác dụng/).length > 0).toBe(c.judged)
-  expect(screen.queryAllByText(/chưa đến một nửa số xã/).length > 0).toBe(!c.judged)
+  expect(screen.queryAllByText(/ít nhất một nửa số xã/).length > 0).toBe(!c.judged)
 })
 
 const copy = (commune: string, more = {}) => ({
