@@ -13,6 +13,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/vungxa/vungxa/node/daemon"
 	"github.com/vungxa/vungxa/node/internal/testkit"
 )
 
@@ -58,6 +59,20 @@ func TestTwoProcessesOnOneDirectory(t *testing.T) {
 	command(t, "--lang", "en", "backup", "--dir", c.box.dir, "--to", to).says(t, 0, "backup 2")
 	command(t, "--lang", "en", "restore", "--from", to, "--identity", key, "--dir", c.box.dir).says(t, 1, "choose a new directory")
 	command(t, "--lang", "en", "verify", "--dir", filepath.Join(c.dir, "nobody")).says(t, 1, "node.json is missing")
+}
+
+// Every command takes the directory's lock for a moment, to see whether a node runs.
+func TestANodeStartsWhileACommandLooksAtItsDirectory(t *testing.T) {
+	t.Parallel()
+	dir := filepath.Join(t.TempDir(), "box")
+	told(t, hoasPassword+"\n", "new", "--dir", dir, "--commune", "01290", "--officer", "Nông Thị Hoa", "--password-stdin")
+	unlock := testkit.Must(daemon.Lock(dir))
+	unlocked := make(chan error, 1)
+	time.AfterFunc(500*time.Millisecond, func() { unlocked <- unlock() })
+	var ready struct{ URL string }
+	started := spawn(t, "run", "--json", "--dir", dir, "--listen", "127.0.0.1:0")
+	testkit.Check(t, started.tell(&ready))
+	testkit.Check(t, <-unlocked)
 }
 
 // A box burns down with what it had saved and not sent since its backup; the rest

@@ -3,6 +3,7 @@
 package systemtest
 
 import (
+	"errors"
 	"fmt"
 	"os"
 	"os/exec"
@@ -58,7 +59,8 @@ func TestGuidedSetupFoundsServerThatAdmitsByItself(t *testing.T) {
 		"province", "setup", "--dir", dir, "--to", papers, "--listen", "127.0.0.1:0").says(t, 0, "Backed up to")
 	sheet, phrase := onDocument(t, papers, "sheet"), onDocument(t, papers, "passphrase")
 
-	run := exec.Command("env", "CREDENTIALS_DIRECTORY="+papers, testkit.Must(program()), "run", "--dir", dir)
+	run := exec.Command("env", "CREDENTIALS_DIRECTORY="+papers, testkit.Must(program()),
+		"run", "--dir", dir, "--listen", "127.0.0.1:0")
 	server := testkit.Must(start(run, ""))
 	t.Cleanup(server.kill)
 	atServer := func(lines []string, args ...string) *process {
@@ -66,7 +68,7 @@ func TestGuidedSetupFoundsServerThatAdmitsByItself(t *testing.T) {
 	}
 	eventually(t, "the server, unlocked by its credential", func() error {
 		if status := answer(t, nil, "province", "member", "status", "--dir", dir); status.code(t) != 0 {
-			return fmt.Errorf("%s", status.err.String())
+			return errors.Join(errors.New(status.err.String()), server.running())
 		}
 		return nil
 	})

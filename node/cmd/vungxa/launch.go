@@ -25,8 +25,12 @@ var errTold = errors.New("the program has ended with an error")
 // program gave way to another. Nobody is there to start it again.
 const betweenPrograms = 5 * time.Minute
 
+// atStart is how long any other start waits. Each command takes the directory for a moment, to see whether a node runs.
+const atStart = 2 * time.Second
+
 // launch runs the node with the program that its shelf names, which at first is this one.
 func (r runCmd) launch(ctx context.Context, c *console, opts daemon.Options) error {
+	opts.AwaitLock = atStart
 	shelf := daemon.ShelfOf(r.Dir, opts)
 	if image := os.Getenv(update.SlotVariable); image != "" {
 		opts.Slots = update.Ordering{Shelf: shelf, Running: image, Version: version, Failed: os.Getenv(update.FailedVariable)}
