@@ -277,3 +277,16 @@ it('says that an incoming document is not registered until it has its number', a
   const rows = await screen.findAllByRole('row', { name: /Sao Mai/ })
   expect(rows.map(({ textContent }) => textContent.includes('Chưa vào sổ'))).toEqual([true, false])
 })
+
+it('widens a day’s column by the room that it keeps from a number before it', async () => {
+  const widthOfDay = async (columns: string[]) => {
+    const { unmount } = await draw(<ListPage schema={schema} collection={{ ...boats, columns }} />, {
+      api: fakeApi(searching()),
+    })
+    const { width } = (await screen.findByRole('columnheader', { name: 'NgayDen (vi)' })).style
+    unmount()
+    return width
+  }
+  expect(await widthOfDay(['NgayDen', 'SoNguoi', 'TinhTrang'])).toBe('110px')
+  expect(await widthOfDay(['SoNguoi', 'NgayDen', 'TinhTrang'])).toBe('124px')
+})

@@ -161,10 +161,11 @@ const namesCommunes = ({ collection }: CollectionProps, records: Rec[]) =>
 const isDate = ({ type }: Field) => type === 'date' || type === 'datetime'
 
 /** The pixels that a day, a number, a phone or an answer needs. A text has no such width. */
-function pixelsOf({ code }: Collection, field: Field): number | undefined {
+function pixelsOf({ code }: Collection, field: Field, before?: Field): number | undefined {
   if (field.name === code) return 120
   if (/DienThoai/.test(field.name)) return 112
-  if (isDate(field)) return field.type === 'date' ? 110 : 142
+  // The table pads a column that follows a number, which would cut the year off.
+  if (isDate(field)) return (field.type === 'date' ? 110 : 142) + (before && isNumber(before) ? 14 : 0)
   if (isNumber(field)) return field.type === 'integer' && field.label.vi.length <= shortLabel ? 76 : 116
   return field.type === 'bool' ? 90 : undefined
 }
@@ -196,7 +197,7 @@ function useColumns(pack: CollectionProps, records: Rec[]): Column<Rec>[] {
   const codeLast = names.toSorted((a, b) => Number(a === collection.code) - Number(b === collection.code))
   const [titles, others] = [fieldsOf(pack, [collection.title]), fieldsOf(pack, codeLast)]
   // The texts share what the other columns leave. The title gets the largest share.
-  const pixels = others.map((field) => pixelsOf(collection, field))
+  const pixels = others.map((field, i) => pixelsOf(collection, field, others[i - 1]))
   const taken = pixels.reduce<number>((sum, px) => sum + (px ?? 0), selectPx + 14 + (hasStep ? stepPx : 0))
   const hasLongTitle = titles.some(({ type, max }) => type === 'multiline' || max > 200)
   const ofTitle = isOutgoing && !hasStep ? 3.6 : hasLongTitle || isReview ? 2.3 : 1.6
