@@ -140,6 +140,8 @@ func TestEveryReadingRouteAnswersWhileTheDiskRefusesWrites(t *testing.T) {
 	for _, r := range o.requests(o.office) {
 		before[r] = o.answer(o.office, r).Code
 	}
+	// A save that no peer has been offered yet isn't sealed, and sealing it would need the disk.
+	o.office.do("POST", "collections/petitions/records", object{"values": object{"NoiDung": "Đường hỏng"}})
 	refuseWrites(t, o.office.Daemon)
 	// As on a full disk, no file of records is made without its line in the audit log.
 	makesFile := regexp.MustCompile(`^POST .*/(export|word|folder|extract)$`)

@@ -65,6 +65,11 @@ func (e *Engine) Heads(scope crdt.Scope) (map[crdt.LogID]crdt.Head, error) {
 	return e.ledger.Heads(scope)
 }
 
+// HeldHeads is like Heads, but writes nothing; see [ledger.Ledger.HeldHeads].
+func (e *Engine) HeldHeads(scope crdt.Scope) (map[crdt.LogID]crdt.Head, error) {
+	return e.ledger.HeldHeads(scope)
+}
+
 // Segment returns a log's sealed entries in (after, upTo] for a peer; upTo 0 is no limit. See [ledger.Ledger.Segment].
 func (e *Engine) Segment(id crdt.LogID, after, upTo uint64) (*wire.Segment, error) {
 	return e.ledger.Segment(id, after, upTo)

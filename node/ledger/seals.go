@@ -19,9 +19,28 @@ const (
 // Heads returns the sealed heads of a scope's logs. It first seals this device's unsealed entries, including those of
 // earlier incarnations.
 func (led *Ledger) Heads(scope crdt.Scope) (map[crdt.LogID]crdt.Head, error) {
-	heads := map[crdt.LogID]crdt.Head{}
-	var unsealed []crdt.LogID
-	err := led.Store.View(func(tx *store.Tx) error {
+	heads, unsealed, err := led.sealedHeads(scope)
+	for _, l := range unsealed {
+		if err == nil {
+			heads[l.ID], err = led.seal(l.ID)
+		}
+	}
+	return heads, err
+}
+
+// HeldHeads returns what Heads would, but seals nothing. It works on a disk that refuses writes, and isn't for peers.
+func (led *Ledger) HeldHeads(scope crdt.Scope) (map[crdt.LogID]crdt.Head, error) {
+	heads, unsealed, err := led.sealedHeads(scope)
+	for _, l := range unsealed {
+		heads[l.ID] = l.Head
+	}
+	return heads, err
+}
+
+// sealedHeads also returns this device's logs that have unsealed entries.
+func (led *Ledger) sealedHeads(scope crdt.Scope) (heads map[crdt.LogID]crdt.Head, unsealed []store.Log, err error) {
+	heads = map[crdt.LogID]crdt.Head{}
+	err = led.Store.View(func(tx *store.Tx) error {
 		gaps, err := tx.Gaps()
 		if err != nil {
 			return err
@@ -37,17 +56,12 @@ func (led *Ledger) Heads(scope crdt.Scope) (map[crdt.LogID]crdt.Head, error) {
 				heads[l.ID] = head
 			}
 			if gap == 0 && l.Sealed != l.Head && l.ID.Device == led.Device {
-				unsealed = append(unsealed, l.ID)
+				unsealed = append(unsealed, l)
 			}
 			return nil
 		})
 	})
-	for _, id := range unsealed {
-		if err == nil {
-			heads[id], err = led.seal(id)
-		}
-	}
-	return heads, err
+	return heads, unsealed, err
 }
 
 func (led *Ledger) seal(id crdt.LogID) (crdt.Head, error) {

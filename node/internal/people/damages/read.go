@@ -22,7 +22,7 @@ import (
 type Records interface {
 	EachHeld(*schema.Collection, crdt.Scope, func(engine.Held)) error
 	Get(ctx context.Context, collection string, id crdt.RecordID) (*engine.View, error)
-	Heads(crdt.Scope) (map[crdt.LogID]crdt.Head, error)
+	HeldHeads(crdt.Scope) (map[crdt.LogID]crdt.Head, error)
 	Revision(collection string) uint64
 }
 
@@ -62,7 +62,7 @@ func Read(ctx context.Context, from Records, pack *schema.Pack, scope crdt.Scope
 	if !kept {
 		return List{}, nil
 	}
-	heads, err := from.Heads(scope) // This comes first, so that the version claims no save that wasn't read.
+	heads, err := from.HeldHeads(scope) // This comes first, so that the version claims no save that wasn't read.
 	if err != nil {
 		return List{}, err
 	}
