@@ -2,7 +2,7 @@
 
 # Some checks want an older program: the latest release; the last one before 1.0.0; the last one without closed books, a
 # fallback for the main machine or progress at the centre; or the last commit whose provinces had no members yet.
-LATEST := bin/releases/d7b01a5a9
+LATEST := bin/releases/d920385c2
 BEFORE_V1 := bin/releases/f83b1fc
 WITHOUT_BOOKS := bin/releases/a8faf07
 WITHOUT_MEMBERS := bin/releases/8c2db706
