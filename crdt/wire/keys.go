@@ -4,6 +4,7 @@ import (
 	"crypto/sha256"
 	"crypto/subtle"
 	"encoding/binary"
+	"slices"
 
 	"github.com/vungxa/vungxa/crdt"
 )
@@ -96,12 +97,14 @@ func Commitment(e *crdt.Entry, i int) crdt.Hash {
 // Erase returns a copy of the entry in which the i-th operation's payload is replaced by its commitment. The other
 // operations get keys of their own, because the entry's key would yield the erased one's. The chain hash doesn't
 // change. The caller must also drop the salt of the entry's span.
-func Erase(e *crdt.Entry, i int) *crdt.Entry {
+func Erase(e *crdt.Entry, i int) *crdt.Entry { return erase(e, []int{i}) }
+
+func erase(e *crdt.Entry, indexes []int) *crdt.Entry {
 	erased := *e
 	erased.Ops = make([]crdt.Op, len(e.Ops))
 	for k, op := range e.Ops {
-		if k == i {
-			op.Erased = Commitment(e, i)
+		if slices.Contains(indexes, k) {
+			op.Erased = Commitment(e, k)
 			op.Elem, op.Value, op.Key = nil, nil, crdt.Key{}
 		} else if op.Erased == (crdt.Hash{}) {
 			op.Key = opKey(e, k)
@@ -113,13 +116,21 @@ func Erase(e *crdt.Entry, i int) *crdt.Entry {
 }
 
 // EraseOp erases the payload of the i-th operation of an encoded entry, like [Erase], and returns the new encoding.
-func EraseOp(entry []byte, i int) ([]byte, error) {
+func EraseOp(entry []byte, i int) ([]byte, error) { return EraseOps(entry, []int{i}) }
+
+// EraseOps is like [EraseOp] for several operations, and decodes the entry only once.
+func EraseOps(entry []byte, indexes []int) ([]byte, error) {
 	e, err := DecodeEntry(entry)
 	if err != nil {
 		return nil, err
 	}
-	if i < 0 || i >= len(e.Ops) {
-		return nil, noSuchOp(i, len(e.Ops))
+	for _, i := range indexes {
+		if i < 0 || i >= len(e.Ops) {
+			return nil, noSuchOp(i, len(e.Ops))
+		}
 	}
-	return EncodeEntry(Erase(e, i))
+	if len(indexes) == 0 {
+		return entry, nil
+	}
+	return EncodeEntry(erase(e, indexes))
 }

@@ -113,18 +113,14 @@ func (ops Ops) ObeyAside(tx *store.Tx, o Op) error {
 
 // FromEntry erases the payloads of the operations at indexes from an encoded entry. Its chain hash doesn't change.
 func FromEntry(raw []byte, indexes []int) ([]byte, error) {
-	hash := wire.ChainHash(raw)
-	for _, i := range indexes {
-		erased, err := wire.EraseOp(raw, i)
-		if err != nil {
-			return nil, fmt.Errorf("erase operation %d: %w", i, err)
-		}
-		raw = erased
+	erased, err := wire.EraseOps(raw, indexes)
+	if err != nil {
+		return nil, fmt.Errorf("erase operations: %w", err)
 	}
-	if wire.ChainHash(raw) != hash {
+	if wire.ChainHash(erased) != wire.ChainHash(raw) {
 		return nil, errors.New("an erased entry has another chain hash")
 	}
-	return raw, nil
+	return erased, nil
 }
 
 // FromRecord erases the payload of one write from a record and returns it. was reports whether the record had the
