@@ -77,7 +77,7 @@ func TestDecodedOpensLikeItsSegment(t *testing.T) {
 func TestQuickCompressionComesBack(t *testing.T) {
 	for _, size := range []int{1, 255, 256, 1023, 1024, 4096, 4097} {
 		b := bytes.Repeat([]byte{7}, size)
-		if back, err := decompress(must(compressQuickly(b))); err != nil || !bytes.Equal(back, b) {
+		if back, err := decompress(must(compressQuickly(b)), MaxSegmentBody); err != nil || !bytes.Equal(back, b) {
 			t.Errorf("%d bytes come back as %d: %v", size, len(back), err)
 		}
 	}

@@ -24,6 +24,8 @@ type wireOnto struct {
 // ErrNotOnto means that a segment doesn't directly follow the given entry.
 var ErrNotOnto = errors.New("segment: it doesn't follow that entry")
 
+var errLongOnto = fmt.Errorf("segment: %w: a long one is never encoded onto an entry", ErrFormat)
+
 // EncodeSegmentOnto is like EncodeSegment, but omits what the reader can take from the entry before the segment. The
 // reader must also have the salt of that entry's span, if the segment has it.
 func EncodeSegmentOnto(s *Segment, before *crdt.Entry) ([]byte, error) {
@@ -34,6 +36,9 @@ func EncodeSegmentOnto(s *Segment, before *crdt.Entry) ([]byte, error) {
 func (c Codec) EncodeSegmentOnto(s *Segment, before *crdt.Entry) ([]byte, error) {
 	if before.Log != s.Log || before.Seq+1 != s.First {
 		return nil, fmt.Errorf("%w: seq %d after %d", ErrNotOnto, s.First, before.Seq)
+	}
+	if s.IsLong() {
+		return nil, errLongOnto
 	}
 	b, err := c.pack(s, before)
 	if err != nil {
@@ -46,7 +51,7 @@ func (c Codec) EncodeSegmentOnto(s *Segment, before *crdt.Entry) ([]byte, error)
 			w.Salts = nil
 		}
 	}
-	return withinLimit(w)
+	return withinLimit(w, b.coding)
 }
 
 // DecodeSegmentOnto decodes what EncodeSegmentOnto writes, given the previous entry and its span's salt. It returns
@@ -69,6 +74,8 @@ func (c Codec) DecodeSegmentOnto(b []byte, before *crdt.Entry, salt *Salt) (Deco
 	s := &Segment{Log: before.Log, First: before.Seq + 1}
 	held := map[uint64]Salt{}
 	switch {
+	case w.Coding == codingLong:
+		return Decoded{}, errLongOnto
 	case w.Held > 1 || w.Held == 1 && (Span(before.Seq) != Span(s.First) || len(w.Salts) > 0 && len(w.Salts[0]) > 0):
 		return Decoded{}, fmt.Errorf("segment: %w: a salt that is not of the span of the entry before", ErrFormat)
 	case w.Held == 1 && salt == nil:

@@ -13,8 +13,8 @@ import (
 	"github.com/vungxa/vungxa/crdt"
 )
 
-// Limits of a segment. MaxSegment bounds its encoded bytes, and MaxSegmentBody the bytes of its entries as an array in
-// carried form. Even an incompressible body fits, so any node can forward a segment that another accepted.
+// Limits of an ordinary segment. MaxSegment bounds its encoded bytes, and MaxSegmentBody the bytes of its entries as an
+// array in carried form. Even an incompressible body fits.
 const (
 	MaxSegment        = 256 << 10
 	MaxSegmentBody    = 224 << 10
@@ -53,6 +53,7 @@ const (
 	codingEntries = iota // zstd of the array of entries in carried form
 	codingColumns        // zstd of columns, and raw bits
 	codingMixed          // columns through the predictor
+	codingLong           // like codingEntries, within the limits of a long segment
 )
 
 // ErrNotHeld is wrapped where a segment needs a salt that its reader doesn't hold.
@@ -63,6 +64,9 @@ func EncodeSegment(s *Segment) ([]byte, error) { return Codec{}.EncodeSegment(s)
 
 // EncodeSegment encodes a segment in its most compact coding, like [EncodeSegment], but reuses the Codec's memory.
 func (c Codec) EncodeSegment(s *Segment) ([]byte, error) {
+	if s.IsLong() {
+		return EncodeSegmentQuickly(s)
+	}
 	b, err := c.pack(s, nil)
 	if err != nil {
 		return nil, err
@@ -78,6 +82,9 @@ func EncodeSegmentQuickly(s *Segment) ([]byte, error) {
 		return nil, err
 	}
 	b := &body{coding: codingEntries}
+	if s.IsLong() {
+		b.coding = codingLong
+	}
 	if b.seal, err = Marshal(s.Seal); err != nil { // With the whole seal, neither side has to hash the last entry.
 		return nil, err
 	}
@@ -104,12 +111,20 @@ func (s *Segment) encode(b *body) ([]byte, error) {
 	return withinLimit(wireSegment{
 		Format: Format, Scope: string(s.Log.Scope), Log: nameOf(s.Log), First: s.First, Seal: b.seal, Salts: b.salts,
 		Coding: b.coding, Body: b.bytes,
-	})
+	}, b.coding)
 }
 
-func withinLimit(w any) ([]byte, error) {
+// limitOf returns how many bytes an encoded segment with a coding may have.
+func limitOf(coding uint) int {
+	if coding == codingLong {
+		return MaxLongSegment
+	}
+	return MaxSegment
+}
+
+func withinLimit(w any, coding uint) ([]byte, error) {
 	b, err := Marshal(w)
-	if err == nil && len(b) > MaxSegment {
+	if err == nil && len(b) > limitOf(coding) {
 		err = fmt.Errorf("segment of %d bytes: too large to send", len(b))
 	}
 	return b, err
@@ -137,13 +152,12 @@ func (c Codec) pack(s *Segment, before *crdt.Entry) (*body, error) {
 	return c.chooseColumns(s, whole, before), nil
 }
 
-// entryArray returns the entries in their carried form as one array, if that is within a segment's limits.
+// entryArray returns the entries in their carried form as one array, if that is within a long segment's limits.
 func (s *Segment) entryArray() ([]byte, error) {
-	array, err := Marshal(s.Entries)
-	if err == nil && (len(array) > MaxSegmentBody || len(s.Entries) > MaxSegmentEntries) {
-		err = fmt.Errorf("segment of %d entries and %d bytes: too large to send", len(s.Entries), len(array))
+	if !FitLongSegment(s.Entries) {
+		return nil, fmt.Errorf("segment of %d entries and %d bytes: too large to send", len(s.Entries), carriedSize(s.Entries))
 	}
-	return array, err
+	return Marshal(s.Entries)
 }
 
 // chooseColumns returns the segment's smallest body: a columnar one that decodes to the same entries, or else whole,
@@ -257,7 +271,7 @@ func (c Codec) columns(s *Segment, b *body, before *crdt.Entry) ([]*crdt.Entry, 
 			return nil, fmt.Errorf("%w: raw bits that end too early", ErrFormat)
 		}
 		raw, packed := b.bytes[k:k+int(n)], b.bytes[k+int(n):]
-		columns, err := decompress(packed)
+		columns, err := decompress(packed, MaxSegmentBody)
 		if err != nil {
 			return nil, err
 		}
@@ -267,14 +281,17 @@ func (c Codec) columns(s *Segment, b *body, before *crdt.Entry) ([]*crdt.Entry, 
 		defer release()
 		return readColumns(newMixReader(p, b.bytes), s.Log, s.First, s.Salts, before)
 	}
-	return nil, fmt.Errorf("%w: coding %d; this program knows 0 to 2", ErrFormat, b.coding)
+	return nil, fmt.Errorf("%w: coding %d; this program knows 0 to 3", ErrFormat, b.coding)
 }
 
 // readBody decompresses b and sets s.Entries from it. before is the previous entry if b was encoded onto it, or nil.
 func (c Codec) readBody(s *Segment, b *body, before *crdt.Entry) (d Decoded, err error) {
 	d.Segment = s
+	if b.coding == codingLong {
+		return d, s.readLong(b.bytes)
+	}
 	if b.coding == codingEntries {
-		array, err := decompress(b.bytes)
+		array, err := decompress(b.bytes, MaxSegmentBody)
 		if err != nil {
 			return d, err
 		}
@@ -344,13 +361,16 @@ func DecodeSegment(b []byte) (*Segment, error) {
 // DecodeSegment decodes a segment and checks its form and limits, like [DecodeSegment], but reuses the Codec's memory.
 func (c Codec) DecodeSegment(b []byte) (Decoded, error) {
 	var w wireSegment
-	if err := Unmarshal(b, MaxSegment, &w); err != nil {
+	if err := Unmarshal(b, MaxLongSegment, &w); err != nil {
 		return Decoded{}, fmt.Errorf("segment: %w", err)
+	}
+	if limit := limitOf(w.Coding); len(b) > limit {
+		return Decoded{}, fmt.Errorf("segment: %w: %d bytes; at most %d", ErrFormat, len(b), limit)
 	}
 	if err := checkFormat(w.Format); err != nil {
 		return Decoded{}, fmt.Errorf("segment: %w", err)
 	}
-	if len(w.Scope) == 0 || len(w.Scope) > crdt.MaxScope || w.First == 0 || w.First+MaxSegmentEntries < w.First {
+	if len(w.Scope) == 0 || len(w.Scope) > crdt.MaxScope || w.First == 0 || w.First+MaxLongEntries < w.First {
 		return Decoded{}, fmt.Errorf("segment: %w: no scope or no first entry", ErrFormat)
 	}
 	if w.Log.Class > crdt.ClassBulk {
@@ -387,7 +407,7 @@ func (c Codec) unpack(s *Segment, b *body, before *crdt.Entry, held map[uint64]S
 		return Decoded{}, fmt.Errorf("segment: %w", err)
 	}
 	n := uint64(len(s.Entries))
-	if n == 0 || n > MaxSegmentEntries {
+	if n == 0 || n > MaxSegmentEntries && b.coding != codingLong {
 		return Decoded{}, fmt.Errorf("segment: %w: %d entries; want 1 to %d", ErrFormat, n, MaxSegmentEntries)
 	}
 	if spans := Span(s.Last()) - Span(s.First) + 1; uint64(len(b.salts)) > spans {

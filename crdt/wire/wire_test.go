@@ -161,7 +161,7 @@ func TestSegmentRefuses(t *testing.T) {
 
 func TestDecompressionIsBounded(t *testing.T) {
 	bomb := zstdEncoder.EncodeAll(make([]byte, 64<<20), nil)
-	if _, err := decompress(bomb); !errors.Is(err, ErrFormat) {
+	if _, err := decompress(bomb, MaxSegmentBody); !errors.Is(err, ErrFormat) {
 		t.Errorf("64 MiB of zeros in %d bytes: %v; want ErrFormat", len(bomb), err)
 	}
 }

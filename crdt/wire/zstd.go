@@ -33,12 +33,13 @@ func compressQuickly(b []byte) ([]byte, error) {
 	return append(append(frame, byte(block), byte(block>>8), byte(block>>16)), b...), err
 }
 
-func decompress(b []byte) ([]byte, error) {
+// decompress unpacks one zstd frame to at most limit bytes.
+func decompress(b []byte, limit int) ([]byte, error) {
 	n, err := oneFrame(b)
 	if err != nil {
 		return nil, err
 	}
-	out, err := zstdDecoder.DecodeAll(b, make([]byte, 0, min(n, MaxSegmentBody)))
+	out, err := zstdDecoder.DecodeAll(b, make([]byte, 0, min(n, limit)))
 	if err != nil {
 		return nil, fmt.Errorf("%w: %w", ErrFormat, err)
 	}
