@@ -33,6 +33,8 @@ type Exported struct {
 	Entries uint64 // entries that the recipients aren't known to have
 	Whole   int    // attachments that were written to their end
 	More    bool   // not everything fitted
+	// Withheld has the reasons for which entries were left out although there was room, each once.
+	Withheld []reconcile.Text
 }
 
 // Export writes what the recipients lack, in parts, as far as there is room. The files in the result are durable, even
@@ -59,6 +61,7 @@ func (b *Bundles) export(ctx context.Context, s *Stick, o Order) (out Exported, 
 		if err != nil {
 			return out, fmt.Errorf("write a bundle: %w", err)
 		}
+		out.noteWithheld(w.Held)
 		if w.Items == 0 || order.From == nil && o.ended(w) || repeats(order, w) {
 			out.More = w.Full
 			break
@@ -84,6 +87,14 @@ func (b *Bundles) export(ctx context.Context, s *Stick, o Order) (out Exported, 
 		return out, nil
 	}
 	return out, b.removeFrom(s, o.To, part)
+}
+
+func (e *Exported) noteWithheld(held map[crdt.LogID]reconcile.Held) {
+	for _, log := range slices.SortedFunc(maps.Keys(held), crdt.LogID.Compare) {
+		if h := held[log]; h.Withheld() && !slices.Contains(e.Withheld, h.Reason) {
+			e.Withheld = append(e.Withheld, h.Reason)
+		}
+	}
 }
 
 // ended reports whether an export that continues a previous drive (After) can be skipped, because w has nothing new.

@@ -21,7 +21,7 @@ import (
 const MaxCalls = 32
 
 const (
-	maxCall     = MaxCommand + 1024
+	maxCall     = maxLongCommand + 1024
 	aboutOrder  = "order"
 	dialTimeout = 30 * time.Second // long, because a timeout closes the whole connection, which may only be busy
 )

@@ -10,6 +10,9 @@ import (
 // commandsAhead commands in memory.
 const MaxCommand = 1 << 20
 
+// maxLongCommand is the largest size of a command that has only a long segment.
+const maxLongCommand = commandOverhead + segmentOverhead + wire.MaxLongSegment
+
 // Upper bounds on the encoding overhead of a command, and of each segment in it.
 const (
 	commandOverhead = 16
@@ -44,7 +47,7 @@ func encodeCommands(segments []*wire.Segment) ([][]byte, error) {
 		if err != nil {
 			return nil, fmt.Errorf("segment of %s: %w", s.Log, err)
 		}
-		if size+segmentOverhead+len(b) > MaxCommand {
+		if size+segmentOverhead+len(b) > MaxCommand && len(packed) > 0 {
 			if err := flush(); err != nil {
 				return nil, err
 			}
@@ -60,7 +63,7 @@ func encodeCommands(segments []*wire.Segment) ([][]byte, error) {
 // decodeCommand returns the log segments in a Raft command from encodeCommands. Its errors wrap ErrCommand.
 func decodeCommand(b []byte) ([]*wire.Segment, error) {
 	var c command
-	if err := wire.Unmarshal(b, MaxCommand, &c); err != nil {
+	if err := wire.Unmarshal(b, maxLongCommand, &c); err != nil {
 		return nil, fmt.Errorf("%w: %w", ErrCommand, err)
 	}
 	if c.Format != wire.Format || c.Kind != kindSegments || len(c.Segments) == 0 {

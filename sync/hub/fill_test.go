@@ -9,6 +9,7 @@ import (
 	"net"
 	"os"
 	"path/filepath"
+	"sync/atomic"
 	"testing"
 	"testing/synctest"
 	"time"
@@ -27,6 +28,7 @@ type threeMembers struct {
 	hubs      [3]*Hub
 	addresses map[string]string
 	log       *testLog
+	outdated  atomic.Bool // a member can't read long segments
 }
 
 // newThreeMembers starts a group that its first member leads. change, unless it is nil, adapts each configuration.
@@ -72,6 +74,7 @@ func (g *threeMembers) join(i int) *Hub {
 	c, find := g.configs[i], func(key ed25519.PublicKey) (string, bool) { return g.addresses[string(key)], true }
 	c.Layer = g.hosts[i].RaftLayer(find)
 	c.Group = &Group{Calls: g.hosts[i].CallLayer(find), Admits: func(string, string) bool { return true }}
+	c.Group.ReadLong = func() bool { return !g.outdated.Load() }
 	h := must(Open(c))
 	g.t.Cleanup(func() { _ = h.Close() })
 	g.hubs[i] = h
@@ -150,7 +153,7 @@ func (c slowConn) Write(b []byte) (int, error) {
 	return c.Conn.Write(b)
 }
 
-// Sixteen of the largest commands take 67 s on such a line, and an append may last 10.
+// Sixteen of the largest commands take 134 s on such a line, and an append may last 10.
 func TestLargestAppendCrossesALineOfTwoMegabits(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		ctx, cancel := context.WithCancel(t.Context())
@@ -173,7 +176,7 @@ func TestLargestAppendCrossesALineOfTwoMegabits(t *testing.T) {
 		}()
 		q := raft.AppendEntriesRequest{LeaderCommitIndex: commandsAhead}
 		for i := range uint64(commandsAhead) {
-			q.Entries = append(q.Entries, &raft.Log{Index: i + 1, Term: i + 1, Data: make([]byte, MaxCommand)})
+			q.Entries = append(q.Entries, &raft.Log{Index: i + 1, Term: i + 1, Data: make([]byte, maxLongCommand)})
 		}
 		var a raft.AppendEntriesResponse
 		if err := g.AppendEntries("other", "other", &q, &a); err != nil || !a.Success || a.LastLog != commandsAhead {

@@ -14,13 +14,14 @@ import (
 
 // fsm is Raft's state machine. It hands each command to the store once.
 type fsm struct {
-	store   Store
-	items   Items
-	sealer  Sealer
-	epoch   uint64
-	alone   bool          // there are no other members
-	storing sync.Mutex    // held while the store's index is raised
-	applied atomic.Uint64 // the store's index
+	store    Store
+	items    Items
+	sealer   Sealer
+	epoch    uint64
+	alone    bool          // there are no other members
+	readLong func() bool   // see Group.ReadLong; nil without a group
+	storing  sync.Mutex    // held while the store's index is raised
+	applied  atomic.Uint64 // the store's index
 
 	applying atomic.Bool // the store is at work on committed commands
 
@@ -180,6 +181,11 @@ func (f *fsm) open(sealed []byte) ([]*wire.Segment, *change, error) {
 	}
 	segments, err := decodeCommand(b)
 	return segments, nil, err
+}
+
+// refusesLong reports whether a segment is a long one, at which another member might stop.
+func (f *fsm) refusesLong(s *wire.Segment) bool {
+	return f.readLong != nil && s.IsLong() && !f.readLong()
 }
 
 // fail records the first failure, and reports it through Fatal.

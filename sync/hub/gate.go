@@ -66,7 +66,7 @@ func (g *gate) Close() error {
 func (g *gate) silent() bool { return g.fsm.filling.Load() || g.fsm.stuck.Load() > 0 }
 
 // appendBytes is how many bytes of commands one append carries, unless a single command is larger. At 2 Mbit/s they
-// take half a second, so a heartbeat that queues behind them is still in time. The largest command takes 4.2 s of the
+// take half a second, so a heartbeat that queues behind them is still in time. The largest command takes 8.4 s of the
 // 10 s that an append may last.
 const appendBytes = 128 << 10
 

@@ -22,6 +22,8 @@ type Group struct {
 	Answer func(ctx context.Context, about string, question []byte) ([]byte, error)
 	// Committed reports whether Raft has already applied a segment here.
 	Committed func(*wire.Segment) bool
+	// ReadLong reports whether all members can read long segments. It may be nil if they always can.
+	ReadLong func() bool
 }
 
 // patience is how long a member tries to get a command committed. It spans several elections.
@@ -49,7 +51,7 @@ func (h *Hub) together(
 	h.group = &group{Group: *c.Group, h: h}
 	h.group.ctx, h.group.stop = context.WithCancel(context.Background())
 	h.transport = newGate(h.transport.(*raft.NetworkTransport), h.fsm, h.filler)
-	h.fsm.sealer, h.fsm.waits = unsealed{}, true
+	h.fsm.sealer, h.fsm.waits, h.fsm.readLong = unsealed{}, true, c.Group.ReadLong
 	logs, err := raft.NewLogCache(logsCached, sealedLog{log, c.Sealer})
 	return logs, sealedSnapshots{snapshots, c.Sealer}, err
 }

@@ -23,6 +23,7 @@ import (
 	"fmt"
 	"log/slog"
 	"os"
+	"slices"
 	"sync"
 	"time"
 
@@ -73,6 +74,8 @@ var (
 	ErrSnapshot    = errors.New("damaged snapshot")
 	ErrHole        = errors.New("the store has a hole, so no snapshot of it is taken until a peer or " +
 		"`vungxa repair` has filled it")
+	ErrLong = errors.New("history that has grown through an erasure can't be passed on " +
+		"until every member answers and has been updated")
 	ErrDisk      = errors.New("the disk has failed under raft's log")
 	ErrReadOnly  = errors.New("the store can't be written just now")
 	ErrAway      = errors.New("no majority of the members can be reached from here")
@@ -301,6 +304,9 @@ func (h *Hub) Offer(ctx context.Context, segments []*wire.Segment) (uint64, erro
 }
 
 func (h *Hub) propose(ctx context.Context, segments []*wire.Segment, offered bool) (uint64, error) {
+	if slices.ContainsFunc(segments, h.fsm.refusesLong) {
+		return 0, fmt.Errorf("hub: propose: %w", ErrLong)
+	}
 	commands, err := encodeCommands(segments)
 	if err != nil {
 		return 0, fmt.Errorf("hub: propose: %w", err)

@@ -144,7 +144,7 @@ func resealSnapshot(w io.Writer, r io.Reader, open, seal Sealer) error {
 	}
 	for count := uint64(0); ; count++ {
 		about := to.header.aboutSegment(count)
-		b, err := from.readItem(r, about, wire.MaxSegment)
+		b, err := from.readItem(r, about, wire.MaxLongSegment)
 		if err != nil {
 			return err
 		}

@@ -102,7 +102,7 @@ func (s *snapshot) write(w io.Writer) error {
 		return sinkErr
 	})
 	switch {
-	case sinkErr != nil, errors.Is(err, ErrHole):
+	case sinkErr != nil, errors.Is(err, ErrHole), errors.Is(err, ErrLong):
 		return fmt.Errorf("hub: snapshot: %w", err) // Raft logs it, keeps its log and retries later
 	case err != nil:
 		return s.fsm.fail(fmt.Errorf("hub: snapshot: store: %w", err))
@@ -119,6 +119,9 @@ func (s *snapshot) each(yield func([]byte) error) error {
 		return err
 	}
 	return s.fsm.store.Segments(func(segment *wire.Segment) error {
+		if s.fsm.refusesLong(segment) {
+			return ErrLong
+		}
 		b, err := wire.EncodeSegment(segment)
 		if err != nil {
 			return err
@@ -219,7 +222,7 @@ func (f *fsm) restoreSegments(r io.Reader, header snapshotHeader) error {
 		return err
 	}
 	for count := uint64(0); ; count++ {
-		b, err := f.readItem(r, header.aboutSegment(count), wire.MaxSegment)
+		b, err := f.readItem(r, header.aboutSegment(count), wire.MaxLongSegment)
 		if err != nil {
 			return err
 		}

@@ -76,7 +76,7 @@ func (s *Session) acknowledge() {
 // drop discards a staged item that will never be finished: both sides are in sync, so it arrived another way. Otherwise
 // every session would start by announcing it. It reports whether it did anything.
 func (s *Session) drop() bool {
-	if !s.met || !s.first || s.in.taking {
+	if !s.met || !s.first || s.in.taking || s.in.long.asked { // The peer may be holding the rest of it back.
 		return false
 	}
 	for lane := range laneContent {

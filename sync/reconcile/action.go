@@ -52,6 +52,10 @@ type Config struct {
 	// SharesRaft says that the peer is a member of the same province, to which Raft brings the entries of all other
 	// devices. See members.go.
 	SharesRaft bool
+	// TakesLong reports whether this node can store a long segment now. If it is nil, the node always can.
+	TakesLong func() bool
+	// Stuck has the logs at which the peer has ended its last sessions, each with the seq from Refusal.StuckAt.
+	Stuck map[crdt.LogID]uint64
 }
 
 // Allowance limits the bytes of a session's frames, in both directions together. Past Bytes only the urgent lanes 0 and
@@ -85,7 +89,7 @@ type Action interface{ action() }
 type Send struct{ Frames [][]byte }
 
 // Read asks for the next segment of a log after the seq After, ending at a seal at or below UpTo (0 for no limit). The
-// driver answers with Segment.
+// driver answers with Segment, Dropped or Unreadable.
 type Read struct {
 	Log         crdt.LogID
 	After, UpTo uint64

@@ -45,22 +45,23 @@ type Declined struct {
 
 // alone is the extra state of a one-way session, which writes or reads a USB bundle instead of talking to a peer.
 type alone struct {
-	s        *Session
-	writing  bool
-	known    bool // the readers know this side's certificate
-	room     int
-	wrote    int // messages written
-	full     bool
-	ended    bool         // the final level message is written
-	revoked  bool         // the reader is revoked, and gets only the reply to its bundle
-	signed   []crdt.Scope // scopes for which this device's receipt is written
-	old      bool         // a newer bundle was already read
-	several  bool         // others read it too
-	before   Memory
-	enclosed []Content // attachments that are to go along, in order
-	whole    int       // attachments written completely
-	level    *level    // the writer's final digest
-	answer   Answer
+	s         *Session
+	writing   bool
+	known     bool // the readers know this side's certificate
+	room      int
+	wrote     int // messages written
+	full      bool
+	ended     bool         // the final level message is written
+	revoked   bool         // the reader is revoked, and gets only the reply to its bundle
+	signed    []crdt.Scope // scopes for which this device's receipt is written
+	old       bool         // a newer bundle was already read
+	several   bool         // others read it too
+	takesLong bool         // its writer takes long segments
+	before    Memory
+	enclosed  []Content // attachments that are to go along, in order
+	whole     int       // attachments written completely
+	level     *level    // the writer's final digest
+	answer    Answer
 }
 
 // maxAnswer bounds the replies of each kind in an Answer.

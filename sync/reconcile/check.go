@@ -60,13 +60,10 @@ func checkPart(lane uint8, b []byte) error {
 }
 
 func maxTotal(lane uint8) uint64 {
-	switch lane {
-	case laneControl:
-		return MaxItem
-	case laneContent:
+	if lane == laneContent {
 		return MaxChunk + 128
 	}
-	return MaxSegmentItem
+	return MaxLongItem
 }
 
 func (m *ack) check() error {

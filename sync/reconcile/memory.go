@@ -31,6 +31,7 @@ type Memory struct {
 	Live               bool                 // saved during a session, so anything newer is in doubt
 	// the last session found the peer's counter gone back, or its memory lost
 	CounterBack, Forgotten bool
+	TakesLong              bool // the peer's newest bundle said that it takes long segments
 }
 
 // Beside returns a copy of m, the memory of a peer learnt from a bundle, with the session counters of line, the stored
@@ -61,6 +62,9 @@ type Held struct {
 	// Deprecated: it is neither set nor read. Of covers the certificate of the log's device.
 	Certificate Hash
 }
+
+// Withheld reports whether the log waits for an update or a repair. The peer then has nothing against its entries.
+func (h Held) Withheld() bool { return h.Code == TooLong || h.Code == Unreadable }
 
 // Doubt is an item that was sent but not acknowledged: a segment up to Row, a receipt (with the weight of the one that
 // the peer had Before), or a certificate. The next session finds out whether it arrived.
@@ -101,6 +105,9 @@ func (s *Session) recall() {
 	if s.config.SharesRaft { // Raft has brought the peer more since then, which would all be sent again.
 		return
 	}
+	if len(s.config.Stuck) > 0 {
+		return
+	}
 	cert, ok := s.config.Known(s.config.Peer)
 	if !m.Known || !ok || hashOf(cert) != m.Peer || s.self() != m.Own {
 		return
@@ -139,7 +146,7 @@ func (s *Session) remember(m *Memory) {
 	for log, h := range m.Held {
 		switch {
 		case s.head(log).Seq != h.Own || s.basis(log) != h.Of:
-		case h.Times < refusedOften:
+		case h.Times < refusedOften || h.Withheld():
 			s.again[log] = h
 		default:
 			s.held[log] = h

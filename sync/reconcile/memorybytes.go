@@ -116,12 +116,13 @@ const (
 	flagLive
 	flagCounterBack
 	flagForgotten
+	flagTakesLong
 )
 
 // Encode encodes a memory for local storage.
 func (m *Memory) Encode() ([]byte, error) {
 	w := wireMemory{Format: memoryFormat, Mine: m.Mine, Its: m.Its, Peer: m.Peer, Own: m.Own, Scopes: m.Scopes}
-	for i, set := range []bool{m.Known, m.Live, m.CounterBack, m.Forgotten} {
+	for i, set := range []bool{m.Known, m.Live, m.CounterBack, m.Forgotten, m.TakesLong} {
 		if set {
 			w.Flags |= 1 << i
 		}
@@ -201,7 +202,8 @@ func DecodeMemory(b []byte) (*Memory, error) {
 	m := &Memory{
 		Mine: w.Mine, Its: w.Its, Known: w.Flags&flagKnown != 0, Live: w.Flags&flagLive != 0,
 		CounterBack: w.Flags&flagCounterBack != 0, Forgotten: w.Flags&flagForgotten != 0,
-		Peer: w.Peer, Own: w.Own, Scopes: w.Scopes, Given: givenOf(w.Given), Carried: givenOf(w.Carried),
+		TakesLong: w.Flags&flagTakesLong != 0,
+		Peer:      w.Peer, Own: w.Own, Scopes: w.Scopes, Given: givenOf(w.Given), Carried: givenOf(w.Carried),
 		Receipts: map[crdt.Scope]map[crdt.Device]uint64{}, Certificates: map[crdt.Device]Hash{}, Base: map[crdt.Scope]*identity.Receipt{},
 		Held: map[crdt.LogID]Held{}, Unfinished: map[uint8]Span{}, Decided: map[crdt.Scope]Decided{},
 	}
@@ -266,7 +268,7 @@ func (p Staged) Encode() ([]byte, error) {
 // DecodeStaged reads what Encode writes.
 func DecodeStaged(b []byte) (Staged, error) {
 	var w wireStaged
-	if err := wire.Unmarshal(b, MaxItem+64, &w); err != nil {
+	if err := wire.Unmarshal(b, MaxLongItem+64, &w); err != nil {
 		return Staged{}, fmt.Errorf("what was staged: %w", err)
 	}
 	return Staged{Lane: w.Lane, Name: w.Name, Total: w.Total, Bytes: w.Bytes}, nil

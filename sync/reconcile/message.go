@@ -18,14 +18,15 @@ const Version = 1
 // Limits of the sync protocol. Sizes are in bytes; the others are counts.
 const (
 	MaxFrame        = 1200
-	MaxItem         = 1 << 20                 // a whole message on lane 0, before it is split
-	MaxSegmentItem  = wire.MaxSegment + 64    // the same on lanes 1 to 3
-	MaxLogs         = identity.MaxReceiptLogs // of a scope
-	MaxDeviceLogs   = MaxLogs / 4             // of one device
-	MaxSigners      = 512                     // of receipts of a scope that heads name
-	MaxCertificates = 1024                    // sent in one session
-	MaxDeclined     = 64                      // items refused in one session
-	MaxReason       = 384                     // of each language
+	MaxItem         = 1 << 20                  // a whole message on lane 0, before it is split
+	MaxSegmentItem  = wire.MaxSegment + 64     // the same on lanes 1 to 3
+	MaxLongItem     = wire.MaxLongSegment + 64 // a long segment, on any of these lanes
+	MaxLogs         = identity.MaxReceiptLogs  // of a scope
+	MaxDeviceLogs   = MaxLogs / 4              // of one device
+	MaxSigners      = 512                      // of receipts of a scope that heads name
+	MaxCertificates = 1024                     // sent in one session
+	MaxDeclined     = 64                       // items refused in one session
+	MaxReason       = 384                      // of each language
 	MaxWhere        = 256
 	MaxContent      = 256 << 20 // an attachment
 	MaxChunk        = 16 << 10  // a piece of an attachment
@@ -40,8 +41,7 @@ const (
 	laneContent = 4
 )
 
-// The kinds of message. Those from 16 to 31, and future ones from 96 on, are items: they are counted, and may be split
-// into parts.
+// The kinds of message. Those from 16 to 31, and from 96 on, are items: they are counted, and may be split into parts.
 const (
 	kindHello       uint8 = 0
 	kindResume      uint8 = 1
@@ -71,6 +71,9 @@ const (
 	kindAside       uint8 = 67
 	kindStreams     uint8 = 68
 	kindStop        uint8 = 69
+	kindAskLong     uint8 = 72 // 70 and 71 follow a refusal (sync/replica)
+	kindTakesLong   uint8 = 73
+	kindLongSegment uint8 = 96
 
 	kindsKnown = 64  // unknown kinds below are refused
 	kindsItems = 96  // unknown kinds from here on count as items
@@ -356,12 +359,20 @@ func encode(m any) ([]byte, error) {
 	}
 	limit := MaxFrame
 	if kind := b[1]; kind == kindHello || isItem(kind) {
-		limit = MaxItem
+		limit = maxMessage(b)
 	}
 	if len(b) > limit {
 		return nil, fmt.Errorf("a message of %d bytes; at most %d", len(b), limit)
 	}
 	return b, nil
+}
+
+// maxMessage returns the most bytes that an item or a hello of the kind of b may have.
+func maxMessage(b []byte) int {
+	if kind, _ := kindOf(b); kind == kindLongSegment {
+		return MaxLongItem
+	}
+	return MaxItem
 }
 
 // kindOf reads a message's kind. Kinds from 24 on take a second byte.
@@ -455,6 +466,8 @@ func blank(kind uint8, b []byte) message {
 		return &streams{}
 	case kindStop:
 		return &stop{}
+	case kindAskLong, kindTakesLong:
+		return &longWord{}
 	case kindAside:
 		return &aside{}
 	case kindAfter:
@@ -465,7 +478,7 @@ func blank(kind uint8, b []byte) message {
 		return &heads{}
 	case kindContent:
 		return &chunk{}
-	case kindSegment, kindReceipt, kindCertificate, kindCheckpoint, kindGroup:
+	case kindSegment, kindLongSegment, kindReceipt, kindCertificate, kindCheckpoint, kindGroup:
 		return &carrier{}
 	}
 	return nil
@@ -475,7 +488,7 @@ func blank(kind uint8, b []byte) message {
 func read(b []byte, m message) error {
 	if n := reflect.TypeOf(m).Elem().NumField() - 1; int(b[0]&31) > n { // kindOf has checked the array's head.
 		var elements []cbor.RawMessage
-		err := wire.Unmarshal(b, MaxItem, &elements)
+		err := wire.Unmarshal(b, maxMessage(b), &elements)
 		if err != nil {
 			return err
 		}
@@ -483,5 +496,5 @@ func read(b []byte, m message) error {
 			return err
 		}
 	}
-	return wire.Unmarshal(b, MaxItem, m)
+	return wire.Unmarshal(b, maxMessage(b), m)
 }

@@ -8,6 +8,9 @@ func (s *Session) takeFirst(m *firstPart, size int) {
 	}
 	in := s.incoming(int(m.Lane))
 	switch {
+	case isLongItem(m.Lane, m.Total) && !s.in.long.agreed:
+		s.Refuse(Refuse(Malformed, "an item of %d bytes on lane %d", m.Total, m.Lane))
+		return
 	case m.Offset == 0:
 		if in.kept > 0 {
 			s.in.unstage = append(s.in.unstage, m.Lane)

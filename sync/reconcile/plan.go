@@ -47,7 +47,8 @@ func (s *Session) planned() *plan {
 			}
 		}
 		for _, d := range s.devices(scope) {
-			if told, ok := s.out.told[d]; ok && told != s.certificate(d) && !slices.Contains(p.devices, d) {
+			told, ok := s.out.told[d]
+			if ok && told != s.certificate(d) && s.certificate(d) != (Hash{}) && !slices.Contains(p.devices, d) {
 				p.devices = append(p.devices, d)
 			}
 		}

@@ -121,6 +121,7 @@ type end struct {
 	dirty   bool             // something was stored since the last view
 	window  int
 	aloof   bool            // it stores nothing, and says that it did
+	damaged crdt.LogID      // a log that it can't read
 	forged  *identity.Chain // what it sends of checkpoints
 	files   *files          // attachments; nil: none
 	in      [][]byte        // frames on their way here
@@ -265,6 +266,10 @@ func (e *end) work() bool {
 	e.todo = nil
 	switch a := a.(type) {
 	case reconcile.Read:
+		if a.Log == e.damaged {
+			e.s.Unreadable()
+			break
+		}
 		seg, err := e.node.Segment(a.Log, a.After, a.UpTo)
 		e.must(err)
 		e.s.Segment(seg)

@@ -106,6 +106,8 @@ func (s *Session) Take(b []byte) {
 		}
 	case *arrived:
 		s.readArrived(m)
+	case *longWord:
+		s.alone.takesLong = m.Kind == kindTakesLong
 	case *aside:
 		s.takeAside(m)
 	case *want, *refused, *whole, *after, *carrier, *delta, *heads, *chunk:
@@ -153,7 +155,7 @@ func (a *alone) concerns(m message) bool {
 // scope returns an item's scope, or false if it has none or can't be decoded.
 func (m *carrier) scope() (crdt.Scope, bool) {
 	switch m.Kind {
-	case kindSegment:
+	case kindSegment, kindLongSegment:
 		if s, err := wire.DecodeSegment(m.Item); err == nil {
 			return s.Log.Scope, true
 		}
@@ -222,6 +224,9 @@ func (s *Session) misremembered() {
 func (s *Session) Learned() *Memory {
 	m, was := s.Memory(), s.alone.before
 	m.Mine, m.Its, m.Live = was.Mine, was.Its, was.Live
+	if !s.alone.old {
+		m.TakesLong = s.alone.takesLong
+	}
 	if s.alone.old || s.alone.several {
 		m.Scopes = was.Scopes
 	} else { // the author doesn't expect data of other scopes

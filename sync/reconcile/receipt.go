@@ -80,7 +80,7 @@ func (s *Session) receiptsDue() []*identity.Receipt {
 		for _, newest := range s.view[scope].Receipts {
 			asked := newest.Signer == s.own.Device && l.again
 			newest = s.takeable(newest)
-			if weight(newest) <= l.given[newest.Signer] && !asked || !s.stands(newest) {
+			if weight(newest) <= l.given[newest.Signer] && !asked || !s.stands(newest) || s.lacksCertificate(newest.Signer) {
 				continue
 			}
 			lacksSome = true

@@ -25,6 +25,7 @@ type receiving struct {
 	refused int  // items that were not taken
 	unstage []uint8
 	asked   map[crdt.LogID]uint64 // where logs were asked for, from a seq on
+	long    longTalk
 }
 
 // incoming holds the bytes received so far of an item that arrives in several frames on one lane.
@@ -119,6 +120,8 @@ func (s *Session) take(m message, kind uint8, size int) {
 		s.takeGet(m)
 	case *streams:
 		s.takeStreams()
+	case *longWord:
+		s.takeLongWord(m)
 	case *stop:
 		s.takeStop(m)
 	case *whole:
@@ -155,7 +158,7 @@ func (s *Session) came(m message, size int) {
 		s.takeChunk(m)
 	case *carrier:
 		switch m.Kind {
-		case kindSegment:
+		case kindSegment, kindLongSegment:
 			s.takeSegmentItem(m.Item)
 		case kindReceipt:
 			s.takeReceipt(m.Item)
@@ -172,7 +175,7 @@ func (s *Session) came(m message, size int) {
 func isSegment(m message) bool {
 	c, ok := m.(*carrier)
 	_, short := m.(*after)
-	return short || ok && c.Kind == kindSegment
+	return short || ok && (c.Kind == kindSegment || c.Kind == kindLongSegment)
 }
 
 func isHeads(m message) bool {
@@ -256,6 +259,7 @@ func (s *Session) takeHello(m *hello, way [][]byte) {
 		}
 		s.sayAgain()
 	}
+	s.refuseStuck()
 	s.out.heads, s.stated = headsAll, true
 	if cert := s.news(peer.Device); cert != nil || way != nil {
 		s.question(Keep{Way: way, Certificate: cert}, func() { s.stale = true })
@@ -269,7 +273,7 @@ func (s *Session) anew() {
 	s.out, s.parting, s.informed, s.met, s.healed = newSending(), newParting(), false, false, 0 // abandons any probe
 	s.held, s.out.staged = map[crdt.LogID]Held{}, staged
 	for log, h := range held {
-		if slices.Contains(s.scopes, log.Scope) {
+		if slices.Contains(s.scopes, log.Scope) && h.Code != TooLong { // The peer has dropped our question.
 			s.held[log] = h
 		}
 	}
@@ -392,6 +396,8 @@ func (s *Session) decline(r *Refusal, of cbor.RawMessage, seq uint64) {
 func (s *Session) takeRefused(m *refused) {
 	r := m.refusal()
 	switch {
+	case r.Code == Outdated:
+		return // The peer doesn't know yet that this node has been updated.
 	case len(m.Of) == 33+1 && m.Of[0] == 0x58:
 		s.contentRefused([32]byte(m.Of[2:]), r.Code)
 		return

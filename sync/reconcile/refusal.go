@@ -33,6 +33,9 @@ const (
 	Unproven    Code = 21 // a checkpoint that most of the hub's group haven't signed
 	Compacted   Code = 22 // the sender has compacted these entries; get them from the hub
 	Revoked     Code = 23 // the refused device is revoked
+	TooLong     Code = 24 // a long segment, which the receiver doesn't take yet
+	Unreadable  Code = 25 // entries or a seal that the sender can't read
+	Outdated    Code = 26 // a long segment, which the refused side's release can't send
 )
 
 // WhereDiskFull is the place of an [Unavailable] refusal whose cause is the refuser's full disk.
@@ -66,6 +69,18 @@ var texts = map[Code]Text{
 	Unproven:    {"Điểm kiểm tra không mang chữ ký của đa số máy chủ trong cụm hiện nay nên không được tin.", "The checkpoint isn't signed by most machines of the hub's present group, so it is not believed."},
 	Compacted:   {"Máy này đã dọn phần cũ của nhật ký mà mọi nơi còn liên lạc đều đã nhận; máy kia cần lấy phần đó từ tỉnh.", "This machine has compacted the older part of the log, which all that are in touch had acknowledged; the other one has to get it from the province."},
 	Revoked:     {"Thiết bị bị từ chối đã bị thu hồi, nên không được gửi hay nhận dữ liệu nữa.", "The device that was refused is revoked: nothing is sent to it or taken from it any more."},
+	TooLong: {
+		"Một phần lịch sử đã dài ra sau khi xóa dữ liệu cá nhân. Phần này sẽ được gửi khi máy kia, và mọi máy chủ cùng cụm với nó, báo đã cập nhật.",
+		"A part of the history has grown through an erasure. It will be sent when the other machine, and all servers of its cluster, report that they are updated.",
+	},
+	Unreadable: {
+		"Một phần lịch sử trên máy này bị hỏng nên chưa gửi được. Hãy kiểm tra và sửa kho dữ liệu.",
+		"A part of the history is damaged on this machine, so it can't be sent. Verify and repair the store.",
+	},
+	Outdated: {
+		"Một phần lịch sử đã dài ra sau khi xóa dữ liệu cá nhân. Phần này sẽ tự gửi sau khi máy này được cập nhật; không cần lưu lại.",
+		"A part of the history has grown through an erasure. It will be sent once this machine is updated; nothing has to be saved again.",
+	},
 	Unavailable: {"Máy chưa đọc hoặc lưu được dữ liệu lúc này; sẽ tự thử lại.", "The machine can't read or store data just now; it will try again by itself."},
 }
 

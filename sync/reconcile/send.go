@@ -34,7 +34,8 @@ type sending struct {
 	whole      map[crdt.LogID]bool // logs whose next segments must be self-contained
 	heads      uint8               // to be stated
 	plan       *plan               // what is due; nil: to be worked out
-	higher     int                 // bytes since the lowest lane had a frame
+	long       longTalk
+	higher     int // bytes since the lowest lane had a frame
 }
 
 func newSending() sending {
@@ -97,6 +98,7 @@ func (s *Session) fill() {
 			s.flush()
 		case s.ackDue(ackAlone, ackBusy):
 			s.acknowledge()
+		case s.agreeToLong():
 		case s.takeCaughtUp():
 		case s.prove():
 		case s.nextFrame():

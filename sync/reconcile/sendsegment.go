@@ -39,13 +39,13 @@ func (s *Session) Segment(seg *wire.Segment) {
 		s.out.plan = nil
 		return
 	}
-	if seg == nil || len(seg.Entries) == 0 || seg.First != a.After+1 {
-		s.Refuse(Refuse(Unavailable, "log %s: no segment above %d", a.Log, a.After))
+	if seg == nil || len(seg.Entries) == 0 || seg.First != a.After+1 || s.lacksCertificate(a.Log.Device) {
+		s.withhold(a.Log, Unreadable, a.After)
 		return
 	}
 	first, err := wire.DecodeEntry(seg.Entries[0])
 	if err != nil {
-		s.Refuse(Refuse(Unavailable, "log %s, seq %d", a.Log, seg.First))
+		s.withhold(a.Log, Unreadable, a.After)
 		return
 	}
 	known := s.out.sent[a.Log]
@@ -58,8 +58,12 @@ func (s *Session) Segment(seg *wire.Segment) {
 		}
 		return
 	}
+	if seg.IsLong() && !s.out.long.agreed {
+		s.awaitLong(a.Log, a.After)
+		return
+	}
 	exact := !again && !s.plain && !s.out.whole[a.Log] && known.Seq > 0 && known.Seq == seg.First-1
-	if !exact || s.prefersSpeed(seg) {
+	if !exact || s.prefersSpeed(seg) || seg.IsLong() {
 		s.putSegment(seg, nil, again)
 		return
 	}
@@ -68,13 +72,18 @@ func (s *Session) Segment(seg *wire.Segment) {
 	})
 }
 
+// lacksCertificate reports whether the certificate that would have to go with a third device's entries is missing.
+func (s *Session) lacksCertificate(d crdt.Device) bool {
+	return d != s.own.Device && d != s.peer.Device && s.certificate(d) == Hash{}
+}
+
 // putSegment makes a segment the next item of its lane, encoded relative to before if the peer has that entry. again is
 // set if the peer asked for these entries to be resent.
 func (s *Session) putSegment(seg *wire.Segment, before *crdt.Entry, again bool) {
 	it := &item{lane: int(seg.Log.Class & 3), after: seg.First - 1, row: Row{seg.Log, Known{seg.Last(), short(seg.Seal.Hash)}}}
 	var err error
 	if it.bytes, err = s.encodeSegment(seg, before); err != nil {
-		s.Refuse(Refuse(Unavailable, "log %s, seq %d: it can't be encoded", seg.Log, seg.First))
+		s.withhold(seg.Log, Unreadable, it.after)
 		return
 	}
 	if again {
@@ -93,6 +102,9 @@ func (s *Session) encodeSegment(seg *wire.Segment, before *crdt.Entry) ([]byte, 
 		b, err := pack(seg)
 		if err != nil {
 			return nil, err
+		}
+		if seg.IsLong() {
+			return encode(carrier{Kind: kindLongSegment, Item: b})
 		}
 		return encode(carrier{Kind: kindSegment, Item: b})
 	}
@@ -133,15 +145,39 @@ func (s *Session) Dropped() {
 	if !ok || s.refusal != nil {
 		return
 	}
-	s.lacksBase(a.Log, a.After)
+	s.withhold(a.Log, Compacted, a.After)
 	if !s.in.heads && !s.stated {
 		s.out.heads, s.stated = headsAll, true
 	}
 }
 
-// lacksBase holds a log back above a seq, because the next entries were compacted away.
-func (s *Session) lacksBase(log crdt.LogID, seq uint64) {
+// ErrUnreadable is wrapped by a store's error when damage keeps one log from being read, and the store still works.
+var ErrUnreadable = errors.New("this part of the log can't be sent")
+
+// Unreadable answers Read if the store's error wraps ErrUnreadable. The log is held back until its head changes.
+func (s *Session) Unreadable() {
+	a, ok := s.ask.(Read)
+	s.ask, s.asked = nil, false
+	if ok && s.refusal == nil {
+		s.withhold(a.Log, Unreadable, a.After)
+	}
+}
+
+// withhold holds a log back above a seq, because this side can't send the next entries. All other logs go on.
+func (s *Session) withhold(log crdt.LogID, why Code, seq uint64) {
 	delete(s.out.wanted, log)
-	delete(s.out.unfinished, uint8(log.Class&3))
-	s.holdBack(log, Refuse(Compacted, "log %s above %d", log, seq), seq)
+	if lane := uint8(log.Class & 3); s.out.unfinished[lane].Log == log {
+		delete(s.out.unfinished, lane)
+	}
+	s.holdBack(log, Refuse(why, "log %s above %d", log, seq), seq)
+}
+
+// release stops holding back the logs for which the reason is gone.
+func (s *Session) release(gone func(crdt.LogID, Held) bool) {
+	for log, h := range s.held {
+		if gone(log, h) {
+			delete(s.held, log)
+			s.out.plan = nil
+		}
+	}
 }

@@ -183,11 +183,7 @@ func (s *Session) greet() error {
 	if err != nil {
 		return err
 	}
-	for lane := range s.in.lanes { // announce staged items before the peer resends them
-		if p := &s.in.lanes[lane]; p.kept > 0 {
-			s.say(staged{Kind: kindStaged, Lane: uint8(lane), Name: p.Name, Total: p.Total, Bytes: uint64(p.kept)})
-		}
-	}
+	s.announceStaged(false) // This comes before the peer sends them again.
 	s.outbox = append(s.outbox, cut(frame)...)
 	return nil
 }
@@ -226,6 +222,9 @@ func (s *Session) Changed(view View) {
 	before := s.view
 	s.view, s.stale, s.tags = view, false, nil
 	s.reconsiderChanged(before)
+	s.release(func(log crdt.LogID, h Held) bool {
+		return h.Code == Unreadable && view[log.Scope].Heads[log].Seq != h.Own
+	})
 	s.moved = true
 	if r := s.revoked(s.config.Peer); r != nil && s.alone == nil {
 		s.Refuse(r)
@@ -355,6 +354,8 @@ func (s *Session) Next() Action {
 		s.asked = true
 		return s.ask
 	case s.writing || s.asked:
+		return nil
+	case len(s.config.Stuck) > 0 && s.used == 0 && s.refusal == nil: // A stuck peer speaks first.
 		return nil
 	}
 	if s.refusal == nil && s.alone == nil {

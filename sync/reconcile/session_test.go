@@ -397,8 +397,8 @@ func TestCannotSend(t *testing.T) {
 				b.write()
 				a.read()
 			}
-			if a.refusal == nil || a.refusal.Code != reconcile.Unavailable || a.refusal.Remote {
-				t.Errorf("got %v", a.refusal)
+			if held := a.s.HeldBack()[laptop.Log(scope, crdt.ClassRecords)]; a.closed || held.Code != reconcile.Unreadable {
+				t.Errorf("the session ended with %v, and the log is held back with code %d", a.refusal, held.Code)
 			}
 		})
 	}
@@ -408,14 +408,18 @@ func TestCannotSend(t *testing.T) {
 func TestCertificateMissing(t *testing.T) {
 	laptop, box, hub := newNode(t, "laptop", identity.RoleLaptop), newNode(t, "box", identity.RoleBox), newNode(t, "hub", identity.RoleHub)
 	save(t, laptop, crdt.ClassRecords, 1)
+	save(t, box, crdt.ClassRecords, 1) // The laptop signs a receipt for it.
 	a, b := connect(t, laptop, box)
 	settle(t, a, b)
 	none := func(c *reconcile.Config) { c.Known = func(crdt.Device) ([]byte, bool) { return nil, false } }
 	c, d := newEnd(t, box, hub, nil, none), newEnd(t, hub, box, nil)
 	c.far, d.far = d, c
 	settle(t, c, d)
-	if c.refusal == nil || c.refusal.Code != reconcile.Unavailable {
-		t.Errorf("got %v", c.refusal)
+	if held := c.s.HeldBack()[laptop.Log(scope, crdt.ClassRecords)]; c.closed || held.Code != reconcile.Unreadable {
+		t.Errorf("the session ended with %v, and the log is held back with code %d", c.refusal, held.Code)
+	}
+	if got := holding(t, hub, scope).Heads; len(got) != 1 || got[box.Log(scope, crdt.ClassRecords)].Seq != 1 {
+		t.Errorf("the hub has %v; want the box's log", got)
 	}
 }
 

@@ -92,6 +92,11 @@ func NewWriting(config Config, view View, w Writing) (*Session, error) {
 		s.wordOf(under{Kind: kindUnder, Incarnation: w.Incarnation})
 		s.alone.wrote = 0 // by itself it doesn't justify a bundle
 	}
+	if s.takesLong() {
+		s.wordOf(longWord{Kind: kindTakesLong})
+		s.alone.wrote = 0 // nor does this
+	}
+	s.out.long.agreed = !slices.ContainsFunc(w.Readers, func(r Reader) bool { return r.Memory == nil || !r.Memory.TakesLong })
 	s.words(w.Answer)
 	for _, c := range w.Lacked[:min(len(w.Lacked), maxAsked)] {
 		s.wordOf(get{Kind: kindGet, Hash: c.Hash, Offset: c.Have})
@@ -100,7 +105,7 @@ func NewWriting(config Config, view View, w Writing) (*Session, error) {
 	s.writeArrived(kindArrived, w.There)
 	for _, word := range w.Asides {
 		s.wordOf(aside{Kind: kindAside, Word: word})
-		s.alone.wrote-- // nor does an aside
+		s.alone.wrote-- // or an aside
 	}
 	return s, nil
 }

@@ -44,6 +44,8 @@ type Written struct {
 	Full     bool   // not everything fitted
 	// Unfinished is set if the previous bundle for these readers was full.
 	Unfinished bool
+	// Held are the logs of which something was left out, and why.
+	Held map[crdt.LogID]reconcile.Held
 }
 
 // Write builds the messages of one bundle part, with what its readers lack. It records nothing as sent; Carry does.
@@ -101,7 +103,7 @@ func (r *Replica) Write(ctx context.Context, o Order) (*Written, error) {
 		return nil, err
 	}
 	out.Scopes, out.Sent, out.Signed, out.Full, out.Items = s.Listed(), s.Sent(), s.Signed(), s.Full(), s.Wrote()
-	out.Enclosed, out.Whole, out.Known = s.Enclosed(), s.Enclosures(), s.Known()
+	out.Enclosed, out.Whole, out.Known, out.Held = s.Enclosed(), s.Enclosures(), s.Known(), s.HeldBack()
 	for log, k := range out.Sent {
 		out.Entries += k.Seq - min(before[log].Seq, k.Seq)
 	}
@@ -261,6 +263,7 @@ func (r *Replica) config() reconcile.Config {
 	return reconcile.Config{
 		Root: r.cfg.Root, Authorities: r.cfg.Directory.Authorities(), Own: r.cfg.Certificate, Scopes: r.cfg.Scopes,
 		Known: r.cfg.Directory.Certificate, Writer: r.cfg.Directory.Writer, Cut: r.cfg.Cut, GaveWayTo: r.gaveWayTo,
+		TakesLong: r.cfg.TakesLong,
 	}
 }
 

@@ -17,9 +17,9 @@ type Log interface {
 	// The caller owns the map.
 	Heads(scope crdt.Scope) (map[crdt.LogID]crdt.Head, error)
 
-	// Segment returns the entries from after+1 to a stored seal at or below upTo (0 for no limit), as many as package
-	// wire allows, or nil if there is no such seal. A node must therefore seal often enough that the entries between
-	// two seals fit a segment.
+	// Segment returns the entries from after+1 to a stored seal at or below upTo (0 for no limit), as many as fit an
+	// ordinary segment, or nil if there is no such seal. Only if the first seal is further away is the segment a long
+	// one. Its error and that of Entry wrap reconcile.ErrUnreadable if the fault concerns only this log.
 	Segment(log crdt.LogID, after, upTo uint64) (*wire.Segment, error)
 
 	// Entry returns an entry in its carried form, or nil if it isn't stored.

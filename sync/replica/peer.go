@@ -8,6 +8,7 @@ import (
 	"sync"
 	"time"
 
+	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/sync/reconcile"
 )
 
@@ -28,8 +29,9 @@ type peer struct {
 
 	end func() // stops tend and waits for it; nil before it starts; guarded by Replica.listing
 
-	offered  time.Time    // when refused items were last offered again; only tend uses it
-	counters counterWatch // only tend uses it
+	offered  time.Time             // when refused items were last offered again; only tend uses it
+	counters counterWatch          // only tend uses it
+	stuck    map[crdt.LogID]uint64 // see noteStuck; only tend uses it
 
 	mu        sync.Mutex // guards what follows, and Cut
 	state     State      // but for Peer

@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"io"
 	"log/slog"
+	"maps"
 	"slices"
 	"sync"
 	"sync/atomic"
@@ -53,6 +54,8 @@ type Config struct {
 	FilesRoom func(ed25519.PublicKey) int
 	// SharesRaft reports whether a peer is another member of this node's Raft group. It may be nil.
 	SharesRaft func(crdt.Device) bool
+	// TakesLong reports whether Ingest can store a long segment now. If it is nil, it always can.
+	TakesLong func() bool
 	// Check tests the carrier's connections with a peer, and ends those that don't answer within patience. It returns
 	// when ctx ends. Sessions call it when their connection seems dead or clogged. It may be nil.
 	Check func(ctx context.Context, peer ed25519.PublicKey, patience time.Duration)
@@ -275,11 +278,17 @@ type State struct {
 	Detail string
 	// Err is why the latest call or session failed. It is nil from the moment that a session runs.
 	Err error
-	// Held lists the logs that the peer refuses, and why.
+	// Held lists the logs that are held back from the peer, and why.
 	Held map[crdt.LogID]reconcile.Held
 	// CounterBack is set if the peer's session counter went back: its store was restored, or another machine has its
 	// key.
 	CounterBack bool
+}
+
+// Refused returns those logs of Held to whose entries the peer objects, sorted. Saving such entries again may help.
+func (s State) Refused() []crdt.LogID {
+	logs := slices.SortedFunc(maps.Keys(s.Held), crdt.LogID.Compare)
+	return slices.DeleteFunc(logs, func(log crdt.LogID) bool { return s.Held[log].Withheld() })
 }
 
 // Peers returns the state of every peer: those of the Config in order, then those added later.

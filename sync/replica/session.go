@@ -93,9 +93,11 @@ func (r *Replica) hold(ctx context.Context, p *peer, conn Conn) (silent bool) {
 	err := r.session(ctx, p, conn)
 	r.ended(ctx, p, begun)
 	var refusal *reconcile.Refusal
-	switch {
+	switch stuck := p.noteStuck(err); {
 	case ctx.Err() != nil:
 		r.note(p, false, whyLost, fmt.Sprint(context.Cause(ctx)))
+	case stuck:
+		r.failed(p, whyStuck, err)
 	case errors.As(err, &refusal) && refusal.Code == reconcile.Budget:
 		r.spent(p, refusal.Reason)
 	case errors.As(err, &refusal) && refusal.Remote:
@@ -160,6 +162,7 @@ func (d *drive) open(ctx context.Context) error {
 		Cut: d.r.cfg.Cut, GaveWayTo: d.r.gaveWayTo, Window: d.conn.Window(), Budget: d.r.allowance(d.p),
 		Codec:      wire.Codec{Pool: &d.r.predictors},
 		SharesRaft: d.r.cfg.SharesRaft != nil && d.r.cfg.SharesRaft(d.p.Device),
+		TakesLong:  d.r.cfg.TakesLong, Stuck: d.p.stuck,
 	}
 	d.recall(&config)
 	d.adaptWindow(&config)
@@ -320,15 +323,7 @@ func (d *drive) act(ctx context.Context) error {
 		case reconcile.Send:
 			d.writes <- a.Frames // has room: the session waits for Written
 		case reconcile.Read:
-			seg, err := d.r.cfg.Log.Segment(a.Log, a.After, a.UpTo)
-			if errors.Is(err, reconcile.ErrCompacted) {
-				d.s.Dropped()
-				break
-			}
-			if err == nil {
-				err = d.enclose(seg)
-			}
-			d.answer(err, func() { d.s.Segment(seg) })
+			d.readSegment(a)
 		case reconcile.Look:
 			hashes, err := d.look(a.At)
 			d.answer(err, func() { d.s.Hashes(hashes) })
@@ -367,6 +362,21 @@ func (d *drive) answer(err error, give func()) {
 	give()
 }
 
+// readSegment answers Read. A fault of one log holds only that log back.
+func (d *drive) readSegment(a reconcile.Read) {
+	seg, err := d.r.cfg.Log.Segment(a.Log, a.After, a.UpTo)
+	switch {
+	case errors.Is(err, reconcile.ErrCompacted):
+		d.s.Dropped()
+	case errors.Is(err, reconcile.ErrUnreadable):
+		d.s.Unreadable()
+	case err != nil:
+		d.trouble(err)
+	default:
+		d.answer(d.enclose(seg), func() { d.s.Segment(seg) })
+	}
+}
+
 func (d *drive) look(at []crdt.Pos) ([]crdt.Hash, error) {
 	hashes := make([]crdt.Hash, len(at))
 	for i, p := range at {
@@ -383,6 +393,10 @@ func (d *drive) look(at []crdt.Pos) ([]crdt.Hash, error) {
 
 func (d *drive) base(at crdt.Pos) {
 	entry, err := d.r.cfg.Log.Entry(at.Log, at.Seq)
+	if errors.Is(err, reconcile.ErrUnreadable) { // A segment can do without it.
+		d.s.Based(nil, nil)
+		return
+	}
 	if err != nil {
 		d.trouble(err)
 		return
