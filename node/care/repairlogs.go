@@ -134,20 +134,6 @@ func (l *logMender) setAside(p store.Piece) error {
 // segmentBytes is how long a segment gets if a seal is at hand.
 const segmentBytes = 128 << 10
 
-// erasedBytes is how long a segment with erased entries may be. They have grown since they were sealed, because each
-// operation got a key of its own. The engine stages a segment as one value.
-const erasedBytes = store.MaxValue - 32<<10
-
-// isOneSegment reports whether the entries up to a seal can be ingested together.
-func isOneSegment(entries [][]byte) bool {
-	isErased := func(raw []byte) bool {
-		entry, err := wire.DecodeEntry(raw)
-		return err == nil && slices.ContainsFunc(entry.Ops, func(op crdt.Op) bool { return op.Erased != crdt.Hash{} })
-	}
-	return fitting(entries, wire.MaxSegment) == len(entries) ||
-		fitting(entries, erasedBytes) == len(entries) && slices.ContainsFunc(entries, isErased)
-}
-
 // fitting returns how many leading entries fit a segment of the given size, and at least one.
 func fitting(entries [][]byte, size int) (n int) {
 	for ; n < min(len(entries), wire.MaxSegmentEntries); n++ {
@@ -161,7 +147,7 @@ func fitting(entries [][]byte, size int) (n int) {
 // takeRun cuts segments from the front of a run of entries, and ingests them. Unless the run ends here, it leaves the
 // entries for which a later seal may still come.
 func (l *logMender) takeRun(run *store.Piece, ends bool) error {
-	for len(run.Entries) > 0 && (ends || fitting(run.Entries, erasedBytes) < len(run.Entries)) {
+	for len(run.Entries) > 0 && (ends || !wire.FitLongSegment(run.Entries)) {
 		n, seal, err := l.cut(run)
 		if err != nil {
 			return err
@@ -200,7 +186,7 @@ func (l *logMender) cut(run *store.Piece) (n int, _ *wire.Seal, err error) {
 		return n, &seal, err
 	}
 	length := func(s wire.Seal) int { return int(s.Seq + 1 - run.First) }
-	if len(run.Seals) == 0 || !isOneSegment(run.Entries[:length(run.Seals[0])]) {
+	if len(run.Seals) == 0 || !wire.FitLongSegment(run.Entries[:length(run.Seals[0])]) {
 		return 1, nil, nil
 	}
 	i := 0

@@ -36,7 +36,7 @@ func (e *Engine) jobTable() []job {
 	return []job{
 		{jobForks, e.joinForks},             // "fork": histories that an older program kept side by side
 		{jobCheckpoints, e.obeyCheckpoints}, // "flip": the last record reread under a checkpoint
-		{jobStaged, e.completeStaged},       // "staged": entries too large for one transaction
+		{jobStaged, e.completeStaged},       // "staged", "staged-piece": entries too large for one transaction
 		{jobPartings, e.settlePartings},     // "parting", "anew": a log that gives way, and its records
 		{jobPins, e.checkPins},              // "pin", "anew": saves that came before the entries that they pin
 		{jobLates, e.mergeConfirmed},        // "late": saves that were kept out until those entries came

@@ -28,6 +28,13 @@ func (e *Engine) applyStaged(t *taking) error {
 	if err := e.payOwed(); err != nil {
 		return err
 	}
+	if t.IsLong() {
+		if err := e.ledger.StageLong(t.Staged, func(tx *store.Tx) error { return t.begin(tx, false) }); err != nil {
+			e.owe(jobStaged)
+			return err
+		}
+		t.down, t.with = true, nil
+	}
 	err := e.complete(t)
 	if err == nil || !t.down {
 		return err
@@ -139,8 +146,13 @@ func (b *batch) end(t *taking) error {
 			return err
 		}
 	}
+	if len(t.Seals) == 0 { // It is this device's save.
+		if err := b.engine.ledger.SealIfLong(b.tx, l); err != nil {
+			return err
+		}
+	}
 	if t.down {
-		if err := b.tx.DeleteLocal(ledger.KindStaged, l.ID.String()); err != nil {
+		if err := ledger.Unstage(b.tx, l.ID); err != nil {
 			return err
 		}
 	}

@@ -8,8 +8,8 @@ import (
 	"github.com/vungxa/vungxa/node/store"
 )
 
-// Limits of a segment. A seal is made at the latest when so much is unsealed, so
-// that every segment that ends at a seal can be sent.
+// A seal is made at the latest when SealEntries or sealBytes are unsealed, so that the entries between two seals fit an
+// ordinary segment until some are erased. A segment takes in further seals up to sendBytes.
 const (
 	SealEntries = 256
 	sealBytes   = 128 << 10

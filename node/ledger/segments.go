@@ -2,6 +2,7 @@ package ledger
 
 import (
 	"fmt"
+	"slices"
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/crdt/wire"
@@ -12,6 +13,9 @@ import (
 
 // Segment returns the next entries of a log after a seq, for sending. They end at a seal at or below upTo (0 means no
 // limit). It returns nil if there is no such seal.
+//
+// If erasures have made the entries up to the next seal too long for an ordinary segment, this device seals a shorter
+// run of its own log. Another device's entries become a long segment.
 func (led *Ledger) Segment(id crdt.LogID, after, upTo uint64) (*wire.Segment, error) {
 	var segment *wire.Segment
 	err := led.Store.View(func(tx *store.Tx) error {
@@ -23,19 +27,11 @@ func (led *Ledger) Segment(id crdt.LogID, after, upTo uint64) (*wire.Segment, er
 			return compactedAway(l)
 		}
 		s := &wire.Segment{Log: id, First: after + 1}
-		size := 0
 		err = tx.SoundSeals(l, after, func(seal wire.Seal) (bool, error) {
 			if upTo > 0 && seal.Seq > upTo {
 				return false, nil
 			}
-			piece, n, err := entries(tx, l, after+uint64(len(s.Entries))+1, seal.Seq)
-			size += n
-			fits := size <= sendBytes && len(s.Entries)+len(piece) <= wire.MaxSegmentEntries
-			if err != nil || (len(s.Entries) > 0 && !fits) {
-				return false, err
-			}
-			s.Entries, s.Seal = append(s.Entries, piece...), seal
-			return fits, nil
+			return led.extend(tx, l, s, seal)
 		})
 		if node.CodeOf(err) == node.Damaged && len(s.Entries) > 0 {
 			err = nil // it ends before the hole
@@ -48,6 +44,47 @@ func (led *Ledger) Segment(id crdt.LogID, after, upTo uint64) (*wire.Segment, er
 		return err
 	})
 	return segment, led.noticed(err)
+}
+
+// extend adds the entries up to a seal to a segment, if they are its first or fit. It reports whether there is room left.
+func (led *Ledger) extend(tx *store.Tx, l store.Log, s *wire.Segment, seal wire.Seal) (room bool, err error) {
+	first, own := len(s.Entries) == 0, l.ID.Device == led.Device
+	limit := wire.MaxSegmentBody
+	if first && !own {
+		limit = wire.MaxLongBody
+	}
+	run, err := entries(tx, l, s.First+uint64(len(s.Entries)), seal.Seq, limit)
+	if err != nil {
+		return false, err
+	}
+	longer := wire.Segment{Log: s.Log, First: s.First, Entries: slices.Concat(s.Entries, run), Seal: seal}
+	room = sendable(longer.Entries) == len(longer.Entries)
+	switch {
+	case !first && !room:
+		return false, nil
+	case own && longer.IsLong():
+		// The seal isn't stored. Signing gives the same one each time, and works on a disk that refuses writes.
+		longer.Entries = run[:sendable(run)]
+		head := crdt.Head{Seq: longer.Last(), Hash: wire.ChainHash(longer.Entries[len(longer.Entries)-1])}
+		if longer.Seal, err = wire.Sign(l.ID, head, led.Sign); err != nil {
+			return false, fmt.Errorf("seal a log: %w", err)
+		}
+	case !wire.FitLongSegment(run):
+		return false, node.Errorf(node.Damaged, "Nhật ký %v thiếu chữ ký niêm phong giữa mục %d và mục %d.",
+			"log %v lacks a seal between entries %d and %d", l.ID, s.First, seal.Seq)
+	}
+	*s = longer
+	return room, nil
+}
+
+// sendable returns how many leading entries keep to sendBytes and to a segment's number of entries, and at least one.
+func sendable(entries [][]byte) (n int) {
+	for size := 0; n < min(len(entries), wire.MaxSegmentEntries); n++ {
+		if size += len(entries[n]); size > sendBytes && n > 0 {
+			break
+		}
+	}
+	return n
 }
 
 // Segments calls yield with all sealed entries, log by log, which is the content of a hub's snapshot. An unreadable
@@ -74,15 +111,16 @@ func (led *Ledger) Segments(yield func(*wire.Segment) error) error {
 	return err
 }
 
-func entries(tx *store.Tx, l store.Log, from, to uint64) (raw [][]byte, size int, err error) {
-	for seq := from; seq <= to; seq++ {
+// entries reads a range of a log's entries. It stops early once they have more than limit bytes.
+func entries(tx *store.Tx, l store.Log, from, to uint64, limit int) (raw [][]byte, err error) {
+	for seq := from; seq <= to && limit >= 0; seq++ {
 		b, err := tx.Entry(l, seq)
 		if err != nil {
-			return nil, 0, err
+			return nil, err
 		}
-		raw, size = append(raw, b), size+len(b)
+		raw, limit = append(raw, b), limit-len(b)
 	}
-	return raw, size, nil
+	return raw, nil
 }
 
 // compactedAway returns the error for a peer that asks for entries that were compacted here.
@@ -92,11 +130,12 @@ func compactedAway(l store.Log) error {
 		"the entries up to %d of log %v were compacted away on this device; get them from the province: %w", l.Dropped.Seq, l.ID, fmt.Errorf("%w, %w", store.ErrDropped, reconcile.ErrCompacted))
 }
 
-// noticed returns err, and wakes the connections if it reports damage: the heads that can be offered to peers have then
-// moved back.
+// noticed returns err. If that reports damage, it is marked as a fault of one log, and the connections are woken: the
+// heads that can be offered to peers have then moved back.
 func (led *Ledger) noticed(err error) error {
-	if node.CodeOf(err) == node.Damaged {
-		led.Tell()
+	if node.CodeOf(err) != node.Damaged {
+		return err
 	}
-	return err
+	led.Tell()
+	return fmt.Errorf("%w: %w", reconcile.ErrUnreadable, err)
 }

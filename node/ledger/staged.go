@@ -3,6 +3,8 @@ package ledger
 import (
 	"errors"
 	"fmt"
+	"maps"
+	"slices"
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/crdt/wire"
@@ -26,7 +28,7 @@ type Staged struct {
 const KindStaged = "staged"
 
 // maxStaged is the largest encoded Staged that is decoded, in bytes: a segment with its metadata.
-const maxStaged = store.MaxValue
+const maxStaged = wire.MaxLongSegment
 
 // Stage returns a Staged for consecutive entries of a log that begin at seq first.
 func Stage(log crdt.LogID, first uint64, raw [][]byte, seals ...wire.Seal) *Staged {
@@ -72,17 +74,35 @@ func (s *Staged) Put(tx *store.Tx) error {
 	return tx.PutLocal(KindStaged, s.LogID().String(), b)
 }
 
-// Staged returns the staged entries that haven't been applied completely.
+// Staged returns the staged entries that haven't been applied completely, and removes what an interrupted
+// [Ledger.StageLong] has left. The caller holds Write.
 func (led *Ledger) Staged() (all []*Staged, err error) {
-	err = led.Store.View(func(tx *store.Tx) error {
-		return tx.Locals(KindStaged, func(name string, b []byte) error {
-			s := &Staged{}
-			if err := wire.Unmarshal(b, maxStaged, s); err != nil {
-				return node.Errorf(node.Damaged, "Phần đang nhập dở của nhật ký %s bị hỏng: %w", "the data being received for log %s are damaged: %w", name, err)
-			}
-			all = append(all, s)
+	encoded := map[string][]byte{}
+	var remains []string
+	err = led.Store.View(func(tx *store.Tx) (err error) {
+		if remains, err = joinPieces(tx, encoded); err != nil {
+			return err
+		}
+		return tx.Locals(KindStaged, func(log string, b []byte) error {
+			encoded[log] = slices.Clone(b)
 			return nil
 		})
 	})
-	return all, err
+	for _, name := range remains {
+		if err == nil {
+			err = led.Store.Update(func(tx *store.Tx) error { return tx.DeleteLocal(kindStagedPiece, name) })
+		}
+	}
+	if err != nil {
+		return nil, err
+	}
+	for _, log := range slices.Sorted(maps.Keys(encoded)) {
+		s := &Staged{}
+		if err := wire.Unmarshal(encoded[log], maxStaged, s); err != nil {
+			return nil, node.Errorf(node.Damaged,
+				"Phần đang nhập dở của nhật ký %s bị hỏng: %w", "the data being received for log %s are damaged: %w", log, err)
+		}
+		all = append(all, s)
+	}
+	return all, nil
 }

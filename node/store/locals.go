@@ -55,13 +55,14 @@ var localKinds = map[string]LocalKind{
 	"fork":    {true, Dropped, Stays},
 
 	// Unfinished work. A repair applies what is staged, and needs none of the rest.
-	"staged":      {true, Dropped, Obeys},
-	"flip":        {true, Dropped, NoValues},
-	"parting":     {true, Dropped, NoValues},
-	"anew":        {true, Dropped, NoValues},
-	"joined":      {true, Dropped, NoValues},
-	"erasedfile":  {true, Dropped, NoValues},
-	"fileindexed": {true, Dropped, NoValues},
+	"staged":       {true, Dropped, Obeys},
+	"staged-piece": {true, Dropped, Obeys},
+	"flip":         {true, Dropped, NoValues},
+	"parting":      {true, Dropped, NoValues},
+	"anew":         {true, Dropped, NoValues},
+	"joined":       {true, Dropped, NoValues},
+	"erasedfile":   {true, Dropped, NoValues},
+	"fileindexed":  {true, Dropped, NoValues},
 
 	// Which spans' salts stay on this machine.
 	"salt-redrawn": {true, Kept, NoValues},

@@ -77,7 +77,7 @@ type chain struct {
 	seals []wire.Seal
 	upTo  uint64 // seals past last and up to here are in seals
 
-	open, openBytes int // the entries since the last seal or hole, and the size of the unerased ones
+	open, openBytes int // the entries since the last seal or hole, and their size
 }
 
 func (c *chain) unreadable(seq uint64) error {
@@ -113,9 +113,7 @@ func (c *chain) entry(seq uint64, stored store.Stored) (bool, error) {
 		return true, nil
 	}
 	c.open++
-	if !hasErasedOp(entry) {
-		c.openBytes += len(stored.Raw) // An erased entry may be much longer than it was when it was sealed.
-	}
+	c.openBytes += len(stored.Raw)
 	if err := c.seal(seq); err != nil {
 		return false, err
 	}
@@ -168,7 +166,7 @@ func (c *chain) seal(seq uint64) error {
 		if s.Seq == seq && (s.Hash != c.hash || !c.signed(s)) {
 			c.found(SealWrong, c.l, seq, seq, doFetch)
 		}
-		if c.open > wire.MaxSegmentEntries || c.openBytes > wire.MaxSegment { // They can't be sent as one segment.
+		if c.open > wire.MaxLongEntries || c.openBytes > wire.MaxLongBody { // They can't be sent as one segment.
 			c.found(SealMissing, c.l, seq+1-uint64(c.open), seq-1, doFetch)
 		}
 		c.open, c.openBytes = 0, 0
