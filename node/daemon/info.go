@@ -2,7 +2,6 @@ package daemon
 
 import (
 	"cmp"
-	"maps"
 	"slices"
 
 	"github.com/vungxa/vungxa/crdt"
@@ -72,7 +71,7 @@ func (d *Daemon) Info() api.Info {
 		if status.Why != nil {
 			peer.WhyNot = &status.Why.VI
 		}
-		for _, log := range slices.SortedFunc(maps.Keys(s.Held), crdt.LogID.Compare) {
+		for _, log := range s.Refused() {
 			info.Stuck = append(info.Stuck, api.Stuck{
 				Stuck: engine.Stuck{Log: log, UpTo: s.Held[log].UpTo},
 				Peer:  d.displayName(other), Why: node.Text(s.Held[log].Reason),

@@ -18,6 +18,7 @@ import (
 	"github.com/vungxa/vungxa/node/internal/diagnostics"
 	"github.com/vungxa/vungxa/node/internal/peers/carrier"
 	"github.com/vungxa/vungxa/node/internal/server/members"
+	"github.com/vungxa/vungxa/sync/hub"
 	"github.com/vungxa/vungxa/sync/identity"
 	"github.com/vungxa/vungxa/sync/link"
 	"github.com/vungxa/vungxa/sync/link/thin"
@@ -103,7 +104,7 @@ func (d *Daemon) replicaConfig(peers []replica.Peer, carrier replica.Carrier) re
 		Files: d.transfer.Beside(d.files), FilesWait: d.filesWaitFor, Carrier: carrier, Meets: d.acceptPeer,
 		FilesRoom:   d.routing.meter.Room,
 		Checkpoints: watchedCheckpoints{d.checkpoints, d.rollback},
-		Incarnation: d.engine.Incarnation, SharesRaft: d.cluster.SharesRaft,
+		Incarnation: d.engine.Incarnation, SharesRaft: d.cluster.SharesRaft, TakesLong: d.cluster.AllReadLong,
 		Statements: d.heartbeats.Statements(), Copied: d.health.NoteCopy,
 		DiskFull: func(err error) bool { return readonly.Is(err) && !d.store.ReadOnly() && !d.storeHasStopped() },
 
@@ -122,6 +123,9 @@ func (d *Daemon) ingest(ctx context.Context, segments []*wire.Segment) error {
 	})
 	if errors.Is(err, engine.ErrFork) {
 		return reconcile.Refuse(reconcile.Fork, "%v", err)
+	}
+	if errors.Is(err, hub.ErrLong) {
+		return reconcile.Refuse(reconcile.TooLong, "members")
 	}
 	return err
 }

@@ -204,6 +204,9 @@ type Report struct {
 	Envoy   bool          `json:"envoy"`            // it has an uplink to the centre
 	Kinds   []string      `json:"kinds,omitempty"`  // of the shared items that it knows; older programs don't say
 
+	// ReadsLong is set if it can read long segments, which releases up to 1.3.0 can't.
+	ReadsLong bool `json:"reads_long,omitempty"`
+
 	// UplinkReady is set while its uplink is connected and has caught up with the centre, so that it could send.
 	UplinkReady bool `json:"uplink_ready,omitempty"`
 

@@ -176,6 +176,7 @@ func TestUpdates(t *testing.T) {
 	t.Run("line", func(t *testing.T) { r.in(t).byLine() })
 	t.Run("waves", func(t *testing.T) { r.in(t).byWaves() })
 	t.Run("stick", func(t *testing.T) { r.in(t).byStick() })
+	t.Run("stuck", func(t *testing.T) { r.in(t).whileStuck() })
 	// Each slow line has its own network, and waits nearly all the time.
 	for name, thin := range map[string]bool{"40kbit": false, "40kbit-thin-killed": true} {
 		t.Run(name, func(t *testing.T) {
@@ -289,6 +290,44 @@ func (r *rollout) byStick() {
 		}
 		return err
 	})
+}
+
+// whileStuck updates an office whose sessions all end at history that has grown through erasures. Only the province has
+// the newer program, and nobody touches the office.
+func (r *rollout) whileStuck() {
+	t := r.t
+	r.run()
+	r.open(false)
+	inTheEnd(t, "the days off at the laptop", func() error { return r.alike("office_days") })
+	r.stop(r.province)
+	r.box.importFinished(t, "BOX")
+	r.laptop.importFinished(t, "PC")
+	r.box.hasDossiers(t, 2*grownDossiers)
+	r.laptop.hasDossiers(t, 2*grownDossiers)
+	r.box.eraseSpread(t, "BOX")
+	r.box.eraseSpread(t, "PC")
+	r.box.dossier(t, "Lý Văn Mẫu")
+	r.run(r.province)
+	for range 2 { // In the second round, its sessions end before they have read anything.
+		r.stop(r.box)
+		r.run(r.box)
+		eventually(t, "the end of the box's session", func() error {
+			line, err := r.box.page.line("province")
+			if err == nil && !strings.Contains(line.WhyNot, "chưa đọc hoặc lưu được") {
+				err = fmt.Errorf("its connection is %+v", line)
+			}
+			return err
+		})
+	}
+
+	r.stop(r.province)
+	r.province.program = *newer
+	r.run(r.province)
+	r.province.succeeds(t, "update", "offer", r.to, "--all")
+	r.runs(r.box, r.to)
+	r.runs(r.laptop, r.to)
+	r.province.hasDossiers(t, 2*grownDossiers+1)
+	r.settled()
 }
 
 // bySlowLine takes the time at 40 kbit/s with 300 ms and 2 % loss. On the thin link the box is

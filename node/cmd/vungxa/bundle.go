@@ -175,7 +175,7 @@ func (c *console) stickWritten(w api.StickWritten, imported bool) {
 	case bad && imported && w.ReadOnly:
 		c.say("Gửi %s: chưa để lại được biên nhận vì USB bị khóa ghi; nó đi ở lần ghi USB sau, hoặc khi có đường truyền. Muốn ghi ngay thì gạt chốt khóa ghi rồi chạy lại lệnh này.",
 			"For %s: no receipt was written, because the USB drive is write-protected; it goes with the next USB drive, or over a connection. To write it now, move the USB drive's switch and run this again.", w.Name)
-	case len(w.Files) == 0 && (bad || w.More):
+	case len(w.Files) == 0 && (bad || w.More || len(w.Withheld) > 0):
 	case len(w.Files) == 0:
 		c.say("Gửi %s: không có gì mới.", "For %s: nothing new.", w.Name)
 	case w.Entries == 0 && w.Attachments == 0:
@@ -186,6 +186,9 @@ func (c *console) stickWritten(w api.StickWritten, imported bool) {
 	}
 	if w.Attachments > 0 {
 		c.say("    cùng %d tệp đính kèm", "    attachments: %d", w.Attachments)
+	}
+	for _, why := range w.Withheld {
+		c.say("Gửi %s: %s", "For %s: %s", w.Name, c.text(node.Text(why)))
 	}
 	if w.More && !bad {
 		c.say("Chưa đủ chỗ cho tất cả. Cắm USB khác rồi chạy lại với --go-on.", "Not everything fitted. Plug in another USB drive and run this again with --go-on.")

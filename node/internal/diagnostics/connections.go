@@ -40,8 +40,9 @@ type PeerStatus struct {
 	LastContactMS int64      `json:"last_contact_ms,omitempty"`
 	Why           *node.Text `json:"why,omitempty" doc:"Why there is no connection, or what the peer doesn't take."`
 
-	err    error // of the latest call or session
-	locked bool
+	err      error // of the latest call or session
+	locked   bool
+	withheld bool // Why is about a log that waits for an update or a repair
 }
 
 // IsServer reports whether the peer is a province's or the centre's.
@@ -107,7 +108,9 @@ func Describe(s replica.State, standing Standing) PeerStatus {
 	}
 	if p.State == Connected || p.State == Down { // A peer that refuses a log still syncs the others.
 		for _, log := range slices.SortedFunc(maps.Keys(s.Held), crdt.LogID.Compare) {
-			why = node.Text(s.Held[log].Reason)
+			if held := s.Held[log]; !held.Withheld() || len(s.Refused()) == 0 {
+				why, p.withheld = node.Text(held.Reason), held.Withheld()
+			}
 		}
 	}
 	if why != (node.Text{}) {
@@ -140,6 +143,9 @@ func checkConnections(d *Diagnosis) (checks []HealthCheck) {
 		switch {
 		case p.State == Refuses:
 			checks = append(checks, refusedBy("connection", p))
+		case p.State == Connected && p.withheld:
+			checks = append(checks, troubled(trouble.Withheld, "Chưa gửi được một phần dữ liệu cho %s. %s",
+				"Some data can't be sent to %s yet. %s", p.label(), *p.Why))
 		case p.State == Connected && p.Why != nil:
 			checks = append(checks, troubled(trouble.Refused, "%s không nhận một phần dữ liệu: %s",
 				"%s doesn't take some of the data: %s", p.label(), *p.Why))

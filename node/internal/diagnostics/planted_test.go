@@ -103,7 +103,8 @@ var planted = map[trouble.Code]planting{
 		s.peer.State = Down
 		s.peer.err = &reconcile.Refusal{Remote: true, Code: reconcile.Unavailable, Where: reconcile.WhereDiskFull}
 	}},
-	"refused": {machine: func(s *situation) { s.peer.Why = &private }, province: measured(fleet.Beat{Refused: 1})},
+	"refused":  {machine: func(s *situation) { s.peer.Why = &private }, province: measured(fleet.Beat{Refused: 1})},
+	"withheld": {machine: func(s *situation) { s.peer.Why, s.peer.withheld = &private, true }},
 	"files": {province: measured(fleet.Beat{LostFiles: 1}), machine: func(s *situation) {
 		one := func() (int, error) { return 1, nil }
 		s.Stored.Files = &Files{Search: func(context.Context) error { return nil }, Lost: one, Unsent: one}

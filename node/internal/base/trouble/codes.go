@@ -29,6 +29,7 @@ const (
 	Rejected       Code = "rejected"
 	PeerFull       Code = "peer-full"
 	Refused        Code = "refused"
+	Withheld       Code = "withheld"
 	Files          Code = "files"
 	Clock          Code = "clock"
 	ServerClock    Code = "server-clock"

@@ -82,6 +82,7 @@ type StickWritten struct {
 	Attachments int                      `json:"attachments" doc:"How many are in it to their end."`
 	More        bool                     `json:"more" doc:"There was no room for all."`
 	Problem     jsontype.Optional[Label] `json:"problem"`
+	Withheld    jsontype.List[Label]     `json:"withheld,omitempty" doc:"Why some saves were left out although there was room."`
 	// ReadOnly doesn't prevent importing from the drive.
 	ReadOnly bool `json:"read_only" doc:"The USB drive can't be written on."`
 }

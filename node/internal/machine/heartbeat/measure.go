@@ -86,12 +86,13 @@ func (s *Sender) measureSaves(beat *fleet.Beat, now time.Time) error {
 	if oldestMS != nil {
 		beat.OldestMin = uint64(max(0, now.Sub(time.UnixMilli(*oldestMS)).Minutes()))
 	}
+	held := 0
 	for _, peer := range s.cfg.Peers() {
-		beat.Refused += uint64(len(peer.Held))
+		beat.Refused, held = beat.Refused+uint64(len(peer.Refused())), held+len(peer.Held)
 	}
-	// The province can bound its figures if each unsent save changes a single record. While a log is refused, the two
+	// The province can bound its figures if each unsent save changes a single record. While a log is held back, the two
 	// sides may not count the same saves, so nothing is promised.
-	if beat.Unsent > 0 && beat.Refused == 0 {
+	if beat.Unsent > 0 && held == 0 {
 		if single, err := s.cfg.Unfiltered.UnsentAreSingle(); err == nil && single {
 			beat.Single = 1
 		}

@@ -114,6 +114,9 @@ func (s *Service) describeExport(to []crdt.Device, e bundle.Exported, err error)
 		Device: strings.Join(ids, ","), Name: strings.Join(s.names(to), ", "),
 		Files: e.Files, Bytes: e.Bytes, Entries: e.Entries, Attachments: e.Whole, More: e.More,
 	}
+	for _, why := range e.Withheld {
+		written.Withheld = append(written.Withheld, payload.Label(node.Text(why)))
+	}
 	if err != nil {
 		written.Problem, written.ReadOnly = payload.Trouble(Explain(err)), errors.Is(err, bundle.ErrReadOnly)
 	}

@@ -92,6 +92,7 @@ type Cluster struct {
 	roster       members.Roster             // the newest that this node has heard of
 	group        home.Group                 // what node.json should say about the other members
 	reports      map[string]*members.Report // by device, from the members that answered the latest poll
+	readLong     map[crdt.Device]bool       // Report.ReadsLong, as each member last said it
 	announced    map[crdt.Device]int        // in how many sessions each office's machine was sent this roster
 	ownCommitted map[crdt.LogID]uint64      // how far this member's own logs are known to be committed
 
@@ -109,6 +110,7 @@ type Cluster struct {
 func New(cfg Config) *Cluster {
 	return &Cluster{
 		cfg: cfg, self: cfg.Self, ownCommitted: map[crdt.LogID]uint64{}, announced: map[crdt.Device]int{},
+		readLong:   map[crdt.Device]bool{},
 		wakeFollow: loop.NewSignal(), wakeReconfigure: loop.NewSignal(), wakeRelay: loop.NewSignal(),
 		wakeExchange: loop.NewSignal(), wakeAddresses: loop.NewSignal(), groupChanged: loop.NewSignal(),
 	}

@@ -49,6 +49,9 @@ func (c *Cluster) keepReports(others []Peer, reports map[string]*members.Report)
 	defer c.mu.Unlock()
 	for _, member := range others {
 		device := member.Device.String()
+		if report := reports[device]; report != nil {
+			c.readLong[member.Device] = report.ReadsLong
+		}
 		if answered, answers := c.reports[device] != nil, reports[device] != nil; answered != answers {
 			if answers {
 				c.cfg.Log.Info("another member answers", "connection", device)
@@ -84,7 +87,7 @@ func (c *Cluster) ownReport(serial uint64) *members.Report {
 	standing := raft.Standing()
 	report := &members.Report{
 		Program: c.cfg.Program, Index: raft.Index(), Leads: raft.Leads(),
-		Filling: standing.Filling, Stuck: c.diskFull(), Serves: c.Serving(), Kinds: c.kinds,
+		Filling: standing.Filling, Stuck: c.diskFull(), Serves: c.Serving(), Kinds: c.kinds, ReadsLong: true,
 	}
 	c.cfg.AddToReport(report)
 	for _, peer := range c.cfg.Replica().Peers() {

@@ -213,7 +213,7 @@ function Done({ done, asks }: { done: StickSwapped; asks: boolean }) {
     done.files.every(({ state, refused }) => notForHere.has(state) || (state === 'taken' && refused.length === 0))
   const troubled =
     asks ||
-    done.written.some((one) => one.problem !== null || one.more) ||
+    done.written.some((one) => one.problem !== null || one.more || one.withheld !== undefined) ||
     done.files.some((file) => broken.has(file.state))
   return (
     <div ref={ref} tabIndex={-1} role="status" className={css.done}>
@@ -236,7 +236,7 @@ function Done({ done, asks }: { done: StickSwapped; asks: boolean }) {
             <li key={one.device}>
               {one.problem !== null
                 ? `${one.name}: ${label(one.problem)}`
-                : one.files.length === 0
+                : one.files.length === 0 && one.withheld === undefined
                   ? t('stick.nothingNew', { name: one.name })
                   : t('stick.wrote', {
                       name: one.name,
@@ -245,6 +245,7 @@ function Done({ done, asks }: { done: StickSwapped; asks: boolean }) {
                     })}
               {one.attachments > 0 && ` ${t('stick.attachments', { n: showCount(one.attachments, language) })}`}
               {one.more && one.problem === null && ` ${t('stick.more')}`}
+              {one.withheld?.map((why) => ` ${label(why)}`)}
             </li>
           ))}
         </ul>

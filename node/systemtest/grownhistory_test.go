@@ -1,0 +1,86 @@
+//go:build linux && integration
+
+package systemtest
+
+import (
+	"fmt"
+	"path/filepath"
+	"strings"
+	"testing"
+
+	"github.com/vungxa/vungxa/node/internal/testkit"
+)
+
+// grownDossiers is how many dossiers importFinished imports. Their entries have several seals.
+const grownDossiers = 1000
+
+// succeeds runs a command of the program that is installed at a place, and returns what it has printed.
+func (p *place) succeeds(t *testing.T, args ...string) string {
+	t.Helper()
+	command := testkit.Must(p.begin(append(args, "--dir", p.dir, "--lang", "en")...))
+	t.Cleanup(command.kill)
+	command.says(t, 0, "")
+	return command.out.String()
+}
+
+// importFinished imports finished dossiers whose codes begin with a prefix.
+func (p *place) importFinished(t *testing.T, prefix string) {
+	t.Helper()
+	var list strings.Builder
+	list.WriteString("MaHoSo,MaTTHC,ChuHoSo,DiaChi,SoDienThoai,NgayTiepNhan,NgayHenTra,NgayKetThucXuLy,TrangThaiHoSo\n")
+	for i := range grownDossiers {
+		fmt.Fprintf(&list, prefix+"-%04d,2.000815,Nông Văn Mẫu %[1]d,Xóm %[1]d,090000%04[1]d,"+
+			"20/03/2025 08:00,25/03/2025 08:00,24/03/2025 08:00,10\n", i)
+	}
+	file := filepath.Join(t.TempDir(), "dossiers.csv")
+	write(t, file, list.String())
+	p.succeeds(t, "import", "--collection", "dossiers", file)
+}
+
+// eraseSpread erases one dossier in each of the import's entries, which makes all of them larger.
+func (p *place) eraseSpread(t *testing.T, prefix string) {
+	t.Helper()
+	args := []string{"erase"}
+	for i := 0; i < grownDossiers; i += 32 {
+		args = append(args, fmt.Sprintf("%s-%04d", prefix, i))
+	}
+	_, advice, _ := strings.Cut(p.succeeds(t, args...), "--confirm ")
+	mark, _, _ := strings.Cut(advice, " ")
+	p.succeeds(t, append(args, "--confirm", mark, "--reason", "theo đơn")...)
+}
+
+// hasDossiers waits until a node has a number of dossiers.
+func (p *place) hasDossiers(t *testing.T, want int) {
+	t.Helper()
+	inTheEnd(t, "the dossiers at "+p.name, func() error {
+		got, err := p.page.total("dossiers", values{})
+		if err == nil && got != want {
+			err = fmt.Errorf("it has %d; want %d", got, want)
+		}
+		return err
+	})
+}
+
+// The box passes on an import that it didn't write, and that has grown since it arrived. The laptop is off by then.
+func TestImportsThatGrewThroughErasuresReachTheProvince(t *testing.T) {
+	t.Parallel()
+	c := newCommune(t)
+	c.run(c.box, c.laptop)
+	c.laptop.importFinished(t, "HS")
+	c.box.hasDossiers(t, grownDossiers)
+	c.stop(c.laptop)
+	c.box.eraseSpread(t, "HS")
+	c.box.dossier(t, "Lý Văn Mẫu")
+
+	c.run(c.province)
+	c.province.hasDossiers(t, grownDossiers+1)
+	c.run(c.laptop)
+	c.settled()
+	c.stop()
+	c.sameLogs()
+	for _, p := range c.places() {
+		p.succeeds(t, "verify")
+	}
+	c.province.succeeds(t, "repair")
+	c.sameLogs()
+}
