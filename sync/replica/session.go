@@ -202,7 +202,11 @@ func (d *drive) write(ctx context.Context) {
 				d.unwritten <- err
 				return
 			}
-			d.wrote <- struct{}{}
+		case <-ctx.Done():
+			return
+		}
+		select { // After a refusal, nobody may take note of the last writes.
+		case d.wrote <- struct{}{}:
 		case <-ctx.Done():
 			return
 		}
@@ -319,6 +323,9 @@ func (d *drive) noteAnswers() {
 // act carries out the session's pending actions, such as sending frames or reading and storing segments.
 func (d *drive) act(ctx context.Context) error {
 	for a := d.s.Next(); a != nil; a = d.s.Next() {
+		if d.own != nil && ctx.Err() != nil && !d.alone { // A node that merely stops mustn't say that it can't store.
+			return errors.Join(context.Cause(ctx), d.own)
+		}
 		switch a := a.(type) {
 		case reconcile.Send:
 			d.writes <- a.Frames // has room: the session waits for Written
