@@ -24,6 +24,7 @@ import (
 	"io"
 	"log/slog"
 	"net"
+	"slices"
 	"sync"
 	"syscall"
 	"time"
@@ -250,9 +251,19 @@ func (h *Host) open(ctx context.Context, addr string, id peer.ID, p protocol.ID)
 	if !h.parts.gate.allows(id) {
 		return nil, ErrNotAllowed
 	}
+	earlier := h.parts.swarm.ConnsToPeer(id)
 	conn, err := h.connect(ctx, addr, id)
 	if err != nil {
 		return nil, err
+	}
+	if slices.Contains(earlier, conn) { // It may be dead or clogged, so it gets no longer than a new one to connect.
+		var giveUp context.CancelCauseFunc
+		ctx, giveUp = context.WithCancelCause(ctx)
+		defer giveUp(nil)
+		defer time.AfterFunc(min(connectTimeout, h.config.Stall), func() {
+			giveUp(ErrStalled)
+			_ = conn.Close() // Even opening a stream blocks on a full connection, whatever its context says.
+		}).Stop()
 	}
 	s, err := conn.NewStream(ctx)
 	if err == nil {
@@ -263,6 +274,8 @@ func (h *Host) open(ctx context.Context, addr string, id peer.ID, p protocol.ID)
 	}
 	if ctx.Err() == nil {
 		err = fmt.Errorf("%w: %w", ErrRefused, err)
+	} else if errors.Is(context.Cause(ctx), ErrStalled) {
+		err = ErrStalled
 	}
 	// A connection on which no stream opens is dead or refused. Close it, so that the next dial doesn't reuse it.
 	return nil, errors.Join(err, conn.Close())
@@ -309,15 +322,29 @@ func (h *Host) negotiate(s network.Stream) {
 }
 
 func (h *Host) handleSync(p protocol.ID, rwc io.ReadWriteCloser) error {
-	c, err := h.newConn(rwc.(network.Stream))
+	s := rwc.(network.Stream)
+	c, err := h.newConn(s)
 	if err != nil {
 		return err
 	}
 	select {
 	case h.accepted <- c:
+		h.closeOlder(s.Conn())
 		return nil
 	case <-h.ctx.Done():
 		return net.ErrClosed
+	}
+}
+
+// closeOlder closes a peer's connections, except that of its new session and the newest other one, which may carry
+// Raft. A machine that lost its power or its address leaves them open, and connsPerPeer of them would lock it out.
+func (h *Host) closeOlder(current network.Conn) {
+	others := slices.DeleteFunc(h.parts.swarm.ConnsToPeer(current.RemotePeer()), func(c network.Conn) bool {
+		return c == current
+	})
+	for _, conn := range others[:max(len(others)-1, 0)] { // The swarm lists the oldest first.
+		err := conn.Close()
+		h.config.Log.Debug("an older connection is closed", "peer", conn.RemotePeer().String(), "err", err)
 	}
 }
 
