@@ -22,14 +22,16 @@ import (
 func TestOfficeThatStopsJustAfterConnectingGetsItsSessionAgain(t *testing.T) {
 	t.Parallel()
 	dir, log := provision(t), &notes{}
+	handler := slog.NewTextHandler(log, &slog.HandlerOptions{Level: slog.LevelDebug})
 	province := testkit.Must(daemon.New(filepath.Join(dir, "province"), daemon.Options{
-		Now: time.Now, Rand: rand.Reader, Log: slog.New(slog.NewTextHandler(log, &slog.HandlerOptions{Level: slog.LevelDebug})),
+		Now: time.Now, Rand: rand.Reader, Log: slog.New(handler),
 	}))
 	serve(t, province)
 	box := open(t, filepath.Join(dir, "box"))
 
 	// Release 1.3.0 says that it can't store, and hangs up, if it stops while it stores a segment.
-	old := testkit.Must(link.New(link.Config{Key: box.DeviceKeys().Peer, Allow: func(ed25519.PublicKey) bool { return true }}))
+	anyone := func(ed25519.PublicKey) bool { return true }
+	old := testkit.Must(link.New(link.Config{Key: box.DeviceKeys().Peer, Allow: anyone}))
 	t.Cleanup(func() { testkit.Check(t, old.Close()) })
 	address := testkit.Must(daemon.ReadConfig(province.DataDir())).Sync
 	refusal := testkit.Must(reconcile.Refuse(reconcile.Unavailable, "store").Frame())

@@ -33,7 +33,9 @@ func (w *counterWatch) showsCopy(counter uint64, now time.Time) bool {
 
 // watchCounter is called once in a session, when the peer's first message has been accepted.
 func (d *drive) watchCounter() {
-	if d.p.counters.showsCopy(d.s.PeerCounter(), d.r.cfg.Now()) && d.r.cfg.Copied != nil {
+	copied := false
+	d.lease.use(func() { copied = d.p.counters.showsCopy(d.s.PeerCounter(), d.r.cfg.Now()) })
+	if copied && d.r.cfg.Copied != nil {
 		d.r.cfg.Copied(d.p.Device)
 	}
 }

@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"errors"
 	"fmt"
+	"maps"
 	"time"
 
 	"github.com/vungxa/vungxa/sync/reconcile"
@@ -17,7 +18,8 @@ func noteStaged(lane uint8) string { return fmt.Sprint("staged/", lane) }
 // recall gives a session what is remembered of the peer. If it can't be read, it is
 // dropped, as it only saves bytes.
 func (d *drive) recall(c *reconcile.Config) {
-	b, again := d.note(noteMemory), d.p.again(d.r.cfg.Now())
+	b, again := d.note(noteMemory), false
+	d.lease.use(func() { again, c.Stuck = d.p.again(d.r.cfg.Now()), maps.Clone(d.p.stuck) })
 	if b != nil {
 		m, err := reconcile.DecodeMemory(b)
 		if err != nil {
@@ -81,7 +83,9 @@ func (d *drive) putNote(name string, b []byte) error {
 	if d.r.cfg.Notes == nil {
 		return nil
 	}
-	if err := d.r.cfg.Notes.PutNote(d.p.Device, name, b); err != nil {
+	err := errAbandoned
+	d.lease.use(func() { err = d.r.cfg.Notes.PutNote(d.p.Device, name, b) })
+	if err != nil {
 		return fmt.Errorf("%w: keep %s of a peer: %w", errLocal, name, err)
 	}
 	return nil
@@ -103,8 +107,11 @@ func (d *drive) rememberLater(m *reconcile.Memory) error {
 	if d.kept != nil && bytes.Equal(b, d.kept) {
 		return nil
 	}
-	notes, ok := d.r.cfg.Notes.(DeferredNotes)
-	if d.kept, d.deferred = b, ok && notes.DeferNote(d.p.Device, noteMemory, b); d.deferred {
+	d.kept, d.deferred = b, false
+	if notes, ok := d.r.cfg.Notes.(DeferredNotes); ok {
+		d.lease.use(func() { d.deferred = notes.DeferNote(d.p.Device, noteMemory, b) })
+	}
+	if d.deferred {
 		return nil
 	}
 	return d.putNote(noteMemory, b)
@@ -113,7 +120,7 @@ func (d *drive) rememberLater(m *reconcile.Memory) error {
 // encodeMemory encodes the memory of the peer for storing, and copies the logs that the peer refuses into its State.
 func (d *drive) encodeMemory(m *reconcile.Memory) []byte {
 	m.Known = m.Known && !d.outdated()
-	d.r.noteHeld(d.p, m)
+	d.noteHeld(m)
 	b, err := m.Encode()
 	if err != nil { // too many logs, so every session starts without a memory
 		d.r.cfg.Logger.Info("the notes on a peer can't be kept and are dropped", "peer", d.p.Device, "error", err)
@@ -154,12 +161,15 @@ func (d *drive) end() error {
 }
 
 // noteHeld copies the logs that a peer refuses from m into the State that Peers reports, and announces any change.
-func (r *Replica) noteHeld(p *peer, m *reconcile.Memory) {
-	p.mu.Lock()
-	same := p.state.CounterBack == m.CounterBack && len(p.state.Held) == len(m.Held)
-	p.state.Held, p.state.CounterBack = m.Held, m.CounterBack
-	p.mu.Unlock()
-	if !same {
-		r.announce()
-	}
+func (d *drive) noteHeld(m *reconcile.Memory) {
+	d.lease.use(func() {
+		p := d.p
+		p.mu.Lock()
+		same := p.state.CounterBack == m.CounterBack && len(p.state.Held) == len(m.Held)
+		p.state.Held, p.state.CounterBack = m.Held, m.CounterBack
+		p.mu.Unlock()
+		if !same {
+			d.r.announce()
+		}
+	})
 }

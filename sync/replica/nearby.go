@@ -46,8 +46,8 @@ func (r *Replica) Add(p Peer) error {
 	return nil
 }
 
-// Remove ends the calls to a peer and its session, and takes it off the list. It waits until the session is over. The
-// device becomes a peer again if it connects and Config.Meets agrees.
+// Remove ends the calls to a peer and its session, and takes it off the list. It waits until the session is over or
+// abandoned. The device becomes a peer again if it connects and Config.Meets agrees.
 func (r *Replica) Remove(d crdt.Device) {
 	p := r.peer(d)
 	if p == nil {

@@ -22,16 +22,18 @@ var (
 	whyRemote  = reconcile.Text{VI: "Máy kia từ chối: %s", EN: "The other machine refused: %s"}
 )
 
-// peer is the state of the connection to one peer. Only its goroutine (tend) runs sessions.
+// peer is the state of the connection to one peer. Only its goroutine (tend) starts sessions.
 type peer struct {
 	Peer
 	wake chan struct{} // signals a change in the fields below
 
 	end func() // stops tend and waits for it; nil before it starts; guarded by Replica.listing
 
-	offered  time.Time             // when refused items were last offered again; only tend uses it
-	counters counterWatch          // only tend uses it
-	stuck    map[crdt.LogID]uint64 // see noteStuck; only tend uses it
+	abandoned chan struct{} // has an element for each abandoned session that still runs
+
+	offered  time.Time             // when refused items were last offered again; guarded by the session's lease
+	counters counterWatch          // likewise
+	stuck    map[crdt.LogID]uint64 // see noteStuck; likewise
 
 	mu        sync.Mutex // guards what follows, and Cut
 	state     State      // but for Peer
@@ -44,7 +46,10 @@ type peer struct {
 }
 
 func newPeer(p Peer) *peer {
-	return &peer{Peer: p, wake: make(chan struct{}, 1), stop: func(error) {}, state: State{Why: p.why()}}
+	return &peer{
+		Peer: p, wake: make(chan struct{}, 1), abandoned: make(chan struct{}, maxAbandoned), stop: func(error) {},
+		state: State{Why: p.why()},
+	}
 }
 
 // why returns the reason that is shown before the first session.

@@ -98,6 +98,7 @@ type Replica struct {
 	peers   []*peer     // those of Config, then those added later
 	begin   func(*peer) // tends a peer; nil while Run doesn't run
 
+	sessions   sync.WaitGroup // also the abandoned ones
 	fetching   *fetching
 	windows    windows
 	predictors sync.Pool // for the sessions' wire.Codec
@@ -205,6 +206,7 @@ func (r *Replica) Run(ctx context.Context) error {
 	r.tendAll(nil)
 	cancel()
 	wg.Wait()
+	r.sessions.Wait()
 	return err
 }
 

@@ -38,6 +38,8 @@ type drive struct {
 	r       *Replica
 	p       *peer
 	conn    Conn
+	cancel  context.CancelCauseFunc // of the session's context
+	lease   lease
 	s       *reconcile.Session
 	changed <-chan struct{} // closed when the session's view is out of date
 	dirty   bool            // something was stored since
@@ -90,7 +92,7 @@ func (r *Replica) hold(ctx context.Context, p *peer, conn Conn) (silent bool) {
 	ctx, cancel := p.begin(ctx)
 	defer cancel(nil)
 	begun := r.cfg.Now()
-	err := r.session(ctx, p, conn)
+	err := r.supervise(ctx, p, conn)
 	r.ended(ctx, p, begun)
 	var refusal *reconcile.Refusal
 	switch stuck := p.noteStuck(err); {
@@ -114,40 +116,43 @@ func (r *Replica) hold(ctx context.Context, p *peer, conn Conn) (silent bool) {
 	return errors.Is(err, errSilent)
 }
 
-// session runs one session, and releases everything afterwards except the stored memory.
-func (r *Replica) session(ctx context.Context, p *peer, conn Conn) (err error) {
-	running, stop := context.WithCancel(context.WithoutCancel(ctx))
-	d := &drive{
-		r: r, p: p, conn: conn, frames: make(chan []byte, framesWaiting), unread: make(chan error, 1),
-		more: make(chan struct{}, 1), writes: make(chan [][]byte, 1), wrote: make(chan struct{}, 1), unwritten: make(chan error, 1),
+func newDrive(r *Replica, p *peer, conn Conn, cancel context.CancelCauseFunc) *drive {
+	return &drive{
+		r: r, p: p, conn: conn, cancel: cancel, frames: make(chan []byte, framesWaiting), unread: make(chan error, 1),
+		more: make(chan struct{}, 1), writes: make(chan [][]byte, 1), wrote: make(chan struct{}, 1),
+		unwritten: make(chan error, 1),
 	}
+}
+
+// run runs one session, cancels ctx when that is over, and then releases everything except the stored memory.
+func (d *drive) run(ctx context.Context) error {
+	running, stop := context.WithCancel(context.WithoutCancel(ctx))
 	var wg sync.WaitGroup
 	defer wg.Wait()
-	defer func() { _ = conn.Close() }() // what matters of it was read and written
+	defer func() { _ = d.conn.Close() }() // what matters of it was read and written
 	defer stop()
-	r.fetching.join(d)
-	defer r.fetching.leave(d)
-	defer r.windows.reserve(d, 0, 0)
+	d.r.fetching.join(d)
+	defer d.r.fetching.leave(d)
+	defer d.r.windows.reserve(d, 0, 0)
 	defer func() {
 		if d.talk != nil {
 			d.talk.Close(d.spoke)
 		}
 	}()
-	err = d.open(ctx)
 	wg.Go(func() { d.read(running) })
 	wg.Go(func() { d.write(running) })
-	if err != nil {
-		return errors.Join(err, d.refuseUnopened(ctx, err))
+	if err := d.open(ctx); err != nil {
+		err = errors.Join(err, d.refuseUnopened(ctx, err))
+		d.cancel(err)
+		return err
 	}
-	defer func() { err = errors.Join(err, d.end()) }()
-	defer d.watch.checks.Wait()
-	ctx, cancel := context.WithCancel(ctx)
-	defer cancel()
-	err = d.loop(ctx)
+	err := d.loop(ctx)
+	d.cancel(err)
 	if d.s.Flow().Delivered+d.received >= workingBytes && !errors.As(err, new(*reconcile.Refusal)) {
-		p.worked()
+		d.lease.use(d.p.worked)
 	}
-	return err
+	d.watch.checks.Wait()
+	return errors.Join(err, d.end())
 }
 
 func (d *drive) open(ctx context.Context) error {
@@ -162,7 +167,7 @@ func (d *drive) open(ctx context.Context) error {
 		Cut: d.r.cfg.Cut, GaveWayTo: d.r.gaveWayTo, Window: d.conn.Window(), Budget: d.r.allowance(d.p),
 		Codec:      wire.Codec{Pool: &d.r.predictors},
 		SharesRaft: d.r.cfg.SharesRaft != nil && d.r.cfg.SharesRaft(d.p.Device),
-		TakesLong:  d.r.cfg.TakesLong, Stuck: d.p.stuck,
+		TakesLong:  d.r.cfg.TakesLong,
 	}
 	d.recall(&config)
 	d.adaptWindow(&config)
@@ -184,6 +189,11 @@ func (d *drive) read(ctx context.Context) {
 		frame, err := d.conn.ReadFrame()
 		if err != nil {
 			d.unread <- err
+			select {
+			case <-ctx.Done():
+			case <-time.After(lostWait):
+				d.cancel(fmt.Errorf("read: %w", err))
+			}
 			return
 		}
 		select {
@@ -249,8 +259,8 @@ func (d *drive) loop(ctx context.Context) error {
 				d.moreContent()
 				limit.Stop()
 				d.watchCounter()
-				d.r.noteHeld(d.p, d.s.Memory())
-				d.r.note(d.p, true, reconcile.Text{}, "")
+				d.noteHeld(d.s.Memory())
+				d.lease.use(func() { d.r.note(d.p, true, reconcile.Text{}, "") })
 			}
 			if known && d.contactIsDue() {
 				d.r.heard(d.p)
@@ -313,7 +323,7 @@ func (d *drive) contactIsDue() bool {
 func (d *drive) noteAnswers() {
 	if n := d.s.HeldCount(); n != d.held {
 		d.held = n
-		d.r.noteHeld(d.p, d.s.Memory())
+		d.noteHeld(d.s.Memory())
 	}
 	if n := d.s.CheckpointsConfirmed(); n != d.confirmed {
 		d.confirmed, d.confirming = n, time.After(0)
@@ -323,8 +333,8 @@ func (d *drive) noteAnswers() {
 // act carries out the session's pending actions, such as sending frames or reading and storing segments.
 func (d *drive) act(ctx context.Context) error {
 	for a := d.s.Next(); a != nil; a = d.s.Next() {
-		if d.own != nil && ctx.Err() != nil && !d.alone { // A node that merely stops mustn't say that it can't store.
-			return errors.Join(context.Cause(ctx), d.own)
+		if err := d.interrupted(ctx); err != nil {
+			return err
 		}
 		switch a := a.(type) {
 		case reconcile.Send:
@@ -357,7 +367,7 @@ func (d *drive) act(ctx context.Context) error {
 			return errors.Join(a.Refusal, d.own, d.afterRefusal(ctx, a.Refusal))
 		}
 	}
-	return nil
+	return d.interrupted(ctx)
 }
 
 // answer calls give to answer the session, or ends the session if err is set.
