@@ -172,7 +172,7 @@ func TestOfficeGetsAnotherSessionHoweverAndWheneverItsFirstEnds(t *testing.T) {
 						must(t, err)
 						reached = true
 					case <-time.After(time.Second): // The session has fewer frames.
-						must(t, first.conn.Close())
+						box.net.cutAll()
 						if frames < 4 {
 							t.Errorf("the session has only %d frames", frames)
 						}
