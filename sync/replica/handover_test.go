@@ -3,6 +3,7 @@ package replica_test
 import (
 	"bytes"
 	"context"
+	"fmt"
 	"maps"
 	"slices"
 	"sync"
@@ -18,18 +19,17 @@ import (
 	"github.com/vungxa/vungxa/sync/replica"
 )
 
-// trap counts the calls that a replica's sessions make. It holds the one numbered at until it is opened, whatever
-// becomes of that session's context or connection.
+// trap counts the calls of one name that a replica's sessions make. It holds the one numbered at until it is opened,
+// whatever becomes of that session's context or connection.
 type trap struct {
-	at     int32
-	calls  atomic.Int32
-	caught chan string // the name of that call
-	open   chan struct{}
+	name  string
+	at    int32
+	calls atomic.Int32
+	open  chan struct{}
 }
 
 func (tr *trap) pass(name string) {
-	if tr.calls.Add(1) == tr.at {
-		tr.caught <- name
+	if name == tr.name && tr.calls.Add(1) == tr.at {
 		<-tr.open
 	}
 }
@@ -127,55 +127,65 @@ func (s *station) storedNotes() map[string][]byte {
 
 // Each call of a first session hangs in turn, on either side, and the connection breaks.
 func TestSessionThatHangsAnywhereDoesNotKeepTheNextWaiting(t *testing.T) {
-	for side, patience := range map[string]time.Duration{"hub": 10 * time.Second, "box": 70 * time.Second} {
-		hung := map[string]bool{}
-		for at, reached := int32(1), true; reached; at++ {
-			reached = false
-			synctest.Test(t, func(t *testing.T) {
-				net, box, hub := exchangingPair(t)
-				trapped := map[string]*station{"hub": hub, "box": box}[side]
-				tr := &trap{at: at, caught: make(chan string, 1), open: make(chan struct{})}
-				release := sync.OnceFunc(func() { close(tr.open) })
-				trapped.configure = tr.set
-				start(box, hub)
-				defer halt(box, hub)
-				defer release()
-				time.Sleep(time.Second)
-				net.cutAll()
-				synctest.Wait()
-				if reached = len(tr.caught) > 0; !reached {
-					return
-				}
-				call := <-tr.caught
-				hung[call] = true
-				box.save(1)
-				time.Sleep(patience)
-				if !box.received(hub, box.node.Log(scope, crdt.ClassRecords), 4) {
-					t.Fatalf("the %s hangs in call %d, %s: no receipt; the box says %q",
-						side, at, call, box.state(hub).Detail)
-				}
-				time.Sleep(time.Minute) // The new session stores its memory.
-				before := trapped.storedNotes()
-				release()
-				time.Sleep(time.Second)
-				if !maps.EqualFunc(before, trapped.storedNotes(), bytes.Equal) {
-					t.Errorf("after call %d, %s, the %s's old session has written its notes", at, call, side)
-				}
-				for _, s := range []replica.State{box.state(hub), hub.state(box)} {
-					if !s.Connected || s.CounterBack {
-						t.Errorf("after call %d, %s, of the %s: %+v", at, call, side, s)
-					}
-				}
-				same(t, box, hub)
-				if len(box.files.held) != 2 || len(hub.files.held) != 2 {
-					t.Errorf("after call %d, %s, of the %s a file is missing", at, call, side)
-				}
-			})
-		}
-		if want := 9; len(hung) != want {
-			t.Errorf("the %s has hung in %v; want %d kinds of call", side, hung, want)
+	calls := []string{"Talk", "Talk.Next", "Segment", "Ingest", "Piece", "Append", "WriteFrames", "Talk.Close", "Close"}
+	for _, side := range []string{"hub", "box"} {
+		for _, call := range calls {
+			for at, reached := int32(1), true; reached; at++ {
+				reached = false
+				t.Run(fmt.Sprintf("%s %s %d", side, call, at), func(t *testing.T) {
+					synctest.Test(t, func(t *testing.T) {
+						reached = hangAndGoOn(t, side, &trap{name: call, at: at, open: make(chan struct{})})
+						if !reached && at == 1 {
+							t.Error("the session makes no such call")
+						}
+					})
+				})
+			}
 		}
 	}
+}
+
+// hangAndGoOn checks the session after one that a trap holds on one side. It reports whether the trap caught a call.
+func hangAndGoOn(t *testing.T, side string, tr *trap) bool {
+	net, box, hub := exchangingPair(t)
+	trapped, patience := hub, 10*time.Second
+	if side == "box" { // No new call tells it that its session is over.
+		trapped, patience = box, 70*time.Second
+	}
+	release := sync.OnceFunc(func() { close(tr.open) })
+	trapped.configure = tr.set
+	start(box, hub)
+	defer halt(box, hub)
+	defer release()
+	time.Sleep(time.Second)
+	net.cutAll()
+	synctest.Wait()
+	if tr.calls.Load() < tr.at {
+		return false
+	}
+	box.save(1)
+	time.Sleep(patience)
+	if !box.received(hub, box.node.Log(scope, crdt.ClassRecords), 4) {
+		t.Fatalf("no receipt; the box says %q", box.state(hub).Detail)
+	}
+	time.Sleep(time.Minute) // The new session stores its memory.
+	before := trapped.storedNotes()
+	release()
+	time.Sleep(time.Second)
+	synctest.Wait()
+	if !maps.EqualFunc(before, trapped.storedNotes(), bytes.Equal) {
+		t.Error("the old session has written its notes")
+	}
+	for _, s := range []replica.State{box.state(hub), hub.state(box)} {
+		if !s.Connected || s.CounterBack {
+			t.Errorf("after the old session's end: %+v", s)
+		}
+	}
+	same(t, box, hub)
+	if len(box.files.held) != 2 || len(hub.files.held) != 2 {
+		t.Error("a file is missing")
+	}
+	return true
 }
 
 func TestHangingSessionsAreBoundedAndRunWaitsForThem(t *testing.T) {
