@@ -320,7 +320,7 @@ func (s *Store) openBadger() (err error) {
 	s.manifest.sum = nil  // Badger may have shortened or replaced it, so all of it is read next.
 	s.merge.marks.Clear() // Badger may use the IDs of removed tables again.
 	o := s.sizes.badgerOptions(s.gen, s.badgerKey(), s.opts)
-	o.Logger = mergeLog{s.guardCompactions(o.Logger), &s.merge}
+	o.Logger = s.badgerLogger()
 	if s.distrusted() || s.space.resting {
 		// They would read what can't be believed, or write where there is no room.
 		o = o.WithNumCompactors(0).WithNumLevelZeroTablesStall(math.MaxInt32)

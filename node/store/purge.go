@@ -62,6 +62,9 @@ func (s *Store) purge(ctx context.Context, inBackground bool) (removed []string,
 	if err == nil && online {
 		err = s.purgeOnline(ctx)
 	}
+	if s.distrusted() { // The purge may have found the damage itself. Nobody knows what it couldn't read.
+		return removed, errPurgeOfDamaged
+	}
 	return removed, err
 }
 
@@ -131,8 +134,8 @@ func (s *Store) pause() {
 
 // flatten merges everything: closing makes a table of the memory tables, Flatten merges
 // all levels but a lone level 0, and closing again merges what of that overlaps with
-// its oldest table. So it is done until all lies in one level below. The caller holds
-// write and gate.
+// its oldest table. So it is done until all lies in one level below, or a table proves
+// unreadable. The caller holds write and gate.
 func (s *Store) flatten() error {
 	if _, err := s.space.reserve(s.dir); err != nil {
 		return err
@@ -140,9 +143,12 @@ func (s *Store) flatten() error {
 	if err := s.shut(); err != nil {
 		return err
 	}
-	for merged, rounds := false, 0; !merged; rounds++ {
+	for merged, rounds := false, 0; !merged && !s.distrusted(); rounds++ {
 		var err error
-		if merged, err = s.mergeOnce(); s.db != nil {
+		if merged, err = s.mergeOnce(); s.distrusted() {
+			err = nil // The damage is on the list, and the store is opened again for reading.
+		}
+		if s.db != nil {
 			err = errors.Join(err, s.closeBadger(), s.removeOldLogs())
 		}
 		if err == nil && rounds == mergeRounds && !merged {
@@ -172,7 +178,7 @@ const mergeRounds = 1000
 // Badger advances that mark in a goroutine, and an earlier merge would keep all old versions.
 func (s *Store) mergeOnce() (merged bool, err error) {
 	merging := s.sizes.badgerOptions(s.gen, s.badgerKey(), s.opts).WithCompactL0OnClose(true).WithNumCompactors(0)
-	merging.Logger = s.guardCompactions(merging.Logger)
+	merging.Logger = s.badgerLogger()
 	err = guard(func() error {
 		db, err := tryAgain(badger.OpenManaged, merging)
 		if err != nil {

@@ -168,18 +168,22 @@ func crypt(t *testing.T, b, key []byte) []byte {
 	return out
 }
 
-// flippedBlock is a block with a bit flipped and its checksum made anew.
+// flippedBlock returns a compressed block with a bit flipped and its checksum made anew, or nil if that doesn't fit.
 func flippedBlock(t *testing.T, block []byte, bit int) []byte {
 	t.Helper()
 	b := bytes.Clone(block)
 	b[bit/8] ^= 1 << (bit % 8)
-	sumLen := int(binary.BigEndian.Uint32(b[len(b)-4:]))
-	body := b[:len(b)-4-sumLen]
+	unpack := func() (body, sum []byte, ok bool) { return fileReader{}.unpack(b) }
+	body, old, _ := unpack()
 	sum, err := proto.Marshal(&pb.Checksum{Algo: pb.Checksum_CRC32C, Sum: uint64(crc32.Checksum(body, castagnoli))})
 	if err != nil {
 		t.Fatal(err)
 	}
-	return slices.Concat(body, sum, binary.BigEndian.AppendUint32(nil, uint32(len(sum))))
+	b = bytes.Replace(b, old, sum, 1)
+	if body, sum, ok := unpack(); !ok || !whole(body, sum) {
+		return nil
+	}
+	return b
 }
 
 // editWAL lets edit change the ciphertext of an entry of a write-ahead log whose
@@ -437,8 +441,8 @@ func grep(t *testing.T, dir string, words ...string) (found []string) {
 	return found
 }
 
-// Badger panics in a goroutine of its own over a table that was cut short. The
-// program that opens the store lives on, and has a sentence.
+// Without its patch, Badger panics in a goroutine of its own over a table that was cut short. The program that opens
+// the store lives on, and has a sentence. With the patch it has one even without the probe.
 func TestAPanicOfBadgersBecomesASentence(t *testing.T) {
 	if dir := os.Getenv("VUNGXA_OPEN"); dir != "" {
 		o := testOptions()
@@ -466,7 +470,7 @@ func TestAPanicOfBadgersBecomesASentence(t *testing.T) {
 		again := exec.Command(os.Args[0], "-test.run", "^TestAPanicOfBadgersBecomesASentence$")
 		again.Env = append(os.Environ(), "VUNGXA_OPEN="+victim, "VUNGXA_WITHOUT_PROBE="+without)
 		out, err := again.CombinedOutput()
-		if (err == nil) != (without == "") {
+		if (err == nil) != (without == "" || RepeatsFailedWrites()) {
 			t.Errorf("without the probe %q: %v\n%.400s", without, err, out)
 		}
 	}

@@ -8,6 +8,7 @@ import (
 	"os"
 	"path/filepath"
 	"slices"
+	"sync/atomic"
 
 	"github.com/dgraph-io/badger/v4"
 	"github.com/dgraph-io/badger/v4/pb"
@@ -33,7 +34,8 @@ type Salvaged struct {
 	dir        string
 	opts       Options
 	scratch    string
-	kinds      []byte // that the pass takes
+	scratchBad atomic.Bool // Badger couldn't read a table of the scratch database
+	kinds      []byte      // that the pass takes
 	db         *badger.DB
 	macs       valueMACs
 	registries []*badger.KeyRegistry
@@ -103,7 +105,8 @@ func (s *Salvaged) makeScratch(opts Options) (err error) {
 	}
 	key := opts.Keys.Derive("salvage 1")
 	// Not synced: after a crash it is made again.
-	s.db, err = badger.OpenManaged(badgerOptions(s.scratch, key[:], opts).WithSyncWrites(false))
+	o := badgerOptions(s.scratch, key[:], opts).WithSyncWrites(false)
+	s.db, err = badger.OpenManaged(o.WithLogger(tableWatch{o.Logger, func(tableMark) { s.scratchBad.Store(true) }}))
 	return err
 }
 
@@ -155,14 +158,15 @@ func (s *Salvaged) readFile(gen string, id uint64, suffix string, key *pb.DataKe
 	if suffix == walSuffix {
 		name, read = walName(gen, id), r.wal
 	}
-	b, err := os.ReadFile(name)
+	b, unread, err := readAround(name)
 	if err != nil {
 		s.bad(name)
 		return nil
 	}
 	bad := s.ValuesBad
+	s.ValuesBad += uint64(unread)
 	switch err := guard(func() error { return read(b) }); {
-	case errors.Is(err, errUnreadable) || node.CodeOf(err) == node.Damaged:
+	case isUnreadable(err):
 		s.bad(name)
 	case err != nil:
 		return err

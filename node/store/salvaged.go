@@ -8,6 +8,7 @@ import (
 	"github.com/dgraph-io/badger/v4"
 
 	"github.com/vungxa/vungxa/crdt"
+	"github.com/vungxa/vungxa/node"
 )
 
 // Locals calls f with the local items that were found, by kind and name.
@@ -80,5 +81,15 @@ func (s *Salvaged) eachAt(prefix []byte, f func(key, value []byte) error) error 
 func (s *Salvaged) view(f func(*badger.Txn) error) error {
 	txn := s.db.NewTransactionAt(^uint64(0)-1, false)
 	defer txn.Discard()
-	return f(txn)
+	err := f(txn)
+	if s.scratchBad.Load() {
+		return errScratch
+	}
+	return err
 }
+
+var errScratch = node.Errorf(node.Unavailable,
+	"Ổ đĩa không đọc lại được những gì vừa ghi, nên việc sửa kho dừng lại; kho cũ vẫn như trước. "+
+		"Hãy chép thư mục dữ liệu sang ổ đĩa khác rồi sửa ở đó.",
+	"the disk can't read what it has just written, so the repair has stopped and the old store is unchanged; "+
+		"copy the data directory to another disk, and repair it there")

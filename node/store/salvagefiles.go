@@ -35,21 +35,38 @@ var errUnreadable = errors.New("it can't be read")
 //
 //	blocks | index (flatbuffer, encrypted) | its length (4) | checksum | its length (4)
 func (r fileReader) table(b []byte) error {
-	_, rest, ok := lastPart(b)
-	if !ok {
-		return errUnreadable
+	sum, rest, _ := lastPart(b)
+	index, _, _ := lastPart(rest)
+	done := 0 // bytes of blocks that were found without the index
+	if len(index) == 0 || !whole(index, sum) {
+		*r.bad++
+		for n := r.firstBlockEnd(b); n > 0; n = r.firstBlockEnd(b[done:]) {
+			if err := r.block(b[done : done+n]); err != nil {
+				return err
+			}
+			done += n
+		}
 	}
-	index, _, ok := lastPart(rest)
-	if !ok {
-		return errUnreadable
+	err := guard(func() error { return r.indexedBlocks(b, index, done) })
+	if done > 0 && isUnreadable(err) {
+		return nil
 	}
+	return err
+}
+
+func isUnreadable(err error) bool {
+	return errors.Is(err, errUnreadable) || node.CodeOf(err) == node.Damaged
+}
+
+// indexedBlocks reads the blocks of the table b that its index names, from an offset on.
+func (r fileReader) indexedBlocks(b, index []byte, from int) error {
 	index, err := decrypted(index, r.key)
 	if err != nil {
 		return errUnreadable
 	}
 	root := fb.GetRootAsTableIndex(index, 0)
 	blocks := 0
-	for i := range root.OffsetsLength() {
+	for i := range min(root.OffsetsLength(), len(index)) { // A damaged index may name billions.
 		var at fb.BlockOffset
 		err := guard(func() error {
 			if !root.Offsets(&at, i) {
@@ -59,11 +76,14 @@ func (r fileReader) table(b []byte) error {
 			if first+size > uint64(len(b)) {
 				return errUnreadable
 			}
+			if first < uint64(from) {
+				return nil
+			}
 			return r.block(b[first : first+size])
 		})
 		if err == nil {
 			blocks++
-		} else if !errors.Is(err, errUnreadable) && node.CodeOf(err) != node.Damaged {
+		} else if !isUnreadable(err) {
 			return err
 		} else {
 			*r.bad++
@@ -103,14 +123,7 @@ func decrypted(b []byte, key *pb.DataKey) ([]byte, error) {
 //	entries | their offsets (4 each, this machine's order) | how many (4) | checksum | its length (4)
 //	entry: bytes shared with the first key (2), bytes of its own (2), those, value
 func (r fileReader) block(b []byte) error {
-	b, err := decrypted(b, r.key)
-	if err != nil {
-		return err
-	}
-	if plain, err := snappy.Decode(nil, b); err == nil {
-		b = plain
-	}
-	sum, b, ok := lastPart(b)
+	b, sum, ok := r.unpack(b)
 	if !ok || len(b) < 4 {
 		return errUnreadable
 	}
@@ -157,6 +170,22 @@ func (r fileReader) block(b []byte) error {
 		}
 	}
 	return nil
+}
+
+// unpack decrypts and decompresses a block, and splits its checksum off.
+func (r fileReader) unpack(b []byte) (body, sum []byte, ok bool) {
+	b, err := decrypted(b, r.key)
+	if err != nil {
+		return nil, nil, false
+	}
+	// A damaged length could ask for 4 GiB. Snappy shrinks 64 bytes to 3 at best.
+	if size, err := snappy.DecodedLen(b); err == nil && size <= 32*len(b) {
+		if plain, err := snappy.Decode(nil, b); err == nil {
+			b = plain
+		}
+	}
+	sum, body, ok = lastPart(b)
+	return body, sum, ok
 }
 
 // whole reports whether the block b matches sum, the checksum that Badger stored with it.

@@ -288,6 +288,9 @@ func (t *Tx) Get(key []byte) ([]byte, error) {
 		item, err = t.txn.Get(key)
 		return err
 	})
+	if err := t.believable(key, key); err != nil { // See tableWatch.
+		return nil, err
+	}
 	if errors.Is(err, badger.ErrKeyNotFound) {
 		t.store.noteRead(len(key))
 		return nil, nil
@@ -424,13 +427,23 @@ const scanPiece = 1024
 // Scan calls f with every key and, if wanted, its value, until f returns false.
 // The key is f's only until it returns.
 func (t *Tx) Scan(s Scan, f func(key, value []byte) (bool, error)) error {
-	if err := t.believable(s.bounds()); err != nil {
+	from, to := s.bounds()
+	if err := t.believable(from, to); err != nil {
 		return err
 	}
+	checked := func(key, value []byte) (bool, error) { // Any step may have skipped keys; see tableWatch.
+		if err := t.believable(from, to); err != nil {
+			return false, err
+		}
+		return f(key, value)
+	}
 	for {
-		last, err := t.scanSome(s, t.way(s), f)
-		if err != nil || last == nil {
+		last, err := t.scanSome(s, t.way(s), checked)
+		if err != nil {
 			return err
+		}
+		if last == nil {
+			return t.believable(from, to)
 		}
 		s.After = last
 	}

@@ -156,8 +156,13 @@ func (s *Store) holdTable(mark tableMark) {
 	}
 }
 
+// distrustTable puts a damaged table and its keys on the damage list. Only the first is logged, since each read of it
+// may end here.
 func (s *Store) distrustTable(mark tableMark) {
 	name := table.IDToFilename(mark.ID)
+	if !s.doubt.Swap(true) && s.opts.Log != nil {
+		s.opts.Log.Error("a table is damaged, so the store is read-only until `vungxa repair` has run", "file", name)
+	}
 	s.found(Damage{Kind: DamagedFile, Place: name})
 	s.found(Damage{Kind: DamagedRange, Place: name, first: mark.First, last: mark.Last})
 }
