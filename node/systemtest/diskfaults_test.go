@@ -235,4 +235,10 @@ func TestDiskFaultsAreNoticedInAProgramWithoutThePatch(t *testing.T) {
 		t.Fatal("nothing was lost without the patch, so the test of disk faults would miss that fault")
 	}
 	t.Logf("without the patch: %.600s", lost)
+	for name, fault := range sectorFaults {
+		if lost = damageBeforeCompaction(t, unpatched, fault); lost == nil {
+			t.Fatalf("%s did no harm without the patch, so the test of disk faults would miss that fault", name)
+		}
+		t.Logf("%s, without the patch: %.600s", name, lost)
+	}
 }

@@ -70,7 +70,7 @@ func newFaultyDay(t *testing.T, target, program string) *faultyDay {
 	if d.target = d.office; target == d.province.name {
 		d.target = d.province
 	}
-	d.target.program, d.deletedTables = program, testkit.Must(d.readManifest()).Deletions
+	d.target.program, d.deletedTables = program, testkit.Must(readManifest(d.target)).Deletions
 	return d
 }
 
@@ -276,16 +276,18 @@ func (d *faultyDay) scanAt(p *place) (api.RecordFile, error) {
 	return dossier.Files[0], nil
 }
 
+// crowdedLevelZero is how many tables in level 0 make a resting store start its compactors.
+const crowdedLevelZero = 3
+
 // compact restarts the target until level 0 is crowded, since each stop leaves a table there, and waits for the
 // compaction. The import may have caused one already.
 func (d *faultyDay) compact() error {
-	const crowded = 3
 	return d.persist(func() error {
-		manifest, err := d.readManifest()
+		manifest, err := readManifest(d.target)
 		if err != nil || manifest.Deletions > d.deletedTables {
 			return err
 		}
-		if len(manifest.Levels[0].Tables) < crowded {
+		if len(manifest.Levels[0].Tables) < crowdedLevelZero {
 			if err := d.restart(); err != nil {
 				return errors.Join(errBroken, err)
 			}
@@ -294,13 +296,18 @@ func (d *faultyDay) compact() error {
 	})
 }
 
-func (d *faultyDay) readManifest() (badger.Manifest, error) {
-	dir := filepath.Join(d.target.dir, home.DirStore)
+func badgerDir(p *place) (string, error) {
+	dir := filepath.Join(p.dir, home.DirStore)
 	current, err := store.ReadCurrent(dir)
+	return filepath.Join(dir, current.Directory), err
+}
+
+func readManifest(p *place) (badger.Manifest, error) {
+	dir, err := badgerDir(p)
 	if err != nil {
 		return badger.Manifest{}, err
 	}
-	f, err := os.Open(filepath.Join(dir, current.Directory, badger.ManifestFilename))
+	f, err := os.Open(filepath.Join(dir, badger.ManifestFilename))
 	if err != nil {
 		return badger.Manifest{}, err
 	}
