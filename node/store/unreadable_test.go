@@ -103,7 +103,7 @@ func twoLevels(t *testing.T) (dir string) {
 	return dir
 }
 
-// damage opens a copy of the store in dir, and damages the table of level 0 or the second one below it.
+// damage opens a copy of the store in dir, and damages the table with the middle item, in level 0 or below it.
 func damage(t *testing.T, dir string, inLevelZero bool, fault tableFault) damagedStore {
 	t.Helper()
 	if fault.name == memoryFault.name && runtime.GOOS == "windows" {
@@ -422,5 +422,31 @@ func TestARepairReadsAroundABadSector(t *testing.T) {
 	got, want := make([]byte, len(file)), slices.Concat(file[:4096], make([]byte, 4096), file[8192:])
 	if unread := readPages(badDisk{bytes.NewReader(file), 5000}, got); unread != 1 || !bytes.Equal(got, want) {
 		t.Errorf("%d pages weren't read, and %d bytes are zero; want one page", unread, bytes.Count(got, []byte{0}))
+	}
+}
+
+func TestARepairFindsCompressedBlocksWithoutTheirIndex(t *testing.T) {
+	dir := t.TempDir()
+	fillStore(t, dir)
+	values := func() uint64 {
+		salvaged, err := Salvage(t.Context(), dir, testOptions())
+		if err == nil {
+			err = salvaged.Close()
+		}
+		if err != nil {
+			t.Fatal(err)
+		}
+		return salvaged.Values
+	}
+	want := values()
+	names, err := filepath.Glob(filepath.Join(dir, firstGen, "*.sst"))
+	if err != nil || len(names) == 0 {
+		t.Fatal(names, err)
+	}
+	for _, name := range names { // The last byte says where the index ends.
+		spoilFile(t, name, tableFault{spoil: flipBit(func(size int64) int64 { return size - 1 })})
+	}
+	if got := values(); got != want {
+		t.Errorf("%d values were found; want %d", got, want)
 	}
 }
