@@ -351,7 +351,7 @@ func TestAPurgeThatCannotReadFails(t *testing.T) {
 	}
 }
 
-// A commit waits while level 0 is full. These go past the store, which refuses all that begin after the damage is found.
+// A commit waits while level 0 is full. These bypass the store, which refuses any that begins after the report.
 func TestNoCommitWaitsForACompactionThatCannotRead(t *testing.T) {
 	d, rng := damage(t, twoLevels(t), false, zeroedSector), rand.New(rand.NewPCG(*seed, 10))
 	if err := d.change(false); err != nil {
