@@ -4,6 +4,7 @@ package systemtest
 
 import (
 	"fmt"
+	"os/exec"
 	"path/filepath"
 	"strings"
 	"testing"
@@ -17,9 +18,15 @@ const grownDossiers = 1000
 // succeeds runs a command of the program that is installed at a place, and returns what it has printed.
 func (p *place) succeeds(t *testing.T, args ...string) string {
 	t.Helper()
-	command := testkit.Must(p.begin(append(args, "--dir", p.dir, "--lang", "en")...))
+	path := p.program
+	if path == "" {
+		path = testkit.Must(program())
+	}
+	command := testkit.Must(start(exec.Command(path, append(args, "--dir", p.dir, "--lang", "en")...), hoasPassword+"\n"))
 	t.Cleanup(command.kill)
-	command.says(t, 0, "")
+	if code := command.code(t); code != 0 {
+		t.Fatalf("%s at %s: exit code %d: %s%s", args[0], p.name, code, &command.out, &command.err)
+	}
 	return command.out.String()
 }
 
@@ -37,7 +44,8 @@ func (p *place) importFinished(t *testing.T, prefix string) {
 	p.succeeds(t, "import", "--collection", "dossiers", file)
 }
 
-// eraseSpread erases one dossier in each of the import's entries, which makes all of them larger.
+// eraseSpread erases one dossier in each of the import's entries, which makes all of them larger. The
+// administrator must have hoasPassword.
 func (p *place) eraseSpread(t *testing.T, prefix string) {
 	t.Helper()
 	args := []string{"erase"}
@@ -69,6 +77,7 @@ func TestImportsThatGrewThroughErasuresReachTheProvince(t *testing.T) {
 	c.laptop.importFinished(t, "HS")
 	c.box.hasDossiers(t, grownDossiers)
 	c.stop(c.laptop)
+	c.must(c.box.page.ask("PUT", "session/password", values{"password": hoasPassword}, nil))
 	c.box.eraseSpread(t, "HS")
 	c.box.dossier(t, "Lý Văn Mẫu")
 

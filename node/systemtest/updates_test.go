@@ -304,6 +304,7 @@ func (r *rollout) whileStuck() {
 	r.laptop.importFinished(t, "PC")
 	r.box.hasDossiers(t, 2*grownDossiers)
 	r.laptop.hasDossiers(t, 2*grownDossiers)
+	r.must(r.box.page.ask("PUT", "session/password", values{"password": hoasPassword}, nil))
 	r.box.eraseSpread(t, "BOX")
 	r.box.eraseSpread(t, "PC")
 	r.box.dossier(t, "Lý Văn Mẫu")
