@@ -3,6 +3,7 @@ package store
 import (
 	"bytes"
 	"errors"
+	"fmt"
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/crdt/wire"
@@ -26,8 +27,9 @@ func (t *Tx) Record(collection string, id crdt.RecordID) (*crdt.Record, error) {
 	r, err := decodeRecord(id, b)
 	if err != nil {
 		t.store.noteValue(k)
+		return nil, err
 	}
-	return r, err
+	return r, t.resolveStubs(r)
 }
 
 func decodeRecord(id crdt.RecordID, b []byte) (*crdt.Record, error) {
@@ -42,9 +44,18 @@ func decodeRecord(id crdt.RecordID, b []byte) (*crdt.Record, error) {
 	return r, nil
 }
 
-// PutRecord writes a record.
+// PutRecord writes a record. A large one leaves some of its values to the stored entries that wrote them.
 func (t *Tx) PutRecord(r *crdt.Record) error {
-	b, err := wire.EncodeRecord(r)
+	stored, err := t.withStubs(r)
+	if err != nil {
+		return err
+	}
+	return t.PutWholeRecord(stored)
+}
+
+// PutWholeRecord writes a record with all its values, for one whose entries are about to be dropped.
+func (t *Tx) PutWholeRecord(r *crdt.Record) error {
+	b, err := encodeRecord(r)
 	if err != nil {
 		return err
 	}
@@ -53,6 +64,26 @@ func (t *Tx) PutRecord(r *crdt.Record) error {
 		return err
 	}
 	return t.Put(k, b)
+}
+
+// RecordFits reports whether PutRecord would take a record.
+func (t *Tx) RecordFits(r *crdt.Record) (bool, error) {
+	stored, err := t.withStubs(r)
+	if err == nil {
+		_, err = encodeRecord(stored)
+	}
+	if errors.Is(err, ErrTooBig) {
+		return false, nil
+	}
+	return err == nil, err
+}
+
+func encodeRecord(r *crdt.Record) ([]byte, error) {
+	b, err := wire.EncodeRecord(r)
+	if len(b) > MaxValue || err != nil && recordSize(r) > MaxValue {
+		return nil, fmt.Errorf("%w: record %v has more than %d bytes", ErrTooBig, r.Ref.ID(), MaxValue)
+	}
+	return b, err
 }
 
 // DeleteRecord removes a record that compaction has dropped.
@@ -130,6 +161,9 @@ func (t *Tx) walk(s Scan, f func(*crdt.Record) (bool, error)) error {
 			return false, err
 		}
 		r, err := decodeRecord(id, v)
+		if err == nil {
+			err = t.resolveStubs(r)
+		}
 		if err != nil {
 			return false, err
 		}

@@ -136,6 +136,9 @@ func (v *verifier) alike(a, b *crdt.Record) (bool, error) {
 }
 
 func sameRecord(a, b *crdt.Record) (bool, error) {
+	if store.IsLarge(a) || store.IsLarge(b) { // They may be too large to be encoded.
+		a, b = store.AllStubs(a), store.AllStubs(b)
+	}
 	x, err := wire.EncodeRecord(a)
 	if err != nil {
 		return false, err

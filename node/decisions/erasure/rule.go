@@ -76,7 +76,8 @@ func (r Rule) spared(tx *store.Tx) (map[crdt.Dot]bool, error) {
 	}
 	for _, field := range r.Fields { // Their entries may be damaged.
 		for _, w := range record.Cells[field].Writes {
-			dots[w.Dot] = len(w.Value) > 0 && r.spares(nil, w.Value)
+			// A stub may stand for an encrypted value. The rule is applied again when its entry is back.
+			dots[w.Dot] = len(w.Value) > 0 && r.spares(nil, w.Value) || store.IsStub(w.Value)
 		}
 		for elem, cell := range record.Sets[field] {
 			for _, w := range cell.Writes {
