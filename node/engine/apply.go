@@ -44,6 +44,7 @@ type touched struct {
 	before, after reading
 	waits         []store.Wait // before
 	gone          bool         // compaction has forgotten it
+	wasLarge      bool         // before; see store.IsLarge
 	dirty         bool
 }
 
@@ -151,7 +152,7 @@ func (b *batch) touch(r *crdt.Record) (*touched, error) {
 	if err != nil {
 		return nil, err
 	}
-	t := &touched{record: r, before: before, waits: waitsOf(r)}
+	t := &touched{record: r, before: before, waits: waitsOf(r), wasLarge: store.IsLarge(r)}
 	b.lookup[ledger.NameOf(r)] = t
 	b.order = append(b.order, t)
 	return t, nil

@@ -188,7 +188,7 @@ func (b *batch) compactSome(a *crdt.Authority, floor crdt.Pos, until int64) (n i
 		if err != nil {
 			return n, false, err
 		}
-		keep, err := b.keeps(*l, entry)
+		keep, err := b.keeps(entry)
 		if err == nil {
 			err = b.touchAll(entry)
 		}
@@ -214,9 +214,9 @@ func (b *batch) compactSome(a *crdt.Authority, floor crdt.Pos, until int64) (n i
 	return n, n < compactEntries && len(touched) <= crdt.MaxRecords, b.compactRecords(touched)
 }
 
-// keeps reports whether an entry is kept regardless of its age: it holds a number that was printed, or content that is
-// in no record and that a person has yet to review.
-func (b *batch) keeps(l store.Log, entry *crdt.Entry) (bool, error) {
+// keeps reports whether an entry is kept regardless of its age: it holds a number that was printed, a late save that
+// a person has yet to review, or values that their record may not store itself.
+func (b *batch) keeps(entry *crdt.Entry) (bool, error) {
 	if keep, err := b.keepsPast(entry); keep || err != nil {
 		return keep, err
 	}
@@ -226,11 +226,7 @@ func (b *batch) keeps(l store.Log, entry *crdt.Entry) (bool, error) {
 		}
 	}
 	for _, name := range ledger.RecordsOf(entry) {
-		note, err := overfullName(crdt.Pos{Log: l.ID, Seq: entry.Seq}, name)
-		if err != nil {
-			return true, err
-		}
-		if noted, err := b.tx.Local(localOverfull, note); noted != nil || err != nil {
+		if needed, err := needsEntries(b.tx, name); needed || err != nil {
 			return true, err
 		}
 	}

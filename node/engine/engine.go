@@ -114,6 +114,8 @@ type Engine struct {
 
 	awaitsPins bool // the store may hold pins to check, or records to rebuild for them; guarded by write
 
+	leavesOut atomic.Bool // the store may hold entries that are left out of their records
+
 	surveying sync.Mutex // held from the start of a survey until its checkpoint is in effect; taken before write
 	survey    *survey    // guarded by write
 

@@ -79,6 +79,9 @@ func (b *batch) putRecords() error {
 
 // put stores a changed record, or deletes one that is gone, and updates the list of entries that it waits for.
 func (b *batch) put(t *touched) error {
+	if err := b.noteLarge(t); err != nil {
+		return err
+	}
 	if t.gone {
 		if err := b.tx.DeleteRecord(t.record); err != nil {
 			return err

@@ -21,6 +21,8 @@ const (
 	InboxEdited = inbox.Edited
 	InboxLate   = inbox.Late
 	InboxNumber = inbox.Number
+
+	InboxOverfull = inbox.Overfull
 )
 
 // Inbox returns a page of the items of one kind that need a person's attention, and the next page's cursor, which is

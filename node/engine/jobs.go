@@ -13,6 +13,7 @@ const (
 	jobCheckpoints
 	jobStaged
 	jobPartings
+	jobLeftOut
 	jobPins
 	jobLates
 	jobSaveAgain
@@ -23,7 +24,7 @@ const (
 	allJobs jobs = 1<<iota - 1
 	// urgentJobs come before any other write, and run with Engine.write held. The others take
 	// the lock themselves.
-	urgentJobs = jobCheckpoints | jobStaged | jobPartings | jobPins | jobLates | jobSaveAgain
+	urgentJobs = jobCheckpoints | jobStaged | jobPartings | jobLeftOut | jobPins | jobLates | jobSaveAgain
 )
 
 type job struct {
@@ -38,6 +39,7 @@ func (e *Engine) jobTable() []job {
 		{jobCheckpoints, e.obeyCheckpoints}, // "flip": the last record reread under a checkpoint
 		{jobStaged, e.completeStaged},       // "staged", "staged-piece": entries too large for one transaction
 		{jobPartings, e.settlePartings},     // "parting", "anew": a log that gives way, and its records
+		{jobLeftOut, e.mergeLeftOut},        // "overfull": entries that didn't fit their records
 		{jobPins, e.checkPins},              // "pin", "anew": saves that came before the entries that they pin
 		{jobLates, e.mergeConfirmed},        // "late": saves that were kept out until those entries came
 		{jobSaveAgain, e.saveAsideAgain},    // "givenup": this device's entries that gave way

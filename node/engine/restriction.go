@@ -26,7 +26,8 @@ type restriction struct {
 	name    string     // of that officer
 	// lacksFlag and lacksAbout say what the record's own shown values don't have yet.
 	lacksFlag, lacksAbout bool
-	// unsure is set if an origin is damaged. The record is then restricted as a precaution, which is never stored.
+	// unsure is set if an origin is damaged, or an entry is left out. The record is then restricted as a precaution,
+	// which is never stored.
 	unsure bool
 }
 
@@ -84,7 +85,7 @@ func (x *reader) restriction(c *schema.Collection) restriction {
 
 func (x *reader) restrictionWithin(c *schema.Collection, linksLeft *int) (r restriction) {
 	disputed, shown := x.restrictingFields(c)
-	r.secret = shown || len(disputed) > 0
+	r.secret, r.unsure = shown || len(disputed) > 0, x.lacksEntries()
 	if f, ok := c.Field(c.Secret.About); ok {
 		for i, s := range x.cell(f).Siblings {
 			if name := x.officerIn(f, s.Value); name != "" {

@@ -55,7 +55,7 @@ func (e *Engine) keepWrites(
 	})
 	if half := len(records) / 2; errors.Is(err, store.ErrTooBig) {
 		if half == 0 {
-			return nil // The record can't hold more, just as if the entries had arrived (see overfull).
+			return nil // The record can't hold more, and these values have no entries to stay in.
 		}
 		return errors.Join(e.keepWrites(records[:half], wanted, kept), e.keepWrites(records[half:], wanted, kept))
 	}
@@ -75,7 +75,7 @@ func (b *batch) keepWrites(r *crdt.Record, wanted func(crdt.Write) bool) (lost [
 			_, held := b.held(w.Dot.Log, w.Dot.Seq)
 			isLost[w.Pos()] = !held
 		}
-		return isLost[w.Pos()] && wanted(w)
+		return isLost[w.Pos()] && !store.IsStub(w.Value) && wanted(w) // A stub's value is lost with its entry.
 	}
 	r.EachCell(func(c crdt.Cell) {
 		for _, w := range c.Writes {

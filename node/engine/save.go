@@ -228,20 +228,19 @@ func (e *Engine) composeLong(officer string, class crdt.Class, build func(*write
 	return e.cfg.Store.Update(created.put)
 }
 
-// recordsFit refuses a save after which a record would be larger than any value
-// of the store.
+// recordsFit refuses a save after which the store couldn't hold a record.
 func (w *writer) recordsFit() error {
 	if err := w.merge(w.entry, nil); err != nil {
 		return err
 	}
 	for _, t := range w.order {
-		b, err := wire.EncodeRecord(t.record)
+		fits, err := w.tx.RecordFits(t.record)
 		if err != nil {
 			return err
 		}
-		if len(b) > store.MaxValue {
-			return node.Errorf(node.TooLarge, "Hồ sơ sẽ quá lớn (tối đa %d KiB). Hãy rút ngắn các trường dài.",
-				"the record would be too large (at most %d KiB); shorten its long fields", store.MaxValue>>10)
+		if !fits {
+			return node.Errorf(node.TooLarge, "Hồ sơ sẽ quá lớn (tối đa %d KiB). Hãy lập một hồ sơ mới.",
+				"the record would be too large (at most %d KiB); make a new one", store.MaxValue>>10)
 		}
 	}
 	return nil
@@ -270,6 +269,9 @@ func (w *writer) finish() error {
 // encode returns the entry's wire encoding, after setting its key and the hashes that pin the entries it refers to.
 // A pin that the entry has already keeps its hash.
 func (w *writer) encode() ([]byte, error) {
+	if err := w.refuseUnreadable(); err != nil {
+		return nil, err
+	}
 	w.entry.Pins = w.entry.PinsOf(func(log crdt.LogID, seq uint64) (crdt.Hash, bool) {
 		for _, pin := range w.entry.Pins {
 			if pin.Log == log && pin.Seq == seq {

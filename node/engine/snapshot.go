@@ -220,7 +220,14 @@ func (s *snapshot) write(b *batch) error {
 		if !t.dirty {
 			continue
 		}
-		if err := b.tx.PutRecord(t.record); err != nil {
+		put := b.tx.PutRecord
+		if len(s.floor) > 0 { // The switch may drop entries that are stored now.
+			put = b.tx.PutWholeRecord
+		}
+		if err := put(t.record); err != nil {
+			return err
+		}
+		if err := b.noteLarge(t); err != nil {
 			return err
 		}
 		after, err := s.engine.readNow(b.tx, t.record)
@@ -292,7 +299,10 @@ func (s *snapshot) mergeNext(p piece, in func(func(*store.Tx) error) error) (nex
 			_, err := s.merge(tx, p, 0, &name)
 			return err
 		})
-		if err != nil && !errors.Is(err, store.ErrTooBig) {
+		if errors.Is(err, store.ErrTooBig) {
+			err = in(func(tx *store.Tx) error { return s.engine.noteLeftOut(tx, entry.Pos(), name) })
+		}
+		if err != nil {
 			return 0, err
 		}
 	}

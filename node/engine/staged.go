@@ -264,34 +264,3 @@ func sizeOf(entries [][]byte) (size int) {
 	}
 	return size
 }
-
-// overfull notes that a record can't hold what an entry writes into it: with it
-// the record would be larger than any value of the store. The entry itself is
-// held, counted and passed on like any other.
-func (e *Engine) overfull(at crdt.Pos, name ledger.RecordName) error {
-	note, err := overfullName(at, name)
-	if err != nil {
-		return err
-	}
-	pos, err := wire.EncodePositions([]crdt.Pos{at})
-	if err != nil {
-		return err
-	}
-	return e.cfg.Store.Update(func(tx *store.Tx) error {
-		l, err := tx.Log(at.Log)
-		if err != nil {
-			return err
-		}
-		if err := tx.PutHistory(name.ID, l, at.Seq); err != nil {
-			return err
-		}
-		return tx.PutLocal(localOverfull, note, pos)
-	})
-}
-
-func overfullName(at crdt.Pos, name ledger.RecordName) (string, error) {
-	pos, err := wire.EncodePositions([]crdt.Pos{at})
-	return fmt.Sprintf("%s/%v/%x", name.Collection, name.ID, pos), err
-}
-
-const localOverfull = "overfull"

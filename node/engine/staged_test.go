@@ -142,31 +142,6 @@ func TestASaveOfManyLongRecords(t *testing.T) {
 	}
 }
 
-// What a record has no room for is in the log all the same, and noted.
-func TestAnOverfullRecordKeepsItsLog(t *testing.T) {
-	box := testEngine(t, "box", identity.RoleBox, map[crdt.Device]identity.Role{})
-	f := newForger(t, testScope)
-	ref := crdt.RefByKey(testScope, "cases", "1")
-	for j := range uint32(20) {
-		ops := []crdt.Op{write(ref, 100+j, strings.Repeat("a", 60_000))}
-		if j == 0 {
-			ops = append(ops, exist(ref), write(ref, 2, "Việc"))
-		}
-		if err := box.Ingest(context.Background(), []*wire.Segment{f.segment(0, ops...)}); err != nil {
-			t.Fatal(err)
-		}
-	}
-	if heads, err := box.Heads(testScope); err != nil || heads[f.log] != f.head {
-		t.Errorf("head %v, %v; want all 20 entries", heads[f.log].Seq, err)
-	}
-	if n := box.locals(localOverfull); n == 0 {
-		t.Error("nobody noted that the record is overfull")
-	}
-	if box.get(ref.ID()).Values["subject"] != "Việc" {
-		t.Error("the record isn't shown any more")
-	}
-}
-
 // An entry whose records the store refuses in between, because the disk is full for
 // a moment, is merged into all of them as soon as anything is written again.
 func TestAnEntryIsNotLeftHalfMerged(t *testing.T) {

@@ -116,7 +116,7 @@ func (e *Engine) view(tx *store.Tx, collection string, id crdt.RecordID, whole b
 	x := e.reader(tx, r, e.authorities())
 	v.Locked = x.reveal(c, v.Values)
 	x.revealSignedText(c, v.Values)
-	v.Disputes, v.Paid = read.Disputes, read.Paid
+	v.Disputes, v.Paid, v.Overfull = read.Disputes, read.Paid, x.isOverfull(c)
 	for i := 0; whole && i < len(v.Disputes); i++ {
 		v.Disputes[i] = x.merged().Explain(v.Disputes[i])
 	}

@@ -3,8 +3,8 @@
 // counting.
 //
 // The inbox stores only which items were dismissed and which numbers are duplicated. Everything else is derived from
-// the logs, the records and the index, so an item disappears by itself once it is resolved. Conflicts are counted here,
-// but listed by the search index.
+// the logs, the ledger's notes, the records and the index, so an item disappears by itself once it is resolved.
+// Conflicts are counted here, but listed by the search index.
 package inbox
 
 import (
@@ -55,6 +55,8 @@ const (
 	Refused Kind = "refused" // a peer doesn't take the log in which it was written
 	Hidden  Kind = "hidden"  // hidden by a revocation or a ruling of the province
 	Aside   Kind = "aside"   // on the losing side of a forked log, and its device hasn't saved it again
+
+	Overfull Kind = "overfull" // rival versions have made it too large: choose between them
 )
 
 // Item is one entry of the inbox: a record or save that needs a person's attention.
@@ -66,7 +68,7 @@ type Item struct {
 	Officer    string // who wrote it; of several the newest
 	Device     crdt.Device
 	AtMS       int64          // as its device's clock claimed
-	View       *shown.View    // of Edited and Number: what the record shows
+	View       *shown.View    // of Edited, Number and Overfull: what the record shows
 	Wrote      []shown.Said   // of the other kinds; empty if the entry is no longer held
 	Deletion   shown.Deletion // of Edited
 	Number     string         // that another record has too
@@ -92,6 +94,8 @@ func (in *Inbox) walk(kind Kind, stuck []Stuck, after string, f visit) error {
 		Refused: func(tx *store.Tx, after string, f visit) error { return in.eachRefused(tx, stuck, after, f) },
 		Hidden:  in.eachMarked(search.Hidden, in.hiddenRecord),
 		Aside:   in.eachAside,
+
+		Overfull: in.eachOverfull,
 	}[kind]
 	if !ok {
 		return node.Errorf(node.NotFound, "Không có loại việc %q.", "nothing waits that is called %q", string(kind))

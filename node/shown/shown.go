@@ -32,6 +32,9 @@ type View struct {
 	Edited bool
 	// Locked says that the record's text is encrypted and this machine can't read it. Those fields are missing.
 	Locked bool
+	// Overfull says that rival versions have made the record too large, so that a person should choose between them.
+	// If there are none, a save didn't fit and is only in its history.
+	Overfull bool
 	// Damaged says that the record is here and can't be read; nothing else is set.
 	Damaged   bool
 	Imported  bool         // it has the key of another system, from which it came
