@@ -86,6 +86,7 @@ type recordAnswer struct {
 
 	Secret   bool                    `json:"secret,omitempty" doc:"Only a few may see it."`
 	Locked   bool                    `json:"locked,omitempty" doc:"It is encrypted, and can't be read or changed here."`
+	Overfull bool                    `json:"overfull,omitempty" doc:"Rival versions have made it too large, or a save didn't fit."`
 	Progress *workspace.LinkProgress `json:"progress,omitempty" doc:"How much of what came from it is done. In lists that ask for it."`
 
 	Due   *dueState                     `json:"due,omitempty" doc:"How it stands to its due date; absent: nothing is due."`
@@ -459,7 +460,7 @@ func (s *server) recordOf(c *schema.Collection, v *engine.View) recordAnswer {
 			r.Values[f.Name] = f.Present(v.Values[f.Name])
 		}
 	}
-	r.Locked = v.Locked
+	r.Locked, r.Overfull = v.Locked, v.Overfull
 	if rounds := facts.Rounds(c, v.Values); len(rounds) > 1 {
 		ended, _ := c.Field(c.KPI.Resolved)
 		for _, round := range rounds[:len(rounds)-1] {

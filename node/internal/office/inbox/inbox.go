@@ -25,7 +25,7 @@ const countTo = 1000
 
 // inboxKinds are the kinds of items in display order: first devices that need attention, then records that are in no
 // list.
-var inboxKinds = []string{"fork", "refused", "edited", "late", "number", "conflict"}
+var inboxKinds = []string{"fork", "refused", "edited", "late", "number", "overfull", "conflict"}
 
 type inboxCounts struct {
 	Forks     int `json:"forks" doc:"Devices that run in two places."`
@@ -33,12 +33,13 @@ type inboxCounts struct {
 	Edited    int `json:"edited" doc:"Records that were edited by someone who didn't know of their deletion."`
 	Late      int `json:"late" doc:"Saves about records that were deleted everywhere before."`
 	Numbers   int `json:"numbers" doc:"Records of which another one has the same number."`
+	Overfull  int `json:"overfull" doc:"Records that rival versions have made too large. They aren't among the conflicts."`
 	Conflicts int `json:"conflicts" doc:"Records in which a person has to settle a field."`
 	CountedTo int `json:"counted_to" doc:"Each kind is counted no further."`
 }
 
 type inboxInput struct {
-	Kind   string `query:"kind" enum:"fork,refused,edited,late,number,conflict" doc:"Only this kind."`
+	Kind   string `query:"kind" enum:"fork,refused,edited,late,number,overfull,conflict" doc:"Only this kind."`
 	Cursor string `query:"cursor" maxLength:"4096" doc:"The value of next in the previous page."`
 	Limit  int    `query:"limit" minimum:"1" maximum:"100" default:"20"`
 }
@@ -50,7 +51,7 @@ type InboxAnswer struct {
 }
 
 type inboxItem struct {
-	Kind       string                        `json:"kind" enum:"fork,refused,edited,late,number,conflict"`
+	Kind       string                        `json:"kind" enum:"fork,refused,edited,late,number,overfull,conflict"`
 	ID         string                        `json:"id" doc:"Of a late or a refused one: what dismiss takes."`
 	Collection string                        `json:"collection"`
 	Record     string                        `json:"record"`
@@ -107,14 +108,20 @@ func (h Handlers) inboxCounts(ctx context.Context, _ route.Caller, _ *struct{}) 
 	if err != nil {
 		return inboxCounts{}, err
 	}
-	w.Conflicts = min(w.Conflicts+len(open), countTo)
+	overfull, conflicted, err := h.overfullInSight(ctx)
+	if err != nil {
+		return inboxCounts{}, err
+	}
+	w.Conflicts = min(max(w.Conflicts-conflicted, 0)+len(open), countTo)
 	forks, err := h.allForks()
 	if err != nil {
 		return inboxCounts{}, err
 	}
 	stuck, _ := h.stuck()
 	refused, err := h.Unfiltered.WaitingRefused(stuck, countTo)
-	return inboxCounts{min(len(forks), countTo), refused, w.Edited, w.Late, w.Numbers, w.Conflicts, countTo}, err
+	return inboxCounts{
+		min(len(forks), countTo), refused, w.Edited, w.Late, w.Numbers, overfull, w.Conflicts, countTo,
+	}, err
 }
 
 // conflictsInSight counts the records with conflicts that the caller may read, in the registers whose index is ready.
@@ -264,7 +271,7 @@ func (h Handlers) conflicts(
 		}
 	}
 	for _, v := range page.Items {
-		if covered[findings.Record{Collection: c.ID, ID: v.ID}] {
+		if v.Overfull || covered[findings.Record{Collection: c.ID, ID: v.ID}] {
 			continue
 		}
 		item := h.itemOf(engine.InboxItem{Kind: "conflict", Collection: c.ID, Record: v.ID, View: v, Officer: v.UpdatedBy, AtMS: v.UpdatedMS})

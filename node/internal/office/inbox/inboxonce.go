@@ -27,7 +27,7 @@ func (h Handlers) coveredConflicts(ctx context.Context) (map[findings.Record]boo
 			return nil, err
 		}
 		remains := func(name string) bool { return !slices.Contains(names, name) }
-		if len(v.Conflicts) > 0 && !slices.ContainsFunc(v.Conflicts, remains) {
+		if len(v.Conflicts) > 0 && !v.Overfull && !slices.ContainsFunc(v.Conflicts, remains) {
 			covered[r] = true
 		}
 	}

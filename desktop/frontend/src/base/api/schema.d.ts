@@ -10742,6 +10742,11 @@ export interface components {
 			numbers: number;
 			/**
 			 * Format: int64
+			 * @description Records that rival versions have made too large. They aren't among the conflicts.
+			 */
+			overfull: number;
+			/**
+			 * Format: int64
 			 * @description Records with something that a peer doesn't take, or that the province's word hides.
 			 */
 			refused: number;
@@ -10778,7 +10783,7 @@ export interface components {
 			/** @description Of a late or a refused one: what dismiss takes. */
 			id: string;
 			/** @enum {string} */
-			kind: "fork" | "refused" | "edited" | "late" | "number" | "conflict";
+			kind: "fork" | "refused" | "edited" | "late" | "number" | "overfull" | "conflict";
 			/** @description That another record has too. Save null in its field, and the record gets another one. */
 			number?: string;
 			/** @description Who wrote it; of several the newest. */
@@ -14541,6 +14546,8 @@ export interface components {
 			officer_names?: {
 				[key: string]: string;
 			};
+			/** @description Rival versions have made it too large, or a save didn't fit. */
+			overfull?: boolean;
 			/**
 			 * Format: int64
 			 * @description The đồng that were paid, less refunds. Absent until a fee has been taken.
@@ -22910,7 +22917,7 @@ export interface operations {
 		parameters: {
 			query?: {
 				/** @description Only this kind. */
-				kind?: "fork" | "refused" | "edited" | "late" | "number" | "conflict";
+				kind?: "fork" | "refused" | "edited" | "late" | "number" | "overfull" | "conflict";
 				/** @description The value of next in the previous page. */
 				cursor?: string;
 				limit?: number;
