@@ -130,7 +130,16 @@ const usualAnswers = (): Partial<FakeApi> => ({
   dropDraft: () => Promise.resolve(undefined),
   history: () => Promise.resolve({ saves: [], total: 0, next: null, older: false, damaged: 0 }),
   inboxCounts: () =>
-    Promise.resolve({ forks: 0, refused: 0, edited: 0, late: 0, numbers: 0, conflicts: 0, counted_to: 1000 }),
+    Promise.resolve({
+      forks: 0,
+      refused: 0,
+      edited: 0,
+      late: 0,
+      numbers: 0,
+      overfull: 0,
+      conflicts: 0,
+      counted_to: 1000,
+    }),
   inbox: () => Promise.resolve({ items: [], next: null }),
   findings: () => Promise.resolve({ items: [] }),
   unitTiles: () => Promise.resolve([]),

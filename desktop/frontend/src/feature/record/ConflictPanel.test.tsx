@@ -1,4 +1,4 @@
-import { fireEvent, screen } from '@testing-library/react'
+import { fireEvent, screen, waitFor } from '@testing-library/react'
 import { expect, it, vi } from 'vitest'
 import type { OpenFinding, Rec } from '../../base/api/types'
 import { boat, boats, field, schema } from '../../testkit/pack'
@@ -55,4 +55,36 @@ it('settles a decision as a whole, and asks separately only about the other fiel
 it('offers no choice to an officer who may only read', async () => {
   await drawDispute(true)
   expect(screen.queryByRole('button', { name: /^Chọn:/ })).toBeNull()
+})
+
+const minutes = (version: number) => `${'Mở đầu như nhau. '.repeat(40)}Kết luận ${version}. ${'Phần cuối. '.repeat(40)}`
+
+async function drawOverfull(versions: number) {
+  const collection = { ...boats, fields: [field('BienBan', 'multiline')] }
+  const siblings = Array.from({ length: versions }, (_, i) => ({ value: minutes(i), at_ms: 0, tick: 'here' }))
+  const conflicts = versions > 1 ? ['BienBan'] : []
+  const record = { ...boat(), overfull: true, conflicts, cells: { BienBan: { siblings } } } as unknown as Rec
+  const change = vi.fn<(...sent: unknown[]) => Promise<Rec>>(() => Promise.resolve(boat()))
+  const props = { schema, collection, record, readOnly: false }
+  await draw(<ConflictPanel {...props} />, { api: fakeApi({ change }) })
+  await screen.findByText('Hồ sơ quá đầy')
+  return { record, change }
+}
+
+it('tells the versions of an overfull record apart, and settles it with one choice', async () => {
+  const { record, change } = await drawOverfull(54)
+  expect(screen.queryByText('Hai máy ghi khác nhau, cần chọn một')).toBeNull()
+  const versions = [...document.querySelectorAll('details')]
+  expect(versions.map((version) => version.querySelector('p')?.textContent)).toEqual(
+    Array.from({ length: 54 }, (_, i) => minutes(i)),
+  )
+  expect(versions[53]?.querySelector('summary')?.textContent).toMatch(/^….{0,35}Kết luận 53\..{0,140}…$/)
+  fireEvent.click(screen.getByLabelText(/^Chọn .*Kết luận 53\./))
+  await waitFor(() => expect(change).toHaveBeenCalledOnce())
+  expect(change.mock.calls[0]?.[2]).toEqual({ version: record.version, values: { BienBan: minutes(53) } })
+})
+
+it('points to the history of an overfull record that has nothing to choose', async () => {
+  await drawOverfull(1)
+  screen.getByText(/chỉ xem được trong lịch sử/)
 })

@@ -12,6 +12,7 @@ import { ProblemNote } from '../../base/ui/ProblemNote'
 import { Table, type Column } from '../../base/ui/Table'
 import { TickMark } from '../../base/ui/Tick'
 import { Finding } from './Finding'
+import { excerpts } from './excerpts'
 import css from './record.module.css'
 import { fieldText } from './said'
 import { UncertainTime } from './UncertainTime'
@@ -33,8 +34,14 @@ export function ConflictPanel(props: Props) {
   const covered = findings.flatMap(({ records, fields }) => (records[0]?.id === record.id ? fields : []))
   const hasChoice = (name: string) => isConflicted(record, name) && (record.cells?.[name]?.siblings.length ?? 0) > 1
   const fields = collection.fields.filter(({ name }) => hasChoice(name) && !covered.includes(name))
+  const hasRivals = collection.fields.some(({ name }) => hasChoice(name))
   return (
     <>
+      {record.overfull === true && (
+        <Note tone="wait" title={t('conflict.overfull')}>
+          <p>{t(!hasRivals ? 'conflict.leftOut' : readOnly ? 'conflict.readOnly' : 'conflict.explainOverfull')}</p>
+        </Note>
+      )}
       {error !== null && <ProblemNote error={error} />}
       {findings.map((finding, index) => (
         <Note key={index} tone="wait" title={t('inbox.decide')}>
@@ -59,9 +66,11 @@ function FieldConflicts({ schema, collection, record, readOnly, fields }: Props 
   const title = t(waits ? 'conflict.title' : 'conflict.chosen')
   return (
     <section className={css.main} aria-label={title}>
-      <Note tone={waits ? 'wait' : 'plain'} title={title}>
-        <p>{t(readOnly ? 'conflict.readOnly' : waits ? 'conflict.explain' : 'conflict.explainChosen')}</p>
-      </Note>
+      {record.overfull !== true && (
+        <Note tone={waits ? 'wait' : 'plain'} title={title}>
+          <p>{t(readOnly ? 'conflict.readOnly' : waits ? 'conflict.explain' : 'conflict.explainChosen')}</p>
+        </Note>
+      )}
       {settle.isError && <ProblemNote error={settle.error} title={t('problem.notSaved')} />}
       {fields.map((field) => (
         <Siblings
@@ -70,6 +79,7 @@ function FieldConflicts({ schema, collection, record, readOnly, fields }: Props 
           collection={collection}
           field={field}
           siblings={record.cells?.[field.name]?.siblings ?? []}
+          folds={record.overfull === true}
           keep={readOnly ? null : (value) => !settle.isPending && settle.mutate({ [field.name]: value })}
         />
       ))}
@@ -77,20 +87,42 @@ function FieldConflicts({ schema, collection, record, readOnly, fields }: Props 
   )
 }
 
-type SiblingsProps = CollectionProps & { field: Field; siblings: Sibling[]; keep: ((value: Value) => void) | null }
+type SiblingsProps = CollectionProps & {
+  field: Field
+  siblings: Sibling[]
+  /** Shows an excerpt of each long text, which opens to the whole. */
+  folds: boolean
+  keep: ((value: Value) => void) | null
+}
 
-function Siblings({ schema, collection, field, siblings, keep }: SiblingsProps) {
+function Siblings({ schema, collection, field, siblings, folds, keep }: SiblingsProps) {
   const { t, label, language } = useWords(fieldsTexts, recordTexts, outgoingTexts)
   const text = (value: Value) => fieldText(schema, collection, field, value, language, t) ?? t('conflict.emptyValue')
   const name = label(field.label)
+  const texts = siblings.map(({ value }) => text(value))
+  const shown = folds ? excerpts(texts) : texts
   const columns: Column<Sibling>[] = [
     {
       id: 'value',
       header: t('conflict.value'),
-      value: ({ value }) => text(value),
+      cell: (_, index) =>
+        shown[index] === texts[index] ? (
+          texts[index]
+        ) : (
+          <details className={css.version}>
+            <summary>{shown[index]}</summary>
+            <p>{texts[index]}</p>
+          </details>
+        ),
       detail: ({ shown }) => t(shown ? 'conflict.shown' : 'conflict.hidden'),
     },
-    { id: 'by', header: t('conflict.officer'), value: ({ officer }) => officer, detail: (row) => row.device_name },
+    {
+      id: 'by',
+      header: t('conflict.officer'),
+      width: folds ? '22%' : 'auto',
+      value: ({ officer }) => officer,
+      detail: (row) => row.device_name,
+    },
     {
       id: 'at',
       header: t('conflict.at'),
@@ -107,12 +139,12 @@ function Siblings({ schema, collection, field, siblings, keep }: SiblingsProps) 
       id: 'keep',
       header: '',
       kind: 'actions',
-      cell: ({ value }) =>
+      cell: ({ value }, index) =>
         keep !== null && (
           <Button
             variant="default"
             onClick={() => keep(value)}
-            aria-label={t('conflict.keepNamed', { value: text(value), field: name })}
+            aria-label={t('conflict.keepNamed', { value: shown[index], field: name })}
           >
             {t('conflict.keep')}
           </Button>
@@ -121,7 +153,7 @@ function Siblings({ schema, collection, field, siblings, keep }: SiblingsProps) 
   ]
   return (
     <Card flush title={name} data-conflict-of={field.name}>
-      <Table label={name} columns={columns} rows={siblings} rowKey={(_, index) => index} />
+      <Table label={name} columns={columns} rows={siblings} rowKey={(_, index) => index} allRows />
     </Card>
   )
 }

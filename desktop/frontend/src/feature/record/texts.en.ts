@@ -87,6 +87,9 @@ export default {
     chosen: 'Two places wrote different things',
     explainChosen:
       'The value that is shown was chosen by this field’s rule. The other one is still there; choose that if it is the right one.',
+    overfull: 'This record is overfull',
+    explainOverfull: 'It has too many differing versions. Choose the right one; the others stay in the history.',
+    leftOut: 'Some saves didn’t fit, and are only in the history. Make a new record to go on.',
     shown: 'shown',
     hidden: 'not shown',
     value: 'Value',

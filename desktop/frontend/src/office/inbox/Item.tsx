@@ -88,10 +88,10 @@ function Sentence({ item, collection }: { item: InboxItem; collection: Collectio
       </p>
     )
   }
-  if (item.kind === 'number') {
+  if (item.kind === 'number' || item.kind === 'overfull') {
     return (
       <p>
-        {named}: {t('inbox.number', { number: item.number })}
+        {named}: {t(`inbox.${item.kind}`, { number: item.number })}
       </p>
     )
   }
@@ -157,7 +157,8 @@ function Actions({
   if (item.kind === 'fork') return null // the province settles it, or who switches a machine off
   if (item.kind === 'late' || (item.kind === 'refused' && item.gone === true))
     return readOnly ? null : <LateActions item={item} collection={collection} />
-  const open = t(item.kind === 'conflict' && item.findings === undefined && !readOnly ? 'inbox.settle' : 'inbox.open')
+  const hasChoice = item.kind === 'overfull' || (item.kind === 'conflict' && item.findings === undefined)
+  const open = t(hasChoice && !readOnly ? 'inbox.settle' : 'inbox.open')
   const report = reportFinding(item)
   const to = report === undefined ? paths.record(item.collection, item.record) : reportsPaths.report(item.title)
   const title = report === undefined ? (item.caption ?? (item.title || item.record)) : label(report.question)

@@ -4,7 +4,7 @@ import { showCount } from '../../base/format/number'
 import type { Language } from '../../base/i18n'
 import type { InboxCounts } from './calls'
 
-export const kinds: readonly InboxKind[] = ['fork', 'refused', 'edited', 'late', 'number', 'conflict']
+export const kinds: readonly InboxKind[] = ['fork', 'refused', 'edited', 'late', 'number', 'overfull', 'conflict']
 
 export type Count = { count: number; more: boolean }
 
@@ -15,6 +15,7 @@ export function countOf(counts: InboxCounts, kind: InboxKind): Count {
     edited: counts.edited,
     late: counts.late,
     number: counts.numbers,
+    overfull: counts.overfull,
     conflict: counts.conflicts,
   }[kind]
   return { count, more: count >= counts.counted_to }

@@ -34,7 +34,7 @@ const late = item('late', {
 })
 const conflict = item('conflict', { conflicts: ['BenDau'], device_name: '' })
 const fork = item('fork', { collection: '', record: '', title: '', officer: '', device_name: 'Hộp xã' })
-const counts = { forks: 1, refused: 2, edited: 1, late: 1, numbers: 0, conflicts: 1000, counted_to: 1000 }
+const counts = { forks: 1, refused: 2, edited: 1, late: 1, numbers: 0, overfull: 0, conflicts: 1000, counted_to: 1000 }
 
 const page = <Decisions schema={schema} />
 const inboxOf = (...items: InboxItem[]) => ({
@@ -55,6 +55,12 @@ describe('the inbox', () => {
     expect(screen.getByText(/hai máy cùng sửa BenDau \(vi\)/)).toBeDefined()
     expect(screen.getByRole('link', { name: 'Xem và chọn: Sao Mai' }).getAttribute('href')).toBe('/c/boats/r/b1')
     expect(screen.queryByLabelText('Loại việc')).toBeNull() // One page needs no narrowing.
+  })
+
+  it('names an overfull record, and leads to its versions', async () => {
+    await draw(page, { api: fakeApi(inboxOf(item('overfull'))) })
+    expect((await screen.findByRole('listitem')).textContent).toMatch(/Hồ sơ quá đầy.*Sao Mai: đã có quá nhiều/)
+    expect(screen.getByRole('link', { name: 'Xem và chọn: Sao Mai' }).getAttribute('href')).toBe('/c/boats/r/b1')
   })
 
   it('names the commune at a province', async () => {

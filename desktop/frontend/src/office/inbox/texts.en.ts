@@ -12,10 +12,12 @@ export default {
       edited: 'Edited after deletion',
       late: 'Edited too late',
       number: 'Duplicate number',
+      overfull: 'Overfull record',
       conflict: 'Conflict',
     },
     toSettle: 'To choose or confirm',
     conflict: 'two machines changed {{fields}} in different ways. Both values are kept.',
+    overfull: 'too much has been saved in it. Every save is kept.',
     number:
       'another record has the number {{number}} too. Open one of them, empty the field of the number and save: it gets a new one.',
     edited:

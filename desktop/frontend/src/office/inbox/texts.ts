@@ -12,10 +12,12 @@ export const inboxTexts = defineTexts({
       edited: 'Sửa sau khi xóa',
       late: 'Sửa quá muộn',
       number: 'Trùng số',
+      overfull: 'Hồ sơ quá đầy',
       conflict: 'Chưa khớp nhau',
     },
     toSettle: 'Cần chọn hoặc xác nhận',
     conflict: 'hai máy cùng sửa {{fields}} và ghi khác nhau. Cả hai nội dung đều còn.',
+    overfull: 'đã có quá nhiều nội dung được lưu vào đây. Mọi lần lưu đều còn.',
     number:
       'số {{number}} trùng với một hồ sơ khác. Mở một trong hai hồ sơ, xóa trống ô số rồi lưu: máy sẽ cấp số mới.',
     edited: '{{by}} đã sửa lúc {{at}}, khi chưa biết {{who}} đã xóa mục này lúc {{deletedAt}}. Mục này đang bị ẩn.',

@@ -37,7 +37,16 @@ const step = (id: string, name: string): Move => ({
   slip: '',
 })
 const steps = [step('sign', 'Ký duyệt'), step('back', 'Trả lại')]
-const oneConflict = { forks: 0, refused: 0, edited: 0, late: 0, numbers: 0, conflicts: 1, counted_to: 1000 }
+const oneConflict = {
+  forks: 0,
+  refused: 0,
+  edited: 0,
+  late: 0,
+  numbers: 0,
+  overfull: 0,
+  conflicts: 1,
+  counted_to: 1000,
+}
 
 const seats: Record<string, Pick<Session, 'leads' | 'desk'>> = {
   'lanh-dao': { leads: true },
