@@ -3,12 +3,15 @@
 package systemtest
 
 import (
+	"errors"
 	"fmt"
 	"os/exec"
 	"path/filepath"
 	"strings"
 	"testing"
 
+	"github.com/vungxa/vungxa/crdt/wire"
+	"github.com/vungxa/vungxa/node/daemon"
 	"github.com/vungxa/vungxa/node/internal/testkit"
 )
 
@@ -30,14 +33,16 @@ func (p *place) succeeds(t *testing.T, args ...string) string {
 	return command.out.String()
 }
 
-// importFinished imports finished dossiers whose codes begin with a prefix.
+// importFinished imports finished dossiers whose codes begin with a prefix. A node that is connected meanwhile seals
+// each save, and so makes no long runs.
 func (p *place) importFinished(t *testing.T, prefix string) {
 	t.Helper()
 	var list strings.Builder
-	list.WriteString("MaHoSo,MaTTHC,ChuHoSo,DiaChi,SoDienThoai,NgayTiepNhan,NgayHenTra,NgayKetThucXuLy,TrangThaiHoSo\n")
+	list.WriteString("MaHoSo,ChuHoSo,SoDienThoai,MaTTHC,TrangThaiHoSo,DiaChi,KenhThucHien,Phi,MaKetQua,NguoiNhan," +
+		"NoiTiepNhan,NguoiTra,NgayNop,NgayTiepNhan,NgayHenTra,NgayKetThucXuLy,NgayTra\n")
 	for i := range grownDossiers {
-		fmt.Fprintf(&list, prefix+"-%04d,2.000815,Nông Văn Mẫu %[1]d,Xóm %[1]d,090000%04[1]d,"+
-			"20/03/2025 08:00,25/03/2025 08:00,24/03/2025 08:00,10\n", i)
+		fmt.Fprintf(&list, "%s-%04d,Mẫu %[2]d,090000%04[2]d,2.000815,10,Xóm 1,1,0,K,Lan,Q1,Lan,", prefix, i)
+		list.WriteString("20/03/2025 08:00,20/03/2025 08:00,25/03/2025 08:00,24/03/2025 08:00,24/03/2025 09:00\n")
 	}
 	file := filepath.Join(t.TempDir(), "dossiers.csv")
 	write(t, file, list.String())
@@ -69,19 +74,34 @@ func (p *place) hasDossiers(t *testing.T, want int) {
 	})
 }
 
+// needsLongSegments fails unless a node at rest holds entries that only a long segment can carry.
+func (p *place) needsLongSegments(t *testing.T) {
+	t.Helper()
+	node, long := testkit.Must(daemon.OpenOffice(p.dir, restOptions())), false
+	err := node.Engine().Segments(func(s *wire.Segment) error {
+		long = long || s.IsLong()
+		return nil
+	})
+	if err = errors.Join(err, node.Close()); err != nil || !long {
+		t.Fatalf("%s has no long segment: %v", p.name, err)
+	}
+}
+
 // The box passes on an import that it didn't write, and that has grown since it arrived. The laptop is off by then.
 func TestImportsThatGrewThroughErasuresReachTheProvince(t *testing.T) {
 	t.Parallel()
 	c := newCommune(t)
-	c.run(c.box, c.laptop)
 	c.laptop.importFinished(t, "HS")
+	c.run(c.box, c.laptop)
 	c.box.hasDossiers(t, grownDossiers)
 	c.stop(c.laptop)
 	c.must(c.box.page.ask("PUT", "session/password", values{"password": hoasPassword}, nil))
 	c.box.eraseSpread(t, "HS")
 	c.box.dossier(t, "Lý Văn Mẫu")
+	c.stop(c.box)
+	c.box.needsLongSegments(t)
 
-	c.run(c.province)
+	c.run(c.province, c.box)
 	c.province.hasDossiers(t, grownDossiers+1)
 	c.run(c.laptop)
 	c.settled()
