@@ -1,6 +1,8 @@
 package engine
 
 import (
+	"slices"
+
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/decisions"
@@ -56,6 +58,17 @@ func (e *Engine) readerOf(tx *store.Tx, r *crdt.Record, under decisions.Authorit
 func (x *reader) prior(field uint32, elem string) []crdt.Write {
 	a := x.under.In(x.tx, x.record.Scope, &x.err)
 	writes := a.History(x.entries(), ledger.HeldIn(x.tx, &x.err), x.record.Ref.ID(), field, elem)
+	cell := x.record.Cells[field]
+	if elem != "" {
+		cell = x.record.Sets[field][elem]
+	}
+	// A transaction reads a record's former state after the logs have grown. A claim counts only once the record says so,
+	// or the views would be told of a state that they never held.
+	for _, claim := range cell.Pending {
+		if i := slices.IndexFunc(writes, func(w crdt.Write) bool { return w.Dot == claim.By }); i >= 0 {
+			writes[i].Over = slices.DeleteFunc(writes[i].Over, func(p crdt.Pos) bool { return p == claim.Over })
+		}
+	}
 	return withoutRepeats(writes, x.repeats)
 }
 
