@@ -90,7 +90,9 @@ func (e *Engine) bookEntry(
 	tx *store.Tx, c *schema.Collection, r *crdt.Record, values map[string]any, failed *error,
 ) closing.Entry {
 	entry := closing.Entry{Register: c, ID: r.Ref.ID(), Values: values, Known: sync.OnceValue(r.Known)}
+	widen := ledger.ResavesOf(r).Widen // Saving a lost entry again changes no book.
 	entry.At = func(seen []crdt.Pos) map[string]any {
+		seen = widen(seen)
 		covered := func(p crdt.Pos) bool { return crdt.Covers(seen, p) }
 		existence := r.Cells[crdt.FieldExistence]
 		if !r.Ref.ByKey() && len(existence.Over) == 0 && !slices.ContainsFunc(existence.Known(), covered) {
@@ -104,12 +106,14 @@ func (e *Engine) bookEntry(
 		return then
 	}
 	entry.WrittenAfter = func(f *schema.Field, seen []crdt.Pos) (written bool) {
+		seen = widen(seen)
 		r.EachWrite(func(field uint32, _ string, w crdt.Write) {
 			written = written || field == f.ID && w.Officer != CopyAuthor && !crdt.Covers(seen, w.Pos())
 		})
 		return written
 	}
 	entry.WritesAfter = func(f *schema.Field, seen []crdt.Pos) (saves []crdt.Pos) {
+		seen = widen(seen)
 		history := e.reader(tx, r, e.authorities())
 		writes := func(op crdt.Op) bool { return op.Record == r.Ref && op.Field == f.ID }
 		for _, save := range history.entries() {
@@ -121,6 +125,7 @@ func (e *Engine) bookEntry(
 		return saves
 	}
 	entry.Replaced = func(f *schema.Field, seen []crdt.Pos) (values []any) {
+		seen = widen(seen)
 		history := e.reader(tx, r, e.authorities())
 		writes := history.decodedWrites(f, true)
 		for _, old := range writes {

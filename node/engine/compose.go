@@ -182,7 +182,7 @@ func (e *Engine) isForged(r *crdt.Record) bool {
 		return false
 	}
 	byOffice := func(w crdt.Write) bool {
-		role, known := e.cfg.RoleOf(w.Dot.Log.Device)
+		role, known := e.cfg.RoleOf(e.authorOf(r, w.Pos()))
 		return known && role != identity.RoleHub
 	}
 	return slices.ContainsFunc(c.Fields, func(f *schema.Field) bool {

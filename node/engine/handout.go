@@ -111,14 +111,16 @@ func (e *Engine) isProvince(device crdt.Device) bool {
 }
 
 func (e *Engine) isWrittenByOffice(r *crdt.Record) (written bool) {
-	r.EachWrite(func(_ uint32, _ string, w crdt.Write) { written = written || !e.isProvince(w.Dot.Log.Device) })
+	r.EachWrite(func(_ uint32, _ string, w crdt.Write) {
+		written = written || !e.isProvince(e.authorOf(r, w.Pos()))
+	})
 	return written
 }
 
 // isDeletedByProvince reports whether the province has deleted a record, and no office has done so too.
 func (e *Engine) isDeletedByProvince(r *crdt.Record) bool {
 	writes := r.Cells[crdt.FieldExistence].Writes
-	byOffice := func(w crdt.Write) bool { return isDeletion(w) && !e.isProvince(w.Dot.Log.Device) }
+	byOffice := func(w crdt.Write) bool { return isDeletion(w) && !e.isProvince(e.authorOf(r, w.Pos())) }
 	return slices.ContainsFunc(writes, isDeletion) && !slices.ContainsFunc(writes, byOffice)
 }
 
@@ -177,7 +179,7 @@ func (e *Engine) readHandout(tx *store.Tx, c *schema.Collection, r *crdt.Record)
 	}
 	entered := entryField(c)
 	for _, w := range r.Cells[entered.ID].Writes {
-		if value, err := entered.Decode(w.Value); err == nil && e.isProvince(w.Dot.Log.Device) {
+		if value, err := entered.Decode(w.Value); err == nil && e.isProvince(e.authorOf(r, w.Pos())) {
 			record.SentMS, _ = value.(int64)
 			record.Officer, record.SentStamp = w.Officer, w.Stamp
 		}
@@ -199,7 +201,7 @@ func (e *Engine) HandedOutValues(c *schema.Collection, id crdt.RecordID) (values
 		for _, entry := range x.entries() {
 			for _, op := range entry.Ops {
 				f, known := c.FieldByID(op.Field)
-				if !known || op.Record != r.Ref || !e.isProvince(entry.Log.Device) {
+				if !known || op.Record != r.Ref || !e.isProvince(e.authorOf(r, entry.Pos())) {
 					continue
 				}
 				if value, err := f.Decode(op.Value); err == nil && value != nil { // An erased one can't be decoded.

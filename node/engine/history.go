@@ -211,7 +211,7 @@ func (h *history) page(limit int) (History, error) {
 		if err != nil {
 			return out, err
 		}
-		if len(saved.Wrote) == 0 && entry.Officer == CopyAuthor {
+		if len(saved.Wrote) == 0 && entry.Officer == CopyAuthor || h.isResavedTwice(entry) {
 			out.Total--
 			continue
 		}
@@ -320,7 +320,7 @@ func (h *history) saved(entry *crdt.Entry) (Saved, error) {
 	out.Overruled = h.timeline.Lost[out.At]
 	for i := range entry.Ops {
 		op := &entry.Ops[i]
-		if !h.ours(op) || isCopy(op) {
+		if !h.ours(op) || isCopy(op) || op.Field == ledger.FieldResaved {
 			continue
 		}
 		w := written{entry, i}

@@ -14,19 +14,21 @@ import (
 
 // presumablyReplaces reports whether w, or a write that it has replaced, has an unconfirmed claim that may mean old.
 func (x *reader) presumablyReplaces(field uint32, cell crdt.Cell, w, old crdt.Write) bool {
-	if !fitsAnyHistory(x.record.Ref, field) || w.Dot.Log == old.Dot.Log || len(w.Value) == 0 || x.isHidden(w) {
+	if w.Dot.Log == old.Dot.Log || len(w.Value) == 0 || x.isHidden(w) {
 		return false
 	}
-	return slices.ContainsFunc(cell.Pending, func(claim crdt.Claim) bool {
-		by, named := crdt.Pos{Log: claim.By.Log, Seq: claim.By.Seq}, claim.Over
-		knows := func(w crdt.Write) bool { return w.Pos() == by || crdt.Covers(w.Over, by) }
+	_, isResave := x.resaves[old.Pos()] // It names its origin, so nothing has to be presumed.
+	return !isResave && slices.ContainsFunc(cell.Pending, func(claim crdt.Claim) bool {
+		named := claim.Over
+		_, byResave := x.resaves[crdt.Pos{Log: claim.By.Log, Seq: claim.By.Seq}] // It waits for a loss, and no fork.
 		switch {
-		case !knows(w) || knows(old):
+		case !knowsClaim(w, claim) || knowsClaim(old, claim), !byResave && !fitsAnyHistory(x.record.Ref, field):
 			return false
-		case old.Dot.Log == named.Log: // A deletion names the last write of its whole record.
-			return old.Dot.Seq == named.Seq || field == crdt.FieldExistence && old.Dot.Seq < named.Seq
+		case old.Dot.Log == named.Log:
+			// A deletion names the last write of its whole record. What a resave names may never come.
+			return old.Dot.Seq == named.Seq || (field == crdt.FieldExistence || byResave) && old.Dot.Seq < named.Seq
 		}
-		return old.Dot.Log.Device == named.Log.Device && old.Dot.Log.Class == named.Log.Class
+		return !byResave && old.Dot.Log.Device == named.Log.Device && old.Dot.Log.Class == named.Log.Class
 	})
 }
 

@@ -26,6 +26,7 @@ type reader struct {
 	err  error
 
 	repeats map[crdt.Dot]bool // the writes that dropRepeats has left out of record
+	resaves ledger.Resaves    // of the stored record
 
 	collection                *schema.Collection      // nil if the pack doesn't know it
 	currentWrites, pastWrites map[uint32][]crdt.Write // by field, once package disputes has asked for them
@@ -46,6 +47,7 @@ func (e *Engine) readerOf(tx *store.Tx, r *crdt.Record, under decisions.Authorit
 		engine: e, tx: tx, record: r, under: under, past: past, read: past != nil,
 	}
 	x.collection, _ = e.cfg.Pack.Collection(r.Collection)
+	x.mergeResaves()
 	x.dropRepeats()
 	x.dropPresumablyRemoved()
 	if r.Ref.ByKey() { // a record that is created again doesn't get its deleted values back
@@ -69,7 +71,7 @@ func (x *reader) prior(field uint32, elem string) []crdt.Write {
 			writes[i].Over = slices.DeleteFunc(writes[i].Over, func(p crdt.Pos) bool { return p == claim.Over })
 		}
 	}
-	return withoutRepeats(writes, x.repeats)
+	return withoutRepeats(x.mergeResavedPast(writes, cell), x.repeats)
 }
 
 func (x *reader) entries() []*crdt.Entry {

@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"github.com/vungxa/vungxa/crdt"
+	"github.com/vungxa/vungxa/node/ledger"
 	"github.com/vungxa/vungxa/node/schema"
 )
 
@@ -219,7 +220,7 @@ func (x *reader) rowOf(w crdt.Write) (ops []*crdt.Op) {
 	for _, entry := range x.entries() {
 		for i := 0; entry.Pos() == w.Pos() && i < len(entry.Ops); i++ {
 			switch op := &entry.Ops[i]; {
-			case op.Record != x.record.Ref:
+			case op.Record != x.record.Ref, op.Field == ledger.FieldResaved:
 			case op.Field == fieldSource:
 				return []*crdt.Op{op}
 			default:

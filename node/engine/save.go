@@ -455,7 +455,7 @@ func (w *writer) existence(collection *schema.Collection, c Change) (crdt.Record
 		if err := w.refuseClosed(collection, t, t.before.Values, nil); err != nil {
 			return *c.Record, err
 		}
-		w.add(t.record.Delete(seen))
+		w.add(deletionOf(t.record, seen))
 	case c.Restore && !t.before.Shown() && t.record.Closed(w.now[t.record.Scope].Passed()):
 		return *c.Record, closed()
 	case c.Restore && !t.before.Shown() && t.before.Existence != crdt.Unknown:

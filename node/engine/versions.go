@@ -37,7 +37,7 @@ func (e *Engine) rivalsOf(record crdt.Ref) (rivals []crdt.Pos) {
 
 // version encodes the positions that a reader of the record has seen.
 func (e *Engine) version(r *crdt.Record) (string, error) {
-	seen := r.Known()
+	seen := ledger.ResavesOf(r).Widen(r.Known())
 	for _, rival := range e.rivalsOf(r.Ref) { // An older program's entry may name that history too.
 		seen = append(slices.DeleteFunc(seen, func(p crdt.Pos) bool { return p.Log == rival.Log }), rival)
 	}

@@ -10,6 +10,7 @@ import (
 	"github.com/vungxa/vungxa/crdt/wire"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/internal/base/savetime"
+	"github.com/vungxa/vungxa/node/ledger"
 	"github.com/vungxa/vungxa/node/store"
 )
 
@@ -61,6 +62,10 @@ func incarnations(tx *store.Tx) (map[crdt.Device]map[crdt.Incarnation][]store.Lo
 	all := map[crdt.Device]map[crdt.Incarnation][]store.Log{}
 	err := tx.Logs(func(l store.Log) error {
 		if l.Dropped.Seq == l.Head.Seq {
+			return nil
+		}
+		// Resaves keep the dates of a lost log, which may be another machine's. spans leaves out what is damaged.
+		if first, err := ledger.Read(tx, l, l.Dropped.Seq+1); err == nil && ledger.IsResave(first) {
 			return nil
 		}
 		if all[l.ID.Device] == nil {

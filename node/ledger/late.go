@@ -99,6 +99,12 @@ func DismissLate(tx *store.Tx, name string) error {
 	return tx.PutLocal(KindLate, name, append(bytes.Clone(dismissed), item...))
 }
 
+// IsNotedLate is like [IsLate], for an operation whose entry isn't at hand.
+func IsNotedLate(tx *store.Tx, op crdt.Dot) (bool, error) {
+	item, err := tx.Local(KindLate, lateName(&crdt.Entry{Log: op.Log, Seq: op.Seq}, int(op.Index)))
+	return item != nil, err
+}
+
 // IsLate reports whether an operation was noted as late, dismissed or not.
 func IsLate(tx *store.Tx, entry *crdt.Entry, i int) (bool, error) {
 	item, err := lateItemAt(tx, entry, i)
