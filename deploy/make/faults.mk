@@ -24,7 +24,8 @@ year: ## play a year in the life of a province with SEEDS (2) seeds from SEED, a
 
 forks: $(LATEST) ## put disk images back, and check links, cash and births on every node, also beside the latest release
 	@$(WORKSHOP)/in-memory.sh go test -tags integration,ondemand -count=1 -vet=off -timeout 0 \
-	  -run '^Test(ForksOfEveryLength|WorkDuringRepeatedForks)$$' -v ./node/systemtest -seed $(SEED) \
+	  -run '^Test(ForksOfEveryLength|AcceptedLossBesideTheLatestRelease|WorkDuringRepeatedForks)$$' \
+	  -v ./node/systemtest -seed $(SEED) \
 	  -forks-beside '$(abspath $(LATEST))'
 
 pairs: ## run all pairs of actions apart on two machines, and some triples from SEED; ONLY names subjects or one trial

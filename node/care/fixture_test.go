@@ -1,6 +1,7 @@
 package care_test
 
 import (
+	"cmp"
 	"context"
 	"crypto/rand"
 	"crypto/sha256"
@@ -13,6 +14,7 @@ import (
 	"strings"
 	"sync/atomic"
 	"testing"
+	"time"
 
 	"filippo.io/age"
 
@@ -41,6 +43,9 @@ type office struct {
 	t        *testing.T
 	set      string              // the directory of its backups
 	recovery *age.X25519Identity // opens them
+
+	elapsed atomic.Int64                  // how far its engine's clock is past testkit.Start
+	roles   map[crdt.Device]identity.Role // of the devices whose role differs from the office's
 }
 
 // newOffice returns a running office with one petition, "first", which has a scan.
@@ -79,8 +84,9 @@ func (o *office) start() *office {
 func (o *office) engineOn(s *store.Store) (*engine.Engine, error) {
 	return engine.Open(engine.Config{
 		Store: s, Pack: testkit.Pack(o.t), Device: o.Self.Claims.Device, Role: o.Self.Claims.Role,
-		Scopes: o.Self.Config.Scopes, Sign: o.Self.Sign, Now: testkit.Now, Rand: rand.Reader,
-		RoleOf: func(crdt.Device) (identity.Role, bool) { return o.Self.Claims.Role, true },
+		Scopes: o.Self.Config.Scopes, Sign: o.Self.Sign, Rand: rand.Reader,
+		Now:    func() time.Time { return testkit.Start.Add(time.Duration(o.elapsed.Load())) },
+		RoleOf: func(d crdt.Device) (identity.Role, bool) { return cmp.Or(o.roles[d], o.Self.Claims.Role), true },
 		Forget: func(erased []attach.Hash) error {
 			for _, h := range erased {
 				if err := o.Attached.Erase(h); err != nil {

@@ -87,9 +87,7 @@ func (k knownLoss) findings(damage []store.Damage) (all []Finding) {
 		}
 	}
 	for _, end := range k.Ends {
-		f := ofStore(store.Damage{Kind: store.DamagedLog, Log: end.Log, From: end.From, To: end.To})
-		f.Do = recoverOrAcceptDo
-		all = append(all, f)
+		all = append(all, ofStore(store.Damage{Kind: store.DamagedLog, Log: end.Log, From: end.From, To: end.To}))
 	}
 	if k.Emptied {
 		all = append(all, storeEmptied)
@@ -100,9 +98,6 @@ func (k knownLoss) findings(damage []store.Damage) (all []Finding) {
 // rememberLoss keeps it known that the ends of logs are lost, unless they are only the newest saves, as after a restore
 // or on a disk that was put back. held is how far each log of the new store goes.
 func (l *logMender) rememberLoss(o RepairOrder, ends []store.Want, held map[crdt.LogID]uint64) error {
-	if o.AcceptLoss {
-		return nil
-	}
 	loss := knownLoss{Emptied: l.report.Emptied && o.From == "" && (len(l.report.Lost) == 0 || l.earlier.Emptied)}
 	if len(ends) > 0 {
 		vanished, err := l.keysVanished(ends, held)

@@ -79,18 +79,6 @@ func TestAKnownLossEndsWhenAPeerHasTheEntries(t *testing.T) {
 	}
 }
 
-func TestALossThatRecordsDependOnCannotBeAccepted(t *testing.T) {
-	o := newOffice(t)
-	o.writeEach("own", 5)
-	all := o.texts()
-	o.lose(entryKey(3), "n\xff")
-	if r := testkit.Must(o.repair(t.Context(), care.RepairOrder{AcceptLoss: true})); !r.Unsettled {
-		t.Errorf("the repair reports %+v", r)
-	}
-	o.start().wantTexts("after the repair", all)
-	o.wantFinding("after the repair", "store/log")
-}
-
 func TestRepairReportsTheTailOfARolledBackStoreOnlyOnce(t *testing.T) {
 	o := newOffice(t)
 	o.stop()

@@ -29,7 +29,8 @@ type RepairOrder struct {
 	// Empty allows starting with an empty store if nothing can be read from the disk. Only what other nodes have
 	// received then comes back, by syncing.
 	Empty bool
-	// AcceptLoss gives up the entries that are still lost afterwards, unless records or later entries depend on them.
+	// AcceptLoss gives up the entries that are still lost afterwards. What records show of them, and the entries behind
+	// them, are saved again.
 	AcceptLoss bool
 }
 
@@ -53,6 +54,10 @@ type Repaired struct {
 	Emptied      bool     `json:"emptied,omitempty"`       // the store had once lost everything, so Lost may be incomplete
 	Unsettled    bool     `json:"unsettled,omitempty"`     // verification goes on reporting a loss, and no backup expires
 
+	// Once a loss is accepted: the records that were saved again, and those with writes that only the province can send.
+	SavedAgain     int `json:"saved_again,omitempty"`
+	LeftToProvince int `json:"left_to_province,omitempty"`
+
 	Certificates []string  `json:"certificates"`  // taken from the backup
 	Attached     int       `json:"attached"`      // attachments taken from the additional source
 	AttachedLost []Finding `json:"attached_lost"` // attachments that are still damaged or missing
@@ -74,8 +79,8 @@ type Openers struct {
 
 // Repair rebuilds the node's store from verifiable data: the entries that can be read from its files, and a backup or
 // another node if there is one. Records and all else are computed again from the entries. Where entries are lost, the
-// later ones and the surviving records are kept, and the log has a hole. The old store is set aside and kept. After a
-// crash, either the old or the new one is in place.
+// later ones and the surviving records are kept, and the log has a hole until the loss is accepted. The old store is
+// set aside and kept. After a crash, either the old or the new one is in place.
 //
 // The device continues under a new incarnation. Lost entries that others have received come back by syncing.
 func (n *Node) Repair(ctx context.Context, o RepairOrder, open Openers) (r Repaired, err error) {
@@ -154,6 +159,9 @@ func (m *mender) build(next string, o RepairOrder) (err error) {
 		return err
 	}
 	defer func() { err = errors.Join(err, m.fresh.Close()) }()
+	if o.AcceptLoss {
+		logs.stranded = m.fresh.NewStranded()
+	}
 	if err := m.takeCompacted(); err != nil {
 		return err
 	}
@@ -162,7 +170,7 @@ func (m *mender) build(next string, o RepairOrder) (err error) {
 			return err
 		}
 	}
-	for _, step := range []func() error{logs.takeEntries, m.takeAfter, logs.keepRecords} {
+	for _, step := range []func() error{logs.takeEntries, logs.takeAfter, logs.keepRecords} {
 		if err := step(); err != nil {
 			return err
 		}

@@ -14,10 +14,11 @@ import (
 )
 
 // logMender puts the salvaged entries into the new store's logs. Where entries are lost, it leaves a hole and keeps
-// what the salvaged records show of them.
+// what the salvaged records show of them. If the loss is accepted, the log ends there, and the rest is saved again.
 type logMender struct {
 	*mender
-	store *store.Store
+	store    *store.Store
+	stranded *engine.Stranded // nil unless the loss is accepted
 
 	heads map[crdt.LogID]crdt.Head // how far the logs are known to have gone
 
@@ -202,6 +203,9 @@ func (l *logMender) takeSealed(s *wire.Segment, first *crdt.Entry) error {
 	if err != nil || fits || l.isLeftOver(first.Pos()) {
 		return err
 	}
+	if l.stranded != nil {
+		return l.strand(s)
+	}
 	l.holes = true
 	if err := l.fresh.Skip(first); err != nil {
 		return err
@@ -210,9 +214,22 @@ func (l *logMender) takeSealed(s *wire.Segment, first *crdt.Entry) error {
 	return err
 }
 
-// takeUnsealed keeps what another device's entry wrote. Without a seal, the entry itself has to come from a peer.
-func (l *logMender) takeUnsealed(entry *crdt.Entry) error {
-	var records []*crdt.Record
+// strand keeps what the entries of a segment wrote, which lie behind an accepted loss.
+func (l *logMender) strand(s *wire.Segment) error {
+	for _, raw := range s.Entries {
+		entry, err := wire.DecodeEntry(raw)
+		if err == nil {
+			err = l.keep(writtenBy(entry))
+		}
+		if err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// writtenBy returns the records that an entry alone would give.
+func writtenBy(entry *crdt.Entry) (records []*crdt.Record) {
 	for _, name := range ledger.RecordsOf(entry) {
 		var r *crdt.Record
 		for i := range entry.Ops {
@@ -223,12 +240,17 @@ func (l *logMender) takeUnsealed(entry *crdt.Entry) error {
 		}
 		records = append(records, r)
 	}
+	return records
+}
+
+// takeUnsealed keeps what another device's entry wrote. Without a seal, the entry itself has to come from a peer.
+func (l *logMender) takeUnsealed(entry *crdt.Entry) error {
 	if n := len(l.unsealed) - 1; n >= 0 && l.unsealed[n].Log == entry.Log && l.unsealed[n].To+1 == entry.Seq {
 		l.unsealed[n].To = entry.Seq
 	} else {
 		l.unsealed = append(l.unsealed, store.Want{Log: entry.Log, From: entry.Seq, To: entry.Seq})
 	}
-	return l.keep(records)
+	return l.keep(writtenBy(entry))
 }
 
 // keepRecords keeps what the salvaged records show of lost entries.
@@ -247,7 +269,11 @@ func (l *logMender) keepRecords() error {
 
 func (l *logMender) keep(records []*crdt.Record) error {
 	wanted := func(w crdt.Write) bool { return l.rivals[w.Pos()] != w.Stamp && !l.isLeftOver(w.Pos()) }
-	return l.fresh.KeepWrites(records, wanted, func(r *crdt.Record, lost []crdt.Pos) {
+	keepWrites := l.fresh.KeepWrites
+	if l.stranded != nil {
+		keepWrites = l.stranded.Add
+	}
+	return keepWrites(records, wanted, func(r *crdt.Record, lost []crdt.Pos) {
 		l.kept[r.Ref.ID()] = true
 		for _, at := range lost {
 			l.shown[at.Log] = max(l.shown[at.Log], at.Seq)
@@ -259,15 +285,67 @@ func (m *mender) span(log crdt.LogID, from, to uint64) Span {
 	return Span{Log: log.String(), Own: m.own(log), From: from, To: to}
 }
 
-// count reports what is lost, and puts the entries that records or later entries depend on on the store's damage list.
-// Other lost entries become the store's known loss.
+// count reports what is lost. Unless that is accepted, it puts the entries that records or later entries depend on on
+// the store's damage list, and the others become the store's known loss.
 func (l *logMender) count(o RepairOrder) error {
 	if l.holes {
 		if _, err := l.store.Scrub(l.ctx, nil); err != nil {
 			return err
 		}
 	}
-	lost := l.store.Wants()
+	holes := l.store.Wants()
+	held, err := l.countEntries(holes)
+	if err != nil {
+		return err
+	}
+	ends := l.lostEnds(held)
+	for _, w := range slices.Concat(holes, ends) {
+		l.report.Lost = append(l.report.Lost, l.span(w.Log, w.From, w.To))
+		for _, u := range l.unsealed { // Another source may have had them with their seal.
+			if from, to := max(u.From, w.From), min(u.To, w.To); u.Log == w.Log && from <= to {
+				l.report.Unused = append(l.report.Unused, l.span(u.Log, from, to))
+			}
+		}
+	}
+	if l.stranded != nil {
+		if l.report.SavedAgain, l.report.LeftToProvince, err = l.stranded.SaveAgain(l.ctx, ends); err == nil {
+			_, err = l.countEntries(nil)
+		}
+		return err
+	}
+	var unneeded []store.Want
+	for _, end := range ends {
+		if l.shown[end.Log] < end.From {
+			unneeded = append(unneeded, end)
+		} else if err := l.store.Want(end); err != nil {
+			return err
+		}
+	}
+	if len(l.store.Wants()) > 0 { // Otherwise a staged segment has brought their entries after all.
+		l.report.Kept, l.report.Unsettled = len(l.kept), true
+	}
+	return l.rememberLoss(o, unneeded, held)
+}
+
+// countEntries reports how many entries the new store has, and returns how far each of its logs goes.
+func (l *logMender) countEntries(holes []store.Want) (map[crdt.LogID]uint64, error) {
+	held := map[crdt.LogID]uint64{}
+	l.report.Entries = 0
+	err := l.store.View(func(tx *store.Tx) error {
+		return tx.Logs(func(log store.Log) error {
+			held[log.ID] = log.Head.Seq
+			l.report.Entries += log.Head.Seq - log.Dropped.Seq
+			return nil
+		})
+	})
+	for _, hole := range holes {
+		l.report.Entries -= hole.To + 1 - hole.From
+	}
+	return held, err
+}
+
+// lostEnds returns the entries that logs are known to have had beyond those that are held.
+func (l *logMender) lostEnds(held map[crdt.LogID]uint64) (ends []store.Want) {
 	known := map[crdt.LogID]uint64{} // A restored store has no other trace of them.
 	for _, end := range l.earlier.Ends {
 		known[end.Log] = end.To
@@ -277,44 +355,12 @@ func (l *logMender) count(o RepairOrder) error {
 			l.heads[id] = crdt.Head{Seq: max(last, l.heads[id].Seq)}
 		}
 	}
-	held := map[crdt.LogID]uint64{}
-	err := l.store.View(func(tx *store.Tx) error {
-		return tx.Logs(func(log store.Log) error {
-			held[log.ID] = log.Head.Seq
-			l.report.Entries += log.Head.Seq - log.Dropped.Seq
-			return nil
-		})
-	})
-	for _, hole := range lost {
-		l.report.Entries -= hole.To + 1 - hole.From
-	}
-	var ends []store.Want // on which nothing depends
 	for _, id := range slices.SortedFunc(maps.Keys(l.heads), crdt.LogID.Compare) {
-		end := store.Want{Log: id, From: held[id] + 1, To: l.heads[id].Seq}
-		if end.From <= end.To {
-			lost = append(lost, end)
-		}
-		if l.shown[id] >= end.From {
-			err = errors.Join(err, l.store.Want(end))
-		} else if end.From <= end.To {
+		if end := (store.Want{Log: id, From: held[id] + 1, To: l.heads[id].Seq}); end.From <= end.To {
 			ends = append(ends, end)
 		}
 	}
-	for _, w := range lost {
-		l.report.Lost = append(l.report.Lost, l.span(w.Log, w.From, w.To))
-		for _, u := range l.unsealed { // Another source may have had them with their seal.
-			if from, to := max(u.From, w.From), min(u.To, w.To); u.Log == w.Log && from <= to {
-				l.report.Unused = append(l.report.Unused, l.span(u.Log, from, to))
-			}
-		}
-	}
-	if len(l.store.Wants()) > 0 { // Otherwise a staged segment has brought their entries after all.
-		l.report.Kept, l.report.Unsettled = len(l.kept), true
-	}
-	if err != nil {
-		return err
-	}
-	return l.rememberLoss(o, ends, held)
+	return ends
 }
 
 // take ingests a segment, and reports whether it fitted its log.

@@ -181,21 +181,21 @@ func (m *mender) takeCompacted() error {
 
 // takeAfter ingests, after the logs, the saves that were staged but not fully applied, which officers were told not to
 // enter again. An item about a late entry is kept only if the entry exists; a lost entry is reported with its log.
-func (m *mender) takeAfter() error {
-	m.staged = map[crdt.LogID]uint64{}
-	for _, item := range m.after {
+func (l *logMender) takeAfter() error {
+	l.staged = map[crdt.LogID]uint64{}
+	for _, item := range l.after {
 		if item.kind != engine.KindStaged {
 			continue
 		}
-		if err := m.takeStaged(item); err != nil {
+		if err := l.takeStaged(item); err != nil {
 			return fmt.Errorf("take in the unfinished part of %s: %w", item.name, err)
 		}
 	}
-	for _, item := range m.after {
+	for _, item := range l.after {
 		if item.kind != engine.KindLate {
 			continue
 		}
-		if err := m.fresh.CheckLate(item.name, item.value); err != nil {
+		if err := l.fresh.CheckLate(item.name, item.value); err != nil {
 			return fmt.Errorf("look at %s: %w", item.name, err)
 		}
 	}
@@ -203,18 +203,18 @@ func (m *mender) takeAfter() error {
 }
 
 // takeStaged ingests a staged segment. If entries before it are lost, it counts as lost with them.
-func (m *mender) takeStaged(item localItem) error {
-	s, err := engine.StagedSegment(item.value, m.Self.Sign)
+func (l *logMender) takeStaged(item localItem) error {
+	s, err := engine.StagedSegment(item.value, l.Self.Sign)
 	if err != nil { // the MAC is valid, so this is a bug, and no reason to stop the repair
-		m.report.Lost = append(m.report.Lost, Span{Log: item.name})
+		l.report.Lost = append(l.report.Lost, Span{Log: item.name})
 		return nil
 	}
-	fits, err := m.take(s)
-	if err != nil {
+	fits, err := l.take(s)
+	if err != nil || fits {
 		return err
 	}
-	if !fits {
-		m.staged[s.Log] = max(m.staged[s.Log], s.Last())
+	if l.staged[s.Log] = max(l.staged[s.Log], s.Last()); l.stranded != nil {
+		return l.strand(s)
 	}
 	return nil
 }

@@ -146,7 +146,7 @@ var repairDo = node.Text{VI: "Dừng nút rồi chạy `vungxa repair`.", EN: "S
 func ofStore(x store.Damage) Finding {
 	f := Finding{Part: "store", Kind: string(x.Kind), Place: x.Place, What: storeWords[x.Kind], Do: repairDo}
 	if x.Kind == store.DamagedLog {
-		f.Place, f.Do = fmt.Sprintf("%v %d-%d", x.Log, x.From, x.To), recoverDo
+		f.Place, f.Do = fmt.Sprintf("%v %d-%d", x.Log, x.From, x.To), recoverOrAcceptDo
 	}
 	return f
 }

@@ -25,6 +25,12 @@ import (
 // pick names, and of every petition, in the store of a node that doesn't run.
 func spoil(t *testing.T, p *place, of *place, pick func(seq, head uint64) bool) {
 	t.Helper()
+	spoilEntries(t, p, of, pick, func(s *store.Store) error { return s.Update(spoilRecords) })
+}
+
+// spoilEntries spoils only the entries, and then calls a function with the store.
+func spoilEntries(t *testing.T, p *place, of *place, pick func(seq, head uint64) bool, then func(*store.Store) error) {
+	t.Helper()
 	device, err := daemon.ReadDevice(of.dir)
 	testkit.Check(t, err)
 	ring, err := keyring.Open(p.dir, rand.Reader)
@@ -53,8 +59,11 @@ func spoil(t *testing.T, p *place, of *place, pick func(seq, head uint64) bool) 
 				}
 			}
 		}
-		return spoilRecords(tx)
+		return nil
 	})
+	if err == nil {
+		err = then(s)
+	}
 	if err != nil || spoiled == 0 {
 		t.Fatalf("%d entries of %s spoiled at %s: %v", spoiled, of.name, p.name, err)
 	}

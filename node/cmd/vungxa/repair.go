@@ -21,7 +21,7 @@ type repairCmd struct {
 	Empty    bool   `help:"If nothing can be read and there is no --from, start with an empty store." vi:"Khi không đọc được gì và không có --from: bắt đầu với một kho trống."`
 	JSON     bool   `help:"Print one JSON object." vi:"In một đối tượng JSON."`
 
-	AcceptLoss bool `help:"Give up the entries that no machine and no backup has. Old backups then expire again." vi:"Chấp nhận mất những mục mà không máy nào, bản sao lưu nào còn giữ. Sau đó các bản sao lưu cũ lại được xóa dần."`
+	AcceptLoss bool `help:"Give up the entries that no machine and no backup has, and save the surviving records again. Old backups then expire again." vi:"Chấp nhận mất những mục mà không máy nào, bản sao lưu nào còn giữ, và lưu lại các hồ sơ còn lại. Sau đó các bản sao lưu cũ lại được xóa dần."`
 	unlock
 }
 
@@ -45,7 +45,7 @@ func (r repairCmd) Run(ctx context.Context, c *console) error {
 	} else {
 		r.tell(c, done)
 	}
-	lost := done.Unsettled || len(done.Lost)+len(done.Unused) > 0 && !r.AcceptLoss
+	lost := !r.AcceptLoss && (done.Unsettled || len(done.Lost)+len(done.Unused) > 0)
 	if err == nil && (lost || len(done.AttachedLost) > 0) {
 		err = errDamage
 	}
@@ -122,7 +122,11 @@ func (r repairCmd) tell(c *console, done daemon.Repaired) {
 // tellLost says which entries are missing, what that means for the records, and how to get them back.
 func (r repairCmd) tellLost(c *console, done daemon.Repaired) {
 	for _, s := range done.Lost {
-		c.say("Chưa có lại: %s, mục %d-%d.", "Not back yet: %s, entries %d-%d.", s.Log, s.From, s.To)
+		if r.AcceptLoss {
+			c.say("Đã bỏ: %s, mục %d-%d.", "Given up: %s, entries %d-%d.", s.Log, s.From, s.To)
+		} else {
+			c.say("Chưa có lại: %s, mục %d-%d.", "Not back yet: %s, entries %d-%d.", s.Log, s.From, s.To)
+		}
 	}
 	for _, s := range done.Unused {
 		c.say("Đọc được nhưng mất dấu niêm, nên chỉ giữ được nội dung: %s, mục %d-%d.",
@@ -134,6 +138,15 @@ func (r repairCmd) tellLost(c *console, done daemon.Repaired) {
 			"%d records whose entries are lost were kept. Until those entries are back, "+
 				"this machine can't send these records to others, and `vungxa verify` reports the loss.", done.Kept)
 	}
+	if done.SavedAgain > 0 {
+		c.say("Đã lưu lại %d hồ sơ, giữ nguyên số, ngày và người lưu. Các hồ sơ này sẽ được gửi đi khi đồng bộ.",
+			"%d records were saved again, with their numbers, dates and authors. They will be sent when syncing.",
+			done.SavedAgain)
+	}
+	if done.LeftToProvince > 0 {
+		c.say("%d hồ sơ còn thiếu phần do cấp trên ghi. Phần đó sẽ về khi đồng bộ.",
+			"%d records lack what the level above wrote in them. That comes back by syncing.", done.LeftToProvince)
+	}
 	if done.Emptied {
 		c.say("Kho cũ từng mất toàn bộ dữ liệu, nên có thể còn thiếu những thứ không được kể ở đây.",
 			"The old store had once lost all its data, so more may be missing than is listed here.")
@@ -143,17 +156,16 @@ func (r repairCmd) tellLost(c *console, done daemon.Repaired) {
 	}
 	c.say("Có thể còn thiếu hồ sơ hoặc lần sửa. Hãy kiểm tra cả danh sách cán bộ và các thiết lập của máy này.",
 		"Records or changes may be missing. Check the officers and this machine's settings too.")
-	switch {
-	case r.AcceptLoss && !done.Unsettled:
+	if r.AcceptLoss {
 		c.say("Đã chấp nhận phần bị mất. `vungxa verify` không báo nữa, và các bản sao lưu cũ lại được xóa dần.",
 			"The loss is accepted. `vungxa verify` no longer reports it, and old backups expire again.")
 		return
-	case r.AcceptLoss:
-		c.say("Không thể chấp nhận mất những mục mà hồ sơ hoặc các mục sau còn cần. `vungxa verify` vẫn báo thiếu chúng.",
-			"Entries on which records or later entries depend can't be given up. `vungxa verify` still reports them.")
-	case done.Unsettled:
-		c.say("Chừng nào phần bị mất chưa về, `vungxa verify` còn báo thiếu và không bản sao lưu cũ nào bị xóa.",
-			"Until what is lost is back, `vungxa verify` reports it, and no old backup expires.")
+	}
+	if done.Unsettled {
+		c.say("Chừng nào phần bị mất chưa về, `vungxa verify` còn báo thiếu và không bản sao lưu cũ nào bị xóa. "+
+			"Nếu không nơi nào còn phần đó, hãy chạy lại với --accept-loss.",
+			"Until what is lost is back, `vungxa verify` reports it, and no old backup expires. "+
+				"If nobody has it any more, run again with --accept-loss.")
 	}
 	c.say("Phần mà máy khác đã nhận sẽ tự về khi đồng bộ. "+
 		"Phần còn lại: chạy lại với --from (bản sao lưu, hoặc thư mục của máy khác).",

@@ -60,7 +60,7 @@ func TestRepairSaysWhatBecomesOfALossAndOfTheTokens(t *testing.T) {
 	}{
 		{false, true, "no old backup expires"},
 		{true, false, "The loss is accepted"},
-		{true, true, "can't be given up"},
+		{false, true, "run again with --accept-loss"},
 	} {
 		var out strings.Builder
 		done := daemon.Repaired{Emptied: true, Unsettled: test.unsettled}
