@@ -12356,7 +12356,7 @@ export interface components {
 			 * @description A trouble's code. Later versions add more.
 			 * @enum {string}
 			 */
-			kind: "unknown" | "lost" | "replace" | "version" | "locked" | "stopped" | "unopened" | "revoked" | "copied" | "disk-full" | "cannot-store" | "silent" | "missing" | "unheard" | "majority" | "removed" | "member-full" | "member" | "centre" | "unreachable" | "disk" | "damage" | "unflushed" | "key-file" | "identity" | "rejected" | "peer-full" | "refused" | "files" | "clock" | "server-clock" | "clock-early" | "system-clock" | "rollback" | "temporary-codes" | "object-store" | "database" | "mirror" | "view" | "task" | "task-retried" | "unreadable" | "recoveries" | "power" | "backup-failed" | "drive" | "backup" | "no-backup" | "journal" | "sole-backup" | "update" | "outdated" | "firewall" | "unconfirmed" | "joining" | "uncertified" | "offline" | "unsent" | "outage-power" | "outage-line" | "outage-together" | "outage-province";
+			kind: "unknown" | "lost" | "replace" | "version" | "locked" | "stopped" | "unopened" | "revoked" | "copied" | "disk-full" | "cannot-store" | "silent" | "missing" | "unheard" | "majority" | "removed" | "member-full" | "member" | "centre" | "unreachable" | "disk" | "damage" | "unflushed" | "key-file" | "identity" | "rejected" | "peer-full" | "refused" | "withheld" | "files" | "clock" | "server-clock" | "clock-early" | "system-clock" | "rollback" | "temporary-codes" | "object-store" | "database" | "mirror" | "view" | "task" | "task-retried" | "unreadable" | "recoveries" | "power" | "backup-failed" | "drive" | "backup" | "no-backup" | "journal" | "sole-backup" | "update" | "outdated" | "firewall" | "unconfirmed" | "joining" | "uncertified" | "offline" | "unsent" | "outage-power" | "outage-line" | "outage-together" | "outage-province";
 			/**
 			 * Format: int64
 			 * @description When a lost, missing or unheard machine was last in touch, or a locked one was last seen.
@@ -17460,6 +17460,8 @@ export interface components {
 			problem: components["schemas"]["Label"] | null;
 			/** @description The USB drive can't be written on. */
 			read_only: boolean;
+			/** @description Why some saves were left out although there was room. */
+			withheld?: components["schemas"]["Label"][];
 		};
 		Submission: {
 			/** @description The id of the adapter through which it went. */
