@@ -48,9 +48,9 @@ func (s *Session) peerHolds(log crdt.LogID, k Known) {
 	s.out.flight = slices.DeleteFunc(s.out.flight, func(it *item) bool { return it.row.Seq > 0 && it.row.Log == log && it.row.Seq <= k.Seq })
 }
 
-// gotPast stops holding back a compacted log once the peer has got the compacted part elsewhere.
+// gotPast stops holding back a log once the peer has got elsewhere what this side can't send of it.
 func (s *Session) gotPast(log crdt.LogID, seq uint64) {
-	if h, held := s.held[log]; held && h.Code == Compacted && seq > h.UpTo {
+	if h, held := s.held[log]; held && (h.Code == Compacted || h.Withheld()) && seq > h.UpTo {
 		delete(s.held, log)
 		s.out.plan = nil
 	}

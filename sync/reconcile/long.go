@@ -14,7 +14,10 @@ type longWord struct {
 func (m *longWord) check() error { return nil }
 
 // longTalk is how far the question about long segments has got in one direction.
-type longTalk struct{ asked, agreed bool }
+type longTalk struct {
+	asked, agreed bool
+	owed          bool // the peer's latest question awaits its answer
+}
 
 // takesLong reports whether this node can store a long segment now.
 func (s *Session) takesLong() bool { return s.config.TakesLong == nil || s.config.TakesLong() }
@@ -22,6 +25,11 @@ func (s *Session) takesLong() bool { return s.config.TakesLong == nil || s.confi
 // awaitLong holds a log back above a seq, where a long segment begins, until the peer says that it takes one.
 func (s *Session) awaitLong(log crdt.LogID, seq uint64) {
 	s.withhold(log, TooLong, seq)
+	s.askLong()
+}
+
+// askLong asks the peer whether it takes long segments, unless that question is open.
+func (s *Session) askLong() {
 	if s.alone == nil && !s.out.long.asked {
 		s.out.long.asked = true
 		s.say(longWord{Kind: kindAskLong})
@@ -30,7 +38,7 @@ func (s *Session) awaitLong(log crdt.LogID, seq uint64) {
 
 func (s *Session) takeLongWord(m *longWord) {
 	if m.Kind == kindAskLong {
-		s.in.long.asked = true
+		s.in.long.asked, s.in.long.owed = true, true
 		return
 	}
 	s.out.long.agreed = true
@@ -39,10 +47,10 @@ func (s *Session) takeLongWord(m *longWord) {
 
 // agreeToLong answers the peer's question as soon as this node can store a long segment, and reports whether it did.
 func (s *Session) agreeToLong() bool {
-	if !s.in.long.asked || s.in.long.agreed || !s.takesLong() {
+	if !s.in.long.owed || !s.takesLong() {
 		return false
 	}
-	s.in.long.agreed = true
+	s.in.long.agreed, s.in.long.owed = true, false
 	s.announceStaged(true)
 	s.say(longWord{Kind: kindTakesLong})
 	return true

@@ -134,6 +134,8 @@ type end struct {
 	seeking func()                      // is told of every Seek
 	hook    func(frame []byte)          // sees every frame that is sent
 	spoil   func(frame []byte) [][]byte // what comes here in its place
+
+	refuses func(reconcile.Ingest) *reconcile.Refusal // why it doesn't store a segment, if it doesn't
 }
 
 // connect begins a session between two nodes that have never met.
@@ -309,6 +311,12 @@ func (e *end) work() bool {
 		e.s.Stored()
 	case reconcile.Ingest, reconcile.Keep:
 		e.dirty = true
+		if a, is := a.(reconcile.Ingest); is && e.refuses != nil {
+			if r := e.refuses(a); r != nil {
+				e.s.Declined(r)
+				break
+			}
+		}
 		if e.aloof {
 			e.s.Stored()
 			e.drain()

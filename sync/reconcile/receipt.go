@@ -152,9 +152,9 @@ func (s *Session) shown(log crdt.LogID) (head crdt.Head) {
 	return head
 }
 
-// blocked reports whether a receipt covers entries that are held back from the peer.
+// blocked reports whether a receipt covers entries that are held back from the peer, or lacks its certificate.
 func (s *Session) blocked(r *identity.Receipt) bool {
-	return len(s.held) > 0 && slices.ContainsFunc(r.Heads, s.beyond)
+	return len(s.held) > 0 && slices.ContainsFunc(r.Heads, s.beyond) || s.lacksCertificate(r.Signer)
 }
 
 // beyond reports whether a head is past what the peer has of a log that is held back.

@@ -92,7 +92,9 @@ func (s *Session) take(m message, kind uint8, size int) {
 		s.takeResume(m)
 		return
 	case *staged:
-		s.out.staged[m.Lane] = *m
+		if !s.first || !s.out.split[m.Lane] { // Otherwise it has crossed an item that replaces what it announces.
+			s.out.staged[m.Lane] = *m
+		}
 		return
 	}
 	if !s.first {
@@ -439,6 +441,10 @@ func (s *Session) takeRefused(m *refused) {
 	}
 	if r.Code == Fork {
 		s.askAsAuthor(log, m.Seq)
+	}
+	if r.Code == TooLong && s.out.long.agreed { // Its answer no longer holds, as when a province adds a member.
+		s.out.long = longTalk{}
+		s.askLong()
 	}
 	s.holdBack(log, r, min(m.Seq, s.head(log).Seq))
 }

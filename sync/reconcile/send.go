@@ -29,6 +29,7 @@ type sending struct {
 	count      uint64  // items completely sent
 	acked      uint64  // those that the peer is known to have taken
 	staged     [Lanes]staged
+	split      [Lanes]bool // an item has been begun in parts
 	unfinished map[uint8]Span
 	wanted     map[crdt.LogID]Span // to be sent again
 	whole      map[crdt.LogID]bool // logs whose next segments must be self-contained
@@ -385,7 +386,7 @@ func (s *Session) partOf(it *item) []byte {
 			Kind: kindPart, Lane: uint8(it.lane), Bytes: it.bytes[it.from:end], Total: uint64(len(it.bytes)), Name: name, Offset: uint64(it.from),
 		}
 		it.at = end
-		s.out.staged[it.lane] = staged{}
+		s.out.staged[it.lane], s.out.split[it.lane] = staged{}, true
 	}
 	frame, err := encode(m)
 	if err != nil {

@@ -154,7 +154,7 @@ func (s *Session) Dropped() {
 // ErrUnreadable is wrapped by a store's error when damage keeps one log from being read, and the store still works.
 var ErrUnreadable = errors.New("this part of the log can't be sent")
 
-// Unreadable answers Read if the store's error wraps ErrUnreadable. The log is held back until its head changes.
+// Unreadable answers Read if the store's error wraps ErrUnreadable. The log is held back until it changes.
 func (s *Session) Unreadable() {
 	a, ok := s.ask.(Read)
 	s.ask, s.asked = nil, false

@@ -223,7 +223,7 @@ func (s *Session) Changed(view View) {
 	s.view, s.stale, s.tags = view, false, nil
 	s.reconsiderChanged(before)
 	s.release(func(log crdt.LogID, h Held) bool {
-		return h.Code == Unreadable && view[log.Scope].Heads[log].Seq != h.Own
+		return h.Code == Unreadable && (view[log.Scope].Heads[log].Seq != h.Own || s.basis(log) != h.Of)
 	})
 	s.moved = true
 	if r := s.revoked(s.config.Peer); r != nil && s.alone == nil {
