@@ -9,6 +9,8 @@ import (
 	"os"
 	"path/filepath"
 	"sync/atomic"
+
+	"github.com/vungxa/vungxa/crdt/wire"
 )
 
 // dirFilling holds the full snapshots that are being sent. What a crash leaves there is removed at the next start.
@@ -38,8 +40,9 @@ func (f *filler) peekHeader(data io.Reader) (snapshotHeader, io.Reader, error) {
 }
 
 // expand turns a marker (a snapshot without log segments) into a full snapshot, and passes it to send unencrypted. Raft
-// announces a snapshot's size before it sends it, so the snapshot is written to a file first.
-func (f *filler) expand(marker io.Reader, send func(size int64, full io.Reader) error) (err error) {
+// announces a snapshot's size before it sends it, so the snapshot is written to a file first. For an older member, a
+// long segment is an error.
+func (f *filler) expand(marker io.Reader, older bool, send func(size int64, full io.Reader) error) (err error) {
 	f.active.Add(1)
 	defer f.active.Add(-1)
 	if err := makeDir(f.dir); err != nil {
@@ -50,7 +53,7 @@ func (f *filler) expand(marker io.Reader, send func(size int64, full io.Reader) 
 		return err
 	}
 	defer func() { err = errors.Join(err, file.Close(), os.Remove(file.Name())) }()
-	if err := f.write(file, marker); err != nil {
+	if err := f.write(file, marker, older); err != nil {
 		return err
 	}
 	unseal := func(w io.Writer) error {
@@ -75,7 +78,7 @@ func (f *filler) expand(marker io.Reader, send func(size int64, full io.Reader) 
 }
 
 // write writes an encrypted full snapshot to file: the marker snapshot's shared items, and the store's log segments.
-func (f *filler) write(file io.Writer, marker io.Reader) error {
+func (f *filler) write(file io.Writer, marker io.Reader, older bool) error {
 	header, err := f.fsm.readHeader(marker)
 	if err != nil {
 		return err
@@ -95,15 +98,42 @@ func (f *filler) write(file io.Writer, marker io.Reader) error {
 		return err
 	}
 	header.Domain = snapshotDomain
-	full := &snapshot{fsm: f.fsm, sealer: f.sealer, header: header, items: func(yield func([]byte) error) error {
+	full := &snapshot{fsm: f.fsm, sealer: f.sealer, header: header, older: older}
+	full.items = func(yield func([]byte) error) error {
 		for _, item := range items {
 			if err := yield(item); err != nil {
 				return err
 			}
 		}
 		return nil
-	}}
+	}
 	return full.write(untilClosed{file, f.fsm.closing})
+}
+
+// untilLong reads an unsealed snapshot, and fails with ErrLong in place of a long segment.
+type untilLong struct {
+	fsm     *fsm
+	from    io.Reader
+	checked bytes.Buffer
+	ended   bool // no segment follows
+}
+
+func (u *untilLong) Read(p []byte) (int, error) {
+	if u.checked.Len() > 0 {
+		return u.checked.Read(p)
+	}
+	if u.ended {
+		return u.from.Read(p)
+	}
+	item, err := u.fsm.readItem(io.TeeReader(u.from, &u.checked), "", wire.MaxLongSegment)
+	if s, other := wire.DecodeSegment(item); other == nil && s.IsLong() { // The header and shared items aren't segments.
+		err = ErrLong
+	}
+	if u.ended = item == nil; err != nil {
+		u.checked.Reset()
+		return 0, err
+	}
+	return u.checked.Read(p)
 }
 
 // untilClosed is a writer that fails once the hub closes, which shouldn't wait for a whole store to be read.

@@ -28,7 +28,7 @@ type threeMembers struct {
 	hubs      [3]*Hub
 	addresses map[string]string
 	log       *testLog
-	outdated  atomic.Bool // a member can't read long segments
+	outdated  [3]atomic.Bool // which members aren't known to read long segments
 }
 
 // newThreeMembers starts a group that its first member leads. change, unless it is nil, adapts each configuration.
@@ -74,7 +74,15 @@ func (g *threeMembers) join(i int) *Hub {
 	c, find := g.configs[i], func(key ed25519.PublicKey) (string, bool) { return g.addresses[string(key)], true }
 	c.Layer = g.hosts[i].RaftLayer(find)
 	c.Group = &Group{Calls: g.hosts[i].CallLayer(find), Admits: func(string, string) bool { return true }}
-	c.Group.ReadLong = func() bool { return !g.outdated.Load() }
+	c.Group.ReadLong = func() bool { return !g.outdated[0].Load() && !g.outdated[1].Load() && !g.outdated[2].Load() }
+	c.Group.ReadsLong = func(member string) bool {
+		for i := range g.configs {
+			if g.configs[i].Member == member {
+				return !g.outdated[i].Load()
+			}
+		}
+		return false
+	}
 	h := must(Open(c))
 	g.t.Cleanup(func() { _ = h.Close() })
 	g.hubs[i] = h

@@ -23,6 +23,8 @@ type fsm struct {
 	storing  sync.Mutex    // held while the store's index is raised
 	applied  atomic.Uint64 // the store's index
 
+	readsLong func(member string) bool // see Group.ReadsLong
+
 	applying atomic.Bool // the store is at work on committed commands
 
 	moved   signal       // signalled when applied changes

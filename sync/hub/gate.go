@@ -114,13 +114,17 @@ func (g *gate) InstallSnapshot(id raft.ServerID, to raft.ServerAddress, q *raft.
 	if err != nil {
 		return err
 	}
+	older := g.fsm.readsLong != nil && !g.fsm.readsLong(string(id))
 	if !header.isMarker() {
+		if older {
+			data = &untilLong{fsm: g.fsm, from: data}
+		}
 		return g.NetworkTransport.InstallSnapshot(id, to, q, a, data)
 	}
 	if answers, _ := g.answers.Load(id); answers != true {
 		return errUnreachable
 	}
-	return g.filler.expand(data, func(size int64, full io.Reader) error {
+	return g.filler.expand(data, older, func(size int64, full io.Reader) error {
 		request := *q
 		request.Size = size
 		return g.NetworkTransport.InstallSnapshot(id, to, &request, a, full)

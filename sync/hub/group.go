@@ -24,6 +24,8 @@ type Group struct {
 	Committed func(*wire.Segment) bool
 	// ReadLong reports whether all members can read long segments. It may be nil if they always can.
 	ReadLong func() bool
+	// ReadsLong reports the same of one member, to which a snapshot is about to go. It may be nil if all always can.
+	ReadsLong func(member string) bool
 }
 
 // patience is how long a member tries to get a command committed. It spans several elections.
@@ -52,6 +54,7 @@ func (h *Hub) together(
 	h.group.ctx, h.group.stop = context.WithCancel(context.Background())
 	h.transport = newGate(h.transport.(*raft.NetworkTransport), h.fsm, h.filler)
 	h.fsm.sealer, h.fsm.waits, h.fsm.readLong = unsealed{}, true, c.Group.ReadLong
+	h.fsm.readsLong = c.Group.ReadsLong
 	logs, err := raft.NewLogCache(logsCached, sealedLog{log, c.Sealer})
 	return logs, sealedSnapshots{snapshots, c.Sealer}, err
 }

@@ -55,6 +55,7 @@ type snapshot struct {
 	sealer Sealer
 	header snapshotHeader
 	items  func(yield func([]byte) error) error // gives the shared items, encoded
+	older  bool                                 // it is for a member that isn't known to read long segments
 }
 
 // Snapshot begins a Raft snapshot at the store's current index, for Persist to write. It refuses after a failure, when
@@ -119,7 +120,7 @@ func (s *snapshot) each(yield func([]byte) error) error {
 		return err
 	}
 	return s.fsm.store.Segments(func(segment *wire.Segment) error {
-		if s.fsm.refusesLong(segment) {
+		if s.older && segment.IsLong() {
 			return ErrLong
 		}
 		b, err := wire.EncodeSegment(segment)

@@ -28,11 +28,21 @@ func (c *Cluster) CheckKnown(kind string) error {
 	return nil
 }
 
-// AllReadLong reports whether long segments may go into Raft and its snapshots, because every other member has said
-// that it reads them. One that has failed since then still counts.
+// AllReadLong reports whether long segments may go into Raft, because every other member has said that it reads them.
+// One that has failed since then still counts.
 func (c *Cluster) AllReadLong() bool {
 	others := c.Others()
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	return !slices.ContainsFunc(others, func(member Peer) bool { return !c.readLong[member.Device] })
+}
+
+// readsLong reports whether the member with a name in Raft has said that it reads long segments.
+func (c *Cluster) readsLong(raftName string) bool {
+	others := c.Others()
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	return slices.ContainsFunc(others, func(member Peer) bool {
+		return member.raftName == raftName && c.readLong[member.Device]
+	})
 }
