@@ -45,9 +45,22 @@ func (e *Engine) PutNote(peer crdt.Device, name string, value []byte) error {
 			return fmt.Errorf("remember the peer %v: %w", peer, err)
 		}
 		if value = value[n:]; n < notePiece {
-			return nil
+			return e.clearPieces(peer, name, i+1)
 		}
 	}
+}
+
+// clearPieces empties what is left of a longer note from piece i on, the last first. It may be part of a long segment,
+// with values that no erasure would reach.
+func (e *Engine) clearPieces(peer crdt.Device, name string, i int) error {
+	left, err := e.Local(localPeer, peerNote(peer, name, i))
+	if err != nil || len(left) == 0 {
+		return err
+	}
+	if err := e.clearPieces(peer, name, i+1); err != nil {
+		return err
+	}
+	return e.putPiece(peerNote(peer, name, i), nil)
 }
 
 // putPiece stores one piece of a peer's sync state. It skips the write if the piece is empty and already was.

@@ -54,3 +54,20 @@ func TestADeferredNoteIsWrittenWithTheNextTransactionUnlessItWasReplaced(t *test
 	want(waiting, "deferred")
 	want(replaced, "newer")
 }
+
+func TestNothingIsLeftOfALongNote(t *testing.T) {
+	p := newPeer(t, "a", identity.RoleBox, t.TempDir(), map[crdt.Device]identity.Role{})
+	p.open()
+	defer p.close()
+	peer := crdt.Device{9}
+	for _, size := range []int{3*notePiece + 1, 0} {
+		if err := p.PutNote(peer, "staged/3", make([]byte, size)); err != nil {
+			t.Fatal(err)
+		}
+	}
+	for i := range 4 {
+		if left, err := p.Local(localPeer, peerNote(peer, "staged/3", i)); err != nil || len(left) > 0 {
+			t.Errorf("piece %d still has %d bytes: %v", i, len(left), err)
+		}
+	}
+}
