@@ -42,7 +42,8 @@ func TestSegmentsAreLongFromOneByteOverTheOrdinaryLimit(t *testing.T) {
 		if err := errors.Join(err, Unmarshal(encoded, len(encoded), &w)); err != nil {
 			t.Fatalf("%d bytes: %v", size, err)
 		}
-		if w.Coding != coding || s.IsLong() != (coding == codingLong) || !slices.EqualFunc(back.Entries, s.Entries, bytes.Equal) {
+		if w.Coding != coding || s.IsLong() != (coding == codingLong) ||
+			!slices.EqualFunc(back.Entries, s.Entries, bytes.Equal) {
 			t.Errorf("%d bytes: coding %d, want %d; or the entries differ", size, w.Coding, coding)
 		}
 	}
@@ -61,7 +62,8 @@ func TestACodingMustFitTheSegmentsSize(t *testing.T) {
 		"entries over the long limit":         {2<<20 + 1, codingLong},
 	} {
 		s := ofSize(t, c.size)
-		b := &body{seal: must(Marshal(s.Seal)), coding: c.coding, bytes: must(compressQuickly(must(Marshal(s.Entries))))}
+		b := &body{seal: must(Marshal(s.Seal)), coding: c.coding,
+			bytes: must(compressQuickly(must(Marshal(s.Entries))))}
 		if _, err := DecodeSegment(must(s.encode(b))); !errors.Is(err, ErrFormat) {
 			t.Errorf("%s: %v", name, err)
 		}

@@ -155,7 +155,8 @@ func (c Codec) pack(s *Segment, before *crdt.Entry) (*body, error) {
 // entryArray returns the entries in their carried form as one array, if that is within a long segment's limits.
 func (s *Segment) entryArray() ([]byte, error) {
 	if !FitLongSegment(s.Entries) {
-		return nil, fmt.Errorf("segment of %d entries and %d bytes: too large to send", len(s.Entries), carriedSize(s.Entries))
+		return nil, fmt.Errorf("segment of %d entries and %d bytes: too large to send",
+			len(s.Entries), carriedSize(s.Entries))
 	}
 	return Marshal(s.Entries)
 }

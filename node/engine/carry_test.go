@@ -33,7 +33,8 @@ func widePack() string {
 			kind = "multiline, max: 8000"
 		}
 		fmt.Fprintf(&names, ", f%d", i)
-		fmt.Fprintf(&fields, "      - {id: %d, name: f%d, label: {vi: Ô %[2]d, en: Cell %[2]d}, type: %s, kind: assign, policy: lww}\n",
+		fmt.Fprintf(&fields, "      - {id: %d, name: f%d, label: {vi: Ô %[2]d, en: Cell %[2]d}, type: %s, kind: "+
+			"assign, policy: lww}\n",
 			10+i, i, kind)
 	}
 	return strings.NewReplacer("source, note]", "source, note"+names.String()+"]",

@@ -186,7 +186,8 @@ func TestOverfullRecordIsTheSameInEveryOrderOfArrival(t *testing.T) {
 			agree(false, minutes(0, 3), minutes(2, 5))
 			r.save(c, c.get(r.id).Version, map[string]any{"note": minutes(2, 5)})
 			agree(false, minutes(2, 5))
-			if state, notes := a.get(r.id).Values["state"], a.locals(ledger.KindOverfull); state != "done" || notes != 0 {
+			if state, notes := a.get(r.id).Values["state"], a.locals(ledger.KindOverfull); state != "done" ||
+				notes != 0 {
 				t.Errorf("the state is %v, with %d notes left; want done, and none", state, notes)
 			}
 		})
@@ -224,7 +225,8 @@ func TestSettlingAnOverfullRecordKeepsAVersionThatWasNotSeen(t *testing.T) {
 	seen := box.get(r.id).Version
 	box.ingest(r.saves[last])
 	box.edit(r.id, seen, map[string]any{"note": minutes(0, 0)})
-	if got, want := box.texts(r.id, "note"), []string{minutes(0, 0), minutes(2, rivalsEach-1)}; !slices.Equal(got, want) {
+	wantTexts := []string{minutes(0, 0), minutes(2, rivalsEach-1)}
+	if got, want := box.texts(r.id, "note"), wantTexts; !slices.Equal(got, want) {
 		t.Errorf("the versions are %.12q; want %.12q", got, want)
 	}
 }
@@ -326,7 +328,8 @@ func TestOverfullRecordTakesNoSaveWhileAVersionIsUnreadable(t *testing.T) {
 	oldest := r.saves[1]
 	box.spoilEntry(oldest.Log, oldest.First)
 	settle := Change{Collection: "cases", Record: &r.id, Values: map[string]any{"note": "Chốt"}}
-	if _, err := box.Save(t.Context(), Save{Officer: "a", Changes: []Change{settle}}); node.CodeOf(err) != node.Damaged {
+	settling := Save{Officer: "a", Changes: []Change{settle}}
+	if _, err := box.Save(t.Context(), settling); node.CodeOf(err) != node.Damaged {
 		t.Fatalf("settling it gives %v; want it refused as damaged", err)
 	}
 	r.save(r.machines[1], "", map[string]any{"state": "done"})

@@ -46,7 +46,7 @@ func (led *Ledger) Segment(id crdt.LogID, after, upTo uint64) (*wire.Segment, er
 	return segment, led.noticed(err)
 }
 
-// extend adds the entries up to a seal to a segment, if they are its first or fit. It reports whether there is room left.
+// extend adds the entries up to a seal to a segment, if they are its first or fit. It reports whether room is left.
 func (led *Ledger) extend(tx *store.Tx, l store.Log, s *wire.Segment, seal wire.Seal) (room bool, err error) {
 	first, own := len(s.Entries) == 0, l.ID.Device == led.Device
 	limit := wire.MaxSegmentBody

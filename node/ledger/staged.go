@@ -100,7 +100,8 @@ func (led *Ledger) Staged() (all []*Staged, err error) {
 		s := &Staged{}
 		if err := wire.Unmarshal(encoded[log], maxStaged, s); err != nil {
 			return nil, node.Errorf(node.Damaged,
-				"Phần đang nhập dở của nhật ký %s bị hỏng: %w", "the data being received for log %s are damaged: %w", log, err)
+				"Phần đang nhập dở của nhật ký %s bị hỏng: %w", "the data being received for log %s are damaged: %w",
+				log, err)
 		}
 		all = append(all, s)
 	}

@@ -54,7 +54,7 @@ var localKinds = map[string]LocalKind{
 	"aside":   {true, Kept, NoValues},
 	"fork":    {true, Dropped, Stays},
 
-	// Unfinished work. A repair applies what is staged, and needs none of the rest.
+	// Unfinished work. A repair applies what is staged whole, and needs none of the rest. Peers send pieces again.
 	"staged":       {true, Dropped, Obeys},
 	"staged-piece": {true, Dropped, Obeys},
 	"flip":         {true, Dropped, NoValues},

@@ -56,14 +56,18 @@ var (
 	zeroedSector = tableFault{"a zeroed sector", zeroSector(func(size int64) int64 { return size / 3 }), 2}
 	flippedBit   = tableFault{"a flipped bit", flipBit(func(size int64) int64 { return size / 3 }), 1}
 	zeroedStart  = tableFault{"a zeroed first sector", zeroSector(func(int64) int64 { return 0 }), 1}
-	zeroedEnd    = tableFault{"a zeroed last sector", zeroSector(func(size int64) int64 { return size - sectorSize }), 0}
+	zeroedEnd    = tableFault{
+		"a zeroed last sector", zeroSector(func(size int64) int64 { return size - sectorSize }), 0,
+	}
 	flippedIndex = tableFault{"a flipped bit in the index", flipBit(func(size int64) int64 { return size - 100 }), 0}
 	zeroedBlock  = tableFault{"a zeroed block", func(f *os.File, size int64) error {
 		_, err := f.WriteAt(make([]byte, 24<<10), size/3)
 		return err
 	}, 3}
 	// Reading a mapping past its file's end is the same memory fault as reading a sector that the disk can't.
-	memoryFault = tableFault{"a memory fault", func(f *os.File, size int64) error { return f.Truncate(size - 64<<10) }, 4}
+	memoryFault = tableFault{
+		"a memory fault", func(f *os.File, size int64) error { return f.Truncate(size - 64<<10) }, 4,
+	}
 )
 
 // damagedStore is an open store in which a table was damaged after its digest had been checked.
@@ -123,7 +127,8 @@ func damage(t *testing.T, dir string, inLevelZero bool, fault tableFault) damage
 	})
 	middle := metaKey(blockItem(blockItems / 2))
 	d.table = d.tables.Tables[slices.IndexFunc(d.tables.Tables, func(m tableMark) bool {
-		return (m.Level == 0) == inLevelZero && bytes.Compare(m.First, middle) <= 0 && bytes.Compare(middle, m.Last) <= 0
+		return (m.Level == 0) == inLevelZero && bytes.Compare(m.First, middle) <= 0 &&
+			bytes.Compare(middle, m.Last) <= 0
 	})]
 	spoilFile(t, table.NewFilename(d.table.ID, d.gen), fault)
 	return d
@@ -191,7 +196,8 @@ func (d damagedStore) wantSalvaged(t *testing.T, blocks int) {
 	}
 	want := []string{table.IDToFilename(d.table.ID)}
 	if lost > blocks || !slices.Equal(salvaged.Damaged(), want) {
-		t.Errorf("a repair loses %d items and names %v; want at most %d, and %v", lost, salvaged.Damaged(), blocks, want)
+		t.Errorf("a repair loses %d items and names %v; want at most %d, and %v", lost, salvaged.Damaged(), blocks,
+			want)
 	}
 	if err := salvaged.Close(); err != nil {
 		t.Fatal(err)

@@ -25,7 +25,8 @@ func (p *place) succeeds(t *testing.T, args ...string) string {
 	if path == "" {
 		path = testkit.Must(program())
 	}
-	command := testkit.Must(start(exec.Command(path, append(args, "--dir", p.dir, "--lang", "en")...), hoasPassword+"\n"))
+	command := testkit.Must(start(exec.Command(path, append(args, "--dir", p.dir, "--lang", "en")...),
+		hoasPassword+"\n"))
 	t.Cleanup(command.kill)
 	if code := command.code(t); code != 0 {
 		t.Fatalf("%s at %s: exit code %d: %s%s", args[0], p.name, code, &command.out, &command.err)

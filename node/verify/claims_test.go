@@ -13,7 +13,8 @@ func TestTheIndexFollowsACorrectionThatArrivesBeforeWhatItReplaced(t *testing.T)
 	w := testkit.NewWorld(t)
 	first, second, late := w.Laptop(testkit.Commune), w.Laptop(testkit.Commune), w.Box(testkit.Commune)
 	id := first.Create("dossiers", map[string]any{
-		"MaTTHC": "1.001193", "ChuHoSo": "Lan", "Phi": int64(5000), "NgayThuPhi": w.Now().UnixMilli(), "NguoiThuPhi": "Hoa",
+		"MaTTHC": "1.001193", "ChuHoSo": "Lan", "Phi": int64(5000), "NgayThuPhi": w.Now().UnixMilli(),
+		"NguoiThuPhi": "Hoa",
 	})
 	correct := func(n *testkit.Node, fee int64) {
 		w.Advance(time.Minute)

@@ -126,7 +126,8 @@ func (u *untilLong) Read(p []byte) (int, error) {
 		return u.from.Read(p)
 	}
 	item, err := u.fsm.readItem(io.TeeReader(u.from, &u.checked), "", wire.MaxLongSegment)
-	if s, other := wire.DecodeSegment(item); other == nil && s.IsLong() { // The header and shared items aren't segments.
+	// The header and the shared items aren't segments.
+	if s, other := wire.DecodeSegment(item); other == nil && s.IsLong() {
 		err = ErrLong
 	}
 	if u.ended = item == nil; err != nil {

@@ -74,7 +74,7 @@ func (g *threeMembers) join(i int) *Hub {
 	c, find := g.configs[i], func(key ed25519.PublicKey) (string, bool) { return g.addresses[string(key)], true }
 	c.Layer = g.hosts[i].RaftLayer(find)
 	c.Group = &Group{Calls: g.hosts[i].CallLayer(find), Admits: func(string, string) bool { return true }}
-	c.Group.ReadLong = func() bool { return !g.outdated[0].Load() && !g.outdated[1].Load() && !g.outdated[2].Load() }
+	c.Group.AllReadLong = func() bool { return !g.outdated[0].Load() && !g.outdated[1].Load() && !g.outdated[2].Load() }
 	c.Group.ReadsLong = func(member string) bool {
 		for i := range g.configs {
 			if g.configs[i].Member == member {

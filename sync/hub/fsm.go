@@ -14,14 +14,14 @@ import (
 
 // fsm is Raft's state machine. It hands each command to the store once.
 type fsm struct {
-	store    Store
-	items    Items
-	sealer   Sealer
-	epoch    uint64
-	alone    bool          // there are no other members
-	readLong func() bool   // see Group.ReadLong; nil without a group
-	storing  sync.Mutex    // held while the store's index is raised
-	applied  atomic.Uint64 // the store's index
+	store       Store
+	items       Items
+	sealer      Sealer
+	epoch       uint64
+	alone       bool          // there are no other members
+	allReadLong func() bool   // see Group.AllReadLong; nil without a group
+	storing     sync.Mutex    // held while the store's index is raised
+	applied     atomic.Uint64 // the store's index
 
 	readsLong func(member string) bool // see Group.ReadsLong
 
@@ -187,7 +187,7 @@ func (f *fsm) open(sealed []byte) ([]*wire.Segment, *change, error) {
 
 // refusesLong reports whether a segment is a long one, at which another member might stop.
 func (f *fsm) refusesLong(s *wire.Segment) bool {
-	return f.readLong != nil && s.IsLong() && !f.readLong()
+	return f.allReadLong != nil && s.IsLong() && !f.allReadLong()
 }
 
 // fail records the first failure, and reports it through Fatal.

@@ -22,8 +22,8 @@ type Group struct {
 	Answer func(ctx context.Context, about string, question []byte) ([]byte, error)
 	// Committed reports whether Raft has already applied a segment here.
 	Committed func(*wire.Segment) bool
-	// ReadLong reports whether all members can read long segments. It may be nil if they always can.
-	ReadLong func() bool
+	// AllReadLong reports whether all members can read long segments. It may be nil if they always can.
+	AllReadLong func() bool
 	// ReadsLong reports the same of one member, to which a snapshot is about to go. It may be nil if all always can.
 	ReadsLong func(member string) bool
 }
@@ -53,7 +53,7 @@ func (h *Hub) together(
 	h.group = &group{Group: *c.Group, h: h}
 	h.group.ctx, h.group.stop = context.WithCancel(context.Background())
 	h.transport = newGate(h.transport.(*raft.NetworkTransport), h.fsm, h.filler)
-	h.fsm.sealer, h.fsm.waits, h.fsm.readLong = unsealed{}, true, c.Group.ReadLong
+	h.fsm.sealer, h.fsm.waits, h.fsm.allReadLong = unsealed{}, true, c.Group.AllReadLong
 	h.fsm.readsLong = c.Group.ReadsLong
 	logs, err := raft.NewLogCache(logsCached, sealedLog{log, c.Sealer})
 	return logs, sealedSnapshots{snapshots, c.Sealer}, err

@@ -19,7 +19,8 @@ var kindNames = map[uint8]string{
 	kindWant: "want", kindRefused: "refused", kindProbe: "probe", kindFound: "found", kindGet: "get", kindStaged: "staged",
 	kindWhole: "whole", kindSegment: "segment", kindAfter: "after", kindReceipt: "receipt", kindDelta: "delta",
 	kindCertificate: "cert", kindHeads: "heads", kindCheckpoint: "checkpoint", kindContent: "content", kindGroup: "group", kindHave: "have",
-	kindStreams: "streams", kindStop: "stop", kindAskLong: "ask long", kindTakesLong: "takes long", kindLongSegment: "long",
+	kindStreams: "streams", kindStop: "stop", kindAskLong: "ask long", kindTakesLong: "takes long",
+	kindLongSegment: "long",
 }
 
 // Parse says what a frame says.

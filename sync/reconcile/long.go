@@ -3,7 +3,7 @@ package reconcile
 import "github.com/vungxa/vungxa/crdt"
 
 // A long segment (see wire.Segment.IsLong) goes only to a peer that has said that it takes one. A side asks when it
-// first has one to send, so other sessions pay nothing. A bundle can't ask, so each tells whether its writer takes them.
+// first has one to send, so other sessions pay nothing. A bundle can't ask, so each has its writer's answer.
 
 // longWord is the question whether the reader takes long segments (kindAskLong), or the answer that its sender does.
 type longWord struct {

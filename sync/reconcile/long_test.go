@@ -133,7 +133,8 @@ func TestAnUnreadableLogEndsNoSession(t *testing.T) {
 }
 
 func TestStuckAtReadsTheRefusalOfOlderReleases(t *testing.T) {
-	log := crdt.LogID{Device: crdt.Device{1, 2}, Incarnation: crdt.Incarnation{3}, Scope: "c/03646", Class: crdt.ClassBulk}
+	log := crdt.LogID{Device: crdt.Device{1, 2}, Incarnation: crdt.Incarnation{3}, Scope: "c/03646",
+		Class: crdt.ClassBulk}
 	const name = "01020000000000000000000000000000.0300000000000000/c/03646/3"
 	for where, want := range map[string]crdt.Pos{
 		"log " + name + ", seq 7: it can't be encoded":      {Log: log, Seq: 6},

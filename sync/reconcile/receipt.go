@@ -80,7 +80,10 @@ func (s *Session) receiptsDue() []*identity.Receipt {
 		for _, newest := range s.view[scope].Receipts {
 			asked := newest.Signer == s.own.Device && l.again
 			newest = s.takeable(newest)
-			if weight(newest) <= l.given[newest.Signer] && !asked || !s.stands(newest) || s.lacksCertificate(newest.Signer) {
+			if weight(newest) <= l.given[newest.Signer] && !asked || !s.stands(newest) {
+				continue
+			}
+			if s.lacksCertificate(newest.Signer) {
 				continue
 			}
 			lacksSome = true

@@ -74,7 +74,8 @@ func (s *Session) Segment(seg *wire.Segment) {
 
 // lacksCertificate reports whether the certificate that would have to go with a third device's entries is missing.
 func (s *Session) lacksCertificate(d crdt.Device) bool {
-	return d != s.own.Device && d != s.peer.Device && s.certificate(d) == Hash{}
+	_, known := s.config.Known(d)
+	return !known && d != s.own.Device && d != s.peer.Device
 }
 
 // putSegment makes a segment the next item of its lane, encoded relative to before if the peer has that entry. again is

@@ -397,7 +397,8 @@ func TestCannotSend(t *testing.T) {
 				b.write()
 				a.read()
 			}
-			if held := a.s.HeldBack()[laptop.Log(scope, crdt.ClassRecords)]; a.closed || held.Code != reconcile.Unreadable {
+			if held := a.s.HeldBack()[laptop.Log(scope, crdt.ClassRecords)]; a.closed ||
+				held.Code != reconcile.Unreadable {
 				t.Errorf("the session ended with %v, and the log is held back with code %d", a.refusal, held.Code)
 			}
 		})

@@ -96,7 +96,9 @@ func NewWriting(config Config, view View, w Writing) (*Session, error) {
 		s.wordOf(longWord{Kind: kindTakesLong})
 		s.alone.wrote = 0 // nor does this
 	}
-	s.out.long.agreed = !slices.ContainsFunc(w.Readers, func(r Reader) bool { return r.Memory == nil || !r.Memory.TakesLong })
+	s.out.long.agreed = !slices.ContainsFunc(w.Readers, func(r Reader) bool {
+		return r.Memory == nil || !r.Memory.TakesLong
+	})
 	s.words(w.Answer)
 	for _, c := range w.Lacked[:min(len(w.Lacked), maxAsked)] {
 		s.wordOf(get{Kind: kindGet, Hash: c.Hash, Offset: c.Have})

@@ -49,7 +49,7 @@ func (c *Cluster) OpenRaft(host *link.Host, items []part.Item) (*hub.Hub, error)
 		cfg.Epoch, cfg.Layer = c.self.Config.Group.HubEpoch, host.RaftLayer(c.memberAddress)
 		cfg.Group = &hub.Group{
 			Calls: host.CallLayer(c.pastOrPresentMember), Admits: c.mayAsk, Answer: c.answer, Committed: c.isCommitted,
-			ReadLong: c.AllReadLong, ReadsLong: c.readsLong,
+			AllReadLong: c.AllReadLong, ReadsLong: c.readsLong,
 		}
 	}
 	raft, err := hub.Open(cfg)
