@@ -153,8 +153,13 @@ func (t *stream) tell() bool {
 	return t.send(text)
 }
 
+// noteUnsent reads what is unsent. Damage doesn't end the stream, or the page would say that the node doesn't answer
+// in place of asking for a repair.
 func (t *stream) noteUnsent() (err error) {
-	if t.waiting, err = t.unsent(); err != nil {
+	if t.waiting, err = t.unsent(); node.CodeOf(err) == node.Damaged {
+		return nil
+	}
+	if err != nil {
 		t.Log.Error("an event stream can't tell what is unsent", "error", err)
 	}
 	return err

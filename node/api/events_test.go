@@ -3,6 +3,7 @@ package api
 import (
 	"bufio"
 	"context"
+	"log/slog"
 	"math/rand/v2"
 	"net/http"
 	"strings"
@@ -257,5 +258,24 @@ func TestEventsTellThatLessIsUnsent(t *testing.T) {
 	e.change()
 	if !st.tell() || !strings.Contains(w.text.String(), "event: node") {
 		t.Errorf("two unsent, then one: the stream says %q; want a node event", w.text.String())
+	}
+}
+
+// damaged is an engine whose logs lie in a damaged part of the store.
+type damaged struct{ *busy }
+
+func (damaged) Unsent() (int, *int64, error) {
+	return 0, nil, node.Errorf(node.Damaged, "Kho bị hỏng.", "the store is damaged")
+}
+
+// Without its stream, the page says that the node doesn't answer, in place of asking for a repair.
+func TestEventsGoOnWhileTheStoreIsDamaged(t *testing.T) {
+	e := damaged{&busy{changed: make(chan struct{})}}
+	w := &paper{header: http.Header{}}
+	s := &server{status: e, Config: Config{Log: slog.New(slog.DiscardHandler)}}
+	st := &stream{server: s, w: w, control: http.NewResponseController(w)}
+	e.change()
+	if !st.tell() || !strings.Contains(w.text.String(), "event: change") {
+		t.Errorf("the stream ends, and has said %q; want a change event", w.text.String())
 	}
 }
