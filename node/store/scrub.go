@@ -180,7 +180,8 @@ func (w *walk) endLogs(tx *Tx) error {
 		if c.seq == l.Head.Seq && c.hash != l.Head.Hash && l.Head.Seq > 0 {
 			w.bad(numberKey(keyLog, number))
 		}
-		if l.Sealed.Seq > 0 && !tx.whole(seqKey(keySeal, number, l.Sealed.Seq)) {
+		// A repair or a snapshot keeps no seal of compacted entries.
+		if l.Sealed.Seq > l.Dropped.Seq && !tx.whole(seqKey(keySeal, number, l.Sealed.Seq)) {
 			w.bad(seqKey(keySeal, number, l.Sealed.Seq))
 		}
 	}
