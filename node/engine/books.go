@@ -90,7 +90,13 @@ func (e *Engine) bookEntry(
 	tx *store.Tx, c *schema.Collection, r *crdt.Record, values map[string]any, failed *error,
 ) closing.Entry {
 	entry := closing.Entry{Register: c, ID: r.Ref.ID(), Values: values, Known: sync.OnceValue(r.Known)}
-	widen := ledger.ResavesOf(r).Widen // Saving a lost entry again changes no book.
+	resaves := ledger.ResavesOf(r)
+	if resaves != nil {
+		x := e.reader(tx, r, e.authorities())
+		resaves = x.credibleResaves()
+		*failed = cmp.Or(*failed, x.err)
+	}
+	widen := resaves.Widen // Saving a lost entry again changes no book.
 	entry.At = func(seen []crdt.Pos) map[string]any {
 		seen = widen(seen)
 		covered := func(p crdt.Pos) bool { return crdt.Covers(seen, p) }

@@ -211,7 +211,7 @@ func (h *history) page(limit int) (History, error) {
 		if err != nil {
 			return out, err
 		}
-		if len(saved.Wrote) == 0 && entry.Officer == CopyAuthor || h.isResavedTwice(entry) {
+		if len(saved.Wrote) == 0 && entry.Officer == CopyAuthor || h.reader.isResavedTwice(entry.Pos()) {
 			out.Total--
 			continue
 		}

@@ -25,8 +25,9 @@ type reader struct {
 	read bool          // past has been loaded
 	err  error
 
-	repeats map[crdt.Dot]bool // the writes that dropRepeats has left out of record
-	resaves ledger.Resaves    // of the stored record
+	repeats  map[crdt.Dot]bool // the writes that dropRepeats has left out of record
+	resaves  ledger.Resaves    // of the stored record
+	credible ledger.Resaves    // once credibleResaves has worked them out
 
 	collection                *schema.Collection      // nil if the pack doesn't know it
 	currentWrites, pastWrites map[uint32][]crdt.Write // by field, once package disputes has asked for them

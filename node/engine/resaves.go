@@ -1,7 +1,9 @@
 package engine
 
 import (
+	"bytes"
 	"cmp"
+	"maps"
 	"slices"
 
 	"github.com/vungxa/vungxa/crdt"
@@ -39,6 +41,11 @@ func (x *reader) mergeResavedPast(past []crdt.Write, cell crdt.Cell) []crdt.Writ
 		return past
 	}
 	among := append(savesIn(x.record), past...)
+	if !slices.ContainsFunc(cell.Writes, x.isHidden) { // A false origin must not replace what stands, and leave nothing.
+		among = slices.DeleteFunc(among, func(old crdt.Write) bool {
+			return slices.ContainsFunc(cell.Writes, func(w crdt.Write) bool { return w.Pos() == old.Pos() })
+		})
+	}
 	for i, w := range past {
 		past[i].Over = x.widened(w, cell.Pending, among)
 	}
@@ -135,21 +142,54 @@ func (x *reader) withoutReplaced(writes []crdt.Write) []crdt.Write {
 	return rest
 }
 
-// isResavedTwice reports whether an entry repeats a save that a record's history shows in another entry.
-func (h *history) isResavedTwice(entry *crdt.Entry) bool {
-	origin, resaved := h.reader.resaves[entry.Pos()]
-	isPreface := func(op crdt.Op) bool { return op.Field == ledger.FieldResaved && slices.Contains(op.Value, crdt.False) }
-	if !resaved || slices.ContainsFunc(entry.Ops, isPreface) {
-		return resaved
+// isResavedTwice reports whether an entry only repeats a save that the record's history shows in other entries.
+func (x *reader) isResavedTwice(at crdt.Pos) bool {
+	origin, resaved := x.resaves[at]
+	return resaved && x.onlyRepeats(at, func(other crdt.Pos) bool {
+		comesFirst := other.Log.Compare(at.Log) < 0 || other.Log == at.Log && other.Seq > at.Seq // not its preface
+		return other != at && (other == origin.At || x.resaves[other] == origin && comesFirst)
+	})
+}
+
+// credibleResaves returns the record's resaves without those that their stored originals refute. Any device can name
+// an origin, and an edit must not pass for what was saved before a book was closed or a document was signed.
+func (x *reader) credibleResaves() ledger.Resaves {
+	if x.credible == nil && x.resaves != nil {
+		x.credible = maps.Clone(x.resaves)
+		held := ledger.HeldIn(x.tx, &x.err)
+		maps.DeleteFunc(x.credible, func(at crdt.Pos, origin ledger.Origin) bool {
+			hash, _ := held(origin.At.Log, origin.At.Seq) // It is zero unless the entry can be read.
+			return hash != crdt.Hash{} && !x.onlyRepeats(at, func(other crdt.Pos) bool { return other == origin.At })
+		})
 	}
-	for at, other := range h.reader.resaves {
-		if other == origin && at.Log.Compare(entry.Log) < 0 {
-			return true
+	return x.credible
+}
+
+// onlyRepeats reports whether the entries that isCopy selects have all that another wrote in the record, with its time
+// and its officer, and whether that one replaces nothing later.
+func (x *reader) onlyRepeats(at crdt.Pos, isCopy func(crdt.Pos) bool) bool {
+	entries := x.entries()
+	i := slices.IndexFunc(entries, func(entry *crdt.Entry) bool { return entry.Pos() == at })
+	if i < 0 {
+		return false
+	}
+	entry := entries[i]
+	for _, op := range entry.Ops {
+		isSame := func(o crdt.Op) bool {
+			return o.Record == op.Record && o.Field == op.Field && bytes.Equal(o.Elem, op.Elem) &&
+				bytes.Equal(o.Value, op.Value)
+		}
+		hasIt := func(other *crdt.Entry) bool {
+			return isCopy(other.Pos()) && other.Stamp == entry.Stamp && other.Officer == entry.Officer &&
+				slices.ContainsFunc(other.Ops, isSame)
+		}
+		isUndone := func(other *crdt.Entry) bool { return other.Stamp > entry.Stamp && crdt.Covers(op.Over, other.Pos()) }
+		if op.Record == x.record.Ref && op.Field != ledger.FieldResaved &&
+			(!slices.ContainsFunc(entries, hasIt) || slices.ContainsFunc(entries, isUndone)) {
+			return false
 		}
 	}
-	return slices.ContainsFunc(h.logs, func(t *track) bool {
-		return t.log.ID == origin.At.Log && slices.Contains(t.seqs, origin.At.Seq)
-	})
+	return true
 }
 
 // deletionOf returns the operation that deletes a record. It also claims the originals of the resaves that it has seen,

@@ -169,7 +169,7 @@ func (e *Engine) sibling(x *reader, f *schema.Field, w crdt.Write) Sibling {
 	s := Sibling{
 		Value: x.valueOf(f, w), Officer: w.Officer, Device: w.Dot.Log.Device, Seen: w.Over,
 		AtMS: t.atMS, EffectiveMS: t.effectiveMS, Witnessed: t.witnessed, Suspect: t.suspect, Uncertain: t.uncertain,
-		Erased: len(w.Value) == 0, Tick: e.arrival.At(w.Pos()), At: x.resaves.OriginOf(w).At,
+		Erased: len(w.Value) == 0, Tick: e.arrival.At(w.Pos()), At: x.credibleResaves().OriginOf(w).At,
 	}
 	if len(w.Over) == 0 {
 		return s

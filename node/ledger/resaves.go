@@ -1,6 +1,7 @@
 package ledger
 
 import (
+	"maps"
 	"slices"
 
 	"github.com/vungxa/vungxa/crdt"
@@ -22,20 +23,40 @@ type Origin struct {
 type Resaves map[crdt.Pos]Origin
 
 // ResavesOf returns the resaves of a record, which is nil for nearly all.
-func ResavesOf(r *crdt.Record) (all Resaves) {
-	for elem, cell := range r.Sets[FieldResaved] {
-		at, err := wire.DecodePositions([]byte(elem))
-		if err != nil || len(at) != 1 {
-			continue // No program writes that, so the entry counts as a save of its own.
-		}
-		if all == nil {
-			all = Resaves{}
-		}
-		for _, w := range cell.Writes {
-			all[w.Pos()] = Origin{at[0], w.Stamp}
+func ResavesOf(r *crdt.Record) Resaves {
+	marks := r.Sets[FieldResaved]
+	if len(marks) == 0 {
+		return nil
+	}
+	all := Resaves{}
+	for _, elem := range slices.Sorted(maps.Keys(marks)) { // All machines must agree if an entry names several origins.
+		if at, ok := markedOrigin([]byte(elem)); ok {
+			for _, w := range marks[elem].Writes {
+				all[w.Pos()] = Origin{at, w.Stamp}
+			}
 		}
 	}
 	return all
+}
+
+// markedOrigin decodes an element of FieldResaved. An entry with a malformed one counts as a save of its own.
+func markedOrigin(elem []byte) (crdt.Pos, bool) {
+	at, err := wire.DecodePositions(elem)
+	if err != nil || len(at) != 1 {
+		return crdt.Pos{}, false
+	}
+	return at[0], true
+}
+
+// RepeatsAny reports whether an entry is a resave, or its preface, of a save that some positions cover.
+func RepeatsAny(entry *crdt.Entry, saves []crdt.Pos) bool {
+	return slices.ContainsFunc(entry.Ops, func(op crdt.Op) bool {
+		if op.Field != FieldResaved {
+			return false
+		}
+		at, ok := markedOrigin(op.Elem)
+		return ok && crdt.Covers(saves, at)
+	})
 }
 
 // IsResave reports whether an entry repeats a save of a lost history. The other entries of its log then do so too.
