@@ -29,8 +29,8 @@ type Rule struct {
 	Collection string
 	Record     crdt.RecordID
 	Fields     []uint32
-	// Through limits the rule to the readable writes at or below these positions; encrypted ones stay. If it is empty,
-	// the rule is permanent: it covers every write, and the fields take no value again.
+	// Through limits the rule to the readable writes at or below these positions, and their resaves; encrypted ones
+	// stay. If it is empty, the rule is permanent: it covers every write, and the fields take no value again.
 	Through []crdt.Pos
 	// MadeMS, unless 0, is what [MadeMS] gave for the record. The rule spares one of another history with the same id.
 	MadeMS int64
@@ -51,12 +51,17 @@ func (r Rule) reaches(at crdt.Pos) bool {
 	return at.Log.Scope == r.Scope && (r.Permanent() || crdt.Covers(r.Through, at))
 }
 
+// reachesEntry also covers the resaves of what the rule reaches, which its author may not have had.
+func (r Rule) reachesEntry(entry *crdt.Entry) bool {
+	return r.reaches(entry.Pos()) || entry.Log.Scope == r.Scope && ledger.RepeatsAny(entry, r.Through)
+}
+
 // spares reports whether a rule that isn't permanent leaves a payload alone because it reveals nothing without a key.
 func (r Rule) spares(elem, value []byte) bool {
 	return !r.Permanent() && !schema.IsReadable(elem, value)
 }
 
-// spared returns the record's operations that the rule spares.
+// spared returns the record's operations that a rule which isn't permanent doesn't reach, or spares.
 func (r Rule) spared(tx *store.Tx) (map[crdt.Dot]bool, error) {
 	dots := map[crdt.Dot]bool{}
 	if r.Permanent() {
@@ -68,20 +73,22 @@ func (r Rule) spared(tx *store.Tx) (map[crdt.Dot]bool, error) {
 	}
 	for _, o := range ops {
 		op := &o.entry.Ops[o.index]
-		dots[o.dot()] = op.Erased == (crdt.Hash{}) && r.spares(op.Elem, op.Value)
+		dots[o.dot()] = !r.reachesEntry(o.entry) || op.Erased == (crdt.Hash{}) && r.spares(op.Elem, op.Value)
 	}
 	record, err := tx.Record(r.Collection, r.Record)
 	if err != nil || record == nil {
 		return dots, err
 	}
+	resaves := ledger.ResavesOf(record)
+	isBeyond := func(w crdt.Write) bool { return !r.reaches(w.Pos()) && !r.reaches(resaves.OriginOf(w).At) }
 	for _, field := range r.Fields { // Their entries may be damaged.
 		for _, w := range record.Cells[field].Writes {
 			// A stub may stand for an encrypted value. The rule is applied again when its entry is back.
-			dots[w.Dot] = len(w.Value) > 0 && r.spares(nil, w.Value) || store.IsStub(w.Value)
+			dots[w.Dot] = isBeyond(w) || len(w.Value) > 0 && r.spares(nil, w.Value) || store.IsStub(w.Value)
 		}
 		for elem, cell := range record.Sets[field] {
 			for _, w := range cell.Writes {
-				dots[w.Dot] = r.spares([]byte(elem), w.Value)
+				dots[w.Dot] = isBeyond(w) || r.spares([]byte(elem), w.Value)
 			}
 		}
 	}
@@ -101,7 +108,7 @@ func (r Rule) Order(tx *store.Tx) (order Order, damaged bool, err error) {
 		return order, damaged, err
 	}
 	misses := r.MissesIn(tx)
-	order.Ops = slices.DeleteFunc(order.Ops, func(o Op) bool { return misses || !r.reaches(o.Pos()) || spared[o.Dot()] })
+	order.Ops = slices.DeleteFunc(order.Ops, func(o Op) bool { return misses || o.Scope != r.Scope || spared[o.Dot()] })
 	var only Rules
 	only.Add(r)
 	aside, err := only.CoveredAside(tx)
@@ -169,7 +176,7 @@ func (all *Rules) covered(entry *crdt.Entry, raw []byte, madeMS func(crdt.Ref) i
 			made = madeMS(op.Record)
 		}
 		at := slices.IndexFunc(rules, func(r Rule) bool {
-			return r.isOf(made) && r.hasField(op.Field) && r.reaches(entry.Pos()) && !r.spares(op.Elem, op.Value)
+			return r.isOf(made) && r.hasField(op.Field) && r.reachesEntry(entry) && !r.spares(op.Elem, op.Value)
 		})
 		if at >= 0 && op.Erased == (crdt.Hash{}) {
 			order.Number = rules[at].Number
