@@ -19,7 +19,6 @@ import (
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/decisions/erasure"
 	"github.com/vungxa/vungxa/node/ledger"
-	"github.com/vungxa/vungxa/node/store"
 	"github.com/vungxa/vungxa/sync/identity"
 )
 
@@ -421,28 +420,6 @@ func TestRecordWithTooManyItemsIsNamedAndRestricted(t *testing.T) {
 		box.close()
 		box.openWith(restrictablePack)
 	}
-}
-
-func TestRepairDoesNotTakeAStubForALostValue(t *testing.T) {
-	r, box := overfullBox(t, testPack, nil)
-	var salvaged *crdt.Record
-	err := box.Store.View(func(tx *store.Tx) error {
-		raw, err := tx.Get(recordKey(r.id))
-		if err == nil {
-			salvaged, err = wire.DecodeRecord(raw)
-		}
-		return err
-	})
-	if err != nil || !store.HasStubs(salvaged) {
-		t.Fatalf("the stored record has no stubs: %v", err)
-	}
-	fresh := r.machine("fresh", identity.RoleBox)
-	all := func(crdt.Write) bool { return true }
-	err = fresh.KeepWrites([]*crdt.Record{salvaged}, all, func(*crdt.Record, []crdt.Pos) {})
-	if got := fresh.texts(r.id, "note"); err != nil || len(got) == 0 || slices.Contains(got, "") {
-		t.Fatalf("the versions are %.12q, %v; want only those that have their text", got, err)
-	}
-	fresh.edit(r.id, "", map[string]any{"note": "Chốt"})
 }
 
 func TestCompactionKeepsTheValuesOfAnOverfullRecord(t *testing.T) {

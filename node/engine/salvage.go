@@ -75,7 +75,7 @@ func (b *batch) keepWrites(r *crdt.Record, wanted func(crdt.Write) bool) (lost [
 			_, held := b.held(w.Dot.Log, w.Dot.Seq)
 			isLost[w.Pos()] = !held
 		}
-		return isLost[w.Pos()] && !store.IsStub(w.Value) && wanted(w) // A stub's value is lost with its entry.
+		return isLost[w.Pos()] && wanted(w)
 	}
 	r.EachCell(func(c crdt.Cell) {
 		for _, w := range c.Writes {

@@ -68,6 +68,7 @@ func (s *Salvaged) AllRecords(ctx context.Context) iter.Seq2[*crdt.Record, error
 }
 
 // records yields the records under a prefix of the scratch database. The first call reads the store's files again.
+// The records have no stubs.
 func (s *Salvaged) records(ctx context.Context, where func() ([]byte, error)) iter.Seq2[*crdt.Record, error] {
 	return func(yield func(*crdt.Record, error) bool) {
 		prefix, err := where()
@@ -81,7 +82,7 @@ func (s *Salvaged) records(ctx context.Context, where func() ([]byte, error)) it
 					s.ValuesBad++ // of a good MAC, so a fault of the program's
 					return nil
 				}
-				if !yield(r, nil) {
+				if dropStubs(r); !yield(r, nil) {
 					return errEnough
 				}
 				return ctx.Err()

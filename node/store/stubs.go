@@ -139,6 +139,21 @@ func (t *Tx) resolveStubs(r *crdt.Record) error {
 	return nil
 }
 
+// dropStubs removes from a salvaged record the writes that have only a stub. Their entries bring them back, and a stub
+// without its entry would keep the record from taking any save.
+func dropStubs(r *crdt.Record) {
+	isStub := func(w crdt.Write) bool { return IsStub(w.Value) }
+	for field, c := range r.Cells {
+		if !slices.ContainsFunc(c.Writes, isStub) {
+			continue
+		}
+		c.Writes = slices.DeleteFunc(c.Writes, isStub)
+		if r.Cells[field] = c; len(c.Writes) == 0 {
+			delete(r.Cells, field)
+		}
+	}
+}
+
 // operation returns the stored operation at a dot, or nil if its entry is missing or damaged.
 func (t *Tx) operation(at crdt.Dot) (*crdt.Op, error) {
 	l, err := t.Log(at.Log)
