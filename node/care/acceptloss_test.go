@@ -3,6 +3,7 @@ package care_test
 import (
 	"context"
 	"encoding/binary"
+	"errors"
 	"fmt"
 	"os"
 	"reflect"
@@ -260,6 +261,33 @@ func TestAnEditOfARecordWithoutHistoryReplacesItsValueOnceTheLossIsAccepted(t *t
 	}))
 }
 
+func TestAnAcceptedLossEndsInACompactedStore(t *testing.T) {
+	o, peer := newOffice(t), newPeer(t, "peer")
+	ids := o.write("to edit", "to delete", "to erase")
+	push(t, o.Engine, peer)
+	if dropped := o.compactAll(peer); dropped != 2 {
+		t.Fatalf("%d entries were dropped", dropped)
+	}
+	o.write("lost")
+	for _, text := range []string{"once", "twice"} {
+		for i, id := range ids {
+			edit(t, o.Engine, id, fmt.Sprint(text, i))
+		}
+	}
+	o.loseEntries(o.device(), 3, 6)
+	check(t, os.RemoveAll(o.acceptLoss().Was))
+	syncAll(t, o.Engine, peer)
+	edit(t, o.Engine, ids[0], "edited")
+	remove(t, o.Engine, ids[1])
+	syncAll(t, o.Engine, peer)
+	wantOnly(t, "at the office", o.Engine, "edited", "first", "lost", "twice2")
+	wantOnly(t, "at the peer", peer, "edited", "first", "lost", "twice2")
+	o.eraseForGood(ids[2])
+	testkit.Must(o.Store.Purge())
+	o.wantNowhere("after the erasure", "twice2")
+	o.wantSound("in the end")
+}
+
 func TestALostHistoryThatTurnsUpUndoesNothing(t *testing.T) {
 	o, holder := newOffice(t), newPeer(t, "holder")
 	ids := o.write("edited here", "deleted here", "edited there", "deleted there", "to erase", "untouched")
@@ -280,6 +308,40 @@ func TestALostHistoryThatTurnsUpUndoesNothing(t *testing.T) {
 	history := testkit.Must(o.Engine.History(t.Context(), "petitions", ids[5], "", 10))
 	if len(history.Saves) != 1 || history.Total != 1 {
 		t.Errorf("the history of a record that was saved once is %+v", history)
+	}
+}
+
+func TestAnErasureThroughAVersionReachesItsResaves(t *testing.T) {
+	for _, when := range []string{"before the resave", "after the resave"} {
+		t.Run(when, func(t *testing.T) {
+			o, holder := newOffice(t), newOffice(t)
+			id := o.save("to erase")
+			o.save("last")
+			push(t, o.Engine, holder.Engine)
+			petitions, _ := testkit.Pack(t).Collection("petitions")
+			rule := erasure.Rule{Number: "1", Scope: testkit.CommuneScope, Collection: "petitions", Record: id}
+			rule.Through = testkit.Must(engine.ParseVersion(testkit.Must(holder.Engine.GetHeld(petitions, id)).Version))
+			for _, f := range petitions.Fields {
+				rule.Fields = append(rule.Fields, f.ID)
+			}
+			o.loseEntries(o.device(), 2, 2)
+			o.acceptLoss()
+			if when == "before the resave" {
+				check(t, holder.Engine.EraseFields(rule))
+			}
+			push(t, o.Engine, holder.Engine)
+			edit(t, o.Engine, id, "written later")
+			for _, each := range []*office{o, holder} {
+				check(t, errors.Join(each.Engine.EraseFields(rule), each.Engine.Obey()))
+				testkit.Must(each.Store.Purge())
+				each.wantNowhere("after the erasure", "to erase")
+			}
+			if _, err := os.Stat(o.scanFile("to erase")); !os.IsNotExist(err) {
+				t.Errorf("the erased scan is left: %v", err)
+			}
+			syncAll(t, o.Engine, holder.Engine)
+			wantOnly(t, "after a sync", holder.Engine, "first", "first", "last", "written later")
+		})
 	}
 }
 

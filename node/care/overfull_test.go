@@ -3,9 +3,13 @@ package care_test
 import (
 	"fmt"
 	"reflect"
+	"slices"
 	"strings"
 	"testing"
+	"time"
 
+	"github.com/vungxa/vungxa/crdt"
+	"github.com/vungxa/vungxa/crdt/wire"
 	"github.com/vungxa/vungxa/node/care"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/testkit"
@@ -45,5 +49,77 @@ func TestRepairKeepsEveryVersionOfAnOverfullRecord(t *testing.T) {
 	}
 	if found := o.findings(); len(found) > 0 {
 		t.Errorf("verify finds %v", found)
+	}
+}
+
+// writeRivals saves the minutes of a meeting, and then long versions of them that don't know of each other.
+func (o *office) writeRivals(versions int) crdt.RecordID {
+	minutes := engine.Change{Collection: "meetings", Values: values{"Ten": "Giao ban", "Ngay": "2026-11-23"}}
+	id := change(o.t, o.Engine, "Hoa", minutes)
+	minutes.Record, minutes.Seen = &id, testkit.Must(o.Engine.Get(o.t.Context(), "meetings", id)).Version
+	for i := range versions {
+		minutes.Values = values{"BienBan": fmt.Sprint(i, strings.Repeat("ế", 7900))}
+		change(o.t, o.Engine, "Hoa", minutes)
+	}
+	return id
+}
+
+// wantVersions checks how many different versions the minutes have, each with its text.
+func wantVersions(t *testing.T, e *engine.Engine, id crdt.RecordID, want int) {
+	t.Helper()
+	var texts []string
+	for _, s := range testkit.Must(e.Get(t.Context(), "meetings", id)).Cells["BienBan"].Siblings {
+		text, _ := s.Value.(string)
+		texts = append(texts, text)
+	}
+	if slices.Sort(texts); len(slices.Compact(slices.Clone(texts))) != want || len(texts) != want || texts[0] == "" {
+		t.Errorf("the versions are %.2q, want %d with their texts", texts, want)
+	}
+}
+
+// compactAll drops as many of the entries so far as compaction may, and returns their number. The peers get its
+// checkpoint too.
+func (o *office) compactAll(peers ...*engine.Engine) int {
+	c := &crdt.Checkpoint{
+		Scope: testkit.CommuneScope, At: crdt.Cite{Epoch: 1, Index: 1}, TimeMS: testkit.Start.UnixMilli(),
+	}
+	for _, s := range o.segments() {
+		c.Floor = []crdt.Pos{{Log: s.Log, Seq: s.Last()}}
+	}
+	for _, e := range append(peers, o.Engine) {
+		check(o.t, e.ApplyCheckpoint(c, wire.CheckpointHash(testkit.Must(wire.EncodeCheckpoint(c)))))
+	}
+	return testkit.Must(o.Engine.Compact(o.t.Context(), -time.Hour, nil))
+}
+
+func TestALargeRecordLosesOnlyTheVersionWhoseEntryIsLost(t *testing.T) {
+	const saved = 46 // Together they exceed wire.MaxRecord.
+	whole := newOffice(t)
+	id := whole.writeRivals(saved)
+	whole.backUp(0)
+	wantVersions(t, whole.restored(0).Engine, id, saved)
+	whole.stop()
+	for _, c := range []struct{ compacted, accepted bool }{{false, false}, {false, true}, {true, false}, {true, true}} {
+		t.Run(fmt.Sprintf("%+v", c), func(t *testing.T) {
+			o := whole.copy(t)
+			if c.compacted && o.compactAll() != 1 {
+				t.Fatal("the entry before the meeting's wasn't dropped")
+			}
+			o.loseEntries(o.device(), 14, 14) // The record has only a stub of its value.
+			if !c.accepted {
+				o.mustRepair("")
+			} else {
+				o.acceptLoss()
+				o.wantSound("after accepting the loss")
+			}
+			wantVersions(t, o.Engine, id, saved-1)
+			if c.accepted && !c.compacted {
+				peer := newPeer(t, "fresh")
+				syncAll(t, o.Engine, peer)
+				wantVersions(t, peer, id, saved-1)
+			}
+			change(t, o.Engine, "Hoa", engine.Change{Collection: "meetings", Record: &id, Values: values{"BienBan": "Chốt"}})
+			wantVersions(t, o.Engine, id, 1)
+		})
 	}
 }

@@ -110,8 +110,72 @@ func (s *Stranded) SaveAgain(ctx context.Context, lost []store.Want) (saved, lef
 			left++
 		}
 	}
-	return saved, left, logs.writeAll(ctx)
+	if err := logs.writeAll(ctx); err != nil {
+		return 0, 0, err
+	}
+	return saved, left, s.forget(ctx, lost)
 }
+
+// forget removes the lost entries' traces from the records. Only a compacted store has any, because its records are
+// taken from the damaged one and not made from entries. Later saves would otherwise name entries that no peer has.
+func (s *Stranded) forget(ctx context.Context, lost []store.Want) error {
+	var compacted bool
+	err := s.engine.cfg.Store.View(func(tx *store.Tx) (err error) {
+		compacted, err = isCompacted(tx)
+		return err
+	})
+	for i := 0; err == nil && compacted && i < len(s.names); i++ {
+		err = s.engine.update(func(b *batch) error {
+			t, err := b.at(s.names[i].Place())
+			if err != nil || t == nil {
+				return err
+			}
+			withoutLost(t.record, lost)
+			t.dirty, t.gone = true, len(t.record.Cells)+len(t.record.Sets) == 0
+			return ctx.Err()
+		})
+	}
+	return err
+}
+
+// withoutLost removes from a record the writes and claims of logs' lost ends, and cuts what it supersedes there.
+func withoutLost(r *crdt.Record, lost []store.Want) {
+	kept := func(log crdt.LogID, seq uint64) uint64 {
+		if i := slices.IndexFunc(lost, func(end store.Want) bool { return end.Log == log }); i >= 0 {
+			return min(seq, lost[i].From-1)
+		}
+		return seq
+	}
+	isLost := func(d crdt.Dot) bool { return kept(d.Log, d.Seq) < d.Seq }
+	cut := func(over []crdt.Pos) (rest []crdt.Pos) {
+		for _, p := range over {
+			if p.Seq = kept(p.Log, p.Seq); p.Seq > 0 {
+				rest = append(rest, p)
+			}
+		}
+		return rest
+	}
+	eachCell(r.Clone(), func(field uint32, elem string, c crdt.Cell) {
+		c.Over = cut(c.Over)
+		c.Pending = slices.DeleteFunc(c.Pending, func(claim crdt.Claim) bool { return isLost(claim.By) })
+		c.Writes = slices.DeleteFunc(c.Writes, func(w crdt.Write) bool { return isLost(w.Dot) })
+		for i, w := range c.Writes {
+			c.Writes[i].Over = cut(w.Over)
+		}
+		if elem == "" {
+			r.Cells[field] = c
+		} else {
+			r.Sets[field][elem] = c
+		}
+	})
+	maps.DeleteFunc(r.Cells, func(_ uint32, c crdt.Cell) bool { return isEmpty(c) })
+	maps.DeleteFunc(r.Sets, func(_ uint32, set map[string]crdt.Cell) bool {
+		maps.DeleteFunc(set, func(_ string, c crdt.Cell) bool { return len(c.Writes) == 0 }) // The item is the payload.
+		return len(set) == 0
+	})
+}
+
+func isEmpty(c crdt.Cell) bool { return len(c.Writes)+len(c.Over)+len(c.Pending) == 0 }
 
 // addWaiting adds the stored records whose writes claim to supersede lost entries.
 func (s *Stranded) addWaiting(end store.Want) error {
@@ -172,6 +236,9 @@ func (r *strandedRecord) plan(tx *store.Tx, parts [][]byte) (failed error) {
 	for _, save := range r.saves {
 		for i, w := range save.writes {
 			save.writes[i].over, save.writes[i].after = r.today(w.over, save)
+			dropped, err := r.dropped(w.over)
+			failed = errors.Join(failed, err)
+			save.writes[i].over = ledger.Including(save.writes[i].over, dropped...)
 			save.writes[i].vanished = r.vanished(w)
 		}
 	}
@@ -325,6 +392,21 @@ func (r *strandedRecord) today(seen []crdt.Pos, of *resave) (over []crdt.Pos, pl
 		}
 	}
 	return over, planned
+}
+
+// dropped returns the compacted part of what a write had seen, which the record's history no longer lists. A claim on
+// it needs no pin, since it lies below the floor.
+func (r *strandedRecord) dropped(seen []crdt.Pos) (dropped []crdt.Pos, err error) {
+	for _, p := range seen {
+		l, err := r.tx.Log(p.Log)
+		if err != nil {
+			return nil, err
+		}
+		if p.Seq = min(p.Seq, l.Dropped.Seq); p.Seq > 0 {
+			dropped = append(dropped, p)
+		}
+	}
+	return dropped, nil
 }
 
 // vanished returns what a write had seen, and no entry will hold. A peer may still turn up with it.
