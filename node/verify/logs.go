@@ -77,7 +77,8 @@ type chain struct {
 	seals []wire.Seal
 	upTo  uint64 // seals past last and up to here are in seals
 
-	open, openBytes int // the entries since the last seal or hole, and their size
+	// Since the last seal or hole: how many entries there are, the size of the unerased ones, and that of all.
+	open, openBytes, allBytes int
 }
 
 func (c *chain) unreadable(seq uint64) error {
@@ -93,7 +94,7 @@ func (c *chain) unreadable(seq uint64) error {
 func (c *chain) gap(seq uint64) error {
 	if seq > c.last+1 {
 		c.found(EntryMissing, c.l, c.last+1, min(seq-1, c.l.Head.Seq), doFetch)
-		c.known, c.open, c.openBytes = false, 0, 0
+		c.known, c.open, c.openBytes, c.allBytes = false, 0, 0, 0
 	}
 	return c.ctx.Err()
 }
@@ -112,8 +113,10 @@ func (c *chain) entry(seq uint64, stored store.Stored) (bool, error) {
 		c.last, c.known = seq, false
 		return true, nil
 	}
-	c.open++
-	c.openBytes += len(stored.Raw)
+	c.open, c.allBytes = c.open+1, c.allBytes+len(stored.Raw)
+	if !hasErasedOp(entry) {
+		c.openBytes += len(stored.Raw) // An erased entry may be much longer than it was when it was sealed.
+	}
 	if err := c.seal(seq); err != nil {
 		return false, err
 	}
@@ -166,10 +169,11 @@ func (c *chain) seal(seq uint64) error {
 		if s.Seq == seq && (s.Hash != c.hash || !c.signed(s)) {
 			c.found(SealWrong, c.l, seq, seq, doFetch)
 		}
-		if c.open > wire.MaxLongEntries || c.openBytes > wire.MaxLongBody { // They can't be sent as one segment.
+		// No segment has brought so much, or none can carry it.
+		if c.open > wire.MaxSegmentEntries || c.openBytes > wire.MaxSegment || c.allBytes > wire.MaxLongBody {
 			c.found(SealMissing, c.l, seq+1-uint64(c.open), seq-1, doFetch)
 		}
-		c.open, c.openBytes = 0, 0
+		c.open, c.openBytes, c.allBytes = 0, 0, 0
 	}
 	return nil
 }
