@@ -20,7 +20,7 @@ func TestALongSegmentIsWrittenOnlyForReadersThatHaveAnnouncedIt(t *testing.T) {
 		_, err := box.SaveValue(scope, crdt.ClassBulk, make([]byte, 60_000))
 		must(t, err)
 	}
-	why := []reconcile.Text{reconcile.Refuse(reconcile.TooLong, "").Reason}
+	why := []reconcile.Text{bundle.WhyNextTrip}
 	if out := box.export(s, bundle.Order{}, province); out.Entries != 3 || !slices.Equal(out.Withheld, why) {
 		t.Fatalf("for a reader that has said nothing: %+v", out)
 	}

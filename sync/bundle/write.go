@@ -89,9 +89,21 @@ func (b *Bundles) export(ctx context.Context, s *Stick, o Order) (out Exported, 
 	return out, b.removeFrom(s, o.To, part)
 }
 
+// WhyNextTrip is the reason for leaving a long segment out. The reader may well take one, and not have said so yet.
+var WhyNextTrip = reconcile.Text{
+	VI: "Một số lần lưu phải chờ chuyến sau. Hãy cập nhật máy nhận nếu cần, cho máy đó đọc và ghi USB này, rồi mang " +
+		"USB về đây ghi lại.",
+	EN: "Some saves need another trip. Update the receiver if necessary, let it read and write this drive, and then " +
+		"write the drive here again.",
+}
+
 func (e *Exported) noteWithheld(held map[crdt.LogID]reconcile.Held) {
 	for _, log := range slices.SortedFunc(maps.Keys(held), crdt.LogID.Compare) {
-		if h := held[log]; h.Withheld() && !slices.Contains(e.Withheld, h.Reason) {
+		h := held[log]
+		if h.Code == reconcile.TooLong {
+			h.Reason = WhyNextTrip
+		}
+		if h.Withheld() && !slices.Contains(e.Withheld, h.Reason) {
 			e.Withheld = append(e.Withheld, h.Reason)
 		}
 	}

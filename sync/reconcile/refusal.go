@@ -70,20 +70,20 @@ var texts = map[Code]Text{
 	Compacted:   {"Máy này đã dọn phần cũ của nhật ký mà mọi nơi còn liên lạc đều đã nhận; máy kia cần lấy phần đó từ tỉnh.", "This machine has compacted the older part of the log, which all that are in touch had acknowledged; the other one has to get it from the province."},
 	Revoked:     {"Thiết bị bị từ chối đã bị thu hồi, nên không được gửi hay nhận dữ liệu nữa.", "The device that was refused is revoked: nothing is sent to it or taken from it any more."},
 	TooLong: {
-		"Một phần lịch sử đã dài ra sau khi xóa dữ liệu cá nhân. Phần này sẽ được gửi khi máy kia, và mọi máy chủ " +
-			"cùng cụm với nó, báo đã cập nhật.",
-		"A part of the history has grown through an erasure. It will be sent when the other machine, and all " +
-			"servers of its cluster, report that they are updated.",
+		"Sau khi xóa dữ liệu cá nhân, một số lần lưu trở nên quá lớn đối với bản cũ. Hãy đề nghị cập nhật máy kia " +
+			"(ở tỉnh: mọi máy chủ).",
+		"After personal data were erased, some saves are too large for older releases. Ask for the other machine " +
+			"to be updated (at a province, all its servers).",
 	},
 	Unreadable: {
 		"Một phần lịch sử trên máy này bị hỏng nên chưa gửi được. Hãy kiểm tra và sửa kho dữ liệu.",
 		"A part of the history is damaged on this machine, so it can't be sent. Verify and repair the store.",
 	},
 	Outdated: {
-		"Một phần lịch sử đã dài ra sau khi xóa dữ liệu cá nhân. Phần này sẽ tự gửi sau khi máy này được cập nhật; " +
-			"không cần lưu lại.",
-		"A part of the history has grown through an erasure. It will be sent once this machine is updated; nothing " +
-			"has to be saved again.",
+		"Sau khi xóa dữ liệu cá nhân, một số lần lưu trở nên quá lớn đối với bản này. Chúng sẽ tự đi sau khi máy " +
+			"này được cập nhật; không cần lưu lại.",
+		"After personal data were erased, some saves are too large for this release. They go by themselves once " +
+			"this machine is updated; nothing has to be saved again.",
 	},
 	Unavailable: {"Máy chưa đọc hoặc lưu được dữ liệu lúc này; sẽ tự thử lại.", "The machine can't read or store data just now; it will try again by itself."},
 }

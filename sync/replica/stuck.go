@@ -8,10 +8,8 @@ import (
 )
 
 var whyStuck = reconcile.Text{
-	VI: "Máy kia chạy bản cũ, nên không gửi được phần lịch sử đã dài ra sau khi xóa dữ liệu cá nhân. Hãy cập nhật " +
-		"máy đó.",
-	EN: "The other machine runs an older release, which can't send history that has grown through an erasure. " +
-		"Update it.",
+	VI: "Sau khi xóa dữ liệu cá nhân, một số lần lưu trở nên quá lớn đối với bản cũ của máy kia. Hãy cập nhật máy đó.",
+	EN: "After personal data were erased, some saves are too large for the other machine's older release. Update it.",
 }
 
 // noteStuck keeps the logs for reconcile.Config.Stuck, and reports whether the session that ended with err has named

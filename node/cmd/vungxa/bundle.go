@@ -123,7 +123,7 @@ func (b carrying) swapped(ctx context.Context, c *console, job string, o daemon.
 	outcome := notWritten(done, imported)
 	if imported {
 		if taken := notTaken(done.Files); taken != nil {
-			if outcome != nil {
+			if outcome != nil && !errors.Is(outcome, errRowsLeft) { // That one is explained with what was written.
 				c.warn("%s", "%s", explain(c, outcome))
 			}
 			outcome = taken
@@ -195,7 +195,7 @@ func (c *console) stickWritten(w api.StickWritten, imported bool) {
 	}
 }
 
-// notWritten is why nothing was written for one of the readers. What is imported is taken
+// notWritten is why nothing, or not everything, was written for one of the readers. What is imported is taken
 // in whether its receipt can be left on the stick or not.
 func notWritten(done api.StickSwapped, imported bool) error {
 	var vi, en []string
@@ -203,6 +203,9 @@ func notWritten(done api.StickSwapped, imported bool) error {
 		if why, bad := w.Problem.Get(); bad && !(imported && w.ReadOnly) {
 			vi, en = append(vi, "Gửi "+w.Name+": "+why.VI), append(en, "for "+w.Name+": "+why.EN)
 		}
+	}
+	if len(vi) == 0 && slices.ContainsFunc(done.Written, func(w api.StickWritten) bool { return len(w.Withheld) > 0 }) {
+		return errRowsLeft
 	}
 	if len(vi) == 0 {
 		return nil

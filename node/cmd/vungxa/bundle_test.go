@@ -129,3 +129,11 @@ func TestImportOfAnAnswerNamesJoin(t *testing.T) {
 		}
 	}
 }
+
+func TestAnExportThatWithholdsSavesEndsAsPartlyDone(t *testing.T) {
+	written := api.StickWritten{Files: []string{"VXAAAAAA.VXB"}}
+	written.Withheld = append(written.Withheld, api.NewLabel(node.Text{VI: "vì", EN: "why"}))
+	if err := notWritten(api.StickSwapped{Written: []api.StickWritten{written}}, false); !errors.Is(err, errRowsLeft) {
+		t.Errorf("got %v; want %v", err, errRowsLeft)
+	}
+}

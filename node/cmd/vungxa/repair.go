@@ -162,6 +162,8 @@ func (r repairCmd) tellLost(c *console, done daemon.Repaired) {
 		return
 	}
 	if done.Unsettled {
+		c.say("Những lần lưu đứng sau một mục bị mất trong cùng nhật ký cũng chưa gửi đi được, dù có nhiều đến đâu.",
+			"The saves that follow a lost entry in its log can't be sent either, however many they are.")
 		c.say("Chừng nào phần bị mất chưa về, `vungxa verify` còn báo thiếu và không bản sao lưu cũ nào bị xóa. "+
 			"Nếu không nơi nào còn phần đó, hãy chạy lại với --accept-loss.",
 			"Until what is lost is back, `vungxa verify` reports it, and no old backup expires. "+

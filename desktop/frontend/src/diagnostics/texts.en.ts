@@ -6,7 +6,7 @@ export default {
     unsent: 'Not yet at the province',
     unsentNoneHint: 'The province has received everything that is saved on this machine.',
     unsentHint:
-      'The province hasn’t confirmed these saves yet. They are safe on this machine, and are sent as soon as there is a connection.',
+      'The province hasn’t confirmed these saves yet. They are kept on this machine, and are sent as soon as possible.',
     oldest: 'oldest unsent: {{age}}',
     carriedBy: 'On the way, not arrived: {{who}}.',
   },

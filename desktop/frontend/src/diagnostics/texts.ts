@@ -6,7 +6,7 @@ export const diagnosticsTexts = defineTexts({
     unsent: 'Chưa tới tỉnh',
     unsentNoneHint: 'Tỉnh đã nhận mọi việc lưu ở máy này.',
     unsentHint:
-      'Tỉnh chưa xác nhận đã nhận những việc này, kể cả việc nhận từ máy khác. Dữ liệu vẫn nằm trên máy này và sẽ tự gửi khi có mạng.',
+      'Tỉnh chưa xác nhận đã nhận những việc này, kể cả việc nhận từ máy khác. Dữ liệu vẫn nằm trên máy này và sẽ tự đi ngay khi gửi được.',
     oldest: 'chưa gửi lâu nhất: {{age}}',
   },
   checking: {

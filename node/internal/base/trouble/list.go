@@ -77,8 +77,10 @@ var All = append([]Trouble{
 		ExplainedBy: []Code{DiskFull},
 		Text: text("máy không lưu được gì, tạm thời chỉ xem được",
 			"the machine can't store anything, so records can only be read"),
-		Advice: text("Cứ để chương trình chạy và sao lưu sang ổ khác. Sau đó kiểm tra ổ đĩa và chạy vungxa verify.",
-			"Leave the program running, and back up to another disk. Then check the disk, and run vungxa verify.")},
+		Advice: text("Nếu kho dữ liệu bị hỏng, hãy sửa kho. Nếu không, cứ để chương trình chạy và sao lưu sang ổ "+
+			"khác, rồi kiểm tra ổ đĩa và chạy vungxa verify.",
+			"If the store is damaged, repair it. Otherwise leave the program running, back up to another disk, "+
+				"check the disk, and run vungxa verify.")},
 	{Code: Silent, Gravity: Failed, Mender: Officer, AtCentre: true,
 		Text: text("mất liên lạc quá lâu, chưa rõ lý do", "silent for too long, for no known reason"),
 		Advice: text("Hãy gọi hỏi xem máy có bật và có mạng không.",
@@ -127,8 +129,10 @@ var All = append([]Trouble{
 	{Code: Damage, Bit: 4, Gravity: Failed, Mender: Administrator, Check: "store", Alert: Banner, Loss: true,
 		Text:     text("kho dữ liệu của một máy bị hỏng", "a machine's store is damaged"),
 		Detailed: text("kho dữ liệu có {n} chỗ hỏng", "damaged places in a machine's store: {n}"),
-		Advice: text("Lệnh vungxa verify cho biết chỗ hỏng, và vungxa repair dựng lại kho.",
-			"vungxa verify shows where, and vungxa repair rebuilds the store.")},
+		Advice: text("Có thể một số lần lưu chưa gửi đi được. Hãy dừng chương trình và chạy vungxa repair. Nếu đã sửa "+
+			"kho và đồng bộ mà vẫn thiếu, và không bản sao lưu nào còn phần đó, hãy thêm --accept-loss.",
+			"This may keep saves from being sent. Stop the program, and run vungxa repair. If something is still "+
+				"missing after that and a sync, and no backup has it, add --accept-loss.")},
 	{Code: Unflushed, Bit: 7, Gravity: Failed, Mender: Administrator, Check: "store", Alert: Banner,
 		Text: text("đừng dùng bản chương trình này cho hồ sơ thật",
 			"do not use this copy of the program for real records"),
@@ -167,8 +171,8 @@ var All = append([]Trouble{
 		Advice: text("Hãy mở trang Hôm nay để lưu lại phần đó.", "Open Today to save them again.")},
 	{Code: Withheld, Bit: 30, Gravity: Warning, Mender: Administrator, Check: "connection",
 		Text: text("một phần dữ liệu chưa gửi được cho máy khác", "some data can't be sent to another machine yet"),
-		Advice: text("Không cần lưu lại gì. Trang Máy này cho biết máy nào cần cập nhật hoặc sửa.",
-			"Nothing has to be saved again. The page This machine says which machine needs an update or a repair.")},
+		Advice: text("Không cần lưu lại gì. Dữ liệu sẽ tự đi sau khi máy nhận được cập nhật, hoặc kho được sửa.",
+			"Nothing has to be saved again. The data go by themselves after the receiver's update, or a repair.")},
 	{Code: Files, Bit: 5, Gravity: Failed, Mender: Administrator, Check: "files", Loss: true,
 		Text: text("có tệp đính kèm bị mất hoặc hỏng", "attachments have vanished or are damaged"),
 		Detailed: text("{n} tệp đính kèm bị mất hoặc hỏng, chưa lấy lại được",

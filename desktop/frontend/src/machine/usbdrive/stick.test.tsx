@@ -129,6 +129,15 @@ it('says that a stick brings nothing, and once why nothing was written', async (
   expect(screen.queryByText(/Chưa đủ chỗ/)).toBeNull()
 })
 
+it('says why saves were left off a drive, and calls it done only in part', async () => {
+  const withheld = [{ vi: 'Một số lần lưu phải chờ chuyến sau.', en: 'Some saves need another trip.' }]
+  const written = done.written.map((one) => ({ ...one, more: false, withheld }))
+  await open({ swapStick: () => Promise.resolve({ ...done, files: [], written }) }).drawn
+  await userEvent.click(await screen.findByRole('button', { name: /Nhận/ }))
+  expect(await screen.findByText('Xong một phần. Có thể rút USB.')).toBeDefined()
+  expect(screen.getAllByText(/phải chờ chuyến sau/)).toHaveLength(written.length)
+})
+
 it('does not call a stick done of which a file has to be brought again', async () => {
   const short: StickFile = {
     ...file,
