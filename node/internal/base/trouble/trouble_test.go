@@ -9,8 +9,8 @@ import (
 func TestBitsKeepTheirMeaning(t *testing.T) {
 	const want = "[copied disk-full cannot-store damage files disk unflushed key-file identity refused clock-early " +
 		"system-clock rollback temporary-codes view task task-retried unreadable drive backup-failed journal " +
-		"sole-backup update firewall object-store database mirror recoveries crashes unknown]"
-	if got := fmt.Sprint(Set(1<<30 - 1).Codes()); got != want {
+		"sole-backup update firewall object-store database mirror recoveries crashes withheld unknown]"
+	if got := fmt.Sprint(Set(1<<31 - 1).Codes()); got != want {
 		t.Errorf("got %s", got)
 	}
 }
