@@ -36,8 +36,13 @@ func TestOfficeThatStopsJustAfterConnectingGetsItsSessionAgain(t *testing.T) {
 	address := testkit.Must(daemon.ReadConfig(province.DataDir())).Sync
 	refusal := testkit.Must(reconcile.Refuse(reconcile.Unavailable, "store").Frame())
 	for calls := 1; calls <= 40; calls++ {
-		conn := testkit.Must(old.Dial(t.Context(), address, province.ClaimsOf().PeerKey))
-		testkit.Check(t, errors.Join(conn.WriteFrames([][]byte{refusal}), conn.Close()))
+		eventually(t, "a call", func() error { // It may meet the last call's connection just as that is closed.
+			conn, err := old.Dial(t.Context(), address, province.ClaimsOf().PeerKey)
+			if err != nil {
+				return err
+			}
+			return errors.Join(conn.WriteFrames([][]byte{refusal}), conn.Close())
+		})
 		eventually(t, "the end of the province's session", func() error {
 			if ended := strings.Count(log.String(), "no session with a peer"); ended < calls {
 				return fmt.Errorf("%d of %d have ended", ended, calls)
