@@ -39,6 +39,8 @@ export const scenes = [
     'the first page marks work that is likely to be late, and its own page gives the reason',
     async ({ box }) => {
       await as.toSection(box, 'Hôm nay')
+      // Overdue work comes first, and earlier scenes may have added enough of it to fill the first rows.
+      await box.page.getByRole('button', { name: 'Hiện thêm' }).click()
       await box.page.locator('[data-task]', { hasText: 'dễ trễ' }).getByRole('link').first().click()
       await box.page.locator('[data-delay="likely"]', { hasText: /trễ \(.* trên 10 việc như thế này\): ./ }).waitFor()
     },
