@@ -168,7 +168,7 @@ func crypt(t *testing.T, b, key []byte) []byte {
 	return out
 }
 
-// flippedBlock returns a compressed block with a bit flipped and its checksum made anew, or nil if that doesn't fit.
+// flippedBlock returns a compressed block with a bit flipped and its checksum recomputed, or nil if that doesn't fit.
 func flippedBlock(t *testing.T, block []byte, bit int) []byte {
 	t.Helper()
 	b := bytes.Clone(block)
