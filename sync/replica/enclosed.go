@@ -137,19 +137,15 @@ func (d *drive) keepEnclosed(a reconcile.Append) error {
 	if !carries {
 		return reconcile.Refuse(reconcile.Unavailable, "attachments")
 	}
-	have, whole, err := files.Have(a.Hash)
-	end := a.Offset + uint64(len(a.Bytes))
-	switch {
-	case err != nil:
+	a, err := unstored(files, a)
+	if err != nil || len(a.Bytes) == 0 {
 		return err
-	case whole || end <= have:
-		return nil
-	case a.Offset > have:
-		return reconcile.Refuse(reconcile.Missing, "the pieces before it haven't come")
 	}
-	a.Bytes, a.Offset = a.Bytes[have-a.Offset:], have
 	if !d.r.fetching.seize(d, a.Hash) {
 		return reconcile.Refuse(reconcile.Unavailable, "another device is already sending it")
+	}
+	if a, err = unstored(files, a); err != nil || len(a.Bytes) == 0 { // A session may have stored more meanwhile.
+		return err
 	}
 	err = d.r.fetching.append(d, files, a)
 	if err == nil {
@@ -159,16 +155,31 @@ func (d *drive) keepEnclosed(a reconcile.Append) error {
 	return err
 }
 
-// seize claims one attachment for the bundle that is being read, unless a session is
-// fetching it.
+// unstored returns the part of a piece that isn't stored yet.
+func unstored(files Parcels, a reconcile.Append) (reconcile.Append, error) {
+	have, whole, err := files.Have(a.Hash)
+	switch {
+	case err != nil || whole || a.Offset+uint64(len(a.Bytes)) <= have:
+		return reconcile.Append{}, err
+	case a.Offset > have:
+		return reconcile.Append{}, reconcile.Refuse(reconcile.Missing, "the pieces before it haven't come")
+	}
+	a.Bytes, a.Offset = a.Bytes[have-a.Offset:], have
+	return a, nil
+}
+
+// seize claims one attachment for the bundle that is being read, unless another bundle is delivering it. A session
+// gives way after the piece that it is storing: its peer may lack the file, and the drive would have to travel again.
 func (f *fetching) seize(d *drive, hash [32]byte) bool {
 	f.mu.Lock()
 	defer f.mu.Unlock()
-	now := d.r.cfg.Now()
-	if c := f.by[hash]; c.by != nil && c.by != d && !c.queued && now.Sub(c.at).Abs() < fetchPatience {
+	for f.storing[hash] {
+		f.stored.Wait()
+	}
+	if c := f.by[hash]; c.by != nil && c.by != d && c.by.alone {
 		return false
 	}
-	f.by[hash] = claim{by: d, at: now, resumed: true}
+	f.by[hash] = claim{by: d, at: d.r.cfg.Now(), resumed: true}
 	return true
 }
 

@@ -40,6 +40,8 @@ type fetching struct {
 	by      map[[32]byte]claim
 	spoiled map[spoilt]bool // what a peer sent and this node didn't take, in this run
 	drives  map[*drive][][32]byte
+	storing map[[32]byte]bool // the attachments of which a piece is being stored
+	stored  sync.Cond         // signals that one has left storing
 }
 
 // claim records which session is fetching an attachment, and when it last got a piece. A claim without a session pauses
@@ -60,7 +62,12 @@ type spoilt struct {
 }
 
 func newFetching() *fetching {
-	return &fetching{by: map[[32]byte]claim{}, spoiled: map[spoilt]bool{}, drives: map[*drive][][32]byte{}}
+	f := &fetching{
+		by: map[[32]byte]claim{}, spoiled: map[spoilt]bool{}, drives: map[*drive][][32]byte{},
+		storing: map[[32]byte]bool{},
+	}
+	f.stored.L = &f.mu
+	return f
 }
 
 // join subscribes a session to newly arrived attachments. leave unsubscribes it, and releases its claims.
@@ -145,15 +152,13 @@ func (f *fetching) claim(d *drive, files Files, a reconcile.Seek) (*reconcile.Co
 // append stores a piece of an attachment that the session has claimed, and updates the claim by the result.
 func (f *fetching) append(d *drive, files Files, a reconcile.Append) error {
 	f.mu.Lock()
+	defer f.mu.Unlock()
 	f.renew(d, a.Hash)
 	mine := f.by[a.Hash]
-	f.mu.Unlock()
 	if mine.by != d {
 		return reconcile.Refuse(reconcile.Unavailable, "another device is already sending it")
 	}
-	err := files.Append(a.Hash, a.Offset, a.Total, a.Bytes)
-	f.mu.Lock()
-	defer f.mu.Unlock()
+	err := f.store(files, a)
 	var refusal *reconcile.Refusal
 	switch whole := a.Offset+uint64(len(a.Bytes)) == a.Total; {
 	// a disk problem: pause, or it would be fetched over and over
@@ -175,6 +180,18 @@ func (f *fetching) append(d *drive, files Files, a reconcile.Append) error {
 	delete(f.by, a.Hash)
 	f.wake(nil)
 	return err
+}
+
+// store stores a piece. The caller holds mu, which is released meanwhile.
+func (f *fetching) store(files Files, a reconcile.Append) error {
+	f.storing[a.Hash] = true
+	f.mu.Unlock()
+	defer func() {
+		f.mu.Lock()
+		delete(f.storing, a.Hash)
+		f.stored.Broadcast()
+	}()
+	return files.Append(a.Hash, a.Offset, a.Total, a.Bytes)
 }
 
 // renew extends all of a session's claims when a piece of one attachment arrives. The caller holds mu.

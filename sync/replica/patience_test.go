@@ -56,20 +56,21 @@ func TestASlowAttachmentIsLeftToItsLine(t *testing.T) {
 	}
 }
 
-// A clock that was years ahead when a session had its last piece, and has been set right since,
-// keeps nothing of a stick from being taken.
+// A clock that was years ahead when a session had its last piece, and has been set right since, keeps no other session
+// from fetching the attachment.
 func TestASilentSessionOfYearsAhead(t *testing.T) {
 	now := time.Unix(0, 0).AddDate(10, 0, 0)
 	f, r := newFetching(), &Replica{cfg: Config{Now: func() time.Time { return now }}}
-	silent, stick := &drive{r: r, p: &peer{}}, &drive{r: r, p: &peer{}, alone: true}
-	if c, err := f.claim(silent, wanting{}, reconcile.Seek{Except: map[[32]byte]bool{}}); c == nil || err != nil {
+	silent, other := &drive{r: r, p: &peer{}}, &drive{r: r, p: &peer{}}
+	seek := reconcile.Seek{Except: map[[32]byte]bool{}}
+	if c, err := f.claim(silent, wanting{}, seek); c == nil || err != nil {
 		t.Fatal(c, err)
 	}
-	if f.seize(stick, [32]byte{1}) {
-		t.Error("it is taken from a session that has just asked for it")
+	if c, err := f.claim(other, wanting{}, seek); c != nil || err != nil {
+		t.Error("it is taken from a session that has just asked for it", err)
 	}
 	now = time.Unix(0, 0)
-	if !f.seize(stick, [32]byte{1}) {
-		t.Error("it is left to a session that has had nothing for years")
+	if c, err := f.claim(other, wanting{}, seek); c == nil || err != nil {
+		t.Error("it is left to a session that has had nothing for years", err)
 	}
 }

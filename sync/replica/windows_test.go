@@ -78,8 +78,8 @@ func TestQueuedFilesStayWithTheirSessionButYieldToADrive(t *testing.T) {
 	if claim(&drive{r: r}) != nil || claim(first, coming...) == nil {
 		t.Error("the limit doesn't count sessions")
 	}
-	if usb := (&drive{r: r}); f.seize(usb, coming[1]) || !f.seize(usb, coming[2]) || store(coming[2]) == nil {
-		t.Error("a drive should take over exactly the files that haven't begun")
+	if usb := (&drive{r: r, alone: true}); !f.seize(usb, coming[2]) || store(coming[2]) == nil || store(coming[1]) != nil {
+		t.Error("a drive should take over exactly the file that it has")
 	}
 }
 
