@@ -16,6 +16,7 @@ import (
 
 	"github.com/vungxa/vungxa/node/daemon"
 	"github.com/vungxa/vungxa/node/internal/base/trouble"
+	"github.com/vungxa/vungxa/node/internal/machine/loopstatus"
 	"github.com/vungxa/vungxa/node/internal/testkit"
 )
 
@@ -95,12 +96,20 @@ func (o loneOffice) importRows(t *testing.T) error {
 	return err
 }
 
-// isAtRest returns an error while the node checks its tables, or has a compaction to do.
+// isAtRest returns an error while the node checks its tables, has a compaction to do, or hasn't finished its daily
+// maintenance. That reads the log's entries, and would find the damage before a compaction does.
 func (o loneOffice) isAtRest() error {
 	var state struct{ Checking struct{ Left int64 } }
+	var work loopstatus.LoopStatuses
 	manifest, err := readManifest(o.place)
-	if err := errors.Join(err, o.page.ask("GET", "node", nil, &state)); err != nil {
+	err = errors.Join(err, o.page.ask("GET", "node", nil, &state), o.page.ask("GET", "node/loops", nil, &work))
+	if err != nil {
 		return err
+	}
+	if !slices.ContainsFunc(work.Loops, func(l loopstatus.LoopStatus) bool {
+		return l.Name == "maintenance.daily" && l.LastRunMS > 0 && !l.Running
+	}) {
+		return errors.New("the daily maintenance hasn't finished")
 	}
 	if n := len(manifest.Levels[0].Tables); state.Checking.Left > 0 || n >= crowdedLevelZero {
 		return fmt.Errorf("%d bytes are unchecked, and level 0 has %d tables", state.Checking.Left, n)
