@@ -57,8 +57,8 @@ staticcheck: ## run staticcheck, in the version that go.mod pins
 test-tools: ## build the tests' runners, and as root install the programs that some tests need
 	$(call step,test-tools,$(MAKE) --silent bin/gotestsum bin/testsum; $(WORKSHOP)/test-tools.sh)
 
-LINT_TESTS := ^Test(House|Platforms|ReleasedGoNames)$$
-unit: test-tools ## run `go test ./...` without the three tests that are steps of lint; SHORT=-short runs a share
+LINT_TESTS := ^Test(House|Platforms)$$
+unit: test-tools ## run `go test ./...` without the two tests that are steps of lint; SHORT=-short runs a share
 	$(call step,unit,$(GIVE_WAY) env $(gotest) $(JOBS) $(SHORT) -timeout 20m -skip "$(LINT_TESTS)" ./...)
 
 tidy: ## check the layers, purity, comments, names, scripts, links and the lists of exceptions
@@ -68,7 +68,7 @@ platforms: ## check the types of the code for Windows and ARM, without compiling
 	$(call step,platforms,$(gotest) -count=1 -run "^TestPlatforms$$" ./deploy/tidy)
 
 COMPAT := -run ^TestReleased ./node/internal/testkit/compat $(MAIN)
-compat: ## check that the names, commands, routes and fields of the latest release are kept
+compat: ## check that the commands, keys, packs and promised routes of the latest release are kept
 	$(call step,compat,$(gotest) -count=1 $(COMPAT))
 
 system campaigns: LOG_FORMAT := testname

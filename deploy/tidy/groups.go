@@ -2,16 +2,11 @@ package tidy
 
 import (
 	"fmt"
-	"maps"
 	"slices"
 	"strings"
 )
 
-const (
-	groupsDir = "node/internal/"
-	// releasedPackages has a header for each public package of the latest release.
-	releasedPackages = "node/internal/testkit/compat/testdata/go.txt"
-)
+const groupsDir = "node/internal/"
 
 // groups are the folders of node/internal, from the lowest up.
 var groups = []string{
@@ -80,24 +75,6 @@ func httpLayer(t *Tree) []Finding {
 		}
 	}
 	return found
-}
-
-// PublicPackages finds packages that other modules could import, and that the latest release doesn't have. Each would
-// have to be kept for ever.
-func PublicPackages(t *Tree) []Finding {
-	released := string(t.data(releasedPackages))
-	found := map[string]Finding{}
-	for f := range t.Source {
-		isInternal := slices.Contains(strings.Split(f.Dir(), "/"), "internal")
-		// deploy/peers is a module of its own.
-		if f.Main() || isInternal || strings.HasPrefix(f.Dir(), "deploy/peers/") {
-			continue
-		}
-		if !strings.Contains(released, "-- "+Module+"/"+f.Dir()+" --\n") {
-			found[f.Dir()] = Finding{f.Dir(), 0, "this is a new public package", "move it under internal/"}
-		}
-	}
-	return slices.Collect(maps.Values(found))
 }
 
 // data returns a file's content, or nil if the tree has no such file.

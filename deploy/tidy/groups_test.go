@@ -33,19 +33,6 @@ func TestFeaturesDoNotDependOnTheHTTPLayer(t *testing.T) {
 	}, "node/internal/people/a/direct.go:2", "node/internal/people/a/indirect.go:2", "node/internal/server/b/b.go:2")
 }
 
-func TestANewPublicPackageIsRefused(t *testing.T) {
-	planted(t, PublicPackages, map[string]string{
-		releasedPackages:            "-- " + Module + "/node/store --\npackage store\n",
-		"node/store/a.go":           "package store",
-		"node/store/fresh/a.go":     "package fresh",
-		"node/store/fresh/b.go":     "package fresh",
-		"node/store/internal/a.go":  "package internal",
-		"node/internal/base/a/a.go": "package a",
-		"node/cmd/tool/main.go":     "package main",
-		"node/tried/a_test.go":      "package tried",
-	}, "node/store/fresh")
-}
-
 func TestPackageTableAssignsEachPublicPackageOnce(t *testing.T) {
 	table := func(core string, groups []string) map[string]string {
 		page := "| the core | Stores. | " + core + " |\n"

@@ -35,9 +35,6 @@ var pageOnlyFolders = Excuses{
 	pageSource + "office/papers":    "it prints instructions that are built into the page",
 }
 
-// newPublicPackages are meant to be public from the next release on.
-var newPublicPackages = Excuses{}
-
 // builtFiles may be in the repository although they are built, or heavy.
 var builtFiles = Excuses{
 	"node/infer/models/models.bin":  "`go install` can't train it, and its corpus doesn't ship; `make models` keeps it under 15 MB",
@@ -63,7 +60,6 @@ func Rules(std []string) []Rule {
 		{"groups of a node", Groups},
 		{"folders of a feature", func(t *Tree) []Finding { return pageOnlyFolders.apply(featureFolders(t)) }},
 		{"features without HTTP", func(t *Tree) []Finding { return httpServers.apply(httpLayer(t)) }},
-		{"new public packages", func(t *Tree) []Finding { return newPublicPackages.apply(PublicPackages(t)) }},
 		{"purity", Purity},
 		{"package comments", PackageComments},
 		{"wording of package comments", PackageWording},

@@ -207,7 +207,8 @@ const bodyTimeout = 30 * time.Second
 const prefix = "/api/v0"
 
 const description = "The HTTP interface of a node. " +
-	"Released routes and fields keep working; later versions may add more. " +
+	"The routes that the manual names keep working, with their fields; later versions may add more. " +
+	"They include all that a token can call. The others belong to the page, and any release may change them. " +
 	"In the examples, $API is the node's address followed by /api/v0, and $TOKEN is a token from vungxa token new. " +
 	"$ID, $VERSION and $HASH are a record's id and version, and the hash of one of its files."
 

@@ -1,9 +1,8 @@
 package compat
 
 import (
-	"go/types"
 	"maps"
-	"runtime"
+	"os"
 	"slices"
 	"testing"
 
@@ -14,25 +13,7 @@ import (
 	"github.com/vungxa/vungxa/node/packs"
 )
 
-func TestReleasedGoNames(t *testing.T) {
-	if runtime.GOOS != "linux" {
-		t.Skip("the stored declarations are those of Linux")
-	}
-	patterns := []string{module + "/..."}
-	for _, pkg := range load(t, packages.NeedImports, patterns...) {
-		patterns = slices.AppendSeq(patterns, maps.Keys(pkg.Imports))
-	}
-	current := map[string]*types.Package{}
-	for _, pkg := range load(t, packages.NeedTypes, patterns...) {
-		current[pkg.PkgPath] = pkg.Types
-	}
-	const file = "testdata/go.txt"
-	breaks, err := goBreaks(outline.Stored(t, file), current)
-	if err != nil {
-		t.Fatal(err)
-	}
-	outline.Report(t, file, breaks, func() string { return describeGo(current) })
-}
+const module = "github.com/vungxa/vungxa"
 
 func TestReleasedRoutes(t *testing.T) {
 	document, err := daemon.Spec()
@@ -43,7 +24,11 @@ func TestReleasedRoutes(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	outline.Check(t, "testdata/routes.txt", routes)
+	promised, err := promisedRoutes(os.DirFS(load(t, packages.NeedModule, ".")[0].Module.Dir), routes)
+	if err != nil {
+		t.Fatal(err)
+	}
+	outline.CheckPart(t, "testdata/routes.txt", routes, promised)
 }
 
 func TestReleasedKeys(t *testing.T) {

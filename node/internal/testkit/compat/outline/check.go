@@ -2,24 +2,23 @@ package outline
 
 import (
 	"flag"
+	"maps"
 	"os"
+	"slices"
 	"testing"
 )
 
 var renew = flag.Bool("renew", false, "store the current interfaces as the released ones, unless they break those")
 
-// Check fails the test for each promise in the file that current does not keep.
+// Check fails the test for each promise in the file that current does not keep. With the flag -renew and no such
+// break, it stores current in the file.
 func Check(t *testing.T, file string, current *Item) {
 	t.Helper()
-	released, err := Parse(Stored(t, file))
-	if err != nil {
-		t.Fatalf("%s: %v", file, err)
-	}
-	Report(t, file, Breaks(released, current), current.String)
+	CheckPart(t, file, current, slices.Collect(maps.Keys(current.Children)))
 }
 
-// Stored returns the text of a released description.
-func Stored(t *testing.T, file string) string {
+// CheckPart is like [Check], but stores only the top-level items that are named in promised or that the file has.
+func CheckPart(t *testing.T, file string, current *Item, promised []string) {
 	t.Helper()
 	text, err := os.ReadFile(file)
 	if err != nil {
@@ -28,19 +27,19 @@ func Stored(t *testing.T, file string) string {
 	if len(text) == 0 && !*renew {
 		t.Fatalf("%s is empty; run make compat-renew", file)
 	}
-	return string(text)
-}
-
-// Report fails the test for each break. With the flag -renew and no break, it stores the current description.
-func Report(t *testing.T, file string, breaks []string, describe func() string) {
-	t.Helper()
+	released, err := Parse(string(text))
+	if err != nil {
+		t.Fatalf("%s: %v", file, err)
+	}
+	breaks := Breaks(released, current)
 	for _, line := range breaks {
 		t.Error(line)
 	}
 	if len(breaks) > 0 {
 		t.Logf("%s describes the latest release; keep what it had, and add the new form beside it", file)
 	} else if *renew {
-		if err := os.WriteFile(file, []byte(describe()), 0o644); err != nil {
+		kept := current.Part(slices.AppendSeq(slices.Clone(promised), maps.Keys(released.Children)))
+		if err := os.WriteFile(file, []byte(kept.String()), 0o644); err != nil {
 			t.Fatal(err)
 		}
 	}

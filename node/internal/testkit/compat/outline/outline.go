@@ -62,6 +62,28 @@ func (it *Item) Mark(key string, on bool) *Item {
 	return it
 }
 
+// Part returns an outline of the named top-level items, and of the items "#NAME" that they refer to.
+func (it *Item) Part(names []string) *Item {
+	part := New()
+	var addTypes func(*Item)
+	addTypes = func(from *Item) {
+		if name := "#" + from.Attributes["see"]; it.Children[name] != nil && part.Children[name] == nil {
+			part.Children[name] = it.Children[name]
+			addTypes(it.Children[name])
+		}
+		for _, child := range from.Children {
+			addTypes(child)
+		}
+	}
+	for name, child := range it.Children {
+		if !strings.HasPrefix(name, "#") && slices.Contains(names, name) {
+			part.Children[name] = child
+			addTypes(child)
+		}
+	}
+	return part
+}
+
 // String returns the item's descendants as text, sorted by name.
 func (it *Item) String() string {
 	var text strings.Builder
