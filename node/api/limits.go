@@ -9,6 +9,7 @@ import (
 	"github.com/danielgtaylor/huma/v2"
 
 	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/internal/base/fold"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
 	"github.com/vungxa/vungxa/node/internal/feature/visible"
 	"github.com/vungxa/vungxa/node/internal/office/saving"
@@ -83,15 +84,15 @@ func (s *server) findLimits(ctx context.Context) (visible.Limits, error) {
 func (s *server) limitTo(fields []string) (*schema.Limit, error) {
 	names := map[string]bool{}
 	for _, field := range fields {
-		names[schema.Fold(field)] = true
+		names[fold.Text(field)] = true
 		if item, listed := s.Pack().CodeLists[fieldsOfWork].Item(field); listed {
-			names[schema.Fold(item.Label.VI)] = true
+			names[fold.Text(item.Label.VI)] = true
 		}
 	}
 	byField, err := s.desk().ProceduresByField()
 	var procedures []string
 	for name, codes := range byField {
-		if names[schema.Fold(name)] {
+		if names[fold.Text(name)] {
 			procedures = append(procedures, codes...)
 		}
 	}
@@ -124,13 +125,13 @@ func (s *server) workFields(context.Context, route.Caller, *struct{}) (list[work
 	byField, err := s.desk().ProceduresByField()
 	byName := map[string]workField{}
 	for _, name := range slices.Sorted(maps.Keys(byField)) {
-		byName[schema.Fold(name)] = workField{name, name}
+		byName[fold.Text(name)] = workField{name, name}
 	}
 	for _, item := range s.Pack().CodeLists[fieldsOfWork].Items {
-		byName[schema.Fold(item.Label.VI)] = workField{item.Code, item.Label.VI}
+		byName[fold.Text(item.Label.VI)] = workField{item.Code, item.Label.VI}
 	}
 	fields := slices.SortedFunc(maps.Values(byName), func(a, b workField) int {
-		return cmp.Compare(schema.Fold(a.Name), schema.Fold(b.Name))
+		return cmp.Compare(fold.Text(a.Name), fold.Text(b.Name))
 	})
 	return fields, err
 }

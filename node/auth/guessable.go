@@ -5,7 +5,7 @@ import (
 	"strings"
 
 	"github.com/vungxa/vungxa/internal/lazyregexp"
-	"github.com/vungxa/vungxa/node/schema"
+	"github.com/vungxa/vungxa/node/internal/base/fold"
 )
 
 // minPieces is the least number of predictable pieces in a password that doesn't count as common. The pieces are the
@@ -37,10 +37,10 @@ var (
 func RefuseCommon(password string, personal ...string) error {
 	words := slices.Clone(commonWords)
 	for _, text := range personal {
-		parts := strings.FieldsFunc(schema.Fold(text), func(r rune) bool { return r < 'a' || r > 'z' })
+		parts := strings.FieldsFunc(fold.Text(text), func(r rune) bool { return r < 'a' || r > 'z' })
 		words = append(append(words, parts...), strings.Join(parts, ""))
 	}
-	if countPieces([]rune(strings.ReplaceAll(schema.Fold(password), " ", "")), words) >= minPieces {
+	if countPieces([]rune(strings.ReplaceAll(fold.Text(password), " ", "")), words) >= minPieces {
 		return nil
 	}
 	return fieldError("password",

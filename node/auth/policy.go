@@ -9,7 +9,7 @@ import (
 	"golang.org/x/text/unicode/norm"
 
 	"github.com/vungxa/vungxa/node"
-	"github.com/vungxa/vungxa/node/schema"
+	"github.com/vungxa/vungxa/node/internal/base/fold"
 )
 
 // Policy has the stricter rules of a machine that holds real data. Under a policy:
@@ -98,13 +98,13 @@ func (a *Auth) HandleOf(typed string) string {
 	if a.policy == nil {
 		return typed
 	}
-	folded := schema.Fold(typed)
+	folded := fold.Text(typed)
 	if _, known := a.find(folded); known {
 		return folded
 	}
 	var namesakes, exact []string
 	for _, c := range a.accounts {
-		if schema.Fold(c.Name) == folded {
+		if fold.Text(c.Name) == folded {
 			namesakes = append(namesakes, c.ID)
 		}
 		if len(c.Roles) > 0 && strings.EqualFold(c.Name, norm.NFC.String(strings.TrimSpace(typed))) {

@@ -12,7 +12,6 @@ import (
 	"github.com/vungxa/vungxa/internal/osfile"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/home"
-	"github.com/vungxa/vungxa/node/province"
 	"github.com/vungxa/vungxa/node/store"
 	"github.com/vungxa/vungxa/node/store/backup"
 	"github.com/vungxa/vungxa/node/store/keyring"
@@ -170,7 +169,7 @@ func (n *Node) files() (files []backup.File, err error) {
 		return nil, err
 	}
 	names = append(names, filepath.Join(n.Dir, home.FileConfig), filepath.Join(n.Dir, home.FileCertificate))
-	for _, name := range province.KeyFiles(n.Dir) {
+	for _, name := range home.ProvinceKeyFiles(n.Dir) {
 		names = append(names, filepath.Join(n.Dir, name))
 	}
 	for _, name := range names {

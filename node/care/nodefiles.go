@@ -15,7 +15,6 @@ import (
 
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/home"
-	"github.com/vungxa/vungxa/node/province"
 	"github.com/vungxa/vungxa/node/store/backup"
 	"github.com/vungxa/vungxa/node/store/durable"
 	"github.com/vungxa/vungxa/node/store/keyring"
@@ -46,7 +45,7 @@ func (n nodeFiles) enrol(dir string, config *home.Config, own home.Keys, keys ke
 		switch path.Dir(name) {
 		case home.DirCertificates:
 			peers = append(peers, n[name])
-		case province.KeyFolder: // sealed by its passphrase
+		case home.ProvinceKeyFolder: // sealed by its passphrase
 			if err := durable.WriteFile(filepath.Join(dir, filepath.FromSlash(name)), n[name]); err != nil {
 				return err
 			}

@@ -344,7 +344,7 @@ func (o *agedOffice) sendRules() {
 // addPresent adds what doesn't pile up with the years, and what some routes need for an answer.
 func (o *agedOffice) addPresent() {
 	ctx, office, today := o.t.Context(), o.office, o.now().Format(time.DateOnly)
-	people := samplecommune.Generate(samplecommune.Options{
+	people := samplecommune.NewCommune(samplecommune.Options{
 		Seed: 1, Today: o.now(), Households: 5, Hamlets: sample.Hamlets(), Cases: &samplecommune.Cases{Over75: 1},
 	})
 	testkit.Must(households.Save(ctx, office.Engine(), office.Pack(), "Huệ", people.Changes(agedScope())...))

@@ -96,7 +96,7 @@ func (d *Daemon) partList() part.List {
 		part.Built(all, d.vault),
 		part.Wired(all, d.newDrafts),
 		part.Wired(all, d.newRegisterLoader),
-		part.Built(all, &loopstatus.Service{Statuses: d.runner.Statuses}),
+		part.Built(all, &loopstatus.Reporter{Statuses: d.runner.Statuses}),
 		part.Wired(all, d.connectionLogPart),
 		part.Wired(all, d.Diagnostics),
 

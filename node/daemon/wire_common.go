@@ -47,7 +47,7 @@ func (d *Daemon) newMaintenance() *maintenance.Service {
 
 // openHealth reads the stored heartbeats of this machine and of others.
 func (d *Daemon) openHealth() (err error) {
-	d.health, err = health.Open(health.Config{
+	d.health, err = health.Open(health.KeeperConfig{
 		Own: d.self.Claims.Device, Store: d.store, Sign: d.sign, Claims: d.self.Directory.ByDevice,
 		Boot: heartbeat.BootID(), Now: d.opts.Now, Clock: d.opts.clock, Log: d.opts.Log,
 		Revoked: func(c identity.Claims) bool { return d.checkpoints != nil && d.checkpoints.RevokedAtMS(c) != 0 },

@@ -12,11 +12,10 @@ import (
 	"github.com/vungxa/vungxa/sync/reconcile"
 )
 
-// Kinds of local items received from other nodes. KindGroup holds a hub group's certificate, by its hash. KindSigned
-// holds a checkpoint's signatures, by [Name], so that it can be passed on. KindTwoFaced holds, by name and hash, a
-// signed chain that contradicts the stored checkpoints, as evidence that the hub has equivocated.
+// Kinds of local items received from other nodes. KindSigned holds a checkpoint's signatures, by [Name], so that it can
+// be passed on. KindTwoFaced holds, by name and hash, a signed chain that contradicts the stored checkpoints, as
+// evidence that the hub has equivocated.
 const (
-	KindGroup    = "group"
 	KindSigned   = "checkpointsigned"
 	KindTwoFaced = "checkpointother"
 )

@@ -14,7 +14,7 @@ import (
 // addHouseholds gives the office a small commune, so that the demo starts quickly. Six people reach the age for the
 // social pension next month and two did long ago, two who have died are still paid, and two are listed twice.
 func addHouseholds(ctx context.Context, office *daemon.Daemon, scope crdt.Scope, seed uint64, now time.Time) error {
-	commune := samplecommune.Generate(samplecommune.Options{
+	commune := samplecommune.NewCommune(samplecommune.Options{
 		Seed: seed, Today: now.In(office.Pack().Zone()), Households: 150, Hamlets: sample.Hamlets(),
 		Cases: &samplecommune.Cases{
 			Turning75: 3, Over75: 2, Turning70: 3, NoLongerPoor: 1, Served: 2, DeadPaid: 2, DeadStopped: 1,

@@ -4,14 +4,14 @@ import (
 	"slices"
 
 	"github.com/vungxa/vungxa/node/internal/base/fields"
-	"github.com/vungxa/vungxa/node/schema"
+	"github.com/vungxa/vungxa/node/internal/base/fold"
 )
 
 // OwnerTask returns the collection and the values of the task that goes with a newly issued directive. There is one
 // only for an office's own directive whose owner is one of the given officers, ignoring accents and letter case. The
 // task's link to the directive supplies its text and deadline.
 func (b *Book) OwnerTask(id, owner string, officers []string) (collection string, values map[string]any, ok bool) {
-	isOwner := func(officer string) bool { return schema.Fold(officer) == schema.Fold(owner) }
+	isOwner := func(officer string) bool { return fold.Text(officer) == fold.Text(owner) }
 	if b.SaveIn != nil || !slices.ContainsFunc(officers, isOwner) {
 		return "", nil, false
 	}

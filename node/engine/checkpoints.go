@@ -9,6 +9,7 @@ import (
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/decisions"
+	"github.com/vungxa/vungxa/node/ledger"
 	"github.com/vungxa/vungxa/node/store"
 	"github.com/vungxa/vungxa/sync/reconcile"
 )
@@ -186,7 +187,7 @@ func (e *Engine) flipSome(old, now decisions.Authorities, c *crdt.Checkpoint, re
 // StoreGroup keeps the verified certificate of a hub's group.
 func (e *Engine) StoreGroup(cert []byte) error {
 	name := sha256.Sum256(cert)
-	err := e.StoreLocal(KindGroup, hex.EncodeToString(name[:]), cert)
+	err := e.StoreLocal(ledger.KindGroup, hex.EncodeToString(name[:]), cert)
 	if err == nil {
 		e.announce()
 	}

@@ -10,6 +10,7 @@ import (
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/internal/base/fold"
 	"github.com/vungxa/vungxa/node/schema"
 	"github.com/vungxa/vungxa/node/store"
 	"github.com/vungxa/vungxa/node/views/search"
@@ -102,7 +103,7 @@ func (e *Engine) noteGap(tx *store.Tx, at search.Hit) error {
 	}
 	gap := RestrictionGap{Collection: c, ID: at.ID, Unstored: x.canStore(c, r)}
 	if f, ok := c.Field(c.AssignedField); ok && r.name != "" && r.name != schema.AnyOfficer {
-		gap.HeldByAccused = schema.Fold(x.officerIn(f, x.cell(f).Shown())) == schema.Fold(r.name)
+		gap.HeldByAccused = fold.Text(x.officerIn(f, x.cell(f).Shown())) == fold.Text(r.name)
 	}
 	if r.lacksFlag || gap.HeldByAccused || x.keepsOutOthers(c, r) {
 		gap.Disputed, _ = x.restrictingFields(c)

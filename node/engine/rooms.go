@@ -120,7 +120,6 @@ func (e *Engine) VoidChain(scope crdt.Scope, first crdt.Hash) (*identity.Chain, 
 
 // Kinds of the local items about checkpoints.
 const (
-	KindGroup    = decisions.KindGroup
 	KindSigned   = decisions.KindSigned
 	KindTwoFaced = decisions.KindTwoFaced
 )

@@ -11,6 +11,7 @@ import (
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/internal/base/fold"
 	"github.com/vungxa/vungxa/node/schema"
 	"github.com/vungxa/vungxa/node/store"
 	"github.com/vungxa/vungxa/sync/identity"
@@ -112,7 +113,7 @@ func fits(c *schema.Collection, p *peer, v *View, q Query) bool {
 }
 
 func hasText(tokens []string, text string) bool {
-	words, all := schema.Words(text), true
+	words, all := fold.Words(text), true
 	for i, w := range words {
 		all = all && slices.ContainsFunc(tokens, func(token string) bool {
 			return token == w || i == len(words)-1 && strings.HasPrefix(token, w)

@@ -47,7 +47,7 @@ func (v *valley) reopen(d crdt.Device) *health.Keeper { return v.reopenWith(d, n
 
 func (v *valley) reopenWith(d crdt.Device, c *clock.Clock) *health.Keeper {
 	v.t.Helper()
-	k, err := health.Open(health.Config{
+	k, err := health.Open(health.KeeperConfig{
 		Own: d, Store: v.stores[d], Sign: func(m []byte) []byte { return ed25519.Sign(v.keys[d], m) },
 		Now: c.Or(func() time.Time { return v.now }).Now, Clock: c, Log: slog.New(slog.DiscardHandler),
 		Revoked: func(c identity.Claims) bool { return c.Device == v.revoked },

@@ -20,8 +20,8 @@ import (
 	"github.com/vungxa/vungxa/sync/identity"
 )
 
-// Config configures a Keeper.
-type Config struct {
+// KeeperConfig configures a Keeper.
+type KeeperConfig struct {
 	Own    crdt.Device
 	Store  *store.Store
 	Sign   func(message []byte) []byte // signs with this device's seal key
@@ -42,7 +42,7 @@ type Config struct {
 
 // Keeper stores and exchanges heartbeats. It is safe for concurrent use.
 type Keeper struct {
-	cfg          Config
+	cfg          KeeperConfig
 	hub          bool          // this machine is a province's hub
 	main         bool          // it is an office's main machine
 	beganElapsed time.Duration // the clock's Elapsed at this start
@@ -74,7 +74,7 @@ type self struct {
 	Cuts     uint64     `json:"cuts"`      // starts after a power cut
 	OffMin   uint64     `json:"off_min"`   // minutes that it was off before this start
 	AliveMin uint64     `json:"alive_min"` // when it last ran for certain
-	Boot     string     `json:"boot"`      // Config.Boot at the last start
+	Boot     string     `json:"boot"`      // KeeperConfig.Boot at the last start
 }
 
 // Kinds of local items: each machine's record, by device; a machine's heartbeats, by the first number of each run; and
@@ -87,7 +87,7 @@ const (
 )
 
 // Open loads the stored heartbeats, and returns their Keeper.
-func Open(cfg Config) (*Keeper, error) {
+func Open(cfg KeeperConfig) (*Keeper, error) {
 	cfg.Clock = cfg.Clock.Or(cfg.Now)
 	own, _ := cfg.Claims(cfg.Own)
 	k := &Keeper{

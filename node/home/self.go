@@ -12,7 +12,7 @@ import (
 
 	"github.com/vungxa/vungxa/internal/osfile"
 	"github.com/vungxa/vungxa/node"
-	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/ledger"
 	"github.com/vungxa/vungxa/node/store"
 	"github.com/vungxa/vungxa/node/store/keyring"
 	"github.com/vungxa/vungxa/sync/identity"
@@ -146,7 +146,7 @@ func AddStored(s *store.Store, directory *identity.Directory) error {
 		return err
 	}
 	return s.View(func(tx *store.Tx) error {
-		return tx.Locals(engine.KindGroup, func(name string, cert []byte) error {
+		return tx.Locals(ledger.KindGroup, func(name string, cert []byte) error {
 			if _, err := directory.AddGroup(cert); err != nil && !errors.Is(err, identity.ErrAuthority) {
 				return fmt.Errorf("stored certificate of a hub's group %s: %w", name, err)
 			}

@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"github.com/vungxa/vungxa/internal/lazyregexp"
+	"github.com/vungxa/vungxa/node/internal/base/fold"
 	"github.com/vungxa/vungxa/node/internal/base/numbers"
 	"github.com/vungxa/vungxa/node/schema"
 	"github.com/vungxa/vungxa/node/sheet"
@@ -109,7 +110,7 @@ func (c *cell) inFieldsUnit(from sheet.Cell) (sheet.Cell, *cause) {
 		notation, reading = c.notationOf(from.Text, scale)
 		n, _, err = numbers.InCell(from.Text, false, notation)
 	}
-	if err != nil && c.isMoney && free.MatchString(schema.Fold(from.Text)) {
+	if err != nil && c.isMoney && free.MatchString(fold.Text(from.Text)) {
 		return sheet.Cell{Text: "0", Kind: sheet.Number}, nil
 	} else if err != nil || scale == 0 {
 		return from, nil

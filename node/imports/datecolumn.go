@@ -8,6 +8,7 @@ import (
 
 	"github.com/vungxa/vungxa/internal/lazyregexp"
 	"github.com/vungxa/vungxa/node/internal/base/dates"
+	"github.com/vungxa/vungxa/node/internal/base/fold"
 	"github.com/vungxa/vungxa/node/schema"
 	"github.com/vungxa/vungxa/node/sheet"
 )
@@ -270,7 +271,7 @@ func (t *table) textAbove() string {
 
 // titleYear returns the year that the title gives a day such as 28/12, or "" if it gives none or several.
 func (t *table) titleYear(day string) string {
-	title := schema.Fold(t.textAbove())
+	title := fold.Text(t.textAbove())
 	return cmp.Or(yearInSpan(title, day), onlyYear(title, namedYear), onlyYear(title, namedPeriod))
 }
 

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"github.com/vungxa/vungxa/internal/lazyregexp"
+	"github.com/vungxa/vungxa/node/internal/base/fold"
 	"github.com/vungxa/vungxa/node/schema"
 	"github.com/vungxa/vungxa/node/sheet"
 )
@@ -44,7 +45,7 @@ var (
 // deadlineInWords reads a deadline that is no plain date, given the day on which the work began, which may be zero.
 // It returns the text of a date, or "" for work without a deadline. The cause is nil if the words are not understood.
 func deadlineInWords(text string, began time.Time) (string, *cause) {
-	folded := strings.Trim(schema.Fold(text), " .()")
+	folded := strings.Trim(fold.Text(text), " .()")
 	if noDeadline.MatchString(folded) && !hasDigit(folded) {
 		return "", &deadlineNone
 	}

@@ -9,6 +9,7 @@ import (
 
 	"github.com/vungxa/vungxa/internal/lazyregexp"
 	"github.com/vungxa/vungxa/node/internal/base/dates"
+	"github.com/vungxa/vungxa/node/internal/base/fold"
 	"github.com/vungxa/vungxa/node/internal/base/listrows"
 	"github.com/vungxa/vungxa/node/schema"
 	"github.com/vungxa/vungxa/node/sheet"
@@ -123,7 +124,7 @@ func (v *converter) readByHand(classified listrows.Row, j *judged) sheet.Row {
 }
 
 func (v *converter) isDitto(into *cell, text string) bool {
-	if len(text) > 24 || hasDigit(text) || v.missing[text] || !ditto.MatchString(schema.Fold(text)) {
+	if len(text) > 24 || hasDigit(text) || v.missing[text] || !ditto.MatchString(fold.Text(text)) {
 		return false
 	}
 	if into == nil {
@@ -192,7 +193,7 @@ func (v *converter) noteLayout(row, above sheet.Row, j *judged) {
 		case c.Text == "":
 		case headless, t.isMergedWithLeft(i) && v.proposed[i].Field == "" && v.proposed[i-1].Field != "":
 			j.note(strayCell.found(), sheet.Letter(i), shownText(c))
-		case i < len(v.proposed) && v.proposed[i].remarks && voidWord.MatchString(schema.Fold(c.Text)):
+		case i < len(v.proposed) && v.proposed[i].remarks && voidWord.MatchString(fold.Text(c.Text)):
 			j.note(calledVoid.found(), t.headings[i], c.Text)
 		}
 	}

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/vungxa/vungxa/internal/lazyregexp"
+	"github.com/vungxa/vungxa/node/internal/base/fold"
 	"github.com/vungxa/vungxa/node/internal/base/listrows"
 	"github.com/vungxa/vungxa/node/schema"
 	"github.com/vungxa/vungxa/node/sheet"
@@ -82,7 +83,7 @@ func (t *table) lowerHeadings(above sheet.Row) {
 		}
 		isHeaded := i < len(t.paths) && len(t.paths[i]) > 0
 		hasValues := slices.ContainsFunc(t.sample, func(row sheet.Row) bool { return row.At(i).Text != "" })
-		isRemark := c.Across > 0 || strings.Contains(c.Text, ":") || notATitle.MatchString(schema.Fold(c.Text))
+		isRemark := c.Across > 0 || strings.Contains(c.Text, ":") || notATitle.MatchString(fold.Text(c.Text))
 		if i == 0 || isHeaded || !hasValues || isRemark || !couldBeHeadings(above) {
 			return
 		}
@@ -131,7 +132,7 @@ func couldBeHeadings(row sheet.Row) bool {
 func headsGroups(row, below sheet.Row, next bool) bool {
 	texts := row.Filled()
 	if row.Number != below.Number-1 || len(texts) < 2 || !couldBeHeadings(row) ||
-		slices.ContainsFunc(texts, func(text string) bool { return letterhead.MatchString(schema.Fold(text)) }) {
+		slices.ContainsFunc(texts, func(text string) bool { return letterhead.MatchString(fold.Text(text)) }) {
 		return false
 	}
 	for i, c := range row.Cells {
@@ -265,7 +266,7 @@ func isDate(f *schema.Field) bool { return f.Type == schema.Date || f.Type == sc
 
 // saidAbout returns, folded, all that the header says about a column, with the line of units below it.
 func (t *table) saidAbout(column int) string {
-	return schema.Fold(strings.Join(t.wordsAbout(column), " "))
+	return fold.Text(strings.Join(t.wordsAbout(column), " "))
 }
 
 // wordsAbout returns a column's headings and its unit, as they are written.

@@ -7,6 +7,7 @@ import (
 
 	"github.com/vungxa/vungxa/internal/lazyregexp"
 	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/internal/base/fold"
 	"github.com/vungxa/vungxa/node/internal/base/listrows"
 	"github.com/vungxa/vungxa/node/schema"
 	"github.com/vungxa/vungxa/node/sheet"
@@ -46,7 +47,7 @@ func (t *table) impliedColumns() (all []*impliedColumn) {
 	birthOf := func(sex string) int {
 		return slices.IndexFunc(t.paths, func(path []string) bool {
 			group, leaf := split(path)
-			return bareName(leaf) == sex && birthGroup.MatchString(schema.Fold(group))
+			return bareName(leaf) == sex && birthGroup.MatchString(fold.Text(group))
 		})
 	}
 	if man, woman := birthOf("nam"), birthOf("nu"); man >= 0 && woman >= 0 {

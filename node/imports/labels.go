@@ -7,6 +7,7 @@ import (
 
 	"github.com/vungxa/vungxa/node/infer/words"
 	"github.com/vungxa/vungxa/node/internal/base/fields"
+	"github.com/vungxa/vungxa/node/internal/base/fold"
 	"github.com/vungxa/vungxa/node/procedures"
 	"github.com/vungxa/vungxa/node/schema"
 )
@@ -52,7 +53,7 @@ func (v *converter) lookUp(f *schema.Field, given string) (item schema.Item) {
 		item.Code, item.Label.VI = p.Code, p.Name
 		return item
 	}
-	if item = procedureCalled(all, given, schema.Fold); item.Code == "" && !v.basic {
+	if item = procedureCalled(all, given, fold.Text); item.Code == "" && !v.basic {
 		item = procedureCalled(all, writtenOut(given), writtenOut)
 	}
 	return item

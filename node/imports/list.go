@@ -8,6 +8,7 @@ import (
 
 	"github.com/vungxa/vungxa/internal/lazyregexp"
 	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/internal/base/fold"
 	"github.com/vungxa/vungxa/node/internal/base/listrows"
 	"github.com/vungxa/vungxa/node/schema"
 	"github.com/vungxa/vungxa/node/sheet"
@@ -192,7 +193,7 @@ func (t *table) title() (title string) {
 	for _, row := range t.rowsAbove() {
 		for _, text := range row.Filled() {
 			line, _, _ := strings.Cut(text, "\n")
-			switch folded := schema.Fold(line); {
+			switch folded := fold.Text(line); {
 			case notATitle.MatchString(folded), slices.Contains(t.headings, asHeading(text)):
 			case surelyATitle.MatchString(folded):
 				return asHeading(line)
@@ -213,6 +214,6 @@ func IsDate(c sheet.Cell) bool {
 
 // Answer parses a text such as "có", "x" or "không" as yes or no, as an import does. ok is false if it is neither.
 func Answer(text string) (answer, ok bool) {
-	answer, ok = answers[schema.Fold(text)]
+	answer, ok = answers[fold.Text(text)]
 	return answer, ok
 }

@@ -7,6 +7,7 @@ import (
 
 	"github.com/vungxa/vungxa/internal/lazyregexp"
 	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/internal/base/fold"
 	"github.com/vungxa/vungxa/node/internal/base/rowmark"
 	"github.com/vungxa/vungxa/node/schema"
 	"github.com/vungxa/vungxa/node/sheet"
@@ -261,8 +262,8 @@ func (v *converter) guess(field string, fits func(Proposal) bool) {
 
 // hasWords reports whether a heading contains a label of at least two words.
 func hasWords(heading, label string) bool {
-	words := schema.Words(label)
-	return len(words) > 1 && strings.Contains(" "+strings.Join(schema.Words(heading), " ")+" ", " "+strings.Join(words, " ")+" ")
+	words := fold.Words(label)
+	return len(words) > 1 && strings.Contains(" "+strings.Join(fold.Words(heading), " ")+" ", " "+strings.Join(words, " ")+" ")
 }
 
 func (v *converter) suits(f *schema.Field, samples []sheet.Cell) bool {

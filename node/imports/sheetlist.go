@@ -9,6 +9,7 @@ import (
 
 	"github.com/vungxa/vungxa/internal/lazyregexp"
 	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/internal/base/fold"
 	"github.com/vungxa/vungxa/node/internal/base/listrows"
 	"github.com/vungxa/vungxa/node/schema"
 	"github.com/vungxa/vungxa/node/sheet"
@@ -116,7 +117,7 @@ func (l *SheetList) HasGivenNames(column int) bool {
 	filled, given, short := 0, 0, 0
 	for _, row := range l.v.table.sample {
 		if left, text := row.At(column-1).Text, row.At(column).Text; left != "" && text != "" {
-			if filled++; capitalWord.MatchString(text) && !noGivenName.MatchString(schema.Fold(text)) {
+			if filled++; capitalWord.MatchString(text) && !noGivenName.MatchString(fold.Text(text)) {
 				given++
 			}
 			if len(strings.Fields(left)) <= 2 {

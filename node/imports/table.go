@@ -8,8 +8,8 @@ import (
 	"unicode"
 
 	"github.com/vungxa/vungxa/internal/lazyregexp"
+	"github.com/vungxa/vungxa/node/internal/base/fold"
 	"github.com/vungxa/vungxa/node/internal/base/listrows"
-	"github.com/vungxa/vungxa/node/schema"
 	"github.com/vungxa/vungxa/node/sheet"
 )
 
@@ -55,7 +55,7 @@ func (l lexicon) add(wanted string, rank int, names ...string) {
 func (l lexicon) knows(name string) bool { return l[plainName(name)] != nil }
 
 // plainName is a name without accents, case, signs and spaces, unless it has nothing else.
-func plainName(s string) string { return cmp.Or(strings.Join(schema.Words(s), ""), s) }
+func plainName(s string) string { return cmp.Or(strings.Join(fold.Words(s), ""), s) }
 
 var brackets = lazyregexp.New(`\(.*?\)`)
 

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/vungxa/vungxa/node/internal/base/fields"
+	"github.com/vungxa/vungxa/node/internal/base/fold"
 	"github.com/vungxa/vungxa/node/internal/base/units"
 	"github.com/vungxa/vungxa/node/schema"
 )
@@ -37,7 +38,7 @@ func (c *cell) readUnit(t *table) {
 	case c.scale != 0:
 	case from.Base != "":
 		// A field may count in a unit that only its register knows.
-		isOwnUnit := strings.Contains(schema.Fold(strings.Join(said, " ")), schema.Fold(c.field.Unit))
+		isOwnUnit := strings.Contains(fold.Text(strings.Join(said, " ")), fold.Text(c.field.Unit))
 		c.otherUnit = to.Base != "" || !isOwnUnit || from.Base == units.Dong && from.Size > 1
 		if c.isMoney && from.Base == units.Dong { // Thousands are thousands, per person or per month.
 			c.scale = from.Size

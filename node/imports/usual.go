@@ -8,6 +8,7 @@ import (
 
 	"github.com/vungxa/vungxa/crdt/normal"
 	"github.com/vungxa/vungxa/internal/lazyregexp"
+	"github.com/vungxa/vungxa/node/internal/base/fold"
 	"github.com/vungxa/vungxa/node/internal/base/units"
 	"github.com/vungxa/vungxa/node/schema"
 	"github.com/vungxa/vungxa/node/schema/yamlfile"
@@ -109,7 +110,7 @@ var wordings = []struct {
 
 // simplify makes one form of headings such as "Họ tên cán bộ thụ lý" and "Người xử lý".
 func simplify(heading string) string {
-	words := schema.Words(brackets.ReplaceAllString(heading, " "))
+	words := fold.Words(brackets.ReplaceAllString(heading, " "))
 	for i, word := range words {
 		if long, ok := abbreviations[word]; ok {
 			words[i] = long

@@ -9,6 +9,7 @@ import (
 	"github.com/vungxa/vungxa/internal/lazyregexp"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/infer/accents"
+	"github.com/vungxa/vungxa/node/internal/base/fold"
 	"github.com/vungxa/vungxa/node/internal/base/numbers"
 	"github.com/vungxa/vungxa/node/internal/base/units"
 	"github.com/vungxa/vungxa/node/schema"
@@ -70,7 +71,7 @@ func (v *converter) newCell(f *schema.Field) *cell {
 // match is unambiguous.
 type vocabulary [len(spellings)]map[string]string
 
-var spellings = [...]func(string) string{clean, func(s string) string { return strings.ToLower(clean(s)) }, schema.Fold}
+var spellings = [...]func(string) string{clean, func(s string) string { return strings.ToLower(clean(s)) }, fold.Text}
 
 const ambiguous = "\x00"
 
@@ -194,7 +195,7 @@ func (c *cell) parse(from sheet.Cell) (any, *node.FieldError) {
 	}
 	switch c.field.Type {
 	case schema.Bool:
-		if answer, ok := answers[schema.Fold(text)]; ok {
+		if answer, ok := answers[fold.Text(text)]; ok {
 			return answer, nil
 		}
 	case schema.Decimal:

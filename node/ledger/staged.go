@@ -27,6 +27,9 @@ type Staged struct {
 // KindStaged is the kind of the items that hold Staged entries, by log.
 const KindStaged = "staged"
 
+// KindGroup is the kind of the local items that hold a hub group's certificate, by its hash.
+const KindGroup = "group"
+
 // maxStaged is the largest encoded Staged that is decoded, in bytes: a segment with its metadata.
 const maxStaged = wire.MaxLongSegment
 

@@ -25,6 +25,7 @@ import (
 	"github.com/vungxa/vungxa/node/auth"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/base/fields"
+	"github.com/vungxa/vungxa/node/internal/base/fold"
 	"github.com/vungxa/vungxa/node/internal/base/memo"
 	"github.com/vungxa/vungxa/node/schema"
 )
@@ -274,7 +275,7 @@ func Handle(name string, taken func(string) bool) string {
 			return r
 		}
 		return '-'
-	}, strings.Join(schema.Words(name), "-"))
+	}, strings.Join(fold.Words(name), "-"))
 	base := strings.Trim(plain, "-")
 	if base == "" {
 		base = "can-bo"

@@ -13,7 +13,7 @@ import (
 	"sync"
 	"unicode"
 
-	"github.com/vungxa/vungxa/node/schema"
+	"github.com/vungxa/vungxa/node/internal/base/fold"
 )
 
 // list is the national list as text: a line with each province's code and name, then one for each of its communes.
@@ -109,13 +109,13 @@ func FindProvince(code string) (p Province, communes []Commune, ok bool) {
 // folded are the list's lines as they are searched. Folding takes longer than a search, and
 // a node that is founded already never needs it.
 var folded = sync.OnceValue(func() []string {
-	return strings.Split(schema.Fold(strings.ReplaceAll(list, "\n", " | ")), " | ")
+	return strings.Split(fold.Text(strings.ReplaceAll(list, "\n", " | ")), " | ")
 })
 
 // Search returns up to most communes, best first. Each word of text must be a prefix of a word of the commune's name,
 // its province's name or its code. Accents and letter case are ignored.
 func Search(text string, most int) []Commune {
-	words := schema.Words(text)
+	words := fold.Words(text)
 	if len(words) == 0 {
 		return nil
 	}
@@ -129,7 +129,7 @@ func Search(text string, most int) []Commune {
 	for line, c := range each {
 		if of != c.Province.Code {
 			of = c.Province.Code
-			in = split(schema.Fold(c.Province.Name))
+			in = split(fold.Text(c.Province.Name))
 		}
 		if far, ok := distance(words, split(folded()[line]), in); ok {
 			found = append(found, hit{c, far})
@@ -159,18 +159,18 @@ func called(name string) []string {
 // IsCalled reports whether a text is a whole name, with or without its kind (Xã, Phường, Đặc khu). Accents and letter
 // case don't count.
 func IsCalled(name, text string) bool {
-	return slices.Contains(called(strings.Join(schema.Words(name), " ")), strings.Join(schema.Words(text), " "))
+	return slices.Contains(called(strings.Join(fold.Words(name), " ")), strings.Join(fold.Words(text), " "))
 }
 
 // Named returns the communes whose whole name is text, with or without their kind (Xã, Phường, Đặc khu) and their
 // province. Accents and letter case are ignored.
 func Named(text string) (found []Commune) {
-	wanted := strings.Join(schema.Words(text), " ")
+	wanted := strings.Join(fold.Words(text), " ")
 	for line, c := range each {
 		own := strings.Join(split(folded()[line])[1:], " ") // after the code
 		for _, name := range called(own) {
 			rest, ok := strings.CutPrefix(wanted, name)
-			if ok && (rest == "" || slices.Contains(called(strings.Join(schema.Words(c.Province.Name), " ")), strings.TrimPrefix(rest, " "))) {
+			if ok && (rest == "" || slices.Contains(called(strings.Join(fold.Words(c.Province.Name), " ")), strings.TrimPrefix(rest, " "))) {
 				found = append(found, c)
 				break
 			}

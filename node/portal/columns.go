@@ -7,6 +7,7 @@ import (
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/imports"
 	"github.com/vungxa/vungxa/node/internal/base/facts"
+	"github.com/vungxa/vungxa/node/internal/base/fold"
 	"github.com/vungxa/vungxa/node/internal/office/layouts"
 	"github.com/vungxa/vungxa/node/schema"
 	"github.com/vungxa/vungxa/node/sheet"
@@ -79,7 +80,7 @@ func (p *comparing) revise(columns []imports.Proposal) {
 func prefer(columns []imports.Proposal, field, headings string) {
 	for heading := range strings.FieldsSeq(headings) {
 		for i, c := range columns {
-			if name, _, _ := strings.Cut(c.Heading, "("); strings.Join(schema.Words(name), "") != heading {
+			if name, _, _ := strings.Cut(c.Heading, "("); strings.Join(fold.Words(name), "") != heading {
 				continue
 			}
 			for c.Field != field && columnOf(columns, field) >= 0 {

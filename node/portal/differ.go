@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/vungxa/vungxa/node/internal/base/fields"
+	"github.com/vungxa/vungxa/node/internal/base/fold"
 	"github.com/vungxa/vungxa/node/schema"
 )
 
@@ -77,7 +78,7 @@ func plain(s string) string {
 	if digits := strings.NewReplacer(" ", "", ".", "", "-", "").Replace(s); digits != "" && strings.Trim(digits, "0123456789") == "" {
 		return strings.TrimLeft(digits, "0")
 	}
-	return strings.Join(schema.Words(s), " ")
+	return strings.Join(fold.Words(s), " ")
 }
 
 // goesOn reports whether the list's status is later than ours. One that would reopen a finished dossier isn't, nor one

@@ -8,7 +8,7 @@ import (
 	"github.com/vungxa/vungxa/internal/lazyregexp"
 	"github.com/vungxa/vungxa/node/imports"
 	"github.com/vungxa/vungxa/node/internal/base/fields"
-	"github.com/vungxa/vungxa/node/schema"
+	"github.com/vungxa/vungxa/node/internal/base/fold"
 )
 
 // Days are the first and the last of some days, written as 2026-12-31.
@@ -41,7 +41,7 @@ func (p *Plan) findGap(own []imports.Row) error {
 
 // beginning returns the first day that the list's title states, or else its first receipt.
 func (p *Plan) beginning(own []imports.Row) (ms int64, isStated bool) {
-	if m := statedBeginning.FindStringSubmatch(schema.Fold(p.Preview.Title)); m != nil {
+	if m := statedBeginning.FindStringSubmatch(fold.Text(p.Preview.Title)); m != nil {
 		day, err := time.ParseInLocation("2/1/2006", strings.Join(m[1:], "/"), p.by.Desk.Pack().Zone())
 		if err == nil && day.UnixMilli() <= p.exportedMS {
 			return day.UnixMilli(), true

@@ -7,10 +7,10 @@ import (
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/imports"
 	"github.com/vungxa/vungxa/node/internal/base/fields"
+	"github.com/vungxa/vungxa/node/internal/base/fold"
 	"github.com/vungxa/vungxa/node/internal/base/names"
 	"github.com/vungxa/vungxa/node/internal/base/naturalkey"
 	"github.com/vungxa/vungxa/node/internal/people/households"
-	"github.com/vungxa/vungxa/node/schema"
 )
 
 // namesAnother reports whether a row seems to be about another person than the dossier with its code. One of the two
@@ -43,7 +43,7 @@ func isSmallCorrection(a, b string) bool {
 	if len(x) <= 1 && len(y) <= 1 || len(x) == 2 && slices.Equal(y, []rune{x[1], x[0]}) {
 		return true
 	}
-	long, short := schema.Words(a), schema.Words(b)
+	long, short := fold.Words(a), fold.Words(b)
 	if len(long) < len(short) {
 		long, short = short, long
 	}

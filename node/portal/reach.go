@@ -14,6 +14,7 @@ import (
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/imports"
 	"github.com/vungxa/vungxa/node/internal/base/fields"
+	"github.com/vungxa/vungxa/node/internal/base/fold"
 	"github.com/vungxa/vungxa/node/internal/base/naturalkey"
 	"github.com/vungxa/vungxa/node/internal/base/portallists"
 	"github.com/vungxa/vungxa/node/internal/base/savetime"
@@ -179,7 +180,7 @@ func (p *Plan) chooseDay(own []imports.Row) error {
 		p.exportedMS, lastMS = codeMS, max(lastMS, codeMS)
 	}
 	var day time.Time
-	for _, m := range statedDay.FindAllStringSubmatch(schema.Fold(p.Preview.Title), -1) {
+	for _, m := range statedDay.FindAllStringSubmatch(fold.Text(p.Preview.Title), -1) {
 		stated, err := time.ParseInLocation("2/1/2006", strings.Join(m[1:], "/"), zone)
 		if err == nil && stated.UnixMilli() <= lastMS && (day.IsZero() || stated.Before(day)) {
 			day = stated

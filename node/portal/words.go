@@ -8,8 +8,8 @@ import (
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/imports"
 	"github.com/vungxa/vungxa/node/internal/base/fields"
+	"github.com/vungxa/vungxa/node/internal/base/fold"
 	"github.com/vungxa/vungxa/node/reception"
-	"github.com/vungxa/vungxa/node/schema"
 )
 
 // wordsCollection has the statuses that an administrator has explained for the portal alone.
@@ -52,7 +52,7 @@ func (p *comparing) recallWords() (err error) {
 // asStored spells a status as wordsCollection does, where it may have been typed without accents.
 func (p *comparing) asStored(text string) string {
 	for _, w := range slices.Backward(p.stored) {
-		if schema.Fold(w.text) == schema.Fold(text) {
+		if fold.Text(w.text) == fold.Text(text) {
 			return w.text
 		}
 	}
@@ -84,9 +84,9 @@ func (p *comparing) lacksStatus(row imports.Row) bool {
 
 // wasMisread reports whether a dossier has the status that its row's word meant until the officer changed her answer.
 func (p *Plan) wasMisread(line Line) bool {
-	status, word := p.list.c.StatusField, schema.Fold(p.list.words[line.Row])
+	status, word := p.list.c.StatusField, fold.Text(p.list.words[line.Row])
 	i := columnOf(p.Preview.Columns, status)
 	return i >= 0 && slices.ContainsFunc(p.Preview.Columns[i].Known, func(w imports.Word) bool {
-		return schema.Fold(w.Text) == word && w.Meaning == line.Record.Values[status]
+		return fold.Text(w.Text) == word && w.Meaning == line.Record.Values[status]
 	})
 }

@@ -34,6 +34,7 @@ import (
 	"sync"
 
 	"github.com/vungxa/vungxa/node/due"
+	"github.com/vungxa/vungxa/node/internal/base/fold"
 	"github.com/vungxa/vungxa/node/packs"
 	"github.com/vungxa/vungxa/node/schema"
 )
@@ -272,10 +273,10 @@ func asksOf(pack *schema.Pack, code string) (asks []Ask) {
 }
 
 func (l *List) add(e entry) {
-	e.words = schema.Words(e.code + " " + e.short + " " + e.name + " " + e.field)
-	e.englishWords = schema.Words(l.english[e.name])
+	e.words = fold.Words(e.code + " " + e.short + " " + e.name + " " + e.field)
+	e.englishWords = fold.Words(l.english[e.name])
 	for _, phrase := range l.said[e.code] {
-		e.said = append(e.said, schema.Words(phrase))
+		e.said = append(e.said, fold.Words(phrase))
 	}
 	if i, listed := l.byCode[e.code]; listed {
 		l.entries[i] = e
@@ -399,7 +400,7 @@ func (e *entry) isMostUsed() bool { return e.whole != nil && e.whole.MostUsed }
 // those whose name has the words earliest. An old code finds its successor. A replaced procedure itself is found only
 // while the office or the province has its own version of it.
 func (l *List) Find(text string, own []Own, limit int) []Found {
-	words := schema.Words(text)
+	words := fold.Words(text)
 	code := strings.TrimSpace(text)
 	successor := l.successors[code].Code
 	type scored struct {
@@ -410,7 +411,7 @@ func (l *List) Find(text string, own []Own, limit int) []Found {
 	said := map[string]Own{}
 	for _, o := range own {
 		said[o.Code] = o
-		if score, ok := match(words, schema.Words(o.Code+" "+o.Name+" "+o.Field)); ok && !o.Ended && !l.named(o) {
+		if score, ok := match(words, fold.Words(o.Code+" "+o.Name+" "+o.Field)); ok && !o.Ended && !l.named(o) {
 			all = append(all, scored{Found{Code: o.Code, Name: o.Name, Field: o.Field, Own: !o.Province, Province: o.Province}, score})
 		}
 	}

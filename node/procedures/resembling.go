@@ -4,14 +4,14 @@ import (
 	"cmp"
 	"slices"
 
-	"github.com/vungxa/vungxa/node/schema"
+	"github.com/vungxa/vungxa/node/internal/base/fold"
 )
 
 // Resembling returns at most limit procedures that share the most pairs of syllables with a name, the closest first.
 // Unlike [List.Find], it tolerates words that a procedure's name lacks.
 func (l *List) Resembling(name string, limit int) (found []Found) {
 	const fading, longName = 20, 1000 // in syllables; length only settles between names that share the same
-	words, pairs := schema.Words(name), map[[2]string]int{}
+	words, pairs := fold.Words(name), map[[2]string]int{}
 	for i := len(words) - 1; i > 0; i-- {
 		pairs[[2]string{words[i-1], words[i]}] = i
 	}

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/vungxa/vungxa/node/internal/base/fields"
+	"github.com/vungxa/vungxa/node/internal/base/fold"
 	"github.com/vungxa/vungxa/node/schema"
 )
 
@@ -72,7 +73,7 @@ func (s *Sectors) named(written string) string {
 			item, _ := s.labels.Item(written)
 			name = cmp.Or(item.Label.VI, written)
 		}
-		name = cmp.Or(s.closest(strings.Join(schema.Words(name), " ")), name)
+		name = cmp.Or(s.closest(strings.Join(fold.Words(name), " ")), name)
 		s.written[written] = name
 	}
 	return name
@@ -85,7 +86,7 @@ func (s *Sectors) closest(words string) (best string) {
 		s.plain = map[string]string{}
 		for _, name := range s.national {
 			if _, done := s.plain[name]; !done {
-				s.plain[name] = strings.Join(schema.Words(name), " ")
+				s.plain[name] = strings.Join(fold.Words(name), " ")
 			}
 		}
 	}

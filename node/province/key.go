@@ -12,41 +12,18 @@ import (
 	"github.com/vungxa/vungxa/internal/drivefs"
 	"github.com/vungxa/vungxa/internal/osfile"
 	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/home"
 	"github.com/vungxa/vungxa/node/internal/base/level"
 	"github.com/vungxa/vungxa/node/store/durable"
 	"github.com/vungxa/vungxa/node/store/keyring"
 	"github.com/vungxa/vungxa/node/store/sealed"
 )
 
-// KeyFolder is the folder of a province's key, in the hub's directory or on a USB drive. It holds a key file that a
-// passphrase opens (package keyring), and the province's key encrypted with it.
-const KeyFolder = "province-key"
-
-const (
-	fileKey    = "province-key.sealed"
-	purposeKey = "province key"
-)
-
-// KeyFiles returns the relative names of the files of a province's key in a directory, or none if the key is elsewhere.
-// The key counts as present once the last file is. They are useless without the passphrase.
-func KeyFiles(dir string) (names []string) {
-	if _, err := drivefs.Place(dir).Stat(filepath.Join(dir, KeyFolder, fileKey)); !mayExist(err) {
-		return nil
-	}
-	for _, name := range []string{keyring.FileName, keyring.CopyName, fileKey} {
-		if _, err := drivefs.Place(dir).Stat(filepath.Join(dir, KeyFolder, name)); mayExist(err) {
-			names = append(names, filepath.Join(KeyFolder, name))
-		}
-	}
-	return names
-}
-
-// mayExist keeps the files of a drive that doesn't answer in the list, so that a copy fails rather than lacks them.
-func mayExist(statErr error) bool { return statErr == nil || errors.Is(statErr, drivefs.ErrStalled) }
+const purposeKey = "province key"
 
 // HasKey reports whether a directory holds a province's key.
 func HasKey(dir string) bool {
-	_, err := drivefs.Place(dir).Stat(filepath.Join(dir, KeyFolder, fileKey))
+	_, err := drivefs.Place(dir).Stat(filepath.Join(dir, home.ProvinceKeyFolder, home.FileProvinceKey))
 	return err == nil
 }
 
@@ -62,7 +39,7 @@ func PutKey(dir string, key ed25519.PrivateKey, passphrase string, rand io.Reade
 			"the passphrase of the {province}'s key has at least %d characters and at most %d bytes",
 			keyring.MinPassword, keyring.MaxPassword)
 	}
-	folder := filepath.Join(dir, KeyFolder)
+	folder := filepath.Join(dir, home.ProvinceKeyFolder)
 	if err := os.RemoveAll(folder); err != nil { // left by an interrupted attempt, and useless without the key
 		return fmt.Errorf("make room for the province's key: %w", err)
 	}
@@ -74,13 +51,13 @@ func PutKey(dir string, key ed25519.PrivateKey, passphrase string, rand io.Reade
 	if err != nil {
 		return err
 	}
-	return durable.WriteFile(filepath.Join(folder, fileKey), b)
+	return durable.WriteFile(filepath.Join(folder, home.FileProvinceKey), b)
 }
 
 // ReplaceKey seals a province's key by a new passphrase, in place of the one that a directory may have. The old one
 // is removed only when the new one is whole. After a crash between the two, the caller runs it again.
 func ReplaceKey(dir string, key ed25519.PrivateKey, passphrase string, rand io.Reader) (err error) {
-	scratch, folder := filepath.Join(dir, KeyFolder+".next"), filepath.Join(dir, KeyFolder)
+	scratch, folder := filepath.Join(dir, home.ProvinceKeyFolder+".next"), filepath.Join(dir, home.ProvinceKeyFolder)
 	if err := os.RemoveAll(scratch); err != nil {
 		return fmt.Errorf("make room for the province's key: %w", err)
 	}
@@ -91,7 +68,7 @@ func ReplaceKey(dir string, key ed25519.PrivateKey, passphrase string, rand io.R
 	if err := os.RemoveAll(folder); err != nil {
 		return fmt.Errorf("remove the province's key under its old passphrase: %w", err)
 	}
-	if err := osfile.Rename(filepath.Join(scratch, KeyFolder), folder); err != nil {
+	if err := osfile.Rename(filepath.Join(scratch, home.ProvinceKeyFolder), folder); err != nil {
 		return fmt.Errorf("put the province's key in place: %w; enter it again", err)
 	}
 	return durable.SyncDir(dir)
@@ -103,7 +80,7 @@ func OpenKey(dirs []string, public ed25519.PublicKey, passphrase string, rand io
 		if !HasKey(dir) {
 			continue
 		}
-		key, err := openKey(filepath.Join(dir, KeyFolder), passphrase, rand)
+		key, err := openKey(filepath.Join(dir, home.ProvinceKeyFolder), passphrase, rand)
 		if err != nil {
 			return nil, err
 		}
@@ -136,7 +113,7 @@ func openKey(folder, passphrase string, rand io.Reader) (ed25519.PrivateKey, err
 	if err != nil {
 		return nil, err
 	}
-	b, err := drivefs.Place(folder).ReadFile(filepath.Join(folder, fileKey))
+	b, err := drivefs.Place(folder).ReadFile(filepath.Join(folder, home.FileProvinceKey))
 	if err != nil {
 		return nil, fmt.Errorf("read the province's key: %w", err)
 	}
@@ -160,7 +137,7 @@ func MoveKey(from, to string) error {
 		return level.Errorf(node.NotFound, "Trong %s không có khóa của {tỉnh}.",
 			"there is no {province}'s key in %s", from)
 	}
-	if _, err := drivefs.Place(to).Stat(filepath.Join(to, KeyFolder, fileKey)); errors.Is(err, drivefs.ErrStalled) {
+	if _, err := drivefs.Place(to).Stat(filepath.Join(to, home.ProvinceKeyFolder, home.FileProvinceKey)); errors.Is(err, drivefs.ErrStalled) {
 		return err
 	} else if err == nil {
 		return level.Errorf(node.Conflict, "Trong %s đã có khóa của {tỉnh}. Không có gì bị ghi đè.",
@@ -172,16 +149,16 @@ func MoveKey(from, to string) error {
 	}
 	if err != nil { // so that it can be tried again
 		return errors.Join(fmt.Errorf("move the province's key: %w; it is still in %s", err, from),
-			drivefs.Place(to).RemoveAll(filepath.Join(to, KeyFolder)))
+			drivefs.Place(to).RemoveAll(filepath.Join(to, home.ProvinceKeyFolder)))
 	}
-	if err := drivefs.Place(from).RemoveAll(filepath.Join(from, KeyFolder)); err != nil {
+	if err := drivefs.Place(from).RemoveAll(filepath.Join(from, home.ProvinceKeyFolder)); err != nil {
 		return fmt.Errorf("the province's key was copied, but is still here too: %w", err)
 	}
 	return drivefs.Place(from).SyncDir(from)
 }
 
 func copyKey(from, to string) error {
-	for _, name := range KeyFiles(from) {
+	for _, name := range home.ProvinceKeyFiles(from) {
 		b, err := drivefs.Place(from).ReadFile(filepath.Join(from, name))
 		if err == nil {
 			err = drivefs.Place(to).WriteFile(filepath.Join(to, name), b)
@@ -195,7 +172,7 @@ func copyKey(from, to string) error {
 
 // sameKey returns an error if the two copies of the key differ.
 func sameKey(from, to string) error {
-	for _, name := range KeyFiles(from) {
+	for _, name := range home.ProvinceKeyFiles(from) {
 		want, err := drivefs.Place(from).ReadFile(filepath.Join(from, name))
 		if err != nil {
 			return err

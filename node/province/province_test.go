@@ -15,6 +15,7 @@ import (
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/due"
+	"github.com/vungxa/vungxa/node/home"
 	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/places"
 	"github.com/vungxa/vungxa/sync/identity"
@@ -224,7 +225,7 @@ func TestKeyIsReadBack(t *testing.T) {
 	dir, stick := t.TempDir(), t.TempDir()
 	err := errors.Join(PutKey(dir, testkit.Must(newKey()), "một câu dễ nhớ", rand.Reader), copyKey(dir, stick), sameKey(dir, stick))
 	testkit.Check(t, err)
-	testkit.Check(t, os.Truncate(filepath.Join(stick, KeyFolder, fileKey), 9))
+	testkit.Check(t, os.Truncate(filepath.Join(stick, home.ProvinceKeyFolder, home.FileProvinceKey), 9))
 	if sameKey(dir, stick) == nil {
 		t.Error("half a key passes for the whole")
 	}

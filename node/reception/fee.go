@@ -102,7 +102,7 @@ func (d *Desk) rates(code, day string) ([]procedures.Fee, error) {
 
 // amountIn reads a fee that is one amount, such as "20.000 đồng/tờ khai". It returns nil for anything with conditions.
 func amountIn(text string) *int64 {
-	if slices.Contains([]string{"mien phi", "khong", "khong thu"}, fold(text)) {
+	if slices.Contains([]string{"mien phi", "khong", "khong thu"}, foldedWords(text)) {
 		return new(int64)
 	}
 	price, per, _ := strings.Cut(text, "/")

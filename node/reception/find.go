@@ -9,6 +9,7 @@ import (
 
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/base/fields"
+	"github.com/vungxa/vungxa/node/internal/base/fold"
 	"github.com/vungxa/vungxa/node/internal/base/names"
 	"github.com/vungxa/vungxa/node/schema"
 )
@@ -36,7 +37,7 @@ const looked = 40
 func (d *Desk) Find(ctx context.Context, words string, limit int) (Found, error) {
 	var out Found
 	text := cmp.Or(withoutYears(words), words)
-	if len(schema.Words(text)) == 0 {
+	if len(fold.Words(text)) == 0 {
 		return out, nil
 	}
 	var all []*engine.View

@@ -11,8 +11,8 @@ import (
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/base/fields"
+	"github.com/vungxa/vungxa/node/internal/base/fold"
 	"github.com/vungxa/vungxa/node/internal/base/memo"
-	"github.com/vungxa/vungxa/node/schema"
 )
 
 const (
@@ -214,7 +214,7 @@ var kinds = lazyregexp.New(`^(xa|phuong|dac khu|thi tran) `)
 func initials(commune string) string {
 	name, _, _ := strings.Cut(commune, "(")
 	letters := ""
-	for _, w := range strings.Fields(kinds.ReplaceAllString(schema.Fold(name), "")) {
+	for _, w := range strings.Fields(kinds.ReplaceAllString(fold.Text(name), "")) {
 		letters += lettersOf(w[:1])
 	}
 	return letters[:min(len(letters), 6)]
@@ -227,5 +227,5 @@ func lettersOf(s string) string {
 			return -1
 		}
 		return r
-	}, strings.ToUpper(schema.Fold(s)))
+	}, strings.ToUpper(fold.Text(s)))
 }

@@ -11,6 +11,7 @@ import (
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/base/fields"
+	"github.com/vungxa/vungxa/node/internal/base/fold"
 	"github.com/vungxa/vungxa/node/internal/base/names"
 	"github.com/vungxa/vungxa/node/internal/people/duplicates"
 	"github.com/vungxa/vungxa/node/internal/people/households"
@@ -199,7 +200,7 @@ func (p Person) fitsTwoOf(accented []Person) bool {
 
 // withoutYears removes years of birth from a search, since they find no record. A year alone gives "".
 func withoutYears(words string) string {
-	all := schema.Words(words)
+	all := fold.Words(words)
 	rest := slices.DeleteFunc(slices.Clone(all), func(w string) bool {
 		return len(w) == 4 && (strings.HasPrefix(w, "19") || strings.HasPrefix(w, "20")) && strings.Trim(w, "0123456789") == ""
 	})
@@ -249,16 +250,16 @@ func (p Person) same(o Person) bool {
 		return false
 	}
 	if p.Phone != "" && o.Phone != "" {
-		return fold(p.Phone) == fold(o.Phone)
+		return foldedWords(p.Phone) == foldedWords(o.Phone)
 	}
 	if p.Address == "" && o.Address == "" {
 		return p.Number+o.Number+p.Phone+o.Phone == ""
 	}
-	return fold(p.Address) == fold(o.Address)
+	return foldedWords(p.Address) == foldedWords(o.Address)
 }
 
 func (p Person) sharesNumber(o Person) bool {
-	return p.Number != "" && fold(p.Number) == fold(o.Number)
+	return p.Number != "" && foldedWords(p.Number) == foldedWords(o.Number)
 }
 
 // namesDiffer reports whether two people's names are both known and differ, ignoring accents, case, signs and spaces.
@@ -290,9 +291,9 @@ func (p *Person) fill(old Person) {
 // has reports whether search words match the person's name, identity number, telephone, address or date of birth.
 func (p Person) has(words string) bool {
 	number := schema.Number(words)
-	if number != "" && (strings.HasPrefix(fold(p.Number), number) || strings.HasPrefix(fold(p.Phone), number)) {
+	if number != "" && (strings.HasPrefix(foldedWords(p.Number), number) || strings.HasPrefix(foldedWords(p.Phone), number)) {
 		return true
 	}
-	own := schema.Words(strings.Join([]string{p.Name, p.Number, fold(p.Number), p.Phone, fold(p.Phone), p.Address, p.Born}, " "))
-	return names.Match(own, schema.Words(words))
+	own := fold.Words(strings.Join([]string{p.Name, p.Number, foldedWords(p.Number), p.Phone, foldedWords(p.Phone), p.Address, p.Born}, " "))
+	return names.Match(own, fold.Words(words))
 }

@@ -15,6 +15,7 @@ import (
 	"github.com/vungxa/vungxa/node/due"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/base/fields"
+	"github.com/vungxa/vungxa/node/internal/base/fold"
 	"github.com/vungxa/vungxa/node/internal/base/holidays"
 	"github.com/vungxa/vungxa/node/internal/people/duplicates"
 	"github.com/vungxa/vungxa/node/procedures"
@@ -201,10 +202,10 @@ func versionOf(list *procedures.List, own []procedures.Own, code string) (*proce
 	return p, err
 }
 
-// fold normalizes an address or a number for comparison, removing accents and punctuation.
-func fold(s string) string {
+// foldedWords normalizes an address or a number for comparison, removing accents and punctuation.
+func foldedWords(s string) string {
 	if n := schema.Number(s); n != "" {
 		return n
 	}
-	return strings.Join(schema.Words(s), " ")
+	return strings.Join(fold.Words(s), " ")
 }

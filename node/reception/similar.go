@@ -36,7 +36,7 @@ func (d *Desk) Similar(ctx context.Context, c *schema.Collection, values map[str
 	who := personOf(c, &engine.View{Values: values})
 	byName := c.Person.Number == "" && c.Person.Born == "" // a letter often says no more of its sender
 	var asks []engine.Query
-	for _, number := range []string{fold(who.Number), fold(who.Phone)} {
+	for _, number := range []string{foldedWords(who.Number), foldedWords(who.Phone)} {
 		if number != "" {
 			q.Text = number
 			asks = append(asks, q)
@@ -75,7 +75,7 @@ func (p Person) asksAgain(o Person) bool {
 	if p.birthdaysDiffer(o) {
 		return false
 	}
-	return names.Same(p.Name, o.Name) && (isDay(p.Born) && p.Born == o.Born || p.Phone != "" && fold(p.Phone) == fold(o.Phone))
+	return names.Same(p.Name, o.Name) && (isDay(p.Born) && p.Born == o.Born || p.Phone != "" && foldedWords(p.Phone) == foldedWords(o.Phone))
 }
 
 // isDay reports whether a date of birth is a full date, and not only a year.

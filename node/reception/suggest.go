@@ -76,7 +76,7 @@ func (d *Desk) Named(words string) (code, name string) {
 func isMostOf(text, name string) bool {
 	typed, whole := procedure.Words(text), procedure.Words(name)
 	same := func(a, b procedure.Word) bool {
-		return a.Plain == b.Plain && (fold(a.Typed) != a.Plain || spelling.Fits([]string{a.Typed}, []string{b.Typed}))
+		return a.Plain == b.Plain && (foldedWords(a.Typed) != a.Plain || spelling.Fits([]string{a.Typed}, []string{b.Typed}))
 	}
 	for end := len(typed); end <= len(whole); end++ {
 		enough := 2*len(typed) > len(whole) || 2*len(typed) == len(whole) && end == len(whole)
@@ -93,7 +93,7 @@ func byAccident(words string, f procedures.Found, guessed []Asked, list *procedu
 	said := list.Said(f.Code)
 	doubted := said == nil || len(guessed) > 0 && guessed[0].Code != f.Code && guessed[0].Guess.Score >= minBesideRecords
 	names := strings.Join(append([]string{f.Code, f.Name, f.Field, f.Short, list.English(f.Name)}, said...), " ")
-	return doubted && !f.Own && !f.Province && f.Replaces == "" && !strings.Contains(fold(names), fold(words))
+	return doubted && !f.Own && !f.Province && f.Replaces == "" && !strings.Contains(foldedWords(names), foldedWords(words))
 }
 
 // guess returns the procedures that the model suggests for some words, except those that the office no longer receives.

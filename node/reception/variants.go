@@ -5,8 +5,8 @@ import (
 	"strings"
 
 	"github.com/vungxa/vungxa/internal/lazyregexp"
+	"github.com/vungxa/vungxa/node/internal/base/fold"
 	"github.com/vungxa/vungxa/node/procedures"
-	"github.com/vungxa/vungxa/node/schema"
 )
 
 // An official name says what is done, and may go on to say for whom or in which case. Variants are procedures of one
@@ -84,7 +84,7 @@ func withVariants(text string, all []Asked, list *procedures.List, own []procedu
 // condition is negated, the search must be so too: "phải xin phép" is a part of "không phải xin phép".
 func statesCondition(text string, a Asked, variant procedures.Found) bool {
 	_, condition := splitName(a.Name)
-	typed, own, others := schema.Words(text), schema.Words(condition), schema.Words(variant.Name)
+	typed, own, others := fold.Words(text), fold.Words(condition), fold.Words(variant.Name)
 	negated := func(words []string) bool { return slices.Contains(words, "khong") || slices.Contains(words, "chua") }
 	if a.Guess != nil || negated(own) != negated(typed) {
 		return false

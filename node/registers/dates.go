@@ -5,7 +5,7 @@ import (
 	"time"
 
 	"github.com/vungxa/vungxa/internal/lazyregexp"
-	"github.com/vungxa/vungxa/node/schema"
+	"github.com/vungxa/vungxa/node/internal/base/fold"
 )
 
 // written matches "trước 15/1", "ngày 15-01-2027" and "ngày 15 tháng 1 năm 2027" in folded
@@ -17,7 +17,7 @@ var written = lazyregexp.New(`\b(?:ngay|truoc|han|den|nhat|vao):? (\d{1,2})(?:[/
 func dateIn(text string, wrote time.Time) (day time.Time, ok bool) {
 	from := time.Date(wrote.Year(), wrote.Month(), wrote.Day(), 0, 0, 0, 0, wrote.Location())
 	number := func(s string) int { n, _ := strconv.Atoi(s); return n } // digits, by the pattern
-	for _, m := range written.FindAllStringSubmatch(schema.Fold(text), -1) {
+	for _, m := range written.FindAllStringSubmatch(fold.Text(text), -1) {
 		years, until := []int{from.Year(), from.Year() + 1}, from.AddDate(0, 9, 0)
 		if m[3] != "" {
 			years, until = []int{number(m[3]), 2000 + number(m[3])}, from.AddDate(10, 0, 0)

@@ -9,6 +9,7 @@ import (
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/base/facts"
 	"github.com/vungxa/vungxa/node/internal/base/fields"
+	"github.com/vungxa/vungxa/node/internal/base/fold"
 	"github.com/vungxa/vungxa/node/internal/base/turns"
 	"github.com/vungxa/vungxa/node/schema"
 )
@@ -189,17 +190,17 @@ func (s staff) told(c *schema.Collection, r Reminder) bool {
 	switch {
 	case r.Level >= Chairman && s.leads, r.Level >= Head && s.heads(department):
 		return true
-	case values[schema.EncryptedComplaint] == true && !s.present[schema.Fold(holder)] && (s.leads || s.isMe(by)):
+	case values[schema.EncryptedComplaint] == true && !s.present[fold.Text(holder)] && (s.leads || s.isMe(by)):
 		return true // Leaders see it only at a marked machine, so it doesn't wait to be escalated.
 	case (r.Reason == Approval || awaited) && len(c.Pending(values)) > 0:
 		return s.leads
 	case awaited:
-		return s.isMe(turn.Approver) || !s.present[schema.Fold(turn.Approver)] && s.approves(c, values)
-	case s.present[schema.Fold(holder)]:
+		return s.isMe(turn.Approver) || !s.present[fold.Text(turn.Approver)] && s.approves(c, values)
+	case s.present[fold.Text(holder)]:
 		return s.isMe(holder)
 	case s.department(department).code != "" && !c.IsSecret(values):
 		return s.worksIn(department)
-	case !s.present[schema.Fold(by)] && (r.Reason == Overdue || r.Reason == Nobody):
+	case !s.present[fold.Text(by)] && (r.Reason == Overdue || r.Reason == Nobody):
 		return s.leads || s.isMe(by)
 	}
 	return s.isMe(by)

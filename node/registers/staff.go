@@ -6,6 +6,7 @@ import (
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node/auth"
 	"github.com/vungxa/vungxa/node/internal/base/fields"
+	"github.com/vungxa/vungxa/node/internal/base/fold"
 	"github.com/vungxa/vungxa/node/schema"
 )
 
@@ -19,8 +20,8 @@ const (
 // stands for neither.
 func ViewerOf(me auth.Officer, all []auth.Officer) *schema.Viewer {
 	v := &schema.Viewer{Names: []string{me.ID}, Roles: me.Roles}
-	name := schema.Fold(me.Name)
-	if !slices.ContainsFunc(all, func(o auth.Officer) bool { return o.ID != me.ID && (schema.Fold(o.Name) == name || o.ID == name) }) {
+	name := fold.Text(me.Name)
+	if !slices.ContainsFunc(all, func(o auth.Officer) bool { return o.ID != me.ID && (fold.Text(o.Name) == name || o.ID == name) }) {
 		v.Names = append(v.Names, me.Name)
 	}
 	return v
@@ -44,7 +45,7 @@ func (o *Office) staff() (s staff, err error) {
 	s = staff{me: ViewerOf(o.Me, o.Officers), leads: o.Desk.Pack().Oversees(o.Me.Roles), present: map[string]bool{}}
 	for _, officer := range o.Officers {
 		if slices.Contains(o.Desk.Pack().Rights(officer.Roles), schema.Write) {
-			s.present[officer.ID], s.present[schema.Fold(officer.Name)] = true, true
+			s.present[officer.ID], s.present[fold.Text(officer.Name)] = true, true
 		}
 	}
 	if s.departments, err = o.units(departments); err == nil {
@@ -73,7 +74,7 @@ func (o *Office) units(collection string) (all []unit, err error) {
 	return all, err
 }
 
-func same(a, b string) bool { return a != "" && (a == b || schema.Fold(a) == schema.Fold(b)) }
+func same(a, b string) bool { return a != "" && (a == b || fold.Text(a) == fold.Text(b)) }
 
 func (s staff) isMe(name string) bool {
 	return slices.ContainsFunc(s.me.Names, func(mine string) bool { return same(name, mine) })

@@ -13,6 +13,7 @@ import (
 	"github.com/vungxa/vungxa/node/internal/base/facts"
 	"github.com/vungxa/vungxa/node/internal/base/facts/steps"
 	"github.com/vungxa/vungxa/node/internal/base/fields"
+	"github.com/vungxa/vungxa/node/internal/base/fold"
 	"github.com/vungxa/vungxa/node/internal/base/steplog"
 	"github.com/vungxa/vungxa/node/reception"
 	"github.com/vungxa/vungxa/node/schema"
@@ -221,7 +222,7 @@ func (o *Office) covers(code, field string) bool {
 			item, _ := list.Item(code)
 			code = cmp.Or(item.Label.VI, code)
 		}
-		return " " + strings.Join(schema.Words(code), " ") + " "
+		return " " + strings.Join(fold.Words(code), " ") + " "
 	}
 	a, b := words(code), words(field)
 	return field != "" && (strings.Contains(a, b) || strings.Contains(b, a))

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"github.com/vungxa/vungxa/node/internal/base/dates"
+	"github.com/vungxa/vungxa/node/internal/base/fold"
 )
 
 // This file translates between answers and the lines "question: answer", which are all that older programs know.
@@ -19,7 +20,7 @@ func IsNone(answer string) bool {
 	return slices.Contains([]string{"khong", "khongco", "chuaco", "khongro", "khongbiet", "none"}, squeeze(answer))
 }
 
-func squeeze(s string) string { return strings.Join(Words(s), "") }
+func squeeze(s string) string { return strings.Join(fold.Words(s), "") }
 
 func (c *Collection) linesOf(values map[string]any) []string {
 	lines, _ := values[c.Answers.Lines].([]string)

@@ -127,39 +127,7 @@ func TestSortKeyFromManyGoroutines(t *testing.T) {
 	wg.Wait()
 }
 
-func TestFold(t *testing.T) {
-	for in, want := range map[string]string{
-		"Nguyễn  Thị\tÁNH":   "nguyen thi anh",
-		"ĐÔNG đỏ":            "dong do",
-		"Ho\u0300a":          "hoa",
-		" hoà/hòa ":          "hoa/hoa",
-		"Ｆｕｌｌ ①":             "full 1",
-		"İstanbul":           "istanbul",
-		"G09.20-20260609":    "g09.20-20260609",
-		"\u0110\u01b0\u01a1": "duo",
-	} {
-		if got := Fold(in); got != want {
-			t.Errorf("Fold(%q) = %q, want %q", in, got, want)
-		}
-	}
-}
-
-func TestFoldProperties(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
-		s := rapid.String().Draw(t, "s")
-		if once := Fold(s); Fold(once) != once {
-			t.Fatalf("%q folds to %q, and that to %q", s, once, Fold(once))
-		}
-		if Fold(norm.NFD.String(s)) != Fold(norm.NFC.String(s)) {
-			t.Fatalf("%q folds differently composed and decomposed", s)
-		}
-	})
-}
-
-func TestWordsAndTokens(t *testing.T) {
-	if got, want := Words("Số 12/3, thôn Đoài — 1.001193"), []string{"so", "12", "3", "thon", "doai", "1", "001193"}; !slices.Equal(got, want) {
-		t.Errorf("got %v, want %v", got, want)
-	}
+func TestNumbersAndTokens(t *testing.T) {
 	for text, want := range map[string]string{
 		"0902222222": "0902222222", " 0902.222.222": "0902222222", "0902-222-222": "0902222222", "+84 902 222 222": "0902222222",
 		"12 34": "", "Gọi 0902 222 222": "", "2026-12-22 lúc 8": "", "": "",
@@ -167,9 +135,6 @@ func TestWordsAndTokens(t *testing.T) {
 		if got := Number(text); got != want {
 			t.Errorf("the number of %q is %q; want %q", text, got, want)
 		}
-	}
-	if got := Words(strings.Repeat("a", 100)); len(got[0]) != maxTokenRunes {
-		t.Errorf("a word of %d runes was kept", len(got[0]))
 	}
 	c := &Collection{Fields: []*Field{{Name: "A", Search: true}, {Name: "B"}, {Name: "C", Search: true}, {Name: "D", Search: true}}}
 	got := c.Tokens(map[string]any{"A": "Thôn Đoài", "B": "hidden", "C": []string{"đoài", "Bắc"}, "D": int64(5)})

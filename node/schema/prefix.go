@@ -1,6 +1,10 @@
 package schema
 
-import "strings"
+import (
+	"strings"
+
+	"github.com/vungxa/vungxa/node/internal/base/fold"
+)
 
 // ShownCode returns a record's number as people are shown it: a yearly number has the collection's prefix. A
 // consecutive number takes its place once there is one.
@@ -18,7 +22,7 @@ func (c *Collection) ShownCode(values map[string]any) string {
 // WithoutCodePrefix turns a number as it is shown into the number as it is stored. Other text stays as it is.
 func (c *Collection) WithoutCodePrefix(text string) string {
 	words := strings.Fields(text)
-	if len(words) == 2 && Fold(words[0]) == Fold(c.CodePrefix) && yearly.MatchString(words[1]) {
+	if len(words) == 2 && fold.Text(words[0]) == fold.Text(c.CodePrefix) && yearly.MatchString(words[1]) {
 		return words[1]
 	}
 	return text

@@ -1,6 +1,10 @@
 package schema
 
-import "slices"
+import (
+	"slices"
+
+	"github.com/vungxa/vungxa/node/internal/base/fold"
+)
 
 // Secret says which records of a collection only a few may see: officers with one of the
 // roles, and those whom a record names as its holder, giver or helper.
@@ -60,7 +64,7 @@ func (kind Tag) of(value any) (tags []Tag) {
 		names = []string{name}
 	}
 	for _, name := range names {
-		tags = append(tags, kind+Tag(Fold(name)))
+		tags = append(tags, kind+Tag(fold.Text(name)))
 	}
 	return tags
 }

@@ -4,8 +4,8 @@ import (
 	"slices"
 	"testing"
 
+	"github.com/vungxa/vungxa/node/internal/base/fold"
 	"github.com/vungxa/vungxa/node/packs"
-	"github.com/vungxa/vungxa/node/schema"
 )
 
 func TestZerosBeforeACountDoNotMakeAnotherNumber(t *testing.T) {
@@ -33,7 +33,7 @@ func TestZerosBeforeACountDoNotMakeAnotherNumber(t *testing.T) {
 }
 
 func TestLookAlikeLettersFoldAlike(t *testing.T) {
-	if got := schema.Fold("\u00d0inh V\u01cen \u0189ức \u00f0i"); got != "dinh van duc di" {
+	if got := fold.Text("\u00d0inh V\u01cen \u0189ức \u00f0i"); got != "dinh van duc di" {
 		t.Errorf("got %q", got)
 	}
 }

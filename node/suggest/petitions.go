@@ -13,6 +13,7 @@ import (
 	"github.com/vungxa/vungxa/node/infer"
 	"github.com/vungxa/vungxa/node/infer/petition"
 	"github.com/vungxa/vungxa/node/internal/base/fields"
+	"github.com/vungxa/vungxa/node/internal/base/fold"
 	"github.com/vungxa/vungxa/node/internal/base/names"
 	"github.com/vungxa/vungxa/node/schema"
 )
@@ -65,7 +66,7 @@ func itemsOf(p *schema.Pack, c *schema.Collection, field string) []schema.Item {
 }
 
 func mentions(text, phrase string) bool {
-	spaced := func(s string) string { return " " + strings.Join(schema.Words(s), " ") + " " }
+	spaced := func(s string) string { return " " + strings.Join(fold.Words(s), " ") + " " }
 	return strings.Contains(spaced(text), spaced(phrase))
 }
 

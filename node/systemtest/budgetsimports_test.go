@@ -120,7 +120,7 @@ func measureImports(t *testing.T) {
 // importHouseholds imports the residents of a generated commune, as the page does.
 func (o *measuredOffice) importHouseholds(options samplecommune.Options) {
 	options.Today = time.Now()
-	people := samplecommune.Generate(options)
+	people := samplecommune.NewCommune(options)
 	counts := (&commune{t: o.t, box: o.place}).importList("households", func(w io.Writer) error {
 		return people.WriteHouseholds(w, samplecommune.Numbered)
 	})

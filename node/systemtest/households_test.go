@@ -44,7 +44,7 @@ func TestImportOfACommune(t *testing.T) {
 	}, nil))
 	t.Logf("at rest before: %d MiB", c.box.restingMemory()>>20)
 
-	people := samplecommune.Generate(samplecommune.Options{Seed: *seed, Today: time.Now(), Households: *householdCount})
+	people := samplecommune.NewCommune(samplecommune.Options{Seed: *seed, Today: time.Now(), Households: *householdCount})
 	inLayout := func(layout samplecommune.Layout) func(io.Writer) error {
 		return func(w io.Writer) error { return people.WriteHouseholds(w, layout) }
 	}

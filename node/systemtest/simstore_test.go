@@ -21,6 +21,7 @@ import (
 	"github.com/vungxa/vungxa/kpi"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/testkit"
+	"github.com/vungxa/vungxa/node/ledger"
 	"github.com/vungxa/vungxa/node/schema"
 	"github.com/vungxa/vungxa/node/store"
 	"github.com/vungxa/vungxa/node/store/keyring"
@@ -91,7 +92,7 @@ func (s *engineStore) open() error {
 			_, err := s.card.Directory.Add(cert)
 			return err
 		})
-		return errors.Join(err, tx.Locals(engine.KindGroup, func(_ string, cert []byte) error {
+		return errors.Join(err, tx.Locals(ledger.KindGroup, func(_ string, cert []byte) error {
 			_, err := s.card.Directory.AddGroup(cert)
 			return err
 		}))

@@ -14,9 +14,9 @@ import (
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/auth"
 	"github.com/vungxa/vungxa/node/daemon"
+	"github.com/vungxa/vungxa/node/internal/base/fold"
 	"github.com/vungxa/vungxa/node/internal/machine/timekeeper"
 	"github.com/vungxa/vungxa/node/internal/testkit"
-	"github.com/vungxa/vungxa/node/schema"
 	"github.com/vungxa/vungxa/node/store/backup"
 	"github.com/vungxa/vungxa/node/store/keyring"
 )
@@ -42,7 +42,7 @@ func (m *yearMachine) secrets() []keyring.Secret {
 	if !m.protected {
 		return nil
 	}
-	return []keyring.Secret{keyring.TypedPassword(m.password).Of(schema.Fold(yearAdministrator))}
+	return []keyring.Secret{keyring.TypedPassword(m.password).Of(fold.Text(yearAdministrator))}
 }
 
 // unlock types the password on a locked machine's page, or the sheet after a restore.

@@ -5,8 +5,8 @@ import (
 	"strings"
 	"time"
 
+	"github.com/vungxa/vungxa/node/internal/base/fold"
 	"github.com/vungxa/vungxa/node/internal/base/officestatus"
-	"github.com/vungxa/vungxa/node/schema"
 )
 
 // site is a commune's stored power feeder, network line and history of regions, which are decreed for a period.
@@ -40,7 +40,7 @@ func (s *site) add(p period) {
 }
 
 // plain returns a name without accents, case and punctuation.
-func plain(name string) string { return strings.Join(schema.Words(name), " ") }
+func plain(name string) string { return strings.Join(fold.Words(name), " ") }
 
 // spellings maps variants of a feeder's or line's name, such as "lo 371" and "Lộ 371", to the first spelling seen.
 type spellings map[string]string

@@ -14,7 +14,7 @@ import (
 	"github.com/vungxa/vungxa/node/api"
 	"github.com/vungxa/vungxa/node/api/client"
 	"github.com/vungxa/vungxa/node/daemon"
-	"github.com/vungxa/vungxa/node/schema"
+	"github.com/vungxa/vungxa/node/internal/base/fold"
 )
 
 type inviteCmd struct {
@@ -206,7 +206,7 @@ func (c *console) yes(answers *bufio.Reader) (bool, error) {
 	for {
 		c.promptYesOrNo()
 		line, err := c.readUnlessStopped(answers)
-		said := strings.Join(schema.Words(line), " ")
+		said := strings.Join(fold.Words(line), " ")
 		switch {
 		case slices.Contains([]string{"co", "c", "yes", "y"}, said):
 			return true, nil

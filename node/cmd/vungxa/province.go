@@ -18,13 +18,13 @@ import (
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/api"
 	"github.com/vungxa/vungxa/node/daemon"
+	"github.com/vungxa/vungxa/node/internal/base/fold"
 	"github.com/vungxa/vungxa/node/internal/base/level"
 	"github.com/vungxa/vungxa/node/internal/joining/founding"
 	"github.com/vungxa/vungxa/node/internal/machine/auditlog"
 	provincepart "github.com/vungxa/vungxa/node/internal/server/province"
 	"github.com/vungxa/vungxa/node/places"
 	"github.com/vungxa/vungxa/node/province"
-	"github.com/vungxa/vungxa/node/schema"
 	"github.com/vungxa/vungxa/node/store/durable"
 )
 
@@ -138,9 +138,9 @@ func (n serverNew) found(ctx context.Context, c *console, p places.Province) err
 // provinceOf finds the province that a code or a name means.
 func provinceOf(text string) (places.Province, error) {
 	var found []places.Province
-	wanted := strings.Join(schema.Words(text), " ")
+	wanted := strings.Join(fold.Words(text), " ")
 	for c := range places.All() {
-		name := strings.Join(schema.Words(c.Province.Name), " ")
+		name := strings.Join(fold.Words(c.Province.Name), " ")
 		if c.Province.Code == text || wanted != "" && strings.HasSuffix(name, wanted) {
 			if len(found) == 0 || found[len(found)-1] != c.Province {
 				found = append(found, c.Province)

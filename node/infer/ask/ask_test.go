@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/internal/base/fold"
 	"github.com/vungxa/vungxa/node/packs"
 	"github.com/vungxa/vungxa/node/procedures"
 	"github.com/vungxa/vungxa/node/schema"
@@ -29,7 +30,7 @@ func office(t testing.TB) Office {
 	sectors := slices.Compact(slices.Sorted(maps.Values(list.Fields())))
 	now := time.Date(2026, 11, 23, 5, 0, 0, 0, time.UTC)
 	return Office{Pack: pack.WithItems(items), Now: now, Sectors: sectors, Procedure: func(words string) (code, name string) {
-		return map[string]string{"khai sinh": "1.001193"}[schema.Fold(words)], "Khai sinh"
+		return map[string]string{"khai sinh": "1.001193"}[fold.Text(words)], "Khai sinh"
 	}}
 }
 

@@ -5,8 +5,8 @@ import (
 	"strings"
 
 	"github.com/vungxa/vungxa/node/infer/words"
+	"github.com/vungxa/vungxa/node/internal/base/fold"
 	"github.com/vungxa/vungxa/node/internal/base/spelling"
-	"github.com/vungxa/vungxa/node/schema"
 )
 
 // wording is a phrase as the book spells it.
@@ -22,7 +22,7 @@ func wordingOf(text string) wording { return newWording(words.Split(text, maxWor
 func newWording(all []words.Word) wording {
 	out := wording{plain: words.Plain(all)}
 	for _, w := range all {
-		if len(schema.Fold(w.Typed)) != len(w.Plain) {
+		if len(fold.Text(w.Typed)) != len(w.Plain) {
 			w.Typed = w.Plain
 		}
 		out.spelled, out.accents = append(out.spelled, w.Typed), out.accents+spelling.Accents(w.Typed)+" "

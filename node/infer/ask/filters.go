@@ -10,6 +10,7 @@ import (
 	"github.com/vungxa/vungxa/kpi/tally"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/infer"
+	"github.com/vungxa/vungxa/node/internal/base/fold"
 	"github.com/vungxa/vungxa/node/schema"
 )
 
@@ -127,7 +128,7 @@ func (r *refiner) unit() {
 		options = append(options, ReadingOption{code, text(name, name)})
 	}
 	slices.SortFunc(options, func(a, b ReadingOption) int {
-		return cmp.Or(cmp.Compare(schema.Fold(a.Label.VI), schema.Fold(b.Label.VI)), cmp.Compare(a.Value, b.Value))
+		return cmp.Or(cmp.Compare(fold.Text(a.Label.VI), fold.Text(b.Label.VI)), cmp.Compare(a.Value, b.Value))
 	})
 	r.Commune = r.choose("commune", text("Nơi", "Place"), r.Commune, slices.Insert(options, 0, everything))
 }

@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"github.com/vungxa/vungxa/node/infer"
+	"github.com/vungxa/vungxa/node/internal/base/fold"
 	"github.com/vungxa/vungxa/node/places"
 	"github.com/vungxa/vungxa/node/schema"
 )
@@ -87,7 +88,7 @@ func TestLeadersQuestionsLeadToTheirAnswers(t *testing.T) {
 			got := o.Read(question)
 			fmt.Printf("%s\t%s\t%s\n", question, labelOf(o.Leader, got), explanations(got))
 		default:
-			for _, typed := range []string{question, schema.Fold(question)} {
+			for _, typed := range []string{question, fold.Text(question)} {
 				if got := o.Read(typed); labelOf(o.Leader, got) != want {
 					t.Errorf("%s: got %s (%s); want %s", typed, labelOf(o.Leader, got), explanations(got), want)
 					break

@@ -16,8 +16,8 @@ import (
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/infer"
 	"github.com/vungxa/vungxa/node/infer/procedure"
+	"github.com/vungxa/vungxa/node/internal/base/fold"
 	"github.com/vungxa/vungxa/node/procedures"
-	"github.com/vungxa/vungxa/node/schema"
 )
 
 // The names of the fields that can be extracted from a document.
@@ -71,7 +71,7 @@ func Read(text string) (Paper, error) {
 func newReader(text []rune) *reader {
 	plain := make([]byte, len(text))
 	for i, c := range text {
-		switch folded := schema.Fold(string(c)); {
+		switch folded := fold.Text(string(c)); {
 		case c == '\n' || c == '\t': // a tab ends a table's cell
 			plain[i] = byte(c)
 		case unicode.IsSpace(c):
@@ -192,7 +192,7 @@ func (r *reader) procedure() error {
 	whole := newReader(r.Text)
 	for _, at := range request.FindAllStringSubmatchIndex(whole.plain, 6) {
 		v := whole.trimmed(at[2], at[3])
-		if len(schema.Words(v.text)) < 2 {
+		if len(fold.Words(v.text)) < 2 {
 			continue
 		}
 		said := model.Suggest(v.text, 1)
@@ -208,8 +208,8 @@ func (r *reader) procedure() error {
 }
 
 func isCalled(f procedures.Found, text string, list *procedures.List) bool {
-	words := strings.Join(schema.Words(text), " ")
+	words := strings.Join(fold.Words(text), " ")
 	return slices.ContainsFunc(append([]string{f.Name}, list.Said(f.Code)...), func(name string) bool {
-		return strings.TrimPrefix(strings.Join(schema.Words(name), " "), "thu tuc ") == words
+		return strings.TrimPrefix(strings.Join(fold.Words(name), " "), "thu tuc ") == words
 	})
 }

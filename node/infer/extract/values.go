@@ -10,6 +10,7 @@ import (
 	"unicode/utf8"
 
 	"github.com/vungxa/vungxa/internal/lazyregexp"
+	"github.com/vungxa/vungxa/node/internal/base/fold"
 	"github.com/vungxa/vungxa/node/schema"
 )
 
@@ -73,7 +74,7 @@ func (r *reader) name(from, to int) value {
 	to = from + len(nameWords.FindString(r.plain[from:to]))
 	parts := strings.Fields(string(r.Text[from:to]))
 	small := func(word string) bool { return !unicode.IsUpper([]rune(word)[0]) }
-	if len(parts) == 0 || small(parts[0]) && slices.Contains(notNames, schema.Fold(parts[0])) {
+	if len(parts) == 0 || small(parts[0]) && slices.Contains(notNames, fold.Text(parts[0])) {
 		return value{}
 	}
 	if len(parts) > 2 && !small(parts[0]) && !small(parts[2]) && (parts[1] == "thị" || parts[1] == "văn") {
@@ -185,7 +186,7 @@ func (r *reader) address(from, to int) value {
 	if first, second, broken := strings.Cut(string(r.Text[v.from:v.to]), "\n"); broken && isPlace(second) {
 		v.text = strings.Join(strings.Fields(strings.TrimRight(first, " ,\r")+", "+second), " ")
 	}
-	if len(schema.Words(v.text)) < 2 {
+	if len(fold.Words(v.text)) < 2 {
 		return value{}
 	}
 	return v

@@ -9,7 +9,7 @@ import (
 
 	"golang.org/x/text/unicode/norm"
 
-	"github.com/vungxa/vungxa/node/schema"
+	"github.com/vungxa/vungxa/node/internal/base/fold"
 )
 
 // Word is one word of a text, in lower case.
@@ -32,7 +32,7 @@ func Split(text string, most int) (words []Word) {
 		if len(words) >= most {
 			break
 		}
-		plain := schema.Fold(typed)
+		plain := fold.Text(typed)
 		if usual, has := spellings[plain]; has {
 			plain = usual
 		}

@@ -14,7 +14,7 @@ import (
 
 	"github.com/vungxa/vungxa/internal/lazyregexp"
 	"github.com/vungxa/vungxa/node"
-	"github.com/vungxa/vungxa/node/schema"
+	"github.com/vungxa/vungxa/node/internal/base/fold"
 )
 
 // Limits of a template and of what is typed into it.
@@ -319,7 +319,7 @@ var notWord = lazyregexp.New(`[^a-z0-9%]+`)
 
 // Plain normalises a text for matching, by removing its accents, capitals and punctuation.
 func Plain(s string) string {
-	return strings.TrimSpace(notWord.ReplaceAllString(schema.Fold(s), " "))
+	return strings.TrimSpace(notWord.ReplaceAllString(fold.Text(s), " "))
 }
 
 // The layouts in which dates and times are typed and shown.

@@ -7,6 +7,7 @@ import (
 	"slices"
 
 	"github.com/vungxa/vungxa/crdt"
+	"github.com/vungxa/vungxa/node/internal/base/fold"
 	"github.com/vungxa/vungxa/node/internal/base/naturalkey"
 	"github.com/vungxa/vungxa/node/schema"
 	"github.com/vungxa/vungxa/node/store"
@@ -28,7 +29,7 @@ const (
 
 // keysForm is everything that decides which keys a collection's records have.
 func keysForm(c *schema.Collection, keys []naturalkey.Key) []any {
-	form := []any{naturalkey.Version, schema.FoldVersion, wordsVersion, keys, views.Dates(c)}
+	form := []any{naturalkey.Version, fold.Version, wordsVersion, keys, views.Dates(c)}
 	for _, key := range keys {
 		form = append(form, views.Fields(c, key.Fields...))
 	}

@@ -7,6 +7,7 @@ import (
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/internal/base/fold"
 	"github.com/vungxa/vungxa/node/schema"
 	"github.com/vungxa/vungxa/node/store"
 )
@@ -111,7 +112,7 @@ func (x *Index) WithText(
 // withWordsOf returns the records that may have a text in a field. It goes by the text's numbers, if there are any.
 func (s *search) withWordsOf(f *schema.Field, text string) ([]crdt.RecordID, error) {
 	var words []band
-	for _, word := range schema.Words(text) {
+	for _, word := range fold.Words(text) {
 		words = append(words, s.exact(indexToken, wordKey(word), []byte{0}))
 	}
 	if !f.Search || len(words) == 0 || !s.has(words[0]) {

@@ -14,6 +14,7 @@ import (
 	"github.com/vungxa/vungxa/node/internal/base/claims"
 	"github.com/vungxa/vungxa/node/internal/base/collation"
 	"github.com/vungxa/vungxa/node/internal/base/facts"
+	"github.com/vungxa/vungxa/node/internal/base/fold"
 	"github.com/vungxa/vungxa/node/internal/base/naturalkey"
 	"github.com/vungxa/vungxa/node/schema"
 	"github.com/vungxa/vungxa/node/store"
@@ -36,7 +37,7 @@ func newParts() *parts {
 	return &parts{digests: map[string]views.Digest{}, fuller: map[string]views.Digest{}}
 }
 
-// wordsVersion counts the changes to [schema.Words], so that an index with other words is rebuilt.
+// wordsVersion counts the changes to [fold.Words], so that an index with other words is rebuilt.
 const wordsVersion = 2
 
 // partsOf returns the parts of the index that a pack defines, each with the digest of its definition. byScope includes
@@ -154,8 +155,8 @@ func (p *parts) collection(pack *schema.Pack, c *schema.Collection, byScope bool
 		listings, _ := c.Kept(facts.KeeperListings)
 		add([]any{views.FieldForm(f), packing, views.FieldForm(listings)}, indexEqual, fieldBytes(f))
 	}
-	add([]any{searched, packing, schema.FoldVersion, wordsVersion}, indexToken)
-	add([]any{searched, packing, schema.FoldVersion, wordsVersion, packedDigits}, indexDigits)
+	add([]any{searched, packing, fold.Version, wordsVersion}, indexToken)
+	add([]any{searched, packing, fold.Version, wordsVersion, packedDigits}, indexDigits)
 	add(packing, indexScope)
 	if f := usualOrder(c); byScope && f != nil {
 		add(p.digests[string(store.Row(c.ID, []byte{indexSort}, fieldBytes(f)))], indexScopeSort) // the same keys
@@ -167,7 +168,7 @@ func (p *parts) collection(pack *schema.Pack, c *schema.Collection, byScope bool
 	add(nil, byte(Edited))
 	add(nil, byte(Hidden))
 	add(nil, indexDeleted)
-	add([]any{c.AssignedField, c.Work, c.Secret, schema.FoldVersion}, indexTag)
+	add([]any{c.AssignedField, c.Work, c.Secret, fold.Version}, indexTag)
 	if c.Secret != nil {
 		add(c.Secret, indexDisputed)
 	}
@@ -195,7 +196,7 @@ func (p *parts) collection(pack *schema.Pack, c *schema.Collection, byScope bool
 		for _, heap := range []Heap{HeapWaits, HeapOfficial} {
 			add([]any{c.KPI, c.Pausing(), c.OfficialField, c.AssignedField, all}, byte(heap))
 		}
-		add([]any{views.Dates(c), c.AssignedField, all, schema.FoldVersion}, byte(HeapAssigned))
+		add([]any{views.Dates(c), c.AssignedField, all, fold.Version}, byte(HeapAssigned))
 		add([]any{views.Dates(c), all}, byte(HeapFirstDue))
 		if urgent := c.Working().Urgent; urgent != "" {
 			add([]any{views.Dates(c), all, views.Fields(c, urgent)}, byte(HeapUrgent))

@@ -6,6 +6,7 @@ import (
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/internal/base/filetext"
+	"github.com/vungxa/vungxa/node/internal/base/fold"
 	"github.com/vungxa/vungxa/node/schema"
 )
 
@@ -15,7 +16,7 @@ import (
 // isPhrase reports whether the words of a text have to stand side by side in the collection's files.
 func (s *search) isPhrase(text string) bool {
 	words, _ := filetext.Fields(s.c)
-	return words != nil && len(schema.Words(text)) > 1
+	return words != nil && len(fold.Words(text)) > 1
 }
 
 // readPhrase replaces a text that is a phrase with the records that it finds.

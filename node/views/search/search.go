@@ -8,6 +8,7 @@ import (
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/internal/base/fold"
 	"github.com/vungxa/vungxa/node/schema"
 	"github.com/vungxa/vungxa/node/store"
 )
@@ -334,7 +335,7 @@ func (s *search) bands() (within band, all []band, err error) {
 
 // words returns an index range for each word of the query's text. The last word matches as a prefix.
 func (s *search) words() (all []band) {
-	words := schema.Words(s.q.Text)
+	words := fold.Words(s.q.Text)
 	for i, w := range words {
 		if i < len(words)-1 {
 			all = append(all, s.exact(indexToken, wordKey(w), []byte{0}))

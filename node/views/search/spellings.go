@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/vungxa/vungxa/crdt"
+	"github.com/vungxa/vungxa/node/internal/base/fold"
 	"github.com/vungxa/vungxa/node/internal/base/names"
 	"github.com/vungxa/vungxa/node/schema"
 	"github.com/vungxa/vungxa/node/store"
@@ -25,7 +26,7 @@ func (s *search) readSpellings() (err error) {
 // respelled returns the records that have the text's packed words in any spelling. It returns nil if the typed
 // spelling finds them all.
 func (s *search) respelled() ([]crdt.RecordID, error) {
-	typed := schema.Words(s.q.Text)
+	typed := fold.Words(s.q.Text)
 	pieces, err := s.usablePieces(names.Pieces(typed))
 	if err != nil || !slices.ContainsFunc(pieces, func(p names.Piece) bool { return !p.Typed }) {
 		return nil, err
@@ -142,7 +143,7 @@ func searchedWords(c *schema.Collection, values map[string]any) (words []string)
 		}
 		for _, text := range texts {
 			if f.Search {
-				words = append(append(words, schema.Words(text)...), "|")
+				words = append(append(words, fold.Words(text)...), "|")
 			}
 		}
 	}

@@ -8,6 +8,7 @@ import (
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/internal/base/facts"
+	"github.com/vungxa/vungxa/node/internal/base/fold"
 	"github.com/vungxa/vungxa/node/schema"
 	"github.com/vungxa/vungxa/node/store"
 	"github.com/vungxa/vungxa/node/views"
@@ -150,7 +151,7 @@ func (s *search) first(
 }
 
 // nameKey returns an officer's name as the index stores it: folded, truncated and ended by a zero byte.
-func nameKey(name string) []byte { return append(wordKey(schema.Fold(name)), 0) }
+func nameKey(name string) []byte { return append(wordKey(fold.Text(name)), 0) }
 
 // addWork adds a record's index rows for the work queues, except for HeapDue, whose rows lists use as well.
 func addWork(r *views.Record, state facts.State, add func(kind byte, parts ...[]byte)) {

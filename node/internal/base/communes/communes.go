@@ -15,6 +15,7 @@ import (
 
 	"github.com/vungxa/vungxa/internal/lazyregexp"
 	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/internal/base/fold"
 	"github.com/vungxa/vungxa/node/internal/base/names"
 	"github.com/vungxa/vungxa/node/internal/base/succession"
 	"github.com/vungxa/vungxa/node/places"
@@ -163,7 +164,7 @@ func cutKind(name string) (kind, bare string) {
 	if prefix == "" {
 		return "", name
 	}
-	return schema.Fold(prefix)[:1], name[len(prefix):]
+	return fold.Text(prefix)[:1], name[len(prefix):]
 }
 
 // called returns the communes with a name. Its kind, and the places of its accents, only decide among several.

@@ -7,6 +7,7 @@ import (
 	"golang.org/x/text/unicode/norm"
 
 	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/internal/base/fold"
 	"github.com/vungxa/vungxa/node/internal/base/succession"
 	"github.com/vungxa/vungxa/node/places"
 	"github.com/vungxa/vungxa/node/schema"
@@ -31,7 +32,7 @@ func TestEveryCommuneOfTheCountryIsFoundByItsNamesAndItsCode(t *testing.T) {
 				t.Errorf("%q gives %+v, want %s", text, m, c.Code)
 			}
 		}
-		if m := indexes[c.Province.Code].Find(schema.Fold(c.Name)); m.Code != c.Code && m.Code != "" {
+		if m := indexes[c.Province.Code].Find(fold.Text(c.Name)); m.Code != c.Code && m.Code != "" {
 			t.Errorf("%s without accents is taken for %s", c.Name, m.Code)
 		}
 	}

@@ -7,8 +7,8 @@ import (
 	"unicode"
 
 	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/internal/base/fold"
 	"github.com/vungxa/vungxa/node/internal/base/names"
-	"github.com/vungxa/vungxa/node/schema"
 )
 
 // token is a folded word, with the place of the text between spaces that it is part of.
@@ -24,7 +24,7 @@ func tokens(text string) iter.Seq2[int, token] {
 		for field := range strings.FieldsSeq(text) {
 			start := len(text) - len(strings.TrimLeftFunc(text[end:], unicode.IsSpace))
 			end = start + len(field)
-			for _, word := range schema.Words(field) {
+			for _, word := range fold.Words(field) {
 				if !yield(count, token{word, start, end}) {
 					return
 				}
@@ -135,7 +135,7 @@ func (t Texts) Lines(wanted string) (lines []string, err error) {
 
 // spansOf returns the first runs of words that spell a name or a number.
 func spansOf(words, wanted string) (spans []span) {
-	letters := strings.Join(schema.Words(wanted), "")
+	letters := strings.Join(fold.Words(wanted), "")
 	for from := 1; letters != "" && from < len(words) && len(spans) < maxLines; {
 		to, matched := from, 0
 		for ; to < len(words) && matched < len(letters) && (words[to] == ' ' || words[to] == letters[matched]); to++ {
@@ -155,7 +155,7 @@ func spansOf(words, wanted string) (spans []span) {
 // the record has from them.
 func (t Texts) MayLack(wanted, synced string) bool {
 	var words []string
-	for _, word := range schema.Words(wanted) {
+	for _, word := range fold.Words(wanted) {
 		if words = append(words, " "+word+" "); !strings.Contains(" "+synced+" ", " "+word+" ") {
 			return false
 		}

@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"github.com/vungxa/vungxa/crdt"
+	"github.com/vungxa/vungxa/node/internal/base/fold"
 	"github.com/vungxa/vungxa/node/schema"
 )
 
@@ -16,7 +17,7 @@ type Phrase struct {
 
 // NewPhrase returns the phrase of a search's text.
 func NewPhrase(text string) Phrase {
-	words := schema.Words(text)
+	words := fold.Words(text)
 	p := Phrase{run: " " + strings.Join(words, " ")}
 	for i, word := range words {
 		if i < len(words)-1 {

@@ -1,16 +1,24 @@
-// Package fold removes case and accents from a text. Most code calls it as schema.Fold, and a change to its results
-// needs a new schema.FoldVersion.
+// Package fold removes case and accents from a text, and splits it into words. Texts are searched and compared in that
+// form, so a change to the results needs a new [Version].
 package fold
 
 import (
 	"strings"
 	"sync"
 	"unicode"
+	"unicode/utf8"
 
 	"golang.org/x/text/unicode/norm"
 )
 
-// Text returns a text in lower case, without diacritics or compatibility forms, and with single spaces.
+// Version counts the changes to [Text]. An index of folded texts is rebuilt when it was made by another version.
+const Version = 2
+
+// MaxWordRunes is the length to which [Words] cuts a word, on both sides of a search.
+const MaxWordRunes = 32
+
+// Text returns a text in lower case, without diacritics (đ becomes d) or compatibility forms, and with single spaces.
+// Folding twice changes nothing.
 func Text(s string) string {
 	table, out := foldedLatin(), make([]byte, 0, len(s))
 	for _, r := range s {
@@ -57,4 +65,21 @@ func foldRune(r rune) rune {
 		return 'd'
 	}
 	return unicode.ToLower(r)
+}
+
+// isBetweenWords reports whether r separates words: it is no letter or digit, or an apostrophe that Unicode calls a
+// letter.
+func isBetweenWords(r rune) bool {
+	return !unicode.IsLetter(r) && !unicode.IsDigit(r) || r >= 'ʹ' && r <= 'ˋ' || r == 'ꞌ'
+}
+
+// Words returns the folded words of a text: runs of letters and digits. The highlands' letter ƀ counts as b.
+func Words(s string) []string {
+	words := strings.FieldsFunc(strings.ReplaceAll(Text(s), "ƀ", "b"), isBetweenWords)
+	for i, w := range words {
+		if utf8.RuneCountInString(w) > MaxWordRunes {
+			words[i] = string([]rune(w)[:MaxWordRunes])
+		}
+	}
+	return words
 }

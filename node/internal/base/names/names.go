@@ -15,13 +15,13 @@ import (
 	"golang.org/x/text/unicode/norm"
 
 	"github.com/vungxa/vungxa/internal/lazyregexp"
-	"github.com/vungxa/vungxa/node/schema"
+	"github.com/vungxa/vungxa/node/internal/base/fold"
 )
 
 // Key returns the form in which names are compared. It is empty for a text without letters and digits.
 func Key(name string) string {
 	var key strings.Builder
-	words := schema.Words(name)
+	words := fold.Words(name)
 	for i, word := range words {
 		if i > 0 && dividesSyllable(words[i-1], word) {
 			key.WriteByte(' ')
@@ -41,7 +41,7 @@ func dividesSyllable(first, second string) bool {
 }
 
 // Folded returns a text's words without accents, case and signs, separated by spaces.
-func Folded(text string) string { return strings.Join(schema.Words(text), " ") }
+func Folded(text string) string { return strings.Join(fold.Words(text), " ") }
 
 // Capitalised gives each word a capital, if a name is all in capitals or has none.
 func Capitalised(name string) string {
@@ -96,11 +96,11 @@ func accentedLetters(name string) string {
 // Mentions reports whether a text has a name as whole words, however either of them divides it.
 func Mentions(text, name string) bool {
 	key := Key(name)
-	return key != "" && hasRun(schema.Words(text), key, true)
+	return key != "" && hasRun(fold.Words(text), key, true)
 }
 
 // Match reports whether a text has all typed words in any order, each as far as it goes. Neighbouring words of either
-// may be written as one word in the other. Both are given as [schema.Words] returns them.
+// may be written as one word in the other. Both are given as [fold.Words] returns them.
 func Match(text, typed []string) bool {
 	matched := make([]bool, len(typed)+1) // whether the first so many typed words were found
 	matched[0] = true

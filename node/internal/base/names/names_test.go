@@ -5,7 +5,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/vungxa/vungxa/node/schema"
+	"github.com/vungxa/vungxa/node/internal/base/fold"
 )
 
 var spellings = [][]string{
@@ -22,7 +22,7 @@ func TestSpellingsOfOneNameAreTheSame(t *testing.T) {
 				for _, b := range others {
 					got := []bool{
 						Same(a, b), SameWithAccents(a, b), Mentions("Đơn của "+a+", thôn Ahu", b),
-						Match(schema.Words(a), schema.Words(b)),
+						Match(fold.Words(a), fold.Words(b)),
 					}
 					if slices.Contains(got, i != j) {
 						t.Errorf("%q and %q: %v; want all %v", a, b, got, i == j)
@@ -51,7 +51,7 @@ func TestMentionsNeedsWholeWords(t *testing.T) {
 
 func TestMatchJoinsOnlyNeighbours(t *testing.T) {
 	for typed, want := range map[string]bool{"nam colau": true, "cola": true, "conam": false, "lauco": false} {
-		if got := Match(schema.Words("Cơ Lâu Nâm"), schema.Words(typed)); got != want {
+		if got := Match(fold.Words("Cơ Lâu Nâm"), fold.Words(typed)); got != want {
 			t.Errorf("%q matches: %v", typed, got)
 		}
 	}
@@ -63,7 +63,7 @@ func TestPiecesLeaveOrdinarySyllablesAndNumbersAlone(t *testing.T) {
 		"ahu": "a ah ahu* h hu u", "bl 2026 a": "b bl l 2026 a*", strings.Repeat("colau ", 13): "",
 	} {
 		var got []string
-		for _, p := range Pieces(schema.Words(typed)) {
+		for _, p := range Pieces(fold.Words(typed)) {
 			if p.Prefix {
 				p.Word += "*"
 			}

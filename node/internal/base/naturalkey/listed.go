@@ -7,6 +7,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/vungxa/vungxa/node/internal/base/fold"
 	"github.com/vungxa/vungxa/node/schema"
 )
 
@@ -90,7 +91,7 @@ func listedValue(c *schema.Collection, values map[string]any) string {
 	if name == "" || d.Code != "" && !d.FromList {
 		return ""
 	}
-	return strings.Join(schema.Words(name), " ") + "\x00" + d.procedure
+	return strings.Join(fold.Words(name), " ") + "\x00" + d.procedure
 }
 
 // listedMatch reports whether one of two records with the same [Listed] value may be the list's copy of the other.

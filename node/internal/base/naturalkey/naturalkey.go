@@ -12,6 +12,7 @@ import (
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/internal/lazyregexp"
+	"github.com/vungxa/vungxa/node/internal/base/fold"
 	"github.com/vungxa/vungxa/node/schema"
 )
 
@@ -144,7 +145,7 @@ func normalize(c *schema.Collection, name string, values map[string]any) string 
 	if number := schema.Number(text); number != "" {
 		return number
 	}
-	return beforeNumber.ReplaceAllString(abbreviations.Replace(strings.Join(schema.Words(text), " ")), "$1")
+	return beforeNumber.ReplaceAllString(abbreviations.Replace(strings.Join(fold.Words(text), " ")), "$1")
 }
 
 // Decisions is the collection that has one record for each pair that has been decided.

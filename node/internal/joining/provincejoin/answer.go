@@ -10,12 +10,12 @@ import (
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node/home"
+	"github.com/vungxa/vungxa/node/internal/base/fold"
 	"github.com/vungxa/vungxa/node/internal/base/ports"
 	"github.com/vungxa/vungxa/node/internal/feature/payload"
 	"github.com/vungxa/vungxa/node/internal/joining/founding"
 	"github.com/vungxa/vungxa/node/places"
 	"github.com/vungxa/vungxa/node/province"
-	"github.com/vungxa/vungxa/node/schema"
 	"github.com/vungxa/vungxa/sync/identity"
 	"github.com/vungxa/vungxa/sync/join"
 	"github.com/vungxa/vungxa/sync/replica"
@@ -67,7 +67,7 @@ func (j *Joiner) checkProvince(answer *province.Answer) (string, error) {
 		return "", err
 	}
 	commune, listed := places.Member(j.cfg.Self.Config.Commune.Code)
-	if listed && schema.Fold(commune.Province.Name) != schema.Fold(name) {
+	if listed && fold.Text(commune.Province.Name) != fold.Text(name) {
 		return "", errForeignProvince(name, commune.Name, commune.Province.Name)
 	}
 	return name, nil

@@ -23,12 +23,12 @@ import (
 	"github.com/vungxa/vungxa/internal/agekey"
 	"github.com/vungxa/vungxa/internal/drivefs"
 	"github.com/vungxa/vungxa/node/care"
+	"github.com/vungxa/vungxa/node/internal/base/fold"
 	"github.com/vungxa/vungxa/node/internal/base/jsontype"
 	"github.com/vungxa/vungxa/node/internal/base/readonly"
 	"github.com/vungxa/vungxa/node/internal/feature/part"
 	"github.com/vungxa/vungxa/node/internal/feature/payload"
 	"github.com/vungxa/vungxa/node/internal/machine/boxkey"
-	"github.com/vungxa/vungxa/node/schema"
 	"github.com/vungxa/vungxa/node/store"
 	"github.com/vungxa/vungxa/node/store/backup"
 	"github.com/vungxa/vungxa/node/store/keyring"
@@ -154,7 +154,7 @@ func (s Service) Backups() (payload.Backups, error) {
 // of the data key, the node can't add to its former set of backups and begins another beside it.
 func (s Service) FolderOn(drive string) string {
 	claims := s.Node.Self.Claims
-	first := filepath.Join(drive, "vungxa-"+strings.Join(schema.Words(claims.Name), "-")+"-"+claims.Device.String()[:4])
+	first := filepath.Join(drive, "vungxa-"+strings.Join(fold.Words(claims.Name), "-")+"-"+claims.Device.String()[:4])
 	for n, folder := 2, first; ; n, folder = n+1, fmt.Sprint(first, "-", n) {
 		set, err := backup.Open(folder, backup.Own(s.Node.Ring.Keys()))
 		if errors.Is(err, drivefs.ErrStalled) || !backup.Exists(folder) || err == nil && set.Close() == nil {

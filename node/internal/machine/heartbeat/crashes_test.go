@@ -26,7 +26,7 @@ func TestHeartbeatsSayThatTheProgramDiedThreeTimesInADay(t *testing.T) {
 			start := func(when string, after time.Duration, want bool) context.CancelFunc {
 				t.Helper()
 				now = now.Add(after)
-				keeper := testkit.Must(health.Open(health.Config{
+				keeper := testkit.Must(health.Open(health.KeeperConfig{
 					Own: self.Claims.Device, Store: e.Store, Claims: self.Directory.ByDevice, Now: clock, Log: testkit.Log,
 				}))
 				sender := heartbeat.New(heartbeat.Config{

@@ -21,7 +21,7 @@ import (
 func TestSendNowAnnouncesABackupWithinTheHour(t *testing.T) {
 	self := testkit.NewAuthority(t).Certify("Box", identity.RoleBox, "c/03646")
 	e := testkit.EngineOf(t, self)
-	keeper := testkit.Must(health.Open(health.Config{
+	keeper := testkit.Must(health.Open(health.KeeperConfig{
 		Own: self.Claims.Device, Store: e.Store, Claims: self.Directory.ByDevice,
 		Now: testkit.Now, Log: testkit.Log,
 	}))
@@ -52,7 +52,7 @@ func TestADamagedMachineRepeatsWhatItCannotMeasure(t *testing.T) {
 	}}))
 	var unreadable error
 	startAndSend := func() []uint64 {
-		keeper := testkit.Must(health.Open(health.Config{
+		keeper := testkit.Must(health.Open(health.KeeperConfig{
 			Own: self.Claims.Device, Store: e.Store, Claims: self.Directory.ByDevice,
 			Now: testkit.Now, Log: testkit.Log,
 		}))
@@ -84,7 +84,7 @@ func TestADamagedMachineRepeatsWhatItCannotMeasure(t *testing.T) {
 func TestOnlyAChangeOfTroublesSendsAHeartbeat(t *testing.T) {
 	self := testkit.NewAuthority(t).Certify("Box", identity.RoleBox, "c/03646")
 	e := testkit.EngineOf(t, self)
-	keeper := testkit.Must(health.Open(health.Config{
+	keeper := testkit.Must(health.Open(health.KeeperConfig{
 		Own: self.Claims.Device, Store: e.Store, Claims: self.Directory.ByDevice, Now: testkit.Now, Log: testkit.Log,
 	}))
 	var found trouble.Set
@@ -110,7 +110,7 @@ func TestOnlyAChangeOfTroublesSendsAHeartbeat(t *testing.T) {
 func TestHeartbeatsCarryReadinessApartFromTroubles(t *testing.T) {
 	self := testkit.NewAuthority(t).Certify("Box", identity.RoleBox, "c/03646")
 	e := testkit.EngineOf(t, self)
-	keeper := testkit.Must(health.Open(health.Config{
+	keeper := testkit.Must(health.Open(health.KeeperConfig{
 		Own: self.Claims.Device, Store: e.Store, Claims: self.Directory.ByDevice, Now: testkit.Now, Log: testkit.Log,
 	}))
 	var ready bool

@@ -12,8 +12,8 @@ import (
 	"github.com/vungxa/vungxa/node/schema"
 )
 
-// Service answers from a node's runner.
-type Service struct {
+// Reporter answers from a node's runner.
+type Reporter struct {
 	Statuses func() []loop.Status
 }
 
@@ -33,14 +33,14 @@ type LoopStatuses struct {
 }
 
 // Routes returns the feature's routes.
-func (s *Service) Routes() []route.Route {
+func (s *Reporter) Routes() []route.Route {
 	return route.Group(route.TagMachine, route.Everywhere,
 		route.New(route.Get("/node/loops", schema.Manage, "loops",
 			"When each background loop last ran, and its last error."), s.list),
 	)
 }
 
-func (s *Service) list(context.Context, route.Caller, *struct{}) (LoopStatuses, error) {
+func (s *Reporter) list(context.Context, route.Caller, *struct{}) (LoopStatuses, error) {
 	answer := LoopStatuses{Loops: []LoopStatus{}}
 	for _, status := range s.Statuses() {
 		one := LoopStatus{

@@ -10,7 +10,7 @@ import (
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/crdt/wire"
 	"github.com/vungxa/vungxa/node/auth"
-	"github.com/vungxa/vungxa/node/schema"
+	"github.com/vungxa/vungxa/node/internal/base/fold"
 	"github.com/vungxa/vungxa/node/store/keyring"
 	"github.com/vungxa/vungxa/sync/identity"
 )
@@ -77,7 +77,7 @@ func (s *Service) holders(officers []auth.Officer) (holders []keyring.Holder) {
 		}
 		for _, c := range s.usable(o.ID, officers) {
 			holders = append(holders, keyring.Holder{
-				Names: [2]string{o.ID, schema.Fold(o.Name)}, IsSlip: c.isSlip(), Salt: c.Salt, Key: c.Unlock,
+				Names: [2]string{o.ID, fold.Text(o.Name)}, IsSlip: c.isSlip(), Salt: c.Salt, Key: c.Unlock,
 			})
 		}
 	}

@@ -9,8 +9,8 @@ import (
 
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/home"
+	"github.com/vungxa/vungxa/node/internal/base/fold"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
-	"github.com/vungxa/vungxa/node/schema"
 	"github.com/vungxa/vungxa/node/store/keyring"
 )
 
@@ -73,7 +73,7 @@ func (g *Gate) Unlock(r UnlockRequest) (err error) {
 	if r.Code != "" {
 		secrets, err = openByCode(g.dir, r.Code)
 	} else {
-		secrets, err = g.openByPassword(keyring.TypedPassword(r.Password).Of(schema.Fold(r.Officer)))
+		secrets, err = g.openByPassword(keyring.TypedPassword(r.Password).Of(fold.Text(r.Officer)))
 	}
 	if err == nil && len(g.opened) == 0 {
 		g.opened <- secrets

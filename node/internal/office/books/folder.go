@@ -15,8 +15,8 @@ import (
 
 	"github.com/vungxa/vungxa/internal/lazyregexp"
 	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/internal/base/fold"
 	"github.com/vungxa/vungxa/node/internal/base/upload"
-	"github.com/vungxa/vungxa/node/schema"
 	"github.com/vungxa/vungxa/node/sheet"
 )
 
@@ -39,7 +39,7 @@ type folder struct {
 
 var notInFolderName = lazyregexp.New(`[^a-z0-9]+`)
 
-func plainName(text string) string { return notInFolderName.ReplaceAllString(schema.Fold(text), "-") }
+func plainName(text string) string { return notInFolderName.ReplaceAllString(fold.Text(text), "-") }
 
 func (p *paper) folderName() string { return fmt.Sprintf("%s-%d", plainName(p.Title), p.Year) }
 

@@ -8,6 +8,7 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/vungxa/vungxa/node/internal/base/fold"
 	"github.com/vungxa/vungxa/node/schema"
 )
 
@@ -17,7 +18,7 @@ const idSize, nameSize, codeSize = 28, 36, 32
 // freeName makes a name such as tinh_ho_ten from a label. It keeps at most size bytes of the label, and adds a number
 // if the name is taken.
 func freeName(prefix, label string, size int, taken []string) string {
-	words := strings.FieldsFunc(schema.Fold(label), func(r rune) bool {
+	words := strings.FieldsFunc(fold.Text(label), func(r rune) bool {
 		return (r < 'a' || r > 'z') && (r < '0' || r > '9')
 	})
 	for len(words) > 1 && len(strings.Join(words, "_")) > size {

@@ -10,6 +10,7 @@ import (
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/attach"
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/base/fold"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
 	"github.com/vungxa/vungxa/node/internal/people/households"
 	"github.com/vungxa/vungxa/node/schema"
@@ -224,8 +225,8 @@ func (v *visit) hasWords(f received, text string) bool {
 	for _, a := range answersOf(f.values) {
 		said = append(said, f.present(a).Value)
 	}
-	words := " " + strings.Join(schema.Words(strings.Join(said, " ")), " ")
-	return !slices.ContainsFunc(schema.Words(text), func(word string) bool { return !strings.Contains(words, " "+word) })
+	words := " " + strings.Join(fold.Words(strings.Join(said, " ")), " ")
+	return !slices.ContainsFunc(fold.Words(text), func(word string) bool { return !strings.Contains(words, " "+word) })
 }
 
 func (v *visit) hamletCode(f received) string {

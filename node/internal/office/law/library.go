@@ -10,6 +10,7 @@ import (
 	"github.com/vungxa/vungxa/internal/lazyregexp"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/internal/base/fields"
+	"github.com/vungxa/vungxa/node/internal/base/fold"
 	"github.com/vungxa/vungxa/node/internal/base/memo"
 	"github.com/vungxa/vungxa/node/internal/office/law/ranking"
 	"github.com/vungxa/vungxa/node/internal/office/law/statute"
@@ -104,7 +105,7 @@ var (
 // keyOf returns what makes two texts of one library the same: their number, or else their title. A number without a
 // year comes again in every year.
 func keyOf(f LawFacts) string {
-	key := cmp.Or(statute.NumberKey(f.Number), schema.Fold(f.Title))
+	key := cmp.Or(statute.NumberKey(f.Number), fold.Text(f.Title))
 	if !numberWithYear.MatchString(f.Number) {
 		key += fmt.Sprintf(" %.4s", f.InForce)
 	}
@@ -120,7 +121,7 @@ func isCopyOf(own LawFacts, t LawText) bool {
 // province's.
 func (t LawText) reaches(other LawText, number string) bool {
 	return t.ID != other.ID && (other.InForce <= t.InForce || numberWithYear.MatchString(number)) &&
-		(t.ofProvince == other.ofProvince || t.ofProvince && !localNumber.MatchString(schema.Fold(number)))
+		(t.ofProvince == other.ofProvince || t.ofProvince && !localNumber.MatchString(fold.Text(number)))
 }
 
 // own returns the collection that this node writes.
@@ -196,7 +197,7 @@ func (s *Service) Library() (LawLibrary, error) {
 	}
 	relate(library.Texts, today)
 	slices.SortFunc(library.Texts, func(a, b LawText) int {
-		return cmp.Or(cmp.Compare(schema.Fold(a.Title), schema.Fold(b.Title)), cmp.Compare(a.ID, b.ID))
+		return cmp.Or(cmp.Compare(fold.Text(a.Title), fold.Text(b.Title)), cmp.Compare(a.ID, b.ID))
 	})
 	return library, nil
 }

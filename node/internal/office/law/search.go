@@ -11,9 +11,9 @@ import (
 
 	"github.com/vungxa/vungxa/internal/lazyregexp"
 	"github.com/vungxa/vungxa/node/infer/ask"
+	"github.com/vungxa/vungxa/node/internal/base/fold"
 	"github.com/vungxa/vungxa/node/internal/office/law/ranking"
 	"github.com/vungxa/vungxa/node/internal/office/law/statute"
-	"github.com/vungxa/vungxa/node/schema"
 )
 
 // LawQuestion is what an officer asks of the library.
@@ -93,7 +93,7 @@ func (s *Service) Search(ctx context.Context, q LawQuestion) (LawAnswer, error) 
 	if answer.Cited = only && len(answer.Hits) > 0; answer.Cited {
 		return answer, nil
 	}
-	answer.Absent = named == nil && citation.MatchString(schema.Fold(q.Question))
+	answer.Absent = named == nil && citation.MatchString(fold.Text(q.Question))
 	if answer.Absent {
 		if hits, err := s.changing(ctx, q.Question, texts); hits != nil || err != nil {
 			answer.Hits = hits[:min(len(hits), limit)]
@@ -184,7 +184,7 @@ func (s *Service) cited(named ranking.Citation, texts []LawText) (hits []LawHit,
 	text := texts[named.Texts[0]]
 	for _, i := range named.Texts {
 		if other := texts[i]; (text.Future || text.hasEnded()) && !other.Future && !other.hasEnded() &&
-			schema.Fold(other.Title) == schema.Fold(text.Title) {
+			fold.Text(other.Title) == fold.Text(text.Title) {
 			text = other
 		}
 	}

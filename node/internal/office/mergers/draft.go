@@ -10,12 +10,12 @@ import (
 	"github.com/vungxa/vungxa/kpi/tally"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/internal/base/fields"
+	"github.com/vungxa/vungxa/node/internal/base/fold"
 	"github.com/vungxa/vungxa/node/internal/base/succession"
 	"github.com/vungxa/vungxa/node/internal/feature/downlink"
 	"github.com/vungxa/vungxa/node/overview"
 	"github.com/vungxa/vungxa/node/packs"
 	"github.com/vungxa/vungxa/node/places"
-	"github.com/vungxa/vungxa/node/schema"
 	"github.com/vungxa/vungxa/node/views/figures"
 )
 
@@ -67,7 +67,7 @@ func withOrganisation(name, unit, organisation string) string {
 		return name
 	}
 	words, own := strings.Fields(name), strings.Fields(organisation)
-	if len(words) > len(own) && schema.Fold(strings.Join(words[:len(own)], " ")) == schema.Fold(organisation) {
+	if len(words) > len(own) && fold.Text(strings.Join(words[:len(own)], " ")) == fold.Text(organisation) {
 		words = words[len(own):]
 	}
 	if slices.Contains([]string{"Xã", "Phường", "Đặc"}, words[0]) {

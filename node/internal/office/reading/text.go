@@ -11,6 +11,7 @@ import (
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/base/fields"
 	"github.com/vungxa/vungxa/node/internal/base/filetext"
+	"github.com/vungxa/vungxa/node/internal/base/fold"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
 	"github.com/vungxa/vungxa/node/schema"
 )
@@ -187,7 +188,7 @@ func distinctWords(texts ...string) string {
 	seen := map[string]bool{}
 	for _, text := range texts {
 		var numbers []string
-		for _, word := range schema.Words(text) {
+		for _, word := range fold.Words(text) {
 			switch {
 			case seen[word]:
 			case word[0] <= '9':

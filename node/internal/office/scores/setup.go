@@ -10,6 +10,7 @@ import (
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/base/fold"
 	"github.com/vungxa/vungxa/node/internal/base/subset"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
 	"github.com/vungxa/vungxa/node/schema"
@@ -67,14 +68,14 @@ func (o *Office) Setup(context.Context, route.Caller, *struct{}) (ScoreSetup, er
 	}
 	words := make([][]string, len(setup.Catalogue.Products))
 	for i, p := range setup.Catalogue.Products {
-		words[i] = schema.Words(p.Name)
+		words[i] = fold.Words(p.Name)
 	}
 	tie := func(key string, label node.Text, name string) {
 		choice := ScoreChoice{Key: key, Label: label, Chosen: s.choices[key], Proposed: notScored}
 		if _, listed := setup.Catalogue.product(choice.Chosen); !listed && choice.Chosen != notScored {
 			choice.Chosen = "" // A new catalogue has dropped it.
 		}
-		if i := closest(words, schema.Words(name)); i >= 0 {
+		if i := closest(words, fold.Words(name)); i >= 0 {
 			choice.Proposed = setup.Catalogue.Products[i].Code
 		}
 		setup.Ties = append(setup.Ties, choice)

@@ -6,6 +6,7 @@ import (
 
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/base/fold"
 	"github.com/vungxa/vungxa/node/schema"
 )
 
@@ -39,7 +40,7 @@ func (o *Office) staff(day string) (s staff, err error) {
 		return s, err
 	}
 	for _, officer := range s.officers {
-		name := schema.Fold(officer.Name)
+		name := fold.Text(officer.Name)
 		if _, shared := s.byName[name]; shared {
 			s.byName[name] = "" // A name that two share stands for neither.
 		} else {
@@ -66,7 +67,7 @@ func (o *Office) staff(day string) (s staff, err error) {
 // idOf returns the sign-in name of the officer whom a record names, or "" if it names none.
 func (s staff) idOf(name any) string {
 	text, _ := name.(string)
-	return s.byName[schema.Fold(text)]
+	return s.byName[fold.Text(text)]
 }
 
 func (s staff) officer(id string) (Officer, bool) {

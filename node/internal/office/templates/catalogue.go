@@ -8,6 +8,7 @@ import (
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/base/fields"
+	"github.com/vungxa/vungxa/node/internal/base/fold"
 	"github.com/vungxa/vungxa/node/schema"
 )
 
@@ -204,7 +205,7 @@ func (c *catalogue) addDerived() {
 
 // identifier turns "Kết luận họp" into "KetLuanHop".
 func identifier(label string) (name string) {
-	for _, word := range schema.Words(label) {
+	for _, word := range fold.Words(label) {
 		letters := []rune(word)
 		name += strings.ToUpper(string(letters[0])) + string(letters[1:])
 	}

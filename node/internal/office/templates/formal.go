@@ -9,6 +9,7 @@ import (
 
 	"github.com/vungxa/vungxa/internal/lazyregexp"
 	"github.com/vungxa/vungxa/node/internal/base/fields"
+	"github.com/vungxa/vungxa/node/internal/base/fold"
 	"github.com/vungxa/vungxa/node/internal/office/templates/stock"
 	"github.com/vungxa/vungxa/node/schema"
 )
@@ -193,7 +194,7 @@ func (p *page) issuer() string {
 		return list.Items[0].Code
 	}
 	if m := committee.FindStringSubmatch(p.office["name"]); m != nil {
-		return map[byte]string{'u': "UBND", 'h': "HĐND"}[schema.Fold(m[1])[0]]
+		return map[byte]string{'u': "UBND", 'h': "HĐND"}[fold.Text(m[1])[0]]
 	}
 	return ""
 }
@@ -230,7 +231,7 @@ func (p *page) addressees() any {
 func (p *page) recipients() any {
 	kind := p.formalText(fieldKind)
 	lines := slices.DeleteFunc(p.formalList(fieldRecipients), func(line string) bool {
-		line = schema.Fold(strings.TrimPrefix(line, "- "))
+		line = fold.Text(strings.TrimPrefix(line, "- "))
 		return strings.HasPrefix(line, "nhu tren") || strings.HasPrefix(line, "luu:")
 	})
 	if p.namesAddressees {
@@ -269,7 +270,7 @@ func (p *page) authority() any {
 	switch {
 	case p.formalText(fieldAuthority) == "TM.", p.formalText(fieldAuthority) == "T/M":
 		return strings.ToUpper(p.office["name"])
-	case schema.Fold(head) == "chu tich":
+	case fold.Text(head) == "chu tich":
 		return strings.ToUpper(head + " " + p.office["name"])
 	}
 	return blank(gap + gap + gap)

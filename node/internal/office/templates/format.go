@@ -11,6 +11,7 @@ import (
 
 	"github.com/vungxa/vungxa/internal/lazyregexp"
 	"github.com/vungxa/vungxa/node/internal/base/fields"
+	"github.com/vungxa/vungxa/node/internal/base/fold"
 	"github.com/vungxa/vungxa/node/schema"
 )
 
@@ -53,7 +54,7 @@ func key(name string) string {
 			return r
 		}
 		return -1
-	}, schema.Fold(name))
+	}, fold.Text(name))
 }
 
 // show writes a value in some formats. missing is set if the text is only a gap.
@@ -184,7 +185,7 @@ func fieldValue(pack *schema.Pack, c *schema.Collection, f *schema.Field, values
 			labels[i] = labelOf(pack, f, code)
 		}
 		if f.IsSet() { // A set has no order of its own.
-			slices.SortFunc(labels, func(a, b string) int { return strings.Compare(schema.Fold(a), schema.Fold(b)) })
+			slices.SortFunc(labels, func(a, b string) int { return strings.Compare(fold.Text(a), fold.Text(b)) })
 		}
 		if f.List != "" {
 			return strings.Join(labels, ", ")

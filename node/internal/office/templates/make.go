@@ -15,6 +15,7 @@ import (
 	"github.com/vungxa/vungxa/node/internal/base/docx"
 	"github.com/vungxa/vungxa/node/internal/base/facts/feebook"
 	"github.com/vungxa/vungxa/node/internal/base/fields"
+	"github.com/vungxa/vungxa/node/internal/base/fold"
 	"github.com/vungxa/vungxa/node/internal/base/subset"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
 	"github.com/vungxa/vungxa/node/internal/office/templates/stock"
@@ -237,7 +238,7 @@ func stockFor(outgoing *engine.View, answered *schema.Collection, origin *engine
 		if answered != nil && fits(stock.Reply, answered) {
 			sender := fields.Text(answered.Person.Name).Get(origin.Values)
 			addressees := fields.List(fieldAddressees).Get(outgoing.Values)
-			if sender != "" && strings.Contains(schema.Fold(strings.Join(addressees, "\n")), schema.Fold(sender)) {
+			if sender != "" && strings.Contains(fold.Text(strings.Join(addressees, "\n")), fold.Text(sender)) {
 				return stock.Reply
 			}
 		}
@@ -323,7 +324,7 @@ func (j *job) readList(query engine.Query, preview bool) (found, error) {
 
 // fileName returns a name that every file system takes.
 func fileName(parts ...string) string {
-	words := strings.FieldsFunc(schema.Fold(strings.Join(parts, " ")), func(r rune) bool {
+	words := strings.FieldsFunc(fold.Text(strings.Join(parts, " ")), func(r rune) bool {
 		return (r < 'a' || r > 'z') && (r < '0' || r > '9')
 	})
 	name := strings.Join(words, "-")

@@ -6,7 +6,7 @@ import (
 
 	"github.com/vungxa/vungxa/internal/lazyregexp"
 	"github.com/vungxa/vungxa/node/internal/base/fields"
-	"github.com/vungxa/vungxa/node/schema"
+	"github.com/vungxa/vungxa/node/internal/base/fold"
 )
 
 var (
@@ -42,7 +42,7 @@ func withoutConclusions(minutes string, recorded []string) string {
 			lines = append(lines, line)
 		}
 	}
-	if last := len(lines) - 1; last >= 0 && conclusionsHeading.MatchString(schema.Fold(lines[last])) {
+	if last := len(lines) - 1; last >= 0 && conclusionsHeading.MatchString(fold.Text(lines[last])) {
 		lines = lines[:last]
 	}
 	return strings.Join(lines, "\n")

@@ -11,10 +11,10 @@ import (
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/base/docx"
 	"github.com/vungxa/vungxa/node/internal/base/fields"
+	"github.com/vungxa/vungxa/node/internal/base/fold"
 	"github.com/vungxa/vungxa/node/internal/feature/downlink"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
 	"github.com/vungxa/vungxa/node/internal/office/templates/stock"
-	"github.com/vungxa/vungxa/node/schema"
 )
 
 // keeper is the name under which this package alone writes its collections.
@@ -102,7 +102,7 @@ func (s *Service) uploaded() (all []WordTemplate, err error) {
 		}
 	}
 	slices.SortStableFunc(all, func(a, b WordTemplate) int {
-		return cmp.Or(cmp.Compare(a.Owner, b.Owner), cmp.Compare(schema.Fold(a.Name.VI), schema.Fold(b.Name.VI)))
+		return cmp.Or(cmp.Compare(a.Owner, b.Owner), cmp.Compare(fold.Text(a.Name.VI), fold.Text(b.Name.VI)))
 	})
 	return all, nil
 }

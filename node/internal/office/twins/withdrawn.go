@@ -14,6 +14,7 @@ import (
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/base/fields"
+	"github.com/vungxa/vungxa/node/internal/base/fold"
 	"github.com/vungxa/vungxa/node/internal/base/naturalkey"
 	"github.com/vungxa/vungxa/node/internal/feature/findings"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
@@ -49,7 +50,7 @@ func (r *register) noteSent(row engine.HandoutRecord) {
 		return
 	}
 	sent := sentRow{id: row.ID, sentMS: row.SentMS, stamp: row.SentStamp, returned: row.Returned}
-	if sent.title = schema.Fold(fields.Text(r.TitleField).Get(row.Values)); r.Person != nil {
+	if sent.title = fold.Text(fields.Text(r.TitleField).Get(row.Values)); r.Person != nil {
 		sent.number = fields.Text(r.Person.Number).Get(row.Values)
 	}
 	rows[row.ID] = sent

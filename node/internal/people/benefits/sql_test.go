@@ -12,11 +12,11 @@ import (
 	"testing"
 	"time"
 
+	"github.com/vungxa/vungxa/node/internal/base/fold"
 	"github.com/vungxa/vungxa/node/internal/feature/downlink"
 	"github.com/vungxa/vungxa/node/internal/people/households"
 	"github.com/vungxa/vungxa/node/internal/people/samplecommune"
 	"github.com/vungxa/vungxa/node/internal/testkit"
-	"github.com/vungxa/vungxa/node/schema"
 )
 
 var size = flag.Int("households", 100, "the size of the commune that is compared with SQL; a real one has 3000")
@@ -29,7 +29,7 @@ func TestFindingsEqualSQL(t *testing.T) {
 	m := newOffice(t)
 	m.world.Advance(33 * day) // to 26 December, when a year of birth alone matters and the year's review is over
 	scope := downlink.ScopeOf(communeCode)
-	c := samplecommune.Generate(samplecommune.Options{Seed: 1, Today: m.world.Now(), Households: *size})
+	c := samplecommune.NewCommune(samplecommune.Options{Seed: 1, Today: m.world.Now(), Households: *size})
 	testkit.Must(households.Save(t.Context(), m.Node, m.cfg.Pack(), officer, c.Changes(scope)...))
 	script := string(testkit.Must(os.ReadFile("testdata/schema.sql"))) + plantMore(m, c) + dump(m)
 
@@ -93,7 +93,7 @@ func dump(m *machine) string {
 		for _, record := range m.All(collection) {
 			name, _ := record.Values["HoTen"].(string)
 			fmt.Fprintf(&sql, "insert into record values ('%s', '%s', '%s', '%s');\n", collection, record.ID,
-				quote(schema.Fold(name)), quote(string(testkit.Must(json.Marshal(record.Values)))))
+				quote(fold.Text(name)), quote(string(testkit.Must(json.Marshal(record.Values)))))
 		}
 	}
 	return sql.String()

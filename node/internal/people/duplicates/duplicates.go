@@ -29,6 +29,7 @@ import (
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/base/fields"
+	"github.com/vungxa/vungxa/node/internal/base/fold"
 	"github.com/vungxa/vungxa/node/internal/base/names"
 	"github.com/vungxa/vungxa/node/internal/people/households"
 	"github.com/vungxa/vungxa/node/schema"
@@ -258,8 +259,8 @@ func (p Person) party() party {
 		return party(p.Ref.String())
 	}
 	name := names.Key(p.Name)
-	if number := cmp.Or(schema.Number(p.Number), schema.Fold(p.Number)); number != "" {
+	if number := cmp.Or(schema.Number(p.Number), fold.Text(p.Number)); number != "" {
 		return party(name + "\n" + number)
 	}
-	return party(strings.Join([]string{name, p.Born, schema.Fold(p.Phone), schema.Fold(p.Address)}, "\n"))
+	return party(strings.Join([]string{name, p.Born, fold.Text(p.Phone), fold.Text(p.Address)}, "\n"))
 }

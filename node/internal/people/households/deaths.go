@@ -8,8 +8,8 @@ import (
 	"golang.org/x/text/unicode/norm"
 
 	"github.com/vungxa/vungxa/internal/lazyregexp"
+	"github.com/vungxa/vungxa/node/internal/base/fold"
 	"github.com/vungxa/vungxa/node/internal/base/names"
-	"github.com/vungxa/vungxa/node/schema"
 )
 
 // These match folded words.
@@ -50,7 +50,7 @@ var (
 
 // MentionsDeath reports whether a text has a word that may tell of a death, whoever's it is.
 func MentionsDeath(text string) bool {
-	folded := schema.Fold(text)
+	folded := fold.Text(text)
 	has := func(stem string) bool { return strings.Contains(folded, stem) }
 	if !slices.ContainsFunc([]string{"chet", "mat", "qua doi", "tu"}, has) && !strings.ContainsAny(text, "†✝") {
 		return false

@@ -8,6 +8,7 @@ import (
 
 	"github.com/vungxa/vungxa/internal/lazyregexp"
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/base/fold"
 	"github.com/vungxa/vungxa/node/internal/feature/visible"
 	"github.com/vungxa/vungxa/node/internal/people/duplicates"
 	"github.com/vungxa/vungxa/node/internal/people/households"
@@ -75,7 +76,7 @@ func hasDied(p households.Resident) bool { return p.Status == households.Died }
 // search returns the residents who have some words and pass a test. A record that was merged into another one stands
 // for that one.
 func (r reader) search(words string, limit int, fits func(households.Resident) bool) ([]households.Resident, error) {
-	if len(schema.Words(words)) == 0 {
+	if len(fold.Words(words)) == 0 {
 		return nil, nil
 	}
 	page, err := r.records.Search(r.ctx, engine.Query{Collection: households.Residents, Text: words, Limit: limit})

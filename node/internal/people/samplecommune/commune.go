@@ -96,8 +96,8 @@ type generator struct {
 	serial int // of the last identity number
 }
 
-// Generate makes a commune. It has more people than asked for only if the heads and the planted cases alone are more.
-func Generate(o Options) *Commune {
+// NewCommune makes a commune. It has more people than asked for only if the heads and the planted cases alone are more.
+func NewCommune(o Options) *Commune {
 	const stream = 5 // package sample uses the lower ones
 	year, month, day := o.Today.Date()
 	g := &generator{Rand: rand.New(rand.NewPCG(o.Seed, stream)), Commune: &Commune{

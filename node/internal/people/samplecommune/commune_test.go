@@ -7,13 +7,13 @@ import (
 	"testing"
 	"time"
 
-	"github.com/vungxa/vungxa/node/schema"
+	"github.com/vungxa/vungxa/node/internal/base/fold"
 )
 
 var today = date(2026, time.December, 26)
 
 func TestDefaultCommuneHasItsSizeAndManyNamesakes(t *testing.T) {
-	c := Generate(Options{Seed: 1, Today: today})
+	c := NewCommune(Options{Seed: 1, Today: today})
 	if len(c.Households) != 3000 || len(c.People) != 14000 || len(c.Hamlets) != 21 {
 		t.Fatalf("%d households, %d people, %d hamlets", len(c.Households), len(c.People), len(c.Hamlets))
 	}
@@ -44,7 +44,7 @@ func TestDefaultCommuneHasItsSizeAndManyNamesakes(t *testing.T) {
 
 func TestOnlyPlantedPeopleAreDueAndUnpaid(t *testing.T) {
 	for seed := range uint64(12) {
-		c := Generate(Options{Seed: seed, Today: today.AddDate(0, int(seed), 0), Households: 450})
+		c := NewCommune(Options{Seed: seed, Today: today.AddDate(0, int(seed), 0), Households: 450})
 		paid := map[*Person]bool{}
 		for _, payment := range c.Payments {
 			paid[payment.Person] = true
@@ -64,14 +64,14 @@ func TestOnlyPlantedPeopleAreDueAndUnpaid(t *testing.T) {
 }
 
 func TestDuplicatesDifferAsTheirKindSays(t *testing.T) {
-	for _, d := range Generate(Options{Seed: 2, Today: today, Households: 1500}).Truth.Duplicates {
+	for _, d := range NewCommune(Options{Seed: 2, Today: today, Households: 1500}).Truth.Duplicates {
 		a, b := d.A, d.B
 		ok := map[DuplicateKind]bool{
 			SameNumber:  a.Number == b.Number && a.Household != b.Household,
-			Accents:     a.Name != b.Name && schema.Fold(a.Name) == schema.Fold(b.Name),
+			Accents:     a.Name != b.Name && fold.Text(a.Name) == fold.Text(b.Name),
 			YearForDate: b.Born.IsZero() && !a.Born.IsZero(),
 			SwappedDate: a.Born != b.Born && a.Born.Day() == int(b.Born.Month()),
-			TypingError: schema.Fold(a.Name) != schema.Fold(b.Name),
+			TypingError: fold.Text(a.Name) != fold.Text(b.Name),
 		}
 		if !ok[d.Kind] || a.Year != b.Year || a.Key == b.Key {
 			t.Errorf("%s: %+v and %+v", d.Kind, a, b)
@@ -81,7 +81,7 @@ func TestDuplicatesDifferAsTheirKindSays(t *testing.T) {
 
 func TestSameSeedGivesSameCommune(t *testing.T) {
 	o := Options{Seed: 3, Today: today, Households: 60}
-	if !reflect.DeepEqual(Generate(o), Generate(o)) {
+	if !reflect.DeepEqual(NewCommune(o), NewCommune(o)) {
 		t.Error("two communes of one seed differ")
 	}
 }

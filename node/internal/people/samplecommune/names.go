@@ -4,8 +4,8 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/vungxa/vungxa/node/internal/base/fold"
 	"github.com/vungxa/vungxa/node/sample"
-	"github.com/vungxa/vungxa/node/schema"
 )
 
 // namePool has the parts of one people's names. Middle and given names are those of men, then those of women.
@@ -63,6 +63,6 @@ func (g *generator) name(h *Household, p *Person) string {
 }
 
 func (h *Household) hasName(name string) bool {
-	folded := schema.Fold(name)
-	return slices.ContainsFunc(h.Members, func(p *Person) bool { return schema.Fold(p.Name) == folded })
+	folded := fold.Text(name)
+	return slices.ContainsFunc(h.Members, func(p *Person) bool { return fold.Text(p.Name) == folded })
 }

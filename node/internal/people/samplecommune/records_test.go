@@ -10,7 +10,7 @@ import (
 func TestSavedCommuneReadsBackAsGenerated(t *testing.T) {
 	const scope = "c/00001"
 	box := testkit.NewWorld(t).Box("00001")
-	c := Generate(Options{Seed: 1, Today: today, Households: 30})
+	c := NewCommune(Options{Seed: 1, Today: today, Households: 30})
 	_, err := households.Save(t.Context(), box, testkit.Pack(t), "an", c.Changes(scope)...)
 	testkit.Check(t, err)
 	stored := map[households.ID]households.Resident{}

@@ -11,7 +11,7 @@ import (
 )
 
 func TestOfficeFilesOfASampleCommuneHaveRows(t *testing.T) {
-	c := Generate(Options{Seed: 1, Today: today, Households: 300})
+	c := NewCommune(Options{Seed: 1, Today: today, Households: 300})
 	for name, write := range map[string]func(io.Writer) error{
 		"numbered":         func(w io.Writer) error { return c.WriteHouseholds(w, Numbered) },
 		"by-relation":      func(w io.Writer) error { return c.WriteHouseholds(w, ByRelation) },

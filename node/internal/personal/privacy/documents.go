@@ -9,6 +9,7 @@ import (
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/internal/base/fields"
 	"github.com/vungxa/vungxa/node/internal/base/filetext"
+	"github.com/vungxa/vungxa/node/internal/base/fold"
 	"github.com/vungxa/vungxa/node/internal/base/names"
 	"github.com/vungxa/vungxa/node/internal/office/reading"
 	"github.com/vungxa/vungxa/node/schema"
@@ -75,7 +76,7 @@ type clue struct{ text, match string }
 // clues returns a person's name, identity number and telephone. A name of one word, or a short number, is too common to
 // look for.
 func (p person) clues() (all []clue) {
-	if len(schema.Words(p.written)) > 1 {
+	if len(fold.Words(p.written)) > 1 {
 		all = append(all, clue{p.written, matchNamesake})
 	}
 	for _, number := range []string{p.number, p.phone} {

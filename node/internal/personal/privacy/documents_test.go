@@ -9,6 +9,7 @@ import (
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/base/filetext"
+	"github.com/vungxa/vungxa/node/internal/base/fold"
 	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/schema"
 )
@@ -51,7 +52,7 @@ func TestFileAndErasureCoverHerDocumentsAndLeaveTheirNumbers(t *testing.T) {
 func (o *office) letter(text string, here bool) string {
 	ref := o.add("documents", map[string]any{
 		"TrichYeu": "Công văn", "TepDaDoc": []string{"a"},
-		"NoiDungTep": strings.Join(slices.Compact(slices.Sorted(slices.Values(schema.Words(text)))), " "),
+		"NoiDungTep": strings.Join(slices.Compact(slices.Sorted(slices.Values(fold.Words(text)))), " "),
 	})
 	if here {
 		check(o.t, filetext.Put(o.box.Store, o.record(ref).ID, "a", text))

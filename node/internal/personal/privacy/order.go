@@ -14,6 +14,7 @@ import (
 	"github.com/vungxa/vungxa/node/acts"
 	"github.com/vungxa/vungxa/node/auth"
 	"github.com/vungxa/vungxa/node/internal/base/fields"
+	"github.com/vungxa/vungxa/node/internal/base/fold"
 	"github.com/vungxa/vungxa/node/internal/base/names"
 	"github.com/vungxa/vungxa/node/internal/feature/notices"
 	"github.com/vungxa/vungxa/node/internal/office/scores"
@@ -246,7 +247,7 @@ func checkReason(reason string, records []record) (string, error) {
 	for _, r := range records {
 		for _, fields := range r.c.People() {
 			name := r.person(fields).written
-			personal = personal || !r.restricted() && len(schema.Words(name)) > 1 && names.Mentions(reason, name)
+			personal = personal || !r.restricted() && len(fold.Words(name)) > 1 && names.Mentions(reason, name)
 		}
 	}
 	if personal {

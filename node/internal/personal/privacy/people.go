@@ -7,6 +7,7 @@ import (
 	"strings"
 	"unicode"
 
+	"github.com/vungxa/vungxa/node/internal/base/fold"
 	"github.com/vungxa/vungxa/node/internal/base/names"
 	"github.com/vungxa/vungxa/node/internal/people/households"
 	"github.com/vungxa/vungxa/node/schema"
@@ -32,7 +33,7 @@ func compact(text string) string {
 			return r
 		}
 		return -1
-	}, schema.Fold(text))
+	}, fold.Text(text))
 }
 
 // Why a record is offered. Only the first two may be chosen without a person's tick.

@@ -9,11 +9,11 @@ import (
 	"time"
 
 	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/internal/base/fold"
 	"github.com/vungxa/vungxa/node/internal/base/level"
 	"github.com/vungxa/vungxa/node/internal/feature/part"
 	"github.com/vungxa/vungxa/node/internal/feature/payload"
 	"github.com/vungxa/vungxa/node/members"
-	"github.com/vungxa/vungxa/node/schema"
 	"github.com/vungxa/vungxa/sync/identity"
 	"github.com/vungxa/vungxa/sync/link"
 )
@@ -161,7 +161,7 @@ func findMember(roster members.Roster, text string) (members.Member, error) {
 	wanted := strings.TrimSpace(text)
 	var names []string
 	for _, m := range roster.Members {
-		if m.Device == wanted || schema.Fold(m.Name) == schema.Fold(wanted) {
+		if m.Device == wanted || fold.Text(m.Name) == fold.Text(wanted) {
 			return m, nil
 		}
 		names = append(names, m.Name)

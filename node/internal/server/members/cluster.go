@@ -24,11 +24,11 @@ import (
 	"time"
 
 	"github.com/vungxa/vungxa/crdt"
-	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/health"
 	"github.com/vungxa/vungxa/node/home"
 	"github.com/vungxa/vungxa/node/internal/base/loop"
 	"github.com/vungxa/vungxa/node/internal/feature/part"
+	"github.com/vungxa/vungxa/node/ledger"
 	"github.com/vungxa/vungxa/node/members"
 	"github.com/vungxa/vungxa/node/store"
 	"github.com/vungxa/vungxa/sync/hub"
@@ -122,7 +122,7 @@ func (c *Cluster) MemberPart() part.Part {
 		Name: "cluster",
 		Items: []part.Item{
 			{Kind: kindCertificate, Apply: c.applyCertificate},
-			{Kind: engine.KindGroup, Apply: c.applyCertificate},
+			{Kind: ledger.KindGroup, Apply: c.applyCertificate},
 			{Kind: kindMembers, Apply: c.applyRoster, Withheld: true},
 		},
 		Loops: []loop.Loop{loop.Service("cluster.answer", c.answerUntilDone), c.followRosterLoop()},

@@ -16,7 +16,6 @@ import (
 	"github.com/vungxa/vungxa/node/internal/base/level"
 	"github.com/vungxa/vungxa/node/internal/base/ports"
 	"github.com/vungxa/vungxa/node/members"
-	"github.com/vungxa/vungxa/node/province"
 	"github.com/vungxa/vungxa/sync/identity"
 	"github.com/vungxa/vungxa/sync/join"
 )
@@ -204,7 +203,7 @@ func (c *Cluster) welcome(existing members.Roster, cert []byte) (*joinAnswer, er
 	if group := c.self.Directory.GroupCertificate(c.ownScope()); group != nil {
 		answer.Others = append(answer.Others, group)
 	}
-	for _, name := range province.KeyFiles(c.cfg.Dir) {
+	for _, name := range home.ProvinceKeyFiles(c.cfg.Dir) {
 		if answer.Key[filepath.Base(name)], err = os.ReadFile(filepath.Join(c.cfg.Dir, name)); err != nil {
 			return nil, err
 		}

@@ -11,6 +11,7 @@ import (
 
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/feature/part"
+	"github.com/vungxa/vungxa/node/ledger"
 	"github.com/vungxa/vungxa/node/store"
 	"github.com/vungxa/vungxa/sync/hub"
 	"github.com/vungxa/vungxa/sync/identity"
@@ -29,7 +30,7 @@ const (
 // come first, since later items are signed by the devices that they certify. A new kind isn't added here: it follows
 // these, in the order of the parts.
 var releasedKinds = []string{
-	kindCertificate, engine.KindGroup, kindMembers, "decided", "watch", "expected",
+	kindCertificate, ledger.KindGroup, kindMembers, "decided", "watch", "expected",
 	"invitation", "submit", "token", "release",
 }
 

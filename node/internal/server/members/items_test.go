@@ -7,9 +7,9 @@ import (
 	"testing"
 
 	"github.com/vungxa/vungxa/node"
-	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/feature/part"
 	"github.com/vungxa/vungxa/node/internal/testkit"
+	"github.com/vungxa/vungxa/node/ledger"
 	"github.com/vungxa/vungxa/sync/hub"
 )
 
@@ -104,8 +104,8 @@ func TestUnreadableCertificateIsSkippedAndAGroupWakesTheSigner(t *testing.T) {
 	if c.holds(t, kindCertificate, certificateName(junk)) || len(c.GroupChanged()) != 0 {
 		t.Error("an unreadable certificate had an effect")
 	}
-	testkit.Check(t, c.items().PutItem(hub.Item{Kind: engine.KindGroup, Name: certificateName(group), Value: group}))
-	if !c.holds(t, engine.KindGroup, certificateName(group)) || !c.InGroup(p.two.Claims.Device) {
+	testkit.Check(t, c.items().PutItem(hub.Item{Kind: ledger.KindGroup, Name: certificateName(group), Value: group}))
+	if !c.holds(t, ledger.KindGroup, certificateName(group)) || !c.InGroup(p.two.Claims.Device) {
 		t.Error("the group isn't stored and in force")
 	}
 	if len(c.GroupChanged()) != 1 {

@@ -19,7 +19,6 @@ import (
 	"github.com/vungxa/vungxa/node/internal/base/ports"
 	"github.com/vungxa/vungxa/node/internal/joining/founding"
 	"github.com/vungxa/vungxa/node/internal/joining/provincejoin"
-	"github.com/vungxa/vungxa/node/province"
 	"github.com/vungxa/vungxa/node/store/durable"
 	"github.com/vungxa/vungxa/node/store/keyring"
 	"github.com/vungxa/vungxa/sync/identity"
@@ -68,7 +67,7 @@ func Join(ctx context.Context, dir string, member NewMember, rand io.Reader) err
 			return err
 		}
 		for name, sealed := range answer.Key {
-			file := filepath.Join(dir, province.KeyFolder, filepath.Base(name))
+			file := filepath.Join(dir, home.ProvinceKeyFolder, filepath.Base(name))
 			if err := durable.WriteFile(file, sealed); err != nil {
 				return err
 			}

@@ -10,11 +10,11 @@ import (
 	"github.com/vungxa/vungxa/internal/osfile"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/care"
-	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/base/level"
 	"github.com/vungxa/vungxa/node/internal/feature/part"
 	"github.com/vungxa/vungxa/node/internal/feature/payload"
 	"github.com/vungxa/vungxa/node/internal/machine/rollback"
+	"github.com/vungxa/vungxa/node/ledger"
 	"github.com/vungxa/vungxa/node/members"
 	"github.com/vungxa/vungxa/node/store"
 	"github.com/vungxa/vungxa/node/store/durable"
@@ -100,7 +100,7 @@ func (c *Cluster) becomeOnlyMember(items []part.Item, roster members.Roster, old
 		return errors.Join(
 			rollback.Record(tx, rollback.MemberRecovered, newestMS, c.cfg.Now().UnixMilli()),
 			care.BeginEpoch(tx, max(c.cfg.Now().Unix(), int64(oldEpoch)+1)),
-			tx.PutLocal(engine.KindGroup, certificateName(roster.Group), roster.Group),
+			tx.PutLocal(ledger.KindGroup, certificateName(roster.Group), roster.Group),
 			tx.PutLocal(kindMembers, nameRoster, value),
 		)
 	})

@@ -7,10 +7,10 @@ import (
 	"errors"
 	"time"
 
-	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/home"
 	"github.com/vungxa/vungxa/node/internal/base/loop"
 	"github.com/vungxa/vungxa/node/internal/joining/founding"
+	"github.com/vungxa/vungxa/node/ledger"
 	"github.com/vungxa/vungxa/node/members"
 	"github.com/vungxa/vungxa/sync/hub"
 	"github.com/vungxa/vungxa/sync/replica"
@@ -203,7 +203,7 @@ func (c *Cluster) takeStep(ctx context.Context, roster members.Roster, stored []
 		}
 		return raft.Dismiss(ctx, member.Raft)
 	case members.Settle:
-		if err := c.Share(ctx, engine.KindGroup, certificateName(roster.Group), roster.Group); err != nil {
+		if err := c.Share(ctx, ledger.KindGroup, certificateName(roster.Group), roster.Group); err != nil {
 			return err
 		}
 		return c.swapRoster(ctx, roster.Settled(), stored)

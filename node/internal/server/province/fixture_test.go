@@ -65,7 +65,7 @@ func newServerOf(t *testing.T, code string) *server {
 		Drives:   func() []payload.StickPlace { return nil },
 	})
 	testkit.Check(t, err)
-	keeper, err := health.Open(health.Config{
+	keeper, err := health.Open(health.KeeperConfig{
 		Own: self.Claims.Device, Store: bare.Store, Sign: self.Sign, Claims: self.Directory.ByDevice,
 		Now: now, Log: testkit.Log,
 	})

@@ -28,6 +28,7 @@ import (
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/imports"
 	"github.com/vungxa/vungxa/node/internal/base/communes"
+	"github.com/vungxa/vungxa/node/internal/base/fold"
 	"github.com/vungxa/vungxa/node/internal/base/jsontype"
 	"github.com/vungxa/vungxa/node/internal/feature/downlink"
 	"github.com/vungxa/vungxa/node/internal/feature/part"
@@ -229,7 +230,7 @@ func faultOf(e imports.RowError) string {
 func (d *division) unreadColumns(preview *imports.Preview) []node.Text {
 	var headings []string
 	for _, column := range preview.Columns {
-		isSerial := slices.Contains([]string{"stt", "tt", "so tt", "so thu tu"}, schema.Fold(column.Heading))
+		isSerial := slices.Contains([]string{"stt", "tt", "so tt", "so thu tu"}, fold.Text(column.Heading))
 		isCommune := d.index.Columns([]string{column.Heading}, nil) != nil
 		if column.Field == "" && len(column.Samples) > 0 && !isSerial && !isCommune {
 			headings = append(headings, column.Heading)

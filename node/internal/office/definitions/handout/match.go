@@ -8,6 +8,7 @@ import (
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/imports"
+	"github.com/vungxa/vungxa/node/internal/base/fold"
 	"github.com/vungxa/vungxa/node/schema"
 )
 
@@ -57,7 +58,7 @@ type item struct {
 
 func itemOf(c *schema.Collection, id crdt.RecordID, values map[string]any) item {
 	title, _ := values[c.TitleField].(string)
-	it := item{id: id, content: contentOf(c, values), title: schema.Fold(title)}
+	it := item{id: id, content: contentOf(c, values), title: fold.Text(title)}
 	if c.Person != nil {
 		it.number, _ = values[c.Person.Number].(string)
 	}

@@ -7,8 +7,8 @@ import (
 	"unicode"
 
 	"github.com/vungxa/vungxa/crdt/normal"
+	"github.com/vungxa/vungxa/node/internal/base/fold"
 	"github.com/vungxa/vungxa/node/internal/base/names"
-	"github.com/vungxa/vungxa/node/schema"
 	"github.com/vungxa/vungxa/node/sheet"
 )
 
@@ -89,12 +89,12 @@ func absorb(choices []choice, standsFor func(short, full string) bool) []choice 
 // lacksAccentsOf reports whether a text is another one with the accents of some words left out.
 func lacksAccentsOf(bare, full string) bool {
 	words := func(text string) []string { return strings.FieldsFunc(strings.ToLower(text), isPunctuation) }
-	return slices.EqualFunc(words(bare), words(full), func(a, b string) bool { return a == b || a == schema.Fold(b) })
+	return slices.EqualFunc(words(bare), words(full), func(a, b string) bool { return a == b || a == fold.Text(b) })
 }
 
 // abbreviates reports whether a text is another's initials, as in "TB", or has some of its words cut, as in "T.bình".
 func abbreviates(short, full string) bool {
-	parts, words := schema.Words(short), schema.Words(full)
+	parts, words := fold.Words(short), fold.Words(full)
 	if len(words) < 2 || strings.ContainsFunc(short+full, unicode.IsDigit) {
 		return false
 	}

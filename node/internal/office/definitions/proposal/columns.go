@@ -10,10 +10,10 @@ import (
 
 	"github.com/vungxa/vungxa/internal/lazyregexp"
 	"github.com/vungxa/vungxa/node/imports"
+	"github.com/vungxa/vungxa/node/internal/base/fold"
 	"github.com/vungxa/vungxa/node/internal/base/names"
 	"github.com/vungxa/vungxa/node/internal/base/units"
 	"github.com/vungxa/vungxa/node/internal/office/definitions"
-	"github.com/vungxa/vungxa/node/schema"
 	"github.com/vungxa/vungxa/node/sheet"
 )
 
@@ -210,11 +210,11 @@ func newColumn(headings []string, cells []sheet.Cell) column {
 
 // sentenceCase capitalises the first letter, and lowers a text in capitals unless it could be an abbreviation.
 func sentenceCase(text string) string {
-	hasVowelMark := schema.Fold(text) != strings.ToLower(strings.NewReplacer("Đ", "D").Replace(text))
+	hasVowelMark := fold.Text(text) != strings.ToLower(strings.NewReplacer("Đ", "D").Replace(text))
 	if text == strings.ToUpper(text) && (hasVowelMark || strings.Count(text, " ") > 1) {
 		words := strings.Fields(text)
 		for i, word := range words {
-			if strings.ContainsAny(schema.Fold(word), "aeiouy") && word != "UBND" && strings.Trim(word, "IVX") != "" {
+			if strings.ContainsAny(fold.Text(word), "aeiouy") && word != "UBND" && strings.Trim(word, "IVX") != "" {
 				words[i] = strings.ToLower(word)
 			}
 		}

@@ -6,7 +6,7 @@ import (
 	"unicode"
 
 	"github.com/vungxa/vungxa/internal/lazyregexp"
-	"github.com/vungxa/vungxa/node/schema"
+	"github.com/vungxa/vungxa/node/internal/base/fold"
 	"github.com/vungxa/vungxa/node/sheet"
 )
 
@@ -70,7 +70,7 @@ func isName(c sheet.Cell) bool {
 	if len(words) > 2 && (words[1] == "văn" && words[0] != "nhà" || words[1] == "thị") {
 		return true
 	}
-	isFamily := func(name string) bool { return name == words[0] || schema.Fold(name) == words[0] && len(words) > 2 }
+	isFamily := func(name string) bool { return name == words[0] || fold.Text(name) == words[0] && len(words) > 2 }
 	return slices.ContainsFunc(familyNames, isFamily) && (isCapitalised(c) || shouts(c.Text) == 1)
 }
 

@@ -7,6 +7,7 @@ import (
 	"strconv"
 
 	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/internal/base/fold"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
 	"github.com/vungxa/vungxa/node/internal/people/duplicates"
 	"github.com/vungxa/vungxa/node/internal/people/households"
@@ -273,7 +274,7 @@ func (v *view) shownFacts(s side) []shownFact {
 		fact("Số định danh", "Identity number", plain(s.facts.number), schema.Number(s.facts.number)),
 		fact("Số điện thoại", "Telephone", plain(s.facts.phone), schema.Number(s.facts.phone)),
 		fact("Thôn", "Hamlet", plain(hamlet.Place), hamlet.Hamlet),
-		fact("Địa chỉ", "Address", plain(s.facts.address), schema.Fold(s.facts.address)),
+		fact("Địa chỉ", "Address", plain(s.facts.address), fold.Text(s.facts.address)),
 		fact("Chủ hộ", "Head of the household", plain(head), household),
 		fact("Quan hệ với chủ hộ", "Relation to the head", v.label(s.c, "QuanHe", r.Relation), r.Relation),
 		fact("Tình trạng", "Presence", v.label(s.c, households.FieldStatus, string(r.Status)), string(r.Status)),

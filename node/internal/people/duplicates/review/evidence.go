@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/internal/base/fold"
 	"github.com/vungxa/vungxa/node/internal/base/names"
 	"github.com/vungxa/vungxa/node/internal/people/duplicates"
 	"github.com/vungxa/vungxa/node/internal/people/households"
@@ -72,7 +73,7 @@ func compareNames(a, b facts) likeness {
 
 // lacksMiddleName reports whether a name is another one without its second word.
 func lacksMiddleName(short, full string) bool {
-	words := schema.Words(full)
+	words := fold.Words(full)
 	return len(words) > 2 && names.Same(short, strings.Join(slices.Delete(words, 1, 2), " "))
 }
 

@@ -88,7 +88,7 @@ func TestGeneratedCommune(t *testing.T) {
 	}
 	var planted, proposed, right, likely, likelyRight, compared, people int
 	for seed := first; seed < first+count; seed++ {
-		c := samplecommune.Generate(samplecommune.Options{Seed: seed, Today: testkit.Start})
+		c := samplecommune.NewCommune(samplecommune.Options{Seed: seed, Today: testkit.Start})
 		var all []facts
 		for _, p := range c.People {
 			r := p.Resident("c/" + commune)

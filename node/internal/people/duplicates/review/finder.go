@@ -13,6 +13,7 @@ import (
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/base/fields"
+	"github.com/vungxa/vungxa/node/internal/base/fold"
 	"github.com/vungxa/vungxa/node/internal/base/names"
 	"github.com/vungxa/vungxa/node/internal/people/duplicates"
 	"github.com/vungxa/vungxa/node/internal/people/households"
@@ -306,7 +307,7 @@ func visitorKeys(f facts) (keys []string) {
 	name := names.Key(f.name)
 	for _, value := range []string{f.number, f.phone, f.address} {
 		if value != "" {
-			keys = append(keys, name+separator+cmp.Or(schema.Number(value), strings.Join(schema.Words(value), " ")))
+			keys = append(keys, name+separator+cmp.Or(schema.Number(value), strings.Join(fold.Words(value), " ")))
 		}
 	}
 	if len(keys) == 0 && f.household == "" {

@@ -272,7 +272,7 @@ func TestMemoryIsReleasedWhileNobodyAsks(t *testing.T) {
 // BenchmarkPairs reports what the pairs of 14,000 residents cost at first, after one edit, and in memory at rest.
 func BenchmarkPairs(b *testing.B) {
 	box, pack := testkit.NewWorld(b).Box(commune), testkit.Pack(b)
-	generated := samplecommune.Generate(samplecommune.Options{Seed: 1001, Today: testkit.Start})
+	generated := samplecommune.NewCommune(samplecommune.Options{Seed: 1001, Today: testkit.Start})
 	testkit.Must(households.Save(b.Context(), box, pack, "nhung", generated.Changes("c/"+commune)...))
 	edited, groups := generated.People[0].ID("c/"+commune), &duplicates.Groups{}
 	heapBytes := func() int64 {

@@ -5,6 +5,7 @@ import (
 
 	"github.com/vungxa/vungxa/internal/lazyregexp"
 	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/internal/base/fold"
 	"github.com/vungxa/vungxa/node/schema"
 )
 
@@ -44,7 +45,7 @@ func readPhone(text string) (string, *node.Text) {
 }
 
 // letters returns a text without accents, case, spaces and signs, so that Ê-đê, Ê Đê and Êđê are one.
-func letters(text string) string { return strings.Join(schema.Words(text), "") }
+func letters(text string) string { return strings.Join(fold.Words(text), "") }
 
 // ethnicityCodes returns the codes of the pack's ethnic groups by the letters of their names.
 func ethnicityCodes(pack *schema.Pack) map[string]string {

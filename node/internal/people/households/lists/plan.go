@@ -12,6 +12,7 @@ import (
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/base/fold"
 	"github.com/vungxa/vungxa/node/internal/base/names"
 	"github.com/vungxa/vungxa/node/internal/people/duplicates"
 	"github.com/vungxa/vungxa/node/internal/people/households"
@@ -209,7 +210,7 @@ func (p *planner) show(f *schema.Field, value any) node.Text {
 // name without accents or with its words divided otherwise, a year in place of its date, or an old identity number in
 // place of a new one.
 func (p *planner) updated(old person, r *row) person {
-	hasAccents := r.name != names.Capitalised(schema.Fold(r.name))
+	hasAccents := r.name != names.Capitalised(fold.Text(r.name))
 	if r.key != old.key || hasAccents && !names.SameWithAccents(r.name, old.name) {
 		old.name = r.name
 	}

@@ -17,7 +17,7 @@ import (
 
 func smallCommune() *samplecommune.Commune {
 	hamlets := []string{"Thôn Đông", "Thôn Nà Ca", "Thôn Bản Mới"}
-	return samplecommune.Generate(samplecommune.Options{Seed: 1, Today: today, Households: 24, Hamlets: hamlets})
+	return samplecommune.NewCommune(samplecommune.Options{Seed: 1, Today: today, Households: 24, Hamlets: hamlets})
 }
 
 func TestEveryLayoutGivesTheGeneratedCommune(t *testing.T) {

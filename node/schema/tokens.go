@@ -4,7 +4,6 @@ import (
 	"slices"
 	"strings"
 	"unicode"
-	"unicode/utf8"
 
 	"github.com/vungxa/vungxa/node/internal/base/fold"
 )
@@ -13,33 +12,7 @@ import (
 const (
 	MaxTokens     = 300  // words, the first ones in the order of the fields
 	MaxFileTokens = 2000 // further words, from the text of its files
-	maxTokenRunes = 32   // longer words are cut, on both sides of a search
 )
-
-// FoldVersion counts the changes to [Fold]. An index of folded texts is rebuilt when it was made by another version.
-const FoldVersion = 2
-
-// Fold brings a text to the form in which it is searched: lower case, without
-// diacritics (đ becomes d), compatibility forms made plain, runs of space
-// collapsed to one. Folding twice changes nothing.
-func Fold(s string) string { return fold.Text(s) }
-
-// isBetweenWords reports whether r separates words: it is no letter or digit, or an apostrophe that Unicode calls a
-// letter.
-func isBetweenWords(r rune) bool {
-	return !unicode.IsLetter(r) && !unicode.IsDigit(r) || r >= 'ʹ' && r <= 'ˋ' || r == 'ꞌ'
-}
-
-// Words are the folded words of a text: runs of letters and digits. The ƀ of the highlands' alphabets counts as b.
-func Words(s string) []string {
-	words := strings.FieldsFunc(strings.ReplaceAll(Fold(s), "ƀ", "b"), isBetweenWords)
-	for i, w := range words {
-		if utf8.RuneCountInString(w) > maxTokenRunes {
-			words[i] = string([]rune(w)[:maxTokenRunes])
-		}
-	}
-	return words
-}
 
 var ungrouped = strings.NewReplacer(" ", "", ".", "", "-", "", "(", "", ")", "")
 
@@ -53,7 +26,7 @@ func Number(s string) string {
 		s = "0" + from
 	}
 	digits := ungrouped.Replace(s)
-	if len(digits) < 9 || len(digits) > maxTokenRunes || strings.Trim(digits, "0123456789") != "" {
+	if len(digits) < 9 || len(digits) > fold.MaxWordRunes || strings.Trim(digits, "0123456789") != "" {
 		return ""
 	}
 	return digits
@@ -83,11 +56,11 @@ func valueWords(v any) []string {
 	switch v := v.(type) {
 	case string:
 		if number := Number(v); number != "" {
-			return append(Words(v), number)
+			return append(fold.Words(v), number)
 		}
-		return Words(v)
+		return fold.Words(v)
 	case []string:
-		return Words(strings.Join(v, " "))
+		return fold.Words(strings.Join(v, " "))
 	}
 	return nil
 }
