@@ -92,7 +92,7 @@ func TestALogThatIsATableBeforeItsSuccessorIsNoted(t *testing.T) {
 			s := open(t, work)
 			log, next := s.lastWAL, s.lastWAL+1
 			for i := byte(1); !exists(walName(s.gen, next)); i++ { // what Update does, with a pause in it
-				txn := s.db.NewTransaction(true)
+				txn := dbOf(s.db).NewTransaction(true)
 				tx := &Tx{store: s, txn: txn, does: &change{}}
 				number := binary.BigEndian.AppendUint64(nil, s.commit+1)
 				err := errors.Join(tx.PutMeta("item", bytes.Repeat([]byte{i}, 100_000)), tx.PutMeta(metaCommit, number), txn.Commit())

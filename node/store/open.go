@@ -157,7 +157,7 @@ func (s *Store) open() error {
 func (s *Store) abandon() error {
 	var errs []error
 	if s.db != nil {
-		errs = append(errs, s.db.Close())
+		errs = append(errs, dbOf(s.db).Close())
 	}
 	errs = append(errs, s.heads.close())
 	if s.unlock != nil {

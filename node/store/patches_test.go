@@ -66,7 +66,7 @@ func beforeCompaction(t *testing.T, opts Options) (s *Store, nextTable string) {
 		}
 	})
 	var newest uint64
-	for _, table := range s.db.Tables() {
+	for _, table := range dbOf(s.db).Tables() {
 		newest = max(newest, table.ID)
 	}
 	return s, table.NewFilename(newest+1, s.gen)
@@ -93,11 +93,11 @@ func TestARefusedTableFailsItsCompactionAndLosesNothing(t *testing.T) {
 	if err := os.Mkdir(nextTable, 0o700); err != nil {
 		t.Fatal(err)
 	}
-	if err := s.db.Flatten(1); err == nil {
+	if err := dbOf(s.db).Flatten(1); err == nil {
 		t.Error("the compaction succeeded without its table")
 	}
 	wantBothValues(t, s)
-	if err := errors.Join(os.Remove(nextTable), s.db.Flatten(1)); err != nil {
+	if err := errors.Join(os.Remove(nextTable), dbOf(s.db).Flatten(1)); err != nil {
 		t.Errorf("the second compaction: %v", err)
 	}
 	wantBothValues(t, s)
@@ -110,7 +110,7 @@ func TestAGuardedCompactionWaitsForTheDiskAndLosesNothing(t *testing.T) {
 	trial := filepath.Join(s.gen, fileTrial)
 	mended := errors.New("the compaction didn't wait")
 	s.opts.Pause = sync.OnceFunc(func() { mended = errors.Join(os.Remove(nextTable), os.Remove(trial)) })
-	err := errors.Join(os.Mkdir(trial, 0o700), os.Mkdir(nextTable, 0o700), s.db.Flatten(1))
+	err := errors.Join(os.Mkdir(trial, 0o700), os.Mkdir(nextTable, 0o700), dbOf(s.db).Flatten(1))
 	if err = errors.Join(err, mended); err != nil {
 		t.Error(err)
 	}

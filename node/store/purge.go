@@ -253,7 +253,7 @@ func rewrite(tx *badger.Txn, batch *badger.WriteBatch, key []byte) error {
 }
 
 func (s *Store) closeBadger() error {
-	err := s.db.Close()
+	err := dbOf(s.db).Close()
 	s.db = nil
 	return err
 }

@@ -26,7 +26,7 @@ const purgeRounds = 20
 func (s *Store) purgeOnline(ctx context.Context) error {
 	for range purgeRounds {
 		var version uint64
-		if err := s.View(func(tx *Tx) error { version = tx.txn.ReadTs(); return nil }); err != nil {
+		if err := s.View(func(tx *Tx) error { version = txnOf(tx.txn).ReadTs(); return nil }); err != nil {
 			return err
 		}
 		// Earlier readers make a merge keep older versions, and later ones keep the merged tables' files.
@@ -132,7 +132,7 @@ func (s *Store) mergeLevels(ctx context.Context) (err error) {
 			err = stop.err
 		}
 	}()
-	return s.db.Flatten(1)
+	return dbOf(s.db).Flatten(1)
 }
 
 // merge is the state of a purge that runs beside the writers.
@@ -165,7 +165,7 @@ func (l mergeLog) Infof(format string, _ ...any) {
 // gigabytes, which the next commit would otherwise have to read while all writers wait. The caller holds gate.
 func (s *Store) digestAhead() (stop func()) {
 	seen := map[uint64]bool{}
-	for _, t := range s.db.Tables() {
+	for _, t := range dbOf(s.db).Tables() {
 		seen[t.ID] = true
 	}
 	key, err := s.dataKey(1) // See makeBadgerKey.
@@ -200,7 +200,7 @@ func (s *Store) rewriteLeftovers(ctx context.Context, version uint64) (found boo
 	for from := []byte{}; from != nil; {
 		var keys [][]byte
 		err := s.View(func(tx *Tx) error {
-			return guard(func() error { keys, from = leftovers(tx.txn, from, version); return ctx.Err() })
+			return guard(func() error { keys, from = leftovers(txnOf(tx.txn), from, version); return ctx.Err() })
 		})
 		found = found || len(keys) > 0
 		for err == nil && len(keys) > 0 {
@@ -247,13 +247,13 @@ func leftovers(txn *badger.Txn, from []byte, version uint64) (keys [][]byte, nex
 
 // writeAgain rewrites a key's current value or deletion, so that the next merge discards its older versions.
 func (t *Tx) writeAgain(key []byte) error {
-	item, err := t.txn.Get(key)
+	item, err := txnOf(t.txn).Get(key)
 	if errors.Is(err, badger.ErrKeyNotFound) {
 		return t.Delete(key)
 	} else if err != nil {
 		return err
 	}
-	value, err := t.value(item)
+	value, err := itemValue(t.store, item)
 	if err != nil {
 		return err
 	}

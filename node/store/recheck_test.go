@@ -41,7 +41,7 @@ func TestScrubTakesNoCompactedTableForDamage(t *testing.T) {
 	done, err := s.Scrub(t.Context(), func(uint64) {
 		if !dropped {
 			dropped = true
-			if err := s.db.DropPrefix(metaKey("item")); err != nil { // This compacts every table with such a key.
+			if err := dbOf(s.db).DropPrefix(metaKey("item")); err != nil { // This compacts every table with such a key.
 				t.Fatal(err)
 			}
 		}

@@ -248,7 +248,7 @@ func moveValue(t *testing.T, dir string) *model {
 	m := fillStore(t, dir)
 	s := open(t, dir)
 	names := slices.Sorted(maps.Keys(m.items))
-	err := s.db.Update(func(txn *badger.Txn) error {
+	err := dbOf(s.db).Update(func(txn *badger.Txn) error {
 		item, err := txn.Get(metaKey(names[0]))
 		if err != nil {
 			return err

@@ -36,10 +36,10 @@ type Salvaged struct {
 	scratch    string
 	scratchBad atomic.Bool // Badger couldn't read a table of the scratch database
 	kinds      []byte      // that the pass takes
-	db         *badger.DB
+	db         hiddenDB
 	macs       valueMACs
 	registries []*badger.KeyRegistry
-	batch      *badger.WriteBatch
+	batch      hiddenBatch
 	known      known // what the heads file says
 	damaged    []string
 	backups    uint32 // how many were added
@@ -80,7 +80,7 @@ var (
 
 // pass reads all of the damaged store's files, and salvages the items whose keys are of the given kinds.
 func (s *Salvaged) pass(ctx context.Context, kinds []byte) error {
-	s.kinds, s.Tables, s.TablesBad, s.batch = kinds, 0, 0, s.db.NewManagedWriteBatch()
+	s.kinds, s.Tables, s.TablesBad, s.batch = kinds, 0, 0, dbOf(s.db).NewManagedWriteBatch()
 	gens, err := osfile.Match(s.dir, "g*")
 	if err != nil {
 		return err
@@ -93,7 +93,7 @@ func (s *Salvaged) pass(ctx context.Context, kinds []byte) error {
 			return fmt.Errorf("save what can be read: %w", err)
 		}
 	}
-	return s.batch.Flush()
+	return batchOf(s.batch).Flush()
 }
 
 func (s *Salvaged) makeScratch(opts Options) (err error) {
@@ -106,7 +106,10 @@ func (s *Salvaged) makeScratch(opts Options) (err error) {
 	key := opts.Keys.Derive("salvage 1")
 	// Not synced: after a crash it is made again.
 	o := badgerOptions(s.scratch, key[:], opts).WithSyncWrites(false)
-	s.db, err = badger.OpenManaged(o.WithLogger(tableWatch{o.Logger, func(tableMark) { s.scratchBad.Store(true) }}))
+	db, err := badger.OpenManaged(o.WithLogger(tableWatch{o.Logger, func(tableMark) { s.scratchBad.Store(true) }}))
+	if err == nil {
+		s.db = db
+	}
 	return err
 }
 
@@ -114,10 +117,10 @@ func (s *Salvaged) makeScratch(opts Options) (err error) {
 func (s *Salvaged) Close() error {
 	var errs []error
 	if s.batch != nil {
-		s.batch.Cancel()
+		batchOf(s.batch).Cancel()
 	}
 	if s.db != nil {
-		errs = append(errs, s.db.Close())
+		errs = append(errs, dbOf(s.db).Close())
 	}
 	for _, r := range s.registries {
 		errs = append(errs, r.Close())
@@ -253,7 +256,7 @@ func (s *Salvaged) take(versioned []byte, meta byte, value []byte) error {
 		if key[0] == keyLog || key[0] == keyRecord {
 			key = ofSource(sourceDisk, key)
 		}
-		return s.batch.DeleteAt(bytes.Clone(key), version)
+		return batchOf(s.batch).DeleteAt(bytes.Clone(key), version)
 	}
 	plain, ok := s.macs.open(key, value)
 	if !ok {

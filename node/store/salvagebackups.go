@@ -27,14 +27,14 @@ func ofSource(source uint32, key []byte) []byte { return append(numberKey(key[0]
 // the items that came before it stay.
 func (s *Salvaged) AddBackup(items func(put func(key, value []byte) error) error) error {
 	s.backups++
-	s.batch = s.db.NewManagedWriteBatch()
+	s.batch = dbOf(s.db).NewManagedWriteBatch()
 	err := items(func(key, value []byte) error {
 		if len(key) == 0 || key[0] == keyLocal || !exported(key) {
 			return nil
 		}
 		return s.keep(s.backups, key, value, diskVersions-uint64(s.backups))
 	})
-	return errors.Join(err, s.batch.Flush())
+	return errors.Join(err, batchOf(s.batch).Flush())
 }
 
 // keep puts a sound item into the scratch database, unless a repair has no use for it.
@@ -56,7 +56,7 @@ func (s *Salvaged) keep(source uint32, key, value []byte, version uint64) error 
 	default:
 		return nil
 	}
-	return s.batch.SetEntryAt(badger.NewEntry(bytes.Clone(key), bytes.Clone(value)), version)
+	return batchOf(s.batch).SetEntryAt(badger.NewEntry(bytes.Clone(key), bytes.Clone(value)), version)
 }
 
 // logsOf calls f with the logs' states that were found in a source.

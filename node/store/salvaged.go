@@ -24,7 +24,7 @@ func (s *Salvaged) Locals(f func(kind, name string, value []byte) error) error {
 
 // Meta returns the newest salvaged version of a metadata value, or nil if none was found.
 func (s *Salvaged) Meta(name string) (value []byte, err error) {
-	err = s.view(func(txn *badger.Txn) error {
+	err = viewScratch(s, func(txn *badger.Txn) error {
 		value, err = valueIn(txn, metaKey(name))
 		return err
 	})
@@ -62,7 +62,7 @@ func (s *Salvaged) each(kind byte, f func(key, value []byte) error) error {
 }
 
 func (s *Salvaged) eachAt(prefix []byte, f func(key, value []byte) error) error {
-	return s.view(func(txn *badger.Txn) error {
+	return viewScratch(s, func(txn *badger.Txn) error {
 		it := txn.NewIterator(badger.IteratorOptions{Prefix: prefix})
 		defer it.Close()
 		for it.Rewind(); it.Valid(); it.Next() {
@@ -78,8 +78,8 @@ func (s *Salvaged) eachAt(prefix []byte, f func(key, value []byte) error) error 
 	})
 }
 
-func (s *Salvaged) view(f func(*badger.Txn) error) error {
-	txn := s.db.NewTransactionAt(^uint64(0)-1, false)
+func viewScratch(s *Salvaged, f func(*badger.Txn) error) error {
+	txn := dbOf(s.db).NewTransactionAt(^uint64(0)-1, false)
 	defer txn.Discard()
 	err := f(txn)
 	if s.scratchBad.Load() {

@@ -65,7 +65,7 @@ func (s *Salvaged) Pieces(f func(Piece) error) error { return s.PiecesExcept(nil
 
 // PiecesExcept is like [Salvaged.Pieces], but omits the histories that begin with one of the given hashes.
 func (s *Salvaged) PiecesExcept(givenUp map[crdt.Hash]bool, f func(Piece) error) error {
-	return s.view(func(txn *badger.Txn) error {
+	return viewScratch(s, func(txn *badger.Txn) error {
 		for from := []byte{keyEntry}; ; {
 			log, links, err := linksOfNextLog(txn, from)
 			if err != nil || len(links) == 0 {
@@ -172,7 +172,7 @@ func (b *branch) pieces(txn *badger.Txn, log []byte, f func(Piece) error) error 
 			p, size = Piece{Log: e.Log, First: seq, Cite: stored.Cite, Rival: b.rival}, 0
 		}
 		p.Entries, size = append(p.Entries, stored.Raw), size+len(stored.Raw)
-		if err := p.addSeal(txn, hash); err != nil {
+		if err := addSeal(&p, txn, hash); err != nil {
 			return err
 		}
 		if i == len(b.hashes)-1 || size >= pieceBytes || len(p.Entries) == wire.MaxSegmentEntries {
@@ -186,7 +186,7 @@ func (b *branch) pieces(txn *badger.Txn, log []byte, f func(Piece) error) error 
 }
 
 // addSeal appends the seal of the entry with a hash, if it was found.
-func (p *Piece) addSeal(txn *badger.Txn, hash crdt.Hash) error {
+func addSeal(p *Piece, txn *badger.Txn, hash crdt.Hash) error {
 	b, err := valueIn(txn, sealOfHash(hash))
 	if err != nil || b == nil {
 		return err

@@ -34,7 +34,7 @@ const (
 // Than reports whether the salvaged local item with this kind and name is newer or older than the backup that was made
 // to a backup set at madeMS. It returns Unknown if the store has no mark of that backup.
 func (s *Salvaged) Than(set [16]byte, madeMS int64, kind, name string) (age Age, err error) {
-	err = s.view(func(txn *badger.Txn) error {
+	err = viewScratch(s, func(txn *badger.Txn) error {
 		mark, err := txn.Get(metaKey(metaBackup + hex.EncodeToString(set[:])))
 		if errors.Is(err, badger.ErrKeyNotFound) {
 			return nil

@@ -19,7 +19,7 @@ import (
 // beside changes Badger's items without the store, as rot in memory would.
 func beside(t *testing.T, s *Store, f func(*badger.Txn) error) {
 	t.Helper()
-	if err := s.db.Update(f); err != nil {
+	if err := dbOf(s.db).Update(f); err != nil {
 		t.Fatal(err)
 	}
 }
@@ -145,7 +145,7 @@ func TestADamagedValueIsToldUntilItIsWrittenAnew(t *testing.T) {
 // each commit, and the heads file's.
 func TestACommitSyncsTheHeadsOnce(t *testing.T) {
 	s := open(t, t.TempDir())
-	if !s.db.Opts().SyncWrites {
+	if !dbOf(s.db).Opts().SyncWrites {
 		t.Error("Badger doesn't sync")
 	}
 	syncs := 0

@@ -114,7 +114,7 @@ func (s *Store) wantedSizes() sizes { return sizesFor(s.opts, s.largest, s.space
 // Badger never removes the indexes of merged tables from it, so it would fill up with those. The caller holds write.
 func (s *Store) fitIndexCache() {
 	if s.db != nil && s.sizes.large {
-		_, _ = s.db.CacheMaxCost(badger.IndexCache, min(s.sizes.indexCache, max(64<<20, s.largest/16))) // It has one.
+		_, _ = dbOf(s.db).CacheMaxCost(badger.IndexCache, min(s.sizes.indexCache, max(64<<20, s.largest/16))) // It has one.
 	}
 }
 

@@ -68,7 +68,7 @@ func TestAServersStoreGrowsLargeAndSurvivesAKill(t *testing.T) {
 	for !s.sizes.large {
 		write()
 	}
-	if limit, _ := s.db.CacheMaxCost(badger.IndexCache, -1); limit != 64<<20 {
+	if limit, _ := dbOf(s.db).CacheMaxCost(badger.IndexCache, -1); limit != 64<<20 {
 		t.Errorf("a store of %d bytes may cache %d bytes of indexes", s.largest, limit)
 	}
 	err := s.Update(func(tx *Tx) error { return errors.Join(tx.PutMeta("a", value), tx.PutMeta("b", value)) })

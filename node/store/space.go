@@ -335,7 +335,7 @@ func (s *Store) change(rest bool) error {
 // shut closes Badger in order to reopen it. Badger flushes its write-ahead logs and restarts their numbering, so the
 // heads file must forget them, or a crash before the next note would look like damage.
 func (s *Store) shut() error {
-	err := s.db.Close()
+	err := dbOf(s.db).Close()
 	s.db = nil
 	if err == nil && !s.pending {
 		s.wals = nil

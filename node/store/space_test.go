@@ -84,7 +84,7 @@ func TestBadgerRestsWhenNothingIsWritten(t *testing.T) {
 		t.Error("nothing compacts what was written")
 	}
 	until(t, "level 0 is compacted", func() bool {
-		return s.db.Levels()[0].NumTables < levelZeroTables
+		return dbOf(s.db).Levels()[0].NumTables < levelZeroTables
 	})
 	looks()
 }

@@ -1,7 +1,6 @@
 package store
 
 import (
-	"cmp"
 	"errors"
 	"io/fs"
 	"os"
@@ -25,23 +24,26 @@ const (
 
 // commitOrStop commits a transaction. Badger shows even a commit that it couldn't write, so readers then keep the state
 // before it. Otherwise a peer could get an entry that this disk loses, and whose number is then used again.
-func (s *Store) commitOrStop(txn *badger.Txn) error {
-	before := s.db.NewTransaction(false)
+func commitOrStop(s *Store, txn *badger.Txn) error {
+	before := dbOf(s.db).NewTransaction(false)
 	s.committing.Lock()
 	defer s.committing.Unlock()
 	if err := txn.Commit(); err != nil {
-		s.lastDurable.Store(before)
+		s.lastDurable.Store(new(hiddenTxn(before)))
 		return s.stop(err)
 	}
 	before.Discard()
 	return nil
 }
 
-// durable returns the snapshot that a reader may use in place of its own, which may show a commit that has just failed.
-func (s *Store) durable(own *badger.Txn) *badger.Txn {
+// durableTxn returns the snapshot for a reader to use in place of its own, which may show a commit that just failed.
+func durableTxn(s *Store, own *badger.Txn) *badger.Txn {
 	s.committing.RLock()
 	defer s.committing.RUnlock()
-	return cmp.Or(s.lastDurable.Load(), own)
+	if last := s.lastDurable.Load(); last != nil {
+		return txnOf(*last)
+	}
+	return own
 }
 
 // stop makes the store refuse writes, because the state on disk is no longer known. It returns the error for the write
@@ -100,7 +102,7 @@ func (s *Store) CheckReopen() error {
 
 // isReadable reports whether Badger still answers. It doesn't once it has failed to create a write-ahead log.
 func (s *Store) isReadable() bool {
-	txn := s.db.NewTransaction(false)
+	txn := dbOf(s.db).NewTransaction(false)
 	defer txn.Discard()
 	err := guard(func() error {
 		_, err := txn.Get(metaKey(metaCommit))

@@ -40,7 +40,7 @@ const MaxKey = 4096
 
 // Store is an open store. Its methods may be called from several goroutines.
 type Store struct {
-	db       *badger.DB
+	db       hiddenDB
 	dir, gen string // the store's directory, and Badger's in it
 	opts     Options
 	macs     valueMACs
@@ -64,9 +64,9 @@ type Store struct {
 	watchers map[string][]func(name string, value []byte) // by kind of local item; guarded by write
 	stopped  chan struct{}                                // see Stopped
 
-	lastDurable atomic.Pointer[badger.Txn] // what all readers see after a failed commit
-	committing  sync.RWMutex               // held from a commit's start until lastDurable reflects its outcome
-	trial       sync.Mutex                 // held while the trial file is in use
+	lastDurable atomic.Pointer[hiddenTxn] // what all readers see after a failed commit
+	committing  sync.RWMutex              // held from a commit's start until lastDurable reflects its outcome
+	trial       sync.Mutex                // held while the trial file is in use
 
 	state     sync.Mutex // guards what follows
 	damage    []Damage
@@ -113,10 +113,10 @@ func (s *Store) Close() error {
 	s.gate.Lock()
 	defer s.gate.Unlock()
 	if txn := s.lastDurable.Swap(nil); txn != nil {
-		txn.Discard()
+		txnOf(*txn).Discard()
 	}
 	_, err := s.space.reserve(s.dir)
-	err = errors.Join(err, s.db.Close())
+	err = errors.Join(err, dbOf(s.db).Close())
 	s.db = nil
 	if err == nil && s.broken == nil {
 		err = s.noteClosed()
@@ -135,8 +135,8 @@ func (s *Store) View(f func(*Tx) error) error {
 	}
 	ids := s.ids.read()
 	defer ids.end()
-	return s.db.View(func(txn *badger.Txn) error {
-		return f(&Tx{store: s, txn: s.durable(txn), does: &change{}, ids: ids})
+	return dbOf(s.db).View(func(txn *badger.Txn) error {
+		return f(&Tx{store: s, txn: durableTxn(s, txn), does: &change{}, ids: ids})
 	})
 }
 
@@ -163,7 +163,7 @@ func (s *Store) Update(f func(*Tx) error) error {
 	if s.db == nil {
 		return room
 	}
-	txn := s.db.NewTransaction(true)
+	txn := dbOf(s.db).NewTransaction(true)
 	defer txn.Discard()
 	tx := &Tx{store: s, txn: txn, does: &change{moved: map[crdt.LogID]crdt.Head{}, room: room}}
 	tx.does.lastItems = s.lastItems
@@ -182,7 +182,7 @@ func (s *Store) Update(f func(*Tx) error) error {
 		return err
 	}
 	s.ids.write(tx.does.rows)
-	if err := s.commitOrStop(txn); err != nil {
+	if err := commitOrStop(s, txn); err != nil {
 		return err
 	}
 	s.ids.written()
@@ -269,7 +269,7 @@ func (c *change) row(key []byte) {
 // Tx is a transaction. What its methods return stays valid after it ends.
 type Tx struct {
 	store *Store
-	txn   *badger.Txn
+	txn   hiddenTxn
 	does  *change
 	pair  *pair     // which generations it reads and writes; nil: not looked up yet
 	ids   *idReader // nil where the transaction writes
@@ -285,7 +285,7 @@ func (t *Tx) Get(key []byte) ([]byte, error) {
 	}
 	var item *badger.Item
 	err := guard(func() (err error) {
-		item, err = t.txn.Get(key)
+		item, err = txnOf(t.txn).Get(key)
 		return err
 	})
 	if err := t.believable(key, key); err != nil { // See tableWatch.
@@ -298,7 +298,7 @@ func (t *Tx) Get(key []byte) ([]byte, error) {
 	if err != nil {
 		return nil, fmt.Errorf("read the store: %w", err)
 	}
-	return t.value(item)
+	return itemValue(t.store, item)
 }
 
 // guard turns a panic, which is how Badger reports most damage, into an error.
@@ -321,30 +321,30 @@ func (t *Tx) believable(from, to []byte) error {
 }
 
 // value is an item's value, if its MAC is good.
-func (t *Tx) value(item *badger.Item) ([]byte, error) {
+func itemValue(s *Store, item *badger.Item) ([]byte, error) {
 	stored, err := item.ValueCopy(nil)
 	if err != nil {
 		return nil, fmt.Errorf("read the store: %w", err)
 	}
-	return t.opened(item, stored)
+	return openItem(s, item, stored)
 }
 
-func (t *Tx) opened(item *badger.Item, stored []byte) ([]byte, error) {
-	t.store.noteRead(len(item.Key()) + len(stored))
-	value, ok := t.store.macs.open(item.Key(), stored)
+func openItem(s *Store, item *badger.Item, stored []byte) ([]byte, error) {
+	s.noteRead(len(item.Key()) + len(stored))
+	value, ok := s.macs.open(item.Key(), stored)
 	switch {
 	case ok:
 		return value, nil
-	case !t.store.opts.keeps(RuleMAC):
+	case !s.opts.keeps(RuleMAC):
 		return stored[:max(0, len(stored)-macSize)], nil
 	}
-	return nil, t.store.badValue(item.Key())
+	return nil, s.badValue(item.Key())
 }
 
-// sound returns an error if an item's MAC is invalid. It doesn't copy the value.
-func (t *Tx) sound(item *badger.Item) error {
+// checkItem returns an error if an item's MAC is invalid. It doesn't copy the value.
+func checkItem(s *Store, item *badger.Item) error {
 	return item.Value(func(stored []byte) error {
-		_, err := t.opened(item, stored)
+		_, err := openItem(s, item, stored)
 		return err
 	})
 }
@@ -363,7 +363,7 @@ func (t *Tx) Put(key, value []byte) error {
 	if err := t.fits(); err != nil {
 		return err
 	}
-	if err := t.txn.Set(key, t.store.macs.seal(key, value)); err != nil {
+	if err := txnOf(t.txn).Set(key, t.store.macs.seal(key, value)); err != nil {
 		return fmt.Errorf("write the store: %w", refusal(err))
 	}
 	t.noteWatched(key, value)
@@ -396,7 +396,7 @@ func (t *Tx) Delete(key []byte) error {
 	if err := t.fits(); err != nil {
 		return err
 	}
-	if err := t.txn.Delete(key); err != nil {
+	if err := txnOf(t.txn).Delete(key); err != nil {
 		return fmt.Errorf("write the store: %w", refusal(err))
 	}
 	t.noteWatched(key, nil)
@@ -465,7 +465,7 @@ func (t *Tx) scanSome(s Scan, w *way, f func(key, value []byte) (bool, error)) (
 	if err := w.to(s.start()); err != nil {
 		return nil, err
 	}
-	it := t.txn.NewIterator(badger.IteratorOptions{Reverse: s.Reverse, Prefix: s.Prefix})
+	it := txnOf(t.txn).NewIterator(badger.IteratorOptions{Reverse: s.Reverse, Prefix: s.Prefix})
 	defer it.Close()
 	step, next := func() error { it.Seek(s.start()); return nil }, func() error { it.Next(); return nil }
 	for n := 0; ; {
@@ -485,9 +485,9 @@ func (t *Tx) scanSome(s Scan, w *way, f func(key, value []byte) (bool, error)) (
 		}
 		var value []byte
 		if s.Values {
-			value, err = t.value(item)
+			value, err = itemValue(t.store, item)
 		} else {
-			err = t.sound(item)
+			err = checkItem(t.store, item)
 		}
 		if node.CodeOf(err) == node.Damaged && s.Damaged != nil {
 			if !s.Damaged(item.Key()) {

@@ -51,7 +51,7 @@ func deepStore(t *testing.T, dir string) *model {
 		}
 	})
 	session(func(s *Store) {
-		if err := s.db.Flatten(1); err != nil {
+		if err := dbOf(s.db).Flatten(1); err != nil {
 			t.Fatal(err)
 		}
 	})

@@ -149,7 +149,7 @@ func spoilFile(t *testing.T, name string, fault tableFault) {
 // forgetIndexes opens Badger again with no room for the tables' indexes, so that each use reads one from its file.
 func (d damagedStore) forgetIndexes(t *testing.T) {
 	t.Helper()
-	o := d.db.Opts().WithIndexCacheSize(1)
+	o := dbOf(d.db).Opts().WithIndexCacheSize(1)
 	err := d.shut()
 	if err == nil {
 		d.db, err = openAnyway(o)
@@ -220,7 +220,7 @@ func TestACompactionThatCannotReadFailsAndKeepsItsTables(t *testing.T) {
 			t.Run(fmt.Sprintf("%s, in level 0: %t", fault.name, inLevelZero), func(t *testing.T) {
 				d := damage(t, dir, inLevelZero, fault)
 				before := tableIDs(t, d.Store)
-				if err := d.db.Flatten(1); err == nil {
+				if err := dbOf(d.db).Flatten(1); err == nil {
 					t.Error("the compaction succeeded")
 				}
 				if after := tableIDs(t, d.Store); !slices.Equal(after, before) {
@@ -235,7 +235,7 @@ func TestACompactionThatCannotReadFailsAndKeepsItsTables(t *testing.T) {
 
 func TestAStoreWithAnUnreadableBlockOpensAgainForReading(t *testing.T) {
 	d := damage(t, twoLevels(t), false, zeroedSector)
-	if err := d.db.Flatten(1); err == nil {
+	if err := dbOf(d.db).Flatten(1); err == nil {
 		t.Error("the compaction succeeded")
 	}
 	d.wantReported(t)
@@ -249,7 +249,7 @@ func TestADamagedIndexFailsACompactionAndCostsARepairNothing(t *testing.T) {
 			d := damage(t, dir, true, tableFault{spoil: func(*os.File, int64) error { return nil }})
 			d.forgetIndexes(t)
 			spoilFile(t, table.NewFilename(d.table.ID, d.gen), fault)
-			if err := d.db.Flatten(1); err == nil {
+			if err := dbOf(d.db).Flatten(1); err == nil {
 				t.Error("the compaction succeeded")
 			}
 			if err := readEachItem(d.Store); node.CodeOf(err) != node.Damaged {
@@ -365,7 +365,7 @@ func TestNoCommitWaitsForACompactionThatCannotRead(t *testing.T) {
 	}
 	value := noise(rng, 400<<10)
 	for range (2*levelZeroTables + 5) * memTableSize / len(value) {
-		if err := d.db.Update(func(txn *badger.Txn) error {
+		if err := dbOf(d.db).Update(func(txn *badger.Txn) error {
 			return errors.Join(txn.Set(metaKey("a"), value), txn.Set(metaKey("z"), nil))
 		}); err != nil {
 			t.Fatal(err)
@@ -394,14 +394,14 @@ func TestARepairStopsIfItsScratchCannotBeRead(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	o := salvaged.db.Opts().WithNumCompactors(0)
-	if err := salvaged.db.Close(); err != nil { // This writes its tables.
+	o := dbOf(salvaged.db).Opts().WithNumCompactors(0)
+	if err := dbOf(salvaged.db).Close(); err != nil { // This writes its tables.
 		t.Fatal(err)
 	}
 	if salvaged.db, err = badger.OpenManaged(o); err != nil {
 		t.Fatal(err)
 	}
-	spoilFile(t, table.NewFilename(salvaged.db.Tables()[0].ID, salvaged.scratch), zeroedSector)
+	spoilFile(t, table.NewFilename(dbOf(salvaged.db).Tables()[0].ID, salvaged.scratch), zeroedSector)
 	if err := salvaged.each(keyMeta, func(_, _ []byte) error { return nil }); !errors.Is(err, errScratch) {
 		t.Errorf("reading it gives %v; want %v", err, errScratch)
 	}
