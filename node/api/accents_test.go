@@ -12,7 +12,7 @@ import (
 
 func TestAProcedureIsGuessedFromACitizensWords(t *testing.T) {
 	b := newOffice(t).signIn("lan")
-	find := func(words string) (found []FoundProcedure) {
+	find := func(words string) (found []reception.FoundProcedure) {
 		b.ask("GET", "/api/v0/procedures?q="+url.QueryEscape(words), nil).is(200).read(&found)
 		return found
 	}
@@ -26,11 +26,11 @@ func TestAProcedureIsGuessedFromACitizensWords(t *testing.T) {
 	if got := find("khai sinh"); got[0].Suggested != nil {
 		t.Errorf("a match by name is marked as a guess: %+v", got[0])
 	}
-	if got := find("Lò Thị Hoa"); slices.ContainsFunc(got, func(f FoundProcedure) bool { return f.Suggested != nil }) {
+	if got := find("Lò Thị Hoa"); slices.ContainsFunc(got, func(f reception.FoundProcedure) bool { return f.Suggested != nil }) {
 		t.Errorf("a person's name suggests %+v", got)
 	}
 	b.saved("own_procedures", map[string]any{"Ma": birth, "Ten": "Khai sinh", "Ngung": true})
-	if slices.ContainsFunc(find(words), func(f FoundProcedure) bool { return f.Code == birth }) {
+	if slices.ContainsFunc(find(words), func(f reception.FoundProcedure) bool { return f.Code == birth }) {
 		t.Error("a procedure that has ended is suggested")
 	}
 	b.saved(infer.Switches, map[string]any{string(infer.Procedure): false})
@@ -48,7 +48,7 @@ func TestOnlyASureProcedureMayBePreselected(t *testing.T) {
 		"trâu chết rét xin hỗ trợ": "",
 		"hỗ trợ thiên tai":         "", // these words are scattered over the names of other procedures
 	} {
-		var found []FoundProcedure
+		var found []reception.FoundProcedure
 		b.ask("GET", "/api/v0/procedures?q="+url.QueryEscape(words), nil).is(200).read(&found)
 		var inForm, inBar string
 		if len(found) > 0 && !found[0].Unsure {

@@ -49,13 +49,24 @@ import (
 	"github.com/vungxa/vungxa/node/internal/base/access"
 	"github.com/vungxa/vungxa/node/internal/base/clock"
 	"github.com/vungxa/vungxa/node/internal/base/idempotency"
+	"github.com/vungxa/vungxa/node/internal/feature/downlink"
 	"github.com/vungxa/vungxa/node/internal/feature/findings"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
 	"github.com/vungxa/vungxa/node/internal/feature/visible"
+	"github.com/vungxa/vungxa/node/internal/joining/officejoin"
+	"github.com/vungxa/vungxa/node/internal/joining/provincejoin"
+	"github.com/vungxa/vungxa/node/internal/joining/setup"
 	"github.com/vungxa/vungxa/node/internal/machine/attendance"
+	"github.com/vungxa/vungxa/node/internal/machine/backups"
+	"github.com/vungxa/vungxa/node/internal/machine/usbdrive"
 	"github.com/vungxa/vungxa/node/internal/office/redating"
 	"github.com/vungxa/vungxa/node/internal/office/workspace"
+	"github.com/vungxa/vungxa/node/internal/peers/firewallports"
 	"github.com/vungxa/vungxa/node/internal/people/duplicates"
+	"github.com/vungxa/vungxa/node/internal/server/members"
+	"github.com/vungxa/vungxa/node/internal/server/province"
+	"github.com/vungxa/vungxa/node/internal/server/uplink"
+	"github.com/vungxa/vungxa/node/internal/server/watch"
 	"github.com/vungxa/vungxa/node/officers"
 	"github.com/vungxa/vungxa/node/overview"
 	"github.com/vungxa/vungxa/node/reception"
@@ -91,7 +102,7 @@ type Lines interface {
 type Control struct {
 	Secret  string // the bearer token; if it is empty, the endpoint is closed
 	Officer string // the author of imported entries: "import:" and a user name
-	Jobs    map[string]Job
+	Jobs    map[string]route.Job
 	// Authorize checks the grant that a command has sent for a job or for "import". It returns the job's context, and
 	// who runs the command if that is known. If it is nil, the Secret is enough.
 	Authorize func(ctx context.Context, job, grant string) (_ context.Context, name string, err error)
@@ -115,22 +126,22 @@ type Config struct {
 	Merges  *duplicates.Index // nil on a server
 	Tokens  *tokens.Book
 	Node    Node
-	Lines   Lines  // nil except in the demo
-	Sticks  Sticks // nil if USB drives aren't supported
-	Care    Care
+	Lines   Lines           // nil except in the demo
+	Sticks  usbdrive.Drives // nil if USB drives aren't supported
+	Care    backups.Maker
 	// BeforeBackup is told which officer asks for a backup, and an error refuses it. It may be nil.
 	BeforeBackup func(ctx context.Context, officer string) error
-	Joining      Joining
-	Upwards      Upwards // nil except on a province's hub
+	Joining      provincejoin.Joining
+	Upwards      uplink.Upwards // nil except on a province's hub
 	// Province is nil except on a province's hub.
-	Province Province
-	Members  Members           // likewise
-	Cutting  Cutting           // likewise
-	Offices  Offices           // likewise
-	Communes Communes          // likewise
-	Acts     *acts.Log         // the audit log; nil disables it
-	Releases *updates.Province // nil except at a province
-	Updating *updates.Machine  // nil if no province sends updates
+	Province province.Invitations
+	Members  members.MemberReporter // likewise
+	Cutting  province.Revocations   // likewise
+	Offices  watch.Offices          // likewise
+	Communes downlink.Communes      // likewise
+	Acts     *acts.Log              // the audit log; nil disables it
+	Releases *updates.Province      // nil except at a province
+	Updating *updates.Machine       // nil if no province sends updates
 
 	// A province has Asking and an office has Asked; the other one is nil. Both have Rules.
 	Asking *asks.Province
@@ -154,22 +165,22 @@ type Config struct {
 	// UnsentFiles counts this machine's attachments that the province isn't known to have. It may be nil.
 	UnsentFiles func() (int, error)
 	// Watch and Alarms are nil except on a province's hub.
-	Watch  Watch
+	Watch  watch.Watch
 	Alarms *alarms.Sender
 	// Adapters connect to the authorities' systems. Sender is nil except on a province's hub.
 	Adapters submit.Adapters
 	Sender   *submit.Sender
 	// Inviting lets further machines into the office.
-	Inviting Inviting
+	Inviting officejoin.Inviting
 	// Firewall is nil if the page doesn't offer to open ports.
-	Firewall Firewall
+	Firewall firewallports.Firewall
 	// Revoked ends when this machine has verified its own revocation, with the reason as its cause. It may be nil.
 	Revoked context.Context
 	// Arriving returns the progress of a new machine's first sync, or nil if it has all the office's records.
-	Arriving func() *Arriving
+	Arriving func() *officejoin.Arriving
 	Control  Control
-	Setup    *Setup  // nil once an office exists
-	Locked   *Locked // nil while the store is open
+	Setup    *setup.FirstStart // nil once an office exists
+	Locked   *Locked           // nil while the store is open
 	Now      func() time.Time
 	Clock    *clock.Clock // if it is nil, Now is taken as true
 	Log      *slog.Logger

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/internal/feature/route"
 	"github.com/vungxa/vungxa/node/internal/office/batch"
 	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/registers"
@@ -87,7 +88,7 @@ func TestWorkOfAnOfficerWhoLeftCountsAsUnassigned(t *testing.T) {
 	var page struct {
 		Items []struct{ Task map[string]any }
 	}
-	unassigned := fieldValues{"tasks": true, "filters": []filter{{Field: "NguoiLam", Op: "empty"}}}
+	unassigned := fieldValues{"tasks": true, "filters": []route.Filter{{Field: "NguoiLam", Op: "empty"}}}
 	lan.ask("POST", "/api/v0/collections/tasks/search", unassigned).is(200).read(&page)
 	if len(page.Items) != 1 || page.Items[0].Task["holder"] != nil || page.Items[0].Task["holder_left"] != "Nông Thị Hoa" {
 		t.Errorf("unassigned are %v", page.Items)

@@ -98,7 +98,7 @@ func (s *server) registerDailyWork() {
 		Disputes: func(ctx context.Context, c *schema.Collection, v *engine.View) []findings.Finding {
 			return s.saver(ctx).Findings(c, v)
 		},
-		Stuck:  func() []Stuck { return s.Node.Info().Stuck },
+		Stuck:  func() []inbox.Stuck { return s.Node.Info().Stuck },
 		Caller: func(ctx context.Context) route.Caller { return s.caller(sessionOf(ctx)) },
 	}.Routes()...)
 	s.add(exports.Handlers{Workspace: s.ws, Acts: s.Acts, Stream: s.streamed}.Routes()...)

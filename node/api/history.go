@@ -58,7 +58,7 @@ type saved struct {
 
 // wrote is what a save did to one field of a record, with the values that it replaced, for the record's history.
 type wrote struct {
-	Said
+	workspace.Said
 	Hidden   string     `json:"hidden,omitempty" enum:"device,officer,grant,rejected,built_on" doc:"Why it isn't shown: whose key was revoked, or the province's ruling."`
 	Stands   bool       `json:"stands" doc:"It stands in its field now."`
 	Conflict bool       `json:"conflict" doc:"It stands, and something that differs stands beside it."`
@@ -67,7 +67,7 @@ type wrote struct {
 }
 
 type past struct {
-	Said
+	workspace.Said
 	Officer    string `json:"officer" doc:"The name of the officer or the program that saved it."`
 	DeviceName string `json:"device_name" doc:"The name of the machine on which it was saved."`
 	AtMS       int64  `json:"at_ms" doc:"When it was saved, in Unix milliseconds by that machine's clock."`

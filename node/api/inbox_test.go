@@ -12,6 +12,7 @@ import (
 	"github.com/vungxa/vungxa/crdt/wire"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/feature/downlink"
 	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/sync/identity"
 )
@@ -144,7 +145,7 @@ func (o *office) carry(from, to *engine.Engine) {
 }
 
 func TestOnlyAProvinceNamesTheCommuneOfAConflictAndOfAPerson(t *testing.T) {
-	for want, communes := range map[any]Communes{"Phường Tô Hiệu": struct{ Communes }{}, nil: nil} {
+	for want, communes := range map[any]downlink.Communes{"Phường Tô Hiệu": struct{ downlink.Communes }{}, nil: nil} {
 		o := newOffice(t, func(c *Config) { c.Communes = communes })
 		b, laptop := o.signIn("lan"), o.laptop()
 		made := b.saved("petitions", fieldValues{"NoiDung": "Cống tràn", "NguoiGui": "Lý Thị Thử"})

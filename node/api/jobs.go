@@ -11,15 +11,7 @@ import (
 	"time"
 
 	"github.com/vungxa/vungxa/node"
-	"github.com/vungxa/vungxa/node/internal/feature/route"
 )
-
-// Job is a long task, such as a backup or a verification, that the command line asks the running node to do, because
-// only one process may have the store open. It receives its request as JSON and may send lines of output with tell. Its
-// result is sent at the end. ctx ends when the command is stopped.
-//
-// Both sides are the same version of this program, so jobs aren't in the OpenAPI document.
-type Job = route.Job
 
 // JobLine is a line of a job's answer, with one of the first three fields set. The last
 // line is a Result or a Problem; an answer without one was cut off. Alive lines only keep

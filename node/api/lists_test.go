@@ -3,6 +3,8 @@ package api
 import (
 	"strings"
 	"testing"
+
+	"github.com/vungxa/vungxa/node/internal/feature/downlink"
 )
 
 func (b *tab) rowsFound(collection string, search fieldValues) (items []struct {
@@ -38,7 +40,7 @@ func TestListGivesEachRecordItsNextStepAndPrefixedNumber(t *testing.T) {
 
 func TestProvinceListsAndExportsByCommune(t *testing.T) {
 	// A node that has communes is a province. Lists call none of their methods.
-	o := newOffice(t, func(c *Config) { c.Communes = struct{ Communes }{} })
+	o := newOffice(t, func(c *Config) { c.Communes = struct{ downlink.Communes }{} })
 	b := o.signIn("lan")
 	b.put("petitions", fieldValues{"NoiDung": "Cống tràn"})
 
@@ -68,7 +70,7 @@ func TestProvinceListsAndExportsByCommune(t *testing.T) {
 }
 
 func TestProvinceNamesTheCommunesOfficerWhoHoldsARecord(t *testing.T) {
-	o := newOffice(t, func(c *Config) { c.Communes = struct{ Communes }{} })
+	o := newOffice(t, func(c *Config) { c.Communes = struct{ downlink.Communes }{} })
 	b := o.signIn("lan")
 	b.ask("POST", staffRoute, hoa("chuyen-mon")).is(201)
 	b.put("petitions", fieldValues{"NoiDung": "Cống tràn", "Khan": true, "CanBoXuLy": "nong-thi-hoa"})
@@ -91,7 +93,7 @@ func TestProvinceNamesTheCommunesOfficerWhoHoldsARecord(t *testing.T) {
 }
 
 func TestProvinceNamesTheCommunesOfficerWhoHoldsALinkedTask(t *testing.T) {
-	o := newOffice(t, func(c *Config) { c.Communes = struct{ Communes }{} })
+	o := newOffice(t, func(c *Config) { c.Communes = struct{ downlink.Communes }{} })
 	b := o.signIn("lan")
 	b.ask("POST", staffRoute, hoa("chuyen-mon")).is(201)
 	petition := b.put("petitions", fieldValues{"NoiDung": "Cống tràn"})
@@ -114,7 +116,7 @@ func TestProvinceNamesTheCommunesOfficerWhoHoldsALinkedTask(t *testing.T) {
 }
 
 func TestProvinceNamesTheCommunesOfficersOnARecordsPage(t *testing.T) {
-	o := newOffice(t, func(c *Config) { c.Communes = struct{ Communes }{} })
+	o := newOffice(t, func(c *Config) { c.Communes = struct{ downlink.Communes }{} })
 	b := o.signIn("lan")
 	b.ask("POST", staffRoute, hoa("chuyen-mon")).is(201)
 	var saved struct {

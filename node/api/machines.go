@@ -7,7 +7,6 @@ import (
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/base/roster"
-	"github.com/vungxa/vungxa/node/internal/feature/payload"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
 	"github.com/vungxa/vungxa/node/internal/machine/attendance"
 	"github.com/vungxa/vungxa/node/schema"
@@ -23,7 +22,7 @@ func (s *server) registerMachines() {
 		s.giveDigit))
 }
 
-func (s *server) machines(context.Context, route.Caller, *struct{}) (list[payload.CoveredDevice], error) {
+func (s *server) machines(context.Context, route.Caller, *struct{}) (list[roster.CoveredDevice], error) {
 	all, _, err := s.devices()
 	if err != nil {
 		return nil, err
@@ -44,7 +43,7 @@ type digitInput struct {
 
 func (s *server) giveDigit(
 	ctx context.Context, caller route.Caller, in *digitInput,
-) (list[payload.CoveredDevice], error) {
+) (list[roster.CoveredDevice], error) {
 	if !slices.ContainsFunc(s.Node.Certified(), func(c Certified) bool { return c.Device == in.ID && c.Role != "province" }) {
 		return nil, node.Errorf(node.NotFound, "Văn phòng không có máy này.", "the office has no such machine")
 	}
@@ -57,15 +56,15 @@ func (s *server) giveDigit(
 // coverage lists the devices whose saves the figures may include: all that are known here, except provinces. It is
 // complete only while all others that are in use are connected to this node or to another member of its province, since
 // a disconnected device may have saves that are unknown here. After a rollback, a whole device may be unknown.
-func (s *server) coverage() (payload.Coverage, error) {
+func (s *server) coverage() (roster.Coverage, error) {
 	all, machines, err := s.devices()
 	if err != nil {
-		return payload.Coverage{}, err
+		return roster.Coverage{}, err
 	}
-	out, spare := payload.Coverage{Complete: s.RolledBack == nil || !s.RolledBack()}, map[string]bool{}
+	out, spare := roster.Coverage{Complete: s.RolledBack == nil || !s.RolledBack()}, map[string]bool{}
 	for _, m := range machines {
 		if spare[m.Device.String()] = m.NotInUse; !m.Certified {
-			all = append(all, payload.CoveredDevice{Device: m.Device.String(), Name: m.Name, Role: "laptop"})
+			all = append(all, roster.CoveredDevice{Device: m.Device.String(), Name: m.Name, Role: "laptop"})
 		}
 	}
 	for _, d := range all {
@@ -91,7 +90,7 @@ func (s *server) colleagues() ([]roster.Colleague, error) {
 }
 
 // devices lists all devices that are certified here. It also returns the roster, which says when they were heard.
-func (s *server) devices() (all list[payload.CoveredDevice], machines []attendance.Machine, err error) {
+func (s *server) devices() (all list[roster.CoveredDevice], machines []attendance.Machine, err error) {
 	held, err := s.status.Devices()
 	if err == nil {
 		machines, err = s.roster()
@@ -105,7 +104,7 @@ func (s *server) devices() (all list[payload.CoveredDevice], machines []attendan
 	}
 	info := s.Node.Info()
 	for _, d := range s.Node.Certified() {
-		row := payload.CoveredDevice{
+		row := roster.CoveredDevice{
 			Device: d.Device, Name: d.Name, Role: d.Role, Self: d.Device == info.Device, Cut: d.Lost != nil,
 			Lost: d.Lost,
 		}
@@ -129,7 +128,7 @@ func (s *server) devices() (all list[payload.CoveredDevice], machines []attendan
 }
 
 // addHeld fills in the device's number of entries, newest entry and last contact from what the engine has stored.
-func addHeld(d *payload.CoveredDevice, held engine.Device) {
+func addHeld(d *roster.CoveredDevice, held engine.Device) {
 	d.Entries, d.NewestEntryMS = held.Entries, held.NewestEntryMS
 	if held.LastHeardMS != nil && (d.LastHeardMS == nil || *d.LastHeardMS < *held.LastHeardMS) {
 		d.LastHeardMS = held.LastHeardMS

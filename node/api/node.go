@@ -7,12 +7,18 @@ import (
 	"github.com/danielgtaylor/huma/v2"
 
 	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/care"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/base/fields"
 	"github.com/vungxa/vungxa/node/internal/base/jsontype"
-	"github.com/vungxa/vungxa/node/internal/feature/payload"
+	"github.com/vungxa/vungxa/node/internal/base/roster"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
+	"github.com/vungxa/vungxa/node/internal/machine/backups"
 	"github.com/vungxa/vungxa/node/internal/office/batch"
+	"github.com/vungxa/vungxa/node/internal/office/inbox"
+	"github.com/vungxa/vungxa/node/internal/office/workspace"
+	"github.com/vungxa/vungxa/node/internal/peers/fallback"
+	"github.com/vungxa/vungxa/node/internal/peers/online"
 	"github.com/vungxa/vungxa/node/registers"
 	"github.com/vungxa/vungxa/node/schema"
 	"github.com/vungxa/vungxa/node/store"
@@ -30,13 +36,13 @@ type Info struct {
 	Lost     bool // the province has revoked this machine
 	Main     bool // it holds its office's key
 	Peers    []Peer
-	Stuck    []Stuck // logs that a peer refuses
+	Stuck    []inbox.Stuck // logs that a peer refuses
 
-	MainAway *payload.MainMachine  // nil except on a PC whose main machine is away
-	Link     *payload.ProvinceLink // nil on a server
+	MainAway *fallback.MainMachine // nil except on a PC whose main machine is away
+	Link     *online.ProvinceLink  // nil on a server
 
 	Protection Protection
-	Damage     Damage
+	Damage     care.Damage
 	Checking   Checking
 }
 
@@ -54,8 +60,8 @@ type Protection struct {
 // Certified describes a device whose certificate this node knows. Role has the same values as in Info.
 type Certified struct {
 	Device, Name, Role string
-	Lost               *Lost // nil unless it is revoked or blocked
-	AtOtherMember      bool  // it has a session with another member of this province
+	Lost               *roster.Lost // nil unless it is revoked or blocked
+	AtOtherMember      bool         // it has a session with another member of this province
 }
 
 // Commune is the commune that a node belongs to.
@@ -98,8 +104,8 @@ type nodeAnswer struct {
 	Peers     list[Peer]        `json:"peers"`
 	Unsent    unsent            `json:"unsent"`
 
-	MainAway *payload.MainMachine  `json:"main_away,omitempty" doc:"Only on a PC whose main machine is away."`
-	Link     *payload.ProvinceLink `json:"province_link,omitempty" doc:"Only in an office."`
+	MainAway *fallback.MainMachine `json:"main_away,omitempty" doc:"Only on a PC whose main machine is away."`
+	Link     *online.ProvinceLink  `json:"province_link,omitempty" doc:"Only in an office."`
 
 	Protection protection `json:"protection"`
 	Damage     damage     `json:"damage"`
@@ -148,8 +154,8 @@ type protection struct {
 }
 
 type keysAnswer struct {
-	Protection protection    `json:"protection"`
-	Slots      list[KeySlot] `json:"slots"`
+	Protection protection            `json:"protection"`
+	Slots      list[backups.KeySlot] `json:"slots"`
 }
 
 func protectionOf(p Protection) protection {
@@ -310,9 +316,9 @@ type collection struct {
 	Code       *string                `json:"code" doc:"The field with a record's number, or null."`
 	Status     *string                `json:"status" doc:"The field with a record's status, or null."`
 	Columns    list[string]           `json:"columns" doc:"The fields that a list shows."`
-	Sort       sort                   `json:"sort" doc:"The usual order of a list."`
+	Sort       route.Sort             `json:"sort" doc:"The usual order of a list."`
 	Source     *string                `json:"source" doc:"The legal text or other source that it follows."`
-	Confidence confidence             `json:"confidence" doc:"V: read in the primary text. S: from a secondary source. ?: looked for and not found."`
+	Confidence workspace.Confidence   `json:"confidence" doc:"V: read in the primary text. S: from a secondary source. ?: looked for and not found."`
 	Fields     list[field]            `json:"fields" doc:"The register's fields."`
 	Sections   list[section]          `json:"sections" doc:"How a form groups the fields."`
 	Statuses   optional[statuses]     `json:"statuses" doc:"Which statuses may follow each other. It is null if the register has no status."`
@@ -406,37 +412,37 @@ func (nextOf) Schema(huma.Registry) *huma.Schema {
 }
 
 type field struct {
-	Name       string          `json:"name" doc:"The field's key in a record's values."`
-	Label      label           `json:"label" doc:"Its name for people."`
-	Type       string          `json:"type" enum:"text,multiline,code,date,datetime,bool,integer,list,decimal,money" doc:"What it holds."`
-	Unit       string          `json:"unit,omitempty" doc:"What an integer or a decimal counts, such as ha."`
-	List       *string         `json:"list" doc:"Code list of a code or list field."`
-	LabelOf    *string         `json:"label_of" doc:"Code field whose label a form writes here when the code is chosen."`
-	Required   bool            `json:"required" doc:"A new record must have it."`
-	Generated  string          `json:"generated" enum:",temporary,number,yearly" doc:"The program fills it: with a temporary code, or where this machine has a digit with a number of the office, counted by the day or by the year."`
-	Review     bool            `json:"review" doc:"Differing values wait for a person."`
-	Filter     bool            `json:"filter" doc:"A search can filter by it."`
-	Sortable   bool            `json:"sortable" doc:"A search can sort by it."`
-	Person     bool            `json:"person,omitempty" doc:"It holds a person's name."`
-	Answer     bool            `json:"answer,omitempty" doc:"It holds the answer to a procedure's question, which is personal data."`
-	Retired    bool            `json:"retired,omitempty" doc:"A form shows it only if it has a value."`
-	Year       string          `json:"year,omitempty" doc:"The field that holds this date's year, if only that is known."`
-	Source     *string         `json:"source" doc:"The legal text or other source that it follows."`
-	Confidence confidence      `json:"confidence" doc:"V: read in the primary text. S: from a secondary source. ?: looked for and not found."`
-	Hint       optional[label] `json:"hint" doc:"A sentence that helps to fill it in, or null."`
-	Form       string          `json:"form,omitempty" enum:"time,hours,year" doc:"time: an hour of the day, as 07:30; hours: a number of working hours; year: a calendar year."`
-	Deadline   bool            `json:"deadline,omitempty" doc:"It holds a deadline, or what becomes one in a linked record. At 00:00 office time it ends with that day. The record's own deadline may also be given as a day alone."`
-	Link       *fieldLink      `json:"link,omitempty" doc:"It holds the id of the record that this one came from."`
-	Max        int             `json:"max" doc:"Longest text in characters; 0 where it doesn't apply."`
+	Name       string               `json:"name" doc:"The field's key in a record's values."`
+	Label      label                `json:"label" doc:"Its name for people."`
+	Type       string               `json:"type" enum:"text,multiline,code,date,datetime,bool,integer,list,decimal,money" doc:"What it holds."`
+	Unit       string               `json:"unit,omitempty" doc:"What an integer or a decimal counts, such as ha."`
+	List       *string              `json:"list" doc:"Code list of a code or list field."`
+	LabelOf    *string              `json:"label_of" doc:"Code field whose label a form writes here when the code is chosen."`
+	Required   bool                 `json:"required" doc:"A new record must have it."`
+	Generated  string               `json:"generated" enum:",temporary,number,yearly" doc:"The program fills it: with a temporary code, or where this machine has a digit with a number of the office, counted by the day or by the year."`
+	Review     bool                 `json:"review" doc:"Differing values wait for a person."`
+	Filter     bool                 `json:"filter" doc:"A search can filter by it."`
+	Sortable   bool                 `json:"sortable" doc:"A search can sort by it."`
+	Person     bool                 `json:"person,omitempty" doc:"It holds a person's name."`
+	Answer     bool                 `json:"answer,omitempty" doc:"It holds the answer to a procedure's question, which is personal data."`
+	Retired    bool                 `json:"retired,omitempty" doc:"A form shows it only if it has a value."`
+	Year       string               `json:"year,omitempty" doc:"The field that holds this date's year, if only that is known."`
+	Source     *string              `json:"source" doc:"The legal text or other source that it follows."`
+	Confidence workspace.Confidence `json:"confidence" doc:"V: read in the primary text. S: from a secondary source. ?: looked for and not found."`
+	Hint       optional[label]      `json:"hint" doc:"A sentence that helps to fill it in, or null."`
+	Form       string               `json:"form,omitempty" enum:"time,hours,year" doc:"time: an hour of the day, as 07:30; hours: a number of working hours; year: a calendar year."`
+	Deadline   bool                 `json:"deadline,omitempty" doc:"It holds a deadline, or what becomes one in a linked record. At 00:00 office time it ends with that day. The record's own deadline may also be given as a day alone."`
+	Link       *fieldLink           `json:"link,omitempty" doc:"It holds the id of the record that this one came from."`
+	Max        int                  `json:"max" doc:"Longest text in characters; 0 where it doesn't apply."`
 }
 
 type codeList struct {
-	Label      label          `json:"label" doc:"Its name for people."`
-	Source     *string        `json:"source" doc:"The legal text or other source that it follows."`
-	Confidence confidence     `json:"confidence" doc:"V: read in the primary text. S: from a secondary source. ?: looked for and not found."`
-	Open       bool           `json:"open" doc:"No official text is known: any code is taken, items are suggestions."`
-	Records    string         `json:"records,omitempty" doc:"The register whose records are its items."`
-	Items      list[codeItem] `json:"items" doc:"The list's codes, in their order."`
+	Label      label                `json:"label" doc:"Its name for people."`
+	Source     *string              `json:"source" doc:"The legal text or other source that it follows."`
+	Confidence workspace.Confidence `json:"confidence" doc:"V: read in the primary text. S: from a secondary source. ?: looked for and not found."`
+	Open       bool                 `json:"open" doc:"No official text is known: any code is taken, items are suggestions."`
+	Records    string               `json:"records,omitempty" doc:"The register whose records are its items."`
+	Items      list[codeItem]       `json:"items" doc:"The list's codes, in their order."`
 }
 
 type codeItem struct {
@@ -486,7 +492,7 @@ func becomesDeadline(p *schema.Pack, origin *schema.Collection, field string) bo
 func collectionOf(p *schema.Pack, c *schema.Collection) collection {
 	out := collection{
 		ID: c.ID, Label: labelOf(c.Label), Title: c.TitleField, Code: jsontype.OrNull(c.CodeField), Status: jsontype.OrNull(c.StatusField),
-		Columns: c.Columns, Sort: sort(c.Sort), Source: jsontype.OrNull(c.Source), Confidence: confidence(c.Confidence),
+		Columns: c.Columns, Sort: route.Sort(c.Sort), Source: jsontype.OrNull(c.Source), Confidence: workspace.Confidence(c.Confidence),
 		CodePrefix: c.CodePrefix, Asks: c.Asks,
 		Place: c.Place, KeptBy: c.KeptBy, Single: c.Single, Defaults: c.Defaults, Retired: c.Retired,
 		Secret:   c.Secret != nil,
@@ -543,7 +549,7 @@ func fieldOf(f *schema.Field) field {
 	out := field{
 		Name: f.Name, Label: labelOf(f.Label), Type: string(f.Type), List: jsontype.OrNull(f.List), LabelOf: jsontype.OrNull(f.LabelOf), Required: f.Required,
 		Generated: f.Generated, Review: f.Review(), Filter: f.Filter, Sortable: f.Sortable, Person: f.Person,
-		Source: jsontype.OrNull(f.Source), Confidence: confidence(f.Confidence), Form: f.Form, Max: f.Max,
+		Source: jsontype.OrNull(f.Source), Confidence: workspace.Confidence(f.Confidence), Form: f.Form, Max: f.Max,
 		Answer: f.Answer, Year: f.Year, Unit: f.Unit, Retired: f.Retired,
 	}
 	if fields.IsYear(f) {
@@ -560,7 +566,7 @@ func fieldOf(f *schema.Field) field {
 }
 
 func codeListOf(l *schema.CodeList) codeList {
-	out := codeList{Label: labelOf(l.Label), Source: jsontype.OrNull(l.Source), Confidence: confidence(l.Confidence), Open: l.Open, Records: l.Records}
+	out := codeList{Label: labelOf(l.Label), Source: jsontype.OrNull(l.Source), Confidence: workspace.Confidence(l.Confidence), Open: l.Open, Records: l.Records}
 	for _, i := range l.Items {
 		out.Items = append(out.Items, codeItem{i.Code, labelOf(i.Label), i.Ended, i.Successor, i.Listed, i.NoWork})
 	}

@@ -28,7 +28,10 @@ import (
 	"github.com/vungxa/vungxa/node/acts"
 	"github.com/vungxa/vungxa/node/attach"
 	"github.com/vungxa/vungxa/node/auth"
+	"github.com/vungxa/vungxa/node/care"
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/joining/officejoin"
+	"github.com/vungxa/vungxa/node/internal/machine/backups"
 	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/officers"
 	"github.com/vungxa/vungxa/node/reception"
@@ -117,14 +120,14 @@ func (n *surroundings) Cut(device string, cut bool) error {
 	return node.Errorf(node.NotFound, "Không có máy đó.", "there is no such device")
 }
 
-func (n *surroundings) KeySlots() ([]KeySlot, error) {
-	return []KeySlot{{Number: 1, Kind: "none", Label: "cạnh đĩa"}}, nil
+func (n *surroundings) KeySlots() ([]backups.KeySlot, error) {
+	return []backups.KeySlot{{Number: 1, Kind: "none", Label: "cạnh đĩa"}}, nil
 }
 
-func (n *surroundings) Backups() (Backups, error) { return Backups{}, nil }
+func (n *surroundings) Backups() (backups.Backups, error) { return backups.Backups{}, nil }
 
-func (n *surroundings) BackUp(_ context.Context, o BackupOrder) (BackupMade, error) {
-	return BackupMade{BackupNote: BackupNote{To: o.To}}, nil
+func (n *surroundings) BackUp(_ context.Context, o backups.BackupOrder) (backups.BackupMade, error) {
+	return backups.BackupMade{BackupNote: care.BackupNote{To: o.To}}, nil
 }
 
 type safeBuffer struct {
@@ -425,12 +428,12 @@ func (a *answer) read(into any) {
 // noInvitations is a machine that invites nobody.
 type noInvitations struct{}
 
-func (noInvitations) Invite(context.Context, string) (Invitation, error) {
-	return Invitation{State: "none"}, nil
+func (noInvitations) Invite(context.Context, string) (officejoin.Invitation, error) {
+	return officejoin.Invitation{State: "none"}, nil
 }
-func (noInvitations) InviteByStick(context.Context, string, StickInvite) (Invitation, error) {
-	return Invitation{State: "none"}, nil
+func (noInvitations) InviteByStick(context.Context, string, officejoin.StickInvite) (officejoin.Invitation, error) {
+	return officejoin.Invitation{State: "none"}, nil
 }
-func (noInvitations) Invited() Invitation   { return Invitation{State: "none"} }
-func (noInvitations) AgreeWords(bool) error { return nil }
-func (noInvitations) Uninvite()             {}
+func (noInvitations) Invited() officejoin.Invitation { return officejoin.Invitation{State: "none"} }
+func (noInvitations) AgreeWords(bool) error          { return nil }
+func (noInvitations) Uninvite()                      {}

@@ -21,18 +21,11 @@ import (
 	"github.com/vungxa/vungxa/node/schema"
 )
 
-// These types are declared where the routes of features can use them too.
-type (
-	searchBody = route.SearchBody
-	filter     = route.Filter
-	sort       = route.Sort
-)
-
 const defaultLimit = 50
 
 type searchInput struct {
 	C    string `path:"c" maxLength:"48" doc:"The register's id."`
-	Body searchBody
+	Body route.SearchBody
 }
 
 type pageAnswer struct {
@@ -101,8 +94,8 @@ type recordAnswer struct {
 	Objection  *takenStep   `json:"objection,omitempty" doc:"The step with which a leader has turned it down, while that stands. Not in lists."`
 	Unanswered list[string] `json:"unanswered,omitempty" doc:"The fields of its required questions without an answer. Not in lists."`
 
-	Files   *list[RecordFile]  `json:"files,omitempty" doc:"Its scans and other files, by name. Not in lists; absent where its register keeps none."`
-	Printed *list[PrintedSlip] `json:"printed,omitempty" doc:"Slips that were printed of it, newest first. Not in lists; absent where none is printed of its register."`
+	Files   *list[RecordFile]            `json:"files,omitempty" doc:"Its scans and other files, by name. Not in lists; absent where its register keeps none."`
+	Printed *list[workspace.PrintedSlip] `json:"printed,omitempty" doc:"Slips that were printed of it, newest first. Not in lists; absent where none is printed of its register."`
 
 	Submission *workspace.Submission `json:"submission,omitempty" doc:"Its way to the authority. Not in lists; absent where there is nothing to tell."`
 }
@@ -243,7 +236,7 @@ func (s *server) search(ctx context.Context, _ route.Caller, in *searchInput) (p
 	return out, nil
 }
 
-func (s *server) queryOf(c *schema.Collection, b searchBody) (engine.Query, error) {
+func (s *server) queryOf(c *schema.Collection, b route.SearchBody) (engine.Query, error) {
 	q := engine.Query{
 		Collection: c.ID, Text: b.Text, Flagged: b.Flagged, Conflicted: b.Conflicted,
 		Open: b.Open, Overdue: b.Overdue, Cursor: b.Cursor, Limit: b.Limit,
@@ -281,7 +274,7 @@ func (s *server) queryOf(c *schema.Collection, b searchBody) (engine.Query, erro
 	return q.WithPredecessors(s.Pack()), nil
 }
 
-func filterValue(c *schema.Collection, f filter) (any, error) {
+func filterValue(c *schema.Collection, f route.Filter) (any, error) {
 	spec, ok := c.Field(f.Field)
 	if !ok {
 		return nil, route.Invalid(node.FieldError{Field: "field", Message: node.Text{VI: "mẫu không có trường này", EN: "the pack has no such field"}})
@@ -511,7 +504,7 @@ func (s *server) siblingOf(f *schema.Field, w engine.Sibling) sibling {
 }
 
 // listQuery converts the "search" part of an export request into a query for the records to export.
-func (s *server) listQuery(ctx context.Context, collection string, search searchBody) (q engine.Query, err error) {
+func (s *server) listQuery(ctx context.Context, collection string, search route.SearchBody) (q engine.Query, err error) {
 	c, err := route.Collection(s.Pack(), collection)
 	if err != nil {
 		return q, err

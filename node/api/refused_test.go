@@ -9,6 +9,7 @@ import (
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/office/inbox"
 )
 
 // What a peer doesn't take is told with the reason and what it says, doesn't keep other
@@ -26,7 +27,7 @@ func TestRefusedIsToldAndSavedAgain(t *testing.T) {
 	}
 	o.here.mu.Lock()
 	for _, peer := range []string{"Tỉnh", "Tỉnh 2"} { // two members of one hub: told once
-		o.here.info.Stuck = append(o.here.info.Stuck, Stuck{
+		o.here.info.Stuck = append(o.here.info.Stuck, inbox.Stuck{
 			Stuck: engine.Stuck{Log: log, UpTo: 1}, Peer: peer, Why: node.Text{VI: "Dấu niêm phong không đúng.", EN: "The seal is wrong."},
 		})
 	}

@@ -9,6 +9,7 @@ import (
 
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/auth"
+	"github.com/vungxa/vungxa/node/internal/feature/route"
 	"github.com/vungxa/vungxa/node/schema"
 )
 
@@ -126,7 +127,7 @@ func TestNumbersOfTheYearSortAsNumbers(t *testing.T) {
 		b.put("documents", fieldValues{"TrichYeu": "x", "So": number})
 	}
 	var page struct{ Items []entered }
-	b.ask("POST", "/api/v0/collections/documents/search", fieldValues{"sort": sort{Field: "So"}}).is(200).read(&page)
+	b.ask("POST", "/api/v0/collections/documents/search", fieldValues{"sort": route.Sort{Field: "So"}}).is(200).read(&page)
 	for i, number := range want {
 		page.Items[i].has(t, fieldValues{"So": number})
 	}

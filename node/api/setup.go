@@ -10,6 +10,7 @@ import (
 
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
+	"github.com/vungxa/vungxa/node/internal/joining/officejoin"
 	"github.com/vungxa/vungxa/node/internal/joining/setup"
 )
 
@@ -18,10 +19,10 @@ import (
 const setupHeader = "X-Vungxa-Setup"
 
 type setupAnswer struct {
-	Machine  string    `json:"machine,omitempty" doc:"Whose page this is: it may be seen from another machine."`
-	Office   string    `json:"office,omitempty"`
-	Needed   bool      `json:"needed" doc:"There is no office here yet: found one."`
-	Arriving *Arriving `json:"arriving,omitempty" doc:"The machine has joined an office, and its records are coming."`
+	Machine  string               `json:"machine,omitempty" doc:"Whose page this is: it may be seen from another machine."`
+	Office   string               `json:"office,omitempty"`
+	Needed   bool                 `json:"needed" doc:"There is no office here yet: found one."`
+	Arriving *officejoin.Arriving `json:"arriving,omitempty" doc:"The machine has joined an office, and its records are coming."`
 
 	NamesHidden bool   `json:"names_hidden,omitempty" doc:"The officers aren't listed, so each types her name to sign in."`
 	Revoked     *label `json:"revoked,omitempty" doc:"Why nobody can sign in: the province has revoked this machine."`

@@ -6,13 +6,14 @@ import (
 	"testing"
 
 	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/internal/joining/setup"
 )
 
 // Where there is no office, who holds the printed link founds one, and nobody else.
 func TestSetup(t *testing.T) {
-	var asked Founding
+	var asked setup.Founding
 	o := newOffice(t, func(c *Config) {
-		c.Setup = &Setup{Secret: "printed", Found: func(_ context.Context, f Founding) (string, error) {
+		c.Setup = &setup.FirstStart{Secret: "printed", Found: func(_ context.Context, f setup.Founding) (string, error) {
 			asked = f
 			return "nong-thi-hoa", nil
 		}}
@@ -27,7 +28,7 @@ func TestSetup(t *testing.T) {
 	b = b.with(setupHeader, "printed")
 	b.with("Origin", "http://elsewhere.example").ask("POST", "/api/v0/setup", order).is(403).problem(node.Forbidden)
 	b.with("Host", "elsewhere.example").ask("POST", "/api/v0/setup", order).is(403).problem(node.Forbidden)
-	if asked != (Founding{}) {
+	if asked != (setup.Founding{}) {
 		t.Fatalf("founded by a stranger: %+v", asked)
 	}
 	found := b.ask("GET", "/api/v0/setup/communes?q=bao+lam+cao+bang", nil).is(200)

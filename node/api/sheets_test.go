@@ -12,6 +12,7 @@ import (
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/exports"
 	"github.com/vungxa/vungxa/node/imports"
+	"github.com/vungxa/vungxa/node/internal/feature/route"
 	importspart "github.com/vungxa/vungxa/node/internal/office/imports"
 	"github.com/vungxa/vungxa/node/schema"
 )
@@ -136,7 +137,7 @@ func TestAListGoesOutAsItStands(t *testing.T) {
 	if r := b.imported("dossiers", "Mã hồ sơ,Họ tên\nH007,Lê Sửa\n"); r.Changed != 1 || r.Groups[0].Kind != "changes" {
 		t.Errorf("a number in capitals: %+v", r)
 	}
-	search := fieldValues{"filters": []filter{{Field: "TrangThaiHoSo", Op: "eq", Value: "4"}}, "sort": fieldValues{"field": "MaHoSo", "desc": true}}
+	search := fieldValues{"filters": []route.Filter{{Field: "TrangThaiHoSo", Op: "eq", Value: "4"}}, "sort": fieldValues{"field": "MaHoSo", "desc": true}}
 	if got := b.exported("dossiers", "csv", search, "TrangThaiHoSo", "MaHoSo", "MaTTHC"); got != "\ufeffTrạng thái,Mã hồ sơ,Mã thủ tục\r\n"+want {
 		t.Errorf("got\n%.300s", got)
 	}

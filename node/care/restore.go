@@ -24,7 +24,6 @@ import (
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/home"
 	"github.com/vungxa/vungxa/node/internal/base/clock"
-	"github.com/vungxa/vungxa/node/internal/feature/payload"
 	"github.com/vungxa/vungxa/node/internal/machine/rollback"
 	"github.com/vungxa/vungxa/node/store"
 	"github.com/vungxa/vungxa/node/store/backup"
@@ -176,7 +175,7 @@ func restoreStore(
 		return nil, 0, err
 	}
 	// Package backups notes a backup when it is finished, so the store in it knows at most the one before.
-	note, err := json.Marshal(payload.BackupNote{To: from, MadeMS: m.MadeMS, Recovery: true})
+	note, err := json.Marshal(BackupNote{To: from, MadeMS: m.MadeMS, Recovery: true})
 	if err != nil {
 		return nil, 0, err
 	}
@@ -185,7 +184,7 @@ func restoreStore(
 		if !clock.IsPossible(now) { // The backup's tokens must still count as older than the restore.
 			now = time.UnixMilli(m.MadeMS + 1)
 		}
-		noted := tx.PutLocal(payload.BackupKind, payload.LastBackup, note)
+		noted := tx.PutLocal(BackupKind, LastBackup, note)
 		return errors.Join(noted, BeginEpoch(tx, now.Unix()), rollback.RecordRestore(tx, m.MadeMS, now.UnixMilli()))
 	})
 	return files, attached.gaps, err

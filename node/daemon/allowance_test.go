@@ -10,10 +10,10 @@ import (
 	"testing"
 
 	"github.com/vungxa/vungxa/crdt"
-	"github.com/vungxa/vungxa/node/api"
 	"github.com/vungxa/vungxa/node/attach"
 	"github.com/vungxa/vungxa/node/daemon"
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/machine/usbdrive"
 	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/schema"
 )
@@ -62,7 +62,7 @@ func TestFilesWaitForALowAllowanceAndGoByUSBDriveOrWhenItIsRaised(t *testing.T) 
 	}
 
 	drive, to := t.TempDir(), []string{province.ClaimsOf().Device.String()}
-	swapped := testkit.Must(main.SwapStick(t.Context(), api.StickOrder{Path: drive, To: to}))
+	swapped := testkit.Must(main.SwapStick(t.Context(), usbdrive.StickOrder{Path: drive, To: to}))
 	testkit.Equal(t, "the files on the drive", swapped.Written[0].Attachments, 1)
 	testkit.Must(province.ImportStick(t.Context(), daemon.StickOrder{Path: drive}))
 	if !testkit.Must(province.Attachments().Has(large.Hash)) {

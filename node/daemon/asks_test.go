@@ -11,9 +11,10 @@ import (
 	"testing"
 	"time"
 
-	"github.com/vungxa/vungxa/node/api"
 	"github.com/vungxa/vungxa/node/asks"
 	"github.com/vungxa/vungxa/node/daemon"
+	"github.com/vungxa/vungxa/node/internal/machine/backups"
+	"github.com/vungxa/vungxa/node/internal/machine/usbdrive"
 )
 
 type object = map[string]any
@@ -88,7 +89,7 @@ func TestAsksAndRulesByStick(t *testing.T) {
 	ride := func() {
 		t.Helper()
 		for _, d := range []*daemon.Daemon{province, office, province} {
-			must(d.SwapStick(ctx, api.StickOrder{Path: stick}))
+			must(d.SwapStick(ctx, usbdrive.StickOrder{Path: stick}))
 		}
 	}
 	send := func(kind string) string {
@@ -112,7 +113,7 @@ func TestAsksAndRulesByStick(t *testing.T) {
 	admin.sees(files, replies+result, "answered | checked | <nil> | ok")
 
 	place := filepath.Join(t.TempDir(), "backups")
-	must(office.BackUp(ctx, api.BackupOrder{To: place}))
+	must(office.BackUp(ctx, backups.BackupOrder{To: place}))
 	again := send("backup")
 	before, _, _ := office.Asked().Machine.LastBackup()
 	must(nil, office.Asked().AskHelp(ctx, "lan", "Lan", "/", "Máy in kẹt"))

@@ -7,8 +7,8 @@ import (
 	"testing"
 	"time"
 
-	"github.com/vungxa/vungxa/node/api"
 	"github.com/vungxa/vungxa/node/daemon"
+	"github.com/vungxa/vungxa/node/internal/server/province"
 	"github.com/vungxa/vungxa/node/internal/testkit"
 )
 
@@ -29,8 +29,8 @@ func TestAFactThatIsMarkedAsSeenAtOneMemberIsGoneAtTheOther(t *testing.T) {
 	whole(t, first)
 
 	desk := testkit.Must(first.Province())
-	testkit.Must(desk.Certify(api.CertifyOrder{Passphrase: passphrase}))
-	testkit.Must(desk.Invite("Lò Thị Mẫu", api.InviteOrder{Communes: []string{"01290"}, Days: 3}))
+	testkit.Must(desk.Certify(province.CertifyOrder{Passphrase: passphrase}))
+	testkit.Must(desk.Invite("Lò Thị Mẫu", province.InviteOrder{Communes: []string{"01290"}, Days: 3}))
 	testkit.Must(daemon.Found(ctx, dirs[2], founding(), restOptions()))
 	office, _ := runMember(t, dirs[2])
 	testkit.Must(office.JoinBy(ctx, daemon.JoinOrder{Code: first.Letter("01290"), Yes: true}))

@@ -9,8 +9,8 @@ import (
 	"filippo.io/age"
 
 	"github.com/vungxa/vungxa/node"
-	"github.com/vungxa/vungxa/node/api"
 	"github.com/vungxa/vungxa/node/daemon"
+	"github.com/vungxa/vungxa/node/internal/machine/backups"
 )
 
 // The first backup from the page hands out the key that opens it when the machine is gone;
@@ -26,7 +26,7 @@ func TestABackupFromThePage(t *testing.T) {
 		t.Fatal(err)
 	}
 	var keys []string
-	for _, o := range []api.BackupOrder{{To: to}, {To: to}, {To: to, NewKey: true}} {
+	for _, o := range []backups.BackupOrder{{To: to}, {To: to}, {To: to, NewKey: true}} {
 		made, err := d.BackUp(t.Context(), o)
 		if err != nil || !made.Recovery {
 			t.Fatalf("%+v, %v", made, err)
@@ -36,7 +36,7 @@ func TestABackupFromThePage(t *testing.T) {
 	if keys[0] == "" || keys[1] != "" || keys[2] == "" {
 		t.Errorf("recovery keys were handed out %q; want one at first, and one when asked", keys)
 	}
-	if known, err := d.Backups(); err != nil || known.Last == api.Noted(nil) {
+	if known, err := d.Backups(); err != nil || known.Last.Value == nil {
 		t.Errorf("the newest backup: %+v, %v", known.Last, err)
 	}
 	for _, key := range []string{keys[0], keys[2]} {
@@ -48,7 +48,7 @@ func TestABackupFromThePage(t *testing.T) {
 			t.Errorf("a key that was handed out doesn't restore: %v", err)
 		}
 	}
-	if _, err := d.BackUp(t.Context(), api.BackupOrder{To: filepath.Join(dir, "backups")}); node.CodeOf(err) != node.Invalid {
+	if _, err := d.BackUp(t.Context(), backups.BackupOrder{To: filepath.Join(dir, "backups")}); node.CodeOf(err) != node.Invalid {
 		t.Errorf("a backup within the node's own directory: %v", err)
 	}
 }

@@ -9,10 +9,10 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/vungxa/vungxa/node/api"
 	"github.com/vungxa/vungxa/node/daemon"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/diagnostics"
+	provincepart "github.com/vungxa/vungxa/node/internal/server/province"
 )
 
 // revokedWhileOff returns a running province, and the directory of an office that it has revoked in its absence.
@@ -34,7 +34,7 @@ func revokedWhileOff(t *testing.T) (province *daemon.Daemon, dir string) {
 		}
 	})
 	if _, err := province.Revoke(t.Context(), "Lò Thị Mẫu",
-		api.RevokeOrder{Machine: device, Reason: "mất"}); err != nil {
+		provincepart.RevokeOrder{Machine: device, Reason: "mất"}); err != nil {
 		t.Fatal(err)
 	}
 	return province, dir

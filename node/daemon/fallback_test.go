@@ -15,8 +15,8 @@ import (
 	"github.com/vungxa/vungxa/node/daemon"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/home"
-	"github.com/vungxa/vungxa/node/internal/feature/payload"
 	"github.com/vungxa/vungxa/node/internal/peers/fallback"
+	"github.com/vungxa/vungxa/node/internal/server/province"
 	"github.com/vungxa/vungxa/node/internal/testkit"
 )
 
@@ -51,10 +51,10 @@ func newLonePC(t *testing.T, change func(server *home.Peer)) lonePC {
 	o.Daemon = runningWith(t, n.Dir, opts)
 	wantTick(t, o.Daemon, saveText(t, o.Daemon, "qua máy chính"), engine.Province)
 	stop()
-	o.wantSending(t, payload.SendingWaiting)
+	o.wantSending(t, fallback.SendingWaiting)
 	ahead.Store(int64(fallback.Delay))
 	o.wantArrives(t, saveText(t, o.Daemon, "gửi thẳng"))
-	o.wantSending(t, payload.SendingDirect)
+	o.wantSending(t, fallback.SendingDirect)
 	return o
 }
 
@@ -66,7 +66,7 @@ func (o lonePC) wantSending(t *testing.T, want string) {
 			got = info.MainAway.Sending
 		}
 		calls := slices.ContainsFunc(info.Peers, func(p api.Peer) bool { return p.Role == "province" })
-		if got != want || calls != (want == payload.SendingDirect) {
+		if got != want || calls != (want == fallback.SendingDirect) {
 			return fmt.Errorf("it is %q with the peers %+v", got, info.Peers)
 		}
 		return nil
@@ -98,7 +98,7 @@ func TestAPCGoesOnWithoutARevokedMainMachineUntilItIsRevokedItself(t *testing.T)
 	t.Parallel()
 	o := newLonePC(t, func(*home.Peer) {})
 	revoke := func(device crdt.Device) {
-		order := api.RevokeOrder{Machine: device.String(), Reason: "mất"}
+		order := province.RevokeOrder{Machine: device.String(), Reason: "mất"}
 		testkit.Must(o.province.Revoke(t.Context(), "Lò Thị Mẫu", order))
 	}
 	revoke(testkit.Must(daemon.ReadDevice(o.mainDir)))

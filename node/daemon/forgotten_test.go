@@ -9,9 +9,9 @@ import (
 	"path/filepath"
 	"testing"
 
-	"github.com/vungxa/vungxa/node/api"
 	"github.com/vungxa/vungxa/node/daemon"
 	"github.com/vungxa/vungxa/node/engine"
+	provincepart "github.com/vungxa/vungxa/node/internal/server/province"
 	"github.com/vungxa/vungxa/node/internal/testkit"
 )
 
@@ -43,7 +43,7 @@ func TestRestoredProvinceGetsItsRevocationBackFromTheOffice(t *testing.T) {
 
 	beforeTheft := saveText(t, laptop, "sau khi sao lưu")
 	wantTick(t, laptop, beforeTheft, engine.Province)
-	testkit.Must(province.Revoke(t.Context(), "Mẫu", api.RevokeOrder{Machine: stolen.String(), Reason: "mất"}))
+	testkit.Must(province.Revoke(t.Context(), "Mẫu", provincepart.RevokeOrder{Machine: stolen.String(), Reason: "mất"}))
 	revokedIn := func(d *daemon.Daemon, afterEpoch uint64) func() error {
 		return func() error {
 			if at := d.Engine().Authority(scope).CutSince(stolen); at.Index == 0 || at.Epoch < afterEpoch {

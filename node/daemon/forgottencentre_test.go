@@ -8,8 +8,8 @@ import (
 	"testing"
 
 	"github.com/vungxa/vungxa/crdt"
-	"github.com/vungxa/vungxa/node/api"
 	"github.com/vungxa/vungxa/node/daemon"
+	provincepart "github.com/vungxa/vungxa/node/internal/server/province"
 	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/places"
 )
@@ -19,8 +19,8 @@ const uplinkScope = "c/04"
 // admitProvince has the province "04" join this centre, and returns its uplink's device.
 func (p *snapshotProvince) admitProvince(province *snapshotProvince) crdt.Device {
 	desk := testkit.Must(p.Province())
-	testkit.Must(desk.Certify(api.CertifyOrder{Passphrase: passphrase}))
-	testkit.Must(desk.Invite("Lò Thị Mẫu", api.InviteOrder{Communes: []string{"04"}, Days: 3}))
+	testkit.Must(desk.Certify(provincepart.CertifyOrder{Passphrase: passphrase}))
+	testkit.Must(desk.Invite("Lò Thị Mẫu", provincepart.InviteOrder{Communes: []string{"04"}, Days: 3}))
 	testkit.Must(province.JoinBy(p.t.Context(), daemon.JoinOrder{Code: p.Letter("04"), Yes: true}))
 	uplink := province.UplinkNode()
 	eventually(p.t, "a checkpoint at the uplink", func() error {
@@ -53,7 +53,7 @@ func TestRestoredCentreGetsItsRevocationBackFromTheProvince(t *testing.T) {
 		aRule("copy_fees", "2020-01-01", object{"TrangDau": 3000, "TrangSau": 1500}))
 	backUp(t, centre.Daemon, backups, key.Recipient().String())
 	stolen := centre.admitProvince(province)
-	testkit.Must(centre.Revoke(t.Context(), "Mẫu", api.RevokeOrder{Machine: stolen.String(), Reason: "mất"}))
+	testkit.Must(centre.Revoke(t.Context(), "Mẫu", provincepart.RevokeOrder{Machine: stolen.String(), Reason: "mất"}))
 	eventually(t, "the notice at the uplink", func() error {
 		if _, err := province.JoinBy(t.Context(), daemon.JoinOrder{}); err == nil {
 			return errors.New("it still takes itself for joined")

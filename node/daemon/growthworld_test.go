@@ -18,13 +18,13 @@ import (
 	"time"
 
 	"github.com/vungxa/vungxa/crdt"
-	"github.com/vungxa/vungxa/node/api"
 	"github.com/vungxa/vungxa/node/daemon"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/base/closing"
 	"github.com/vungxa/vungxa/node/internal/base/portallists"
 	"github.com/vungxa/vungxa/node/internal/people/households"
 	"github.com/vungxa/vungxa/node/internal/people/samplecommune"
+	"github.com/vungxa/vungxa/node/internal/server/province"
 	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/internal/testkit/testbook"
 	"github.com/vungxa/vungxa/node/officers"
@@ -184,9 +184,9 @@ func (o *agedOffice) found() {
 		t.Cleanup(n.stop)
 	}
 	desk, drive := testkit.Must(o.province.Province()), t.TempDir()
-	testkit.Must(desk.Invite("Mẫu", api.InviteOrder{Communes: []string{commune}}))
+	testkit.Must(desk.Invite("Mẫu", province.InviteOrder{Communes: []string{commune}}))
 	testkit.Must(o.office.JoinBy(ctx, daemon.JoinOrder{Code: testkit.Must(desk.Code(commune)), Stick: drive}))
-	testkit.Must(desk.Certify(api.CertifyOrder{Passphrase: passphrase, Stick: drive}))
+	testkit.Must(desk.Certify(province.CertifyOrder{Passphrase: passphrase, Stick: drive}))
 	testkit.Must(o.office.JoinBy(ctx, daemon.JoinOrder{Stick: drive, Yes: true}))
 	o.province.start()
 	o.office.start()

@@ -15,9 +15,10 @@ import (
 	"time"
 
 	"github.com/vungxa/vungxa/node"
-	"github.com/vungxa/vungxa/node/api"
 	"github.com/vungxa/vungxa/node/daemon"
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/machine/usbdrive"
+	"github.com/vungxa/vungxa/node/internal/server/province"
 	"github.com/vungxa/vungxa/node/internal/testkit"
 )
 
@@ -82,9 +83,9 @@ func (p *snapshotProvince) admit(commune string, adjust ...func(*daemon.Config))
 	}
 	office, desk := running(p.t, dir), testkit.Must(p.Province())
 	if !testkit.Must(desk.Communes()).Admits {
-		testkit.Must(desk.Certify(api.CertifyOrder{Passphrase: passphrase}))
+		testkit.Must(desk.Certify(province.CertifyOrder{Passphrase: passphrase}))
 	}
-	testkit.Must(desk.Invite("Lò Thị Mẫu", api.InviteOrder{Communes: []string{commune}, Days: 3}))
+	testkit.Must(desk.Invite("Lò Thị Mẫu", province.InviteOrder{Communes: []string{commune}, Days: 3}))
 	testkit.Must(office.JoinBy(p.t.Context(), daemon.JoinOrder{Code: p.Letter(commune), Yes: true}))
 	wantTick(p.t, office, saveText(p.t, office, "đã kết nối"), engine.Province)
 	return office
@@ -216,7 +217,7 @@ func TestForgottenOfficeIsListedAndTakenBackWithoutALetter(t *testing.T) {
 			p.admin.sees("province", "communes."+indexOfCommune(p, firstCommune)+".state", "joined")
 			testkit.Equal(t, "the rules at the refused machine", len(sentToOffice(stolen, secondCommune)), 1)
 
-			revoked := testkit.Must(p.Revoke(t.Context(), "Mẫu", api.RevokeOrder{Machine: office.ClaimsOf().Device.String(), Reason: "mất"}))
+			revoked := testkit.Must(p.Revoke(t.Context(), "Mẫu", province.RevokeOrder{Machine: office.ClaimsOf().Device.String(), Reason: "mất"}))
 			testkit.Equal(t, "its key is revoked with the main machine", revoked.OfficeKey, true)
 		})
 	}
@@ -224,7 +225,7 @@ func TestForgottenOfficeIsListedAndTakenBackWithoutALetter(t *testing.T) {
 
 func indexOfCommune(p *snapshotProvince, code string) string {
 	all := testkit.Must(testkit.Must(p.Province()).Communes()).Communes
-	return fmt.Sprint(slices.IndexFunc(all, func(c api.ProvinceCommune) bool { return c.Code == code }))
+	return fmt.Sprint(slices.IndexFunc(all, func(c province.ProvinceCommune) bool { return c.Code == code }))
 }
 
 func TestForgottenOfficeIsListedFromItsUSBDrive(t *testing.T) {
@@ -235,17 +236,17 @@ func TestForgottenOfficeIsListedFromItsUSBDrive(t *testing.T) {
 	p.setOnline(false, office)
 	putBack()
 	saved := saveText(t, office, "gửi bằng USB")
-	testkit.Must(office.SwapStick(t.Context(), api.StickOrder{Path: drive}))
-	swapped := testkit.Must(p.SwapStick(t.Context(), api.StickOrder{Path: drive}))
+	testkit.Must(office.SwapStick(t.Context(), usbdrive.StickOrder{Path: drive}))
+	swapped := testkit.Must(p.SwapStick(t.Context(), usbdrive.StickOrder{Path: drive}))
 	testkit.Equal(t, "what is written for the office", len(swapped.Written), 0)
-	_, err := p.SwapStick(t.Context(), api.StickOrder{Path: drive, To: []string{office.ClaimsOf().Device.String()}})
+	_, err := p.SwapStick(t.Context(), usbdrive.StickOrder{Path: drive, To: []string{office.ClaimsOf().Device.String()}})
 	testkit.Refused(t, "writing for it on request", err, node.NotFound)
 	p.admin.sees(handedBack, "offices.0.commune.code", thirdCommune)
 	testkit.Refused(t, "its save, which a rival would get from the server", says(p.Daemon, saved), node.NotFound)
 
 	p.admin.ask("PUT", handedBack+"/offices/"+pluck(p.admin.ask("GET", handedBack, nil), "offices.0.id"), object{"accept": true})
 	for _, d := range []*daemon.Daemon{p.Daemon, office, p.Daemon, office} {
-		testkit.Must(d.SwapStick(t.Context(), api.StickOrder{Path: drive}))
+		testkit.Must(d.SwapStick(t.Context(), usbdrive.StickOrder{Path: drive}))
 	}
 	testkit.Check(t, says(p.Daemon, saved))
 	wantTick(t, office, saved, engine.Province)

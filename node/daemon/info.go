@@ -7,8 +7,10 @@ import (
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/api"
+	"github.com/vungxa/vungxa/node/care"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/diagnostics"
+	"github.com/vungxa/vungxa/node/internal/office/inbox"
 	"github.com/vungxa/vungxa/node/internal/office/mergers"
 	"github.com/vungxa/vungxa/node/store"
 	"github.com/vungxa/vungxa/node/store/keyring"
@@ -72,7 +74,7 @@ func (d *Daemon) Info() api.Info {
 			peer.WhyNot = &status.Why.VI
 		}
 		for _, log := range s.Refused() {
-			info.Stuck = append(info.Stuck, api.Stuck{
+			info.Stuck = append(info.Stuck, inbox.Stuck{
 				Stuck: engine.Stuck{Log: log, UpTo: s.Held[log].UpTo},
 				Peer:  d.displayName(other), Why: node.Text(s.Held[log].Reason),
 			})
@@ -96,7 +98,7 @@ func (d *Daemon) Certified() []api.Certified {
 }
 
 // damage summarizes the store's damage for the page.
-func (d *Daemon) damage() (out api.Damage) {
+func (d *Daemon) damage() (out care.Damage) {
 	for _, item := range d.store.Damage() {
 		out.Count++
 		out.ReadOnly = out.ReadOnly || item.Kind == store.DamagedRange

@@ -4,12 +4,12 @@ import (
 	"context"
 	"encoding/json"
 
-	"github.com/vungxa/vungxa/node/api"
+	"github.com/vungxa/vungxa/node/internal/feature/route"
 )
 
 // jobs returns the parts' jobs, each wrapped so that the audit log records it where that is required.
-func (d *Daemon) jobs() map[string]api.Job {
-	jobs := map[string]api.Job{}
+func (d *Daemon) jobs() map[string]route.Job {
+	jobs := map[string]route.Job{}
 	for _, p := range d.parts {
 		for _, j := range p.Jobs {
 			jobs[j.Name] = j.Run

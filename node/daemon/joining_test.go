@@ -9,8 +9,8 @@ import (
 	"time"
 
 	"github.com/vungxa/vungxa/node"
-	"github.com/vungxa/vungxa/node/api"
 	"github.com/vungxa/vungxa/node/daemon"
+	provincepart "github.com/vungxa/vungxa/node/internal/server/province"
 	"github.com/vungxa/vungxa/sync/join"
 )
 
@@ -44,7 +44,7 @@ func TestJoiningTellsOfAWrongClock(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if _, err := desk.Invite("Lò Thị Mẫu", api.InviteOrder{Communes: []string{"01290"}}); err != nil {
+	if _, err := desk.Invite("Lò Thị Mẫu", provincepart.InviteOrder{Communes: []string{"01290"}}); err != nil {
 		t.Fatal(err)
 	}
 	code, err := desk.Code("01290")
@@ -57,7 +57,7 @@ func TestJoiningTellsOfAWrongClock(t *testing.T) {
 	if on, err := hub.InspectStick(t.Context(), stick); err != nil || len(on.Asks) != 1 || on.Asks[0] != "Xã Bảo Lâm" {
 		t.Errorf("on the stick there are requests of %v, %v", on.Asks, err)
 	}
-	if done, err := desk.Certify(api.CertifyOrder{Passphrase: passphrase, Stick: stick}); err != nil || done.Certified != 1 || done.Answers != 1 {
+	if done, err := desk.Certify(provincepart.CertifyOrder{Passphrase: passphrase, Stick: stick}); err != nil || done.Certified != 1 || done.Answers != 1 {
 		t.Fatalf("%+v, %v", done, err)
 	}
 	state, err := box.JoinBy(t.Context(), daemon.JoinOrder{Stick: stick, Yes: true})
@@ -78,7 +78,7 @@ func TestRefusedWhileNobodyLooks(t *testing.T) {
 		t.Fatal(err)
 	}
 	invite := func() string {
-		if _, err := province.Invite("Lò Thị Mẫu", api.InviteOrder{Communes: []string{"01290"}, Days: 3}); err != nil {
+		if _, err := province.Invite("Lò Thị Mẫu", provincepart.InviteOrder{Communes: []string{"01290"}, Days: 3}); err != nil {
 			t.Fatal(err)
 		}
 		code, err := province.Code("01290")

@@ -8,15 +8,15 @@ import (
 	"path/filepath"
 	"testing"
 
-	"github.com/vungxa/vungxa/node/api"
 	"github.com/vungxa/vungxa/node/daemon"
+	"github.com/vungxa/vungxa/node/internal/base/officestatus"
 )
 
 // An office joins, says how it is, and is switched off: the province knows that it said so.
 func TestAProvinceKnowsHowAnOfficeIsAndThatItStopped(t *testing.T) {
 	t.Parallel()
 	province := foundedProvince(t)
-	machine := func() (m api.OfficeMachine, err error) {
+	machine := func() (m officestatus.OfficeMachine, err error) {
 		one, err := province.Office("01290")
 		if err == nil && len(one.Machines) != 1 {
 			err = fmt.Errorf("%d machines", len(one.Machines))

@@ -18,9 +18,9 @@ import (
 	"testing"
 	"time"
 
-	"github.com/vungxa/vungxa/node/api"
 	"github.com/vungxa/vungxa/node/daemon"
 	"github.com/vungxa/vungxa/node/internal/machine/loopstatus"
+	"github.com/vungxa/vungxa/node/internal/server/province"
 	"github.com/vungxa/vungxa/node/internal/testkit"
 )
 
@@ -77,8 +77,8 @@ func joinedPair(t *testing.T, suffix string, log io.Writer) (server, office *dae
 	noError(t, err)
 	server, office = runningWith(t, serverDir, opts), runningWith(t, officeDir, opts)
 	desk := testkit.Must(server.Province())
-	testkit.Must(desk.Certify(api.CertifyOrder{Passphrase: passphrase})) // This opens the key.
-	testkit.Must(desk.Invite("Lò Thị Mẫu", api.InviteOrder{Communes: []string{request.Commune}, Days: 3}))
+	testkit.Must(desk.Certify(province.CertifyOrder{Passphrase: passphrase})) // This opens the key.
+	testkit.Must(desk.Invite("Lò Thị Mẫu", province.InviteOrder{Communes: []string{request.Commune}, Days: 3}))
 	testkit.Must(office.JoinBy(t.Context(), daemon.JoinOrder{Code: server.Letter(request.Commune), Yes: true}))
 	return server, office
 }

@@ -7,9 +7,10 @@ import (
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/crdt/wire"
-	"github.com/vungxa/vungxa/node/api"
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/base/officestatus"
 	"github.com/vungxa/vungxa/node/internal/joining/provincejoin"
+	"github.com/vungxa/vungxa/node/internal/server/watch"
 	"github.com/vungxa/vungxa/node/province"
 	"github.com/vungxa/vungxa/node/roadmap"
 	"github.com/vungxa/vungxa/sync/join"
@@ -73,8 +74,10 @@ func (p *Past) Join(by string, o Office, machines [][]byte) error {
 	return err
 }
 
-// Expect sets when an office is expected to be in contact, as in [api.Offices].
-func (p *Past) Expect(by, commune string, e api.Expected) error { return p.d.Expect(by, commune, e) }
+// Expect sets when an office is expected to be in contact, as in [watch.Offices].
+func (p *Past) Expect(by, commune string, e officestatus.Expected) error {
+	return p.d.Expect(by, commune, e)
+}
 
 // Together stores all heartbeats that arrive while f runs in one batch.
 func (p *Past) Together(f func() error) error { return p.d.health.Together(f) }
@@ -87,7 +90,7 @@ func (p *Past) Say(by crdt.Device, word []byte) error {
 }
 
 // Watch returns the service in which the administrator enters facts about the offices.
-func (p *Past) Watch() api.Watch { return p.d.watch.Watch }
+func (p *Past) Watch() watch.Watch { return p.d.watch.Watch }
 
 // Roadmap returns the province's roadmap. The caller has to run its rounds.
 func (p *Past) Roadmap() *roadmap.Province { return p.d.Roadmap() }

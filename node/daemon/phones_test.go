@@ -15,9 +15,10 @@ import (
 	"testing"
 
 	"github.com/vungxa/vungxa/crdt"
-	"github.com/vungxa/vungxa/node/api"
 	"github.com/vungxa/vungxa/node/daemon"
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/machine/usbdrive"
+	"github.com/vungxa/vungxa/node/internal/server/province"
 	"github.com/vungxa/vungxa/node/internal/testkit"
 )
 
@@ -156,7 +157,7 @@ func TestHamletsFormsReachTheOfficeOnceOverARestoreAndByUSBDrive(t *testing.T) {
 	p.admin.sees("hamlet-dangers", "hamlets.0.summary.en hamlets.0.waiting", "1 missing | false")
 
 	p.setOnline(false, office)
-	carried, drive := phone.withForm(3), api.StickOrder{Path: t.TempDir()}
+	carried, drive := phone.withForm(3), usbdrive.StickOrder{Path: t.TempDir()}
 	carried.send()
 	swap := func() {
 		testkit.Must(office.SwapStick(t.Context(), drive))
@@ -206,8 +207,8 @@ func TestEveryMemberTakesAHamletsForm(t *testing.T) {
 	first, _ = runMember(t, dirs[0])
 	whole(t, first)
 	desk := testkit.Must(first.Province())
-	testkit.Must(desk.Certify(api.CertifyOrder{Passphrase: passphrase}))
-	testkit.Must(desk.Invite("Lò Thị Mẫu", api.InviteOrder{Communes: []string{firstCommune}, Days: 3}))
+	testkit.Must(desk.Certify(province.CertifyOrder{Passphrase: passphrase}))
+	testkit.Must(desk.Invite("Lò Thị Mẫu", province.InviteOrder{Communes: []string{firstCommune}, Days: 3}))
 	testkit.Must(daemon.Found(ctx, dirs[2], founding(), restOptions()))
 	office, _ := runMember(t, dirs[2])
 	testkit.Must(office.JoinBy(ctx, daemon.JoinOrder{Code: first.Letter(firstCommune), Yes: true}))

@@ -6,9 +6,9 @@ import (
 	"path/filepath"
 	"testing"
 
-	"github.com/vungxa/vungxa/node/api"
 	"github.com/vungxa/vungxa/node/daemon"
 	"github.com/vungxa/vungxa/node/engine"
+	provincepart "github.com/vungxa/vungxa/node/internal/server/province"
 )
 
 // The machine with the office's key is cut off, and the key with it. A new office gets back what the
@@ -35,7 +35,7 @@ func TestAnOfficeIsFoundedAgain(t *testing.T) {
 	first, other := saveText(t, office, "ở máy đầu"), saveText(t, laptop, "ở máy hai")
 	wantTick(t, laptop, other, engine.Province)
 	wantTick(t, office, first, engine.Province)
-	cut, err := province.Revoke(t.Context(), "Lò Thị Mẫu", api.RevokeOrder{Machine: office.ClaimsOf().Device.String(), Reason: "mất"})
+	cut, err := province.Revoke(t.Context(), "Lò Thị Mẫu", provincepart.RevokeOrder{Machine: office.ClaimsOf().Device.String(), Reason: "mất"})
 	if err != nil || !cut.OfficeKey {
 		t.Fatalf("%+v, %v", cut, err)
 	}

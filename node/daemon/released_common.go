@@ -4,7 +4,9 @@ import (
 	"context"
 
 	"github.com/vungxa/vungxa/node/api"
+	"github.com/vungxa/vungxa/node/internal/base/officestatus"
 	"github.com/vungxa/vungxa/node/internal/machine/auditlog"
+	"github.com/vungxa/vungxa/node/internal/machine/backups"
 	"github.com/vungxa/vungxa/node/internal/machine/signin"
 	"github.com/vungxa/vungxa/node/internal/peers/remotepage"
 )
@@ -35,15 +37,15 @@ func (d *Daemon) Visit(ctx context.Context, to string) (api.Visited, error) {
 }
 
 // Offices returns the status of all offices that have joined the province.
-func (d *Daemon) Offices() (api.ProvinceOffices, error) { return d.watch.Offices() }
+func (d *Daemon) Offices() (officestatus.ProvinceOffices, error) { return d.watch.Offices() }
 
 // Office returns the status and history of one commune's office, as the province sees it.
-func (d *Daemon) Office(commune string) (api.OfficeHistory, error) {
+func (d *Daemon) Office(commune string) (officestatus.OfficeHistory, error) {
 	return d.watch.Office(commune)
 }
 
 // Expect sets when a commune's office is expected to contact the province, on behalf of the officer by.
-func (d *Daemon) Expect(by, commune string, e api.Expected) error {
+func (d *Daemon) Expect(by, commune string, e officestatus.Expected) error {
 	return d.watch.Expect(by, commune, e)
 }
 
@@ -64,12 +66,12 @@ func (d *Daemon) Audit(ctx context.Context, send func(Noted) error) (Audited, er
 }
 
 // KeySlots lists the ways to open the encrypted store, such as passwords and the recovery sheet.
-func (d *Daemon) KeySlots() ([]api.KeySlot, error) { return d.backups().KeySlots() }
+func (d *Daemon) KeySlots() ([]backups.KeySlot, error) { return d.backups().KeySlots() }
 
 // Backups returns the latest backup and the possible destinations for the next.
-func (d *Daemon) Backups() (api.Backups, error) { return d.backups().Backups() }
+func (d *Daemon) Backups() (backups.Backups, error) { return d.backups().Backups() }
 
 // BackUp makes a backup that was requested on the web page.
-func (d *Daemon) BackUp(ctx context.Context, o api.BackupOrder) (api.BackupMade, error) {
+func (d *Daemon) BackUp(ctx context.Context, o backups.BackupOrder) (backups.BackupMade, error) {
 	return d.backups().BackUp(ctx, o)
 }

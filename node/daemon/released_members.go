@@ -3,7 +3,6 @@ package daemon
 import (
 	"context"
 
-	"github.com/vungxa/vungxa/node/api"
 	"github.com/vungxa/vungxa/node/internal/server/members"
 	"github.com/vungxa/vungxa/node/internal/server/province"
 )
@@ -45,9 +44,9 @@ func JoinMembers(ctx context.Context, dir string, j MemberJoining, opts Options)
 }
 
 // Members describes the province's members, this one first.
-func (d *Daemon) Members(ctx context.Context) (api.ProvinceMembers, error) {
+func (d *Daemon) Members(ctx context.Context) (members.ProvinceMembers, error) {
 	if d.admin == nil {
-		return api.ProvinceMembers{}, province.ErrNoProvince
+		return members.ProvinceMembers{}, province.ErrNoProvince
 	}
 	return d.admin.Members(ctx)
 }
@@ -71,9 +70,9 @@ func (d *Daemon) RemoveMember(ctx context.Context, o MemberOrder) (MemberRemoved
 }
 
 // RecoverAlone makes this server the only member after the majority is lost for good, and reopens the node.
-func (d *Daemon) RecoverAlone(ctx context.Context, o MemberOrder) (api.ProvinceMembers, error) {
+func (d *Daemon) RecoverAlone(ctx context.Context, o MemberOrder) (members.ProvinceMembers, error) {
 	if d.admin == nil {
-		return api.ProvinceMembers{}, province.ErrNoProvince
+		return members.ProvinceMembers{}, province.ErrNoProvince
 	}
 	return d.admin.Recover(ctx, members.ChangeRequest(o))
 }

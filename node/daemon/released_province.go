@@ -5,7 +5,6 @@ import (
 	"io"
 
 	"github.com/vungxa/vungxa/crdt"
-	"github.com/vungxa/vungxa/node/api"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/machine/usbdrive"
 	"github.com/vungxa/vungxa/node/internal/server/province"
@@ -15,7 +14,7 @@ import (
 func OpenDesk(dir string, opts Options) (*Daemon, error) { return OpenSticks(dir, opts) }
 
 // Province returns the service that invites offices. It returns node.NotFound unless the node is a province's server.
-func (d *Daemon) Province() (api.Province, error) {
+func (d *Daemon) Province() (province.Invitations, error) {
 	if d.desk == nil {
 		return nil, province.ErrNoProvince
 	}
@@ -30,15 +29,15 @@ func (d *Daemon) SaveIn(ctx context.Context, saves []engine.Save) ([][]crdt.Reco
 }
 
 // Revoke revokes an office's machine for good. by is who asks for it.
-func (d *Daemon) Revoke(ctx context.Context, by string, o api.RevokeOrder) (api.Revoked, error) {
+func (d *Daemon) Revoke(ctx context.Context, by string, o province.RevokeOrder) (province.Revoked, error) {
 	if d.desk == nil || d.hub == nil {
-		return api.Revoked{}, province.CannotRevoke(d.provinceName())
+		return province.Revoked{}, province.CannotRevoke(d.provinceName())
 	}
 	return d.revoker().Revoke(ctx, by, o)
 }
 
 // Machines lists the offices' machines, and says which are revoked.
-func (d *Daemon) Machines() ([]api.ProvinceMachine, error) { return d.revoker().Machines() }
+func (d *Daemon) Machines() ([]province.ProvinceMachine, error) { return d.revoker().Machines() }
 
 // Ports returns the ports that a firewall has to let in to a province's server.
 func Ports(c *Config) []string { return province.FirewallPorts(c) }

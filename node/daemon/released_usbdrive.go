@@ -3,7 +3,6 @@ package daemon
 import (
 	"context"
 
-	"github.com/vungxa/vungxa/node/api"
 	"github.com/vungxa/vungxa/node/internal/machine/usbdrive"
 )
 
@@ -14,24 +13,24 @@ type StickOrder usbdrive.Request
 var OwnDisk = usbdrive.OwnDisk
 
 // Sticks returns the USB drives that are plugged in, and the devices that they can be written for.
-func (d *Daemon) Sticks() (api.StickPlaces, error) { return d.usb.Sticks() }
+func (d *Daemon) Sticks() (usbdrive.StickPlaces, error) { return d.usb.Sticks() }
 
 // InspectStick lists what lies on a USB drive, and changes nothing.
-func (d *Daemon) InspectStick(ctx context.Context, path string) (api.StickContents, error) {
+func (d *Daemon) InspectStick(ctx context.Context, path string) (usbdrive.StickContents, error) {
 	return d.usb.InspectStick(ctx, path)
 }
 
 // SwapStick imports what a USB drive has for this node, and exports what the recipients lack.
-func (d *Daemon) SwapStick(ctx context.Context, o api.StickOrder) (api.StickSwapped, error) {
+func (d *Daemon) SwapStick(ctx context.Context, o usbdrive.StickOrder) (usbdrive.StickSwapped, error) {
 	return d.usb.SwapStick(ctx, o)
 }
 
 // ExportStick writes to a USB drive what the recipients lack, for `vungxa bundle export`.
-func (d *Daemon) ExportStick(ctx context.Context, o StickOrder) (api.StickSwapped, error) {
+func (d *Daemon) ExportStick(ctx context.Context, o StickOrder) (usbdrive.StickSwapped, error) {
 	return d.usb.Export(ctx, usbdrive.Request(o))
 }
 
 // ImportStick imports what a USB drive has for this node, for `vungxa bundle import`.
-func (d *Daemon) ImportStick(ctx context.Context, o StickOrder) (api.StickSwapped, error) {
+func (d *Daemon) ImportStick(ctx context.Context, o StickOrder) (usbdrive.StickSwapped, error) {
 	return d.usb.Import(ctx, usbdrive.Request(o))
 }

@@ -14,9 +14,10 @@ import (
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node"
-	"github.com/vungxa/vungxa/node/api"
 	"github.com/vungxa/vungxa/node/daemon"
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/machine/usbdrive"
+	provincepart "github.com/vungxa/vungxa/node/internal/server/province"
 )
 
 const passphrase = "một câu dài của tỉnh"
@@ -42,10 +43,10 @@ func joinProvince(t *testing.T, province, office *daemon.Daemon) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if _, err := p.Certify(api.CertifyOrder{Passphrase: passphrase}); err != nil { // opens the key
+	if _, err := p.Certify(provincepart.CertifyOrder{Passphrase: passphrase}); err != nil { // opens the key
 		t.Fatal(err)
 	}
-	if _, err := p.Invite("Lò Thị Mẫu", api.InviteOrder{Communes: []string{"01290"}, Days: 3}); err != nil {
+	if _, err := p.Invite("Lò Thị Mẫu", provincepart.InviteOrder{Communes: []string{"01290"}, Days: 3}); err != nil {
 		t.Fatal(err)
 	}
 	if s, err := office.JoinBy(t.Context(), daemon.JoinOrder{Code: province.Letter("01290"), Yes: true}); err != nil || s.Province == "" {
@@ -117,7 +118,7 @@ func wantLost(t *testing.T, d *daemon.Daemon, lost crdt.Device, reason string) {
 		}
 	}
 	places, err := d.Sticks()
-	if err != nil || slices.ContainsFunc(places.Readers, func(r api.StickReader) bool { return r.Device == lost.String() }) {
+	if err != nil || slices.ContainsFunc(places.Readers, func(r usbdrive.StickReader) bool { return r.Device == lost.String() }) {
 		t.Errorf("at %s, sticks are written for %+v, %v", d.ClaimsOf().Name, places.Readers, err)
 	}
 }
@@ -229,7 +230,7 @@ func TestAStolenLaptopIsCutOff(t *testing.T) {
 			t.Errorf("the laptop sees the page of %s", d.ClaimsOf().Name)
 		}
 	}
-	if _, err := province.Revoke(t.Context(), "Lò Thị Mẫu", api.RevokeOrder{Machine: "Máy hai", Reason: "mất"}); node.CodeOf(err) != node.Conflict {
+	if _, err := province.Revoke(t.Context(), "Lò Thị Mẫu", provincepart.RevokeOrder{Machine: "Máy hai", Reason: "mất"}); node.CodeOf(err) != node.Conflict {
 		t.Errorf("once more: %v", err)
 	}
 }

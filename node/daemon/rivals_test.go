@@ -11,9 +11,10 @@ import (
 	"testing"
 
 	"github.com/vungxa/vungxa/crdt"
-	"github.com/vungxa/vungxa/node/api"
 	"github.com/vungxa/vungxa/node/daemon"
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/joining/provincejoin"
+	"github.com/vungxa/vungxa/node/internal/server/province"
 	"github.com/vungxa/vungxa/node/internal/testkit"
 )
 
@@ -28,7 +29,7 @@ func newAdmittingProvince(t *testing.T, communes ...string) *snapshotProvince {
 // applicant founds an office of a commune, and has it ask to join with a letter.
 func (p *snapshotProvince) applicant(
 	commune, machine string, order daemon.JoinOrder,
-) (*daemon.Daemon, api.JoiningState) {
+) (*daemon.Daemon, provincejoin.JoiningState) {
 	dir, request := filepath.Join(p.t.TempDir(), "office"), founding()
 	request.Commune, request.Machine, order.Yes = commune, machine, true
 	testkit.Must(daemon.Found(p.t.Context(), dir, request, foundingOptions()))
@@ -63,7 +64,7 @@ func TestServerThatWasPutBackAdmitsNobodyUntilItsNoticeIsClosed(t *testing.T) {
 	second, _ := p.applicant(secondCommune, "Máy hai", daemon.JoinOrder{Code: byNetwork})
 	third, _ := p.applicant(thirdCommune, "Máy ba", daemon.JoinOrder{Code: byDrive, Stick: drive})
 	desk := testkit.Must(p.Province())
-	held := testkit.Must(desk.Certify(api.CertifyOrder{Stick: drive}))
+	held := testkit.Must(desk.Certify(province.CertifyOrder{Stick: drive}))
 	if held.Certified+held.Answers != 0 || len(held.Problems) != 3 {
 		t.Fatalf("reading the drive gave %+v; want three offices that wait, each with the reason", held)
 	}
@@ -78,7 +79,7 @@ func TestServerThatWasPutBackAdmitsNobodyUntilItsNoticeIsClosed(t *testing.T) {
 
 	testkit.Must(second.JoinBy(t.Context(), daemon.JoinOrder{Refresh: true}))
 	wantTick(t, second, saveText(t, second, "sau khi kiểm tra"), engine.Province)
-	testkit.Equal(t, "the answers on the drive", testkit.Must(desk.Certify(api.CertifyOrder{Stick: drive})).Answers, 1)
+	testkit.Equal(t, "the answers on the drive", testkit.Must(desk.Certify(province.CertifyOrder{Stick: drive})).Answers, 1)
 	state = testkit.Must(third.JoinBy(t.Context(), daemon.JoinOrder{Stick: drive, Yes: true}))
 	if state.Province == "" {
 		t.Errorf("the drive has brought %+v; want the office admitted", state)
@@ -110,7 +111,7 @@ func TestPassphraseDoesNotAdmitTheRivalOfAForgottenOffice(t *testing.T) {
 	p.admin.sees(handedBack, "offices.0.machine offices.1.machine", "Máy cũ | Máy mất")
 
 	desk := testkit.Must(p.Province())
-	done := testkit.Must(desk.Certify(api.CertifyOrder{Passphrase: passphrase}))
+	done := testkit.Must(desk.Certify(province.CertifyOrder{Passphrase: passphrase}))
 	if len(done.Admitted) != 1 || done.Admitted[0].Code != secondCommune || len(done.Problems) != 1 {
 		t.Fatalf("the passphrase gave %+v; want only the commune without a forgotten office admitted", done)
 	}
@@ -118,7 +119,7 @@ func TestPassphraseDoesNotAdmitTheRivalOfAForgottenOffice(t *testing.T) {
 		id := pluck(p.admin.ask("GET", handedBack, nil), "offices.0.id")
 		p.admin.ask("PUT", handedBack+"/offices/"+id, object{"accept": false})
 	}
-	testkit.Must(desk.Certify(api.CertifyOrder{Passphrase: passphrase}))
+	testkit.Must(desk.Certify(province.CertifyOrder{Passphrase: passphrase}))
 	p.seesCommune(firstCommune, "state machine", "joined | Máy mới")
 	if _, err := stolen.JoinBy(t.Context(), letters[thirdCommune]); err == nil {
 		t.Error("the refused machine's letter still works")

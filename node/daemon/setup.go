@@ -48,15 +48,15 @@ func NewSetup(dir string, opts Options) (*Setup, error) {
 	wizard := setup.New(setup.Config{
 		Page: l.Addr().String(), Founding: foundingConfig(dir, opts), Newcomer: newcomer, Log: opts.Log,
 		FirstSteps:   firstSteps(dir, opts),
-		BackupPlaces: func() []api.StickPlace { return backups.Places(dir, usbdrive.Disks(), home.SameDisk) },
+		BackupPlaces: func() []usbdrive.StickPlace { return backups.Places(dir, usbdrive.Disks(), home.SameDisk) },
 		CheckPlace:   func(path string) error { return backups.CheckPlace(dir, path, home.SameDisk) },
 	})
 	return &Setup{dir: dir, opts: opts, front: newFront(l, opts.Log), secret: secret, wizard: wizard}, nil
 }
 
 // firstSteps returns what stores a new office's letter, its founder's post and its place for backups.
-func firstSteps(dir string, opts Options) func(context.Context, *home.Self, *keyring.Ring, api.Founding) error {
-	return func(ctx context.Context, self *home.Self, ring *keyring.Ring, f api.Founding) error {
+func firstSteps(dir string, opts Options) func(context.Context, *home.Self, *keyring.Ring, setup.Founding) error {
+	return func(ctx context.Context, self *home.Self, ring *keyring.Ring, f setup.Founding) error {
 		d := unopened(dir, opts)
 		d.self, d.ring = self, ring
 		_, err := d.open(d.limitMemory, d.loadPack, d.openStore, d.openAttachments, d.openEngine)
@@ -88,7 +88,7 @@ func (s *Setup) Run(ctx context.Context) (*Daemon, error) {
 	s.front.serve()
 	s.front.setHandler(api.New(api.Config{
 		Hosts: hosts(s.front.listener), UI: s.opts.UI, Now: s.opts.Now, Log: s.opts.Log,
-		Setup: &api.Setup{
+		Setup: &setup.FirstStart{
 			Secret: s.secret, Found: s.wizard.FoundOffice, FoundProvince: s.wizard.FoundProvince, Newcomer: s.wizard,
 			ShowCode:     s.wizard.ShowCode,
 			SafeDocument: s.wizard.SafeDocument,

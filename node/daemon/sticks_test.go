@@ -13,10 +13,10 @@ import (
 	"testing"
 
 	"github.com/vungxa/vungxa/node"
-	"github.com/vungxa/vungxa/node/api"
 	"github.com/vungxa/vungxa/node/attach"
 	"github.com/vungxa/vungxa/node/daemon"
 	"github.com/vungxa/vungxa/node/demo"
+	"github.com/vungxa/vungxa/node/internal/machine/usbdrive"
 )
 
 // carried is the demo's machines, of which none runs: a stick is all that goes between them.
@@ -54,11 +54,11 @@ func (c carried) device(node string) string {
 }
 
 // swap presses the button of a machine.
-func (c carried) swap(node, stick string, to ...string) (out api.StickSwapped) {
+func (c carried) swap(node, stick string, to ...string) (out usbdrive.StickSwapped) {
 	c.Helper()
 	c.at(node, func(d *daemon.Daemon) {
 		c.Helper()
-		o := api.StickOrder{Path: stick, To: []string{}}
+		o := usbdrive.StickOrder{Path: stick, To: []string{}}
 		for _, other := range to {
 			o.To = append(o.To, c.device(other))
 		}
@@ -71,7 +71,7 @@ func (c carried) swap(node, stick string, to ...string) (out api.StickSwapped) {
 }
 
 // imports takes a stick in as the command does, which lets a hub elect itself first.
-func (c carried) imports(node, stick string) (out api.StickSwapped) {
+func (c carried) imports(node, stick string) (out usbdrive.StickSwapped) {
 	c.Helper()
 	c.at(node, func(d *daemon.Daemon) {
 		c.Helper()

@@ -16,10 +16,10 @@ import (
 	"time"
 
 	"github.com/vungxa/vungxa/crdt"
-	"github.com/vungxa/vungxa/node/api"
 	"github.com/vungxa/vungxa/node/daemon"
 	"github.com/vungxa/vungxa/node/due"
 	"github.com/vungxa/vungxa/node/internal/machine/backups"
+	"github.com/vungxa/vungxa/node/internal/server/province"
 	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/places"
 	"github.com/vungxa/vungxa/node/store"
@@ -61,7 +61,7 @@ func newTroubledFleet(t *testing.T) *troubledFleet {
 	opts := f.options()
 	opts.Roadmap = shippedRoadmap(t)
 	f.province = runningWith(t, dir, opts)
-	testkit.Must(testkit.Must(f.province.Province()).Certify(api.CertifyOrder{Passphrase: passphrase}))
+	testkit.Must(testkit.Must(f.province.Province()).Certify(province.CertifyOrder{Passphrase: passphrase}))
 	return f
 }
 
@@ -74,7 +74,7 @@ func (f *troubledFleet) office() *fleetMachine {
 	config.Sync = nobodyThere(f.T) // Otherwise the first invitation reopens the node.
 	testkit.Check(f, config.Write(m.dir))
 	f.start(m)
-	invitation := api.InviteOrder{Communes: []string{m.commune}, Days: 3}
+	invitation := province.InviteOrder{Communes: []string{m.commune}, Days: 3}
 	testkit.Must(testkit.Must(f.province.Province()).Invite("Lò Thị Mẫu", invitation))
 	testkit.Must(m.JoinBy(f.Context(), daemon.JoinOrder{Code: f.province.Letter(m.commune), Yes: true}))
 	return m

@@ -5,8 +5,9 @@ import (
 	"context"
 
 	"github.com/vungxa/vungxa/node/acts"
-	"github.com/vungxa/vungxa/node/api"
 	"github.com/vungxa/vungxa/node/asks"
+	"github.com/vungxa/vungxa/node/care"
+	"github.com/vungxa/vungxa/node/internal/feature/downlink"
 	"github.com/vungxa/vungxa/node/internal/feature/part"
 	askspart "github.com/vungxa/vungxa/node/internal/office/asks"
 	rulespart "github.com/vungxa/vungxa/node/internal/office/rules"
@@ -31,9 +32,9 @@ func (d *Daemon) newOfficeAsks() *askspart.Office {
 		Journal: &d.journal,
 		Measure: d.heartbeats.Measure, Damaged: func() int { return d.damage().Count },
 		Recoverable: d.backups().HasRecoveryKey,
-		LastBackup: func() (api.BackupNote, error) {
+		LastBackup: func() (care.BackupNote, error) {
 			last, err := d.backups().Last()
-			return *cmp.Or(last, &api.BackupNote{}), err
+			return *cmp.Or(last, &care.BackupNote{}), err
 		},
 		BackUp: func(ctx context.Context, dir string) error {
 			_, err := d.Backup(ctx, BackupOrder{To: dir, Program: d.opts.Program})
@@ -75,7 +76,7 @@ func (d *Daemon) roadmapPart() part.Part {
 	d.roadmap = &roadmap.Province{
 		Engine: d.engine, Scope: d.self.Config.Scopes[0], Pack: d.pack, SaveIn: d.SaveIn, Beats: d.health.Beats,
 		Map:      roadmappart.Current(d.roadmapFile(), d.pack, d.cluster.RoadmapOverride),
-		Communes: func() ([]roadmap.Commune, error) { return roadmappart.Communes(d.watch) },
+		Communes: func() ([]downlink.Commune, error) { return roadmappart.Communes(d.watch) },
 		Rules:    d.rules, Releases: d.provinceUpdates.Releases, Now: d.opts.Now, Rand: d.opts.Rand,
 		CatchUp: d.provinceUpdates.CatchUp,
 		Audit: func(ctx context.Context, by, action, version string) error {

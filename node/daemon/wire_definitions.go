@@ -9,13 +9,13 @@ import (
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node/api"
 	"github.com/vungxa/vungxa/node/internal/base/loop"
+	"github.com/vungxa/vungxa/node/internal/feature/downlink"
 	"github.com/vungxa/vungxa/node/internal/feature/part"
 	"github.com/vungxa/vungxa/node/internal/office/definitions"
 	"github.com/vungxa/vungxa/node/internal/office/definitions/handout"
 	"github.com/vungxa/vungxa/node/internal/office/definitions/proposal"
 	roadmappart "github.com/vungxa/vungxa/node/internal/server/roadmap"
 	"github.com/vungxa/vungxa/node/packs"
-	"github.com/vungxa/vungxa/node/roadmap"
 	"github.com/vungxa/vungxa/node/schema"
 	"github.com/vungxa/vungxa/sync/identity"
 )
@@ -89,7 +89,7 @@ func (d *Daemon) newDefinitions() *definitions.Book {
 	d.definitions = &definitions.Book{
 		Env: d.env(), Packs: d.packWith, SaveIn: d.SaveIn, CatchUp: d.cluster.CatchUp, Program: d.opts.Program,
 		Describe: func(p *schema.Pack, c *schema.Collection) any { return api.SchemaOf(p, c) },
-		Communes: func() ([]roadmap.Commune, error) { return roadmappart.Communes(d.watch) },
+		Communes: func() ([]downlink.Commune, error) { return roadmappart.Communes(d.watch) },
 		MachineName: func(device crdt.Device) string {
 			claims, _ := d.self.Directory.ByDevice(device)
 			return claims.Name

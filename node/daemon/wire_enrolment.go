@@ -6,7 +6,6 @@ import (
 	"sync"
 
 	"github.com/vungxa/vungxa/crdt"
-	"github.com/vungxa/vungxa/node/api"
 	"github.com/vungxa/vungxa/node/internal/joining/officejoin"
 	"github.com/vungxa/vungxa/node/internal/joining/provincejoin"
 	"github.com/vungxa/vungxa/node/internal/joining/refound"
@@ -58,7 +57,7 @@ func (d *Daemon) inviter() *officejoin.Inviter {
 			Sheet:   d.officeSheet.Current, Credentials: d.credentialsForNewcomer, Network: d.opts.Network,
 			SyncAddress: func() string { return d.host.Addr() },
 			Reopen:      d.reload,
-			Export: func(ctx context.Context, r usbdrive.Request) (api.StickSwapped, error) {
+			Export: func(ctx context.Context, r usbdrive.Request) (usbdrive.StickSwapped, error) {
 				return d.usb.Export(ctx, r)
 			},
 			ConsoleUser: d.atConsole(),
@@ -70,7 +69,9 @@ func (d *Daemon) inviter() *officejoin.Inviter {
 func (d *Daemon) firstSync() *officejoin.FirstSync {
 	s := &d.enrolment.firstSync
 	s.Dir, s.Records, s.Log = d.dir, d.engine, d.opts.Log
-	s.Import = func(ctx context.Context, r usbdrive.Request) (api.StickSwapped, error) { return d.usb.Import(ctx, r) }
+	s.Import = func(ctx context.Context, r usbdrive.Request) (usbdrive.StickSwapped, error) {
+		return d.usb.Import(ctx, r)
+	}
 	return s
 }
 

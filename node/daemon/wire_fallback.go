@@ -4,7 +4,6 @@ import (
 	"time"
 
 	"github.com/vungxa/vungxa/node/internal/feature/part"
-	"github.com/vungxa/vungxa/node/internal/feature/payload"
 	"github.com/vungxa/vungxa/node/internal/peers/discovery"
 	"github.com/vungxa/vungxa/node/internal/peers/fallback"
 	"github.com/vungxa/vungxa/node/internal/peers/online"
@@ -16,7 +15,7 @@ import (
 func (d *Daemon) newOnline() *online.Watch {
 	d.routing.online = &online.Watch{
 		Peers: d.peerStates, RoleOf: d.roleOf, Unsent: d.engine.Unsent, Elapsed: d.opts.clock.Elapsed,
-		OfMain:  func() *payload.ProvinceLink { return d.routing.caller.MainsLink() },
+		OfMain:  func() *online.ProvinceLink { return d.routing.caller.MainsLink() },
 		Changed: []func() <-chan struct{}{d.Changed, d.engine.Changed}, Announce: func() { d.replica.Announce() },
 	}
 	return d.routing.online

@@ -6,7 +6,7 @@ import (
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node/internal/feature/notices"
-	"github.com/vungxa/vungxa/node/internal/feature/payload"
+	"github.com/vungxa/vungxa/node/internal/joining/officejoin"
 	"github.com/vungxa/vungxa/node/internal/machine/boxkey"
 	"github.com/vungxa/vungxa/node/internal/machine/keyholders"
 	"github.com/vungxa/vungxa/node/internal/machine/officesheet"
@@ -34,7 +34,7 @@ func (d *Daemon) openOfficeSheet() (err error) {
 // credentialsForNewcomer returns the shared passwords for a new PC. The administrator of that name gets a slip first if
 // she has nothing that would unlock it. A token or the recovery sheet has no such name, and gets none.
 func (d *Daemon) credentialsForNewcomer(ctx context.Context, name string) (
-	credentials []byte, first *payload.FirstSlip, err error,
+	credentials []byte, first *officejoin.FirstSlip, err error,
 ) {
 	for _, officer := range d.signIn.Auth.Officers() {
 		if officer.Name != name || !slices.Contains(d.Pack().Rights(officer.Roles), schema.Manage) {
@@ -45,7 +45,7 @@ func (d *Daemon) credentialsForNewcomer(ctx context.Context, name string) (
 			return nil, nil, err
 		}
 		if slip != nil {
-			first = &payload.FirstSlip{Officer: slip.Name, Code: slip.Code}
+			first = &officejoin.FirstSlip{Officer: slip.Name, Code: slip.Code}
 		}
 		break
 	}

@@ -5,7 +5,7 @@ import (
 	"crypto/ed25519"
 
 	"github.com/vungxa/vungxa/node/acts"
-	"github.com/vungxa/vungxa/node/api"
+	"github.com/vungxa/vungxa/node/internal/base/roster"
 	"github.com/vungxa/vungxa/node/internal/feature/part"
 	"github.com/vungxa/vungxa/node/internal/peers/blocklist"
 	"github.com/vungxa/vungxa/node/internal/peers/checkpoints"
@@ -61,7 +61,7 @@ func (d *Daemon) askWhyRefused(ctx context.Context, address string, peer ed25519
 }
 
 // lost returns when and why a machine was revoked or blocked, or nil if it is neither.
-func (d *Daemon) lost(c identity.Claims) *api.Lost {
+func (d *Daemon) lost(c identity.Claims) *roster.Lost {
 	revokedAt, blockedAt := d.checkpoints.RevokedAtMS(c), d.blocks.BlockedAtMS(c.Device)
 	if revokedAt == 0 && blockedAt == 0 {
 		return nil
@@ -71,7 +71,7 @@ func (d *Daemon) lost(c identity.Claims) *api.Lost {
 		d.opts.Log.Warn("the audit log can't be read for the reason of a revocation", "error", err)
 	}
 	revocation := checkpoints.RevocationEvent(events, c.Device)
-	lost := &api.Lost{AtMS: checkpoints.RevocationTime(revokedAt, revocation), Reason: revocation.Why}
+	lost := &roster.Lost{AtMS: checkpoints.RevocationTime(revokedAt, revocation), Reason: revocation.Why}
 	if revokedAt == 0 {
 		lost.AtMS, lost.Blocked = blockedAt, true
 	}

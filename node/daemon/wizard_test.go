@@ -13,7 +13,7 @@ import (
 	"testing"
 
 	"github.com/vungxa/vungxa/node/daemon"
-	"github.com/vungxa/vungxa/node/internal/feature/payload"
+	"github.com/vungxa/vungxa/node/internal/server/province"
 	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/store/keyring"
 )
@@ -111,7 +111,7 @@ func TestTheWizardsProvinceHasTheSecretsOfItsDocument(t *testing.T) {
 	desk := testkit.Must(d.Province())
 	_, rest, _ := strings.Cut(document["html"].(string), `id="passphrase">`)
 	passphrase, _, _ := strings.Cut(rest, "<")
-	testkit.Must(desk.Certify(payload.CertifyOrder{Passphrase: passphrase}))
+	testkit.Must(desk.Certify(province.CertifyOrder{Passphrase: passphrase}))
 	if passphrase == "" || !d.Protected() || !testkit.Must(desk.Communes()).Admits {
 		t.Error("the server isn't protected, or has no admission key")
 	}

@@ -6,13 +6,13 @@ import (
 	"strings"
 	"time"
 
-	"github.com/vungxa/vungxa/node/api"
+	"github.com/vungxa/vungxa/node/internal/base/officestatus"
 )
 
 // enter adds the administrator's notes: made-up regions, power feeders and network lines, a storm and a theft.
 func (s *story) enter(all []*neighbour) error {
 	watch, today := s.past.Watch(), midnight(s.now)
-	storm := api.Notice{Kind: "storm", Text: "Mưa lũ làm sạt đường, đổ cột", FromMS: today.AddDate(0, 0, -2).UnixMilli(), UntilMS: today.Add(64 * time.Hour).UnixMilli()}
+	storm := officestatus.Notice{Kind: "storm", Text: "Mưa lũ làm sạt đường, đổ cột", FromMS: today.AddDate(0, 0, -2).UnixMilli(), UntilMS: today.Add(64 * time.Hour).UnixMilli()}
 	for _, n := range all {
 		switch {
 		case n.storm:

@@ -12,8 +12,8 @@ import (
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node"
-	"github.com/vungxa/vungxa/node/api"
 	"github.com/vungxa/vungxa/node/daemon"
+	"github.com/vungxa/vungxa/node/internal/base/officestatus"
 	"github.com/vungxa/vungxa/node/packs"
 	"github.com/vungxa/vungxa/node/places"
 	"github.com/vungxa/vungxa/node/sample"
@@ -177,6 +177,6 @@ func (n *neighbour) lastContact() time.Time {
 }
 
 // expected returns the administrator's notes on a simulated office, with a made-up telephone number.
-func (n *neighbour) expected(draw *rand.Rand) api.Expected {
-	return api.Expected{Usual: true, Phone: fmt.Sprintf("0000 %03d %03d", draw.IntN(1000), draw.IntN(1000)), Note: n.note}
+func (n *neighbour) expected(draw *rand.Rand) officestatus.Expected {
+	return officestatus.Expected{Usual: true, Phone: fmt.Sprintf("0000 %03d %03d", draw.IntN(1000), draw.IntN(1000)), Note: n.note}
 }

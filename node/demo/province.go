@@ -7,8 +7,8 @@ import (
 	"os"
 	"path/filepath"
 
-	"github.com/vungxa/vungxa/node/api"
 	"github.com/vungxa/vungxa/node/daemon"
+	provincepart "github.com/vungxa/vungxa/node/internal/server/province"
 	"github.com/vungxa/vungxa/node/places"
 )
 
@@ -59,7 +59,7 @@ func joinProvince(ctx context.Context, dir string, home daemon.Commune, opts dae
 	if err != nil {
 		return err
 	}
-	if _, err := province.Invite(Nodes[0].Officer.Name, api.InviteOrder{Communes: []string{home.Code}}); err != nil {
+	if _, err := province.Invite(Nodes[0].Officer.Name, provincepart.InviteOrder{Communes: []string{home.Code}}); err != nil {
 		return err
 	}
 	code, err := province.Code(home.Code)
@@ -69,7 +69,7 @@ func joinProvince(ctx context.Context, dir string, home daemon.Commune, opts dae
 	if _, err := box.JoinBy(ctx, daemon.JoinOrder{Code: code, Stick: stick}); err != nil {
 		return err
 	}
-	if _, err := province.Certify(api.CertifyOrder{Passphrase: Passphrase, Stick: stick}); err != nil {
+	if _, err := province.Certify(provincepart.CertifyOrder{Passphrase: Passphrase, Stick: stick}); err != nil {
 		return err
 	}
 	_, err = box.JoinBy(ctx, daemon.JoinOrder{Stick: stick, Yes: true})

@@ -6,7 +6,6 @@ import (
 	"slices"
 	"time"
 
-	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/kpi/formula"
 	"github.com/vungxa/vungxa/kpi/tally"
 	"github.com/vungxa/vungxa/node/engine"
@@ -15,20 +14,9 @@ import (
 	"github.com/vungxa/vungxa/sync/fleet"
 )
 
-// Commune is what a province knows of one of its communes.
-type Commune struct {
-	Code, Name string
-	Joined     bool
-	Region     int
-	Line       string                        // the cable or mast that it shares
-	HeardMS    int64                         // the last contact
-	BackupMS   *int64                        // the newest backup; nil if none is known
-	Machines   map[crdt.Device]fleet.Machine // that aren't revoked
-}
-
 // observed is a commune with the facts from its records.
 type observed struct {
-	Commune
+	downlink.Commune
 	now                                     time.Time
 	record                                  engine.Placed // its phase record; it has no values if none exists yet
 	suggestions, suggestionsOff, directives int

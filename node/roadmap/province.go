@@ -32,7 +32,7 @@ type Province struct {
 	Scope    crdt.Scope // its own
 	Pack     *schema.Pack
 	Map      func() (*Map, error)
-	Communes func() ([]Commune, error)
+	Communes func() ([]downlink.Commune, error)
 	Beats    func(crdt.Device) ([]fleet.Heard, error)
 	SaveIn   func(context.Context, []engine.Save) ([][]crdt.RecordID, error)
 	Rules    *rules.Book

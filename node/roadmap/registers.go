@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 
+	"github.com/vungxa/vungxa/node/internal/feature/downlink"
 	"github.com/vungxa/vungxa/node/rules"
 	"github.com/vungxa/vungxa/node/waves"
 )
@@ -13,13 +14,7 @@ type Registers interface {
 	// Post sends a version to some communes. Doing so twice does no harm.
 	Post(ctx context.Context, by, subject string, communes []string) error
 	// Outcomes returns what became of a version, by commune.
-	Outcomes(subject string) (map[string]Outcome, error)
-}
-
-// Outcome is what the machines of a commune have said of a register's version.
-type Outcome struct {
-	InUse bool   // the commune uses the version
-	Fault string // what went wrong; empty if nothing did
+	Outcomes(subject string) (map[string]downlink.Outcome, error)
 }
 
 // SendRegister begins the waves of a register's version, for some communes or for all that have joined.

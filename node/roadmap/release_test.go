@@ -8,6 +8,7 @@ import (
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/feature/downlink"
 	"github.com/vungxa/vungxa/node/updates"
 	"github.com/vungxa/vungxa/node/waves"
 )
@@ -100,7 +101,7 @@ func TestAnOfficeIsSilentIfAllItsLaggingMachinesAre(t *testing.T) {
 		r, cargo := openedRollout(), releaseAt(c.main,
 			updates.FleetMachine{Device: "main", Name: "Main", HeardMS: c.mainMS},
 			updates.FleetMachine{Device: "pc", Name: "PC", Version: c.pcRuns, HeardMS: c.pcMS})
-		said, err := cargo.Province.evidence(r, []*observed{{Commune: Commune{Code: "01290", HeardMS: today}}}, false)
+		said, err := cargo.Province.evidence(r, []*observed{{Commune: downlink.Commune{Code: "01290", HeardMS: today}}}, false)
 		r.Hear(said, now)
 		got := r.Recipients[0]
 		if err != nil || got.Silent != (c.unheard != nil) || !slices.Equal(got.Unheard, c.unheard) {
@@ -128,7 +129,7 @@ func TestACommunesStateFollowsFromItsOfferAndItsMachines(t *testing.T) {
 		"withdrawn and back":        {withdrawn(says(updates.Back)), "1.1.0", "back", 0},
 		"withdrawn before it began": {withdrawn(updates.Outcome{State: updates.Arrived}), "1.0.0", "back", 0},
 	} {
-		got := releaseIn(Commune{}, "1.1.0", c.outcome, []updates.FleetMachine{{Device: "main", Version: c.heartbeat}})
+		got := releaseIn(downlink.Commune{}, "1.1.0", c.outcome, []updates.FleetMachine{{Device: "main", Version: c.heartbeat}})
 		if got.State != c.state || got.Updated != c.updated {
 			t.Errorf("%s: got %+v", name, got)
 		}

@@ -7,6 +7,7 @@ import (
 
 	"github.com/vungxa/vungxa/firmware/update"
 	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/internal/feature/downlink"
 	"github.com/vungxa/vungxa/node/updates"
 )
 
@@ -90,7 +91,7 @@ func (p *Province) addCommunes(out *ReleaseProgress, communes []*observed) (err 
 }
 
 // releaseIn describes a version in a commune. The outcome is the zero value if the commune was never offered it.
-func releaseIn(c Commune, version string, o updates.Outcome, fleet []updates.FleetMachine) ReleaseCommune {
+func releaseIn(c downlink.Commune, version string, o updates.Outcome, fleet []updates.FleetMachine) ReleaseCommune {
 	row := ReleaseCommune{
 		Code: c.Code, Name: c.Name, HeardMS: c.HeardMS, Machines: len(fleet), Offered: o.State != "" && !o.Withdrawn,
 		State: string(o.State), Reason: string(o.Reason), Awaited: o.Unanswered,

@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/internal/feature/downlink"
 	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/places"
 	"github.com/vungxa/vungxa/node/roadmap"
@@ -20,16 +21,16 @@ func provinceOn(t *testing.T, w *testkit.World, hub *testkit.Node, codes []strin
 	m := testkit.Must(roadmap.Read(testkit.Must(os.ReadFile("../../deploy/roadmap/roadmap.yaml")), pack))
 	m.Waves.Shares = nil
 	book := &rules.Book{Pack: pack, Engine: hub, SaveIn: hub.SaveIn}
-	var communes []roadmap.Commune
+	var communes []downlink.Commune
 	for _, code := range codes {
 		book.Communes = append(book.Communes, places.Commune{Code: code})
-		communes = append(communes, roadmap.Commune{Code: code, Joined: true, HeardMS: w.Now().UnixMilli()})
+		communes = append(communes, downlink.Commune{Code: code, Joined: true, HeardMS: w.Now().UnixMilli()})
 	}
 	return &roadmap.Province{
 		Engine: hub, Scope: testkit.ProvinceScope, Pack: pack, SaveIn: hub.SaveIn, Rules: book, Now: w.Now,
 		Releases: &updates.Province{Records: hub}, Rand: rand.Reader,
 		Map:      func() (*roadmap.Map, error) { return m, nil },
-		Communes: func() ([]roadmap.Commune, error) { return communes, nil },
+		Communes: func() ([]downlink.Commune, error) { return communes, nil },
 	}
 }
 

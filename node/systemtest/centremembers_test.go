@@ -16,7 +16,7 @@ import (
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node/home"
-	"github.com/vungxa/vungxa/node/internal/feature/payload"
+	"github.com/vungxa/vungxa/node/internal/server/province"
 	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/overview"
 )
@@ -65,9 +65,9 @@ func (c *cluster) uplinksKnow(centre *cluster) {
 			if err != nil {
 				return err
 			}
-			var machines []payload.ProvinceMachine
+			var machines []province.ProvinceMachine
 			err = centre.leader().page.ask("GET", "province/machines", nil, &machines)
-			heard := slices.ContainsFunc(machines, func(m payload.ProvinceMachine) bool {
+			heard := slices.ContainsFunc(machines, func(m province.ProvinceMachine) bool {
 				_, revoked := m.Cut.Get()
 				return m.Device == uplink.Claims.Device.String() && m.LastHeardMS != nil && !revoked
 			})

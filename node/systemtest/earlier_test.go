@@ -13,7 +13,7 @@ import (
 	"time"
 
 	"github.com/vungxa/vungxa/node/home"
-	"github.com/vungxa/vungxa/node/internal/feature/payload"
+	"github.com/vungxa/vungxa/node/internal/peers/fallback"
 	"github.com/vungxa/vungxa/node/internal/testkit"
 )
 
@@ -129,7 +129,7 @@ func TestTheFallbackWorksBesideEarlier(t *testing.T) {
 			c.stop(c.box)
 			switch earlier {
 			case "box":
-				wantMainAway(t, c.laptop.page, payload.MainMachine{Sending: payload.SendingNone}, false)
+				wantMainAway(t, c.laptop.page, fallback.MainMachine{Sending: fallback.SendingNone}, false)
 			case "province":
 				var begun struct{ ID string }
 				c.must(c.laptop.page.ask("POST", "/reports/disaster", values{"began": time.Now()}, &begun))

@@ -15,9 +15,9 @@ import (
 	"testing"
 	"time"
 
-	"github.com/vungxa/vungxa/node/api"
 	"github.com/vungxa/vungxa/node/daemon"
 	"github.com/vungxa/vungxa/node/home"
+	"github.com/vungxa/vungxa/node/internal/server/members"
 )
 
 // cluster is a province's members, and offices that save all the time.
@@ -130,7 +130,7 @@ func (c *cluster) add(at *place) {
 	c.whole()
 }
 
-func (p *place) members() (all api.ProvinceMembers, err error) {
+func (p *place) members() (all members.ProvinceMembers, err error) {
 	err = p.officer().ask("GET", "province/members", nil, &all)
 	return all, err
 }

@@ -15,7 +15,7 @@ import (
 	"github.com/vungxa/vungxa/node/daemon"
 	"github.com/vungxa/vungxa/node/home"
 	"github.com/vungxa/vungxa/node/internal/base/officestatus"
-	"github.com/vungxa/vungxa/node/internal/feature/payload"
+	"github.com/vungxa/vungxa/node/internal/peers/fallback"
 	"github.com/vungxa/vungxa/node/internal/server/emergencies"
 	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/reports"
@@ -44,11 +44,11 @@ func reportMissing(t *testing.T, from, province *page) (path string, seen emerge
 }
 
 // wantMainAway waits for what a PC's page says of its main machine, and for whether the PC calls the province.
-func wantMainAway(t *testing.T, pc *page, want payload.MainMachine, calls bool) {
+func wantMainAway(t *testing.T, pc *page, want fallback.MainMachine, calls bool) {
 	t.Helper()
 	eventually(t, "the PC's page", func() error {
 		var node struct {
-			MainAway payload.MainMachine `json:"main_away"`
+			MainAway fallback.MainMachine `json:"main_away"`
 			Peers    []struct{ Role string }
 		}
 		err := pc.ask("GET", "/node", nil, &node)
@@ -114,16 +114,16 @@ func TestADisasterReportGetsPastAMainMachineThatIsOffOrLocked(t *testing.T) {
 	main.unlock(hoasPassword)
 	petition := testkit.Must(pc.page.create("petitions", values{"NoiDung": "Đường hỏng"}))
 	eventually(t, "the province's receipt at the PC", func() error { return pc.place().received(petition.ID) })
-	wantMainAway(t, pc.page, payload.MainMachine{}, false)
+	wantMainAway(t, pc.page, fallback.MainMachine{}, false)
 
 	// At night both are off, and somebody starts the laptop.
 	main.process.stop(t, syscall.SIGTERM)
 	main.process = nil
 	pc.startLocked()
 	pc.unlock(hoasSharedPassword)
-	wantMainAway(t, pc.page, payload.MainMachine{Sending: payload.SendingWaiting, RecordsOnly: true}, false)
+	wantMainAway(t, pc.page, fallback.MainMachine{Sending: fallback.SendingWaiting, RecordsOnly: true}, false)
 	path, seen := reportMissing(t, pc.page, province.page)
-	wantMainAway(t, pc.page, payload.MainMachine{Sending: payload.SendingDirect, RecordsOnly: true}, true)
+	wantMainAway(t, pc.page, fallback.MainMachine{Sending: fallback.SendingDirect, RecordsOnly: true}, true)
 	testkit.Check(t, province.page.ask("POST", "/province/emergencies/acknowledge", seen, nil))
 	eventually(t, "the acknowledgement at the laptop", func() error {
 		var page reports.ReportPage
@@ -142,7 +142,7 @@ func TestADisasterReportGetsPastAMainMachineThatIsOffOrLocked(t *testing.T) {
 			t.Logf("the locked main machine's log: %s", lockedMain.err.String())
 		}
 	}()
-	locked := payload.MainMachine{Locked: true, Sending: payload.SendingDirect, RecordsOnly: true}
+	locked := fallback.MainMachine{Locked: true, Sending: fallback.SendingDirect, RecordsOnly: true}
 	wantMainAway(t, pc.page, locked, true)
 	wantLocked(t, province.page, "Máy chính")
 	doctor := given(t, hoasSharedPassword+"\n", "doctor", "--dir", pc.dir, "--lang", "en")
@@ -159,7 +159,7 @@ func TestADisasterReportGetsPastAMainMachineThatIsOffOrLocked(t *testing.T) {
 	wantLocked(t, province.page, "")
 	pc.startLocked()
 	pc.unlock(hoasSharedPassword)
-	wantMainAway(t, pc.page, payload.MainMachine{}, false)
+	wantMainAway(t, pc.page, fallback.MainMachine{}, false)
 	eventually(t, "the report at the main machine", func() error { return main.page.ask("GET", path, nil, nil) })
 	wantLocked(t, province.page, "")
 }

@@ -16,6 +16,7 @@ import (
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/api"
 	"github.com/vungxa/vungxa/node/imports"
+	importspart "github.com/vungxa/vungxa/node/internal/office/imports"
 	"github.com/vungxa/vungxa/node/schema"
 )
 
@@ -95,8 +96,8 @@ func (s *Sink) Upsert(ctx context.Context, rows []imports.Row) ([]imports.Outcom
 	return s.outcomes(answer)
 }
 
-func (s *Sink) body(rows []imports.Row) api.ImportBody {
-	b := api.ImportBody{Rows: make([]api.ImportRow, len(rows)), DryRun: s.Dry, Overwrite: s.Overwrite}
+func (s *Sink) body(rows []imports.Row) importspart.ImportBody {
+	b := importspart.ImportBody{Rows: make([]importspart.ImportRow, len(rows)), DryRun: s.Dry, Overwrite: s.Overwrite}
 	for i, row := range rows {
 		values := make(map[string]any, len(row.Values))
 		for name, v := range row.Values {
@@ -105,7 +106,7 @@ func (s *Sink) body(rows []imports.Row) api.ImportBody {
 			}
 			values[name] = v
 		}
-		b.Rows[i] = api.ImportRow{
+		b.Rows[i] = importspart.ImportRow{
 			Number: row.Number, Key: row.Key, Values: values, Defaults: row.Defaults, Mark: row.Mark,
 			FormerKeys: row.FormerKeys,
 		}
@@ -135,7 +136,7 @@ func problem(p api.Problem) error {
 var states = map[string]imports.State{"created": imports.Created, "changed": imports.Changed, "unchanged": imports.Unchanged}
 
 func (s *Sink) outcomes(answer []byte) ([]imports.Outcome, error) {
-	var told api.ImportOutcomes
+	var told importspart.ImportOutcomes
 	if err := json.Unmarshal(answer, &told); err != nil {
 		return nil, fmt.Errorf("read the node's answer: %w", err)
 	}

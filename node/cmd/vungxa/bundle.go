@@ -9,10 +9,10 @@ import (
 
 	"github.com/vungxa/vungxa/internal/osfile"
 	"github.com/vungxa/vungxa/node"
-	"github.com/vungxa/vungxa/node/api"
 	"github.com/vungxa/vungxa/node/daemon"
 	"github.com/vungxa/vungxa/node/internal/base/level"
 	"github.com/vungxa/vungxa/node/internal/joining/provincejoin"
+	"github.com/vungxa/vungxa/node/internal/machine/usbdrive"
 	"github.com/vungxa/vungxa/sync/bundle"
 )
 
@@ -44,7 +44,9 @@ func (b bundleExportCmd) Run(ctx context.Context, c *console) error {
 		c.warn("%s", "%s", c.text(daemon.OwnDisk))
 	}
 	o := daemon.StickOrder{Path: b.To, To: b.For, Together: b.Together, After: b.GoOn, Part: b.Part}
-	return b.swapped(ctx, c, "bundle-export", o, func(ctx context.Context, d *daemon.Daemon) (api.StickSwapped, error) { return d.ExportStick(ctx, o) })
+	return b.swapped(ctx, c, "bundle-export", o, func(ctx context.Context, d *daemon.Daemon) (usbdrive.StickSwapped, error) {
+		return d.ExportStick(ctx, o)
+	})
 }
 
 type bundleImportCmd struct {
@@ -56,7 +58,7 @@ type bundleImportCmd struct {
 // Run takes a stick in.
 func (b bundleImportCmd) Run(ctx context.Context, c *console) error {
 	o := daemon.StickOrder{Path: b.From, Answer: !b.NoAnswer}
-	err := b.swapped(ctx, c, "bundle-import", o, func(ctx context.Context, d *daemon.Daemon) (api.StickSwapped, error) {
+	err := b.swapped(ctx, c, "bundle-import", o, func(ctx context.Context, d *daemon.Daemon) (usbdrive.StickSwapped, error) {
 		return d.ImportStick(ctx, o)
 	})
 	server := serverIn(b.Dir)
@@ -91,7 +93,7 @@ type bundleInspectCmd struct {
 // Run says what a stick holds.
 func (b bundleInspectCmd) Run(ctx context.Context, c *console) error {
 	at := atNode{ctx: ctx, console: c, dir: b.Dir, unlock: b.unlock, open: daemon.OpenSticks}
-	found, err := ask(at, "bundle-inspect", daemon.StickOrder{Path: b.From}, func(d *daemon.Daemon) (api.StickContents, error) { return d.InspectStick(ctx, b.From) }, nil)
+	found, err := ask(at, "bundle-inspect", daemon.StickOrder{Path: b.From}, func(d *daemon.Daemon) (usbdrive.StickContents, error) { return d.InspectStick(ctx, b.From) }, nil)
 	if err != nil {
 		return err
 	}
@@ -113,9 +115,9 @@ func (b bundleInspectCmd) Run(ctx context.Context, c *console) error {
 }
 
 // swapped has a stick worked on and says what came of it.
-func (b carrying) swapped(ctx context.Context, c *console, job string, o daemon.StickOrder, rest func(context.Context, *daemon.Daemon) (api.StickSwapped, error)) error {
+func (b carrying) swapped(ctx context.Context, c *console, job string, o daemon.StickOrder, rest func(context.Context, *daemon.Daemon) (usbdrive.StickSwapped, error)) error {
 	at := atNode{ctx: ctx, console: c, dir: b.Dir, unlock: b.unlock, open: daemon.OpenSticks}
-	done, err := ask(at, job, o, func(d *daemon.Daemon) (api.StickSwapped, error) { return rest(ctx, d) }, nil)
+	done, err := ask(at, job, o, func(d *daemon.Daemon) (usbdrive.StickSwapped, error) { return rest(ctx, d) }, nil)
 	if err != nil {
 		return err
 	}
@@ -135,7 +137,7 @@ func (b carrying) swapped(ctx context.Context, c *console, job string, o daemon.
 	if imported {
 		c.stickFiles(done.Files)
 		c.say("Đã nhận %d lần lưu mới và %d biên nhận.", "Received: new saves %d, receipts %d.", done.Entries, done.Receipts)
-		isTaken := func(f api.StickFile) bool { return f.State == string(bundle.Taken) }
+		isTaken := func(f usbdrive.StickFile) bool { return f.State == string(bundle.Taken) }
 		if done.Entries == 0 && slices.ContainsFunc(done.Files, isTaken) {
 			c.say("Số này không tính các tệp đính kèm nhận từ USB.", "Attachments that were received aren't counted here.")
 		}
@@ -150,7 +152,7 @@ func (b carrying) swapped(ctx context.Context, c *console, job string, o daemon.
 	return outcome
 }
 
-func (c *console) stickFiles(files []api.StickFile) {
+func (c *console) stickFiles(files []usbdrive.StickFile) {
 	for _, f := range files {
 		says := c.text(f.Says.Text())
 		if f.State == string(bundle.Ready) { // there is no button here
@@ -169,7 +171,7 @@ func (c *console) stickFiles(files []api.StickFile) {
 	}
 }
 
-func (c *console) stickWritten(w api.StickWritten, imported bool) {
+func (c *console) stickWritten(w usbdrive.StickWritten, imported bool) {
 	_, bad := w.Problem.Get()
 	switch {
 	case bad && imported && w.ReadOnly:
@@ -197,14 +199,14 @@ func (c *console) stickWritten(w api.StickWritten, imported bool) {
 
 // notWritten is why nothing, or not everything, was written for one of the readers. What is imported is taken
 // in whether its receipt can be left on the stick or not.
-func notWritten(done api.StickSwapped, imported bool) error {
+func notWritten(done usbdrive.StickSwapped, imported bool) error {
 	var vi, en []string
 	for _, w := range done.Written {
 		if why, bad := w.Problem.Get(); bad && !(imported && w.ReadOnly) {
 			vi, en = append(vi, "Gửi "+w.Name+": "+why.VI), append(en, "for "+w.Name+": "+why.EN)
 		}
 	}
-	if len(vi) == 0 && slices.ContainsFunc(done.Written, func(w api.StickWritten) bool { return len(w.Withheld) > 0 }) {
+	if len(vi) == 0 && slices.ContainsFunc(done.Written, func(w usbdrive.StickWritten) bool { return len(w.Withheld) > 0 }) {
 		return errRowsLeft
 	}
 	if len(vi) == 0 {
@@ -222,11 +224,11 @@ var (
 )
 
 // notTaken is why an import isn't all that the stick was brought for.
-func notTaken(files []api.StickFile) error {
+func notTaken(files []usbdrive.StickFile) error {
 	any := func(states []bundle.State) bool {
-		return slices.ContainsFunc(files, func(f api.StickFile) bool { return slices.Contains(states, bundle.State(f.State)) })
+		return slices.ContainsFunc(files, func(f usbdrive.StickFile) bool { return slices.Contains(states, bundle.State(f.State)) })
 	}
-	refused := slices.ContainsFunc(files, func(f api.StickFile) bool { return len(f.Refused) > 0 })
+	refused := slices.ContainsFunc(files, func(f usbdrive.StickFile) bool { return len(f.Refused) > 0 })
 	switch {
 	case any(stickDamage):
 		return errDamage

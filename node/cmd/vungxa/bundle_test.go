@@ -10,7 +10,8 @@ import (
 
 	"github.com/vungxa/vungxa/internal/osfile"
 	"github.com/vungxa/vungxa/node"
-	"github.com/vungxa/vungxa/node/api"
+	"github.com/vungxa/vungxa/node/internal/base/jsontype"
+	"github.com/vungxa/vungxa/node/internal/machine/usbdrive"
 )
 
 // A script learns what came of an import from how it ends.
@@ -24,11 +25,11 @@ func TestWhatAnImportEndsWith(t *testing.T) {
 		{"taken altered", false, errDamage}, {"short", false, errDamage}, {"partial taken", false, errDamage}, {"taken stuck", false, errDamage},
 		{"taken stranger", false, errRowsLeft}, {"refused", false, errRowsLeft}, {"unknown", false, errRowsLeft}, {"taken", true, errRowsLeft},
 	} {
-		var files []api.StickFile
+		var files []usbdrive.StickFile
 		for _, state := range strings.Fields(m.states) {
-			f := api.StickFile{State: state}
+			f := usbdrive.StickFile{State: state}
 			if m.refused {
-				f.Refused = append(f.Refused, api.NewLabel(node.Text{VI: "vì", EN: "why"}))
+				f.Refused = append(f.Refused, jsontype.Label(node.Text{VI: "vì", EN: "why"}))
 			}
 			files = append(files, f)
 		}
@@ -37,9 +38,9 @@ func TestWhatAnImportEndsWith(t *testing.T) {
 		}
 	}
 	for _, states := range []string{"", "foreign", "ours"} {
-		var files []api.StickFile
+		var files []usbdrive.StickFile
 		if states != "" {
-			files = append(files, api.StickFile{State: states})
+			files = append(files, usbdrive.StickFile{State: states})
 		}
 		if err := notTaken(files); node.CodeOf(err) != node.NotFound {
 			t.Errorf("%q: %v", states, err)
@@ -63,14 +64,14 @@ func TestWhatIsSaidOfAStick(t *testing.T) {
 		{readOnly, true, "Gửi Tỉnh: chưa để lại được biên nhận vì USB bị khóa ghi; nó đi ở lần ghi USB sau, hoặc khi có đường truyền. Muốn ghi ngay thì gạt chốt khóa ghi rồi chạy lại lệnh này.\n", false},
 		{`{"name":"Tỉnh","files":[],"problem":null}`, true, "Gửi Tỉnh: không có gì mới.\n", false},
 	} {
-		var w api.StickWritten
+		var w usbdrive.StickWritten
 		if err := json.Unmarshal([]byte(m.written), &w); err != nil {
 			t.Fatal(err)
 		}
 		var out strings.Builder
 		c := &console{out: &out}
 		c.stickWritten(w, m.imported)
-		err := notWritten(api.StickSwapped{Written: []api.StickWritten{w}}, m.imported)
+		err := notWritten(usbdrive.StickSwapped{Written: []usbdrive.StickWritten{w}}, m.imported)
 		if out.String() != m.says || (err != nil) != m.fails {
 			t.Errorf("%s: %q, %v", m.written, out.String(), err)
 		}
@@ -131,9 +132,9 @@ func TestImportOfAnAnswerNamesJoin(t *testing.T) {
 }
 
 func TestAnExportThatWithholdsSavesEndsAsPartlyDone(t *testing.T) {
-	written := api.StickWritten{Files: []string{"VXAAAAAA.VXB"}}
-	written.Withheld = append(written.Withheld, api.NewLabel(node.Text{VI: "vì", EN: "why"}))
-	if err := notWritten(api.StickSwapped{Written: []api.StickWritten{written}}, false); !errors.Is(err, errRowsLeft) {
+	written := usbdrive.StickWritten{Files: []string{"VXAAAAAA.VXB"}}
+	written.Withheld = append(written.Withheld, jsontype.Label(node.Text{VI: "vì", EN: "why"}))
+	if err := notWritten(usbdrive.StickSwapped{Written: []usbdrive.StickWritten{written}}, false); !errors.Is(err, errRowsLeft) {
 		t.Errorf("got %v; want %v", err, errRowsLeft)
 	}
 }

@@ -11,11 +11,11 @@ import (
 
 	"github.com/vungxa/vungxa/internal/osfile"
 	"github.com/vungxa/vungxa/node"
-	"github.com/vungxa/vungxa/node/api"
 	"github.com/vungxa/vungxa/node/centre"
 	"github.com/vungxa/vungxa/node/daemon"
 	"github.com/vungxa/vungxa/node/internal/base/level"
 	"github.com/vungxa/vungxa/node/internal/joining/founding"
+	"github.com/vungxa/vungxa/node/internal/server/uplink"
 	"github.com/vungxa/vungxa/node/packs"
 	"github.com/vungxa/vungxa/node/places"
 )
@@ -108,7 +108,7 @@ func (p provinceSend) Run(ctx context.Context, c *console) error {
 	if err != nil {
 		return err
 	}
-	var o api.SendOrder
+	var o uplink.SendOrder
 	for _, item := range list.Waiting {
 		o.Marks = append(o.Marks, item.Mark)
 	}
@@ -123,7 +123,7 @@ func (p provinceSend) Run(ctx context.Context, c *console) error {
 		return node.Errorf(node.Conflict, "Danh sách bây giờ không phải là %q, nên không có gì được gửi. Hãy xem lại, không kèm --list.",
 			"the list isn't %q any more, so nothing was sent; look at it again, without --list", p.List)
 	}
-	done, err := ask(at, "centre-send", o, func(d *daemon.Daemon) (api.SentUp, error) { return d.SendFromConsole(ctx, o, nil) }, nil)
+	done, err := ask(at, "centre-send", o, func(d *daemon.Daemon) (uplink.SentUp, error) { return d.SendFromConsole(ctx, o, nil) }, nil)
 	if err != nil || p.JSON {
 		return firstOf(err, func() error { return json.NewEncoder(c.out).Encode(done) })
 	}

@@ -11,10 +11,10 @@ import (
 	"time"
 
 	"github.com/vungxa/vungxa/node"
-	"github.com/vungxa/vungxa/node/api"
 	"github.com/vungxa/vungxa/node/api/client"
 	"github.com/vungxa/vungxa/node/daemon"
 	"github.com/vungxa/vungxa/node/internal/base/fold"
+	"github.com/vungxa/vungxa/node/internal/joining/officejoin"
 )
 
 type inviteCmd struct {
@@ -51,10 +51,10 @@ type doJob func(ctx context.Context, job string, order any, told func(json.RawMe
 
 // follow starts an invitation, shows its states, and returns the last one. The other machine may hang up and return
 // with other words while a question is open, so an answer counts for the words that are shown when it is given.
-func (i inviteCmd) follow(ctx context.Context, c *console, do doJob) (api.Invitation, error) {
+func (i inviteCmd) follow(ctx context.Context, c *console, do doJob) (officejoin.Invitation, error) {
 	ctx, stop := context.WithCancel(ctx)
 	defer stop()
-	var last api.Invitation
+	var last officejoin.Invitation
 	lines, ended := make(chan json.RawMessage), make(chan error, 1)
 	go func() {
 		ended <- do(ctx, "invite", struct{}{}, func(line json.RawMessage) error {
@@ -73,7 +73,7 @@ func (i inviteCmd) follow(ctx context.Context, c *console, do doJob) (api.Invita
 		case err := <-ended:
 			return last, err
 		case line := <-lines:
-			var now api.Invitation
+			var now officejoin.Invitation
 			if err = json.Unmarshal(line, &now); err == nil {
 				err = i.tell(c, now)
 				question.update(now)
@@ -88,7 +88,7 @@ func (i inviteCmd) follow(ctx context.Context, c *console, do doJob) (api.Invita
 			}
 		}
 		if err != nil {
-			return api.Invitation{}, err
+			return officejoin.Invitation{}, err
 		}
 	}
 }
@@ -107,7 +107,7 @@ type wordsAnswer struct {
 }
 
 // update withdraws words that no longer count, and asks about new ones.
-func (q *wordsQuestion) update(now api.Invitation) {
+func (q *wordsQuestion) update(now officejoin.Invitation) {
 	if now.State != "words" {
 		now.Words = nil
 	}
@@ -157,7 +157,7 @@ func (i inviteCmd) door(ctx context.Context, c *console) (client.Door, error) {
 	return c.door(ctx, running, "invite")
 }
 
-func (i inviteCmd) tell(c *console, now api.Invitation) error {
+func (i inviteCmd) tell(c *console, now officejoin.Invitation) error {
 	if i.JSON {
 		return json.NewEncoder(c.out).Encode(now)
 	}
@@ -173,7 +173,7 @@ func (i inviteCmd) tell(c *console, now api.Invitation) error {
 	return nil
 }
 
-func (i inviteCmd) end(c *console, last api.Invitation) error {
+func (i inviteCmd) end(c *console, last officejoin.Invitation) error {
 	if problem, is := last.Problem.Get(); is && last.State != "joined" {
 		return &node.Error{Code: node.Unavailable, Message: node.Text(problem)}
 	}

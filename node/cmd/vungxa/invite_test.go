@@ -11,7 +11,6 @@ import (
 	"testing"
 	"testing/synctest"
 
-	"github.com/vungxa/vungxa/node/api"
 	"github.com/vungxa/vungxa/node/daemon"
 	"github.com/vungxa/vungxa/node/internal/joining/officejoin"
 	"github.com/vungxa/vungxa/node/internal/testkit"
@@ -21,7 +20,7 @@ func TestInviteGoesOnWaitingWhenTheOtherMachineHangsUp(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		input, keyboard := io.Pipe()
 		c := &console{out: io.Discard, stdin: os.Stdin, lines: bufio.NewReader(input)}
-		states := make(chan api.Invitation)
+		states := make(chan officejoin.Invitation)
 		var verdicts []bool
 		var refusal error
 		do := func(_ context.Context, _ string, order any, told func(json.RawMessage) error, result any) error {
@@ -38,11 +37,11 @@ func TestInviteGoesOnWaitingWhenTheOtherMachineHangsUp(t *testing.T) {
 					return err
 				}
 			}
-			result.(*api.Invitation).State = "joined"
+			result.(*officejoin.Invitation).State = "joined"
 			return nil
 		}
 		show := func(state string, words ...string) {
-			states <- api.Invitation{State: state, Words: words}
+			states <- officejoin.Invitation{State: state, Words: words}
 			synctest.Wait()
 		}
 		answer := func(line string, want ...bool) {

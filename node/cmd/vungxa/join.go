@@ -10,9 +10,9 @@ import (
 
 	"github.com/vungxa/vungxa/internal/osfile"
 	"github.com/vungxa/vungxa/node"
-	"github.com/vungxa/vungxa/node/api"
 	"github.com/vungxa/vungxa/node/daemon"
 	"github.com/vungxa/vungxa/node/internal/base/level"
+	"github.com/vungxa/vungxa/node/internal/joining/provincejoin"
 )
 
 type joinCmd struct {
@@ -84,13 +84,13 @@ func (j joinCmd) Run(ctx context.Context, c *console) error {
 	return nil
 }
 
-func (j joinCmd) order(ctx context.Context, c *console, o daemon.JoinOrder) (api.JoiningState, error) {
+func (j joinCmd) order(ctx context.Context, c *console, o daemon.JoinOrder) (provincejoin.JoiningState, error) {
 	at := atNode{ctx: ctx, console: c, dir: j.Dir, unlock: j.unlock, open: daemon.OpenDesk}
-	return ask(at, "join", o, func(d *daemon.Daemon) (api.JoiningState, error) { return d.JoinBy(ctx, o) }, nil)
+	return ask(at, "join", o, func(d *daemon.Daemon) (provincejoin.JoiningState, error) { return d.JoinBy(ctx, o) }, nil)
 }
 
 // enter joins the province that has answered, if somebody agrees.
-func (j joinCmd) enter(ctx context.Context, c *console, state api.JoiningState) (api.JoiningState, error) {
+func (j joinCmd) enter(ctx context.Context, c *console, state provincejoin.JoiningState) (provincejoin.JoiningState, error) {
 	if !j.Yes {
 		why, _ := state.Why.Get()
 		c.warn("%s", "%s", c.text(why.Text()))

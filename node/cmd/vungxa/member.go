@@ -11,12 +11,12 @@ import (
 
 	"github.com/vungxa/vungxa/internal/osfile"
 	"github.com/vungxa/vungxa/node"
-	"github.com/vungxa/vungxa/node/api"
 	"github.com/vungxa/vungxa/node/api/client"
 	"github.com/vungxa/vungxa/node/daemon"
 	"github.com/vungxa/vungxa/node/home"
 	"github.com/vungxa/vungxa/node/internal/base/level"
 	"github.com/vungxa/vungxa/node/internal/base/ports"
+	"github.com/vungxa/vungxa/node/internal/server/members"
 	"github.com/vungxa/vungxa/node/internal/server/uplink"
 	"github.com/vungxa/vungxa/node/province"
 )
@@ -49,7 +49,7 @@ func (a atMember) door(ctx context.Context, c *console, job string) (client.Door
 	return c.door(ctx, running, job)
 }
 
-func (a atMember) status(ctx context.Context, c *console) (all api.ProvinceMembers, err error) {
+func (a atMember) status(ctx context.Context, c *console) (all members.ProvinceMembers, err error) {
 	door, err := a.door(ctx, c, "province-members")
 	if err == nil {
 		err = door.Do(ctx, "province-members", struct{}{}, nil, &all)
@@ -133,7 +133,7 @@ func (m memberStatus) Run(ctx context.Context, c *console) error {
 	return nil
 }
 
-func (c *console) members(all api.ProvinceMembers) {
+func (c *console) members(all members.ProvinceMembers) {
 	for _, m := range all.Members {
 		if state := c.text(memberStates[m.State]); m.Index == 0 && m.Program == "" {
 			c.say("%-20s %-22s %s", "%-20s %-22s %s", m.Name, m.Address, state)
@@ -282,7 +282,7 @@ func (m memberRecover) Run(ctx context.Context, c *console) error {
 }
 
 // reopened waits for the node that follows the one behind a door, and says how that stands.
-func (m memberRecover) reopened(ctx context.Context, c *console, before client.Door) (all api.ProvinceMembers, err error) {
+func (m memberRecover) reopened(ctx context.Context, c *console, before client.Door) (all members.ProvinceMembers, err error) {
 	ctx, stop := context.WithTimeout(ctx, recoveryWait)
 	defer stop()
 	again := time.NewTicker(100 * time.Millisecond)

@@ -10,7 +10,6 @@ import (
 	"io"
 
 	"github.com/vungxa/vungxa/node"
-	"github.com/vungxa/vungxa/node/api"
 	"github.com/vungxa/vungxa/node/daemon"
 	"github.com/vungxa/vungxa/node/home"
 	"github.com/vungxa/vungxa/node/internal/machine/officesheet"
@@ -125,7 +124,7 @@ func (c *console) typeSheetBack(asJSON bool) (keyring.Secret, error) {
 }
 
 // printSheet shows a new recovery code, and returns it once a person has typed it back.
-func (c *console) printSheet(asJSON bool) (api.RecoverySheet, error) {
+func (c *console) printSheet(asJSON bool) (protection.RecoverySheet, error) {
 	code, err := keyring.NewSheet(rand.Reader)
 	if err == nil {
 		err = c.showSheet(code, asJSON)
@@ -136,14 +135,14 @@ func (c *console) printSheet(asJSON bool) (api.RecoverySheet, error) {
 		if typed, err = c.readLine(); err != nil {
 			break
 		}
-		sheet := api.RecoverySheet{Code: code, Typed: typed}
+		sheet := protection.RecoverySheet{Code: code, Typed: typed}
 		_, mistake := protection.SheetSecret(sheet)
 		if mistake == nil {
 			return sheet, nil
 		}
 		c.warn("%s", "%s", c.text(node.Reason(mistake)))
 	}
-	return api.RecoverySheet{}, err
+	return protection.RecoverySheet{}, err
 }
 
 // readLine reads the recovery code that is typed back.

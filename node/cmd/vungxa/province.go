@@ -16,11 +16,11 @@ import (
 
 	"github.com/vungxa/vungxa/internal/osfile"
 	"github.com/vungxa/vungxa/node"
-	"github.com/vungxa/vungxa/node/api"
 	"github.com/vungxa/vungxa/node/daemon"
 	"github.com/vungxa/vungxa/node/internal/base/fold"
 	"github.com/vungxa/vungxa/node/internal/base/level"
 	"github.com/vungxa/vungxa/node/internal/joining/founding"
+	"github.com/vungxa/vungxa/node/internal/joining/provincejoin"
 	"github.com/vungxa/vungxa/node/internal/machine/auditlog"
 	provincepart "github.com/vungxa/vungxa/node/internal/server/province"
 	"github.com/vungxa/vungxa/node/places"
@@ -166,7 +166,7 @@ func (a atProvince) node(ctx context.Context, c *console) atNode {
 	return atNode{ctx: ctx, console: c, dir: a.Dir, unlock: a.unlock, open: daemon.OpenDesk, admitted: a.admitted}
 }
 
-func askProvince[R any](ctx context.Context, c *console, a atProvince, job string, order any, rest func(api.Province) (R, error)) (R, error) {
+func askProvince[R any](ctx context.Context, c *console, a atProvince, job string, order any, rest func(provincepart.Invitations) (R, error)) (R, error) {
 	if err := checkLevel(c, a.Dir); err != nil {
 		var none R
 		return none, err
@@ -199,7 +199,7 @@ func (p provinceInvite) Run(ctx context.Context, c *console) error {
 		return node.Errorf(node.Invalid, "Thư được ghi thành trang để in. Hãy đặt tên .html; trình duyệt in được, hoặc lưu thành PDF.",
 			"the letters are written as a page to print: give a name that ends in .html; a browser prints it, or saves it as PDF")
 	}
-	o := api.InviteOrder{Days: p.Days, Address: p.Address, Communes: []string{}}
+	o := provincepart.InviteOrder{Days: p.Days, Address: p.Address, Communes: []string{}}
 	if err := checkLevel(c, p.Dir); err != nil {
 		return err
 	}
@@ -218,7 +218,7 @@ func (p provinceInvite) Run(ctx context.Context, c *console) error {
 		}
 		o.Communes = append(o.Communes, commune.Code)
 	}
-	made, err := askProvince(ctx, c, p.atProvince, "province-invite", o, func(at api.Province) (api.Invited, error) {
+	made, err := askProvince(ctx, c, p.atProvince, "province-invite", o, func(at provincepart.Invitations) (provincepart.Invited, error) {
 		return at.Invite(strings.Replace(importer(), "import:", "console:", 1), o)
 	})
 	if err != nil {
@@ -230,7 +230,7 @@ func (p provinceInvite) Run(ctx context.Context, c *console) error {
 			"every {commune} has joined or has an invitation that still holds; to send one a new code, name it")
 	}
 	p.again = true
-	html, err := askProvince(ctx, c, p.atProvince, "province-letters", made.Communes, func(at api.Province) (string, error) { return at.Letters(made.Communes) })
+	html, err := askProvince(ctx, c, p.atProvince, "province-letters", made.Communes, func(at provincepart.Invitations) (string, error) { return at.Letters(made.Communes) })
 	if err != nil {
 		return err
 	}
@@ -253,7 +253,9 @@ func (p *provinceInvite) codesByPresentName(ctx context.Context, c *console) (ma
 		return nil, nil
 	}
 	codes, err := askProvince(ctx, c, p.atProvince, provincepart.CodesJob, p.Communes,
-		func(at api.Province) (map[string]string, error) { return at.(*provincepart.Desk).CodesOf(p.Communes) })
+		func(at provincepart.Invitations) (map[string]string, error) {
+			return at.(*provincepart.Desk).CodesOf(p.Communes)
+		})
 	p.again = true
 	if node.CodeOf(err) == node.NotFound { // An older program is running, or inviting will say what is missing.
 		return nil, nil
@@ -275,7 +277,7 @@ var states = map[province.State]node.Text{
 
 // Run lists the communes.
 func (p provinceList) Run(ctx context.Context, c *console) error {
-	all, err := askProvince(ctx, c, p.atProvince, "province", struct{}{}, api.Province.Communes)
+	all, err := askProvince(ctx, c, p.atProvince, "province", struct{}{}, provincepart.Invitations.Communes)
 	if err != nil || p.JSON {
 		return firstOf(err, func() error { return json.NewEncoder(c.out).Encode(all) })
 	}
@@ -289,7 +291,7 @@ func (p provinceList) Run(ctx context.Context, c *console) error {
 }
 
 // communeState says how far a commune has come, and how its office is now.
-func communeState(c *console, s api.ProvinceCommune) string {
+func communeState(c *console, s provincepart.ProvinceCommune) string {
 	words := []string{c.text(states[province.State(s.State)])}
 	add := func(vi, en, value string) { words = append(words, c.text(node.Text{VI: vi, EN: en})+value) }
 	if s.Forgotten {
@@ -328,7 +330,7 @@ type provinceCertify struct {
 
 // Run certifies who waits. With an empty passphrase it only answers the requests on USB drives that need none.
 func (p provinceCertify) Run(ctx context.Context, c *console) (err error) {
-	o := &api.CertifyOrder{Stick: p.Stick}
+	o := &provincepart.CertifyOrder{Stick: p.Stick}
 	askPassphrase := func() (err error) {
 		o.Passphrase, err = c.askPassphrase()
 		return err
@@ -343,7 +345,7 @@ func (p provinceCertify) Run(ctx context.Context, c *console) (err error) {
 		p.admitted = askPassphrase
 	}
 	done, err := askProvince(ctx, c, p.atProvince, "province-certify", o,
-		func(at api.Province) (api.Certifying, error) { return at.Certify(*o) })
+		func(at provincepart.Invitations) (provincejoin.Certifying, error) { return at.Certify(*o) })
 	if err != nil || p.JSON {
 		return firstOf(err, func() error { return json.NewEncoder(c.out).Encode(done) })
 	}

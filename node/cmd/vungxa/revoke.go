@@ -6,9 +6,9 @@ import (
 
 	"github.com/vungxa/vungxa/internal/osfile"
 	"github.com/vungxa/vungxa/node"
-	"github.com/vungxa/vungxa/node/api"
 	"github.com/vungxa/vungxa/node/daemon"
 	"github.com/vungxa/vungxa/node/internal/base/level"
+	"github.com/vungxa/vungxa/node/internal/server/province"
 )
 
 type revokeCmd struct {
@@ -29,13 +29,13 @@ func (r revokeCmd) Run(ctx context.Context, c *console) error {
 			"the node in %[1]s is not running, so it can tell nobody; start it first: vungxa run --dir %[1]s",
 			osfile.Quote(r.Dir))
 	}
-	var done api.Revoked
+	var done province.Revoked
 	c.level = level.Of(serverIn(r.Dir))
 	door, err := c.door(ctx, running, "revoke")
 	if err != nil {
 		return err
 	}
-	if err := door.Do(ctx, "revoke", api.RevokeOrder{Machine: r.Machine, Reason: r.Reason}, nil, &done); err != nil {
+	if err := door.Do(ctx, "revoke", province.RevokeOrder{Machine: r.Machine, Reason: r.Reason}, nil, &done); err != nil {
 		return err
 	}
 	if r.JSON {

@@ -7,7 +7,6 @@ import (
 	"strings"
 
 	"github.com/vungxa/vungxa/node"
-	"github.com/vungxa/vungxa/node/api"
 	"github.com/vungxa/vungxa/node/daemon"
 	"github.com/vungxa/vungxa/node/internal/server/province"
 	"github.com/vungxa/vungxa/node/internal/server/websettings"
@@ -26,7 +25,7 @@ func (p provinceAdmission) Run(ctx context.Context, c *console) error {
 		change.Passphrase, err = c.askPassphrase()
 		return err
 	}
-	stopped := func(at api.Province) (province.AdmissionState, error) {
+	stopped := func(at province.Invitations) (province.AdmissionState, error) {
 		return at.(*province.Desk).SetAdmission(ctx, *change)
 	}
 	now, err := askProvince(ctx, c, p.atProvince, province.AdmissionJob, change, stopped)

@@ -15,7 +15,6 @@ import (
 
 	"github.com/vungxa/vungxa/internal/osfile"
 	"github.com/vungxa/vungxa/node"
-	"github.com/vungxa/vungxa/node/api"
 	"github.com/vungxa/vungxa/node/auth"
 	"github.com/vungxa/vungxa/node/daemon"
 	"github.com/vungxa/vungxa/node/home"
@@ -298,7 +297,7 @@ func (q questions) confirmPrinted(path, code string) error {
 		"\nCopy %s to a PC, and print it from a browser. The document can't be made again.", path)
 	return q.ask("Gõ mã khôi phục ở mục 1 của bản in:", "Type the recovery code from part 1 of the printout:",
 		func(typed string) error {
-			_, err := protection.SheetSecret(api.RecoverySheet{Code: code, Typed: typed})
+			_, err := protection.SheetSecret(protection.RecoverySheet{Code: code, Typed: typed})
 			return err
 		})
 }

@@ -22,16 +22,19 @@ import (
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/care"
 	"github.com/vungxa/vungxa/node/home"
 	"github.com/vungxa/vungxa/node/internal/base/clock"
 	"github.com/vungxa/vungxa/node/internal/base/loop"
 	"github.com/vungxa/vungxa/node/internal/base/trouble"
 	"github.com/vungxa/vungxa/node/internal/feature/part"
-	"github.com/vungxa/vungxa/node/internal/feature/payload"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
+	"github.com/vungxa/vungxa/node/internal/joining/provincejoin"
 	"github.com/vungxa/vungxa/node/internal/machine/backups"
 	"github.com/vungxa/vungxa/node/internal/machine/rollback"
 	"github.com/vungxa/vungxa/node/internal/peers/ways"
+	"github.com/vungxa/vungxa/node/internal/server/members"
+	"github.com/vungxa/vungxa/node/internal/server/province"
 	"github.com/vungxa/vungxa/node/schema"
 	"github.com/vungxa/vungxa/node/store"
 	"github.com/vungxa/vungxa/node/store/keyring"
@@ -101,8 +104,8 @@ type Stored struct {
 	RevokedAtMS func() int64 // of this machine; zero if it isn't revoked
 	Unsent      func() (count int, oldestMS *int64, err error)
 	Conflicts   func() (int, error)
-	Damage      func() payload.Damage
-	Joining     func() (payload.JoiningState, error)
+	Damage      func() care.Damage
+	Joining     func() (provincejoin.JoiningState, error)
 	LastBackup  func() (time.Time, bool)
 	Daily       func() (backups.DailyBackups, error)
 	Machines    func() ([]MachineFacts, error)
@@ -123,9 +126,9 @@ type Live struct {
 	Page  func() string
 	Loops func() []loop.Status
 	// Members is nil except on a server of a province or the centre.
-	Members func(context.Context) (payload.ProvinceMembers, error)
+	Members func(context.Context) (members.ProvinceMembers, error)
 	// Communes says how far each has come in joining. It is nil in an office.
-	Communes func() (payload.ProvinceCommunes, error)
+	Communes func() (province.ProvinceCommunes, error)
 	// Journal returns the state of the journal of decisions in the backups. It is nil except on a server.
 	Journal func() backups.JournalState
 	// ColleaguesBackup returns the newest backup of another machine with the same records, or the zero time.

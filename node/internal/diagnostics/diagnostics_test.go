@@ -16,13 +16,15 @@ import (
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/care"
 	"github.com/vungxa/vungxa/node/home"
 	"github.com/vungxa/vungxa/node/internal/base/clock"
 	"github.com/vungxa/vungxa/node/internal/base/loop"
-	"github.com/vungxa/vungxa/node/internal/feature/payload"
+	"github.com/vungxa/vungxa/node/internal/joining/provincejoin"
 	"github.com/vungxa/vungxa/node/internal/machine/backups"
 	"github.com/vungxa/vungxa/node/internal/peers/ways"
 	"github.com/vungxa/vungxa/node/internal/peers/webport"
+	"github.com/vungxa/vungxa/node/internal/server/province"
 	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/store"
 	"github.com/vungxa/vungxa/node/updates"
@@ -51,7 +53,7 @@ type situation struct {
 	room      store.Room
 	revokedMS int64
 	backup    time.Time
-	joining   payload.JoiningState
+	joining   provincejoin.JoiningState
 	loops     []loop.Status
 }
 
@@ -94,11 +96,11 @@ func healthy() *situation {
 		Room:     func() (store.Room, error) { return s.room, nil },
 		Networks: func() []Network { return []Network{network} },
 		Stored: &Stored{
-			RevokedAtMS: func() int64 { return s.revokedMS }, Damage: func() payload.Damage { return payload.Damage{} },
+			RevokedAtMS: func() int64 { return s.revokedMS }, Damage: func() care.Damage { return care.Damage{} },
 			Unsent:     func() (int, *int64, error) { return 0, nil, nil },
 			OfficeName: func() string { return "" },
 			Conflicts:  func() (int, error) { return 0, nil },
-			Joining:    func() (payload.JoiningState, error) { return s.joining, nil },
+			Joining:    func() (provincejoin.JoiningState, error) { return s.joining, nil },
 			LastBackup: func() (time.Time, bool) { return s.backup, !s.backup.IsZero() },
 			Daily:      func() (backups.DailyBackups, error) { return backups.DailyBackups{}, nil },
 		},
@@ -160,9 +162,9 @@ func TestDoctorNamesEachFaultAndNothingElse(t *testing.T) {
 		}, "clock:failed", "This machine's clock"},
 		"an office waits to be certified": {func(s *situation) {
 			s.Self.Config.Province = &home.Commune{Code: "04"}
-			s.Live.Communes = func() (payload.ProvinceCommunes, error) {
-				return payload.ProvinceCommunes{
-					Communes: []payload.ProvinceCommune{{State: "joined"}, {State: "waits"}},
+			s.Live.Communes = func() (province.ProvinceCommunes, error) {
+				return province.ProvinceCommunes{
+					Communes: []province.ProvinceCommune{{State: "joined"}, {State: "waits"}},
 				}, nil
 			}
 		}, "certificate:warning", "Offices that wait to be certified: 1."},

@@ -10,8 +10,8 @@ import (
 	"github.com/vungxa/vungxa/node/internal/base/level"
 	"github.com/vungxa/vungxa/node/internal/base/officestatus"
 	"github.com/vungxa/vungxa/node/internal/base/trouble"
-	"github.com/vungxa/vungxa/node/internal/feature/payload"
 	"github.com/vungxa/vungxa/node/internal/machine/backups"
+	provincepart "github.com/vungxa/vungxa/node/internal/server/province"
 	"github.com/vungxa/vungxa/node/province"
 	"github.com/vungxa/vungxa/node/updates"
 	"github.com/vungxa/vungxa/sync/fleet"
@@ -161,7 +161,7 @@ func (s *Service) checkWaitingOffices() []HealthCheck {
 	if err != nil {
 		return unreadable(id, err)
 	}
-	waiting := slices.DeleteFunc(all.Communes, func(c payload.ProvinceCommune) bool {
+	waiting := slices.DeleteFunc(all.Communes, func(c provincepart.ProvinceCommune) bool {
 		return province.State(c.State) != province.Waits
 	})
 	if len(waiting) == 0 {

@@ -7,16 +7,19 @@ import (
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/care"
 	"github.com/vungxa/vungxa/node/home"
 	"github.com/vungxa/vungxa/node/internal/base/clock"
 	"github.com/vungxa/vungxa/node/internal/base/firewall"
+	"github.com/vungxa/vungxa/node/internal/base/jsontype"
 	"github.com/vungxa/vungxa/node/internal/base/loop"
 	"github.com/vungxa/vungxa/node/internal/base/officestatus"
 	"github.com/vungxa/vungxa/node/internal/base/trouble"
-	"github.com/vungxa/vungxa/node/internal/feature/payload"
 	"github.com/vungxa/vungxa/node/internal/machine/attendance"
 	"github.com/vungxa/vungxa/node/internal/machine/backups"
 	"github.com/vungxa/vungxa/node/internal/machine/rollback"
+	"github.com/vungxa/vungxa/node/internal/server/members"
+	"github.com/vungxa/vungxa/node/internal/server/province"
 	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/store/keyring"
 	"github.com/vungxa/vungxa/node/updates"
@@ -82,15 +85,15 @@ var planted = map[trouble.Code]planting{
 	"centre": {stays: ofServer, metric: `server_needs{kind="centre"} 1`,
 		province: func(p *watched) { p.CentreSilent = true },
 		machine: func(s *situation) {
-			all := payload.ProvinceMembers{State: "alone"}
-			all.Centre.Value = &payload.Label{}
-			s.Live.Members = func(context.Context) (payload.ProvinceMembers, error) { return all, nil }
+			all := members.ProvinceMembers{State: "alone"}
+			all.Centre.Value = &jsontype.Label{}
+			s.Live.Members = func(context.Context) (members.ProvinceMembers, error) { return all, nil }
 		}},
 	"unreachable": {metric: `server_needs{kind="unreachable"} 1`,
 		province: func(p *watched) { p.silence(5*time.Hour, 0, 1, 2, 3) }},
 	"disk": {machine: func(s *situation) { s.room.Free = 10 << 30 }, province: measured(fleet.Beat{Full: 90})},
 	"damage": {province: measured(fleet.Beat{Damaged: 1}),
-		machine: func(s *situation) { s.Stored.Damage = func() payload.Damage { return payload.Damage{Count: 1} } }},
+		machine: func(s *situation) { s.Stored.Damage = func() care.Damage { return care.Damage{Count: 1} } }},
 	"unflushed": {machine: foundElsewhere("unflushed")},
 	"key-file": {machine: func(s *situation) {
 		s.Live.ReadKeyFile = func() (keyring.Protection, error) { return keyring.Protection{Damaged: true}, nil }
@@ -157,11 +160,11 @@ var planted = map[trouble.Code]planting{
 	"firewall":    {machine: func(s *situation) { s.Firewall = func() string { return firewall.Blocked } }},
 	"unconfirmed": {machine: func(s *situation) { s.joining.Offer = "Cao Bằng" }, stays: noContact},
 	"joining": {stays: noContact,
-		machine: func(s *situation) { s.joining.SinceMS, s.joining.Why.Value = new(int64(1)), &payload.Label{} }},
+		machine: func(s *situation) { s.joining.SinceMS, s.joining.Why.Value = new(int64(1)), &jsontype.Label{} }},
 	"uncertified": {stays: ofServer, machine: func(s *situation) {
 		s.Self.Config.Province = &home.Commune{Code: "04"}
-		s.Live.Communes = func() (payload.ProvinceCommunes, error) {
-			return payload.ProvinceCommunes{Communes: []payload.ProvinceCommune{{State: "waits"}}}, nil
+		s.Live.Communes = func() (province.ProvinceCommunes, error) {
+			return province.ProvinceCommunes{Communes: []province.ProvinceCommune{{State: "waits"}}}, nil
 		}
 	}},
 	"offline": {machine: func(s *situation) { s.peer.State, s.peer.Why = Down, &private }, stays: noContact},
@@ -190,12 +193,12 @@ func serviceDown(code trouble.Code) func(*situation) {
 
 // cluster makes the machine one of three members, of which some make backups.
 func cluster(state string, backedUp byte) func(*situation) {
-	all := payload.ProvinceMembers{State: state}
+	all := members.ProvinceMembers{State: state}
 	for i := range byte(3) {
-		all.Members = append(all.Members, payload.ProvinceMember{Device: crdt.Device{i + 1}.String()})
+		all.Members = append(all.Members, members.ProvinceMember{Device: crdt.Device{i + 1}.String()})
 	}
 	return func(s *situation) {
-		s.Live.Members = func(context.Context) (payload.ProvinceMembers, error) { return all, nil }
+		s.Live.Members = func(context.Context) (members.ProvinceMembers, error) { return all, nil }
 		s.Live.OtherMembers = func() []identity.Claims {
 			return []identity.Claims{{Device: crdt.Device{2, 1}}, {Device: crdt.Device{3, 1}}}
 		}

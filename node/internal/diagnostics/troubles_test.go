@@ -13,8 +13,8 @@ import (
 	"github.com/vungxa/vungxa/node/home"
 	"github.com/vungxa/vungxa/node/internal/base/firewall"
 	"github.com/vungxa/vungxa/node/internal/base/trouble"
-	"github.com/vungxa/vungxa/node/internal/feature/payload"
 	"github.com/vungxa/vungxa/node/internal/machine/backups"
+	"github.com/vungxa/vungxa/node/internal/server/members"
 	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/sync/fleet"
 )
@@ -195,9 +195,9 @@ func TestAnOldBackupDoesNotHideWhyBackupsFail(t *testing.T) {
 func TestAHeartbeatCallsNoMember(t *testing.T) {
 	s := healthy()
 	cluster("short", 1)(s)
-	s.Live.Members = func(context.Context) (payload.ProvinceMembers, error) {
+	s.Live.Members = func(context.Context) (members.ProvinceMembers, error) {
 		t.Error("the members were polled")
-		return payload.ProvinceMembers{}, nil
+		return members.ProvinceMembers{}, nil
 	}
 	testkit.Equal(t, "the troubles", New(s.Config).Troubles(t.Context()).Codes(), "[sole-backup]")
 }

@@ -14,7 +14,6 @@ import (
 
 	"github.com/vungxa/vungxa/node/internal/base/loop"
 	"github.com/vungxa/vungxa/node/internal/feature/part"
-	"github.com/vungxa/vungxa/node/internal/feature/payload"
 	"github.com/vungxa/vungxa/node/internal/machine/usbdrive"
 	"github.com/vungxa/vungxa/node/store/durable"
 )
@@ -34,7 +33,7 @@ type FirstSync struct {
 	// Drive is the USB drive that brought the office's answer, if one did. It has the records too, and Import reads
 	// them from it. Set it before the loops run.
 	Drive  string
-	Import func(context.Context, usbdrive.Request) (payload.StickSwapped, error)
+	Import func(context.Context, usbdrive.Request) (usbdrive.StickSwapped, error)
 	Log    *slog.Logger
 
 	expected atomic.Uint64 // zero once all have arrived
@@ -83,20 +82,20 @@ func (s *FirstSync) pass(ctx context.Context) error {
 }
 
 // Progress returns how many of the office's entries have arrived, or nil if all have.
-func (s *FirstSync) Progress() *payload.Arriving {
+func (s *FirstSync) Progress() *Arriving {
 	progress, _ := s.check() // The loop meets the same error, and reports it.
 	return progress
 }
 
 // check returns the progress, and removes the file when the first sync is complete.
-func (s *FirstSync) check() (*payload.Arriving, error) {
+func (s *FirstSync) check() (*Arriving, error) {
 	expected := s.expected.Load()
 	if expected == 0 {
 		return nil, nil
 	}
 	have, err := countEntries(s.Records)
 	if err != nil || have < expected {
-		return &payload.Arriving{Have: have, Of: expected}, err
+		return &Arriving{Have: have, Of: expected}, err
 	}
 	if err := os.Remove(filepath.Join(s.Dir, fileExpected)); err != nil && !errors.Is(err, fs.ErrNotExist) {
 		return nil, err

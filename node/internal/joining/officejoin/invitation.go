@@ -10,8 +10,8 @@ import (
 	"time"
 
 	"github.com/vungxa/vungxa/crdt"
+	"github.com/vungxa/vungxa/node/internal/base/jsontype"
 	"github.com/vungxa/vungxa/node/internal/base/ports"
-	"github.com/vungxa/vungxa/node/internal/feature/payload"
 	"github.com/vungxa/vungxa/node/internal/peers/discovery"
 	"github.com/vungxa/vungxa/sync/identity"
 	"github.com/vungxa/vungxa/sync/join"
@@ -30,7 +30,7 @@ type invitation struct {
 	serving sync.WaitGroup
 
 	mu      sync.Mutex // guards the rest
-	state   payload.Invitation
+	state   Invitation
 	changed chan struct{}       // closed and replaced when state changes
 	verdict chan bool           // takes the verdict on the words that are shown; nil while none are
 	caller  crdt.Device         // the machine whose words are shown
@@ -38,7 +38,7 @@ type invitation struct {
 }
 
 // isOpen reports whether a machine can still join by an invitation.
-func isOpen(i payload.Invitation) bool { return i.State == stateWaiting || i.State == stateWords }
+func isOpen(i Invitation) bool { return i.State == stateWaiting || i.State == stateWords }
 
 // newCode returns a random code of the given length. Only one is in use at a time, so it can't collide.
 func newCode(rand io.Reader, length int) (string, error) {
@@ -54,7 +54,7 @@ func (v *Inviter) startInvitation(officer string) (*invitation, error) {
 	if err != nil {
 		return nil, err
 	}
-	i := &invitation{officer: officer, code: code, state: payload.Invitation{Code: text}}
+	i := &invitation{officer: officer, code: code, state: Invitation{Code: text}}
 	return i, v.start(i)
 }
 
@@ -80,7 +80,7 @@ func (v *Inviter) start(i *invitation) error {
 }
 
 // finishedInvitation returns an invitation that only reports a result.
-func finishedInvitation(result payload.Invitation) *invitation {
+func finishedInvitation(result Invitation) *invitation {
 	return &invitation{state: result, stop: func() {}, changed: make(chan struct{})}
 }
 
@@ -91,14 +91,14 @@ func (i *invitation) close() {
 }
 
 // snapshot returns the state, and a channel that is closed when it changes.
-func (i *invitation) snapshot() (payload.Invitation, <-chan struct{}) {
+func (i *invitation) snapshot() (Invitation, <-chan struct{}) {
 	i.mu.Lock()
 	defer i.mu.Unlock()
 	return i.state, i.changed
 }
 
 // update calls change with the lock held, and wakes those who wait for a change.
-func (i *invitation) update(change func(*payload.Invitation)) {
+func (i *invitation) update(change func(*Invitation)) {
 	i.mu.Lock()
 	defer i.mu.Unlock()
 	change(&i.state)
@@ -107,7 +107,7 @@ func (i *invitation) update(change func(*payload.Invitation)) {
 }
 
 func (i *invitation) fail(err error) {
-	i.update(func(s *payload.Invitation) { s.State, s.Problem = stateFailed, payload.Trouble(err) })
+	i.update(func(s *Invitation) { s.State, s.Problem = stateFailed, jsontype.Reason(err) })
 }
 
 // giveVerdict passes on whether the words match, and reports whether a verdict was awaited.
@@ -138,9 +138,9 @@ func (i *invitation) serve(ctx context.Context, l net.Listener) {
 		i.fail(err)
 		return
 	}
-	i.update(func(s *payload.Invitation) {
+	i.update(func(s *Invitation) {
 		if isOpen(*s) {
-			s.State, s.Problem = stateFailed, payload.Trouble(expired)
+			s.State, s.Problem = stateFailed, jsontype.Reason(expired)
 		}
 	})
 }
@@ -154,13 +154,13 @@ func (i *invitation) handle(ctx context.Context, conn *join.Conn) {
 	} else if errors.Is(err, errDisconnected) && i.inviter.cfg.Self.Config.Protected {
 		err = errMayReturn // A newcomer hangs up when it learns that it needs a recovery sheet.
 	}
-	i.update(func(s *payload.Invitation) {
+	i.update(func(s *Invitation) {
 		if i.verdict != verdict {
 			return // The words that are shown belong to another connection.
 		}
 		i.verdict = nil
 		if err != nil && s.State == stateWords {
-			s.State, s.Words, s.Agreed, s.Problem = stateWaiting, nil, false, payload.Trouble(err)
+			s.State, s.Words, s.Agreed, s.Problem = stateWaiting, nil, false, jsontype.Reason(err)
 		}
 	})
 }
@@ -184,12 +184,12 @@ func (i *invitation) converse(ctx context.Context, conn *join.Conn, verdict chan
 		if err := i.awaitVerdicts(ctx, conn, verdict); err != nil {
 			return err
 		}
-		var slip *payload.FirstSlip
+		var slip *FirstSlip
 		if answer, slip, err = i.inviter.admit(ctx, i.officer, claims, welcome.Office); err != nil {
 			i.fail(err)
 			return errors.Join(conn.Send(join.MachineAnswer{Refused: join.RefusedFailed}), err)
 		}
-		i.update(func(s *payload.Invitation) {
+		i.update(func(s *Invitation) {
 			i.answer, s.State, s.Device, s.Slip = answer, stateJoined, claims.Device.String(), slip
 			s.Shared = answer.Office.Format == join.SharedFormat
 		})
@@ -209,7 +209,7 @@ func (i *invitation) converse(ctx context.Context, conn *join.Conn, verdict chan
 func (i *invitation) welcome(
 	caller identity.Claims, words [4]string, verdict chan bool,
 ) (welcome join.Welcome, earlier *join.MachineAnswer) {
-	i.update(func(s *payload.Invitation) {
+	i.update(func(s *Invitation) {
 		switch {
 		case i.answer != nil && s.Device == caller.Device.String():
 			welcome.Admitted, earlier = true, i.answer
@@ -217,7 +217,7 @@ func (i *invitation) welcome(
 			welcome.Refused = join.RefusedUsed
 		case s.State == stateWaiting || s.State == stateWords && i.caller == caller.Device:
 			s.State, s.Machine, s.Words = stateWords, caller.Name, words[:]
-			s.Agreed, s.Problem = false, payload.Trouble(nil)
+			s.Agreed, s.Problem = false, jsontype.Reason(nil)
 			i.verdict, i.caller = verdict, caller.Device
 			if i.name != "" { // The administrator has agreed by typing the code.
 				s.Words, s.Agreed = nil, true

@@ -13,7 +13,6 @@ import (
 	"github.com/vungxa/vungxa/node/home"
 	"github.com/vungxa/vungxa/node/internal/base/ports"
 	"github.com/vungxa/vungxa/node/internal/feature/part"
-	"github.com/vungxa/vungxa/node/internal/feature/payload"
 	"github.com/vungxa/vungxa/node/internal/joining/founding"
 	"github.com/vungxa/vungxa/node/internal/machine/cmdguard"
 	"github.com/vungxa/vungxa/node/internal/machine/usbdrive"
@@ -34,14 +33,14 @@ type InviterConfig struct {
 	Sheet func() (key keyring.OfficeKey, day string, ok bool)
 	// Credentials returns the officers' shared credentials. If the administrator who invites has no password among
 	// them, it first makes her a slip, so that somebody can unlock the new machine.
-	Credentials func(ctx context.Context, officer string) ([]byte, *payload.FirstSlip, error)
+	Credentials func(ctx context.Context, officer string) ([]byte, *FirstSlip, error)
 
 	Network     string        // this machine's address on the office's network; empty for all of its addresses
 	SyncAddress func() string // where the node listens for its peers
 	// Reopen closes the node, lets change write to its directory, and opens it again.
 	Reopen func(ctx context.Context, change func(dir string) error) error
 	// Export writes the office's records to a USB drive.
-	Export func(context.Context, usbdrive.Request) (payload.StickSwapped, error)
+	Export func(context.Context, usbdrive.Request) (usbdrive.StickSwapped, error)
 
 	ConsoleUser string // who invites from the command line, for the audit log
 }
@@ -59,7 +58,7 @@ type Digits interface {
 	Give(ctx context.Context, officer, device string, digit int) error
 }
 
-// The states of an payload.Invitation.
+// The states of an Invitation.
 const (
 	stateNone    = "none"
 	stateOpening = "opening"
@@ -103,7 +102,7 @@ func (v *Inviter) Part() part.Part {
 }
 
 // Invite starts an invitation, or returns the one that is still open.
-func (v *Inviter) Invite(ctx context.Context, officer string) (payload.Invitation, error) {
+func (v *Inviter) Invite(ctx context.Context, officer string) (Invitation, error) {
 	if state, ready, err := v.prepare(ctx); !ready {
 		return state, err
 	}
@@ -116,11 +115,11 @@ func (v *Inviter) Invite(ctx context.Context, officer string) (payload.Invitatio
 		v.current.close()
 	}
 	if err := v.cfg.Audit(ctx, acts.Act{Kind: acts.InviteMachine, By: officer}); err != nil {
-		return payload.Invitation{}, err
+		return Invitation{}, err
 	}
 	started, err := v.startInvitation(officer)
 	if err != nil {
-		return payload.Invitation{}, err
+		return Invitation{}, err
 	}
 	v.current = started
 	state, _ := started.snapshot()
@@ -135,7 +134,7 @@ func (v *Inviter) OpenPort(ctx context.Context) error {
 
 // prepare reports whether this machine is ready to invite. An office's only machine listens on loopback, so before its
 // first invitation the node is reopened on a port that others can reach. The caller then has to ask again.
-func (v *Inviter) prepare(ctx context.Context) (state payload.Invitation, ready bool, err error) {
+func (v *Inviter) prepare(ctx context.Context) (state Invitation, ready bool, err error) {
 	self := v.cfg.Self
 	if self.Keys.Office == nil || self.Config.Commune == nil {
 		return state, false, errNoOfficeKey
@@ -173,10 +172,10 @@ func (v *Inviter) listen() (net.Listener, error) {
 }
 
 // Invited returns the state of the latest invitation.
-func (v *Inviter) Invited() payload.Invitation {
+func (v *Inviter) Invited() Invitation {
 	i := v.latest()
 	if i == nil {
-		return payload.Invitation{State: stateNone}
+		return Invitation{State: stateNone}
 	}
 	state, _ := i.snapshot()
 	return state
@@ -211,7 +210,7 @@ func (v *Inviter) latest() *invitation {
 
 // inviteFromConsole invites a machine, sends each state to the command, and returns the last one. The invitation ends
 // if the command goes away.
-func (v *Inviter) inviteFromConsole(ctx context.Context, _ struct{}, send func(any) error) (payload.Invitation, error) {
+func (v *Inviter) inviteFromConsole(ctx context.Context, _ struct{}, send func(any) error) (Invitation, error) {
 	state, err := v.Invite(ctx, cmp.Or(cmdguard.OperatorOf(ctx).Name, v.cfg.ConsoleUser))
 	i := v.latest()
 	if err != nil || i == nil {
@@ -254,7 +253,7 @@ func (v *Inviter) describeOffice(asked uint64) join.Office {
 
 // admit certifies a machine, and returns what it needs to become a node, with the slip that was made for it if any.
 func (v *Inviter) admit(ctx context.Context, officer string, claims identity.Claims, office join.Office) (
-	answer *join.MachineAnswer, slip *payload.FirstSlip, err error,
+	answer *join.MachineAnswer, slip *FirstSlip, err error,
 ) {
 	var access join.Access
 	if office.Format == join.SharedFormat {

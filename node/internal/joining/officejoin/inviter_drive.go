@@ -7,7 +7,6 @@ import (
 
 	"github.com/vungxa/vungxa/internal/lazyregexp"
 	"github.com/vungxa/vungxa/node"
-	"github.com/vungxa/vungxa/node/internal/feature/payload"
 	"github.com/vungxa/vungxa/node/internal/machine/usbdrive"
 	"github.com/vungxa/vungxa/sync/join"
 )
@@ -28,12 +27,12 @@ const (
 // InviteByStick admits the machine whose request on a USB drive matches the code. Without a path, it searches all
 // drives that are plugged in.
 func (v *Inviter) InviteByStick(
-	ctx context.Context, officer string, r payload.StickInvite,
-) (payload.Invitation, error) {
+	ctx context.Context, officer string, r StickInvite,
+) (Invitation, error) {
 	if state, ready, err := v.prepare(ctx); !ready {
 		return state, err
 	}
-	drives := []payload.StickPlace{{Path: r.Path}}
+	drives := []usbdrive.StickPlace{{Path: r.Path}}
 	if r.Path == "" {
 		drives = usbdrive.Mounted()
 	}
@@ -41,7 +40,7 @@ func (v *Inviter) InviteByStick(
 	for _, drive := range drives {
 		names, err := usbdrive.Files(drive.Path, requestPattern)
 		if err != nil {
-			return payload.Invitation{}, usbdrive.Explain(err)
+			return Invitation{}, usbdrive.Explain(err)
 		}
 		for _, name := range names {
 			result, err := v.answerRequest(ctx, officer, r.Code, drive.Path, name)
@@ -60,14 +59,14 @@ func (v *Inviter) InviteByStick(
 			}
 		}
 	}
-	return payload.Invitation{}, failure
+	return Invitation{}, failure
 }
 
 // answerRequest admits one machine. It writes the records before the answer, so a drive with an answer is complete.
 func (v *Inviter) answerRequest(
 	ctx context.Context, officer, code, path, name string,
-) (_ payload.Invitation, err error) {
-	var none payload.Invitation
+) (_ Invitation, err error) {
+	var none Invitation
 	drive, err := usbdrive.Open(v.cfg.Dir, path)
 	if err != nil {
 		return none, err
@@ -104,7 +103,7 @@ func (v *Inviter) answerRequest(
 	if err := drive.Write(answerFile(name), b); err != nil {
 		return none, err
 	}
-	joined := payload.Invitation{State: stateJoined, Machine: claims.Name, Device: claims.Device.String(), Slip: slip}
+	joined := Invitation{State: stateJoined, Machine: claims.Name, Device: claims.Device.String(), Slip: slip}
 	joined.Shared = answer.Office.Format == join.SharedFormat
 	return joined, drive.Remove(name)
 }

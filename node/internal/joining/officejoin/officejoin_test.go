@@ -19,10 +19,10 @@ import (
 	"github.com/vungxa/vungxa/node/acts"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/home"
+	"github.com/vungxa/vungxa/node/internal/base/jsontype"
 	"github.com/vungxa/vungxa/node/internal/base/loop"
 	"github.com/vungxa/vungxa/node/internal/base/ports"
 	"github.com/vungxa/vungxa/node/internal/feature/part"
-	"github.com/vungxa/vungxa/node/internal/feature/payload"
 	"github.com/vungxa/vungxa/node/internal/joining/founding"
 	"github.com/vungxa/vungxa/node/internal/machine/usbdrive"
 	"github.com/vungxa/vungxa/node/internal/testkit"
@@ -78,8 +78,8 @@ func newInviter(t *testing.T) (*Inviter, *memoryStore) {
 		Dir: dir, Self: self, Records: store, Digits: store,
 		Revoked: func(crdt.Device) bool { return false },
 		Network: testkit.Loopback(), SyncAddress: syncPort.Addr().String,
-		Export: func(context.Context, usbdrive.Request) (payload.StickSwapped, error) {
-			return payload.StickSwapped{}, nil
+		Export: func(context.Context, usbdrive.Request) (usbdrive.StickSwapped, error) {
+			return usbdrive.StickSwapped{}, nil
 		},
 	})
 	t.Cleanup(v.Uninvite)
@@ -109,7 +109,7 @@ func verdicts(t *testing.T, v *Inviter, atInviter, atNewcomer bool) func(context
 }
 
 // outcome waits until the invitation has stopped serving by itself, and returns its state.
-func outcome(v *Inviter) payload.Invitation {
+func outcome(v *Inviter) Invitation {
 	v.latest().serving.Wait()
 	return v.Invited()
 }
@@ -198,7 +198,7 @@ func TestNewcomerThatIsStoppedAfterTheWordsComesBackAsTheSameMachine(t *testing.
 		default:
 			drive := t.TempDir()
 			code, _, err := n.ByStick(t.Context(), drive, request.Machine)
-			testkit.Must(v.InviteByStick(t.Context(), officer, payload.StickInvite{Path: drive, Code: testkit.Must(code, err)}))
+			testkit.Must(v.InviteByStick(t.Context(), officer, StickInvite{Path: drive, Code: testkit.Must(code, err)}))
 			_, _, err = n.ByStick(t.Context(), drive, "")
 			testkit.Must(0, err)
 		}
@@ -221,7 +221,7 @@ func TestRevokedMachineIsNotAdmittedAgain(t *testing.T) {
 func TestOnlyTheSameMachineMayResumeAnInvitationThatIsTaken(t *testing.T) {
 	v, _ := newInviter(t)
 	first, other := identity.Claims{Device: crdt.Device{1}}, identity.Claims{Device: crdt.Device{2}}
-	i := &invitation{inviter: v, state: payload.Invitation{State: stateWaiting}, changed: make(chan struct{})}
+	i := &invitation{inviter: v, state: Invitation{State: stateWaiting}, changed: make(chan struct{})}
 	check := func(caller identity.Claims, refused uint64, admitted bool) {
 		t.Helper()
 		if w, answer := i.welcome(caller, [4]string{}, nil); w.Refused != refused || (answer != nil) != admitted {
@@ -277,7 +277,7 @@ func TestFirstInvitationReopensTheNodeOnAnOfficePort(t *testing.T) {
 }
 
 // requestOnDrive has a newcomer write its request to a drive.
-func requestOnDrive(t *testing.T) (n *Newcomer, invite payload.StickInvite) {
+func requestOnDrive(t *testing.T) (n *Newcomer, invite StickInvite) {
 	n, invite.Path = newNewcomer(t.TempDir()), t.TempDir()
 	code, joined, err := n.ByStick(t.Context(), invite.Path, "Máy bản xa")
 	if err != nil || joined {
@@ -290,7 +290,7 @@ func requestOnDrive(t *testing.T) (n *Newcomer, invite payload.StickInvite) {
 func TestMachineJoinsByDriveAcrossARestart(t *testing.T) {
 	v, store := newInviter(t)
 	n, right := requestOnDrive(t)
-	for wrong, want := range map[payload.StickInvite]error{
+	for wrong, want := range map[StickInvite]error{
 		{Path: right.Path, Code: "2222-2222-2222"}: errWrongDriveCode,
 		{Path: right.Path, Code: "too short"}:      errWrongDriveCode,
 		{Path: t.TempDir(), Code: right.Code}:      errNoRequest,
@@ -336,8 +336,8 @@ func TestMachineJoinsThoughItsAnswerCantBeRemovedFromTheDrive(t *testing.T) {
 
 func TestDriveGetsNoAnswerWithoutTheRecords(t *testing.T) {
 	v, _ := newInviter(t)
-	v.cfg.Export = func(context.Context, usbdrive.Request) (out payload.StickSwapped, _ error) {
-		out.Written = append(out.Written, payload.StickWritten{Problem: payload.Trouble(errors.New("the drive is full"))})
+	v.cfg.Export = func(context.Context, usbdrive.Request) (out usbdrive.StickSwapped, _ error) {
+		out.Written = append(out.Written, usbdrive.StickWritten{Problem: jsontype.Reason(errors.New("the drive is full"))})
 		return out, nil
 	}
 	n, request := requestOnDrive(t)
@@ -365,13 +365,13 @@ func TestDamagedAnswerOnADriveIsRefused(t *testing.T) {
 func TestFirstSyncImportsTheDriveOnceAndEndsWhenAllHasArrived(t *testing.T) {
 	store := &memoryStore{}
 	s := &FirstSync{Dir: t.TempDir(), Records: store, Drive: "drive", Log: quiet}
-	s.Import = func(context.Context, usbdrive.Request) (payload.StickSwapped, error) {
+	s.Import = func(context.Context, usbdrive.Request) (usbdrive.StickSwapped, error) {
 		store.entries += 4
-		return payload.StickSwapped{}, nil
+		return usbdrive.StickSwapped{}, nil
 	}
 	err := errors.Join(writeExpected(s.Dir, 7), s.readExpected(), s.pass(t.Context()), s.pass(t.Context()))
 	testkit.Check(t, err)
-	if progress := s.Progress(); progress == nil || *progress != (payload.Arriving{Have: 4, Of: 7}) {
+	if progress := s.Progress(); progress == nil || *progress != (Arriving{Have: 4, Of: 7}) {
 		t.Errorf("the progress is %+v; want 4 of 7", progress)
 	}
 	store.entries = 7

@@ -3,7 +3,6 @@ package officejoin
 import (
 	"context"
 
-	"github.com/vungxa/vungxa/node/internal/feature/payload"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
 	"github.com/vungxa/vungxa/node/schema"
 )
@@ -11,13 +10,13 @@ import (
 // Inviting adds another machine to the office.
 type Inviting interface {
 	// Invite creates an invitation code, or returns the state of the current invitation.
-	Invite(ctx context.Context, officer string) (payload.Invitation, error)
+	Invite(ctx context.Context, officer string) (Invitation, error)
 	// Invited returns the state of the current invitation.
-	Invited() payload.Invitation
+	Invited() Invitation
 	// AgreeWords records whether the user sees the same confirmation words on the new machine.
 	AgreeWords(same bool) error
 	// InviteByStick admits a machine whose request is on a USB drive, and writes the answer and the records there.
-	InviteByStick(ctx context.Context, officer string, o payload.StickInvite) (payload.Invitation, error)
+	InviteByStick(ctx context.Context, officer string, o StickInvite) (Invitation, error)
 	// Uninvite ends the invitation.
 	Uninvite()
 }
@@ -28,16 +27,16 @@ func InvitationRoutes(inviter Inviting) []route.Route {
 		route.New(route.Post("/office/invitation", schema.Manage, "invite-machine",
 			"Invite another machine into the office, or see how that is doing. "+
 				"The first time the machine opens its port for others: ask again while the state is opening."),
-			func(ctx context.Context, caller route.Caller, _ *struct{}) (payload.Invitation, error) {
+			func(ctx context.Context, caller route.Caller, _ *struct{}) (Invitation, error) {
 				return inviter.Invite(ctx, caller.Officer.Name)
 			}),
 		route.New(route.Get("/office/invitation", schema.Manage, "invitation", "How the invited machine is doing."),
-			func(context.Context, route.Caller, *struct{}) (payload.Invitation, error) {
+			func(context.Context, route.Caller, *struct{}) (Invitation, error) {
 				return inviter.Invited(), nil
 			}),
 		route.New(route.Put("/office/invitation/words", schema.Manage, "agree-words",
 			"Say whether the new machine shows the same words."),
-			func(_ context.Context, _ route.Caller, in *SameWordsInput) (payload.Invitation, error) {
+			func(_ context.Context, _ route.Caller, in *SameWordsInput) (Invitation, error) {
 				err := inviter.AgreeWords(in.Body.Same)
 				return inviter.Invited(), err
 			}),
@@ -45,8 +44,8 @@ func InvitationRoutes(inviter Inviting) []route.Route {
 			"Add a machine whose request is on a USB drive, and write the answer and the records there. "+
 				"While the state is opening, ask again."),
 			func(
-				ctx context.Context, caller route.Caller, in *struct{ Body payload.StickInvite },
-			) (payload.Invitation, error) {
+				ctx context.Context, caller route.Caller, in *struct{ Body StickInvite },
+			) (Invitation, error) {
 				return inviter.InviteByStick(ctx, caller.Officer.Name, in.Body)
 			}),
 		route.Raw(route.Delete("/office/invitation", schema.Manage, "uninvite-machine",

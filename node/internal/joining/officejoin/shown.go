@@ -7,7 +7,6 @@ import (
 
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/acts"
-	"github.com/vungxa/vungxa/node/internal/feature/payload"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
 	"github.com/vungxa/vungxa/node/internal/joining/founding"
 	"github.com/vungxa/vungxa/node/schema"
@@ -28,14 +27,14 @@ func (v *Inviter) Routes() []route.Route {
 	return route.Group(route.TagJoining, route.Everywhere,
 		route.New(route.Post("/office/invitation/code", schema.Manage, "add-machine",
 			"Add the machine that shows a code, as soon as it calls. While the state is opening, ask again."),
-			func(ctx context.Context, caller route.Caller, in *struct{ Body NewMachine }) (payload.Invitation, error) {
+			func(ctx context.Context, caller route.Caller, in *struct{ Body NewMachine }) (Invitation, error) {
 				return v.Add(ctx, caller.Officer.Name, in.Body)
 			}),
 	)
 }
 
 // Add waits for the machine that shows a code, in place of any other invitation, and admits it without a question.
-func (v *Inviter) Add(ctx context.Context, officer string, m NewMachine) (none payload.Invitation, err error) {
+func (v *Inviter) Add(ctx context.Context, officer string, m NewMachine) (none Invitation, err error) {
 	code, err := join.ParseCheckedCode(m.Code)
 	if err != nil {
 		return none, errMistypedCode
@@ -58,7 +57,7 @@ func (v *Inviter) Add(ctx context.Context, officer string, m NewMachine) (none p
 	if err := v.cfg.Audit(ctx, acts.Act{Kind: acts.InviteMachine, By: officer}); err != nil {
 		return none, err
 	}
-	started := &invitation{officer: officer, code: code, name: name, state: payload.Invitation{Machine: name}}
+	started := &invitation{officer: officer, code: code, name: name, state: Invitation{Machine: name}}
 	if err := v.start(started); err != nil {
 		return none, err
 	}

@@ -13,7 +13,6 @@ import (
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/auth"
 	"github.com/vungxa/vungxa/node/home"
-	"github.com/vungxa/vungxa/node/internal/feature/payload"
 	"github.com/vungxa/vungxa/node/internal/machine/passwords"
 	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/store/keyring"
@@ -34,8 +33,8 @@ func newSharingInviter(t *testing.T) (*Inviter, *memoryStore, keyring.OfficeKey)
 	shared := passwords.New(passwords.Config{Self: v.cfg.Self, Auth: func() *auth.Auth { return accounts }})
 	v.cfg.Self.Config.Protected = true
 	v.cfg.Sheet = func() (keyring.OfficeKey, string, bool) { return key, "2026-12-27", true }
-	v.cfg.Credentials = func(_ context.Context, officer string) ([]byte, *payload.FirstSlip, error) {
-		return testkit.Must(shared.Handover()), &payload.FirstSlip{Officer: officer, Code: "SLIP"}, nil
+	v.cfg.Credentials = func(_ context.Context, officer string) ([]byte, *FirstSlip, error) {
+		return testkit.Must(shared.Handover()), &FirstSlip{Officer: officer, Code: "SLIP"}, nil
 	}
 	return v, store, key
 }
@@ -130,7 +129,7 @@ func TestWordsAndDrivesNeedNoSheetInAnOfficeThatShares(t *testing.T) {
 
 	n, drive := newNewcomer(t.TempDir()), t.TempDir()
 	code, _, err := n.ByStick(t.Context(), drive, "Máy ba")
-	testkit.Must(v.InviteByStick(t.Context(), officer, payload.StickInvite{Path: drive, Code: testkit.Must(code, err)}))
+	testkit.Must(v.InviteByStick(t.Context(), officer, StickInvite{Path: drive, Code: testkit.Must(code, err)}))
 	if bytes.Contains(testkit.Must(os.ReadFile(filepath.Join(drive, answerFile(n.sent.File)))), key[:]) {
 		t.Error("the office's access lies on the drive unencrypted")
 	}

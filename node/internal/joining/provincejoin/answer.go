@@ -12,7 +12,6 @@ import (
 	"github.com/vungxa/vungxa/node/home"
 	"github.com/vungxa/vungxa/node/internal/base/fold"
 	"github.com/vungxa/vungxa/node/internal/base/ports"
-	"github.com/vungxa/vungxa/node/internal/feature/payload"
 	"github.com/vungxa/vungxa/node/internal/joining/founding"
 	"github.com/vungxa/vungxa/node/places"
 	"github.com/vungxa/vungxa/node/province"
@@ -80,26 +79,26 @@ func (j *Joiner) hasJoined(key []byte) bool {
 }
 
 // EnterProvince confirms the province that has answered, by the name that a person has read.
-func (j *Joiner) EnterProvince(name string) (payload.JoiningState, error) {
+func (j *Joiner) EnterProvince(name string) (JoiningState, error) {
 	j.mu.Lock()
 	defer j.mu.Unlock()
 	p, err := j.pending()
 	if err != nil {
-		return payload.JoiningState{}, err
+		return JoiningState{}, err
 	}
 	if p == nil || p.Offer == nil || p.Offer.Province != name {
-		return payload.JoiningState{}, errNoOffer(name)
+		return JoiningState{}, errNoOffer(name)
 	}
 	_, code, err := ParseLetter(p.Code)
 	if err != nil {
-		return payload.JoiningState{}, err
+		return JoiningState{}, err
 	}
 	answer, err := province.Take(code, p.Offer.Answer)
 	if err == nil {
 		err = j.enter(p, answer)
 	}
 	if err := errors.Join(err, j.setPending(nil)); err != nil {
-		return payload.JoiningState{}, err
+		return JoiningState{}, err
 	}
 	return j.Joining()
 }

@@ -8,7 +8,6 @@ import (
 
 	"github.com/vungxa/vungxa/internal/lazyregexp"
 	"github.com/vungxa/vungxa/node"
-	"github.com/vungxa/vungxa/node/internal/feature/payload"
 	"github.com/vungxa/vungxa/node/internal/machine/usbdrive"
 	"github.com/vungxa/vungxa/node/province"
 	"github.com/vungxa/vungxa/sync/bundle"
@@ -32,34 +31,34 @@ func idOf(requestFile string) [4]byte {
 }
 
 // JoinByStick takes the province's answer from a USB drive. If there is none, it writes the request to the drive.
-func (j *Joiner) JoinByStick(_ context.Context, path string) (payload.JoiningState, error) {
+func (j *Joiner) JoinByStick(_ context.Context, path string) (JoiningState, error) {
 	j.mu.Lock()
 	defer j.mu.Unlock()
 	p, err := j.pending()
 	if err != nil {
-		return payload.JoiningState{}, err
+		return JoiningState{}, err
 	}
 	if p == nil {
-		return payload.JoiningState{}, errNoCode
+		return JoiningState{}, errNoCode
 	}
 	_, code, err := ParseLetter(p.Code)
 	if err != nil {
-		return payload.JoiningState{}, err
+		return JoiningState{}, err
 	}
 	answer, err := j.swapFiles(path, code)
 	if err != nil {
-		return payload.JoiningState{}, usbdrive.Explain(err)
+		return JoiningState{}, usbdrive.Explain(err)
 	}
 	p.OnDrive = true
 	if answer != nil {
 		if err := j.receive(p, code, answer); err != nil {
-			return payload.JoiningState{}, err
+			return JoiningState{}, err
 		}
 		return j.Joining()
 	}
 	p.Why, p.Refused, p.Offer = textAwaitingDrive, false, nil
 	if err := j.setPending(p); err != nil {
-		return payload.JoiningState{}, err
+		return JoiningState{}, err
 	}
 	state, err := j.Joining()
 	state.OnStick = path
@@ -128,7 +127,7 @@ func CommunesOn(path string, desk *province.Desk) (communes []string) {
 // AnswerRequests hands the requests on the given drives to a province, and replaces each by its answer once there is
 // one. It counts the answers in report, and lists there the requests that failed.
 func AnswerRequests(
-	dataDir string, desk *province.Desk, drives []payload.StickPlace, report *payload.Certifying,
+	dataDir string, desk *province.Desk, drives []usbdrive.StickPlace, report *Certifying,
 ) error {
 	for _, place := range drives {
 		names := RequestsOn(place.Path)

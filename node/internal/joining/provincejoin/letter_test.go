@@ -9,7 +9,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/vungxa/vungxa/node/internal/feature/payload"
+	"github.com/vungxa/vungxa/node/internal/machine/usbdrive"
 	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/sync/join"
 )
@@ -95,15 +95,15 @@ func TestARefusalOfTheFoundingLetterStaysOnThePage(t *testing.T) {
 func TestAnAnswerOnADriveIsTakenWithoutAButton(t *testing.T) {
 	p := newProvince(caoBang).unsealed()
 	o := newOffice(t, p)
-	drives := []payload.StickPlace{{Path: filepath.Join(t.TempDir(), "unplugged")}, {Path: t.TempDir()}}
-	o.failure, o.cfg.Drives = join.ErrUnreachable, func() []payload.StickPlace { return drives }
+	drives := []usbdrive.StickPlace{{Path: filepath.Join(t.TempDir(), "unplugged")}, {Path: t.TempDir()}}
+	o.failure, o.cfg.Drives = join.ErrUnreachable, func() []usbdrive.StickPlace { return drives }
 	testkit.Check(t, FoundedBy(o.cfg.Items, p.letter(), time.Now()))
 	testkit.Check(t, o.Retry(t.Context()))
 	if files := testkit.Must(os.ReadDir(drives[1].Path)); len(files) > 0 {
 		t.Errorf("a drive was written although nobody has chosen it: %v", files)
 	}
 	testkit.Must(o.JoinByStick(t.Context(), drives[1].Path))
-	testkit.Check(t, AnswerRequests(t.TempDir(), p.Desk, drives, &payload.Certifying{}))
+	testkit.Check(t, AnswerRequests(t.TempDir(), p.Desk, drives, &Certifying{}))
 	testkit.Check(t, o.Retry(t.Context()))
 	if state := testkit.Must(o.Joining()); state.Province != caoBang {
 		t.Errorf("the office hasn't joined: %+v", state)

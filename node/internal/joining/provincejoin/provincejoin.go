@@ -23,10 +23,11 @@ import (
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/home"
+	"github.com/vungxa/vungxa/node/internal/base/jsontype"
 	"github.com/vungxa/vungxa/node/internal/base/level"
 	"github.com/vungxa/vungxa/node/internal/base/loop"
 	"github.com/vungxa/vungxa/node/internal/feature/part"
-	"github.com/vungxa/vungxa/node/internal/feature/payload"
+	"github.com/vungxa/vungxa/node/internal/machine/usbdrive"
 	"github.com/vungxa/vungxa/node/internal/peers/ways"
 	"github.com/vungxa/vungxa/node/packs"
 	"github.com/vungxa/vungxa/node/places"
@@ -58,7 +59,7 @@ type Config struct {
 	// Announced returns the addresses of a server's announcements, the newest first. Only Credentials calls it.
 	Announced func(server crdt.Device) ([][]string, error)
 	// Drives, unless nil, returns the USB drives that are plugged in. An answer on one of them is taken by itself.
-	Drives func() []payload.StickPlace
+	Drives func() []usbdrive.StickPlace
 	Zone   *time.Location // for dates in messages
 	Now    func() time.Time
 	Rand   io.Reader
@@ -132,7 +133,7 @@ type Request struct {
 }
 
 // Do carries out a request of the command line.
-func (j *Joiner) Do(ctx context.Context, r Request) (payload.JoiningState, error) {
+func (j *Joiner) Do(ctx context.Context, r Request) (JoiningState, error) {
 	switch {
 	case r.Into != "":
 		return j.EnterProvince(r.Into)
@@ -142,7 +143,7 @@ func (j *Joiner) Do(ctx context.Context, r Request) (payload.JoiningState, error
 		return j.refresh(ctx)
 	case r.Code != "":
 		if err := j.saveCode(r); err != nil {
-			return payload.JoiningState{}, err
+			return JoiningState{}, err
 		}
 	}
 	if r.Stick != "" {
@@ -153,7 +154,7 @@ func (j *Joiner) Do(ctx context.Context, r Request) (payload.JoiningState, error
 		return state, err
 	}
 	if err := j.Retry(ctx); err != nil {
-		return payload.JoiningState{}, err
+		return JoiningState{}, err
 	}
 	j.justAsked.Store(true)
 	j.wake.Notify()
@@ -161,40 +162,40 @@ func (j *Joiner) Do(ctx context.Context, r Request) (payload.JoiningState, error
 }
 
 // refresh returns the present state. It fails on a revoked machine, which is no longer in its province.
-func (j *Joiner) refresh(ctx context.Context) (payload.JoiningState, error) {
+func (j *Joiner) refresh(ctx context.Context) (JoiningState, error) {
 	if j.cfg.Revoked != nil && j.cfg.Revoked() != nil {
-		return payload.JoiningState{}, j.cfg.Revoked()
+		return JoiningState{}, j.cfg.Revoked()
 	}
 	if err := j.Retry(ctx); err != nil {
-		return payload.JoiningState{}, err
+		return JoiningState{}, err
 	}
 	return j.Joining()
 }
 
 // Join sends a request over the network. If it has to wait, the loop repeats it.
-func (j *Joiner) Join(ctx context.Context, code string) (payload.JoiningState, error) {
+func (j *Joiner) Join(ctx context.Context, code string) (JoiningState, error) {
 	if err := j.check(code); err != nil { // Do would take an empty code for a question about the state.
-		return payload.JoiningState{}, err
+		return JoiningState{}, err
 	}
 	return j.Do(ctx, Request{Code: code})
 }
 
 // Joining returns how far the office has come.
-func (j *Joiner) Joining() (payload.JoiningState, error) {
-	state := payload.JoiningState{Province: ProvinceName(j.cfg.Self), Can: j.cfg.Self.Keys.Office != nil}
+func (j *Joiner) Joining() (JoiningState, error) {
+	state := JoiningState{Province: ProvinceName(j.cfg.Self), Can: j.cfg.Self.Keys.Office != nil}
 	p, err := j.pending()
 	if err != nil {
 		return state, err
 	}
 	if p != nil {
-		state.SinceMS, state.Why = &p.SinceMS, payload.Trouble(&node.Error{Message: p.Why})
+		state.SinceMS, state.Why = &p.SinceMS, jsontype.Reason(&node.Error{Message: p.Why})
 		if p.Offer != nil {
 			state.Offer = p.Offer.Province
 		}
 	}
 	warning, err := load[node.Text](j.cfg.Items, itemClock)
 	if warning != nil {
-		state.Clock = payload.Trouble(&node.Error{Message: *warning})
+		state.Clock = jsontype.Reason(&node.Error{Message: *warning})
 	}
 	return state, err
 }

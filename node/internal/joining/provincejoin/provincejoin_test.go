@@ -15,8 +15,8 @@ import (
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/internal/base/loop"
-	"github.com/vungxa/vungxa/node/internal/feature/payload"
 	"github.com/vungxa/vungxa/node/internal/joining/founding"
+	"github.com/vungxa/vungxa/node/internal/machine/usbdrive"
 	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/places"
 	"github.com/vungxa/vungxa/node/province"
@@ -243,8 +243,8 @@ func TestOfficeJoinsByDriveWithoutTheNetwork(t *testing.T) {
 		t.Errorf("the drive has requests of %v", communes)
 	}
 	for _, wantAnswers := range []int{0, 1} { // with the province's key sealed, and then unsealed
-		var report payload.Certifying
-		err := AnswerRequests(t.TempDir(), o.province.Desk, []payload.StickPlace{{Path: drive}}, &report)
+		var report Certifying
+		err := AnswerRequests(t.TempDir(), o.province.Desk, []usbdrive.StickPlace{{Path: drive}}, &report)
 		if err != nil || report.Answers != wantAnswers || len(RequestsOn(drive)) != 1-wantAnswers {
 			t.Fatalf("%+v, %v; want %d answers in place of requests", report, err, wantAnswers)
 		}

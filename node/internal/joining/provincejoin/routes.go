@@ -4,7 +4,6 @@ import (
 	"context"
 
 	"github.com/vungxa/vungxa/node/acts"
-	"github.com/vungxa/vungxa/node/internal/feature/payload"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
 	"github.com/vungxa/vungxa/node/schema"
 )
@@ -12,14 +11,14 @@ import (
 // Joining lets an office join its province.
 type Joining interface {
 	// Joining returns the office's progress in joining.
-	Joining() (payload.JoiningState, error)
+	Joining() (JoiningState, error)
 	// Join contacts the province with the code from its invitation letter. If the province is unreachable or has yet to
 	// certify the office, the node keeps trying in the background.
-	Join(ctx context.Context, code string) (payload.JoiningState, error)
+	Join(ctx context.Context, code string) (JoiningState, error)
 	// JoinByStick reads the province's answer from a USB drive, or writes the request to it.
-	JoinByStick(ctx context.Context, path string) (payload.JoiningState, error)
+	JoinByStick(ctx context.Context, path string) (JoiningState, error)
 	// EnterProvince joins the province that has answered. name is the province's name as a person confirmed it.
-	EnterProvince(name string) (payload.JoiningState, error)
+	EnterProvince(name string) (JoiningState, error)
 	// StopJoining forgets the code.
 	StopJoining() error
 }
@@ -48,30 +47,30 @@ func Routes(j Joining) []route.Route {
 	return route.Group(route.TagJoining, route.Everywhere,
 		route.New(route.Get("/office/province", schema.Manage, "joining",
 			"The province that the office has joined, or how far that has come."),
-			func(context.Context, route.Caller, *struct{}) (payload.JoiningState, error) {
+			func(context.Context, route.Caller, *struct{}) (JoiningState, error) {
 				return j.Joining()
 			}),
-		route.New(op, func(ctx context.Context, _ route.Caller, in *joinInput) (payload.JoiningState, error) {
+		route.New(op, func(ctx context.Context, _ route.Caller, in *joinInput) (JoiningState, error) {
 			return j.Join(ctx, in.Body.Code)
-		}, route.Audit(acts.Join, func(_ *joinInput, out payload.JoiningState) string { return out.Province })),
+		}, route.Audit(acts.Join, func(_ *joinInput, out JoiningState) string { return out.Province })),
 		route.New(route.Post("/office/province/stick", schema.Manage, "join-by-stick",
 			"Take the province's answer from a USB drive, or write the request on it."),
-			func(ctx context.Context, _ route.Caller, in *joinStickInput) (payload.JoiningState, error) {
+			func(ctx context.Context, _ route.Caller, in *joinStickInput) (JoiningState, error) {
 				return j.JoinByStick(ctx, in.Body.Path)
-			}, route.Audit(acts.Join, func(_ *joinStickInput, out payload.JoiningState) string {
+			}, route.Audit(acts.Join, func(_ *joinStickInput, out JoiningState) string {
 				return out.Province
 			})),
 		route.New(route.Put("/office/province", schema.Manage, "enter-province",
 			"Agree to the province that has answered: the office's records go to it from then on."),
-			func(_ context.Context, _ route.Caller, in *enterProvinceInput) (payload.JoiningState, error) {
+			func(_ context.Context, _ route.Caller, in *enterProvinceInput) (JoiningState, error) {
 				return j.EnterProvince(in.Body.Province)
-			}, route.Audit(acts.Join, func(_ *enterProvinceInput, out payload.JoiningState) string {
+			}, route.Audit(acts.Join, func(_ *enterProvinceInput, out JoiningState) string {
 				return out.Province
 			})),
 		route.New(route.Delete("/office/province", schema.Manage, "stop-joining", "Forget the code that waits here."),
-			func(context.Context, route.Caller, *struct{}) (payload.JoiningState, error) {
+			func(context.Context, route.Caller, *struct{}) (JoiningState, error) {
 				if err := j.StopJoining(); err != nil {
-					return payload.JoiningState{}, err
+					return JoiningState{}, err
 				}
 				return j.Joining()
 			}),

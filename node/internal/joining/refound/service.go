@@ -14,7 +14,6 @@ import (
 	"github.com/vungxa/vungxa/node/internal/base/loop"
 	"github.com/vungxa/vungxa/node/internal/feature/notices"
 	"github.com/vungxa/vungxa/node/internal/feature/part"
-	"github.com/vungxa/vungxa/node/internal/feature/payload"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
 	"github.com/vungxa/vungxa/node/internal/machine/protection"
 	"github.com/vungxa/vungxa/node/schema"
@@ -138,8 +137,8 @@ func (s *Service) obstacle() error {
 
 // RefoundRequest confirms a refounding.
 type RefoundRequest struct {
-	Password string                 `json:"password" maxLength:"256" doc:"Of the administrator who is signed in."`
-	Sheet    *payload.RecoverySheet `json:"sheet,omitempty" doc:"The new office's. A protected machine needs one."`
+	Password string                    `json:"password" maxLength:"256" doc:"Of the administrator who is signed in."`
+	Sheet    *protection.RecoverySheet `json:"sheet,omitempty" doc:"The new office's. A protected machine needs one."`
 }
 
 func (s *Service) refound(ctx context.Context, caller route.Caller, in *struct{ Body RefoundRequest }) (

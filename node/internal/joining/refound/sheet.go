@@ -13,7 +13,6 @@ import (
 	"github.com/vungxa/vungxa/node/acts"
 	"github.com/vungxa/vungxa/node/home"
 	"github.com/vungxa/vungxa/node/internal/feature/notices"
-	"github.com/vungxa/vungxa/node/internal/feature/payload"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
 	"github.com/vungxa/vungxa/node/internal/machine/officesheet"
 	"github.com/vungxa/vungxa/node/internal/machine/protection"
@@ -59,9 +58,9 @@ type SheetUnlock struct {
 // SheetRefoundRequest founds a new office without a session.
 type SheetRefoundRequest struct {
 	SheetUnlock
-	Sheet          payload.RecoverySheet `json:"sheet" doc:"The new office's, which then resets a password."`
-	Officer        string                `json:"officer,omitempty" maxLength:"64" doc:"The administrator's handle."`
-	LoseRestricted bool                  `json:"lose_restricted,omitempty" doc:"No marked machine is left."`
+	Sheet          protection.RecoverySheet `json:"sheet" doc:"The new office's, which then resets a password."`
+	Officer        string                   `json:"officer,omitempty" maxLength:"64" doc:"The administrator's handle."`
+	LoseRestricted bool                     `json:"lose_restricted,omitempty" doc:"No marked machine is left."`
 }
 
 func atKeyboard(method, path, id, summary string) route.Operation {

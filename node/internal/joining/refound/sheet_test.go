@@ -14,7 +14,6 @@ import (
 	"github.com/vungxa/vungxa/node/home"
 	"github.com/vungxa/vungxa/node/internal/feature/notices"
 	"github.com/vungxa/vungxa/node/internal/feature/part"
-	"github.com/vungxa/vungxa/node/internal/feature/payload"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
 	"github.com/vungxa/vungxa/node/internal/machine/protection"
 	"github.com/vungxa/vungxa/node/internal/testkit"
@@ -71,7 +70,7 @@ func newStranded(t *testing.T) *stranded {
 
 func (s *stranded) request() SheetRefoundRequest {
 	code := newCode()
-	return SheetRefoundRequest{SheetUnlock: SheetUnlock{s.sheet}, Sheet: payload.RecoverySheet{Code: code, Typed: code}}
+	return SheetRefoundRequest{SheetUnlock: SheetUnlock{s.sheet}, Sheet: protection.RecoverySheet{Code: code, Typed: code}}
 }
 
 func (s *stranded) send(ctx context.Context, r SheetRefoundRequest) error {

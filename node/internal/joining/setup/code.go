@@ -6,8 +6,8 @@ import (
 	"sync"
 	"time"
 
+	"github.com/vungxa/vungxa/node/internal/base/jsontype"
 	"github.com/vungxa/vungxa/node/internal/base/loop"
-	"github.com/vungxa/vungxa/node/internal/feature/payload"
 	"github.com/vungxa/vungxa/node/internal/joining/officejoin"
 	"github.com/vungxa/vungxa/sync/join"
 )
@@ -18,7 +18,7 @@ const callPause = 2 * time.Second
 // lookout waits in the background for an office to take this machine's code. Its zero value hasn't begun.
 type lookout struct {
 	mu       sync.Mutex // guards the rest
-	state    payload.Entering
+	state    Entering
 	address  string             // of the main machine, if a person has typed it
 	stop     context.CancelFunc // ends the waiting
 	stopCall context.CancelFunc // ends the search that is under way, but not a call that has got through
@@ -26,7 +26,7 @@ type lookout struct {
 
 // ShowCode returns the code by which an office's main machine can add this one, and begins to look for that machine.
 // The code stays the same while the program runs. address is where to call, or "" to search; nil leaves it as it is.
-func (w *Wizard) ShowCode(address *string) (payload.Entering, error) {
+func (w *Wizard) ShowCode(address *string) (Entering, error) {
 	l := &w.lookout
 	l.mu.Lock()
 	defer l.mu.Unlock()
@@ -47,7 +47,7 @@ func (w *Wizard) ShowCode(address *string) (payload.Entering, error) {
 		return l.state, err
 	}
 	ctx, stop := context.WithCancel(context.Background())
-	l.state, l.stop = payload.Entering{State: "looking", Code: text}, stop
+	l.state, l.stop = Entering{State: "looking", Code: text}, stop
 	w.joining.Go(func() {
 		for ctx.Err() == nil && !w.call(ctx, code) {
 		}
@@ -86,7 +86,7 @@ func (w *Wizard) joinBy(ctx context.Context, call *officejoin.Call) (joined bool
 	err := call.Join(ctx)
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	if l.state.Problem = payload.Trouble(err); err == nil {
+	if l.state.Problem = jsontype.Reason(err); err == nil {
 		l.state.State = "joined"
 	}
 	w.finish(err == nil)

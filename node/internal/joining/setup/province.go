@@ -4,8 +4,8 @@ import (
 	"context"
 
 	"github.com/vungxa/vungxa/node"
-	"github.com/vungxa/vungxa/node/internal/feature/payload"
 	"github.com/vungxa/vungxa/node/internal/joining/founding"
+	"github.com/vungxa/vungxa/node/internal/machine/protection"
 )
 
 var errOtherDocument = node.Errorf(node.Conflict,
@@ -13,7 +13,7 @@ var errOtherDocument = node.Errorf(node.Conflict,
 	"the printed document is void, because the program has restarted; destroy it, reload the page and print again")
 
 // SafeDocument returns the document for the safe of the server that is about to be founded.
-func (w *Wizard) SafeDocument(province string) (document payload.SafeDocument, err error) {
+func (w *Wizard) SafeDocument(province string) (document SafeDocument, err error) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	if w.safe == nil {
@@ -22,12 +22,12 @@ func (w *Wizard) SafeDocument(province string) (document payload.SafeDocument, e
 		}
 	}
 	html, err := w.safe.Document(province, w.cfg.Founding.Now())
-	return payload.SafeDocument{HTML: string(html), Code: w.safe.Sheet}, err
+	return SafeDocument{HTML: string(html), Code: w.safe.Sheet}, err
 }
 
 // FoundProvince creates a province's server, and returns its first administrator's handle. It goes on
 // even if the browser disconnects.
-func (w *Wizard) FoundProvince(ctx context.Context, f payload.ProvinceFounding) (officer string, err error) {
+func (w *Wizard) FoundProvince(ctx context.Context, f ProvinceFounding) (officer string, err error) {
 	request := founding.ProvinceRequest{
 		Province: f.Province, Officer: f.Officer.Name, Password: f.Officer.Password, Passphrase: f.Passphrase,
 		HTTP: w.cfg.Page,
@@ -46,7 +46,7 @@ func (w *Wizard) FoundProvince(ctx context.Context, f payload.ProvinceFounding) 
 }
 
 // useDocument completes a request with the secrets of the document whose recovery code was typed back.
-func (w *Wizard) useDocument(typed *payload.RecoverySheet, request *founding.ProvinceRequest) error {
+func (w *Wizard) useDocument(typed *protection.RecoverySheet, request *founding.ProvinceRequest) error {
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	if typed == nil {

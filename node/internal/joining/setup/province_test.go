@@ -6,7 +6,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/vungxa/vungxa/node/internal/feature/payload"
+	"github.com/vungxa/vungxa/node/internal/machine/protection"
 	"github.com/vungxa/vungxa/node/internal/testkit"
 )
 
@@ -18,8 +18,8 @@ func TestSafeDocumentOutlastsReloadButNotRestart(t *testing.T) {
 	}
 	after := newWizard(t, t.TempDir())
 	testkit.Must(after.SafeDocument("04"))
-	_, err := after.FoundProvince(t.Context(), payload.ProvinceFounding{
-		Province: "04", Officer: office.Officer, Sheet: &payload.RecoverySheet{Code: document.Code, Typed: document.Code},
+	_, err := after.FoundProvince(t.Context(), ProvinceFounding{
+		Province: "04", Officer: office.Officer, Sheet: &protection.RecoverySheet{Code: document.Code, Typed: document.Code},
 	})
 	if !errors.Is(err, errOtherDocument) || isDone(after) {
 		t.Errorf("founding with another start's document: %v", err)

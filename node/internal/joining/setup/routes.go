@@ -5,9 +5,9 @@ import (
 	"net/http"
 
 	"github.com/vungxa/vungxa/node/internal/base/jsontype"
-	"github.com/vungxa/vungxa/node/internal/feature/payload"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
 	"github.com/vungxa/vungxa/node/internal/joining/provincejoin"
+	"github.com/vungxa/vungxa/node/internal/machine/usbdrive"
 	"github.com/vungxa/vungxa/node/places"
 )
 
@@ -77,7 +77,7 @@ type backupPlacesInput struct {
 }
 
 func (w *Wizard) backupPlaces(_ context.Context, _ route.Caller, in *backupPlacesInput) (
-	jsontype.List[payload.StickPlace], error,
+	jsontype.List[usbdrive.StickPlace], error,
 ) {
 	if in.Check != "" {
 		if err := w.cfg.CheckPlace(in.Check); err != nil {

@@ -5,23 +5,23 @@ import (
 	"net/http"
 
 	"github.com/vungxa/vungxa/node/internal/base/jsontype"
-	"github.com/vungxa/vungxa/node/internal/feature/payload"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
 	"github.com/vungxa/vungxa/node/internal/joining/officejoin"
+	"github.com/vungxa/vungxa/node/internal/machine/usbdrive"
 )
 
 // Newcomer joins this machine to an existing office.
 type Newcomer interface {
 	// Enter starts joining.
-	Enter(payload.EnterOrder) error
+	Enter(EnterOrder) error
 	// Entering returns the progress of joining.
-	Entering() payload.Entering
+	Entering() Entering
 	// SameWords records whether the user sees the same confirmation words on the office's machine.
 	SameWords(same bool) error
 	// Sticks lists the USB drives that are plugged in.
-	Sticks() []payload.StickPlace
+	Sticks() []usbdrive.StickPlace
 	// EnterByStick writes a request to a USB drive, or reads the office's answer from it.
-	EnterByStick(context.Context, payload.EnterByStick) (payload.Entering, error)
+	EnterByStick(context.Context, EnterByStick) (Entering, error)
 }
 
 type showCodeInput struct {
@@ -37,9 +37,9 @@ func openAfterwards(op route.Operation) route.Operation {
 }
 
 func newcomerRoutes(f *FirstStart) []route.Route {
-	answer := func(err error) (payload.Entering, error) {
+	answer := func(err error) (Entering, error) {
 		if err != nil {
-			return payload.Entering{}, err
+			return Entering{}, err
 		}
 		return f.Newcomer.Entering(), nil
 	}
@@ -48,38 +48,38 @@ func newcomerRoutes(f *FirstStart) []route.Route {
 	return route.Group(route.TagJoining, route.Everywhere,
 		route.New(route.Setup(http.MethodPost, "/setup/join", "enter-office",
 			"Have this machine join an office that is there, by a code that the office's machine shows."),
-			func(_ context.Context, _ route.Caller, in *struct{ Body payload.EnterOrder }) (payload.Entering, error) {
+			func(_ context.Context, _ route.Caller, in *struct{ Body EnterOrder }) (Entering, error) {
 				return answer(f.Newcomer.Enter(in.Body))
 			}),
 		route.New(openAfterwards(route.Setup(http.MethodPost, "/setup/join/code", "show-code",
 			"The code to type on an office's main machine. "+
 				"From the first request on, this machine looks for that one.")),
-			func(_ context.Context, _ route.Caller, in *showCodeInput) (payload.Entering, error) {
+			func(_ context.Context, _ route.Caller, in *showCodeInput) (Entering, error) {
 				if f == nil {
-					return payload.Entering{State: "joined"}, nil
+					return Entering{State: "joined"}, nil
 				}
 				return f.ShowCode(in.Body.Address)
 			}),
 		route.New(route.Setup(http.MethodGet, "/setup/sticks", "enter-sticks", "USB drives that are plugged in."),
-			func(context.Context, route.Caller, *struct{}) (jsontype.List[payload.StickPlace], error) {
+			func(context.Context, route.Caller, *struct{}) (jsontype.List[usbdrive.StickPlace], error) {
 				return f.Newcomer.Sticks(), nil
 			}),
 		route.New(route.Setup(http.MethodPost, "/setup/join/stick", "enter-by-stick",
 			"Join by a USB drive: write the request on it, or take the office's answer from it."),
 			func(
-				ctx context.Context, _ route.Caller, in *struct{ Body payload.EnterByStick },
-			) (payload.Entering, error) {
+				ctx context.Context, _ route.Caller, in *struct{ Body EnterByStick },
+			) (Entering, error) {
 				return f.Newcomer.EnterByStick(ctx, in.Body)
 			}),
-		route.New(openAfterwards(op), func(context.Context, route.Caller, *struct{}) (payload.Entering, error) {
+		route.New(openAfterwards(op), func(context.Context, route.Caller, *struct{}) (Entering, error) {
 			if f == nil {
-				return payload.Entering{State: "joined"}, nil
+				return Entering{State: "joined"}, nil
 			}
 			return answer(nil)
 		}),
 		route.New(route.Setup(http.MethodPut, "/setup/join/words", "join-words",
 			"Say whether the office's machine shows the same words."),
-			func(_ context.Context, _ route.Caller, in *officejoin.SameWordsInput) (payload.Entering, error) {
+			func(_ context.Context, _ route.Caller, in *officejoin.SameWordsInput) (Entering, error) {
 				return answer(f.Newcomer.SameWords(in.Body.Same))
 			}),
 	)

@@ -7,7 +7,6 @@ import (
 
 	"github.com/vungxa/vungxa/node/auth"
 	"github.com/vungxa/vungxa/node/internal/base/jsontype"
-	"github.com/vungxa/vungxa/node/internal/feature/payload"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
 	"github.com/vungxa/vungxa/node/places"
 )
@@ -17,15 +16,15 @@ import (
 type FirstStart struct {
 	Secret string
 	// Found creates the office, and returns its first officer's handle.
-	Found func(context.Context, payload.Founding) (officer string, err error)
+	Found func(context.Context, Founding) (officer string, err error)
 	// Newcomer joins an existing office instead.
 	Newcomer Newcomer
 	// ShowCode returns the code by which an office can add this machine. address is nil unless it has changed.
-	ShowCode func(address *string) (payload.Entering, error)
+	ShowCode func(address *string) (Entering, error)
 	// FoundProvince creates a province's server, and returns its first administrator's handle.
-	FoundProvince func(context.Context, payload.ProvinceFounding) (officer string, err error)
+	FoundProvince func(context.Context, ProvinceFounding) (officer string, err error)
 	// SafeDocument returns what the keeper of that server prints beforehand. It may be nil.
-	SafeDocument func(province string) (payload.SafeDocument, error)
+	SafeDocument func(province string) (SafeDocument, error)
 }
 
 type setupCommune struct {
@@ -82,7 +81,7 @@ func officeRoutes(f *FirstStart) []route.Route {
 			return passwordVerdict{auth.RefuseCommon(in.Body.Password, in.Body.Name) != nil}, nil
 		}),
 		route.New(op, func(
-			ctx context.Context, _ route.Caller, in *struct{ Body payload.Founding },
+			ctx context.Context, _ route.Caller, in *struct{ Body Founding },
 		) (foundedAnswer, error) {
 			officer, err := f.Found(ctx, in.Body)
 			return foundedAnswer{officer}, err

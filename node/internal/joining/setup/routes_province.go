@@ -6,7 +6,6 @@ import (
 
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/internal/base/jsontype"
-	"github.com/vungxa/vungxa/node/internal/feature/payload"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
 	"github.com/vungxa/vungxa/node/places"
 )
@@ -16,7 +15,7 @@ type setupProvince struct {
 	Name string `json:"name"`
 }
 
-type foundProvinceInput struct{ Body payload.ProvinceFounding }
+type foundProvinceInput struct{ Body ProvinceFounding }
 
 type safeDocumentInput struct {
 	Body struct {
@@ -42,9 +41,9 @@ func provinceRoutes(f *FirstStart) []route.Route {
 			}),
 		route.New(route.Setup(http.MethodPost, "/setup/safe-document", "safe-document",
 			"The document to print before a province's server is founded. Its secrets stay the same until then."),
-			func(_ context.Context, _ route.Caller, in *safeDocumentInput) (payload.SafeDocument, error) {
+			func(_ context.Context, _ route.Caller, in *safeDocumentInput) (SafeDocument, error) {
 				if f.SafeDocument == nil {
-					return payload.SafeDocument{}, node.Errorf(node.NotFound,
+					return SafeDocument{}, node.Errorf(node.NotFound,
 						"Chương trình này không in tài liệu cất két.",
 						"this program prints no document for the safe")
 				}

@@ -13,7 +13,7 @@ import (
 
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/home"
-	"github.com/vungxa/vungxa/node/internal/feature/payload"
+	"github.com/vungxa/vungxa/node/internal/base/jsontype"
 	"github.com/vungxa/vungxa/node/internal/joining/founding"
 	"github.com/vungxa/vungxa/node/internal/joining/officejoin"
 	"github.com/vungxa/vungxa/node/internal/machine/protection"
@@ -27,9 +27,9 @@ type Config struct {
 	Founding founding.Config
 	Newcomer *officejoin.Newcomer
 	// FirstSteps stores the letter, the founder's post and the place for backups in a store that has just been made.
-	FirstSteps func(context.Context, *home.Self, *keyring.Ring, payload.Founding) error
+	FirstSteps func(context.Context, *home.Self, *keyring.Ring, Founding) error
 	// BackupPlaces returns the disks that could take this machine's backups.
-	BackupPlaces func() []payload.StickPlace
+	BackupPlaces func() []usbdrive.StickPlace
 	// CheckPlace returns an error if a directory can't take them.
 	CheckPlace func(path string) error
 	Log        *slog.Logger
@@ -46,7 +46,7 @@ type Wizard struct {
 	lookout lookout
 
 	mu      sync.Mutex // guards the rest
-	state   payload.Entering
+	state   Entering
 	verdict chan bool          // takes the verdict on the words that are shown; nil while none are
 	cancel  context.CancelFunc // ends the attempt to join over the network
 	drive   string
@@ -61,9 +61,9 @@ var errBusy = node.Errorf(node.Conflict, "Máy đang lập văn phòng hoặc đ
 // New returns a Wizard.
 func New(cfg Config) *Wizard {
 	w := &Wizard{cfg: cfg, done: make(chan struct{}), cancel: func() {}}
-	w.state, w.draft.Values = payload.Entering{State: "none"}, map[string]string{}
+	w.state, w.draft.Values = Entering{State: "none"}, map[string]string{}
 	if code := officejoin.DriveCode(cfg.Newcomer); code != "" { // A request was written before this start.
-		w.state = payload.Entering{State: "stick", Code: code}
+		w.state = Entering{State: "stick", Code: code}
 	}
 	return w
 }
@@ -89,7 +89,7 @@ func (w *Wizard) Secrets() []keyring.Secret {
 }
 
 // begin locks busy, and returns the secret of the request's recovery sheet. That is empty if there is none.
-func (w *Wizard) begin(sheet *payload.RecoverySheet) (secret keyring.Secret, err error) {
+func (w *Wizard) begin(sheet *protection.RecoverySheet) (secret keyring.Secret, err error) {
 	if sheet != nil {
 		if secret, err = protection.SheetSecret(*sheet); err != nil {
 			return secret, err
@@ -125,7 +125,7 @@ func (w *Wizard) finish(madeNode bool) {
 
 // FoundOffice creates an office, and returns its first officer's handle. It goes on
 // even if the browser disconnects.
-func (w *Wizard) FoundOffice(ctx context.Context, f payload.Founding) (officer string, err error) {
+func (w *Wizard) FoundOffice(ctx context.Context, f Founding) (officer string, err error) {
 	if f.Backups != "" && f.Sheet == nil {
 		return "", errBackupsNeedSheet
 	}
@@ -146,7 +146,7 @@ var errBackupsNeedSheet = node.Errorf(node.Invalid, "Phải có tờ khôi phụ
 
 // withFirstSteps makes the letter, the post and the backups part of founding, so that a failure or a power cut leaves
 // no office without them.
-func (w *Wizard) withFirstSteps(f payload.Founding) founding.Config {
+func (w *Wizard) withFirstSteps(f Founding) founding.Config {
 	cfg := w.cfg.Founding
 	cfg.InitStore = func(ctx context.Context, self *home.Self, ring *keyring.Ring, password string) error {
 		if err := w.cfg.Founding.InitStore(ctx, self, ring, password); err != nil || f.Letter+f.Post+f.Backups == "" {
@@ -158,7 +158,7 @@ func (w *Wizard) withFirstSteps(f payload.Founding) founding.Config {
 }
 
 // Enter starts to join an office over the network. Entering reports the progress.
-func (w *Wizard) Enter(r payload.EnterOrder) error {
+func (w *Wizard) Enter(r EnterOrder) error {
 	sheet, err := w.begin(r.Sheet)
 	if err != nil {
 		return err
@@ -167,15 +167,15 @@ func (w *Wizard) Enter(r payload.EnterOrder) error {
 	ctx, cancel := context.WithCancel(context.Background())
 	w.mu.Lock()
 	defer w.mu.Unlock()
-	w.cancel, w.state = cancel, payload.Entering{State: "looking"}
+	w.cancel, w.state = cancel, Entering{State: "looking"}
 	w.joining.Go(func() {
 		defer cancel()
 		request := officejoin.Request{Code: r.Code, Address: r.Address, Machine: r.Machine}
-		result := payload.Entering{State: "joined"}
+		result := Entering{State: "joined"}
 		_, err := w.cfg.Newcomer.Join(ctx, request, w.compare)
 		if err != nil {
 			w.cfg.Log.Warn("the machine has not joined an office", "error", err)
-			result = payload.Entering{State: "failed", Problem: payload.Trouble(err)}
+			result = Entering{State: "failed", Problem: jsontype.Reason(err)}
 			result.NeedsSheet = errors.Is(err, officejoin.ErrNeedsSheet)
 		}
 		w.mu.Lock() // Held across finish, so whoever sees the failure can try again at once.
@@ -190,7 +190,7 @@ func (w *Wizard) Enter(r payload.EnterOrder) error {
 func (w *Wizard) compare(ctx context.Context, c officejoin.Comparison) (same bool, err error) {
 	verdict := make(chan bool, 1)
 	w.mu.Lock()
-	w.verdict, w.state = verdict, payload.Entering{State: "words", Office: c.Office, Words: c.Words[:]}
+	w.verdict, w.state = verdict, Entering{State: "words", Office: c.Office, Words: c.Words[:]}
 	w.mu.Unlock()
 	select {
 	case same = <-verdict:
@@ -213,35 +213,35 @@ func (w *Wizard) SameWords(same bool) error {
 }
 
 // Entering returns how far joining has come.
-func (w *Wizard) Entering() payload.Entering {
+func (w *Wizard) Entering() Entering {
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	return w.state
 }
 
 // Sticks returns the USB drives that are plugged in.
-func (w *Wizard) Sticks() []payload.StickPlace { return usbdrive.Mounted() }
+func (w *Wizard) Sticks() []usbdrive.StickPlace { return usbdrive.Mounted() }
 
 // EnterByStick joins an office if its answer is on a USB drive, and otherwise writes the request there.
-func (w *Wizard) EnterByStick(ctx context.Context, r payload.EnterByStick) (payload.Entering, error) {
+func (w *Wizard) EnterByStick(ctx context.Context, r EnterByStick) (Entering, error) {
 	sheet, err := w.begin(r.Sheet)
 	if err != nil {
-		return payload.Entering{}, err
+		return Entering{}, err
 	}
 	w.cfg.Newcomer.UseSheet(sheet)
 	code, joined, err := w.cfg.Newcomer.ByStick(ctx, r.Path, r.Machine)
 	defer w.finish(joined && err == nil)
 	if errors.Is(err, officejoin.ErrNeedsSheet) {
-		return payload.Entering{State: "stick", Code: officejoin.DriveCode(w.cfg.Newcomer), NeedsSheet: true}, nil
+		return Entering{State: "stick", Code: officejoin.DriveCode(w.cfg.Newcomer), NeedsSheet: true}, nil
 	}
 	if err != nil {
-		return payload.Entering{}, err
+		return Entering{}, err
 	}
 	w.mu.Lock()
 	defer w.mu.Unlock()
-	w.state = payload.Entering{State: "stick", Code: code}
+	w.state = Entering{State: "stick", Code: code}
 	if joined {
-		w.state, w.drive = payload.Entering{State: "joined"}, r.Path
+		w.state, w.drive = Entering{State: "joined"}, r.Path
 	}
 	return w.state, nil
 }

@@ -11,7 +11,6 @@ import (
 
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/home"
-	"github.com/vungxa/vungxa/node/internal/feature/payload"
 	"github.com/vungxa/vungxa/node/internal/joining/founding"
 	"github.com/vungxa/vungxa/node/internal/joining/officejoin"
 	"github.com/vungxa/vungxa/node/internal/testkit"
@@ -20,7 +19,7 @@ import (
 
 const page = "127.0.0.1:8765" // Only written to node.json.
 
-var office = payload.Founding{Commune: "01290", Officer: payload.FoundingOfficer{Name: "Nông Thị Hoa"}}
+var office = Founding{Commune: "01290", Officer: FoundingOfficer{Name: "Nông Thị Hoa"}}
 
 func newWizard(t *testing.T, dir string) *Wizard {
 	t.Helper()
@@ -48,13 +47,13 @@ func isDone(w *Wizard) bool {
 func TestWizardMakesOneNodeAfterAnyNumberOfFailures(t *testing.T) {
 	dir := t.TempDir()
 	w := newWizard(t, dir)
-	if _, err := w.FoundOffice(t.Context(), payload.Founding{Commune: "99999"}); node.CodeOf(err) != node.Invalid {
+	if _, err := w.FoundOffice(t.Context(), Founding{Commune: "99999"}); node.CodeOf(err) != node.Invalid {
 		t.Errorf("an unknown commune: %v", err)
 	}
-	if _, err := w.FoundProvince(t.Context(), payload.ProvinceFounding{Province: "xx"}); node.CodeOf(err) != node.Invalid {
+	if _, err := w.FoundProvince(t.Context(), ProvinceFounding{Province: "xx"}); node.CodeOf(err) != node.Invalid {
 		t.Errorf("an unknown province: %v", err)
 	}
-	testkit.Check(t, w.Enter(payload.EnterOrder{Code: "too short"}))
+	testkit.Check(t, w.Enter(EnterOrder{Code: "too short"}))
 	w.joining.Wait()
 	if _, explained := w.Entering().Problem.Get(); w.Entering().State != "failed" || !explained || isDone(w) {
 		t.Errorf("after a malformed code: %+v", w.Entering())
@@ -76,9 +75,9 @@ func TestFoundingExcludesOtherWorkAndOutlivesTheBrowser(t *testing.T) {
 	browser, disconnect := context.WithCancel(t.Context())
 	defer disconnect()
 	w.cfg.Founding.InitStore = func(ctx context.Context, _ *home.Self, _ *keyring.Ring, _ string) error {
-		_, byDrive := w.EnterByStick(ctx, payload.EnterByStick{Path: t.TempDir()})
-		_, province := w.FoundProvince(ctx, payload.ProvinceFounding{})
-		for _, err := range []error{w.Enter(payload.EnterOrder{}), byDrive, province} {
+		_, byDrive := w.EnterByStick(ctx, EnterByStick{Path: t.TempDir()})
+		_, province := w.FoundProvince(ctx, ProvinceFounding{})
+		for _, err := range []error{w.Enter(EnterOrder{}), byDrive, province} {
 			if !errors.Is(err, errBusy) {
 				t.Errorf("during founding: %v", err)
 			}
@@ -95,7 +94,7 @@ func TestFoundingExcludesOtherWorkAndOutlivesTheBrowser(t *testing.T) {
 
 func TestRequestOnADriveIsShownAfterARestartAndDoesNotPreventFounding(t *testing.T) {
 	dir := t.TempDir()
-	sent, err := newWizard(t, dir).EnterByStick(t.Context(), payload.EnterByStick{Path: t.TempDir(), Machine: "Máy hai"})
+	sent, err := newWizard(t, dir).EnterByStick(t.Context(), EnterByStick{Path: t.TempDir(), Machine: "Máy hai"})
 	if err != nil || sent.Code == "" {
 		t.Fatalf("%+v, %v", sent, err)
 	}

@@ -7,7 +7,6 @@ import (
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node/acts"
 	"github.com/vungxa/vungxa/node/internal/base/jsontype"
-	"github.com/vungxa/vungxa/node/internal/feature/payload"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
 	"github.com/vungxa/vungxa/node/internal/machine/audittext"
 	"github.com/vungxa/vungxa/node/schema"
@@ -22,15 +21,15 @@ type actsAnswer struct {
 }
 
 type act struct {
-	AtMS  int64         `json:"at_ms" doc:"As the machine's clock said."`
-	By    string        `json:"by" doc:"A name, or the user at the console; empty: the program noticed it."`
-	Kind  payload.Label `json:"kind"`
-	About string        `json:"about"`
-	Why   string        `json:"why"`
-	Where string        `json:"where" doc:"The machine at which it was done, and its office."`
+	AtMS  int64          `json:"at_ms" doc:"As the machine's clock said."`
+	By    string         `json:"by" doc:"A name, or the user at the console; empty: the program noticed it."`
+	Kind  jsontype.Label `json:"kind"`
+	About string         `json:"about"`
+	Why   string         `json:"why"`
+	Where string         `json:"where" doc:"The machine at which it was done, and its office."`
 
-	Sentence payload.Label `json:"sentence" doc:"Who did what, in words."`
-	Reason   payload.Label `json:"reason" doc:"Why, in words; empty if no reason was given."`
+	Sentence jsontype.Label `json:"sentence" doc:"Who did what, in words."`
+	Reason   jsontype.Label `json:"reason" doc:"Why, in words; empty if no reason was given."`
 }
 
 // Officers returns the names of a scope's officers, by their sign-in names.
@@ -54,7 +53,7 @@ func listEvents(ctx context.Context, log *acts.Log, pack *schema.Pack, officers 
 	names := map[crdt.Scope]map[string]string{}
 	for _, a := range all[:min(len(all), maxActs)] {
 		shown := act{
-			AtMS: a.AtMS, By: a.By, Kind: payload.Label{VI: a.Kind, EN: a.Kind},
+			AtMS: a.AtMS, By: a.By, Kind: jsontype.Label{VI: a.Kind, EN: a.Kind},
 			About: a.About, Why: a.Why, Where: a.Where,
 		}
 		if a.Kind == acts.OfficerCode {
@@ -63,10 +62,10 @@ func listEvents(ctx context.Context, log *acts.Log, pack *schema.Pack, officers 
 			}
 			a.About = withOfficerName(a.About, names[a.Scope])
 		}
-		shown.Sentence = payload.Label(audittext.Sentence(pack, a))
-		shown.Reason = payload.Label(audittext.Reason(a))
+		shown.Sentence = jsontype.Label(audittext.Sentence(pack, a))
+		shown.Reason = jsontype.Label(audittext.Reason(a))
 		if item, known := kinds.Item(a.Kind); known {
-			shown.Kind = payload.Label(item.Label)
+			shown.Kind = jsontype.Label(item.Label)
 		}
 		out.Acts = append(out.Acts, shown)
 	}

@@ -27,15 +27,15 @@ import (
 	"github.com/vungxa/vungxa/node/internal/base/jsontype"
 	"github.com/vungxa/vungxa/node/internal/base/readonly"
 	"github.com/vungxa/vungxa/node/internal/feature/part"
-	"github.com/vungxa/vungxa/node/internal/feature/payload"
 	"github.com/vungxa/vungxa/node/internal/machine/boxkey"
+	"github.com/vungxa/vungxa/node/internal/machine/usbdrive"
 	"github.com/vungxa/vungxa/node/store"
 	"github.com/vungxa/vungxa/node/store/backup"
 	"github.com/vungxa/vungxa/node/store/keyring"
 )
 
 // The local item that describes the newest backup.
-const itemKind, itemName = payload.BackupKind, payload.LastBackup
+const itemKind, itemName = care.BackupKind, care.LastBackup
 
 // behindAfter is the age from which the province may have begun to warn of a backup.
 const behindAfter = 2 * 24 * time.Hour
@@ -45,7 +45,7 @@ type Service struct {
 	Node    *care.Node
 	Version string // of the program, which a backup names
 	// Drives lists the USB drives that are plugged in.
-	Drives func() []payload.StickPlace
+	Drives func() []usbdrive.StickPlace
 	// CaughtUp, unless nil, is called when the machine has made its first backup, or the first for some days.
 	CaughtUp func()
 	// FoundDamage, unless nil, is called when a backup has met files that are damaged or have vanished.
@@ -91,12 +91,12 @@ func (s Service) Make(ctx context.Context, request care.BackupOrder) (care.Backu
 	return report, readonly.Ignore(err)
 }
 
-func (s Service) noteOf(r care.BackupReport) payload.BackupNote {
-	return payload.BackupNote{To: r.To, MadeMS: r.MadeMS, Recovery: len(r.Recipients) > 0 || s.sheetOpens()}
+func (s Service) noteOf(r care.BackupReport) care.BackupNote {
+	return care.BackupNote{To: r.To, MadeMS: r.MadeMS, Recovery: len(r.Recipients) > 0 || s.sheetOpens()}
 }
 
 // keepUnsaved keeps a note if storing it has failed, and otherwise drops the one that it replaces.
-func (s Service) keepUnsaved(key string, note payload.BackupNote, failure error) {
+func (s Service) keepUnsaved(key string, note care.BackupNote, failure error) {
 	switch {
 	case s.Unsaved == nil:
 	case failure == nil:
@@ -106,17 +106,17 @@ func (s Service) keepUnsaved(key string, note payload.BackupNote, failure error)
 	}
 }
 
-func (s Service) unsaved(key string) *payload.BackupNote {
+func (s Service) unsaved(key string) *care.BackupNote {
 	if s.Unsaved != nil {
 		if note, ok := s.Unsaved.Load(key); ok {
-			return new(note.(payload.BackupNote))
+			return new(note.(care.BackupNote))
 		}
 	}
 	return nil
 }
 
 // Last returns the note of the newest backup, or nil if there is none.
-func (s Service) Last() (*payload.BackupNote, error) {
+func (s Service) Last() (*care.BackupNote, error) {
 	last := s.unsaved(itemName)
 	if last != nil {
 		return last, nil
@@ -137,12 +137,12 @@ func (s Service) LastTime() (time.Time, bool) {
 }
 
 // Backups returns the newest backup, and a folder for the next one on each USB drive.
-func (s Service) Backups() (payload.Backups, error) {
+func (s Service) Backups() (Backups, error) {
 	last, err := s.Last()
 	if err != nil {
-		return payload.Backups{}, err
+		return Backups{}, err
 	}
-	answer := payload.Backups{Last: jsontype.Optional[payload.BackupNote]{Value: last}}
+	answer := Backups{Last: jsontype.Optional[care.BackupNote]{Value: last}}
 	for _, drive := range s.Drives() {
 		drive.Path = s.FolderOn(drive.Path)
 		answer.Places = append(answer.Places, drive)
@@ -165,7 +165,7 @@ func (s Service) FolderOn(drive string) string {
 
 // BackUp makes a backup for the page. With the first one in a folder, it returns a new recovery key, unless
 // the machine has a recovery sheet.
-func (s Service) BackUp(ctx context.Context, o payload.BackupOrder) (made payload.BackupMade, err error) {
+func (s Service) BackUp(ctx context.Context, o BackupOrder) (made BackupMade, err error) {
 	if made.SameDisk, err = care.BackupPlace(s.Node.Dir, o.To); err != nil {
 		return made, err
 	}
@@ -186,7 +186,7 @@ func (s Service) BackUp(ctx context.Context, o payload.BackupOrder) (made payloa
 		made.RecoveryKey = key.String()
 	}
 	for _, finding := range report.LeftOut {
-		made.LeftOut = append(made.LeftOut, payload.Label(finding.What))
+		made.LeftOut = append(made.LeftOut, jsontype.Label(finding.What))
 	}
 	return made, nil
 }
@@ -209,13 +209,13 @@ func (s Service) sheetOpens() bool {
 }
 
 // KeySlots returns the keys that open the store.
-func (s Service) KeySlots() (slots []payload.KeySlot, err error) {
+func (s Service) KeySlots() (slots []KeySlot, err error) {
 	protection, err := keyring.Read(s.Node.Dir)
 	for _, slot := range protection.Slots {
 		if strings.HasPrefix(slot.Kind, "unknown") { // A later release wrote it.
 			slot.Kind = "unknown"
 		}
-		slots = append(slots, payload.KeySlot{Number: slot.Number, Kind: slot.Kind, Label: slot.Label})
+		slots = append(slots, KeySlot{Number: slot.Number, Kind: slot.Kind, Label: slot.Label})
 	}
 	return slots, err
 }

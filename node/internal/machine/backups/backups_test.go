@@ -21,10 +21,10 @@ import (
 	"github.com/vungxa/vungxa/node/home"
 	"github.com/vungxa/vungxa/node/internal/base/clock"
 	"github.com/vungxa/vungxa/node/internal/base/clock/clocktest"
-	"github.com/vungxa/vungxa/node/internal/feature/payload"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
 	"github.com/vungxa/vungxa/node/internal/joining/founding"
 	"github.com/vungxa/vungxa/node/internal/machine/boxkey"
+	"github.com/vungxa/vungxa/node/internal/machine/usbdrive"
 	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/store"
 	"github.com/vungxa/vungxa/node/store/backup"
@@ -40,7 +40,7 @@ type pc struct {
 	*Scheduler
 	t       *testing.T
 	now     time.Time
-	drives  []payload.StickPlace
+	drives  []usbdrive.StickPlace
 	others  time.Time
 	audited []string
 }
@@ -55,7 +55,7 @@ func newPC(t *testing.T) *pc {
 	}))
 	t.Cleanup(func() { check(t, kept.Close()) })
 	p.Scheduler = NewScheduler(SchedulerConfig{
-		Service: Service{Drives: func() []payload.StickPlace { return p.drives }, Node: &care.Node{
+		Service: Service{Drives: func() []usbdrive.StickPlace { return p.drives }, Node: &care.Node{
 			Options: care.Options{Now: func() time.Time { return p.now }, Rand: rand.Reader, Log: testkit.Log},
 			Dir:     dir, Ring: ring, Self: testkit.Must(home.ReadSelf(dir, ring.Keys())), Store: kept,
 			Attached: testkit.Must(attach.OpenStore(filepath.Join(dir, "attachments"), attach.Options{Keys: ring.Keys()})),
@@ -133,7 +133,7 @@ func TestRestoredMachineCountsTheBackupThatItCameFrom(t *testing.T) {
 		}))
 		last, err := Service{Node: &care.Node{Store: kept}}.Last()
 		check(t, kept.Close())
-		want := payload.BackupNote{To: from, MadeMS: p.now.UnixMilli(), Recovery: true}
+		want := care.BackupNote{To: from, MadeMS: p.now.UnixMilli(), Recovery: true}
 		if err != nil || last == nil || *last != want {
 			t.Errorf("from %s: got %+v, %v; want %+v", name, last, err, want)
 		}
@@ -149,12 +149,12 @@ func TestAKnownDriveIsFoundUnderAnotherNameAndAStrangerIsLeftAlone(t *testing.T)
 
 	check(t, os.Rename(first, later))
 	check(t, os.Mkdir(first, 0o700)) // Another drive, or the empty mount point.
-	p.drives = []payload.StickPlace{{Path: first}}
+	p.drives = []usbdrive.StickPlace{{Path: first}}
 	p.after(2 * day)
 	if len(testkit.Must(os.ReadDir(first))) > 0 || p.destination().Connected {
 		t.Fatal("an unknown drive was taken for the known one")
 	}
-	p.drives = append(p.drives, payload.StickPlace{Path: later})
+	p.drives = append(p.drives, usbdrive.StickPlace{Path: later})
 	p.after(time.Minute)
 	p.wantBackups(later, "[1 2]")
 	equal(t, "a second drive's key", testkit.Must(p.choose(first)).RecoveryKey, "")
@@ -279,8 +279,8 @@ func TestABackupThatCannotBeReadBackDoesNotCount(t *testing.T) {
 func TestTheWarningCountsEveryMachineOfTheOffice(t *testing.T) {
 	p := newPC(t)
 	equal(t, "at first", p.warning(), "none")
-	made := testkit.Must(p.cfg.BackUp(t.Context(), payload.BackupOrder{To: filepath.Join(t.TempDir(), "by-hand")}))
-	if made.RecoveryKey == "" || testkit.Must(p.cfg.BackUp(t.Context(), payload.BackupOrder{To: made.To})).RecoveryKey != "" {
+	made := testkit.Must(p.cfg.BackUp(t.Context(), BackupOrder{To: filepath.Join(t.TempDir(), "by-hand")}))
+	if made.RecoveryKey == "" || testkit.Must(p.cfg.BackUp(t.Context(), BackupOrder{To: made.To})).RecoveryKey != "" {
 		t.Error("a recovery key should come with the first backup by hand, and only with that")
 	}
 	p.now = p.now.Add(3 * day)
@@ -315,7 +315,7 @@ func TestNoBackupGoesToTheDriveThatHoldsTheBoxsKey(t *testing.T) {
 	check(t, testkit.Must(box.WriteToDrive(keyDrive)).AddTo(p.cfg.Node.Ring))
 
 	_, daily := p.choose(keyDrive)
-	_, once := p.cfg.BackUp(t.Context(), payload.BackupOrder{To: p.cfg.FolderOn(keyDrive)})
+	_, once := p.cfg.BackUp(t.Context(), BackupOrder{To: p.cfg.FolderOn(keyDrive)})
 	for _, err := range []error{daily, once} {
 		if err == nil || !strings.Contains(node.Reason(err).EN, "holds this machine's key") {
 			t.Errorf("a backup to the key's drive answered %v", err)

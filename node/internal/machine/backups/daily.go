@@ -14,7 +14,6 @@ import (
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/care"
 	"github.com/vungxa/vungxa/node/internal/base/readonly"
-	"github.com/vungxa/vungxa/node/internal/feature/payload"
 	"github.com/vungxa/vungxa/node/store/backup"
 )
 
@@ -166,7 +165,7 @@ func (s *Scheduler) rememberGood(good destination) error {
 		}
 		return nil
 	})
-	s.cfg.keepUnsaved(good.ID, payload.BackupNote{MadeMS: good.GoodMS}, err)
+	s.cfg.keepUnsaved(good.ID, care.BackupNote{MadeMS: good.GoodMS}, err)
 	if err == nil {
 		good.noteLatest(good.Path)
 	}

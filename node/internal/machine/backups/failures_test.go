@@ -16,8 +16,8 @@ import (
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/care"
 	"github.com/vungxa/vungxa/node/home"
-	"github.com/vungxa/vungxa/node/internal/feature/payload"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
+	"github.com/vungxa/vungxa/node/internal/machine/usbdrive"
 	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/store"
 	"github.com/vungxa/vungxa/node/store/backup"
@@ -70,13 +70,13 @@ func TestAFailingDriveIsRetriedHourlyAndDoesNotStopTheOthers(t *testing.T) {
 func TestASetThatThisNodeCannotOpenIsKeptAndAnotherBegins(t *testing.T) {
 	p, other, drive := newPC(t), newPC(t), t.TempDir()
 	first := p.cfg.FolderOn(drive)
-	testkit.Must(other.cfg.BackUp(t.Context(), payload.BackupOrder{To: first}))
-	_, err := p.cfg.BackUp(t.Context(), payload.BackupOrder{To: first})
+	testkit.Must(other.cfg.BackUp(t.Context(), BackupOrder{To: first}))
+	_, err := p.cfg.BackUp(t.Context(), BackupOrder{To: first})
 	wantCause(t, err, "another node")
 	equal(t, "the newest backup", testkit.Must(p.cfg.Last()), "<nil>")
 	equal(t, "the other node's backup opens", other.cfg.HasRecoveryKey(first), true)
 
-	p.drives = []payload.StickPlace{{Path: drive}}
+	p.drives = []usbdrive.StickPlace{{Path: drive}}
 	equal(t, "the proposed folder", testkit.Must(p.cfg.Backups()).Places[0].Path, first+"-2")
 }
 
@@ -84,11 +84,11 @@ func TestTheBackupAfterAnInterruptedFirstOneShowsAKeyThatOpensIt(t *testing.T) {
 	p, folder := newPC(t), filepath.Join(t.TempDir(), "by-hand")
 	cancelled, cancel := context.WithCancel(t.Context())
 	cancel()
-	made, err := p.cfg.BackUp(cancelled, payload.BackupOrder{To: folder})
+	made, err := p.cfg.BackUp(cancelled, BackupOrder{To: folder})
 	wantCause(t, err, "context canceled")
 	equal(t, "the key and the warning", []string{made.RecoveryKey, p.warning()}, []string{"", "none"})
 
-	made = testkit.Must(p.cfg.BackUp(t.Context(), payload.BackupOrder{To: folder}))
+	made = testkit.Must(p.cfg.BackUp(t.Context(), BackupOrder{To: folder}))
 	equal(t, "the backup is shown as recoverable", made.Recovery, true)
 	set := testkit.Must(backup.Open(folder, testkit.Must(age.ParseX25519Identity(made.RecoveryKey))))
 	check(t, care.ReadBack(t.Context(), set, 1))
@@ -145,7 +145,7 @@ func TestAFullDriveGetsItsBackupAsSoonAsThereIsRoom(t *testing.T) {
 
 func TestADriveIsOneDestinationAndCanBeStoppedWhileItIsAway(t *testing.T) {
 	p, lost, kept := newPC(t), t.TempDir(), t.TempDir()
-	p.drives = []payload.StickPlace{{Path: lost}}
+	p.drives = []usbdrive.StickPlace{{Path: lost}}
 	for _, drive := range []string{lost, lost, kept} {
 		testkit.Must(p.choose(drive))
 	}

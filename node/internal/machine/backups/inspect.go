@@ -8,7 +8,7 @@ import (
 
 	"github.com/vungxa/vungxa/internal/drivefs"
 	"github.com/vungxa/vungxa/node"
-	"github.com/vungxa/vungxa/node/internal/feature/payload"
+	"github.com/vungxa/vungxa/node/care"
 	"github.com/vungxa/vungxa/node/store"
 	"github.com/vungxa/vungxa/node/store/backup"
 )
@@ -81,13 +81,13 @@ func (s *Scheduler) forget(gone destination) error {
 		return err
 	}
 	return s.edit(func(plan *schedule) error {
-		var newest *payload.BackupNote
+		var newest *care.BackupNote
 		for i, d := range plan.Destinations {
 			if d.ID == gone.ID {
 				plan.Destinations[i].Gone = true
 			} else if d.heldMS() != 0 && (newest == nil || d.GoodMS > newest.MadeMS) {
 				to := filepath.Join(d.Path, dailyFolder, d.Folder)
-				newest = &payload.BackupNote{To: to, MadeMS: d.GoodMS, Recovery: true}
+				newest = &care.BackupNote{To: to, MadeMS: d.GoodMS, Recovery: true}
 			}
 		}
 		if last == nil || last.MadeMS != gone.GoodMS {

@@ -6,14 +6,14 @@ import (
 	"slices"
 
 	"github.com/vungxa/vungxa/internal/drivefs"
-	"github.com/vungxa/vungxa/node/internal/feature/payload"
+	"github.com/vungxa/vungxa/node/internal/machine/usbdrive"
 )
 
 // Places returns the drives that could take the daily backups of a data directory, which needn't exist yet. Those that
 // have held daily backups before come first.
-func Places(dir string, drives []payload.StickPlace, sameDisk func(a, b string) bool) []payload.StickPlace {
+func Places(dir string, drives []usbdrive.StickPlace, sameDisk func(a, b string) bool) []usbdrive.StickPlace {
 	dir = nearestExisting(dir)
-	var known, others []payload.StickPlace
+	var known, others []usbdrive.StickPlace
 	for _, drive := range drives {
 		switch {
 		case sameDisk(dir, drive.Path):

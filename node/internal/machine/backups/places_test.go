@@ -9,7 +9,7 @@ import (
 
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/care"
-	"github.com/vungxa/vungxa/node/internal/feature/payload"
+	"github.com/vungxa/vungxa/node/internal/machine/usbdrive"
 	"github.com/vungxa/vungxa/node/internal/testkit"
 )
 
@@ -19,8 +19,8 @@ func TestPlacesAreOnOtherDisksWithKnownDrivesFirst(t *testing.T) {
 	check(t, os.Mkdir(filepath.Join(known, dailyFolder), 0o700))
 	sameDisk := func(a, b string) bool { return a == home && b == partition }
 	got := Places(filepath.Join(home, "not", "made"),
-		[]payload.StickPlace{{Path: partition}, {Path: fresh}, {Path: known}}, sameDisk)
-	if want := []payload.StickPlace{{Path: known}, {Path: fresh}}; !slices.Equal(got, want) {
+		[]usbdrive.StickPlace{{Path: partition}, {Path: fresh}, {Path: known}}, sameDisk)
+	if want := []usbdrive.StickPlace{{Path: known}, {Path: fresh}}; !slices.Equal(got, want) {
 		t.Errorf("got %v; want %v", got, want)
 	}
 }

@@ -12,7 +12,6 @@ import (
 
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/auth"
-	"github.com/vungxa/vungxa/node/internal/feature/payload"
 	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/store/keyring"
 	"github.com/vungxa/vungxa/sync/identity"
@@ -227,7 +226,7 @@ func TestTheGateSlowsGuessesButNotTheSheet(t *testing.T) {
 func TestASheetMustBeTypedBack(t *testing.T) {
 	code, other := testkit.Must(keyring.NewSheet(rand.Reader)), testkit.Must(keyring.NewSheet(rand.Reader))
 	for _, typed := range []string{"", other, code[1:]} {
-		if _, err := SheetSecret(payload.RecoverySheet{Code: code, Typed: typed}); node.CodeOf(err) != node.Invalid {
+		if _, err := SheetSecret(RecoverySheet{Code: code, Typed: typed}); node.CodeOf(err) != node.Invalid {
 			t.Errorf("%q: %v", typed, err)
 		}
 	}

@@ -7,7 +7,6 @@ import (
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/acts"
 	"github.com/vungxa/vungxa/node/auth"
-	"github.com/vungxa/vungxa/node/internal/feature/payload"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
 	"github.com/vungxa/vungxa/node/internal/machine/cmdguard"
 	"github.com/vungxa/vungxa/node/internal/machine/officesheet"
@@ -98,10 +97,10 @@ func (s *Service) renewSheet(ctx context.Context, caller route.Caller, in *struc
 	})
 }
 
-// ShareJob is the job that gives an office a new sheet. Its request is a payload.RecoverySheet.
+// ShareJob is the job that gives an office a new sheet. Its request is a RecoverySheet.
 const ShareJob = "sheet-new"
 
-func (s *Service) shareFromConsole(ctx context.Context, sheet payload.RecoverySheet) (Acknowledged, error) {
+func (s *Service) shareFromConsole(ctx context.Context, sheet RecoverySheet) (Acknowledged, error) {
 	return Acknowledged{}, s.replaceSheet(ctx, ProtectionChange{Sheet: sheet, Shared: true}, func(what string) error {
 		return s.cfg.AuditLog.Note(ctx, acts.Act{Kind: acts.Keys, By: cmdguard.OperatorOf(ctx).Name, About: what})
 	})

@@ -14,7 +14,6 @@ import (
 	"github.com/vungxa/vungxa/node/internal/base/loop"
 	"github.com/vungxa/vungxa/node/internal/base/trouble"
 	"github.com/vungxa/vungxa/node/internal/feature/part"
-	"github.com/vungxa/vungxa/node/internal/feature/payload"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
 	"github.com/vungxa/vungxa/node/internal/machine/officesheet"
 	"github.com/vungxa/vungxa/node/schema"
@@ -221,9 +220,9 @@ func (s *Service) announce(ctx context.Context) error {
 
 // ProtectionChange is a new recovery sheet, with the password of the administrator who has printed it.
 type ProtectionChange struct {
-	Password string                `json:"password" maxLength:"256"`
-	Sheet    payload.RecoverySheet `json:"sheet,omitzero" required:"false" doc:"Not needed to protect a PC whose office has a sheet."`
-	Shared   bool                  `json:"shared,omitempty" doc:"On a main machine: the sheet serves all machines, which share passwords."`
+	Password string        `json:"password" maxLength:"256"`
+	Sheet    RecoverySheet `json:"sheet,omitzero" required:"false" doc:"Not needed to protect a PC whose office has a sheet."`
+	Shared   bool          `json:"shared,omitempty" doc:"On a main machine: the sheet serves all machines, which share passwords."`
 }
 
 var errUnprotected = node.Errorf(node.Conflict, "Máy này chưa được bảo vệ. Hãy bật bảo vệ trước.",
@@ -244,7 +243,7 @@ func (s *Service) protect(ctx context.Context, caller route.Caller, in *struct{ 
 		return begun, err
 	}
 	c := Conversion{Password: in.Body.Password, Stamp: s.cfg.Auth().PasswordStamps()[caller.Officer.ID]}
-	if in.Body.Sheet == (payload.RecoverySheet{}) {
+	if in.Body.Sheet == (RecoverySheet{}) {
 		c.Sheet, err = s.cfg.Office.Slot(ctx)
 	} else if c.Sheet, err = SheetSecret(in.Body.Sheet); err == nil {
 		c.Shared, err = s.cfg.Office.Takes(ctx, in.Body.Shared)

@@ -8,13 +8,12 @@ import (
 
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/due"
-	"github.com/vungxa/vungxa/node/internal/feature/payload"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
 	"github.com/vungxa/vungxa/node/store/keyring"
 )
 
 // SheetSecret returns a sheet's secret, if it was typed back correctly.
-func SheetSecret(s payload.RecoverySheet) (keyring.Secret, error) {
+func SheetSecret(s RecoverySheet) (keyring.Secret, error) {
 	typed, err := keyring.SheetSecret(s.Typed)
 	if err != nil {
 		return typed, err

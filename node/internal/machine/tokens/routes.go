@@ -4,7 +4,6 @@ import (
 	"context"
 
 	"github.com/vungxa/vungxa/node/internal/base/jsontype"
-	"github.com/vungxa/vungxa/node/internal/feature/payload"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
 	"github.com/vungxa/vungxa/node/schema"
 	"github.com/vungxa/vungxa/node/tokens"
@@ -16,8 +15,8 @@ type tokensAnswer struct {
 }
 
 type tokenCollection struct {
-	ID    string        `json:"id"`
-	Label payload.Label `json:"label"`
+	ID    string         `json:"id"`
+	Label jsontype.Label `json:"label"`
 }
 
 type tokenMade struct {
@@ -54,7 +53,7 @@ func listTokens(book *tokens.Book, pack *schema.Pack) (tokensAnswer, error) {
 	out := tokensAnswer{Tokens: all}
 	for _, c := range pack.Collections {
 		if tokens.Offered(c) {
-			out.Collections = append(out.Collections, tokenCollection{c.ID, payload.Label(c.Label)})
+			out.Collections = append(out.Collections, tokenCollection{c.ID, jsontype.Label(c.Label)})
 		}
 	}
 	return out, err

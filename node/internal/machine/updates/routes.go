@@ -5,7 +5,6 @@ import (
 
 	"github.com/vungxa/vungxa/node/acts"
 	"github.com/vungxa/vungxa/node/internal/base/jsontype"
-	"github.com/vungxa/vungxa/node/internal/feature/payload"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
 	"github.com/vungxa/vungxa/node/schema"
 	"github.com/vungxa/vungxa/node/updates"
@@ -23,13 +22,13 @@ type officeUpdate struct {
 }
 
 type updatingMachine struct {
-	Device string        `json:"device"`
-	Name   string        `json:"name"`
-	State  string        `json:"state" doc:"fetching, waiting, running, failed or back."`
-	Says   payload.Label `json:"says"`
-	Detail string        `json:"detail"`
-	AtMS   int64         `json:"at_ms"`
-	Bytes  int64         `json:"bytes" doc:"Of what it has to fetch."`
+	Device string         `json:"device"`
+	Name   string         `json:"name"`
+	State  string         `json:"state" doc:"fetching, waiting, running, failed or back."`
+	Says   jsontype.Label `json:"says"`
+	Detail string         `json:"detail"`
+	AtMS   int64          `json:"at_ms"`
+	Bytes  int64          `json:"bytes" doc:"Of what it has to fetch."`
 }
 
 // Routes returns the routes of this machine's updates. m is nil if no province sends any.
@@ -61,7 +60,7 @@ func updateState(m *updates.Machine) (officeUpdate, error) {
 	}
 	for _, r := range u.Machines {
 		out.Machines = append(out.Machines, updatingMachine{
-			r.Device, r.Name, string(r.State), payload.Label(r.Text()), r.Detail, r.AtMS, r.Bytes,
+			r.Device, r.Name, string(r.State), jsontype.Label(r.Text()), r.Detail, r.AtMS, r.Bytes,
 		})
 	}
 	return out, err

@@ -1,13 +1,10 @@
 package usbdrive
 
-import (
-	"github.com/vungxa/vungxa/node/internal/base/volumes"
-	"github.com/vungxa/vungxa/node/internal/feature/payload"
-)
+import "github.com/vungxa/vungxa/node/internal/base/volumes"
 
 // Disks returns the built-in disks besides the system's, and then the drives that are plugged in. Except on Windows,
 // both kinds are mounted in the same places, and [Mounted] has them all.
-func Disks() (disks []payload.StickPlace) {
+func Disks() (disks []StickPlace) {
 	for _, root := range volumes.Secondary() {
 		if disk, ok := describe(root); ok {
 			disk.Label = root

@@ -7,7 +7,6 @@ import (
 	"github.com/vungxa/vungxa/internal/drivefs"
 	"github.com/vungxa/vungxa/internal/lazyregexp"
 	"github.com/vungxa/vungxa/node"
-	"github.com/vungxa/vungxa/node/internal/feature/payload"
 	"github.com/vungxa/vungxa/sync/bundle"
 )
 
@@ -66,14 +65,14 @@ func Files(path string, pattern *lazyregexp.Regexp) (names []string, err error) 
 }
 
 // describe returns the drive at a mount point, if it answers and this user can open it.
-func describe(path string) (payload.StickPlace, bool) {
+func describe(path string) (StickPlace, bool) {
 	if drivefs.Place(path).Stalled() {
-		return payload.StickPlace{}, false
+		return StickPlace{}, false
 	}
 	drive, err := bundle.OpenStick(path)
 	if err != nil {
-		return payload.StickPlace{}, false
+		return StickPlace{}, false
 	}
-	place := payload.StickPlace{Path: path, Label: filepath.Base(path), Free: drive.Free()}
+	place := StickPlace{Path: path, Label: filepath.Base(path), Free: drive.Free()}
 	return place, drive.Close() == nil
 }

@@ -12,7 +12,7 @@ import (
 	"github.com/vungxa/vungxa/internal/drivefs"
 	"github.com/vungxa/vungxa/internal/oserr"
 	"github.com/vungxa/vungxa/node"
-	"github.com/vungxa/vungxa/node/internal/feature/payload"
+	"github.com/vungxa/vungxa/node/internal/base/jsontype"
 	"github.com/vungxa/vungxa/sync/bundle"
 	"github.com/vungxa/vungxa/sync/identity"
 	"github.com/vungxa/vungxa/sync/reconcile"
@@ -105,41 +105,41 @@ var explanations = []struct {
 }
 
 // describeExport returns the view model of what was written for some recipients.
-func (s *Service) describeExport(to []crdt.Device, e bundle.Exported, err error) payload.StickWritten {
+func (s *Service) describeExport(to []crdt.Device, e bundle.Exported, err error) StickWritten {
 	var ids []string
 	for _, device := range to {
 		ids = append(ids, device.String())
 	}
-	written := payload.StickWritten{
+	written := StickWritten{
 		Device: strings.Join(ids, ","), Name: strings.Join(s.names(to), ", "),
 		Files: e.Files, Bytes: e.Bytes, Entries: e.Entries, Attachments: e.Whole, More: e.More,
 	}
 	for _, why := range e.Withheld {
-		written.Withheld = append(written.Withheld, payload.Label(node.Text(why)))
+		written.Withheld = append(written.Withheld, jsontype.Label(node.Text(why)))
 	}
 	if err != nil {
-		written.Problem, written.ReadOnly = payload.Trouble(Explain(err)), errors.Is(err, bundle.ErrReadOnly)
+		written.Problem, written.ReadOnly = jsontype.Reason(Explain(err)), errors.Is(err, bundle.ErrReadOnly)
 	}
 	return written
 }
 
 // describeFiles returns the view models of the files on a drive.
-func (s *Service) describeFiles(files []bundle.File) []payload.StickFile {
-	views := make([]payload.StickFile, len(files))
+func (s *Service) describeFiles(files []bundle.File) []StickFile {
+	views := make([]StickFile, len(files))
 	for i, f := range files {
-		view := payload.StickFile{
+		view := StickFile{
 			Name: f.Name, Size: f.Size, ModifiedMS: f.Modified.UnixMilli(),
-			State: string(f.State), Says: payload.Label(s.stateText(f.State)),
+			State: string(f.State), Says: jsontype.Label(s.stateText(f.State)),
 			To: s.names(f.To), Readers: f.Readers, Last: f.Last, Entries: f.Entries,
 		}
 		if f.By != (crdt.Device{}) {
 			view.By, view.Part = cmp.Or(s.cfg.DeviceName(f.By), f.By.String()), f.Part+1
 		}
 		if f.Refusal != nil {
-			view.Refused = append(view.Refused, payload.Label(node.Text(f.Refusal.Reason)))
+			view.Refused = append(view.Refused, jsontype.Label(node.Text(f.Refusal.Reason)))
 		}
 		for _, refused := range f.Took.Answer.Refused {
-			if reason := payload.Label(node.Text(refused.Refusal.Reason)); !slices.Contains(view.Refused, reason) {
+			if reason := jsontype.Label(node.Text(refused.Refusal.Reason)); !slices.Contains(view.Refused, reason) {
 				view.Refused = append(view.Refused, reason)
 			}
 		}

@@ -4,12 +4,10 @@ import (
 	"os"
 	"slices"
 	"strings"
-
-	"github.com/vungxa/vungxa/node/internal/feature/payload"
 )
 
 // Mounted returns the drives that are plugged in.
-func Mounted() (drives []payload.StickPlace) {
+func Mounted() (drives []StickPlace) {
 	table, err := os.ReadFile("/proc/self/mounts")
 	if err != nil {
 		return nil // The user can still type a path.

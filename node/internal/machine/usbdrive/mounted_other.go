@@ -2,14 +2,10 @@
 
 package usbdrive
 
-import (
-	"path/filepath"
-
-	"github.com/vungxa/vungxa/node/internal/feature/payload"
-)
+import "path/filepath"
 
 // Mounted returns the volumes of macOS. On other systems the user types a path.
-func Mounted() (drives []payload.StickPlace) {
+func Mounted() (drives []StickPlace) {
 	names, err := filepath.Glob("/Volumes/*")
 	if err != nil {
 		return nil

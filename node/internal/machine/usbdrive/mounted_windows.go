@@ -1,12 +1,9 @@
 package usbdrive
 
-import (
-	"github.com/vungxa/vungxa/node/internal/base/volumes"
-	"github.com/vungxa/vungxa/node/internal/feature/payload"
-)
+import "github.com/vungxa/vungxa/node/internal/base/volumes"
 
 // Mounted returns the drives that are plugged in.
-func Mounted() (drives []payload.StickPlace) {
+func Mounted() (drives []StickPlace) {
 	for _, root := range volumes.External() {
 		if drive, ok := describe(root); ok {
 			drive.Label = root

@@ -8,7 +8,7 @@ import (
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node"
-	"github.com/vungxa/vungxa/node/internal/feature/payload"
+	"github.com/vungxa/vungxa/node/internal/base/jsontype"
 	"github.com/vungxa/vungxa/sync/bundle"
 )
 
@@ -44,7 +44,7 @@ func (s *Service) takeNotice(drive *bundle.Stick) error {
 
 // leaveNotices answers the files that revoked machines have written, and says so in the result that describes them.
 // drive is nil if nothing may be written to it.
-func (s *Service) leaveNotices(drive *bundle.Stick, files []bundle.File, result *payload.StickSwapped) {
+func (s *Service) leaveNotices(drive *bundle.Stick, files []bundle.File, result *StickSwapped) {
 	answered, revoked := map[crdt.Device]bool{}, map[crdt.Device]node.Text{}
 	for _, f := range files {
 		writer, known := s.cfg.Self.Directory.ByDevice(f.By)
@@ -64,14 +64,14 @@ func (s *Service) leaveNotices(drive *bundle.Stick, files []bundle.File, result 
 		default:
 			revoked[f.By] = noticeLeft
 		}
-		result.Written = slices.DeleteFunc(result.Written, func(w payload.StickWritten) bool {
+		result.Written = slices.DeleteFunc(result.Written, func(w StickWritten) bool {
 			_, failed := w.Problem.Get()
 			return w.Device == f.By.String() && len(w.Files) == 0 && !failed // "Nothing new" would mislead.
 		})
 	}
 	for i, f := range files {
 		if text, isRevoked := revoked[f.By]; isRevoked {
-			result.Files[i].Says = payload.Label(text)
+			result.Files[i].Says = jsontype.Label(text)
 		}
 	}
 }

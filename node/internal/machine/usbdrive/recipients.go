@@ -8,19 +8,18 @@ import (
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/internal/feature/downlink"
-	"github.com/vungxa/vungxa/node/internal/feature/payload"
 	"github.com/vungxa/vungxa/sync/bundle"
 	"github.com/vungxa/vungxa/sync/identity"
 )
 
 // Sticks returns the drives that are plugged in, and the devices that they can be written for.
-func (s *Service) Sticks() (payload.StickPlaces, error) {
+func (s *Service) Sticks() (StickPlaces, error) {
 	recipients, err := s.recipients()
-	return payload.StickPlaces{Ready: s.cfg.Self.Keys.HPKE != nil, Sticks: Mounted(), Readers: recipients}, err
+	return StickPlaces{Ready: s.cfg.Self.Keys.HPKE != nil, Sticks: Mounted(), Readers: recipients}, err
 }
 
 // recipients returns the devices that share a scope with this one, the province first.
-func (s *Service) recipients() (all []payload.StickReader, err error) {
+func (s *Service) recipients() (all []StickReader, err error) {
 	self, syncer := s.cfg.Self, s.cfg.Syncer()
 	connected, reachesProvince := map[crdt.Device]bool{}, false // A connection to one member reaches all of them.
 	for _, peer := range syncer.Peers() {
@@ -31,7 +30,7 @@ func (s *Service) recipients() (all []payload.StickReader, err error) {
 		if c.Device == self.Claims.Device || !slices.ContainsFunc(self.Config.Scopes, c.Covers) || s.cfg.Excluded(c) {
 			continue
 		}
-		r := payload.StickReader{
+		r := StickReader{
 			Device: c.Device.String(), Name: s.cfg.DeviceName(c.Device), Role: s.cfg.RoleNames[c.Role],
 			Connected: connected[c.Device] || reachesProvince && s.cfg.IsMember(c.Device), Key: c.HPKEKey != nil,
 			UsesDrives: syncer.HasSentBundle(c.Device),
@@ -53,7 +52,7 @@ func (s *Service) recipients() (all []payload.StickReader, err error) {
 		all = append(all, r)
 	}
 	propose(all)
-	slices.SortStableFunc(all, func(a, b payload.StickReader) int {
+	slices.SortStableFunc(all, func(a, b StickReader) int {
 		return cmp.Or(-cmp.Compare(a.Role, b.Role), strings.Compare(a.Name, b.Name))
 	})
 	return all, nil
@@ -61,9 +60,9 @@ func (s *Service) recipients() (all []payload.StickReader, err error) {
 
 // propose marks more default recipients: those without a connection, or all if all are connected. A node with many
 // recipients, such as a province, proposes none, because only the user knows where the courier is going.
-func propose(all []payload.StickReader) {
+func propose(all []StickReader) {
 	few := len(all) <= bundle.MaxReaders
-	allConnected := !slices.ContainsFunc(all, func(r payload.StickReader) bool { return !r.Connected })
+	allConnected := !slices.ContainsFunc(all, func(r StickReader) bool { return !r.Connected })
 	for i, r := range all {
 		all[i].Proposed = r.Key && (r.Proposed || few && (!r.Connected || allConnected))
 	}

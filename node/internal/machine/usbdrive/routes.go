@@ -4,7 +4,6 @@ import (
 	"context"
 
 	"github.com/vungxa/vungxa/node"
-	"github.com/vungxa/vungxa/node/internal/feature/payload"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
 	"github.com/vungxa/vungxa/node/schema"
 )
@@ -13,11 +12,11 @@ import (
 // the node's user can open.
 type Drives interface {
 	// Sticks lists the USB drives that are plugged in, and the devices that they can be written for.
-	Sticks() (payload.StickPlaces, error)
+	Sticks() (StickPlaces, error)
 	// InspectStick lists the bundles on a USB drive, and changes nothing.
-	InspectStick(ctx context.Context, path string) (payload.StickContents, error)
+	InspectStick(ctx context.Context, path string) (StickContents, error)
 	// SwapStick imports the bundles for this node, and exports what the recipients lack.
-	SwapStick(ctx context.Context, order payload.StickOrder) (payload.StickSwapped, error)
+	SwapStick(ctx context.Context, order StickOrder) (StickSwapped, error)
 }
 
 type stickInspectInput struct {
@@ -26,7 +25,7 @@ type stickInspectInput struct {
 	}
 }
 
-type stickSwapInput struct{ Body payload.StickOrder }
+type stickSwapInput struct{ Body StickOrder }
 
 // Routes returns the routes that sync by USB drive. drives is nil if this node can't use any.
 func Routes(drives Drives) []route.Route {
@@ -39,23 +38,23 @@ func Routes(drives Drives) []route.Route {
 	return route.Group(route.TagJoining, route.Everywhere,
 		route.New(route.Get("/sticks", schema.Write, "sticks",
 			"Removable disks, and the devices that they can carry to."),
-			func(context.Context, route.Caller, *struct{}) (payload.StickPlaces, error) {
+			func(context.Context, route.Caller, *struct{}) (StickPlaces, error) {
 				if drives == nil {
-					return payload.StickPlaces{}, errNoDrives
+					return StickPlaces{}, errNoDrives
 				}
 				return drives.Sticks()
 			}),
 		route.New(inspect, func(
 			ctx context.Context, _ route.Caller, in *stickInspectInput,
-		) (payload.StickContents, error) {
+		) (StickContents, error) {
 			if drives == nil {
-				return payload.StickContents{}, errNoDrives
+				return StickContents{}, errNoDrives
 			}
 			return drives.InspectStick(ctx, in.Body.Path)
 		}),
-		route.New(swap, func(ctx context.Context, _ route.Caller, in *stickSwapInput) (payload.StickSwapped, error) {
+		route.New(swap, func(ctx context.Context, _ route.Caller, in *stickSwapInput) (StickSwapped, error) {
 			if drives == nil {
-				return payload.StickSwapped{}, errNoDrives
+				return StickSwapped{}, errNoDrives
 			}
 			return drives.SwapStick(ctx, in.Body)
 		}),

@@ -16,8 +16,8 @@ import (
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node/home"
+	"github.com/vungxa/vungxa/node/internal/base/jsontype"
 	"github.com/vungxa/vungxa/node/internal/feature/part"
-	"github.com/vungxa/vungxa/node/internal/feature/payload"
 	"github.com/vungxa/vungxa/sync/bundle"
 	"github.com/vungxa/vungxa/sync/identity"
 	"github.com/vungxa/vungxa/sync/replica"
@@ -111,7 +111,7 @@ func (s *Service) Part() part.Part {
 		Jobs: []part.Job{
 			part.NewJob("bundle-export", s.Export),
 			part.NewJob("bundle-import", s.Import),
-			part.NewJob("bundle-inspect", func(ctx context.Context, r Request) (payload.StickContents, error) {
+			part.NewJob("bundle-inspect", func(ctx context.Context, r Request) (StickContents, error) {
 				return s.InspectStick(ctx, r.Path)
 			}),
 		},
@@ -150,17 +150,17 @@ func (s *Service) withDrive(path string, use func(*bundle.Stick) error) error {
 }
 
 // InspectStick lists what lies on a drive, and changes nothing.
-func (s *Service) InspectStick(_ context.Context, path string) (contents payload.StickContents, err error) {
+func (s *Service) InspectStick(_ context.Context, path string) (contents StickContents, err error) {
 	err = s.withDrive(path, func(drive *bundle.Stick) error {
 		files, err := s.bundles.Inspect(drive)
 		if err != nil {
 			return Explain(err)
 		}
-		contents = payload.StickContents{
+		contents = StickContents{
 			Path: path, Free: drive.Free(), Files: s.describeFiles(files), Asks: s.cfg.JoinRequests(path),
 		}
 		if home.SameDisk(s.cfg.Dir, path) {
-			warning := payload.Label(OwnDisk)
+			warning := jsontype.Label(OwnDisk)
 			contents.Note = &warning
 		}
 		return nil
@@ -169,7 +169,7 @@ func (s *Service) InspectStick(_ context.Context, path string) (contents payload
 }
 
 // SwapStick imports what is addressed to this node, and exports what the recipients lack.
-func (s *Service) SwapStick(ctx context.Context, r payload.StickOrder) (result payload.StickSwapped, err error) {
+func (s *Service) SwapStick(ctx context.Context, r StickOrder) (result StickSwapped, err error) {
 	to, err := s.resolve(r.To)
 	if err != nil {
 		return result, err
@@ -182,7 +182,7 @@ func (s *Service) SwapStick(ctx context.Context, r payload.StickOrder) (result p
 		if err != nil {
 			return Explain(err)
 		}
-		result = payload.StickSwapped{
+		result = StickSwapped{
 			Path: r.Path, Entries: swap.Entries, Receipts: swap.Receipts, Files: s.describeFiles(swap.Files),
 		}
 		for device, exported := range swap.Exported {
@@ -191,14 +191,14 @@ func (s *Service) SwapStick(ctx context.Context, r payload.StickOrder) (result p
 		}
 		s.leaveProof(drive, result.Written)
 		s.leaveNotices(drive, swap.Files, &result)
-		slices.SortFunc(result.Written, func(a, b payload.StickWritten) int { return strings.Compare(a.Name, b.Name) })
+		slices.SortFunc(result.Written, func(a, b StickWritten) int { return strings.Compare(a.Name, b.Name) })
 		return nil
 	})
 	return result, err
 }
 
 // Export writes what the recipients lack, and imports nothing. A failure for one recipient is part of the result.
-func (s *Service) Export(ctx context.Context, r Request) (result payload.StickSwapped, err error) {
+func (s *Service) Export(ctx context.Context, r Request) (result StickSwapped, err error) {
 	to, err := s.resolve(r.To)
 	if err != nil {
 		return result, err
@@ -223,12 +223,12 @@ func (s *Service) Export(ctx context.Context, r Request) (result payload.StickSw
 }
 
 // Import takes in what is addressed to this node, and writes answers if the request asks for them.
-func (s *Service) Import(ctx context.Context, r Request) (result payload.StickSwapped, err error) {
+func (s *Service) Import(ctx context.Context, r Request) (result StickSwapped, err error) {
 	if err := s.cfg.Ready(ctx); err != nil {
 		return result, err
 	}
 	if r.Answer {
-		return s.SwapStick(ctx, payload.StickOrder{Path: r.Path, To: []string{}})
+		return s.SwapStick(ctx, StickOrder{Path: r.Path, To: []string{}})
 	}
 	err = s.withDrive(r.Path, func(drive *bundle.Stick) error {
 		if err := s.takeSmallFiles(ctx, r.Path, drive); err != nil {
@@ -238,7 +238,7 @@ func (s *Service) Import(ctx context.Context, r Request) (result payload.StickSw
 		if err != nil {
 			return Explain(err)
 		}
-		result = payload.StickSwapped{
+		result = StickSwapped{
 			Path: r.Path, Entries: imported.Entries, Receipts: imported.Receipts,
 			Files: s.describeFiles(imported.Files),
 		}
@@ -257,8 +257,8 @@ func (s *Service) takeSmallFiles(ctx context.Context, path string, drive *bundle
 }
 
 // leaveProof adds the office's proof of membership, if files were written for the province.
-func (s *Service) leaveProof(drive *bundle.Stick, written []payload.StickWritten) {
-	forProvince := slices.ContainsFunc(written, func(w payload.StickWritten) bool {
+func (s *Service) leaveProof(drive *bundle.Stick, written []StickWritten) {
+	forProvince := slices.ContainsFunc(written, func(w StickWritten) bool {
 		device, _ := crdt.ParseDevice(w.Device) // What can't be read names no machine.
 		recipient, _ := s.cfg.Self.Directory.ByDevice(device)
 		return len(w.Files) > 0 && recipient.Role == identity.RoleHub

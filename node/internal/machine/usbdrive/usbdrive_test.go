@@ -14,7 +14,7 @@ import (
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/home"
-	"github.com/vungxa/vungxa/node/internal/feature/payload"
+	"github.com/vungxa/vungxa/node/internal/base/jsontype"
 	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/sync/bundle"
 	"github.com/vungxa/vungxa/sync/identity"
@@ -99,7 +99,7 @@ func TestRecipientsNameTheirCommuneAndWhetherTheyUseDrives(t *testing.T) {
 }
 
 func TestNodeWithManyRecipientsProposesNone(t *testing.T) {
-	all := slices.Repeat([]payload.StickReader{{Key: true}}, bundle.MaxReaders+1)
+	all := slices.Repeat([]StickReader{{Key: true}}, bundle.MaxReaders+1)
 	if propose(all); all[0].Proposed {
 		t.Error("a recipient is proposed among too many")
 	}
@@ -180,10 +180,10 @@ func TestNoticeOfRevocationIsWrittenOnlyWithAnAnswer(t *testing.T) {
 		says    node.Text
 		written bool
 	}{{nil, noticeNotWanted, false}, {drive, noticeLeft, true}} {
-		result := payload.StickSwapped{Files: make([]payload.StickFile, 1)}
+		result := StickSwapped{Files: make([]StickFile, 1)}
 		s.leaveNotices(c.drive, []bundle.File{{By: devices["Lost"]}}, &result)
 		_, err := drive.Read(noticeFile(devices["Lost"]))
-		if got := result.Files[0].Says; got != payload.Label(c.says) || (err == nil) != c.written {
+		if got := result.Files[0].Says; got != jsontype.Label(c.says) || (err == nil) != c.written {
 			t.Errorf("got %q and the error %v; want %q and a notice: %v", got.EN, err, c.says.EN, c.written)
 		}
 	}
@@ -202,7 +202,7 @@ func TestOnlyAServerAmongSeveralSaysHowToGetAReadableDrive(t *testing.T) {
 }
 
 func TestAConnectedRecipientWhoseFilesWaitStaysProposed(t *testing.T) {
-	all := []payload.StickReader{
+	all := []StickReader{
 		{Key: true, Connected: true, Proposed: true}, {Key: true, Connected: true}, {Key: true},
 	}
 	if propose(all); !all[0].Proposed || all[1].Proposed || !all[2].Proposed {

@@ -8,10 +8,10 @@ import (
 	"testing"
 
 	"github.com/vungxa/vungxa/node/asks"
+	"github.com/vungxa/vungxa/node/care"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/base/memo"
 	"github.com/vungxa/vungxa/node/internal/feature/part"
-	"github.com/vungxa/vungxa/node/internal/feature/payload"
 	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/journal"
 	"github.com/vungxa/vungxa/node/places"
@@ -27,7 +27,7 @@ type fixture struct {
 	province *asks.Province
 	office   *Office
 
-	last                  payload.BackupNote
+	last                  care.BackupNote
 	unplugged             bool
 	errBackup, errMeasure error
 	backups, lookups      int
@@ -51,7 +51,7 @@ func newFixture(t *testing.T) *fixture {
 		Device: self.Claims.Device, Name: "Box", Dir: t.TempDir(), Journal: &journal.Journal{},
 		Measure:     func() (fleet.Beat, error) { return fleet.Beat{}, f.errMeasure },
 		Damaged:     func() int { return 3 },
-		LastBackup:  func() (payload.BackupNote, error) { f.lookups++; return f.last, nil },
+		LastBackup:  func() (care.BackupNote, error) { f.lookups++; return f.last, nil },
 		Recoverable: func(string) bool { return !f.unplugged },
 		BackUp:      func(context.Context, string) error { f.backups++; return f.errBackup },
 	}, book, &roadmap.Office{Engine: box, Pack: testkit.Pack(t), Now: testkit.Now})
@@ -66,16 +66,16 @@ func (f *fixture) requestBackup() {
 
 func TestBackupIsOnlyRepeatedWhereARecoveryKeyOpensIt(t *testing.T) {
 	f := newFixture(t)
-	beside := payload.BackupNote{To: t.TempDir(), Recovery: true}
+	beside := care.BackupNote{To: t.TempDir(), Recovery: true}
 	for _, c := range []struct {
-		last      payload.BackupNote
+		last      care.BackupNote
 		unplugged bool
 		err       error
 		outcome   string
 		backups   int
 	}{
 		{outcome: asks.NoPlace},
-		{last: payload.BackupNote{To: beside.To}, outcome: asks.NoPlace},
+		{last: care.BackupNote{To: beside.To}, outcome: asks.NoPlace},
 		{last: beside, unplugged: true, outcome: asks.Unplugged},
 		{last: beside, err: errors.New("the disk is full"), outcome: asks.Failed, backups: 1},
 		{last: beside, outcome: asks.SameDisk, backups: 1},
@@ -89,7 +89,7 @@ func TestBackupIsOnlyRepeatedWhereARecoveryKeyOpensIt(t *testing.T) {
 
 func TestRequestedBackupIsMadeOnce(t *testing.T) {
 	f := newFixture(t)
-	f.last = payload.BackupNote{To: t.TempDir(), Recovery: true}
+	f.last = care.BackupNote{To: t.TempDir(), Recovery: true}
 	testkit.Check(t, f.office.run(t.Context()))
 	f.requestBackup()
 	for range 3 {

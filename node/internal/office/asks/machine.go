@@ -9,7 +9,6 @@ import (
 	"github.com/vungxa/vungxa/node/asks"
 	"github.com/vungxa/vungxa/node/care"
 	"github.com/vungxa/vungxa/node/home"
-	"github.com/vungxa/vungxa/node/internal/feature/payload"
 	"github.com/vungxa/vungxa/node/journal"
 	"github.com/vungxa/vungxa/sync/fleet"
 )
@@ -28,7 +27,7 @@ type Machine struct {
 	Damaged func() int
 
 	// LastBackup describes the newest backup. It returns the zero value if there is none.
-	LastBackup func() (payload.BackupNote, error)
+	LastBackup func() (care.BackupNote, error)
 	// Recoverable reports whether a directory holds backups that a recovery key opens.
 	Recoverable func(dir string) bool
 	// BackUp adds a backup to a directory.

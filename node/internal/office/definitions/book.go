@@ -17,7 +17,6 @@ import (
 	"github.com/vungxa/vungxa/node/internal/base/memo"
 	"github.com/vungxa/vungxa/node/internal/feature/downlink"
 	"github.com/vungxa/vungxa/node/internal/feature/part"
-	"github.com/vungxa/vungxa/node/roadmap"
 	"github.com/vungxa/vungxa/node/schema"
 )
 
@@ -32,7 +31,7 @@ type Book struct {
 	// CatchUp waits until this member has applied what the cluster has committed.
 	CatchUp func(context.Context) error
 	// Communes lists all communes of the province, also those that haven't joined.
-	Communes func() ([]roadmap.Commune, error)
+	Communes func() ([]downlink.Commune, error)
 	// MachineName returns the name in a machine's certificate.
 	MachineName func(crdt.Device) string
 	// Program is the version of this program.

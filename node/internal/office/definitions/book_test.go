@@ -12,9 +12,9 @@ import (
 	"github.com/vungxa/vungxa/node/acts"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/imports"
+	"github.com/vungxa/vungxa/node/internal/feature/downlink"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
 	"github.com/vungxa/vungxa/node/internal/testkit"
-	"github.com/vungxa/vungxa/node/roadmap"
 	"github.com/vungxa/vungxa/node/schema"
 )
 
@@ -63,7 +63,7 @@ func TestTheProvinceSeesWhoHasWhichVersion(t *testing.T) {
 	p.world.Sync(p.Node, b.Node) // An older program signs for the version, and doesn't report.
 	equal(t, "after a contact", p.standing(houses), [][2]any{{Using, 1}, {TooOld, 0}, {"", 0}})
 	equal(t, "for the waves", value(p.Outcomes(houses+"/1")),
-		map[string]roadmap.Outcome{codes[0]: {InUse: true}, codes[1]: {}, codes[2]: {}})
+		map[string]downlink.Outcome{codes[0]: {InUse: true}, codes[1]: {}, codes[2]: {}})
 	tooOld := func() int { return len(value(p.TooOld(value(p.Communes())))) }
 	equal(t, "machines that are too old", tooOld(), 1)
 	p.contact(b)

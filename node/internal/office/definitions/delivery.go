@@ -10,7 +10,6 @@ import (
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/base/jsontype"
 	"github.com/vungxa/vungxa/node/internal/feature/downlink"
-	"github.com/vungxa/vungxa/node/roadmap"
 )
 
 // State says how a commune or a machine stands with the newest version that it was sent.
@@ -48,7 +47,7 @@ type Machine struct {
 // survey is what the province knows of all registers in its communes.
 type survey struct {
 	*Book
-	communes []roadmap.Commune
+	communes []downlink.Commune
 	newest   map[place]version
 	reports  map[place]map[string]engine.Placed // by device
 	able     map[string]bool                    // the devices that have ever reported, and our own program
@@ -95,12 +94,12 @@ func (b *Book) surveyRecords() (*survey, error) {
 
 // TooOld counts, for each machine of some communes, the registers whose newest version needs a later program. It needs
 // only the Book's Engine and Program.
-func (b *Book) TooOld(communes []roadmap.Commune) (map[crdt.Device]int, error) {
+func (b *Book) TooOld(communes []downlink.Commune) (map[crdt.Device]int, error) {
 	s, err := b.surveyRecords()
 	if err != nil {
 		return nil, err
 	}
-	byCode, counts := map[string]roadmap.Commune{}, map[crdt.Device]int{}
+	byCode, counts := map[string]downlink.Commune{}, map[crdt.Device]int{}
 	for _, c := range communes {
 		byCode[c.Code] = c
 	}
@@ -134,7 +133,7 @@ func (s *survey) deliveries(register string) (all []Delivery, err error) {
 
 // fill works out a commune's state. Trouble at one machine counts for the commune, but a machine that is merely
 // switched off doesn't.
-func (s *survey) fill(row *Delivery, c roadmap.Commune, sent version) error {
+func (s *survey) fill(row *Delivery, c downlink.Commune, sent version) error {
 	holders, err := s.Unfiltered.HeldBy(Copies, sent.record.ID)
 	if err != nil {
 		return err
@@ -155,7 +154,7 @@ func (s *survey) fill(row *Delivery, c roadmap.Commune, sent version) error {
 
 // machine works out a machine's state. A program from before this feature signs for a version like for any other
 // record, but never reports.
-func (s *survey) machine(device crdt.Device, c roadmap.Commune, sent version, holds bool) Machine {
+func (s *survey) machine(device crdt.Device, c downlink.Commune, sent version, holds bool) Machine {
 	f, report := reportRecords, s.reports[place{sent.Register, c.Code}][device.String()].Values
 	m := Machine{Program: c.Machines[device].Last.Version, Using: int(f.Using.Get(report)), State: Waiting}
 	refused := int(f.Refused.Get(report)) >= sent.Number
@@ -171,7 +170,7 @@ func (s *survey) machine(device crdt.Device, c roadmap.Commune, sent version, ho
 }
 
 // Outcomes tells a rollout what the communes have made of its version. It implements roadmap.Registers.
-func (b *Book) Outcomes(subject string) (map[string]roadmap.Outcome, error) {
+func (b *Book) Outcomes(subject string) (map[string]downlink.Outcome, error) {
 	register, number, _ := strings.Cut(subject, "/")
 	wanted, _ := strconv.Atoi(number)
 	s, err := b.survey()
@@ -179,9 +178,9 @@ func (b *Book) Outcomes(subject string) (map[string]roadmap.Outcome, error) {
 		return nil, err
 	}
 	rows, err := s.deliveries(register)
-	outcomes := map[string]roadmap.Outcome{}
+	outcomes := map[string]downlink.Outcome{}
 	for _, row := range rows {
-		outcome := roadmap.Outcome{InUse: row.Using >= wanted}
+		outcome := downlink.Outcome{InUse: row.Using >= wanted}
 		if row.State == Failed && row.Sent == wanted {
 			outcome.Fault = "Máy của xã không dùng được bản này của sổ."
 		}

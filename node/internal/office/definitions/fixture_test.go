@@ -11,9 +11,9 @@ import (
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node/acts"
+	"github.com/vungxa/vungxa/node/internal/feature/downlink"
 	"github.com/vungxa/vungxa/node/internal/feature/part"
 	"github.com/vungxa/vungxa/node/internal/testkit"
-	"github.com/vungxa/vungxa/node/roadmap"
 	"github.com/vungxa/vungxa/node/schema"
 	"github.com/vungxa/vungxa/sync/fleet"
 )
@@ -147,9 +147,9 @@ func (p *province) bookOf(m *machine) *Book {
 	}
 }
 
-func (p *province) communes() (all []roadmap.Commune, err error) {
+func (p *province) communes() (all []downlink.Commune, err error) {
 	for _, code := range codes {
-		c := roadmap.Commune{Code: code, Machines: map[crdt.Device]fleet.Machine{}}
+		c := downlink.Commune{Code: code, Machines: map[crdt.Device]fleet.Machine{}}
 		for _, m := range p.machines {
 			if m.commune == code {
 				c.Joined, c.Machines[m.ID] = true, fleet.Machine{}

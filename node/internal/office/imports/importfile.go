@@ -21,7 +21,6 @@ import (
 	"github.com/vungxa/vungxa/node/internal/base/jsontype"
 	"github.com/vungxa/vungxa/node/internal/base/listrows"
 	"github.com/vungxa/vungxa/node/internal/feature/downlink"
-	"github.com/vungxa/vungxa/node/internal/feature/payload"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
 	"github.com/vungxa/vungxa/node/internal/office/layouts"
 	"github.com/vungxa/vungxa/node/schema"
@@ -147,13 +146,13 @@ func (h Handlers) importMemory() imports.Memory {
 
 // ImportPreview says how a file would be read.
 type ImportPreview struct {
-	Encoding string                       `json:"encoding" doc:"Empty for a workbook."`
-	Sheets   jsontype.List[string]        `json:"sheets"`
-	Sheet    string                       `json:"sheet"`
-	Header   int                          `json:"header" doc:"The row with the headings; 0: there is none."`
-	Columns  jsontype.List[importColumn]  `json:"columns"`
-	Lacking  jsontype.List[string]        `json:"lacking" doc:"Required fields that no column fills."`
-	Notes    jsontype.List[payload.Label] `json:"notes"`
+	Encoding string                        `json:"encoding" doc:"Empty for a workbook."`
+	Sheets   jsontype.List[string]         `json:"sheets"`
+	Sheet    string                        `json:"sheet"`
+	Header   int                           `json:"header" doc:"The row with the headings; 0: there is none."`
+	Columns  jsontype.List[importColumn]   `json:"columns"`
+	Lacking  jsontype.List[string]         `json:"lacking" doc:"Required fields that no column fills."`
+	Notes    jsontype.List[jsontype.Label] `json:"notes"`
 
 	Layout *listrows.FileLayout `json:"layout,omitempty" doc:"Present if the request has sheets, even none."`
 }
@@ -217,25 +216,25 @@ func PreviewOf(p *imports.Preview) ImportPreview {
 	return out
 }
 
-func importNotes(notes []node.Text) (all jsontype.List[payload.Label]) {
+func importNotes(notes []node.Text) (all jsontype.List[jsontype.Label]) {
 	for _, note := range notes {
-		all = append(all, payload.Label(note))
+		all = append(all, jsontype.Label(note))
 	}
 	return all
 }
 
 // ImportReport is the result of importing a file.
 type ImportReport struct {
-	Rows      int                          `json:"rows"`
-	Created   int                          `json:"created"`
-	Changed   int                          `json:"changed"`
-	Unchanged int                          `json:"unchanged"`
-	Rejected  int                          `json:"rejected"`
-	Repeated  int                          `json:"repeated" doc:"Rows equal to an earlier one."`
-	Held      int                          `json:"held" doc:"Rows that were not applied, because they might undo newer work."`
-	Groups    jsontype.List[importGroup]   `json:"groups" doc:"Every kind of finding, by column."`
-	Notes     jsontype.List[payload.Label] `json:"notes"`
-	Taken     jsontype.List[takenRow]      `json:"taken" doc:"The first rows that are created, changed or unchanged."`
+	Rows      int                           `json:"rows"`
+	Created   int                           `json:"created"`
+	Changed   int                           `json:"changed"`
+	Unchanged int                           `json:"unchanged"`
+	Rejected  int                           `json:"rejected"`
+	Repeated  int                           `json:"repeated" doc:"Rows equal to an earlier one."`
+	Held      int                           `json:"held" doc:"Rows that were not applied, because they might undo newer work."`
+	Groups    jsontype.List[importGroup]    `json:"groups" doc:"Every kind of finding, by column."`
+	Notes     jsontype.List[jsontype.Label] `json:"notes"`
+	Taken     jsontype.List[takenRow]       `json:"taken" doc:"The first rows that are created, changed or unchanged."`
 
 	Layout  *listrows.FileLayout `json:"layout,omitempty" doc:"Present if the request has sheets, even none."`
 	Similar *imports.SimilarRows `json:"similar,omitempty" doc:"Only if the request has similar."`
@@ -256,11 +255,11 @@ type importGroup struct {
 }
 
 type importFinding struct {
-	Row    int           `json:"row"`
-	Value  importValue   `json:"value"`
-	Reason payload.Label `json:"reason"`
-	Record string        `json:"record,omitempty" doc:"The number of a row that might undo newer work."`
-	Stored *string       `json:"stored,omitempty" doc:"What its record has in place of the value."`
+	Row    int            `json:"row"`
+	Value  importValue    `json:"value"`
+	Reason jsontype.Label `json:"reason"`
+	Record string         `json:"record,omitempty" doc:"The number of a row that might undo newer work."`
+	Stored *string        `json:"stored,omitempty" doc:"What its record has in place of the value."`
 }
 
 func (h Handlers) importFile(ctx context.Context, caller route.Caller, in *uploadInput) (*huma.StreamResponse, error) {
@@ -337,7 +336,7 @@ func importReportOf(r *imports.Report) ImportReport {
 
 func importFindingOf(e imports.RowError) importFinding {
 	out := importFinding{
-		Row: e.Row, Value: importValueOf(e.Value.Reveal(), e.Became.Reveal()), Reason: payload.Label(e.Reason),
+		Row: e.Row, Value: importValueOf(e.Value.Reveal(), e.Became.Reveal()), Reason: jsontype.Label(e.Reason),
 		Record: e.Record.Reveal(),
 	}
 	if e.Compared {

@@ -8,7 +8,6 @@ import (
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/base/jsontype"
-	"github.com/vungxa/vungxa/node/internal/feature/payload"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
 	"github.com/vungxa/vungxa/node/internal/office/workspace"
 	"github.com/vungxa/vungxa/node/reception"
@@ -44,7 +43,7 @@ type ImportOutcome struct {
 	Record  string                `json:"record" doc:"The record's id; empty if the row could not be read."`
 	Result  string                `json:"result" enum:"created,changed,unchanged,refused"`
 	Flags   jsontype.List[string] `json:"flags" doc:"Checks that mark the record."`
-	Refusal *payload.Label        `json:"refusal,omitempty" doc:"Why the row was refused; without values."`
+	Refusal *jsontype.Label       `json:"refusal,omitempty" doc:"Why the row was refused; without values."`
 	Fields  []string              `json:"fields,omitempty" nullable:"false" doc:"Those that a refusal is about."`
 
 	Concerns []engine.Concern `json:"concerns,omitempty" nullable:"false" doc:"How the row might undo newer work."`
@@ -108,7 +107,7 @@ func outcomeOf(number int, o engine.Outcome) ImportOutcome {
 	switch {
 	case o.Held:
 		out.Result = "refused"
-		out.Refusal = &payload.Label{VI: "Dòng này có thể ghi đè việc mới hơn.", EN: "the row might undo newer work"}
+		out.Refusal = &jsontype.Label{VI: "Dòng này có thể ghi đè việc mới hơn.", EN: "the row might undo newer work"}
 	case o.Err != nil:
 		out.Result, out.Refusal, out.Fields = "refused", workspace.ReasonOf(o.Err), node.FieldsOf(o.Err)
 	case o.Created:

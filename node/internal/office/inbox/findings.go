@@ -9,7 +9,6 @@ import (
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/base/jsontype"
 	"github.com/vungxa/vungxa/node/internal/feature/findings"
-	"github.com/vungxa/vungxa/node/internal/feature/payload"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
 	"github.com/vungxa/vungxa/node/internal/office/workspace"
 	"github.com/vungxa/vungxa/node/schema"
@@ -19,7 +18,7 @@ import (
 type openFinding struct {
 	ID       string                       `json:"id" doc:"It changes whenever the question or its choices do."`
 	Kind     string                       `json:"kind" doc:"The rule that asks."`
-	Question payload.Label                `json:"question"`
+	Question jsontype.Label               `json:"question"`
 	Records  jsontype.List[findingRecord] `json:"records"`
 	Fields   jsontype.List[string]        `json:"fields" doc:"The first record's conflicts that a choice settles too."`
 	Choices  jsontype.List[findingChoice] `json:"choices" doc:"Empty if it is settled by editing the record."`
@@ -33,9 +32,9 @@ type findingRecord struct {
 }
 
 type findingChoice struct {
-	ID      string         `json:"id"`
-	Text    payload.Label  `json:"text"`
-	Refusal *payload.Label `json:"refusal,omitempty" doc:"Why this officer may not choose it."`
+	ID      string          `json:"id"`
+	Text    jsontype.Label  `json:"text"`
+	Refusal *jsontype.Label `json:"refusal,omitempty" doc:"Why this officer may not choose it."`
 
 	Values map[string]any `json:"values,omitempty" doc:"What the first record will hold, where the choices differ."`
 }
@@ -141,7 +140,7 @@ func (h Handlers) presentFindings(
 	ctx context.Context, open []findings.Finding,
 ) (all jsontype.List[openFinding], err error) {
 	for _, f := range open {
-		out := openFinding{ID: f.ID(), Kind: f.Kind, Question: payload.Label(f.Question), Fields: f.Fields}
+		out := openFinding{ID: f.ID(), Kind: f.Kind, Question: jsontype.Label(f.Question), Fields: f.Fields}
 		for _, r := range f.Records {
 			v, errRecord := involvedRecord(ctx, h.Records, r)
 			c, errCollection := route.Collection(h.Pack(), r.Collection)
@@ -153,10 +152,10 @@ func (h Handlers) presentFindings(
 			})
 		}
 		for _, choice := range f.Choices {
-			offered := findingChoice{ID: choice.ID, Text: payload.Label(choice.Text), Values: choice.Values}
+			offered := findingChoice{ID: choice.ID, Text: jsontype.Label(choice.Text), Values: choice.Values}
 			err := choice.Refusal(ctx, h.Caller(ctx))
 			if refusal, ok := errors.AsType[*node.Error](err); ok {
-				offered.Refusal = new(payload.Label(refusal.Message))
+				offered.Refusal = new(jsontype.Label(refusal.Message))
 			} else if err != nil {
 				return nil, err
 			}

@@ -11,7 +11,6 @@ import (
 	"github.com/vungxa/vungxa/node/internal/base/access"
 	"github.com/vungxa/vungxa/node/internal/base/jsontype"
 	"github.com/vungxa/vungxa/node/internal/feature/findings"
-	"github.com/vungxa/vungxa/node/internal/feature/payload"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
 	"github.com/vungxa/vungxa/node/internal/office/workspace"
 	"github.com/vungxa/vungxa/node/schema"
@@ -69,7 +68,7 @@ type inboxItem struct {
 	Decided    bool                          `json:"decided,omitempty" doc:"Always false: a log has one history."`
 	Twice      bool                          `json:"twice,omitempty" doc:"Of a fork: the device runs in two places, as after a restore."`
 	Wrote      jsontype.List[workspace.Said] `json:"wrote" doc:"Of a late or a refused one: what it says."`
-	Why        *payload.Label                `json:"why,omitempty" doc:"Of a refused one: the reason."`
+	Why        *jsontype.Label               `json:"why,omitempty" doc:"Of a refused one: the reason."`
 	By         string                        `json:"by,omitempty" doc:"Of a refused one: which machine doesn't take it; empty where the province's word hides it."`
 	Gone       bool                          `json:"gone,omitempty" doc:"Of a refused one: its record isn't shown, so a new one is to be made of it."`
 

@@ -6,7 +6,7 @@ import (
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/engine"
-	"github.com/vungxa/vungxa/node/internal/feature/payload"
+	"github.com/vungxa/vungxa/node/internal/base/jsontype"
 )
 
 // This file lists the saves that a peer refuses or the province hides, each with a readable reason, so that they can be
@@ -29,7 +29,7 @@ func (h Handlers) refused(ctx context.Context, cursor string, limit int) (items 
 	found, next, err := h.Unfiltered.Refused(ctx, stuck, cursor, limit)
 	for _, r := range found {
 		item := h.refusedItem(r)
-		why := payload.Label(said[r.Log].Why)
+		why := jsontype.Label(said[r.Log].Why)
 		item.Why, item.By = &why, said[r.Log].Peer
 		items = append(items, item)
 	}
@@ -41,7 +41,7 @@ func (h Handlers) hidden(ctx context.Context, cursor string, limit int) (items [
 	found, next, err := h.Unfiltered.Hidden(ctx, cursor, limit)
 	for _, r := range found {
 		item := h.refusedItem(r)
-		why := payload.Label(hiddenWhys[r.Why])
+		why := jsontype.Label(hiddenWhys[r.Why])
 		item.Why = &why
 		items = append(items, item)
 	}
@@ -59,7 +59,7 @@ func (h Handlers) aside(ctx context.Context, cursor string, limit int) (items []
 	return items, next, err
 }
 
-var asideWhy = payload.Label{
+var asideWhy = jsontype.Label{
 	VI: "Máy đã lưu nội dung này được khôi phục từ bản cũ và không còn giữ nó.", EN: "The device that saved this was set back to an older state, and doesn't have it any more.",
 }
 

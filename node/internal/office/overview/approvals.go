@@ -8,7 +8,7 @@ import (
 
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/base/facts"
-	"github.com/vungxa/vungxa/node/internal/feature/payload"
+	"github.com/vungxa/vungxa/node/internal/base/jsontype"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
 	"github.com/vungxa/vungxa/node/internal/office/workspace"
 	"github.com/vungxa/vungxa/node/registers"
@@ -115,7 +115,7 @@ func (h Handlers) approvalRow(ctx context.Context, a approval) (row leaderRow, e
 		row.Task.NoteOutstanding(a.register, a.view, a.register.Moves[i])
 	}
 	for _, said := range a.queue.Says(a.view.Values) {
-		row.Why = append(row.Why, payload.Label{VI: workspace.Beginning(said.VI), EN: workspace.Beginning(said.EN)})
+		row.Why = append(row.Why, jsontype.Label{VI: workspace.Beginning(said.VI), EN: workspace.Beginning(said.EN)})
 	}
 	row.Steps, err = h.decisions(ctx, a)
 	return row, err

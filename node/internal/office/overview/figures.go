@@ -12,7 +12,6 @@ import (
 	"github.com/vungxa/vungxa/node/internal/base/facts"
 	"github.com/vungxa/vungxa/node/internal/base/jsontype"
 	"github.com/vungxa/vungxa/node/internal/base/officestatus"
-	"github.com/vungxa/vungxa/node/internal/feature/payload"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
 	"github.com/vungxa/vungxa/node/internal/office/workspace"
 	"github.com/vungxa/vungxa/node/overview"
@@ -195,11 +194,11 @@ func (h Handlers) rowBehind(ctx context.Context, hit figures.Hit) (leaderRow, er
 		return leaderRow{}, err
 	}
 	row := h.leaderRow(ctx, c, v)
-	row.Why, row.DateMS = jsontype.List[payload.Label]{payload.Label(hit.In.Name)}, hit.DateMS
+	row.Why, row.DateMS = jsontype.List[jsontype.Label]{jsontype.Label(hit.In.Name)}, hit.DateMS
 	if slices.Contains(hit.In.Mend, "flagged") {
 		row.Why = nil
 		for _, flag := range v.Flags {
-			row.Why = append(row.Why, payload.Label(flag.Message))
+			row.Why = append(row.Why, jsontype.Label(flag.Message))
 		}
 	}
 	mendable := overview.Mend(hit)
@@ -209,18 +208,18 @@ func (h Handlers) rowBehind(ctx context.Context, hit figures.Hit) (leaderRow, er
 			what, row.Task.Outstanding, mendable = facts.NameQuestions(c, open), nil, nil
 		}
 		if what.VI != "" {
-			row.Why = jsontype.List[payload.Label]{payload.Label(node.Textf("thiếu %s", "lacks %s", what))}
+			row.Why = jsontype.List[jsontype.Label]{jsontype.Label(node.Textf("thiếu %s", "lacks %s", what))}
 		}
 	}
 	if facts.Stored(c, v.Values).Reopened != nil { // Its status may then be that of a later month.
-		row.Why = append(row.Why, payload.Label{VI: "đã từng mở lại", EN: "has been reopened"})
+		row.Why = append(row.Why, jsontype.Label{VI: "đã từng mở lại", EN: "has been reopened"})
 	}
 	if extended := h.firstDeadline(c, v); extended != nil {
 		row.Why = append(row.Why, extended...)
 		h.markLateness(&row.Task, c, v)
 	}
 	if len(mendable) > 0 && h.MayStep(ctx) {
-		mend := workspace.PossibleMove{Label: payload.Label{VI: "Sửa", EN: "Mend"}, Offers: mendable, Values: map[string]any{}}
+		mend := workspace.PossibleMove{Label: jsontype.Label{VI: "Sửa", EN: "Mend"}, Offers: mendable, Values: map[string]any{}}
 		for _, name := range mendable {
 			f, _ := c.Field(name)
 			mend.Values[name] = f.Present(v.Values[name])

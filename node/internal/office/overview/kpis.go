@@ -7,7 +7,7 @@ import (
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/base/jsontype"
-	"github.com/vungxa/vungxa/node/internal/feature/payload"
+	"github.com/vungxa/vungxa/node/internal/base/roster"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
 	"github.com/vungxa/vungxa/node/internal/office/workspace"
 	"github.com/vungxa/vungxa/node/schema"
@@ -23,7 +23,7 @@ type KPIHandlers struct {
 	// UnfilteredByToken finds each register's first month, also for a token that covers no register.
 	UnfilteredByToken workspace.Searcher
 	// Coverage lists the machines whose saves the figures may include.
-	Coverage func() (payload.Coverage, error)
+	Coverage func() (roster.Coverage, error)
 }
 
 type kpisInput struct {
@@ -39,28 +39,28 @@ type KpisAnswer struct {
 	Month    string                `json:"month" doc:"The month that the figures are about, such as 2026-11."`
 	Months   jsontype.List[string] `json:"months" doc:"Months that can be asked for, newest first."`
 	Sets     jsontype.List[kpiSet] `json:"sets" doc:"The figures of each register."`
-	Coverage payload.Coverage      `json:"coverage" doc:"Which machines' saves are in the figures."`
+	Coverage roster.Coverage       `json:"coverage" doc:"Which machines' saves are in the figures."`
 }
 
 type kpiSet struct {
 	Collection string                `json:"collection" doc:"The id of its register."`
-	Label      payload.Label         `json:"label" doc:"Its name for people."`
+	Label      jsontype.Label        `json:"label" doc:"Its name for people."`
 	Figures    jsontype.List[figure] `json:"figures" doc:"The register's figures."`
-	DueSource  payload.Label         `json:"due_source" doc:"Where the due moment comes from."`
+	DueSource  jsontype.Label        `json:"due_source" doc:"Where the due moment comes from."`
 }
 
 type figure struct {
-	ID          string        `json:"id" doc:"received, resolved, open, overdue, on_time or undated. resolved includes dropped."`
-	Label       payload.Label `json:"label" doc:"Its name for people."`
-	Unit        string        `json:"unit" enum:"count,share" doc:"A count of records, or a share between 0 and 1."`
-	Value       *float64      `json:"value" doc:"null: not known, which is not 0."`
-	Numerator   *int64        `json:"numerator,omitempty" doc:"Of a share: how many records meet the condition."`
-	Denominator *int64        `json:"denominator,omitempty" doc:"Of a share: how many records were considered."`
+	ID          string         `json:"id" doc:"received, resolved, open, overdue, on_time or undated. resolved includes dropped."`
+	Label       jsontype.Label `json:"label" doc:"Its name for people."`
+	Unit        string         `json:"unit" enum:"count,share" doc:"A count of records, or a share between 0 and 1."`
+	Value       *float64       `json:"value" doc:"null: not known, which is not 0."`
+	Numerator   *int64         `json:"numerator,omitempty" doc:"Of a share: how many records meet the condition."`
+	Denominator *int64         `json:"denominator,omitempty" doc:"Of a share: how many records were considered."`
 }
 
 // figureLabels name the measures of package kpi on screen. kpi.Resolved counts all that has ended, with a result or
 // without, so its label differs from that of the pack's figure resolved.
-var figureLabels = map[kpi.Measure]payload.Label{
+var figureLabels = map[kpi.Measure]jsontype.Label{
 	kpi.Received: {VI: "Tiếp nhận trong tháng", EN: "Received in the month"},
 	kpi.Resolved: {VI: "Kết thúc trong tháng", EN: "Ended in the month"},
 	kpi.Open:     {VI: "Đang giải quyết", EN: "Open"},
@@ -119,28 +119,28 @@ func (h KPIHandlers) kpis(ctx context.Context, _ route.Caller, in *kpisInput) (K
 }
 
 func setOf(c *schema.Collection, f kpi.Figures) kpiSet {
-	out := kpiSet{Collection: c.ID, Label: payload.Label(c.Label), DueSource: dueSource(c)}
+	out := kpiSet{Collection: c.ID, Label: jsontype.Label(c.Label), DueSource: dueSource(c)}
 	for _, d := range kpi.Definitions() {
 		out.Figures = append(out.Figures, figureOf(d, f))
 	}
 	return out
 }
 
-func dueSource(c *schema.Collection) payload.Label {
+func dueSource(c *schema.Collection) jsontype.Label {
 	due, ok := c.Field(c.KPI.Due)
 	if !ok {
-		return payload.Label{
+		return jsontype.Label{
 			VI: "không có trường nào ghi hạn; không tính quá hạn",
 			EN: "no field holds a due date; nothing is overdue",
 		}
 	}
 	if first, ok := c.Field(c.FirstDueField()); ok {
-		return payload.Label{
+		return jsontype.Label{
 			VI: "theo “" + due.Label.VI + "” đã lưu; nếu đã gia hạn thì theo “" + first.Label.VI + "”",
 			EN: "by the stored “" + due.Label.EN + "”, or by “" + first.Label.EN + "” if it was extended",
 		}
 	}
-	return payload.Label{
+	return jsontype.Label{
 		VI: "theo “" + due.Label.VI + "” đã lưu; chưa có bộ tính hạn",
 		EN: "by the stored “" + due.Label.EN + "”; there is no calculator of due dates yet",
 	}

@@ -10,7 +10,6 @@ import (
 	"github.com/vungxa/vungxa/node/internal/base/facts"
 	"github.com/vungxa/vungxa/node/internal/base/jsontype"
 	"github.com/vungxa/vungxa/node/internal/base/steplog"
-	"github.com/vungxa/vungxa/node/internal/feature/payload"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
 	"github.com/vungxa/vungxa/node/internal/office/workspace"
 	"github.com/vungxa/vungxa/node/schema"
@@ -21,7 +20,7 @@ type leaderRow struct {
 	Task    workspace.Task                        `json:"task"`
 	Commune string                                `json:"commune" doc:"Its name, at a province."`
 	DateMS  *int64                                `json:"date_ms" doc:"The date by which a figure counts it."`
-	Why     jsontype.List[payload.Label]          `json:"why" doc:"Why it is in the list."`
+	Why     jsontype.List[jsontype.Label]         `json:"why" doc:"Why it is in the list."`
 	Steps   jsontype.List[workspace.PossibleMove] `json:"steps" doc:"What the officer can do about it here."`
 }
 
@@ -44,13 +43,13 @@ func (h Handlers) leaderRow(ctx context.Context, c *schema.Collection, v *engine
 }
 
 // firstDeadline explains why a record that has been extended is in a list of late ones.
-func (h Handlers) firstDeadline(c *schema.Collection, v *engine.View) jsontype.List[payload.Label] {
+func (h Handlers) firstDeadline(c *schema.Collection, v *engine.View) jsontype.List[jsontype.Label] {
 	state := facts.Stored(c, v.Values)
 	if state.FirstDue == nil || state.Extended == nil {
 		return nil
 	}
 	day := time.UnixMilli(*state.FirstDue).In(h.Pack().Zone()).Format("02/01/2006")
-	return jsontype.List[payload.Label]{{VI: "đã gia hạn, hạn ban đầu " + day, EN: "extended, first due on " + day}}
+	return jsontype.List[jsontype.Label]{{VI: "đã gia hạn, hạn ban đầu " + day, EN: "extended, first due on " + day}}
 }
 
 // markLateness says how far an open record is past its first deadline. In a list of late work, that replaces the
@@ -100,7 +99,7 @@ func (h Handlers) leaderWork(ctx context.Context, work engine.Work) (leaderRows,
 // earlier months stay with whoever held the work then.
 func assigning(c *schema.Collection, v *engine.View) workspace.PossibleMove {
 	button := workspace.PossibleMove{
-		Label: payload.Label{VI: "Phân công", EN: "Assign"},
+		Label: jsontype.Label{VI: "Phân công", EN: "Assign"},
 		Asks:  jsontype.List[string]{c.AssignedField}, Values: map[string]any{},
 	}
 	m, known := c.Move(steplog.Assign)

@@ -10,7 +10,6 @@ import (
 	"github.com/vungxa/vungxa/node/internal/base/communes"
 	"github.com/vungxa/vungxa/node/internal/base/jsontype"
 	"github.com/vungxa/vungxa/node/internal/base/listrows"
-	"github.com/vungxa/vungxa/node/internal/feature/payload"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
 	importroutes "github.com/vungxa/vungxa/node/internal/office/imports"
 	"github.com/vungxa/vungxa/node/portal"
@@ -64,20 +63,20 @@ type lineChoice struct {
 }
 
 type portalImport struct {
-	List     comparisonAnswer             `json:"list" doc:"As it was before. Its missing rows are those to add."`
-	Further  int                          `json:"further" doc:"Lines beyond those listed that have a proposed change."`
-	Sources  jsontype.List[portalSource]  `json:"sources" doc:"The agencies that have rows without a dossier here."`
-	Doubtful jsontype.List[missingRow]    `json:"doubtful" doc:"Rows that may be a deleted, erased or hidden dossier."`
-	Deleted  int                          `json:"deleted" doc:"Rows whose dossier was deleted."`
-	Repeated int                          `json:"repeated" doc:"Rows that equal an earlier one."`
-	Rejected int                          `json:"rejected" doc:"Rows that aren't taken; see the list's faults."`
-	Remarks  jsontype.List[listFault]     `json:"remarks" doc:"The first doubtful values, which are taken."`
-	Notes    jsontype.List[payload.Label] `json:"notes" doc:"About the whole file."`
-	Older    bool                         `json:"older" doc:"A list with later events has been imported."`
-	Added    int                          `json:"added"`
-	Updated  int                          `json:"updated"`
-	Followed int                          `json:"followed,omitempty" doc:"Of those, changed only by a name's meaning."`
-	Stopped  *payload.Label               `json:"stopped,omitempty" doc:"Why it stopped after some were saved."`
+	List     comparisonAnswer              `json:"list" doc:"As it was before. Its missing rows are those to add."`
+	Further  int                           `json:"further" doc:"Lines beyond those listed that have a proposed change."`
+	Sources  jsontype.List[portalSource]   `json:"sources" doc:"The agencies that have rows without a dossier here."`
+	Doubtful jsontype.List[missingRow]     `json:"doubtful" doc:"Rows that may be a deleted, erased or hidden dossier."`
+	Deleted  int                           `json:"deleted" doc:"Rows whose dossier was deleted."`
+	Repeated int                           `json:"repeated" doc:"Rows that equal an earlier one."`
+	Rejected int                           `json:"rejected" doc:"Rows that aren't taken; see the list's faults."`
+	Remarks  jsontype.List[listFault]      `json:"remarks" doc:"The first doubtful values, which are taken."`
+	Notes    jsontype.List[jsontype.Label] `json:"notes" doc:"About the whole file."`
+	Older    bool                          `json:"older" doc:"A list with later events has been imported."`
+	Added    int                           `json:"added"`
+	Updated  int                           `json:"updated"`
+	Followed int                           `json:"followed,omitempty" doc:"Of those, changed only by a name's meaning."`
+	Stopped  *jsontype.Label               `json:"stopped,omitempty" doc:"Why it stopped after some were saved."`
 
 	Preview importroutes.ImportPreview `json:"preview" doc:"Its lacking fields include those that reports need."`
 	Fields  jsontype.List[string]      `json:"fields" doc:"Those that can be chosen for a column."`
@@ -191,7 +190,7 @@ func (h Handlers) describe(ctx context.Context, plan *portal.Plan, out portalImp
 		out.Names = append(out.Names, name)
 	}
 	for _, note := range plan.Notes {
-		out.Notes = append(out.Notes, payload.Label(note))
+		out.Notes = append(out.Notes, jsontype.Label(note))
 	}
 	var err error
 	out.Memory = h.memoryOf(plan)

@@ -11,7 +11,6 @@ import (
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/imports"
 	"github.com/vungxa/vungxa/node/internal/base/jsontype"
-	"github.com/vungxa/vungxa/node/internal/feature/payload"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
 	"github.com/vungxa/vungxa/node/internal/office/workspace"
 	"github.com/vungxa/vungxa/node/portal"
@@ -27,7 +26,7 @@ type Handlers struct {
 	// Save saves values as the routes of records do, but as decided elsewhere. It refuses to change what was signed.
 	Save func(ctx context.Context, collection string, _ engine.Change, values map[string]any) error
 	// Explain logs an error that a handler reports within its answer, and returns what the caller may be told of it.
-	Explain func(operation string, err error) *payload.Label
+	Explain func(operation string, err error) *jsontype.Label
 	// Unfiltered finds deleted and hidden dossiers too, so that a list adds none a second time. It may be nil.
 	Unfiltered Store
 	// Identity returns this machine's ID and its commune's code.
@@ -106,9 +105,9 @@ type statusWord struct {
 }
 
 type listFault struct {
-	Row    int           `json:"row"`
-	Column string        `json:"column"`
-	Reason payload.Label `json:"reason"`
+	Row    int            `json:"row"`
+	Column string         `json:"column"`
+	Reason jsontype.Label `json:"reason"`
 
 	AwaitsWord bool `json:"awaits_word,omitempty" doc:"The row only waits for the meaning of its status."`
 }
@@ -142,7 +141,7 @@ func firstRows(rows []portal.Missing) (first jsontype.List[missingRow]) {
 
 func faultsOf(findings []imports.RowError) (all jsontype.List[listFault]) {
 	for _, f := range findings {
-		all = append(all, listFault{f.Row, f.Column, payload.Label(f.Reason), portal.AwaitsWord(f)})
+		all = append(all, listFault{f.Row, f.Column, jsontype.Label(f.Reason), portal.AwaitsWord(f)})
 	}
 	return all
 }
@@ -180,12 +179,12 @@ type takenRecord struct {
 type takenAnswer struct {
 	Saved   int                         `json:"saved"`
 	Refused jsontype.List[takenRefusal] `json:"refused"`
-	Stopped *payload.Label              `json:"stopped,omitempty" doc:"Why the rest wasn't tried, after some were saved. Without it, all were."`
+	Stopped *jsontype.Label             `json:"stopped,omitempty" doc:"Why the rest wasn't tried, after some were saved. Without it, all were."`
 }
 
 type takenRefusal struct {
-	ID     string        `json:"id"`
-	Reason payload.Label `json:"reason"`
+	ID     string         `json:"id"`
+	Reason jsontype.Label `json:"reason"`
 }
 
 func (h Handlers) takeFromList(ctx context.Context, _ route.Caller, in *takeInput) (takenAnswer, error) {

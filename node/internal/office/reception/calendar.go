@@ -12,7 +12,6 @@ import (
 	"github.com/vungxa/vungxa/node/internal/base/fields"
 	"github.com/vungxa/vungxa/node/internal/base/holidays"
 	"github.com/vungxa/vungxa/node/internal/base/jsontype"
-	"github.com/vungxa/vungxa/node/internal/feature/payload"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
 	"github.com/vungxa/vungxa/node/internal/office/workspace"
 	"github.com/vungxa/vungxa/node/rules"
@@ -33,7 +32,7 @@ type calendarInput struct {
 type calendarDay struct {
 	Day        string               `json:"day"`
 	Work       bool                 `json:"work" doc:"Worked in exchange; else a day off."`
-	Name       payload.Label        `json:"name"`
+	Name       jsontype.Label       `json:"name"`
 	Basis      string               `json:"basis"`
 	Confidence workspace.Confidence `json:"confidence"`
 	From       string               `json:"from" enum:"country,province,office" doc:"Whose day it is. The office's own takes the place of the country's."`
@@ -84,7 +83,7 @@ func (h Handlers) calendar(_ context.Context, _ route.Caller, in *calendarInput)
 	for _, d := range national {
 		if within(d.Day) {
 			days[d.Day] = calendarDay{
-				Day: d.Day, Work: d.Work, Name: payload.Label(d.Label), Basis: d.Source,
+				Day: d.Day, Work: d.Work, Name: jsontype.Label(d.Label), Basis: d.Source,
 				Confidence: workspace.Confidence(d.Confidence), From: "country",
 			}
 		}
@@ -92,7 +91,7 @@ func (h Handlers) calendar(_ context.Context, _ route.Caller, in *calendarInput)
 	for _, w := range words {
 		name := fields.Text("Ten").Get(w.Values)
 		day := calendarDay{
-			Day: w.From, Work: w.Values["LamViec"] == true, Name: payload.Label{VI: name, EN: name},
+			Day: w.From, Work: w.Values["LamViec"] == true, Name: jsontype.Label{VI: name, EN: name},
 			Basis: w.Basis, From: "province",
 		}
 		if !w.Province {

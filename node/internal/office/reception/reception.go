@@ -7,7 +7,6 @@ import (
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/due"
 	"github.com/vungxa/vungxa/node/internal/base/jsontype"
-	"github.com/vungxa/vungxa/node/internal/feature/payload"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
 	"github.com/vungxa/vungxa/node/internal/office/suggest"
 	"github.com/vungxa/vungxa/node/procedures"
@@ -71,25 +70,25 @@ type procedureInput struct {
 
 type procedureAnswer struct {
 	FoundProcedure
-	Who        jsontype.List[string]            `json:"who" doc:"Who may ask for it."`
-	Term       jsontype.Optional[payload.Label] `json:"term" doc:"In words; null where nothing says one: an officer sets the date."`
-	OtherTerms jsontype.List[otherTerm]         `json:"other_terms"`
-	Fees       jsontype.List[fee]               `json:"fees"`
-	Cases      jsontype.List[papersCase]        `json:"cases" doc:"What is handed in, by kind of case; the first is the usual one."`
-	Asks       jsontype.List[question]          `json:"asks" doc:"What has to be asked of the citizen beyond their own data."`
-	Result     string                           `json:"result"`
-	Help       string                           `json:"help"`
-	SeenWith   jsontype.List[FoundProcedure]    `json:"seen_with" doc:"What is often asked for together with it."`
-	Sources    map[string]string                `json:"sources" doc:"Where it is from: of a part, or of all the others (default)."`
-	ReplacedBy jsontype.Optional[replacementOf] `json:"replaced_by"`
+	Who        jsontype.List[string]             `json:"who" doc:"Who may ask for it."`
+	Term       jsontype.Optional[jsontype.Label] `json:"term" doc:"In words; null where nothing says one: an officer sets the date."`
+	OtherTerms jsontype.List[otherTerm]          `json:"other_terms"`
+	Fees       jsontype.List[fee]                `json:"fees"`
+	Cases      jsontype.List[papersCase]         `json:"cases" doc:"What is handed in, by kind of case; the first is the usual one."`
+	Asks       jsontype.List[question]           `json:"asks" doc:"What has to be asked of the citizen beyond their own data."`
+	Result     string                            `json:"result"`
+	Help       string                            `json:"help"`
+	SeenWith   jsontype.List[FoundProcedure]     `json:"seen_with" doc:"What is often asked for together with it."`
+	Sources    map[string]string                 `json:"sources" doc:"Where it is from: of a part, or of all the others (default)."`
+	ReplacedBy jsontype.Optional[replacementOf]  `json:"replaced_by"`
 
 	TermNote         string `json:"term_note,omitempty" doc:"What the term includes, or from when it counts."`
 	PapersIncomplete bool   `json:"papers_incomplete,omitempty" doc:"The source lists more papers than cases has."`
 }
 
 type otherTerm struct {
-	When string        `json:"when"`
-	Term payload.Label `json:"term"`
+	When string         `json:"when"`
+	Term jsontype.Label `json:"term"`
 }
 
 type fee struct {
@@ -141,10 +140,10 @@ func (h Handlers) procedure(_ context.Context, _ route.Caller, in *procedureInpu
 		if err != nil {
 			return procedureAnswer{}, err
 		}
-		words := payload.Label(usual.Text())
+		words := jsontype.Label(usual.Text())
 		out.Term.Value, out.TermNote = &words, p.Term.Note
 		for _, o := range p.Term.If {
-			out.OtherTerms = append(out.OtherTerms, otherTerm{o.When, payload.Label(due.Term{Amount: o.Amount, Unit: o.Unit}.Text())})
+			out.OtherTerms = append(out.OtherTerms, otherTerm{o.When, jsontype.Label(due.Term{Amount: o.Amount, Unit: o.Unit}.Text())})
 		}
 	}
 	for _, f := range p.Fees {
@@ -196,11 +195,11 @@ type dueInput struct {
 }
 
 type dueAnswer struct {
-	DueMS       *int64                           `json:"due_ms" doc:"null: nothing says a term, and an officer sets the date."`
-	Provisional bool                             `json:"provisional" doc:"The days off of a year that it counts aren't known yet."`
-	Steps       jsontype.List[payload.Label]     `json:"steps" doc:"Why it is this date."`
-	Term        jsontype.Optional[payload.Label] `json:"term"`
-	Values      map[string]any                   `json:"values" doc:"What a dossier keeps of it: add them to the values that are saved."`
+	DueMS       *int64                            `json:"due_ms" doc:"null: nothing says a term, and an officer sets the date."`
+	Provisional bool                              `json:"provisional" doc:"The days off of a year that it counts aren't known yet."`
+	Steps       jsontype.List[jsontype.Label]     `json:"steps" doc:"Why it is this date."`
+	Term        jsontype.Optional[jsontype.Label] `json:"term"`
+	Values      map[string]any                    `json:"values" doc:"What a dossier keeps of it: add them to the values that are saved."`
 }
 
 func (h Handlers) due(_ context.Context, _ route.Caller, in *dueInput) (dueAnswer, error) {
@@ -214,10 +213,10 @@ func (h Handlers) due(_ context.Context, _ route.Caller, in *dueInput) (dueAnswe
 	}
 	out := dueAnswer{Provisional: d.Provisional, Values: map[string]any{}}
 	for _, step := range d.Steps {
-		out.Steps = append(out.Steps, payload.Label(step.Says))
+		out.Steps = append(out.Steps, jsontype.Label(step.Says))
 	}
 	if d.Term != nil {
-		ms, words := d.At.UnixMilli(), payload.Label(d.Term.Text())
+		ms, words := d.At.UnixMilli(), jsontype.Label(d.Term.Text())
 		out.DueMS, out.Term.Value = &ms, &words
 	}
 	if c, ok := h.Pack().Collection("dossiers"); ok {

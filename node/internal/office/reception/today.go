@@ -6,7 +6,6 @@ import (
 
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/base/jsontype"
-	"github.com/vungxa/vungxa/node/internal/feature/payload"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
 	"github.com/vungxa/vungxa/node/internal/office/workspace"
 	"github.com/vungxa/vungxa/node/reception"
@@ -97,7 +96,7 @@ func (h Handlers) work(ctx context.Context, officer reception.Officer, in *today
 func (h Handlers) official(collection string) *workspace.PossibleMove {
 	c, _ := h.Pack().Collection(collection)
 	return &workspace.PossibleMove{
-		Label: payload.Label{VI: "Ghi mã trên Cổng", EN: "Enter the official code"},
+		Label: jsontype.Label{VI: "Ghi mã trên Cổng", EN: "Enter the official code"},
 		Asks:  jsontype.List[string]{c.OfficialField}, Values: map[string]any{},
 	}
 }

@@ -9,7 +9,7 @@ import (
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/base/clock"
-	"github.com/vungxa/vungxa/node/internal/feature/payload"
+	"github.com/vungxa/vungxa/node/internal/base/jsontype"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
 )
 
@@ -22,8 +22,8 @@ type DateDecision struct {
 
 // DateRefusal is why a record stays in the list.
 type DateRefusal struct {
-	ID      string        `json:"id"`
-	Message payload.Label `json:"message"`
+	ID      string         `json:"id"`
+	Message jsontype.Label `json:"message"`
 }
 
 // DatesDecided is the outcome of a decision. A record that no longer waits is neither decided nor refused.
@@ -108,7 +108,7 @@ func (d *DatesDecided) add(id string, err error) error {
 		if len(refusal.Fields) > 0 {
 			message = refusal.Fields[0].Message
 		}
-		d.Refused = append(d.Refused, DateRefusal{id, payload.Label(message)})
+		d.Refused = append(d.Refused, DateRefusal{id, jsontype.Label(message)})
 	default:
 		return err
 	}

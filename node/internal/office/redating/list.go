@@ -8,7 +8,7 @@ import (
 
 	"github.com/vungxa/vungxa/node/internal/base/facts"
 	"github.com/vungxa/vungxa/node/internal/base/fields"
-	"github.com/vungxa/vungxa/node/internal/feature/payload"
+	"github.com/vungxa/vungxa/node/internal/base/jsontype"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
 	"github.com/vungxa/vungxa/node/schema"
 )
@@ -18,11 +18,11 @@ const maxRows = 100
 
 // ListedDate is a date as it is recorded, and as it would be after accepting the proposal.
 type ListedDate struct {
-	Field      string        `json:"field" doc:"Empty for a step."`
-	Label      payload.Label `json:"label"`
-	DayOnly    bool          `json:"day_only,omitempty"`
-	RecordedMS int64         `json:"recorded_ms"`
-	ProposedMS int64         `json:"proposed_ms" doc:"The same as recorded_ms if nothing is proposed."`
+	Field      string         `json:"field" doc:"Empty for a step."`
+	Label      jsontype.Label `json:"label"`
+	DayOnly    bool           `json:"day_only,omitempty"`
+	RecordedMS int64          `json:"recorded_ms"`
+	ProposedMS int64          `json:"proposed_ms" doc:"The same as recorded_ms if nothing is proposed."`
 }
 
 // DateAuthor is who saved a listed date, and on which machine.
@@ -161,7 +161,7 @@ func (s *Service) present(r row) (MisdatedRecord, error) {
 		TurnsLate: facts.Stored(c, after).Late && !facts.Stored(c, before).Late, Secret: c.IsSecret(before),
 	}
 	for _, d := range r.dates {
-		listed := ListedDate{Label: payload.Label(d.label(c)), RecordedMS: d.recordedMS(), ProposedMS: d.proposedMS()}
+		listed := ListedDate{Label: jsontype.Label(d.label(c)), RecordedMS: d.recordedMS(), ProposedMS: d.proposedMS()}
 		if d.field != nil {
 			listed.Field, listed.DayOnly = d.field.Name, d.field.Type == schema.Date
 		}
@@ -173,7 +173,7 @@ func (s *Service) present(r row) (MisdatedRecord, error) {
 	for _, f := range c.Fields {
 		if c.IsDeadline(f.Name) && before[f.Name] != nil {
 			out.Deadlines = append(out.Deadlines, ListedDate{
-				Field: f.Name, Label: payload.Label(f.Label), DayOnly: f.Type == schema.Date,
+				Field: f.Name, Label: jsontype.Label(f.Label), DayOnly: f.Type == schema.Date,
 				RecordedMS: momentOf(c, f.Name, before), ProposedMS: momentOf(c, f.Name, after),
 			})
 		}

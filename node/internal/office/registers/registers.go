@@ -7,7 +7,6 @@ import (
 
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/base/jsontype"
-	"github.com/vungxa/vungxa/node/internal/feature/payload"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
 	"github.com/vungxa/vungxa/node/internal/office/workspace"
 	"github.com/vungxa/vungxa/node/registers"
@@ -36,7 +35,7 @@ type linksAnswer struct {
 }
 
 type linkOrigin struct {
-	Label  payload.Label                     `json:"label"`
+	Label  jsontype.Label                    `json:"label"`
 	Record jsontype.Optional[workspace.Task] `json:"record" doc:"null: deleted, not here yet, or not for this officer."`
 }
 
@@ -64,7 +63,7 @@ func (h Handlers) links(ctx context.Context, _ route.Caller, in *workspace.Recor
 		return linksAnswer{}, err
 	}
 	for _, o := range origins {
-		origin := linkOrigin{Label: payload.Label(o.Field.Label)}
+		origin := linkOrigin{Label: jsontype.Label(o.Field.Label)}
 		if from, _ := h.Pack().Collection(o.Field.Link.To); o.View != nil {
 			origin.Record.Value = new(h.TaskWords(from, o.View))
 		}

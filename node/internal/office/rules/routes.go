@@ -6,7 +6,6 @@ import (
 
 	"github.com/vungxa/vungxa/node/internal/base/jsontype"
 	"github.com/vungxa/vungxa/node/internal/feature/downlink"
-	"github.com/vungxa/vungxa/node/internal/feature/payload"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
 	"github.com/vungxa/vungxa/node/roadmap"
 	"github.com/vungxa/vungxa/node/rules"
@@ -137,17 +136,17 @@ type tryRuleInput struct {
 }
 
 type ruleTrialLine struct {
-	Label  payload.Label `json:"label"`
-	Before payload.Label `json:"before"`
-	After  payload.Label `json:"after"`
+	Label  jsontype.Label `json:"label"`
+	Before jsontype.Label `json:"before"`
+	After  jsontype.Label `json:"after"`
 }
 
 type ruleTrial struct {
-	Commune    string                       `json:"commune" doc:"Its name."`
-	ReceivedMS int64                        `json:"received_ms"`
-	Lines      jsontype.List[ruleTrialLine] `json:"lines"`
-	Steps      jsontype.List[payload.Label] `json:"steps" doc:"How the due date is counted with the rule."`
-	Slip       string                       `json:"slip" doc:"A whole HTML document, if the rule is a slip."`
+	Commune    string                        `json:"commune" doc:"Its name."`
+	ReceivedMS int64                         `json:"received_ms"`
+	Lines      jsontype.List[ruleTrialLine]  `json:"lines"`
+	Steps      jsontype.List[jsontype.Label] `json:"steps" doc:"How the due date is counted with the rule."`
+	Slip       string                        `json:"slip" doc:"A whole HTML document, if the rule is a slip."`
 }
 
 func (h Handlers) tryRule(_ context.Context, _ route.Caller, in *tryRuleInput) (ruleTrial, error) {
@@ -168,11 +167,11 @@ func (h Handlers) tryRule(_ context.Context, _ route.Caller, in *tryRuleInput) (
 	out := ruleTrial{Commune: e.Commune.Name, ReceivedMS: tried.Received.UnixMilli(), Slip: tried.Slip}
 	for _, l := range tried.Lines {
 		out.Lines = append(out.Lines, ruleTrialLine{
-			payload.Label(l.Label), payload.Label(l.Before), payload.Label(l.After),
+			jsontype.Label(l.Label), jsontype.Label(l.Before), jsontype.Label(l.After),
 		})
 	}
 	for _, step := range tried.Steps {
-		out.Steps = append(out.Steps, payload.Label(step))
+		out.Steps = append(out.Steps, jsontype.Label(step))
 	}
 	return out, route.At("values.", err)
 }

@@ -8,7 +8,6 @@ import (
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node/acts"
 	"github.com/vungxa/vungxa/node/internal/base/jsontype"
-	"github.com/vungxa/vungxa/node/internal/feature/payload"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
 	"github.com/vungxa/vungxa/node/internal/office/workspace"
 	"github.com/vungxa/vungxa/node/schema"
@@ -77,12 +76,12 @@ type submissionsAnswer struct {
 
 type submitAdapter struct {
 	ID      string                          `json:"id" doc:"Its name and version."`
-	Title   payload.Label                   `json:"title"`
+	Title   jsontype.Label                  `json:"title"`
 	Assumes jsontype.List[submitAssumption] `json:"assumes"`
 }
 
 type submitAssumption struct {
-	Says       payload.Label        `json:"says"`
+	Says       jsontype.Label       `json:"says"`
 	Source     string               `json:"source" doc:"Empty: none was found."`
 	Dated      string               `json:"dated" doc:"When the source was true, or when one was looked for."`
 	Confidence workspace.Confidence `json:"confidence"`
@@ -91,7 +90,7 @@ type submitAssumption struct {
 type submitOverview struct {
 	Settings  submit.Settings           `json:"settings"`
 	ContactMS int64                     `json:"contact_ms" doc:"When a member last dealt with the authority; 0: not since it started."`
-	Trouble   payload.Label             `json:"trouble" doc:"What went wrong then; empty: nothing."`
+	Trouble   jsontype.Label            `json:"trouble" doc:"What went wrong then; empty: nothing."`
 	Counts    map[string]int            `json:"counts" doc:"By state, of dossiers that have had their turn."`
 	Waiting   int                       `json:"waiting" doc:"Dossiers that the province isn't done with."`
 	Open      jsontype.List[submitOpen] `json:"open" doc:"The first of them."`
@@ -107,10 +106,10 @@ type submitOpen struct {
 func (h Handlers) submissions(ctx context.Context, _ route.Caller, _ *struct{}) (submissionsAnswer, error) {
 	var out submissionsAnswer
 	for _, a := range h.Adapters {
-		adapter := submitAdapter{ID: a.ID, Title: payload.Label(a.Title)}
+		adapter := submitAdapter{ID: a.ID, Title: jsontype.Label(a.Title)}
 		for _, x := range a.Assumes {
 			adapter.Assumes = append(adapter.Assumes, submitAssumption{
-				payload.Label(x.Says), x.Source, x.Dated, workspace.Confidence(x.Confidence),
+				jsontype.Label(x.Says), x.Source, x.Dated, workspace.Confidence(x.Confidence),
 			})
 		}
 		out.Adapters = append(out.Adapters, adapter)
@@ -119,7 +118,7 @@ func (h Handlers) submissions(ctx context.Context, _ route.Caller, _ *struct{}) 
 		return out, nil
 	}
 	o, err := h.Sender.Overview(ctx)
-	out.Province = &submitOverview{Settings: o.Settings, ContactMS: o.Contact.AtMS, Trouble: payload.Label(o.Contact.Trouble), Counts: map[string]int{}, Waiting: o.Waiting}
+	out.Province = &submitOverview{Settings: o.Settings, ContactMS: o.Contact.AtMS, Trouble: jsontype.Label(o.Contact.Trouble), Counts: map[string]int{}, Waiting: o.Waiting}
 	for state, n := range o.Counts {
 		out.Province.Counts[string(state)] = n
 	}

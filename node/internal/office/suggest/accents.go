@@ -6,14 +6,13 @@ import (
 	"github.com/vungxa/vungxa/node/infer"
 	"github.com/vungxa/vungxa/node/infer/accents"
 	"github.com/vungxa/vungxa/node/internal/base/jsontype"
-	"github.com/vungxa/vungxa/node/internal/feature/payload"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
 )
 
 // Sureness is the confidence score and the explanation that accompany an automatic suggestion.
 type Sureness struct {
-	Score float64       `json:"score" doc:"How sure the machine is, from 0 to 1."`
-	Why   payload.Label `json:"why"`
+	Score float64        `json:"score" doc:"How sure the machine is, from 0 to 1."`
+	Why   jsontype.Label `json:"why"`
 }
 
 // SurenessOf returns a suggestion's score and explanation, or nil if there is no suggestion.
@@ -21,7 +20,7 @@ func SurenessOf[T any](s *infer.Suggestion[T]) *Sureness {
 	if s == nil {
 		return nil
 	}
-	return &Sureness{s.Score, payload.Label(s.Why)}
+	return &Sureness{s.Score, jsontype.Label(s.Why)}
 }
 
 type accentsInput struct {

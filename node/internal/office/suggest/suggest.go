@@ -14,7 +14,6 @@ import (
 	"github.com/vungxa/vungxa/node/infer/late"
 	"github.com/vungxa/vungxa/node/infer/scan"
 	"github.com/vungxa/vungxa/node/internal/base/jsontype"
-	"github.com/vungxa/vungxa/node/internal/feature/payload"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
 	"github.com/vungxa/vungxa/node/internal/office/workspace"
 	"github.com/vungxa/vungxa/node/schema"
@@ -111,15 +110,15 @@ type recordRef struct {
 }
 
 type delaysAnswer struct {
-	Silent  jsontype.Optional[payload.Label] `json:"silent" doc:"Why there are no chances in this office."`
-	Chances jsontype.List[delay]             `json:"chances" doc:"Of those records that are open and not overdue yet."`
+	Silent  jsontype.Optional[jsontype.Label] `json:"silent" doc:"Why there are no chances in this office."`
+	Chances jsontype.List[delay]              `json:"chances" doc:"Of those records that are open and not overdue yet."`
 }
 
 type delay struct {
-	ID     string        `json:"id"`
-	Level  string        `json:"level" enum:"low,possible,likely"`
-	Chance float64       `json:"chance" doc:"From 0 to 1."`
-	Why    payload.Label `json:"why"`
+	ID     string         `json:"id"`
+	Level  string         `json:"level" enum:"low,possible,likely"`
+	Chance float64        `json:"chance" doc:"From 0 to 1."`
+	Why    jsontype.Label `json:"why"`
 }
 
 // delayModel returns the model that predicts late dossiers. It learns from all records, whatever the caller may see.
@@ -137,7 +136,7 @@ func (h Handlers) suggestDelays(ctx context.Context, _ route.Caller, in *delaysI
 	}
 	var out delaysAnswer
 	if model.Silent != nil {
-		out.Silent.Value = new(payload.Label(*model.Silent))
+		out.Silent.Value = new(jsontype.Label(*model.Silent))
 		return out, nil
 	}
 	for _, name := range in.Body.Records {
@@ -157,7 +156,7 @@ func (h Handlers) suggestDelays(ctx context.Context, _ route.Caller, in *delaysI
 		}
 		if chance := model.Chance(c, v.Values, h.Now()); chance != nil {
 			out.Chances = append(out.Chances, delay{
-				name.ID, string(chance.Value), chance.Score, payload.Label(chance.Why),
+				name.ID, string(chance.Value), chance.Score, jsontype.Label(chance.Why),
 			})
 		}
 	}

@@ -9,7 +9,6 @@ import (
 
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/internal/base/jsontype"
-	"github.com/vungxa/vungxa/node/internal/feature/payload"
 	"github.com/vungxa/vungxa/node/schema"
 )
 
@@ -25,8 +24,8 @@ func (Confidence) Schema(huma.Registry) *huma.Schema {
 }
 
 // ReasonOf returns an error's message in both languages.
-func ReasonOf(err error) *payload.Label {
-	reason := payload.Label(node.Reason(err))
+func ReasonOf(err error) *jsontype.Label {
+	reason := jsontype.Label(node.Reason(err))
 	return &reason
 }
 

@@ -7,7 +7,6 @@ import (
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/base/facts"
 	"github.com/vungxa/vungxa/node/internal/base/jsontype"
-	"github.com/vungxa/vungxa/node/internal/feature/payload"
 	"github.com/vungxa/vungxa/node/reception"
 	"github.com/vungxa/vungxa/node/schema"
 )
@@ -15,7 +14,7 @@ import (
 // PossibleMove is a workflow step that is available for a record in its current state.
 type PossibleMove struct {
 	ID     string                `json:"id" doc:"The step's id, for the path of /moves/{move}."`
-	Label  payload.Label         `json:"label" doc:"Its name for people."`
+	Label  jsontype.Label        `json:"label" doc:"Its name for people."`
 	Asks   jsontype.List[string] `json:"asks" doc:"The fields that the step needs values for."`
 	Offers jsontype.List[string] `json:"offers" doc:"The fields that it may be given values for."`
 	Values map[string]any        `json:"values" doc:"What it writes into the fields that it offers, unless something else is said; null: nothing."`
@@ -25,21 +24,21 @@ type PossibleMove struct {
 	Concludes bool                       `json:"concludes,omitempty" doc:"It signs or finishes."`
 	Warnings  jsontype.List[StepWarning] `json:"warnings,omitempty" doc:"What is outstanding, if it concludes. A page shows it before it takes the step."`
 
-	Reopening *payload.Label `json:"reopening,omitempty" doc:"How the record counts if the step reopens it."`
+	Reopening *jsontype.Label `json:"reopening,omitempty" doc:"How the record counts if the step reopens it."`
 }
 
 // StepWarning is something that speaks against taking a step.
 type StepWarning struct {
-	Title  payload.Label         `json:"title" doc:"What is outstanding."`
-	Text   *payload.Label        `json:"text,omitempty" doc:"Its details."`
+	Title  jsontype.Label        `json:"title" doc:"What is outstanding."`
+	Text   *jsontype.Label       `json:"text,omitempty" doc:"Its details."`
 	Papers jsontype.List[string] `json:"papers,omitempty" doc:"Instead of text: the papers that are missing."`
 }
 
 func warningsBefore(c *schema.Collection, v *engine.View, step *schema.Move) (all []StepWarning) {
 	for _, found := range facts.Outstanding(c, v.Values, step) {
-		warning := StepWarning{Title: payload.Label(found.Title), Papers: found.Papers}
+		warning := StepWarning{Title: jsontype.Label(found.Title), Papers: found.Papers}
 		if found.Text.VI != "" {
-			warning.Text = new(payload.Label(found.Text))
+			warning.Text = new(jsontype.Label(found.Text))
 		}
 		all = append(all, warning)
 	}
@@ -62,7 +61,7 @@ func (w *Workspace) MovesOf(ctx context.Context, c *schema.Collection, v *engine
 }
 
 func (w *Workspace) moveTo(c *schema.Collection, v *engine.View, step reception.Step) PossibleMove {
-	m := PossibleMove{ID: step.ID, Label: payload.Label(step.Label), Asks: step.Asks, Offers: step.May, Values: map[string]any{}, Slip: step.Slip}
+	m := PossibleMove{ID: step.ID, Label: jsontype.Label(step.Label), Asks: step.Asks, Offers: step.May, Values: map[string]any{}, Slip: step.Slip}
 	for name, value := range step.Values {
 		f, _ := c.Field(name)
 		m.Values[name] = f.Present(value)
@@ -78,7 +77,7 @@ func (w *Workspace) moveTo(c *schema.Collection, v *engine.View, step reception.
 	}
 	if step.To != "" && !c.Closed(after) || slices.ContainsFunc(c.Moves, triggers) {
 		if says, ok := facts.DescribeReopening(c, v.Values, w.Desk().Now().UnixMilli()); ok {
-			m.Reopening = new(payload.Label(says))
+			m.Reopening = new(jsontype.Label(says))
 		}
 	}
 	return m

@@ -3,7 +3,6 @@ package workspace
 import (
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/base/jsontype"
-	"github.com/vungxa/vungxa/node/internal/feature/payload"
 	"github.com/vungxa/vungxa/node/reception"
 	"github.com/vungxa/vungxa/node/schema"
 	"github.com/vungxa/vungxa/node/slips"
@@ -11,16 +10,16 @@ import (
 
 // PrintedSlip is a slip that was printed for a record.
 type PrintedSlip struct {
-	Form  string        `json:"form" enum:"receipt,missing,refusal,apology,stop-request,stopped" doc:"Which slip it was."`
-	Title payload.Label `json:"title" doc:"The slip's title."`
-	AtMS  int64         `json:"at_ms" doc:"When it was printed, in Unix milliseconds."`
-	By    string        `json:"by" doc:"The name of the officer who printed it."`
+	Form  string         `json:"form" enum:"receipt,missing,refusal,apology,stop-request,stopped" doc:"Which slip it was."`
+	Title jsontype.Label `json:"title" doc:"The slip's title."`
+	AtMS  int64          `json:"at_ms" doc:"When it was printed, in Unix milliseconds."`
+	By    string         `json:"by" doc:"The name of the officer who printed it."`
 }
 
 // SlipOf returns the view model of a printed slip.
 func SlipOf(p slips.Slip) PrintedSlip {
 	title, _ := slips.TitleOf(p.Form) // a newer program's form has no title
-	return PrintedSlip{p.Form, payload.Label(title), p.Printed.UnixMilli(), p.Values["officer"]}
+	return PrintedSlip{p.Form, jsontype.Label(title), p.Printed.UnixMilli(), p.Values["officer"]}
 }
 
 // PrintedOf lists the slips that were printed for a record.

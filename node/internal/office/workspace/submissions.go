@@ -4,7 +4,7 @@ import (
 	"context"
 
 	"github.com/vungxa/vungxa/node/engine"
-	"github.com/vungxa/vungxa/node/internal/feature/payload"
+	"github.com/vungxa/vungxa/node/internal/base/jsontype"
 	"github.com/vungxa/vungxa/node/submit"
 )
 
@@ -24,7 +24,7 @@ func (w *Workspace) SubmissionOf(ctx context.Context, v *engine.View) (*Submissi
 		Number: st.Number, Reason: st.Reason, Adapter: st.Adapter, AtMS: st.AtMS,
 	}
 	for _, why := range st.Lacks {
-		out.Lacks = append(out.Lacks, payload.Label(why))
+		out.Lacks = append(out.Lacks, jsontype.Label(why))
 	}
 	return out, nil
 }

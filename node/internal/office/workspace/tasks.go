@@ -8,31 +8,30 @@ import (
 	"github.com/vungxa/vungxa/node/internal/base/facts"
 	"github.com/vungxa/vungxa/node/internal/base/fields"
 	"github.com/vungxa/vungxa/node/internal/base/jsontype"
-	"github.com/vungxa/vungxa/node/internal/feature/payload"
 	"github.com/vungxa/vungxa/node/registers"
 	"github.com/vungxa/vungxa/node/schema"
 )
 
 // Task is a record in the list of what has to be done.
 type Task struct {
-	Collection string                           `json:"collection" doc:"The id of its register."`
-	ID         string                           `json:"id" doc:"The record's id."`
-	Version    string                           `json:"version" doc:"The record's version, to send back with a step."`
-	Who        string                           `json:"who" doc:"Its person, such as a dossier's applicant; empty: unknown."`
-	Code       string                           `json:"code" doc:"The record's number, if it has one."`
-	About      string                           `json:"about" doc:"What was asked for, or how it begins."`
-	Status     jsontype.Optional[payload.Label] `json:"status" doc:"The record's status, or null."`
-	Missing    jsontype.List[string]            `json:"missing" doc:"Papers that the citizen still has to bring."`
-	Holder     string                           `json:"holder,omitempty" doc:"The name of who holds it."`
-	HolderLeft string                           `json:"holder_left,omitempty" doc:"Instead of holder: the name of an officer who has left it open."`
-	Department string                           `json:"department,omitempty" doc:"The department that holds it."`
-	Secret     bool                             `json:"secret,omitempty" doc:"Only a few may see it."`
-	Urgent     bool                             `json:"urgent,omitempty" doc:"An officer has marked it as urgent."`
-	Phone      string                           `json:"phone" doc:"The telephone number of the person whom it is about, if it is known."`
-	DueMS      *int64                           `json:"due_ms,omitempty" doc:"Its deadline, in Unix milliseconds."`
-	Due        jsontype.Optional[Mark]          `json:"due" doc:"null: nothing is due."`
-	Next       jsontype.Optional[PossibleMove]  `json:"next" doc:"The step that is most likely next; null: there is none, or the officer may take none. With an empty id, the fields that it asks for are saved as any."`
-	Submission *Submission                      `json:"submission,omitempty" doc:"Its way to the authority; only in the heap official."`
+	Collection string                            `json:"collection" doc:"The id of its register."`
+	ID         string                            `json:"id" doc:"The record's id."`
+	Version    string                            `json:"version" doc:"The record's version, to send back with a step."`
+	Who        string                            `json:"who" doc:"Its person, such as a dossier's applicant; empty: unknown."`
+	Code       string                            `json:"code" doc:"The record's number, if it has one."`
+	About      string                            `json:"about" doc:"What was asked for, or how it begins."`
+	Status     jsontype.Optional[jsontype.Label] `json:"status" doc:"The record's status, or null."`
+	Missing    jsontype.List[string]             `json:"missing" doc:"Papers that the citizen still has to bring."`
+	Holder     string                            `json:"holder,omitempty" doc:"The name of who holds it."`
+	HolderLeft string                            `json:"holder_left,omitempty" doc:"Instead of holder: the name of an officer who has left it open."`
+	Department string                            `json:"department,omitempty" doc:"The department that holds it."`
+	Secret     bool                              `json:"secret,omitempty" doc:"Only a few may see it."`
+	Urgent     bool                              `json:"urgent,omitempty" doc:"An officer has marked it as urgent."`
+	Phone      string                            `json:"phone" doc:"The telephone number of the person whom it is about, if it is known."`
+	DueMS      *int64                            `json:"due_ms,omitempty" doc:"Its deadline, in Unix milliseconds."`
+	Due        jsontype.Optional[Mark]           `json:"due" doc:"null: nothing is due."`
+	Next       jsontype.Optional[PossibleMove]   `json:"next" doc:"The step that is most likely next; null: there is none, or the officer may take none. With an empty id, the fields that it asks for are saved as any."`
+	Submission *Submission                       `json:"submission,omitempty" doc:"Its way to the authority; only in the heap official."`
 
 	Subject  string `json:"subject,omitempty" doc:"Whom a dossier is about: a child, the dead, or the applicant."`
 	Unnamed  bool   `json:"unnamed,omitempty" doc:"It is a dossier whose procedure asks whom it is about, and that name is missing."`
@@ -45,7 +44,7 @@ type Task struct {
 
 	Back *PossibleMove `json:"back,omitempty" doc:"The step that sends the work back, if the next step approves it."`
 
-	Outstanding jsontype.List[payload.Label] `json:"outstanding,omitempty" doc:"A leader's objection, unanswered questions, and an extension that the row's step doesn't decide. With these or missing papers, a list should open the record instead of taking a step."`
+	Outstanding jsontype.List[jsontype.Label] `json:"outstanding,omitempty" doc:"A leader's objection, unanswered questions, and an extension that the row's step doesn't decide. With these or missing papers, a list should open the record instead of taking a step."`
 }
 
 // Mark says how a task stands to its deadline.
@@ -59,15 +58,15 @@ type Mark struct {
 
 // Submission is the status of a dossier's submission to the authority. Sendable means an officer may request it now.
 type Submission struct {
-	State    string                       `json:"state" enum:"unsent,prepared,held,handed,taken,confirmed,refused,unknown,undecided" doc:"held: it wasn't ready when its turn came; taken: accepted, without a number yet; unknown: the answer was lost, and the authority is being asked; undecided: that settles nothing, and a person decides."`
-	On       bool                         `json:"on" doc:"The province takes submissions, as far as this machine has heard."`
-	Sendable bool                         `json:"sendable" doc:"An officer can ask now for it to be submitted."`
-	Code     string                       `json:"code" doc:"Ours, by which the authority is asked."`
-	Number   string                       `json:"number,omitempty" doc:"The authority's."`
-	Reason   string                       `json:"reason,omitempty" doc:"In the authority's words."`
-	Adapter  string                       `json:"adapter,omitempty" doc:"The id of the adapter through which it went."`
-	AtMS     int64                        `json:"at_ms,omitempty" doc:"Of the last handover."`
-	Lacks    jsontype.List[payload.Label] `json:"lacks" doc:"Why it can't go as it is."`
+	State    string                        `json:"state" enum:"unsent,prepared,held,handed,taken,confirmed,refused,unknown,undecided" doc:"held: it wasn't ready when its turn came; taken: accepted, without a number yet; unknown: the answer was lost, and the authority is being asked; undecided: that settles nothing, and a person decides."`
+	On       bool                          `json:"on" doc:"The province takes submissions, as far as this machine has heard."`
+	Sendable bool                          `json:"sendable" doc:"An officer can ask now for it to be submitted."`
+	Code     string                        `json:"code" doc:"Ours, by which the authority is asked."`
+	Number   string                        `json:"number,omitempty" doc:"The authority's."`
+	Reason   string                        `json:"reason,omitempty" doc:"In the authority's words."`
+	Adapter  string                        `json:"adapter,omitempty" doc:"The id of the adapter through which it went."`
+	AtMS     int64                         `json:"at_ms,omitempty" doc:"Of the last handover."`
+	Lacks    jsontype.List[jsontype.Label] `json:"lacks" doc:"Why it can't go as it is."`
 }
 
 // TaskOf returns a record as a task, with its next step if the officer may take one.
@@ -148,12 +147,12 @@ func (w *Workspace) TaskWords(c *schema.Collection, v *engine.View) Task {
 	}
 	if f, ok := c.Field(c.StatusField); ok {
 		if item, ok := w.Pack().CodeLists[f.List].Item(said(f.Name)); ok {
-			words := payload.Label(item.Label)
+			words := jsontype.Label(item.Label)
 			t.Status.Value = &words
 		}
 	}
 	if pending := c.Pending(v.Values); len(pending) > 0 {
-		t.Status.Value = new(payload.Label(pending[0].Label))
+		t.Status.Value = new(jsontype.Label(pending[0].Label))
 	}
 	t.NoteOutstanding(c, v, nil)
 	if m := w.Desk().Mark(c, v.Values); m != nil {
@@ -168,7 +167,7 @@ func (t *Task) NoteOutstanding(c *schema.Collection, v *engine.View, step *schem
 	for _, warning := range facts.Outstanding(c, v.Values, step) {
 		t.Missing = append(t.Missing, warning.Papers...)
 		if note := warning.Note; note.VI != "" {
-			t.Outstanding = append(t.Outstanding, payload.Label{VI: Beginning(note.VI), EN: Beginning(note.EN)})
+			t.Outstanding = append(t.Outstanding, jsontype.Label{VI: Beginning(note.VI), EN: Beginning(note.EN)})
 		}
 	}
 }

@@ -17,8 +17,8 @@ import (
 	"github.com/vungxa/vungxa/node/internal/base/loop"
 	"github.com/vungxa/vungxa/node/internal/base/readonly"
 	"github.com/vungxa/vungxa/node/internal/feature/part"
-	"github.com/vungxa/vungxa/node/internal/feature/payload"
 	"github.com/vungxa/vungxa/node/internal/peers/carrier"
+	"github.com/vungxa/vungxa/node/internal/peers/online"
 	"github.com/vungxa/vungxa/node/internal/peers/ways"
 	"github.com/vungxa/vungxa/node/store"
 	"github.com/vungxa/vungxa/sync/identity"
@@ -85,7 +85,7 @@ type Caller struct {
 	nearby   map[string]string // where discovery has found main machines, by peer key
 	locked   bool              // the main machine said so when it was last asked
 	reports  bool              // heartbeats say so
-	status   *payload.MainMachine
+	status   *MainMachine
 }
 
 // NewCaller returns a Caller that does nothing until its part is opened.
@@ -282,7 +282,7 @@ func (c *Caller) Inherited() *ways.Inherited {
 }
 
 // MainsLink returns what the main machine has last said of its way to the province, or nil.
-func (c *Caller) MainsLink() *payload.ProvinceLink {
+func (c *Caller) MainsLink() *online.ProvinceLink {
 	if c == nil {
 		return nil
 	}

@@ -14,7 +14,7 @@ import (
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/home"
-	"github.com/vungxa/vungxa/node/internal/feature/payload"
+	"github.com/vungxa/vungxa/node/internal/peers/online"
 	"github.com/vungxa/vungxa/node/internal/peers/ways"
 	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/sync/fleet"
@@ -79,7 +79,7 @@ func newOffice(t *testing.T) *office {
 		Directory: o.main.Directory, Peers: func() ([]home.Peer, error) { return o.published, nil },
 		Settings: ways.Settings{Items: testkit.EngineOf(t, o.main), Environment: http.ProxyURL(nil)},
 		Revoked:  func() bool { return o.mainLost }, Speak: func() {},
-		Link: func() *payload.ProvinceLink { return &payload.ProvinceLink{State: "down", SinceMS: 7} },
+		Link: func() *online.ProvinceLink { return &online.ProvinceLink{State: "down", SinceMS: 7} },
 	}
 	o.restart()
 	return o
@@ -175,17 +175,17 @@ func TestAPCCallsAfterFifteenMinutesAndUntilTheMainMachineIsBack(t *testing.T) {
 	o.mainGoes()
 	o.save(crdt.ClassRecords)
 	o.pass(Delay - time.Second)
-	o.wantCalls("", payload.SendingWaiting)
+	o.wantCalls("", SendingWaiting)
 	o.pass(time.Second)
-	o.wantCalls("province:8740", payload.SendingCalling)
+	o.wantCalls("province:8740", SendingCalling)
 	o.connected[o.server.Claims.Device] = true
 	o.pass(0)
-	o.wantCalls("province:8740", payload.SendingDirect)
+	o.wantCalls("province:8740", SendingDirect)
 	o.mainIsBack()
 	o.wantCalls("", "")
 	equal(t, "the inherited settings", o.caller.Inherited() == nil, true)
 	o.mainGoes()
-	o.wantCalls("", payload.SendingWaiting)
+	o.wantCalls("", SendingWaiting)
 }
 
 func TestAPCThatStartsAloneCountsElapsedTimeAndNotItsClock(t *testing.T) {
@@ -194,10 +194,10 @@ func TestAPCThatStartsAloneCountsElapsedTimeAndNotItsClock(t *testing.T) {
 	o.restart()
 	o.now = o.now.AddDate(1, 0, 0)
 	o.pass(time.Minute)
-	o.wantCalls("", payload.SendingWaiting)
+	o.wantCalls("", SendingWaiting)
 	o.now = o.now.AddDate(-18, 0, 0)
 	o.pass(Delay - time.Minute)
-	o.wantCalls("province:8740", payload.SendingCalling)
+	o.wantCalls("province:8740", SendingCalling)
 }
 
 func TestADisasterReportDoesNotWait(t *testing.T) {
@@ -206,22 +206,22 @@ func TestADisasterReportDoesNotWait(t *testing.T) {
 	o.mainGoes()
 	o.pass(time.Minute)
 	o.save(crdt.ClassUrgent)
-	o.wantCalls("province:8740", payload.SendingCalling)
+	o.wantCalls("province:8740", SendingCalling)
 	o.confirm(o.server)
-	o.wantCalls("province:8740", payload.SendingCalling) // The province's acknowledgement is still to come.
+	o.wantCalls("province:8740", SendingCalling) // The province's acknowledgement is still to come.
 	kicks := o.kicks
 	o.save(crdt.ClassUrgent)
 	o.pass(time.Second)
 	equal(t, "calls out of turn for the second report", o.kicks-kicks, 1)
 
 	o.restart()
-	o.wantCalls("", payload.SendingWaiting) // The main machine gets a moment to answer.
+	o.wantCalls("", SendingWaiting) // The main machine gets a moment to answer.
 	o.pass(grace)
-	o.wantCalls("province:8740", payload.SendingCalling)
+	o.wantCalls("province:8740", SendingCalling)
 	o.confirm(o.server)
 	o.restart()
 	o.pass(time.Minute)
-	o.wantCalls("", payload.SendingWaiting)
+	o.wantCalls("", SendingWaiting)
 }
 
 func TestADisasterReportBypassesOnlyAMainMachineThatDoesNotConfirmIt(t *testing.T) {
@@ -236,7 +236,7 @@ func TestADisasterReportBypassesOnlyAMainMachineThatDoesNotConfirmIt(t *testing.
 
 	o.save(crdt.ClassUrgent) // The main machine has lost its power, and the connection doesn't show that yet.
 	o.pass(grace)
-	o.wantCalls("province:8740", payload.SendingCalling)
+	o.wantCalls("province:8740", SendingCalling)
 	o.confirm(o.main)
 	o.wantCalls("", "")
 }
@@ -246,7 +246,7 @@ func TestAPCKeepsToTheMainMachinesWaysAndTerms(t *testing.T) {
 	o.published[1].Thin = "province:8750"
 	o.published[1].Terms = &home.Terms{Hours: []string{"22:00-05:30"}, KiB: 64, RestMinutes: 30}
 	o.mainIsLongGone()
-	o.wantCalls("province:8740", payload.SendingClosed)
+	o.wantCalls("province:8740", SendingClosed)
 	equal(t, "the terms", o.Peers()[1].Terms, replica.Terms{
 		Hours:  []replica.Hours{{From: 22 * time.Hour, To: 330 * time.Minute}},
 		Budget: reconcile.Allowance{Bytes: 64 << 10, Hard: 128 << 10}, Rest: 30 * time.Minute, RecordsOnly: true,
@@ -255,11 +255,11 @@ func TestAPCKeepsToTheMainMachinesWaysAndTerms(t *testing.T) {
 	o.now = o.now.Add(11 * time.Hour)
 	o.pass(0)
 	equal(t, "the page", *o.caller.Status(),
-		payload.MainMachine{Sending: payload.SendingCalling, RecordsOnly: true, Hours: []string{"22:00-05:30"}})
+		MainMachine{Sending: SendingCalling, RecordsOnly: true, Hours: []string{"22:00-05:30"}})
 
 	o.published[1].Address, o.published[1].Terms = "", nil
 	o.mainIsLongGone()
-	o.wantCalls("thin/province:8750", payload.SendingCalling)
+	o.wantCalls("thin/province:8750", SendingCalling)
 	equal(t, "the terms after a change", o.Peers()[1].Terms, replica.Terms{})
 }
 
@@ -289,24 +289,24 @@ func TestSomePCsCallNobody(t *testing.T) {
 		prepare func(*office)
 		sending string
 	}{
-		"the main machine runs an earlier release": {func(*office) {}, payload.SendingNone},
+		"the main machine runs an earlier release": {func(*office) {}, SendingNone},
 		"the office has no province": {func(o *office) {
 			o.published = o.published[:1]
 			o.mainIsBack()
-		}, payload.SendingNone},
+		}, SendingNone},
 		"the server's certificate is unknown": {func(o *office) {
 			stranger := home.Peer{Device: crdt.Device{9}.String(), Address: "stranger:8740"}
 			o.hear(o.main, testkit.Must(publication{Servers: []home.Peer{stranger}}.encode()))
-		}, payload.SendingNone},
+		}, SendingNone},
 		"another PC has published": {func(o *office) {
 			o.hear(o.authority.Certify("other", identity.RoleLaptop, testkit.CommuneScope), o.word(o.self))
-		}, payload.SendingNone},
-		"the PC is revoked": {func(o *office) { o.mainIsBack(); o.revoked = true }, payload.SendingNone},
+		}, SendingNone},
+		"the PC is revoked": {func(o *office) { o.mainIsBack(); o.revoked = true }, SendingNone},
 		"the PC has a server of its own": {func(o *office) {
 			o.self.Config.Peers = []home.Peer{{Device: o.server.Claims.Device.String(), Address: "own:8740"}}
 			o.restart()
 			o.mainIsBack()
-		}, payload.SendingCalling},
+		}, SendingCalling},
 		"the demo has disconnected it": {func(o *office) {
 			o.mainIsBack()
 			check(o.t, o.SetCut(o.main.Claims.Device, true))
@@ -327,7 +327,7 @@ func TestARevokedMainMachineCountsAsAway(t *testing.T) {
 	o.mainLost = true
 	o.mainIsBack()
 	o.pass(Delay)
-	o.wantCalls("province:8740", payload.SendingCalling)
+	o.wantCalls("province:8740", SendingCalling)
 
 	o = newOffice(t)
 	o.mainIsBack()
@@ -335,7 +335,7 @@ func TestARevokedMainMachineCountsAsAway(t *testing.T) {
 	check(t, o.SetCut(o.main.Claims.Device, true))
 	o.mainGoes()
 	o.pass(Delay)
-	o.wantCalls("province:8740", payload.SendingCalling)
+	o.wantCalls("province:8740", SendingCalling)
 }
 
 func TestALockShowsAtOnceAndIsReportedWhenTheCallsAreDue(t *testing.T) {
@@ -398,7 +398,7 @@ func TestAMalformedPublicationLeavesTheLastOne(t *testing.T) {
 	o.hear(o.main, []byte{0x82, 0x18, wordServers, 0x41, '{'})
 	o.mainGoes()
 	o.pass(Delay)
-	o.wantCalls("province:8740", payload.SendingCalling)
+	o.wantCalls("province:8740", SendingCalling)
 }
 
 func TestAMainMachinesAllowanceMakesItsPCsLeaveFilesToIt(t *testing.T) {
@@ -417,7 +417,7 @@ func TestAMainMachinesAllowanceMakesItsPCsLeaveFilesToIt(t *testing.T) {
 func TestAPCHearsWhetherItsMainMachineIsOnlineAndForgetsItAtARestart(t *testing.T) {
 	o := newOffice(t)
 	o.mainIsBack()
-	testkit.Equal(t, "the main machine's link", *o.caller.MainsLink(), payload.ProvinceLink{State: "down", SinceMS: 7})
+	testkit.Equal(t, "the main machine's link", *o.caller.MainsLink(), online.ProvinceLink{State: "down", SinceMS: 7})
 	o.restart()
 	testkit.Equal(t, "after a restart", o.caller.MainsLink(), nil)
 }

@@ -9,7 +9,7 @@ import (
 	"github.com/vungxa/vungxa/crdt/wire"
 	"github.com/vungxa/vungxa/node/home"
 	"github.com/vungxa/vungxa/node/internal/base/ports"
-	"github.com/vungxa/vungxa/node/internal/feature/payload"
+	"github.com/vungxa/vungxa/node/internal/peers/online"
 	"github.com/vungxa/vungxa/sync/fleet"
 )
 
@@ -24,7 +24,7 @@ type publication struct {
 	// Revoked is set by a main machine that knows of its revocation, and so can't pass anything on.
 	Revoked bool `json:"revoked,omitempty"`
 	// Link reports whether the main machine reaches the province now. A PC doesn't store it.
-	Link *payload.ProvinceLink `json:"link,omitempty"`
+	Link *online.ProvinceLink `json:"link,omitempty"`
 }
 
 type message struct {

@@ -12,7 +12,7 @@ import (
 	"github.com/vungxa/vungxa/node/internal/base/loop"
 	"github.com/vungxa/vungxa/node/internal/base/ports"
 	"github.com/vungxa/vungxa/node/internal/feature/part"
-	"github.com/vungxa/vungxa/node/internal/feature/payload"
+	"github.com/vungxa/vungxa/node/internal/peers/online"
 	"github.com/vungxa/vungxa/node/internal/peers/ways"
 	"github.com/vungxa/vungxa/sync/identity"
 	"github.com/vungxa/vungxa/sync/replica"
@@ -27,7 +27,7 @@ type Publisher struct {
 	// Revoked reports whether this machine knows of its own revocation.
 	Revoked func() bool
 	// Link reports whether this machine reaches the province now.
-	Link func() *payload.ProvinceLink
+	Link func() *online.ProvinceLink
 	// PeersChanged returns a channel that is closed when a peer is added, or a connection changes.
 	PeersChanged func() <-chan struct{}
 	// SettingsChanged receives after an administrator has changed the settings.

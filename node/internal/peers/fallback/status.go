@@ -8,7 +8,6 @@ import (
 	"time"
 
 	"github.com/vungxa/vungxa/node/home"
-	"github.com/vungxa/vungxa/node/internal/feature/payload"
 	"github.com/vungxa/vungxa/sync/identity"
 	"github.com/vungxa/vungxa/sync/replica"
 )
@@ -60,7 +59,7 @@ func (c *Caller) nextLook() time.Duration {
 // report updates what the page and the heartbeats say. The province hears of a lock only once the calls are due,
 // because a protected main machine is locked for some minutes on every morning.
 func (c *Caller) report(due bool, usable []home.Peer) {
-	var status *payload.MainMachine
+	var status *MainMachine
 	if (due || !c.timing.connected) && (len(c.mains()) > 0 || len(usable) > 0) {
 		status = c.describe(due, usable)
 	}
@@ -80,8 +79,8 @@ func (c *Caller) report(due bool, usable []home.Peer) {
 	}
 }
 
-func (c *Caller) describe(due bool, usable []home.Peer) *payload.MainMachine {
-	status := &payload.MainMachine{}
+func (c *Caller) describe(due bool, usable []home.Peer) *MainMachine {
+	status := &MainMachine{}
 	isOpen := true
 	if len(usable) > 0 { // An office has the same terms for all servers.
 		status.RecordsOnly = isMetered(usable[0])
@@ -94,23 +93,23 @@ func (c *Caller) describe(due bool, usable []home.Peer) *payload.MainMachine {
 	case slices.ContainsFunc(c.cfg.Syncer().Peers(), func(peer replica.State) bool {
 		return peer.Connected && c.is(peer.Device, identity.RoleHub)
 	}):
-		status.Sending = payload.SendingDirect
+		status.Sending = SendingDirect
 	case c.ownServers:
-		status.Sending = payload.SendingCalling
+		status.Sending = SendingCalling
 	case len(usable) == 0:
-		status.Sending = payload.SendingNone
+		status.Sending = SendingNone
 	case !isOpen:
-		status.Sending = payload.SendingClosed
+		status.Sending = SendingClosed
 	case due:
-		status.Sending = payload.SendingCalling
+		status.Sending = SendingCalling
 	default:
-		status.Sending = payload.SendingWaiting
+		status.Sending = SendingWaiting
 	}
 	return status
 }
 
 // Status returns how this PC's saves travel without the main machine, or nil while that is connected.
-func (c *Caller) Status() *payload.MainMachine {
+func (c *Caller) Status() *MainMachine {
 	if c == nil {
 		return nil
 	}

@@ -12,12 +12,11 @@ import (
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node/internal/base/loop"
 	"github.com/vungxa/vungxa/node/internal/feature/part"
-	"github.com/vungxa/vungxa/node/internal/feature/payload"
 	"github.com/vungxa/vungxa/sync/identity"
 	"github.com/vungxa/vungxa/sync/replica"
 )
 
-// The states of a [payload.ProvinceLink].
+// The states of a [ProvinceLink].
 const (
 	connected  = "connected"
 	unanswered = "unanswered"
@@ -33,7 +32,7 @@ type Watch struct {
 	Peers  func() []replica.State
 	RoleOf func(crdt.Device) (identity.Role, bool)
 	// OfMain returns what the main machine has last said of its own way, or nil.
-	OfMain  func() *payload.ProvinceLink
+	OfMain  func() *ProvinceLink
 	Unsent  func() (count int, oldestMS *int64, err error)
 	Elapsed func() time.Duration
 	// Changed has the changes of the peers and of the records.
@@ -57,7 +56,7 @@ func (w *Watch) Part() part.Part {
 }
 
 // Link returns the present state. It is nil on a nil Watch, which a server has.
-func (w *Watch) Link() *payload.ProvinceLink {
+func (w *Watch) Link() *ProvinceLink {
 	if w == nil {
 		return nil
 	}
@@ -75,7 +74,7 @@ type contact struct {
 }
 
 // way returns the state of the connections, and the peers to which saves go first.
-func (w *Watch) way() (payload.ProvinceLink, contact) {
+func (w *Watch) way() (ProvinceLink, contact) {
 	byRole := map[identity.Role]contact{}
 	for _, peer := range w.Peers() {
 		role, _ := w.RoleOf(peer.Device)
@@ -89,15 +88,15 @@ func (w *Watch) way() (payload.ProvinceLink, contact) {
 	servers, main, said := byRole[identity.RoleHub], byRole[identity.RoleBox], w.OfMain()
 	switch {
 	case servers.connected:
-		return payload.ProvinceLink{State: connected, Refuses: servers.refuses}, servers
+		return ProvinceLink{State: connected, Refuses: servers.refuses}, servers
 	case said != nil && said.State == down:
-		return payload.ProvinceLink{State: down, SinceMS: max(servers.lastMS, said.SinceMS)}, main
+		return ProvinceLink{State: down, SinceMS: max(servers.lastMS, said.SinceMS)}, main
 	case !main.connected:
-		return payload.ProvinceLink{State: down, SinceMS: max(servers.lastMS, main.lastMS)}, main
+		return ProvinceLink{State: down, SinceMS: max(servers.lastMS, main.lastMS)}, main
 	case said != nil && (said.State == connected || said.State == unanswered):
-		return payload.ProvinceLink{State: said.State, Refuses: said.Refuses || main.refuses}, main
+		return ProvinceLink{State: said.State, Refuses: said.Refuses || main.refuses}, main
 	}
-	return payload.ProvinceLink{State: unknown}, main
+	return ProvinceLink{State: unknown}, main
 }
 
 // follow notices a peer that says nothing although a save waits. Any message renews its time, since a backlog may take

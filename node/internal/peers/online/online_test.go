@@ -5,7 +5,6 @@ import (
 	"time"
 
 	"github.com/vungxa/vungxa/crdt"
-	"github.com/vungxa/vungxa/node/internal/feature/payload"
 	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/sync/identity"
 	"github.com/vungxa/vungxa/sync/reconcile"
@@ -13,7 +12,7 @@ import (
 )
 
 type (
-	link  = payload.ProvinceLink
+	link  = ProvinceLink
 	peers = []replica.State
 )
 

@@ -12,7 +12,6 @@ import (
 	"github.com/vungxa/vungxa/node/internal/base/fold"
 	"github.com/vungxa/vungxa/node/internal/base/level"
 	"github.com/vungxa/vungxa/node/internal/feature/part"
-	"github.com/vungxa/vungxa/node/internal/feature/payload"
 	"github.com/vungxa/vungxa/node/members"
 	"github.com/vungxa/vungxa/sync/identity"
 	"github.com/vungxa/vungxa/sync/link"
@@ -70,7 +69,7 @@ func NewAdmin(cfg AdminConfig) *Admin { return &Admin{cfg: cfg, cluster: cfg.Clu
 
 // Part returns the commands and the API for the members.
 func (a *Admin) Part() part.Part {
-	status := func(ctx context.Context, _ struct{}) (payload.ProvinceMembers, error) { return a.Members(ctx) }
+	status := func(ctx context.Context, _ struct{}) (ProvinceMembers, error) { return a.Members(ctx) }
 	return part.Part{
 		Name: "cluster-admin",
 		Jobs: []part.Job{

@@ -9,7 +9,6 @@ import (
 	"time"
 
 	"github.com/vungxa/vungxa/node"
-	"github.com/vungxa/vungxa/node/internal/feature/payload"
 	"github.com/vungxa/vungxa/node/internal/joining/provincejoin"
 	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/members"
@@ -111,8 +110,8 @@ func TestRecoveryIsRefusedOnAMemberThatHoldsLessOrNothing(t *testing.T) {
 	p := newProvince(t)
 	a := NewAdmin(AdminConfig{Cluster: p.openClustered()})
 	check := func(own, other uint64) error {
-		all := []payload.ProvinceMember{{Index: own}, {Index: other}}
-		return a.checkRecoverable(t.Context(), payload.ProvinceMembers{State: stateLost, Members: all})
+		all := []ProvinceMember{{Index: own}, {Index: other}}
+		return a.checkRecoverable(t.Context(), ProvinceMembers{State: stateLost, Members: all})
 	}
 	if check(0, 0) == nil {
 		t.Error("a member without a roster may recover")
@@ -139,9 +138,9 @@ func TestClusterStateFollowsFromTheMembers(t *testing.T) {
 		{"leads joins", 1, 1, "changing"},
 		{"leads", 1, 1, "changing"},
 	} {
-		var all []payload.ProvinceMember
+		var all []ProvinceMember
 		for state := range strings.FieldsSeq(test.members) {
-			all = append(all, payload.ProvinceMember{State: state})
+			all = append(all, ProvinceMember{State: state})
 		}
 		if got := c.clusterState(all, test.voters, test.able); got != test.want {
 			t.Errorf("%s: got %s, want %s", test.members, got, test.want)

@@ -12,7 +12,6 @@ import (
 	"github.com/vungxa/vungxa/node/care"
 	"github.com/vungxa/vungxa/node/internal/base/level"
 	"github.com/vungxa/vungxa/node/internal/feature/part"
-	"github.com/vungxa/vungxa/node/internal/feature/payload"
 	"github.com/vungxa/vungxa/node/internal/machine/rollback"
 	"github.com/vungxa/vungxa/node/ledger"
 	"github.com/vungxa/vungxa/node/members"
@@ -23,7 +22,7 @@ import (
 
 // Recover makes this server the only member, in a new hub epoch, after the majority is lost for good. It returns the
 // members as they were, when the node begins to reopen.
-func (a *Admin) Recover(ctx context.Context, request ChangeRequest) (status payload.ProvinceMembers, err error) {
+func (a *Admin) Recover(ctx context.Context, request ChangeRequest) (status ProvinceMembers, err error) {
 	c := a.cluster
 	key, err := a.openKey(request)
 	if err != nil {
@@ -54,7 +53,7 @@ func (a *Admin) Recover(ctx context.Context, request ChangeRequest) (status payl
 	})
 }
 
-func (a *Admin) checkRecoverable(ctx context.Context, status payload.ProvinceMembers) error {
+func (a *Admin) checkRecoverable(ctx context.Context, status ProvinceMembers) error {
 	if !a.cluster.Clustered() {
 		if _, _, err := a.currentRoster(ctx); errors.Is(err, ErrOutdated) {
 			return nil

@@ -5,16 +5,16 @@ import (
 	"slices"
 
 	"github.com/vungxa/vungxa/node"
-	"github.com/vungxa/vungxa/node/internal/feature/payload"
+	"github.com/vungxa/vungxa/node/internal/base/jsontype"
 	"github.com/vungxa/vungxa/node/members"
 )
 
 // Members polls the members and describes them, this one first. It implements api.Members.
-func (a *Admin) Members(ctx context.Context) (payload.ProvinceMembers, error) {
+func (a *Admin) Members(ctx context.Context) (ProvinceMembers, error) {
 	c := a.cluster
 	reports := c.poll(ctx)
 	roster, _ := c.known()
-	status := payload.ProvinceMembers{Dir: c.cfg.Dir}
+	status := ProvinceMembers{Dir: c.cfg.Dir}
 	voters, able := c.countVoters(reports)
 	for _, peer := range append([]Peer{{Claims: c.self.Claims, address: a.cfg.Desk.SyncAddress()}}, c.Others()...) {
 		device := peer.Device.String()
@@ -23,7 +23,7 @@ func (a *Admin) Members(ctx context.Context) (payload.ProvinceMembers, error) {
 			peer.address = entry.Address
 		}
 		report := reports[device]
-		member := payload.ProvinceMember{
+		member := ProvinceMember{
 			Device: device, Name: peer.Name, Address: peer.address,
 			Here: device == c.device(), State: memberState(entry, report),
 		}
@@ -39,7 +39,7 @@ func (a *Admin) Members(ctx context.Context) (payload.ProvinceMembers, error) {
 	}
 	problem, err := a.cfg.UplinkProblem()
 	if problem != nil {
-		status.Centre = payload.Trouble(&node.Error{Message: *problem})
+		status.Centre = jsontype.Reason(&node.Error{Message: *problem})
 	}
 	return status, err
 }
@@ -72,9 +72,9 @@ func (c *Cluster) MajorityLost() bool {
 const stateLost = "lost"
 
 // clusterState returns the API's word for the whole cluster. Of the members that vote, able ones count for a majority.
-func (c *Cluster) clusterState(all []payload.ProvinceMember, voters, able int) string {
+func (c *Cluster) clusterState(all []ProvinceMember, voters, able int) string {
 	anyIs := func(state string) bool {
-		return slices.ContainsFunc(all, func(m payload.ProvinceMember) bool { return m.State == state })
+		return slices.ContainsFunc(all, func(m ProvinceMember) bool { return m.State == state })
 	}
 	full := 0
 	for _, m := range all {

@@ -8,7 +8,6 @@ import (
 
 	"github.com/vungxa/vungxa/node/acts"
 	"github.com/vungxa/vungxa/node/internal/base/loop"
-	"github.com/vungxa/vungxa/node/internal/feature/payload"
 	"github.com/vungxa/vungxa/node/internal/peers/blocklist"
 	"github.com/vungxa/vungxa/sync/identity"
 )
@@ -66,6 +65,6 @@ func (r *Revoker) revokeAsBlocked(ctx context.Context, machine identity.Claims) 
 	if i >= 0 {
 		by, reason = events[i].By, events[i].Why
 	}
-	_, err = r.Revoke(ctx, by, payload.RevokeOrder{Machine: machine.Device.String(), Reason: reason})
+	_, err = r.Revoke(ctx, by, RevokeOrder{Machine: machine.Device.String(), Reason: reason})
 	return err
 }

@@ -10,20 +10,20 @@ import (
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/base/ports"
-	"github.com/vungxa/vungxa/node/internal/feature/payload"
 	"github.com/vungxa/vungxa/node/internal/joining/provincejoin"
+	"github.com/vungxa/vungxa/node/internal/machine/usbdrive"
 	"github.com/vungxa/vungxa/node/places"
 	"github.com/vungxa/vungxa/node/province"
 	"github.com/vungxa/vungxa/sync/identity"
 )
 
 // Communes reports how far each commune has come in joining.
-func (d *Desk) Communes() (payload.ProvinceCommunes, error) {
+func (d *Desk) Communes() (ProvinceCommunes, error) {
 	all, err := d.List()
 	if err != nil {
-		return payload.ProvinceCommunes{}, err
+		return ProvinceCommunes{}, err
 	}
-	status := payload.ProvinceCommunes{
+	status := ProvinceCommunes{
 		Name: d.Province.Name, Address: d.host(), Key: "away", Ports: FirewallPorts(d.cfg.Self.Config),
 	}
 	if d.isWebOnly() {
@@ -90,21 +90,21 @@ func (d *Desk) officeStates() map[string]officeState {
 }
 
 // admittedSince returns the offices that were certified after a listing was made.
-func (d *Desk) admittedSince(before []province.Standing) (admitted []payload.Admitted, err error) {
+func (d *Desk) admittedSince(before []province.Standing) (admitted []provincejoin.Admitted, err error) {
 	after, err := d.List()
 	for i, now := range after {
 		if was := before[i]; now.State == province.Joined && was.State != province.Joined {
 			if used := now.Newest.Used; used != nil {
 				admitted = append(admitted,
-					payload.Admitted{Code: now.Code, Name: now.Name, Machine: used.Machine, Again: was.JoinedMS != 0})
+					provincejoin.Admitted{Code: now.Code, Name: now.Name, Machine: used.Machine, Again: was.JoinedMS != 0})
 			}
 		}
 	}
 	return admitted, err
 }
 
-func describeCommune(s province.Standing) payload.ProvinceCommune {
-	commune := payload.ProvinceCommune{Code: s.Code, Name: s.Name, State: string(s.State)}
+func describeCommune(s province.Standing) ProvinceCommune {
+	commune := ProvinceCommune{Code: s.Code, Name: s.Name, State: string(s.State)}
 	if s.JoinedMS != 0 {
 		commune.JoinedMS = &s.JoinedMS
 	}
@@ -129,7 +129,7 @@ func (d *Desk) JoinedCommunes() (joined []places.Commune, err error) {
 }
 
 // Invite makes invitations, and remembers the address that they name. by is who asks for them.
-func (d *Desk) Invite(by string, request payload.InviteOrder) (invited payload.Invited, err error) {
+func (d *Desk) Invite(by string, request InviteOrder) (invited Invited, err error) {
 	if err := d.SetHost(request.Address); err != nil {
 		return invited, err
 	}
@@ -180,7 +180,7 @@ func (d *Desk) openInvitations(communes []string) (open []*province.Invitation, 
 
 // Certify takes in the requests on USB drives, and answers those that need no person. With the passphrase, it also
 // certifies all offices that wait, and writes their answers to the drives.
-func (d *Desk) Certify(request payload.CertifyOrder) (result payload.Certifying, err error) {
+func (d *Desk) Certify(request CertifyOrder) (result provincejoin.Certifying, err error) {
 	before, err := d.List()
 	if err != nil {
 		return result, err
@@ -194,9 +194,9 @@ func (d *Desk) Certify(request payload.CertifyOrder) (result payload.Certifying,
 		result.Admitted, result.Certified, err = admitted, len(admitted), errors.Join(err, listErr, explainErr)
 	}()
 	drives := d.cfg.Drives()
-	isNamed := func(drive payload.StickPlace) bool { return drive.Path == request.Stick }
+	isNamed := func(drive usbdrive.StickPlace) bool { return drive.Path == request.Stick }
 	if request.Stick != "" && !slices.ContainsFunc(drives, isNamed) {
-		drives = append(drives, payload.StickPlace{Path: request.Stick})
+		drives = append(drives, usbdrive.StickPlace{Path: request.Stick})
 	}
 	if err := provincejoin.AnswerRequests(d.cfg.Dir, d.Desk, drives, &result); err != nil || request.Passphrase == "" {
 		return result, err

@@ -19,11 +19,11 @@ import (
 	"github.com/vungxa/vungxa/node/internal/base/ports"
 	"github.com/vungxa/vungxa/node/internal/base/readonly"
 	"github.com/vungxa/vungxa/node/internal/feature/part"
-	"github.com/vungxa/vungxa/node/internal/feature/payload"
 	"github.com/vungxa/vungxa/node/internal/joining/admission"
 	"github.com/vungxa/vungxa/node/internal/joining/provincejoin"
 	"github.com/vungxa/vungxa/node/internal/machine/cmdguard"
 	"github.com/vungxa/vungxa/node/internal/machine/rollback"
+	"github.com/vungxa/vungxa/node/internal/machine/usbdrive"
 	"github.com/vungxa/vungxa/node/internal/peers/checkpoints"
 	"github.com/vungxa/vungxa/node/internal/peers/webport"
 	"github.com/vungxa/vungxa/node/internal/server/members"
@@ -67,8 +67,8 @@ type DeskConfig struct {
 	Checkpoints *checkpoints.Follower
 	Writer      *Writer
 	Rollback    *rollback.Service
-	Console     string                      // the audit log's name for whoever uses the command line
-	Drives      func() []payload.StickPlace // returns the USB drives that are plugged in
+	Console     string                       // the audit log's name for whoever uses the command line
+	Drives      func() []usbdrive.StickPlace // returns the USB drives that are plugged in
 	// LastContacts, unless nil, returns when each machine was last in touch, in milliseconds.
 	LastContacts func() map[crdt.Device]int64
 	// MemberInvitation returns the invitation for a new member that has an ID, or nil.
@@ -118,8 +118,8 @@ func (d *Desk) Part() part.Part {
 			Run:     func(context.Context) error { return readonly.Ignore(d.MarkExpired()) },
 		}, d.holdLoop()},
 		Jobs: []part.Job{
-			newJob(jobCommunes, func(struct{}) (payload.ProvinceCommunes, error) { return d.Communes() }),
-			part.NewJob(jobInvite, func(ctx context.Context, r payload.InviteOrder) (payload.Invited, error) {
+			newJob(jobCommunes, func(struct{}) (ProvinceCommunes, error) { return d.Communes() }),
+			part.NewJob(jobInvite, func(ctx context.Context, r InviteOrder) (Invited, error) {
 				return d.Invite(cmp.Or(cmdguard.OperatorOf(ctx).Name, d.cfg.Console), r)
 			}),
 			newJob(CodesJob, d.CodesOf),

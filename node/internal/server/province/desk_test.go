@@ -7,7 +7,6 @@ import (
 
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/internal/feature/part/parttest"
-	"github.com/vungxa/vungxa/node/internal/feature/payload"
 	"github.com/vungxa/vungxa/node/internal/machine/cmdguard"
 	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/province"
@@ -17,7 +16,7 @@ func TestLetterNamesTheChosenHostUntilTheInvitationExpires(t *testing.T) {
 	s := newServer(t)
 	s.Self.Config.Sync = "0.0.0.0:8740"
 	invite := func(host string) error {
-		_, err := s.Desk.Invite("admin", payload.InviteOrder{Communes: []string{testkit.Commune}, Address: host})
+		_, err := s.Desk.Invite("admin", InviteOrder{Communes: []string{testkit.Commune}, Address: host})
 		return err
 	}
 	if err := invite("tinh.example:8741/"); node.CodeOf(err) != node.Invalid {
@@ -36,7 +35,7 @@ func TestLetterNamesTheChosenHostUntilTheInvitationExpires(t *testing.T) {
 		t.Errorf("with another port: %q, %v", code, err)
 	}
 	for by, named := range map[string]bool{"Trần Văn Thử": true, "console:root": false} {
-		_, err := s.Desk.Invite(by, payload.InviteOrder{Communes: []string{testkit.Commune}, Days: province.DaysDefault})
+		_, err := s.Desk.Invite(by, InviteOrder{Communes: []string{testkit.Commune}, Days: province.DaysDefault})
 		testkit.Check(t, err)
 		if letter, err := s.Desk.Letters(nil); err != nil || strings.Contains(letter, by) != named {
 			t.Errorf("the letter names %s: want %v (%v)", by, named, err)
@@ -52,8 +51,8 @@ func TestInviteCommandInvitesInItsOperatorsName(t *testing.T) {
 	s := newServer(t)
 	s.Self.Config.Sync = "0.0.0.0:8740"
 	ctx := cmdguard.WithOperator(t.Context(), cmdguard.Operator{ID: "thu", Name: "Trần Văn Thử"})
-	request := payload.InviteOrder{Communes: []string{testkit.Commune}, Address: "tinh.example"}
-	testkit.Must(parttest.RunWith[payload.Invited](ctx, t, s.Desk.Part(), jobInvite, request))
+	request := InviteOrder{Communes: []string{testkit.Commune}, Address: "tinh.example"}
+	testkit.Must(parttest.RunWith[Invited](ctx, t, s.Desk.Part(), jobInvite, request))
 	if !strings.Contains(testkit.Must(s.Desk.Letters(nil)), "Trần Văn Thử") {
 		t.Error("the letter doesn't name the operator")
 	}

@@ -11,8 +11,8 @@ import (
 	"github.com/vungxa/vungxa/node/home"
 	"github.com/vungxa/vungxa/node/internal/base/loop"
 	"github.com/vungxa/vungxa/node/internal/feature/part"
-	"github.com/vungxa/vungxa/node/internal/feature/payload"
 	"github.com/vungxa/vungxa/node/internal/machine/rollback"
+	"github.com/vungxa/vungxa/node/internal/machine/usbdrive"
 	"github.com/vungxa/vungxa/node/internal/peers/checkpoints"
 	"github.com/vungxa/vungxa/node/internal/server/members"
 	"github.com/vungxa/vungxa/node/internal/testkit"
@@ -62,7 +62,7 @@ func newServerOf(t *testing.T, code string) *server {
 		Dir: dir, Self: self, Store: bare.Store, Cluster: c, Checkpoints: follower,
 		Writer:   &Writer{Self: self, Engine: bare.Engine, Cluster: c, Raft: currentRaft},
 		Rollback: testkit.Must(rollback.Load(rollback.Config{Store: bare.Store, Unfiltered: bare.Engine, Now: now})),
-		Drives:   func() []payload.StickPlace { return nil },
+		Drives:   func() []usbdrive.StickPlace { return nil },
 	})
 	testkit.Check(t, err)
 	keeper, err := health.Open(health.KeeperConfig{

@@ -9,14 +9,14 @@ import (
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/home"
 	"github.com/vungxa/vungxa/node/internal/base/level"
-	"github.com/vungxa/vungxa/node/internal/feature/payload"
+	"github.com/vungxa/vungxa/node/internal/machine/usbdrive"
 	"github.com/vungxa/vungxa/node/province"
 	"github.com/vungxa/vungxa/sync/identity"
 )
 
 // keyFolders returns where the province's sealed key may be: in the data directory, in a folder that a person has
 // named, or on a USB drive that is plugged in.
-func keyFolders(dir, named string, drives []payload.StickPlace) []string {
+func keyFolders(dir, named string, drives []usbdrive.StickPlace) []string {
 	folders := []string{dir}
 	if named != "" {
 		folders = append(folders, named)
@@ -29,7 +29,7 @@ func keyFolders(dir, named string, drives []payload.StickPlace) []string {
 
 // KeyPage returns a page with the key of the province in dir, to be printed for the safe. The sealed key may also
 // be in the named folder, or on one of the drives.
-func KeyPage(dir, named string, drives []payload.StickPlace, passphrase string, rand io.Reader) ([]byte, error) {
+func KeyPage(dir, named string, drives []usbdrive.StickPlace, passphrase string, rand io.Reader) ([]byte, error) {
 	name, public, err := readProvince(dir)
 	if err != nil {
 		return nil, err

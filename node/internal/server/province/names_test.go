@@ -7,7 +7,6 @@ import (
 
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/internal/base/succession"
-	"github.com/vungxa/vungxa/node/internal/feature/payload"
 	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/overview"
 	"github.com/vungxa/vungxa/node/schema"
@@ -30,12 +29,12 @@ func TestRenamedCommuneIsShownAndFoundByItsNewName(t *testing.T) {
 	if err != nil || !maps.Equal(codes, map[string]string{"Xã Núi Mới": code, "nui moi": code}) {
 		t.Errorf("the codes: %v, %v", codes, err)
 	}
-	_, err = s.Desk.Invite("admin", payload.InviteOrder{Communes: []string{code}})
+	_, err = s.Desk.Invite("admin", InviteOrder{Communes: []string{code}})
 	testkit.Check(t, err)
 	if letter, err := s.Desk.Letters(nil); err != nil || !strings.Contains(letter, "Xã Núi Mới") {
 		t.Errorf("the letter of invitation lacks the new name (%v)", err)
 	}
-	revoked, err := s.Revoke(t.Context(), "admin", payload.RevokeOrder{Machine: "Máy xách tay, Xã Núi Mới", Reason: "mất"})
+	revoked, err := s.Revoke(t.Context(), "admin", RevokeOrder{Machine: "Máy xách tay, Xã Núi Mới", Reason: "mất"})
 	if err != nil || revoked.Office != "Xã Núi Mới" {
 		t.Errorf("revoking: %+v, %v", revoked, err)
 	}

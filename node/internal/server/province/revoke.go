@@ -16,7 +16,6 @@ import (
 	"github.com/vungxa/vungxa/node/internal/base/loop"
 	"github.com/vungxa/vungxa/node/internal/base/roster"
 	"github.com/vungxa/vungxa/node/internal/feature/part"
-	"github.com/vungxa/vungxa/node/internal/feature/payload"
 	"github.com/vungxa/vungxa/node/internal/machine/cmdguard"
 	"github.com/vungxa/vungxa/node/internal/peers/checkpoints"
 	"github.com/vungxa/vungxa/node/internal/peers/discovery"
@@ -47,7 +46,7 @@ type Revoker struct {
 
 // Part returns the command and the API for revoking.
 func (r *Revoker) Part() part.Part {
-	revoke := func(ctx context.Context, request payload.RevokeOrder) (payload.Revoked, error) {
+	revoke := func(ctx context.Context, request RevokeOrder) (Revoked, error) {
 		return r.Revoke(ctx, cmp.Or(cmdguard.OperatorOf(ctx).Name, r.Console), request)
 	}
 	return part.Part{
@@ -60,8 +59,8 @@ func (r *Revoker) Part() part.Part {
 // NoRevoker returns the part of a node that can't revoke. province is asked at each command, since an office may join
 // one while it runs.
 func NoRevoker(province func() string) part.Part {
-	refuse := func(context.Context, payload.RevokeOrder) (payload.Revoked, error) {
-		return payload.Revoked{}, CannotRevoke(province())
+	refuse := func(context.Context, RevokeOrder) (Revoked, error) {
+		return Revoked{}, CannotRevoke(province())
 	}
 	return part.Part{Name: "revocation", Jobs: []part.Job{part.NewJob(jobRevoke, refuse)}}
 }
@@ -82,8 +81,8 @@ func CannotRevoke(province string) error {
 
 // Revoke revokes a machine for good, and the office's key too if the machine holds it. by is who asks for it.
 func (r *Revoker) Revoke(
-	ctx context.Context, by string, request payload.RevokeOrder,
-) (result payload.Revoked, err error) {
+	ctx context.Context, by string, request RevokeOrder,
+) (result Revoked, err error) {
 	reason := strings.TrimSpace(request.Reason)
 	if reason == "" {
 		return result, node.Errorf(node.Invalid, "Hãy ghi lý do, ví dụ: mất ở bến xe ngày 3/12.",
@@ -96,7 +95,7 @@ func (r *Revoker) Revoke(
 	if err != nil {
 		return result, err
 	}
-	result = payload.Revoked{Machine: machine.Name, Office: machine.Issuer}
+	result = Revoked{Machine: machine.Name, Office: machine.Issuer}
 	officeKey, devices, err := r.Desk.keyHolders(machine)
 	if err != nil {
 		return result, err
@@ -192,7 +191,7 @@ func communeOf(c identity.Claims) string {
 }
 
 // Machines lists the offices' machines. For a revoked one, it says which others of its office know that.
-func (r *Revoker) Machines() (machines []payload.ProvinceMachine, err error) {
+func (r *Revoker) Machines() (machines []ProvinceMachine, err error) {
 	devices, err := r.Unfiltered.Devices()
 	if err != nil {
 		return nil, err
@@ -210,7 +209,7 @@ func (r *Revoker) Machines() (machines []payload.ProvinceMachine, err error) {
 		if c.Role == identity.RoleHub {
 			continue
 		}
-		machine := payload.ProvinceMachine{
+		machine := ProvinceMachine{
 			Device: c.Device.String(), Name: c.Name, Office: r.Desk.renamed(c).Issuer,
 			Commune: communeOf(c), Main: c.Role == identity.RoleBox, CertifiedMS: certified[c.Device],
 		}

@@ -10,7 +10,6 @@ import (
 
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/internal/feature/part/parttest"
-	"github.com/vungxa/vungxa/node/internal/feature/payload"
 	"github.com/vungxa/vungxa/node/internal/machine/cmdguard"
 	"github.com/vungxa/vungxa/node/internal/peers/checkpoints"
 	"github.com/vungxa/vungxa/node/internal/testkit"
@@ -22,7 +21,7 @@ func TestRevocationEndsTheLogsWhereTheProvinceHoldsThemAndIsAudited(t *testing.T
 	s := newServer(t)
 	segments := testkit.Petition(t, s.laptop)
 	testkit.Check(t, s.Cluster.Commit(t.Context(), segments))
-	request := payload.RevokeOrder{Machine: "may xach tay", Reason: " mất ở bến xe "}
+	request := RevokeOrder{Machine: "may xach tay", Reason: " mất ở bến xe "}
 	_, err := s.Revoke(t.Context(), "admin", request)
 	testkit.Check(t, err)
 	if seq, revoked := s.Unfiltered.Authority(commune).Cut(segments[0].Log); !revoked || seq != segments[0].Last() {
@@ -52,15 +51,15 @@ func TestRevocationEndsTheLogsWhereTheProvinceHoldsThemAndIsAudited(t *testing.T
 func TestRevokeCommandIsAuditedUnderItsOperator(t *testing.T) {
 	s := newServer(t)
 	ctx := cmdguard.WithOperator(t.Context(), cmdguard.Operator{ID: "thu", Name: "Trần Văn Thử"})
-	request := payload.RevokeOrder{Machine: "may xach tay", Reason: "mất ở bến xe"}
-	testkit.Must(parttest.RunWith[payload.Revoked](ctx, t, s.Part(), jobRevoke, request))
+	request := RevokeOrder{Machine: "may xach tay", Reason: "mất ở bến xe"}
+	testkit.Must(parttest.RunWith[Revoked](ctx, t, s.Part(), jobRevoke, request))
 	event := checkpoints.RevocationEvent(testkit.Must(s.AuditLog.List()), s.laptop.Claims.Device)
 	testkit.Equal(t, "the actor", event.By, "Trần Văn Thử")
 }
 
 func TestRevokeRefusesUnclearRequestsAndCurrentMembers(t *testing.T) {
 	s := newServer(t)
-	for request, want := range map[payload.RevokeOrder]node.Code{
+	for request, want := range map[RevokeOrder]node.Code{
 		{Machine: "Máy xách tay", Reason: " "}: node.Invalid,
 		{Machine: "Test", Reason: "mất"}:       node.Invalid, // the office of both machines
 		{Machine: "Máy lạ", Reason: "mất"}:     node.NotFound,
@@ -88,7 +87,7 @@ func TestMainMachinesOfOneNameDifferInWhenTheyWereCertified(t *testing.T) {
 		device := main.Claims.Device.String()
 		wantMS[device], wantText[device] = used.JoinedMS, "Máy chính, Test, certified "+text
 	}
-	_, err := s.Revoke(t.Context(), "admin", payload.RevokeOrder{Machine: "Máy chính", Reason: "hỏng"})
+	_, err := s.Revoke(t.Context(), "admin", RevokeOrder{Machine: "Máy chính", Reason: "hỏng"})
 	var several *node.Error
 	if !errors.As(err, &several) || len(several.Fields) != 2 {
 		t.Fatalf("got %v, want a choice of two machines", err)
@@ -105,7 +104,7 @@ func TestOfficeIsToldToCallTheProvinceThatItHasJoinedSince(t *testing.T) {
 	name := ""
 	p := NoRevoker(func() string { return name })
 	name = "Tỉnh Cao Bằng"
-	_, err := parttest.Run[payload.Revoked](t, p, jobRevoke, payload.RevokeOrder{})
+	_, err := parttest.Run[Revoked](t, p, jobRevoke, RevokeOrder{})
 	if node.CodeOf(err) != node.Conflict || !strings.Contains(node.Reason(err).VI, name) {
 		t.Errorf("got %v", err)
 	}

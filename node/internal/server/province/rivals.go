@@ -6,7 +6,6 @@ import (
 	"slices"
 
 	"github.com/vungxa/vungxa/node"
-	"github.com/vungxa/vungxa/node/internal/feature/payload"
 	"github.com/vungxa/vungxa/node/province"
 	"github.com/vungxa/vungxa/sync/identity"
 )
@@ -171,7 +170,7 @@ func (r *Revoker) RevokeRivals(ctx context.Context, by string, office *province.
 			if kept || m.Waiting || !choice.RevokeRivals {
 				continue
 			}
-			order := payload.RevokeOrder{Machine: m.Device, Reason: "Đã chọn văn phòng khác khi nhận lại sau khôi phục"}
+			order := RevokeOrder{Machine: m.Device, Reason: "Đã chọn văn phòng khác khi nhận lại sau khôi phục"}
 			if _, err := r.Revoke(ctx, by, order); err != nil {
 				return err
 			}

@@ -6,8 +6,8 @@ import (
 	"strings"
 
 	"github.com/vungxa/vungxa/node/acts"
-	"github.com/vungxa/vungxa/node/internal/feature/payload"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
+	"github.com/vungxa/vungxa/node/internal/joining/provincejoin"
 	"github.com/vungxa/vungxa/node/places"
 	"github.com/vungxa/vungxa/node/schema"
 )
@@ -15,18 +15,18 @@ import (
 // Invitations lets a province invite and certify its offices. Only the province's hub implements it.
 type Invitations interface {
 	// Communes returns each commune's progress in joining.
-	Communes() (payload.ProvinceCommunes, error)
+	Communes() (ProvinceCommunes, error)
 	// Invite creates invitations on behalf of the officer by, and remembers the address that they name.
-	Invite(by string, order payload.InviteOrder) (payload.Invited, error)
+	Invite(by string, order InviteOrder) (Invited, error)
 	// Code returns the code on the letter of a commune whose invitation is still valid.
 	Code(commune string) (string, error)
 	// Letters returns a printable document with one page for each commune whose invitation is still valid.
 	Letters(communes []string) (html string, err error)
 	// Certify reads requests from USB drives, certifies all waiting offices, and writes the answers.
-	Certify(order payload.CertifyOrder) (payload.Certifying, error)
+	Certify(order CertifyOrder) (provincejoin.Certifying, error)
 }
 
-type inviteInput struct{ Body payload.InviteOrder }
+type inviteInput struct{ Body InviteOrder }
 
 type lettersInput struct {
 	Body struct {
@@ -43,14 +43,14 @@ func InvitationRoutes(desk Invitations) []route.Route {
 	return route.Group(route.TagFleet, route.Servers,
 		route.New(route.Get("/province", schema.Manage, "province",
 			"The province's communes: who has joined, who waits, whose invitation is old."),
-			func(context.Context, route.Caller, *struct{}) (payload.ProvinceCommunes, error) {
+			func(context.Context, route.Caller, *struct{}) (ProvinceCommunes, error) {
 				return desk.Communes()
 			}),
 		route.New(route.Post("/province/invitations", schema.Manage, "invite",
 			"Invite communes, each by a code of its own. One that nobody has used is replaced."),
-			func(_ context.Context, caller route.Caller, in *inviteInput) (payload.Invited, error) {
+			func(_ context.Context, caller route.Caller, in *inviteInput) (Invited, error) {
 				return desk.Invite(caller.Officer.Name, in.Body)
-			}, route.Audit(acts.Invite, func(_ *inviteInput, out payload.Invited) string {
+			}, route.Audit(acts.Invite, func(_ *inviteInput, out Invited) string {
 				return communeNames(out.Communes)
 			})),
 		route.New(route.Post("/province/letters", schema.Manage, "letters",
@@ -62,10 +62,10 @@ func InvitationRoutes(desk Invitations) []route.Route {
 		route.New(route.Post("/province/certify", schema.Manage, "certify",
 			"Certify the offices that wait, also those that ask by a USB drive."),
 			func(
-				_ context.Context, _ route.Caller, in *struct{ Body payload.CertifyOrder },
-			) (payload.Certifying, error) {
+				_ context.Context, _ route.Caller, in *struct{ Body CertifyOrder },
+			) (provincejoin.Certifying, error) {
 				return desk.Certify(in.Body)
-			}, route.Audit(acts.Certify, func(_ *struct{ Body payload.CertifyOrder }, out payload.Certifying) string {
+			}, route.Audit(acts.Certify, func(_ *struct{ Body CertifyOrder }, out provincejoin.Certifying) string {
 				if out.Certified == 0 {
 					return ""
 				}

@@ -4,7 +4,6 @@ import (
 	"context"
 
 	"github.com/vungxa/vungxa/node/internal/base/jsontype"
-	"github.com/vungxa/vungxa/node/internal/feature/payload"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
 	"github.com/vungxa/vungxa/node/schema"
 )
@@ -12,14 +11,14 @@ import (
 // Revocations lets a province revoke its offices' lost machines. Only the province's hub implements it.
 type Revocations interface {
 	// Machines lists the machines of the province's offices, including the revoked ones.
-	Machines() ([]payload.ProvinceMachine, error)
+	Machines() ([]ProvinceMachine, error)
 	// Revoke revokes a machine permanently, on behalf of the officer by.
-	Revoke(ctx context.Context, by string, order payload.RevokeOrder) (payload.Revoked, error)
+	Revoke(ctx context.Context, by string, order RevokeOrder) (Revoked, error)
 }
 
 type revokeInput struct {
 	Body struct {
-		payload.RevokeOrder
+		RevokeOrder
 		Password string `json:"password" maxLength:"1024" doc:"Of the administrator who is signed in."`
 	}
 }
@@ -29,14 +28,14 @@ func MachineRoutes(machines Revocations) []route.Route {
 	return route.Group(route.TagFleet, route.Servers,
 		route.New(route.Get("/province/machines", schema.Manage, "province-machines",
 			"The machines of the province's offices; for a revoked one, who has heard of its revocation."),
-			func(context.Context, route.Caller, *struct{}) (jsontype.List[payload.ProvinceMachine], error) {
+			func(context.Context, route.Caller, *struct{}) (jsontype.List[ProvinceMachine], error) {
 				return machines.Machines()
 			}),
 		route.New(route.Post("/province/machines/revoke", schema.Manage, "revoke-machine",
 			"Revoke a lost machine permanently. What it writes from now on is set aside for review."),
-			func(ctx context.Context, caller route.Caller, in *revokeInput) (payload.Revoked, error) {
+			func(ctx context.Context, caller route.Caller, in *revokeInput) (Revoked, error) {
 				if err := caller.Confirm(ctx, in.Body.Password); err != nil {
-					return payload.Revoked{}, err
+					return Revoked{}, err
 				}
 				return machines.Revoke(ctx, caller.Officer.Name, in.Body.RevokeOrder)
 			}),

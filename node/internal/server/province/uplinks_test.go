@@ -11,7 +11,6 @@ import (
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node/home"
 	"github.com/vungxa/vungxa/node/internal/feature/downlink"
-	"github.com/vungxa/vungxa/node/internal/feature/payload"
 	"github.com/vungxa/vungxa/node/internal/joining/founding"
 	"github.com/vungxa/vungxa/node/internal/joining/provincejoin"
 	"github.com/vungxa/vungxa/node/internal/testkit"
@@ -91,10 +90,10 @@ func TestRevokingOneUplinkRevokesItsKeyAndAllThatShareIt(t *testing.T) {
 	first, _ := stolen.present()
 	second, _ := stolen.present()
 	other, _ := replacement.present()
-	if _, err := s.Revoke(t.Context(), "admin", payload.RevokeOrder{Machine: "Máy chủ", Reason: "mất"}); err == nil {
+	if _, err := s.Revoke(t.Context(), "admin", RevokeOrder{Machine: "Máy chủ", Reason: "mất"}); err == nil {
 		t.Fatal("a name that uplinks of two keys have is accepted")
 	}
-	result := testkit.Must(s.Revoke(t.Context(), "admin", payload.RevokeOrder{Machine: second.String(), Reason: "mất"}))
+	result := testkit.Must(s.Revoke(t.Context(), "admin", RevokeOrder{Machine: second.String(), Reason: "mất"}))
 	revoked := s.Checkpoints.IsRevoked
 	testkit.Equal(t, "what is revoked", []bool{result.OfficeKey, revoked(first), revoked(second), revoked(other)},
 		[]bool{true, true, true, false})

@@ -14,6 +14,7 @@ import (
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node/internal/base/loop"
 	"github.com/vungxa/vungxa/node/internal/base/officestatus"
+	"github.com/vungxa/vungxa/node/internal/feature/downlink"
 	"github.com/vungxa/vungxa/node/internal/feature/part"
 	"github.com/vungxa/vungxa/node/roadmap"
 	"github.com/vungxa/vungxa/node/schema"
@@ -42,7 +43,7 @@ func Part(province *roadmap.Province) part.Part {
 // One that joined before it had a phase would keep its full menu.
 func roundIfNobodyHasJoined(ctx context.Context, province *roadmap.Province) error {
 	communes, err := province.Communes()
-	if err != nil || slices.ContainsFunc(communes, func(c roadmap.Commune) bool { return c.Joined }) {
+	if err != nil || slices.ContainsFunc(communes, func(c downlink.Commune) bool { return c.Joined }) {
 		return err
 	}
 	return province.Round(ctx)
@@ -78,7 +79,7 @@ type Monitor interface {
 }
 
 // Communes returns what the roadmap needs to know of each commune. Revoked machines are left out.
-func Communes(monitor Monitor) (all []roadmap.Commune, err error) {
+func Communes(monitor Monitor) (all []downlink.Commune, err error) {
 	facts, errFacts := monitor.Facts()
 	table, errTable := monitor.Offices()
 	joined := map[string]int{}
@@ -86,7 +87,7 @@ func Communes(monitor Monitor) (all []roadmap.Commune, err error) {
 		joined[office.Code] = i
 	}
 	for _, known := range facts.Communes {
-		c := roadmap.Commune{Code: known.Code, Name: known.Name, Machines: map[crdt.Device]fleet.Machine{}}
+		c := downlink.Commune{Code: known.Code, Name: known.Name, Machines: map[crdt.Device]fleet.Machine{}}
 		if i, ok := joined[known.Code]; ok {
 			office := table.Offices[i]
 			c.Joined, c.Region, c.Line, c.BackupMS = true, office.Site.Region, office.Site.Line, office.BackupMS

@@ -10,7 +10,6 @@ import (
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/acts"
 	"github.com/vungxa/vungxa/node/centre"
-	"github.com/vungxa/vungxa/node/internal/feature/payload"
 	"github.com/vungxa/vungxa/node/places"
 	"github.com/vungxa/vungxa/sync/hub"
 )
@@ -23,8 +22,8 @@ const Topic = "uplink"
 
 // approval asks the sender to send records, or for the list if Order is nil.
 type approval struct {
-	By    string             `json:"by,omitempty"`
-	Order *payload.SendOrder `json:"order,omitempty"`
+	By    string     `json:"by,omitempty"`
+	Order *SendOrder `json:"order,omitempty"`
 }
 
 // approvalResult is the sender's answer. Code and Refusal carry an error in both languages.
@@ -46,14 +45,14 @@ func (u *Uplink) ForCentre() (centre.List, error) {
 }
 
 // SendToCentre sends the records that an administrator has approved, and audits that.
-func (u *Uplink) SendToCentre(ctx context.Context, by string, r payload.SendOrder) (payload.SentUp, error) {
+func (u *Uplink) SendToCentre(ctx context.Context, by string, r SendOrder) (SentUp, error) {
 	result, err := u.askSender(ctx, approval{By: by, Order: &r})
-	return payload.SentUp{Sent: result.Sent}, err
+	return SentUp{Sent: result.Sent}, err
 }
 
 func (u *Uplink) askSender(ctx context.Context, request approval) (result approvalResult, err error) {
 	if u == nil {
-		return result, payload.ErrNoProvince
+		return result, ErrNoProvince
 	}
 	shared, _, err := u.shared()
 	if err != nil {
@@ -82,7 +81,7 @@ func (u *Uplink) askSender(ctx context.Context, request approval) (result approv
 // Answer carries out another member's request. It shortens a list that is too long for one message.
 func (u *Uplink) Answer(ctx context.Context, message []byte) ([]byte, error) {
 	if u == nil {
-		return nil, payload.ErrNoProvince
+		return nil, ErrNoProvince
 	}
 	var request approval
 	if err := json.Unmarshal(message, &request); err != nil {

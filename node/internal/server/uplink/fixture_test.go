@@ -14,7 +14,6 @@ import (
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/home"
 	"github.com/vungxa/vungxa/node/internal/feature/part"
-	"github.com/vungxa/vungxa/node/internal/feature/payload"
 	"github.com/vungxa/vungxa/node/internal/joining/provincejoin"
 	"github.com/vungxa/vungxa/node/internal/personal/erasures"
 	memberspart "github.com/vungxa/vungxa/node/internal/server/members"
@@ -35,7 +34,7 @@ type scriptedNode struct {
 	records    *testkit.Node
 	self       *home.Self
 	pack       *schema.Pack
-	state      payload.JoiningState
+	state      provincejoin.JoiningState
 	connection Connection
 	address    string // of the centre
 	runs       int
@@ -43,14 +42,14 @@ type scriptedNode struct {
 	refusal    error // of every request to join
 }
 
-func (n *scriptedNode) Engine() *engine.Engine                 { return n.records.Engine }
-func (n *scriptedNode) OfficeKey() ed25519.PrivateKey          { return n.self.Keys.Office }
-func (n *scriptedNode) Joiner() Joiner                         { return n }
-func (n *scriptedNode) Connection() Connection                 { return n.connection }
-func (n *scriptedNode) Changed() <-chan struct{}               { return nil }
-func (n *scriptedNode) Close() error                           { n.closed = true; return nil }
-func (n *scriptedNode) Joining() (payload.JoiningState, error) { return n.state, nil }
-func (n *scriptedNode) StopJoining() error                     { n.state.SinceMS = nil; return nil }
+func (n *scriptedNode) Engine() *engine.Engine                      { return n.records.Engine }
+func (n *scriptedNode) OfficeKey() ed25519.PrivateKey               { return n.self.Keys.Office }
+func (n *scriptedNode) Joiner() Joiner                              { return n }
+func (n *scriptedNode) Connection() Connection                      { return n.connection }
+func (n *scriptedNode) Changed() <-chan struct{}                    { return nil }
+func (n *scriptedNode) Close() error                                { n.closed = true; return nil }
+func (n *scriptedNode) Joining() (provincejoin.JoiningState, error) { return n.state, nil }
+func (n *scriptedNode) StopJoining() error                          { n.state.SinceMS = nil; return nil }
 
 func (n *scriptedNode) Erasures() *erasures.Service {
 	return erasures.New(erasures.Config{Env: part.Env{Unfiltered: n.Engine(), Now: testkit.Now}, LoadedPack: n.pack})
@@ -61,7 +60,7 @@ func (n *scriptedNode) Run(context.Context) error {
 	return errors.New("the store is damaged")
 }
 
-func (n *scriptedNode) Do(_ context.Context, r provincejoin.Request) (payload.JoiningState, error) {
+func (n *scriptedNode) Do(_ context.Context, r provincejoin.Request) (provincejoin.JoiningState, error) {
 	if r.Code != "" && n.refusal == nil {
 		n.state.SinceMS = new(int64)
 	}
@@ -80,7 +79,7 @@ func (n *scriptedNode) Adopt(c *provincejoin.Credentials) error {
 var online = Connection{Connected: true, CaughtUp: true}
 
 func (n *scriptedNode) accept() {
-	n.state, n.connection = payload.JoiningState{Province: places.Country.Name}, online
+	n.state, n.connection = provincejoin.JoiningState{Province: places.Country.Name}, online
 }
 
 // fixture is a province of two members, of which the first leads. One engine stands for what Raft keeps alike on both.

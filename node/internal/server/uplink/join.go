@@ -5,8 +5,8 @@ import (
 	"errors"
 
 	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/internal/base/jsontype"
 	"github.com/vungxa/vungxa/node/internal/base/level"
-	"github.com/vungxa/vungxa/node/internal/feature/payload"
 	"github.com/vungxa/vungxa/node/internal/joining/provincejoin"
 	"github.com/vungxa/vungxa/node/internal/peers/checkpoints"
 	"github.com/vungxa/vungxa/node/places"
@@ -19,7 +19,7 @@ var errNoDrives = node.Errorf(node.Conflict,
 	"a province joins the centre over the network, not by USB drive")
 
 // Do carries out a request of `vungxa join`. The first code creates the uplink's node.
-func (u *Uplink) Do(ctx context.Context, r provincejoin.Request) (state payload.JoiningState, err error) {
+func (u *Uplink) Do(ctx context.Context, r provincejoin.Request) (state provincejoin.JoiningState, err error) {
 	if r.Stick != "" {
 		return state, errNoDrives
 	}
@@ -35,7 +35,7 @@ func (u *Uplink) Do(ctx context.Context, r provincejoin.Request) (state payload.
 		return state, errRevoked
 	}
 	if state.Offer != "" {
-		state.Why = payload.Trouble(node.Errorf(node.Conflict,
+		state.Why = jsontype.Reason(node.Errorf(node.Conflict,
 			"Kết nối với %s? Số liệu của cả tỉnh sẽ tự gửi tới đó; "+
 				"hồ sơ thì chỉ gửi khi quản trị viên đã xem danh sách.",
 			"Join %s? The province's figures will go to it by themselves; "+
@@ -51,13 +51,13 @@ func isRevocation(err error) bool {
 }
 
 // enter passes a code or a confirmation to the node. After a revocation, the code gets a node with a new office key.
-func (u *Uplink) enter(ctx context.Context, r provincejoin.Request) (state payload.JoiningState, err error) {
+func (u *Uplink) enter(ctx context.Context, r provincejoin.Request) (state provincejoin.JoiningState, err error) {
 	u.changing.Lock()
 	defer u.changing.Unlock()
 	defer u.wakeShare.Notify()
 	n, err := u.keptNode()
 	if err != nil || n == nil && r.Code == "" {
-		return payload.JoiningState{Can: true}, err
+		return provincejoin.JoiningState{Can: true}, err
 	}
 	if n != nil {
 		state, err = n.Joiner().Do(ctx, r)
@@ -83,7 +83,7 @@ func (u *Uplink) enter(ctx context.Context, r provincejoin.Request) (state paylo
 }
 
 // status returns how far the province has come.
-func (u *Uplink) status(ctx context.Context, r provincejoin.Request) (state payload.JoiningState, err error) {
+func (u *Uplink) status(ctx context.Context, r provincejoin.Request) (state provincejoin.JoiningState, err error) {
 	n, err := u.acquire()
 	if n != nil {
 		defer n.release()
@@ -97,7 +97,7 @@ func (u *Uplink) status(ctx context.Context, r provincejoin.Request) (state payl
 	case err != nil:
 		return state, err
 	case advice != nil:
-		return payload.JoiningState{Can: true, Why: payload.Trouble(advice)}, nil
+		return provincejoin.JoiningState{Can: true, Why: jsontype.Reason(advice)}, nil
 	case n != nil:
 		return state, u.rejected(n)
 	}
@@ -110,26 +110,26 @@ func (u *Uplink) status(ctx context.Context, r provincejoin.Request) (state payl
 
 // Joining returns how far the province has come. A rejected province counts as not joined, so that the page offers to
 // enter a new code.
-func (u *Uplink) Joining() (payload.JoiningState, error) {
+func (u *Uplink) Joining() (provincejoin.JoiningState, error) {
 	state, err := u.Do(context.Background(), provincejoin.Request{})
 	if errors.Is(err, errRevoked) || errors.Is(err, errRefused) {
-		return payload.JoiningState{Can: true, Why: payload.Trouble(err)}, nil
+		return provincejoin.JoiningState{Can: true, Why: jsontype.Reason(err)}, nil
 	}
 	return state, err
 }
 
 // Join calls the centre with the code of its invitation.
-func (u *Uplink) Join(ctx context.Context, code string) (payload.JoiningState, error) {
+func (u *Uplink) Join(ctx context.Context, code string) (provincejoin.JoiningState, error) {
 	return u.Do(ctx, provincejoin.Request{Code: code})
 }
 
 // JoinByStick refuses, because a province joins only over a connection.
-func (u *Uplink) JoinByStick(context.Context, string) (payload.JoiningState, error) {
-	return payload.JoiningState{}, errNoDrives
+func (u *Uplink) JoinByStick(context.Context, string) (provincejoin.JoiningState, error) {
+	return provincejoin.JoiningState{}, errNoDrives
 }
 
 // EnterProvince confirms the name of the centre that has answered.
-func (u *Uplink) EnterProvince(name string) (payload.JoiningState, error) {
+func (u *Uplink) EnterProvince(name string) (provincejoin.JoiningState, error) {
 	return u.Do(context.Background(), provincejoin.Request{Into: name})
 }
 

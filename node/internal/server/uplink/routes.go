@@ -4,7 +4,6 @@ import (
 	"context"
 
 	"github.com/vungxa/vungxa/node/centre"
-	"github.com/vungxa/vungxa/node/internal/feature/payload"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
 	"github.com/vungxa/vungxa/node/schema"
 )
@@ -14,7 +13,7 @@ type Upwards interface {
 	// ForCentre lists the data that is sent automatically, and the records that await approval.
 	ForCentre() (centre.List, error)
 	// SendToCentre sends the records that the request names, on behalf of the officer by.
-	SendToCentre(ctx context.Context, by string, o payload.SendOrder) (payload.SentUp, error)
+	SendToCentre(ctx context.Context, by string, o SendOrder) (SentUp, error)
 }
 
 // Routes returns the routes by which an administrator decides what goes to the centre.
@@ -28,8 +27,8 @@ func Routes(up Upwards) []route.Route {
 		route.New(route.Post("/province/centre", schema.Manage, "send-to-centre",
 			"Send records of the list to the centre."),
 			func(
-				ctx context.Context, caller route.Caller, in *struct{ Body payload.SendOrder },
-			) (payload.SentUp, error) {
+				ctx context.Context, caller route.Caller, in *struct{ Body SendOrder },
+			) (SentUp, error) {
 				return up.SendToCentre(ctx, caller.Officer.Name, in.Body)
 			}),
 	)

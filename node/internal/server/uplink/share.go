@@ -9,7 +9,6 @@ import (
 
 	"github.com/vungxa/vungxa/node/acts"
 	"github.com/vungxa/vungxa/node/internal/base/loop"
-	"github.com/vungxa/vungxa/node/internal/feature/payload"
 	"github.com/vungxa/vungxa/node/internal/joining/provincejoin"
 	"github.com/vungxa/vungxa/node/internal/server/members"
 	"github.com/vungxa/vungxa/node/places"
@@ -51,7 +50,7 @@ func (u *Uplink) reconcile(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	var state payload.JoiningState
+	var state provincejoin.JoiningState
 	if n != nil {
 		if state, err = n.Joiner().Joining(); err != nil {
 			return err
@@ -99,7 +98,7 @@ func (u *Uplink) reconcile(ctx context.Context) error {
 }
 
 // announce tells the other members of a code that the centre has accepted, once.
-func (u *Uplink) announce(ctx context.Context, n Node, state payload.JoiningState) error {
+func (u *Uplink) announce(ctx context.Context, n Node, state provincejoin.JoiningState) error {
 	announced, err := n.Engine().Local(itemKind, itemRecorded)
 	if err != nil || len(announced) > 0 || state.Province == "" || state.SinceMS != nil {
 		return err

@@ -25,7 +25,6 @@ import (
 	"github.com/vungxa/vungxa/node/home"
 	"github.com/vungxa/vungxa/node/internal/base/loop"
 	"github.com/vungxa/vungxa/node/internal/feature/part"
-	"github.com/vungxa/vungxa/node/internal/feature/payload"
 	"github.com/vungxa/vungxa/node/internal/joining/provincejoin"
 	"github.com/vungxa/vungxa/node/internal/machine/cmdguard"
 	"github.com/vungxa/vungxa/node/internal/personal/erasures"
@@ -71,8 +70,8 @@ type Node interface {
 
 // Joiner is what the uplink needs of a [provincejoin.Joiner].
 type Joiner interface {
-	Do(context.Context, provincejoin.Request) (payload.JoiningState, error)
-	Joining() (payload.JoiningState, error)
+	Do(context.Context, provincejoin.Request) (provincejoin.JoiningState, error)
+	Joining() (provincejoin.JoiningState, error)
 	StopJoining() error
 	Credentials() (*provincejoin.Credentials, error)
 	Adopt(*provincejoin.Credentials) error
@@ -159,7 +158,7 @@ func (u *Uplink) Part() part.Part {
 		Jobs: []part.Job{
 			part.NewJob("join", u.Do),
 			part.NewJob("centre-list", func(context.Context, struct{}) (centre.List, error) { return u.ForCentre() }),
-			part.NewJob("centre-send", func(ctx context.Context, r payload.SendOrder) (payload.SentUp, error) {
+			part.NewJob("centre-send", func(ctx context.Context, r SendOrder) (SentUp, error) {
 				return u.SendToCentre(ctx, cmp.Or(cmdguard.OperatorOf(ctx).Name, u.cfg.Console), r)
 			}),
 		},
@@ -174,5 +173,5 @@ func (u *Uplink) Part() part.Part {
 
 // Unavailable returns the part of any other node than a province's server. It only refuses the commands.
 func Unavailable() part.Part {
-	return part.Part{Name: partName, Jobs: part.RefusedJobs(payload.ErrNoProvince, "centre-list", "centre-send")}
+	return part.Part{Name: partName, Jobs: part.RefusedJobs(ErrNoProvince, "centre-list", "centre-send")}
 }

@@ -15,7 +15,6 @@ import (
 	"github.com/vungxa/vungxa/node/centre"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/feature/part/parttest"
-	"github.com/vungxa/vungxa/node/internal/feature/payload"
 	"github.com/vungxa/vungxa/node/internal/joining/provincejoin"
 	"github.com/vungxa/vungxa/node/internal/machine/cmdguard"
 	"github.com/vungxa/vungxa/node/internal/peers/checkpoints"
@@ -48,7 +47,7 @@ func TestNothingIsSentOrSharedUntilTheCentreAcceptsTheCode(t *testing.T) {
 	f := newFixture(t)
 	f.first.enterCode()
 	f.wantSenders("while the code waits", false, false)
-	_, err := f.first.SendToCentre(t.Context(), "Lan", payload.SendOrder{})
+	_, err := f.first.SendToCentre(t.Context(), "Lan", SendOrder{})
 	if !errors.Is(err, errNotJoined) || f.second.Records() != nil {
 		t.Fatalf("while the code waits: %v", err)
 	}
@@ -108,9 +107,9 @@ func TestApprovalAtAFollowerIsSentByTheLeaderAndAuditedUnderItsOperator(t *testi
 	f := newJoinedFixture(t)
 	f.addPetition()
 	ctx := cmdguard.WithOperator(t.Context(), cmdguard.Operator{ID: "thu", Name: "Trần Văn Thử"})
-	request := payload.SendOrder{Marks: []string{testkit.Must(f.second.ForCentre()).Waiting[0].Mark}}
+	request := SendOrder{Marks: []string{testkit.Must(f.second.ForCentre()).Waiting[0].Mark}}
 	for _, m := range []*member{f.second, f.first} { // Two administrators have the same list open.
-		testkit.Must(parttest.RunWith[payload.SentUp](ctx, t, m.Part(), "centre-send", request))
+		testkit.Must(parttest.RunWith[SentUp](ctx, t, m.Part(), "centre-send", request))
 	}
 	copies := []int{len(f.first.inner.records.All(centre.Records)), len(f.second.inner.records.All(centre.Records))}
 	testkit.Equal(t, "the copies in each uplink", copies, []int{1, 0})
@@ -130,7 +129,7 @@ func TestApprovalAtAFollowerIsSentByTheLeaderAndAuditedUnderItsOperator(t *testi
 func TestTwoSendersAroundAnElectionEndWithTheRightValuesAndNoQuestion(t *testing.T) {
 	f := newJoinedFixture(t)
 	f.addPetition()
-	approval := payload.SendOrder{Marks: []string{testkit.Must(f.first.ForCentre()).Waiting[0].Mark}}
+	approval := SendOrder{Marks: []string{testkit.Must(f.first.ForCentre()).Waiting[0].Mark}}
 	leadAndSend := func(m *member) {
 		f.leader = m
 		testkit.Must(m.SendToCentre(t.Context(), "Lan", approval))

@@ -8,7 +8,7 @@ import (
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node/asks"
 	"github.com/vungxa/vungxa/node/internal/base/memo"
-	"github.com/vungxa/vungxa/node/roadmap"
+	"github.com/vungxa/vungxa/node/internal/feature/downlink"
 	"github.com/vungxa/vungxa/node/rules"
 	"github.com/vungxa/vungxa/node/watch"
 	"github.com/vungxa/vungxa/sync/fleet"
@@ -20,7 +20,7 @@ type Outdated struct {
 	Asks  asks.Reader
 	Rules func() ([]*rules.Rule, error)
 	// Registers counts the registers that each machine's program can't use.
-	Registers func([]roadmap.Commune) (map[crdt.Device]int, error)
+	Registers func([]downlink.Commune) (map[crdt.Device]int, error)
 	// Revision rises whenever one of those records changes.
 	Revision func() uint64
 
@@ -54,7 +54,7 @@ type outdatedKey struct {
 // Count returns how many registers, rules and requests each machine can't use. The caller must not change the map.
 func (o *Outdated) Count(facts watch.Facts) (map[crdt.Device]int, error) {
 	key := outdatedKey{revision: o.Revision(), minute: facts.Now.Truncate(time.Minute).Unix()}
-	var communes []roadmap.Commune
+	var communes []downlink.Commune
 	older := olderMachines{}
 	for _, c := range facts.Communes {
 		machines := map[crdt.Device]fleet.Machine{}
@@ -67,7 +67,7 @@ func (o *Outdated) Count(facts watch.Facts) (map[crdt.Device]int, error) {
 				older[c.Code] = append(older[c.Code], m)
 			}
 		}
-		communes = append(communes, roadmap.Commune{Code: c.Code, Machines: machines})
+		communes = append(communes, downlink.Commune{Code: c.Code, Machines: machines})
 	}
 	o.mu.Lock()
 	defer o.mu.Unlock()

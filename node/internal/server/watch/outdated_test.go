@@ -6,9 +6,9 @@ import (
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node/asks"
+	"github.com/vungxa/vungxa/node/internal/feature/downlink"
 	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/places"
-	"github.com/vungxa/vungxa/node/roadmap"
 	"github.com/vungxa/vungxa/node/rules"
 	"github.com/vungxa/vungxa/node/watch"
 	"github.com/vungxa/vungxa/sync/fleet"
@@ -30,7 +30,7 @@ func newMixedOffice(t *testing.T) *mixedOffice {
 	o.asks = &asks.Province{Reader: asks.Reader{Records: hub, Pack: testkit.Pack(t), Now: o.Now}, SaveIn: hub.SaveIn}
 	o.outdated = &Outdated{
 		Asks: o.asks.Reader, Rules: func() ([]*rules.Rule, error) { return o.rules, nil },
-		Registers: func([]roadmap.Commune) (map[crdt.Device]int, error) { return map[crdt.Device]int{}, nil },
+		Registers: func([]downlink.Commune) (map[crdt.Device]int, error) { return map[crdt.Device]int{}, nil },
 		Revision:  func() uint64 { return hub.Revision(asks.Collection) },
 	}
 	for i := range o.machines {

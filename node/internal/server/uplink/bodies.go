@@ -1,4 +1,4 @@
-package payload
+package uplink
 
 import "github.com/vungxa/vungxa/node"
 

@@ -1,4 +1,4 @@
-package payload
+package roster
 
 import "github.com/vungxa/vungxa/node/internal/base/jsontype"
 

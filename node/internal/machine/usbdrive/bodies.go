@@ -1,4 +1,4 @@
-package payload
+package usbdrive
 
 import "github.com/vungxa/vungxa/node/internal/base/jsontype"
 
@@ -34,25 +34,25 @@ type StickReader struct {
 type StickContents struct {
 	Path  string                   `json:"path"`
 	Free  int64                    `json:"free" doc:"Bytes."`
-	Note  *Label                   `json:"note,omitempty" doc:"A warning: this is the machine's own disk."`
+	Note  *jsontype.Label          `json:"note,omitempty" doc:"A warning: this is the machine's own disk."`
 	Files jsontype.List[StickFile] `json:"files"`
 	Asks  jsontype.List[string]    `json:"asks,omitempty" doc:"Communes whose requests to join this province are on it."`
 }
 
 // StickFile describes a bundle on a USB drive.
 type StickFile struct {
-	Name       string                `json:"name"`
-	Size       int64                 `json:"size" doc:"Bytes."`
-	ModifiedMS int64                 `json:"modified_ms" doc:"By the clock of the machine that wrote it."`
-	State      string                `json:"state" enum:"ready,taken,waiting,no-room,refused,ours,arrived,foreign,partial,short,altered,unknown,irregular,stranger,unread,stuck"`
-	Says       Label                 `json:"says" doc:"What that means, and what to do."`
-	By         string                `json:"by" doc:"Name of the device that wrote it, where that can be read."`
-	To         jsontype.List[string] `json:"to" doc:"Names of its readers, of one that was written here."`
-	Readers    int                   `json:"readers" doc:"0: unknown."`
-	Part       uint64                `json:"part" doc:"From 1; 0: unknown."`
-	Last       bool                  `json:"last" doc:"No part follows."`
-	Entries    uint64                `json:"entries" doc:"Saves in it, by the word of the device that wrote it."`
-	Refused    jsontype.List[Label]  `json:"refused" doc:"Why something of it was not taken."`
+	Name       string                        `json:"name"`
+	Size       int64                         `json:"size" doc:"Bytes."`
+	ModifiedMS int64                         `json:"modified_ms" doc:"By the clock of the machine that wrote it."`
+	State      string                        `json:"state" enum:"ready,taken,waiting,no-room,refused,ours,arrived,foreign,partial,short,altered,unknown,irregular,stranger,unread,stuck"`
+	Says       jsontype.Label                `json:"says" doc:"What that means, and what to do."`
+	By         string                        `json:"by" doc:"Name of the device that wrote it, where that can be read."`
+	To         jsontype.List[string]         `json:"to" doc:"Names of its readers, of one that was written here."`
+	Readers    int                           `json:"readers" doc:"0: unknown."`
+	Part       uint64                        `json:"part" doc:"From 1; 0: unknown."`
+	Last       bool                          `json:"last" doc:"No part follows."`
+	Entries    uint64                        `json:"entries" doc:"Saves in it, by the word of the device that wrote it."`
+	Refused    jsontype.List[jsontype.Label] `json:"refused" doc:"Why something of it was not taken."`
 }
 
 // StickOrder is a request to sync with a USB drive.
@@ -79,10 +79,10 @@ type StickWritten struct {
 	Bytes   int64                 `json:"bytes"`
 	Entries uint64                `json:"entries"`
 	// Attachments are counted where their last piece is written.
-	Attachments int                      `json:"attachments" doc:"How many are in it to their end."`
-	More        bool                     `json:"more" doc:"There was no room for all."`
-	Problem     jsontype.Optional[Label] `json:"problem"`
-	Withheld    jsontype.List[Label]     `json:"withheld,omitempty" doc:"Why some saves were left out although there was room."`
+	Attachments int                               `json:"attachments" doc:"How many are in it to their end."`
+	More        bool                              `json:"more" doc:"There was no room for all."`
+	Problem     jsontype.Optional[jsontype.Label] `json:"problem"`
+	Withheld    jsontype.List[jsontype.Label]     `json:"withheld,omitempty" doc:"Why some saves were left out although there was room."`
 	// ReadOnly doesn't prevent importing from the drive.
 	ReadOnly bool `json:"read_only" doc:"The USB drive can't be written on."`
 }

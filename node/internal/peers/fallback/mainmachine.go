@@ -1,4 +1,4 @@
-package payload
+package fallback
 
 // MainMachine describes a PC's situation while its office's main machine is away.
 type MainMachine struct {

@@ -1,4 +1,4 @@
-package payload
+package province
 
 import (
 	"github.com/vungxa/vungxa/node"
@@ -53,22 +53,6 @@ type CertifyOrder struct {
 	Stick      string `json:"stick,omitempty" maxLength:"4096" doc:"A directory that brings requests, besides the USB drives that are plugged in."`
 }
 
-// Certifying is the result of certifying the waiting offices.
-type Certifying struct {
-	Certified int                  `json:"certified" doc:"Offices that had waited."`
-	Answers   int                  `json:"answers" doc:"Answers that were written on USB drives, for the way back."`
-	Problems  jsontype.List[Label] `json:"problems" doc:"What USB drives brought and can't be taken."`
-	Admitted  []Admitted           `json:"admitted,omitempty" doc:"The offices that were certified."`
-}
-
-// Admitted is an office that was certified.
-type Admitted struct {
-	Code    string `json:"code"`
-	Name    string `json:"name"`
-	Machine string `json:"machine" doc:"The name of the machine that asked."`
-	Again   bool   `json:"again,omitempty" doc:"The commune had joined before."`
-}
-
 // ProvinceMachine is a machine of an office, as its province knows it.
 type ProvinceMachine struct {
 	Device      string                 `json:"device"`
@@ -102,9 +86,6 @@ type Revoked struct {
 	Office    string `json:"office"`
 	OfficeKey bool   `json:"office_key" doc:"It held the office's key, which certifies nothing further either: the office needs a new main machine, by a new invitation."`
 }
-
-// Told adds a message to the result's problems.
-func (c *Certifying) Told(t node.Text) { c.Problems = append(c.Problems, Label(t)) }
 
 // CutOff marks the machine as revoked. heard lists the machines that know of it, and waits those that may not yet.
 func (m *ProvinceMachine) CutOff(atMS int64, by, reason string, heard, waits []string) {

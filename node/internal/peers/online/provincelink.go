@@ -1,4 +1,4 @@
-package payload
+package online
 
 // ProvinceLink reports whether what is saved on an office's machine reaches the province now.
 type ProvinceLink struct {
