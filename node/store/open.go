@@ -318,7 +318,7 @@ func (s *Store) openBadger() (err error) {
 	}()
 	s.sizes, s.lastItems = s.wantedSizes().fitting(s.gen), nil
 	s.manifest.sum = nil  // Badger may have shortened or replaced it, so all of it is read next.
-	s.merge.marks.Clear() // Badger may use the IDs of removed tables again.
+	s.merge.marks.clear() // Badger may use the IDs of removed tables again.
 	o := s.sizes.badgerOptions(s.gen, s.badgerKey(), s.opts)
 	o.Logger = s.badgerLogger()
 	if s.distrusted() || s.space.resting {

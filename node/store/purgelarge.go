@@ -140,7 +140,37 @@ type merge struct {
 	running sync.Mutex                   // held by a purge
 	closing atomic.Bool                  // Close is waiting
 	check   atomic.Pointer[func() error] // returns why the merge must stop; nil while there is none
-	marks   sync.Map                     // by ID, the tableMark of new tables that the MANIFEST may not name yet
+	marks   earlyMarks
+}
+
+// earlyMarks holds the marks of new tables that the MANIFEST may not name yet. It isn't a sync.Map, whose generic code
+// every package that mentions a Store would compile again.
+type earlyMarks struct {
+	mu   sync.Mutex
+	byID map[uint64]tableMark
+}
+
+func (m *earlyMarks) put(mark tableMark) {
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	if m.byID == nil {
+		m.byID = map[uint64]tableMark{}
+	}
+	m.byID[mark.ID] = mark
+}
+
+func (m *earlyMarks) take(id uint64) (tableMark, bool) {
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	mark, ok := m.byID[id]
+	delete(m.byID, id)
+	return mark, ok
+}
+
+func (m *earlyMarks) clear() {
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	m.byID = nil
 }
 
 // interruption is the panic that ends Flatten early.
@@ -185,7 +215,7 @@ func (s *Store) digestAhead() (stop func()) {
 			for _, id := range slices.DeleteFunc(ids, func(id uint64) bool { return seen[id] }) {
 				if mark, err := s.files.finishedTable(table.NewFilename(id, s.gen), key, buffer); err == nil {
 					mark.ID, seen[id] = id, true
-					s.merge.marks.Store(id, mark)
+					s.merge.marks.put(mark)
 				}
 			}
 		}
@@ -270,7 +300,7 @@ func (s *Store) rewriteTablesFile() error {
 	if err := s.refusesWrites(); err != nil {
 		return err
 	}
-	defer s.merge.marks.Clear()
+	defer s.merge.marks.clear()
 	s.manifest.sum = nil
 	s.state.Lock()
 	s.unwritten = true

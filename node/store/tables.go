@@ -69,8 +69,8 @@ var errGone = errors.New("the table is gone")
 // markTable digests a table of a Badger that runs. A compaction may end the table
 // meanwhile: Badger empties the file and then removes it.
 func (s *Store) markTable(id uint64, t manifestTable) (tableMark, error) {
-	if mark, ok := s.merge.marks.LoadAndDelete(id); ok {
-		return mark.(tableMark), nil
+	if mark, ok := s.merge.marks.take(id); ok {
+		return mark, nil
 	}
 	name := table.NewFilename(id, s.gen)
 	key, err := s.dataKey(t.key)

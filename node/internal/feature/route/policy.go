@@ -96,7 +96,7 @@ func (n Nodes) Refusal() error {
 // AuditRule has a route's successes recorded in the audit log. Make one with [Audit].
 type AuditRule[In, Out any] struct {
 	kind  string
-	about func(*In, Out) string
+	about func(in, result any) string
 }
 
 // Audit returns the rule to pass to [New] or [Raw]. kind is one of the kinds of package acts. about returns the event's
@@ -104,7 +104,10 @@ type AuditRule[In, Out any] struct {
 //
 // A feature that a command can also run records the event in its own code instead, so that both ways are covered.
 func Audit[In, Out any](kind string, about func(*In, Out) string) AuditRule[In, Out] {
-	return AuditRule[In, Out]{kind, about}
+	return AuditRule[In, Out]{kind, func(in, result any) string {
+		out, _ := result.(Out)
+		return about(in.(*In), out)
+	}}
 }
 
 // Group returns a feature's routes under a tag. Those that don't say which nodes serve them are served on these.

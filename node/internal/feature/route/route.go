@@ -76,19 +76,45 @@ type Middleware func(ctx context.Context, in any, handle Handler) (any, error)
 
 // New returns a route that answers with the handler's result as JSON. In is a huma input: a struct whose fields are
 // tagged as path or query parameters, and whose field Body is the request's JSON.
+//
+// Go compiles New and Raw again for each route, and again wherever it inlines them, so they only convert types.
+//
+//go:noinline
 func New[In, Out any](
 	op Operation, handle func(context.Context, Caller, *In) (Out, error), audit ...AuditRule[In, Out],
 ) Route {
 	type output struct{ Body Out }
-	return newRoute(op, handle, func(out Out) *output { return &output{out} }, audit)
+	r := Route{Operation: op, Register: func(api huma.API, op huma.Operation, serve Middleware) {
+		huma.Register(api, op, func(ctx context.Context, in *In) (*output, error) {
+			result, err := serve(ctx, in, func(ctx context.Context, c Caller) (any, error) { return handle(ctx, c, in) })
+			out, _ := result.(Out) // The result is nil if Out is an interface and the handler returned nil.
+			return &output{out}, err
+		})
+	}}
+	for _, rule := range audit {
+		r.addAudit(rule.kind, rule.about)
+	}
+	return r
 }
 
 // Raw is like [New], for a handler that returns a huma output: a struct with headers, a stream, or a nil *struct{} for
 // an answer without a body.
+//
+//go:noinline
 func Raw[In, Output any](
 	op Operation, handle func(context.Context, Caller, *In) (*Output, error), audit ...AuditRule[In, *Output],
 ) Route {
-	return newRoute(op, handle, func(out *Output) *Output { return out }, audit)
+	r := Route{Operation: op, Register: func(api huma.API, op huma.Operation, serve Middleware) {
+		huma.Register(api, op, func(ctx context.Context, in *In) (*Output, error) {
+			result, err := serve(ctx, in, func(ctx context.Context, c Caller) (any, error) { return handle(ctx, c, in) })
+			out, _ := result.(*Output)
+			return out, err
+		})
+	}}
+	for _, rule := range audit {
+		r.addAudit(rule.kind, rule.about)
+	}
+	return r
 }
 
 // Streamed marks a POST route that answers in lines of JSON: the pieces of a file, and then a Result.
@@ -97,32 +123,9 @@ func Streamed[Result any](r Route) Route {
 	return r
 }
 
-// newRoute registers a handler with huma. The middleware sees the handler's own result, which outputOf then wraps.
-func newRoute[In, Out, Output any](
-	op Operation, handle func(context.Context, Caller, *In) (Out, error), outputOf func(Out) *Output,
-	audit []AuditRule[In, Out],
-) Route {
-	r := Route{Operation: op, Register: func(api huma.API, op huma.Operation, serve Middleware) {
-		huma.Register(api, op, func(ctx context.Context, in *In) (*Output, error) {
-			result, err := serve(ctx, in, func(ctx context.Context, caller Caller) (any, error) {
-				return handle(ctx, caller, in)
-			})
-			if err != nil {
-				return nil, err
-			}
-			out, _ := result.(Out) // The result is nil if Out is an interface and the handler returned nil.
-			return outputOf(out), nil
-		})
-	}}
-	if len(audit) > 1 {
-		panic("the route " + op.ID + " has more than one audit rule")
+func (r *Route) addAudit(kind string, about func(in, out any) string) {
+	if r.AuditSubject != nil {
+		panic("the route " + r.ID + " has more than one audit rule")
 	}
-	for _, rule := range audit {
-		r.AuditKind = rule.kind
-		r.AuditSubject = func(in, result any) string {
-			out, _ := result.(Out)
-			return rule.about(in.(*In), out)
-		}
-	}
-	return r
+	r.AuditKind, r.AuditSubject = kind, about
 }
