@@ -14,6 +14,8 @@ import (
 	"github.com/vungxa/vungxa/node/daemon"
 	"github.com/vungxa/vungxa/node/demo"
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/home"
+	"github.com/vungxa/vungxa/node/internal/machine/usbdrive"
 )
 
 // sticks carries data by USB drive between a box and a province that have no connection.
@@ -72,7 +74,7 @@ func overBundle(ctx context.Context, r *syncRun) error {
 
 // name reads the device ID of the province's node into s.province.
 func (s *sticks) name() error {
-	device, err := daemon.ReadDevice(filepath.Join(s.dir, "province"))
+	device, err := home.ReadDevice(filepath.Join(s.dir, "province"))
 	s.province = device.String()
 	return err
 }
@@ -96,7 +98,7 @@ func (s *sticks) trip(ctx context.Context, what string) error {
 	}
 	began := s.run.Now()
 	err := s.at(ctx, "box", func(d *daemon.Daemon) error {
-		_, err := d.ExportStick(ctx, daemon.StickOrder{Path: stick, To: []string{s.province}})
+		_, err := d.ExportStick(ctx, usbdrive.Request{Path: stick, To: []string{s.province}})
 		return err
 	})
 	there, sizeErr := files(stick)
@@ -106,7 +108,7 @@ func (s *sticks) trip(ctx context.Context, what string) error {
 	up, down := total(there), int64(0)
 	for _, node := range []string{"province", "box"} {
 		err := s.at(ctx, node, func(d *daemon.Daemon) error {
-			_, err := d.ImportStick(ctx, daemon.StickOrder{Path: stick, Answer: node == "province"})
+			_, err := d.ImportStick(ctx, usbdrive.Request{Path: stick, Answer: node == "province"})
 			return err
 		})
 		if err != nil {

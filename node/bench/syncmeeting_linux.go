@@ -16,6 +16,7 @@ import (
 	"github.com/vungxa/vungxa/node/daemon"
 	"github.com/vungxa/vungxa/node/demo"
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/home"
 	"github.com/vungxa/vungxa/node/sample"
 	"github.com/vungxa/vungxa/sync/linetest"
 	"github.com/vungxa/vungxa/sync/linetest/line"
@@ -229,22 +230,22 @@ const syncPort = "8703"
 
 // address gives the two nodes their addresses on the link. Each serves HTTP on its own loopback.
 func (m *meeting) address() error {
-	province, err := daemon.ReadDevice(filepath.Join(m.dir, "province"))
+	province, err := home.ReadDevice(filepath.Join(m.dir, "province"))
 	if err != nil {
 		return err
 	}
-	box, err := daemon.ReadDevice(filepath.Join(m.dir, "box"))
+	box, err := home.ReadDevice(filepath.Join(m.dir, "box"))
 	if err != nil {
 		return err
 	}
 	for name, c := range map[string]struct {
 		end  *linetest.End
-		peer daemon.Peer
+		peer home.Peer
 	}{
-		"province": {m.line.B, daemon.Peer{Device: box.String()}},
-		"box":      {m.line.A, daemon.Peer{Device: province.String(), Address: net.JoinHostPort(m.line.B.Address, syncPort)}},
+		"province": {m.line.B, home.Peer{Device: box.String()}},
+		"box":      {m.line.A, home.Peer{Device: province.String(), Address: net.JoinHostPort(m.line.B.Address, syncPort)}},
 	} {
-		config, err := daemon.ReadConfig(filepath.Join(m.dir, name))
+		config, err := home.ReadConfig(filepath.Join(m.dir, name))
 		if err != nil {
 			return err
 		}
@@ -253,7 +254,7 @@ func (m *meeting) address() error {
 		if m.carrier == carrierThin {
 			config.Thin, c.peer.Address, c.peer.Thin = own, "", c.peer.Address
 		}
-		config.Peers = []daemon.Peer{c.peer}
+		config.Peers = []home.Peer{c.peer}
 		if err := config.Write(filepath.Join(m.dir, name)); err != nil {
 			return err
 		}

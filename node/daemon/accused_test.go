@@ -18,6 +18,8 @@ import (
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/crdt/wire"
 	"github.com/vungxa/vungxa/node/daemon"
+	"github.com/vungxa/vungxa/node/home"
+	"github.com/vungxa/vungxa/node/internal/feature/downlink"
 	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/schema"
 )
@@ -82,8 +84,8 @@ func signInAs(t *testing.T, d *daemon.Daemon, officer string) *tab {
 
 func newTwinOffice(t *testing.T) *twinOffice {
 	dir := filepath.Join(t.TempDir(), "first")
-	testkit.Must(daemon.Found(t.Context(), dir, founding(), foundingOptions()))
-	config := testkit.Must(daemon.ReadConfig(dir))
+	testkit.Must(daemon.Found(t.Context(), dir, officeRequest(), foundingOptions()))
+	config := testkit.Must(home.ReadConfig(dir))
 	config.Sync = ownAddress()
 	must(t, config.Write(dir))
 	marked := switchOn(t, dir)
@@ -95,7 +97,7 @@ func newTwinOffice(t *testing.T) *twinOffice {
 	founder.create("hamlets", object{"Ten": denouncersHamlet, "PhuTrach": "minh"})
 	founder.create("departments", object{"Ten": inquiringDepartment, "Truong": "minh"})
 	founder.want(200, "PUT", "restricted/machines/"+marked.ClaimsOf().Device.String(),
-		object{"marked": true, "password": founding().Password})
+		object{"marked": true, "password": officeRequest().Password})
 	pc.comesToSay("restricted", `"encrypts":true`)
 	founder.create("tasks", object{"NoiDung": "earlier"}) // With such a save each machine makes its key.
 	// The denouncer has also written an ordinary letter, from which the officer can look her up.
@@ -106,7 +108,7 @@ func newTwinOffice(t *testing.T) *twinOffice {
 	marked.comesToSay("collections/letters/records/"+letter, markerPublic)
 	pc.stop()
 	marked.stop()
-	config = testkit.Must(daemon.ReadConfig(dir))
+	config = testkit.Must(home.ReadConfig(dir))
 	config.Sync = "" // The copies exchange their entries only when the test says so.
 	must(t, config.Write(dir))
 	return &twinOffice{t: t, dirs: [2]string{dir, pc.dir}, now: time.Now(), records: [][2]string{{"letters", letter}}}
@@ -114,7 +116,7 @@ func newTwinOffice(t *testing.T) *twinOffice {
 
 // exchange gives each machine the other's entries.
 func (o *twinOffice) exchange() {
-	scope := daemon.ScopeOf(founding().Commune)
+	scope := downlink.ScopeOf(officeRequest().Commune)
 	for i := range o.machines {
 		from, to := o.machines[i].Engine(), o.machines[1-i].Engine()
 		held := testkit.Must(to.Heads(scope))
@@ -431,7 +433,7 @@ func TestTheInboxShowsARevokedMachinesComplaintToItsClerkAndNotToTheAccused(t *t
 	})
 	office.exchange()
 	must(t, marked.Engine().ApplyCheckpoint(&crdt.Checkpoint{
-		Scope: daemon.ScopeOf(founding().Commune), At: crdt.Cite{Epoch: 1, Index: 1},
+		Scope: downlink.ScopeOf(officeRequest().Commune), At: crdt.Cite{Epoch: 1, Index: 1},
 		Cuts: []crdt.Cut{{Subject: crdt.Subject{Device: pc.ClaimsOf().Device}, Epoch: 1}},
 	}, crdt.Hash{1}))
 	must(t, marked.Engine().AwaitIndex(t.Context()))

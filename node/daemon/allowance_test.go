@@ -13,6 +13,7 @@ import (
 	"github.com/vungxa/vungxa/node/attach"
 	"github.com/vungxa/vungxa/node/daemon"
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/home"
 	"github.com/vungxa/vungxa/node/internal/machine/usbdrive"
 	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/schema"
@@ -21,8 +22,8 @@ import (
 func TestFilesWaitForALowAllowanceAndGoByUSBDriveOrWhenItIsRaised(t *testing.T) {
 	t.Parallel()
 	province, dir := foundedProvince(t), filepath.Join(t.TempDir(), "main")
-	testkit.Must(daemon.Found(t.Context(), dir, founding(), foundingOptions()))
-	config := testkit.Must(daemon.ReadConfig(dir))
+	testkit.Must(daemon.Found(t.Context(), dir, officeRequest(), foundingOptions()))
+	config := testkit.Must(home.ReadConfig(dir))
 	config.Sync = nobodyThere(t) // Without a port, the node would reopen to invite the PC.
 	noError(t, config.Write(dir))
 	main := runningWith(t, dir, inviting())
@@ -64,7 +65,7 @@ func TestFilesWaitForALowAllowanceAndGoByUSBDriveOrWhenItIsRaised(t *testing.T) 
 	drive, to := t.TempDir(), []string{province.ClaimsOf().Device.String()}
 	swapped := testkit.Must(main.SwapStick(t.Context(), usbdrive.StickOrder{Path: drive, To: to}))
 	testkit.Equal(t, "the files on the drive", swapped.Written[0].Attachments, 1)
-	testkit.Must(province.ImportStick(t.Context(), daemon.StickOrder{Path: drive}))
+	testkit.Must(province.ImportStick(t.Context(), usbdrive.Request{Path: drive}))
 	if !testkit.Must(province.Attachments().Has(large.Hash)) {
 		t.Fatal("the USB drive has not brought the file")
 	}

@@ -13,6 +13,7 @@ import (
 
 	"github.com/vungxa/vungxa/node/asks"
 	"github.com/vungxa/vungxa/node/daemon"
+	"github.com/vungxa/vungxa/node/internal/joining/provincejoin"
 	"github.com/vungxa/vungxa/node/internal/machine/backups"
 	"github.com/vungxa/vungxa/node/internal/machine/usbdrive"
 )
@@ -58,7 +59,7 @@ func (b *browser) isRefused(status int, path string, body any) {
 // anOffice is founded alone, beside a province that runs.
 func anOffice(t *testing.T) (province *daemon.Daemon, dir string) {
 	dir = filepath.Join(t.TempDir(), "office")
-	if _, err := daemon.Found(t.Context(), dir, founding(), foundingOptions()); err != nil {
+	if _, err := daemon.Found(t.Context(), dir, officeRequest(), foundingOptions()); err != nil {
 		t.Fatal(err)
 	}
 	return foundedProvince(t), dir
@@ -77,11 +78,11 @@ func TestAsksAndRulesByStick(t *testing.T) {
 	}
 	admin.ask("POST", "province/rules", aRule("copy_fees", "2020-01-01", object{"TrangDau": 3000, "TrangSau": 1500}))
 	admin.ask("POST", "province/invitations", object{"communes": []string{"01290"}, "days": 3})
-	office, err := daemon.OpenDesk(dir, foundingOptions())
+	office, err := daemon.OpenSticks(dir, foundingOptions())
 	must(nil, err)
-	must(office.JoinBy(ctx, daemon.JoinOrder{Code: province.Letter("01290"), Stick: stick}))
+	must(office.JoinBy(ctx, provincejoin.Request{Code: province.Letter("01290"), Stick: stick}))
 	admin.ask("POST", "province/certify", object{"passphrase": passphrase, "stick": stick})
-	must(office.JoinBy(ctx, daemon.JoinOrder{Stick: stick, Yes: true}))
+	must(office.JoinBy(ctx, provincejoin.Request{Stick: stick, Yes: true}))
 	closed(t, office)
 	office, err = daemon.OpenSticks(dir, foundingOptions())
 	must(nil, err)

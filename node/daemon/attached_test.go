@@ -16,8 +16,10 @@ import (
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/crdt/wire"
 	"github.com/vungxa/vungxa/node/attach"
+	"github.com/vungxa/vungxa/node/care"
 	"github.com/vungxa/vungxa/node/daemon"
 	"github.com/vungxa/vungxa/node/demo"
+	"github.com/vungxa/vungxa/node/home"
 	"github.com/vungxa/vungxa/node/internal/testkit/remains"
 	"github.com/vungxa/vungxa/node/store/keyring"
 )
@@ -29,7 +31,7 @@ func point(t *testing.T, root string, box *daemon.Daemon, files ...attach.Hash) 
 	laptop := office(t, filepath.Join(root, "laptop"))
 	keys := laptop.DeviceKeys()
 	closed(t, laptop)
-	device, err := daemon.ReadDevice(filepath.Join(root, "laptop"))
+	device, err := home.ReadDevice(filepath.Join(root, "laptop"))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -37,7 +39,7 @@ func point(t *testing.T, root string, box *daemon.Daemon, files ...attach.Hash) 
 }
 
 // pointAs has a node take in what a device with these keys has written.
-func pointAs(t *testing.T, device crdt.Device, keys daemon.Keys, box *daemon.Daemon, files ...attach.Hash) crdt.RecordID {
+func pointAs(t *testing.T, device crdt.Device, keys home.Keys, box *daemon.Daemon, files ...attach.Hash) crdt.RecordID {
 	t.Helper()
 	log := crdt.LogID{Device: device, Incarnation: crdt.Incarnation{7}, Scope: demo.Scope(), Class: crdt.ClassRecords}
 	ref := crdt.Ref{Dot: crdt.Dot{Log: log, Seq: 1}}
@@ -101,7 +103,7 @@ func TestAttachmentsAreVerifiedAndRepaired(t *testing.T) {
 		if err := os.CopyFS(copied, os.DirFS(dir)); err != nil {
 			t.Fatal(err)
 		}
-		done, err := daemon.Repair(t.Context(), copied, daemon.RepairOrder{From: from}, restOptions())
+		done, err := daemon.Repair(t.Context(), copied, care.RepairOrder{From: from}, restOptions())
 		if err != nil || done.Attached != want[0] || len(done.AttachedLost) != want[1] {
 			t.Errorf("from %q: %+v, %v; want %v", from, done, err, want)
 		}
@@ -165,7 +167,7 @@ func TestAnErasureIsObeyedEverywhere(t *testing.T) {
 	pointing := point(t, root, d, putFile(t, d, text+" (bản chụp)"))
 	backUp(t, d, to, key.Recipient().String())
 	closed(t, d)
-	if _, err := daemon.Repair(t.Context(), dir, daemon.RepairOrder{}, restOptions()); err != nil { // puts store.was-1 aside
+	if _, err := daemon.Repair(t.Context(), dir, care.RepairOrder{}, restOptions()); err != nil { // puts store.was-1 aside
 		t.Fatal(err)
 	}
 	lost := filepath.Join(dir, "store", "lost")
@@ -200,7 +202,7 @@ func TestAnErasureIsObeyedEverywhere(t *testing.T) {
 	}
 
 	fresh := filepath.Join(t.TempDir(), "new")
-	_, err = daemon.Restore(t.Context(), fresh, daemon.RestoreOrder{From: to, Number: 1, Who: []age.Identity{key}, Secret: keyring.BesideSecret()}, restOptions())
+	_, err = daemon.Restore(t.Context(), fresh, care.RestoreOrder{From: to, Number: 1, Who: []age.Identity{key}, Secret: keyring.BesideSecret()}, restOptions())
 	if err != nil {
 		t.Fatal(err)
 	}

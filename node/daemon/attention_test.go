@@ -8,6 +8,9 @@ import (
 	"time"
 
 	"github.com/vungxa/vungxa/node/daemon"
+	"github.com/vungxa/vungxa/node/internal/joining/founding"
+	"github.com/vungxa/vungxa/node/internal/joining/provincejoin"
+	"github.com/vungxa/vungxa/node/internal/server/members"
 	"github.com/vungxa/vungxa/node/internal/server/province"
 	"github.com/vungxa/vungxa/node/internal/testkit"
 )
@@ -15,13 +18,13 @@ import (
 func TestAFactThatIsMarkedAsSeenAtOneMemberIsGoneAtTheOther(t *testing.T) {
 	t.Parallel()
 	dirs, ctx := []string{t.TempDir(), t.TempDir(), t.TempDir()}, t.Context()
-	testkit.Must(daemon.FoundProvince(ctx, dirs[0], daemon.ProvinceFounding{
+	testkit.Must(daemon.FoundProvince(ctx, dirs[0], founding.ProvinceRequest{
 		Province: "04", Officer: "Lò Thị Mẫu", Password: adminPassword, Passphrase: passphrase, Listen: ownAddress(),
 	}, restOptions()))
 	first, stop := runMember(t, dirs[0])
-	invited := testkit.Must(first.AddMember(ctx, daemon.MemberOrder{Passphrase: passphrase}))
-	joining := daemon.MemberJoining{Code: invited.Code, Machine: "Máy hai", Listen: ownAddress()}
-	noError(t, daemon.JoinMembers(ctx, dirs[1], joining, restOptions()))
+	invited := testkit.Must(first.Admin().Invite(ctx, members.ChangeRequest{Passphrase: passphrase}))
+	joining := members.NewMember{Code: invited.Code, Machine: "Máy hai", Listen: ownAddress()}
+	noError(t, members.Join(ctx, dirs[1], joining, restOptions().Rand))
 	second, _ := runMember(t, dirs[1])
 	whole(t, second)
 	stop() // It has reopened its store, so the test starts it again.
@@ -31,9 +34,9 @@ func TestAFactThatIsMarkedAsSeenAtOneMemberIsGoneAtTheOther(t *testing.T) {
 	desk := testkit.Must(first.Province())
 	testkit.Must(desk.Certify(province.CertifyOrder{Passphrase: passphrase}))
 	testkit.Must(desk.Invite("Lò Thị Mẫu", province.InviteOrder{Communes: []string{"01290"}, Days: 3}))
-	testkit.Must(daemon.Found(ctx, dirs[2], founding(), restOptions()))
+	testkit.Must(daemon.Found(ctx, dirs[2], officeRequest(), restOptions()))
 	office, _ := runMember(t, dirs[2])
-	testkit.Must(office.JoinBy(ctx, daemon.JoinOrder{Code: first.Letter("01290"), Yes: true}))
+	testkit.Must(office.JoinBy(ctx, provincejoin.Request{Code: first.Letter("01290"), Yes: true}))
 
 	officer, year := signIn(t, office), time.Now().Year()+1
 	monday := time.Date(year, time.July, 1, 0, 0, 0, 0, time.UTC)

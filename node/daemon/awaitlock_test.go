@@ -8,16 +8,19 @@ import (
 	"testing"
 	"testing/synctest"
 	"time"
+
+	"github.com/vungxa/vungxa/node/home"
+	"github.com/vungxa/vungxa/node/internal/joining/founding"
 )
 
 func TestANewProgramWaitsForACommandThatCameBetween(t *testing.T) {
 	t.Parallel()
 	dir := t.TempDir()
-	if _, err := Found(t.Context(), dir, Founding{Commune: "01290", Machine: "Hộp", Officer: "Nông Thị Mẫu", HTTP: "127.0.0.1:0"}, Options{Rand: rand.Reader}); err != nil {
+	if _, err := Found(t.Context(), dir, founding.OfficeRequest{Commune: "01290", Machine: "Hộp", Officer: "Nông Thị Mẫu", HTTP: "127.0.0.1:0"}, Options{Rand: rand.Reader}); err != nil {
 		t.Fatal(err)
 	}
 	synctest.Test(t, func(t *testing.T) {
-		unlock, err := Lock(dir)
+		unlock, err := home.Lock(dir)
 		if err != nil {
 			t.Fatal(err)
 		}

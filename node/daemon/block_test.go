@@ -15,6 +15,9 @@ import (
 	"github.com/vungxa/vungxa/node/api/client"
 	"github.com/vungxa/vungxa/node/daemon"
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/home"
+	"github.com/vungxa/vungxa/node/internal/machine/signin"
+	"github.com/vungxa/vungxa/node/internal/machine/usbdrive"
 	"github.com/vungxa/vungxa/node/internal/peers/checkpoints"
 	"github.com/vungxa/vungxa/node/internal/personal/rescue"
 )
@@ -47,7 +50,7 @@ func wantRefused(t *testing.T, d, lost *daemon.Daemon, code string) {
 	if _, err := lost.Visit(t.Context(), d.ClaimsOf().Device.String()); err == nil {
 		t.Error("the lost machine sees another's page")
 	}
-	drive := daemon.StickOrder{Path: t.TempDir(), To: []string{lost.ClaimsOf().Device.String()}}
+	drive := usbdrive.Request{Path: t.TempDir(), To: []string{lost.ClaimsOf().Device.String()}}
 	if _, err := d.ExportStick(t.Context(), drive); err != nil {
 		t.Fatal(err)
 	}
@@ -65,10 +68,10 @@ func wantRefused(t *testing.T, d, lost *daemon.Daemon, code string) {
 func TestBlockedLaptopIsRefusedThenRevokedAndLocked(t *testing.T) {
 	t.Parallel()
 	dir := filepath.Join(t.TempDir(), "first")
-	if _, err := daemon.Found(t.Context(), dir, founding(), foundingOptions()); err != nil {
+	if _, err := daemon.Found(t.Context(), dir, officeRequest(), foundingOptions()); err != nil {
 		t.Fatal(err)
 	}
-	c, err := daemon.ReadConfig(dir)
+	c, err := home.ReadConfig(dir)
 	if err == nil {
 		c.Sync = nobodyThere(t) // Otherwise the first invitation reopens the node.
 		err = c.Write(dir)
@@ -91,7 +94,7 @@ func TestBlockedLaptopIsRefusedThenRevokedAndLocked(t *testing.T) {
 		map[string]any{"device": office.ClaimsOf().Device.String()})["code"].(string)
 
 	device := laptop.ClaimsOf().Device
-	request := map[string]any{"reason": "mất ở bến xe", "password": founding().Password}
+	request := map[string]any{"reason": "mất ở bến xe", "password": officeRequest().Password}
 	page.ask("POST", "office/machines/"+device.String()+"/block", request)
 	wantLost(t, office, device, "mất ở bến xe")
 	wantRefused(t, office, laptop, code)
@@ -150,7 +153,7 @@ func TestBlockedLaptopIsRefusedThenRevokedAndLocked(t *testing.T) {
 		t.Fatal(err)
 	}
 	door := client.Door{Page: control.URL, Secret: control.Secret, English: true}
-	for _, request := range []daemon.SignInOrder{{}, {Elsewhere: true}} {
+	for _, request := range []signin.Request{{}, {Elsewhere: true}} {
 		err := door.Do(t.Context(), "signin", request, nil, &link)
 		if err == nil || !strings.Contains(err.Error(), "has revoked this machine") {
 			t.Errorf("vungxa signin with %+v: %v", request, err)

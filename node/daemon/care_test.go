@@ -9,7 +9,7 @@ import (
 	"filippo.io/age"
 
 	"github.com/vungxa/vungxa/node"
-	"github.com/vungxa/vungxa/node/daemon"
+	"github.com/vungxa/vungxa/node/care"
 	"github.com/vungxa/vungxa/node/internal/machine/backups"
 )
 
@@ -22,7 +22,7 @@ func TestABackupFromThePage(t *testing.T) {
 	defer closed(t, d)
 	saveText(t, d, "Cần giữ")
 	to := filepath.Join(stick, "box")
-	if _, err := d.Backup(t.Context(), daemon.BackupOrder{To: to, Program: "test"}); err != nil { // by a command, without a recovery key
+	if _, err := d.Backup(t.Context(), care.BackupOrder{To: to, Program: "test"}); err != nil { // by a command, without a recovery key
 		t.Fatal(err)
 	}
 	var keys []string

@@ -13,7 +13,7 @@ import (
 func TestAnOfficerWhoSeesHouseholdsAnswersARequestWithoutSeparateRights(t *testing.T) {
 	t.Parallel()
 	dir := filepath.Join(t.TempDir(), "box")
-	testkit.Must(daemon.Found(t.Context(), dir, founding(), foundingOptions()))
+	testkit.Must(daemon.Found(t.Context(), dir, officeRequest(), foundingOptions()))
 	box, _ := stoppable(t, dir)
 	page := signIn(t, box)
 	dossier := map[string]any{"values": map[string]any{"MaTTHC": "1.001193", "ChuHoSo": "Lò Thị Mẫu"}}

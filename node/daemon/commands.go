@@ -52,19 +52,19 @@ func (d *Daemon) storeOptions() store.Options {
 }
 
 // Verify checks all stored data for damage. See [care.Node.Verify].
-func (d *Daemon) Verify(ctx context.Context, tell func(Finding) error) (Verified, error) {
+func (d *Daemon) Verify(ctx context.Context, tell func(care.Finding) error) (care.Verified, error) {
 	return d.careNode().Verify(ctx, tell)
 }
 
 // Backup makes a backup as [care.Node.Backup] does, and remembers it for the page.
-func (d *Daemon) Backup(ctx context.Context, o BackupOrder) (BackupReport, error) {
+func (d *Daemon) Backup(ctx context.Context, o care.BackupOrder) (care.BackupReport, error) {
 	return d.backups().Make(ctx, o)
 }
 
 // Restore restores a backup as [care.Restore] does, within an office's memory limit, since even a hub may be restored
 // on a small machine. A server also gets back what it has decided since. Attachments that a damaged backup lacks
 // are noted as vanished, so that peers are asked for them.
-func Restore(ctx context.Context, dir string, o RestoreOrder, opts Options) (Restored, error) {
+func Restore(ctx context.Context, dir string, o care.RestoreOrder, opts Options) (care.Restored, error) {
 	maintenance.LimitMemory()
 	r, err := care.Restore(ctx, dir, o, opts.forCare(maintenance.OverMemoryLimit))
 	if err != nil {
@@ -98,7 +98,7 @@ func Rotate(
 }
 
 // Repair opens a stopped node and rebuilds its store and certificates. See [care.Node.Repair].
-func Repair(ctx context.Context, dir string, o RepairOrder, opts Options) (Repaired, error) {
+func Repair(ctx context.Context, dir string, o care.RepairOrder, opts Options) (care.Repaired, error) {
 	d := unopened(dir, opts)
 	var mended []string
 	mend := func() (err error) {
@@ -107,7 +107,7 @@ func Repair(ctx context.Context, dir string, o RepairOrder, opts Options) (Repai
 	}
 	_, err := d.open(d.lock, d.openKeys, mend, d.readSelfLeniently, d.limitMemory, d.loadPack, d.openAttachments)
 	if err != nil {
-		return Repaired{Certificates: mended}, err
+		return care.Repaired{Certificates: mended}, err
 	}
 	r, err := d.careNode().Repair(ctx, o, care.Openers{Engine: d.engineOn, Other: d.openOther})
 	r.Certificates = mended

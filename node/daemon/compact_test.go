@@ -13,6 +13,7 @@ import (
 	"github.com/vungxa/vungxa/node/daemon"
 	"github.com/vungxa/vungxa/node/demo"
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/home"
 	"github.com/vungxa/vungxa/node/store"
 )
 
@@ -38,7 +39,7 @@ func TestOldEntriesAreCompacted(t *testing.T) {
 	save(t, d, 5, 6)
 	want := shown(t, d)
 	closed(t, d)
-	config, err := daemon.ReadConfig(dir)
+	config, err := home.ReadConfig(dir)
 	if err != nil {
 		t.Fatal(err)
 	}

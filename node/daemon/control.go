@@ -68,10 +68,10 @@ func ReadControl(dir string) (*Control, error) {
 // Running returns the control file of the node that runs in a directory, or nil if none does. It fails if another
 // command is using the directory.
 func Running(dir string) (*Control, error) {
-	if _, err := ReadConfig(dir); err != nil {
+	if _, err := home.ReadConfig(dir); err != nil {
 		return nil, err // Checked first, so that locking creates no directory for a mistyped name.
 	}
-	unlock, held := Lock(dir)
+	unlock, held := home.Lock(dir)
 	if held == nil {
 		return nil, unlock()
 	}

@@ -8,7 +8,7 @@
 //
 //   - parts.go lists every part once, with the kinds of node that run it.
 //   - The files wire_*.go give a part what it needs beyond a part.Env.
-//   - The files released_*.go keep released names working, as aliases and forwarders.
+//   - console.go and commands.go have what a command calls on a node that it has opened itself.
 package daemon
 
 import (

@@ -17,6 +17,7 @@ import (
 	"github.com/vungxa/vungxa/node/daemon"
 	"github.com/vungxa/vungxa/node/demo"
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/home"
 )
 
 // provision makes the directories of a demonstration without its records.
@@ -43,7 +44,7 @@ func TestNodeWithoutItsConfiguration(t *testing.T) {
 	t.Parallel()
 	dir := t.TempDir()
 	for _, want := range []node.Code{node.NotFound, node.Damaged} {
-		if _, err := daemon.ReadConfig(dir); node.CodeOf(err) != want {
+		if _, err := home.ReadConfig(dir); node.CodeOf(err) != want {
 			t.Errorf("%v; want %s", err, want)
 		}
 		if err := os.MkdirAll(filepath.Join(dir, "store"), 0o700); err != nil {

@@ -11,6 +11,7 @@ import (
 
 	"github.com/vungxa/vungxa/node/daemon"
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/home"
 	"github.com/vungxa/vungxa/node/internal/diagnostics"
 	provincepart "github.com/vungxa/vungxa/node/internal/server/province"
 )
@@ -19,7 +20,7 @@ import (
 func revokedWhileOff(t *testing.T) (province *daemon.Daemon, dir string) {
 	t.Helper()
 	province, dir = foundedProvince(t), filepath.Join(t.TempDir(), "office")
-	if _, err := daemon.Found(t.Context(), dir, founding(), foundingOptions()); err != nil {
+	if _, err := daemon.Found(t.Context(), dir, officeRequest(), foundingOptions()); err != nil {
 		t.Fatal(err)
 	}
 	var device string
@@ -53,7 +54,7 @@ func saysRevoked(t *testing.T, d *daemon.Daemon) error {
 func TestRevokedMachineLearnsOfItOverTheThinLink(t *testing.T) {
 	t.Parallel()
 	province, dir := revokedWhileOff(t)
-	config, err := daemon.ReadConfig(dir)
+	config, err := home.ReadConfig(dir)
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -18,6 +18,10 @@ import (
 	"github.com/vungxa/vungxa/node/attach"
 	"github.com/vungxa/vungxa/node/daemon"
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/home"
+	"github.com/vungxa/vungxa/node/internal/joining/founding"
+	"github.com/vungxa/vungxa/node/internal/joining/officejoin"
+	"github.com/vungxa/vungxa/node/internal/machine/usbdrive"
 	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/internal/testkit/remains"
 	"github.com/vungxa/vungxa/node/schema"
@@ -72,11 +76,11 @@ func TestErasedWordsAreNowhere(t *testing.T) {
 	t.Parallel()
 	const word, kept = "uaggamarker", "kapimarker" // The search index has them in lower case.
 	dirs := map[string]string{"box": filepath.Join(t.TempDir(), "box"), "province": filepath.Join(t.TempDir(), "hub")}
-	testkit.Must(daemon.Found(t.Context(), dirs["box"], founding(), foundingOptions()))
-	config := testkit.Must(daemon.ReadConfig(dirs["box"]))
+	testkit.Must(daemon.Found(t.Context(), dirs["box"], officeRequest(), foundingOptions()))
+	config := testkit.Must(home.ReadConfig(dirs["box"]))
 	config.Sync = nobodyThere(t) // Otherwise the first invitation reopens the node.
 	testkit.Check(t, config.Write(dirs["box"]))
-	testkit.Must(daemon.FoundProvince(t.Context(), dirs["province"], daemon.ProvinceFounding{
+	testkit.Must(daemon.FoundProvince(t.Context(), dirs["province"], founding.ProvinceRequest{
 		Province: "04", Officer: "Lò Thị Mẫu", Password: "mật khẩu quản trị", Passphrase: passphrase,
 		HTTP: "127.0.0.1:0", Listen: ownAddress(),
 	}, foundingOptions()))
@@ -85,7 +89,7 @@ func TestErasedWordsAreNowhere(t *testing.T) {
 	for _, name := range []string{"away", "stick"} {
 		code, address := page.invited()
 		n := newcomer(t)
-		testkit.Must(n.Join(t.Context(), daemon.EnterOrder{Code: code, Address: address, Machine: name}, page.agreeing))
+		testkit.Must(n.Join(t.Context(), officejoin.Request{Code: code, Address: address, Machine: name}, page.agreeing))
 		dirs[name] = n.Dir
 	}
 	province, stopProvince := stoppable(t, dirs["province"])
@@ -119,7 +123,7 @@ func TestErasedWordsAreNowhere(t *testing.T) {
 
 	order := map[string]any{"records": []string{"dossiers/" + id.String()}}
 	order["mark"] = page.ask("POST", "erasures/plan", order)["mark"]
-	order["reason"], order["password"] = "theo đơn đề nghị", founding().Password
+	order["reason"], order["password"] = "theo đơn đề nghị", officeRequest().Password
 	page.ask("POST", "erasures", order)
 	waitingAre := func(want ...string) {
 		t.Helper()
@@ -151,7 +155,7 @@ func TestErasedWordsAreNowhere(t *testing.T) {
 	byStick, drive := office(t, dirs["stick"]), t.TempDir()
 	to := []string{byStick.ClaimsOf().Device.String()}
 	closed(t, byStick)
-	testkit.Must(box.ExportStick(t.Context(), daemon.StickOrder{Path: drive, To: to}))
+	testkit.Must(box.ExportStick(t.Context(), usbdrive.Request{Path: drive, To: to}))
 	backUp(t, box, backups)
 	stopAway()
 	stopBox()
@@ -159,7 +163,7 @@ func TestErasedWordsAreNowhere(t *testing.T) {
 
 	// Nothing runs for the drive's reader, so it obeys no order: it holds exactly what the drive had.
 	byStick = testkit.Must(daemon.New(dirs["stick"], inviting()))
-	testkit.Must(byStick.ImportStick(t.Context(), daemon.StickOrder{Path: drive}))
+	testkit.Must(byStick.ImportStick(t.Context(), usbdrive.Request{Path: drive}))
 	testkit.Check(t, byStick.Close())
 	dirs["later backup"] = filepath.Join(t.TempDir(), "restored")
 	testkit.Must(restore(dirs["later backup"], backups, key))
@@ -181,7 +185,7 @@ func TestADocumentsTextIsSealedAndGoneAfterItsErasure(t *testing.T) {
 	t.Parallel()
 	const phrase = "treo uaggamarker" // Only the whole text has it: the synced words begin with "treo cau".
 	dir := filepath.Join(t.TempDir(), "box")
-	testkit.Must(daemon.Found(t.Context(), dir, founding(), foundingOptions()))
+	testkit.Must(daemon.Found(t.Context(), dir, officeRequest(), foundingOptions()))
 	box, stop := stoppable(t, dir)
 	file := schema.File{Hash: putFile(t, box, "a letter"), Size: 8, Type: "application/pdf", Name: "a.pdf"}
 	id := testkit.Must(box.Engine().Save(t.Context(), engine.Save{
@@ -202,7 +206,7 @@ func TestADocumentsTextIsSealedAndGoneAfterItsErasure(t *testing.T) {
 	box, stop = stoppable(t, dir)
 	page, order := signIn(t, box), map[string]any{"records": []string{"documents/" + id}}
 	order["mark"] = page.ask("POST", "erasures/plan", order)["mark"]
-	order["reason"], order["password"] = "theo đơn đề nghị", founding().Password
+	order["reason"], order["password"] = "theo đơn đề nghị", officeRequest().Password
 	page.ask("POST", "erasures", order)
 	patiently(t, "the purge", func() error { return purged(box) })
 	stop()

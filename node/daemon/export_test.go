@@ -7,13 +7,23 @@ import (
 	"crypto/ed25519"
 	"fmt"
 	"net/http"
+	"os"
+	"path/filepath"
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/crdt/wire"
+	"github.com/vungxa/vungxa/node/api"
 	"github.com/vungxa/vungxa/node/asks"
+	"github.com/vungxa/vungxa/node/home"
 	"github.com/vungxa/vungxa/node/internal/base/loop"
+	"github.com/vungxa/vungxa/node/internal/base/officestatus"
 	"github.com/vungxa/vungxa/node/internal/feature/part"
+	"github.com/vungxa/vungxa/node/internal/joining/provincejoin"
+	"github.com/vungxa/vungxa/node/internal/machine/backups"
 	"github.com/vungxa/vungxa/node/internal/machine/signin"
+	"github.com/vungxa/vungxa/node/internal/machine/usbdrive"
+	"github.com/vungxa/vungxa/node/internal/server/members"
+	"github.com/vungxa/vungxa/node/internal/server/province"
 	"github.com/vungxa/vungxa/node/internal/server/scanstore"
 	"github.com/vungxa/vungxa/node/rules"
 	"github.com/vungxa/vungxa/node/store"
@@ -38,7 +48,7 @@ func OnRotationStep(f func(string)) { rotationStep = f }
 func (d *Daemon) BackupFolder(stick string) string { return d.backups().FolderOn(stick) }
 
 // DeviceKeys are the node's keys in the clear.
-func (d *Daemon) DeviceKeys() Keys { return d.self.Keys }
+func (d *Daemon) DeviceKeys() home.Keys { return d.self.Keys }
 
 // Compact is what is done behind each reading of the store, too.
 func (d *Daemon) Compact(ctx context.Context) error { return d.newMaintenance().Compact(ctx) }
@@ -92,9 +102,6 @@ func (d *Daemon) WithRoom() error {
 
 // Ready waits until the hub leads.
 func (d *Daemon) Ready(ctx context.Context) error { return d.hub.Ready(ctx) }
-
-// OnRenewalStep sets what is told of every step of Renew.
-func OnRenewalStep(f func(string)) { renewalStep = f }
 
 // ThinAddr is where the node's thin link listens.
 func (d *Daemon) ThinAddr() string { return d.thin.Addr() }
@@ -187,4 +194,63 @@ func (o Options) WithPositionalIDs(positional bool) Options {
 func (d *Daemon) DaysOff() (map[string]bool, error) {
 	days, err := d.daysOff()
 	return days.Of(""), err
+}
+
+// Visit opens a tunnel to the web page of the node that to names, and returns the local address that serves it.
+func (d *Daemon) Visit(ctx context.Context, to string) (api.Visited, error) {
+	return d.remotePages.Visit(ctx, to)
+}
+
+// Office returns the status and history of one commune's office, as the province sees it.
+func (d *Daemon) Office(commune string) (officestatus.OfficeHistory, error) {
+	return d.watch.Office(commune)
+}
+
+// NoteJob records in the audit log that the command line is about to have this node do a job.
+func (d *Daemon) NoteJob(ctx context.Context, job string) error {
+	return d.auditor().RecordJob(ctx, job)
+}
+
+// Backups returns the latest backup and the possible destinations for the next.
+func (d *Daemon) Backups() (backups.Backups, error) { return d.backups().Backups() }
+
+// BackUp makes a backup that was requested on the web page.
+func (d *Daemon) BackUp(ctx context.Context, o backups.BackupOrder) (backups.BackupMade, error) {
+	return d.backups().BackUp(ctx, o)
+}
+
+// Joining returns the office's progress in joining its province.
+func (d *Daemon) Joining() (provincejoin.JoiningState, error) { return d.provinceJoiner().Joining() }
+
+// Join asks the province to admit this office, with the code from its invitation letter.
+func (d *Daemon) Join(ctx context.Context, typed string) (provincejoin.JoiningState, error) {
+	return d.provinceJoiner().Join(ctx, typed)
+}
+
+// Revoke revokes an office's machine for good. by is who asks for it.
+func (d *Daemon) Revoke(ctx context.Context, by string, o province.RevokeOrder) (province.Revoked, error) {
+	return d.revoker().Revoke(ctx, by, o)
+}
+
+// Machines lists the offices' machines, and says which are revoked.
+func (d *Daemon) Machines() ([]province.ProvinceMachine, error) { return d.revoker().Machines() }
+
+// Sticks returns the USB drives that are plugged in, and the devices that they can be written for.
+func (d *Daemon) Sticks() (usbdrive.StickPlaces, error) { return d.usb.Sticks() }
+
+// SwapStick imports what a USB drive has for this node, and exports what the recipients lack.
+func (d *Daemon) SwapStick(ctx context.Context, o usbdrive.StickOrder) (usbdrive.StickSwapped, error) {
+	return d.usb.SwapStick(ctx, o)
+}
+
+// Admin returns the service that adds and removes a province's members.
+func (d *Daemon) Admin() *members.Admin { return d.admin }
+
+// WriteKey seals a key into a file of the data directory.
+func (d *Daemon) WriteKey(file string, key any) error {
+	sealed, err := home.SealKey(d.ring.Keys(), file, key)
+	if err != nil {
+		return err
+	}
+	return os.WriteFile(filepath.Join(d.dir, file), sealed, 0o600)
 }

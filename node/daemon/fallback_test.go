@@ -15,6 +15,7 @@ import (
 	"github.com/vungxa/vungxa/node/daemon"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/home"
+	"github.com/vungxa/vungxa/node/internal/joining/officejoin"
 	"github.com/vungxa/vungxa/node/internal/peers/fallback"
 	"github.com/vungxa/vungxa/node/internal/server/province"
 	"github.com/vungxa/vungxa/node/internal/testkit"
@@ -29,20 +30,20 @@ type lonePC struct {
 
 func newLonePC(t *testing.T, change func(server *home.Peer)) lonePC {
 	o := lonePC{province: foundedProvince(t), mainDir: filepath.Join(t.TempDir(), "main")}
-	testkit.Must(daemon.Found(t.Context(), o.mainDir, founding(), foundingOptions()))
-	config := testkit.Must(daemon.ReadConfig(o.mainDir))
+	testkit.Must(daemon.Found(t.Context(), o.mainDir, officeRequest(), foundingOptions()))
+	config := testkit.Must(home.ReadConfig(o.mainDir))
 	config.Sync = nobodyThere(t)
 	noError(t, config.Write(o.mainDir))
 	main := testkit.Must(daemon.New(o.mainDir, inviting()))
 	stop := serve(t, main)
 	joinProvince(t, o.province, main)
-	config = testkit.Must(daemon.ReadConfig(o.mainDir))
+	config = testkit.Must(home.ReadConfig(o.mainDir))
 	change(&config.Peers[0])
 	noError(t, config.Write(o.mainDir))
 
 	inviter, n := signIn(t, main), newcomer(t)
 	code, address := inviter.invited()
-	order := daemon.EnterOrder{Code: code, Address: address, Machine: "Máy hai"}
+	order := officejoin.Request{Code: code, Address: address, Machine: "Máy hai"}
 	testkit.Must(n.Join(t.Context(), order, inviter.agreeing))
 	var ahead atomic.Int64
 	opts := inviting()
@@ -101,7 +102,7 @@ func TestAPCGoesOnWithoutARevokedMainMachineUntilItIsRevokedItself(t *testing.T)
 		order := province.RevokeOrder{Machine: device.String(), Reason: "mất"}
 		testkit.Must(o.province.Revoke(t.Context(), "Lò Thị Mẫu", order))
 	}
-	revoke(testkit.Must(daemon.ReadDevice(o.mainDir)))
+	revoke(testkit.Must(home.ReadDevice(o.mainDir)))
 	patiently(t, "the revocation at the PC", func() error {
 		if peers := o.Info().Peers; !peers[0].Lost {
 			return fmt.Errorf("its peers are %+v", peers)

@@ -23,6 +23,7 @@ import (
 	"github.com/vungxa/vungxa/crdt/wire"
 	"github.com/vungxa/vungxa/internal/agekey"
 	"github.com/vungxa/vungxa/node/attach"
+	"github.com/vungxa/vungxa/node/care"
 	"github.com/vungxa/vungxa/node/daemon"
 	"github.com/vungxa/vungxa/node/demo"
 	"github.com/vungxa/vungxa/node/engine"
@@ -134,7 +135,7 @@ func wantSound(t *testing.T, d *daemon.Daemon) {
 func wantFindings(t *testing.T, d *daemon.Daemon, want ...string) {
 	t.Helper()
 	var got []string
-	_, err := d.Verify(t.Context(), func(f daemon.Finding) error {
+	_, err := d.Verify(t.Context(), func(f care.Finding) error {
 		got = append(got, fmt.Sprint(f.Part, " ", f.Kind, " ", f.Place))
 		if f.What.VI == "" || f.What.EN == "" || f.Do.VI == "" || f.Do.EN == "" {
 			t.Errorf("%+v: words are missing", f)
@@ -192,17 +193,17 @@ func recoveryKey(t *testing.T) *age.X25519Identity {
 	return id
 }
 
-func backUp(t *testing.T, d *daemon.Daemon, to string, recipients ...string) daemon.BackupReport {
+func backUp(t *testing.T, d *daemon.Daemon, to string, recipients ...string) care.BackupReport {
 	t.Helper()
-	r, err := d.Backup(t.Context(), daemon.BackupOrder{To: to, Recipients: recipients, Program: "test"})
+	r, err := d.Backup(t.Context(), care.BackupOrder{To: to, Recipients: recipients, Program: "test"})
 	if err != nil {
 		t.Fatal(err)
 	}
 	return r
 }
 
-func restore(dir, from string, who age.Identity) (daemon.Restored, error) {
-	return daemon.Restore(context.Background(), dir, daemon.RestoreOrder{From: from, Who: []age.Identity{who}, Secret: keyring.BesideSecret()}, restOptions())
+func restore(dir, from string, who age.Identity) (care.Restored, error) {
+	return daemon.Restore(context.Background(), dir, care.RestoreOrder{From: from, Who: []age.Identity{who}, Secret: keyring.BesideSecret()}, restOptions())
 }
 
 // incarnations are those under which the box's own logs were written.

@@ -11,6 +11,8 @@ import (
 
 	"github.com/vungxa/vungxa/node/daemon"
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/home"
+	"github.com/vungxa/vungxa/node/internal/joining/founding"
 	provincepart "github.com/vungxa/vungxa/node/internal/server/province"
 	"github.com/vungxa/vungxa/node/internal/testkit"
 )
@@ -21,7 +23,7 @@ func TestRestoredProvinceGetsItsRevocationBackFromTheOffice(t *testing.T) {
 	t.Parallel()
 	const scope = "c/01290"
 	dir, officeDir := filepath.Join(t.TempDir(), "province"), filepath.Join(t.TempDir(), "office")
-	testkit.Must(daemon.FoundProvince(t.Context(), dir, daemon.ProvinceFounding{
+	testkit.Must(daemon.FoundProvince(t.Context(), dir, founding.ProvinceRequest{
 		Province: "04", Officer: "Lò Thị Mẫu", Passphrase: passphrase, HTTP: "127.0.0.1:0", Listen: ownAddress(),
 	}, foundingOptions()))
 	province := testkit.Must(daemon.New(dir, inviting()))
@@ -29,8 +31,8 @@ func TestRestoredProvinceGetsItsRevocationBackFromTheOffice(t *testing.T) {
 	ended := make(chan error, 1)
 	go func() { ended <- errors.Join(province.Run(ctx), province.Close()) }()
 
-	testkit.Must(daemon.Found(t.Context(), officeDir, founding(), foundingOptions()))
-	config := testkit.Must(daemon.ReadConfig(officeDir))
+	testkit.Must(daemon.Found(t.Context(), officeDir, officeRequest(), foundingOptions()))
+	config := testkit.Must(home.ReadConfig(officeDir))
 	config.Sync = nobodyThere(t) // Otherwise the first invitation reopens the node.
 	testkit.Check(t, config.Write(officeDir))
 	office := running(t, officeDir)

@@ -9,6 +9,7 @@ import (
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node/daemon"
+	"github.com/vungxa/vungxa/node/internal/joining/provincejoin"
 	provincepart "github.com/vungxa/vungxa/node/internal/server/province"
 	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/places"
@@ -21,7 +22,7 @@ func (p *snapshotProvince) admitProvince(province *snapshotProvince) crdt.Device
 	desk := testkit.Must(p.Province())
 	testkit.Must(desk.Certify(provincepart.CertifyOrder{Passphrase: passphrase}))
 	testkit.Must(desk.Invite("Lò Thị Mẫu", provincepart.InviteOrder{Communes: []string{"04"}, Days: 3}))
-	testkit.Must(province.JoinBy(p.t.Context(), daemon.JoinOrder{Code: p.Letter("04"), Yes: true}))
+	testkit.Must(province.JoinBy(p.t.Context(), provincejoin.Request{Code: p.Letter("04"), Yes: true}))
 	uplink := province.UplinkNode()
 	eventually(p.t, "a checkpoint at the uplink", func() error {
 		if uplink.Engine().Authority(uplinkScope) == nil {
@@ -55,7 +56,7 @@ func TestRestoredCentreGetsItsRevocationBackFromTheProvince(t *testing.T) {
 	stolen := centre.admitProvince(province)
 	testkit.Must(centre.Revoke(t.Context(), "Mẫu", provincepart.RevokeOrder{Machine: stolen.String(), Reason: "mất"}))
 	eventually(t, "the notice at the uplink", func() error {
-		if _, err := province.JoinBy(t.Context(), daemon.JoinOrder{}); err == nil {
+		if _, err := province.JoinBy(t.Context(), provincejoin.Request{}); err == nil {
 			return errors.New("it still takes itself for joined")
 		}
 		return nil

@@ -21,11 +21,14 @@ import (
 	"filippo.io/age"
 
 	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/care"
 	"github.com/vungxa/vungxa/node/daemon"
+	"github.com/vungxa/vungxa/node/home"
+	"github.com/vungxa/vungxa/node/internal/joining/founding"
 )
 
-func founding() daemon.Founding {
-	return daemon.Founding{Commune: "01290", Officer: "Nông Thị Hoa", Password: "một mật khẩu", HTTP: "127.0.0.1:0"}
+func officeRequest() founding.OfficeRequest {
+	return founding.OfficeRequest{Commune: "01290", Officer: "Nông Thị Hoa", Password: "một mật khẩu", HTTP: "127.0.0.1:0"}
 }
 
 func foundingOptions() daemon.Options {
@@ -80,7 +83,7 @@ func TestAnOfficeIsFoundedOnThePage(t *testing.T) {
 	}
 	officer := map[string]any{"name": "Nông Thị Hoa", "password": "ngắn"}
 	order := map[string]any{"commune": "01290", "machine": "Máy một cửa", "officer": officer}
-	if status, _ := call(t, "POST", page+"api/v0/setup", secret, order); status != 422 || daemon.MayFound(dir) != nil {
+	if status, _ := call(t, "POST", page+"api/v0/setup", secret, order); status != 422 || home.MayFound(dir) != nil {
 		t.Errorf("a short password: status %d, and the directory isn't as before", status)
 	}
 	officer["password"] = "một mật khẩu"
@@ -109,26 +112,26 @@ func TestAnOfficeIsFoundedOnThePage(t *testing.T) {
 func TestFoundingIsWholeOrNothing(t *testing.T) {
 	t.Parallel()
 	dir := filepath.Join(t.TempDir(), "office")
-	if _, err := daemon.Found(t.Context(), dir, founding(), foundingOptions()); err != nil {
+	if _, err := daemon.Found(t.Context(), dir, officeRequest(), foundingOptions()); err != nil {
 		t.Fatal(err)
 	}
-	if _, err := daemon.Found(t.Context(), dir, founding(), foundingOptions()); node.CodeOf(err) != node.Conflict || daemon.MayFound(dir) == nil {
+	if _, err := daemon.Found(t.Context(), dir, officeRequest(), foundingOptions()); node.CodeOf(err) != node.Conflict || home.MayFound(dir) == nil {
 		t.Errorf("founded where an office is: %v", err)
 	}
 	if err := errors.Join(os.Remove(filepath.Join(dir, "node.json")), os.WriteFile(filepath.Join(dir, "founding.begun"), nil, 0o600)); err != nil {
 		t.Fatal(err)
 	}
-	if _, err := daemon.ReadConfig(dir); node.CodeOf(err) != node.NotFound || daemon.MayFound(dir) != nil {
+	if _, err := home.ReadConfig(dir); node.CodeOf(err) != node.NotFound || home.MayFound(dir) != nil {
 		t.Errorf("half an office is taken for one: %v", err)
 	}
-	if _, err := daemon.Found(t.Context(), dir, founding(), foundingOptions()); err != nil {
+	if _, err := daemon.Found(t.Context(), dir, officeRequest(), foundingOptions()); err != nil {
 		t.Errorf("founded where a founding was cut short: %v", err)
 	}
 	other := t.TempDir()
 	if err := os.WriteFile(filepath.Join(other, "thư.txt"), nil, 0o600); err != nil {
 		t.Fatal(err)
 	}
-	if _, err := daemon.Found(t.Context(), other, founding(), foundingOptions()); node.CodeOf(err) != node.Conflict || daemon.MayFound(other) == nil {
+	if _, err := daemon.Found(t.Context(), other, officeRequest(), foundingOptions()); node.CodeOf(err) != node.Conflict || home.MayFound(other) == nil {
 		t.Errorf("founded over somebody's file: %v", err)
 	}
 }
@@ -138,7 +141,7 @@ func TestFoundingIsWholeOrNothing(t *testing.T) {
 func TestTheOfficesKeyIsKept(t *testing.T) {
 	t.Parallel()
 	dir, to, recovery := filepath.Join(t.TempDir(), "office"), filepath.Join(t.TempDir(), "backups"), recoveryKey(t)
-	founded, err := daemon.Found(t.Context(), dir, founding(), foundingOptions())
+	founded, err := daemon.Found(t.Context(), dir, officeRequest(), foundingOptions())
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -168,14 +171,14 @@ func TestTheOfficesKeyIsKept(t *testing.T) {
 	}
 	d = office(t, dir)
 	wantFindings(t, d, "certificates damaged office-key.sealed")
-	if r, err := d.Backup(t.Context(), daemon.BackupOrder{To: filepath.Join(t.TempDir(), "lacking")}); err != nil || len(r.LeftOut) != 1 {
+	if r, err := d.Backup(t.Context(), care.BackupOrder{To: filepath.Join(t.TempDir(), "lacking")}); err != nil || len(r.LeftOut) != 1 {
 		t.Errorf("a backup without the key leaves out %v, %v", r.LeftOut, err)
 	}
 	closed(t, d)
 	if _, err := daemon.Rotate(t.Context(), dir, restOptions(), false, func() {}); err == nil {
 		t.Error("the data key was changed under a key that can't be read")
 	}
-	if r, err := daemon.Repair(t.Context(), dir, daemon.RepairOrder{From: to, Who: []age.Identity{recovery}}, restOptions()); err != nil || len(r.Certificates) != 1 {
+	if r, err := daemon.Repair(t.Context(), dir, care.RepairOrder{From: to, Who: []age.Identity{recovery}}, restOptions()); err != nil || len(r.Certificates) != 1 {
 		t.Fatalf("repaired %v, %v", r.Certificates, err)
 	}
 	d = has("repaired,", dir)

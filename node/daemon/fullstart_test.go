@@ -21,6 +21,7 @@ import (
 	"github.com/vungxa/vungxa/node/daemon"
 	"github.com/vungxa/vungxa/node/demo"
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/home"
 	"github.com/vungxa/vungxa/node/store"
 	"github.com/vungxa/vungxa/sync/hub"
 )
@@ -61,11 +62,11 @@ func TestAStartThatMayNotWrite(t *testing.T) {
 	d := disk.open(t, dir)
 	saveText(t, d, "Có từ trước")
 	closed(t, d)
-	c, err := daemon.ReadConfig(dir)
+	c, err := home.ReadConfig(dir)
 	if err != nil {
 		t.Fatal(err)
 	}
-	c.Officers = []daemon.Officer{{ID: "moi", Name: "Người mới"}}
+	c.Officers = []home.Officer{{ID: "moi", Name: "Người mới"}}
 	if err := errors.Join(c.Write(dir), os.Remove(filepath.Join(dir, "store.made"))); err != nil {
 		t.Fatal(err)
 	}

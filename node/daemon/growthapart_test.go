@@ -11,9 +11,9 @@ import (
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/crdt/wire"
-	"github.com/vungxa/vungxa/node/daemon"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/base/naturalkey"
+	"github.com/vungxa/vungxa/node/internal/feature/downlink"
 	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/sample"
 )
@@ -33,7 +33,7 @@ type otherMachines struct {
 
 func newOtherMachines(t *testing.T) *otherMachines {
 	m := &otherMachines{world: testkit.NewWorld(t)}
-	m.laptop = m.world.Laptop(founding().Commune)
+	m.laptop = m.world.Laptop(officeRequest().Commune)
 	for _, code := range neighbours {
 		m.offices = append(m.offices, [2]*testkit.Node{m.world.Box(code), m.world.Laptop(code)})
 	}
@@ -42,7 +42,7 @@ func newOtherMachines(t *testing.T) *otherMachines {
 
 func (m *otherMachines) setClock(now time.Time) { m.world.Advance(now.Sub(m.world.Now())) }
 
-func agedCommunes() []string { return append([]string{founding().Commune}, neighbours...) }
+func agedCommunes() []string { return append([]string{officeRequest().Commune}, neighbours...) }
 
 // missing returns the entries of a scope that one engine has and another lacks.
 func missing(from, to *engine.Engine, scope crdt.Scope) (segments []*wire.Segment) {
@@ -64,7 +64,7 @@ func (n *stillNode) takeFrom(from *engine.Engine, scope crdt.Scope) {
 // syncNeighbours brings their work to the province, and the province's to their main machines.
 func (o *agedOffice) syncNeighbours() {
 	for i, machines := range o.others.offices {
-		scope := daemon.ScopeOf(neighbours[i])
+		scope := downlink.ScopeOf(neighbours[i])
 		for _, m := range machines {
 			o.province.takeFrom(m.Engine, scope)
 		}

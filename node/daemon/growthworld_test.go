@@ -20,8 +20,12 @@ import (
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node/daemon"
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/home"
 	"github.com/vungxa/vungxa/node/internal/base/closing"
 	"github.com/vungxa/vungxa/node/internal/base/portallists"
+	"github.com/vungxa/vungxa/node/internal/feature/downlink"
+	"github.com/vungxa/vungxa/node/internal/joining/founding"
+	"github.com/vungxa/vungxa/node/internal/joining/provincejoin"
 	"github.com/vungxa/vungxa/node/internal/people/households"
 	"github.com/vungxa/vungxa/node/internal/people/samplecommune"
 	"github.com/vungxa/vungxa/node/internal/server/province"
@@ -167,27 +171,27 @@ func (o *agedOffice) openWeeklyPages() {
 }
 
 func (o *agedOffice) found() {
-	t, ctx, opts, commune := o.t, o.t.Context(), inviting(), founding().Commune
+	t, ctx, opts, commune := o.t, o.t.Context(), inviting(), officeRequest().Commune
 	opts.Now, opts.PacketClock = o.now, time.Now
 	opts.Roadmap = testkit.Must(os.ReadFile("../../deploy/roadmap/roadmap.yaml"))
 	o.office = &stillNode{t: t, kind: "office", dir: filepath.Join(t.TempDir(), "office"), opts: opts}
 	o.province = &stillNode{t: t, kind: "province", dir: filepath.Join(t.TempDir(), "province"), opts: opts}
-	testkit.Must(daemon.Found(ctx, o.office.dir, founding(), opts))
-	config := testkit.Must(daemon.ReadConfig(o.office.dir))
+	testkit.Must(daemon.Found(ctx, o.office.dir, officeRequest(), opts))
+	config := testkit.Must(home.ReadConfig(o.office.dir))
 	config.Demo = true // Only a demo keeps residents without being protected.
 	must(t, config.Write(o.office.dir))
-	testkit.Must(daemon.FoundProvince(ctx, o.province.dir, daemon.ProvinceFounding{
+	testkit.Must(daemon.FoundProvince(ctx, o.province.dir, founding.ProvinceRequest{
 		Province: "04", Officer: "Lò Thị Mẫu", Passphrase: passphrase, HTTP: "127.0.0.1:0", Listen: ownAddress(),
 	}, opts))
 	for _, n := range []*stillNode{o.office, o.province} {
-		n.Daemon = testkit.Must(daemon.OpenDesk(n.dir, opts))
+		n.Daemon = testkit.Must(daemon.OpenSticks(n.dir, opts))
 		t.Cleanup(n.stop)
 	}
 	desk, drive := testkit.Must(o.province.Province()), t.TempDir()
 	testkit.Must(desk.Invite("Mẫu", province.InviteOrder{Communes: []string{commune}}))
-	testkit.Must(o.office.JoinBy(ctx, daemon.JoinOrder{Code: testkit.Must(desk.Code(commune)), Stick: drive}))
+	testkit.Must(o.office.JoinBy(ctx, provincejoin.Request{Code: testkit.Must(desk.Code(commune)), Stick: drive}))
 	testkit.Must(desk.Certify(province.CertifyOrder{Passphrase: passphrase, Stick: drive}))
-	testkit.Must(o.office.JoinBy(ctx, daemon.JoinOrder{Stick: drive, Yes: true}))
+	testkit.Must(o.office.JoinBy(ctx, provincejoin.Request{Stick: drive, Yes: true}))
 	o.province.start()
 	o.office.start()
 	o.office.signIn()
@@ -198,7 +202,7 @@ func (o *agedOffice) found() {
 	})["officer"].(object)["id"].(string)
 }
 
-func agedScope() crdt.Scope { return daemon.ScopeOf(founding().Commune) }
+func agedScope() crdt.Scope { return downlink.ScopeOf(officeRequest().Commune) }
 
 func isStaff(r sample.Record) bool {
 	return slices.Contains([]string{officers.Collection, "departments", "hamlets"}, r.Collection)
@@ -290,7 +294,7 @@ func (o *agedOffice) askForReports() {
 	ctx, now := o.t.Context(), o.now()
 	var communes []crdt.Scope
 	for _, code := range agedCommunes() {
-		communes = append(communes, daemon.ScopeOf(code))
+		communes = append(communes, downlink.ScopeOf(code))
 	}
 	desk := &reports.Desk{Engine: o.province.Engine(), Pack: o.province.Pack, Now: o.now, SaveIn: o.province.SaveIn}
 	o.names["disaster"] = testkit.Must(desk.BeginDisasterOf(ctx, "Mẫu", "flood", now.AddDate(0, 0, -5), communes))
@@ -359,7 +363,7 @@ func (o *agedOffice) addPresent() {
 	note := func(name string, answer object) { o.names[name] = fmt.Sprint(answer["id"]) }
 	note("directive", o.province.do("POST", "directives", object{
 		"text": "Giải quyết hồ sơ quá hạn", "owner": "Chủ tịch", "deadline": "2049-07-30",
-		"units": []string{founding().Commune}, "aims": []object{{"figure": "dossiers.punctual", "target": 95}},
+		"units": []string{officeRequest().Commune}, "aims": []object{{"figure": "dossiers.punctual", "target": 95}},
 	}))
 	note("ask", o.province.do("POST", "province/asks", object{"kind": "question", "text": "Có lũ?", "due": today}))
 	note("sent", o.province.do("POST", "province/documents", object{

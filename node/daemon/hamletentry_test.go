@@ -14,6 +14,7 @@ import (
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node/daemon"
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/feature/downlink"
 	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/schema"
 )
@@ -34,7 +35,7 @@ func TestAHamletsFormNeedsItsRegistersRightsAndIsErasedWithItsRecord(t *testing.
 	photo, size, err := province.Attachments().Put(t.Context(), strings.NewReader("the roof"))
 	must(t, err)
 	ids := testkit.Must(province.SaveIn(t.Context(), []engine.Save{{
-		Officer: "vungxa", Keeper: "hamletforms", Class: crdt.ClassRecords, Scope: daemon.ScopeOf(founding().Commune),
+		Officer: "vungxa", Keeper: "hamletforms", Class: crdt.ClassRecords, Scope: downlink.ScopeOf(officeRequest().Commune),
 		Changes: []engine.Change{{Collection: "hamlet_forms", Key: "1", Values: object{
 			"Mau": "damage", "Thon": "Khe Mẫu", "VeAi": head, "NhanLuc": time.Now().UnixMilli(),
 			"TraLoi":     []string{`{"name": "ChuHo", "value": "` + head + `"}`},

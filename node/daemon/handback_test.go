@@ -17,6 +17,10 @@ import (
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/daemon"
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/home"
+	"github.com/vungxa/vungxa/node/internal/feature/downlink"
+	"github.com/vungxa/vungxa/node/internal/joining/founding"
+	"github.com/vungxa/vungxa/node/internal/joining/provincejoin"
 	"github.com/vungxa/vungxa/node/internal/machine/usbdrive"
 	"github.com/vungxa/vungxa/node/internal/server/province"
 	"github.com/vungxa/vungxa/node/internal/testkit"
@@ -38,7 +42,7 @@ func newSnapshotProvince(t *testing.T) *snapshotProvince { return newSnapshotSer
 
 func newSnapshotServer(t *testing.T, code string) *snapshotProvince {
 	p := &snapshotProvince{t: t, dir: filepath.Join(t.TempDir(), "province")}
-	testkit.Must(daemon.FoundProvince(t.Context(), p.dir, daemon.ProvinceFounding{
+	testkit.Must(daemon.FoundProvince(t.Context(), p.dir, founding.ProvinceRequest{
 		Province: code, Officer: "Lò Thị Mẫu", Passphrase: passphrase, HTTP: "127.0.0.1:0", Listen: ownAddress(),
 	}, foundingOptions()))
 	p.start()
@@ -72,12 +76,12 @@ func (p *snapshotProvince) snapshot() (putBack func()) {
 }
 
 // admit founds a commune's office, and has it join.
-func (p *snapshotProvince) admit(commune string, adjust ...func(*daemon.Config)) *daemon.Daemon {
-	dir, request := filepath.Join(p.t.TempDir(), "office"), founding()
+func (p *snapshotProvince) admit(commune string, adjust ...func(*home.Config)) *daemon.Daemon {
+	dir, request := filepath.Join(p.t.TempDir(), "office"), officeRequest()
 	request.Commune = commune
 	testkit.Must(daemon.Found(p.t.Context(), dir, request, foundingOptions()))
 	for _, change := range adjust {
-		config := testkit.Must(daemon.ReadConfig(dir))
+		config := testkit.Must(home.ReadConfig(dir))
 		change(config)
 		testkit.Check(p.t, config.Write(dir))
 	}
@@ -86,7 +90,7 @@ func (p *snapshotProvince) admit(commune string, adjust ...func(*daemon.Config))
 		testkit.Must(desk.Certify(province.CertifyOrder{Passphrase: passphrase}))
 	}
 	testkit.Must(desk.Invite("Lò Thị Mẫu", province.InviteOrder{Communes: []string{commune}, Days: 3}))
-	testkit.Must(office.JoinBy(p.t.Context(), daemon.JoinOrder{Code: p.Letter(commune), Yes: true}))
+	testkit.Must(office.JoinBy(p.t.Context(), provincejoin.Request{Code: p.Letter(commune), Yes: true}))
 	wantTick(p.t, office, saveText(p.t, office, "đã kết nối"), engine.Province)
 	return office
 }
@@ -118,7 +122,7 @@ func sentToOffice(d *daemon.Daemon, commune string) (all []string) {
 		"report_requests", "report_forms", "protection_policy",
 	} {
 		_ = d.Engine().EachPlaced(collection, func(record engine.Placed) error { // An error shows as a missing record.
-			if record.Scope == daemon.ScopeOf(commune) && len(record.Values) > 0 {
+			if record.Scope == downlink.ScopeOf(commune) && len(record.Values) > 0 {
 				all = append(all, collection+" "+record.ID.String())
 			}
 			return nil

@@ -13,6 +13,8 @@ import (
 
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/daemon"
+	"github.com/vungxa/vungxa/node/home"
+	"github.com/vungxa/vungxa/node/internal/joining/officejoin"
 	"github.com/vungxa/vungxa/node/internal/testkit"
 )
 
@@ -50,7 +52,7 @@ func runningWith(t *testing.T, dir string, opts daemon.Options) *daemon.Daemon {
 func founder(t *testing.T) *browser {
 	t.Helper()
 	dir := filepath.Join(t.TempDir(), "first")
-	if _, err := daemon.Found(t.Context(), dir, founding(), foundingOptions()); err != nil {
+	if _, err := daemon.Found(t.Context(), dir, officeRequest(), foundingOptions()); err != nil {
 		t.Fatal(err)
 	}
 	return signIn(t, running(t, dir))
@@ -70,7 +72,7 @@ func (b *browser) invited() (code, address string) {
 	return code, address
 }
 
-func newcomer(t *testing.T) *daemon.Newcomer {
+func newcomer(t *testing.T) *officejoin.Newcomer {
 	t.Helper()
 	n, err := daemon.NewNewcomer(filepath.Join(t.TempDir(), "second"), "127.0.0.1:0", inviting())
 	if err != nil {
@@ -80,7 +82,7 @@ func newcomer(t *testing.T) *daemon.Newcomer {
 }
 
 // agreeing compares the words as people do, and says at the office's machine what it finds.
-func (b *browser) agreeing(ctx context.Context, m daemon.Met) (bool, error) {
+func (b *browser) agreeing(ctx context.Context, m officejoin.Comparison) (bool, error) {
 	shown := b.ask("GET", "office/invitation", nil)
 	same := fmt.Sprint(shown["words"]) == fmt.Sprint(m.Words)
 	b.ask("PUT", "office/invitation/words", map[string]any{"same": same})
@@ -95,7 +97,7 @@ func TestAMachineJoins(t *testing.T) {
 	first.ask("POST", "collections/petitions/records", map[string]any{"values": map[string]any{"NoiDung": "Đường hỏng", "NgayTiepNhan": "2026-11-23T03:00:00Z"}})
 	code, address := first.invited()
 	n := newcomer(t)
-	answer, err := n.Join(t.Context(), daemon.EnterOrder{Code: strings.ToLower(code), Address: address, Machine: "Máy hai"}, first.agreeing)
+	answer, err := n.Join(t.Context(), officejoin.Request{Code: strings.ToLower(code), Address: address, Machine: "Máy hai"}, first.agreeing)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -135,13 +137,13 @@ func TestOtherWords(t *testing.T) {
 	for _, at := range []string{"here", "there"} {
 		code, address := first.invited()
 		n := newcomer(t)
-		_, err := n.Join(t.Context(), daemon.EnterOrder{Code: code, Address: address, Machine: "Máy hai"}, func(context.Context, daemon.Met) (bool, error) {
+		_, err := n.Join(t.Context(), officejoin.Request{Code: code, Address: address, Machine: "Máy hai"}, func(context.Context, officejoin.Comparison) (bool, error) {
 			if at == "there" {
 				first.ask("PUT", "office/invitation/words", map[string]any{"same": false})
 			}
 			return at == "there", nil
 		})
-		if node.CodeOf(err) != node.Forbidden || daemon.MayFound(n.Dir) != nil {
+		if node.CodeOf(err) != node.Forbidden || home.MayFound(n.Dir) != nil {
 			t.Errorf("%s: %v", at, err)
 		}
 		eventually(t, "the invitation's end", func() error {
@@ -159,8 +161,8 @@ func TestJoiningGoesWrong(t *testing.T) {
 	first := founder(t)
 	code, address := first.invited()
 	n := newcomer(t)
-	try := func(n *daemon.Newcomer, code, address string) error {
-		_, err := n.Join(t.Context(), daemon.EnterOrder{Code: code, Address: address, Machine: "Máy hai"}, first.agreeing)
+	try := func(n *officejoin.Newcomer, code, address string) error {
+		_, err := n.Join(t.Context(), officejoin.Request{Code: code, Address: address, Machine: "Máy hai"}, first.agreeing)
 		return err
 	}
 	late := inviting()
@@ -195,8 +197,8 @@ func TestTwoMachinesWithOneCode(t *testing.T) {
 	t.Parallel()
 	first := founder(t)
 	code, address := first.invited()
-	order := daemon.EnterOrder{Code: code, Address: address, Machine: "Máy hai"}
-	_, err := newcomer(t).Join(t.Context(), order, func(ctx context.Context, m daemon.Met) (bool, error) {
+	order := officejoin.Request{Code: code, Address: address, Machine: "Máy hai"}
+	_, err := newcomer(t).Join(t.Context(), order, func(ctx context.Context, m officejoin.Comparison) (bool, error) {
 		if _, err := newcomer(t).Join(ctx, order, first.agreeing); node.CodeOf(err) != node.Conflict {
 			t.Errorf("the other machine: %v", err)
 		}

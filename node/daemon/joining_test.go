@@ -10,6 +10,8 @@ import (
 
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/daemon"
+	"github.com/vungxa/vungxa/node/internal/joining/founding"
+	"github.com/vungxa/vungxa/node/internal/joining/provincejoin"
 	provincepart "github.com/vungxa/vungxa/node/internal/server/province"
 	"github.com/vungxa/vungxa/sync/join"
 )
@@ -21,21 +23,21 @@ func TestJoiningTellsOfAWrongClock(t *testing.T) {
 	province, office, passphrase := filepath.Join(dir, "province"), filepath.Join(dir, "office"), "một câu dài của tỉnh"
 	opts, behind := foundingOptions(), foundingOptions()
 	behind.Now = func() time.Time { return time.Now().AddDate(-5, 0, 0) }
-	if _, err := daemon.Found(t.Context(), office, founding(), behind); err != nil {
+	if _, err := daemon.Found(t.Context(), office, officeRequest(), behind); err != nil {
 		t.Fatal(err)
 	}
-	_, err := daemon.FoundProvince(t.Context(), province, daemon.ProvinceFounding{
+	_, err := daemon.FoundProvince(t.Context(), province, founding.ProvinceRequest{
 		Province: "04", Officer: "Lò Thị Mẫu", Passphrase: passphrase, HTTP: "127.0.0.1:0", Listen: ownAddress(),
 	}, opts)
 	if err != nil {
 		t.Fatal(err)
 	}
-	hub, err := daemon.OpenDesk(province, opts)
+	hub, err := daemon.OpenSticks(province, opts)
 	if err != nil {
 		t.Fatal(err)
 	}
 	defer hub.Close()
-	box, err := daemon.OpenDesk(office, behind)
+	box, err := daemon.OpenSticks(office, behind)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -51,7 +53,7 @@ func TestJoiningTellsOfAWrongClock(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if _, err := box.JoinBy(t.Context(), daemon.JoinOrder{Code: code, Stick: stick}); err != nil {
+	if _, err := box.JoinBy(t.Context(), provincejoin.Request{Code: code, Stick: stick}); err != nil {
 		t.Fatal(err)
 	}
 	if on, err := hub.InspectStick(t.Context(), stick); err != nil || len(on.Asks) != 1 || on.Asks[0] != "Xã Bảo Lâm" {
@@ -60,7 +62,7 @@ func TestJoiningTellsOfAWrongClock(t *testing.T) {
 	if done, err := desk.Certify(provincepart.CertifyOrder{Passphrase: passphrase, Stick: stick}); err != nil || done.Certified != 1 || done.Answers != 1 {
 		t.Fatalf("%+v, %v", done, err)
 	}
-	state, err := box.JoinBy(t.Context(), daemon.JoinOrder{Stick: stick, Yes: true})
+	state, err := box.JoinBy(t.Context(), provincejoin.Request{Stick: stick, Yes: true})
 	if err != nil || state.Province != "Tỉnh Cao Bằng" {
 		t.Fatalf("%+v, %v", state, err)
 	}
@@ -88,7 +90,7 @@ func TestRefusedWhileNobodyLooks(t *testing.T) {
 		return code
 	}
 	dir := filepath.Join(t.TempDir(), "office")
-	if _, err := daemon.Found(t.Context(), dir, founding(), foundingOptions()); err != nil {
+	if _, err := daemon.Found(t.Context(), dir, officeRequest(), foundingOptions()); err != nil {
 		t.Fatal(err)
 	}
 	office := running(t, dir)

@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"github.com/vungxa/vungxa/node/daemon"
+	"github.com/vungxa/vungxa/node/internal/joining/founding"
 	"github.com/vungxa/vungxa/node/internal/machine/auditlog"
 	"github.com/vungxa/vungxa/node/internal/testkit"
 )
@@ -14,7 +15,7 @@ import (
 func TestAServerRecordsTheCommandsThatHandledItsKey(t *testing.T) {
 	t.Parallel()
 	opts, dir := inviting(), filepath.Join(t.TempDir(), "province")
-	testkit.Must(daemon.FoundProvince(t.Context(), dir, daemon.ProvinceFounding{
+	testkit.Must(daemon.FoundProvince(t.Context(), dir, founding.ProvinceRequest{
 		Province: "04", Officer: "Lò Thị Mẫu", Passphrase: passphrase, HTTP: "127.0.0.1:0", Listen: ownAddress(),
 	}, opts))
 	outside := auditlog.Outside{Dir: dir, User: "console:thử/&%", Now: testkit.Now}

@@ -10,7 +10,9 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/vungxa/vungxa/node/care"
 	"github.com/vungxa/vungxa/node/daemon"
+	"github.com/vungxa/vungxa/node/internal/joining/founding"
 	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/store/backup"
 )
@@ -18,8 +20,8 @@ import (
 func TestVanishedScansComeBackOrAreReported(t *testing.T) {
 	t.Parallel()
 	provinceDir, boxDir := filepath.Join(t.TempDir(), "province"), filepath.Join(t.TempDir(), "box")
-	testkit.Must(daemon.Found(t.Context(), boxDir, founding(), foundingOptions()))
-	testkit.Must(daemon.FoundProvince(t.Context(), provinceDir, daemon.ProvinceFounding{
+	testkit.Must(daemon.Found(t.Context(), boxDir, officeRequest(), foundingOptions()))
+	testkit.Must(daemon.FoundProvince(t.Context(), provinceDir, founding.ProvinceRequest{
 		Province: "04", Officer: "Lò Thị Mẫu", Password: "mật khẩu quản trị", Passphrase: passphrase,
 		HTTP: "127.0.0.1:0", Listen: ownAddress(),
 	}, foundingOptions()))
@@ -64,7 +66,7 @@ func TestVanishedScansComeBackOrAreReported(t *testing.T) {
 	testkit.Must(province.Engine().Get(t.Context(), "dossiers", lostID))
 	backUp(t, province, backups, recovery.Recipient().String())
 	set := testkit.Must(backup.Open(backups, recovery))
-	verified, err := daemon.VerifyBackups(t.Context(), set, func(f daemon.Finding) error { return errors.New(f.What.EN) })
+	verified, err := care.VerifyBackups(t.Context(), set, func(f care.Finding) error { return errors.New(f.What.EN) })
 	testkit.Check(t, errors.Join(err, set.Close()))
 	testkit.Equal(t, "verified backups", verified.Backups, 1)
 
@@ -78,7 +80,7 @@ func TestVanishedScansComeBackOrAreReported(t *testing.T) {
 	backUp(t, province, backups)
 	order := map[string]any{"records": []string{"dossiers/" + id.String()}}
 	order["mark"] = box.ask("POST", "erasures/plan", order)["mark"]
-	order["reason"], order["password"] = "theo đơn đề nghị", founding().Password
+	order["reason"], order["password"] = "theo đơn đề nghị", officeRequest().Password
 	box.ask("POST", "erasures", order)
 	shows(box.browser, "GET", "erasures", "waiting:[]", true)
 	for b, d := range map[*browser]*daemon.Daemon{admin: province, box.browser: box.Daemon} {

@@ -12,7 +12,9 @@ import (
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/care"
 	"github.com/vungxa/vungxa/node/daemon"
+	"github.com/vungxa/vungxa/node/home"
 )
 
 // A store that was there and isn't is no new office: not by an unmounted disk, not by
@@ -49,7 +51,7 @@ func TestAStoreThatIsGoneIsTold(t *testing.T) {
 				"run": daemon.New, "import": daemon.OpenOffice, "verify": daemon.OpenStored, "back up": daemon.OpenStore,
 			} {
 				_, err := open(dir, restOptions())
-				if node.CodeOf(err) != node.Damaged || daemon.Unopened(err) == nil {
+				if node.CodeOf(err) != node.Damaged || care.Unopened(err) == nil {
 					t.Errorf("%s: %v; want that the store is gone", how, err)
 				}
 			}
@@ -60,7 +62,7 @@ func TestAStoreThatIsGoneIsTold(t *testing.T) {
 			if now := names(t, filepath.Join(dir, "store")); !slices.Equal(now, left) {
 				t.Errorf("opening left %v; want %v", now, left)
 			}
-			if _, err := daemon.Repair(t.Context(), dir, daemon.RepairOrder{From: to}, restOptions()); err != nil {
+			if _, err := daemon.Repair(t.Context(), dir, care.RepairOrder{From: to}, restOptions()); err != nil {
 				t.Fatal(err)
 			}
 			if got := shown(t, office(t, dir)); !slices.Equal(got, want) {
@@ -206,7 +208,7 @@ func TestCertificatesAreVerifiedAndRepaired(t *testing.T) {
 	save(t, d, 0, 2)
 	backUp(t, d, to)
 	closed(t, d)
-	c, err := daemon.ReadConfig(pristine)
+	c, err := home.ReadConfig(pristine)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -229,16 +231,16 @@ func TestCertificatesAreVerifiedAndRepaired(t *testing.T) {
 				t.Fatal(err)
 			}
 			d, err := daemon.OpenStored(dir, restOptions())
-			if (harm.want == nil) != (daemon.Unopened(err) != nil) || err != nil && harm.want != nil {
+			if (harm.want == nil) != (care.Unopened(err) != nil) || err != nil && harm.want != nil {
 				t.Fatalf("%v; want that %v is told", err, harm.want)
 			}
 			if err == nil {
 				wantFindings(t, d, harm.want...)
 				closed(t, d)
-			} else if f := daemon.Unopened(err); f.Part != "certificates" || f.Place != "certificate.cose" {
+			} else if f := care.Unopened(err); f.Part != "certificates" || f.Place != "certificate.cose" {
 				t.Errorf("%+v; want the certificate named", f)
 			}
-			done, err := daemon.Repair(t.Context(), dir, daemon.RepairOrder{From: to}, restOptions())
+			done, err := daemon.Repair(t.Context(), dir, care.RepairOrder{From: to}, restOptions())
 			if err != nil || len(done.Certificates) == 0 {
 				t.Fatalf("%+v, %v", done, err)
 			}
@@ -264,7 +266,7 @@ func TestACertificateDamagedInTheBackupIsNotTaken(t *testing.T) {
 	if err := remove(others, "*.cose"); err != nil {
 		t.Fatal(err)
 	}
-	done, err := daemon.Repair(t.Context(), dir, daemon.RepairOrder{From: to}, restOptions())
+	done, err := daemon.Repair(t.Context(), dir, care.RepairOrder{From: to}, restOptions())
 	left, findErr := find(others, "*.cose")
 	if err != nil || findErr != nil || len(done.Certificates)+len(left) > 0 {
 		t.Errorf("taken from the backup: %v, there: %v, %v; want none, the backup has none that is sound", done.Certificates, left, errors.Join(err, findErr))

@@ -18,6 +18,7 @@ import (
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node/daemon"
 	"github.com/vungxa/vungxa/node/demo"
+	"github.com/vungxa/vungxa/node/home"
 )
 
 // named are the officers whom a node's records name, by handle, with how many roles.
@@ -41,8 +42,8 @@ func named(t *testing.T, d *daemon.Daemon) map[string]int {
 func TestOfficersAreTakenOver(t *testing.T) {
 	t.Parallel()
 	dir := provision(t)
-	for name, officers := range map[string][]daemon.Officer{"box": {{ID: "lan", Name: "Lan"}, {ID: "hoa", Name: "Hoa"}}, "laptop": {{ID: "lan", Name: "Lan"}}} {
-		c, err := daemon.ReadConfig(filepath.Join(dir, name))
+	for name, officers := range map[string][]home.Officer{"box": {{ID: "lan", Name: "Lan"}, {ID: "hoa", Name: "Hoa"}}, "laptop": {{ID: "lan", Name: "Lan"}}} {
+		c, err := home.ReadConfig(filepath.Join(dir, name))
 		if err == nil {
 			c.Officers = officers
 			err = c.Write(filepath.Join(dir, name))
@@ -127,7 +128,7 @@ func TestALostMachineGivesNoCodes(t *testing.T) {
 	if n := box.Neighbours(); n != 1 {
 		t.Errorf("codes of %d machines are taken; want the laptop's", n)
 	}
-	laptop, err := daemon.ReadDevice(filepath.Join(root, "laptop"))
+	laptop, err := home.ReadDevice(filepath.Join(root, "laptop"))
 	if err != nil {
 		t.Fatal(err)
 	}

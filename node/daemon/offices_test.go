@@ -28,7 +28,7 @@ func TestAProvinceKnowsHowAnOfficeIsAndThatItStopped(t *testing.T) {
 	}
 	t.Run("runs", func(t *testing.T) {
 		dir := filepath.Join(t.TempDir(), "first")
-		if _, err := daemon.Found(t.Context(), dir, founding(), foundingOptions()); err != nil {
+		if _, err := daemon.Found(t.Context(), dir, officeRequest(), foundingOptions()); err != nil {
 			t.Fatal(err)
 		}
 		joinProvince(t, province, running(t, dir))

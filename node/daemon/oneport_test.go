@@ -11,6 +11,8 @@ import (
 	"testing"
 
 	"github.com/vungxa/vungxa/node/daemon"
+	"github.com/vungxa/vungxa/node/home"
+	"github.com/vungxa/vungxa/node/internal/joining/founding"
 	"github.com/vungxa/vungxa/node/internal/peers/addresses"
 	"github.com/vungxa/vungxa/node/internal/peers/ways"
 	"github.com/vungxa/vungxa/node/internal/testkit"
@@ -20,11 +22,11 @@ import (
 func TestOfficeJoinsByWebSocketAndFollowsAnAnnouncement(t *testing.T) {
 	t.Parallel()
 	provinceDir, officeDir := filepath.Join(t.TempDir(), "province"), filepath.Join(t.TempDir(), "office")
-	testkit.Must(daemon.FoundProvince(t.Context(), provinceDir, daemon.ProvinceFounding{
+	testkit.Must(daemon.FoundProvince(t.Context(), provinceDir, founding.ProvinceRequest{
 		Province: "04", Officer: "Lò Thị Mẫu", Passphrase: passphrase, HTTP: "127.0.0.1:0", Listen: ownAddress(),
 	}, foundingOptions()))
-	testkit.Must(daemon.Found(t.Context(), officeDir, founding(), foundingOptions()))
-	joinPort := &url.URL{Scheme: "http", Host: testkit.Must(daemon.ReadConfig(provinceDir)).Join}
+	testkit.Must(daemon.Found(t.Context(), officeDir, officeRequest(), foundingOptions()))
+	joinPort := &url.URL{Scheme: "http", Host: testkit.Must(home.ReadConfig(provinceDir)).Join}
 	province, office := running(t, provinceDir), running(t, officeDir)
 	announceNewProxy := func() string {
 		front := httptest.NewTLSServer(httputil.NewSingleHostReverseProxy(joinPort))

@@ -25,7 +25,7 @@ import (
 const lockRetry = 200 * time.Millisecond
 
 func (d *Daemon) lock() error {
-	if _, err := ReadConfig(d.dir); err != nil {
+	if _, err := home.ReadConfig(d.dir); err != nil {
 		return err // Checked first, so that locking creates no directory for a mistyped name.
 	}
 	if !d.isDirectoryKept() {
@@ -45,10 +45,10 @@ func (d *Daemon) lock() error {
 }
 
 func (d *Daemon) awaitLock(patience time.Duration) error {
-	unlock, err := Lock(d.dir)
+	unlock, err := home.Lock(d.dir)
 	for left := patience; left > 0 && node.CodeOf(err) == node.Unavailable; left -= lockRetry {
 		<-time.After(lockRetry)
-		unlock, err = Lock(d.dir)
+		unlock, err = home.Lock(d.dir)
 	}
 	if err == nil {
 		d.unlock = unlock
@@ -116,7 +116,7 @@ func (d *Daemon) openStoreOnly() (err error) {
 	options := store.Options{
 		Log: d.opts.Log, Keys: d.ring.Keys(), Now: d.opts.Now, Busy: d.memoryBusy,
 		Room: d.opts.Room, ServerMemory: d.serverMemory(),
-		Unconverted: updates.OnTrial(ShelfOf(d.dir, d.opts)),
+		Unconverted: updates.OnTrial(updates.OpenShelf(d.dir, d.opts.Now)),
 	}
 	if d.opts.NoReserves {
 		options.Ballast, options.SparseLogs = -1, true

@@ -12,16 +12,18 @@ import (
 
 	"github.com/vungxa/vungxa/node/acts"
 	"github.com/vungxa/vungxa/node/daemon"
+	"github.com/vungxa/vungxa/node/home"
+	"github.com/vungxa/vungxa/node/internal/joining/founding"
 	"github.com/vungxa/vungxa/node/internal/testkit"
 )
 
 func TestOpenDataIsOnThePublicSideOnlyWhileItIsPublished(t *testing.T) {
 	t.Parallel()
 	dir := filepath.Join(t.TempDir(), "province")
-	testkit.Must(daemon.FoundProvince(t.Context(), dir, daemon.ProvinceFounding{
+	testkit.Must(daemon.FoundProvince(t.Context(), dir, founding.ProvinceRequest{
 		Province: "12", Officer: "Lò Thị Mẫu", Passphrase: passphrase, HTTP: "127.0.0.1:0", Listen: ownAddress(),
 	}, foundingOptions()))
-	config := testkit.Must(daemon.ReadConfig(dir))
+	config := testkit.Must(home.ReadConfig(dir))
 	config.Public = "127.0.0.1:0"
 	testkit.Check(t, config.Write(dir))
 	province := running(t, dir)

@@ -17,6 +17,7 @@ import (
 	"testing"
 
 	"github.com/vungxa/vungxa/node/daemon"
+	"github.com/vungxa/vungxa/node/internal/joining/founding"
 	"github.com/vungxa/vungxa/node/places"
 	"github.com/vungxa/vungxa/node/schema"
 )
@@ -48,11 +49,11 @@ func startKind(t *testing.T, kind string) (*daemon.Daemon, *browser) {
 	var err error
 	switch kind {
 	case "office":
-		_, err = daemon.Found(t.Context(), dir, founding(), foundingOptions())
+		_, err = daemon.Found(t.Context(), dir, officeRequest(), foundingOptions())
 	case "hub":
 		dir = filepath.Join(provision(t), "province")
 	default:
-		_, err = daemon.FoundProvince(t.Context(), dir, daemon.ProvinceFounding{
+		_, err = daemon.FoundProvince(t.Context(), dir, founding.ProvinceRequest{
 			Province: map[string]string{"province": "04", "centre": places.Country.Code}[kind],
 			Officer:  "Lò Thị Mẫu", Password: "mật khẩu quản trị", Passphrase: passphrase,
 			HTTP: "127.0.0.1:0", Listen: ownAddress(),

@@ -11,11 +11,12 @@ import (
 	"github.com/vungxa/vungxa/node/daemon"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/base/loop"
+	"github.com/vungxa/vungxa/node/internal/feature/downlink"
 )
 
 func TestTheFrontHasItsOwnPackAndScope(t *testing.T) {
 	t.Parallel()
-	dir, f := t.TempDir(), founding()
+	dir, f := t.TempDir(), officeRequest()
 	f.Organisation = "club"
 	if _, err := daemon.Found(t.Context(), dir, f, foundingOptions()); node.CodeOf(err) != node.Invalid {
 		t.Fatalf("an unknown organisation: %v", err)
@@ -41,7 +42,7 @@ func TestTheFrontHasItsOwnPackAndScope(t *testing.T) {
 	}
 	var scope crdt.Scope
 	err = d.Engine().EachPlaced("opinions", func(p engine.Placed) error { scope = p.Scope; return nil })
-	if err != nil || scope != daemon.ScopeOf(f.Commune)+"/front" {
+	if err != nil || scope != downlink.ScopeOf(f.Commune)+"/front" {
 		t.Errorf("its records are in the scope %q: %v", scope, err)
 	}
 }
@@ -49,7 +50,7 @@ func TestTheFrontHasItsOwnPackAndScope(t *testing.T) {
 func TestOtherOrganisationsHaveAnInbox(t *testing.T) {
 	t.Parallel()
 	for _, organisation := range []string{"party", "front"} {
-		dir, f := t.TempDir(), founding()
+		dir, f := t.TempDir(), officeRequest()
 		f.Organisation = organisation
 		_, err := daemon.Found(t.Context(), dir, f, foundingOptions())
 		noError(t, err)
@@ -64,7 +65,7 @@ func TestOtherOrganisationsHaveAnInbox(t *testing.T) {
 func TestOnlyTheCommunesOwnOfficeRunsThePartsForHouseholdsAndCitizens(t *testing.T) {
 	t.Parallel()
 	for organisation, runs := range map[string]bool{"": true, "party": false, "front": false} {
-		dir, f := t.TempDir(), founding()
+		dir, f := t.TempDir(), officeRequest()
 		f.Organisation = organisation
 		_, err := daemon.Found(t.Context(), dir, f, foundingOptions())
 		noError(t, err)

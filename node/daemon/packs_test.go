@@ -19,6 +19,8 @@ import (
 	"time"
 
 	"github.com/vungxa/vungxa/node/daemon"
+	"github.com/vungxa/vungxa/node/internal/joining/founding"
+	"github.com/vungxa/vungxa/node/internal/joining/provincejoin"
 	"github.com/vungxa/vungxa/node/internal/machine/loopstatus"
 	"github.com/vungxa/vungxa/node/internal/server/province"
 	"github.com/vungxa/vungxa/node/internal/testkit"
@@ -66,12 +68,12 @@ func joinedPair(t *testing.T, suffix string, log io.Writer) (server, office *dae
 	opts.Log = slog.New(slog.NewTextHandler(log, nil))
 	opts.Roadmap = shippedRoadmap(t)
 	opts.OrganisationRoadmap = testkit.Must(os.ReadFile("../../deploy/roadmap/organisations.yaml"))
-	_, err := daemon.FoundProvince(t.Context(), serverDir, daemon.ProvinceFounding{
+	_, err := daemon.FoundProvince(t.Context(), serverDir, founding.ProvinceRequest{
 		Province: "04" + suffix, Officer: "Lò Thị Mẫu", Password: "mật khẩu quản trị", Passphrase: passphrase,
 		HTTP: "127.0.0.1:0", Listen: ownAddress(),
 	}, opts)
 	noError(t, err)
-	request := founding()
+	request := officeRequest()
 	request.Commune += suffix
 	_, err = daemon.Found(t.Context(), officeDir, request, opts)
 	noError(t, err)
@@ -79,7 +81,7 @@ func joinedPair(t *testing.T, suffix string, log io.Writer) (server, office *dae
 	desk := testkit.Must(server.Province())
 	testkit.Must(desk.Certify(province.CertifyOrder{Passphrase: passphrase})) // This opens the key.
 	testkit.Must(desk.Invite("Lò Thị Mẫu", province.InviteOrder{Communes: []string{request.Commune}, Days: 3}))
-	testkit.Must(office.JoinBy(t.Context(), daemon.JoinOrder{Code: server.Letter(request.Commune), Yes: true}))
+	testkit.Must(office.JoinBy(t.Context(), provincejoin.Request{Code: server.Letter(request.Commune), Yes: true}))
 	return server, office
 }
 

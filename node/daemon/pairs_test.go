@@ -19,8 +19,11 @@ import (
 
 	"github.com/vungxa/vungxa/internal/testsize"
 	"github.com/vungxa/vungxa/node/daemon"
+	"github.com/vungxa/vungxa/node/home"
 	"github.com/vungxa/vungxa/node/internal/base/loop"
 	"github.com/vungxa/vungxa/node/internal/feature/downlink"
+	"github.com/vungxa/vungxa/node/internal/joining/founding"
+	"github.com/vungxa/vungxa/node/internal/joining/officejoin"
 	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/internal/testkit/pairs"
 )
@@ -45,21 +48,21 @@ func TestPairs(t *testing.T) {
 // officeForPairs sets up an office of two marked machines in a province that has sent it a register, and stops them.
 func officeForPairs(t *testing.T) pairs.Office {
 	dir := filepath.Join(t.TempDir(), "first")
-	testkit.Must(daemon.Found(t.Context(), dir, founding(), foundingOptions()))
+	testkit.Must(daemon.Found(t.Context(), dir, officeRequest(), foundingOptions()))
 	onFreePort := func(dir string) *machine {
-		config := testkit.Must(daemon.ReadConfig(dir))
+		config := testkit.Must(home.ReadConfig(dir))
 		config.Sync = nobodyThere(t)
 		must(t, config.Write(dir))
 		return switchOn(t, dir)
 	}
 	first, second := onFreePort(dir), newcomer(t)
 	code, address := first.invited()
-	testkit.Must(second.Join(t.Context(), daemon.EnterOrder{Code: code, Address: address, Machine: "PC"}, first.agreeing))
+	testkit.Must(second.Join(t.Context(), officejoin.Request{Code: code, Address: address, Machine: "PC"}, first.agreeing))
 	machines := []*machine{first, onFreePort(second.Dir)}
-	office := pairs.Office{Scope: daemon.ScopeOf(founding().Commune)}
+	office := pairs.Office{Scope: downlink.ScopeOf(officeRequest().Commune)}
 	office.Leaders, office.Clerks = hireForPairs(first.browser)
 	for _, m := range machines {
-		mark := object{"marked": true, "password": founding().Password}
+		mark := object{"marked": true, "password": officeRequest().Password}
 		first.ask("PUT", "restricted/machines/"+m.ClaimsOf().Device.String(), mark)
 	}
 	province, provinceCopy := provinceForPairs(t, first.Daemon)
@@ -69,7 +72,7 @@ func officeForPairs(t *testing.T) pairs.Office {
 	}
 	for _, m := range machines {
 		m.stop()
-		config := testkit.Must(daemon.ReadConfig(m.dir))
+		config := testkit.Must(home.ReadConfig(m.dir))
 		config.Sync, config.Demo = "", true // Only a demo keeps residents without being protected.
 		must(t, config.Write(m.dir))
 	}
@@ -82,7 +85,7 @@ func officeForPairs(t *testing.T) pairs.Office {
 	office.Open = func(i int) *pairs.Machine {
 		dir := testkit.Must(os.MkdirTemp(copies, ""))
 		must(t, os.CopyFS(dir, os.DirFS([]string{machines[0].dir, machines[1].dir, provinceCopy}[i])))
-		if config := testkit.Must(daemon.ReadConfig(dir)); config.Sync != "" {
+		if config := testkit.Must(home.ReadConfig(dir)); config.Sync != "" {
 			config.Sync, config.Thin, config.Join = "127.0.0.1:0", "", "" // The original has its ports.
 			must(t, config.Write(dir))
 		}
@@ -118,7 +121,7 @@ func hireForPairs(admin *browser) (leaders, clerks []string) {
 // returns a copy of its directory.
 func provinceForPairs(t *testing.T, office *daemon.Daemon) (*daemon.Daemon, string) {
 	dir := filepath.Join(t.TempDir(), "province")
-	testkit.Must(daemon.FoundProvince(t.Context(), dir, daemon.ProvinceFounding{
+	testkit.Must(daemon.FoundProvince(t.Context(), dir, founding.ProvinceRequest{
 		Province: "04", Officer: "Lò Thị Mẫu", Password: "mật khẩu quản trị", Passphrase: passphrase,
 		HTTP: "127.0.0.1:0", Listen: ownAddress(),
 	}, foundingOptions()))

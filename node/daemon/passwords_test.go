@@ -11,6 +11,8 @@ import (
 	"testing"
 
 	"github.com/vungxa/vungxa/node/daemon"
+	"github.com/vungxa/vungxa/node/home"
+	"github.com/vungxa/vungxa/node/internal/joining/officejoin"
 	"github.com/vungxa/vungxa/node/internal/machine/cmdguard"
 	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/store/keyring"
@@ -80,7 +82,7 @@ func (m *protectedMachine) addPC(administrator *browser, name string) *protected
 	code, address := administrator.invited()
 	n, sheet := newcomer(m.t), drawSheet()
 	n.UseSheet(sheet)
-	_, err := n.Join(m.t.Context(), daemon.EnterOrder{Code: code, Address: address, Machine: name}, administrator.agreeing)
+	_, err := n.Join(m.t.Context(), officejoin.Request{Code: code, Address: address, Machine: name}, administrator.agreeing)
 	noError(m.t, err)
 	pc := startWith(m.t, n.Dir, sheet)
 	patiently(m.t, "the officers", func() error { _, err := pc.SignIn(""); return err })
@@ -94,10 +96,10 @@ func TestOfficeOfThreeMachinesMovesToSharedPasswords(t *testing.T) {
 		hoaAtMain, hoaShared     = "cây gạo đầu bản nở đỏ", "nương ngô sau núi Pú Đồn"
 		first, atOne, atTheOther = "mùa gặt ở bản Lĩnh", "suối Nậm Pồn cạn nước", "đèo Cò Chạy nhiều sương"
 	)
-	dir, request := filepath.Join(t.TempDir(), "main"), founding()
+	dir, request := filepath.Join(t.TempDir(), "main"), officeRequest()
 	request.Sheet, request.Password = drawSheet(), hoaAtMain
 	testkit.Must(daemon.Found(t.Context(), dir, request, foundingOptions()))
-	config := testkit.Must(daemon.ReadConfig(dir))
+	config := testkit.Must(home.ReadConfig(dir))
 	config.Sync = nobodyThere(t) // The PCs find it there after a restart.
 	noError(t, config.Write(dir))
 	main := startWith(t, dir, request.Sheet)

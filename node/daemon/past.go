@@ -9,10 +9,11 @@ import (
 	"github.com/vungxa/vungxa/crdt/wire"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/base/officestatus"
+	"github.com/vungxa/vungxa/node/internal/joining/founding"
 	"github.com/vungxa/vungxa/node/internal/joining/provincejoin"
-	"github.com/vungxa/vungxa/node/internal/server/watch"
 	"github.com/vungxa/vungxa/node/province"
 	"github.com/vungxa/vungxa/node/roadmap"
+	"github.com/vungxa/vungxa/node/watch"
 	"github.com/vungxa/vungxa/sync/join"
 )
 
@@ -51,7 +52,7 @@ func (p *Past) Close() error { return p.d.Close() }
 
 // Join makes the office o join the province, invited by the officer by. machines are the certificates of its machines,
 // the requesting one first.
-func (p *Past) Join(by string, o Office, machines [][]byte) error {
+func (p *Past) Join(by string, o founding.OfficeKey, machines [][]byte) error {
 	made, err := p.d.desk.Desk.Invite(by, []string{o.Commune.Code}, province.DaysDefault)
 	if err != nil {
 		return err
@@ -76,7 +77,7 @@ func (p *Past) Join(by string, o Office, machines [][]byte) error {
 
 // Expect sets when an office is expected to be in contact, as in [watch.Offices].
 func (p *Past) Expect(by, commune string, e officestatus.Expected) error {
-	return p.d.Expect(by, commune, e)
+	return p.d.watch.Expect(by, commune, e)
 }
 
 // Together stores all heartbeats that arrive while f runs in one batch.
@@ -90,7 +91,7 @@ func (p *Past) Say(by crdt.Device, word []byte) error {
 }
 
 // Watch returns the service in which the administrator enters facts about the offices.
-func (p *Past) Watch() watch.Watch { return p.d.watch.Watch }
+func (p *Past) Watch() *watch.Watch { return p.d.watch.Watch }
 
 // Roadmap returns the province's roadmap. The caller has to run its rounds.
 func (p *Past) Roadmap() *roadmap.Province { return p.d.Roadmap() }

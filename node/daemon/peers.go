@@ -6,6 +6,7 @@ import (
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/home"
 	"github.com/vungxa/vungxa/node/internal/peers/carrier"
 	"github.com/vungxa/vungxa/sync/replica"
 )
@@ -92,7 +93,7 @@ func (d *Daemon) acceptPeer(key ed25519.PublicKey) (replica.Peer, bool) {
 }
 
 // addressOf returns where to call a peer, or "" if the peer calls this node.
-func addressOf(p Peer) string {
+func addressOf(p home.Peer) string {
 	if p.Address == "" && p.Thin != "" {
 		return carrier.ThinOnly + p.Thin
 	}

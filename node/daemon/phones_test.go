@@ -17,7 +17,12 @@ import (
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node/daemon"
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/home"
+	"github.com/vungxa/vungxa/node/internal/feature/downlink"
+	"github.com/vungxa/vungxa/node/internal/joining/founding"
+	"github.com/vungxa/vungxa/node/internal/joining/provincejoin"
 	"github.com/vungxa/vungxa/node/internal/machine/usbdrive"
+	"github.com/vungxa/vungxa/node/internal/server/members"
 	"github.com/vungxa/vungxa/node/internal/server/province"
 	"github.com/vungxa/vungxa/node/internal/testkit"
 )
@@ -31,7 +36,7 @@ type hamletPhone struct {
 }
 
 func openPublicPort(t *testing.T, dir string) {
-	config := testkit.Must(daemon.ReadConfig(dir))
+	config := testkit.Must(home.ReadConfig(dir))
 	config.Public = "127.0.0.1:0"
 	testkit.Check(t, config.Write(dir))
 }
@@ -114,7 +119,7 @@ func wantForms(t *testing.T, d *daemon.Daemon, want int) {
 func TestHamletsFormsReachTheOfficeOnceOverARestoreAndByUSBDrive(t *testing.T) {
 	t.Parallel()
 	p := newSnapshotProvince(t)
-	office := p.admit(firstCommune, func(c *daemon.Config) { c.Demo = true }) // Otherwise it refuses households.
+	office := p.admit(firstCommune, func(c *home.Config) { c.Demo = true }) // Otherwise it refuses households.
 	phone := scanSlipAfterRestart(p, office)
 	putBack := p.snapshot()
 	phone.site = phoneSite(p.admin)
@@ -148,7 +153,7 @@ func TestHamletsFormsReachTheOfficeOnceOverARestoreAndByUSBDrive(t *testing.T) {
 	officer := &browser{t: t, url: office.URL() + "api/v0/"}
 	officer.secret = pluck(officer.ask("POST", "session", object{"code": hired["code"]}), "secret")
 	idOf := func(form hamletPhone) string {
-		return crdt.RefByKey(daemon.ScopeOf(firstCommune), "hamlet_forms", form.id).ID().String()
+		return crdt.RefByKey(downlink.ScopeOf(firstCommune), "hamlet_forms", form.id).ID().String()
 	}
 	officer.ask("POST", "hamlet-forms/"+idOf(waiting)+"/return", object{"reason": "duplicate"})
 	officer.ask("POST", "hamlet-forms/"+idOf(delivered)+"/entry", object{})
@@ -192,13 +197,13 @@ func scanSlipAfterRestart(p *snapshotProvince, office *daemon.Daemon) hamletPhon
 func TestEveryMemberTakesAHamletsForm(t *testing.T) {
 	t.Parallel()
 	dirs, ctx := []string{t.TempDir(), t.TempDir(), t.TempDir()}, t.Context()
-	testkit.Must(daemon.FoundProvince(ctx, dirs[0], daemon.ProvinceFounding{
+	testkit.Must(daemon.FoundProvince(ctx, dirs[0], founding.ProvinceRequest{
 		Province: "04", Officer: "Lò Thị Mẫu", Password: adminPassword, Passphrase: passphrase, Listen: ownAddress(),
 	}, restOptions()))
 	first, stop := runMember(t, dirs[0])
-	invited := testkit.Must(first.AddMember(ctx, daemon.MemberOrder{Passphrase: passphrase}))
-	joining := daemon.MemberJoining{Code: invited.Code, Machine: "Máy hai", Listen: ownAddress()}
-	noError(t, daemon.JoinMembers(ctx, dirs[1], joining, restOptions()))
+	invited := testkit.Must(first.Admin().Invite(ctx, members.ChangeRequest{Passphrase: passphrase}))
+	joining := members.NewMember{Code: invited.Code, Machine: "Máy hai", Listen: ownAddress()}
+	noError(t, members.Join(ctx, dirs[1], joining, restOptions().Rand))
 	openPublicPort(t, dirs[1])
 	second, _ := runMember(t, dirs[1])
 	whole(t, second)
@@ -209,9 +214,9 @@ func TestEveryMemberTakesAHamletsForm(t *testing.T) {
 	desk := testkit.Must(first.Province())
 	testkit.Must(desk.Certify(province.CertifyOrder{Passphrase: passphrase}))
 	testkit.Must(desk.Invite("Lò Thị Mẫu", province.InviteOrder{Communes: []string{firstCommune}, Days: 3}))
-	testkit.Must(daemon.Found(ctx, dirs[2], founding(), restOptions()))
+	testkit.Must(daemon.Found(ctx, dirs[2], officeRequest(), restOptions()))
 	office, _ := runMember(t, dirs[2])
-	testkit.Must(office.JoinBy(ctx, daemon.JoinOrder{Code: first.Letter(firstCommune), Yes: true}))
+	testkit.Must(office.JoinBy(ctx, provincejoin.Request{Code: first.Letter(firstCommune), Yes: true}))
 
 	here := scanSlip(t, signIn(t, first), signIn(t, office))
 	there := here

@@ -14,7 +14,10 @@ import (
 	"github.com/vungxa/vungxa/firmware/update"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/daemon"
+	"github.com/vungxa/vungxa/node/home"
+	"github.com/vungxa/vungxa/node/internal/joining/founding"
 	"github.com/vungxa/vungxa/node/internal/machine/protection"
+	updatespart "github.com/vungxa/vungxa/node/internal/machine/updates"
 	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/store/keyring"
 	"github.com/vungxa/vungxa/node/updates"
@@ -29,7 +32,7 @@ func TestAPowerCutAtEachStepOfProtectLosesNothing(t *testing.T) {
 }
 
 func cutPowerWhileProtecting(t *testing.T, shared bool) {
-	dir, request := filepath.Join(t.TempDir(), "office"), founding()
+	dir, request := filepath.Join(t.TempDir(), "office"), officeRequest()
 	_, err := daemon.Found(t.Context(), dir, request, options())
 	testkit.Check(t, err)
 	d := office(t, dir)
@@ -71,7 +74,7 @@ func cutPowerWhileProtecting(t *testing.T, shared bool) {
 		}
 		wantSound(t, d)
 		closed(t, d)
-		config, err := daemon.ReadConfig(cut)
+		config, err := home.ReadConfig(cut)
 		testkit.Check(t, err)
 		ring, err := keyring.ReadOnly(cut, sheet)
 		testkit.Check(t, err)
@@ -105,7 +108,7 @@ func TestAProvinceFoundedWithASheetOpensOnlyWithItsAdministratorsPassword(t *tes
 	sheet, err := keyring.SheetSecret(code)
 	testkit.Check(t, err)
 	dir, opts := filepath.Join(t.TempDir(), "province"), options()
-	_, err = daemon.FoundProvince(t.Context(), dir, daemon.ProvinceFounding{
+	_, err = daemon.FoundProvince(t.Context(), dir, founding.ProvinceRequest{
 		Province: "04", Officer: "Lò Thị Mẫu", Password: password, Passphrase: "một câu dài của tỉnh", Sheet: sheet,
 		HTTP: "127.0.0.1:0", Listen: ownAddress(),
 	}, opts)
@@ -125,7 +128,7 @@ func TestAProvinceFoundedWithASheetOpensOnlyWithItsAdministratorsPassword(t *tes
 func TestAProtectedMachineDoesNotReturnToAProgramFromBeforeItsConversion(t *testing.T) {
 	t.Parallel()
 	dir := filepath.Join(t.TempDir(), "office")
-	_, err := daemon.Found(t.Context(), dir, founding(), options())
+	_, err := daemon.Found(t.Context(), dir, officeRequest(), options())
 	testkit.Check(t, err)
 	code, err := keyring.NewSheet(rand.Reader)
 	testkit.Check(t, err)
@@ -147,7 +150,7 @@ func TestAProtectedMachineDoesNotReturnToAProgramFromBeforeItsConversion(t *test
 		t.Fatalf("converting during a trial: %v", err)
 	}
 
-	shelf := daemon.ShelfOf(dir, options())
+	shelf := updatespart.OpenShelf(dir, options().Now)
 	testkit.Check(t, shelf.Prove())
 	testkit.Check(t, protect())
 	if err := shelf.Back(format, "", ""); !errors.Is(err, update.ErrNoWayBack) {

@@ -16,6 +16,8 @@ import (
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node/daemon"
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/home"
+	"github.com/vungxa/vungxa/node/internal/joining/founding"
 	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/schema"
 )
@@ -84,14 +86,14 @@ func fetchPublic(t *testing.T, method, address string, as *browser) (status int,
 func TestACitizenLooksADossierUpAndThePublicSideShowsNothingElse(t *testing.T) {
 	t.Parallel()
 	provinceDir, officeDir := filepath.Join(t.TempDir(), "province"), filepath.Join(t.TempDir(), "office")
-	testkit.Must(daemon.FoundProvince(t.Context(), provinceDir, daemon.ProvinceFounding{
+	testkit.Must(daemon.FoundProvince(t.Context(), provinceDir, founding.ProvinceRequest{
 		Province: "04", Officer: "Lò Thị Mẫu", Passphrase: passphrase, HTTP: "127.0.0.1:0", Listen: ownAddress(),
 	}, foundingOptions()))
-	testkit.Must(daemon.Found(t.Context(), officeDir, founding(), foundingOptions()))
-	config := testkit.Must(daemon.ReadConfig(provinceDir))
+	testkit.Must(daemon.Found(t.Context(), officeDir, officeRequest(), foundingOptions()))
+	config := testkit.Must(home.ReadConfig(provinceDir))
 	config.Public = "127.0.0.1:0"
 	testkit.Check(t, config.Write(provinceDir))
-	config = testkit.Must(daemon.ReadConfig(officeDir))
+	config = testkit.Must(home.ReadConfig(officeDir))
 	config.Demo = true // An unprotected machine would refuse the households.
 	testkit.Check(t, config.Write(officeDir))
 	province, office := running(t, provinceDir), running(t, officeDir)

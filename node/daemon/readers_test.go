@@ -17,10 +17,10 @@ import (
 func TestOnlyANamedReaderSeesDenunciationsAtANewProvince(t *testing.T) {
 	t.Parallel()
 	dir := filepath.Join(t.TempDir(), "office")
-	testkit.Must(daemon.Found(t.Context(), dir, founding(), foundingOptions()))
+	testkit.Must(daemon.Found(t.Context(), dir, officeRequest(), foundingOptions()))
 	office, province := switchOn(t, dir), foundedProvince(t)
 	office.ask("PUT", "restricted/machines/"+office.ClaimsOf().Device.String(),
-		object{"marked": true, "password": founding().Password})
+		object{"marked": true, "password": officeRequest().Password})
 	overdue := signInAs(t, office.Daemon, "").create("letters", object{
 		"Loai": "denunciation", "NoiDung": markerAfter,
 		"NgayNhan": time.Now().Add(-time.Hour), "Han": time.Now().Add(-time.Minute),

@@ -8,6 +8,7 @@ import (
 
 	"github.com/vungxa/vungxa/node/daemon"
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/home"
 	provincepart "github.com/vungxa/vungxa/node/internal/server/province"
 )
 
@@ -18,8 +19,8 @@ func TestAnOfficeIsFoundedAgain(t *testing.T) {
 	province := foundedProvince(t)
 	found := func() *daemon.Daemon {
 		dir := filepath.Join(t.TempDir(), "office")
-		_, err := daemon.Found(t.Context(), dir, founding(), foundingOptions())
-		c, unread := daemon.ReadConfig(dir)
+		_, err := daemon.Found(t.Context(), dir, officeRequest(), foundingOptions())
+		c, unread := home.ReadConfig(dir)
 		if err != nil || unread != nil {
 			t.Fatal(err, unread)
 		}

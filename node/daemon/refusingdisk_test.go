@@ -20,6 +20,7 @@ import (
 	"github.com/vungxa/vungxa/internal/osfile"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/api/client"
+	"github.com/vungxa/vungxa/node/care"
 	"github.com/vungxa/vungxa/node/daemon"
 	"github.com/vungxa/vungxa/node/home"
 	"github.com/vungxa/vungxa/node/internal/machine/auditlog"
@@ -95,7 +96,7 @@ func (b *tab) doctorFinds(code string) bool {
 
 func TestAnOfficeStaysReadableDuringIOErrorsAndSavesAgainAfterwards(t *testing.T) {
 	dir := filepath.Join(t.TempDir(), "office")
-	testkit.Must(daemon.Found(t.Context(), dir, founding(), foundingOptions()))
+	testkit.Must(daemon.Found(t.Context(), dir, officeRequest(), foundingOptions()))
 	d := testkit.Must(daemon.New(dir, foundingOptions()))
 	testkit.Must(d.Store().Purge()) // No compaction is then under way when the errors begin.
 	stop := runUntilStopped(t, d)
@@ -226,7 +227,7 @@ func TestPrintsAndBackupsOnARefusingDiskAreLoggedOnceItWorks(t *testing.T) {
 	var admission cmdguard.Admission
 	must(t, door.Do(t.Context(), cmdguard.Job, request, nil, &admission))
 	door.Grant = admission.Grant
-	must(t, door.Do(t.Context(), "backup", daemon.BackupOrder{To: filepath.Join(drive, "by-command")}, nil, new(any)))
+	must(t, door.Do(t.Context(), "backup", care.BackupOrder{To: filepath.Join(drive, "by-command")}, nil, new(any)))
 	box.lan.want(200, "POST", "office/backup", object{"to": filepath.Join(drive, "by-page")})
 	box.lan.wantText("office/backup", "by-page")
 

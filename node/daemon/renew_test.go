@@ -13,8 +13,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/vungxa/vungxa/node"
-	"github.com/vungxa/vungxa/node/daemon"
+	"github.com/vungxa/vungxa/node/home"
 	"github.com/vungxa/vungxa/sync/identity"
 	"github.com/vungxa/vungxa/sync/link/thin"
 )
@@ -52,10 +51,10 @@ func newHubOfMine(t *testing.T) *hubOfMine {
 	h.laptop.Certify(&c)
 	h.visitor, err = identity.Issue(h.root, c)
 	must(t, err)
-	config, err := daemon.ReadConfig(h.dir)
+	config, err := home.ReadConfig(h.dir)
 	must(t, err)
 	config.Authority, config.Thin = hex.EncodeToString(identity.Public(h.root)), "127.0.0.1:0"
-	config.Peers = []daemon.Peer{{Device: c.Device.String()}}
+	config.Peers = []home.Peer{{Device: c.Device.String()}}
 	must(t, config.Write(h.dir))
 	certificates := filepath.Join(h.dir, "certificates")
 	must(t, os.RemoveAll(certificates))
@@ -77,13 +76,23 @@ func (h *hubOfMine) certify(key *ecdh.PrivateKey) []byte {
 	return cert
 }
 
-// renew gives the hub another key, and its certificate.
-func (h *hubOfMine) renew() (cert []byte) {
+// replaceKey stores a new key for the thin link, and keeps the present one as the previous key.
+func (h *hubOfMine) replaceKey() *ecdh.PrivateKey {
 	h.t.Helper()
 	key, err := identity.NewAgreementKey(rand.Reader)
 	must(h.t, err)
-	cert = h.certify(key)
-	must(h.t, daemon.Renew(h.dir, restOptions(), key, cert))
+	d := open(h.t, h.dir)
+	must(h.t, d.WriteKey(home.FileNoiseBefore, d.DeviceKeys().Noise))
+	must(h.t, d.WriteKey(home.FileNoiseKey, key))
+	must(h.t, d.Close())
+	return key
+}
+
+// renew gives the hub another key, and its certificate.
+func (h *hubOfMine) renew() (cert []byte) {
+	h.t.Helper()
+	cert = h.certify(h.replaceKey())
+	must(h.t, os.WriteFile(filepath.Join(h.dir, home.FileCertificate), cert, 0o600))
 	return cert
 }
 
@@ -137,82 +146,14 @@ func TestRenewedKey(t *testing.T) {
 	must(t, d.Close())
 }
 
-// A renewal that stops anywhere leaves a node, which may be renewed again; a
-// certificate that doesn't fit is refused.
-func TestRenewalStops(t *testing.T) {
-	// It isn't parallel, because OnRenewalStep sets a global hook.
+// A directory may hold a new key without the certificate that names it. The node then uses the previous key.
+func TestANewKeyWithoutItsCertificateIsNotUsed(t *testing.T) {
+	t.Parallel()
 	h := newHubOfMine(t)
-	before := h.renew()
-	var copies []string
-	daemon.OnRenewalStep(func(string) {
-		to := filepath.Join(t.TempDir(), "province")
-		must(t, os.CopyFS(to, os.DirFS(h.dir)))
-		copies = append(copies, to)
-	})
-	defer daemon.OnRenewalStep(func(string) {})
-	key, err := identity.NewAgreementKey(rand.Reader)
-	must(t, err)
-	cert := h.certify(key)
-	must(t, daemon.Renew(h.dir, restOptions(), key, cert))
-	daemon.OnRenewalStep(func(string) {})
-	if len(copies) != 2 {
-		t.Fatalf("%d steps", len(copies))
-	}
-	for i, dir := range copies {
-		d := open(t, dir)
-		if d.ClaimsOf().Epoch+1 != h.claims.Epoch || !d.DeviceKeys().Noise.PublicKey().Equal(d.ClaimsOf().NoiseKey) {
-			t.Errorf("step %d: the node isn't what it was", i)
-		}
-		must(t, d.Close())
-		must(t, daemon.Renew(dir, restOptions(), key, cert))
-		d = open(t, dir)
-		old, err := identity.New(identity.Public(h.root))
-		must(t, err)
-		was, err := old.Verify(before)
-		must(t, err)
-		if k := d.DeviceKeys(); !k.Noise.Equal(key) || !k.NoiseBefore.PublicKey().Equal(was.NoiseKey) {
-			t.Errorf("step %d: after it was renewed again the keys are others", i)
-		}
-		must(t, d.Close())
-	}
-	if err := daemon.Renew(h.dir, restOptions(), key, before); node.CodeOf(err) != node.Invalid {
-		t.Errorf("an older certificate: %v", err)
-	}
-	other, err := identity.NewAgreementKey(rand.Reader)
-	must(t, err)
-	if err := daemon.Renew(h.dir, restOptions(), other, h.certify(key)); node.CodeOf(err) != node.Invalid {
-		t.Errorf("another key than the certificate's: %v", err)
-	}
-}
-
-// After a renewal that stopped, the key in use lies where the one before does: a
-// certificate for it, of a higher epoch, leaves it there at every step.
-func TestTheKeyInUseAfterARenewalThatStopped(t *testing.T) {
-	// It isn't parallel, because OnRenewalStep sets a global hook.
-	h := newHubOfMine(t)
-	h.renew()
+	key := h.replaceKey()
 	d := open(t, h.dir)
-	same := d.DeviceKeys().Noise
-	must(t, d.Close())
-	var copies []string
-	daemon.OnRenewalStep(func(string) {
-		to := filepath.Join(t.TempDir(), "province")
-		must(t, os.CopyFS(to, os.DirFS(h.dir)))
-		copies = append(copies, to)
-	})
-	defer daemon.OnRenewalStep(func(string) {})
-	key, err := identity.NewAgreementKey(rand.Reader)
-	must(t, err)
-	must(t, daemon.Renew(h.dir, restOptions(), key, h.certify(key)))
-	stopped := copies[len(copies)-1]
-	copies, h.dir = nil, stopped
-	must(t, daemon.Renew(stopped, restOptions(), same, h.certify(same)))
-	daemon.OnRenewalStep(func(string) {})
-	for _, dir := range append(copies, stopped) {
-		d := open(t, dir)
-		if !d.DeviceKeys().Noise.Equal(same) {
-			t.Error("the key in use is another")
-		}
-		must(t, d.Close())
+	if used := d.DeviceKeys().Noise; used.Equal(key) || !used.PublicKey().Equal(d.ClaimsOf().NoiseKey) {
+		t.Error("the key in use isn't the certificate's")
 	}
+	must(t, d.Close())
 }

@@ -14,6 +14,7 @@ import (
 
 	"github.com/vungxa/vungxa/node/api/client"
 	"github.com/vungxa/vungxa/node/daemon"
+	"github.com/vungxa/vungxa/node/home"
 	"github.com/vungxa/vungxa/node/internal/testkit"
 )
 
@@ -22,7 +23,7 @@ import (
 func TestReopen(t *testing.T) {
 	// It isn't parallel, because the server gives an early connection only five seconds to send its request.
 	dir := filepath.Join(t.TempDir(), "office")
-	if _, err := daemon.Found(t.Context(), dir, founding(), foundingOptions()); err != nil {
+	if _, err := daemon.Found(t.Context(), dir, officeRequest(), foundingOptions()); err != nil {
 		t.Fatal(err)
 	}
 	d, err := daemon.New(dir, foundingOptions())
@@ -38,13 +39,13 @@ func TestReopen(t *testing.T) {
 			t.Error(err)
 		}
 		testkit.Equal(t, "control.json is gone at the end", testkit.Must(daemon.ReadControl(dir)) == nil, true)
-		testkit.Check(t, testkit.Must(daemon.Lock(dir))())
+		testkit.Check(t, testkit.Must(home.Lock(dir))())
 	}()
 	officer := signIn(t, d)
 	control := testkit.Must(daemon.Running(dir))
 	locked := make(chan error, 1)
 	testkit.Check(t, d.Reopen(t.Context(), func(dir string) error { // Another program's change may open the directory.
-		unlock, err := daemon.Lock(dir)
+		unlock, err := home.Lock(dir)
 		if locked <- err; err != nil {
 			return err
 		}
@@ -59,7 +60,7 @@ func TestReopen(t *testing.T) {
 			if found, err := daemon.Running(dir); err != nil || found == nil || *found != *control {
 				t.Errorf("a command that starts just now doesn't find the node: %v", err)
 			}
-			c, err := daemon.ReadConfig(dir)
+			c, err := home.ReadConfig(dir)
 			if err == nil {
 				c.Commune.Name = name
 				c.Sync = map[bool]string{true: "127.0.0.1:0", false: "nowhere"}[name != "Không mở được"]

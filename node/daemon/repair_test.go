@@ -14,6 +14,7 @@ import (
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/care"
 	"github.com/vungxa/vungxa/node/daemon"
 	"github.com/vungxa/vungxa/node/demo"
 	"github.com/vungxa/vungxa/node/engine"
@@ -89,7 +90,7 @@ func TestRepair(t *testing.T) {
 			if err := errors.Join(os.CopyFS(dir, os.DirFS(pristine)), harms[name](filepath.Join(dir, "store"))); err != nil {
 				t.Fatal(err)
 			}
-			done, err := daemon.Repair(t.Context(), dir, daemon.RepairOrder{From: to}, restOptions())
+			done, err := daemon.Repair(t.Context(), dir, care.RepairOrder{From: to}, restOptions())
 			if name == "KEYREGISTRY flipped" && node.CodeOf(err) == node.Damaged {
 				t.Fatalf("the registry's copy is not used: %v", err)
 			}
@@ -130,7 +131,7 @@ func TestARepairObeysLaterErasures(t *testing.T) {
 	backUp(t, d, to)
 	eraseText(t, d, id)
 	closed(t, d)
-	done, err := daemon.Repair(t.Context(), dir, daemon.RepairOrder{From: to}, restOptions())
+	done, err := daemon.Repair(t.Context(), dir, care.RepairOrder{From: to}, restOptions())
 	if err != nil || done.Orders != 1 {
 		t.Fatal(done, err)
 	}
@@ -158,7 +159,7 @@ func TestRepairFromAnotherNode(t *testing.T) {
 	if err := remove(filepath.Join(dir, "box", "store"), "*.sst"); err != nil {
 		t.Fatal(err)
 	}
-	done, err := daemon.Repair(t.Context(), filepath.Join(dir, "box"), daemon.RepairOrder{From: filepath.Join(dir, "province")}, restOptions())
+	done, err := daemon.Repair(t.Context(), filepath.Join(dir, "box"), care.RepairOrder{From: filepath.Join(dir, "province")}, restOptions())
 	if err != nil || len(done.Lost) > 0 {
 		t.Fatal(done, err)
 	}
@@ -219,7 +220,7 @@ func TestRepairOfACompactedLog(t *testing.T) {
 			if err := errors.Join(os.CopyFS(dir, os.DirFS(pristine)), harm(filepath.Join(dir, "store"))); err != nil {
 				t.Fatal(err)
 			}
-			done, err := daemon.Repair(t.Context(), dir, daemon.RepairOrder{}, later)
+			done, err := daemon.Repair(t.Context(), dir, care.RepairOrder{}, later)
 			if err != nil {
 				t.Fatal(err)
 			}
@@ -255,7 +256,7 @@ func TestARepairTellsWhatMayBeOlder(t *testing.T) {
 	}
 	closed(t, d)
 	for _, told := range []bool{false, true} {
-		done, err := daemon.Repair(t.Context(), dir, daemon.RepairOrder{}, restOptions())
+		done, err := daemon.Repair(t.Context(), dir, care.RepairOrder{}, restOptions())
 		if err != nil || slices.Contains(done.Older, "officers") != told {
 			t.Errorf("%+v, %v; want that the officers may be older: %v", done, err, told)
 		}
@@ -285,7 +286,7 @@ func TestRepairKeepsWhatIsInNoLog(t *testing.T) {
 	if closed(t, d); err != nil {
 		t.Fatal(err)
 	}
-	if _, err := daemon.Repair(t.Context(), dir, daemon.RepairOrder{}, options()); err != nil {
+	if _, err := daemon.Repair(t.Context(), dir, care.RepairOrder{}, options()); err != nil {
 		t.Fatal(err)
 	}
 	d = open(t, dir)

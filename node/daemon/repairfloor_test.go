@@ -11,6 +11,7 @@ import (
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/crdt/wire"
+	"github.com/vungxa/vungxa/node/care"
 	"github.com/vungxa/vungxa/node/daemon"
 	"github.com/vungxa/vungxa/node/demo"
 )
@@ -40,7 +41,7 @@ func TestRepairAtAFloor(t *testing.T) {
 	}
 	wantSound(t, d)
 	closed(t, d)
-	done, err := daemon.Repair(t.Context(), dir, daemon.RepairOrder{}, restOptions())
+	done, err := daemon.Repair(t.Context(), dir, care.RepairOrder{}, restOptions())
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -11,6 +11,7 @@ import (
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/crdt/wire"
+	"github.com/vungxa/vungxa/node/care"
 	"github.com/vungxa/vungxa/node/daemon"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/store"
@@ -94,7 +95,7 @@ func TestARepairKeepsWhatWasWrittenDown(t *testing.T) {
 	if got := shown(t, office(t, started)); !slices.Equal(got, all) {
 		t.Fatalf("a start completes %d of %d: the test shows nothing", len(got), len(all))
 	}
-	done, err := daemon.Repair(t.Context(), mended, daemon.RepairOrder{}, restOptions())
+	done, err := daemon.Repair(t.Context(), mended, care.RepairOrder{}, restOptions())
 	if err != nil || len(done.Lost)+len(done.Unused) > 0 {
 		t.Fatalf("%+v, %v", done, err)
 	}
@@ -103,11 +104,11 @@ func TestARepairKeepsWhatWasWrittenDown(t *testing.T) {
 		t.Errorf("after a repair %d of %d petitions, and it tells %+v", len(got), len(all), done)
 	}
 	wantSound(t, r)
-	done, err = daemon.Repair(t.Context(), gap, daemon.RepairOrder{}, restOptions())
+	done, err = daemon.Repair(t.Context(), gap, care.RepairOrder{}, restOptions())
 	if err != nil || len(done.Lost) != 1 || done.Lost[0].From != 5 || done.Lost[0].To != 7 || !done.Lost[0].Own {
 		t.Errorf("what can't be taken over is told as %+v, %v; want 5 to 7", done.Lost, err)
 	}
-	done, err = daemon.Repair(t.Context(), unread, daemon.RepairOrder{}, restOptions())
+	done, err = daemon.Repair(t.Context(), unread, care.RepairOrder{}, restOptions())
 	if err != nil || len(done.Lost) != 1 || done.Lost[0].Log != name {
 		t.Errorf("what can't be read is told as %+v, %v; want its log", done.Lost, err)
 	}
@@ -142,7 +143,7 @@ func TestARepairKeepsWhatCameTooLate(t *testing.T) {
 			t.Fatalf("what waits: %+v, %v; want the one that came too late", items, err)
 		}
 		closed(t, d)
-		if _, err := daemon.Repair(t.Context(), dir, daemon.RepairOrder{}, restOptions()); err != nil {
+		if _, err := daemon.Repair(t.Context(), dir, care.RepairOrder{}, restOptions()); err != nil {
 			t.Fatal(err)
 		}
 		d = office(t, dir)
@@ -156,7 +157,7 @@ func TestARepairKeepsWhatCameTooLate(t *testing.T) {
 	}
 	closed(t, d)
 	for i := range 2 {
-		done, err := daemon.Repair(t.Context(), dir, daemon.RepairOrder{}, restOptions())
+		done, err := daemon.Repair(t.Context(), dir, care.RepairOrder{}, restOptions())
 		if err != nil || (i == 0) != slices.Equal(done.Aside, []string{"late/không rõ"}) {
 			t.Fatalf("%+v, %v; want the one without an entry set aside, and all else repaired", done, err)
 		}

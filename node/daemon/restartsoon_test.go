@@ -14,6 +14,7 @@ import (
 	"time"
 
 	"github.com/vungxa/vungxa/node/daemon"
+	"github.com/vungxa/vungxa/node/home"
 	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/sync/link"
 	"github.com/vungxa/vungxa/sync/reconcile"
@@ -33,7 +34,7 @@ func TestOfficeThatStopsJustAfterConnectingGetsItsSessionAgain(t *testing.T) {
 	anyone := func(ed25519.PublicKey) bool { return true }
 	old := testkit.Must(link.New(link.Config{Key: box.DeviceKeys().Peer, Allow: anyone}))
 	t.Cleanup(func() { testkit.Check(t, old.Close()) })
-	address := testkit.Must(daemon.ReadConfig(province.DataDir())).Sync
+	address := testkit.Must(home.ReadConfig(province.DataDir())).Sync
 	refusal := testkit.Must(reconcile.Refuse(reconcile.Unavailable, "store").Frame())
 	for calls := 1; calls <= 40; calls++ {
 		eventually(t, "a call", func() error { // It may meet the last call's connection just as that is closed.

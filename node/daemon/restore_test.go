@@ -17,7 +17,9 @@ import (
 
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/api/client"
+	"github.com/vungxa/vungxa/node/care"
 	"github.com/vungxa/vungxa/node/daemon"
+	"github.com/vungxa/vungxa/node/home"
 	"github.com/vungxa/vungxa/node/store/keyring"
 )
 
@@ -62,8 +64,8 @@ func TestARestoredNodeIsTheSameDeviceWithNewLogs(t *testing.T) {
 	if len(after) != 2 || len(before) != 1 {
 		t.Errorf("%d incarnations, %d before; want 2 and 1", len(after), len(before))
 	}
-	old, err := daemon.ReadDevice(dir)
-	again, err2 := daemon.ReadDevice(fresh)
+	old, err := home.ReadDevice(dir)
+	again, err2 := home.ReadDevice(fresh)
 	if err = errors.Join(err, err2); err != nil || old != again {
 		t.Errorf("devices %v and %v, %v; want one", old, again, err)
 	}
@@ -92,7 +94,7 @@ func TestARestoreIsWholeOrNotThere(t *testing.T) {
 	ctx, cancel := context.WithCancel(t.Context())
 	opts := restOptions()
 	opts.Rand = readerFunc(func(p []byte) (int, error) { cancel(); return rand.Read(p) }) // asked for the new keys
-	_, err := daemon.Restore(ctx, fresh, daemon.RestoreOrder{From: to, Who: []age.Identity{key}, Secret: keyring.BesideSecret()}, opts)
+	_, err := daemon.Restore(ctx, fresh, care.RestoreOrder{From: to, Who: []age.Identity{key}, Secret: keyring.BesideSecret()}, opts)
 	if !errors.Is(err, context.Canceled) {
 		t.Fatalf("a restore that is stopped: %v", err)
 	}
@@ -139,7 +141,7 @@ func TestARestoreObeysLaterErasures(t *testing.T) {
 	backUp(t, d, to)
 	closed(t, d)
 	fresh := filepath.Join(t.TempDir(), "new")
-	_, err := daemon.Restore(t.Context(), fresh, daemon.RestoreOrder{From: to, Number: 1, Who: []age.Identity{key}, Secret: keyring.BesideSecret()}, restOptions())
+	_, err := daemon.Restore(t.Context(), fresh, care.RestoreOrder{From: to, Number: 1, Who: []age.Identity{key}, Secret: keyring.BesideSecret()}, restOptions())
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -155,14 +157,14 @@ func TestARestoreObeysLaterErasures(t *testing.T) {
 func TestAForeignBackupIsKnownByItsAuthority(t *testing.T) {
 	t.Parallel()
 	ours, to, key := provision(t), filepath.Join(t.TempDir(), "backups"), recoveryKey(t)
-	c, err := daemon.ReadConfig(filepath.Join(ours, "box"))
+	c, err := home.ReadConfig(filepath.Join(ours, "box"))
 	if err != nil {
 		t.Fatal(err)
 	}
 	theirs := office(t, filepath.Join(provision(t), "box"))
 	backUp(t, theirs, to, key.Recipient().String())
 	dir := filepath.Join(t.TempDir(), "new")
-	_, err = daemon.Restore(t.Context(), dir, daemon.RestoreOrder{
+	_, err = daemon.Restore(t.Context(), dir, care.RestoreOrder{
 		From: to, Who: []age.Identity{key}, Secret: keyring.BesideSecret(), Authority: c.Authority,
 	}, restOptions())
 	if node.CodeOf(err) != node.Forbidden {
@@ -193,16 +195,16 @@ func TestARunningNodeIsBackedUp(t *testing.T) {
 		t.Fatal(control, err)
 	}
 	door := client.Door{Page: control.URL, Secret: control.Secret, English: true}
-	var report daemon.BackupReport
-	if err := door.Do(ctx, "backup", daemon.BackupOrder{To: to}, nil, &report); err != nil || report.Number != 1 || report.Items == 0 {
+	var report care.BackupReport
+	if err := door.Do(ctx, "backup", care.BackupOrder{To: to}, nil, &report); err != nil || report.Number != 1 || report.Items == 0 {
 		t.Errorf("%+v, %v", report, err)
 	}
-	var sum daemon.Verified
+	var sum care.Verified
 	err = door.Do(ctx, "verify", struct{}{}, func(b json.RawMessage) error { t.Errorf("%s", b); return nil }, &sum)
 	if err != nil || !sum.Records || sum.Keys == 0 {
 		t.Errorf("%+v, %v", sum, err)
 	}
-	err = door.Do(ctx, "backup", daemon.BackupOrder{To: filepath.Join(dir, "node.json")}, nil, &report)
+	err = door.Do(ctx, "backup", care.BackupOrder{To: filepath.Join(dir, "node.json")}, nil, &report)
 	if node.CodeOf(err) != node.Unavailable || !strings.Contains(err.Error(), "backup") {
 		t.Errorf("to a place that is no directory: %v; want a sentence", err)
 	}
@@ -210,12 +212,12 @@ func TestARunningNodeIsBackedUp(t *testing.T) {
 		t.Errorf("a job that there isn't: %v", err)
 	}
 	door.Secret += "x"
-	if err := door.Do(ctx, "backup", daemon.BackupOrder{To: to}, nil, &report); node.CodeOf(err) != node.Unauthenticated {
+	if err := door.Do(ctx, "backup", care.BackupOrder{To: to}, nil, &report); node.CodeOf(err) != node.Unauthenticated {
 		t.Errorf("with a wrong secret: %v", err)
 	}
 	for name, do := range map[string]func() error{
 		"a second node": func() error { _, err := daemon.OpenOffice(dir, restOptions()); return err },
-		"a repair":      func() error { _, err := daemon.Repair(ctx, dir, daemon.RepairOrder{}, restOptions()); return err },
+		"a repair":      func() error { _, err := daemon.Repair(ctx, dir, care.RepairOrder{}, restOptions()); return err },
 		"a bare store":  func() error { _, err := daemon.OpenStore(dir, restOptions()); return err },
 	} {
 		if err := do(); node.CodeOf(err) != node.Unavailable || !strings.Contains(err.Error(), "another copy") {

@@ -10,6 +10,7 @@ import (
 	"filippo.io/age"
 
 	"github.com/vungxa/vungxa/node/daemon"
+	"github.com/vungxa/vungxa/node/internal/joining/founding"
 	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/store/backup"
 )
@@ -36,8 +37,8 @@ func TestScansThatABackupHasLostComeFromAnOlderOneOrFromAPeer(t *testing.T) {
 		t.Run(broken, func(t *testing.T) {
 			t.Parallel()
 			provinceDir, boxDir := filepath.Join(t.TempDir(), "province"), filepath.Join(t.TempDir(), "box")
-			testkit.Must(daemon.Found(t.Context(), boxDir, founding(), foundingOptions()))
-			testkit.Must(daemon.FoundProvince(t.Context(), provinceDir, daemon.ProvinceFounding{
+			testkit.Must(daemon.Found(t.Context(), boxDir, officeRequest(), foundingOptions()))
+			testkit.Must(daemon.FoundProvince(t.Context(), provinceDir, founding.ProvinceRequest{
 				Province: "04", Officer: "Lò Thị Mẫu", Password: "mật khẩu quản trị", Passphrase: passphrase,
 				HTTP: "127.0.0.1:0", Listen: ownAddress(),
 			}, foundingOptions()))

@@ -15,6 +15,9 @@ import (
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node/daemon"
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/home"
+	"github.com/vungxa/vungxa/node/internal/joining/officejoin"
+	"github.com/vungxa/vungxa/node/internal/machine/usbdrive"
 )
 
 // The markers are in lower case and without accents, as the search index would have them.
@@ -48,7 +51,7 @@ func (m *machine) admit(name string) *machine {
 	m.t.Helper()
 	code, address := m.invited()
 	n := newcomer(m.t)
-	_, err := n.Join(m.t.Context(), daemon.EnterOrder{Code: code, Address: address, Machine: name}, m.agreeing)
+	_, err := n.Join(m.t.Context(), officejoin.Request{Code: code, Address: address, Machine: name}, m.agreeing)
 	must(m.t, err)
 	return switchOn(m.t, n.Dir)
 }
@@ -133,9 +136,9 @@ func readsLetter(t *testing.T, d *daemon.Daemon, address, marker string) error {
 func TestComplaintsAreReadableOnlyOnMarkedMachinesAndAtTheProvince(t *testing.T) {
 	t.Parallel()
 	dir := filepath.Join(t.TempDir(), "first")
-	_, err := daemon.Found(t.Context(), dir, founding(), foundingOptions())
+	_, err := daemon.Found(t.Context(), dir, officeRequest(), foundingOptions())
 	must(t, err)
-	config, err := daemon.ReadConfig(dir)
+	config, err := home.ReadConfig(dir)
 	must(t, err)
 	config.Sync = nobodyThere(t) // Otherwise the first invitation reopens the node.
 	must(t, config.Write(dir))
@@ -153,7 +156,7 @@ func TestComplaintsAreReadableOnlyOnMarkedMachinesAndAtTheProvince(t *testing.T)
 	mark := "restricted/machines/" + marked.ClaimsOf().Device.String()
 	marked.raw("PUT", mark, `{"marked": true, "password": "sai"}`)
 	marked.comesToSay("restricted", `"encrypts":false`)
-	marked.ask("PUT", mark, object{"marked": true, "password": founding().Password})
+	marked.ask("PUT", mark, object{"marked": true, "password": officeRequest().Password})
 	pc.comesToSay(old, `"locked":true`)
 	if answer := marked.raw("POST", "session", `{"code": "`+early+`"}`); !strings.Contains(answer, "unauthenticated") {
 		t.Errorf("the marked machine took a code from an unmarked PC: %s", answer)
@@ -174,14 +177,14 @@ func TestComplaintsAreReadableOnlyOnMarkedMachinesAndAtTheProvince(t *testing.T)
 	marked.comesToSay("restricted", `"exposed":0`, `"waiting":[{"name":"Máy ba","lost":false}]`)
 
 	stick := t.TempDir()
-	_, err = pc.ExportStick(t.Context(), daemon.StickOrder{Path: stick, To: []string{away.ClaimsOf().Device.String()}})
+	_, err = pc.ExportStick(t.Context(), usbdrive.Request{Path: stick, To: []string{away.ClaimsOf().Device.String()}})
 	must(t, err)
 	resting, err := daemon.OpenSticks(away.dir, restOptions())
 	must(t, err)
 	answer := []engine.Change{{Collection: "letters", Record: new(idIn(t, old)), Values: object{"TraLoi": markerAway}}}
 	_, err = resting.Engine().Save(t.Context(), engine.Save{Officer: "lan", Class: crdt.ClassRecords, Changes: answer})
 	must(t, err)
-	_, err = resting.ImportStick(t.Context(), daemon.StickOrder{Path: stick})
+	_, err = resting.ImportStick(t.Context(), usbdrive.Request{Path: stick})
 	must(t, errors.Join(err, resting.Close()))
 	if len(found(t, away.dir, markerPublic)) == 0 || len(found(t, away.dir, markerAfter)) > 0 {
 		t.Error("the USB drive should have brought the ordinary petition readable, and the complaint encrypted")

@@ -16,6 +16,11 @@ import (
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/daemon"
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/home"
+	"github.com/vungxa/vungxa/node/internal/joining/founding"
+	"github.com/vungxa/vungxa/node/internal/joining/officejoin"
+	"github.com/vungxa/vungxa/node/internal/joining/provincejoin"
+	"github.com/vungxa/vungxa/node/internal/machine/auditlog"
 	"github.com/vungxa/vungxa/node/internal/machine/usbdrive"
 	provincepart "github.com/vungxa/vungxa/node/internal/server/province"
 )
@@ -26,7 +31,7 @@ const passphrase = "một câu dài của tỉnh"
 func foundedProvince(t *testing.T) *daemon.Daemon {
 	t.Helper()
 	dir := filepath.Join(t.TempDir(), "province")
-	_, err := daemon.FoundProvince(t.Context(), dir, daemon.ProvinceFounding{
+	_, err := daemon.FoundProvince(t.Context(), dir, founding.ProvinceRequest{
 		Province: "04", Officer: "Lò Thị Mẫu", Password: "mật khẩu quản trị", Passphrase: passphrase,
 		HTTP: "127.0.0.1:0", Listen: ownAddress(),
 	}, foundingOptions())
@@ -49,7 +54,7 @@ func joinProvince(t *testing.T, province, office *daemon.Daemon) {
 	if _, err := p.Invite("Lò Thị Mẫu", provincepart.InviteOrder{Communes: []string{"01290"}, Days: 3}); err != nil {
 		t.Fatal(err)
 	}
-	if s, err := office.JoinBy(t.Context(), daemon.JoinOrder{Code: province.Letter("01290"), Yes: true}); err != nil || s.Province == "" {
+	if s, err := office.JoinBy(t.Context(), provincejoin.Request{Code: province.Letter("01290"), Yes: true}); err != nil || s.Province == "" {
 		t.Fatalf("%+v, %v", s, err)
 	}
 }
@@ -59,7 +64,7 @@ func second(t *testing.T, first *browser) *daemon.Daemon {
 	t.Helper()
 	code, address := first.invited()
 	n := newcomer(t)
-	if _, err := n.Join(t.Context(), daemon.EnterOrder{Code: code, Address: address, Machine: "Máy hai"}, first.agreeing); err != nil {
+	if _, err := n.Join(t.Context(), officejoin.Request{Code: code, Address: address, Machine: "Máy hai"}, first.agreeing); err != nil {
 		t.Fatal(err)
 	}
 	return running(t, n.Dir)
@@ -149,12 +154,12 @@ func staysOut(t *testing.T, lost *daemon.Daemon, from ...*daemon.Daemon) {
 	})
 	for _, d := range from {
 		stick := t.TempDir()
-		order := daemon.StickOrder{Path: stick, To: []string{d.ClaimsOf().Device.String()}}
+		order := usbdrive.Request{Path: stick, To: []string{d.ClaimsOf().Device.String()}}
 		if _, err := lost.ExportStick(t.Context(), order); err != nil {
 			t.Logf("for %s: %v", d.ClaimsOf().Name, err)
 			continue
 		}
-		swapped, err := d.ImportStick(t.Context(), daemon.StickOrder{Path: stick})
+		swapped, err := d.ImportStick(t.Context(), usbdrive.Request{Path: stick})
 		if err != nil || says(d, anew) == nil {
 			t.Errorf("%s takes a stick of who was cut off: %+v, %v", d.ClaimsOf().Name, swapped, err)
 		}
@@ -169,10 +174,10 @@ func TestAStolenLaptopIsCutOff(t *testing.T) {
 	t.Parallel()
 	province := foundedProvince(t)
 	dir := filepath.Join(t.TempDir(), "first")
-	if _, err := daemon.Found(t.Context(), dir, founding(), foundingOptions()); err != nil {
+	if _, err := daemon.Found(t.Context(), dir, officeRequest(), foundingOptions()); err != nil {
 		t.Fatal(err)
 	}
-	c, err := daemon.ReadConfig(dir)
+	c, err := home.ReadConfig(dir)
 	if err == nil {
 		c.Sync = nobodyThere(t) // else the first invitation opens the node anew
 		err = c.Write(dir)
@@ -240,7 +245,7 @@ func TestAStolenLaptopIsCutOff(t *testing.T) {
 func TestWhatAdministratorsDoIsNoted(t *testing.T) {
 	t.Parallel()
 	dir := filepath.Join(t.TempDir(), "first")
-	if _, err := daemon.Found(t.Context(), dir, founding(), foundingOptions()); err != nil {
+	if _, err := daemon.Found(t.Context(), dir, officeRequest(), foundingOptions()); err != nil {
 		t.Fatal(err)
 	}
 	d := running(t, dir)
@@ -250,7 +255,7 @@ func TestWhatAdministratorsDoIsNoted(t *testing.T) {
 		t.Fatal(err)
 	}
 	var told []string
-	done, err := d.Audit(t.Context(), func(n daemon.Noted) error {
+	done, err := d.Audit(t.Context(), func(n auditlog.Event) error {
 		told = append(told, n.Kind+" "+n.About)
 		return nil
 	})

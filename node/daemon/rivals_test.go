@@ -13,6 +13,8 @@ import (
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node/daemon"
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/home"
+	"github.com/vungxa/vungxa/node/internal/joining/officejoin"
 	"github.com/vungxa/vungxa/node/internal/joining/provincejoin"
 	"github.com/vungxa/vungxa/node/internal/server/province"
 	"github.com/vungxa/vungxa/node/internal/testkit"
@@ -28,12 +30,12 @@ func newAdmittingProvince(t *testing.T, communes ...string) *snapshotProvince {
 
 // applicant founds an office of a commune, and has it ask to join with a letter.
 func (p *snapshotProvince) applicant(
-	commune, machine string, order daemon.JoinOrder,
+	commune, machine string, order provincejoin.Request,
 ) (*daemon.Daemon, provincejoin.JoiningState) {
-	dir, request := filepath.Join(p.t.TempDir(), "office"), founding()
+	dir, request := filepath.Join(p.t.TempDir(), "office"), officeRequest()
 	request.Commune, request.Machine, order.Yes = commune, machine, true
 	testkit.Must(daemon.Found(p.t.Context(), dir, request, foundingOptions()))
-	config := testkit.Must(daemon.ReadConfig(dir))
+	config := testkit.Must(home.ReadConfig(dir))
 	config.Sync = nobodyThere(p.t) // Otherwise the node reopens when it gets a PC.
 	testkit.Check(p.t, config.Write(dir))
 	office := running(p.t, dir)
@@ -51,18 +53,18 @@ func TestServerThatWasPutBackAdmitsNobodyUntilItsNoticeIsClosed(t *testing.T) {
 	p, drive := newAdmittingProvince(t, firstCommune, secondCommune, thirdCommune), t.TempDir()
 	used, byNetwork, byDrive := p.Letter(firstCommune), p.Letter(secondCommune), p.Letter(thirdCommune)
 	putBack := p.snapshot()
-	first, _ := p.applicant(firstCommune, "Máy thật", daemon.JoinOrder{Code: used})
+	first, _ := p.applicant(firstCommune, "Máy thật", provincejoin.Request{Code: used})
 	dossier := saveText(t, first, "hồ sơ thật")
 	wantTick(t, first, dossier, engine.Province)
 	p.setOnline(false, first)
 	putBack()
 
-	rival, state := p.applicant(firstCommune, "Máy lạ", daemon.JoinOrder{Code: used})
+	rival, state := p.applicant(firstCommune, "Máy lạ", provincejoin.Request{Code: used})
 	if state.Province != "" || state.SinceMS == nil {
 		t.Fatalf("the used letter has led to %+v; want it to wait", state)
 	}
-	second, _ := p.applicant(secondCommune, "Máy hai", daemon.JoinOrder{Code: byNetwork})
-	third, _ := p.applicant(thirdCommune, "Máy ba", daemon.JoinOrder{Code: byDrive, Stick: drive})
+	second, _ := p.applicant(secondCommune, "Máy hai", provincejoin.Request{Code: byNetwork})
+	third, _ := p.applicant(thirdCommune, "Máy ba", provincejoin.Request{Code: byDrive, Stick: drive})
 	desk := testkit.Must(p.Province())
 	held := testkit.Must(desk.Certify(province.CertifyOrder{Stick: drive}))
 	if held.Certified+held.Answers != 0 || len(held.Problems) != 3 {
@@ -77,17 +79,17 @@ func TestServerThatWasPutBackAdmitsNobodyUntilItsNoticeIsClosed(t *testing.T) {
 	p.seesCommune(secondCommune, "state", "waits")
 	p.admin.ask("POST", "node/rollback/close", object{})
 
-	testkit.Must(second.JoinBy(t.Context(), daemon.JoinOrder{Refresh: true}))
+	testkit.Must(second.JoinBy(t.Context(), provincejoin.Request{Refresh: true}))
 	wantTick(t, second, saveText(t, second, "sau khi kiểm tra"), engine.Province)
 	testkit.Equal(t, "the answers on the drive", testkit.Must(desk.Certify(province.CertifyOrder{Stick: drive})).Answers, 1)
-	state = testkit.Must(third.JoinBy(t.Context(), daemon.JoinOrder{Stick: drive, Yes: true}))
+	state = testkit.Must(third.JoinBy(t.Context(), provincejoin.Request{Stick: drive, Yes: true}))
 	if state.Province == "" {
 		t.Errorf("the drive has brought %+v; want the office admitted", state)
 	}
 	p.setOnline(false, first)
 	p.setOnline(true, first)
 	eventually(t, "the real office's dossier", func() error { return says(p.Daemon, dossier) })
-	_, err := rival.JoinBy(t.Context(), daemon.JoinOrder{Code: used, Yes: true})
+	_, err := rival.JoinBy(t.Context(), provincejoin.Request{Code: used, Yes: true})
 	if err == nil || !strings.Contains(err.Error(), "has replaced this invitation") || says(rival, dossier) == nil {
 		t.Errorf("the rival is told %v; want its letter refused, and no dossier", err)
 	}
@@ -96,9 +98,9 @@ func TestServerThatWasPutBackAdmitsNobodyUntilItsNoticeIsClosed(t *testing.T) {
 func TestPassphraseDoesNotAdmitTheRivalOfAForgottenOffice(t *testing.T) {
 	t.Parallel()
 	p := newAdmittingProvince(t, firstCommune, secondCommune, thirdCommune)
-	letters := map[string]daemon.JoinOrder{}
+	letters := map[string]provincejoin.Request{}
 	for _, commune := range []string{firstCommune, secondCommune, thirdCommune} {
-		letters[commune] = daemon.JoinOrder{Code: p.Letter(commune), Yes: true}
+		letters[commune] = provincejoin.Request{Code: p.Letter(commune), Yes: true}
 	}
 	putBack := p.snapshot()
 	first, _ := p.applicant(firstCommune, "Máy cũ", letters[firstCommune])
@@ -130,7 +132,7 @@ func TestPassphraseDoesNotAdmitTheRivalOfAForgottenOffice(t *testing.T) {
 func addPC(t *testing.T, office *daemon.Daemon, name string) *daemon.Daemon {
 	page, n := signIn(t, office), newcomer(t)
 	code, address := page.invited()
-	testkit.Must(n.Join(t.Context(), daemon.EnterOrder{Code: code, Address: address, Machine: name}, page.agreeing))
+	testkit.Must(n.Join(t.Context(), officejoin.Request{Code: code, Address: address, Machine: name}, page.agreeing))
 	pc := running(t, n.Dir)
 	wantTick(t, pc, saveText(t, pc, "từ máy thường"), engine.Province)
 	return pc
@@ -140,7 +142,7 @@ func addPC(t *testing.T, office *daemon.Daemon, name string) *daemon.Daemon {
 func TestRivalAdmittedAfterAnUnnoticedSnapshotGetsNoRecordsOfTheRealOffice(t *testing.T) {
 	t.Parallel()
 	p := newAdmittingProvince(t, firstCommune)
-	letter := daemon.JoinOrder{Code: p.Letter(firstCommune)}
+	letter := provincejoin.Request{Code: p.Letter(firstCommune)}
 	vm := &virtualMachine{t: t, dir: p.dir, stop: p.stop}
 	putBack := vm.snapshot()
 	vm.stop()
@@ -216,7 +218,7 @@ func TestTakingBackAReplacementCanKeepTheOfficesPCs(t *testing.T) {
 	admit := func(machine string) *daemon.Daemon {
 		p.admin.ask("POST", "province/certify", object{"passphrase": passphrase})
 		p.admin.ask("POST", "province/invitations", object{"communes": []string{firstCommune}, "days": 3})
-		office, _ := p.applicant(firstCommune, machine, daemon.JoinOrder{Code: p.Letter(firstCommune)})
+		office, _ := p.applicant(firstCommune, machine, provincejoin.Request{Code: p.Letter(firstCommune)})
 		return office
 	}
 	lost := admit("Máy cũ")

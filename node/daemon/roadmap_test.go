@@ -11,6 +11,8 @@ import (
 
 	"github.com/vungxa/vungxa/node/daemon"
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/feature/downlink"
+	"github.com/vungxa/vungxa/node/internal/joining/founding"
 	"github.com/vungxa/vungxa/node/roadmap"
 )
 
@@ -26,11 +28,11 @@ func shippedRoadmap(t *testing.T) []byte {
 func onRoad(t *testing.T) (province, office *daemon.Daemon, provinceDir string) {
 	opts, provinceDir, officeDir := inviting(), filepath.Join(t.TempDir(), "province"), filepath.Join(t.TempDir(), "office")
 	opts.Roadmap = shippedRoadmap(t)
-	_, err := daemon.FoundProvince(t.Context(), provinceDir, daemon.ProvinceFounding{
+	_, err := daemon.FoundProvince(t.Context(), provinceDir, founding.ProvinceRequest{
 		Province: "04", Officer: "Lò Thị Mẫu", Passphrase: passphrase, HTTP: "127.0.0.1:0", Listen: ownAddress(),
 	}, opts)
 	if err == nil {
-		_, err = daemon.Found(t.Context(), officeDir, founding(), opts)
+		_, err = daemon.Found(t.Context(), officeDir, officeRequest(), opts)
 	}
 	if err != nil {
 		t.Fatal(err)
@@ -54,7 +56,7 @@ func TestAnOfficeThatJoinsRightAfterTheFirstStartGetsTheMenuOfItsPhase(t *testin
 	untilSo(t, func() error {
 		missing := errors.New("the commune has no phase yet")
 		err := province.Engine().EachPlaced(roadmap.Phases, func(record engine.Placed) error {
-			if record.Scope == daemon.ScopeOf(firstCommune) {
+			if record.Scope == downlink.ScopeOf(firstCommune) {
 				missing = nil
 			}
 			return nil

@@ -18,6 +18,7 @@ import (
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/care"
 	"github.com/vungxa/vungxa/node/daemon"
 	"github.com/vungxa/vungxa/node/demo"
 	"github.com/vungxa/vungxa/node/engine"
@@ -285,7 +286,7 @@ func TestNothingStaysUnderTheOldKey(t *testing.T) {
 	d := office(t, dir)
 	save(t, d, 0, 3)
 	closed(t, d)
-	done, err := daemon.Repair(t.Context(), dir, daemon.RepairOrder{}, options())
+	done, err := daemon.Repair(t.Context(), dir, care.RepairOrder{}, options())
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -12,6 +12,7 @@ import (
 	"testing"
 
 	"github.com/vungxa/vungxa/node/daemon"
+	"github.com/vungxa/vungxa/node/internal/joining/founding"
 	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/rules"
 )
@@ -167,13 +168,13 @@ func triesRules(t *testing.T, admin *browser) {
 // BenchmarkRules sends 30 rules to the largest province's 168 communes, and lists them.
 func BenchmarkRules(b *testing.B) {
 	dir := filepath.Join(b.TempDir(), "province")
-	_, err := daemon.FoundProvince(b.Context(), dir, daemon.ProvinceFounding{
+	_, err := daemon.FoundProvince(b.Context(), dir, founding.ProvinceRequest{
 		Province: "79", Officer: "Lò Thị Mẫu", Passphrase: passphrase, HTTP: "127.0.0.1:0", Listen: ownAddress(),
 	}, foundingOptions())
 	if err != nil {
 		b.Fatal(err)
 	}
-	d, err := daemon.OpenDesk(dir, foundingOptions())
+	d, err := daemon.OpenSticks(dir, foundingOptions())
 	if err != nil {
 		b.Fatal(err)
 	}

@@ -14,6 +14,7 @@ import (
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/daemon"
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/joining/founding"
 	"github.com/vungxa/vungxa/node/internal/people/households"
 	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/store/keyring"
@@ -22,7 +23,7 @@ import (
 func TestAMachineThatIsNotProtectedRefusesResidents(t *testing.T) {
 	t.Parallel()
 	dir := filepath.Join(t.TempDir(), "box")
-	testkit.Must(daemon.Found(t.Context(), dir, founding(), foundingOptions()))
+	testkit.Must(daemon.Found(t.Context(), dir, officeRequest(), foundingOptions()))
 	d := office(t, dir)
 	change := households.Create("", households.Resident{Name: "Sùng Thị Chở"})
 	_, saved := households.Save(t.Context(), d.Engine(), d.Pack(), "hoa", change)
@@ -35,12 +36,12 @@ func TestAProvinceHoldsResidentsAndShowsThemNowhere(t *testing.T) {
 	t.Parallel()
 	const name = "Sùng Thị Dấuvết"
 	boxDir, provinceDir := filepath.Join(t.TempDir(), "box"), filepath.Join(t.TempDir(), "hub")
-	protected, opts := founding(), inviting()
+	protected, opts := officeRequest(), inviting()
 	protected.Password = "mùa lúa chín vàng"
 	protected.Sheet = testkit.Must(keyring.SheetSecret(testkit.Must(keyring.NewSheet(rand.Reader))))
 	opts.Secrets = []keyring.Secret{protected.Sheet}
 	testkit.Must(daemon.Found(t.Context(), boxDir, protected, foundingOptions()))
-	testkit.Must(daemon.FoundProvince(t.Context(), provinceDir, daemon.ProvinceFounding{
+	testkit.Must(daemon.FoundProvince(t.Context(), provinceDir, founding.ProvinceRequest{
 		Province: "04", Officer: "Lò Thị Mẫu", Password: "mật khẩu quản trị", Passphrase: passphrase,
 		HTTP: "127.0.0.1:0", Listen: ownAddress(),
 	}, foundingOptions()))

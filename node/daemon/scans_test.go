@@ -13,10 +13,12 @@ import (
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node/attach"
+	"github.com/vungxa/vungxa/node/care"
 	"github.com/vungxa/vungxa/node/daemon"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/base/s3/s3test"
 	"github.com/vungxa/vungxa/node/internal/base/trouble"
+	"github.com/vungxa/vungxa/node/internal/joining/founding"
 	"github.com/vungxa/vungxa/node/internal/server/scanstore"
 	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/schema"
@@ -46,8 +48,8 @@ func TestAProvinceKeepsItsScansInABucket(t *testing.T) {
 	t.Parallel()
 	bucket := s3test.New(t, time.Now)
 	provinceDir, boxDir := filepath.Join(t.TempDir(), "province"), filepath.Join(t.TempDir(), "box")
-	testkit.Must(daemon.Found(t.Context(), boxDir, founding(), foundingOptions()))
-	testkit.Must(daemon.FoundProvince(t.Context(), provinceDir, daemon.ProvinceFounding{
+	testkit.Must(daemon.Found(t.Context(), boxDir, officeRequest(), foundingOptions()))
+	testkit.Must(daemon.FoundProvince(t.Context(), provinceDir, founding.ProvinceRequest{
 		Province: "04", Officer: "Lò Thị Mẫu", Password: "mật khẩu quản trị", Passphrase: passphrase,
 		HTTP: "127.0.0.1:0", Listen: ownAddress(),
 	}, foundingOptions()))
@@ -92,7 +94,7 @@ func TestAProvinceKeepsItsScansInABucket(t *testing.T) {
 
 	order := map[string]any{"records": []string{"dossiers/" + id.String()}}
 	order["mark"] = box.ask("POST", "erasures/plan", order)["mark"]
-	order["reason"], order["password"] = "theo đơn đề nghị", founding().Password
+	order["reason"], order["password"] = "theo đơn đề nghị", officeRequest().Password
 	box.ask("POST", "erasures", order)
 	patiently(t, "the erasure", func() error {
 		if held := testkit.Must(province.Attachments().Has(erased)); held {
@@ -103,7 +105,7 @@ func TestAProvinceKeepsItsScansInABucket(t *testing.T) {
 	box.stop()
 	stopProvince()
 
-	repaired := testkit.Must(daemon.Repair(t.Context(), provinceDir, daemon.RepairOrder{}, restOptions()))
+	repaired := testkit.Must(daemon.Repair(t.Context(), provinceDir, care.RepairOrder{}, restOptions()))
 	testkit.Equal(t, "files that a repair finds lost", len(repaired.AttachedLost), 0)
 
 	// The backup has the key but no files. It is from before the erasure, so it shows that the object is gone.

@@ -11,7 +11,10 @@ import (
 
 	"github.com/vungxa/vungxa/node/daemon"
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/home"
 	"github.com/vungxa/vungxa/node/internal/base/clock/clocktest"
+	"github.com/vungxa/vungxa/node/internal/feature/downlink"
+	"github.com/vungxa/vungxa/node/internal/joining/founding"
 	"github.com/vungxa/vungxa/node/internal/testkit"
 )
 
@@ -20,12 +23,12 @@ func TestAServerSignsThroughALeapAWrongAnswerAndItsCorrection(t *testing.T) {
 	t.Parallel()
 	const scope, password = "c/01290", "mật khẩu quản trị"
 	serverDir, officeDir := filepath.Join(t.TempDir(), "province"), filepath.Join(t.TempDir(), "office")
-	testkit.Must(daemon.FoundProvince(t.Context(), serverDir, daemon.ProvinceFounding{
+	testkit.Must(daemon.FoundProvince(t.Context(), serverDir, founding.ProvinceRequest{
 		Province: "04", Officer: "Lò Thị Mẫu", Password: password, Passphrase: passphrase,
 		HTTP: "127.0.0.1:0", Listen: ownAddress(),
 	}, foundingOptions()))
-	testkit.Must(daemon.Found(t.Context(), officeDir, founding(), foundingOptions()))
-	config := testkit.Must(daemon.ReadConfig(officeDir))
+	testkit.Must(daemon.Found(t.Context(), officeDir, officeRequest(), foundingOptions()))
+	config := testkit.Must(home.ReadConfig(officeDir))
 	config.Sync = nobodyThere(t) // Otherwise the first invitation reopens the node.
 	testkit.Check(t, config.Write(officeDir))
 
@@ -107,7 +110,7 @@ func TestServerThatThreeOfficesContradictAsksAndBlamesNone(t *testing.T) {
 
 	saved, before := saveText(t, office, "trong lúc chờ"), opts.Now().UnixMilli()
 	wantTick(t, office, saved, engine.Province)
-	scope := daemon.ScopeOf(firstCommune)
+	scope := downlink.ScopeOf(firstCommune)
 	testkit.Check(t, p.Decide(scope))
 	wantTick(t, office, saved, engine.Covered)
 	testkit.Equal(t, "it signs with its own time", office.Engine().Authority(scope).TimeMS >= before, true)

@@ -8,22 +8,23 @@ import (
 	"testing"
 
 	"github.com/vungxa/vungxa/node/daemon"
+	"github.com/vungxa/vungxa/node/home"
 	"github.com/vungxa/vungxa/node/internal/office/pdfsig/pdftest"
 )
 
 func TestSignaturesAreShownOnlyToWhoMayOpenTheFile(t *testing.T) {
 	t.Parallel()
 	dir := filepath.Join(t.TempDir(), "first")
-	_, err := daemon.Found(t.Context(), dir, founding(), foundingOptions())
+	_, err := daemon.Found(t.Context(), dir, officeRequest(), foundingOptions())
 	must(t, err)
-	config, err := daemon.ReadConfig(dir)
+	config, err := home.ReadConfig(dir)
 	must(t, err)
 	config.Sync = nobodyThere(t) // Otherwise the first invitation reopens the node.
 	must(t, config.Write(dir))
 	marked := switchOn(t, dir)
 	unmarked, clerk := marked.admit("Máy hai"), marked.hires(object{"name": "Lan", "roles": []string{"mot-cua"}})
 	marked.ask("PUT", "restricted/machines/"+marked.ClaimsOf().Device.String(),
-		object{"marked": true, "password": founding().Password})
+		object{"marked": true, "password": officeRequest().Password})
 
 	authority := pdftest.Root("Chứng thực thử")
 	attach := func(restricted bool) (record, check string) {

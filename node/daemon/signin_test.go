@@ -26,7 +26,10 @@ import (
 	"github.com/vungxa/vungxa/node/auth"
 	"github.com/vungxa/vungxa/node/daemon"
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/home"
+	"github.com/vungxa/vungxa/node/internal/joining/founding"
 	"github.com/vungxa/vungxa/node/internal/machine/cmdguard"
+	"github.com/vungxa/vungxa/node/internal/server/members"
 	"github.com/vungxa/vungxa/node/schema"
 )
 
@@ -147,7 +150,7 @@ func (b *tab) readNotices() {
 }
 
 func switchProtection(t *testing.T, dir string, on bool) {
-	config, err := daemon.ReadConfig(dir)
+	config, err := home.ReadConfig(dir)
 	noError(t, err)
 	config.Protected = on
 	noError(t, config.Write(dir))
@@ -280,15 +283,15 @@ func TestCommandsOnAProtectedNodeNeedAnAdministrator(t *testing.T) {
 func TestAProvincesOfficersWorkAtEveryMember(t *testing.T) {
 	t.Parallel()
 	dirs := []string{t.TempDir(), t.TempDir()}
-	_, err := daemon.FoundProvince(t.Context(), dirs[0], daemon.ProvinceFounding{
+	_, err := daemon.FoundProvince(t.Context(), dirs[0], founding.ProvinceRequest{
 		Province: "12", Officer: "Lò Thị Mẫu", Password: adminPassword, Passphrase: passphrase, Listen: ownAddress(),
 	}, restOptions())
 	noError(t, err)
 	first, stop := runMember(t, dirs[0])
-	invited, err := first.AddMember(t.Context(), daemon.MemberOrder{Passphrase: passphrase})
+	invited, err := first.Admin().Invite(t.Context(), members.ChangeRequest{Passphrase: passphrase})
 	noError(t, err)
-	joining := daemon.MemberJoining{Code: invited.Code, Machine: "Máy hai", Listen: ownAddress()}
-	noError(t, daemon.JoinMembers(t.Context(), dirs[1], joining, restOptions()))
+	joining := members.NewMember{Code: invited.Code, Machine: "Máy hai", Listen: ownAddress()}
+	noError(t, members.Join(t.Context(), dirs[1], joining, restOptions().Rand))
 	switchProtection(t, dirs[1], true)
 	second, _ := runMember(t, dirs[1])
 	whole(t, second)
@@ -413,7 +416,7 @@ func TestAProvincesViewerGetsFiguresAndNoCitizen(t *testing.T) {
 	t.Parallel()
 	province := foundedProvince(t)
 	dir := filepath.Join(t.TempDir(), "office")
-	_, err := daemon.Found(t.Context(), dir, founding(), foundingOptions())
+	_, err := daemon.Found(t.Context(), dir, officeRequest(), foundingOptions())
 	noError(t, err)
 	office := running(t, dir)
 	joinProvince(t, province, office)
@@ -472,7 +475,7 @@ func runMember(t *testing.T, dir string) (d *daemon.Daemon, stop func()) {
 
 func whole(t *testing.T, d *daemon.Daemon) {
 	untilSo(t, func() error {
-		all, err := d.Members(t.Context())
+		all, err := d.Admin().Members(t.Context())
 		if err == nil && all.State != "whole" {
 			err = fmt.Errorf("%+v", all)
 		}

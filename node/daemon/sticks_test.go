@@ -16,6 +16,7 @@ import (
 	"github.com/vungxa/vungxa/node/attach"
 	"github.com/vungxa/vungxa/node/daemon"
 	"github.com/vungxa/vungxa/node/demo"
+	"github.com/vungxa/vungxa/node/home"
 	"github.com/vungxa/vungxa/node/internal/machine/usbdrive"
 )
 
@@ -46,7 +47,7 @@ func (c carried) at(node string, do func(*daemon.Daemon)) {
 
 func (c carried) device(node string) string {
 	c.Helper()
-	d, err := daemon.ReadDevice(filepath.Join(c.dir, node))
+	d, err := home.ReadDevice(filepath.Join(c.dir, node))
 	if err != nil {
 		c.Fatal(err)
 	}
@@ -76,7 +77,7 @@ func (c carried) imports(node, stick string) (out usbdrive.StickSwapped) {
 	c.at(node, func(d *daemon.Daemon) {
 		c.Helper()
 		var err error
-		if out, err = d.ImportStick(context.Background(), daemon.StickOrder{Path: stick, Answer: true}); err != nil {
+		if out, err = d.ImportStick(context.Background(), usbdrive.Request{Path: stick, Answer: true}); err != nil {
 			c.Fatal(err)
 		}
 	})

@@ -17,6 +17,7 @@ import (
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/daemon"
 	"github.com/vungxa/vungxa/node/home"
+	"github.com/vungxa/vungxa/node/internal/joining/founding"
 	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/places"
 	"github.com/vungxa/vungxa/node/store"
@@ -41,7 +42,7 @@ func runUntilStopped(t *testing.T, d *daemon.Daemon) (stop func()) {
 	stop = sync.OnceFunc(func() {
 		cancel()
 		testkit.Check(t, <-ended)
-		testkit.Check(t, testkit.Must(daemon.Lock(d.DataDir()))())
+		testkit.Check(t, testkit.Must(home.Lock(d.DataDir()))())
 	})
 	t.Cleanup(stop)
 	return stop
@@ -59,7 +60,7 @@ func awaitPageStatus(t *testing.T, url string, want int) {
 
 func TestAProtectedOfficeRecoversFromAStoppedStoreWithoutAPassword(t *testing.T) {
 	t.Parallel()
-	dir, request := filepath.Join(t.TempDir(), "office"), founding()
+	dir, request := filepath.Join(t.TempDir(), "office"), officeRequest()
 	request.Password = "mùa lúa chín vàng"
 	request.Sheet = testkit.Must(keyring.SheetSecret(testkit.Must(keyring.NewSheet(rand.Reader))))
 	testkit.Must(daemon.Found(t.Context(), dir, request, foundingOptions()))
@@ -94,7 +95,7 @@ func TestAProtectedOfficeRecoversFromAStoppedStoreWithoutAPassword(t *testing.T)
 func TestARecoveryFromAStoppedStoreIsNoCrash(t *testing.T) {
 	t.Parallel()
 	dir := filepath.Join(t.TempDir(), "office")
-	testkit.Must(daemon.Found(t.Context(), dir, founding(), foundingOptions()))
+	testkit.Must(daemon.Found(t.Context(), dir, officeRequest(), foundingOptions()))
 	d := testkit.Must(daemon.New(dir, foundingOptions()))
 	url, stop := d.URL(), runUntilStopped(t, d)
 	awaitPageStatus(t, url, http.StatusOK)
@@ -120,7 +121,7 @@ func TestARecoveryFromAStoppedStoreIsNoCrash(t *testing.T) {
 func TestAServerWithAStoppedStoreRecoversOrEndsWhenAsked(t *testing.T) {
 	t.Parallel()
 	dir := filepath.Join(t.TempDir(), "province")
-	testkit.Must(daemon.FoundProvince(t.Context(), dir, daemon.ProvinceFounding{
+	testkit.Must(daemon.FoundProvince(t.Context(), dir, founding.ProvinceRequest{
 		Province: "04", Officer: "Lò Thị Mẫu", Password: "mùa lúa chín vàng", Passphrase: "một câu dài của tỉnh",
 		HTTP: "127.0.0.1:0", Listen: ownAddress(),
 	}, options()))

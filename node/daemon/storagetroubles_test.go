@@ -12,6 +12,7 @@ import (
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/attach"
 	"github.com/vungxa/vungxa/node/daemon"
+	"github.com/vungxa/vungxa/node/home"
 	"github.com/vungxa/vungxa/node/internal/testkit"
 )
 
@@ -114,7 +115,7 @@ func TestTheProvinceNamesACopiedMainMachineButNotAMovedOne(t *testing.T) {
 	box.switchOff()
 	twin := &fleetMachine{commune: box.commune, dir: filepath.Join(t.TempDir(), "copy")}
 	testkit.Check(t, os.CopyFS(twin.dir, os.DirFS(box.dir)))
-	config := testkit.Must(daemon.ReadConfig(twin.dir))
+	config := testkit.Must(home.ReadConfig(twin.dir))
 	config.Sync = nobodyThere(t)
 	testkit.Check(t, config.Write(twin.dir))
 	wantCopied := func(want bool) {

@@ -50,7 +50,7 @@ func (d *Daemon) listenSync() (err error) {
 		d.host, err = link.New(c)
 	}
 	if errors.Is(err, link.ErrPortTaken) {
-		return PortTaken(address, "node.json: sync", err)
+		return ports.Taken(address, "node.json: sync", err)
 	}
 	if err != nil {
 		return fmt.Errorf("listen for other nodes on %s: %w", address, err)
@@ -166,7 +166,7 @@ func (d *Daemon) listenThin() (err error) {
 	}
 	d.thin, err = d.newThinHost()
 	if errors.Is(err, thin.ErrPortTaken) {
-		return PortTaken(d.self.Config.Thin, "node.json: thin", err)
+		return ports.Taken(d.self.Config.Thin, "node.json: thin", err)
 	}
 	if err != nil {
 		return node.Errorf(node.Invalid, "node.json: không mở được cổng cho đường truyền chậm (thin) %s: %w",

@@ -18,6 +18,10 @@ import (
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node/daemon"
 	"github.com/vungxa/vungxa/node/due"
+	"github.com/vungxa/vungxa/node/home"
+	"github.com/vungxa/vungxa/node/internal/joining/founding"
+	"github.com/vungxa/vungxa/node/internal/joining/officejoin"
+	"github.com/vungxa/vungxa/node/internal/joining/provincejoin"
 	"github.com/vungxa/vungxa/node/internal/machine/backups"
 	"github.com/vungxa/vungxa/node/internal/server/province"
 	"github.com/vungxa/vungxa/node/internal/testkit"
@@ -54,7 +58,7 @@ func newTroubledFleet(t *testing.T) *troubledFleet {
 	f, dir := &troubledFleet{T: t}, filepath.Join(t.TempDir(), "province")
 	f.offset.Store(int64(time.Until(time.Date(2027, 3, 1, 9, 0, 0, 0, due.Vietnam))))
 	_, f.communes, _ = places.Members("04")
-	testkit.Must(daemon.FoundProvince(t.Context(), dir, daemon.ProvinceFounding{
+	testkit.Must(daemon.FoundProvince(t.Context(), dir, founding.ProvinceRequest{
 		Province: "04", Officer: "Lò Thị Mẫu", Password: "mật khẩu quản trị", Passphrase: passphrase,
 		HTTP: "127.0.0.1:0", Listen: ownAddress(),
 	}, f.options()))
@@ -67,16 +71,16 @@ func newTroubledFleet(t *testing.T) *troubledFleet {
 
 // office founds the next commune's office, and joins it to the province.
 func (f *troubledFleet) office() *fleetMachine {
-	m, order := &fleetMachine{commune: f.communes[0].Code, dir: filepath.Join(f.TempDir(), "box")}, founding()
+	m, order := &fleetMachine{commune: f.communes[0].Code, dir: filepath.Join(f.TempDir(), "box")}, officeRequest()
 	f.communes, order.Commune = f.communes[1:], m.commune
 	testkit.Must(daemon.Found(f.Context(), m.dir, order, f.options()))
-	config := testkit.Must(daemon.ReadConfig(m.dir))
+	config := testkit.Must(home.ReadConfig(m.dir))
 	config.Sync = nobodyThere(f.T) // Otherwise the first invitation reopens the node.
 	testkit.Check(f, config.Write(m.dir))
 	f.start(m)
 	invitation := province.InviteOrder{Communes: []string{m.commune}, Days: 3}
 	testkit.Must(testkit.Must(f.province.Province()).Invite("Lò Thị Mẫu", invitation))
-	testkit.Must(m.JoinBy(f.Context(), daemon.JoinOrder{Code: f.province.Letter(m.commune), Yes: true}))
+	testkit.Must(m.JoinBy(f.Context(), provincejoin.Request{Code: f.province.Letter(m.commune), Yes: true}))
 	return m
 }
 
@@ -94,7 +98,7 @@ func (f *troubledFleet) pc(box *fleetMachine) *fleetMachine {
 	page := signIn(f.T, box.Daemon)
 	code, address := page.invited()
 	n := testkit.Must(daemon.NewNewcomer(filepath.Join(f.TempDir(), "pc"), "127.0.0.1:0", f.options()))
-	testkit.Must(n.Join(f.Context(), daemon.EnterOrder{Code: code, Address: address, Machine: "Máy hai"}, page.agreeing))
+	testkit.Must(n.Join(f.Context(), officejoin.Request{Code: code, Address: address, Machine: "Máy hai"}, page.agreeing))
 	m := &fleetMachine{commune: box.commune, dir: n.Dir}
 	f.start(m)
 	saveText(f.T, m.Daemon, "Đường hỏng")

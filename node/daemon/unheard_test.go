@@ -14,7 +14,10 @@ import (
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node/daemon"
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/home"
 	"github.com/vungxa/vungxa/node/internal/base/clock/clocktest"
+	"github.com/vungxa/vungxa/node/internal/joining/founding"
+	"github.com/vungxa/vungxa/node/internal/joining/officejoin"
 	"github.com/vungxa/vungxa/node/internal/machine/attendance"
 	"github.com/vungxa/vungxa/node/internal/office/books"
 	"github.com/vungxa/vungxa/node/internal/testkit"
@@ -26,12 +29,12 @@ func TestUnheardPCIsANeedAndAGapUntilItSyncsOrIsNotInUse(t *testing.T) {
 	t.Parallel()
 	const commune = "01290"
 	serverDir, officeDir := filepath.Join(t.TempDir(), "province"), filepath.Join(t.TempDir(), "office")
-	testkit.Must(daemon.FoundProvince(t.Context(), serverDir, daemon.ProvinceFounding{
+	testkit.Must(daemon.FoundProvince(t.Context(), serverDir, founding.ProvinceRequest{
 		Province: "04", Officer: "Lò Thị Mẫu", Password: "mật khẩu quản trị", Passphrase: passphrase,
 		HTTP: "127.0.0.1:0", Listen: ownAddress(),
 	}, foundingOptions()))
-	testkit.Must(daemon.Found(t.Context(), officeDir, founding(), foundingOptions()))
-	config := testkit.Must(daemon.ReadConfig(officeDir))
+	testkit.Must(daemon.Found(t.Context(), officeDir, officeRequest(), foundingOptions()))
+	config := testkit.Must(home.ReadConfig(officeDir))
 	config.Sync = nobodyThere(t) // Otherwise the first invitation reopens the node.
 	testkit.Check(t, config.Write(officeDir))
 
@@ -43,7 +46,7 @@ func TestUnheardPCIsANeedAndAGapUntilItSyncsOrIsNotInUse(t *testing.T) {
 	join := func(name string) (dir string) {
 		code, address := page.invited()
 		n := newcomer(t)
-		testkit.Must(n.Join(t.Context(), daemon.EnterOrder{Code: code, Address: address, Machine: name}, page.agreeing))
+		testkit.Must(n.Join(t.Context(), officejoin.Request{Code: code, Address: address, Machine: name}, page.agreeing))
 		eventually(t, "the end of the invitation", func() error {
 			return differs(page.ask("GET", "office/invitation", nil)["state"], "joined")
 		})
@@ -141,7 +144,7 @@ func TestUnheardPCIsANeedAndAGapUntilItSyncsOrIsNotInUse(t *testing.T) {
 	}
 	setInUse := func(inUse bool) {
 		t.Helper()
-		path := "office/machines/" + testkit.Must(daemon.ReadDevice(spareDir)).String() + "/use"
+		path := "office/machines/" + testkit.Must(home.ReadDevice(spareDir)).String() + "/use"
 		page.ask("PUT", path, map[string]any{"in_use": inUse})
 	}
 	testkit.Equal(t, "the dossiers at the province", dossiers(), 0)
@@ -155,7 +158,7 @@ func TestUnheardPCIsANeedAndAGapUntilItSyncsOrIsNotInUse(t *testing.T) {
 	wantUnheard("spare")
 
 	// The PCs stay connected to the main machine, but that isn't being online.
-	server := testkit.Must(daemon.ReadDevice(serverDir)).String()
+	server := testkit.Must(home.ReadDevice(serverDir)).String()
 	for _, state := range []string{"connected", "down", "connected"} {
 		testkit.Check(t, main.Cut(server, state == "down"))
 		for _, at := range pages {

@@ -9,7 +9,9 @@ import (
 	"testing"
 
 	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/care"
 	"github.com/vungxa/vungxa/node/daemon"
+	"github.com/vungxa/vungxa/node/home"
 	"github.com/vungxa/vungxa/node/store/backup"
 )
 
@@ -22,14 +24,14 @@ func TestRepairDoesNotReplaceAVanishedStore(t *testing.T) {
 	if err := os.RemoveAll(filepath.Join(dir, "store")); err != nil {
 		t.Fatal(err)
 	}
-	_, err := daemon.Repair(t.Context(), dir, daemon.RepairOrder{}, restOptions())
+	_, err := daemon.Repair(t.Context(), dir, care.RepairOrder{}, restOptions())
 	if node.CodeOf(err) != node.NotFound || !strings.Contains(node.Reason(err).VI, "--from") || !strings.Contains(node.Reason(err).EN, "mounted") {
 		t.Errorf("%v", err)
 	}
 	if _, err := os.Stat(filepath.Join(dir, "store", "CURRENT")); err == nil {
 		t.Error("a store was made")
 	}
-	if _, err := daemon.Repair(t.Context(), dir, daemon.RepairOrder{Empty: true}, restOptions()); err != nil {
+	if _, err := daemon.Repair(t.Context(), dir, care.RepairOrder{Empty: true}, restOptions()); err != nil {
 		t.Errorf("when asked to: %v", err)
 	}
 }
@@ -39,15 +41,15 @@ func TestRepairDoesNotReplaceAVanishedStore(t *testing.T) {
 func TestWhoseDirectoryItIs(t *testing.T) {
 	t.Parallel()
 	dir := filepath.Join(provision(t), "box")
-	if _, err := daemon.ReadConfig(filepath.Dir(dir)); !strings.Contains(node.Reason(err).VI, dir) || node.CodeOf(err) != node.NotFound {
+	if _, err := home.ReadConfig(filepath.Dir(dir)); !strings.Contains(node.Reason(err).VI, dir) || node.CodeOf(err) != node.NotFound {
 		t.Errorf("%v; want %s named", err, dir)
 	}
-	unlock, err := daemon.Lock(dir)
+	unlock, err := home.Lock(dir)
 	if err != nil {
 		t.Fatal(err)
 	}
 	defer unlock()
-	if _, err := daemon.Lock(dir); err == nil || !strings.Contains(err.Error(), "(process ") {
+	if _, err := home.Lock(dir); err == nil || !strings.Contains(err.Error(), "(process ") {
 		t.Errorf("%v", err)
 	}
 }
@@ -67,8 +69,8 @@ func TestVerifyCountsMissingParts(t *testing.T) {
 	if err := os.RemoveAll(filepath.Join(to, "parts")); err != nil {
 		t.Fatal(err)
 	}
-	var told []daemon.Finding
-	v, err := daemon.VerifyBackups(t.Context(), set, func(f daemon.Finding) error { told = append(told, f); return nil })
+	var told []care.Finding
+	v, err := care.VerifyBackups(t.Context(), set, func(f care.Finding) error { told = append(told, f); return nil })
 	if err != nil || v.Findings != 1 || len(told) != 1 || !strings.Contains(told[0].What.VI, "Bản sao lưu số 1 thiếu phần 1/") {
 		t.Errorf("%+v, %+v, %v", v, told, err)
 	}

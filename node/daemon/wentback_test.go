@@ -16,6 +16,7 @@ import (
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node/daemon"
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/joining/founding"
 	"github.com/vungxa/vungxa/node/internal/testkit"
 )
 
@@ -96,10 +97,10 @@ func (m *virtualMachine) flush() {
 func joinedMachines(t *testing.T) (province, office *virtualMachine) {
 	province = &virtualMachine{t: t, dir: filepath.Join(t.TempDir(), "province")}
 	office = &virtualMachine{t: t, dir: filepath.Join(t.TempDir(), "office")}
-	testkit.Must(daemon.FoundProvince(t.Context(), province.dir, daemon.ProvinceFounding{
+	testkit.Must(daemon.FoundProvince(t.Context(), province.dir, founding.ProvinceRequest{
 		Province: "04", Officer: "Lò Thị Mẫu", Passphrase: passphrase, HTTP: "127.0.0.1:0", Listen: ownAddress(),
 	}, foundingOptions()))
-	testkit.Must(daemon.Found(t.Context(), office.dir, founding(), foundingOptions()))
+	testkit.Must(daemon.Found(t.Context(), office.dir, officeRequest(), foundingOptions()))
 	province.start()
 	office.start()
 	joinProvince(t, province.Daemon, office.Daemon)

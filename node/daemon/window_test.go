@@ -11,6 +11,8 @@ import (
 
 	"github.com/vungxa/vungxa/node/daemon"
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/home"
+	"github.com/vungxa/vungxa/node/internal/joining/officejoin"
 	"github.com/vungxa/vungxa/node/internal/testkit"
 )
 
@@ -35,8 +37,8 @@ func (w *windowPipe) want(t *testing.T, text string) {
 func TestAWindowLearnsWhetherSavesHaveLeftItsPC(t *testing.T) {
 	t.Parallel()
 	dir := filepath.Join(t.TempDir(), "main")
-	testkit.Must(daemon.Found(t.Context(), dir, founding(), foundingOptions()))
-	config := testkit.Must(daemon.ReadConfig(dir))
+	testkit.Must(daemon.Found(t.Context(), dir, officeRequest(), foundingOptions()))
+	config := testkit.Must(home.ReadConfig(dir))
 	config.Sync = nobodyThere(t)
 	noError(t, config.Write(dir))
 	var atMain, atPC windowPipe
@@ -48,7 +50,7 @@ func TestAWindowLearnsWhetherSavesHaveLeftItsPC(t *testing.T) {
 
 	inviter, n := signIn(t, main), newcomer(t)
 	code, address := inviter.invited()
-	order := daemon.EnterOrder{Code: code, Address: address, Machine: "Máy hai"}
+	order := officejoin.Request{Code: code, Address: address, Machine: "Máy hai"}
 	testkit.Must(n.Join(t.Context(), order, inviter.agreeing))
 	pc := runningWith(t, n.Dir, pcOptions)
 	wantTick(t, pc, saveText(t, pc, "qua máy chính"), engine.Office)

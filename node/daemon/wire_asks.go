@@ -37,7 +37,7 @@ func (d *Daemon) newOfficeAsks() *askspart.Office {
 			return *cmp.Or(last, &care.BackupNote{}), err
 		},
 		BackUp: func(ctx context.Context, dir string) error {
-			_, err := d.Backup(ctx, BackupOrder{To: dir, Program: d.opts.Program})
+			_, err := d.Backup(ctx, care.BackupOrder{To: dir, Program: d.opts.Program})
 			return err
 		},
 		Doctor: d.doctorForProvince, Verify: d.Verify, RecoverFiles: d.lostFiles().Recover,

@@ -6,6 +6,7 @@ import (
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/care"
 	"github.com/vungxa/vungxa/node/decisions/erasure"
 	"github.com/vungxa/vungxa/node/home"
 	"github.com/vungxa/vungxa/node/internal/feature/part"
@@ -95,7 +96,7 @@ func (d *Daemon) withEngine(use func(backupjournal.Server) error) error {
 
 // restoreDecisions takes what a server has decided since the backup from which it was just restored. It returns until
 // when that is complete, or zero.
-func restoreDecisions(ctx context.Context, dir string, o RestoreOrder, opts Options) (throughMS int64, err error) {
+func restoreDecisions(ctx context.Context, dir string, o care.RestoreOrder, opts Options) (throughMS int64, err error) {
 	opts.Secrets = []keyring.Secret{o.Secret}
 	d := unopened(dir, opts)
 	if _, err := d.open(d.lock, d.openKeys, d.readSelfLeniently); err != nil {

@@ -7,6 +7,7 @@ import (
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node/acts"
+	"github.com/vungxa/vungxa/node/care"
 	"github.com/vungxa/vungxa/node/due"
 	"github.com/vungxa/vungxa/node/home"
 	"github.com/vungxa/vungxa/node/internal/base/officestatus"
@@ -66,6 +67,6 @@ func (d *Daemon) isBackedUp(device crdt.Device) (bool, error) {
 }
 
 // ConfigureDailyBackups adds a destination for the daily backups and makes its first backup, or removes one.
-func (d *Daemon) ConfigureDailyBackups(ctx context.Context, request backups.DailyRequest) (BackupReport, error) {
+func (d *Daemon) ConfigureDailyBackups(ctx context.Context, request backups.DailyRequest) (care.BackupReport, error) {
 	return d.dailyBackups().Configure(ctx, request)
 }

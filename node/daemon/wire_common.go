@@ -191,8 +191,8 @@ func (d *Daemon) auditor() auditlog.Recorder {
 }
 
 func (d *Daemon) auditPart() part.Part {
-	check := func(ctx context.Context, _ struct{}, send func(any) error) (Audited, error) {
-		return d.Audit(ctx, func(event Noted) error { return send(event) })
+	check := func(ctx context.Context, _ struct{}, send func(any) error) (auditlog.Result, error) {
+		return d.Audit(ctx, func(event auditlog.Event) error { return send(event) })
 	}
 	return part.Part{
 		Name: "audit log",

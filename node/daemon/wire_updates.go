@@ -15,7 +15,7 @@ import (
 
 func (d *Daemon) newReleaseTransfer() *updatespart.Transfer {
 	return updatespart.NewTransfer(updatespart.TransferConfig{
-		Self: d.self, Records: d.engine, Shelf: ShelfOf(d.dir, d.opts),
+		Self: d.self, Records: d.engine, Shelf: updatespart.OpenShelf(d.dir, d.opts.Now),
 		AmongMembers: d.cluster.IsMemberSession, Paused: d.filesWait, Log: d.opts.Log,
 	})
 }

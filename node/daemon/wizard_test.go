@@ -13,6 +13,7 @@ import (
 	"testing"
 
 	"github.com/vungxa/vungxa/node/daemon"
+	"github.com/vungxa/vungxa/node/home"
 	"github.com/vungxa/vungxa/node/internal/server/province"
 	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/store/keyring"
@@ -79,7 +80,7 @@ func TestTheLetterAndTheBackupsArePartOfFounding(t *testing.T) {
 	}
 	const letter = "127.0.0.1:1/D6JD-ZNFC-R6XK-A824-RGGG"
 	for _, wrong := range [][2]string{{"127.0.0.1/D6JD", ""}, {letter, t.TempDir()}} {
-		if status, answer := found(wrong[0], wrong[1]); status != 422 || daemon.MayFound(dir) != nil {
+		if status, answer := found(wrong[0], wrong[1]); status != 422 || home.MayFound(dir) != nil {
 			t.Fatalf("with %q: status %d, %v; or the directory isn't empty again", wrong, status, answer)
 		}
 	}

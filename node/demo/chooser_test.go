@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"github.com/vungxa/vungxa/node/daemon"
+	"github.com/vungxa/vungxa/node/home"
 	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/places"
 )
@@ -61,6 +62,6 @@ func TestTheCentresPageHasThePortAfterTheTours(t *testing.T) {
 	testkit.Check(t, foundServer(t.Context(), centre, Centre, places.Country, opts))
 	for _, c := range [][2]string{{"127.0.0.1:8700", "127.0.0.1:8709"}, {"127.0.0.1:0", "127.0.0.1:0"}} {
 		testkit.Check(t, Address(dir, c[0]))
-		testkit.Equal(t, "the centre's page", testkit.Must(daemon.ReadConfig(centre)).HTTP, c[1])
+		testkit.Equal(t, "the centre's page", testkit.Must(home.ReadConfig(centre)).HTTP, c[1])
 	}
 }

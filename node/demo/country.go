@@ -79,7 +79,7 @@ func makeOtherProvince(ctx context.Context, dir, code string, stream uint64, o O
 		return err
 	}
 	s.keepRunning(nil)
-	return s.populate(ctx, offices, daemon.Commune{}, o, pack, opts.Rand)
+	return s.populate(ctx, offices, home.Commune{}, o, pack, opts.Rand)
 }
 
 // joinCountry takes all provinces into the centre, and has them pass on a directive that is old enough to be measured.

@@ -25,6 +25,9 @@ import (
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/daemon"
 	"github.com/vungxa/vungxa/node/home"
+	"github.com/vungxa/vungxa/node/internal/base/ports"
+	"github.com/vungxa/vungxa/node/internal/feature/downlink"
+	"github.com/vungxa/vungxa/node/internal/joining/founding"
 	"github.com/vungxa/vungxa/node/sample"
 	"github.com/vungxa/vungxa/node/store/backup"
 	"github.com/vungxa/vungxa/node/store/durable"
@@ -37,7 +40,7 @@ type Node struct {
 	Name    string // name of its directory
 	Title   string // display name, also used in its certificate
 	Role    identity.Role
-	Officer daemon.Officer
+	Officer home.Officer
 	calls   []string // nodes that it dials
 	knows   []string // other nodes that may dial it
 }
@@ -45,18 +48,18 @@ type Node struct {
 // Nodes are the demo's nodes, in the order in which they start.
 var Nodes = []Node{
 	{Name: "province", Title: "Máy chủ tỉnh", Role: identity.RoleHub, knows: []string{"box"},
-		Officer: daemon.Officer{ID: "can-bo-tinh", Name: "Đàm Thị Liên"}},
+		Officer: home.Officer{ID: "can-bo-tinh", Name: "Đàm Thị Liên"}},
 	{Name: "box", Title: "Máy chính của xã", Role: identity.RoleBox, calls: []string{"province"}, knows: []string{"laptop"},
-		Officer: daemon.Officer{ID: "mot-cua", Name: sample.Clerk}},
+		Officer: home.Officer{ID: "mot-cua", Name: sample.Clerk}},
 	{Name: "laptop", Title: "Máy tính xách tay", Role: identity.RoleLaptop, calls: []string{"box"},
-		Officer: daemon.Officer{ID: "ho-tich", Name: sample.Registrar}},
+		Officer: home.Officer{ID: "ho-tich", Name: sample.Registrar}},
 }
 
 // founder is the index in Nodes of the machine on which the office is founded.
 const founder = 1
 
 // The commune whose code and name the demo borrows from the national list.
-var commune = daemon.Commune{Code: "01290", Name: "Xã Bảo Lâm"}
+var commune = home.Commune{Code: "01290", Name: "Xã Bảo Lâm"}
 
 // Files of a demo's directory.
 const (
@@ -80,7 +83,7 @@ func Fits(dir string) error {
 		return fmt.Errorf("where the demo is to lie: %w", err)
 	}
 	for ; ; at = filepath.Dir(at) {
-		if daemon.IsNode(at) || backup.Exists(at) {
+		if home.IsNode(at) || backup.Exists(at) {
 			return node.Errorf(node.Conflict,
 				"Không tạo bộ dùng thử ở %s: %s là thư mục của một nút hoặc một bộ sao lưu. Hãy chọn --dir khác.",
 				"can't make a demo in %s: %s is a node's directory, or a set of backups; choose another --dir", dir, at)
@@ -99,20 +102,20 @@ func Provision(dir string, rand io.Reader) error {
 
 // provision founds the office and creates a data directory, keys and certificate for each of nodes, which must include
 // the founder.
-func provision(dir string, home daemon.Commune, nodes []Node, opts daemon.Options) error {
+func provision(dir string, commune home.Commune, nodes []Node, opts daemon.Options) error {
 	rand := opts.Rand
 	if err := vacant(dir); err != nil {
 		return err
 	}
 	founder := slices.IndexFunc(nodes, func(n Node) bool { return n.Name == Nodes[founder].Name })
 	box := filepath.Join(dir, nodes[founder].Name)
-	founded, err := daemon.Found(context.Background(), box, daemon.Founding{
-		Commune: home.Code, Machine: nodes[founder].Title, Officer: nodes[founder].Officer.Name, HTTP: "127.0.0.1:0",
+	founded, err := daemon.Found(context.Background(), box, founding.OfficeRequest{
+		Commune: commune.Code, Machine: nodes[founder].Title, Officer: nodes[founder].Officer.Name, HTTP: "127.0.0.1:0",
 	}, daemon.Options{Rand: rand, NoReserves: opts.NoReserves})
 	if err != nil {
 		return err
 	}
-	keys, certs := make([]daemon.Keys, len(nodes)), make([][]byte, len(nodes))
+	keys, certs := make([]home.Keys, len(nodes)), make([][]byte, len(nodes))
 	certs[founder] = founded.Certificate
 	for i, n := range nodes {
 		if i == founder {
@@ -126,12 +129,12 @@ func provision(dir string, home daemon.Commune, nodes []Node, opts daemon.Option
 		}
 	}
 	for i, n := range nodes {
-		c := &daemon.Config{
-			Scopes: []crdt.Scope{daemon.ScopeOf(home.Code)}, Commune: &home, Demo: true, Officers: []daemon.Officer{n.Officer}, Authority: founded.Office.Authority(),
+		c := &home.Config{
+			Scopes: []crdt.Scope{downlink.ScopeOf(commune.Code)}, Commune: &commune, Demo: true, Officers: []home.Officer{n.Officer}, Authority: founded.Office.Authority(),
 		}
 		at, others := filepath.Join(dir, n.Name), slices.Delete(slices.Clone(certs), i, i+1)
 		if i == founder {
-			err = errors.Join(daemon.Introduce(at, others...), c.Write(at))
+			err = errors.Join(home.Introduce(at, others...), c.Write(at))
 		} else {
 			err = enrol(at, c, keys[i], rand, certs[i], others)
 		}
@@ -144,7 +147,7 @@ func provision(dir string, home daemon.Commune, nodes []Node, opts daemon.Option
 
 // enrol creates a node's data directory with its own certificate and those of the others. Its data key is stored beside
 // its data, so that a demo starts without a prompt.
-func enrol(dir string, c *daemon.Config, k daemon.Keys, rand io.Reader, own []byte, others [][]byte) error {
+func enrol(dir string, c *home.Config, k home.Keys, rand io.Reader, own []byte, others [][]byte) error {
 	if err := os.MkdirAll(dir, 0o700); err != nil {
 		return err
 	}
@@ -155,7 +158,7 @@ func enrol(dir string, c *daemon.Config, k daemon.Keys, rand io.Reader, own []by
 	if err != nil {
 		return err
 	}
-	if err := daemon.Enrol(dir, c, k, ring.Keys(), own, others...); err != nil {
+	if err := home.Enrol(dir, c, k, ring.Keys(), own, others...); err != nil {
 		return err
 	}
 	return home.Finish(dir)
@@ -164,13 +167,13 @@ func enrol(dir string, c *daemon.Config, k daemon.Keys, rand io.Reader, own []by
 // Certify ensures that a demo's nodes are certified by their office's key. Earlier versions used an authority whose key
 // was discarded. Their nodes get new certificates, and keep their names, keys and records.
 func Certify(dir string, rand io.Reader) error {
-	c, err := daemon.ReadConfig(filepath.Join(dir, Nodes[0].Name))
+	c, err := home.ReadConfig(filepath.Join(dir, Nodes[0].Name))
 	if err != nil || c.Province != nil { // it certifies by itself
 		return err
 	}
-	var machines []daemon.Machine
+	var machines []founding.Machine
 	for _, n := range Nodes {
-		machines = append(machines, daemon.Machine{Dir: filepath.Join(dir, n.Name), Name: n.Title, Role: n.Role})
+		machines = append(machines, founding.Machine{Dir: filepath.Join(dir, n.Name), Name: n.Title, Role: n.Role})
 	}
 	others := slices.Delete(slices.Clone(machines), founder, founder+1)
 	return daemon.CertifyAnew(machines[founder], others, daemon.Options{Rand: rand})
@@ -244,10 +247,10 @@ func vacant(dir string, more ...Node) error {
 
 // isDisposable reports whether dir is empty, is marked as a node that was never finished, or has a demo's node.
 func isDisposable(dir string) bool {
-	if daemon.MayFound(dir) == nil {
+	if home.MayFound(dir) == nil {
 		return true
 	}
-	c, err := daemon.ReadConfig(dir)
+	c, err := home.ReadConfig(dir)
 	return err == nil && c.Demo
 }
 
@@ -265,14 +268,14 @@ func Address(dir, listen string) error {
 	if err != nil {
 		return err
 	}
-	configs, devices := map[string]*daemon.Config{}, map[string]crdt.Device{}
+	configs, devices := map[string]*home.Config{}, map[string]crdt.Device{}
 	for i, n := range Nodes {
 		at := filepath.Join(dir, n.Name)
-		c, err := daemon.ReadConfig(at)
+		c, err := home.ReadConfig(at)
 		if err != nil {
 			return err
 		}
-		if devices[n.Name], err = daemon.ReadDevice(at); err != nil {
+		if devices[n.Name], err = home.ReadDevice(at); err != nil {
 			return err
 		}
 		c.HTTP, c.Sync = net.JoinHostPort(host, ports[i]), net.JoinHostPort(host, ports[len(Nodes)+i])
@@ -288,10 +291,10 @@ func Address(dir, listen string) error {
 		c := configs[n.Name]
 		c.Peers = nil
 		for _, name := range n.calls {
-			c.Peers = append(c.Peers, daemon.Peer{Device: devices[name].String(), Address: configs[name].Sync})
+			c.Peers = append(c.Peers, home.Peer{Device: devices[name].String(), Address: configs[name].Sync})
 		}
 		for _, name := range n.knows {
-			c.Peers = append(c.Peers, daemon.Peer{Device: devices[name].String()})
+			c.Peers = append(c.Peers, home.Peer{Device: devices[name].String()})
 		}
 		if err := c.Write(filepath.Join(dir, n.Name)); err != nil {
 			return err
@@ -310,7 +313,7 @@ func Free(listen string) error {
 		at := net.JoinHostPort(host, strconv.Itoa(first+i))
 		l, err := net.Listen("tcp", at)
 		if err != nil {
-			return daemon.PortTaken(at, "--listen", err)
+			return ports.Taken(at, "--listen", err)
 		}
 		if err := l.Close(); err != nil {
 			return err

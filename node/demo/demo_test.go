@@ -9,6 +9,7 @@ import (
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/daemon"
 	"github.com/vungxa/vungxa/node/home"
+	"github.com/vungxa/vungxa/node/internal/joining/founding"
 	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/sync/identity"
 )
@@ -17,12 +18,12 @@ func TestAnInterruptedDemoIsClearedButNeverARealNodeAmongIt(t *testing.T) {
 	dir := t.TempDir()
 	testkit.Check(t, Provision(dir, rand.Reader))
 	testkit.Check(t, vacant(dir, Centre))
-	if daemon.IsNode(filepath.Join(dir, "box")) {
+	if home.IsNode(filepath.Join(dir, "box")) {
 		t.Error("the interrupted demo's box is still there")
 	}
 
 	actual := filepath.Join(dir, Centre.Name)
-	founding := daemon.Founding{Commune: commune.Code, Officer: Centre.Officer.Name, HTTP: "127.0.0.1:0"}
+	founding := founding.OfficeRequest{Commune: commune.Code, Officer: Centre.Officer.Name, HTTP: "127.0.0.1:0"}
 	testkit.Check(t, Provision(dir, rand.Reader))
 	testkit.Must(daemon.Found(t.Context(), actual, founding, daemon.Options{Rand: rand.Reader, NoReserves: true}))
 	wantRefusal := func(what string) {
@@ -31,7 +32,7 @@ func TestAnInterruptedDemoIsClearedButNeverARealNodeAmongIt(t *testing.T) {
 		if node.CodeOf(err) != node.Conflict || !home.IsThere(actual, home.DirStore) {
 			t.Errorf("%s: got %v, and its store is left: %t", what, err, home.IsThere(actual, home.DirStore))
 		}
-		if !daemon.IsNode(filepath.Join(dir, "box")) {
+		if !home.IsNode(filepath.Join(dir, "box")) {
 			t.Errorf("%s: the demo's box was cleared before the refusal", what)
 		}
 	}
@@ -51,7 +52,7 @@ func TestADemoThatWasInterruptedWhileItEnrolledANodeIsCleared(t *testing.T) {
 		testkit.Check(t, os.MkdirAll(filepath.Join(laptop, home.FileCertificate, "obstacle"), 0o700))
 		return rand.Read(b)
 	})
-	if err := enrol(laptop, &daemon.Config{}, keys, obstruct, nil, nil); err == nil || daemon.IsNode(laptop) {
+	if err := enrol(laptop, &home.Config{}, keys, obstruct, nil, nil); err == nil || home.IsNode(laptop) {
 		t.Fatalf("the enrolment wasn't interrupted: %v", err)
 	}
 	testkit.Check(t, Provision(dir, rand.Reader))

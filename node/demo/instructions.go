@@ -12,6 +12,8 @@ import (
 	"github.com/vungxa/vungxa/node/daemon"
 	"github.com/vungxa/vungxa/node/directives"
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/home"
+	"github.com/vungxa/vungxa/node/internal/feature/downlink"
 	"github.com/vungxa/vungxa/node/overview"
 	"github.com/vungxa/vungxa/node/places"
 	"github.com/vungxa/vungxa/node/rules"
@@ -21,8 +23,8 @@ import (
 
 // lead creates what the leaders of the demo's province and office would have sent by now: requests for reports, a rule,
 // a question, and a directive on each side.
-func lead(ctx context.Context, dir string, home daemon.Commune, o Order, opts daemon.Options) (err error) {
-	hub, err := daemon.OpenDesk(filepath.Join(dir, Nodes[0].Name), opts)
+func lead(ctx context.Context, dir string, home home.Commune, o Order, opts daemon.Options) (err error) {
+	hub, err := daemon.OpenSticks(filepath.Join(dir, Nodes[0].Name), opts)
 	if err != nil {
 		return err
 	}
@@ -46,7 +48,7 @@ func lead(ctx context.Context, dir string, home daemon.Commune, o Order, opts da
 		return err
 	}
 	defer func() { err = errors.Join(err, office.Close()) }()
-	if err := deliver(ctx, hub, office, daemon.ScopeOf(home.Code), filepath.Join(dir, Nodes[0].Name)); err != nil {
+	if err := deliver(ctx, hub, office, downlink.ScopeOf(home.Code), filepath.Join(dir, Nodes[0].Name)); err != nil {
 		return err
 	}
 	if err := lastReport.sendFrom(ctx, office, home.Name, now); err != nil {

@@ -6,6 +6,7 @@ import (
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node/daemon"
+	"github.com/vungxa/vungxa/node/home"
 	"github.com/vungxa/vungxa/node/internal/feature/part"
 	"github.com/vungxa/vungxa/node/internal/office/law"
 	"github.com/vungxa/vungxa/node/internal/office/law/statute"
@@ -47,7 +48,7 @@ var sampleLaw = []law.LawSave{{
 }}
 
 // sendLaw gives the province's library its made-up texts. Only the demo's own commune gets copies.
-func sendLaw(ctx context.Context, hub *daemon.Daemon, home daemon.Commune, opts daemon.Options) (err error) {
+func sendLaw(ctx context.Context, hub *daemon.Daemon, home home.Commune, opts daemon.Options) (err error) {
 	commune, _ := places.Find(home.Code)
 	scope := crdt.Scope("p/" + commune.Province.Code)
 	env := part.Env{Unfiltered: hub.Engine(), Pack: hub.Pack, Scope: scope, Now: opts.Now}

@@ -8,7 +8,7 @@ import (
 	"slices"
 	"time"
 
-	"github.com/vungxa/vungxa/node/daemon"
+	"github.com/vungxa/vungxa/node/home"
 	"github.com/vungxa/vungxa/node/internal/base/loop"
 	"github.com/vungxa/vungxa/node/internal/base/trouble"
 	"github.com/vungxa/vungxa/node/internal/server/uplink"
@@ -88,7 +88,7 @@ func (v visit) at(where seat) *session {
 
 func (v visit) device(dir string) string {
 	if v.tour.devices[dir] == "" {
-		device, err := daemon.ReadDevice(filepath.Join(v.dir, dir))
+		device, err := home.ReadDevice(filepath.Join(v.dir, dir))
 		if v.err = cmp.Or(v.err, err); err == nil {
 			v.tour.devices[dir] = device.String()
 		}

@@ -12,6 +12,8 @@ import (
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node/daemon"
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/home"
+	"github.com/vungxa/vungxa/node/internal/feature/downlink"
 	"github.com/vungxa/vungxa/node/officers"
 	"github.com/vungxa/vungxa/node/reception"
 	"github.com/vungxa/vungxa/node/sample"
@@ -56,7 +58,7 @@ func Make(ctx context.Context, dir string, o Order, rand io.Reader, log *slog.Lo
 	if err := joinProvince(ctx, dir, home, early); err != nil {
 		return fmt.Errorf("join the sample province: %w", err)
 	}
-	if err := fill(ctx, filepath.Join(dir, "box"), daemon.ScopeOf(home.Code), o.Seed, o.Now, rand, log); err != nil {
+	if err := fill(ctx, filepath.Join(dir, "box"), downlink.ScopeOf(home.Code), o.Seed, o.Now, rand, log); err != nil {
 		return fmt.Errorf("fill the sample office: %w", err)
 	}
 	if o.Communes > 1 {
@@ -118,7 +120,7 @@ const laptopDigit = 2
 
 // numberLaptop gives the laptop its digit, as the box does for a machine that joins by an invitation.
 func numberLaptop(ctx context.Context, box *daemon.Daemon, demoDir string) error {
-	laptop, err := daemon.ReadDevice(filepath.Join(demoDir, "laptop"))
+	laptop, err := home.ReadDevice(filepath.Join(demoDir, "laptop"))
 	if err != nil {
 		return err
 	}

@@ -13,7 +13,9 @@ import (
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/daemon"
+	"github.com/vungxa/vungxa/node/home"
 	"github.com/vungxa/vungxa/node/internal/base/officestatus"
+	"github.com/vungxa/vungxa/node/internal/joining/founding"
 	"github.com/vungxa/vungxa/node/packs"
 	"github.com/vungxa/vungxa/node/places"
 	"github.com/vungxa/vungxa/node/sample"
@@ -26,7 +28,7 @@ import (
 // records that it would have sent until now, produced by the real code.
 type neighbour struct {
 	habit
-	office   daemon.Office
+	office   founding.OfficeKey
 	joined   time.Time
 	ends     time.Time
 	machines []*machine
@@ -40,7 +42,7 @@ const daysKnown = fleet.KeepDays - 1
 
 // homeOf picks the demo's own commune for a province of the given size: the default commune if its province is large
 // enough, or else the first commune of the smallest province that is.
-func homeOf(communes int) (daemon.Commune, error) {
+func homeOf(communes int) (home.Commune, error) {
 	var best []places.Commune
 	most := 0
 	own, _ := places.Find(commune.Code)
@@ -57,10 +59,10 @@ func homeOf(communes int) (daemon.Commune, error) {
 		}
 	}
 	if best == nil {
-		return daemon.Commune{}, node.Errorf(node.Invalid,
+		return home.Commune{}, node.Errorf(node.Invalid,
 			"Không tỉnh nào có %d xã; tỉnh nhiều nhất có %d. Hãy chọn --communes nhỏ hơn.", "no province has %d communes; the largest has %d: choose a smaller --communes", communes, most)
 	}
-	return daemon.Commune{Code: best[0].Code, Name: best[0].Name}, nil
+	return home.Commune{Code: best[0].Code, Name: best[0].Name}, nil
 }
 
 // provinces returns all communes, grouped by province.
@@ -75,7 +77,7 @@ func provinces() (all [][]places.Commune) {
 }
 
 // settle adds the simulated neighbouring offices to the province of the demo in dir.
-func settle(ctx context.Context, dir string, home daemon.Commune, o Order, opts daemon.Options) (err error) {
+func settle(ctx context.Context, dir string, home home.Commune, o Order, opts daemon.Options) (err error) {
 	pack, err := packs.Commune()
 	if err != nil {
 		return err
@@ -112,14 +114,14 @@ func settle(ctx context.Context, dir string, home daemon.Commune, o Order, opts 
 const neighbourStream = 120
 
 // othersOf are the other communes of a province; the first of them become neighbours.
-func othersOf(home daemon.Commune) []places.Commune {
+func othersOf(home home.Commune) []places.Commune {
 	at, _ := places.Find(home.Code)
 	_, communes, _ := places.FindProvince(at.Province.Code)
 	return slices.DeleteFunc(communes, func(c places.Commune) bool { return c.Code == home.Code })
 }
 
 // found creates the neighbouring offices with their keys and machines.
-func found(home daemon.Commune, o Order, draw *rand.Rand, random io.Reader, pack *schema.Pack) (all []*neighbour, err error) {
+func found(home home.Commune, o Order, draw *rand.Rand, random io.Reader, pack *schema.Pack) (all []*neighbour, err error) {
 	dealt := tourHabits
 	if !o.Tour {
 		dealt = deal(o.Communes-1, draw)
@@ -136,7 +138,7 @@ func foundOffices(
 		if h.newFor > 0 {
 			n.joined = midnight(now).AddDate(0, 0, -h.newFor).Add(9 * time.Hour)
 		}
-		n.office.Commune = daemon.Commune{Code: communes[i].Code, Name: communes[i].Name}
+		n.office.Commune = home.Commune{Code: communes[i].Code, Name: communes[i].Name}
 		if n.office.Key, err = identity.NewKey(random); err != nil {
 			return nil, err
 		}

@@ -2,6 +2,7 @@ package demo
 
 import (
 	"crypto/rand"
+	"errors"
 	"flag"
 	"log/slog"
 	"os"
@@ -46,15 +47,19 @@ func TestNeighbours(t *testing.T) {
 	}
 	t.Log("the neighbours took", time.Since(began))
 	opts.Roadmap = phases
-	d, err := daemon.OpenDesk(filepath.Join(dir, Nodes[0].Name), opts)
+	past, err := daemon.OpenPast(t.Context(), filepath.Join(dir, Nodes[0].Name), Passphrase, opts)
+	if err != nil {
+		t.Fatal(err)
+	}
+	all, err := past.Watch().Offices()
+	if err := errors.Join(err, past.Close()); err != nil {
+		t.Fatal(err)
+	}
+	d, err := daemon.OpenSticks(filepath.Join(dir, Nodes[0].Name), opts)
 	if err != nil {
 		t.Fatal(err)
 	}
 	defer d.Close()
-	all, err := d.Offices()
-	if err != nil {
-		t.Fatal(err)
-	}
 	seen := map[string]int{}
 	for _, office := range all.Offices {
 		seen[office.State]++

@@ -7,6 +7,7 @@ import (
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node/daemon"
+	"github.com/vungxa/vungxa/node/home"
 	"github.com/vungxa/vungxa/node/internal/feature/part"
 	"github.com/vungxa/vungxa/node/internal/office/numbering"
 )
@@ -15,7 +16,7 @@ import (
 func holdSeries(
 	ctx context.Context, box *daemon.Daemon, dir string, scope crdt.Scope, now time.Time, rand io.Reader,
 ) error {
-	device, err := daemon.ReadDevice(dir)
+	device, err := home.ReadDevice(dir)
 	if err != nil {
 		return err
 	}

@@ -19,9 +19,9 @@ import (
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/crdt/wire"
 	"github.com/vungxa/vungxa/node/asks"
-	"github.com/vungxa/vungxa/node/daemon"
 	"github.com/vungxa/vungxa/node/directives"
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/home"
 	"github.com/vungxa/vungxa/node/reports"
 	"github.com/vungxa/vungxa/node/roadmap"
 	"github.com/vungxa/vungxa/node/rules"
@@ -47,7 +47,7 @@ const (
 // populate gives the province its neighbours' past: they join and work, the province instructs them, and those that
 // have been in touch since then reply. The roadmap then places each commune by what it has done.
 func (s *story) populate(
-	ctx context.Context, all []*neighbour, home daemon.Commune, o Order, pack *schema.Pack, random io.Reader,
+	ctx context.Context, all []*neighbour, home home.Commune, o Order, pack *schema.Pack, random io.Reader,
 ) (err error) {
 	p := &population{story: s, offices: all, pack: pack, random: random, replays: o.Tour}
 	if p.room, err = os.MkdirTemp("", "vungxa-demo-"); err != nil {
@@ -145,7 +145,7 @@ func (p *population) work(ctx context.Context, seed uint64) error {
 }
 
 // instruct sends the province's instructions, and collects the replies of the offices that have been in touch since.
-func (p *population) instruct(ctx context.Context, home daemon.Commune) error {
+func (p *population) instruct(ctx context.Context, home home.Commune) error {
 	if home.Code == "" { // No visitor looks at this province.
 		return nil
 	}

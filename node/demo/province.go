@@ -8,6 +8,9 @@ import (
 	"path/filepath"
 
 	"github.com/vungxa/vungxa/node/daemon"
+	"github.com/vungxa/vungxa/node/home"
+	"github.com/vungxa/vungxa/node/internal/joining/founding"
+	"github.com/vungxa/vungxa/node/internal/joining/provincejoin"
 	provincepart "github.com/vungxa/vungxa/node/internal/server/province"
 	"github.com/vungxa/vungxa/node/places"
 )
@@ -17,24 +20,24 @@ const Passphrase = "tỉnh dùng thử"
 
 // foundServer founds the server of a province or of the country, and marks it as a demo's.
 func foundServer(ctx context.Context, at string, n Node, of places.Province, opts daemon.Options) error {
-	_, err := daemon.FoundProvince(ctx, at, daemon.ProvinceFounding{
+	_, err := daemon.FoundProvince(ctx, at, founding.ProvinceRequest{
 		Province: of.Code, Machine: n.Title, Officer: n.Officer.Name, Passphrase: Passphrase,
 		HTTP: "127.0.0.1:0", Listen: "127.0.0.1:0",
 	}, opts)
 	if err != nil {
 		return err
 	}
-	c, err := daemon.ReadConfig(at)
+	c, err := home.ReadConfig(at)
 	if err != nil {
 		return err
 	}
-	c.Demo, c.Officers = true, []daemon.Officer{n.Officer} // Founding derives another ID from the name.
+	c.Demo, c.Officers = true, []home.Officer{n.Officer} // Founding derives another ID from the name.
 	return c.Write(at)
 }
 
 // joinProvince founds the demo's province, and joins the office to it as an offline office would: with the code from a
 // letter and a USB drive.
-func joinProvince(ctx context.Context, dir string, home daemon.Commune, opts daemon.Options) (err error) {
+func joinProvince(ctx context.Context, dir string, home home.Commune, opts daemon.Options) (err error) {
 	at, office := filepath.Join(dir, Nodes[0].Name), filepath.Join(dir, Nodes[founder].Name)
 	in, _ := places.Find(home.Code)
 	if err := foundServer(ctx, at, Nodes[0], in.Province, opts); err != nil {
@@ -45,12 +48,12 @@ func joinProvince(ctx context.Context, dir string, home daemon.Commune, opts dae
 		return fmt.Errorf("make room for a USB drive: %w", err)
 	}
 	defer func() { err = errors.Join(err, os.RemoveAll(stick)) }()
-	hub, err := daemon.OpenDesk(at, opts)
+	hub, err := daemon.OpenSticks(at, opts)
 	if err != nil {
 		return err
 	}
 	defer func() { err = errors.Join(err, hub.Close()) }()
-	box, err := daemon.OpenDesk(office, opts)
+	box, err := daemon.OpenSticks(office, opts)
 	if err != nil {
 		return err
 	}
@@ -66,12 +69,12 @@ func joinProvince(ctx context.Context, dir string, home daemon.Commune, opts dae
 	if err != nil {
 		return err
 	}
-	if _, err := box.JoinBy(ctx, daemon.JoinOrder{Code: code, Stick: stick}); err != nil {
+	if _, err := box.JoinBy(ctx, provincejoin.Request{Code: code, Stick: stick}); err != nil {
 		return err
 	}
 	if _, err := province.Certify(provincepart.CertifyOrder{Passphrase: Passphrase, Stick: stick}); err != nil {
 		return err
 	}
-	_, err = box.JoinBy(ctx, daemon.JoinOrder{Stick: stick, Yes: true})
+	_, err = box.JoinBy(ctx, provincejoin.Request{Stick: stick, Yes: true})
 	return err
 }

@@ -6,6 +6,7 @@ import (
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node/daemon"
+	"github.com/vungxa/vungxa/node/home"
 	"github.com/vungxa/vungxa/node/internal/office/definitions"
 )
 
@@ -44,7 +45,7 @@ func sendRegister(ctx context.Context, province *daemon.Past) error {
 
 // deliver gives a stopped office what its province has written for it.
 func deliver(ctx context.Context, province, office *daemon.Daemon, scope crdt.Scope, provinceDir string) error {
-	device, err := daemon.ReadDevice(provinceDir)
+	device, err := home.ReadDevice(provinceDir)
 	if err != nil {
 		return err
 	}

@@ -10,7 +10,9 @@ import (
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node/daemon"
+	"github.com/vungxa/vungxa/node/home"
 	"github.com/vungxa/vungxa/node/internal/base/fields"
+	"github.com/vungxa/vungxa/node/internal/feature/downlink"
 	"github.com/vungxa/vungxa/node/reports"
 	"github.com/vungxa/vungxa/node/reports/form"
 	"github.com/vungxa/vungxa/node/reports/sources"
@@ -80,17 +82,17 @@ func (r sampleReport) answerOf(n *neighbour, records []sample.Record, draw *rand
 // askForReports requests this month's report from all communes, and last month's from the demo's office. It returns
 // last month's.
 func askForReports(
-	ctx context.Context, hub *daemon.Daemon, home daemon.Commune, communes int, now time.Time,
+	ctx context.Context, hub *daemon.Daemon, home home.Commune, communes int, now time.Time,
 ) (sampleReport, error) {
 	last, lastErr := monthly(now, 1)
 	this, thisErr := monthly(now, 0)
 	if err := errors.Join(lastErr, thisErr); err != nil {
 		return last, err
 	}
-	last.Communes = []crdt.Scope{daemon.ScopeOf(home.Code)}
+	last.Communes = []crdt.Scope{downlink.ScopeOf(home.Code)}
 	this.Communes = last.Communes
 	for _, c := range othersOf(home)[:max(communes-1, 0)] {
-		this.Communes = append(this.Communes, daemon.ScopeOf(c.Code))
+		this.Communes = append(this.Communes, downlink.ScopeOf(c.Code))
 	}
 	for _, r := range []sampleReport{last, this} {
 		desk := &reports.Desk{Engine: hub.Engine(), Pack: hub.Pack, Now: func() time.Time { return r.period.Until }, SaveIn: hub.SaveIn}

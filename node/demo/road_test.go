@@ -41,7 +41,7 @@ func TestRoadmapsStory(t *testing.T) {
 	must(joinProvince(t.Context(), dir, home, opts))
 	must(settle(t.Context(), dir, home, o, opts))
 	clock = now
-	d, err := daemon.OpenDesk(filepath.Join(dir, Nodes[0].Name), opts)
+	d, err := daemon.OpenSticks(filepath.Join(dir, Nodes[0].Name), opts)
 	must(err)
 	defer d.Close()
 	d.Engine().Figures().Wait()

@@ -17,6 +17,7 @@ import (
 	"github.com/vungxa/vungxa/node/daemon"
 	"github.com/vungxa/vungxa/node/internal/base/loop"
 	"github.com/vungxa/vungxa/node/internal/citizens/public"
+	"github.com/vungxa/vungxa/node/internal/machine/signin"
 )
 
 // seat is an officer at one of the demo's nodes. Without an officer, it is the node's own.
@@ -31,9 +32,9 @@ func (s seat) signInCode(ctx context.Context, dir string) (page, code string, er
 	if control == nil {
 		return "", "", fmt.Errorf("the demo's %s isn't running", s.node)
 	}
-	var link daemon.SignInLink
+	var link signin.Link
 	door := client.Door{Page: control.URL, Secret: control.Secret}
-	err = door.Do(ctx, "signin", daemon.SignInOrder{Officer: s.officer}, nil, &link)
+	err = door.Do(ctx, "signin", signin.Request{Officer: s.officer}, nil, &link)
 	page, code, _ = strings.Cut(link.URL, "#code=")
 	return page, code, err
 }

@@ -13,7 +13,9 @@ import (
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node/daemon"
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/home"
 	"github.com/vungxa/vungxa/node/internal/base/trouble"
+	"github.com/vungxa/vungxa/node/internal/feature/downlink"
 	"github.com/vungxa/vungxa/node/reception"
 	"github.com/vungxa/vungxa/node/schema"
 	"github.com/vungxa/vungxa/node/store"
@@ -189,7 +191,7 @@ func minutesOf(t time.Time) uint64 { return uint64(t.Unix() / 60) }
 func (s *story) ownPast(dir string) error {
 	var devices []crdt.Device
 	for _, n := range Nodes[founder:] {
-		device, err := daemon.ReadDevice(filepath.Join(dir, n.Name))
+		device, err := home.ReadDevice(filepath.Join(dir, n.Name))
 		if err != nil {
 			return err
 		}
@@ -222,7 +224,7 @@ func (n *neighbour) open(dir string, pack *schema.Pack, now func() time.Time, ra
 	}
 	numbers := &reception.Numbers{Commune: n.office.Commune.Name}
 	e, err := engine.Open(engine.Config{
-		Store: s, Pack: pack, Device: m.keys.Device(), Role: identity.RoleBox, Scopes: []crdt.Scope{daemon.ScopeOf(n.office.Commune.Code)}, Now: now, Rand: random,
+		Store: s, Pack: pack, Device: m.keys.Device(), Role: identity.RoleBox, Scopes: []crdt.Scope{downlink.ScopeOf(n.office.Commune.Code)}, Now: now, Rand: random,
 		Sign:   func(message []byte) []byte { return ed25519.Sign(m.keys.Seal, message) },
 		RoleOf: func(d crdt.Device) (identity.Role, bool) { return identity.RoleHub, d != m.keys.Device() },
 		Series: func() (engine.Series, error) {

@@ -18,6 +18,7 @@ import (
 
 	"github.com/vungxa/vungxa/node/api"
 	"github.com/vungxa/vungxa/node/daemon"
+	"github.com/vungxa/vungxa/node/home"
 	"github.com/vungxa/vungxa/node/internal/base/ports"
 	"github.com/vungxa/vungxa/node/packs"
 	"github.com/vungxa/vungxa/node/places"
@@ -27,7 +28,7 @@ import (
 // Centre is the fourth node of a demo with a tour.
 var Centre = Node{
 	Name: "centre", Title: "Máy chủ trung ương", Role: identity.RoleHub,
-	Officer: daemon.Officer{ID: "can-bo-trung-uong", Name: "Trần Quốc Toàn"},
+	Officer: home.Officer{ID: "can-bo-trung-uong", Name: "Trần Quốc Toàn"},
 }
 
 // TourCommunes is the number of communes in a demo with a tour.
@@ -129,10 +130,10 @@ func tourAddresses(host string, first int) (page, centre string) {
 
 // addressCentre assigns the port of the centre's page, if the directory has a demo's centre.
 func addressCentre(dir, host string, first int) error {
-	if !daemon.IsNode(dir) {
+	if !home.IsNode(dir) {
 		return nil
 	}
-	c, err := daemon.ReadConfig(dir)
+	c, err := home.ReadConfig(dir)
 	if err != nil || !c.Demo {
 		return err
 	}

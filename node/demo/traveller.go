@@ -12,6 +12,7 @@ import (
 	"github.com/vungxa/vungxa/crdt/wire"
 	"github.com/vungxa/vungxa/node/daemon"
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/feature/downlink"
 	"github.com/vungxa/vungxa/node/reception"
 	"github.com/vungxa/vungxa/node/roadmap"
 	"github.com/vungxa/vungxa/node/sample"
@@ -52,7 +53,7 @@ func (r *road) set(n *neighbour, i int, records []sample.Record, pack *schema.Pa
 	return t, err
 }
 
-func (n *neighbour) scope() crdt.Scope { return daemon.ScopeOf(n.office.Commune.Code) }
+func (n *neighbour) scope() crdt.Scope { return downlink.ScopeOf(n.office.Commune.Code) }
 
 // work saves the simulated office's records that are due by now, and queues a heartbeat.
 func (t *traveller) work(ctx context.Context) (err error) {

@@ -16,6 +16,8 @@ import (
 	"github.com/vungxa/vungxa/node/daemon"
 	"github.com/vungxa/vungxa/node/demo"
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/home"
+	"github.com/vungxa/vungxa/node/internal/machine/usbdrive"
 	"github.com/vungxa/vungxa/node/reports"
 	"github.com/vungxa/vungxa/node/reports/form"
 	"github.com/vungxa/vungxa/node/reports/sources"
@@ -57,7 +59,7 @@ func newWorld(t *testing.T) *world {
 		d := must(daemon.OpenSticks(filepath.Join(dir, name), daemon.Options{Now: now, Rand: rand.Reader, Log: slog.New(slog.DiscardHandler)}))
 		t.Cleanup(func() { check(d.Close()) })
 		d.Engine().Figures().Wait()
-		return machine{&reports.Desk{Engine: d.Engine(), Pack: d.Pack, Now: now}, d, must(daemon.ReadDevice(filepath.Join(dir, name))).String()}
+		return machine{&reports.Desk{Engine: d.Engine(), Pack: d.Pack, Now: now}, d, must(home.ReadDevice(filepath.Join(dir, name))).String()}
 	}
 	w.province, w.office = open("province"), open("box")
 	w.province.SaveIn, w.office.Office = w.province.daemon.SaveIn, "Xã Thử"
@@ -67,12 +69,12 @@ func newWorld(t *testing.T) *world {
 // write puts files of at most part bytes on a new stick.
 func (w *world) write(from, to machine, part int) (stick string) {
 	stick = w.TempDir()
-	must(from.daemon.ExportStick(w.Context(), daemon.StickOrder{Path: stick, To: []string{to.device}, Part: part}))
+	must(from.daemon.ExportStick(w.Context(), usbdrive.Request{Path: stick, To: []string{to.device}, Part: part}))
 	return stick
 }
 
 func (w *world) carry(from, to machine) {
-	must(to.daemon.ImportStick(w.Context(), daemon.StickOrder{Path: w.write(from, to, 0)}))
+	must(to.daemon.ImportStick(w.Context(), usbdrive.Request{Path: w.write(from, to, 0)}))
 }
 
 func (w *world) open(m machine, id string) *reports.ReportPage {
@@ -237,7 +239,7 @@ func TestDisasterReportsAreDailySnapshotsAndGoFirstOnAStick(t *testing.T) {
 	size := must(must(os.ReadDir(stick))[0].Info()).Size()
 	t.Logf("%d bytes on the stick", size)
 	w.same("within 1 KiB", size <= 1024, true)
-	must(w.province.daemon.ImportStick(ctx, daemon.StickOrder{Path: stick}))
+	must(w.province.daemon.ImportStick(ctx, usbdrive.Request{Path: stick}))
 	w.same("older petitions that had room", must(w.province.daemon.Engine().Search(ctx, engine.Query{Collection: "petitions", Limit: 1})).Total, 0)
 	total := w.open(w.province, asked)
 	w.shows(total, "D10=2;65|C5=08:00 16/12/2026")

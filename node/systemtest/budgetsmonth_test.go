@@ -15,7 +15,6 @@ import (
 	"time"
 
 	"github.com/vungxa/vungxa/node/api"
-	"github.com/vungxa/vungxa/node/daemon"
 	"github.com/vungxa/vungxa/node/home"
 	"github.com/vungxa/vungxa/node/internal/peers/allowance"
 	"github.com/vungxa/vungxa/node/internal/testkit"
@@ -92,9 +91,9 @@ func communeAcross(t *testing.T, link *linetest.Emulator, transport string) *com
 	c, province := newCommune(t), net.JoinHostPort(link.B.Address, "8703")
 	c.box.end, c.laptop.end, c.province.end = link.A, link.A, link.B
 	c.box.program, c.laptop.program, c.province.program = *linksOffice, *linksOffice, *linksProvince
-	c.reconfigure(c.province, func(n *daemon.Config) { n.Sync, n.Thin, n.MDNSOff = province, province, true })
-	c.reconfigure(c.laptop, func(n *daemon.Config) { n.MDNSOff = true })
-	c.reconfigure(c.box, func(n *daemon.Config) {
+	c.reconfigure(c.province, func(n *home.Config) { n.Sync, n.Thin, n.MDNSOff = province, province, true })
+	c.reconfigure(c.laptop, func(n *home.Config) { n.MDNSOff = true })
+	c.reconfigure(c.box, func(n *home.Config) {
 		if n.Peers[0].Address, n.MDNSOff = province, true; transport != "tcp" {
 			n.Peers[0].Thin = province
 		}

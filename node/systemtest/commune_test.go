@@ -18,6 +18,7 @@ import (
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node/daemon"
 	"github.com/vungxa/vungxa/node/demo"
+	"github.com/vungxa/vungxa/node/home"
 	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/sync/identity"
 	"github.com/vungxa/vungxa/sync/linetest"
@@ -253,7 +254,7 @@ func look(t *testing.T, dir string, f func(held)) {
 			t.Error(err)
 		}
 	}()
-	device, err := daemon.ReadDevice(dir)
+	device, err := home.ReadDevice(dir)
 	testkit.Check(t, err)
 	heads, err := d.Engine().Heads(demo.Scope())
 	testkit.Check(t, err)

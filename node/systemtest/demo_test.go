@@ -17,6 +17,7 @@ import (
 
 	"github.com/vungxa/vungxa/node/daemon"
 	"github.com/vungxa/vungxa/node/demo"
+	"github.com/vungxa/vungxa/node/home"
 	"github.com/vungxa/vungxa/node/internal/testkit"
 )
 
@@ -172,7 +173,7 @@ func atRest(t *testing.T, dir string) {
 		}
 	}
 	for _, d := range dirs {
-		unlock, err := daemon.Lock(d)
+		unlock, err := home.Lock(d)
 		if err != nil {
 			t.Errorf("still locked: %v", err)
 			continue

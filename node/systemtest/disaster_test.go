@@ -12,8 +12,8 @@ import (
 	"testing"
 	"time"
 
-	"github.com/vungxa/vungxa/node/daemon"
 	"github.com/vungxa/vungxa/node/demo"
+	"github.com/vungxa/vungxa/node/home"
 	"github.com/vungxa/vungxa/node/reports"
 )
 
@@ -56,8 +56,8 @@ func TestADisasterReportGoesFirstOnTheThinLink(t *testing.T) {
 	c := newCommune(t)
 	province := freeUDP(t)
 	line := newMeteredLine(c, province)
-	c.reconfigure(c.province, func(n *daemon.Config) { n.Thin, n.MDNSOff = province, true })
-	c.reconfigure(c.box, func(n *daemon.Config) {
+	c.reconfigure(c.province, func(n *home.Config) { n.Thin, n.MDNSOff = province, true })
+	c.reconfigure(c.box, func(n *home.Config) {
 		n.Thin, n.Peers, n.MDNSOff = freeUDP(t), n.Peers[:1], true
 		n.Peers[0].Address, n.Peers[0].Thin = "", line.address
 	})

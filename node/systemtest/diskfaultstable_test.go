@@ -14,7 +14,7 @@ import (
 
 	"github.com/dgraph-io/badger/v4/table"
 
-	"github.com/vungxa/vungxa/node/daemon"
+	"github.com/vungxa/vungxa/node/care"
 	"github.com/vungxa/vungxa/node/internal/base/trouble"
 	"github.com/vungxa/vungxa/node/internal/machine/loopstatus"
 	"github.com/vungxa/vungxa/node/internal/testkit"
@@ -64,7 +64,7 @@ func damageBeforeCompaction(t *testing.T, program string, fault func(sector []by
 	reported := o.stopAndCheck(damaged, refusal)
 
 	repair := testkit.Must(o.begin("repair", "--json", "--dir", o.dir))
-	var repaired daemon.Repaired
+	var repaired care.Repaired
 	testkit.Check(t, errors.Join(awaitEnd(repair), repair.tell(&repaired), o.run()))
 	var lost uint64
 	for _, span := range repaired.Lost {

@@ -12,7 +12,6 @@ import (
 	"syscall"
 	"testing"
 
-	"github.com/vungxa/vungxa/node/daemon"
 	"github.com/vungxa/vungxa/node/home"
 	"github.com/vungxa/vungxa/node/internal/office/dispatch"
 	"github.com/vungxa/vungxa/node/internal/testkit"
@@ -53,7 +52,7 @@ func newPostalProvince(t *testing.T, communes ...string) (province *place, offic
 	for _, office := range offices {
 		office.joined(t)
 		province.has(t, office.dossier(t, "Nông Văn Mẫu"))
-		holder := values{"device": testkit.Must(daemon.ReadDevice(office.dir)).String()}
+		holder := values{"device": testkit.Must(home.ReadDevice(office.dir)).String()}
 		for _, series := range []string{"numbering/series/documents", "numbering/series/outgoing"} {
 			testkit.Check(t, office.page.ask("PUT", series+"/holder", holder, nil))
 			testkit.Check(t, office.page.ask("POST", series+"/confirm", values{"last": 40}, nil))

@@ -15,7 +15,7 @@ import (
 	"testing"
 
 	"github.com/vungxa/vungxa/crdt"
-	"github.com/vungxa/vungxa/node/daemon"
+	"github.com/vungxa/vungxa/node/home"
 	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/store"
 	"github.com/vungxa/vungxa/node/store/keyring"
@@ -31,7 +31,7 @@ func spoil(t *testing.T, p *place, of *place, pick func(seq, head uint64) bool) 
 // spoilEntries spoils only the entries, and then calls a function with the store.
 func spoilEntries(t *testing.T, p *place, of *place, pick func(seq, head uint64) bool, then func(*store.Store) error) {
 	t.Helper()
-	device, err := daemon.ReadDevice(of.dir)
+	device, err := home.ReadDevice(of.dir)
 	testkit.Check(t, err)
 	ring, err := keyring.Open(p.dir, rand.Reader)
 	testkit.Check(t, err)

@@ -10,7 +10,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/vungxa/vungxa/node/daemon"
+	"github.com/vungxa/vungxa/node/home"
 	"github.com/vungxa/vungxa/node/internal/people/households/lists"
 	"github.com/vungxa/vungxa/node/internal/people/samplecommune"
 	"github.com/vungxa/vungxa/sync/linetest"
@@ -30,7 +30,7 @@ func TestImportOfACommune(t *testing.T) {
 	link.Shape(line.Slow, *seed)
 	c.box.end, c.province.end = link.A, link.B
 	for _, p := range []*place{c.box, c.province} {
-		c.reconfigure(p, func(cfg *daemon.Config) {
+		c.reconfigure(p, func(cfg *home.Config) {
 			cfg.HTTP, cfg.Sync, cfg.MDNSOff = "127.0.0.1:8700", net.JoinHostPort(p.end.Address, "8703"), true
 			if cfg.Peers = cfg.Peers[:1]; p == c.box {
 				cfg.Peers[0].Address = net.JoinHostPort(link.B.Address, "8703")

@@ -8,7 +8,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/vungxa/vungxa/node/daemon"
+	"github.com/vungxa/vungxa/node/home"
 	"github.com/vungxa/vungxa/node/internal/base/communes"
 	"github.com/vungxa/vungxa/node/internal/machine/stafflist"
 	"github.com/vungxa/vungxa/node/internal/office/definitions"
@@ -131,7 +131,7 @@ func TestARowThatIsEditedOfflineSurvivesItsWithdrawal(t *testing.T) {
 	awaitTotal(t, server, atRisk, 0)
 
 	drive := t.TempDir() // It leaves before the office has heard of the withdrawal.
-	told(t, "", "bundle", "export", "--to", drive, "--for", testkit.Must(daemon.ReadDevice(server.dir)).String(),
+	told(t, "", "bundle", "export", "--to", drive, "--for", testkit.Must(home.ReadDevice(server.dir)).String(),
 		"--dir", office.dir)
 	carry(t, server, office)
 	awaitTotal(t, office, atRisk, 1)

@@ -18,7 +18,7 @@ import (
 	"syscall"
 	"testing"
 
-	"github.com/vungxa/vungxa/node/daemon"
+	"github.com/vungxa/vungxa/node/home"
 	"github.com/vungxa/vungxa/node/internal/testkit"
 )
 
@@ -68,7 +68,7 @@ func TestManualCommandsWork(t *testing.T) {
 
 // wantReady checks what the manual promises at its end: a protected node that runs, is backed up and syncs.
 func (r *manualReader) wantReady() {
-	config, err := daemon.ReadConfig(filepath.Join(r.root, "var/lib/vungxa"))
+	config, err := home.ReadConfig(filepath.Join(r.root, "var/lib/vungxa"))
 	if testkit.Check(r.t, err); !config.Protected {
 		r.t.Error("the node isn't protected")
 	}

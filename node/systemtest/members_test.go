@@ -15,7 +15,6 @@ import (
 	"testing"
 	"time"
 
-	"github.com/vungxa/vungxa/node/daemon"
 	"github.com/vungxa/vungxa/node/home"
 	"github.com/vungxa/vungxa/node/internal/server/members"
 )
@@ -107,7 +106,7 @@ func (c *cluster) change(at *place, args ...string) *process {
 // code is that for a new member.
 func (c *cluster) code(at *place) string {
 	c.Helper()
-	var invited daemon.MemberInvited
+	var invited members.InvitationCode
 	add := c.change(at, "add", "--json")
 	if err := json.Unmarshal([]byte(add.out.String()), &invited); err != nil {
 		c.Fatalf("no code at %s: %s", at.name, add.err.String())
@@ -177,7 +176,7 @@ func (c *cluster) known() {
 	c.Helper()
 	for _, o := range c.offices {
 		eventually(c.T, "the members in node.json of "+o.name, func() error {
-			config, err := daemon.ReadConfig(o.dir)
+			config, err := home.ReadConfig(o.dir)
 			if err == nil && len(config.Peers) != len(c.members) {
 				err = fmt.Errorf("it has %+v", config.Peers)
 			}

@@ -14,7 +14,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/vungxa/vungxa/node/daemon"
+	"github.com/vungxa/vungxa/node/home"
 	"github.com/vungxa/vungxa/node/places"
 )
 
@@ -50,7 +50,7 @@ func newBusyProvince(t *testing.T) *busyProvince {
 	p.wentOfflineMS = time.Now().UnixMilli()
 	p.send(first)
 	eventually(t, "what was sent", func() error { return p.truthful(first) })
-	device, err := daemon.ReadDevice(lost.dir)
+	device, err := home.ReadDevice(lost.dir)
 	c.must(err)
 	lost.kill()
 	command(t, "revoke", device.String(), "--reason", "mất", "--dir", first.dir).says(t, 0, "")

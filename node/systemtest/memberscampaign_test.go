@@ -17,7 +17,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/vungxa/vungxa/node/daemon"
+	"github.com/vungxa/vungxa/node/home"
 )
 
 var (
@@ -118,13 +118,13 @@ func (c *cluster) fill(p *place) (heal func()) {
 func (c *cluster) lay() map[*place]*sync.RWMutex {
 	cables, by := map[*place]*sync.RWMutex{}, map[string]*place{}
 	for _, p := range c.members {
-		device, err := daemon.ReadDevice(p.dir)
+		device, err := home.ReadDevice(p.dir)
 		c.must(err)
 		cables[p], by[device.String()] = &sync.RWMutex{}, p
 	}
 	for _, p := range c.members {
 		p.kill()
-		config, err := daemon.ReadConfig(p.dir)
+		config, err := home.ReadConfig(p.dir)
 		c.must(err)
 		for i, other := range config.Group.Members {
 			config.Group.Members[i].Address = c.cable(other.Address, cables[p], cables[by[other.Device]])
@@ -331,7 +331,7 @@ func (c *cluster) cutsTogether() {
 	for _, p := range c.members {
 		p.has(c.T, r)
 	}
-	device, err := daemon.ReadDevice(late.dir)
+	device, err := home.ReadDevice(late.dir)
 	c.must(err)
 	command(c.T, "revoke", device.String(), "--reason", "mất", "--dir", followers[1].dir).says(c.T, 0, "")
 	for _, p := range c.members {

@@ -21,8 +21,8 @@ import (
 	"testing"
 	"time"
 
-	"github.com/vungxa/vungxa/node/daemon"
 	"github.com/vungxa/vungxa/node/home"
+	updatespart "github.com/vungxa/vungxa/node/internal/machine/updates"
 	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/roadmap"
 	"github.com/vungxa/vungxa/node/submit"
@@ -146,7 +146,7 @@ func TestMembersRelease(t *testing.T) {
 	for _, p := range c.members {
 		c.shelved(p, early)
 		c.shelved(p, late)
-		var a daemon.UpdateAnswer
+		var a updatespart.Response
 		c.must(json.Unmarshal([]byte(command(t, "update", "status", "--json", "--dir", p.dir).out.String()), &a))
 		if len(a.Releases) != 2 || len(a.Outcomes) != 1 {
 			t.Errorf("%s has %+v", p.name, a)

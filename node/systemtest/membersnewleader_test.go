@@ -6,7 +6,7 @@ import (
 	"errors"
 	"testing"
 
-	"github.com/vungxa/vungxa/node/daemon"
+	"github.com/vungxa/vungxa/node/home"
 	"github.com/vungxa/vungxa/node/places"
 )
 
@@ -25,7 +25,7 @@ func TestMembersNewOneLeads(t *testing.T) {
 	c.is(added, "lost")
 	c.back(first)
 	t.Logf("%s leads", c.leader().name)
-	device, err := daemon.ReadDevice(office.dir)
+	device, err := home.ReadDevice(office.dir)
 	c.must(err)
 	eventually(t, "a revocation at the new member", func() error {
 		if revoke := command(t, "revoke", device.String(), "--reason", "mất", "--dir", added.dir); revoke.code(t) != 0 {

@@ -15,7 +15,7 @@ import (
 
 	"github.com/xuri/excelize/v2"
 
-	"github.com/vungxa/vungxa/node/daemon"
+	"github.com/vungxa/vungxa/node/home"
 	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/reports"
 	"github.com/vungxa/vungxa/node/reports/stock"
@@ -161,7 +161,7 @@ func joinByDrive(t *testing.T, province, office *place, commune string) driveOff
 }
 
 func (d driveOffice) visit(t *testing.T, work func(office *place)) {
-	carryDrive(t, d.province, d.office, "--for", testkit.Must(daemon.ReadDevice(d.office.dir)).String())
+	carryDrive(t, d.province, d.office, "--for", testkit.Must(home.ReadDevice(d.office.dir)).String())
 	d.province.kill()
 	d.office.begun(t)
 	work(d.office)

@@ -11,7 +11,7 @@ import (
 	"slices"
 	"testing"
 
-	"github.com/vungxa/vungxa/node/daemon"
+	"github.com/vungxa/vungxa/node/home"
 	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/sync/linetest"
 )
@@ -34,7 +34,7 @@ func TestOffice(t *testing.T) {
 	c := newCommune(t)
 	c.box.end, c.laptop.end = lan.A, lan.B
 	for _, p := range []*place{c.box, c.laptop} {
-		c.reconfigure(p, func(cfg *daemon.Config) {
+		c.reconfigure(p, func(cfg *home.Config) {
 			cfg.Peers, cfg.Sync, cfg.HTTP = nil, "0.0.0.0:8703", "127.0.0.1:8700"
 		})
 	}

@@ -12,7 +12,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/vungxa/vungxa/node/daemon"
+	"github.com/vungxa/vungxa/node/home"
 	"github.com/vungxa/vungxa/node/internal/office/definitions"
 	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/reports"
@@ -117,7 +117,7 @@ func TestTheFrontRunsAServerOfItsOwn(t *testing.T) {
 	}, &report))
 	for _, office := range []*place{near, far} {
 		if office == far {
-			carryDrive(t, server, far, "--for", testkit.Must(daemon.ReadDevice(far.dir)).String())
+			carryDrive(t, server, far, "--for", testkit.Must(home.ReadDevice(far.dir)).String())
 			server.kill()
 			far.begun(t)
 		}
@@ -193,7 +193,7 @@ func checkBodiesApart(t *testing.T, statesProgram string) {
 	party.runs(t, "", "backup", "--to", folder, "--new-recovery", key).says(t, 0, "")
 	state.runs(t, "", "backup", "--to", folder, "--new-recovery", key+"2").says(t, 1, "belong to another node")
 	restored := &place{dir: filepath.Join(t.TempDir(), "restored"), program: statesProgram}
-	authority := testkit.Must(daemon.ReadConfig(state.dir)).Authority
+	authority := testkit.Must(home.ReadConfig(state.dir)).Authority
 	restored.runs(t, "", "restore", "--from", folder, "--identity", key, "--authority", authority).
 		says(t, 1, "belongs to another system")
 }

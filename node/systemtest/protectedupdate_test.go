@@ -13,6 +13,7 @@ import (
 
 	"github.com/vungxa/vungxa/node/api/client"
 	"github.com/vungxa/vungxa/node/daemon"
+	"github.com/vungxa/vungxa/node/internal/machine/updates"
 	"github.com/vungxa/vungxa/node/internal/testkit"
 )
 
@@ -30,7 +31,7 @@ func TestSignedUpdatesAndTheirRollbacksLeaveAProtectedMachineUnlocked(t *testing
 	control, err := daemon.ReadControl(g.dir)
 	testkit.Check(t, err)
 	door := client.Door{Page: control.URL, Secret: control.Secret, English: true}
-	err = door.Do(t.Context(), "update", daemon.UpdateOrder{Do: "trust"}, nil, new(any))
+	err = door.Do(t.Context(), "update", updates.Request{Do: "trust"}, nil, new(any))
 	if err == nil || !strings.Contains(err.Error(), "needs an administrator's password") {
 		t.Fatalf("choosing release keys without credentials: %v", err)
 	}
@@ -44,7 +45,7 @@ func TestSignedUpdatesAndTheirRollbacksLeaveAProtectedMachineUnlocked(t *testing
 		given(t, "", "update", "add", release, "--dir", g.dir).says(t, 0, version)
 		given(t, "", "update", "now", "--dir", g.dir) // Outside office hours, the machine has begun by itself.
 		eventually(t, "the end of the trial of "+version, func() error {
-			state, err := daemon.ShelfOf(g.dir, restOptions()).State()
+			state, err := updates.OpenShelf(g.dir, restOptions().Now).State()
 			failed := state.Failure != nil && state.Failure.Version == version
 			if fails && failed || !fails && state.Running != nil && state.Running.Version == version {
 				return err

@@ -18,7 +18,8 @@ import (
 	"testing"
 
 	"github.com/vungxa/vungxa/firmware/update"
-	"github.com/vungxa/vungxa/node/daemon"
+	"github.com/vungxa/vungxa/node/home"
+	updatespart "github.com/vungxa/vungxa/node/internal/machine/updates"
 	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/store/keyring"
 	"github.com/vungxa/vungxa/node/updates"
@@ -264,7 +265,7 @@ func TestAForgottenPasswordIsReplacedWithTheSheet(t *testing.T) {
 	testkit.Check(t, g.page.ask("PUT", "protection/sheet", renewal, nil))
 	wantStatus(t, http.StatusUnauthorized, g.page.ask("POST", "recovery", values{"code": first}, nil))
 	g.process.stop(t, syscall.SIGTERM)
-	config, err := daemon.ReadConfig(g.dir)
+	config, err := home.ReadConfig(g.dir)
 	testkit.Check(t, err)
 	config.Protected = false // Editing node.json switches nothing off.
 	testkit.Check(t, config.Write(g.dir))
@@ -499,7 +500,7 @@ func TestTheNextProgramGetsTheKeyFromTheLauncher(t *testing.T) {
 	shelf := filepath.Join(g.dir, updates.Dir)
 	testkit.Check(t, errors.Join(err, os.MkdirAll(shelf, 0o700),
 		os.WriteFile(filepath.Join(shelf, "state.json"), state, 0o600),
-		os.WriteFile(daemon.ShelfOf(g.dir, restOptions()).Path(running), binary, 0o700)))
+		os.WriteFile(updatespart.OpenShelf(g.dir, restOptions().Now).Path(running), binary, 0o700)))
 
 	g.startLocked()
 	g.unlock(hoasPassword)

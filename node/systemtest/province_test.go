@@ -11,7 +11,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/vungxa/vungxa/node/daemon"
+	"github.com/vungxa/vungxa/node/home"
 	"github.com/vungxa/vungxa/node/internal/testkit"
 )
 
@@ -41,7 +41,7 @@ func founded(t *testing.T, dir, name, commune string) *place {
 // begun runs a node at a port of its own.
 func (p *place) begun(t *testing.T) {
 	t.Helper()
-	c, err := daemon.ReadConfig(p.dir)
+	c, err := home.ReadConfig(p.dir)
 	if err == nil {
 		c.HTTP = "127.0.0.1:0"
 		err = c.Write(p.dir)

@@ -12,6 +12,7 @@ import (
 	"testing"
 
 	"github.com/vungxa/vungxa/node/daemon"
+	"github.com/vungxa/vungxa/node/home"
 	"github.com/vungxa/vungxa/node/internal/office/definitions"
 	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/overview"
@@ -103,7 +104,7 @@ func (p *place) addsUpTo(t *testing.T, want float64) {
 func (p *place) offline(t *testing.T) {
 	t.Helper()
 	p.process.stop(t, syscall.SIGTERM)
-	config, err := daemon.ReadConfig(p.dir)
+	config, err := home.ReadConfig(p.dir)
 	testkit.Check(t, err)
 	config.Peers = nil
 	testkit.Check(t, config.Write(p.dir))
@@ -114,7 +115,7 @@ func (p *place) offline(t *testing.T) {
 func carry(t *testing.T, from, to *place) {
 	t.Helper()
 	drive := t.TempDir()
-	device, err := daemon.ReadDevice(to.dir)
+	device, err := home.ReadDevice(to.dir)
 	testkit.Check(t, err)
 	told(t, "", "bundle", "export", "--to", drive, "--for", device.String(), "--dir", from.dir)
 	told(t, "", "bundle", "import", "--from", drive, "--dir", to.dir)

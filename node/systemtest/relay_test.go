@@ -7,7 +7,7 @@ import (
 	"fmt"
 	"testing"
 
-	"github.com/vungxa/vungxa/node/daemon"
+	"github.com/vungxa/vungxa/node/home"
 )
 
 // TestALaptopGoesToTown: the office's box never has a line to the province. A laptop takes
@@ -18,7 +18,7 @@ func TestALaptopGoesToTown(t *testing.T) {
 	c := newCommune(t)
 	at := map[*place]string{}
 	for _, p := range c.places() {
-		config, err := daemon.ReadConfig(p.dir)
+		config, err := home.ReadConfig(p.dir)
 		c.must(err)
 		at[p] = config.Sync
 	}
@@ -70,12 +70,12 @@ func TestALaptopGoesToTown(t *testing.T) {
 // peers gives a node other peers, and where it calls them.
 func (c *commune) peers(p *place, at map[*place]string) {
 	c.t.Helper()
-	c.reconfigure(p, func(n *daemon.Config) {
+	c.reconfigure(p, func(n *home.Config) {
 		n.Peers = nil
 		for other, address := range at {
-			device, err := daemon.ReadDevice(other.dir)
+			device, err := home.ReadDevice(other.dir)
 			c.must(err)
-			n.Peers = append(n.Peers, daemon.Peer{Device: device.String(), Address: address})
+			n.Peers = append(n.Peers, home.Peer{Device: device.String(), Address: address})
 		}
 	})
 }

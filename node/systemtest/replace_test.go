@@ -17,7 +17,7 @@ import (
 	"testing"
 
 	"github.com/vungxa/vungxa/node/alarms"
-	"github.com/vungxa/vungxa/node/daemon"
+	"github.com/vungxa/vungxa/node/home"
 	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/sync/linetest"
 )
@@ -148,7 +148,7 @@ func (p *pilot) restore(on *place, more ...string) *process {
 }
 
 func (p *pilot) revoke(box *place) {
-	device := testkit.Must(daemon.ReadDevice(box.dir))
+	device := testkit.Must(home.ReadDevice(box.dir))
 	p.command(p.province, "", "revoke", device.String(), "--reason", "thay máy").says(p.T, 0, "")
 }
 
@@ -188,7 +188,7 @@ func TestStolenMainMachineIsReplaced(t *testing.T) {
 	p.command(p.province, "", "province", "list").says(t, 0, "revoked and not yet replaced")
 	spare := p.place("spare", p.lan.A)
 	p.restore(spare).says(t, 1, "the province has revoked the machine in this backup")
-	if _, err := daemon.ReadConfig(spare.dir); err == nil {
+	if _, err := home.ReadConfig(spare.dir); err == nil {
 		t.Fatal("the refused restore has left a node")
 	}
 
@@ -208,7 +208,7 @@ func TestBrokenMainMachineIsReplacedWithAndWithoutABackup(t *testing.T) {
 	if done.says(t, 0, "Restored"); strings.Contains(done.err.String(), "couldn't be") {
 		t.Errorf("the province wasn't asked: %s", done.err.String())
 	}
-	config := testkit.Must(daemon.ReadConfig(restored.dir))
+	config := testkit.Must(home.ReadConfig(restored.dir))
 	config.Sync = "0.0.0.0:8810" // The PC knows only the old address.
 	testkit.Check(t, config.Write(restored.dir))
 	restored.begun(t)

@@ -13,7 +13,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/vungxa/vungxa/node/daemon"
+	"github.com/vungxa/vungxa/node/home"
 	"github.com/vungxa/vungxa/node/internal/testkit"
 )
 
@@ -66,7 +66,7 @@ func TestANodeStartsWhileACommandLooksAtItsDirectory(t *testing.T) {
 	t.Parallel()
 	dir := filepath.Join(t.TempDir(), "box")
 	told(t, hoasPassword+"\n", "new", "--dir", dir, "--commune", "01290", "--officer", "Nông Thị Hoa", "--password-stdin")
-	unlock := testkit.Must(daemon.Lock(dir))
+	unlock := testkit.Must(home.Lock(dir))
 	unlocked := make(chan error, 1)
 	time.AfterFunc(500*time.Millisecond, func() { unlocked <- unlock() })
 	var ready struct{ URL string }

@@ -13,7 +13,7 @@ import (
 	"syscall"
 	"testing"
 
-	"github.com/vungxa/vungxa/node/daemon"
+	"github.com/vungxa/vungxa/node/home"
 	"github.com/vungxa/vungxa/node/internal/testkit"
 )
 
@@ -46,7 +46,7 @@ func TestGuidedSetupFoundsThePartysServer(t *testing.T) {
 	if !strings.Contains(string(page), "Thành ủy Hà Nội") {
 		t.Error("the document for the safe doesn't name the Party committee")
 	}
-	if got := testkit.Must(daemon.ReadConfig(dir)).Province.Code; got != "01/party" {
+	if got := testkit.Must(home.ReadConfig(dir)).Province.Code; got != "01/party" {
 		t.Errorf("the server is that of %q", got)
 	}
 }

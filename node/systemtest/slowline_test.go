@@ -9,7 +9,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/vungxa/vungxa/node/daemon"
+	"github.com/vungxa/vungxa/node/home"
 	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/sync/linetest"
 	"github.com/vungxa/vungxa/sync/linetest/line"
@@ -36,7 +36,7 @@ func TestSlowLine(t *testing.T) {
 	c.box.end, c.province.end = e.A, e.B
 	const port = "8703"
 	for _, p := range []*place{c.box, c.province} {
-		c.reconfigure(p, func(cfg *daemon.Config) {
+		c.reconfigure(p, func(cfg *home.Config) {
 			cfg.HTTP, cfg.Sync, cfg.MDNSOff = "127.0.0.1:8700", net.JoinHostPort(p.end.Address, port), true
 			cfg.Peers = cfg.Peers[:1] // of the box the province, of the province the box
 			if p == c.box {

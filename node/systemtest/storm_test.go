@@ -12,7 +12,6 @@ import (
 	"testing"
 	"time"
 
-	"github.com/vungxa/vungxa/node/daemon"
 	"github.com/vungxa/vungxa/node/home"
 	"github.com/vungxa/vungxa/node/internal/base/officestatus"
 	"github.com/vungxa/vungxa/node/internal/peers/fallback"
@@ -80,8 +79,8 @@ func wantLocked(t *testing.T, province *page, machine string) {
 	})
 }
 
-func editConfig(t *testing.T, dir string, change func(*daemon.Config)) {
-	config := testkit.Must(daemon.ReadConfig(dir))
+func editConfig(t *testing.T, dir string, change func(*home.Config)) {
+	config := testkit.Must(home.ReadConfig(dir))
 	change(config)
 	testkit.Check(t, config.Write(dir))
 }
@@ -105,7 +104,7 @@ func TestADisasterReportGetsPastAMainMachineThatIsOffOrLocked(t *testing.T) {
 	pc.signIn(slip)
 	testkit.Check(t, pc.page.ask("PUT", "session/password", values{"password": hoasSharedPassword}, nil))
 
-	editConfig(t, main.dir, func(c *daemon.Config) {
+	editConfig(t, main.dir, func(c *home.Config) {
 		server := &c.Peers[0]
 		testkit.Equal(t, "the host of the thin link", strings.HasPrefix(server.Thin, "127.0.0.1:"), true)
 		server.Address, server.Terms = "", &home.Terms{KiB: 512}

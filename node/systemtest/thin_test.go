@@ -6,7 +6,7 @@ import (
 	"net"
 	"testing"
 
-	"github.com/vungxa/vungxa/node/daemon"
+	"github.com/vungxa/vungxa/node/home"
 	"github.com/vungxa/vungxa/node/internal/testkit"
 )
 
@@ -20,9 +20,9 @@ func freeUDP(t *testing.T) string {
 }
 
 // reconfigure changes a node's node.json.
-func (c *commune) reconfigure(p *place, change func(*daemon.Config)) {
+func (c *commune) reconfigure(p *place, change func(*home.Config)) {
 	c.t.Helper()
-	config, err := daemon.ReadConfig(p.dir)
+	config, err := home.ReadConfig(p.dir)
 	c.must(err)
 	change(config)
 	c.must(config.Write(p.dir))
@@ -39,8 +39,8 @@ func TestThinLink(t *testing.T) {
 	nowhere, err := net.Listen("tcp", ownAddress())
 	c.must(err)
 	c.must(nowhere.Close())
-	c.reconfigure(c.province, func(n *daemon.Config) { n.Thin = province })
-	c.reconfigure(c.box, func(n *daemon.Config) {
+	c.reconfigure(c.province, func(n *home.Config) { n.Thin = province })
+	c.reconfigure(c.box, func(n *home.Config) {
 		n.Thin = box
 		for i := range n.Peers {
 			if n.Peers[i].Address != "" {
@@ -49,15 +49,15 @@ func TestThinLink(t *testing.T) {
 			}
 		}
 	})
-	c.reconfigure(c.laptop, func(n *daemon.Config) { n.Peers[0].Address, n.Peers[0].Thin = "", box })
+	c.reconfigure(c.laptop, func(n *home.Config) { n.Peers[0].Address, n.Peers[0].Thin = "", box })
 	c.run()
 	_, err = c.laptop.page.create("petitions", values{"NoiDung": "Qua đường truyền chậm"})
 	c.must(err)
 	c.settled()
 	c.stop()
 
-	c.reconfigure(c.province, func(n *daemon.Config) { n.Thin = "" })
-	c.reconfigure(c.box, func(n *daemon.Config) {
+	c.reconfigure(c.province, func(n *home.Config) { n.Thin = "" })
+	c.reconfigure(c.box, func(n *home.Config) {
 		for i := range n.Peers {
 			if n.Peers[i].Thin != "" {
 				n.Peers[i].Address = fast

@@ -20,6 +20,7 @@ import (
 
 	"github.com/vungxa/vungxa/node/auth"
 	"github.com/vungxa/vungxa/node/daemon"
+	"github.com/vungxa/vungxa/node/home"
 	"github.com/vungxa/vungxa/node/internal/server/province"
 	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/store"
@@ -59,7 +60,7 @@ func TestTwinOfAProtectedServerThatIsRestored(t *testing.T) {
 
 	// The commune that was offline is protected too, and gets the day by a USB drive alone.
 	drive := t.TempDir()
-	reader := testkit.Must(daemon.ReadDevice(d.offline.dir)).String()
+	reader := testkit.Must(home.ReadDevice(d.offline.dir)).String()
 	d.do("POST", "sticks/swap", values{"path": drive, "to": []string{reader}})
 	d.halt(d.server)
 	told(t, foundersPassword+"\n", "bundle", "import", "--from", drive, "--dir", d.offline.dir, "--password-stdin")
@@ -202,7 +203,7 @@ func (d *workingDay) awaitLastHeartbeat(office int) {
 // withPortsOf replaces one member's ports in an answer by another's.
 func withPortsOf(to, from *place, answer string) string {
 	ports := func(p *place) []string {
-		return province.FirewallPorts(testkit.Must(daemon.ReadConfig(p.dir)))
+		return province.FirewallPorts(testkit.Must(home.ReadConfig(p.dir)))
 	}
 	for i, port := range ports(from) {
 		answer = strings.ReplaceAll(answer, port, ports(to)[i])

@@ -17,7 +17,7 @@ import (
 
 	"github.com/xuri/excelize/v2"
 
-	"github.com/vungxa/vungxa/node/daemon"
+	"github.com/vungxa/vungxa/node/home"
 	"github.com/vungxa/vungxa/node/internal/base/docx/docxtest"
 	"github.com/vungxa/vungxa/node/internal/office/definitions"
 	"github.com/vungxa/vungxa/node/internal/office/definitions/handout"
@@ -149,7 +149,7 @@ func (d *workingDay) decideEverything() {
 	d.do("POST", "office/officers", values{"name": "Giàng Thị Mới", "roles": leaver["roles"]})
 	d.do("PUT", "province/readers", values{"officers": []string{"giang-thi-moi"}})
 	d.do("DELETE", "office/tokens/cong", nil)
-	device := testkit.Must(daemon.ReadDevice(d.stolen.dir)).String()
+	device := testkit.Must(home.ReadDevice(d.stolen.dir)).String()
 	d.ids["machines/"] = device
 	d.do("PUT", "province/machines/"+device+"/lost", values{"lost": true})
 	d.do("POST", "province/machines/revoke", values{"machine": device, "password": hoasPassword, "reason": "mất cắp"})

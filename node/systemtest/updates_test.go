@@ -18,8 +18,9 @@ import (
 	"testing"
 	"time"
 
-	"github.com/vungxa/vungxa/node/daemon"
 	"github.com/vungxa/vungxa/node/demo"
+	"github.com/vungxa/vungxa/node/home"
+	updatespart "github.com/vungxa/vungxa/node/internal/machine/updates"
 	"github.com/vungxa/vungxa/node/roadmap"
 	"github.com/vungxa/vungxa/node/updates"
 	"github.com/vungxa/vungxa/node/waves"
@@ -110,7 +111,7 @@ func (r *rollout) open(always bool) {
 	inTheEnd(r.t, "the office's records at the province", r.unsent)
 }
 
-func (r *rollout) status(p *place) (a daemon.UpdateAnswer, err error) {
+func (r *rollout) status(p *place) (a updatespart.Response, err error) {
 	<-r.looks.C
 	out, err := r.try(p, "", "update", "status", "--json")
 	if err == nil {
@@ -144,7 +145,7 @@ func (r *rollout) runs(p *place, version string) {
 	r.t.Helper()
 	inTheEnd(r.t, version+" at "+p.name, func() error {
 		a, err := r.status(p)
-		if state, _ := daemon.ShelfOf(p.dir, restOptions()).State(); err == nil && (a.Office.Running != version || state.Trial) {
+		if state, _ := updatespart.OpenShelf(p.dir, restOptions().Now).State(); err == nil && (a.Office.Running != version || state.Trial) {
 			err = fmt.Errorf("it runs %s, and has fetched %d bytes: %+v", a.Office.Running, a.Office.Fetched, *a.Office)
 		}
 		return errors.Join(err, p.process.running())
@@ -275,7 +276,7 @@ func (r *rollout) byStick() {
 	inTheEnd(r.t, "the days off at the laptop", func() error { return r.alike("office_days") })
 	r.must(r.box.page.cut("province", true))
 	r.do(r.province, "", "update", "offer", r.to, "--all")
-	box, err := daemon.ReadDevice(r.box.dir)
+	box, err := home.ReadDevice(r.box.dir)
 	r.must(err)
 	r.do(r.province, "", "bundle", "export", "--to", stick, "--for", box.String())
 	r.do(r.box, "", "bundle", "import", "--from", stick)
@@ -344,8 +345,8 @@ func (r *rollout) bySlowLine(thin bool) {
 	t.Cleanup(func() { r.must(e.Close()) })
 	r.box.end, r.province.end = e.A, e.B
 	at := net.JoinHostPort(e.B.Address, "8703")
-	r.reconfigure(r.province, func(c *daemon.Config) { c.Sync, c.Thin, c.MDNSOff = at, at, true })
-	r.reconfigure(r.box, func(c *daemon.Config) {
+	r.reconfigure(r.province, func(c *home.Config) { c.Sync, c.Thin, c.MDNSOff = at, at, true })
+	r.reconfigure(r.box, func(c *home.Config) {
 		for i, p := range c.Peers {
 			if p.Address != "" && thin {
 				c.Peers[i].Address, c.Peers[i].Thin = "", at

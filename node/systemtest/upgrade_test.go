@@ -12,7 +12,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/vungxa/vungxa/node/daemon"
+	"github.com/vungxa/vungxa/node/internal/server/members"
 	"github.com/vungxa/vungxa/node/internal/testkit"
 )
 
@@ -171,7 +171,7 @@ func (u *upgrade) foundServers() {
 	u.centre.do("POST", "province/certify", values{"passphrase": passphrase}, nil)
 	first.join(u.centre, smallProvince)
 	for i, m := range u.members[1:] {
-		var invited daemon.MemberInvited
+		var invited members.InvitationCode
 		testkit.Check(u.T, first.command(first.secret()+"\n"+u.passphrase,
 			"province", "member", "add", "--json", "--password-stdin").tell(&invited))
 		testkit.Check(u.T, m.command("", "province", "member", "join", invited.Code, "--json", "--machine", m.name,

@@ -14,7 +14,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/vungxa/vungxa/node/daemon"
+	"github.com/vungxa/vungxa/node/home"
 	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/internal/testkit/remains"
 	"github.com/vungxa/vungxa/node/packs"
@@ -210,7 +210,7 @@ func (h officeHealth) hasLostOneFile() bool {
 // data are open, which a province of the last release must not take for an unknown trouble.
 func (u *upgrade) heartbeats() (all []expectation) {
 	for _, m := range u.offices() {
-		want := machineHealth{testkit.Must(daemon.ReadDevice(m.dir)).String(), versionOfProgram(m.program)}
+		want := machineHealth{testkit.Must(home.ReadDevice(m.dir)).String(), versionOfProgram(m.program)}
 		check := answerCheck("province/offices/"+m.commune, func(h officeHealth) bool {
 			isUnknown := func(need officeNeed) bool { return need.Kind == "unknown" }
 			return slices.Contains(h.Machines, want) && !slices.ContainsFunc(h.Office.Needs, isUnknown)

@@ -23,6 +23,7 @@ import (
 	"github.com/vungxa/vungxa/node/daemon"
 	"github.com/vungxa/vungxa/node/demo"
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/home"
 	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/store/keyring"
 	"github.com/vungxa/vungxa/sync/identity"
@@ -148,8 +149,8 @@ func besieged(t *testing.T) (box, province *victim) {
 	abroad := certified("abroad", identity.RoleLaptop, "c/99999")
 	province = &victim{T: t, name: "province", self: hub, sync: freePort(t), other: office, abroad: abroad, thief: certified("another box", identity.RoleBox, scope)}
 	box = &victim{T: t, name: "box", self: office, sync: freePort(t), other: hub, abroad: abroad, thief: certified("laptop", identity.RoleLaptop, scope)}
-	province.start(daemon.Peer{Device: office.Claims.Device.String()})
-	box.start(daemon.Peer{Device: hub.Claims.Device.String(), Address: province.sync})
+	province.start(home.Peer{Device: office.Claims.Device.String()})
+	box.start(home.Peer{Device: hub.Claims.Device.String(), Address: province.sync})
 	return box, province
 }
 
@@ -162,17 +163,17 @@ func freePort(t *testing.T) string {
 }
 
 // start enrols the victim, with a good peer and the thief, and runs it.
-func (v *victim) start(good daemon.Peer) {
+func (v *victim) start(good home.Peer) {
 	v.Helper()
 	dir := filepath.Join(v.TempDir(), v.name)
 	v.log = &output{}
-	config := &daemon.Config{
+	config := &home.Config{
 		Scopes: []crdt.Scope{demo.Scope()}, HTTP: "127.0.0.1:0", Sync: v.sync, Authority: hex.EncodeToString(identity.Public(authority)),
-		Peers: []daemon.Peer{good, {Device: v.thief.Claims.Device.String()}}, Officers: []daemon.Officer{{ID: "lan", Name: "Lan"}},
+		Peers: []home.Peer{good, {Device: v.thief.Claims.Device.String()}}, Officers: []home.Officer{{ID: "lan", Name: "Lan"}},
 	}
 	ring, err := keyring.Create(dir, keyring.BesideSecret(), "", rand.Reader)
 	v.must(err)
-	v.must(daemon.Enrol(dir, config, daemon.Keys(v.self.Keys), ring.Keys(), v.self.Certificate, v.other.Certificate, v.thief.Certificate, v.abroad.Certificate))
+	v.must(home.Enrol(dir, config, home.Keys(v.self.Keys), ring.Keys(), v.self.Certificate, v.other.Certificate, v.thief.Certificate, v.abroad.Certificate))
 	v.Daemon, err = daemon.New(dir, daemon.Options{
 		UI: fstest.MapFS{}, Now: time.Now, Rand: rand.Reader,
 		// The end of each single session is logged at this level.

@@ -16,6 +16,9 @@ import (
 
 	"github.com/vungxa/vungxa/internal/testsize"
 	"github.com/vungxa/vungxa/node/daemon"
+	"github.com/vungxa/vungxa/node/internal/joining/founding"
+	"github.com/vungxa/vungxa/node/internal/joining/officejoin"
+	"github.com/vungxa/vungxa/node/internal/joining/provincejoin"
 	"github.com/vungxa/vungxa/node/internal/office/definitions"
 	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/places"
@@ -154,7 +157,7 @@ func (y *year) foundServer(name, code string, protected bool) *yearMachine {
 	if protected {
 		m.protect()
 	}
-	testkit.Must(daemon.FoundProvince(y.Context(), m.dir, daemon.ProvinceFounding{
+	testkit.Must(daemon.FoundProvince(y.Context(), m.dir, founding.ProvinceRequest{
 		Province: code, Officer: yearAdministrator, Password: m.password, Passphrase: passphrase,
 		HTTP: "127.0.0.1:0", Listen: m.host + ":18703", Sheet: m.sheetSecret(),
 	}, m.clock.options()))
@@ -169,14 +172,14 @@ func (m *yearMachine) join(server *yearMachine, code string) {
 	server.do("POST", "province/invitations", values{"communes": []string{code}, "days": 3}, nil)
 	server.do("POST", "province/letters", values{"communes": []string{code}}, &letters)
 	letter := typed.FindStringSubmatch(fmt.Sprint(letters))
-	testkit.Check(m.t, m.job("join", daemon.JoinOrder{Code: letter[1] + letter[2], Yes: true}, nil, &struct{}{}))
+	testkit.Check(m.t, m.job("join", provincejoin.Request{Code: letter[1] + letter[2], Yes: true}, nil, &struct{}{}))
 }
 
 func (y *year) foundOffice(code string, kind machineKind, protected bool) {
 	o := &yearOffice{code: code, erased: map[string]bool{}}
 	m := y.newMachine("the main machine of "+code, kind, o)
 	y.communes, o.machines, m.password = append(y.communes, o), []*yearMachine{m}, hoasPassword
-	founding := daemon.Founding{Commune: code, Officer: yearAdministrator, Password: m.password, HTTP: "127.0.0.1:0"}
+	founding := founding.OfficeRequest{Commune: code, Officer: yearAdministrator, Password: m.password, HTTP: "127.0.0.1:0"}
 	if protected {
 		m.protect()
 		founding.Sheet, founding.Shared = m.sheetSecret(), true
@@ -206,8 +209,8 @@ func (y *year) addLaptop(o *yearOffice) *yearMachine {
 	o.main().do("POST", "office/invitation", nil, &invitation)
 	opts := m.clock.options()
 	opts.Network = m.host
-	request := daemon.EnterOrder{Code: invitation.Code, Address: invitation.Addresses[0], Machine: m.name}
-	agree := func(context.Context, daemon.Met) (bool, error) {
+	request := officejoin.Request{Code: invitation.Code, Address: invitation.Addresses[0], Machine: m.name}
+	agree := func(context.Context, officejoin.Comparison) (bool, error) {
 		return true, o.main().try("PUT", "office/invitation/words", values{"same": true}, nil)
 	}
 	_, err := testkit.Must(daemon.NewNewcomer(m.dir, "127.0.0.1:0", opts)).Join(y.Context(), request, agree)

@@ -9,7 +9,7 @@ import (
 	"slices"
 
 	"github.com/vungxa/vungxa/node/attach"
-	"github.com/vungxa/vungxa/node/daemon"
+	"github.com/vungxa/vungxa/node/care"
 	"github.com/vungxa/vungxa/node/internal/machine/lostfiles"
 	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/store/keyring"
@@ -94,7 +94,7 @@ func (y *year) verify(m *yearMachine) {
 	names := testkit.Must(attach.OpenStore(y.TempDir(), attach.Options{Keys: keys}))
 	lostFile, named := names.FileOf(y.lostScan.hash), false
 	y.must(m.job("verify", struct{}{}, func(line json.RawMessage) error {
-		var finding daemon.Finding
+		var finding care.Finding
 		err := json.Unmarshal(line, &finding)
 		if finding.Kind == "missing" && filepath.Base(finding.Place) == lostFile {
 			named = true
@@ -102,7 +102,7 @@ func (y *year) verify(m *yearMachine) {
 			y.Errorf("verify at %s: %s", m.name, line)
 		}
 		return err
-	}, &daemon.Verified{}))
+	}, &care.Verified{}))
 	if m == y.lostScan.office.main() && !named {
 		y.Errorf("verify at %s doesn't name the lost scan", m.name)
 	}

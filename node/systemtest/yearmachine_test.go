@@ -24,9 +24,11 @@ import (
 	"github.com/vungxa/vungxa/node/api/client"
 	"github.com/vungxa/vungxa/node/centre"
 	"github.com/vungxa/vungxa/node/daemon"
+	"github.com/vungxa/vungxa/node/home"
 	"github.com/vungxa/vungxa/node/internal/base/clock"
 	"github.com/vungxa/vungxa/node/internal/machine/cmdguard"
 	"github.com/vungxa/vungxa/node/internal/machine/protection"
+	"github.com/vungxa/vungxa/node/internal/machine/signin"
 	"github.com/vungxa/vungxa/node/internal/testkit"
 )
 
@@ -152,7 +154,7 @@ func (y *year) newMachine(name string, kind machineKind, office *yearOffice) *ye
 
 // configure fixes an office machine's port, and lets its page cut its links, as in the demo.
 func (m *yearMachine) configure() {
-	config := testkit.Must(daemon.ReadConfig(m.dir))
+	config := testkit.Must(home.ReadConfig(m.dir))
 	config.Sync, config.Demo = m.host+":18703", true
 	testkit.Check(m.t, config.Write(m.dir))
 }
@@ -206,8 +208,8 @@ func (m *yearMachine) signIn() {
 		if m.protected {
 			return m.signInByPassword()
 		}
-		var link daemon.SignInLink
-		if err := m.job("signin", daemon.SignInOrder{}, nil, &link); err != nil {
+		var link signin.Link
+		if err := m.job("signin", signin.Request{}, nil, &link); err != nil {
 			return err
 		}
 		if m.page != nil {
@@ -251,7 +253,7 @@ func (m *yearMachine) records(register string) (all []record) {
 	return all
 }
 
-func (m *yearMachine) device() string { return testkit.Must(daemon.ReadDevice(m.dir)).String() }
+func (m *yearMachine) device() string { return testkit.Must(home.ReadDevice(m.dir)).String() }
 
 func (m *yearMachine) status() (s status) {
 	m.do("GET", "node", nil, &s)

@@ -13,8 +13,9 @@ import (
 
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/auth"
-	"github.com/vungxa/vungxa/node/daemon"
+	"github.com/vungxa/vungxa/node/care"
 	"github.com/vungxa/vungxa/node/internal/base/fold"
+	"github.com/vungxa/vungxa/node/internal/machine/signin"
 	"github.com/vungxa/vungxa/node/internal/machine/timekeeper"
 	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/store/backup"
@@ -113,13 +114,13 @@ func (o *yearOffice) laptopPassword() string {
 }
 
 // restoreRequest opens the machine's backup with its sheet, or with the recovery key if it isn't protected.
-func (m *yearMachine) restoreRequest() daemon.RestoreOrder {
+func (m *yearMachine) restoreRequest() care.RestoreOrder {
 	if !m.protected {
 		key := testkit.Must(age.ParseX25519Identity(m.recoveryKey))
-		return daemon.RestoreOrder{From: m.backup.dir, Who: []age.Identity{key}, Secret: keyring.BesideSecret()}
+		return care.RestoreOrder{From: m.backup.dir, Who: []age.Identity{key}, Secret: keyring.BesideSecret()}
 	}
 	keys := testkit.Must(keyring.ReadOnly(m.backup.dir, m.sheetSecret())).Keys()
-	return daemon.RestoreOrder{From: m.backup.dir, Who: []age.Identity{backup.Own(keys)}, Secret: m.sheetSecret()}
+	return care.RestoreOrder{From: m.backup.dir, Who: []age.Identity{backup.Own(keys)}, Secret: m.sheetSecret()}
 }
 
 // checkProtection wants a protected machine to refuse both a command and its key to someone who has no secret. Every
@@ -130,6 +131,6 @@ func (y *year) checkProtection(m *yearMachine) {
 	testkit.Equal(y.T, m.name+" says that it is protected", state.Protected, m.protected)
 	_, err := keyring.ReadOnly(m.dir)
 	testkit.Equal(y.T, m.name+" keeps its key", node.CodeOf(err) == node.Unauthenticated, m.protected)
-	err = testkit.Must(m.door()).Do(y.Context(), "signin", daemon.SignInOrder{}, nil, &daemon.SignInLink{})
+	err = testkit.Must(m.door()).Do(y.Context(), "signin", signin.Request{}, nil, &signin.Link{})
 	testkit.Equal(y.T, m.name+" refuses a command", node.CodeOf(err) == node.Forbidden, m.protected)
 }

@@ -6,7 +6,7 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/vungxa/vungxa/node/daemon"
+	"github.com/vungxa/vungxa/node/home"
 	"github.com/vungxa/vungxa/node/internal/peers/ways"
 	"github.com/vungxa/vungxa/node/internal/testkit"
 )
@@ -18,7 +18,7 @@ func (y *year) useOnlyThinLink(o *yearOffice) {
 	y.thinOffice = o
 	m := o.main()
 	m.shutDown()
-	config := testkit.Must(daemon.ReadConfig(m.dir))
+	config := testkit.Must(home.ReadConfig(m.dir))
 	for i := range config.Peers {
 		config.Peers[i].Address = ""
 	}

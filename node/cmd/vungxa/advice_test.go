@@ -14,6 +14,8 @@ import (
 	"github.com/vungxa/vungxa/internal/osfile"
 	"github.com/vungxa/vungxa/node/daemon"
 	"github.com/vungxa/vungxa/node/home"
+	"github.com/vungxa/vungxa/node/internal/joining/founding"
+	"github.com/vungxa/vungxa/node/internal/machine/tokens"
 	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/schema"
 	"github.com/vungxa/vungxa/node/store/keyring"
@@ -144,7 +146,7 @@ func TestTokenListGivesVietnamsTime(t *testing.T) {
 	p.foundProvince()
 	at := tokensAt{Dir: p.dir}
 	p.output(tokenNewCmd{Name: "cong", Rights: []schema.Right{schema.Figures}, tokensAt: at}.Run(t.Context(), p.console))
-	made := testkit.Must(at.do(t.Context(), p.console, daemon.TokenOrder{})).Tokens[0].MadeMS
+	made := testkit.Must(at.do(t.Context(), p.console, tokens.TokenRequest{})).Tokens[0].MadeMS
 	want := time.UnixMilli(made).UTC().Add(7 * time.Hour).Format("2006-01-02 15:04")
 	if said := p.output(tokenListCmd{tokensAt: at}.Run(t.Context(), p.console)); !strings.Contains(said, want) {
 		t.Errorf("it says %q, want the time %s", said, want)
@@ -182,7 +184,7 @@ func TestCertifySaysThatARequestMayBeAnotherBodys(t *testing.T) {
 	p.foundProvince()
 	certify := provinceCertify{Stick: t.TempDir(), atProvince: atProvince{Dir: p.dir}}
 	office := filepath.Join(t.TempDir(), "party")
-	testkit.Must(daemon.Found(t.Context(), office, daemon.Founding{Commune: "01290/party", Officer: "Nông Thị Hoa"},
+	testkit.Must(daemon.Found(t.Context(), office, founding.OfficeRequest{Commune: "01290/party", Officer: "Nông Thị Hoa"},
 		options(p.console, nil)))
 	code := testkit.Must(join.NewCode(rand.Reader, join.Long, func([4]byte) bool { return false }))
 	p.output(joinCmd{Dir: office, Code: "127.0.0.1/" + code, Stick: certify.Stick}.Run(t.Context(), p.console))

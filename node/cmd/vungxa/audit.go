@@ -9,6 +9,7 @@ import (
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/daemon"
 	"github.com/vungxa/vungxa/node/due"
+	"github.com/vungxa/vungxa/node/internal/machine/auditlog"
 )
 
 type auditCmd struct {
@@ -24,7 +25,7 @@ func (a auditCmd) Run(ctx context.Context, c *console) error {
 	if a.Access {
 		return a.runAccess(ctx, c)
 	}
-	tell := func(n daemon.Noted) error {
+	tell := func(n auditlog.Event) error {
 		if a.JSON {
 			return json.NewEncoder(c.out).Encode(n)
 		}
@@ -41,8 +42,8 @@ func (a auditCmd) Run(ctx context.Context, c *console) error {
 		return nil
 	}
 	at := atNode{ctx: ctx, console: c, dir: a.Dir, unlock: a.unlock, open: daemon.OpenStored}
-	done, err := ask(at, "audit", struct{}{}, func(d *daemon.Daemon) (daemon.Audited, error) { return d.Audit(ctx, tell) }, func(line json.RawMessage) error {
-		var n daemon.Noted
+	done, err := ask(at, "audit", struct{}{}, func(d *daemon.Daemon) (auditlog.Result, error) { return d.Audit(ctx, tell) }, func(line json.RawMessage) error {
+		var n auditlog.Event
 		if err := json.Unmarshal(line, &n); err != nil {
 			return err
 		}

@@ -5,6 +5,7 @@ import (
 	"encoding/json"
 	"errors"
 
+	"github.com/vungxa/vungxa/node/care"
 	"github.com/vungxa/vungxa/node/daemon"
 	"github.com/vungxa/vungxa/node/internal/machine/backups"
 )
@@ -21,7 +22,7 @@ func (b backupCmd) runDaily(ctx context.Context, c *console) error {
 		request.Recipients = append(request.Recipients, recipient)
 	}
 	at := atNode{ctx: ctx, console: c, dir: b.Dir, unlock: b.unlock, open: daemon.OpenStore}
-	stopped := func(d *daemon.Daemon) (daemon.BackupReport, error) { return d.ConfigureDailyBackups(ctx, request) }
+	stopped := func(d *daemon.Daemon) (care.BackupReport, error) { return d.ConfigureDailyBackups(ctx, request) }
 	job := backups.JobDaily
 	if b.StopDaily {
 		job = backups.JobStopDaily

@@ -10,6 +10,7 @@ import (
 	"github.com/vungxa/vungxa/internal/osfile"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/daemon"
+	"github.com/vungxa/vungxa/node/home"
 	"github.com/vungxa/vungxa/node/internal/base/level"
 	"github.com/vungxa/vungxa/node/internal/joining/provincejoin"
 	"github.com/vungxa/vungxa/node/internal/machine/usbdrive"
@@ -40,10 +41,10 @@ type bundleExportCmd struct {
 
 // Run writes onto a stick.
 func (b bundleExportCmd) Run(ctx context.Context, c *console) error {
-	if daemon.SameDisk(b.Dir, b.To) {
-		c.warn("%s", "%s", c.text(daemon.OwnDisk))
+	if home.SameDisk(b.Dir, b.To) {
+		c.warn("%s", "%s", c.text(usbdrive.OwnDisk))
 	}
-	o := daemon.StickOrder{Path: b.To, To: b.For, Together: b.Together, After: b.GoOn, Part: b.Part}
+	o := usbdrive.Request{Path: b.To, To: b.For, Together: b.Together, After: b.GoOn, Part: b.Part}
 	return b.swapped(ctx, c, "bundle-export", o, func(ctx context.Context, d *daemon.Daemon) (usbdrive.StickSwapped, error) {
 		return d.ExportStick(ctx, o)
 	})
@@ -57,7 +58,7 @@ type bundleImportCmd struct {
 
 // Run takes a stick in.
 func (b bundleImportCmd) Run(ctx context.Context, c *console) error {
-	o := daemon.StickOrder{Path: b.From, Answer: !b.NoAnswer}
+	o := usbdrive.Request{Path: b.From, Answer: !b.NoAnswer}
 	err := b.swapped(ctx, c, "bundle-import", o, func(ctx context.Context, d *daemon.Daemon) (usbdrive.StickSwapped, error) {
 		return d.ImportStick(ctx, o)
 	})
@@ -93,7 +94,7 @@ type bundleInspectCmd struct {
 // Run says what a stick holds.
 func (b bundleInspectCmd) Run(ctx context.Context, c *console) error {
 	at := atNode{ctx: ctx, console: c, dir: b.Dir, unlock: b.unlock, open: daemon.OpenSticks}
-	found, err := ask(at, "bundle-inspect", daemon.StickOrder{Path: b.From}, func(d *daemon.Daemon) (usbdrive.StickContents, error) { return d.InspectStick(ctx, b.From) }, nil)
+	found, err := ask(at, "bundle-inspect", usbdrive.Request{Path: b.From}, func(d *daemon.Daemon) (usbdrive.StickContents, error) { return d.InspectStick(ctx, b.From) }, nil)
 	if err != nil {
 		return err
 	}
@@ -115,7 +116,7 @@ func (b bundleInspectCmd) Run(ctx context.Context, c *console) error {
 }
 
 // swapped has a stick worked on and says what came of it.
-func (b carrying) swapped(ctx context.Context, c *console, job string, o daemon.StickOrder, rest func(context.Context, *daemon.Daemon) (usbdrive.StickSwapped, error)) error {
+func (b carrying) swapped(ctx context.Context, c *console, job string, o usbdrive.Request, rest func(context.Context, *daemon.Daemon) (usbdrive.StickSwapped, error)) error {
 	at := atNode{ctx: ctx, console: c, dir: b.Dir, unlock: b.unlock, open: daemon.OpenSticks}
 	done, err := ask(at, job, o, func(d *daemon.Daemon) (usbdrive.StickSwapped, error) { return rest(ctx, d) }, nil)
 	if err != nil {

@@ -13,6 +13,7 @@ import (
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/centre"
 	"github.com/vungxa/vungxa/node/daemon"
+	"github.com/vungxa/vungxa/node/home"
 	"github.com/vungxa/vungxa/node/internal/base/level"
 	"github.com/vungxa/vungxa/node/internal/joining/founding"
 	"github.com/vungxa/vungxa/node/internal/server/uplink"
@@ -59,7 +60,7 @@ func fillHelp(n *kong.Node, l level.Level) {
 // serverIn is the code of the province, or the country, whose server a directory is; else "", and
 // who opens the node says why.
 func serverIn(dir string) string {
-	if config, err := daemon.ReadConfig(dir); err == nil && config.Province != nil {
+	if config, err := home.ReadConfig(dir); err == nil && config.Province != nil {
 		return config.Province.Code
 	}
 	return ""
@@ -103,7 +104,7 @@ type provinceSend struct {
 
 // Run prints the list, or sends the one that somebody has seen.
 func (p provinceSend) Run(ctx context.Context, c *console) error {
-	at := atNode{ctx: ctx, console: c, dir: p.Dir, unlock: p.unlock, open: daemon.OpenDesk}
+	at := atNode{ctx: ctx, console: c, dir: p.Dir, unlock: p.unlock, open: daemon.OpenSticks}
 	list, err := ask(at, "centre-list", struct{}{}, (*daemon.Daemon).ForCentre, nil)
 	if err != nil {
 		return err

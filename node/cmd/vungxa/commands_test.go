@@ -15,6 +15,7 @@ import (
 	"github.com/alecthomas/kong"
 
 	"github.com/vungxa/vungxa/node/daemon"
+	"github.com/vungxa/vungxa/node/internal/joining/founding"
 )
 
 func TestEveryCommandIsInAGroup(t *testing.T) {
@@ -143,7 +144,7 @@ func TestStatusAndDoctorOnAStoppedNode(t *testing.T) {
 		err := parsed.Run(c)
 		return out.String(), err
 	}
-	founding := daemon.Founding{Commune: "01290", Officer: "Lò Thị Mẫu", Password: "mật khẩu của Mẫu"}
+	founding := founding.OfficeRequest{Commune: "01290", Officer: "Lò Thị Mẫu", Password: "mật khẩu của Mẫu"}
 	if _, err := daemon.Found(t.Context(), dir, founding, options(&console{log: slog.Default()}, nil)); err != nil {
 		t.Fatal(err)
 	}

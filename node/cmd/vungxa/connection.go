@@ -32,7 +32,7 @@ func (n connectionCmd) Run(ctx context.Context, c *console) error {
 		}
 		change.Proxy = &proxy
 	}
-	at := atNode{ctx: ctx, console: c, dir: n.Dir, unlock: n.unlock, open: daemon.OpenDesk}
+	at := atNode{ctx: ctx, console: c, dir: n.Dir, unlock: n.unlock, open: daemon.OpenSticks}
 	now, err := ask(at, ways.Job, change, func(d *daemon.Daemon) (ways.ConnectionSettings, error) {
 		return d.Connection(ctx, change)
 	}, nil)
@@ -159,7 +159,7 @@ func (p provinceAddress) announce(ctx context.Context, c *console) (addresses.Se
 		return addresses.ServerAddresses{}, err
 	}
 	request := addresses.AddressRequest{Addresses: p.Addresses}
-	at := atNode{ctx: ctx, console: c, dir: p.Dir, unlock: p.unlock, open: daemon.OpenDesk}
+	at := atNode{ctx: ctx, console: c, dir: p.Dir, unlock: p.unlock, open: daemon.OpenSticks}
 	return ask(at, addresses.Job, request, func(d *daemon.Daemon) (addresses.ServerAddresses, error) {
 		return d.Addresses(ctx, request)
 	}, nil)

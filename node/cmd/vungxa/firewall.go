@@ -5,8 +5,9 @@ import (
 	"strings"
 
 	"github.com/vungxa/vungxa/node"
-	"github.com/vungxa/vungxa/node/daemon"
+	"github.com/vungxa/vungxa/node/home"
 	"github.com/vungxa/vungxa/node/internal/base/firewall"
+	"github.com/vungxa/vungxa/node/internal/server/province"
 )
 
 type firewallCmd struct {
@@ -16,7 +17,7 @@ type firewallCmd struct {
 // Run opens the node's ports in Windows Firewall. It only reads the directory, because it often runs
 // under another account than the node's.
 func (f firewallCmd) Run(c *console) error {
-	config, err := daemon.ReadConfig(f.Dir)
+	config, err := home.ReadConfig(f.Dir)
 	if err != nil {
 		return err
 	}
@@ -24,7 +25,7 @@ func (f firewallCmd) Run(c *console) error {
 		return node.Errorf(node.Invalid,
 			"Máy chủ được gọi từ ngoài mạng nội bộ. Hãy tự mở các cổng của nó trong tường lửa: %s.",
 			"a server is called from beyond the local subnet; open its ports in the firewall yourself: %s",
-			strings.Join(daemon.Ports(config), ", "))
+			strings.Join(province.FirewallPorts(config), ", "))
 	}
 	wall := firewall.New(f.Dir, config.Sync)
 	ports := strings.Join(wall.Ports(), ", ")

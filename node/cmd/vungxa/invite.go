@@ -12,7 +12,6 @@ import (
 
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/api/client"
-	"github.com/vungxa/vungxa/node/daemon"
 	"github.com/vungxa/vungxa/node/internal/base/fold"
 	"github.com/vungxa/vungxa/node/internal/joining/officejoin"
 )
@@ -81,7 +80,7 @@ func (i inviteCmd) follow(ctx context.Context, c *console, do doJob) (officejoin
 		case answer := <-question.answered:
 			question.answered = nil
 			if err = answer.err; err == nil && question.words != nil {
-				err = do(ctx, "invite-words", daemon.WordsOrder{Same: answer.same}, nil, &struct{}{})
+				err = do(ctx, "invite-words", officejoin.WordsRequest{Same: answer.same}, nil, &struct{}{})
 			}
 			if node.CodeOf(err) == node.Conflict { // The other machine has just hung up. The next state says so.
 				err = nil

@@ -11,7 +11,6 @@ import (
 	"testing"
 	"testing/synctest"
 
-	"github.com/vungxa/vungxa/node/daemon"
 	"github.com/vungxa/vungxa/node/internal/joining/officejoin"
 	"github.com/vungxa/vungxa/node/internal/testkit"
 )
@@ -24,7 +23,7 @@ func TestInviteGoesOnWaitingWhenTheOtherMachineHangsUp(t *testing.T) {
 		var verdicts []bool
 		var refusal error
 		do := func(_ context.Context, _ string, order any, told func(json.RawMessage) error, result any) error {
-			if verdict, ok := order.(daemon.WordsOrder); ok {
+			if verdict, ok := order.(officejoin.WordsRequest); ok {
 				verdicts = append(verdicts, verdict.Same)
 				return refusal
 			}

@@ -36,7 +36,7 @@ func (j joinCmd) Run(ctx context.Context, c *console) error {
 	if err != nil {
 		return err
 	}
-	request := daemon.JoinOrder{Code: j.Code, Stick: j.Stick, Yes: j.Yes, Proxy: proxy, Refresh: true}
+	request := provincejoin.Request{Code: j.Code, Stick: j.Stick, Yes: j.Yes, Proxy: proxy, Refresh: true}
 	state, err := j.order(ctx, c, request)
 	if err == nil && state.Offer != "" && (j.Yes || !j.JSON && term.IsTerminal(int(os.Stdin.Fd()))) {
 		state, err = j.enter(ctx, c, state)
@@ -84,8 +84,8 @@ func (j joinCmd) Run(ctx context.Context, c *console) error {
 	return nil
 }
 
-func (j joinCmd) order(ctx context.Context, c *console, o daemon.JoinOrder) (provincejoin.JoiningState, error) {
-	at := atNode{ctx: ctx, console: c, dir: j.Dir, unlock: j.unlock, open: daemon.OpenDesk}
+func (j joinCmd) order(ctx context.Context, c *console, o provincejoin.Request) (provincejoin.JoiningState, error) {
+	at := atNode{ctx: ctx, console: c, dir: j.Dir, unlock: j.unlock, open: daemon.OpenSticks}
 	return ask(at, "join", o, func(d *daemon.Daemon) (provincejoin.JoiningState, error) { return d.JoinBy(ctx, o) }, nil)
 }
 
@@ -99,5 +99,5 @@ func (j joinCmd) enter(ctx context.Context, c *console, state provincejoin.Joini
 		}
 	}
 	j.again = true
-	return j.order(ctx, c, daemon.JoinOrder{Into: state.Offer})
+	return j.order(ctx, c, provincejoin.Request{Into: state.Offer})
 }

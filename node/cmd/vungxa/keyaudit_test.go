@@ -13,6 +13,7 @@ import (
 
 	"github.com/vungxa/vungxa/node/acts"
 	"github.com/vungxa/vungxa/node/daemon"
+	"github.com/vungxa/vungxa/node/internal/joining/founding"
 	"github.com/vungxa/vungxa/node/internal/machine/auditlog"
 	"github.com/vungxa/vungxa/node/internal/machine/audittext"
 	"github.com/vungxa/vungxa/node/internal/testkit"
@@ -21,7 +22,7 @@ import (
 func TestPrintingMovingAndEnteringTheProvincesKeyAreAudited(t *testing.T) {
 	const passphrase = "một câu dễ nhớ"
 	dir, drive, page := filepath.Join(t.TempDir(), "province"), t.TempDir(), filepath.Join(t.TempDir(), "key.html")
-	testkit.Must(daemon.FoundProvince(t.Context(), dir, daemon.ProvinceFounding{
+	testkit.Must(daemon.FoundProvince(t.Context(), dir, founding.ProvinceRequest{
 		Province: "04", Officer: "Lò Thị Mẫu", Passphrase: passphrase, HTTP: "127.0.0.1:0", Listen: "127.0.0.1:0",
 	}, daemon.Options{Rand: rand.Reader, Now: testkit.Now, Log: testkit.Log, NoReserves: true}))
 	typing := func(lines string) *console {

@@ -13,6 +13,7 @@ import (
 
 	"github.com/vungxa/vungxa/internal/osfile"
 	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/care"
 	"github.com/vungxa/vungxa/node/daemon"
 	"github.com/vungxa/vungxa/node/home"
 	"github.com/vungxa/vungxa/node/internal/machine/protection"
@@ -199,7 +200,7 @@ func (k keysAdd) keyFile() (keyring.Secret, error) {
 	if k.NewKeyFile == "" {
 		return keyring.Secret{}, node.Errorf(node.Invalid, "Hãy nói nơi để tệp khóa: --new-key-file TỆP.", "say where to put the key file: --new-key-file FILE")
 	}
-	if daemon.Inside(k.Dir, k.NewKeyFile) {
+	if care.Inside(k.Dir, k.NewKeyFile) {
 		return keyring.Secret{}, node.Errorf(node.Invalid,
 			"Tệp khóa nằm trong thư mục của nút thì không bảo vệ gì. Hãy chọn nơi khác, tốt nhất là một thiết bị tháo ra được.",
 			"a key file in the node's own directory protects nothing; choose another place, best on a USB drive that you can take out")

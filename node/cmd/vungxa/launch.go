@@ -15,6 +15,7 @@ import (
 	"github.com/vungxa/vungxa/firmware/update"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/daemon"
+	"github.com/vungxa/vungxa/node/internal/machine/updates"
 	"github.com/vungxa/vungxa/node/store/keyring"
 )
 
@@ -31,11 +32,11 @@ const atStart = 2 * time.Second
 // launch runs the node with the program that its shelf names, which at first is this one.
 func (r runCmd) launch(ctx context.Context, c *console, opts daemon.Options) error {
 	opts.AwaitLock = atStart
-	shelf := daemon.ShelfOf(r.Dir, opts)
+	shelf := updates.OpenShelf(r.Dir, opts.Now)
 	if image := os.Getenv(update.SlotVariable); image != "" {
 		opts.Slots = update.Ordering{Shelf: shelf, Running: image, Version: version, Failed: os.Getenv(update.FailedVariable)}
 		if how := os.Getenv(update.CrashedVariable); how != "" {
-			if back, _ := shelf.Crashed(daemon.StoreFormat(r.Dir), how); back { // else this one has to go on
+			if back, _ := shelf.Crashed(updates.StoreFormat(r.Dir), how); back { // else this one has to go on
 				return errors.Join(update.ErrAgain, opts.Slots.Back())
 			}
 		}
@@ -50,7 +51,7 @@ func (r runCmd) launch(ctx context.Context, c *console, opts daemon.Options) err
 		opts.AwaitLock = betweenPrograms
 	}
 	l := update.Launcher{
-		Shelf: shelf, Version: version, Format: func() uint32 { return daemon.StoreFormat(r.Dir) },
+		Shelf: shelf, Version: version, Format: func() uint32 { return updates.StoreFormat(r.Dir) },
 		Args: os.Args[1:], NextLine: keys.line, Out: keys, Err: os.Stderr, Patience: update.TrialTime,
 		Installed: func(ctx context.Context) error {
 			opts.Secrets = keys.secrets()

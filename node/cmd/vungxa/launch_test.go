@@ -6,7 +6,7 @@ import (
 
 	"github.com/vungxa/vungxa/firmware/update"
 	"github.com/vungxa/vungxa/node"
-	"github.com/vungxa/vungxa/node/daemon"
+	"github.com/vungxa/vungxa/node/internal/base/ports"
 )
 
 func TestWhatALauncherCountsAsACrash(t *testing.T) {
@@ -19,7 +19,7 @@ func TestWhatALauncherCountsAsACrash(t *testing.T) {
 		nil:             0,
 		update.ErrAgain: update.ExitAgain,
 		node.Errorf(node.Unauthenticated, "sai", "a wrong password"): update.ExitMendable,
-		daemon.PortTaken("127.0.0.1:1", "--listen", nil):             update.ExitMendable,
+		ports.Taken("127.0.0.1:1", "--listen", nil):                  update.ExitMendable,
 		errors.New("bring the store from format 1 to 2"):             exitBroken,
 	} {
 		if got := c.end(t.Context(), parsed, watched(ended)); got != want {

@@ -17,6 +17,7 @@ import (
 	"github.com/vungxa/vungxa/node/internal/base/level"
 	"github.com/vungxa/vungxa/node/internal/base/ports"
 	"github.com/vungxa/vungxa/node/internal/server/members"
+	provincepart "github.com/vungxa/vungxa/node/internal/server/province"
 	"github.com/vungxa/vungxa/node/internal/server/uplink"
 	"github.com/vungxa/vungxa/node/province"
 )
@@ -64,7 +65,7 @@ type withKey struct {
 	PasswordStdin bool   `help:"Read the passphrase from standard input." vi:"Đọc câu mật khẩu từ đầu vào."`
 }
 
-func (k withKey) do(ctx context.Context, c *console, job string, o daemon.MemberOrder, result any) error {
+func (k withKey) do(ctx context.Context, c *console, job string, o members.ChangeRequest, result any) error {
 	door, err := k.door(ctx, c, job)
 	if err != nil {
 		return err
@@ -157,8 +158,8 @@ type memberAdd struct {
 
 // Run prints the code.
 func (m memberAdd) Run(ctx context.Context, c *console) error {
-	var made daemon.MemberInvited
-	if err := m.do(ctx, c, "province-member-add", daemon.MemberOrder{Address: m.Address}, &made); err != nil || m.JSON {
+	var made members.InvitationCode
+	if err := m.do(ctx, c, "province-member-add", members.ChangeRequest{Address: m.Address}, &made); err != nil || m.JSON {
 		return firstOf(err, func() error { return json.NewEncoder(c.out).Encode(made) })
 	}
 	c.say("Trong vòng một giờ, hãy gõ trên máy mới:\n\n    vungxa {province} member join %s --dir THƯ_MỤC --machine TÊN\n",
@@ -178,22 +179,23 @@ type memberJoin struct {
 
 // Run makes the directory.
 func (m memberJoin) Run(ctx context.Context, c *console) error {
-	if err := daemon.JoinMembers(ctx, m.Dir, daemon.MemberJoining{Code: m.Code, Machine: m.Machine, Listen: m.Listen, Address: m.Address}, options(c, nil)); err != nil {
+	member := members.NewMember{Code: m.Code, Machine: m.Machine, Listen: m.Listen, Address: m.Address}
+	if err := members.Join(ctx, m.Dir, member, options(c, nil).Rand); err != nil {
 		return err
 	}
 	if err := protectNewMember(ctx, c, m.Dir, m.JSON); err != nil {
 		return err
 	}
-	config, err := daemon.ReadConfig(m.Dir)
+	config, err := home.ReadConfig(m.Dir)
 	if err != nil || m.JSON {
 		return firstOf(err, func() error {
-			return json.NewEncoder(c.out).Encode(map[string]any{"dir": m.Dir, "province": config.Province.Code, "ports": daemon.Ports(config)})
+			return json.NewEncoder(c.out).Encode(map[string]any{"dir": m.Dir, "province": config.Province.Code, "ports": provincepart.FirewallPorts(config)})
 		})
 	}
 	c.level = level.Of(config.Province.Code)
 	c.say("Máy này đang được thêm vào %s. Khi chạy, nó tự lấy dữ liệu rồi phục vụ các {xã}.", "This machine is being added to %s. When it runs it fills itself, and then serves {offices}.", config.Province.Name)
 	c.say("Chạy nó:             vungxa run --dir %s", "Run it:               vungxa run --dir %s", osfile.Quote(m.Dir))
-	c.say("Mở trong tường lửa:  %s", "Open in the firewall: %s", strings.Join(daemon.Ports(config), ", "))
+	c.say("Mở trong tường lửa:  %s", "Open in the firewall: %s", strings.Join(provincepart.FirewallPorts(config), ", "))
 	if ports.IsWeb(m.Code) || ports.IsWeb(m.Address) {
 		m.explainReverseProxy(c, ports.Number(config.Sync))
 	}
@@ -223,8 +225,8 @@ type memberRemove struct {
 
 // Run removes a member.
 func (m memberRemove) Run(ctx context.Context, c *console) error {
-	var r daemon.MemberRemoved
-	if err := m.do(ctx, c, "province-member-remove", daemon.MemberOrder{Member: m.Member}, &r); err != nil || m.JSON {
+	var r members.Removal
+	if err := m.do(ctx, c, "province-member-remove", members.ChangeRequest{Member: m.Member}, &r); err != nil || m.JSON {
 		return firstOf(err, func() error { return json.NewEncoder(c.out).Encode(r) })
 	}
 	if r.Envoy {
@@ -265,7 +267,7 @@ func (m memberRecover) Run(ctx context.Context, c *console) error {
 	}
 	before, err := m.door(ctx, c, "province-members")
 	if err == nil {
-		err = m.do(ctx, c, "province-member-recover", daemon.MemberOrder{}, &all)
+		err = m.do(ctx, c, "province-member-recover", members.ChangeRequest{}, &all)
 	}
 	if err == nil {
 		all, err = m.reopened(ctx, c, before)

@@ -10,6 +10,8 @@ import (
 	"github.com/vungxa/vungxa/internal/osfile"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/daemon"
+	"github.com/vungxa/vungxa/node/home"
+	"github.com/vungxa/vungxa/node/internal/joining/founding"
 	"github.com/vungxa/vungxa/node/internal/joining/officejoin"
 	"github.com/vungxa/vungxa/node/internal/machine/protection"
 	"github.com/vungxa/vungxa/node/places"
@@ -44,14 +46,14 @@ func (n newCmd) Run(ctx context.Context, c *console) error {
 	if err != nil {
 		return err
 	}
-	if err := daemon.MayFound(n.Dir); err != nil {
+	if err := home.MayFound(n.Dir); err != nil {
 		return err // before a question
 	}
 	password, err := n.password(c)
 	if err != nil {
 		return err
 	}
-	founded, err := daemon.Found(ctx, n.Dir, daemon.Founding{
+	founded, err := daemon.Found(ctx, n.Dir, founding.OfficeRequest{
 		Commune: commune.Code, Machine: n.Machine, Officer: n.Officer, Password: password, Organisation: n.Organisation,
 	}, options(c, nil))
 	if err != nil {
@@ -129,8 +131,8 @@ func (n newCmd) join(ctx context.Context, c *console) error {
 		name = "Máy mới"
 	}
 	answers := c.input()
-	request := daemon.EnterOrder{Code: n.Join, Address: n.Address, Machine: name}
-	compare := func(_ context.Context, m daemon.Met) (bool, error) {
+	request := officejoin.Request{Code: n.Join, Address: n.Address, Machine: name}
+	compare := func(_ context.Context, m officejoin.Comparison) (bool, error) {
 		c.warn("Văn phòng: %s", "Office: %s", m.Office)
 		same, err := c.sameWords(answers, m.Words[:])
 		if same {

@@ -6,7 +6,7 @@ import (
 
 	"github.com/vungxa/vungxa/node/api"
 	"github.com/vungxa/vungxa/node/api/client"
-	"github.com/vungxa/vungxa/node/daemon"
+	"github.com/vungxa/vungxa/node/internal/peers/remotepage"
 )
 
 type openCmd struct {
@@ -23,7 +23,7 @@ func (o openCmd) Run(ctx context.Context, c *console) error {
 	}
 	var visited api.Visited
 	door := client.Door{Page: running.URL, Secret: running.Secret, English: c.english}
-	if err := door.Do(ctx, "visit", daemon.VisitOrder{To: o.Node}, nil, &visited); err != nil {
+	if err := door.Do(ctx, "visit", remotepage.Request{To: o.Node}, nil, &visited); err != nil {
 		return err
 	}
 	if o.JSON {

@@ -8,6 +8,7 @@ import (
 
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/daemon"
+	"github.com/vungxa/vungxa/node/home"
 	postgrespart "github.com/vungxa/vungxa/node/internal/machine/postgres"
 	"github.com/vungxa/vungxa/node/postgres"
 )
@@ -42,7 +43,7 @@ func (p postgresCmd) Run(ctx context.Context, c *console) error {
 		return page, err
 	}
 	if p.Follow {
-		if _, err := daemon.ReadConfig(p.Dir); err != nil {
+		if _, err := home.ReadConfig(p.Dir); err != nil {
 			return err
 		}
 		return keepInStep(ctx, source, e, time.Now)

@@ -17,11 +17,13 @@ import (
 	"github.com/vungxa/vungxa/internal/osfile"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/daemon"
+	"github.com/vungxa/vungxa/node/home"
 	"github.com/vungxa/vungxa/node/internal/base/fold"
 	"github.com/vungxa/vungxa/node/internal/base/level"
 	"github.com/vungxa/vungxa/node/internal/joining/founding"
 	"github.com/vungxa/vungxa/node/internal/joining/provincejoin"
 	"github.com/vungxa/vungxa/node/internal/machine/auditlog"
+	"github.com/vungxa/vungxa/node/internal/machine/usbdrive"
 	provincepart "github.com/vungxa/vungxa/node/internal/server/province"
 	"github.com/vungxa/vungxa/node/places"
 	"github.com/vungxa/vungxa/node/province"
@@ -84,7 +86,7 @@ func (n provinceNew) Run(ctx context.Context, c *console) error {
 }
 
 func (n serverNew) found(ctx context.Context, c *console, p places.Province) error {
-	if err := daemon.MayFound(n.Dir); err != nil {
+	if err := home.MayFound(n.Dir); err != nil {
 		return err // before a question
 	}
 	ask := newAsker(c, n.PasswordStdin)
@@ -103,17 +105,17 @@ func (n serverNew) found(ctx context.Context, c *console, p places.Province) err
 	if err != nil {
 		return err
 	}
-	officer, err := daemon.FoundProvince(ctx, n.Dir, daemon.ProvinceFounding{
+	officer, err := daemon.FoundProvince(ctx, n.Dir, founding.ProvinceRequest{
 		Province: p.Code, Machine: n.Machine, Officer: n.Admin, Password: password, Passphrase: passphrase, Listen: n.Listen,
 	}, options(c, nil))
 	if err != nil {
 		return err
 	}
-	config, err := daemon.ReadConfig(n.Dir)
+	config, err := home.ReadConfig(n.Dir)
 	if err != nil {
 		return err
 	}
-	ports := daemon.Ports(config)
+	ports := provincepart.FirewallPorts(config)
 	if n.JSON {
 		return json.NewEncoder(c.out).Encode(map[string]any{"dir": n.Dir, "province": p.Code, "officer": officer, "ports": ports})
 	}
@@ -163,7 +165,7 @@ type atProvince struct {
 }
 
 func (a atProvince) node(ctx context.Context, c *console) atNode {
-	return atNode{ctx: ctx, console: c, dir: a.Dir, unlock: a.unlock, open: daemon.OpenDesk, admitted: a.admitted}
+	return atNode{ctx: ctx, console: c, dir: a.Dir, unlock: a.unlock, open: daemon.OpenSticks, admitted: a.admitted}
 }
 
 func askProvince[R any](ctx context.Context, c *console, a atProvince, job string, order any, rest func(provincepart.Invitations) (R, error)) (R, error) {
@@ -427,7 +429,7 @@ func (k provinceKeyPrint) Run(c *console) error {
 		return err
 	}
 	err = auditKeyCommand("print", func() error {
-		page, err := daemon.ProvinceKeyPage(k.Dir, k.Stick, passphrase, rand.Reader)
+		page, err := provincepart.KeyPage(k.Dir, k.Stick, usbdrive.Mounted(), passphrase, rand.Reader)
 		if err != nil {
 			return err
 		}
@@ -458,7 +460,7 @@ func (k provinceKeyEnter) Run(c *console) error {
 	if err != nil {
 		return err
 	}
-	enter := func() error { return daemon.EnterProvinceKey(k.Dir, paper, passphrase, rand.Reader) }
+	enter := func() error { return provincepart.RestoreKey(k.Dir, paper, passphrase, rand.Reader) }
 	if err := auditKeyCommand("enter", enter, k.Dir); err != nil {
 		return err
 	}

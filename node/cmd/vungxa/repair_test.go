@@ -7,7 +7,9 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/vungxa/vungxa/node/care"
 	"github.com/vungxa/vungxa/node/daemon"
+	"github.com/vungxa/vungxa/node/internal/joining/founding"
 	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/store/keyring"
 )
@@ -16,14 +18,14 @@ func TestRepairOpensBackupsFromBeforeARestoreAsRestoreDoes(t *testing.T) {
 	const password, later = "ngô vàng trên nương đá", "mây trắng qua đèo cao"
 	p, typed := newTypist(t), unlock{PasswordStdin: true}
 	opts, sheet := options(p.console, nil), testkit.Must(keyring.NewSheet(rand.Reader))
-	testkit.Must(daemon.Found(t.Context(), p.dir, daemon.Founding{Commune: "01290", Officer: "Nông Thị Hoa"}, opts))
+	testkit.Must(daemon.Found(t.Context(), p.dir, founding.OfficeRequest{Commune: "01290", Officer: "Nông Thị Hoa"}, opts))
 	protect := daemon.ProtectRequest{Password: password, Sheet: testkit.Must(keyring.SheetSecret(sheet))}
 	testkit.Check(t, daemon.Protect(t.Context(), p.dir, opts, protect, func() {}))
 	backUp := func(dir string, secret keyring.Secret) string {
 		to, opts := filepath.Join(t.TempDir(), "backups"), opts
 		opts.Secrets = []keyring.Secret{secret}
 		d := testkit.Must(daemon.OpenStore(dir, opts))
-		_, err := d.Backup(t.Context(), daemon.BackupOrder{To: to})
+		_, err := d.Backup(t.Context(), care.BackupOrder{To: to})
 		testkit.Check(t, errors.Join(err, d.Close()))
 		return to
 	}
@@ -63,7 +65,7 @@ func TestRepairSaysWhatBecomesOfALossAndOfTheTokens(t *testing.T) {
 		{false, true, "run again with --accept-loss"},
 	} {
 		var out strings.Builder
-		done := daemon.Repaired{Emptied: true, Unsettled: test.unsettled}
+		done := care.Repaired{Emptied: true, Unsettled: test.unsettled}
 		repairCmd{AcceptLoss: test.accept}.tell(&console{out: &out, english: true}, done)
 		for _, want := range []string{test.want, "removes all tokens"} {
 			if !strings.Contains(out.String(), want) {

@@ -42,7 +42,7 @@ func (r restoreCmd) Run(ctx context.Context, c *console) error {
 		return err
 	}
 	asker := newAsker(c, r.PasswordStdin)
-	order := daemon.RestoreOrder{From: r.From, Number: r.Number, Secret: keyring.BesideSecret(), Authority: r.Authority}
+	order := care.RestoreOrder{From: r.From, Number: r.Number, Secret: keyring.BesideSecret(), Authority: r.Authority}
 	protected, err := keyring.Exists(r.From)
 	if err != nil {
 		return err

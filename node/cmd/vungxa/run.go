@@ -18,8 +18,11 @@ import (
 	"github.com/vungxa/vungxa/internal/boxclock"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/daemon"
+	"github.com/vungxa/vungxa/node/home"
 	"github.com/vungxa/vungxa/node/internal/base/clock"
 	"github.com/vungxa/vungxa/node/internal/machine/protection"
+	"github.com/vungxa/vungxa/node/internal/machine/signin"
+	"github.com/vungxa/vungxa/node/internal/machine/updates"
 	"github.com/vungxa/vungxa/node/store/keyring"
 )
 
@@ -84,7 +87,7 @@ func (r runCmd) serve(ctx context.Context, c *console, opts daemon.Options) erro
 	}
 	d, err := r.open(ctx, c, opts)
 	if d == nil || err != nil {
-		return daemon.FailTrial(r.Dir, opts, err)
+		return updates.FailTrial(updates.OpenShelf(r.Dir, opts.Now), opts.Slots, r.Dir, opts.Program, err)
 	}
 	o, err := describe(d, r.Dir)
 	if err != nil {
@@ -112,7 +115,7 @@ func (r runCmd) serve(ctx context.Context, c *console, opts daemon.Options) erro
 // open opens the node, where there is none yet after someone has founded an office on the
 // page; nil if this was stopped before.
 func (r runCmd) open(ctx context.Context, c *console, opts daemon.Options) (*daemon.Daemon, error) {
-	if daemon.MayFound(r.Dir) != nil {
+	if home.MayFound(r.Dir) != nil {
 		d, err := daemon.New(r.Dir, opts)
 		if node.CodeOf(err) == node.Unauthenticated && protection.MayBeLocked(r.Dir) {
 			return r.awaitUnlock(ctx, c, opts, err)
@@ -182,7 +185,7 @@ func options(c *console, packs []string) daemon.Options {
 }
 
 func describe(d *daemon.Daemon, dir string) (opened, error) {
-	var signIn daemon.SignInLink
+	var signIn signin.Link
 	var err error
 	if !d.Protected() { // Any officer can start a protected node, and must not get an administrator's link for that.
 		signIn, err = d.SignIn("")

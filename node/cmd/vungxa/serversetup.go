@@ -23,6 +23,7 @@ import (
 	"github.com/vungxa/vungxa/node/internal/joining/founding"
 	"github.com/vungxa/vungxa/node/internal/machine/backups"
 	"github.com/vungxa/vungxa/node/internal/machine/protection"
+	"github.com/vungxa/vungxa/node/internal/server/province"
 	"github.com/vungxa/vungxa/node/officers"
 	"github.com/vungxa/vungxa/node/places"
 	"github.com/vungxa/vungxa/node/store/keyring"
@@ -62,11 +63,11 @@ func (s serverSetup) Run(ctx context.Context, c *console) error {
 // guide asks its questions, has the document printed, and only then founds the server.
 func (s serverSetup) guide(ctx context.Context, c *console, of organisationFlag) error {
 	_, _, err := ports.ProvinceAddresses(s.Listen)
-	if err := errors.Join(err, daemon.MayFound(s.Dir)); err != nil {
+	if err := errors.Join(err, home.MayFound(s.Dir)); err != nil {
 		return err
 	}
 	q := questions{console: c, atTerminal: term.IsTerminal(int(os.Stdin.Fd()))}
-	request := daemon.ProvinceFounding{Province: places.Country.Code, Machine: s.Machine, Listen: s.Listen}
+	request := founding.ProvinceRequest{Province: places.Country.Code, Machine: s.Machine, Listen: s.Listen}
 	backupsTo, err := q.askAll(&request, s.Dir, of)
 	if err != nil {
 		return err
@@ -85,7 +86,7 @@ func (s serverSetup) guide(ctx context.Context, c *console, of organisationFlag)
 }
 
 // found writes the two files and founds the server. If it fails or is stopped, none of the three is left.
-func (s serverSetup) found(ctx context.Context, q questions, r *daemon.ProvinceFounding) (officer string, err error) {
+func (s serverSetup) found(ctx context.Context, q questions, r *founding.ProvinceRequest) (officer string, err error) {
 	safe, err := founding.NewSafe(rand.Reader)
 	if err != nil {
 		return "", err
@@ -151,7 +152,7 @@ func (s serverSetup) startBackups(ctx context.Context, c *console, sheet keyring
 
 // explainRest lists the steps that take root or a browser.
 func (s serverSetup) explainRest(c *console, officer, address string) error {
-	config, err := daemon.ReadConfig(s.Dir)
+	config, err := home.ReadConfig(s.Dir)
 	if err != nil {
 		return err
 	}
@@ -172,7 +173,7 @@ func (s serverSetup) explainRest(c *console, officer, address string) error {
 		c.say("3. Cài nginx theo /usr/share/vungxa/nginx.conf, và mở tcp/443 trong tường lửa.",
 			"3. Set up nginx with /usr/share/vungxa/nginx.conf, and open tcp/443 in the firewall.")
 	} else {
-		c.say("3. Mở trong tường lửa: %s", "3. Open in the firewall: %s", strings.Join(daemon.Ports(config), ", "))
+		c.say("3. Mở trong tường lửa: %s", "3. Open in the firewall: %s", strings.Join(province.FirewallPorts(config), ", "))
 	}
 	c.say("4. Mở http://%[1]s/ qua ssh -L %[1]s:%[1]s MÁY_CHỦ, đăng nhập bằng tên %[2]s, và mời các {xã}.",
 		"4. Open http://%[1]s/ through ssh -L %[1]s:%[1]s SERVER, sign in as %[2]s, and invite the {communes}.",
@@ -212,7 +213,7 @@ func (q questions) ask(vi, en string, take func(answer string) error) error {
 	})
 }
 
-func (q questions) askAll(r *daemon.ProvinceFounding, dir string, of organisationFlag) (backupsTo string, err error) {
+func (q questions) askAll(r *founding.ProvinceRequest, dir string, of organisationFlag) (backupsTo string, err error) {
 	if q.level == level.Province {
 		err = q.ask("Tỉnh nào? Gõ tên hoặc mã:", "Which province? Type its name or code:", func(answer string) error {
 			p, err := of.serverOf(answer)
@@ -242,7 +243,7 @@ func (q questions) askAll(r *daemon.ProvinceFounding, dir string, of organisatio
 	return backupsTo, err
 }
 
-func (q questions) askAdministrator(r *daemon.ProvinceFounding) error {
+func (q questions) askAdministrator(r *founding.ProvinceRequest) error {
 	var handle string
 	err := q.ask("Họ tên người quản trị đầu tiên:", "The first administrator's name:", func(answer string) error {
 		r.Officer, handle = answer, officers.Handle(answer, func(string) bool { return false })

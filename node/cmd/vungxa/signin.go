@@ -4,7 +4,7 @@ import (
 	"context"
 	"encoding/json"
 
-	"github.com/vungxa/vungxa/node/daemon"
+	"github.com/vungxa/vungxa/node/internal/machine/signin"
 )
 
 type signInCmd struct {
@@ -25,12 +25,12 @@ func (s signInCmd) Run(ctx context.Context, c *console) error {
 	if s.Page {
 		return s.printPage(c, running.URL)
 	}
-	var link daemon.SignInLink
+	var link signin.Link
 	door, err := c.door(ctx, running, "signin")
 	if err != nil {
 		return err
 	}
-	if err := door.Do(ctx, "signin", daemon.SignInOrder{Officer: s.Officer, Elsewhere: s.Elsewhere}, nil, &link); err != nil {
+	if err := door.Do(ctx, "signin", signin.Request{Officer: s.Officer, Elsewhere: s.Elsewhere}, nil, &link); err != nil {
 		return err
 	}
 	if s.JSON {
@@ -50,7 +50,7 @@ func (s signInCmd) Run(ctx context.Context, c *console) error {
 
 func (s signInCmd) printPage(c *console, url string) error {
 	if s.JSON {
-		return json.NewEncoder(c.out).Encode(daemon.SignInLink{URL: url})
+		return json.NewEncoder(c.out).Encode(signin.Link{URL: url})
 	}
 	c.say("%s", "%s", url)
 	return nil

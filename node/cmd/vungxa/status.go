@@ -19,6 +19,7 @@ import (
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/daemon"
 	"github.com/vungxa/vungxa/node/internal/diagnostics"
+	"github.com/vungxa/vungxa/node/internal/machine/updates"
 	"github.com/vungxa/vungxa/node/store"
 )
 
@@ -150,7 +151,7 @@ func (c *console) awaitStart(ctx context.Context, dir string) (*daemon.Control, 
 
 // version returns that of the program which runs the node: an update may have replaced this one.
 func (f inspectFlags) version(c *console) string {
-	if state, err := daemon.ShelfOf(f.Dir, options(c, nil)).State(); err == nil && state.Running != nil {
+	if state, err := updates.OpenShelf(f.Dir, options(c, nil).Now).State(); err == nil && state.Running != nil {
 		return state.Running.Version
 	}
 	return version

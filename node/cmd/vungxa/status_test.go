@@ -12,12 +12,13 @@ import (
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/daemon"
 	"github.com/vungxa/vungxa/node/home"
+	"github.com/vungxa/vungxa/node/internal/joining/founding"
 	"github.com/vungxa/vungxa/node/internal/testkit"
 )
 
 func TestStatusWaitsForANodeThatIsStarting(t *testing.T) {
 	dir := t.TempDir()
-	founding := daemon.Founding{Commune: "01290", Machine: "Hộp", Officer: "Nông Thị Mẫu", HTTP: "127.0.0.1:0"}
+	founding := founding.OfficeRequest{Commune: "01290", Machine: "Hộp", Officer: "Nông Thị Mẫu", HTTP: "127.0.0.1:0"}
 	testkit.Must(daemon.Found(t.Context(), dir, founding, daemon.Options{Rand: rand.Reader}))
 	c := &console{after: time.After}
 	synctest.Test(t, func(t *testing.T) {
@@ -25,7 +26,7 @@ func TestStatusWaitsForANodeThatIsStarting(t *testing.T) {
 			t.Errorf("a stopped node: %v, %v", running, err)
 		}
 		unlock := make(chan func() error, 1)
-		time.AfterFunc(time.Second, func() { unlock <- testkit.Must(daemon.Lock(dir)) })
+		time.AfterFunc(time.Second, func() { unlock <- testkit.Must(home.Lock(dir)) })
 		defer func() { testkit.Check(t, (<-unlock)()) }()
 		if _, err := c.awaitStart(t.Context(), dir); err == nil || !strings.Contains(node.Reason(err).EN, "starting") {
 			t.Errorf("a node that takes long: %v", err)

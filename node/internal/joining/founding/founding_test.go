@@ -148,28 +148,6 @@ func TestRecertifyReplacesOnlyALostKeyAndKeepsTheDevice(t *testing.T) {
 	}
 }
 
-func TestRenewalNeedsAHigherEpochAndKeepsThePreviousKey(t *testing.T) {
-	dir, result := foundOffice(t)
-	before, storeKeys := read(t, dir)
-	key, err := identity.NewAgreementKey(rand.Reader)
-	testkit.Check(t, err)
-	claims := before.Claims
-	claims.NoiseKey = key.PublicKey()
-	install := func() error {
-		cert, err := result.Office.Issue(claims, rand.Reader)
-		testkit.Check(t, err)
-		return founding.Renewal{Dir: dir, Self: before, StoreKeys: storeKeys}.Install(key, cert)
-	}
-	if err := install(); node.CodeOf(err) != node.Invalid {
-		t.Errorf("with the same epoch: %v", err)
-	}
-	claims.Epoch++
-	testkit.Check(t, install())
-	if after, _ := read(t, dir); !after.Keys.Noise.Equal(key) || !after.Keys.NoiseBefore.Equal(before.Keys.Noise) {
-		t.Error("the node doesn't hold the new key and the previous one")
-	}
-}
-
 func TestAddCertificatesWritesEachOnce(t *testing.T) {
 	dir, result := foundOffice(t)
 	keys, err := identity.NewKeys(rand.Reader)

@@ -22,6 +22,12 @@ import (
 	"time"
 
 	"github.com/vungxa/vungxa/node/daemon"
+	"github.com/vungxa/vungxa/node/home"
+	"github.com/vungxa/vungxa/node/internal/feature/downlink"
+	"github.com/vungxa/vungxa/node/internal/joining/founding"
+	"github.com/vungxa/vungxa/node/internal/joining/officejoin"
+	"github.com/vungxa/vungxa/node/internal/joining/provincejoin"
+	"github.com/vungxa/vungxa/node/internal/machine/signin"
 	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/places"
 )
@@ -55,10 +61,10 @@ func newNetwork(t *testing.T, now time.Time) *network {
 	n.province.join(n.centre, provinceCode)
 
 	first, second := filepath.Join(t.TempDir(), "first"), filepath.Join(t.TempDir(), "second")
-	testkit.Must(daemon.Found(t.Context(), first, daemon.Founding{
+	testkit.Must(daemon.Found(t.Context(), first, founding.OfficeRequest{
 		Commune: communeCode, Officer: "Nông Thị Hoa", Password: passphrase, HTTP: "127.0.0.1:0",
 	}, n.options()))
-	configure := func(c *daemon.Config) {
+	configure := func(c *home.Config) {
 		free := testkit.Must(net.Listen("tcp", testkit.Loopback()+":0"))
 		testkit.Check(t, free.Close())
 		c.Sync, c.Demo = free.Addr().String(), true // Only a demo keeps residents without being protected.
@@ -66,10 +72,10 @@ func newNetwork(t *testing.T, now time.Time) *network {
 	n.office[0] = n.start("the main machine", first, configure)
 	n.office[0].join(n.province, communeCode)
 	invitation := n.office[0].do(admin, "POST", "office/invitation", nil)
-	request := daemon.EnterOrder{
+	request := officejoin.Request{
 		Code: invitation.text("code"), Address: invitation.list("addresses")[0].text(""), Machine: "Laptop",
 	}
-	agree := func(context.Context, daemon.Met) (bool, error) {
+	agree := func(context.Context, officejoin.Comparison) (bool, error) {
 		_, err := n.office[0].try(admin, "PUT", "office/invitation/words", object{"same": true})
 		return true, err
 	}
@@ -80,11 +86,11 @@ func newNetwork(t *testing.T, now time.Time) *network {
 
 func (n *network) foundServer(name, code string) *machine {
 	dir := filepath.Join(n.t.TempDir(), "server")
-	testkit.Must(daemon.FoundProvince(n.t.Context(), dir, daemon.ProvinceFounding{
+	testkit.Must(daemon.FoundProvince(n.t.Context(), dir, founding.ProvinceRequest{
 		Province: code, Officer: "Lò Thị Mẫu", Passphrase: passphrase,
 		HTTP: "127.0.0.1:0", Listen: testkit.Loopback() + ":0",
 	}, n.options()))
-	m := n.start(name, dir, func(c *daemon.Config) {
+	m := n.start(name, dir, func(c *home.Config) {
 		if code == provinceCode {
 			c.Public = "127.0.0.1:0"
 		}
@@ -93,8 +99,8 @@ func (n *network) foundServer(name, code string) *machine {
 	return m
 }
 
-func (n *network) start(name, dir string, configure func(*daemon.Config)) *machine {
-	config := testkit.Must(daemon.ReadConfig(dir))
+func (n *network) start(name, dir string, configure func(*home.Config)) *machine {
+	config := testkit.Must(home.ReadConfig(dir))
 	configure(config)
 	testkit.Check(n.t, config.Write(dir))
 	d := testkit.Must(daemon.New(dir, n.options()))
@@ -136,12 +142,12 @@ func (m *machine) join(server *machine, code string) {
 	server.do(admin, "POST", "province/invitations", object{"communes": []string{code}, "days": 3})
 	letters := server.do(admin, "POST", "province/letters", object{"communes": []string{code}})
 	typed := regexp.MustCompile(`<b>([^<]+/)<br>([A-Z0-9-]+)</b>`).FindStringSubmatch(letters.text(""))
-	testkit.Must(m.JoinBy(m.t.Context(), daemon.JoinOrder{Code: typed[1] + typed[2], Yes: true}))
+	testkit.Must(m.JoinBy(m.t.Context(), provincejoin.Request{Code: typed[1] + typed[2], Yes: true}))
 }
 
 // catchUp waits until the machine has all that some others have of the commune.
 func (m *machine) catchUp(others ...*machine) {
-	scope := daemon.ScopeOf(communeCode)
+	scope := downlink.ScopeOf(communeCode)
 	for _, other := range others {
 		for log, head := range testkit.Must(other.Engine().Heads(scope)) {
 			await(m.t, m.name+" to hear from "+other.name, func() bool {
@@ -167,7 +173,7 @@ func fetch(method, url string, header http.Header, body any) (*http.Response, []
 }
 
 func (m *machine) signIn(officer string) {
-	var link daemon.SignInLink
+	var link signin.Link
 	await(m.t, "the officers at "+m.name, func() bool {
 		var err error
 		link, err = m.SignIn(officer)
