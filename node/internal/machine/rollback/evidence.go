@@ -37,9 +37,9 @@ func (s *Service) NoticeBackup(madeMS int64) error {
 	return s.NoticeLost(BackupKnowsMore, madeMS)
 }
 
-// Ingest calls store for verified segments from a peer. Before that it notices those that this machine has written and
+// Ingest calls ingest for verified segments from a peer. Before that it notices those that this machine has written and
 // forgotten, and afterwards it counts the saves that have come back.
-func (s *Service) Ingest(segments []*wire.Segment, store func() error) error {
+func (s *Service) Ingest(segments []*wire.Segment, ingest func() error) error {
 	cameBack := 0
 	for _, segment := range segments {
 		state := s.State()
@@ -56,7 +56,7 @@ func (s *Service) Ingest(segments []*wire.Segment, store func() error) error {
 			}
 		}
 	}
-	if err := store(); err != nil || cameBack == 0 {
+	if err := ingest(); err != nil || cameBack == 0 {
 		return err
 	}
 	return readonly.Ignore(s.editOpen(func(state *State) { state.CameBack += cameBack }))

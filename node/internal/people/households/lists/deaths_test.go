@@ -34,7 +34,7 @@ func (o *office) expectStatus(name string, status households.Status, since, note
 
 func TestDeathIsProposedAndRecordedOnlyOnceItIsConfirmed(t *testing.T) {
 	t.Parallel()
-	o, upload := newOffice(t, "Thôn Thượng"), sample(t, "death-in-its-own-column")
+	o, upload := newOffice(t, "Thôn Thượng"), sampleFile(t, "death-in-its-own-column")
 	o.expect(o.take(upload), "new Lò Văn Thử", "new Lò Văn Ví", "died Lường Thị Mẫu")
 	o.expectStatus("Lường Thị Mẫu", households.Unlisted, "2026-12-01", "Đã chết")
 	testkit.Equal(t, "saves of the same file", o.look(upload).Saves, 0)

@@ -10,7 +10,7 @@ import (
 	"github.com/vungxa/vungxa/node/internal/testkit/testbook"
 )
 
-func sample(t *testing.T, name string) ListUpload {
+func sampleFile(t *testing.T, name string) ListUpload {
 	return workbook(t, func(w io.Writer) error {
 		_, err := w.Write(testkit.Must(os.ReadFile("testdata/" + name + ".xlsx")))
 		return err
@@ -27,7 +27,7 @@ STT|Họ và tên|Năm sinh|Quan hệ với chủ hộ|Thôn
 4||||
 5||||
 6||||`)
-	for _, upload := range []ListUpload{sample(t, "dragged-formula-splits-households"), serials} {
+	for _, upload := range []ListUpload{sampleFile(t, "dragged-formula-splits-households"), serials} {
 		o := newOffice(t, "Thôn Thượng")
 		testkit.Equal(t, "counts", o.take(upload).Counts, ListCounts{Households: 1, People: 3, New: 3})
 	}

@@ -9,7 +9,7 @@ import (
 func TestMembersDoNotGetTheHeadsNumber(t *testing.T) {
 	t.Parallel()
 	o := newOffice(t, "Thôn Thượng")
-	o.take(sample(t, "heads-number-on-every-row"))
+	o.take(sampleFile(t, "heads-number-on-every-row"))
 	testkit.Equal(t, "residents", o.describe(), []string{
 		"Lò Văn Thử|1948-03-02||004048900001|Chủ hộ|Lò Văn Thử|Thôn Thượng",
 		"Lò Văn Ví|1980-07-21|||Con|Lò Văn Thử|Thôn Thượng",
