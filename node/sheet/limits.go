@@ -20,9 +20,7 @@ const (
 	maxElements    = 1_000_000
 	maxDepth       = 100
 
-	// Bytes of the directory that lists a file's parts.
-	maxZipDirectory = 4 << 20
-	maxOldDirectory = 256 << 10
+	maxOldDirectory = 256 << 10 // bytes of the directory that lists the parts of an .xls file
 
 	headRows    = TitleRows + 100
 	sampleBytes = 64 << 10 // by which encoding and delimiter are judged
@@ -57,11 +55,6 @@ var (
 		"the workbook's styles and names exceed %d MB, %d elements or %d levels"+copyListEN,
 		maxDescription>>20, maxElements, maxDepth)
 )
-
-func tooManyParts(limit int) error {
-	return refuse("tệp có quá nhiều thành phần (mục lục dài hơn %d KB)"+copyListVI,
-		"the file has too many parts (their directory is longer than %d KB)"+copyListEN, limit>>10)
-}
 
 func tooWide(row int) error {
 	return refuse("dòng %d có hơn %d cột; hãy xóa các cột không cần",

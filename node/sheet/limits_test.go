@@ -82,7 +82,8 @@ func hostileFiles() map[string]struct {
 		"attributes":    {parts{Styles: "<a " + repeat(`b="" `, 2_000_000) + "/>"}.Bytes(), errLongRow},
 		"sheets":        {parts{Aliases: 300}.Bytes(), errTooManySheets},
 		"a shared part": {parts{Sheet: inRows(oneValue, 1000), Aliases: 249}.Bytes(), errSharedSheet},
-		"parts":         {testbook.Zip(manyParts), tooManyParts(maxZipDirectory)},
+		"parts": {testbook.Zip(manyParts), errors.New("the file has too many parts (their directory is longer " +
+			"than 4096 KB); copy only its content into a new file")},
 		"a shared text": {parts{Sheet: inRows(repeat(sharedText, 20), 1000), Strings: longString}.Bytes(), errTooMuchContent},
 		"a merged text": {parts{
 			Sheet:   "<row>" + sharedText + "</row>" + inRows("<c/>"+oneValue, 5000) + `<mergeCell ref="A1:A5000"/>`,

@@ -101,30 +101,3 @@ func (b *budget) Read(p []byte) (int, error) {
 	b.left -= n
 	return n, err
 }
-
-// readDirectory calls read, a library's function that opens an archive, and fails if it reads more than limit bytes: it
-// keeps every entry of the directory in memory. What the library reads later isn't limited.
-func readDirectory[T any](file io.ReaderAt, limit int, read func(io.ReaderAt) (T, error)) (T, error) {
-	limited := &limitedReaderAt{file: file, left: limit}
-	directory, err := read(limited)
-	if limited.left < 0 {
-		err = tooManyParts(limit)
-	}
-	limited.lifted = true
-	return directory, err
-}
-
-type limitedReaderAt struct {
-	file   io.ReaderAt
-	left   int
-	lifted bool
-}
-
-func (l *limitedReaderAt) ReadAt(p []byte, offset int64) (int, error) {
-	if !l.lifted {
-		if l.left -= len(p); l.left < 0 {
-			return 0, io.ErrUnexpectedEOF
-		}
-	}
-	return l.file.ReadAt(p, offset)
-}

@@ -7,14 +7,13 @@ import (
 	"errors"
 	"fmt"
 	"io"
-	"net/url"
 	"path"
-	"strings"
 
 	"golang.org/x/text/encoding/unicode"
 	"golang.org/x/text/transform"
 
 	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/internal/base/upload"
 )
 
 var errBroken = refuse("không mở được bảng tính này: tệp hỏng hoặc bị cắt ngang khi chép; hãy lưu hoặc chép lại",
@@ -24,8 +23,8 @@ var errBroken = refuse("không mở được bảng tính này: tệp hỏng ho�
 type workbook struct {
 	hidden []string // the names of hidden sheets
 	catalog
-	parts       map[string]*zip.File // by name in lower case
-	folder      string               // of the main part, from which relative names count
+	parts       *upload.Zip
+	folder      string // of the main part, from which relative names count
 	description description
 }
 
@@ -34,7 +33,7 @@ func openWorkbook(open Opener) (*Book, error) {
 	if err != nil {
 		return nil, err
 	}
-	w := &workbook{parts: map[string]*zip.File{}, description: description{listed: map[string]int{}}}
+	w := &workbook{description: description{listed: map[string]int{}}}
 	book := &Book{file: file}
 	if err = w.unzip(file); err == nil {
 		book.Sheets, err = w.sheets()
@@ -71,26 +70,8 @@ func (w *workbook) unzip(file io.Reader) error {
 		return err
 	}
 	w.content = allowanceFor(size)
-	z, err := readDirectory(at, maxZipDirectory, func(r io.ReaderAt) (*zip.Reader, error) { return zip.NewReader(r, size) })
-	if err != nil {
-		return err
-	}
-	var unzipped uint64 // archive/zip holds each part to the size that it declares
-	for _, f := range z.File {
-		if unzipped += min(f.UncompressedSize64, maxUnzipped+1); unzipped > maxUnzipped {
-			return ErrTooLarge
-		}
-		w.parts[partKey(f.Name)] = f
-	}
-	return nil
-}
-
-// partKey is the one form of a part's name, which may be written in any letter case and with escapes.
-func partKey(name string) string {
-	if unescaped, err := url.PathUnescape(name); err == nil {
-		name = unescaped
-	}
-	return strings.ToLower(path.Join("/", strings.ReplaceAll(name, `\`, "/")))
+	w.parts, err = upload.OpenZip(at, size, upload.ZipLimits{MaxUnpacked: maxUnzipped, TooLarge: ErrTooLarge})
+	return err
 }
 
 // find returns a part by its name, absolute or within the workbook's folder, or nil.
@@ -98,7 +79,7 @@ func (w *workbook) find(name string) *zip.File {
 	if !path.IsAbs(name) {
 		name = path.Join(w.folder, name)
 	}
-	return w.parts[partKey(name)]
+	return w.parts.Part(name)
 }
 
 // part opens a part as UTF-8. The standard allows UTF-16 too.
@@ -140,7 +121,7 @@ func (w *workbook) mainPart() string {
 	var ofPackage relations
 	if w.unmarshal("/_rels/.rels", &ofPackage) == nil {
 		for _, r := range ofPackage.All {
-			if name := partKey(r.Target); path.Base(r.Type) == "officeDocument" && w.parts[name] != nil {
+			if name := upload.PartKey(r.Target); path.Base(r.Type) == "officeDocument" && w.parts.Part(name) != nil {
 				return name
 			}
 		}

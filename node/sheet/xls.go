@@ -9,6 +9,7 @@ import (
 	"github.com/richardlehane/mscfb"
 	"golang.org/x/text/encoding/charmap"
 
+	"github.com/vungxa/vungxa/node/internal/base/upload"
 	"github.com/vungxa/vungxa/node/sheet/oldfont"
 )
 
@@ -102,7 +103,7 @@ func readWhole(open Opener) (content []byte, err error) {
 
 // workbookStream returns the records of a compound file, the container of all old Office documents.
 func workbookStream(content []byte) ([]byte, error) {
-	container, err := readDirectory(bytes.NewReader(content), maxOldDirectory, mscfb.New)
+	container, err := upload.ReadDirectory(bytes.NewReader(content), maxOldDirectory, mscfb.New)
 	if err != nil {
 		return nil, err
 	}

@@ -65,6 +65,10 @@ func (l limits) check(q *quota, n int) error {
 	if n <= l.most(q) {
 		return nil
 	}
+	return l.exceeded(q)
+}
+
+func (l limits) exceeded(q *quota) error {
 	return node.Errorf(node.TooLarge,
 		"Biểu quá lớn (tối đa %d "+q.vi+"). Hãy xóa ảnh, các dòng và trang không dùng, hoặc chép biểu sang một tệp mới.",
 		"the form is too large (at most %d "+q.en+"); remove pictures and unused rows and sheets, or copy the form into "+

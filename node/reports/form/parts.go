@@ -1,11 +1,11 @@
 package form
 
 import (
-	"archive/zip"
 	"bytes"
-	"io"
 	"path"
 	"strings"
+
+	"github.com/vungxa/vungxa/node/internal/base/upload"
 )
 
 // part is a file within a workbook, with what the library doesn't tell about it.
@@ -23,63 +23,55 @@ type link struct{ id, kind, target string }
 
 type sheetLink struct{ name, id string }
 
-// parts are those of a workbook, by partKey.
+// parts are those of a workbook, by upload.PartKey.
 type parts map[string]*part
 
-func partKey(name string) string {
-	return strings.ToLower(path.Join("/", strings.ReplaceAll(name, `\`, "/")))
+// unzip opens a workbook, unless it is too large.
+func (l limits) unzip(content []byte) (*upload.Zip, error) {
+	if err := l.check(byteQuota, (len(content)+1<<10-1)>>10); err != nil {
+		return nil, err
+	}
+	if !bytes.HasPrefix(content, []byte("PK")) && l == forUpload { // such as .xls, or a workbook with a password
+		return nil, unreadable()
+	}
+	return upload.OpenZip(bytes.NewReader(content), int64(len(content)),
+		upload.ZipLimits{MaxUnpacked: maxUnzipped, TooLarge: l.exceeded(unzippedQuota), Stored: l == forStored})
 }
 
 // readParts unpacks a workbook, and refuses one that is beyond a limit.
 func (l limits) readParts(content []byte) (parts, error) {
-	if err := l.check(byteQuota, (len(content)+1<<10-1)>>10); err != nil {
+	z, err := l.unzip(content)
+	if err != nil {
 		return nil, err
 	}
-	z, err := zip.NewReader(bytes.NewReader(content), int64(len(content)))
-	if err != nil {
-		return nil, unreadable()
-	}
-	all, unzipped := parts{}, 0
+	all := parts{}
 	c := &census{limits: l, counts: map[*quota]int{}, lengths: map[int]int{}, uses: map[int]int{}}
-	for _, file := range z.File {
-		unzipped += int(min(file.UncompressedSize64, maxUnzipped+1))
-		if err := l.check(unzippedQuota, (unzipped+1<<20-1)>>20); err != nil {
-			return nil, err
+	for _, file := range z.Parts {
+		if strings.HasSuffix(file.Name, "vbaProject.bin") {
+			return nil, unreadable()
 		}
 		p := &part{name: file.Name}
-		if p.content, err = readPart(file); err != nil || strings.HasSuffix(file.Name, "vbaProject.bin") {
-			return nil, unreadable()
+		if p.content, err = upload.ReadPart(file); err != nil {
+			return nil, err
 		}
 		if err := c.count(p); err != nil {
 			return nil, err
 		}
-		all[partKey(p.name)] = p
+		all[upload.PartKey(p.name)] = p
 	}
 	return all, c.checkTexts()
 }
 
-// readPart unpacks one file of a workbook. The caller must have checked its stated size, which the zip reader enforces.
-func readPart(file *zip.File) ([]byte, error) {
-	r, err := file.Open()
-	if err != nil {
-		return nil, err
-	}
-	defer r.Close()
-	content := bytes.NewBuffer(make([]byte, 0, file.UncompressedSize64+bytes.MinRead))
-	_, err = io.Copy(content, r)
-	return content.Bytes(), err
-}
-
 // related returns the parts of a kind that a part refers to, or of any kind for "", by the ids of the relationships.
 func (all parts) related(name, kind string) map[string]*part {
-	folder, base := path.Split(partKey(name))
+	folder, base := path.Split(upload.PartKey(name))
 	found := map[string]*part{}
 	if list := all[folder+"_rels/"+base+".rels"]; list != nil {
 		for _, l := range list.links {
 			if !path.IsAbs(l.target) {
 				l.target = folder + l.target
 			}
-			if p := all[partKey(l.target)]; p != nil && (kind == "" || kind == l.kind) {
+			if p := all[upload.PartKey(l.target)]; p != nil && (kind == "" || kind == l.kind) {
 				found[l.id] = p
 			}
 		}

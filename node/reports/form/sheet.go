@@ -10,6 +10,7 @@ import (
 	"github.com/xuri/excelize/v2"
 
 	"github.com/vungxa/vungxa/internal/lazyregexp"
+	"github.com/vungxa/vungxa/node/internal/base/upload"
 	"github.com/vungxa/vungxa/node/sheet/oldfont"
 )
 
@@ -105,7 +106,7 @@ func (l limits) readSheets(content []byte) (sheets []*sheet, trimmed []byte, err
 	if err != nil {
 		return nil, nil, err
 	}
-	if trimmed, err = all.trim(content); err != nil {
+	if trimmed, err = all.trim(l, content); err != nil {
 		return nil, nil, unreadable()
 	}
 	sheets, err = l.sheetsOf(all, trimmed)
@@ -133,7 +134,7 @@ func (l limits) sheetsOf(all parts, content []byte) (sheets []*sheet, err error)
 		if err != nil || p == nil {
 			return nil, unreadable()
 		}
-		s.part, s.tables = partKey(p.name), excelTablesOf(all, p)
+		s.part, s.tables = upload.PartKey(p.name), excelTablesOf(all, p)
 		s.markArrays(p.arrays)
 		sheets = append(sheets, s)
 	}

@@ -3,6 +3,8 @@ package form
 import (
 	"archive/zip"
 	"bytes"
+
+	"github.com/vungxa/vungxa/node/internal/base/upload"
 )
 
 // Clerks format whole rows and columns, far beyond the form. The library would keep each such cell in memory, so this
@@ -13,7 +15,7 @@ type emptyCell struct{ row, col, from, to int32 }
 
 // trim returns a workbook without the empty, formatted cells that lie outside its form. One that costs little memory
 // stays as it is, with all its formatting.
-func (all parts) trim(content []byte) ([]byte, error) {
+func (all parts) trim(l limits, content []byte) ([]byte, error) {
 	size := 0
 	for _, p := range all {
 		if len(p.surplus) > 0 {
@@ -23,14 +25,14 @@ func (all parts) trim(content []byte) ([]byte, error) {
 	if size <= maxCells {
 		return content, nil
 	}
-	in, err := zip.NewReader(bytes.NewReader(content), int64(len(content)))
+	in, err := l.unzip(content)
 	if err != nil {
 		return nil, err
 	}
 	var out bytes.Buffer
 	z := zip.NewWriter(&out)
-	for _, file := range in.File {
-		if p := all[partKey(file.Name)]; len(p.surplus) > 0 {
+	for _, file := range in.Parts {
+		if p := all[upload.PartKey(file.Name)]; len(p.surplus) > 0 {
 			err = p.writeTrimmed(z, file.Name)
 		} else {
 			err = z.Copy(file)

@@ -12,6 +12,7 @@ import (
 	"github.com/xuri/excelize/v2"
 
 	"github.com/vungxa/vungxa/internal/lazyregexp"
+	"github.com/vungxa/vungxa/node/internal/base/upload"
 )
 
 // Bytes is the workbook as a file. Formulas come with their results, for previews and Excel's
@@ -108,7 +109,7 @@ func (b *Book) corrected(name string, xml []byte) []byte {
 	if name == "xl/styles.xml" {
 		return noStyleName.ReplaceAll(xml, nil)
 	}
-	i := slices.IndexFunc(b.form.sheets, func(s *sheet) bool { return s.part == partKey(name) })
+	i := slices.IndexFunc(b.form.sheets, func(s *sheet) bool { return s.part == upload.PartKey(name) })
 	if i < 0 {
 		return xml
 	}
@@ -127,7 +128,7 @@ func (b *Book) correctParts(content []byte) ([]byte, error) {
 	var out bytes.Buffer
 	z := zip.NewWriter(&out)
 	for _, part := range in.File {
-		xml, err := readPart(part)
+		xml, err := upload.ReadPart(part)
 		if err != nil {
 			return nil, err
 		}

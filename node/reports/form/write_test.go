@@ -8,6 +8,7 @@ import (
 
 	"github.com/xuri/excelize/v2"
 
+	"github.com/vungxa/vungxa/node/internal/base/upload"
 	"github.com/vungxa/vungxa/node/internal/testkit/testbook"
 	"github.com/vungxa/vungxa/node/reports/stock"
 )
@@ -49,7 +50,7 @@ func saved(t *testing.T, name string, b *Book) parts {
 func (all parts) has(t *testing.T, name string, texts ...string) {
 	t.Helper()
 	for _, text := range texts {
-		if xml := string(all[partKey(name)].content); !strings.Contains(xml, text) {
+		if xml := string(all[upload.PartKey(name)].content); !strings.Contains(xml, text) {
 			t.Errorf("%s lacks %s:\n%s", name, text, xml)
 		}
 	}

@@ -2,12 +2,12 @@ package docx
 
 import (
 	"maps"
-	"net/url"
 	"path"
 	"slices"
 	"strings"
 
 	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/internal/base/upload"
 )
 
 // Word leaves things in a file that its author never sees. They are removed, because she couldn't do that herself.
@@ -21,14 +21,6 @@ var noteLeftovers = node.Text{
 // mail merge.
 var leftoverKinds = []string{
 	"webextensiontaskpanes", "attachedtemplate", "mailmergesource", "mailmergeheadersource", "recipientdata",
-}
-
-// partKey is the same for all spellings of a part's name.
-func partKey(name string) string {
-	if plain, err := url.PathUnescape(name); err == nil {
-		name = plain
-	}
-	return strings.ToLower(strings.ReplaceAll(name, `\`, "/"))
 }
 
 // removeLeftovers removes them from a list of relationships, and returns the parts that only they needed.
@@ -47,7 +39,7 @@ func (t *Template) removeLeftovers(name string, present map[string]bool) (unwant
 			if t.parts[part] != nil && !isExternal(rel) {
 				unwanted = append(unwanted, part)
 			}
-		case isDeadLink(rel, kind, present[partKey(part)]):
+		case isDeadLink(rel, kind, present[upload.PartKey(part)]):
 			t.note(noteLeftovers)
 		default:
 			return false

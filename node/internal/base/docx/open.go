@@ -1,29 +1,26 @@
 package docx
 
 import (
-	"archive/zip"
 	"bytes"
 	"errors"
-	"io"
 	"path"
 	"slices"
 	"strings"
 
 	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/internal/base/upload"
 )
 
 // The reasons why a file is no template.
 var (
 	ErrNotWord = invalid("Đây không phải tệp Word. Hãy chọn một tệp .docx.",
 		"this is not a Word file; choose a .docx file")
-	ErrDamaged = invalid("Tệp này bị hỏng hoặc chưa chép xong. Hãy mở bằng Word rồi lưu lại thành .docx.",
-		"this file is damaged or incomplete; open it in Word and save it again as .docx")
 	ErrOldFormat = invalid("Đây là tệp Office kiểu cũ (.doc, .rtf). Hãy mở bằng Word rồi lưu thành .docx.",
 		"this is an old Office file (.doc, .rtf); open it in Word and save it as .docx")
 	ErrOpenDocument = invalid("Đây là tệp OpenDocument (.odt). Hãy mở bằng LibreOffice rồi lưu thành .docx.",
 		"this is an OpenDocument file (.odt); open it in LibreOffice and save it as .docx")
-	ErrPassword = invalid("Tệp này có mật khẩu. Hãy bỏ mật khẩu trong Word rồi lưu lại.",
-		"this file has a password; remove it in Word and save the file again")
+	ErrDamaged  = upload.ErrDamaged
+	ErrPassword = upload.ErrPassword
 )
 
 func invalid(vi, en string, args ...any) error { return node.Errorf(node.Invalid, vi, en, args...) }
@@ -86,29 +83,21 @@ func unpack(content []byte) (map[string][]byte, error) {
 	if err := checkFormat(content); err != nil {
 		return nil, err
 	}
-	archive, err := zip.NewReader(bytes.NewReader(content), int64(len(content)))
+	archive, err := upload.OpenZip(bytes.NewReader(content), int64(len(content)), upload.ZipLimits{
+		MaxUnpacked: maxUnpacked, TooLarge: ErrTooLarge, MaxParts: maxParts, TooManyParts: errParts,
+	})
 	if err != nil {
-		return nil, ErrDamaged
+		return nil, err
 	}
-	if len(archive.File) > maxParts {
-		return nil, errParts
-	}
-	parts, seen, room := map[string][]byte{}, map[string]bool{}, int64(maxUnpacked)
-	for _, file := range archive.File {
+	parts := map[string][]byte{}
+	for _, file := range archive.Parts {
 		name := strings.ReplaceAll(file.Name, `\`, "/") // as some archivers on Windows write it
-		switch {
-		case strings.HasSuffix(name, "/"):
-			continue
-		case file.Flags&1 != 0:
-			return nil, ErrPassword
-		case seen[strings.ToLower(name)] || path.Clean("/"+name) != "/"+name:
+		if path.Clean("/"+name) != "/"+name {
 			return nil, ErrDamaged
 		}
-		seen[strings.ToLower(name)] = true
-		if parts[name], err = read(file, room); err != nil {
+		if parts[name], err = upload.ReadPart(file); err != nil {
 			return nil, err
 		}
-		room -= int64(len(parts[name]))
 	}
 	return parts, nil
 }
@@ -127,23 +116,6 @@ func checkFormat(content []byte) error {
 		return ErrTooLarge
 	}
 	return nil
-}
-
-// read unpacks at most room bytes, whatever size the archive claims.
-func read(file *zip.File, room int64) ([]byte, error) {
-	r, err := file.Open()
-	if err != nil {
-		return nil, ErrDamaged
-	}
-	defer func() { _ = r.Close() }() // It was only read.
-	content, err := io.ReadAll(io.LimitReader(r, room+1))
-	switch {
-	case err != nil:
-		return nil, ErrDamaged
-	case int64(len(content)) > room:
-		return nil, ErrTooLarge
-	}
-	return content, nil
 }
 
 // findBody parses the main part, and makes a document of a Word template (.dotx).

@@ -8,6 +8,7 @@ import (
 
 	"github.com/vungxa/vungxa/internal/lazyregexp"
 	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/internal/base/upload"
 )
 
 // The reasons why a Word file isn't safe to pass on.
@@ -45,7 +46,7 @@ func (t *Template) checkSafety() error {
 	var unwanted []string
 	present := map[string]bool{}
 	for name := range t.parts {
-		present[partKey(name)] = true
+		present[upload.PartKey(name)] = true
 	}
 	for _, name := range slices.Sorted(maps.Keys(t.parts)) {
 		if own := relationshipsOf(t.main); name != own && strings.EqualFold(name, own) {

@@ -1,4 +1,4 @@
-// Package upload decides how a file that someone attaches may be named and shown.
+// Package upload decides how a file that someone attaches may be named and shown, and opens zip files within limits.
 //
 // A file's content and name both come from outside, and may be made to deceive. So the type is taken from the content,
 // a picture is shown only if a browser can afford to decode it, and a name can neither hide its ending nor make a

@@ -10,6 +10,7 @@ import (
 	"unicode"
 
 	"github.com/vungxa/vungxa/node/internal/base/docx"
+	"github.com/vungxa/vungxa/node/internal/base/upload"
 )
 
 const listLevels = 9
@@ -142,19 +143,22 @@ func decode(file *zip.File, into any) error {
 	if file == nil {
 		return nil
 	}
-	content, err := unpack(file, maxPartBytes)
-	if err == nil && xml.NewDecoder(content).Decode(into) != nil {
+	if file.UncompressedSize64 > maxPartBytes {
+		return errTooLarge
+	}
+	content, err := upload.ReadPart(file)
+	if err == nil && xml.Unmarshal(content, into) != nil {
 		return docx.ErrDamaged
 	}
 	return err
 }
 
-func readLists(parts map[string]*zip.File) (*lists, error) {
+func readLists(parts *upload.Zip) (*lists, error) {
 	var numbering numberingPart
 	var styles struct {
 		All []style `xml:"style"`
 	}
-	err := cmp.Or(decode(parts["word/numbering.xml"], &numbering), decode(parts["word/styles.xml"], &styles))
+	err := cmp.Or(decode(parts.Part("word/numbering.xml"), &numbering), decode(parts.Part("word/styles.xml"), &styles))
 	if err != nil {
 		return nil, err
 	}

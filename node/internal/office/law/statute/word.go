@@ -14,10 +14,11 @@ import (
 
 	"github.com/vungxa/vungxa/internal/lazyregexp"
 	"github.com/vungxa/vungxa/node/internal/base/docx"
+	"github.com/vungxa/vungxa/node/internal/base/upload"
 )
 
 const (
-	maxBodyBytes = 48 << 20 // of XML; a text of a hundred pages has about 2 MB
+	maxUnpacked  = 48 << 20 // bytes; a text of a hundred pages has about 2 MB of XML
 	maxPartBytes = 4 << 20  // of styles or lists
 	maxDepth     = 120      // of elements
 	maxColumns   = 63       // of a table, as in Word
@@ -26,7 +27,7 @@ const (
 var (
 	errTooLarge = invalid("Tệp quá lớn (tối đa %d MB, và %d MB sau khi giải nén). Hãy bỏ ảnh hoặc tách phụ lục ra "+
 		"tệp riêng.", "this file is too large (at most %d MB, and %d MB unpacked); remove its pictures, or move its "+
-		"annexes to another file", MaxFileBytes>>20, maxBodyBytes>>20)
+		"annexes to another file", MaxFileBytes>>20, maxUnpacked>>20)
 	errPictures = invalid("Tệp Word này chỉ có ảnh hoặc không có chữ. Hãy tìm bản có chữ đánh máy của văn bản.",
 		"this Word file has only pictures, or no text; find a typed copy of the text")
 	errEmbedded = invalid("Một phần nội dung được nhúng từ tệp khác. Hãy mở bằng Word rồi lưu lại thành .docx.",
@@ -44,7 +45,7 @@ func FromWord(content []byte) (Draft, error) {
 	if r.lists, err = readLists(parts); err != nil {
 		return Draft{}, err
 	}
-	if err := r.read(cmp.Or(parts["word/document.xml"], parts["word/document2.xml"])); err != nil {
+	if err := r.read(bodyOf(parts)); err != nil {
 		return Draft{}, err
 	}
 	// Scanned pages often come with a typed title.
@@ -56,7 +57,7 @@ func FromWord(content []byte) (Draft, error) {
 
 func hasLetters(p paragraph) bool { return strings.ToLower(p.text) != strings.ToUpper(p.text) }
 
-func partsOf(content []byte) (map[string]*zip.File, error) {
+func partsOf(content []byte) (*upload.Zip, error) {
 	if len(content) > MaxFileBytes {
 		return nil, errTooLarge
 	}
@@ -64,36 +65,19 @@ func partsOf(content []byte) (map[string]*zip.File, error) {
 		_, err := docx.Open(content) // It names the other format.
 		return nil, cmp.Or(err, docx.ErrNotWord)
 	}
-	archive, err := zip.NewReader(bytes.NewReader(content), int64(len(content)))
-	if err != nil {
-		return nil, docx.ErrDamaged
-	}
-	parts := map[string]*zip.File{}
-	for _, file := range archive.File {
-		if file.Flags&1 != 0 {
-			return nil, docx.ErrPassword
-		}
-		parts[strings.ToLower(strings.ReplaceAll(file.Name, `\`, "/"))] = file
-	}
+	parts, err := upload.OpenZip(bytes.NewReader(content), int64(len(content)),
+		upload.ZipLimits{MaxUnpacked: maxUnpacked, TooLarge: errTooLarge})
 	switch {
-	case parts["word/document.xml"] != nil || parts["word/document2.xml"] != nil:
-		return parts, nil
-	case parts["mimetype"] != nil && parts["content.xml"] != nil:
+	case err != nil || bodyOf(parts) != nil:
+		return parts, err
+	case parts.Part("mimetype") != nil && parts.Part("content.xml") != nil:
 		return nil, docx.ErrOpenDocument
 	}
 	return nil, docx.ErrNotWord
 }
 
-// unpack opens a part. Package zip fails if the part is longer than it claims, so a bomb is refused unread.
-func unpack(file *zip.File, limit uint64) (io.Reader, error) {
-	if file.UncompressedSize64 > limit {
-		return nil, errTooLarge
-	}
-	content, err := file.Open()
-	if err != nil {
-		return nil, docx.ErrDamaged
-	}
-	return content, nil
+func bodyOf(parts *upload.Zip) *zip.File {
+	return cmp.Or(parts.Part("word/document.xml"), parts.Part("word/document2.xml"))
 }
 
 // wordReader collects the paragraphs of a body while its XML streams by.
@@ -134,9 +118,9 @@ type openParagraph struct {
 }
 
 func (r *wordReader) read(body *zip.File) error {
-	content, err := unpack(body, maxBodyBytes)
+	content, err := body.Open()
 	if err != nil {
-		return err
+		return docx.ErrDamaged
 	}
 	token := &io.LimitedReader{R: content}
 	decoder := xml.NewDecoder(token)
