@@ -65,15 +65,16 @@ func TestAListIsReadHoweverItWasSaved(t *testing.T) {
 	const head, first, second = "Mã hồ sơ,Họ và tên,Ngày tiếp nhận,Ghi chú\n", "A1,Tống Thị Thử,05/11/2026,\n", "A2,Vũ Hồ,06/11/2026,\n"
 	const plain = head + first + second
 	must := func(s string, err error) string { return string(encoded(t, s, err)) }
+	wide := unicode.UTF16(unicode.BigEndian, unicode.UseBOM)
 	const tcvn3 = "M· hå s¬,Hä vµ tªn,Ngµy tiÕp nhËn\nA1,Tèng ThÞ Thö,05/11/2026\nA2,Vò Hå,06/11/2026\n"
 	const vni = "Maõ hoà sô,Hoï vaø teân,Ngaøy tieáp nhaän\nA1,Toáng Thò Thöû,05/11/2026\nA2,Vuõ Hoà,06/11/2026\n"
 	for name, file := range map[string]string{
-		"semicolons and CR":     strings.NewReplacer(",", ";", "\n", "\r").Replace(plain),
-		"UTF-16 without a mark": must(unicode.UTF16(unicode.BigEndian, unicode.IgnoreBOM).NewEncoder().String(strings.ReplaceAll(plain, ",", "\t"))),
-		"Windows-1258":          must(charmap.Windows1258.NewEncoder().String(tonesBehind(plain))),
-		"TCVN3":                 must(charmap.Windows1252.NewEncoder().String(tcvn3)),
-		"VNI":                   must(charmap.Windows1252.NewEncoder().String(vni)),
-		"fonts by cell":         head + "A1,Tèng ThÞ Thö,05/11/2026,\nA2,Vuõ Hoà,06/11/2026,\n",
+		"semicolons and CR":  strings.NewReplacer(",", ";", "\n", "\r").Replace(plain),
+		"UTF-16, big-endian": must(wide.NewEncoder().String(strings.ReplaceAll(plain, ",", "\t"))),
+		"Windows-1258":       must(charmap.Windows1258.NewEncoder().String(tonesBehind(plain))),
+		"TCVN3":              must(charmap.Windows1252.NewEncoder().String(tcvn3)),
+		"VNI":                must(charmap.Windows1252.NewEncoder().String(vni)),
+		"fonts by cell":      head + "A1,Tèng ThÞ Thö,05/11/2026,\nA2,Vuõ Hoà,06/11/2026,\n",
 		"a form": "UBND XÃ,,,\n\n" + head + "A,B,1,2\nI. Thôn Một,,,\n" + first + ",,,\n" + head + second +
 			"Tổng cộng,2,,\n,,\"Bảo Lâm, ngày 7 tháng 11 năm 2026\",\nNgười lập biểu,,Chủ tịch,\nLê Văn Ký,,Lê Thị Duyệt",
 		"two rows of headings": "MÃ  HỒ SƠ,\"Họ và\ntên\",Ngày,\n,,Tiếp nhận,Hẹn trả\n" + first + second,

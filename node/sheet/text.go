@@ -10,6 +10,7 @@ import (
 	"unicode/utf8"
 
 	"github.com/vungxa/vungxa/internal/lazyregexp"
+	"github.com/vungxa/vungxa/node"
 )
 
 const delimiters = ",;\t|"
@@ -142,8 +143,7 @@ func (s *splitter) nextLine() (bool, error) {
 	case !more, s.lines.Err() != nil:
 		return false, s.lines.Err()
 	case strings.Contains(s.rest, "\x00"):
-		return false, refuse("dòng %d có byte 0: tệp hỏng hoặc không phải danh sách; hãy xuất lại ra .xlsx hoặc CSV",
-			"row %d has a NUL byte: the file is damaged or isn't a list; export it again as .xlsx or CSV", s.row)
+		return false, hasNUL(node.Textf("dòng %d", "row %d", s.row))
 	case !valid && !s.ended && strings.HasPrefix(s.rest, strings.ToValidUTF8(s.rest, "")):
 		return false, refuse("tệp bị cắt ngang giữa một ký tự ở dòng %d, cột %d; hãy xuất hoặc chép lại tệp",
 			"the file is cut off within a character in row %d, column %d; export or copy it again", s.row, strings.Count(s.rest, s.delimiter)+1)

@@ -222,31 +222,3 @@ func (m *Model) choices(t Token, shown string, readings []reading, name bool) (c
 	}
 	return choices
 }
-
-// Likeliest returns the index of the text that reads most like Vietnamese, given the same
-// bytes decoded in several ways. A later one has to be some 20 times likelier to win.
-func (m *Model) Likeliest(decodings ...string) (best int) {
-	highest := math.Inf(-1)
-	for i, text := range decodings {
-		if chance := m.logChance(text); chance > highest+3 {
-			best, highest = i, chance
-		}
-	}
-	return best
-}
-
-// logChance returns a text's log probability. Each byte of an unknown word is penalised, or garbage would score better
-// than rare words.
-func (m *Model) logChance(text string) (sum float64) {
-	for sentence := range Sentences(text) {
-		all := make([][]reading, len(sentence))
-		for i, t := range sentence {
-			all[i] = m.asTyped(t)
-			if all[i][0].word == Unknown {
-				sum -= 5 + 3*float64(len(t.Text))
-			}
-		}
-		sum += m.weigh(all)
-	}
-	return sum
-}

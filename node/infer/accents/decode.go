@@ -2,7 +2,6 @@ package accents
 
 import (
 	"cmp"
-	"math"
 	"slices"
 )
 
@@ -41,15 +40,13 @@ type step struct {
 	chance byStyle
 }
 
-// weigh sets the chance of each reading by the forward-backward algorithm, sorts each token's
-// readings by it, and returns the logarithm of the sentence's probability.
-func (m *Model) weigh(sentence [][]reading) (logChance float64) {
+// weigh sets the chance of each reading by the forward-backward algorithm, and sorts each token's readings by it.
+func (m *Model) weigh(sentence [][]reading) {
 	columns := [][]*state{{{before: Edge, reading: &reading{word: Edge}, forward: anyStyle}}}
 	totals := []float64{1}
 	for i, readings := range sentence {
 		next, total := m.advance(columns[i], readings)
 		columns, totals = append(columns, next), append(totals, total)
-		logChance += math.Log(total)
 	}
 	for _, s := range columns[len(sentence)] {
 		s.backward = anyStyle
@@ -67,7 +64,6 @@ func (m *Model) weigh(sentence [][]reading) (logChance float64) {
 	for _, readings := range sentence {
 		slices.SortStableFunc(readings, func(a, b reading) int { return cmp.Compare(b.chance, a.chance) })
 	}
-	return logChance
 }
 
 // advance returns the best states one token further, scaled to a sum of 1, and their sum before that.
