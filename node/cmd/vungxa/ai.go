@@ -32,13 +32,16 @@ func (c *console) answerLines(answer func(line string) (any, error)) error {
 	return answerEach(os.Stdin, c.out, answer)
 }
 
+// isUTF8 reports whether text is UTF-8. UTF-16 without a byte order mark may be valid as such, but has NUL bytes.
+func isUTF8(text string) bool { return utf8.ValidString(text) && !strings.Contains(text, "\x00") }
+
 func answerEach(in io.Reader, out io.Writer, answer func(line string) (any, error)) error {
 	lines, objects := bufio.NewScanner(in), json.NewEncoder(out)
 	lines.Buffer(nil, maxLine)
 	objects.SetEscapeHTML(false)
 	n := 1
 	for ; lines.Scan(); n++ {
-		if !utf8.Valid(lines.Bytes()) {
+		if !isUTF8(lines.Text()) {
 			return node.Errorf(node.Invalid, "Dòng %d không phải UTF-8; hãy lưu lại tệp bằng UTF-8.", "line %d is not UTF-8; save the file as UTF-8", n)
 		}
 		object, err := answer(strings.TrimPrefix(lines.Text(), "\ufeff"))
@@ -70,7 +73,7 @@ func (b benchAI) Run(c *console) error {
 	if err != nil {
 		return err
 	}
-	if !utf8.Valid(text) {
+	if !isUTF8(string(text)) {
 		return node.Errorf(node.Invalid, "%s không phải UTF-8.", "%s is not UTF-8", b.Text)
 	}
 	return bench.Accents("accents_text", strings.Split(string(text), "\n"), nil, time.Now, b.report(c))

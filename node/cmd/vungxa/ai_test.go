@@ -9,6 +9,7 @@ func TestAIAnswersLineForLine(t *testing.T) {
 	for _, c := range []struct{ in, out, refusal string }{
 		{"\ufeffa<\r\n\nb", "\"a<\"\n\"\"\n\"b\"\n", ""},
 		{"a\n\xff\n", "\"a\"\n", "line 2 is not UTF-8"},
+		{"a\x00\n\x00", "", "line 1 is not UTF-8"},
 		{strings.Repeat("a", maxLine+1), "", "line 1 is longer"},
 	} {
 		var out strings.Builder

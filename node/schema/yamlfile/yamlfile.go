@@ -1,11 +1,12 @@
 // Package yamlfile reads handwritten YAML strictly, and reports every mistake by file, line and key.
 //
-// A file must be a single UTF-8 document of at most [MaxBytes], with no unknown or duplicate keys. Anchors and aliases
-// are forbidden, so that a file can't expand beyond its visible size. Numbers must be plain integers, so that an
-// unquoted code such as 1.10 or 010 can't silently lose a digit.
+// A file must be a single document of at most [MaxBytes], in UTF-8 or with a byte order mark, with no unknown or
+// duplicate keys. Anchors and aliases are forbidden, so that a file can't expand beyond its visible size. Numbers must
+// be plain integers, so that an unquoted code such as 1.10 or 010 can't silently lose a digit.
 package yamlfile
 
 import (
+	"bytes"
 	"errors"
 	"fmt"
 	"strconv"
@@ -15,6 +16,8 @@ import (
 	"github.com/goccy/go-yaml"
 	"github.com/goccy/go-yaml/ast"
 	"github.com/goccy/go-yaml/parser"
+	"golang.org/x/text/encoding/unicode"
+	"golang.org/x/text/transform"
 )
 
 // MaxBytes is the longest file that is read.
@@ -49,11 +52,12 @@ type File struct {
 // Read decodes the file into v, a pointer to a struct with yaml tags. Every
 // error is a *Problem.
 func Read(name string, b []byte, v any) (*File, error) {
-	switch {
-	case len(b) > MaxBytes:
+	if len(b) > MaxBytes {
 		return nil, &Problem{File: name, What: fmt.Sprintf("%d bytes, at most %d; split the file", len(b), MaxBytes)}
-	case !utf8.Valid(b):
-		return nil, &Problem{File: name, What: "not UTF-8; save it as UTF-8"}
+	}
+	b, _, err := transform.Bytes(unicode.BOMOverride(transform.Nop), b)
+	if err != nil || !utf8.Valid(b) || bytes.Contains(b, []byte{0}) { // UTF-16 without a mark may pass for UTF-8.
+		return nil, &Problem{File: name, What: "not UTF-8, but perhaps UTF-16 or an 8-bit encoding; save it as UTF-8"}
 	}
 	root, err := parser.ParseBytes(b, 0)
 	if err != nil {

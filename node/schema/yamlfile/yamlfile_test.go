@@ -36,6 +36,15 @@ func TestRead(t *testing.T) {
 	}
 }
 
+func TestReadFollowsAByteOrderMark(t *testing.T) {
+	for _, in := range []string{"\ufeffname: quả", "\xff\xfen\x00a\x00m\x00e\x00:\x00 \x00q\x00u\x00\xa3\x1e"} {
+		var v fruit
+		if _, err := Read("f.yaml", []byte(in), &v); err != nil || v.Name != "quả" {
+			t.Errorf("%q: got %+v, %v", in, v, err)
+		}
+	}
+}
+
 func TestReadRefuses(t *testing.T) {
 	for in, says := range map[string]string{
 		"nome: a\n":                              "f.yaml:1: unknown field \"nome\"",
@@ -52,6 +61,7 @@ func TestReadRefuses(t *testing.T) {
 		"":                                       "f.yaml: the file is empty",
 		"# only a comment":                       "f.yaml: the file is empty",
 		"name: a\n---\nname: b":                  "more than one document",
+		"a\x00:\x00 \x00b\x00":                   "f.yaml: not UTF-8, but perhaps UTF-16",
 		"name: \xff":                             "f.yaml: not UTF-8",
 		strings.Repeat("#", 1<<20) + "\nname: a": "split the file",
 	} {
