@@ -76,7 +76,7 @@ func TestPlantedFaultsAreFoundAsFarAsTheirSizeAllows(t *testing.T) {
 		found := 0
 		for range 1000 {
 			parts := twoMonths(r, 850, func(i int) float64 { return 0.15 + 0.3*float64(oneIf(i == c.part)) })
-			evidence := Evidence(Share, parts)
+			evidence := twoPeriods(Share, parts)
 			found += oneIf(evidence[c.part] > 0 && evidence[c.part] == slices.Max(evidence))
 		}
 		if t.Logf("part %d: %d of 1000 found", c.part+1, found); found < c.want {
@@ -90,7 +90,7 @@ func TestAPartIsRarelyNamedIfAllMoveAlike(t *testing.T) {
 	for _, late := range []float64{0.15, 0.25} {
 		named := 0
 		for range 1000 {
-			evidence := Evidence(Share, twoMonths(r, 850, func(int) float64 { return late }))
+			evidence := twoPeriods(Share, twoMonths(r, 850, func(int) float64 { return late }))
 			named += oneIf(slices.Max(evidence) > 0 || slices.Min(evidence) < 0)
 		}
 		if t.Logf("from 0.15 to %v late: %d of 1000 name a part", late, named); named > 70 {
@@ -112,7 +112,7 @@ func TestADominantPartIsNotBlamedForAGeneralChange(t *testing.T) {
 		"the rest is empty": {Share, []Pair{pair(800, 80, 160), {}}, false},
 		"its own fault":     {Share, []Pair{pair(800, 80, 320), pair(50, 5, 5)}, true},
 	} {
-		if z := Evidence(c.kind, c.parts)[0]; z > 0 != c.named {
+		if z := twoPeriods(c.kind, c.parts)[0]; z > 0 != c.named {
 			t.Errorf("%s: the evidence is %v", name, z)
 		}
 	}
@@ -149,4 +149,18 @@ func TestAnUnchangedProvinceRarelyHasAnythingNotable(t *testing.T) {
 			t.Errorf("want at most %d", most)
 		}
 	}
+}
+
+// twoPeriods is like [Standouts] with one earlier period. That can't show how a part usually moves, so it suits only
+// cases that are independent of each other.
+func twoPeriods(k Kind, parts []Pair) []float64 {
+	series := make([]Series, len(parts))
+	for i, p := range parts {
+		series[i] = Series{[]Point{p.Before, p.Now}, p.Before.Events}
+	}
+	return standouts(k, series, func(history []Point, now Point) Judgement {
+		j := Judgement{Verdict: Outside}
+		j.measure(k, history[0], []float64{history[0].Rate()}, now)
+		return j
+	})
 }

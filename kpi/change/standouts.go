@@ -18,20 +18,6 @@ func Standouts(k Kind, parts []Series) []float64 {
 	return standouts(k, parts, func(history []Point, now Point) Judgement { return Judge(k, history, now) })
 }
 
-// Evidence is like [Standouts] with one earlier period. That can't show how a part usually moves, so it suits only
-// cases that are independent of each other.
-func Evidence(k Kind, parts []Pair) []float64 {
-	series := make([]Series, len(parts))
-	for i, p := range parts {
-		series[i] = Series{[]Point{p.Before, p.Now}, p.Before.Events}
-	}
-	return standouts(k, series, func(history []Point, now Point) Judgement {
-		j := Judgement{Verdict: Outside}
-		j.measure(k, history[0], []float64{history[0].Rate()}, now)
-		return j
-	})
-}
-
 // movement is how some parts have moved from their own levels.
 type movement struct{ expected, seen, size float64 }
 

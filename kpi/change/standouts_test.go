@@ -61,7 +61,7 @@ func TestClusteredDelaysRarelyNameAPart(t *testing.T) {
 		for range 500 {
 			parts := office(r, history+1, 0.1, -1)
 			named += anyNamed(Standouts(Share, parts))
-			withoutPast += anyNamed(Evidence(Share, lastTwo(parts)))
+			withoutPast += anyNamed(twoPeriods(Share, lastTwo(parts)))
 		}
 		t.Logf("%d earlier months: named in %d of 500; from two months alone, in %d", history, named, withoutPast)
 		if named > 50 {
@@ -84,7 +84,7 @@ func TestWhatTheCautionCostsInFaultsFound(t *testing.T) {
 		for range 200 {
 			parts := office(r, 13, c.unsigned, c.part)
 			found += oneIf(Standouts(Share, parts)[c.part] > 0)
-			withoutPast += oneIf(Evidence(Share, lastTwo(parts))[c.part] > 0)
+			withoutPast += oneIf(twoPeriods(Share, lastTwo(parts))[c.part] > 0)
 		}
 		if t.Logf("%+v: %d of 200 found; from two months alone, %d", c, found, withoutPast); found < c.want {
 			t.Error("too few")

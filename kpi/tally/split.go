@@ -2,17 +2,6 @@ package tally
 
 import "iter"
 
-// SumBy returns a measure's value for each key of a dimension, such as each hamlet. Records without one are under "".
-func (t *Table) SumBy(m *Measure, r Range, scopes []string, dimension int) map[string]int64 {
-	sums, all := map[string]int64{"": 0}, func(string) bool { return true }
-	for _, scope := range scopes {
-		for key, values := range t.Split(m, []Range{r}, scope, dimension, all) {
-			sums[key] += values[0]
-		}
-	}
-	return sums
-}
-
 // Split yields a measure's values in some ascending ranges, for each wanted key that a dimension has in a scope.
 // Records without a key are under "", and with a negative dimension all are. It reuses the slice of values.
 func (t *Table) Split(

@@ -253,7 +253,7 @@ func TestShownStateIsAFunctionOfEntriesAndCheckpoints(t *testing.T) {
 			if n, m := r.search(Query{}).Total, readers[0].search(Query{}).Total; n != m {
 				rt.Fatalf("reader %d lists %d records, reader 0 %d", i, n, m)
 			}
-			if n, m := r.received(), int64(r.recount()[kpi.Received]); n != m {
+			if n, m := r.received(), r.recount()[kpi.Received].Num; n != m {
 				rt.Fatalf("reader %d: figures say %d, a recount %d", i, n, m)
 			}
 		}

@@ -11,6 +11,7 @@ import (
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/kpi"
+	"github.com/vungxa/vungxa/kpi/kpitest"
 	"github.com/vungxa/vungxa/node/store"
 	"github.com/vungxa/vungxa/node/views/figures"
 	"github.com/vungxa/vungxa/sync/identity"
@@ -19,8 +20,8 @@ import (
 // monthsCompared is how many months the tests compare, up to and including next month.
 const monthsCompared = 60
 
-// rebuilt returns the monthly figures as the independent kpi.Engine computes them from the records alone. It also
-// checks that a view which is made anew agrees with that.
+// rebuilt returns the monthly figures as a recount of the records gives them. It also checks that a view which is
+// built again agrees with that.
 func (p *peer) rebuilt() []kpi.Figures {
 	p.t.Helper()
 	of := p.source()
@@ -31,13 +32,9 @@ func (p *peer) rebuilt() []kpi.Figures {
 	}
 	view.Renew()
 	view.Wait()
-	//lint:ignore SA1019 It is the reference that the table is compared with.
-	reference, err := kpi.Resume(kpi.Calendar{OffsetMinutes: of.Pack.OffsetMinutes}, view.Kept())
-	if err != nil {
-		p.t.Fatal(err)
-	}
+	rows := p.datedRows()
 	return p.eachSet(view, func(set figures.Set) kpi.Figures {
-		want := reference.Answer(string(of.Scopes[0])+" "+set.Collection, set.Figures.Month)
+		want := kpitest.Recount(rows, set.Figures.Month, p.now)
 		if !reflect.DeepEqual(set.Figures, want) {
 			p.t.Errorf("a new view has %+v, and the reference %+v", set.Figures, want)
 		}

@@ -3,6 +3,7 @@ package engine
 import (
 	"context"
 	"flag"
+	"slices"
 	"strconv"
 	"testing"
 	"time"
@@ -11,46 +12,107 @@ import (
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/kpi"
+	"github.com/vungxa/vungxa/kpi/kpitest"
 	"github.com/vungxa/vungxa/sync/identity"
 )
 
-// recount is the figures of the current month, counted over what the records
-// show: nothing incremental in it.
-func (p *peer) recount() map[kpi.Measure]int64 {
-	now := p.now.UnixMilli()
-	month := func(ms any) bool {
-		v, ok := ms.(int64)
-		if !ok || v > now {
-			return false
-		}
-		at := time.UnixMilli(v).In(p.now.Location())
-		return at.Year() == p.now.Year() && at.Month() == p.now.Month()
-	}
-	past := func(ms any) bool { v, ok := ms.(int64); return ok && v <= now }
-	n := map[kpi.Measure]int64{}
-	count := func(m kpi.Measure, yes bool) {
-		if yes {
-			n[m]++
-		}
-	}
+// datedRows returns the dates that the cases show.
+func (p *peer) datedRows() (rows []kpitest.Row) {
+	p.t.Helper()
+	cases, _ := p.cfg.Pack.Collection("cases")
 	err := p.Each("cases", func(v map[string]any) error {
-		count(kpi.Received, month(v["received"]))
-		count(kpi.Resolved, month(v["resolved"]))
-		open := (v["received"] == nil || past(v["received"])) && !past(v["resolved"])
-		count(kpi.Open, open)
-		due, promised := v["due"].(int64)
-		if at := time.UnixMilli(due).In(p.now.Location()); promised && at.Format(time.TimeOnly) == "00:00:00" {
-			due = at.AddDate(0, 0, 1).UnixMilli() - 1 // A deadline without an hour ends with its day.
+		date := func(field string) *int64 {
+			if ms, ok := v[field].(int64); ok {
+				return &ms
+			}
+			return nil
 		}
-		count(kpi.Overdue, open && promised && due < now)
-		resolved, _ := v["resolved"].(int64)
-		count(kpi.OnTime, month(v["resolved"]) && promised && resolved <= due)
+		k := cases.KPI
+		row := kpitest.Row{Received: date(k.Received), Resolved: date(k.Resolved), Due: date(k.Due)}
+		if row.Due != nil {
+			if at := time.UnixMilli(*row.Due).In(p.now.Location()); at.Format(time.TimeOnly) == "00:00:00" {
+				*row.Due = at.AddDate(0, 0, 1).UnixMilli() - 1 // A deadline without an hour ends with its day.
+			}
+		}
+		rows = append(rows, row)
 		return nil
 	})
 	if err != nil {
 		p.t.Fatal(err)
 	}
-	return n
+	return rows
+}
+
+// recount returns the figures of the current month, counted over what the records show.
+func (p *peer) recount() []kpi.Figure {
+	return kpitest.Recount(p.datedRows(), kpi.MonthOf(p.now.Year(), p.now.Month()), p.now).Values
+}
+
+func TestMonthlyFiguresOfMissingInconsistentAndBorderlineDates(t *testing.T) {
+	type counts struct{ received, resolved, open, overdue, onTime, promised, undated int64 }
+	at := func(month time.Month, day, hour int, ms int64) any {
+		return time.Date(2026, month, day, hour, 0, 0, 0, testNow.Location()).UnixMilli() + ms
+	}
+	const oct, nov = time.October, time.November
+	p := testEngine(t, "box", identity.RoleBox, map[crdt.Device]identity.Role{})
+	id := p.create(map[string]any{"subject": "Việc"})
+	for _, c := range []struct {
+		name                    string
+		received, resolved, due any
+		october, november       counts
+	}{
+		{"no date", nil, nil, nil, counts{open: 1, undated: 1}, counts{open: 1, undated: 1}},
+		{"only due", nil, nil, at(nov, 1, 17, 0), counts{open: 1, undated: 1}, counts{open: 1, overdue: 1, undated: 1}},
+		{"only resolved", nil, at(nov, 2, 8, 0), nil, counts{open: 1, undated: 1}, counts{resolved: 1, undated: 1}},
+		{
+			"late without a receipt", nil, at(nov, 2, 8, 0), at(nov, 1, 17, 0),
+			counts{open: 1, undated: 1}, counts{resolved: 1, promised: 1, undated: 1},
+		},
+		{"only received", at(nov, 1, 8, 0), nil, nil, counts{}, counts{received: 1, open: 1}},
+		{"resolved at once", at(nov, 10, 8, 0), at(nov, 10, 8, 0), nil, counts{}, counts{received: 1, resolved: 1}},
+		{
+			"resolved before its receipt", at(nov, 10, 8, 0), at(oct, 30, 8, 0), at(oct, 1, 17, 0),
+			counts{resolved: 1, promised: 1}, counts{received: 1},
+		},
+		{
+			"due before its receipt", at(nov, 10, 8, 0), nil, at(oct, 1, 17, 0),
+			counts{}, counts{received: 1, open: 1, overdue: 1},
+		},
+		{"due this moment", at(nov, 10, 8, 0), nil, at(nov, 23, 9, 0), counts{}, counts{received: 1, open: 1}},
+		{
+			"due a moment ago", at(nov, 10, 8, 0), nil, at(nov, 23, 9, -1),
+			counts{}, counts{received: 1, open: 1, overdue: 1},
+		},
+		{
+			"resolved at the end of a due day without an hour", at(nov, 20, 8, 0), at(nov, 21, 0, -1), at(nov, 20, 0, 0),
+			counts{}, counts{received: 1, resolved: 1, onTime: 1, promised: 1},
+		},
+		{
+			"received and due in a month's last moment", at(nov, 1, 0, -1), nil, at(nov, 1, 0, -1),
+			counts{received: 1, open: 1, overdue: 1}, counts{open: 1, overdue: 1},
+		},
+		{
+			"resolved in a month's first moment", at(oct, 20, 8, 0), at(nov, 1, 0, 0), at(oct, 23, 17, 0),
+			counts{received: 1, open: 1, overdue: 1}, counts{resolved: 1, promised: 1},
+		},
+		{"received tomorrow", at(nov, 24, 8, 0), nil, nil, counts{}, counts{}},
+	} {
+		p.edit(id, "", map[string]any{"received": c.received, "resolved": c.resolved, "due": c.due})
+		for month, want := range map[time.Month]counts{oct: c.october, nov: c.november} {
+			answer, err := p.KPIs(kpi.MonthOf(2026, month))
+			if err != nil || !answer.Ready {
+				t.Fatalf("not ready: %v", err)
+			}
+			v := answer.Sets[0].Figures.Values
+			got := counts{
+				v[kpi.Received].Num, v[kpi.Resolved].Num, v[kpi.Open].Num, v[kpi.Overdue].Num,
+				v[kpi.OnTime].Num, v[kpi.OnTime].Den, v[kpi.Undated].Num,
+			}
+			if got != want {
+				t.Errorf("%s, in %v: %+v; want %+v", c.name, month, got, want)
+			}
+		}
+	}
 }
 
 // Two engines save, edit, exchange and let time pass, in any order. After every
@@ -99,12 +161,8 @@ func TestFiguresEqualARecount(t *testing.T) {
 				if err != nil || !answer.Ready {
 					rt.Fatalf("not ready: %v", err)
 				}
-				recount := p.recount()
-				for _, m := range []kpi.Measure{kpi.Received, kpi.Resolved, kpi.Open, kpi.Overdue, kpi.OnTime} {
-					want := recount[m]
-					if got, ok := answer.Sets[0].Figures.Get(m); !ok || got.Num != want {
-						rt.Fatalf("peer %d: %v is %d (%v); a recount gives %d", i, m, got.Num, ok, want)
-					}
+				if got, want := answer.Sets[0].Figures.Values, p.recount(); !slices.Equal(got, want) {
+					rt.Fatalf("peer %d has %v; a recount gives %v", i, got, want)
 				}
 			}
 		}

@@ -19,6 +19,7 @@ import (
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/crdt/wire"
 	"github.com/vungxa/vungxa/kpi"
+	"github.com/vungxa/vungxa/kpi/kpitest"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/ledger"
@@ -349,17 +350,16 @@ func (s *engineStore) figures() error {
 		return err
 	}
 	c, _ := s.made.pack.Collection(dossiers)
-	fresh := kpi.New(kpi.Calendar{OffsetMinutes: s.made.pack.OffsetMinutes})
-	fresh.Advance(kpi.At(got.AsOfMS))
+	var rows []kpitest.Row
 	err = s.Each(dossiers, func(values map[string]any) error {
 		received, resolved, due := c.Fact(values)
-		fresh.Apply(nil, &kpi.Fact{Group: "all", Received: instant(received), Resolved: instant(resolved), Due: instant(due), Closed: c.Closed(values)})
+		rows = append(rows, kpitest.Row{Received: received, Resolved: resolved, Due: due, Closed: c.Closed(values)})
 		return nil
 	})
 	if err != nil {
 		return err
 	}
-	want := fresh.Answer("all", got.Month)
+	want := kpitest.Recount(rows, got.Month, time.UnixMilli(got.AsOfMS).In(s.made.pack.Zone()))
 	for _, set := range got.Sets {
 		for i, v := range set.Figures.Values {
 			if set.Collection == dossiers && (want.Values == nil && v != (kpi.Figure{}) || want.Values != nil && v != want.Values[i]) {
@@ -368,11 +368,4 @@ func (s *engineStore) figures() error {
 		}
 	}
 	return nil
-}
-
-func instant(ms *int64) kpi.Instant {
-	if ms == nil {
-		return kpi.Instant{}
-	}
-	return kpi.At(*ms)
 }
