@@ -57,6 +57,8 @@ func (d *desk) PutNote(peer crdt.Device, name string, value []byte) error {
 	return nil
 }
 
+func (*desk) DeferNote(crdt.Device, string, []byte) bool { return false }
+
 func newDesk(t testing.TB, name string, role identity.Role, scopes ...crdt.Scope) *desk {
 	t.Helper()
 	if len(scopes) == 0 {

@@ -11,11 +11,13 @@ import (
 	"github.com/vungxa/vungxa/sync/bundle"
 	"github.com/vungxa/vungxa/sync/identity"
 	"github.com/vungxa/vungxa/sync/reconcile"
+	"github.com/vungxa/vungxa/sync/replica"
 )
 
 // shelf is the attachments of a desk: the entries of every segment point to all of them
 // that are named, and those of a desk that has read one to none before.
 type shelf struct {
+	replica.NoFiles
 	desk   *desk
 	named  []string
 	held   map[[32]byte][]byte
@@ -44,6 +46,10 @@ func (s *shelf) Named(*wire.Segment) (all [][32]byte, err error) {
 func (s *shelf) Have(h [32]byte) (uint64, bool, error) {
 	_, whole := s.held[h]
 	return uint64(len(s.part[h])), whole, nil
+}
+
+func (s *shelf) LacksForBundle(scopes []crdt.Scope, except map[[32]byte]bool) (*reconcile.Content, error) {
+	return s.Lacks(scopes, except)
 }
 
 func (s *shelf) Lacks(_ []crdt.Scope, except map[[32]byte]bool) (*reconcile.Content, error) {

@@ -7,17 +7,6 @@ import (
 	"github.com/vungxa/vungxa/sync/reconcile"
 )
 
-// Arrivals is an optional extension of Files that tracks which attachments have reached the province. Without it, a
-// node neither asks nor answers that question.
-type Arrivals interface {
-	// Unsure returns up to most attachments of these scopes' records that the province isn't known to have.
-	Unsure(scopes []crdt.Scope, most int) ([][32]byte, error)
-	// There returns those of hashes that belong to these scopes' records and that the province is known to have.
-	There(scopes []crdt.Scope, hashes [][32]byte) ([][32]byte, error)
-	// Arrived records that the province has these attachments.
-	Arrived(hashes [][32]byte) error
-}
-
 // mostUnsure is the most attachments for which a session asks at a time whether they have reached the province.
 const mostUnsure = 256
 
@@ -29,9 +18,9 @@ func (d *drive) shared() []crdt.Scope {
 
 // wonder has the session ask the peer which attachments have reached the province, and report those in came that have.
 func (d *drive) wonder(came [][32]byte) error {
-	files, knows := d.r.cfg.Files.(Arrivals)
+	files := d.r.cfg.Files
 	scopes := d.shared()
-	if !knows || len(scopes) == 0 || d.p.Terms.RecordsOnly {
+	if files == nil || len(scopes) == 0 || d.p.Terms.RecordsOnly {
 		return nil
 	}
 	unsure, err := files.Unsure(scopes, mostUnsure)
@@ -47,8 +36,8 @@ func (d *drive) wonder(came [][32]byte) error {
 // whereabouts adds questions and answers about which attachments have reached the province to a bundle. It does so only
 // in the first part of a bundle for a single reader.
 func (r *Replica) whereabouts(o Order, w *reconcile.Writing) (err error) {
-	files, knows := r.cfg.Files.(Arrivals)
-	if !knows || o.From != nil || len(o.To) != 1 {
+	files := r.cfg.Files
+	if files == nil || o.From != nil || len(o.To) != 1 {
 		return nil
 	}
 	scopes := r.readBy(o.To[0])
@@ -61,18 +50,18 @@ func (r *Replica) whereabouts(o Order, w *reconcile.Writing) (err error) {
 
 // arrived carries out a session's requests to look up, or to record, which attachments have reached the province.
 func (d *drive) arrived(a reconcile.Action) {
-	files, knows := d.r.cfg.Files.(Arrivals)
+	files := d.r.cfg.Files
 	switch a := a.(type) {
 	case reconcile.Tell:
 		var there [][32]byte
 		var err error
-		if knows {
+		if files != nil {
 			there, err = files.There(a.Scopes, a.Hashes)
 		}
 		d.answer(err, func() { d.s.Told(there) })
 	case reconcile.Note:
 		var err error
-		if knows {
+		if files != nil {
 			if err = files.Arrived(a.Hashes); err == nil {
 				d.r.fetching.tell(a.Hashes)
 			}

@@ -14,6 +14,7 @@ import (
 
 // minded is a shelf that knows what the province holds.
 type minded struct {
+	replica.NoFiles
 	province bool
 
 	mu    sync.Mutex // guards what follows

@@ -8,16 +8,6 @@ import (
 	"github.com/vungxa/vungxa/sync/reconcile"
 )
 
-// Parcels is an optional extension of Files for attachments in bundles. Without it, a node's bundles neither export nor
-// import attachments.
-type Parcels interface {
-	Files
-	// Named returns the attachments that a segment's entries refer to.
-	Named(seg *wire.Segment) ([][32]byte, error)
-	// Have returns how many bytes of an attachment are stored, and whether it is complete.
-	Have(hash [32]byte) (bytes uint64, whole bool, err error)
-}
-
 // owed is an attachment that must still be sent to a device, although its entries may have been.
 type owed struct {
 	_     struct{} `cbor:",toarray"`
@@ -36,15 +26,14 @@ const (
 
 // parcel collects the attachments for one bundle.
 type parcel struct {
-	files Parcels // nil: none
+	files Files // nil: none
 	o     Order
 	first []reconcile.Content
 	r     *Replica
 }
 
 func newParcel(r *Replica, o Order) *parcel {
-	files, _ := r.cfg.Files.(Parcels)
-	return &parcel{files: files, o: o, first: o.Enclosed, r: r}
+	return &parcel{files: r.cfg.Files, o: o, first: o.Enclosed, r: r}
 }
 
 // owed queues the attachments owed to a reader. With Order.After, they continue where the previous drive ended.
@@ -67,11 +56,10 @@ func (p *parcel) owed(all []owed) {
 // waiting queues the attachments that are kept off the connection to a reader. Their entries have gone that way, so
 // nothing else would bring them into the bundle.
 func (p *parcel) waiting(reader crdt.Device) error {
-	files, knows := p.files.(Arrivals)
-	if !knows || p.o.From != nil || p.o.After || !p.r.filesWait(reader) {
+	if p.files == nil || p.o.From != nil || p.o.After || !p.r.filesWait(reader) {
 		return nil
 	}
-	hashes, err := files.Unsure(p.r.readBy(reader), maxOwed)
+	hashes, err := p.files.Unsure(p.r.readBy(reader), maxOwed)
 	for _, hash := range hashes {
 		p.first = append(p.first, reconcile.Content{Hash: hash})
 	}
@@ -80,12 +68,6 @@ func (p *parcel) waiting(reader crdt.Device) error {
 
 // mostAsked is how many attachments one reader is asked for at a time.
 const mostAsked = 64
-
-// bundleOrder is an optional extension of Parcels, for files that must be among the few that a bundle asks for.
-type bundleOrder interface {
-	// LacksForBundle is like Lacks, but returns those files first.
-	LacksForBundle(scopes []crdt.Scope, except map[[32]byte]bool) (*reconcile.Content, error)
-}
 
 // lacked returns the attachments to request, in the first part of a bundle with a single reader.
 func (p *parcel) lacked() (all []reconcile.Content, err error) {
@@ -96,13 +78,9 @@ func (p *parcel) lacked() (all []reconcile.Content, err error) {
 	if len(scopes) == 0 {
 		return nil, nil
 	}
-	lacks := p.files.Lacks
-	if ordered, ok := p.files.(bundleOrder); ok {
-		lacks = ordered.LacksForBundle
-	}
 	except := map[[32]byte]bool{}
 	for len(all) < mostAsked {
-		c, err := lacks(scopes, except)
+		c, err := p.files.LacksForBundle(scopes, except)
 		if err != nil || c == nil {
 			return all, err
 		}
@@ -120,8 +98,8 @@ func (r *Replica) readBy(d crdt.Device) []crdt.Scope {
 
 // enclose adds a segment's attachments to the bundle being written. It does nothing in a network session.
 func (d *drive) enclose(seg *wire.Segment) error {
-	files, carries := d.r.cfg.Files.(Parcels)
-	if !d.alone || !carries || seg == nil {
+	files := d.r.cfg.Files
+	if !d.alone || files == nil || seg == nil {
 		return nil
 	}
 	named, err := files.Named(seg)
@@ -133,8 +111,8 @@ func (d *drive) enclose(seg *wire.Segment) error {
 
 // keepEnclosed stores a piece of an attachment that came in a bundle, skipping the bytes that are already here.
 func (d *drive) keepEnclosed(a reconcile.Append) error {
-	files, carries := d.r.cfg.Files.(Parcels)
-	if !carries {
+	files := d.r.cfg.Files
+	if files == nil {
 		return reconcile.Refuse(reconcile.Unavailable, "attachments")
 	}
 	a, err := unstored(files, a)
@@ -156,7 +134,7 @@ func (d *drive) keepEnclosed(a reconcile.Append) error {
 }
 
 // unstored returns the part of a piece that isn't stored yet.
-func unstored(files Parcels, a reconcile.Append) (reconcile.Append, error) {
+func unstored(files Files, a reconcile.Append) (reconcile.Append, error) {
 	have, whole, err := files.Have(a.Hash)
 	switch {
 	case err != nil || whole || a.Offset+uint64(len(a.Bytes)) <= have:

@@ -7,7 +7,6 @@ import (
 	"testing/synctest"
 	"time"
 
-	"github.com/vungxa/vungxa/crdt/wire"
 	"github.com/vungxa/vungxa/sync/reconcile"
 )
 
@@ -19,8 +18,6 @@ type oneFile struct {
 	stored []byte
 	open   chan struct{}
 }
-
-func (*oneFile) Named(*wire.Segment) ([][32]byte, error) { return nil, nil }
 
 func (f *oneFile) Have([32]byte) (uint64, bool, error) {
 	return uint64(len(f.stored)), len(f.stored) == len(enclosedText), nil

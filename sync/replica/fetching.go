@@ -8,12 +8,13 @@ import (
 	"time"
 
 	"github.com/vungxa/vungxa/crdt"
+	"github.com/vungxa/vungxa/crdt/wire"
 	"github.com/vungxa/vungxa/sync/reconcile"
 )
 
-// Files is a node's store of attachments. Its methods are called concurrently, but never with two pieces of one
+// Attachments is a node's store of attachments. Its methods are called concurrently, but never with two pieces of one
 // attachment.
-type Files interface {
+type Attachments interface {
 	// Lacks returns a missing attachment that records of these scopes refer to and that isn't in except, or nil.
 	Lacks(scopes []crdt.Scope, except map[[32]byte]bool) (*reconcile.Content, error)
 	// Piece returns up to most bytes of an attachment from offset, and its total size. It returns no bytes if the
@@ -22,6 +23,24 @@ type Files interface {
 	// Append stores an attachment's next piece. After the last, it checks the hash and makes the attachment durable.
 	// A *reconcile.Refusal refuses the piece without ending the session.
 	Append(hash [32]byte, offset, total uint64, b []byte) error
+	// Have returns how many bytes of an attachment are stored, and whether it is complete.
+	Have(hash [32]byte) (bytes uint64, whole bool, err error)
+
+	// Unsure returns up to most attachments of these scopes' records that the province isn't known to have.
+	Unsure(scopes []crdt.Scope, most int) ([][32]byte, error)
+	// There returns those of hashes that belong to these scopes' records and that the province is known to have.
+	There(scopes []crdt.Scope, hashes [][32]byte) ([][32]byte, error)
+	// Arrived records that the province has these attachments.
+	Arrived(hashes [][32]byte) error
+}
+
+// Files is every file that a node syncs: its attachments, and others that travel like them.
+type Files interface {
+	Attachments
+	// Named returns the files that a segment's entries refer to.
+	Named(seg *wire.Segment) ([][32]byte, error)
+	// LacksForBundle is like Lacks, but begins with the files that must be among the few that a bundle asks for.
+	LacksForBundle(scopes []crdt.Scope, except map[[32]byte]bool) (*reconcile.Content, error)
 }
 
 // maxFetching is how many sessions fetch attachments at a time. One that has had no piece for fetchPatience may be
@@ -112,7 +131,7 @@ func (f *fetching) wake(but *drive) {
 
 // claim picks a missing attachment that no other session is fetching, and reserves it for session d. It returns nil if
 // there is none, or if maxFetching others are fetching.
-func (f *fetching) claim(d *drive, files Files, a reconcile.Seek) (*reconcile.Content, error) {
+func (f *fetching) claim(d *drive, files Attachments, a reconcile.Seek) (*reconcile.Content, error) {
 	f.mu.Lock()
 	defer f.mu.Unlock()
 	f.drop(d, a.Coming...)
@@ -150,7 +169,7 @@ func (f *fetching) claim(d *drive, files Files, a reconcile.Seek) (*reconcile.Co
 }
 
 // append stores a piece of an attachment that the session has claimed, and updates the claim by the result.
-func (f *fetching) append(d *drive, files Files, a reconcile.Append) error {
+func (f *fetching) append(d *drive, files Attachments, a reconcile.Append) error {
 	f.mu.Lock()
 	defer f.mu.Unlock()
 	f.renew(d, a.Hash)
@@ -183,7 +202,7 @@ func (f *fetching) append(d *drive, files Files, a reconcile.Append) error {
 }
 
 // store stores a piece. The caller holds mu, which is released meanwhile.
-func (f *fetching) store(files Files, a reconcile.Append) error {
+func (f *fetching) store(files Attachments, a reconcile.Append) error {
 	f.storing[a.Hash] = true
 	f.mu.Unlock()
 	defer func() {
@@ -231,13 +250,13 @@ func (f *fetching) came(d *drive) [][32]byte {
 func (d *drive) content(a reconcile.Action) {
 	files := d.r.cfg.Files
 	if files == nil || d.p.Terms.RecordsOnly {
-		files = noFiles{}
+		files = NoFiles{}
 	}
 	d.pauseFiles()
 	switch a := a.(type) {
 	case reconcile.Seek:
 		if d.s.ContentPaused() {
-			files = noFiles{} // Claiming nothing releases the session's ended attachments to others.
+			files = NoFiles{} // Claiming nothing releases the session's ended attachments to others.
 		}
 		wanted, err := d.r.fetching.claim(d, files, a)
 		d.answer(err, func() { d.s.Sought(wanted) })
@@ -280,11 +299,20 @@ func (d *drive) moreContent() {
 	}
 }
 
-// noFiles is the Files of a node that keeps no attachments: it wants none, serves none, and refuses any piece.
-type noFiles struct{}
+// NoFiles is the Files of a node that keeps no attachments: it wants none, serves none, and refuses any piece.
+type NoFiles struct{}
 
-func (noFiles) Lacks([]crdt.Scope, map[[32]byte]bool) (*reconcile.Content, error) { return nil, nil }
-func (noFiles) Piece([]crdt.Scope, [32]byte, uint64, int) ([]byte, uint64, error) { return nil, 0, nil }
-func (noFiles) Append([32]byte, uint64, uint64, []byte) error {
+func (NoFiles) Lacks([]crdt.Scope, map[[32]byte]bool) (*reconcile.Content, error) { return nil, nil }
+func (NoFiles) Piece([]crdt.Scope, [32]byte, uint64, int) ([]byte, uint64, error) { return nil, 0, nil }
+func (NoFiles) Append([32]byte, uint64, uint64, []byte) error {
 	return reconcile.Refuse(reconcile.Missing, "attachments")
+}
+
+func (NoFiles) Have([32]byte) (uint64, bool, error)                { return 0, false, nil }
+func (NoFiles) Unsure([]crdt.Scope, int) ([][32]byte, error)       { return nil, nil }
+func (NoFiles) There([]crdt.Scope, [][32]byte) ([][32]byte, error) { return nil, nil }
+func (NoFiles) Arrived([][32]byte) error                           { return nil }
+func (NoFiles) Named(*wire.Segment) ([][32]byte, error)            { return nil, nil }
+func (NoFiles) LacksForBundle([]crdt.Scope, map[[32]byte]bool) (*reconcile.Content, error) {
+	return nil, nil
 }

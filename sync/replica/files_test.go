@@ -12,10 +12,12 @@ import (
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/crdt/wire"
 	"github.com/vungxa/vungxa/sync/reconcile"
+	"github.com/vungxa/vungxa/sync/replica"
 )
 
 // shelf is the attachments of a station.
 type shelf struct {
+	replica.NoFiles
 	wanted [][32]byte
 	held   map[[32]byte][]byte
 	part   map[[32]byte][]byte

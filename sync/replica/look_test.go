@@ -15,7 +15,7 @@ type busy struct {
 	changed chan struct{}
 }
 
-func (b *busy) Changed() <-chan struct{}                         { return b.changed }
+func (b *busy) ChangedIn(...crdt.Scope) <-chan struct{}          { return b.changed }
 func (b *busy) Receipts(crdt.Scope) ([]*identity.Receipt, error) { return nil, nil }
 
 func (b *busy) Heads(scope crdt.Scope) (map[crdt.LogID]crdt.Head, error) {

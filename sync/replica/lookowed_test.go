@@ -18,7 +18,7 @@ type receiptLog struct {
 	discards bool // it prefers the receipt that it had
 }
 
-func (l *receiptLog) Changed() <-chan struct{}                         { return l.changed }
+func (l *receiptLog) ChangedIn(...crdt.Scope) <-chan struct{}          { return l.changed }
 func (l *receiptLog) Receipts(crdt.Scope) ([]*identity.Receipt, error) { return l.receipts, nil }
 
 func (l *receiptLog) Heads(crdt.Scope) (map[crdt.LogID]crdt.Head, error) {

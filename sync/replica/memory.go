@@ -108,7 +108,7 @@ func (d *drive) rememberLater(m *reconcile.Memory) error {
 		return nil
 	}
 	d.kept, d.deferred = b, false
-	if notes, ok := d.r.cfg.Notes.(DeferredNotes); ok {
+	if notes := d.r.cfg.Notes; notes != nil {
 		d.lease.use(func() { d.deferred = notes.DeferNote(d.p.Device, noteMemory, b) })
 	}
 	if d.deferred {

@@ -48,16 +48,10 @@ type Log interface {
 	// for a person.
 	GiveWay(segment *wire.Segment) error
 
-	// Changed returns a channel that is closed at the next change of heads or receipts, before the call that made the
-	// change returns. Until then it returns the same channel. To miss no change, call it before reading.
-	Changed() <-chan struct{}
-}
-
-// ScopedLog is a Log that knows which scopes a change concerns. With one, a save at a province wakes only the sessions
-// of its own commune, and only that scope is read again.
-type ScopedLog interface {
-	// ChangedIn is like Changed, but may ignore changes in other scopes. It also reports their checkpoints, because a
-	// revocation in any scope ends a device's session.
+	// ChangedIn returns a channel that is closed at the next change of heads or receipts in one of the scopes, before
+	// the call that made the change returns. Until then it returns the same channel. To miss no change, call it before
+	// reading. It may ignore changes in other scopes, so that a save at a province wakes only the sessions of its own
+	// commune, but not their checkpoints, because a revocation in any scope ends a device's session.
 	ChangedIn(scopes ...crdt.Scope) <-chan struct{}
 }
 
@@ -84,12 +78,8 @@ type Notes interface {
 	// PutNote replaces a note, durably and encrypted; an empty value deletes it. A value has at most a little over 1
 	// MiB, and there are at most eight names.
 	PutNote(peer crdt.Device, name string, value []byte) error
-}
-
-// DeferredNotes are Notes that can write a note along with the next transaction, which saves a disk sync of its own.
-type DeferredNotes interface {
-	// DeferNote keeps a note for the next transaction, or returns false if PutNote has to be used. Until it is written,
-	// Note returns the former one. A later PutNote or DeferNote replaces it.
+	// DeferNote keeps a note for the next transaction, which saves a disk sync, or returns false if PutNote has to be
+	// used. Until it is written, Note returns the former one. A later PutNote or DeferNote replaces it.
 	DeferNote(peer crdt.Device, name string, value []byte) bool
 }
 

@@ -9,7 +9,7 @@ import (
 )
 
 // wanting is a place that lacks one attachment, and takes every piece of it.
-type wanting struct{ Files }
+type wanting struct{ NoFiles }
 
 func (wanting) Lacks(_ []crdt.Scope, except map[[32]byte]bool) (*reconcile.Content, error) {
 	if except[[32]byte{1}] {

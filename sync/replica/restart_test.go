@@ -63,6 +63,8 @@ func (n slowNotes) PutNote(peer crdt.Device, name string, value []byte) error {
 	return n.Notes.PutNote(peer, name, value)
 }
 
+func (slowNotes) DeferNote(crdt.Device, string, []byte) bool { return false }
+
 // busyProvince returns a box that calls a busy hub. Each has saves that the other lacks.
 func busyProvince(t *testing.T) (box, hub *station) {
 	net := newNetwork()

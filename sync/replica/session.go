@@ -514,7 +514,7 @@ func (d *drive) refresh(ctx context.Context) {
 	if _, known := d.s.Peer(); known && !d.alone {
 		scopes = d.s.Scopes()
 		if d.betweenMembers() { // A member's own saves, which go to its first scope, reach Raft by these sessions.
-			d.urgent = d.r.changedIn(d.r.cfg.Scopes[0])
+			d.urgent = d.r.cfg.Log.ChangedIn(d.r.cfg.Scopes[0])
 		}
 	}
 	seen, err := d.r.lookAt(ctx, scopes)

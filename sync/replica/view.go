@@ -24,14 +24,6 @@ type cachedScope struct {
 	owed    []identity.LogHead // what this node has yet to sign a receipt for; nil if nothing
 }
 
-// changedIn returns a channel that is closed at the next change in one of the scopes, or earlier.
-func (r *Replica) changedIn(scopes ...crdt.Scope) <-chan struct{} {
-	if log, ok := r.cfg.Log.(ScopedLog); ok {
-		return log.ChangedIn(scopes...)
-	}
-	return r.cfg.Log.Changed()
-}
-
 // look returns the heads and receipts held in all of this node's scopes, after signing any receipts that it owes.
 func (r *Replica) look(ctx context.Context) (snapshot, error) { return r.lookAt(ctx, r.cfg.Scopes) }
 
@@ -61,7 +53,7 @@ func (r *Replica) lookAt(ctx context.Context, scopes []crdt.Scope) (snapshot, er
 type owing map[crdt.Scope][]identity.LogHead
 
 func (r *Replica) readView(scopes []crdt.Scope) (snapshot, owing, error) {
-	s, owed := snapshot{view: make(reconcile.View, len(scopes)), changed: r.changedIn(scopes...)}, owing{}
+	s, owed := snapshot{view: make(reconcile.View, len(scopes)), changed: r.cfg.Log.ChangedIn(scopes...)}, owing{}
 	s.forks = r.forks.Load()
 	var writes crdt.Incarnation
 	if r.cfg.Incarnation != nil {
@@ -102,7 +94,7 @@ func (r *Replica) isCurrent(scope crdt.Scope, c *cachedScope, writes crdt.Incarn
 }
 
 func (r *Replica) readScope(scope crdt.Scope, writes crdt.Incarnation) (_ *cachedScope, err error) {
-	c := &cachedScope{changed: r.changedIn(scope), Holding: reconcile.Holding{Writes: writes}}
+	c := &cachedScope{changed: r.cfg.Log.ChangedIn(scope), Holding: reconcile.Holding{Writes: writes}}
 	if c.Heads, err = r.cfg.Log.Heads(scope); err != nil {
 		return nil, err
 	}

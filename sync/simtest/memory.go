@@ -68,6 +68,8 @@ func (s *memory) PutNote(peer crdt.Device, name string, value []byte) error {
 	return nil
 }
 
+func (*memory) DeferNote(crdt.Device, string, []byte) bool { return false }
+
 // Ingest verifies and stores segments. Receiving more of its own log than it has means that an old disk was restored,
 // so it begins a new incarnation.
 func (s *memory) Ingest(ctx context.Context, segments []*wire.Segment) error {

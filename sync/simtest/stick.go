@@ -266,6 +266,9 @@ func (p *power) PutNote(peer crdt.Device, name string, value []byte) error {
 	return p.write(func() error { return p.Store.PutNote(peer, name, value) })
 }
 
+// DeferNote declines, so that the power can fail at every note.
+func (*power) DeferNote(crdt.Device, string, []byte) bool { return false }
+
 // deaf is a replica.Hear that does nothing, since histories don't check times of contact.
 type deaf struct{}
 

@@ -156,6 +156,8 @@ func (s *station) PutNote(peer crdt.Device, name string, value []byte) error {
 	return nil
 }
 
+func (*station) DeferNote(crdt.Device, string, []byte) bool { return false }
+
 func (s *station) Heard(crdt.Device, int64) {}
 
 // newStation is a node whose certificate names a Noise key.

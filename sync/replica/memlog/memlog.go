@@ -433,6 +433,9 @@ func (n *Node) Sign(_ context.Context, scope crdt.Scope, heads []identity.LogHea
 	return r, r.Sign(n.sign)
 }
 
+// ChangedIn is like Changed, whatever the scopes.
+func (n *Node) ChangedIn(...crdt.Scope) <-chan struct{} { return n.Changed() }
+
 // Changed returns a channel that is closed at the next change to what the node stores.
 func (n *Node) Changed() <-chan struct{} {
 	n.mu.Lock()

@@ -70,20 +70,14 @@ func (t *Transfer) Awaits() (bool, error) {
 
 func metered(p home.Peer) bool { return p.Terms != nil && p.Terms.KiB > 0 }
 
-// Attachments are a node's attachments, as syncing sees them.
-type Attachments interface {
-	replica.Files
-	replica.Arrivals
-	// Have returns how many bytes of a file are stored, and whether that is all of it.
-	Have(hash [32]byte) (bytes uint64, whole bool, err error)
-}
-
 // Beside returns the files that a node syncs: its attachments first, and then the parts of releases. An error with a
 // part is only logged, so that it holds up nothing else.
-func (t *Transfer) Beside(attachments Attachments) replica.Parcels { return files{attachments, t} }
+func (t *Transfer) Beside(attachments replica.Attachments) replica.Files {
+	return files{attachments, t}
+}
 
 type files struct {
-	Attachments
+	replica.Attachments
 	*Transfer
 }
 
@@ -167,7 +161,7 @@ func (f files) incomingPart(hash [32]byte) (update.Part, bool) {
 	return p, !attached || stored
 }
 
-// Have implements [replica.Parcels].
+// Have implements [replica.Files].
 func (f files) Have(hash [32]byte) (uint64, bool, error) {
 	p, ok := f.incomingPart(hash)
 	if !ok {
@@ -178,7 +172,7 @@ func (f files) Have(hash [32]byte) (uint64, bool, error) {
 	return uint64(have), have == p.Size, nil
 }
 
-// Named implements [replica.Parcels].
+// Named implements [replica.Files].
 func (f files) Named(segment *wire.Segment) (hashes [][32]byte, err error) {
 	entries, err := segment.Open()
 	for _, entry := range entries {

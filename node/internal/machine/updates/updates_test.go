@@ -52,7 +52,7 @@ func newRelease(t *testing.T) (Request, update.Part) {
 }
 
 // noAttachments are those of a node that has none.
-type noAttachments struct{ Attachments }
+type noAttachments struct{ replica.Attachments }
 
 func (noAttachments) Have([32]byte) (uint64, bool, error) { return 0, false, nil }
 func (noAttachments) Lacks([]crdt.Scope, map[[32]byte]bool) (*reconcile.Content, error) {
@@ -67,7 +67,7 @@ type machine struct {
 	*testing.T
 	engine   *engine.Bare
 	transfer *Transfer
-	files    replica.Parcels
+	files    replica.Files
 	console  Console
 	audited  []string
 	actors   []string
@@ -289,7 +289,7 @@ func TestProgramOnTrialHasToServeAPageWithItsScript(t *testing.T) {
 }
 
 // endlessAttachments are those of a node that always lacks another.
-type endlessAttachments struct{ Attachments }
+type endlessAttachments struct{ replica.Attachments }
 
 func (endlessAttachments) Lacks([]crdt.Scope, map[[32]byte]bool) (*reconcile.Content, error) {
 	return &reconcile.Content{}, nil

@@ -20,7 +20,7 @@ import (
 	"github.com/vungxa/vungxa/sync/reconcile"
 )
 
-// Files implements replica.Files and replica.Arrivals.
+// Files implements replica.Attachments.
 type Files struct {
 	Attachments *attach.Store
 	// Engine is a function because the engine may already erase attachments while it is being opened.

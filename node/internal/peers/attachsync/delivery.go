@@ -10,7 +10,7 @@ import (
 // members about that in the same way as an office asks its province. With an object store, a server confirms only what
 // the bucket has.
 
-// Unsure implements replica.Arrivals.
+// Unsure implements replica.Attachments.
 func (f *Files) Unsure(scopes []crdt.Scope, most int) (all [][32]byte, err error) {
 	if shared, err := f.sharedByBucket(scopes); err != nil || shared {
 		return nil, err
@@ -43,7 +43,7 @@ func (f *Files) onlyHere(scopes []crdt.Scope, most int) (all [][32]byte, err err
 	return all, err
 }
 
-// There implements replica.Arrivals.
+// There implements replica.Attachments.
 func (f *Files) There(scopes []crdt.Scope, hashes [][32]byte) (there [][32]byte, err error) {
 	for _, h := range hashes {
 		known, err := f.AtProvince(scopes, h)
@@ -82,7 +82,7 @@ func (f *Files) AtProvince(scopes []crdt.Scope, h attach.Hash) (bool, error) {
 	return f.Engine().AtProvince(scopes, h)
 }
 
-// Arrived implements replica.Arrivals.
+// Arrived implements replica.Attachments.
 func (f *Files) Arrived(hashes [][32]byte) error {
 	all := make([]attach.Hash, len(hashes))
 	for i, h := range hashes {
