@@ -447,3 +447,18 @@ func TestDiffers(t *testing.T) {
 		}
 	}
 }
+
+// Reading reports whether applying the checkpoint may change a cell's earlier reading. It complements Cell: if
+// something is hidden, a reading can contain superseded writes, of which the cell keeps only the positions.
+func (r Reach) Reading(before Reading) bool {
+	return slices.ContainsFunc(before.Siblings, func(s Sibling) bool { return r.write(s.Write) }) ||
+		slices.ContainsFunc(before.Hidden, func(h Hidden) bool { return r.write(h.Write) })
+}
+
+// Differs reports whether two readings of one cell differ in their value, their siblings or their need for review.
+func (r Reading) Differs(s Reading) bool {
+	return r.Conflict != s.Conflict || r.Review != s.Review || r.Provisional != s.Provisional ||
+		!slices.EqualFunc(r.Siblings, s.Siblings, func(a, b Sibling) bool {
+			return a.Dot == b.Dot && a.Time.Suspect == b.Time.Suspect && a.Rests == b.Rests
+		})
+}

@@ -165,3 +165,7 @@ func (e *Entry) Makes(i int) bool {
 	}
 	return op.Record.Dot.Log == e.Log && op.Record.Dot.Seq == e.Seq
 }
+
+func coversAll(ps, of []Pos) bool {
+	return !slices.ContainsFunc(of, func(p Pos) bool { return !Covers(ps, p) })
+}

@@ -170,13 +170,6 @@ func (r Reach) Cell(c Cell) bool {
 		})
 }
 
-// Reading reports whether applying the checkpoint may change a cell's earlier reading. It complements Cell: if
-// something is hidden, a reading can contain superseded writes, of which the cell keeps only the positions.
-func (r Reach) Reading(before Reading) bool {
-	return slices.ContainsFunc(before.Siblings, func(s Sibling) bool { return r.write(s.Write) }) ||
-		slices.ContainsFunc(before.Hidden, func(h Hidden) bool { return r.write(h.Write) })
-}
-
 func (r Reach) write(w Write) bool {
 	claim := w.Stamp.Millis()
 	return slices.Contains(r.Cited, w.Cite) || claim > r.UnwitnessedMS[0] && claim <= r.UnwitnessedMS[1] ||
@@ -192,13 +185,5 @@ func (r Reach) past(p Pos) bool {
 	return slices.ContainsFunc(r.Writes, func(in Range) bool { return in.Log == p.Log && in.From <= p.Seq }) ||
 		slices.ContainsFunc(r.Subjects, func(s Subject) bool {
 			return s.Kind != SubjectDevice || s.Device == p.Log.Device
-		})
-}
-
-// Differs reports whether two readings of one cell differ in their value, their siblings or their need for review.
-func (r Reading) Differs(s Reading) bool {
-	return r.Conflict != s.Conflict || r.Review != s.Review || r.Provisional != s.Provisional ||
-		!slices.EqualFunc(r.Siblings, s.Siblings, func(a, b Sibling) bool {
-			return a.Dot == b.Dot && a.Time.Suspect == b.Time.Suspect && a.Rests == b.Rests
 		})
 }

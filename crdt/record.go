@@ -190,16 +190,6 @@ func (c Cell) Known() []Pos {
 	return known
 }
 
-// Conflict reports whether the cell has concurrent writes with different values.
-func (c Cell) Conflict() bool {
-	for _, w := range c.Writes {
-		if !bytes.Equal(w.Value, c.Writes[0].Value) {
-			return true
-		}
-	}
-	return false
-}
-
 // Known returns, for each log, the highest seq that a reader of the whole record has seen.
 func (r *Record) Known() []Pos {
 	var known []Pos

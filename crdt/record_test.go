@@ -177,11 +177,11 @@ func TestEqualValuesAreNoConflict(t *testing.T) {
 	a, b := newReplica(0), newReplica(1)
 	a.write(1, 7, 10, nil)
 	a.receive(b.write(1, 7, 20, nil))
-	if c := a.record.Cells[1]; len(c.Writes) != 2 || c.Conflict() {
-		t.Errorf("two equal writes: %d stand, conflict %v", len(c.Writes), c.Conflict())
+	if c := a.record.Cells[1]; len(c.Writes) != 2 || differ(c) {
+		t.Errorf("two equal writes: %d stand, conflict %v", len(c.Writes), differ(c))
 	}
 	a.receive(b.write(1, 8, 30, nil))
-	if !a.record.Cells[1].Conflict() {
+	if !differ(a.record.Cells[1]) {
 		t.Error("different values and no conflict")
 	}
 }
@@ -342,7 +342,7 @@ func TestValidateAccepts(t *testing.T) {
 		"two elements":        func(e *Entry) { setOp(e, []byte{1}); second(e); e.Ops[1].Field, e.Ops[1].Elem = 1, []byte{2} },
 		"the longest element": func(e *Entry) { setOp(e, make([]byte, MaxElem)) },
 		"a deletion":          func(e *Entry) { e.Ops[0].Field, e.Ops[0].Value = FieldExistence, []byte{False} },
-		"same as":             func(e *Entry) { setOp(e, SameAsElem(other)); e.Ops[0].Field = SameAs },
+		"same as":             func(e *Entry) { setOp(e, sameAsElem(other)); e.Ops[0].Field = SameAs },
 		"made before":         func(e *Entry) { e.Ops[0].Made = Pos{testLog(0), 1} },
 		"made elsewhere": func(e *Entry) {
 			e.Ops[0].Made = Pos{testLog(2), 7}
@@ -453,4 +453,9 @@ func TestErasedCreationIsNoDeletion(t *testing.T) {
 	if !r.Compact([]Pos{e.Pos()}) {
 		t.Error("it is forgotten")
 	}
+}
+
+// differ reports whether a cell has concurrent writes with different values.
+func differ(c Cell) bool {
+	return slices.ContainsFunc(c.Writes, func(w Write) bool { return !slices.Equal(w.Value, c.Writes[0].Value) })
 }

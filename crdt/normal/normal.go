@@ -2,9 +2,9 @@
 // haven't disagreed just because one writes "hòa" and the other "hoà", or one leaves a trailing space. The same goes
 // for 1.000.000 and 1 000 000. Such concurrent values are shown as one, and aren't reported as a conflict.
 //
-// Normalisation is applied when values are read, and is never written back. It is versioned: a later version may treat
-// other values as equal without changing stored data. An ambiguous text such as "1.234" stays different, because a
-// person can resolve a false conflict, while a missed one loses a value.
+// Normalisation is applied when values are read, and is never written back. So a later release may treat other values
+// as equal without changing stored data. An ambiguous text such as "1.234" stays different, because a person
+// can resolve a false conflict, while a missed one loses a value.
 package normal
 
 import (
@@ -14,9 +14,6 @@ import (
 
 	"golang.org/x/text/unicode/norm"
 )
-
-// Version is the version of this package's rules for normalising values.
-const Version = 1
 
 // Same reports whether two canonical CBOR values are equal after normalisation.
 func Same(a, b []byte) bool { return bytes.Equal(a, b) || Form(a) == Form(b) }

@@ -2,7 +2,6 @@ package wire
 
 import (
 	"bytes"
-	"crypto/ed25519"
 	"reflect"
 	"testing"
 
@@ -159,19 +158,6 @@ func FuzzDecodeCheckpoint(f *testing.F) {
 	})
 }
 
-func FuzzDecodeAck(f *testing.F) {
-	f.Add(must(EncodeAck(testAck(f))))
-	f.Fuzz(func(t *testing.T, b []byte) {
-		a, err := DecodeAck(b)
-		if err != nil {
-			return
-		}
-		if again, err := EncodeAck(a); err != nil || !bytes.Equal(again, b) {
-			t.Fatalf("accepted, but encodes differently: %v", err)
-		}
-	})
-}
-
 func FuzzCheckValue(f *testing.F) {
 	f.Add([]byte{0x83, 0x01, 0x61, 'x', 0xfb, 0x3f, 0xf1, 0x99, 0x99, 0x99, 0x99, 0x99, 0x9a})
 	f.Fuzz(func(t *testing.T, b []byte) {
@@ -201,21 +187,6 @@ func testCheckpoint() *crdt.Checkpoint {
 		Verdicts: []crdt.Verdict{{Dot: crdt.Dot{Log: a, Seq: 5, Index: 1}, Ruling: crdt.Rejected, Index: 900, Reason: "step-not-allowed"}},
 		Lapsed:   []crdt.Device{{9}},
 	}
-}
-
-func testAck(t testing.TB) *Ack {
-	t.Helper()
-	a, b := testLog(1), testLog(2)
-	b.Scope = "p/04"
-	ack, err := SignAck(crdt.Ack{
-		Device: a.Device, Incarnation: a.Incarnation, Number: 12,
-		Held: []crdt.Pin{{Log: a, Seq: 7, Hash: crdt.Hash{7}}, {Log: b, Seq: 9, Hash: crdt.Hash{9}}},
-		Own:  []crdt.Pin{{Log: a, Seq: 7, Hash: crdt.Hash{7}}},
-	}, func(m []byte) []byte { return ed25519.Sign(sealKey(), m) })
-	if err != nil {
-		t.Fatal(err)
-	}
-	return ack
 }
 
 // testRecord has an assign with a conflict, a set, and a supersession that waits.
@@ -248,37 +219,17 @@ func TestRecordsGoRoundWhole(t *testing.T) {
 	}
 }
 
-func TestAckIsTheDevicesOwn(t *testing.T) {
-	a, err := DecodeAck(must(EncodeAck(testAck(t))))
-	if err != nil {
-		t.Fatal(err)
-	}
-	public := sealKey().Public().(ed25519.PublicKey)
-	if !a.Verify(public) {
-		t.Error("the signature doesn't verify")
-	}
-	for _, key := range []ed25519.PublicKey{nil, public[:31], append(public, 0)} {
-		if a.Verify(key) {
-			t.Errorf("it verifies under a key of %d bytes", len(key))
-		}
-	}
-	a.Held[0].Seq++
-	if a.Verify(public) {
-		t.Error("it verifies with another head")
-	}
-}
-
 // What follows an entry that is held, from anyone: what is read of it is of that
 // log, and goes the way again.
 func FuzzSegmentOnto(f *testing.F) {
 	s := newOffice(1, everyWord).saves(f, 12, anyField)
 	before, rest, salt := cut(f, s, 4)
-	f.Add(must(EncodeSegmentOnto(rest, before)))
+	f.Add(must(new(Codec).EncodeSegmentOnto(rest, before)))
 	bare := *rest
 	bare.Salts = nil
-	f.Add(must(EncodeSegmentOnto(&bare, before)))
+	f.Add(must(new(Codec).EncodeSegmentOnto(&bare, before)))
 	f.Fuzz(func(t *testing.T, b []byte) {
-		got, err := DecodeSegmentOnto(b, before, &salt)
+		got, err := decodeOnto(b, before, &salt)
 		if err != nil {
 			return
 		}
@@ -288,7 +239,7 @@ func FuzzSegmentOnto(f *testing.F) {
 		if _, err := got.Open(); err != nil {
 			return
 		}
-		again, err := DecodeSegmentOnto(must(EncodeSegmentOnto(got, before)), before, &salt)
+		again, err := decodeOnto(must(new(Codec).EncodeSegmentOnto(got, before)), before, &salt)
 		if err != nil || !equalEntries(again.Entries, got.Entries) || again.Seal != got.Seal {
 			t.Fatalf("encoded anew it holds something else: %v", err)
 		}

@@ -19,7 +19,6 @@ var decoders = map[string]func([]byte) error{
 	"record":     func(b []byte) error { _, err := DecodeRecord(b); return err },
 	"positions":  func(b []byte) error { _, err := DecodePositions(b); return err },
 	"checkpoint": func(b []byte) error { _, err := DecodeCheckpoint(b); return err },
-	"ack":        func(b []byte) error { _, err := DecodeAck(b); return err },
 	"value":      CheckValue,
 }
 
@@ -42,7 +41,7 @@ func allocated(f func()) uint64 {
 func TestPromisesAllocateNothing(t *testing.T) {
 	good := map[string][]byte{
 		"entry": encoded(t, fullEntry()), "record": must(EncodeRecord(testRecord())), "checkpoint": must(EncodeCheckpoint(testCheckpoint())),
-		"ack": must(EncodeAck(testAck(t))), "positions": must(EncodePositions([]crdt.Pos{{Log: testLog(1), Seq: 3}})),
+		"positions": must(EncodePositions([]crdt.Pos{{Log: testLog(1), Seq: 3}})),
 	}
 	for name, decode := range decoders {
 		var inputs [][]byte
@@ -149,7 +148,7 @@ func muchFromLittle() []byte {
 func TestOtherFormatsAreRefused(t *testing.T) {
 	for name, b := range map[string][]byte{
 		"entry": encoded(t, fullEntry()), "record": must(EncodeRecord(testRecord())), "checkpoint": must(EncodeCheckpoint(testCheckpoint())),
-		"ack": must(EncodeAck(testAck(t))), "positions": must(EncodePositions(nil)), "segment": promising(codingEntries, nil),
+		"positions": must(EncodePositions(nil)), "segment": promising(codingEntries, nil),
 	} {
 		for format, want := range map[byte]string{0: "trial version", 2: "newer than this program"} {
 			c := bytes.Clone(b)

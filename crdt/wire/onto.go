@@ -28,11 +28,6 @@ var errLongOnto = fmt.Errorf("segment: %w: a long one is never encoded onto an e
 
 // EncodeSegmentOnto is like EncodeSegment, but omits what the reader can take from the entry before the segment. The
 // reader must also have the salt of that entry's span, if the segment has it.
-func EncodeSegmentOnto(s *Segment, before *crdt.Entry) ([]byte, error) {
-	return Codec{}.EncodeSegmentOnto(s, before)
-}
-
-// EncodeSegmentOnto encodes a segment for a reader that has the entry before it. See [EncodeSegmentOnto].
 func (c Codec) EncodeSegmentOnto(s *Segment, before *crdt.Entry) ([]byte, error) {
 	if before.Log != s.Log || before.Seq+1 != s.First {
 		return nil, fmt.Errorf("%w: seq %d after %d", ErrNotOnto, s.First, before.Seq)
@@ -57,12 +52,6 @@ func (c Codec) EncodeSegmentOnto(s *Segment, before *crdt.Entry) ([]byte, error)
 // DecodeSegmentOnto decodes what EncodeSegmentOnto writes, given the previous entry and its span's salt. It returns
 // ErrNotHeld if the salt is needed and nil. If before is on another side of a fork than the sender's entry, all hashes
 // differ and the seal won't verify.
-func DecodeSegmentOnto(b []byte, before *crdt.Entry, salt *Salt) (*Segment, error) {
-	d, err := Codec{}.DecodeSegmentOnto(b, before, salt)
-	return d.Segment, err
-}
-
-// DecodeSegmentOnto decodes a segment that was encoded relative to the entry before it. See [DecodeSegmentOnto].
 func (c Codec) DecodeSegmentOnto(b []byte, before *crdt.Entry, salt *Salt) (Decoded, error) {
 	var w wireOnto
 	if err := Unmarshal(b, MaxSegment, &w); err != nil {

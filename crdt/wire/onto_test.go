@@ -22,27 +22,27 @@ func cut(t testing.TB, s *Segment, n int) (before *crdt.Entry, rest *Segment, sa
 // of another entry.
 func TestSegmentOntoWhatIsHeld(t *testing.T) {
 	before, s, salt := cut(t, newOffice(1, everyWord).saves(t, 4, progress), 1)
-	b, err := EncodeSegmentOnto(s, before)
+	b, err := new(Codec).EncodeSegmentOnto(s, before)
 	if err != nil {
 		t.Fatal(err)
 	}
 	if alone := must(EncodeSegment(s)); len(b) > len(alone)-90 {
 		t.Errorf("%d B, alone %d; want 90 fewer", len(b), len(alone))
 	}
-	got, err := DecodeSegmentOnto(b, before, &salt)
+	got, err := decodeOnto(b, before, &salt)
 	if err != nil || !equalEntries(got.Entries, s.Entries) || got.Seal != s.Seal || got.Salts[Span(s.First)] != salt {
 		t.Errorf("read by who holds it: %v, %+v", err, got)
 	}
-	if _, err := DecodeSegmentOnto(b, before, nil); !errors.Is(err, ErrNotHeld) {
+	if _, err := decodeOnto(b, before, nil); !errors.Is(err, ErrNotHeld) {
 		t.Errorf("read without the salt: %v; want ErrNotHeld", err)
 	}
 	branch := *before
 	branch.Officer = "someone else"
-	other, err := DecodeSegmentOnto(b, &branch, &salt)
+	other, err := decodeOnto(b, &branch, &salt)
 	if err != nil || other.Seal.Hash == s.Seal.Hash {
 		t.Errorf("read on another branch: %v, and the seal is of the same entry", err)
 	}
-	if _, err := EncodeSegmentOnto(s, decoded(t, s)[0]); !errors.Is(err, ErrNotOnto) {
+	if _, err := new(Codec).EncodeSegmentOnto(s, decoded(t, s)[0]); !errors.Is(err, ErrNotOnto) {
 		t.Errorf("after an entry that isn't the one before: %v; want ErrNotOnto", err)
 	}
 }
@@ -61,7 +61,7 @@ func TestSegmentOntoIsLossless(t *testing.T) {
 		n := rapid.IntRange(1, len(s.Entries)-1).Draw(t, "before")
 		before := entries[n-1]
 		rest := &Segment{Log: s.Log, First: s.First + uint64(n), Entries: s.Entries[n:], Seal: s.Seal, Salts: s.Salts}
-		b, err := EncodeSegmentOnto(rest, before)
+		b, err := new(Codec).EncodeSegmentOnto(rest, before)
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -69,7 +69,7 @@ func TestSegmentOntoIsLossless(t *testing.T) {
 		if held, ok := s.Salts[Span(before.Seq)]; ok {
 			salt = &held
 		}
-		got, err := DecodeSegmentOnto(b, before, salt)
+		got, err := decodeOnto(b, before, salt)
 		if err != nil || !equalEntries(got.Entries, rest.Entries) || got.Seal != rest.Seal {
 			t.Fatalf("cut after %d of %d: %v", n, len(s.Entries), err)
 		}
@@ -92,10 +92,15 @@ func TestSegmentOntoBytes(t *testing.T) {
 		sum := 0
 		for seed := range uint64(5) {
 			before, rest, _ := cut(t, newOffice(seed+1, everyWord).saves(t, c.saves+1, c.fields), 1)
-			sum += len(must(EncodeSegmentOnto(rest, before)))
+			sum += len(must(new(Codec).EncodeSegmentOnto(rest, before)))
 		}
 		if sum/5 != c.want {
 			t.Errorf("%d Saves, %s: %d B; want %d", c.saves, c.work, sum/5, c.want)
 		}
 	}
+}
+
+func decodeOnto(b []byte, before *crdt.Entry, salt *Salt) (*Segment, error) {
+	d, err := Codec{}.DecodeSegmentOnto(b, before, salt)
+	return d.Segment, err
 }

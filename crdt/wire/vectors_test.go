@@ -55,9 +55,6 @@ func vectors(t *testing.T) string {
 	checkpoint := must(EncodeCheckpoint(testCheckpoint()))
 	line("checkpoint", checkpoint)
 	hash("checkpoint-hash", CheckpointHash(checkpoint))
-	ack := testAck(t)
-	line("ack", must(EncodeAck(ack)))
-	line("ack-message", must(ack.message()))
 	return b.String()
 }
 
@@ -129,7 +126,7 @@ func ontoVectors(t *testing.T, line func(string, []byte), name string, whole *Se
 	}
 	line(name+"-onto-columns", p.bytes)
 	line(name+"-onto-raw-bits", p.raw)
-	line(name+"-onto", must(EncodeSegmentOnto(s, before)))
+	line(name+"-onto", must(new(Codec).EncodeSegmentOnto(s, before)))
 }
 
 func golden(t *testing.T, name, got string) {

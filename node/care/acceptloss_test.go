@@ -250,7 +250,8 @@ func TestAnEditOfARecordWithoutHistoryReplacesItsValueOnceTheLossIsAccepted(t *t
 		return tx.Records("petitions", func(r *crdt.Record) error {
 			is, _ := r.Existence()
 			if r.EachCell(func(c crdt.Cell) {
-				if c.Conflict() {
+				differs := func(w crdt.Write) bool { return !slices.Equal(w.Value, c.Writes[0].Value) }
+				if slices.ContainsFunc(c.Writes, differs) {
 					t.Errorf("a stored cell has %d writes", len(c.Writes))
 				}
 			}); is == crdt.EditedAfter || (is == crdt.Deleted) != (r.Ref.ID() == ids[1]) {
@@ -265,9 +266,7 @@ func TestAnAcceptedLossEndsInACompactedStore(t *testing.T) {
 	o, peer := newOffice(t), newPeer(t, "peer")
 	ids := o.write("to edit", "to delete", "to erase")
 	push(t, o.Engine, peer)
-	if dropped := o.compactAll(peer); dropped != 2 {
-		t.Fatalf("%d entries were dropped", dropped)
-	}
+	o.compact(2, peer)
 	o.write("lost")
 	for _, text := range []string{"once", "twice"} {
 		for i, id := range ids {

@@ -6,13 +6,13 @@ import (
 	"slices"
 	"strings"
 	"testing"
-	"time"
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/crdt/wire"
 	"github.com/vungxa/vungxa/node/care"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/testkit"
+	"github.com/vungxa/vungxa/node/store"
 )
 
 func TestRepairKeepsEveryVersionOfAnOverfullRecord(t *testing.T) {
@@ -77,9 +77,9 @@ func wantVersions(t *testing.T, e *engine.Engine, id crdt.RecordID, want int) {
 	}
 }
 
-// compactAll drops as many of the entries so far as compaction may, and returns their number. The peers get its
+// compact puts the floor at the head of the office's log and drops the log's oldest n entries. The peers get the
 // checkpoint too.
-func (o *office) compactAll(peers ...*engine.Engine) int {
+func (o *office) compact(n uint64, peers ...*engine.Engine) {
 	c := &crdt.Checkpoint{
 		Scope: testkit.CommuneScope, At: crdt.Cite{Epoch: 1, Index: 1}, TimeMS: testkit.Start.UnixMilli(),
 	}
@@ -89,7 +89,10 @@ func (o *office) compactAll(peers ...*engine.Engine) int {
 	for _, e := range append(peers, o.Engine) {
 		check(o.t, e.ApplyCheckpoint(c, wire.CheckpointHash(testkit.Must(wire.EncodeCheckpoint(c)))))
 	}
-	return testkit.Must(o.Engine.Compact(o.t.Context(), -time.Hour, nil))
+	check(o.t, o.Store.Update(func(tx *store.Tx) error {
+		l := testkit.Must(tx.Log(c.Floor[0].Log))
+		return testkit.DropEntries(tx, &l, n)
+	}))
 }
 
 func TestALargeRecordLosesOnlyTheVersionWhoseEntryIsLost(t *testing.T) {
@@ -102,8 +105,8 @@ func TestALargeRecordLosesOnlyTheVersionWhoseEntryIsLost(t *testing.T) {
 	for _, c := range []struct{ compacted, accepted bool }{{false, false}, {false, true}, {true, false}, {true, true}} {
 		t.Run(fmt.Sprintf("%+v", c), func(t *testing.T) {
 			o := whole.copy(t)
-			if c.compacted && o.compactAll() != 1 {
-				t.Fatal("the entry before the meeting's wasn't dropped")
+			if c.compacted {
+				o.compact(1) // The entry before the meeting's.
 			}
 			o.loseEntries(o.device(), 14, 14) // The record has only a stub of its value.
 			if !c.accepted {

@@ -8,12 +8,9 @@ import (
 	"path/filepath"
 	"slices"
 	"testing"
-	"time"
 
 	"filippo.io/age"
 
-	"github.com/vungxa/vungxa/crdt"
-	"github.com/vungxa/vungxa/crdt/wire"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/care"
 	"github.com/vungxa/vungxa/node/home"
@@ -205,15 +202,7 @@ func TestRepairOfADamagedStoreNamesTheFilesAndTakesTheBackup(t *testing.T) {
 
 func TestRepairKeepsRecordsWhoseEntriesWereCompacted(t *testing.T) {
 	o := newOffice(t)
-	c := &crdt.Checkpoint{
-		Scope: testkit.CommuneScope, At: crdt.Cite{Epoch: 1, Index: 1}, TimeMS: testkit.Start.UnixMilli(),
-	}
-	for log, head := range testkit.Must(o.Engine.Heads(c.Scope)) {
-		testkit.Must(o.Engine.Segment(log, 0, head.Seq)) // This seals the entries, as syncing does.
-		c.Floor = append(c.Floor, crdt.Pos{Log: log, Seq: head.Seq})
-	}
-	check(t, o.Engine.ApplyCheckpoint(c, wire.CheckpointHash(testkit.Must(wire.EncodeCheckpoint(c)))))
-	equal(t, "the entries dropped", testkit.Must(o.Engine.Compact(t.Context(), -time.Hour, nil)), 1)
+	o.compact(1)
 	o.save("second")
 
 	r := testkit.Must(o.repair(t.Context(), care.RepairOrder{}))

@@ -50,9 +50,6 @@ func (d *Daemon) BackupFolder(stick string) string { return d.backups().FolderOn
 // DeviceKeys are the node's keys in the clear.
 func (d *Daemon) DeviceKeys() home.Keys { return d.self.Keys }
 
-// Compact is what is done behind each reading of the store, too.
-func (d *Daemon) Compact(ctx context.Context) error { return d.newMaintenance().Compact(ctx) }
-
 // Collect is what is done behind each reading of the store.
 func (d *Daemon) Collect(ctx context.Context) error {
 	return d.newMaintenance().CollectAttachments(ctx)

@@ -18,6 +18,7 @@ import (
 	"github.com/vungxa/vungxa/node/daemon"
 	"github.com/vungxa/vungxa/node/demo"
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/store"
 )
 
@@ -186,7 +187,7 @@ func TestRepairOfACompactedLog(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	floor := &crdt.Checkpoint{Scope: demo.Scope(), At: crdt.Cite{Epoch: 1, Index: 1}, TimeMS: time.Now().Add(engine.Retention + time.Hour).UnixMilli()}
+	floor := &crdt.Checkpoint{Scope: demo.Scope(), At: crdt.Cite{Epoch: 1, Index: 1}, TimeMS: time.Now().UnixMilli()}
 	for log, head := range heads {
 		floor.Floor = append(floor.Floor, crdt.Pos{Log: log, Seq: head.Seq})
 	}
@@ -194,15 +195,14 @@ func TestRepairOfACompactedLog(t *testing.T) {
 		t.Fatal(err)
 	}
 	save(t, d, 5, 7)
+	for _, p := range floor.Floor {
+		testkit.Check(t, d.Store().Update(func(tx *store.Tx) error {
+			l := testkit.Must(tx.Log(p.Log))
+			return testkit.DropEntries(tx, &l, p.Seq)
+		}))
+	}
 	closed(t, d)
-	later := restOptions()
-	later.Now = func() time.Time { return time.Now().Add(engine.Retention + time.Hour) }
-	if d, err = daemon.OpenOffice(pristine, later); err != nil {
-		t.Fatal(err)
-	}
-	if n, err := d.Engine().Compact(t.Context(), engine.Retention, nil); err != nil || n != 8 {
-		t.Fatalf("%d entries dropped, %v; want the 8 at or below the floor", n, err)
-	}
+	d = office(t, pristine)
 	save(t, d, 7, 9)
 	want := shown(t, d)
 	hash, err := d.Engine().StateHash()
@@ -220,7 +220,7 @@ func TestRepairOfACompactedLog(t *testing.T) {
 			if err := errors.Join(os.CopyFS(dir, os.DirFS(pristine)), harm(filepath.Join(dir, "store"))); err != nil {
 				t.Fatal(err)
 			}
-			done, err := daemon.Repair(t.Context(), dir, care.RepairOrder{}, later)
+			done, err := daemon.Repair(t.Context(), dir, care.RepairOrder{}, restOptions())
 			if err != nil {
 				t.Fatal(err)
 			}

@@ -41,7 +41,7 @@ func (d *Daemon) newMaintenance() *maintenance.Service {
 	}
 	return maintenance.New(maintenance.Config{
 		Env: d.env(), Dir: d.dir, Store: d.store, Attachments: d.attachments, ServerScopes: serverScopes,
-		RetentionDays: int(d.self.Config.RetentionDays), ReturnMemory: d.limitsMemory(), Writable: d.writeLater,
+		ReturnMemory: d.limitsMemory(), Writable: d.writeLater,
 	})
 }
 

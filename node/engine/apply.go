@@ -43,7 +43,7 @@ type touched struct {
 	record        *crdt.Record
 	before, after reading
 	waits         []store.Wait // before
-	gone          bool         // compaction has forgotten it
+	gone          bool         // no write of it is left
 	wasLarge      bool         // before; see store.IsLarge
 	dirty         bool
 }

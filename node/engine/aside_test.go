@@ -3,7 +3,6 @@ package engine
 import (
 	"context"
 	"testing"
-	"time"
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node"
@@ -22,7 +21,6 @@ func TestADamagedRecordIsLeftAside(t *testing.T) {
 	laptop.pull(box)
 	records, floor := box.snapshotOf()
 	laptop.checkpoint((&province{}).floor(box))
-	laptop.now = testNow.Add(Retention + time.Hour)
 	if n := laptop.compact(); n != 2 {
 		t.Fatalf("%d entries dropped; want 2", n)
 	}

@@ -1,13 +1,12 @@
 package engine
 
 import (
-	"context"
 	"errors"
 	"slices"
 	"testing"
-	"time"
 
 	"github.com/vungxa/vungxa/crdt"
+	"github.com/vungxa/vungxa/node/ledger"
 	"github.com/vungxa/vungxa/node/store"
 	"github.com/vungxa/vungxa/sync/identity"
 )
@@ -26,48 +25,79 @@ func (h *province) floor(p *peer) *crdt.Checkpoint {
 	return h.checkpoint(c)
 }
 
-func (p *peer) compact() int {
+// compact makes the store one whose logs begin at the floor, and returns how many entries it dropped. The program reads
+// such stores and never makes one.
+func (p *peer) compact() (dropped int) {
 	p.t.Helper()
-	now := p.nowMS() // the hub's clock goes as p's does
-	n, err := p.compactUntil(context.Background(), nil, func(*crdt.Authority) int64 { return now - Retention.Milliseconds() })
-	if err != nil {
-		p.t.Fatal(err)
+	p.write.Lock()
+	defer p.write.Unlock()
+	for _, floor := range p.authorities()[testScope].Floor {
+		for more := true; more; {
+			err := p.update(func(b *batch) error {
+				l, err := b.log(floor.Log)
+				if err != nil {
+					return err
+				}
+				if more = l.Dropped.Seq < min(floor.Seq, l.Sealed.Seq); !more {
+					return nil
+				}
+				dropped++
+				return dropOldest(b, l)
+			})
+			if err != nil {
+				p.t.Fatal(err)
+			}
+		}
 	}
-	return n
+	return dropped
 }
 
-// What lies below the floor and is old goes, on a commune's node; all that is shown
-// stays, the next entries come, and whoever asks for what is gone is told.
-func TestCompactionDropsWhatEveryoneHas(t *testing.T) {
+// dropOldest drops a log's oldest entry, and prunes the records that it wrote.
+func dropOldest(b *batch, l *store.Log) error {
+	seq := l.Dropped.Seq + 1
+	entry, err := ledger.Read(b.tx, *l, seq)
+	if err != nil {
+		return err
+	}
+	hash, err := b.tx.HashAt(*l, seq)
+	l.Dropped = crdt.Head{Seq: seq, Hash: hash}
+	if err := errors.Join(err, b.tx.Skip(l, l.Head), b.tx.Sweep(*l, seq)); err != nil {
+		return err
+	}
+	for _, name := range ledger.RecordsOf(entry) {
+		t, err := b.at(name.Place())
+		if err != nil {
+			return err
+		}
+		dropped, err := ledger.Dropped(b.tx, t.record)
+		if err := errors.Join(err, b.tx.DeleteHistory(name.ID, *l, seq)); err != nil {
+			return err
+		}
+		t.dirty, t.gone = true, !t.record.Compact(dropped)
+	}
+	return nil
+}
+
+// All that is shown stays, the next entries come, and whoever asks for what is gone is told.
+func TestALogThatBeginsAtAFloorIsReadAndContinued(t *testing.T) {
 	others := map[crdt.Device]identity.Role{}
 	box, laptop := oldIDEngine(t, "box", identity.RoleBox, others), oldIDEngine(t, "laptop", identity.RoleLaptop, others)
-	hub := oldIDEngine(t, "hub", identity.RoleHub, others)
 	id := box.create(map[string]any{"subject": "Một", "received": testNow.UnixMilli()})
 	gone := box.create(map[string]any{"subject": "Xoá"})
 	box.edit(id, "", map[string]any{"subject": "Hai"})
 	box.change(Change{Record: &gone, Delete: true})
 	laptop.pull(box)
-	hub.pull(box)
 	h := &province{}
 	floor := h.floor(box)
-	for _, p := range []*peer{box, laptop, hub} {
+	for _, p := range []*peer{box, laptop} {
 		p.checkpoint(floor)
 	}
 	box.edit(id, "", map[string]any{"state": "open"}) // above the floor
 	before := box.stateHash()
-	if n := box.compact(); n != 0 {
-		t.Fatalf("%d entries dropped on the day they were made", n)
-	}
-	for _, p := range []*peer{box, laptop, hub} {
-		p.now = testNow.Add(Retention + time.Hour)
-	}
 	if n := box.compact(); n != 4 {
 		t.Errorf("%d entries dropped; want the 4 at or below the floor", n)
 	}
 	laptop.compact()
-	if n := hub.compact(); n != 0 {
-		t.Errorf("the hub dropped %d entries; it keeps all", n)
-	}
 	log := box.ownLog(crdt.ClassRecords)
 	for range 2 {
 		if box.stateHash() != before || box.get(id).Values["subject"] != "Hai" || box.search(Query{}).Total != 1 {
@@ -99,7 +129,6 @@ func TestLateEntriesGoToTheInbox(t *testing.T) {
 	away.pull(box)
 	box.change(Change{Record: &id, Delete: true})
 	box.checkpoint((&province{}).floor(box))
-	box.now = testNow.Add(Retention + time.Hour)
 	if n := box.compact(); n != 2 {
 		t.Fatalf("%d entries dropped; want 2", n)
 	}
@@ -135,29 +164,5 @@ func TestWhoLacksWhatLiesBelowTheFloorJudgesNothing(t *testing.T) {
 	}
 	if items := fresh.inbox(); len(items) > 0 {
 		t.Errorf("inbox %+v; want nothing, nobody deleted anything", items)
-	}
-}
-
-// Retention counts from when the hub had an entry, not from what the device's clock
-// said: one that was in 2020 loses nothing early.
-func TestRetentionCountsFromTheWitness(t *testing.T) {
-	others := map[crdt.Device]identity.Role{}
-	box, laptop := oldIDEngine(t, "box", identity.RoleBox, others), oldIDEngine(t, "laptop", identity.RoleLaptop, others)
-	box.now = testNow.AddDate(-6, 0, 0)
-	box.create(map[string]any{"subject": "Việc"})
-	laptop.pull(box)
-	h := &province{}
-	log := box.ownLog(crdt.ClassRecords)
-	laptop.checkpoint(h.checkpoint(crdt.Checkpoint{
-		TimeMS: testNow.UnixMilli(), Witnesses: []crdt.Witness{{Log: log, Seq: 1, TimeMS: testNow.UnixMilli()}},
-	}))
-	laptop.checkpoint(h.floor(laptop))
-	laptop.now = testNow.Add(Retention - time.Hour)
-	if n := laptop.compact(); n != 0 {
-		t.Errorf("%d entries dropped before the hub had them for as long as they are kept", n)
-	}
-	laptop.now = testNow.Add(Retention + time.Hour)
-	if n := laptop.compact(); n != 1 {
-		t.Errorf("%d entries dropped after that; want 1", n)
 	}
 }

@@ -64,7 +64,6 @@ func TestAnOldStickIsReadAfterCompaction(t *testing.T) {
 		}
 	}
 	box.checkpoint((&province{}).floor(box.peer))
-	box.now = testNow.Add(Retention + time.Hour)
 	if n := box.compact(); n != 3 {
 		t.Fatalf("%d entries dropped", n)
 	}
@@ -93,7 +92,6 @@ func TestALapsedLaptopHasSignedMeanwhile(t *testing.T) {
 	}
 	floor := (&province{}).floor(box.peer)
 	box.checkpoint(floor)
-	box.now = testNow.Add(Retention + time.Hour)
 	if n := box.compact(); n != 6 {
 		t.Fatalf("%d entries dropped", n)
 	}
@@ -136,7 +134,6 @@ func TestAStickBringsWhatTheBoxHasCompacted(t *testing.T) {
 			for _, n := range w.nodes {
 				n.checkpoint(floor)
 			}
-			box.now = testNow.Add(Retention + time.Hour)
 			if n := box.compact(); n != 4 {
 				t.Fatalf("%d entries dropped", n)
 			}
@@ -189,7 +186,6 @@ func TestWhoWaitsForTheProvinceHasTheBoxesReceipt(t *testing.T) {
 	floor := (&province{}).floor(box.peer)
 	box.checkpoint(floor)
 	laptop.checkpoint(floor)
-	box.now = testNow.Add(Retention + time.Hour)
 	if n := box.compact(); n != 5 {
 		t.Fatalf("%d entries dropped", n)
 	}

@@ -11,7 +11,7 @@ import (
 	"github.com/vungxa/vungxa/node/store"
 )
 
-// Deleted is a deleted record that is still stored. It can be restored until compaction has dropped all of it.
+// Deleted is a deleted record that is still stored. It can be restored unless the deletion lies below a floor.
 type Deleted struct {
 	View // its last values; CreatedMS is 0, because the deletion replaced the creation
 	Deletion

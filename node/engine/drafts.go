@@ -133,3 +133,11 @@ func (e *Engine) forgetDrafts(tx *store.Tx, officer, written string) error {
 	}
 	return err
 }
+
+// age returns how old something is, for deciding whether to delete it.
+func (e *Engine) age(atMS int64) time.Duration {
+	if e.cfg.Age == nil {
+		return time.UnixMilli(e.nowMS()).Sub(time.UnixMilli(atMS))
+	}
+	return e.cfg.Age(time.UnixMilli(atMS))
+}

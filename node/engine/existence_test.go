@@ -5,7 +5,6 @@ import (
 	"slices"
 	"strings"
 	"testing"
-	"time"
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node"
@@ -229,7 +228,6 @@ func TestMadeAnewShowsNothingOld(t *testing.T) {
 	floor := h.floor(box)
 	box.checkpoint(floor)
 	laptop.checkpoint(floor)
-	box.now = box.now.Add(Retention + 24*time.Hour)
 	if n := box.compact(); n == 0 {
 		t.Fatal("nothing was dropped")
 	}

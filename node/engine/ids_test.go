@@ -2,7 +2,6 @@ package engine
 
 import (
 	"fmt"
-	"math"
 	"math/rand/v2"
 	"testing"
 	"time"
@@ -285,9 +284,8 @@ func TestEditAfterCompactionFindsItsDeletedRecord(t *testing.T) {
 	r.pc.edit(r.early, "", map[string]any{"note": "by pc"})
 	r.main.change(Change{Record: &r.early, Delete: true})
 	r.main.checkpoint((&province{}).floor(r.main))
-	always := func(*crdt.Authority) int64 { return math.MaxInt64 }
-	if dropped, err := r.main.compactUntil(t.Context(), nil, always); dropped != 2 || err != nil {
-		t.Fatalf("%d entries were dropped: %v", dropped, err)
+	if dropped := r.main.compact(); dropped != 2 {
+		t.Fatalf("%d entries were dropped", dropped)
 	}
 	r.main.pull(r.pc)
 	r.main.change(Change{Record: &r.early, Restore: true})

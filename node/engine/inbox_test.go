@@ -92,7 +92,6 @@ func TestWhatWaitsIsCountedAndSettled(t *testing.T) {
 	}
 
 	box.checkpoint((&province{}).floor(box))
-	box.now = testNow.Add(Retention + time.Hour)
 	box.compact()
 	box.ingest(pieces(away)...)
 	if w := box.waits(); w != (Waiting{Late: 3}) {

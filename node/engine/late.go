@@ -115,3 +115,48 @@ func (s *snapshot) noteLates(tx *store.Tx) error {
 	}
 	return err
 }
+
+// reaches reports whether all entries at or below a floor are stored, in the histories that the hub has committed.
+func (b *batch) reaches(scope crdt.Scope, floor []crdt.Pos) (bool, error) {
+	for _, p := range floor {
+		if ours, err := b.committed(b.authority(scope), p); !ours || err != nil {
+			return false, err
+		}
+	}
+	return true, nil
+}
+
+// committed reports whether a log is stored up to p in the history that the hub has committed, even if that commitment
+// has since been voided. The log must reach the hub's next head after p; otherwise it may be another history.
+func (b *batch) committed(a *crdt.Authority, p crdt.Pos) (bool, error) {
+	behind := []crdt.Head(nil)
+	if heads := a.Committed(p.Log); len(heads) > 0 {
+		i := slices.IndexFunc(heads, func(h crdt.Head) bool { return h.Seq >= p.Seq })
+		behind = append(behind, heads[max(i, 0)])
+		if i < 0 {
+			behind[0] = heads[len(heads)-1]
+		}
+	}
+	shared := a.Shared(p.Log)
+	if b.failed != nil {
+		return false, b.failed
+	}
+	for i, s := range shared {
+		if i+1 == len(shared) || shared[i+1].At.Epoch != s.At.Epoch { // an epoch has one history
+			behind = append(behind, s.Head)
+		}
+	}
+	far := false
+	for _, head := range behind {
+		hash, held := b.held(p.Log, head.Seq)
+		if !held || hash != head.Hash && hash != (crdt.Hash{}) {
+			return false, b.failed
+		}
+		far = far || head.Seq >= p.Seq
+	}
+	if far {
+		return true, nil
+	}
+	l, err := b.log(p.Log)
+	return err == nil && l.Head.Seq >= p.Seq, err
+}

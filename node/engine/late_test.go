@@ -3,7 +3,6 @@ package engine
 import (
 	"context"
 	"testing"
-	"time"
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node/store"
@@ -58,7 +57,6 @@ func late(t *testing.T) (box, away *peer, id crdt.RecordID) {
 	away.pull(box)
 	box.change(Change{Record: &id, Delete: true})
 	box.checkpoint((&province{}).floor(box))
-	box.now = testNow.Add(Retention + time.Hour)
 	if n := box.compact(); n != 2 {
 		t.Fatalf("%d entries dropped; want 2", n)
 	}

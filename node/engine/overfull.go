@@ -116,12 +116,3 @@ func (b *batch) takeLeftOut(left ledger.LeftOut) error {
 	}
 	return left.Delete(b.tx)
 }
-
-// needsEntries reports whether a record can't be read whole without its entries.
-func needsEntries(tx *store.Tx, name ledger.RecordName) (bool, error) {
-	r, err := tx.Record(name.Collection, name.ID)
-	if err != nil || r != nil && store.IsLarge(r) {
-		return true, err
-	}
-	return ledger.HasLeftOut(tx, name)
-}

@@ -421,11 +421,3 @@ func TestRecordWithTooManyItemsIsNamedAndRestricted(t *testing.T) {
 		box.openWith(restrictablePack)
 	}
 }
-
-func TestCompactionKeepsTheValuesOfAnOverfullRecord(t *testing.T) {
-	r, box := overfullBox(t, testPack, nil)
-	box.checkpoint((&province{}).floor(box))
-	box.now = testNow.Add(2 * Retention)
-	box.compact()
-	box.showsAllVersions(r.id)
-}

@@ -3,7 +3,6 @@ package engine
 import (
 	"errors"
 	"testing"
-	"time"
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node/ledger"
@@ -134,7 +133,6 @@ func TestSavingAgainGoesOnAfterAnEarlierForkWasCompacted(t *testing.T) {
 	loser.giveWayTo(winner)
 	loser.pull(winner)
 	loser.checkpoint((&province{}).floor(loser))
-	loser.now = testNow.Add(Retention + time.Hour)
 	if n := loser.compact(); n != 2 {
 		t.Fatalf("%d entries were dropped; want both", n)
 	}

@@ -30,8 +30,6 @@ func (e *Engine) absorb(foreign crdt.Stamp) {
 	}
 }
 
-func (e *Engine) doubtsClock() bool { return e.cfg.Doubted != nil && e.cfg.Doubted() }
-
 // horizonMS returns the latest credible time of a save. A node that doubts its own clock judges no other by it.
 func (e *Engine) horizonMS() int64 {
 	if e.cfg.Doubted == nil || e.cfg.Doubted() {

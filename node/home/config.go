@@ -48,8 +48,7 @@ type Config struct {
 	Peers     []Peer    `json:"peers"`
 	Officers  []Officer `json:"officers"` // become records of the commune; the first gets the printed link
 	Demo      bool      `json:"demo"`     // connections can be switched off from the page
-	// RetentionDays is how long entries below a checkpoint's floor stay; without it, engine.Retention.
-	// It has no effect today, because hubs sign checkpoints with an empty floor.
+	// RetentionDays is accepted in a configuration and has no effect: a node keeps every entry.
 	RetentionDays uint16 `json:"retention_days,omitempty"`
 	// CheckpointMinutes is the least time between two checkpoints of a province's server. The default is an hour.
 	CheckpointMinutes uint16 `json:"checkpoint_minutes,omitempty"`

@@ -133,9 +133,7 @@ func (m *machine) hold(h history, seals ...uint64) history {
 
 // compact removes the oldest n entries of a log.
 func (m *machine) compact(log crdt.LogID, n int) {
-	for range n {
-		m.withLog(log, func(tx *store.Tx, l *store.Log) error { return tx.DropNext(l) })
-	}
+	m.withLog(log, func(tx *store.Tx, l *store.Log) error { return testkit.DropEntries(tx, l, uint64(n)) })
 }
 
 // The first bytes of the store's keys for entries and seals.

@@ -111,12 +111,6 @@ func IsLate(tx *store.Tx, entry *crdt.Entry, i int) (bool, error) {
 	return item != nil, err
 }
 
-// LateUnseen reports whether an operation is marked as late and hasn't been dismissed.
-func LateUnseen(tx *store.Tx, entry *crdt.Entry, i int) (bool, error) {
-	item, err := lateItemAt(tx, entry, i)
-	return len(item) > 0 && !bytes.HasPrefix(item, dismissed), err
-}
-
 // EachLate calls f with the late operations that nobody has looked at, by log, seq and index.
 func EachLate(tx *store.Tx, f func(name string, item Late) error) error {
 	return tx.Locals(KindLate, func(name string, b []byte) error {

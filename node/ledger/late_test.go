@@ -29,7 +29,6 @@ func TestADismissedOperationStaysLateAndDoesNotReturnToTheInbox(t *testing.T) {
 		t.Helper()
 		m.update(func(tx *store.Tx) error {
 			testkit.Equal(t, "late "+when, testkit.Must(ledger.IsLate(tx, entry, 0)), late)
-			testkit.Equal(t, "unseen "+when, testkit.Must(ledger.LateUnseen(tx, entry, 0)), unseen)
 			return nil
 		})
 		testkit.Equal(t, "in the inbox "+when, len(m.inbox()) == 1, unseen)

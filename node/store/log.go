@@ -195,20 +195,6 @@ func (t *Tx) Skip(l *Log, head crdt.Head) error {
 	return t.putLog(l)
 }
 
-// DropNext removes a log's oldest stored entry for compaction, and keeps its chain hash.
-func (t *Tx) DropNext(l *Log) error {
-	seq := l.Dropped.Seq + 1
-	e, err := t.Stored(*l, seq)
-	if err != nil {
-		return err
-	}
-	l.Dropped = crdt.Head{Seq: seq, Hash: e.Hash}
-	if err := t.putLog(l); err != nil {
-		return err
-	}
-	return t.Delete(seqKey(keyEntry, l.number, seq))
-}
-
 // TakeOff removes the log's last entry, with its seal.
 func (t *Tx) TakeOff(l *Log) error {
 	last := l.Head.Seq

@@ -86,7 +86,7 @@ func encodeRecord(r *crdt.Record) ([]byte, error) {
 	return b, err
 }
 
-// DeleteRecord removes a record that compaction has dropped.
+// DeleteRecord removes a record of which no write is left.
 func (t *Tx) DeleteRecord(r *crdt.Record) error {
 	k, err := t.recordsKey(Place(r.Collection, r.Ref.ID()))
 	if err != nil {

@@ -75,11 +75,6 @@ var allBounds = []bounds{
 	{TroubleClock, func(h Heard) int64 { return max(h.AheadMin, -h.AheadMin, 15*int64(min(h.TimeHeld, 1))) }, 15, 5},
 }
 
-// Order lists the troubles that follow from measurements, the most urgent first. Others travel in [Beat.Codes].
-var Order = []Trouble{
-	TroubleDisk, TroubleDamage, TroubleRefused, TroubleFiles, TroubleClock, TroublePower, TroubleBackup,
-}
-
 // Then returns a machine's troubles after its next heartbeat.
 func (t Troubles) Then(h Heard) Troubles {
 	out := Troubles{}

@@ -108,3 +108,6 @@ func Longer(b []byte) []byte {
 	c := append([]byte{b[0] + 1}, b[1:]...)
 	return append(c, 0xf5)
 }
+
+// Declines returns how many of the peer's items this side has refused.
+func (s *Session) Declines() int { return s.in.refused }

@@ -58,9 +58,6 @@ type Held struct {
 	UpTo   uint64 // how far the peer accepts it
 	Own    uint64 // how far this node held it when it was refused
 	Of     Hash   // what was refused (basis)
-
-	// Deprecated: it is neither set nor read. Of covers the certificate of the log's device.
-	Certificate Hash
 }
 
 // Withheld reports whether the log waits for an update or a repair. The peer then has nothing against its entries.

@@ -454,6 +454,3 @@ func (s *Session) HeldBack() map[crdt.LogID]Held { return maps.Clone(s.held) }
 
 // HeldCount returns how many logs the peer refuses.
 func (s *Session) HeldCount() int { return len(s.held) }
-
-// Declines returns how many of the peer's items this side has refused.
-func (s *Session) Declines() int { return s.in.refused }

@@ -718,11 +718,9 @@ def main(vectors, dictionary, refusals):
             same("what the seal signs", message, one["seal-message"])
             same("the signature alone", len(seal), 64)
 
-    for name in ("record", "positions", "checkpoint", "ack"):
+    for name in ("record", "positions", "checkpoint"):
         same("format of " + name, decode(one[name])[0], 1)
     same("checkpoint hash", tagged(b"vungxa checkpoint 1", one["checkpoint"]), one["checkpoint-hash"])
-    ack = decode(one["ack"])
-    same("what an acknowledgement signs", b"vungxa ack 1\0" + encode(ack[:8] + [b""]), one["ack-message"])
 
     for e in [e for name in v if name.endswith("entry") or name.startswith("entry-") for e in v[name]]:
         check_entry(e)

@@ -1,8 +1,8 @@
 // Package maintenance is the part that looks after a node's store in the background.
 //
-// Once a day it removes attachments that nothing refers to and compacts old entries. Once a week it first scrubs the
-// store, which means reading all of it to find damage. All the time it watches the free disk space, and on an office's
-// machine it returns unused memory to the system.
+// Once a day it removes attachments that nothing refers to. Once a week it first scrubs the store, which means reading
+// all of it to find damage. All the time it watches the free disk space, and on an office's machine it returns unused
+// memory to the system.
 package maintenance
 
 import (
@@ -16,7 +16,6 @@ import (
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node/attach"
-	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/home"
 	"github.com/vungxa/vungxa/node/internal/base/loop"
 	"github.com/vungxa/vungxa/node/internal/feature/part"
@@ -34,7 +33,7 @@ const (
 
 	// These pauses between pieces of work let the officers' requests go first.
 	scrubPause   = 200 * time.Millisecond
-	compactPause = 20 * time.Millisecond
+	requestPause = 20 * time.Millisecond
 
 	lastScrubFile = "store.read" // holds the time of the latest scrub
 	// lastCollectionFile holds the time at which an office last compared its attachments with all records and entries.
@@ -51,8 +50,6 @@ type Config struct {
 	// ServerScopes are the scopes of a server, which has too many attachments to look at all of them every day. They
 	// are nil in an office.
 	ServerScopes []crdt.Scope
-	// RetentionDays is how long acknowledged entries are kept. Zero means [engine.Retention].
-	RetentionDays int
 	// ReturnMemory gives unused memory back to the system whenever the node is idle.
 	ReturnMemory bool
 	// Writable is called whenever the disk is found to have room, to repeat writes that a full disk had refused.
@@ -99,7 +96,7 @@ func (s *Service) daily(ctx context.Context) error {
 	if ctx.Err() != nil {
 		return err
 	}
-	if err = errors.Join(err, collect(ctx), s.Compact(ctx)); err == nil && s.cfg.Clock.IsSettled() {
+	if err = errors.Join(err, collect(ctx)); err == nil && s.cfg.Clock.IsSettled() {
 		s.lastCleanUp = cleaned
 	}
 	return err
@@ -121,7 +118,7 @@ func (s *Service) scrub(ctx context.Context) error {
 		err = fmt.Errorf("repair what is damaged: %w", err)
 	}
 	if err == nil && s.cfg.ServerScopes != nil {
-		err = s.cfg.Unfiltered.RequestMissing(ctx, s.cfg.Attachments, func() { loop.Sleep(ctx, compactPause) })
+		err = s.cfg.Unfiltered.RequestMissing(ctx, s.cfg.Attachments, func() { loop.Sleep(ctx, requestPause) })
 	}
 	return errors.Join(err, s.writeTime(lastScrubFile))
 }
@@ -172,22 +169,4 @@ func (s *Service) collect(ctx context.Context) (attach.Collected, error) {
 		err = s.writeTime(lastCollectionFile)
 	}
 	return done, err
-}
-
-// Compact drops entries that every device has acknowledged and that are older than the retention. The engine compacts
-// only a store without known damage, and a province keeps everything.
-func (s *Service) Compact(ctx context.Context) error {
-	retention := engine.Retention
-	if s.cfg.RetentionDays > 0 {
-		retention = time.Duration(s.cfg.RetentionDays) * 24 * time.Hour
-	}
-	pause := func(ctx context.Context) { loop.Sleep(ctx, compactPause) }
-	dropped, err := s.cfg.Unfiltered.Compact(ctx, retention, pause)
-	if err != nil {
-		return fmt.Errorf("compact old entries: %w", err)
-	}
-	if dropped > 0 {
-		s.cfg.Log.Info("old entries were compacted", "entries", dropped)
-	}
-	return nil
 }
