@@ -103,6 +103,21 @@ it('shows a refusal at its field, and keeps nothing of the dropped rows', async 
   )
 })
 
+it('refuses a YAML file that is not UTF-8, and names the cause', async () => {
+  const readDefinition = vi.fn<FakeApi['readDefinition']>()
+  const api = fakeApi({
+    ...fakeDrafts().calls,
+    definitions: () => Promise.resolve({ registers: [], built_in: [], waves: false }),
+    readDefinition,
+  })
+  const { container } = await draw(<EditorPage />, { api })
+  await screen.findByRole('button', { name: 'Chọn tệp' })
+  const inWindows1258 = new File(['label: Nh', new Uint8Array([0xe0]), '\n'], 'nha.yaml')
+  await userEvent.upload(container.querySelector('input[type=file]') as HTMLElement, inWindows1258)
+  await screen.findByText(/lưu lại tệp với bảng mã UTF-8/)
+  expect(readDefinition).not.toHaveBeenCalled()
+})
+
 it('neither saves nor sends until each empty column has a confirmed type', async () => {
   const fields = ['Tên', 'Giá', 'Ghi chú'].map((label, i): DefinedField => ({ id: i + 1, label, type: 'text' }))
   const sources = ['Bàn', '', ''].map((sample, i) => ({ field: i + 1, sample }))

@@ -11,6 +11,7 @@ export default {
     chooseFile: 'Choose a file',
     otherFile: 'Choose another file',
     tooLarge: 'The file is larger than 4 MB. Use a part of the list as the model.',
+    notUtf8: "The file's text can't be read. Save it again with the encoding UTF-8.",
     fromNothing: 'Or start from nothing',
     name: 'Name of the register',
     begin: 'Begin',

@@ -11,6 +11,7 @@ export const editorTexts = defineTexts({
     chooseFile: 'Chọn tệp',
     otherFile: 'Chọn tệp khác',
     tooLarge: 'Tệp lớn hơn 4 MB. Hãy dùng một phần của danh sách làm mẫu.',
+    notUtf8: 'Không đọc được chữ trong tệp. Hãy lưu lại tệp với bảng mã UTF-8.',
     fromNothing: 'Hoặc tự tạo từ đầu',
     name: 'Tên sổ',
     begin: 'Bắt đầu',

@@ -28,6 +28,9 @@ export type Dropped = { list: DroppedList; proposal: Proposal; read: number }
 const maxBytes = 4 << 20
 const pauseMs = 400
 
+/** Unlike `File.text`, it rejects other encodings instead of replacing their letters. */
+const utf8Of = async (file: File) => new TextDecoder('utf-8', { fatal: true }).decode(await file.arrayBuffer())
+
 /** Reads a list or a YAML file, and hands its definition to `take`. */
 export function useFile(take: (definition: Definition, revision?: string, guessed?: number[]) => void) {
   const api = useApi(editorCalls)
@@ -40,7 +43,10 @@ export function useFile(take: (definition: Definition, revision?: string, guesse
     mutationFn: async (from: File | DroppedList) => {
       if (from instanceof File && from.size > maxBytes) throw new Problem('too_large', 0, t('editor.tooLarge'))
       if (from instanceof File && /\.ya?ml$/i.test(from.name)) {
-        const read = await api.readDefinition(await from.text())
+        const yaml = await utf8Of(from).catch(() => {
+          throw new Problem('invalid', 0, t('editor.notUtf8'))
+        })
+        const read = await api.readDefinition(yaml)
         setDropped(null)
         setLeftOut(read.left_out)
         return take(read.definition, read.revision)
