@@ -72,7 +72,7 @@ func variants(b []byte) iter.Seq[[]byte] {
 }
 
 func TestEntriesAreReadAndWrittenAsByTheLibrary(t *testing.T) {
-	for _, e := range []*crdt.Entry{fullEntry(), Erase(fullEntry(), 1)} {
+	for _, e := range []*crdt.Entry{fullEntry(), eraseOne(fullEntry(), 1)} {
 		for b := range variants(encoded(t, e)) {
 			var ours, theirs wireEntry
 			// The library doesn't check that the raw items are canonical.

@@ -44,7 +44,7 @@ func anySegment(t *rapid.T) *Segment {
 		}
 		for i := range e.Ops {
 			if rapid.IntRange(0, 9).Draw(t, "erase") == 0 {
-				e = Erase(e, i)
+				e = eraseOne(e, i)
 				erased[Span(seq)] = true
 			}
 		}

@@ -16,7 +16,7 @@ func FuzzDecodeEntry(f *testing.F) {
 	f.Add(encoded(f, testEntry()))
 	whole := encoded(f, fullEntry())
 	f.Add(whole)
-	erased, err := EraseOp(whole, 1)
+	erased, err := eraseOp(whole, 1)
 	if err != nil {
 		f.Fatal(err)
 	}
@@ -32,7 +32,7 @@ func FuzzDecodeEntry(f *testing.F) {
 		}
 		hash := ChainHash(b)
 		for i := range e.Ops {
-			if e, err = DecodeEntry(must(EraseOp(must(EncodeEntry(e)), i))); err != nil {
+			if e, err = DecodeEntry(must(eraseOp(must(EncodeEntry(e)), i))); err != nil {
 				t.Fatal(err)
 			}
 		}
@@ -91,7 +91,7 @@ func columnSeeds(f *testing.F, coding uint) {
 	e.Seq, e.Ops[2].Over = 2, nil
 	encoded(f, e)
 	f.Add(must(Codec{}.columnsAs(&Segment{Log: e.Log, First: 2}, coding, []*crdt.Entry{e}, nil)))
-	f.Add(must(Codec{}.columnsAs(&Segment{Log: e.Log, First: 2}, coding, []*crdt.Entry{Erase(e, 1)}, nil)))
+	f.Add(must(Codec{}.columnsAs(&Segment{Log: e.Log, First: 2}, coding, []*crdt.Entry{eraseOne(e, 1)}, nil)))
 }
 
 func FuzzMixedColumns(f *testing.F) {

@@ -94,11 +94,8 @@ func Commitment(e *crdt.Entry, i int) crdt.Hash {
 	return keyed(key[:], payload(&e.Ops[i]))
 }
 
-// Erase returns a copy of the entry in which the i-th operation's payload is replaced by its commitment. The other
-// operations get keys of their own, because the entry's key would yield the erased one's. The chain hash doesn't
-// change. The caller must also drop the salt of the entry's span.
-func Erase(e *crdt.Entry, i int) *crdt.Entry { return erase(e, []int{i}) }
-
+// erase returns a copy of the entry in which some operations' payloads are replaced by their commitments. The other
+// operations get keys of their own, because the entry's key would yield the erased ones'.
 func erase(e *crdt.Entry, indexes []int) *crdt.Entry {
 	erased := *e
 	erased.Ops = make([]crdt.Op, len(e.Ops))
@@ -115,10 +112,8 @@ func erase(e *crdt.Entry, indexes []int) *crdt.Entry {
 	return &erased
 }
 
-// EraseOp erases the payload of the i-th operation of an encoded entry, like [Erase], and returns the new encoding.
-func EraseOp(entry []byte, i int) ([]byte, error) { return EraseOps(entry, []int{i}) }
-
-// EraseOps is like [EraseOp] for several operations, and decodes the entry only once.
+// EraseOps erases the payloads of some operations of an encoded entry, and returns the new encoding. The chain hash
+// doesn't change. The caller must also drop the salt of the entry's span.
 func EraseOps(entry []byte, indexes []int) ([]byte, error) {
 	e, err := DecodeEntry(entry)
 	if err != nil {

@@ -58,7 +58,7 @@ func TestErasureLeavesTheChainHash(t *testing.T) {
 	for _, order := range [][]int{{0}, {1}, {2}, {0, 1}, {1, 0}, {2, 0, 1}, {0, 0}} {
 		b := whole
 		for _, i := range order {
-			if b, err = EraseOp(b, i); err != nil {
+			if b, err = eraseOp(b, i); err != nil {
 				t.Fatal(err)
 			}
 			key := opKey(e, i)
@@ -81,10 +81,10 @@ func TestErasureLeavesTheChainHash(t *testing.T) {
 			}
 		}
 	}
-	if _, err := EraseOp(whole, 3); !errors.Is(err, ErrFormat) {
+	if _, err := eraseOp(whole, 3); !errors.Is(err, ErrFormat) {
 		t.Errorf("erasing operation 3 of 3: %v; want ErrFormat", err)
 	}
-	if _, err := EraseOp(whole[1:], 0); !errors.Is(err, ErrFormat) {
+	if _, err := eraseOp(whole[1:], 0); !errors.Is(err, ErrFormat) {
 		t.Errorf("erasing in what is no entry: %v; want ErrFormat", err)
 	}
 }
@@ -184,7 +184,7 @@ func TestTheFullestEntryCanBeErased(t *testing.T) {
 		e.Ops = append(e.Ops, op)
 	}
 	whole := encoded(t, e)
-	once, err := EncodeEntry(Erase(e, 0))
+	once, err := EncodeEntry(eraseOne(e, 0))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -215,7 +215,7 @@ func TestNoSaltGoesWithWhatWasErased(t *testing.T) {
 	salt := Salt(noise("salt"))
 	e := fullEntry()
 	e.Seq, e.Prev, e.Ops, e.Pins, e.Key = 1, crdt.Hash{}, e.Ops[:1], nil, EntryKey(salt, 1)
-	raw := must(EncodeEntry(Erase(must(DecodeEntry(encoded(t, e))), 0)))
+	raw := must(EncodeEntry(eraseOne(must(DecodeEntry(encoded(t, e))), 0)))
 	s := &Segment{
 		Log: e.Log, First: 1, Entries: [][]byte{raw}, Seal: Seal{Seq: 1, Hash: ChainHash(raw)}, Salts: map[uint64]Salt{0: salt},
 	}
@@ -230,3 +230,7 @@ func TestNoSaltGoesWithWhatWasErased(t *testing.T) {
 		t.Errorf("opened beside its salt: %v; want ErrFormat", err)
 	}
 }
+
+func eraseOne(e *crdt.Entry, i int) *crdt.Entry { return erase(e, []int{i}) }
+
+func eraseOp(entry []byte, i int) ([]byte, error) { return EraseOps(entry, []int{i}) }

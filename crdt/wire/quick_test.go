@@ -33,7 +33,7 @@ func TestQuickCodingKeepsSaltsExceptOfErasedSpans(t *testing.T) {
 	for name, c := range map[string]struct {
 		entry []byte
 		salts map[uint64]Salt
-	}{"whole": {whole, map[uint64]Salt{0: salt}}, "erased": {must(EraseOp(whole, 0)), nil}} {
+	}{"whole": {whole, map[uint64]Salt{0: salt}}, "erased": {must(eraseOp(whole, 0)), nil}} {
 		s := &Segment{
 			Log: log, First: 1, Entries: [][]byte{c.entry}, Seal: Seal{Seq: 1, Hash: ChainHash(whole)},
 			Salts: map[uint64]Salt{0: salt},

@@ -35,8 +35,8 @@ func vectors(t *testing.T) string {
 	}
 	line("structure", structure)
 	hash("chain-hash", ChainHash(carried))
-	line("entry-erased-1", must(EraseOp(carried, 1)))
-	line("entry-erased-1-2", must(EraseOp(must(EraseOp(carried, 1)), 2)))
+	line("entry-erased-1", must(eraseOp(carried, 1)))
+	line("entry-erased-1-2", must(eraseOp(must(eraseOp(carried, 1)), 2)))
 	fork := crdt.BranchName(e.Log, ChainHash(carried)).Incarnation
 	line("fork-name", fork[:])
 
@@ -72,7 +72,7 @@ func oddSegment(t testing.TB) *Segment {
 	}
 	erased := fullEntry()
 	erased.Cites, erased.Stamp = crdt.Cite{}, erased.Stamp+1
-	head = s.append(t, Erase(next(erased), 1))
+	head = s.append(t, eraseOne(next(erased), 1))
 	values := fullEntry()
 	values.Pins, values.Stamp, values.Key = nil, values.Stamp+1<<40, crdt.Key(noise("a key of its own"))
 	op := values.Ops[0]
