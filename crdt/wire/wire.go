@@ -8,8 +8,8 @@
 //
 // An entry has two forms. The carried form, which nodes store and send, contains the payloads and the key that opens
 // their commitments. The structure contains commitments instead of payloads, and its hash is the chain hash. What an
-// officer wrote can therefore be erased when the law requires it ([Erase]): the hash chain still verifies, and reveals
-// nothing about the erased values.
+// officer wrote can therefore be erased when the law requires it ([EraseOps]): the hash chain still verifies, and
+// reveals nothing about the erased values.
 //
 // A [Segment] is a range of consecutive entries of one log, packed for sending. It is laid out in columns, which puts
 // similar data together, and compressed by whichever method gives the smallest result. Unpacking restores the entries
