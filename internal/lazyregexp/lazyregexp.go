@@ -32,9 +32,6 @@ func (r *Regexp) ExpandString(dst []byte, template string, src string, match []i
 	return r.compiled().ExpandString(dst, template, src, match)
 }
 
-// Find calls [regexp.Regexp.Find].
-func (r *Regexp) Find(b []byte) []byte { return r.compiled().Find(b) }
-
 // FindAll calls [regexp.Regexp.FindAll].
 func (r *Regexp) FindAll(b []byte, n int) [][]byte { return r.compiled().FindAll(b, n) }
 

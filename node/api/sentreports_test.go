@@ -1,6 +1,7 @@
 package api
 
 import (
+	"context"
 	"slices"
 	"testing"
 	"time"
@@ -23,7 +24,7 @@ func askedForOverdue(t *testing.T) (*tab, string) {
 		Title:    "Thử", From: "2026-11-01", To: "2026-11-27", Due: nodes.Now().AddDate(0, 0, 9),
 		Communes: []crdt.Scope{"c/03646"},
 	}
-	for _, line := range testkit.Must(province.Preview(order.Template, nil)).Tying.Lines {
+	for _, line := range testkit.Must(province.Try(context.Background(), reports.Order{Template: order.Template})).Tying.Lines {
 		line.Tie.Confirmed = true
 		order.Ties = append(order.Ties, line.Tie)
 	}

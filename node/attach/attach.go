@@ -369,13 +369,9 @@ func (s *Store) remove(n name) error {
 	return durable.SyncDir(filepath.Dir(s.path(n)))
 }
 
-// referenceHead begins a Reference: a CBOR byte string of 36 bytes that begins
-// with "vxa1".
+// referenceHead begins the canonical CBOR value by which a field refers to an attachment: a byte string of "vxa1" and
+// the hash. That value may also be an item of an array.
 var referenceHead = []byte{0x58, referenceSize, 'v', 'x', 'a', '1'}
-
-// Reference returns the canonical CBOR value by which a field refers to an attachment. It may also be an item of an
-// array.
-func Reference(h Hash) []byte { return append(bytes.Clone(referenceHead), h[:]...) }
 
 // References returns the attachments that an encoded value refers to, whatever pack or program wrote it. It may return
 // false positives, but never misses one.

@@ -324,14 +324,14 @@ func TestErase(t *testing.T) {
 
 func TestReferences(t *testing.T) {
 	a, b := Hash{1}, Hash{2}
-	list := slices.Concat([]byte{0x83}, Reference(a), []byte{0x61, 'x'}, Reference(b))
+	list := slices.Concat([]byte{0x83}, reference(a), []byte{0x61, 'x'}, reference(b))
 	if got := References(list); !slices.Equal(got, []Hash{a, b}) {
 		t.Errorf("found %v", got)
 	}
-	if got := References(slices.Concat(referenceHead, Reference(b))); !slices.Contains(got, b) {
+	if got := References(slices.Concat(referenceHead, reference(b))); !slices.Contains(got, b) {
 		t.Errorf("found %v; want what stands behind the beginning of another, too", got)
 	}
-	for _, none := range [][]byte{nil, {0xf6}, Reference(a)[:37], []byte("vxa1")} {
+	for _, none := range [][]byte{nil, {0xf6}, reference(a)[:37], []byte("vxa1")} {
 		if got := References(none); len(got) > 0 {
 			t.Errorf("found %v in % x", got, none)
 		}
@@ -359,7 +359,7 @@ func TestVector(t *testing.T) {
 	if b, err := get(s, h); err != nil || !bytes.Equal(b, plain) {
 		t.Errorf("the vector: %q, %v", b, err)
 	}
-	if got, want := hex.EncodeToString(Reference(h)), "582476786131"+wantHash; got != want {
+	if got, want := hex.EncodeToString(reference(h)), "582476786131"+wantHash; got != want {
 		t.Errorf("reference %s; want %s", got, want)
 	}
 	format, err := os.ReadFile("FORMAT.md")
@@ -372,3 +372,5 @@ func TestVector(t *testing.T) {
 		}
 	}
 }
+
+func reference(h Hash) []byte { return slices.Concat(referenceHead, h[:]) }

@@ -62,7 +62,7 @@ func TestCorrectingTheDateChangesNoDelay(t *testing.T) {
 
 func (d *desk) giveAppCode(key []byte, phone time.Time) error {
 	s, _ := d.signInWith("lan", goodPassword)
-	return d.VerifySecondFactor(s, TOTP(key, phone))
+	return d.VerifySecondFactor(s, codeAt(key, phone))
 }
 
 func TestTheSecondFactorWorksWhileTheTimeIsHeld(t *testing.T) {
@@ -141,3 +141,6 @@ func TestAnotherMachinesCodeWorksWithADeadBatteryOnceConnected(t *testing.T) {
 	_, _, err = laptop.SignInByCode("s", code)
 	laptop.must(err)
 }
+
+// codeAt returns the code that an authenticator app with a key shows at a time.
+func codeAt(key []byte, at time.Time) string { return totp(key, stepOf(at)) }

@@ -36,7 +36,7 @@ func TestMembersSpendEachOthersCodes(t *testing.T) {
 		s, _ := d.signInWith("lan", goodPassword)
 		return d.VerifySecondFactor(s, code)
 	}
-	fromApp := TOTP(key, one.clock.Add(30*time.Second))
+	fromApp := codeAt(key, one.clock.Add(30*time.Second))
 	one.must(use(one, printed[0])) // The two are apart now.
 	two.must(use(two, printed[1]))
 	two.must(use(two, fromApp))
@@ -105,7 +105,7 @@ func TestStaleCodesAreReportedByEveryMemberUntilTheyAreRenewed(t *testing.T) {
 	text, err := two.BeginEnrolment(t.Context(), s, goodPassword)
 	two.must(err)
 	key, _ := base32.StdEncoding.DecodeString(text)
-	_, err = two.FinishEnrolment(s, TOTP(key, two.clock))
+	_, err = two.FinishEnrolment(s, codeAt(key, two.clock))
 	two.must(err)
 	exchange(t, shared, one, two)
 	if slices.ContainsFunc(append(one.Officers(), two.Officers()...), func(o Officer) bool { return o.StaleCodes }) {

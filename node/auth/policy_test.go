@@ -43,9 +43,9 @@ func (d *desk) enrolLan() (key []byte, printed []string) {
 	d.must(err)
 	key, err = base32.StdEncoding.DecodeString(text)
 	d.must(err)
-	_, err = d.FinishEnrolment(s, TOTP(key, d.clock.Add(time.Hour)))
+	_, err = d.FinishEnrolment(s, codeAt(key, d.clock.Add(time.Hour)))
 	d.wants(node.Invalid, err)
-	printed, err = d.FinishEnrolment(s, TOTP(key, d.clock))
+	printed, err = d.FinishEnrolment(s, codeAt(key, d.clock))
 	d.must(err)
 	d.wantStep(s, "")
 	return key, printed
@@ -67,7 +67,7 @@ func TestTOTPMatchesTheRFC(t *testing.T) {
 		59: "287082", 1111111109: "081804", 1111111111: "050471", 1234567890: "005924", 2000000000: "279037",
 		20000000000: "353130",
 	} {
-		if got := TOTP([]byte("12345678901234567890"), time.Unix(seconds, 0)); got != want {
+		if got := codeAt([]byte("12345678901234567890"), time.Unix(seconds, 0)); got != want {
 			t.Errorf("at %d the code is %s; want %s", seconds, got, want)
 		}
 	}
@@ -77,7 +77,7 @@ func TestNoSecondFactorWorksTwice(t *testing.T) {
 	d := protectedDesk(t)
 	key, printed := d.enrolLan()
 	d.clock = d.clock.Add(time.Hour)
-	for _, code := range []string{TOTP(key, d.clock), printed[3]} {
+	for _, code := range []string{codeAt(key, d.clock), printed[3]} {
 		s, _ := d.signInWith("lan", goodPassword)
 		d.wantStep(s, StepSecondFactor)
 		d.must(d.VerifySecondFactor(s, code))
@@ -85,7 +85,7 @@ func TestNoSecondFactorWorksTwice(t *testing.T) {
 		d.restart() // without Close, as after a power cut
 		s, _ = d.signInWith("lan", goodPassword)
 		d.wants(node.Invalid, d.VerifySecondFactor(s, code))
-		d.wants(node.Invalid, d.VerifySecondFactor(s, TOTP(key, d.clock.Add(-30*time.Second))))
+		d.wants(node.Invalid, d.VerifySecondFactor(s, codeAt(key, d.clock.Add(-30*time.Second))))
 		d.wantStep(s, StepSecondFactor)
 		if code == printed[3] && d.Officer(s).PrintedCodes != printedCodes-1 {
 			t.Errorf("%d printed codes are left", d.Officer(s).PrintedCodes)
@@ -109,8 +109,8 @@ func TestAFullDiskAcceptsTheAppsCodeOnce(t *testing.T) {
 	key, _ := d.enrolLan()
 	d.clock, d.disk.err = d.clock.Add(time.Minute), node.Errorf(node.ReadOnly, "đầy", "full")
 	s, _ := d.signInWith("lan", goodPassword)
-	d.must(d.VerifySecondFactor(s, TOTP(key, d.clock)))
-	d.wants(node.Invalid, d.VerifySecondFactor(s, TOTP(key, d.clock)))
+	d.must(d.VerifySecondFactor(s, codeAt(key, d.clock)))
+	d.wants(node.Invalid, d.VerifySecondFactor(s, codeAt(key, d.clock)))
 }
 
 func TestANewPhoneNeedsThePasswordAndVoidsTheOldCodes(t *testing.T) {
@@ -123,7 +123,7 @@ func TestANewPhoneNeedsThePasswordAndVoidsTheOldCodes(t *testing.T) {
 	text, err := d.BeginEnrolment(t.Context(), s, goodPassword)
 	d.must(err)
 	key, _ := base32.StdEncoding.DecodeString(text)
-	_, err = d.FinishEnrolment(s, TOTP(key, d.clock))
+	_, err = d.FinishEnrolment(s, codeAt(key, d.clock))
 	d.must(err)
 	d.wants(node.Invalid, d.VerifySecondFactor(s, printed[1]))
 }

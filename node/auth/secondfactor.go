@@ -11,7 +11,6 @@ import (
 	"fmt"
 	"slices"
 	"strings"
-	"time"
 
 	"github.com/vungxa/vungxa/internal/typable"
 	"github.com/vungxa/vungxa/node"
@@ -38,9 +37,6 @@ type factor struct {
 	// Stale says that the machine has gone back in time since they were printed, so some may have been used.
 	Stale bool `json:"stale,omitempty"`
 }
-
-// TOTP returns the code that an authenticator app with a key shows at a time.
-func TOTP(key []byte, at time.Time) string { return totp(key, stepOf(at)) }
 
 func totp(key []byte, step int64) string {
 	mac := hmac.New(sha1.New, key)

@@ -16,6 +16,7 @@ import (
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/crdt/wire"
 	"github.com/vungxa/vungxa/node/attach"
+	"github.com/vungxa/vungxa/node/attach/attachtest"
 	"github.com/vungxa/vungxa/node/care"
 	"github.com/vungxa/vungxa/node/daemon"
 	"github.com/vungxa/vungxa/node/demo"
@@ -45,7 +46,7 @@ func pointAs(t *testing.T, device crdt.Device, keys home.Keys, box *daemon.Daemo
 	ref := crdt.Ref{Dot: crdt.Dot{Log: log, Seq: 1}}
 	ops := []crdt.Op{{Collection: "petitions", Record: ref, Field: crdt.FieldExistence, Value: []byte{0xf5}}}
 	for i, h := range files {
-		ops = append(ops, crdt.Op{Collection: "petitions", Record: ref, Field: uint32(7000 + i), Value: attach.Reference(h)})
+		ops = append(ops, crdt.Op{Collection: "petitions", Record: ref, Field: uint32(7000 + i), Value: attachtest.Reference(h)})
 	}
 	raw, err := wire.EncodeEntry(&crdt.Entry{
 		Log: log, Seq: 1, Stamp: crdt.Stamp(1_790_000_000_000 << 16), Officer: "lan",

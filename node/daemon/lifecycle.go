@@ -82,17 +82,13 @@ func (d *Daemon) isCentre() bool {
 	return p != nil && p.Code == places.Country.Code
 }
 
-// SharedKinds returns the kinds of shared items that the parts of a stopped node declare.
-func SharedKinds(dir string, opts Options) (kinds []string, err error) {
-	d, err := OpenToDiagnose(dir, opts)
-	if err == nil {
-		_, err = d.open(d.makeParts)
-	}
-	if err != nil {
+// SharedKinds returns the kinds of shared items that the parts declare. The node must come from [OpenToDiagnose].
+func (d *Daemon) SharedKinds() (kinds []string, err error) {
+	if err := d.makeParts(); err != nil {
 		return nil, err
 	}
 	for _, item := range d.sharedItems() {
 		kinds = append(kinds, item.Kind)
 	}
-	return kinds, d.Close()
+	return kinds, nil
 }

@@ -16,25 +16,12 @@ import (
 	"github.com/vungxa/vungxa/node/store/durable"
 )
 
-// Reopen makes Run close the node, call change to write to its directory, and open it again behind the same page.
-// Requests under way are answered first, new ones wait, and officers stay signed in. Reopen returns when the
-// closing begins. The directory is unlocked while change runs, so that it can open the store.
+// reload makes Run close the node, call change to write to its directory, and open it again behind the same page.
+// Requests under way are answered first, new ones wait, and officers stay signed in. The directory stays locked, so
+// commands wait too. reload returns when the closing begins.
 //
 // If the change fails, or the node doesn't open with it, node.json is put back and the node goes on as before. The
 // log says why.
-func (d *Daemon) Reopen(ctx context.Context, change func(dir string) error) error {
-	return d.reload(ctx, func(dir string) error {
-		unlock := d.unlock
-		d.unlock = func() error { return nil }
-		err := unlock()
-		if err == nil {
-			err = change(dir)
-		}
-		return errors.Join(err, d.awaitLock(time.Minute)) // A command may have taken the directory meanwhile.
-	})
-}
-
-// reload is like Reopen, but the directory stays locked throughout, so commands wait as the page does.
 func (d *Daemon) reload(ctx context.Context, change func(dir string) error) error {
 	if err := d.checkReopen(); err != nil {
 		return err

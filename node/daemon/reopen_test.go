@@ -43,15 +43,6 @@ func TestReopen(t *testing.T) {
 	}()
 	officer := signIn(t, d)
 	control := testkit.Must(daemon.Running(dir))
-	locked := make(chan error, 1)
-	testkit.Check(t, d.Reopen(t.Context(), func(dir string) error { // Another program's change may open the directory.
-		unlock, err := home.Lock(dir)
-		if locked <- err; err != nil {
-			return err
-		}
-		return unlock()
-	}))
-	testkit.Check(t, <-locked)
 	officer.ask("GET", "node", nil)
 	closed := make(chan struct{}, 1)
 	rename := func(name string, then error) func(string) error {

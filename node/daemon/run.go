@@ -18,7 +18,7 @@ import (
 // Run serves the page, syncs and runs the background loops. It returns nil when ctx ends, or the error that the
 // node can't go on after.
 //
-// After [Daemon.Reopen], and when the store has stopped, it continues with a new Daemon for the same directory, which
+// After a reload, and when the store has stopped, it continues with a new Daemon for the same directory, which
 // it closes itself.
 func (d *Daemon) Run(ctx context.Context) error {
 	change, err := d.run(ctx)
@@ -42,7 +42,7 @@ func (d *Daemon) Run(ctx context.Context) error {
 // shutdownTimeout is how long requests under way may take when the node stops.
 const shutdownTimeout = 5 * time.Second
 
-// run serves until ctx ends, a loop fails, a stopped store can be reopened, or Reopen is called, whose change it then
+// run serves until ctx ends, a loop fails, a stopped store can be reopened, or reload is called, whose change it then
 // returns.
 func (d *Daemon) run(ctx context.Context) (change func(dir string) error, err error) {
 	d.opts.Log.Info("the node has started", "version", d.opts.Program, "device", d.self.Claims.Device, "page", d.URL())

@@ -23,13 +23,13 @@ import (
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/api/client"
-	"github.com/vungxa/vungxa/node/auth"
 	"github.com/vungxa/vungxa/node/daemon"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/home"
 	"github.com/vungxa/vungxa/node/internal/joining/founding"
 	"github.com/vungxa/vungxa/node/internal/machine/cmdguard"
 	"github.com/vungxa/vungxa/node/internal/server/members"
+	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/schema"
 )
 
@@ -122,7 +122,7 @@ func (b *tab) enrol() (printed []any) {
 	text := b.want(200, "POST", "session/second-factor/key", object{})["key"].(string)
 	key, err := base32.StdEncoding.DecodeString(text)
 	noError(b.t, err)
-	return b.want(200, "PUT", "session/second-factor/key", object{"code": auth.TOTP(key, time.Now())})["codes"].([]any)
+	return b.want(200, "PUT", "session/second-factor/key", object{"code": testkit.TOTP(key, time.Now())})["codes"].([]any)
 }
 
 func (b *tab) wantText(path string, parts ...string) {

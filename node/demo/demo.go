@@ -182,9 +182,6 @@ func Certify(dir string, rand io.Reader) error {
 // Scope is the scope of the demo's commune.
 func Scope() crdt.Scope { return crdt.Scope("c/" + commune.Code) }
 
-// Finish marks the demo in dir as complete.
-func Finish(dir string) error { return finish(dir, done{Communes: 1}) }
-
 func finish(dir string, d done) error {
 	b, err := json.Marshal(d)
 	if err != nil {

@@ -28,7 +28,7 @@ type Order struct {
 	Roadmap []byte
 	// Phases is the same file. With it and without Roadmap, the other communes are only placed in their phases.
 	Phases []byte
-	// Tour makes the demo that shows the whole program, whatever Communes and Roadmap say. [ServeTour] completes it.
+	// Tour makes the demo that shows the whole program, whatever Communes and Roadmap say. A [Tour] completes it.
 	Tour bool
 }
 
@@ -48,15 +48,8 @@ func Make(ctx context.Context, dir string, o Order, rand io.Reader, log *slog.Lo
 	if err != nil {
 		return err
 	}
-	if err := provision(dir, home, Nodes[founder:], opts); err != nil {
+	if err := Empty(ctx, dir, o, opts); err != nil {
 		return err
-	}
-	early := opts
-	if o.Communes > 1 {
-		early.Now = func() time.Time { return o.Now.AddDate(0, 0, -daysKnown) }
-	}
-	if err := joinProvince(ctx, dir, home, early); err != nil {
-		return fmt.Errorf("join the sample province: %w", err)
 	}
 	if err := fill(ctx, filepath.Join(dir, "box"), downlink.ScopeOf(home.Code), o.Seed, o.Now, rand, log); err != nil {
 		return fmt.Errorf("fill the sample office: %w", err)
@@ -70,6 +63,25 @@ func Make(ctx context.Context, dir string, o Order, rand io.Reader, log *slog.Lo
 		return fmt.Errorf("give the sample instructions: %w", err)
 	}
 	return finish(dir, done{Communes: o.Communes})
+}
+
+// Empty is the first step of [Make]: it makes the nodes, and has the office join its province. They have no records.
+func Empty(ctx context.Context, dir string, o Order, opts daemon.Options) error {
+	home, err := homeOf(o.Communes)
+	if err != nil {
+		return err
+	}
+	if err := provision(dir, home, Nodes[founder:], opts); err != nil {
+		return err
+	}
+	early := opts
+	if o.Communes > 1 {
+		early.Now = func() time.Time { return o.Now.AddDate(0, 0, -daysKnown) }
+	}
+	if err := joinProvince(ctx, dir, home, early); err != nil {
+		return fmt.Errorf("join the sample province: %w", err)
+	}
+	return nil
 }
 
 // savesTogether is the number of generated records per save, about a morning's work for one officer.

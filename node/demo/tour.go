@@ -284,21 +284,3 @@ func (t *Tour) progress() (stage, tourState) {
 	defer t.mu.Unlock()
 	return t.stage, t.state
 }
-
-// ServeTour serves the tour's first page, until ctx ends. The nodes in dir must be running, with [TourNodes]. At the
-// first start it completes the demo. Only then it calls ready with the page's link. A [Tour] serves the page at once.
-func ServeTour(
-	ctx context.Context, dir string, l net.Listener, opts daemon.Options, ready func(link string) error,
-) error {
-	t, err := OpenTour(dir, opts)
-	if err == nil {
-		err = t.play(ctx, func() error { return nil })
-	}
-	if err == nil {
-		err = ready(t.Link(l))
-	}
-	if err != nil {
-		return err
-	}
-	return t.Serve(ctx, l)
-}

@@ -33,7 +33,7 @@ type Effect struct {
 	Others   *Comparison    `json:"others,omitempty" doc:"The units that had no directive on this figure. Absent: there are none, or they aren't known here."`
 	Line     *Line          `json:"line,omitempty" doc:"Absent in a list of directives."`
 
-	// Provinces is a pointer, because an Effect was released as comparable.
+	// Provinces is a pointer, so that an empty list is sent and an absent one is not.
 	Provinces *[]ProvinceEffect `json:"provinces,omitempty" doc:"At the centre, and absent in a list of directives."`
 }
 

@@ -10,6 +10,7 @@ import (
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/attach"
+	"github.com/vungxa/vungxa/node/attach/attachtest"
 	"github.com/vungxa/vungxa/node/schema"
 	"github.com/vungxa/vungxa/node/store"
 	"github.com/vungxa/vungxa/node/store/keyring"
@@ -55,8 +56,8 @@ func TestAttachmentsThatEntriesPointTo(t *testing.T) {
 		hashes = append(hashes, h)
 	}
 	id := p.create(map[string]any{"subject": "Có tệp"})
-	p.point(id, attach.Reference(hashes[1]))
-	p.point(id, attach.Reference(hashes[0]))
+	p.point(id, attachtest.Reference(hashes[1]))
+	p.point(id, attachtest.Reference(hashes[0]))
 	s := files()
 	done, err := p.CollectAttachments(context.Background(), s)
 	if err != nil || done.Kept != 2 || done.Removed != 1 {
@@ -87,10 +88,10 @@ func TestErasureTakesAttachments(t *testing.T) {
 	p := testEngine(t, "box", identity.RoleBox, map[crdt.Device]identity.Role{})
 	id, other := p.create(map[string]any{"subject": "Có tệp"}), p.create(map[string]any{"subject": "Việc khác"})
 	first, now, shared := attach.Hash{1}, attach.Hash{2}, attach.Hash{3}
-	p.point(id, attach.Reference(first))
-	p.point(id, attach.Reference(shared))
-	p.point(id, attach.Reference(now))
-	p.point(other, attach.Reference(shared))
+	p.point(id, attachtest.Reference(first))
+	p.point(id, attachtest.Reference(shared))
+	p.point(id, attachtest.Reference(now))
+	p.point(other, attachtest.Reference(shared))
 	er, err := p.ErasureOf(context.Background(), "12/QĐ", "cases", id)
 	if err != nil {
 		t.Fatal(err)

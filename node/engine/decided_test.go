@@ -54,7 +54,7 @@ func TestATwoFacedCheckpointIsKeptAsEvidence(t *testing.T) {
 				t.Fatalf("another checkpoint at the same place: %v; want it refused as a fork", err)
 			}
 		}
-		kept, err := box.Local(KindTwoFaced, fmt.Sprintf("%s/%x", decisions.Name(&other), b.Hashes[0]))
+		kept, err := box.Local(decisions.KindTwoFaced, fmt.Sprintf("%s/%x", decisions.Name(&other), b.Hashes[0]))
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -93,7 +93,7 @@ func TestAHeldCheckpointTakesLaterSignatures(t *testing.T) {
 		t.Errorf("%+v, %v; want it signed by group 1", c, err)
 	}
 	err := box.Store.View(func(tx *store.Tx) error {
-		if raw, err := tx.Local(KindSigned, decisions.Name(first)); err != nil || raw == nil {
+		if raw, err := tx.Local(decisions.KindSigned, decisions.Name(first)); err != nil || raw == nil {
 			t.Errorf("signatures %x, %v; want those that came", raw, err)
 		}
 		return nil
@@ -128,7 +128,7 @@ func TestAChainIsGivenInPieces(t *testing.T) {
 		prev, all = b.Hashes[0], append(all, b)
 	}
 	last := decisions.Name(all[5].Checkpoints[0])
-	if err := box.StoreLocal(KindSigned, last, []byte("?")); err != nil {
+	if err := box.StoreLocal(decisions.KindSigned, last, []byte("?")); err != nil {
 		t.Fatal(err)
 	}
 	most := 3*len(all[0].Chain.Checkpoints[0]) - 64 // two, with all that a chain has besides

@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"github.com/vungxa/vungxa/crdt"
+	"github.com/vungxa/vungxa/crdt/wire"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/store"
 	"github.com/vungxa/vungxa/sync/identity"
@@ -159,4 +160,21 @@ func TestAnOrderDuringASnapshot(t *testing.T) {
 	if v := laptop.get(id); v.Values["note"] != nil || v.Values["subject"] != "Việc" {
 		t.Errorf("the snapshot brought %v", v.Values)
 	}
+}
+
+// Fill repairs missing or damaged entries of a log from a segment, and rebuilds the records that they write. The caller
+// has verified the seal's signature. The hash chain proves that the entries are the original ones: another history is
+// ErrFork, and entries that the stored chain can't confirm are ignored.
+func (e *Engine) Fill(s *wire.Segment) error {
+	entries, err := s.Open()
+	if err != nil {
+		return err
+	}
+	e.write.Lock()
+	defer e.write.Unlock()
+	l, vouched, err := e.ledger.Vouched(s)
+	if err != nil {
+		return err
+	}
+	return e.fill(s, entries, l, vouched)
 }

@@ -7,6 +7,7 @@ import (
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node/attach"
+	"github.com/vungxa/vungxa/node/attach/attachtest"
 	"github.com/vungxa/vungxa/node/attach/refs"
 	"github.com/vungxa/vungxa/node/store"
 	"github.com/vungxa/vungxa/node/store/keyring"
@@ -50,8 +51,8 @@ func TestWhatIsLackedIsNoted(t *testing.T) {
 	}
 	other := attach.Hash{7}
 	id := laptop.create(map[string]any{"subject": "Có tệp"})
-	laptop.point(id, attach.Reference(other))
-	laptop.point(id, attach.Reference(h))
+	laptop.point(id, attachtest.Reference(other))
+	laptop.point(id, attachtest.Reference(h))
 	box.pull(laptop)
 	check := func(when string, want ...attach.Hash) {
 		t.Helper()
@@ -91,7 +92,7 @@ func TestWhatIsLackedIsNoted(t *testing.T) {
 		t.Fatal(err)
 	}
 	check("once an old store was looked through", other)
-	if err := box.Lost(h); err != nil {
+	if err := box.files.Lost(h); err != nil {
 		t.Fatal(err)
 	}
 	check("when one turned out to be damaged", h, other)
@@ -103,8 +104,8 @@ func TestErasedFilesAreNotAskedFor(t *testing.T) {
 	laptop, box := testEngine(t, "laptop", identity.RoleLaptop, others), testEngine(t, "box", identity.RoleBox, others)
 	gone, stays := attach.Hash{1}, attach.Hash{2}
 	id, other := laptop.create(map[string]any{"subject": "Phải xóa"}), laptop.create(map[string]any{"subject": "Còn"})
-	laptop.point(id, slices.Concat([]byte{0x82}, attach.Reference(gone), attach.Reference(stays)))
-	laptop.point(other, attach.Reference(stays))
+	laptop.point(id, slices.Concat([]byte{0x82}, attachtest.Reference(gone), attachtest.Reference(stays)))
+	laptop.point(other, attachtest.Reference(stays))
 	box.pull(laptop)
 	order, err := box.ErasureOf(t.Context(), "1/QĐ", "cases", id)
 	if err == nil {
@@ -124,7 +125,7 @@ func TestWhatTheProvinceHasIsNoted(t *testing.T) {
 	scopes := []crdt.Scope{testScope}
 	id := p.create(map[string]any{"subject": "Có tệp"})
 	for _, h := range []attach.Hash{{1}, {2}} {
-		p.point(id, attach.Reference(h))
+		p.point(id, attachtest.Reference(h))
 	}
 	if unsure, err := p.Unsure(scopes, 1); len(unsure) != 1 || err != nil {
 		t.Errorf("at first %v, %v; want one at a time", unsure, err)
@@ -132,7 +133,7 @@ func TestWhatTheProvinceHasIsNoted(t *testing.T) {
 	if err := p.ArrivedAtProvince([]attach.Hash{{1}, {3}}); err != nil {
 		t.Fatal(err)
 	}
-	p.point(id, attach.Reference(attach.Hash{1}))
+	p.point(id, attachtest.Reference(attach.Hash{1}))
 	if unsure, err := p.Unsure(scopes, 9); !slices.Equal(unsure, []attach.Hash{{2}}) || err != nil {
 		t.Errorf("then %v, %v", unsure, err)
 	}

@@ -11,23 +11,6 @@ import (
 	"github.com/vungxa/vungxa/node/store"
 )
 
-// Fill repairs missing or damaged entries of a log from a segment, and rebuilds the records that they write. The caller
-// has verified the seal's signature. The hash chain proves that the entries are the original ones: another history is
-// ErrFork, and entries that the stored chain can't confirm are ignored.
-func (e *Engine) Fill(s *wire.Segment) error {
-	entries, err := s.Open()
-	if err != nil {
-		return err
-	}
-	e.write.Lock()
-	defer e.write.Unlock()
-	l, vouched, err := e.ledger.Vouched(s)
-	if err != nil {
-		return err
-	}
-	return e.fill(s, entries, l, vouched)
-}
-
 // Heal uses segments to fill holes in the stored logs, and returns those that still need to be applied. A hub's member
 // fills its own holes without raft, which has already committed these entries.
 func (e *Engine) Heal(segments []*wire.Segment) (rest []*wire.Segment, err error) {

@@ -7,7 +7,6 @@ import (
 	"github.com/vungxa/vungxa/crdt/wire"
 	"github.com/vungxa/vungxa/node/attach"
 	"github.com/vungxa/vungxa/node/attach/refs"
-	"github.com/vungxa/vungxa/node/decisions"
 	"github.com/vungxa/vungxa/node/decisions/erasure"
 	"github.com/vungxa/vungxa/node/ledger"
 	"github.com/vungxa/vungxa/node/shown"
@@ -26,9 +25,8 @@ var (
 
 // Kinds of the ledger's local items.
 const (
-	KindStaged  = ledger.KindStaged
-	KindLate    = ledger.KindLate
-	KindGivenUp = ledger.KindGivenUp
+	KindStaged = ledger.KindStaged
+	KindLate   = ledger.KindLate
 )
 
 // StagedSegment converts a stored item of KindStaged into a segment; see [ledger.StagedSegment].
@@ -117,12 +115,6 @@ func (e *Engine) Chain(g *identity.Group, scope crdt.Scope, after reconcile.Name
 func (e *Engine) VoidChain(scope crdt.Scope, first crdt.Hash) (*identity.Chain, error) {
 	return e.decided.VoidChain(scope, first)
 }
-
-// Kinds of the local items about checkpoints.
-const (
-	KindSigned   = decisions.KindSigned
-	KindTwoFaced = decisions.KindTwoFaced
-)
 
 // An order to erase, and an operation that it names.
 type (
@@ -234,9 +226,6 @@ func (e *Engine) PointsTo(scopes []crdt.Scope, h attach.Hash) (points bool, err 
 
 // Arrived records that attachments are now stored here; see [refs.Index.Arrived].
 func (e *Engine) Arrived(all ...attach.Hash) error { return e.files.Arrived(all...) }
-
-// Lost records that an attachment must be fetched again; see [refs.Index.Lost].
-func (e *Engine) Lost(h attach.Hash) error { return e.files.Lost(h) }
 
 // LostIn records that an attachment of the given scopes must be fetched again; see [refs.Index.LostIn].
 func (e *Engine) LostIn(scopes []crdt.Scope, h attach.Hash) error { return e.files.LostIn(scopes, h) }

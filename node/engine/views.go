@@ -15,7 +15,6 @@ import (
 // Aliases for the computed figures and for a view's progress.
 type (
 	KPIs      = figures.Answer
-	KPISet    = figures.Set
 	ViewState = views.State
 )
 

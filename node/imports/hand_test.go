@@ -256,7 +256,7 @@ func TestAMappingStatesAYearOfTwoDigits(t *testing.T) {
 		m := mapping(t, "collection: dossiers\ntime_zone: UTC\npartial: true\nkey: {from: no}\n"+
 			"columns:\n  NgaySinh: {from: born, format: "+format+"}\n")
 		sink := newShelf(collection(t, "dossiers"))
-		_, err := imports.Run(t.Context(), text("no,born\nA,"+written+"\n"), m, sink.c, sink)
+		_, err := runFile(t.Context(), text("no,born\nA,"+written+"\n"), m, sink.c, sink)
 		if got := sink.records["A"]["NgaySinh"]; err != nil || got != "1930-11-05" {
 			t.Errorf("%s: got %v, %v", format, got, err)
 		}

@@ -93,7 +93,7 @@ func (v *converter) chooseImplied() error {
 		for _, f := range Fields(v.Collection) {
 			switch {
 			case !isFree(f):
-			case slices.Contains(f.OtherHeadings(), c.Heading):
+			case slices.Contains(f.Also, c.Heading):
 				c.Field, c.By, c.isNamed = f.Name, ByName, true
 			case c.Field == "" && v.Choices.Similar != nil && v.suitsImplied(f, c):
 				c.Field, c.By = f.Name, ByContent

@@ -50,7 +50,7 @@ func run(t testing.TB, mappingText, file string) (*imports.Report, *shelf, error
 	t.Helper()
 	c := collection(t, "petitions")
 	sink := newShelf(c)
-	report, err := imports.Run(context.Background(), text(file), mapping(t, mappingText), c, sink)
+	report, err := runFile(context.Background(), text(file), mapping(t, mappingText), c, sink)
 	return report, sink, err
 }
 
@@ -118,7 +118,7 @@ func TestBrokenFilesAreRefused(t *testing.T) {
 		"cut in a row":            {header + "1,a,,,Y\n2,b", "cut off: its last row (3)"},
 		"cut in a character":      {header + "1,a,,,Y\n2,b\xe1\xba", "cut off within a character in row 3, column 2"},
 		"a mark in a quoted text": {header + "1,\"a\"b,,,Y\n2,b,,,N\n", "row 2, column 2: a quotation mark"},
-		"a row without end":       {header + "1,\"" + strings.Repeat("a\n", imports.MaxRowBytes), "longer than 1048576 bytes"},
+		"a row without end":       {header + "1,\"" + strings.Repeat("a\n", sheet.MaxRowBytes), "longer than 1048576 bytes"},
 		"columns without end":     {strings.Repeat("a,", 2000) + "\n", "more than 1000 columns"},
 	} {
 		report, sink, err := run(t, smallMapping, c.file)
@@ -137,7 +137,7 @@ func TestBrokenFilesAreRefused(t *testing.T) {
 
 func TestTooManyRowsAreRefused(t *testing.T) {
 	testsize.FullOnly(t)
-	_, sink, err := run(t, smallMapping, header+strings.Repeat("1,a,,,Y\n", imports.MaxRows+sheet.TitleRows))
+	_, sink, err := run(t, smallMapping, header+strings.Repeat("1,a,,,Y\n", sheet.MaxRows+sheet.TitleRows))
 	if node.CodeOf(err) != node.Invalid || !strings.Contains(fmt.Sprint(err), "more than 1000000 rows") || sink.batches != 0 {
 		t.Errorf("got %v after %d batches", err, sink.batches)
 	}
@@ -168,7 +168,7 @@ func TestFileRefusesWhatIsNoFile(t *testing.T) {
 	dir := t.TempDir()
 	c := collection(t, "petitions")
 	for path, says := range map[string]string{dir: "is a directory", filepath.Join(dir, "none.csv"): "there is no file", os.DevNull: "isn't a regular file"} {
-		_, err := imports.Plan(t.Context(), imports.File(path), mapping(t, smallMapping), c)
+		_, err := planFile(t.Context(), imports.File(path), mapping(t, smallMapping), c)
 		if node.CodeOf(err) != node.Invalid || !strings.Contains(fmt.Sprint(err), says) {
 			t.Errorf("%s: got %v, want an error that says %q", path, err, says)
 		}
@@ -259,13 +259,13 @@ func rowsOf(n int) string {
 func TestAFailingSinkStopsAndARunGoesOn(t *testing.T) {
 	c := collection(t, "petitions")
 	sink := &failing{shelf: *newShelf(c), after: 2}
-	report, err := imports.Run(t.Context(), text(rowsOf(300)), mapping(t, smallMapping), c, sink)
+	report, err := runFile(t.Context(), text(rowsOf(300)), mapping(t, smallMapping), c, sink)
 	if err == nil || !strings.Contains(err.Error(), "run again to go on") || report.Created == 0 || report.Created != len(sink.records) {
 		t.Fatalf("got %+v, %v with %d records in", report, err, len(sink.records))
 	}
 	in := len(sink.records)
 	sink.after = 1 << 30
-	report, err = imports.Run(t.Context(), text(rowsOf(300)), mapping(t, smallMapping), c, sink)
+	report, err = runFile(t.Context(), text(rowsOf(300)), mapping(t, smallMapping), c, sink)
 	if err != nil || report.Unchanged != in || report.Created != 300-in {
 		t.Errorf("the second run did %+v, %v", report, err)
 	}
@@ -304,7 +304,7 @@ func TestBatchesFitOneSave(t *testing.T) {
 		fmt.Fprintf(&b, "%d,%s,,,Y\n", i, strings.Repeat("ặ", i*10+1))
 	}
 	sink := &weigher{*newShelf(c), t}
-	report, err := imports.Run(t.Context(), text(b.String()), mapping(t, smallMapping), c, sink)
+	report, err := runFile(t.Context(), text(b.String()), mapping(t, smallMapping), c, sink)
 	if err != nil || report.Created != 400 {
 		t.Errorf("got %+v, %v", report, err)
 	}
@@ -317,7 +317,7 @@ func TestAFileThatChangesMeanwhile(t *testing.T) {
 		return io.NopCloser(strings.NewReader(rowsOf(calls * 3))), nil
 	}
 	c := collection(t, "petitions")
-	_, err := imports.Run(t.Context(), open, mapping(t, smallMapping), c, newShelf(c))
+	_, err := runFile(t.Context(), open, mapping(t, smallMapping), c, newShelf(c))
 	if node.CodeOf(err) != node.Invalid || !strings.Contains(fmt.Sprint(err), "the file changed") {
 		t.Errorf("got %v", err)
 	}
@@ -328,7 +328,7 @@ func TestCancelling(t *testing.T) {
 	cancel()
 	c := collection(t, "petitions")
 	sink := newShelf(c)
-	if _, err := imports.Run(ctx, text(rowsOf(3)), mapping(t, smallMapping), c, sink); !errors.Is(err, context.Canceled) || sink.batches != 0 {
+	if _, err := runFile(ctx, text(rowsOf(3)), mapping(t, smallMapping), c, sink); !errors.Is(err, context.Canceled) || sink.batches != 0 {
 		t.Errorf("got %v after %d batches", err, sink.batches)
 	}
 }
@@ -378,7 +378,7 @@ func TestMemoryIsBounded(t *testing.T) {
 	c := collection(t, "petitions")
 	sink := &measurer{}
 	open := func() (io.ReadCloser, error) { return io.NopCloser(&endless{rows: rows, rest: header}), nil }
-	report, err := imports.Run(t.Context(), open, mapping(t, smallMapping), c, sink)
+	report, err := runFile(t.Context(), open, mapping(t, smallMapping), c, sink)
 	if err != nil || sink.rows != rows-1 || report.Created != rows-1 {
 		t.Fatalf("%d rows went in, %v", sink.rows, err)
 	}
@@ -417,7 +417,7 @@ func TestMappingMistakes(t *testing.T) {
 		}
 		m, err := imports.ReadMapping("map.yaml", []byte(strings.Replace(smallMapping, c.old, c.new, 1)))
 		if err == nil {
-			_, err = imports.Plan(t.Context(), text(header), m, collection(t, "petitions"))
+			_, err = planFile(t.Context(), text(header), m, collection(t, "petitions"))
 		}
 		if node.CodeOf(err) != node.Invalid || !strings.Contains(fmt.Sprint(err), c.says) {
 			t.Errorf("%s: got %v, want an error that says %q", name, err, c.says)
@@ -439,7 +439,7 @@ columns:
   TenVI: {from: name}
   TuNgay: {from: since, format: dd/MM/yyyy}
 `)
-	report, err := imports.Run(t.Context(), text("list;code;name;since\nLinhVuc;G09;Hộ tịch;01/07/2025\nLinhVuc;;thiếu mã;\nTrangThaiHoSo;11;đóng;\n"), m, c, sink)
+	report, err := runFile(t.Context(), text("list;code;name;since\nLinhVuc;G09;Hộ tịch;01/07/2025\nLinhVuc;;thiếu mã;\nTrangThaiHoSo;11;đóng;\n"), m, c, sink)
 	if err != nil || report.Created != 1 || report.Rejected != 2 {
 		t.Fatalf("got %+v, %v", report, err)
 	}
@@ -463,7 +463,7 @@ columns:
   Parts: {from: parts, split: "|", codes: {A: "1"}}
   When: {from: when, format: yyyy-MM-ddTHH:mm:ssXXX}
 `)
-	report, err := imports.Run(t.Context(), text("id,size,parts,when\na,12,A| 2,2026-11-23T09:30:00+07:00\nb,1.5,A,\nc,1.23.4,A,\nd,,3,\n"), m, c, sink)
+	report, err := runFile(t.Context(), text("id,size,parts,when\na,12,A| 2,2026-11-23T09:30:00+07:00\nb,1.5,A,\nc,1.23.4,A,\nd,,3,\n"), m, c, sink)
 	if err != nil || report.Created != 1 || report.Rejected != 3 {
 		t.Fatalf("got %+v, %v", report, err)
 	}
@@ -482,9 +482,9 @@ func FuzzRun(f *testing.F) {
 	f.Add("no;what;more;opened;public\n")
 	m, c := mapping(f, smallMapping), collection(f, "petitions")
 	f.Fuzz(func(t *testing.T, file string) {
-		planned, planErr := imports.Plan(context.Background(), text(file), m, c)
+		planned, planErr := planFile(context.Background(), text(file), m, c)
 		sink := newShelf(c)
-		report, err := imports.Run(context.Background(), text(file), m, c, sink)
+		report, err := runFile(context.Background(), text(file), m, c, sink)
 		if (planErr == nil) != (err == nil) {
 			t.Fatalf("planned: %v; run: %v", planErr, err)
 		}
@@ -511,6 +511,35 @@ func FuzzReadMapping(f *testing.F) {
 		if err != nil {
 			return
 		}
-		_, _ = imports.Plan(context.Background(), text(header+"1,a,,,Y\n"), m, c)
+		_, _ = planFile(context.Background(), text(header+"1,a,,,Y\n"), m, c)
 	})
+}
+
+// runFile imports a file by a mapping.
+func runFile(
+	ctx context.Context, open imports.Opener, m *imports.Mapping, c *schema.Collection, sink imports.Sink,
+) (*imports.Report, error) {
+	return imports.Job{File: open, Mapping: m, Collection: c}.Run(ctx, sink)
+}
+
+// planFile reads the whole file and writes nothing. The report counts the rows, what can't be read,
+// and what the rows by themselves would be flagged for.
+func planFile(
+	ctx context.Context, open imports.Opener, m *imports.Mapping, c *schema.Collection,
+) (*imports.Report, error) {
+	report, err := runFile(ctx, open, m, c, planner{c})
+	if err != nil {
+		return nil, err
+	}
+	report.Created = 0
+	return report, nil
+}
+
+type planner struct{ *schema.Collection }
+
+func (p planner) Upsert(_ context.Context, rows []imports.Row) (outcomes []imports.Outcome, _ error) {
+	for _, r := range rows {
+		outcomes = append(outcomes, imports.Outcome{Flags: p.Flags(r.Values)})
+	}
+	return outcomes, nil
 }

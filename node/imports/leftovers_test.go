@@ -16,14 +16,14 @@ import (
 func listedRows(t *testing.T, file string) string {
 	t.Helper()
 	var numbers []int
-	err := imports.EachSheetList(text(file), nil, func(l *imports.SheetList) error {
+	_, err := imports.ReadSheets(text(file), nil, func(l *imports.SheetList) error {
 		return l.Each(t.Context(), func(row sheet.Row, _ imports.RowKind) error {
 			numbers = append(numbers, row.Number)
 			return nil
 		})
 	})
 	testkit.Check(t, err)
-	proposed, err := imports.ReadList(t.Context(), text(file), "", 1000)
+	proposed, err := imports.Job{File: text(file)}.ReadList(t.Context(), 1000)
 	if err != nil || proposed.Rows != len(numbers) || proposed.Skipped > 0 {
 		t.Errorf("a proposed register has %+v, %v; a household list has the rows %v", proposed, err, numbers)
 	}

@@ -52,13 +52,9 @@ var (
 	surelyATitle = lazyregexp.New(`^(?:danh sach|bang |bieu |tong hop|thong ke|ra soat|so theo doi|bao cao)`)
 )
 
-// ReadList finds the table in a file, and returns up to maxRows of its rows by column. A ditto mark is replaced by the
-// value above it. Without a chosen sheet, it takes the one whose first rows have the most cells.
-func ReadList(ctx context.Context, file Opener, chosenSheet string, maxRows int) (*List, error) {
-	return Job{File: file, Choices: Choices{Sheet: chosenSheet}}.ReadList(ctx, maxRows)
-}
-
-// ReadList is like the function [ReadList], and follows all of the job's choices of sheets and rows.
+// ReadList finds the table in the job's file, and returns up to maxRows of its rows by column. A ditto mark is replaced
+// by the value above it. It follows the job's choices of sheets and rows. Without a chosen sheet, it takes the one
+// whose first rows have the most cells.
 func (j Job) ReadList(ctx context.Context, maxRows int) (*List, error) {
 	file, chosen := j.File, j.Choices
 	names := lexicon{}

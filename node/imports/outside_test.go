@@ -18,9 +18,9 @@ const realFile = "../../../shared/data/requests-2012-11.csv"
 func TestRealRequests(t *testing.T) {
 	c := collection(t, "petitions")
 	sink := newShelf(c)
-	planned, err := imports.Plan(t.Context(), imports.File(realFile), example(t), c)
+	planned, err := planFile(t.Context(), imports.File(realFile), example(t), c)
 	testkit.Check(t, err)
-	report, err := imports.Run(t.Context(), imports.File(realFile), example(t), c, sink)
+	report, err := runFile(t.Context(), imports.File(realFile), example(t), c, sink)
 	testkit.Check(t, err)
 	var shown strings.Builder
 	testkit.Check(t, report.Print(&shown, false))
@@ -45,7 +45,7 @@ func TestRealRequests(t *testing.T) {
 			t.Errorf("%d records have %s, want %d: what is missing stays missing", present[name], name, n)
 		}
 	}
-	again, err := imports.Run(t.Context(), imports.File(realFile), example(t), c, sink)
+	again, err := runFile(t.Context(), imports.File(realFile), example(t), c, sink)
 	if err != nil || again.Unchanged != 1000 || again.Created+again.Changed != 0 {
 		t.Errorf("a second import did %+v, %v; want nothing changed", again, err)
 	}

@@ -105,7 +105,7 @@ func lexiconOf(c *schema.Collection) lexicon {
 	}
 	for _, f := range Fields(c) {
 		l.add(f.Name, 2, f.Label.VI, f.Label.EN, f.Name, brackets.ReplaceAllString(f.Label.VI, ""))
-		l.add(f.Name, 6, f.OtherHeadings()...)
+		l.add(f.Name, 6, f.Also...)
 		if withUnit := f.LabelWithUnit(); withUnit != f.Label {
 			l.add(f.Name, 1, withUnit.VI, withUnit.EN)
 		}

@@ -17,7 +17,7 @@ const (
 	maxShown    = 80  // characters of a value
 )
 
-// Report says what an import did, or, from [Plan], what it read.
+// Report says what an import did.
 type Report struct {
 	Rows      int // of data: without titles, totals and blank rows
 	Created   int

@@ -58,31 +58,6 @@ func (j Job) tell(p Progress) {
 	}
 }
 
-// Run imports a file by a mapping; see [Job.Run].
-func Run(ctx context.Context, open Opener, m *Mapping, c *schema.Collection, sink Sink) (*Report, error) {
-	return Job{File: open, Mapping: m, Collection: c}.Run(ctx, sink)
-}
-
-// Plan reads the whole file and writes nothing. The report counts the rows, what can't be read,
-// and what the rows by themselves would be flagged for.
-func Plan(ctx context.Context, open Opener, m *Mapping, c *schema.Collection) (*Report, error) {
-	report, err := Run(ctx, open, m, c, planner{c})
-	if err != nil {
-		return nil, err
-	}
-	report.Created = 0
-	return report, nil
-}
-
-type planner struct{ *schema.Collection }
-
-func (p planner) Upsert(_ context.Context, rows []Row) (outcomes []Outcome, _ error) {
-	for _, r := range rows {
-		outcomes = append(outcomes, Outcome{Flags: p.Flags(r.Values)})
-	}
-	return outcomes, nil
-}
-
 // Run sends the file's rows to the sink. A broken file or an unsuitable mapping gives a node.Invalid error and no
 // report. If the sink fails, the report shows how far the import got. Saved rows stay, and running again resumes.
 func (j Job) Run(ctx context.Context, sink Sink) (*Report, error) {

@@ -13,7 +13,6 @@ import (
 	"golang.org/x/text/unicode/norm"
 
 	"github.com/vungxa/vungxa/node"
-	"github.com/vungxa/vungxa/node/imports"
 	"github.com/vungxa/vungxa/node/internal/testkit"
 )
 
@@ -123,7 +122,7 @@ func TestListsAsPeopleSaveThem(t *testing.T) {
 		m := mapping(t, exportMapping)
 		c := collection(t, "dossiers")
 		sink := newShelf(c)
-		report, err := imports.Run(context.Background(), text(string(content)), m, c, sink)
+		report, err := runFile(context.Background(), text(string(content)), m, c, sink)
 		if err != nil || report.Rows != 2 || report.Rejected != 0 {
 			t.Errorf("%s: %+v, %v", how, report, err)
 			continue
@@ -146,20 +145,8 @@ func TestWhatIsNoList(t *testing.T) {
 		huge.String(): "quá lớn",
 		"":            "trống", "%PDF-1.7": "PDF", "\xd0\xcf\x11\xe0": "hỏng", "PK\x03\x04 and no more": "hỏng", "a,b\n1,2\n": "Mã hồ sơ", "\x00\x01\x02": "không phải danh sách",
 	} {
-		if _, err := imports.Plan(t.Context(), text(content), mapping(t, exportMapping), collection(t, "dossiers")); err == nil || !strings.Contains(node.Reason(err).VI, why) {
+		if _, err := planFile(t.Context(), text(content), mapping(t, exportMapping), collection(t, "dossiers")); err == nil || !strings.Contains(node.Reason(err).VI, why) {
 			t.Errorf("%q: %v; want %s", content, err, why)
 		}
-	}
-}
-
-func TestPlainStillServesOlderCallers(t *testing.T) {
-	m, c := mapping(t, exportMapping), collection(t, "dossiers")
-	table, err := imports.Plain(asWorkbook(t), m)
-	testkit.Check(t, err)
-	table.Rewrite("Chủ hồ sơ", strings.ToUpper)
-	sink := newShelf(c)
-	report, err := imports.Run(t.Context(), table.Open(m), m, c, sink)
-	if err != nil || report.Created != 2 || sink.records["H01.23-261223-0002"]["ChuHoSo"] != "ĐẶNG VĂN ƯỚC" || table.Number(3) != 6 || table.Has("Ghi chú") {
-		t.Errorf("%+v, %v: %v", report, err, sink.records)
 	}
 }

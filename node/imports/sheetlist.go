@@ -38,15 +38,8 @@ const (
 	ShiftedRow         // of delimited text, with more or fewer values than there are headings
 )
 
-// EachSheetList calls f with the table of every sheet that isn't empty. The given headings tell a header from the
-// letterhead above it.
-func EachSheetList(file Opener, headings []string, f func(*SheetList) error) error {
-	_, err := ReadSheets(file, headings, f)
-	return err
-}
-
-// ReadSheets is like [EachSheetList], and also accounts for the whole file. A sheet whose rows f doesn't read counts as
-// left out.
+// ReadSheets calls f with the table of every sheet that isn't empty, and accounts for the whole file. The headings tell
+// a header from the letterhead above it. A sheet whose rows f doesn't read counts as left out.
 func ReadSheets(file Opener, headings []string, f func(*SheetList) error) (summary listrows.Summary, err error) {
 	read, err := Job{File: file}.ReadSheets(headings, f)
 	return read.Summary(), err

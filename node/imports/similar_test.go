@@ -97,7 +97,7 @@ func TestEachLevelOfGroupsIsOfferedAsAColumn(t *testing.T) {
 		"1;Đá;5\n(đã giao đủ);;\n2;Cát;7":                                 "",
 	} {
 		var got []string
-		list := testkit.Must(imports.ReadList(t.Context(), text("STT;Vật tư;Tiền\n"+rows+"\n"), "", 9))
+		list := testkit.Must(imports.Job{File: text("STT;Vật tư;Tiền\n" + rows + "\n")}.ReadList(t.Context(), 9))
 		for _, c := range list.Columns[3:] {
 			for _, cell := range c.Cells {
 				got = append(got, cell.Text)

@@ -122,7 +122,7 @@ func TestAListsHeadingMayHaveACompoundUnit(t *testing.T) {
 	} {
 		var got float64
 		file := text("Họ và tên;" + heading + "\nLò Văn An;15\n")
-		testkit.Check(t, imports.EachSheetList(file, nil, func(l *imports.SheetList) error {
+		testkit.Must(imports.ReadSheets(file, nil, func(l *imports.SheetList) error {
 			got = l.MoneyUnit(1)
 			return nil
 		}))

@@ -41,12 +41,7 @@ func (o *Office) Add(ctx context.Context, by string, f Officer) (Officer, error)
 	return o.save(ctx, all, Change{By: auth.Officer{Name: by}, After: f})
 }
 
-// Change updates the officer with f's handle. by is the administrator's name.
-func (o *Office) Change(ctx context.Context, by string, f Officer) (Officer, error) {
-	return o.ChangeAs(ctx, auth.Officer{Name: by}, f)
-}
-
-// ChangeAs is like [Office.Change], for a caller who knows the administrator's handle too.
+// ChangeAs updates the officer with f's handle, on behalf of the administrator by.
 func (o *Office) ChangeAs(ctx context.Context, by auth.Officer, f Officer) (Officer, error) {
 	o.mu.Lock()
 	defer o.mu.Unlock()

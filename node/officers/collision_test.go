@@ -55,7 +55,7 @@ func TestUndecidedAccountHasTheRightsOfBoth(t *testing.T) {
 func TestOnePersonIsAskedAboutAgainIfHerOtherRecordChanges(t *testing.T) {
 	d := newDesk(t)
 	first, second := d.store(nil, "quan-tri"), d.store(nil, "mot-cua")
-	_, err := d.Change(t.Context(), "Lan", Officer{ID: "hoa", Name: "Hoa", Roles: []string{"quan-tri"}})
+	_, err := d.ChangeAs(t.Context(), auth.Officer{Name: "Lan"}, Officer{ID: "hoa", Name: "Hoa", Roles: []string{"quan-tri"}})
 	testkit.Refused(t, "editing an undecided account", err, node.Conflict)
 	d.must(d.settle(false))
 	d.store(first, "lanh-dao")

@@ -89,7 +89,7 @@ func TestLeavingOnADay(t *testing.T) {
 		_, err := d.Add(t.Context(), "Lan", o)
 		d.must(err)
 	}
-	_, err := d.Change(t.Context(), "Lan", Officer{ID: "hoa", Name: "Hoa", Roles: []string{"mot-cua"}, Left: "2026-11-24"})
+	_, err := d.ChangeAs(t.Context(), auth.Officer{Name: "Lan"}, Officer{ID: "hoa", Name: "Hoa", Roles: []string{"mot-cua"}, Left: "2026-11-24"})
 	d.must(err)
 	d.now = time.Date(2026, 11, 23, 16, 59, 0, 0, time.UTC)
 	if got := d.here(); got != "hoa lan" {

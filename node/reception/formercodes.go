@@ -2,24 +2,14 @@ package reception
 
 import (
 	"github.com/vungxa/vungxa/node/engine"
-	"github.com/vungxa/vungxa/node/internal/base/lineage"
 	"github.com/vungxa/vungxa/node/procedures"
 	"github.com/vungxa/vungxa/node/schema"
 	"github.com/vungxa/vungxa/node/views/search"
 )
 
-// WithFormerCodes widens a filter for one procedure to the procedures that it has replaced, because stored dossiers
-// keep their codes. It returns any other filter as it is. Unlike [Desk.WithFormerCodes], it knows no rules.
-func WithFormerCodes(c *schema.Collection, f engine.Filter) engine.Filter {
-	return withFormerCodes(nil, c, f)
-}
-
-// WithFormerCodes is like the function [WithFormerCodes], and also follows the replacements that rules have made.
+// WithFormerCodes widens a filter for one procedure to the procedures that it has replaced, by law or by a rule,
+// because stored dossiers keep their codes. It returns any other filter as it is.
 func (d *Desk) WithFormerCodes(c *schema.Collection, f engine.Filter) engine.Filter {
-	return withFormerCodes(d.Pack().Successors.Procedures, c, f)
-}
-
-func withFormerCodes(ruled *lineage.Map, c *schema.Collection, f engine.Filter) engine.Filter {
 	code, isCode := f.Value.(string)
 	if !isCode || f.Op != engine.Equal || c.Clock == nil || f.Field != c.Clock.Procedure {
 		return f
@@ -29,7 +19,7 @@ func withFormerCodes(ruled *lineage.Map, c *schema.Collection, f engine.Filter) 
 		return f
 	}
 	var codes []string
-	for _, former := range ruled.Chain(code) {
+	for _, former := range d.Pack().Successors.Procedures.Chain(code) {
 		codes = append(append(codes, list.Former(former)...), former)
 	}
 	if len(codes) == 1 {

@@ -308,9 +308,9 @@ func TestOnlyTheCentresReportsHaveATotalForIt(t *testing.T) {
 
 func TestADisastersTotalIsApprovedDailyAndCanFall(t *testing.T) {
 	p := newCountry(t).join("04", "00001")
-	p.id = testkit.Must(p.centre.BeginDisaster(t.Context(), "bộ", p.Now(), []crdt.Scope{"c/04"}))
+	p.id = testkit.Must(p.centre.BeginDisasterOf(t.Context(), "bộ", "", p.Now(), []crdt.Scope{"c/04"}))
 	for _, began := range []time.Time{p.Now().Add(-time.Hour), p.Now()} { // The province had begun before the centre.
-		testkit.Must(p.Desk.BeginDisaster(t.Context(), "sở", began, []crdt.Scope{"c/00001"}))
+		testkit.Must(p.Desk.BeginDisasterOf(t.Context(), "sở", "", began, []crdt.Scope{"c/00001"}))
 	}
 	p.deliver()
 	for _, cells := range []string{"D10=5", "D10=2", ""} {

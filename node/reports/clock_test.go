@@ -18,7 +18,7 @@ func TestNextDisasterReportIsNotDueInAYearAfterAClockRanAhead(t *testing.T) {
 		desk := &reports.Desk{Engine: box, Pack: func() *schema.Pack { return testkit.Pack(t) }, Now: box.Clock.Now}
 		dueIn := func() time.Duration { return time.UnixMilli(must(desk.List())[0].DueMS).Sub(world.Now()) }
 		box.Clock.Shift(begunAhead)
-		id := must(desk.BeginDisaster(ctx, "hoa", desk.Now(), nil))
+		id := must(desk.BeginDisasterOf(ctx, "hoa", "", desk.Now(), nil))
 		send := func(cells string) {
 			check(desk.Type(ctx, id, must(form.Decode(cells))))
 			check(desk.Send(ctx, "hoa", id, must(desk.Open(ctx, id, "", 0)).Version, false))

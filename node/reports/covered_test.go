@@ -40,7 +40,7 @@ func TestAnEarlierDisastersReportCoversNoNewCasualty(t *testing.T) {
 	w := newStorm(t)
 	w.play("a D9=3")
 	w.nodes.Advance(10 * 24 * time.Hour)
-	w.id = must(w.a.BeginDisaster(t.Context(), "Hoa", w.nodes.Now(), nil))
+	w.id = must(w.a.BeginDisasterOf(t.Context(), "Hoa", "", w.nodes.Now(), nil))
 	entry := w.listMissing(w.a, "Lò Văn Hòa", 1)
 	if w.isCovered(entry) {
 		t.Error("the entry is covered before its own disaster's report is sent")

@@ -97,7 +97,7 @@ func TestEachDisasterCountsItsOwnHouseholds(t *testing.T) {
 	first := w.id
 	w.listMissing(w.a, "Lò Văn Hòa", 1)
 	w.nodes.Advance(10 * 24 * time.Hour)
-	w.id = must(w.a.BeginDisaster(t.Context(), "Hoa", w.nodes.Now(), nil))
+	w.id = must(w.a.BeginDisasterOf(t.Context(), "Hoa", "", w.nodes.Now(), nil))
 	w.wantOffer(w.a, "D9", "", "")
 	w.listMissing(w.a, "Lò Văn Hòa", 3)
 	w.wantOffer(w.a, "D9", "3", "3")

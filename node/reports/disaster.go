@@ -90,13 +90,6 @@ func unusedID(all []*report, from time.Time) string {
 	return from.UTC().Format(eventID)
 }
 
-// BeginDisaster is [Desk.BeginDisasterOf] without a kind.
-func (d *Desk) BeginDisaster(
-	ctx context.Context, officer string, began time.Time, communes []crdt.Scope,
-) (id string, err error) {
-	return d.BeginDisasterOf(ctx, officer, "", began, communes)
-}
-
 // BeginDisasterOf opens the report on a disaster, on the form that every node has. An office tells the province at once
 // that figures will follow; a province asks the given communes. The minute at which a known disaster began picks that
 // one, unless it is of another kind.

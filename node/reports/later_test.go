@@ -1,6 +1,7 @@
 package reports_test
 
 import (
+	"context"
 	"fmt"
 	"slices"
 	"strings"
@@ -27,7 +28,7 @@ func newClosedOn14th(t *testing.T, template []byte) (*apart, crdt.RecordID) {
 	birth := w.a.node.Create("dossiers", birthBy("2", onDay(3, 8)))
 	w.id = must(w.hub.Request(t.Context(), "Lan", reports.Order{
 		Template: template, Title: "Báo cáo", From: "2026-10-15", To: "2026-11-14",
-		Ties: confirmed(must(w.hub.Preview(template, nil))),
+		Ties: confirmed(must(w.hub.Try(context.Background(), reports.Order{Template: template}))),
 		Due:  w.nodes.Now().AddDate(0, 0, 3), Communes: []crdt.Scope{"c/" + communeCode},
 	}))
 	w.meet()

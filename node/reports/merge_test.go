@@ -53,7 +53,7 @@ func newApart(t *testing.T) *apart {
 func newStorm(t *testing.T) *apart {
 	w := newApart(t)
 	for _, p := range []peer{w.a, w.b} {
-		w.id = must(p.BeginDisaster(t.Context(), "Hoa", w.nodes.Now(), nil))
+		w.id = must(p.BeginDisasterOf(t.Context(), "Hoa", "", w.nodes.Now(), nil))
 	}
 	return w
 }

@@ -48,13 +48,9 @@ type ReportTie struct {
 	Obstacle *ReportText `json:"obstacle,omitempty" doc:"Why its lines don't fill it."`
 }
 
-// Preview shows how a template is understood, with the title and period that it names.
-func (d *Desk) Preview(template []byte, marks form.Values) (*ReportPage, error) {
-	return d.Try(context.Background(), Order{Template: template, Marks: marks})
-}
-
-// Try is like Preview, but also fills the cells that the request ties to registers. They are counted in the records of
-// its first commune, if it names one, and for its period, or else the template's, or else this month.
+// Try shows how a template is understood, with the title and period that it names, and fills the cells that the request
+// ties to registers. They are counted in the records of its first commune, if it names one, and for its period, or else
+// the template's, or else this month.
 func (d *Desk) Try(ctx context.Context, o Order) (*ReportPage, error) {
 	t, err := d.tie(o.Template, o.Marks, o.Ties)
 	if err != nil {

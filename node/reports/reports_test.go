@@ -1,6 +1,7 @@
 package reports_test
 
 import (
+	"context"
 	"crypto/rand"
 	"fmt"
 	"log/slog"
@@ -95,7 +96,7 @@ func confirmed(page *reports.ReportPage) (ties []sources.Tie) {
 }
 
 func (w *world) request(template []byte) string {
-	page := must(w.province.Preview(template, nil))
+	page := must(w.province.Try(context.Background(), reports.Order{Template: template}))
 	named := page.Report
 	id := must(w.province.Request(w.Context(), "tinh", reports.Order{
 		Template: template, Title: named.Title, From: named.From, To: named.To, Due: start.AddDate(0, 0, 3), Communes: []crdt.Scope{demo.Scope()},
@@ -212,8 +213,8 @@ func noise() (text string) {
 func TestDisasterReportsAreDailySnapshotsAndGoFirstOnAStick(t *testing.T) {
 	w, ctx := newWorld(t), t.Context()
 	dueIn := func() time.Duration { return time.UnixMilli(must(w.office.List())[0].DueMS).Sub(w.office.Now()) }
-	asked := must(w.province.BeginDisaster(ctx, "tinh", start.Add(-9*time.Hour), []crdt.Scope{demo.Scope()}))
-	id := must(w.office.BeginDisaster(ctx, "hoa", start.Add(-4*time.Hour), nil)) // it hasn't heard of that
+	asked := must(w.province.BeginDisasterOf(ctx, "tinh", "", start.Add(-9*time.Hour), []crdt.Scope{demo.Scope()}))
+	id := must(w.office.BeginDisasterOf(ctx, "hoa", "", start.Add(-4*time.Hour), nil)) // it hasn't heard of that
 	w.same("the first is due in", dueIn(), 20*time.Hour)
 	check(w.office.Type(ctx, id, must(form.Decode("D10=-1"))))
 	w.same("fallen in the first report", len(w.open(w.office, id).Fallen), 0)

@@ -2,6 +2,7 @@ package reports
 
 import (
 	"bytes"
+	"context"
 	"maps"
 	"slices"
 	"strings"
@@ -29,7 +30,7 @@ func newCountryByChannel(t *testing.T) *country { return newCountryAsking(t, byC
 func newCountryAsking(t *testing.T, sketch string) *country {
 	c := newCountry(t)
 	c.order.Template, c.order.Title, c.order.To = testkit.Must(stock.Bytes(sketch)), "Hồ sơ", "2026-12-31"
-	for _, line := range testkit.Must(c.centre.Preview(c.order.Template, nil)).Tying.Lines {
+	for _, line := range testkit.Must(c.centre.Try(context.Background(), Order{Template: c.order.Template})).Tying.Lines {
 		line.Tie.Confirmed = true
 		c.order.Ties = append(c.order.Ties, line.Tie)
 	}

@@ -408,9 +408,8 @@ type Field struct {
 	Max int `yaml:"max"`
 	// Unit is what an integer or a decimal counts, such as "ha". It changes no index row, so views' digests omit it.
 	Unit string `yaml:"unit" json:"-" cbor:"Unit"`
-	// Also lists further headings by which an import recognises the field. It is a pointer, so that fields stay
-	// comparable, as they were released.
-	Also *[]string `yaml:"also" json:"-" cbor:"Also"`
+	// Also lists further headings by which an import recognises the field.
+	Also []string `yaml:"also" json:"-" cbor:"Also"`
 
 	Required bool `yaml:"required"`
 	Filter   bool `yaml:"filter"`   // lists can filter by it
@@ -565,12 +564,4 @@ func (l *CodeList) Item(code string) (Item, bool) {
 		}
 	}
 	return Item{}, false
-}
-
-// OtherHeadings returns the further column headings by which an import recognises the field; see Field.Also.
-func (f *Field) OtherHeadings() []string {
-	if f.Also == nil {
-		return nil
-	}
-	return *f.Also
 }

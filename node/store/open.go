@@ -437,6 +437,3 @@ func (i *inspection) heldHeads() (map[crdt.LogID]crdt.Head, error) {
 		})
 	}))
 }
-
-// SyncDir makes what was created or renamed in a directory durable.
-func SyncDir(dir string) error { return durable.SyncDir(dir) }

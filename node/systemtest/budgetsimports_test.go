@@ -18,6 +18,7 @@ import (
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node/home"
 	"github.com/vungxa/vungxa/node/internal/people/samplecommune"
+	"github.com/vungxa/vungxa/node/internal/people/samplecommune/sampletest"
 	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/internal/testkit/loadgen"
 )
@@ -122,7 +123,7 @@ func (o *measuredOffice) importHouseholds(options samplecommune.Options) {
 	options.Today = time.Now()
 	people := samplecommune.NewCommune(options)
 	counts := (&commune{t: o.t, box: o.place}).importList("households", func(w io.Writer) error {
-		return people.WriteHouseholds(w, samplecommune.Numbered)
+		return sampletest.WriteHouseholds(w, people, sampletest.Numbered)
 	})
 	testkit.Equal(o.t, "imported people", counts.People, len(people.People))
 }

@@ -158,7 +158,8 @@ func (h *hand) importFile(file string) error {
 		return err
 	}
 	defer door.Close()
-	report, err := imports.Run(h.Context(), imports.File(file), h.mapping, h.collection, &ear{door, h})
+	job := imports.Job{File: imports.File(file), Mapping: h.mapping, Collection: h.collection}
+	report, err := job.Run(h.Context(), &ear{door, h})
 	if err == nil && report.Rejected > 0 {
 		err = fmt.Errorf("%d rows were rejected: %v", report.Rejected, report.Faults)
 	}

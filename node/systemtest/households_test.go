@@ -13,6 +13,7 @@ import (
 	"github.com/vungxa/vungxa/node/home"
 	"github.com/vungxa/vungxa/node/internal/people/households/lists"
 	"github.com/vungxa/vungxa/node/internal/people/samplecommune"
+	"github.com/vungxa/vungxa/node/internal/people/samplecommune/sampletest"
 	"github.com/vungxa/vungxa/sync/linetest"
 	"github.com/vungxa/vungxa/sync/linetest/line"
 )
@@ -45,19 +46,19 @@ func TestImportOfACommune(t *testing.T) {
 	t.Logf("at rest before: %d MiB", c.box.restingMemory()>>20)
 
 	people := samplecommune.NewCommune(samplecommune.Options{Seed: *seed, Today: time.Now(), Households: *householdCount})
-	inLayout := func(layout samplecommune.Layout) func(io.Writer) error {
-		return func(w io.Writer) error { return people.WriteHouseholds(w, layout) }
+	inLayout := func(layout sampletest.Layout) func(io.Writer) error {
+		return func(w io.Writer) error { return sampletest.WriteHouseholds(w, people, layout) }
 	}
-	first := c.importList("households", inLayout(samplecommune.Numbered))
+	first := c.importList("households", inLayout(sampletest.Numbered))
 	if first.New != len(people.People) || first.Households != len(people.Households) {
 		t.Errorf("the first list gave %+v", first)
 	}
-	poor := c.importList("poor households", func(w io.Writer) error { return people.WritePoverty(w, 1) })
+	poor := c.importList("poor households", func(w io.Writer) error { return sampletest.WritePoverty(w, people, 1) })
 	if poor.Households != poor.People {
 		t.Errorf("the list of heads gave %+v", poor)
 	}
-	c.importList("payments", people.WritePayments)
-	again := c.importList("the same people, laid out otherwise", inLayout(samplecommune.SheetPerHamlet))
+	c.importList("payments", func(w io.Writer) error { return sampletest.WritePayments(w, people) })
+	again := c.importList("the same people, laid out otherwise", inLayout(sampletest.SheetPerHamlet))
 	if again.Unchanged != len(people.People) {
 		t.Errorf("the second list gave %+v", again)
 	}

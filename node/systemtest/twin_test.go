@@ -18,7 +18,6 @@ import (
 	"testing"
 	"time"
 
-	"github.com/vungxa/vungxa/node/auth"
 	"github.com/vungxa/vungxa/node/daemon"
 	"github.com/vungxa/vungxa/node/home"
 	"github.com/vungxa/vungxa/node/internal/server/province"
@@ -79,7 +78,7 @@ const foundersPassword = "một mật khẩu"
 func (d *workingDay) enrolSecondFactor() any {
 	text := fmt.Sprint(d.do("POST", "session/second-factor/key", values{"password": hoasPassword})["key"])
 	key := testkit.Must(base32.StdEncoding.DecodeString(strings.ReplaceAll(text, " ", "")))
-	return d.do("PUT", "session/second-factor/key", values{"code": auth.TOTP(key, time.Now())})["codes"].([]any)[0]
+	return d.do("PUT", "session/second-factor/key", values{"code": testkit.TOTP(key, time.Now())})["codes"].([]any)[0]
 }
 
 func TestTwinOfAServerWhoseDirectoryIsPutBack(t *testing.T) {
@@ -447,7 +446,9 @@ func difference(path, twin, got string) error {
 // itemsOf returns the shared items of a stopped server, by the kinds that its parts declare and by name.
 func (d *workingDay) itemsOf(server *place) map[string]map[string]string {
 	all := map[string]map[string]string{}
-	kinds := testkit.Must(daemon.SharedKinds(server.dir, restOptions()))
+	stopped := testkit.Must(daemon.OpenToDiagnose(server.dir, restOptions()))
+	kinds := testkit.Must(stopped.SharedKinds())
+	d.must(stopped.Close())
 	node := testkit.Must(daemon.OpenStore(server.dir, restOptions()))
 	err := node.Store().View(func(tx *store.Tx) (err error) {
 		for _, kind := range kinds {

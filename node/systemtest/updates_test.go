@@ -9,6 +9,7 @@ import (
 	"errors"
 	"flag"
 	"fmt"
+	"log/slog"
 	"net"
 	"os"
 	"os/exec"
@@ -18,6 +19,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/vungxa/vungxa/node/daemon"
 	"github.com/vungxa/vungxa/node/demo"
 	"github.com/vungxa/vungxa/node/home"
 	updatespart "github.com/vungxa/vungxa/node/internal/machine/updates"
@@ -89,7 +91,8 @@ func (r *rollout) sign(version, file string, more ...string) error {
 func (r rollout) in(t *testing.T) *rollout {
 	r.commune, r.looks = communeIn(t, t.TempDir()), time.NewTicker(time.Second)
 	t.Cleanup(r.looks.Stop)
-	r.must(demo.Empty(t.Context(), r.dir, time.Now(), rand.Reader))
+	opts := daemon.Options{Now: time.Now, Rand: rand.Reader, Log: slog.New(slog.DiscardHandler)}
+	r.must(demo.Empty(t.Context(), r.dir, demo.Order{Communes: 1}, opts))
 	r.must(demo.Address(r.dir, "127.0.0.1:0"))
 	for _, p := range r.places() {
 		p.program = *older

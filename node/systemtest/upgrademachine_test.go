@@ -16,7 +16,6 @@ import (
 	"testing"
 	"time"
 
-	"github.com/vungxa/vungxa/node/auth"
 	"github.com/vungxa/vungxa/node/internal/testkit"
 )
 
@@ -140,7 +139,7 @@ func (m *upgradeMachine) giveSecondFactor() {
 			Codes []string
 		}
 		testkit.Check(m.t, m.page.ask("POST", "session/second-factor/key", values{"password": m.password}, &enrolled))
-		code := auth.TOTP(testkit.Must(base32.StdEncoding.DecodeString(enrolled.Key)), time.Now())
+		code := testkit.TOTP(testkit.Must(base32.StdEncoding.DecodeString(enrolled.Key)), time.Now())
 		testkit.Check(m.t, m.page.ask("PUT", "session/second-factor/key", values{"code": code}, &enrolled))
 		m.progress.printedCodes = enrolled.Codes
 	}

@@ -12,7 +12,6 @@ import (
 	"filippo.io/age"
 
 	"github.com/vungxa/vungxa/node"
-	"github.com/vungxa/vungxa/node/auth"
 	"github.com/vungxa/vungxa/node/care"
 	"github.com/vungxa/vungxa/node/internal/base/fold"
 	"github.com/vungxa/vungxa/node/internal/machine/signin"
@@ -97,7 +96,7 @@ func (m *yearMachine) recoverAccount() error {
 	if err != nil {
 		return err
 	}
-	code := auth.TOTP(testkit.Must(base32.StdEncoding.DecodeString(answers.Key)), time.UnixMilli(state.NowMS))
+	code := testkit.TOTP(testkit.Must(base32.StdEncoding.DecodeString(answers.Key)), time.UnixMilli(state.NowMS))
 	err = m.page.ask("PUT", "session/second-factor/key", values{"code": code}, &answers)
 	m.printedCodes = answers.Codes
 	return err

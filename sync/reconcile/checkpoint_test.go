@@ -10,10 +10,11 @@ import (
 	"github.com/vungxa/vungxa/sync/identity"
 	"github.com/vungxa/vungxa/sync/reconcile"
 	"github.com/vungxa/vungxa/sync/replica/memlog"
+	"github.com/vungxa/vungxa/sync/replica/memlog/hubtest"
 )
 
 // announce has nodes know a group.
-func announce(t check, p *memlog.Province, nodes ...*memlog.Node) {
+func announce(t check, p *hubtest.Province, nodes ...*memlog.Node) {
 	t.Helper()
 	cert, err := identity.IssueGroup(root, p.Group)
 	if err != nil {
@@ -27,7 +28,7 @@ func announce(t check, p *memlog.Province, nodes ...*memlog.Node) {
 }
 
 // decide makes the next checkpoint, signed by so many members, and has nodes hold it.
-func decide(t check, p *memlog.Province, c crdt.Checkpoint, signers int, nodes ...*memlog.Node) reconcile.Believe {
+func decide(t check, p *hubtest.Province, c crdt.Checkpoint, signers int, nodes ...*memlog.Node) reconcile.Believe {
 	t.Helper()
 	b, err := p.Decide(c, signers)
 	if err != nil {
@@ -68,7 +69,7 @@ func TestCheckpointsComeOverTheBox(t *testing.T) {
 	x, y := resume(t, d, thief, box)
 	settle(t, x, y)
 	hangUp(x, y)
-	p := memlog.NewProvince(1, 3, scope)
+	p := hubtest.NewProvince(1, 3, scope)
 	announce(t, p, hub)
 	for range 40 { // more than one frame
 		decide(t, p, crdt.Checkpoint{}, 3, hub)
@@ -128,10 +129,10 @@ func TestCheckpointsThatAreNotBelieved(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			box, laptop := newNode(t, "box", identity.RoleBox), newNode(t, "laptop", identity.RoleLaptop)
-			old, p := memlog.NewProvince(1, 3, scope), memlog.NewProvince(2, 3, scope)
+			old, p := hubtest.NewProvince(1, 3, scope), hubtest.NewProvince(2, 3, scope)
 			announce(t, old, box)
 			announce(t, p, box, laptop)
-			signs := map[uint64]*memlog.Province{1: old, 2: p}[c.epoch]
+			signs := map[uint64]*hubtest.Province{1: old, 2: p}[c.epoch]
 			first := decide(t, signs, cutOf(newNode(t, "thief", identity.RoleLaptop), 0), c.signers, box)
 			second := decide(t, signs, crdt.Checkpoint{}, c.signers, box)
 			second.Chain.Checkpoints = append(first.Chain.Checkpoints, second.Chain.Checkpoints...)
@@ -139,7 +140,7 @@ func TestCheckpointsThatAreNotBelieved(t *testing.T) {
 				c.alter(second.Chain)
 			}
 			if c.code == reconcile.Fork { // the laptop has heard something else from the hub
-				decide(t, memlog.NewProvince(2, 3, scope), crdt.Checkpoint{}, 3, laptop)
+				decide(t, hubtest.NewProvince(2, 3, scope), crdt.Checkpoint{}, 3, laptop)
 			}
 			before := newest(t, laptop)
 			save(t, box, crdt.ClassRecords, 3)
@@ -169,7 +170,7 @@ func TestCheckpointsThatAreNotBelieved(t *testing.T) {
 // What a former group has signed is believed as part of a chain that the new one has.
 func TestANewGroupVouchesForTheChain(t *testing.T) {
 	box, laptop := newNode(t, "box", identity.RoleBox), newNode(t, "laptop", identity.RoleLaptop)
-	old := memlog.NewProvince(1, 3, scope)
+	old := hubtest.NewProvince(1, 3, scope)
 	announce(t, old, box)
 	for range 3 {
 		decide(t, old, crdt.Checkpoint{}, 3, box)
@@ -209,7 +210,7 @@ func TestANewGroupVouchesForTheChain(t *testing.T) {
 // peer on an open line gets both.
 func TestAGroupThatIsHeardOfLate(t *testing.T) {
 	box, laptop := newNode(t, "box", identity.RoleBox), newNode(t, "laptop", identity.RoleLaptop)
-	old := memlog.NewProvince(1, 3, scope)
+	old := hubtest.NewProvince(1, 3, scope)
 	announce(t, old, box)
 	p := old.Renew(2)
 	decide(t, p, crdt.Checkpoint{}, 2, box)
@@ -229,7 +230,7 @@ func TestAGroupThatIsHeardOfLate(t *testing.T) {
 // with the next checkpoint.
 func TestSignaturesThatComeLater(t *testing.T) {
 	box, laptop := newNode(t, "box", identity.RoleBox), newNode(t, "laptop", identity.RoleLaptop)
-	old := memlog.NewProvince(1, 3, scope)
+	old := hubtest.NewProvince(1, 3, scope)
 	b := decide(t, old, crdt.Checkpoint{}, 3, box)
 	announce(t, old.Renew(2), box)
 	x, y := connect(t, box, laptop)
@@ -258,7 +259,7 @@ func TestSignaturesThatComeLater(t *testing.T) {
 func TestCheckpointsOverALineThatIsCut(t *testing.T) {
 	for cut := range 30 {
 		box, laptop := newNode(t, "box", identity.RoleBox), newNode(t, "laptop", identity.RoleLaptop)
-		p := memlog.NewProvince(1, 3, scope)
+		p := hubtest.NewProvince(1, 3, scope)
 		announce(t, p, box)
 		for range 25 {
 			decide(t, p, crdt.Checkpoint{}, 3, box)
@@ -285,7 +286,7 @@ func TestCheckpointsOverALineThatIsCut(t *testing.T) {
 
 func TestRevocationIsAcknowledgedOnAQuietConnection(t *testing.T) {
 	hub, box := newNode(t, "hub", identity.RoleHub), newNode(t, "box", identity.RoleBox)
-	p := memlog.NewProvince(1, 3, scope)
+	p := hubtest.NewProvince(1, 3, scope)
 	announce(t, p, hub)
 	decide(t, p, crdt.Checkpoint{}, 3, hub)
 	x, y := resume(t, disk{}, hub, box)

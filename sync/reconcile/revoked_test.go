@@ -7,6 +7,7 @@ import (
 	"github.com/vungxa/vungxa/sync/identity"
 	"github.com/vungxa/vungxa/sync/reconcile"
 	"github.com/vungxa/vungxa/sync/replica/memlog"
+	"github.com/vungxa/vungxa/sync/replica/memlog/hubtest"
 )
 
 // A device that a checkpoint has cut gets nothing more: not at the next contact, though both
@@ -18,7 +19,7 @@ func TestARevokedDeviceIsGivenNothing(t *testing.T) {
 	save(t, laptop, crdt.ClassRecords, 1)
 	x, y := resume(t, d, laptop, box)
 	settle(t, x, y)
-	p := memlog.NewProvince(1, 3, scope)
+	p := hubtest.NewProvince(1, 3, scope)
 	announce(t, p, hub)
 	decide(t, p, cutOf(laptop, 1), 2, hub)
 	up, down := resume(t, d, box, hub)
@@ -59,7 +60,7 @@ func TestTheWordOfARevokedDevice(t *testing.T) {
 		x, y := connect(t, laptop, n)
 		settle(t, x, y)
 	}
-	p := memlog.NewProvince(1, 3, scope)
+	p := hubtest.NewProvince(1, 3, scope)
 	announce(t, p, box, fresh)
 	decide(t, p, cutOf(stolen, 0), 2, box, fresh)
 	save(t, laptop, crdt.ClassRecords, 1)

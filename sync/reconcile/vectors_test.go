@@ -15,6 +15,7 @@ import (
 	"github.com/vungxa/vungxa/sync/identity"
 	"github.com/vungxa/vungxa/sync/reconcile"
 	"github.com/vungxa/vungxa/sync/replica/memlog"
+	"github.com/vungxa/vungxa/sync/replica/memlog/hubtest"
 )
 
 var update = flag.Bool("update", false, "write the test vectors into PROTOCOL.md")
@@ -121,7 +122,7 @@ func vectors(t *testing.T) string {
 	}
 	talk("long")
 	hangUp(a, b)
-	p := memlog.NewProvince(1, 3, scope)
+	p := hubtest.NewProvince(1, 3, scope)
 	for i := range 3 {
 		add(fmt.Sprint("key of member ", i), memlog.Key(fmt.Sprint("member ", i)).Seed())
 	}

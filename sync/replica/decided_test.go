@@ -8,11 +8,11 @@ import (
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/sync/identity"
 	"github.com/vungxa/vungxa/sync/replica"
-	"github.com/vungxa/vungxa/sync/replica/memlog"
+	"github.com/vungxa/vungxa/sync/replica/memlog/hubtest"
 )
 
 // decides has a station hear of a hub's group, and of so many of its checkpoints.
-func (s *station) decides(p *memlog.Province, n int) {
+func (s *station) decides(p *hubtest.Province, n int) {
 	s.t.Helper()
 	cert, err := identity.IssueGroup(root, p.Group)
 	must(s.t, err)
@@ -35,7 +35,7 @@ func (s *station) decided() crdt.Hash {
 func TestDecisionsAreRelayed(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		_, laptop, box, hub := office(t)
-		p := memlog.NewProvince(1, 3, scope)
+		p := hubtest.NewProvince(1, 3, scope)
 		hub.decides(p, 1)
 		start(laptop, box, hub)
 		time.Sleep(5 * time.Second)
@@ -62,7 +62,7 @@ func TestDecisionsAreCarried(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		office, province := unlinked(t)
 		defer halt(office, province)
-		province.decides(memlog.NewProvince(1, 3, scope), 20)
+		province.decides(hubtest.NewProvince(1, 3, scope), 20)
 		if took := office.take(province.write(replica.Order{Room: 2000}, office), province); len(took.Answer.Refused) > 0 {
 			t.Errorf("%+v", took)
 		}

@@ -7,7 +7,7 @@ import (
 	"github.com/vungxa/vungxa/sync/identity"
 	"github.com/vungxa/vungxa/sync/reconcile"
 	"github.com/vungxa/vungxa/sync/replica"
-	"github.com/vungxa/vungxa/sync/replica/memlog"
+	"github.com/vungxa/vungxa/sync/replica/memlog/hubtest"
 )
 
 // Decider is an optional extension of Store that stores and applies the hub's checkpoints. Without it, a history has no
@@ -64,7 +64,7 @@ func (w *World) renew() {
 	switch {
 	case w.hub.down:
 	case w.province == nil:
-		w.announce(memlog.NewProvince(1, 3, communes[0]))
+		w.announce(hubtest.NewProvince(1, 3, communes[0]))
 	default:
 		w.announce(w.province.Renew(w.province.Group.Epoch + 1))
 		w.decide(crdt.Checkpoint{})
@@ -73,7 +73,7 @@ func (w *World) renew() {
 }
 
 // announce gives the hub the certificate of a group.
-func (w *World) announce(p *memlog.Province) {
+func (w *World) announce(p *hubtest.Province) {
 	cert, err := identity.IssueGroup(Root, p.Group)
 	if w.must(w.hub, err) && w.must(w.hub, w.hub.decider().StoreGroup(cert)) {
 		w.province = p
@@ -87,7 +87,7 @@ func (w *World) decide(c crdt.Checkpoint) {
 		return
 	}
 	if w.province == nil {
-		w.announce(memlog.NewProvince(1, 3, communes[0]))
+		w.announce(hubtest.NewProvince(1, 3, communes[0]))
 	}
 	b, err := w.province.Decide(c, 2)
 	if w.must(w.hub, err) && w.must(w.hub, w.hub.decider().Believe(context.Background(), b)) {

@@ -13,6 +13,7 @@ import (
 	"github.com/vungxa/vungxa/sync/linetest/line"
 	"github.com/vungxa/vungxa/sync/reconcile"
 	"github.com/vungxa/vungxa/sync/replica/memlog"
+	"github.com/vungxa/vungxa/sync/replica/memlog/hubtest"
 )
 
 // Options configures one simulation run.
@@ -64,7 +65,7 @@ type World struct {
 	stranger *memlog.Node // of another authority
 	roads    []road
 	sticks   []*stick
-	province *memlog.Province // the group that decides; nil: nothing was decided
+	province *hubtest.Province // the group that decides; nil: nothing was decided
 	peaceful bool
 
 	saved    map[string]crdt.Scope               // what was acknowledged, by its proof

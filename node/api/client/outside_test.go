@@ -3,7 +3,6 @@
 package client
 
 import (
-	"context"
 	"io"
 	"os"
 	"testing"
@@ -21,13 +20,13 @@ func TestRealRequests(t *testing.T) {
 	b.must(err)
 	open := func() (io.ReadCloser, error) { return os.Open(file) }
 	s := b.sink()
-	first, err := imports.Run(context.Background(), open, m, s.Collection, s)
+	first, err := imports.Job{File: open, Mapping: m, Collection: s.Collection}.Run(t.Context(), s)
 	b.must(err)
 	if first.Rows != 1000 || first.Created != 1000 || first.Rejected != 0 || first.FlaggedRows == 0 || b.total() != 1000 {
 		t.Errorf("created %d of %d, rejected %d, flagged %d, stored %d", first.Created, first.Rows, first.Rejected, first.FlaggedRows, b.total())
 	}
 	position := b.engine.Position()
-	second, err := imports.Run(context.Background(), open, m, s.Collection, s)
+	second, err := imports.Job{File: open, Mapping: m, Collection: s.Collection}.Run(t.Context(), s)
 	b.must(err)
 	if second.Unchanged != 1000 || second.FlaggedRows != first.FlaggedRows || b.engine.Position() != position {
 		t.Errorf("the second time %d unchanged, %d flagged; want 1000 and %d, and nothing written", second.Unchanged, second.FlaggedRows, first.FlaggedRows)

@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"github.com/vungxa/vungxa/node/attach"
+	"github.com/vungxa/vungxa/node/attach/attachtest"
 	"github.com/vungxa/vungxa/node/attach/refs"
 	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/store"
@@ -97,7 +98,7 @@ func TestAnUnfinishedErasureCoversOnlyAFileThatNoRecordNames(t *testing.T) {
 	o.attach(attach.Hash{1})
 	o.Edit("petitions", o.attach(attach.Hash{2}), map[string]any{"TepDinhKem": []string{}})
 	testkit.Check(t, o.Store.Update(func(tx *store.Tx) error {
-		return refs.NoteErased(tx, append(attach.Reference(attach.Hash{1}), attach.Reference(attach.Hash{2})...))
+		return refs.NoteErased(tx, append(attachtest.Reference(attach.Hash{1}), attachtest.Reference(attach.Hash{2})...))
 	}))
 	losses := testkit.Must(o.index.FindLosses(t.Context(), refs.LossSearch{Has: nowhere}))
 	if len(losses) != 1 || losses[0].Hash != (attach.Hash{1}) {

@@ -67,16 +67,12 @@ func (in *Input) tallied() bool {
 	return (in.Type == TypeYesNo || in.Type == TypeChoice) && len(in.Choices) > 0
 }
 
-// MayIdentify reports whether one commune's number is long enough to be a citizen's identity number. Those have 12
-// digits, of which a number cell drops up to two leading zeros. The limit for counts, which are small, also catches
-// telephone numbers and former identity numbers. It holds for amounts in large units too.
-func (in *Input) MayIdentify(value string) bool {
-	return in.Kind == Number && in.isLong(value)
-}
-
 // The least amount and the least count that may identify somebody.
 const longAmount, longCount = 1e9, 1e7
 
+// isLong reports whether one commune's number is long enough to be a citizen's identity number. Those have 12 digits,
+// of which a number cell drops up to two leading zeros. The limit for counts, which are small, also catches telephone
+// numbers and former identity numbers. It holds for amounts in large units too.
 func (in *Input) isLong(value string) bool {
 	n, _ := ParseNumber(value)
 	if value == in.Preset || math.Abs(n) < longCount {

@@ -79,7 +79,7 @@ func TestALargeUnitDoesNotLetATelephoneNumberThrough(t *testing.T) {
 		"!Việc|Thực hiện (tr.đ)\n|Thu|":                   true,
 		"!Việc|Thực hiện (đồng)\n|Thu|":                   false,
 	} {
-		if got := asProposed(drawn(sketch)).Inputs(nil)[0].MayIdentify("900000001"); got != want {
+		if got := asProposed(drawn(sketch)).Inputs(nil)[0].isLong("900000001"); got != want {
 			t.Errorf("%q: got %v", sketch, got)
 		}
 	}

@@ -113,24 +113,3 @@ func (to Sink) take(key, value []byte) error {
 		"Bản sao lưu chứa loại dữ liệu mà chương trình này không biết. Hãy dùng phiên bản mới hơn.",
 		"the backup holds a kind of item that this program doesn't know; use a newer version of it")
 }
-
-// Same reports whether items are exactly those of a backup, and would be cut into the same parts. It writes nothing.
-// Releases up to 1.2.0 verify a restored store with it.
-func (s *Set) Same(ctx context.Context, m *Manifest, items Items) (bool, error) {
-	w := &writer{set: s, ctx: ctx, dry: true, nameKey: s.derive("part name")}
-	err := items(w.item)
-	if err == nil {
-		err = w.end()
-	}
-	if err != nil {
-		return false, fmt.Errorf("compare with backup %d: %w", m.Number, err)
-	}
-	return w.report.Items == m.Items && slices.Equal(w.names, names(m)), nil
-}
-
-func names(m *Manifest) (all []Digest) {
-	for row := range m.rows() {
-		all = append(all, row.name)
-	}
-	return all
-}

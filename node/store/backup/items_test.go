@@ -48,13 +48,6 @@ func TestANodeComesBack(t *testing.T) {
 	if !maps.Equal(got, c) || !maps.EqualFunc(gotFiles, files, bytes.Equal) {
 		t.Errorf("%d items and %d files came back; want %d and %d, the same", len(got), len(gotFiles), len(c), len(files))
 	}
-	if same, err := s.Same(t.Context(), m, items); err != nil || !same {
-		t.Errorf("what was backed up is the same: %v, %v", same, err)
-	}
-	c["s00000007"] += "x"
-	if same, err := s.Same(t.Context(), m, Node(list, c.items)); err != nil || same {
-		t.Errorf("with one value changed it is the same: %v, %v", same, err)
-	}
 	if err := s.Close(); err != nil {
 		t.Fatal(err)
 	}

@@ -68,12 +68,10 @@ type writer struct {
 	ctx     context.Context
 	nameKey [32]byte
 	touched map[string]bool // directories to make durable
-	dry     bool            // only names are wanted
 
 	last   []byte // the key before
 	plain  []byte // the part so far
 	table  []byte // rows of the parts so far
-	names  []Digest
 	report Report
 }
 
@@ -109,11 +107,6 @@ func (w *writer) flush() error {
 		return err
 	}
 	name := keyed(w.nameKey, w.plain)
-	w.names = append(w.names, name)
-	if w.dry {
-		w.plain = w.plain[:0]
-		return nil
-	}
 	size, err := w.ensure(name)
 	if err != nil {
 		return err
@@ -150,9 +143,6 @@ func (w *writer) end() error {
 		if err := w.flush(); err != nil {
 			return err
 		}
-	}
-	if w.dry {
-		return nil
 	}
 	for dir := range w.touched {
 		if err := w.set.place().SyncDir(dir); err != nil {

@@ -21,10 +21,6 @@ const beside = drivefs.Temporary
 // WriteFile atomically and durably replaces a file, with mode 0600, and creates its directory if necessary.
 func WriteFile(name string, b []byte) error { return drivefs.Local.WriteFile(name, b) }
 
-// Put is WriteFile without the sync of the directory, for writing many files at once. The file's name is durable only
-// after [SyncDir].
-func Put(name string, b []byte) error { return drivefs.Local.Put(name, b) }
-
 // MakeDir durably creates a directory and its parents. It also syncs the name of an existing directory, whose creator
 // may not have done so.
 func MakeDir(dir string) error { return drivefs.Local.MakeDir(dir) }

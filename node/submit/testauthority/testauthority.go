@@ -31,9 +31,6 @@ const (
 	Refuse      Fault = "refuse"
 )
 
-// Faults lists all faults.
-var Faults = []Fault{None, LoseRequest, LoseAnswer, Delay, Repeat, Refuse}
-
 // Filed is a dossier that has arrived.
 type Filed struct {
 	Code, Number string // the sender's, and the authority's

@@ -19,13 +19,9 @@ func (f *Figures) ReadsRecords(q Query) bool {
 	return q.By != "" && q.By != "kind" && q.By != BySector && !f.splits()
 }
 
-// Series returns each cell's sums in several ranges, which replace the query's and must ascend. The figure must be one
-// that counts records. Cells whose sums are all zero are left out.
-func (f *Figures) Series(ctx context.Context, q Query, id string, ranges []tally.Range) (map[Cell][]int64, error) {
-	return f.PooledSeries(ctx, q, id, ranges, nil)
-}
-
-// PooledSeries is like [Figures.Series], but counts each scope that pools has under the scope that it gives.
+// PooledSeries returns each cell's sums in several ranges, which replace the query's and must ascend. The figure must
+// be one that counts records. Each scope that pools has is counted under the scope that it gives. Cells whose sums are
+// all zero are left out.
 func (f *Figures) PooledSeries(
 	ctx context.Context, q Query, id string, ranges []tally.Range, pools map[string]string,
 ) (map[Cell][]int64, error) {

@@ -30,9 +30,6 @@ const MaxNote = 500
 // Assign is the Move of a step that only gave the record to an officer. A register needn't have such a move.
 const Assign = "assign"
 
-// Handover stands in a released signature of package registers.
-type Handover = steps.Handover
-
 // Label returns the name of a step's move, or of what was done without one.
 func Label(c *schema.Collection, s steps.Step) node.Text {
 	switch m, ok := c.Move(s.Move); {

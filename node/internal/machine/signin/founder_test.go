@@ -5,6 +5,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/vungxa/vungxa/node/auth"
 	"github.com/vungxa/vungxa/node/home"
 	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/officers"
@@ -29,7 +30,7 @@ func TestChecklistAsksAFoundingClerkToGiveUpTheLeadersRole(t *testing.T) {
 			ID: step.id, Name: testkit.Must(s.Office.Find(step.id)).Name,
 			Post: step.post, Roles: strings.Fields(step.roles),
 		}
-		testkit.Must(s.Office.Change(t.Context(), "Lan", changed))
+		testkit.Must(s.Office.ChangeAs(t.Context(), auth.Officer{Name: "Lan"}, changed))
 		items := testkit.Must(s.Checklist(t.Context()))
 		if item := items[len(items)-1]; item.Done != step.done || !strings.Contains(item.Detail.EN, step.detail) {
 			t.Errorf("after %+v, the item is %+v", step, item)

@@ -98,7 +98,7 @@ func (r *overlayReader) fields(c *schema.Collection) {
 		}
 		field := Field{
 			ID: len(r.Fields) + 1, Name: f.Name, Label: f.Label.VI, Hint: f.Hint.VI, Type: typeOf(c, f),
-			Unit: f.Unit, Also: f.OtherHeadings(), Required: f.Required, Retired: f.Retired,
+			Unit: f.Unit, Also: f.Also, Required: f.Required, Retired: f.Retired,
 			Personal: slices.Contains(c.Privacy.Personal, f.Name),
 		}
 		closed := cmp.Or(c.KPI, &schema.KPIFields{}).Closed

@@ -107,7 +107,7 @@ func TestAnEnteredCasualtyStaysUntilADisasterReportCoversIt(t *testing.T) {
 	n.server.wantDangers("after the officer has entered it", dangerRow{"1 người mất tích", false})
 
 	desk := n.box.reports()
-	report := testkit.Must(desk.BeginDisaster(ctx, "Hoa", n.Now(), nil))
+	report := testkit.Must(desk.BeginDisasterOf(ctx, "Hoa", "", n.Now(), nil))
 	testkit.Check(t, desk.Type(ctx, report, testkit.Must(form.Decode("D9=1"))))
 	n.tellProvince()
 	n.server.wantDangers("while the report is a draft", dangerRow{"1 người mất tích", false})

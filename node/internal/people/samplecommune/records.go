@@ -19,11 +19,6 @@ func (p *Person) ID(scope crdt.Scope) households.ID {
 	return households.IDOf(scope, households.Residents, p.Key)
 }
 
-// ID returns the ID of the payment's record in an office's scope.
-func (p *Payment) ID(scope crdt.Scope) households.ID {
-	return households.IDOf(scope, households.Payments, p.Key)
-}
-
 // day formats a day, or gives "" for the zero time.
 func day(t time.Time) string {
 	if t.IsZero() {

@@ -26,7 +26,7 @@ func newService(t *testing.T) *Service {
 	w, ctx, pack := testkit.NewWorld(t), t.Context(), func() *schema.Pack { return testkit.Pack(t) }
 	province, laptop := w.Province("00001"), w.Laptop("00001")
 	office := &reports.Desk{Engine: laptop, Pack: pack, Now: w.Now}
-	id := testkit.Must(office.BeginDisaster(ctx, "Hoa", w.Now(), nil))
+	id := testkit.Must(office.BeginDisasterOf(ctx, "Hoa", "", w.Now(), nil))
 	testkit.Check(t, office.Type(ctx, id, testkit.Must(form.Decode("D9=2|C34="+help))))
 	testkit.Check(t, office.Send(ctx, "Hoa", id, testkit.Must(office.Open(ctx, id, "", 0)).Version, false))
 	w.Sync(laptop, province)

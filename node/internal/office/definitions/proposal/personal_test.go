@@ -62,7 +62,7 @@ func TestAColumnIsJudgedByItsCellsWhateverItsHeading(t *testing.T) {
 		{"Loại hộ", "Hộ Nghèo|Cận Nghèo|Hộ Nghèo|Cận Nghèo", "choice/Hộ Nghèo/Cận Nghèo"},
 	} {
 		file := sheet.Bytes(listWith(c.heading, c.cells))
-		columns, _ := columnsOf(testkit.Must(imports.ReadList(t.Context(), file, "", maxRows)))
+		columns, _ := columnsOf(testkit.Must(imports.Job{File: file}.ReadList(t.Context(), maxRows)))
 		var p Proposal
 		p.addAll(columns)
 		testkit.Equal(t, c.cells, describe(p.Definition.Fields), "Họ và tên=name*!, "+c.heading+"="+c.want)

@@ -8,6 +8,7 @@ import (
 	"testing"
 
 	"github.com/vungxa/vungxa/node/internal/people/households"
+	"github.com/vungxa/vungxa/node/internal/people/samplecommune/sampletest"
 	"github.com/vungxa/vungxa/node/internal/testkit"
 )
 
@@ -15,10 +16,10 @@ func TestGeneratedPovertyAndPaymentListsAreReadAsGenerated(t *testing.T) {
 	t.Parallel()
 	c := smallCommune()
 	o := newOffice(t, c.Hamlets...)
-	o.take(workbook(t, func(w io.Writer) error { return c.WriteHouseholds(w, 0) }))
+	o.take(workbook(t, func(w io.Writer) error { return sampletest.WriteHouseholds(w, c, 0) }))
 	var got, want []string
 	for round, year := range c.Rounds {
-		o.take(workbook(t, func(w io.Writer) error { return c.WritePoverty(w, round) }))
+		o.take(workbook(t, func(w io.Writer) error { return sampletest.WritePoverty(w, c, round) }))
 		for _, h := range c.Households {
 			if h.Classes[round] != "" {
 				want = append(want, fmt.Sprint(h.Members[0].Name, year, h.Classes[round]))
@@ -31,7 +32,7 @@ func TestGeneratedPovertyAndPaymentListsAreReadAsGenerated(t *testing.T) {
 			got = append(got, fmt.Sprint(head, r.Year, r.Class))
 		}
 	}))
-	o.take(workbook(t, c.WritePayments))
+	o.take(workbook(t, func(w io.Writer) error { return sampletest.WritePayments(w, c) }))
 	for _, p := range c.Payments {
 		if r := p.Person.Resident(scope); p.Until.IsZero() {
 			want = append(want, fmt.Sprint(r.Name, r.Born, r.Number, r.Hamlet, p.Kind, p.From.Format("2006-01-02")))

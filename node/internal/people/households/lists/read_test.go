@@ -11,6 +11,7 @@ import (
 	"github.com/vungxa/vungxa/node/imports"
 	"github.com/vungxa/vungxa/node/internal/people/households"
 	"github.com/vungxa/vungxa/node/internal/people/samplecommune"
+	"github.com/vungxa/vungxa/node/internal/people/samplecommune/sampletest"
 	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/sheet"
 )
@@ -28,16 +29,16 @@ func TestEveryLayoutGivesTheGeneratedCommune(t *testing.T) {
 		want = append(want, describeResident(p.Resident(scope), p.Household.Members[0].Name))
 	}
 	slices.Sort(want)
-	layouts := []samplecommune.Layout{samplecommune.Numbered, samplecommune.ByRelation, samplecommune.SheetPerHamlet}
+	layouts := []sampletest.Layout{sampletest.Numbered, sampletest.ByRelation, sampletest.SheetPerHamlet}
 	for i, layout := range layouts {
 		o := newOffice(t, c.Hamlets...)
-		counts := o.take(workbook(t, func(w io.Writer) error { return c.WriteHouseholds(w, layout) })).Counts
+		counts := o.take(workbook(t, func(w io.Writer) error { return sampletest.WriteHouseholds(w, c, layout) })).Counts
 		testkit.Equal(t, "counts", counts, ListCounts{Households: 24, People: 112, New: 112, Noted: 1})
 		testkit.Equal(t, fmt.Sprint("residents of layout ", i), o.describe(), want)
 
 		// The same people in another layout are all recognised. Only one layout has the households' codes.
 		next := layouts[(i+1)%len(layouts)]
-		counts = o.look(workbook(t, func(w io.Writer) error { return c.WriteHouseholds(w, next) })).Counts
+		counts = o.look(workbook(t, func(w io.Writer) error { return sampletest.WriteHouseholds(w, c, next) })).Counts
 		testkit.Equal(t, "unchanged, new and gone",
 			[]int{counts.Unchanged, counts.New, counts.Gone}, []int{112, 0, 0})
 	}
@@ -189,7 +190,7 @@ func TestWrongFilesChangeNothing(t *testing.T) {
 	testkit.Refused(t, "too many bytes", err, node.TooLarge)
 	testkit.Equal(t, "copies", len(o.All(households.Copies)), 0)
 
-	upload := workbook(t, smallCommune().WritePayments)
+	upload := workbook(t, func(w io.Writer) error { return sampletest.WritePayments(w, smallCommune()) })
 	upload.Choices.Kind = households.ResidentList
 	if preview := o.look(upload); preview.Problem == nil || len(preview.Notes) != 1 {
 		t.Errorf("payments as residents: %v, %v", preview.Problem, preview.Notes)

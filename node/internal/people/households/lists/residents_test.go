@@ -11,7 +11,7 @@ import (
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/people/duplicates"
 	"github.com/vungxa/vungxa/node/internal/people/households"
-	"github.com/vungxa/vungxa/node/internal/people/samplecommune"
+	"github.com/vungxa/vungxa/node/internal/people/samplecommune/sampletest"
 	"github.com/vungxa/vungxa/node/internal/testkit"
 )
 
@@ -201,7 +201,7 @@ func TestInterruptedImportEndsLikeAWholeOneOnAnotherMachine(t *testing.T) {
 	t.Parallel()
 	c, world := smallCommune(), testkit.NewWorld(t)
 	box, laptop := officeOn(t, world.Box("00001"), c.Hamlets...), officeOn(t, world.Laptop("00001"), c.Hamlets...)
-	upload := workbook(t, func(w io.Writer) error { return c.WriteHouseholds(w, samplecommune.Numbered) })
+	upload := workbook(t, func(w io.Writer) error { return sampletest.WriteHouseholds(w, c, sampletest.Numbered) })
 	box.take(upload)
 
 	laptop.step = 23

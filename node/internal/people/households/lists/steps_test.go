@@ -5,7 +5,7 @@ import (
 	"testing"
 
 	"github.com/vungxa/vungxa/node/internal/people/households"
-	"github.com/vungxa/vungxa/node/internal/people/samplecommune"
+	"github.com/vungxa/vungxa/node/internal/people/samplecommune/sampletest"
 	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/schema"
 )
@@ -13,7 +13,7 @@ import (
 func TestImportComparesAListAgainOnlyIfSomethingHasChanged(t *testing.T) {
 	t.Parallel()
 	c := smallCommune()
-	file := workbook(t, func(w io.Writer) error { return c.WriteHouseholds(w, samplecommune.Numbered) })
+	file := workbook(t, func(w io.Writer) error { return sampletest.WriteHouseholds(w, c, sampletest.Numbered) })
 	release := func(o *office, _ *ListUpload) { testkit.Check(o.t, o.releaseIfIdle(t.Context())) }
 	for _, test := range []struct {
 		name        string

@@ -1,4 +1,6 @@
-package samplecommune
+// Package sampletest writes a generated commune's lists as the workbooks that offices keep.
+// Tests import them, and compare the result with what the commune knows to be true.
+package sampletest
 
 import (
 	"errors"
@@ -10,6 +12,7 @@ import (
 	"github.com/xuri/excelize/v2"
 
 	"github.com/vungxa/vungxa/node/internal/people/households"
+	"github.com/vungxa/vungxa/node/internal/people/samplecommune"
 )
 
 // Layout is one of the ways in which offices list their households.
@@ -76,14 +79,14 @@ func (w *workbook) finish(to io.Writer) error {
 	return errors.Join(w.err, w.file.Write(to), w.file.Close())
 }
 
-func (p *Person) birthCell() any {
+func birthCell(p *samplecommune.Person) any {
 	if p.Born.IsZero() {
 		return p.Year
 	}
 	return p.Born.Format("02/01/2006")
 }
 
-func (p *Person) sexCell() string {
+func sexCell(p *samplecommune.Person) string {
 	if p.Female {
 		return "Nữ"
 	}
@@ -92,22 +95,22 @@ func (p *Person) sexCell() string {
 
 // WriteHouseholds writes the list of households as a workbook. It has those who have died or left too, as a list does
 // that nobody has corrected yet.
-func (c *Commune) WriteHouseholds(to io.Writer, layout Layout) error {
+func WriteHouseholds(to io.Writer, c *samplecommune.Commune, layout Layout) error {
 	w := &workbook{}
 	switch layout {
 	case Numbered:
-		c.writeNumbered(w)
+		writeNumbered(w, c)
 	case ByRelation:
-		c.writeByRelation(w)
+		writeByRelation(w, c)
 	default:
-		c.writeSheetPerHamlet(w)
+		writeSheetPerHamlet(w, c)
 	}
 	return w.finish(to)
 }
 
 const householdsTitle = "DANH SÁCH HỘ GIA ĐÌNH VÀ NHÂN KHẨU"
 
-func (c *Commune) writeNumbered(w *workbook) {
+func writeNumbered(w *workbook, c *samplecommune.Commune) {
 	w.begin("Danh sách", householdsTitle)
 	w.add("STT hộ", "Họ và tên", "Ngày, tháng, năm sinh", nil, "Quan hệ với chủ hộ", "Số CCCD", "Ghi chú")
 	w.add(nil, nil, "Nam", "Nữ")
@@ -122,7 +125,7 @@ func (c *Commune) writeNumbered(w *workbook) {
 		}
 		number++
 		for i, p := range h.Members {
-			cells := []any{nil, p.Name, p.birthCell(), nil, p.Relation, p.Number}
+			cells := []any{nil, p.Name, birthCell(p), nil, p.Relation, p.Number}
 			if p.Female {
 				cells[2], cells[3] = nil, cells[2]
 			}
@@ -135,7 +138,7 @@ func (c *Commune) writeNumbered(w *workbook) {
 	w.sign(len(c.People))
 }
 
-func (c *Commune) writeByRelation(w *workbook) {
+func writeByRelation(w *workbook, c *samplecommune.Commune) {
 	w.begin("Nhân khẩu", householdsTitle)
 	w.add("STT", "Mã hộ", "Họ và tên", "Quan hệ với chủ hộ", "Ngày sinh", "Giới tính", "Số định danh cá nhân", "Thôn")
 	serial := 0
@@ -146,13 +149,13 @@ func (c *Commune) writeByRelation(w *workbook) {
 				number = digits
 			}
 			serial++
-			w.add(serial, h.Code, p.Name, p.Relation, p.birthCell(), p.sexCell(), number, h.Hamlet)
+			w.add(serial, h.Code, p.Name, p.Relation, birthCell(p), sexCell(p), number, h.Hamlet)
 		}
 	}
 	w.sign(serial)
 }
 
-func (c *Commune) writeSheetPerHamlet(w *workbook) {
+func writeSheetPerHamlet(w *workbook, c *samplecommune.Commune) {
 	number := 0
 	for i, h := range c.Households {
 		if i == 0 || h.Hamlet != c.Households[i-1].Hamlet {
@@ -165,7 +168,7 @@ func (c *Commune) writeSheetPerHamlet(w *workbook) {
 		}
 		number++
 		for j, p := range h.Members {
-			cells := []any{nil, nil, p.Name, p.Relation, nil, nil, p.Year, p.sexCell(), p.Number}
+			cells := []any{nil, nil, p.Name, p.Relation, nil, nil, p.Year, sexCell(p), p.Number}
 			if j == 0 {
 				cells[0], cells[1], cells[2] = number, p.Name, nil
 			}
@@ -181,7 +184,7 @@ func (c *Commune) writeSheetPerHamlet(w *workbook) {
 }
 
 // WritePoverty writes the poor and near-poor households of one of the commune's Rounds, by their heads.
-func (c *Commune) WritePoverty(to io.Writer, round int) error {
+func WritePoverty(to io.Writer, c *samplecommune.Commune, round int) error {
 	w := &workbook{}
 	w.begin("Hộ nghèo", fmt.Sprint("DANH SÁCH HỘ NGHÈO, HỘ CẬN NGHÈO NĂM ", c.Rounds[round]))
 	w.add("STT", "Họ và tên chủ hộ", "Năm sinh", "Giới tính", "Số CCCD", "Thôn", "Kết quả rà soát")
@@ -193,7 +196,7 @@ func (c *Commune) WritePoverty(to io.Writer, round int) error {
 		ticks := marks[h.Classes[round]]
 		if p := h.Members[0]; ticks != nil {
 			serial++
-			w.add(append([]any{serial, p.Name, p.birthCell(), p.sexCell(), p.Number, h.Hamlet}, ticks...)...)
+			w.add(append([]any{serial, p.Name, birthCell(p), sexCell(p), p.Number, h.Hamlet}, ticks...)...)
 		}
 	}
 	w.sign(serial)
@@ -201,7 +204,7 @@ func (c *Commune) WritePoverty(to io.Writer, round int) error {
 }
 
 // WritePayments writes this month's payment list.
-func (c *Commune) WritePayments(to io.Writer) error {
+func WritePayments(to io.Writer, c *samplecommune.Commune) error {
 	kinds := map[households.PaymentKind]string{
 		households.SocialPension: "Trợ cấp hưu trí xã hội", households.Pension: "Lương hưu",
 		households.SocialAllowance: "Người khuyết tật nặng",
@@ -214,7 +217,7 @@ func (c *Commune) WritePayments(to io.Writer) error {
 	for _, payment := range c.Payments {
 		if p := payment.Person; payment.Until.IsZero() {
 			serial++
-			w.add(serial, p.Name, p.birthCell(), p.sexCell(), p.Number, p.Household.Hamlet+", xã Mẫu",
+			w.add(serial, p.Name, birthCell(p), sexCell(p), p.Number, p.Household.Hamlet+", xã Mẫu",
 				kinds[payment.Kind], payment.From.Format("01/2006"))
 		}
 	}
