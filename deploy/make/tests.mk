@@ -1,6 +1,6 @@
 # The steps of `make lint`, `make test`, `make test-slow` and `make test-nightly`. Each is a target of its own.
 
-LINT_STEPS := format ui-check vet api tidy platforms compat staticcheck
+LINT_STEPS := format ui-check vet api tidy platforms compat staticcheck deadcode
 # In these lists the first step is the longest, and the others run beside it.
 TEST_STEPS := unit ui-test smoke
 SLOW_STEPS := scenes system story outside
@@ -37,13 +37,16 @@ fresh:
 bin/testsum: $(wildcard deploy/cmd/testsum/*.go)
 	@go build -o $@ ./deploy/cmd/testsum
 
-# `go tool` ignores the compiler's settings, so it would compile the standard library again for these two.
+# `go tool` ignores the compiler's settings, so it would compile the standard library again for these three.
 bin/gotestsum: go.mod
 	@$(ROOMY) go build -o $@ gotest.tools/gotestsum
 unit tidy platforms compat system campaigns outside race races coverage: bin/gotestsum
 
 bin/staticcheck: go.mod
 	@$(ROOMY) go build -o $@ honnef.co/go/tools/cmd/staticcheck
+
+bin/deadcode: go.mod
+	@$(ROOMY) go build -o $@ golang.org/x/tools/cmd/deadcode
 
 format: ## check the format of the Go files
 	$(call step,format,$(WORKSHOP)/format.sh)
@@ -53,6 +56,9 @@ vet: ## run go vet
 
 staticcheck: ## run staticcheck, in the version that go.mod pins
 	$(call step,staticcheck,$(MAKE) --silent bin/staticcheck; $(ROOMY) bin/staticcheck $(ALL_TAGS) ./...)
+
+deadcode: ## find the functions that no program reaches
+	$(call step,deadcode,$(MAKE) --silent bin/deadcode; $(WORKSHOP)/deadcode.sh bin/deadcode)
 
 test-tools: ## build the tests' runners, and as root install the programs that some tests need
 	$(call step,test-tools,$(MAKE) --silent bin/gotestsum bin/testsum; $(WORKSHOP)/test-tools.sh)
