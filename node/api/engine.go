@@ -42,6 +42,7 @@ type Engine interface {
 	Devices() ([]engine.Device, error)
 	Unsent() (n int, oldestMS *int64, err error)
 	Position() uint64
+	Revision(collection string) uint64
 	Changed() <-chan struct{}
 	Changes(context.Context, changes.Query) (changes.Page, error)
 }

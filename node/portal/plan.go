@@ -24,8 +24,8 @@ const importerName = ":portal"
 
 // Store holds all of an office's records, whoever may see them. The engine implements it.
 type Store interface {
+	portallists.Records
 	EachHeld(*schema.Collection, crdt.Scope, func(engine.Held)) error
-	EachPlaced(collection string, f func(engine.Placed) error) error
 	Upsert(ctx context.Context, officer, collection string, rows []engine.Row, dry bool) ([]engine.Outcome, error)
 	Save(context.Context, engine.Save) ([]crdt.RecordID, error)
 }

@@ -68,11 +68,7 @@ func (im Importer) Systems(ctx context.Context) ([]System, error) {
 
 // firstLeftOut returns the day on which the earliest row that is still left out was received, or 0.
 func (im Importer) firstLeftOut(list *comparing) (firstMS int64, _ error) {
-	records, ok := im.Store.(portallists.Records) // The released Store lacks a method that the engine has.
-	if !ok {
-		return 0, nil
-	}
-	rows, err := portallists.LeftOutRows(records, list.c, "", "9999-12-31")
+	rows, err := portallists.LeftOutRows(im.Store, list.c, "", "9999-12-31")
 	for code, row := range rows {
 		ms := list.dayInCode(code) // The row's own day may be what is wrong with it.
 		if day, err := time.ParseInLocation(time.DateOnly, row.From, im.Desk.Pack().Zone()); ms == 0 && err == nil {

@@ -35,9 +35,6 @@ func (t *Totals) markOutdated(ctx context.Context, up *engine.Engine, asked *rep
 
 // allCached is like all, for a caller that runs after every save and changes none of the reports.
 func (d *Desk) allCached() ([]*report, error) {
-	revision := d.Engine.Position()
-	if revisions, ok := d.Engine.(memo.Revisions); ok {
-		revision = memo.Revision(revisions, append(Collections(), approvals.Name())...)
-	}
+	revision := memo.Revision(d.Engine, append(Collections(), approvals.Name())...)
 	return cached(&d.kept, "all", fmt.Sprint(revision), d.all)
 }

@@ -10,7 +10,6 @@ import (
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/base/fields"
-	"github.com/vungxa/vungxa/node/internal/base/memo"
 	"github.com/vungxa/vungxa/node/reports/form"
 )
 
@@ -23,12 +22,7 @@ func (d *Desk) renamedHamlets(scope crdt.Scope) ([]renaming, error) {
 	if !known {
 		return nil, nil
 	}
-	revision := d.Engine.Position()
-	for _, records := range []any{d.Engine, d.Scoped} {
-		if counter, ok := records.(memo.Revisions); ok {
-			revision = counter.Revision(c.ID)
-		}
-	}
+	revision := d.Engine.Revision(c.ID)
 	all, err := cached(&d.kept, "hamlets", fmt.Sprint(revision), func() (map[crdt.Scope][]renaming, error) {
 		all := map[crdt.Scope][]renaming{}
 		return all, d.Engine.EachPlaced(c.ID, func(p engine.Placed) error {

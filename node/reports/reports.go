@@ -35,6 +35,7 @@ type Engine interface {
 	PutDraft(officer, key string, form []byte) error
 	Figures() *figures.Figures
 	Position() uint64
+	Revision(collection string) uint64
 }
 
 // ScopedRecords reads one commune's records at a province. *engine.Engine implements it.

@@ -29,6 +29,7 @@ type Book struct {
 	Engine interface {
 		EachPlaced(collection string, f func(engine.Placed) error) error
 		Save(context.Context, engine.Save) ([]crdt.RecordID, error)
+		MayHaveArrived(crdt.Scope) bool
 	}
 
 	// Only a province has these.
@@ -134,11 +135,10 @@ func (b *Book) listedCopies() (listed [][]sentCopy, err error) {
 
 // recordsOf reads the first copy of each row, and the unconfirmed copies for which a receipt may have come.
 func (b *Book) recordsOf(listed [][]sentCopy) (map[crdt.RecordID]engine.Placed, error) {
-	receipts, tells := b.Engine.(interface{ MayHaveArrived(crdt.Scope) bool })
 	var wanted subset.Named
 	for _, copies := range listed {
 		for i, c := range copies {
-			if i == 0 || !c.Applied && (!tells || receipts.MayHaveArrived(c.Scope)) {
+			if i == 0 || !c.Applied && b.Engine.MayHaveArrived(c.Scope) {
 				wanted.IDs = append(wanted.IDs, c.ID)
 			}
 		}

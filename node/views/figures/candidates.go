@@ -19,23 +19,10 @@ import (
 // remains is still read and judged.
 const narrowAfter = 64
 
-// matcher is an Index that can also list the records which meet simple conditions.
-type matcher interface {
-	Matching(tx *store.Tx, c *schema.Collection, q search.Query) (ids []crdt.RecordID, others bool, err error)
-}
-
-// counter is an Index that knows which records a rare figure counts.
-type counter interface {
-	Counted(tx *store.Tx, count *schema.Figure, from, to any) ([]crdt.RecordID, error)
-}
-
 // recordsOn returns, from the index, a superset of the records that a figure counts on a day.
 func (f *Figures) recordsOn(tx *store.Tx, count *schema.Figure, day tally.Day) ([]crdt.RecordID, error) {
 	from, to := f.ends(day, count.Date)
-	if index, ok := f.index.(counter); ok {
-		return index.Counted(tx, count, from, to)
-	}
-	return f.index.Between(tx, count.Counted.Collection, count.Date, from, to)
+	return f.index.Counted(tx, count, from, to)
 }
 
 // equalsCode matches a formula that only compares a field with a code.
@@ -87,9 +74,8 @@ func (f *Figures) candidatesFor(tx *store.Tx, q Query, count *schema.Figure, tod
 	if err := add(f.unended(tx, count, min(q.Range.To, today))); err != nil {
 		return nil, err
 	}
-	index, matches := f.index.(matcher)
-	if conditions, some := f.conditions(q, count); matches && some {
-		ids, others, err := index.Matching(tx, count.Counted.Collection, conditions)
+	if conditions, some := f.conditions(q, count); some {
+		ids, others, err := f.index.Matching(tx, count.Counted.Collection, conditions)
 		if err := add(ids, !others, err); err != nil {
 			return nil, err
 		}

@@ -11,11 +11,16 @@ import (
 	"github.com/vungxa/vungxa/node/schema"
 	"github.com/vungxa/vungxa/node/store"
 	"github.com/vungxa/vungxa/node/views"
+	"github.com/vungxa/vungxa/node/views/search"
 )
 
-// Index finds records by a date; *search.Index is one.
+// Index finds the records behind a figure; *search.Index is one.
 type Index interface {
 	Between(tx *store.Tx, c *schema.Collection, f *schema.Field, from, to any) ([]crdt.RecordID, error)
+	// Counted returns at least the records that a figure counts between two dates.
+	Counted(tx *store.Tx, count *schema.Figure, from, to any) ([]crdt.RecordID, error)
+	// Matching lists the records that meet simple conditions.
+	Matching(tx *store.Tx, c *schema.Collection, q search.Query) (ids []crdt.RecordID, others bool, err error)
 }
 
 // UseIndex sets the search index through which Hits and Rows find records. Call it before any query.

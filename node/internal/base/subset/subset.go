@@ -85,8 +85,8 @@ type Records interface {
 	EachRecord(collection string, f Visit) error
 }
 
-// Each calls f with at least the records of some subsets. It is for the released interfaces, behind which there may be
-// something other than an engine.
+// Each calls f with at least the records of some subsets. Records without an index, such as the sample on which a rule
+// is tried, are walked whole.
 func Each(records Records, c *schema.Collection, subsets []Subset, f Visit) error {
 	if indexed, ok := records.(interface {
 		EachCandidate(*schema.Collection, []Subset, Visit) error
