@@ -13,7 +13,9 @@ func Found(ctx context.Context, dir string, f founding.OfficeRequest, opts Optio
 }
 
 // FoundProvince is like [Found] for a province's first server. It returns the first administrator's handle.
-func FoundProvince(ctx context.Context, dir string, f founding.ProvinceRequest, opts Options) (officer string, err error) {
+func FoundProvince(
+	ctx context.Context, dir string, f founding.ProvinceRequest, opts Options,
+) (officer string, err error) {
 	return founding.Province(ctx, foundingConfig(dir, opts), f)
 }
 

@@ -59,7 +59,7 @@ func (r *Records) Each(
 	return nil
 }
 
-// EachRecord walks settings and other reference data, for the released services that pass no context. It can't know
+// EachRecord walks settings and other reference data, for services that pass no context. It can't know
 // the caller, so it refuses a register. Use [Records.Each] for those.
 func (r *Records) EachRecord(
 	collection string, f func(id crdt.RecordID, madeMS int64, values map[string]any) error,
