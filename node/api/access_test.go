@@ -23,7 +23,7 @@ type accessEvents struct {
 
 func loggedOffice(t *testing.T) (*office, *accessEvents) {
 	log := &accessEvents{}
-	return newOffice(t, func(cfg *Config) {
+	return newOffice(t, func(cfg *options) {
 		cfg.Access = func(event access.Event) {
 			log.mu.Lock()
 			defer log.mu.Unlock()

@@ -1,11 +1,9 @@
 package api
 
 import (
-	"context"
 	"slices"
 
 	"github.com/vungxa/vungxa/node/internal/base/fields"
-	"github.com/vungxa/vungxa/node/internal/feature/route"
 	"github.com/vungxa/vungxa/node/schema"
 )
 
@@ -77,37 +75,4 @@ func answersLayoutOf(p *schema.Pack, c *schema.Collection) *answersLayout {
 		layout.Procedures[code] = out
 	}
 	return layout
-}
-
-type preview struct {
-	Warnings list[flag] `json:"warnings" doc:"About what the citizen said. None of them refuses a save."`
-	Fee      *int64     `json:"fee" doc:"In đồng; null if it isn't known, and an officer has to look it up."`
-	FeeBasis string     `json:"fee_basis" doc:"The rule that gives the fee, in Vietnamese."`
-}
-
-func (s *server) registerPreview() {
-	add := s.group(route.TagRecords, route.Everywhere)
-	add(route.New(route.Post("/collections/{c}/preview", schema.Read, "preview",
-		"The warnings and the fee of a record with these values. Nothing is saved.").
-		With(route.Policy{Impersonal: true}), s.preview))
-}
-
-func (s *server) preview(_ context.Context, _ route.Caller, in *createInput) (preview, error) {
-	c, err := route.Collection(s.Pack(), in.C)
-	if err != nil {
-		return preview{}, err
-	}
-	values, err := route.ParseValues(c, in.Body.Values)
-	if err != nil {
-		return preview{}, route.At("values.", err)
-	}
-	fee, err := s.desk().Fee(c, values)
-	out := preview{Fee: fee.Amount, FeeBasis: fee.Basis}
-	asked, _ := s.Pack().Successors.AsAsked(c, values)
-	for _, f := range c.Flags(asked) {
-		if f.Advisory {
-			out.Warnings = append(out.Warnings, flag{f.Check, labelOf(f.Message), f.Fields})
-		}
-	}
-	return out, err
 }

@@ -50,7 +50,10 @@ func TestOddAnswersLowerTheQualityAndBlockNothing(t *testing.T) {
 	o := staffed(t)
 	b := o.signIn("chairman")
 	bride := fieldValues{"MaTTHC": "1.000894", "NgaySinhVoChong": "2012-05-01", "NgayTiepNhan": "2026-10-20T02:00:00Z"}
-	var before preview
+	var before struct {
+		Warnings []any
+		Fee      *int64
+	}
 	b.ask("POST", "/api/v0/collections/dossiers/preview", fieldValues{"values": bride}).is(200).read(&before)
 	if len(before.Warnings) != 1 || before.Fee == nil || *before.Fee != 0 {
 		t.Errorf("got %+v, want one warning and no charge", before)

@@ -20,7 +20,7 @@
 // name.
 //
 // Routes are declared with package route, here as in the features. This package has those of sessions, records and the
-// node itself. [New] also serves the older features' routes from a [Config] (administration.go and dailywork.go).
+// node itself. Those of the features arrive in [Config.Routes].
 //
 // The OpenAPI document ([Spec]) is generated from the same registrations that serve requests, and the page's types are
 // generated from that document.
@@ -41,8 +41,6 @@ import (
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/acts"
-	"github.com/vungxa/vungxa/node/alarms"
-	"github.com/vungxa/vungxa/node/asks"
 	"github.com/vungxa/vungxa/node/attach"
 	"github.com/vungxa/vungxa/node/auth"
 	"github.com/vungxa/vungxa/node/engine"
@@ -50,32 +48,16 @@ import (
 	"github.com/vungxa/vungxa/node/internal/base/clock"
 	"github.com/vungxa/vungxa/node/internal/base/idempotency"
 	"github.com/vungxa/vungxa/node/internal/feature/downlink"
-	"github.com/vungxa/vungxa/node/internal/feature/findings"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
 	"github.com/vungxa/vungxa/node/internal/feature/visible"
 	"github.com/vungxa/vungxa/node/internal/joining/officejoin"
-	"github.com/vungxa/vungxa/node/internal/joining/provincejoin"
-	"github.com/vungxa/vungxa/node/internal/joining/setup"
-	"github.com/vungxa/vungxa/node/internal/machine/attendance"
-	"github.com/vungxa/vungxa/node/internal/machine/backups"
-	"github.com/vungxa/vungxa/node/internal/machine/usbdrive"
 	"github.com/vungxa/vungxa/node/internal/office/redating"
 	"github.com/vungxa/vungxa/node/internal/office/workspace"
-	"github.com/vungxa/vungxa/node/internal/peers/firewallports"
 	"github.com/vungxa/vungxa/node/internal/people/duplicates"
-	"github.com/vungxa/vungxa/node/internal/server/members"
-	"github.com/vungxa/vungxa/node/internal/server/province"
-	"github.com/vungxa/vungxa/node/internal/server/uplink"
-	"github.com/vungxa/vungxa/node/internal/server/watch"
 	"github.com/vungxa/vungxa/node/officers"
-	"github.com/vungxa/vungxa/node/overview"
-	"github.com/vungxa/vungxa/node/reception"
-	"github.com/vungxa/vungxa/node/roadmap"
-	"github.com/vungxa/vungxa/node/rules"
 	"github.com/vungxa/vungxa/node/schema"
 	"github.com/vungxa/vungxa/node/submit"
 	"github.com/vungxa/vungxa/node/tokens"
-	"github.com/vungxa/vungxa/node/updates"
 )
 
 // Node is what this package needs of the node besides its records.
@@ -84,18 +66,15 @@ type Node interface {
 	Info() Info
 	// DeviceName returns a device's display name, or "" if the device is unknown.
 	DeviceName(crdt.Device) string
-	// Certified returns the devices with a certificate here, including this one, in any stable order.
-	Certified() []Certified
+	// BasicInfo returns only what the node is: its name, role and commune, and whether it is read-only. Lists ask for
+	// those at each row, where all of Info would take a third of their time.
+	BasicInfo() Info
+	// Arriving returns the progress of a new machine's first sync, or nil if it has all the office's records.
+	Arriving() *officejoin.Arriving
 	// AtProvince reports whether the province is known to hold an attachment.
 	AtProvince(attach.Hash) (bool, error)
 	// Changed returns a channel that is closed when Info may have changed.
 	Changed() <-chan struct{}
-}
-
-// Lines lets the page disconnect and reconnect the demo's simulated connections.
-type Lines interface {
-	// Cut disconnects or reconnects a device. It returns node.NotFound if there is no connection to it.
-	Cut(device string, cut bool) error
 }
 
 // Control configures the endpoint through which the command line reaches a running node.
@@ -108,99 +87,64 @@ type Control struct {
 	Authorize func(ctx context.Context, job, grant string) (_ context.Context, name string, err error)
 }
 
-// Config configures the handler. Only Lines, Control, Done and KeepAlive may be left out.
-//
-// It gains no more fields. A new feature declares a part (see docs/architecture.md), whose routes arrive in Routes.
+// Attachments gives access to the files of records. Only Store is required.
+type Attachments struct {
+	Store Files
+	// Encrypted keeps the files of restricted records. Without it, none is encrypted or decrypted.
+	Encrypted EncryptedFiles
+	// Loss returns [RecordFile.Loss] for a file that isn't here.
+	Loss func(crdt.Scope, attach.Hash) (string, error)
+	// Waits returns [RecordFile.Waits].
+	Waits func(scope crdt.Scope, here, atProvince bool) bool
+	// Unsent counts this machine's files that the province isn't known to have.
+	Unsent func() (int, error)
+}
+
+// Config has what all routes share. A feature is a part (see docs/architecture.md), whose routes arrive in Routes.
 type Config struct {
-	Hosts   []string     // all listening addresses, as host:port in a Host header
-	Proxy   string       // the public name of a local HTTPS reverse proxy; "" if there is none
-	Scopes  []crdt.Scope // the scopes in which a slip's look-up code is searched for
-	Cookies string       // distinguishes cookie names from those of other pages on the host; "" uses the port
-	UI      fs.FS        // the built page; if it is empty, a notice says so
-	Engine  Engine
-	Files   Files
-	Pack    func() *schema.Pack // with the items that the office has imported
+	// What is served, and where.
+	Hosts   []string      // all listening addresses, as host:port in a Host header
+	Proxy   string        // the public name of a local HTTPS reverse proxy; "" if there is none
+	Cookies string        // distinguishes cookie names from those of other pages on the host; "" uses the port
+	UI      fs.FS         // the built page; if it is empty, a notice says so
+	Routes  []route.Route // are served beside those that this package declares
+	Kind    route.Nodes   // this node's kind; if it is zero, the routes of all kinds are served
+	// Metrics returns the text for Prometheus, if the token is right. It is nil except on a server.
+	Metrics func(token string) ([]byte, error)
+
+	// With one of these, only the page and the Routes are served, and only Hosts, UI, Now and Log are needed.
+	SetupSecret string  // that of the setup link; "" once there is a node
+	Locked      *Locked // nil while the store is open
+
+	// Who may call, and what is noted of that.
 	Auth    *auth.Auth
 	Office  *officers.Office
-	Numbers *reception.Numbers
-	Merges  *duplicates.Index // nil on a server
 	Tokens  *tokens.Book
-	Node    Node
-	Lines   Lines           // nil except in the demo
-	Sticks  usbdrive.Drives // nil if USB drives aren't supported
-	Care    backups.Maker
-	// BeforeBackup is told which officer asks for a backup, and an error refuses it. It may be nil.
-	BeforeBackup func(ctx context.Context, officer string) error
-	Joining      provincejoin.Joining
-	Upwards      uplink.Upwards // nil except on a province's hub
-	// Province is nil except on a province's hub.
-	Province province.Invitations
-	Members  members.MemberReporter // likewise
-	Cutting  province.Revocations   // likewise
-	Offices  watch.Offices          // likewise
-	Communes downlink.Communes      // likewise
-	Acts     *acts.Log              // the audit log; nil disables it
-	Releases *updates.Province      // nil except at a province
-	Updating *updates.Machine       // nil if no province sends updates
-
-	// A province has Asking and an office has Asked; the other one is nil. Both have Rules.
-	Asking *asks.Province
-	Asked  *asks.Office
-	Rules  *rules.Book
-	// A province has Roadmap. An office that has Asked also has OnRoad.
-	Roadmap *roadmap.Province
-	OnRoad  *roadmap.Office
-	// Writers lists the machines whose saves belong in the figures. It is nil if none is known.
-	Writers func() ([]overview.Machine, error)
-	// Attendance, unless nil, says which machines aren't in use, and which have joined and sent nothing.
-	Attendance func() ([]attendance.Machine, error)
-	// OlderMachines, unless nil, names the office's other machines whose heartbeats report less than a generation.
-	OlderMachines func(generation uint64) []string
-	// RolledBack reports whether this machine has gone back in time, and nobody has checked it yet. It may be nil.
-	RolledBack func() bool
-	// FileLoss returns [RecordFile.Loss] for an attachment that isn't here. It may be nil.
-	FileLoss func(crdt.Scope, attach.Hash) (string, error)
-	// FileWaits returns [RecordFile.Waits]. It may be nil.
-	FileWaits func(scope crdt.Scope, here, atProvince bool) bool
-	// UnsentFiles counts this machine's attachments that the province isn't known to have. It may be nil.
-	UnsentFiles func() (int, error)
-	// Watch and Alarms are nil except on a province's hub.
-	Watch  watch.Watch
-	Alarms *alarms.Sender
-	// Adapters connect to the authorities' systems. Sender is nil except on a province's hub.
-	Adapters submit.Adapters
-	Sender   *submit.Sender
-	// Inviting lets further machines into the office.
-	Inviting officejoin.Inviting
-	// Firewall is nil if the page doesn't offer to open ports.
-	Firewall firewallports.Firewall
+	Control Control
 	// Revoked ends when this machine has verified its own revocation, with the reason as its cause. It may be nil.
 	Revoked context.Context
-	// Arriving returns the progress of a new machine's first sync, or nil if it has all the office's records.
-	Arriving func() *officejoin.Arriving
-	Control  Control
-	Setup    *setup.FirstStart // nil once an office exists
-	Locked   *Locked           // nil while the store is open
-	Now      func() time.Time
-	Clock    *clock.Clock // if it is nil, Now is taken as true
-	Log      *slog.Logger
-	Visit    func(ctx context.Context, to string) (Visited, error) // nil if viewed from another machine
+	Acts    *acts.Log // the audit log; nil disables it
 	// Access receives the events of the access log. It must not block. If it is nil, nothing is logged.
 	Access func(access.Event)
-	// Kind is this node's kind. If it is zero, a route is refused only if its service is missing from the Config.
-	Kind route.Nodes
-	// Routes are served beside those that this package declares.
-	Routes []route.Route
-	// Findings are the features' rules about merged records.
-	Findings []findings.Rule
-	// Undecided, unless nil, returns the records that wait for a person's decision, by collection.
-	Undecided func(context.Context) (map[string][]crdt.RecordID, error)
+
+	// The records, and what is needed to show and save them.
+	Node     Node
+	Engine   Engine
+	Pack     func() *schema.Pack // with the items that the office has imported
+	Scopes   []crdt.Scope        // the scopes in which a slip's look-up code is searched for
+	Files    Attachments
+	Merges   *duplicates.Index // nil on a server
+	Communes downlink.Communes // nil except on a server
+	Adapters submit.Adapters   // connect to the authorities' systems
+	// OlderMachines, unless nil, names the office's other machines whose heartbeats report less than a generation.
+	OlderMachines func(generation uint64) []string
 	// SaveTimes, unless nil, adds to a record's history what is known about wrong clocks.
 	SaveTimes func(context.Context, crdt.RecordID, []engine.Saved) ([]redating.SaveTime, error)
-	// EncryptedFiles may be nil. No attachment is then encrypted, or decrypted.
-	EncryptedFiles EncryptedFiles
-	// Done ends the event streams when it is closed, so that a shutdown need not
-	// wait for them.
+
+	Now   func() time.Time
+	Clock *clock.Clock // if it is nil, Now is taken as true
+	Log   *slog.Logger
+	// Done ends the event streams when it is closed, so that a shutdown need not wait for them.
 	Done <-chan struct{}
 	// KeepAlive is the interval of keep-alive messages on event streams. Zero means 15 s.
 	KeepAlive time.Duration
@@ -244,9 +188,16 @@ type server struct {
 	pageFiles sync.Map // the UI's files that have been served, each a *pageFile by its name
 }
 
+func newServer(cfg Config) *server {
+	s := &server{Config: cfg, hosts: map[string]string{}, mux: http.NewServeMux()}
+	s.filterEngine()
+	s.ws = s.newWorkspace()
+	return s
+}
+
 // New returns the handler for everything that the node serves over HTTP.
 func New(cfg Config) http.Handler {
-	s := &server{Config: cfg, hosts: map[string]string{}, mux: http.NewServeMux()}
+	s := newServer(cfg)
 	for _, h := range cfg.Hosts {
 		s.hosts[h] = "http://" + h
 		if cfg.Cookies == "" {
@@ -278,34 +229,22 @@ func New(cfg Config) http.Handler {
 
 // register declares all routes that the node has in its present state.
 func (s *server) register() {
-	s.filterEngine()
-	s.ws = s.newWorkspace()
 	if s.Locked != nil {
 		s.registerLocked()
 		return
 	}
 	s.registerSetup()
-	if s.Setup != nil {
+	if s.SetupSecret != "" {
 		s.add(s.Routes...)
 		return
 	}
 	s.registerSession()
 	s.registerNode()
 	s.registerRecords()
-	s.registerPeople()
-	s.registerPreview()
 	s.registerMoves()
-	s.registerBatches()
 	s.registerFiles()
-	s.registerLeadership()
-	s.registerMachines()
-	s.registerLimits()
-	s.registerCommunes()
 	s.registerChanges()
-	s.registerVisits()
 	s.registerEvents()
-	s.registerDailyWork()
-	s.registerAdministration()
 	s.add(s.Routes...)
 	s.registerSpec()
 }

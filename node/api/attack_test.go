@@ -373,7 +373,7 @@ func TestAHundredSignInsAtOnce(t *testing.T) {
 
 // badEngine fails as a fault of the program would, with personal data at hand.
 type badEngine struct {
-	Engine
+	*engine.Engine
 	fault any
 }
 
@@ -389,7 +389,7 @@ func TestFaultsTellNothing(t *testing.T) {
 		"Lò Thị Mai, 0912345678", struct{ Name string }{"Lò Thị Mai"}, fmt.Errorf("disk /srv/secret: %w", io.ErrUnexpectedEOF),
 		node.Errorf(node.Internal, "lỗi ở /srv/secret: %w", "fault at /srv/secret: %w", io.ErrUnexpectedEOF),
 	} {
-		o := newOffice(t, func(c *Config) { c.Engine = badEngine{c.Engine, fault} })
+		o := newOffice(t, func(c *options) { c.Engine = badEngine{c.engine, fault} })
 		b := o.signIn("lan")
 		a := b.ask("POST", "/api/v0/collections/petitions/search", map[string]any{}).is(500)
 		if a.problem(node.Internal); a.json["detail"] != internalText.VI {

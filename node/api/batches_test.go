@@ -16,7 +16,7 @@ import (
 // withOfficers returns an office whose list of officers follows its records, as a running node's does. Lan leads it,
 // and Hoa and Hùng work there.
 func withOfficers(t *testing.T) (o *office, lan *tab) {
-	o = newOffice(t, func(cfg *Config) {
+	o = newOffice(t, func(cfg *options) {
 		base := cfg.Pack()
 		cfg.Pack = func() *schema.Pack {
 			return base.WithItems(testkit.Must(registers.Items(cfg.Office.Engine.(registers.Engine), base, "2026-11-23")))

@@ -2,7 +2,6 @@ package api
 
 import (
 	"bytes"
-	"context"
 	"net/http"
 	"net/http/httptest"
 	"slices"
@@ -10,6 +9,7 @@ import (
 	"testing"
 
 	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/internal/base/roster"
 	"github.com/vungxa/vungxa/node/schema"
 )
 
@@ -101,7 +101,7 @@ func TestNode(t *testing.T) {
 }
 
 func TestLinesOnlyInADemonstration(t *testing.T) {
-	o := newOffice(t, func(c *Config) { c.Lines = nil })
+	o := newOffice(t, func(c *options) { c.Cut = nil })
 	b := o.signIn("lan")
 	b.ask("POST", "/api/v0/demo/lines/"+peerDevice, map[string]any{"cut": true}).is(404).problem(node.NotFound)
 	if b.ask("GET", "/api/v0/node", nil).json["demo"] != false {
@@ -407,7 +407,7 @@ func TestCoverage(t *testing.T) {
 		t.Error("complete without the laptop")
 	}
 	o.here.info.Peers[1].Connected = true
-	o.here.far = []Certified{{Device: strings.Repeat("cd", 16), Name: "Máy ở xa", Role: "laptop"}}
+	o.here.far = []roster.CoveredDevice{{Device: strings.Repeat("cd", 16), Name: "Máy ở xa", Role: "laptop"}}
 	c = cover()
 	far := c["devices"].([]any)[1].(map[string]any)
 	if c["complete"] != false || far["name"] != "Máy ở xa" || far["last_heard_ms"] != nil {
@@ -418,14 +418,7 @@ func TestCoverage(t *testing.T) {
 // An operator's proxy serves the page by HTTPS under a name of its own: pages of that name are
 // the node's, others aren't, and guesses are counted by who stands behind the proxy.
 func TestBehindAProxy(t *testing.T) {
-	o := newOffice(t, func(c *Config) {
-		c.Proxy = "bao-lam.example.vn"
-		c.Visit = func(context.Context, string) (Visited, error) { return Visited{URL: "http://127.0.0.1:1/"}, nil }
-	})
-	b := o.signIn("lan")
-	for host, status := range map[string]int{o.host: 200, "bao-lam.example.vn": 503} { // whose browser is elsewhere
-		b.with("Host", host).ask("POST", "/api/v0/visits", map[string]any{"to": "Máy hai"}).is(status)
-	}
+	o := newOffice(t, func(c *options) { c.Proxy = "bao-lam.example.vn" })
 	code, err := o.cfg.Auth.NewCode("lan")
 	if err != nil {
 		t.Fatal(err)

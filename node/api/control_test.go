@@ -116,7 +116,7 @@ func TestTheControlDoorIsNoPagesDoor(t *testing.T) {
 
 // Asked without a network in between, which would trim the empty secret away.
 func TestTheControlDoorIsShutWithoutASecret(t *testing.T) {
-	o := newOffice(t, func(c *Config) { c.Control = Control{} })
+	o := newOffice(t, func(c *options) { c.Control = Control{} })
 	for _, token := range []string{"Bearer ", "Bearer x", ""} {
 		r := httptest.NewRequest("POST", "http://"+o.host+"/api/v0/import/petitions", strings.NewReader(`{"rows":[]}`))
 		r.Header.Set("Authorization", token)

@@ -23,13 +23,13 @@ type EncryptedFiles interface {
 func (s *server) putFile(
 	ctx context.Context, file schema.File, content io.Reader, restricted bool,
 ) (schema.File, error) {
-	if restricted && s.EncryptedFiles != nil {
-		if encrypted, done, err := s.EncryptedFiles.PutFile(ctx, file, content); done || err != nil {
+	if restricted && s.Files.Encrypted != nil {
+		if encrypted, done, err := s.Files.Encrypted.PutFile(ctx, file, content); done || err != nil {
 			return encrypted, err
 		}
 	}
 	var err error
-	file.Hash, file.Size, err = s.Files.Put(ctx, content)
+	file.Hash, file.Size, err = s.Files.Store.Put(ctx, content)
 	return file, err
 }
 
@@ -37,16 +37,16 @@ func (s *server) putFile(
 func (s *server) openFile(v *engine.View, file schema.File) (schema.File, io.ReadCloser, error) {
 	switch {
 	case file.Type != schema.EncryptedType:
-		content, err := s.Files.Open(file.Hash)
+		content, err := s.Files.Store.Open(file.Hash)
 		if err != nil {
 			return file, nil, err
 		}
 		file.Size = content.Size
 		return file, content, nil
-	case v.Locked || s.EncryptedFiles == nil:
+	case v.Locked || s.Files.Encrypted == nil:
 		return file, nil, engine.ErrLocked
 	}
-	return s.EncryptedFiles.OpenFile(file)
+	return s.Files.Encrypted.OpenFile(file)
 }
 
 // describe returns an attachment with its original name and type. locked means it is encrypted and can't be read here.

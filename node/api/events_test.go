@@ -15,6 +15,7 @@ import (
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/auth"
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/schema"
 )
 
 // listener reads an event stream line by line.
@@ -115,15 +116,19 @@ func (p *paper) Flush()                           {}
 func (p *paper) SetReadDeadline(time.Time) error  { return nil }
 func (p *paper) SetWriteDeadline(time.Time) error { return nil }
 
+func noPack() *schema.Pack { return nil }
+
 // busy is an engine in which something changes whenever it is told to.
 type busy struct {
-	Engine
+	*engine.Engine
 	mu       sync.Mutex // guards what follows
 	position uint64
 	changed  chan struct{}
 }
 
 func (e *busy) Unsent() (int, *int64, error) { return 0, nil, nil }
+
+func (e *busy) Counters() engine.Counters { return engine.Counters{} }
 
 func (e *busy) Position() uint64 {
 	e.mu.Lock()
@@ -156,7 +161,7 @@ func TestEventsGather(t *testing.T) {
 		e := &busy{changed: make(chan struct{})}
 		quiet := &surroundings{changed: make(chan struct{})}
 		done := make(chan struct{})
-		s := &server{status: e, Config: Config{Node: quiet, Auth: a, Done: done, KeepAlive: time.Hour}}
+		s := &server{status: e, Config: Config{Node: quiet, Auth: a, Done: done, KeepAlive: time.Hour, Pack: noPack}}
 		w := &paper{header: http.Header{}}
 		st := &stream{server: s, session: &auth.Session{}, ctx: t.Context(), w: w, control: http.NewResponseController(w)}
 		ended := make(chan struct{})
@@ -189,7 +194,7 @@ func TestEventsEndWithTheSession(t *testing.T) {
 		"idle": func(o *office, _ *tab) { o.pass(auth.Idle + time.Second) },
 	} {
 		t.Run(name, func(t *testing.T) {
-			o := newOffice(t, func(c *Config) { c.KeepAlive = keepAlive[name] })
+			o := newOffice(t, func(c *options) { c.KeepAlive = keepAlive[name] })
 			b := o.signIn("lan")
 			l := b.listen()
 			end(o, b)
@@ -200,7 +205,7 @@ func TestEventsEndWithTheSession(t *testing.T) {
 }
 
 func TestEventsStayAlive(t *testing.T) {
-	o := newOffice(t, func(c *Config) { c.KeepAlive = time.Millisecond })
+	o := newOffice(t, func(c *options) { c.KeepAlive = time.Millisecond })
 	l := o.signIn("lan").listen()
 	for range 3 {
 		if got := <-l.lines; got != ": alive" {
@@ -254,7 +259,8 @@ func (draining) Loads() ([]engine.Load, error) { return nil, nil }
 func TestEventsTellThatLessIsUnsent(t *testing.T) {
 	e := draining{&busy{changed: make(chan struct{})}}
 	w := &paper{header: http.Header{}}
-	st := &stream{server: &server{status: e}, w: w, control: http.NewResponseController(w), waiting: unsent{Count: 2}}
+	s := &server{status: e, Config: Config{Pack: noPack}}
+	st := &stream{server: s, w: w, control: http.NewResponseController(w), waiting: unsent{Count: 2}}
 	e.change()
 	if !st.tell() || !strings.Contains(w.text.String(), "event: node") {
 		t.Errorf("two unsent, then one: the stream says %q; want a node event", w.text.String())
@@ -272,7 +278,7 @@ func (damaged) Unsent() (int, *int64, error) {
 func TestEventsGoOnWhileTheStoreIsDamaged(t *testing.T) {
 	e := damaged{&busy{changed: make(chan struct{})}}
 	w := &paper{header: http.Header{}}
-	s := &server{status: e, Config: Config{Log: slog.New(slog.DiscardHandler)}}
+	s := &server{status: e, Config: Config{Log: slog.New(slog.DiscardHandler), Pack: noPack}}
 	st := &stream{server: s, w: w, control: http.NewResponseController(w)}
 	e.change()
 	if !st.tell() || !strings.Contains(w.text.String(), "event: change") {

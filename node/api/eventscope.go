@@ -25,18 +25,13 @@ var bookkeeping = []string{
 	"access", "acts", "benefit_counts", "hamlet_forms", "lookup_codes", "number_counts", "report_answers",
 }
 
-// changeMark is the node's state at an event. It is zero if the engine doesn't count its changes.
+// changeMark is the node's state at an event.
 type changeMark struct {
 	engine.Counters
 	pack *schema.Pack
 }
 
-func (s *server) changeMark() changeMark {
-	if counting, ok := s.status.(interface{ Counters() engine.Counters }); ok {
-		return changeMark{counting.Counters(), s.Pack()}
-	}
-	return changeMark{}
-}
+func (s *server) changeMark() changeMark { return changeMark{s.status.Counters(), s.Pack()} }
 
 // since returns what has changed after an earlier mark, or nil if that may be anything.
 func (m changeMark) since(earlier changeMark) *changeScope {

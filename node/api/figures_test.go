@@ -116,7 +116,7 @@ func TestADirectiveBecomesItsOwnersTask(t *testing.T) {
 
 func TestCoverageIsNotCompleteUntilARollbackIsChecked(t *testing.T) {
 	for _, rolledBack := range []bool{true, false} {
-		o := newOffice(t, func(cfg *Config) { cfg.RolledBack = func() bool { return rolledBack } })
+		o := newOffice(t, func(cfg *options) { cfg.RolledBack = func() bool { return rolledBack } })
 		var answer overviewpart.KpisAnswer
 		o.signIn("lan").ask("GET", "/api/v0/kpis", nil).is(200).read(&answer)
 		if answer.Coverage.Complete == rolledBack {

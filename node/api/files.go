@@ -100,9 +100,9 @@ func (s *server) filesOf(c *schema.Collection, v *engine.View) (*list[RecordFile
 	}
 	out := &list[RecordFile]{}
 	type location struct{ here, there bool }
-	waits := map[location]bool{} // FileWaits may read the whole fleet, so it isn't asked for each file.
+	waits := map[location]bool{} // Waits may read the whole fleet, so it isn't asked for each file.
 	for i, file := range files {
-		here, err := s.Files.Has(file.Hash)
+		here, err := s.Files.Store.Has(file.Hash)
 		if err != nil {
 			return nil, err
 		}
@@ -121,14 +121,14 @@ func (s *server) filesOf(c *schema.Collection, v *engine.View) (*list[RecordFile
 			return nil, err
 		}
 		loss := ""
-		if !here && s.FileLoss != nil {
-			if loss, err = s.FileLoss(v.Scope, file.Hash); err != nil {
+		if !here && s.Files.Loss != nil {
+			if loss, err = s.Files.Loss(v.Scope, file.Hash); err != nil {
 				return nil, err
 			}
 		}
 		at := location{here, there}
-		if _, asked := waits[at]; !asked && s.FileWaits != nil {
-			waits[at] = s.FileWaits(v.Scope, here, there)
+		if _, asked := waits[at]; !asked && s.Files.Waits != nil {
+			waits[at] = s.Files.Waits(v.Scope, here, there)
 		}
 		*out = append(*out, RecordFile{
 			Hash: attach.Hash(file.Hash).String(), Name: upload.SafeName(file.Name), Size: file.Size,

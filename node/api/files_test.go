@@ -149,8 +149,8 @@ func TestFileWithALongNameIsAttached(t *testing.T) {
 
 func TestTheAllowanceIsAskedOnceForARecordsWaitingFiles(t *testing.T) {
 	var asked atomic.Int32
-	b := newOffice(t, func(c *Config) {
-		c.FileWaits = func(crdt.Scope, bool, bool) bool {
+	b := newOffice(t, func(c *options) {
+		c.Files.Waits = func(crdt.Scope, bool, bool) bool {
 			asked.Add(1)
 			return true
 		}

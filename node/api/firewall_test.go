@@ -1,7 +1,6 @@
 package api
 
 import (
-	"context"
 	"sync/atomic"
 	"testing"
 
@@ -23,15 +22,12 @@ func (f *closedFirewall) Status() string {
 func TestOnlyTheMachineItselfAsksToOpenItsFirewall(t *testing.T) {
 	const path = "/api/v0/office/firewall"
 	wall := &closedFirewall{}
-	visitor := newOffice(t, func(c *Config) { c.Firewall = wall }).signIn("lan")
+	visitor := newOffice(t, func(c *options) { c.Firewall, c.Visited = wall, true }).signIn("lan")
 	visitor.ask("POST", path, nil).problem(node.Conflict)
 	if state := visitor.ask("GET", path, nil).is(200).json["state"]; state != "closed" {
 		t.Errorf("after a visitor asked: %v", state)
 	}
-	here := newOffice(t, func(c *Config) {
-		c.Firewall = wall
-		c.Visit = func(context.Context, string) (Visited, error) { return Visited{}, nil }
-	}).signIn("lan")
+	here := newOffice(t, func(c *options) { c.Firewall = wall }).signIn("lan")
 	if state := here.ask("POST", path, nil).is(200).json["state"]; state != "asking" {
 		t.Errorf("after an officer at the machine asked: %v", state)
 	}

@@ -6,7 +6,6 @@ import (
 	"github.com/danielgtaylor/huma/v2"
 	"github.com/danielgtaylor/huma/v2/adapters/humago"
 
-	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/base/idempotency"
@@ -75,22 +74,16 @@ func (s *server) once(
 	})
 }
 
-// requestLog is the part of *engine.Engine that finds the record of an idempotency key.
-type requestLog interface {
-	CreatedBy(engine.Request) (id *crdt.RecordID, same bool, err error)
-}
-
 // firstRecord handles a refused request to create a record: if its idempotency key has already created one, it returns
 // that record, whatever the refusal was. A repeat also fails the checks for duplicates, before it reaches the engine.
 func (s *server) firstRecord(
 	ctx context.Context, collection string, r engine.Request, refusal error,
 ) (recordAnswer, error) {
 	c, known := s.Pack().Collection(collection)
-	log, ok := s.Unfiltered.(requestLog)
-	if !known || !ok {
+	if !known {
 		return recordAnswer{}, refusal
 	}
-	id, same, err := log.CreatedBy(r)
+	id, same, err := s.Unfiltered.CreatedBy(r)
 	switch {
 	case err != nil:
 		return recordAnswer{}, err

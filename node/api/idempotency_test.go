@@ -47,7 +47,7 @@ func TestRepeatedCreateReturnsTheFirstRecordAfterARestart(t *testing.T) {
 	body := birthOf("Lê Thử")
 	body["values"].(fieldValues)["MaTrenCong"] = "H01.01-261123-0001" // a second record with it would be refused
 	first := o.signIn("lan").keyed("lost").newDossier(body)
-	o.listen(make(chan struct{})) // a handler that remembers nothing
+	o.listen(make(chan struct{}), false) // a handler that remembers nothing
 	if again := o.signIn("lan").keyed("lost").newDossier(body); again.ID != first.ID {
 		t.Errorf("got record %s, want %s", again.ID, first.ID)
 	}

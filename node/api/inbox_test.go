@@ -146,7 +146,7 @@ func (o *office) carry(from, to *engine.Engine) {
 
 func TestOnlyAProvinceNamesTheCommuneOfAConflictAndOfAPerson(t *testing.T) {
 	for want, communes := range map[any]downlink.Communes{"Phường Tô Hiệu": struct{ downlink.Communes }{}, nil: nil} {
-		o := newOffice(t, func(c *Config) { c.Communes = communes })
+		o := newOffice(t, func(c *options) { c.Communes = communes })
 		b, laptop := o.signIn("lan"), o.laptop()
 		made := b.saved("petitions", fieldValues{"NoiDung": "Cống tràn", "NguoiGui": "Lý Thị Thử"})
 		o.carry(o.engine, laptop)
@@ -246,7 +246,7 @@ func TestInbox(t *testing.T) {
 // lateEngine holds a save that came too late, which takes a hub to make; node/engine
 // tests how it comes about.
 type lateEngine struct {
-	Engine
+	*engine.Engine
 	gone *string
 }
 
@@ -261,7 +261,7 @@ func (e lateEngine) Dismiss(id string) error { *e.gone = id; return nil }
 
 func TestALateSaveIsToldAndDismissed(t *testing.T) {
 	var gone string
-	o := newOffice(t, func(c *Config) { c.Engine = lateEngine{c.Engine, &gone} })
+	o := newOffice(t, func(c *options) { c.Engine = lateEngine{c.engine, &gone} })
 	b := o.signIn("lan")
 	told := items(b.ask("GET", "/api/v0/inbox?kind=late", nil), "items")
 	if len(told) != 1 || told[0]["title"] != "Đường hỏng" || fmt.Sprint(told[0]["wrote"]) != "[map[field:NoiDung value:Đường hỏng what:written] map[what:unread]]" {
@@ -280,7 +280,7 @@ func TestALateSaveIsToldAndDismissed(t *testing.T) {
 }
 
 // forkedEngine knows of devices that run in two places; node/engine tests how that comes about.
-type forkedEngine struct{ Engine }
+type forkedEngine struct{ *engine.Engine }
 
 func (e forkedEngine) Twins() ([]engine.Twin, error) {
 	var all []engine.Twin
@@ -291,7 +291,7 @@ func (e forkedEngine) Twins() ([]engine.Twin, error) {
 }
 
 func TestForksAreTold(t *testing.T) {
-	o := newOffice(t, func(c *Config) { c.Engine = forkedEngine{c.Engine} })
+	o := newOffice(t, func(c *options) { c.Engine = forkedEngine{c.engine} })
 	b := o.signIn("lan")
 	if counts := b.ask("GET", "/api/v0/inbox/counts", nil).is(200).json; counts["forks"] != 4.0 {
 		t.Errorf("counts %v", counts)

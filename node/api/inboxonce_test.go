@@ -14,8 +14,8 @@ import (
 
 func TestInboxAsksOnceAboutADeathAndThenStopsHerDossier(t *testing.T) {
 	var service *benefits.Service
-	o := newOffice(t, func(cfg *Config) {
-		e := cfg.Engine.(*engine.Engine)
+	o := newOffice(t, func(cfg *options) {
+		e := cfg.engine
 		service = benefits.New(benefits.Config{
 			Env: part.Env{Unfiltered: e, Pack: cfg.Pack, Now: cfg.Now}, Duplicates: duplicates.New(e, cfg.Pack),
 		})

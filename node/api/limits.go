@@ -1,26 +1,21 @@
 package api
 
 import (
-	"cmp"
 	"context"
-	"maps"
 	"slices"
 
 	"github.com/danielgtaylor/huma/v2"
 
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/internal/base/fold"
-	"github.com/vungxa/vungxa/node/internal/feature/route"
 	"github.com/vungxa/vungxa/node/internal/feature/visible"
 	"github.com/vungxa/vungxa/node/internal/office/saving"
+	"github.com/vungxa/vungxa/node/internal/office/workspace"
 	"github.com/vungxa/vungxa/node/schema"
 )
 
 // This file applies what an administrator has withheld from an officer or a token: the separate rights, and the
 // dossiers outside an officer's fields of work.
-
-// fieldsOfWork is the code list that officers' and dossiers' fields of work come from.
-const fieldsOfWork = "LinhVuc"
 
 var withheldErrors = map[schema.Right]error{
 	schema.Export:     withheldError("xuất dữ liệu", "export data"),
@@ -85,7 +80,7 @@ func (s *server) limitTo(fields []string) (*schema.Limit, error) {
 	names := map[string]bool{}
 	for _, field := range fields {
 		names[fold.Text(field)] = true
-		if item, listed := s.Pack().CodeLists[fieldsOfWork].Item(field); listed {
+		if item, listed := s.Pack().CodeLists[workspace.FieldsOfWork].Item(field); listed {
 			names[fold.Text(item.Label.VI)] = true
 		}
 	}
@@ -110,32 +105,6 @@ func need(ctx context.Context, right schema.Right, c *schema.Collection) error {
 	return withheldErrors[right]
 }
 
-type workField struct {
-	Code string `json:"code" doc:"For an officer's fields."`
-	Name string `json:"name" doc:"In Vietnamese."`
-}
-
-func (s *server) registerLimits() {
-	add := s.group(route.TagOfficers, route.Everywhere)
-	add(route.New(route.Get("/office/fields", schema.Manage, "work-fields",
-		"The fields of work: the items of the list LinhVuc, and the fields of all procedures."), s.workFields))
-}
-
-func (s *server) workFields(context.Context, route.Caller, *struct{}) (list[workField], error) {
-	byField, err := s.desk().ProceduresByField()
-	byName := map[string]workField{}
-	for _, name := range slices.Sorted(maps.Keys(byField)) {
-		byName[fold.Text(name)] = workField{name, name}
-	}
-	for _, item := range s.Pack().CodeLists[fieldsOfWork].Items {
-		byName[fold.Text(item.Label.VI)] = workField{item.Code, item.Label.VI}
-	}
-	fields := slices.SortedFunc(maps.Values(byName), func(a, b workField) int {
-		return cmp.Compare(fold.Text(a.Name), fold.Text(b.Name))
-	})
-	return fields, err
-}
-
 // feeGuard returns the check that refuses saves which change a fee, or nil if the caller may change fees.
 func (s *server) feeGuard(ctx context.Context) *saving.FeeGuard {
 	if !slices.Contains(limitsOf(ctx).Withheld, schema.ChangeFee) {
@@ -147,5 +116,5 @@ func (s *server) feeGuard(ctx context.Context) *saving.FeeGuard {
 
 // mayStep reports whether the officer may take workflow steps on this node.
 func (s *server) mayStep(ctx context.Context) bool {
-	return !s.basicInfo().ReadOnly && slices.Contains(s.rightsOf(ctx), schema.Write)
+	return !s.Node.BasicInfo().ReadOnly && slices.Contains(s.rightsOf(ctx), schema.Write)
 }

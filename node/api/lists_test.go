@@ -40,7 +40,7 @@ func TestListGivesEachRecordItsNextStepAndPrefixedNumber(t *testing.T) {
 
 func TestProvinceListsAndExportsByCommune(t *testing.T) {
 	// A node that has communes is a province. Lists call none of their methods.
-	o := newOffice(t, func(c *Config) { c.Communes = struct{ downlink.Communes }{} })
+	o := newOffice(t, func(c *options) { c.Communes = struct{ downlink.Communes }{} })
 	b := o.signIn("lan")
 	b.put("petitions", fieldValues{"NoiDung": "Cống tràn"})
 
@@ -70,7 +70,7 @@ func TestProvinceListsAndExportsByCommune(t *testing.T) {
 }
 
 func TestProvinceNamesTheCommunesOfficerWhoHoldsARecord(t *testing.T) {
-	o := newOffice(t, func(c *Config) { c.Communes = struct{ downlink.Communes }{} })
+	o := newOffice(t, func(c *options) { c.Communes = struct{ downlink.Communes }{} })
 	b := o.signIn("lan")
 	b.ask("POST", staffRoute, hoa("chuyen-mon")).is(201)
 	b.put("petitions", fieldValues{"NoiDung": "Cống tràn", "Khan": true, "CanBoXuLy": "nong-thi-hoa"})
@@ -93,7 +93,7 @@ func TestProvinceNamesTheCommunesOfficerWhoHoldsARecord(t *testing.T) {
 }
 
 func TestProvinceNamesTheCommunesOfficerWhoHoldsALinkedTask(t *testing.T) {
-	o := newOffice(t, func(c *Config) { c.Communes = struct{ downlink.Communes }{} })
+	o := newOffice(t, func(c *options) { c.Communes = struct{ downlink.Communes }{} })
 	b := o.signIn("lan")
 	b.ask("POST", staffRoute, hoa("chuyen-mon")).is(201)
 	petition := b.put("petitions", fieldValues{"NoiDung": "Cống tràn"})
@@ -116,7 +116,7 @@ func TestProvinceNamesTheCommunesOfficerWhoHoldsALinkedTask(t *testing.T) {
 }
 
 func TestProvinceNamesTheCommunesOfficersOnARecordsPage(t *testing.T) {
-	o := newOffice(t, func(c *Config) { c.Communes = struct{ downlink.Communes }{} })
+	o := newOffice(t, func(c *options) { c.Communes = struct{ downlink.Communes }{} })
 	b := o.signIn("lan")
 	b.ask("POST", staffRoute, hoa("chuyen-mon")).is(201)
 	var saved struct {

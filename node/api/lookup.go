@@ -9,16 +9,7 @@ import (
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/base/fields"
 	"github.com/vungxa/vungxa/node/internal/citizens/lookup/slipcode"
-	"github.com/vungxa/vungxa/node/slips"
 )
-
-// registerCode returns the changes, if any, that link the look-up code on a citizen's slip to its dossier.
-func (s *server) registerCode(ctx context.Context, dossier *engine.View, slip slips.Slip) ([]engine.Change, error) {
-	if slip.LookupCode == "" || s.basicInfo().Role == "province" {
-		return nil, nil
-	}
-	return slipcode.Register(ctx, s.Unfiltered, slipcode.Code(slip.LookupCode), dossier)
-}
 
 // resolveCode turns a search for a slip's look-up code or link into one for its dossier's number, and returns any other
 // as it is. Of the dossiers it finds only that one, since a number may have been given twice. The search that follows

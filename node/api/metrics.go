@@ -9,11 +9,11 @@ import (
 
 // metrics serves Prometheus, outside the API's prefix and with a token of its own.
 func (s *server) metrics(w http.ResponseWriter, r *http.Request) {
-	if s.Watch == nil {
+	if s.Metrics == nil {
 		writeProblem(w, r, route.ErrServerOnly)
 		return
 	}
-	text, err := s.Watch.Metrics(strings.TrimPrefix(r.Header.Get("Authorization"), "Bearer "))
+	text, err := s.Metrics(strings.TrimPrefix(r.Header.Get("Authorization"), "Bearer "))
 	if err != nil {
 		writeProblem(w, r, err)
 		return

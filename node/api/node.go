@@ -11,11 +11,11 @@ import (
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/base/fields"
 	"github.com/vungxa/vungxa/node/internal/base/jsontype"
-	"github.com/vungxa/vungxa/node/internal/base/roster"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
-	"github.com/vungxa/vungxa/node/internal/machine/backups"
+	"github.com/vungxa/vungxa/node/internal/machine/protection"
 	"github.com/vungxa/vungxa/node/internal/office/batch"
 	"github.com/vungxa/vungxa/node/internal/office/inbox"
+	"github.com/vungxa/vungxa/node/internal/office/mergers"
 	"github.com/vungxa/vungxa/node/internal/office/workspace"
 	"github.com/vungxa/vungxa/node/internal/peers/fallback"
 	"github.com/vungxa/vungxa/node/internal/peers/online"
@@ -30,8 +30,9 @@ type Info struct {
 	Role     string // "box", "laptop" or "province"
 	Device   string // as crdt.Device.String writes it
 	Scope    string
-	Commune  *Commune // nil at a province
-	Province string   // the province that this server belongs to or this office has joined; "" if none
+	Commune  *mergers.Commune // nil at a province
+	Province string           // the province that this server belongs to or this office has joined; "" if none
+	Demo     bool
 	ReadOnly bool
 	Lost     bool // the province has revoked this machine
 	Main     bool // it holds its office's key
@@ -41,37 +42,13 @@ type Info struct {
 	MainAway *fallback.MainMachine // nil except on a PC whose main machine is away
 	Link     *online.ProvinceLink  // nil on a server
 
-	Protection Protection
+	Protection protection.Protection
 	Damage     care.Damage
 	Checking   Checking
 }
 
 // Checking is the progress of the background check of the store against its digests.
 type Checking struct{ Left, Total int64 } // in bytes; Left is 0 when it is done
-
-// Protection says what protects the data if the node's disk is stolen.
-type Protection struct {
-	Class    string    // "none", "environment", "key-file", "password" or "unknown"
-	Says     node.Text // explains what that protects against, and what not
-	Damaged  bool      // the key file is damaged
-	Rotating bool      // a change of the data key is unfinished
-}
-
-// Certified describes a device whose certificate this node knows. Role has the same values as in Info.
-type Certified struct {
-	Device, Name, Role string
-	Lost               *roster.Lost // nil unless it is revoked or blocked
-	AtOtherMember      bool         // it has a session with another member of this province
-}
-
-// Commune is the commune that a node belongs to.
-type Commune struct {
-	Code string `json:"code"`
-	Name string `json:"name"`
-
-	Successor     string `json:"successor,omitempty" doc:"At a province: the code of the commune that it was merged into."`
-	SuccessorName string `json:"successor_name,omitempty"`
-}
 
 // Peer is another device that this node syncs with, and the state of the connection to it. Cut means that the demo has
 // disconnected it, and Lost that the province has revoked it.
@@ -88,29 +65,29 @@ type Peer struct {
 }
 
 type nodeAnswer struct {
-	Name      string            `json:"name"`
-	Role      string            `json:"role" enum:"box,laptop,province"`
-	Device    string            `json:"device"`
-	Scope     string            `json:"scope"`
-	Commune   optional[Commune] `json:"commune"`
-	Province  string            `json:"province" doc:"The name of the province whose server this is, or that the office has joined; empty: none."`
-	Demo      bool              `json:"demo"`
-	ReadOnly  bool              `json:"read_only"`
-	Lost      bool              `json:"lost,omitempty" doc:"The province has revoked this machine: nothing that is saved here reaches another one."`
-	Unflushed bool              `json:"unflushed,omitempty" doc:"This Windows program was built without the patch that writes saves to the disk: a power cut can destroy the store."`
-	Visited   bool              `json:"visited" doc:"The page is seen from another machine."`
-	Pack      packRef           `json:"pack"`
-	NowMS     int64             `json:"now_ms"`
-	Peers     list[Peer]        `json:"peers"`
-	Unsent    unsent            `json:"unsent"`
+	Name      string                    `json:"name"`
+	Role      string                    `json:"role" enum:"box,laptop,province"`
+	Device    string                    `json:"device"`
+	Scope     string                    `json:"scope"`
+	Commune   optional[mergers.Commune] `json:"commune"`
+	Province  string                    `json:"province" doc:"The name of the province whose server this is, or that the office has joined; empty: none."`
+	Demo      bool                      `json:"demo"`
+	ReadOnly  bool                      `json:"read_only"`
+	Lost      bool                      `json:"lost,omitempty" doc:"The province has revoked this machine: nothing that is saved here reaches another one."`
+	Unflushed bool                      `json:"unflushed,omitempty" doc:"This Windows program was built without the patch that writes saves to the disk: a power cut can destroy the store."`
+	Visited   bool                      `json:"visited" doc:"The page is seen from another machine."`
+	Pack      packRef                   `json:"pack"`
+	NowMS     int64                     `json:"now_ms"`
+	Peers     list[Peer]                `json:"peers"`
+	Unsent    unsent                    `json:"unsent"`
 
 	MainAway *fallback.MainMachine `json:"main_away,omitempty" doc:"Only on a PC whose main machine is away."`
 	Link     *online.ProvinceLink  `json:"province_link,omitempty" doc:"Only in an office."`
 
-	Protection protection `json:"protection"`
-	Damage     damage     `json:"damage"`
-	Checking   checking   `json:"checking"`
-	Views      list[view] `json:"views" doc:"What is computed from the records, and how far it is."`
+	Protection protection.Protection `json:"protection"`
+	Damage     damage                `json:"damage"`
+	Checking   checking              `json:"checking"`
+	Views      list[view]            `json:"views" doc:"What is computed from the records, and how far it is."`
 }
 
 type view struct {
@@ -144,22 +121,6 @@ type damage struct {
 type checking struct {
 	Left  int64 `json:"left" doc:"Bytes of the store that are still to be compared with their digests since the start; 0: all of it is as it was written, or told as damage. Answers rest on what was compared."`
 	Total int64 `json:"total" doc:"Of how many, while any are left."`
-}
-
-type protection struct {
-	Class    string `json:"class" enum:"none,environment,key-file,password,unknown" doc:"What opens the store: the weakest of its key slots."`
-	Says     label  `json:"says" doc:"What that protects from, and what not."`
-	Damaged  bool   `json:"damaged" doc:"A key slot is damaged."`
-	Rotating bool   `json:"rotating" doc:"A change of the data key is unfinished."`
-}
-
-type keysAnswer struct {
-	Protection protection            `json:"protection"`
-	Slots      list[backups.KeySlot] `json:"slots"`
-}
-
-func protectionOf(p Protection) protection {
-	return protection{p.Class, labelOf(p.Says), p.Damaged, p.Rotating}
 }
 
 type packRef struct {
@@ -207,23 +168,14 @@ func (s *server) loadsOf(all []engine.Load) (out []load) {
 // unsent summarizes the saves that the province isn't known to have received.
 func (s *server) unsent() (u unsent, err error) {
 	if u.Count, u.OldestMS, err = s.status.Unsent(); err != nil || u.Count == 0 {
-		if err == nil && s.UnsentFiles != nil {
-			u.Files, err = s.UnsentFiles()
+		if err == nil && s.Files.Unsent != nil {
+			u.Files, err = s.Files.Unsent()
 		}
 		return u, err
 	}
 	loads, err := s.status.Loads()
 	u.Carried = s.loadsOf(loads)
 	return u, err
-}
-
-type lineInput struct {
-	Device string `path:"device" maxLength:"64"`
-	Body   lineBody
-}
-
-type lineBody struct {
-	Cut bool `json:"cut"`
 }
 
 func (s *server) registerNode() {
@@ -235,16 +187,8 @@ func (s *server) registerNode() {
 		With(route.Policy{Tokens: true}).
 		WithExample("/schema", ""),
 		func(ctx context.Context, _ route.Caller, _ *struct{}) (schemaAnswer, error) {
-			return schemaOf(s.Pack(), s.rightsOf(ctx), s.basicInfo().Role == "province"), nil
+			return schemaOf(s.Pack(), s.rightsOf(ctx), s.Node.BasicInfo().Role == "province"), nil
 		}))
-	add(route.New(route.Get("/office/keys", schema.Manage, "office-keys",
-		"What opens the store, and what that is worth."),
-		func(context.Context, route.Caller, *struct{}) (keysAnswer, error) {
-			slots, err := s.Care.KeySlots()
-			return keysAnswer{protectionOf(s.Node.Info().Protection), slots}, err
-		}))
-	add(route.Raw(route.Post("/demo/lines/{device}", schema.Write, "cut-line",
-		"Break or restore a connection in the demonstration."), s.cutLine))
 }
 
 func (s *server) node(ctx context.Context, _ route.Caller, _ *struct{}) (nodeAnswer, error) {
@@ -265,24 +209,16 @@ func (s *server) node(ctx context.Context, _ route.Caller, _ *struct{}) (nodeAns
 		i.Peers = nil
 	}
 	return nodeAnswer{
-		Name: i.Name, Role: i.Role, Device: i.Device, Scope: i.Scope, Commune: optional[Commune]{Value: i.Commune},
+		Name: i.Name, Role: i.Role, Device: i.Device, Scope: i.Scope, Commune: optional[mergers.Commune]{Value: i.Commune},
 		Province: i.Province,
-		Demo:     s.Lines != nil, ReadOnly: i.ReadOnly, Lost: i.Lost, Visited: s.Visit == nil, Pack: packRef{p.ID, strconv.FormatUint(uint64(p.Version), 10)},
+		Demo:     i.Demo, ReadOnly: i.ReadOnly, Lost: i.Lost, Visited: route.IsVisit(ctx), Pack: packRef{p.ID, strconv.FormatUint(uint64(p.Version), 10)},
 		NowMS: s.Now().UnixMilli(), Peers: i.Peers, Unsent: waiting, MainAway: i.MainAway, Link: i.Link,
-		Protection: protectionOf(i.Protection),
+		Protection: i.Protection,
 		Damage:     damage(i.Damage),
 		Checking:   checking(i.Checking),
 		Views:      views,
 		Unflushed:  !store.Flushes(),
 	}, nil
-}
-
-func (s *server) cutLine(_ context.Context, _ route.Caller, in *lineInput) (*struct{}, error) {
-	if s.Lines == nil {
-		return nil, node.Errorf(node.NotFound, "Đây không phải bản trình diễn nên không có đường truyền để cắt.",
-			"connections can be broken only in the demo")
-	}
-	return nil, s.Lines.Cut(in.Device, in.Body.Cut)
 }
 
 type schemaAnswer struct {
@@ -571,13 +507,4 @@ func codeListOf(l *schema.CodeList) codeList {
 		out.Items = append(out.Items, codeItem{i.Code, labelOf(i.Label), i.Ended, i.Successor, i.Listed, i.NoWork})
 	}
 	return out
-}
-
-// basicInfo returns at least the node's name, role and commune, and whether it is read-only. Lists ask for those at
-// each row, where all of Info would take a third of their time.
-func (s *server) basicInfo() Info {
-	if n, ok := s.Node.(interface{ BasicInfo() Info }); ok {
-		return n.BasicInfo()
-	}
-	return s.Node.Info()
 }

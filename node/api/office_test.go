@@ -30,8 +30,12 @@ import (
 	"github.com/vungxa/vungxa/node/auth"
 	"github.com/vungxa/vungxa/node/care"
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/base/roster"
+	"github.com/vungxa/vungxa/node/internal/feature/route"
 	"github.com/vungxa/vungxa/node/internal/joining/officejoin"
 	"github.com/vungxa/vungxa/node/internal/machine/backups"
+	"github.com/vungxa/vungxa/node/internal/machine/protection"
+	"github.com/vungxa/vungxa/node/internal/office/mergers"
 	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/officers"
 	"github.com/vungxa/vungxa/node/reception"
@@ -68,12 +72,12 @@ type office struct {
 	now time.Time
 }
 
-// surroundings is the Node and the Lines of an office.
+// surroundings is the Node of an office, with its connections and its backups.
 type surroundings struct {
 	mu      sync.Mutex // guards what follows
 	info    Info
 	changed chan struct{}
-	far     []Certified // certified, and no peers
+	far     []roster.CoveredDevice // certified, and no peers
 }
 
 func (n *surroundings) Info() Info {
@@ -91,11 +95,17 @@ func (n *surroundings) DeviceName(d crdt.Device) string {
 
 func (n *surroundings) AtProvince(attach.Hash) (bool, error) { return false, nil }
 
-func (n *surroundings) Certified() []Certified {
+func (n *surroundings) BasicInfo() Info { return n.Info() }
+
+func (n *surroundings) Arriving() *officejoin.Arriving { return nil }
+
+func (n *surroundings) Certified() []roster.CoveredDevice {
 	i := n.Info()
-	all := append([]Certified{{Device: i.Device, Name: i.Name, Role: i.Role}}, n.far...)
+	all := append([]roster.CoveredDevice{{Device: i.Device, Name: i.Name, Role: i.Role, Self: true}}, n.far...)
 	for _, p := range i.Peers {
-		all = append(all, Certified{Device: p.Device, Name: p.Name, Role: p.Role})
+		all = append(all, roster.CoveredDevice{
+			Device: p.Device, Name: p.Name, Role: p.Role, Connected: p.Connected, LastHeardMS: p.LastContactMS,
+		})
 	}
 	return all
 }
@@ -163,7 +173,7 @@ var builtPage fs.FS = fstest.MapFS{
 const peerDevice = "00112233445566778899aabbccddeeff"
 
 // newOffice opens an office; change may replace parts of its configuration.
-func newOffice(t *testing.T, change ...func(*Config)) *office {
+func newOffice(t *testing.T, change ...func(*options)) *office {
 	t.Helper()
 	o := &office{t: t, now: time.Date(2026, 11, 23, 2, 0, 0, 0, time.UTC), log: &safeBuffer{}}
 	o.openEngine()
@@ -181,22 +191,26 @@ func newOffice(t *testing.T, change ...func(*Config)) *office {
 	done := make(chan struct{})
 	files, err := attach.OpenStore(o.t.TempDir(), attach.Options{Keys: keyring.Keys{StoreID: [16]byte{1}, Data: [32]byte{1}}})
 	o.must(err)
-	o.cfg = Config{
-		UI: builtPage, Engine: o.engine, Files: files, Pack: func() *schema.Pack { return o.pack }, Auth: o.auth, Office: staff, Numbers: o.numbers, Node: o.here, Lines: o.here, Care: o.here, Inviting: noInvitations{},
+	opts := options{engine: o.engine, Cut: o.here.Cut, RolledBack: func() bool { return false }}
+	opts.Config = Config{
+		UI: builtPage, Engine: o.engine, Files: Attachments{Store: files}, Auth: o.auth, Office: staff, Node: o.here,
+		Pack:    func() *schema.Pack { return o.pack },
 		Control: Control{Secret: controlSecret, Officer: "import:thu"}, Now: o.Now, Done: done,
 		Log: slog.New(slog.NewTextHandler(o.log, &slog.HandlerOptions{Level: slog.LevelDebug})),
 	}
-	o.cfg.Tokens = &tokens.Book{Store: o.store, Pack: o.pack, Acts: &acts.Log{Engine: o.engine}, Now: o.Now, Rand: rand.NewChaCha8([32]byte{2})}
+	opts.Tokens = &tokens.Book{Store: o.store, Pack: o.pack, Acts: &acts.Log{Engine: o.engine}, Now: o.Now, Rand: rand.NewChaCha8([32]byte{2})}
 	for _, f := range change {
-		f(&o.cfg)
+		f(&opts)
 	}
+	o.cfg, o.here.info.Demo = opts.Config, opts.Cut != nil
+	o.cfg.Routes = append(o.cfg.Routes, o.features(opts)...)
 	o.doc = usualRoutes()
-	o.listen(done)
+	o.listen(done, opts.Visited)
 	return o
 }
 
 // usualRoutes describes the routes once for all tests, which only read the description.
-var usualRoutes = sync.OnceValue(func() *huma.OpenAPI { return describeRoutes(Config{}) })
+var usualRoutes = sync.OnceValue(func() *huma.OpenAPI { return describeRoutes(Config{Routes: describedFeatures()}) })
 
 func (o *office) openEngine() {
 	o.t.Helper()
@@ -208,8 +222,10 @@ func (o *office) openEngine() {
 	device := identity.DeviceOf(identity.Public(key))
 	o.numbers = &reception.Numbers{Engine: o.engine, Device: device.String(), Commune: "Xã Thử"}
 	o.here = &surroundings{info: Info{
-		Name: "Hộp của xã", Role: "box", Device: device.String(), Scope: "c/03646", Commune: &Commune{Code: "03646", Name: "Xã Thử"},
-		Protection: Protection{Class: "none", Says: node.Text{VI: "Khóa nằm cạnh đĩa.", EN: "A key beside its disk."}},
+		Name: "Hộp của xã", Role: "box", Device: device.String(), Scope: "c/03646", Commune: &mergers.Commune{Code: "03646", Name: "Xã Thử"},
+		Protection: protection.Protection{
+			Class: "none", Says: label{VI: "Khóa nằm cạnh đĩa.", EN: "A key beside its disk."},
+		},
 	}}
 	for { // until the figures are computed, so that answers don't depend on the scheduler
 		changed := o.engine.Changed()
@@ -222,7 +238,7 @@ func (o *office) openEngine() {
 	}
 }
 
-func (o *office) listen(done chan struct{}) {
+func (o *office) listen(done chan struct{}, visited bool) {
 	o.t.Helper()
 	l, err := net.Listen("tcp", "127.0.0.1:0")
 	o.must(err)
@@ -231,6 +247,9 @@ func (o *office) listen(done chan struct{}) {
 	o.must(err)
 	o.cfg.Hosts = []string{o.host, "localhost:" + port}
 	srv := Server(New(o.cfg), o.cfg.Log)
+	if visited {
+		srv.BaseContext = func(net.Listener) context.Context { return route.WithVisit(context.Background()) }
+	}
 	served := make(chan error)
 	go func() { served <- srv.Serve(l) }()
 	o.t.Cleanup(func() {
@@ -424,16 +443,3 @@ func (a *answer) read(into any) {
 		a.t.Fatal(err)
 	}
 }
-
-// noInvitations is a machine that invites nobody.
-type noInvitations struct{}
-
-func (noInvitations) Invite(context.Context, string) (officejoin.Invitation, error) {
-	return officejoin.Invitation{State: "none"}, nil
-}
-func (noInvitations) InviteByStick(context.Context, string, officejoin.StickInvite) (officejoin.Invitation, error) {
-	return officejoin.Invitation{State: "none"}, nil
-}
-func (noInvitations) Invited() officejoin.Invitation { return officejoin.Invitation{State: "none"} }
-func (noInvitations) AgreeWords(bool) error          { return nil }
-func (noInvitations) Uninvite()                      {}

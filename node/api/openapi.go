@@ -15,11 +15,9 @@ import (
 	"github.com/vungxa/vungxa/node/internal/feature/route"
 )
 
-// Spec returns the OpenAPI 3.1 document as indented JSON. The output is deterministic.
-func Spec() ([]byte, error) { return SpecWith(nil) }
-
-// SpecWith is like [Spec], and also describes the routes that features declare themselves.
-func SpecWith(routes []route.Route) ([]byte, error) { return specOf(Config{Routes: routes}) }
+// Spec returns the OpenAPI 3.1 document of this package's routes and of the features' routes, as indented JSON. The
+// output is deterministic.
+func Spec(routes []route.Route) ([]byte, error) { return specOf(Config{Routes: routes}) }
 
 func specOf(cfg Config) ([]byte, error) {
 	b, err := describeRoutes(cfg).MarshalJSON()
@@ -35,7 +33,8 @@ func specOf(cfg Config) ([]byte, error) {
 
 // describeRoutes returns the OpenAPI document of the routes that a node with this configuration serves.
 func describeRoutes(cfg Config) *huma.OpenAPI {
-	s := &server{Config: cfg, described: newHumaAPI(http.NewServeMux())}
+	s := newServer(cfg)
+	s.described = newHumaAPI(http.NewServeMux())
 	s.register()
 	doc := s.described.OpenAPI()
 	// Huma adds its own form of errors to the document; ours is Problem.

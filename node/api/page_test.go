@@ -43,7 +43,7 @@ func TestThePage(t *testing.T) {
 
 func TestScriptsAreCompressedForBrowsersThatAcceptIt(t *testing.T) {
 	script := bytes.Repeat([]byte("console.log('xin chào');\n"), 1000)
-	o := newOffice(t, func(c *Config) {
+	o := newOffice(t, func(c *options) {
 		c.UI = fstest.MapFS{"assets/a.js": {Data: script}, "assets/a.woff2": {Data: script}}
 	})
 	accepting := func(codings string) *tab { return o.stranger().with("Accept-Encoding", codings) }
@@ -78,7 +78,7 @@ func TestScriptsAreCompressedForBrowsersThatAcceptIt(t *testing.T) {
 }
 
 func TestThePageIsNotBuilt(t *testing.T) {
-	o := newOffice(t, func(c *Config) { c.UI = fstest.MapFS{".gitkeep": {}} })
+	o := newOffice(t, func(c *options) { c.UI = fstest.MapFS{".gitkeep": {}} })
 	a := o.stranger().ask("GET", "/", nil).is(503)
 	a.problem(node.Unavailable)
 	if !strings.Contains(a.json["detail"].(string), "make") {
@@ -87,12 +87,12 @@ func TestThePageIsNotBuilt(t *testing.T) {
 }
 
 func TestSpec(t *testing.T) {
-	first, err := Spec()
+	first, err := Spec(describedFeatures())
 	if err != nil {
 		t.Fatal(err)
 	}
 	for range 5 {
-		again, err := Spec()
+		again, err := Spec(describedFeatures())
 		if err != nil || !bytes.Equal(first, again) {
 			t.Fatalf("the document differs from call to call (%v)", err)
 		}

@@ -176,7 +176,7 @@ func TestTheFiguresOfAListInTheRealLayoutFollowTheClerksAnswer(t *testing.T) {
 }
 
 func TestTheFiguresCountAListsDossiersForItsOfficerAndNotForWhoImportedThem(t *testing.T) {
-	o := newOffice(t, func(cfg *Config) {
+	o := newOffice(t, func(cfg *options) {
 		pack := *cfg.Pack()
 		pack.CodeLists = maps.Clone(pack.CodeLists)
 		pack.CodeLists["CanBo"] = &schema.CodeList{Open: true, Items: []schema.Item{{Code: "son"}}}

@@ -8,7 +8,7 @@ import (
 
 func TestProxiedRequestIsNeverTakenForALocalOne(t *testing.T) {
 	const public = "bao-lam.example.vn"
-	o := newOffice(t, func(c *Config) { c.Proxy = public })
+	o := newOffice(t, func(c *options) { c.Proxy = public })
 	for name, c := range map[string]struct {
 		host, header string
 		local, old   bool

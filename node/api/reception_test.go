@@ -96,9 +96,6 @@ func TestWhoWasHereBefore(t *testing.T) {
 	if p := found[0]; p["born"] != "1996" || p["address"] != "Thôn Nà Mẫu" || p["times"] != 2.0 || p["last"].(map[string]any)["title"] != "Kết hôn" {
 		t.Errorf("found %v", p)
 	}
-	if got := each(t, b.ask("GET", "/api/v0/people/one?number=004196000123&name=x", nil).is(200), "collection"); len(got) != 2 {
-		t.Errorf("her records are %v", got)
-	}
 }
 
 // Two dossiers of one number are in the inbox until one of them has another.

@@ -36,18 +36,18 @@ type pageAnswer struct {
 }
 
 type recordAnswer struct {
-	ID         string         `json:"id" doc:"The record's id, which is the same on all machines."`
-	Collection string         `json:"collection" doc:"The id of its register."`
-	Version    string         `json:"version" doc:"The state that this answer shows. Send it back with a change."`
-	Title      string         `json:"title" doc:"What people call the record, taken from its register's title field."`
-	Values     map[string]any `json:"values" doc:"Every field of the register's schema; null where it is missing."`
-	Flags      list[flag]     `json:"flags" doc:"Checks that the record fails. They mark it, and don't refuse a save."`
-	Conflicts  list[string]   `json:"conflicts" doc:"Fields in which a person has to settle something. Where the pack lets a rule choose, differing values stand in cells alone."`
-	Tick       string         `json:"tick" enum:"here,office,province,covered" doc:"How far it has got: this machine, another of the office, the province, or a checkpoint that the province signed."`
-	Carried    list[load]     `json:"carried" doc:"Who has some of it on the way to the province. None of it has arrived."`
-	CreatedMS  int64          `json:"created_ms" doc:"When it was first saved, in Unix milliseconds."`
-	UpdatedMS  int64          `json:"updated_ms" doc:"When it was last saved, in Unix milliseconds."`
-	UpdatedBy  string         `json:"updated_by" doc:"The name of the officer or the program that saved it last."`
+	ID         string               `json:"id" doc:"The record's id, which is the same on all machines."`
+	Collection string               `json:"collection" doc:"The id of its register."`
+	Version    string               `json:"version" doc:"The state that this answer shows. Send it back with a change."`
+	Title      string               `json:"title" doc:"What people call the record, taken from its register's title field."`
+	Values     map[string]any       `json:"values" doc:"Every field of the register's schema; null where it is missing."`
+	Flags      list[workspace.Flag] `json:"flags" doc:"Checks that the record fails. They mark it, and don't refuse a save."`
+	Conflicts  list[string]         `json:"conflicts" doc:"Fields in which a person has to settle something. Where the pack lets a rule choose, differing values stand in cells alone."`
+	Tick       string               `json:"tick" enum:"here,office,province,covered" doc:"How far it has got: this machine, another of the office, the province, or a checkpoint that the province signed."`
+	Carried    list[load]           `json:"carried" doc:"Who has some of it on the way to the province. None of it has arrived."`
+	CreatedMS  int64                `json:"created_ms" doc:"When it was first saved, in Unix milliseconds."`
+	UpdatedMS  int64                `json:"updated_ms" doc:"When it was last saved, in Unix milliseconds."`
+	UpdatedBy  string               `json:"updated_by" doc:"The name of the officer or the program that saved it last."`
 
 	CreatedUncertain bool `json:"created_uncertain,omitempty" doc:"created_ms comes from a wrong or doubted clock."`
 	UpdatedUncertain bool `json:"updated_uncertain,omitempty" doc:"updated_ms comes from a wrong or doubted clock."`
@@ -100,12 +100,6 @@ type recordAnswer struct {
 	Submission *workspace.Submission `json:"submission,omitempty" doc:"Its way to the authority. Not in lists; absent where there is nothing to tell."`
 }
 
-type flag struct {
-	Check   string       `json:"check" doc:"The id of the check."`
-	Message label        `json:"message" doc:"What is wrong."`
-	Fields  list[string] `json:"fields" doc:"The fields that the check is about."`
-}
-
 type cell struct {
 	Conflict bool          `json:"conflict" doc:"Machines have saved different values without knowing of each other."`
 	Review   bool          `json:"review,omitempty" doc:"A person has to settle it."`
@@ -134,15 +128,6 @@ type replaced struct {
 	Officer    string `json:"officer" doc:"The name of the officer or the program that saved it."`
 	DeviceName string `json:"device_name" doc:"The name of the machine on which it was saved."`
 	AtMS       int64  `json:"at_ms" doc:"When it was saved, in Unix milliseconds by that machine's clock."`
-}
-
-type createBody struct {
-	Values map[string]any `json:"values" doc:"The record's values by field name, in the forms that /schema describes."`
-}
-
-type createInput struct {
-	C    string `path:"c" maxLength:"48" doc:"The register's id."`
-	Body createBody
 }
 
 type changeBody struct {
@@ -186,6 +171,9 @@ func (s *server) registerRecords() {
 		With(route.Policy{Tokens: true}).
 		WithExample("/collections/petitions/records/$ID",
 			`{"version": "$VERSION", "values": {"NoiDung": "Hai đèn đường bị hỏng"}}`), s.change))
+	s.group(route.TagReception, route.Everywhere)(route.New(route.Post("/collections/{c}/similar", schema.Write,
+		"similar", "Records in which the person of a form that is being filled asks for the same: open ones, and "+
+			"those of the last 30 days."), s.similar))
 	s.registerDeletion()
 }
 
@@ -292,7 +280,7 @@ func filterValue(c *schema.Collection, f route.Filter) (any, error) {
 	return value, nil
 }
 
-func (s *server) create(ctx context.Context, _ route.Caller, in *createInput) (recordAnswer, error) {
+func (s *server) create(ctx context.Context, _ route.Caller, in *workspace.CreateInput) (recordAnswer, error) {
 	request, err := requestOf(ctx, createRecord+" "+in.C, in.Body)
 	if err != nil {
 		return recordAnswer{}, err
@@ -323,12 +311,11 @@ func (s *server) change(ctx context.Context, _ route.Caller, in *changeInput) (r
 
 // saver returns the service that saves records in the name of the request's officer, and within her limits.
 func (s *server) saver(ctx context.Context) saving.Saver {
-	books, _ := s.Unfiltered.(saving.Engine) // The released interface Engine can gain no method.
 	office := s.registers(ctx)
 	office.Whole, office.History = s.Unfiltered, s.Unfiltered.History
 	return saving.Saver{
 		Office: office, SaveUnfiltered: s.Unfiltered.Save, Author: sessionOf(ctx).Officer.Name, Fees: s.feeGuard(ctx),
-		OlderMachines: s.OlderMachines, Unfiltered: books,
+		OlderMachines: s.OlderMachines, Unfiltered: s.Unfiltered,
 	}
 }
 
@@ -473,7 +460,7 @@ func (s *server) recordOf(c *schema.Collection, v *engine.View) recordAnswer {
 		}
 	}
 	for _, f := range v.Flags {
-		r.Flags = append(r.Flags, flag{f.Check, labelOf(f.Message), f.Fields})
+		r.Flags = append(r.Flags, workspace.FlagOf(f))
 	}
 	return r
 }

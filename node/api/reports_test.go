@@ -15,7 +15,7 @@ import (
 
 // withRequests is an office's engine with the requests and templates that another machine got from the province.
 type withRequests struct {
-	Engine
+	*engine.Engine
 	box *testkit.Node
 }
 
@@ -33,7 +33,7 @@ func (e withRequests) Get(ctx context.Context, collection string, id crdt.Record
 func TestASpecialistCannotReadOtherFieldsDossiersInAReportsList(t *testing.T) {
 	nodes := testkit.NewWorld(t)
 	hub, box := nodes.Province("03646"), nodes.Box("03646")
-	o := newOffice(t, func(c *Config) { c.Engine = withRequests{c.Engine, box} })
+	o := newOffice(t, func(c *options) { c.Engine = withRequests{c.engine, box} })
 	province := &reports.Desk{Engine: hub, Pack: o.cfg.Pack, Now: nodes.Now, SaveIn: hub.SaveIn}
 	request := func(sketch string, ties ...sources.Tie) (path string) {
 		id := testkit.Must(province.Request(t.Context(), "tinh", reports.Order{

@@ -24,16 +24,12 @@ func (s *server) group(tag route.Tag, on route.Nodes) func(route.Route) {
 }
 
 // add serves routes, of this package or of a feature, behind the checks that their policies ask for.
-func (s *server) add(routes ...route.Route) { s.addIf(true, routes...) }
-
-// addIf is like add, for routes whose service a Config may lack. Without it they are refused, as they are on a kind of
-// node that doesn't serve them.
-func (s *server) addIf(available bool, routes ...route.Route) {
+func (s *server) add(routes ...route.Route) {
 	for _, r := range routes {
 		if err := r.Check(); err != nil {
 			panic(fmt.Sprintf("the route %s can't be served: %v", r.ID, err)) // as huma does for a mistaken declaration
 		}
-		served := available && (s.Kind == 0 || r.On&s.Kind != 0)
+		served := !r.Unavailable && (s.Kind == 0 || r.On&s.Kind != 0)
 		if s.described == nil {
 			s.mux.Handle(r.Method+" "+prefix+r.Path, s.lazyHandler(r, served))
 			continue
@@ -126,12 +122,13 @@ func (s *server) operationOf(api huma.API, r route.Route) huma.Operation {
 	}
 	describeExample(&op, o.Example)
 	limitFile(&op, o)
-	if o.Guard.Scheme == route.SetupScheme {
-		o.Guard.Check = s.requireSetupLink(o.Guard.OpenAfterSetup)
-	}
-	if o.Guard.Check != nil {
+	if o.Guard.Scheme != "" {
+		check := s.requireControl
+		if o.Guard.Scheme == route.SetupScheme {
+			check = s.requireSetupLink(o.Guard.OpenAfterSetup)
+		}
 		op.Security = append(op.Security, map[string][]string{o.Guard.Scheme: {}})
-		op.Middlewares = append(op.Middlewares, o.Guard.Check)
+		op.Middlewares = append(op.Middlewares, check)
 	}
 	if o.Slow {
 		op.Middlewares = append(op.Middlewares, unhurried)

@@ -31,8 +31,8 @@ func officeWithCountRoute(t *testing.T) *office {
 	}
 	routes := route.Group(route.TagRecords, route.Office,
 		route.New(route.Post("/count", schema.Read, "count", ""), count))
-	o := newOffice(t, func(cfg *Config) { cfg.Routes = routes })
-	o.doc = describeRoutes(Config{Routes: routes})
+	o := newOffice(t, func(cfg *options) { cfg.Routes = routes })
+	o.doc = describeRoutes(o.cfg)
 	return o
 }
 
@@ -67,10 +67,19 @@ func TestARouteIsRefusedOnAnotherKindOfNode(t *testing.T) {
 	hello := func(context.Context, route.Caller, *struct{}) (string, error) { return "hello", nil }
 	for on, want := range map[route.Nodes]int{route.Office: 200, route.Everywhere: 200, route.Servers: 404} {
 		routes := route.Group(route.TagWork, on, route.New(route.Get("/hello", route.Anyone, "hello", ""), hello))
-		o := newOffice(t, func(cfg *Config) { cfg.Routes, cfg.Kind = routes, route.Office })
-		o.doc = describeRoutes(Config{Routes: routes})
+		o := newOffice(t, func(cfg *options) { cfg.Routes, cfg.Kind = routes, route.Office })
+		o.doc = describeRoutes(o.cfg)
 		o.signIn("lan").ask("GET", "/api/v0/hello", nil).is(want)
 	}
+}
+
+func TestARouteIsRefusedWhereItsServiceDoesNotRun(t *testing.T) {
+	op := route.Get("/hello", route.Anyone, "hello", "")
+	op.Unavailable = true
+	hello := route.New(op, func(context.Context, route.Caller, *struct{}) (string, error) { panic("called") })
+	o := newOffice(t, func(cfg *options) { cfg.Routes = route.Group(route.TagWork, route.Everywhere, hello) })
+	o.stranger().ask("GET", "/api/v0/hello", nil).is(401)
+	o.signIn("lan").ask("GET", "/api/v0/hello", nil).problem(node.NotFound)
 }
 
 func TestARouteWithoutAPolicyIsNeverServed(t *testing.T) {

@@ -12,7 +12,6 @@ func TestASearchByBodyAnswersLikeItsTwin(t *testing.T) {
 	for _, c := range []struct{ get, post, body, want string }{
 		{"/find?q=hong", "/find", `{"q":"hong"}`, "Hoàng Thị Hồng"},
 		{"/people?q=hong&limit=1", "/people/search", `{"q":"hong","limit":1}`, "Hoàng Thị Hồng"},
-		{"/people/one?number=004190000001", "/people/one", `{"number":"004190000001"}`, "Hoàng Thị Hồng"},
 		{"/procedures?q=khai+sinh", "/procedures/search", `{"q":"khai sinh"}`, "1.001193"},
 	} {
 		got := b.ask("POST", prefix+c.post, strings.NewReader(c.body)).is(200).raw

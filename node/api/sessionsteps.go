@@ -95,7 +95,7 @@ func (s *server) beginEnrolment(
 		return enrolmentAnswer{}, err
 	}
 	// Each of a province's servers has a key of its own, so the app's entry names the machine.
-	account := session.Officer.ID + "@" + strings.ReplaceAll(s.basicInfo().Name, ":", " ")
+	account := session.Officer.ID + "@" + strings.ReplaceAll(s.Node.BasicInfo().Name, ":", " ")
 	svg, err := slips.Picture("otpauth://totp/VungXa:" + url.PathEscape(account) + "?issuer=VungXa&secret=" + key)
 	picture := "data:image/svg+xml;base64," + base64.StdEncoding.EncodeToString([]byte(svg))
 	return enrolmentAnswer{Key: key, Picture: picture}, err

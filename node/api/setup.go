@@ -11,7 +11,6 @@ import (
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
 	"github.com/vungxa/vungxa/node/internal/joining/officejoin"
-	"github.com/vungxa/vungxa/node/internal/joining/setup"
 )
 
 // setupHeader carries the secret of the setup link, which the program prints while there is no office. Knowing it
@@ -36,11 +35,11 @@ func (s *server) registerSetup() {
 	add := s.group(route.TagJoining, route.Everywhere)
 	add(route.New(route.Open(http.MethodGet, "/setup", "setup", "Whether an office is still to be founded here."),
 		func(ctx context.Context, _ route.Caller, _ *struct{}) (setupAnswer, error) {
-			out := setupAnswer{Needed: s.Setup != nil, NamesHidden: s.hidesNames() || route.IsProxied(ctx)}
-			out.Proxied, out.Demo = route.IsProxied(ctx), s.Lines != nil
-			if s.Setup == nil {
+			out := setupAnswer{Needed: s.SetupSecret != "", NamesHidden: s.hidesNames() || route.IsProxied(ctx)}
+			out.Proxied = route.IsProxied(ctx)
+			if s.SetupSecret == "" {
 				i := s.Node.Info()
-				out.Machine = i.Name
+				out.Machine, out.Demo, out.Arriving = i.Name, i.Demo, s.Node.Arriving()
 				if i.Commune != nil {
 					out.Office = i.Commune.Name
 				}
@@ -49,12 +48,8 @@ func (s *server) registerSetup() {
 				why := node.Reason(err)
 				out.Revoked, out.RevokedMain = &label{VI: sentence(why.VI), EN: sentence(why.EN)}, s.Node.Info().Main
 			}
-			if s.Arriving != nil {
-				out.Arriving = s.Arriving()
-			}
 			return out, nil
 		}))
-	s.add(setup.FirstStartRoutes(s.Setup)...)
 }
 
 // requireSetupLink admits only requests with the secret of the setup link, and only while there is no office. With
@@ -63,12 +58,12 @@ func (s *server) requireSetupLink(afterwards bool) middleware {
 	return func(ctx huma.Context, next func(huma.Context)) {
 		r, w := humago.Unwrap(ctx)
 		switch {
-		case s.Setup == nil && afterwards:
+		case s.SetupSecret == "" && afterwards:
 			next(ctx)
-		case s.Setup == nil:
+		case s.SetupSecret == "":
 			writeProblem(w, r, node.Errorf(node.Conflict, "Văn phòng trên máy này đã được lập. Hãy đăng nhập.",
 				"the office on this machine is founded already; sign in"))
-		case subtle.ConstantTimeCompare([]byte(r.Header.Get(setupHeader)), []byte(s.Setup.Secret)) != 1:
+		case subtle.ConstantTimeCompare([]byte(r.Header.Get(setupHeader)), []byte(s.SetupSecret)) != 1:
 			writeProblem(w, r, node.Errorf(node.Unauthenticated,
 				"Hãy mở trang bằng liên kết mà chương trình vừa in ra trên máy này.",
 				"open the page by the link that the program has just printed on this machine"))

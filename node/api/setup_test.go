@@ -12,8 +12,9 @@ import (
 // Where there is no office, who holds the printed link founds one, and nobody else.
 func TestSetup(t *testing.T) {
 	var asked setup.Founding
-	o := newOffice(t, func(c *Config) {
-		c.Setup = &setup.FirstStart{Secret: "printed", Found: func(_ context.Context, f setup.Founding) (string, error) {
+	o := newOffice(t, func(c *options) {
+		c.SetupSecret = "printed"
+		c.FirstStart = &setup.FirstStart{Found: func(_ context.Context, f setup.Founding) (string, error) {
 			asked = f
 			return "nong-thi-hoa", nil
 		}}

@@ -49,7 +49,7 @@ func (b *tab) imported(collection, file string) (r importspart.ImportReport) {
 }
 
 func TestThePageReadsAFileAsTheLastOneWithItsHeadings(t *testing.T) {
-	b := newOffice(t, func(cfg *Config) { cfg.Scopes = []crdt.Scope{"c/03646"} }).signIn("lan")
+	b := newOffice(t, func(cfg *options) { cfg.Scopes = []crdt.Scope{"c/03646"} }).signIn("lan")
 	const file = "Việc gì;Ở đâu\nĐèn hỏng;Chợ\n"
 	path := func(register, step, choices string) string {
 		return "/api/v0/collections/" + register + "/import" + step + "choices=" + url.QueryEscape(choices)

@@ -23,7 +23,7 @@ func (s *server) viewer(ctx context.Context) *schema.Viewer {
 		return &schema.Viewer{} // no record names it, so it sees no restricted one
 	}
 	me := s.Auth.Officer(session)
-	if s.basicInfo().Role == "province" {
+	if s.Node.BasicInfo().Role == "province" {
 		return s.provinceViewer(me)
 	}
 	viewer := registers.ViewerOf(me, s.Auth.Officers())
@@ -46,7 +46,7 @@ func (s *server) viewer(ctx context.Context) *schema.Viewer {
 
 // provinceViewer shows no restricted record while the list of their readers can't be read.
 func (s *server) provinceViewer(me auth.Officer) *schema.Viewer {
-	if s.Office == nil || len(s.Scopes) == 0 { // A program that only embeds the API keeps no such list.
+	if s.Office == nil || len(s.Scopes) == 0 {
 		return &schema.Viewer{Roles: me.Roles}
 	}
 	list, listErr := readers.Load(s.Unfiltered, s.Scopes[0])
@@ -62,7 +62,7 @@ func (s *server) provinceViewer(me auth.Officer) *schema.Viewer {
 type nodeStatus interface {
 	Position() uint64
 	Changed() <-chan struct{}
-	Devices() ([]engine.Device, error)
+	Counters() engine.Counters
 	Unsent() (n int, oldestMS *int64, err error)
 	Loads() ([]engine.Load, error)
 	Views() ([]engine.ViewState, error)

@@ -57,7 +57,7 @@ func TestASlipIsPrintedTheSameAgain(t *testing.T) {
 
 // A machine whose disk was put back gives some numbers again.
 func TestSlipCodeFindsOnlyItsOwnOfTwoDossiersWithOneNumber(t *testing.T) {
-	o := newOffice(t, func(cfg *Config) { cfg.Scopes = []crdt.Scope{"c/03646"} })
+	o := newOffice(t, func(cfg *options) { cfg.Scopes = []crdt.Scope{"c/03646"} })
 	b := o.signIn("lan")
 	own := b.received(nil)
 	number := own["values"].(map[string]any)["MaHoSo"].(string)

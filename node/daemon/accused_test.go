@@ -220,7 +220,6 @@ func (o *twinOffice) inputs(row operationRow, today string) []string {
 		"GET overview/overdue":      {"limit=1"},
 		"GET overview/sets/{id}":    splits[4:],
 		"GET people":                {"q=" + markerStem},
-		"GET people/one":            {"name=" + markerStem},
 		"GET reminders":             {"everyone=true"},
 		"GET today":                 {"limit=1", "whose=concerning", "heap=overdue"},
 
@@ -232,7 +231,6 @@ func (o *twinOffice) inputs(row operationRow, today string) []string {
 			`{"values": {"NguoiGui": "` + markerStem + `", "NoiDung": "` + markerAfter + `"}}`,
 		},
 		"POST find":          byName,
-		"POST people/one":    {`{"name": "` + markerStem + `"}`},
 		"POST people/search": byName,
 		"POST questions":     {`{"q": "bao nhiêu đơn thư quá hạn ở thôn ` + denouncersHamlet + `"}`},
 

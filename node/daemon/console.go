@@ -46,7 +46,7 @@ func (d *Daemon) JoinBy(ctx context.Context, o provincejoin.Request) (provincejo
 func (d *Daemon) Arriving() *officejoin.Arriving { return d.enrolment.firstSync.Progress() }
 
 // Province returns the service that invites offices. It returns node.NotFound unless the node is a province's server.
-func (d *Daemon) Province() (province.Invitations, error) {
+func (d *Daemon) Province() (*province.Desk, error) {
 	if d.desk == nil {
 		return nil, province.ErrNoProvince
 	}

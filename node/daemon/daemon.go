@@ -12,6 +12,7 @@
 package daemon
 
 import (
+	"context"
 	"errors"
 	"io"
 	"io/fs"
@@ -20,6 +21,7 @@ import (
 	"sync"
 	"time"
 
+	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/firmware/update"
 	"github.com/vungxa/vungxa/node/attach"
 	"github.com/vungxa/vungxa/node/auth"
@@ -51,6 +53,7 @@ import (
 	"github.com/vungxa/vungxa/node/internal/machine/usbdrive"
 	"github.com/vungxa/vungxa/node/internal/office/asks"
 	"github.com/vungxa/vungxa/node/internal/office/definitions"
+	"github.com/vungxa/vungxa/node/internal/office/workspace"
 	"github.com/vungxa/vungxa/node/internal/peers/attachsync"
 	"github.com/vungxa/vungxa/node/internal/peers/blocklist"
 	"github.com/vungxa/vungxa/node/internal/peers/carrier"
@@ -74,6 +77,7 @@ import (
 	"github.com/vungxa/vungxa/node/store"
 	"github.com/vungxa/vungxa/node/store/keyring"
 	"github.com/vungxa/vungxa/node/submit"
+	"github.com/vungxa/vungxa/node/suggest"
 	"github.com/vungxa/vungxa/sync/hub"
 	"github.com/vungxa/vungxa/sync/link"
 	"github.com/vungxa/vungxa/sync/link/thin"
@@ -202,6 +206,7 @@ type Daemon struct {
 	front        *front
 	keepsFront   bool // the front goes on serving when this node closes, for its successor
 	page         http.Handler
+	workspace    *workspace.Workspace // for the services of part.Served
 	control      Control
 	previousAuth *auth.Auth // the sessions of the node that this one succeeds, or nil
 
@@ -238,8 +243,11 @@ type services struct {
 	tokens      *tokens.Service
 	loader      *definitions.Loader
 
+	delays        suggest.Delays                                            // the model of delays, which suggestions and the counter share
+	findUndecided func(context.Context) (map[string][]crdt.RecordID, error) // see undecided
+
 	// In an office.
-	asks          *asks.Office
+	asks          *asks.OfficeService
 	officeUpdates *updates.Office
 	merges        *duplicates.Index // see duplicates
 
@@ -249,7 +257,7 @@ type services struct {
 	signer          *province.Signer
 	admin           *members.Admin
 	watch           *watch.Service
-	provinceUpdates *updates.Province
+	provinceUpdates *updates.ProvinceService
 	roadmap         *roadmap.Province
 	sender          *submit.Sender
 	uplink          *uplink.Uplink

@@ -12,7 +12,6 @@ import (
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/crdt/wire"
-	"github.com/vungxa/vungxa/node/api"
 	"github.com/vungxa/vungxa/node/asks"
 	"github.com/vungxa/vungxa/node/home"
 	"github.com/vungxa/vungxa/node/internal/base/loop"
@@ -22,6 +21,7 @@ import (
 	"github.com/vungxa/vungxa/node/internal/machine/backups"
 	"github.com/vungxa/vungxa/node/internal/machine/signin"
 	"github.com/vungxa/vungxa/node/internal/machine/usbdrive"
+	"github.com/vungxa/vungxa/node/internal/peers/remotepage"
 	"github.com/vungxa/vungxa/node/internal/server/members"
 	"github.com/vungxa/vungxa/node/internal/server/province"
 	"github.com/vungxa/vungxa/node/internal/server/scanstore"
@@ -194,7 +194,7 @@ func (d *Daemon) DaysOff() (map[string]bool, error) {
 }
 
 // Visit opens a tunnel to the web page of the node that to names, and returns the local address that serves it.
-func (d *Daemon) Visit(ctx context.Context, to string) (api.Visited, error) {
+func (d *Daemon) Visit(ctx context.Context, to string) (remotepage.Visited, error) {
 	return d.remotePages.Visit(ctx, to)
 }
 

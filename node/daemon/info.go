@@ -9,7 +9,10 @@ import (
 	"github.com/vungxa/vungxa/node/api"
 	"github.com/vungxa/vungxa/node/care"
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/base/jsontype"
+	"github.com/vungxa/vungxa/node/internal/base/roster"
 	"github.com/vungxa/vungxa/node/internal/diagnostics"
+	"github.com/vungxa/vungxa/node/internal/machine/protection"
 	"github.com/vungxa/vungxa/node/internal/office/inbox"
 	"github.com/vungxa/vungxa/node/internal/office/mergers"
 	"github.com/vungxa/vungxa/node/store"
@@ -48,9 +51,10 @@ func (d *Daemon) BasicInfo() api.Info {
 		Name: c.Name, Role: roleNames[c.Role], Device: c.Device.String(), Scope: string(d.self.Config.Scopes[0]),
 		Main:     d.self.Keys.Office != nil,
 		ReadOnly: c.Role == identity.RoleHub,
+		Demo:     d.self.Config.Demo,
 	}
 	if commune := d.self.Config.Commune; commune != nil {
-		info.Commune = &api.Commune{Code: commune.Code, Name: cmp.Or(d.Pack().Successors.OfficeName, commune.Name)}
+		info.Commune = &mergers.Commune{Code: commune.Code, Name: cmp.Or(d.Pack().Successors.OfficeName, commune.Name)}
 	}
 	return info
 }
@@ -84,17 +88,23 @@ func (d *Daemon) Info() api.Info {
 	return info
 }
 
-// Certified lists the devices whose certificates are known here.
-func (d *Daemon) Certified() []api.Certified {
-	var out []api.Certified
-	elsewhere := d.cluster.ConnectedElsewhere()
+// Certified lists the devices whose certificates are known here, with the state of the connections to them.
+func (d *Daemon) Certified() (all []roster.CoveredDevice) {
+	peers, elsewhere := d.cluster.VisiblePeers(), d.cluster.ConnectedElsewhere()
 	for _, c := range d.self.Directory.All() {
-		one := api.Certified{Device: c.Device.String(), Name: d.displayName(c), Role: roleNames[c.Role]}
-		one.AtOtherMember = slices.Contains(elsewhere, c.Device)
-		one.Lost = d.lost(c)
-		out = append(out, one)
+		one := roster.CoveredDevice{
+			Device: c.Device.String(), Name: d.displayName(c), Role: roleNames[c.Role], Lost: d.lost(c),
+			Self: c.Device == d.self.Claims.Device,
+		}
+		for _, p := range peers {
+			if p.Device == c.Device {
+				one.LastHeardMS, one.Connected = p.LastContactMS, p.Connected
+			}
+		}
+		one.Cut, one.Connected = one.Lost != nil, one.Connected || slices.Contains(elsewhere, c.Device)
+		all = append(all, one)
 	}
-	return out
+	return all
 }
 
 // damage summarizes the store's damage for the page.
@@ -110,12 +120,13 @@ func (d *Daemon) damage() (out care.Damage) {
 }
 
 // protection reads how the store is protected from the key file, which may change while the node runs.
-func (d *Daemon) protection() api.Protection {
+func (d *Daemon) protection() protection.Protection {
 	p, err := keyring.Read(d.dir)
 	if err != nil {
 		d.opts.Log.Error("the key file can't be read", "error", err)
 	}
-	return api.Protection{
-		Class: string(p.Class), Says: p.Class.Says(), Damaged: p.Damaged || err != nil, Rotating: p.Rotating,
+	return protection.Protection{
+		Class: string(p.Class), Says: jsontype.Label(p.Class.Says()),
+		Damaged: p.Damaged || err != nil, Rotating: p.Rotating,
 	}
 }

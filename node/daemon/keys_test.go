@@ -11,8 +11,9 @@ import (
 	"testing"
 
 	"github.com/vungxa/vungxa/node"
-	"github.com/vungxa/vungxa/node/api"
 	"github.com/vungxa/vungxa/node/daemon"
+	"github.com/vungxa/vungxa/node/internal/base/jsontype"
+	"github.com/vungxa/vungxa/node/internal/machine/protection"
 	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/store/keyring"
 )
@@ -84,7 +85,7 @@ func TestProtectionIsTold(t *testing.T) {
 	told := func(want keyring.Class, damaged bool) {
 		t.Helper()
 		says := want.Says()
-		if got := d.Info().Protection; got != (api.Protection{Class: string(want), Says: says, Damaged: damaged}) {
+		if got := d.Info().Protection; got != (protection.Protection{Class: string(want), Says: jsontype.Label(says), Damaged: damaged}) {
 			t.Errorf("%+v; want %s, damaged %v", got, want, damaged)
 		}
 	}

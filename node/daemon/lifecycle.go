@@ -10,7 +10,7 @@ import (
 )
 
 // Spec returns the OpenAPI document of all routes that any kind of node serves.
-func Spec() ([]byte, error) { return api.SpecWith(new(Daemon).partList().Describe()) }
+func Spec() ([]byte, error) { return api.Spec(new(Daemon).partList().Describe()) }
 
 // makeParts constructs the parts of this kind of node.
 func (d *Daemon) makeParts() error {

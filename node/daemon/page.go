@@ -37,6 +37,8 @@ func (d *Daemon) listenHTTP() (err error) {
 			return err
 		}
 	}
+	d.workspace = api.NewWorkspace(d.apiConfig())
+	d.routes = append(d.routes, d.partList().Serve(d.kind())...)
 	d.page = api.New(d.apiConfig())
 	return nil
 }

@@ -40,6 +40,7 @@ func (d *Daemon) partList() part.List {
 	hasPosters := func() bool { return servesCitizens() && d.self.Config.Commune != nil }
 	hasCentre := d.packHas(figures.Sums)
 	lacksCentre := func() bool { return !hasCentre() }
+	hasRoadmap := func() bool { return !d.isAuthority() || d.roadmap != nil }
 	fees := sync.OnceValue(func() *cash.Service { return cash.New(d.env()) })
 	return part.List{
 		// Every node that runs Raft.
@@ -173,6 +174,43 @@ func (d *Daemon) partList() part.List {
 		part.Wired(centre, d.newCentreProgress),
 		part.Wired(centre, d.newCentreRelay),
 
+		// The routes of daily work.
+		part.Served(all, d.newCounterRoutes),
+		part.Served(all, d.newSlipRoutes),
+		part.Served(all, d.newSubmissionRoutes),
+		part.Served(all, d.newPortalRoutes),
+		part.Served(all, d.newLinkRoutes),
+		part.Served(all, d.newBatchRoutes),
+		part.Served(all, d.newInboxRoutes),
+		part.Served(all, d.newSuggestionRoutes),
+		part.Served(all, d.newImportRoutes),
+		part.Served(all, d.newExportRoutes),
+		part.Served(all, d.newReportRoutes),
+		part.Served(all, d.newFigureRoutes),
+		part.Served(all, d.newKPIRoutes),
+		part.Served(all, d.newDirectiveRoutes),
+		part.Served(all, d.newJoinedRoutes),
+
+		// The administrators' routes.
+		part.Served(all, d.newOfficerRoutes),
+		part.Served(all, d.newMachineRoutes),
+		part.Served(all, d.newAuditRoutes),
+		part.Served(all, d.newTokenRoutes),
+		part.Served(all, d.newBackupRoutes),
+		part.Served(all, d.newUpdateRoutes),
+		part.Served(all, d.newFirewallRoutes),
+		part.Served(all, d.newDemoRoutes),
+		part.Served(all, d.newJoiningRoutes),
+		part.Served(office|servers, d.newAskRoutes),
+		part.Served(office|servers, d.newRuleRoutes),
+		part.Served(office|servers, d.newRoadmapRoutes).If(hasRoadmap),
+		part.Served(servers, d.newInvitationRoutes),
+		part.Served(servers, d.newRevocationRoutes),
+		part.Served(servers, d.newMemberRoutes),
+		part.Served(servers, d.newOfficeRoutes),
+		part.Served(servers, d.newAlarmRoutes),
+		part.Served(province, d.newUplinkRoutes).If(hasCentre),
+
 		// These answer commands with the reason why this kind of node can't run them.
 		part.Wired(office|hub, d.noProvincePart),
 		part.Wired(office, scanstore.Unavailable),
@@ -181,7 +219,9 @@ func (d *Daemon) partList() part.List {
 		part.Wired(province, uplink.Unavailable).If(lacksCentre),
 		part.Wired(province, d.provinceJoiner).If(lacksCentre),
 
-		// The wizard of the first start is only described here. Setup serves it before there is a node.
+		// Setup serves the first start before there is a node. Here it answers that the node is founded, and its
+		// wizard is only described.
+		part.Built(all, (*setup.FirstStart)(nil)),
 		part.Built(none, (*setup.Wizard)(nil)),
 	}
 }

@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"net"
+	"slices"
 
 	"github.com/vungxa/vungxa/node/api"
 	"github.com/vungxa/vungxa/node/home"
@@ -86,15 +87,14 @@ func (s *Setup) URL() string {
 // Run serves the wizard until the directory is a node, and then opens that node. It returns nil if ctx ends first.
 func (s *Setup) Run(ctx context.Context) (*Daemon, error) {
 	s.front.serve()
+	first := &setup.FirstStart{
+		Found: s.wizard.FoundOffice, FoundProvince: s.wizard.FoundProvince, Newcomer: s.wizard,
+		ShowCode: s.wizard.ShowCode, SafeDocument: s.wizard.SafeDocument,
+	}
 	s.front.setHandler(api.New(api.Config{
-		Hosts: hosts(s.front.listener), UI: s.opts.UI, Now: s.opts.Now, Log: s.opts.Log,
-		Setup: &setup.FirstStart{
-			Secret: s.secret, Found: s.wizard.FoundOffice, FoundProvince: s.wizard.FoundProvince, Newcomer: s.wizard,
-			ShowCode:     s.wizard.ShowCode,
-			SafeDocument: s.wizard.SafeDocument,
-		},
-		Routes: append(s.wizard.Routes(),
-			route.Group(route.TagMachine, route.Everywhere, protection.SheetRoute(s.opts.Rand))...),
+		Hosts: hosts(s.front.listener), UI: s.opts.UI, Now: s.opts.Now, Log: s.opts.Log, SetupSecret: s.secret,
+		Routes: slices.Concat(first.Routes(), s.wizard.Routes(),
+			route.Group(route.TagMachine, route.Everywhere, protection.SheetRoute(s.opts.Rand))),
 	}))
 	defer s.wizard.Close()
 	select {

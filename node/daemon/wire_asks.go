@@ -26,8 +26,8 @@ func (d *Daemon) asksConfig() askspart.Config {
 	return askspart.Config{Env: d.env(), LoadedPack: d.pack}
 }
 
-func (d *Daemon) newOfficeAsks() *askspart.Office {
-	d.asks = askspart.NewOffice(d.asksConfig(), askspart.Machine{
+func (d *Daemon) newOfficeAsks() *askspart.OfficeService {
+	d.asks = askspart.NewOffice(d.asksConfig(), askspart.Reach{
 		Device: d.self.Claims.Device, Name: d.self.Claims.Name, Version: d.opts.Program, Dir: d.dir,
 		Journal: &d.journal,
 		Measure: d.heartbeats.Measure, Damaged: func() int { return d.damage().Count },

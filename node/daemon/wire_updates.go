@@ -48,7 +48,7 @@ func (d *Daemon) officeUpdatesPart() part.Part {
 	return d.officeUpdates.Part()
 }
 
-func (d *Daemon) newProvinceUpdates() *updatespart.Province {
+func (d *Daemon) newProvinceUpdates() *updatespart.ProvinceService {
 	cfg := updatespart.ProvinceConfig{
 		Transfer: d.transfer, Console: d.updatesConsole(), Store: d.store, StoreItem: d.engine.StoreLocal,
 		SaveIn: d.SaveIn, Joined: d.desk.JoinedCommunes, Now: d.opts.Now,

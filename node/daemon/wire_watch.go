@@ -11,7 +11,7 @@ import (
 )
 
 func (d *Daemon) newWatch() *watchpart.Service {
-	service := watchpart.New(watchpart.Config{
+	service := watchpart.NewService(watchpart.ServiceConfig{
 		Env: d.env(), Device: d.self.Claims.Device, Directory: d.self.Directory, Heartbeats: d.health,
 		Store: d.cluster.SharingEngine(), Connected: d.cluster.Connected, AtCentre: d.isCentre(),
 		Attendance: d.attendance.From, DaysOff: d.daysOff, RevokedAtMS: d.checkpoints.RevokedAtMS,

@@ -93,7 +93,7 @@ func (w *Watch) raiseWork(ctx context.Context, s *survey) error {
 	offices := s.statuses()
 	errRecords := w.cfg.Attend(ctx, s.Facts, offices)
 	var before map[string]told // by kind and commune
-	if err := w.load(kindWatch, nameTold, &before); err != nil {
+	if err := w.load(KindWatch, nameTold, &before); err != nil {
 		return errors.Join(errRecords, err)
 	}
 	var all []alarms.Alarm
@@ -113,7 +113,7 @@ func (w *Watch) raiseWork(ctx context.Context, s *survey) error {
 	}
 	var errSave error
 	if !maps.Equal(next, before) {
-		errSave = w.save(kindWatch, nameTold, next)
+		errSave = w.save(KindWatch, nameTold, next)
 	}
 	return errors.Join(errRecords, errSave, w.Alarms.RaiseGroup(ctx, groupWork, all))
 }

@@ -87,7 +87,7 @@ func TestRestoredServerListsTheOfficesThatItHasNotHeard(t *testing.T) {
 func TestLostMajorityIsOneAlarmAndWritesNothing(t *testing.T) {
 	p := newProvince(t)
 	p.listen()
-	stored, lost := string(p.items[kindWatch+nameAlarms]), false
+	stored, lost := string(p.items[KindWatch+nameAlarms]), false
 	round := p.MajorityLoop("Máy chủ 2", func() bool { return lost }).Run
 	after := func(state bool, lasts time.Duration, want int) {
 		t.Helper()
@@ -106,7 +106,7 @@ func TestLostMajorityIsOneAlarmAndWritesNothing(t *testing.T) {
 	after(true, time.Minute, 1)
 	after(false, majorityCalm, 1)
 	after(true, time.Minute, 2)
-	if string(p.items[kindWatch+nameAlarms]) != stored {
+	if string(p.items[KindWatch+nameAlarms]) != stored {
 		t.Error("something was saved, which a member can't do without a leader")
 	}
 }

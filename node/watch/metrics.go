@@ -25,22 +25,22 @@ func (w *Watch) OpenMetrics() (string, error) {
 	}
 	token := hex.EncodeToString(secret)
 	hash := sha256.Sum256([]byte(token))
-	return token, w.save(kindWatch, nameToken, hash[:])
+	return token, w.save(KindWatch, nameToken, hash[:])
 }
 
 // CloseMetrics revokes the token for /metrics.
-func (w *Watch) CloseMetrics() error { return w.save(kindWatch, nameToken, nil) }
+func (w *Watch) CloseMetrics() error { return w.save(KindWatch, nameToken, nil) }
 
 // MetricsOpen reports whether a token for /metrics exists.
 func (w *Watch) MetricsOpen() (bool, error) {
 	var hash []byte
-	err := w.load(kindWatch, nameToken, &hash)
+	err := w.load(KindWatch, nameToken, &hash)
 	return hash != nil, err
 }
 
 func (w *Watch) admit(token string) error {
 	var want []byte
-	if err := w.load(kindWatch, nameToken, &want); err != nil {
+	if err := w.load(KindWatch, nameToken, &want); err != nil {
 		return err
 	}
 	if got := sha256.Sum256([]byte(token)); subtle.ConstantTimeCompare(got[:], want) != 1 {

@@ -29,7 +29,7 @@ func (w *Watch) read() (Facts, notes, error) {
 	n := notes{Sites: map[string]site{}, Lost: map[string]int64{}}
 	f, err := w.cfg.Facts()
 	if err == nil {
-		err = w.load(kindWatch, nameNotes, &n)
+		err = w.load(KindWatch, nameNotes, &n)
 	}
 	age := w.cfg.Clock.Or(func() time.Time { return f.Now }).Age
 	n.Notices = slices.DeleteFunc(n.Notices, func(old officestatus.Notice) bool {
@@ -49,7 +49,7 @@ func (w *Watch) edit(change func(Facts, *notes) error) error {
 	if err := change(f, &n); err != nil {
 		return err
 	}
-	return w.save(kindWatch, nameNotes, n)
+	return w.save(KindWatch, nameNotes, n)
 }
 
 // has returns an error unless all codes are communes of this province.
@@ -145,5 +145,5 @@ func (w *Watch) Expect(by, commune string, e officestatus.Expected) error {
 	}
 	said := expected{Expected: e, Set: !e.Usual, By: by, AtMS: w.cfg.Now().UnixMilli()}
 	said.Usual = false
-	return w.save(kindExpected, commune, said)
+	return w.save(KindExpected, commune, said)
 }

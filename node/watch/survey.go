@@ -35,7 +35,7 @@ func (w *Watch) survey() (s *survey, err error) {
 	if s.Facts, s.notes, err = w.read(); err != nil {
 		return nil, err
 	}
-	if err := w.load(kindWatch, nameExcuses, &s.excuses); err != nil {
+	if err := w.load(KindWatch, nameExcuses, &s.excuses); err != nil {
 		return nil, err
 	}
 	if w.cfg.Unusable != nil {
@@ -48,7 +48,7 @@ func (w *Watch) survey() (s *survey, err error) {
 			continue
 		}
 		var said expected
-		if err := w.load(kindExpected, c.Code, &said); err != nil {
+		if err := w.load(KindExpected, c.Code, &said); err != nil {
 			return nil, err
 		}
 		s.offices = append(s.offices, s.office(c, said))

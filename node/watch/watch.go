@@ -71,8 +71,8 @@ type Store interface {
 
 // Kinds and names of these items.
 const (
-	kindExpected = "expected" // by commune
-	kindWatch    = "watch"
+	KindExpected = "expected" // by commune
+	KindWatch    = "watch"
 	nameNotes    = "notes"
 	nameExcuses  = "excuses"
 	nameAlarms   = "alarms"
@@ -100,8 +100,7 @@ type Config struct {
 	Attend func(context.Context, Facts, []officestatus.Office) error
 }
 
-// Watch monitors a province's offices and raises alarms. It implements api.Offices and api.Watch, and is safe for
-// concurrent use.
+// Watch monitors a province's offices and raises alarms. It is safe for concurrent use.
 type Watch struct {
 	Alarms  *alarms.Sender
 	cfg     Config
@@ -111,8 +110,8 @@ type Watch struct {
 // New makes a Watch. It reads nothing yet.
 func New(cfg Config) *Watch {
 	return &Watch{cfg: cfg, Alarms: alarms.New(alarms.Config{
-		Load: func() ([]byte, error) { return cfg.Store.Local(kindWatch, nameAlarms) },
-		Save: func(b []byte) error { return cfg.Store.StoreLocal(kindWatch, nameAlarms, b) },
+		Load: func() ([]byte, error) { return cfg.Store.Local(KindWatch, nameAlarms) },
+		Save: func(b []byte) error { return cfg.Store.StoreLocal(KindWatch, nameAlarms, b) },
 		Now:  cfg.Now, Stale: cfg.Stale,
 	})}
 }
@@ -142,7 +141,7 @@ func (w *Watch) round(ctx context.Context) error {
 		return err
 	}
 	if next := s.nextExcuses(); !maps.Equal(next, s.excuses) {
-		err = w.save(kindWatch, nameExcuses, next)
+		err = w.save(KindWatch, nameExcuses, next)
 	}
 	if err = errors.Join(err, w.Alarms.Raise(ctx, s.alarms())); w.cfg.Attend == nil {
 		return err

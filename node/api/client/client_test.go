@@ -20,6 +20,7 @@ import (
 	"github.com/vungxa/vungxa/node/auth"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/imports"
+	importspart "github.com/vungxa/vungxa/node/internal/office/imports"
 	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/schema"
 )
@@ -53,10 +54,12 @@ func newBox(t *testing.T) *box {
 	b.must(err)
 	srv := httptest.NewUnstartedServer(nil)
 	host := srv.Listener.Addr().String()
-	srv.Config = api.Server(api.New(api.Config{
+	cfg := api.Config{
 		Hosts: []string{host}, UI: fstest.MapFS{}, Engine: b.engine, Pack: func() *schema.Pack { return b.pack }, Auth: a,
 		Control: api.Control{Secret: secret, Officer: "import:thu"}, Now: now, Log: slog.New(slog.DiscardHandler),
-	}), slog.New(slog.DiscardHandler))
+	}
+	cfg.Routes = importspart.Handlers{Workspace: api.NewWorkspace(cfg), Unfiltered: b.engine}.Routes()
+	srv.Config = api.Server(api.New(cfg), cfg.Log)
 	srv.Start()
 	b.page = "http://" + host + "/"
 	t.Cleanup(srv.Close)

@@ -4,7 +4,6 @@ import (
 	"context"
 	"encoding/json"
 
-	"github.com/vungxa/vungxa/node/api"
 	"github.com/vungxa/vungxa/node/api/client"
 	"github.com/vungxa/vungxa/node/internal/peers/remotepage"
 )
@@ -21,7 +20,7 @@ func (o openCmd) Run(ctx context.Context, c *console) error {
 	if err != nil {
 		return err
 	}
-	var visited api.Visited
+	var visited remotepage.Visited
 	door := client.Door{Page: running.URL, Secret: running.Secret, English: c.english}
 	if err := door.Do(ctx, "visit", remotepage.Request{To: o.Node}, nil, &visited); err != nil {
 		return err

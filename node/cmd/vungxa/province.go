@@ -168,7 +168,7 @@ func (a atProvince) node(ctx context.Context, c *console) atNode {
 	return atNode{ctx: ctx, console: c, dir: a.Dir, unlock: a.unlock, open: daemon.OpenSticks, admitted: a.admitted}
 }
 
-func askProvince[R any](ctx context.Context, c *console, a atProvince, job string, order any, rest func(provincepart.Invitations) (R, error)) (R, error) {
+func askProvince[R any](ctx context.Context, c *console, a atProvince, job string, order any, rest func(*provincepart.Desk) (R, error)) (R, error) {
 	if err := checkLevel(c, a.Dir); err != nil {
 		var none R
 		return none, err
@@ -220,7 +220,7 @@ func (p provinceInvite) Run(ctx context.Context, c *console) error {
 		}
 		o.Communes = append(o.Communes, commune.Code)
 	}
-	made, err := askProvince(ctx, c, p.atProvince, "province-invite", o, func(at provincepart.Invitations) (provincepart.Invited, error) {
+	made, err := askProvince(ctx, c, p.atProvince, "province-invite", o, func(at *provincepart.Desk) (provincepart.Invited, error) {
 		return at.Invite(strings.Replace(importer(), "import:", "console:", 1), o)
 	})
 	if err != nil {
@@ -232,7 +232,7 @@ func (p provinceInvite) Run(ctx context.Context, c *console) error {
 			"every {commune} has joined or has an invitation that still holds; to send one a new code, name it")
 	}
 	p.again = true
-	html, err := askProvince(ctx, c, p.atProvince, "province-letters", made.Communes, func(at provincepart.Invitations) (string, error) { return at.Letters(made.Communes) })
+	html, err := askProvince(ctx, c, p.atProvince, "province-letters", made.Communes, func(at *provincepart.Desk) (string, error) { return at.Letters(made.Communes) })
 	if err != nil {
 		return err
 	}
@@ -255,8 +255,8 @@ func (p *provinceInvite) codesByPresentName(ctx context.Context, c *console) (ma
 		return nil, nil
 	}
 	codes, err := askProvince(ctx, c, p.atProvince, provincepart.CodesJob, p.Communes,
-		func(at provincepart.Invitations) (map[string]string, error) {
-			return at.(*provincepart.Desk).CodesOf(p.Communes)
+		func(at *provincepart.Desk) (map[string]string, error) {
+			return at.CodesOf(p.Communes)
 		})
 	p.again = true
 	if node.CodeOf(err) == node.NotFound { // An older program is running, or inviting will say what is missing.
@@ -279,7 +279,7 @@ var states = map[province.State]node.Text{
 
 // Run lists the communes.
 func (p provinceList) Run(ctx context.Context, c *console) error {
-	all, err := askProvince(ctx, c, p.atProvince, "province", struct{}{}, provincepart.Invitations.Communes)
+	all, err := askProvince(ctx, c, p.atProvince, "province", struct{}{}, (*provincepart.Desk).Communes)
 	if err != nil || p.JSON {
 		return firstOf(err, func() error { return json.NewEncoder(c.out).Encode(all) })
 	}
@@ -347,7 +347,7 @@ func (p provinceCertify) Run(ctx context.Context, c *console) (err error) {
 		p.admitted = askPassphrase
 	}
 	done, err := askProvince(ctx, c, p.atProvince, "province-certify", o,
-		func(at provincepart.Invitations) (provincejoin.Certifying, error) { return at.Certify(*o) })
+		func(at *provincepart.Desk) (provincejoin.Certifying, error) { return at.Certify(*o) })
 	if err != nil || p.JSON {
 		return firstOf(err, func() error { return json.NewEncoder(c.out).Encode(done) })
 	}

@@ -25,8 +25,8 @@ func (p provinceAdmission) Run(ctx context.Context, c *console) error {
 		change.Passphrase, err = c.askPassphrase()
 		return err
 	}
-	stopped := func(at province.Invitations) (province.AdmissionState, error) {
-		return at.(*province.Desk).SetAdmission(ctx, *change)
+	stopped := func(at *province.Desk) (province.AdmissionState, error) {
+		return at.SetAdmission(ctx, *change)
 	}
 	now, err := askProvince(ctx, c, p.atProvince, province.AdmissionJob, change, stopped)
 	if err != nil || p.JSON {

@@ -22,6 +22,7 @@ type Entry struct {
 	condition func() bool // nil if there is none
 	construct func(Env) any
 	zero      any
+	served    bool // see Served
 }
 
 type withPart interface{ Part() Part }
@@ -54,16 +55,29 @@ func Built[Service any](on route.Nodes, service Service) Entry {
 	return Plain(on, func(Env) Service { return service })
 }
 
+// Served lists a service that has only routes. It is constructed by [List.Serve], when the other parts are open, so it
+// may use any of them. Where it doesn't run, its routes are refused with a sentence that says where to go.
+func Served[Service withRoutes](on route.Nodes, construct func() Service) Entry {
+	entry := Wired(on, construct)
+	entry.served = true
+	return entry
+}
+
 // If returns the entry for a part that runs only where a condition holds. Its routes are described in any case.
 func (e Entry) If(condition func() bool) Entry {
 	e.condition = condition
 	return e
 }
 
-// Construct constructs the services of one kind of node, in the order of the list, and returns what they declare.
+func (e Entry) runsOn(kind route.Nodes) bool {
+	return e.on&kind != 0 && (e.condition == nil || e.condition())
+}
+
+// Construct constructs the services of one kind of node, in the order of the list, and returns what they declare. It
+// leaves those of [Served] to [List.Serve].
 func (l List) Construct(kind route.Nodes, env Env) (parts []Part, routes []route.Route) {
 	for _, entry := range l {
-		if entry.on&kind == 0 || entry.condition != nil && !entry.condition() {
+		if entry.served || !entry.runsOn(kind) {
 			continue
 		}
 		service := entry.construct(env)
@@ -75,6 +89,23 @@ func (l List) Construct(kind route.Nodes, env Env) (parts []Part, routes []route
 		}
 	}
 	return parts, routes
+}
+
+// Serve returns the routes of the entries that [Served] has made.
+func (l List) Serve(kind route.Nodes) (routes []route.Route) {
+	for _, entry := range l {
+		switch {
+		case !entry.served:
+		case entry.runsOn(kind):
+			routes = append(routes, entry.construct(Env{}).(withRoutes).Routes()...)
+		default:
+			for _, r := range entry.zero.(withRoutes).Routes() {
+				r.Unavailable = true
+				routes = append(routes, r)
+			}
+		}
+	}
+	return routes
 }
 
 // Describe returns the routes of all kinds of node without constructing a service, so their handlers must not be

@@ -90,6 +90,22 @@ func TestServicesAreConstructedOnceInOrderAndOnlyWhereTheyRun(t *testing.T) {
 	testkit.Equal(t, "parts and routes", fmt.Sprint(len(parts), len(routes)), "2 4")
 }
 
+func TestServedRoutesAreConstructedLastAndAreUnavailableElsewhere(t *testing.T) {
+	constructed := 0
+	list := part.List{part.Served(route.Province, func() counts { constructed++; return counts{} })}
+	if _, routes := list.Construct(route.Province, part.Env{}); constructed != 0 || len(routes) != 0 {
+		t.Errorf("with the other parts, %d services and %d routes are constructed", constructed, len(routes))
+	}
+	for kind, unavailable := range map[route.Nodes]bool{route.Province: false, route.Office: true} {
+		if routes := list.Serve(kind); len(routes) != 2 || routes[0].Unavailable != unavailable {
+			t.Errorf("%v gets %+v", kind.Names(), routes)
+		}
+	}
+	if constructed != 1 {
+		t.Errorf("the service is constructed %d times", constructed)
+	}
+}
+
 func TestDescribeReturnsEveryRouteOnceWithoutConstructing(t *testing.T) {
 	list := part.List{
 		part.Wired(route.Office, func() *letters { panic("constructed") }).If(func() bool { panic("asked") }),

@@ -4,8 +4,7 @@
 // declares what it brings with the methods Routes and Part. The [List] in package daemon's parts.go names each service
 // once, with the kinds of node that run it, so a feature doesn't have to ask which kind of node it runs on.
 //
-// A feature doesn't import package api. It declares its routes with package route. The daemon connects the older
-// features, whose routes package api serves from the released fields of its Config, in the file wire_api.go.
+// A feature doesn't import package api. It declares its routes with package route.
 //
 // A node goes through these stages:
 //
@@ -13,7 +12,7 @@
 //  2. The parts are constructed. Raft and syncing don't run yet, so a constructor only keeps its Config.
 //  3. Raft and syncing are opened. From here on, a part's Items may be called.
 //  4. Each part's Open is called, in the order of the list.
-//  5. Routes and jobs are served, and the loops run.
+//  5. The services of [Served] are constructed. Routes and jobs are served, and the loops run.
 //  6. When the loops have stopped, each part's Close is called, in reverse order.
 package part
 

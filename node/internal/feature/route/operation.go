@@ -3,8 +3,6 @@ package route
 import (
 	"net/http"
 
-	"github.com/danielgtaylor/huma/v2"
-
 	"github.com/vungxa/vungxa/node/schema"
 )
 
@@ -36,6 +34,9 @@ type Operation struct {
 	Local  bool // it is refused through a reverse proxy
 	Guard  Guard
 
+	// Unavailable has the route refused as on another kind of node, because this node doesn't run its service.
+	Unavailable bool
+
 	// MaxFileBytes is the size of the file that a request may carry, as its body or in base64 within its JSON. The
 	// body's limit follows from it, and a refusal names it.
 	MaxFileBytes int64
@@ -64,10 +65,9 @@ func (o Operation) WithExample(target, body string) Operation {
 	return o
 }
 
-// Guard checks other credentials than a session, before the body is read.
+// Guard names other credentials than a session. Package api checks them before the body is read.
 type Guard struct {
-	Scheme string // their name in the OpenAPI document
-	Check  func(ctx huma.Context, next func(huma.Context))
+	Scheme string // [SetupScheme] or [ControlScheme]
 	// OpenAfterSetup admits everybody to a [Setup] route once the node is founded. Otherwise nobody is admitted then.
 	OpenAfterSetup bool
 }
@@ -97,10 +97,13 @@ func Delete(path string, right schema.Right, id, summary string) Operation {
 	return Operation{Method: http.MethodDelete, Path: path, Right: right, ID: id, Summary: summary}
 }
 
-// SetupScheme names the secret in the link that a machine without a node prints. Package api checks it.
-const SetupScheme = "setup"
+// The credentials of a [Guard], by their names in the OpenAPI document.
+const (
+	SetupScheme   = "setup"   // the secret in the link that a machine without a node prints
+	ControlScheme = "control" // the secret by which the command line reaches a running node
+)
 
-// Setup describes a route of the first start's wizard, which needs that secret.
+// Setup describes a route of the first start's wizard, which needs the secret of its link.
 func Setup(method, path, id, summary string) Operation {
 	op := Open(method, path, id, summary)
 	op.Guard.Scheme, op.MaxBodyBytes = SetupScheme, MaxJSONBytes

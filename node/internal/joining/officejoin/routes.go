@@ -7,38 +7,29 @@ import (
 	"github.com/vungxa/vungxa/node/schema"
 )
 
-// Inviting adds another machine to the office.
-type Inviting interface {
-	// Invite creates an invitation code, or returns the state of the current invitation.
-	Invite(ctx context.Context, officer string) (Invitation, error)
-	// Invited returns the state of the current invitation.
-	Invited() Invitation
-	// AgreeWords records whether the user sees the same confirmation words on the new machine.
-	AgreeWords(same bool) error
-	// InviteByStick admits a machine whose request is on a USB drive, and writes the answer and the records there.
-	InviteByStick(ctx context.Context, officer string, o StickInvite) (Invitation, error)
-	// Uninvite ends the invitation.
-	Uninvite()
-}
-
-// InvitationRoutes returns the routes by which an office invites another machine.
-func InvitationRoutes(inviter Inviting) []route.Route {
+// Routes returns the routes by which an office invites another machine.
+func (v *Inviter) Routes() []route.Route {
 	return route.Group(route.TagJoining, route.Everywhere,
+		route.New(route.Post("/office/invitation/code", schema.Manage, "add-machine",
+			"Add the machine that shows a code, as soon as it calls. While the state is opening, ask again."),
+			func(ctx context.Context, caller route.Caller, in *struct{ Body NewMachine }) (Invitation, error) {
+				return v.Add(ctx, caller.Officer.Name, in.Body)
+			}),
 		route.New(route.Post("/office/invitation", schema.Manage, "invite-machine",
 			"Invite another machine into the office, or see how that is doing. "+
 				"The first time the machine opens its port for others: ask again while the state is opening."),
 			func(ctx context.Context, caller route.Caller, _ *struct{}) (Invitation, error) {
-				return inviter.Invite(ctx, caller.Officer.Name)
+				return v.Invite(ctx, caller.Officer.Name)
 			}),
 		route.New(route.Get("/office/invitation", schema.Manage, "invitation", "How the invited machine is doing."),
 			func(context.Context, route.Caller, *struct{}) (Invitation, error) {
-				return inviter.Invited(), nil
+				return v.Invited(), nil
 			}),
 		route.New(route.Put("/office/invitation/words", schema.Manage, "agree-words",
 			"Say whether the new machine shows the same words."),
 			func(_ context.Context, _ route.Caller, in *SameWordsInput) (Invitation, error) {
-				err := inviter.AgreeWords(in.Body.Same)
-				return inviter.Invited(), err
+				err := v.AgreeWords(in.Body.Same)
+				return v.Invited(), err
 			}),
 		route.New(route.Post("/office/invitation/stick", schema.Manage, "invite-by-stick",
 			"Add a machine whose request is on a USB drive, and write the answer and the records there. "+
@@ -46,12 +37,12 @@ func InvitationRoutes(inviter Inviting) []route.Route {
 			func(
 				ctx context.Context, caller route.Caller, in *struct{ Body StickInvite },
 			) (Invitation, error) {
-				return inviter.InviteByStick(ctx, caller.Officer.Name, in.Body)
+				return v.InviteByStick(ctx, caller.Officer.Name, in.Body)
 			}),
 		route.Raw(route.Delete("/office/invitation", schema.Manage, "uninvite-machine",
 			"End the invitation. A machine that has joined stays."),
 			func(context.Context, route.Caller, *struct{}) (*struct{}, error) {
-				inviter.Uninvite()
+				v.Uninvite()
 				return nil, nil
 			}),
 	)

@@ -7,9 +7,7 @@ import (
 
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/acts"
-	"github.com/vungxa/vungxa/node/internal/feature/route"
 	"github.com/vungxa/vungxa/node/internal/joining/founding"
-	"github.com/vungxa/vungxa/node/schema"
 	"github.com/vungxa/vungxa/sync/join"
 )
 
@@ -20,17 +18,6 @@ import (
 type NewMachine struct {
 	Code    string `json:"code" maxLength:"64" doc:"The 20 letters that it shows."`
 	Machine string `json:"machine" maxLength:"64" doc:"What people will call it; never a person's name."`
-}
-
-// Routes returns the inviter's routes that package api doesn't have.
-func (v *Inviter) Routes() []route.Route {
-	return route.Group(route.TagJoining, route.Everywhere,
-		route.New(route.Post("/office/invitation/code", schema.Manage, "add-machine",
-			"Add the machine that shows a code, as soon as it calls. While the state is opening, ask again."),
-			func(ctx context.Context, caller route.Caller, in *struct{ Body NewMachine }) (Invitation, error) {
-				return v.Add(ctx, caller.Officer.Name, in.Body)
-			}),
-	)
 }
 
 // Add waits for the machine that shows a code, in place of any other invitation, and admits it without a question.

@@ -41,38 +41,43 @@ type enterProvinceInput struct {
 	}
 }
 
+// Handlers has what the routes of joining need.
+type Handlers struct {
+	Joiner Joining
+}
+
 // Routes returns the routes by which an office joins its province, or a province the centre.
-func Routes(j Joining) []route.Route {
+func (h Handlers) Routes() []route.Route {
 	op := route.Post("/office/province", schema.Manage, "join-province", "Join the province by the code on its letter.")
 	return route.Group(route.TagJoining, route.Everywhere,
 		route.New(route.Get("/office/province", schema.Manage, "joining",
 			"The province that the office has joined, or how far that has come."),
 			func(context.Context, route.Caller, *struct{}) (JoiningState, error) {
-				return j.Joining()
+				return h.Joiner.Joining()
 			}),
 		route.New(op, func(ctx context.Context, _ route.Caller, in *joinInput) (JoiningState, error) {
-			return j.Join(ctx, in.Body.Code)
+			return h.Joiner.Join(ctx, in.Body.Code)
 		}, route.Audit(acts.Join, func(_ *joinInput, out JoiningState) string { return out.Province })),
 		route.New(route.Post("/office/province/stick", schema.Manage, "join-by-stick",
 			"Take the province's answer from a USB drive, or write the request on it."),
 			func(ctx context.Context, _ route.Caller, in *joinStickInput) (JoiningState, error) {
-				return j.JoinByStick(ctx, in.Body.Path)
+				return h.Joiner.JoinByStick(ctx, in.Body.Path)
 			}, route.Audit(acts.Join, func(_ *joinStickInput, out JoiningState) string {
 				return out.Province
 			})),
 		route.New(route.Put("/office/province", schema.Manage, "enter-province",
 			"Agree to the province that has answered: the office's records go to it from then on."),
 			func(_ context.Context, _ route.Caller, in *enterProvinceInput) (JoiningState, error) {
-				return j.EnterProvince(in.Body.Province)
+				return h.Joiner.EnterProvince(in.Body.Province)
 			}, route.Audit(acts.Join, func(_ *enterProvinceInput, out JoiningState) string {
 				return out.Province
 			})),
 		route.New(route.Delete("/office/province", schema.Manage, "stop-joining", "Forget the code that waits here."),
 			func(context.Context, route.Caller, *struct{}) (JoiningState, error) {
-				if err := j.StopJoining(); err != nil {
+				if err := h.Joiner.StopJoining(); err != nil {
 					return JoiningState{}, err
 				}
-				return j.Joining()
+				return h.Joiner.Joining()
 			}),
 	)
 }

@@ -11,7 +11,7 @@ import (
 	"github.com/vungxa/vungxa/node/places"
 )
 
-// Routes returns the wizard's routes that package api doesn't declare.
+// Routes returns the wizard's routes, apart from those of [FirstStart].
 func (w *Wizard) Routes() []route.Route {
 	return route.Group(route.TagJoining, route.Everywhere,
 		route.New(route.Setup(http.MethodGet, "/setup/draft", "setup-draft",

@@ -11,10 +11,8 @@ import (
 	"github.com/vungxa/vungxa/node/places"
 )
 
-// FirstStart founds an office where there is none yet. With it the API's Config needs only UI, Now,
-// Log and Hosts, and only the page and the routes for founding are served.
+// FirstStart founds a node where there is none yet.
 type FirstStart struct {
-	Secret string
 	// Found creates the office, and returns its first officer's handle.
 	Found func(context.Context, Founding) (officer string, err error)
 	// Newcomer joins an existing office instead.
@@ -55,9 +53,9 @@ type passwordVerdict struct {
 // communesShown is the maximum number of communes that setup suggests.
 const communesShown = 20
 
-// FirstStartRoutes returns the routes that found a node or join one. f is nil once there is an office, and their
+// Routes returns the routes that found a node or join one. f is nil once there is an office, and their
 // guard then refuses them.
-func FirstStartRoutes(f *FirstStart) []route.Route {
+func (f *FirstStart) Routes() []route.Route {
 	return slices.Concat(officeRoutes(f), provinceRoutes(f), newcomerRoutes(f))
 }
 

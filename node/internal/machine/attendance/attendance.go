@@ -93,11 +93,10 @@ func (s *Service) Machines() ([]Machine, error) {
 // Colleagues returns the office's other machines that are in use.
 func (s *Service) Colleagues() ([]roster.Colleague, error) {
 	all, err := s.Machines()
-	return ColleaguesIn(all), err
+	return colleaguesIn(all), err
 }
 
-// ColleaguesIn is [Service.Colleagues] for a caller that has the result of [Service.Machines].
-func ColleaguesIn(all []Machine) (others []roster.Colleague) {
+func colleaguesIn(all []Machine) (others []roster.Colleague) {
 	for _, m := range all {
 		if !m.isSelf && !m.NotInUse {
 			behindMS := m.LastMS - m.completeMS

@@ -35,13 +35,20 @@ type act struct {
 // Officers returns the names of a scope's officers, by their sign-in names.
 type Officers func(context.Context, crdt.Scope) map[string]string
 
+// Handlers has what the audit log's routes need.
+type Handlers struct {
+	Log      *acts.Log
+	Pack     func() *schema.Pack
+	Officers Officers
+}
+
 // Routes returns the route that lists the audit log.
-func Routes(log *acts.Log, pack func() *schema.Pack, officers Officers) []route.Route {
+func (h Handlers) Routes() []route.Route {
 	return route.Group(route.TagOfficers, route.Everywhere,
 		route.New(route.Get("/office/acts", schema.Manage, "acts",
 			"What administrators have done. Nobody changes that or takes it away."),
 			func(ctx context.Context, _ route.Caller, _ *struct{}) (actsAnswer, error) {
-				return listEvents(ctx, log, pack(), officers)
+				return listEvents(ctx, h.Log, h.Pack(), h.Officers)
 			}),
 	)
 }

@@ -5,7 +5,9 @@ import (
 
 	"github.com/vungxa/vungxa/node/acts"
 	"github.com/vungxa/vungxa/node/internal/base/access"
+	"github.com/vungxa/vungxa/node/internal/base/jsontype"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
+	"github.com/vungxa/vungxa/node/internal/machine/protection"
 	"github.com/vungxa/vungxa/node/schema"
 )
 
@@ -19,25 +21,44 @@ type Maker interface {
 	BackUp(ctx context.Context, order BackupOrder) (BackupMade, error)
 }
 
+type keysAnswer struct {
+	Protection protection.Protection  `json:"protection"`
+	Slots      jsontype.List[KeySlot] `json:"slots"`
+}
+
 type backupInput struct{ Body BackupOrder }
 
-// ManualRoutes returns the routes of a backup that an officer asks for. before may be nil. It is told her name, and its
-// error refuses the backup.
-func ManualRoutes(service Maker, before func(ctx context.Context, officer string) error) []route.Route {
+// Handlers has what the routes of key slots and of a single backup need.
+type Handlers struct {
+	Maker Maker
+	// Before, unless nil, is told which officer asks for a backup, and an error refuses it.
+	Before func(ctx context.Context, officer string) error
+	// Protection says what protects the store now.
+	Protection func() protection.Protection
+}
+
+// Routes returns the routes of the key slots, and of a backup that an officer asks for.
+func (h Handlers) Routes() []route.Route {
 	op := route.Post("/office/backup", schema.Manage, "back-up", "Back the node up; it works meanwhile.").
 		With(route.Policy{Access: access.Export})
 	op.Slow = true
 	return route.Group(route.TagMachine, route.Everywhere,
+		route.New(route.Get("/office/keys", schema.Manage, "office-keys",
+			"What opens the store, and what that is worth."),
+			func(context.Context, route.Caller, *struct{}) (keysAnswer, error) {
+				slots, err := h.Maker.KeySlots()
+				return keysAnswer{h.Protection(), slots}, err
+			}),
 		route.New(route.Get("/office/backup", schema.Manage, "backups",
 			"When and where the node was last backed up, and where it can be."),
-			func(context.Context, route.Caller, *struct{}) (Backups, error) { return service.Backups() }),
+			func(context.Context, route.Caller, *struct{}) (Backups, error) { return h.Maker.Backups() }),
 		route.New(op, func(ctx context.Context, caller route.Caller, in *backupInput) (BackupMade, error) {
-			if before != nil {
-				if err := before(ctx, caller.Officer.Name); err != nil {
+			if h.Before != nil {
+				if err := h.Before(ctx, caller.Officer.Name); err != nil {
 					return BackupMade{}, err
 				}
 			}
-			return service.BackUp(ctx, in.Body)
+			return h.Maker.BackUp(ctx, in.Body)
 		}, route.Audit(acts.Backup, func(in *backupInput, _ BackupMade) string { return in.Body.To })),
 	)
 }

@@ -203,7 +203,7 @@ func (h Handlers) newCode(ctx context.Context, by auth.Officer, officer, device 
 		return CodeAnswer{}, err
 	}
 	out := CodeAnswer{Code: c.Code, UntilMS: c.Until.UnixMilli(), DeviceName: name}
-	if h.Proxy != "" && device == "" {
+	if h.Proxy != "" && device == "" && !route.IsVisit(ctx) {
 		out.Link = "https://" + h.Proxy + "/#code=" + c.Code
 	}
 	return out, nil

@@ -27,23 +27,31 @@ type tokenName struct {
 	Name string `path:"name" maxLength:"64"`
 }
 
+// Handlers has what the routes of tokens need.
+type Handlers struct {
+	Book *tokens.Book
+	Pack func() *schema.Pack
+}
+
 // Routes returns the routes that list, make and revoke API tokens.
-func Routes(book *tokens.Book, pack func() *schema.Pack) []route.Route {
+func (h Handlers) Routes() []route.Route {
 	return route.Group(route.TagOfficers, route.Everywhere,
 		route.New(route.Get("/office/tokens", schema.Manage, "tokens",
 			"The tokens of this machine, the revoked ones last."),
-			func(context.Context, route.Caller, *struct{}) (tokensAnswer, error) { return listTokens(book, pack()) }),
+			func(context.Context, route.Caller, *struct{}) (tokensAnswer, error) {
+				return listTokens(h.Book, h.Pack())
+			}),
 		route.New(route.Post("/office/tokens", schema.Manage, "make-token", "Let a program use this machine.").
 			With(route.Policy{Idempotency: route.CachedKey}),
 			func(ctx context.Context, caller route.Caller, in *struct{ Body tokens.Scope }) (tokenMade, error) {
 				maker := caller.Officer
-				secret, err := book.MakeAs(ctx, maker.ID, maker.Name, in.Body)
+				secret, err := h.Book.MakeAs(ctx, maker.ID, maker.Name, in.Body)
 				return tokenMade{secret}, err
 			}),
 		route.Raw(route.Delete("/office/tokens/{name}", schema.Manage, "revoke-token",
 			"End a program's token, at once."),
 			func(ctx context.Context, caller route.Caller, in *tokenName) (*struct{}, error) {
-				return nil, book.Revoke(ctx, caller.Officer.Name, in.Name)
+				return nil, h.Book.Revoke(ctx, caller.Officer.Name, in.Name)
 			}),
 	)
 }

@@ -28,7 +28,7 @@ const (
 	copyPoll    = 300 * time.Millisecond
 )
 
-// Cluster is what a Province needs of a cluster of several servers.
+// Cluster is what a ProvinceService needs of a cluster of several servers.
 type Cluster struct {
 	// Ready waits until this member has applied everything that is committed.
 	Ready func(context.Context) error
@@ -36,21 +36,22 @@ type Cluster struct {
 	Share func(ctx context.Context, kind, name string, value []byte) error
 	// Serves returns an error while this member may be out of date.
 	Serves func() error
-	// AskOthers calls [Province.CountMissing] on the other members, and yields the answers of those that it reaches.
+	// AskOthers calls [ProvinceService.CountMissing] on the other members, and yields the answers of those that it
+	// reaches.
 	AskOthers func(ctx context.Context, question []byte) iter.Seq[[]byte]
 	// Announce tells the other members that a part may be fetched from this one.
 	Announce func(hash [32]byte)
 }
 
 // SeedItems stores the shelf's files as items. A single server calls it before it becomes one of several members.
-func (p *Province) SeedItems() error {
+func (p *ProvinceService) SeedItems() error {
 	return updates.Papers(p.Releases.Shelf, func(name string, content []byte) error {
 		return p.cfg.StoreItem(kindRelease, name, content)
 	})
 }
 
 // copyItems brings the shelf up to date with the items, and returns the parts that belong on it.
-func (p *Province) copyItems() ([]update.Part, error) {
+func (p *ProvinceService) copyItems() ([]update.Part, error) {
 	p.copying.Lock()
 	defer p.copying.Unlock()
 	items := map[string][]byte{}
@@ -70,7 +71,7 @@ func (p *Province) copyItems() ([]update.Part, error) {
 	return parts, errors.Join(err, errRead)
 }
 
-func (p *Province) followItems(context.Context) error {
+func (p *ProvinceService) followItems(context.Context) error {
 	parts, err := p.copyItems()
 	for _, part := range parts {
 		p.cfg.Cluster.Announce(part.Hash) // Another member may have asked for it before the manifest was here.
@@ -79,7 +80,7 @@ func (p *Province) followItems(context.Context) error {
 }
 
 // CatchUp makes the records and the shelf show what another member may just have written, trusted or added.
-func (p *Province) CatchUp(ctx context.Context) error {
+func (p *ProvinceService) CatchUp(ctx context.Context) error {
 	if p.cfg.Cluster == nil {
 		return nil
 	}
@@ -91,7 +92,7 @@ func (p *Province) CatchUp(ctx context.Context) error {
 }
 
 // share puts a file on the shelves of all members.
-func (p *Province) share(name string, content []byte) error {
+func (p *ProvinceService) share(name string, content []byte) error {
 	if err := p.cfg.Cluster.Share(context.Background(), kindRelease, name, content); err != nil {
 		return err
 	}
@@ -101,7 +102,7 @@ func (p *Province) share(name string, content []byte) error {
 
 // CountMissing answers another member. The question is a JSON list of parts' hashes, and the answer is how many of
 // them this member lacks.
-func (p *Province) CountMissing(question []byte) ([]byte, error) {
+func (p *ProvinceService) CountMissing(question []byte) ([]byte, error) {
 	var hashes []update.Hash
 	if err := json.Unmarshal(question, &hashes); err != nil {
 		return nil, err
@@ -115,7 +116,7 @@ func (p *Province) CountMissing(question []byte) ([]byte, error) {
 }
 
 // awaitCopy waits until another member has all parts of a release, so that it survives the loss of this one.
-func (p *Province) awaitCopy(ctx context.Context, version string) error {
+func (p *ProvinceService) awaitCopy(ctx context.Context, version string) error {
 	hashes, err := p.partsOf(version)
 	if err != nil {
 		return err
@@ -138,7 +139,7 @@ func (p *Province) awaitCopy(ctx context.Context, version string) error {
 		"%s is added, but lies only on this machine so far; leave it running, and the other members fetch it", version)
 }
 
-func (p *Province) partsOf(version string) ([]update.Hash, error) {
+func (p *ProvinceService) partsOf(version string) ([]update.Hash, error) {
 	hashes := map[update.Hash]bool{}
 	err := updates.Papers(p.Releases.Shelf, func(_ string, content []byte) error {
 		if manifest, err := update.Peek(content); err == nil && manifest.Version == version {

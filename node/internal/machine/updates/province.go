@@ -18,7 +18,7 @@ import (
 	"github.com/vungxa/vungxa/sync/hub"
 )
 
-// ProvinceConfig is what a Province needs.
+// ProvinceConfig is what a ProvinceService needs.
 type ProvinceConfig struct {
 	Transfer *Transfer
 	Console  Console
@@ -44,8 +44,8 @@ type ProvinceConfig struct {
 	Now func() time.Time
 }
 
-// Province keeps a province's releases, and offers them to its communes.
-type Province struct {
+// ProvinceService keeps a province's releases, and offers them to its communes.
+type ProvinceService struct {
 	// Releases is for other features that make offers, such as the roadmap.
 	Releases *updates.Province
 
@@ -55,9 +55,9 @@ type Province struct {
 }
 
 // NewProvince returns the updater of a province's server.
-func NewProvince(cfg ProvinceConfig) *Province {
+func NewProvince(cfg ProvinceConfig) *ProvinceService {
 	node := cfg.Transfer.cfg
-	p := &Province{cfg: cfg, itemsChanged: loop.NewSignal(), Releases: &updates.Province{
+	p := &ProvinceService{cfg: cfg, itemsChanged: loop.NewSignal(), Releases: &updates.Province{
 		Records: node.Records, SaveIn: cfg.SaveIn, Shelf: node.Shelf,
 		Keys: []ed25519.PublicKey{node.Self.Authority}, Now: cfg.Now, Fleet: cfg.Fleet,
 	}}
@@ -68,7 +68,7 @@ func NewProvince(cfg ProvinceConfig) *Province {
 }
 
 // Part returns what updates add to a province's server.
-func (p *Province) Part() part.Part {
+func (p *ProvinceService) Part() part.Part {
 	result := part.Part{
 		Name: partName,
 		Jobs: []part.Job{p.cfg.Console.job(p.handle)},
@@ -86,7 +86,7 @@ func (p *Province) Part() part.Part {
 	return result
 }
 
-func (p *Province) handle(ctx context.Context, r Request) (response Response, err error) {
+func (p *ProvinceService) handle(ctx context.Context, r Request) (response Response, err error) {
 	if r.Do != "status" {
 		if err := p.CatchUp(ctx); err != nil {
 			return response, err
@@ -126,7 +126,7 @@ func (p *Province) handle(ctx context.Context, r Request) (response Response, er
 }
 
 // recipients returns the codes of the named communes, or of all that have joined if none is named.
-func (p *Province) recipients(named []string) (codes []string, err error) {
+func (p *ProvinceService) recipients(named []string) (codes []string, err error) {
 	joined, err := p.cfg.Joined()
 	if err != nil {
 		return nil, err

@@ -31,20 +31,25 @@ type updatingMachine struct {
 	Bytes  int64          `json:"bytes" doc:"Of what it has to fetch."`
 }
 
-// Routes returns the routes of this machine's updates. m is nil if no province sends any.
-func Routes(m *updates.Machine) []route.Route {
+// Handlers has what the routes of updates need.
+type Handlers struct {
+	Machine *updates.Machine // nil if no province sends updates
+}
+
+// Routes returns the routes of this machine's updates.
+func (h Handlers) Routes() []route.Route {
 	return route.Group(route.TagMachine, route.Everywhere,
 		route.New(route.Get("/office/update", schema.Manage, "update",
 			"Which program runs, what the province offers, and how far the office's machines are."),
-			func(context.Context, route.Caller, *struct{}) (officeUpdate, error) { return updateState(m) }),
+			func(context.Context, route.Caller, *struct{}) (officeUpdate, error) { return updateState(h.Machine) }),
 		route.New(route.Post("/office/update", schema.Manage, "update-now",
 			"Update this machine now, also in office hours. Everybody has to sign in again."),
 			func(context.Context, route.Caller, *struct{}) (officeUpdate, error) {
-				out, err := updateState(m)
+				out, err := updateState(h.Machine)
 				if err != nil {
 					return officeUpdate{}, err
 				}
-				return out, m.Ask()
+				return out, h.Machine.Ask()
 			}, route.Audit(acts.Update, func(_ *struct{}, out officeUpdate) string { return out.Offered })),
 	)
 }

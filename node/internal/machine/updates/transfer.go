@@ -18,8 +18,8 @@ import (
 	"github.com/vungxa/vungxa/sync/replica"
 )
 
-// Records is what a Transfer needs of the engine.
-type Records interface {
+// TransferRecords is what a Transfer needs of the engine.
+type TransferRecords interface {
 	updates.Records
 	// PointsTo reports whether a record in one of the scopes has the file attached.
 	PointsTo(scopes []crdt.Scope, hash attach.Hash) (bool, error)
@@ -28,7 +28,7 @@ type Records interface {
 // TransferConfig is what a Transfer needs.
 type TransferConfig struct {
 	Self    *home.Self
-	Records Records
+	Records TransferRecords
 	Shelf   *update.Shelf
 	// AmongMembers reports whether a sync session with these scopes is between two members of a province.
 	AmongMembers func([]crdt.Scope) bool

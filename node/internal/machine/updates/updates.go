@@ -3,7 +3,7 @@
 //
 // A release is a signed manifest and some large files, its parts. A node keeps them in a directory, its shelf.
 //
-//   - A [Province] adds releases and offers them to communes. In a cluster it copies them to the other members.
+//   - A [ProvinceService] adds releases and offers them to communes. In a cluster it copies them to the other members.
 //   - An [Office] follows the offers. It installs a release, and lets the new program prove itself on trial.
 //   - A [Transfer] moves the parts between nodes, in the same sync sessions and USB bundles as attachments.
 //

@@ -89,7 +89,7 @@ func newMachine(t *testing.T, self *home.Self) *machine {
 
 type server struct {
 	*machine
-	*Province
+	*ProvinceService
 }
 
 func newServer(t *testing.T, authority *testkit.Authority, cluster *Cluster) server {

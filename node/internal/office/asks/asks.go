@@ -45,13 +45,13 @@ func NewProvince(cfg Config, saveIn func(context.Context, []engine.Save) ([][]cr
 	return &asks.Province{Reader: cfg.reader(), SaveIn: saveIn, Rand: cfg.Rand}
 }
 
-// Office runs the errands of one machine in a commune's office.
-type Office struct {
+// OfficeService runs the errands of one machine in a commune's office.
+type OfficeService struct {
 	Asks    *asks.Office
 	Roadmap *roadmap.Office
 
 	cfg     Config
-	machine Machine
+	machine Reach
 	rules   *rules.Book
 
 	mu      sync.Mutex        // held while errands run; guards the next field
@@ -61,8 +61,8 @@ type Office struct {
 }
 
 // NewOffice returns an office's side.
-func NewOffice(cfg Config, m Machine, book *rules.Book, road *roadmap.Office) *Office {
-	return &Office{
+func NewOffice(cfg Config, m Reach, book *rules.Book, road *roadmap.Office) *OfficeService {
+	return &OfficeService{
 		cfg: cfg, machine: m, rules: book, Roadmap: road, checking: make(chan struct{}, 1),
 		Asks: &asks.Office{
 			Reader: cfg.reader(), Engine: cfg.Unfiltered, Machine: machine{m, cfg},
@@ -72,7 +72,7 @@ func NewOffice(cfg Config, m Machine, book *rules.Book, road *roadmap.Office) *O
 }
 
 // Part returns what the errands add to an office's machine.
-func (o *Office) Part() part.Part {
+func (o *OfficeService) Part() part.Part {
 	return part.Part{
 		Name: "asks",
 		Loops: []loop.Loop{
@@ -100,12 +100,12 @@ func (o *Office) Part() part.Part {
 	}
 }
 
-func (o *Office) storeJournal() error {
+func (o *OfficeService) storeJournal() error {
 	return readonly.Ignore(o.machine.Journal.Flush(o.cfg.Unfiltered))
 }
 
 // RunNow runs the errands that are due. It only logs a failure, which must not hold up the caller's own work.
-func (o *Office) RunNow(ctx context.Context) {
+func (o *OfficeService) RunNow(ctx context.Context) {
 	err := o.run(ctx)
 	ctx, cancel := context.WithTimeout(ctx, driveWait)
 	defer cancel()
@@ -115,7 +115,7 @@ func (o *Office) RunNow(ctx context.Context) {
 }
 
 // runChecks answers the requests for checks. It takes no lock that the quick errands need.
-func (o *Office) runChecks(ctx context.Context) error {
+func (o *OfficeService) runChecks(ctx context.Context) error {
 	select {
 	case o.checking <- struct{}{}:
 		defer func() { <-o.checking }()
@@ -126,7 +126,7 @@ func (o *Office) runChecks(ctx context.Context) error {
 }
 
 // run runs every quick errand, even if an earlier one fails.
-func (o *Office) run(ctx context.Context) error {
+func (o *OfficeService) run(ctx context.Context) error {
 	o.mu.Lock()
 	defer o.mu.Unlock()
 	waitsForPerson := false

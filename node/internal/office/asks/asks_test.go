@@ -25,7 +25,7 @@ import (
 type fixture struct {
 	*testing.T
 	province *asks.Province
-	office   *Office
+	office   *OfficeService
 
 	last                  care.BackupNote
 	unplugged             bool
@@ -47,7 +47,7 @@ func newFixture(t *testing.T) *fixture {
 	}
 	f.province = NewProvince(config(server), testkit.SaveIn(server, box))
 	book := &rules.Book{Engine: box.Engine, Pack: testkit.Pack(t), Now: testkit.Now}
-	f.office = NewOffice(config(box), Machine{
+	f.office = NewOffice(config(box), Reach{
 		Device: self.Claims.Device, Name: "Box", Dir: t.TempDir(), Journal: &journal.Journal{},
 		Measure:     func() (fleet.Beat, error) { return fleet.Beat{}, f.errMeasure },
 		Damaged:     func() int { return 3 },

@@ -17,7 +17,7 @@ import (
 )
 
 // checked runs a check, and returns each finding's result and English text.
-func checked(t *testing.T, kind string, m Machine) (lines []string) {
+func checked(t *testing.T, kind string, m Reach) (lines []string) {
 	t.Helper()
 	heartbeats := 0
 	m.SendHeartbeat = func() { heartbeats++ }
@@ -32,8 +32,8 @@ func checked(t *testing.T, kind string, m Machine) (lines []string) {
 	return lines
 }
 
-func verifying(err error, findings ...care.Finding) Machine {
-	return Machine{Verify: func(_ context.Context, tell func(care.Finding) error) (care.Verified, error) {
+func verifying(err error, findings ...care.Finding) Reach {
+	return Reach{Verify: func(_ context.Context, tell func(care.Finding) error) (care.Verified, error) {
 		for _, f := range findings {
 			f.Place, f.What = "attachments/Lò Thị Mẫu.pdf", node.Text{VI: "Lò Thị Mẫu", EN: "Lò Thị Mẫu"}
 			err = errors.Join(err, tell(f))
@@ -71,7 +71,7 @@ func TestRecoveryOfFilesSaysWhatIsBackAndWhatIsNot(t *testing.T) {
 		{0, 0, errors.New("Mẫu"), []string{"failed: The check couldn't"}},
 	} {
 		recoverFiles := func(context.Context) (int, int, error) { return c.lost, c.restored, c.err }
-		got := checked(t, asks.Files, Machine{RecoverFiles: recoverFiles})
+		got := checked(t, asks.Files, Reach{RecoverFiles: recoverFiles})
 		testkit.Equal(t, "findings", len(got), len(c.want))
 		for i, line := range got {
 			if !strings.HasPrefix(line, c.want[i]) {
@@ -82,7 +82,7 @@ func TestRecoveryOfFilesSaysWhatIsBackAndWhatIsNot(t *testing.T) {
 }
 
 func TestDoctorSaysSoIfItFindsNothing(t *testing.T) {
-	m := Machine{Doctor: func(context.Context) []asks.CheckFinding { return nil }}
+	m := Reach{Doctor: func(context.Context) []asks.CheckFinding { return nil }}
 	testkit.Equal(t, "the answer", checked(t, asks.Doctor, m), []string{"ok: No problem was found."})
 }
 

@@ -13,8 +13,8 @@ import (
 	"github.com/vungxa/vungxa/sync/fleet"
 )
 
-// Machine is all that a province's requests can reach of an office's machine.
-type Machine struct {
+// Reach is all that a province's requests can reach of an office's machine.
+type Reach struct {
 	Device  crdt.Device
 	Name    string
 	Version string // of the program
@@ -44,7 +44,7 @@ type Machine struct {
 
 // machine implements [asks.Machine].
 type machine struct {
-	of  Machine
+	of  Reach
 	cfg Config
 }
 

@@ -22,8 +22,11 @@ type Handlers struct {
 	OnRoad   *roadmap.Office
 }
 
-// ProvinceRoutes returns the routes by which a server asks its offices, and answers their requests for help.
-func (h Handlers) ProvinceRoutes() []route.Route {
+// Routes returns the routes of both sides.
+func (h Handlers) Routes() []route.Route { return append(h.provinceRoutes(), h.officeRoutes()...) }
+
+// provinceRoutes returns the routes by which a server asks its offices, and answers their requests for help.
+func (h Handlers) provinceRoutes() []route.Route {
 	return route.Group(route.TagReports, route.Servers,
 		route.New(route.Get("/province/asks", schema.Manage, "province-asks",
 			"What the province has asked its offices, and their requests for help."), h.provinceAsks),
@@ -39,8 +42,8 @@ func (h Handlers) ProvinceRoutes() []route.Route {
 	)
 }
 
-// OfficeRoutes returns the routes by which an office answers, and asks for help.
-func (h Handlers) OfficeRoutes() []route.Route {
+// officeRoutes returns the routes by which an office answers, and asks for help.
+func (h Handlers) officeRoutes() []route.Route {
 	return route.Group(route.TagReports, route.Office,
 		route.New(route.Get("/asks", route.Anyone, "office-asks",
 			"What the province has asked this office, and this officer's requests for help."), h.officeAsks),

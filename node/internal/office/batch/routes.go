@@ -1,9 +1,12 @@
 package batch
 
 import (
+	"cmp"
 	"context"
 
+	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
+	"github.com/vungxa/vungxa/node/internal/office/workspace"
 	"github.com/vungxa/vungxa/node/schema"
 )
 
@@ -23,8 +26,13 @@ type officerInput struct {
 	Officer string `path:"officer" maxLength:"64" doc:"A sign-in name."`
 }
 
-// Routes returns the routes of batches. runner returns the Runner of a request's officer.
-func Routes(runner func(context.Context) Runner) []route.Route {
+// Handlers has what the routes of batches need.
+type Handlers struct {
+	*workspace.Workspace
+}
+
+// Routes returns the routes of batches.
+func (h Handlers) Routes() []route.Route {
 	type requestInput = struct{ Body BatchRequest }
 	answer := func(rows []BatchOutcome, err error) (batchAnswer, error) { return batchAnswer{rows}, err }
 	post := func(path, id, summary string) route.Operation {
@@ -35,28 +43,41 @@ func Routes(runner func(context.Context) Runner) []route.Route {
 	return route.Group(route.TagWork, route.Everywhere,
 		route.New(post("/batches/preview", "preview-batch", "What a batch would do to each row. Nothing is saved."),
 			func(ctx context.Context, _ route.Caller, in *requestInput) (batchAnswer, error) {
-				return answer(runner(ctx).Preview(ctx, in.Body))
+				return answer(h.runner(ctx).Preview(ctx, in.Body))
 			}),
 		route.New(post("/batches", "run-batch",
 			"Assign or submit several records, each by the rules of a single save.").
 			With(route.Policy{Idempotency: route.CachedKey}),
 			func(ctx context.Context, _ route.Caller, in *requestInput) (batchAnswer, error) {
-				return answer(runner(ctx).Run(ctx, in.Body))
+				return answer(h.runner(ctx).Run(ctx, in.Body))
 			}),
 		route.New(post("/batches/take-back", "take-back-batch", "Take a batch back, given the rows that it answered.").
 			With(route.Policy{Idempotency: route.CachedKey}),
 			func(ctx context.Context, _ route.Caller, in *struct{ Body batchRows }) (batchAnswer, error) {
-				return answer(runner(ctx).TakeBack(ctx, in.Body.Rows))
+				return answer(h.runner(ctx).TakeBack(ctx, in.Body.Rows))
 			}),
 		route.New(route.Get("/assignees", schema.Write, "assignees", "The officers who can be given work."),
 			func(ctx context.Context, _ route.Caller, _ *struct{}) (assigneesAnswer, error) {
-				return assigneesAnswer{runner(ctx).Assignees()}, nil
+				return assigneesAnswer{h.runner(ctx).Assignees()}, nil
 			}),
 		route.New(route.Get("/assignees/{officer}/work", schema.Write, "open-work",
 			"An officer's open work in all registers, as far as the caller may see it."),
 			func(ctx context.Context, _ route.Caller, in *officerInput) (batchRows, error) {
-				rows, err := runner(ctx).OpenWork(ctx, in.Officer)
+				rows, err := h.runner(ctx).OpenWork(ctx, in.Officer)
 				return batchRows{rows}, err
 			}),
 	)
+}
+
+// runner returns the Runner of a request's officer, which saves as the routes of single records do.
+func (h Handlers) runner(ctx context.Context) Runner {
+	return Runner{Saver: h.Saver(ctx), Name: h.rowName, Log: h.Log}
+}
+
+func (h Handlers) rowName(c *schema.Collection, v *engine.View) string {
+	t := h.TaskWords(c, v)
+	if t.Secret {
+		return t.Code
+	}
+	return workspace.Joined(t.Code, cmp.Or(t.Subject, t.Who), t.About)
 }

@@ -9,6 +9,7 @@ import (
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/auth"
 	"github.com/vungxa/vungxa/node/directives"
+	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/base/jsontype"
 	"github.com/vungxa/vungxa/node/internal/feature/downlink"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
@@ -23,8 +24,6 @@ type Handlers struct {
 	Auth *auth.Auth
 	// Overview returns the service that computes figures.
 	Overview func() (*overview.Desk, error)
-	// Create saves a new record in the caller's name, with all the rules of a save.
-	Create func(ctx context.Context, collection string, values map[string]any) error
 }
 
 // Routes returns the routes of directives.
@@ -133,7 +132,7 @@ func (h Handlers) issueDirective(ctx context.Context, book *directives.Book, in 
 		officers = append(officers, o.Name)
 	}
 	if collection, task, ok := book.OwnerTask(id, draft.Owner, officers); ok {
-		if err := h.Create(context.WithoutCancel(ctx), collection, task); err != nil {
+		if err := h.create(context.WithoutCancel(ctx), collection, task); err != nil {
 			return d, node.Errorf(node.CodeOf(err),
 				"Chỉ đạo đã ban hành, nhưng chưa giao được việc: %w. Hãy mở chỉ đạo và bấm Giao việc.",
 				"the directive was issued, but not its task: %w; open the directive and make one", err)
@@ -183,4 +182,9 @@ func remindDirective(ctx context.Context, book *directives.Book, in *remindDirec
 		return d, err
 	}
 	return book.Get(ctx, in.ID)
+}
+
+// create saves a new record in the caller's name, with all the rules of a save.
+func (h Handlers) create(ctx context.Context, collection string, values map[string]any) error {
+	return h.SaveForm(ctx, h.Saver(ctx), collection, engine.Change{}, values)
 }

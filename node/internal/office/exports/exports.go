@@ -27,8 +27,6 @@ type Handlers struct {
 	*workspace.Workspace
 	// Acts is the audit log. It may be nil.
 	Acts *acts.Log
-	// Stream runs long work and streams its output, until the client disconnects or the node stops.
-	Stream func(context.Context, func(ctx context.Context, send func(any) error) (any, error)) *huma.StreamResponse
 }
 
 // Routes returns the routes of exports.

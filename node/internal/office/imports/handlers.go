@@ -5,20 +5,14 @@ package imports
 
 import (
 	"context"
-	"io"
-	"net/http"
 	"slices"
 	"sync/atomic"
-
-	"github.com/danielgtaylor/huma/v2"
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/base/portallists"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
-	"github.com/vungxa/vungxa/node/internal/office/saving"
 	"github.com/vungxa/vungxa/node/internal/office/workspace"
-	"github.com/vungxa/vungxa/node/sheet"
 )
 
 // maxImport limits the body of one batch of rows, in bytes.
@@ -31,23 +25,12 @@ type Handlers struct {
 	Unfiltered interface {
 		Upsert(ctx context.Context, officer, collection string, rows []engine.Row, dry bool) ([]engine.Outcome, error)
 	}
-	// Layouts, unless nil, stores how the office reads files.
+	// Layouts stores how the office reads files.
 	Layouts portallists.Store
 	// Scopes are those of this node's records. An office has one.
 	Scopes []crdt.Scope
-	// CommandLine admits only the command line, and Importer then returns the name under which its rows are saved.
-	CommandLine route.Guard
-	Importer    func(context.Context) string
 	// OlderMachines, unless nil, names the office's other machines whose heartbeats report less than a generation.
 	OlderMachines func(generation uint64) []string
-	// FeeGuard returns the check that refuses changes of fees, or nil if the caller may make them.
-	FeeGuard func(context.Context) *saving.FeeGuard
-	// Spool stores an upload temporarily.
-	Spool func(context.Context, io.Reader) (_ sheet.Opener, discard func(), _ error)
-	// Stream runs long work and streams its output, until the client disconnects or the node stops.
-	Stream func(context.Context, func(ctx context.Context, send func(any) error) (any, error)) *huma.StreamResponse
-	// InEnglish reports whether a request asks for English.
-	InEnglish func(*http.Request) bool
 
 	uploads *atomic.Int32 // the number of uploads in progress
 }

@@ -107,7 +107,7 @@ func (h Handlers) receive(ctx context.Context, in *uploadInput) (job imports.Job
 // keepsLayouts reports whether a person at an office sees how a job reads its file. No other import depends on what
 // she has chosen before.
 func (h Handlers) keepsLayouts(job imports.Job) bool {
-	return job.Choices.Sheets != nil && len(h.Scopes) == 1 && h.Layouts != nil
+	return job.Choices.Sheets != nil && len(h.Scopes) == 1
 }
 
 func (h Handlers) recallLayout(job *imports.Job) error {

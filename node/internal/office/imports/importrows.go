@@ -59,7 +59,7 @@ type importInput struct {
 func (h Handlers) rowRoutes() []route.Route {
 	op := route.Open(http.MethodPost, "/import/{collection}", "import", "Import rows; for the command line only.")
 	op.MaxBodyBytes = maxImport
-	op.Guard = h.CommandLine
+	op.Guard.Scheme = route.ControlScheme
 	return route.Group(route.TagTransfers, route.Everywhere,
 		route.New(op, h.importRows),
 	)

@@ -93,7 +93,7 @@ func (h Handlers) findingsOf(ctx context.Context, collection, record string) ([]
 		return nil, err
 	}
 	shared, err := h.findingsInSight(ctx, func(f findings.Finding) bool { return slices.Contains(f.Records, own) })
-	return append(h.Disputes(ctx, c, v), shared...), err
+	return append(h.Saver(ctx).Findings(c, v), shared...), err
 }
 
 func anyFinding(findings.Finding) bool { return true }

@@ -12,7 +12,6 @@ import (
 	"github.com/vungxa/vungxa/node/internal/feature/findings"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
 	"github.com/vungxa/vungxa/node/internal/office/workspace"
-	"github.com/vungxa/vungxa/node/schema"
 )
 
 // Handlers has what the routes of the inbox need.
@@ -22,12 +21,8 @@ type Handlers struct {
 	Unfiltered Engine
 	// Findings are the features' rules about merged records.
 	Findings []findings.Rule
-	// Disputes returns the findings about one record's own steps, whose choices save in the caller's name.
-	Disputes func(context.Context, *schema.Collection, *engine.View) []findings.Finding
 	// Stuck returns the logs that peers refuse.
 	Stuck func() []Stuck
-	// Caller returns the officer behind a request.
-	Caller func(context.Context) route.Caller
 }
 
 // Engine is the part of the engine that has the inbox's items.

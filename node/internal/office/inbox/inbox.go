@@ -279,7 +279,7 @@ func (h Handlers) conflicts(
 			if v, err = h.Records.Get(ctx, c.ID, v.ID); err != nil {
 				return nil, "", err
 			}
-			if item.Findings, err = h.presentFindings(ctx, h.Disputes(ctx, c, v)); err != nil {
+			if item.Findings, err = h.presentFindings(ctx, h.Saver(ctx).Findings(c, v)); err != nil {
 				return nil, "", err
 			}
 		}

@@ -20,8 +20,6 @@ type KPIHandlers struct {
 	Unfiltered interface {
 		KPIs(kpi.Month) (engine.KPIs, error)
 	}
-	// UnfilteredByToken finds each register's first month, also for a token that covers no register.
-	UnfilteredByToken workspace.Searcher
 	// Coverage lists the machines whose saves the figures may include.
 	Coverage func() (roster.Coverage, error)
 }
@@ -200,7 +198,7 @@ func (h KPIHandlers) firstMonth(ctx context.Context, c *schema.Collection) (kpi.
 	if !ok || !f.Sortable {
 		return 0, nil
 	}
-	page, err := h.UnfilteredByToken.Search(ctx, engine.Query{Collection: c.ID, SortField: f.Name, Limit: 1})
+	page, err := h.BeyondToken.Search(ctx, engine.Query{Collection: c.ID, SortField: f.Name, Limit: 1})
 	if err != nil || len(page.Items) == 0 {
 		return 0, err
 	}

@@ -113,9 +113,6 @@ var errCannotImport = node.Errorf(node.Unavailable,
 	"Máy này không nhập được danh sách của Cổng.", "this node can't import the portal's list")
 
 func (h Handlers) importList(ctx context.Context, caller route.Caller, in *portalListInput) (portalImport, error) {
-	if h.Unfiltered == nil {
-		return portalImport{}, errCannotImport
-	}
 	h.importing.Lock()
 	defer h.importing.Unlock()
 	im, r := h.importer(ctx, caller), in.Body.Reading
@@ -145,7 +142,7 @@ func (h Handlers) importList(ctx context.Context, caller route.Caller, in *porta
 
 func (h Handlers) importer(ctx context.Context, caller route.Caller) portal.Importer {
 	im := portal.Importer{Desk: h.Desk(), Store: h.Unfiltered, Officer: caller.Officer.Name}
-	im.Machine, im.Commune = h.Identity()
+	im.Machine, im.Commune = h.Machine, h.Commune
 	im.Sees = func(values map[string]any) bool { return h.Records.Sees(ctx, submit.Collection, values) }
 	im.Save = func(ctx context.Context, v *engine.View, values map[string]any) error {
 		c, _ := h.Pack().Collection(v.Collection)

@@ -17,20 +17,13 @@ import (
 	"github.com/vungxa/vungxa/node/schema"
 )
 
-// Store is the engine as an import needs it.
-type Store = portal.Store
-
 // Handlers has what the routes of the portal's list need.
 type Handlers struct {
 	*workspace.Workspace
-	// Save saves values as the routes of records do, but as decided elsewhere. It refuses to change what was signed.
-	Save func(ctx context.Context, collection string, _ engine.Change, values map[string]any) error
-	// Explain logs an error that a handler reports within its answer, and returns what the caller may be told of it.
-	Explain func(operation string, err error) *jsontype.Label
-	// Unfiltered finds deleted and hidden dossiers too, so that a list adds none a second time. It may be nil.
-	Unfiltered Store
-	// Identity returns this machine's ID and its commune's code.
-	Identity func() (machine, commune string)
+	// Unfiltered finds deleted and hidden dossiers too, so that a list adds none a second time.
+	Unfiltered portal.Store
+	Machine    string // this machine's ID
+	Commune    string // its commune's code
 
 	importing *sync.Mutex // lets a repeated request see what the first has saved
 }
@@ -222,7 +215,10 @@ func (h Handlers) takeRow(ctx context.Context, r takenRecord) error {
 		return err
 	}
 	given := portal.ValuesToSave(c, before.Values, r.Values)
-	return h.Save(ctx, c.ID, engine.Change{Record: &id, Seen: r.Version}, given)
+	by := h.Saver(ctx)
+	by.Office.Relays, by.Office.Listed = true, true // The portal's list says it, so it needs no leader's approval.
+	by.Office.KeepSignature = true
+	return h.SaveForm(ctx, by, c.ID, engine.Change{Record: &id, Seen: r.Version}, given)
 }
 
 // firstField returns an error's first field error, which is more specific than its overall message.

@@ -76,9 +76,6 @@ type lackingDossier struct {
 }
 
 func (h Handlers) listSystems(ctx context.Context, caller route.Caller, _ *struct{}) (out portalSystems, _ error) {
-	if h.Unfiltered == nil {
-		return out, errCannotImport
-	}
 	all, err := h.importer(ctx, caller).Systems(ctx)
 	for _, s := range all {
 		out.Systems = append(out.Systems, portalSystem(s))
@@ -87,9 +84,6 @@ func (h Handlers) listSystems(ctx context.Context, caller route.Caller, _ *struc
 }
 
 func (h Handlers) changeSystem(ctx context.Context, caller route.Caller, in *systemInput) (portalSystems, error) {
-	if h.Unfiltered == nil {
-		return portalSystems{}, errCannotImport
-	}
 	h.importing.Lock()
 	defer h.importing.Unlock()
 	to := portal.System{ID: in.ID, Name: in.Body.Name, Until: in.Body.Until, Ended: in.Body.Ended}

@@ -27,7 +27,7 @@ import (
 type Handlers struct {
 	*workspace.Workspace
 	// Unfiltered is what reports are counted in. They list no restricted record.
-	Unfiltered reports.Engine
+	Unfiltered Engine
 	// Undecided, unless nil, returns the records that wait for a person's decision, by collection.
 	Undecided func(context.Context) (map[string][]crdt.RecordID, error)
 	// Colleagues, unless nil, returns the office's other machines that count.
@@ -36,6 +36,12 @@ type Handlers struct {
 	Centre bool
 
 	desk func() *reports.Desk
+}
+
+// Engine is the part of the engine that reports are counted in.
+type Engine interface {
+	reports.Engine
+	reports.ScopedRecords
 }
 
 // Routes returns the routes of reports.
@@ -81,7 +87,7 @@ func (h Handlers) reportDesk() *reports.Desk {
 	d.Colleagues = h.Colleagues
 	if h.Communes != nil {
 		d.SaveIn, d.Unconfirmed = h.Communes.SaveIn, downlink.Unconfirmed(h.Communes)
-		d.Scoped, _ = h.Unfiltered.(reports.ScopedRecords)
+		d.Scoped = h.Unfiltered
 	} else {
 		d.Office, d.Unguarded = h.Desk().Commune, h.Unfiltered
 	}

@@ -2,31 +2,37 @@ package rules
 
 import (
 	"context"
+	"slices"
 	"time"
 
 	"github.com/vungxa/vungxa/node/internal/base/jsontype"
 	"github.com/vungxa/vungxa/node/internal/feature/downlink"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
-	"github.com/vungxa/vungxa/node/roadmap"
 	"github.com/vungxa/vungxa/node/rules"
 	"github.com/vungxa/vungxa/node/rules/trial"
 	"github.com/vungxa/vungxa/node/schema"
 	"github.com/vungxa/vungxa/node/slips"
 )
 
-// Handlers has what the routes need. Only a server has Communes and Roadmap.
+// Handlers has what the routes need. Only a server has Communes.
 type Handlers struct {
 	Pack     func() *schema.Pack
 	Now      func() time.Time
 	Rules    *rules.Book
 	Communes downlink.Communes
-	Roadmap  *roadmap.Province
+	// SendInWaves sends a rule by the roadmap, and returns its ID. It is nil unless this node runs one.
+	SendInWaves func(ctx context.Context, by string, d rules.Draft) (string, error)
 	// Office returns the office whose settings apply here. It is nil on a server.
 	Office func() Office
 }
 
-// ListRoutes returns the routes that list the rules and what is in force, on both sides.
-func (h Handlers) ListRoutes() []route.Route {
+// Routes returns the routes of both sides.
+func (h Handlers) Routes() []route.Route {
+	return slices.Concat(h.listRoutes(), h.officeRoutes(), h.provinceRoutes())
+}
+
+// listRoutes returns the routes that list the rules and what is in force, on both sides.
+func (h Handlers) listRoutes() []route.Route {
 	return route.Group(route.TagRules, route.Office|route.Servers,
 		route.New(route.Get("/rules", route.Anyone, "rules",
 			"The province's rules, and who has them."), h.listRules),
@@ -35,16 +41,16 @@ func (h Handlers) ListRoutes() []route.Route {
 	)
 }
 
-// OfficeRoutes returns the route by which an office notes that it has seen the rules.
-func (h Handlers) OfficeRoutes() []route.Route {
+// officeRoutes returns the route by which an office notes that it has seen the rules.
+func (h Handlers) officeRoutes() []route.Route {
 	return route.Group(route.TagRules, route.Office,
 		route.Raw(route.Post("/rules/seen", route.Anyone, "see-rules",
 			"Note that an officer has looked at the rules."), h.seeRules),
 	)
 }
 
-// ProvinceRoutes returns the routes by which a server tries, sends and ends rules.
-func (h Handlers) ProvinceRoutes() []route.Route {
+// provinceRoutes returns the routes by which a server tries, sends and ends rules.
+func (h Handlers) provinceRoutes() []route.Route {
 	return route.Group(route.TagRules, route.Servers,
 		route.New(route.Post("/province/rules/try", schema.Manage, "try-rule",
 			"Try a rule on an example. Nothing is saved."), h.tryRule),
@@ -191,10 +197,10 @@ func (h Handlers) sendRule(ctx context.Context, caller route.Caller, in *struct{
 	}
 	send := h.Rules.Send
 	if in.Body.Waves {
-		if h.Roadmap == nil {
+		if h.SendInWaves == nil {
 			return sentRule{}, route.ErrServerOnly
 		}
-		send = h.Roadmap.SendRule
+		send = h.SendInWaves
 	}
 	id, err := send(ctx, caller.Officer.Name, d)
 	return sentRule{id}, err

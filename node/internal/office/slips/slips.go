@@ -15,16 +15,17 @@ import (
 	"github.com/vungxa/vungxa/node/slips"
 )
 
-// Handlers has what the routes of slips need.
-type Handlers struct {
+// SlipHandlers has what the routes of slips need.
+type SlipHandlers struct {
 	*workspace.Workspace
 	// RegisterCode returns the changes, if any, that link a slip's look-up code to its dossier. CodeKeeper saves them.
-	RegisterCode func(context.Context, *engine.View, slips.Slip) ([]engine.Change, error)
+	// It is nil on a server, which registers no codes.
+	RegisterCode func(ctx context.Context, code string, dossier *engine.View) ([]engine.Change, error)
 	CodeKeeper   string
 }
 
 // Routes returns the routes of slips.
-func (h Handlers) Routes() []route.Route {
+func (h SlipHandlers) Routes() []route.Route {
 	return route.Group(route.TagReception, route.Everywhere,
 		route.New(route.Post("/collections/{c}/records/{id}/slips/{form}", schema.Write, "print",
 			"A slip to print: as it was printed the last time, or the first one from the record as it stands.").
@@ -46,7 +47,7 @@ type slipAnswer struct {
 	Outdated bool   `json:"outdated" doc:"It was printed before, and the record says something else by now: ask with anew=true to print that."`
 }
 
-func (h Handlers) print(ctx context.Context, caller route.Caller, in *printInput) (slipAnswer, error) {
+func (h SlipHandlers) print(ctx context.Context, caller route.Caller, in *printInput) (slipAnswer, error) {
 	c, v, err := h.View(ctx, in.C, in.ID)
 	if err != nil {
 		return slipAnswer{}, err
@@ -62,7 +63,7 @@ func (h Handlers) print(ctx context.Context, caller route.Caller, in *printInput
 		return slipAnswer{}, err
 	}
 	out := slipAnswer{PrintedSlip: workspace.SlipOf(slip), HTML: string(html)}
-	changes, err := h.RegisterCode(ctx, v, slip)
+	changes, err := h.registerCode(ctx, v, slip)
 	if err != nil {
 		return slipAnswer{}, err
 	}
@@ -79,4 +80,11 @@ func (h Handlers) print(ctx context.Context, caller route.Caller, in *printInput
 		_, err = h.Records.Save(ctx, save)
 	}
 	return out, err
+}
+
+func (h SlipHandlers) registerCode(ctx context.Context, v *engine.View, slip slips.Slip) ([]engine.Change, error) {
+	if slip.LookupCode == "" || h.RegisterCode == nil {
+		return nil, nil
+	}
+	return h.RegisterCode(ctx, slip.LookupCode, v)
 }

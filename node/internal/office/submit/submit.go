@@ -14,15 +14,15 @@ import (
 	"github.com/vungxa/vungxa/node/submit"
 )
 
-// Handlers has what the routes of submissions need.
-type Handlers struct {
+// SubmissionHandlers has what the routes of submissions need.
+type SubmissionHandlers struct {
 	*workspace.Workspace
 	// Sender is nil except on a province's hub.
 	Sender *submit.Sender
 }
 
 // Routes returns the routes of submissions.
-func (h Handlers) Routes() []route.Route {
+func (h SubmissionHandlers) Routes() []route.Route {
 	return route.Group(route.TagReception, route.Everywhere,
 		route.New(route.Get("/submissions", schema.Manage, "submissions",
 			"The adapters with what each assumes; at a province also its settings, and what is under way."), h.submissions),
@@ -44,7 +44,7 @@ type prepareSubmissionsInput struct {
 	}
 }
 
-func (h Handlers) prepareSubmissions(
+func (h SubmissionHandlers) prepareSubmissions(
 	ctx context.Context, caller route.Caller, in *prepareSubmissionsInput,
 ) (_ *struct{}, err error) {
 	ids := make([]crdt.RecordID, len(in.Body.Dossiers))
@@ -58,7 +58,7 @@ func (h Handlers) prepareSubmissions(
 
 type setSubmissionsInput struct{ Body submit.Settings }
 
-func (h Handlers) setSubmissions(ctx context.Context, caller route.Caller, in *setSubmissionsInput) (*struct{}, error) {
+func (h SubmissionHandlers) setSubmissions(ctx context.Context, caller route.Caller, in *setSubmissionsInput) (*struct{}, error) {
 	if h.Sender == nil {
 		return nil, route.ErrServerOnly
 	}
@@ -103,7 +103,7 @@ type submitOpen struct {
 	AtMS   int64  `json:"at_ms" doc:"Of the last handover; 0: there was none."`
 }
 
-func (h Handlers) submissions(ctx context.Context, _ route.Caller, _ *struct{}) (submissionsAnswer, error) {
+func (h SubmissionHandlers) submissions(ctx context.Context, _ route.Caller, _ *struct{}) (submissionsAnswer, error) {
 	var out submissionsAnswer
 	for _, a := range h.Adapters {
 		adapter := submitAdapter{ID: a.ID, Title: jsontype.Label(a.Title)}

@@ -14,21 +14,15 @@ type Passage struct {
 	After  string `json:"after" doc:"The words after the match."`
 }
 
-// localItems is what an engine needs for passages to be shown.
-type localItems interface {
-	Local(kind, name string) ([]byte, error)
-}
-
 // yearInSearch matches what a search may take for the year of a record's date.
 var yearInSearch = lazyregexp.New(`(?i)(^|\s)(năm\s+)?(19|20)\d\d(\s|$)`)
 
 // PassageOf returns the passage of a record that a search for some text has returned to the caller, or nil.
 func (w *Workspace) PassageOf(c *schema.Collection, v *engine.View, text string) (*Passage, error) {
-	items, hasItems := w.unfiltered.(localItems)
-	if words, _ := filetext.Fields(c); words == nil || v.Values[words.Name] == nil || !hasItems || text == "" {
+	if words, _ := filetext.Fields(c); words == nil || v.Values[words.Name] == nil || text == "" {
 		return nil, nil
 	}
-	texts, err := filetext.Of(items.Local, c, v.ID, v.Values)
+	texts, err := filetext.Of(w.unfiltered.Local, c, v.ID, v.Values)
 	if err != nil {
 		return nil, err
 	}
@@ -39,7 +33,7 @@ func (w *Workspace) PassageOf(c *schema.Collection, v *engine.View, text string)
 			return (*Passage)(&found), err
 		}
 	}
-	verdict, err := undated.Judge(items.Local, c, v.ID, v.Values)
+	verdict, err := undated.Judge(w.unfiltered.Local, c, v.ID, v.Values)
 	if err != nil || verdict != filetext.Unknown || undated.Len() < 2 {
 		return nil, err
 	}

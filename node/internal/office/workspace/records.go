@@ -6,6 +6,7 @@ import (
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/base/jsontype"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
 	"github.com/vungxa/vungxa/node/registers"
 	"github.com/vungxa/vungxa/node/schema"
@@ -60,3 +61,24 @@ func ProgressOf(ctx context.Context, office *registers.Office, v *engine.View) (
 	}
 	return new(LinkProgress(p)), nil
 }
+
+// Flag is a check that a record fails.
+type Flag struct {
+	Check   string                `json:"check" doc:"The id of the check."`
+	Message jsontype.Label        `json:"message" doc:"What is wrong."`
+	Fields  jsontype.List[string] `json:"fields" doc:"The fields that the check is about."`
+}
+
+// CreateBody is a form's values for a new record.
+type CreateBody struct {
+	Values map[string]any `json:"values" doc:"The record's values by field name, in the forms that /schema describes."`
+}
+
+// CreateInput is the input of a route that takes a register and such values.
+type CreateInput struct {
+	C    string `path:"c" maxLength:"48" doc:"The register's id."`
+	Body CreateBody
+}
+
+// FlagOf returns the view model of a failed check.
+func FlagOf(f schema.Flag) Flag { return Flag{f.Check, jsontype.Label(f.Message), f.Fields} }

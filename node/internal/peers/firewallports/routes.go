@@ -22,20 +22,18 @@ type Firewall interface {
 	Ask()
 }
 
-type handlers struct {
-	system  Firewall
-	visited bool
-}
-
 type firewallStatus struct {
 	State string                `json:"state" enum:"clear,closed,blocked,asking,declined,failed" doc:"clear: nothing to do, as always outside Windows; closed: no rule opens the ports for good; blocked: a rule blocks the program; asking: Windows is asking for an administrator; declined, failed: how that ended."`
 	Ports jsontype.List[string] `json:"ports" doc:"Those that the office's other machines call, as tcp/8790."`
 }
 
-// Routes returns the firewall's routes. f is nil if the page doesn't offer to open ports. visited is true for a page
-// that is seen from another machine.
-func Routes(f Firewall, visited bool) []route.Route {
-	h := handlers{f, visited}
+// Handlers has what the firewall's routes need.
+type Handlers struct {
+	System Firewall // nil if the page doesn't offer to open ports
+}
+
+// Routes returns the firewall's routes.
+func (h Handlers) Routes() []route.Route {
 	return route.Group(route.TagMachine, route.Everywhere,
 		route.New(route.Get("/office/firewall", route.Anyone, "firewall",
 			"Whether Windows Firewall lets the office's other machines call this one."), h.firewall),
@@ -44,21 +42,21 @@ func Routes(f Firewall, visited bool) []route.Route {
 	)
 }
 
-func (h handlers) firewall(context.Context, route.Caller, *struct{}) (firewallStatus, error) {
-	if h.system == nil {
+func (h Handlers) firewall(context.Context, route.Caller, *struct{}) (firewallStatus, error) {
+	if h.System == nil {
 		return firewallStatus{State: firewall.Clear}, nil
 	}
-	return firewallStatus{h.system.Status(), h.system.Ports()}, nil
+	return firewallStatus{h.System.Status(), h.System.Ports()}, nil
 }
 
-func (h handlers) openFirewall(ctx context.Context, caller route.Caller, _ *struct{}) (firewallStatus, error) {
-	if h.visited {
+func (h Handlers) openFirewall(ctx context.Context, caller route.Caller, _ *struct{}) (firewallStatus, error) {
+	if route.IsVisit(ctx) {
 		return firewallStatus{}, node.Errorf(node.Conflict,
 			"Windows hỏi trên màn hình của chính máy đó. Hãy đến máy đó và bấm nút này.",
 			"Windows asks on that machine's own screen; press this button there")
 	}
-	if h.system != nil {
-		h.system.Ask()
+	if h.System != nil {
+		h.System.Ask()
 	}
 	return h.firewall(ctx, caller, nil)
 }

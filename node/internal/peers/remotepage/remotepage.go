@@ -70,7 +70,7 @@ func (s *Service) Part() part.Part {
 	return part.Part{
 		Name: "remote pages", Open: s.open, Close: s.close,
 		Loops: []loop.Loop{loop.Service("page.remote", s.serve)},
-		Jobs: []part.Job{part.NewJob("visit", func(ctx context.Context, r Request) (api.Visited, error) {
+		Jobs: []part.Job{part.NewJob("visit", func(ctx context.Context, r Request) (Visited, error) {
 			return s.Visit(ctx, r.To)
 		})},
 	}
@@ -88,7 +88,7 @@ func (s *Service) open() (err error) {
 	page := sync.OnceValue(func() http.Handler {
 		cfg, device := s.cfg.API(), s.cfg.Device.String()
 		cfg.Hosts, cfg.Cookies = []string{hostOf(device)}, device
-		cfg.Proxy, cfg.Control, cfg.Visit = "", api.Control{}, nil
+		cfg.Proxy, cfg.Control = "", api.Control{}
 		return api.New(cfg)
 	})
 	handler := func(w http.ResponseWriter, r *http.Request) {
@@ -147,14 +147,14 @@ func (s *Service) routesToPeers() []visit.Line {
 }
 
 // Visit opens another node's page on this machine, and returns its address here. It stays open until this node stops.
-func (s *Service) Visit(ctx context.Context, to string) (api.Visited, error) {
+func (s *Service) Visit(ctx context.Context, to string) (Visited, error) {
 	conn, found, err := s.tunnels.Dial(ctx, to)
 	if err != nil {
 		s.cfg.Log.Debug("another node's page can't be reached", "error", err)
 		if id, parsing := crdt.ParseDevice(strings.TrimSpace(to)); parsing == nil {
 			to = cmp.Or(s.cfg.DeviceName(id), to)
 		}
-		return api.Visited{}, explain(err, to, found)
+		return Visited{}, explain(err, to, found)
 	}
 	if err := conn.Close(); err != nil {
 		s.cfg.Log.Debug("the first connection of a visit didn't close cleanly", "error", err)
@@ -165,16 +165,16 @@ func (s *Service) Visit(ctx context.Context, to string) (api.Visited, error) {
 	proxy, isOpen := s.proxies[device]
 	if !isOpen {
 		if len(s.proxies) == maxOpenPages {
-			return api.Visited{}, node.Errorf(node.Unavailable,
+			return Visited{}, node.Errorf(node.Unavailable,
 				"Máy này đang mở trang của %d máy khác. Hãy khởi động lại chương trình để đóng bớt.",
 				"the pages of %d other machines are open here; restart the program to close them", maxOpenPages)
 		}
 		if proxy, err = s.startProxy(device); err != nil {
-			return api.Visited{}, err
+			return Visited{}, err
 		}
 		s.proxies[device] = proxy
 	}
-	return api.Visited{Name: found[0].Name, URL: "http://" + proxy.Addr + "/"}, nil
+	return Visited{Name: found[0].Name, URL: "http://" + proxy.Addr + "/"}, nil
 }
 
 // explain turns a failure to reach a machine into a sentence for the officer.

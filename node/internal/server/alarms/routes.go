@@ -10,8 +10,8 @@ import (
 	"github.com/vungxa/vungxa/node/alarms"
 	"github.com/vungxa/vungxa/node/internal/base/jsontype"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
-	"github.com/vungxa/vungxa/node/internal/server/watch"
 	"github.com/vungxa/vungxa/node/schema"
+	"github.com/vungxa/vungxa/node/watch"
 )
 
 type alarmsAnswer struct {
@@ -28,37 +28,42 @@ type metricsTokenOutput struct {
 	}
 }
 
+// AlarmHandlers has what the routes of alarms and metrics need.
+type AlarmHandlers struct {
+	Watch *watch.Watch
+}
+
 // Routes returns the routes that say where alarms and metrics go.
-func Routes(w watch.Watch, sender *alarms.Sender) []route.Route {
+func (h AlarmHandlers) Routes() []route.Route {
 	return route.Group(route.TagFleet, route.Servers,
 		route.New(route.Get("/province/alarms", schema.Manage, "alarms",
 			"Where alarms go, and how the last attempts went."),
-			func(context.Context, route.Caller, *struct{}) (alarmsAnswer, error) { return alarmSettings(w, sender) }),
+			func(context.Context, route.Caller, *struct{}) (alarmsAnswer, error) { return alarmSettings(h.Watch) }),
 		route.Raw(route.Put("/province/alarms", schema.Manage, "set-alarms", "Set where alarms go."),
 			func(_ context.Context, _ route.Caller, in *alarmsInput) (*struct{}, error) {
-				return nil, sender.Set(in.Body)
+				return nil, h.Watch.Alarms.Set(in.Body)
 			}, route.Audit(acts.Export, func(*alarmsInput, *struct{}) string { return "e-mail, webhook" })),
 		route.Raw(route.Post("/province/alarms/test", schema.Manage, "test-alarms",
 			"Send a test on each channel. The deliveries show the outcome."),
 			func(ctx context.Context, _ route.Caller, _ *struct{}) (*struct{}, error) {
-				return nil, sender.Test(ctx)
+				return nil, h.Watch.Alarms.Test(ctx)
 			}),
 		route.Raw(route.Post("/province/metrics", schema.Manage, "open-metrics",
 			"Make a token for /metrics, in place of the last one."),
 			func(context.Context, route.Caller, *struct{}) (out *metricsTokenOutput, err error) {
 				out = &metricsTokenOutput{}
-				out.Body.Token, err = w.OpenMetrics()
+				out.Body.Token, err = h.Watch.OpenMetrics()
 				return out, err
 			}, route.Audit(acts.Export, func(*struct{}, *metricsTokenOutput) string { return "/metrics" })),
 		route.Raw(route.Delete("/province/metrics", schema.Manage, "close-metrics", "End the token for /metrics."),
 			func(context.Context, route.Caller, *struct{}) (*struct{}, error) {
-				return nil, w.CloseMetrics()
+				return nil, h.Watch.CloseMetrics()
 			}),
 	)
 }
 
-func alarmSettings(w watch.Watch, sender *alarms.Sender) (alarmsAnswer, error) {
-	channels, deliveries, err := sender.State()
+func alarmSettings(w *watch.Watch) (alarmsAnswer, error) {
+	channels, deliveries, err := w.Alarms.State()
 	if err != nil {
 		return alarmsAnswer{}, err
 	}

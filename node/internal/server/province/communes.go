@@ -216,7 +216,7 @@ func (d *Desk) Certify(request CertifyOrder) (result provincejoin.Certifying, er
 // Records returns the records of the communes, to read and to write.
 func (d *Desk) Records() CommuneRecords { return CommuneRecords{d.cfg.Writer, d} }
 
-// CommuneRecords implements api.Communes.
+// CommuneRecords implements downlink.Communes.
 type CommuneRecords struct {
 	*Writer
 	desk *Desk

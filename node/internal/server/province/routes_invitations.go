@@ -12,20 +12,6 @@ import (
 	"github.com/vungxa/vungxa/node/schema"
 )
 
-// Invitations lets a province invite and certify its offices. Only the province's hub implements it.
-type Invitations interface {
-	// Communes returns each commune's progress in joining.
-	Communes() (ProvinceCommunes, error)
-	// Invite creates invitations on behalf of the officer by, and remembers the address that they name.
-	Invite(by string, order InviteOrder) (Invited, error)
-	// Code returns the code on the letter of a commune whose invitation is still valid.
-	Code(commune string) (string, error)
-	// Letters returns a printable document with one page for each commune whose invitation is still valid.
-	Letters(communes []string) (html string, err error)
-	// Certify reads requests from USB drives, certifies all waiting offices, and writes the answers.
-	Certify(order CertifyOrder) (provincejoin.Certifying, error)
-}
-
 type inviteInput struct{ Body InviteOrder }
 
 type lettersInput struct {
@@ -38,25 +24,30 @@ type lettersAnswer struct {
 	HTML string `json:"html" doc:"A whole document of A4. It asks nobody for anything."`
 }
 
-// InvitationRoutes returns the routes that invite and certify offices.
-func InvitationRoutes(desk Invitations) []route.Route {
+// InvitationHandlers has what the routes of invitations need.
+type InvitationHandlers struct {
+	Desk *Desk
+}
+
+// Routes returns the routes that invite and certify offices.
+func (h InvitationHandlers) Routes() []route.Route {
 	return route.Group(route.TagFleet, route.Servers,
 		route.New(route.Get("/province", schema.Manage, "province",
 			"The province's communes: who has joined, who waits, whose invitation is old."),
 			func(context.Context, route.Caller, *struct{}) (ProvinceCommunes, error) {
-				return desk.Communes()
+				return h.Desk.Communes()
 			}),
 		route.New(route.Post("/province/invitations", schema.Manage, "invite",
 			"Invite communes, each by a code of its own. One that nobody has used is replaced."),
 			func(_ context.Context, caller route.Caller, in *inviteInput) (Invited, error) {
-				return desk.Invite(caller.Officer.Name, in.Body)
+				return h.Desk.Invite(caller.Officer.Name, in.Body)
 			}, route.Audit(acts.Invite, func(_ *inviteInput, out Invited) string {
 				return communeNames(out.Communes)
 			})),
 		route.New(route.Post("/province/letters", schema.Manage, "letters",
 			"The letters of invitations that still hold, to print."),
 			func(_ context.Context, _ route.Caller, in *lettersInput) (lettersAnswer, error) {
-				html, err := desk.Letters(in.Body.Communes)
+				html, err := h.Desk.Letters(in.Body.Communes)
 				return lettersAnswer{html}, err
 			}),
 		route.New(route.Post("/province/certify", schema.Manage, "certify",
@@ -64,7 +55,7 @@ func InvitationRoutes(desk Invitations) []route.Route {
 			func(
 				_ context.Context, _ route.Caller, in *struct{ Body CertifyOrder },
 			) (provincejoin.Certifying, error) {
-				return desk.Certify(in.Body)
+				return h.Desk.Certify(in.Body)
 			}, route.Audit(acts.Certify, func(_ *struct{ Body CertifyOrder }, out provincejoin.Certifying) string {
 				if out.Certified == 0 {
 					return ""

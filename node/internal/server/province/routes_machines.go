@@ -8,14 +8,6 @@ import (
 	"github.com/vungxa/vungxa/node/schema"
 )
 
-// Revocations lets a province revoke its offices' lost machines. Only the province's hub implements it.
-type Revocations interface {
-	// Machines lists the machines of the province's offices, including the revoked ones.
-	Machines() ([]ProvinceMachine, error)
-	// Revoke revokes a machine permanently, on behalf of the officer by.
-	Revoke(ctx context.Context, by string, order RevokeOrder) (Revoked, error)
-}
-
 type revokeInput struct {
 	Body struct {
 		RevokeOrder
@@ -23,13 +15,18 @@ type revokeInput struct {
 	}
 }
 
-// MachineRoutes returns the routes that list and revoke the offices' machines.
-func MachineRoutes(machines Revocations) []route.Route {
+// MachineHandlers has what the routes of the offices' machines need.
+type MachineHandlers struct {
+	Revoker *Revoker
+}
+
+// Routes returns the routes that list and revoke the offices' machines.
+func (h MachineHandlers) Routes() []route.Route {
 	return route.Group(route.TagFleet, route.Servers,
 		route.New(route.Get("/province/machines", schema.Manage, "province-machines",
 			"The machines of the province's offices; for a revoked one, who has heard of its revocation."),
 			func(context.Context, route.Caller, *struct{}) (jsontype.List[ProvinceMachine], error) {
-				return machines.Machines()
+				return h.Revoker.Machines()
 			}),
 		route.New(route.Post("/province/machines/revoke", schema.Manage, "revoke-machine",
 			"Revoke a lost machine permanently. What it writes from now on is set aside for review."),
@@ -37,7 +34,7 @@ func MachineRoutes(machines Revocations) []route.Route {
 				if err := caller.Confirm(ctx, in.Body.Password); err != nil {
 					return Revoked{}, err
 				}
-				return machines.Revoke(ctx, caller.Officer.Name, in.Body.RevokeOrder)
+				return h.Revoker.Revoke(ctx, caller.Officer.Name, in.Body.RevokeOrder)
 			}),
 	)
 }

@@ -16,8 +16,11 @@ type Handlers struct {
 	OnRoad  *roadmap.Office
 }
 
-// ProvinceRoutes returns the routes by which a server follows and steers the roadmap.
-func (h Handlers) ProvinceRoutes() []route.Route {
+// Routes returns the routes of both sides.
+func (h Handlers) Routes() []route.Route { return append(h.provinceRoutes(), h.officeRoutes()...) }
+
+// provinceRoutes returns the routes by which a server follows and steers the roadmap.
+func (h Handlers) provinceRoutes() []route.Route {
 	return route.Group(route.TagFleet, route.Servers,
 		route.New(route.Get("/province/roadmap", schema.Manage, "roadmap",
 			"Each commune's phase and what it lacks, and what goes out in waves."), h.readRoadmap),
@@ -28,8 +31,8 @@ func (h Handlers) ProvinceRoutes() []route.Route {
 	)
 }
 
-// OfficeRoutes returns the route by which an office reports trouble with a wave.
-func (h Handlers) OfficeRoutes() []route.Route {
+// officeRoutes returns the route by which an office reports trouble with a wave.
+func (h Handlers) officeRoutes() []route.Route {
 	return route.Group(route.TagFleet, route.Office,
 		route.Raw(route.Put("/roadmap/{id}/trouble", route.Anyone, "tell-trouble",
 			"Tell the province what is wrong with a rule or a phase that came in a wave. No text: all is well again."),

@@ -514,7 +514,7 @@ func TestOfTheNewItemsOnlyUrgentWorkSendsAnAlarm(t *testing.T) {
 func TestAnUnreadableSourceLeavesTheOthersAndSaysSo(t *testing.T) {
 	p := newAttended(t)
 	p.plantAll()
-	testkit.Check(t, p.Store.StoreLocal(kindWatch, seenName(testkit.Commune, "many-deleted/2026-11-23"), []byte("{")))
+	testkit.Check(t, p.Store.StoreLocal(watch.KindWatch, seenName(testkit.Commune, "many-deleted/2026-11-23"), []byte("{")))
 	offices := testkit.Must(p.monitor.Offices()).Offices
 	err := p.Add(t.Context(), testkit.Must(p.facts()), offices)
 	if o := offices[0]; err == nil || !o.AttentionIncomplete || kindsOf(o)[0] != trouble.UrgentOverdue {

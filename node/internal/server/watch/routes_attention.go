@@ -16,7 +16,7 @@ type seenInput struct {
 	}
 }
 
-// Routes returns the routes that only a province has. The lists themselves come with [OfficeRoutes].
+// Routes returns the routes that only a province has. The lists themselves come with [OfficeHandlers].
 func (s *Service) Routes() []route.Route {
 	return route.Group(route.TagFleet, route.Province,
 		route.New(route.Get("/province/advice", schema.Manage, "province-advice",

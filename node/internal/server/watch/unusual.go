@@ -21,6 +21,7 @@ import (
 	"github.com/vungxa/vungxa/node/internal/feature/downlink"
 	"github.com/vungxa/vungxa/node/rules"
 	"github.com/vungxa/vungxa/node/schema"
+	"github.com/vungxa/vungxa/node/watch"
 )
 
 // This file has the unusual facts that make an office's figures look better. Each may have a good reason, so it is
@@ -76,7 +77,7 @@ func (a *Attention) addUnusual(ctx context.Context, l lists) error {
 }
 
 func (a *Attention) markOf(commune, id string) (mark seenMark, err error) {
-	b, err := a.Store.Local(kindWatch, seenName(commune, id))
+	b, err := a.Store.Local(watch.KindWatch, seenName(commune, id))
 	if err != nil || b == nil {
 		return mark, err
 	}
@@ -110,7 +111,7 @@ func (a *Attention) markSeen(r reader, by string, o officestatus.Office, id stri
 	if err != nil {
 		return err
 	}
-	return a.Store.StoreLocal(kindWatch, seenName(o.Code, id), b)
+	return a.Store.StoreLocal(watch.KindWatch, seenName(o.Code, id), b)
 }
 
 // deletion is that of a record which was open.

@@ -27,14 +27,8 @@ import (
 	"github.com/vungxa/vungxa/sync/identity"
 )
 
-// kindWatch is the kind of the shared items with the administrators' notes, the alarms and the roadmap's file.
-const kindWatch = "watch"
-
-// kindExpected is the kind of the shared items that say when each commune is expected.
-const kindExpected = "expected"
-
-// Config is what monitoring works with.
-type Config struct {
+// ServiceConfig is what monitoring works with.
+type ServiceConfig struct {
 	part.Env
 	Device     crdt.Device // this server
 	AtCentre   bool
@@ -63,17 +57,17 @@ type Config struct {
 	Dangers          func() ([]hamletforms.HamletDanger, error)
 }
 
-// Service implements api.Offices and api.Watch.
+// Service monitors a server's offices, by their heartbeats and by their records.
 type Service struct {
 	*watch.Watch
-	cfg          Config
+	cfg          ServiceConfig
 	attention    *Attention
 	notesChanged atomic.Bool // by a shared item, since the watch last read them
 	phones       phoneBook
 }
 
-// New returns a Service. It reads nothing yet.
-func New(cfg Config) *Service {
+// NewService returns a Service. It reads nothing yet.
+func NewService(cfg ServiceConfig) *Service {
 	s := &Service{cfg: cfg, attention: &Attention{
 		Env: cfg.Env, Level: level.Province, Store: cfg.Store, ExpectingEntries: cfg.ExpectingEntries,
 		Dangers: cfg.Dangers,
@@ -96,11 +90,11 @@ func (s *Service) Part() part.Part {
 		Name:  "watch",
 		Loops: []loop.Loop{s.Loop(), s.MajorityLoop(self.Name, s.cfg.MajorityLost), s.ClockLoop(self.Name)},
 		Items: []part.Item{
-			{Kind: kindWatch, Apply: func(_ hub.Item, store func() error) error {
+			{Kind: watch.KindWatch, Apply: func(_ hub.Item, store func() error) error {
 				defer s.notesChanged.Store(true)
 				return store()
 			}},
-			{Kind: kindExpected},
+			{Kind: watch.KindExpected},
 		},
 	}
 }
