@@ -1,7 +1,6 @@
 package api
 
 import (
-	"net/url"
 	"slices"
 	"testing"
 
@@ -13,7 +12,7 @@ import (
 func TestAProcedureIsGuessedFromACitizensWords(t *testing.T) {
 	b := newOffice(t).signIn("lan")
 	find := func(words string) (found []reception.FoundProcedure) {
-		b.ask("GET", "/api/v0/procedures?q="+url.QueryEscape(words), nil).is(200).read(&found)
+		b.ask("POST", "/api/v0/procedures/search", fieldValues{"q": words}).is(200).read(&found)
 		return found
 	}
 	const words, birth = "con tôi mới sinh", "1.001193"
@@ -49,13 +48,13 @@ func TestOnlyASureProcedureMayBePreselected(t *testing.T) {
 		"hỗ trợ thiên tai":         "", // these words are scattered over the names of other procedures
 	} {
 		var found []reception.FoundProcedure
-		b.ask("GET", "/api/v0/procedures?q="+url.QueryEscape(words), nil).is(200).read(&found)
+		b.ask("POST", "/api/v0/procedures/search", fieldValues{"q": words}).is(200).read(&found)
 		var inForm, inBar string
 		if len(found) > 0 && !found[0].Unsure {
 			inForm = found[0].Code
 		}
 		var bar reception.FindAnswer
-		b.ask("GET", "/api/v0/find?q="+url.QueryEscape(words), nil).is(200).read(&bar)
+		b.ask("POST", "/api/v0/find", fieldValues{"q": words}).is(200).read(&bar)
 		if len(bar.Groups) > 0 && !bar.Groups[0].Items[0].Unsure {
 			inBar = bar.Groups[0].Items[0].ID
 		}

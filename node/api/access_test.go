@@ -84,9 +84,9 @@ func TestTheAccessLogHasNoSearchTextAndNoCitizensData(t *testing.T) {
 	complaint := b.put("petitions", fieldValues{"NoiDung": "secret-3", "NguoiGui": "secret-4", "HanChe": true})
 	b.ask("GET", complaint.path(), nil).is(200)
 	b.ask("GET", "/api/v0/collections/secret-5/records/secret-6", nil).is(404)
-	b.ask("GET", "/api/v0/find?q=secret", nil).is(200)
+	b.ask("POST", "/api/v0/find", fieldValues{"q": "secret"}).is(200)
 	b.ask("POST", "/api/v0/collections/petitions/search", fieldValues{"text": "secret"}).is(200)
-	b.ask("GET", "/api/v0/procedures?q=secret", nil).is(200)
+	b.ask("GET", "/api/v0/procedures/1.001193", nil).is(200)
 	b.exported("petitions", "csv", fieldValues{"text": "secret"})
 
 	events := log.take()
@@ -98,7 +98,8 @@ func TestTheAccessLogHasNoSearchTextAndNoCitizensData(t *testing.T) {
 	got = slices.DeleteFunc(got, func(line string) bool { return strings.Contains(line, "create") })
 	want := []string{
 		"sign-in-failed lan sign-in", "sign-in-failed sign-in", "sign-in lan sign-in", "open lan record restricted",
-		"search lan find", "listed lan find restricted", "search lan search", "listed lan search restricted",
+		"search lan find-by-body", "listed lan find-by-body restricted",
+		"search lan search", "listed lan search restricted",
 		"export lan export-list", "listed lan export-list restricted",
 	}
 	if !slices.Equal(got, want) {

@@ -64,11 +64,8 @@ func TestExtendedPetitionThatBecomesUrgentIsJudgedByTheShortTerm(t *testing.T) {
 func TestLaterDateFromThePortalListIsAnExtension(t *testing.T) {
 	o := staffed(t)
 	b := o.signIn("chairman")
-	r := b.dossier("2026-10-30T10:00:00Z")
-	b.ask("POST", "/api/v0/portal/take", map[string]any{"records": []any{map[string]any{
-		"collection": "dossiers", "id": r.ID, "version": b.ask("GET", r.path(), nil).json["version"],
-		"values": fieldValues{"NgayHenTra": "2026-12-04T10:00:00Z"},
-	}}}).is(200)
+	r := b.dossier("2026-10-30T10:00:00Z", fieldValues{"MaTrenCong": "H01.23-261020-0001"})
+	b.takeDueDate("H01.23-261020-0001", "04/12/2026 17:00")
 	b.fresh(r).has(t, fieldValues{"HenTraLanDau": "2026-10-30T10:00:00Z", "NgayHenTra": "2026-12-04T10:00:00Z"})
 	o.counts("2026-10", "dossiers.overdue=1 dossiers.extended=0")
 }

@@ -15,15 +15,21 @@ func TestUnfinishedForms(t *testing.T) {
 	b := o.signIn("lan")
 	typed := func(b *tab, key string) any {
 		t.Helper()
-		form, _ := b.ask("GET", "/api/v0/drafts/"+key, nil).is(200).json["form"].(map[string]any)
-		return form["ChuHoSo"]
+		for _, draft := range items(b.ask("GET", "/api/v0/drafts", nil).is(200), "drafts") {
+			if draft["key"] == key {
+				return draft["form"].(map[string]any)["ChuHoSo"]
+			}
+		}
+		return nil
 	}
-	keep := func(key, name string) {
+	keep := func(key, name string) *answer {
 		t.Helper()
-		b.ask("PUT", "/api/v0/drafts/"+key, map[string]any{"form": map[string]any{"ChuHoSo": name}}).is(204)
+		return b.ask("POST", "/api/v0/drafts", fieldValues{
+			"key": key, "revision": 1, "title": "", "address": "", "form": fieldValues{"ChuHoSo": name},
+		})
 	}
-	keep("new", "Hoàng Thị")
-	keep("new", "Hoàng Thị Hồng")
+	keep("new", "Hoàng Thị").is(204)
+	keep("new", "Hoàng Thị Hồng").is(204)
 	b.ask("DELETE", "/api/v0/session", nil).is(204)
 	b = o.signIn("lan")
 	if got := typed(b, "new"); got != "Hoàng Thị Hồng" {
@@ -32,21 +38,21 @@ func TestUnfinishedForms(t *testing.T) {
 	if got := typed(o.signIn("hung"), "new"); got != nil {
 		t.Errorf("another officer sees %v", got)
 	}
-	b.ask("PUT", "/api/v0/drafts/new", map[string]any{"form": map[string]any{"ChuHoSo": strings.Repeat("x", 64<<10)}}).is(413).problem(node.TooLarge)
-	for i := range 50 {
+	keep("new", strings.Repeat("x", 64<<10)).is(413).problem(node.TooLarge)
+	for i := range 50 { // The route stops at 40, but an earlier release has stored more.
 		o.pass(time.Minute)
-		keep(fmt.Sprint(i), "x")
+		o.must(o.engine.PutDraft("lan", fmt.Sprint(i), []byte(`{"ChuHoSo": "x"}`)))
 	}
 	if oldest, next := typed(b, "new"), typed(b, "0"); oldest != nil || next != "x" {
 		t.Errorf("of 51 forms the oldest is %v and the next %v", oldest, next)
 	}
-	b.ask("DELETE", "/api/v0/drafts/0", nil).is(204)
+	b.ask("POST", "/api/v0/drafts/drop", fieldValues{"key": "0", "revision": 0}).is(204)
 	if got := typed(b, "0"); got != nil {
 		t.Errorf("what was given up is still %v", got)
 	}
 	o.pass(31 * 24 * time.Hour)
 	b = o.signIn("lan")
-	keep("new", "x")
+	keep("new", "x").is(204)
 	if got := typed(b, "19"); got != nil {
 		t.Errorf("after a month there is still %v", got)
 	}

@@ -14,8 +14,10 @@ import (
 	"github.com/vungxa/vungxa/node/internal/machine/officers"
 	"github.com/vungxa/vungxa/node/internal/machine/protection"
 	"github.com/vungxa/vungxa/node/internal/machine/tokens"
+	"github.com/vungxa/vungxa/node/internal/machine/usbdrive"
 	"github.com/vungxa/vungxa/node/internal/office/batch"
 	"github.com/vungxa/vungxa/node/internal/office/directives"
+	"github.com/vungxa/vungxa/node/internal/office/drafts"
 	"github.com/vungxa/vungxa/node/internal/office/exports"
 	"github.com/vungxa/vungxa/node/internal/office/imports"
 	"github.com/vungxa/vungxa/node/internal/office/inbox"
@@ -45,6 +47,13 @@ type options struct {
 	Firewall   firewallports.Firewall
 	Cut        func(device string, cut bool) error
 	FirstStart *setup.FirstStart
+}
+
+// wholeEngine is what the API, the inbox and the reports need of an engine that a test has wrapped.
+type wholeEngine interface {
+	Engine
+	inbox.Engine
+	reports.Engine
 }
 
 // features returns the routes of the real features that these tests reach through the API, wired as the daemon wires
@@ -81,6 +90,8 @@ func (o *office) featureList(opts options, ws *workspace.Workspace) part.List {
 		built(machines),
 		built(opts.FirstStart),
 		built(registers.Handlers{Workspace: ws}),
+		built(&drafts.Service{Env: part.Env{Unfiltered: e, Pack: opts.Pack}}),
+		built((*usbdrive.Service)(nil)), // Only its refusals are tested.
 		built(batch.Handlers{Workspace: ws}),
 		built(overview.KPIHandlers{Workspace: ws, Unfiltered: e, Coverage: machines.Coverage}),
 		built(reception.Handlers{
@@ -109,12 +120,12 @@ func (o *office) featureList(opts options, ws *workspace.Workspace) part.List {
 		}),
 		part.Served(route.Office, func() inbox.Handlers {
 			return inbox.Handlers{
-				Workspace: ws, Unfiltered: opts.Engine.(inbox.Engine), Findings: opts.Findings,
+				Workspace: ws, Unfiltered: opts.Engine.(wholeEngine), Findings: opts.Findings,
 				Stuck: func() []inbox.Stuck { return o.here.Info().Stuck },
 			}
 		}),
 		part.Served(route.Office, func() reports.Handlers {
-			return reports.Handlers{Workspace: ws, Unfiltered: opts.Engine.(reports.Engine)}
+			return reports.Handlers{Workspace: ws, Unfiltered: opts.Engine.(wholeEngine)}
 		}),
 	}
 }

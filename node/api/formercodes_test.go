@@ -1,7 +1,6 @@
 package api
 
 import (
-	"net/url"
 	"testing"
 
 	"github.com/vungxa/vungxa/node/internal/office/reception"
@@ -13,7 +12,7 @@ func TestAskingForAProcedureFindsDossiersUnderItsFormerCode(t *testing.T) {
 		b.saved("dossiers", map[string]any{"MaTTHC": code, "ChuHoSo": "Người Mẫu"})
 	}
 	var bar struct{ Readings []reception.Reading }
-	b.ask("GET", "/api/v0/find?q="+url.QueryEscape("hồ sơ trợ cấp xã hội chưa xong"), nil).is(200).read(&bar)
+	b.ask("POST", "/api/v0/find", fieldValues{"q": "hồ sơ trợ cấp xã hội chưa xong"}).is(200).read(&bar)
 	if len(bar.Readings) == 0 || bar.Readings[0].Equal["MaTTHC"] != "1.116909" || *bar.Readings[0].Total != 2 {
 		t.Errorf("the question is read as %+v; want both dossiers of the allowance", bar.Readings)
 	}

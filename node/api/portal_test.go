@@ -46,7 +46,7 @@ func TestAListFromTheOfficialSystem(t *testing.T) {
 	}
 	coded := dossier("Lò Thị Mai", map[string]any{"MaTrenCong": "H01.23-261123-0001", "SoDienThoai": "0912000118"})
 	byNumber := dossier("Vàng A Pao", map[string]any{"MaDoiTuong": "004094000118"})
-	byName := dossier("Giàng Thị Dợ", nil)
+	dossier("Giàng Thị Dợ", nil)
 	dossier("Tẩn Thị Thử", map[string]any{"MaDoiTuong": "004094000119"})
 	dossier("Phàn Văn Thử", nil)
 	dossier("Nông Văn Thử", nil) // two of one name, on one day
@@ -64,7 +64,11 @@ STT;Mã hồ sơ;Tên thủ tục;Người nộp;CCCD;Điện thoại;Ngày ti�
 8;H01.23-261123-0010;Đăng ký khai sinh;Tẩn Thị Thử;;;23/11/2026;Đã tiếp nhận;
 9;H01.23-261123-0011;Đăng ký khai sinh;Phàn Văn Thử;;;;Đã tiếp nhận;
 `
-	compare := func() *answer { return b.ask("POST", "/api/v0/portal/list", strings.NewReader(file)).is(200) }
+	compare := func() *answer {
+		a := b.ask("POST", "/api/v0/portal/import", fieldValues{"content": []byte(file)}).is(200)
+		a.json = a.json["list"].(map[string]any)
+		return a
+	}
 	told := compare()
 	var got []string
 	lines := items(told, "lines")
@@ -100,15 +104,13 @@ STT;Mã hồ sơ;Tên thủ tục;Người nộp;CCCD;Điện thoại;Ngày ti�
 	if v := b.ask("GET", "/api/v0/collections/dossiers/records/"+byNumber["id"].(string), nil).is(200).json; v["version"] != byNumber["version"] {
 		t.Error("comparing has written")
 	}
-	take := func(r map[string]any, values map[string]any) map[string]any {
-		return map[string]any{"collection": "dossiers", "id": r["id"], "version": r["version"], "values": values}
+	take := func(row int, r map[string]any, fields ...string) fieldValues {
+		return fieldValues{"row": row, "id": r["id"], "version": r["version"], "fields": fields}
 	}
-	saved := b.ask("POST", "/api/v0/portal/take", map[string]any{"records": []any{
-		take(coded, map[string]any{"TrangThaiHoSo": "10", "NgayTra": "2026-11-23T01:00:00Z"}),
-		take(byNumber, map[string]any{"MaTrenCong": "H01.23-261123-0002"}),
-		take(byName, map[string]any{"MaTrenCong": "H01.23-261123-0002"}),
+	saved := b.ask("POST", "/api/v0/portal/import", fieldValues{"content": []byte(file), "apply": true, "choices": []any{
+		take(3, coded, "TrangThaiHoSo", "NgayTra"), take(4, byNumber, "MaTrenCong"),
 	}}).is(200).json
-	if saved["saved"] != 2.0 || len(saved["refused"].([]any)) != 1 {
+	if saved["updated"] != 2.0 {
 		t.Errorf("taken over: %v", saved)
 	}
 	values := b.ask("GET", "/api/v0/collections/dossiers/records/"+coded["id"].(string), nil).is(200).json["values"].(map[string]any)
@@ -121,4 +123,16 @@ STT;Mã hồ sơ;Tên thủ tục;Người nộp;CCCD;Điện thoại;Ngày ti�
 			t.Errorf("the office's own word means %q", w["status"])
 		}
 	}
+}
+
+// takeDueDate imports a list from the portal that gives a dossier another due date.
+func (b *tab) takeDueDate(code, due string) {
+	b.o.t.Helper()
+	request := fieldValues{"content": []byte("Mã hồ sơ;Hẹn trả;Tình trạng\n" + code + ";" + due + ";Đang xử lý\n")}
+	line := b.ask("POST", "/api/v0/portal/import", request).is(200).json["list"].(map[string]any)["lines"].([]any)[0]
+	match := line.(map[string]any)
+	request["apply"], request["choices"] = true, []fieldValues{{
+		"row": match["row"], "id": match["id"], "version": match["version"], "fields": []string{"NgayHenTra"},
+	}}
+	b.ask("POST", "/api/v0/portal/import", request).is(200)
 }

@@ -1,7 +1,6 @@
 package api
 
 import (
-	"net/url"
 	"testing"
 	"time"
 
@@ -28,7 +27,7 @@ func each(t *testing.T, a *answer, key string) (values []string) {
 
 func TestProcedures(t *testing.T) {
 	b := newOffice(t).signIn("lan")
-	if got := each(t, b.ask("GET", "/api/v0/procedures?q="+url.QueryEscape("khai sinh"), nil).is(200), "code"); len(got) == 0 || got[0] != "1.001193" {
+	if got := each(t, b.ask("POST", "/api/v0/procedures/search", fieldValues{"q": "khai sinh"}).is(200), "code"); len(got) == 0 || got[0] != "1.001193" {
 		t.Errorf("khai sinh finds %v", got)
 	}
 	birth := b.ask("GET", "/api/v0/procedures/1.001193", nil).is(200).json
@@ -37,7 +36,7 @@ func TestProcedures(t *testing.T) {
 	}
 	b.ask("GET", "/api/v0/procedures/0.0", nil).is(404).problem(node.NotFound)
 	b.saved("own_procedures", map[string]any{"Ma": "X1", "Ten": "Cấp giấy phép họp chợ", "DonVi": "working_days", "ThoiHan": 2, "GiayTo": []string{"Đơn"}})
-	if got := each(t, b.ask("GET", "/api/v0/procedures?q=hop+cho", nil).is(200), "code"); len(got) == 0 || got[0] != "X1" {
+	if got := each(t, b.ask("POST", "/api/v0/procedures/search", fieldValues{"q": "hop cho"}).is(200), "code"); len(got) == 0 || got[0] != "X1" {
 		t.Errorf("the office's own isn't found: %v", got)
 	}
 }
@@ -87,12 +86,12 @@ func TestWhoWasHereBefore(t *testing.T) {
 	o.pass(time.Second)
 	b.saved("petitions", map[string]any{"NoiDung": "Đường hỏng", "NguoiGui": "Hoàng Thị Hồng", "SoDienThoai": "0912000771"})
 	for words, want := range map[string]int{"hoang thi hong": 2, "Hồng 1996": 1, "0912000771": 1, "0912 000 771": 1, "004196000123": 1, "nà mẫu": 1, "khai sinh": 0, "": 0} {
-		if got := each(t, b.ask("GET", "/api/v0/people?q="+url.QueryEscape(words), nil).is(200), "name"); len(got) != want {
+		if got := each(t, b.ask("POST", "/api/v0/people/search", fieldValues{"q": words}).is(200), "name"); len(got) != want {
 			t.Errorf("%q finds %v; want %d", words, got, want)
 		}
 	}
 	var found []map[string]any
-	b.ask("GET", "/api/v0/people?q=004196000123", nil).is(200).read(&found)
+	b.ask("POST", "/api/v0/people/search", fieldValues{"q": "004196000123"}).is(200).read(&found)
 	if p := found[0]; p["born"] != "1996" || p["address"] != "Thôn Nà Mẫu" || p["times"] != 2.0 || p["last"].(map[string]any)["title"] != "Kết hôn" {
 		t.Errorf("found %v", p)
 	}

@@ -253,13 +253,15 @@ func TestAComplaintAboutAnOfficerIsSeenByFew(t *testing.T) {
 		"POST /api/v0/collections/petitions/search":  fieldValues{},
 		"POST /api/v0/collections/tasks/search":      fieldValues{"text": "bimat", "open": true},
 		"POST /api/v0/collections/petitions/similar": fieldValues{"values": fieldValues{"NguoiGui": "Lò Văn BIMAT"}},
+		"POST /api/v0/find":                          fieldValues{"q": "bimat"},
+		"POST /api/v0/people/search":                 fieldValues{"q": "bimat"},
 		"PATCH " + p.path():                          fieldValues{"version": p.Version, "values": fieldValues{}},
 	}
 	for _, path := range []string{
 		p.path() + "/files/" + attached.Files[0].Hash,
 		p.path(), p.path() + "/history", p.path() + "/links", p.path() + "/person", task.path(), gone.path(), gone.path() + "/history",
 		"/api/v0/figures/petitions.received/rows?period=2026-11", "/api/v0/overview/overdue",
-		"/api/v0/collections/letters/deleted", "/api/v0/find?q=bimat", "/api/v0/people?q=bimat", "/api/v0/today", "/api/v0/inbox", "/api/v0/reminders?everyone=true",
+		"/api/v0/collections/letters/deleted", "/api/v0/today", "/api/v0/inbox", "/api/v0/reminders?everyone=true",
 	} {
 		routes["GET "+path] = nil
 	}

@@ -15,7 +15,7 @@ import (
 
 // withRequests is an office's engine with the requests and templates that another machine got from the province.
 type withRequests struct {
-	*engine.Engine
+	wholeEngine
 	box *testkit.Node
 }
 
@@ -27,7 +27,7 @@ func (e withRequests) Get(ctx context.Context, collection string, id crdt.Record
 	if collection == "report_forms" {
 		return e.box.Get(ctx, collection, id)
 	}
-	return e.Engine.Get(ctx, collection, id)
+	return e.wholeEngine.Get(ctx, collection, id)
 }
 
 func TestASpecialistCannotReadOtherFieldsDossiersInAReportsList(t *testing.T) {

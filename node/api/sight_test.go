@@ -39,12 +39,13 @@ func TestNoRouteShowsTheAccusedATaskOfAPetitionRestrictedElsewhere(t *testing.T)
 		b := o.signIn(who)
 		answers := map[string]string{
 			"export": b.exported("tasks", "csv", fieldValues{}),
+			"find":   string(b.ask("POST", "/api/v0/find", fieldValues{"q": "bimat"}).raw),
 			"search": string(b.ask("POST", "/api/v0/collections/tasks/search", fieldValues{"text": "bimat"}).raw),
 		}
 		for _, path := range []string{
 			task.path(), task.path() + "/history", task.path() + "/links",
 			task.path() + "/files/" + attached.Files[0].Hash,
-			subtask.path(), gone.path() + "/history", "/api/v0/collections/tasks/deleted", "/api/v0/find?q=bimat",
+			subtask.path(), gone.path() + "/history", "/api/v0/collections/tasks/deleted",
 			"/api/v0/today", "/api/v0/inbox", "/api/v0/reminders?everyone=true", "/api/v0/overview/overdue",
 			"/api/v0/figures/tasks.received/rows?period=2026-11",
 		} {

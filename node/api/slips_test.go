@@ -2,7 +2,6 @@ package api
 
 import (
 	"crypto/rand"
-	"net/url"
 	"strings"
 	"testing"
 	"time"
@@ -70,7 +69,7 @@ func TestSlipCodeFindsOnlyItsOwnOfTwoDossiersWithOneNumber(t *testing.T) {
 	}))
 	for words, wantTwin := range map[string]bool{number: true, code.String(): false, code.Link("https://x.vn"): false} {
 		for route, a := range map[string]*answer{
-			"find":   b.ask("GET", "/api/v0/find?q="+url.QueryEscape(words), nil),
+			"find":   b.ask("POST", "/api/v0/find", fieldValues{"q": words}),
 			"search": b.ask("POST", "/api/v0/collections/dossiers/search", fieldValues{"text": words}),
 		} {
 			found := string(a.is(200).raw)

@@ -57,12 +57,11 @@ func TestFiguresTellDroppedDossiersFromResolvedOnes(t *testing.T) {
 func TestLaterDateFromThePortalNeedsNoApproval(t *testing.T) {
 	clerk := staffed(t).signIn("clerk")
 	r := clerk.put("dossiers", fieldValues{
-		"MaTTHC": "1.001193", "ChuHoSo": "Vàng Thị Thử",
+		"MaTTHC": "1.001193", "ChuHoSo": "Vàng Thị Thử", "MaTrenCong": "H01.23-261123-0001",
 		"NgayTiepNhan": "2026-11-23T02:00:00Z", "NgayHenTra": "2026-12-04T10:00:00Z",
 	})
 	later := fieldValues{"NgayHenTra": "2026-12-11T10:00:00Z"}
 	clerk.edit(r, later).is(422)
-	row := fieldValues{"collection": "dossiers", "id": r.ID, "version": r.Version, "values": later}
-	clerk.ask("POST", "/api/v0/portal/take", fieldValues{"records": []fieldValues{row}}).is(200)
+	clerk.takeDueDate("H01.23-261123-0001", "11/12/2026 17:00")
 	clerk.fresh(r).has(t, later)
 }

@@ -2,7 +2,6 @@ package api
 
 import (
 	"fmt"
-	"net/url"
 	"strings"
 	"testing"
 
@@ -54,7 +53,7 @@ func TestAQuestionIsReadAndCounted(t *testing.T) {
 	}
 	readings := func(words string) []reception.Reading {
 		var got struct{ Readings []reception.Reading }
-		b.ask("GET", "/api/v0/find?q="+url.QueryEscape(words), nil).is(200).read(&got)
+		b.ask("POST", "/api/v0/find", fieldValues{"q": words}).is(200).read(&got)
 		return got.Readings
 	}
 	const question = "ho so khai sinh chua xong hom nay"

@@ -2,7 +2,6 @@ package api
 
 import (
 	"fmt"
-	"net/url"
 	"strings"
 	"testing"
 	"time"
@@ -78,7 +77,7 @@ func TestFindNarrowsRecordsByAYearAndPeopleByTheirBirth(t *testing.T) {
 		"vang mi sinh 1994": "people 1",
 	} {
 		var got []string
-		for _, g := range items(b.ask("GET", "/api/v0/find?limit=1&q="+url.QueryEscape(words), nil).is(200), "groups") {
+		for _, g := range items(b.ask("POST", "/api/v0/find", fieldValues{"q": words, "limit": 1}).is(200), "groups") {
 			got = append(got, fmt.Sprint(g["kind"], " ", g["total"]))
 		}
 		if s := strings.Join(got, ", "); s != want {
@@ -106,7 +105,7 @@ func TestFind(t *testing.T) {
 		"-": "",
 	} {
 		var got []string
-		for _, g := range items(b.ask("GET", "/api/v0/find?limit=3&q="+url.QueryEscape(words), nil).is(200), "groups") {
+		for _, g := range items(b.ask("POST", "/api/v0/find", fieldValues{"q": words, "limit": 3}).is(200), "groups") {
 			got = append(got, fmt.Sprint(g["kind"], " ", g["total"]))
 		}
 		if s := strings.Join(got, ", "); s != want {

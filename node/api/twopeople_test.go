@@ -53,7 +53,7 @@ func TestNamesakesWithOtherBirthdaysStayTwoPeople(t *testing.T) {
 		b.newDossier(fieldValues{"values": values})
 	}
 	var people []reception.PersonAnswer
-	b.ask("GET", "/api/v0/people?q=hoa", nil).is(200).read(&people)
+	b.ask("POST", "/api/v0/people/search", fieldValues{"q": "hoa"}).is(200).read(&people)
 	if len(people) != 2 {
 		t.Errorf("found %d people, want 2", len(people))
 	}

@@ -214,12 +214,10 @@ func (o *twinOffice) inputs(row operationRow, today string) []string {
 		"GET directives":            {"limit=5"},
 		"GET figures/{id}":          splits,
 		"GET figures/{id}/rows":     {"limit=1", "limit=2", "skip=1", "limit=1&by=hamlet&key=" + denouncersHamlet},
-		"GET find":                  {"q=" + markerStem},
 		"GET overview/communes":     {"figures=letters.open", "figures=letters.open&by=hamlet&key=" + denouncersHamlet},
 		"GET overview/directives":   {"limit=5"},
 		"GET overview/overdue":      {"limit=1"},
 		"GET overview/sets/{id}":    splits[4:],
-		"GET people":                {"q=" + markerStem},
 		"GET reminders":             {"everyone=true"},
 		"GET today":                 {"limit=1", "whose=concerning", "heap=overdue"},
 

@@ -7,7 +7,6 @@ import (
 	"fmt"
 	"io"
 	"net/http"
-	"net/url"
 	"path/filepath"
 	"regexp"
 	"strings"
@@ -146,7 +145,7 @@ func TestACitizenLooksADossierUpAndThePublicSideShowsNothingElse(t *testing.T) {
 	}
 
 	for _, scanned := range []string{"https://tracuu.example.org" + link, strings.ToLower(code), secrets[2]} {
-		found := officer.ask("GET", "find?q="+url.QueryEscape(scanned), nil)
+		found := officer.ask("POST", "find", map[string]any{"q": scanned})
 		listed := officer.ask("POST", "collections/dossiers/search", map[string]any{"text": scanned})
 		id := dossier.String()
 		if !strings.Contains(fmt.Sprint(found), id) || !strings.Contains(fmt.Sprint(listed), id) {

@@ -8,34 +8,11 @@ import (
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/imports"
 	"github.com/vungxa/vungxa/node/internal/base/fields"
-	"github.com/vungxa/vungxa/node/internal/office/layouts"
 	"github.com/vungxa/vungxa/node/reception"
 	"github.com/vungxa/vungxa/node/schema"
 )
 
-// Compare reads a list that the official system exported, and compares it with the office's dossiers. If the file can't
-// be read, the error says why.
-func Compare(ctx context.Context, d *reception.Desk, content []byte) (*Comparison, error) {
-	p, err := read(ctx, d, content, imports.Choices{}, layouts.Known{})
-	if err != nil {
-		return nil, err
-	}
-	waiting, err := d.Work(ctx, reception.Officer{}, reception.OfficialFigure, engine.MaxCounted)
-	if err != nil {
-		return nil, err
-	}
-	open, err := p.matchCodes(ctx)
-	if err != nil {
-		return nil, err
-	}
-	mine := slices.DeleteFunc(waiting.Items, func(v *engine.View) bool { return v.Collection != p.c.ID || v.Damaged })
-	for _, row := range p.propose(open, mine) {
-		p.out.Missing = append(p.out.Missing, p.missing(row))
-	}
-	return p.out, nil
-}
-
-// comparing holds the state while Compare matches the portal's list against the office's dossiers.
+// comparing holds the state while the portal's list is matched against the office's dossiers.
 type comparing struct {
 	desk *reception.Desk
 	c    *schema.Collection

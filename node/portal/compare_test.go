@@ -43,8 +43,19 @@ func (o office) receive(more map[string]any) {
 	o.Create("dossiers", values)
 }
 
+// preview returns what an import of the list would find.
+func (o office) preview(list string) (*portal.Comparison, error) {
+	im := portal.Importer{Desk: o.desk, Store: o.Engine, Officer: "lan", Commune: "00001"}
+	im.Sees = func(map[string]any) bool { return true }
+	plan, err := im.Plan(o.t.Context(), []byte(list), nil)
+	if err != nil {
+		return nil, err
+	}
+	return plan.Comparison, nil
+}
+
 func (o office) compare(rows ...string) *portal.Comparison {
-	return testkit.Must(portal.Compare(o.t.Context(), o.desk, []byte(headings+strings.Join(rows, "\n"))))
+	return testkit.Must(o.preview(headings + strings.Join(rows, "\n")))
 }
 
 // proposed says for each line how its dossier was found, what is in doubt, and whether the first change is proposed.
@@ -86,7 +97,7 @@ func TestARowUnderANewCodeFindsTheDossierUnderTheOldOne(t *testing.T) {
 	for _, procedure := range []string{"1.200100", "1.2001"} { // Excel drops zeros.
 		list := "Mã thủ tục," + headings +
 			procedure + "," + code + ",Nông Văn Mẫu,004090000001,Ghi nhận việc sinh,23/11/2026,"
-		c := testkit.Must(portal.Compare(t.Context(), o.desk, []byte(list)))
+		c := testkit.Must(o.preview(list))
 		testkit.Equal(t, procedure, proposed(c), "[number//true]")
 	}
 }
@@ -130,7 +141,7 @@ func TestAnUnknownWordForAStatusChangesNothingUntilTheOfficeDefinesIt(t *testing
 func TestAListOfTooManyCellsIsRefused(t *testing.T) {
 	o := newOffice(t)
 	list := headings + strings.Repeat(code+",a,b,c,d,e\n", 70_000)
-	if _, err := portal.Compare(t.Context(), o.desk, []byte(list)); node.CodeOf(err) != node.TooLarge {
+	if _, err := o.preview(list); node.CodeOf(err) != node.TooLarge {
 		t.Errorf("420,000 cells: %v", err)
 	}
 }

@@ -89,16 +89,9 @@ func (w *crowd) add(p Person) {
 	w.people = append(w.people[:i+1], slices.DeleteFunc(rest, p.same)...)
 }
 
-// Records returns one person's records, newest first. They match by identity number and name, or by name and telephone
-// if no number is known. A number without a name matches all records that have it.
-func (d *Desk) Records(ctx context.Context, of Person) (views []*engine.View, err error) {
-	if views, err = d.ownRecords(ctx, of); err == nil {
-		_, views, err = d.withMerged(ctx, of, views)
-	}
-	return views, err
-}
-
-// ownRecords is Records without those of people who were merged with her.
+// ownRecords returns one person's records, newest first, without those of people who were merged with her. They match
+// by identity number and name, or by name and telephone if no number is known. A number without a name matches all
+// records that have it.
 func (d *Desk) ownRecords(ctx context.Context, of Person) (views []*engine.View, err error) {
 	found, err := d.search(ctx, slices.Compact([]string{of.Number, of.Name})...) // an older record may lack the number
 	all := d.persons(found)

@@ -242,7 +242,7 @@ func TestACitizensPageOpensFromARegister(t *testing.T) {
 	var similar struct{ Records []struct{ Values values } }
 	testkit.Check(t, office.page.ask("GET", "collections/"+atRisk+"/records/"+house.ID+"/person", nil, &person))
 	testkit.Check(t, office.page.ask("POST", "collections/"+atRisk+"/similar", values{"values": owner}, &similar))
-	testkit.Check(t, office.page.ask("GET", "find?q=giang", nil, nil))
+	testkit.Check(t, office.page.ask("POST", "find", values{"q": "giang"}, nil))
 	if len(person.Tasks) != 1 || len(similar.Records) != 1 || similar.Records[0].Values["tinh_tinh_hinh"] != "tinh_moi" {
 		t.Errorf("his page has %+v, and a second entry is warned of %+v; want his house, as new", person, similar)
 	}

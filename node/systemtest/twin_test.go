@@ -99,21 +99,18 @@ func TestTwinOfAServerWhoseDirectoryIsPutBack(t *testing.T) {
 	d.wantDayAtOffline()
 }
 
-func TestTwinOfACentreThatWarnsUntilItHasAPlaceForBackups(t *testing.T) {
+func TestTwinOfACentreHasTheOfficerThatWasAddedAfterItsCopy(t *testing.T) {
 	t.Parallel()
 	d := &workingDay{cluster: &cluster{T: t}, drive: testkit.OtherDisk(t)}
 	d.server = server(t, t.TempDir(), "centre", "centre", "new")
-	warns := func() any { return d.do("GET", "office/backup/age", nil)["decisions_at_risk"] }
 	officers := func() (all []values) {
 		d.must(d.server.page.ask("GET", "office/officers", nil, &all))
 		return all
 	}
-	testkit.Equal(t, "the warning without a place", warns(), "true")
 	d.backUp(d.server)
 	d.halt(d.server)
 	putBack := d.snapshot(d.server)
 	d.must(d.server.run())
-	testkit.Equal(t, "the warning with a place", warns(), "<nil>")
 	d.do("POST", "office/officers", values{"name": "Giàng Thị Mới", "roles": officers()[0]["roles"]})
 	d.halt(d.server)
 
@@ -338,7 +335,6 @@ var notCompared = map[string]string{
 	"notices":                              "what an officer has read is each machine's own",
 	"office/tokens":                        "backups leave tokens out, so wantLike tries the revoked one",
 	"office/backup":                        "each machine has its own backups",
-	"office/backup/age":                    "each machine has its own backups",
 	"office/backup/daily":                  "each machine has its own backups",
 	"office/keys":                          "each machine has its own keys",
 	"protection/keys":                      "each machine has its own keys",

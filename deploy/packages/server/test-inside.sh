@@ -94,7 +94,7 @@ done
 say "a caller through the proxy gets no names, and isn't taken for someone at the machine"
 
 systemctl stop vungxa
-[ "$(call nobody GET '/find?q=searched-words')" = 502 ]
+[ "$(call nobody GET '/setup/communes?q=searched-words')" = 502 ]
 [ "$(cat /var/log/nginx/*.log | grep --count searched-words)" = 0 ]
 say "nginx logs nothing of a search that fails"
 

@@ -122,12 +122,9 @@ const usualAnswers = (): Partial<FakeApi> => ({
   unreadDocuments: () => Promise.resolve({ ids: [] }),
   unreadFiles: () => Promise.resolve({ files: [], stale: false }),
   people: () => Promise.resolve([]),
-  draft: () => Promise.resolve(null),
   drafts: () => Promise.resolve([]),
   keepForm: () => Promise.resolve(undefined),
   dropForm: () => Promise.resolve(undefined),
-  keepDraft: () => Promise.resolve(undefined),
-  dropDraft: () => Promise.resolve(undefined),
   history: () => Promise.resolve({ saves: [], total: 0, next: null, older: false, damaged: 0 }),
   inboxCounts: () =>
     Promise.resolve({

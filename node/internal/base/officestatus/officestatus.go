@@ -1,5 +1,5 @@
 // Package officestatus has the view models that describe how a province's offices are doing.
-// Package watch computes them, and package api serves them and gives them their released names.
+// Package watch computes them.
 package officestatus
 
 import (

@@ -54,7 +54,7 @@ var (
 	yearEndWords    = node.Text{VI: "Khóa sổ cuối năm", EN: "Closing the year's books"}
 )
 
-// operationWords say what an event is about if it names no register.
+// operationWords say what an event is about if it names no register. Stored events may name routes that are gone.
 var operationWords = map[string]node.Text{
 	"back-up": backupWords, "add-daily-backup": backupWords,
 	"vungxa backup": backupWords, "vungxa backup-daily": backupWords,

@@ -93,8 +93,6 @@ func (p *pc) destination() BackupDestination {
 	return testkit.Must(p.status(p.t.Context(), route.Caller{}, nil)).Destinations[0]
 }
 
-func (p *pc) warning() string { return testkit.Must(p.age(p.t.Context(), route.Caller{}, nil)).Warning }
-
 func TestOneBackupADayWhichTheRecoveryKeyRestores(t *testing.T) {
 	p, drive := newPC(t), t.TempDir()
 	key := testkit.Must(age.ParseX25519Identity(testkit.Must(p.choose(drive)).RecoveryKey))
@@ -273,22 +271,15 @@ func TestABackupThatCannotBeReadBackDoesNotCount(t *testing.T) {
 		t.Errorf("the destination is shown as %+v", d)
 	}
 	p.wantBackups(drive, "[1 2]")
-	equal(t, "the warning", p.warning(), "old")
+	equal(t, "it has a recent backup", testkit.Must(p.HasRecent()), false)
 }
 
-func TestTheWarningCountsEveryMachineOfTheOffice(t *testing.T) {
+func TestOnlyTheFirstBackupByHandBringsARecoveryKey(t *testing.T) {
 	p := newPC(t)
-	equal(t, "at first", p.warning(), "none")
 	made := testkit.Must(p.cfg.BackUp(t.Context(), BackupOrder{To: filepath.Join(t.TempDir(), "by-hand")}))
 	if made.RecoveryKey == "" || testkit.Must(p.cfg.BackUp(t.Context(), BackupOrder{To: made.To})).RecoveryKey != "" {
 		t.Error("a recovery key should come with the first backup by hand, and only with that")
 	}
-	p.now = p.now.Add(3 * day)
-	equal(t, "after a weekend", p.warning(), "")
-	p.now = p.now.Add(day)
-	equal(t, "after four days", p.warning(), "old")
-	p.others = p.now.Add(-day)
-	equal(t, "with a colleague's backup", p.warning(), "")
 }
 
 func TestTheChecklistIsDoneOnlyWhileBackupsAreRecent(t *testing.T) {
@@ -362,7 +353,7 @@ func TestBackupsGoOnUnderAWrongClockAndNoneIsRemovedForIt(t *testing.T) {
 	check(t, m.Set(m.System()))
 	wantAfter(0, "[1 2 3 4]")
 	check(t, m.Set(p.now.Add(2*day)))
-	testkit.Equal(t, "next year's backup passes for a recent one", p.warning() == "", false)
+	testkit.Equal(t, "next year's backup passes for a recent one", testkit.Must(p.HasRecent()), false)
 	wantAfter(0, "[1 2 3 4 5]")
 	wantAfter(clock.SettlingTime, "[4 5]")
 }

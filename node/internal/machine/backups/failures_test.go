@@ -86,7 +86,9 @@ func TestTheBackupAfterAnInterruptedFirstOneShowsAKeyThatOpensIt(t *testing.T) {
 	cancel()
 	made, err := p.cfg.BackUp(cancelled, BackupOrder{To: folder})
 	wantCause(t, err, "context canceled")
-	equal(t, "the key and the warning", []string{made.RecoveryKey, p.warning()}, []string{"", "none"})
+	if _, noted := p.cfg.LastTime(); noted || made.RecoveryKey != "" {
+		t.Errorf("the failed backup is noted: %t, and has the key %q", noted, made.RecoveryKey)
+	}
 
 	made = testkit.Must(p.cfg.BackUp(t.Context(), BackupOrder{To: folder}))
 	equal(t, "the backup is shown as recoverable", made.Recovery, true)

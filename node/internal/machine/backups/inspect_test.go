@@ -49,11 +49,10 @@ func TestDeletedBackupsDoNotCountWhileNoneCanBeMade(t *testing.T) {
 	check(t, os.RemoveAll(p.folder(older)))
 	p.after(time.Minute)
 	p.Scheduler = NewScheduler(p.cfg)
-	equal(t, "after a restart", []any{p.warning(), p.destination().GoodMS, testkit.Must(p.HasRecent())},
-		"[none 0 false]")
+	equal(t, "after a restart", []any{p.destination().GoodMS, testkit.Must(p.HasRecent())}, "[0 false]")
 	p.after(time.Minute)
 	p.wantBackups(older, "[1]")
-	equal(t, "the warning", p.warning(), "")
+	equal(t, "it has a recent backup", testkit.Must(p.HasRecent()), true)
 }
 
 func TestAFullDriveIsNamedWhileItIsConnectedAndLosesNothing(t *testing.T) {

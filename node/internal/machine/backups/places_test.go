@@ -1,14 +1,12 @@
 package backups
 
 import (
-	"context"
 	"os"
 	"path/filepath"
 	"slices"
 	"testing"
 
 	"github.com/vungxa/vungxa/node"
-	"github.com/vungxa/vungxa/node/care"
 	"github.com/vungxa/vungxa/node/internal/machine/usbdrive"
 	"github.com/vungxa/vungxa/node/internal/testkit"
 )
@@ -51,16 +49,4 @@ func TestOnlyAMachineWithABackupWaitsAfterItsStart(t *testing.T) {
 	equal(t, "the wait without a backup", p.Part().Loops[0].Delay, "0s")
 	p.after(0)
 	equal(t, "the wait with one", p.Part().Loops[0].Delay, "2m0s")
-}
-
-func TestNoWarningWhileTheFirstBackupIsWritten(t *testing.T) {
-	p, during := newPC(t), "not asked"
-	testkit.Must(p.choose(t.TempDir()))
-	p.make = func(context.Context, care.BackupOrder) (care.BackupReport, error) {
-		during = p.warning()
-		return care.BackupReport{}, os.ErrPermission
-	}
-	p.after(0)
-	equal(t, "the warning meanwhile", during, "")
-	equal(t, "the warning after it has failed", p.warning(), "none")
 }

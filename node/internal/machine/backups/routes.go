@@ -3,14 +3,12 @@ package backups
 import (
 	"context"
 	"fmt"
-	"time"
 
 	"github.com/vungxa/vungxa/internal/agekey"
 	"github.com/vungxa/vungxa/internal/drivefs"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/internal/base/access"
 	"github.com/vungxa/vungxa/node/internal/base/jsontype"
-	"github.com/vungxa/vungxa/node/internal/base/officestatus"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
 	"github.com/vungxa/vungxa/node/schema"
 )
@@ -19,8 +17,6 @@ import (
 func (s *Scheduler) Routes() []route.Route {
 	const daily = "/office/backup/daily"
 	return route.Group(route.TagMachine, route.Everywhere,
-		route.New(route.Get("/office/backup/age", route.Anyone, "backup-age",
-			"Whether any machine of this office, or any server of this province, has a recent backup."), s.age),
 		route.New(route.Get(daily, schema.Manage, "daily-backups", "Where this machine makes daily backups."), s.status),
 		route.New(route.Post(daily, schema.Manage, "add-daily-backup",
 			"Make daily backups on a USB drive or another disk. The first one begins at once.").
@@ -30,39 +26,6 @@ func (s *Scheduler) Routes() []route.Route {
 		route.New(route.Post(daily+"/run", schema.Manage, "run-daily-backups",
 			"Begin a backup on every connected destination."), s.runNow),
 	)
-}
-
-// BackupAge says how recent the newest backup is.
-type BackupAge struct {
-	Warning string `json:"warning" enum:",none,old" doc:"Empty: it is recent."`
-	LastMS  int64  `json:"last_ms,omitempty"`
-	// DecisionsAtRisk is only ever set on a server.
-	DecisionsAtRisk bool `json:"decisions_at_risk,omitempty" doc:"What is decided now is copied to no place for backups."`
-}
-
-func (s *Scheduler) age(context.Context, route.Caller, *struct{}) (answer BackupAge, err error) {
-	s.mu.Lock()
-	writing := s.running != ""
-	s.mu.Unlock()
-	colleagues := s.cfg.Colleagues()
-	newest := colleagues
-	if own, ok := s.cfg.LastTime(); ok && own.After(newest) && !s.isMisdated(own) {
-		newest = own
-	}
-	isOld := func(made time.Time) bool { return s.cfg.Node.Now().Sub(made) >= officestatus.BackupOldAfter }
-	if newest.IsZero() {
-		if !writing { // Otherwise there is nothing to ask of anyone.
-			answer.Warning = officestatus.BackupNone
-		}
-	} else if answer.LastMS = newest.UnixMilli(); isOld(newest) {
-		answer.Warning = officestatus.BackupOld
-	}
-	if s.cfg.Journal == nil || !isOld(colleagues) {
-		return answer, nil
-	}
-	plan, err := s.load()
-	answer.DecisionsAtRisk = len(plan.Destinations) == 0 || !s.cfg.Journal().BehindSince.IsZero()
-	return answer, err
 }
 
 // DailyBackups is the state of a machine's daily backups.

@@ -61,8 +61,9 @@ func (o office) as(me auth.Officer) Runner {
 		History: o.History,
 	}
 	return Runner{
-		Saver: saving.Saver{SaveUnfiltered: o.Save, Author: me.Name, Office: rules}, Log: slog.New(slog.DiscardHandler),
-		Name: func(c *schema.Collection, _ *engine.View) string { return c.Label.EN },
+		Saver: saving.Saver{SaveUnfiltered: o.Save, Unfiltered: o.Engine, Author: me.Name, Office: rules},
+		Log:   slog.New(slog.DiscardHandler),
+		Name:  func(c *schema.Collection, _ *engine.View) string { return c.Label.EN },
 	}
 }
 

@@ -94,7 +94,7 @@ type DraftRequest struct {
 	Replaces *DraftRevision `json:"replaces,omitempty" doc:"The draft that this one continues. It goes if unchanged."`
 }
 
-// stored tells a draft of this package from a bare form, which PUT /drafts/{key} and earlier releases have stored.
+// stored tells a draft of this package from a bare form, which earlier releases have stored.
 type stored struct {
 	Content *DraftContent `json:"vungxa_draft"`
 }

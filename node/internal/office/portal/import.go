@@ -4,7 +4,6 @@ import (
 	"context"
 	"slices"
 
-	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/imports"
 	"github.com/vungxa/vungxa/node/internal/base/communes"
@@ -109,9 +108,6 @@ type portalSource struct {
 	Answered bool `json:"answered,omitempty" doc:"An officer has said whose it is."`
 }
 
-var errCannotImport = node.Errorf(node.Unavailable,
-	"Máy này không nhập được danh sách của Cổng.", "this node can't import the portal's list")
-
 func (h Handlers) importList(ctx context.Context, caller route.Caller, in *portalListInput) (portalImport, error) {
 	h.importing.Lock()
 	defer h.importing.Unlock()
@@ -145,13 +141,7 @@ func (h Handlers) importer(ctx context.Context, caller route.Caller) portal.Impo
 	im.Machine, im.Commune = h.Machine, h.Commune
 	im.Sees = func(values map[string]any) bool { return h.Records.Sees(ctx, submit.Collection, values) }
 	im.Save = func(ctx context.Context, v *engine.View, values map[string]any) error {
-		c, _ := h.Pack().Collection(v.Collection)
-		taken := takenRecord{c.ID, v.ID.String(), v.Version, map[string]any{}}
-		for name, value := range values {
-			f, _ := c.Field(name)
-			taken.Values[name] = f.Present(value)
-		}
-		return firstField(h.takeRow(ctx, taken))
+		return firstField(h.takeRow(ctx, v, values))
 	}
 	return im
 }

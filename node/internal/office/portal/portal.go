@@ -1,5 +1,5 @@
-// Package portal serves the routes that bring the national portal's list into an office's dossiers. The page uses
-// /portal/import, and the other two remain for earlier callers. The public package portal has the rules.
+// Package portal serves the routes that bring the national portal's list into an office's dossiers. The public
+// package portal has the rules.
 package portal
 
 import (
@@ -14,7 +14,6 @@ import (
 	"github.com/vungxa/vungxa/node/internal/feature/route"
 	"github.com/vungxa/vungxa/node/internal/office/workspace"
 	"github.com/vungxa/vungxa/node/portal"
-	"github.com/vungxa/vungxa/node/schema"
 )
 
 // Handlers has what the routes of the portal's list need.
@@ -30,26 +29,12 @@ type Handlers struct {
 
 // Routes returns the routes of the portal's list.
 func (h Handlers) Routes() []route.Route {
-	op := route.Post("/portal/list", schema.Write, "compare-list",
-		"What a list that the official system exported says beside the dossiers here. Nothing is changed.")
-	op.Slow = true
-	op.MaxFileBytes = imports.MaxPlain
-	op.Upload = true
 	h.importing = new(sync.Mutex)
-	return append(h.importRoutes(), route.Group(route.TagReception, route.Everywhere,
-		route.New(op, h.compareList),
-		route.New(route.Post("/portal/take", schema.Write, "take-from-list",
-			"Save what an officer chose of a list. Each dossier is saved or refused by itself; a date that isn't given is none."),
-			h.takeFromList),
-	)...)
+	return h.importRoutes()
 }
 
 // mostLines is the maximum number of dossiers in a response. Once those are handled, the list is compared again.
 const mostLines = 300
-
-type compareListInput struct {
-	RawBody []byte `contentType:"application/octet-stream"`
-}
 
 type comparisonAnswer struct {
 	Rows    int                       `json:"rows"`
@@ -105,14 +90,6 @@ type listFault struct {
 	AwaitsWord bool `json:"awaits_word,omitempty" doc:"The row only waits for the meaning of its status."`
 }
 
-func (h Handlers) compareList(ctx context.Context, _ route.Caller, in *compareListInput) (comparisonAnswer, error) {
-	found, err := portal.Compare(ctx, h.Desk(), in.RawBody)
-	if err != nil {
-		return comparisonAnswer{}, err
-	}
-	return h.answerOf(found), nil
-}
-
 func (h Handlers) answerOf(found *portal.Comparison) comparisonAnswer {
 	out := comparisonAnswer{Rows: found.Rows, Same: found.Same, Total: len(found.Lines), Absent: len(found.Missing)}
 	for _, l := range found.Lines[:min(mostLines, len(found.Lines))] {
@@ -156,69 +133,26 @@ func (h Handlers) listLineOf(l portal.Line) listLine {
 	return out
 }
 
-type takeInput struct {
-	Body struct {
-		Records []takenRecord `json:"records" maxItems:"100" nullable:"false"`
-	}
-}
-
-type takenRecord struct {
-	Collection string         `json:"collection" maxLength:"48"`
-	ID         string         `json:"id" maxLength:"64"`
-	Version    string         `json:"version" minLength:"1"`
-	Values     map[string]any `json:"values"`
-}
-
-type takenAnswer struct {
-	Saved   int                         `json:"saved"`
-	Refused jsontype.List[takenRefusal] `json:"refused"`
-	Stopped *jsontype.Label             `json:"stopped,omitempty" doc:"Why the rest wasn't tried, after some were saved. Without it, all were."`
-}
-
-type takenRefusal struct {
-	ID     string         `json:"id"`
-	Reason jsontype.Label `json:"reason"`
-}
-
-func (h Handlers) takeFromList(ctx context.Context, _ route.Caller, in *takeInput) (takenAnswer, error) {
-	out := takenAnswer{}
-	for _, r := range in.Body.Records {
-		err := h.takeRow(ctx, r)
-		if err != nil && node.CodeOf(err) != node.Invalid && node.CodeOf(err) != node.NotFound {
-			if out.Saved == 0 {
-				return takenAnswer{}, err
-			}
-			out.Stopped = h.Explain("take-from-list", err)
-			return out, nil
-		}
-		if err != nil {
-			out.Refused = append(out.Refused, takenRefusal{r.ID, *workspace.ReasonOf(firstField(err))})
-			continue
-		}
-		out.Saved++
-	}
-	return out, nil
-}
-
 // takeRow saves the values that an officer has accepted from a row of the portal's list.
-func (h Handlers) takeRow(ctx context.Context, r takenRecord) error {
-	c, err := route.Collection(h.Pack(), r.Collection)
+func (h Handlers) takeRow(ctx context.Context, v *engine.View, values map[string]any) error {
+	c, err := route.Collection(h.Pack(), v.Collection)
 	if err != nil {
 		return err
 	}
-	id, err := route.RecordID(r.ID)
+	taken := map[string]any{}
+	for name, value := range values {
+		f, _ := c.Field(name)
+		taken[name] = f.Present(value)
+	}
+	before, err := h.Records.Get(ctx, c.ID, v.ID)
 	if err != nil {
 		return err
 	}
-	before, err := h.Records.Get(ctx, c.ID, id)
-	if err != nil {
-		return err
-	}
-	given := portal.ValuesToSave(c, before.Values, r.Values)
+	given := portal.ValuesToSave(c, before.Values, taken)
 	by := h.Saver(ctx)
 	by.Office.Relays, by.Office.Listed = true, true // The portal's list says it, so it needs no leader's approval.
 	by.Office.KeepSignature = true
-	return h.SaveForm(ctx, by, c.ID, engine.Change{Record: &id, Seen: r.Version}, given)
+	return h.SaveForm(ctx, by, c.ID, engine.Change{Record: &v.ID, Seen: v.Version}, given)
 }
 
 // firstField returns an error's first field error, which is more specific than its overall message.

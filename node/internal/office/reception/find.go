@@ -15,8 +15,6 @@ import (
 
 func (h Handlers) findRoutes() []route.Route {
 	return route.Group(route.TagRecords, route.Everywhere,
-		route.New(route.Get("/find", schema.Read, "find",
-			"People, records and procedures by any words or digits, the likeliest group first."), h.find),
 		route.New(route.Post("/questions", schema.Figures, "read-question",
 			"The figure, list or page that answers a leader's question. It saves nothing."), h.question),
 		route.New(route.Get("/collections/{c}/records/{id}/person", schema.Read, "person-of",
@@ -56,7 +54,7 @@ type findItem struct {
 }
 
 func (h Handlers) find(ctx context.Context, _ route.Caller, in *wordsInput) (FindAnswer, error) {
-	found, err := h.Desk().Find(ctx, in.Q, in.limit())
+	found, err := h.Desk().Find(ctx, in.Body.Q, in.limit())
 	if err != nil {
 		return FindAnswer{}, err
 	}
@@ -79,7 +77,7 @@ func (h Handlers) find(ctx context.Context, _ route.Caller, in *wordsInput) (Fin
 		group := findGroup{Kind: groupRecords, Collection: r.Collection.ID, Total: r.Total}
 		for _, v := range r.Views {
 			item := h.foundRecord(r.Collection, v)
-			if item.Passage, err = h.PassageOf(r.Collection, v, in.Q); err != nil {
+			if item.Passage, err = h.PassageOf(r.Collection, v, in.Body.Q); err != nil {
 				return FindAnswer{}, err
 			}
 			group.Items = append(group.Items, item)
@@ -87,13 +85,13 @@ func (h Handlers) find(ctx context.Context, _ route.Caller, in *wordsInput) (Fin
 		groups = append(groups, group)
 	}
 	guessed := len(asked.Items) > 0 && asked.Items[0].Suggested != nil
-	if at := len(groups); guessed || strings.ContainsAny(in.Q, "0123456789") { // a number means a person or a record, and a guess yields to a match
+	if at := len(groups); guessed || strings.ContainsAny(in.Body.Q, "0123456789") { // a number means a person or a record, and a guess yields to a match
 		groups = slices.Insert(groups, at, asked)
 	} else {
 		groups = slices.Insert(groups, 1, asked)
 	}
 	groups = slices.DeleteFunc(groups, func(g findGroup) bool { return len(g.Items) == 0 })
-	readings, err := h.readings(ctx, leaderQuestion{Q: in.Q}, nil)
+	readings, err := h.readings(ctx, leaderQuestion{Q: in.Body.Q}, nil)
 	return FindAnswer{groups, readings}, err
 }
 

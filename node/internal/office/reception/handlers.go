@@ -37,6 +37,6 @@ type Handlers struct {
 
 // Routes returns the routes of the counter.
 func (h Handlers) Routes() []route.Route {
-	return slices.Concat(h.receptionRoutes(), h.findRoutes(), h.searchByBodyRoutes(), h.todayRoutes(),
+	return slices.Concat(h.receptionRoutes(), h.findRoutes(), h.searchRoutes(), h.todayRoutes(),
 		h.copyRoutes(), h.calendarRoutes(), h.dayOffRoutes(), h.previewRoutes(), h.workFieldRoutes())
 }

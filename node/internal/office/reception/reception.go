@@ -1,7 +1,6 @@
 package reception
 
 import (
-	"cmp"
 	"context"
 
 	"github.com/vungxa/vungxa/node"
@@ -16,27 +15,13 @@ import (
 
 func (h Handlers) receptionRoutes() []route.Route {
 	return route.Group(route.TagReception, route.Everywhere,
-		route.New(route.Get("/procedures", schema.Read, "procedures",
-			"Procedures by any words of them, the office's own first, then the most used, and "+
-				"guesses from a citizen's own words.").
-			With(route.Policy{Impersonal: true}),
-			h.procedures),
 		route.New(route.Get("/procedures/{code}", schema.Read, "procedure",
 			"One procedure, with its terms, fees, papers and what has to be asked.").
 			With(route.Policy{Impersonal: true}), h.procedure),
 		route.New(route.Post("/due", schema.Read, "due", "Until when a dossier is due, and why.").
 			With(route.Policy{Impersonal: true}), h.due),
-		route.New(route.Get("/people", schema.Read, "people",
-			"Who was here before, by any words or digits of them, each once, the newest first."), h.people),
 	)
 }
-
-type wordsInput struct {
-	Q     string `query:"q" maxLength:"200" doc:"Words, with or without accents; the last as far as it goes."`
-	Limit int    `query:"limit" minimum:"1" maximum:"100" doc:"10 if absent."`
-}
-
-func (in *wordsInput) limit() int { return cmp.Or(in.Limit, 10) }
 
 // FoundProcedure is an administrative procedure in search results. Field is its field of work.
 type FoundProcedure struct {
@@ -53,7 +38,7 @@ type FoundProcedure struct {
 }
 
 func (h Handlers) procedures(_ context.Context, _ route.Caller, in *wordsInput) (jsontype.List[FoundProcedure], error) {
-	found, err := h.Desk().Procedures(in.Q, in.limit())
+	found, err := h.Desk().Procedures(in.Body.Q, in.limit())
 	out := jsontype.List[FoundProcedure]{}
 	for _, f := range found {
 		out = append(out, FoundProcedure{
@@ -248,7 +233,7 @@ type recordName struct {
 }
 
 func (h Handlers) people(ctx context.Context, _ route.Caller, in *wordsInput) (jsontype.List[PersonAnswer], error) {
-	found, err := h.Desk().People(ctx, in.Q, in.limit())
+	found, err := h.Desk().People(ctx, in.Body.Q, in.limit())
 	out := jsontype.List[PersonAnswer]{}
 	for _, p := range found {
 		out = append(out, PersonAnswer{

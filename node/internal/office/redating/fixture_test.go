@@ -121,7 +121,7 @@ func (m *machine) register(id string) *schema.Collection {
 }
 
 func (m *machine) saver() saving.Saver {
-	return saving.Saver{SaveUnfiltered: m.node.Save, Author: chairman.Name, Office: &registers.Office{
+	return saving.Saver{SaveUnfiltered: m.node.Save, Unfiltered: m.node, Author: chairman.Name, Office: &registers.Office{
 		Engine: m.node, Whole: m.node, Desk: m.desk, Officers: []auth.Officer{chairman, deputy}, Me: chairman,
 	}}
 }

@@ -31,7 +31,7 @@ func (s Saver) checkCorrection(ctx context.Context, c *schema.Collection, change
 	if change.Record == nil || corrections.ReasonField(c) == "" || !slices.ContainsFunc(watched, isWritten) {
 		return nil
 	}
-	if s.Office.Relays || s.Unfiltered == nil {
+	if s.Office.Relays {
 		if s.Reason == "" {
 			return nil
 		}
@@ -199,7 +199,7 @@ func (s Saver) checkClosedDates(c *schema.Collection, v *engine.View, written ma
 			}
 		}
 	}
-	if len(times) == 0 || s.Office.Relays || s.Unfiltered == nil {
+	if len(times) == 0 || s.Office.Relays {
 		return nil
 	}
 	return s.checkClosedYears(c, v, times...)

@@ -22,7 +22,7 @@ const maxPayment = 1_000_000_000
 // version that she looked at. It must be the current one, so that a repeated request books nothing twice.
 func (s Saver) Book(ctx context.Context, c *schema.Collection, v *engine.View, seen string, b feebook.Booking) error {
 	switch {
-	case c.Fee == nil || s.Unfiltered == nil:
+	case c.Fee == nil:
 		return node.Errorf(node.NotFound, "Sổ này không ghi hoàn tiền.", "this register takes no refunds")
 	case s.Fees != nil && b.Amount <= 0:
 		return s.Fees.Refuse(c)
@@ -86,9 +86,6 @@ func (s Saver) checkBooking(c *schema.Collection, v *engine.View, book feebook.B
 func (s Saver) moneyChoice(
 	c *schema.Collection, v *engine.View, kind disputes.Kind, values map[string]any,
 ) (refund int64, err error) {
-	if s.Unfiltered == nil {
-		return 0, nil
-	}
 	book, _, err := s.Unfiltered.FeeBook(c, v.ID)
 	if err != nil {
 		return 0, err

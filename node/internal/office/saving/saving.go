@@ -52,7 +52,7 @@ type Saver struct {
 	Office *registers.Office
 	// SaveUnfiltered doesn't ask who may see a record, because the rules may reach linked records that she may not.
 	SaveUnfiltered func(context.Context, engine.Save) ([]crdt.RecordID, error)
-	// Unfiltered may be nil. Corrections then need no reason, and no refund can be booked.
+	// Unfiltered has what corrections and refunds are checked against.
 	Unfiltered Engine
 	// Reason is why she makes a correction or a refund.
 	Reason string

@@ -73,11 +73,7 @@ func counter() *subject {
 				u.edit(u.record(primary), object{"GiayToDaNhan": append(held, "Giấy "+u.says())})
 			}),
 			does("print", func(u *user) { u.post(u.record(primary)+"/slips/receipt", nil) }),
-			does("take-code", func(u *user) {
-				row := u.row(primary)
-				row["values"] = object{"MaTrenCong": u.portalCode()}
-				u.need(u.post("portal/take", object{"records": []object{row}}).text("saved") == "1", "the row to be saved")
-			}),
+			does("take-code", func(u *user) { u.edit(u.record(primary), object{"MaTrenCong": u.portalCode()}) }),
 		},
 	}
 }

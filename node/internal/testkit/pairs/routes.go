@@ -17,7 +17,7 @@ var excuses = map[string]string{
 		print-book book-folder printed-list
 		preview-batch export-list look-at-file preview household person-extract word-record word-record-preview
 		search word-list word-list-preview preview-directive due erasure-plan erasure-search export-table
-		find-by-body preview-merger person-by-body people-by-body compare-list figures-poster procedures-by-body
+		find-by-body preview-merger people-by-body figures-poster procedures-by-body
 		recognise-words preview-report resident-search score-form inspect-stick suggest-accents suggest-delays
 		read-paper read-question suggest-sorting word-try probe-way node-doctor visit preview-score-catalogue
 		preview-score read-law search-law search-hamlet-forms`,
@@ -26,8 +26,7 @@ var excuses = map[string]string{
 		send-province-document withdraw-province-document erase-province-document require-protection answer-recovery
 		set-submissions request-report close-report remind-report switch-report-sum word-send`,
 	"It concerns one machine's own drafts, sessions, keys, disks, program or connections.": `
-		cut-line keep-form drop-form drop-draft keep-draft dismiss change-connection accept-lost-files search-lost-files
-		set-allowance
+		cut-line keep-form drop-form dismiss change-connection accept-lost-files search-lost-files set-allowance
 		close-rollback read-notices back-up add-daily-backup run-daily-backups stop-daily-backup open-firewall make-token
 		revoke-token update-now protect confirm-office-sheet machine-recovery-code recover sign-out sign-in
 		session-activity verify-second-factor begin-second-factor finish-second-factor unlock count-on set-clock`,

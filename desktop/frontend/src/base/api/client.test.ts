@@ -105,13 +105,11 @@ describe('signing out', () => {
     vi.useFakeTimers()
     const answers: ((response: Response) => void)[] = []
     const { api, requests } = apiOver(() => new Promise((resolve) => answers.push(resolve)))
-    const calls = [api.with(inboxCalls).inboxCounts(), api.signOut(), api.keepDraft('reception', { name: 'dở dang' })]
+    const draft = { key: 'reception', revision: 1, title: '', address: '', form: { name: 'dở dang' } }
+    const calls = [api.with(inboxCalls).inboxCounts(), api.signOut(), api.keepForm(draft)]
     expect(readSession()).toBeNull()
     await vi.advanceTimersByTimeAsync(1_000)
-    expect(requests.map(line)).toEqual([
-      'GET /api/v0/inbox/counts tag.secret',
-      'PUT /api/v0/drafts/reception tag.secret',
-    ])
+    expect(requests.map(line)).toEqual(['GET /api/v0/inbox/counts tag.secret', 'POST /api/v0/drafts tag.secret'])
     for (const answer of answers.splice(0)) answer(json(200, {}))
     await vi.advanceTimersByTimeAsync(1)
     expect(requests.map(line).slice(2)).toEqual(['DELETE /api/v0/session tag.secret'])

@@ -1,5 +1,5 @@
 // What an officer has typed into forms and not saved. The node keeps it for her alone.
-import { at, type Http, type Run, type Schemas } from './calls'
+import type { Http, Run, Schemas } from './calls'
 
 export type KeptDraft = Schemas['KeptDraft']
 export type DraftRequest = Omit<Schemas['DraftRequest'], 'form'> & { form: object }
@@ -29,11 +29,5 @@ export function draftCalls(client: Http, run: Run) {
       ),
     dropForm: ({ key, revision }: Schemas['DraftRevision']) =>
       written(run(client.POST('/api/v0/drafts/drop', { body: { key, revision }, keepalive: true }))),
-    /** A note under a key of the caller's own, such as an unfinished import's choices. */
-    draft: async (key: string) =>
-      (await run<{ form: object | null }>(client.GET('/api/v0/drafts/{key}', at({ key })))).form,
-    dropDraft: (key: string) => run(client.DELETE('/api/v0/drafts/{key}', { ...at({ key }), keepalive: true })),
-    keepDraft: (key: string, form: object) =>
-      run(client.PUT('/api/v0/drafts/{key}', { ...at({ key }), body: { form: form as Record<string, never> } })),
   }
 }

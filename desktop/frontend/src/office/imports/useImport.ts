@@ -24,12 +24,22 @@ export function useImport(collection: string) {
   // The last result stays while her answers are tried, so that the keyboard's focus isn't lost.
   const [made, setMade] = useState<Made<ImportReport>>()
   const [decisions, setDecisions] = useState<Decisions>()
+  const notes = async () => (await api.drafts()).filter(({ key }) => key.split('~')[0] === draft)
+  // Each run has a key of its own, since the node ignores a draft that arrives under a key that was just dropped.
+  const keep = async (form: Unfinished) => {
+    const [earlier] = await notes()
+    const replaces = earlier && { replaces: { key: earlier.key, revision: earlier.revision } }
+    await api.keepForm({ key: `${draft}~${Date.now()}`, revision: 1, title: '', address: '', form, ...replaces })
+  }
   const kept = useQuery({
     queryKey: ['draft', draft],
-    queryFn: async () => (await api.draft(draft)) as Unfinished | null,
+    queryFn: async () => ((await notes())[0]?.form ?? null) as Unfinished | null,
     gcTime: 0,
   })
-  const forget = useMutation({ mutationFn: () => api.dropDraft(draft), onSuccess: () => kept.refetch() })
+  const forget = useMutation({
+    mutationFn: async () => Promise.all((await notes()).map((note) => api.dropForm(note))),
+    onSuccess: () => kept.refetch(),
+  })
   const stillThere = (file: File) =>
     file
       .slice(0, 1)
@@ -42,7 +52,7 @@ export function useImport(collection: string) {
     mutationFn: async ({ file, choices }: Chosen) => api.lookAtFile(collection, await stillThere(file), choices),
   })
   const work = useWork(async ({ file, choices, dry, overwrite = false, similar }: Chosen & ImportMode, watch) => {
-    if (!dry) await api.keepDraft(draft, { name: file.name, size: file.size, choices } satisfies Unfinished)
+    if (!dry) await keep({ name: file.name, size: file.size, choices })
     const result = await api.importFile(collection, await stillThere(file), choices, { dry, overwrite, similar }, watch)
     if (!dry) forget.mutate()
     return result
