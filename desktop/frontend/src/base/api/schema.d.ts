@@ -1699,25 +1699,6 @@ export interface paths {
 		patch?: never;
 		trace?: never;
 	};
-	"/api/v0/drafts/{key}": {
-		parameters: {
-			query?: never;
-			header?: never;
-			path?: never;
-			cookie?: never;
-		};
-		/** What the officer has typed into a form and hasn't saved yet. */
-		get: operations["draft"];
-		/** Keep what the officer has typed, on this machine alone: it is there after a crash, and when they sign in again. The newest 50 are kept, for 30 days. */
-		put: operations["keep-draft"];
-		post?: never;
-		/** Forget it: the form is saved, or given up. */
-		delete: operations["drop-draft"];
-		options?: never;
-		head?: never;
-		patch?: never;
-		trace?: never;
-	};
 	"/api/v0/due": {
 		parameters: {
 			query?: never;
@@ -2010,14 +1991,10 @@ export interface paths {
 			path?: never;
 			cookie?: never;
 		};
-		/**
-		 * People, records and procedures by any words or digits, the likeliest group first.
-		 * @description Needs the right read.
-		 */
-		get: operations["find"];
+		get?: never;
 		put?: never;
 		/**
-		 * Like GET /find, with the words in the body.
+		 * People, records and procedures by any words or digits, the likeliest group first.
 		 * @description Needs the right read.
 		 */
 		post: operations["find-by-body"];
@@ -3106,23 +3083,6 @@ export interface paths {
 		patch?: never;
 		trace?: never;
 	};
-	"/api/v0/office/backup/age": {
-		parameters: {
-			query?: never;
-			header?: never;
-			path?: never;
-			cookie?: never;
-		};
-		/** Whether any machine of this office, or any server of this province, has a recent backup. */
-		get: operations["backup-age"];
-		put?: never;
-		post?: never;
-		delete?: never;
-		options?: never;
-		head?: never;
-		patch?: never;
-		trace?: never;
-	};
 	"/api/v0/office/backup/daily": {
 		parameters: {
 			query?: never;
@@ -4157,50 +4117,6 @@ export interface paths {
 		patch?: never;
 		trace?: never;
 	};
-	"/api/v0/people": {
-		parameters: {
-			query?: never;
-			header?: never;
-			path?: never;
-			cookie?: never;
-		};
-		/**
-		 * Who was here before, by any words or digits of them, each once, the newest first.
-		 * @description Needs the right read.
-		 */
-		get: operations["people"];
-		put?: never;
-		post?: never;
-		delete?: never;
-		options?: never;
-		head?: never;
-		patch?: never;
-		trace?: never;
-	};
-	"/api/v0/people/one": {
-		parameters: {
-			query?: never;
-			header?: never;
-			path?: never;
-			cookie?: never;
-		};
-		/**
-		 * Everything that a person has here, newest first.
-		 * @description Needs the right read.
-		 */
-		get: operations["person"];
-		put?: never;
-		/**
-		 * Like GET /people/one, with the words in the body.
-		 * @description Needs the right read.
-		 */
-		post: operations["person-by-body"];
-		delete?: never;
-		options?: never;
-		head?: never;
-		patch?: never;
-		trace?: never;
-	};
 	"/api/v0/people/search": {
 		parameters: {
 			query?: never;
@@ -4211,7 +4127,7 @@ export interface paths {
 		get?: never;
 		put?: never;
 		/**
-		 * Like GET /people, with the words in the body.
+		 * Who was here before, by any words or digits of them, each once, the newest first.
 		 * @description Needs the right read.
 		 */
 		post: operations["people-by-body"];
@@ -4235,26 +4151,6 @@ export interface paths {
 		 * @description Needs the right write.
 		 */
 		post: operations["import-portal-list"];
-		delete?: never;
-		options?: never;
-		head?: never;
-		patch?: never;
-		trace?: never;
-	};
-	"/api/v0/portal/list": {
-		parameters: {
-			query?: never;
-			header?: never;
-			path?: never;
-			cookie?: never;
-		};
-		get?: never;
-		put?: never;
-		/**
-		 * What a list that the official system exported says beside the dossiers here. Nothing is changed.
-		 * @description Needs the right write.
-		 */
-		post: operations["compare-list"];
 		delete?: never;
 		options?: never;
 		head?: never;
@@ -4295,26 +4191,6 @@ export interface paths {
 		 */
 		put: operations["change-portal-system"];
 		post?: never;
-		delete?: never;
-		options?: never;
-		head?: never;
-		patch?: never;
-		trace?: never;
-	};
-	"/api/v0/portal/take": {
-		parameters: {
-			query?: never;
-			header?: never;
-			path?: never;
-			cookie?: never;
-		};
-		get?: never;
-		put?: never;
-		/**
-		 * Save what an officer chose of a list. Each dossier is saved or refused by itself; a date that isn't given is none.
-		 * @description Needs the right write.
-		 */
-		post: operations["take-from-list"];
 		delete?: never;
 		options?: never;
 		head?: never;
@@ -4381,26 +4257,6 @@ export interface paths {
 		patch?: never;
 		trace?: never;
 	};
-	"/api/v0/procedures": {
-		parameters: {
-			query?: never;
-			header?: never;
-			path?: never;
-			cookie?: never;
-		};
-		/**
-		 * Procedures by any words of them, the office's own first, then the most used, and guesses from a citizen's own words.
-		 * @description Needs the right read.
-		 */
-		get: operations["procedures"];
-		put?: never;
-		post?: never;
-		delete?: never;
-		options?: never;
-		head?: never;
-		patch?: never;
-		trace?: never;
-	};
 	"/api/v0/procedures/search": {
 		parameters: {
 			query?: never;
@@ -4411,7 +4267,7 @@ export interface paths {
 		get?: never;
 		put?: never;
 		/**
-		 * Like GET /procedures, with the words in the body.
+		 * Procedures by any words of them, the office's own first, then the most used, and guesses from a citizen's own words.
 		 * @description Needs the right read.
 		 */
 		post: operations["procedures-by-body"];
@@ -7844,17 +7700,6 @@ export interface components {
 			 */
 			value?: number;
 		};
-		BackupAge: {
-			/** @description What is decided now is copied to no place for backups. */
-			decisions_at_risk?: boolean;
-			/** Format: int64 */
-			last_ms?: number;
-			/**
-			 * @description Empty: it is recent.
-			 * @enum {string}
-			 */
-			warning: "" | "none" | "old";
-		};
 		BackupDestination: {
 			connected: boolean;
 			/**
@@ -9303,17 +9148,6 @@ export interface components {
 			name?: boolean;
 			/** @description As it stands there. */
 			word: string;
-		};
-		Draft: {
-			/**
-			 * Format: int64
-			 * @description When it was kept.
-			 */
-			at_ms: number;
-			/** @description null: nothing is kept. */
-			form: {
-				[key: string]: unknown;
-			} | null;
 		};
 		DraftRequest: {
 			/** @description The page on which the form is. */
@@ -10874,12 +10708,6 @@ export interface components {
 			since_ms: number | null;
 			/** @description What it waits for. Without a code, at a province: that its way to the centre is another member's, or lost. */
 			why: components["schemas"]["Label"] | null;
-		};
-		KeepDraftInputBody: {
-			/** @description As the page wants it back. */
-			form: {
-				[key: string]: unknown;
-			};
 		};
 		KeptDraft: {
 			/** @description The page on which the form is. */
@@ -16657,12 +16485,6 @@ export interface components {
 			/** @description Words, with or without accents. The last may be incomplete. */
 			q: string;
 		};
-		SearchedPerson: {
-			address?: string;
-			name?: string;
-			number?: string;
-			phone?: string;
-		};
 		SecondFactorCode: {
 			/** @description Six digits from the app, or a printed code. */
 			code: string;
@@ -17589,28 +17411,6 @@ export interface components {
 			reason: string;
 			/** @description The id in the record's take_back. */
 			step: string;
-		};
-		TakeInputBody: {
-			records: components["schemas"]["TakenRecord"][];
-		};
-		Taken: {
-			refused: components["schemas"]["TakenRefusal"][];
-			/** Format: int64 */
-			saved: number;
-			/** @description Why the rest wasn't tried, after some were saved. Without it, all were. */
-			stopped?: components["schemas"]["Label"];
-		};
-		TakenRecord: {
-			collection: string;
-			id: string;
-			values: {
-				[key: string]: unknown;
-			};
-			version: string;
-		};
-		TakenRefusal: {
-			id: string;
-			reason: components["schemas"]["Label"];
 		};
 		TakenRow: {
 			/** @enum {string} */
@@ -21568,102 +21368,6 @@ export interface operations {
 			};
 		};
 	};
-	draft: {
-		parameters: {
-			query?: never;
-			header?: never;
-			path: {
-				/** @description The page's own name of the form. */
-				key: string;
-			};
-			cookie?: never;
-		};
-		requestBody?: never;
-		responses: {
-			/** @description OK */
-			200: {
-				headers: {
-					[name: string]: unknown;
-				};
-				content: {
-					"application/json": components["schemas"]["Draft"];
-				};
-			};
-			/** @description A problem */
-			default: {
-				headers: {
-					[name: string]: unknown;
-				};
-				content: {
-					"application/problem+json": components["schemas"]["Problem"];
-				};
-			};
-		};
-	};
-	"keep-draft": {
-		parameters: {
-			query?: never;
-			header?: never;
-			path: {
-				/** @description The page's own name of the form. */
-				key: string;
-			};
-			cookie?: never;
-		};
-		requestBody: {
-			content: {
-				"application/json": components["schemas"]["KeepDraftInputBody"];
-			};
-		};
-		responses: {
-			/** @description No Content */
-			204: {
-				headers: {
-					[name: string]: unknown;
-				};
-				content?: never;
-			};
-			/** @description A problem */
-			default: {
-				headers: {
-					[name: string]: unknown;
-				};
-				content: {
-					"application/problem+json": components["schemas"]["Problem"];
-				};
-			};
-		};
-	};
-	"drop-draft": {
-		parameters: {
-			query?: never;
-			header?: never;
-			path: {
-				/** @description The page's own name of the form. */
-				key: string;
-			};
-			cookie?: never;
-		};
-		requestBody?: never;
-		responses: {
-			/** @description No Content */
-			204: {
-				headers: {
-					[name: string]: unknown;
-				};
-				content?: never;
-			};
-			/** @description A problem */
-			default: {
-				headers: {
-					[name: string]: unknown;
-				};
-				content: {
-					"application/problem+json": components["schemas"]["Problem"];
-				};
-			};
-		};
-	};
 	due: {
 		parameters: {
 			query?: never;
@@ -22186,40 +21890,6 @@ export interface operations {
 				};
 				content: {
 					"application/json": components["schemas"]["LeaderRows"];
-				};
-			};
-			/** @description A problem */
-			default: {
-				headers: {
-					[name: string]: unknown;
-				};
-				content: {
-					"application/problem+json": components["schemas"]["Problem"];
-				};
-			};
-		};
-	};
-	find: {
-		parameters: {
-			query?: {
-				/** @description Words, with or without accents; the last as far as it goes. */
-				q?: string;
-				/** @description 10 if absent. */
-				limit?: number;
-			};
-			header?: never;
-			path?: never;
-			cookie?: never;
-		};
-		requestBody?: never;
-		responses: {
-			/** @description OK */
-			200: {
-				headers: {
-					[name: string]: unknown;
-				};
-				content: {
-					"application/json": components["schemas"]["Find"];
 				};
 			};
 			/** @description A problem */
@@ -24285,35 +23955,6 @@ export interface operations {
 			};
 		};
 	};
-	"backup-age": {
-		parameters: {
-			query?: never;
-			header?: never;
-			path?: never;
-			cookie?: never;
-		};
-		requestBody?: never;
-		responses: {
-			/** @description OK */
-			200: {
-				headers: {
-					[name: string]: unknown;
-				};
-				content: {
-					"application/json": components["schemas"]["BackupAge"];
-				};
-			};
-			/** @description A problem */
-			default: {
-				headers: {
-					[name: string]: unknown;
-				};
-				content: {
-					"application/problem+json": components["schemas"]["Problem"];
-				};
-			};
-		};
-	};
 	"daily-backups": {
 		parameters: {
 			query?: never;
@@ -26300,107 +25941,6 @@ export interface operations {
 			};
 		};
 	};
-	people: {
-		parameters: {
-			query?: {
-				/** @description Words, with or without accents; the last as far as it goes. */
-				q?: string;
-				/** @description 10 if absent. */
-				limit?: number;
-			};
-			header?: never;
-			path?: never;
-			cookie?: never;
-		};
-		requestBody?: never;
-		responses: {
-			/** @description OK */
-			200: {
-				headers: {
-					[name: string]: unknown;
-				};
-				content: {
-					"application/json": components["schemas"]["Person"][];
-				};
-			};
-			/** @description A problem */
-			default: {
-				headers: {
-					[name: string]: unknown;
-				};
-				content: {
-					"application/problem+json": components["schemas"]["Problem"];
-				};
-			};
-		};
-	};
-	person: {
-		parameters: {
-			query?: {
-				name?: string;
-				number?: string;
-				phone?: string;
-				address?: string;
-			};
-			header?: never;
-			path?: never;
-			cookie?: never;
-		};
-		requestBody?: never;
-		responses: {
-			/** @description OK */
-			200: {
-				headers: {
-					[name: string]: unknown;
-				};
-				content: {
-					"application/json": components["schemas"]["Record"][];
-				};
-			};
-			/** @description A problem */
-			default: {
-				headers: {
-					[name: string]: unknown;
-				};
-				content: {
-					"application/problem+json": components["schemas"]["Problem"];
-				};
-			};
-		};
-	};
-	"person-by-body": {
-		parameters: {
-			query?: never;
-			header?: never;
-			path?: never;
-			cookie?: never;
-		};
-		requestBody: {
-			content: {
-				"application/json": components["schemas"]["SearchedPerson"];
-			};
-		};
-		responses: {
-			/** @description OK */
-			200: {
-				headers: {
-					[name: string]: unknown;
-				};
-				content: {
-					"application/json": components["schemas"]["Record"][];
-				};
-			};
-			/** @description A problem */
-			default: {
-				headers: {
-					[name: string]: unknown;
-				};
-				content: {
-					"application/problem+json": components["schemas"]["Problem"];
-				};
-			};
-		};
-	};
 	"people-by-body": {
 		parameters: {
 			query?: never;
@@ -26467,39 +26007,6 @@ export interface operations {
 			};
 		};
 	};
-	"compare-list": {
-		parameters: {
-			query?: never;
-			header?: never;
-			path?: never;
-			cookie?: never;
-		};
-		requestBody: {
-			content: {
-				"application/octet-stream": string;
-			};
-		};
-		responses: {
-			/** @description OK */
-			200: {
-				headers: {
-					[name: string]: unknown;
-				};
-				content: {
-					"application/json": components["schemas"]["Comparison"];
-				};
-			};
-			/** @description A problem */
-			default: {
-				headers: {
-					[name: string]: unknown;
-				};
-				content: {
-					"application/problem+json": components["schemas"]["Problem"];
-				};
-			};
-		};
-	};
 	"list-portal-systems": {
 		parameters: {
 			query?: never;
@@ -26551,39 +26058,6 @@ export interface operations {
 				};
 				content: {
 					"application/json": components["schemas"]["PortalSystems"];
-				};
-			};
-			/** @description A problem */
-			default: {
-				headers: {
-					[name: string]: unknown;
-				};
-				content: {
-					"application/problem+json": components["schemas"]["Problem"];
-				};
-			};
-		};
-	};
-	"take-from-list": {
-		parameters: {
-			query?: never;
-			header?: never;
-			path?: never;
-			cookie?: never;
-		};
-		requestBody: {
-			content: {
-				"application/json": components["schemas"]["TakeInputBody"];
-			};
-		};
-		responses: {
-			/** @description OK */
-			200: {
-				headers: {
-					[name: string]: unknown;
-				};
-				content: {
-					"application/json": components["schemas"]["Taken"];
 				};
 			};
 			/** @description A problem */
@@ -26677,40 +26151,6 @@ export interface operations {
 				};
 				content: {
 					"application/json": components["schemas"]["PostedProcedure"];
-				};
-			};
-			/** @description A problem */
-			default: {
-				headers: {
-					[name: string]: unknown;
-				};
-				content: {
-					"application/problem+json": components["schemas"]["Problem"];
-				};
-			};
-		};
-	};
-	procedures: {
-		parameters: {
-			query?: {
-				/** @description Words, with or without accents; the last as far as it goes. */
-				q?: string;
-				/** @description 10 if absent. */
-				limit?: number;
-			};
-			header?: never;
-			path?: never;
-			cookie?: never;
-		};
-		requestBody?: never;
-		responses: {
-			/** @description OK */
-			200: {
-				headers: {
-					[name: string]: unknown;
-				};
-				content: {
-					"application/json": components["schemas"]["FoundProcedure"][];
 				};
 			};
 			/** @description A problem */
