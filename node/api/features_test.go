@@ -33,6 +33,7 @@ import (
 	"github.com/vungxa/vungxa/node/internal/office/workspace"
 	"github.com/vungxa/vungxa/node/internal/peers/firewallports"
 	"github.com/vungxa/vungxa/node/internal/peers/ways"
+	"github.com/vungxa/vungxa/node/internal/server/watch"
 	"github.com/vungxa/vungxa/node/suggest"
 )
 
@@ -91,7 +92,6 @@ func (o *office) featureList(opts options, ws *workspace.Workspace) part.List {
 		built(opts.FirstStart),
 		built(registers.Handlers{Workspace: ws}),
 		built(&drafts.Service{Env: part.Env{Unfiltered: e, Pack: opts.Pack}}),
-		built((*usbdrive.Service)(nil)), // Only its refusals are tested.
 		built(batch.Handlers{Workspace: ws}),
 		built(overview.KPIHandlers{Workspace: ws, Unfiltered: e, Coverage: machines.Coverage}),
 		built(reception.Handlers{
@@ -127,5 +127,9 @@ func (o *office) featureList(opts options, ws *workspace.Workspace) part.List {
 		part.Served(route.Office, func() reports.Handlers {
 			return reports.Handlers{Workspace: ws, Unfiltered: opts.Engine.(wholeEngine)}
 		}),
+
+		// Only their refusals are tested, so they need no service.
+		built((*usbdrive.Service)(nil)),
+		built(watch.OfficeHandlers{}),
 	}
 }

@@ -143,7 +143,10 @@ func TestASpecialistSeesOnlyTheDossiersOfHerFields(t *testing.T) {
 			"export": who.exported("dossiers", "csv", fieldValues{}),
 			"search": string(who.ask("POST", "/api/v0/collections/dossiers/search", fieldValues{}).is(200).raw),
 		}
-		for _, path := range []string{"find?q=nguoi", "people?q=0912345678", "changes", "figures/all.received/rows"} {
+		for path, words := range map[string]string{"find": "nguoi", "people/search": "0912345678"} {
+			texts[path] = string(who.ask("POST", "/api/v0/"+path, fieldValues{"q": words}).is(200).raw)
+		}
+		for _, path := range []string{"changes", "figures/all.received/rows"} {
 			texts[path] = string(who.ask("GET", "/api/v0/"+path, nil).is(200).raw)
 		}
 		return texts

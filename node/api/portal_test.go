@@ -81,14 +81,14 @@ STT;Mã hồ sơ;Tên thủ tục;Người nộp;CCCD;Điện thoại;Ngày ti�
 		got = append(got, fmt.Sprintf("%v %v %v %v: %s", l["row"], l["by"], l["doubt"], l["who"], strings.Join(changes, " ")))
 	}
 	want := []string{
-		"3 code  Lò Thị Mai: SoDienThoai=0912000119/false NgayHenTra=2026-11-25T16:59:59.999Z/true NgayTra=2026-11-23T01:00:00Z/true TrangThaiHoSo=10/true",
-		"8 code  Hoàng Thị Thử: TrangThaiHoSo=4/false",
 		"4 number  Vàng A Pao: MaTrenCong=H01.23-261123-0002/true",
 		"5 name day Giàng Thị Dợ: MaTrenCong=H01.23-261123-0003/false",
 		"6 name several Nông Văn Thử: MaTrenCong=H01.23-261123-0004/false",
 		"6 name several Nông Văn Thử: MaTrenCong=H01.23-261123-0004/false",
 		"10 name name Tẩn Thị Thử: MaTrenCong=H01.23-261123-0010/false",
 		"11 name unsaid Phàn Văn Thử: MaTrenCong=H01.23-261123-0011/false",
+		"3 code  Lò Thị Mai: SoDienThoai=0912000119/false NgayHenTra=2026-11-25T16:59:59.999Z/true NgayTra=2026-11-23T01:00:00Z/true TrangThaiHoSo=10/true",
+		"8 code  Hoàng Thị Thử: TrangThaiHoSo=4/false",
 	}
 	if strings.Join(got, "\n") != strings.Join(want, "\n") {
 		t.Errorf("got\n%s\nwant\n%s", strings.Join(got, "\n"), strings.Join(want, "\n"))

@@ -14,7 +14,7 @@ func TestARefusalForSizeNamesTheLimitOfTheFileOrElseOfTheRequest(t *testing.T) {
 	for _, c := range []struct{ path, body, want string }{
 		{"reports/preview", inJSON("workbook", 9<<20), "The file is too large (at most 512 KB)"},
 		{"suggestions/paper", inJSON("picture", 13<<20), "The file is too large (at most 12 MB)"},
-		{"portal/list", strings.Repeat("x", 32<<20+1), "The file is too large (at most 32 MB)"},
+		{"province/sites", strings.Repeat("x", 1<<20+1), "The file is too large (at most 1 MB)"},
 		{"collections/petitions/records", inJSON("values", 1<<20), "The request is too large (at most 1 MB)"},
 	} {
 		var problem Problem

@@ -35,7 +35,7 @@ func TestTwoNamesWithOneNumberStayTwoPeople(t *testing.T) {
 	}
 
 	var people []reception.PersonAnswer
-	b.ask("GET", "/api/v0/people?q="+number, nil).is(200).read(&people)
+	b.ask("POST", "/api/v0/people/search", fieldValues{"q": number}).is(200).read(&people)
 	for _, p := range people {
 		if p.Name == "Vàng Thị Mai" && p.Born+p.Phone != "" {
 			t.Errorf("the search gives her %q and %q", p.Born, p.Phone)
