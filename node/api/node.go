@@ -209,9 +209,10 @@ func (s *server) node(ctx context.Context, _ route.Caller, _ *struct{}) (nodeAns
 		i.Peers = nil
 	}
 	return nodeAnswer{
-		Name: i.Name, Role: i.Role, Device: i.Device, Scope: i.Scope, Commune: optional[mergers.Commune]{Value: i.Commune},
-		Province: i.Province,
-		Demo:     i.Demo, ReadOnly: i.ReadOnly, Lost: i.Lost, Visited: route.IsVisit(ctx), Pack: packRef{p.ID, strconv.FormatUint(uint64(p.Version), 10)},
+		Name: i.Name, Role: i.Role, Device: i.Device, Scope: i.Scope,
+		Commune: optional[mergers.Commune]{Value: i.Commune}, Province: i.Province,
+		Demo: i.Demo, ReadOnly: i.ReadOnly, Lost: i.Lost, Visited: route.IsVisit(ctx),
+		Pack:  packRef{p.ID, strconv.FormatUint(uint64(p.Version), 10)},
 		NowMS: s.Now().UnixMilli(), Peers: i.Peers, Unsent: waiting, MainAway: i.MainAway, Link: i.Link,
 		Protection: i.Protection,
 		Damage:     damage(i.Damage),

@@ -222,7 +222,8 @@ func (o *office) openEngine() {
 	device := identity.DeviceOf(identity.Public(key))
 	o.numbers = &reception.Numbers{Engine: o.engine, Device: device.String(), Commune: "Xã Thử"}
 	o.here = &surroundings{info: Info{
-		Name: "Hộp của xã", Role: "box", Device: device.String(), Scope: "c/03646", Commune: &mergers.Commune{Code: "03646", Name: "Xã Thử"},
+		Name: "Hộp của xã", Role: "box", Device: device.String(), Scope: "c/03646",
+		Commune: &mergers.Commune{Code: "03646", Name: "Xã Thử"},
 		Protection: protection.Protection{
 			Class: "none", Says: label{VI: "Khóa nằm cạnh đĩa.", EN: "A key beside its disk."},
 		},

@@ -243,7 +243,8 @@ type services struct {
 	tokens      *tokens.Service
 	loader      *definitions.Loader
 
-	delays        suggest.Delays                                            // the model of delays, which suggestions and the counter share
+	delays suggest.Delays // the model of delays, which suggestions and the counter share
+
 	findUndecided func(context.Context) (map[string][]crdt.RecordID, error) // see undecided
 
 	// In an office.

@@ -84,8 +84,8 @@ func TestProtectionIsTold(t *testing.T) {
 	}()
 	told := func(want keyring.Class, damaged bool) {
 		t.Helper()
-		says := want.Says()
-		if got := d.Info().Protection; got != (protection.Protection{Class: string(want), Says: jsontype.Label(says), Damaged: damaged}) {
+		says := jsontype.Label(want.Says())
+		if got := d.Info().Protection; got != (protection.Protection{Class: string(want), Says: says, Damaged: damaged}) {
 			t.Errorf("%+v; want %s, damaged %v", got, want, damaged)
 		}
 	}

@@ -51,7 +51,9 @@ func (h MachineHandlers) NameOf(device string) (self bool, name string) {
 	return false, name
 }
 
-func (h MachineHandlers) machines(context.Context, route.Caller, *struct{}) (jsontype.List[roster.CoveredDevice], error) {
+func (h MachineHandlers) machines(
+	context.Context, route.Caller, *struct{},
+) (jsontype.List[roster.CoveredDevice], error) {
 	all, _, err := h.devices()
 	if err != nil {
 		return nil, err

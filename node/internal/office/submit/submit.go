@@ -58,7 +58,9 @@ func (h SubmissionHandlers) prepareSubmissions(
 
 type setSubmissionsInput struct{ Body submit.Settings }
 
-func (h SubmissionHandlers) setSubmissions(ctx context.Context, caller route.Caller, in *setSubmissionsInput) (*struct{}, error) {
+func (h SubmissionHandlers) setSubmissions(
+	ctx context.Context, caller route.Caller, in *setSubmissionsInput,
+) (*struct{}, error) {
 	if h.Sender == nil {
 		return nil, route.ErrServerOnly
 	}
