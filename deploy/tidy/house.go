@@ -28,7 +28,7 @@ var httpServers = Excuses{
 // pageOnlyFolders are the page's feature folders that have no Go package of their own.
 var pageOnlyFolders = Excuses{
 	pageSource + "joining/replace":  "it guides a person through the steps of several other features",
-	pageSource + "machine/machines": "its routes need the released interface api.Node, so they are in node/api",
+	pageSource + "machine/machines": "package attendance serves its routes",
 	pageSource + "office/dossier":   "the pack defines a dossier, and the routes of records serve it",
 	pageSource + "office/hamlets":   "it groups by hamlet what the routes of records return",
 	pageSource + "office/outgoing":  "the pack defines an outgoing document, and the routes of records serve it",

@@ -3,7 +3,6 @@ package engine
 import (
 	"context"
 
-	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node/inbox"
 )
 
@@ -31,37 +30,19 @@ func (e *Engine) Inbox(_ context.Context, kind InboxKind, cursor string, limit i
 	return e.inbox.Page(kind, nil, cursor, limit)
 }
 
-// Refused is an inbox item for a save that a peer refused, a checkpoint hides, or a fork set aside. It repeats some
-// fields of InboxItem for existing callers.
-type Refused struct {
-	InboxItem
-	Title string     // of the record, if it is visible
-	Log   crdt.LogID // in which it was written
-	Why   crdt.Why   // what hides it
-	Gone  bool       // the record isn't visible here
-}
-
-func asRefused(items []InboxItem, next string, err error) ([]Refused, string, error) {
-	var all []Refused
-	for _, i := range items {
-		all = append(all, Refused{i, i.Title, i.Log, i.Why, i.Gone})
-	}
-	return all, next, err
-}
-
 // Refused returns a page of the inbox's saves in the stuck logs, which a peer refuses to accept; see [inbox.Refused].
-func (e *Engine) Refused(_ context.Context, stuck []Stuck, cursor string, limit int) (items []Refused, next string, err error) {
-	return asRefused(e.inbox.Page(inbox.Refused, stuck, cursor, limit))
+func (e *Engine) Refused(_ context.Context, stuck []Stuck, cursor string, limit int) ([]InboxItem, string, error) {
+	return e.inbox.Page(inbox.Refused, stuck, cursor, limit)
 }
 
 // Hidden returns a page of the inbox's writes that a checkpoint hides; see [inbox.Hidden].
-func (e *Engine) Hidden(_ context.Context, cursor string, limit int) (items []Refused, next string, err error) {
-	return asRefused(e.inbox.Page(inbox.Hidden, nil, cursor, limit))
+func (e *Engine) Hidden(_ context.Context, cursor string, limit int) ([]InboxItem, string, error) {
+	return e.inbox.Page(inbox.Hidden, nil, cursor, limit)
 }
 
 // Asides returns a page of the inbox's saves from the losing side of a forked log; see [inbox.Aside].
-func (e *Engine) Asides(_ context.Context, cursor string, limit int) (items []Refused, next string, err error) {
-	return asRefused(e.inbox.Page(inbox.Aside, nil, cursor, limit))
+func (e *Engine) Asides(_ context.Context, cursor string, limit int) ([]InboxItem, string, error) {
+	return e.inbox.Page(inbox.Aside, nil, cursor, limit)
 }
 
 // WaitingRefused counts the refused, hidden and set-aside inbox items, up to limit. stuck lists the logs that peers

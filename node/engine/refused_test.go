@@ -9,9 +9,9 @@ import (
 	"github.com/vungxa/vungxa/sync/identity"
 )
 
-func (p *peer) refused(stuck ...Stuck) []Refused {
+func (p *peer) refused(stuck ...Stuck) []InboxItem {
 	p.t.Helper()
-	var all []Refused
+	var all []InboxItem
 	for cursor := ""; ; { // page by page: none is told twice, and none is passed over
 		items, next, err := p.Refused(context.Background(), stuck, cursor, 1)
 		if err != nil {
@@ -107,7 +107,7 @@ func TestWhatIsHiddenIsTold(t *testing.T) {
 		t.Fatalf("before the cut: %+v", all)
 	}
 	box.checkpoint((&province{}).checkpoint(crdt.Checkpoint{Cuts: []crdt.Cut{cutDevice(laptop)}}))
-	hidden := func() (all []Refused) {
+	hidden := func() (all []InboxItem) {
 		t.Helper()
 		for cursor := ""; ; {
 			items, next, err := box.Hidden(context.Background(), cursor, 1)
@@ -121,7 +121,7 @@ func TestWhatIsHiddenIsTold(t *testing.T) {
 		}
 	}
 	all := hidden()
-	if len(all) != 3 || slices.ContainsFunc(all, func(r Refused) bool { return r.Why != crdt.CutDevice || r.Gone != (r.Record == gone) }) {
+	if len(all) != 3 || slices.ContainsFunc(all, func(r InboxItem) bool { return r.Why != crdt.CutDevice || r.Gone != (r.Record == gone) }) {
 		t.Fatalf("hidden: %+v", all)
 	}
 	box.change(Change{Record: &ids[0], Seen: box.get(ids[0]).Version, Values: map[string]any{"note": "đã xem lại"}, Anew: true})

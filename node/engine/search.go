@@ -23,8 +23,7 @@ type (
 
 // Aliases of package search's limits, filter operators and work queues.
 const (
-	MaxPage    = search.MaxPage
-	MaxCounted = search.MaxCounted
+	MaxPage = search.MaxPage
 
 	Equal   = search.Equal
 	From    = search.From

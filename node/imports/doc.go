@@ -30,7 +30,6 @@ import (
 // Limits. A batch is one Save: values and 48 bytes of structure for each, within
 // 40 KiB, leave an entry of 64 KiB room for the codes that are generated.
 const (
-	MaxPlain     = 32 << 20 // bytes of a list that is compared in memory
 	MaxBatchRows = crdt.MaxRecords
 	MaxBatchSize = 40 << 10
 )

@@ -32,9 +32,9 @@ type Engine interface {
 	Waiting(limit int) (engine.Waiting, error)
 	WaitingRefused(stuck []engine.Stuck, limit int) (int, error)
 	Inbox(ctx context.Context, kind engine.InboxKind, cursor string, limit int) ([]engine.InboxItem, string, error)
-	Refused(ctx context.Context, stuck []engine.Stuck, cursor string, limit int) ([]engine.Refused, string, error)
-	Hidden(ctx context.Context, cursor string, limit int) ([]engine.Refused, string, error)
-	Asides(ctx context.Context, cursor string, limit int) ([]engine.Refused, string, error)
+	Refused(ctx context.Context, stuck []engine.Stuck, cursor string, limit int) ([]engine.InboxItem, string, error)
+	Hidden(ctx context.Context, cursor string, limit int) ([]engine.InboxItem, string, error)
+	Asides(ctx context.Context, cursor string, limit int) ([]engine.InboxItem, string, error)
 	Twins() ([]engine.Twin, error)
 	Dismiss(id string) error
 }

@@ -71,8 +71,8 @@ var hiddenWhys = map[crdt.Why]node.Text{
 	crdt.BuiltOnOne: {VI: "Nội dung này dựa trên một bước mà tỉnh đã bác bỏ, nên bị ẩn.", EN: "This was built on a step that the province has rejected, so it is hidden."},
 }
 
-func (h Handlers) refusedItem(r engine.Refused) inboxItem {
-	item := h.itemOf(r.InboxItem)
+func (h Handlers) refusedItem(r engine.InboxItem) inboxItem {
+	item := h.itemOf(r)
 	item.Kind, item.Title, item.Gone = "refused", r.Title, r.Gone
 	return item
 }
