@@ -6,6 +6,7 @@ import { useApi } from '../../base/api/queries'
 import type { Made } from '../../base/api/sheets'
 import { useWords } from '../../base/i18n'
 import { useWork } from '../../base/ui/useWork'
+import { unfinishedImport } from './unfinished'
 import { withoutRows } from './withoutRows'
 import { useAcceptance } from './useAcceptance'
 import { type Choices, type Decisions, type ImportMode, type ImportReport, type Preview, importsCalls } from './calls'
@@ -13,33 +14,16 @@ import { importsTexts } from './texts'
 
 type Chosen = { file: File; choices: Choices }
 
-/** Kept among the officer's drafts while rows are saved, so that a crash loses none of her choices. */
-type Unfinished = { name: string; size: number; choices: Choices }
-
 export function useImport(collection: string) {
   const { t } = useWords(importsTexts)
   const api = useApi(importsCalls)
-  const draft = `import-${collection}`
+  const note = unfinishedImport(api, collection)
   const [preview, setPreview] = useState<Preview | null>(null)
   // The last result stays while her answers are tried, so that the keyboard's focus isn't lost.
   const [made, setMade] = useState<Made<ImportReport>>()
   const [decisions, setDecisions] = useState<Decisions>()
-  const notes = async () => (await api.drafts()).filter(({ key }) => key.split('~')[0] === draft)
-  // Each run has a key of its own, since the node ignores a draft that arrives under a key that was just dropped.
-  const keep = async (form: Unfinished) => {
-    const [earlier] = await notes()
-    const replaces = earlier && { replaces: { key: earlier.key, revision: earlier.revision } }
-    await api.keepForm({ key: `${draft}~${Date.now()}`, revision: 1, title: '', address: '', form, ...replaces })
-  }
-  const kept = useQuery({
-    queryKey: ['draft', draft],
-    queryFn: async () => ((await notes())[0]?.form ?? null) as Unfinished | null,
-    gcTime: 0,
-  })
-  const forget = useMutation({
-    mutationFn: async () => Promise.all((await notes()).map((note) => api.dropForm(note))),
-    onSuccess: () => kept.refetch(),
-  })
+  const kept = useQuery({ queryKey: ['draft', `import-${collection}`], queryFn: note.read, gcTime: 0 })
+  const forget = useMutation({ mutationFn: note.forget, onSuccess: () => kept.refetch() })
   const stillThere = (file: File) =>
     file
       .slice(0, 1)
@@ -52,7 +36,7 @@ export function useImport(collection: string) {
     mutationFn: async ({ file, choices }: Chosen) => api.lookAtFile(collection, await stillThere(file), choices),
   })
   const work = useWork(async ({ file, choices, dry, overwrite = false, similar }: Chosen & ImportMode, watch) => {
-    if (!dry) await keep({ name: file.name, size: file.size, choices })
+    if (!dry) await note.keep({ name: file.name, size: file.size, choices })
     const result = await api.importFile(collection, await stillThere(file), choices, { dry, overwrite, similar }, watch)
     if (!dry) forget.mutate()
     return result
