@@ -1,4 +1,4 @@
-# `make` lists the everyday targets. The others are in deploy/make, by subject.
+# `make` lists the everyday targets. The others are in tools/make, by subject.
 #
 #   bin/       what is built (ignored)
 #   bin/test/  the checks' logs, a time for each step and each Go test, counts, skips
@@ -13,26 +13,26 @@ endif
 
 UI := desktop/frontend
 MAIN := ./node/cmd/vungxa
-WORKSHOP := deploy/workshop
-BUILT_VERSION = "$$($(WORKSHOP)/version.sh)"
+SCRIPTS := tools/scripts
+BUILT_VERSION = "$$($(SCRIPTS)/version.sh)"
 
 # Everything is compiled as the program is, so that Go compiles each package once. `tools` reports a missing Go.
-export GOFLAGS := $(shell $(WORKSHOP)/go.sh env GOFLAGS 2>/dev/null)
+export GOFLAGS := $(shell $(SCRIPTS)/go.sh env GOFLAGS 2>/dev/null)
 export CGO_ENABLED := 0
-# Whatever a target compiles has the patches of deploy/patches, through the go.work that this script writes.
+# Whatever a target compiles has the patches of tools/patches, through the go.work that this script writes.
 unexport GOWORK
 ifneq ($(filter-out help help-% clean,$(MAKECMDGOALS)),)
-ifneq ($(shell $(WORKSHOP)/patch.sh >&2 && echo applied),applied)
-$(error The patches of deploy/patches could not be applied)
+ifneq ($(shell $(SCRIPTS)/patch.sh >&2 && echo applied),applied)
+$(error The patches of tools/patches could not be applied)
 endif
 endif
 
 # Folders are listed beside files, so that a removed file counts as a change.
-UI_SOURCES := $(shell find $(UI)/src $(UI)/public deploy/papers docs node/procedures/data/english.json 2>/dev/null) \
+UI_SOURCES := $(shell find $(UI)/src $(UI)/public deploy/guides docs node/packs/procedures/data/english.json 2>/dev/null) \
   $(wildcard $(UI)/*.json $(UI)/*.ts $(UI)/*.html)
 
 SUBJECTS := tests generate release faults bench
-INCLUDES := $(dir $(firstword $(MAKEFILE_LIST)))deploy/make
+INCLUDES := $(dir $(firstword $(MAKEFILE_LIST)))tools/make
 include $(SUBJECTS:%=$(INCLUDES)/%.mk)
 
 .PHONY: help $(SUBJECTS:%=help-%) tools run quick-build build desktop packages release
@@ -41,18 +41,18 @@ include $(SUBJECTS:%=$(INCLUDES)/%.mk)
 define compile
 @echo "Đang biên dịch bin/vungxa. Lần đầu mất 2 đến 5 phút trên máy 2 lõi, những lần sau mất vài giây."
 @echo "Compiling bin/vungxa. The first time takes 2 to 5 minutes on 2 cores, and later ones some seconds."
-@$(ROOMY) $(WORKSHOP)/program.sh bin/vungxa $(BUILT_VERSION)
+@$(ROOMY) $(SCRIPTS)/program.sh bin/vungxa $(BUILT_VERSION)
 endef
 
 remove-built-page = find $(UI)/dist -mindepth 1 ! -name .gitkeep -delete
 
 run: quick-build ## build the program and start the demo, which prints one link
-	@$(WORKSHOP)/foreground.sh ./bin/vungxa demo --tour --dir ./var
+	@$(SCRIPTS)/foreground.sh ./bin/vungxa demo --tour --dir ./var
 
 # Only a page whose sources have changed since it was committed needs Node. The program prefers any page in dist/ to
 # the committed one, so an outdated one there has to go.
 quick-build:
-	@sh $(WORKSHOP)/check-tools.sh --go-only
+	@sh $(SCRIPTS)/check-tools.sh --go-only
 	@state=$$(go run ./$(UI)/cmd/keeppage -state $(UI)); \
 	if [ "$$state" != current ]; then $(MAKE) --no-print-directory tools $(UI)/dist/index.html; \
 	elif ! $(MAKE) --no-print-directory --question $(UI)/dist/index.html; then $(remove-built-page); fi
@@ -62,7 +62,7 @@ build: $(UI)/dist/index.html ## build the program with its page, as bin/vungxa
 	$(compile)
 
 desktop: $(UI)/dist/index.html ## build the officer's window, bin/desktop/vungxa-window
-	@$(WORKSHOP)/desktop.sh bin/desktop
+	@$(SCRIPTS)/desktop.sh bin/desktop
 
 packages: $(UI)/dist/index.html ## build only the installers, or the one named by ONLY, into bin/packages
 	@deploy/packages/make.sh $(ONLY)
@@ -75,7 +75,7 @@ release: tools $(UI)/dist/index.html ## build all that a province needs, with ch
 define together
 @echo "Running two at a time: $(1). Their output goes to bin/test/STEP.log."
 +@$(MAKE) --no-print-directory --jobs=2 --keep-going --assume-old=build --assume-old=test-tools \
-  TOGETHER=1 WHOLE= $(1) || $(WORKSHOP)/step.sh --failed
+  TOGETHER=1 WHOLE= $(1) || $(SCRIPTS)/step.sh --failed
 endef
 
 lint test test-slow test-nightly: export WHOLE := 1
@@ -86,16 +86,16 @@ lint: tools fresh ui-build ## check formats, types, conventions and released int
 
 test: tools fresh ui-build test-tools ## run the Go tests, the page's tests and one short test in a browser
 	$(call together,$(TEST_STEPS))
-	@$(WORKSHOP)/step.sh --sum
+	@$(SCRIPTS)/step.sh --sum
 
 # Make runs `fresh` only once, so this summary also covers the targets before it.
 test-slow: tools fresh ui-build test-tools ## run the ordinary tests of whole nodes, and all tests in a browser
 	$(call together,$(SLOW_STEPS))
-	@$(WORKSHOP)/step.sh --sum
+	@$(SCRIPTS)/step.sh --sum
 
 test-nightly: tools fresh test-tools ## run the Go tests at their full size, with the campaigns and the race detector
 	$(call together,$(NIGHTLY_STEPS))
-	@$(WORKSHOP)/step.sh --sum
+	@$(SCRIPTS)/step.sh --sum
 
 test-all: lint test test-slow ## run all four: the first three are .ci/run, and the last runs every night
 	@$(MAKE) --no-print-directory test-nightly
@@ -119,7 +119,7 @@ $(SUBJECTS:%=help-%): help-%:
 	@$(list-targets) $(INCLUDES)/$*.mk
 
 tools:
-	@sh $(WORKSHOP)/check-tools.sh
+	@sh $(SCRIPTS)/check-tools.sh
 
 # npm ci empties node_modules first, so the stamp inside says which lock file it holds.
 $(UI)/node_modules/.stamp: $(UI)/package-lock.json

@@ -1,5 +1,5 @@
 // Package kpi defines an office's six fixed monthly figures, such as records received, resolved, open and overdue, and
-// the share on time. It holds their names and types; node/views/figures computes them with package kpi/tally.
+// the share on time. It holds their names and types; node/records/views/figures computes them with package kpi/tally.
 //
 // Every measure is the size of a set of records, and a record belongs to that set during one interval. For example, it
 // is open from its receipt until it is resolved, and overdue from the millisecond after its due date until it is

@@ -9,7 +9,7 @@ import (
 	"syscall"
 
 	"github.com/vungxa/vungxa/internal/drivefs"
-	"github.com/vungxa/vungxa/internal/oserr"
+	"github.com/vungxa/vungxa/internal/osfile"
 )
 
 // causes translates the most common errors of the operating system and of Go into Vietnamese. The first match wins.
@@ -47,7 +47,7 @@ func vietnamese(err error) string {
 		where, err = l.New+": ", l.Err
 	}
 	for _, c := range causes {
-		if oserr.Is(err, c.is) {
+		if osfile.Is(err, c.is) {
 			return where + c.says
 		}
 	}

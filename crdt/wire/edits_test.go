@@ -7,7 +7,7 @@ import (
 	"testing"
 )
 
-var editsTo = flag.String("edits", "", "write the 300 edits of TestSegmentBytes to this file as JSON, for deploy/peers")
+var editsTo = flag.String("edits", "", "write the 300 edits of TestSegmentBytes to this file as JSON, for tools/benchpeers")
 
 // peerEdits is the work of 300 Saves as another library is given it: 100 records
 // that are there with all their fields, and the edits of them.

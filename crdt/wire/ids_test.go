@@ -9,7 +9,7 @@ import (
 )
 
 // The saves of TestSegmentBytes have positional ids. These are the same saves with the ids that new records get, and
-// with the alternative that node/engine/DESIGN.md compares them with.
+// with the alternative that node/records/engine/DESIGN.md compares them with.
 func TestSegmentBytesWithRandomIDs(t *testing.T) {
 	randomSeq := func(old crdt.Dot) crdt.Ref {
 		return (&crdt.Entry{Log: old.Log}).RandomRef([8]byte(noise(fmt.Sprint(old.Seq))))

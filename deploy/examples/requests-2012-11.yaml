@@ -1,5 +1,5 @@
 # How the service requests of a city's open-data portal (NYC 311, as exported in
-# November 2012) become petitions. An example of a mapping; package node/imports
+# November 2012) become petitions. An example of a mapping; package node/office/imports
 # describes every key in MAPPING.md.
 #
 #   vungxa import --collection petitions --map deploy/examples/requests-2012-11.yaml FILE.csv

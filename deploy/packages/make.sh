@@ -14,7 +14,7 @@ cd "$(dirname "$0")/../.."
 here=deploy/packages
 all=(window-amd64 box-amd64 box-arm64 server-amd64 windows)
 
-. deploy/workshop/install.sh
+. tools/scripts/install.sh
 . $here/version.sh
 OUT=$(realpath -m "${OUT:-bin/packages}")
 mkdir -p "$OUT"
@@ -23,16 +23,16 @@ trap 'rm -rf "$stage"' EXIT
 
 # node OS ARCH FILE: the node, as every package carries it.
 node() {
-  GOOS=$1 GOARCH=$2 deploy/workshop/program.sh "$3" "$VERSION" -buildvcs=false
+  GOOS=$1 GOARCH=$2 tools/scripts/program.sh "$3" "$VERSION" -buildvcs=false
 }
 
 # licences OS ARCH PROGRAM...: the texts of everybody whose work the programs carry.
 licences() {
-  [ -x "$stage/licences" ] || go build -o "$stage/licences" ./deploy/cmd/licences
+  [ -x "$stage/licences" ] || go build -o "$stage/licences" ./tools/cmd/licences
   CGO_ENABLED=${CGO_ENABLED:-0} GOOS=$1 GOARCH=$2 GOFLAGS=-tags=desktop,production,webkit2_41 \
     "$stage/licences" "${@:3}"
   printf '==== The page\n\n'
-  gzip -dcf desktop/frontend/dist/licences.txt.gz node/infer/models/NOTICE node/internal/base/tilemap/NOTICE
+  gzip -dcf desktop/frontend/dist/licences.txt.gz node/ml/models/NOTICE node/base/places/tilemap/NOTICE
   printf '\n==== The font Be Vietnam Pro\n\n'
   cat desktop/frontend/node_modules/@fontsource/be-vietnam-pro/LICENSE
 }
@@ -83,7 +83,7 @@ service() {
 window() {
   local tree=$stage/window share=$stage/window/usr/share
   mkdir -p "$tree/usr/lib/vungxa"
-  deploy/workshop/desktop.sh "$tree/usr/lib/vungxa"
+  tools/scripts/desktop.sh "$tree/usr/lib/vungxa"
   install -D -m 644 $here/window/vungxa.desktop "$share/applications/vungxa.desktop"
   install -D -m 644 desktop/frontend/public/mark.svg "$share/icons/hicolor/scalable/apps/vungxa.svg"
   install -D -m 644 desktop/window/icon/icon.png "$share/icons/hicolor/128x128/apps/vungxa.png"
@@ -98,7 +98,7 @@ windows() {
   # The go tool links what lies beside the source. Nobody else shall find it there.
   trap 'rm -rf "$stage" '$resources EXIT
   x86_64-w64-mingw32-windres --preprocessor=gcc --preprocessor-arg=-E --preprocessor-arg=-xc -I desktop/window/icon -I $here/windows -O coff -i $here/windows/resources.rc -o $resources
-  CGO_ENABLED=0 GOOS=windows GOARCH=amd64 deploy/workshop/go.sh build -trimpath -buildvcs=false -tags desktop,production -ldflags "-s -w -H windowsgui" -o "$tree/VungXa.exe" ./desktop/window
+  CGO_ENABLED=0 GOOS=windows GOARCH=amd64 tools/scripts/go.sh build -trimpath -buildvcs=false -tags desktop,production -ldflags "-s -w -H windowsgui" -o "$tree/VungXa.exe" ./desktop/window
   rm $resources
   node windows amd64 "$tree/vungxa-node.exe"
   licences windows amd64 ./node/cmd/vungxa ./desktop/window >"$tree/licences.txt"

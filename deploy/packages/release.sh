@@ -21,7 +21,7 @@ for system in linux/amd64 linux/arm64 windows/amd64; do
   [[ $system != windows/* ]] || program+=.exe
   echo "Building $program..."
   # These are the packages' bytes, so a later update can be a delta from them.
-  GOOS=${system%/*} GOARCH=${system#*/} deploy/workshop/program.sh "$OUT/$program" "$VERSION" -buildvcs=false
+  GOOS=${system%/*} GOARCH=${system#*/} tools/scripts/program.sh "$OUT/$program" "$VERSION" -buildvcs=false
 done
 (cd "$OUT" && LC_ALL=C && sha256sum [Vv]ung* >SHA256SUMS)
 rm -rf bin/release

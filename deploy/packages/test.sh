@@ -6,7 +6,7 @@
 set -euo pipefail
 cd "$(dirname "$0")/../.."
 [ "$(id -u)" = 0 ] || { echo "run it as root: it boots a system in a folder" >&2; exit 1; }
-. deploy/workshop/install.sh
+. tools/scripts/install.sh
 installed mmdebstrap systemd-nspawn:systemd-container
 
 export DPKG_DEB_COMPRESSOR_LEVEL=0 # Nobody downloads these, and full compression takes a minute for each.

@@ -1,5 +1,5 @@
 # Sourced at the top of the source. It sets VERSION, and the time that all files in a package have.
-VERSION=$(deploy/workshop/version.sh)
+VERSION=$(tools/scripts/version.sh)
 if [ -e .git ]; then
   SOURCE_DATE_EPOCH=${SOURCE_DATE_EPOCH:-$(git show -s --format=%ct HEAD)}
 else

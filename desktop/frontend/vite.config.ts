@@ -84,10 +84,10 @@ export default defineConfig({
     fs: {
       allow: [
         '.',
-        '../../deploy/papers',
+        '../../deploy/guides',
         '../../docs',
-        '../../node/procedures/data',
-        '../../node/internal/citizens/phone',
+        '../../node/packs/procedures/data',
+        '../../node/server/citizens/phone',
       ],
     },
     ...(node === undefined ? {} : { proxy: { '/api': { target: node, changeOrigin: true } } }),

@@ -14,7 +14,7 @@ import (
 	"golang.org/x/sys/windows"
 )
 
-// Without the patch in deploy/patches, each of these calls ends the process. Wine has no WebView2, so the controller is
+// Without the patch in tools/patches, each of these calls ends the process. Wine has no WebView2, so the controller is
 // a COM object that refuses everything.
 func TestARefusedFocusOrSizeDoesNotEndTheProgram(t *testing.T) {
 	view, refusals := edge.NewChromium(), 0

@@ -218,7 +218,7 @@ func dataOn(t *testing.T, drive string) []byte {
 	return data
 }
 
-// hasKey looks for a slot of kind 4, as in node/store/keyring/FORMAT.md.
+// hasKey looks for a slot of kind 4, as in node/storage/keyring/FORMAT.md.
 func hasKey(data []byte) bool {
 	for block := range slices.Chunk(data, 512) {
 		if bytes.HasPrefix(block, []byte("VXK1")) && block[28] == 4 {

@@ -9,7 +9,7 @@
 set -euo pipefail
 cd "$(dirname "$0")/../.."
 export PATH="$PATH:/usr/sbin:/sbin" LC_ALL=C TZ=UTC
-. deploy/workshop/install.sh
+. tools/scripts/install.sh
 . deploy/packages/version.sh
 out=$(realpath -m "${OUT:-bin/image}")
 debian=$PWD/bin/image/debian
@@ -78,7 +78,7 @@ programs() {
   if [ -n "${PROGRAM:-}" ]; then
     install "$PROGRAM" "$root/bin/vungxa"
   else
-    GOOS=linux GOARCH=amd64 deploy/workshop/program.sh "$root/bin/vungxa" "$VERSION" -buildvcs=false
+    GOOS=linux GOARCH=amd64 tools/scripts/program.sh "$root/bin/vungxa" "$VERSION" -buildvcs=false
   fi
 }
 
@@ -99,8 +99,8 @@ system() {
 
 # licences are those of everybody whose work the stick carries.
 licences() {
-  CGO_ENABLED=0 GOOS=linux GOARCH=amd64 go run ./deploy/cmd/licences ./node/cmd/vungxa ./firmware/cmd/boxinit
-  gzip -dcf desktop/frontend/dist/licences.txt.gz node/infer/models/NOTICE node/internal/base/tilemap/NOTICE
+  CGO_ENABLED=0 GOOS=linux GOARCH=amd64 go run ./tools/cmd/licences ./node/cmd/vungxa ./firmware/cmd/boxinit
+  gzip -dcf desktop/frontend/dist/licences.txt.gz node/ml/models/NOTICE node/base/places/tilemap/NOTICE
   printf '\nFrom Debian, unchanged; "apt-get source NAME=VERSION" gives their sources:\n\n'
   cat "$debian/packages.txt"
   find "$debian/usr/share/doc" -name copyright | sort | xargs cat /usr/share/common-licenses/{GPL-2,GPL-3,LGPL-2.1}

@@ -4,7 +4,7 @@
 set -euo pipefail
 cd "$(dirname "$0")/../.."
 export PATH="$PATH:/usr/sbin:/sbin"
-. deploy/workshop/install.sh
+. tools/scripts/install.sh
 out=$PWD/bin/image/test
 
 missing() {
@@ -32,7 +32,7 @@ fi
 
 if [ -z "${STEPS:-}" ]; then
   rm -rf "$out" && mkdir -p "$out"
-  deploy/workshop/program.sh "$out/vungxa" 1.0.0
+  tools/scripts/program.sh "$out/vungxa" 1.0.0
   cat >"$out/broken" <<'NODE'
 #!/bin/sh
 [ ! -e /data/office/tried ] || exec /bin/busybox sleep 9999
@@ -58,7 +58,7 @@ func init() {
 }
 GO
   printf '{"Replace": {"node/cmd/vungxa/crashes.go": "%s"}}' "$out/crashes.txt" >"$out/overlay.json"
-  deploy/workshop/program.sh "$out/crashes" 1.1.0 -overlay "$out/overlay.json"
+  tools/scripts/program.sh "$out/crashes" 1.1.0 -overlay "$out/overlay.json"
   VERSION=1.0.0 OUT=$out/1.0.0 PROGRAM=$out/vungxa firmware/disk/make.sh
   VERSION=1.1.0 OUT=$out/1.1.0 STICK=no PROGRAM=$out/crashes firmware/disk/make.sh
   VERSION=1.2.0 OUT=$out/1.2.0 STICK=no PROGRAM=$out/broken CMDLINE=VUNGXA_PATIENCE=45s firmware/disk/make.sh

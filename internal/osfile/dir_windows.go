@@ -6,8 +6,6 @@ import (
 	"syscall"
 
 	"golang.org/x/sys/windows"
-
-	"github.com/vungxa/vungxa/internal/oserr"
 )
 
 // SyncDir makes what was created, renamed or removed in a directory durable.
@@ -17,7 +15,7 @@ import (
 // several ways. Nothing more can be done there, so only a failure of the disk is an error.
 func SyncDir(dir string) error {
 	err := flushDir(dir)
-	if errors.Is(err, fs.ErrNotExist) || oserr.Is(err, syscall.EIO) || oserr.Is(err, syscall.ENOSPC) {
+	if errors.Is(err, fs.ErrNotExist) || Is(err, syscall.EIO) || Is(err, syscall.ENOSPC) {
 		return &fs.PathError{Op: "sync", Path: dir, Err: err}
 	}
 	return nil

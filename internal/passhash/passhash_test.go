@@ -44,7 +44,7 @@ func TestOnlyTestsReplaceKey(t *testing.T) {
 		}
 		return err
 	})
-	want := []string{"internal/passhash/passhash.go", "node/internal/testkit/passwords.go"}
+	want := []string{"internal/passhash/passhash.go", "node/testkit/passwords.go"}
 	if err != nil || !slices.Equal(found, want) {
 		t.Errorf("%q may replace Key, %v; want only %q", found, err, want)
 	}

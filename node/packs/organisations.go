@@ -7,7 +7,7 @@ import (
 	"strings"
 
 	"github.com/vungxa/vungxa/node"
-	"github.com/vungxa/vungxa/node/schema"
+	"github.com/vungxa/vungxa/node/records/schema"
 )
 
 // front and party are the packs of the Fatherland Front and of the Party committee. documents has the registers of

@@ -15,7 +15,7 @@ import (
 	"io/fs"
 	"sync"
 
-	"github.com/vungxa/vungxa/node/schema"
+	"github.com/vungxa/vungxa/node/records/schema"
 )
 
 // files holds the YAML files of the commune's pack.

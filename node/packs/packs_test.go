@@ -8,7 +8,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/vungxa/vungxa/node/schema"
+	"github.com/vungxa/vungxa/node/records/schema"
 )
 
 var update = flag.Bool("update", false, "rewrite the golden files")

@@ -4,7 +4,7 @@ import (
 	"slices"
 	"testing"
 
-	"github.com/vungxa/vungxa/node/schema"
+	"github.com/vungxa/vungxa/node/records/schema"
 )
 
 func shippedPacks(t *testing.T) (all []*schema.Pack) {

@@ -5,7 +5,7 @@ import (
 	"testing"
 
 	"github.com/vungxa/vungxa/node/packs"
-	"github.com/vungxa/vungxa/node/schema"
+	"github.com/vungxa/vungxa/node/records/schema"
 )
 
 func TestBuiltInPacksLeaveTheProvincesNamesAndIDsFree(t *testing.T) {

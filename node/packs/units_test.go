@@ -4,7 +4,7 @@ import (
 	"slices"
 	"testing"
 
-	"github.com/vungxa/vungxa/node/internal/base/fields"
+	"github.com/vungxa/vungxa/node/records/fields"
 )
 
 // byLabel are the released fields that are money or years by their labels alone. Nothing is added here.

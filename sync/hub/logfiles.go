@@ -11,7 +11,6 @@ import (
 	"github.com/hashicorp/raft-wal/segment"
 	"github.com/hashicorp/raft-wal/types"
 
-	"github.com/vungxa/vungxa/internal/oserr"
 	"github.com/vungxa/vungxa/internal/osfile"
 )
 
@@ -31,7 +30,7 @@ func (p patient) Create(dir, name string, size uint64) (types.WritableFile, erro
 			return f, nil
 		}
 		_ = p.Delete(dir, name) // a file left without its space would block the retry
-		if fsm == nil || !oserr.Is(err, syscall.ENOSPC) {
+		if fsm == nil || !osfile.Is(err, syscall.ENOSPC) {
 			return nil, err
 		}
 		if first {

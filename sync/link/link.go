@@ -38,7 +38,7 @@ import (
 	manet "github.com/multiformats/go-multiaddr/net"
 	"github.com/multiformats/go-multistream"
 
-	"github.com/vungxa/vungxa/internal/oserr"
+	"github.com/vungxa/vungxa/internal/osfile"
 )
 
 // Protocols spoken over streams.
@@ -172,7 +172,7 @@ func (h *Host) listen() error {
 	}
 	// Not Listen: that logs, and hides the cause.
 	err = h.parts.swarm.AddListenAddr(addr)
-	if oserr.Is(err, syscall.EADDRINUSE) {
+	if osfile.Is(err, syscall.EADDRINUSE) {
 		err = fmt.Errorf("%w: %w", ErrPortTaken, err)
 	}
 	if err != nil {

@@ -12,5 +12,5 @@
 // and when it ends. Notes that can't be read or saved are discarded.
 //
 // The package declares the interfaces that it needs (Log, Notes, Files, Carrier, Conn, Hear, and the functions in
-// [Config]). Packages node/engine, sync/link and sync/hub implement them.
+// [Config]). Packages node/records/engine, sync/link and sync/hub implement them.
 package replica

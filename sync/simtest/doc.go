@@ -4,8 +4,8 @@
 // history byte for byte, and is all that is needed to replay a failure.
 //
 // The simulator accesses devices only through the interfaces [Maker] and [Store]. This package's tests run it on
-// memlog. Package node/systemtest runs the same histories on the real engine, and simulates a power cut by copying the
-// data directory.
+// memlog. Package node/testkit/systemtest runs the same histories on the real engine, and simulates a power cut by
+// copying the data directory.
 //
 // During a history, officers save records, and devices sync over connections that may break at any byte. Devices crash
 // in the middle of a write, which then may or may not be durable, but was never acknowledged. They are restored from

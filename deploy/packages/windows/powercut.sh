@@ -11,9 +11,9 @@ installed strace mkfs.ext4:e2fsprogs
 
 dir=$(mktemp -d)
 trap 'stop_wine; rm -rf "$dir"' EXIT
-build=(test -c -trimpath -tags integration,ondemand -vet=off ./node/systemtest -o)
+build=(test -c -trimpath -tags integration,ondemand -vet=off ./node/testkit/systemtest -o)
 go "${build[@]}" "$dir/tests"
-GOOS=windows GOARCH=amd64 deploy/workshop/go.sh "${build[@]}" "$dir/patched.exe"
+GOOS=windows GOARCH=amd64 tools/scripts/go.sh "${build[@]}" "$dir/patched.exe"
 GOOS=windows GOARCH=amd64 GOWORK=off go "${build[@]}" "$dir/unpatched.exe"
 GOOS=windows GOARCH=amd64 go test -c -vet=off ./internal/osfile -o "$dir/files.exe"
 start_wine "$dir"

@@ -11,7 +11,7 @@ if [ $# = 0 ]; then
   dir=$(mktemp -d)
   trap 'rm -rf "$dir"' EXIT
   OUT=$dir/built deploy/packages/make.sh windows
-  GOOS=windows GOARCH=amd64 deploy/workshop/go.sh test -tags desktop,production -c -o "$dir/" \
+  GOOS=windows GOARCH=amd64 tools/scripts/go.sh test -tags desktop,production -c -o "$dir/" \
     ./desktop/window ./desktop/window/internal/shutdown
   unshare --net deploy/packages/windows/test.sh "$dir"
   exit

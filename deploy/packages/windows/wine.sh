@@ -1,6 +1,6 @@
 # Sourced. start_wine DIR makes a fresh Windows in DIR for the commands that follow; stop_wine ends
 # all that runs in it.
-. deploy/workshop/install.sh
+. tools/scripts/install.sh
 installed wine x86_64-w64-mingw32-gcc:gcc-mingw-w64-x86-64-win32
 [ -e /usr/lib/wine/wine64 ] || packages wine64
 

@@ -81,7 +81,7 @@ function drawHouse({ width, leaves }) {
   return canvas.toDataURL('image/jpeg', leaves > 0 ? 0.92 : 0.6)
 }
 
-/** Returns a JPEG of a damaged house. node/demo/house.jpg is the same drawing, 400 wide and without leaves. */
+/** Returns a JPEG of a damaged house. node/app/demo/house.jpg is the same drawing, 400 wide and without leaves. */
 export const photographHouse = async (page) => withExif(await page.evaluate(drawHouse, { width: 4000, leaves: 40_000 }))
 
 function withExif(dataURL) {

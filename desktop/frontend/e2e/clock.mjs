@@ -1,4 +1,4 @@
-// Moves Date by CLOCK_OFFSET_S seconds, which deploy/workshop/on-day.sh sets. Without it, nothing changes.
+// Moves Date by CLOCK_OFFSET_S seconds, which tools/scripts/on-day.sh sets. Without it, nothing changes.
 const offsetMs = Number(process.env.CLOCK_OFFSET_S ?? 0) * 1000
 
 // This also runs in the browser, so it can use nothing else of this file.

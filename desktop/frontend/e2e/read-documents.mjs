@@ -12,7 +12,7 @@ if (!statSync(folder, { throwIfNoEntry: false })?.isDirectory()) {
 }
 
 const root = join(import.meta.dirname, '..')
-const { module: reader } = await runnerImport(join(root, 'src/office/reading/read.ts'), { root })
+const { module: reader } = await runnerImport(join(root, 'src/office/documents/pdftext/read.ts'), { root })
 const ocr = async (picture) =>
   JSON.parse(execFileSync(wordsProgram, { input: Buffer.from(picture, 'base64'), stdio: 'pipe' }))
 

@@ -11,7 +11,7 @@ import (
 	"strings"
 
 	"github.com/vungxa/vungxa/firmware/update"
-	"github.com/vungxa/vungxa/node/store/keyring"
+	"github.com/vungxa/vungxa/node/storage/keyring"
 )
 
 func (b *box) found() {

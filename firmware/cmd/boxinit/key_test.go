@@ -16,7 +16,7 @@ import (
 	"testing/synctest"
 	"time"
 
-	"github.com/vungxa/vungxa/node/store/keyring"
+	"github.com/vungxa/vungxa/node/storage/keyring"
 )
 
 // keyOnDrive makes an office that only a key from a USB drive opens, and returns that key.

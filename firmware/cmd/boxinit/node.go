@@ -21,7 +21,7 @@ import (
 
 	"github.com/vungxa/vungxa/firmware/update"
 	"github.com/vungxa/vungxa/internal/boxclock"
-	"github.com/vungxa/vungxa/node/store/keyring"
+	"github.com/vungxa/vungxa/node/storage/keyring"
 )
 
 // keeper is the state of the supervised node process.

@@ -13,7 +13,7 @@ import (
 
 	"github.com/vungxa/vungxa/firmware/disk"
 	"github.com/vungxa/vungxa/firmware/update"
-	"github.com/vungxa/vungxa/node/store/durable"
+	"github.com/vungxa/vungxa/internal/atomicfile"
 )
 
 // Mount flags for the boot partition that holds the system images, which is writable only for the moment of a change.
@@ -120,7 +120,7 @@ func (b *box) obey(mayInstall bool) (restart bool) {
 // the trial as interrupted and starts it again.
 func (b *box) noteFault(why update.Reason, detail string) {
 	line, _, _ := strings.Cut(detail, "\n")
-	b.fail(durable.WriteFile(faultFile, fmt.Appendf(nil, "%s %.250s", why, line)))
+	b.fail(atomicfile.WriteFile(faultFile, fmt.Appendf(nil, "%s %.250s", why, line)))
 }
 
 func (b *box) changeSlots(change func() error) error {

@@ -15,10 +15,10 @@ import (
 	"github.com/vungxa/vungxa/firmware/update"
 	"github.com/vungxa/vungxa/internal/osfile"
 	"github.com/vungxa/vungxa/node"
-	"github.com/vungxa/vungxa/node/api/client"
-	"github.com/vungxa/vungxa/node/daemon"
-	"github.com/vungxa/vungxa/node/internal/machine/cmdguard"
-	"github.com/vungxa/vungxa/node/internal/machine/protection"
+	"github.com/vungxa/vungxa/node/app/api/client"
+	"github.com/vungxa/vungxa/node/app/daemon"
+	"github.com/vungxa/vungxa/node/machine/accounts/cmdguard"
+	"github.com/vungxa/vungxa/node/machine/keys/protection"
 )
 
 // This file gets a command past the guard of a protected node. Other nodes ask for nothing.

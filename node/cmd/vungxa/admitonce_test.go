@@ -3,7 +3,7 @@ package main
 import (
 	"testing"
 
-	"github.com/vungxa/vungxa/node/internal/machine/cmdguard"
+	"github.com/vungxa/vungxa/node/machine/accounts/cmdguard"
 )
 
 func TestOneAdmissionServesAllStepsOfACommand(t *testing.T) {

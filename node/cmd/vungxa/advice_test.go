@@ -12,13 +12,13 @@ import (
 	"time"
 
 	"github.com/vungxa/vungxa/internal/osfile"
-	"github.com/vungxa/vungxa/node/daemon"
-	"github.com/vungxa/vungxa/node/home"
-	"github.com/vungxa/vungxa/node/internal/joining/founding"
-	"github.com/vungxa/vungxa/node/internal/machine/tokens"
-	"github.com/vungxa/vungxa/node/internal/testkit"
-	"github.com/vungxa/vungxa/node/schema"
-	"github.com/vungxa/vungxa/node/store/keyring"
+	"github.com/vungxa/vungxa/node/app/daemon"
+	"github.com/vungxa/vungxa/node/machine/accounts/tokens/tokensapi"
+	"github.com/vungxa/vungxa/node/peers/joining/founding"
+	"github.com/vungxa/vungxa/node/records/schema"
+	"github.com/vungxa/vungxa/node/storage/datadir"
+	"github.com/vungxa/vungxa/node/storage/keyring"
+	"github.com/vungxa/vungxa/node/testkit"
 	"github.com/vungxa/vungxa/sync/join"
 )
 
@@ -99,7 +99,7 @@ func TestRestoredProvinceGetsItsOwnAdviceWithQuotedPaths(t *testing.T) {
 		t.Errorf("restore said:\n%s", said)
 	}
 
-	config, err := home.ReadConfig(dir)
+	config, err := datadir.ReadConfig(dir)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -146,7 +146,7 @@ func TestTokenListGivesVietnamsTime(t *testing.T) {
 	p.foundProvince()
 	at := tokensAt{Dir: p.dir}
 	p.output(tokenNewCmd{Name: "cong", Rights: []schema.Right{schema.Figures}, tokensAt: at}.Run(t.Context(), p.console))
-	made := testkit.Must(at.do(t.Context(), p.console, tokens.TokenRequest{})).Tokens[0].MadeMS
+	made := testkit.Must(at.do(t.Context(), p.console, tokensapi.TokenRequest{})).Tokens[0].MadeMS
 	want := time.UnixMilli(made).UTC().Add(7 * time.Hour).Format("2006-01-02 15:04")
 	if said := p.output(tokenListCmd{tokensAt: at}.Run(t.Context(), p.console)); !strings.Contains(said, want) {
 		t.Errorf("it says %q, want the time %s", said, want)

@@ -12,8 +12,8 @@ import (
 	"unicode/utf8"
 
 	"github.com/vungxa/vungxa/node"
-	"github.com/vungxa/vungxa/node/bench"
-	"github.com/vungxa/vungxa/node/internal/machine/maintenance"
+	"github.com/vungxa/vungxa/node/app/bench"
+	"github.com/vungxa/vungxa/node/machine/maintenance"
 )
 
 type aiCmd struct {

@@ -8,12 +8,12 @@ import (
 	"strings"
 
 	"github.com/vungxa/vungxa/node"
-	"github.com/vungxa/vungxa/node/infer/accents"
-	"github.com/vungxa/vungxa/node/infer/petition"
-	"github.com/vungxa/vungxa/node/infer/procedure"
-	"github.com/vungxa/vungxa/node/infer/scan"
-	"github.com/vungxa/vungxa/node/procedures"
-	"github.com/vungxa/vungxa/node/suggest"
+	"github.com/vungxa/vungxa/node/ml/accents"
+	"github.com/vungxa/vungxa/node/ml/ocr"
+	"github.com/vungxa/vungxa/node/ml/petition"
+	"github.com/vungxa/vungxa/node/ml/procedure"
+	"github.com/vungxa/vungxa/node/ml/suggest"
+	"github.com/vungxa/vungxa/node/packs/procedures"
 )
 
 type aiProcedure struct{}
@@ -110,7 +110,7 @@ func readPicture(path string) ([]byte, error) {
 		return nil, err
 	}
 	defer file.Close()
-	picture, err := io.ReadAll(io.LimitReader(file, scan.MaxBytes+1))
+	picture, err := io.ReadAll(io.LimitReader(file, ocr.MaxBytes+1))
 	if err == nil && len(picture) == 0 {
 		err = node.Errorf(node.Invalid, "Tệp %s rỗng.", "%s is empty", path)
 	}

@@ -7,9 +7,9 @@ import (
 	"time"
 
 	"github.com/vungxa/vungxa/node"
-	"github.com/vungxa/vungxa/node/daemon"
-	"github.com/vungxa/vungxa/node/due"
-	"github.com/vungxa/vungxa/node/internal/machine/auditlog"
+	"github.com/vungxa/vungxa/node/app/daemon"
+	"github.com/vungxa/vungxa/node/base/deadline"
+	"github.com/vungxa/vungxa/node/machine/audit/auditlog"
 )
 
 type auditCmd struct {
@@ -29,7 +29,7 @@ func (a auditCmd) Run(ctx context.Context, c *console) error {
 		if a.JSON {
 			return json.NewEncoder(c.out).Encode(n)
 		}
-		words := []string{time.UnixMilli(n.AtMS).In(due.Vietnam).Format("2006-01-02 15:04"), c.text(n.Words)}
+		words := []string{time.UnixMilli(n.AtMS).In(deadline.Vietnam).Format("2006-01-02 15:04"), c.text(n.Words)}
 		for _, more := range []string{n.About, n.Why, c.who(n.By), n.Where} {
 			if more != "" {
 				words = append(words, more)

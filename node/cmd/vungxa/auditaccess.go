@@ -10,9 +10,9 @@ import (
 	"time"
 
 	"github.com/vungxa/vungxa/node"
-	"github.com/vungxa/vungxa/node/daemon"
-	"github.com/vungxa/vungxa/node/due"
-	"github.com/vungxa/vungxa/node/internal/machine/accesslog"
+	"github.com/vungxa/vungxa/node/app/daemon"
+	"github.com/vungxa/vungxa/node/base/deadline"
+	"github.com/vungxa/vungxa/node/machine/audit/accesslog"
 )
 
 // runAccess lists the access log, and verifies that nobody has changed it.
@@ -59,7 +59,7 @@ func (a auditCmd) runAccess(ctx context.Context, c *console) error {
 
 func accessText(c *console, line accesslog.AccessLine) string {
 	words := []string{
-		time.UnixMilli(line.AtMS).In(due.Vietnam).Format(time.DateTime), cmp.Or(c.who(line.Officer), "?"),
+		time.UnixMilli(line.AtMS).In(deadline.Vietnam).Format(time.DateTime), cmp.Or(c.who(line.Officer), "?"),
 		c.text(node.Text(line.What)), c.text(node.Text(line.About)), line.Record, line.Operation,
 	}
 	if line.Restricted {

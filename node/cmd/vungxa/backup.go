@@ -9,12 +9,12 @@ import (
 	"slices"
 
 	"github.com/vungxa/vungxa/internal/agekey"
+	"github.com/vungxa/vungxa/internal/atomicfile"
 	"github.com/vungxa/vungxa/internal/osfile"
 	"github.com/vungxa/vungxa/node"
-	"github.com/vungxa/vungxa/node/care"
-	"github.com/vungxa/vungxa/node/daemon"
-	"github.com/vungxa/vungxa/node/internal/machine/protection"
-	"github.com/vungxa/vungxa/node/store/durable"
+	"github.com/vungxa/vungxa/node/app/daemon"
+	"github.com/vungxa/vungxa/node/machine/keys/protection"
+	"github.com/vungxa/vungxa/node/machine/recovery"
 )
 
 type backupCmd struct {
@@ -34,7 +34,7 @@ func (b backupCmd) Run(ctx context.Context, c *console) error {
 	if b.Daily || b.StopDaily {
 		return b.runDaily(ctx, c)
 	}
-	same, err := care.BackupPlace(b.Dir, b.To)
+	same, err := recovery.BackupPlace(b.Dir, b.To)
 	if err != nil {
 		return err
 	}
@@ -42,7 +42,7 @@ func (b backupCmd) Run(ctx context.Context, c *console) error {
 		c.warn("Chú ý: %s nằm cùng ổ đĩa với dữ liệu (hoặc USB chưa được gắn vào đó). Ổ này hỏng hay mất thì mất cả hai; hãy có thêm bản sao lưu ở ổ khác.",
 			"Note: %s is on the node's own disk (or the USB drive is not mounted there). Both are lost with that disk; have backups on another one too.", b.To)
 	}
-	order := care.BackupOrder{To: b.To, Recipients: b.Recipient, Keep: b.Keep, Program: version}
+	order := recovery.BackupOrder{To: b.To, Recipients: b.Recipient, Keep: b.Keep, Program: version}
 	if b.NewRecovery != "" {
 		recipient, err := b.newRecovery()
 		if err != nil {
@@ -51,7 +51,7 @@ func (b backupCmd) Run(ctx context.Context, c *console) error {
 		order.Recipients = append(order.Recipients, recipient)
 	}
 	at := atNode{ctx: ctx, console: c, dir: b.Dir, unlock: b.unlock, open: daemon.OpenStore}
-	report, err := ask(at, "backup", order, func(d *daemon.Daemon) (care.BackupReport, error) { return d.Backup(ctx, order) }, nil)
+	report, err := ask(at, "backup", order, func(d *daemon.Daemon) (recovery.BackupReport, error) { return d.Backup(ctx, order) }, nil)
 	if b.NewRecovery != "" {
 		b.tellRecovery(c, order.Recipients[len(order.Recipients)-1], err)
 	}
@@ -75,7 +75,7 @@ func (b backupCmd) Run(ctx context.Context, c *console) error {
 	return tellCarried(c, report)
 }
 
-func tellLeftOut(c *console, findings []care.Finding) {
+func tellLeftOut(c *console, findings []recovery.Finding) {
 	for _, f := range findings {
 		if f.Part == "store" { // The store is in the backup, except for what it has lost.
 			c.say("%s", "%s", c.text(f.What))
@@ -86,7 +86,7 @@ func tellLeftOut(c *console, findings []care.Finding) {
 }
 
 // tellCarried names the attachments that only the backups still have, and returns the damage that a backup met.
-func tellCarried(c *console, report care.BackupReport) error {
+func tellCarried(c *console, report recovery.BackupReport) error {
 	for _, f := range report.Carried {
 		c.say("Đã mất khỏi máy này, nên được chép từ bản sao lưu trước: %s.",
 			"Vanished from this machine, and so taken from an older backup: %s.", f.Place)
@@ -119,7 +119,7 @@ func (backupCmd) stopped() node.Text {
 }
 
 // leftOut is the damage that a backup met.
-func leftOut(r care.BackupReport) error {
+func leftOut(r recovery.BackupReport) error {
 	if len(r.LeftOut)+len(r.Carried) > 0 {
 		return errDamage
 	}
@@ -129,7 +129,7 @@ func leftOut(r care.BackupReport) error {
 // newRecovery writes a new recovery key's secret half, before anything rests on it,
 // and gives its public half.
 func (b backupCmd) newRecovery() (recipient string, err error) {
-	if care.Inside(b.Dir, b.NewRecovery) || care.Inside(b.To, b.NewRecovery) {
+	if recovery.Inside(b.Dir, b.NewRecovery) || recovery.Inside(b.To, b.NewRecovery) {
 		return "", node.Errorf(node.Invalid,
 			"Khóa khôi phục để cạnh dữ liệu hoặc cạnh bản sao lưu thì ai lấy được cái này cũng có cái kia. Hãy chọn nơi khác.",
 			"whoever takes the data or the backups would get a recovery key that lies beside them; choose another place")
@@ -143,7 +143,7 @@ func (b backupCmd) newRecovery() (recipient string, err error) {
 		return "", fmt.Errorf("make a recovery key: %w", err)
 	}
 	recipient = id.Recipient().String()
-	return recipient, durable.WriteFile(b.NewRecovery, fmt.Appendf(nil, "# vungxa backup recovery key\n# public key: %s\n%s\n", recipient, id))
+	return recipient, atomicfile.WriteFile(b.NewRecovery, fmt.Appendf(nil, "# vungxa backup recovery key\n# public key: %s\n%s\n", recipient, id))
 }
 
 // atNode is where a command does its work: at the node that runs on a directory, or

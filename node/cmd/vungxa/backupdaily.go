@@ -5,9 +5,9 @@ import (
 	"encoding/json"
 	"errors"
 
-	"github.com/vungxa/vungxa/node/care"
-	"github.com/vungxa/vungxa/node/daemon"
-	"github.com/vungxa/vungxa/node/internal/machine/backups"
+	"github.com/vungxa/vungxa/node/app/daemon"
+	"github.com/vungxa/vungxa/node/machine/backups"
+	"github.com/vungxa/vungxa/node/machine/recovery"
 )
 
 // runDaily sets daily backups up and makes the first one, or stops them.
@@ -22,7 +22,7 @@ func (b backupCmd) runDaily(ctx context.Context, c *console) error {
 		request.Recipients = append(request.Recipients, recipient)
 	}
 	at := atNode{ctx: ctx, console: c, dir: b.Dir, unlock: b.unlock, open: daemon.OpenStore}
-	stopped := func(d *daemon.Daemon) (care.BackupReport, error) { return d.ConfigureDailyBackups(ctx, request) }
+	stopped := func(d *daemon.Daemon) (recovery.BackupReport, error) { return d.ConfigureDailyBackups(ctx, request) }
 	job := backups.JobDaily
 	if b.StopDaily {
 		job = backups.JobStopDaily

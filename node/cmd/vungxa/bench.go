@@ -8,7 +8,7 @@ import (
 	"os"
 	"time"
 
-	"github.com/vungxa/vungxa/node/bench"
+	"github.com/vungxa/vungxa/node/app/bench"
 )
 
 type benchCmd struct {

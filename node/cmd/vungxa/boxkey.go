@@ -5,9 +5,9 @@ import (
 	"crypto/rand"
 
 	"github.com/vungxa/vungxa/node"
-	"github.com/vungxa/vungxa/node/daemon"
-	"github.com/vungxa/vungxa/node/internal/machine/boxkey"
-	"github.com/vungxa/vungxa/node/store/keyring"
+	"github.com/vungxa/vungxa/node/app/daemon"
+	"github.com/vungxa/vungxa/node/machine/keys/boxkey"
+	"github.com/vungxa/vungxa/node/storage/keyring"
 )
 
 // boxKey are the flags that say where a box keeps the key with which it starts unattended.

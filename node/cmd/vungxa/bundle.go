@@ -9,11 +9,11 @@ import (
 
 	"github.com/vungxa/vungxa/internal/osfile"
 	"github.com/vungxa/vungxa/node"
-	"github.com/vungxa/vungxa/node/daemon"
-	"github.com/vungxa/vungxa/node/home"
-	"github.com/vungxa/vungxa/node/internal/base/level"
-	"github.com/vungxa/vungxa/node/internal/joining/provincejoin"
-	"github.com/vungxa/vungxa/node/internal/machine/usbdrive"
+	"github.com/vungxa/vungxa/node/app/daemon"
+	"github.com/vungxa/vungxa/node/base/places/level"
+	"github.com/vungxa/vungxa/node/machine/usbdrive"
+	"github.com/vungxa/vungxa/node/peers/joining/provincejoin"
+	"github.com/vungxa/vungxa/node/storage/datadir"
 	"github.com/vungxa/vungxa/sync/bundle"
 )
 
@@ -41,7 +41,7 @@ type bundleExportCmd struct {
 
 // Run writes onto a stick.
 func (b bundleExportCmd) Run(ctx context.Context, c *console) error {
-	if home.SameDisk(b.Dir, b.To) {
+	if datadir.SameDisk(b.Dir, b.To) {
 		c.warn("%s", "%s", c.text(usbdrive.OwnDisk))
 	}
 	o := usbdrive.Request{Path: b.To, To: b.For, Together: b.Together, After: b.GoOn, Part: b.Part}

@@ -10,8 +10,8 @@ import (
 
 	"github.com/vungxa/vungxa/internal/osfile"
 	"github.com/vungxa/vungxa/node"
-	"github.com/vungxa/vungxa/node/internal/base/jsontype"
-	"github.com/vungxa/vungxa/node/internal/machine/usbdrive"
+	"github.com/vungxa/vungxa/node/base/jsontype"
+	"github.com/vungxa/vungxa/node/machine/usbdrive"
 )
 
 // A script learns what came of an import from how it ends.

@@ -11,14 +11,14 @@ import (
 
 	"github.com/vungxa/vungxa/internal/osfile"
 	"github.com/vungxa/vungxa/node"
-	"github.com/vungxa/vungxa/node/centre"
-	"github.com/vungxa/vungxa/node/daemon"
-	"github.com/vungxa/vungxa/node/home"
-	"github.com/vungxa/vungxa/node/internal/base/level"
-	"github.com/vungxa/vungxa/node/internal/joining/founding"
-	"github.com/vungxa/vungxa/node/internal/server/uplink"
+	"github.com/vungxa/vungxa/node/app/daemon"
+	"github.com/vungxa/vungxa/node/base/places"
+	"github.com/vungxa/vungxa/node/base/places/level"
 	"github.com/vungxa/vungxa/node/packs"
-	"github.com/vungxa/vungxa/node/places"
+	"github.com/vungxa/vungxa/node/peers/joining/founding"
+	"github.com/vungxa/vungxa/node/server/centre"
+	"github.com/vungxa/vungxa/node/server/centre/uplink"
+	"github.com/vungxa/vungxa/node/storage/datadir"
 )
 
 // centreCmd shares most commands with a province. Their texts are templates, which package level fills.
@@ -60,7 +60,7 @@ func fillHelp(n *kong.Node, l level.Level) {
 // serverIn is the code of the province, or the country, whose server a directory is; else "", and
 // who opens the node says why.
 func serverIn(dir string) string {
-	if config, err := home.ReadConfig(dir); err == nil && config.Province != nil {
+	if config, err := datadir.ReadConfig(dir); err == nil && config.Province != nil {
 		return config.Province.Code
 	}
 	return ""

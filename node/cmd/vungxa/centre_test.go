@@ -6,7 +6,7 @@ import (
 
 	"github.com/alecthomas/kong"
 
-	"github.com/vungxa/vungxa/node/internal/base/level"
+	"github.com/vungxa/vungxa/node/base/places/level"
 )
 
 func TestCentreSpeaksOfProvincesAndLeavesWhatWasTypedAlone(t *testing.T) {

@@ -7,9 +7,9 @@ import (
 	"time"
 
 	"github.com/vungxa/vungxa/node"
-	"github.com/vungxa/vungxa/node/daemon"
-	"github.com/vungxa/vungxa/node/due"
-	"github.com/vungxa/vungxa/node/internal/machine/timekeeper"
+	"github.com/vungxa/vungxa/node/app/daemon"
+	"github.com/vungxa/vungxa/node/base/deadline"
+	"github.com/vungxa/vungxa/node/machine/timekeeper"
 )
 
 type clockCmd struct {
@@ -34,7 +34,7 @@ func (k clockCmd) Run(ctx context.Context, c *console) error {
 	if err != nil || k.JSON {
 		return firstOf(err, func() error { return json.NewEncoder(c.out).Encode(state) })
 	}
-	show := func(ms int64) string { return time.UnixMilli(ms).In(due.Vietnam).Format("02/01/2006 15:04") }
+	show := func(ms int64) string { return time.UnixMilli(ms).In(deadline.Vietnam).Format("02/01/2006 15:04") }
 	c.say("Giờ của Vùng Xa:  %s", "Vùng Xa's time:     %s", show(state.NowMS))
 	c.say("Đồng hồ của máy:  %s", "The system's clock: %s", show(state.SystemMS))
 	if peer := state.Peer; peer != nil {
@@ -53,7 +53,7 @@ func (k clockCmd) Run(ctx context.Context, c *console) error {
 
 func parseOfficeTime(text string) (time.Time, error) {
 	for _, layout := range []string{"2/1/2006 15:04", "2006-01-02 15:04", "2006-01-02T15:04", time.RFC3339} {
-		if t, err := time.ParseInLocation(layout, strings.TrimSpace(text), due.Vietnam); err == nil {
+		if t, err := time.ParseInLocation(layout, strings.TrimSpace(text), deadline.Vietnam); err == nil {
 			return t, nil
 		}
 	}

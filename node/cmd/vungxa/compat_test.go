@@ -7,13 +7,13 @@ import (
 
 	"github.com/alecthomas/kong"
 
-	"github.com/vungxa/vungxa/node/internal/testkit/compat/outline"
+	"github.com/vungxa/vungxa/node/testkit/compat/outline"
 )
 
 func TestReleasedCommands(t *testing.T) {
 	root := outline.New()
 	describeCommand(root.Child("vungxa"), newParser(&console{english: true}).Model.Node)
-	outline.Check(t, "../../internal/testkit/compat/testdata/commands.txt", root)
+	outline.Check(t, "../../testkit/compat/testdata/commands.txt", root)
 }
 
 // describeCommand lists an alias as a command or flag of its own, so a renamed one that keeps its old name is no break.

@@ -8,10 +8,10 @@ import (
 	"strings"
 
 	"github.com/vungxa/vungxa/node"
-	"github.com/vungxa/vungxa/node/daemon"
-	"github.com/vungxa/vungxa/node/internal/base/level"
-	"github.com/vungxa/vungxa/node/internal/peers/addresses"
-	"github.com/vungxa/vungxa/node/internal/peers/ways"
+	"github.com/vungxa/vungxa/node/app/daemon"
+	"github.com/vungxa/vungxa/node/base/places/level"
+	"github.com/vungxa/vungxa/node/peers/addresses"
+	"github.com/vungxa/vungxa/node/peers/connections"
 )
 
 type connectionCmd struct {
@@ -24,7 +24,7 @@ type connectionCmd struct {
 
 // Run changes the settings that are given, and lists the ways.
 func (n connectionCmd) Run(ctx context.Context, c *console) error {
-	change := ways.ConnectionChange{Address: n.Address}
+	change := connections.ConnectionChange{Address: n.Address}
 	if n.Proxy != nil {
 		proxy, err := withProxyPassword(c, *n.Proxy)
 		if err != nil {
@@ -33,7 +33,7 @@ func (n connectionCmd) Run(ctx context.Context, c *console) error {
 		change.Proxy = &proxy
 	}
 	at := atNode{ctx: ctx, console: c, dir: n.Dir, unlock: n.unlock, open: daemon.OpenSticks}
-	now, err := ask(at, ways.Job, change, func(d *daemon.Daemon) (ways.ConnectionSettings, error) {
+	now, err := ask(at, connections.Job, change, func(d *daemon.Daemon) (connections.ConnectionSettings, error) {
 		return d.Connection(ctx, change)
 	}, nil)
 	if err != nil || n.JSON {
@@ -57,8 +57,8 @@ func (n connectionCmd) Run(ctx context.Context, c *console) error {
 	return nil
 }
 
-func (c *console) listWays(all []ways.Way) {
-	if slices.ContainsFunc(all, func(w ways.Way) bool { return w.Worked }) {
+func (c *console) listWays(all []connections.Way) {
+	if slices.ContainsFunc(all, func(w connections.Way) bool { return w.Worked }) {
 		c.say("Các đường tới {tỉnh}, theo thứ tự thử (* là đường dùng gần nhất):",
 			"The ways to the {province}, in the order of trying (* was used last):")
 	} else {
@@ -77,9 +77,9 @@ func (c *console) listWays(all []ways.Way) {
 }
 
 // distinctWays lists a way once, although it may lead to each of a province's servers.
-func distinctWays(all []ways.Way) (distinct []ways.Way) {
+func distinctWays(all []connections.Way) (distinct []connections.Way) {
 	for _, way := range all {
-		i := slices.IndexFunc(distinct, func(w ways.Way) bool {
+		i := slices.IndexFunc(distinct, func(w connections.Way) bool {
 			return w.Kind == way.Kind && w.Address == way.Address && w.Proxy == way.Proxy
 		})
 		if i < 0 {
@@ -93,7 +93,7 @@ func distinctWays(all []ways.Way) (distinct []ways.Way) {
 
 // withProxyPassword asks for the password of a proxy that has only a user, so that it needn't be on the command line.
 func withProxyPassword(c *console, typed string) (string, error) {
-	proxy, err := ways.ParseProxy(typed)
+	proxy, err := connections.ParseProxy(typed)
 	if proxy == nil {
 		return "", err
 	}

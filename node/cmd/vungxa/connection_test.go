@@ -5,16 +5,16 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/vungxa/vungxa/node/internal/peers/ways"
+	"github.com/vungxa/vungxa/node/peers/connections"
 )
 
 func TestAddressThatMembersShareIsListedOnce(t *testing.T) {
-	direct := ways.Way{Server: "one", Kind: ways.WebSocket, Address: "https://tinh.example"}
+	direct := connections.Way{Server: "one", Kind: connections.WebSocket, Address: "https://tinh.example"}
 	proxied, toOther := direct, direct
 	proxied.Proxy = "proxy.example:3128"
 	toOther.Server, toOther.Worked = "two", true
-	got := distinctWays([]ways.Way{proxied, direct, toOther})
-	if direct.Worked = true; !slices.Equal(got, []ways.Way{proxied, direct}) {
+	got := distinctWays([]connections.Way{proxied, direct, toOther})
+	if direct.Worked = true; !slices.Equal(got, []connections.Way{proxied, direct}) {
 		t.Errorf("got %+v", got)
 	}
 }
@@ -23,7 +23,7 @@ func TestLegendIsPrintedOnlyWithAStar(t *testing.T) {
 	p := newTypist(t)
 	for _, p.english = range []bool{true, false} {
 		for worked, stars := range map[bool]int{false: 0, true: 2} {
-			p.listWays([]ways.Way{{Kind: ways.WebSocket, Address: "https://tinh.example", Worked: worked}})
+			p.listWays([]connections.Way{{Kind: connections.WebSocket, Address: "https://tinh.example", Worked: worked}})
 			if said := p.output(nil); strings.Count(said, "*") != stars {
 				t.Errorf("want %d stars:\n%s", stars, said)
 			}

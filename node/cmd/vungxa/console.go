@@ -11,9 +11,9 @@ import (
 	"time"
 
 	"github.com/vungxa/vungxa/node"
-	"github.com/vungxa/vungxa/node/due"
-	"github.com/vungxa/vungxa/node/internal/base/level"
-	"github.com/vungxa/vungxa/node/internal/machine/cmdguard"
+	"github.com/vungxa/vungxa/node/base/deadline"
+	"github.com/vungxa/vungxa/node/base/places/level"
+	"github.com/vungxa/vungxa/node/machine/accounts/cmdguard"
 )
 
 // console is where a command speaks to people.
@@ -103,7 +103,7 @@ func (c *console) when(ms int64) string {
 	if c.english {
 		layout = "2006-01-02 15:04"
 	}
-	return time.UnixMilli(ms).In(due.Vietnam).Format(layout)
+	return time.UnixMilli(ms).In(deadline.Vietnam).Format(layout)
 }
 
 // tongue says which language to speak: what --lang asks for, wherever it stands, or

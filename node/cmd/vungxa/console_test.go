@@ -13,8 +13,8 @@ import (
 	"time"
 
 	"github.com/vungxa/vungxa/node"
-	"github.com/vungxa/vungxa/node/care"
-	"github.com/vungxa/vungxa/node/home"
+	"github.com/vungxa/vungxa/node/machine/recovery"
+	"github.com/vungxa/vungxa/node/storage/datadir"
 )
 
 func TestTongue(t *testing.T) {
@@ -89,12 +89,12 @@ func TestPlaceOfBackups(t *testing.T) {
 		filepath.Join(dir, "stick", "box"): node.NotFound, filepath.Join(dir, "box"): "", dir: "",
 		"stick": node.Invalid, filepath.Join(own, "backups"): node.Invalid,
 	} {
-		_, err := care.BackupPlace(own, to)
+		_, err := recovery.BackupPlace(own, to)
 		if got := node.CodeOf(err); (err != nil || want != "") && got != want {
 			t.Errorf("%s: %v; want %q", to, err, want)
 		}
 	}
-	if !home.SameDisk(dir, dir) {
+	if !datadir.SameDisk(dir, dir) {
 		t.Error("a directory is on another disk than itself")
 	}
 }
@@ -139,7 +139,7 @@ func TestNoRoomToRestore(t *testing.T) {
 
 func TestFindingsByTheirPlaces(t *testing.T) {
 	for part, kind := range map[string]string{"store": "unopened", "backup": "damaged", "records": "newest commits", "certificates": "missing"} {
-		head := heading(&console{}, care.Finding{Part: part, Kind: kind, Place: "000005"})
+		head := heading(&console{}, recovery.Finding{Part: part, Kind: kind, Place: "000005"})
 		if strings.Contains(head, part) || strings.Contains(head, kind) || !strings.Contains(head, "000005") {
 			t.Errorf("%s %s: %q", part, kind, head)
 		}

@@ -22,10 +22,10 @@ import (
 	"github.com/vungxa/vungxa/deploy/roadmap"
 	"github.com/vungxa/vungxa/internal/osfile"
 	"github.com/vungxa/vungxa/node"
-	"github.com/vungxa/vungxa/node/daemon"
-	"github.com/vungxa/vungxa/node/demo"
-	"github.com/vungxa/vungxa/node/home"
-	"github.com/vungxa/vungxa/node/internal/base/ports"
+	"github.com/vungxa/vungxa/node/app/daemon"
+	"github.com/vungxa/vungxa/node/app/demo"
+	"github.com/vungxa/vungxa/node/base/system/ports"
+	"github.com/vungxa/vungxa/node/storage/datadir"
 )
 
 type demoCmd struct {
@@ -47,7 +47,7 @@ func (r demoCmd) Run(ctx context.Context, c *console) (err error) {
 	if err := r.mayBegin(); err != nil {
 		return err
 	}
-	unlock, err := home.Lock(r.Dir)
+	unlock, err := datadir.Lock(r.Dir)
 	if err != nil {
 		return err
 	}
@@ -321,7 +321,7 @@ func (r demoCmd) announce(c *console, nodes []opened) error {
 	for i := len(nodes) - 1; i >= 0; i-- {
 		c.announce(nodes[i])
 	}
-	province, err := home.ReadConfig(filepath.Join(r.Dir, demo.Nodes[0].Name))
+	province, err := datadir.ReadConfig(filepath.Join(r.Dir, demo.Nodes[0].Name))
 	if err != nil {
 		return err
 	}

@@ -9,8 +9,8 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/vungxa/vungxa/node/demo"
-	"github.com/vungxa/vungxa/node/internal/testkit"
+	"github.com/vungxa/vungxa/node/app/demo"
+	"github.com/vungxa/vungxa/node/testkit"
 )
 
 func TestDemoSaysHowLongItsFirstStartTakes(t *testing.T) {

@@ -6,8 +6,8 @@ import (
 	"encoding/json"
 	"net"
 
-	"github.com/vungxa/vungxa/node/demo"
-	"github.com/vungxa/vungxa/node/internal/machine/maintenance"
+	"github.com/vungxa/vungxa/node/app/demo"
+	"github.com/vungxa/vungxa/node/machine/maintenance"
 )
 
 // listenTour opens the tour's port. It returns nil without --tour, and for a demo that was made without it.

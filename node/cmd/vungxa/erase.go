@@ -6,9 +6,9 @@ import (
 	"strings"
 
 	"github.com/vungxa/vungxa/node"
-	"github.com/vungxa/vungxa/node/daemon"
-	"github.com/vungxa/vungxa/node/internal/machine/cmdguard"
-	"github.com/vungxa/vungxa/node/internal/personal/privacy"
+	"github.com/vungxa/vungxa/node/app/daemon"
+	"github.com/vungxa/vungxa/node/machine/accounts/cmdguard"
+	"github.com/vungxa/vungxa/node/privacy"
 )
 
 type eraseCmd struct {

@@ -9,7 +9,7 @@ import (
 	"path/filepath"
 	"syscall"
 
-	"github.com/vungxa/vungxa/internal/oserr"
+	"github.com/vungxa/vungxa/internal/osfile"
 	"github.com/vungxa/vungxa/node"
 )
 
@@ -24,7 +24,7 @@ func explain(c *console, err error) string {
 		}
 	} else {
 		s = c.text(node.Reason(err))
-		if oserr.Is(err, syscall.ENOSPC) {
+		if osfile.Is(err, syscall.ENOSPC) {
 			s += c.text(node.Text{VI: ". Hãy giải phóng chỗ hoặc chọn ổ đĩa khác, rồi chạy lại lệnh này.", EN: "; make room or choose another disk, and run it again"})
 		}
 	}

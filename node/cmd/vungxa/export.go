@@ -10,10 +10,10 @@ import (
 
 	"github.com/vungxa/vungxa/internal/osfile"
 	"github.com/vungxa/vungxa/node"
-	"github.com/vungxa/vungxa/node/daemon"
-	"github.com/vungxa/vungxa/node/engine"
-	"github.com/vungxa/vungxa/node/exports"
-	"github.com/vungxa/vungxa/node/sheet"
+	"github.com/vungxa/vungxa/node/app/daemon"
+	"github.com/vungxa/vungxa/node/base/formats/sheet"
+	"github.com/vungxa/vungxa/node/office/exports"
+	"github.com/vungxa/vungxa/node/records/engine"
 )
 
 type exportCmd struct {

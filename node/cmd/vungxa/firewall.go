@@ -5,9 +5,9 @@ import (
 	"strings"
 
 	"github.com/vungxa/vungxa/node"
-	"github.com/vungxa/vungxa/node/home"
-	"github.com/vungxa/vungxa/node/internal/base/firewall"
-	"github.com/vungxa/vungxa/node/internal/server/province"
+	"github.com/vungxa/vungxa/node/base/system/firewall"
+	"github.com/vungxa/vungxa/node/server/province"
+	"github.com/vungxa/vungxa/node/storage/datadir"
 )
 
 type firewallCmd struct {
@@ -17,7 +17,7 @@ type firewallCmd struct {
 // Run opens the node's ports in Windows Firewall. It only reads the directory, because it often runs
 // under another account than the node's.
 func (f firewallCmd) Run(c *console) error {
-	config, err := home.ReadConfig(f.Dir)
+	config, err := datadir.ReadConfig(f.Dir)
 	if err != nil {
 		return err
 	}

@@ -8,7 +8,7 @@ import (
 	"slices"
 	"sync"
 
-	"github.com/vungxa/vungxa/node/store/keyring"
+	"github.com/vungxa/vungxa/node/storage/keyring"
 )
 
 // A protected node that was unlocked on its page gives its data key to the launcher, which hands it to the next program

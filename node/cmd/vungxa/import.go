@@ -11,21 +11,21 @@ import (
 	"time"
 
 	"github.com/vungxa/vungxa/node"
-	"github.com/vungxa/vungxa/node/api/client"
-	"github.com/vungxa/vungxa/node/daemon"
-	"github.com/vungxa/vungxa/node/home"
-	"github.com/vungxa/vungxa/node/imports"
-	communeindex "github.com/vungxa/vungxa/node/internal/base/communes"
-	"github.com/vungxa/vungxa/node/internal/machine/maintenance"
-	"github.com/vungxa/vungxa/node/internal/office/definitions"
-	"github.com/vungxa/vungxa/node/schema"
-	"github.com/vungxa/vungxa/node/sheet"
+	"github.com/vungxa/vungxa/node/app/api/client"
+	"github.com/vungxa/vungxa/node/app/daemon"
+	"github.com/vungxa/vungxa/node/base/formats/sheet"
+	"github.com/vungxa/vungxa/node/machine/maintenance"
+	"github.com/vungxa/vungxa/node/office/imports"
+	"github.com/vungxa/vungxa/node/office/imports/communes"
+	"github.com/vungxa/vungxa/node/office/registers/definitions"
+	"github.com/vungxa/vungxa/node/records/schema"
+	"github.com/vungxa/vungxa/node/storage/datadir"
 )
 
 type importCmd struct {
 	Dir        string            `default:"./var/box" type:"path" help:"The node's directory; the node may be running or not." vi:"Thư mục của nút; nút có thể đang chạy hoặc không."`
 	Collection string            `required:"" help:"The register that takes the rows, such as petitions." vi:"Sổ nhận các dòng, ví dụ petitions."`
-	Map        string            `type:"path" xor:"column,set,accents,word" help:"A mapping, a YAML file. Without one, columns are recognised by name and content." vi:"Bảng ánh xạ, một tệp YAML (xem node/imports/MAPPING.md). Không có thì tự nhận cột theo tên và nội dung."`
+	Map        string            `type:"path" xor:"column,set,accents,word" help:"A mapping, a YAML file. Without one, columns are recognised by name and content." vi:"Bảng ánh xạ, một tệp YAML (xem node/office/imports/MAPPING.md). Không có thì tự nhận cột theo tên và nội dung."`
 	Column     map[string]string `xor:"column" mapsep:"none" placeholder:"COLUMN=FIELD" help:"The field of a column (its heading or letter); no field leaves it out. May be repeated." vi:"Trường của một cột (tên hoặc chữ cái của cột); không ghi trường thì bỏ cột. Có thể lặp lại."`
 	Set        map[string]string `xor:"set" mapsep:"none" placeholder:"FIELD=VALUE" help:"A value for all rows that have none. May be repeated." vi:"Giá trị cho mọi dòng còn thiếu. Có thể lặp lại."`
 	Word       map[string]string `xor:"word" mapsep:"none" placeholder:"WORD=MEANING" help:"What an unknown word means, such as a status; no meaning leaves the cell empty. It is remembered. May be repeated." vi:"Nghĩa của một chữ máy chưa biết, ví dụ một trạng thái; không ghi nghĩa thì để trống ô. Máy sẽ nhớ. Có thể lặp lại."`
@@ -135,8 +135,8 @@ func (r importCmd) mapping() (*imports.Mapping, error) {
 	}
 	b, err := os.ReadFile(r.Map)
 	if err != nil {
-		return nil, node.Errorf(node.NotFound, "Không đọc được bảng ánh xạ (--map) %w. Trong deploy/examples có bảng mẫu; cách viết ở node/imports/MAPPING.md.",
-			"the mapping (--map) can't be read: %w; deploy/examples has examples, and node/imports/MAPPING.md says how to write one", err)
+		return nil, node.Errorf(node.NotFound, "Không đọc được bảng ánh xạ (--map) %w. Trong deploy/examples có bảng mẫu; cách viết ở node/office/imports/MAPPING.md.",
+			"the mapping (--map) can't be read: %w; deploy/examples has examples, and node/office/imports/MAPPING.md says how to write one", err)
 	}
 	m, err := imports.ReadMapping(r.Map, b)
 	if err == nil && m.Collection != r.Collection {
@@ -227,9 +227,9 @@ func (r importCmd) aim(job *imports.Job, pack *schema.Pack) error {
 		return node.Errorf(node.NotFound, "Không có sổ %q.", "there is no register %q", r.Collection)
 	}
 	job.Collection, job.CodeLists, job.Now = collection, pack.CodeLists, time.Now().In(pack.Zone())
-	config, err := home.ReadConfig(r.Dir)
+	config, err := datadir.ReadConfig(r.Dir)
 	if err == nil && config.Commune != nil {
-		job.Communes = communeindex.AtOffice(config.Commune.Code, pack.Successors)
+		job.Communes = communes.AtOffice(config.Commune.Code, pack.Successors)
 	}
 	return err
 }

@@ -11,9 +11,9 @@ import (
 	"time"
 
 	"github.com/vungxa/vungxa/node"
-	"github.com/vungxa/vungxa/node/api/client"
-	"github.com/vungxa/vungxa/node/internal/base/fold"
-	"github.com/vungxa/vungxa/node/internal/joining/officejoin"
+	"github.com/vungxa/vungxa/node/app/api/client"
+	"github.com/vungxa/vungxa/node/base/text/fold"
+	"github.com/vungxa/vungxa/node/peers/joining/officejoin"
 )
 
 type inviteCmd struct {

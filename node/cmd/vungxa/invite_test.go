@@ -11,8 +11,8 @@ import (
 	"testing"
 	"testing/synctest"
 
-	"github.com/vungxa/vungxa/node/internal/joining/officejoin"
-	"github.com/vungxa/vungxa/node/internal/testkit"
+	"github.com/vungxa/vungxa/node/peers/joining/officejoin"
+	"github.com/vungxa/vungxa/node/testkit"
 )
 
 func TestInviteGoesOnWaitingWhenTheOtherMachineHangsUp(t *testing.T) {

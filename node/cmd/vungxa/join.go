@@ -10,9 +10,9 @@ import (
 
 	"github.com/vungxa/vungxa/internal/osfile"
 	"github.com/vungxa/vungxa/node"
-	"github.com/vungxa/vungxa/node/daemon"
-	"github.com/vungxa/vungxa/node/internal/base/level"
-	"github.com/vungxa/vungxa/node/internal/joining/provincejoin"
+	"github.com/vungxa/vungxa/node/app/daemon"
+	"github.com/vungxa/vungxa/node/base/places/level"
+	"github.com/vungxa/vungxa/node/peers/joining/provincejoin"
 )
 
 type joinCmd struct {

@@ -11,12 +11,11 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/vungxa/vungxa/node/acts"
-	"github.com/vungxa/vungxa/node/daemon"
-	"github.com/vungxa/vungxa/node/internal/joining/founding"
-	"github.com/vungxa/vungxa/node/internal/machine/auditlog"
-	"github.com/vungxa/vungxa/node/internal/machine/audittext"
-	"github.com/vungxa/vungxa/node/internal/testkit"
+	"github.com/vungxa/vungxa/node/app/daemon"
+	"github.com/vungxa/vungxa/node/feature/audit"
+	"github.com/vungxa/vungxa/node/machine/audit/auditlog"
+	"github.com/vungxa/vungxa/node/peers/joining/founding"
+	"github.com/vungxa/vungxa/node/testkit"
 )
 
 func TestPrintingMovingAndEnteringTheProvincesKeyAreAudited(t *testing.T) {
@@ -42,13 +41,13 @@ func TestPrintingMovingAndEnteringTheProvincesKeyAreAudited(t *testing.T) {
 	}
 	testkit.Check(t, provinceKeyEnter{Dir: dir, PasswordStdin: true}.Run(typing(paper+passphrase)))
 
-	log := &acts.Log{Engine: testkit.NewWorld(t).Box(testkit.Commune).Engine}
+	log := &audit.Log{Engine: testkit.NewWorld(t).Box(testkit.Commune).Engine}
 	for range 2 {
 		testkit.Check(t, auditlog.Collect(t.Context(), dir, log))
 	}
 	var got []string
 	for _, event := range slices.Backward(testkit.Must(log.List())) {
-		_, did, _ := strings.Cut(audittext.Sentence(testkit.Pack(t), event).EN, "” ") // after the account's name
+		_, did, _ := strings.Cut(auditlog.Sentence(testkit.Pack(t), event).EN, "” ") // after the account's name
 		got = append(got, did)
 	}
 	const key = " the server's signing key."

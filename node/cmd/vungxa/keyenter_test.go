@@ -6,12 +6,12 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/vungxa/vungxa/node/internal/testkit"
-	"github.com/vungxa/vungxa/node/province"
+	"github.com/vungxa/vungxa/node/peers/joining/invitations"
+	"github.com/vungxa/vungxa/node/testkit"
 )
 
 func TestKeyEnterAsksAgainOnlyForAMistypedLine(t *testing.T) {
-	lines := province.Paper(ed25519.NewKeyFromSeed(make([]byte, ed25519.SeedSize)))
+	lines := invitations.Paper(ed25519.NewKeyFromSeed(make([]byte, ed25519.SeedSize)))
 	answers := []string{lines[0], "0" + lines[1][1:], lines[1], lines[2][1:], lines[2], lines[3]}
 	var asked []string
 	paper, err := provinceKeyEnter{}.askPaper(&console{out: io.Discard}, func(_, en string) (string, error) {

@@ -11,14 +11,14 @@ import (
 	"path/filepath"
 	"slices"
 
+	"github.com/vungxa/vungxa/internal/atomicfile"
 	"github.com/vungxa/vungxa/internal/osfile"
 	"github.com/vungxa/vungxa/node"
-	"github.com/vungxa/vungxa/node/care"
-	"github.com/vungxa/vungxa/node/daemon"
-	"github.com/vungxa/vungxa/node/home"
-	"github.com/vungxa/vungxa/node/internal/machine/protection"
-	"github.com/vungxa/vungxa/node/store/durable"
-	"github.com/vungxa/vungxa/node/store/keyring"
+	"github.com/vungxa/vungxa/node/app/daemon"
+	"github.com/vungxa/vungxa/node/machine/keys/protection"
+	"github.com/vungxa/vungxa/node/machine/recovery"
+	"github.com/vungxa/vungxa/node/storage/datadir"
+	"github.com/vungxa/vungxa/node/storage/keyring"
 )
 
 type keysCmd struct {
@@ -57,7 +57,7 @@ func (k changing) open(ctx context.Context, c *console) (*keyring.Ring, *asker, 
 // password opens the file, and a slot that she added would stay after she has left.
 func (k changing) openAdmitted(ctx context.Context, c *console, secrets ...keyring.Secret) (*keyring.Ring, error) {
 	ring, err := keyring.Open(k.Dir, rand.Reader, secrets...)
-	if node.CodeOf(err) == node.NotFound && !home.IsThere(k.Dir, home.DirStore) {
+	if node.CodeOf(err) == node.NotFound && !datadir.IsThere(k.Dir, datadir.DirStore) {
 		return nil, node.Errorf(node.NotFound,
 			"Thư mục %s chưa có kho dữ liệu. Hãy xem lại --dir. Nếu là máy mới, hãy chạy nó một lần trước.",
 			"there is no store in %s; check --dir, or start a new machine once first", k.Dir)
@@ -200,7 +200,7 @@ func (k keysAdd) keyFile() (keyring.Secret, error) {
 	if k.NewKeyFile == "" {
 		return keyring.Secret{}, node.Errorf(node.Invalid, "Hãy nói nơi để tệp khóa: --new-key-file TỆP.", "say where to put the key file: --new-key-file FILE")
 	}
-	if care.Inside(k.Dir, k.NewKeyFile) {
+	if recovery.Inside(k.Dir, k.NewKeyFile) {
 		return keyring.Secret{}, node.Errorf(node.Invalid,
 			"Tệp khóa nằm trong thư mục của nút thì không bảo vệ gì. Hãy chọn nơi khác, tốt nhất là một thiết bị tháo ra được.",
 			"a key file in the node's own directory protects nothing; choose another place, best on a USB drive that you can take out")
@@ -209,7 +209,7 @@ func (k keysAdd) keyFile() (keyring.Secret, error) {
 	if errors.Is(err, os.ErrNotExist) {
 		text, err := keyring.NewKeyText(rand.Reader)
 		if err == nil {
-			err = durable.WriteFile(k.NewKeyFile, []byte(text+"\n"))
+			err = atomicfile.WriteFile(k.NewKeyFile, []byte(text+"\n"))
 		}
 		if err != nil {
 			return keyring.Secret{}, err

@@ -14,8 +14,8 @@ import (
 	"text/tabwriter"
 
 	"github.com/vungxa/vungxa/node"
-	"github.com/vungxa/vungxa/node/daemon"
-	"github.com/vungxa/vungxa/node/overview"
+	"github.com/vungxa/vungxa/node/app/daemon"
+	"github.com/vungxa/vungxa/node/office/overview"
 	"github.com/vungxa/vungxa/node/packs"
 )
 

@@ -14,9 +14,9 @@ import (
 
 	"github.com/vungxa/vungxa/firmware/update"
 	"github.com/vungxa/vungxa/node"
-	"github.com/vungxa/vungxa/node/daemon"
-	"github.com/vungxa/vungxa/node/internal/machine/updates"
-	"github.com/vungxa/vungxa/node/store/keyring"
+	"github.com/vungxa/vungxa/node/app/daemon"
+	"github.com/vungxa/vungxa/node/machine/updates"
+	"github.com/vungxa/vungxa/node/storage/keyring"
 )
 
 // errTold is the failure of a command or a launched program that has already said why.

@@ -6,7 +6,7 @@ import (
 
 	"github.com/vungxa/vungxa/firmware/update"
 	"github.com/vungxa/vungxa/node"
-	"github.com/vungxa/vungxa/node/internal/base/ports"
+	"github.com/vungxa/vungxa/node/base/system/ports"
 )
 
 func TestWhatALauncherCountsAsACrash(t *testing.T) {

@@ -8,9 +8,9 @@ import (
 	"strings"
 	"text/tabwriter"
 
-	"github.com/vungxa/vungxa/node/daemon"
-	"github.com/vungxa/vungxa/node/internal/diagnostics"
-	"github.com/vungxa/vungxa/node/internal/machine/signin"
+	"github.com/vungxa/vungxa/node/app/daemon"
+	"github.com/vungxa/vungxa/node/app/doctor"
+	"github.com/vungxa/vungxa/node/machine/accounts/signin"
 )
 
 type machinesCmd struct{ inspectFlags }
@@ -18,7 +18,7 @@ type machinesCmd struct{ inspectFlags }
 // Run prints a row for each machine.
 func (m machinesCmd) Run(ctx context.Context, c *console) error {
 	at := atNode{ctx: ctx, console: c, dir: m.Dir, unlock: m.unlock, open: daemon.OpenToDiagnose}
-	all, err := ask(at, diagnostics.MachinesJob, struct{}{}, func(d *daemon.Daemon) ([]diagnostics.Machine, error) {
+	all, err := ask(at, doctor.MachinesJob, struct{}{}, func(d *daemon.Daemon) ([]doctor.Machine, error) {
 		return d.Diagnostics().Machines(ctx, struct{}{})
 	}, nil)
 	if err != nil || m.JSON {

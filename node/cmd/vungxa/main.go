@@ -18,9 +18,9 @@ import (
 
 	"github.com/vungxa/vungxa/firmware/update"
 	"github.com/vungxa/vungxa/node"
-	"github.com/vungxa/vungxa/node/internal/base/level"
-	"github.com/vungxa/vungxa/node/internal/base/logthrottle"
-	"github.com/vungxa/vungxa/node/store"
+	"github.com/vungxa/vungxa/node/base/logging"
+	"github.com/vungxa/vungxa/node/base/places/level"
+	"github.com/vungxa/vungxa/node/storage/store"
 )
 
 // Exit codes besides 0 (done).
@@ -38,7 +38,7 @@ func main() { os.Exit(run()) }
 func run() int {
 	english, err := tongue(os.Args[1:], os.Getenv)
 	var logLevel slog.LevelVar
-	log := logthrottle.New(slog.NewTextHandler(os.Stderr, &slog.HandlerOptions{Level: &logLevel}))
+	log := logging.New(slog.NewTextHandler(os.Stderr, &slog.HandlerOptions{Level: &logLevel}))
 	c := &console{out: os.Stdout, english: english, log: slog.New(log), after: time.After}
 	if len(os.Args) > 1 && os.Args[1] == completeArgument {
 		printCompletions(c, os.Args[2:])

@@ -10,7 +10,7 @@ import (
 
 	"github.com/alecthomas/kong"
 
-	"github.com/vungxa/vungxa/node/home"
+	"github.com/vungxa/vungxa/node/storage/datadir"
 )
 
 var (
@@ -130,7 +130,7 @@ func countArguments(command *kong.Node, words []string) (arguments int, err erro
 func TestManualLabelsAreOnThePage(t *testing.T) {
 	var source strings.Builder
 	source.WriteString(pageTexts(t))
-	for _, text := range textsOf(t, "node/packs/commune/*.yaml", "node/demo/demo.go", "desktop/window/start/*.js") {
+	for _, text := range textsOf(t, "node/packs/commune/*.yaml", "node/app/demo/demo.go", "desktop/window/start/*.js") {
 		source.WriteString(text)
 	}
 	guides := textsOf(t, "README*.md", "docs/README*.md", "docs/*/*.md", "docs/configuration.md", "docs/http-api.md")
@@ -148,7 +148,7 @@ func TestManualLabelsAreOnThePage(t *testing.T) {
 
 func TestManualNamesOnlyExistingMakeTargets(t *testing.T) {
 	var makefile string
-	for _, text := range textsOf(t, "Makefile", "deploy/make/*.mk") {
+	for _, text := range textsOf(t, "Makefile", "tools/make/*.mk") {
 		makefile += text
 	}
 	for file, page := range manualPages(t) {
@@ -162,7 +162,7 @@ func TestManualNamesOnlyExistingMakeTargets(t *testing.T) {
 
 func TestConfigurationPageNamesEveryKey(t *testing.T) {
 	page := textsOf(t, "docs/configuration.md")["../../../docs/configuration.md"]
-	for _, settings := range []any{home.Config{}, home.Peer{}, home.Terms{}} {
+	for _, settings := range []any{datadir.Config{}, datadir.Peer{}, datadir.Terms{}} {
 		for _, field := range reflect.VisibleFields(reflect.TypeOf(settings)) {
 			key, _, _ := strings.Cut(field.Tag.Get("json"), ",")
 			if key != "" && key != "-" && !strings.Contains(page, "`"+key+"`") {

@@ -11,15 +11,15 @@ import (
 
 	"github.com/vungxa/vungxa/internal/osfile"
 	"github.com/vungxa/vungxa/node"
-	"github.com/vungxa/vungxa/node/api/client"
-	"github.com/vungxa/vungxa/node/daemon"
-	"github.com/vungxa/vungxa/node/home"
-	"github.com/vungxa/vungxa/node/internal/base/level"
-	"github.com/vungxa/vungxa/node/internal/base/ports"
-	"github.com/vungxa/vungxa/node/internal/server/members"
-	provincepart "github.com/vungxa/vungxa/node/internal/server/province"
-	"github.com/vungxa/vungxa/node/internal/server/uplink"
-	"github.com/vungxa/vungxa/node/province"
+	"github.com/vungxa/vungxa/node/app/api/client"
+	"github.com/vungxa/vungxa/node/app/daemon"
+	"github.com/vungxa/vungxa/node/base/places/level"
+	"github.com/vungxa/vungxa/node/base/system/ports"
+	"github.com/vungxa/vungxa/node/peers/joining/invitations"
+	"github.com/vungxa/vungxa/node/server/centre/uplink"
+	"github.com/vungxa/vungxa/node/server/members"
+	"github.com/vungxa/vungxa/node/server/province"
+	"github.com/vungxa/vungxa/node/storage/datadir"
 )
 
 type memberCmd struct {
@@ -186,20 +186,20 @@ func (m memberJoin) Run(ctx context.Context, c *console) error {
 	if err := protectNewMember(ctx, c, m.Dir, m.JSON); err != nil {
 		return err
 	}
-	config, err := home.ReadConfig(m.Dir)
+	config, err := datadir.ReadConfig(m.Dir)
 	if err != nil || m.JSON {
 		return firstOf(err, func() error {
-			return json.NewEncoder(c.out).Encode(map[string]any{"dir": m.Dir, "province": config.Province.Code, "ports": provincepart.FirewallPorts(config)})
+			return json.NewEncoder(c.out).Encode(map[string]any{"dir": m.Dir, "province": config.Province.Code, "ports": province.FirewallPorts(config)})
 		})
 	}
 	c.level = level.Of(config.Province.Code)
 	c.say("Máy này đang được thêm vào %s. Khi chạy, nó tự lấy dữ liệu rồi phục vụ các {xã}.", "This machine is being added to %s. When it runs it fills itself, and then serves {offices}.", config.Province.Name)
 	c.say("Chạy nó:             vungxa run --dir %s", "Run it:               vungxa run --dir %s", osfile.Quote(m.Dir))
-	c.say("Mở trong tường lửa:  %s", "Open in the firewall: %s", strings.Join(provincepart.FirewallPorts(config), ", "))
+	c.say("Mở trong tường lửa:  %s", "Open in the firewall: %s", strings.Join(province.FirewallPorts(config), ", "))
 	if ports.IsWeb(m.Code) || ports.IsWeb(m.Address) {
 		m.explainReverseProxy(c, ports.Number(config.Sync))
 	}
-	if province.HasKey(m.Dir) {
+	if invitations.HasKey(m.Dir) {
 		c.say("Khóa của {tỉnh}, niêm phong bằng câu mật khẩu, nay cũng nằm ở đây.", "The {province}'s key, sealed by its passphrase, lies here too now.")
 	}
 	return nil
@@ -238,7 +238,7 @@ func (m memberRemove) Run(ctx context.Context, c *console) error {
 	}
 	c.say("Đã bỏ %s; còn %d máy chủ. Hãy dừng nó và xóa thư mục của nó; nếu máy bị mất cắp: vungxa revoke %s.",
 		"%s is removed; members left: %d. Stop it and remove its directory; if it was stolen: vungxa revoke %s.", r.Name, r.Stay, r.Device)
-	if home.IsNode(filepath.Join(m.Dir, uplink.NodeDir)) {
+	if datadir.IsNode(filepath.Join(m.Dir, uplink.NodeDir)) {
 		c.say("Nếu máy bị mất cắp, hãy báo cả trung ương để cắt các đường lên của tỉnh, rồi xin thư mời mới.",
 			"If it was stolen, also have the centre revoke the province's uplinks, and then ask for a new invitation.")
 	}

@@ -7,10 +7,9 @@ import (
 
 	"github.com/vungxa/vungxa/internal/osfile"
 	"github.com/vungxa/vungxa/node"
-	"github.com/vungxa/vungxa/node/api/client"
-	"github.com/vungxa/vungxa/node/daemon"
-	postgrespart "github.com/vungxa/vungxa/node/internal/machine/postgres"
-	"github.com/vungxa/vungxa/node/postgres"
+	"github.com/vungxa/vungxa/node/app/api/client"
+	"github.com/vungxa/vungxa/node/app/daemon"
+	"github.com/vungxa/vungxa/node/machine/postgres"
 )
 
 // This file keeps an export to PostgreSQL going while the node and the database come and go.
@@ -51,7 +50,7 @@ func (n *runningNode) do(ctx context.Context, job string, request, result any) e
 type mirrorReporter struct {
 	source *runningNode
 	now    func() time.Time
-	last   postgrespart.Report
+	last   postgres.Report
 	sentAt time.Time
 }
 
@@ -62,7 +61,7 @@ func (r *mirrorReporter) send(ctx context.Context, failure string) error {
 		return nil
 	}
 	r.last.Failure, r.sentAt = failure, time.Time{}
-	err := r.source.do(ctx, postgrespart.JobReport, r.last, &struct{}{})
+	err := r.source.do(ctx, postgres.JobReport, r.last, &struct{}{})
 	if err == nil {
 		r.sentAt = r.now()
 	} else if node.CodeOf(err) == node.Forbidden {
@@ -75,7 +74,7 @@ func (r *mirrorReporter) send(ctx context.Context, failure string) error {
 func keepInStep(ctx context.Context, source *runningNode, e *postgres.Export, now func() time.Time) error {
 	const shortest, longest = time.Second / 2, 30 * time.Second
 	pause, said, tell, ask := shortest, "", e.InStep, e.Ask
-	reporter := mirrorReporter{source: source, now: now, last: postgrespart.Report{Database: e.Target.String()}}
+	reporter := mirrorReporter{source: source, now: now, last: postgres.Report{Database: e.Target.String()}}
 	var nodeErr error
 	e.Ask = func(ctx context.Context, o postgres.Order) (page postgres.Page, _ error) {
 		if page, nodeErr = ask(ctx, o); nodeErr == nil {

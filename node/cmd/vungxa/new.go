@@ -9,13 +9,13 @@ import (
 
 	"github.com/vungxa/vungxa/internal/osfile"
 	"github.com/vungxa/vungxa/node"
-	"github.com/vungxa/vungxa/node/daemon"
-	"github.com/vungxa/vungxa/node/home"
-	"github.com/vungxa/vungxa/node/internal/joining/founding"
-	"github.com/vungxa/vungxa/node/internal/joining/officejoin"
-	"github.com/vungxa/vungxa/node/internal/machine/protection"
-	"github.com/vungxa/vungxa/node/places"
-	"github.com/vungxa/vungxa/node/store/keyring"
+	"github.com/vungxa/vungxa/node/app/daemon"
+	"github.com/vungxa/vungxa/node/base/places"
+	"github.com/vungxa/vungxa/node/machine/keys/protection"
+	"github.com/vungxa/vungxa/node/peers/joining/founding"
+	"github.com/vungxa/vungxa/node/peers/joining/officejoin"
+	"github.com/vungxa/vungxa/node/storage/datadir"
+	"github.com/vungxa/vungxa/node/storage/keyring"
 	"github.com/vungxa/vungxa/sync/join"
 )
 
@@ -46,7 +46,7 @@ func (n newCmd) Run(ctx context.Context, c *console) error {
 	if err != nil {
 		return err
 	}
-	if err := home.MayFound(n.Dir); err != nil {
+	if err := datadir.MayFound(n.Dir); err != nil {
 		return err // before a question
 	}
 	password, err := n.password(c)

@@ -4,8 +4,8 @@ import (
 	"context"
 	"encoding/json"
 
-	"github.com/vungxa/vungxa/node/api/client"
-	"github.com/vungxa/vungxa/node/internal/peers/remotepage"
+	"github.com/vungxa/vungxa/node/app/api/client"
+	"github.com/vungxa/vungxa/node/app/remotepage"
 )
 
 type openCmd struct {

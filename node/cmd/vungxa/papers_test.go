@@ -11,8 +11,8 @@ import (
 
 	"github.com/alecthomas/kong"
 
-	"github.com/vungxa/vungxa/node/internal/base/level"
-	"github.com/vungxa/vungxa/node/internal/base/trouble"
+	"github.com/vungxa/vungxa/node/base/places/level"
+	"github.com/vungxa/vungxa/node/base/trouble"
 )
 
 func textsOf(t *testing.T, patterns ...string) map[string]string {
@@ -58,11 +58,11 @@ func pageTexts(t *testing.T) string {
 func TestPapersAreTrue(t *testing.T) {
 	var said strings.Builder
 	said.WriteString(pageTexts(t))
-	for _, text := range textsOf(t, "firmware/cmd/boxinit/*.go", "node/store/space.go", "node/store/keyring/protection.go") {
+	for _, text := range textsOf(t, "firmware/cmd/boxinit/*.go", "node/storage/store/space.go", "node/storage/keyring/protection.go") {
 		said.WriteString(text)
 	}
 	commands := newParser(&console{english: true}).Model.Node
-	for file, paper := range textsOf(t, "deploy/papers/*.md") {
+	for file, paper := range textsOf(t, "deploy/guides/*.md") {
 		paper = strings.Join(strings.Fields(paper), " ")
 		for _, bold := range regexp.MustCompile(`\*\*(.+?)\*\*`).FindAllStringSubmatch(paper, -1) {
 			for words := range strings.SplitSeq(bold[1], " › ") {

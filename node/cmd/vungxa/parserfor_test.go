@@ -6,7 +6,7 @@ import (
 
 	"github.com/alecthomas/kong"
 
-	"github.com/vungxa/vungxa/node/internal/testkit"
+	"github.com/vungxa/vungxa/node/testkit"
 )
 
 func TestParserHasOnlyTheNamedCommand(t *testing.T) {

@@ -7,10 +7,9 @@ import (
 	"time"
 
 	"github.com/vungxa/vungxa/node"
-	"github.com/vungxa/vungxa/node/daemon"
-	"github.com/vungxa/vungxa/node/home"
-	postgrespart "github.com/vungxa/vungxa/node/internal/machine/postgres"
-	"github.com/vungxa/vungxa/node/postgres"
+	"github.com/vungxa/vungxa/node/app/daemon"
+	"github.com/vungxa/vungxa/node/machine/postgres"
+	"github.com/vungxa/vungxa/node/storage/datadir"
 )
 
 type exportsCmd struct {
@@ -43,7 +42,7 @@ func (p postgresCmd) Run(ctx context.Context, c *console) error {
 		return page, err
 	}
 	if p.Follow {
-		if _, err := home.ReadConfig(p.Dir); err != nil {
+		if _, err := datadir.ReadConfig(p.Dir); err != nil {
 			return err
 		}
 		return keepInStep(ctx, source, e, time.Now)
@@ -88,7 +87,7 @@ type forgetPostgresCmd struct {
 
 // Run has the node forget its mirrors.
 func (f forgetPostgresCmd) Run(ctx context.Context, c *console) error {
-	err := (&runningNode{console: c, dir: f.Dir}).do(ctx, postgrespart.JobForget, struct{}{}, &struct{}{})
+	err := (&runningNode{console: c, dir: f.Dir}).do(ctx, postgres.JobForget, struct{}{}, &struct{}{})
 	if err == nil {
 		c.say("Từ giờ nút chỉ theo dõi các lệnh xuất còn chạy.",
 			"The node now watches only the exports that still run.")

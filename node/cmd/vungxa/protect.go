@@ -10,11 +10,11 @@ import (
 	"io"
 
 	"github.com/vungxa/vungxa/node"
-	"github.com/vungxa/vungxa/node/daemon"
-	"github.com/vungxa/vungxa/node/home"
-	"github.com/vungxa/vungxa/node/internal/machine/officesheet"
-	"github.com/vungxa/vungxa/node/internal/machine/protection"
-	"github.com/vungxa/vungxa/node/store/keyring"
+	"github.com/vungxa/vungxa/node/app/daemon"
+	"github.com/vungxa/vungxa/node/machine/keys/protection"
+	"github.com/vungxa/vungxa/node/machine/keys/recoverysheet"
+	"github.com/vungxa/vungxa/node/storage/datadir"
+	"github.com/vungxa/vungxa/node/storage/keyring"
 	"github.com/vungxa/vungxa/sync/identity"
 )
 
@@ -61,7 +61,7 @@ func (p protectCmd) Run(ctx context.Context, c *console) error {
 	started := func() {
 		c.warn("Đang ghi lại toàn bộ dữ liệu dưới khóa mới…", "Encrypting all data again with a new key…")
 	}
-	if err = daemon.Protect(ctx, p.Dir, opts, request, started); errors.Is(err, officesheet.ErrNeedsOwn) {
+	if err = daemon.Protect(ctx, p.Dir, opts, request, started); errors.Is(err, recoverysheet.ErrNeedsOwn) {
 		c.warn("%s", "%s", c.text(node.Reason(err)))
 		if request.Sheet, err = c.typeSheetBack(p.JSON); err == nil {
 			err = daemon.Protect(ctx, p.Dir, opts, request, started)
@@ -92,7 +92,7 @@ func (p protectCmd) request(ask *asker) (r daemon.ProtectRequest, key string, er
 	if err != nil {
 		return r, "", err
 	}
-	self, err := home.ReadPublic(p.Dir)
+	self, err := datadir.ReadPublic(p.Dir)
 	if err != nil {
 		return r, "", err
 	}

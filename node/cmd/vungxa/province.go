@@ -14,20 +14,20 @@ import (
 
 	"golang.org/x/term"
 
+	"github.com/vungxa/vungxa/internal/atomicfile"
 	"github.com/vungxa/vungxa/internal/osfile"
 	"github.com/vungxa/vungxa/node"
-	"github.com/vungxa/vungxa/node/daemon"
-	"github.com/vungxa/vungxa/node/home"
-	"github.com/vungxa/vungxa/node/internal/base/fold"
-	"github.com/vungxa/vungxa/node/internal/base/level"
-	"github.com/vungxa/vungxa/node/internal/joining/founding"
-	"github.com/vungxa/vungxa/node/internal/joining/provincejoin"
-	"github.com/vungxa/vungxa/node/internal/machine/auditlog"
-	"github.com/vungxa/vungxa/node/internal/machine/usbdrive"
-	provincepart "github.com/vungxa/vungxa/node/internal/server/province"
-	"github.com/vungxa/vungxa/node/places"
-	"github.com/vungxa/vungxa/node/province"
-	"github.com/vungxa/vungxa/node/store/durable"
+	"github.com/vungxa/vungxa/node/app/daemon"
+	"github.com/vungxa/vungxa/node/base/places"
+	"github.com/vungxa/vungxa/node/base/places/level"
+	"github.com/vungxa/vungxa/node/base/text/fold"
+	"github.com/vungxa/vungxa/node/machine/audit/auditlog"
+	"github.com/vungxa/vungxa/node/machine/usbdrive"
+	"github.com/vungxa/vungxa/node/peers/joining/founding"
+	"github.com/vungxa/vungxa/node/peers/joining/invitations"
+	"github.com/vungxa/vungxa/node/peers/joining/provincejoin"
+	"github.com/vungxa/vungxa/node/server/province"
+	"github.com/vungxa/vungxa/node/storage/datadir"
 )
 
 type provinceCmd struct {
@@ -86,7 +86,7 @@ func (n provinceNew) Run(ctx context.Context, c *console) error {
 }
 
 func (n serverNew) found(ctx context.Context, c *console, p places.Province) error {
-	if err := home.MayFound(n.Dir); err != nil {
+	if err := datadir.MayFound(n.Dir); err != nil {
 		return err // before a question
 	}
 	ask := newAsker(c, n.PasswordStdin)
@@ -111,11 +111,11 @@ func (n serverNew) found(ctx context.Context, c *console, p places.Province) err
 	if err != nil {
 		return err
 	}
-	config, err := home.ReadConfig(n.Dir)
+	config, err := datadir.ReadConfig(n.Dir)
 	if err != nil {
 		return err
 	}
-	ports := provincepart.FirewallPorts(config)
+	ports := province.FirewallPorts(config)
 	if n.JSON {
 		return json.NewEncoder(c.out).Encode(map[string]any{"dir": n.Dir, "province": p.Code, "officer": officer, "ports": ports})
 	}
@@ -168,7 +168,7 @@ func (a atProvince) node(ctx context.Context, c *console) atNode {
 	return atNode{ctx: ctx, console: c, dir: a.Dir, unlock: a.unlock, open: daemon.OpenSticks, admitted: a.admitted}
 }
 
-func askProvince[R any](ctx context.Context, c *console, a atProvince, job string, order any, rest func(*provincepart.Desk) (R, error)) (R, error) {
+func askProvince[R any](ctx context.Context, c *console, a atProvince, job string, order any, rest func(*province.Desk) (R, error)) (R, error) {
 	if err := checkLevel(c, a.Dir); err != nil {
 		var none R
 		return none, err
@@ -201,7 +201,7 @@ func (p provinceInvite) Run(ctx context.Context, c *console) error {
 		return node.Errorf(node.Invalid, "Thư được ghi thành trang để in. Hãy đặt tên .html; trình duyệt in được, hoặc lưu thành PDF.",
 			"the letters are written as a page to print: give a name that ends in .html; a browser prints it, or saves it as PDF")
 	}
-	o := provincepart.InviteOrder{Days: p.Days, Address: p.Address, Communes: []string{}}
+	o := province.InviteOrder{Days: p.Days, Address: p.Address, Communes: []string{}}
 	if err := checkLevel(c, p.Dir); err != nil {
 		return err
 	}
@@ -220,7 +220,7 @@ func (p provinceInvite) Run(ctx context.Context, c *console) error {
 		}
 		o.Communes = append(o.Communes, commune.Code)
 	}
-	made, err := askProvince(ctx, c, p.atProvince, "province-invite", o, func(at *provincepart.Desk) (provincepart.Invited, error) {
+	made, err := askProvince(ctx, c, p.atProvince, "province-invite", o, func(at *province.Desk) (province.Invited, error) {
 		return at.Invite(strings.Replace(importer(), "import:", "console:", 1), o)
 	})
 	if err != nil {
@@ -232,11 +232,11 @@ func (p provinceInvite) Run(ctx context.Context, c *console) error {
 			"every {commune} has joined or has an invitation that still holds; to send one a new code, name it")
 	}
 	p.again = true
-	html, err := askProvince(ctx, c, p.atProvince, "province-letters", made.Communes, func(at *provincepart.Desk) (string, error) { return at.Letters(made.Communes) })
+	html, err := askProvince(ctx, c, p.atProvince, "province-letters", made.Communes, func(at *province.Desk) (string, error) { return at.Letters(made.Communes) })
 	if err != nil {
 		return err
 	}
-	if err := durable.WriteFile(p.To, []byte(html)); err != nil {
+	if err := atomicfile.WriteFile(p.To, []byte(html)); err != nil {
 		return fmt.Errorf("write the letters: %w", err)
 	}
 	if p.JSON {
@@ -254,8 +254,8 @@ func (p *provinceInvite) codesByPresentName(ctx context.Context, c *console) (ma
 	if c.level != level.Province || !slices.ContainsFunc(p.Communes, isName) {
 		return nil, nil
 	}
-	codes, err := askProvince(ctx, c, p.atProvince, provincepart.CodesJob, p.Communes,
-		func(at *provincepart.Desk) (map[string]string, error) {
+	codes, err := askProvince(ctx, c, p.atProvince, province.CodesJob, p.Communes,
+		func(at *province.Desk) (map[string]string, error) {
 			return at.CodesOf(p.Communes)
 		})
 	p.again = true
@@ -268,18 +268,18 @@ func (p *provinceInvite) codesByPresentName(ctx context.Context, c *console) (ma
 type provinceList struct{ atProvince }
 
 // states are how far a commune has come, as the list says it.
-var states = map[province.State]node.Text{
-	province.Uninvited: {VI: "chưa mời", EN: "not invited"},
-	province.Invited:   {VI: "đã mời", EN: "invited"},
-	province.Old:       {VI: "thư mời đã hết hạn", EN: "its invitation has ended"},
-	province.Waits:     {VI: "chờ chứng nhận", EN: "waits to be certified"},
-	province.Joined:    {VI: "đã tham gia", EN: "has joined"},
-	province.Anew:      {VI: "đã tham gia, được mời lại", EN: "has joined, invited again"},
+var states = map[invitations.State]node.Text{
+	invitations.Uninvited: {VI: "chưa mời", EN: "not invited"},
+	invitations.Invited:   {VI: "đã mời", EN: "invited"},
+	invitations.Old:       {VI: "thư mời đã hết hạn", EN: "its invitation has ended"},
+	invitations.Waits:     {VI: "chờ chứng nhận", EN: "waits to be certified"},
+	invitations.Joined:    {VI: "đã tham gia", EN: "has joined"},
+	invitations.Anew:      {VI: "đã tham gia, được mời lại", EN: "has joined, invited again"},
 }
 
 // Run lists the communes.
 func (p provinceList) Run(ctx context.Context, c *console) error {
-	all, err := askProvince(ctx, c, p.atProvince, "province", struct{}{}, (*provincepart.Desk).Communes)
+	all, err := askProvince(ctx, c, p.atProvince, "province", struct{}{}, (*province.Desk).Communes)
 	if err != nil || p.JSON {
 		return firstOf(err, func() error { return json.NewEncoder(c.out).Encode(all) })
 	}
@@ -293,16 +293,16 @@ func (p provinceList) Run(ctx context.Context, c *console) error {
 }
 
 // communeState says how far a commune has come, and how its office is now.
-func communeState(c *console, s provincepart.ProvinceCommune) string {
-	words := []string{c.text(states[province.State(s.State)])}
+func communeState(c *console, s province.ProvinceCommune) string {
+	words := []string{c.text(states[invitations.State(s.State)])}
 	add := func(vi, en, value string) { words = append(words, c.text(node.Text{VI: vi, EN: en})+value) }
 	if s.Forgotten {
-		if province.State(s.State) == province.Uninvited { // It was invited, and the server has lost that.
+		if invitations.State(s.State) == invitations.Uninvited { // It was invited, and the server has lost that.
 			words = nil
 		}
 		add("chờ được nhận lại", "waits to be taken back", "")
 	}
-	if province.State(s.State) == province.Waits {
+	if invitations.State(s.State) == invitations.Waits {
 		add("từ máy ", "from the machine ", s.Machine)
 	}
 	if s.NoMain {
@@ -332,7 +332,7 @@ type provinceCertify struct {
 
 // Run certifies who waits. With an empty passphrase it only answers the requests on USB drives that need none.
 func (p provinceCertify) Run(ctx context.Context, c *console) (err error) {
-	o := &provincepart.CertifyOrder{Stick: p.Stick}
+	o := &province.CertifyOrder{Stick: p.Stick}
 	askPassphrase := func() (err error) {
 		o.Passphrase, err = c.askPassphrase()
 		return err
@@ -347,7 +347,7 @@ func (p provinceCertify) Run(ctx context.Context, c *console) (err error) {
 		p.admitted = askPassphrase
 	}
 	done, err := askProvince(ctx, c, p.atProvince, "province-certify", o,
-		func(at *provincepart.Desk) (provincejoin.Certifying, error) { return at.Certify(*o) })
+		func(at *province.Desk) (provincejoin.Certifying, error) { return at.Certify(*o) })
 	if err != nil || p.JSON {
 		return firstOf(err, func() error { return json.NewEncoder(c.out).Encode(done) })
 	}
@@ -405,7 +405,7 @@ type provinceKeyMove struct {
 
 // Run moves the key.
 func (k provinceKeyMove) Run(c *console) error {
-	if err := auditKeyCommand("move", func() error { return province.MoveKey(k.Dir, k.To) }, k.Dir, k.To); err != nil {
+	if err := auditKeyCommand("move", func() error { return invitations.MoveKey(k.Dir, k.To) }, k.Dir, k.To); err != nil {
 		return err
 	}
 	c.say("Khóa của {tỉnh} đã nằm trong %s. Khi chứng nhận {văn phòng} mới, hãy để USB đó cắm ở máy chủ.",
@@ -429,11 +429,11 @@ func (k provinceKeyPrint) Run(c *console) error {
 		return err
 	}
 	err = auditKeyCommand("print", func() error {
-		page, err := provincepart.KeyPage(k.Dir, k.Stick, usbdrive.Mounted(), passphrase, rand.Reader)
+		page, err := province.KeyPage(k.Dir, k.Stick, usbdrive.Mounted(), passphrase, rand.Reader)
 		if err != nil {
 			return err
 		}
-		return durable.WriteFile(k.To, page)
+		return atomicfile.WriteFile(k.To, page)
 	}, k.Dir)
 	if err != nil {
 		return err
@@ -460,7 +460,7 @@ func (k provinceKeyEnter) Run(c *console) error {
 	if err != nil {
 		return err
 	}
-	enter := func() error { return provincepart.RestoreKey(k.Dir, paper, passphrase, rand.Reader) }
+	enter := func() error { return province.RestoreKey(k.Dir, paper, passphrase, rand.Reader) }
 	if err := auditKeyCommand("enter", enter, k.Dir); err != nil {
 		return err
 	}
@@ -480,7 +480,7 @@ func (k provinceKeyEnter) askPaper(c *console, ask func(vi, en string) (string, 
 		if err != nil {
 			return "", err
 		}
-		if err := province.CheckPaperLine(n, line); err != nil && !k.PasswordStdin {
+		if err := invitations.CheckPaperLine(n, line); err != nil && !k.PasswordStdin {
 			c.warn("%s", "%s", c.text(node.Reason(err)))
 			continue
 		}

@@ -8,7 +8,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/vungxa/vungxa/node/internal/testkit"
+	"github.com/vungxa/vungxa/node/testkit"
 )
 
 func TestUpdateTrustRefusesMostMistypedKeysAndNoRealOne(t *testing.T) {

@@ -20,8 +20,8 @@ import (
 	"github.com/vungxa/vungxa/firmware/update"
 	"github.com/vungxa/vungxa/internal/osfile"
 	"github.com/vungxa/vungxa/node"
-	"github.com/vungxa/vungxa/node/store"
-	"github.com/vungxa/vungxa/node/updates"
+	"github.com/vungxa/vungxa/node/machine/updates"
+	"github.com/vungxa/vungxa/node/storage/store"
 )
 
 type releaseKey struct {

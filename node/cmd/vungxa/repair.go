@@ -8,11 +8,11 @@ import (
 	"filippo.io/age"
 
 	"github.com/vungxa/vungxa/node"
-	"github.com/vungxa/vungxa/node/care"
-	"github.com/vungxa/vungxa/node/daemon"
-	"github.com/vungxa/vungxa/node/home"
-	"github.com/vungxa/vungxa/node/store/backup"
-	"github.com/vungxa/vungxa/node/store/keyring"
+	"github.com/vungxa/vungxa/node/app/daemon"
+	"github.com/vungxa/vungxa/node/machine/recovery"
+	"github.com/vungxa/vungxa/node/storage/backup"
+	"github.com/vungxa/vungxa/node/storage/datadir"
+	"github.com/vungxa/vungxa/node/storage/keyring"
 )
 
 type repairCmd struct {
@@ -36,7 +36,7 @@ func (r repairCmd) Run(ctx context.Context, c *console) error {
 	if err != nil {
 		return err
 	}
-	order := care.RepairOrder{From: r.From, Who: who, Empty: r.Empty, AcceptLoss: r.AcceptLoss}
+	order := recovery.RepairOrder{From: r.From, Who: who, Empty: r.Empty, AcceptLoss: r.AcceptLoss}
 	done, err := daemon.Repair(ctx, r.Dir, order, opts)
 	if err != nil {
 		return err
@@ -59,7 +59,7 @@ func (r repairCmd) who(c *console, secrets []keyring.Secret) ([]age.Identity, er
 	if r.Identity != "" {
 		return readIdentity(r.Identity)
 	}
-	if r.From == "" || home.IsNode(r.From) {
+	if r.From == "" || datadir.IsNode(r.From) {
 		return nil, nil
 	}
 	if protected, err := keyring.Exists(r.From); err != nil || !protected {
@@ -86,7 +86,7 @@ func (r repairCmd) who(c *console, secrets []keyring.Secret) ([]age.Identity, er
 	return []age.Identity{backup.Own(ring.Keys())}, nil
 }
 
-func (r repairCmd) tell(c *console, done care.Repaired) {
+func (r repairCmd) tell(c *console, done recovery.Repaired) {
 	c.say("Đã đọc lại từ các tệp trên đĩa %d mẩu dữ liệu còn nguyên (kể cả mục lục và các phiên bản cũ); %d mẩu không tin được.", "Read %d sound pieces of data from the files on the disk (indexes and earlier versions too); %d could not be trusted.", done.Values, done.ValuesBad)
 	if len(done.Damaged) > 0 {
 		c.say("Tệp hỏng: %s", "Damaged files: %s", strings.Join(done.Damaged, ", "))
@@ -102,7 +102,7 @@ func (r repairCmd) tell(c *console, done care.Repaired) {
 	c.say("Việc sửa kho xóa mọi mã truy cập của phần mềm khác. Nếu có dùng, hãy tạo mã mới.",
 		"A repair removes all tokens of other programs. If you had any, make new ones.")
 	for _, kind := range done.Older {
-		c.say("Có thể là bản cũ hơn lần ghi cuối, hãy kiểm tra lại: %s.", "This may be an older version; check it: %s.", c.text(care.OlderSays(kind)))
+		c.say("Có thể là bản cũ hơn lần ghi cuối, hãy kiểm tra lại: %s.", "This may be an older version; check it: %s.", c.text(recovery.OlderSays(kind)))
 	}
 	for _, name := range done.Aside {
 		c.say("Để riêng vì không giải mã được (phần còn lại đã sửa xong): %s. Hãy báo cho người phụ trách phần mềm.",
@@ -121,7 +121,7 @@ func (r repairCmd) tell(c *console, done care.Repaired) {
 }
 
 // tellLost says which entries are missing, what that means for the records, and how to get them back.
-func (r repairCmd) tellLost(c *console, done care.Repaired) {
+func (r repairCmd) tellLost(c *console, done recovery.Repaired) {
 	for _, s := range done.Lost {
 		if r.AcceptLoss {
 			c.say("Đã bỏ: %s, mục %d-%d.", "Given up: %s, entries %d-%d.", s.Log, s.From, s.To)
@@ -177,7 +177,7 @@ func (r repairCmd) tellLost(c *console, done care.Repaired) {
 }
 
 // tellAside says where the old store lies, and what is to be done about it.
-func (r repairCmd) tellAside(c *console, done care.Repaired) {
+func (r repairCmd) tellAside(c *console, done recovery.Repaired) {
 	for _, name := range done.Removed {
 		c.say("Đã xóa kho cũ %s, vì có lệnh xóa dữ liệu mà nó có thể không theo.", "The older store %s was removed: it may not have obeyed an order to erase.", name)
 	}

@@ -7,11 +7,11 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/vungxa/vungxa/node/care"
-	"github.com/vungxa/vungxa/node/daemon"
-	"github.com/vungxa/vungxa/node/internal/joining/founding"
-	"github.com/vungxa/vungxa/node/internal/testkit"
-	"github.com/vungxa/vungxa/node/store/keyring"
+	"github.com/vungxa/vungxa/node/app/daemon"
+	"github.com/vungxa/vungxa/node/machine/recovery"
+	"github.com/vungxa/vungxa/node/peers/joining/founding"
+	"github.com/vungxa/vungxa/node/storage/keyring"
+	"github.com/vungxa/vungxa/node/testkit"
 )
 
 func TestRepairOpensBackupsFromBeforeARestoreAsRestoreDoes(t *testing.T) {
@@ -25,7 +25,7 @@ func TestRepairOpensBackupsFromBeforeARestoreAsRestoreDoes(t *testing.T) {
 		to, opts := filepath.Join(t.TempDir(), "backups"), opts
 		opts.Secrets = []keyring.Secret{secret}
 		d := testkit.Must(daemon.OpenStore(dir, opts))
-		_, err := d.Backup(t.Context(), care.BackupOrder{To: to})
+		_, err := d.Backup(t.Context(), recovery.BackupOrder{To: to})
 		testkit.Check(t, errors.Join(err, d.Close()))
 		return to
 	}
@@ -65,7 +65,7 @@ func TestRepairSaysWhatBecomesOfALossAndOfTheTokens(t *testing.T) {
 		{false, true, "run again with --accept-loss"},
 	} {
 		var out strings.Builder
-		done := care.Repaired{Emptied: true, Unsettled: test.unsettled}
+		done := recovery.Repaired{Emptied: true, Unsettled: test.unsettled}
 		repairCmd{AcceptLoss: test.accept}.tell(&console{out: &out, english: true}, done)
 		for _, want := range []string{test.want, "removes all tokens"} {
 			if !strings.Contains(out.String(), want) {

@@ -5,9 +5,9 @@ import (
 	"encoding/json"
 	"io"
 
-	"github.com/vungxa/vungxa/node/daemon"
-	"github.com/vungxa/vungxa/node/exports"
-	"github.com/vungxa/vungxa/node/internal/personal/rescue"
+	"github.com/vungxa/vungxa/node/app/daemon"
+	"github.com/vungxa/vungxa/node/office/exports"
+	"github.com/vungxa/vungxa/node/privacy/rescue"
 )
 
 type rescueCmd struct {

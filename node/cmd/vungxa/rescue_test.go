@@ -8,8 +8,8 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/vungxa/vungxa/node/internal/personal/rescue"
-	"github.com/vungxa/vungxa/node/internal/testkit"
+	"github.com/vungxa/vungxa/node/privacy/rescue"
+	"github.com/vungxa/vungxa/node/testkit"
 )
 
 func TestRescueSaysWhatTheArchiveLacks(t *testing.T) {

@@ -13,14 +13,13 @@ import (
 	"filippo.io/age"
 
 	"github.com/vungxa/vungxa/internal/drivefs"
-	"github.com/vungxa/vungxa/internal/oserr"
 	"github.com/vungxa/vungxa/internal/osfile"
 	"github.com/vungxa/vungxa/node"
-	"github.com/vungxa/vungxa/node/care"
-	"github.com/vungxa/vungxa/node/daemon"
-	"github.com/vungxa/vungxa/node/internal/machine/protection"
-	"github.com/vungxa/vungxa/node/store/backup"
-	"github.com/vungxa/vungxa/node/store/keyring"
+	"github.com/vungxa/vungxa/node/app/daemon"
+	"github.com/vungxa/vungxa/node/machine/keys/protection"
+	"github.com/vungxa/vungxa/node/machine/recovery"
+	"github.com/vungxa/vungxa/node/storage/backup"
+	"github.com/vungxa/vungxa/node/storage/keyring"
 )
 
 type restoreCmd struct {
@@ -42,7 +41,7 @@ func (r restoreCmd) Run(ctx context.Context, c *console) error {
 		return err
 	}
 	asker := newAsker(c, r.PasswordStdin)
-	order := care.RestoreOrder{From: r.From, Number: r.Number, Secret: keyring.BesideSecret(), Authority: r.Authority}
+	order := recovery.RestoreOrder{From: r.From, Number: r.Number, Secret: keyring.BesideSecret(), Authority: r.Authority}
 	protected, err := keyring.Exists(r.From)
 	if err != nil {
 		return err
@@ -51,7 +50,7 @@ func (r restoreCmd) Run(ctx context.Context, c *console) error {
 		order.Who, err = r.who(asker)
 	}
 	if err == nil && !protected { // Anyone can remove the key file that lies beside the backups.
-		protected, err = care.IsProtectedBackup(ctx, order)
+		protected, err = recovery.IsProtectedBackup(ctx, order)
 	}
 	var more []newSlot
 	if err == nil && protected {
@@ -63,7 +62,7 @@ func (r restoreCmd) Run(ctx context.Context, c *console) error {
 		return err
 	}
 	done, err := daemon.Restore(ctx, r.Dir, order, options(c, nil))
-	if node.CodeOf(err) == node.ReadOnly || oserr.Is(err, syscall.ENOSPC) {
+	if node.CodeOf(err) == node.ReadOnly || osfile.Is(err, syscall.ENOSPC) {
 		err = noRoom(r.Dir, err)
 	}
 	if err == nil {

@@ -9,10 +9,10 @@ import (
 	"golang.org/x/term"
 
 	"github.com/vungxa/vungxa/node"
-	"github.com/vungxa/vungxa/node/daemon"
-	"github.com/vungxa/vungxa/node/home"
-	"github.com/vungxa/vungxa/node/internal/peers/checkpoints"
-	"github.com/vungxa/vungxa/node/store/keyring"
+	"github.com/vungxa/vungxa/node/app/daemon"
+	"github.com/vungxa/vungxa/node/peers/checkpointsync"
+	"github.com/vungxa/vungxa/node/storage/datadir"
+	"github.com/vungxa/vungxa/node/storage/keyring"
 )
 
 var errRestoredRevoked = node.Errorf(node.Forbidden,
@@ -32,7 +32,7 @@ func (r restoreCmd) checkIdentity(ctx context.Context, c *console, secret keyrin
 		return daemon.KeepForRescue(r.Dir, opts)
 	}
 	unconfirmed, err := daemon.CheckRestored(ctx, r.Dir, opts)
-	if err != nil && !errors.Is(err, checkpoints.ErrRevoked) {
+	if err != nil && !errors.Is(err, checkpointsync.ErrRevoked) {
 		c.warn("Chưa kiểm tra được máy này có bị tỉnh cắt không: %s",
 			"Whether the province has revoked this machine couldn't be checked: %s", c.text(node.Reason(err)))
 		return nil // The restored data are whole, and the running node asks again.
@@ -40,10 +40,10 @@ func (r restoreCmd) checkIdentity(ctx context.Context, c *console, secret keyrin
 	if err == nil && (unconfirmed == "" || r.confirmedByPerson(c, unconfirmed)) {
 		return nil
 	}
-	if err := os.Remove(filepath.Join(r.Dir, home.FileConfig)); err != nil { // From here on it isn't a node.
+	if err := os.Remove(filepath.Join(r.Dir, datadir.FileConfig)); err != nil { // From here on it isn't a node.
 		return err
 	}
-	return errors.Join(errRestoredRevoked, home.ClearAway(r.Dir, ""))
+	return errors.Join(errRestoredRevoked, datadir.ClearAway(r.Dir, ""))
 }
 
 // confirmedByPerson stands in for a province that can't be reached. Without a terminal it only warns.

@@ -7,11 +7,11 @@ import (
 	"filippo.io/age"
 
 	"github.com/vungxa/vungxa/node"
-	"github.com/vungxa/vungxa/node/care"
-	"github.com/vungxa/vungxa/node/daemon"
-	"github.com/vungxa/vungxa/node/internal/machine/protection"
-	"github.com/vungxa/vungxa/node/store/backup"
-	"github.com/vungxa/vungxa/node/store/keyring"
+	"github.com/vungxa/vungxa/node/app/daemon"
+	"github.com/vungxa/vungxa/node/machine/keys/protection"
+	"github.com/vungxa/vungxa/node/machine/recovery"
+	"github.com/vungxa/vungxa/node/storage/backup"
+	"github.com/vungxa/vungxa/node/storage/keyring"
 )
 
 // newSlot is a slot that a restored node gets besides its first one.
@@ -23,7 +23,7 @@ type newSlot struct {
 // planProtected completes the request to restore a protected node. The new node opens with the secret that has opened
 // the key file beside the backups, and with the same recovery sheet. If --identity, --keys or the province has opened
 // the backup, the sheet counts as lost, and a new one is made.
-func (r restoreCmd) planProtected(ask *asker, order *care.RestoreOrder) (more []newSlot, err error) {
+func (r restoreCmd) planProtected(ask *asker, order *recovery.RestoreOrder) (more []newSlot, err error) {
 	order.Secret = keyring.Secret{}
 	if order.Who != nil {
 		// Any officer's password opens --keys, and a new sheet would let her run every command on the restored node.
@@ -65,7 +65,7 @@ func (u unlock) openKeysBeside(ask *asker, backups string, asJSON bool) (*keyrin
 	return ring, secrets, err
 }
 
-func (r restoreCmd) openKeyFile(ask *asker, order *care.RestoreOrder) (more []newSlot, err error) {
+func (r restoreCmd) openKeyFile(ask *asker, order *recovery.RestoreOrder) (more []newSlot, err error) {
 	ring, secrets, err := r.openKeysBeside(ask, r.From, r.JSON)
 	if err != nil {
 		return nil, err
@@ -79,7 +79,7 @@ func (r restoreCmd) openKeyFile(ask *asker, order *care.RestoreOrder) (more []ne
 
 // carrySlots makes the first secret that opens a ring the order's, and returns the other slots that the new node can
 // have: those of the other secrets that were given, and those that need only a public key.
-func carrySlots(ring *keyring.Ring, secrets []keyring.Secret, order *care.RestoreOrder) (more []newSlot, err error) {
+func carrySlots(ring *keyring.Ring, secrets []keyring.Secret, order *recovery.RestoreOrder) (more []newSlot, err error) {
 	first, given := 0, map[int]keyring.Secret{}
 	for _, secret := range secrets {
 		opened, err := ring.SlotOf(secret)

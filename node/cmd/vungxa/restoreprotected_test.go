@@ -4,9 +4,9 @@ import (
 	"crypto/rand"
 	"testing"
 
-	"github.com/vungxa/vungxa/node/care"
-	"github.com/vungxa/vungxa/node/internal/testkit"
-	"github.com/vungxa/vungxa/node/store/keyring"
+	"github.com/vungxa/vungxa/node/machine/recovery"
+	"github.com/vungxa/vungxa/node/storage/keyring"
+	"github.com/vungxa/vungxa/node/testkit"
 )
 
 func TestRestoreKeepsAPasswordThatWasGivenBesideTheDrive(t *testing.T) {
@@ -14,7 +14,7 @@ func TestRestoreKeepsAPasswordThatWasGivenBesideTheDrive(t *testing.T) {
 	password := keyring.TypedPassword("ngô vàng trên nương đá")
 	ring := testkit.Must(keyring.Create(t.TempDir(), drive, "USB", rand.Reader))
 	testkit.Must(ring.Add(password, "officer 1"))
-	var order care.RestoreOrder
+	var order recovery.RestoreOrder
 	more := testkit.Must(carrySlots(ring, []keyring.Secret{drive, password}, &order))
 	if order.Label != "USB" || len(more) != 1 || more[0].label != "officer 1" {
 		t.Errorf("the first slot is %q, and there are %d more", order.Label, len(more))

@@ -6,9 +6,9 @@ import (
 
 	"github.com/vungxa/vungxa/internal/osfile"
 	"github.com/vungxa/vungxa/node"
-	"github.com/vungxa/vungxa/node/daemon"
-	"github.com/vungxa/vungxa/node/internal/base/level"
-	"github.com/vungxa/vungxa/node/internal/server/province"
+	"github.com/vungxa/vungxa/node/app/daemon"
+	"github.com/vungxa/vungxa/node/base/places/level"
+	"github.com/vungxa/vungxa/node/server/province"
 )
 
 type revokeCmd struct {

@@ -17,13 +17,13 @@ import (
 	"github.com/vungxa/vungxa/firmware/update"
 	"github.com/vungxa/vungxa/internal/boxclock"
 	"github.com/vungxa/vungxa/node"
-	"github.com/vungxa/vungxa/node/daemon"
-	"github.com/vungxa/vungxa/node/home"
-	"github.com/vungxa/vungxa/node/internal/base/clock"
-	"github.com/vungxa/vungxa/node/internal/machine/protection"
-	"github.com/vungxa/vungxa/node/internal/machine/signin"
-	"github.com/vungxa/vungxa/node/internal/machine/updates"
-	"github.com/vungxa/vungxa/node/store/keyring"
+	"github.com/vungxa/vungxa/node/app/daemon"
+	"github.com/vungxa/vungxa/node/base/clock"
+	"github.com/vungxa/vungxa/node/machine/accounts/signin"
+	"github.com/vungxa/vungxa/node/machine/keys/protection"
+	"github.com/vungxa/vungxa/node/machine/updates"
+	"github.com/vungxa/vungxa/node/storage/datadir"
+	"github.com/vungxa/vungxa/node/storage/keyring"
 )
 
 type runCmd struct {
@@ -115,7 +115,7 @@ func (r runCmd) serve(ctx context.Context, c *console, opts daemon.Options) erro
 // open opens the node, where there is none yet after someone has founded an office on the
 // page; nil if this was stopped before.
 func (r runCmd) open(ctx context.Context, c *console, opts daemon.Options) (*daemon.Daemon, error) {
-	if home.MayFound(r.Dir) != nil {
+	if datadir.MayFound(r.Dir) != nil {
 		d, err := daemon.New(r.Dir, opts)
 		if node.CodeOf(err) == node.Unauthenticated && protection.MayBeLocked(r.Dir) {
 			return r.awaitUnlock(ctx, c, opts, err)

@@ -5,8 +5,8 @@ import (
 	"encoding/json"
 
 	"github.com/vungxa/vungxa/node"
-	"github.com/vungxa/vungxa/node/internal/base/s3"
-	"github.com/vungxa/vungxa/node/internal/server/scanstore"
+	"github.com/vungxa/vungxa/node/base/s3"
+	"github.com/vungxa/vungxa/node/server/objectstore"
 )
 
 type scansCmd struct {
@@ -26,7 +26,7 @@ type scansUse struct {
 
 // Run tries the bucket, and begins the move.
 func (u scansUse) Run(ctx context.Context, c *console) error {
-	door, err := u.door(ctx, c, scanstore.JobUse)
+	door, err := u.door(ctx, c, objectstore.JobUse)
 	if err != nil {
 		return err
 	}
@@ -34,8 +34,8 @@ func (u scansUse) Run(ctx context.Context, c *console) error {
 	if bucket.SecretKey, err = newAsker(c, u.SecretStdin).line("Khóa bí mật: ", "Secret key: "); err != nil {
 		return err
 	}
-	var status scanstore.Status
-	if err := door.Do(ctx, scanstore.JobUse, bucket, nil, &status); err != nil {
+	var status objectstore.Status
+	if err := door.Do(ctx, objectstore.JobUse, bucket, nil, &status); err != nil {
 		return err
 	}
 	c.warn("Các tệp sẽ được chuyển dần; xem bằng `vungxa province scans status`. Hãy sao lưu máy chủ ngay: "+
@@ -49,18 +49,18 @@ type scansStatus struct{ atMember }
 
 // Run prints the status, and fails if the bucket can't be used.
 func (s scansStatus) Run(ctx context.Context, c *console) error {
-	door, err := s.door(ctx, c, scanstore.JobStatus)
+	door, err := s.door(ctx, c, objectstore.JobStatus)
 	if err != nil {
 		return err
 	}
-	var status scanstore.Status
-	if err := door.Do(ctx, scanstore.JobStatus, struct{}{}, nil, &status); err != nil {
+	var status objectstore.Status
+	if err := door.Do(ctx, objectstore.JobStatus, struct{}{}, nil, &status); err != nil {
 		return err
 	}
 	return c.scans(status, s.JSON)
 }
 
-func (c *console) scans(status scanstore.Status, asJSON bool) error {
+func (c *console) scans(status objectstore.Status, asJSON bool) error {
 	if asJSON {
 		if err := json.NewEncoder(c.out).Encode(status); err != nil {
 			return err
@@ -88,12 +88,12 @@ type scansCheck struct {
 
 // Run checks the bucket, and fails if it has lost something.
 func (k scansCheck) Run(ctx context.Context, c *console) error {
-	door, err := k.door(ctx, c, scanstore.JobCheck)
+	door, err := k.door(ctx, c, objectstore.JobCheck)
 	if err != nil {
 		return err
 	}
-	var result scanstore.CheckResult
-	if err := door.Do(ctx, scanstore.JobCheck, scanstore.CheckRequest{Read: k.Read}, nil, &result); err != nil {
+	var result objectstore.CheckResult
+	if err := door.Do(ctx, objectstore.JobCheck, objectstore.CheckRequest{Read: k.Read}, nil, &result); err != nil {
 		return err
 	}
 	if k.JSON {

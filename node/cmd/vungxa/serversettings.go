@@ -7,9 +7,9 @@ import (
 	"strings"
 
 	"github.com/vungxa/vungxa/node"
-	"github.com/vungxa/vungxa/node/daemon"
-	"github.com/vungxa/vungxa/node/internal/server/province"
-	"github.com/vungxa/vungxa/node/internal/server/websettings"
+	"github.com/vungxa/vungxa/node/app/daemon"
+	"github.com/vungxa/vungxa/node/server/citizens/websettings"
+	"github.com/vungxa/vungxa/node/server/province"
 )
 
 type provinceAdmission struct {

@@ -15,18 +15,18 @@ import (
 
 	"github.com/vungxa/vungxa/internal/osfile"
 	"github.com/vungxa/vungxa/node"
-	"github.com/vungxa/vungxa/node/auth"
-	"github.com/vungxa/vungxa/node/daemon"
-	"github.com/vungxa/vungxa/node/home"
-	"github.com/vungxa/vungxa/node/internal/base/level"
-	"github.com/vungxa/vungxa/node/internal/base/ports"
-	"github.com/vungxa/vungxa/node/internal/joining/founding"
-	"github.com/vungxa/vungxa/node/internal/machine/backups"
-	"github.com/vungxa/vungxa/node/internal/machine/protection"
-	"github.com/vungxa/vungxa/node/internal/server/province"
-	"github.com/vungxa/vungxa/node/officers"
-	"github.com/vungxa/vungxa/node/places"
-	"github.com/vungxa/vungxa/node/store/keyring"
+	"github.com/vungxa/vungxa/node/app/daemon"
+	"github.com/vungxa/vungxa/node/base/places"
+	"github.com/vungxa/vungxa/node/base/places/level"
+	"github.com/vungxa/vungxa/node/base/system/ports"
+	"github.com/vungxa/vungxa/node/feature/auth"
+	"github.com/vungxa/vungxa/node/feature/auth/officers"
+	"github.com/vungxa/vungxa/node/machine/backups"
+	"github.com/vungxa/vungxa/node/machine/keys/protection"
+	"github.com/vungxa/vungxa/node/peers/joining/founding"
+	"github.com/vungxa/vungxa/node/server/province"
+	"github.com/vungxa/vungxa/node/storage/datadir"
+	"github.com/vungxa/vungxa/node/storage/keyring"
 )
 
 // The files that the guided set-up leaves for the server's keeper.
@@ -63,7 +63,7 @@ func (s serverSetup) Run(ctx context.Context, c *console) error {
 // guide asks its questions, has the document printed, and only then founds the server.
 func (s serverSetup) guide(ctx context.Context, c *console, of organisationFlag) error {
 	_, _, err := ports.ProvinceAddresses(s.Listen)
-	if err := errors.Join(err, home.MayFound(s.Dir)); err != nil {
+	if err := errors.Join(err, datadir.MayFound(s.Dir)); err != nil {
 		return err
 	}
 	q := questions{console: c, atTerminal: term.IsTerminal(int(os.Stdin.Fd()))}
@@ -152,7 +152,7 @@ func (s serverSetup) startBackups(ctx context.Context, c *console, sheet keyring
 
 // explainRest lists the steps that take root or a browser.
 func (s serverSetup) explainRest(c *console, officer, address string) error {
-	config, err := home.ReadConfig(s.Dir)
+	config, err := datadir.ReadConfig(s.Dir)
 	if err != nil {
 		return err
 	}
@@ -282,7 +282,7 @@ func backupFolder(typed, dir string) (string, error) {
 	if _, err := os.Stat(dir); err != nil { // Founding will make it.
 		dir = filepath.Dir(dir)
 	}
-	if home.SameDisk(dir, typed) {
+	if datadir.SameDisk(dir, typed) {
 		return "", node.Errorf(node.Invalid, "%s nằm cùng ổ đĩa với dữ liệu. Hãy chọn ổ khác, hoặc để trống.",
 			"%s is on the same disk as the data; choose another disk, or leave the answer empty", typed)
 	}

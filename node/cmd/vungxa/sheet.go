@@ -4,9 +4,9 @@ import (
 	"context"
 	"encoding/json"
 
-	"github.com/vungxa/vungxa/node/internal/machine/officesheet"
-	"github.com/vungxa/vungxa/node/internal/machine/protection"
-	"github.com/vungxa/vungxa/node/store/keyring"
+	"github.com/vungxa/vungxa/node/machine/keys/protection"
+	"github.com/vungxa/vungxa/node/machine/keys/recoverysheet"
+	"github.com/vungxa/vungxa/node/storage/keyring"
 )
 
 type sheetCmd struct {
@@ -56,18 +56,18 @@ func (s sheetCode) Run(ctx context.Context, c *console) error {
 	if err != nil {
 		return err
 	}
-	door, err := c.door(ctx, running, officesheet.CodeJob)
+	door, err := c.door(ctx, running, recoverysheet.CodeJob)
 	if err != nil {
 		return err
 	}
-	request := officesheet.CodeRequest{Machine: s.Machine, Request: s.Request}
+	request := recoverysheet.CodeRequest{Machine: s.Machine, Request: s.Request}
 	request.Sheet, err = c.askCredential("Mã trên tờ khôi phục của văn phòng: ",
 		"The code on the office's recovery sheet: ")
 	if err != nil {
 		return err
 	}
-	var answer officesheet.MachineRecovery
-	if err := door.Do(ctx, officesheet.CodeJob, request, nil, &answer); err != nil {
+	var answer recoverysheet.MachineRecovery
+	if err := door.Do(ctx, recoverysheet.CodeJob, request, nil, &answer); err != nil {
 		return err
 	}
 	if s.JSON {

@@ -17,10 +17,10 @@ import (
 	"golang.org/x/term"
 
 	"github.com/vungxa/vungxa/node"
-	"github.com/vungxa/vungxa/node/daemon"
-	"github.com/vungxa/vungxa/node/internal/diagnostics"
-	"github.com/vungxa/vungxa/node/internal/machine/updates"
-	"github.com/vungxa/vungxa/node/store"
+	"github.com/vungxa/vungxa/node/app/daemon"
+	"github.com/vungxa/vungxa/node/app/doctor"
+	"github.com/vungxa/vungxa/node/machine/updates"
+	"github.com/vungxa/vungxa/node/storage/store"
 )
 
 // inspectFlags are those of the commands that only look at a node.
@@ -34,15 +34,15 @@ type statusCmd struct{ inspectFlags }
 
 // Run prints the facts, and what is wrong as far as the node knows.
 func (s statusCmd) Run(ctx context.Context, c *console) error {
-	d, err := s.diagnose(ctx, c, diagnostics.StatusJob, (*diagnostics.Service).Status)
+	d, err := s.diagnose(ctx, c, doctor.StatusJob, (*doctor.Service).Status)
 	if err != nil || s.JSON {
 		return firstOf(err, func() error { return json.NewEncoder(c.out).Encode(d) })
 	}
 	if err := c.printStatus(d); err != nil {
 		return err
 	}
-	problems := slices.DeleteFunc(d.Checks, func(check diagnostics.HealthCheck) bool {
-		return check.Result == diagnostics.OK || check.Result == diagnostics.Note && check.Advice == nil
+	problems := slices.DeleteFunc(d.Checks, func(check doctor.HealthCheck) bool {
+		return check.Result == doctor.OK || check.Result == doctor.Note && check.Advice == nil
 	})
 	if len(problems) > 0 {
 		c.printChecks(problems, false)
@@ -58,7 +58,7 @@ func (r doctorCmd) Run(ctx context.Context, c *console) error {
 	if !r.JSON && term.IsTerminal(int(os.Stderr.Fd())) {
 		c.warn("Đang kiểm tra; có thể mất 20 giây…", "Checking; this can take 20 seconds…")
 	}
-	d, err := r.diagnose(ctx, c, diagnostics.DoctorJob, (*diagnostics.Service).Doctor)
+	d, err := r.diagnose(ctx, c, doctor.DoctorJob, (*doctor.Service).Doctor)
 	if err != nil {
 		return err
 	}
@@ -76,14 +76,14 @@ func (r doctorCmd) Run(ctx context.Context, c *console) error {
 
 // diagnose asks the running node. Otherwise it opens as much of the node as it can without asking for a password.
 func (f inspectFlags) diagnose(
-	ctx context.Context, c *console, job string, run func(*diagnostics.Service, context.Context) diagnostics.Diagnosis,
-) (d diagnostics.Diagnosis, err error) {
+	ctx context.Context, c *console, job string, run func(*doctor.Service, context.Context) doctor.Diagnosis,
+) (d doctor.Diagnosis, err error) {
 	running, err := c.awaitStart(ctx, f.Dir)
 	if err != nil {
 		return d, err
 	}
-	public := diagnostics.Config{
-		Dir: f.Dir, Version: f.version(c), State: diagnostics.Stopped, Now: time.Now, Zone: time.Local, Log: c.log,
+	public := doctor.Config{
+		Dir: f.Dir, Version: f.version(c), State: doctor.Stopped, Now: time.Now, Zone: time.Local, Log: c.log,
 		Unpatched: !store.RepeatsFailedWrites(),
 	}
 	if running != nil {
@@ -94,7 +94,7 @@ func (f inspectFlags) diagnose(
 		if node.CodeOf(err) != node.Unauthenticated {
 			return d, err
 		}
-		public.State, public.LockedPage = diagnostics.Locked, running.URL
+		public.State, public.LockedPage = doctor.Locked, running.URL
 	} else {
 		ask := newAsker(c, f.PasswordStdin)
 		ask.silent = !f.PasswordStdin
@@ -109,7 +109,7 @@ func (f inspectFlags) diagnose(
 		}
 		public.Unopened = err
 	}
-	service, err := diagnostics.FromPublicFiles(public, rand.Reader)
+	service, err := doctor.FromPublicFiles(public, rand.Reader)
 	if err != nil {
 		return d, errors.Join(err, public.Unopened)
 	}
@@ -159,21 +159,21 @@ func (f inspectFlags) version(c *console) string {
 
 // machineWords are the kinds and states of nodes and their peers.
 var machineWords = map[string]node.Text{
-	"box":                 {VI: "máy chính", EN: "main machine"},
-	"laptop":              {VI: "máy cán bộ", EN: "officer's PC"},
-	"province":            {VI: "máy chủ", EN: "server"},
-	"centre":              {VI: "máy chủ trung ương", EN: "centre's server"},
-	diagnostics.Running:   {VI: "đang chạy", EN: "running"},
-	diagnostics.Locked:    {VI: "đang khóa", EN: "locked"},
-	diagnostics.Stopped:   {VI: "không chạy", EN: "stopped"},
-	diagnostics.Here:      {VI: "máy này", EN: "this machine"},
-	diagnostics.Connected: {VI: "đang kết nối", EN: "connected"},
-	diagnostics.Down:      {VI: "không kết nối", EN: "not connected"},
-	diagnostics.Refuses:   {VI: "từ chối máy này", EN: "refuses this machine"},
-	diagnostics.Revoked:   {VI: "đã bị cắt", EN: "revoked"},
-	diagnostics.Blocked:   {VI: "đã bị chặn", EN: "blocked"},
-	diagnostics.Paused:    {VI: "đã cắt mạng (trình diễn)", EN: "paused by the demo"},
-	diagnostics.Unknown:   {VI: "-", EN: "-"},
+	"box":            {VI: "máy chính", EN: "main machine"},
+	"laptop":         {VI: "máy cán bộ", EN: "officer's PC"},
+	"province":       {VI: "máy chủ", EN: "server"},
+	"centre":         {VI: "máy chủ trung ương", EN: "centre's server"},
+	doctor.Running:   {VI: "đang chạy", EN: "running"},
+	doctor.Locked:    {VI: "đang khóa", EN: "locked"},
+	doctor.Stopped:   {VI: "không chạy", EN: "stopped"},
+	doctor.Here:      {VI: "máy này", EN: "this machine"},
+	doctor.Connected: {VI: "đang kết nối", EN: "connected"},
+	doctor.Down:      {VI: "không kết nối", EN: "not connected"},
+	doctor.Refuses:   {VI: "từ chối máy này", EN: "refuses this machine"},
+	doctor.Revoked:   {VI: "đã bị cắt", EN: "revoked"},
+	doctor.Blocked:   {VI: "đã bị chặn", EN: "blocked"},
+	doctor.Paused:    {VI: "đã cắt mạng (trình diễn)", EN: "paused by the demo"},
+	doctor.Unknown:   {VI: "-", EN: "-"},
 }
 
 func (c *console) pick(vi, en string) string { return c.text(node.Text{VI: vi, EN: en}) }
@@ -186,11 +186,11 @@ func (c *console) whenOr(ms int64, none string) string {
 	return c.when(ms)
 }
 
-func (c *console) printHeading(d diagnostics.Diagnosis) {
+func (c *console) printHeading(d doctor.Diagnosis) {
 	about := []string{c.text(machineWords[d.Kind]), d.Office, d.Province}
 	state := c.text(machineWords[d.State])
 	if d.RevokedMS != 0 {
-		state += ", " + c.text(machineWords[diagnostics.Revoked])
+		state += ", " + c.text(machineWords[doctor.Revoked])
 	}
 	fmt.Fprintf(c.out, "%s (%s): %s\n", d.Name,
 		strings.Join(slices.DeleteFunc(about, func(s string) bool { return s == "" }), ", "), state)
@@ -199,7 +199,7 @@ func (c *console) printHeading(d diagnostics.Diagnosis) {
 // maxPeersShown keeps a province's status on one screen.
 const maxPeersShown = 8
 
-func (c *console) printStatus(d diagnostics.Diagnosis) error {
+func (c *console) printStatus(d doctor.Diagnosis) error {
 	c.printHeading(d)
 	table := tabwriter.NewWriter(c.out, 0, 0, 2, ' ', 0)
 	row := func(vi, en string, args ...any) { c.write(table, "  "+vi, "  "+en, args) }
@@ -230,7 +230,7 @@ func (c *console) printStatus(d diagnostics.Diagnosis) error {
 	c.write(table, "", "", nil)
 	shown := d.Peers
 	if len(shown) > maxPeersShown {
-		shown = slices.DeleteFunc(slices.Clone(shown), func(p diagnostics.PeerStatus) bool { return !p.IsServer() })
+		shown = slices.DeleteFunc(slices.Clone(shown), func(p doctor.PeerStatus) bool { return !p.IsServer() })
 	}
 	for _, p := range shown {
 		row("%s\t%s\t%s\t%s", "%s\t%s\t%s\t%s", p.Name, cmp.Or(p.Address, "-"), c.text(machineWords[p.State]),
@@ -248,16 +248,16 @@ func (c *console) printStatus(d diagnostics.Diagnosis) error {
 	return table.Flush()
 }
 
-func (c *console) lastContact(p diagnostics.PeerStatus) string {
-	if p.State == diagnostics.Connected || p.LastContactMS == 0 {
+func (c *console) lastContact(p doctor.PeerStatus) string {
+	if p.State == doctor.Connected || p.LastContactMS == 0 {
 		return ""
 	}
 	return c.pick("liên lạc lần cuối ", "last contact ") + c.when(p.LastContactMS)
 }
 
-func countConnected(peers []diagnostics.PeerStatus) (n int) {
+func countConnected(peers []doctor.PeerStatus) (n int) {
 	for _, p := range peers {
-		if p.State == diagnostics.Connected {
+		if p.State == doctor.Connected {
 			n++
 		}
 	}
@@ -266,13 +266,13 @@ func countConnected(peers []diagnostics.PeerStatus) (n int) {
 
 // resultWords are words and not symbols, which an old Windows console lacks.
 var resultWords = map[string]node.Text{
-	diagnostics.OK:      {VI: "tốt", EN: "ok"},
-	diagnostics.Note:    {VI: "ghi chú", EN: "note"},
-	diagnostics.Warning: {VI: "CHÚ Ý", EN: "WARNING"},
-	diagnostics.Failed:  {VI: "LỖI", EN: "FAILED"},
+	doctor.OK:      {VI: "tốt", EN: "ok"},
+	doctor.Note:    {VI: "ghi chú", EN: "note"},
+	doctor.Warning: {VI: "CHÚ Ý", EN: "WARNING"},
+	doctor.Failed:  {VI: "LỖI", EN: "FAILED"},
 }
 
-func (c *console) printChecks(checks []diagnostics.HealthCheck, withDetails bool) {
+func (c *console) printChecks(checks []doctor.HealthCheck, withDetails bool) {
 	fmt.Fprintln(c.out)
 	for _, check := range checks {
 		c.printWrapped(c.text(resultWords[check.Result]), c.text(node.Text(check.Finding)))

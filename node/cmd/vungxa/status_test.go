@@ -10,10 +10,10 @@ import (
 	"time"
 
 	"github.com/vungxa/vungxa/node"
-	"github.com/vungxa/vungxa/node/daemon"
-	"github.com/vungxa/vungxa/node/home"
-	"github.com/vungxa/vungxa/node/internal/joining/founding"
-	"github.com/vungxa/vungxa/node/internal/testkit"
+	"github.com/vungxa/vungxa/node/app/daemon"
+	"github.com/vungxa/vungxa/node/peers/joining/founding"
+	"github.com/vungxa/vungxa/node/storage/datadir"
+	"github.com/vungxa/vungxa/node/testkit"
 )
 
 func TestStatusWaitsForANodeThatIsStarting(t *testing.T) {
@@ -26,13 +26,13 @@ func TestStatusWaitsForANodeThatIsStarting(t *testing.T) {
 			t.Errorf("a stopped node: %v, %v", running, err)
 		}
 		unlock := make(chan func() error, 1)
-		time.AfterFunc(time.Second, func() { unlock <- testkit.Must(home.Lock(dir)) })
+		time.AfterFunc(time.Second, func() { unlock <- testkit.Must(datadir.Lock(dir)) })
 		defer func() { testkit.Check(t, (<-unlock)()) }()
 		if _, err := c.awaitStart(t.Context(), dir); err == nil || !strings.Contains(node.Reason(err).EN, "starting") {
 			t.Errorf("a node that takes long: %v", err)
 		}
 		time.AfterFunc(10*time.Second, func() {
-			testkit.Check(t, os.WriteFile(filepath.Join(dir, home.FileControl), []byte("{}"), 0o600))
+			testkit.Check(t, os.WriteFile(filepath.Join(dir, datadir.FileControl), []byte("{}"), 0o600))
 		})
 		if running, err := c.awaitStart(t.Context(), dir); running == nil || err != nil {
 			t.Errorf("a node that comes up: %v, %v", running, err)

@@ -9,9 +9,9 @@ import (
 	"time"
 
 	"github.com/vungxa/vungxa/node"
-	"github.com/vungxa/vungxa/node/submit"
-	"github.com/vungxa/vungxa/node/submit/dvcqg"
-	"github.com/vungxa/vungxa/node/submit/testauthority"
+	"github.com/vungxa/vungxa/node/office/dossiers/submit"
+	"github.com/vungxa/vungxa/node/office/dossiers/submit/dvcqg"
+	"github.com/vungxa/vungxa/node/office/dossiers/submit/testauthority"
 )
 
 type testAuthorityCmd struct {

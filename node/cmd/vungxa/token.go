@@ -6,10 +6,10 @@ import (
 	"slices"
 	"time"
 
-	"github.com/vungxa/vungxa/node/daemon"
-	tokenspart "github.com/vungxa/vungxa/node/internal/machine/tokens"
-	"github.com/vungxa/vungxa/node/schema"
-	"github.com/vungxa/vungxa/node/tokens"
+	"github.com/vungxa/vungxa/node/app/daemon"
+	"github.com/vungxa/vungxa/node/machine/accounts/tokens"
+	"github.com/vungxa/vungxa/node/machine/accounts/tokens/tokensapi"
+	"github.com/vungxa/vungxa/node/records/schema"
 )
 
 type tokenCmd struct {
@@ -23,9 +23,9 @@ type tokensAt struct {
 	unlock
 }
 
-func (t tokensAt) do(ctx context.Context, c *console, o tokenspart.TokenRequest) (tokenspart.TokenList, error) {
+func (t tokensAt) do(ctx context.Context, c *console, o tokensapi.TokenRequest) (tokensapi.TokenList, error) {
 	at := atNode{ctx: ctx, console: c, dir: t.Dir, unlock: t.unlock, open: daemon.OpenOffice}
-	return ask(at, "tokens", o, func(d *daemon.Daemon) (tokenspart.TokenList, error) { return d.Tokens(ctx, o, nil) }, nil)
+	return ask(at, "tokens", o, func(d *daemon.Daemon) (tokensapi.TokenList, error) { return d.Tokens(ctx, o, nil) }, nil)
 }
 
 type tokenNewCmd struct {
@@ -53,7 +53,7 @@ func (t tokenNewCmd) scope(now time.Time) *tokens.Scope {
 
 // Run prints the secret alone on the standard output.
 func (t tokenNewCmd) Run(ctx context.Context, c *console) error {
-	made, err := t.do(ctx, c, tokenspart.TokenRequest{Make: t.scope(time.Now()), Days: int(t.Days)})
+	made, err := t.do(ctx, c, tokensapi.TokenRequest{Make: t.scope(time.Now()), Days: int(t.Days)})
 	if err != nil {
 		return err
 	}
@@ -70,7 +70,7 @@ type tokenListCmd struct {
 
 // Run prints a line for each token.
 func (t tokenListCmd) Run(ctx context.Context, c *console) error {
-	list, err := t.do(ctx, c, tokenspart.TokenRequest{})
+	list, err := t.do(ctx, c, tokensapi.TokenRequest{})
 	if err != nil {
 		return err
 	}
@@ -100,7 +100,7 @@ type tokenRevokeCmd struct {
 
 // Run revokes a token.
 func (t tokenRevokeCmd) Run(ctx context.Context, c *console) error {
-	_, err := t.do(ctx, c, tokenspart.TokenRequest{Revoke: &t.Name})
+	_, err := t.do(ctx, c, tokensapi.TokenRequest{Revoke: &t.Name})
 	if err == nil {
 		c.say("Đã thu hồi mã truy cập của %s.", "The token of %s is revoked.", t.Name)
 	}

@@ -14,9 +14,9 @@ import (
 	"golang.org/x/term"
 
 	"github.com/vungxa/vungxa/node"
-	"github.com/vungxa/vungxa/node/daemon"
-	"github.com/vungxa/vungxa/node/internal/machine/boxkey"
-	"github.com/vungxa/vungxa/node/store/keyring"
+	"github.com/vungxa/vungxa/node/app/daemon"
+	"github.com/vungxa/vungxa/node/machine/keys/boxkey"
+	"github.com/vungxa/vungxa/node/storage/keyring"
 )
 
 // unlock are the flags by which a command opens a node's key file.

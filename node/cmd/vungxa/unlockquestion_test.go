@@ -5,8 +5,8 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/vungxa/vungxa/node/internal/testkit"
-	"github.com/vungxa/vungxa/node/store/keyring"
+	"github.com/vungxa/vungxa/node/storage/keyring"
+	"github.com/vungxa/vungxa/node/testkit"
 )
 
 func TestUnlockQuestionWarnsOffTheOfficesSheetOnlyOnAPCThatTakesIt(t *testing.T) {

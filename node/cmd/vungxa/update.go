@@ -9,11 +9,10 @@ import (
 	"strings"
 
 	"github.com/vungxa/vungxa/node"
-	"github.com/vungxa/vungxa/node/api/client"
-	"github.com/vungxa/vungxa/node/home"
-	"github.com/vungxa/vungxa/node/internal/machine/cmdguard"
-	updatespart "github.com/vungxa/vungxa/node/internal/machine/updates"
-	"github.com/vungxa/vungxa/node/updates"
+	"github.com/vungxa/vungxa/node/app/api/client"
+	"github.com/vungxa/vungxa/node/machine/accounts/cmdguard"
+	"github.com/vungxa/vungxa/node/machine/updates"
+	"github.com/vungxa/vungxa/node/storage/datadir"
 )
 
 type updateCmd struct {
@@ -34,12 +33,12 @@ type atRunning struct {
 }
 
 // order has the node do something, and tells how things stand then.
-func (a atRunning) order(ctx context.Context, c *console, o updatespart.Request, tell func(updatespart.Response)) error {
+func (a atRunning) order(ctx context.Context, c *console, o updates.Request, tell func(updates.Response)) error {
 	running, err := requireRunning(a.Dir)
 	if err != nil {
 		return err
 	}
-	var answer updatespart.Response
+	var answer updates.Response
 	door := client.Door{Page: running.URL, Secret: running.Secret, English: c.english}
 	if o.Do == "trust" && serverIn(a.Dir) == "" { // A province asks for its key's passphrase instead.
 		if door, err = c.door(ctx, running, cmdguard.TrustReleases); err != nil {
@@ -65,7 +64,7 @@ type updateTrust struct {
 
 // Run signs a grant.
 func (u updateTrust) Run(ctx context.Context, c *console) (err error) {
-	o := updatespart.Request{Do: "trust", Folder: u.Stick}
+	o := updates.Request{Do: "trust", Folder: u.Stick}
 	for _, text := range u.Keys {
 		key, err := hex.DecodeString(text)
 		if err != nil || len(key) != ed25519.PublicKeySize {
@@ -77,14 +76,14 @@ func (u updateTrust) Run(ctx context.Context, c *console) (err error) {
 		}
 		o.Keys = append(o.Keys, key)
 	}
-	config, err := home.ReadConfig(u.Dir)
+	config, err := datadir.ReadConfig(u.Dir)
 	if err == nil && config.Province != nil {
 		o.Passphrase, err = newAsker(c, u.PasswordStdin).line("Câu mật khẩu của khóa tỉnh: ", "Passphrase of the province's key: ")
 	}
 	if err != nil {
 		return err
 	}
-	return u.order(ctx, c, o, func(updatespart.Response) {
+	return u.order(ctx, c, o, func(updates.Response) {
 		c.say("Số khóa phát hành được tin, từ bản cập nhật kế tiếp: %d.", "Release keys that are trusted, from the next update on: %d.", len(o.Keys))
 	})
 }
@@ -96,7 +95,7 @@ type updateAdd struct {
 
 // Run copies a release.
 func (u updateAdd) Run(ctx context.Context, c *console) error {
-	return u.order(ctx, c, updatespart.Request{Do: "add", Folder: u.Release}, func(a updatespart.Response) {
+	return u.order(ctx, c, updates.Request{Do: "add", Folder: u.Release}, func(a updates.Response) {
 		c.say("Đã nhận bản %s, cho %s.", "Took in %s, for %s.", a.Added.Version, strings.Join(a.Added.Systems, ", "))
 	})
 }
@@ -109,12 +108,12 @@ type toCommunes struct {
 	atRunning
 }
 
-func (t toCommunes) order(ctx context.Context, c *console, o updatespart.Request) error {
+func (t toCommunes) order(ctx context.Context, c *console, o updates.Request) error {
 	if t.All == (len(t.Communes) > 0) {
 		return node.Errorf(node.Invalid, "Hãy nêu các xã, hoặc --all.", "name the communes, or give --all")
 	}
 	own := ""
-	if config, err := home.ReadConfig(t.Dir); err == nil && config.Province != nil { // else the node says why
+	if config, err := datadir.ReadConfig(t.Dir); err == nil && config.Province != nil { // else the node says why
 		own = config.Province.Code
 	}
 	for _, text := range t.Communes {
@@ -125,7 +124,7 @@ func (t toCommunes) order(ctx context.Context, c *console, o updatespart.Request
 		o.Communes = append(o.Communes, commune.Code)
 	}
 	o.Version = t.Version
-	return t.atRunning.order(ctx, c, o, func(a updatespart.Response) { c.offersOf(t.Version, o.Communes, a.Outcomes) })
+	return t.atRunning.order(ctx, c, o, func(a updates.Response) { c.offersOf(t.Version, o.Communes, a.Outcomes) })
 }
 
 // offersOf prints what has become of an offer or a withdrawal, which a mistyped version or commune leaves without
@@ -152,21 +151,21 @@ type updateOffer struct {
 
 // Run offers a version.
 func (u updateOffer) Run(ctx context.Context, c *console) error {
-	return u.order(ctx, c, updatespart.Request{Do: "offer", AtOnce: u.Now})
+	return u.order(ctx, c, updates.Request{Do: "offer", AtOnce: u.Now})
 }
 
 type updateWithdraw struct{ toCommunes }
 
 // Run takes a version back.
 func (u updateWithdraw) Run(ctx context.Context, c *console) error {
-	return u.order(ctx, c, updatespart.Request{Do: "withdraw"})
+	return u.order(ctx, c, updates.Request{Do: "withdraw"})
 }
 
 type updateNow struct{ atRunning }
 
 // Run asks for the update.
 func (u updateNow) Run(ctx context.Context, c *console) error {
-	return u.order(ctx, c, updatespart.Request{Do: "now"}, func(a updatespart.Response) {
+	return u.order(ctx, c, updates.Request{Do: "now"}, func(a updates.Response) {
 		c.say("Máy này đang chuyển lên bản %s. Xem kết quả bằng vungxa update status.", "This machine is changing to %s. See the outcome with vungxa update status.", a.Office.Offered)
 	})
 }
@@ -175,7 +174,7 @@ type updateStatus struct{ atRunning }
 
 // Run tells how things stand.
 func (u updateStatus) Run(ctx context.Context, c *console) error {
-	return u.order(ctx, c, updatespart.Request{Do: "status"}, func(a updatespart.Response) {
+	return u.order(ctx, c, updates.Request{Do: "status"}, func(a updates.Response) {
 		if s := a.Office; s != nil {
 			c.say("Máy này chạy bản %s.", "This machine runs %s.", s.Running)
 			if s.Offered != "" {

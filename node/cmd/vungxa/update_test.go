@@ -4,7 +4,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/vungxa/vungxa/node/updates"
+	"github.com/vungxa/vungxa/node/machine/updates"
 )
 
 func TestUpdateStatusNamesUnansweredMachines(t *testing.T) {

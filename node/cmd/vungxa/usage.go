@@ -12,7 +12,7 @@ import (
 	"github.com/vungxa/vungxa/internal/drivefs"
 	"github.com/vungxa/vungxa/internal/lazyregexp"
 	"github.com/vungxa/vungxa/node"
-	"github.com/vungxa/vungxa/node/internal/base/level"
+	"github.com/vungxa/vungxa/node/base/places/level"
 )
 
 // newParser reads the command line; its help is in the console's language.

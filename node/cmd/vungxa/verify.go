@@ -10,10 +10,10 @@ import (
 	"filippo.io/age"
 
 	"github.com/vungxa/vungxa/node"
-	"github.com/vungxa/vungxa/node/care"
-	"github.com/vungxa/vungxa/node/daemon"
-	"github.com/vungxa/vungxa/node/store/backup"
-	"github.com/vungxa/vungxa/node/store/keyring"
+	"github.com/vungxa/vungxa/node/app/daemon"
+	"github.com/vungxa/vungxa/node/machine/recovery"
+	"github.com/vungxa/vungxa/node/storage/backup"
+	"github.com/vungxa/vungxa/node/storage/keyring"
 )
 
 type verifyCmd struct {
@@ -33,7 +33,7 @@ func (v verifyCmd) Run(ctx context.Context, c *console) error {
 	if v.Dir == "" && v.Backup == "" {
 		return node.Errorf(node.Invalid, "Hãy nói kiểm tra gì: --dir THƯ_MỤC, --backup THƯ_MỤC, hoặc cả hai.", "say what to verify: --dir DIR, --backup DIR, or both")
 	}
-	var sum care.Verified
+	var sum recovery.Verified
 	var running bool
 	if v.Dir != "" {
 		var err error
@@ -51,7 +51,7 @@ func (v verifyCmd) Run(ctx context.Context, c *console) error {
 	return v.sum(c, sum, running)
 }
 
-func (v verifyCmd) sum(c *console, sum care.Verified, running bool) (err error) {
+func (v verifyCmd) sum(c *console, sum recovery.Verified, running bool) (err error) {
 	if v.JSON {
 		err = json.NewEncoder(c.out).Encode(sum)
 	} else {
@@ -85,9 +85,9 @@ func (v verifyCmd) sum(c *console, sum care.Verified, running bool) (err error) 
 // the same about all of them.
 const alike = 8
 
-func (v verifyCmd) tell(c *console) func(care.Finding) error {
+func (v verifyCmd) tell(c *console) func(recovery.Finding) error {
 	told := map[string]int{}
-	return func(f care.Finding) error {
+	return func(f recovery.Finding) error {
 		if v.JSON {
 			return json.NewEncoder(c.out).Encode(f)
 		}
@@ -118,7 +118,7 @@ var placeWords = strings.NewReplacer("newest commits", "các lần ghi mới nh�
 	"index ", "mục lục ", "history of ", "lịch sử của ", "log ", "nhật ký ", " entry ", " mục ")
 
 // heading says where a finding is.
-func heading(c *console, f care.Finding) string {
+func heading(c *console, f recovery.Finding) string {
 	place := f.Place
 	if !c.english {
 		place = placeWords.Replace(place)
@@ -127,24 +127,24 @@ func heading(c *console, f care.Finding) string {
 }
 
 // node verifies a node's directory. A store that can't be opened is a finding.
-func (v verifyCmd) node(ctx context.Context, c *console) (_ care.Verified, running bool, _ error) {
+func (v verifyCmd) node(ctx context.Context, c *console) (_ recovery.Verified, running bool, _ error) {
 	running = true
 	tell, unopened := v.tell(c), 0
-	at := atNode{ctx: ctx, console: c, dir: v.Dir, unlock: v.unlock, open: openToVerify(func(f care.Finding) error {
+	at := atNode{ctx: ctx, console: c, dir: v.Dir, unlock: v.unlock, open: openToVerify(func(f recovery.Finding) error {
 		unopened++
 		return tell(f)
 	})}
-	done, err := ask(at, "verify", struct{}{}, func(d *daemon.Daemon) (care.Verified, error) {
+	done, err := ask(at, "verify", struct{}{}, func(d *daemon.Daemon) (recovery.Verified, error) {
 		running = false
 		return d.Verify(ctx, tell)
 	}, func(line json.RawMessage) error {
-		var f care.Finding
+		var f recovery.Finding
 		if err := json.Unmarshal(line, &f); err != nil {
 			return err
 		}
 		return tell(f)
 	})
-	if finding := care.Unopened(err); finding != nil {
+	if finding := recovery.Unopened(err); finding != nil {
 		unopened++
 		running, err = false, tell(*finding)
 	}
@@ -154,10 +154,10 @@ func (v verifyCmd) node(ctx context.Context, c *console) (_ care.Verified, runni
 
 // openToVerify opens a node with its records, or where those can't be, tells so and
 // opens its store alone.
-func openToVerify(tell func(care.Finding) error) func(string, daemon.Options) (*daemon.Daemon, error) {
+func openToVerify(tell func(recovery.Finding) error) func(string, daemon.Options) (*daemon.Daemon, error) {
 	return func(dir string, o daemon.Options) (*daemon.Daemon, error) {
 		d, err := daemon.OpenStored(dir, o)
-		if finding := care.Unopened(err); finding != nil {
+		if finding := recovery.Unopened(err); finding != nil {
 			d, storeErr := daemon.OpenStore(dir, o)
 			if storeErr != nil {
 				return nil, err
@@ -169,7 +169,7 @@ func openToVerify(tell func(care.Finding) error) func(string, daemon.Options) (*
 }
 
 // backups verifies a set.
-func (v verifyCmd) backups(ctx context.Context, c *console) (done care.Verified, err error) {
+func (v verifyCmd) backups(ctx context.Context, c *console) (done recovery.Verified, err error) {
 	if err := refuseFolderAbove(v.Backup); err != nil {
 		return done, err
 	}
@@ -178,7 +178,7 @@ func (v verifyCmd) backups(ctx context.Context, c *console) (done care.Verified,
 		return done, err
 	}
 	set, err := backup.Open(v.Backup, who...)
-	if finding := care.Unopened(err); finding != nil {
+	if finding := recovery.Unopened(err); finding != nil {
 		finding.Part, finding.Do, done.Findings = "backup", node.Text{}, 1 // What says it
 		return done, v.tell(c)(*finding)
 	}
@@ -186,7 +186,7 @@ func (v verifyCmd) backups(ctx context.Context, c *console) (done care.Verified,
 		return done, err
 	}
 	defer func() { err = errors.Join(err, set.Close()) }()
-	return care.VerifyBackups(ctx, set, v.tell(c))
+	return recovery.VerifyBackups(ctx, set, v.tell(c))
 }
 
 func (v verifyCmd) who(c *console) ([]age.Identity, error) {

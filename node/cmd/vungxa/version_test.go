@@ -7,11 +7,11 @@ import (
 	"testing"
 
 	"github.com/vungxa/vungxa/firmware/update"
-	"github.com/vungxa/vungxa/node/internal/testkit"
+	"github.com/vungxa/vungxa/node/testkit"
 )
 
 func TestTheScriptsAndTheChangelogHaveTheProgramsVersion(t *testing.T) {
-	script := exec.Command("sh", "../../../deploy/workshop/version.sh")
+	script := exec.Command("sh", "../../../tools/scripts/version.sh")
 	script.Env = append(os.Environ(), "VERSION=")
 	testkit.Equal(t, "what the scripts read", string(testkit.Must(script.Output())), version+"\n")
 

@@ -1,4 +1,4 @@
-# What a commune office is given. FORMAT.md beside package node/schema explains
+# What a commune office is given. FORMAT.md beside package node/records/schema explains
 # every key. Files are read in the order of their names, which is the order in
 # which the collections stand on screen.
 #

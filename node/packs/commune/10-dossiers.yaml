@@ -372,7 +372,7 @@ collections:
       - {id: 60, name: PhieuDaIn, label: {vi: Phiếu đã lập, en: Slips prepared}, type: list, max: 8000, kept_by: slips}
       - {id: 61, name: TepDinhKem, label: {vi: Tệp, en: Files}, type: files, kind: set, kept_by: files}
       - {id: 62, name: GiaHanLuc, label: {vi: Gia hạn lúc, en: Extended at}, type: datetime, policy: min, kept_by: extensions}
-      # A submission to the authority; DESIGN.md beside package node/submit explains them.
+      # A submission to the authority; DESIGN.md beside package node/office/dossiers/submit explains them.
       - {id: 70, name: XinGuiLan, label: {vi: Xin gửi lần thứ, en: Handover asked for}, type: integer, sortable: true, policy: max, kept_by: submissions, from: both}
       - {id: 71, name: DaGuiLan, label: {vi: Đã gửi lần thứ, en: Handovers made}, type: integer, policy: max, kept_by: submissions, from: province}
       - {id: 72, name: LienThong, label: {vi: Liên thông, en: Submission}, type: text, max: 32, filter: true, kept_by: submissions, from: province}
@@ -380,7 +380,7 @@ collections:
       - {id: 74, name: VeGui, label: {vi: Mã lần gửi, en: Ticket of the handover}, type: text, max: 32, kept_by: submissions, from: province}
       - {id: 75, name: GuiBang, label: {vi: Kiểu kết nối đã dùng, en: Adapter used}, type: text, max: 64, kept_by: submissions, from: province}
       - {id: 76, name: CongTraLoi, label: {vi: Cổng trả lời, en: The authority's reason}, type: text, max: 500, kept_by: submissions, from: province}
-      # What the imports of official lists keep; DESIGN.md beside package node/portal explains them.
+      # What the imports of official lists keep; DESIGN.md beside package node/office/dossiers/portal explains them.
       - {id: 63, name: NguonDanhSach, label: {vi: Nguồn danh sách, en: Source of its lists}, type: text, max: 64,
          kept_by: portal}
       - {id: 64, name: CanBoTheoDanhSach, label: {vi: Cán bộ theo danh sách, en: Officers in its lists}, type: list,

@@ -1,5 +1,5 @@
 # The statuses of outgoing documents, and the series of consecutive numbers, which package
-# node/internal/office/numbering keeps.
+# node/office/documents/numbering keeps.
 
 code_lists:
   TrangThaiVanBanDi:

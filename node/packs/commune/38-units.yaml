@@ -52,7 +52,7 @@ collections:
       - label: {vi: Bộ phận, en: Department}
         fields: [Ten, Thuoc, Truong, ThanhVien, Ma]
 
-  # Package node/internal/office/mergers writes it. Hamlets are named by their codes.
+  # Package node/office/mergers writes it. Hamlets are named by their codes.
   - id: hamlet_changes
     label: {vi: "Đổi tên, sáp nhập thôn", en: Changes to hamlets}
     place: settings

@@ -1,5 +1,5 @@
 # The office's dated copy of who lives in the commune, and of who is paid a pension or an allowance. It is never the
-# master register. Package node/internal/people/households reads and writes it. See docs/officer/households.md.
+# master register. Package node/office/people/households reads and writes it. See docs/officer/households.md.
 #
 # Records keep the code of their hamlet for good, so a merger of hamlets rewrites none of them.
 
@@ -278,7 +278,7 @@ collections:
         fields: [Loai, Nguon, NgayDanhSach, NhapLuc, NguoiNhap, SoHo, SoNguoi, SoMoi, SoThayDoi, SoKhongCon, CacThon,
                  CacNhom]
 
-  # Decisions on the births and deaths that dossiers propose. Package node/internal/people/residents writes it.
+  # Decisions on the births and deaths that dossiers propose. Package node/office/people/residents writes it.
   - id: life_event_decisions
     label: {vi: "Quyết định về sinh, tử", en: Decisions on births and deaths}
     confidential: true

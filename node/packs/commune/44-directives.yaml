@@ -1,4 +1,4 @@
-# Directives (chỉ đạo), written by package node/directives. One of the province is a record in
+# Directives (chỉ đạo), written by package node/office/directives. One of the province is a record in
 # each commune that it goes to, all with the same Ma. MucTieu and SoSanh are JSON.
 
 collections:

@@ -1,4 +1,4 @@
-# Officers' monthly scores under Decree 335/2025/NĐ-CP. Package node/internal/office/scores reads and writes these
+# Officers' monthly scores under Decree 335/2025/NĐ-CP. Package node/office/scores reads and writes these
 # collections. NoiDung is always compressed JSON in Base64, cut into pieces.
 
 code_lists:

@@ -1,5 +1,5 @@
-# The social pension: its rules, and the counts that an office sends to its province. Package node/internal/people/benefits
-# reads and writes both.
+# The social pension: its rules, and the counts that an office sends to its province. Package
+# node/office/people/benefits reads and writes both.
 
 code_lists:
   HoDuocHuongSom:

@@ -1,4 +1,4 @@
-# Reports travel as records in each commune's scope. node/reports/DESIGN.md explains the values.
+# Reports travel as records in each commune's scope. node/office/reports/DESIGN.md explains the values.
 
 collections:
   - id: report_forms

@@ -1,4 +1,4 @@
-# The households that a disaster has hit. Package node/internal/people/damages counts them for the disaster report and
+# The households that a disaster has hit. Package node/office/people/damages counts them for the disaster report and
 # the relief list. See docs/officer/disasters.md.
 
 code_lists:

@@ -1,4 +1,4 @@
-# An office's own Word templates, and their files in pieces. Package node/internal/office/templates writes them.
+# An office's own Word templates, and their files in pieces. Package node/office/documents/templates writes them.
 
 collections:
   - id: word_templates

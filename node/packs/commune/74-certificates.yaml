@@ -1,5 +1,5 @@
 # The certificates of the authorities that an office trusts to confirm who signed a PDF file. Package
-# node/internal/office/signatures writes them.
+# node/office/documents/signatures writes them.
 
 collections:
   - id: trusted_certificates

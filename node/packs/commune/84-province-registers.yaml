@@ -1,5 +1,5 @@
-# The registers that a province defines. Package node/internal/office/definitions alone writes these collections. NoiDung is a
-# definition as compressed JSON in Base64, cut into pieces.
+# The registers that a province defines. Package node/office/registers/definitions alone writes these collections.
+# NoiDung is a definition as compressed JSON in Base64, cut into pieces.
 
 collections:
   # In the province's own scope: one record for each version, and one with version 0 for the draft.

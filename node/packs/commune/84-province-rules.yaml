@@ -1,6 +1,6 @@
 # What the province rules for this office: one record for each rule. The collection that it
 # speaks for is in Loai, and NoiDung has values of that collection's fields, as JSON. Package
-# node/rules reads them together with what the office says itself.
+# node/office/rules reads them together with what the office says itself.
 
 collections:
   - id: province_rules

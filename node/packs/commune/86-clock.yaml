@@ -1,5 +1,5 @@
 # Saves that were made under a wrong or doubted clock, and what a leader has decided about their dates. Neither names a
-# record or a person. Package node/internal/office/redating keeps them.
+# record or a person. Package node/office/registers/redating keeps them.
 
 collections:
   - id: clock_spans

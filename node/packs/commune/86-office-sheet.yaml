@@ -1,5 +1,5 @@
 # The office's one recovery sheet. A record has either a public key that the main machine has signed, or the request of
-# one machine's slot for such a key. Package node/internal/machine/officesheet writes and reads them.
+# one machine's slot for such a key. Package node/machine/keys/recoverysheet writes and reads them.
 
 collections:
   - id: office_sheet

@@ -1,5 +1,5 @@
 # Which machines may read restricted records, and the keys that are encrypted to them. Each record holds one signed list
-# or one grant, in base64; node/internal/personal/restricted/DESIGN.md has their formats.
+# or one grant, in base64; node/privacy/restricted/DESIGN.md has their formats.
 
 collections:
   - id: restricted_access

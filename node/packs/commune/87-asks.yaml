@@ -1,4 +1,4 @@
-# What the province and an office ask of each other. Package node/asks alone writes it.
+# What the province and an office ask of each other. Package node/server/requests alone writes it.
 
 collections:
   # One record for each office that was asked. Dot is the same in all of them.

@@ -1,4 +1,4 @@
-# New programs: what the province offers, and what becomes of it. Package node/updates alone writes it.
+# New programs: what the province offers, and what becomes of it. Package node/machine/updates alone writes it.
 
 collections:
   # One record for each office and version.

@@ -1,5 +1,5 @@
 # Where the province's servers can be reached. Each announcement of a server is one record for each office, which
-# package node/internal/peers/addresses writes and reads.
+# package node/peers/addresses writes and reads.
 
 collections:
   - id: server_addresses

@@ -1,5 +1,5 @@
 # What leaders have decided about the books of past years. A record is written once, and holds no value of any entry.
-# Package node/internal/base/closing reads them.
+# Package node/records/constraints/closedbooks reads them.
 
 collections:
   - id: book_events

@@ -1,4 +1,4 @@
-# All that a province sends to the centre (node/centre/DESIGN.md). No office has such records.
+# All that a province sends to the centre (node/server/centre/DESIGN.md). No office has such records.
 
 collections:
   - id: province_sums

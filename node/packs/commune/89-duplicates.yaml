@@ -1,4 +1,4 @@
-# Officers' decisions that two records are one person, or are not. Package node/internal/people/duplicates writes them. A
+# Officers' decisions that two records are one person, or are not. Package node/office/people/duplicates writes them. A
 # decision names its records as COLLECTION/ID and holds nothing of a citizen's. It is never edited, only replaced.
 
 collections:

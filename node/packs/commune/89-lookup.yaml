@@ -1,4 +1,4 @@
-# What lets a citizen look her dossier up. Package node/internal/citizens/lookup explains both collections.
+# What lets a citizen look her dossier up. Package node/server/citizens/lookup explains both collections.
 
 collections:
   - id: lookup_address

@@ -1,5 +1,5 @@
-# What a province has published as open data. Package node/internal/citizens/opendata writes both collections, in the province's
-# own scope, so every member of its cluster has them and no office does.
+# What a province has published as open data. Package node/server/citizens/opendata writes both collections, in the
+# province's own scope, so every member of its cluster has them and no office does.
 
 collections:
   - id: publications

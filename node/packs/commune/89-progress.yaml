@@ -1,4 +1,4 @@
-# How the centre guides the roadmap. Package node/internal/server/progress writes these. No office has such records.
+# How the centre guides the roadmap. Package node/server/centre/progress writes these. No office has such records.
 
 collections:
   # One record from each province. SoXa and SoLieu are JSON, and hold only counts.

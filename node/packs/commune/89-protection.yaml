@@ -1,5 +1,5 @@
 # Whether the province requires this office's machines to be protected. Each office has at most one record, which
-# package node/internal/machine/protection writes and reads.
+# package node/machine/keys/protection writes and reads.
 
 collections:
   - id: protection_policy

@@ -1,4 +1,4 @@
-# What a province does with the centre's directives, report requests and rules (node/internal/server/relay).
+# What a province does with the centre's directives, report requests and rules (node/server/centre/relay).
 
 collections:
   # In the province's own scope, so neither an office nor the centre gets them.

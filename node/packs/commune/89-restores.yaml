@@ -1,4 +1,4 @@
-# What a province's server writes after it has gone back in time. Package node/internal/server/handback explains it.
+# What a province's server writes after it has gone back in time. Package node/server/province/restore explains it.
 
 collections:
   - id: restore_probes

@@ -1,4 +1,4 @@
-# Where a commune stands on the roadmap, and what goes out in waves. Package node/roadmap alone writes it.
+# Where a commune stands on the roadmap, and what goes out in waves. Package node/server/roadmap alone writes it.
 
 collections:
   # One record in each commune. TrangSau are rows of the menu, and ConThieu is JSON: days by check.
@@ -25,7 +25,8 @@ collections:
       - label: {vi: Bước trên lộ trình, en: Phase of the roadmap}
         fields: [Buoc, TuNgay, TrangSau, ConThieu, SoLieu, TapHuan, GiuTrang, BatDau]
 
-  # In the province's own scope: no office gets them. Viec has events of package node/waves, a line of JSON each.
+  # In the province's own scope: no office gets them. Viec has events of package node/server/roadmap/waves, a line of
+  # JSON each.
   - id: rollout_events
     label: {vi: Diễn biến các đợt, en: Events of waves}
     place: settings

@@ -1,4 +1,4 @@
-# Whether the province hands dossiers to an authority. Package node/submit alone writes it, and
+# Whether the province hands dossiers to an authority. Package node/office/dossiers/submit alone writes it, and
 # the dossiers' own fields say how far each has got.
 
 collections:

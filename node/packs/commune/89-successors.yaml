@@ -1,4 +1,4 @@
-# Communes that were renamed or merged. Package node/internal/office/mergers writes both collections. The changes stay at the
+# Communes that were renamed or merged. Package node/office/mergers writes both collections. The changes stay at the
 # province. What follows from them for one commune goes to that commune's office, as one record for each period.
 
 collections:

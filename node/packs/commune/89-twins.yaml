@@ -1,5 +1,5 @@
 # Decisions on two records with the same natural key, one for each pair. They hold only the records' ids.
-# Package node/internal/office/twins reads them.
+# Package node/office/registers/dedupe reads them.
 
 collections:
   - id: twin_decisions

@@ -14,7 +14,7 @@ import (
 	"syscall"
 	"time"
 
-	"github.com/vungxa/vungxa/internal/oserr"
+	"github.com/vungxa/vungxa/internal/osfile"
 	"github.com/vungxa/vungxa/sync/identity"
 )
 
@@ -113,7 +113,7 @@ func listen(address string) (*net.UDPConn, error) {
 		return nil, fmt.Errorf("thin: address %q: %w", address, err)
 	}
 	socket, err := net.ListenUDP("udp", at)
-	if oserr.Is(err, syscall.EADDRINUSE) {
+	if osfile.Is(err, syscall.EADDRINUSE) {
 		err = fmt.Errorf("%w: %w", ErrPortTaken, err)
 	}
 	if err != nil {

@@ -73,8 +73,8 @@ func keep(ui string) error {
 var sources = []string{
 	pageFolder + "/src", pageFolder + "/public", pageFolder + "/index.html", pageFolder + "/package-lock.json",
 	pageFolder + "/tsconfig.json", pageFolder + "/vite.config.ts",
-	"docs/README*.md", "docs/known-issues*.md", "docs/*/*.md", "deploy/papers/*.md",
-	"node/procedures/data/english.json",
+	"docs/README*.md", "docs/known-issues*.md", "docs/*/*.md", "deploy/guides/*.md",
+	"node/packs/procedures/data/english.json",
 }
 
 var tests = regexp.MustCompile(`/src/testkit/|\.test\.tsx?$`)

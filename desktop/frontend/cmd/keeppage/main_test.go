@@ -27,19 +27,19 @@ func TestDigestIsOfWhatTheBuildReads(t *testing.T) {
 		t.Fatal(err)
 	}
 	for name, changes := range map[string]bool{
-		ui + "src/app/App.tsx":              true,
-		ui + "public/mark.svg":              true,
-		ui + "package-lock.json":            true,
-		"docs/README.vi.md":                 true,
-		"docs/officer/README.md":            true,
-		"deploy/papers/officer.md":          true,
-		"node/procedures/data/english.json": true,
-		"docs/benchmarks.md":                false,
-		ui + "src/app/App.test.tsx":         false,
-		ui + "src/testkit/setup.ts":         false,
-		ui + "README.md":                    false,
-		ui + "dist/index.html":              false,
-		ui + "node_modules/x/src/b.ts":      false,
+		ui + "src/app/App.tsx":                    true,
+		ui + "public/mark.svg":                    true,
+		ui + "package-lock.json":                  true,
+		"docs/README.vi.md":                       true,
+		"docs/officer/README.md":                  true,
+		"deploy/guides/officer.md":                true,
+		"node/packs/procedures/data/english.json": true,
+		"docs/benchmarks.md":                      false,
+		ui + "src/app/App.test.tsx":               false,
+		ui + "src/testkit/setup.ts":               false,
+		ui + "README.md":                          false,
+		ui + "dist/index.html":                    false,
+		ui + "node_modules/x/src/b.ts":            false,
 	} {
 		repository[name] = &fstest.MapFile{Data: []byte("b")}
 		if after, err := digest(repository); err != nil || (after != before) != changes {

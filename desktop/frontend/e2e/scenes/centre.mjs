@@ -1,4 +1,4 @@
-// The demo's province joins a centre. node/systemtest has two provinces, and what must never go up.
+// The demo's province joins a centre. node/testkit/systemtest has two provinces, and what must never go up.
 import { deepEqual, equal } from 'node:assert/strict'
 import { spawn, spawnSync } from 'node:child_process'
 import { mkdtemp, rm } from 'node:fs/promises'

@@ -1,4 +1,4 @@
-// The papers of deploy/papers, printed from the program.
+// The papers of deploy/guides, printed from the program.
 import assert from 'node:assert/strict'
 import * as as from '../officer.mjs'
 

@@ -11,7 +11,8 @@ import * as as from '../officer.mjs'
 const { module: made } = await runnerImport(join(import.meta.dirname, '../../src/testkit/pdf.ts'))
 const letter = (number) => made.pdfOf(made.letter, { stamps: made.stampsOf(String(number), '22') })
 
-const sample = (name) => readFileSync(join(import.meta.dirname, `../../src/office/reading/testdata/paper-${name}.pdf`))
+const sample = (name) =>
+  readFileSync(join(import.meta.dirname, `../../src/office/documents/pdftext/testdata/paper-${name}.pdf`))
 const hasOcr = /^vie$/m.test(spawnSync('tesseract', ['--list-langs']).stdout ?? '')
 
 function drop(page, files) {
@@ -67,7 +68,7 @@ export const scenes = [
             .join(),
         )
       await openForm(box)
-      equal(/assets\/(reading|pdfjs|worker)-/.test(await loaded()), false, 'pdf.js is loaded before it is needed')
+      equal(/assets\/(pdftext|pdfjs|worker)-/.test(await loaded()), false, 'pdf.js is loaded before it is needed')
       await page.getByRole('main').getByRole('link', { name: 'Văn bản đến' }).click()
       await page.locator('main [data-total]').waitFor()
       await drop(page, Object.fromEntries(Array.from({ length: 20 }, (_, i) => [`${i}.pdf`, letter(7001 + i)])))

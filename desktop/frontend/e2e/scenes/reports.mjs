@@ -166,7 +166,7 @@ export const scenes = [
     async ({ box, province }) => {
       await open(province)
       await button(province, 'Giao báo cáo').click()
-      const forms = `${import.meta.dirname}/../../../../node/reports/form/testdata`
+      const forms = `${import.meta.dirname}/../../../../node/office/reports/form/testdata`
       await province.page.locator('input[type="file"]').setInputFiles(`${forms}/form-people-times-allowance.xlsx`)
       await province.page
         .getByRole('region', { name: /^Tổng hợp thử/ })

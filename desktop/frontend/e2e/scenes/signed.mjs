@@ -3,7 +3,7 @@ import { join } from 'node:path'
 import { accessible } from '../accessible.mjs'
 import * as as from '../officer.mjs'
 
-const undatedTasks = join(import.meta.dirname, '../../../../node/api/testdata/tasks-without-a-date.xlsx')
+const undatedTasks = join(import.meta.dirname, '../../../../node/app/api/testdata/tasks-without-a-date.xlsx')
 
 async function signInChairman(box) {
   const { code } = await as.post(box, 'office/officers/chu-tich/code', {})

@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import { accessible } from '../accessible.mjs'
 import * as as from '../officer.mjs'
 
-const photo = join(import.meta.dirname, '../../../../node/infer/scan/testdata/form.jpg')
+const photo = join(import.meta.dirname, '../../../../node/ml/ocr/testdata/form.jpg')
 const text =
   'TỜ KHAI ĐĂNG KÝ KHAI SINH\nHọ, chữ đệm, tên người yêu cầu: LÒ THỊ HƯỜNG\nNgày, tháng, năm sinh: 14/02/1990'
 

@@ -4,7 +4,7 @@ import { Buffer } from 'node:buffer'
 import { readFile } from 'node:fs/promises'
 import { join } from 'node:path'
 
-const savedByLibreOffice = join(import.meta.dirname, '../../../../node/internal/base/docx/testdata/libreoffice.docx')
+const savedByLibreOffice = join(import.meta.dirname, '../../../../node/base/formats/docx/testdata/libreoffice.docx')
 
 const press = (within, name) => within.getByRole('button', { name, exact: true }).click()
 const sheets = (page) => page.frameLocator('[data-word-sheets] iframe')

@@ -16,19 +16,19 @@ import { announceLeaving, announceSignIn, onLeavingElsewhere, onOtherOfficer } f
 import type { SignedIn } from '../base/api/types'
 import { sendUnsentTyping } from '../base/drafts/leaving'
 import { lazyComponent } from '../base/loading'
-import { LockGate } from '../machine/protection/LockGate'
-import { PasswordDialog } from '../machine/signin/PasswordDialog'
-import { SignInPage, type Entry } from '../machine/signin/SignInPage'
-import { Steps } from '../machine/signin/Steps'
+import { LockGate } from '../machine/keys/protection/LockGate'
+import { PasswordDialog } from '../machine/accounts/signin/PasswordDialog'
+import { SignInPage, type Entry } from '../machine/accounts/signin/SignInPage'
+import { Steps } from '../machine/accounts/signin/Steps'
 import { LockedContext } from '../base/ui/locked'
 import { useIdle } from './idle'
 import { TourReturn } from './tour/TourBar'
 import { askBeforeLeaving, navigate, paths } from '../base/ui/router'
 import { SessionProvider } from '../base/ui/session'
-import { signInCalls } from '../machine/signin/calls'
+import { signInCalls } from '../machine/accounts/signin/calls'
 
 // The pages for signing in aren't lazy: after an update, they are the only way back to what was typed.
-const SetupPage = lazyComponent(() => import('../joining/setup/SetupPage'), 'SetupPage')
+const SetupPage = lazyComponent(() => import('../peers/joining/setup/SetupPage'), 'SetupPage')
 
 export type Phase =
   | { kind: 'out'; reason: 'none' | 'signedOut' }

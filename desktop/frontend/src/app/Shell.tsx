@@ -1,8 +1,8 @@
 // The frame of every page: the way about, what needs a hand, and the page itself.
 import { useEffect, useState } from 'react'
 import { usePathname } from 'wouter/use-browser-location'
-import { AccentKey } from '../office/suggest/AccentKey'
-import { BackgroundReader } from '../office/reading/SearchableText'
+import { AccentKey } from '../office/dossiers/suggest/AccentKey'
+import { BackgroundReader } from '../office/documents/pdftext/SearchableText'
 import { useNodeWords } from '../feature/network/level'
 import { useWords } from '../base/i18n'
 import { NoticeBoard } from '../base/ui/alerts'
@@ -17,8 +17,8 @@ import { useMatchedRoute } from './routes'
 import css from './shell.module.css'
 import { useShortcuts } from '../base/ui/shortcuts'
 import { TourBar } from './tour/TourBar'
-import { inboxPaths } from '../office/inbox/paths'
-import { todayPaths } from '../office/reception/today/paths'
+import { inboxPaths } from '../office/registers/inbox/paths'
+import { todayPaths } from '../office/dossiers/reception/today/paths'
 import { appTexts } from './texts'
 
 export function Shell() {

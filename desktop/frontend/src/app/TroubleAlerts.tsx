@@ -3,8 +3,8 @@ import { useAtProvince, useRights } from '../base/api/queries'
 import { useWords } from '../base/i18n'
 import { Alert } from '../base/ui/alerts'
 import { Link } from '../base/ui/router'
-import { useTroubles } from '../diagnostics/useTroubles'
-import { numberingTexts } from '../office/numbering/texts'
+import { useTroubles } from '../feature/doctor/useTroubles'
+import { numberingTexts } from '../office/documents/numbering/texts'
 import { appTexts } from './texts'
 
 export function TroubleAlerts() {

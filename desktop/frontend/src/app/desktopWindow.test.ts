@@ -3,7 +3,7 @@ import { runInNewContext } from 'node:vm'
 import { expect, test, vi } from 'vitest'
 import { readPending, writePending } from '../base/api/session'
 import type { SignedIn } from '../base/api/types'
-import type { signInCalls } from '../machine/signin/calls'
+import type { signInCalls } from '../machine/accounts/signin/calls'
 import { fakeApi } from '../testkit/render'
 import { forDesktopWindow } from './desktopWindow'
 

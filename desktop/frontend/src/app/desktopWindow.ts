@@ -3,7 +3,7 @@
 import type { Api } from '../base/api/client'
 import { readPending, writePending } from '../base/api/session'
 import { prepareReload } from '../base/loading/reload'
-import { signInCalls } from '../machine/signin/calls'
+import { signInCalls } from '../machine/accounts/signin/calls'
 
 export const forDesktopWindow = (api: Api, removePages: () => void) => ({
   prepareReload,

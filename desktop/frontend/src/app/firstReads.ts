@@ -3,7 +3,7 @@ import type { Api } from '../base/api/client'
 import { nodeQuery, schemaQuery, sessionQuery } from '../base/api/queries'
 import { seatOf } from '../base/api/seat'
 import { paths } from '../base/ui/router'
-import { firstRows, todayQuery } from '../office/reception/today/queries'
+import { firstRows, todayQuery } from '../office/dossiers/reception/today/queries'
 
 /** Reads what the first drawing needs, so that the frame isn't drawn again for each answer. Pages show a failure. */
 export async function readFirst(client: QueryClient, api: Api): Promise<void> {

@@ -42,8 +42,8 @@ it('has no import cycle, not even through a lazy page', () => {
     checked.add(file)
     for (const imported of importsOf(file)) check(imported, [...importers, file])
   }
-  expect(importsOf(join('src', 'office', 'cash', 'routes.tsx'))).toContain(
-    join('src', 'office', 'cash', 'CashPage.tsx'),
+  expect(importsOf(join('src', 'office', 'dossiers', 'cash', 'routes.tsx'))).toContain(
+    join('src', 'office', 'dossiers', 'cash', 'CashPage.tsx'),
   )
   for (const file of files) check(file, [])
 })

@@ -4,7 +4,7 @@ import { useQuery } from '@tanstack/react-query'
 import { useEffect } from 'react'
 import { sessionQuery } from '../base/api/queries'
 import type { Api } from '../base/api/client'
-import { signInCalls } from '../machine/signin/calls'
+import { signInCalls } from '../machine/accounts/signin/calls'
 
 /** For a node that sets no time of its own. */
 const defaultIdleMs = 10 * 60_000

@@ -2,16 +2,16 @@
 import { useApart, useNode, useRights, useSchema } from '../base/api/queries'
 import type { Collection } from '../base/api/types'
 import { useSeat } from '../base/api/seat'
-import { useOfficeAsks } from '../office/asks/queries'
+import { useOfficeAsks } from '../server/requests/queries'
 import { useAtCentre } from '../feature/network/level'
-import { countText } from '../office/inbox/counts'
+import { countText } from '../office/registers/inbox/counts'
 import { useWords } from '../base/i18n'
-import { documentRegisters } from '../office/outgoing/proposals'
+import { documentRegisters } from '../office/documents/outgoing/proposals'
 import { paths, type Route } from '../base/ui/router'
 import type { Entry, MenuRow } from '../base/ui/menu'
 import { menuFiles } from './folders'
 import { listTexts } from '../feature/list/texts'
-import { outgoingTexts } from '../office/outgoing/texts'
+import { outgoingTexts } from '../office/documents/outgoing/texts'
 import { appTexts } from './texts'
 import { readVisit } from './tour/visit'
 
@@ -60,6 +60,10 @@ const order = [
   'papers',
   'settings',
   'demo',
+  'yearEnd',
+  'hamletForms',
+  'law',
+  'release',
 ]
 
 function rank({ id, collection }: MenuRow): number {

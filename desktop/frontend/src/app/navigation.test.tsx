@@ -5,9 +5,9 @@ import { gather } from './live'
 import { Link, navigate, paths, useLeaveGuard } from '../base/ui/router'
 import { useMatchedRoute } from './routes'
 import { shortcutFor, useShortcuts } from '../base/ui/shortcuts'
-import { inboxPaths } from '../office/inbox/paths'
+import { inboxPaths } from '../office/registers/inbox/paths'
 import { overviewPaths } from '../office/overview/paths'
-import { todayPaths } from '../office/reception/today/paths'
+import { todayPaths } from '../office/dossiers/reception/today/paths'
 
 function routeAt(address: string) {
   act(() => navigate(address))

@@ -5,11 +5,14 @@ import type { Route } from '../base/ui/router'
 import { allTopics, topicOf } from './topics'
 
 // The pages that come before a session name their topics themselves.
-const entrances = import.meta.glob<string>('../{machine/signin,machine/protection,joining/setup}/*.tsx', {
-  query: '?raw',
-  import: 'default',
-  eager: true,
-})
+const entrances = import.meta.glob<string>(
+  '../{machine/accounts/signin,machine/keys/protection,peers/joining/setup}/*.tsx',
+  {
+    query: '?raw',
+    import: 'default',
+    eager: true,
+  },
+)
 const ofEntrances = Object.values(entrances).flatMap((source) => source.match(/(?<=topic.*['"])\w+\/[\w#-]+/g) ?? [])
 
 it.each([...new Set([...allTopics, ...ofEntrances])])('the manual has the topic %s in both languages', (topic) => {

@@ -1,6 +1,6 @@
 // Stands in for Tesseract, which the end-to-end tests run.
 import { vi } from 'vitest'
-import type { Ocr } from '../office/reading/read'
+import type { Ocr } from '../office/documents/pdftext/read'
 import { size, type Run } from './pdf'
 
 /** What OCR gives for some runs: boxes that fit the ink, so a word with a dot below reaches further down. */

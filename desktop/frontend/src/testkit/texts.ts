@@ -1,4 +1,4 @@
-// The texts of all folders as pairs of key and text, for tests and for deploy/cmd/messages.
+// The texts of all folders as pairs of key and text, for tests and for tools/cmd/messages.
 import type { Texts } from '../base/i18n/catalogue'
 import { texts } from '../base/i18n/en'
 import type { Tree } from '../base/i18n/level'

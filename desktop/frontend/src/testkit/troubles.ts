@@ -1,4 +1,4 @@
-import type { Diagnosis } from '../diagnostics/calls'
+import type { Diagnosis } from '../feature/doctor/calls'
 
 type Trouble = NonNullable<Diagnosis['troubles']>[number]
 

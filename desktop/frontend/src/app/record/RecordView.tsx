@@ -1,22 +1,22 @@
 // A record of any register, with its fields by the pack's sections.
 import { useState } from 'react'
-import { petitions, SavedSorting } from '../../office/suggest/Sorting'
+import { petitions, SavedSorting } from '../../office/dossiers/suggest/Sorting'
 import type { Field } from '../../base/api/types'
 import { Link } from '../../base/ui/router'
-import { WordingButton } from '../../office/reception/copies/WordingDialog'
-import { Refunds } from '../../office/cash/Refunds'
-import { povertyReviews } from '../../people/households/registers'
-import { ResidentNote } from '../../people/duplicates/ResidentNote'
-import { HouseholdPanel, showsHousehold } from '../../people/residents/HouseholdPanel'
-import { textOf } from '../../office/dossier/dossier'
+import { WordingButton } from '../../office/dossiers/reception/copies/WordingDialog'
+import { Refunds } from '../../office/dossiers/cash/Refunds'
+import { povertyReviews } from '../../office/people/households/registers'
+import { ResidentNote } from '../../office/people/duplicates/ResidentNote'
+import { HouseholdPanel, showsHousehold } from '../../office/people/residents/HouseholdPanel'
+import { textOf } from '../../office/dossiers/dossier/dossier'
 import { SheetLink } from '../../office/scores/SheetLink'
-import { SourceLine } from '../../people/residents/SourceLine'
+import { SourceLine } from '../../office/people/residents/SourceLine'
 import { useWords } from '../../base/i18n'
-import { incoming } from '../../office/numbering/doubts'
-import { OriginNote } from '../../office/dispatch/Arrivals'
-import { HamletOrigin } from '../../office/hamletforms/Origin'
-import { provinceDocuments } from '../../office/dispatch/queries'
-import { DossierAnswers } from '../../office/reception/DossierAnswers'
+import { incoming } from '../../office/documents/numbering/doubts'
+import { OriginNote } from '../../office/documents/dispatch/Arrivals'
+import { HamletOrigin } from '../../office/people/hamletforms/Origin'
+import { provinceDocuments } from '../../office/documents/dispatch/queries'
+import { DossierAnswers } from '../../office/dossiers/reception/DossierAnswers'
 import { isConflicted, isEmpty, layout } from '../../base/schema/fields'
 import { FilesPanel } from '../../feature/record/FilesPanel'
 import { PrintMenu } from '../../feature/record/PrintMenu'
@@ -32,18 +32,20 @@ import { Fact } from '../../feature/record/Facts'
 import { isRepeated } from '../../feature/record/repeats'
 import { isForProgram } from '../../feature/record/stored'
 import { recordTexts } from '../../feature/record/texts'
-import { householdsPaths } from '../../people/households/paths'
-import { householdsTexts } from '../../people/households/texts'
+import { householdsPaths } from '../../office/people/households/paths'
+import { householdsTexts } from '../../office/people/households/texts'
 import { recordPageTexts } from './texts'
 
-const PaymentFindings = lazyComponent(() => import('../../people/benefits/PaymentFindings'), 'PaymentFindings', {
+const PaymentFindings = lazyComponent(() => import('../../office/people/benefits/PaymentFindings'), 'PaymentFindings', {
   quiet: true,
 })
-const SearchableText = lazyComponent(() => import('../../office/reading/SearchableText'), 'SearchableText', {
+const SearchableText = lazyComponent(() => import('../../office/documents/pdftext/SearchableText'), 'SearchableText', {
   quiet: true,
 })
 const PromisedDates = lazyComponent(() => import('../../office/rules/PromisedDates'), 'PromisedDates', { quiet: true })
-const ProvinceCard = lazyComponent(() => import('../../office/dispatch/ProvinceCard'), 'ProvinceCard', { quiet: true })
+const ProvinceCard = lazyComponent(() => import('../../office/documents/dispatch/ProvinceCard'), 'ProvinceCard', {
+  quiet: true,
+})
 
 export function RecordView(props: RecordProps) {
   const { schema, collection, record, readOnly } = props

@@ -8,7 +8,7 @@ import { Dialog } from '../../base/ui/Dialog'
 import { Part } from '../../base/ui/Part'
 import { SourceMark } from '../../base/ui/SourceMark'
 import { Table } from '../../base/ui/Table'
-import { receives } from '../../office/reception/state'
+import { receives } from '../../office/dossiers/reception/state'
 import { settingsTexts } from './texts'
 
 /** The slips are for dossiers, which the Party and the Front don't receive. */

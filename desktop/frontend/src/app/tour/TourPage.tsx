@@ -17,7 +17,7 @@ import { tourTexts } from './texts'
 import css from './tour.module.css'
 import { noteStop, openPhone, seenStops, withLanguage } from './visit'
 
-/** The stages of the start, in the order of node/demo/tour.go. */
+/** The stages of the start, in the order of node/app/demo/tour.go. */
 const stages = ['past', 'today', 'country', 'joining'] as const
 
 type Destination = Pick<Stop, 'role'> & Partial<Stop>

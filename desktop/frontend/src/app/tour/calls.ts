@@ -1,4 +1,5 @@
-// The one route of the tour's server, node/demo/chooser.go. That server is no node, so the generated client lacks it.
+// The one route of the tour's server, node/app/demo/chooser.go. That server is no node, so the generated client lacks
+// it.
 import { problemFrom } from '../../base/api/problem'
 import { currentLanguage } from '../../base/i18n'
 

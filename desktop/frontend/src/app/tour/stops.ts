@@ -1,9 +1,9 @@
 // Where the demo's tour stops. A step of the tour has one stop or several.
 import { paths } from '../../base/ui/router'
 import { directivesPaths } from '../../office/directives/paths'
-import { hamletFormsPaths } from '../../office/hamletforms/paths'
+import { hamletFormsPaths } from '../../office/people/hamletforms/paths'
 import { overviewPaths } from '../../office/overview/paths'
-import { benefitsPaths } from '../../people/benefits/paths'
+import { benefitsPaths } from '../../office/people/benefits/paths'
 import type { Demo, MachineName, Role } from './calls'
 
 export const machineOf: Record<Role, MachineName> = {

@@ -3,8 +3,8 @@ import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
 import { createApi } from './client'
 import { asProblem, errorsByField, Problem, problemFrom } from './problem'
 import { readSession, takeSignInCode, writeSession } from './session'
-import { signInCalls } from '../../machine/signin/calls'
-import { inboxCalls } from '../../office/inbox/calls'
+import { signInCalls } from '../../machine/accounts/signin/calls'
+import { inboxCalls } from '../../office/registers/inbox/calls'
 import type { Transport } from './calls'
 
 const json = (status: number, body: unknown) =>

@@ -10,7 +10,7 @@ const files = import.meta.glob<string>(
     '../../../../../docs/README*.md',
     '../../../../../docs/known-issues*.md',
     '../../../../../docs/*/*.md',
-    '../../../../../deploy/papers/*.md',
+    '../../../../../deploy/guides/*.md',
   ],
   { query: '?raw', import: 'default', eager: true },
 )

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import type { Collection, Field } from '../api/types'
-import { deadlineOf } from '../../office/reception/state'
+import { deadlineOf } from '../../office/dossiers/reception/state'
 import { changedFields, completeDraft } from './draft'
 import { showMomentOf, toTyped } from './fields'
 

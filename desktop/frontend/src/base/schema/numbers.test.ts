@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import cases from '../../../../../node/internal/base/numbers/testdata/cases.json'
+import cases from '../../../../../node/base/text/numbers/testdata/cases.json'
 import { readNumber, readQuantity, typedNumber } from './numbers'
 
 const area = { type: 'decimal', unit: 'ha' } as const

@@ -1,4 +1,4 @@
-// Numbers as people type them. The node's reader is node/internal/base/numbers, and both pass its table of cases.
+// Numbers as people type them. The node's reader is node/base/text/numbers, and both pass its table of cases.
 import type { Field } from '../api/types'
 
 export type NumberComplaint = 'badInteger' | 'badDecimal' | 'ambiguousNumber' | 'tooManyPlaces' | 'badMoney'

@@ -8,7 +8,7 @@ import { procedureText } from '../../base/i18n/procedures'
 import { isTemporary, listOf, showMomentOf } from '../../base/schema/fields'
 import { unitOf } from '../../base/schema/numbers'
 import css from './fields.module.css'
-import { batchTexts } from '../../office/batch/texts'
+import { batchTexts } from '../../office/registers/batch/texts'
 import { periodOf, scoreSteps } from '../../office/scores/stored'
 import { fieldsTexts } from './texts'
 

@@ -13,7 +13,7 @@ import { isNarrowed, tabOf, toSearch, type ListState } from '../../base/schema/s
 import { Loaded } from '../../base/ui/Page'
 import { PrintOnce, Sheet } from '../../base/ui/Paper'
 import { ProblemNote } from '../../base/ui/ProblemNote'
-import { todayTexts } from '../../office/reception/today/texts'
+import { todayTexts } from '../../office/dossiers/reception/today/texts'
 import { listTexts } from './texts'
 
 function Register({ collection, printout, below }: { collection: Collection; printout: Printout; below: string }) {

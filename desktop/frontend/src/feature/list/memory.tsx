@@ -3,7 +3,7 @@
 import { createContext, useCallback, useContext, useMemo, useRef, useState, type ReactNode } from 'react'
 import type { Collection, Whose } from '../../base/api/types'
 import { firstState, type ListState } from '../../base/schema/search'
-import type { BatchResult } from '../../office/batch/useBatch'
+import type { BatchResult } from '../../office/registers/batch/useBatch'
 
 export type WhoseWork = Whose | 'all'
 

@@ -5,7 +5,7 @@ import { dotted } from '../../base/format/text'
 import { useWords } from '../../base/i18n'
 import { useShortcuts } from '../../base/ui/shortcuts'
 import type { Column } from '../../base/ui/Table'
-import { maxBatch } from '../../office/batch/calls'
+import { maxBatch } from '../../office/registers/batch/calls'
 import { listTexts } from './texts'
 
 export type Selection = { selected: string[]; select: (ids: string[]) => void }

@@ -2,7 +2,7 @@
 import type { Peer } from '../../base/api/types'
 import { showMoment } from '../../base/format/time'
 import type { Translate } from '../../base/i18n'
-import type { provinceJoinFirstTexts } from '../../joining/provincejoin/texts.first'
+import type { provinceJoinFirstTexts } from '../../peers/joining/provincejoin/texts.first'
 import type { networkTexts } from './texts'
 
 type LineState = 'connected' | 'down' | 'cut' | 'lost' | 'refuses'

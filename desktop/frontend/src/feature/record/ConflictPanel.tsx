@@ -16,9 +16,9 @@ import { excerpts } from './excerpts'
 import css from './record.module.css'
 import { fieldText } from './said'
 import { UncertainTime } from './UncertainTime'
-import { useFindings } from '../../office/inbox/queries'
+import { useFindings } from '../../office/registers/inbox/queries'
 import { fieldsTexts } from '../fields/texts'
-import { outgoingTexts } from '../../office/outgoing/texts'
+import { outgoingTexts } from '../../office/documents/outgoing/texts'
 import { recordTexts } from './texts'
 
 type Props = CollectionProps & { record: Rec; readOnly: boolean }

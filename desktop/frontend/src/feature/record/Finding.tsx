@@ -9,9 +9,9 @@ import { ProblemNote } from '../../base/ui/ProblemNote'
 import { Link, paths } from '../../base/ui/router'
 import css from './finding.module.css'
 import { fieldText } from './said'
-import { inboxCalls } from '../../office/inbox/calls'
+import { inboxCalls } from '../../office/registers/inbox/calls'
 import { fieldsTexts } from '../fields/texts'
-import { outgoingTexts } from '../../office/outgoing/texts'
+import { outgoingTexts } from '../../office/documents/outgoing/texts'
 import { recordTexts } from './texts'
 
 type Props = {

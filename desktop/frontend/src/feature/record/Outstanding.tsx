@@ -8,7 +8,7 @@ import { useWords } from '../../base/i18n'
 import { procedureText } from '../../base/i18n/procedures'
 import { Icon } from '../../base/ui/icons'
 import type { DataAttributes } from '../../base/ui/Table'
-import { todayTexts } from '../../office/reception/today/texts'
+import { todayTexts } from '../../office/dossiers/reception/today/texts'
 import css from './view.module.css'
 
 type Row = Pick<Task, 'missing' | 'outstanding' | 'secret'>

@@ -5,10 +5,10 @@ import { showMoment } from '../../base/format/time'
 import { useWords } from '../../base/i18n'
 import { Icon } from '../../base/ui/icons'
 import { MoreMenu, type Action } from '../../base/ui/MoreMenu'
-import { dossierTexts } from '../../office/dossier/texts'
-import { usePrintSlip } from '../../office/slips/usePrintSlip'
-import { templatesFirstTexts } from '../../office/templates/texts.first'
-import { useRecordWord } from '../../office/templates/WordDialog'
+import { dossierTexts } from '../../office/dossiers/dossier/texts'
+import { usePrintSlip } from '../../office/dossiers/slips/usePrintSlip'
+import { templatesFirstTexts } from '../../office/documents/templates/texts.first'
+import { useRecordWord } from '../../office/documents/templates/WordDialog'
 
 type Props = { collection: Collection; record: Rec; readOnly: boolean; papers?: Action[] }
 

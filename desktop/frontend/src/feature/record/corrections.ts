@@ -6,8 +6,8 @@ import { pick, type Language, type Translate } from '../../base/i18n'
 import { findField } from '../../base/schema/fields'
 import { saidText } from './said'
 import type { fieldsTexts } from '../fields/texts'
-import type { dossierTexts } from '../../office/dossier/texts'
-import type { outgoingTexts } from '../../office/outgoing/texts'
+import type { dossierTexts } from '../../office/dossiers/dossier/texts'
+import type { outgoingTexts } from '../../office/documents/outgoing/texts'
 import type { recordTexts } from './texts'
 
 type Context = CollectionProps & {

@@ -1,6 +1,6 @@
 // Which fields a record's page need not list, because it says the same elsewhere.
 import { isConflicted, shownCode } from '../../base/schema/fields'
-import { incoming } from '../../office/numbering/doubts'
+import { incoming } from '../../office/documents/numbering/doubts'
 import type { RecordProps } from './RecordFrame'
 
 /** A field that is amiss, or that she may want to edit, keeps its row. Others yield to the heading or the stages. */

@@ -2,10 +2,10 @@
 import type { Collection, Field, Said, Schema, TakenStep, Value } from '../../base/api/types'
 import { valueText } from '../fields/FieldValue'
 import { pick, type Language, type Translate } from '../../base/i18n'
-import { outgoing } from '../../office/outgoing/proposals'
+import { outgoing } from '../../office/documents/outgoing/proposals'
 import { findField } from '../../base/schema/fields'
 import type { fieldsTexts } from '../fields/texts'
-import type { outgoingTexts } from '../../office/outgoing/texts'
+import type { outgoingTexts } from '../../office/documents/outgoing/texts'
 import type { recordTexts } from './texts'
 
 /** Null for a value that is missing, and of a field that the pack doesn't know. */

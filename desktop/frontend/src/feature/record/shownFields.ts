@@ -3,7 +3,7 @@ import { useState } from 'react'
 import type { Collection, CollectionProps, Field, Rec } from '../../base/api/types'
 import { openDraft } from '../../base/schema/draft'
 import { findField, isEmpty, layout, worthAsking } from '../../base/schema/fields'
-import { fields as known, receives } from '../../office/reception/state'
+import { fields as known, receives } from '../../office/dossiers/reception/state'
 import { originField } from './OriginInput'
 import type { FormState } from './useRecordForm'
 

@@ -4,10 +4,10 @@ import type { Rec, Values } from '../../base/api/types'
 import { officeDay, showDate } from '../../base/format/time'
 import type { PageWords } from '../../base/i18n'
 import { textIn } from '../../base/schema/fields'
-import { outgoing } from '../../office/outgoing/proposals'
-import { fields } from '../../office/reception/state'
+import { outgoing } from '../../office/documents/outgoing/proposals'
+import { fields } from '../../office/dossiers/reception/state'
 import type { Doubt } from './useSecondLook'
-import { calendarCalls } from '../../office/reception/calendar/calls'
+import { calendarCalls } from '../../office/dossiers/reception/calendar/calls'
 import type { recordTexts } from './texts'
 
 type Words = Pick<PageWords<typeof recordTexts>, 't' | 'label'>

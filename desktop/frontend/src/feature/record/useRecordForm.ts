@@ -9,7 +9,7 @@ import { dotted } from '../../base/format/text'
 import { useKeptDraft } from '../../base/drafts/useKeptDraft'
 import { useWords } from '../../base/i18n'
 import { useNow } from '../../base/api/useNow'
-import { doubtsAboutDocument, incoming } from '../../office/numbering/doubts'
+import { doubtsAboutDocument, incoming } from '../../office/documents/numbering/doubts'
 import {
   changedFields,
   completeDraft,
@@ -24,7 +24,7 @@ import { findField, isUrgency, urgency } from '../../base/schema/fields'
 import { inputId } from '../fields/FieldInput'
 import { complaintTexts, placeErrors } from './complaints'
 import { useSecondLook } from './useSecondLook'
-import { numberingTexts } from '../../office/numbering/texts'
+import { numberingTexts } from '../../office/documents/numbering/texts'
 import { titleOf } from './naming'
 import { recordTexts } from './texts'
 

@@ -13,8 +13,8 @@ import { Card } from '../../base/ui/Page'
 import { Link } from '../../base/ui/router'
 import css from './clock.module.css'
 import { type ClockState, timekeeperCalls } from './calls'
-import { diagnosticsPaths } from '../../diagnostics/paths'
-import { calendarFirstTexts } from '../../office/reception/calendar/texts.first'
+import { diagnosticsPaths } from '../../feature/doctor/paths'
+import { calendarFirstTexts } from '../../office/dossiers/reception/calendar/texts.first'
 import { timekeeperTexts } from './texts'
 
 const minuteMs = 60_000

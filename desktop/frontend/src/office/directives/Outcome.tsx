@@ -1,7 +1,7 @@
 // A directive's figure before and after, and what came of it in a word or two. Neither claims a cause.
 import { Chip } from '../../base/ui/Chip'
 import { useAtCentre } from '../../feature/network/level'
-import { useDeliveries } from '../../server/relay/Deliveries'
+import { useDeliveries } from '../../server/centre/relay/Deliveries'
 import { difference, meets, useFigureWords } from '../overview/words'
 import type { Directive, Effect } from './calls'
 import { directivesTexts } from './texts'

@@ -2,7 +2,7 @@ import type { Task } from '../../base/api/types'
 import { useWords } from '../../base/i18n'
 import { ExportTable } from './Export'
 import type { Gathered } from './gather'
-import { todayTexts } from '../reception/today/texts'
+import { todayTexts } from '../dossiers/reception/today/texts'
 import { exportsTexts } from './texts'
 
 const headings = [

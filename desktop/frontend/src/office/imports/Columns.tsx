@@ -1,6 +1,6 @@
 // The file's columns beside the fields proposed for them, and the questions that the file leaves open.
 import { Autocomplete, Checkbox, NativeSelect } from '@mantine/core'
-import { useSuggests } from '../suggest/switches'
+import { useSuggests } from '../dossiers/suggest/switches'
 import type { CollectionProps } from '../../base/api/types'
 import { dotted } from '../../base/format/text'
 import { useWords } from '../../base/i18n'

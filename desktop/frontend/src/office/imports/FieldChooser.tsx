@@ -3,7 +3,7 @@ import { NativeSelect } from '@mantine/core'
 import { useState } from 'react'
 import type { Collection } from '../../base/api/types'
 import { useWords } from '../../base/i18n'
-import { receptionTexts } from '../reception/texts'
+import { receptionTexts } from '../dossiers/reception/texts'
 import { importsTexts } from './texts'
 
 type Props = { collection: Collection; heading: string; value: string; onChange: (field: string) => void }

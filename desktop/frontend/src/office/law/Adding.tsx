@@ -30,7 +30,7 @@ const largestFile = 20 << 20
 async function contentOf(file: File): Promise<Schemas['LawFile'] | 'tooLarge' | 'unreadable'> {
   if (file.size > largestFile) return 'tooLarge'
   if (!(await file.slice(0, 1024).text()).includes('%PDF-')) return { content: await base64Of(file) }
-  const { readPages } = await load(() => import('../reading/read'))
+  const { readPages } = await load(() => import('../documents/pdftext/read'))
   return readPages(file).then(
     (pages) => ({ pages }),
     () => 'unreadable' as const,

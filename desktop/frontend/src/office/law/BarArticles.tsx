@@ -1,7 +1,7 @@
 // The articles of law that the bar finds.
 import { Combobox } from '@mantine/core'
 import { useWords } from '../../base/i18n'
-import css from '../reception/today/find.module.css'
+import css from '../dossiers/reception/today/find.module.css'
 import type { LawHit } from './calls'
 import { articleKey } from './hits'
 import { Quotation } from './Quotation'

@@ -3,7 +3,7 @@ import { showMoment } from '../../base/format/time'
 import { useWords, type Translate } from '../../base/i18n'
 import { Table, type Column } from '../../base/ui/Table'
 import type { Gap } from './calls'
-import { watchPaths } from '../../server/watch/paths'
+import { watchPaths } from '../../server/monitor/paths'
 import { overviewTexts } from './texts'
 
 export function gapText({ reason, last_ms: last, unsent }: Gap, t: Translate<typeof overviewTexts>): string {

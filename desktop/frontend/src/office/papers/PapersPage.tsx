@@ -1,4 +1,4 @@
-// The three one-page papers of deploy/papers, to read and to print. They are in Vietnamese alone.
+// The three one-page papers of deploy/guides, to read and to print. They are in Vietnamese alone.
 import { Button } from '@mantine/core'
 import { useState } from 'react'
 import { useSchema } from '../../base/api/queries'
@@ -42,7 +42,7 @@ export function PapersPage() {
         if (pack === undefined) return null
         const paper = (
           <article lang="vi" className={css.paper} data-sheet>
-            <Markdown text={forPack(textOf(`/deploy/papers/${papers[reader]}.md`), pack)} />
+            <Markdown text={forPack(textOf(`/deploy/guides/${papers[reader]}.md`), pack)} />
           </article>
         )
         return (

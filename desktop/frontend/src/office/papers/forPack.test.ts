@@ -5,7 +5,7 @@ import { forPack } from './forPack'
 const label = { vi: '', en: '' }
 const record = { vi: 'bản ghi', en: 'record' }
 const guide = (paper: string, id: string) =>
-  forPack(textOf(`/deploy/papers/${paper}.md`), { id, version: '1', label, ...(id !== 'commune' && { record }) })
+  forPack(textOf(`/deploy/guides/${paper}.md`), { id, version: '1', label, ...(id !== 'commune' && { record }) })
 
 it.each(['can-bo', 'nguoi-ho-tro', 'quan-tri-tinh'])('says nothing of dossiers in the bodies’ guide %s', (paper) => {
   for (const id of ['party', 'front']) expect(guide(paper, id)).not.toMatch(/hồ sơ|thủ tục|Cổng\*|<!--/i)

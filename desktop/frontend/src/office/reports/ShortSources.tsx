@@ -6,7 +6,7 @@ import { type Translate, useWords } from '../../base/i18n'
 import { Note } from '../../base/ui/Note'
 import { Link } from '../../base/ui/router'
 import css from '../imports/page.module.css'
-import { portalPaths } from '../portal/paths'
+import { portalPaths } from '../dossiers/portal/paths'
 import type { ReportPage } from './calls'
 import { reportsTexts } from './texts'
 

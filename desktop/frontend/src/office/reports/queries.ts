@@ -4,7 +4,7 @@ import { Problem } from '../../base/api/problem'
 import { useApi, useNode, useRights } from '../../base/api/queries'
 import type { Translate } from '../../base/i18n'
 import { saveFile } from '../../base/ui/saveFile'
-import { useKeepsHouseholds } from '../../people/households/rights'
+import { useKeepsHouseholds } from '../people/households/rights'
 import { type ReportCell, type ReportPage, type Which, reportsCalls } from './calls'
 import type { reportsFirstTexts } from './texts.first'
 

@@ -2,7 +2,7 @@
 import { Button } from '@mantine/core'
 import { useState } from 'react'
 import { useApi } from '../../base/api/queries'
-import { useSend } from '../asks/queries'
+import { useSend } from '../../server/requests/queries'
 import { officeDay, readDay, showDate } from '../../base/format/time'
 import { useWords } from '../../base/i18n'
 import { DateField } from '../../base/ui/DateField'

@@ -1,17 +1,17 @@
 // How many offices have a rule as it now stands, and behind that, which.
 import { useState } from 'react'
 import { useRights } from '../../base/api/queries'
-import { useOffices } from '../../server/watch/useOffices'
+import { useOffices } from '../../server/monitor/useOffices'
 import { Link } from '../../base/ui/router'
 import noteCss from '../../base/ui/note.module.css'
-import css from '../asks/asks.module.css'
+import css from '../../server/requests/asks.module.css'
 import { useWords } from '../../base/i18n'
 import { useAtCentre } from '../../feature/network/level'
-import { DeliveriesButton } from '../../server/relay/Deliveries'
+import { DeliveriesButton } from '../../server/centre/relay/Deliveries'
 import { useJoined } from '../../feature/network/useJoined'
 import { Dialog } from '../../base/ui/Dialog'
 import type { Rule } from './calls'
-import { watchPaths } from '../../server/watch/paths'
+import { watchPaths } from '../../server/monitor/paths'
 import { rulesTexts } from './texts'
 
 const groups = ['outdated', 'queued', 'arrived', 'own', 'applied'] as const

@@ -7,7 +7,7 @@ import { useApi } from '../../base/api/queries'
 import type { Collection, Field, Schema, Values } from '../../base/api/types'
 import { useKeptDraft } from '../../base/drafts/useKeptDraft'
 import { useNotice } from '../../base/ui/notices'
-import { useSend } from '../asks/queries'
+import { useSend } from '../../server/requests/queries'
 import { officeDay } from '../../base/format/time'
 import { useWords, type Translate } from '../../base/i18n'
 import { complaintTexts, placeErrors } from '../../feature/record/complaints'
@@ -15,7 +15,7 @@ import { completeDraft, openDraft, readNew, typeIn } from '../../base/schema/dra
 import { standing } from './describe'
 import { type Rule, type RuleDraft, type RuleExample, type RuleKind, rulesCalls } from './calls'
 import { recordTexts } from '../../feature/record/texts'
-import { asksTexts } from '../asks/texts'
+import { asksTexts } from '../../server/requests/texts'
 import { rulesTexts } from './texts'
 
 export type RuleFormProps = {

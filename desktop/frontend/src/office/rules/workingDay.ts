@@ -1,4 +1,4 @@
-import type { OfficeWeek } from '../reception/calendar/calls'
+import type { OfficeWeek } from '../dossiers/reception/calendar/calls'
 
 function minutesOf(time: string): number {
   const [hours = 0, minutes = 0] = time.split(':').map(Number)

@@ -3,7 +3,7 @@ import { expect, it } from 'vitest'
 import { boats, schema } from '../../testkit/pack'
 import { draw, fakeApi } from '../../testkit/render'
 import { MorningPage } from '../overview/MorningPage'
-import { TodayPage } from '../reception/today/TodayPage'
+import { TodayPage } from '../dossiers/reception/today/TodayPage'
 
 const text = 'Chấm điểm 2 phiếu chấm điểm chờ bạn xác nhận (Tháng 11/2026)'
 

@@ -13,7 +13,7 @@ import { Loaded } from '../../base/ui/Page'
 import { ProblemNote } from '../../base/ui/ProblemNote'
 import { SettingRows, type ChangeProps, type SettingRow } from '../../office/rules/SettingRows'
 import { LearnersTable } from './LearnersTable'
-import { useWebSetting } from '../../server/websettings/useWebSetting'
+import { useWebSetting } from '../../server/citizens/websettings/useWebSetting'
 import { addressesCalls } from './calls'
 import { addressesTexts } from './texts'
 

@@ -2,7 +2,7 @@ import { screen } from '@testing-library/react'
 import userEvent from '@testing-library/user-event'
 import { expect, it, vi } from 'vitest'
 import type { CoveredDevice } from '../../base/api/types'
-import { SignInPage } from '../../machine/signin/SignInPage'
+import { SignInPage } from '../../machine/accounts/signin/SignInPage'
 import { draw, fakeApi } from '../../testkit/render'
 import { MachinesPage } from '../../machine/machines/MachinesPage'
 

@@ -22,7 +22,7 @@ import { Certify } from './Certify'
 import { machinesOf } from './machinesOf'
 import css from './province.module.css'
 import { type ProvinceCommune, type ProvinceCommunes, provinceCalls } from './calls'
-import { handbackPaths } from '../handback/paths'
+import { handbackPaths } from './restore/paths'
 import { provinceTexts } from './texts'
 
 /** Who joins while the page is open shows within seconds. */

@@ -3,7 +3,7 @@ import userEvent from '@testing-library/user-event'
 import { expect, it, vi } from 'vitest'
 import { Problem } from '../../base/api/problem'
 import type { ProvinceMachine } from '../../base/api/types'
-import { ActsPage } from '../../machine/auditlog/ActsPage'
+import { ActsPage } from '../../machine/audit/auditlog/ActsPage'
 import { draw, fakeApi } from '../../testkit/render'
 import { LostPage } from './LostPage'
 

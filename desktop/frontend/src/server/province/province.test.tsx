@@ -4,9 +4,9 @@ import { expect, it, vi } from 'vitest'
 import { Problem } from '../../base/api/problem'
 import { draw, fakeApi } from '../../testkit/render'
 import { CommunesPage } from './CommunesPage'
-import { JoinPage } from '../../joining/provincejoin/JoinPage'
+import { JoinPage } from '../../peers/joining/provincejoin/JoinPage'
 import type { ProvinceCommune, ProvinceCommunes } from './calls'
-import type { Joining } from '../../joining/provincejoin/calls'
+import type { Joining } from '../../peers/joining/provincejoin/calls'
 
 const commune = (name: string, state: ProvinceCommune['state']): ProvinceCommune => ({
   code: name,

@@ -4,7 +4,7 @@ import { expect, it, vi } from 'vitest'
 import { Problem } from '../../base/api/problem'
 import type { StickPlaces } from '../../base/api/types'
 import { draw, fakeApi } from '../../testkit/render'
-import type { ProvinceOffices } from '../watch/calls'
+import type { ProvinceOffices } from '../monitor/calls'
 import type { ReleaseCommune, ReleaseProgress, Rollout } from './calls'
 import { ReleasePage } from './ReleasePage'
 

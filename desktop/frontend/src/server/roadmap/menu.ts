@@ -1,7 +1,7 @@
 import { useWords } from '../../base/i18n'
 import type { MenuRow, MenuContext } from '../../base/ui/menu'
 import { updatesFirstTexts } from '../../machine/updates/texts.first'
-import { useOfficeAsks } from '../../office/asks/queries'
+import { useOfficeAsks } from '../requests/queries'
 import { roadmapPaths } from './paths'
 import { roadmapFirstTexts } from './texts.first'
 

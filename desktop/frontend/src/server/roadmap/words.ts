@@ -1,6 +1,6 @@
 // The roadmap's checks and events, as sentences.
 import { pick, type Language, type Translate } from '../../base/i18n'
-import { regionText } from '../watch/words'
+import { regionText } from '../monitor/words'
 import type { Lack, Phase, PhaseCheck, Roadmap, Rollout, RolloutEvent } from './calls'
 import type { roadmapTexts } from './texts'
 

@@ -8,7 +8,7 @@ import { useWords } from '../../../base/i18n'
 import { Note } from '../../../base/ui/Note'
 import { takenFrom } from './PickDialog'
 import { useTexts, type Pack } from './relief'
-import { residentsCalls } from '../../../people/residents/calls'
+import { residentsCalls } from '../../people/residents/calls'
 import { reliefTexts } from './texts'
 
 type Props = { pack: Pack; onTake: (values: Values) => void }

@@ -15,9 +15,9 @@ import { Table, type Column } from '../../../base/ui/Table'
 import { useSelection } from '../../../feature/list/useSelection'
 import { damages, namingOf, useTexts, type Pack } from './relief'
 import css from './relief.module.css'
-import { maxBatch } from '../../batch/calls'
+import { maxBatch } from '../../registers/batch/calls'
 import type { ReliefList } from '../calls'
-import { residentsCalls } from '../../../people/residents/calls'
+import { residentsCalls } from '../../people/residents/calls'
 import { reliefTexts } from './texts'
 
 /** What an entry takes over. It stays as it was on that day, whatever later lists say. */

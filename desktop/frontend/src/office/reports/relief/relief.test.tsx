@@ -11,7 +11,7 @@ import { draw, fakeApi } from '../../../testkit/render'
 import { DamageDialog } from './DamageDialog'
 import { ReliefPage } from './ReliefPage'
 import { ReliefSheets } from './ReliefSheets'
-import { maxBatch } from '../../batch/calls'
+import { maxBatch } from '../../registers/batch/calls'
 import type { AffectedHousehold } from '../calls'
 
 const day = '2026-07-20'

@@ -1,0 +1,83 @@
+import { defineTexts } from '../../../base/i18n/catalogue'
+
+export const signaturesTexts = defineTexts({
+  signatures: {
+    title: 'Chữ ký số',
+    checking: 'Đang kiểm tra chữ ký',
+    verdict: {
+      unread: 'Chưa kiểm tra được',
+      unsigned: 'Không thấy chữ ký số',
+      changed: 'Đã thay đổi sau khi ký',
+      unchecked: 'Có chữ ký chưa kiểm tra được',
+      added: 'Có phần thêm sau khi ký',
+      edited: 'Có sửa giữa các lần ký',
+      unconfirmed: 'Chưa xác nhận người ký',
+      weak: 'Ký bằng thuật toán cũ',
+      confirmed: 'Đã ký số, còn nguyên vẹn',
+    },
+    means: {
+      unsigned: 'Hình con dấu hay chữ ký trên trang không phải là chữ ký số.',
+      changed:
+        'Chỉ cần lưu lại tệp bằng chương trình khác cũng có thể gây ra việc này. Hãy đề nghị nơi gửi gửi bản gốc.',
+      unchecked: 'Hãy kiểm tra bằng phần mềm khác, hoặc đề nghị nơi gửi gửi bản gốc.',
+      added: 'Phần thêm vào sau khi ký có thể làm trang hiện ra khác đi. Hãy so với bản lúc ký.',
+      edited: 'Người ký trước có thể đã ký nội dung khác với nội dung đang hiện ra. Hãy so với bản lúc ký.',
+      unconfirmed:
+        'Các trang khớp với chữ ký, nhưng máy chưa xác nhận được mọi người ký đúng là người có tên dưới đây.',
+      weak: 'Các chữ ký đều khớp và người ký đã được xác nhận, nhưng thuật toán cũ không còn đủ an toàn.',
+      confirmed: 'Các trang không đổi từ lúc ký. Chứng thư số của mọi người ký đều do tổ chức được tin cậy cấp.',
+    },
+    unread: {
+      broken: 'Tệp bị hỏng hoặc không phải PDF. Tệp vẫn được giữ trong hồ sơ.',
+      encrypted: 'Tệp có mật khẩu bảo vệ. Tệp vẫn được giữ trong hồ sơ.',
+      too_large: 'Tệp lớn quá 32 MB. Tệp vẫn được giữ trong hồ sơ.',
+      complex: 'Tệp có cấu trúc quá phức tạp hoặc có hơn 50 chữ ký. Tệp vẫn được giữ trong hồ sơ.',
+    },
+    added: 'Sau chữ ký hợp lệ cuối cùng, tệp được thêm {{size}}.',
+    unseen: 'Đó chỉ là dữ liệu kỹ thuật, không làm đổi nội dung các trang.',
+    annotations_one: 'Trong đó có {{count}} ghi chú, con dấu hoặc ô nhập.',
+    annotations_other: 'Trong đó có {{count}} ghi chú, con dấu hoặc ô nhập.',
+    toCertificates: 'Thêm chứng thư số tin cậy',
+    askAdministrator: 'Để xác nhận người ký, quản trị viên hoặc tỉnh cần thêm chứng thư số của tổ chức chứng thực.',
+    signer: 'Người ký',
+    nameless: 'Không rõ',
+    time: 'Ký lúc',
+    result: 'Kết quả',
+    state: {
+      changed: 'Đã thay đổi sau khi ký',
+      damaged: 'Chữ ký bị hỏng',
+      unsupported: 'Máy chưa kiểm tra được loại này',
+    },
+    trust: {
+      confirmed: 'Khớp, đã xác nhận người ký',
+      unconfirmed: 'Khớp, chưa xác nhận người ký',
+      out_of_term: 'Khớp, nhưng ký ngoài thời hạn của chứng thư số',
+    },
+    issuer: 'Nơi cấp ghi trên chứng thư số: {{issuer}}.',
+    expired: 'Chứng thư số nay đã hết hạn.',
+    pagesDiffer: 'Các trang có thể đã khác so với lúc ký.',
+    weak: 'Chữ ký hoặc chứng thư số dùng thuật toán cũ SHA-1, hoặc khóa ngắn.',
+    asSigned: 'Tải bản lúc ký',
+    asSignedName: '{{name}} (chữ ký {{number}}).pdf',
+    limits: 'Chưa kiểm tra chứng thư số có bị thu hồi hay không. Giờ ký là giờ do bên ký tự ghi.',
+    several: 'Mỗi chữ ký chỉ xác nhận tệp như lúc ký; người ký sau có thể đã thêm nội dung.',
+    certificates: {
+      title: 'Chứng thư số tin cậy',
+      about: 'Dùng để xác nhận người ký của tệp PDF.',
+      which:
+        'Hãy thêm chứng thư số của tổ chức chứng thực đã trực tiếp cấp cho người ký; chỉ chứng thư số gốc thường chưa đủ.',
+      none: 'Chưa có chứng thư số nào, nên chưa người ký nào được xác nhận.',
+      add: 'Thêm chứng thư số',
+      trust: 'Tin cậy',
+      compare:
+        'Hãy so dấu vân tay với bản do tổ chức chứng thực công bố. Ai cũng có thể tự tạo một chứng thư số mang tên này.',
+      everyCommune: 'Việc này áp dụng cho mọi xã trong tỉnh.',
+      facts: 'Do {{issuer}} cấp, có hạn đến {{day}}',
+      fingerprint: 'Dấu vân tay SHA-256:',
+      arrived: '{{n}} xã đã nhận',
+      fromProvince: 'Của tỉnh',
+      remove: 'Thôi tin cậy',
+      removeHint: 'Chứng thư số này sẽ không còn được dùng để xác nhận người ký, kể cả với các tệp đã có.',
+    },
+  },
+})

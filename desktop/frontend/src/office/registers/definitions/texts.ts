@@ -1,0 +1,68 @@
+import { defineTexts } from '../../../base/i18n/catalogue'
+import { definitionsFirstTexts } from './texts.first'
+
+export const definitionsTexts = defineTexts({
+  editor: { extend: 'Thêm ô vào sổ có sẵn' },
+  communeLists: {
+    withdraw: {
+      title: 'Rút lại danh sách đã gửi',
+      hint: 'Chọn lần gửi cần rút lại. Các dòng của lần đó bị xóa ở xã vào lần đồng bộ tới. Dòng xã đã sửa vẫn được giữ, kể cả khi tỉnh chưa nhận được chỗ sửa.',
+      none: 'Chưa gửi danh sách nào cho sổ này.',
+      sent: '{{rows}} dòng cho {{communes}} xã',
+      standing: 'Rút lại được: {{untouched}} · Xã đã sửa: {{edited}} · Đã rút lại: {{withdrawn}}',
+      submit: 'Rút lại',
+      submitRows: 'Rút lại {{untouched}} dòng',
+      done: 'Đã rút lại {{withdrawn}} dòng. Giữ {{edited}} dòng xã đã sửa.',
+    },
+  },
+  definitions: {
+    lead: 'Tỉnh tạo sổ một lần, các xã nhận qua mạng hoặc USB.',
+    add: 'Thêm sổ',
+    none: 'Tỉnh chưa tạo sổ nào. Hãy bấm “Thêm sổ”, rồi chọn tệp Excel đang dùng.',
+    register: 'Sổ',
+    latest: 'Bản mới nhất',
+    version: 'Bản {{version}}',
+    draft: 'Bản nháp, chưa gửi',
+    communesUsing: 'Xã đang dùng bản này',
+    ofCommunes: '{{current}} trên {{sent}} xã được gửi',
+    needsHand: 'Cần hỗ trợ',
+    communes: '{{n}} xã',
+    extension: 'thêm vào sổ có sẵn',
+    retired: 'đã ngừng dùng',
+    changed: 'có sửa đổi chưa gửi',
+    changedNote: 'Sổ này có sửa đổi chưa gửi. Các xã chưa thấy những sửa đổi đó.',
+    neverSent: 'Bản nháp, các xã chưa thấy.',
+    standing: 'Bản {{version}} · {{current}} trên {{all}} xã đang dùng bản này',
+    open: 'Xem sổ',
+    edit: 'Sửa',
+    commune: 'Xã',
+    using: 'Đang dùng',
+    delivery: 'Tình trạng',
+    heard: 'Liên lạc lần cuối',
+    noCommunes: 'Chưa có xã nào kết nối với tỉnh.',
+    later: '{{n}} xã chưa tham gia tỉnh sẽ nhận sổ ngay khi tham gia.',
+    inWaves: 'Bản {{version}} được gửi theo đợt: đợt {{n}} trên {{of}}, {{state}}.',
+    state: {
+      using: 'Có bản mới nhất',
+      behind: 'Chưa gửi bản mới',
+      unsent: 'Chưa gửi',
+      waiting: 'Chờ nhận bản {{version}}',
+      too_old: 'Chương trình quá cũ',
+      failed: 'Không dùng được bản {{version}}',
+    },
+    machine: {
+      using: '{{name}}: đã nhận',
+      waiting: '{{name}}: chưa báo đã nhận',
+      too_old: '{{name}}: cần cập nhật chương trình (đang chạy {{program}})',
+      failed: '{{name}}: {{reason}}',
+    },
+    action: { retire: 'Ngừng dùng', reopen: 'Dùng lại', discard: 'Xóa bản nháp', sendAll: 'Gửi mẫu sổ cho mọi xã' },
+    confirm: {
+      retire:
+        'Các xã sẽ không thêm được mục mới, và sổ không còn hiện ở Tổng quan. Những gì đã ghi vẫn xem, sửa và xuất được.',
+      reopen: 'Các xã có sổ này sẽ lại thêm được mục mới.',
+      discard: 'Những sửa đổi chưa gửi sẽ mất. Các bản đã gửi vẫn giữ nguyên.',
+      sendAll: 'Bản {{version}} sẽ đến mọi xã của tỉnh, kể cả những xã kết nối sau này.',
+    },
+  },
+}).including(definitionsFirstTexts)

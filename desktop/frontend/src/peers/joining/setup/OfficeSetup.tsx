@@ -1,0 +1,185 @@
+// Founds an office: the province's letter or the commune, who works here first, and where the backups go.
+// Nothing is written before the last button, and after it she is signed in.
+import { Autocomplete, TextInput } from '@mantine/core'
+import { useQuery } from '@tanstack/react-query'
+import { useState } from 'react'
+import { PasswordInput } from '../../../base/ui/literal'
+import type { Api } from '../../../base/api/client'
+import { useWords } from '../../../base/i18n'
+import { countCharacters } from '../../../base/schema/fields'
+import { Finder } from '../../../base/ui/Finder'
+import { Form } from '../../../base/ui/Form'
+import { Note } from '../../../base/ui/Note'
+import { navigate, paths } from '../../../base/ui/router'
+import { wideButton } from '../../../machine/accounts/signin/Entrance'
+import { shortestPassword } from '../../../machine/accounts/signin/PasswordDialog'
+import css from '../../../machine/accounts/signin/signin.module.css'
+import { BodyField, bodyOf, useCodeIn } from './BodyField'
+import { useDraft } from './draft'
+import { LetterField, useLetter } from './LetterField'
+import { useFounding, type FoundingProps } from './useFounding'
+import { setupCalls } from './calls'
+import { refoundTexts } from '../refound/texts'
+import { signInTexts } from '../../../machine/accounts/signin/texts'
+import { setupTexts } from './texts'
+
+const plugMs = 3_000
+
+export function OfficeSetup({ api, secret, onFounded }: FoundingProps) {
+  const { t } = useWords(refoundTexts, setupTexts, signInTexts)
+  const letter = useLetter(api, secret)
+  const [chosen, setChosen] = useDraft('commune')
+  const [chosenName, setChosenName] = useDraft('communeName')
+  const addressee = letter.asked.data?.code === '' ? undefined : letter.asked.data
+  const [, setBody] = useDraft('body')
+  const chosenOffice = useCodeIn(chosen)
+  const commune = addressee?.code ?? chosenOffice
+  const communeName = addressee === undefined ? chosenName : `${addressee.name}, ${addressee.province}`
+  const [name, setName] = useDraft('name')
+  const [post, setPost] = useDraft('post')
+  const [password, setPassword] = useDraft('password')
+  const [again, setAgain] = useDraft('again')
+  const [step] = useDraft('step')
+  const places = useQuery({
+    queryKey: ['setup-backup-places'],
+    queryFn: () => api.with(setupCalls).backupPlaces(secret),
+    refetchInterval: commune === '' && chosen === '' ? false : plugMs, // Until then, the machine may join another office instead.
+    enabled: step === '', // the place is chosen by then, and a founded office no longer answers this
+  }).data?.map(({ path }) => path)
+  const [backups, setBackups] = useDraft('backups', places?.[0])
+  const [tried, setTried] = useState(false)
+  const faults = {
+    letter: letter.unusable,
+    commune: commune === '',
+    name: name.trim() === '',
+    short: countCharacters(password) < shortestPassword,
+    different: password !== again,
+  }
+  const officer = { name: name.trim(), password }
+  const { check, refusal, sheetForm } = useFounding({
+    api,
+    secret,
+    onFounded: (signedIn) => {
+      onFounded(signedIn)
+      // Without a connection, the request has to travel on a USB drive.
+      if (letter.letter !== '' && letter.asked.data?.reached !== true) navigate(paths.setting('province'))
+    },
+    officer,
+    backups: backups.trim(),
+    machine: communeName,
+    submitLabel: t('setup.submit'),
+    send: (sheet) =>
+      api.with(setupCalls).found(secret, {
+        commune,
+        officer,
+        post: post.trim(),
+        sheet,
+        shared: true,
+        letter: letter.letter,
+        backups: backups.trim(),
+      }),
+  })
+  const submit = () => {
+    setTried(true)
+    if (Object.values(faults).some(Boolean)) return
+    // What she has seen counts, even if the line fails after a reload or another drive is plugged in.
+    setChosen(commune.split('/')[0] ?? '')
+    setBody(bodyOf(commune))
+    setChosenName(communeName)
+    setBackups(backups)
+    check.mutate(officer)
+  }
+  if (sheetForm !== null) return sheetForm
+  const say = (wrong: boolean, words: string) => (tried && wrong ? words : undefined)
+  return (
+    <Form onSubmit={submit} mutation={check} submitLabel={t('protect.sheet.next')} submitProps={wideButton}>
+      <LetterField state={letter} tried={tried} />
+      <BodyField addressee={addressee?.code} tried={tried} />
+      {addressee === undefined ? (
+        <CommuneField api={api} secret={secret} error={say(chosen === '', t('setup.communeNeeded'))} />
+      ) : (
+        <TextInput label={t('setup.commune')} name="commune" value={communeName} readOnly tabIndex={-1} />
+      )}
+      {letter.letter !== '' && commune.includes('/') && <Note tone="wait">{t('setup.readAbove')}</Note>}
+      <TextInput
+        label={t('setup.name')}
+        value={name}
+        onChange={(e) => setName(e.currentTarget.value)}
+        name="officer"
+        autoComplete="name"
+        error={say(faults.name, t('form.required'))}
+      />
+      <TextInput
+        label={t('setup.post')}
+        description={t('setup.postHint')}
+        value={post}
+        onChange={(e) => setPost(e.currentTarget.value)}
+        name="post"
+        autoComplete="organization-title"
+        maxLength={200}
+      />
+      <div className={css.pair}>
+        <PasswordInput
+          label={t('signIn.password')}
+          description={t('password.rule', { min: shortestPassword })}
+          value={password}
+          onChange={(e) => setPassword(e.currentTarget.value)}
+          name="password"
+          autoComplete="new-password"
+          error={say(faults.short, t('password.short', { min: shortestPassword })) ?? refusal}
+        />
+        <PasswordInput
+          label={t('setup.again')}
+          description={' '}
+          value={again}
+          onChange={(e) => setAgain(e.currentTarget.value)}
+          name="again"
+          autoComplete="new-password"
+          error={say(!faults.short && faults.different, t('password.different'))}
+        />
+      </div>
+      <p className={css.hint}>{t('setup.secondPassword')}</p>
+      <Autocomplete
+        label={t('setup.backups')}
+        description={t(places?.length === 0 ? 'setup.backupsNoDrive' : 'setup.backupsHint')}
+        name="backups"
+        data={places ?? []}
+        filter={({ options }) => options}
+        value={backups}
+        onChange={setBackups}
+      />
+    </Form>
+  )
+}
+
+function CommuneField({ api, secret, error }: { api: Api; secret: string; error: string | undefined }) {
+  const { t } = useWords(setupTexts)
+  const [, setCode] = useDraft('commune')
+  const [text, setText] = useDraft('communeName')
+  return (
+    <Finder
+      label={t('setup.commune')}
+      name="commune"
+      placeholder={t('setup.communeHint')}
+      text={text}
+      onText={(typed) => {
+        setText(typed)
+        setCode('')
+      }}
+      find={(typed, signal) => api.with(setupCalls).communes(secret, typed, signal)}
+      scope="communes"
+      keyOf={({ code }) => code}
+      show={({ name, province }) => (
+        <>
+          {name} <small>{province}</small>
+        </>
+      )}
+      onPick={({ code, name, province }) => {
+        setCode(code)
+        setText(`${name}, ${province}`)
+      }}
+      nothing={t('setup.noCommune')}
+      error={error}
+    />
+  )
+}

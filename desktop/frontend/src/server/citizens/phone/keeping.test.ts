@@ -1,0 +1,139 @@
+import { screen, waitFor } from '@testing-library/dom'
+import userEvent from '@testing-library/user-event'
+import { IDBObjectStore } from 'fake-indexeddb'
+import { afterEach, expect, it, vi } from 'vitest'
+import { editor, readValue } from '../../../../../../node/server/citizens/phone/page/editor.js'
+import type { Draft } from '../../../../../../node/server/citizens/phone/page/store.js'
+import { openPhone, photo } from './fixture'
+
+afterEach(() => document.body.replaceChildren())
+
+function showEditor(draft: Draft) {
+  const saved = vi.fn()
+  document.body.append(...editor(draft, { kept: () => undefined, saved }, () => 0))
+  return saved
+}
+
+it('keeps a draft with its photos, and never sends it', async () => {
+  const { begin, reopen, send, province } = await openPhone()
+  const draft = begin({ ChuHo: 'An' }, [photo(100)])
+  await draft.write()
+  await send()
+  const again = await reopen(draft.id)
+  expect([again.content.typed, again.pictures[0]?.bytes.byteLength, province.forms.size]).toEqual([
+    { ChuHo: 'An' },
+    100,
+    0,
+  ])
+})
+
+it('makes one form of a draft that two tabs save', async () => {
+  const { begin, reopen, finish, states } = await openPhone()
+  const draft = begin({ ChuHo: 'An' })
+  await draft.write()
+  await Promise.all([await reopen(draft.id), draft].map(finish))
+  expect(await states()).toEqual(['An: phone'])
+})
+
+it('keeps both versions of a draft that two tabs change', async () => {
+  const { begin, reopen, finish, states, store } = await openPhone()
+  const first = begin({ ChuHo: 'An' }, [photo(100)])
+  await first.write()
+  const second = await reopen(first.id)
+  await finish(first)
+  second.content.typed.ChuHo = 'Bình'
+  await second.write()
+  expect(await states()).toEqual(['An: phone', 'Bình: draft'])
+  for (const { id } of [first, second]) expect(await store.run((t) => t.pictures(id))).toHaveLength(1)
+})
+
+it('corrects and deletes a form while there is no signal', async () => {
+  const { save, send, reopen, finish, states, province, store } = await openPhone()
+  const [wrong, needless] = [await save({ ChuHo: 'An' }, [photo(100)]), await save({ ChuHo: 'Bình' }, [photo(100)])]
+  province.link = () => 'request lost'
+  await send()
+  const begun = await reopen(wrong)
+  begun.content.typed.ChuHo = 'Ân'
+  await begun.write()
+  expect(await finish(await reopen(wrong))).toEqual({ late: false })
+  expect(await (await reopen(needless)).discard()).toBe(true)
+  expect(await states()).toEqual(['Ân: phone'])
+  const photosOf = async (id: string) => (await store.run((t) => t.pictures(id))).length
+  expect(await Promise.all([wrong, needless, begun.id].map(photosOf))).toEqual([0, 0, 1])
+})
+
+it('neither changes nor deletes a form whose answer was lost', async () => {
+  const { save, send, reopen, finish, states, province } = await openPhone()
+  const id = await save({ ChuHo: 'An' })
+  const [correction, deletion] = [await reopen(id), await reopen(id)]
+  province.link = (path) => (path === 'status' ? undefined : 'answer lost')
+  await send()
+  correction.content.typed.ChuHo = 'Ân'
+  expect([await deletion.discard(), await finish(correction)]).toEqual([false, { late: true }])
+  expect(await states()).toEqual(['An: phone', 'Ân: phone'])
+})
+
+it('saves one form on a double tap, and shows markup as text', async () => {
+  const { begin, forms } = await openPhone()
+  const draft = begin({})
+  draft.content.definition = { ...draft.content.definition, title: '<img src=x>' }
+  const saved = showEditor(draft)
+  expect(screen.getByRole('heading').textContent).toBe('<img src=x>')
+  await userEvent.type(screen.getByLabelText('Chủ hộ'), 'An')
+  await userEvent.click(screen.getByRole('button', { name: 'Thêm: Người mất tích' }))
+  const button = screen.getByRole('button', { name: 'Lưu phiếu' })
+  button.click()
+  button.click()
+  await waitFor(() => expect(saved).toHaveBeenCalled())
+  await userEvent.click(button)
+  await draft.writing
+  expect(saved.mock.calls).toEqual([['1 người mất tích']])
+  expect(await forms()).toMatchObject([{ name: 'An', state: 'phone' }])
+})
+
+it('says that the disk is full, stores nothing by halves, and saves once there is room', async () => {
+  const { begin, states, store } = await openPhone()
+  const draft = begin({ ChuHo: 'An' })
+  const saved = showEditor(draft)
+  draft.pictures = [photo(100)]
+  const put = Reflect.get(IDBObjectStore.prototype, 'put')
+  const full = vi.spyOn(IDBObjectStore.prototype, 'put').mockImplementation(function (this: IDBObjectStore, ...given) {
+    if (this.name === 'forms') throw new DOMException('full', 'QuotaExceededError')
+    return put.apply(this, given)
+  })
+  await userEvent.click(screen.getByRole('button', { name: 'Lưu phiếu' }))
+  expect((await screen.findByRole('alert')).textContent).toContain('máy hết chỗ')
+  expect([saved.mock.calls, await states(), await store.run((t) => t.pictures(draft.id))]).toEqual([[], [], []])
+  full.mockRestore()
+  await userEvent.click(screen.getByRole('button', { name: 'Lưu phiếu' }))
+  await waitFor(() => expect(saved).toHaveBeenCalled())
+  expect([await states(), screen.queryByRole('alert')]).toEqual([['An: phone'], null])
+})
+
+it('opens the folded group of a wrong number, and saves nothing', async () => {
+  const { begin, states } = await openPhone()
+  showEditor(begin({ ChuHo: 'An', Lua: 'ba sào' }))
+  document.querySelector('details')?.removeAttribute('open')
+  await userEvent.click(screen.getByRole('button', { name: 'Lưu phiếu' }))
+  await screen.findByText('Hãy chỉ ghi số, ví dụ 0,5.')
+  expect([document.querySelector('details')?.open, await states()]).toEqual([true, []])
+})
+
+it.each([
+  ['number', ' 0,3 ', { value: '0.3' }],
+  ['number', '0.125', { value: '0.125' }],
+  ['number', '1.200,5', { value: '1200.5' }],
+  ['number', '30.000.000', { value: '30000000' }],
+  ['number', '1.200', { problem: 'Hãy viết 1200 hoặc 1,200.' }],
+  ['number', '-1', { problem: 'Hãy chỉ ghi số, ví dụ 0,5.' }],
+  ['count', '1.200', { value: '1200' }],
+  ['count', '007', { value: '7' }],
+  ['count', '1,5', { problem: 'Hãy ghi một số nguyên, ví dụ 2.' }],
+])('reads the %s "%s"', (type, typed, read) => {
+  expect(readValue({ name: 'So', label: 'Số', type }, typed)).toEqual(read)
+})
+
+it('notices square metres that were typed as hectares', () => {
+  const paddy = { name: 'Lua', label: 'Lúa', type: 'number', unit: 'ha', max: 99 }
+  expect(readValue(paddy, '3600')).toEqual({ problem: 'Hãy ghi theo ha: 3.600 m² là 0,36 ha.' })
+})

@@ -1,6 +1,0 @@
-//go:build !linux && !windows
-
-package home
-
-// placeOf returns an empty fingerprint: on this platform a copied store can't be recognized by its location.
-func placeOf(string) place { return place{} }

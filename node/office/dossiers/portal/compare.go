@@ -1,0 +1,100 @@
+package portal
+
+import (
+	"context"
+	"slices"
+
+	"github.com/vungxa/vungxa/crdt"
+	"github.com/vungxa/vungxa/node/office/dossiers/reception"
+	"github.com/vungxa/vungxa/node/office/imports"
+	"github.com/vungxa/vungxa/node/records/engine"
+	"github.com/vungxa/vungxa/node/records/fields"
+	"github.com/vungxa/vungxa/node/records/schema"
+)
+
+// comparing holds the state while the portal's list is matched against the office's dossiers.
+type comparing struct {
+	desk *reception.Desk
+	c    *schema.Collection
+	out  *Comparison
+
+	job    imports.Job
+	all    []imports.Row  // every row of data, as far as it could be read
+	rows   []imports.Row  // those of them that the reader has accepted
+	units  map[int]string // each row's receiving unit, by its number
+	words  map[int]string // each row's status as it is written, likewise
+	shared []match        // the rows and dossiers that have the same code and person
+	stored []storedWord
+	report *imports.Report
+
+	places         map[int]int    // in all, by a row's number
+	holders        map[int]string // each row's officer as she is written, by its number
+	officerColumns []string       // the letters of the columns whose headings may mean that officer
+
+	// These are nil in a mere comparison.
+	followsLists func(*engine.View) bool
+	byHand       map[crdt.RecordID][]string
+	forget       []string        // see Importer.Forget
+	forgotten    []crdt.RecordID // the dossiers whose answers that takes back
+}
+
+// row returns the row with a number, as far as it could be read.
+func (p *comparing) row(number int) imports.Row {
+	if i, ok := p.places[number]; ok {
+		return p.all[i]
+	}
+	return imports.Row{Number: number}
+}
+
+// matchCodes compares each row with the dossiers that have its code, and returns the rows that have none.
+func (p *comparing) matchCodes(ctx context.Context) (open []imports.Row, _ error) {
+	for _, row := range p.rows {
+		if err := ctx.Err(); err != nil {
+			return nil, err
+		}
+		found, err := p.desk.WithCode(ctx, p.c, row.Key)
+		if err != nil {
+			return nil, err
+		}
+		if len(found) == 0 {
+			open = append(open, row)
+		}
+		for _, v := range found {
+			if keptField.Has(v.Values) && slices.Contains(p.forget, row.Key) {
+				p.forgotten = append(p.forgotten, v.ID)
+			}
+			if p.namesAnother(row, v) && !slices.Contains(p.answersOf(row.Key, v), p.personKey(row, v)) {
+				p.add(row, v, ByCode, OtherPerson, nil)
+				continue
+			}
+			p.shared = append(p.shared, match{row: row, v: v})
+			p.add(row, v, ByCode, "", nil)
+		}
+	}
+	return open, nil
+}
+
+func (p *comparing) missing(row imports.Row) Missing {
+	return Missing{row.Number, row.Key, fields.Text(p.c.Person.Name).Get(row.Values), p.asked(row.Values)}
+}
+
+// add adds a matched row and dossier to the result, unless they agree. first is listed before their other differences.
+func (p *comparing) add(row imports.Row, v *engine.View, by By, doubt Doubt, first []Change) {
+	changes := append(first, p.differences(row.Values, v.Values)...)
+	if p.followsLists != nil && row.Values[p.c.KPI.Due] != nil && p.followsLists(v) {
+		changes = append(changes, p.deadlineCorrections(row.Values, v.Values)...)
+	}
+	changes = slices.DeleteFunc(changes, func(c Change) bool { return slices.Contains(v.Erased, c.Field) })
+	if len(changes) == 0 {
+		p.out.Same++
+		return
+	}
+	var safe []string
+	for i := range changes {
+		if changes[i].Take {
+			safe = append(safe, changes[i].Field)
+		}
+		changes[i].Take = changes[i].Take && doubt == ""
+	}
+	p.out.Lines = append(p.out.Lines, Line{row.Number, row.Key, by, doubt, v, changes, safe})
+}

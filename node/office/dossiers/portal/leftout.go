@@ -1,0 +1,122 @@
+package portal
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"reflect"
+	"slices"
+
+	"github.com/vungxa/vungxa/node/office/dossiers/portal/portallists"
+	"github.com/vungxa/vungxa/node/office/imports"
+	"github.com/vungxa/vungxa/node/records/fields"
+)
+
+// unread returns the rows that the reader has rejected or the officer has unticked, unless another has their code.
+func (p *comparing) unread() []imports.Row {
+	accepted := map[string]bool{}
+	for _, row := range p.rows {
+		accepted[row.Key] = true
+	}
+	return slices.DeleteFunc(slices.Clone(p.all), func(row imports.Row) bool { return accepted[row.Key] })
+}
+
+// noteLeftOut records which of the commune's rows the reports lack after this import, and which they no longer do.
+func (p *Plan) noteLeftOut(ctx context.Context, added []imports.Row, changed map[string]int) error {
+	if err := portallists.NoteSkipped(ctx, p.by.Store, p.by.Officer, p.skips); err != nil {
+		return err
+	}
+	list, _ := p.accountFor(p.leftOut(added, changed))
+	return portallists.NoteRows(ctx, p.by.Store, p.by.Officer, list)
+}
+
+// accountFor says what became of the list's rows, given what leftOut returns. keys are their codes, by number.
+func (p *Plan) accountFor(isLeft, here map[int]bool) (list portallists.List, keys map[int]string) {
+	kpi, codeless, keys := p.list.c.KPI, map[string]int{}, map[int]string{}
+	list = portallists.List{IsOlder: p.mayBeOlder, Receipts: map[string]bool{}}
+	list.IsForeign = func(code string) bool { return p.foreignAgencies[agencyOf(code)] }
+	var firstMS, lastMS int64
+	for _, row := range p.list.all {
+		receivedMS := fields.Number(kpi.Received).Get(row.Values)
+		if ms := cmp.Or(p.list.dayInCode(row.Key), receivedMS); ms != 0 && !p.isForeign(row) {
+			firstMS, lastMS = min(cmp.Or(firstMS, ms), ms), max(lastMS, ms, p.list.latestEvent(row))
+			list.Receipts[p.list.receipt(row)] = true
+			list.Receipts[p.list.day(receivedMS)+" 00:00"] = true // An earlier list may have had no times of day.
+		}
+	}
+	list.From, list.Until = p.list.day(firstMS), p.list.day(lastMS)
+	owners := map[string]imports.Row{} // of each code: its accepted row, or else its first
+	for _, row := range slices.Backward(slices.Concat(p.list.rows, p.list.all)) {
+		owners[row.Key] = row
+	}
+	for _, row := range p.list.all {
+		fromMS := cmp.Or(fields.Number(kpi.Received).Get(row.Values), p.list.dayInCode(row.Key), lastMS)
+		untilMS := max(fromMS, cmp.Or(fields.Number(kpi.Resolved).Get(row.Values), lastMS))
+		exists, known := p.held.exists[row.Key]
+		r := portallists.Row{
+			Code: row.Key, From: p.list.day(fromMS), Until: p.list.day(untilMS), HasDossier: exists || here[row.Number],
+			IsSettled: !isLeft[row.Number] || known && !exists || p.isForeign(row),
+		}
+		if s, _ := p.sourceOfNew(row); s.waits {
+			r.IsSettled = false
+		}
+		isUnticked := slices.Contains(p.by.Choices.Sheets.Of(p.Preview.Sheet).LeaveRows, row.Number)
+		isRepeat := row.Key != "" && owners[row.Key].Number != row.Number
+		switch {
+		case isRepeat && (p.isForeign(row) || reflect.DeepEqual(owners[row.Key].Values, row.Values)):
+			continue
+		case isRepeat || p.list.dayInCode(row.Key) == 0:
+			when := cmp.Or(p.list.receipt(row), r.From)
+			codeless[when]++
+			r.Code, r.HasDossier = fmt.Sprintf("%s%s/%d", portallists.NoCode, when, codeless[when]), false
+			r.IsSettled = r.IsSettled && !isRepeat || isUnticked || fromMS == 0
+		case isUnticked && !known && p.mayBeUnavailable(row):
+			r.IsSettled = true
+		}
+		// A hidden dossier isn't compared, so only its ending is known to be missing.
+		isKnown := !p.hidden[row.Key] || p.held.open[row.Key] && p.list.c.Closed(row.Values)
+		if r.IsSettled = r.IsSettled || p.skipped[row.Number]; isKnown {
+			list.Rows, keys[row.Number] = append(list.Rows, r), r.Code
+		}
+	}
+	return list, keys
+}
+
+// receipt returns the minute at which a row was received, or "".
+func (p *comparing) receipt(row imports.Row) string {
+	if ms := p.received(row.Values); ms != nil {
+		return p.at(*ms).Format("2006-01-02 15:04")
+	}
+	return ""
+}
+
+// leftOut returns the numbers of the rows that weren't wholly taken, and of those that have added or changed a dossier.
+func (p *Plan) leftOut(added []imports.Row, changed map[string]int) (isLeft, saved map[int]bool) {
+	isLeft, saved = map[int]bool{}, map[int]bool{}
+	for _, row := range added {
+		saved[row.Number] = true
+	}
+	for _, row := range changed {
+		saved[row] = true
+	}
+	for _, row := range p.Doubtful {
+		isLeft[row.Row] = !saved[row.Row]
+	}
+	person := p.list.c.Person
+	for _, line := range p.Lines {
+		// A row that differs only in its person adds nothing to the reports, and would otherwise never be settled.
+		isOfWork := func(c Change) bool { return c.Field != person.Name && c.Field != person.Number }
+		isLeft[line.Row] = !line.IsCertain() && !saved[line.Row] && !p.confirmed[line.Row] &&
+			slices.ContainsFunc(line.Changes, isOfWork)
+	}
+	for _, m := range p.list.shared { // Another person's dossier may have the code too.
+		isLeft[m.row.Number] = false
+	}
+	for _, row := range p.list.rows {
+		isLeft[row.Number] = isLeft[row.Number] || p.refused[row.Number] || p.list.lacksStatus(row)
+	}
+	for _, row := range p.list.unread() {
+		isLeft[row.Number] = true
+	}
+	return isLeft, saved
+}

@@ -1,0 +1,281 @@
+package portal_test
+
+import (
+	"context"
+	"fmt"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/office/dossiers/portal"
+	"github.com/vungxa/vungxa/node/office/dossiers/portal/portallists"
+	"github.com/vungxa/vungxa/node/office/dossiers/reception"
+	"github.com/vungxa/vungxa/node/records/engine"
+	"github.com/vungxa/vungxa/node/testkit"
+)
+
+// ministry is another system's list, with other columns.
+const ministry = "Số hồ sơ;Người nộp;Tên thủ tục;Ngày nhận;Tình trạng\n" +
+	"H04.1-261124-0900;Vi Thị Lan;Việc lạ;24/11/2026;Đang xử lý\n"
+
+func (m *machine) systems() []portal.System { return testkit.Must(m.Systems(m.t.Context())) }
+
+// reaches returns each system's last day, by its name.
+func (m *machine) reaches() map[string]string {
+	all := map[string]string{}
+	for _, s := range m.systems() {
+		all[s.Name] = s.Until
+	}
+	return all
+}
+
+func (m *machine) portalReach() string { return m.reaches()[portallists.PortalName] }
+
+func TestTheDayOfAnExportIsProposedFromTheFile(t *testing.T) {
+	m, _, _ := newMachines(t)
+	for title, day := range map[string]string{
+		"DANH SÁCH HỒ SƠ":                        "2026-11-24",
+		"Từ ngày 01/11/2026 đến ngày 27/11/2026": "2026-11-27",
+		"Ngày xuất: 28/11/2026":                  "2026-11-28",
+		"Từ ngày 01/11/2026 đến ngày 31/12/2026": "2026-11-24", // That day is still to come.
+	} {
+		want(t, title, m.read(title+",,,,,,,,\n"+columns+finished+"\n").Exported, day)
+	}
+	for _, day := range []string{"2026-12-24", "24/11", "0026-11-24"} {
+		m.Exported = day
+		_, err := m.Plan(t.Context(), []byte(columns+finished), nil)
+		want(t, day, node.CodeOf(err), node.Invalid)
+	}
+}
+
+func TestAWrongClockMovesNoReach(t *testing.T) {
+	for _, years := range []int{-17, 3} {
+		t.Run(fmt.Sprint(years, " years"), func(t *testing.T) {
+			m, _, _ := newMachines(t)
+			m.Desk.Now = func() time.Time { return testkit.Start.AddDate(years, 0, 0) }
+			m.click(m.preview(nil, working, mai))
+			want(t, "the reach", m.portalReach(), "2026-11-26")
+		})
+	}
+}
+
+func TestTheNextListCorrectsAReachInTheFuture(t *testing.T) {
+	m, _, _ := newMachines(t)
+	now := m.Desk.Now
+	m.Desk.Now, m.Exported = func() time.Time { return now().AddDate(1, 0, 0) }, "2027-11-26"
+	m.click(m.preview(nil, working))
+	m.Desk.Now = now
+	m.click(m.preview(nil, working, mai))
+	want(t, "the reach", m.portalReach(), "2026-11-26")
+}
+
+func TestAnIncompleteListTakesBackAReachInTheFuture(t *testing.T) {
+	m, _, _ := newMachines(t)
+	now := m.Desk.Now
+	m.Desk.Now, m.Exported = func() time.Time { return now().AddDate(1, 0, 0) }, "2027-11-26"
+	m.click(m.preview(nil, working))
+	m.Desk.Now = now
+	m.click(m.preview(nil, mai))
+	want(t, "the reach", m.reaches(), map[string]string{portallists.PortalName: ""})
+}
+
+func TestTheDayToExportFromCoversAHiddenDossier(t *testing.T) {
+	m, _, _ := newMachines(t)
+	m.click(m.preview(nil, working, mai))
+	m.Desk.Engine, m.Sees = seeingNothing{m.Desk.Engine}, func(map[string]any) bool { return false }
+	want(t, "the day to export from", m.systems()[0].ExportFrom, "2026-11-23")
+}
+
+func TestAListThatLacksAnOpenDossierAdvancesNoReachUnlessThatIsGone(t *testing.T) {
+	box, laptop, sync := newMachines(t)
+	box.click(box.preview(nil, working))
+	p := box.preview(nil, mai)
+	if box.click(p); len(p.Lacking) != 1 || p.Lacking[0].Code != code {
+		t.Fatalf("the list lacks %+v, want the first dossier", p.Lacking)
+	}
+	want(t, "dossiers", len(box.All("dossiers")), 2)
+	want(t, "the reach", box.portalReach(), "2026-11-23")
+	want(t, "an older list lacks", box.preview(nil, working).Lacking, nil)
+
+	box.Gone, box.NoReceipts = []string{code}, true
+	box.click(box.preview(nil, mai))
+	sync()
+	want(t, "the reach once it is gone", laptop.portalReach(), "2026-11-26")
+	want(t, "the day to export from", laptop.systems()[0].ExportFrom, "2026-11-26")
+	want(t, "it is still gone", laptop.preview(nil, mai).Lacking[0].Gone, true)
+
+	laptop.Forget = []string{code}
+	laptop.click(laptop.preview(nil, mai))
+	want(t, "it is gone after she took that back", laptop.preview(nil, mai).Lacking[0].Gone, false)
+	want(t, "the day to export from then", laptop.systems()[0].ExportFrom, "2026-11-23")
+}
+
+func TestAReceptionWithItsCodeIsLackingButOnlyForWhoeverSeesIt(t *testing.T) {
+	m, _, _ := newMachines(t)
+	m.receive(map[string]any{"MaTrenCong": code})
+	m.Sees, m.Gone = func(values map[string]any) bool { return values["MaTrenCong"] != code }, []string{code}
+	m.click(m.preview(nil, mai))
+	want(t, "the reach", m.reaches(), map[string]string{portallists.PortalName: ""})
+}
+
+func TestMachinesThatAreApartKeepOneReachForEachSystem(t *testing.T) {
+	box, laptop, sync := newMachines(t)
+	box.click(box.preview(nil, working, mai))
+	laptop.click(laptop.preview(nil, working))
+	laptop.System = "Nội vụ"
+	p := laptop.read(ministry)
+	want(t, "the other system's list lacks", p.Lacking, nil)
+	laptop.click(p)
+	sync()
+	want(t, "the reaches", box.reaches(),
+		map[string]string{portallists.PortalName: "2026-11-26", "Nội vụ": "2026-11-24"})
+	want(t, "the next list's system", box.read(ministry).System.Name, "Nội vụ")
+	want(t, "the portal's next list lacks", box.preview(nil, working, mai).Lacking, nil)
+	wider := box.read("Ghi chú," + columns + "," + working + "\n")
+	want(t, "the system of a list with one more column", wider.System.Name, portallists.PortalName)
+
+	other := box.systems()[1]
+	other.Ended, other.Until = true, "2026-11-20"
+	testkit.Check(t, box.ChangeSystem(t.Context(), other))
+	sync()
+	other.ExportFrom = "2026-11-20"
+	want(t, "the corrected and ended system", laptop.systems()[1], other)
+}
+
+func TestAnImportOnAnotherMachineKeepsASystemsNewName(t *testing.T) {
+	box, laptop, sync := newMachines(t)
+	box.click(box.preview(nil, working))
+	sync()
+	renamed := box.systems()[0]
+	renamed.Name = "Một cửa"
+	testkit.Check(t, box.ChangeSystem(t.Context(), renamed))
+	laptop.click(laptop.preview(nil, working, mai))
+	sync()
+	want(t, "the reaches", box.reaches(), map[string]string{"Một cửa": "2026-11-26"})
+}
+
+func TestTwoSystemsMayHaveOneLayout(t *testing.T) {
+	m, _, _ := newMachines(t)
+	m.click(m.preview(nil, working))
+	m.System = "Nội vụ"
+	m.click(m.preview(nil, mai))
+	want(t, "the first one's next list", m.preview(nil, finished).System.Name, portallists.PortalName)
+	want(t, "the second one's", m.preview(nil, mai).System.Name, "Nội vụ")
+}
+
+// importAsRelease120 stores what that release does: a dossier without a system, and the machine's latest event.
+func (m *machine) importAsRelease120(code string, received time.Time) {
+	row := engine.Row{Key: code, Values: map[string]any{"MaHoSo": code}, Defaults: map[string]any{
+		"MaTTHC": "1.001193", "ChuHoSo": "Nông Văn Mẫu", "NgayTiepNhan": received.UnixMilli(), "TrangThaiHoSo": "4",
+	}}
+	testkit.Check(m.t, testkit.Must(m.Upsert(m.t.Context(), "Lan", "dossiers", []engine.Row{row}, false))[0].Err)
+	testkit.Check(m.t, portallists.Note(m.t.Context(), m.Node, "Lan", m.Machine, received.UnixMilli()))
+}
+
+func TestWhatRelease120ImportedBelongsToThePortal(t *testing.T) {
+	box, old, sync := newMachines(t)
+	old.importAsRelease120(code, testkit.Start)
+	sync()
+	want(t, "the reach that it left", box.reaches(), map[string]string{portallists.PortalName: "2026-11-23"})
+
+	box.click(box.read(strings.Replace(ministry, "H04.1", "G09.2", 1)))
+	box.click(testkit.Must(box.Plan(t.Context(), []byte(strings.Replace(ministry, "H04.1", "G09.2", 1)),
+		map[string]bool{"G09.2": true})))
+	want(t, "the portal's reach after another system's list", box.portalReach(), "2026-11-23")
+
+	p := box.preview(map[string]bool{"H04.1": true}, mai)
+	want(t, "a week's receipts lack", len(p.Lacking), 1)
+	box.click(box.preview(map[string]bool{"H04.1": true}, working, mai))
+	want(t, "systems", len(box.systems()), 2)
+	want(t, "the portal's reach after a whole list", box.portalReach(), "2026-11-26")
+
+	old.importAsRelease120("H04.1-261125-0007", testkit.Start.AddDate(0, 0, 2))
+	sync()
+	want(t, "a list without its later dossier lacks", len(box.preview(nil, working, mai).Lacking), 1)
+}
+
+func TestAListThatSkipsDaysAdvancesNoReachUnlessTheyHadNoReceipts(t *testing.T) {
+	const monday = "H04.1-261130-0001,Lò Thị Mai,Đăng ký kết hôn,30/11/2026 00:00,Đã tiếp nhận,03/12/2026"
+	for name, c := range map[string]struct {
+		reached, title, row string
+		noReceipts          bool
+		gapFrom, reach      string
+	}{
+		"a later first row":   {"2026-11-24", "", monday, false, "2026-11-25", "2026-11-24"},
+		"her answer":          {"2026-11-24", "", monday, true, "", "2026-11-30"},
+		"only a weekend":      {"2026-11-27", "", monday, false, "", "2026-11-30"},
+		"the following day":   {"2026-11-25", "", mai, false, "", "2026-11-26"},
+		"an earlier title":    {"2026-11-24", "Từ ngày 24/11/2026", monday, false, "", "2026-11-30"},
+		"a title's later day": {"2026-11-27", "Từ ngày 30/11/2026", monday, false, "2026-11-28", "2026-11-27"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			m, _, _ := newMachines(t)
+			m.Exported = c.reached
+			m.click(m.preview(nil, finished))
+			m.NoReceipts = c.noReceipts
+			p := m.read("DANH SÁCH " + c.title + ",,,,,,,,\n" + columns + c.row + "\n")
+			m.click(p)
+			var gap portal.Days
+			if c.gapFrom != "" {
+				gap = portal.Days{From: c.gapFrom, Until: "2026-11-29"}
+			}
+			want(t, "the skipped days", p.Gap, gap)
+			want(t, "the reach", m.portalReach(), c.reach)
+		})
+	}
+}
+
+func TestRowsOfAnUnansweredAgencyAreLeftOutUntilSheAnswers(t *testing.T) {
+	other := func(row string) string { return strings.Replace(row, "H04.1", "G09.2", 1) }
+	for name, c := range map[string]struct {
+		ours    bool
+		row     string
+		leftOut int
+	}{
+		"it is ours":                        {true, other(mai), 0},
+		"it is ours, and the row is lost":   {true, other(finished), 1},
+		"it isn't ours":                     {false, other(mai), 0},
+		"it isn't, in a list of other rows": {false, other(finished), 0},
+	} {
+		t.Run(name, func(t *testing.T) {
+			box, laptop, sync := newMachines(t)
+			box.click(box.preview(nil, finished))
+			box.click(box.preview(nil, other(mai)))
+			want(t, "left out without an answer", box.leftOut("2026-11"), 1)
+			sync()
+			laptop.click(laptop.preview(map[string]bool{"G09.2": c.ours}, c.row))
+			want(t, "left out after it", laptop.leftOut("2026-11"), c.leftOut)
+		})
+	}
+}
+
+func TestTheEndingOfAHiddenDossierIsLeftOutUntilAColleagueImportsIt(t *testing.T) {
+	m, _, _ := newMachines(t)
+	m.click(m.preview(nil, working))
+	all, sees := m.Desk.Engine, m.Sees
+	m.Desk.Engine, m.Sees = seeingNothing{all}, func(map[string]any) bool { return false }
+	m.click(m.preview(nil, working))
+	want(t, "left out while it is open there too", m.leftOut("2026-11"), 0)
+	m.click(m.preview(nil, finished))
+	want(t, "left out once it has ended there", m.leftOut("2026-11"), 1)
+	m.Desk.Engine, m.Sees = all, sees
+	m.click(m.preview(nil, finished))
+	want(t, "left out after the colleague's import", m.leftOut("2026-11"), 0)
+}
+
+// seeingNothing is the engine of an officer whose searches find no record.
+type seeingNothing struct{ reception.Engine }
+
+func (seeingNothing) Search(context.Context, engine.Query) (engine.Page, error) {
+	return engine.Page{}, nil
+}
+
+func TestTheDayToExportFromReachesBackToARowThatIsLeftOut(t *testing.T) {
+	m, _, _ := newMachines(t)
+	m.click(m.preview(nil, mau+"Đã giải quyết,31/02/2026,24/11/2026 10:00", mai))
+	want(t, "rows left out", m.leftOut("2026-11"), 1)
+	want(t, "the day to export from", m.systems()[0].ExportFrom, "2026-11-23")
+	m.click(m.preview(nil, finished, mai))
+	want(t, "the day once the row is in", m.systems()[0].ExportFrom, "2026-11-26")
+}

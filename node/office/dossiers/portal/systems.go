@@ -1,0 +1,113 @@
+package portal
+
+import (
+	"cmp"
+	"context"
+	"slices"
+	"time"
+
+	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/office/dossiers/portal/portallists"
+	"github.com/vungxa/vungxa/node/office/dossiers/submit"
+	"github.com/vungxa/vungxa/node/records/constraints/naturalkey"
+	"github.com/vungxa/vungxa/node/records/engine"
+	"github.com/vungxa/vungxa/node/records/facts"
+)
+
+// System is an official system from which the office gets lists. Days are written as 2026-12-31.
+type System struct {
+	ID, Name string
+	Until    string // the last day that its lists reach, or "" if none of them was complete
+	Ended    bool   // it is no longer used, so no report waits for it
+	// ExportFrom is the day of receipt from which the next list has to begin. Only [Importer.Systems] sets it.
+	ExportFrom string
+
+	Channel   string // the code of its usual one, or ""
+	NoChannel int    // how many of its dossiers lack one; only [Importer.Systems] sets it
+}
+
+// Systems returns the office's systems.
+func (im Importer) Systems(ctx context.Context) ([]System, error) {
+	stored, err := portallists.Systems(im.Store)
+	c, ok := im.Desk.Pack().Collection(submit.Collection)
+	if err != nil || len(stored) == 0 || !ok || !naturalkey.HasLists(c) {
+		return nil, err
+	}
+	list, oldest := &comparing{desk: im.Desk, c: c}, map[string]int64{}
+	noChannel := map[string]int{}
+	err = im.Store.EachHeld(c, "", func(h engine.Held) { // The list also has to cover those that she may not see.
+		if d := codedOf(c, h.ID, h.Values); d.open && !h.Deleted {
+			oldest[d.system] = earliest(oldest[d.system], list.dayInCode(d.code))
+		}
+		if facts.Lacks(c, h.Values, facts.Channel) {
+			noChannel[followedSystem(c, h, stored)]++
+		}
+	})
+	if err = cmp.Or(err, ctx.Err()); err != nil {
+		return nil, err
+	}
+	leftOutMS, err := im.firstLeftOut(list)
+	if err != nil {
+		return nil, err
+	}
+	oldest[""] = earliest(oldest[""], leftOutMS)
+	var all []System
+	for _, s := range stored {
+		one := System{ID: s.ID, Name: s.Name, Ended: s.Ended, Channel: s.Channel, NoChannel: noChannel[s.ID]}
+		if s.UntilMS > 0 {
+			one.Until = list.day(s.UntilMS)
+		}
+		// A dossier that no list has had yet, or a row that is left out, may be any system's.
+		if ms := earliest(earliest(oldest[s.ID], oldest[""]), s.UntilMS); ms > 0 {
+			one.ExportFrom = list.day(ms)
+		}
+		all = append(all, one)
+	}
+	return all, nil
+}
+
+// firstLeftOut returns the day on which the earliest row that is still left out was received, or 0.
+func (im Importer) firstLeftOut(list *comparing) (firstMS int64, _ error) {
+	rows, err := portallists.LeftOutRows(im.Store, list.c, "", "9999-12-31")
+	for code, row := range rows {
+		ms := list.dayInCode(code) // The row's own day may be what is wrong with it.
+		if day, err := time.ParseInLocation(time.DateOnly, row.From, im.Desk.Pack().Zone()); ms == 0 && err == nil {
+			ms = day.UnixMilli()
+		}
+		firstMS = earliest(firstMS, ms)
+	}
+	return firstMS, err
+}
+
+// earliest returns the earlier of two moments, of which 0 is none.
+func earliest(a, b int64) int64 { return min(cmp.Or(a, b), cmp.Or(b, a)) }
+
+// ChangeSystem renames a system, ends or resumes it, or corrects its reach. An empty Until leaves that as it is.
+func (im Importer) ChangeSystem(ctx context.Context, to System) error {
+	stored, err := portallists.Systems(im.Store)
+	if err != nil {
+		return err
+	}
+	i := slices.IndexFunc(stored, func(s portallists.System) bool { return s.ID == to.ID })
+	if i < 0 {
+		return portallists.ErrNoSystem
+	}
+	s := stored[i]
+	if s.Name, err = portallists.ParseName(im.Desk.Pack(), to.Name); err != nil {
+		return err
+	}
+	isNamesake := func(other portallists.System) bool { return other.ID != s.ID && plain(other.Name) == plain(s.Name) }
+	if s.Name == "" || s.Name != stored[i].Name && slices.ContainsFunc(stored, isNamesake) {
+		return node.Errorf(node.Invalid, "Hãy đặt cho nguồn này một tên riêng.", "give this source a name of its own")
+	}
+	zone := im.Desk.Pack().Zone()
+	if to.Until != "" && to.Until != time.UnixMilli(s.UntilMS).In(zone).Format(time.DateOnly) {
+		day, err := pastDay(to.Until, im.Desk.Now().In(zone))
+		if err != nil {
+			return err
+		}
+		s.UntilMS = day.UnixMilli()
+	}
+	s.Ended = to.Ended
+	return portallists.SaveSystem(ctx, im.Store, im.Officer, s)
+}

@@ -1,0 +1,184 @@
+package damages
+
+import (
+	"bytes"
+	"cmp"
+	"context"
+	"maps"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/vungxa/vungxa/crdt"
+	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/base/text/collation"
+	"github.com/vungxa/vungxa/node/base/text/names"
+	"github.com/vungxa/vungxa/node/office/people/households"
+	"github.com/vungxa/vungxa/node/records/engine"
+	"github.com/vungxa/vungxa/node/records/schema"
+)
+
+// Records is the part of the engine that the list is read from. It must hide no record.
+type Records interface {
+	EachHeld(*schema.Collection, crdt.Scope, func(engine.Held)) error
+	Get(ctx context.Context, collection string, id crdt.RecordID) (*engine.View, error)
+	HeldHeads(crdt.Scope) (map[crdt.LogID]crdt.Head, error)
+	Revision(collection string) uint64
+}
+
+// Disaster is one of an office's disasters.
+type Disaster struct {
+	ID, FirstDay string
+	// Wanted is set for those whose list is read. They are several after a merge.
+	Wanted bool
+	// Unused is set if the office was asked about it, but has neither begun nor answered it.
+	Unused bool
+}
+
+// List has the households of one disaster, by hamlet and given name.
+type List struct {
+	Households []*Household
+	// Strays counts the entries whose day belongs to no disaster at all.
+	Strays int
+	// Version names the saves that the register was read from, and Held all that the machine has.
+	Version, Held Version
+}
+
+// DayOf returns the day of the disaster as an entry gives it, and whether the list has that entry.
+func (l List) DayOf(entry crdt.RecordID) (date string, listed bool) {
+	for _, h := range l.Households {
+		for _, e := range h.Entries {
+			if e.ID == entry {
+				return day.Get(e.Values), true
+			}
+		}
+	}
+	return "", false
+}
+
+// Read returns the list of the wanted disasters. It checks nobody's rights.
+func Read(ctx context.Context, from Records, pack *schema.Pack, scope crdt.Scope, all []Disaster) (List, error) {
+	c, kept := pack.Collection(Collection)
+	if !kept {
+		return List{}, nil
+	}
+	heads, err := from.HeldHeads(scope) // This comes first, so that the version claims no save that wasn't read.
+	if err != nil {
+		return List{}, err
+	}
+	var records []engine.Held
+	if err := from.EachHeld(c, scope, func(h engine.Held) { records = append(records, h) }); err != nil {
+		return List{}, err
+	}
+	var list List
+	if list.Version, list.Held, err = versions(records, heads); err != nil {
+		return List{}, err
+	}
+	var entries []Entry
+	for _, record := range records {
+		possible := disastersOf(record.Values, all)
+		if len(possible) == 0 && !record.Deleted {
+			list.Strays++
+		}
+		wanted := slices.IndexFunc(possible, func(d Disaster) bool { return d.Wanted })
+		if wanted < 0 {
+			continue
+		}
+		view, err := from.Get(ctx, Collection, record.ID)
+		if node.CodeOf(err) == node.NotFound { // It is deleted, and nobody has edited it meanwhile.
+			continue
+		}
+		if err != nil {
+			return List{}, err
+		}
+		e := entryOf(view)
+		if e.unassigned = slices.ContainsFunc(possible, func(d Disaster) bool { return !d.Wanted }); e.unassigned {
+			// Settling the household saves these.
+			e.Values[disaster.Name()], e.Values[day.Name()] = possible[wanted].ID, possible[wanted].FirstDay
+		}
+		entries = append(entries, e)
+	}
+	list.Households = combine(pack, entries)
+	slices.SortStableFunc(list.Households, compareHouseholds)
+	return list, nil
+}
+
+// Find returns the first household that a new entry may be about, or nil.
+func (l List) Find(pack *schema.Pack, values map[string]any) *Household {
+	name := names.Key(head.Get(values))
+	place := households.HamletName(pack, pack.Successors.Hamlets.Successor(hamlet.Get(values)))
+	for _, h := range l.Households {
+		isNear := place == "" || h.Hamlet == "" || names.Same(place, h.Hamlet)
+		if name != "" && name == names.Key(head.Get(h.Values)) && isNear && !(Entry{Values: values}).hasOtherHead(h) {
+			return h
+		}
+	}
+	return nil
+}
+
+func entryOf(view *engine.View) Entry {
+	e := Entry{ID: view.ID, Values: maps.Clone(view.Values), Deleted: view.Edited, rivals: map[string][]any{}}
+	for _, field := range view.Conflicts {
+		for _, sibling := range view.Cells[field].Siblings {
+			e.rivals[field] = append(e.rivals[field], sibling.Value)
+		}
+	}
+	return e
+}
+
+func compareHouseholds(a, b *Household) int {
+	if a.Hamlet != b.Hamlet {
+		order := bytes.Compare(collation.NumericKey(a.Hamlet), collation.NumericKey(b.Hamlet))
+		return cmp.Or(order, cmp.Compare(a.Hamlet, b.Hamlet))
+	}
+	return bytes.Compare(a.sortKey(), b.sortKey())
+}
+
+func (h *Household) sortKey() []byte {
+	name := head.Get(h.Values)
+	return collation.Key(name[strings.LastIndex(name, " ")+1:] + " " + name)
+}
+
+// An entry that names no disaster can belong to one from earlyDays before its first day until longestDays after it.
+const earlyDays, longestDays = 3, 30
+
+// disastersOf returns the disasters that an entry may belong to. That is the one that it names, unless an officer has
+// changed its day since. An entry from an import or an earlier release has only a day.
+func disastersOf(values map[string]any, all []Disaster) []Disaster {
+	ids := strings.Fields(disaster.Get(values)) // They are several if it was entered while they were merged.
+	named := slices.DeleteFunc(slices.Clone(all), func(d Disaster) bool { return !slices.Contains(ids, d.ID) })
+	if slices.ContainsFunc(named, func(d Disaster) bool { return d.ID == ids[0] && d.FirstDay == day.Get(values) }) {
+		return named
+	}
+	var firstDays []string
+	for _, d := range all {
+		if !d.Unused || d.FirstDay == day.Get(values) {
+			firstDays = append(firstDays, d.FirstDay)
+		}
+	}
+	nearest := nearestDay(day.Get(values), firstDays)
+	possible := slices.DeleteFunc(slices.Clone(all), func(d Disaster) bool { return d.FirstDay != nearest })
+	if used := slices.DeleteFunc(slices.Clone(possible), func(d Disaster) bool { return d.Unused }); len(used) > 0 {
+		return used
+	}
+	return possible
+}
+
+// nearestDay returns the first day of the last disaster that had begun by a day, or "" if there is no recent one.
+// A disaster that is about to begin is preferred if it is nearer, since officers differ on which night it began.
+func nearestDay(day string, firstDays []string) string {
+	date, err := time.Parse(time.DateOnly, day)
+	if err != nil {
+		return ""
+	}
+	for distance := range longestDays + 1 {
+		if before := date.AddDate(0, 0, -distance).Format(time.DateOnly); slices.Contains(firstDays, before) {
+			return before
+		}
+		after := date.AddDate(0, 0, distance).Format(time.DateOnly)
+		if distance <= earlyDays && slices.Contains(firstDays, after) {
+			return after
+		}
+	}
+	return ""
+}

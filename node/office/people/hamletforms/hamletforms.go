@@ -1,0 +1,58 @@
+// Package hamletforms takes the forms that the heads of hamlets fill in on their phones into an office's registers.
+//
+// # The way of a form
+//
+// The office prints a slip for a hamlet. A phone that has scanned it sends forms to the province, which saves each as a
+// record in the commune's scope, with its photos as ordinary attachments. They reach the office by any carrier. There
+// an officer enters a form in its register, or returns it with a reason. Nothing counts before that.
+//
+// # Exactly once
+//
+// Only the province creates a form's record, under the ID that the phone has given it. The key of the record that it is
+// entered as follows from that, so two machines that enter one form make one record.
+//
+// # Mistakes and erasures
+//
+// A return can be taken back. Deleting a record leaves its form entered, and an officer can then make the form wait
+// again. Erasing or restricting a record erases its form, which keeps its state and can never be filled again.
+//
+// # Older programs
+//
+// A machine of 1.2.0 stores and passes on slips and forms without reading them.
+package hamletforms
+
+import (
+	"context"
+	"sync"
+
+	"github.com/vungxa/vungxa/crdt"
+	"github.com/vungxa/vungxa/node/base/loop"
+	"github.com/vungxa/vungxa/node/feature/auth"
+	"github.com/vungxa/vungxa/node/feature/part"
+	"github.com/vungxa/vungxa/node/records/fields"
+	"github.com/vungxa/vungxa/node/storage/attach"
+)
+
+// Service has the slips and forms of one office.
+type Service struct {
+	part.Env
+	Erasures Erasures
+	Photos   *attach.Store
+	// PhoneAddress returns where the province serves phones, or "" while it doesn't.
+	PhoneAddress func(fields.Records) (string, error)
+	// Officers returns those who can have drafts on this machine.
+	Officers func() []auth.Officer
+
+	deciding sync.Mutex // held from reading a form's state until the officer's decision is saved
+}
+
+// Erasures is the part of package erasures that forms need.
+type Erasures interface {
+	OrderAll(ctx context.Context, by auth.Officer, reason, collection string, ids []crdt.RecordID, fields []string) error
+	Ordered() (map[crdt.RecordID]bool, error)
+}
+
+// Part returns what the feature adds to a node.
+func (s *Service) Part() part.Part {
+	return part.Part{Name: "hamletforms", Loops: []loop.Loop{s.followLoop()}}
+}

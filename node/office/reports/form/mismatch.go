@@ -1,0 +1,70 @@
+package form
+
+import (
+	"cmp"
+	"strings"
+	"time"
+
+	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/base/text/units"
+)
+
+// Mismatch returns a conflict if a filled-in copy of the template seems to be for another period than the days from and
+// to, or in another unit. Its numbers fit the cells, so a person may still take them.
+func (f *Form) Mismatch(content []byte, from, to string) error {
+	sheets, b, err := f.readCopy(content)
+	if err != nil || len(f.Tables) == 0 {
+		return err
+	}
+	copied := &Form{}
+	copied.readTitle(sheets[f.Tables[0].Sheet], f.Tables[0].top)
+	switch {
+	case copied.From == from && copied.To == to:
+	case copied.From != "" && (copied.From != f.From || copied.To != f.To):
+		return differs(showPeriod(copied.From, copied.To), showPeriod(from, to))
+	case Plain(copied.Title) != Plain(f.Title) && !strings.Contains(f.Title, "…") && !strings.Contains(f.Title, ".."):
+		return differs(copied.Title, f.Title)
+	}
+	for _, t := range f.Tables {
+		own, ownText := f.sheets[t.Sheet].unitAbove(t.top, t.left)
+		if other, text := sheets[t.Sheet].unitAbove(b.rowOf(t.Sheet, t.top), t.left); other != own {
+			return differs(text, ownText)
+		}
+	}
+	for _, in := range f.idle { // These include the column of units.
+		c, other := f.cell(in.Ref), sheets[in.Sheet].at(b.rowOf(in.Sheet, in.Row), in.Col)
+		if in.Unit != "" && oneLine(c.text) == oneLine(in.Unit) && Plain(other.text) != Plain(c.text) {
+			return differs(other.text, c.text)
+		}
+	}
+	return nil
+}
+
+// unitAbove returns the nearest unit that is stated above the table with a corner, and the text that states it.
+func (s *sheet) unitAbove(top, left int) (units.Unit, string) {
+	for row := top - 1; row > 0 && !s.at(row, left).boxed; row-- {
+		for _, c := range s.row(row) {
+			if unit := units.In(oneLine(c.text)); unit.Base != "" {
+				return unit, c.text
+			}
+		}
+	}
+	return units.Unit{}, ""
+}
+
+func showPeriod(from, to string) string {
+	days := []string{from, to}
+	for i, day := range days {
+		if t, err := time.Parse(time.DateOnly, day); err == nil {
+			days[i] = t.Format(DayLayout)
+		}
+	}
+	return strings.Join(days, " – ")
+}
+
+func differs(inFile, inReport string) error {
+	return node.Errorf(node.Conflict,
+		"Tệp này ghi “%.150s”, còn báo cáo ghi “%.150s”. Hãy xem lại kỳ báo cáo và đơn vị tính của tệp.",
+		"this file says “%.150s” where the report says “%.150s”; check the file's period and unit",
+		cmp.Or(oneLine(inFile), "…"), cmp.Or(oneLine(inReport), "…"))
+}

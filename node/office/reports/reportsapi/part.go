@@ -1,0 +1,31 @@
+package reportsapi
+
+import (
+	"context"
+	"time"
+
+	"github.com/vungxa/vungxa/node/base/loop"
+	"github.com/vungxa/vungxa/node/feature/findings"
+	"github.com/vungxa/vungxa/node/feature/part"
+	"github.com/vungxa/vungxa/node/office/people/damages"
+	"github.com/vungxa/vungxa/node/office/reports"
+)
+
+// OfficePart recounts an office's reports when their records change, and asks about those that were made apart.
+func OfficePart(env part.Env) part.Part {
+	desk := &reports.Desk{Engine: env.Unfiltered, Pack: env.Pack, Now: env.Now}
+	var again time.Duration
+	recount := loop.Loop{
+		Name: "reports.recount", Watch: append(reports.Collections(), damages.Collection),
+		Next: func() time.Duration { return again }, Backoff: loop.Backoff{Max: time.Minute},
+		Run: func(ctx context.Context) (err error) {
+			// The saves of one dialog or one sync arrive one by one, and make one recount.
+			if loop.Sleep(ctx, 2*time.Second); ctx.Err() == nil {
+				again, err = desk.Recount(ctx)
+			}
+			return err
+		},
+	}
+	rules := []findings.Rule{desk.Findings(env.Unfiltered)}
+	return part.Part{Name: "reports", Findings: rules, Loops: []loop.Loop{recount}}
+}

@@ -1,0 +1,152 @@
+package scores
+
+import (
+	"slices"
+	"testing"
+
+	counter "github.com/vungxa/vungxa/node/office/dossiers/reception"
+	"github.com/vungxa/vungxa/node/office/registers/workflow"
+	"github.com/vungxa/vungxa/node/records/engine"
+	"github.com/vungxa/vungxa/node/records/facts"
+	"github.com/vungxa/vungxa/node/records/facts/steps"
+	"github.com/vungxa/vungxa/node/testkit"
+)
+
+func TestAHolderInTheFormScoresAlikeWithItsStepAndWithout(t *testing.T) {
+	for name, c := range map[string]struct {
+		by       string
+		finished bool
+		lan, son string
+	}{
+		"overdue work":           {"head", false, "47.5", "-"},
+		"finished work":          {"head", true, "100", "94.17"},
+		"her own, finished late": {"lan", true, "95.63", "-"},
+	} {
+		for _, release := range []string{"1.2.0", "this release"} {
+			m, id := withOpenTask(t, 8)
+			if c.finished {
+				m.finish(id)
+			}
+			m.goTo(10)
+			change := engine.Change{Collection: "tasks", Record: &id, Values: values{"NguoiLam": "son"}}
+			if release != "1.2.0" {
+				desk := &counter.Desk{Engine: m.node, Pack: m.Pack, Now: m.Now}
+				office := workflow.Office{Desk: desk, Me: m.as(c.by).Officer}
+				v := testkit.Must(m.node.Get(t.Context(), "tasks", id))
+				testkit.Check(t, office.LogEdit(t.Context(), v, change.Values))
+			}
+			m.save(c.by, change)
+			lan, son := show(m.sheet("lan").Score.Total), show(m.sheet("son").Score.Total)
+			if lan != c.lan || son != c.son {
+				t.Errorf("%s with %s: the scores are %s and %s, want %s and %s", name, release, lan, son, c.lan, c.son)
+			}
+		}
+	}
+}
+
+func TestAConfirmedSheetKeepsItsScoreAfterACorrectingStep(t *testing.T) {
+	m, id := withOpenTask(t, 8)
+	m.finish(id)
+	m.goTo(33)
+	m.settle(december, "lan")
+	change := values{"NguoiLam": "son"}
+	office := workflow.Office{Desk: &counter.Desk{Engine: m.node, Pack: m.Pack, Now: m.Now}, Me: m.as("head").Officer}
+	testkit.Check(t, office.LogEdit(t.Context(), testkit.Must(m.node.Get(t.Context(), "tasks", id)), change))
+	m.save("head", engine.Change{Collection: "tasks", Record: &id, Values: change})
+	m.wantTotal("her month", "lan", 95.63)
+	if len(m.sheet("lan").Later) == 0 {
+		t.Error("the sheet doesn't say what has changed since")
+	}
+}
+
+func TestAnOfficerCannotMoveUnassignedWorkThatSheFinishedLate(t *testing.T) {
+	for by, want := range map[string]string{"hoa": "hoa", "head": "son"} {
+		m := newScoringOffice(t)
+		m.goTo(2)
+		id := m.node.Create("dossiers", values{
+			"MaTTHC": "1.001193", "ChuHoSo": "Thử", "NgayTiepNhan": day(2), "NgayHenTra": day(4), "TrangThaiHoSo": "2",
+		})
+		m.goTo(7)
+		m.step("hoa", "dossiers", id, values{"TrangThaiHoSo": "9", "NgayKetThucXuLy": day(7)}, steps.Step{Move: "finish"})
+		m.goTo(9)
+		m.save(by, engine.Change{Collection: "dossiers", Record: &id, Values: values{"GiaoCho": "son"}})
+		for _, officer := range []string{"hoa", "son"} {
+			if lines := m.sheet(officer).Lines; (len(lines) == 1) != (officer == want) {
+				t.Errorf("after %s has named son, %s has the lines %s", by, officer, describe(lines))
+			}
+		}
+	}
+}
+
+func TestUnassignedLateWorkStaysWithItsFinisherWhenHerColleaguePassesItOn(t *testing.T) {
+	m := newScoringOffice(t)
+	m.goTo(2)
+	id := m.node.Create("dossiers", values{
+		"MaTTHC": "1.001193", "ChuHoSo": "Thử", "NgayTiepNhan": day(2), "NgayHenTra": day(4), "TrangThaiHoSo": "2",
+	})
+	m.goTo(7)
+	m.step("hoa", "dossiers", id, values{"TrangThaiHoSo": "9", "NgayKetThucXuLy": day(7)}, steps.Step{Move: "finish"})
+	for i, edit := range []struct{ by, to string }{{"hoa", "son"}, {"son", "head"}} {
+		m.goTo(9 + i)
+		m.save(edit.by, engine.Change{Collection: "dossiers", Record: &id, Values: values{"GiaoCho": edit.to}})
+	}
+	for _, officer := range []string{"hoa", "son", "head"} {
+		if lines := m.sheet(officer).Lines; (len(lines) == 1) != (officer == "hoa") {
+			t.Errorf("%s has the lines %q", officer, describe(lines))
+		}
+	}
+}
+
+func TestAListsOfficerKeepsAnOverdueMonthWhenSheNamesAColleagueAfterFinishing(t *testing.T) {
+	m := newScoringOffice(t)
+	m.goTo(2)
+	rows := []engine.Row{{Key: "1", Values: values{
+		"MaTTHC": "1.001193", "ChuHoSo": "Thử", "NgayTiepNhan": day(2), "NgayHenTra": day(4), "TrangThaiHoSo": "4",
+		"CanBoTheoDanhSach": []string{facts.Listing{SinceMS: day(2), Officer: "hoa"}.String()},
+	}}}
+	added := testkit.Must(m.node.Upsert(t.Context(), "Lan", "dossiers", rows, false))[0]
+	testkit.Check(t, added.Err)
+	m.goTo(36)
+	finished := values{"TrangThaiHoSo": "9", "NgayKetThucXuLy": day(36)}
+	m.step("hoa", "dossiers", added.Record, finished, steps.Step{Move: "finish"})
+	before := m.sheet("hoa").Lines
+	m.goTo(38)
+	m.save("hoa", engine.Change{Collection: "dossiers", Record: &added.Record, Values: values{"GiaoCho": "son"}})
+	if after := m.sheet("hoa").Lines; len(before) != 1 || describe(after) != describe(before) {
+		t.Errorf("her sheet for December had %s, and now has %s", describe(before), describe(after))
+	}
+}
+
+func TestLateWorkStaysWithTheFiguresOfficerWhenItsSecondHolderPassesItOn(t *testing.T) {
+	for first, want := range map[string]string{"lan": "lan", "head": "son"} {
+		m := newScoringOffice(t)
+		m.goTo(1)
+		id := m.task("lan", "DC.05", 1, 5, 0)
+		m.goTo(7)
+		m.finish(id)
+		ended := m.nowMS()
+		get := func() *engine.View { return testkit.Must(m.node.Get(t.Context(), "tasks", id)) }
+		for i, edit := range []struct{ by, to string }{{first, "son"}, {"son", "hoa"}} {
+			m.goTo(9 + i)
+			change, desk := values{"NguoiLam": edit.to}, &counter.Desk{Engine: m.node, Pack: m.Pack, Now: m.Now}
+			office := workflow.Office{Desk: desk, Me: m.as(edit.by).Officer}
+			testkit.Check(t, office.LogEdit(t.Context(), get(), change))
+			m.save(edit.by, engine.Change{Collection: "tasks", Record: &id, Values: change})
+		}
+		c, _ := m.Pack().Collection("tasks")
+		earlier, inFigures := facts.Holders(c, get().Values)
+		for _, holding := range slices.Backward(earlier) {
+			if holding.UntilMS > ended {
+				inFigures = holding.Officer
+			}
+		}
+		if inFigures != want {
+			t.Errorf("after %s has named son, the figures count it for %s, want %s", first, inFigures, want)
+		}
+		for _, officer := range []string{"lan", "son", "hoa"} {
+			if lines := m.sheet(officer).Lines; (len(lines) == 1) != (officer == want) {
+				t.Errorf("after %s has named son, %s has the lines %q", first, officer, describe(lines))
+			}
+		}
+	}
+}

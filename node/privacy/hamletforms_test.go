@@ -1,0 +1,100 @@
+package privacy
+
+import (
+	"slices"
+	"testing"
+
+	"github.com/vungxa/vungxa/crdt"
+	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/office/people/hamletforms"
+	"github.com/vungxa/vungxa/node/records/engine"
+	"github.com/vungxa/vungxa/node/testkit"
+)
+
+// hamletForm delivers a form about a household's damage, and returns its reference.
+func (o *office) hamletForm(province *testkit.Node, head string) string {
+	values := map[string]any{
+		"Mau": hamletforms.DamageForm, "VeAi": head, "TraLoi": []string{`{"name":"ChuHo","value":"` + head + `"}`},
+	}
+	ids := testkit.Must(province.SaveIn(o.t.Context(), []engine.Save{{
+		Keeper: "hamletforms", Class: crdt.ClassRecords, Scope: o.cfg.OfficeScope,
+		Changes: []engine.Change{{Collection: hamletforms.Collection, Key: compact(head), Values: values}},
+	}}))
+	o.Sync(o.box, province)
+	return hamletforms.Collection + "/" + ids[0][0].String()
+}
+
+func TestACitizensRequestFindsAndErasesAFormThatWaits(t *testing.T) {
+	o := newOffice(t)
+	province := o.Province("00001")
+	dossier, form, other := o.dossier(name), o.hamletForm(province, name), o.hamletForm(province, "Hờ A Dơ")
+	found := testkit.Must(o.Holdings(t.Context(), dossier, seesAll))
+	if len(found) != 2 || found[1].Ref != form || found[1].Sure || found[1].Details != "Chủ hộ: "+name {
+		t.Fatalf("her request finds %+v", found)
+	}
+	if _, err := o.Holdings(t.Context(), dossier, func(r record) bool { return !r.isHamletForm() }); node.CodeOf(err) !=
+		node.Forbidden {
+		t.Errorf("an officer who may not see the form gets %v", err)
+	}
+	check(t, o.PassOn(t.Context(), admin, dossier, []string{form}, seesAll))
+	check(t, o.erase("Theo đơn đề nghị", form))
+	if got := o.record(form).Values; got["VeAi"] != nil || got["TraLoi"] != nil || got["Mau"] == nil {
+		t.Errorf("her form has %v", got)
+	}
+	if left := testkit.Must(o.Requests()); len(left) > 0 || o.record(other).erased() {
+		t.Errorf("%+v is left, or the other form was erased", left)
+	}
+}
+
+func TestErasingAWaitingFormReachesTheRecordThatAnotherMachineMakesOfIt(t *testing.T) {
+	o := newOffice(t)
+	form, laptop := o.hamletForm(o.Province("00001"), name), o.Laptop("00001")
+	made := laptop.Write(engine.Change{
+		Collection: "damages", Key: "hamlet/" + o.record(form).ID.String(),
+		Values: map[string]any{"ChuHo": name, "Ngay": "2026-11-20", "Chet": int64(1)},
+	})
+	check(t, o.erase("Theo đơn đề nghị", form))
+	testkit.Must(o.Overview(t.Context()))
+	o.Sync(o.box, laptop)
+	if got := o.record("damages/" + made.String()).Values; got["ChuHo"] != nil || got["Chet"] != int64(1) {
+		t.Errorf("the record has %v", got)
+	}
+}
+
+func TestAFormAloneCanBePassedOnForErasure(t *testing.T) {
+	o := newOffice(t)
+	form := o.record(o.hamletForm(o.Province("00001"), name))
+	if err := o.passOnForm(t.Context(), admin, form.ID.String(), func(record) bool { return false }); err == nil {
+		t.Error("an officer has passed on a form that she may not see")
+	}
+	check(t, o.passOnForm(t.Context(), admin, form.ID.String(), seesAll))
+	requests := testkit.Must(o.Requests())
+	isForm := func(r RecordSummary) bool { return r.Ref == form.ref() }
+	if len(requests) != 1 || !slices.ContainsFunc(requests[0].Records, isForm) {
+		t.Errorf("the administrator finds %+v", requests)
+	}
+}
+
+func TestPassingOnAnEnteredFormErasesItsHouseholdToo(t *testing.T) {
+	o := newOffice(t)
+	form := o.record(o.hamletForm(o.Province("00001"), name))
+	entry := o.box.Create("damages", map[string]any{"ChuHo": name, "Ngay": "2026-11-20", "Chet": int64(1)})
+	testkit.Must(o.box.Save(t.Context(), engine.Save{
+		Keeper: "hamletforms", Class: crdt.ClassRecords, Changes: []engine.Change{{
+			Collection: hamletforms.Collection, Record: &form.ID, Values: map[string]any{"BanGhi": entry.String()},
+		}},
+	}))
+	check(t, o.passOnForm(t.Context(), admin, form.ID.String(), seesAll))
+	var refs []string
+	for _, r := range testkit.Must(o.Requests())[0].Records {
+		refs = append(refs, r.Ref)
+	}
+	slices.Sort(refs)
+	if want := []string{"damages/" + entry.String(), form.ref()}; !slices.Equal(refs, want) {
+		t.Fatalf("the request has %v, want %v", refs, want)
+	}
+	check(t, o.erase("Theo đơn đề nghị", refs...))
+	if got := o.record(refs[0]).Values; got["ChuHo"] != nil || got["Chet"] != int64(1) {
+		t.Errorf("the household has %v", got)
+	}
+}

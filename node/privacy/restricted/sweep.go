@@ -1,0 +1,143 @@
+package restricted
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+	"sync"
+	"time"
+
+	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/base/loop"
+	"github.com/vungxa/vungxa/node/feature/findings"
+	"github.com/vungxa/vungxa/node/feature/part"
+	"github.com/vungxa/vungxa/node/privacy/erasures"
+	"github.com/vungxa/vungxa/node/records/engine"
+	"github.com/vungxa/vungxa/node/records/schema"
+)
+
+// sweepReason is the reason of the orders that erase the old values. It also tells them from people's orders.
+const sweepReason = "Đã chép sang dạng mã hóa"
+
+// targetsPerOrder is few enough for one order, which is then either saved or not.
+const targetsPerOrder = 20
+
+// How often the loops look for what no record announces: certificates, revocations and attachments.
+const (
+	lookEvery        = 5 * time.Second
+	serverLooksEvery = time.Minute
+)
+
+// sweep remembers how far the search for readable values has got.
+type sweep struct {
+	mu      sync.Mutex
+	ordered map[string]bool // what was ordered erased since the start, so that a failing erasure isn't ordered again
+}
+
+// Part returns the routes, and the loops that follow the lists, share the keys and encrypt what is still readable.
+func (v *Vault) Part() part.Part {
+	access := []string{officeCollection, provinceCollection}
+	watched := []string{officeCollection, provinceCollection}
+	for _, c := range v.registers() {
+		watched = append(watched, c.ID)
+	}
+	loops := []loop.Loop{
+		{Name: "restricted.share", Watch: access, Every: lookEvery, InStep: true, Run: v.Share},
+		{Name: "restricted.sweep", Watch: watched, Every: lookEvery, InStep: true, Run: v.Sweep},
+	}
+	rules := []findings.Rule{v.Findings}
+	if v.isServer() { // Every server reads, and only their leader writes.
+		rules = nil
+		loops = []loop.Loop{
+			{Name: "restricted.follow", Watch: access, Every: serverLooksEvery, Run: v.Follow},
+			{Name: "restricted.share", Watch: access, Every: serverLooksEvery, LeaderOnly: true, Run: v.Share},
+		}
+	}
+	return part.Part{Name: "restricted", Loops: loops, Findings: rules}
+}
+
+// registers returns the collections that can have restricted records.
+func (v *Vault) registers() (all []*schema.Collection) {
+	for _, c := range v.cfg.LoadedPack.Collections {
+		if c.Secret != nil {
+			all = append(all, c)
+		}
+	}
+	return all
+}
+
+// Sweep makes encrypted copies of all that restricted records hold readable, and then orders the readable values
+// erased everywhere. Only a marked machine does so, since it can read the copies back. The order follows the copies in
+// this machine's log, so no machine obeys it without having them.
+func (v *Vault) Sweep(ctx context.Context) (err error) {
+	v.mu.Lock()
+	err = v.refresh()
+	marked := v.own().Marks.has(v.self()) && !v.isLost(v.cfg.Self.Claims.Device) // A lost one's copies don't count.
+	v.mu.Unlock()
+	if err != nil || !marked {
+		return err
+	}
+	v.sweep.mu.Lock()
+	defer v.sweep.mu.Unlock()
+	if v.sweep.ordered == nil {
+		v.sweep.ordered = map[string]bool{}
+	}
+	err = v.restrictLinked(ctx)
+	for _, c := range v.registers() {
+		err = errors.Join(err, v.sweepRegister(ctx, c))
+	}
+	return err
+}
+
+// restrictLinked stores the restrictions that records have only by the safe reading, so that they are encrypted next.
+func (v *Vault) restrictLinked(ctx context.Context) error {
+	gaps, err := v.cfg.Unfiltered.RestrictionGaps()
+	if node.CodeOf(err) == node.Unavailable {
+		return nil // A later pass finds them, when the index is built.
+	}
+	for _, gap := range gaps {
+		if gap.Unstored {
+			err = errors.Join(err, v.cfg.Unfiltered.StoreRestriction(ctx, engine.CopyAuthor, gap.Collection, gap.ID))
+		}
+	}
+	return err
+}
+
+func (v *Vault) sweepRegister(ctx context.Context, c *schema.Collection) error {
+	exposed, failed := v.cfg.Unfiltered.ExposedIn(c)
+	var targets []erasures.Target
+	for _, record := range exposed {
+		target, err := v.copyRecord(ctx, c, record)
+		failed = errors.Join(failed, err)
+		if err == nil && len(target.Fields) > 0 && !v.sweep.ordered[nameOf(target)] {
+			targets = append(targets, target)
+		}
+	}
+	for some := range slices.Chunk(targets, targetsPerOrder) {
+		request := erasures.Request{Officer: engine.CopyAuthor, Reason: sweepReason, Targets: some}
+		saved, err := v.cfg.Erasures().Order(ctx, request)
+		for _, target := range some {
+			v.sweep.ordered[nameOf(target)] = len(saved) > 0
+		}
+		failed = errors.Join(failed, err)
+	}
+	return failed
+}
+
+func nameOf(t erasures.Target) string { return fmt.Sprint(t.Record, t.Fields, t.Through) }
+
+// copyRecord makes the copies of one record, and returns what can be erased of it.
+func (v *Vault) copyRecord(
+	ctx context.Context, c *schema.Collection, record engine.Exposed,
+) (target erasures.Target, err error) {
+	target = erasures.Target{Collection: c.ID, Record: record.ID}
+	if record.Locked {
+		return target, nil // Its key is still on the way.
+	}
+	files, err := v.copyFiles(ctx, record.Files)
+	if err == nil {
+		target.Fields, target.Through, err = v.cfg.Unfiltered.EncryptExposed(ctx, c, record.ID, files)
+	}
+	return target, err
+}

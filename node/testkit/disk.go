@@ -1,0 +1,24 @@
+package testkit
+
+import (
+	"os"
+	"testing"
+
+	"github.com/vungxa/vungxa/node/storage/datadir"
+)
+
+// OtherDisk returns a temporary directory on another disk than t.TempDir, as a node demands for its daily backups. Its
+// name has spaces and accents, as a USB drive's may. The test is skipped if the machine has no such disk.
+func OtherDisk(t testing.TB) string {
+	t.Helper()
+	for _, parent := range []string{"/dev/shm", "/var/tmp"} {
+		if dir, err := os.MkdirTemp(parent, "USB của chị Lan"); err == nil {
+			t.Cleanup(func() { Check(t, os.RemoveAll(dir)) })
+			if !datadir.SameDisk(t.TempDir(), dir) {
+				return dir
+			}
+		}
+	}
+	t.Skip("SKIPPED daily backups: they need /dev/shm and /var/tmp on different disks")
+	return ""
+}
