@@ -2,21 +2,23 @@ package lint
 
 import "testing"
 
-func TestAPageFolderNeedsAGoPackageOfItsGroupAndName(t *testing.T) {
-	for goFile, want := range map[string][]string{
-		"node/internal/office/senders/a.go":      nil,
-		"node/internal/office/letters/a.go":      {"desktop/frontend/src/office/senders"},
-		"node/internal/people/senders/a.go":      {"desktop/frontend/src/office/senders"},
-		"node/internal/office/senders/a_test.go": {"desktop/frontend/src/office/senders"},
-		"node/internal/office/doc.go":            {"desktop/frontend/src/office/senders"},
-		"node/senders/a.go":                      {"desktop/frontend/src/office/senders"},
+func TestAPageFolderNeedsAGoPackageOfItsPath(t *testing.T) {
+	const folder = "desktop/frontend/src/office/documents/senders"
+	for goFile, isServed := range map[string]bool{
+		"node/office/documents/senders/a.go":      true,
+		"node/office/documents/sendersapi/a.go":   true,
+		"node/office/documents/letters/a.go":      false,
+		"node/office/people/senders/a.go":         false,
+		"node/office/documents/senders/a_test.go": false,
+		"node/senders/a.go":                       false,
 	} {
 		t.Run(goFile, func(t *testing.T) {
+			var want []string
+			if !isServed {
+				want = []string{folder, folder + "/list"}
+			}
 			planted(t, featureFolders, map[string]string{
-				goFile: "package a",
-
-				"desktop/frontend/src/office/senders/Page.tsx":     "",
-				"desktop/frontend/src/office/senders/list/Row.tsx": "",
+				goFile: "package a", folder + "/Page.tsx": "", folder + "/list/Row.tsx": "",
 			}, want...)
 		})
 	}
@@ -24,9 +26,9 @@ func TestAPageFolderNeedsAGoPackageOfItsGroupAndName(t *testing.T) {
 
 func TestAPageFolderOutsideTheGroupsNeedsAGoPackageToo(t *testing.T) {
 	planted(t, featureFolders, map[string]string{
-		"node/app/doctor/a.go":                      "package diagnostics",
-		"desktop/frontend/src/diagnostics/Page.tsx": "",
-		"desktop/frontend/src/senders/Page.tsx":     "",
+		"node/privacy/a.go":                     "package privacy",
+		"desktop/frontend/src/privacy/Page.tsx": "",
+		"desktop/frontend/src/senders/Page.tsx": "",
 	}, "desktop/frontend/src/senders")
 }
 

@@ -2,42 +2,48 @@ package lint
 
 import (
 	"fmt"
+	"regexp"
 	"slices"
 	"strings"
 )
 
-const groupsDir = "node/internal/"
+const (
+	groupsDir  = "node/"
+	groupsPage = "node/README.md"
+)
 
-// groups are the folders of node/internal, from the lowest up.
+// groups are the folders of node, from the lowest up.
 var groups = []string{
-	"base", "feature", "people", "office", "machine", "peers", "personal", "citizens", "joining", "server",
-	"diagnostics", "testkit",
+	"base", "storage", "records", "packs", "feature", "ml", "office", "machine", "peers", "privacy", "server", "app",
+	"cmd", "testkit",
 }
 
-// groupOf returns the group that a folder lies in, and whether it lies in node/internal at all.
-func groupOf(dir string) (group string, internal bool) {
-	rest, internal := strings.CutPrefix(dir, groupsDir)
-	group, _, _ = strings.Cut(rest, "/")
-	return group, internal
+// groupOf returns the folder of node that dir lies in, or "" for node itself and whatever lies outside it.
+func groupOf(dir string) string {
+	if rest, inNode := strings.CutPrefix(dir, groupsDir); inNode {
+		return top(rest)
+	}
+	return ""
 }
 
-// Groups finds packages of node/internal that lie in no group, and imports of a higher group. Tests may import any.
+// Groups finds packages of node that lie in no group, and imports of a higher group. The package node itself is below
+// all groups. Tests may import any.
 func Groups(t *Tree) []Finding {
 	var found []Finding
 	for f := range t.Source {
-		from, internal := groupOf(f.Dir())
-		if !internal {
+		if top(f.Path) != "node" {
 			continue
 		}
-		if !slices.Contains(groups, from) {
+		from := groupOf(f.Dir())
+		if from != "" && !slices.Contains(groups, from) {
 			found = append(found, Finding{f.Path, 0, from + " is no group",
 				"move the package into one of " + strings.Join(groups, ", ")})
 			continue
 		}
 		for spec, p := range f.imports {
-			to, internal := groupOf(strings.TrimPrefix(p, Module+"/"))
-			if internal && slices.Index(groups, to) > slices.Index(groups, from) {
-				found = append(found, f.at(spec, fmt.Sprintf("the group %s imports %s, which is above it", from, to),
+			to := groupOf(strings.TrimPrefix(p, Module+"/"))
+			if slices.Index(groups, to) > slices.Index(groups, from) {
+				found = append(found, f.at(spec, fmt.Sprintf("%s imports the group %s, which is above it", f.Dir(), to),
 					"take what you need as a parameter, or move it down"))
 			}
 		}
@@ -45,36 +51,19 @@ func Groups(t *Tree) []Finding {
 	return found
 }
 
-// httpLayer finds features that import node/app/api, directly or through another package. Tests and their kit may.
-func httpLayer(t *Tree) []Finding {
-	imports := map[string][]string{} // by package
-	for f := range t.Source {
-		for _, p := range f.imports {
-			imports[Module+"/"+f.Dir()] = append(imports[Module+"/"+f.Dir()], p)
-		}
+var groupRow = regexp.MustCompile("(?m)^\\| `(\\w+)` \\|")
+
+// groupTable checks that node's README lists the groups in their order.
+func groupTable(t *Tree) []Finding {
+	var listed []string
+	for _, row := range groupRow.FindAllSubmatch(t.data(groupsPage), -1) {
+		listed = append(listed, string(row[1]))
 	}
-	reached := map[string]bool{Module + "/node/api": true}
-	var reaches func(string) bool
-	reaches = func(p string) bool {
-		if _, known := reached[p]; !known {
-			reached[p] = false // Files for different systems could form a cycle.
-			reached[p] = slices.ContainsFunc(imports[p], reaches)
-		}
-		return reached[p]
+	if slices.Equal(listed, groups) {
+		return nil
 	}
-	var found []Finding
-	for f := range t.Source {
-		if group, internal := groupOf(f.Dir()); !internal || group == "testkit" {
-			continue
-		}
-		for spec, p := range f.imports {
-			if reaches(p) {
-				found = append(found, f.at(spec, "a feature depends on the HTTP layer through "+p,
-					"declare routes with feature/route, and list the feature in node/app/daemon/parts.go"))
-			}
-		}
-	}
-	return found
+	return []Finding{{groupsPage, 0, "the table of groups lists others, or in another order",
+		"list " + strings.Join(groups, ", ")}}
 }
 
 // data returns a file's content, or nil if the tree has no such file.

@@ -1,51 +1,34 @@
 package lint
 
 import (
+	"slices"
 	"strings"
 	"testing"
 )
 
 func TestGroupsImportOnlyLowerGroups(t *testing.T) {
-	uses := func(p string) string { return "package a\nimport _ \"" + Module + "/node/" + p + "\"" }
+	uses := func(p string) string { return "package a\nimport _ \"" + Module + "/node" + p + "\"" }
 	planted(t, Groups, map[string]string{
-		"node/internal/people/a/down.go":     uses("internal/base/names"),
-		"node/internal/people/a/beside.go":   uses("internal/people/households"),
-		"node/internal/people/a/public.go":   uses("engine"),
-		"node/internal/people/a/up.go":       uses("internal/server/members"),
-		"node/internal/people/a/up_test.go":  uses("internal/testkit"),
-		"node/internal/senders/ungrouped.go": "package senders",
-		"node/app/daemon/a.go":               uses("internal/server/members"),
-	}, "node/internal/people/a/up.go:2", "node/internal/senders/ungrouped.go")
+		"node/office/a/down.go":     uses("/base/text/names"),
+		"node/office/a/beside.go":   uses("/office/people/households"),
+		"node/office/a/root.go":     uses(""),
+		"node/office/a/up.go":       uses("/server/members"),
+		"node/office/a/http.go":     uses("/app/api"),
+		"node/office/a/up_test.go":  uses("/testkit"),
+		"node/senders/ungrouped.go": "package senders",
+		"node/root.go":              uses("/base/clock"),
+		"node/app/daemon/a.go":      uses("/server/members"),
+		"desktop/window/a.go":       uses("/app/api"),
+	}, "node/office/a/up.go:2", "node/office/a/http.go:2", "node/senders/ungrouped.go", "node/root.go:2")
 }
 
-func TestFeaturesDoNotDependOnTheHTTPLayer(t *testing.T) {
-	uses := func(p string) string { return "package a\nimport _ \"" + Module + "/node/" + p + "\"" }
-	planted(t, httpLayer, map[string]string{
-		"node/app/api/a.go":                  uses("engine"),
-		"node/app/api/client/a.go":           uses("api"),
-		"node/app/daemon/a.go":               uses("api"),
-		"node/internal/people/a/engine.go":   uses("engine"),
-		"node/internal/people/a/direct.go":   uses("api"),
-		"node/internal/people/a/indirect.go": uses("api/client"),
-		"node/internal/people/a/a_test.go":   uses("api"),
-		"node/internal/server/b/b.go":        uses("internal/people/a"),
-		"node/testkit/a/a.go":                uses("api"),
-	}, "node/internal/people/a/direct.go:2", "node/internal/people/a/indirect.go:2", "node/internal/server/b/b.go:2")
-}
-
-func TestPackageTableAssignsEachPublicPackageOnce(t *testing.T) {
-	table := func(core string, groups []string) map[string]string {
-		page := "| the core | Stores. | " + core + " |\n"
-		for _, group := range groups {
-			page += "| `" + group + "` | Does its work. | |\n"
-		}
-		return map[string]string{
-			groupsPage: page, "node/storage/keyring/a.go": "package keyring", "node/records/engine/a.go": "package engine",
-		}
+func TestTheTableOfGroupsListsThemInOrder(t *testing.T) {
+	table := func(groups []string) map[string]string {
+		return map[string]string{groupsPage: "| `" + strings.Join(groups, "` | Does its work. |\n| `") + "` | Too. |\n"}
 	}
-	planted(t, PackageTable, table("`store`, `engine`", groups))
-	planted(t, PackageTable, table("`store`, `engine`", groups[1:]), groupsPage)
-	for _, core := range []string{"`store`", "`store`, `engine`, `gone`", strings.Repeat("`store`, ", 2) + "`engine`"} {
-		planted(t, PackageTable, table(core, groups), groupsPage)
-	}
+	reversed := slices.Clone(groups)
+	slices.Reverse(reversed)
+	planted(t, groupTable, table(groups))
+	planted(t, groupTable, table(groups[1:]), groupsPage)
+	planted(t, groupTable, table(reversed), groupsPage)
 }

@@ -19,12 +19,6 @@ var globbingFiles = Excuses{
 	"firmware/cmd/boxinit/devices.go": "its patterns hold only the box's fixed paths, the kernel's names and our own",
 }
 
-// httpServers are the files of features that may import node/app/api.
-var httpServers = Excuses{
-	"node/app/remotepage/remotepage.go": "it runs an HTTP server that shows this node's page to others",
-	"node/app/remotepage/proxy.go":      "it runs an HTTP server that shows another node's page here",
-}
-
 // pageOnlyFolders are the page's feature folders that have no Go package of their own.
 var pageOnlyFolders = Excuses{
 	pageSource + "peers/joining/replace":     "it guides a person through the steps of several other features",
@@ -56,10 +50,8 @@ var shrinkingLists = []exceptionList{
 func Rules(std []string) []Rule {
 	return []Rule{
 		{"layers", Layers},
-		{"floors of a node", Floors},
 		{"groups of a node", Groups},
 		{"folders of a feature", func(t *Tree) []Finding { return pageOnlyFolders.apply(featureFolders(t)) }},
-		{"features without HTTP", func(t *Tree) []Finding { return httpServers.apply(httpLayer(t)) }},
 		{"purity", Purity},
 		{"package comments", PackageComments},
 		{"wording of package comments", PackageWording},
@@ -91,7 +83,7 @@ func Rules(std []string) []Rule {
 		{"long files", Lengths},
 		{"links", Links},
 		{"translations", Translations},
-		{"table of groups", PackageTable},
+		{"table of groups", groupTable},
 		{"width of prose", ProseWidth},
 	}
 }

@@ -8,8 +8,8 @@ import (
 
 // layer orders the top folders: a package imports packages of its own folder
 // and of folders with a smaller number. Folders that share a number know
-// nothing of each other. deploy stands apart: nobody imports it and it imports
-// nobody. internal has what sync, firmware and node all need of the operating system.
+// nothing of each other. deploy and tools stand apart: only programs import them, and
+// only their programs import the others. internal has what sync, firmware and node all need of the operating system.
 var layer = map[string]int{"internal": 1, "crdt": 1, "kpi": 1, "sync": 2, "firmware": 2, "node": 3, "desktop": 4}
 
 // Layers finds imports that point to the right, programs outside the places
@@ -52,8 +52,9 @@ func mayImport(from, to string) bool {
 func placed(f *File) []Finding {
 	folder := top(f.Path)
 	switch {
-	case folder != "deploy" && layer[folder] == 0:
-		return []Finding{f.at(f.Go.Name, "Go source outside the folders of the design", "move it into crdt, kpi, sync, firmware, node, desktop or deploy")}
+	case folder != "deploy" && folder != "tools" && layer[folder] == 0:
+		return []Finding{f.at(f.Go.Name, "Go source outside the folders of the design",
+			"move it into crdt, kpi, sync, firmware, node, desktop or tools")}
 	case f.Dir() == "sync":
 		return []Finding{f.at(f.Go.Name, "a Go package in sync itself", "move it into a folder of sync: `sync.` must always mean the standard library")}
 	case f.Main() && f.Dir() != "desktop/window" && path.Base(path.Dir(f.Dir())) != "cmd":

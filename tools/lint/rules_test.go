@@ -24,18 +24,6 @@ func TestLayers(t *testing.T) {
 		"node/storage/store/tool/main.go:1", "tools/lint/a.go:2", "pkg/a.go:1", "main.go:1")
 }
 
-func TestFloors(t *testing.T) {
-	uses := func(p string) string { return "package a\nimport _ \"" + Module + "/node/" + p + "\"" }
-	planted(t, Floors, map[string]string{
-		"node/records/inbox/a.go":               uses("ledger"),
-		"node/records/inbox/b.go":               uses("schema"),
-		"node/records/inbox/a_test.go":          uses("engine"),
-		"node/records/checkpoints/erasure/a.go": uses("decisions"),
-		"node/records/checkpoints/erasure/b.go": uses("ticks"),
-		"node/storage/ledger/a.go":              uses("views/search"),
-	}, "node/records/checkpoints/erasure/b.go:2", "node/storage/ledger/a.go:2")
-}
-
 func TestPurity(t *testing.T) {
 	planted(t, Purity, map[string]string{
 		"crdt/a.go": `package crdt

@@ -4,7 +4,7 @@
 // serves the page, syncs and runs the parts' loops. [Daemon.Close] closes everything in reverse order. Commands
 // open only as much as they need, as with [OpenStore] and [OpenOffice].
 //
-// Features don't live here. Each is a package under node/internal, and this package only connects them:
+// Features don't live here. Each is a package of a lower group, and this package only connects them:
 //
 //   - parts.go lists every part once, with the kinds of node that run it.
 //   - The files wire_*.go give a part what it needs beyond a part.Env.
