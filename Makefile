@@ -28,8 +28,8 @@ endif
 endif
 
 # Folders are listed beside files, so that a removed file counts as a change.
-UI_SOURCES := $(shell find $(UI)/src $(UI)/public deploy/guides docs node/packs/procedures/data/english.json 2>/dev/null) \
-  $(wildcard $(UI)/*.json $(UI)/*.ts $(UI)/*.html)
+UI_SOURCES := $(shell find $(UI)/src $(UI)/public deploy/guides docs 2>/dev/null) \
+  $(wildcard node/packs/procedures/data/english.json $(UI)/*.json $(UI)/*.ts $(UI)/*.html)
 
 SUBJECTS := tests generate release faults bench
 INCLUDES := $(dir $(firstword $(MAKEFILE_LIST)))tools/make

@@ -11,7 +11,9 @@ import (
 
 // CloseBook closes a register's year as it now stands, without the checks that a leader's request passes.
 func (n *Node) CloseBook(ctx context.Context, c *schema.Collection, year int) (closedbooks.Book, error) {
-	event := closedbooks.Event{Key: closedbooks.Key{Register: c.ID, Year: year}, Action: closedbooks.Close, Seq: 1, Leader: "Hà"}
+	event := closedbooks.Event{
+		Key: closedbooks.Key{Register: c.ID, Year: year}, Action: closedbooks.Close, Seq: 1, Leader: "Hà",
+	}
 	err := n.EachBookEntry(c, func(e closedbooks.Entry) { event.Seen = closedbooks.Union(event.Seen, e.Known()) })
 	if err != nil {
 		return closedbooks.Book{}, err

@@ -10,7 +10,8 @@ bin/releases/%:
 	@echo "Building the release $*..."
 	@source=$$(mktemp -d) && trap 'rm -rf "$$source"' EXIT && git archive $* | tar -x -C "$$source" && \
 	  version=$(UNNUMBERED) && \
-	  if [ -e "$$source/$(MAIN)/version.go" ]; then version=$$(VERSION= "$$source/$$($(call scripts-of,"$$source"))/version.sh"); fi && \
+	  if [ -e "$$source/$(MAIN)/version.go" ]; then \
+    version=$$(VERSION= "$$source/$$($(call scripts-of,"$$source"))/version.sh"); fi && \
 	  $(call build-older,"$$source","$(CURDIR)/$@",$$version)
 
 # This stands in for the number of a program that was never released under one. It is lower than all real ones.

@@ -40,13 +40,17 @@ func point(t *testing.T, root string, box *daemon.Daemon, files ...attach.Hash) 
 }
 
 // pointAs has a node take in what a device with these keys has written.
-func pointAs(t *testing.T, device crdt.Device, keys datadir.Keys, box *daemon.Daemon, files ...attach.Hash) crdt.RecordID {
+func pointAs(
+	t *testing.T, device crdt.Device, keys datadir.Keys, box *daemon.Daemon, files ...attach.Hash,
+) crdt.RecordID {
 	t.Helper()
 	log := crdt.LogID{Device: device, Incarnation: crdt.Incarnation{7}, Scope: demo.Scope(), Class: crdt.ClassRecords}
 	ref := crdt.Ref{Dot: crdt.Dot{Log: log, Seq: 1}}
 	ops := []crdt.Op{{Collection: "petitions", Record: ref, Field: crdt.FieldExistence, Value: []byte{0xf5}}}
 	for i, h := range files {
-		ops = append(ops, crdt.Op{Collection: "petitions", Record: ref, Field: uint32(7000 + i), Value: attachtest.Reference(h)})
+		ops = append(ops, crdt.Op{
+			Collection: "petitions", Record: ref, Field: uint32(7000 + i), Value: attachtest.Reference(h),
+		})
 	}
 	raw, err := wire.EncodeEntry(&crdt.Entry{
 		Log: log, Seq: 1, Stamp: crdt.Stamp(1_790_000_000_000 << 16), Officer: "lan",

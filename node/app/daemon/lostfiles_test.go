@@ -66,7 +66,8 @@ func TestVanishedScansComeBackOrAreReported(t *testing.T) {
 	testkit.Must(province.Engine().Get(t.Context(), "dossiers", lostID))
 	backUp(t, province, backups, recoveryID.Recipient().String())
 	set := testkit.Must(backup.Open(backups, recoveryID))
-	verified, err := recovery.VerifyBackups(t.Context(), set, func(f recovery.Finding) error { return errors.New(f.What.EN) })
+	verified, err := recovery.VerifyBackups(t.Context(), set,
+		func(f recovery.Finding) error { return errors.New(f.What.EN) })
 	testkit.Check(t, errors.Join(err, set.Close()))
 	testkit.Equal(t, "verified backups", verified.Backups, 1)
 

@@ -217,8 +217,11 @@ func TestARunningNodeIsBackedUp(t *testing.T) {
 	}
 	for name, do := range map[string]func() error{
 		"a second node": func() error { _, err := daemon.OpenOffice(dir, restOptions()); return err },
-		"a repair":      func() error { _, err := daemon.Repair(ctx, dir, recovery.RepairOrder{}, restOptions()); return err },
-		"a bare store":  func() error { _, err := daemon.OpenStore(dir, restOptions()); return err },
+		"a repair": func() error {
+			_, err := daemon.Repair(ctx, dir, recovery.RepairOrder{}, restOptions())
+			return err
+		},
+		"a bare store": func() error { _, err := daemon.OpenStore(dir, restOptions()); return err },
 	} {
 		if err := do(); node.CodeOf(err) != node.Unavailable || !strings.Contains(err.Error(), "another copy") {
 			t.Errorf("%s beside it: %v; want a sentence", name, err)

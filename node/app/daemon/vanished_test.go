@@ -70,8 +70,12 @@ func TestVerifyCountsMissingParts(t *testing.T) {
 		t.Fatal(err)
 	}
 	var told []recovery.Finding
-	v, err := recovery.VerifyBackups(t.Context(), set, func(f recovery.Finding) error { told = append(told, f); return nil })
-	if err != nil || v.Findings != 1 || len(told) != 1 || !strings.Contains(told[0].What.VI, "Bản sao lưu số 1 thiếu phần 1/") {
+	v, err := recovery.VerifyBackups(t.Context(), set, func(f recovery.Finding) error {
+		told = append(told, f)
+		return nil
+	})
+	if err != nil || v.Findings != 1 || len(told) != 1 || !strings.Contains(told[0].What.VI,
+		"Bản sao lưu số 1 thiếu phần 1/") {
 		t.Errorf("%+v, %+v, %v", v, told, err)
 	}
 }

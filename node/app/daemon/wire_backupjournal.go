@@ -96,7 +96,9 @@ func (d *Daemon) withEngine(use func(journal.Server) error) error {
 
 // restoreDecisions takes what a server has decided since the backup from which it was just restored. It returns until
 // when that is complete, or zero.
-func restoreDecisions(ctx context.Context, dir string, o recovery.RestoreOrder, opts Options) (throughMS int64, err error) {
+func restoreDecisions(
+	ctx context.Context, dir string, o recovery.RestoreOrder, opts Options,
+) (throughMS int64, err error) {
 	opts.Secrets = []keyring.Secret{o.Secret}
 	d := unopened(dir, opts)
 	if _, err := d.open(d.lock, d.openKeys, d.readSelfLeniently); err != nil {

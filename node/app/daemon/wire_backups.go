@@ -67,6 +67,8 @@ func (d *Daemon) isBackedUp(device crdt.Device) (bool, error) {
 }
 
 // ConfigureDailyBackups adds a destination for the daily backups and makes its first backup, or removes one.
-func (d *Daemon) ConfigureDailyBackups(ctx context.Context, request backups.DailyRequest) (recovery.BackupReport, error) {
+func (d *Daemon) ConfigureDailyBackups(
+	ctx context.Context, request backups.DailyRequest,
+) (recovery.BackupReport, error) {
 	return d.dailyBackups().Configure(ctx, request)
 }

@@ -40,7 +40,9 @@ func (d *Daemon) lostFilesConfig() lostfiles.Config {
 
 // recoverAfterRestore notes the attachments that a node lacks which was just restored, and counts those of which the
 // set's other backups have no copy either. The node can't open that set later, because it has a new data key.
-func recoverAfterRestore(ctx context.Context, dir string, o recovery.RestoreOrder, opts Options) (missing int, err error) {
+func recoverAfterRestore(
+	ctx context.Context, dir string, o recovery.RestoreOrder, opts Options,
+) (missing int, err error) {
 	set, err := backup.Open(o.From, o.Who...)
 	if err != nil {
 		return 0, err

@@ -94,7 +94,9 @@ func (d *Daemon) waysService() *connections.Service {
 }
 
 // Connection changes this machine's proxy or the server's address, and returns the resulting routes to the server.
-func (d *Daemon) Connection(ctx context.Context, change connections.ConnectionChange) (connections.ConnectionSettings, error) {
+func (d *Daemon) Connection(
+	ctx context.Context, change connections.ConnectionChange,
+) (connections.ConnectionSettings, error) {
 	return d.waysService().Do(ctx, change)
 }
 

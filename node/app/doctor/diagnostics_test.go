@@ -68,7 +68,9 @@ func healthy() *situation {
 		Clocks: func(context.Context) map[crdt.Device]time.Duration { return s.ahead },
 		Ways: func() (all []connections.Way, _ error) {
 			for address := range s.probes {
-				way := connections.Way{Server: server.String(), Address: address, Kind: connections.TCP, Source: connections.Configured}
+				way := connections.Way{
+					Server: server.String(), Address: address, Kind: connections.TCP, Source: connections.Configured,
+				}
 				if strings.HasPrefix(address, "https://") {
 					way.Kind, way.Source = connections.WebSocket, connections.Announced
 				}
@@ -352,7 +354,9 @@ func TestStatusHasTheCommunesPresentName(t *testing.T) {
 
 func TestOnlyTheWayUpwardIsAdvisedToUseHTTPS(t *testing.T) {
 	for source, want := range map[connections.Source]bool{connections.Configured: true, "": false} {
-		p := &probe{Way: connections.Way{Address: otherMember, Kind: connections.TCP, Source: source}, err: wstransport.ErrUnreachable}
+		p := &probe{
+			Way: connections.Way{Address: otherMember, Kind: connections.TCP, Source: source}, err: wstransport.ErrUnreachable,
+		}
 		advice := adviseOnPort(HealthCheck{}, p).Advice.EN
 		testkit.Equal(t, advice, strings.Contains(advice, "https://"), want)
 	}

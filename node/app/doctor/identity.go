@@ -60,7 +60,8 @@ func (c *IdentityCache) has(stamp string) bool {
 func (s *Service) identityStamp() string {
 	stamp := fmt.Appendln(nil, s.cfg.Now().Truncate(time.Hour).Unix())
 	for _, name := range []string{
-		datadir.FileConfig, datadir.FileCertificate, datadir.FileSealKey, datadir.FilePeerKey, datadir.FileNoiseKey, datadir.FileHPKEKey,
+		datadir.FileConfig, datadir.FileCertificate, datadir.FileSealKey, datadir.FilePeerKey,
+		datadir.FileNoiseKey, datadir.FileHPKEKey,
 		datadir.FileNoiseBefore, datadir.FileOfficeKey, datadir.DirCertificates,
 	} {
 		if info, err := os.Stat(filepath.Join(s.cfg.Dir, name)); err != nil {

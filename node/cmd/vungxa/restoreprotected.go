@@ -79,7 +79,9 @@ func (r restoreCmd) openKeyFile(ask *asker, order *recovery.RestoreOrder) (more 
 
 // carrySlots makes the first secret that opens a ring the order's, and returns the other slots that the new node can
 // have: those of the other secrets that were given, and those that need only a public key.
-func carrySlots(ring *keyring.Ring, secrets []keyring.Secret, order *recovery.RestoreOrder) (more []newSlot, err error) {
+func carrySlots(
+	ring *keyring.Ring, secrets []keyring.Secret, order *recovery.RestoreOrder,
+) (more []newSlot, err error) {
 	first, given := 0, map[int]keyring.Secret{}
 	for _, secret := range secrets {
 		opened, err := ring.SlotOf(secret)

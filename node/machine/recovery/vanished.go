@@ -85,7 +85,9 @@ func (n *Node) attachmentIndex() *attachrefs.Index {
 	return &attachrefs.Index{Store: n.Store, Write: &sync.Mutex{}, Tell: func() {}} // The node is stopped.
 }
 
-func carriedFile(ctx context.Context, index *attachrefs.Index, set *backup.Set, m *backup.Manifest, l attachrefs.Loss) backup.File {
+func carriedFile(
+	ctx context.Context, index *attachrefs.Index, set *backup.Set, m *backup.Manifest, l attachrefs.Loss,
+) backup.File {
 	return backup.File{Name: backupAttach + l.Hash.String(), Open: func() (io.ReadCloser, error) {
 		content, found, err := readCopy(ctx, set, m, l.Hash)
 		if err == nil && found {

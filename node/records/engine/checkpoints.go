@@ -150,7 +150,9 @@ func (e *Engine) flip(old, now checkpoints.Authorities, c *crdt.Checkpoint, from
 	return nil
 }
 
-func (e *Engine) flipSome(old, now checkpoints.Authorities, c *crdt.Checkpoint, reach crdt.Reach, places [][]byte) error {
+func (e *Engine) flipSome(
+	old, now checkpoints.Authorities, c *crdt.Checkpoint, reach crdt.Reach, places [][]byte,
+) error {
 	return e.updateUnder(old, now, func(b *batch) error {
 		b.rereads = true
 		cited := map[string]bool{}

@@ -176,8 +176,9 @@ func (e *Engine) connect() {
 		TellIn: e.announceIn,
 	})
 	e.inbox = &inbox.Inbox{
-		Store: cfg.Store, Pack: cfg.Pack, Device: cfg.Device, Incarnation: e.Incarnation, Decided: e.decided, Ticks: e.arrival,
-		Show: e.listed, Edits: e.editsAfterDeletion, Numbered: numbered, NowMS: e.nowMS, Write: &e.write, Tell: e.announce,
+		Store: cfg.Store, Pack: cfg.Pack, Device: cfg.Device, Incarnation: e.Incarnation, Decided: e.decided,
+		Ticks: e.arrival, Show: e.listed, Edits: e.editsAfterDeletion, Numbered: numbered, NowMS: e.nowMS,
+		Write: &e.write, Tell: e.announce,
 	}
 	e.files = &attachrefs.Index{Store: cfg.Store, Write: &e.write, Tell: func() { e.announceIn() }, TellIn: e.announceIn}
 }

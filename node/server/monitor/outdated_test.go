@@ -26,7 +26,9 @@ type mixedOffice struct {
 func newMixedOffice(t *testing.T) *mixedOffice {
 	o := &mixedOffice{World: testkit.NewWorld(t), t: t, machines: make([]Machine, 4)}
 	hub := o.Province("00001")
-	o.asks = &requests.Province{Reader: requests.Reader{Records: hub, Pack: testkit.Pack(t), Now: o.Now}, SaveIn: hub.SaveIn}
+	o.asks = &requests.Province{
+		Reader: requests.Reader{Records: hub, Pack: testkit.Pack(t), Now: o.Now}, SaveIn: hub.SaveIn,
+	}
 	o.outdated = &Outdated{
 		Asks: o.asks.Reader, Rules: func() ([]*rules.Rule, error) { return o.rules, nil },
 		Registers: func([]downlink.Commune) (map[crdt.Device]int, error) { return map[crdt.Device]int{}, nil },

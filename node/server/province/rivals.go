@@ -138,7 +138,9 @@ var (
 
 // RevokeRivals clears the way for [Desk.Readmit], if that is what an administrator has chosen. After an error, doing it
 // again finishes it.
-func (r *Revoker) RevokeRivals(ctx context.Context, by string, office *invitations.Invitation, choice RivalChoice) error {
+func (r *Revoker) RevokeRivals(
+	ctx context.Context, by string, office *invitations.Invitation, choice RivalChoice,
+) error {
 	if err := r.Cluster.CatchUp(ctx); err != nil {
 		return err
 	}

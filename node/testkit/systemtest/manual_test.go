@@ -179,7 +179,8 @@ func (r *manualReader) start(command string) (tty *os.File, screen *output, ende
 	repository, err := filepath.Abs("../../..")
 	testkit.Check(r.t, err)
 	path := os.Getenv(manualProgramVariable)
-	cmd := exec.Command("bash", "-ec", `. "$REPOSITORY/node/testkit/systemtest/testdata/manual.sh"`+"\n"+r.definitions+command)
+	cmd := exec.Command("bash", "-ec",
+		`. "$REPOSITORY/node/testkit/systemtest/testdata/manual.sh"`+"\n"+r.definitions+command)
 	cmd.Env = []string{
 		"LANG=en_US.UTF-8", "PATH=" + filepath.Dir(path) + ":" + os.Getenv("PATH"), "GOTOOLCHAIN=local",
 		"HOME=" + r.root, "ROOT=" + r.root, "REPOSITORY=" + repository, "PROGRAM=" + path,

@@ -56,7 +56,9 @@ type finder struct {
 }
 
 // testedBy names the package whose tests cover one that has none of its own.
-var testedBy = map[string]string{"node/storage/ledger": "node/records/engine", "node/records/delivery": "node/records/engine"}
+var testedBy = map[string]string{
+	"node/storage/ledger": "node/records/engine", "node/records/delivery": "node/records/engine",
+}
 
 // rapidTests is how a test file names the library that writes fail files.
 const rapidTests = `"pgregory.net/rapid"`

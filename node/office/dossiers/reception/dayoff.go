@@ -74,7 +74,9 @@ func (d *Desk) withoutOwnDaysOff(c *deadline.Calendar) *deadline.Calendar {
 
 // redate returns a record's due time under calendar, which has the new day off, or 0 if it is unchanged. usual is the
 // calendar without the office's own days off.
-func redate(c *schema.Collection, values map[string]any, off time.Time, calendar, usual *deadline.Calendar) (int64, error) {
+func redate(
+	c *schema.Collection, values map[string]any, off time.Time, calendar, usual *deadline.Calendar,
+) (int64, error) {
 	ms, dated := fields.Number(c.KPI.Due).Lookup(values)
 	if !dated || c.Closed(values) {
 		return 0, nil
@@ -103,7 +105,9 @@ func redate(c *schema.Collection, values map[string]any, off time.Time, calendar
 
 // byTerm returns a record's due time by its stored term, if the day off lies within it. It returns zero if the date
 // doesn't follow from the term.
-func byTerm(c *schema.Collection, values map[string]any, off time.Time, calendar *deadline.Calendar) (time.Time, error) {
+func byTerm(
+	c *schema.Collection, values map[string]any, off time.Time, calendar *deadline.Calendar,
+) (time.Time, error) {
 	values = facts.LastRound(c, values)
 	term, ok := deadline.ParseTerm(fields.Text(c.Clock.Term).Get(values))
 	from, known := fields.Number(c.KPI.Received).Lookup(values)

@@ -74,8 +74,9 @@ func newWorld(t *testing.T) *world {
 	}))
 	t.Cleanup(server.Close)
 	w.set = submit.Settings{
-		Adapter: adapters[0].ID, SignIn: server.URL + testauthority.SignInPath, Address: server.URL + testauthority.ServicePath,
-		User: testauthority.User, Password: testauthority.Password, Unit: testauthority.Unit, WaitS: int(wait.Seconds()),
+		Adapter: adapters[0].ID, SignIn: server.URL + testauthority.SignInPath,
+		Address: server.URL + testauthority.ServicePath,
+		User:    testauthority.User, Password: testauthority.Password, Unit: testauthority.Unit, WaitS: int(wait.Seconds()),
 	}
 	w.sender = w.newSender()
 	return w

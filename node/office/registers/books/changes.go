@@ -143,7 +143,9 @@ func (s *Service) refuseUnconfirmed(c *schema.Collection, key closedbooks.Key) e
 
 // staleSince returns the entries that were saved, unlocked or accepted since a watch was made. If known is false, any
 // entry may be affected.
-func (s *Service) staleSince(c *schema.Collection, last *watch, all closedbooks.Books) (ids []crdt.RecordID, known bool) {
+func (s *Service) staleSince(
+	c *schema.Collection, last *watch, all closedbooks.Books,
+) (ids []crdt.RecordID, known bool) {
 	if last == nil {
 		return nil, false
 	}

@@ -119,7 +119,9 @@ func (m *machine) closeBook(register string) {
 
 func (m *machine) unlock(register string, id crdt.RecordID) {
 	m.t.Helper()
-	testkit.Check(m.t, m.decide(register, BookDecision{Action: closedbooks.Unlock, Entry: id.String(), Reason: "Ghi nhầm"}))
+	testkit.Check(m.t, m.decide(register, BookDecision{
+		Action: closedbooks.Unlock, Entry: id.String(), Reason: "Ghi nhầm",
+	}))
 }
 
 func (m *machine) acceptAll() {

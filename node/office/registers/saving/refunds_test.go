@@ -108,7 +108,9 @@ func (m counter) chooseAs(s Saver, side string) error {
 // closeYear goes on to 4 January, and closes the book of 2026.
 func (m counter) closeYear() {
 	m.world.Advance(5 * day)
-	event := closedbooks.Event{Key: closedbooks.Key{Register: m.c.ID, Year: 2026}, Action: closedbooks.Close, Seq: 1, Leader: "Páo"}
+	event := closedbooks.Event{
+		Key: closedbooks.Key{Register: m.c.ID, Year: 2026}, Action: closedbooks.Close, Seq: 1, Leader: "Páo",
+	}
 	testkit.Check(m.t, m.EachBookEntry(m.c, func(e closedbooks.Entry) { event.Seen = e.Known() }))
 	testkit.Must(m.Save(m.t.Context(), engine.Save{
 		Officer: "Páo", Class: crdt.ClassRecords, Keeper: closedbooks.Keeper,

@@ -140,7 +140,9 @@ func (c Config) equip(ctx context.Context, r ProvinceRequest, n firstNode, ring 
 
 // newProvince generates the keys of a province's first server. It certifies the server for all scopes, and as the
 // only member of the group that signs their checkpoints.
-func newProvince(config *datadir.Config, machine string, key ed25519.PrivateKey, rand io.Reader) (n firstNode, err error) {
+func newProvince(
+	config *datadir.Config, machine string, key ed25519.PrivateKey, rand io.Reader,
+) (n firstNode, err error) {
 	config.Authority = hex.EncodeToString(identity.Public(key))
 	n.config = config
 	if n.keys, err = identity.NewKeys(rand); err != nil {

@@ -64,7 +64,8 @@ func TestTheNewOfficeKnowsTheLostMachineOnlyAsAnAuthor(t *testing.T) {
 }
 
 func TestARefoundingThatWasCutShortIsFinishedAtTheNextStart(t *testing.T) {
-	for _, lacking := range []string{datadir.FileOfficeKey, datadir.FileCertificate, datadir.DirCertificates, datadir.FileConfig} {
+	for _, lacking := range []string{datadir.FileOfficeKey, datadir.FileCertificate, datadir.DirCertificates,
+		datadir.FileConfig} {
 		s := newSurvivor(t)
 		before, p := testkit.Must(os.ReadFile(filepath.Join(s.dir, datadir.FileConfig))), s.plan()
 		testkit.Check(t, p.begin(s.dir))

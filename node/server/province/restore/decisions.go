@@ -156,7 +156,9 @@ func ignoreHeld(err error) error {
 }
 
 // passOn gives some communes a copy of a decision, or what their copies lack.
-func (s *Service) passOn(ctx context.Context, by string, m *message, chosen []string, all []invitations.Standing) error {
+func (s *Service) passOn(
+	ctx context.Context, by string, m *message, chosen []string, all []invitations.Standing,
+) error {
 	for _, code := range chosen {
 		if !slices.ContainsFunc(all, func(c invitations.Standing) bool { return c.Code == code && c.JoinedMS != 0 }) {
 			return node.Errorf(node.Invalid, "Không có xã nào mang mã %.8q đã tham gia tỉnh.",

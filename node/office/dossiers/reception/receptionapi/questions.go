@@ -74,7 +74,9 @@ func (h Handlers) question(ctx context.Context, _ route.Caller, in *questionInpu
 
 // readings returns the interpretations of the search bar's text as a question. It omits a text search that finds
 // nothing, since those words were misread.
-func (h Handlers) readings(ctx context.Context, in leaderQuestion, leader *questions.Leader) (all []Reading, err error) {
+func (h Handlers) readings(
+	ctx context.Context, in leaderQuestion, leader *questions.Leader,
+) (all []Reading, err error) {
 	if on, err := ml.Ask.On(h.Records); !on || err != nil {
 		return nil, err
 	}
@@ -95,7 +97,8 @@ func (h Handlers) readings(ctx context.Context, in leaderQuestion, leader *quest
 		q := got.Value
 		r := Reading{
 			Suggested: *suggestapi.SurenessOf(&got), Sure: got.Score >= questions.Sure, Figure: q.Figure, By: q.By, Key: q.Key,
-			Collection: q.Collection, Equal: q.Equal, Open: q.Open, Overdue: q.Overdue, Mine: q.Mine, Text: q.Text, Dated: q.Dated,
+			Collection: q.Collection, Equal: q.Equal, Open: q.Open, Overdue: q.Overdue, Mine: q.Mine, Text: q.Text,
+			Dated:   q.Dated,
 			Commune: q.Commune, Page: q.Page, Refusal: q.Refusal, Unused: q.Unused, Filters: filters,
 		}
 		asked := overview.Question{Period: "recent", Commune: q.Commune, By: q.By, Key: q.Key}
