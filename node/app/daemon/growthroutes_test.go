@@ -46,12 +46,12 @@ var stillGrows = map[string]string{
 	"search.having < search.candidatesWith": "A key for each restricted or own record, to count a list of all years.",
 	"reception.Calendar < suggest.Model":    "The days off, to learn from the newest records, which may be of any age.",
 
-	"reception.dayOff": "The days off, since an open dossier of any age may have to be counted again.",
-	"engine.ExposedIn": "Restricted records that are readable, and at first the others and the deleted.",
+	"receptionapi.dayOff": "The days off, since an open dossier of any age may have to be counted again.",
+	"engine.ExposedIn":    "Restricted records that are readable, and at first the others and the deleted.",
 
 	// These break it once after a start.
 	"engine.RestrictionGaps": "Restricted and deleted records. A gap depends on other records and on the keys held.",
-	"reading.follow":         "The incoming documents. Only this machine knows which texts it has or must drop.",
+	"pdftext.follow":         "The incoming documents. Only this machine knows which texts it has or must drop.",
 
 	"benefits.search < benefits.current < benefits.read": "Dossiers about pensions and deaths. One of any age counts.",
 }
