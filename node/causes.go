@@ -47,7 +47,7 @@ func vietnamese(err error) string {
 		where, err = l.New+": ", l.Err
 	}
 	for _, c := range causes {
-		if osfile.Is(err, c.is) {
+		if osfile.IsError(err, c.is) {
 			return where + c.says
 		}
 	}

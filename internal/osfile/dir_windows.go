@@ -15,7 +15,7 @@ import (
 // several ways. Nothing more can be done there, so only a failure of the disk is an error.
 func SyncDir(dir string) error {
 	err := flushDir(dir)
-	if errors.Is(err, fs.ErrNotExist) || Is(err, syscall.EIO) || Is(err, syscall.ENOSPC) {
+	if errors.Is(err, fs.ErrNotExist) || IsError(err, syscall.EIO) || IsError(err, syscall.ENOSPC) {
 		return &fs.PathError{Op: "sync", Path: dir, Err: err}
 	}
 	return nil

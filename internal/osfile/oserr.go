@@ -11,7 +11,7 @@ import (
 // This file recognises an operating system's error by its Unix name on every system.
 //
 // On Windows, Go invents values for syscall.ENOSPC and its kin that no system call returns, so
-// errors.Is never matches them there. Code that runs on Windows calls Is instead.
+// errors.Is never matches them there. Code that runs on Windows calls IsError instead.
 
 // windowsErrors lists the numbers by which Windows reports what Unix reports by the key.
 var windowsErrors = map[syscall.Errno][]syscall.Errno{
@@ -54,16 +54,16 @@ var windowsErrors = map[syscall.Errno][]syscall.Errno{
 	},
 }
 
-// Is is errors.Is that also matches Windows' own numbers for a Unix error such as syscall.ENOSPC.
-func Is(err, target error) bool { return is(runtime.GOOS, err, target) }
+// IsError is errors.Is that also matches Windows' own numbers for a Unix error such as syscall.ENOSPC.
+func IsError(err, target error) bool { return is(runtime.GOOS, err, target) }
 
 func is(goos string, err, target error) bool {
 	return slices.ContainsFunc(equivalents(goos, target), func(e error) bool { return errors.Is(err, e) })
 }
 
-// Mentions reports whether the text of err contains that of target, or of its Windows equivalents.
+// MentionsError reports whether the text of err contains that of target, or of its Windows equivalents.
 // It is for libraries that pass a cause on as text only.
-func Mentions(err, target error) bool {
+func MentionsError(err, target error) bool {
 	return err != nil && slices.ContainsFunc(equivalents(runtime.GOOS, target), func(e error) bool {
 		return strings.Contains(err.Error(), e.Error())
 	})

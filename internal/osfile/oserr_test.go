@@ -32,24 +32,24 @@ func TestIsRecognisesWhatTheNetworkReturns(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if _, err := net.Listen("tcp", l.Addr().String()); !Is(err, syscall.EADDRINUSE) {
+	if _, err := net.Listen("tcp", l.Addr().String()); !IsError(err, syscall.EADDRINUSE) {
 		t.Errorf("a taken port: %v", err)
 	}
 	if err := l.Close(); err != nil {
 		t.Fatal(err)
 	}
-	if _, err := net.Dial("tcp", l.Addr().String()); !Is(err, syscall.ECONNREFUSED) {
+	if _, err := net.Dial("tcp", l.Addr().String()); !IsError(err, syscall.ECONNREFUSED) {
 		t.Errorf("a closed port: %v", err)
 	}
 }
 
 func TestMentionsFindsACauseInText(t *testing.T) {
 	for _, cause := range equivalents(runtime.GOOS, syscall.ENOSPC) {
-		if err := errors.New(fmt.Sprint("truncate: ", cause)); !Mentions(err, syscall.ENOSPC) {
+		if err := errors.New(fmt.Sprint("truncate: ", cause)); !MentionsError(err, syscall.ENOSPC) {
 			t.Errorf("%q does not mention a full disk", err)
 		}
 	}
-	if Mentions(nil, syscall.ENOSPC) || Mentions(fs.ErrNotExist, syscall.ENOSPC) {
+	if MentionsError(nil, syscall.ENOSPC) || MentionsError(fs.ErrNotExist, syscall.ENOSPC) {
 		t.Error("another error mentions a full disk")
 	}
 }

@@ -69,4 +69,4 @@ func retry(op func() error, sleep func(time.Duration)) error {
 
 // inUse reports whether err may pass by itself. Replacing an open file, or renaming a directory
 // with an open file in it, fails with "access denied", which only time tells from a lack of rights.
-func inUse(err error) bool { return Is(err, syscall.EBUSY) || errors.Is(err, fs.ErrPermission) }
+func inUse(err error) bool { return IsError(err, syscall.EBUSY) || errors.Is(err, fs.ErrPermission) }

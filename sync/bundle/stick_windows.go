@@ -13,7 +13,7 @@ import (
 // noFollow is 0 on Windows, where open detects links by comparing the file with its earlier Lstat.
 const noFollow = 0
 
-func isFull(err error) bool { return osfile.Is(err, syscall.ENOSPC) }
+func isFull(err error) bool { return osfile.IsError(err, syscall.ENOSPC) }
 
 func isReadOnly(err error) bool {
 	return errors.Is(err, windows.ERROR_WRITE_PROTECT) || errors.Is(err, windows.ERROR_ACCESS_DENIED)

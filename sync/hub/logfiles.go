@@ -30,7 +30,7 @@ func (p patient) Create(dir, name string, size uint64) (types.WritableFile, erro
 			return f, nil
 		}
 		_ = p.Delete(dir, name) // a file left without its space would block the retry
-		if fsm == nil || !osfile.Is(err, syscall.ENOSPC) {
+		if fsm == nil || !osfile.IsError(err, syscall.ENOSPC) {
 			return nil, err
 		}
 		if first {

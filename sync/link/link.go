@@ -172,7 +172,7 @@ func (h *Host) listen() error {
 	}
 	// Not Listen: that logs, and hides the cause.
 	err = h.parts.swarm.AddListenAddr(addr)
-	if osfile.Is(err, syscall.EADDRINUSE) {
+	if osfile.IsError(err, syscall.EADDRINUSE) {
 		err = fmt.Errorf("%w: %w", ErrPortTaken, err)
 	}
 	if err != nil {

@@ -106,7 +106,7 @@ func (o *office) featureList(opts options, ws *workspace.Workspace) part.List {
 			Pack: opts.Pack, Auth: opts.Auth, Office: opts.Office, Proxy: opts.Proxy, Machine: machines.NameOf,
 		}),
 		built(tokensapi.Handlers{Book: opts.Tokens, Pack: opts.Pack}),
-		built(discovery.Handlers{System: opts.Firewall}),
+		built(discovery.FirewallHandlers{System: opts.Firewall}),
 		built(connections.DemoHandlers{Cut: opts.Cut}),
 		built(backups.Handlers{
 			Maker: o.here, Protection: func() protection.Protection { return o.here.Info().Protection },

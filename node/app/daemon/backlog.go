@@ -37,7 +37,7 @@ func (d *Daemon) writeBacklog() {
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	for ; len(b.writes) > 0; b.writes = b.writes[1:] {
-		if err := b.writes[0](d); store.Is(err) {
+		if err := b.writes[0](d); store.IsReadOnly(err) {
 			return
 		} else if err != nil {
 			d.opts.Log.Error("an audit event or a notice that has waited for the disk can't be written", "error", err)

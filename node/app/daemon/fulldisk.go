@@ -8,7 +8,7 @@ import (
 // full, the write is deferred until there is room.
 func (d *Daemon) orLater(write func() error) error {
 	err := write()
-	if !store.Is(err) {
+	if !store.IsReadOnly(err) {
 		return err
 	}
 	d.opts.Log.Warn("the disk is full: what this start has to write waits until there is room", "error", err)
@@ -20,7 +20,7 @@ func (d *Daemon) orLater(write func() error) error {
 func (d *Daemon) writeLater() {
 	for len(d.deferredWrites) > 0 {
 		err := d.deferredWrites[0]()
-		if store.Is(err) {
+		if store.IsReadOnly(err) {
 			return
 		}
 		if err != nil {

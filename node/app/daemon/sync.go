@@ -106,7 +106,7 @@ func (d *Daemon) replicaConfig(peers []replica.Peer, carrier replica.Carrier) re
 		Checkpoints: watchedCheckpoints{d.checkpoints, d.rollback},
 		Incarnation: d.engine.Incarnation, SharesRaft: d.cluster.SharesRaft, TakesLong: d.cluster.AllReadLong,
 		Statements: d.heartbeats.Statements(), Copied: d.health.NoteCopy,
-		DiskFull: func(err error) bool { return store.Is(err) && !d.store.ReadOnly() && !d.storeHasStopped() },
+		DiskFull: func(err error) bool { return store.IsReadOnly(err) && !d.store.ReadOnly() && !d.storeHasStopped() },
 
 		Cut: func(log crdt.LogID) (uint64, bool) { return d.engine.Authority(log.Scope).Cut(log) },
 		Now: d.officeTime, Rand: d.opts.Rand, Logger: d.opts.Log, RetryMax: retryMax,

@@ -55,7 +55,7 @@ func (d *Daemon) newUpdateRoutes() (h updates.Handlers) {
 	return h
 }
 
-func (d *Daemon) newFirewallRoutes() (h discovery.Handlers) {
+func (d *Daemon) newFirewallRoutes() (h discovery.FirewallHandlers) {
 	if !d.isAuthority() {
 		h.System = firewall.New(d.dir, d.self.Config.Sync)
 	}

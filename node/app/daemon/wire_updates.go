@@ -23,7 +23,7 @@ func (d *Daemon) updatesConsole() updates.Console {
 	return updates.Console{
 		Name: d.atConsole(),
 		Audit: func(ctx context.Context, event audit.Act) error {
-			return store.Ignore(d.acts().Note(ctx, event))
+			return store.IgnoreReadOnly(d.acts().Note(ctx, event))
 		},
 		CheckTrust: func(ctx context.Context) error {
 			if d.Protected() && cmdguard.OperatorOf(ctx).Name == "" {

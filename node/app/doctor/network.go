@@ -171,19 +171,19 @@ func (s *Service) checkWay(d *Diagnosis, p *probe) HealthCheck {
 func adviseOnPort(found HealthCheck, p *probe) HealthCheck {
 	port := constant(strconv.Itoa(ports.Number(p.Address)))
 	switch {
-	case osfile.Is(p.err, syscall.ECONNREFUSED) && p.Kind == connections.WebSocket:
+	case osfile.IsError(p.err, syscall.ECONNREFUSED) && p.Kind == connections.WebSocket:
 		return found.advise(
 			"Cổng TCP %s từ chối kết nối: proxy ngược của tỉnh không chạy, hoặc tường lửa chặn cổng. "+
 				"Hãy hỏi người quản trị máy chủ.",
 			"TCP port %s refuses connections: the province's reverse proxy isn't running, or a firewall rejects the port. "+
 				"Ask the server's administrator.", port)
-	case osfile.Is(p.err, syscall.ECONNREFUSED):
+	case osfile.IsError(p.err, syscall.ECONNREFUSED):
 		return found.advise(
 			"Cổng TCP %s từ chối kết nối: Vùng Xa ở máy kia không chạy, hoặc tường lửa chặn cổng. "+
 				"Hãy hỏi người quản trị máy đó.",
 			"TCP port %s refuses connections: Vùng Xa isn't running on that machine, or a firewall rejects the port. "+
 				"Ask that machine's administrator.", port)
-	case osfile.Is(p.err, syscall.ENETUNREACH):
+	case osfile.IsError(p.err, syscall.ENETUNREACH):
 		return found.advise("Máy này không có mạng. Hãy kiểm tra dây mạng hoặc Wi-Fi.",
 			"This machine has no network. Check its cable or Wi-Fi.")
 	case p.Kind == connections.WebSocket:
@@ -254,7 +254,7 @@ func checkOwnProxy(address string, err error) HealthCheck {
 		return check(id, OK, "Proxy ngược ở %s nhận kết nối WebSocket.", "The reverse proxy at %s accepts WebSocket.",
 			address)
 	case errors.Is(err, wstransport.ErrNoWebSocket), errors.Is(err, wstransport.ErrServerDown),
-		osfile.Is(err, syscall.ECONNREFUSED):
+		osfile.IsError(err, syscall.ECONNREFUSED):
 		return check(id, Warning, "Từ máy này, %s không dẫn tới Vùng Xa.", "From here, %s doesn't lead to Vùng Xa.",
 			address).because(err).advise(
 			"Hãy xem proxy ngược (nginx) có chạy và có chuyển WebSocket ở /vungxa/ tới cổng join trong node.json không.",

@@ -29,8 +29,8 @@ const (
 // the number of series is bounded.
 var subjects = []string{"device", "member", "task", "operation", "destination", "version", "state", "file"}
 
-// Handler is a [slog.Handler] that passes lines on to another. It holds nothing back if that one takes debug lines.
-type Handler struct {
+// Throttle is a [slog.Handler] that passes lines on to another. It holds nothing back if that one takes debug lines.
+type Throttle struct {
 	next slog.Handler
 	all  *table // shared with the handlers that are derived from this one
 }
@@ -51,24 +51,26 @@ type series struct {
 	due, quiet *time.Timer
 }
 
-// New returns a Handler. Call Flush before the program ends.
-func New(next slog.Handler) Handler { return Handler{next, &table{series: map[string]*series{}}} }
+// NewThrottle returns a Throttle. Call Flush before the program ends.
+func NewThrottle(next slog.Handler) Throttle {
+	return Throttle{next, &table{series: map[string]*series{}}}
+}
 
 // Enabled implements slog.Handler.
-func (h Handler) Enabled(ctx context.Context, level slog.Level) bool {
+func (h Throttle) Enabled(ctx context.Context, level slog.Level) bool {
 	return h.next.Enabled(ctx, level)
 }
 
 // WithAttrs implements slog.Handler.
-func (h Handler) WithAttrs(attrs []slog.Attr) slog.Handler {
-	return Handler{h.next.WithAttrs(attrs), h.all}
+func (h Throttle) WithAttrs(attrs []slog.Attr) slog.Handler {
+	return Throttle{h.next.WithAttrs(attrs), h.all}
 }
 
 // WithGroup implements slog.Handler.
-func (h Handler) WithGroup(name string) slog.Handler { return Handler{h.next.WithGroup(name), h.all} }
+func (h Throttle) WithGroup(name string) slog.Handler { return Throttle{h.next.WithGroup(name), h.all} }
 
 // Handle implements slog.Handler.
-func (h Handler) Handle(ctx context.Context, r slog.Record) error {
+func (h Throttle) Handle(ctx context.Context, r slog.Record) error {
 	if h.next.Enabled(ctx, slog.LevelDebug) {
 		return h.next.Handle(ctx, r)
 	}
@@ -91,7 +93,7 @@ func (h Handler) Handle(ctx context.Context, r slog.Record) error {
 }
 
 // Flush writes the lines that are held back.
-func (h Handler) Flush() {
+func (h Throttle) Flush() {
 	h.all.mu.Lock()
 	defer h.all.mu.Unlock()
 	for _, s := range h.all.series {

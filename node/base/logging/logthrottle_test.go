@@ -13,13 +13,13 @@ import (
 
 type testLog struct {
 	*slog.Logger
-	handler Handler
+	handler Throttle
 	text    *bytes.Buffer
 }
 
 func newLog(level slog.Level) testLog {
 	text := &bytes.Buffer{}
-	handler := New(slog.NewTextHandler(text, &slog.HandlerOptions{Level: level}))
+	handler := NewThrottle(slog.NewTextHandler(text, &slog.HandlerOptions{Level: level}))
 	return testLog{slog.New(handler), handler, text}
 }
 

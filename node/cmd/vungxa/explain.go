@@ -24,7 +24,7 @@ func explain(c *console, err error) string {
 		}
 	} else {
 		s = c.text(node.Reason(err))
-		if osfile.Is(err, syscall.ENOSPC) {
+		if osfile.IsError(err, syscall.ENOSPC) {
 			s += c.text(node.Text{VI: ". Hãy giải phóng chỗ hoặc chọn ổ đĩa khác, rồi chạy lại lệnh này.", EN: "; make room or choose another disk, and run it again"})
 		}
 	}

@@ -38,7 +38,7 @@ func main() { os.Exit(run()) }
 func run() int {
 	english, err := tongue(os.Args[1:], os.Getenv)
 	var logLevel slog.LevelVar
-	log := logging.New(slog.NewTextHandler(os.Stderr, &slog.HandlerOptions{Level: &logLevel}))
+	log := logging.NewThrottle(slog.NewTextHandler(os.Stderr, &slog.HandlerOptions{Level: &logLevel}))
 	c := &console{out: os.Stdout, english: english, log: slog.New(log), after: time.After}
 	if len(os.Args) > 1 && os.Args[1] == completeArgument {
 		printCompletions(c, os.Args[2:])

@@ -62,7 +62,7 @@ func (r restoreCmd) Run(ctx context.Context, c *console) error {
 		return err
 	}
 	done, err := daemon.Restore(ctx, r.Dir, order, options(c, nil))
-	if node.CodeOf(err) == node.ReadOnly || osfile.Is(err, syscall.ENOSPC) {
+	if node.CodeOf(err) == node.ReadOnly || osfile.IsError(err, syscall.ENOSPC) {
 		err = noRoom(r.Dir, err)
 	}
 	if err == nil {

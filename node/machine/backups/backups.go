@@ -87,7 +87,7 @@ func (s Service) Make(ctx context.Context, request recovery.BackupOrder) (recove
 	if err == nil && wasBehind && s.CaughtUp != nil {
 		s.CaughtUp()
 	}
-	return report, store.Ignore(err)
+	return report, store.IgnoreReadOnly(err)
 }
 
 func (s Service) noteOf(r recovery.BackupReport) recovery.BackupNote {

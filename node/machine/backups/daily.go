@@ -40,7 +40,7 @@ func (s *Scheduler) RunDue(ctx context.Context) error {
 		if !due && s.hasVanished(d, root) {
 			// A store that can't note the loss couldn't note the new backup either, and would repeat it every minute.
 			failed := s.forget(d)
-			due, err = failed == nil, errors.Join(err, store.Ignore(failed))
+			due, err = failed == nil, errors.Join(err, store.IgnoreReadOnly(failed))
 		}
 		if due {
 			if _, err := s.backUp(ctx, d, root); err != nil && ctx.Err() == nil {
@@ -98,7 +98,7 @@ func (s *Scheduler) backUp(ctx context.Context, d destination, root string) (rep
 	if err != nil {
 		return report, err
 	}
-	if err := store.Ignore(s.compareLatest(d, root)); err != nil {
+	if err := store.IgnoreReadOnly(s.compareLatest(d, root)); err != nil {
 		return report, err
 	}
 	folder := s.cfg.FolderOn(filepath.Join(root, dailyFolder))
@@ -106,7 +106,7 @@ func (s *Scheduler) backUp(ctx context.Context, d destination, root string) (rep
 	report, err = s.make(ctx, request)
 	// An earlier release called a backup good although it lacked a vanished file, so an older one may have the last copy.
 	mayExpire := filepath.Base(folder) == d.Folder && len(report.Carried) == 0
-	if osfile.Is(err, syscall.ENOSPC) && mayExpire && s.makeRoom(ctx, folder, d) {
+	if osfile.IsError(err, syscall.ENOSPC) && mayExpire && s.makeRoom(ctx, folder, d) {
 		report, err = s.make(ctx, request)
 	}
 	if err != nil {
@@ -169,7 +169,7 @@ func (s *Scheduler) rememberGood(good destination) error {
 	if err == nil {
 		good.noteLatest(good.Path)
 	}
-	return store.Ignore(err)
+	return store.IgnoreReadOnly(err)
 }
 
 // makeRoom removes the older half of a full drive's days, and reports whether it did. It never removes the last good

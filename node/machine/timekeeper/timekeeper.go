@@ -164,7 +164,7 @@ func (s *Service) set(ctx context.Context, t time.Time, by string) error {
 func (s *Service) record(ctx context.Context, before clock.Status, t time.Time, by string) error {
 	about := fmt.Sprintf("%s → %s (%s)", show(before.Now), show(t), show(before.System))
 	err := s.Audit(context.WithoutCancel(ctx), audit.Act{Kind: audit.Clock, By: by, About: about})
-	if store.Is(err) { // The question must not keep her from reading on a full disk.
+	if store.IsReadOnly(err) { // The question must not keep her from reading on a full disk.
 		s.Log.Warn("the audit log lacks a correction of the time", "error", err)
 		return nil
 	}

@@ -44,7 +44,7 @@ func Explain(err error) error {
 
 func isOneOf(targets ...error) func(error) bool {
 	return func(err error) bool {
-		return slices.ContainsFunc(targets, func(target error) bool { return osfile.Is(err, target) })
+		return slices.ContainsFunc(targets, func(target error) bool { return osfile.IsError(err, target) })
 	}
 }
 

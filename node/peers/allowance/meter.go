@@ -164,7 +164,7 @@ func (m *Meter) flush() error {
 	if !grown {
 		return nil
 	}
-	return store.Ignore(m.store(m.snapshot()))
+	return store.IgnoreReadOnly(m.store(m.snapshot()))
 }
 
 // review announces that files begin or cease to wait, and stores the count.

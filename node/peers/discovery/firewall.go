@@ -28,13 +28,13 @@ type firewallStatus struct {
 	Ports jsontype.List[string] `json:"ports" doc:"Those that the office's other machines call, as tcp/8790."`
 }
 
-// Handlers has what the firewall's routes need.
-type Handlers struct {
+// FirewallHandlers has what the firewall's routes need.
+type FirewallHandlers struct {
 	System Firewall // nil if the page doesn't offer to open ports
 }
 
 // Routes returns the firewall's routes.
-func (h Handlers) Routes() []route.Route {
+func (h FirewallHandlers) Routes() []route.Route {
 	return route.Group(route.TagMachine, route.Everywhere,
 		route.New(route.Get("/office/firewall", route.Anyone, "firewall",
 			"Whether Windows Firewall lets the office's other machines call this one."), h.firewall),
@@ -43,14 +43,14 @@ func (h Handlers) Routes() []route.Route {
 	)
 }
 
-func (h Handlers) firewall(context.Context, route.Caller, *struct{}) (firewallStatus, error) {
+func (h FirewallHandlers) firewall(context.Context, route.Caller, *struct{}) (firewallStatus, error) {
 	if h.System == nil {
 		return firewallStatus{State: firewall.Clear}, nil
 	}
 	return firewallStatus{h.System.Status(), h.System.Ports()}, nil
 }
 
-func (h Handlers) openFirewall(ctx context.Context, caller route.Caller, _ *struct{}) (firewallStatus, error) {
+func (h FirewallHandlers) openFirewall(ctx context.Context, caller route.Caller, _ *struct{}) (firewallStatus, error) {
 	if route.IsVisit(ctx) {
 		return firewallStatus{}, node.Errorf(node.Conflict,
 			"Windows hỏi trên màn hình của chính máy đó. Hãy đến máy đó và bấm nút này.",

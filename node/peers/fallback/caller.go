@@ -151,7 +151,7 @@ func (c *Caller) store(r received) error {
 	if err == nil {
 		c.stored = r
 	}
-	return store.Ignore(err)
+	return store.IgnoreReadOnly(err)
 }
 
 func (c *Caller) is(device crdt.Device, role identity.Role) bool {

@@ -90,5 +90,5 @@ func (c *Cluster) receiveAside(from crdt.Device, message []byte) error {
 		return err
 	}
 	defer c.wakeAddresses.Notify()
-	return store.Ignore(c.cfg.Unfiltered.StoreLocal(kindMembers, nameAddresses, message))
+	return store.IgnoreReadOnly(c.cfg.Unfiltered.StoreLocal(kindMembers, nameAddresses, message))
 }

@@ -76,7 +76,7 @@ func storeTooOld(err error) error {
 
 // markReadOnly tells Raft to retry a write that failed only because the store takes nothing at the moment.
 func markReadOnly(err error) error {
-	if store.Is(err) {
+	if store.IsReadOnly(err) {
 		return fmt.Errorf("%w: %w", hub.ErrReadOnly, err)
 	}
 	return err

@@ -114,7 +114,7 @@ func (d *Desk) Part() part.Part {
 		Loops: []loop.Loop{{
 			Name: "invitations.expire", Every: time.Hour, LeaderOnly: true,
 			Changed: []func() <-chan struct{}{d.Clock.Or(d.Now).Changed},
-			Run:     func(context.Context) error { return store.Ignore(d.MarkExpired()) },
+			Run:     func(context.Context) error { return store.IgnoreReadOnly(d.MarkExpired()) },
 		}, d.holdLoop()},
 		Jobs: []part.Job{
 			newJob(jobCommunes, func(struct{}) (ProvinceCommunes, error) { return d.Communes() }),
@@ -148,7 +148,7 @@ func newJob[Request, Result any](name string, run func(Request) (Result, error))
 func (d *Desk) listen() error {
 	address := d.cfg.Self.Config.Join
 	port, err := net.Listen("tcp", address)
-	if osfile.Is(err, syscall.EADDRINUSE) {
+	if osfile.IsError(err, syscall.EADDRINUSE) {
 		return ports.Taken(address, "node.json: join", err)
 	}
 	if err != nil {

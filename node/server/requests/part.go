@@ -101,7 +101,7 @@ func (o *OfficeService) Part() part.Part {
 }
 
 func (o *OfficeService) storeJournal() error {
-	return store.Ignore(o.machine.Journal.Flush(o.cfg.Unfiltered))
+	return store.IgnoreReadOnly(o.machine.Journal.Flush(o.cfg.Unfiltered))
 }
 
 // RunNow runs the errands that are due. It only logs a failure, which must not hold up the caller's own work.

@@ -105,7 +105,7 @@ func OpenStore(dir string, opts Options) (*Store, error) {
 		s.max = MaxBytes
 	}
 	err := os.RemoveAll(filepath.Join(dir, dirIncoming))
-	if err != nil && !osfile.Is(err, syscall.EROFS) { // A read-only disk can still be backed up.
+	if err != nil && !osfile.IsError(err, syscall.EROFS) { // A read-only disk can still be backed up.
 		return nil, fmt.Errorf("open the attachments: %w", err)
 	}
 	if err := s.damage.load(dir); err != nil {

@@ -158,7 +158,7 @@ func explainWrite(err error) error {
 	switch {
 	case errors.Is(err, drivefs.ErrStalled):
 		return explainStall(err)
-	case osfile.Is(err, syscall.ENOSPC):
+	case osfile.IsError(err, syscall.ENOSPC):
 		return node.Errorf(node.Unavailable,
 			"Đĩa chứa bản sao lưu đã đầy: %w. Các bản sao lưu trước vẫn nguyên. Hãy dọn đĩa hoặc dùng đĩa lớn hơn rồi chạy lại: lệnh sẽ tiếp tục phần còn lại.",
 			"the disk of the backup is full: %w; the earlier backups are whole. Make room or use a larger disk and run it again: it continues where it stopped", err)

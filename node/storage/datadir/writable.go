@@ -19,7 +19,7 @@ func CheckWritable(dir string) error {
 		if err == nil {
 			err = errors.Join(f.Close(), osfile.SyncDir(at))
 		}
-		if osfile.Is(err, syscall.EROFS) || osfile.Is(err, syscall.EIO) {
+		if osfile.IsError(err, syscall.EROFS) || osfile.IsError(err, syscall.EIO) {
 			return node.Errorf(node.Unavailable,
 				"Ổ đĩa của thư mục %[1]s chỉ đọc được hoặc đang hỏng (%[2]w). Trước hết hãy sao lưu sang ổ khác: "+
 					"`vungxa backup --dir %[1]s --to THƯ_MỤC`. Sau đó nhờ sửa ổ, hoặc khôi phục bản sao lưu đó "+

@@ -83,11 +83,11 @@ func replaceFile(name string, b []byte) error {
 const replaceSlack = 64 << 10
 
 // DiskFull reports whether an error means that the disk is full.
-func DiskFull(err error) bool { return osfile.Is(err, syscall.ENOSPC) }
+func DiskFull(err error) bool { return osfile.IsError(err, syscall.ENOSPC) }
 
 // noBlock is DiskFull that also recognizes the errors that Badger passes on only as text.
 func noBlock(err error) bool {
-	return DiskFull(err) || osfile.Mentions(err, syscall.ENOSPC)
+	return DiskFull(err) || osfile.MentionsError(err, syscall.ENOSPC)
 }
 
 // writeZeros allocates a file's blocks where preallocation isn't supported.

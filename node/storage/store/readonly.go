@@ -9,8 +9,8 @@ import (
 // This file recognises the errors of a store that takes no writes for now, as on a full disk.
 // A node keeps showing records in that state, so much of its own bookkeeping may fail without being a fault.
 
-// Is reports whether a write failed only because the store or its disk takes nothing now.
-func Is(err error) bool {
+// IsReadOnly reports whether a write failed only because the store or its disk takes nothing now.
+func IsReadOnly(err error) bool {
 	if DiskFull(err) {
 		return true
 	}
@@ -22,9 +22,9 @@ func Is(err error) bool {
 	return false
 }
 
-// Ignore returns nil for such an error, and any other error unchanged.
-func Ignore(err error) error {
-	if Is(err) {
+// IgnoreReadOnly returns nil for such an error, and any other error unchanged.
+func IgnoreReadOnly(err error) error {
+	if IsReadOnly(err) {
 		return nil
 	}
 	return err

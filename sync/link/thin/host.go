@@ -113,7 +113,7 @@ func listen(address string) (*net.UDPConn, error) {
 		return nil, fmt.Errorf("thin: address %q: %w", address, err)
 	}
 	socket, err := net.ListenUDP("udp", at)
-	if osfile.Is(err, syscall.EADDRINUSE) {
+	if osfile.IsError(err, syscall.EADDRINUSE) {
 		err = fmt.Errorf("%w: %w", ErrPortTaken, err)
 	}
 	if err != nil {

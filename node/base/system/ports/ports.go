@@ -55,7 +55,7 @@ func ListenPage(address, setting string) (net.Listener, error) {
 			"%[2]s must be a loopback address such as 127.0.0.1:8700, not %[1]q", address, setting)
 	}
 	l, err := net.Listen("tcp", address)
-	if osfile.Is(err, syscall.EADDRINUSE) {
+	if osfile.IsError(err, syscall.EADDRINUSE) {
 		return nil, Taken(address, setting, err)
 	}
 	if err != nil {

@@ -272,10 +272,10 @@ func (g *Guard) administrators() (handles []string) {
 // announceCopy doesn't fail on a store that takes no writes, because the copy may be its rescue.
 func (g *Guard) announceCopy(ctx context.Context, notice notices.Notice) error {
 	err := g.cfg.Notify(ctx, notice)
-	if store.Is(err) && g.cfg.NotifyLater != nil {
+	if store.IsReadOnly(err) && g.cfg.NotifyLater != nil {
 		g.cfg.NotifyLater(ctx, notice)
 	}
-	return store.Ignore(err)
+	return store.IgnoreReadOnly(err)
 }
 
 // copyNotice is posted before the command runs, so it can't say that anything was copied.

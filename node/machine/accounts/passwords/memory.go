@@ -65,7 +65,7 @@ func (s *Service) store() error {
 		end := min(first+pageSize, len(s.verified))
 		page, _ := json.Marshal(s.verified[first:end]) // Plain data always encodes.
 		if err := s.cfg.Unfiltered.StoreLocal(keeper, pageName(first), page); err != nil {
-			return store.Ignore(err)
+			return store.IgnoreReadOnly(err)
 		}
 		s.memory.Credentials = end
 	}
@@ -76,5 +76,5 @@ func (s *Service) store() error {
 	if err = s.cfg.Unfiltered.StoreLocal(keeper, itemMemory, encoded); err == nil {
 		s.stored = string(encoded)
 	}
-	return store.Ignore(err)
+	return store.IgnoreReadOnly(err)
 }

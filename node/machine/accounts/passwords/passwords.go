@@ -237,7 +237,7 @@ func (s *Service) noteChange(a account, c *credential) error {
 		return nil
 	}
 	// She has her account back from a slip. Whoever held it meanwhile must not have read a notice away.
-	return store.Ignore(s.cfg.Notices.ForgetRead(c.Officer))
+	return store.IgnoreReadOnly(s.cfg.Notices.ForgetRead(c.Officer))
 }
 
 // restoreRecords has the main machine write again what was deleted or altered, for machines that have yet to see it.

@@ -152,7 +152,7 @@ func (s *Service) loadOfficers(stored *storage) error {
 	return s.cfg.OrLater(stored.finishStart)
 }
 
-func (s *Service) close() error { return store.Ignore(s.Auth.Close()) }
+func (s *Service) close() error { return store.IgnoreReadOnly(s.Auth.Close()) }
 
 // Request says for which officer a link is wanted. An empty name means an administrator.
 type Request struct {

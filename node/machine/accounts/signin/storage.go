@@ -33,7 +33,7 @@ func (s *storage) StoreOfficers(list []byte) error {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	err := s.write(list)
-	if s.starting && store.Is(err) {
+	if s.starting && store.IsReadOnly(err) {
 		s.pending = list
 		return nil
 	}

@@ -71,7 +71,7 @@ func (l *Log) Part() part.Part {
 		return l.Flush()
 	}
 	tend := func(ctx context.Context) error {
-		return store.Ignore(errors.Join(l.SendDigest(ctx), l.Expire()))
+		return store.IgnoreReadOnly(errors.Join(l.SendDigest(ctx), l.Expire()))
 	}
 	return part.Part{
 		Name: "access log",
@@ -165,7 +165,7 @@ func (l *Log) Flush() error {
 			l.index[event] = i - written
 		}
 	}
-	return store.Ignore(err)
+	return store.IgnoreReadOnly(err)
 }
 
 // each calls visit with the events, the newest first, until it returns false. Unless contains is empty, it may skip the

@@ -49,7 +49,8 @@ func (o Outside) leave(kind, command string) error {
 	}
 	name := fmt.Sprintf("%s%020d=%s", waitingPrefix, now.UnixNano(), event.Encode())
 	err := errors.Join(os.WriteFile(filepath.Join(o.Dir, name), nil, 0o600), osfile.SyncDir(o.Dir))
-	diskFails := osfile.Is(err, syscall.ENOSPC) || osfile.Is(err, syscall.EROFS) || osfile.Is(err, syscall.EIO)
+	diskFails := osfile.IsError(err, syscall.ENOSPC) || osfile.IsError(err, syscall.EROFS) ||
+		osfile.IsError(err, syscall.EIO)
 	if err != nil && !diskFails {
 		return fmt.Errorf("note the command for the audit log: %w", err)
 	}
@@ -87,6 +88,6 @@ func Collect(ctx context.Context, dir string, log *audit.Log) error {
 // CollectLoop runs [Collect] at a start and every minute. Events keep waiting while the store takes no writes.
 func CollectLoop(dir string, log *audit.Log) loop.Loop {
 	return loop.Loop{Name: "auditlog.collect", Every: time.Minute, InStep: true, Run: func(ctx context.Context) error {
-		return store.Ignore(Collect(ctx, dir, log))
+		return store.IgnoreReadOnly(Collect(ctx, dir, log))
 	}}
 }

@@ -126,7 +126,7 @@ type Postponer interface{ Postpone(audit.Act) }
 // NoteOrPostpone records an action that has to work on a disk that takes no writes, such as a backup.
 func NoteOrPostpone(ctx context.Context, log *audit.Log, event audit.Act) error {
 	err := log.Note(ctx, event)
-	if later, ok := log.Engine.(Postponer); ok && store.Is(err) {
+	if later, ok := log.Engine.(Postponer); ok && store.IsReadOnly(err) {
 		later.Postpone(event)
 		return nil
 	}
@@ -142,7 +142,7 @@ func (r Recorder) record(ctx context.Context, kind, job string) (err error) {
 	} else {
 		err = r.keepForNextStart(event)
 	}
-	if store.Is(err) {
+	if store.IsReadOnly(err) {
 		r.Log.Warn("the store takes nothing now, so the audit log lacks an event", "event", kind)
 		return nil
 	}

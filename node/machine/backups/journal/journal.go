@@ -128,7 +128,7 @@ func (j *Journal) Start(s Server) error {
 		return err
 	}
 	if err := j.noteVersions(s, 0); err != nil {
-		return store.Ignore(err)
+		return store.IgnoreReadOnly(err)
 	}
 	if len(sets.Own) == 0 && sets.Destinations > 0 && !j.cfg.Clustered {
 		// Nothing can tell whether the disk was put back. In new logs, what is decided meanwhile forks none.

@@ -58,7 +58,7 @@ func (s *Service) Ingest(segments []*wire.Segment, ingest func() error) error {
 	if err := ingest(); err != nil || cameBack == 0 {
 		return err
 	}
-	return store.Ignore(s.editOpen(func(state *State) { state.CameBack += cameBack }))
+	return store.IgnoreReadOnly(s.editOpen(func(state *State) { state.CameBack += cameBack }))
 }
 
 // GivingWay is called with a segment before its history replaces the stored one.

@@ -36,7 +36,7 @@ func costOf(err error) (bytes int) {
 		op, isOp := errors.AsType[*net.OpError](err)
 		unconnected := isOp && op.Op == "dial" || errors.Is(err, context.DeadlineExceeded)
 		switch {
-		case osfile.Is(err, syscall.ENETUNREACH):
+		case osfile.IsError(err, syscall.ENETUNREACH):
 		case isByTCP && !unconnected:
 			bytes += handshakeBytes
 		default:

@@ -33,7 +33,7 @@ func (s *Service) Part() part.Part {
 		Loops: []loop.Loop{{
 			Name: "tokens.end", Every: time.Hour, Watch: []string{officers.Collection}, LeaderOnly: true,
 			Changed: []func() <-chan struct{}{s.Tokens.Clock.Or(s.Tokens.Now).Changed},
-			Run:     func(ctx context.Context) error { return store.Ignore(s.Tokens.RevokeEnded(ctx)) },
+			Run:     func(ctx context.Context) error { return store.IgnoreReadOnly(s.Tokens.RevokeEnded(ctx)) },
 		}},
 	}
 }
