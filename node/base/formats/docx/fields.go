@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"github.com/vungxa/vungxa/internal/lazyregexp"
+	"github.com/vungxa/vungxa/node/base/formats/upload"
 )
 
 // wordField is a place whose text Word computes from a code, such as PAGE. The file also has the last result.
@@ -125,7 +126,7 @@ func (t *Template) checkFields(name string) error {
 	case scanner.deep:
 		return errFieldDepth
 	case len(scanner.open) > 0:
-		return ErrDamaged
+		return upload.ErrDamaged
 	}
 	for _, field := range scanner.found {
 		keyword, rest := field.split()

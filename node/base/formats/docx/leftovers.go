@@ -96,7 +96,7 @@ func (t *Template) removeParts(names []string) error {
 		gone[name], gone[relationshipsOf(name)] = true, true
 	}
 	if gone[t.main] || gone[contentTypes] {
-		return ErrDamaged
+		return upload.ErrDamaged
 	}
 	maps.DeleteFunc(t.parts, func(name string, _ []byte) bool { return gone[name] })
 	maps.DeleteFunc(t.trees, func(name string, _ *element) bool { return gone[name] })

@@ -22,12 +22,15 @@ const (
 // limits are those that differ for a template that an earlier release has accepted.
 type limits struct {
 	nodes, tags, placeholders int
-	moreMemory                int // beyond maxMemory
+	moreMemory                int  // beyond maxMemory
+	stored                    bool // two parts' names may differ only in their escapes
 }
 
 var (
 	uploadLimits = limits{nodes: maxNodes, tags: math.MaxInt, placeholders: maxPlaceholders}
-	storedLimits = limits{nodes: maxUnpacked, tags: 300_000, placeholders: maxUnpacked, moreMemory: 3 * maxMemory}
+	storedLimits = limits{
+		nodes: maxUnpacked, tags: 300_000, placeholders: maxUnpacked, moreMemory: 3 * maxMemory, stored: true,
+	}
 )
 
 // The limits of a filled file. Together with those above, they keep any file within 3 s of processor time and 100 MB.

@@ -188,3 +188,15 @@ func TestAStoredTemplateIsFilledIfAnEarlierReleaseAcceptedIt(t *testing.T) {
 		t.Errorf("beyond the earlier limit: got %v", err)
 	}
 }
+
+func TestAStoredTemplateMayHavePartsWhoseNamesDifferOnlyInEscapes(t *testing.T) {
+	parts := docxtest.Parts(docxtest.Paragraph("{{Name}}"))
+	parts["customXml/a b.xml"], parts["customXml/a%20b.xml"] = "<a/>", "<b/>"
+	content := docxtest.Zip(t, parts)
+	if _, err := Open(content); err == nil {
+		t.Error("it is accepted as an upload")
+	}
+	if _, err := OpenStored(content); err != nil {
+		t.Errorf("as a stored template: %v", err)
+	}
+}

@@ -19,8 +19,6 @@ var (
 		"this is an old Office file (.doc, .rtf); open it in Word and save it as .docx")
 	ErrOpenDocument = invalid("Đây là tệp OpenDocument (.odt). Hãy mở bằng LibreOffice rồi lưu thành .docx.",
 		"this is an OpenDocument file (.odt); open it in LibreOffice and save it as .docx")
-	ErrDamaged  = upload.ErrDamaged
-	ErrPassword = upload.ErrPassword
 )
 
 func invalid(vi, en string, args ...any) error { return node.Errorf(node.Invalid, vi, en, args...) }
@@ -55,17 +53,17 @@ type Template struct {
 // Open reads a template. Its errors say in a sentence what is wrong with the file.
 func Open(content []byte) (*Template, error) { return uploadLimits.open(content) }
 
-// OpenStored is like [Open], but also reads a template that is as long as an earlier release has allowed.
+// OpenStored is like [Open], but also reads a template whose length or parts' names only an earlier release allowed.
 func OpenStored(content []byte) (*Template, error) {
 	t, err := Open(content)
-	if errors.Is(err, errNodes) || errors.Is(err, errPlaceholders) {
+	if errors.Is(err, errNodes) || errors.Is(err, errPlaceholders) || errors.Is(err, upload.ErrDamaged) {
 		return storedLimits.open(content)
 	}
 	return t, err
 }
 
 func (l limits) open(content []byte) (*Template, error) {
-	parts, err := unpack(content)
+	parts, err := l.unpack(content)
 	if err != nil {
 		return nil, err
 	}
@@ -79,12 +77,12 @@ func (l limits) open(content []byte) (*Template, error) {
 	return t, nil
 }
 
-func unpack(content []byte) (map[string][]byte, error) {
+func (l limits) unpack(content []byte) (map[string][]byte, error) {
 	if err := checkFormat(content); err != nil {
 		return nil, err
 	}
 	archive, err := upload.OpenZip(bytes.NewReader(content), int64(len(content)), upload.ZipLimits{
-		MaxUnpacked: maxUnpacked, TooLarge: ErrTooLarge, MaxParts: maxParts, TooManyParts: errParts,
+		MaxUnpacked: maxUnpacked, TooLarge: ErrTooLarge, MaxParts: maxParts, TooManyParts: errParts, Stored: l.stored,
 	})
 	if err != nil {
 		return nil, err
@@ -93,7 +91,7 @@ func unpack(content []byte) (map[string][]byte, error) {
 	for _, file := range archive.Parts {
 		name := strings.ReplaceAll(file.Name, `\`, "/") // as some archivers on Windows write it
 		if path.Clean("/"+name) != "/"+name {
-			return nil, ErrDamaged
+			return nil, upload.ErrDamaged
 		}
 		if parts[name], err = upload.ReadPart(file); err != nil {
 			return nil, err
@@ -107,7 +105,7 @@ func checkFormat(content []byte) error {
 	compound := bytes.HasPrefix(content, []byte("\xd0\xcf\x11\xe0"))
 	switch {
 	case compound && bytes.Contains(content, []byte("E\x00n\x00c\x00r\x00y\x00p\x00t\x00e\x00d\x00P\x00")):
-		return ErrPassword // Word wraps an encrypted file in a stream that is called EncryptedPackage.
+		return upload.ErrPassword // Word wraps an encrypted file in a stream that is called EncryptedPackage.
 	case compound || bytes.HasPrefix(content, []byte(`{\rtf`)):
 		return ErrOldFormat
 	case !bytes.HasPrefix(content, []byte("PK")):
@@ -145,11 +143,11 @@ func (t *Template) findBody() error {
 		return ErrNotWord
 	}
 	if bodies > 1 {
-		return ErrDamaged // Word might open another one than the one that is checked.
+		return upload.ErrDamaged // Word might open another one than the one that is checked.
 	}
 	root, err := t.tree(t.main)
 	if err == nil && root.child("w:body") == nil {
-		return ErrDamaged
+		return upload.ErrDamaged
 	}
 	return err
 }

@@ -10,6 +10,7 @@ import (
 
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/base/formats/docx/docxtest"
+	"github.com/vungxa/vungxa/node/base/formats/upload"
 )
 
 const (
@@ -52,19 +53,19 @@ func TestOpenSaysWhyAFileIsNoTemplate(t *testing.T) {
 		"other zip":    {zipped(map[string]string{"a.txt": "a"}), ErrNotWord},
 		".doc":         {compound, ErrOldFormat},
 		".rtf":         {[]byte(`{\rtf1`), ErrOldFormat},
-		"password":     {slices.Concat(compound, encrypted), ErrPassword},
+		"password":     {slices.Concat(compound, encrypted), upload.ErrPassword},
 		".odt":         {zipped(map[string]string{"mimetype": odtType}), ErrOpenDocument},
-		"cut short":    {good[:len(good)-30], ErrDamaged},
+		"cut short":    {good[:len(good)-30], upload.ErrDamaged},
 		"large":        {slices.Concat(good, make([]byte, MaxBytes)), ErrTooLarge},
 		"zip bomb":     {zipped(with(map[string]string{"word/a.bin": strings.Repeat("0", maxUnpacked)})), ErrTooLarge},
-		"parent path":  {zipped(with(map[string]string{"../a": "a"})), ErrDamaged},
-		"two bodies":   {zipped(with(map[string]string{"word/Document.xml": "a"})), ErrDamaged},
-		"unclosed XML": {body("<w:document><w:body></w:document>"), ErrDamaged},
-		"entities":     {body(`<!DOCTYPE a [<!ENTITY b "c">]><w:document><w:body/></w:document>`), ErrDamaged},
+		"parent path":  {zipped(with(map[string]string{"../a": "a"})), upload.ErrDamaged},
+		"two bodies":   {zipped(with(map[string]string{"word/Document.xml": "a"})), upload.ErrDamaged},
+		"unclosed XML": {body("<w:document><w:body></w:document>"), upload.ErrDamaged},
+		"entities":     {body(`<!DOCTYPE a [<!ENTITY b "c">]><w:document><w:body/></w:document>`), upload.ErrDamaged},
 		"deep XML":     {zipped(docxtest.Parts(strings.Repeat("<a>", 200) + strings.Repeat("</a>", 200))), errDepth},
 		"another prefix": {
 			zipped(docxtest.Parts(`<x:p xmlns:x="http://schemas.openxmlformats.org/wordprocessingml/2006/main"/>`)),
-			ErrDamaged,
+			upload.ErrDamaged,
 		},
 		".docm": {zipped(with(map[string]string{
 			contentTypes: strings.Replace(types, documentType, macrosType, 1),
@@ -72,9 +73,9 @@ func TestOpenSaysWhyAFileIsNoTemplate(t *testing.T) {
 		"a second body": {zipped(with(map[string]string{
 			contentTypes: strings.Replace(types, "<Override",
 				`<Override PartName="/b.xml" ContentType="`+documentType+`"/><Override`, 1),
-		})), ErrDamaged},
+		})), upload.ErrDamaged},
 		"relationships in capitals": {
-			zipped(with(map[string]string{"word/_rels/DOCUMENT.xml.rels": docxtest.Relationships()})), ErrDamaged,
+			zipped(with(map[string]string{"word/_rels/DOCUMENT.xml.rels": docxtest.Relationships()})), upload.ErrDamaged,
 		},
 		"countless elements": {zipped(docxtest.Parts(strings.Repeat("<a/>", maxNodes))), errNodes},
 		"renamed macros":     {zipped(referringTo("vbaProject", "a.bin", "")), ErrMacros},

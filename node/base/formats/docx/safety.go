@@ -50,7 +50,7 @@ func (t *Template) checkSafety() error {
 	}
 	for _, name := range slices.Sorted(maps.Keys(t.parts)) {
 		if own := relationshipsOf(t.main); name != own && strings.EqualFold(name, own) {
-			return ErrDamaged // Word would read it, and with it headers that aren't checked below.
+			return upload.ErrDamaged // Word would read it, and with it headers that aren't checked below.
 		}
 		if strings.EqualFold(path.Ext(name), ".rels") {
 			parts, err := t.removeLeftovers(name, present)
@@ -79,7 +79,7 @@ func (t *Template) checkSafety() error {
 			return err
 		}
 		if !usesUsualPrefix(root) {
-			return ErrDamaged
+			return upload.ErrDamaged
 		}
 		t.acceptChanges(root)
 		if err := t.checkFields(name); err != nil {

@@ -8,6 +8,8 @@ import (
 	"io"
 	"slices"
 	"strings"
+
+	"github.com/vungxa/vungxa/node/base/formats/upload"
 )
 
 // element is an XML element. Without a name, it stands only for its text or its children. Names keep their prefixes, as
@@ -45,7 +47,7 @@ func (l limits) parse(content []byte, nodes *int) (*element, error) {
 			return open[0].children[0], nil
 		}
 		if err != nil {
-			return nil, ErrDamaged
+			return nil, upload.ErrDamaged
 		}
 		parent := open[len(open)-1]
 		switch token := token.(type) {
@@ -61,7 +63,7 @@ func (l limits) parse(content []byte, nodes *int) (*element, error) {
 			}
 		case xml.EndElement:
 			if parent.name != qualified(token.Name) {
-				return nil, ErrDamaged
+				return nil, upload.ErrDamaged
 			}
 			parent.dropIndentation()
 			open = open[:len(open)-1]
@@ -70,7 +72,7 @@ func (l limits) parse(content []byte, nodes *int) (*element, error) {
 				parent.add(&element{text: string(token)})
 			}
 		case xml.Directive: // A document type may define entities, and Word never writes one.
-			return nil, ErrDamaged
+			return nil, upload.ErrDamaged
 		default:
 			*nodes++
 		}

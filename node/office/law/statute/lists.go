@@ -9,7 +9,6 @@ import (
 	"strings"
 	"unicode"
 
-	"github.com/vungxa/vungxa/node/base/formats/docx"
 	"github.com/vungxa/vungxa/node/base/formats/upload"
 )
 
@@ -21,7 +20,7 @@ type value struct{ Val string }
 // UnmarshalXML refuses a long value, which would cost time again in every paragraph.
 func (v *value) UnmarshalXML(d *xml.Decoder, e xml.StartElement) error {
 	if v.Val = attribute(e, "val"); len(v.Val) > 1000 {
-		return docx.ErrDamaged
+		return upload.ErrDamaged
 	}
 	return d.Skip()
 }
@@ -148,7 +147,7 @@ func decode(file *zip.File, into any) error {
 	}
 	content, err := upload.ReadPart(file)
 	if err == nil && xml.Unmarshal(content, into) != nil {
-		return docx.ErrDamaged
+		return upload.ErrDamaged
 	}
 	return err
 }

@@ -120,7 +120,7 @@ type openParagraph struct {
 func (r *wordReader) read(body *zip.File) error {
 	content, err := body.Open()
 	if err != nil {
-		return docx.ErrDamaged
+		return upload.ErrDamaged
 	}
 	token := &io.LimitedReader{R: content}
 	decoder := xml.NewDecoder(token)
@@ -133,7 +133,7 @@ func (r *wordReader) read(body *zip.File) error {
 		case errors.Is(err, io.EOF) && r.inCodes == 0:
 			return nil
 		case err != nil || len(r.path) > maxDepth:
-			return docx.ErrDamaged
+			return upload.ErrDamaged
 		}
 		switch next := next.(type) {
 		case xml.StartElement:

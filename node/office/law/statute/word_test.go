@@ -10,6 +10,7 @@ import (
 
 	"github.com/vungxa/vungxa/node/base/formats/docx"
 	"github.com/vungxa/vungxa/node/base/formats/docx/docxtest"
+	"github.com/vungxa/vungxa/node/base/formats/upload"
 )
 
 func run(text string) string { return `<w:r><w:t>` + text + `</w:t></w:r>` }
@@ -88,11 +89,11 @@ func TestUnreadableWordFilesAreRefused(t *testing.T) {
 		"doc":        {[]byte("\xd0\xcf\x11\xe0"), docx.ErrOldFormat},
 		"rtf":        {[]byte(`{\rtf1}`), docx.ErrOldFormat},
 		"odt":        {docxtest.Zip(t, map[string]string{"mimetype": "", "content.xml": ""}), docx.ErrOpenDocument},
-		"password":   {[]byte("\xd0\xcf\x11\xe0E\x00n\x00c\x00r\x00y\x00p\x00t\x00e\x00d\x00P\x00"), docx.ErrPassword},
-		"cut short":  {docxtest.File(t, "Điều 1.")[:200], docx.ErrDamaged},
-		"broken XML": {body(`<w:p>`), docx.ErrDamaged},
-		"open field": {body(`<w:p>` + run("Được") + fieldStep("begin") + run("thả") + `</w:p>`), docx.ErrDamaged},
-		"deep":       {body(strings.Repeat("<w:p>", 200) + strings.Repeat("</w:p>", 200)), docx.ErrDamaged},
+		"password":   {[]byte("\xd0\xcf\x11\xe0E\x00n\x00c\x00r\x00y\x00p\x00t\x00e\x00d\x00P\x00"), upload.ErrPassword},
+		"cut short":  {docxtest.File(t, "Điều 1.")[:200], upload.ErrDamaged},
+		"broken XML": {body(`<w:p>`), upload.ErrDamaged},
+		"open field": {body(`<w:p>` + run("Được") + fieldStep("begin") + run("thả") + `</w:p>`), upload.ErrDamaged},
+		"deep":       {body(strings.Repeat("<w:p>", 200) + strings.Repeat("</w:p>", 200)), upload.ErrDamaged},
 		"embedded":   {body(`<w:altChunk/>`), errEmbedded},
 		"pictures":   {body(`<w:p>` + run("Nghị định") + `<a:blip/></w:p>`), errPictures},
 		"TCVN3":      {docxtest.File(t, "§iÒu 1. Ph¹m vi ®iÒu chØnh cña luËt nµy"), errOldFont},
