@@ -4,7 +4,6 @@ import (
 	"context"
 	"slices"
 
-	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/office/people/duplicates"
 	"github.com/vungxa/vungxa/node/records/engine"
@@ -148,13 +147,7 @@ func (d *Desk) whole(
 
 // visible returns a record, or nil if it is gone or the desk's engine doesn't show it.
 func (d *Desk) visible(ctx context.Context, ref duplicates.Ref) (*engine.View, error) {
-	records, ok := d.Engine.(interface {
-		Get(context.Context, string, crdt.RecordID) (*engine.View, error)
-	})
-	if !ok {
-		return nil, nil
-	}
-	v, err := records.Get(ctx, ref.Collection, ref.ID)
+	v, err := d.Engine.Get(ctx, ref.Collection, ref.ID)
 	if node.CodeOf(err) == node.NotFound {
 		return nil, nil
 	}

@@ -28,6 +28,7 @@ const hoursCollection = "office_hours"
 // Engine is the access to records that this package needs.
 type Engine interface {
 	EachRecord(collection string, f func(id crdt.RecordID, madeMS int64, values map[string]any) error) error
+	Get(ctx context.Context, collection string, id crdt.RecordID) (*engine.View, error)
 	Search(context.Context, engine.Query) (engine.Page, error)
 	Work(context.Context, engine.Work) (engine.Page, error)
 }

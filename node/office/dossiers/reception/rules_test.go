@@ -2,6 +2,7 @@ package reception
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"testing"
 	"time"
@@ -23,6 +24,10 @@ func (s settings) EachRecord(collection string, f func(crdt.RecordID, int64, map
 		}
 	}
 	return nil
+}
+
+func (settings) Get(context.Context, string, crdt.RecordID) (*engine.View, error) {
+	return nil, errors.ErrUnsupported
 }
 
 func (s settings) Search(context.Context, engine.Query) (engine.Page, error) {
