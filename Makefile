@@ -80,7 +80,7 @@ endef
 
 lint test test-slow test-nightly: export WHOLE := 1
 
-lint: tools fresh ui-build ## check formats, types, conventions and released interfaces, and run the linters
+lint: tools fresh ui-build ## check formats, types, conventions and the release's promises, and run the linters
 	$(call together,$(LINT_STEPS))
 	@echo "Lint found nothing."
 

@@ -21,7 +21,7 @@ import (
 
 func TestEveryTroubleReachesEachReaderAndClears(t *testing.T) {
 	isAdvice := func(declared trouble.Trouble) bool { return !declared.IsNeed() }
-	all := slices.DeleteFunc(slices.Clone(trouble.All), isAdvice) // Package server/watch plants those.
+	all := slices.DeleteFunc(slices.Clone(trouble.All), isAdvice) // Package monitor plants those.
 	testkit.Equal(t, "rows", len(planted), len(all))
 	for _, declared := range all {
 		t.Run(string(declared.Code), func(t *testing.T) {

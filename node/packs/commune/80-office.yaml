@@ -105,7 +105,7 @@ collections:
       - label: {vi: Cán bộ, en: Officer}
         fields: [TenDangNhap, HoTen, ChucVu, VaiTro, KhongDuoc, XemHoDan, ChiLinhVuc, LinhVuc, NguoiThay, NgayThoi, CapMa]
 
-  # The people whom the province proposes as officers (package stafflist). A proposal is no account.
+  # The people whom the province proposes as officers (package staff). A proposal is no account.
   - id: officer_proposals
     label: {vi: Cán bộ do tỉnh đề xuất, en: Officers that the province proposes}
     place: settings
@@ -227,7 +227,7 @@ collections:
       - label: {vi: Máy tiếp nhận, en: Machine}
         fields: [May, So, LanGhi]
 
-  # The PCs that are marked as not in use. Package attendance explains the number.
+  # The PCs that are marked as not in use. Package lastseen explains the number.
   - id: spare_machines
     label: {vi: Máy không dùng, en: Machines not in use}
     place: settings

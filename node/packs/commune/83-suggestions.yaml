@@ -1,4 +1,4 @@
-# A switch for each task of the on-device AI (package infer). One that was never set is on.
+# A switch for each task of the on-device AI (package ml). One that was never set is on.
 
 collections:
   - id: suggestions

@@ -47,7 +47,7 @@ func newAdvised(t *testing.T) *advised {
 	return p
 }
 
-// List returns the advice as its released route does.
+// List returns the advice as its route does.
 func (p *advised) List(ctx context.Context) (ProvinceAdvice, error) {
 	communes := []Commune{{Code: testkit.Commune, Machines: []Machine{p.machine}}}
 	facts := Facts{Now: p.Now().In(deadline.Vietnam), DaysOff: p.daysOff, Communes: communes}

@@ -19,7 +19,7 @@ import (
 	"github.com/vungxa/vungxa/node/records/schema"
 )
 
-// Attention completes each commune's list of what needs attention. Package node/server/monitor begins it with what the
+// Attention completes each commune's list of what needs attention. A [Watch] begins it with what the
 // machines say, and Attention adds what follows from the records. It changes nothing else of an office's status, so it
 // can't reach a metric, the coverage of figures or a wave. It leaves restricted records out for everybody.
 type Attention struct {

@@ -17,4 +17,5 @@
 //     program call a node, which may be of a later release.
 //
 // Only the page calls the other routes. Each node serves its own page, so they are free to change.
+// The jobs that commands send, and /metrics, aren't in the description, and so aren't checked here.
 package compat

@@ -98,7 +98,7 @@ type generator struct {
 
 // NewCommune makes a commune. It has more people than asked for only if the heads and the planted cases alone are more.
 func NewCommune(o Options) *Commune {
-	const stream = 5 // package sample uses the lower ones
+	const stream = 5 // The dossiers and petitions use the lower ones.
 	year, month, day := o.Today.Date()
 	g := &generator{Rand: rand.New(rand.NewPCG(o.Seed, stream)), Commune: &Commune{
 		Today: date(year, month, day), Hamlets: o.Hamlets, Rounds: [2]int{year - 2, year - 1},

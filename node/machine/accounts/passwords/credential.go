@@ -20,7 +20,7 @@ const (
 // id is the SHA-256 of a credential's body.
 type id [sha256.Size]byte
 
-// body is what a credential says. The design note of package joining specifies its bytes.
+// body is what a credential says. node/peers/joining/DESIGN.md specifies its bytes.
 type body struct {
 	_          struct{} `cbor:",toarray"`
 	Scope      string

@@ -5,7 +5,7 @@
 // in with them, and encrypts its data key to them, so that they unlock it too. The main machine signs in those who
 // aren't administrators, and a marked machine takes none.
 //
-// The design note of package joining has the rules, the reasons and the formats.
+// node/peers/joining/DESIGN.md has the rules, the reasons and the formats.
 package passwords
 
 import (

@@ -338,7 +338,7 @@ func (d *Desk) extend(c *schema.Collection, before, out map[string]any) error {
 			Fields: []node.FieldError{{Field: c.KPI.Due, Message: node.Text{VI: "phải sau ngày hẹn cũ và sau lúc này", EN: "must be after the old date, and after now"}}}}
 	}
 	if c.Clock == nil {
-		return nil // package registers keeps the first deadline, however it is put off
+		return nil // package workflow keeps the first deadline, however it is put off
 	}
 	out[c.Clock.First] = was
 	d.explain(c, before, out, fmt.Sprintf("Gia hạn: trước %s, thay cho %s", d.moment(until), d.moment(was)))

@@ -149,7 +149,7 @@ func (d *Desk) firstOf(ctx context.Context, limit int, q engine.Query) (all engi
 // or, if the record has been late since an earlier day, an extension with an apology.
 func (d *Desk) Next(v *engine.View) (*Step, error) {
 	steps, err := d.Steps(v)
-	// Who takes these depends on the office's staff, which package registers knows.
+	// Who takes these depends on the office's staff, which package workflow knows.
 	steps = slices.DeleteFunc(steps, func(s Step) bool { return s.Assigns || s.Optional || s.Requests != "" })
 	return d.Likeliest(v, steps), err
 }

@@ -1,5 +1,5 @@
 // Package suggestapi serves what the local models suggest: accents, the sorting of a petition, the chance of a delay,
-// and the fields of a paper. It saves nothing. Packages infer and suggest have the models.
+// and the fields of a paper. It saves nothing. The packages of ml have the models.
 package suggestapi
 
 import (

@@ -1,6 +1,6 @@
 // Package saving applies the rules that follow from an officer's save, in their order, and stores the result.
 //
-// The rules themselves belong to packages reception, portal, registers and suggest. A form's save goes through all of
+// The rules themselves belong to packages reception, portal, workflow and suggest. A form's save goes through all of
 // these steps, and a step of a workflow through those from the fifth on:
 //
 //  1. An office's own slip template must render.

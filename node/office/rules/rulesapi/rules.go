@@ -1,7 +1,7 @@
 // Package rulesapi has the routes by which a province tries, sends and ends its rules, and its offices read them.
 //
 // Package node/office/rules defines the rules. An office's machine confirms their arrival among the errands of
-// office/asks.
+// server/requests.
 package rulesapi
 
 import (

@@ -1,7 +1,7 @@
 // Package roadmapapi is the part with which a province moves its communes through phases, and sends changes in waves.
 //
 // Package node/server/roadmap has the rules for both. An office reports trouble through a route here, and its machine
-// confirms a phase among the errands of office/asks.
+// confirms a phase among the errands of server/requests.
 package roadmapapi
 
 import (
