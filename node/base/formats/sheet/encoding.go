@@ -81,7 +81,7 @@ func unmarked(sample []byte) (charset, error) {
 	case mostlyUTF8(sample):
 		return plainUTF8, nil
 	case bytes.Contains(sample, []byte{0}):
-		return charset{}, hasNUL(node.Text{VI: "nội dung", EN: "the text"})
+		return charset{}, hasNUL(node.Text{VI: "văn bản trong tệp", EN: "the text"})
 	}
 	return bySpelling(sample)
 }
