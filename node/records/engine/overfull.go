@@ -61,6 +61,20 @@ func (w *writer) refuseUnreadable() error {
 		"nothing was saved: this machine can't read a part of the record; sync, or run `vungxa repair`")
 }
 
+// maxFilesEver is how many files a record takes, counting those that were taken off. A set's items can't stay in the
+// log, and a merge can't be refused, so this leaves room for what other machines attach meanwhile.
+const maxFilesEver = 256
+
+// refuseMoreFiles refuses a save that attaches more files than it takes off, once the record has had too many.
+func refuseMoreFiles(r *crdt.Record, f *schema.Field, more int) error {
+	if f.Type != schema.Files || more <= 0 || len(r.Sets[f.ID])+more <= maxFilesEver {
+		return nil
+	}
+	return node.Errorf(node.TooLarge,
+		"Mỗi mục chỉ nhận tối đa %d tệp, kể cả các tệp đã gỡ. Hãy đính kèm vào một mục mới.",
+		"a record takes at most %d files, counting those that were taken off; attach it to a new record", maxFilesEver)
+}
+
 // overfull notes that the store can't hold a record with an entry merged into it, even with its values in the log.
 // The entry itself is held, counted and passed on like any other.
 func (e *Engine) overfull(at crdt.Pos, name ledger.RecordName) error {

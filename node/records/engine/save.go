@@ -399,6 +399,9 @@ func (w *writer) write(t *touched, f *schema.Field, value any, seen []crdt.Pos, 
 func (w *writer) put(t *touched, f *schema.Field, value any, seen []crdt.Pos, anew bool) error {
 	want, _ := value.([]string)
 	have, _ := t.before.Values[f.Name].([]string)
+	if err := refuseMoreFiles(t.record, f, len(want)-len(have)); err != nil {
+		return err
+	}
 	change := func(item string, present bool) error {
 		elem, err := f.EncodeElem(item)
 		if err != nil {
