@@ -11,13 +11,9 @@ import (
 	"github.com/danielgtaylor/huma/v2"
 	"github.com/danielgtaylor/huma/v2/adapters/humago"
 
-	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/feature/route"
 )
-
-// MaxRows is the maximum number of rows in one import request, which is stored as one save.
-const MaxRows = crdt.MaxRecords
 
 // requireControl is a middleware that admits only the command line.
 func (s *server) requireControl(ctx huma.Context, next func(huma.Context)) {

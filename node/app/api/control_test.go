@@ -6,6 +6,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node"
 )
 
@@ -134,7 +135,7 @@ func TestImportsThatCantBeRead(t *testing.T) {
 	c.ask("POST", "/api/v0/import/nothing", importOf("a", "x")).is(404).problem(node.NotFound)
 	c.ask("POST", "/api/v0/import/petitions", map[string]any{}).is(422).problem(node.Invalid)
 	c.ask("POST", "/api/v0/import/petitions", importOf("", "x")).is(422).problem(node.Invalid)
-	many := make([]any, MaxRows+1)
+	many := make([]any, crdt.MaxRecords+1)
 	for i := range many {
 		many[i] = importOf("a", "x")["rows"].([]any)[0]
 	}

@@ -181,13 +181,6 @@ func (n *Node) Cut(id crdt.LogID, seq uint64) {
 	}
 }
 
-// Forget drops the receipts of a scope.
-func (n *Node) Forget(scope crdt.Scope) {
-	n.mu.Lock()
-	defer n.mu.Unlock()
-	delete(n.receipts, scope)
-}
-
 // Heads returns the last sealed entry of each log in a scope. It first seals the node's own logs.
 func (n *Node) Heads(scope crdt.Scope) (map[crdt.LogID]crdt.Head, error) {
 	n.mu.Lock()

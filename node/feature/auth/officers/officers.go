@@ -71,14 +71,9 @@ type Officer struct {
 
 // Engine is the access to records that this package needs.
 type Engine interface {
-	EachRecord(collection string, f func(id crdt.RecordID, madeMS int64, values map[string]any) error) error
+	EachPlaced(collection string, f func(engine.Placed) error) error
 	Save(context.Context, engine.Save) ([]crdt.RecordID, error)
 	Revision(collection string) uint64
-}
-
-// placedReader is an [Engine] that also gives the stamps of records.
-type placedReader interface {
-	EachPlaced(collection string, f func(engine.Placed) error) error
 }
 
 // Office manages an office's list of officers. Its methods may be called from several goroutines.
@@ -126,13 +121,11 @@ func (o *Office) List() ([]Officer, error) {
 		return nil
 	}
 	var err error
-	switch placed, hasStamps := o.Engine.(placedReader); {
-	case !o.Province && hasStamps: // Every release must take the same record for the oldest.
-		err = placed.EachPlaced(Collection, func(p engine.Placed) error {
+	switch {
+	case !o.Province: // Every release must take the same record for the oldest.
+		err = o.Engine.EachPlaced(Collection, func(p engine.Placed) error {
 			return read(p.ID, p.Stamp.Millis(), p.Values)
 		})
-	case !o.Province:
-		err = o.Engine.EachRecord(Collection, read)
 	case o.OwnRecords != nil:
 		err = o.OwnRecords(read)
 	}
