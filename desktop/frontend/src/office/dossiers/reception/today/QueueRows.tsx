@@ -72,7 +72,7 @@ export function useReminderRows(): { key: string; content: ReactNode }[] {
   const others = groupsOf(data).flatMap(({ reason, count }) =>
     reason === 'urgent' || reason === 'overdue' || reason === 'soon' || reason === 'approval'
       ? []
-      : t('remind.some', { n: count, reason: t(`remind.${reason}`).toLowerCase() }),
+      : t(data.partial ? 'remind.atLeast' : 'remind.some', { n: count, reason: t(`remind.${reason}`).toLowerCase() }),
   )
   const detail = dotted(...others) || t('remind.hint')
   return [{ key, content: <ErrandRow to={todayPaths.reminders} icon="bell" name={t('remind.title')} text={detail} /> }]

@@ -9,6 +9,7 @@ export default {
     sheet: 'Morning sheet',
     print: 'Print the sheet',
     some: 'For you: {{n}} {{reason}}',
+    atLeast: 'For you: at least {{n}} {{reason}}',
     nothing: 'There are no reminders.',
     partial: 'Too much is open: these are only the items due earliest.',
     asOf: 'By the records on this machine at {{at}}',

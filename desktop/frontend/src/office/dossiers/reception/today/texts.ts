@@ -9,6 +9,7 @@ export const todayTexts = defineTexts({
     sheet: 'Tờ nhắc việc',
     print: 'In tờ nhắc việc',
     some: 'Bạn có {{n}} việc {{reason}}',
+    atLeast: 'Bạn có ít nhất {{n}} việc {{reason}}',
     nothing: 'Không có việc nào cần nhắc.',
     partial: 'Có quá nhiều việc chưa xong: đây chỉ là những việc đến hạn sớm nhất.',
     asOf: 'Theo dữ liệu trên máy này lúc {{at}}',

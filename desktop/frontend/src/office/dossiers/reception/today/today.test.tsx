@@ -85,6 +85,13 @@ it('shows a reminded record once, and gives no second count of what is overdue',
   for (const once of [/Chủ a/, /quá hạn/i, /Của tôi/]) expect(screen.getAllByText(once)).toHaveLength(1)
 })
 
+it('gives a count as a minimum when the node has not read all open work', async () => {
+  const reminders = () =>
+    Promise.resolve({ as_of_ms: nodeState.now_ms, items: [], counts: { nobody: 1000 }, total: 1000, partial: true })
+  await draw(<TodayPage schema={schema} heap={null} />, { api: fakeApi({ today: answer({}, []), reminders }) })
+  await screen.findByRole('link', { name: 'Nhắc việc Bạn có ít nhất 1000 việc chưa giao người' })
+})
+
 it('prints neither the sender nor the investigator of a restricted record among the reminders', async () => {
   const records = [task('a', { holder: 'Lan' }), task('b', { secret: true, holder: 'Dũng', department: 'Thanh tra' })]
   const items = records.map((record) => ({
