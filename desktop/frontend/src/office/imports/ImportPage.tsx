@@ -73,16 +73,16 @@ function Start({ collection, steps }: { collection: Collection; steps: Import })
   })
   return (
     <>
-      {steps.unfinished !== null && (
-        <Note tone="wait" title={t('sheets.unfinished', { name: steps.unfinished.name })}>
+      {steps.unfinished.map((file) => (
+        <Note key={`${file.size} ${file.name}`} tone="wait" title={t('sheets.unfinished', { name: file.name })}>
           <p>
             {t('sheets.unfinishedHint')}{' '}
-            <Button variant="default" size="compact-sm" onClick={steps.forget}>
+            <Button variant="default" size="compact-sm" onClick={() => steps.forget(file)}>
               {t('sheets.forget')}
             </Button>
           </p>
         </Note>
-      )}
+      ))}
       {template.isError && <ProblemNote error={template.error} />}
       <DropZone hint={t('sheets.kinds')}>
         <Chooser steps={steps} />
@@ -122,7 +122,7 @@ function NextStep({ collection, steps }: { collection: Collection; steps: Import
       data-disabled={waits}
       onClick={({ detail }) => !waits && detail < 2 && act()}
     >
-      {busy ? t('sheets.reading') : text}
+      {busy ? t(steps.saving ? 'record.saving' : 'sheets.reading') : text}
     </Button>
   )
 }

@@ -3,16 +3,21 @@ import type { draftCalls } from '../../base/api/drafts'
 import { Problem } from '../../base/api/problem'
 import type { Choices } from './calls'
 
-type Unfinished = { name: string; size: number; choices: Choices }
+type FileName = { name: string; size: number }
+type Unfinished = FileName & { choices: Choices }
 
-export function unfinishedImport(api: ReturnType<typeof draftCalls>, collection: string) {
+export const isSameFile = (a: FileName, b: FileName) => a.name === b.name && a.size === b.size
+
+/** Each file has a note of its own, so importing another one meanwhile loses nothing. */
+export function unfinishedImports(api: ReturnType<typeof draftCalls>, collection: string) {
   const name = `import-${collection}`
   const notes = async () => (await api.drafts()).filter(({ key }) => key.split('~')[0] === name)
+  const notesOf = async (file: FileName) => (await notes()).filter(({ form }) => isSameFile(form as Unfinished, file))
   return {
-    read: async () => ((await notes())[0]?.form ?? null) as Unfinished | null,
-    forget: async () => Promise.all((await notes()).map((note) => api.dropForm(note))),
+    read: async () => (await notes()).map(({ form }) => form as Unfinished),
+    forget: async (file: FileName) => Promise.all((await notesOf(file)).map((note) => api.dropForm(note))),
     keep: async (form: Unfinished) => {
-      const [earlier] = await notes()
+      const [earlier] = await notesOf(form)
       const replaces = earlier && { replaces: { key: earlier.key, revision: earlier.revision } }
       // Each run has a key of its own, since the node ignores a draft that arrives under a key that was just dropped.
       const note = { key: `${name}~${Date.now()}`, revision: 1, title: '', address: '', form, ...replaces }

@@ -6,7 +6,7 @@ import { useApi } from '../../base/api/queries'
 import type { Made } from '../../base/api/sheets'
 import { useWords } from '../../base/i18n'
 import { useWork } from '../../base/ui/useWork'
-import { unfinishedImport } from './unfinished'
+import { isSameFile, unfinishedImports } from './unfinished'
 import { withoutRows } from './withoutRows'
 import { useAcceptance } from './useAcceptance'
 import { type Choices, type Decisions, type ImportMode, type ImportReport, type Preview, importsCalls } from './calls'
@@ -17,7 +17,7 @@ type Chosen = { file: File; choices: Choices }
 export function useImport(collection: string) {
   const { t } = useWords(importsTexts)
   const api = useApi(importsCalls)
-  const note = unfinishedImport(api, collection)
+  const note = unfinishedImports(api, collection)
   const [preview, setPreview] = useState<Preview | null>(null)
   // The last result stays while her answers are tried, so that the keyboard's focus isn't lost.
   const [made, setMade] = useState<Made<ImportReport>>()
@@ -38,7 +38,7 @@ export function useImport(collection: string) {
   const work = useWork(async ({ file, choices, dry, overwrite = false, similar }: Chosen & ImportMode, watch) => {
     if (!dry) await note.keep({ name: file.name, size: file.size, choices })
     const result = await api.importFile(collection, await stillThere(file), choices, { dry, overwrite, similar }, watch)
-    if (!dry) forget.mutate()
+    if (!dry) forget.mutate(file)
     return result
   })
   const start = (order: Chosen & ImportMode) => {
@@ -46,11 +46,11 @@ export function useImport(collection: string) {
     work.mutate(order, { onSettled: (result) => setMade(result ?? undefined) })
   }
   const chosen = look.variables
-  const unfinished = kept.data ?? null
-  const isUnfinished = (file: File) => unfinished?.name === file.name && unfinished.size === file.size
+  const unfinished = kept.data ?? []
+  const noteOf = (file: File) => unfinished.find((other) => isSameFile(other, file))
   const saving = work.isPending && !work.variables.dry
   const saved = Boolean(work.data) && work.variables?.dry === false
-  const continues = ({ file, choices }: Chosen) => isUnfinished(file) && choices === unfinished?.choices
+  const continues = ({ file, choices }: Chosen) => choices === noteOf(file)?.choices
   // A file is tried as soon as its columns are known. An interrupted one has been tried already.
   const show = (next: Chosen, similar: Decisions | undefined) => {
     work.stop()
@@ -82,17 +82,17 @@ export function useImport(collection: string) {
     look,
     work,
     unfinished,
-    forget: () => forget.mutate(),
+    forget: forget.mutate,
     resumes: chosen !== undefined && continues(chosen),
     /** A file that was corrected and is chosen again keeps its choices, except those of rows, which may have moved. */
     pick: (file: File | null | undefined) => {
       if (file === null || file === undefined || saving) return
-      const earlier = chosen?.file.name === file.name && !look.isError ? chosen : isUnfinished(file) ? unfinished : null
+      const earlier = chosen?.file.name === file.name && !look.isError ? chosen : noteOf(file)
       setPreview(null)
       setMade(undefined)
       setDecisions(undefined)
       const choices = earlier?.choices ?? {}
-      show({ file, choices: isUnfinished(file) ? choices : withoutRows(choices) }, undefined)
+      show({ file, choices: noteOf(file) ? choices : withoutRows(choices) }, undefined)
     },
     choose: (choices: Choices) => chosen !== undefined && show({ ...chosen, choices }, decisions),
     run: (dry: boolean) => chosen !== undefined && start({ ...chosen, dry, similar: decisions }),
