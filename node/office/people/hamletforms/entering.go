@@ -152,8 +152,8 @@ func (s *Service) enterAll(
 
 // isRefusal tells a save that the rules don't allow from one that the program or the disk has failed.
 func isRefusal(err error) bool {
-	return err != nil &&
-		slices.Contains([]node.Code{node.Invalid, node.Conflict, node.NotFound, node.Forbidden}, node.CodeOf(err))
+	refusals := []node.Code{node.Invalid, node.Conflict, node.NotFound, node.Forbidden, node.TooLarge}
+	return err != nil && slices.Contains(refusals, node.CodeOf(err))
 }
 
 // enterUnread enters a form as it is proposed, unless the officer has to look at it.

@@ -69,6 +69,27 @@ func TestPhotosReachTheRecordAlsoAfterItWasEntered(t *testing.T) {
 	wantFiles()
 }
 
+func TestAPhotoStaysWithItsFormIfTheRecordTakesNoMoreFiles(t *testing.T) {
+	n := newNetwork(t)
+	id := n.landslide()
+	petition := n.box.entered(id)
+	for round := range byte(4) {
+		var items []string
+		for i := range byte(schema.MaxItems) {
+			items = append(items, schema.File{Hash: [32]byte{round, i}, Size: 1, Type: "image/png", Name: "a.png"}.Item())
+		}
+		n.box.node.Edit("petitions", petition.ID, values{files.Name(): items})
+		n.box.node.Edit("petitions", petition.ID, values{files.Name(): nil})
+	}
+	n.meet()
+	n.addPhoto(id, "late")
+	n.meet() // It fails the test if following the forms does.
+	attached, ofForm := files.Get(n.box.view("petitions", petition.ID).Values), files.Get(n.box.form(id))
+	if len(attached) != 0 || len(ofForm) != 1 {
+		t.Errorf("the petition has %d files and the form %d; want only the form's photo", len(attached), len(ofForm))
+	}
+}
+
 func TestErasingARecordOnAnOlderMachineErasesItsFormEverywhere(t *testing.T) {
 	n := newNetwork(t)
 	id, other := n.damage("Lý A Chứ"), n.damage("Hờ A Dơ")
