@@ -74,7 +74,7 @@ function Start({ collection, steps }: { collection: Collection; steps: Import })
   return (
     <>
       {steps.unfinished.map((file) => (
-        <Note key={`${file.size} ${file.name}`} tone="wait" title={t('sheets.unfinished', { name: file.name })}>
+        <Note key={file.name} tone="wait" title={t('sheets.unfinished', { name: file.name })}>
           <p>
             {t('sheets.unfinishedHint')}{' '}
             <Button variant="default" size="compact-sm" onClick={() => steps.forget(file)}>

@@ -12,7 +12,7 @@ it('finds the note that an earlier release has kept, replaces it, and forgets on
   )
   const notes = unfinishedImports(calls, 'letters')
   expect(await notes.read()).toEqual([file])
-  const chosenAgain = { ...file, choices: { sheets: [] } }
+  const chosenAgain = { ...file, size: 10, choices: { sheets: [] } }
   await notes.keep(chosenAgain)
   expect(await notes.read()).toEqual([chosenAgain])
   await notes.forget(file)

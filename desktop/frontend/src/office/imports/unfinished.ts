@@ -3,16 +3,15 @@ import type { draftCalls } from '../../base/api/drafts'
 import { Problem } from '../../base/api/problem'
 import type { Choices } from './calls'
 
-type FileName = { name: string; size: number }
-type Unfinished = FileName & { choices: Choices }
+type FileName = { name: string }
+type Unfinished = FileName & { size: number; choices: Choices }
 
-export const isSameFile = (a: FileName, b: FileName) => a.name === b.name && a.size === b.size
-
-/** Each file has a note of its own, so importing another one meanwhile loses nothing. */
+/** Each file's name has a note of its own. Importing a corrected file ends it, and importing another one doesn't. */
 export function unfinishedImports(api: ReturnType<typeof draftCalls>, collection: string) {
   const name = `import-${collection}`
   const notes = async () => (await api.drafts()).filter(({ key }) => key.split('~')[0] === name)
-  const notesOf = async (file: FileName) => (await notes()).filter(({ form }) => isSameFile(form as Unfinished, file))
+  const notesOf = async (file: FileName) =>
+    (await notes()).filter(({ form }) => (form as Unfinished).name === file.name)
   return {
     read: async () => (await notes()).map(({ form }) => form as Unfinished),
     forget: async (file: FileName) => Promise.all((await notesOf(file)).map((note) => api.dropForm(note))),

@@ -6,7 +6,7 @@ import { useApi } from '../../base/api/queries'
 import type { Made } from '../../base/api/sheets'
 import { useWords } from '../../base/i18n'
 import { useWork } from '../../base/ui/useWork'
-import { isSameFile, unfinishedImports } from './unfinished'
+import { unfinishedImports } from './unfinished'
 import { withoutRows } from './withoutRows'
 import { useAcceptance } from './useAcceptance'
 import { type Choices, type Decisions, type ImportMode, type ImportReport, type Preview, importsCalls } from './calls'
@@ -47,7 +47,7 @@ export function useImport(collection: string) {
   }
   const chosen = look.variables
   const unfinished = kept.data ?? []
-  const noteOf = (file: File) => unfinished.find((other) => isSameFile(other, file))
+  const noteOf = (file: File) => unfinished.find(({ name, size }) => name === file.name && size === file.size)
   const saving = work.isPending && !work.variables.dry
   const saved = Boolean(work.data) && work.variables?.dry === false
   const continues = ({ file, choices }: Chosen) => choices === noteOf(file)?.choices
