@@ -55,10 +55,8 @@ type finder struct {
 	args []string
 }
 
-// testedBy names the package whose tests cover one that has none of its own.
-var testedBy = map[string]string{
-	"node/storage/ledger": "node/records/engine", "node/records/delivery": "node/records/engine",
-}
+// testedBy names the package whose tests cover another's planted faults.
+var testedBy = map[string]string{"node/storage/ledger": "node/records/engine"}
 
 // rapidTests is how a test file names the library that writes fail files.
 const rapidTests = `"pgregory.net/rapid"`
