@@ -55,10 +55,15 @@ type Config struct {
 	// Protected is set once the machine has been made fit for real data: its key isn't stored beside the data, and
 	// the stricter rules for signing in apply.
 	Protected bool `json:"protected,omitempty"`
+	// Practice marks a node that was founded for made-up data. It needs no protection, and joins only others like it.
+	Practice bool `json:"practice,omitempty"`
 	// Organisation marks a server of the Party or the Front, and Write derives it from Province. Release 1.1.0 would
 	// read such a server's store and backups with the commune's pack, but refuses a key that it doesn't know.
 	Organisation string `json:"organisation,omitempty"`
 }
+
+// IsPractice reports whether the node holds only made-up data: it is a practice node, or belongs to the demo.
+func (c *Config) IsPractice() bool { return c.Practice || c.Demo }
 
 // Group is what a member of a hub needs to find the others, also when its store is gone. A program
 // that knows of no groups refuses a node.json with one.
