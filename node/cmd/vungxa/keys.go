@@ -15,6 +15,8 @@ import (
 	"github.com/vungxa/vungxa/internal/osfile"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/app/daemon"
+	"github.com/vungxa/vungxa/node/feature/auth"
+	"github.com/vungxa/vungxa/node/machine/accounts/signin"
 	"github.com/vungxa/vungxa/node/machine/keys/protection"
 	"github.com/vungxa/vungxa/node/machine/recovery"
 	"github.com/vungxa/vungxa/node/storage/datadir"
@@ -181,7 +183,7 @@ func (k keysAdd) Run(ctx context.Context, c *console) error {
 func (k keysAdd) secret(ask *asker) (s keyring.Secret, text string, err error) {
 	switch k.Kind {
 	case "password":
-		s, err = ask.newPassword()
+		s, err = newStorePassword(ask, k.Dir)
 	case "key-file":
 		s, err = k.keyFile()
 	case "environment":
@@ -192,6 +194,27 @@ func (k keysAdd) secret(ask *asker) (s keyring.Secret, text string, err error) {
 		s = keyring.BesideSecret()
 	}
 	return s, text, err
+}
+
+// newStorePassword asks for a password that will open the store in dir. A real node refuses one that is easy to guess.
+func newStorePassword(ask *asker, dir string) (keyring.Secret, error) {
+	config, err := datadir.ReadConfig(dir)
+	if err != nil {
+		return keyring.Secret{}, err
+	}
+	line, err := ask.newLine()
+	if err != nil {
+		return keyring.Secret{}, err
+	}
+	secret, err := keyring.PasswordSecret(line)
+	if err != nil || config.IsPractice() {
+		return secret, err
+	}
+	names := auth.PlaceNames(signin.PlaceOf(config))
+	for _, officer := range config.Officers {
+		names = append(names, officer.Name)
+	}
+	return secret, auth.RefuseCommon(line, names...)
 }
 
 // keyFile reads the key file, or writes one before its slot: a key that was lost
@@ -268,7 +291,7 @@ func (k keysPassword) Run(ctx context.Context, c *console) error {
 	if k.Slot == 0 {
 		return node.Errorf(node.Unauthenticated, "Không cách mở nào dùng mật khẩu đó. `vungxa keys list` cho thấy các cách mở.", "no slot opens with that password; `vungxa keys list` shows the slots")
 	}
-	fresh, err := ask.newPassword()
+	fresh, err := newStorePassword(ask, k.Dir)
 	if err != nil {
 		return err
 	}

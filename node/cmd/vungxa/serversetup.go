@@ -262,7 +262,7 @@ func (q questions) askAdministrator(r *founding.ProvinceRequest) error {
 			return node.Errorf(node.Invalid, "Mật khẩu cần ít nhất %d ký tự và tối đa %d byte.",
 				"a password has at least %d characters and at most %d bytes", auth.MinPassword, auth.MaxPassword), nil
 		}
-		return auth.RefuseCommon(r.Password, r.Officer, handle), nil
+		return auth.RefuseCommon(r.Password, append(auth.PlaceNames(r.Province), r.Officer, handle)...), nil
 	})
 }
 

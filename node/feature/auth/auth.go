@@ -98,6 +98,10 @@ type Auth struct {
 	// Clock is the node's clock. If it is nil, the time given to New is taken as true. It is set before the first
 	// sign-in.
 	Clock *clock.Clock
+	// RealData refuses new passwords that are easy to guess, even without a policy. Place is the code of the node's
+	// commune or province, whose name is easy to guess too. Both are set before the first sign-in.
+	RealData bool
+	Place    string
 
 	mu        sync.Mutex // guards all below
 	rand      io.Reader

@@ -5,12 +5,14 @@ import (
 	"strings"
 
 	"github.com/vungxa/vungxa/internal/lazyregexp"
+	"github.com/vungxa/vungxa/node/base/places"
 	"github.com/vungxa/vungxa/node/base/text/fold"
 )
 
 // minPieces is the least number of predictable pieces in a password that doesn't count as common. The pieces are the
-// words below, the officer's own name, runs on the keyboard, repetitions, dates and short numbers; any other character
-// is a piece of its own. A list of leaked passwords would be large, and would miss the Vietnamese ones.
+// words below, the names of the officer and her commune, runs on the keyboard, repetitions, dates and short numbers;
+// any other character but a separator is a piece of its own. A list of leaked passwords would be large, and would miss
+// the Vietnamese ones.
 const minPieces = 5
 
 // commonWords are frequent parts of passwords, without accents or spaces. They were chosen by judgement, not measured.
@@ -20,6 +22,7 @@ var commonWords = strings.Fields(`
 	vietnam viet nam hanoi saigon hochiminh danang haiphong cantho bacho doclap tudo hanhphuc giadinh maytinh
 	anhyeuem emyeuanh yeuem yeuanh anhnhoem emnhoanh maiyeu maimai tinhyeu iuem voyeu chongyeu conyeu meyeu yeu
 	khongbiet khongco khongcopass khongnho xinchao camon thanhcong mayman binhan motdenchin mothaiba depzai deptrai
+	ngay thang sinh ngaysinh sinhnhat sdt dienthoai sodienthoai cccd
 	xinhgai congchua hoangtu thienthan bongda nguyen tran pham hoang
 	password passwd pass admin administrator root user guest test login welcome letmein changeme default secret master
 	iloveyou love you hello abc qazwsx 1qaz 2wsx 3edc zaq1 1q2w3e 1q2w3e4r 1q2w3e4r5t q1w2e3r4 a1b2c3 a1b2c3d4
@@ -29,23 +32,42 @@ var commonWords = strings.Fields(`
 var (
 	keyboardRuns = strings.Fields("01234567890 abcdefghijklmnopqrstuvwxyz qwertyuiop asdfghjkl zxcvbnm !@#$%^&*()")
 	// predictableNumber matches a short number, a date, or a telephone or identity number.
-	predictableNumber = lazyregexp.New(`^(\d{1,12}|\d\d?[/.-]\d\d?[/.-]\d{2,4})$`)
+	predictableNumber = lazyregexp.New(`^\d{1,12}$`)
+	separators        = strings.NewReplacer(" ", "", ".", "", ",", "", "-", "", "_", "", "/", "")
 	lookalikes        = strings.NewReplacer("@", "a", "4", "a", "3", "e", "1", "i", "0", "o", "$", "s", "5", "s")
 )
 
-// RefuseCommon returns an error for a password that is easy to guess. Personal has the officer's name and handle.
-func RefuseCommon(password string, personal ...string) error {
+// RefuseCommon returns an error for a password that is easy to guess. names are what a guesser would try: the officer's
+// name and handle, and the [PlaceNames] of her office.
+func RefuseCommon(password string, names ...string) error {
 	words := slices.Clone(commonWords)
-	for _, text := range personal {
-		parts := strings.FieldsFunc(fold.Text(text), func(r rune) bool { return r < 'a' || r > 'z' })
-		words = append(append(words, parts...), strings.Join(parts, ""))
+	for _, name := range names {
+		parts := strings.FieldsFunc(fold.Text(name), func(r rune) bool { return r < 'a' || r > 'z' })
+		for first := range parts {
+			for last := first; last < len(parts); last++ {
+				words = append(words, strings.Join(parts[first:last+1], ""))
+			}
+		}
 	}
-	if countPieces([]rune(strings.ReplaceAll(fold.Text(password), " ", "")), words) >= minPieces {
+	if countPieces([]rune(separators.Replace(fold.Text(password))), words) >= minPieces {
 		return nil
 	}
 	return fieldError("password",
-		"Mật khẩu này quá dễ đoán. Đừng dùng tên, ngày sinh, số điện thoại hay từ quen thuộc; hãy chọn một câu riêng.",
-		"This password is too easy to guess. Avoid names, dates, telephone numbers and usual words; choose a phrase.")
+		"Mật khẩu này quá dễ đoán. Đừng dùng tên người, tên xã, ngày sinh, số điện thoại, dãy phím hay từ quen thuộc; "+
+			"hãy chọn một câu riêng.",
+		"This password is too easy to guess. Avoid names of people and places, dates, telephone numbers, rows of keys "+
+			"and usual words; choose a phrase.")
+}
+
+// PlaceNames returns the names of the commune and its province, or of the province, that has a code.
+func PlaceNames(code string) []string {
+	place, _ := places.Member(code) // An unknown place has no names.
+	return []string{place.Name, place.Province.Name}
+}
+
+// refuseCommon is RefuseCommon with the names of an officer and of this node's place.
+func (a *Auth) refuseCommon(password string, o Officer) error {
+	return RefuseCommon(password, append(PlaceNames(a.Place), o.Name, o.ID)...)
 }
 
 // countPieces returns the least number of predictable pieces (see minPieces) in a password, given the known words.

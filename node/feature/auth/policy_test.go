@@ -173,9 +173,11 @@ func TestCommonPasswordsAreRefused(t *testing.T) {
 	for _, password := range []string{
 		"12345678", "password", "P@ssw0rd123!", "Matkhau@2026", "mật khẩu 123", "qwertyuiop", "anhyeuem1", "aaaaaaaa",
 		"0912345678", "15/08/1985", "nguyenthilan1990", "Lan@123456", "abcd1234", "1qaz2wsx", "abababab", "Admin@123",
-		"87654321", "ubndxa2026", "iloveyou", "Aa@123456",
+		"87654321", "ubndxa2026", "iloveyou", "Aa@123456", "1234567890", "0912.345.678", "+84 912-345-678", "1985-08-15",
+		"ngày 15 tháng 8", "nguyen-thi-lan", "Nguyen.Thi.Lan.85", "xã Bảo Lâm", "UBND xã Bảo Lâm, Cao Bằng", "baolam@2026",
+		"lanlanlanlan", "asdfghjkl;", "sinh nhật 15/8", "matkhau123456", "khongbiet",
 	} {
-		if RefuseCommon(password, "Nguyễn Thị Lan", "nguyen-thi-lan") == nil {
+		if RefuseCommon(password, append(PlaceNames("01290"), "Nguyễn Thị Lan", "nguyen-thi-lan")...) == nil {
 			t.Errorf("%q is accepted", password)
 		}
 	}
@@ -197,6 +199,19 @@ func TestACommonPasswordFromBeforeThePolicyMustBeReplaced(t *testing.T) {
 	d.must(d.SetPassword(t.Context(), s, goodPassword, ""))
 	d.wantStep(s, "")
 	d.wants(node.Invalid, d.SetPassword(t.Context(), s, "con trâu đi trước", ""))
+}
+
+func TestARealNodeWithoutAPolicyRefusesACommonPasswordButKeepsAStoredOne(t *testing.T) {
+	d := newDesk(t)
+	s, _ := d.signIn("hung")
+	d.must(d.SetPassword(t.Context(), s, "1234567890", ""))
+	d.RealData, d.Place = true, "01290"
+	s, _ = d.signInWith("hung", "1234567890")
+	d.wantStep(s, "")
+	for _, password := range []string{"0987654321", "Trần Văn Hùng", "baolamcaobang"} {
+		d.wants(node.Invalid, d.SetPassword(t.Context(), s, password, "1234567890"))
+	}
+	d.must(d.SetPassword(t.Context(), s, goodPassword, "1234567890"))
 }
 
 func TestIdentifyNeedsTheSecondFactorAndSlowsGuessing(t *testing.T) {

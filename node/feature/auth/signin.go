@@ -210,7 +210,7 @@ func (a *Auth) signIn(ctx context.Context, source, officer, hash, password strin
 	}
 	s, p, err := a.open(a.accounts[i])
 	if err == nil && a.policy != nil { // The password may be older than the policy.
-		s.weakPassword, s.reused = RefuseCommon(password, s.Officer.Name, s.Officer.ID) != nil, reused
+		s.weakPassword, s.reused = a.refuseCommon(password, s.Officer) != nil, reused
 	}
 	return s, p, err
 }
@@ -258,8 +258,8 @@ func (a *Auth) setPassword(ctx context.Context, s *Session, password, current st
 	if err != nil {
 		return err
 	}
-	if _, enforced := a.Policy(); enforced {
-		if err := RefuseCommon(password, s.Officer.Name, s.Officer.ID); err != nil {
+	if _, enforced := a.Policy(); enforced || a.RealData {
+		if err := a.refuseCommon(password, s.Officer); err != nil {
 			return err
 		}
 	}

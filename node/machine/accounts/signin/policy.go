@@ -1,6 +1,7 @@
 package signin
 
 import (
+	"cmp"
 	"context"
 	"io"
 	"slices"
@@ -39,6 +40,14 @@ func isProtected(self *datadir.Self, items localItems) (bool, error) {
 		err = nil
 	}
 	return self.Config.Protected || mark != nil, err
+}
+
+// PlaceOf returns the code of the commune or province that a node serves, or "".
+func PlaceOf(config *datadir.Config) string {
+	if place := cmp.Or(config.Commune, config.Province); place != nil {
+		return place.Code
+	}
+	return ""
 }
 
 func policyFor(pack *schema.Pack, idleMinutes int) auth.Policy {

@@ -123,6 +123,7 @@ func (s *Service) open() (err error) {
 		return err
 	}
 	s.Auth.Neighbours, s.Auth.KeySalt, s.Auth.Clock = s.Pairs, s.cfg.Self.Claims.Device.String(), s.cfg.Clock
+	s.Auth.RealData, s.Auth.Place = !s.cfg.Self.Config.IsPractice(), PlaceOf(s.cfg.Self.Config)
 	if s.cfg.Previous != nil {
 		s.Auth.Succeed(s.cfg.Previous)
 	}
