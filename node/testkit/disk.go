@@ -22,3 +22,13 @@ func OtherDisk(t testing.TB) string {
 	t.Skip("SKIPPED daily backups: they need /dev/shm and /var/tmp on different disks")
 	return ""
 }
+
+// MakeUnprotected turns the practice node in dir into a real one that isn't protected, as releases before 1.4.0 founded
+// them.
+func MakeUnprotected(t testing.TB, dir string) {
+	t.Helper()
+	config, err := datadir.ReadConfig(dir)
+	Check(t, err)
+	config.Practice = false
+	Check(t, config.Write(dir))
+}

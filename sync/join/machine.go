@@ -13,9 +13,13 @@ import (
 // MachineFormat is the version of the messages with which a machine joins an office.
 const MachineFormat = 1
 
-// ProtectedFormat replaces MachineFormat in the [Office] message of an office whose machines are protected. A program
-// that can't protect a machine then refuses to join over the network.
+// ProtectedFormat replaces MachineFormat in the [Office] message of an office whose new machines must be protected. A
+// program that can't protect a machine then refuses to join over the network.
 const ProtectedFormat = 2
+
+// PracticeFlag is added to the format in the [Office] message of a practice office. A program from before 1.4.0 then
+// refuses to join.
+const PracticeFlag = 16
 
 // MachineRequest asks an office to certify a machine: its name and its public keys, signed with
 // the two that can sign.
@@ -80,6 +84,12 @@ type Office struct {
 	Commune   string // its code in the national list
 	Name      string // of the commune
 }
+
+// IsPractice reports whether the office is for practice.
+func (o Office) IsPractice() bool { return o.Format&PracticeFlag != 0 }
+
+// BaseFormat returns the format without [PracticeFlag], which says how a new machine is protected.
+func (o Office) BaseFormat() uint64 { return o.Format &^ PracticeFlag }
 
 // MachineAnswer is the office's final reply to a MachineRequest: the machine's certificate, or a refusal.
 type MachineAnswer struct {

@@ -25,7 +25,7 @@ measure() {
 	echo "$title: $(($(date +%s) - begun)) s, $((ticks / 100)) s of processor, $((most / 1024)) MiB$(grep '^  new' "$work/said" || true)"
 }
 
-echo 'only for this measurement' | "$program" new --dir "$work/node" --commune 03646 --officer 'Lê Thử' --password-stdin >/dev/null
+echo 'only for this measurement' | "$program" new --practice --dir "$work/node" --commune 03646 --officer 'Lê Thử' --password-stdin >/dev/null
 awk -v rows="$rows" 'BEGIN {
 	print "Mã hồ sơ;Thủ tục;Họ và tên;CCCD;Địa chỉ;Ngày nhận;Trạng thái"
 	for (i = 1; i <= rows; i++) printf "T-%d;Đăng ký khai sinh;Nguyễn Văn Thử;0240%08d;Thôn %d;%d/%d/2025 8:%02d;Đang xử lý\n", i, i, i % 20, i % 28 + 1, i % 12 + 1, i % 60

@@ -20,6 +20,7 @@ func TestAFactThatIsMarkedAsSeenAtOneMemberIsGoneAtTheOther(t *testing.T) {
 	dirs, ctx := []string{t.TempDir(), t.TempDir(), t.TempDir()}, t.Context()
 	testkit.Must(daemon.FoundProvince(ctx, dirs[0], founding.ProvinceRequest{
 		Province: "04", Officer: "Lò Thị Mẫu", Password: adminPassword, Passphrase: passphrase, Listen: ownAddress(),
+		Practice: true,
 	}, restOptions()))
 	first, stop := runMember(t, dirs[0])
 	invited := testkit.Must(first.Admin().Invite(ctx, members.ChangeRequest{Passphrase: passphrase}))

@@ -16,7 +16,9 @@ import (
 func TestANewProgramWaitsForACommandThatCameBetween(t *testing.T) {
 	t.Parallel()
 	dir := t.TempDir()
-	if _, err := Found(t.Context(), dir, founding.OfficeRequest{Commune: "01290", Machine: "Hộp", Officer: "Nông Thị Mẫu", HTTP: "127.0.0.1:0"}, Options{Rand: rand.Reader}); err != nil {
+	if _, err := Found(t.Context(), dir, founding.OfficeRequest{
+		Commune: "01290", Machine: "Hộp", Officer: "Nông Thị Mẫu", HTTP: "127.0.0.1:0", Practice: true,
+	}, Options{Rand: rand.Reader}); err != nil {
 		t.Fatal(err)
 	}
 	synctest.Test(t, func(t *testing.T) {

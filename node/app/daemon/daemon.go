@@ -114,6 +114,8 @@ type Options struct {
 	Window io.Writer
 	// Network is the address on which this machine opens ports to the office's network. Empty means all addresses.
 	Network string
+	// Practice makes whatever is founded or joined in an empty directory a practice node.
+	Practice bool
 	// Roadmap is the content of deploy/roadmap. Without it, a province runs no roadmap.
 	Roadmap []byte
 	// OrganisationRoadmap takes its place for the Party and the Front, which keep no dossiers.
@@ -138,6 +140,7 @@ type Options struct {
 	clock        *clock.Clock     // see withClock
 	unlockedBy   []keyring.Secret // what has opened the node since the program started, besides Secrets
 	keptDir      string           // see keepDirectory
+	protects     bool             // the node is opened in order to protect it
 	convertError error            // why the running node couldn't be protected
 
 	positionalIDs bool // only tests set it; see engine.Config.PositionalIDs

@@ -82,7 +82,7 @@ func TestErasedWordsAreNowhere(t *testing.T) {
 	testkit.Check(t, config.Write(dirs["box"]))
 	testkit.Must(daemon.FoundProvince(t.Context(), dirs["province"], founding.ProvinceRequest{
 		Province: "04", Officer: "Lò Thị Mẫu", Password: "mật khẩu quản trị", Passphrase: passphrase,
-		HTTP: "127.0.0.1:0", Listen: ownAddress(),
+		HTTP: "127.0.0.1:0", Listen: ownAddress(), Practice: true,
 	}, foundingOptions()))
 	box, stopBox := stoppable(t, dirs["box"])
 	page := signIn(t, box)

@@ -25,6 +25,7 @@ func TestRestoredProvinceGetsItsRevocationBackFromTheOffice(t *testing.T) {
 	dir, officeDir := filepath.Join(t.TempDir(), "province"), filepath.Join(t.TempDir(), "office")
 	testkit.Must(daemon.FoundProvince(t.Context(), dir, founding.ProvinceRequest{
 		Province: "04", Officer: "Lò Thị Mẫu", Passphrase: passphrase, HTTP: "127.0.0.1:0", Listen: ownAddress(),
+		Practice: true,
 	}, foundingOptions()))
 	province := testkit.Must(daemon.New(dir, inviting()))
 	ctx, stop := context.WithCancel(t.Context())

@@ -28,7 +28,9 @@ import (
 )
 
 func officeRequest() founding.OfficeRequest {
-	return founding.OfficeRequest{Commune: "01290", Officer: "Nông Thị Hoa", Password: "một mật khẩu", HTTP: "127.0.0.1:0"}
+	return founding.OfficeRequest{
+		Commune: "01290", Officer: "Nông Thị Hoa", Password: "một mật khẩu", HTTP: "127.0.0.1:0", Practice: true,
+	}
 }
 
 func foundingOptions() daemon.Options {

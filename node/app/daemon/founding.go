@@ -29,6 +29,6 @@ func CertifyAnew(founder founding.Machine, others []founding.Machine, opts Optio
 func NewNewcomer(dir, http string, opts Options) (*officejoin.Newcomer, error) {
 	return officejoin.NewNewcomer(officejoin.NewcomerConfig{
 		Dir: dir, HTTP: http, Network: opts.Network, Now: opts.Now, Rand: opts.Rand, Log: opts.Log,
-		AsksForDate: opts.Uptime != nil,
+		AsksForDate: opts.Uptime != nil, Practice: opts.Practice,
 	})
 }

@@ -181,6 +181,7 @@ func (o *agedOffice) found() {
 	must(t, config.Write(o.office.dir))
 	testkit.Must(daemon.FoundProvince(ctx, o.province.dir, founding.ProvinceRequest{
 		Province: "04", Officer: "Lò Thị Mẫu", Passphrase: passphrase, HTTP: "127.0.0.1:0", Listen: ownAddress(),
+		Practice: true,
 	}, opts))
 	for _, n := range []*stillNode{o.office, o.province} {
 		n.Daemon = testkit.Must(daemon.OpenSticks(n.dir, opts))

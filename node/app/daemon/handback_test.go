@@ -44,6 +44,7 @@ func newSnapshotServer(t *testing.T, code string) *snapshotProvince {
 	p := &snapshotProvince{t: t, dir: filepath.Join(t.TempDir(), "province")}
 	testkit.Must(daemon.FoundProvince(t.Context(), p.dir, founding.ProvinceRequest{
 		Province: code, Officer: "Lò Thị Mẫu", Passphrase: passphrase, HTTP: "127.0.0.1:0", Listen: ownAddress(),
+		Practice: true,
 	}, foundingOptions()))
 	p.start()
 	return p

@@ -28,6 +28,7 @@ func TestJoiningTellsOfAWrongClock(t *testing.T) {
 	}
 	_, err := daemon.FoundProvince(t.Context(), province, founding.ProvinceRequest{
 		Province: "04", Officer: "Lò Thị Mẫu", Passphrase: passphrase, HTTP: "127.0.0.1:0", Listen: ownAddress(),
+		Practice: true,
 	}, opts)
 	if err != nil {
 		t.Fatal(err)

@@ -17,6 +17,7 @@ func TestAServerRecordsTheCommandsThatHandledItsKey(t *testing.T) {
 	opts, dir := inviting(), filepath.Join(t.TempDir(), "province")
 	testkit.Must(daemon.FoundProvince(t.Context(), dir, founding.ProvinceRequest{
 		Province: "04", Officer: "Lò Thị Mẫu", Passphrase: passphrase, HTTP: "127.0.0.1:0", Listen: ownAddress(),
+		Practice: true,
 	}, opts))
 	outside := auditlog.Outside{Dir: dir, User: "console:thử/&%", Now: testkit.Now}
 	testkit.Check(t, outside.Run("province key print", func() error { return nil }))

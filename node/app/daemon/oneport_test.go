@@ -24,6 +24,7 @@ func TestOfficeJoinsByWebSocketAndFollowsAnAnnouncement(t *testing.T) {
 	provinceDir, officeDir := filepath.Join(t.TempDir(), "province"), filepath.Join(t.TempDir(), "office")
 	testkit.Must(daemon.FoundProvince(t.Context(), provinceDir, founding.ProvinceRequest{
 		Province: "04", Officer: "Lò Thị Mẫu", Passphrase: passphrase, HTTP: "127.0.0.1:0", Listen: ownAddress(),
+		Practice: true,
 	}, foundingOptions()))
 	testkit.Must(daemon.Found(t.Context(), officeDir, officeRequest(), foundingOptions()))
 	joinPort := &url.URL{Scheme: "http", Host: testkit.Must(datadir.ReadConfig(provinceDir)).Join}

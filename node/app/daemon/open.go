@@ -72,10 +72,13 @@ func (d *Daemon) readSelf() error {
 	return nil
 }
 
-// readSelfLeniently accepts damaged certificates, for commands that report or repair them.
+// readSelfLeniently accepts damaged certificates, for commands that report or repair them. Every way of opening a node
+// comes through here, so this is where one that awaits protection is refused.
 func (d *Daemon) readSelfLeniently() (err error) {
-	d.self, err = datadir.ReadSelf(d.dir, d.ring.Keys())
-	return err
+	if d.self, err = datadir.ReadSelf(d.dir, d.ring.Keys()); err != nil || d.opts.protects {
+		return err
+	}
+	return d.self.Config.CheckUsable(d.dir)
 }
 
 // limitsMemory reports whether this node shares a cheap machine with other programs, as an office's node does.

@@ -22,6 +22,7 @@ func TestOpenDataIsOnThePublicSideOnlyWhileItIsPublished(t *testing.T) {
 	dir := filepath.Join(t.TempDir(), "province")
 	testkit.Must(daemon.FoundProvince(t.Context(), dir, founding.ProvinceRequest{
 		Province: "12", Officer: "Lò Thị Mẫu", Passphrase: passphrase, HTTP: "127.0.0.1:0", Listen: ownAddress(),
+		Practice: true,
 	}, foundingOptions()))
 	config := testkit.Must(datadir.ReadConfig(dir))
 	config.Public = "127.0.0.1:0"

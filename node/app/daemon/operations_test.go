@@ -56,7 +56,7 @@ func startKind(t *testing.T, kind string) (*daemon.Daemon, *browser) {
 		_, err = daemon.FoundProvince(t.Context(), dir, founding.ProvinceRequest{
 			Province: map[string]string{"province": "04", "centre": places.Country.Code}[kind],
 			Officer:  "Lò Thị Mẫu", Password: "mật khẩu quản trị", Passphrase: passphrase,
-			HTTP: "127.0.0.1:0", Listen: ownAddress(),
+			HTTP: "127.0.0.1:0", Listen: ownAddress(), Practice: true,
 		}, foundingOptions())
 	}
 	noError(t, err)

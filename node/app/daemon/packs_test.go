@@ -70,7 +70,7 @@ func joinedPair(t *testing.T, suffix string, log io.Writer) (server, office *dae
 	opts.OrganisationRoadmap = testkit.Must(os.ReadFile("../../../deploy/roadmap/organisations.yaml"))
 	_, err := daemon.FoundProvince(t.Context(), serverDir, founding.ProvinceRequest{
 		Province: "04" + suffix, Officer: "Lò Thị Mẫu", Password: "mật khẩu quản trị", Passphrase: passphrase,
-		HTTP: "127.0.0.1:0", Listen: ownAddress(),
+		HTTP: "127.0.0.1:0", Listen: ownAddress(), Practice: true,
 	}, opts)
 	noError(t, err)
 	request := officeRequest()

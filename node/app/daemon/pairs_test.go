@@ -123,7 +123,7 @@ func provinceForPairs(t *testing.T, office *daemon.Daemon) (*daemon.Daemon, stri
 	dir := filepath.Join(t.TempDir(), "province")
 	testkit.Must(daemon.FoundProvince(t.Context(), dir, founding.ProvinceRequest{
 		Province: "04", Officer: "Lò Thị Mẫu", Password: "mật khẩu quản trị", Passphrase: passphrase,
-		HTTP: "127.0.0.1:0", Listen: ownAddress(),
+		HTTP: "127.0.0.1:0", Listen: ownAddress(), Practice: true,
 	}, foundingOptions()))
 	province := switchOn(t, dir)
 	joinProvince(t, province.Daemon, office)

@@ -33,7 +33,7 @@ func foundedProvince(t *testing.T) *daemon.Daemon {
 	dir := filepath.Join(t.TempDir(), "province")
 	_, err := daemon.FoundProvince(t.Context(), dir, founding.ProvinceRequest{
 		Province: "04", Officer: "Lò Thị Mẫu", Password: "mật khẩu quản trị", Passphrase: passphrase,
-		HTTP: "127.0.0.1:0", Listen: ownAddress(),
+		HTTP: "127.0.0.1:0", Listen: ownAddress(), Practice: true,
 	}, foundingOptions())
 	if err != nil {
 		t.Fatal(err)

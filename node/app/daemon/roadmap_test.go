@@ -30,6 +30,7 @@ func onRoad(t *testing.T) (province, office *daemon.Daemon, provinceDir string) 
 	opts.Roadmap = shippedRoadmap(t)
 	_, err := daemon.FoundProvince(t.Context(), provinceDir, founding.ProvinceRequest{
 		Province: "04", Officer: "Lò Thị Mẫu", Passphrase: passphrase, HTTP: "127.0.0.1:0", Listen: ownAddress(),
+		Practice: true,
 	}, opts)
 	if err == nil {
 		_, err = daemon.Found(t.Context(), officeDir, officeRequest(), opts)

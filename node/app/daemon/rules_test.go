@@ -170,6 +170,7 @@ func BenchmarkRules(b *testing.B) {
 	dir := filepath.Join(b.TempDir(), "province")
 	_, err := daemon.FoundProvince(b.Context(), dir, founding.ProvinceRequest{
 		Province: "79", Officer: "Lò Thị Mẫu", Passphrase: passphrase, HTTP: "127.0.0.1:0", Listen: ownAddress(),
+		Practice: true,
 	}, foundingOptions())
 	if err != nil {
 		b.Fatal(err)

@@ -43,7 +43,7 @@ func TestAProvinceHoldsResidentsAndShowsThemNowhere(t *testing.T) {
 	testkit.Must(daemon.Found(t.Context(), boxDir, protected, foundingOptions()))
 	testkit.Must(daemon.FoundProvince(t.Context(), provinceDir, founding.ProvinceRequest{
 		Province: "04", Officer: "Lò Thị Mẫu", Password: "mật khẩu quản trị", Passphrase: passphrase,
-		HTTP: "127.0.0.1:0", Listen: ownAddress(),
+		HTTP: "127.0.0.1:0", Listen: ownAddress(), Practice: true,
 	}, foundingOptions()))
 	box, province := runningWith(t, boxDir, opts), running(t, provinceDir)
 	joinProvince(t, province, box)

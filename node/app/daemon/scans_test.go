@@ -51,7 +51,7 @@ func TestAProvinceKeepsItsScansInABucket(t *testing.T) {
 	testkit.Must(daemon.Found(t.Context(), boxDir, officeRequest(), foundingOptions()))
 	testkit.Must(daemon.FoundProvince(t.Context(), provinceDir, founding.ProvinceRequest{
 		Province: "04", Officer: "Lò Thị Mẫu", Password: "mật khẩu quản trị", Passphrase: passphrase,
-		HTTP: "127.0.0.1:0", Listen: ownAddress(),
+		HTTP: "127.0.0.1:0", Listen: ownAddress(), Practice: true,
 	}, foundingOptions()))
 	province, stopProvince := stoppable(t, provinceDir)
 	box := switchOn(t, boxDir)

@@ -25,7 +25,7 @@ func TestAServerSignsThroughALeapAWrongAnswerAndItsCorrection(t *testing.T) {
 	serverDir, officeDir := filepath.Join(t.TempDir(), "province"), filepath.Join(t.TempDir(), "office")
 	testkit.Must(daemon.FoundProvince(t.Context(), serverDir, founding.ProvinceRequest{
 		Province: "04", Officer: "Lò Thị Mẫu", Password: password, Passphrase: passphrase,
-		HTTP: "127.0.0.1:0", Listen: ownAddress(),
+		HTTP: "127.0.0.1:0", Listen: ownAddress(), Practice: true,
 	}, foundingOptions()))
 	testkit.Must(daemon.Found(t.Context(), officeDir, officeRequest(), foundingOptions()))
 	config := testkit.Must(datadir.ReadConfig(officeDir))

@@ -285,6 +285,7 @@ func TestAProvincesOfficersWorkAtEveryMember(t *testing.T) {
 	dirs := []string{t.TempDir(), t.TempDir()}
 	_, err := daemon.FoundProvince(t.Context(), dirs[0], founding.ProvinceRequest{
 		Province: "12", Officer: "Lò Thị Mẫu", Password: adminPassword, Passphrase: passphrase, Listen: ownAddress(),
+		Practice: true,
 	}, restOptions())
 	noError(t, err)
 	first, stop := runMember(t, dirs[0])

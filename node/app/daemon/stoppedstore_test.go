@@ -123,7 +123,7 @@ func TestAServerWithAStoppedStoreRecoversOrEndsWhenAsked(t *testing.T) {
 	dir := filepath.Join(t.TempDir(), "province")
 	testkit.Must(daemon.FoundProvince(t.Context(), dir, founding.ProvinceRequest{
 		Province: "04", Officer: "Lò Thị Mẫu", Password: "mùa lúa chín vàng", Passphrase: "một câu dài của tỉnh",
-		HTTP: "127.0.0.1:0", Listen: ownAddress(),
+		HTTP: "127.0.0.1:0", Listen: ownAddress(), Practice: true,
 	}, options()))
 	for _, recovers := range []bool{true, false} {
 		d := testkit.Must(daemon.New(dir, options()))

@@ -60,7 +60,7 @@ func newTroubledFleet(t *testing.T) *troubledFleet {
 	_, f.communes, _ = places.Members("04")
 	testkit.Must(daemon.FoundProvince(t.Context(), dir, founding.ProvinceRequest{
 		Province: "04", Officer: "Lò Thị Mẫu", Password: "mật khẩu quản trị", Passphrase: passphrase,
-		HTTP: "127.0.0.1:0", Listen: ownAddress(),
+		HTTP: "127.0.0.1:0", Listen: ownAddress(), Practice: true,
 	}, f.options()))
 	opts := f.options()
 	opts.Roadmap = shippedRoadmap(t)

@@ -99,6 +99,7 @@ func joinedMachines(t *testing.T) (province, office *virtualMachine) {
 	office = &virtualMachine{t: t, dir: filepath.Join(t.TempDir(), "office")}
 	testkit.Must(daemon.FoundProvince(t.Context(), province.dir, founding.ProvinceRequest{
 		Province: "04", Officer: "Lò Thị Mẫu", Passphrase: passphrase, HTTP: "127.0.0.1:0", Listen: ownAddress(),
+		Practice: true,
 	}, foundingOptions()))
 	testkit.Must(daemon.Found(t.Context(), office.dir, officeRequest(), foundingOptions()))
 	province.start()

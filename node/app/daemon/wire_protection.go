@@ -126,6 +126,7 @@ type ProtectRequest struct {
 
 // Protect makes a stopped node a protected one, with a new data key. It calls started once the password is accepted.
 func Protect(ctx context.Context, dir string, opts Options, r ProtectRequest, started func()) (err error) {
+	opts.protects = true
 	c := protection.Conversion{Sheet: r.Sheet, Password: r.Password, Credential: r.Credential}
 	if r.Password != "" {
 		d, err := OpenOffice(dir, opts)

@@ -111,6 +111,7 @@ func provision(dir string, commune datadir.Commune, nodes []Node, opts daemon.Op
 	box := filepath.Join(dir, nodes[founder].Name)
 	founded, err := daemon.Found(context.Background(), box, founding.OfficeRequest{
 		Commune: commune.Code, Machine: nodes[founder].Title, Officer: nodes[founder].Officer.Name, HTTP: "127.0.0.1:0",
+		Practice: true,
 	}, daemon.Options{Rand: rand, NoReserves: opts.NoReserves})
 	if err != nil {
 		return err

@@ -23,7 +23,9 @@ func TestAnInterruptedDemoIsClearedButNeverARealNodeAmongIt(t *testing.T) {
 	}
 
 	actual := filepath.Join(dir, Centre.Name)
-	founding := founding.OfficeRequest{Commune: commune.Code, Officer: Centre.Officer.Name, HTTP: "127.0.0.1:0"}
+	founding := founding.OfficeRequest{
+		Commune: commune.Code, Officer: Centre.Officer.Name, HTTP: "127.0.0.1:0", Practice: true,
+	}
 	testkit.Check(t, Provision(dir, rand.Reader))
 	testkit.Must(daemon.Found(t.Context(), actual, founding, daemon.Options{Rand: rand.Reader, NoReserves: true}))
 	wantRefusal := func(what string) {

@@ -22,7 +22,7 @@ const Passphrase = "tỉnh dùng thử"
 func foundServer(ctx context.Context, at string, n Node, of places.Province, opts daemon.Options) error {
 	_, err := daemon.FoundProvince(ctx, at, founding.ProvinceRequest{
 		Province: of.Code, Machine: n.Title, Officer: n.Officer.Name, Passphrase: Passphrase,
-		HTTP: "127.0.0.1:0", Listen: "127.0.0.1:0",
+		HTTP: "127.0.0.1:0", Listen: "127.0.0.1:0", Practice: true,
 	}, opts)
 	if err != nil {
 		return err

@@ -184,7 +184,9 @@ func TestCertifySaysThatARequestMayBeAnotherBodys(t *testing.T) {
 	p.foundProvince()
 	certify := provinceCertify{Stick: t.TempDir(), atProvince: atProvince{Dir: p.dir}}
 	office := filepath.Join(t.TempDir(), "party")
-	testkit.Must(daemon.Found(t.Context(), office, founding.OfficeRequest{Commune: "01290/party", Officer: "Nông Thị Hoa"},
+	testkit.Must(daemon.Found(t.Context(), office, founding.OfficeRequest{
+		Commune: "01290/party", Officer: "Nông Thị Hoa", Practice: true,
+	},
 		options(p.console, nil)))
 	code := testkit.Must(join.NewCode(rand.Reader, join.Long, func([4]byte) bool { return false }))
 	p.output(joinCmd{Dir: office, Code: "127.0.0.1/" + code, Stick: certify.Stick}.Run(t.Context(), p.console))

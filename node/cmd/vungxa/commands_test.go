@@ -144,7 +144,9 @@ func TestStatusAndDoctorOnAStoppedNode(t *testing.T) {
 		err := parsed.Run(c)
 		return out.String(), err
 	}
-	founding := founding.OfficeRequest{Commune: "01290", Officer: "Lò Thị Mẫu", Password: "mật khẩu của Mẫu"}
+	founding := founding.OfficeRequest{
+		Commune: "01290", Officer: "Lò Thị Mẫu", Password: "mật khẩu của Mẫu", Practice: true,
+	}
 	if _, err := daemon.Found(t.Context(), dir, founding, options(&console{log: slog.Default()}, nil)); err != nil {
 		t.Fatal(err)
 	}

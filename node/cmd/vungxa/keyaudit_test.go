@@ -23,6 +23,7 @@ func TestPrintingMovingAndEnteringTheProvincesKeyAreAudited(t *testing.T) {
 	dir, drive, page := filepath.Join(t.TempDir(), "province"), t.TempDir(), filepath.Join(t.TempDir(), "key.html")
 	testkit.Must(daemon.FoundProvince(t.Context(), dir, founding.ProvinceRequest{
 		Province: "04", Officer: "Lò Thị Mẫu", Passphrase: passphrase, HTTP: "127.0.0.1:0", Listen: "127.0.0.1:0",
+		Practice: true,
 	}, daemon.Options{Rand: rand.Reader, Now: testkit.Now, Log: testkit.Log, NoReserves: true}))
 	typing := func(lines string) *console {
 		return &console{stdin: os.Stdin, lines: bufio.NewReader(strings.NewReader(lines + "\n")), out: io.Discard}

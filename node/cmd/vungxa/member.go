@@ -3,6 +3,7 @@ package main
 import (
 	"cmp"
 	"context"
+	"crypto/rand"
 	"encoding/json"
 	"path/filepath"
 	"strconv"
@@ -15,11 +16,13 @@ import (
 	"github.com/vungxa/vungxa/node/app/daemon"
 	"github.com/vungxa/vungxa/node/base/places/level"
 	"github.com/vungxa/vungxa/node/base/system/ports"
+	"github.com/vungxa/vungxa/node/machine/keys/protection"
 	"github.com/vungxa/vungxa/node/peers/joining/invitations"
 	"github.com/vungxa/vungxa/node/server/centre/uplink"
 	"github.com/vungxa/vungxa/node/server/members"
 	"github.com/vungxa/vungxa/node/server/province"
 	"github.com/vungxa/vungxa/node/storage/datadir"
+	"github.com/vungxa/vungxa/node/storage/keyring"
 )
 
 type memberCmd struct {
@@ -177,13 +180,39 @@ type memberJoin struct {
 	JSON    bool   `help:"Print one JSON object." vi:"In một đối tượng JSON."`
 }
 
-// Run makes the directory.
-func (m memberJoin) Run(ctx context.Context, c *console) error {
-	member := members.NewMember{Code: m.Code, Machine: m.Machine, Listen: m.Listen, Address: m.Address}
-	if err := members.Join(ctx, m.Dir, member, options(c, nil).Rand); err != nil {
+// join makes the directory, and shows what unlocks it. The sheet isn't typed back, since the member can always be
+// filled again from the others.
+func (m memberJoin) join(ctx context.Context, c *console) error {
+	code, err := keyring.NewSheet(rand.Reader)
+	if err != nil {
 		return err
 	}
-	if err := protectNewMember(ctx, c, m.Dir, m.JSON); err != nil {
+	sheet, err := keyring.SheetSecret(code)
+	if err != nil {
+		return err
+	}
+	key, credential, err := newCredential()
+	if err != nil {
+		return err
+	}
+	err = members.Join(ctx, m.Dir, members.NewMember{
+		Code: m.Code, Machine: m.Machine, Listen: m.Listen, Address: m.Address,
+		Sheet: sheet, Credential: *credential, Now: time.Now,
+	}, rand.Reader)
+	switch {
+	case err != nil || !protection.MayBeLocked(m.Dir):
+		return err
+	case m.JSON:
+		return json.NewEncoder(c.out).Encode(map[string]string{"recovery_code": code, "key": key})
+	}
+	err = c.showSheet(code, false)
+	c.explainCredential(key)
+	return err
+}
+
+// Run joins the members.
+func (m memberJoin) Run(ctx context.Context, c *console) error {
+	if err := m.join(ctx, c); err != nil {
 		return err
 	}
 	config, err := datadir.ReadConfig(m.Dir)

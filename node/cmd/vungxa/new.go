@@ -31,6 +31,7 @@ type newCmd struct {
 	PasswordFile  string `type:"existingfile" placeholder:"FILE" help:"A file whose first line is the officer's password." vi:"Tệp có dòng đầu là mật khẩu của cán bộ."`
 	PasswordStdin bool   `help:"Read the officer's password from standard input." vi:"Đọc mật khẩu của cán bộ từ đầu vào."`
 	JSON          bool   `help:"Print one JSON object." vi:"In một đối tượng JSON."`
+	practiceFlag
 }
 
 // Run founds an office, or joins one.
@@ -49,44 +50,58 @@ func (n newCmd) Run(ctx context.Context, c *console) error {
 	if err := datadir.MayFound(n.Dir); err != nil {
 		return err // before a question
 	}
-	password, err := n.password(c)
-	if err != nil {
+	request := founding.OfficeRequest{
+		Commune: commune.Code, Machine: n.Machine, Officer: n.Officer, Organisation: n.Organisation, Practice: n.Practice,
+	}
+	q := newQuestions(c)
+	protects := q.atTerminal && !n.Practice && !n.JSON
+	if request.Password, err = n.password(q, commune.Code, protects); err != nil {
 		return err
 	}
-	founded, err := daemon.Found(ctx, n.Dir, founding.OfficeRequest{
-		Commune: commune.Code, Machine: n.Machine, Officer: n.Officer, Password: password, Organisation: n.Organisation,
-	}, options(c, nil))
+	var backupsTo string
+	if request.Shared = protects; protects {
+		if request.Sheet, backupsTo, err = q.askSafeguards(n.Dir); err != nil {
+			return err
+		}
+	}
+	ctx = context.WithoutCancel(ctx) // Ctrl-C ends a question, but not the few seconds of work after the last one.
+	founded, err := daemon.Found(ctx, n.Dir, request, options(c, nil))
+	if err != nil {
+		if protects {
+			c.warnSheetIsVoid()
+		}
+		return err
+	}
+	config, err := datadir.ReadConfig(n.Dir)
 	if err != nil {
 		return err
 	}
 	if n.JSON {
-		return json.NewEncoder(c.out).Encode(map[string]string{"dir": n.Dir, "commune": commune.Code, "officer": founded.Officer})
+		out := map[string]any{"dir": n.Dir, "commune": commune.Code, "officer": founded.Officer}
+		return json.NewEncoder(c.out).Encode(withNextStep(out, config, n.Dir))
 	}
 	c.say("Đã lập văn phòng %s (%s) trong %s.", "Founded the office of %s (%s) in %s.", founded.Office.Commune.Name, commune.Province.Name, n.Dir)
+	err = c.finishFounding(ctx, n.Dir, request.Sheet, backupsTo)
 	c.say("Chạy nó:            vungxa run --dir %s", "Run it:              vungxa run --dir %s", osfile.Quote(n.Dir))
 	c.say("Tên đăng nhập:      %s", "Sign in as:          %s", founded.Officer)
-	c.say("Nên làm ngay:       vungxa backup --dir %s --to USB --new-recovery TỆP_KHÓA",
-		"Back it up soon:     vungxa backup --dir %s --to USB_DRIVE --new-recovery KEY_FILE", osfile.Quote(n.Dir))
-	sayUnprotected(c, n.Dir)
-	return nil
+	return err
 }
 
-// sayUnprotected tells whoever has just made a node that it isn't fit for real data, and how to change that.
-func sayUnprotected(c *console, dir string) {
-	c.say("\nMáy này chưa được bảo vệ: khóa nằm cạnh dữ liệu, nên ai chép được thư mục là đọc được.",
-		"\nThis machine is unprotected: its key lies beside its data, so whoever copies the directory can read it.")
-	c.say("Trước khi nhập dữ liệu thật, hãy chạy: vungxa protect --dir %s",
-		"Before you enter real data, run: vungxa protect --dir %s", osfile.Quote(dir))
-}
-
-// password is the first officer's: from where the flags say, or the terminal.
-func (n newCmd) password(c *console) (string, error) {
-	if n.PasswordFile != "" {
-		b, err := readSmall(n.PasswordFile)
-		line, _, _ := strings.Cut(string(b), "\n")
-		return strings.TrimRight(line, "\r"), err
+// password is the first officer's: from where the flags say, or the terminal. protects says that a recovery sheet is
+// shown next, so that a bad password has to be refused now.
+func (n newCmd) password(q questions, commune string, protects bool) (string, error) {
+	switch {
+	case n.PasswordFile == "" && protects:
+		return q.askPassword(n.Officer, commune, n.PasswordStdin)
+	case n.PasswordFile == "":
+		return newAsker(q.console, n.PasswordStdin).newLine()
 	}
-	return newAsker(c, n.PasswordStdin).newLine()
+	b, err := readSmall(n.PasswordFile)
+	line, _, _ := strings.Cut(string(b), "\n")
+	if line = strings.TrimRight(line, "\r"); err == nil && protects {
+		err = checkFirstPassword(line, n.Officer, commune)
+	}
+	return line, err
 }
 
 // communeOf finds the commune that a code means, or a name that only one has: in the own
@@ -121,7 +136,7 @@ func communeOf(text, province string) (places.Commune, error) {
 // join has the new directory become another machine of an office.
 func (n newCmd) join(ctx context.Context, c *console) error {
 	opts := options(c, nil)
-	opts.Network = n.Network
+	opts.Network, opts.Practice = n.Network, n.Practice
 	newcomer, err := daemon.NewNewcomer(n.Dir, "", opts)
 	if err != nil {
 		return err
@@ -156,7 +171,7 @@ func (n newCmd) join(ctx context.Context, c *console) error {
 		return json.NewEncoder(c.out).Encode(map[string]any{"dir": n.Dir, "commune": answer.Office.Commune, "entries": answer.Entries})
 	}
 	c.say("Máy này đã vào văn phòng %s.", "This machine has joined the office of %s.", answer.Office.Name)
-	if answer.Office.Format == join.SharedFormat {
+	if answer.Office.BaseFormat() == join.SharedFormat {
 		c.say("Máy mở bằng mật khẩu chung hoặc phiếu đăng nhập của cán bộ.",
 			"An officer's shared password or slip unlocks it.")
 	} else if protection.MayBeLocked(n.Dir) {
@@ -165,8 +180,8 @@ func (n newCmd) join(ctx context.Context, c *console) error {
 	}
 	c.say("Chạy nó để nhận hồ sơ:   vungxa run --dir %s",
 		"Run it to get the records:   vungxa run --dir %s", osfile.Quote(n.Dir))
-	if !protection.MayBeLocked(n.Dir) {
-		sayUnprotected(c, n.Dir)
+	if answer.Office.IsPractice() {
+		c.sayPractice()
 	}
 	return nil
 }

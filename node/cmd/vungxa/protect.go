@@ -11,6 +11,7 @@ import (
 
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/app/daemon"
+	"github.com/vungxa/vungxa/node/machine/keys/boxkey"
 	"github.com/vungxa/vungxa/node/machine/keys/protection"
 	"github.com/vungxa/vungxa/node/machine/keys/recoverysheet"
 	"github.com/vungxa/vungxa/node/storage/datadir"
@@ -19,17 +20,30 @@ import (
 )
 
 type protectCmd struct {
-	Dir     string `required:"" type:"path" help:"The node's directory." vi:"Thư mục của nút."`
-	Officer string `placeholder:"ID" help:"The administrator whose password is asked for; without it, the first one." vi:"Người quản trị sẽ gõ mật khẩu (tên đăng nhập); không có thì là người đầu tiên."`
-	Server  bool   `help:"Also make a key for systemd, so that the machine starts without a person. A province's server always gets one." vi:"Tạo thêm khóa cho systemd, để máy tự khởi động không cần người. Máy chủ tỉnh luôn có khóa này."`
-	Shared  bool   `help:"Use one recovery sheet and shared passwords for the whole office. The main machine prints that sheet, and its other machines then need none." vi:"Cả văn phòng dùng chung một tờ khôi phục và mật khẩu. Máy chính in tờ đó; sau đó các máy khác không cần tờ riêng."`
-	JSON    bool   `help:"Print JSON objects: the recovery code, and then the result." vi:"In các đối tượng JSON: mã khôi phục, rồi kết quả."`
+	Dir      string `required:"" type:"path" help:"The node's directory." vi:"Thư mục của nút."`
+	Officer  string `placeholder:"ID" help:"The administrator whose password is asked for; without it, the first one." vi:"Người quản trị sẽ gõ mật khẩu (tên đăng nhập); không có thì là người đầu tiên."`
+	Server   bool   `help:"Also make a key for systemd, so that the machine starts without a person. A province's server always gets one." vi:"Tạo thêm khóa cho systemd, để máy tự khởi động không cần người. Máy chủ tỉnh luôn có khóa này."`
+	Shared   bool   `help:"Use one recovery sheet and shared passwords for the whole office. The main machine prints that sheet, and its other machines then need none." vi:"Cả văn phòng dùng chung một tờ khôi phục và mật khẩu. Máy chính in tờ đó; sau đó các máy khác không cần tờ riêng."`
+	Backup   string `xor:"backup" type:"path" placeholder:"DRIVE" help:"Make the first backup on this drive, and a new one there every day." vi:"Sao lưu lần đầu vào ổ này, rồi sao lưu vào đó mỗi ngày."`
+	NoBackup bool   `xor:"backup" help:"Don't ask for a backup drive: not now." vi:"Không hỏi ổ sao lưu: để sau."`
+	JSON     bool   `help:"Print JSON objects: the recovery code, and then the result." vi:"In các đối tượng JSON: mã khôi phục, rồi kết quả."`
 	boxKey
 	unlock
 }
 
 // Run converts a node. It asks for the store's password if there is one, for an administrator's, and for the sheet.
 func (p protectCmd) Run(ctx context.Context, c *console) error {
+	config, err := datadir.ReadConfig(p.Dir)
+	if err != nil {
+		return err
+	}
+	slots, err := keyring.Read(p.Dir)
+	if err != nil {
+		return err
+	}
+	if protection.Holds(config, slots) {
+		return p.complete(ctx, c, config, slots)
+	}
 	if err := protection.CheckConvertible(p.Dir); err != nil {
 		return err
 	}
@@ -44,11 +58,11 @@ func (p protectCmd) Run(ctx context.Context, c *console) error {
 	if err != nil {
 		return err
 	}
-	ask := newAsker(c, p.PasswordStdin)
-	slots, err := keyring.Read(p.Dir)
+	backupsTo, err := p.backupFolder(newQuestions(c), config.AwaitsProtection)
 	if err != nil {
 		return err
 	}
+	ask := newAsker(c, p.PasswordStdin)
 	ask.silent = slots.Has(keyring.Beside) && !slots.Rotating
 	opts, err := p.asked(ask, p.Dir, nil)
 	if err != nil {
@@ -74,11 +88,84 @@ func (p protectCmd) Run(ctx context.Context, c *console) error {
 		return err
 	}
 	if p.JSON {
-		return json.NewEncoder(c.out).Encode(map[string]any{"protected": true, "key": key})
+		err = json.NewEncoder(c.out).Encode(map[string]any{"protected": true, "key": key})
+	} else {
+		c.explainProtected(key, config.AwaitsProtection)
+		c.explainBoxKey(box)
 	}
-	c.explainProtected(key)
-	c.explainBoxKey(box)
-	return nil
+	// The key has been shown by now, so a backup that fails doesn't lose it.
+	err = errors.Join(err, startBackups(ctx, c, p.Dir, backupsTo, request.Sheet, keyring.TypedPassword(request.Password)))
+	if err == nil && !p.JSON && (backupsTo != "" || config.AwaitsProtection) {
+		c.explainBackups(p.Dir, backupsTo)
+	}
+	return err
+}
+
+// backupFolder returns where the first backup goes, or "". For a new node, a person at a terminal is asked.
+func (p protectCmd) backupFolder(q questions, isNew bool) (string, error) {
+	switch {
+	case p.Backup != "":
+		return backupFolder(p.Backup, p.Dir)
+	case isNew && q.atTerminal && !p.NoBackup && !p.JSON:
+		return q.askBackups(p.Dir)
+	}
+	return "", nil
+}
+
+// complete carries the flags out on a node that is already protected, as one is that was founded at a terminal.
+func (p protectCmd) complete(ctx context.Context, c *console, config *datadir.Config, slots keyring.Protection) error {
+	wantsKey := p.Server || config.Province != nil && !slots.Has(keyring.Environment)
+	var key string
+	var box *boxkey.Key
+	var secret keyring.Secret
+	if wantsKey || p.TPM || p.KeyDrive != "" || p.Backup != "" {
+		ring, _, err := changing{keysFlags{Dir: p.Dir}, p.unlock}.open(ctx, c)
+		if err != nil {
+			return err
+		}
+		if key, box, err = p.addKeys(ring, wantsKey); err != nil {
+			return err
+		}
+		secret = ring.Secret()
+	}
+	var err error
+	if p.JSON {
+		err = json.NewEncoder(c.out).Encode(map[string]any{"protected": true, "key": key})
+	} else {
+		c.say("Máy này đã được bảo vệ.", "This machine is protected.")
+		c.explainCredential(key)
+		c.explainBoxKey(box)
+	}
+	if p.Shared && config.Commune != nil && !slots.Has(keyring.OfficeSheet) {
+		c.warn("Văn phòng chưa dùng chung tờ khôi phục. Để dùng chung, hãy chạy vungxa sheet new trên máy chính.",
+			"The office doesn't share a recovery sheet yet. For that, run vungxa sheet new on its main machine.")
+	}
+	if err != nil || p.Backup == "" {
+		return err
+	}
+	to, err := backupFolder(p.Backup, p.Dir)
+	if err == nil {
+		err = startBackups(ctx, c, p.Dir, to, secret)
+	}
+	if err == nil && !p.JSON {
+		c.explainBackups(p.Dir, to)
+	}
+	return err
+}
+
+// addKeys gives a protected machine the box's key that the flags ask for and, if wanted, a key for systemd.
+func (p protectCmd) addKeys(ring *keyring.Ring, forSystemd bool) (key string, box *boxkey.Key, err error) {
+	if box, err = p.store(p.Dir); err == nil && box != nil {
+		err = box.AddTo(ring)
+	}
+	if err != nil || !forSystemd {
+		return "", box, err
+	}
+	key, secret, err := newCredential()
+	if err != nil {
+		return "", box, err
+	}
+	return key, box, protection.AddCredential(ring, *secret)
 }
 
 // request asks for what will open the node. key is the text of the key for systemd, if one is wanted.
@@ -193,21 +280,26 @@ func newCredential() (text string, secret *keyring.Secret, err error) {
 	return text, &key, err
 }
 
-func (c *console) explainProtected(key string) {
+// explainProtected follows a conversion. isNew says that the node has never worked, so that no old copies can exist.
+func (c *console) explainProtected(key string, isNew bool) {
 	c.say("Máy này đã được bảo vệ. Mật khẩu của bạn mở được nó; cán bộ khác mở được sau lần đăng nhập tới của họ.",
 		"This machine is protected. Your password unlocks it, and other officers' will after their next sign-in.")
+	c.explainCredential(key)
+	if isNew {
+		return
+	}
 	c.say("Các bản sao lưu và bản chép thư mục làm trước lúc này vẫn KHÔNG được bảo vệ. "+
 		"Hãy sao lưu lại vào một thư mục mới, rồi hủy các bản cũ.",
 		"Backups and copies of the directory that were made before now are still NOT protected. "+
 			"Make a backup in a new directory, and then destroy the old ones.")
 	c.say("Mỗi máy khác của cơ quan cũng cần được bảo vệ.", "Each of the other machines has to be protected too.")
-	if key != "" {
-		c.explainCredential(key)
-	}
 }
 
-// explainCredential tells an operator how to give a protected server its key.
+// explainCredential tells an operator how to give a protected server its key, if there is one.
 func (c *console) explainCredential(key string) {
+	if key == "" {
+		return
+	}
 	c.say("\nKhóa cho systemd, chỉ hiện một lần:\n\n    %s\n",
 		"\nThe key for systemd, shown only once:\n\n    %s\n", key)
 	c.say("Với quyền root, hãy chạy lệnh sau, dán khóa vào, rồi nhấn Enter và Ctrl-D:",
@@ -218,34 +310,4 @@ func (c *console) explainCredential(key string) {
 		"Thiếu khóa, máy sẽ chờ mật khẩu trên trang sau mỗi lần khởi động.",
 		"Without a TPM, put the key in the file /etc/credstore/%s, and keep that directory on another disk than the "+
 			"data. Without the key, the machine waits for a password on its page after each start.", credential)
-}
-
-// protectNewMember protects a server that has joined a protected province, before it holds any data. The sheet isn't
-// typed back, since the member can always be filled again from the others.
-func protectNewMember(ctx context.Context, c *console, dir string, asJSON bool) error {
-	if !protection.MayBeLocked(dir) {
-		return nil
-	}
-	code, err := keyring.NewSheet(rand.Reader)
-	if err != nil {
-		return err
-	}
-	sheet, err := keyring.SheetSecret(code)
-	if err != nil {
-		return err
-	}
-	key, secret, err := newCredential()
-	if err != nil {
-		return err
-	}
-	request := daemon.ProtectRequest{Sheet: sheet, Credential: secret}
-	if err := daemon.Protect(ctx, dir, options(c, nil), request, func() {}); err != nil {
-		return err
-	}
-	if asJSON {
-		return json.NewEncoder(c.out).Encode(map[string]string{"recovery_code": code, "key": key})
-	}
-	err = c.showSheet(code, false)
-	c.explainCredential(key)
-	return err
 }

@@ -74,6 +74,7 @@ type serverNew struct {
 	Listen        string `placeholder:"IP:PORT" help:"Where {offices} call; they join at the port after it. Without it, all networks and port 8740." vi:"Nơi các {xã} gọi tới; cổng kế tiếp dành cho {xã} mới vào. Không có thì mọi mạng, cổng 8740."`
 	PasswordStdin bool   `help:"Read two lines from standard input: the administrator's password, and the passphrase of the {province}'s key." vi:"Đọc hai dòng từ đầu vào: mật khẩu của người quản trị, rồi câu mật khẩu của khóa {tỉnh}."`
 	JSON          bool   `help:"Print one JSON object." vi:"In một đối tượng JSON."`
+	practiceFlag
 }
 
 // Run founds a province.
@@ -89,26 +90,28 @@ func (n serverNew) found(ctx context.Context, c *console, p places.Province) err
 	if err := datadir.MayFound(n.Dir); err != nil {
 		return err // before a question
 	}
-	ask := newAsker(c, n.PasswordStdin)
-	if !n.PasswordStdin {
-		c.warn("Mật khẩu để %s đăng nhập.", "A password with which %s signs in.", n.Admin)
+	request := founding.ProvinceRequest{
+		Province: p.Code, Machine: n.Machine, Officer: n.Admin, Listen: n.Listen, Practice: n.Practice,
 	}
-	password, err := ask.newLine()
+	q := newQuestions(c)
+	protects := q.atTerminal && !n.Practice && !n.JSON
+	err := n.askSecrets(q, &request, protects)
+	var backupsTo, key string
+	if err == nil && protects {
+		request.Sheet, backupsTo, err = q.askSafeguards(n.Dir)
+	}
+	if err == nil && protects {
+		key, request.Credential, err = newCredential()
+	}
 	if err != nil {
 		return err
 	}
-	if !n.PasswordStdin {
-		c.warn("Câu mật khẩu niêm phong khóa của {tỉnh}. Nó được hỏi mỗi khi chứng nhận {văn phòng} mới.",
-			"A passphrase that seals the {province}'s key. It is asked for whenever new {offices} are certified.")
-	}
-	passphrase, err := ask.newPassphrase()
+	ctx = context.WithoutCancel(ctx) // Ctrl-C ends a question, but not the few seconds of work after the last one.
+	officer, err := daemon.FoundProvince(ctx, n.Dir, request, options(c, nil))
 	if err != nil {
-		return err
-	}
-	officer, err := daemon.FoundProvince(ctx, n.Dir, founding.ProvinceRequest{
-		Province: p.Code, Machine: n.Machine, Officer: n.Admin, Password: password, Passphrase: passphrase, Listen: n.Listen,
-	}, options(c, nil))
-	if err != nil {
+		if protects {
+			c.warnSheetIsVoid()
+		}
 		return err
 	}
 	config, err := datadir.ReadConfig(n.Dir)
@@ -117,9 +120,12 @@ func (n serverNew) found(ctx context.Context, c *console, p places.Province) err
 	}
 	ports := province.FirewallPorts(config)
 	if n.JSON {
-		return json.NewEncoder(c.out).Encode(map[string]any{"dir": n.Dir, "province": p.Code, "officer": officer, "ports": ports})
+		out := map[string]any{"dir": n.Dir, "province": p.Code, "officer": officer, "ports": ports}
+		return json.NewEncoder(c.out).Encode(withNextStep(out, config, n.Dir))
 	}
 	c.say("Đã lập máy chủ của %s trong %s.", "Founded the server of %s in %s.", p.Name, n.Dir)
+	c.explainCredential(key)
+	err = c.finishFounding(ctx, n.Dir, request.Sheet, backupsTo)
 	c.say("Chạy nó:                  vungxa run --dir %s",
 		"Run it:                    vungxa run --dir %s", osfile.Quote(n.Dir))
 	c.say("Tên đăng nhập:            %s", "Sign in as:                %s", officer)
@@ -133,8 +139,33 @@ func (n serverNew) found(ctx context.Context, c *console, p places.Province) err
 	recommendName(c)
 	c.say("Địa chỉ https:// cần một reverse proxy như nginx; khi đó tường lửa chỉ cần mở tcp/443.",
 		"An https:// address needs a reverse proxy such as nginx. The firewall then needs only tcp/443.")
-	sayUnprotected(c, n.Dir)
-	return nil
+	return err
+}
+
+// askSecrets asks for the administrator's password, and for the passphrase of the server's key. protects says that a
+// recovery sheet is shown next, so that bad ones have to be refused now.
+func (n serverNew) askSecrets(q questions, r *founding.ProvinceRequest, protects bool) (err error) {
+	ask := newAsker(q.console, n.PasswordStdin)
+	if !n.PasswordStdin {
+		q.warn("Mật khẩu để %s đăng nhập.", "A password with which %s signs in.", n.Admin)
+	}
+	if protects {
+		r.Password, err = q.askPassword(n.Admin, r.Province, n.PasswordStdin)
+	} else {
+		r.Password, err = ask.newLine()
+	}
+	if err != nil {
+		return err
+	}
+	if !n.PasswordStdin {
+		q.warn("Câu mật khẩu niêm phong khóa của {tỉnh}. Nó được hỏi mỗi khi chứng nhận {văn phòng} mới.",
+			"A passphrase that seals the {province}'s key. It is asked for whenever new {offices} are certified.")
+	}
+	if r.Passphrase, err = ask.newPassphrase(); err != nil {
+		return err
+	}
+	_, err = invitations.PassphraseSecret(r.Passphrase)
+	return err
 }
 
 // provinceOf finds the province that a code or a name means.

@@ -18,7 +18,9 @@ func TestRepairOpensBackupsFromBeforeARestoreAsRestoreDoes(t *testing.T) {
 	const password, later = "ngô vàng trên nương đá", "mây trắng qua đèo cao"
 	p, typed := newTypist(t), unlock{PasswordStdin: true}
 	opts, sheet := options(p.console, nil), testkit.Must(keyring.NewSheet(rand.Reader))
-	testkit.Must(daemon.Found(t.Context(), p.dir, founding.OfficeRequest{Commune: "01290", Officer: "Nông Thị Hoa"}, opts))
+	testkit.Must(daemon.Found(t.Context(), p.dir, founding.OfficeRequest{
+		Commune: "01290", Officer: "Nông Thị Hoa", Practice: true,
+	}, opts))
 	protect := daemon.ProtectRequest{Password: password, Sheet: testkit.Must(keyring.SheetSecret(sheet))}
 	testkit.Check(t, daemon.Protect(t.Context(), p.dir, opts, protect, func() {}))
 	backUp := func(dir string, secret keyring.Secret) string {

@@ -32,6 +32,7 @@ type runCmd struct {
 	JSON     bool     `help:"Print one JSON object when ready; before it, where there is no office yet, one with the link that founds it." vi:"In một đối tượng JSON khi sẵn sàng; trước đó, nếu chưa có văn phòng, một đối tượng có liên kết để lập văn phòng."`
 	Packs    []string `type:"existingdir" help:"Directories of further registers (YAML)." vi:"Các thư mục chứa sổ bổ sung (YAML)."`
 	Network  string   `placeholder:"ADDRESS" help:"This machine's address on the office's network, where it has several; used when it first opens a port for the office's other machines." vi:"Địa chỉ của máy này trên mạng văn phòng, nếu có nhiều; dùng khi lần đầu mở cổng cho các máy khác của văn phòng."`
+	Practice bool     `help:"Make what is founded on the page a practice node, for training with made-up data. A real node is refused." vi:"Máy lập trên trang sẽ là máy tập huấn, với dữ liệu giả. Máy thật thì bị từ chối."`
 	UntilEOF bool     `hidden:"" help:"End when standard input does: with the process that holds its other end." vi:"Dừng khi đầu vào đóng: cùng với tiến trình giữ đầu kia của nó."`
 	Ask      bool     `hidden:"" help:"Where the store wants its password, print {\"ask\": \"password\"} and read it from standard input." vi:"Khi kho cần mật khẩu: in {\"ask\": \"password\"} rồi đọc từ đầu vào."`
 	unlock
@@ -57,6 +58,10 @@ func (r runCmd) Run(ctx context.Context, c *console) error {
 			return err
 		}
 	}
+	if config, err := datadir.ReadConfig(r.Dir); err == nil && r.Practice && !config.IsPractice() {
+		return node.Errorf(node.Conflict, "Đây là máy thật. Để tập huấn, hãy chọn một thư mục mới.",
+			"this is a real node; for practice, choose a new directory")
+	}
 	if os.Getenv(update.Launched) != "" {
 		return r.launched(ctx, c)
 	}
@@ -81,6 +86,7 @@ func (r runCmd) serve(ctx context.Context, c *console, opts daemon.Options) erro
 	ctx, stop := context.WithCancelCause(ctx)
 	defer stop(nil)
 	opts.Network, opts.Listen, opts.Again = r.Network, r.Listen, func() { stop(update.ErrAgain) }
+	opts.Practice = r.Practice
 	opts.SharedPC = r.Ask // Only the window passes that flag, and it shows whichever address it is told.
 	if r.Ask {
 		opts.Window = c.out

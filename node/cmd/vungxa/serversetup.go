@@ -5,13 +5,10 @@ import (
 	"crypto/rand"
 	"errors"
 	"fmt"
-	"io"
 	"os"
 	"path/filepath"
 	"strings"
 	"time"
-
-	"golang.org/x/term"
 
 	"github.com/vungxa/vungxa/internal/osfile"
 	"github.com/vungxa/vungxa/node"
@@ -20,13 +17,10 @@ import (
 	"github.com/vungxa/vungxa/node/base/places/level"
 	"github.com/vungxa/vungxa/node/base/system/ports"
 	"github.com/vungxa/vungxa/node/feature/auth"
-	"github.com/vungxa/vungxa/node/feature/auth/officers"
-	"github.com/vungxa/vungxa/node/machine/backups"
 	"github.com/vungxa/vungxa/node/machine/keys/protection"
 	"github.com/vungxa/vungxa/node/peers/joining/founding"
 	"github.com/vungxa/vungxa/node/server/province"
 	"github.com/vungxa/vungxa/node/storage/datadir"
-	"github.com/vungxa/vungxa/node/storage/keyring"
 )
 
 // The files that the guided set-up leaves for the server's keeper.
@@ -40,6 +34,7 @@ type serverSetup struct {
 	To      string `type:"path" default:"/dev/shm" placeholder:"FOLDER" help:"Where the document for the safe and the key for systemd are left. The default, /dev/shm, is in memory." vi:"Nơi để tài liệu cất két và khóa cho systemd. Mặc định là /dev/shm, nằm trong bộ nhớ."`
 	Machine string `placeholder:"NAME" help:"What people call this machine." vi:"Tên gọi của máy này."`
 	Listen  string `placeholder:"IP:PORT" help:"Where {offices} call; they join at the port after it. Without it, all networks and port 8740." vi:"Nơi các {xã} gọi tới; cổng kế tiếp dành cho {xã} mới vào. Không có thì mọi mạng, cổng 8740."`
+	practiceFlag
 }
 
 type provinceSetup struct {
@@ -66,8 +61,10 @@ func (s serverSetup) guide(ctx context.Context, c *console, of organisationFlag)
 	if err := errors.Join(err, datadir.MayFound(s.Dir)); err != nil {
 		return err
 	}
-	q := questions{console: c, atTerminal: term.IsTerminal(int(os.Stdin.Fd()))}
-	request := founding.ProvinceRequest{Province: places.Country.Code, Machine: s.Machine, Listen: s.Listen}
+	q := newQuestions(c)
+	request := founding.ProvinceRequest{
+		Province: places.Country.Code, Machine: s.Machine, Listen: s.Listen, Practice: s.Practice,
+	}
 	backupsTo, err := q.askAll(&request, s.Dir, of)
 	if err != nil {
 		return err
@@ -75,13 +72,12 @@ func (s serverSetup) guide(ctx context.Context, c *console, of organisationFlag)
 	ctx = context.WithoutCancel(ctx) // Ctrl-C ends a question, but not the few seconds of work after the last one.
 	officer, err := s.found(ctx, q, &request)
 	if err != nil {
-		c.warn("Chưa có gì được lập. Nếu đã in tài liệu, hãy hủy nó.",
-			"Nothing was founded. If you have printed the document, destroy it.")
+		c.warnSheetIsVoid()
 		return err
 	}
 	c.say("\nĐã lập máy chủ trong %s. Nó được bảo vệ, và tự tiếp nhận các {xã} được mời.",
 		"\nFounded the server in %s. It is protected, and admits invited {communes} by itself.", s.Dir)
-	err = s.startBackups(ctx, c, request.Sheet, backupsTo)
+	err = c.finishFounding(ctx, s.Dir, request.Sheet, backupsTo)
 	return errors.Join(s.explainRest(c, officer, request.Address), err)
 }
 
@@ -128,28 +124,6 @@ func writeSecretFile(path, content string) error {
 	return nil
 }
 
-func (s serverSetup) startBackups(ctx context.Context, c *console, sheet keyring.Secret, to string) error {
-	if to == "" {
-		c.say("Máy chủ chưa có bản sao lưu nào. Hãy đặt sao lưu hằng ngày trong Cài đặt › Sao lưu.",
-			"The server has no backup yet. Set up daily ones under Settings › Backup.")
-		return nil
-	}
-	opts := options(c, nil)
-	opts.Secrets = []keyring.Secret{sheet}
-	d, err := daemon.OpenStore(s.Dir, opts)
-	if err == nil {
-		_, err = d.ConfigureDailyBackups(ctx, backups.DailyRequest{To: to})
-		err = errors.Join(err, d.Close())
-	}
-	if err != nil {
-		return node.Errorf(node.Unavailable,
-			"Máy chủ đã được lập, nhưng chưa sao lưu được: %w. Hãy đặt sao lưu trong Cài đặt › Sao lưu.",
-			"the server is founded, but its first backup has failed: %w; set it up under Settings › Backup", err)
-	}
-	c.say("Đã sao lưu vào %s, và sẽ sao lưu vào đó mỗi ngày.", "Backed up to %s, and will do so every day.", to)
-	return nil
-}
-
 // explainRest lists the steps that take root or a browser.
 func (s serverSetup) explainRest(c *console, officer, address string) error {
 	config, err := datadir.ReadConfig(s.Dir)
@@ -181,38 +155,6 @@ func (s serverSetup) explainRest(c *console, officer, address string) error {
 	return nil
 }
 
-// questions asks at a terminal until an answer is right. From other input it takes one line for each question, and
-// fails at a wrong one.
-type questions struct {
-	*console
-	atTerminal bool
-}
-
-func (q questions) repeat(try func() (mistake, err error)) error {
-	for {
-		mistake, err := try()
-		if err != nil || mistake == nil || !q.atTerminal {
-			return errors.Join(err, mistake)
-		}
-		q.warn("%s", "%s", q.text(node.Reason(mistake)))
-	}
-}
-
-func (q questions) ask(vi, en string, take func(answer string) error) error {
-	return q.repeat(func() (mistake, err error) {
-		q.warn(vi, en)
-		line, err := q.readUnlessStopped(q.input())
-		if errors.Is(err, io.EOF) && line == "" {
-			return nil, node.Errorf(node.Invalid, "Còn câu hỏi chưa được trả lời, nên chưa có gì được lập.",
-				"a question wasn't answered, so nothing was founded")
-		}
-		if err != nil && !errors.Is(err, io.EOF) {
-			return nil, err
-		}
-		return take(strings.TrimSpace(line)), nil
-	})
-}
-
 func (q questions) askAll(r *founding.ProvinceRequest, dir string, of organisationFlag) (backupsTo string, err error) {
 	if q.level == level.Province {
 		err = q.ask("Tỉnh nào? Gõ tên hoặc mã:", "Which province? Type its name or code:", func(answer string) error {
@@ -233,60 +175,20 @@ func (q questions) askAll(r *founding.ProvinceRequest, dir string, of organisati
 			})
 	}
 	if err == nil {
-		err = q.ask("Thư mục sao lưu hằng ngày, trên ổ khác, dưới /mnt hoặc /media (để trống nếu chưa có):",
-			"A folder for daily backups, on another disk below /mnt or /media (empty for none yet):",
-			func(answer string) (err error) {
-				backupsTo, err = backupFolder(answer, dir)
-				return err
-			})
+		backupsTo, err = q.askBackups(dir)
 	}
 	return backupsTo, err
 }
 
 func (q questions) askAdministrator(r *founding.ProvinceRequest) error {
-	var handle string
 	err := q.ask("Họ tên người quản trị đầu tiên:", "The first administrator's name:", func(answer string) error {
-		r.Officer, handle = answer, officers.Handle(answer, func(string) bool { return false })
-		return auth.CheckOfficer(handle, answer)
+		r.Officer = answer
+		return auth.CheckOfficer(handleOf(answer), answer)
 	})
-	if err != nil {
-		return err
+	if err == nil {
+		r.Password, err = q.askPassword(r.Officer, r.Province, !q.atTerminal)
 	}
-	return q.repeat(func() (mistake, err error) {
-		if r.Password, err = newAsker(q.console, !q.atTerminal).newLine(); node.CodeOf(err) == node.Invalid {
-			return err, nil // The two differ.
-		} else if err != nil {
-			return nil, err
-		}
-		if _, err := keyring.PasswordSecret(r.Password); err != nil {
-			return node.Errorf(node.Invalid, "Mật khẩu cần ít nhất %d ký tự và tối đa %d byte.",
-				"a password has at least %d characters and at most %d bytes", auth.MinPassword, auth.MaxPassword), nil
-		}
-		return auth.RefuseCommon(r.Password, append(auth.PlaceNames(r.Province), r.Officer, handle)...), nil
-	})
-}
-
-// backupFolder returns the absolute path of a folder that can take the backups of dir, or "" for an empty answer.
-func backupFolder(typed, dir string) (string, error) {
-	if typed == "" {
-		return "", nil
-	}
-	probe, err := os.MkdirTemp(typed, "vungxa-probe-")
-	if err != nil {
-		return "", node.Errorf(node.Invalid, "Không ghi được vào thư mục đó: %w. Nó phải có sẵn, và thuộc người dùng này.",
-			"that folder can't be written in: %w; it has to exist, and belong to this user", err)
-	}
-	if err := os.Remove(probe); err != nil {
-		return "", err
-	}
-	if _, err := os.Stat(dir); err != nil { // Founding will make it.
-		dir = filepath.Dir(dir)
-	}
-	if datadir.SameDisk(dir, typed) {
-		return "", node.Errorf(node.Invalid, "%s nằm cùng ổ đĩa với dữ liệu. Hãy chọn ổ khác, hoặc để trống.",
-			"%s is on the same disk as the data; choose another disk, or leave the answer empty", typed)
-	}
-	return filepath.Abs(typed)
+	return err
 }
 
 // confirmPrinted has the recovery code typed from the paper. A script can't do that, and prints the file afterwards.

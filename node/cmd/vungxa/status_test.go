@@ -18,7 +18,9 @@ import (
 
 func TestStatusWaitsForANodeThatIsStarting(t *testing.T) {
 	dir := t.TempDir()
-	founding := founding.OfficeRequest{Commune: "01290", Machine: "Hộp", Officer: "Nông Thị Mẫu", HTTP: "127.0.0.1:0"}
+	founding := founding.OfficeRequest{
+		Commune: "01290", Machine: "Hộp", Officer: "Nông Thị Mẫu", HTTP: "127.0.0.1:0", Practice: true,
+	}
 	testkit.Must(daemon.Found(t.Context(), dir, founding, daemon.Options{Rand: rand.Reader}))
 	c := &console{after: time.After}
 	synctest.Test(t, func(t *testing.T) {

@@ -48,7 +48,7 @@ type pc struct {
 func newPC(t *testing.T) *pc {
 	p, dir := &pc{t: t, now: testkit.Start}, filepath.Join(t.TempDir(), "node")
 	testkit.Must(founding.Office(t.Context(), founding.Config{Dir: dir, Rand: rand.Reader},
-		founding.OfficeRequest{Commune: testkit.Commune, Officer: "Nông Thị Hoa", HTTP: "127.0.0.1:0"}))
+		founding.OfficeRequest{Commune: testkit.Commune, Officer: "Nông Thị Hoa", HTTP: "127.0.0.1:0", Practice: true}))
 	ring := testkit.Ring(dir)
 	kept := testkit.Must(store.Open(filepath.Join(dir, datadir.DirStore), store.Options{
 		Keys: ring.Keys(), Log: testkit.Log, Ballast: -1,

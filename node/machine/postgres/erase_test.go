@@ -32,7 +32,7 @@ const bookings = `collections:
 func TestAnErasureReachesTheDatabase(t *testing.T) {
 	s, dir, overlay := startServer(t), filepath.Join(t.TempDir(), "node"), t.TempDir()
 	testkit.Check(t, os.WriteFile(filepath.Join(overlay, "bookings.yaml"), []byte(bookings), 0o600))
-	vungxa(t, "new", "--dir", dir, "--commune", "03646", "--officer", "Lê Thử", "--password-stdin")
+	vungxa(t, "new", "--practice", "--dir", dir, "--commune", "03646", "--officer", "Lê Thử", "--password-stdin")
 	var started struct{ URL string }
 	begin(t, &started, "run", "--dir", dir, "--listen", "127.0.0.1:0", "--packs", overlay)
 	token := vungxa(t, "token", "new", "test", "--rights", "write", "--collections", "bookings", "--dir", dir)

@@ -229,7 +229,7 @@ func TestSpeedLagAndCrashes(t *testing.T) {
 		said := vungxa(t, append(export, more...)...)
 		t.Logf("%s: %.0f rows a second, with the command's start (%s)", what, float64(*rows)/time.Since(begun).Seconds(), said)
 	}
-	vungxa(t, "new", "--dir", dir, "--commune", "03646", "--officer", "Lê Thử", "--password-stdin")
+	vungxa(t, "new", "--practice", "--dir", dir, "--commune", "03646", "--officer", "Lê Thử", "--password-stdin")
 	importDossiers(t, dir, "Mới đăng ký")
 	measure("first load, from a stopped node")
 	importDossiers(t, dir, "Đang xử lý")

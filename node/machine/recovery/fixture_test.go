@@ -52,7 +52,7 @@ type office struct {
 func newOffice(t *testing.T) *office {
 	dir := filepath.Join(t.TempDir(), "node")
 	testkit.Must(founding.Office(t.Context(), founding.Config{Dir: dir, Rand: rand.Reader},
-		founding.OfficeRequest{Commune: testkit.Commune, Officer: "Nông Thị Hoa", HTTP: "127.0.0.1:0"}))
+		founding.OfficeRequest{Commune: testkit.Commune, Officer: "Nông Thị Hoa", HTTP: "127.0.0.1:0", Practice: true}))
 	o := officeIn(t, dir).start()
 	o.set, o.recovery = filepath.Join(t.TempDir(), "backups"), testkit.Must(agekey.Generate())
 	o.save("first")

@@ -10,6 +10,7 @@ import (
 	"net"
 	"path/filepath"
 	"strings"
+	"time"
 
 	"golang.org/x/text/unicode/norm"
 
@@ -17,6 +18,7 @@ import (
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/base/places/level"
 	"github.com/vungxa/vungxa/node/base/system/ports"
+	"github.com/vungxa/vungxa/node/machine/keys/protection"
 	"github.com/vungxa/vungxa/node/peers/joining/founding"
 	"github.com/vungxa/vungxa/node/peers/joining/provincejoin"
 	"github.com/vungxa/vungxa/node/storage/datadir"
@@ -31,6 +33,10 @@ type NewMember struct {
 	Machine string // the name that people know it by
 	Listen  string // as for ports.ProvinceAddresses
 	Address string // the name or IP address at which offices and members reach it; empty means its own address
+
+	// Sheet and Credential will open it. They aren't used in a practice province that isn't protected.
+	Sheet, Credential keyring.Secret
+	Now               func() time.Time // dates the sheet
 }
 
 // Join creates the data directory of a further member, which receives the province's data when it first runs. An error
@@ -53,10 +59,6 @@ func Join(ctx context.Context, dir string, member NewMember, rand io.Reader) err
 		if err != nil {
 			return err
 		}
-		ring, err := keyring.Create(dir, keyring.BesideSecret(), "", rand)
-		if err != nil {
-			return err
-		}
 		host := cmp.Or(member.Address, ports.OwnHost(syncAddress))
 		request := joinRequest{Address: net.JoinHostPort(host, fmt.Sprint(ports.Number(syncAddress)))}
 		if request.Machine, err = join.NewMachineRequest(keys, member.Machine); err != nil {
@@ -75,8 +77,25 @@ func Join(ctx context.Context, dir string, member NewMember, rand io.Reader) err
 		config := answer.Config
 		config.HTTP, config.Sync, config.Thin, config.Join = pageAddress, syncAddress, syncAddress, joinAddress
 		config.Public, config.PublicProxies = "", nil // Each machine is opened to the public by its own administrator.
+		ring, err := member.createKeys(dir, config, rand)
+		if err != nil {
+			return err
+		}
 		return datadir.Enrol(dir, config, keys, ring.Keys(), answer.Certificate, answer.Others...)
 	})
+}
+
+// createKeys protects the member of a real province, even if the others are from an earlier release and aren't yet.
+func (m NewMember) createKeys(dir string, config *datadir.Config, rand io.Reader) (*keyring.Ring, error) {
+	founder := founding.Config{Dir: dir, Now: m.Now, Rand: rand}
+	if config.IsPractice() && !config.Protected {
+		return founder.CreateKeys(config, keyring.Secret{})
+	}
+	ring, err := founder.CreateKeys(config, m.Sheet)
+	if err != nil {
+		return nil, err
+	}
+	return ring, protection.AddCredential(ring, m.Credential)
 }
 
 // apply sends the request to the member that issued a code.

@@ -101,6 +101,7 @@ func NewDesk(cfg DeskConfig) (*Desk, error) {
 		Items: invitationItems{cfg.Store, cfg.Cluster}, Believe: cfg.Cluster.Trust, IsCut: cfg.Checkpoints.IsRevoked,
 		Peers: d.peers, Now: cfg.Now, Clock: cfg.Clock, Rand: cfg.Rand, Renamed: d.communeName,
 		AdmissionKey: d.admissionKey, Admitting: d.recordAdmission, Holds: d.holds,
+		Practice: cfg.Self.Config.IsPractice(),
 	}
 	cfg.Rollback.AddChecks(d.rollbackChecks)
 	return d, nil

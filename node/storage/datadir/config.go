@@ -57,6 +57,9 @@ type Config struct {
 	Protected bool `json:"protected,omitempty"`
 	// Practice marks a node that was founded for made-up data. It needs no protection, and joins only others like it.
 	Practice bool `json:"practice,omitempty"`
+	// AwaitsProtection marks a node that was founded without a recovery sheet, and not for practice. It can only be
+	// protected, which removes the mark. Release 1.3.0 refuses a key that it doesn't know, so it can't run it either.
+	AwaitsProtection bool `json:"awaits_protection,omitempty"`
 	// Organisation marks a server of the Party or the Front, and Write derives it from Province. Release 1.1.0 would
 	// read such a server's store and backups with the commune's pack, but refuses a key that it doesn't know.
 	Organisation string `json:"organisation,omitempty"`
@@ -64,6 +67,23 @@ type Config struct {
 
 // IsPractice reports whether the node holds only made-up data: it is a practice node, or belongs to the demo.
 func (c *Config) IsPractice() bool { return c.Practice || c.Demo }
+
+// CheckUsable returns an error that names the next command if the node in dir awaits protection.
+func (c *Config) CheckUsable(dir string) error {
+	if !c.AwaitsProtection {
+		return nil
+	}
+	return node.Errorf(node.Conflict, "Máy này chỉ làm việc sau khi được bảo vệ. Hãy chạy: %s",
+		"this machine works only once it is protected; run: %s", c.ProtectCommand(dir))
+}
+
+// ProtectCommand returns the command that protects the new node in dir.
+func (c *Config) ProtectCommand(dir string) string {
+	if c.Province != nil {
+		return "vungxa protect --dir " + osfile.Quote(dir)
+	}
+	return "vungxa protect --shared --dir " + osfile.Quote(dir)
+}
 
 // Group is what a member of a hub needs to find the others, also when its store is gone. A program
 // that knows of no groups refuses a node.json with one.

@@ -62,7 +62,7 @@ func newNetwork(t *testing.T, now time.Time) *network {
 
 	first, second := filepath.Join(t.TempDir(), "first"), filepath.Join(t.TempDir(), "second")
 	testkit.Must(daemon.Found(t.Context(), first, founding.OfficeRequest{
-		Commune: communeCode, Officer: "Nông Thị Hoa", Password: passphrase, HTTP: "127.0.0.1:0",
+		Commune: communeCode, Officer: "Nông Thị Hoa", Password: passphrase, HTTP: "127.0.0.1:0", Practice: true,
 	}, n.options()))
 	configure := func(c *datadir.Config) {
 		free := testkit.Must(net.Listen("tcp", testkit.Loopback()+":0"))
@@ -88,7 +88,7 @@ func (n *network) foundServer(name, code string) *machine {
 	dir := filepath.Join(n.t.TempDir(), "server")
 	testkit.Must(daemon.FoundProvince(n.t.Context(), dir, founding.ProvinceRequest{
 		Province: code, Officer: "Lò Thị Mẫu", Passphrase: passphrase,
-		HTTP: "127.0.0.1:0", Listen: testkit.Loopback() + ":0",
+		HTTP: "127.0.0.1:0", Listen: testkit.Loopback() + ":0", Practice: true,
 	}, n.options()))
 	m := n.start(name, dir, func(c *datadir.Config) {
 		if code == provinceCode {

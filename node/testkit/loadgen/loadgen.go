@@ -67,9 +67,9 @@ func Found(ctx context.Context, cfg Config) (_ *Province, err error) {
 		return nil, err
 	}
 	first := p.newServer()
-	found := []string{"province", "new", "--province", largestProvince}
+	found := []string{"province", "new", "--practice", "--province", largestProvince}
 	if cfg.Centre {
-		found = []string{"centre", "new"}
+		found = []string{"centre", "new", "--practice"}
 	}
 	found = append(found, "--dir", first.Dir, "--admin", "Lò Thị Mẫu", "--password-stdin", "--listen", anyLocalPort)
 	_, err = p.command(ctx, "mật khẩu quản trị\n"+passphrase+"\n", found...)

@@ -96,7 +96,7 @@ func (o *measuredOffice) eraseADossier() {
 func (o *measuredOffice) joinAProvince() {
 	t := o.t
 	server := &place{name: "province", dir: filepath.Join(t.TempDir(), "province")}
-	told(t, hoasPassword+"\n"+passphrase+"\n", "province", "new", "--dir", server.dir, "--province", "04",
+	told(t, hoasPassword+"\n"+passphrase+"\n", "province", "new", "--practice", "--dir", server.dir, "--province", "04",
 		"--admin", "Lò Thị Mẫu", "--password-stdin", "--listen", "127.0.0.1:0")
 	server.begun(t)
 	told(t, passphrase+"\n", "province", "certify", "--dir", server.dir, "--password-stdin")

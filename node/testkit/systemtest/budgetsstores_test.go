@@ -30,7 +30,7 @@ type measuredOffice struct {
 // newMeasuredOffice founds an office in a folder, and keeps its key there too.
 func newMeasuredOffice(t *testing.T, folder string) *measuredOffice {
 	dir := filepath.Join(folder, "office")
-	told(t, hoasPassword+"\n", "new", "--dir", dir, "--commune", "01290", "--officer", "Nông Thị Hoa",
+	told(t, hoasPassword+"\n", "new", "--practice", "--dir", dir, "--commune", "01290", "--officer", "Nông Thị Hoa",
 		"--password-stdin")
 	key := protectByCommand(t, dir, hoasPassword, "--server").Key
 	testkit.Check(t, os.WriteFile(filepath.Join(folder, "key"), []byte(key), 0o600))

@@ -15,8 +15,9 @@ import (
 // TestCentre has two provinces with an office each, which have worked before there was a centre.
 func TestCentre(t *testing.T) {
 	dir := t.TempDir()
-	centre := server(t, dir, "centre", "centre", "new")
-	north, south := server(t, dir, "north", "province", "new", "--province", "04"), server(t, dir, "south", "province", "new", "--province", "96")
+	centre := server(t, dir, "centre", "centre", "new", "--practice")
+	north, south := server(t, dir, "north", "province", "new", "--practice",
+		"--province", "04"), server(t, dir, "south", "province", "new", "--practice", "--province", "96")
 	a, b := founded(t, dir, "a", "01290"), founded(t, dir, "b", "31825")
 	told(t, "", "join", north.invited(t, "01290"), "--yes", "--dir", a.dir)
 	told(t, "", "join", south.invited(t, "31825"), "--yes", "--dir", b.dir)

@@ -24,7 +24,7 @@ import (
 // newCentre founds a centre of one member, which certifies provinces at once.
 func newCentre(t *testing.T) *cluster {
 	t.Helper()
-	first := server(t, t.TempDir(), "centre", "centre", "new")
+	first := server(t, t.TempDir(), "centre", "centre", "new", "--practice")
 	c := &cluster{T: t, where: t.TempDir, level: "centre", members: []*place{first}, named: 1}
 	c.tellsAtLast(first)
 	return c

@@ -34,7 +34,8 @@ func TestComeback(t *testing.T) {
 	}
 	useShippedProgram(t)
 	province := &place{name: "province", dir: filepath.Join(t.TempDir(), "province")}
-	told(t, "mật khẩu quản trị\n"+passphrase+"\n", "province", "new", "--dir", province.dir, "--province", largestProvince, "--admin", "Lò Thị Mẫu", "--password-stdin", "--listen", "127.0.0.1:0")
+	told(t, "mật khẩu quản trị\n"+passphrase+"\n", "province", "new", "--practice", "--dir", province.dir,
+		"--province", largestProvince, "--admin", "Lò Thị Mẫu", "--password-stdin", "--listen", "127.0.0.1:0")
 	province.begun(t)
 	offices := joinedOffices(t, province)
 	province.kill()
@@ -75,7 +76,8 @@ func joinedOffices(t *testing.T, province *place) (all []*place) {
 		all = append(all, &place{name: c.Code, dir: filepath.Join(dir, c.Code)})
 	}
 	eachOffice(t, all, func(t *testing.T, _ int, office *place) {
-		told(t, "một mật khẩu\n", "new", "--dir", office.dir, "--commune", office.name, "--officer", "Nông Thị Hoa", "--password-stdin")
+		told(t, "một mật khẩu\n", "new", "--practice", "--dir", office.dir,
+			"--commune", office.name, "--officer", "Nông Thị Hoa", "--password-stdin")
 	})
 	for some := range slices.Chunk(all, 24) { // the key closes by itself after a while
 		testkit.Check(t, province.page.ask("POST", "province/certify", values{"passphrase": passphrase}, nil))

@@ -216,7 +216,7 @@ func TestDiskFaultsAreNoticedInAProgramWithoutThePatch(t *testing.T) {
 	told(t, passphrase+"\n", "update", "key", "--key", filepath.Join(dir, "key"), "--password-stdin")
 	for program, isWarned := range map[string]bool{unpatched: true, patched: false} {
 		office := &place{dir: filepath.Join(t.TempDir(), "office"), program: program}
-		told(t, "một mật khẩu\n", "new", "--dir", office.dir, "--commune", "01290", "--officer", "Hoa",
+		told(t, "một mật khẩu\n", "new", "--practice", "--dir", office.dir, "--commune", "01290", "--officer", "Hoa",
 			"--password-stdin")
 		doctor := testkit.Must(office.begin("doctor", "--lang", "en", "--dir", office.dir))
 		sign := testkit.Must(beginWith(passphrase+"\n", "update", "sign", "--lang", "en", "--password-stdin",

@@ -59,7 +59,8 @@ var daysSteps = []daysStep{
 func newFaultyDay(t *testing.T, target, program string) *faultyDay {
 	d := &faultyDay{dir: t.TempDir(), dossiers: map[string]bool{}, rows: map[string]bool{}, received: map[string]bool{}}
 	d.province = &place{name: "province", dir: filepath.Join(d.disk(), "province")}
-	told(t, "mật khẩu quản trị\n"+passphrase+"\n", "province", "new", "--dir", d.province.dir, "--province", "04",
+	told(t, "mật khẩu quản trị\n"+passphrase+"\n", "province", "new", "--practice", "--dir", d.province.dir,
+		"--province", "04",
 		"--admin", "Lò Thị Mẫu", "--password-stdin", "--listen", ownAddress())
 	d.province.begun(t)
 	told(t, passphrase+"\n", "province", "certify", "--dir", d.province.dir, "--password-stdin")

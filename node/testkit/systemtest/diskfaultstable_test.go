@@ -48,7 +48,8 @@ type loneOffice struct {
 func damageBeforeCompaction(t *testing.T, program string, fault func(sector []byte)) error {
 	dir := filepath.Join(t.TempDir(), "office")
 	o := loneOffice{&place{name: "office", dir: dir, program: program}, map[string]bool{}}
-	told(t, "một mật khẩu\n", "new", "--dir", o.dir, "--commune", "01290", "--officer", "Hoa", "--password-stdin")
+	told(t, "một mật khẩu\n", "new", "--practice", "--dir", o.dir, "--commune", "01290", "--officer", "Hoa",
+		"--password-stdin")
 	o.begun(t)
 	testkit.Check(t, errors.Join(o.importRows(t), stopNode(o.place), o.run()))
 	eventually(t, "the tables to be checked and at rest", o.isAtRest)

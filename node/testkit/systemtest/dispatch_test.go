@@ -40,7 +40,8 @@ func provinceDecision(subject string) dispatch.ProvinceDocument {
 func newPostalProvince(t *testing.T, communes ...string) (province *place, offices []*place) {
 	dir := t.TempDir()
 	province = &place{name: "province", dir: filepath.Join(dir, "province")}
-	told(t, "mật khẩu quản trị\n"+passphrase+"\n", "province", "new", "--dir", province.dir, "--province", "04",
+	told(t, "mật khẩu quản trị\n"+passphrase+"\n", "province", "new", "--practice", "--dir", province.dir,
+		"--province", "04",
 		"--admin", "Lò Thị Mẫu", "--password-stdin", "--listen", ownAddress())
 	province.begun(t)
 	for _, commune := range communes {

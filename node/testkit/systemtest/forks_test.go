@@ -52,7 +52,7 @@ func newForkedOffice(t *testing.T, pcProgram, provinceProgram string) *forkedOff
 	f.province, f.pc = machine("province", provinceProgram), machine("pc", pcProgram)
 	f.main = machine("main", testkit.Must(program()))
 
-	f.province.command(hoasPassword+"\n"+passphrase, "province", "new", "--province", smallProvince,
+	f.province.command(hoasPassword+"\n"+passphrase, "province", "new", "--practice", "--province", smallProvince,
 		"--admin", yearAdministrator, "--password-stdin", "--listen", f.province.host+":18740")
 	f.start(f.province)
 	wizard := f.main.wizard()

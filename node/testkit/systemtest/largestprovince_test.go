@@ -22,7 +22,8 @@ func TestLargestProvince(t *testing.T) {
 	t.Parallel()
 	hcm, communes, _ := places.FindProvince("79")
 	server := &place{name: "province", dir: filepath.Join(t.TempDir(), "province")}
-	told(t, "mật khẩu quản trị\n"+passphrase+"\n", "province", "new", "--dir", server.dir, "--province", hcm.Code,
+	told(t, "mật khẩu quản trị\n"+passphrase+"\n", "province", "new", "--practice", "--dir", server.dir,
+		"--province", hcm.Code,
 		"--admin", "Lò Thị Mẫu", "--password-stdin", "--listen", ownAddress())
 	server.begun(t)
 	told(t, passphrase+"\n", "province", "certify", "--dir", server.dir, "--password-stdin")

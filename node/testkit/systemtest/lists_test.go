@@ -23,7 +23,8 @@ func TestProvinceDividesListsAmongAllCommunes(t *testing.T) {
 	const register, rowsEach = "tinh_nha", 40 // more than one entry holds
 	hcm, all, _ := places.FindProvince("79")
 	server := &place{name: "province", dir: filepath.Join(t.TempDir(), "province")}
-	told(t, "mật khẩu quản trị\n"+passphrase+"\n", "province", "new", "--dir", server.dir, "--province", hcm.Code,
+	told(t, "mật khẩu quản trị\n"+passphrase+"\n", "province", "new", "--practice", "--dir", server.dir,
+		"--province", hcm.Code,
 		"--admin", "Lò Thị Mẫu", "--password-stdin", "--listen", ownAddress())
 	server.begun(t)
 	server.define(t, definitions.Definition{
@@ -106,7 +107,8 @@ func eraseHandedOutRow(t *testing.T, office *place, register string) (id string)
 func TestARowThatIsEditedOfflineSurvivesItsWithdrawal(t *testing.T) {
 	t.Parallel()
 	server := &place{name: "province", dir: filepath.Join(t.TempDir(), "province")}
-	told(t, "mật khẩu quản trị\n"+passphrase+"\n", "province", "new", "--dir", server.dir, "--province", "04",
+	told(t, "mật khẩu quản trị\n"+passphrase+"\n", "province", "new", "--practice", "--dir", server.dir,
+		"--province", "04",
 		"--admin", "Lò Thị Mẫu", "--password-stdin", "--listen", ownAddress())
 	server.begun(t)
 	told(t, passphrase+"\n", "province", "certify", "--dir", server.dir, "--password-stdin")

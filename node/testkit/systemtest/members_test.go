@@ -49,7 +49,8 @@ var smallCommunes = []string{"03388", "03390"}
 func newCluster(t *testing.T, offices int, where func() string) *cluster {
 	c := &cluster{T: t, where: where}
 	first := c.place()
-	told(t, "mật khẩu quản trị\n"+passphrase+"\n", "province", "new", "--dir", first.dir, "--province", smallProvince, "--machine", first.name,
+	told(t, "mật khẩu quản trị\n"+passphrase+"\n", "province", "new", "--practice", "--dir", first.dir,
+		"--province", smallProvince, "--machine", first.name,
 		"--admin", "Lò Thị Mẫu", "--password-stdin", "--listen", c.address())
 	first.begun(t)
 	c.members = append(c.members, first)

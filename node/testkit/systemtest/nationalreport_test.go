@@ -51,7 +51,7 @@ const plantedName, plantedNumber = "Ma Thị Giấu Kín", "004195738261"
 func TestNationalReport(t *testing.T) {
 	dir := t.TempDir()
 	province := func(name, code string) *cluster {
-		first := server(t, dir, name, "province", "new", "--province", code)
+		first := server(t, dir, name, "province", "new", "--practice", "--province", code)
 		c := &cluster{T: t, where: t.TempDir, members: []*place{first}}
 		c.tellsAtLast(first)
 		return c

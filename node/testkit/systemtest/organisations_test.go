@@ -35,7 +35,8 @@ func (p *place) runs(t *testing.T, input string, args ...string) *process {
 func serverOf(t *testing.T, organisation, program string) *place {
 	t.Helper()
 	p := &place{name: "the server", dir: filepath.Join(t.TempDir(), "server"), program: program}
-	args := []string{"province", "new", "--province", "cao bang", "--admin", "Lò Thị Mẫu", "--password-stdin"}
+	args := []string{"province", "new", "--practice", "--province", "cao bang", "--admin", "Lò Thị Mẫu",
+		"--password-stdin"}
 	if organisation != "" {
 		args = append(args, "--organisation", organisation)
 	}
@@ -49,7 +50,8 @@ func serverOf(t *testing.T, organisation, program string) *place {
 func officeOf(t *testing.T, organisation, commune, program string) *place {
 	t.Helper()
 	p := &place{name: commune, dir: filepath.Join(t.TempDir(), "office"), program: program}
-	p.runs(t, "một mật khẩu\n", "new", "--commune", commune, "--organisation", organisation, "--officer", "Nông Thị Hoa",
+	p.runs(t, "một mật khẩu\n", "new", "--practice",
+		"--commune", commune, "--organisation", organisation, "--officer", "Nông Thị Hoa",
 		"--password-stdin").says(t, 0, "")
 	p.begun(t)
 	return p

@@ -33,7 +33,8 @@ func told(t *testing.T, input string, args ...string) {
 func founded(t *testing.T, dir, name, commune string) *place {
 	t.Helper()
 	p := &place{name: name, dir: filepath.Join(dir, name)}
-	told(t, "một mật khẩu\n", "new", "--dir", p.dir, "--commune", commune, "--officer", "Nông Thị Hoa", "--password-stdin")
+	told(t, "một mật khẩu\n", "new", "--practice", "--dir", p.dir, "--commune", commune, "--officer", "Nông Thị Hoa",
+		"--password-stdin")
 	p.begun(t)
 	return p
 }
@@ -109,7 +110,7 @@ func TestProvince(t *testing.T) {
 	t.Parallel()
 	dir, stick := t.TempDir(), t.TempDir()
 	province := &place{name: "province", dir: filepath.Join(dir, "province")}
-	told(t, "mật khẩu quản trị\n"+passphrase+"\n", "province", "new", "--dir", province.dir, "--province",
+	told(t, "mật khẩu quản trị\n"+passphrase+"\n", "province", "new", "--practice", "--dir", province.dir, "--province",
 		"04", "--admin", "Lò Thị Mẫu", "--password-stdin", "--listen", ownAddress())
 	province.begun(t)
 	near, far := founded(t, dir, "near", "01290"), founded(t, dir, "far", "01273")

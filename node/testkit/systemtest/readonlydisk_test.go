@@ -119,7 +119,8 @@ func TestKilledProvinceIsBackedUpAndRescuedFromAReadOnlyDisk(t *testing.T) {
 	t.Parallel()
 	disk := smallDisk(t, "600m")
 	province := &place{name: "province", dir: filepath.Join(disk, "province")}
-	told(t, "mật khẩu quản trị\n"+passphrase+"\n", "province", "new", "--dir", province.dir, "--province", "04",
+	told(t, "mật khẩu quản trị\n"+passphrase+"\n", "province", "new", "--practice", "--dir", province.dir,
+		"--province", "04",
 		"--admin", "Lò Thị Mẫu", "--password-stdin", "--listen", ownAddress())
 	province.begun(t)
 	office := founded(t, t.TempDir(), "office", "01290")

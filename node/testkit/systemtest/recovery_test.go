@@ -22,7 +22,8 @@ type backedUpOffice struct {
 
 func newBackedUpOffice(t *testing.T, parent string) backedUpOffice {
 	o := backedUpOffice{t, filepath.Join(parent, "office"), filepath.Join(parent, "backups"), filepath.Join(parent, "key")}
-	told(t, "một mật khẩu\n", "new", "--dir", o.dir, "--commune", "03388", "--officer", "Nông Thị Hoa", "--password-stdin")
+	told(t, "một mật khẩu\n", "new", "--practice", "--dir", o.dir, "--commune", "03388", "--officer", "Nông Thị Hoa",
+		"--password-stdin")
 	return o
 }
 

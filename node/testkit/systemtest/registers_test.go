@@ -127,7 +127,8 @@ func TestARegisterReachesThreeCommunesAndIsAddedUp(t *testing.T) {
 	t.Parallel()
 	dir := t.TempDir()
 	province := &place{name: "province", dir: filepath.Join(dir, "province")}
-	told(t, "mật khẩu quản trị\n"+passphrase+"\n", "province", "new", "--dir", province.dir, "--province", "04",
+	told(t, "mật khẩu quản trị\n"+passphrase+"\n", "province", "new", "--practice", "--dir", province.dir,
+		"--province", "04",
 		"--admin", "Lò Thị Mẫu", "--password-stdin", "--listen", ownAddress())
 	province.begun(t)
 	told(t, passphrase+"\n", "province", "certify", "--dir", province.dir, "--password-stdin")

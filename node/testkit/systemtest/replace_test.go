@@ -48,7 +48,8 @@ func startPilot(t *testing.T, admits bool) *pilot {
 	p := &pilot{T: t, lan: lan, backups: filepath.Join(t.TempDir(), "backups"), key: filepath.Join(t.TempDir(), "key")}
 	p.admits = admits
 	p.province, p.pc = p.place("province", lan.A), p.place("pc", lan.B)
-	p.command(p.province, "mật khẩu quản trị\n"+passphrase+"\n", "province", "new", "--province", smallProvince,
+	p.command(p.province, "mật khẩu quản trị\n"+passphrase+"\n", "province", "new", "--practice",
+		"--province", smallProvince,
 		"--admin", "Lò Thị Mẫu", "--password-stdin", "--listen", "127.0.0.1:0").says(t, 0, "")
 	if admits {
 		p.command(p.province, passphrase+"\n", "province", "admission", "on").says(t, 0, "")
@@ -85,7 +86,7 @@ func (p *pilot) command(on *place, input string, args ...string) *process {
 func (p *pilot) foundAndJoin(name string) *place {
 	p.Helper()
 	box := p.place(name, p.lan.A)
-	p.command(box, "một mật khẩu\n", "new", "--commune", smallCommunes[0], "--officer", "Nông Thị Mẫu",
+	p.command(box, "một mật khẩu\n", "new", "--practice", "--commune", smallCommunes[0], "--officer", "Nông Thị Mẫu",
 		"--password-stdin").says(p.T, 0, "")
 	box.begun(p.T)
 	letter := filepath.Join(p.TempDir(), "letter.html")

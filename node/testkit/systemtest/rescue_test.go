@@ -65,7 +65,8 @@ func TestTwoProcessesOnOneDirectory(t *testing.T) {
 func TestANodeStartsWhileACommandLooksAtItsDirectory(t *testing.T) {
 	t.Parallel()
 	dir := filepath.Join(t.TempDir(), "box")
-	told(t, hoasPassword+"\n", "new", "--dir", dir, "--commune", "01290", "--officer", "Nông Thị Hoa", "--password-stdin")
+	told(t, hoasPassword+"\n", "new", "--practice", "--dir", dir, "--commune", "01290", "--officer", "Nông Thị Hoa",
+		"--password-stdin")
 	unlock := testkit.Must(datadir.Lock(dir))
 	unlocked := make(chan error, 1)
 	time.AfterFunc(500*time.Millisecond, func() { unlocked <- unlock() })

@@ -46,7 +46,8 @@ func TestASecondMachine(t *testing.T) {
 	second := &place{name: "second", dir: filepath.Join(t.TempDir(), "second"), end: lan.B}
 	t.Cleanup(first.kill)
 	t.Cleanup(second.kill)
-	at(t, lan.A, "một mật khẩu\n", "new", "--dir", first.dir, "--commune", "01290", "--officer", "Nông Thị Mẫu", "--password-stdin").says(t, 0, "Đã lập văn phòng")
+	at(t, lan.A, "một mật khẩu\n", "new", "--practice", "--dir", first.dir, "--commune", "01290",
+		"--officer", "Nông Thị Mẫu", "--password-stdin").says(t, 0, "Đã lập văn phòng")
 	testkit.Check(t, first.run())
 	dossier := values{"MaTTHC": "2.000815", "ChuHoSo": "Nông Văn Mẫu", "TrangThaiHoSo": "2", "NgayTiepNhan": "2025-03-04T03:00:00Z"}
 	made, err := first.page.create("dossiers", dossier)

@@ -89,7 +89,8 @@ func editConfig(t *testing.T, dir string, change func(*datadir.Config)) {
 func TestADisasterReportGetsPastAMainMachineThatIsOffOrLocked(t *testing.T) {
 	t.Parallel()
 	province := &place{name: "province", dir: filepath.Join(t.TempDir(), "province")}
-	told(t, "mật khẩu quản trị\n"+passphrase+"\n", "province", "new", "--dir", province.dir, "--province", "04",
+	told(t, "mật khẩu quản trị\n"+passphrase+"\n", "province", "new", "--practice", "--dir", province.dir,
+		"--province", "04",
 		"--admin", "Lò Thị Mẫu", "--password-stdin", "--listen", "127.0.0.1:0")
 	province.begun(t)
 	main := &guarded{t: t, dir: filepath.Join(t.TempDir(), "main")}

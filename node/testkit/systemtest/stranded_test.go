@@ -298,7 +298,8 @@ func TestADisabledOfficerUnlocksAPCUntilItSyncsAndHerSavesArrive(t *testing.T) {
 func TestTheSheetFoundsNothingInAnOfficeThatHasAProvince(t *testing.T) {
 	t.Parallel()
 	province := &place{name: "province", dir: filepath.Join(t.TempDir(), "province")}
-	told(t, "mật khẩu quản trị\n"+passphrase+"\n", "province", "new", "--dir", province.dir, "--province", "04",
+	told(t, "mật khẩu quản trị\n"+passphrase+"\n", "province", "new", "--practice", "--dir", province.dir,
+		"--province", "04",
 		"--admin", "Lò Thị Mẫu", "--password-stdin", "--listen", ownAddress())
 	province.begun(t)
 	main := foundShared(t)

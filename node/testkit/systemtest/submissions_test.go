@@ -116,7 +116,7 @@ func TestSubmissionsUnderKill9(t *testing.T) {
 func joinedPair(t *testing.T) (province, box *place) {
 	dir := t.TempDir()
 	province = &place{name: "province", dir: filepath.Join(dir, "province")}
-	told(t, "mật khẩu quản trị\n"+passphrase+"\n", "province", "new", "--dir", province.dir, "--province",
+	told(t, "mật khẩu quản trị\n"+passphrase+"\n", "province", "new", "--practice", "--dir", province.dir, "--province",
 		"04", "--admin", "Lò Thị Mẫu", "--password-stdin", "--listen", ownAddress())
 	province.begun(t)
 	box = founded(t, dir, "box", "01290")

@@ -102,7 +102,7 @@ func TestTwinOfAServerWhoseDirectoryIsPutBack(t *testing.T) {
 func TestTwinOfACentreHasTheOfficerThatWasAddedAfterItsCopy(t *testing.T) {
 	t.Parallel()
 	d := &workingDay{cluster: &cluster{T: t}, drive: testkit.OtherDisk(t)}
-	d.server = server(t, t.TempDir(), "centre", "centre", "new")
+	d.server = server(t, t.TempDir(), "centre", "centre", "new", "--practice")
 	officers := func() (all []values) {
 		d.must(d.server.page.ask("GET", "office/officers", nil, &all))
 		return all

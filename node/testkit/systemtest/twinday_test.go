@@ -52,7 +52,8 @@ func newWorkingDay(t *testing.T) *workingDay {
 	_, d.communes, _ = places.Members(smallProvince)
 	d.server = d.place()
 	d.members = []*place{d.server}
-	told(t, hoasPassword+"\n"+passphrase+"\n", "province", "new", "--dir", d.server.dir, "--province", smallProvince,
+	told(t, hoasPassword+"\n"+passphrase+"\n", "province", "new", "--practice", "--dir", d.server.dir,
+		"--province", smallProvince,
 		"--machine", d.server.name, "--admin", "Nông Thị Hoa", "--password-stdin", "--listen", d.address())
 	return d
 }

@@ -179,7 +179,9 @@ func (y *year) foundOffice(code string, kind machineKind, protected bool) {
 	o := &yearOffice{code: code, erased: map[string]bool{}}
 	m := y.newMachine("the main machine of "+code, kind, o)
 	y.communes, o.machines, m.password = append(y.communes, o), []*yearMachine{m}, hoasPassword
-	founding := founding.OfficeRequest{Commune: code, Officer: yearAdministrator, Password: m.password, HTTP: "127.0.0.1:0"}
+	founding := founding.OfficeRequest{
+		Commune: code, Officer: yearAdministrator, Password: m.password, HTTP: "127.0.0.1:0", Practice: true,
+	}
 	if protected {
 		m.protect()
 		founding.Sheet, founding.Shared = m.sheetSecret(), true

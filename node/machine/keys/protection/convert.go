@@ -191,7 +191,7 @@ func markProtected(dir string) error {
 	if err != nil || config.Protected {
 		return err
 	}
-	config.Protected = true
+	config.Protected, config.AwaitsProtection = true, false
 	return config.Write(dir)
 }
 

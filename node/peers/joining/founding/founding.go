@@ -152,14 +152,14 @@ func (c Config) write(ctx context.Context, n firstNode) (err error) {
 }
 
 // CreateKeys creates a new node's key file. With the secret of a recovery sheet it makes the node a protected one, and
-// with an empty secret it keeps the key beside the data.
+// with an empty secret it keeps the key beside the data. Unless such a node is for practice, it then awaits protection.
 func (c Config) CreateKeys(config *datadir.Config, secret keyring.Secret) (*keyring.Ring, error) {
 	label := ""
 	switch secret.Kind {
 	case keyring.Sheet:
 		config.Protected, label = true, protection.SheetLabel(c.Now())
 	case 0:
-		secret = keyring.BesideSecret()
+		secret, config.AwaitsProtection = keyring.BesideSecret(), !config.IsPractice()
 	}
 	return keyring.Create(c.Dir, secret, label, c.Rand)
 }

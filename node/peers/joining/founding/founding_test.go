@@ -26,7 +26,7 @@ func newConfig(t *testing.T) founding.Config {
 }
 
 func officeRequest() founding.OfficeRequest {
-	return founding.OfficeRequest{Commune: "01290", Officer: " Nông Thị Hoa ", HTTP: "127.0.0.1:0"}
+	return founding.OfficeRequest{Commune: "01290", Officer: " Nông Thị Hoa ", HTTP: "127.0.0.1:0", Practice: true}
 }
 
 func foundOffice(t *testing.T) (dir string, result founding.OfficeResult) {
@@ -110,7 +110,7 @@ func TestFirstServerSignsForAllScopesOfAProvinceOrTheCentre(t *testing.T) {
 		}
 		_, err := founding.Province(t.Context(), cfg, founding.ProvinceRequest{
 			Province: code, Officer: "Lò Thị Mẫu", Passphrase: "một câu dài của tỉnh",
-			HTTP: "127.0.0.1:0", Listen: "127.0.0.1:0",
+			HTTP: "127.0.0.1:0", Listen: "127.0.0.1:0", Practice: true,
 		})
 		testkit.Check(t, err)
 		self, _ := read(t, cfg.Dir)

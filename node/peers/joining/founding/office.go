@@ -32,10 +32,13 @@ type OfficeRequest struct {
 
 	// Organisation names another organisation of the commune, with its own pack, key and scope.
 	Organisation string
-	// Sheet is the secret of a recovery sheet, which makes the office a protected one. It may be empty.
+	// Sheet is the secret of a recovery sheet, which makes the office a protected one. Without it, the office awaits
+	// protection, unless it is for practice.
 	Sheet keyring.Secret
 	// Shared makes that sheet the office sheet, so that the office's machines share it and their passwords.
 	Shared bool
+	// Practice founds an office for made-up data.
+	Practice bool
 }
 
 // OfficeResult describes an office that has been founded.
@@ -45,7 +48,7 @@ type OfficeResult struct {
 	Certificate []byte // of the first machine
 }
 
-// Office founds an office. Without a recovery sheet, the store's key lies beside the data.
+// Office founds an office.
 func Office(ctx context.Context, cfg Config, r OfficeRequest) (OfficeResult, error) {
 	commune, err := findCommune(r.Commune, r.Organisation)
 	if err != nil {
@@ -60,7 +63,7 @@ func Office(ctx context.Context, cfg Config, r OfficeRequest) (OfficeResult, err
 	if err := errors.Join(err, CheckMachineName(machine)); err != nil {
 		return OfficeResult{}, err
 	}
-	office, n, err := newOffice(OfficeKey{Commune: commune}, machine, cfg.Rand)
+	office, n, err := newOffice(OfficeKey{Commune: commune, Practice: r.Practice}, machine, cfg.Rand)
 	if err != nil {
 		return OfficeResult{}, err
 	}
@@ -118,7 +121,7 @@ func newOffice(office OfficeKey, machine string, rand io.Reader) (_ OfficeKey, n
 	commune := office.Commune
 	n.config = &datadir.Config{
 		Scopes: []crdt.Scope{downlink.ScopeOf(commune.Code)}, Commune: &commune, Authority: office.Authority(),
-		Sync: ports.LocalOnly,
+		Sync: ports.LocalOnly, Practice: office.Practice,
 	}
 	if n.keys, err = identity.NewKeys(rand); err != nil {
 		return office, n, err
@@ -135,6 +138,8 @@ func newOffice(office OfficeKey, machine string, rand io.Reader) (_ OfficeKey, n
 type OfficeKey struct {
 	Key     ed25519.PrivateKey
 	Commune datadir.Commune
+	// Practice is set for a practice office, which only a practice province admits.
+	Practice bool
 }
 
 // Authority returns the public key as it is written in node.json.

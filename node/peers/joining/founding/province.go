@@ -39,8 +39,11 @@ type ProvinceRequest struct {
 	HTTP       string // host:port of the page; empty for the first free port from 8700 up
 	Listen     string // host:port for offices, which join at the next port; empty for port 8740 on all networks
 
-	// Sheet is the secret of a recovery sheet, which makes the server a protected one. It may be empty.
+	// Sheet is the secret of a recovery sheet, which makes the server a protected one. Without it, the server awaits
+	// protection, unless it is for practice.
 	Sheet keyring.Secret
+	// Practice founds a server for made-up data.
+	Practice bool
 
 	// The rest is optional.
 	Key        *ed25519.PrivateKey // the province's key, if it was drawn beforehand
@@ -76,6 +79,7 @@ func Province(ctx context.Context, cfg Config, r ProvinceRequest) (officer strin
 	config := &datadir.Config{
 		Scopes: []crdt.Scope{ownScope}, Province: &datadir.Commune{Code: p.Code, Name: p.Name},
 		HTTP: r.HTTP, Sync: sync, Thin: sync, Join: join, MDNSOff: true, Officers: []datadir.Officer{admin},
+		Practice: r.Practice,
 	}
 	for _, commune := range communes {
 		config.Scopes = append(config.Scopes, downlink.ScopeOf(commune.Code))

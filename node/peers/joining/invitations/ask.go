@@ -23,6 +23,9 @@ const maxMessage = 1 << 20
 
 const format = 1
 
+// practiceFormat replaces format in the request of a practice office. A server from before 1.4.0 refuses it.
+const practiceFormat = 2
+
 // Request is how an office asks a province to certify its key.
 type Request struct {
 	_      struct{} `cbor:",toarray"`
@@ -123,8 +126,11 @@ func open(b []byte) (l letter, err error) { return l, wire.Unmarshal(b, maxMessa
 
 // Ask encodes an office's request to join, signed with its key and authenticated with the invitation's code. timeMS and
 // certificates are as in [Request].
-func Ask(c join.Code, office ed25519.PrivateKey, timeMS int64, certificates [][]byte) ([]byte, error) {
+func Ask(c join.Code, office ed25519.PrivateKey, practice bool, timeMS int64, certificates [][]byte) ([]byte, error) {
 	r := Request{Format: format, TimeMS: timeMS, Certificates: certificates}
+	if practice {
+		r.Format = practiceFormat
+	}
 	m, err := r.signed(c.ID)
 	if err != nil {
 		return nil, err
@@ -146,7 +152,7 @@ type office struct {
 
 // read verifies all signatures of a request to join by the invitation id, and returns the requesting office.
 func (r *Request) read(id [4]byte) (o office, err error) {
-	if r.Format != format || len(r.Certificates) < 2 {
+	if r.Format != format && r.Format != practiceFormat || len(r.Certificates) < 2 {
 		return o, fmt.Errorf("a request of format %d with %d certificates", r.Format, len(r.Certificates))
 	}
 	if o.Authority, err = identity.ReadOwn(r.Certificates[0]); err != nil {

@@ -1,6 +1,7 @@
 package invitations
 
 import (
+	"cmp"
 	"crypto/ed25519"
 	"encoding/json"
 	"errors"
@@ -48,6 +49,8 @@ type Desk struct {
 	Now      func() time.Time
 	Clock    *clock.Clock // if it is nil, Now is taken as true
 	Rand     io.Reader
+	// Practice is set on a practice server, which admits practice offices and no others.
+	Practice bool
 	// Renamed, unless nil, returns today's name of a commune, given its code and its name in the national list.
 	Renamed func(code, listed string) string
 	// AdmissionKey, unless nil, returns the key that admits a commune's first office at any time, and that key's
@@ -279,7 +282,7 @@ func (d *Desk) Answer(request []byte) (answer []byte, waits bool, err error) {
 	}
 	a := &Answer{Format: format, TimeMS: d.Now().UnixMilli()}
 	i.Expired = i.Used == nil && d.hasExpired(i)
-	refused := i.admit(o, d.Now())
+	refused := cmp.Or(d.checkPractice(r), i.admit(o, d.Now()))
 	if refused == nil && d.wasCut(o) {
 		refused = ErrCut
 	}
@@ -298,6 +301,25 @@ func (d *Desk) Answer(request []byte) (answer []byte, waits bool, err error) {
 	}
 	answer, err = write(c, answering, a)
 	return answer, a.Waiting() && a.Refused[0] == "", err
+}
+
+// checkPractice keeps made-up records out of a real server, and real ones out of a practice server.
+func (d *Desk) checkPractice(r *Request) error {
+	switch isPractice := r.Format == practiceFormat; {
+	case isPractice && !d.Practice:
+		return level.Errorf(node.Forbidden,
+			"{Văn phòng} này chỉ để tập huấn, nên không vào được máy chủ thật. Thư mời vẫn dùng được cho "+
+				"{văn phòng} thật.",
+			"this {office} is for practice, so it can't join a real server; the invitation is still good for the "+
+				"real {office}")
+	case !isPractice && d.Practice:
+		return level.Errorf(node.Forbidden,
+			"Thư mời này là của một máy chủ tập huấn, nên {văn phòng} thật không dùng được. "+
+				"Hãy xin {tỉnh} thư mời thật.",
+			"this invitation is from a practice server, so a real {office} can't use it; "+
+				"ask the {province} for a real one")
+	}
+	return nil
 }
 
 // admitted records that the office o has used an invitation with the request r. If a key may do so without a person,

@@ -33,11 +33,9 @@ func PutKey(dir string, key ed25519.PrivateKey, passphrase string, rand io.Reade
 		return level.Errorf(node.Conflict, "Trong %s đã có khóa của {tỉnh}. Không có gì bị ghi đè.",
 			"%s has {a province}'s key already; nothing is overwritten", dir)
 	}
-	secret, err := keyring.PasswordSecret(passphrase)
+	secret, err := PassphraseSecret(passphrase)
 	if err != nil {
-		return level.Errorf(node.Invalid, "Câu mật khẩu của khóa {tỉnh} cần ít nhất %d ký tự và tối đa %d byte.",
-			"the passphrase of the {province}'s key has at least %d characters and at most %d bytes",
-			keyring.MinPassword, keyring.MaxPassword)
+		return err
 	}
 	folder := filepath.Join(dir, datadir.ProvinceKeyFolder)
 	if err := os.RemoveAll(folder); err != nil { // left by an interrupted attempt, and useless without the key
@@ -186,4 +184,15 @@ func sameKey(from, to string) error {
 		}
 	}
 	return nil
+}
+
+// PassphraseSecret returns the secret of a new passphrase for the province's key, or an error if it can't be one.
+func PassphraseSecret(passphrase string) (keyring.Secret, error) {
+	secret, err := keyring.PasswordSecret(passphrase)
+	if err != nil {
+		return secret, level.Errorf(node.Invalid, "Câu mật khẩu của khóa {tỉnh} cần ít nhất %d ký tự và tối đa %d byte.",
+			"the passphrase of the {province}'s key has at least %d characters and at most %d bytes",
+			keyring.MinPassword, keyring.MaxPassword)
+	}
+	return secret, nil
 }

@@ -74,6 +74,8 @@ type commune struct {
 	name    string
 	certs   [][]byte
 	machine crdt.Device
+
+	practice bool
 }
 
 func newCommune(t *testing.T, code string) commune {
@@ -94,7 +96,7 @@ func newCommune(t *testing.T, code string) commune {
 func (c commune) ask(t *testing.T, w *world, code string) (*Answer, error) {
 	t.Helper()
 	typed := testkit.Must(join.ParseCode(code))
-	request := testkit.Must(Ask(typed, c.key, w.now.UnixMilli(), c.certs))
+	request := testkit.Must(Ask(typed, c.key, c.practice, w.now.UnixMilli(), c.certs))
 	answer, _, err := w.Answer(request)
 	if err != nil {
 		return nil, err
@@ -105,6 +107,22 @@ func (c commune) ask(t *testing.T, w *world, code string) (*Answer, error) {
 func (w *world) invite(t *testing.T, communes ...string) []*Invitation {
 	t.Helper()
 	return testkit.Must(w.Invite("Lò Thị Mẫu", communes, DaysDefault))
+}
+
+func TestPracticeAndRealOfficesJoinOnlyTheirOwnKind(t *testing.T) {
+	for _, practice := range []bool{false, true} {
+		w, other, same := newWorld(t, "04"), newCommune(t, "01290"), newCommune(t, "01290")
+		w.Practice, same.practice, other.practice = practice, practice, !practice
+		code := w.invite(t, "01290")[0].Code
+		testkit.Must(w.Open(w.key))
+		_, err := other.ask(t, w, code)
+		if _, known := w.dir.ByDevice(other.machine); node.CodeOf(err) != node.Forbidden || known {
+			t.Errorf("practice server %t: an office of the other kind got %v, and is trusted: %t", practice, err, known)
+		}
+		if answer, err := same.ask(t, w, code); err != nil || answer.Waiting() {
+			t.Errorf("practice server %t: the refusal has used the invitation up: %+v, %v", practice, answer, err)
+		}
+	}
 }
 
 // An office that comes while the province's key is sealed waits; typing the passphrase once

@@ -151,7 +151,7 @@ func (i *invitation) handle(ctx context.Context, conn *join.Conn) {
 	err := i.converse(ctx, conn, verdict)
 	if errors.Is(err, errDisconnected) && i.name != "" {
 		err = errHungUp
-	} else if errors.Is(err, errDisconnected) && i.inviter.cfg.Self.Config.Protected {
+	} else if errors.Is(err, errDisconnected) && i.inviter.protectsNewcomers() {
 		err = errMayReturn // A newcomer hangs up when it learns that it needs a recovery sheet.
 	}
 	i.update(func(s *Invitation) {
@@ -191,7 +191,7 @@ func (i *invitation) converse(ctx context.Context, conn *join.Conn, verdict chan
 		}
 		i.update(func(s *Invitation) {
 			i.answer, s.State, s.Device, s.Slip = answer, stateJoined, claims.Device.String(), slip
-			s.Shared = answer.Office.Format == join.SharedFormat
+			s.Shared = answer.Office.BaseFormat() == join.SharedFormat
 		})
 	}
 	if err := conn.Send(answer); err != nil {

@@ -237,7 +237,7 @@ func (v *Inviter) inviteFromConsole(ctx context.Context, _ struct{}, send func(a
 // describeOffice returns what a newcomer is told about the office, given the format of its request.
 func (v *Inviter) describeOffice(asked uint64) join.Office {
 	self, format := v.cfg.Self, uint64(join.MachineFormat)
-	if self.Config.Protected {
+	if v.protectsNewcomers() {
 		format = join.ProtectedFormat
 	}
 	if self.Config.Protected && asked >= join.SharedFormat && v.cfg.Sheet != nil {
@@ -245,10 +245,19 @@ func (v *Inviter) describeOffice(asked uint64) join.Office {
 			format = join.SharedFormat
 		}
 	}
+	if self.Config.IsPractice() {
+		format |= join.PracticeFlag
+	}
 	return join.Office{
 		Format: format, NowMS: v.cfg.Now().UnixMilli(), Authority: self.Authority,
 		Commune: self.Config.Commune.Code, Name: self.Config.Commune.Name,
 	}
+}
+
+// protectsNewcomers reports whether a new machine has to be protected. In a real office it has to, even if this machine
+// is from an earlier release and isn't protected yet.
+func (v *Inviter) protectsNewcomers() bool {
+	return v.cfg.Self.Config.Protected || !v.cfg.Self.Config.IsPractice()
 }
 
 // admit certifies a machine, and returns what it needs to become a node, with the slip that was made for it if any.
@@ -256,7 +265,7 @@ func (v *Inviter) admit(ctx context.Context, officer string, claims identity.Cla
 	answer *join.MachineAnswer, slip *FirstSlip, err error,
 ) {
 	var access join.Access
-	if office.Format == join.SharedFormat {
+	if office.BaseFormat() == join.SharedFormat {
 		access.SheetKey, access.SheetDay, _ = v.cfg.Sheet()
 		if access.Credentials, slip, err = v.cfg.Credentials(ctx, officer); err != nil {
 			return nil, nil, err
@@ -265,7 +274,7 @@ func (v *Inviter) admit(ctx context.Context, officer string, claims identity.Cla
 	if answer, err = v.certify(ctx, officer, claims); err != nil {
 		return nil, nil, err
 	}
-	if answer.Office = office; office.Format == join.SharedFormat {
+	if answer.Office = office; office.BaseFormat() == join.SharedFormat {
 		err = answer.AddAccess(access, claims.HPKEKey)
 	}
 	return answer, slip, err

@@ -104,6 +104,6 @@ func (v *Inviter) answerRequest(
 		return none, err
 	}
 	joined := Invitation{State: stateJoined, Machine: claims.Name, Device: claims.Device.String(), Slip: slip}
-	joined.Shared = answer.Office.Format == join.SharedFormat
+	joined.Shared = answer.Office.BaseFormat() == join.SharedFormat
 	return joined, drive.Remove(name)
 }

@@ -13,10 +13,14 @@ var ErrNoWords = node.Errorf(node.Conflict,
 	"Không có từ nào đang chờ so: máy kia đã ngắt. Hãy gõ lại mã trên máy đó.",
 	"there are no words to compare: the other machine has gone; type the code there again")
 
-// ErrNeedsSheet is returned when the office is protected. The same code works again after [Newcomer.UseSheet].
+// ErrNeedsSheet is returned when the office shares no sheet. The same code works again after [Newcomer.UseSheet].
 var ErrNeedsSheet = node.Errorf(node.Conflict,
-	"Văn phòng này được bảo vệ, nên máy mới cần có tờ khôi phục của riêng nó.",
-	"this office is protected, so the new machine needs a recovery sheet of its own")
+	"Để được bảo vệ, máy mới cần có tờ khôi phục của riêng nó.",
+	"the new machine needs a recovery sheet of its own in order to be protected")
+
+var errRealOffice = node.Errorf(node.Forbidden,
+	"Đó là văn phòng thật, nên máy tập huấn không vào được. Để thêm một máy thật, hãy bỏ --practice.",
+	"that is a real office, so a practice machine can't join it; to add a real machine, leave --practice out")
 
 var errWordsDiffer = node.Errorf(node.Forbidden,
 	"Bốn từ không giống nhau: có thể có máy lạ chen vào giữa. Mã này đã bị hủy. Hãy lấy mã mới và thử lại; "+

@@ -43,6 +43,8 @@ type NewcomerConfig struct {
 	Log     *slog.Logger
 	// AsksForDate is set if the node will doubt a time before the program's date, so that a dead battery needn't stop it.
 	AsksForDate bool
+	// Practice refuses a real office. A machine that joins a practice office becomes a practice node in any case.
+	Practice bool
 }
 
 // Newcomer is a machine that joins an existing office. It keeps its keys between attempts, so that the inviter
@@ -207,19 +209,21 @@ func (n *Newcomer) checkWelcome(w join.Welcome) error {
 	return nil
 }
 
-// UseSheet gives the machine a recovery sheet, which it needs in a protected office that doesn't share one.
+// UseSheet gives the machine a recovery sheet, which it needs in an office that doesn't share one.
 func (n *Newcomer) UseSheet(sheet keyring.Secret) { n.sheet = sheet }
 
-// secretFor returns what protects the machine's store in an office. It is empty if the office isn't protected,
-// or sends that with its answer.
-func (n *Newcomer) secretFor(office join.Office) (keyring.Secret, error) {
-	switch {
-	case office.Format == join.MachineFormat, office.Format == join.SharedFormat:
-		return keyring.Secret{}, nil
-	case office.Format != join.ProtectedFormat:
-		return keyring.Secret{}, join.ErrFormat
+// secretFor returns what protects the machine's store in an office, or an error if it can't join that office. The
+// secret is empty if the office sends one with its answer, or is for practice and isn't protected.
+func (n *Newcomer) secretFor(office join.Office) (none keyring.Secret, err error) {
+	switch format := office.BaseFormat(); {
+	case format < join.MachineFormat || format > join.SharedFormat:
+		return none, join.ErrFormat
+	case n.cfg.Practice && !office.IsPractice():
+		return none, errRealOffice
+	case format == join.SharedFormat, format == join.MachineFormat && office.IsPractice():
+		return none, nil
 	case n.sheet.Kind != keyring.Sheet:
-		return keyring.Secret{}, ErrNeedsSheet
+		return none, ErrNeedsSheet
 	}
 	return n.sheet, nil
 }
@@ -256,7 +260,7 @@ func (a attempt) confirm(ctx context.Context, conn *join.Conn, office join.Offic
 // enrol writes the data directory of a machine that has been admitted. inviterHost is empty after joining by USB drive.
 func (n *Newcomer) enrol(office *join.Office, answer *join.MachineAnswer, inviterHost string) (err error) {
 	var access join.Access
-	if answer.Office.Format == join.SharedFormat {
+	if answer.Office.BaseFormat() == join.SharedFormat {
 		if access, err = answer.TakeAccess(n.keys.HPKE); err != nil {
 			return err
 		}
@@ -277,7 +281,7 @@ func (n *Newcomer) enrol(office *join.Office, answer *join.MachineAnswer, invite
 	}
 	return founding.Create(n.Dir, func() (err error) {
 		var ring *keyring.Ring
-		if answer.Office.Format == join.SharedFormat {
+		if answer.Office.BaseFormat() == join.SharedFormat {
 			ring, err = n.createSharedKeys(config, access, inviter)
 		} else {
 			ring, err = founding.Config{Dir: n.Dir, Now: n.cfg.Now, Rand: n.cfg.Rand}.CreateKeys(config, secret)
@@ -342,6 +346,6 @@ func (n *Newcomer) configFrom(office *join.Office, a *join.MachineAnswer, invite
 	}
 	return &datadir.Config{
 		Scopes: own.Scopes[:1:1], Commune: &datadir.Commune{Code: office.Commune, Name: office.Name},
-		Authority: hex.EncodeToString(office.Authority), Peers: []datadir.Peer{peer},
+		Authority: hex.EncodeToString(office.Authority), Peers: []datadir.Peer{peer}, Practice: office.IsPractice(),
 	}, inviter, nil
 }

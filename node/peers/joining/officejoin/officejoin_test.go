@@ -68,7 +68,7 @@ func (m *memoryStore) audit(_ context.Context, event audit.Act) error {
 func newInviter(t *testing.T) (*Inviter, *memoryStore) {
 	dir := filepath.Join(t.TempDir(), "first")
 	testkit.Must(founding.Office(t.Context(), founding.Config{Dir: dir, Rand: rand.Reader},
-		founding.OfficeRequest{Commune: "01290", Officer: officer, HTTP: "127.0.0.1:0"}))
+		founding.OfficeRequest{Commune: "01290", Officer: officer, HTTP: "127.0.0.1:0", Practice: true}))
 	syncPort := testkit.Must(net.Listen("tcp", "127.0.0.1:0"))
 	t.Cleanup(func() { syncPort.Close() })
 	self, store := testkit.SelfIn(dir), &memoryStore{entries: 7, digits: map[string]int{"first": 1, "third": 3}}

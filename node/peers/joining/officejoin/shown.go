@@ -33,7 +33,7 @@ func (v *Inviter) Add(ctx context.Context, officer string, m NewMachine) (none I
 	if state, ready, err := v.prepare(ctx); !ready {
 		return state, err
 	}
-	if v.describeOffice(join.SharedFormat).Format == join.ProtectedFormat {
+	if v.describeOffice(join.SharedFormat).BaseFormat() == join.ProtectedFormat {
 		return none, errNotSharing
 	}
 	v.mu.Lock()

@@ -88,7 +88,7 @@ type testOffice struct {
 func newOffice(t *testing.T, p testProvince) *testOffice {
 	dir := filepath.Join(t.TempDir(), "office")
 	testkit.Must(founding.Office(t.Context(), founding.Config{Dir: dir, Rand: rand.Reader},
-		founding.OfficeRequest{Commune: baoLam, Officer: "Nông Thị Hoa", HTTP: "127.0.0.1:0"}))
+		founding.OfficeRequest{Commune: baoLam, Officer: "Nông Thị Hoa", HTTP: "127.0.0.1:0", Practice: true}))
 	self := testkit.SelfIn(dir)
 	o := &testOffice{province: p}
 	o.start(Config{

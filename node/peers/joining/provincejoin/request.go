@@ -40,13 +40,14 @@ func EncodeRequest(
 	if err != nil {
 		return nil, err
 	}
-	return invitations.Ask(code, office.Key, now.UnixMilli(), append([][]byte{selfSigned}, machines...))
+	certificates := append([][]byte{selfSigned}, machines...)
+	return invitations.Ask(code, office.Key, office.Practice, now.UnixMilli(), certificates)
 }
 
 // request returns this office's request, for all of its machines.
 func (j *Joiner) request(code join.Code) ([]byte, error) {
 	self := j.cfg.Self
-	office := founding.OfficeKey{Key: self.Keys.Office, Commune: *self.Config.Commune}
+	office := founding.OfficeKey{Key: self.Keys.Office, Commune: *self.Config.Commune, Practice: self.Config.IsPractice()}
 	machines, err := j.machines()
 	if err != nil {
 		return nil, err

@@ -28,7 +28,7 @@ type survivor struct {
 func newSurvivor(t *testing.T) survivor {
 	mainDir, dir := filepath.Join(t.TempDir(), "main"), t.TempDir()
 	founded := testkit.Must(founding.Office(t.Context(), founding.Config{Dir: mainDir, Rand: rand.Reader},
-		founding.OfficeRequest{Commune: testkit.Commune, Officer: "Nông Thị Hoa", HTTP: "127.0.0.1:0"}))
+		founding.OfficeRequest{Commune: testkit.Commune, Officer: "Nông Thị Hoa", HTTP: "127.0.0.1:0", Practice: true}))
 	main, keys := testkit.SelfIn(mainDir), testkit.Must(identity.NewKeys(rand.Reader))
 	certificate := testkit.Must(founded.Office.Certify(keys, "Máy số 2", identity.RoleLaptop, rand.Reader))
 	config := *main.Config

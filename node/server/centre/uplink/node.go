@@ -83,7 +83,7 @@ func (u *Uplink) replace(key ed25519.PrivateKey) (*openNode, error) {
 	if err != nil {
 		return nil, err
 	}
-	office := founding.OfficeKey{Key: key, Commune: *u.cfg.Self.Config.Province}
+	office := founding.OfficeKey{Key: key, Commune: *u.cfg.Self.Config.Province, Practice: u.cfg.Self.Config.IsPractice()}
 	if err := founding.Uplink(u.dir(), office, u.cfg.Self.Claims.Name, secret, u.cfg.Rand); err != nil {
 		return nil, err
 	}
