@@ -23,12 +23,14 @@ func OtherDisk(t testing.TB) string {
 	return ""
 }
 
-// MakeUnprotected turns the practice node in dir into a real one that isn't protected, as releases before 1.4.0 founded
-// them.
+// MakeUnprotected turns the node in dir, which is for practice or awaits protection, into a real one that isn't
+// protected, as releases before 1.4.0 founded them.
 func MakeUnprotected(t testing.TB, dir string) {
 	t.Helper()
 	config, err := datadir.ReadConfig(dir)
 	Check(t, err)
-	config.Practice = false
-	Check(t, config.Write(dir))
+	if config.Practice || config.AwaitsProtection {
+		config.Practice, config.AwaitsProtection = false, false
+		Check(t, config.Write(dir))
+	}
 }

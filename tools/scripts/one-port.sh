@@ -138,7 +138,12 @@ letter() {
   sed -nE 's|.*<b>([^<]*/)<br>([A-Z0-9-]{24})</b>.*|\1\2|p' letter.html
 }
 
-found_office() { quietly at "$1" "$2" new --commune "$3" --officer Hoa --machine "$2" --password-stdin <<<"$password"; }
+# as_released NODE makes a new node a real one that isn't protected, so that the latest release can join it.
+as_released() { jq 'del(.awaits_protection)' "$1/node.json" >node.json && mv node.json "$1/node.json"; }
+found_office() {
+  quietly at "$1" "$2" new --commune "$3" --officer Hoa --machine "$2" --password-stdin <<<"$password"
+  as_released "$2"
+}
 has() { "${@:2}" | grep -F -- "$1"; }
 # has_state COMMUNE PATTERN prints how far a commune is with the server's address, and compares that with a pattern.
 has_state() {
@@ -182,6 +187,7 @@ start_proxies
 echo '== Joining and syncing on port 443'
 printf '%s\n' "$password a" "$password" >passwords
 quietly at server server province new --province 04 --admin Thu --password-stdin <passwords
+as_released server
 quietly at server server province address https://vungxa.example.org
 start server server
 quietly at server server province certify --password-stdin <<<"$password"
@@ -213,6 +219,7 @@ page=$(at server server open proxied --json | jq -r .url)
 await "the province opens an office's page" on server curl -fsSL -b '' -o /dev/null "$page"
 
 quietly at centre centre centre new --admin Thu --password-stdin <passwords
+as_released centre
 quietly at centre centre centre address https://centre.example.org
 start centre centre
 quietly at centre centre centre certify --password-stdin <<<"$password"

@@ -27,7 +27,8 @@ grep -q 'There is no office here yet' /test/dpkg
 [ "$(systemctl is-active vungxa)" = inactive ]
 say "installed; it says how an office is founded, and waits"
 
-echo 'a long password' | as vungxa new --dir $data --commune 'Đồng Văn, Tuyên Quang' --officer 'Nguyễn Thị Thử' --password-stdin >/dev/null
+echo 'a long password' | as vungxa new --practice --dir $data --commune 'Đồng Văn, Tuyên Quang' \
+  --officer 'Nguyễn Thị Thử' --password-stdin >/dev/null
 mkdir -p -m 700 /etc/credstore
 (umask 077; as vungxa keys add environment --dir $data --json | sed 's/.*"key":"\([^"]*\)".*/\1/' >/etc/credstore/vungxa-key)
 as env VUNGXA_KEY="$(cat /etc/credstore/vungxa-key)" vungxa keys remove 1 --dir $data >/dev/null

@@ -50,7 +50,8 @@ say "installed, with a valid and hardened unit; it says how a province is founde
 dpkg --purge vungxa-server >/dev/null
 dpkg --install /test/before/*.deb >/dev/null
 printf '%s\n' "$password" 'a long passphrase of the key' |
-  as vungxa province new --dir $data --province 'Tuyên Quang' --admin 'Trần Văn Thử' --password-stdin >/dev/null
+  as vungxa province new --practice --dir $data --province 'Tuyên Quang' \
+    --admin 'Trần Văn Thử' --password-stdin >/dev/null
 sed -i "1a \"proxy\": \"$name\"," $data/node.json
 systemctl start vungxa
 dpkg --install /test/after/*.deb >/dev/null 2>&1

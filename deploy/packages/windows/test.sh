@@ -61,7 +61,7 @@ until_true close_box
 wait $first
 echo "ok: without WebView2 the browser opens, and can found an office"
 
-echo 'a long password' | timeout 120 wine "$program/vungxa-node.exe" new --dir "$local_data/VungXa/office" \
+echo 'a long password' | timeout 120 wine "$program/vungxa-node.exe" new --practice --dir "$local_data/VungXa/office" \
   --commune 'Đồng Văn, Tuyên Quang' --officer 'Nguyễn Thị Thử' --password-stdin >/dev/null
 timeout 120 wine "$program/VungXa.exe" &
 first=$!

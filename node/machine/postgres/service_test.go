@@ -63,8 +63,7 @@ func startService(t *testing.T, dir, credentials string) (*exec.Cmd, func(text s
 func TestTheServiceOfAProtectedServerNamesAnOutageAndWhatARestoreNeeds(t *testing.T) {
 	s, dir, credentials := startServer(t), filepath.Join(t.TempDir(), "node"), t.TempDir()
 	typing(t, password+"\na long passphrase of the key", "province", "new", "--practice", "--dir", dir,
-		"--province", "04",
-		"--admin", "Lê Thử", "--listen", "127.0.0.1:0", "--password-stdin")
+		"--province", "04", "--admin", "Lê Thử", "--listen", "127.0.0.1:0", "--password-stdin")
 	secrets := protect(t, dir)
 	t.Setenv("VUNGXA_KEY", secrets.Key)
 	run := func() func(os.Signal) { return begin(t, &struct{}{}, "run", "--dir", dir, "--listen", "127.0.0.1:0") }

@@ -34,13 +34,17 @@ func mixedCountry(t *testing.T, earlier string) (centre, province *place) {
 			args = append(args, "--dir", p.dir, "--password-stdin")
 			testkit.Must(start(exec.Command(p.program, args...), input+passphrase+"\n")).says(t, 0, "")
 		}
-		run("mật khẩu quản trị\n", append([]string{kind, "new", "--admin", "Mẫu", "--listen", "127.0.0.1:0"}, more...)...)
+		run(hoasPassword+"\n", append([]string{kind, "new", "--admin", "Mẫu", "--listen", "127.0.0.1:0"}, more...)...)
+		testkit.MakeUnprotected(t, p.dir)
 		p.begun(t)
 		run("", kind, "certify")
 		return p
 	}
 	centre, province = found("centre"), found("province", "--province", "04")
-	office := founded(t, dir, "office", "01290")
+	office := &place{name: "office", dir: filepath.Join(dir, "office")}
+	told(t, hoasPassword+"\n", "new", "--dir", office.dir, "--commune", "01290", "--officer", "Hoa", "--password-stdin")
+	testkit.MakeUnprotected(t, office.dir)
+	office.begun(t)
 	told(t, "", "join", province.invited(t, "01290"), "--yes", "--dir", office.dir)
 	office.petition(t, "PA-1", "resolved", "2026-03-05", false)
 	province.has(t, office.dossier(t, "Hoàng Văn Kín"))

@@ -60,8 +60,7 @@ func newFaultyDay(t *testing.T, target, program string) *faultyDay {
 	d := &faultyDay{dir: t.TempDir(), dossiers: map[string]bool{}, rows: map[string]bool{}, received: map[string]bool{}}
 	d.province = &place{name: "province", dir: filepath.Join(d.disk(), "province")}
 	told(t, "mật khẩu quản trị\n"+passphrase+"\n", "province", "new", "--practice", "--dir", d.province.dir,
-		"--province", "04",
-		"--admin", "Lò Thị Mẫu", "--password-stdin", "--listen", ownAddress())
+		"--province", "04", "--admin", "Lò Thị Mẫu", "--password-stdin", "--listen", ownAddress())
 	d.province.begun(t)
 	told(t, passphrase+"\n", "province", "certify", "--dir", d.province.dir, "--password-stdin")
 	d.office = founded(t, d.disk(), "office", "01290")

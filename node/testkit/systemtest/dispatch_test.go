@@ -41,8 +41,7 @@ func newPostalProvince(t *testing.T, communes ...string) (province *place, offic
 	dir := t.TempDir()
 	province = &place{name: "province", dir: filepath.Join(dir, "province")}
 	told(t, "mật khẩu quản trị\n"+passphrase+"\n", "province", "new", "--practice", "--dir", province.dir,
-		"--province", "04",
-		"--admin", "Lò Thị Mẫu", "--password-stdin", "--listen", ownAddress())
+		"--province", "04", "--admin", "Lò Thị Mẫu", "--password-stdin", "--listen", ownAddress())
 	province.begun(t)
 	for _, commune := range communes {
 		office := founded(t, dir, commune, commune)

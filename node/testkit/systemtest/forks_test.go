@@ -52,8 +52,9 @@ func newForkedOffice(t *testing.T, pcProgram, provinceProgram string) *forkedOff
 	f.province, f.pc = machine("province", provinceProgram), machine("pc", pcProgram)
 	f.main = machine("main", testkit.Must(program()))
 
-	f.province.command(hoasPassword+"\n"+passphrase, "province", "new", "--practice", "--province", smallProvince,
+	f.province.command(hoasPassword+"\n"+passphrase, "province", "new", "--province", smallProvince,
 		"--admin", yearAdministrator, "--password-stdin", "--listen", f.province.host+":18740")
+	testkit.MakeUnprotected(t, f.province.dir)
 	f.start(f.province)
 	wizard := f.main.wizard()
 	f.must(wizard.ask("POST", "setup", values{

@@ -23,8 +23,7 @@ func TestLargestProvince(t *testing.T) {
 	hcm, communes, _ := places.FindProvince("79")
 	server := &place{name: "province", dir: filepath.Join(t.TempDir(), "province")}
 	told(t, "mật khẩu quản trị\n"+passphrase+"\n", "province", "new", "--practice", "--dir", server.dir,
-		"--province", hcm.Code,
-		"--admin", "Lò Thị Mẫu", "--password-stdin", "--listen", ownAddress())
+		"--province", hcm.Code, "--admin", "Lò Thị Mẫu", "--password-stdin", "--listen", ownAddress())
 	server.begun(t)
 	told(t, passphrase+"\n", "province", "certify", "--dir", server.dir, "--password-stdin")
 	var codes []string

@@ -24,8 +24,7 @@ func TestProvinceDividesListsAmongAllCommunes(t *testing.T) {
 	hcm, all, _ := places.FindProvince("79")
 	server := &place{name: "province", dir: filepath.Join(t.TempDir(), "province")}
 	told(t, "mật khẩu quản trị\n"+passphrase+"\n", "province", "new", "--practice", "--dir", server.dir,
-		"--province", hcm.Code,
-		"--admin", "Lò Thị Mẫu", "--password-stdin", "--listen", ownAddress())
+		"--province", hcm.Code, "--admin", "Lò Thị Mẫu", "--password-stdin", "--listen", ownAddress())
 	server.begun(t)
 	server.define(t, definitions.Definition{
 		Label: "Nhà", Fields: []definitions.Field{{ID: 1, Label: "Chủ hộ", Type: definitions.Name, Personal: true}},
@@ -108,8 +107,7 @@ func TestARowThatIsEditedOfflineSurvivesItsWithdrawal(t *testing.T) {
 	t.Parallel()
 	server := &place{name: "province", dir: filepath.Join(t.TempDir(), "province")}
 	told(t, "mật khẩu quản trị\n"+passphrase+"\n", "province", "new", "--practice", "--dir", server.dir,
-		"--province", "04",
-		"--admin", "Lò Thị Mẫu", "--password-stdin", "--listen", ownAddress())
+		"--province", "04", "--admin", "Lò Thị Mẫu", "--password-stdin", "--listen", ownAddress())
 	server.begun(t)
 	told(t, passphrase+"\n", "province", "certify", "--dir", server.dir, "--password-stdin")
 	office := founded(t, t.TempDir(), "office", "01294")

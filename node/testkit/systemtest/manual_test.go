@@ -49,7 +49,7 @@ func TestManualCommandsWork(t *testing.T) {
 	proxy := httptest.NewTLSServer(httputil.NewSingleHostReverseProxy(&url.URL{Scheme: "http", Host: "127.0.0.1:8741"}))
 	defer proxy.Close()
 	province := newManualReader(t)
-	province.address = proxy.URL
+	province.address, province.backups = proxy.URL, "/mnt/backup/vungxa"
 	province.follow("docs/province/README.md")
 
 	letters, err := os.ReadFile(filepath.Join(province.root, "dev/shm/letters.html"))
@@ -106,20 +106,26 @@ type manualReader struct {
 	root            string
 	definitions     string // the variables and functions that she has typed
 	address, letter string
+	backups         string // her answer when she is asked for a drive
 }
 
 func newManualReader(t *testing.T) *manualReader {
 	root, err := os.MkdirTemp("", "machine") // The outer test removes it, once the services have ended.
 	testkit.Check(t, err)
 	testkit.Check(t, os.MkdirAll(filepath.Join(root, "dev/shm"), 0o700))
-	return &manualReader{t: t, root: root}
+	return &manualReader{t: t, root: root, backups: "/media/usb"}
 }
 
 // follow runs every command in the console blocks of a page.
 func (r *manualReader) follow(page string) {
 	text, err := os.ReadFile("../../../" + page)
 	testkit.Check(r.t, err)
-	lines := consoleLine.FindAllStringSubmatch(strings.Join(consoleBlock.FindAllString(string(text), -1), "\n"), -1)
+	r.typeAll(page, strings.Join(consoleBlock.FindAllString(string(text), -1), "\n"))
+}
+
+// typeAll runs the lines of a text that begin with a prompt.
+func (r *manualReader) typeAll(page, text string) {
+	lines := consoleLine.FindAllStringSubmatch(text, -1)
 	if len(lines) == 0 {
 		r.t.Fatalf("%s has no commands", page)
 	}
@@ -209,7 +215,7 @@ func (r *manualReader) answer(text string) string {
 		{"^which province", "Tuyên Quang"},
 		{"administrator's name:$", "Nông Thị Hoa"},
 		{"^the address that", r.address},
-		{"^a folder for daily backups", "/mnt/backup/vungxa"},
+		{"^where do the daily backups go", r.backups},
 		{"^type the code back", printedSheet.FindString(text)},
 		{"recovery.* code.*:$", string(printedSheet.Find(safe))},
 		{"(password|again).*:$", hoasPassword},

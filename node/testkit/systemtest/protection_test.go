@@ -280,12 +280,12 @@ func TestAProvinceRequiresProtectionAndRecoversALostSheet(t *testing.T) {
 	t.Parallel()
 	dir := t.TempDir()
 	province := &place{name: "province", dir: filepath.Join(dir, "province")}
-	told(t, "mật khẩu quản trị\n"+passphrase+"\n", "province", "new", "--dir", province.dir, "--province", "04",
-		"--admin", "Lò Thị Mẫu", "--password-stdin", "--listen", ownAddress())
+	foundUnprotectedProvince(t, province.dir, "04", ownAddress())
 	province.begun(t)
 	office := &place{name: "office", dir: filepath.Join(dir, "office")}
-	told(t, hoasPassword+"\n", "new", "--dir", office.dir, "--commune", "01290", "--officer", "Nông Thị Hoa",
-		"--password-stdin")
+	told(t, hoasPassword+"\n", "new", "--practice", "--dir", office.dir, "--commune", "01290",
+		"--officer", "Nông Thị Hoa", "--password-stdin")
+	testkit.MakeUnprotected(t, office.dir)
 	office.begun(t)
 	dossier := office.dossier(t, "Nông Văn Mẫu")
 	wantProtection(t, office.page, false, "")
@@ -453,7 +453,7 @@ func TestAProtectedServerAndItsNewMemberStartWithCredentials(t *testing.T) {
 		"--admin", "Nông Thị Hoa", "--password-stdin", "--listen", "127.0.0.1:0")
 	given(t, hoasPassword+"\n", "protect", "--dir", server.dir, "--password-stdin").says(t, 1, "wasn't typed back")
 	secrets := protectByCommand(t, server.dir, hoasPassword)
-	given(t, "", "protect", "--dir", server.dir).says(t, 1, "already protected")
+	given(t, "", "protect", "--dir", server.dir).says(t, 0, "This machine is protected")
 	server.startLocked()
 	server.unlock(hoasPassword)
 	server.process.stop(t, syscall.SIGTERM)

@@ -29,6 +29,15 @@ func told(t *testing.T, input string, args ...string) {
 	p.says(t, 0, "")
 }
 
+// foundUnprotectedProvince founds a real province as a release before 1.4.0 did. Real offices can join it, and its
+// commands ask for no password.
+func foundUnprotectedProvince(t *testing.T, dir, code, listen string) {
+	t.Helper()
+	told(t, "mật khẩu quản trị\n"+passphrase+"\n", "province", "new", "--practice", "--dir", dir, "--province", code,
+		"--admin", "Lò Thị Mẫu", "--password-stdin", "--listen", listen)
+	testkit.MakeUnprotected(t, dir)
+}
+
 // founded is an office that was founded alone, and runs.
 func founded(t *testing.T, dir, name, commune string) *place {
 	t.Helper()

@@ -120,8 +120,7 @@ func TestKilledProvinceIsBackedUpAndRescuedFromAReadOnlyDisk(t *testing.T) {
 	disk := smallDisk(t, "600m")
 	province := &place{name: "province", dir: filepath.Join(disk, "province")}
 	told(t, "mật khẩu quản trị\n"+passphrase+"\n", "province", "new", "--practice", "--dir", province.dir,
-		"--province", "04",
-		"--admin", "Lò Thị Mẫu", "--password-stdin", "--listen", ownAddress())
+		"--province", "04", "--admin", "Lò Thị Mẫu", "--password-stdin", "--listen", ownAddress())
 	province.begun(t)
 	office := founded(t, t.TempDir(), "office", "01290")
 	told(t, passphrase+"\n", "province", "certify", "--dir", province.dir, "--password-stdin")

@@ -128,8 +128,7 @@ func TestARegisterReachesThreeCommunesAndIsAddedUp(t *testing.T) {
 	dir := t.TempDir()
 	province := &place{name: "province", dir: filepath.Join(dir, "province")}
 	told(t, "mật khẩu quản trị\n"+passphrase+"\n", "province", "new", "--practice", "--dir", province.dir,
-		"--province", "04",
-		"--admin", "Lò Thị Mẫu", "--password-stdin", "--listen", ownAddress())
+		"--province", "04", "--admin", "Lò Thị Mẫu", "--password-stdin", "--listen", ownAddress())
 	province.begun(t)
 	told(t, passphrase+"\n", "province", "certify", "--dir", province.dir, "--password-stdin")
 	far, near, protected := founded(t, dir, "far", "01273"), founded(t, dir, "near", "01294"), foundProtected(t)

@@ -189,6 +189,7 @@ func (p *protectedProvince) found() *place {
 	t, server := p.t, &place{name: "server", dir: p.server.dir}
 	told(t, hoasPassword+"\n"+passphrase+"\n", "province", "new", "--dir", server.dir, "--province", smallProvince,
 		"--machine", "Máy chủ", "--admin", "Nông Thị Hoa", "--password-stdin", "--listen", protectedServer)
+	testkit.MakeUnprotected(t, server.dir)
 	server.begun(t)
 	told(t, passphrase+"\n", "province", "certify", "--dir", server.dir, "--password-stdin")
 	testkit.Check(t, server.page.ask("PUT", "province/protection", values{"required": true}, nil))

@@ -205,12 +205,13 @@ func (s *storedProvince) write(archive string) {
 
 func (s *storedProvince) found() {
 	first, second := s.members[0], s.members[1]
-	told(s.T, "mật khẩu quản trị\n"+passphrase+"\n", "province", "new", "--dir", first.dir, "--province", smallProvince,
-		"--machine", first.name, "--admin", "Lò Thị Mẫu", "--password-stdin", "--listen", storedFirst)
+	told(s.T, "mật khẩu quản trị\n"+passphrase+"\n", "province", "new", "--practice", "--dir", first.dir,
+		"--province", smallProvince, "--machine", first.name, "--admin", "Lò Thị Mẫu", "--password-stdin",
+		"--listen", storedFirst)
 	first.begun(s.T)
 	told(s.T, passphrase+"\n", "province", "certify", "--dir", first.dir, "--password-stdin")
-	told(s.T, "một mật khẩu\n", "new", "--dir", s.office.dir, "--commune", smallCommunes[0], "--officer", "Nông Thị Hoa",
-		"--password-stdin")
+	told(s.T, "một mật khẩu\n", "new", "--practice", "--dir", s.office.dir, "--commune", smallCommunes[0],
+		"--officer", "Nông Thị Hoa", "--password-stdin")
 	s.office.begun(s.T)
 	told(s.T, "", "join", first.invited(s.T, smallCommunes[0]), "--yes", "--dir", s.office.dir)
 	first.invited(s.T, smallCommunes[1]) // an invitation that nobody has used

@@ -118,7 +118,7 @@ func TestGuidedSetupLeavesNothingAfterMistake(t *testing.T) {
 		"wasn't answered":       {"04", "Lò Thị Mẫu", keepersPassword},
 		"at least":              {"04", "Lò Thị Mẫu", "short"},
 		"isn't a server's":      {"04", "Lò Thị Mẫu", keepersPassword, "not an address"},
-		"can't be written in":   {"04", "Lò Thị Mẫu", keepersPassword, "example.org", filepath.Join(t.TempDir(), "none")},
+		"there is no directory": {"04", "Lò Thị Mẫu", keepersPassword, "example.org", filepath.Join(t.TempDir(), "none")},
 		"on the same disk":      {"04", "Lò Thị Mẫu", keepersPassword, "example.org", t.TempDir()},
 		"the machine's name is": {"04", "Lò Thị Mẫu", keepersPassword, "example.org", ""},
 	} {

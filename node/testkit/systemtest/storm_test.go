@@ -89,9 +89,7 @@ func editConfig(t *testing.T, dir string, change func(*datadir.Config)) {
 func TestADisasterReportGetsPastAMainMachineThatIsOffOrLocked(t *testing.T) {
 	t.Parallel()
 	province := &place{name: "province", dir: filepath.Join(t.TempDir(), "province")}
-	told(t, "mật khẩu quản trị\n"+passphrase+"\n", "province", "new", "--practice", "--dir", province.dir,
-		"--province", "04",
-		"--admin", "Lò Thị Mẫu", "--password-stdin", "--listen", "127.0.0.1:0")
+	foundUnprotectedProvince(t, province.dir, "04", "127.0.0.1:0")
 	province.begun(t)
 	main := &guarded{t: t, dir: filepath.Join(t.TempDir(), "main")}
 	ask, officer := main.wizard(), values{"name": "Nông Thị Hoa", "password": hoasPassword}

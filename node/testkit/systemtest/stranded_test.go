@@ -298,9 +298,7 @@ func TestADisabledOfficerUnlocksAPCUntilItSyncsAndHerSavesArrive(t *testing.T) {
 func TestTheSheetFoundsNothingInAnOfficeThatHasAProvince(t *testing.T) {
 	t.Parallel()
 	province := &place{name: "province", dir: filepath.Join(t.TempDir(), "province")}
-	told(t, "mật khẩu quản trị\n"+passphrase+"\n", "province", "new", "--practice", "--dir", province.dir,
-		"--province", "04",
-		"--admin", "Lò Thị Mẫu", "--password-stdin", "--listen", ownAddress())
+	foundUnprotectedProvince(t, province.dir, "04", ownAddress())
 	province.begun(t)
 	main := foundShared(t)
 	pc := addPC(t, main, "Máy số 2")

@@ -159,7 +159,7 @@ func (y *year) foundServer(name, code string, protected bool) *yearMachine {
 	}
 	testkit.Must(daemon.FoundProvince(y.Context(), m.dir, founding.ProvinceRequest{
 		Province: code, Officer: yearAdministrator, Password: m.password, Passphrase: passphrase,
-		HTTP: "127.0.0.1:0", Listen: m.host + ":18703", Sheet: m.sheetSecret(),
+		HTTP: "127.0.0.1:0", Listen: m.host + ":18703", Sheet: m.sheetSecret(), Practice: true,
 	}, m.clock.options()))
 	m.start()
 	m.do("POST", "province/certify", values{"passphrase": passphrase}, nil)

@@ -8,6 +8,7 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/base/places"
@@ -161,5 +162,21 @@ func TestAddCertificatesWritesEachOnce(t *testing.T) {
 	testkit.Check(t, err)
 	if self, _ := read(t, dir); len(files) != 2 || len(self.Directory.All()) != 2 {
 		t.Errorf("%d files and %d devices; want two of each", len(files), len(self.Directory.All()))
+	}
+}
+
+func TestNodeWithoutASheetAwaitsProtectionUnlessItIsForPractice(t *testing.T) {
+	sheet := testkit.Must(keyring.SheetSecret(testkit.Must(keyring.NewSheet(rand.Reader))))
+	for name, c := range map[string]struct {
+		sheet            keyring.Secret
+		practice, usable bool
+	}{"neither": {}, "practice": {practice: true, usable: true}, "a sheet": {sheet: sheet, usable: true}} {
+		cfg, request := newConfig(t), officeRequest()
+		cfg.Now, request.Sheet, request.Practice = time.Now, c.sheet, c.practice
+		testkit.Must(founding.Office(t.Context(), cfg, request))
+		config := testkit.Must(datadir.ReadConfig(cfg.Dir))
+		if err := config.CheckUsable(cfg.Dir); (err == nil) != c.usable || config.IsPractice() != c.practice {
+			t.Errorf("%s: it is for practice: %t, and its check says %v", name, config.IsPractice(), err)
+		}
 	}
 }

@@ -419,3 +419,46 @@ func TestMachineJoinsAProtectedOfficeByDriveOnlyWithASheet(t *testing.T) {
 		t.Errorf("it isn't protected: %+v", ring.Protection())
 	}
 }
+
+func TestMachineThatJoinsAnUnprotectedOfficeIsProtected(t *testing.T) {
+	v, _ := newInviter(t)
+	v.cfg.Self.Config.Practice = false
+	if format := v.describeOffice(join.MachineFormat).Format; format != join.ProtectedFormat {
+		t.Errorf("a newcomer of an earlier release is sent the format %d", format)
+	}
+	n, request := requestOnDrive(t)
+	testkit.Must(v.InviteByStick(t.Context(), officer, request))
+	if _, _, err := n.ByStick(t.Context(), request.Path, ""); !errors.Is(err, ErrNeedsSheet) {
+		t.Fatalf("without a sheet: %v", err)
+	}
+	if _, err := n.secretFor(join.Office{Format: join.MachineFormat}); !errors.Is(err, ErrNeedsSheet) {
+		t.Errorf("without a sheet, at an office that runs 1.3.0: %v", err)
+	}
+	n.UseSheet(testkit.Must(keyring.SheetSecret(testkit.Must(keyring.NewSheet(rand.Reader)))))
+	_, _, err := n.ByStick(t.Context(), request.Path, "")
+	testkit.Check(t, err)
+	config, slots := testkit.Must(datadir.ReadConfig(n.Dir)), testkit.Must(keyring.Read(n.Dir))
+	if !config.Protected || config.IsPractice() || slots.Has(keyring.Beside) {
+		t.Errorf("it has the configuration %+v and the slots %+v", config, slots)
+	}
+}
+
+func TestPracticeMachineJoinsOnlyAPracticeOffice(t *testing.T) {
+	v, store := newInviter(t)
+	v.cfg.Self.Config.Practice = false
+	trainee := newNewcomer(t.TempDir())
+	trainee.cfg.Practice = true
+	if _, err := trainee.Join(t.Context(), invite(t, v), nil); !errors.Is(err, errRealOffice) {
+		t.Errorf("at a real office: %v", err)
+	}
+	if v.Uninvite(); len(store.certificates) != 0 {
+		t.Error("the real office has certified it")
+	}
+
+	v, _ = newInviter(t)
+	n := newNewcomer(t.TempDir())
+	testkit.Must(n.Join(t.Context(), invite(t, v), verdicts(t, v, true, true)))
+	if !testkit.SelfIn(n.Dir).Config.Practice {
+		t.Error("a machine of a practice office isn't marked as one")
+	}
+}

@@ -140,6 +140,7 @@ func TestWordsAndDrivesNeedNoSheetInAnOfficeThatShares(t *testing.T) {
 
 func TestReleasedNewcomerIsAskedForASheetByAnOfficeThatShares(t *testing.T) {
 	v, _, _ := newSharingInviter(t)
+	v.cfg.Self.Config.Practice = false
 	request := invite(t, v)
 	conn := testkit.Must(join.Dial(t.Context(), request.Address, testkit.Must(join.ParseCode(request.Code))))
 	defer conn.Close()

@@ -62,6 +62,7 @@ func newProvince(name string) testProvince {
 	}
 	keys.Certify(&claims)
 	return testProvince{key: key, Desk: &invitations.Desk{
+		Practice: true,
 		Province: p, Communes: communes, Root: identity.Public(key), Hub: [][]byte{testkit.Must(identity.Issue(key, claims))},
 		Peers: func() []invitations.Peer {
 			return []invitations.Peer{{Device: keys.Device().String(), Address: "127.0.0.1:8740"}}

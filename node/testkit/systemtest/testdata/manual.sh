@@ -18,11 +18,18 @@ editor() { [ -f "$1" ]; }
 systemctl() {
   case $* in
   'reload nginx') [ -f "$ROOT/etc/nginx/conf.d/vungxa.conf" ] ;;
+  'restart vungxa')
+    kill "$(cat "$ROOT/service.pid")"
+    until grep -qs Stopped "$ROOT/service.log"; do sleep 0.1; done
+    rm "$ROOT/service.log"
+    systemctl start vungxa
+    ;;
   'start vungxa')
     (
       trap '' HUP
       CREDENTIALS_DIRECTORY=$ROOT/etc/credstore exec setsid "$PROGRAM" run --dir "$ROOT/var/lib/vungxa"
     ) </dev/null >"$ROOT/service.log" 2>&1 &
+    echo $! >"$ROOT/service.pid"
     until grep -qs http:// "$ROOT/service.log"; do
       kill -0 $! || { cat "$ROOT/service.log" && false; }
       sleep 0.1
