@@ -61,6 +61,7 @@ func (p *Past) Join(by string, o founding.OfficeKey, machines [][]byte) error {
 	if err != nil {
 		return err
 	}
+	o.Practice = p.d.self.Config.IsPractice()
 	request, err := provincejoin.EncodeRequest(o, code, machines, p.d.opts.Now(), p.d.opts.Rand)
 	if err != nil {
 		return err

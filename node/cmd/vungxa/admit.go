@@ -19,6 +19,7 @@ import (
 	"github.com/vungxa/vungxa/node/app/daemon"
 	"github.com/vungxa/vungxa/node/machine/accounts/cmdguard"
 	"github.com/vungxa/vungxa/node/machine/keys/protection"
+	"github.com/vungxa/vungxa/node/storage/datadir"
 )
 
 // This file gets a command past the guard of a protected node. Other nodes ask for nothing.
@@ -53,12 +54,15 @@ func (c *console) input() *bufio.Reader {
 // requireRunning returns the control file of the node in a directory, or an error that says how to start it.
 func requireRunning(dir string) (*daemon.Control, error) {
 	running, err := daemon.Running(dir)
-	if err == nil && running == nil {
-		err = node.Errorf(node.Unavailable,
-			"Nút trong %[1]s không chạy. Hãy khởi động nó trước: vungxa run --dir %[1]s",
-			"the node in %[1]s is not running; start it first: vungxa run --dir %[1]s", osfile.Quote(dir))
+	if err != nil || running != nil {
+		return running, err
 	}
-	return running, err
+	if config, err := datadir.ReadConfig(dir); err == nil && config.AwaitsProtection {
+		return nil, config.CheckUsable(dir)
+	}
+	return nil, node.Errorf(node.Unavailable,
+		"Nút trong %[1]s không chạy. Hãy khởi động nó trước: vungxa run --dir %[1]s",
+		"the node in %[1]s is not running; start it first: vungxa run --dir %[1]s", osfile.Quote(dir))
 }
 
 // door returns the way into a running node, with a grant for a job if the node wants one.

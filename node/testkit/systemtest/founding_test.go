@@ -138,7 +138,7 @@ func TestPracticeAndRealNodesDoNotJoinEachOther(t *testing.T) {
 		says(t, 1, "from a practice server")
 
 	actual := &place{name: "province", dir: filepath.Join(t.TempDir(), "province")}
-	foundUnprotectedProvince(t, actual.dir, "04", ownAddress())
+	foundUnprotectedProvince(t, actual.dir, "04", "127.0.0.1:0")
 	actual.begun(t)
 	trainee := founded(t, t.TempDir(), "trainee", "01290")
 	given(t, "", "join", actual.invited(t, "01290"), "--yes", "--dir", trainee.dir).says(t, 1, "is for practice")

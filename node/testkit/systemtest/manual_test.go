@@ -218,7 +218,7 @@ func (r *manualReader) answer(text string) string {
 		{"^where do the daily backups go", r.backups},
 		{"^type the code back", printedSheet.FindString(text)},
 		{"recovery.* code.*:$", string(printedSheet.Find(safe))},
-		{"(password|again).*:$", hoasPassword},
+		{"(password|passphrase|again).*:$", hoasPassword},
 		{"^type yes or no:$", "yes"},
 	} {
 		if known[1] != "" && regexp.MustCompile(known[0]).MatchString(question) {

@@ -56,7 +56,8 @@ func TestGuidedSetupFoundsServerThatAdmitsByItself(t *testing.T) {
 	dir, papers, drive := filepath.Join(t.TempDir(), "server"), t.TempDir(), t.TempDir()
 	backups := testkit.OtherDisk(t)
 	answer(t, []string{"cao bang", "Lò Thị Mẫu", keepersPassword, "127.0.0.1", backups},
-		"province", "setup", "--dir", dir, "--to", papers, "--listen", "127.0.0.1:0").says(t, 0, "Backed up to")
+		"province", "setup", "--practice", "--dir", dir, "--to", papers, "--listen", "127.0.0.1:0").
+		says(t, 0, "Backed up to")
 	sheet, phrase := onDocument(t, papers, "sheet"), onDocument(t, papers, "passphrase")
 
 	run := exec.Command("env", "CREDENTIALS_DIRECTORY="+papers, testkit.Must(program()),
