@@ -60,7 +60,7 @@ func (d *Daemon) inviter() *officejoin.Inviter {
 			Export: func(ctx context.Context, r usbdrive.Request) (usbdrive.StickSwapped, error) {
 				return d.usb.Export(ctx, r)
 			},
-			ConsoleUser: d.atConsole(),
+			ConsoleUser: d.atConsole(), Complaints: d.vault,
 		})
 	})
 	return e.inviter

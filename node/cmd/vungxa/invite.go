@@ -10,15 +10,19 @@ import (
 	"strings"
 	"time"
 
+	"github.com/vungxa/vungxa/internal/osfile"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/app/api/client"
 	"github.com/vungxa/vungxa/node/base/text/fold"
 	"github.com/vungxa/vungxa/node/peers/joining/officejoin"
+	"github.com/vungxa/vungxa/node/privacy/restricted"
 )
 
 type inviteCmd struct {
 	Dir  string `required:"" type:"path" help:"The directory of the running node that founded the office." vi:"Thư mục của nút đang chạy đã lập văn phòng."`
 	JSON bool   `help:"Print a JSON object whenever something has changed." vi:"Mỗi khi có thay đổi, in một đối tượng JSON."`
+
+	Complaints restricted.Choice `placeholder:"main|both|new" help:"For the office's second machine: whether the main machine, both or only the new one will read complaints. Without it, the command asks." vi:"Khi thêm máy thứ hai: máy chính (main), cả hai máy (both) hay chỉ máy mới (new) được đọc đơn tố cáo. Nếu không ghi, lệnh sẽ hỏi."`
 }
 
 // Run invites another machine into the office, and waits until it has joined.
@@ -31,6 +35,11 @@ func (i inviteCmd) Run(ctx context.Context, c *console) error {
 		}
 		if err != nil {
 			return err
+		}
+		if looks == 0 {
+			if i.Complaints, err = i.choose(ctx, c, door.Do); err != nil {
+				return err
+			}
 		}
 		last, err := i.follow(ctx, c, door.Do)
 		if err != nil {
@@ -47,6 +56,52 @@ func (i inviteCmd) Run(ctx context.Context, c *console) error {
 
 // doJob is [client.Door.Do].
 type doJob func(ctx context.Context, job string, order any, told func(json.RawMessage) error, result any) error
+
+// choose settles which machine reads complaints, if the office has to, and returns the choice.
+func (i inviteCmd) choose(ctx context.Context, c *console, do doJob) (choice restricted.Choice, err error) {
+	var question restricted.ComplaintsQuestion
+	if choice = i.Complaints; choice == "" {
+		if err := do(ctx, restricted.ChoiceJob, choice, nil, &question); err != nil || !question.MustChoose {
+			return "", err
+		}
+		if i.JSON {
+			return "", restricted.ErrUnchosen
+		}
+		if choice, err = c.askComplaints(question); err != nil {
+			return "", err
+		}
+	}
+	return choice, do(ctx, restricted.ChoiceJob, choice, nil, &question)
+}
+
+// askComplaints takes no "yes", so that a script's answer to the four words marks no machine.
+func (c *console) askComplaints(question restricted.ComplaintsQuestion) (restricted.Choice, error) {
+	choices := map[string]restricted.Choice{"1": restricted.MainMachine, "2": restricted.BothMachines}
+	c.warn("Máy nào được đọc đơn tố cáo? Máy khác vẫn ghi được đơn, nhưng ghi xong thì không đọc lại được.\n"+
+		"Không tắt lại được mã hóa. Ở máy được chọn, mỗi người cần một mật khẩu riêng, đặt bằng mã đăng nhập.\n\n"+
+		"    1  Máy chính này\n    2  Cả máy này và máy mới",
+		"Which machine will read complaints? The others can take one down, but can't read it afterwards.\n"+
+			"Encryption can't be turned off. On a chosen machine, each officer sets a separate password with a code.\n\n"+
+			"    1  This main machine\n    2  Both this machine and the new one")
+	if why := question.MainNeeded; why != nil {
+		c.warn("\nKhông chọn riêng máy mới được. %s", "\nThe new machine alone can't be chosen. %s", c.text(*why))
+	} else {
+		choices["3"] = restricted.NewMachine
+		c.warn("    3  Chỉ máy mới, chẳng hạn máy của lãnh đạo", "    3  Only the new machine, such as a leader's PC")
+	}
+	for {
+		c.warn("Gõ một số:", "Type a number:")
+		line, err := c.readUnlessStopped(c.input())
+		switch choice, ok := choices[strings.TrimSpace(line)]; {
+		case ok:
+			return choice, nil
+		case errors.Is(err, io.EOF):
+			return "", restricted.ErrUnchosen
+		case err != nil:
+			return "", err
+		}
+	}
+}
 
 // follow starts an invitation, shows its states, and returns the last one. The other machine may hang up and return
 // with other words while a question is open, so an answer counts for the words that are shown when it is given.
@@ -180,9 +235,19 @@ func (i inviteCmd) end(c *console, last officejoin.Invitation) error {
 		return json.NewEncoder(c.out).Encode(last)
 	}
 	c.say("%s đã vào văn phòng. Hồ sơ đang được chép sang.", "%s has joined the office. The records are on their way.", last.Machine)
-	if last.Slip != nil {
+	isMarked := i.Complaints == restricted.BothMachines || i.Complaints == restricted.NewMachine
+	if last.Slip != nil && isMarked {
+		c.say("Ở máy đó, %s mở khóa lần đầu bằng mã: %s", "There, %s unlocks it for the first time with: %s",
+			last.Slip.Officer, last.Slip.Code)
+	} else if last.Slip != nil {
 		c.say("Ở máy đó, %s đăng nhập lần đầu bằng mã: %s", "There, %s signs in for the first time with: %s",
 			last.Slip.Officer, last.Slip.Code)
+	}
+	if isMarked {
+		c.say("Máy đó đọc được đơn tố cáo. Trước khi tắt máy, hãy để lãnh đạo đặt mật khẩu ở đó bằng mã lấy từ:\n"+
+			"    vungxa signin --elsewhere --officer TÊN --dir %s",
+			"It reads complaints. Before it is switched off, have a leader set her password there with a code from:\n"+
+				"    vungxa signin --elsewhere --officer ID --dir %s", osfile.Quote(i.Dir))
 	}
 	return nil
 }

@@ -23,6 +23,7 @@ const (
 	keyIDSize = 16
 	grantSize = keyIDSize + len(crdt.Device{}) + 32 + 32 + 16 // the key's id, the reader, and HPKE of 32 bytes
 	grantInfo = "vungxa restricted key 1 "
+	trustInfo = "vungxa restricted key in trust 1 "
 	valueInfo = "vungxa restricted value 1 "
 	// padding hides the length of short values, which would give away an officer's sign-in name.
 	padding = 128
@@ -42,17 +43,17 @@ type grant []byte
 func (g grant) key() keyID          { return keyID(g) }
 func (g grant) reader() crdt.Device { return crdt.Device(g[keyIDSize:]) }
 
-func newGrant(scope crdt.Scope, key *ecdh.PrivateKey, reader identity.Claims) (grant, error) {
+func newGrant(info string, scope crdt.Scope, key *ecdh.PrivateKey, reader identity.Claims) (grant, error) {
 	id := idOf(key.PublicKey())
-	ciphertext, err := encryptTo(reader.HPKEKey, grantInfo+string(scope), key.Bytes())
+	ciphertext, err := encryptTo(reader.HPKEKey, info+string(scope), key.Bytes())
 	return slices.Concat(id[:], reader.Device[:], ciphertext), err
 }
 
-func (g grant) open(scope crdt.Scope, own *ecdh.PrivateKey) (*ecdh.PrivateKey, bool) {
+func (g grant) open(info string, scope crdt.Scope, own *ecdh.PrivateKey) (*ecdh.PrivateKey, bool) {
 	if len(g) != grantSize {
 		return nil, false
 	}
-	plain, _ := decryptWith(own, grantInfo+string(scope), g[keyIDSize+len(crdt.Device{}):])
+	plain, _ := decryptWith(own, info+string(scope), g[keyIDSize+len(crdt.Device{}):])
 	key, err := ecdh.X25519().NewPrivateKey(plain)
 	return key, err == nil && idOf(key.PublicKey()) == g.key()
 }
@@ -92,7 +93,7 @@ func (v *Vault) openGrants(o *office) {
 		if len(g) != grantSize || g.reader() != v.cfg.Self.Claims.Device || o.private[g.key()] != nil {
 			continue
 		}
-		if key, ok := g.open(o.scope, v.cfg.Self.Keys.HPKE); ok {
+		if key, ok := g.open(grantInfo, o.scope, v.cfg.Self.Keys.HPKE); ok {
 			if o.Grants == nil {
 				o.Grants = map[string][]byte{}
 			}
@@ -132,6 +133,10 @@ func (v *Vault) Prepare(ctx context.Context) error {
 	}
 	o := v.own()
 	readers := v.readers(o)
+	inTrust := len(readers) == 0
+	if inTrust {
+		readers = v.trustees(o)
+	}
 	// The version counts too: a machine that was marked and unmarked in between may have been granted the key.
 	names := []string{strconv.FormatUint(o.Marks.Version, 10)}
 	for _, c := range readers {
@@ -146,7 +151,7 @@ func (v *Vault) Prepare(ctx context.Context) error {
 	if len(readers) == 0 {
 		return nil // Only the saves that need the key are refused.
 	}
-	if key, err = v.newWritingKey(ctx, o, readers); err != nil {
+	if key, err = v.newWritingKey(ctx, o, readers, inTrust); err != nil {
 		return fmt.Errorf("make a key for restricted records: %w", err)
 	}
 	o.WritingKey, o.WritingFor = key.Bytes(), names
@@ -154,13 +159,36 @@ func (v *Vault) Prepare(ctx context.Context) error {
 	return v.refresh()
 }
 
-// newWritingKey makes a key pair, and forgets its private half as soon as the grants are durable.
-func (v *Vault) newWritingKey(ctx context.Context, o *office, readers []identity.Claims) (*ecdh.PublicKey, error) {
+// trustees returns the machines that keep a new key while no reader is left, so that a complaint can still be saved.
+// They show nothing with it, and pass it on to the next marked machine. They are those that could mark one anyway: the
+// main machine or, if that is lost too, all that may take its place.
+func (v *Vault) trustees(o *office) []identity.Claims {
+	all := slices.DeleteFunc(v.machines(o.scope), func(c identity.Claims) bool { return c.HPKEKey == nil })
+	if i := slices.IndexFunc(all, func(c identity.Claims) bool { return c.Role == identity.RoleBox }); i >= 0 {
+		return all[i : i+1]
+	}
+	return all
+}
+
+// newWritingKey makes a key pair, and forgets its private half as soon as the grants are durable. A trustee gets
+// a second grant, which lets it pass the key on. Nobody can forge that for a key that he doesn't have.
+func (v *Vault) newWritingKey(
+	ctx context.Context, o *office, readers []identity.Claims, inTrust bool,
+) (*ecdh.PublicKey, error) {
 	key, err := identity.NewAgreementKey(v.cfg.Rand)
 	if err != nil {
 		return nil, err
 	}
-	return key.PublicKey(), v.grant(ctx, o, readers, key)
+	if err := v.grant(ctx, o, readers, key); err != nil || !inTrust {
+		return key.PublicKey(), err
+	}
+	grants := make([][]byte, len(readers))
+	for i, trustee := range readers {
+		if grants[i], err = newGrant(trustInfo, o.scope, key, trustee); err != nil {
+			return nil, err
+		}
+	}
+	return key.PublicKey(), v.save(ctx, o, engine.CopyAuthor, fieldGrant, grants...)
 }
 
 // grant saves the grants that readers lack of some keys. The leaders are told of a server that gets its first.
@@ -171,7 +199,7 @@ func (v *Vault) grant(ctx context.Context, o *office, readers []identity.Claims,
 			if o.isGranted(idOf(key.PublicKey()), reader.Device) {
 				continue
 			}
-			g, err := newGrant(o.scope, key, reader)
+			g, err := newGrant(grantInfo, o.scope, key, reader)
 			if err != nil {
 				return err
 			}
@@ -237,20 +265,23 @@ func (v *Vault) share(ctx context.Context, o *office) error {
 	return v.grant(ctx, o, readers, keys...)
 }
 
-// strandedKeys returns the keys that were granted to this machine, which is no longer marked, and to none of the
-// readers. They come from a machine that was away while the marks changed, whose complaints nobody could read
-// otherwise. Marks that the office's key has begun again get no older keys.
+// strandedKeys returns the keys that were granted to this machine, which isn't marked, and to none of the
+// readers. They come from a machine that was away while the marks changed, or that knew of no reader, and nobody could
+// read its complaints otherwise. Marks that the office's key has begun again get only the keys that were kept in trust.
 func (v *Vault) strandedKeys(o *office, readers []identity.Claims) (keys []*ecdh.PrivateKey) {
-	self := v.cfg.Self.Claims.Device
-	if o.Marks.Restarted || v.isLost(self) {
+	self, info := v.cfg.Self.Claims.Device, grantInfo
+	if len(readers) == 0 || v.isLost(self) {
 		return nil
+	}
+	if o.Marks.Restarted {
+		info = trustInfo
 	}
 	for _, g := range o.grants {
 		holds := func(c identity.Claims) bool { return o.isGranted(g.key(), c.Device) }
 		if g.reader() != self || slices.ContainsFunc(readers, holds) {
 			continue
 		}
-		if key, ok := g.open(o.scope, v.cfg.Self.Keys.HPKE); ok {
+		if key, ok := g.open(info, o.scope, v.cfg.Self.Keys.HPKE); ok {
 			keys = append(keys, key)
 		}
 	}
@@ -260,17 +291,15 @@ func (v *Vault) strandedKeys(o *office, readers []identity.Claims) (keys []*ecdh
 // Active implements [engine.Cipher].
 func (v *Vault) Active() bool { return v.active.Load() }
 
-var errNoReader = node.Errorf(node.Invalid,
-	"Chưa lưu được hồ sơ hạn chế người xem: không còn máy được đánh dấu nào đọc được nó. "+
-		"Hãy nhờ quản trị viên đánh dấu một máy khác trong Cài đặt.",
-	"a restricted record can't be saved, since no marked machine is left to read it; "+
-		"ask an administrator to mark another machine in the settings")
+var errNoKey = node.Errorf(node.Invalid,
+	"Chưa lưu được hồ sơ hạn chế người xem: máy này không biết máy nào của văn phòng giữ được khóa. Hãy ghi ở máy khác.",
+	"a restricted record can't be saved, since this machine knows of none that could keep its key; use another machine")
 
 // Encrypt implements [engine.Cipher].
 func (v *Vault) Encrypt(label string, plain []byte) ([]byte, error) {
 	key := v.writing.Load()
 	if key == nil {
-		return nil, errNoReader
+		return nil, errNoKey
 	}
 	padded := slices.Concat(plain, []byte{0x80}, make([]byte, padding-1-len(plain)%padding))
 	ciphertext, err := encryptTo(key, valueInfo+label, padded)

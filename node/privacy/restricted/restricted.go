@@ -71,6 +71,8 @@ type memory struct {
 	// readers that it was made for.
 	WritingKey []byte   `json:"writing_key,omitempty"`
 	WritingFor []string `json:"writing_for,omitempty"`
+	// Next is set on a main machine whose administrator has chosen the machine that she is adding.
+	Next *nextMark `json:"next,omitempty"`
 }
 
 // office is what this machine knows of one scope.
@@ -112,7 +114,7 @@ func Open(cfg Config) (*Vault, error) {
 }
 
 func (v *Vault) self() string         { return v.cfg.Self.Claims.Device.String() }
-func (v *Vault) isServer() bool       { return v.cfg.Self.Claims.Role == identity.RoleHub }
+func (v *Vault) isServer() bool       { return isServer(v.cfg.Self.Claims) }
 func (v *Vault) own() *office         { return v.office(v.cfg.Self.Config.Scopes[0]) }
 func (v *Vault) reads(o *office) bool { return v.isServer() || o.Marks.has(v.self()) }
 

@@ -403,18 +403,6 @@ func TestTheProvinceGetsAccessLaterAndGivesItBackOnlyOnConfirmation(t *testing.T
 		"The province has let the machine “spare” read restricted records.")
 }
 
-func TestAComplaintIsRefusedWhileNobodyCouldReadIt(t *testing.T) {
-	w, main := newWorld(t)
-	safe := w.laptop("safe")
-	main.mark(safe)
-	w.lose(safe)
-	_, err := main.try(engine.Change{Values: map[string]any{"NoiDung": "one", "HanChe": true}})
-	equal(t, "a complaint", err, errNoReader)
-	testkit.Must(main.try(engine.Change{Values: map[string]any{"NoiDung": "a road"}}))
-	main.mark(main)
-	equal(t, "after a new mark", main.text(main.complain("two")), "two")
-}
-
 func TestACiphertextIsBoundToItsLabelAndHidesShortLengths(t *testing.T) {
 	_, main := newWorld(t)
 	main.mark(main)

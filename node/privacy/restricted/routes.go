@@ -25,7 +25,18 @@ type Marking struct {
 	Exposed int              `json:"exposed" doc:"Restricted records that this machine still holds readable."`
 	Waiting []HoldingMachine `json:"waiting" nullable:"false" doc:"Not known to have erased the readable values."`
 
-	OfferFirst bool `json:"offer_first,omitempty" doc:"No machine was ever marked, and no record is restricted."`
+	ComplaintsQuestion
+}
+
+// MarkingNeed says whether an office has to be asked for its machine for complaints.
+type MarkingNeed struct {
+	Unmarked bool `json:"unmarked" doc:"It has several machines and none is marked, or the marked ones are lost."`
+}
+
+// ChoiceRequest chooses the machine for complaints before a second machine is added.
+type ChoiceRequest struct {
+	Choice   Choice `json:"choice" enum:"main,both,new" doc:"new is the machine that joins next."`
+	Password string `json:"password" maxLength:"1024" doc:"Of the administrator who is signed in."`
 }
 
 // MarkingOffice is an office with its machines.
@@ -95,6 +106,22 @@ func (v *Vault) Routes() []route.Route {
 				}
 				return v.Marking()
 			}),
+		route.New(route.Put("/restricted/choice", schema.Manage, "choose-complaints-machine",
+			"Choose the machine for complaints, before the office's second machine is added."),
+			func(ctx context.Context, caller route.Caller, in *struct{ Body ChoiceRequest }) (Marking, error) {
+				if err := caller.Confirm(ctx, in.Body.Password); err != nil {
+					return Marking{}, err
+				}
+				if err := v.Choose(ctx, caller.Officer, in.Body.Choice); err != nil {
+					return Marking{}, err
+				}
+				return v.Marking()
+			}),
+		route.New(route.Get("/restricted/need", route.Anyone, "marking-need",
+			"Whether the office lacks a machine for complaints."),
+			func(context.Context, route.Caller, *struct{}) (MarkingNeed, error) {
+				return MarkingNeed{v.lacksMachine()}, nil
+			}),
 		route.New(route.Get("/restricted/records/{record}", schema.Read, "record-encryption",
 			"On which machines a restricted record can be read.").
 			With(route.Policy{Impersonal: true}),
@@ -110,15 +137,12 @@ func (v *Vault) Marking() (m Marking, err error) {
 	if v.isServer() {
 		return m, nil
 	}
-	for _, c := range v.registers() {
-		exposed, err := v.cfg.Unfiltered.ExposedIn(c)
-		if err != nil {
-			return m, err
-		}
-		m.Exposed += len(exposed)
+	if m.Exposed, err = v.countExposed(); err != nil {
+		return m, err
 	}
-	// The first mark of an office that has restricted records erases their readable values, so it needs a backup first.
-	m.OfferFirst = len(v.registers()) > 0 && !m.Offices[0].Encrypts && m.Exposed == 0
+	if m.ComplaintsQuestion, err = v.question(); err != nil {
+		return m, err
+	}
 	m.Waiting, err = v.waiting(func(erasures.Order) bool { return true })
 	return m, err
 }

@@ -10,18 +10,17 @@ import (
 
 func TestALostMarkedMachineDiffersFromNoneEverMarked(t *testing.T) {
 	w, main := newWorld(t)
-	want := func(lack trouble.Code, offered bool) {
+	want := func(lack trouble.Code) {
 		t.Helper()
-		item, marking := testkit.Must(main.Checklist(t.Context()))[0], testkit.Must(main.Marking())
-		if item.Done || item.Lack != lack || marking.OfferFirst != offered {
-			t.Errorf("got %+v and the offer %t; want %s and %t", item, marking.OfferFirst, lack, offered)
+		if item := testkit.Must(main.Checklist(t.Context()))[0]; item.Done || item.Lack != lack {
+			t.Errorf("got %+v; want %s", item, lack)
 		}
 	}
 	safe := w.laptop("safe")
-	want(trouble.Unmarked, true)
+	want(trouble.Unmarked)
 	main.mark(safe)
 	w.lose(safe)
-	want(trouble.MarkedLost, false)
+	want(trouble.MarkedLost)
 }
 
 func TestTheChecklistSaysWhoHasTheKeysThatAReplacementLacks(t *testing.T) {
@@ -49,13 +48,5 @@ func TestTheChecklistSaysWhoHasTheKeysThatAReplacementLacks(t *testing.T) {
 				equal(t, "done after the grant", testkit.Must(main.Checklist(t.Context()))[0].Done, true)
 			}
 		})
-	}
-}
-
-func TestNoMarkIsOfferedOnceARecordIsRestricted(t *testing.T) {
-	_, main := newWorld(t)
-	main.complain("one")
-	if testkit.Must(main.Marking()).OfferFirst {
-		t.Error("a mark is offered")
 	}
 }

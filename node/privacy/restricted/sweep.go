@@ -54,7 +54,8 @@ func (v *Vault) Part() part.Part {
 			{Name: "restricted.share", Watch: access, Every: serverLooksEvery, LeaderOnly: true, Run: v.Share},
 		}
 	}
-	return part.Part{Name: "restricted", Loops: loops, Findings: rules}
+	jobs := []part.Job{part.NewJob(ChoiceJob, v.serveChoice)}
+	return part.Part{Name: "restricted", Loops: loops, Findings: rules, Jobs: jobs}
 }
 
 // registers returns the collections that can have restricted records.

@@ -57,7 +57,7 @@ var commandOfJob = map[string]string{
 	"code-lists": "import", "import-words": "import", "database": "postgres", "invite-words": "invite",
 	"register-overlays": "import", "database-report": "postgres", "database-forget": "postgres",
 	"audit-access": "audit", "backup-daily": "backup", "backup-stop-daily": "backup", TrustReleases: "update",
-	"province-letters": "province-invite", "sheet-new": "sheet", "sheet-code": "sheet",
+	"province-letters": "province-invite", "sheet-new": "sheet", "sheet-code": "sheet", "invite-complaints": "invite",
 }
 
 // copyingCommands can hand out restricted records, which an administrator doesn't see on the page.

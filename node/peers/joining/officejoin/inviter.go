@@ -29,6 +29,8 @@ type InviterConfig struct {
 	Records Records
 	Digits  Digits
 	Revoked func(crdt.Device) bool
+	// Complaints keeps an office's restricted records from a second machine that isn't meant to read them.
+	Complaints Complaints
 	// Sheet returns the key of the office's sheet and its day, if the office shares its access. It may be nil.
 	Sheet func() (key keyring.OfficeKey, day string, ok bool)
 	// Credentials returns the officers' shared credentials. If the administrator who invites has no password among
@@ -50,6 +52,14 @@ type Records interface {
 	Devices() ([]engine.Device, error)
 	StoreCertificate(cert []byte) error
 	Changed() <-chan struct{}
+}
+
+// Complaints is asked before each invitation, and again before a machine gets anything.
+type Complaints interface {
+	// CheckNewcomer returns why no machine can be added now, or nil.
+	CheckNewcomer(context.Context) error
+	// Admit is told of a machine that has been certified.
+	Admit(context.Context, crdt.Device) error
 }
 
 // Digits assigns the digit that keeps one machine's dossier numbers apart from another's.
@@ -128,13 +138,21 @@ func (v *Inviter) Invite(ctx context.Context, officer string) (Invitation, error
 
 // OpenPort reopens a node that listens only on loopback, on a port that the office's other machines can reach.
 func (v *Inviter) OpenPort(ctx context.Context) error {
-	_, _, err := v.prepare(ctx)
+	_, _, err := v.openPort(ctx)
 	return err
 }
 
-// prepare reports whether this machine is ready to invite. An office's only machine listens on loopback, so before its
-// first invitation the node is reopened on a port that others can reach. The caller then has to ask again.
+// prepare reports whether this machine is ready to invite.
 func (v *Inviter) prepare(ctx context.Context) (state Invitation, ready bool, err error) {
+	if err := v.cfg.Complaints.CheckNewcomer(ctx); err != nil {
+		return state, false, err
+	}
+	return v.openPort(ctx)
+}
+
+// openPort reports whether others can reach this machine. An office's only machine listens on loopback, so before its
+// first invitation the node is reopened on a port that others can reach. The caller then has to ask again.
+func (v *Inviter) openPort(ctx context.Context) (state Invitation, ready bool, err error) {
 	self := v.cfg.Self
 	if self.Keys.Office == nil || self.Config.Commune == nil {
 		return state, false, errNoOfficeKey
@@ -264,6 +282,9 @@ func (v *Inviter) protectsNewcomers() bool {
 func (v *Inviter) admit(ctx context.Context, officer string, claims identity.Claims, office join.Office) (
 	answer *join.MachineAnswer, slip *FirstSlip, err error,
 ) {
+	if err := v.cfg.Complaints.CheckNewcomer(ctx); err != nil {
+		return nil, nil, err
+	}
 	var access join.Access
 	if office.BaseFormat() == join.SharedFormat {
 		access.SheetKey, access.SheetDay, _ = v.cfg.Sheet()
@@ -272,6 +293,9 @@ func (v *Inviter) admit(ctx context.Context, officer string, claims identity.Cla
 		}
 	}
 	if answer, err = v.certify(ctx, officer, claims); err != nil {
+		return nil, nil, err
+	}
+	if err := v.cfg.Complaints.Admit(ctx, claims.Device); err != nil {
 		return nil, nil, err
 	}
 	if answer.Office = office; office.BaseFormat() == join.SharedFormat {

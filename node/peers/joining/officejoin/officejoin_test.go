@@ -41,6 +41,15 @@ type memoryStore struct {
 	certificates [][]byte
 	digits       map[string]int
 	audited      []string
+	unchosen     error // what CheckNewcomer returns
+	admitted     []crdt.Device
+}
+
+func (m *memoryStore) CheckNewcomer(context.Context) error { return m.unchosen }
+
+func (m *memoryStore) Admit(_ context.Context, device crdt.Device) error {
+	m.admitted = append(m.admitted, device)
+	return nil
 }
 
 func (m *memoryStore) Devices() ([]engine.Device, error) {
@@ -75,7 +84,7 @@ func newInviter(t *testing.T) (*Inviter, *memoryStore) {
 	self.Config.Sync = syncPort.Addr().String()
 	v := NewInviter(InviterConfig{
 		Env: part.Env{Audit: store.audit, Now: time.Now, Rand: rand.Reader, Log: quiet},
-		Dir: dir, Self: self, Records: store, Digits: store,
+		Dir: dir, Self: self, Records: store, Digits: store, Complaints: store,
 		Revoked: func(crdt.Device) bool { return false },
 		Network: testkit.Loopback(), SyncAddress: syncPort.Addr().String,
 		Export: func(context.Context, usbdrive.Request) (usbdrive.StickSwapped, error) {
@@ -460,5 +469,30 @@ func TestPracticeMachineJoinsOnlyAPracticeOffice(t *testing.T) {
 	testkit.Must(n.Join(t.Context(), invite(t, v), verdicts(t, v, true, true)))
 	if !testkit.SelfIn(n.Dir).Config.Practice {
 		t.Error("a machine of a practice office isn't marked as one")
+	}
+}
+
+func TestEveryWayWaitsForTheChoiceOfAMachineForComplaints(t *testing.T) {
+	v, store := newInviter(t)
+	_, onDrive := requestOnDrive(t)
+	opened := invite(t, v)
+	store.unchosen = errors.New("choose first")
+	_, short := v.Invite(t.Context(), officer)
+	code := testkit.Must(join.NewCheckedCode(rand.Reader))
+	_, shown := v.Add(t.Context(), officer, NewMachine{Code: code, Machine: "Máy hai"})
+	_, drive := v.InviteByStick(t.Context(), officer, onDrive)
+	for way, err := range map[string]error{"a short code": short, "a shown code": shown, "a USB drive": drive} {
+		if !errors.Is(err, store.unchosen) {
+			t.Errorf("%s gives %v", way, err)
+		}
+	}
+	_, err := newNewcomer(t.TempDir()).Join(t.Context(), opened, verdicts(t, v, true, true))
+	if v.Uninvite(); err == nil || store.certificates != nil {
+		t.Errorf("an invitation that was open already gives %v and %d certificates", err, len(store.certificates))
+	}
+	store.unchosen = nil
+	joined := testkit.Must(v.InviteByStick(t.Context(), officer, onDrive))
+	if len(store.admitted) != 1 || store.admitted[0].String() != joined.Device {
+		t.Errorf("the admitted machines are %v; want %s", store.admitted, joined.Device)
 	}
 }
