@@ -47,7 +47,7 @@ func (s *server) viewer(ctx context.Context) *schema.Viewer {
 // provinceViewer shows no restricted record while the list of their readers can't be read.
 func (s *server) provinceViewer(me auth.Officer) *schema.Viewer {
 	if s.Office == nil || len(s.Scopes) == 0 {
-		return &schema.Viewer{Roles: me.Roles}
+		return &schema.Viewer{Roles: me.Roles, NoSecrets: true}
 	}
 	list, listErr := readers.Load(s.Unfiltered, s.Scopes[0])
 	account, err := s.Office.Find(me.ID)

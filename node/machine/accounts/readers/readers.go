@@ -1,7 +1,7 @@
 // Package readers keeps the list of the officers who read restricted records at a province.
 //
-// No role gives that right: an administrator names each reader. A new province begins with an empty list. One that was
-// founded without a list goes by its roles until somebody saves one.
+// No role gives that right: an administrator names each reader. Until then nobody reads them, also in a province
+// that was founded without a list.
 //
 // The list is a record in the province's own scope, so all members and the backups have it, and no commune can write
 // it. If two members each save a first list, only those on both are readers until it is saved again.
@@ -27,7 +27,7 @@ var listRecords = fields.Declare[struct {
 // program is the author of a list that no person has chosen yet.
 const program = "vungxa"
 
-// Begin gives a new province its empty list.
+// Begin gives a new province its empty list, so that all members change one record.
 func Begin(ctx context.Context, server fields.Saver) error {
 	return listRecords.Save(ctx, server, program, listRecords.Create(listRecords.By.Set(program)))
 }
@@ -42,21 +42,15 @@ func Load(records fields.Records, scope crdt.Scope) (List, error) {
 
 // Viewer returns what an officer of the province sees. It has no names, since those in records mean communes' officers.
 func (l List) Viewer(pack *schema.Pack, o officers.Officer) *schema.Viewer {
-	switch {
-	case len(l) == 0:
-		return &schema.Viewer{Roles: o.Roles}
-	case l.reads(pack, o):
+	if l.reads(pack, o) {
 		return &schema.Viewer{Roles: slices.Concat(o.Roles, clearedRoles(pack))}
 	}
 	return &schema.Viewer{Roles: o.Roles, NoSecrets: true}
 }
 
 func (l List) reads(pack *schema.Pack, o officers.Officer) bool {
-	if len(l) == 0 {
-		return slices.ContainsFunc(clearedRoles(pack), func(role string) bool { return slices.Contains(o.Roles, role) })
-	}
 	omits := func(p engine.Placed) bool { return !slices.Contains(listRecords.Officers.Get(p.Values), o.ID) }
-	return isEligible(pack, o) && !slices.ContainsFunc(l, omits)
+	return len(l) > 0 && isEligible(pack, o) && !slices.ContainsFunc(l, omits)
 }
 
 // isEligible reports whether an account sees records at all, and is known to be one person's.

@@ -2,6 +2,7 @@ package readers
 
 import (
 	"context"
+	"slices"
 	"testing"
 
 	"github.com/vungxa/vungxa/node"
@@ -85,14 +86,14 @@ func TestNewProvinceHasNoReaderUntilOneIsNamed(t *testing.T) {
 	})
 }
 
-func TestExistingProvinceGoesByRolesUntilItChooses(t *testing.T) {
+func TestProvinceWithoutAListShowsComplaintsToNobodyAndAsks(t *testing.T) {
 	p := newProvince(t, testkit.NewWorld(t))
-	p.want(asking, "son", "mai")
-	testkit.Equal(t, "an administrator reads", p.shows(officers.Officer{Roles: []string{"tinh-quan-tri"}}), false)
+	p.want(asking)
 	p.name("mai")
 	p.want(answered, "mai")
-	testkit.Equal(t, "the audit log", p.audited,
-		[]string{"Thôi cho đọc hồ sơ hạn chế “Sơn (son)”", "Cho đọc hồ sơ hạn chế “Mai (mai)”"})
+	if want := []string{"Cho đọc hồ sơ hạn chế “Mai (mai)”"}; !slices.Equal(p.audited, want) {
+		t.Errorf("the audit log has %q; want %q", p.audited, want)
+	}
 }
 
 func TestReaderMustBeOnePersonWhoWorksHereAndSeesRecords(t *testing.T) {

@@ -26,7 +26,7 @@ type Service struct {
 
 // RestrictedReaders says who reads restricted records, and who could.
 type RestrictedReaders struct {
-	ByRole   bool               `json:"by_role" doc:"There is no list yet, so every supervisor reads them."`
+	Needed   bool               `json:"needed" doc:"Nobody reads them, and no person has decided that."`
 	Officers []RestrictedReader `json:"officers" nullable:"false" doc:"Those who work here and see records."`
 }
 
@@ -72,13 +72,23 @@ func (s *Service) load() (List, RestrictedReaders, error) {
 		return nil, RestrictedReaders{}, err
 	}
 	all, err := s.Office().List()
-	state := RestrictedReaders{ByRole: len(list) == 0, Officers: []RestrictedReader{}}
+	state := RestrictedReaders{Officers: []RestrictedReader{}}
 	for _, o := range all {
 		if s.Office().Works(o) && isEligible(s.Pack(), o) {
 			state.Officers = append(state.Officers, RestrictedReader{o.ID, o.Name, list.reads(s.Pack(), o)})
 		}
 	}
+	choseNobody := func(p engine.Placed) bool {
+		return listRecords.By.Get(p.Values) != program && len(listRecords.Officers.Get(p.Values)) == 0
+	}
+	state.Needed = s.hasSecrets() && !slices.ContainsFunc(list, choseNobody) &&
+		!slices.ContainsFunc(state.Officers, func(o RestrictedReader) bool { return o.Reads })
 	return list, state, err
+}
+
+// hasSecrets is false for the Party and the Front, which have no restricted records.
+func (s *Service) hasSecrets() bool {
+	return slices.ContainsFunc(s.Pack().Collections, func(c *schema.Collection) bool { return c.Secret != nil })
 }
 
 // choose replaces the list. It writes the audit log and the notices first, so that nobody becomes a reader unnoticed.
@@ -93,7 +103,7 @@ func (s *Service) choose(ctx context.Context, by string, handles []string) error
 		}
 	}
 	for _, o := range state.Officers {
-		if reads := slices.Contains(handles, o.ID); reads != o.Reads || reads && state.ByRole {
+		if reads := slices.Contains(handles, o.ID); reads != o.Reads {
 			if err := s.announce(ctx, by, o, reads); err != nil {
 				return err
 			}
@@ -129,10 +139,10 @@ func (s *Service) announce(ctx context.Context, by string, o RestrictedReader, r
 // Checklist asks who should read restricted records until a person has answered, if only with "nobody". It asks again
 // when none of those who were named can read any more.
 func (s *Service) Checklist(context.Context) ([]protection.ChecklistItem, error) {
-	if !slices.ContainsFunc(s.Pack().Collections, func(c *schema.Collection) bool { return c.Secret != nil }) {
-		return nil, nil // The Party and the Front have no restricted records.
+	if !s.hasSecrets() {
+		return nil, nil
 	}
-	list, state, err := s.load()
+	_, state, err := s.load()
 	var names []string
 	for _, o := range state.Officers {
 		if o.Reads {
@@ -151,10 +161,7 @@ func (s *Service) Checklist(context.Context) ([]protection.ChecklistItem, error)
 		item.Detail = node.Textf("đang đọc được hồ sơ hạn chế: %s", "restricted records are shown to: %s",
 			strings.Join(names, ", "))
 	}
-	choseNobody := func(p engine.Placed) bool {
-		return listRecords.By.Get(p.Values) != program && len(listRecords.Officers.Get(p.Values)) == 0
-	}
-	if item.Done = !state.ByRole && len(names) > 0 || slices.ContainsFunc(list, choseNobody); item.Done {
+	if item.Done = !state.Needed; item.Done {
 		item.Title = node.Text{VI: "Đã quyết định ai được đọc đơn tố cáo", EN: "It is decided who reads denunciations"}
 	}
 	return []protection.ChecklistItem{item}, err
