@@ -51,6 +51,7 @@ import (
 	"github.com/vungxa/vungxa/node/ml/suggest"
 	"github.com/vungxa/vungxa/node/office/dossiers/reception"
 	"github.com/vungxa/vungxa/node/office/dossiers/submit"
+	"github.com/vungxa/vungxa/node/office/people/benefits"
 	"github.com/vungxa/vungxa/node/office/people/duplicates"
 	"github.com/vungxa/vungxa/node/office/registers/definitions"
 	"github.com/vungxa/vungxa/node/office/registers/workspace"
@@ -193,6 +194,7 @@ type Daemon struct {
 	blocks      *blocklist.List
 	attendance  *lastseen.Service
 	vault       *restricted.Vault
+	pensions    *benefits.Service // nil unless this is an office that keeps households
 
 	mirrors      *postgres.Mirrors
 	daysOffCache daysOffCache

@@ -114,7 +114,7 @@ func (d *Daemon) newLaw() *law.Service {
 }
 
 func (d *Daemon) newTemplates() *templates.Service {
-	s := &templates.Service{Env: d.env(), Office: d.letterhead}
+	s := &templates.Service{Env: d.env(), Office: d.letterhead, Unsaved: d.unsignedAnswers}
 	if d.self.Config.Province != nil {
 		s.Province = &templates.Province{
 			Communes: d.communes(), Joined: d.desk.JoinedCommunes, SaveIn: d.SaveIn, Letterhead: d.communeLetterhead,

@@ -1,11 +1,15 @@
 package daemon
 
 import (
+	"context"
+
+	"github.com/vungxa/vungxa/node/feature/route"
 	"github.com/vungxa/vungxa/node/office/people/benefits"
 	"github.com/vungxa/vungxa/node/office/people/duplicates"
 	"github.com/vungxa/vungxa/node/office/people/duplicates/review"
 	"github.com/vungxa/vungxa/node/office/people/households/lists"
 	"github.com/vungxa/vungxa/node/office/people/residents"
+	"github.com/vungxa/vungxa/node/records/engine"
 	"github.com/vungxa/vungxa/sync/identity"
 )
 
@@ -40,7 +44,15 @@ func (d *Daemon) newBenefits() *benefits.Service {
 	if commune := d.self.Config.Commune; commune != nil {
 		cfg.Commune = commune.Name
 	}
-	return benefits.New(cfg)
+	d.pensions = benefits.New(cfg)
+	return d.pensions
+}
+
+func (d *Daemon) unsignedAnswers(ctx context.Context, caller route.Caller, v *engine.View) (map[string]any, error) {
+	if d.pensions == nil {
+		return nil, nil
+	}
+	return d.pensions.UnsignedAnswers(ctx, caller, v)
 }
 
 // newBenefitCounts shows a province its communes' counts of people who are owed the social pension.

@@ -117,6 +117,9 @@ func (s *Service) make(ctx context.Context, caller route.Caller, o fileOrder) (f
 
 func (s *Service) makeOne(j *job, register *schema.Collection, o fileOrder) (WordFile, error) {
 	record, err := j.read(register, o)
+	if err == nil && o.record != "" {
+		record, err = s.completed(j, record)
+	}
 	if err != nil {
 		return WordFile{}, err
 	}
@@ -157,6 +160,25 @@ func (s *Service) makeOne(j *job, register *schema.Collection, o fileOrder) (Wor
 	file.Content, err = chosen.file.Fill(page)
 	file.Changed = j.changedLabels(chosen.file.Placeholders)
 	return file, err
+}
+
+// completed returns a record with those of its unsaved values for which it has none of its own.
+func (s *Service) completed(j *job, v *engine.View) (*engine.View, error) {
+	if s.Unsaved == nil {
+		return v, nil
+	}
+	values, err := s.Unsaved(j.ctx, j.caller, v)
+	if err != nil || len(values) == 0 {
+		return v, err
+	}
+	for name, own := range v.Values {
+		if own != nil {
+			values[name] = own
+		}
+	}
+	whole := *v
+	whole.Values = values
+	return &whole, nil
 }
 
 // inScope has only one commune's records of a province's.
@@ -288,6 +310,9 @@ func (s *Service) makeList(j *job, register *schema.Collection, o fileOrder) (Wo
 			var outgoing *engine.View
 			if register.ID == outgoingRegister {
 				outgoing = row
+			}
+			if row, err = s.completed(j, row); err != nil {
+				return WordFile{}, err
 			}
 			pages = append(pages, j.newPage(row, outgoing, j.signingOf(register, row)))
 		}

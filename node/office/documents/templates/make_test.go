@@ -222,3 +222,16 @@ func TestListHasRestrictedRecordsOnlyIfAskedFor(t *testing.T) {
 		}
 	}
 }
+
+func TestADeclarationShowsUnsavedValuesWhereTheDossierHasNone(t *testing.T) {
+	o := newOffice(t)
+	o.Unsaved = func(context.Context, route.Caller, *engine.View) (map[string]any, error) {
+		return values{"LoaiHo": "hộ cận nghèo", "CheDoDangHuong": "theo danh sách"}, nil
+	}
+	id := o.Create("dossiers", values{"MaTTHC": "1.014027", "ChuHoSo": "Sùng Thị Chở", "CheDoDangHuong": "tự khai"})
+	for _, order := range []fileOrder{
+		ofRecord("dossiers", id, stock.Declaration), ofList("dossiers", stock.Declaration, route.SearchBody{}),
+	} {
+		contains(t, o.text(order), "hộ cận nghèo", "tự khai")
+	}
+}

@@ -9,6 +9,7 @@ import (
 	"github.com/vungxa/vungxa/node/feature/findings"
 	"github.com/vungxa/vungxa/node/feature/part"
 	"github.com/vungxa/vungxa/node/feature/route"
+	"github.com/vungxa/vungxa/node/records/engine"
 	"github.com/vungxa/vungxa/node/records/schema"
 )
 
@@ -18,6 +19,8 @@ type Service struct {
 	// Office returns the letterhead from the settings: name, above, place, address, phone, signer and position.
 	Office   func() (map[string]string, error)
 	Province *Province // nil in an office
+	// Unsaved returns values that a record's paper shows although the record doesn't keep them. It may be nil.
+	Unsaved func(context.Context, route.Caller, *engine.View) (map[string]any, error)
 }
 
 // Part returns what the feature adds to a node.

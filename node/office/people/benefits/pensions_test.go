@@ -173,13 +173,33 @@ func (m *machine) move(dossier crdt.RecordID, move string, said map[string]any) 
 	m.Edit(dossierCollection, dossier, testkit.Must(m.desk().Move(v, v.Version, move, officer, said)))
 }
 
+func TestOnlyThePaperOfAPreparedRequestHasPovertyAndBenefits(t *testing.T) {
+	m := newOffice(t)
+	id := m.add(resident{Name: "Sùng Thị Chở", Born: "1955", Household: m.home(2025, households.Poor)})
+	m.add(households.Payment{Name: "Sùng Thị Chở", Resident: id, Kind: households.Pension, Amount: 300_000})
+	dossier := testkit.Must(m.Get(t.Context(), dossierCollection, m.prepare(id)))
+	if dossiers.Class.Has(dossier.Values) || dossiers.Benefits.Has(dossier.Values) {
+		t.Errorf("the dossier keeps %v", dossier.Values)
+	}
+	paper := func(refusal error) map[string]any {
+		caller := route.Caller{Need: func(context.Context, schema.Right) error { return refusal }}
+		return testkit.Must(m.UnsignedAnswers(t.Context(), caller, dossier))
+	}
+	if got := paper(nil); dossiers.Class.Get(got) != "hộ nghèo" || !strings.Contains(dossiers.Benefits.Get(got), "300") {
+		t.Errorf("her paper has %v", got)
+	}
+	if got := paper(node.Errorf(node.Forbidden, "không", "no")); got != nil {
+		t.Errorf("an officer without the right prints %v", got)
+	}
+}
+
 func TestTheTermBeginsOnlyWhenTheSignedRequestIsReceived(t *testing.T) {
 	m := newOffice(t)
 	id := m.add(resident{Name: "Sùng Thị Chở", Born: "1955", Hamlet: "Nà Mẫu", Household: m.home(2025, households.Poor)})
 	dossier := m.prepare(id)
 	values := m.values(dossierCollection, dossier)
 	for field, want := range map[string]any{
-		"MaTTHC": procedureCode, "TenDuongSu": "Sùng Thị Chở", "NamSinhDuongSu": int64(1955), "LoaiHo": "hộ nghèo",
+		"MaTTHC": procedureCode, "TenDuongSu": "Sùng Thị Chở", "NamSinhDuongSu": int64(1955),
 		"DiaChi": "Nà Mẫu, Xã A", "NgayTiepNhan": nil, "NgayHenTra": nil,
 	} {
 		testkit.Equal(t, field, values[field], want)

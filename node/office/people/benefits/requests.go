@@ -11,6 +11,7 @@ import (
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/base/text/names"
+	"github.com/vungxa/vungxa/node/feature/route"
 	"github.com/vungxa/vungxa/node/office/dossiers/reception"
 	"github.com/vungxa/vungxa/node/office/people/households"
 	"github.com/vungxa/vungxa/node/records/engine"
@@ -257,27 +258,55 @@ func (s *Service) newRequest(ctx context.Context, e entitled) (engine.Change, er
 	if err != nil {
 		return engine.Change{}, err
 	}
-	var benefits []string
-	for _, p := range e.smaller {
-		benefits = append(benefits, paid(p).VI)
-	}
 	const inPerson, citizen = "1", "0"
 	d := dossiers
 	values := []fields.Value{
 		d.Procedure.Set(code), d.ProcedureName.Set(procedure.Name), d.Status.Set(newlyRegistered),
 		d.PreparedFor.Set(e.ID.String()), d.Channel.Set(inPerson), d.ApplicantKind.Set(citizen),
 		d.Name.Set(e.Name), d.Number.Set(e.Number), d.Phone.Set(e.Phone), d.Address.Set(address), d.Hamlet.Set(e.Hamlet),
-		d.Beneficiary.Set(e.Name), d.BeneficiaryNumber.Set(e.Number), d.Benefits.Set(strings.Join(benefits, "; ")),
+		d.Beneficiary.Set(e.Name), d.BeneficiaryNumber.Set(e.Number),
 	}
 	if born := birthOf(e.Born); born.Day != "" {
 		values = append(values, d.Born.Set(born.Day), d.BeneficiaryBorn.Set(born.Day))
 	} else {
 		values = append(values, d.Year.Set(int64(born.Year)), d.BeneficiaryYear.Set(int64(born.Year)))
 	}
-	if e.Age < e.Rule.Age { // More officers see a dossier than a household, so it has the class only if that matters.
-		values = append(values, d.Class.Set(classNames[e.class].VI))
-	}
 	return d.Create(values...), nil
+}
+
+// UnsignedAnswers returns her poverty class and her benefits, for the paper of a prepared request that she has yet to
+// sign. The dossier doesn't keep them, because other officers, programs and the province read it. It returns nil for
+// other records, and for a caller who doesn't see households.
+func (s *Service) UnsignedAnswers(ctx context.Context, caller route.Caller, v *engine.View) (map[string]any, error) {
+	if v.Collection != dossierCollection || dossiers.Status.Get(v.Values) != newlyRegistered {
+		return nil, nil
+	}
+	resident, err := crdt.ParseRecordID(dossiers.PreparedFor.Get(v.Values))
+	if err != nil || caller.Need(ctx, schema.SeeResidents) != nil {
+		return nil, nil
+	}
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	survey, err := s.currentSurvey()
+	if err != nil {
+		return nil, err
+	}
+	i := slices.IndexFunc(survey.entitled, func(e entitled) bool { return slices.Contains(e.records, resident) })
+	if i < 0 {
+		return nil, nil
+	}
+	e, answers := survey.entitled[i], map[string]any{}
+	var benefits []string
+	for _, p := range e.smaller {
+		benefits = append(benefits, paid(p).VI)
+	}
+	if len(benefits) > 0 {
+		answers[dossiers.Benefits.Name()] = strings.Join(benefits, "; ")
+	}
+	if e.Age < e.Rule.Age {
+		answers[dossiers.Class.Name()] = classNames[e.class].VI
+	}
+	return answers, nil
 }
 
 // addressOf returns the address of a person's household, or else her hamlet and the commune.
