@@ -53,7 +53,7 @@ export async function found({ page }, setup, accessible) {
   await page.getByRole('navigation', { name: 'Các mục' }).waitFor()
 }
 
-/** By the code that the second machine shows, until the administrator has signed in there with her slip. */
+/** By the code that the second machine shows, until the administrator has signed in there with a code. */
 async function joinOffice(first, second, setup, accessible) {
   await second.page.goto(setup)
   const code = await second.page.locator('[data-join-code]').innerText()
@@ -61,6 +61,7 @@ async function joinOffice(first, second, setup, accessible) {
   await as.toSection(first, 'Cài đặt')
   await first.page.getByRole('link', { name: /^Các máy/ }).click()
   await first.page.getByRole('button', { name: 'Thêm máy' }).click()
+  await chooseBothMachines(first, accessible)
   await first.page.locator('input[name="machine-code"]').fill(code)
   await accessible(first.page, 'adding a machine')
   await first.page.keyboard.press('Enter')
@@ -68,28 +69,27 @@ async function joinOffice(first, second, setup, accessible) {
   await second.page.getByText('Máy chính không tìm thấy máy này?').click() // There is no discovery on the loopback.
   await second.page.locator('input[name="main-address"]').fill(address)
   await second.page.keyboard.press('Enter')
-  const slip = await first.page.locator('[data-code]').innerText()
+  await first.page.getByText('Đã đánh dấu Máy số 2').waitFor()
+  await first.page
+    .getByRole('dialog')
+    .getByRole('button', { name: /mã đăng nhập/ })
+    .click()
+  const signIn = await first.page.locator('[data-code]').innerText()
+  await accessible(first.page, 'the code for a marked machine')
   await second.page.getByRole('button', { name: 'Quên mật khẩu?' }).waitFor()
   await second.page.getByText('Đang nhận hồ sơ của văn phòng').waitFor({ state: 'hidden' })
   await second.page.locator('input[name="officer"]').fill('Nông Thị Thử')
-  await second.page.locator('input[name="password"]').fill(slip)
+  await second.page.locator('input[name="password"]').fill(signIn)
   await second.page.keyboard.press('Enter')
   await second.page.locator('input[autocomplete="new-password"]').first().waitFor()
 }
 
-/** Takes the offer in the dialog that is still open, as far as the code for the marked machine. */
-async function markNewMachine({ page }, accessible) {
-  await page.getByRole('button', { name: 'Đánh dấu để đọc đơn tố cáo…' }).click()
+/** Answers the question that comes before an office's second machine. */
+async function chooseBothMachines({ page }, accessible) {
+  await page.getByRole('radio', { name: 'Cả máy này và máy mới' }).check()
   await page.locator('input[name="password"]').fill(password)
-  await accessible(page, 'marking a new machine')
+  await accessible(page, 'the machine for complaints')
   await page.keyboard.press('Enter')
-  await page.getByText('Đã đánh dấu Máy số 2').waitFor()
-  await page
-    .getByRole('dialog')
-    .getByRole('button', { name: /mã đăng nhập/ })
-    .click()
-  await page.locator('[data-code]').waitFor()
-  await accessible(page, 'the code for a marked machine')
 }
 
 export async function addMachine(browser, binary, accessible) {
@@ -100,7 +100,6 @@ export async function addMachine(browser, binary, accessible) {
     for (const machine of machines) pages.push(await as.openOffice(browser, machine.node))
     await found(pages[0], machines[0].setup, accessible)
     await joinOffice(pages[0], pages[1], machines[1].setup, accessible)
-    await markNewMachine(pages[0], accessible)
     const faults = pages.flatMap((page) => page.faults)
     if (faults.length > 0) throw new Error(faults.join('\n'))
   } catch (error) {

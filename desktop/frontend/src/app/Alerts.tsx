@@ -19,6 +19,8 @@ import { ClockQuestion } from '../machine/timekeeper/Clock'
 import { RollbackNotice } from '../machine/recovery/rollback/Rollback'
 import { UnheardAlert } from '../machine/heartbeat/lastseen/Attendance'
 import { CollisionAlert } from '../machine/accounts/staff/Collisions'
+import { ReaderAlert } from '../machine/accounts/readers/ReaderAlert'
+import { UnmarkedAlert } from '../privacy/restricted/UnmarkedAlert'
 import { ReviewAlert } from '../machine/accounts/staff/Reviews'
 import { Alert, AlertBoard, usePostedAlerts, type NoticeBoard } from '../base/ui/alerts'
 import { Dialog } from '../base/ui/Dialog'
@@ -77,6 +79,8 @@ export function useAlerts(live: boolean): { above: ReactNode; notices: NoticeBoa
       <UnreadNotices />
       <ProtectionAsked />
       <OfOffice />
+      <UnmarkedAlert />
+      <ReaderAlert />
       <FromProvince />
       <PendingRegisters />
     </AlertBoard>

@@ -66,6 +66,7 @@ const usualAnswers = (): Partial<FakeApi> => ({
   arrivals: () => Promise.resolve({ total: 0, first: [] }),
   dispatchOrigin: () => Promise.resolve({ recalls: [] }),
   recordEncryption: () => Promise.resolve({ encrypts: false, marked: [], waiting: [] }),
+  markingNeed: () => Promise.resolve({ unmarked: false }),
   ...fakeProtection(),
   joinCode: () =>
     Promise.resolve({ state: 'looking' as const, code: 'ABCD-EFGH', office: '', words: [], problem: null }),

@@ -6261,6 +6261,26 @@ export interface paths {
 		patch?: never;
 		trace?: never;
 	};
+	"/api/v0/restricted/choice": {
+		parameters: {
+			query?: never;
+			header?: never;
+			path?: never;
+			cookie?: never;
+		};
+		get?: never;
+		/**
+		 * Choose the machine for complaints, before the office's second machine is added.
+		 * @description Needs the right manage.
+		 */
+		put: operations["choose-complaints-machine"];
+		post?: never;
+		delete?: never;
+		options?: never;
+		head?: never;
+		patch?: never;
+		trace?: never;
+	};
 	"/api/v0/restricted/machines/{device}": {
 		parameters: {
 			query?: never;
@@ -6274,6 +6294,23 @@ export interface paths {
 		 * @description Needs the right manage.
 		 */
 		put: operations["mark-machine"];
+		post?: never;
+		delete?: never;
+		options?: never;
+		head?: never;
+		patch?: never;
+		trace?: never;
+	};
+	"/api/v0/restricted/need": {
+		parameters: {
+			query?: never;
+			header?: never;
+			path?: never;
+			cookie?: never;
+		};
+		/** Whether the office lacks a machine for complaints. */
+		get: operations["marking-need"];
+		put?: never;
 		post?: never;
 		delete?: never;
 		options?: never;
@@ -8194,6 +8231,15 @@ export interface components {
 			page?: string;
 			/** @description What has been done, or what is to do, in a few words. */
 			title: components["schemas"]["Text"];
+		};
+		ChoiceRequest: {
+			/**
+			 * @description new is the machine that joins next.
+			 * @enum {string}
+			 */
+			choice: "main" | "both" | "new";
+			/** @description Of the administrator who is signed in. */
+			password: string;
 		};
 		ChosenRecords: {
 			records: string[];
@@ -11679,8 +11725,10 @@ export interface components {
 			 * @description Restricted records that this machine still holds readable.
 			 */
 			exposed: number;
-			/** @description No machine was ever marked, and no record is restricted. */
-			offer_first?: boolean;
+			/** @description Why the new machine can't be the only marked one. */
+			main_needed?: components["schemas"]["Text"];
+			/** @description The office's machine for complaints has to be chosen first. */
+			must_choose?: boolean;
 			/** @description This one; at a province, those that need help. */
 			offices: components["schemas"]["MarkingOffice"][];
 			/** @description Not known to have erased the readable values. */
@@ -11693,6 +11741,10 @@ export interface components {
 			marked: boolean;
 			name: string;
 			self: boolean;
+		};
+		MarkingNeed: {
+			/** @description It has several machines and none is marked, or the marked ones are lost. */
+			unmarked: boolean;
 		};
 		MarkingOffice: {
 			/** @description It has marked a machine, now or earlier. */
@@ -15579,8 +15631,8 @@ export interface components {
 			reads: boolean;
 		};
 		RestrictedReaders: {
-			/** @description There is no list yet, so every supervisor reads them. */
-			by_role: boolean;
+			/** @description Nobody reads them, and no person has decided that. */
+			needed: boolean;
 			/** @description Those who work here and see records. */
 			officers: components["schemas"]["RestrictedReader"][];
 		};
@@ -29964,6 +30016,39 @@ export interface operations {
 			};
 		};
 	};
+	"choose-complaints-machine": {
+		parameters: {
+			query?: never;
+			header?: never;
+			path?: never;
+			cookie?: never;
+		};
+		requestBody: {
+			content: {
+				"application/json": components["schemas"]["ChoiceRequest"];
+			};
+		};
+		responses: {
+			/** @description OK */
+			200: {
+				headers: {
+					[name: string]: unknown;
+				};
+				content: {
+					"application/json": components["schemas"]["Marking"];
+				};
+			};
+			/** @description A problem */
+			default: {
+				headers: {
+					[name: string]: unknown;
+				};
+				content: {
+					"application/problem+json": components["schemas"]["Problem"];
+				};
+			};
+		};
+	};
 	"mark-machine": {
 		parameters: {
 			query?: never;
@@ -29986,6 +30071,35 @@ export interface operations {
 				};
 				content: {
 					"application/json": components["schemas"]["Marking"];
+				};
+			};
+			/** @description A problem */
+			default: {
+				headers: {
+					[name: string]: unknown;
+				};
+				content: {
+					"application/problem+json": components["schemas"]["Problem"];
+				};
+			};
+		};
+	};
+	"marking-need": {
+		parameters: {
+			query?: never;
+			header?: never;
+			path?: never;
+			cookie?: never;
+		};
+		requestBody?: never;
+		responses: {
+			/** @description OK */
+			200: {
+				headers: {
+					[name: string]: unknown;
+				};
+				content: {
+					"application/json": components["schemas"]["MarkingNeed"];
 				};
 			};
 			/** @description A problem */

@@ -16,31 +16,54 @@ import { restrictedTexts } from './texts'
 type Props = { machine: { device: string; name: string; self: boolean }; close: () => void }
 
 export function MarkedCodes({ machine, close }: Props) {
-  const { t } = useWords(officersTexts, restrictedTexts)
-  const api = useApi(officersCalls)
+  const { t } = useWords(restrictedTexts)
   const officers = useSetting(officersCalls, 'officeOfficers').data ?? []
   const leaders = officers.filter(useIsLeader()).filter(({ left }) => left === null)
-  const make = useMutation({ mutationFn: (officer: Officer) => api.officerCode(officer.id, machine.device), gcTime: 0 })
   return (
     <Dialog onClose={close} title={t('slips.marked.title', { name: machine.name })} closeOnClickOutside={false}>
-      {make.isSuccess ? (
-        <MadeCode officer={make.variables} code={make.data} forHere={machine.self} onDone={make.reset} />
-      ) : (
-        <Stack>
-          <p>{t('slips.marked.next')}</p>
-          {make.isError && <ProblemNote error={make.error} />}
-          <Group>
-            {leaders.map((leader) => (
-              <Button key={leader.id} disabled={make.isPending} onClick={() => make.mutate(leader)}>
-                {t('officers.codeFor', { name: leader.name })}
-              </Button>
-            ))}
-            <Button variant="default" onClick={close}>
-              {t('app.close')}
-            </Button>
-          </Group>
-        </Stack>
-      )}
+      <CodeButtons
+        device={machine.device}
+        forHere={machine.self}
+        officers={leaders}
+        doneLabel={t('app.close')}
+        onDone={close}
+      >
+        {t('slips.marked.next')}
+      </CodeButtons>
     </Dialog>
+  )
+}
+
+type ButtonsProps = {
+  device: string
+  forHere: boolean
+  officers: Officer[]
+  doneLabel: string
+  onDone: () => void
+  children: string
+}
+
+/** A sentence, and a button for each officer that makes her code for a machine. */
+export function CodeButtons({ device, forHere, officers, doneLabel, onDone, children }: ButtonsProps) {
+  const { t } = useWords(officersTexts)
+  const api = useApi(officersCalls)
+  const make = useMutation({ mutationFn: (officer: Officer) => api.officerCode(officer.id, device), gcTime: 0 })
+  if (make.isSuccess)
+    return <MadeCode officer={make.variables} code={make.data} forHere={forHere} onDone={make.reset} />
+  return (
+    <Stack>
+      <p>{children}</p>
+      {make.isError && <ProblemNote error={make.error} />}
+      <Group>
+        {officers.map((officer, i) => (
+          <Button key={officer.id} disabled={make.isPending} onClick={() => make.mutate(officer)} autoFocus={i === 0}>
+            {t('officers.codeFor', { name: officer.name })}
+          </Button>
+        ))}
+        <Button variant="default" onClick={onDone}>
+          {doneLabel}
+        </Button>
+      </Group>
+    </Stack>
   )
 }

@@ -3,6 +3,7 @@ import userEvent from '@testing-library/user-event'
 import { expect, it, vi } from 'vitest'
 import type { Rec } from '../../base/api/types'
 import { draw, fakeApi } from '../../testkit/render'
+import { UnmarkedAlert } from './UnmarkedAlert'
 import { MarkingPage } from './MarkingPage'
 import { RestrictedNote } from './RestrictedNote'
 
@@ -42,4 +43,17 @@ it('names the marked machines on a locked record, and those that have not erased
   })
   expect(await screen.findByText('Máy chính')).toBeDefined()
   expect(screen.getByText(/Máy ba \(chạy bản 0\.9\)/)).toBeDefined()
+})
+
+it.each([
+  { rights: ['manage'], leads: false, shown: /Chọn máy/ },
+  { rights: ['read'], leads: true, shown: /nhờ người quản trị/ },
+] as const)('asks whoever can choose the machine for complaints: $rights', async ({ rights, leads, shown }) => {
+  const session = { ...(await fakeApi().session()), rights: [...rights], leads }
+  const api = fakeApi({
+    session: () => Promise.resolve(session),
+    markingNeed: () => Promise.resolve({ unmarked: true }),
+  })
+  await draw(<UnmarkedAlert />, { api })
+  expect(await screen.findByText(shown)).toBeDefined()
 })

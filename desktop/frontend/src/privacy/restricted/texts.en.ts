@@ -30,6 +30,19 @@ export default {
     unmarkSubmit: 'Unmark',
     unmarkEffect:
       'This machine can’t read what the others write once they have synced. Whoever holds it may have copied what it could read before. The leaders will be told.',
+    which: 'Which machine will read denunciations?',
+    choice: { main: 'This main machine', both: 'Both this machine and the new one', new: 'Only the new machine' },
+    choiceHint: {
+      main: 'If the new machine is for the counter or for another officer.',
+      both: 'If the new machine is a leader’s. Should one break, the other still has the key.',
+      new: 'If the new machine is a leader’s, and many use this one. The province keeps a spare key.',
+    },
+    choiceEffect:
+      'The other machines can take a complaint down, but can’t read its sender, text or files afterwards. Leaders read and assign it at a chosen machine, and find it by its number. You can change machines later, but you can’t turn encryption off.',
+    choiceCost: 'A chosen machine takes no shared password or slip. Whoever works there needs a separate password.',
+    goOn: 'Continue',
+    mainMarked:
+      'This machine now reads denunciations. Whoever has no separate password here needs a sign-in code. Codes for others are under Settings › Officers.',
     off: 'No machine is marked',
     offHint:
       'Restricted records are hidden only on the page. They lie on every machine, so whoever holds one has ways to read them.',
@@ -55,6 +68,9 @@ export default {
     lockedNoKey: 'This machine hasn’t received the record’s key.',
     encrypted:
       'What is written here is encrypted to the marked machines and the province. If a machine stored this record before it knew of the restriction, somebody may have read or printed its text and files.',
+    ask: 'The office has no machine that is marked for denunciations.',
+    askOpen: 'Choose one',
+    askAdministrator: 'Choose one, and ask an administrator to mark it.',
     stateOff: 'No machine is marked',
   },
   slips: {

@@ -16,6 +16,9 @@ export const restrictedFirstTexts = defineTexts({
     lockedNoKey: 'Máy này chưa nhận được khóa của hồ sơ.',
     encrypted:
       'Nội dung ghi từ nay được mã hóa, chỉ tỉnh và máy được đọc hồ sơ hạn chế mới mở được. Nếu có máy đã lưu hồ sơ này trước khi nhận lệnh hạn chế, nội dung và tệp lúc đó có thể đã có người xem hoặc in.',
+    ask: 'Văn phòng chưa chọn máy được đọc đơn tố cáo.',
+    askOpen: 'Chọn máy',
+    askAdministrator: 'Hãy chọn một máy và nhờ người quản trị đánh dấu máy đó.',
     stateOff: 'Chưa đánh dấu máy nào',
   },
 })

@@ -25,6 +25,19 @@ export const restrictedTexts = defineTexts({
     unmarkSubmit: 'Bỏ đánh dấu',
     unmarkEffect:
       'Sau khi các máy khác đồng bộ, máy này sẽ không đọc được nội dung mới ghi ở các máy đó. Nội dung cũ thì người giữ máy có thể đã chép lại. Lãnh đạo sẽ được báo.',
+    which: 'Máy nào được đọc đơn tố cáo?',
+    choice: { main: 'Máy chính này', both: 'Cả máy này và máy mới', new: 'Chỉ máy mới' },
+    choiceHint: {
+      main: 'Khi máy mới đặt ở quầy hoặc do cán bộ khác dùng.',
+      both: 'Khi máy mới là của lãnh đạo. Hỏng một máy vẫn còn khóa ở máy kia.',
+      new: 'Khi máy mới là của lãnh đạo, còn máy này nhiều người dùng. Tỉnh giữ khóa dự phòng.',
+    },
+    choiceEffect:
+      'Các máy khác vẫn ghi được đơn, nhưng ghi xong thì không đọc lại được tên người gửi, nội dung và tệp. Lãnh đạo xem và giao đơn ở máy được chọn, và tìm đơn theo số. Sau này đổi máy được, nhưng không tắt được mã hóa.',
+    choiceCost: 'Máy được chọn không nhận mật khẩu chung hay phiếu. Ai làm việc ở đó cần một mật khẩu riêng.',
+    goOn: 'Tiếp tục',
+    mainMarked:
+      'Máy này nay được đọc đơn tố cáo. Ai chưa có mật khẩu riêng ở đây cần một mã đăng nhập. Mã cho người khác lấy ở Cài đặt › Cán bộ.',
     off: 'Chưa đánh dấu máy nào',
     offHint:
       'Hồ sơ hạn chế người xem chỉ được ẩn trên trang. Dữ liệu vẫn nằm trên mọi máy, nên ai giữ máy vẫn có cách đọc được.',

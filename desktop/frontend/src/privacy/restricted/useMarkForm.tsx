@@ -1,4 +1,4 @@
-// The warning and the password with which a machine is marked or unmarked, wherever that is offered.
+// The warning and the password with which a machine is marked or unmarked.
 import { useState } from 'react'
 import { useApi, useWrite } from '../../base/api/queries'
 import { useSetting } from '../../base/api/settings'

@@ -24,18 +24,16 @@ export function Readers() {
   )
   return (
     <Card title={t('restrictedReaders.title')} aside={choose}>
-      {data.by_role && <p>{t('restrictedReaders.byRole')}</p>}
       <p>{names.length === 0 ? t('restrictedReaders.nobody') : names.join(', ')}</p>
       {choosing && <ReadersDialog {...data} close={() => setChoosing(false)} />}
     </Card>
   )
 }
 
-function ReadersDialog({ by_role, officers, close }: Schemas['RestrictedReaders'] & { close: () => void }) {
+function ReadersDialog({ officers, close }: Schemas['RestrictedReaders'] & { close: () => void }) {
   const { t } = useWords(readersTexts)
   const api = useApi(readersCalls)
-  // Those who read only by their role aren't ticked, so that each reader is somebody's choice.
-  const [chosen, setChosen] = useState(officers.filter(({ reads }) => reads && !by_role).map(({ id }) => id))
+  const [chosen, setChosen] = useState(officers.filter(({ reads }) => reads).map(({ id }) => id))
   const save = useWrite(['office'], () => api.setRestrictedReaders(chosen), { onSuccess: close })
   return (
     <FormDialog title={t('restrictedReaders.title')} onClose={close} mutation={save} onSubmit={() => save.mutate()}>

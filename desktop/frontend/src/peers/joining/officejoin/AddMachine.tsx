@@ -3,6 +3,7 @@ import { Button } from '@mantine/core'
 import { useMutation, useQuery, useQueryClient } from '@tanstack/react-query'
 import { useState } from 'react'
 import { LiteralInput } from '../../../base/ui/literal'
+import type { Schemas } from '../../../base/api/calls'
 import { useApi } from '../../../base/api/queries'
 import { showMoment } from '../../../base/format/time'
 import { pick, useWords } from '../../../base/i18n'
@@ -19,6 +20,8 @@ import { AddByCode, type NewMachine } from './AddByCode'
 import { FirewallNote } from '../../discovery/FirewallNote'
 import css from '../../../base/ui/settings.module.css'
 import { protectionCalls } from '../../../machine/keys/protection/calls'
+import { restrictedCalls } from '../../../privacy/restricted/calls'
+import { ChooseMachine } from '../../../privacy/restricted/ChooseMachine'
 import { type Invitation, officeJoinCalls } from './calls'
 import { Joined } from './Joined'
 import { officeJoinTexts } from './texts'
@@ -43,10 +46,21 @@ export function AddMachine() {
         {t('addMachine.open')}
       </Button>
       <Dialog opened={open} onClose={close} size="lg" title={t('addMachine.open')} closeOnClickOutside={false}>
-        <Ways onDone={close} />
+        <Steps onDone={close} />
       </Dialog>
     </>
   )
+}
+
+function Steps({ onDone }: { onDone: () => void }) {
+  const { t } = useWords(officeJoinTexts)
+  // The first answer decides, so that the question doesn't vanish before its last step.
+  const marking = useQuery({ queryKey: ['adding'], queryFn: useApi(restrictedCalls).marking, gcTime: 0 })
+  const [asked, setAsked] = useState<Schemas['Marking'] | null>()
+  if (asked === undefined && marking.isFetched) setAsked(marking.data?.must_choose === true ? marking.data : null)
+  if (asked === undefined) return <p role="status">{t('addMachine.opening')}</p>
+  if (asked === null) return <Ways onDone={onDone} />
+  return <ChooseMachine marking={asked} onDone={() => setAsked(null)} onCancel={onDone} />
 }
 
 function Ways({ onDone }: { onDone: () => void }) {

@@ -1,21 +1,18 @@
-// A machine has joined: how somebody signs in there, and in a new office, the offer to mark it.
+// A machine has joined: how somebody signs in there.
 import { Button, Select } from '@mantine/core'
 import { useMutation, useQuery } from '@tanstack/react-query'
-import { useState, type ReactNode } from 'react'
+import { useState } from 'react'
 import { useApi } from '../../../base/api/queries'
 import { showMoment } from '../../../base/format/time'
 import { useWords } from '../../../base/i18n'
 import dialog from '../../../base/ui/dialog.module.css'
-import { Form } from '../../../base/ui/Form'
 import { Note } from '../../../base/ui/Note'
 import { ProblemNote } from '../../../base/ui/ProblemNote'
 import css from '../../../base/ui/settings.module.css'
 import { officersCalls } from '../../../machine/accounts/staff/calls'
 import { useIsLeader } from '../../../machine/accounts/staff/useRoles'
 import { restrictedCalls } from '../../../privacy/restricted/calls'
-import type { Office } from '../../../privacy/restricted/queries'
 import { restrictedTexts } from '../../../privacy/restricted/texts'
-import { useMarkForm } from '../../../privacy/restricted/useMarkForm'
 import type { Invitation } from './calls'
 import { officeJoinTexts } from './texts'
 
@@ -24,31 +21,18 @@ type JoinedProps = { invitation: Invitation; onDone: () => void }
 export function Joined({ invitation, byStick, onDone }: JoinedProps & { byStick: boolean }) {
   const { t } = useWords(officeJoinTexts, restrictedTexts)
   const { machine, device, shared, slip } = invitation
-  const [step, setStep] = useState<'joined' | 'marking' | 'marked'>('joined')
   // The key has the device, because an answer from before it joined may no longer be true.
-  const marking = useQuery({ queryKey: ['restricted', device], queryFn: useApi(restrictedCalls).marking }).data
-  const office = marking?.offices[0]
-  const offer = step === 'joined' && marking?.offer_first === true && (
-    <Button variant="default" onClick={() => setStep('marking')}>
-      {t('addMachine.mark')}
-    </Button>
-  )
+  const marking = useQuery({ queryKey: ['restricted', device], queryFn: useApi(restrictedCalls).marking })
+  const marked = marking.data?.offices[0]?.machines.some((one) => one.device === device && one.marked) === true
   return (
     <div className={dialog.words} data-invitation="joined">
       <p role="status">{t(byStick ? 'addMachine.joinedStick' : 'addMachine.joined', { name: machine })}</p>
-      {step === 'marked' && (
+      {marked && (
         <Note tone="wait" alert title={t('slips.marked.title', { name: machine })}>
           {t('slips.marked.next')}
         </Note>
       )}
-      {step === 'marking' && office !== undefined ? (
-        <MarkForm
-          office={office}
-          device={device}
-          onMarked={() => setStep('marked')}
-          onCancel={() => setStep('joined')}
-        />
-      ) : shared === true && step !== 'marked' ? (
+      {!marking.isFetched ? null : shared === true && !marked ? (
         <>
           <p>{slip === undefined ? t('addMachine.signInShared') : t('addMachine.slip', { name: slip.officer })}</p>
           {slip !== undefined && (
@@ -58,24 +42,17 @@ export function Joined({ invitation, byStick, onDone }: JoinedProps & { byStick:
           )}
           <div className={dialog.buttons}>
             <Button onClick={onDone}>{t('addMachine.done')}</Button>
-            {offer}
           </div>
         </>
       ) : (
-        <SignInCode invitation={invitation} onDone={onDone} forLeader={step === 'marked'} offer={offer} />
+        <SignInCode invitation={invitation} onDone={onDone} forLeader={marked} />
       )}
     </div>
   )
 }
 
-type MarkProps = { office: Office; device: string; onMarked: () => void; onCancel: () => void }
-
-function MarkForm({ office, device, onMarked, onCancel }: MarkProps) {
-  return <Form {...useMarkForm(office, device, true, onMarked)} onCancel={onCancel} />
-}
-
 /** Without shared passwords, whoever works at the new machine signs in there by a code that needs no line. */
-function SignInCode({ invitation, onDone, forLeader, offer }: JoinedProps & { forLeader: boolean; offer: ReactNode }) {
+function SignInCode({ invitation, onDone, forLeader }: JoinedProps & { forLeader: boolean }) {
   const { t } = useWords(officeJoinTexts)
   const api = useApi(officersCalls)
   const officers = useQuery({ queryKey: ['office', 'officers'], queryFn: api.officeOfficers })
@@ -120,7 +97,6 @@ function SignInCode({ invitation, onDone, forLeader, offer }: JoinedProps & { fo
         <Button variant={code.data === undefined ? 'default' : 'filled'} onClick={onDone}>
           {t('addMachine.done')}
         </Button>
-        {offer}
       </div>
     </>
   )

@@ -46,28 +46,60 @@ it('takes a code again after a mistake, and shows the administrator’s slip', a
   expect(api.inviteMachine).not.toHaveBeenCalled()
 })
 
-it.each([true, false])('offers to mark the PC only if the node does: %s', async (offer_first) => {
-  const offices = [{ encrypts: false, province: false, machines: [] }]
-  const marking = () => Promise.resolve({ offices, exposed: 0, waiting: [], offer_first })
+const machine = (device: string, marked: boolean) => ({
+  device,
+  name: device,
+  self: device === 'main',
+  marked,
+  all_keys: marked,
+})
+const markingOf = (...machines: ReturnType<typeof machine>[]) => ({
+  offices: [{ encrypts: false, province: false, machines }],
+  exposed: 0,
+  waiting: [],
+})
+
+it('asks for the machine for complaints first, and gives a marked PC a code in place of a slip', async () => {
   const slip = { officer: 'Nông Thị Hoa', code: 'SLIP-CODE' }
   const joined = () => Promise.resolve<Invitation>({ ...waiting, state: 'joined', device: 'pc', shared: true, slip })
+  let chosen = false
+  const after = markingOf(machine('main', false), machine('pc', true))
   const api = await openDialog('2026-12-01', {
     addMachine: joined,
     invitation: joined,
-    marking,
-    markMachine: vi.fn(marking),
+    marking: () => Promise.resolve(chosen ? after : { ...markingOf(machine('main', false)), must_choose: true }),
+    chooseComplaintsMachine: vi.fn(() => ((chosen = true), Promise.resolve(after))),
   })
+  await screen.findByText(/không tắt được mã hóa/)
+  expect(screen.queryByRole('radio', { checked: true })).toBeNull()
+  await userEvent.click(screen.getByLabelText('Chỉ máy mới'))
+  await userEvent.type(screen.getByLabelText(/Mật khẩu/, { selector: 'input' }), 'lúa{Enter}')
   await userEvent.type(await screen.findByLabelText('Mã trên máy mới'), 'a{Enter}')
-  await screen.findByText('SLIP-CODE')
-  const offer = () => screen.queryByRole('button', { name: /^Đánh dấu để/ })
-  await waitFor(() => expect(offer() !== null).toBe(offer_first))
-  if (!offer_first) return
-  await userEvent.click(screen.getByText(/^Đánh dấu để/))
-  await screen.findByText(/không tắt lại được/)
-  await userEvent.keyboard('lúa{Enter}')
   await screen.findByText('Đã đánh dấu Máy số 2')
-  expect(api.markMachine).toHaveBeenCalledExactlyOnceWith('pc', { marked: true, password: 'lúa' })
-  expect(screen.queryByText('SLIP-CODE')).toBeNull() // A marked machine takes no slip.
+  expect(api.chooseComplaintsMachine).toHaveBeenCalledExactlyOnceWith({ choice: 'new', password: 'lúa' })
+  expect(screen.queryByText('SLIP-CODE')).toBeNull()
+})
+
+it('offers codes to those whose shared password the marked main machine no longer takes', async () => {
+  const main_needed = { vi: 'Chưa kết nối với tỉnh.', en: 'No province.' }
+  const marking = () => Promise.resolve({ ...markingOf(machine('main', false)), must_choose: true, main_needed })
+  const working = { fields: [], last_seen_ms: null, left: null, password_set: true, roles: [], stand_in: '' }
+  const officer = (id: string, name: string) => ({ ...working, id, name })
+  await openDialog('2026-12-01', {
+    marking,
+    chooseComplaintsMachine: marking,
+    officeOfficers: () => Promise.resolve([officer('lan', 'Lan'), officer('mai', 'Mai')]),
+    sharedPasswords: () =>
+      Promise.resolve({ shares: true, passwords: 0, behind: [], machines: [], with_password: ['lan'], with_slip: [] }),
+  })
+  await screen.findByText('Chưa kết nối với tỉnh.')
+  expect(screen.getByLabelText<HTMLInputElement>('Chỉ máy mới').disabled).toBe(true)
+  await userEvent.click(screen.getByLabelText('Máy chính này'))
+  await userEvent.type(screen.getByLabelText(/Mật khẩu/, { selector: 'input' }), 'lúa{Enter}')
+  await screen.findByRole('button', { name: /Lan/ })
+  expect(screen.queryByRole('button', { name: /Mai/ })).toBeNull()
+  await userEvent.click(screen.getByRole('button', { name: 'Tiếp tục' }))
+  await screen.findByLabelText('Mã trên máy mới')
 })
 
 const short = () => Promise.resolve({ ...waiting, code: 'WXYZ-2345' })

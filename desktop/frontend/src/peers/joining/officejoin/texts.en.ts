@@ -28,7 +28,6 @@ export default {
     codeHow: 'Type this code on the sign-in page of {{machine}}. It is good once, until {{until}}.',
     again: 'Get a new code',
     done: 'Done',
-    mark: 'Mark it for denunciations…',
     byStick: 'The new machine is elsewhere? Use a USB drive',
     byLine: 'Both are on one network: use the short code',
     stickHow:

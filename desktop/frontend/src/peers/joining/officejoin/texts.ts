@@ -27,7 +27,6 @@ export const officeJoinTexts = defineTexts({
     codeHow: 'Gõ mã này ở trang đăng nhập của {{machine}}. Dùng một lần, đến {{until}}.',
     again: 'Lấy mã mới',
     done: 'Xong',
-    mark: 'Đánh dấu để đọc đơn tố cáo…',
     byStick: 'Máy mới ở nơi khác? Dùng USB',
     byLine: 'Hai máy cùng mạng? Dùng mã ngắn',
     stickHow:
