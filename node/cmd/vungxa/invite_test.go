@@ -8,10 +8,13 @@ import (
 	"io"
 	"os"
 	"slices"
+	"strings"
 	"testing"
 	"testing/synctest"
 
+	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/peers/joining/officejoin"
+	"github.com/vungxa/vungxa/node/privacy/restricted"
 	"github.com/vungxa/vungxa/node/testkit"
 )
 
@@ -86,5 +89,35 @@ func TestStoppingEndsAQuestionThatNobodyAnswers(t *testing.T) {
 	c := &console{out: io.Discard, stopped: stopped}
 	if agreed, err := c.yes(bufio.NewReader(silent)); agreed || !errors.Is(err, errStopped) {
 		t.Errorf("got %v, %v; want %v", agreed, err, errStopped)
+	}
+}
+
+func TestInviteAsksForTheMachineForComplaints(t *testing.T) {
+	open := restricted.ComplaintsQuestion{MustChoose: true}
+	withMain := restricted.ComplaintsQuestion{MustChoose: true, MainNeeded: &node.Text{VI: "vì", EN: "why"}}
+	for name, c := range map[string]struct {
+		cmd      inviteCmd
+		question restricted.ComplaintsQuestion
+		typed    string
+		want     restricted.Choice
+		wantErr  error
+	}{
+		"an answer":             {question: open, typed: "3\n", want: restricted.NewMachine},
+		"one that isn't there":  {question: withMain, typed: "3\n2\n", want: restricted.BothMachines},
+		"a script's yes":        {question: open, typed: "có\n", wantErr: restricted.ErrUnchosen},
+		"JSON without the flag": {cmd: inviteCmd{JSON: true}, question: open, typed: "1\n", wantErr: restricted.ErrUnchosen},
+		"the flag":              {cmd: inviteCmd{Complaints: "main"}, question: open, want: restricted.MainMachine},
+		"nothing to choose":     {typed: "1\n"},
+	} {
+		var sent restricted.Choice
+		do := func(_ context.Context, _ string, request any, _ func(json.RawMessage) error, result any) error {
+			sent, *result.(*restricted.ComplaintsQuestion) = request.(restricted.Choice), c.question
+			return nil
+		}
+		terminal := &console{out: io.Discard, stdin: os.Stdin, lines: bufio.NewReader(strings.NewReader(c.typed))}
+		got, err := c.cmd.choose(t.Context(), terminal, do)
+		if got != c.want || sent != c.want || !errors.Is(err, c.wantErr) {
+			t.Errorf("%s: got %q and %v, and sent %q; want %q and %v", name, got, err, sent, c.want, c.wantErr)
+		}
 	}
 }

@@ -3,7 +3,10 @@
 package systemtest
 
 import (
+	"net/http"
 	"path/filepath"
+	"slices"
+	"strings"
 	"testing"
 
 	"github.com/vungxa/vungxa/node/testkit"
@@ -25,12 +28,17 @@ func TestAClerkFoundsAnOfficeAndMarksTheLeadersPCAsItJoins(t *testing.T) {
 	testkit.Check(t, main.page.ask("POST", "office/officers", leader, nil))
 	awaitAnswer(t, main.page, "protection/checklist", "done:true id:leader")
 
-	pc, _ := addByCode(t, main.page, "Máy số 2")
-	awaitAnswer(t, main.page, "restricted", "offer_first:true")
+	wantStatus(t, http.StatusConflict, main.page.ask("POST", "office/invitation", nil, nil))
+	wrong := values{"choice": "both", "password": lansOwnPassword}
+	wantStatus(t, http.StatusUnprocessableEntity, main.page.ask("PUT", "restricted/choice", wrong, nil))
+	testkit.Check(t, main.page.ask("PUT", "restricted/choice", values{"choice": "both", "password": hoasPassword}, nil))
+	pc := &guarded{t: t, dir: filepath.Join(t.TempDir(), "pc")}
+	joinAsChosen(t, main.page, pc.wizard(), "Máy số 2")
 	var joined struct{ Device string }
 	testkit.Check(t, main.page.ask("GET", "office/invitation", nil, &joined))
-	mark := values{"marked": true, "password": hoasPassword}
-	testkit.Check(t, main.page.ask("PUT", "restricted/machines/"+joined.Device, mark, nil))
+	if _, machines := marks(t, main.page); !slices.Contains(machines, markedMachine{joined.Device, false, true}) {
+		t.Fatalf("the machines are %+v; want the new one marked", machines)
+	}
 	var code struct{ Code string }
 	testkit.Check(t, main.page.ask("POST", "office/officers/"+lan+"/code", values{"device": joined.Device}, &code))
 	lansPage := pc.asLan(values{"code": code.Code})
@@ -38,4 +46,45 @@ func TestAClerkFoundsAnOfficeAndMarksTheLeadersPCAsItJoins(t *testing.T) {
 	awaitAnswer(t, lansPage, "restricted/records/any", "encrypts:true")
 	pc.startLocked()
 	testkit.Check(t, pc.page.ask("POST", "unlock", values{"password": lansOwnPassword}, nil))
+}
+
+func TestAnEarlierDenouncersNameNeverReachesAPCThatIsInvitedInATerminal(t *testing.T) {
+	t.Parallel()
+	const denouncer = "Quagga"
+	main := foundShared(t)
+	complaint := testkit.Must(main.page.create("letters",
+		values{"Loai": "denunciation", "NguoiGui": "Lê Thị " + denouncer, "NoiDung": "Thu tiền sai"}))
+	files := "collections/letters/records/" + complaint.ID + "/files"
+	testkit.Check(t, main.page.ask("POST", files+"?name="+denouncer+".txt", denouncer, nil))
+
+	// The released manual's answers choose nothing.
+	given(t, hoasPassword+"\ncó\n", "invite", "--dir", main.dir, "--lang", "en").says(t, 1, "--complaints main")
+	awaitAnswer(t, main.page, "restricted", "encrypts:false")
+
+	invite := given(t, hoasPassword+"\ncó\n", "invite", "--json", "--complaints", "main", "--dir", main.dir)
+	var told struct {
+		Code      string
+		Addresses []string
+	}
+	testkit.Check(t, invite.tell(&told))
+	pc := &guarded{t: t, dir: filepath.Join(t.TempDir(), "pc")}
+	given(t, "có\n", "new", "--dir", pc.dir, "--join", told.Code, "--address", told.Addresses[0],
+		"--machine", "Máy số 2").says(t, 0, "")
+	var joined struct {
+		State string
+		Slip  struct{ Code string }
+	}
+	for joined.State != "joined" {
+		testkit.Check(t, invite.tell(&joined))
+	}
+	pc.startLocked()
+	pc.unlock(joined.Slip.Code)
+	testkit.Check(t, pc.page.ask("PUT", "session/password", values{"password": hoasSharedPassword}, nil))
+	awaitAnswer(t, pc.page, "collections/letters/records/"+complaint.ID, "locked:true")
+
+	dump := given(t, hoasSharedPassword+"\n", "dump", "--dir", pc.dir)
+	if dump.says(t, 0, complaint.ID); strings.Contains(dump.out.String(), denouncer) {
+		t.Error("the PC's dump names the denouncer")
+	}
+	awaitAnswer(t, main.page, "collections/letters/records/"+complaint.ID, denouncer)
 }

@@ -28,6 +28,21 @@ func addByCode(t *testing.T, main *page, name string) (g *guarded, slip string) 
 
 // joinByCode does the same for a PC whose wizard is open, and which ask calls.
 func joinByCode(t *testing.T, main *page, ask func(method, path string, body, answer any) error, name string) string {
+	chooseMain(t, main, hoasPassword)
+	return joinAsChosen(t, main, ask, name)
+}
+
+// chooseMain makes the main machine the one for complaints, if the office is asked for one.
+func chooseMain(t *testing.T, main *page, password string) {
+	var marking struct {
+		MustChoose bool `json:"must_choose"`
+	}
+	if testkit.Check(t, main.ask("GET", "restricted", nil, &marking)); marking.MustChoose {
+		testkit.Check(t, main.ask("PUT", "restricted/choice", values{"choice": "main", "password": password}, nil))
+	}
+}
+
+func joinAsChosen(t *testing.T, main *page, ask func(method, path string, body, answer any) error, name string) string {
 	var shown struct{ Code string }
 	testkit.Check(t, ask("POST", "setup/join/code", values{}, &shown))
 	var invitation struct {

@@ -146,7 +146,7 @@ func TestTheSheetFoundsAgainOnAMarkedPCThatNobodyCanUnlock(t *testing.T) {
 	awaitAnswer(t, ordinary.page, bySheetRoute, "Máy lãnh đạo is still running")
 	wantStatus(t, http.StatusConflict, ordinary.askToRefound(main.sheet, true))
 	marked.startLocked()
-	awaitAnswer(t, ordinary.page, bySheetRoute, "readers:[Máy lãnh đạo]")
+	awaitAnswer(t, ordinary.page, bySheetRoute, "Máy lãnh đạo]")
 	wantStatus(t, http.StatusConflict, ordinary.askToRefound(main.sheet, false))
 
 	awaitAnswer(t, marked.page, bySheetRoute, "locked:true")
@@ -204,6 +204,7 @@ func TestTwoPCsThatBothFoundAgainStayApartAndOneIsRescuedIntoTheOther(t *testing
 		awaitAnswer(t, pc.page, "notices", "can't read the earlier restricted records")
 	}
 	onlySecond := second.place().dossier(t, "Lý Văn Mẫu")
+	chooseMain(t, first.page, passwordOfNewMain)
 	added := addPC(t, first, "Máy số 4")
 	added.asLan(withPassword(lansPassword))
 	if _, err := first.page.get("dossiers", onlySecond.ID); err == nil {
@@ -256,8 +257,7 @@ func TestTheOfficeIsToldWhileItDependsOnOnePerson(t *testing.T) {
 
 	_, machines := marks(t, main.page)
 	mark := values{"marked": true, "password": hoasPassword}
-	testkit.Check(t, main.page.ask("PUT", "restricted/machines/"+machines[0].Device, mark, nil))
-	wantItem(main.page, "restricted", false)
+	wantItem(main.page, "restricted", false) // Only the main machine has the key.
 	testkit.Check(t, main.page.ask("PUT", "restricted/machines/"+machines[1].Device, mark, nil))
 	wantItem(main.page, "restricted", true)
 }
