@@ -129,7 +129,8 @@ func (p *page) ask(method, path, kind string, body []byte) string {
 
 func foundProvince(t *testing.T) {
 	check(os.RemoveAll(at("province")))
-	vungxa(t, password+" a\n"+password+"\n", "province", "new", "--dir", at("province"), "--province=tuyen quang", "--admin=Quan Tri", "--listen=127.0.0.1:8740", "--password-stdin")
+	vungxa(t, password+" a\n"+password+"\n", "province", "new", "--practice", "--dir", at("province"),
+		"--province=tuyen quang", "--admin=Quan Tri", "--listen=127.0.0.1:8740", "--password-stdin")
 	runNode(t, "province")
 	key := vungxa(t, password+"\n", "update", "key", "--key", at("key"), "--password-stdin")
 	vungxa(t, password+"\n", "update", "trust", strings.TrimSpace(key), "--dir", at("province"), "--password-stdin")

@@ -4,12 +4,14 @@ package disk_test
 
 import (
 	"bytes"
+	"encoding/json"
 	"flag"
 	"net"
 	"net/http"
 	"os"
 	"os/exec"
 	"path/filepath"
+	"regexp"
 	"strings"
 	"testing"
 	"time"
@@ -35,7 +37,7 @@ func TestUnderQemu(t *testing.T) {
 		{"asks before it erases", asksBeforeItErases},
 		{"installs itself", installsItself},
 		{"seals its key", sealsItsKey},
-		{"founds an office", foundsAnOffice},
+		{"serves an office", servesAnOffice},
 		{"keeps its time", keepsItsTime},
 		{"is stolen", isStolen},
 		{"is replaced", isReplaced},
@@ -58,6 +60,7 @@ const (
 	later      = "Vang Thi Den Sau"
 	scanned    = "what a scanned paper says"
 	joinCode   = `mã: +(\S{4}-\S{4})`
+	sheetShown = `TỜ KHÔI PHỤC\s+(\d[\d -]+\d)\n`
 	password   = "mot mat khau dai de thu"
 	menu       = "Gõ một số"
 )
@@ -87,8 +90,9 @@ func installsItself(t *testing.T) {
 	wantSlots(t, at("installed.img"), "0001.efi")
 }
 
-// A box with a TPM is protected when it is founded. It starts unattended after a power cut, and its menu needs a
-// password. Its disk stays locked without that TPM, until the recovery sheet opens it and a USB drive gets a new key.
+// A box with a TPM is protected and backed up when it is founded, even if the power fails in between. It then starts
+// unattended, and its menu needs a password. Its disk stays locked without that TPM, until the recovery sheet opens it
+// and a USB drive gets a new key.
 func sealsItsKey(t *testing.T) {
 	box, tpm := at("sealed.img"), at("tpm")
 	check(os.RemoveAll(tpm))
@@ -100,9 +104,20 @@ func sealsItsKey(t *testing.T) {
 	m.answer("Họ tên", admin)
 	m.answer("Mật khẩu", password)
 	m.answer("Gõ lại", password)
-	m.answer("Bảo vệ hộp ngay", "co")
+	m.expect("Tên đăng nhập: " + handle)
+	m.expect("Giữ khóa trong TPM")
+	m.kill()
+
+	m = startWithTPM(t, tpm, box)
+	m.answer("chỉ làm việc sau khi được bảo vệ", "4")
 	m.answer("Giữ khóa trong TPM", "co")
+	m.answer("Mật khẩu của người quản trị", password)
 	sheet := m.typeSheetBack()
+	m.expect("Gõ số của USB")
+	m.plug("first", emptyStick(t, "first-backup.img"))
+	m.answer("Đã nhận USB1", "")
+	m.answer("Gõ số của USB", "1")
+	m.expect("Đã sao lưu vào USB1")
 	m.expect(joinCode)
 	m.kill()
 	wantLocked(t, box, copyOffice(t, box))
@@ -145,7 +160,7 @@ func sealsItsKey(t *testing.T) {
 
 // typeSheetBack finishes protecting a box, and returns the code of its recovery sheet.
 func (m *machine) typeSheetBack() string {
-	sheet := m.expect(`TỜ KHÔI PHỤC\s+(\d[\d -]+\d)\n`)
+	sheet := m.expect(sheetShown)
 	m.answer("Gõ lại mã", sheet)
 	m.expect("Hộp đã có khóa")
 	m.answer("xóa mã khỏi màn hình", "")
@@ -161,18 +176,25 @@ func wantLocked(t *testing.T, drive, copied string) {
 	}
 }
 
-// As the helper's paper has it, up to the first backup. Then the power goes.
-func foundsAnOffice(t *testing.T) {
+// The box takes over a practice office from its backup, so that the later steps need no key and no password. It adds a
+// laptop, joins the province and makes a backup. Then the power goes.
+func servesAnOffice(t *testing.T) {
+	made := t.TempDir()
+	office, backup, key := filepath.Join(made, "office"), filepath.Join(made, "backup"), filepath.Join(made, "key")
+	vungxa(t, password+"\n", "new", "--practice", "--dir", office, "--commune", commune, "--officer", admin,
+		"--machine=Hộp Vùng Xa", "--password-stdin")
+	vungxa(t, "", "backup", "--dir", office, "--to", backup, "--new-recovery", key)
+	run(t, "", "mcopy", "-s", "-i", emptyStick(t, "practice.img"), backup, "::")
+
 	run(t, "", "cp", "--sparse=always", at("installed.img"), at("box.img"))
 	m := start(t, at("box.img"))
-	m.answer(`Địa chỉ: 10\.0\.2\.15`, "1")
-	m.answer("Cơ quan nào", "1")
-	m.answer("Tên xã", commune)
-	m.answer("Họ tên", admin)
-	m.answer("Mật khẩu", password)
-	m.answer("Gõ lại", password)
-	m.expect("Tên đăng nhập: " + handle)
-	m.answer("Bảo vệ hộp ngay", "khong")
+	m.expect(`Địa chỉ: 10\.0\.2\.15`)
+	m.plug("practice", at("practice.img"))
+	m.answer("Đã nhận USB1", "3")
+	m.answer("khóa khôi phục", regexp.MustCompile(`AGE-SECRET-KEY-\w+`).FindString(string(must(os.ReadFile(key)))))
+	m.expect("Văn phòng đang chạy")
+	m.pull("practice")
+	m.typeIn("1")
 	code := m.expect(joinCode)
 	m.expect(`địa chỉ: +10\.0\.2\.15`)
 	m.photograph(at("code.png"))
@@ -189,8 +211,8 @@ func foundsAnOffice(t *testing.T) {
 	eventually(t, "the officers to reach the laptop", func() bool { return strings.Contains(laptopPage.get("officers"), admin) })
 	laptopPage.signIn(map[string]any{"code": code})
 	boxPage := visitBox(t)
-	made := boxPage.post("collections/petitions/records", petition(citizen))
-	boxPage.ask(http.MethodPost, "collections/petitions/records/"+field(t, made, "id")+"/files?name=don.pdf", "application/octet-stream", []byte("%PDF-1.4\n"+scanned))
+	saved := boxPage.post("collections/petitions/records", petition(citizen))
+	boxPage.ask(http.MethodPost, "collections/petitions/records/"+field(t, saved, "id")+"/files?name=don.pdf", "application/octet-stream", []byte("%PDF-1.4\n"+scanned))
 
 	foundProvince(t)
 	m.answer(menu, "3")
@@ -212,7 +234,7 @@ func foundsAnOffice(t *testing.T) {
 	m.kill()
 }
 
-// Nothing of a citizen lies there as text, but the key does.
+// On a box that isn't protected, nothing of a citizen lies there as text, but the key does.
 func isStolen(t *testing.T) {
 	data := dataOn(t, at("box.img"))
 	for text, want := range map[string]bool{citizen: false, scanned: false, password: false, admin: true} {
@@ -326,12 +348,17 @@ func rollsBack(t *testing.T) {
 	m.ends("guest-shutdown")
 }
 
-// A third box joins an office that was founded on a PC, and its key goes to a stick.
+// A third box is protected as it joins the unprotected office of an earlier release, and its key goes to a stick.
 func joinsAndLocks(t *testing.T) {
 	box := at("third.img")
 	run(t, "", "cp", "--sparse=always", at("installed.img"), box)
 	check(os.RemoveAll(at("pc")))
-	vungxa(t, password+"\n", "new", "--dir", at("pc"), "--commune", commune, "--officer", admin, "--password-stdin")
+	vungxa(t, password+"\n", "new", "--practice", "--dir", at("pc"), "--commune", commune, "--officer", admin,
+		"--password-stdin")
+	var config map[string]any
+	check(json.Unmarshal(must(os.ReadFile(at("pc/node.json"))), &config))
+	delete(config, "practice")
+	check(os.WriteFile(at("pc/node.json"), must(json.Marshal(config)), 0o600))
 	pcPage := runNode(t, "pc", "--network=127.0.0.2")
 	pcPage.signIn(map[string]any{"officer": handle, "password": password})
 	pcPage.post("collections/petitions/records", petition(citizen))
@@ -341,25 +368,28 @@ func joinsAndLocks(t *testing.T) {
 	pc := talkTo(t, at("vungxa"), "invite", "--lang=vi", "--dir", at("pc"))
 	m.answer("Gõ mã hiện ở đó", pc.expect(joinCode))
 	m.answer("Địa chỉ máy kia", pcAddress)
+	sheet := m.expect(sheetShown)
+	m.answer("Gõ lại mã", sheet)
 	agree(t, pc, m.talker)
-	m.expect("Văn phòng đang chạy")
+	m.expect("xóa mã khỏi màn hình")
+	m.plug("key", emptyStick(t, "key.img"))
+	m.answer("Đã nhận USB1", "")
+	m.answer("Mã trên tờ khôi phục", sheet)
+	m.answer("Cấp khóa mới", "co")
+	m.answer("Ghi khóa vào đó", "co")
+	m.expect("Hộp đã có khóa")
 	eventually(t, "the records to reach the box", func() bool {
 		m.typeIn("2")
+		m.answer("Mật khẩu của người quản trị", sheet)
 		return m.expect(admin+"|vungxa: ") == admin
 	})
-	m.plug("key", emptyStick(t, "key.img"))
-	m.answer("Đã nhận USB1", "4")
-	m.answer("Ghi khóa vào đó", "co")
-	m.answer("Mật khẩu của người quản trị", password)
-	m.typeSheetBack()
-	m.expect("Văn phòng đang chạy")
 	m.kill()
 
 	stolen := copyOffice(t, box)
 	wantLocked(t, box, stolen)
 	key := filepath.Join(t.TempDir(), "key")
 	run(t, "", "mcopy", "-i", at("key.img"), "::VX*.KEY", key)
-	if !strings.Contains(vungxa(t, password+"\n", "dump", "--dir", stolen, "--key-file", key), citizen) {
+	if !strings.Contains(vungxa(t, sheet+"\n", "dump", "--dir", stolen, "--key-file", key), citizen) {
 		t.Fatal("disk and stick together lack the office's record")
 	}
 
@@ -370,12 +400,9 @@ func joinsAndLocks(t *testing.T) {
 	m.ends("guest-shutdown")
 }
 
-// agree has two machines compare their words.
+// agree has two machines compare their words. a may have shown others before, for a call that ended without a sheet.
 func agree(t *testing.T, a, b *talker) {
-	const words = `(\S+  ·  .*)`
-	if here, there := a.expect(words), b.expect(words); here != there {
-		t.Fatalf("the words are %q and %q", here, there)
-	}
+	a.expect(regexp.QuoteMeta(strings.TrimSpace(b.expect(`(\S+  ·  .*)`))))
 	a.typeIn("co")
 	b.typeIn("co")
 }

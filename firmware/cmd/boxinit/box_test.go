@@ -37,6 +37,7 @@ func newBox(t *testing.T) *testBox {
 	for _, dir := range []string{officeDir, mediaDir, blockDir, string(slots)} {
 		check(t, os.MkdirAll(dir, 0o700))
 	}
+	nodeUser = nil
 	chown = func(string, int, int) error { return nil }
 	mount = func(_, _, _ string, flags uintptr, _ string) error {
 		b.writable = b.mountErr == nil && flags&unix.MS_RDONLY == 0

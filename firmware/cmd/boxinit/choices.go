@@ -32,11 +32,38 @@ func (b *box) found() {
 		b.say("Đã lập văn phòng. Tên đăng nhập: %s", "The office is set up. Sign in as: %s", founded.Officer)
 		b.password = password + "\n"
 		defer func() { b.password = "" }()
-		if b.agrees("Bảo vệ hộp ngay? Hồ sơ thật cần việc này.", "Protect the box now? Real records need that.") {
-			b.protect()
-		}
-		b.startNode()
+		b.finishFounding()
+	}
+}
+
+// finishFounding protects a new office, which can't run before that, and then asks for its backup drive. If it is
+// broken off before the box is protected, as by a power cut, the menu offers it again and nothing else.
+func (b *box) finishFounding() {
+	if b.protect(); isProtected() && b.isUp() {
+		b.beginBackups()
 		b.invite()
+	}
+}
+
+// beginBackups makes the first daily backup. It asks until that has worked, or the answer is "not now".
+func (b *box) beginBackups() {
+	for {
+		drives := slices.DeleteFunc(sticks(), func(drive string) bool { return glob(drive+"/"+keyName()) != nil })
+		b.say("Sao lưu hằng ngày vào USB nào? Cần một USB riêng (FAT32 hoặc exFAT), không phải USB giữ khóa.",
+			"Which USB drive takes the daily backups? It needs one of its own (FAT32 or exFAT), not the key drive.")
+		b.listPaths(drives)
+		typed := b.ask("Gõ số của USB, hoặc cắm USB rồi nhấn Enter. Nếu chưa sao lưu lúc này, gõ: de sau",
+			"Type its number, or plug one in and press Enter. To go on without a backup, type: not now")
+		if slices.Contains([]string{"de sau", "để sau", "not now"}, strings.ToLower(typed)) {
+			b.say("Hộp chưa có bản sao lưu nào. Hãy sớm chọn ổ ở trang của hộp: Cài đặt › Sao lưu.",
+				"The box has no backup. Choose a drive soon on its page, under Settings › Backup.")
+			return
+		}
+		drive := numbered(drives, typed)
+		if drive != "" && b.result(&struct{}{}, b.password, "backup", "--daily", "--to="+drive) {
+			b.say("Đã sao lưu vào %s. Hãy để USB đó cắm ở hộp.", "Backed up to %s. Leave it plugged in.", dated(drive))
+			return
+		}
 	}
 }
 
@@ -62,10 +89,24 @@ func (b *box) enter() {
 	code := b.ask("Trên máy đã lập văn phòng: Cài đặt, Các máy, Thêm máy. Gõ mã hiện ở đó:", "On the office's main machine: Settings, Machines, Add a machine. Type its code:")
 	address := b.ask("Địa chỉ máy kia (bỏ trống cũng được):", "The other machine's address (may be empty):")
 	if code != "" && b.talk("", "new", "--join="+code, "--address="+address, "--machine=Hộp Vùng Xa") {
-		if isProtected() {
-			b.hideSheet()
+		if !isProtected() { // It has joined a practice office.
+			b.startNode()
+			return
 		}
-		b.startNode()
+		b.hideSheet()
+		if b.startNode(); b.isSettled() {
+			b.unlock()
+		}
+	}
+}
+
+// isSettled waits until the node is up or locked. It returns false if somebody presses Enter first.
+func (b *box) isSettled() bool {
+	select {
+	case <-*b.node.settled.Load():
+		return true
+	case <-b.lines:
+		return false
 	}
 }
 
@@ -127,16 +168,26 @@ func (b *box) agrees(vi, en string) bool {
 
 // pick returns the only path, or the one that the user chooses, or "".
 func (b *box) pick(paths []string) string {
-	if len(paths) == 1 {
+	switch len(paths) {
+	case 0:
+		return ""
+	case 1:
 		return paths[0]
 	}
+	b.listPaths(paths)
+	return numbered(paths, b.ask("Gõ một số rồi Enter:", "Type a number, then Enter:"))
+}
+
+func (b *box) listPaths(paths []string) {
 	for i, p := range paths {
 		fmt.Fprintf(b, "    %d  %s\n", i+1, dated(p))
 	}
-	if len(paths) > 0 {
-		if n, _ := strconv.Atoi(b.ask("Gõ một số rồi Enter:", "Type a number, then Enter:")); n >= 1 && n <= len(paths) {
-			return paths[n-1]
-		}
+}
+
+// numbered returns the path whose number in the list was typed, or "".
+func numbered(paths []string, typed string) string {
+	if n, err := strconv.Atoi(typed); err == nil && n >= 1 && n <= len(paths) {
+		return paths[n-1]
 	}
 	return ""
 }
@@ -205,10 +256,7 @@ func (b *box) restoreProtected(from string) {
 	if b.hideSheet(); !restored { // After the province's code, the command has shown a new sheet.
 		return
 	}
-	b.startRestored()
-	select {
-	case <-*b.node.settled.Load():
+	if b.startRestored(); b.isSettled() {
 		b.unlockWith(typed)
-	case <-b.lines:
 	}
 }

@@ -14,6 +14,7 @@ import (
 	"os/signal"
 	"strings"
 	"sync"
+	"syscall"
 	"time"
 
 	"golang.org/x/sys/unix"
@@ -31,7 +32,7 @@ const officer = 1000
 // dataOnly are the flags for mounting a disk from which nothing may run.
 const dataOnly = unix.MS_NOSUID | unix.MS_NODEV | unix.MS_NOEXEC | unix.MS_NOATIME
 
-// The box's paths, and two calls that need root. Only tests change them.
+// The box's paths, and what needs root. Only tests change them.
 var (
 	officeDir    = "/data/office"
 	faultFile    = "/data/fault" // why a new system failed, until a node has been told
@@ -44,8 +45,9 @@ var (
 	blockDir     = "/sys/block"
 	efiVariables = "/sys/firmware/efi/efivars"
 
-	mount = unix.Mount
-	chown = os.Chown
+	mount    = unix.Mount
+	chown    = os.Chown
+	nodeUser = &syscall.Credential{Uid: officer, Gid: officer}
 )
 
 // box holds the init process's state: the console, the devices, the watchdog, the node process and the booted slot.

@@ -30,6 +30,9 @@ var (
 		{"2", "Vào văn phòng đã có", "Join an office", (*box).enter},
 		{"3", "Khôi phục từ bản sao lưu", "Restore a backup", (*box).restore},
 	}
+	beforeProtection = []choice{
+		{"4", "Bảo vệ hộp, để bắt đầu làm việc", "Protect the box, so that it can work", guarded((*box).finishFounding)},
+	}
 	withOffice = []choice{
 		{"1", "Thêm máy", "Add a machine", guarded((*box).invite)},
 		{"2", "Mã đăng nhập", "Sign-in code", guarded((*box).signIn)},
@@ -55,11 +58,7 @@ const clockLayout = "02/01/2006 15:04"
 func (b *box) menu() {
 	moved := addressChanges()
 	for {
-		choices := slices.Concat(beforeOffice, always)
-		if hasOffice() {
-			choices = slices.Concat(withOffice, always)
-		}
-		shown := addresses()
+		choices, shown := currentChoices(), addresses()
 		b.status(shown)
 		for _, c := range choices {
 			fmt.Fprintf(b, "    %s  %s\n", c.key, b.text(c.vi, c.en))
@@ -70,6 +69,16 @@ func (b *box) menu() {
 			choices[i].do(b)
 		}
 	}
+}
+
+func currentChoices() []choice {
+	switch {
+	case !hasOffice():
+		return slices.Concat(beforeOffice, always)
+	case readMarks().AwaitsProtection:
+		return slices.Concat(beforeProtection, always)
+	}
+	return slices.Concat(withOffice, always)
 }
 
 // typed returns the next line typed, or "" once the box's addresses differ from shown. moved signals their changes.
@@ -90,10 +99,17 @@ func (b *box) status(address string) {
 	}
 	b.say("\nHộp Vùng Xa %s, %s\n  Địa chỉ: %s", "\nVùng Xa box %s, %s\n  Address: %s", version, time.Now().In(vietnam).Format(clockLayout), address)
 	b.say("  Canh treo máy: %s", "  Watchdog: %s", b.watchdog.name)
+	marks := readMarks()
+	if marks.Practice {
+		b.say("  Bản tập huấn, dữ liệu giả.", "  Practice: no real data.")
+	}
 	switch {
 	case b.node.locked.Load() != nil:
 		b.sayLocked()
-	case isProtected():
+	case marks.AwaitsProtection:
+		b.say("  Hộp chỉ làm việc sau khi được bảo vệ. Hãy chọn số 4.",
+			"  The box works only once it is protected. Choose 4.")
+	case marks.Protected:
 		b.say("  Hộp đã được bảo vệ.", "  The box is protected.")
 	case hasOffice():
 		says := protection().Says()

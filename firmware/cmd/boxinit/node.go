@@ -43,7 +43,7 @@ func hasOffice() bool {
 func (b *box) command(ctx context.Context, args ...string) *exec.Cmd {
 	cmd := exec.CommandContext(ctx, program, append(args, "--dir", officeDir, "--lang", b.text("vi", "en"))...)
 	cmd.Env = []string{update.SlotVariable + "=" + runningImage, boxclock.SocketVariable + "=" + clockSocket}
-	cmd.SysProcAttr = &syscall.SysProcAttr{Credential: &syscall.Credential{Uid: officer, Gid: officer}}
+	cmd.SysProcAttr = &syscall.SysProcAttr{Credential: nodeUser}
 	cmd.Cancel = func() error { return cmd.Process.Signal(syscall.SIGTERM) }
 	cmd.WaitDelay = 2 * time.Minute
 	return cmd
@@ -113,11 +113,11 @@ func (b *box) waitForKey(ctx context.Context) {
 	}
 }
 
-// startNode keeps the office's node running, if there is an office.
+// startNode keeps the office's node running, if there is an office that may run.
 func (b *box) startNode() {
 	b.node.mu.Lock()
 	defer b.node.mu.Unlock()
-	if b.node.stop != nil || !hasOffice() {
+	if b.node.stop != nil || !hasOffice() || readMarks().AwaitsProtection {
 		return
 	}
 	ctx, cancel := context.WithCancel(context.Background())

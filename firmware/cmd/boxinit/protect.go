@@ -16,13 +16,23 @@ import (
 // tpmDevice is the kernel's resource manager for a TPM 2.0.
 const tpmDevice = "/dev/tpmrm0"
 
-// isProtected reports whether the office on this box is protected. A node.json that can't be read counts as protected,
-// so that damage doesn't open the menu.
-func isProtected() bool {
-	var config struct{ Protected bool }
-	content, err := os.ReadFile(filepath.Join(officeDir, "node.json"))
-	return hasOffice() && (err != nil || json.Unmarshal(content, &config) != nil || config.Protected)
+// marks are what the box needs of the office's node.json.
+type marks struct {
+	Protected, Practice bool
+	AwaitsProtection    bool `json:"awaits_protection"`
 }
+
+// readMarks returns none if there is no office. A node.json that can't be read counts as protected, so that damage
+// doesn't open the menu.
+func readMarks() (m marks) {
+	content, err := os.ReadFile(filepath.Join(officeDir, "node.json"))
+	if hasOffice() && (err != nil || json.Unmarshal(content, &m) != nil) {
+		return marks{Protected: true}
+	}
+	return m
+}
+
+func isProtected() bool { return readMarks().Protected }
 
 // hasTPM reports whether the box has a TPM, and lets the node's user reach it.
 func hasTPM() bool { return chown(tpmDevice, officer, officer) == nil }
