@@ -46,6 +46,7 @@ export async function found({ page }, setup, accessible) {
   await page.locator('input[name="post"]').fill('Văn thư')
   await page.locator('input[name="password"]').fill(password)
   await page.locator('input[name="again"]').fill(password)
+  await page.locator('input[name="no-backup"]').check()
   await page.keyboard.press('Enter')
   await page.locator('main [data-digits]').waitFor()
   await accessible(page, 'the recovery sheet')

@@ -116,6 +116,9 @@ type Config struct {
 	SetupSecret string  // that of the setup link; "" once there is a node
 	Locked      *Locked // nil while the store is open
 
+	// Practice has every page say that the node, or the one that is about to be founded, holds no real data.
+	Practice bool
+
 	// Who may call, and what is noted of that.
 	Auth    *auth.Auth
 	Office  *officers.Office

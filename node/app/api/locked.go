@@ -23,6 +23,7 @@ func (s *server) registerLocked() {
 		func(ctx context.Context, _ route.Caller, _ *struct{}) (setupAnswer, error) {
 			return setupAnswer{
 				Machine: s.Locked.Machine, Office: s.Locked.Office, Locked: true, Proxied: route.IsProxied(ctx),
+				Practice: s.Practice,
 			}, nil
 		}))
 	s.add(s.Routes...)

@@ -29,6 +29,7 @@ type setupAnswer struct {
 	Locked      bool   `json:"locked,omitempty" doc:"The machine is protected, and waits for /unlock."`
 	Proxied     bool   `json:"proxied,omitempty" doc:"The request came through a proxy, so /recovery is refused."`
 	Demo        bool   `json:"demo,omitempty" doc:"The node is a demo's, so its page follows the browser's language."`
+	Practice    bool   `json:"practice,omitempty" doc:"The node is for practice or a demo's, which every page says."`
 }
 
 func (s *server) registerSetup() {
@@ -36,7 +37,7 @@ func (s *server) registerSetup() {
 	add(route.New(route.Open(http.MethodGet, "/setup", "setup", "Whether an office is still to be founded here."),
 		func(ctx context.Context, _ route.Caller, _ *struct{}) (setupAnswer, error) {
 			out := setupAnswer{Needed: s.SetupSecret != "", NamesHidden: s.hidesNames() || route.IsProxied(ctx)}
-			out.Proxied = route.IsProxied(ctx)
+			out.Proxied, out.Practice = route.IsProxied(ctx), s.Practice
 			if s.SetupSecret == "" {
 				i := s.Node.Info()
 				out.Machine, out.Demo, out.Arriving = i.Name, i.Demo, s.Node.Arriving()

@@ -63,10 +63,12 @@ func call(t *testing.T, method, url, secret string, body any) (status int, answe
 
 // Where nothing is, the page founds the office, and the node goes on at the same address:
 // its first officer signs in with the password.
-func TestAnOfficeIsFoundedOnThePage(t *testing.T) {
+func TestAPracticeOfficeIsFoundedOnThePage(t *testing.T) {
 	// It isn't parallel, because the wizard takes the default ports.
 	dir := filepath.Join(t.TempDir(), "office")
-	setup, err := daemon.NewSetup(dir, foundingOptions())
+	opts := foundingOptions()
+	opts.Practice = true
+	setup, err := daemon.NewSetup(dir, opts)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -94,7 +96,7 @@ func TestAnOfficeIsFoundedOnThePage(t *testing.T) {
 		t.Fatalf("founded with status %d: %v", status, founded)
 	}
 	eventually(t, "the office's node", func() error { // the page of the founding may answer once more
-		if _, now := call(t, "GET", page+"api/v0/setup", "", nil); now["needed"] != false {
+		if _, now := call(t, "GET", page+"api/v0/setup", "", nil); now["needed"] != false || now["practice"] != true {
 			return fmt.Errorf("after the founding: %v", now)
 		}
 		return nil

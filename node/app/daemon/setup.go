@@ -48,6 +48,7 @@ func NewSetup(dir string, opts Options) (*Setup, error) {
 	}
 	wizard := setup.New(setup.Config{
 		Page: l.Addr().String(), Founding: foundingConfig(dir, opts), Newcomer: newcomer, Log: opts.Log,
+		Practice:     opts.Practice,
 		FirstSteps:   firstSteps(dir, opts),
 		BackupPlaces: func() []usbdrive.StickPlace { return backups.Places(dir, usbdrive.Disks(), datadir.SameDisk) },
 		CheckPlace:   func(path string) error { return backups.CheckPlace(dir, path, datadir.SameDisk) },
@@ -55,7 +56,7 @@ func NewSetup(dir string, opts Options) (*Setup, error) {
 	return &Setup{dir: dir, opts: opts, front: newFront(l, opts.Log), secret: secret, wizard: wizard}, nil
 }
 
-// firstSteps returns what stores a new office's letter, its founder's post and its place for backups.
+// firstSteps returns what stores a new node's place for backups, and an office's letter and its founder's post.
 func firstSteps(dir string, opts Options) func(context.Context, *datadir.Self, *keyring.Ring, setup.Founding) error {
 	return func(ctx context.Context, self *datadir.Self, ring *keyring.Ring, f setup.Founding) error {
 		d := unopened(dir, opts)
@@ -93,6 +94,7 @@ func (s *Setup) Run(ctx context.Context) (*Daemon, error) {
 	}
 	s.front.setHandler(api.New(api.Config{
 		Hosts: hosts(s.front.listener), UI: s.opts.UI, Now: s.opts.Now, Log: s.opts.Log, SetupSecret: s.secret,
+		Practice: s.opts.Practice,
 		Routes: slices.Concat(first.Routes(), s.wizard.Routes(),
 			route.Group(route.TagMachine, route.Everywhere, protection.SheetRoute(s.opts.Rand))),
 	}))

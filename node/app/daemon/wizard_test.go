@@ -117,3 +117,38 @@ func TestTheWizardsProvinceHasTheSecretsOfItsDocument(t *testing.T) {
 		t.Error("the server isn't protected, or has no admission key")
 	}
 }
+
+func TestTheWizardRefusesAGuessablePasswordAndMakesTheFirstBackup(t *testing.T) {
+	// It isn't parallel, because the wizard takes the default ports.
+	for path, place := range map[string][2]string{"/setup": {"commune", "01290"}, "/setup/province": {"province", "04"}} {
+		t.Run(place[0], func(t *testing.T) {
+			dir, drive := filepath.Join(t.TempDir(), "node"), testkit.OtherDisk(t)
+			api, secret, opened := wizardAt(t, dir)
+			_, document := call(t, "POST", api+"/setup/safe-document", secret, map[string]any{"province": "04"})
+			found := func(password string) (int, map[string]any) {
+				return call(t, "POST", api+path, secret, map[string]any{
+					place[0]: place[1], "officer": map[string]any{"name": "Lò Thị Mẫu", "password": password},
+					"sheet": map[string]any{"code": document["code"], "typed": document["code"]}, "backups": drive,
+				})
+			}
+			for _, password := range []string{"1234567890", "caobang@2027", "lo-thi-mau"} {
+				status, answer := found(password)
+				if detail, _ := answer["detail"].(string); !strings.Contains(detail, "dễ đoán") || datadir.MayFound(dir) != nil {
+					t.Fatalf("with %q: status %d, %v; or the directory isn't empty again", password, status, answer)
+				}
+			}
+			if status, answer := found("mùa lúa chín vàng"); status != http.StatusOK {
+				t.Fatalf("status %d: %v", status, answer)
+			}
+			d := <-opened
+			for _, l := range d.Loops() {
+				if l.Name == "backups.daily" && l.Delay == 0 {
+					testkit.Check(t, l.Run(t.Context()))
+				}
+			}
+			if d.Diagnostics().Status(t.Context()).BackupMS == 0 {
+				t.Error("the node makes no backup as it starts")
+			}
+		})
+	}
+}

@@ -193,8 +193,7 @@ func (g *guarded) signInByLink(password string) {
 func TestAnOfficeMovesToOneSheetAndKeepsItsOwnSheetsAndPasswords(t *testing.T) {
 	t.Parallel()
 	main := &guarded{t: t, dir: filepath.Join(t.TempDir(), "main")}
-	officer := values{"name": "Nông Thị Hoa", "password": hoasPassword}
-	testkit.Check(t, main.wizard()("POST", "setup", values{"commune": "01290", "officer": officer}, nil))
+	main.foundForPractice()
 	main.signIn(hoasPassword)
 	unprotected, _ := addByCode(t, main.page, "Máy cũ")
 	unprotected.signInByLink(hoasSharedPassword)

@@ -43,20 +43,27 @@ func pageAt(url string) *page {
 }
 
 // start runs the program. A machine that has stored its address on the office's network keeps it.
-func (g *guarded) start() {
-	g.process = spawn(g.t, "run", "--json", "--dir", g.dir, "--listen", "127.0.0.1:0", "--network", testkit.Loopback())
+func (g *guarded) start(flags ...string) {
+	args := []string{"run", "--json", "--dir", g.dir, "--listen", "127.0.0.1:0", "--network", testkit.Loopback()}
+	g.process = spawn(g.t, append(args, flags...)...)
 }
 
 // wizard starts the program on an empty directory, and returns a function that calls the wizard's routes.
-func (g *guarded) wizard() func(method, path string, body, answer any) error {
+func (g *guarded) wizard(flags ...string) func(method, path string, body, answer any) error {
 	var printed struct{ Setup string }
-	g.start()
+	g.start(flags...)
 	testkit.Check(g.t, g.process.tell(&printed))
 	url, secret, _ := strings.Cut(printed.Setup, "#setup=")
 	g.page = pageAt(url)
 	setup := pageAt(url)
 	setup.http.Transport = withHeader{"X-Vungxa-Setup", secret}
 	return setup.ask
+}
+
+// foundForPractice founds an office without a recovery sheet, as only a program that was started for practice does.
+func (g *guarded) foundForPractice() {
+	founding := values{"commune": "01290", "officer": values{"name": "Nông Thị Hoa", "password": hoasPassword}}
+	testkit.Check(g.t, g.wizard("--practice")("POST", "setup", founding, nil))
 }
 
 type withHeader struct{ name, value string }
@@ -390,8 +397,7 @@ func joinOffice(t *testing.T, office *page, protected bool) *guarded {
 func TestAnOfficeIsProtectedMachineByMachine(t *testing.T) {
 	t.Parallel()
 	first := &guarded{t: t, dir: filepath.Join(t.TempDir(), "first")}
-	officer := values{"name": "Nông Thị Hoa", "password": hoasPassword}
-	testkit.Check(t, first.wizard()("POST", "setup", values{"commune": "01290", "officer": officer}, nil))
+	first.foundForPractice()
 	first.signIn(hoasPassword)
 	dossier := first.place().dossier(t, "Nông Văn Mẫu")
 	second := joinOffice(t, first.page, false)

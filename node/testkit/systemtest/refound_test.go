@@ -97,8 +97,7 @@ func TestAnOfficeWithoutAProvinceSurvivesTheTheftOfItsMainMachine(t *testing.T) 
 func TestAMarkedPCKeepsItsRestrictedRecordsInTheNewOffice(t *testing.T) {
 	t.Parallel()
 	main := &guarded{t: t, dir: filepath.Join(t.TempDir(), "main")}
-	officer := values{"name": "Nông Thị Hoa", "password": hoasPassword}
-	testkit.Check(t, main.wizard()("POST", "setup", values{"commune": "01290", "officer": officer}, nil))
+	main.foundForPractice()
 	main.signIn(hoasPassword)
 	pc, _ := addByCode(t, main.page, "Máy lãnh đạo")
 	pc.signInByLink(hoasSharedPassword)

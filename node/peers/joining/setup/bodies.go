@@ -11,7 +11,7 @@ type EnterOrder struct {
 	Address string `json:"address,omitempty" maxLength:"255" doc:"Of that machine; left out: it is looked for on the local network."`
 	Machine string `json:"machine" maxLength:"64" doc:"What people call this machine; never a person's name."`
 
-	Sheet *protection.RecoverySheet `json:"sheet,omitempty" doc:"Needed to join a protected office, and otherwise not used."`
+	Sheet *protection.RecoverySheet `json:"sheet,omitempty" doc:"Send it once needs_sheet asks for it."`
 }
 
 // EnterByStick names the USB drive that carries a request to join an office, or the office's answer.
@@ -19,7 +19,7 @@ type EnterByStick struct {
 	Path    string `json:"path" minLength:"1" maxLength:"4096"`
 	Machine string `json:"machine" maxLength:"64" doc:"What people call this machine; never a person's name."`
 
-	Sheet *protection.RecoverySheet `json:"sheet,omitempty" doc:"Needed to join a protected office, and otherwise not used."`
+	Sheet *protection.RecoverySheet `json:"sheet,omitempty" doc:"Send it once needs_sheet asks for it."`
 }
 
 // Entering is this machine's progress in joining an office.
@@ -30,7 +30,7 @@ type Entering struct {
 	Code    string                            `json:"code" doc:"To be typed on the office's machine, where a USB drive goes there."`
 	Problem jsontype.Optional[jsontype.Label] `json:"problem" doc:"Why it failed, and what to do."`
 
-	NeedsSheet bool `json:"needs_sheet,omitempty" doc:"The office is protected: send the request again with a sheet."`
+	NeedsSheet bool `json:"needs_sheet,omitempty" doc:"This machine needs a recovery sheet: send the request again with a sheet."`
 }
 
 // Founding is a request to create a new office on this machine.
@@ -39,7 +39,7 @@ type Founding struct {
 	Machine string          `json:"machine,omitempty" maxLength:"64" doc:"What people call this machine; never a person's name. Left out: a name for the first one."`
 	Officer FoundingOfficer `json:"officer" doc:"The first officer, who has every role."`
 
-	Sheet  *protection.RecoverySheet `json:"sheet,omitempty" doc:"With it, the office is a protected one."`
+	Sheet  *protection.RecoverySheet `json:"sheet,omitempty" doc:"Only a practice office goes without."`
 	Shared bool                      `json:"shared,omitempty" doc:"The sheet serves all machines, which also share passwords."`
 
 	Letter  string `json:"letter,omitempty" maxLength:"400" doc:"The province's invitation, by which it then joins."`
@@ -60,7 +60,9 @@ type ProvinceFounding struct {
 	Officer    FoundingOfficer `json:"officer" doc:"The first administrator."`
 	Passphrase string          `json:"passphrase,omitempty" maxLength:"256" doc:"Seals the province's key. Without it, the server gets the secrets of /setup/safe-document and an admission key."`
 
-	Sheet *protection.RecoverySheet `json:"sheet,omitempty" doc:"With it, the server is a protected one."`
+	Sheet *protection.RecoverySheet `json:"sheet,omitempty" doc:"Only a practice server goes without."`
+
+	Backups string `json:"backups,omitempty" maxLength:"4096" doc:"A place for daily backups. It needs a sheet."`
 }
 
 // SafeDocument is the one document that a server's keeper prints for the safe.

@@ -28,9 +28,12 @@ func (w *Wizard) SafeDocument(province string) (document SafeDocument, err error
 // FoundProvince creates a province's server, and returns its first administrator's handle. It goes on
 // even if the browser disconnects.
 func (w *Wizard) FoundProvince(ctx context.Context, f ProvinceFounding) (officer string, err error) {
+	if err := w.checkSheet(f.Sheet, f.Backups); err != nil {
+		return "", err
+	}
 	request := founding.ProvinceRequest{
 		Province: f.Province, Officer: f.Officer.Name, Password: f.Officer.Password, Passphrase: f.Passphrase,
-		HTTP: w.cfg.Page,
+		HTTP: w.cfg.Page, Practice: w.cfg.Practice,
 	}
 	if request.Sheet, err = w.begin(f.Sheet); err != nil {
 		return "", err
@@ -39,7 +42,8 @@ func (w *Wizard) FoundProvince(ctx context.Context, f ProvinceFounding) (officer
 		err = w.useDocument(f.Sheet, &request)
 	}
 	if err == nil {
-		officer, err = founding.Province(context.WithoutCancel(ctx), w.cfg.Founding, request)
+		cfg := w.withFirstSteps(Founding{Backups: f.Backups})
+		officer, err = founding.Province(context.WithoutCancel(ctx), cfg, request)
 	}
 	w.finish(err == nil)
 	return officer, err

@@ -42,12 +42,13 @@ type foundedAnswer struct {
 type firstPassword struct {
 	Name     string `json:"name" maxLength:"256" doc:"The first officer's."`
 	Password string `json:"password" maxLength:"256"`
+	Place    string `json:"place,omitempty" maxLength:"16" doc:"The code of the commune or the province."`
 }
 
 type firstPasswordInput struct{ Body firstPassword }
 
 type passwordVerdict struct {
-	Guessable bool `json:"guessable" doc:"A protected machine refuses it."`
+	Guessable bool `json:"guessable" doc:"Founding refuses it."`
 }
 
 // communesShown is the maximum number of communes that setup suggests.
@@ -76,7 +77,8 @@ func officeRoutes(f *FirstStart) []route.Route {
 				return out, nil
 			}),
 		route.New(check, func(_ context.Context, _ route.Caller, in *firstPasswordInput) (passwordVerdict, error) {
-			return passwordVerdict{auth.RefuseCommon(in.Body.Password, in.Body.Name) != nil}, nil
+			names := append(auth.PlaceNames(in.Body.Place), in.Body.Name)
+			return passwordVerdict{auth.RefuseCommon(in.Body.Password, names...) != nil}, nil
 		}),
 		route.New(op, func(
 			ctx context.Context, _ route.Caller, in *struct{ Body Founding },

@@ -23,7 +23,9 @@ import (
 
 // Config is what a Wizard needs.
 type Config struct {
-	Page     string // host:port of the wizard's page, which the new node keeps
+	Page string // host:port of the wizard's page, which the new node keeps
+	// Practice is set if the program was started for practice. Only then is a node founded without a recovery sheet.
+	Practice bool
 	Founding founding.Config
 	Newcomer *officejoin.Newcomer
 	// FirstSteps stores the letter, the founder's post and the place for backups in a store that has just been made.
@@ -126,8 +128,8 @@ func (w *Wizard) finish(madeNode bool) {
 // FoundOffice creates an office, and returns its first officer's handle. It goes on
 // even if the browser disconnects.
 func (w *Wizard) FoundOffice(ctx context.Context, f Founding) (officer string, err error) {
-	if f.Backups != "" && f.Sheet == nil {
-		return "", errBackupsNeedSheet
+	if err := w.checkSheet(f.Sheet, f.Backups); err != nil {
+		return "", err
 	}
 	sheet, err := w.begin(f.Sheet)
 	if err != nil {
@@ -135,17 +137,32 @@ func (w *Wizard) FoundOffice(ctx context.Context, f Founding) (officer string, e
 	}
 	result, err := founding.Office(context.WithoutCancel(ctx), w.withFirstSteps(f), founding.OfficeRequest{
 		Commune: f.Commune, Machine: f.Machine, Officer: f.Officer.Name, Password: f.Officer.Password, HTTP: w.cfg.Page,
-		Sheet: sheet, Shared: f.Shared,
+		Sheet: sheet, Shared: f.Shared, Practice: w.cfg.Practice,
 	})
 	w.finish(err == nil)
 	return result.Officer, err
 }
 
-var errBackupsNeedSheet = node.Errorf(node.Invalid, "Phải có tờ khôi phục thì mới mở lại được bản sao lưu.",
-	"backups need a recovery sheet, which opens them")
+var (
+	errNeedsSheet = node.Errorf(node.Invalid, "Hãy in tờ khôi phục và gõ lại mã trên đó trước khi thiết lập máy này.",
+		"print the recovery sheet and type its code back before this machine is set up")
+	errBackupsNeedSheet = node.Errorf(node.Invalid, "Phải có tờ khôi phục thì mới mở lại được bản sao lưu.",
+		"backups need a recovery sheet, which opens them")
+)
+
+// checkSheet refuses to found a node without a recovery sheet, unless it is for practice and makes no backups.
+func (w *Wizard) checkSheet(sheet *protection.RecoverySheet, backups string) error {
+	switch {
+	case sheet == nil && !w.cfg.Practice:
+		return errNeedsSheet
+	case sheet == nil && backups != "":
+		return errBackupsNeedSheet
+	}
+	return nil
+}
 
 // withFirstSteps makes the letter, the post and the backups part of founding, so that a failure or a power cut leaves
-// no office without them.
+// no node without them.
 func (w *Wizard) withFirstSteps(f Founding) founding.Config {
 	cfg := w.cfg.Founding
 	cfg.InitStore = func(ctx context.Context, self *datadir.Self, ring *keyring.Ring, password string) error {

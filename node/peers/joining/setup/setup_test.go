@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/machine/keys/protection"
 	"github.com/vungxa/vungxa/node/peers/joining/founding"
 	"github.com/vungxa/vungxa/node/peers/joining/officejoin"
 	"github.com/vungxa/vungxa/node/storage/datadir"
@@ -30,6 +31,7 @@ func newWizard(t *testing.T, dir string) *Wizard {
 	testkit.Check(t, err)
 	w := New(Config{
 		Page: page, Founding: founding.Config{Dir: dir, Now: testkit.Now, Rand: rand.Reader}, Newcomer: newcomer, Log: log,
+		Practice: true,
 	})
 	t.Cleanup(w.Close)
 	return w
@@ -62,11 +64,29 @@ func TestWizardMakesOneNodeAfterAnyNumberOfFailures(t *testing.T) {
 	if _, err := w.FoundOffice(t.Context(), office); err != nil || !isDone(w) {
 		t.Fatalf("got %v; done: %v", err, isDone(w))
 	}
-	if config, err := datadir.ReadConfig(dir); err != nil || config.HTTP != page {
-		t.Errorf("the node doesn't keep the wizard's address: %+v, %v", config, err)
+	if config, err := datadir.ReadConfig(dir); err != nil || config.HTTP != page || !config.Practice {
+		t.Errorf("the node doesn't keep the wizard's address, or isn't for practice: %+v, %v", config, err)
 	}
 	if _, err := w.FoundOffice(t.Context(), office); !errors.Is(err, errBusy) {
 		t.Errorf("a second office: %v", err)
+	}
+}
+
+func TestARealNodeIsFoundedOnlyWithASheet(t *testing.T) {
+	dir := t.TempDir()
+	w := newWizard(t, dir)
+	w.cfg.Practice = false
+	_, errOffice := w.FoundOffice(t.Context(), office)
+	_, errProvince := w.FoundProvince(t.Context(),
+		ProvinceFounding{Province: "04", Officer: office.Officer, Passphrase: "một câu dài dễ nhớ"})
+	if !errors.Is(errOffice, errNeedsSheet) || !errors.Is(errProvince, errNeedsSheet) || datadir.MayFound(dir) != nil {
+		t.Fatalf("without a sheet, an office gets %v, and a province %v", errOffice, errProvince)
+	}
+	code, request := testkit.Must(keyring.NewSheet(rand.Reader)), office
+	request.Sheet = &protection.RecoverySheet{Code: code, Typed: code}
+	testkit.Must(w.FoundOffice(t.Context(), request))
+	if config := testkit.Must(datadir.ReadConfig(dir)); !config.Protected || config.IsPractice() {
+		t.Errorf("with a sheet, the node is %+v", config)
 	}
 }
 

@@ -9402,7 +9402,7 @@ export interface components {
 			/** @description What people call this machine; never a person's name. */
 			machine: string;
 			path: string;
-			/** @description Needed to join a protected office, and otherwise not used. */
+			/** @description Send it once needs_sheet asks for it. */
 			sheet?: components["schemas"]["RecoverySheet"];
 		};
 		EnterOrder: {
@@ -9412,7 +9412,7 @@ export interface components {
 			code: string;
 			/** @description What people call this machine; never a person's name. */
 			machine: string;
-			/** @description Needed to join a protected office, and otherwise not used. */
+			/** @description Send it once needs_sheet asks for it. */
 			sheet?: components["schemas"]["RecoverySheet"];
 		};
 		EnterProvinceInputBody: {
@@ -9422,7 +9422,7 @@ export interface components {
 		Entering: {
 			/** @description To be typed on the office's machine, where a USB drive goes there. */
 			code: string;
-			/** @description The office is protected: send the request again with a sheet. */
+			/** @description This machine needs a recovery sheet: send the request again with a sheet. */
 			needs_sheet?: boolean;
 			/** @description The commune's name, once the office's machine has answered. */
 			office: string;
@@ -9894,6 +9894,8 @@ export interface components {
 			/** @description The first officer's. */
 			name: string;
 			password: string;
+			/** @description The code of the commune or the province. */
+			place?: string;
 		};
 		FirstSlip: {
 			code: string;
@@ -9967,7 +9969,7 @@ export interface components {
 			post?: string;
 			/** @description The sheet serves all machines, which also share passwords. */
 			shared?: boolean;
-			/** @description With it, the office is a protected one. */
+			/** @description Only a practice office goes without. */
 			sheet?: components["schemas"]["RecoverySheet"];
 		};
 		FoundingOfficer: {
@@ -11670,10 +11672,10 @@ export interface components {
 		MachineTrouble: {
 			advice: components["schemas"]["Text"];
 			/**
-			 * @description Absent: it is listed among the page's alerts.
+			 * @description today: a banner on the first page. Absent: a notice.
 			 * @enum {string}
 			 */
-			alert?: "banner" | "none";
+			alert?: "banner" | "today" | "none";
 			code: string;
 			/** @enum {string} */
 			gravity: "warning" | "failed";
@@ -13152,7 +13154,7 @@ export interface components {
 			shared: boolean;
 		};
 		PasswordVerdict: {
-			/** @description A protected machine refuses it. */
+			/** @description Founding refuses it. */
 			guessable: boolean;
 		};
 		Past: {
@@ -14071,13 +14073,15 @@ export interface components {
 			reason: string;
 		};
 		ProvinceFounding: {
+			/** @description A place for daily backups. It needs a sheet. */
+			backups?: string;
 			/** @description The first administrator. */
 			officer: components["schemas"]["FoundingOfficer"];
 			/** @description Seals the province's key. Without it, the server gets the secrets of /setup/safe-document and an admission key. */
 			passphrase?: string;
 			/** @description Its national code, or that with /party or /front. */
 			province: string;
-			/** @description With it, the server is a protected one. */
+			/** @description Only a practice server goes without. */
 			sheet?: components["schemas"]["RecoverySheet"];
 		};
 		ProvinceLink: {
@@ -16698,6 +16702,8 @@ export interface components {
 			/** @description There is no office here yet: found one. */
 			needed: boolean;
 			office?: string;
+			/** @description The node is for practice or a demo's, which every page says. */
+			practice?: boolean;
 			/** @description The request came through a proxy, so /recovery is refused. */
 			proxied?: boolean;
 			/** @description Why nobody can sign in: the province has revoked this machine. */

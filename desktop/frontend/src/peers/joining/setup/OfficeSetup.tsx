@@ -1,7 +1,6 @@
 // Founds an office: the province's letter or the commune, who works here first, and where the backups go.
 // Nothing is written before the last button, and after it she is signed in.
-import { Autocomplete, TextInput } from '@mantine/core'
-import { useQuery } from '@tanstack/react-query'
+import { TextInput } from '@mantine/core'
 import { useState } from 'react'
 import { PasswordInput } from '../../../base/ui/literal'
 import type { Api } from '../../../base/api/client'
@@ -14,6 +13,7 @@ import { navigate, paths } from '../../../base/ui/router'
 import { wideButton } from '../../../machine/accounts/signin/Entrance'
 import { shortestPassword } from '../../../machine/accounts/signin/PasswordDialog'
 import css from '../../../machine/accounts/signin/signin.module.css'
+import { BackupField, useBackupPlace } from './BackupField'
 import { BodyField, bodyOf, useCodeIn } from './BodyField'
 import { useDraft } from './draft'
 import { LetterField, useLetter } from './LetterField'
@@ -22,8 +22,6 @@ import { setupCalls } from './calls'
 import { refoundTexts } from '../refound/texts'
 import { signInTexts } from '../../../machine/accounts/signin/texts'
 import { setupTexts } from './texts'
-
-const plugMs = 3_000
 
 export function OfficeSetup({ api, secret, onFounded }: FoundingProps) {
   const { t } = useWords(refoundTexts, setupTexts, signInTexts)
@@ -39,14 +37,8 @@ export function OfficeSetup({ api, secret, onFounded }: FoundingProps) {
   const [post, setPost] = useDraft('post')
   const [password, setPassword] = useDraft('password')
   const [again, setAgain] = useDraft('again')
-  const [step] = useDraft('step')
-  const places = useQuery({
-    queryKey: ['setup-backup-places'],
-    queryFn: () => api.with(setupCalls).backupPlaces(secret),
-    refetchInterval: commune === '' && chosen === '' ? false : plugMs, // Until then, the machine may join another office instead.
-    enabled: step === '', // the place is chosen by then, and a founded office no longer answers this
-  }).data?.map(({ path }) => path)
-  const [backups, setBackups] = useDraft('backups', places?.[0])
+  // Until a commune is chosen, the machine may join another office instead.
+  const backups = useBackupPlace(api, secret, commune !== '' || chosen !== '')
   const [tried, setTried] = useState(false)
   const faults = {
     letter: letter.unusable,
@@ -54,6 +46,7 @@ export function OfficeSetup({ api, secret, onFounded }: FoundingProps) {
     name: name.trim() === '',
     short: countCharacters(password) < shortestPassword,
     different: password !== again,
+    backups: backups.missing,
   }
   const officer = { name: name.trim(), password }
   const { check, refusal, sheetForm } = useFounding({
@@ -65,7 +58,8 @@ export function OfficeSetup({ api, secret, onFounded }: FoundingProps) {
       if (letter.letter !== '' && letter.asked.data?.reached !== true) navigate(paths.setting('province'))
     },
     officer,
-    backups: backups.trim(),
+    place: commune,
+    backups: backups.path,
     machine: communeName,
     submitLabel: t('setup.submit'),
     send: (sheet) =>
@@ -76,7 +70,7 @@ export function OfficeSetup({ api, secret, onFounded }: FoundingProps) {
         sheet,
         shared: true,
         letter: letter.letter,
-        backups: backups.trim(),
+        backups: backups.path,
       }),
   })
   const submit = () => {
@@ -86,7 +80,7 @@ export function OfficeSetup({ api, secret, onFounded }: FoundingProps) {
     setChosen(commune.split('/')[0] ?? '')
     setBody(bodyOf(commune))
     setChosenName(communeName)
-    setBackups(backups)
+    backups.keep()
     check.mutate(officer)
   }
   if (sheetForm !== null) return sheetForm
@@ -139,15 +133,7 @@ export function OfficeSetup({ api, secret, onFounded }: FoundingProps) {
         />
       </div>
       <p className={css.hint}>{t('setup.secondPassword')}</p>
-      <Autocomplete
-        label={t('setup.backups')}
-        description={t(places?.length === 0 ? 'setup.backupsNoDrive' : 'setup.backupsHint')}
-        name="backups"
-        data={places ?? []}
-        filter={({ options }) => options}
-        value={backups}
-        onChange={setBackups}
-      />
+      <BackupField place={backups} tried={tried} />
     </Form>
   )
 }

@@ -10,6 +10,7 @@ import { wideButton } from '../../../machine/accounts/signin/Entrance'
 import { shortestPassword } from '../../../machine/accounts/signin/PasswordDialog'
 import { Form } from '../../../base/ui/Form'
 import { ProblemNote } from '../../../base/ui/ProblemNote'
+import { BackupField, useBackupPlace } from './BackupField'
 import { BodyField, useCodeIn } from './BodyField'
 import { useDraft } from './draft'
 import { SafeDocument } from './SafeDocument'
@@ -26,6 +27,7 @@ export function ProvinceSetup({ api, secret, onFounded }: FoundingProps) {
   const province = useCodeIn(place)
   const [name, setName] = useDraft('name')
   const [password, setPassword] = useDraft('password')
+  const backups = useBackupPlace(api, secret, true)
   const [tried, setTried] = useState(false)
   const short = (secretText: string) => countCharacters(secretText) < shortestPassword
   const officer = { name: name.trim(), password }
@@ -34,11 +36,15 @@ export function ProvinceSetup({ api, secret, onFounded }: FoundingProps) {
     secret,
     onFounded,
     officer,
-    send: (sheet) => api.with(setupCalls).foundProvince(secret, { province, officer, sheet }),
+    place: province,
+    backups: backups.path,
+    send: (sheet) => api.with(setupCalls).foundProvince(secret, { province, officer, sheet, backups: backups.path }),
   })
   const submit = () => {
     setTried(true)
-    if (province !== '' && name.trim() !== '' && !short(password)) check.mutate(officer)
+    if (province === '' || name.trim() === '' || short(password) || backups.missing) return
+    backups.keep()
+    check.mutate(officer)
   }
   if (atSheet && province !== '')
     return <SafeDocument api={api} secret={secret} province={province} found={found} onBack={back} />
@@ -76,6 +82,7 @@ export function ProvinceSetup({ api, secret, onFounded }: FoundingProps) {
         onChange={(e) => setPassword(e.currentTarget.value)}
         error={say(short(password), tooShort) ?? refusal}
       />
+      <BackupField place={backups} tried={tried} />
     </Form>
   )
 }

@@ -42,7 +42,7 @@ export const setupCalls = ({ anonymous, knock }: Transport) => ({
   enterByStick: (secret: string, body: { path: string; machine: string; sheet?: RecoverySheet }) =>
     knock(anonymous.POST('/api/v0/setup/join/stick', { body, ...atSetup(secret) })),
   found: (secret: string, body: Founding) => knock(anonymous.POST('/api/v0/setup', { body, ...atSetup(secret) })),
-  checkFirstPassword: (secret: string, body: { name: string; password: string }) =>
+  checkFirstPassword: (secret: string, body: { name: string; password: string; place: string }) =>
     knock(anonymous.POST('/api/v0/setup/password-check', { body, ...atSetup(secret) })),
   provinces: (secret: string) => knock(anonymous.GET('/api/v0/setup/provinces', atSetup(secret))),
   foundProvince: (secret: string, body: ProvinceFounding) =>

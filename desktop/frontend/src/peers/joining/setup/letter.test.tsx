@@ -66,7 +66,8 @@ it('takes the commune from the letter, and keeps everything and the same sheet t
 
 it('founds nothing with half a letter, or with one that the province refuses', async () => {
   const api = fakeApi({
-    setupDraft: () => Promise.resolve({ commune: '01290', communeName: 'Xã Bảo Lâm', body: 'state' }),
+    setupDraft: () =>
+      Promise.resolve({ commune: '01290', communeName: 'Xã Bảo Lâm', body: 'state', backupsLater: 'yes' }),
     readLetter: () => Promise.reject(new Problem('forbidden', 403, 'Mã gõ sai.')),
   })
   await open(api)
@@ -112,7 +113,7 @@ it('finds no letter in another file', async () => {
 
 it('founds the chosen body’s office, and says who can read it before a letter counts as consent', async () => {
   const api = fakeApi({
-    setupDraft: () => Promise.resolve({ commune: '01290', communeName: 'Xã Bảo Lâm' }),
+    setupDraft: () => Promise.resolve({ commune: '01290', communeName: 'Xã Bảo Lâm', backupsLater: 'yes' }),
     readLetter: vi.fn().mockResolvedValue({ reached: false, code: '', name: '', province: '' }),
     newRecoveryCode: () => Promise.resolve('000014-006697'),
   })
@@ -132,7 +133,7 @@ it('founds the chosen body’s office, and says who can read it before a letter 
 
 it('founds nothing without a network until the body has been chosen', async () => {
   const api = fakeApi({
-    setupDraft: () => Promise.resolve({ commune: '01290', communeName: 'Xã Bảo Lâm' }),
+    setupDraft: () => Promise.resolve({ commune: '01290', communeName: 'Xã Bảo Lâm', backupsLater: 'yes' }),
     readLetter: vi.fn().mockResolvedValue({ reached: false, code: '', name: '', province: '' }),
   })
   await open(api)

@@ -6,6 +6,7 @@ import { SetupPage } from './SetupPage'
 import type { Entering } from './calls'
 
 const place = { code: '01290', name: 'Xã Bảo Lâm', province: 'Tỉnh Cao Bằng' }
+const drive = { path: '/media/usb', label: 'usb', free: 1 }
 const signedIn = {
   secret: 's',
   officer: { id: 'nong-thi-hoa', name: 'Nông Thị Hoa' },
@@ -35,6 +36,10 @@ it('founds an office by keys alone, waits for the node, and signs in', async () 
   await userEvent.keyboard('{Enter}{Tab}Nông Thị Hoa{Tab}Văn thư{Tab}mùa lúa chín vàng')
   await userEvent.click(screen.getByLabelText('Nhập lại mật khẩu'))
   await userEvent.keyboard('mùa lúa chín vàng{Enter}')
+  await screen.findByText(/Hãy chọn ổ sao lưu/, { selector: 'li' })
+  expect(api.checkFirstPassword).not.toHaveBeenCalled()
+  await userEvent.click(screen.getByLabelText('Sao lưu hằng ngày vào đâu?', { selector: 'input' }))
+  await userEvent.keyboard('{Tab} {Enter}')
   await screen.findAllByText('006697')
   expect(api.found).not.toHaveBeenCalled()
   await userEvent.keyboard('{Tab}{Enter}')
@@ -57,6 +62,7 @@ it('refuses a guessable password before the sheet, until it is changed', async (
   const api = fakeApi({
     communes: () => Promise.resolve([place]),
     checkFirstPassword: (_, { password }) => Promise.resolve({ guessable: password === 'matkhau1' }),
+    backupPlaces: () => Promise.resolve([drive]),
   })
   await draw(<SetupPage api={api} secret="xyz" onFounded={vi.fn()} onJoined={vi.fn()} />, { api })
   await userEvent.selectOptions(await screen.findByLabelText('Cơ quan'), 'Ủy ban nhân dân')
@@ -70,6 +76,24 @@ it('refuses a guessable password before the sheet, until it is changed', async (
   expect(screen.queryByText(/quá dễ đoán/)).toBeNull()
   await userEvent.type(screen.getByLabelText('Nhập lại mật khẩu'), ' đồi chè{Enter}')
   await screen.findAllByText('006697')
+})
+
+it('founds a province’s server only with a drive for backups, or after “not now”', async () => {
+  const code = '000014-006697'
+  const api = fakeApi({
+    setupDraft: () => Promise.resolve({ way: 'foundProvince', province: '04', body: 'state', name: 'Lò Thị Mẫu' }),
+    provinces: () => Promise.resolve([{ code: '04', name: 'Tỉnh Cao Bằng' }]),
+    safeDocument: () => Promise.resolve({ html: '', code }),
+  })
+  await draw(<SetupPage api={api} secret="xyz" onFounded={vi.fn()} onJoined={vi.fn()} />, { api })
+  await userEvent.type(await screen.findByLabelText('Mật khẩu'), 'mùa lúa chín vàng{Enter}')
+  await screen.findByText(/Hãy chọn ổ sao lưu/, { selector: 'li' })
+  await userEvent.type(screen.getByLabelText('Sao lưu hằng ngày vào đâu?', { selector: 'input' }), '/mnt/hai{Enter}')
+  await userEvent.type(await screen.findByLabelText(/Mã khôi phục ở mục 1/), `${code}{Enter}`)
+  await waitFor(() =>
+    expect(api.foundProvince).toHaveBeenCalledWith('xyz', expect.objectContaining({ backups: '/mnt/hai' })),
+  )
+  expect(api.checkFirstPassword).toHaveBeenCalledWith('xyz', expect.objectContaining({ place: '04' }))
 })
 
 it('says what is missing before it asks the node, and how to open the page without the link', async () => {

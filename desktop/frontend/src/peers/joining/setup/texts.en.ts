@@ -47,8 +47,10 @@ export default {
     letterNoFile: 'This isn’t a file of letters that the province has saved. Choose another, or type the code.',
     letterWhich: 'The file has several letters. Which commune’s?',
     backups: 'Where should the daily backups go?',
-    backupsHint: 'Another disk, or a USB drive that stays in the office. Leave it empty to choose later.',
-    backupsNoDrive: 'Plug in a USB drive that serves only for this. Leave it empty to choose later.',
+    backupsHint: 'Another disk, or a USB drive that stays in the office.',
+    backupsNoDrive: 'Plug in a USB drive that serves only for this.',
+    backupsNeeded: 'Choose a drive for backups, or tick “Not now”.',
+    backupsLater: 'Not now. If this machine breaks before it has a backup, all records may be lost.',
     body: 'Body',
     chooseBody: 'Choose the body…',
     bodyNeeded: 'Choose the body. It can’t be changed afterwards.',
@@ -87,7 +89,8 @@ export default {
     submit: 'Found the province’s server',
   },
   protect: {
-    guessable: 'This password is too easy to guess. Avoid names, dates and usual words; choose a phrase.',
-    sheet: { joining: 'This office is protected, so the new machine needs a recovery sheet of its own.' },
+    guessable:
+      'This password is too easy to guess. Avoid names of people and places, dates, telephone numbers, rows of keys and usual words; choose a phrase.',
+    sheet: { joining: 'A new machine is protected as it joins, so it needs a recovery sheet of its own.' },
   },
 } satisfies typeof setupTexts.vi

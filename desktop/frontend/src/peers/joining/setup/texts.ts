@@ -44,8 +44,10 @@ export const setupTexts = defineTexts({
     letterNoFile: 'Tệp này không phải thư mời do tỉnh lưu ra. Hãy chọn tệp khác, hoặc gõ mã.',
     letterWhich: 'Tệp có nhiều thư. Thư của xã nào?',
     backups: 'Sao lưu hằng ngày vào đâu?',
-    backupsHint: 'Một ổ đĩa khác, hoặc một USB luôn ở lại cơ quan. Để trống nếu muốn chọn sau.',
-    backupsNoDrive: 'Hãy cắm một USB dành riêng cho việc này. Để trống nếu muốn chọn sau.',
+    backupsHint: 'Một ổ đĩa khác, hoặc một USB luôn ở lại cơ quan.',
+    backupsNoDrive: 'Hãy cắm một USB dành riêng cho việc này.',
+    backupsNeeded: 'Hãy chọn ổ sao lưu, hoặc đánh dấu “Để sau”.',
+    backupsLater: 'Để sau. Nếu máy hỏng trước khi có bản sao lưu, hồ sơ có thể mất hết.',
     body: 'Cơ quan',
     chooseBody: 'Chọn cơ quan…',
     bodyNeeded: 'Hãy chọn cơ quan. Lập xong thì không đổi được.',
@@ -84,7 +86,8 @@ export const setupTexts = defineTexts({
     submit: 'Lập máy chủ tỉnh',
   },
   protect: {
-    guessable: 'Mật khẩu này quá dễ đoán. Đừng dùng tên, ngày sinh hay từ quen thuộc; hãy chọn một câu riêng.',
-    sheet: { joining: 'Văn phòng này được bảo vệ, nên máy mới cần có tờ khôi phục riêng.' },
+    guessable:
+      'Mật khẩu này quá dễ đoán. Đừng dùng tên người, tên xã, ngày sinh, số điện thoại, dãy phím hay từ quen thuộc; hãy chọn một câu riêng.',
+    sheet: { joining: 'Máy mới được bảo vệ ngay khi vào văn phòng, nên cần có tờ khôi phục riêng.' },
   },
 })

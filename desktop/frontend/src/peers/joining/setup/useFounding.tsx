@@ -18,8 +18,10 @@ type Officer = { name: string; password: string }
 
 type Options = FoundingProps & {
   officer: Officer
-  /** The directory for daily backups, which is checked with the password. */
-  backups?: string
+  /** The code of the commune or province, whose name is no good as a password. */
+  place: string
+  /** The directory for daily backups, which is checked with the password. It is empty after "not now". */
+  backups: string
   /** What the recovery sheet calls the machine. */
   machine: string
   submitLabel: string
@@ -56,7 +58,8 @@ export function useFoundingSteps({
   secret,
   onFounded,
   officer,
-  backups = '',
+  place,
+  backups,
   send,
 }: Omit<Options, 'machine' | 'submitLabel'>) {
   const { t } = useWords(setupTexts)
@@ -72,7 +75,7 @@ export function useFoundingSteps({
   const check = useMutation({
     mutationFn: async (asked: Officer) => {
       if (backups !== '') await api.with(setupCalls).backupPlaces(secret, backups)
-      return api.with(setupCalls).checkFirstPassword(secret, asked)
+      return api.with(setupCalls).checkFirstPassword(secret, { ...asked, place })
     },
     onSuccess: ({ guessable }) => {
       if (guessable) return
