@@ -208,7 +208,7 @@ func (s *Service) Status(ctx context.Context) Diagnosis {
 	d := s.facts()
 	d.Checks = s.localChecks(ctx, &d)
 	s.adviseBox(&d)
-	d.Troubles = troublesOf(d.Checks)
+	d.Troubles = s.troublesOf(&d)
 	return d
 }
 
@@ -230,6 +230,6 @@ func (s *Service) Doctor(ctx context.Context) Diagnosis {
 	d.add(s.checkClock(&d, seen)...)
 	d.add(s.checkZone()...)
 	s.adviseBox(&d)
-	d.Troubles = troublesOf(d.Checks)
+	d.Troubles = s.troublesOf(&d)
 	return d
 }

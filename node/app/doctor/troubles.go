@@ -15,7 +15,7 @@ type MachineTrouble struct {
 	Code    string    `json:"code"`
 	Gravity string    `json:"gravity" enum:"warning,failed"`
 	Mender  string    `json:"mender" enum:"officer,administrator,province" doc:"Who can end it."`
-	Alert   string    `json:"alert,omitempty" enum:"banner,none" doc:"Absent: it is listed among the page's alerts."`
+	Alert   string    `json:"alert,omitempty" enum:"banner,today,none" doc:"today: a banner on the first page. Absent: a notice."`
 	Text    node.Text `json:"text"`
 	Advice  node.Text `json:"advice"`
 	Page    string    `json:"page" doc:"Where it is mended."`
@@ -48,11 +48,18 @@ func codesOf(checks []HealthCheck) (codes []trouble.Code) {
 	return codes
 }
 
+// onToday is the alert of a real machine that has never been backed up, whatever keeps it from that.
+const onToday trouble.Alert = "today"
+
 // troublesOf returns each trouble that no other explains, with its first finding.
-func troublesOf(checks []HealthCheck) (all []MachineTrouble) {
+func (s *Service) troublesOf(d *Diagnosis) (all []MachineTrouble) {
+	checks := d.Checks
 	for _, code := range trouble.Causes(codesOf(checks)) {
 		t := trouble.Of(code)
 		first := checks[slices.IndexFunc(checks, func(c HealthCheck) bool { return c.Code == string(code) })]
+		if t.Check == "backup" && d.BackupMS == 0 && !s.cfg.Self.Config.IsPractice() {
+			t.Alert = onToday
+		}
 		all = append(all, MachineTrouble{
 			Code: first.Code, Gravity: string(t.Gravity), Mender: string(t.Mender), Alert: string(t.Alert),
 			Text: first.Finding, Advice: *first.Advice, Page: cmp.Or(t.Page, "/machine"),

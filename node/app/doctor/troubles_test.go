@@ -176,6 +176,30 @@ func TestOrdinarySituationsRaiseNoAlert(t *testing.T) {
 	}
 }
 
+func TestTodaySaysThatARealMachineHasNoBackup(t *testing.T) {
+	none := planted["no-backup"].machine
+	for name, c := range map[string]struct {
+		changes []func(*situation)
+		onToday bool
+	}{
+		"no drive was chosen": {[]func(*situation){none}, true},
+		"the drive was pulled before the first backup": {
+			[]func(*situation){none, backsUpTo(backups.BackupDestination{})}, true,
+		},
+		"a practice node":        {[]func(*situation){none, func(s *situation) { s.Self.Config.Practice = true }}, false},
+		"the backup is only old": {[]func(*situation){planted["backup"].machine}, false},
+	} {
+		s := healthy()
+		for _, change := range c.changes {
+			change(s)
+		}
+		troubles := New(s.Config).Status(t.Context()).Troubles
+		if len(troubles) != 1 || (troubles[0].Alert == string(onToday)) != c.onToday {
+			t.Errorf("%s: got %+v; want it on Today: %v", name, troubles, c.onToday)
+		}
+	}
+}
+
 func TestADriveThatCannotBeWrittenIsATroubleBeforeABackupFails(t *testing.T) {
 	s := healthy()
 	backsUpTo(backups.BackupDestination{Connected: true, Problem: &private, Foreseen: true})(s)

@@ -111,6 +111,17 @@ it('lists whatever trouble the node names, without a banner, and keeps quiet abo
   expect(list.textContent).toMatch(/Việc nền bị lỗi.*Hãy sửa.*Chưa sao lưu/)
 })
 
+it('says above the first page that there is no backup, and elsewhere only among the notices', async () => {
+  const api = fakeApi({ nodeStatus: troubled(trouble('Chưa sao lưu lần nào.', { alert: 'today' })) })
+  const { unmount } = await draw(<Frame />, { api })
+  await waitFor(() => expect(line()).toContain('Chưa sao lưu lần nào.'))
+  unmount()
+  history.replaceState(null, '', '/settings')
+  await draw(<Frame />, { api })
+  await screen.findByText('1 thông báo')
+  expect(line()).toBe('')
+})
+
 it('gives an officer only the advice that she can follow', async () => {
   const nodeStatus = troubled(trouble('Việc nền bị lỗi.'), trouble('Ổ đĩa sắp đầy.', { mender: 'officer' }))
   const usual = await fakeApi().session()

@@ -18,6 +18,7 @@ const urgencies = [
   'dates',
   'password',
   'report',
+  'backup',
 ] as const
 
 type Urgency = (typeof urgencies)[number]
