@@ -35,8 +35,9 @@ func NewLocked(dir string, opts Options) (*Locked, error) {
 		d.onClose(d.closePage)
 		d.page = api.New(api.Config{
 			Hosts: hosts(l), Proxy: self.Config.ProxyHost(), UI: opts.UI, Now: opts.Now, Log: opts.Log,
-			Routes: append(gate.Routes(), refound.Locked{Dir: dir, Self: self, Unlock: gate.Unlock}.Routes()...),
-			Locked: &api.Locked{Machine: self.Claims.Name, Office: self.Claims.Issuer},
+			Routes:   append(gate.Routes(), refound.Locked{Dir: dir, Self: self, Unlock: gate.Unlock}.Routes()...),
+			Locked:   &api.Locked{Machine: self.Claims.Name, Office: self.Claims.Issuer},
+			Practice: self.Config.IsPractice(),
 		})
 		if stop, err := discovery.ShowLocked(self, opts.Rand, opts.Log); err == nil {
 			d.onClose(stop)

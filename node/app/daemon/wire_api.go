@@ -9,7 +9,7 @@ import (
 func (d *Daemon) apiConfig() api.Config {
 	cfg := api.Config{
 		Hosts: hosts(d.front.listener), Proxy: d.self.Config.ProxyHost(), UI: d.opts.UI,
-		Routes: d.routes, Kind: d.kind(),
+		Routes: d.routes, Kind: d.kind(), Practice: d.self.Config.IsPractice(),
 		Auth: d.signIn.Auth, Office: d.signIn.Office, Tokens: d.tokens.Tokens, Revoked: d.revocation.Revoked(),
 		Control: api.Control{
 			Secret: d.control.Secret, Officer: d.opts.Importer, Jobs: d.jobs(), Authorize: d.guard.Authorize,

@@ -28,7 +28,7 @@ func (d *Daemon) publicMounts() []citizens.Mount {
 	}
 	frontPage := lookup.Site{
 		Find: finder.Find, Province: d.self.Config.Province.Name, Now: d.opts.Now, Log: d.opts.Log,
-		Links: func() []lookup.Link { return openDataLinks(openData) }, Demo: d.self.Config.Demo,
+		Links: func() []lookup.Link { return openDataLinks(openData) }, Practice: d.self.Config.IsPractice(),
 	}
 	return []citizens.Mount{lookup.Mount(frontPage), openData.Mount(), phone.Mount(d.phoneSite(finder))}
 }
@@ -47,7 +47,7 @@ func (d *Daemon) phoneSite(finder *lookup.Finder) phone.Site {
 				return err
 			},
 		},
-		Office: finder.OfficeOf, Now: d.opts.Now, Log: d.opts.Log,
+		Office: finder.OfficeOf, Now: d.opts.Now, Log: d.opts.Log, Practice: d.self.Config.IsPractice(),
 	}
 }
 
@@ -88,7 +88,7 @@ func (d *Daemon) openData() *opendata.Publisher {
 	return opendata.NewPublisher(opendata.Config{
 		Source: d.openDataSource(communes), Province: province, Archive: d.openDataArchive(),
 		SaveIn: d.SaveIn, CatchUp: d.cluster.CatchUp, Audit: d.acts().Note, Served: d.self.Config.Public != "",
-		Demo: d.self.Config.Demo,
+		Practice: d.self.Config.IsPractice(),
 	})
 }
 

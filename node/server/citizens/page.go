@@ -70,7 +70,11 @@ type Page struct {
 	Translation     string        // the relative address of this page in the other language, or ""
 	Wide            bool          // for tables: it uses more of a large screen
 	NoIndex         bool          // asks search engines to leave it out
+	Practice        bool          // puts [PracticeMark] above the body
 }
+
+// PracticeMark is what every page of a practice server, or of the demo, says.
+var PracticeMark = node.Text{VI: "Bản tập huấn, dữ liệu giả", EN: "Practice: no real data"}
 
 // The empty icon spares a phone the request for favicon.ico.
 const layout = `<!doctype html>
@@ -96,6 +100,9 @@ func (p Page) HTML() []byte {
 	}
 	if p.Translation != "" {
 		translation = fmt.Sprintf(`<a lang="%s" href="%s">%s</a>`, other, escape(p.Translation), otherName)
+	}
+	if p.Practice {
+		p.Body = template.HTML(`<div class="card"><p class="warn">`+escape(language.Of(PracticeMark))+`</p></div>`) + p.Body
 	}
 	return fmt.Appendf(nil, layout, language, robots, escape(p.Title), style, width, translation, escape(p.Subtitle),
 		p.Body)

@@ -12,6 +12,7 @@ import { ReasonQuestion } from '../feature/record/ReasonQuestion'
 import { SignAgainQuestion } from '../feature/record/SignAgain'
 import { theme } from '../base/styles/theme'
 import { Notices } from '../base/ui/notices'
+import { PracticeMark } from '../base/ui/PracticeMark'
 import { LiveUpdates } from './live'
 import { SessionGate, type Phase } from './SessionGate'
 import { Shell } from './Shell'
@@ -28,6 +29,7 @@ export function App({ first, code, tour = false }: { first: Phase; code: string 
         <MissingPartNotice />
         <QueryClientProvider client={client}>
           <ApiProvider value={api}>
+            <PracticeMark />
             <Notices>
               {tour ? (
                 <TourPage />

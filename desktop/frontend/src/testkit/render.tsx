@@ -20,6 +20,7 @@ const refuse = () => Promise.reject(new Problem('internal', 500, 'the test gave 
 
 const usualAnswers = (): Partial<FakeApi> => ({
   isDemo: () => Promise.resolve(false),
+  isPractice: () => Promise.resolve(false),
   setupNeeded: () => Promise.resolve(false),
   whose: () => Promise.resolve('Xã Mường Pồn · Hộp xã'),
   communes: () => Promise.resolve([]),

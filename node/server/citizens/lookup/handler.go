@@ -25,7 +25,7 @@ type Site struct {
 	Links    func() []Link // to the other parts of the public side; it may be nil
 	Now      func() time.Time
 	Log      *slog.Logger
-	Demo     bool // the page says that its data are generated
+	Practice bool // the page says that its data aren't real
 }
 
 // Link leads from the front page to another part of the public side.
@@ -48,7 +48,6 @@ type handler struct {
 func (h *handler) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	typed := strings.TrimSpace(r.URL.Query().Get(slipcode.Parameter))
 	v := view{Language: citizens.LanguageOf(r), Typed: strings.ToValidUTF8(typed[:min(len(typed), maxTyped)], "")}
-	v.Demo = h.Demo
 	status := http.StatusOK
 	if typed != "" {
 		status = h.lookUp(r, &v)
@@ -66,7 +65,7 @@ func (h *handler) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	}
 	page := citizens.Page{
 		Language: v.Language, Title: v.T("Tra cứu hồ sơ", "Look up a dossier"), Subtitle: h.Province,
-		Body: template.HTML(body.String()), Translation: translationOf(v), NoIndex: typed != "",
+		Body: template.HTML(body.String()), Translation: translationOf(v), NoIndex: typed != "", Practice: h.Practice,
 	}
 	if v.Answer != nil {
 		page.Subtitle = v.Answer.Office.Name

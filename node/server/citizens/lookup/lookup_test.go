@@ -321,12 +321,12 @@ func TestAMergedCommunesDossierIsFoundUnderTheNewName(t *testing.T) {
 	s.wantPage(code, http.StatusOK, "UBND Xã Sông Gâm")
 }
 
-func TestOnlyADemosPageSaysThatItIsGenerated(t *testing.T) {
-	for isDemo, want := range map[bool]int{false: 0, true: 1} {
+func TestOnlyAPracticeServersPageIsMarked(t *testing.T) {
+	for practice, want := range map[bool]int{false: 0, true: 1} {
 		page := httptest.NewRecorder()
-		Mount(Site{Now: time.Now, Demo: isDemo}).Handler.ServeHTTP(page, httptest.NewRequest(http.MethodGet, "/", nil))
-		if got := strings.Count(page.Body.String(), "do máy sinh"); got != want {
-			t.Errorf("in a demo: %t, the page says it %d times, want %d", isDemo, got, want)
+		Mount(Site{Now: time.Now, Practice: practice}).Handler.ServeHTTP(page, httptest.NewRequest(http.MethodGet, "/", nil))
+		if got := strings.Count(page.Body.String(), citizens.PracticeMark.VI); got != want {
+			t.Errorf("for practice: %t, the page says it %d times, want %d", practice, got, want)
 		}
 	}
 }

@@ -28,7 +28,6 @@ type view struct {
 	Notice   *message
 	Answer   *Answer
 	Links    []Link
-	Demo     bool
 }
 
 // message is a headline with advice.

@@ -30,7 +30,7 @@ type edition struct {
 	province places.Province
 	licence  OpenLicence
 	day      time.Time // the hour is left out, so that a preview holds for the whole day
-	isDemo   bool
+	practice bool
 }
 
 type file struct {

@@ -121,14 +121,14 @@ func TestOnlyPublicCountsOfUnrestrictedRegistersCanBeChosen(t *testing.T) {
 
 var link = regexp.MustCompile(`<a [^>]*href="([^":]+)"`)
 
-func TestOnlyADemosPagesSayOnceThatTheyAreGenerated(t *testing.T) {
+func TestOnlyAPracticeServersPagesAreMarked(t *testing.T) {
 	choice := FigureChoice{everyFigure(Pack(t)), "2026-09", "2026-10", 5}
 	e := editionOf(Pack(t), choice, []commune{reporting("Xã A", "01290")}, func(_, _, _ string) int64 { return 9 })
-	for isDemo, want := range map[bool]int{false: 0, true: 1} {
-		e.isDemo = isDemo
+	for practice, want := range map[bool]int{false: 0, true: 1} {
+		e.practice = practice
 		for _, page := range Must(e.pages(Must(e.dataPackage()))) {
-			if got := strings.Count(string(page.content), "do máy sinh"); got != want {
-				t.Errorf("in a demo: %t, %s says it %d times, want %d", isDemo, page.name, got, want)
+			if got := strings.Count(string(page.content), citizens.PracticeMark.VI); got != want {
+				t.Errorf("for practice: %t, %s says it %d times, want %d", practice, page.name, got, want)
 			}
 		}
 	}

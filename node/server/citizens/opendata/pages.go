@@ -32,10 +32,7 @@ func (m *markup) add(format string, args ...any) {
 func (e edition) page(name, title string, body *markup) file {
 	subtitle := fmt.Sprintf("Tháng %s đến %s. Công bố ngày %s.", e.months[0].Format(shownMonth),
 		e.months[len(e.months)-1].Format(shownMonth), e.day.Format(shownDay))
-	if e.isDemo {
-		subtitle += " Bản dùng thử: số liệu do máy sinh."
-	}
-	page := citizens.Page{Title: title, Subtitle: subtitle, Body: template.HTML(body.String())}
+	page := citizens.Page{Title: title, Subtitle: subtitle, Body: template.HTML(body.String()), Practice: e.practice}
 	return file{name, page.HTML()}
 }
 

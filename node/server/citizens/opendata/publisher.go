@@ -31,8 +31,8 @@ type Config struct {
 	Audit   func(context.Context, audit.Act) error
 	// Served reports whether this server has a public listener.
 	Served bool
-	// Demo has every page say that its figures are generated.
-	Demo bool
+	// Practice has every page say that its figures aren't real.
+	Practice bool
 }
 
 // Publisher previews, publishes and withdraws a province's open data. It does nothing unless it is asked to.
@@ -86,7 +86,7 @@ func (p *Publisher) build(ctx context.Context, choice PublicationChoice) (*table
 	if err != nil {
 		return nil, nil, err
 	}
-	content, err := edition{t, p.cfg.Province, licence, p.cfg.today(), p.cfg.Demo}.zip()
+	content, err := edition{t, p.cfg.Province, licence, p.cfg.today(), p.cfg.Practice}.zip()
 	return t, content, err
 }
 

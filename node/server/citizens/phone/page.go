@@ -11,7 +11,6 @@ import (
 	"path"
 	"strconv"
 	"strings"
-	"sync"
 
 	"github.com/vungxa/vungxa/node/server/citizens"
 )
@@ -29,15 +28,19 @@ var mediaTypes = map[string]string{
 	".svg": "image/svg+xml",
 }
 
-// pageFiles returns the page by its addresses. The service worker has a hash of all files in its text, so that a
-// browser fetches the page again after any change.
-var pageFiles = sync.OnceValues(func() (map[string]file, error) {
+// pageFiles returns the page by its addresses, with the mark of a practice server if that is wanted. The service worker
+// has a hash of all files in its text, so that a browser fetches the page again after any change.
+func pageFiles(practice bool) (map[string]file, error) {
 	contents, version := map[string][]byte{}, sha256.New()
 	err := fs.WalkDir(embedded, "page", func(name string, _ fs.DirEntry, err error) error {
 		if err != nil || mediaTypes[path.Ext(name)] == "" {
 			return err
 		}
 		contents[name], err = embedded.ReadFile(name)
+		if practice && name == "page/index.html" {
+			mark := `<body><p class="practice">` + citizens.PracticeMark.VI + `</p>`
+			contents[name] = bytes.Replace(contents[name], []byte("<body>"), []byte(mark), 1)
+		}
 		fmt.Fprintf(version, "%s %x\n", name, sha256.Sum256(contents[name]))
 		return err
 	})
@@ -49,13 +52,13 @@ var pageFiles = sync.OnceValues(func() (map[string]file, error) {
 	}
 	files["/"] = files["/index.html"]
 	return files, err
-})
+}
 
 func (s *server) servePage(w http.ResponseWriter, r *http.Request) {
 	on, err := s.IsOn(r.Context())
 	var files map[string]file
 	if err == nil && on {
-		files, err = pageFiles()
+		files, err = s.files()
 	}
 	switch f, found := files[r.URL.Path]; {
 	case err != nil:

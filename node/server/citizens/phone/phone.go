@@ -13,6 +13,7 @@ import (
 	"log/slog"
 	"net/http"
 	"net/netip"
+	"sync"
 	"time"
 	"unicode/utf8"
 
@@ -37,6 +38,8 @@ type Site struct {
 	Office func(crdt.Scope) (lookup.Office, error)
 	Now    func() time.Time
 	Log    *slog.Logger
+
+	Practice bool // the page says that its data aren't real
 }
 
 type server struct {
@@ -45,6 +48,7 @@ type server struct {
 	strangers     *limiter[netip.Prefix]
 	failures      *limiter[struct{}] // of the server itself, for its log
 	partial       partials
+	files         func() (map[string]file, error) // of the page, made when it is first asked for
 }
 
 // Mount returns the phones' folder.
@@ -52,6 +56,7 @@ func Mount(site Site) citizens.Mount {
 	s := &server{
 		Site: site, texts: newLimiter[string](textRate), pieces: newLimiter[string](pieceRate),
 		strangers: newLimiter[netip.Prefix](strangerRate), failures: newLimiter[struct{}](logRate),
+		files: sync.OnceValues(func() (map[string]file, error) { return pageFiles(site.Practice) }),
 	}
 	routes := http.NewServeMux()
 	routes.HandleFunc("GET /", s.servePage)

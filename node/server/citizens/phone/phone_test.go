@@ -17,6 +17,7 @@ import (
 	"time"
 
 	"github.com/vungxa/vungxa/node/office/people/hamletforms"
+	"github.com/vungxa/vungxa/node/server/citizens"
 	"github.com/vungxa/vungxa/node/testkit"
 )
 
@@ -75,6 +76,17 @@ func TestPageIsCompressedAndFetchedOnlyOnce(t *testing.T) {
 		if again := p.serve(r); again.Code != http.StatusNotModified || again.Body.Len() > 0 {
 			t.Errorf("%s is sent again, with %d", entry.Name(), again.Code)
 		}
+	}
+}
+
+func TestOnlyAPracticeServersPageIsMarked(t *testing.T) {
+	plain, practice := testkit.Must(pageFiles(false)), testkit.Must(pageFiles(true))
+	mark := []byte(citizens.PracticeMark.VI)
+	if bytes.Contains(plain["/"].plain, mark) || !bytes.Contains(practice["/"].plain, mark) {
+		t.Errorf("the real page is\n%s\nand the practice page\n%s", plain["/"].plain, practice["/"].plain)
+	}
+	if plain["/sw.js"].tag == practice["/sw.js"].tag {
+		t.Error("a phone would keep the practice page once a real server has the address")
 	}
 }
 

@@ -71,6 +71,7 @@ export function createApi({ baseUrl = '', fetch = globalThis.fetch, language, on
 function sharedCalls({ client, run, anonymous, knock }: Transport) {
   return {
     isDemo: async () => (await knock(anonymous.GET('/api/v0/setup'))).demo === true,
+    isPractice: async () => (await knock(anonymous.GET('/api/v0/setup'))).practice === true,
     /** Whether no office has been founded on this machine yet. */
     setupNeeded: async () => (await knock(anonymous.GET('/api/v0/setup'))).needed,
     signIn: (body: { code: string } | { officer: string; password: string }) =>

@@ -9,6 +9,7 @@ export default {
   app: {
     name: 'Vùng Xa',
     help: 'Manual',
+    practice: 'Practice: no real data',
     language: 'Language',
     close: 'Close',
     notFound: 'There is no such page',

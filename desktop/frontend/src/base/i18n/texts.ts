@@ -10,6 +10,7 @@ export const sharedTexts = defineTexts({
   app: {
     name: 'Vùng Xa',
     help: 'Hướng dẫn',
+    practice: 'Bản tập huấn, dữ liệu giả',
     language: 'Ngôn ngữ',
     close: 'Đóng',
     notFound: 'Không có trang này',

@@ -10,6 +10,7 @@ import { useAtCentre } from '../../feature/network/level'
 import { folded } from '../../base/format/fold'
 import { showDay } from '../../base/format/time'
 import { useWords, type Translate } from '../../base/i18n'
+import { withPracticeMark } from '../../base/ui/PracticeMark'
 import { printHtml } from '../../base/ui/print'
 import { saveFile } from '../../base/ui/saveFile'
 import dialog from '../../base/ui/dialog.module.css'
@@ -47,7 +48,8 @@ function useLetters() {
   return useWrite(['province'], async ({ communes, invite, asFile = false }: LettersOrder) => {
     const invited = invite === undefined ? communes : (await api.invite({ communes, ...invite })).communes
     const { html } = await api.letters(invited)
-    if (asFile) saveFile(new Blob([html], { type: 'text/html' }), `thu-moi-${communes[0] ?? 'cac-xa'}.html`)
+    if (asFile)
+      saveFile(new Blob([withPracticeMark(html)], { type: 'text/html' }), `thu-moi-${communes[0] ?? 'cac-xa'}.html`)
     else printHtml(html)
   })
 }

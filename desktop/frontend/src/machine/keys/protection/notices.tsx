@@ -4,6 +4,7 @@ import { useApi, useRights } from '../../../base/api/queries'
 import { Link, paths } from '../../../base/ui/router'
 import { useWords } from '../../../base/i18n'
 import { Alert } from '../../../base/ui/alerts'
+import { useIsPractice } from '../../../base/ui/PracticeMark'
 import { protectionCalls } from './calls'
 import { protectionFirstTexts } from './texts.first'
 
@@ -22,13 +23,8 @@ export function useProtection() {
 export function NotForRealData() {
   const { t } = useWords(protectionFirstTexts)
   const status = useProtection().data
-  if (status?.protected !== false) return null
-  if (!status.demo) return <small>{t('protect.unprotected')}</small>
-  return (
-    <small title={t('protect.demo')} data-demo>
-      {t('protect.demoMark')}
-    </small>
-  )
+  const isPractice = useIsPractice()
+  return status?.protected === false && !isPractice && <small>{t('protect.unprotected')}</small>
 }
 
 export function ProtectionAsked() {

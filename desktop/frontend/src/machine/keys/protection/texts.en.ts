@@ -27,8 +27,6 @@ export default {
   replace: { bySheet: { open: 'Is the main machine broken or lost?' } },
   protect: {
     unprotected: 'Not for real data yet',
-    demo: 'Generated people and figures. Enter no real data.',
-    demoMark: 'Demo: no real data',
     demoHow: 'This is the demo. For real work, install the program as the manual describes, and start with new data.',
     what: 'Once it is protected, the machine needs an officer’s password after each start. You need a printer or a pen for the recovery sheet. Protection can’t be switched off again.',
     unattended: 'Must the machine start without a person?',

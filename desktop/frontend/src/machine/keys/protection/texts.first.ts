@@ -25,8 +25,6 @@ export const protectionFirstTexts = defineTexts({
       },
     },
     unprotected: 'Chưa dùng cho dữ liệu thật',
-    demo: 'Người và số liệu do máy sinh. Đừng nhập dữ liệu thật.',
-    demoMark: 'Bản thử, dữ liệu giả',
     protect: 'Bật bảo vệ',
     working: 'Đang làm, xin chờ…',
     asked: {
