@@ -3,6 +3,7 @@
 package systemtest
 
 import (
+	"encoding/json"
 	"net/http"
 	"path/filepath"
 	"slices"
@@ -61,7 +62,9 @@ func TestAnEarlierDenouncersNameNeverReachesAPCThatIsInvitedInATerminal(t *testi
 	given(t, hoasPassword+"\ncó\n", "invite", "--dir", main.dir, "--lang", "en").says(t, 1, "--complaints main")
 	awaitAnswer(t, main.page, "restricted", "encrypts:false")
 
-	invite := given(t, hoasPassword+"\ncó\n", "invite", "--json", "--complaints", "main", "--dir", main.dir)
+	invite := testkit.Must(beginWith(hoasPassword+"\ncó\n", "invite", "--json", "--complaints", "main",
+		"--dir", main.dir))
+	t.Cleanup(invite.kill)
 	var told struct {
 		Code      string
 		Addresses []string
@@ -70,12 +73,10 @@ func TestAnEarlierDenouncersNameNeverReachesAPCThatIsInvitedInATerminal(t *testi
 	pc := &guarded{t: t, dir: filepath.Join(t.TempDir(), "pc")}
 	given(t, "có\n", "new", "--dir", pc.dir, "--join", told.Code, "--address", told.Addresses[0],
 		"--machine", "Máy số 2").says(t, 0, "")
-	var joined struct {
-		State string
-		Slip  struct{ Code string }
-	}
-	for joined.State != "joined" {
-		testkit.Check(t, invite.tell(&joined))
+	var joined struct{ Slip struct{ Code string } }
+	invite.says(t, 0, `"state":"joined"`)
+	for line := range strings.Lines(invite.out.String()) {
+		testkit.Check(t, json.Unmarshal([]byte(line), &joined))
 	}
 	pc.startLocked()
 	pc.unlock(joined.Slip.Code)
