@@ -212,7 +212,8 @@ func servesAnOffice(t *testing.T) {
 	laptopPage.signIn(map[string]any{"code": code})
 	boxPage := visitBox(t)
 	saved := boxPage.post("collections/petitions/records", petition(citizen))
-	boxPage.ask(http.MethodPost, "collections/petitions/records/"+field(t, saved, "id")+"/files?name=don.pdf", "application/octet-stream", []byte("%PDF-1.4\n"+scanned))
+	boxPage.ask(http.MethodPost, "collections/petitions/records/"+field(t, saved, "id")+"/files?name=don.pdf",
+		"application/octet-stream", []byte("%PDF-1.4\n"+scanned))
 
 	foundProvince(t)
 	m.answer(menu, "3")

@@ -120,7 +120,8 @@ func TestTheWizardsProvinceHasTheSecretsOfItsDocument(t *testing.T) {
 
 func TestTheWizardRefusesAGuessablePasswordAndMakesTheFirstBackup(t *testing.T) {
 	// It isn't parallel, because the wizard takes the default ports.
-	for path, place := range map[string][2]string{"/setup": {"commune", "01290"}, "/setup/province": {"province", "04"}} {
+	places := map[string][2]string{"/setup": {"commune", "01290"}, "/setup/province": {"province", "04"}}
+	for path, place := range places {
 		t.Run(place[0], func(t *testing.T) {
 			dir, drive := filepath.Join(t.TempDir(), "node"), testkit.OtherDisk(t)
 			api, secret, opened := wizardAt(t, dir)
@@ -133,7 +134,8 @@ func TestTheWizardRefusesAGuessablePasswordAndMakesTheFirstBackup(t *testing.T) 
 			}
 			for _, password := range []string{"1234567890", "caobang@2027", "lo-thi-mau"} {
 				status, answer := found(password)
-				if detail, _ := answer["detail"].(string); !strings.Contains(detail, "dễ đoán") || datadir.MayFound(dir) != nil {
+				detail, _ := answer["detail"].(string)
+				if !strings.Contains(detail, "dễ đoán") || datadir.MayFound(dir) != nil {
 					t.Fatalf("with %q: status %d, %v; or the directory isn't empty again", password, status, answer)
 				}
 			}

@@ -15,7 +15,7 @@ type MachineTrouble struct {
 	Code    string    `json:"code"`
 	Gravity string    `json:"gravity" enum:"warning,failed"`
 	Mender  string    `json:"mender" enum:"officer,administrator,province" doc:"Who can end it."`
-	Alert   string    `json:"alert,omitempty" enum:"banner,today,none" doc:"today: a banner on the first page. Absent: a notice."`
+	Alert   string    `json:"alert,omitempty" enum:"banner,today,none" doc:"today: a banner there. Absent: a notice."`
 	Text    node.Text `json:"text"`
 	Advice  node.Text `json:"advice"`
 	Page    string    `json:"page" doc:"Where it is mended."`
@@ -48,8 +48,13 @@ func codesOf(checks []HealthCheck) (codes []trouble.Code) {
 	return codes
 }
 
-// onToday is the alert of a real machine that has never been backed up, whatever keeps it from that.
+// onToday is the alert of a real office that has never been backed up, whatever keeps it from that.
 const onToday trouble.Alert = "today"
+
+func (s *Service) lacksFirstBackup(d *Diagnosis) bool {
+	colleagueHasOne := s.cfg.Live != nil && !s.cfg.Live.ColleaguesBackup().IsZero()
+	return d.BackupMS == 0 && !colleagueHasOne && !s.cfg.Self.Config.IsPractice()
+}
 
 // troublesOf returns each trouble that no other explains, with its first finding.
 func (s *Service) troublesOf(d *Diagnosis) (all []MachineTrouble) {
@@ -57,7 +62,7 @@ func (s *Service) troublesOf(d *Diagnosis) (all []MachineTrouble) {
 	for _, code := range trouble.Causes(codesOf(checks)) {
 		t := trouble.Of(code)
 		first := checks[slices.IndexFunc(checks, func(c HealthCheck) bool { return c.Code == string(code) })]
-		if t.Check == "backup" && d.BackupMS == 0 && !s.cfg.Self.Config.IsPractice() {
+		if t.Check == "backup" && s.lacksFirstBackup(d) {
 			t.Alert = onToday
 		}
 		all = append(all, MachineTrouble{

@@ -176,8 +176,12 @@ func TestOrdinarySituationsRaiseNoAlert(t *testing.T) {
 	}
 }
 
-func TestTodaySaysThatARealMachineHasNoBackup(t *testing.T) {
+func TestTodaySaysThatARealOfficeHasNoBackup(t *testing.T) {
 	none := planted["no-backup"].machine
+	practice := func(s *situation) { s.Self.Config.Practice = true }
+	oldElsewhere := func(s *situation) {
+		s.Live.ColleaguesBackup = func() time.Time { return s.Now().AddDate(0, -1, 0) }
+	}
 	for name, c := range map[string]struct {
 		changes []func(*situation)
 		onToday bool
@@ -186,8 +190,9 @@ func TestTodaySaysThatARealMachineHasNoBackup(t *testing.T) {
 		"the drive was pulled before the first backup": {
 			[]func(*situation){none, backsUpTo(backups.BackupDestination{})}, true,
 		},
-		"a practice node":        {[]func(*situation){none, func(s *situation) { s.Self.Config.Practice = true }}, false},
-		"the backup is only old": {[]func(*situation){planted["backup"].machine}, false},
+		"a colleague's backup is old": {[]func(*situation){none, oldElsewhere}, false},
+		"a practice node":             {[]func(*situation){none, practice}, false},
+		"the backup is only old":      {[]func(*situation){planted["backup"].machine}, false},
 	} {
 		s := healthy()
 		for _, change := range c.changes {

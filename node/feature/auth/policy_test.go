@@ -174,8 +174,8 @@ func TestCommonPasswordsAreRefused(t *testing.T) {
 		"12345678", "password", "P@ssw0rd123!", "Matkhau@2026", "mật khẩu 123", "qwertyuiop", "anhyeuem1", "aaaaaaaa",
 		"0912345678", "15/08/1985", "nguyenthilan1990", "Lan@123456", "abcd1234", "1qaz2wsx", "abababab", "Admin@123",
 		"87654321", "ubndxa2026", "iloveyou", "Aa@123456", "1234567890", "0912.345.678", "+84 912-345-678", "1985-08-15",
-		"ngày 15 tháng 8", "nguyen-thi-lan", "Nguyen.Thi.Lan.85", "xã Bảo Lâm", "UBND xã Bảo Lâm, Cao Bằng", "baolam@2026",
-		"lanlanlanlan", "asdfghjkl;", "sinh nhật 15/8", "matkhau123456", "khongbiet",
+		"ngày 15 tháng 8", "nguyen-thi-lan", "Nguyen.Thi.Lan.85", "xã Bảo Lâm", "UBND xã Bảo Lâm, Cao Bằng",
+		"baolam@2026", "lanlanlanlan", "asdfghjkl;", "sinh nhật 15/8", "matkhau123456", "khongbiet",
 	} {
 		if RefuseCommon(password, append(PlaceNames("01290"), "Nguyễn Thị Lan", "nguyen-thi-lan")...) == nil {
 			t.Errorf("%q is accepted", password)

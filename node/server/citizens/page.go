@@ -102,7 +102,8 @@ func (p Page) HTML() []byte {
 		translation = fmt.Sprintf(`<a lang="%s" href="%s">%s</a>`, other, escape(p.Translation), otherName)
 	}
 	if p.Practice {
-		p.Body = template.HTML(`<div class="card"><p class="warn">`+escape(language.Of(PracticeMark))+`</p></div>`) + p.Body
+		mark := `<div class="card"><p class="warn">` + escape(language.Of(PracticeMark)) + `</p></div>`
+		p.Body = template.HTML(mark) + p.Body
 	}
 	return fmt.Appendf(nil, layout, language, robots, escape(p.Title), style, width, translation, escape(p.Subtitle),
 		p.Body)

@@ -30,7 +30,7 @@ type Entering struct {
 	Code    string                            `json:"code" doc:"To be typed on the office's machine, where a USB drive goes there."`
 	Problem jsontype.Optional[jsontype.Label] `json:"problem" doc:"Why it failed, and what to do."`
 
-	NeedsSheet bool `json:"needs_sheet,omitempty" doc:"This machine needs a recovery sheet: send the request again with a sheet."`
+	NeedsSheet bool `json:"needs_sheet,omitempty" doc:"Send the request again, with a recovery sheet."`
 }
 
 // Founding is a request to create a new office on this machine.

@@ -324,7 +324,8 @@ func TestAMergedCommunesDossierIsFoundUnderTheNewName(t *testing.T) {
 func TestOnlyAPracticeServersPageIsMarked(t *testing.T) {
 	for practice, want := range map[bool]int{false: 0, true: 1} {
 		page := httptest.NewRecorder()
-		Mount(Site{Now: time.Now, Practice: practice}).Handler.ServeHTTP(page, httptest.NewRequest(http.MethodGet, "/", nil))
+		site := Site{Now: time.Now, Practice: practice}
+		Mount(site).Handler.ServeHTTP(page, httptest.NewRequest(http.MethodGet, "/", nil))
 		if got := strings.Count(page.Body.String(), citizens.PracticeMark.VI); got != want {
 			t.Errorf("for practice: %t, the page says it %d times, want %d", practice, got, want)
 		}

@@ -9422,7 +9422,7 @@ export interface components {
 		Entering: {
 			/** @description To be typed on the office's machine, where a USB drive goes there. */
 			code: string;
-			/** @description This machine needs a recovery sheet: send the request again with a sheet. */
+			/** @description Send the request again, with a recovery sheet. */
 			needs_sheet?: boolean;
 			/** @description The commune's name, once the office's machine has answered. */
 			office: string;
@@ -11672,7 +11672,7 @@ export interface components {
 		MachineTrouble: {
 			advice: components["schemas"]["Text"];
 			/**
-			 * @description today: a banner on the first page. Absent: a notice.
+			 * @description today: a banner there. Absent: a notice.
 			 * @enum {string}
 			 */
 			alert?: "banner" | "today" | "none";
