@@ -202,16 +202,17 @@ func (s *Shelf) Forgive() error {
 	})
 }
 
-// CloseWayBack forbids a rollback, by [Shelf.Back] or by an older launcher, to the programs before the running one,
-// which may no longer be able to open the node. After the next update, a rollback to the running one is possible.
-func (s *Shelf) CloseWayBack() error {
+// CloseWayBack forbids a rollback, by [Shelf.Back] or by an older launcher, to the programs whose version is below
+// first, because they may no longer be able to open the node.
+func (s *Shelf) CloseWayBack(first string) error {
 	if state, _ := s.State(); state.Running == nil { // An unreadable state selects the installed program.
 		return nil
 	}
 	return s.change(func(state *State) error {
-		state.Installed.Reads = nil
-		if state.Former != nil {
-			state.Former.Reads = nil
+		for _, p := range []*Program{&state.Installed, state.Former} {
+			if p != nil && Compare(p.Version, first) < 0 {
+				p.Reads = nil
+			}
 		}
 		return nil
 	})

@@ -120,7 +120,7 @@ func (p *snapshotProvince) confirmAll() {
 func sentToOffice(d *daemon.Daemon, commune string) (all []string) {
 	for _, collection := range []string{
 		"commune_successors", "lookup_address", "province_asks", "province_directives", "province_rules",
-		"report_requests", "report_forms", "protection_policy",
+		"report_requests", "report_forms",
 	} {
 		_ = d.Engine().EachPlaced(collection, func(record engine.Placed) error { // An error shows as a missing record.
 			if record.Scope == downlink.ScopeOf(commune) && len(record.Values) > 0 {
@@ -152,7 +152,6 @@ func TestDecisionsComeBackFromAnOfficeAndGoOnAfterConfirmation(t *testing.T) {
 	due := time.Now().AddDate(0, 1, 0).Format(time.DateOnly)
 	p.admin.ask("POST", "mergers", object{"from": due, "into": secondCommune, "merged": []string{firstCommune}, "name": "Xã Mới"})
 	p.admin.ask("PUT", "province/public", object{"address": "https://tracuu.example.org"})
-	p.admin.ask("PUT", "province/protection", object{"required": true})
 	p.admin.ask("POST", "province/asks", object{"kind": "question", "text": "Cầu còn đi được không?", "due": due})
 	p.admin.ask("POST", "province/rules", aRule("copy_fees", "2020-01-01", object{"TrangDau": 3000, "TrangSau": 1500}))
 	report := "reports/" + pluck(p.admin.ask("POST", "reports/disaster", object{"began": time.Now().Add(-time.Hour)}), "id")
@@ -168,7 +167,7 @@ func TestDecisionsComeBackFromAnOfficeAndGoOnAfterConfirmation(t *testing.T) {
 	p.setOnline(false, online)
 	putBack()
 	p.setOnline(true, online, offline)
-	p.admin.sees(handedBack, "decisions.0.title decisions.0.holders.0.name decisions.6.title decisions.6.lacking.0.code",
+	p.admin.sees(handedBack, "decisions.0.title decisions.0.holders.0.name decisions.5.title decisions.5.lacking.0.code",
 		"Xã Mới | Xã Bảo Lâm | Giảm hồ sơ quá hạn | "+secondCommune)
 	p.stop() // Every loop makes a pass at the start.
 	p.start()

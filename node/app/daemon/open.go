@@ -161,7 +161,7 @@ func (d *Daemon) openEngine() (err error) {
 		Forget:    d.forget, Saved: func(ctx context.Context, entry crdt.Pos) { d.cluster.AwaitOwnCommit(ctx, entry) },
 		Series: func() (engine.Series, error) { return d.numbers.Series() },
 
-		RefusesConfidential: !d.self.Config.Protected && !d.self.Config.Demo,
+		RefusesConfidential: d.lacksProtection(),
 	})
 	code := node.CodeOf(err)
 	if err != nil && (code == node.Damaged || code == node.ReadOnly || code == node.Unavailable) {

@@ -141,7 +141,7 @@ func TestAProtectedMachineDoesNotReturnToAProgramFromBeforeItsConversion(t *test
 		return &update.Program{Version: version, Reads: []uint32{format}}
 	}
 	state, err := json.Marshal(update.State{
-		Installed: *program("1.0.0"), Running: program("1.1.0"), Next: program("1.2.0"), Trial: true,
+		Installed: *program("0.0.0-1"), Running: program("1.3.0"), Next: program("1.4.0"), Trial: true,
 	})
 	testkit.Check(t, errors.Join(err, os.MkdirAll(filepath.Join(dir, updates.Dir), 0o700),
 		os.WriteFile(filepath.Join(dir, updates.Dir, "state.json"), state, 0o600)))
@@ -152,10 +152,10 @@ func TestAProtectedMachineDoesNotReturnToAProgramFromBeforeItsConversion(t *test
 	shelf := updates.OpenShelf(dir, options().Now)
 	testkit.Check(t, shelf.Prove())
 	testkit.Check(t, protect())
-	if err := shelf.Back(format, "", ""); !errors.Is(err, update.ErrNoWayBack) {
-		t.Errorf("going back to 1.1.0: %v", err)
+	if err := shelf.Back(format, "", ""); err != nil {
+		t.Errorf("withdrawing 1.4.0: %v", err)
 	}
-	if after, err := shelf.State(); err != nil || len(after.Installed.Reads) > 0 || len(after.Running.Reads) == 0 {
-		t.Errorf("only the running program should be one to return to: %+v, %v", after, err)
+	if err := shelf.Back(format, "", ""); !errors.Is(err, update.ErrNoWayBack) {
+		t.Errorf("going back to a dated release: %v", err)
 	}
 }

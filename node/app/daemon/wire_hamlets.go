@@ -9,6 +9,6 @@ import (
 func (d *Daemon) newHamletForms() *hamletforms.Service {
 	return &hamletforms.Service{
 		Env: d.env(), Erasures: d.erasures(), Photos: d.attachments, PhoneAddress: slipcode.PhoneAddress,
-		Officers: func() []auth.Officer { return d.signIn.Auth.Officers() },
+		Officers: func() []auth.Officer { return d.signIn.Auth.Officers() }, Unprotected: d.lacksProtection(),
 	}
 }

@@ -81,10 +81,20 @@ func (d *Daemon) checkKeyHolders(ctx context.Context) ([]protection.ChecklistIte
 // packagedDir is the data directory of the Debian package's service.
 const packagedDir = "/var/lib/vungxa"
 
+// unattended returns the kind of this machine if it is known to start without a person, and otherwise "".
+func (d *Daemon) unattended() string {
+	switch {
+	case d.self.Claims.Role == identity.RoleHub:
+		return protection.Server
+	case d.opts.Slots != nil || d.dir == packagedDir:
+		return protection.Box
+	}
+	return ""
+}
+
 // checkBoxKey returns the protection checklist's item about the key that unlocks a box at startup, if this is a box.
 func (d *Daemon) checkBoxKey(context.Context) ([]protection.ChecklistItem, error) {
-	isBox := (d.opts.Slots != nil || d.dir == packagedDir) && d.self.Claims.Role != identity.RoleHub
-	return boxkey.At(d.dir).Checklist(isBox && d.self.Config.Protected)
+	return boxkey.At(d.dir).Checklist(d.unattended() == protection.Box && d.self.Config.Protected)
 }
 
 // awaitBoxKey returns a channel that delivers the key that unlocks a box, once it is found. Other nodes get nothing.

@@ -28,8 +28,7 @@ func (d *Daemon) newDuplicateReview() *review.Service {
 }
 
 func (d *Daemon) newHouseholdLists() *lists.Service {
-	cfg := d.self.Config
-	return &lists.Service{Env: d.env(), Duplicates: d.duplicates(), Unprotected: !cfg.Protected && !cfg.Demo}
+	return &lists.Service{Env: d.env(), Duplicates: d.duplicates(), Unprotected: d.lacksProtection()}
 }
 
 func (d *Daemon) newResidents() *residents.Service {

@@ -45,18 +45,34 @@ func (d *Daemon) newProtection() *protection.Service {
 		Changed: d.engine.Changed, AuditLog: d.acts(),
 		Auth:          d.accounts,
 		Administrator: d.administrator, Convert: d.convertRunning, ConvertError: d.opts.convertError,
-		Checks: d.checklist(), Office: d.officeSheet, Collided: d.signIn.Collided,
+		Checks: d.checklist(), Office: d.officeSheet, Collided: d.signIn.Collided, Candidate: d.candidate,
 		Shown: func(ready bool, open trouble.Items) { d.heartbeats.NoteReady(ready, open) },
 	}
 	if d.desk != nil && !d.isCentre() {
 		cfg.Province = &protection.Province{
-			Communes: d.communes(), SaveIn: d.SaveIn,
 			Revoked: func(c identity.Claims) bool { return d.checkpoints.RevokedAtMS(c) != 0 },
 			OpenKey: func(passphrase string) (ed25519.PrivateKey, error) { return d.desk.OpenKey("", passphrase) },
 		}
 	}
 	d.protector = protection.New(cfg)
 	return d.protector
+}
+
+// lacksProtection reports whether this machine holds real data without being protected.
+func (d *Daemon) lacksProtection() bool {
+	return !d.self.Config.Protected && !d.self.Config.IsPractice()
+}
+
+// candidate describes this machine for the conditions of protecting it. The parts for signing in must be open.
+func (d *Daemon) candidate() protection.Candidate {
+	c := protection.Candidate{
+		Config: d.self.Config, Unattended: d.unattended(), HasKey: protection.StartsWithKey(d.ring, d.opts.Secrets),
+		Officers: d.signIn.Auth.Officers(),
+	}
+	if d.passwords != nil {
+		c.Slip = d.passwords.SlipOnceProtected
+	}
+	return c
 }
 
 // administrator returns the administrator with a handle, or the first one for "".
@@ -122,6 +138,27 @@ type ProtectRequest struct {
 	Officer, Password string
 	// Credential is the key that systemd will hand to a server, or nil.
 	Credential *keyring.Secret
+	// HasBoxKey reports that a key is ready in the TPM or on a USB drive, and gets its slot afterwards.
+	HasBoxKey bool
+}
+
+// checkConditions returns an error that names all that a stopped node lacks before the request can be carried out.
+func (d *Daemon) checkConditions(ctx context.Context, r ProtectRequest) error {
+	err := d.openPart(d.newSignIn().Part())
+	if err == nil && d.kind() == route.Office {
+		err = d.openPart(d.newPasswords().Part())
+	}
+	if err != nil {
+		return err
+	}
+	who, err := d.administrator(ctx, r.Officer)
+	if err != nil {
+		return err
+	}
+	c := d.candidate()
+	c.HasKey = c.HasKey || r.HasBoxKey || r.Credential != nil
+	c.Officers = slices.DeleteFunc(c.Officers, func(o auth.Officer) bool { return o.ID == who.ID }) // She gets a password.
+	return c.Conditions().Err()
 }
 
 // Protect makes a stopped node a protected one, with a new data key. It calls started once the password is accepted.
@@ -132,6 +169,9 @@ func Protect(ctx context.Context, dir string, opts Options, r ProtectRequest, st
 		d, err := OpenOffice(dir, opts)
 		if err != nil {
 			return err
+		}
+		if err := d.checkConditions(ctx, r); err != nil {
+			return errors.Join(err, d.Close())
 		}
 		if r.Sheet.Kind == 0 {
 			c.Sheet, err = d.officeSheet.Slot(ctx)
@@ -152,9 +192,6 @@ func Protect(ctx context.Context, dir string, opts Options, r ProtectRequest, st
 // confirmAdministrator checks or sets the password of the administrator who protects the node. It returns the
 // password's stamp, the digest by which a key slot refers to it.
 func (d *Daemon) confirmAdministrator(ctx context.Context, handle, password string) (stamp string, err error) {
-	if err := d.openPart(d.newSignIn().Part()); err != nil {
-		return "", err
-	}
 	who, err := d.administrator(ctx, handle)
 	if err != nil {
 		return "", err

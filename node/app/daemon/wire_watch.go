@@ -50,5 +50,6 @@ func (d *Daemon) outdatedMachines() *monitor.Outdated {
 func (d *Daemon) newNextSteps() *monitor.Steps {
 	return &monitor.Steps{
 		Unfiltered: d.engine, Pack: d.Pack, Monitor: d.watch, EachSignIn: d.accessLog().EachSignIn,
+		Practice: d.self.Config.IsPractice(),
 	}
 }

@@ -38,6 +38,8 @@ type Steps struct {
 	Monitor    interface{ Facts() (Facts, error) }
 	// EachSignIn is accesslog.Log.EachSignIn.
 	EachSignIn func(context.Context, crdt.Scope, func(officer string) bool) (bool, error)
+	// Practice is set at a practice province, whose offices need no protection.
+	Practice bool
 
 	inUse sync.Map // the scopes in which an officer has signed in, whose digests needn't be read again
 }
@@ -101,7 +103,7 @@ func (s *Steps) nextOf(ctx context.Context, c Commune, staff []engine.Placed) (N
 			unheard = append(unheard, m.Name)
 		default:
 			heard, hasBackup = heard+1, hasBackup || m.Last.BackupDay > 0
-			if !m.Last.Keys.Protected() {
+			if !m.Last.Keys.Protected() && !s.Practice {
 				unprotected = append(unprotected, m.Name)
 			}
 		}

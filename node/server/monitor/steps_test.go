@@ -109,3 +109,13 @@ func TestNextStepsCountOnlyInvitedCommunes(t *testing.T) {
 	want := NextSteps{Communes: []NextStep{{Code: testkit.Commune, Step: "join"}}}
 	testkit.Equal(t, "steps", testkit.Must(steps.List(t.Context())), want)
 }
+
+func TestAPracticeProvinceAsksNoOfficeForProtection(t *testing.T) {
+	var open Machine
+	open.Last = fleet.Heard{Number: 1, Beat: fleet.Beat{Keys: fleet.KeysNone}}
+	steps := observed{machines: []Machine{open}}.steps(testkit.Pack(t))
+	steps.Practice = true
+	if got := testkit.Must(steps.List(t.Context())).Communes; len(got) != 1 || got[0].Step != "backup" {
+		t.Errorf("the next steps are %+v, want a backup", got)
+	}
+}

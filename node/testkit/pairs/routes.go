@@ -23,7 +23,7 @@ var excuses = map[string]string{
 		preview-score read-law search-law search-hamlet-forms`,
 	"The generated test of package reports merges disasters apart, also in opposite directions.": `file-disaster`,
 	"Only a province's server has it, where Raft puts all writes into one order.": `
-		send-province-document withdraw-province-document erase-province-document require-protection answer-recovery
+		send-province-document withdraw-province-document erase-province-document answer-recovery
 		set-submissions request-report close-report remind-report switch-report-sum word-send`,
 	"It concerns one machine's own drafts, sessions, keys, disks, program or connections.": `
 		cut-line keep-form drop-form dismiss change-connection accept-lost-files search-lost-files set-allowance

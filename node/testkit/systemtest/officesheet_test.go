@@ -103,7 +103,7 @@ func TestASecondPCJoinsByItsCodeAndIsRecoveredWithTheOfficesSheet(t *testing.T) 
 	pc, slip := addByCode(t, main.page, "Máy số 2")
 	pc.signIn(slip)
 	testkit.Check(t, pc.page.ask("PUT", "session/password", values{"password": hoasSharedPassword}, nil))
-	wantProtection(t, pc.page, true, "")
+	wantProtection(t, pc.page, true)
 	pc.place().has(t, dossier)
 	awaitSheet(t, main.page, 1)
 
@@ -199,7 +199,7 @@ func TestAnOfficeMovesToOneSheetAndKeepsItsOwnSheetsAndPasswords(t *testing.T) {
 	unprotected.signInByLink(hoasSharedPassword)
 	own := values{"password": hoasPassword, "sheet": main.printSheet()}
 	testkit.Check(t, main.page.ask("POST", "protection", own, nil))
-	wantProtection(t, main.page, true, "")
+	wantProtection(t, main.page, true)
 	withoutSheet := values{"password": hoasSharedPassword}
 	wantStatus(t, http.StatusUnprocessableEntity, unprotected.page.ask("POST", "protection", withoutSheet, nil))
 	pc := joinOffice(t, main.page, true)

@@ -143,15 +143,12 @@ func (g *guarded) unlock(password string) {
 
 func (g *guarded) place() *place { return &place{name: "office", dir: g.dir, page: g.page} }
 
-func wantProtection(t *testing.T, p *page, protected bool, askedBy string) {
+func wantProtection(t *testing.T, p *page, protected bool) {
 	t.Helper()
 	eventually(t, "the state of protection", func() error {
-		var got struct {
-			Protected bool
-			AskedBy   string `json:"asked_by"`
-		}
+		var got struct{ Protected bool }
 		err := p.ask("GET", "protection", nil, &got)
-		if err == nil && (got.Protected != protected || got.AskedBy != askedBy) {
+		if err == nil && got.Protected != protected {
 			err = fmt.Errorf("it is %+v", got)
 		}
 		return err
@@ -295,12 +292,10 @@ func TestAProvinceRequiresProtectionAndRecoversALostSheet(t *testing.T) {
 	testkit.MakeUnprotected(t, office.dir)
 	office.begun(t)
 	dossier := office.dossier(t, "Nông Văn Mẫu")
-	wantProtection(t, office.page, false, "")
+	wantProtection(t, office.page, false)
 	told(t, "", "join", province.invited(t, "01290"), "--yes", "--dir", office.dir)
 	told(t, passphrase+"\n", "province", "certify", "--dir", province.dir, "--password-stdin")
 	office.joined(t)
-	testkit.Check(t, province.page.ask("PUT", "province/protection", values{"required": true}, nil))
-	wantProtection(t, office.page, false, "province")
 
 	g := &guarded{t: t, dir: office.dir, page: office.page, process: office.process}
 	g.signIn(hoasPassword)
@@ -309,7 +304,7 @@ func TestAProvinceRequiresProtectionAndRecoversALostSheet(t *testing.T) {
 		t.Fatal("a wrong password converts the machine")
 	}
 	testkit.Check(t, g.page.ask("POST", "protection", values{"password": hoasPassword, "sheet": g.printSheet()}, nil))
-	wantProtection(t, g.page, true, "")
+	wantProtection(t, g.page, true)
 	eventually(t, "the province's slot, which a loop makes once the machine is protected", func() error {
 		request, err := keyring.EscrowRequest(g.dir)
 		if err == nil && request == "" {
@@ -410,12 +405,11 @@ func TestAnOfficeIsProtectedMachineByMachine(t *testing.T) {
 		}
 		return err
 	})
-	wantProtection(t, second.page, false, "")
+	wantProtection(t, second.page, false)
 
 	change := values{"password": hoasPassword, "sheet": first.printSheet()}
 	testkit.Check(t, first.page.ask("POST", "protection", change, nil))
-	wantProtection(t, first.page, true, "")
-	wantProtection(t, second.page, false, "office")
+	wantProtection(t, first.page, true)
 
 	third := joinOffice(t, first.page, true)
 	eventually(t, "the office's officers at the third machine", func() error {

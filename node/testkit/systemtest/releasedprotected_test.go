@@ -192,7 +192,6 @@ func (p *protectedProvince) found() *place {
 	testkit.MakeUnprotected(t, server.dir)
 	server.begun(t)
 	told(t, passphrase+"\n", "province", "certify", "--dir", server.dir, "--password-stdin")
-	testkit.Check(t, server.page.ask("PUT", "province/protection", values{"required": true}, nil))
 
 	ask := p.office.wizard()
 	officer := values{"name": "Nông Thị Hoa", "password": hoasPassword}

@@ -300,7 +300,6 @@ func (d *workingDay) changeSettings() {
 	d.do("PUT", "province/public", values{"address": outside.Listener.Addr().String()})
 	d.do("PUT", "province/public/phones", values{"on": true})
 	d.do("PUT", "office/sign-in", values{"idle_minutes": 90})
-	d.do("PUT", "province/protection", values{"required": true})
 	d.do("POST", "province/metrics", nil)
 	d.do("DELETE", "province/metrics", nil)
 	d.do("POST", "province/metrics", nil)

@@ -145,6 +145,45 @@ func TestOnlyAMainMachineThatSharesMakesSlips(t *testing.T) {
 	refused(t, "before the office shares", err, node.Conflict)
 }
 
+func TestSlipsOfAnUnprotectedMainMachineWorkOnceItIsProtected(t *testing.T) {
+	_, main, _, _ := newOffice(t)
+	main.cfg.Shares, main.protected, main.accounts.Shared = func() bool { return false }, false, nil
+	main.cfg.Self.Config.Practice = true
+	_, err := main.NewSlips(t.Context(), hoa, []string{lan.ID})
+	refused(t, "a practice node", err, node.Conflict)
+
+	main.cfg.Self.Config.Practice = false
+	code := main.slipFor(lan)
+	if _, has := main.SlipOnceProtected(lan); !has {
+		t.Error("her slip doesn't count")
+	}
+	if _, has := main.SlipOnceProtected(thang); has {
+		t.Error("her slip counts for a colleague")
+	}
+	main.start(main.cfg)
+	if _, _, err := main.accounts.SignInByPassword(t.Context(), local, lan.ID, code); err != nil {
+		t.Errorf("signing in with the slip: %v", err)
+	}
+}
+
+func TestASlipCountsOnlyWhereItLetsAnOfficerWork(t *testing.T) {
+	o, main, a, b := newOffice(t)
+	want := func(what string, m *machine, officer auth.Officer, want bool) {
+		t.Helper()
+		if works, _ := m.SlipOnceProtected(officer); works != want {
+			t.Errorf("%s: a slip works: %t, want %t", what, works, want)
+		}
+	}
+	want("a clerk at the main machine", main, lan, true)
+	want("an administrator at the main machine", main, hoa, false)
+	want("an administrator at a PC", a, hoa, true)
+	o.marked[main.cfg.Self.Claims.Device] = true
+	want("a clerk at a marked machine with PCs", main, lan, true)
+	want("an administrator at a marked main machine", main, hoa, false)
+	o.lost[a.cfg.Self.Claims.Device], o.lost[b.cfg.Self.Claims.Device] = true, true
+	want("a clerk at the only machine, which is marked", main, lan, false)
+}
+
 func TestAdministratorGetsASlipForANewPCOnlyIfSheHasNoWayIn(t *testing.T) {
 	_, main, _, _ := newOffice(t)
 	equal(t, "the first time", testkit.Must(main.SlipIfNeeded(t.Context(), hoa)).Officer, hoa.ID)

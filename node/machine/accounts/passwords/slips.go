@@ -30,6 +30,8 @@ func (s *Service) whyNoSlips() error {
 	switch {
 	case s == nil || s.cfg.Self.Claims.Role != identity.RoleBox:
 		return errNotMain
+	case !s.protected && !s.cfg.Self.Config.IsPractice():
+		return nil // Protection waits for the slips, and they work once it has begun.
 	case !s.protected || !s.Shares():
 		return node.Errorf(node.Conflict,
 			"Văn phòng chưa dùng mật khẩu chung. Hãy in tờ khôi phục của văn phòng ở Cài đặt › Khóa dữ liệu trước.",
@@ -73,6 +75,18 @@ func (s *Service) NewSlips(ctx context.Context, by auth.Officer, handles []strin
 	}
 	_, err := s.takeRecords()
 	return slips, err
+}
+
+// SlipOnceProtected reports whether a slip will let an officer work once this machine is protected, and whether she has
+// one or a shared password. Few are meant to sign in on a marked machine, so there it counts if it works on another.
+func (s *Service) SlipOnceProtected(o auth.Officer) (works, has bool) {
+	own := s.cfg.Self.Claims
+	takes := func(machine identity.Claims) bool { return s.takesShared(s.kindOf(machine), o) }
+	works = takes(own)
+	if s.kindOf(own) == kindMarked && !(own.Role == identity.RoleBox && isAdministrator(s.cfg.LoadedPack, o)) {
+		works = slices.ContainsFunc(s.machines(), takes)
+	}
+	return works, len(s.usable(o.ID, s.cfg.Auth().Officers())) > 0
 }
 
 // SlipIfNeeded makes a slip for an administrator who has no shared password, so that she can unlock a PC that she adds.

@@ -18,10 +18,14 @@ const settingsPage = "signin"
 // Checklist returns the items about signing in for the checklist for real data.
 func (s *Service) Checklist(context.Context) ([]protection.ChecklistItem, error) {
 	state, err := s.State()
-	items := []protection.ChecklistItem{s.passwordsItem(state)}
-	if s.Office.Province {
-		items = append(items, secondFactorItem(state))
-	} else if s.cfg.IsMarked(s.cfg.Self.Claims.Device) {
+	var items []protection.ChecklistItem
+	if state.Enforced || !s.cfg.Self.Config.IsPractice() {
+		items = append(items, s.passwordsItem(state))
+		if s.Office.Province {
+			items = append(items, secondFactorItem(state))
+		}
+	}
+	if !s.Office.Province && s.cfg.IsMarked(s.cfg.Self.Claims.Device) {
 		items = append(items, s.inquirersItem())
 	}
 	founder, founderErr := s.founderItem()

@@ -87,6 +87,9 @@ func (s *Service) checkKeys(ctx context.Context) ([]ChecklistItem, error) {
 		return nil, err
 	}
 	protected := Holds(s.cfg.Self.Config, slots)
+	if !protected && s.cfg.Self.Config.IsPractice() {
+		return nil, nil
+	}
 	items := []ChecklistItem{lockItem(protected, slots), sheetItem(slots)}
 	if protected && s.cfg.Office.Shares() {
 		state, err := s.cfg.Office.State(ctx)

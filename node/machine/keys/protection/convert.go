@@ -31,6 +31,10 @@ const (
 	purposeMarker = "protection: the data key before"
 
 	credentialLabel = "systemd"
+
+	// firstToOpen is the first version that is known to open every protected directory. A machine that returned to an
+	// earlier one might not start.
+	firstToOpen = "1.0.0"
 )
 
 // Conversion holds the secrets that will open a machine. Those that it was opened with stay too.
@@ -86,8 +90,7 @@ func Convert(ctx context.Context, n *recovery.Node, c Conversion) error {
 	if err := CheckConvertible(n.Dir); err != nil {
 		return err
 	}
-	// An earlier release can't open a protected directory, and a machine that returned to one would not start.
-	if err := updates.OpenShelf(n.Dir, n.Now).CloseWayBack(); err != nil {
+	if err := updates.OpenShelf(n.Dir, n.Now).CloseWayBack(firstToOpen); err != nil {
 		return fmt.Errorf("begin to protect the node: %w", err)
 	}
 	if err := atomicfile.WriteFile(filepath.Join(n.Dir, fileMarker), fingerprint(n.Ring)); err != nil {

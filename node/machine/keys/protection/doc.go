@@ -8,7 +8,8 @@
 //   - one for the province's key, once the office has joined a province;
 //   - on a server, one for the key that systemd hands over.
 //
-// A machine is founded that way, or [Convert] turns an existing one into it, with a new data key. When such a machine
-// starts without a secret, a [Gate] serves a page that takes one. The [Service] is the running node's part. It serves
-// the checklist of what is still open, to which other features add their own items as a [Check].
+// A machine is founded that way, or [Convert] turns an existing one into it, with a new data key. One from an earlier
+// release must first meet its [ProtectionConditions]. When a protected machine starts without a secret, a [Gate] serves
+// a page that takes one. The [Service] is the running node's part. It serves the checklist of what is still open, to
+// which other features add their own items as a [Check].
 package protection

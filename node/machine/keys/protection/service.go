@@ -36,6 +36,8 @@ type Config struct {
 	Administrator func(ctx context.Context, handle string) (auth.Officer, error)
 	// Collided reports whether an account may lack roles only because its handle was given twice.
 	Collided func(handle string) bool
+	// Candidate describes this machine as it is now.
+	Candidate func() Candidate
 	// Convert has the node close, be converted, and open again. It returns when that begins.
 	Convert func(context.Context, Conversion) error
 	// ConvertError is why that has failed, if the node has just opened again.
@@ -144,7 +146,9 @@ func (s *Service) Routes() []route.Route {
 	}
 	return route.Group(route.TagMachine, route.Everywhere,
 		route.New(route.Get("/protection", route.Anyone, "protection",
-			"Whether this machine is protected, and who asks for that."), s.status),
+			"Whether this machine is protected, or needn't be."), s.status),
+		route.New(route.Get("/protection/conditions", schema.Manage, "protection-conditions",
+			"What this machine lacks before it can be protected."), s.conditions),
 		route.New(route.Post("/protection", schema.Manage, "protect",
 			"Protect this machine. It encrypts its data again, and other requests wait meanwhile."), s.protect),
 		route.New(route.Get("/protection/checklist", schema.Manage, "protection-checklist",
@@ -153,8 +157,6 @@ func (s *Service) Routes() []route.Route {
 			"Who and what can unlock this machine."), s.holders),
 		route.New(route.Put("/protection/sheet", schema.Manage, "renew-recovery-sheet",
 			"Replace the recovery sheet."), s.renewSheet),
-		route.New(route.Put("/province/protection", schema.Manage, "require-protection",
-			"Require protection of the province's offices, or stop requiring it."), s.setPolicy),
 		route.New(route.Post("/province/recovery", schema.Manage, "answer-recovery",
 			"Make the recovery code for an office's machine, with the province's key."), s.answer),
 		route.New(route.Operation{
@@ -174,45 +176,37 @@ type Acknowledged struct{}
 type ProtectionStatus struct {
 	Protected bool       `json:"protected"`
 	Demo      bool       `json:"demo" doc:"The demo can't be protected."`
-	AskedBy   string     `json:"asked_by,omitempty" enum:"province,office" doc:"Who wants it protected, while it isn't."`
+	Practice  bool       `json:"practice,omitempty" doc:"It holds made-up data, as the demo does, and needs no protection."`
 	Failure   *node.Text `json:"failure,omitempty" doc:"Why the last attempt to protect it has failed."`
 }
 
 func (s *Service) status(context.Context, route.Caller, *struct{}) (ProtectionStatus, error) {
 	slots, err := keyring.Read(s.cfg.Dir)
-	status := ProtectionStatus{Protected: Holds(s.cfg.Self.Config, slots), Demo: s.cfg.Self.Config.Demo}
-	if err != nil || status.Protected || status.Demo {
-		return status, err
-	}
-	if s.cfg.ConvertError != nil {
+	config := s.cfg.Self.Config
+	status := ProtectionStatus{Protected: Holds(config, slots), Demo: config.Demo, Practice: config.IsPractice()}
+	if !status.Protected && s.cfg.ConvertError != nil {
 		status.Failure = new(node.Reason(s.cfg.ConvertError))
-	}
-	if required, err := s.provinceRequires(); required || err != nil {
-		status.AskedBy = "province"
-		return status, err
-	}
-	others, err := s.announced()
-	if len(others) > 0 {
-		status.AskedBy = "office"
 	}
 	return status, err
 }
 
-// announced returns the machines of this office, or of this province's cluster, that have said they are protected.
-func (s *Service) announced() (devices []string, err error) {
-	events, err := s.cfg.AuditLog.List()
-	for _, event := range events {
-		if event.Kind == audit.Protect && event.Scope == s.cfg.Self.Config.Scopes[0] {
-			devices = append(devices, event.Device)
+func (s *Service) conditions(_ context.Context, caller route.Caller, _ *struct{}) (ProtectionConditions, error) {
+	machine := s.cfg.Candidate()
+	if slip := machine.Slip; slip != nil {
+		machine.Slip = func(o auth.Officer) (works, has bool) {
+			works, has = slip(o)
+			return works && o.ID != caller.Officer.ID, has // She confirms the change with a password of this machine.
 		}
 	}
-	return devices, err
+	return machine.Conditions(), nil
 }
 
-// announce notes in the audit log, once, that this machine is protected. The office's other machines read it there.
+// announce notes in the audit log, once, that this machine is protected.
 func (s *Service) announce(ctx context.Context) error {
 	own := s.cfg.Self.Claims
-	if devices, err := s.announced(); err != nil || slices.Contains(devices, own.Device.String()) {
+	events, err := s.cfg.AuditLog.List()
+	isOwn := func(event audit.Act) bool { return event.Kind == audit.Protect && event.Device == own.Device.String() }
+	if err != nil || slices.ContainsFunc(events, isOwn) {
 		return err
 	}
 	return s.cfg.AuditLog.Note(ctx, audit.Act{Kind: audit.Protect, About: own.Name, Device: own.Device.String()})
@@ -242,6 +236,9 @@ func (s *Service) protect(ctx context.Context, caller route.Caller, in *struct{ 
 	if err := CheckConvertible(s.cfg.Dir); err != nil {
 		return begun, err
 	}
+	if err := s.cfg.Candidate().Conditions().Err(); err != nil {
+		return begun, err
+	}
 	c := Conversion{Password: in.Body.Password, Stamp: s.cfg.Auth().PasswordStamps()[caller.Officer.ID]}
 	if in.Body.Sheet == (RecoverySheet{}) {
 		c.Sheet, err = s.cfg.Office.Slot(ctx)
@@ -264,7 +261,6 @@ type KeyHolders struct {
 	SheetDay    string      `json:"sheet_day,omitempty" doc:"When the recovery sheet was printed."`
 	Province    bool        `json:"province" doc:"The province's key can recover the store."`
 	Others      []int       `json:"others" nullable:"false" doc:"The numbers of the key file's other slots."`
-	Required    bool        `json:"required" doc:"The province requires protection of its offices."`
 	Shared      bool        `json:"shared,omitempty" doc:"Shared passwords and unused slips unlock it, however many there are."`
 }
 
@@ -299,6 +295,5 @@ func (s *Service) holders(context.Context, route.Caller, *struct{}) (KeyHolders,
 			holders.Others = append(holders.Others, slot.Number)
 		}
 	}
-	holders.Required, err = s.provinceRequires()
-	return holders, err
+	return holders, nil
 }

@@ -34,7 +34,7 @@ func (s *Service) Share(holders []keyring.Holder, spare []string) (done bool, er
 			if updates.OnTrial(shelf) {
 				return nil
 			}
-			if err := shelf.CloseWayBack(); err != nil {
+			if err := shelf.CloseWayBack(firstToOpen); err != nil {
 				return fmt.Errorf("begin to take shared passwords: %w", err)
 			}
 		}

@@ -25,14 +25,14 @@ func (m *machine) shareSlip(spare ...string) (bool, error) {
 	return service.Share([]keyring.Holder{slip}, spare)
 }
 
-func TestSharedPasswordsWaitForATrialAndCloseTheWayBack(t *testing.T) {
+func TestSharedPasswordsWaitForATrialAndCloseTheWayBackToADatedRelease(t *testing.T) {
 	m := newMachine(t)
 	const format = 1
 	program := func(version string) *update.Program {
 		return &update.Program{Version: version, Reads: []uint32{format}}
 	}
 	state := testkit.Must(json.Marshal(update.State{
-		Installed: *program("1.0.0"), Running: program("1.1.0"), Next: program("1.2.0"), Trial: true,
+		Installed: *program("0.0.0-1"), Running: program("0.0.0-2"), Next: program("1.4.0"), Trial: true,
 	}))
 	testkit.Check(t, os.MkdirAll(filepath.Join(m.dir, updates.Dir), 0o700))
 	testkit.Check(t, os.WriteFile(filepath.Join(m.dir, updates.Dir, "state.json"), state, 0o600))
@@ -46,7 +46,7 @@ func TestSharedPasswordsWaitForATrialAndCloseTheWayBack(t *testing.T) {
 	m.wantUnlocks(true, UnlockRequest{Officer: " Vừ Thị  LAN", Password: slipCode})
 	m.wantUnlocks(false, UnlockRequest{Officer: mai.Name, Password: slipCode})
 	if err := shelf.Back(format, "", ""); !errors.Is(err, update.ErrNoWayBack) {
-		t.Errorf("going back to 1.1.0: %v", err)
+		t.Errorf("going back to a dated release: %v", err)
 	}
 }
 

@@ -42,6 +42,8 @@ type Service struct {
 	PhoneAddress func(fields.Records) (string, error)
 	// Officers returns those who can have drafts on this machine.
 	Officers func() []auth.Officer
+	// Unprotected is set on a machine that may not save households.
+	Unprotected bool
 
 	deciding sync.Mutex // held from reading a form's state until the officer's decision is saved
 }

@@ -45,6 +45,8 @@ type HamletSlip struct {
 type HamletSlipForm struct {
 	ID    string `json:"id"`
 	Title string `json:"title"`
+
+	NeedsProtection bool `json:"needs_protection,omitempty" doc:"This machine can't offer it until it is protected."`
 }
 
 // SlipRequest asks for a new slip.
@@ -117,7 +119,7 @@ func (s *Service) listSlips(ctx context.Context) (HamletSlips, error) {
 	}
 	out := HamletSlips{PhonesOn: address != "", Slips: []HamletSlip{}, Forms: []HamletSlipForm{}}
 	for _, form := range Forms(s.Pack()) {
-		out.Forms = append(out.Forms, HamletSlipForm{form.ID, form.Title})
+		out.Forms = append(out.Forms, HamletSlipForm{form.ID, form.Title, s.needsProtection(form)})
 	}
 	all, err := slips.List(s.Unfiltered)
 	for _, record := range all {
@@ -140,7 +142,7 @@ func (s *Service) listSlips(ctx context.Context) (HamletSlips, error) {
 
 // CreateSlip makes a slip for one of the office's hamlets. It refuses while the province serves no phones.
 func (s *Service) CreateSlip(ctx context.Context, officer string, in SlipRequest) (NewSlip, error) {
-	chosen, err := s.chosenForms(in.Forms)
+	chosen, err := s.chosenForms(in.Forms, nil)
 	if err != nil {
 		return NewSlip{}, err
 	}
@@ -168,11 +170,11 @@ func (s *Service) CreateSlip(ctx context.Context, officer string, in SlipRequest
 }
 
 func (s *Service) changeSlip(ctx context.Context, officer, id string, wanted []string) error {
-	chosen, err := s.chosenForms(wanted)
+	slip, err := s.slipWithID(ctx, id)
 	if err != nil {
 		return err
 	}
-	slip, err := s.slipWithID(ctx, id)
+	chosen, err := s.chosenForms(wanted, slips.Forms.Get(slip.Values))
 	if err != nil {
 		return err
 	}
@@ -211,12 +213,23 @@ func (s *Service) slipWithID(ctx context.Context, id string) (*engine.View, erro
 	return s.Unfiltered.Get(ctx, slips.Name(), record)
 }
 
+// needsProtection reports whether this machine couldn't enter a form, since its register is confidential.
+func (s *Service) needsProtection(form Form) bool {
+	c, ok := s.Pack().Collection(form.Collection)
+	return s.Unprotected && ok && c.Confidential
+}
+
 // chosenForms returns the wanted forms, each once and in the order of [Forms].
-func (s *Service) chosenForms(wanted []string) (chosen []string, err error) {
+// Those that the slip has offered before may stay, also on a machine that isn't protected.
+func (s *Service) chosenForms(wanted, before []string) (chosen []string, err error) {
 	for _, form := range Forms(s.Pack()) {
-		if slices.Contains(wanted, form.ID) {
-			chosen = append(chosen, form.ID)
+		if !slices.Contains(wanted, form.ID) {
+			continue
 		}
+		if s.needsProtection(form) && !slices.Contains(before, form.ID) {
+			return nil, engine.ErrUnprotected
+		}
+		chosen = append(chosen, form.ID)
 	}
 	if len(chosen) == 0 || slices.ContainsFunc(wanted, func(id string) bool { return !slices.Contains(chosen, id) }) {
 		return nil, node.Errorf(node.Invalid, "Hãy chọn ít nhất một mẫu phiếu, trong các mẫu đang dùng.",

@@ -1,6 +1,7 @@
 package hamletforms
 
 import (
+	"errors"
 	"fmt"
 	"reflect"
 	"regexp"
@@ -152,6 +153,28 @@ func TestBadSlipRequestsSaveNothing(t *testing.T) {
 	}
 	if got, events := n.box.listedSlips(), n.box.auditSentences(); len(got)+len(events) > 0 {
 		t.Errorf("the office has the slips %v and the events %q", got, events)
+	}
+}
+
+func TestAnUnprotectedMachineOffersNoFormForHouseholds(t *testing.T) {
+	n := slipNetwork(t)
+	earlier, both := n.box.printSlip(""), []string{DangerForm, DamageForm}
+	n.box.Unprotected = true
+	_, err := n.box.CreateSlip(t.Context(), "Hoa", SlipRequest{Hamlet: naPong, Forms: both, Replaces: earlier.ID})
+	if got := n.box.listedSlips(); !errors.Is(err, engine.ErrUnprotected) || len(got) != 1 || got[0].Withdrawn {
+		t.Errorf("printing gives %v, and leaves %+v", err, got)
+	}
+	dangers := testkit.Must(n.box.CreateSlip(t.Context(), "Hoa", SlipRequest{Hamlet: naPong, Forms: both[:1]}))
+	if err := n.box.changeSlip(t.Context(), "Hoa", dangers.ID, both); !errors.Is(err, engine.ErrUnprotected) {
+		t.Errorf("adding the form to a slip gives %v", err)
+	}
+	if err := n.box.changeSlip(t.Context(), "Hoa", earlier.ID, both[1:]); err != nil {
+		t.Errorf("keeping the form on an earlier slip gives %v", err)
+	}
+	for _, form := range testkit.Must(n.box.listSlips(t.Context())).Forms {
+		if form.NeedsProtection != (form.ID == DamageForm) {
+			t.Errorf("the list has %+v", form)
+		}
 	}
 }
 

@@ -8,75 +8,21 @@ import (
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node"
-	"github.com/vungxa/vungxa/node/base/places"
 	"github.com/vungxa/vungxa/node/feature/audit"
-	"github.com/vungxa/vungxa/node/feature/downlink"
 	"github.com/vungxa/vungxa/node/feature/route"
-	"github.com/vungxa/vungxa/node/records/engine"
-	"github.com/vungxa/vungxa/node/records/fields"
 	"github.com/vungxa/vungxa/node/storage/keyring"
 	"github.com/vungxa/vungxa/sync/identity"
 )
 
-// Province is what only a province's server can do: require protection of its offices, and recover their machines.
+// Province is what a province's server needs in order to recover its offices' machines.
 type Province struct {
-	Communes []places.Commune // whether or not they have joined
-	SaveIn   downlink.SaveIn
 	// OpenKey opens the province's key, on this machine or on a USB drive.
 	OpenKey func(passphrase string) (ed25519.PrivateKey, error)
 	Revoked func(identity.Claims) bool
 }
 
-const (
-	policyCollection = "protection_policy"
-	policyKey        = "policy"
-)
-
-// policy has one record in each commune of a province that has ever required protection.
-var policy = fields.Declare[struct {
-	fields.Collection
-	Required fields.Flag `field:"BatBuoc"`
-	By       fields.Text `field:"NguoiGui"`
-}](policyCollection, "protection")
-
 var errNoProvince = node.Errorf(node.NotFound, "Việc này chỉ làm được ở máy chủ tỉnh.",
 	"only a province's server can do this")
-
-// provinceRequires reports whether the province requires protection. At the province it is true only once every commune
-// has been told, so that an interrupted attempt is made again.
-func (s *Service) provinceRequires() (bool, error) {
-	required, err := policy.Where(s.cfg.Unfiltered, func(p engine.Placed) bool { return policy.Required.Get(p.Values) })
-	if s.cfg.Province != nil {
-		return len(required) == len(s.cfg.Province.Communes), err
-	}
-	return len(required) > 0, err
-}
-
-// ProtectionPolicy is what a province asks of its offices.
-type ProtectionPolicy struct {
-	Required bool `json:"required" doc:"Unprotected machines ask everyone who signs in to have them converted."`
-}
-
-func (s *Service) setPolicy(ctx context.Context, caller route.Caller, in *struct{ Body ProtectionPolicy }) (
-	ProtectionPolicy, error,
-) {
-	if s.cfg.Province == nil {
-		return in.Body, errNoProvince
-	}
-	by, about := caller.Officer.Name, "thôi yêu cầu các xã bật bảo vệ"
-	if in.Body.Required {
-		about = "yêu cầu các xã bật bảo vệ"
-	}
-	if err := s.cfg.AuditLog.Note(ctx, audit.Act{Kind: audit.Keys, By: by, About: about}); err != nil {
-		return in.Body, err
-	}
-	out := downlink.NewOutbox(policy, by)
-	for _, commune := range s.cfg.Province.Communes {
-		out.Add(downlink.ScopeOf(commune.Code),
-			policy.Put(policyKey, policy.Required.Set(in.Body.Required), policy.By.Set(by)))
-	}
-	return in.Body, out.Send(ctx, s.cfg.Province.SaveIn)
-}
 
 // EscrowQuestion is an office's request, with the passphrase of the province's key.
 type EscrowQuestion struct {
