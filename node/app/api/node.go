@@ -21,7 +21,6 @@ import (
 	"github.com/vungxa/vungxa/node/records/engine"
 	"github.com/vungxa/vungxa/node/records/fields"
 	"github.com/vungxa/vungxa/node/records/schema"
-	"github.com/vungxa/vungxa/node/storage/store"
 )
 
 // Info describes a node.
@@ -65,21 +64,20 @@ type Peer struct {
 }
 
 type nodeAnswer struct {
-	Name      string                    `json:"name"`
-	Role      string                    `json:"role" enum:"box,laptop,province"`
-	Device    string                    `json:"device"`
-	Scope     string                    `json:"scope"`
-	Commune   optional[mergers.Commune] `json:"commune"`
-	Province  string                    `json:"province" doc:"The name of the province whose server this is, or that the office has joined; empty: none."`
-	Demo      bool                      `json:"demo"`
-	ReadOnly  bool                      `json:"read_only"`
-	Lost      bool                      `json:"lost,omitempty" doc:"The province has revoked this machine: nothing that is saved here reaches another one."`
-	Unflushed bool                      `json:"unflushed,omitempty" doc:"This Windows program was built without the patch that writes saves to the disk: a power cut can destroy the store."`
-	Visited   bool                      `json:"visited" doc:"The page is seen from another machine."`
-	Pack      packRef                   `json:"pack"`
-	NowMS     int64                     `json:"now_ms"`
-	Peers     list[Peer]                `json:"peers"`
-	Unsent    unsent                    `json:"unsent"`
+	Name     string                    `json:"name"`
+	Role     string                    `json:"role" enum:"box,laptop,province"`
+	Device   string                    `json:"device"`
+	Scope    string                    `json:"scope"`
+	Commune  optional[mergers.Commune] `json:"commune"`
+	Province string                    `json:"province" doc:"The name of the province whose server this is, or that the office has joined; empty: none."`
+	Demo     bool                      `json:"demo"`
+	ReadOnly bool                      `json:"read_only"`
+	Lost     bool                      `json:"lost,omitempty" doc:"The province has revoked this machine: nothing that is saved here reaches another one."`
+	Visited  bool                      `json:"visited" doc:"The page is seen from another machine."`
+	Pack     packRef                   `json:"pack"`
+	NowMS    int64                     `json:"now_ms"`
+	Peers    list[Peer]                `json:"peers"`
+	Unsent   unsent                    `json:"unsent"`
 
 	MainAway *fallback.MainMachine `json:"main_away,omitempty" doc:"Only on a PC whose main machine is away."`
 	Link     *online.ProvinceLink  `json:"province_link,omitempty" doc:"Only in an office."`
@@ -218,7 +216,6 @@ func (s *server) node(ctx context.Context, _ route.Caller, _ *struct{}) (nodeAns
 		Damage:     damage(i.Damage),
 		Checking:   checking(i.Checking),
 		Views:      views,
-		Unflushed:  !store.Flushes(),
 	}, nil
 }
 

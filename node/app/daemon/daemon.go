@@ -132,7 +132,8 @@ type Options struct {
 	Slots update.Slots
 	// AwaitLock is how long to wait for another command to release the data directory.
 	AwaitLock time.Duration
-	// OnlyReads says that a command needs to store nothing, so that it can work on a disk that refuses writes.
+	// OnlyReads says that a command needs to store nothing, so that it can work on a disk that refuses writes,
+	// and in a program without the patches.
 	OnlyReads bool
 	// HandOver keeps a protected node's data key in memory for the program that an update starts. If it is nil,
 	// the node updates itself only if Secrets will open it again.
@@ -154,7 +155,7 @@ type Daemon struct {
 	forRunning bool // it is opened to run, and not for a command
 	isUplink   bool // it is a province's uplink, which lives in the server's process
 
-	onReadOnlyDisk bool // its store is a copy that takes no writes; see Options.OnlyReads
+	readOnly error // why its store is a copy that takes no writes, or nil; see Options.OnlyReads
 
 	catchUp *uplink.CatchUpWatch // nil unless it is an uplink
 

@@ -1,6 +1,7 @@
 package daemon
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"os"
@@ -24,8 +25,10 @@ import (
 
 const lockRetry = 200 * time.Millisecond
 
+// lock is the first step of every way of opening a node. It also decides whether the node may be written.
 func (d *Daemon) lock() error {
-	if _, err := datadir.ReadConfig(d.dir); err != nil {
+	config, err := datadir.ReadConfig(d.dir)
+	if err != nil {
 		return err // Checked first, so that locking creates no directory for a mistyped name.
 	}
 	if !d.isDirectoryKept() {
@@ -34,11 +37,11 @@ func (d *Daemon) lock() error {
 		}
 		d.onRelease(d.unlock)
 	}
-	if err := datadir.CheckWritable(d.dir); err != nil {
+	if err := cmp.Or(datadir.CheckProgram(config.IsPractice()), datadir.CheckWritable(d.dir)); err != nil {
 		if !d.opts.OnlyReads || d.forRunning {
 			return err
 		}
-		d.onReadOnlyDisk = true
+		d.readOnly = err
 		return refound.Finish(d.dir) // It fails if the directory is half changed.
 	}
 	return errors.Join(datadir.Finish(d.dir), refound.Finish(d.dir))
@@ -124,7 +127,7 @@ func (d *Daemon) openStoreOnly() (err error) {
 	if d.opts.NoReserves {
 		options.Ballast, options.SparseLogs = -1, true
 	}
-	if d.onReadOnlyDisk {
+	if d.readOnly != nil {
 		return d.openStoreCopy(options)
 	}
 	if d.store, err = store.Open(filepath.Join(d.dir, datadir.DirStore), options); err != nil {
@@ -138,7 +141,7 @@ func (d *Daemon) openStoreCopy(options store.Options) error {
 	if err := d.hasStored(); err != nil {
 		return err
 	}
-	d.opts.Log.Warn("the disk refuses writes, so the store is read from an encrypted copy", "in", os.TempDir())
+	d.opts.Log.Warn("the store is read from an encrypted copy", "in", os.TempDir(), "reason", d.readOnly)
 	copied, remove, err := store.OpenCopy(filepath.Join(d.dir, datadir.DirStore), options)
 	if err != nil {
 		return err
@@ -233,7 +236,10 @@ func (d *Daemon) openKeys() (err error) {
 		d.opts.Log.Warn("the key file is damaged: `vungxa keys list` shows which slot; " +
 			"add a new one and keep a copy of the file")
 	}
-	if p.Rotating || !d.onReadOnlyDisk { // Otherwise there are only leftovers to remove.
+	if d.readOnly != nil && p.Rotating {
+		return d.readOnly // The change of the key has to be settled first.
+	}
+	if d.readOnly == nil {
 		if err := d.careNode().SettleRotation(); err != nil {
 			return err
 		}

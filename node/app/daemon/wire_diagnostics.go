@@ -18,7 +18,6 @@ import (
 	"github.com/vungxa/vungxa/node/peers/connections"
 	"github.com/vungxa/vungxa/node/storage/datadir"
 	"github.com/vungxa/vungxa/node/storage/keyring"
-	"github.com/vungxa/vungxa/node/storage/store"
 	"github.com/vungxa/vungxa/sync/identity"
 	"github.com/vungxa/vungxa/sync/replica"
 )
@@ -41,7 +40,6 @@ func (d *Daemon) Diagnostics() *doctor.Service {
 		Dir: d.dir, Self: d.self, Province: d.provinceName, Version: d.opts.Program, Room: d.store.Room,
 		Networks: d.networks, Firewall: firewall.New(d.dir, d.self.Config.Sync).Status, State: doctor.Stopped,
 		Rights: d.pack.Rights, Clock: d.opts.clock.Status, Now: d.opts.Now, Log: d.opts.Log,
-		Unpatched: !store.RepeatsFailedWrites(),
 		Stored: &doctor.Stored{
 			RevokedAtMS: d.revokedAtMS, Unsent: d.engine.Unsent, Damage: d.damage, Machines: d.knownMachines,
 			Joining: d.provinceJoiner().Joining, LastBackup: d.backups().LastTime, Daily: d.dailyBackups().Status,

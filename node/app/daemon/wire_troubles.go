@@ -9,7 +9,6 @@ import (
 	"github.com/vungxa/vungxa/node/base/trouble"
 	"github.com/vungxa/vungxa/node/machine/maintenance"
 	"github.com/vungxa/vungxa/node/records/engine"
-	"github.com/vungxa/vungxa/node/storage/store"
 	"github.com/vungxa/vungxa/sync/identity"
 )
 
@@ -23,9 +22,6 @@ func (d *Daemon) troubles(ctx context.Context) trouble.Set {
 
 // otherTroubles returns the troubles that need no wording of their own in package doctor.
 func (d *Daemon) otherTroubles() (codes []trouble.Code, err error) {
-	if !store.Flushes() {
-		codes = append(codes, trouble.Unflushed)
-	}
 	if d.storeHasStopped() || d.health.CannotStore() || d.damage().ReadOnly {
 		codes = append(codes, trouble.CannotStore)
 	}

@@ -66,8 +66,6 @@ type Config struct {
 	// Rights returns those of an officer's roles. Only the routes need it.
 	Rights func(roles []string) []schema.Right
 
-	// Unpatched is true if the program lacks the patch of Badger.
-	Unpatched bool
 	// State is Running, Locked or Stopped.
 	State string
 	// LockedPage is the address of the page on which a locked node is unlocked.

@@ -135,9 +135,6 @@ func TestDoctorNamesEachFaultAndNothingElse(t *testing.T) {
 		want, says string // the checks that warn or fail, and words of theirs
 	}{
 		"healthy": {func(*situation) {}, "", ""},
-		"a build from go install": {
-			func(s *situation) { s.Unpatched = true }, "store:warning", "isn't for real data",
-		},
 		"an unheard PC": {func(s *situation) {
 			s.Stored.Unheard = func() ([]string, error) { return []string{"Máy hai"}, nil }
 		}, "connection:warning", "longer than usual (1): Máy hai"},

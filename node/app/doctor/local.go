@@ -28,7 +28,7 @@ const (
 func (s *Service) localChecks(ctx context.Context, d *Diagnosis) []HealthCheck {
 	return slices.Concat(
 		s.machineChecks(ctx, d), s.checkUnsent(d), s.countUnsentFiles(d), s.checkWaitingOffices(), s.checkAllowance(),
-		s.checkUnheard(d), s.checkMembers(ctx), s.checkBuild(),
+		s.checkUnheard(d), s.checkMembers(ctx),
 	)
 }
 
@@ -60,17 +60,6 @@ func (s *Service) checkNode() (checks []HealthCheck) {
 		checks = append(checks, troubled(trouble.Unopened, "%s", "%s", node.Reason(err)))
 	}
 	return checks
-}
-
-func (s *Service) checkBuild() []HealthCheck {
-	if !s.cfg.Unpatched {
-		return nil
-	}
-	return []HealthCheck{check("store", Warning,
-		"Bản chương trình này không dùng được cho dữ liệu thật: một lần ghi đĩa lỗi có thể làm mất hồ sơ đã lưu.",
-		"This build isn't for real data: one failed write can destroy saved records.").advise(
-		"Hãy cài bản chính thức, hoặc dựng bằng make build thay cho go install.",
-		"Install a released package, or build with make build instead of go install.")}
 }
 
 // checkCertificate has no date to look at, because certificates don't expire.

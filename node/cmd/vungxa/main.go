@@ -20,6 +20,7 @@ import (
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/base/logging"
 	"github.com/vungxa/vungxa/node/base/places/level"
+	"github.com/vungxa/vungxa/node/storage/datadir"
 	"github.com/vungxa/vungxa/node/storage/store"
 )
 
@@ -61,10 +62,7 @@ func run() int {
 		return exitUsage
 	}
 	logLevel.Set(logLevelOf(parsed))
-	if !store.Flushes() {
-		c.warn("Bản chương trình này không ghi dữ liệu xuống đĩa ngay: mất điện có thể làm hỏng kho. Hãy dùng bản cài đặt chính thức.",
-			"This build doesn't write saves to the disk: a power cut can destroy the store. Use a released Windows package.")
-	}
+	datadir.SetPatched(store.Patched())
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
 	defer stop()
 	c.stopped = ctx.Done()

@@ -1,7 +1,6 @@
 package main
 
 import (
-	"bytes"
 	"context"
 	"crypto/ed25519"
 	"crypto/rand"
@@ -119,6 +118,9 @@ func (s updateSign) check(ctx context.Context) error {
 				"%q: write SYSTEM=FILE with a file that is there, once for each system, such as linux/amd64=bin/vungxa", pair)
 		}
 		seen[system] = true
+		if err := s.checkPatched(name); err != nil {
+			return err
+		}
 		if system != runtime.GOOS+"/"+runtime.GOARCH {
 			continue // offices refuse a wrong one too, but only after they have fetched it
 		}
@@ -130,17 +132,15 @@ func (s updateSign) check(ctx context.Context) error {
 	return nil
 }
 
-func (s updateSign) warnIfUnpatched(c *console, name string, build *buildinfo.BuildInfo) {
-	switch {
-	case !store.BuildFlushes(build):
-		c.warn("ĐỪNG phát hành %s: nó không ghi dữ liệu xuống đĩa ngay. Hãy dựng lại bằng make build-windows VERSION=%s.",
-			"Do NOT hand %s out: it doesn't write saves to the disk. Build it again with make build-windows VERSION=%s.",
-			name, s.Version)
-	case !store.BuildRepeatsFailedWrites(build):
-		c.warn("ĐỪNG phát hành %s: một lần ghi đĩa lỗi có thể làm mất hồ sơ. Hãy dựng lại bằng make release VERSION=%s.",
-			"Do NOT hand %s out: one failed write can destroy its records. Build it again with make release VERSION=%s.",
-			name, s.Version)
+// checkPatched refuses a program that would write no real data. A box's system says nothing about its build.
+func (s updateSign) checkPatched(name string) error {
+	if build, err := buildinfo.ReadFile(name); err != nil || store.BuildIsPatched(build) {
+		return nil // A file that can't be read is reported when it is packed.
 	}
+	return node.Errorf(node.Invalid,
+		"%s thiếu các bản vá giữ cho hồ sơ không bị mất. Hãy dựng lại bằng make release VERSION=%s.",
+		"%s lacks the patches that keep records from getting lost; build it again with make release VERSION=%s",
+		name, s.Version)
 }
 
 func (s updateSign) pack(c *console, pair string) (update.File, error) {
@@ -148,9 +148,6 @@ func (s updateSign) pack(c *console, pair string) (update.File, error) {
 	content, err := os.ReadFile(name)
 	if err != nil {
 		return update.File{}, err
-	}
-	if info, err := buildinfo.Read(bytes.NewReader(content)); err == nil { // A box's system has no such information.
-		s.warnIfUnpatched(c, name, info)
 	}
 	f, err := update.Pack(s.Out, system, content, s.From)
 	if err != nil {

@@ -20,7 +20,6 @@ import (
 	"github.com/vungxa/vungxa/node/app/daemon"
 	"github.com/vungxa/vungxa/node/app/doctor"
 	"github.com/vungxa/vungxa/node/machine/updates"
-	"github.com/vungxa/vungxa/node/storage/store"
 )
 
 // inspectFlags are those of the commands that only look at a node.
@@ -84,7 +83,6 @@ func (f inspectFlags) diagnose(
 	}
 	public := doctor.Config{
 		Dir: f.Dir, Version: f.version(c), State: doctor.Stopped, Now: time.Now, Zone: time.Local, Log: c.log,
-		Unpatched: !store.RepeatsFailedWrites(),
 	}
 	if running != nil {
 		door, err := c.door(ctx, running, job)

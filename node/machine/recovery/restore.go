@@ -69,6 +69,9 @@ type Restored struct {
 // damage is an error. node.json is written last and makes the directory a node. The next restore removes what an
 // interrupted one has left.
 func Restore(ctx context.Context, dir string, o RestoreOrder, opts Options) (r Restored, err error) {
+	if err := checkProgram(ctx, o); err != nil {
+		return r, err
+	}
 	set, err := backup.Open(o.From, o.Who...)
 	if err != nil {
 		return r, err
@@ -119,20 +122,37 @@ func Restore(ctx context.Context, dir string, o RestoreOrder, opts Options) (r R
 }
 
 // IsProtectedBackup reports whether the backup that an order names is a protected machine's, by the node.json in it.
-func IsProtectedBackup(ctx context.Context, o RestoreOrder) (protected bool, err error) {
+func IsProtectedBackup(ctx context.Context, o RestoreOrder) (bool, error) {
+	config, err := configIn(ctx, o)
+	return config != nil && config.Protected, err
+}
+
+// checkProgram refuses a backup that this program may not restore, before anything is written.
+func checkProgram(ctx context.Context, o RestoreOrder) error {
+	if datadir.CheckProgram(false) == nil {
+		return nil
+	}
+	config, err := configIn(ctx, o)
+	if err != nil {
+		return err
+	}
+	return datadir.CheckProgram(config != nil && config.IsPractice())
+}
+
+// configIn returns the node.json of the backup that an order names, or nil if it can't be read.
+func configIn(ctx context.Context, o RestoreOrder) (config *datadir.Config, err error) {
 	set, err := backup.Open(o.From, o.Who...)
 	if err != nil {
-		return false, err
+		return nil, err
 	}
 	defer func() { err = errors.Join(err, set.Close()) }()
 	m, err := set.Manifest(o.Number)
 	if err != nil {
-		return false, err
+		return nil, err
 	}
 	if err := set.Present(m); err != nil {
-		return false, err
+		return nil, err
 	}
-	var config *datadir.Config
 	files := nodeFiles{}
 	err = set.FilesFrom(ctx, m, datadir.FileConfig, func(name string, offset uint64, piece []byte) error {
 		if name != datadir.FileConfig {
@@ -144,9 +164,9 @@ func IsProtectedBackup(ctx context.Context, o RestoreOrder) (protected bool, err
 		return io.EOF // The rest of the backup needn't be read.
 	})
 	if config != nil {
-		return config.Protected, nil
+		return config, nil
 	}
-	return false, err
+	return nil, err
 }
 
 // restoreStore creates the store and attachments in dir from the backup m. It returns the backup's other files, and how

@@ -199,6 +199,9 @@ func nodesIn(dir string) (nodes []string) {
 
 // Write atomically writes the configuration to the directory's node.json.
 func (c *Config) Write(dir string) error {
+	if err := CheckProgram(c.IsPractice()); err != nil {
+		return err
+	}
 	c.Format = configFormat
 	if c.Province != nil {
 		_, c.Organisation, _ = strings.Cut(c.Province.Code, "/")

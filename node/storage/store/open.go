@@ -53,8 +53,7 @@ type Options struct {
 	format uint32 // 0: the newest
 	early  bool   // verify all tables before the first read
 	held   bool   // don't verify tables in the background
-	// guarded uses the compactionGuard even if Badger is patched.
-	guarded bool
+	frozen bool   // run no compaction
 	// replace writes the tables file; nil: replaceFile.
 	replace func(name string, b []byte) error
 }
@@ -321,8 +320,8 @@ func (s *Store) openBadger() (err error) {
 	s.merge.marks.clear() // Badger may use the IDs of removed tables again.
 	o := s.sizes.badgerOptions(s.gen, s.badgerKey(), s.opts)
 	o.Logger = s.badgerLogger()
-	if s.distrusted() || s.space.resting {
-		// They would read what can't be believed, or write where there is no room.
+	if s.distrusted() || s.space.resting || s.opts.frozen {
+		// They would read what can't be believed, write where there is no room, or put a copy's records at risk.
 		o = o.WithNumCompactors(0).WithNumLevelZeroTablesStall(math.MaxInt32)
 	}
 	if s.db, err = openAnyway(o); err != nil {

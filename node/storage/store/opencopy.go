@@ -14,17 +14,18 @@ import (
 	"github.com/vungxa/vungxa/node"
 )
 
-// Opening a store writes to it, above all after a crash. So a store on a read-only disk is read through a temporary
-// copy of its files, which are encrypted and hold no key that opens them.
+// Opening a store writes to it, above all after a crash. So a store that must not be written, because of its disk or of
+// this program, is read through a temporary copy of its files, which are encrypted and hold no key that opens them.
 
 // errCopy keeps a copy from becoming a second writer of the node's logs. An entry that a backup took from the copy
 // would have a number that the original gives to another entry.
 var errCopy = node.Errorf(node.ReadOnly,
-	"Ổ đĩa của kho không ghi được, nên lúc này chỉ xem được.",
-	"the store's disk refuses writes, so it can only be read")
+	"Kho đang được đọc qua một bản chép tạm, nên lúc này chỉ xem được.",
+	"the store is open as a temporary copy, so it can only be read")
 
 // OpenCopy opens a copy of the store in dir, which it makes in the system's temporary directory. It writes nothing to
-// dir, where no other program may be working. The copy refuses writes as on a full disk. Call remove after Close.
+// dir, where no other program may be working. The copy refuses writes as on a full disk, and runs no compaction.
+// Call remove after Close.
 func OpenCopy(dir string, opts Options) (s *Store, remove func() error, err error) {
 	to, err := newCopyDir(dir)
 	if err != nil {
@@ -34,7 +35,7 @@ func OpenCopy(dir string, opts Options) (s *Store, remove func() error, err erro
 	if err := copyFiles(dir, to); err != nil {
 		return nil, nil, errors.Join(cannotCopy(dir, err), remove())
 	}
-	opts.Ballast = -1
+	opts.Ballast, opts.frozen = -1, true
 	if s, err = Open(to, opts); err != nil {
 		return nil, nil, errors.Join(err, remove())
 	}
@@ -46,9 +47,9 @@ func OpenCopy(dir string, opts Options) (s *Store, remove func() error, err erro
 
 func cannotCopy(dir string, cause error) error {
 	return node.Errorf(node.Unavailable,
-		"Ổ đĩa của kho %s không ghi được nên phải đọc qua một bản chép tạm, mà không chép được vào %s: %w. "+
+		"Không ghi được vào kho %s nên phải đọc qua một bản chép tạm, mà không chép được vào %s: %w. "+
 			"Nếu ở đó thiếu chỗ hoặc không ghi được, hãy đặt TMPDIR (Windows: TMP) là một thư mục trên ổ khác.",
-		"the disk of the store %s refuses writes, so it is read from a temporary copy, which can't be made in %s: %w; "+
+		"the store %s can't be written, so it is read from a temporary copy, which can't be made in %s: %w; "+
 			"if that place is full or read-only, set TMPDIR (on Windows, TMP) to a directory on another disk",
 		dir, os.TempDir(), cause)
 }

@@ -42,6 +42,9 @@ func TestCopyIsReadableRefusesWritesAndLeavesNothingBehind(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
+		if o := dbOf(s.db).Opts(); o.NumCompactors != 0 || o.CompactL0OnClose {
+			t.Error("the copy runs compactions")
+		}
 		err = s.Update(func(tx *Tx) error { return tx.PutMeta("saved", []byte("after")) })
 		if node.CodeOf(err) != node.ReadOnly {
 			t.Errorf("a write: %v; want node.ReadOnly", err)

@@ -5,44 +5,38 @@ import (
 	"os"
 	"path/filepath"
 	"runtime/debug"
-	"sync"
 	"testing"
 
 	"github.com/dgraph-io/badger/v4/table"
 )
 
 func TestThisBuildFlushesCommits(t *testing.T) {
-	if !Flushes() {
+	if !flushes() {
 		t.Error("this build lacks the patch for Windows; run the tests with `tools/scripts/go.sh test`")
 	}
 }
 
-func TestOnlyAnUnpatchedWindowsBuildDoesNotFlush(t *testing.T) {
-	const stock, patched = "dep\tgithub.com/dgraph-io/ristretto/v2\tv2.2.0\n", "=>\t./bin/patched\t(devel)\t\n"
+func TestABuildIsPatchedIfEachLibraryThatNeedsItIsReplaced(t *testing.T) {
+	const (
+		badger    = "dep\tgithub.com/dgraph-io/badger/v4\tv4.9.6\n"
+		ristretto = "dep\tgithub.com/dgraph-io/ristretto/v2\tv2.2.0\n"
+		patched   = "=>\t./bin/patched\t(devel)\t\n"
+		linux     = "build\tGOOS=linux\n"
+		windows   = "build\tGOOS=windows\n"
+	)
 	for recorded, want := range map[string]bool{
-		stock + "build\tGOOS=windows\n":           false,
-		stock + patched + "build\tGOOS=windows\n": true,
-		stock + "build\tGOOS=linux\n":             true,
+		badger + ristretto + linux:                       false,
+		badger + patched + ristretto + linux:             true,
+		badger + patched + ristretto + windows:           false,
+		badger + ristretto + patched + windows:           false,
+		badger + patched + ristretto + patched + windows: true,
 	} {
 		build, err := debug.ParseBuildInfo(recorded)
 		if err != nil {
 			t.Fatal(err)
 		}
-		if got := BuildFlushes(build); got != want {
-			t.Errorf("%q flushes: %v", recorded, got)
-		}
-	}
-}
-
-func TestOnlyABuildWithAReplacedBadgerRepeatsFailedWrites(t *testing.T) {
-	const stock, patched = "dep\tgithub.com/dgraph-io/badger/v4\tv4.9.6\n", "=>\t./bin/patched\t(devel)\t\n"
-	for recorded, want := range map[string]bool{stock: false, stock + patched: true} {
-		build, err := debug.ParseBuildInfo(recorded)
-		if err != nil {
-			t.Fatal(err)
-		}
-		if got := BuildRepeatsFailedWrites(build); got != want {
-			t.Errorf("%q repeats failed writes: %v", recorded, got)
+		if got := BuildIsPatched(build); got != want {
+			t.Errorf("%q is patched: %v", recorded, got)
 		}
 	}
 }
@@ -86,7 +80,7 @@ func wantBothValues(t *testing.T, s *Store) {
 }
 
 func TestARefusedTableFailsItsCompactionAndLosesNothing(t *testing.T) {
-	if !RepeatsFailedWrites() {
+	if !Patched() {
 		t.Skip("it needs the patch of Badger: run the tests with `tools/scripts/go.sh test`")
 	}
 	s, nextTable := beforeCompaction(t, testOptions())
@@ -99,20 +93,6 @@ func TestARefusedTableFailsItsCompactionAndLosesNothing(t *testing.T) {
 	wantBothValues(t, s)
 	if err := errors.Join(os.Remove(nextTable), dbOf(s.db).Flatten(1)); err != nil {
 		t.Errorf("the second compaction: %v", err)
-	}
-	wantBothValues(t, s)
-}
-
-func TestAGuardedCompactionWaitsForTheDiskAndLosesNothing(t *testing.T) {
-	opts := testOptions()
-	opts.guarded = true
-	s, nextTable := beforeCompaction(t, opts)
-	trial := filepath.Join(s.gen, fileTrial)
-	mended := errors.New("the compaction didn't wait")
-	s.opts.Pause = sync.OnceFunc(func() { mended = errors.Join(os.Remove(nextTable), os.Remove(trial)) })
-	err := errors.Join(os.Mkdir(trial, 0o700), os.Mkdir(nextTable, 0o700), dbOf(s.db).Flatten(1))
-	if err = errors.Join(err, mended); err != nil {
-		t.Error(err)
 	}
 	wantBothValues(t, s)
 }

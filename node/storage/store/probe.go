@@ -144,8 +144,8 @@ func (s *Store) probe() error {
 		return fmt.Errorf("find the program: %w", err)
 	}
 	in, err := wire.Marshal(order{
-		Directory: s.gen, Key: s.badgerKey(), ReadOnly: s.distrusted() || s.space.full, Without: s.opts.Without,
-		Memory: s.opts.ServerMemory,
+		Directory: s.gen, Key: s.badgerKey(), ReadOnly: s.distrusted() || s.space.full || s.opts.frozen,
+		Without: s.opts.Without, Memory: s.opts.ServerMemory,
 	})
 	if err != nil {
 		return err

@@ -470,7 +470,7 @@ func TestAPanicOfBadgersBecomesASentence(t *testing.T) {
 		again := exec.Command(os.Args[0], "-test.run", "^TestAPanicOfBadgersBecomesASentence$")
 		again.Env = append(os.Environ(), "VUNGXA_OPEN="+victim, "VUNGXA_WITHOUT_PROBE="+without)
 		out, err := again.CombinedOutput()
-		if (err == nil) != (without == "" || RepeatsFailedWrites()) {
+		if (err == nil) != (without == "" || Patched()) {
 			t.Errorf("without the probe %q: %v\n%.400s", without, err, out)
 		}
 	}

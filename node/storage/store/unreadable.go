@@ -17,5 +17,5 @@ func (w tableWatch) UnreadableTable(id uint64, first, last []byte) {
 
 // badgerLogger returns the log and the hooks with which the store opens Badger.
 func (s *Store) badgerLogger() badger.Logger {
-	return tableWatch{mergeLog{s.guardCompactions(badgerLog{s.opts.Log}), &s.merge}, s.distrustTable}
+	return tableWatch{mergeLog{badgerLog{s.opts.Log}, &s.merge}, s.distrustTable}
 }

@@ -80,7 +80,7 @@ type damagedStore struct {
 // twoLevels makes a store with the items in its last level, and a newer version of each in one table of level 0.
 func twoLevels(t *testing.T) (dir string) {
 	t.Helper()
-	if !RepeatsFailedWrites() {
+	if !Patched() {
 		t.Skip("it needs the patch of Badger: run the tests with `tools/scripts/go.sh test`")
 	}
 	t.Logf("seed %d (-seed)", *seed)

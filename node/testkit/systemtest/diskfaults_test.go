@@ -214,18 +214,15 @@ func TestDiskFaultsAreNoticedInAProgramWithoutThePatch(t *testing.T) {
 
 	dir := t.TempDir()
 	told(t, passphrase+"\n", "update", "key", "--key", filepath.Join(dir, "key"), "--password-stdin")
-	for program, isWarned := range map[string]bool{unpatched: true, patched: false} {
+	for program, refusal := range map[string]string{unpatched: "lacks the patches", patched: ""} {
 		office := &place{dir: filepath.Join(t.TempDir(), "office"), program: program}
-		told(t, "một mật khẩu\n", "new", "--practice", "--dir", office.dir, "--commune", "01290", "--officer", "Hoa",
-			"--password-stdin")
-		doctor := testkit.Must(office.begin("doctor", "--lang", "en", "--dir", office.dir))
+		founding := testkit.Must(office.begin("new", "--lang", "en", "--dir", office.dir, "--commune", "01290",
+			"--officer", "Hoa"))
 		sign := testkit.Must(beginWith(passphrase+"\n", "update", "sign", "--lang", "en", "--password-stdin",
 			"--key", filepath.Join(dir, "key"), "--version", "9.0.0", "--out", t.TempDir(), "linux/amd64="+program))
-		for _, p := range []*process{doctor, sign} {
-			p.code(t)
-			said := p.out.String() + p.err.String()
-			if strings.Contains(said, "one failed write can destroy") != isWarned {
-				t.Errorf("%v says, for a program whose patch is missing (%t): %s", p.Args[1:3], isWarned, said)
+		for _, p := range []*process{founding, sign} {
+			if code := p.code(t); (code == 0) != (refusal == "") || !strings.Contains(p.err.String(), refusal) {
+				t.Errorf("%v ends with %d, want the refusal %q: %s", p.Args[1:3], code, refusal, p.err.String())
 			}
 		}
 	}
