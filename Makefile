@@ -35,7 +35,7 @@ SUBJECTS := tests generate release faults bench
 INCLUDES := $(dir $(firstword $(MAKEFILE_LIST)))tools/make
 include $(SUBJECTS:%=$(INCLUDES)/%.mk)
 
-.PHONY: help $(SUBJECTS:%=help-%) tools run quick-build build desktop packages release
+.PHONY: help $(SUBJECTS:%=help-%) tools run quick-build build install desktop packages release
 .PHONY: lint test test-slow test-nightly test-all clean
 
 define compile
@@ -60,6 +60,10 @@ quick-build:
 
 build: $(UI)/dist/index.html ## build the program with its page, as bin/vungxa
 	$(compile)
+
+install: quick-build ## build the program with its patches, and put it where `go install` would, or into BINDIR
+	@dir="$(or $(BINDIR),$(shell go env GOBIN),$(firstword $(subst :, ,$(shell go env GOPATH)))/bin)"; \
+	install -D bin/vungxa "$$dir/vungxa" && echo "$$dir/vungxa"
 
 desktop: $(UI)/dist/index.html ## build the officer's window, bin/desktop/vungxa-window
 	@$(SCRIPTS)/desktop.sh bin/desktop

@@ -12,8 +12,15 @@ export GIT_CONFIG_COUNT=1 GIT_CONFIG_KEY_0=url.file://$PWD.insteadOf GIT_CONFIG_
 (cd "$dir" && GOPRIVATE=$module GOBIN=$dir GOFLAGS=-trimpath go install "$module/node/cmd/vungxa@$(git -C "$OLDPWD" rev-parse HEAD)")
 "$dir/vungxa" version | grep -Fx "vungxa $(VERSION= tools/scripts/version.sh)"
 
+# It lacks the patches, so it must refuse real data and name the way.
+if said=$("$dir/vungxa" new --lang en --commune 01290 --officer Hoa --dir "$dir/real" 2>&1 </dev/null); then
+  echo "a program without the patches has founded a real office" >&2
+  exit 1
+fi
+grep -F 'make install' <<<"$said"
+
 mkfifo "$dir/in"
-"$dir/vungxa" run --json --until-eof --dir "$dir/office" <"$dir/in" >"$dir/says" &
+"$dir/vungxa" run --practice --json --until-eof --dir "$dir/office" <"$dir/in" >"$dir/says" &
 exec 3>"$dir/in"
 until [ -s "$dir/says" ]; do kill -0 $! && sleep 0.1; done
 page=$(sed -n 's/.*"setup":"\([^"#]*\).*/\1/p' "$dir/says")

@@ -5,6 +5,7 @@ import (
 
 	"github.com/vungxa/vungxa/node/peers/joining/founding"
 	"github.com/vungxa/vungxa/node/peers/joining/officejoin"
+	"github.com/vungxa/vungxa/node/storage/datadir"
 )
 
 // Found founds an office in a directory that is empty or doesn't exist yet. An error leaves the directory empty.
@@ -27,6 +28,9 @@ func CertifyAnew(founder founding.Machine, others []founding.Machine, opts Optio
 
 // NewNewcomer prepares a machine to join an office. http is the address of its page; empty chooses a free port.
 func NewNewcomer(dir, http string, opts Options) (*officejoin.Newcomer, error) {
+	if err := datadir.CheckProgram(opts.Practice); err != nil {
+		return nil, err
+	}
 	return officejoin.NewNewcomer(officejoin.NewcomerConfig{
 		Dir: dir, HTTP: http, Network: opts.Network, Now: opts.Now, Rand: opts.Rand, Log: opts.Log,
 		AsksForDate: opts.Uptime != nil, Practice: opts.Practice,

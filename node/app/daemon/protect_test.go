@@ -9,6 +9,7 @@ import (
 	"os"
 	"path/filepath"
 	"slices"
+	"strings"
 	"testing"
 
 	"github.com/vungxa/vungxa/firmware/update"
@@ -157,5 +158,53 @@ func TestAProtectedMachineDoesNotReturnToAProgramFromBeforeItsConversion(t *test
 	}
 	if err := shelf.Back(format, "", ""); !errors.Is(err, update.ErrNoWayBack) {
 		t.Errorf("going back to a dated release: %v", err)
+	}
+}
+
+func TestAnEarlierReleasesOfficeIsProtectedOnlyOnceEveryOfficerHasAWayIn(t *testing.T) {
+	t.Parallel()
+	const clerk = "Vừ Thị Lan"
+	dir, request := filepath.Join(t.TempDir(), "office"), officeRequest()
+	testkit.Must(daemon.Found(t.Context(), dir, request, foundingOptions()))
+	testkit.MakeUnprotected(t, dir)
+	check := func() error { return daemon.CheckConditions(t.Context(), dir, foundingOptions(), "", false) }
+	testkit.Check(t, check())
+	var d *daemon.Daemon
+	start := func() (admin *tab, stop func()) {
+		d = testkit.Must(daemon.New(dir, foundingOptions()))
+		stop = runUntilStopped(t, d)
+		return signInAs(t, d, ""), stop
+	}
+	code := testkit.Must(keyring.NewSheet(rand.Reader))
+	change := object{"password": request.Password, "sheet": object{"code": code, "typed": code}, "shared": true}
+
+	admin, stop := start()
+	admin.want(201, "POST", "office/officers", object{"name": clerk, "roles": []string{"mot-cua"}})
+	admin.wantText("protection/conditions", clerk, `"by_slip":true`)
+	if status, text := admin.send("POST", "protection", change); status != 409 || !strings.Contains(text, clerk) {
+		t.Fatalf("the page gets %d: %s", status, text)
+	}
+	stop()
+	if err := check(); node.CodeOf(err) != node.Conflict || !strings.Contains(err.Error(), clerk) {
+		t.Fatalf("the command gets %v", err)
+	}
+
+	admin, stop = start()
+	slips := admin.want(200, "POST", "office/slips", object{"officers": []string{"vu-thi-lan"}})
+	admin.wantText("protection/conditions", `"officers":[]`)
+	stop()
+	testkit.Check(t, check())
+	protect := daemon.ProtectRequest{
+		Sheet: testkit.Must(keyring.SheetSecret(code)), Password: request.Password, Shared: true,
+	}
+	testkit.Check(t, daemon.Protect(t.Context(), dir, foundingOptions(), protect, func() {}))
+
+	opts := foundingOptions()
+	opts.Secrets = []keyring.Secret{protect.Sheet}
+	d = testkit.Must(daemon.New(dir, opts))
+	runUntilStopped(t, d)
+	bySlip := object{"officer": "vu-thi-lan", "password": pluck(slips, "slips.0.code")}
+	if step := newTab(t, d.URL()).signIn(bySlip); step != "password" {
+		t.Errorf("her slip leads to the step %v", step)
 	}
 }

@@ -30,6 +30,9 @@ type Setup struct {
 // NewSetup prepares the wizard for a directory that MayFound allows. It listens where the options say, or on the first
 // free port.
 func NewSetup(dir string, opts Options) (*Setup, error) {
+	if err := datadir.CheckProgram(opts.Practice); err != nil {
+		return nil, err
+	}
 	secret, err := newSecret(opts.Rand)
 	if err != nil {
 		return nil, err

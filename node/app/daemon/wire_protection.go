@@ -16,6 +16,7 @@ import (
 	"github.com/vungxa/vungxa/node/machine/keys/boxkey"
 	"github.com/vungxa/vungxa/node/machine/keys/protection"
 	"github.com/vungxa/vungxa/node/records/schema"
+	"github.com/vungxa/vungxa/node/storage/datadir"
 	"github.com/vungxa/vungxa/node/storage/keyring"
 	"github.com/vungxa/vungxa/sync/identity"
 )
@@ -138,25 +139,35 @@ type ProtectRequest struct {
 	Officer, Password string
 	// Credential is the key that systemd will hand to a server, or nil.
 	Credential *keyring.Secret
-	// HasBoxKey reports that a key is ready in the TPM or on a USB drive, and gets its slot afterwards.
-	HasBoxKey bool
 }
 
-// checkConditions returns an error that names all that a stopped node lacks before the request can be carried out.
-func (d *Daemon) checkConditions(ctx context.Context, r ProtectRequest) error {
-	err := d.openPart(d.newSignIn().Part())
-	if err == nil && d.kind() == route.Office {
+// CheckConditions returns an error that names all that a stopped node lacks before it can be protected. officer is as
+// in a [ProtectRequest], and getsKey says that the machine will be given a key to start with.
+func CheckConditions(ctx context.Context, dir string, opts Options, officer string, getsKey bool) (err error) {
+	config, err := datadir.ReadConfig(dir)
+	if err != nil {
+		return err
+	}
+	if !protection.HasConditions(config) {
+		return datadir.CheckProgram(config.IsPractice())
+	}
+	d, err := OpenOffice(dir, opts)
+	if err != nil {
+		return err
+	}
+	defer func() { err = errors.Join(err, d.Close()) }()
+	if err = d.openPart(d.newSignIn().Part()); err == nil && d.kind() == route.Office {
 		err = d.openPart(d.newPasswords().Part())
 	}
 	if err != nil {
 		return err
 	}
-	who, err := d.administrator(ctx, r.Officer)
+	who, err := d.administrator(ctx, officer)
 	if err != nil {
 		return err
 	}
 	c := d.candidate()
-	c.HasKey = c.HasKey || r.HasBoxKey || r.Credential != nil
+	c.HasKey = c.HasKey || getsKey
 	c.Officers = slices.DeleteFunc(c.Officers, func(o auth.Officer) bool { return o.ID == who.ID }) // She gets a password.
 	return c.Conditions().Err()
 }
@@ -169,9 +180,6 @@ func Protect(ctx context.Context, dir string, opts Options, r ProtectRequest, st
 		d, err := OpenOffice(dir, opts)
 		if err != nil {
 			return err
-		}
-		if err := d.checkConditions(ctx, r); err != nil {
-			return errors.Join(err, d.Close())
 		}
 		if r.Sheet.Kind == 0 {
 			c.Sheet, err = d.officeSheet.Slot(ctx)
@@ -192,6 +200,9 @@ func Protect(ctx context.Context, dir string, opts Options, r ProtectRequest, st
 // confirmAdministrator checks or sets the password of the administrator who protects the node. It returns the
 // password's stamp, the digest by which a key slot refers to it.
 func (d *Daemon) confirmAdministrator(ctx context.Context, handle, password string) (stamp string, err error) {
+	if err := d.openPart(d.newSignIn().Part()); err != nil {
+		return "", err
+	}
 	who, err := d.administrator(ctx, handle)
 	if err != nil {
 		return "", err

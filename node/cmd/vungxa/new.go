@@ -1,6 +1,7 @@
 package main
 
 import (
+	"cmp"
 	"context"
 	"encoding/json"
 	"errors"
@@ -47,7 +48,7 @@ func (n newCmd) Run(ctx context.Context, c *console) error {
 	if err != nil {
 		return err
 	}
-	if err := datadir.MayFound(n.Dir); err != nil {
+	if err := cmp.Or(datadir.CheckProgram(n.Practice), datadir.MayFound(n.Dir)); err != nil {
 		return err // before a question
 	}
 	request := founding.OfficeRequest{

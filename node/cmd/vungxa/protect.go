@@ -68,6 +68,9 @@ func (p protectCmd) Run(ctx context.Context, c *console) error {
 	if err != nil {
 		return err
 	}
+	if err := daemon.CheckConditions(ctx, p.Dir, opts, p.Officer, box != nil || p.forSystemd()); err != nil {
+		return err // before a sheet is printed
+	}
 	request, key, err := p.request(ask)
 	if err != nil {
 		return err
@@ -188,11 +191,14 @@ func (p protectCmd) request(ask *asker) (r daemon.ProtectRequest, key string, er
 			return r, "", err
 		}
 	}
-	if p.Server || serverIn(p.Dir) != "" {
+	if p.forSystemd() {
 		key, r.Credential, err = newCredential()
 	}
 	return r, key, err
 }
+
+// forSystemd reports whether the conversion makes a key for systemd.
+func (p protectCmd) forSystemd() bool { return p.Server || serverIn(p.Dir) != "" }
 
 func (protectCmd) stopped() node.Text {
 	return node.Text{

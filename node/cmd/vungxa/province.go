@@ -1,6 +1,7 @@
 package main
 
 import (
+	"cmp"
 	"context"
 	"crypto/rand"
 	"encoding/json"
@@ -87,7 +88,7 @@ func (n provinceNew) Run(ctx context.Context, c *console) error {
 }
 
 func (n serverNew) found(ctx context.Context, c *console, p places.Province) error {
-	if err := datadir.MayFound(n.Dir); err != nil {
+	if err := cmp.Or(datadir.CheckProgram(n.Practice), datadir.MayFound(n.Dir)); err != nil {
 		return err // before a question
 	}
 	request := founding.ProvinceRequest{

@@ -57,6 +57,9 @@ func (s serverSetup) Run(ctx context.Context, c *console) error {
 
 // guide asks its questions, has the document printed, and only then founds the server.
 func (s serverSetup) guide(ctx context.Context, c *console, of organisationFlag) error {
+	if err := datadir.CheckProgram(s.Practice); err != nil {
+		return err
+	}
 	_, _, err := ports.ProvinceAddresses(s.Listen)
 	if err := errors.Join(err, datadir.MayFound(s.Dir)); err != nil {
 		return err

@@ -42,11 +42,16 @@ type OfficerWithoutAccess struct {
 	BySlip bool   `json:"by_slip" doc:"A slip will do. Otherwise she has to set a password on this machine."`
 }
 
-// Conditions returns what the machine lacks. Only one from an earlier release has any conditions: nobody has worked on
+// HasConditions reports whether a node must meet conditions, as one from an earlier release must. Nobody has worked on
 // a new one yet, and nobody depends on a practice node.
+func HasConditions(config *datadir.Config) bool {
+	return !config.IsPractice() && !config.AwaitsProtection
+}
+
+// Conditions returns what the machine lacks.
 func (c Candidate) Conditions() ProtectionConditions {
 	open := ProtectionConditions{Officers: []OfficerWithoutAccess{}}
-	if c.Config.IsPractice() || c.Config.AwaitsProtection {
+	if !HasConditions(c.Config) {
 		return open
 	}
 	if !c.HasKey {

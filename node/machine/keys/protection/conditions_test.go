@@ -20,7 +20,9 @@ func TestProtectionWaitsOnlyForWhatWouldStopWork(t *testing.T) {
 	slip := func(works, has bool) func(auth.Officer) (bool, bool) {
 		return func(auth.Officer) (bool, bool) { return works, has }
 	}
-	needs := func(bySlip bool) []OfficerWithoutAccess { return []OfficerWithoutAccess{{clerk.ID, clerk.Name, bySlip}} }
+	needs := func(bySlip bool) []OfficerWithoutAccess {
+		return []OfficerWithoutAccess{{clerk.ID, clerk.Name, bySlip}}
+	}
 	older, one := &datadir.Config{}, []auth.Officer{clerk}
 	for name, c := range map[string]struct {
 		machine  Candidate

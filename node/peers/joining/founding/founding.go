@@ -154,6 +154,9 @@ func (c Config) write(ctx context.Context, n firstNode) (err error) {
 // CreateKeys creates a new node's key file. With the secret of a recovery sheet it makes the node a protected one, and
 // with an empty secret it keeps the key beside the data. Unless such a node is for practice, it then awaits protection.
 func (c Config) CreateKeys(config *datadir.Config, secret keyring.Secret) (*keyring.Ring, error) {
+	if err := datadir.CheckProgram(config.IsPractice()); err != nil {
+		return nil, err
+	}
 	label := ""
 	switch secret.Kind {
 	case keyring.Sheet:
