@@ -14,7 +14,7 @@ import { HamletDangers } from '../server/alarms/emergencies/HamletDangers'
 import { SharedPasswordAlert } from '../machine/accounts/signin/SecondPassword'
 import { StaleCodesAlert } from '../machine/accounts/signin/StaleCodes'
 import { UnreadNotices } from '../machine/accounts/signin/UnreadNotices'
-import { ProtectionAsked } from '../machine/keys/protection/notices'
+import { ProtectionOffer } from '../machine/keys/protection/notices'
 import { ClockQuestion } from '../machine/timekeeper/Clock'
 import { RollbackNotice } from '../machine/recovery/rollback/Rollback'
 import { UnheardAlert } from '../machine/heartbeat/lastseen/Attendance'
@@ -77,7 +77,7 @@ export function useAlerts(live: boolean): { above: ReactNode; notices: NoticeBoa
       <CollisionAlert />
       <ReviewAlert />
       <UnreadNotices />
-      <ProtectionAsked />
+      <ProtectionOffer />
       <OfOffice />
       <UnmarkedAlert />
       <ReaderAlert />

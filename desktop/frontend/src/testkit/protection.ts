@@ -3,6 +3,7 @@
 export const fakeProtection = () => ({
   machineHolders: () => Promise.resolve([]),
   protection: () => Promise.resolve({ protected: true, demo: false }),
+  protectionConditions: () => Promise.resolve({ officers: [] }),
   checklist: () => Promise.resolve({ items: [] }),
   lockState: () => Promise.resolve({ locked: false, protected: false, proxied: false }),
   newRecoveryCode: () => Promise.resolve('000014-006697'),

@@ -146,7 +146,7 @@ func (s *Service) Routes() []route.Route {
 	}
 	return route.Group(route.TagMachine, route.Everywhere,
 		route.New(route.Get("/protection", route.Anyone, "protection",
-			"Whether this machine is protected, or needn't be."), s.status),
+			"Whether this machine is protected."), s.status),
 		route.New(route.Get("/protection/conditions", schema.Manage, "protection-conditions",
 			"What this machine lacks before it can be protected."), s.conditions),
 		route.New(route.Post("/protection", schema.Manage, "protect",
@@ -176,14 +176,13 @@ type Acknowledged struct{}
 type ProtectionStatus struct {
 	Protected bool       `json:"protected"`
 	Demo      bool       `json:"demo" doc:"The demo can't be protected."`
-	Practice  bool       `json:"practice,omitempty" doc:"It holds made-up data, as the demo does, and needs no protection."`
 	Failure   *node.Text `json:"failure,omitempty" doc:"Why the last attempt to protect it has failed."`
 }
 
 func (s *Service) status(context.Context, route.Caller, *struct{}) (ProtectionStatus, error) {
 	slots, err := keyring.Read(s.cfg.Dir)
 	config := s.cfg.Self.Config
-	status := ProtectionStatus{Protected: Holds(config, slots), Demo: config.Demo, Practice: config.IsPractice()}
+	status := ProtectionStatus{Protected: Holds(config, slots), Demo: config.Demo}
 	if !status.Protected && s.cfg.ConvertError != nil {
 		status.Failure = new(node.Reason(s.cfg.ConvertError))
 	}

@@ -4304,7 +4304,7 @@ export interface paths {
 			path?: never;
 			cookie?: never;
 		};
-		/** Whether this machine is protected, and who asks for that. */
+		/** Whether this machine is protected. */
 		get: operations["protection"];
 		put?: never;
 		/**
@@ -4330,6 +4330,26 @@ export interface paths {
 		 * @description Needs the right manage.
 		 */
 		get: operations["protection-checklist"];
+		put?: never;
+		post?: never;
+		delete?: never;
+		options?: never;
+		head?: never;
+		patch?: never;
+		trace?: never;
+	};
+	"/api/v0/protection/conditions": {
+		parameters: {
+			query?: never;
+			header?: never;
+			path?: never;
+			cookie?: never;
+		};
+		/**
+		 * What this machine lacks before it can be protected.
+		 * @description Needs the right manage.
+		 */
+		get: operations["protection-conditions"];
 		put?: never;
 		post?: never;
 		delete?: never;
@@ -5208,26 +5228,6 @@ export interface paths {
 		 */
 		get: operations["roadmap-progress"];
 		put?: never;
-		post?: never;
-		delete?: never;
-		options?: never;
-		head?: never;
-		patch?: never;
-		trace?: never;
-	};
-	"/api/v0/province/protection": {
-		parameters: {
-			query?: never;
-			header?: never;
-			path?: never;
-			cookie?: never;
-		};
-		get?: never;
-		/**
-		 * Require protection of the province's offices, or stop requiring it.
-		 * @description Needs the right manage.
-		 */
-		put: operations["require-protection"];
 		post?: never;
 		delete?: never;
 		options?: never;
@@ -10268,6 +10268,8 @@ export interface components {
 		};
 		HamletSlipForm: {
 			id: string;
+			/** @description This machine can't offer it until it is protected. */
+			needs_protection?: boolean;
 			title: string;
 		};
 		HamletSlips: {
@@ -10802,8 +10804,6 @@ export interface components {
 			others: number[];
 			/** @description The province's key can recover the store. */
 			province: boolean;
-			/** @description The province requires protection of its offices. */
-			required: boolean;
 			/** @description Shared passwords and unused slips unlock it, however many there are. */
 			shared?: boolean;
 			/** @description When the recovery sheet was printed. */
@@ -11987,8 +11987,6 @@ export interface components {
 			/** @enum {string} */
 			role: "box" | "laptop" | "province";
 			scope: string;
-			/** @description This Windows program was built without the patch that writes saves to the disk: a power cut can destroy the store. */
-			unflushed?: boolean;
 			unsent: components["schemas"]["Unsent"];
 			/** @description What is computed from the records, and how far it is. */
 			views: components["schemas"]["View"][];
@@ -12441,6 +12439,12 @@ export interface components {
 		};
 		OfficerReviews: {
 			reviews: components["schemas"]["OfficerReview"][];
+		};
+		OfficerWithoutAccess: {
+			/** @description A slip will do. Otherwise she has to set a password on this machine. */
+			by_slip: boolean;
+			id: string;
+			name: string;
 		};
 		OmittedRows: {
 			/** Format: int64 */
@@ -13968,16 +13972,16 @@ export interface components {
 			/** @description Not needed to protect a PC whose office has a sheet. */
 			sheet?: components["schemas"]["RecoverySheet"];
 		};
-		ProtectionPolicy: {
-			/** @description Unprotected machines ask everyone who signs in to have them converted. */
-			required: boolean;
-		};
-		ProtectionStatus: {
+		ProtectionConditions: {
 			/**
-			 * @description Who wants it protected, while it isn't.
+			 * @description It needs a key to start with.
 			 * @enum {string}
 			 */
-			asked_by?: "province" | "office";
+			key_of?: "box" | "server";
+			/** @description They couldn't sign in afterwards. */
+			officers: components["schemas"]["OfficerWithoutAccess"][];
+		};
+		ProtectionStatus: {
 			/** @description The demo can't be protected. */
 			demo: boolean;
 			/** @description Why the last attempt to protect it has failed. */
@@ -26377,6 +26381,35 @@ export interface operations {
 			};
 		};
 	};
+	"protection-conditions": {
+		parameters: {
+			query?: never;
+			header?: never;
+			path?: never;
+			cookie?: never;
+		};
+		requestBody?: never;
+		responses: {
+			/** @description OK */
+			200: {
+				headers: {
+					[name: string]: unknown;
+				};
+				content: {
+					"application/json": components["schemas"]["ProtectionConditions"];
+				};
+			};
+			/** @description A problem */
+			default: {
+				headers: {
+					[name: string]: unknown;
+				};
+				content: {
+					"application/problem+json": components["schemas"]["Problem"];
+				};
+			};
+		};
+	};
 	"machine-holders": {
 		parameters: {
 			query?: never;
@@ -27988,39 +28021,6 @@ export interface operations {
 				};
 				content: {
 					"application/json": components["schemas"]["RoadmapProgress"];
-				};
-			};
-			/** @description A problem */
-			default: {
-				headers: {
-					[name: string]: unknown;
-				};
-				content: {
-					"application/problem+json": components["schemas"]["Problem"];
-				};
-			};
-		};
-	};
-	"require-protection": {
-		parameters: {
-			query?: never;
-			header?: never;
-			path?: never;
-			cookie?: never;
-		};
-		requestBody: {
-			content: {
-				"application/json": components["schemas"]["ProtectionPolicy"];
-			};
-		};
-		responses: {
-			/** @description OK */
-			200: {
-				headers: {
-					[name: string]: unknown;
-				};
-				content: {
-					"application/json": components["schemas"]["ProtectionPolicy"];
 				};
 			};
 			/** @description A problem */

@@ -9,6 +9,7 @@ import { useWords } from '../../base/i18n'
 import { Dialog } from '../../base/ui/Dialog'
 import { Icon } from '../../base/ui/icons'
 import { Card } from '../../base/ui/Page'
+import { useIsPractice } from '../../base/ui/PracticeMark'
 import { Link, paths } from '../../base/ui/router'
 import { Table, type Column } from '../../base/ui/Table'
 import { useAtCentre } from '../../feature/network/level'
@@ -91,6 +92,7 @@ export function OfficeMachines({ history: { office, machines, touched, now_ms: n
 function Machine({ machine, from, now }: { machine: OfficeMachine; from: number; now: number }) {
   const { t, language } = useWords(machinesTexts, watchTexts)
   const atCentre = useAtCentre() // A province's uplink has no page, and sends no heartbeats.
+  const isPractice = useIsPractice()
   const { said_ms: said } = machine
   const facts =
     said === null
@@ -103,8 +105,8 @@ function Machine({ machine, from, now }: { machine: OfficeMachine; from: number;
             ? t('offices.backupNone')
             : t('offices.backupAt', { at: showDay(machine.backup_ms) }),
           ...(machine.cuts > 0 ? [t('offices.cuts', { n: machine.cuts })] : []),
-          t(machine.protected === true ? 'protect.province.machine' : 'protect.province.machineNot'),
-          ...(machine.keys === 'none' ? [t('offices.keysNone')] : []),
+          ...(isPractice ? [] : [t(`protect.province.${machine.protected === true ? 'machine' : 'machineNot'}`)]),
+          ...(machine.keys === 'none' && !isPractice ? [t('offices.keysNone')] : []),
           t('offices.runs', { version: machine.version }),
         ]
   const amiss = [t('offices.backupNone'), t('protect.province.machineNot'), t('offices.keysNone')]

@@ -26,6 +26,7 @@ import { ProvinceCards } from './ProvinceCards'
 import { SheetForm, useSheet } from './Sheet'
 import { type KeyHolders, type ProtectionChange, protectionCalls } from './calls'
 import { protectionTexts } from './texts'
+import { Unprotected } from './Unprotected'
 
 /** What an administrator can begin, and what the page says when it is done. */
 const after = { convert: 'converted', renew: 'renewed', move: 'moved', replace: 'replaced' } as const
@@ -83,7 +84,11 @@ export function KeysPage() {
                 </Note>
               )}
               {status.data?.protected === false && !officeQuery.isLoading && (
-                <Unprotected demo={status.data.demo} onProtect={() => setStage('convert')} />
+                <Unprotected
+                  status={status.data}
+                  atMain={office?.main === true}
+                  onProtect={() => setStage('convert')}
+                />
               )}
               {isProtected && <Holders keys={keys} />}
               {isProtected && !officeQuery.isLoading && hasOwnSheet(keys) && (
@@ -97,36 +102,12 @@ export function KeysPage() {
               )}
               <OtherSlots numbers={keys.others} />
               {node !== undefined && !atCentre && <Certificates atProvince={!inOffice} />}
-              {node?.role === 'province' && !atCentre && <ProvinceCards required={keys.required} />}
+              {node?.role === 'province' && !atCentre && <ProvinceCards />}
             </>
           )}
         </Loaded>
       )}
     </Part>
-  )
-}
-
-function Unprotected({ demo, onProtect }: { demo: boolean; onProtect: () => void }) {
-  const { t, label } = useWords(protectionTexts)
-  const node = useNode().data
-  const atServer = node?.role === 'province'
-  return (
-    <Card title={t('protect.unprotected')}>
-      {node !== undefined && <p>{label(node.protection.says)}</p>}
-      <p>{t(demo ? 'protect.demoHow' : 'protect.what')}</p>
-      {!demo && (
-        <>
-          <div>
-            <Button onClick={onProtect}>{t('protect.protect')}</Button>
-          </div>
-          <details>
-            <summary>{t('protect.unattended')}</summary>
-            <p>{t(atServer ? 'protect.atServer' : 'protect.withoutScreen')}</p>
-            <pre>{atServer ? 'vungxa protect' : 'vungxa protect --tpm\nvungxa protect --key-drive …'}</pre>
-          </details>
-        </>
-      )}
-    </Card>
   )
 }
 

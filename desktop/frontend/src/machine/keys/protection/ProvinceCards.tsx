@@ -1,45 +1,38 @@
-// What a province does for its offices' keys: it requires protection, and answers an office that is locked out.
-import { Button, Group } from '@mantine/core'
+// What a province does for its offices' keys: it counts those that are protected, and answers an office that is locked out.
+import { Button } from '@mantine/core'
 import { useMutation } from '@tanstack/react-query'
 import { useState } from 'react'
 import { PasswordInput } from '../../../base/ui/literal'
-import { useApi, useWrite } from '../../../base/api/queries'
+import { useApi } from '../../../base/api/queries'
 import { useWords } from '../../../base/i18n'
 import { useOffices } from '../../../server/monitor/useOffices'
 import { Dialog } from '../../../base/ui/Dialog'
 import { Form } from '../../../base/ui/Form'
 import { Note } from '../../../base/ui/Note'
 import { Card } from '../../../base/ui/Page'
-import { ProblemNote } from '../../../base/ui/ProblemNote'
+import { useIsPractice } from '../../../base/ui/PracticeMark'
 import { isProtected } from './offices'
 import { Digits, DigitsInput } from './Sheet'
 import { protectionCalls } from './calls'
 import { provinceTexts } from '../../../server/province/texts'
 import { protectionTexts } from './texts'
 
-export function ProvinceCards({ required }: { required: boolean }) {
+export function ProvinceCards() {
   const { t } = useWords(protectionTexts)
-  const change = useWrite(['office'], useApi(protectionCalls).requireProtection)
+  const isPractice = useIsPractice()
   const [answering, setAnswering] = useState(false)
   const offices = useOffices().data?.offices
   return (
     <>
       <Card title={t('protect.province.title')}>
-        <p role="status">
-          {offices !== undefined &&
-            offices.length > 0 &&
-            `${t('protect.province.count', { n: offices.filter(isProtected).length, all: offices.length })} `}
-          {t(required ? 'protect.province.required' : 'protect.province.notRequired')}
-        </p>
-        {change.isError && <ProblemNote error={change.error} />}
-        <Group gap="xs">
-          <Button variant="default" disabled={change.isPending} onClick={() => change.mutate(!required)}>
-            {t(required ? 'protect.province.withdraw' : 'protect.province.require')}
-          </Button>
+        {offices !== undefined && offices.length > 0 && !isPractice && (
+          <p>{t('protect.province.count', { n: offices.filter(isProtected).length, all: offices.length })}</p>
+        )}
+        <div>
           <Button variant="default" onClick={() => setAnswering(true)}>
             {t('protect.answer.title')}
           </Button>
-        </Group>
+        </div>
       </Card>
       <Dialog
         size="lg"

@@ -8,6 +8,7 @@ export type KeyHolders = Schemas['KeyHolders']
 
 export const protectionCalls = ({ client, run, anonymous, knock }: Transport) => ({
   protection: () => run(client.GET('/api/v0/protection')),
+  protectionConditions: () => run(client.GET('/api/v0/protection/conditions')),
   protect: (body: ProtectionChange) => run(client.POST('/api/v0/protection', { body })),
   checklist: () => run(client.GET('/api/v0/protection/checklist')),
   keyHolders: () => run(client.GET('/api/v0/protection/keys')),
@@ -18,7 +19,6 @@ export const protectionCalls = ({ client, run, anonymous, knock }: Transport) =>
     run(client.PUT('/api/v0/protection/office-sheet', { body })),
   machineRecoveryCode: (body: { machine: string; sheet: string; request: string; password: string }) =>
     run(client.POST('/api/v0/protection/office-sheet/code', { body })),
-  requireProtection: (required: boolean) => run(client.PUT('/api/v0/province/protection', { body: { required } })),
   answerRecovery: (body: Schemas['EscrowQuestion']) => run(client.POST('/api/v0/province/recovery', { body })),
   /** Whether the machine waits for a password, whether it is a protected one at all, and how it is reached. */
   lockState: async () => {

@@ -1,10 +1,12 @@
-// What an unprotected machine says about itself: a quiet line in the menu, and an alert once someone asks for protection.
+// What an unprotected machine says about itself: a quiet line in the menu, and a question to its administrator.
 import { useQuery } from '@tanstack/react-query'
-import { useApi, useRights } from '../../../base/api/queries'
-import { Link, paths } from '../../../base/ui/router'
+import { useState } from 'react'
+import { useApi, useNode, useRights } from '../../../base/api/queries'
+import { navigate, paths } from '../../../base/ui/router'
 import { useWords } from '../../../base/i18n'
-import { Alert } from '../../../base/ui/alerts'
+import { FormDialog } from '../../../base/ui/Form'
 import { useIsPractice } from '../../../base/ui/PracticeMark'
+import { useSession } from '../../../base/ui/session'
 import { protectionCalls } from './calls'
 import { protectionFirstTexts } from './texts.first'
 
@@ -20,28 +22,46 @@ export function useProtection() {
   })
 }
 
-export function NotForRealData() {
-  const { t } = useWords(protectionFirstTexts)
+/** Whether this machine holds real data without being protected. Undefined until that is known. */
+export function useLacksProtection() {
   const status = useProtection().data
   const isPractice = useIsPractice()
-  return status?.protected === false && !isPractice && <small>{t('protect.unprotected')}</small>
+  return useNode().data && status && !status.protected && !isPractice
 }
 
-export function ProtectionAsked() {
+export function NotForRealData() {
   const { t } = useWords(protectionFirstTexts)
-  const askedBy = useProtection().data?.asked_by
-  const { may } = useRights()
-  if (askedBy === undefined) return null
+  return useLacksProtection() === true && <small>{t('protect.unprotected')}</small>
+}
+
+/** Holds the start of the secret of the session in which she has answered, so that a reload doesn't ask again. */
+const answeredKey = 'vungxa.protectionOffered'
+
+/** Leads an administrator to protection, once after each sign-in. */
+export function ProtectionOffer() {
+  const { t } = useWords(protectionFirstTexts)
+  const session = useSession().session.secret.slice(0, 6)
+  const [answered, setAnswered] = useState(() => sessionStorage.getItem(answeredKey))
+  const manages = useRights().may('manage')
+  if (useLacksProtection() !== true || !manages || answered === session) return null
+  const close = () => {
+    sessionStorage.setItem(answeredKey, session)
+    setAnswered(session)
+  }
+  const begin = () => {
+    close()
+    navigate(paths.setting('keys'))
+  }
   return (
-    <Alert tone="wait">
-      <p>
-        {t(`protect.asked.${askedBy}`)}{' '}
-        {may('manage') ? (
-          <Link to={paths.setting('keys')}>{t('protect.protect')}</Link>
-        ) : (
-          t('protect.asked.tellAdministrator')
-        )}
-      </p>
-    </Alert>
+    <FormDialog
+      title={t('protect.offer.title')}
+      onSubmit={begin}
+      submitLabel={t('protect.protect')}
+      submitProps={{ 'data-autofocus': true }}
+      onClose={close}
+      cancelLabel={t('protect.offer.later')}
+    >
+      <p>{t('protect.offer.why')}</p>
+    </FormDialog>
   )
 }

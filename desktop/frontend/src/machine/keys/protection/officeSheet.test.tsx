@@ -12,7 +12,7 @@ const sharing = { shares: true, day: '2026-12-01', key: 'k2', machines: [pc] }
 
 async function drawKeys(office: Partial<OfficeSheet>, answers: Partial<FakeApi> = {}) {
   const api = fakeApi({
-    keyHolders: () => Promise.resolve({ officers: [], max_officers: 12, province: false, others: [], required: false }),
+    keyHolders: () => Promise.resolve({ officers: [], max_officers: 12, province: false, others: [] }),
     officeSheet: () => Promise.resolve({ main: true, visited: false, shares: false, machines: [], ...office }),
     ...answers,
   })

@@ -1,13 +1,15 @@
-import { screen, waitFor } from '@testing-library/react'
+import { cleanup, screen, waitFor } from '@testing-library/react'
 import userEvent from '@testing-library/user-event'
 import { expect, it, vi } from 'vitest'
 import { Problem } from '../../../base/api/problem'
 import type { SignedIn } from '../../../base/api/types'
+import { paths } from '../../../base/ui/router'
 import { SignInPage } from '../../accounts/signin/SignInPage'
+import { nodeState } from '../../../testkit/pack'
 import { draw, fakeApi } from '../../../testkit/render'
 import { KeysPage } from './KeysPage'
 import { LockGate } from './LockGate'
-import { NotForRealData, ProtectionAsked } from './notices'
+import { NotForRealData, ProtectionOffer, useLacksProtection } from './notices'
 import type { FakeApi } from '../../../testkit/calls'
 
 const signedIn = { secret: 's', officer: { id: 'hoa', name: 'Nông Thị Hoa' } } as SignedIn
@@ -106,25 +108,21 @@ it('lets in an administrator who has forgotten her password', async () => {
   expect(api.signIn).toHaveBeenCalledWith({ code: 'AAAA' })
 })
 
-it('asks for protection, converts the machine, and then warns of the old backups', async () => {
+it('converts the machine, and then warns of the old backups', async () => {
   let done = false
   const api = fakeApi({
-    protection: () =>
-      Promise.resolve(
-        done ? { protected: true, demo: false } : { protected: false, demo: false, asked_by: 'province' },
-      ),
-    keyHolders: () => Promise.resolve({ officers: [], max_officers: 12, province: false, others: [], required: true }),
+    protection: () => Promise.resolve(done ? { protected: true, demo: false } : { protected: false, demo: false }),
+    keyHolders: () => Promise.resolve({ officers: [], max_officers: 12, province: false, others: [] }),
     protect: vi.fn(() => Promise.resolve((done = true)).then(() => ({}))),
   })
   await draw(
     <>
       <NotForRealData />
-      <ProtectionAsked />
       <KeysPage />
     </>,
     { api },
   )
-  await screen.findByText(/Tỉnh yêu cầu bảo vệ/)
+  await screen.findByText('Máy chưa được bảo vệ', { selector: 'small' })
   await userEvent.click(await screen.findByRole('button', { name: 'Bật bảo vệ' }))
   await userEvent.click(await screen.findByRole('button', { name: 'Tôi đã in hoặc chép xong' }))
   await userEvent.keyboard('000014006697')
@@ -134,5 +132,77 @@ it('asks for protection, converts the machine, and then warns of the old backups
     password: 'mùa lúa chín',
     sheet: { code: '000014-006697', typed: '000014006697' },
   })
-  expect(screen.queryByText(/Tỉnh yêu cầu bảo vệ|Chưa dùng cho dữ liệu thật/)).toBeNull()
+  expect(screen.queryByText('Máy chưa được bảo vệ')).toBeNull()
+})
+
+const unprotected = () => Promise.resolve({ protected: false, demo: false })
+const noHolders = () => Promise.resolve({ officers: [], max_officers: 12, province: false, others: [] })
+
+async function drawOffer(answers: Partial<FakeApi>) {
+  cleanup()
+  const api = fakeApi({ protection: vi.fn(unprotected), ...answers })
+  await draw(
+    <>
+      <NotForRealData />
+      <ProtectionOffer />
+    </>,
+    { api },
+  )
+}
+
+it('leads an administrator to protection once in each session', async () => {
+  sessionStorage.clear()
+  await drawOffer({})
+  await userEvent.click(await screen.findByRole('button', { name: 'Để sau' }))
+  await drawOffer({})
+  await screen.findByText('Máy chưa được bảo vệ')
+  expect(screen.queryByRole('dialog')).toBeNull()
+
+  sessionStorage.setItem('vungxa.protectionOffered', 'former')
+  await drawOffer({})
+  await userEvent.click(await screen.findByRole('button', { name: 'Bật bảo vệ' }))
+  expect(location.pathname).toBe(paths.setting('keys'))
+  expect(screen.queryByRole('dialog')).toBeNull()
+})
+
+it.each([
+  ['real', false, true],
+  ['made-up', true, false],
+])('knows whether a machine with %s data lacks protection', async (_, practice, lacks) => {
+  const Says = () => <p>{String(useLacksProtection())}</p>
+  const node = () => Promise.resolve({ ...nodeState, practice })
+  await draw(<Says />, { api: fakeApi({ protection: unprotected, node }) })
+  await screen.findByText(String(lacks))
+})
+
+it('offers the button only once every officer has a slip', async () => {
+  const lan = { id: 'lan', name: 'Vừ Thị Lan', by_slip: true }
+  let officers = [lan]
+  const signInSlips = vi.fn<FakeApi['signInSlips']>(() => {
+    officers = []
+    return Promise.resolve([{ officer: lan.id, name: lan.name, code: 'AAAA-BBBB', until_ms: 0 }])
+  })
+  const api = fakeApi({
+    protection: unprotected,
+    keyHolders: noHolders,
+    officeSheet: () => Promise.resolve({ main: true, visited: false, shares: false, machines: [] }),
+    protectionConditions: () => Promise.resolve({ officers }),
+    signInSlips,
+  })
+  await draw(<KeysPage />, { api })
+  const protect = await screen.findByRole<HTMLButtonElement>('button', { name: 'Bật bảo vệ' })
+  expect(protect.disabled).toBe(true)
+  await userEvent.click(screen.getByRole('button', { name: 'In phiếu cho họ' }))
+  await screen.findAllByText('AAAA-BBBB')
+  expect(signInSlips).toHaveBeenCalledExactlyOnceWith(['lan'])
+  await waitFor(() => expect(protect.disabled).toBe(false))
+})
+
+it('gives a server the command that also makes its key, and no button', async () => {
+  const officers = [{ id: 'lan', name: 'Vừ Thị Lan', by_slip: false }]
+  const protectionConditions = () => Promise.resolve({ officers, key_of: 'server' as const })
+  await draw(<KeysPage />, { api: fakeApi({ protection: unprotected, keyHolders: noHolders, protectionConditions }) })
+  await screen.findByText(/^vungxa protect/)
+  screen.getByRole('link', { name: /Cấp mã đăng nhập/ })
+  expect(screen.queryByRole('button', { name: 'Bật bảo vệ' })).toBeNull()
 })

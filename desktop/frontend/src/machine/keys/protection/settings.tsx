@@ -2,7 +2,7 @@ import { lazyComponent } from '../../../base/loading'
 import { everywhere, defineSettings } from '../../../base/ui/settings'
 import { useNode } from '../../../base/api/queries'
 import { useWords } from '../../../base/i18n'
-import { useProtection } from './notices'
+import { useLacksProtection } from './notices'
 import { protectionFirstTexts } from './texts.first'
 
 export const settings = defineSettings(protectionFirstTexts, {
@@ -19,5 +19,5 @@ export const settings = defineSettings(protectionFirstTexts, {
 function useWarning() {
   const { t } = useWords(protectionFirstTexts)
   const isOpen = useNode().data?.protection.class === 'none'
-  return useProtection().data?.protected === false && isOpen && t('settings.state.unlocked')
+  return useLacksProtection() === true && isOpen && t('settings.state.unlocked')
 }

@@ -26,12 +26,28 @@ export default {
   },
   replace: { bySheet: { open: 'Is the main machine broken or lost?' } },
   protect: {
-    unprotected: 'Not for real data yet',
+    unprotected: 'This machine isn’t protected',
     demoHow: 'This is the demo. For real work, install the program as the manual describes, and start with new data.',
     what: 'Once it is protected, the machine needs an officer’s password after each start. You need a printer or a pen for the recovery sheet. Protection can’t be switched off again.',
-    unattended: 'Must the machine start without a person?',
-    atServer: 'Stop the program and run this command, which also makes a key for systemd.',
-    withoutScreen: 'A machine without a screen can’t unlock itself. There, run one of these commands.',
+    needless: 'Made-up data need no protection',
+    access: {
+      own: 'You have no password on this machine',
+      setOwn: 'Set a password',
+      bySlip: 'Without a password or a sign-in slip',
+      print: 'Print their slips',
+      atMain:
+        'Print their slips on the main machine, under Settings › Data keys or Officers, and let this machine sync.',
+      slips: 'Sign-in slips',
+      slipsLater: 'A slip works on each machine once that machine is protected.',
+      byCode: 'They have to sign in and set a password on this machine',
+      giveCodes: 'Give them sign-in codes, or record who has left',
+    },
+    key: {
+      box: 'The box needs a key to start with',
+      boxHow: 'Choose 4 on the box’s screen. Or stop the program, and run one of these commands:',
+      server: 'The server needs a key to start with',
+      serverHow: 'Stop the service and run this command, which makes that key and protects the server.',
+    },
     protect: 'Protect this machine',
     pause:
       'The machine encrypts all its data again, and everybody has to wait until it is done. A power cut loses nothing. You may have to sign in again.',
@@ -46,10 +62,11 @@ export default {
     renew: 'Print a new recovery sheet',
     replaceSheet: 'Replace the old sheet with this one',
     renewed: 'The recovery sheet is replaced. Make a new backup, and then destroy the old sheet.',
-    asked: {
-      province: 'The province requires every machine to be protected, and this one isn’t.',
-      office: 'Another of your machines is protected, and this one isn’t.',
-      tellAdministrator: 'Please tell the administrator.',
+    tellAdministrator: 'Please tell the administrator.',
+    offer: {
+      title: 'This machine isn’t protected',
+      why: 'Whoever takes it, or copies its folder, can read every record.',
+      later: 'Not now',
     },
     checklist: {
       title: 'Ready for real data',
@@ -115,11 +132,6 @@ export default {
       title: 'Protection in the communes',
       count:
         '{{n}} of {{all}} {{all, plural(one: commune; other: communes)}} {{n, plural(one: has; other: have)}} protected every machine.',
-      required:
-        'The province requires protection. An unprotected machine reminds everyone who signs in, but keeps working.',
-      notRequired: 'The province doesn’t require protection of its communes.',
-      require: 'Require protection of all communes',
-      withdraw: 'Withdraw the requirement',
     },
     answer: {
       title: 'Unlock a commune’s machine',

@@ -24,13 +24,14 @@ export const protectionFirstTexts = defineTexts({
         LinhVuc: 'Các lĩnh vực phụ trách',
       },
     },
-    unprotected: 'Chưa dùng cho dữ liệu thật',
+    unprotected: 'Máy chưa được bảo vệ',
     protect: 'Bật bảo vệ',
     working: 'Đang làm, xin chờ…',
-    asked: {
-      province: 'Tỉnh yêu cầu bảo vệ dữ liệu trên mọi máy, mà máy này chưa được bảo vệ.',
-      office: 'Máy khác của cơ quan đã được bảo vệ, còn máy này thì chưa.',
-      tellAdministrator: 'Hãy báo người quản trị.',
+    tellAdministrator: 'Hãy báo người quản trị.',
+    offer: {
+      title: 'Máy này chưa được bảo vệ',
+      why: 'Ai lấy được máy hoặc chép được thư mục của nó sẽ đọc được mọi hồ sơ.',
+      later: 'Để sau',
     },
     sheet: {
       title: 'Tờ khôi phục',

@@ -18,9 +18,24 @@ export const protectionTexts = defineTexts({
     demoHow:
       'Đây là bản dùng thử. Để làm việc thật, hãy cài chương trình theo mục Hướng dẫn và bắt đầu với dữ liệu mới.',
     what: 'Sau khi bật bảo vệ, mỗi lần bật máy phải có mật khẩu của một cán bộ mới mở được dữ liệu. Bạn cần máy in hoặc giấy bút để ghi tờ khôi phục. Đã bật thì không tắt được.',
-    unattended: 'Máy cần tự khởi động, không có người mở khóa?',
-    atServer: 'Hãy dừng chương trình rồi chạy lệnh sau. Lệnh này tạo cả khóa cho systemd.',
-    withoutScreen: 'Máy không có màn hình sẽ không tự mở được: ở đó, hãy dùng một trong hai lệnh sau.',
+    needless: 'Dữ liệu giả không cần bảo vệ',
+    access: {
+      own: 'Bạn chưa có mật khẩu ở máy này',
+      setOwn: 'Đặt mật khẩu',
+      bySlip: 'Chưa có mật khẩu hay phiếu đăng nhập',
+      print: 'In phiếu cho họ',
+      atMain: 'Hãy in phiếu cho họ ở máy chính, trong Cài đặt › Khóa dữ liệu hoặc Cán bộ, rồi chờ máy này đồng bộ.',
+      slips: 'Phiếu đăng nhập',
+      slipsLater: 'Phiếu dùng được ở mỗi máy sau khi máy đó được bảo vệ.',
+      byCode: 'Cần đăng nhập và đặt mật khẩu ở máy này',
+      giveCodes: 'Cấp mã đăng nhập cho họ, hoặc ghi nhận người đã nghỉ',
+    },
+    key: {
+      box: 'Hộp cần khóa để tự khởi động',
+      boxHow: 'Hãy chọn số 4 trên màn hình của hộp. Hoặc dừng chương trình rồi chạy một trong hai lệnh:',
+      server: 'Máy chủ cần khóa để tự khởi động',
+      serverHow: 'Hãy dừng dịch vụ rồi chạy lệnh sau. Lệnh tạo khóa đó và bật bảo vệ.',
+    },
     pause:
       'Máy sẽ mã hóa lại toàn bộ dữ liệu, và mọi người phải chờ tới khi xong. Mất điện giữa chừng không làm mất gì. Có thể bạn sẽ phải đăng nhập lại.',
     converted: 'Máy này đã được bảo vệ.',
@@ -46,10 +61,6 @@ export const protectionTexts = defineTexts({
     province: {
       title: 'Bảo vệ ở các xã',
       count: '{{n}} trên {{all}} xã đã bảo vệ mọi máy.',
-      required: 'Tỉnh đang yêu cầu bảo vệ: máy chưa bật sẽ nhắc mọi người đăng nhập ở đó, nhưng vẫn làm việc được.',
-      notRequired: 'Tỉnh chưa yêu cầu các xã bật bảo vệ.',
-      require: 'Yêu cầu mọi xã bật bảo vệ',
-      withdraw: 'Thu hồi yêu cầu',
     },
     answer: {
       title: 'Mở khóa giúp một xã',

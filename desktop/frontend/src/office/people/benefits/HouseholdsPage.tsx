@@ -9,7 +9,7 @@ import { useDuplicates } from '../duplicates/queries'
 import { showCount } from '../../../base/format/number'
 import { showDate, showMonth } from '../../../base/format/time'
 import { useWords } from '../../../base/i18n'
-import { useProtection } from '../../../machine/keys/protection/notices'
+import { useLacksProtection } from '../../../machine/keys/protection/notices'
 import { Note } from '../../../base/ui/Note'
 import { Loaded, Page } from '../../../base/ui/Page'
 import { Reading } from '../../../base/ui/Reading'
@@ -37,15 +37,15 @@ export function HouseholdsPage() {
   const { t } = useWords(protectionFirstTexts, benefitsTexts)
   const { may, known } = useRights()
   const seesResidents = useSeesResidents()
-  const protection = useProtection().data
+  const lacksProtection = useLacksProtection()
   const title = t('benefits.menu')
-  if (!known || protection === undefined)
+  if (!known || lacksProtection === undefined)
     return (
       <Page title={title}>
         <Reading />
       </Page>
     )
-  if (!protection.protected && !protection.demo)
+  if (lacksProtection)
     return (
       <Page title={title}>
         <Note tone="wait">
@@ -54,7 +54,7 @@ export function HouseholdsPage() {
             {may('manage') ? (
               <Link to={paths.setting('keys')}>{t('protect.protect')}</Link>
             ) : (
-              t('protect.asked.tellAdministrator')
+              t('protect.tellAdministrator')
             )}
           </p>
         </Note>

@@ -101,7 +101,9 @@ function StepDialog({ step, all, close }: { step: Step; all: HamletSlips; close:
   const { does, hamlet, name, slip } = step
   // Hamlets usually get the same forms, so a first slip begins with those of the latest.
   const usual = (slip ?? all.slips[0])?.forms ?? ['danger', 'damage']
-  const [forms, setForms] = useState(usual.filter((id) => all.forms.some((form) => form.id === id)))
+  const isBarred = ({ id, needs_protection }: HamletSlips['forms'][number]) =>
+    needs_protection === true && !(does === 'change' && usual.includes(id))
+  const [forms, setForms] = useState(usual.filter((id) => all.forms.some((form) => form.id === id && !isBarred(form))))
   const [made, setMade] = useState<NewSlip | null>(null)
   const send = async () => {
     if (slip && does === 'withdraw') return api.withdrawHamletSlip(slip.id).then(close)
@@ -141,8 +143,15 @@ function StepDialog({ step, all, close }: { step: Step; all: HamletSlips; close:
       {does !== 'withdraw' && (
         <Checkbox.Group label={t('hamletSlips.forms')} value={forms} onChange={setForms}>
           <Stack gap="xs" mt="xs">
-            {all.forms.map(({ id, title }) => (
-              <Checkbox key={id} value={id} label={title} data-autofocus />
+            {all.forms.map((form) => (
+              <Checkbox
+                key={form.id}
+                value={form.id}
+                label={form.title}
+                disabled={isBarred(form)}
+                description={isBarred(form) && t('hamletSlips.needsProtection')}
+                data-autofocus
+              />
             ))}
           </Stack>
         </Checkbox.Group>

@@ -84,6 +84,7 @@ export default {
     off: "The province hasn't switched hamlets' phones on, so slips can't be printed or used.",
     noHamlets: 'Enter the hamlets first.',
     forms: 'Forms',
+    needsProtection: 'Only a protected machine prints it',
     printed: 'Printed',
     state: 'State',
     none: 'No slip',

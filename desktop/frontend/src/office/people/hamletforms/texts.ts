@@ -82,6 +82,7 @@ export const hamletFormsTexts = defineTexts({
     off: 'Tỉnh chưa bật việc nhận phiếu từ điện thoại, nên chưa in và chưa dùng được mã.',
     noHamlets: 'Hãy nhập danh sách thôn trước.',
     forms: 'Mẫu phiếu',
+    needsProtection: 'Chỉ in được ở máy đã bảo vệ',
     printed: 'In lúc',
     state: 'Tình trạng',
     none: 'Chưa có mã',
