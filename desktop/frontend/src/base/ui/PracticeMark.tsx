@@ -8,14 +8,17 @@ import css from './practice.module.css'
 const retryMs = 1_000
 
 /** Whether this node holds no real data. It needs no session. */
-export function useIsPractice(): boolean {
+export const useIsPractice = () => usePractice() === true
+
+/** The same, but undefined until the node has answered. */
+export function usePractice(): boolean | undefined {
   const { data } = useQuery({
     queryKey: ['practice'],
     queryFn: useApi().isPractice,
     staleTime: Infinity,
     refetchInterval: ({ state }) => state.data === undefined && retryMs,
   })
-  return data === true
+  return data
 }
 
 /** It stands outside the root, which a locked screen and a paper hide. */

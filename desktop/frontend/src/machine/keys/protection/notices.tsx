@@ -1,11 +1,11 @@
 // What an unprotected machine says about itself: a quiet line in the menu, and a question to its administrator.
 import { useQuery } from '@tanstack/react-query'
 import { useState } from 'react'
-import { useApi, useNode, useRights } from '../../../base/api/queries'
+import { useApi, useRights } from '../../../base/api/queries'
 import { navigate, paths } from '../../../base/ui/router'
 import { useWords } from '../../../base/i18n'
 import { FormDialog } from '../../../base/ui/Form'
-import { useIsPractice } from '../../../base/ui/PracticeMark'
+import { usePractice } from '../../../base/ui/PracticeMark'
 import { useSession } from '../../../base/ui/session'
 import { protectionCalls } from './calls'
 import { protectionFirstTexts } from './texts.first'
@@ -25,8 +25,8 @@ export function useProtection() {
 /** Whether this machine holds real data without being protected. Undefined until that is known. */
 export function useLacksProtection() {
   const status = useProtection().data
-  const isPractice = useIsPractice()
-  return useNode().data && status && !status.protected && !isPractice
+  const isPractice = usePractice()
+  return isPractice === undefined ? undefined : status && !status.protected && !isPractice
 }
 
 export function NotForRealData() {

@@ -5,7 +5,6 @@ import { Problem } from '../../../base/api/problem'
 import type { SignedIn } from '../../../base/api/types'
 import { paths } from '../../../base/ui/router'
 import { SignInPage } from '../../accounts/signin/SignInPage'
-import { nodeState } from '../../../testkit/pack'
 import { draw, fakeApi } from '../../../testkit/render'
 import { KeysPage } from './KeysPage'
 import { LockGate } from './LockGate'
@@ -170,8 +169,8 @@ it.each([
   ['made-up', true, false],
 ])('knows whether a machine with %s data lacks protection', async (_, practice, lacks) => {
   const Says = () => <p>{String(useLacksProtection())}</p>
-  const node = () => Promise.resolve({ ...nodeState, practice })
-  await draw(<Says />, { api: fakeApi({ protection: unprotected, node }) })
+  const isPractice = () => Promise.resolve(practice)
+  await draw(<Says />, { api: fakeApi({ protection: unprotected, isPractice }) })
   await screen.findByText(String(lacks))
 })
 
