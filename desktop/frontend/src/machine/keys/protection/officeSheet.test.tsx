@@ -2,6 +2,7 @@ import { screen, waitFor } from '@testing-library/react'
 import userEvent from '@testing-library/user-event'
 import { expect, it, vi } from 'vitest'
 import { draw, fakeApi } from '../../../testkit/render'
+import { signedInAs } from '../../../testkit/signedIn'
 import { KeysPage } from './KeysPage'
 import { LockGate } from './LockGate'
 import type { OfficeSheet } from './calls'
@@ -16,7 +17,7 @@ async function drawKeys(office: Partial<OfficeSheet>, answers: Partial<FakeApi> 
     officeSheet: () => Promise.resolve({ main: true, visited: false, shares: false, machines: [], ...office }),
     ...answers,
   })
-  await draw(<KeysPage />, { api })
+  await draw(signedInAs(<KeysPage />), { api })
   return api
 }
 

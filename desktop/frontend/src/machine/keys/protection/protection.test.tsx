@@ -6,6 +6,7 @@ import type { SignedIn } from '../../../base/api/types'
 import { paths } from '../../../base/ui/router'
 import { SignInPage } from '../../accounts/signin/SignInPage'
 import { draw, fakeApi } from '../../../testkit/render'
+import { signedInAs } from '../../../testkit/signedIn'
 import { KeysPage } from './KeysPage'
 import { LockGate } from './LockGate'
 import { NotForRealData, ProtectionOffer, useLacksProtection } from './notices'
@@ -115,10 +116,12 @@ it('converts the machine, and then warns of the old backups', async () => {
     protect: vi.fn(() => Promise.resolve((done = true)).then(() => ({}))),
   })
   await draw(
-    <>
-      <NotForRealData />
-      <KeysPage />
-    </>,
+    signedInAs(
+      <>
+        <NotForRealData />
+        <KeysPage />
+      </>,
+    ),
     { api },
   )
   await screen.findByText('Máy chưa được bảo vệ', { selector: 'small' })
@@ -137,28 +140,30 @@ it('converts the machine, and then warns of the old backups', async () => {
 const unprotected = () => Promise.resolve({ protected: false, demo: false })
 const noHolders = () => Promise.resolve({ officers: [], max_officers: 12, province: false, others: [] })
 
-async function drawOffer(answers: Partial<FakeApi>) {
+async function drawOffer(secret: string) {
   cleanup()
-  const api = fakeApi({ protection: vi.fn(unprotected), ...answers })
+  const api = fakeApi({ protection: unprotected })
   await draw(
-    <>
-      <NotForRealData />
-      <ProtectionOffer />
-    </>,
+    signedInAs(
+      <>
+        <NotForRealData />
+        <ProtectionOffer />
+      </>,
+      secret,
+    ),
     { api },
   )
 }
 
 it('leads an administrator to protection once in each session', async () => {
   sessionStorage.clear()
-  await drawOffer({})
+  await drawOffer('first')
   await userEvent.click(await screen.findByRole('button', { name: 'Để sau' }))
-  await drawOffer({})
+  await drawOffer('first')
   await screen.findByText('Máy chưa được bảo vệ')
   expect(screen.queryByRole('dialog')).toBeNull()
 
-  sessionStorage.setItem('vungxa.protectionOffered', 'former')
-  await drawOffer({})
+  await drawOffer('second')
   await userEvent.click(await screen.findByRole('button', { name: 'Bật bảo vệ' }))
   expect(location.pathname).toBe(paths.setting('keys'))
   expect(screen.queryByRole('dialog')).toBeNull()
@@ -188,7 +193,7 @@ it('offers the button only once every officer has a slip', async () => {
     protectionConditions: () => Promise.resolve({ officers }),
     signInSlips,
   })
-  await draw(<KeysPage />, { api })
+  await draw(signedInAs(<KeysPage />), { api })
   const protect = await screen.findByRole<HTMLButtonElement>('button', { name: 'Bật bảo vệ' })
   expect(protect.disabled).toBe(true)
   await userEvent.click(screen.getByRole('button', { name: 'In phiếu cho họ' }))
@@ -200,7 +205,9 @@ it('offers the button only once every officer has a slip', async () => {
 it('gives a server the command that also makes its key, and no button', async () => {
   const officers = [{ id: 'lan', name: 'Vừ Thị Lan', by_slip: false }]
   const protectionConditions = () => Promise.resolve({ officers, key_of: 'server' as const })
-  await draw(<KeysPage />, { api: fakeApi({ protection: unprotected, keyHolders: noHolders, protectionConditions }) })
+  await draw(signedInAs(<KeysPage />), {
+    api: fakeApi({ protection: unprotected, keyHolders: noHolders, protectionConditions }),
+  })
   await screen.findByText(/^vungxa protect/)
   screen.getByRole('link', { name: /Cấp mã đăng nhập/ })
   expect(screen.queryByRole('button', { name: 'Bật bảo vệ' })).toBeNull()
