@@ -79,8 +79,7 @@ async function joinOffice(first, second, setup, accessible) {
   await accessible(first.page, 'the code for a marked machine')
   await second.page.getByRole('button', { name: 'Quên mật khẩu?' }).waitFor()
   await second.page.getByText('Đang nhận hồ sơ của văn phòng').waitFor({ state: 'hidden' })
-  await second.page.locator('input[name="officer"]').fill('Nông Thị Thử')
-  await second.page.locator('input[name="password"]').fill(signIn)
+  await second.page.locator('input[name="code"]').fill(signIn)
   await second.page.keyboard.press('Enter')
   await second.page.locator('input[autocomplete="new-password"]').first().waitFor()
 }

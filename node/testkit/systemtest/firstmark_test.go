@@ -4,8 +4,10 @@ package systemtest
 
 import (
 	"encoding/json"
+	"fmt"
 	"net/http"
 	"path/filepath"
+	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -88,4 +90,41 @@ func TestAnEarlierDenouncersNameNeverReachesAPCThatIsInvitedInATerminal(t *testi
 		t.Error("the PC's dump names the denouncer")
 	}
 	awaitAnswer(t, main.page, "collections/letters/records/"+complaint.ID, denouncer)
+}
+
+func TestALeaderUnlocksThePCThatWasChosenForComplaintsInATerminal(t *testing.T) {
+	t.Parallel()
+	main := foundShared(t)
+	invite := testkit.Must(beginWith(hoasPassword+"\n2\ncó\n", "invite", "--dir", main.dir, "--lang", "en"))
+	t.Cleanup(invite.kill)
+	pc := &guarded{t: t, dir: filepath.Join(t.TempDir(), "pc")}
+	given(t, "có\n", "new", "--dir", pc.dir, "--join", awaitPrinted(t, invite, `code: +(\S+)`),
+		"--address", awaitPrinted(t, invite, `address: +([^\s,]+)`), "--machine", "Máy lãnh đạo").says(t, 0, "")
+	invite.says(t, 0, "vungxa signin --elsewhere")
+
+	pc.startLocked()
+	slip := values{"officer": hoa, "password": awaitPrinted(t, invite, `first time with: (\S+)`)}
+	testkit.Check(t, pc.page.ask("POST", "unlock", slip, nil))
+	var link struct{ Codes []struct{ Code string } }
+	testkit.Check(t, given(t, hoasPassword+"\n", "signin", "--elsewhere", "--officer", lan, "--json",
+		"--dir", main.dir).tell(&link))
+	lansPage := pc.asLan(values{"code": link.Codes[0].Code})
+	testkit.Check(t, lansPage.ask("PUT", "session/password", values{"password": lansOwnPassword}, nil))
+	complaint := testkit.Must(main.page.create("petitions", values{"NoiDung": complaintText, "HanChe": true}))
+	awaitAnswer(t, lansPage, "collections/petitions/records/"+complaint.ID, complaintText)
+	pc.startLocked()
+	testkit.Check(t, pc.page.ask("POST", "unlock", values{"password": lansOwnPassword}, nil))
+}
+
+// awaitPrinted waits until a command has printed a match of a pattern, and returns its group.
+func awaitPrinted(t *testing.T, p *process, pattern string) string {
+	t.Helper()
+	var match []string
+	eventually(t, pattern, func() error {
+		if match = regexp.MustCompile(pattern).FindStringSubmatch(p.out.String()); match == nil {
+			return fmt.Errorf("it has printed %q and %q", p.out.String(), p.err.String())
+		}
+		return nil
+	})
+	return match[1]
 }
