@@ -26,6 +26,12 @@ func TestAMachineThatIsNotProtectedRefusesResidents(t *testing.T) {
 	testkit.Must(daemon.Found(t.Context(), dir, officeRequest(), foundingOptions()))
 	d := office(t, dir)
 	change := households.Create("", households.Resident{Name: "Sùng Thị Chở"})
+	if _, err := households.Save(t.Context(), d.Engine(), d.Pack(), "hoa", change); err != nil {
+		t.Errorf("a practice node refuses them: %v", err)
+	}
+	closed(t, d)
+	testkit.MakeUnprotected(t, dir)
+	d = office(t, dir)
 	_, saved := households.Save(t.Context(), d.Engine(), d.Pack(), "hoa", change)
 	rows := []engine.Row{{Key: "1", Values: change.Values}}
 	_, previewed := d.Engine().Upsert(t.Context(), "hoa", households.Residents, rows, true)

@@ -83,8 +83,8 @@ async function proposeOfficers({ box, province }) {
 
 async function seeNextSteps({ province }) {
   await as.toSection(province, 'Các xã')
-  await province.page.getByRole('link', { name: /^Chưa bảo vệ/ }).click()
-  await province.page.getByRole('row', { name: new RegExp(`${commune.replace(/^Xã /, '')}.*Bật bảo vệ`) }).waitFor()
+  await province.page.getByRole('link', { name: /^Chưa sao lưu/ }).click()
+  await province.page.getByRole('row', { name: new RegExp(`${commune.replace(/^Xã /, '')}.*Đặt sao lưu`) }).waitFor()
   await accessible(province.page, "the communes' next steps")
 }
 

@@ -42,10 +42,10 @@ type OfficerWithoutAccess struct {
 	BySlip bool   `json:"by_slip" doc:"A slip will do. Otherwise she has to set a password on this machine."`
 }
 
-// HasConditions reports whether a node must meet conditions, as one from an earlier release must. Nobody has worked on
-// a new one yet, and nobody depends on a practice node.
+// HasConditions reports whether a node must meet conditions, as an unprotected one from an earlier release must. Nobody
+// has worked on a new one yet, and nobody depends on a practice node.
 func HasConditions(config *datadir.Config) bool {
-	return !config.IsPractice() && !config.AwaitsProtection
+	return !config.Protected && !config.IsPractice() && !config.AwaitsProtection
 }
 
 // Conditions returns what the machine lacks.

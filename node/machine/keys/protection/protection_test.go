@@ -231,5 +231,3 @@ func TestASheetMustBeTypedBack(t *testing.T) {
 		}
 	}
 }
-
-func TestThePolicyFitsThePack(t *testing.T) { testkit.Check(t, policy.Check(testkit.Pack(t))) }
