@@ -81,7 +81,7 @@ func (c *console) askComplaints(question restricted.ComplaintsQuestion) (restric
 		"Không tắt lại được mã hóa. Ở máy được chọn, mỗi người cần một mật khẩu riêng, đặt bằng mã đăng nhập.\n\n"+
 		"    1  Máy chính này\n    2  Cả máy này và máy mới",
 		"Which machine will read complaints? The others can take one down, but can't read it afterwards.\n"+
-			"Encryption can't be turned off. On a chosen machine, each officer sets a separate password with a code.\n\n"+
+			"Encryption can't be turned off. A chosen machine needs separate passwords, which codes set.\n\n"+
 			"    1  This main machine\n    2  Both this machine and the new one")
 	if why := question.MainNeeded; why != nil {
 		c.warn("\nKhông chọn riêng máy mới được. %s", "\nThe new machine alone can't be chosen. %s", c.text(*why))

@@ -102,12 +102,14 @@ func TestInviteAsksForTheMachineForComplaints(t *testing.T) {
 		want     restricted.Choice
 		wantErr  error
 	}{
-		"an answer":             {question: open, typed: "3\n", want: restricted.NewMachine},
-		"one that isn't there":  {question: withMain, typed: "3\n2\n", want: restricted.BothMachines},
-		"a script's yes":        {question: open, typed: "có\n", wantErr: restricted.ErrUnchosen},
-		"JSON without the flag": {cmd: inviteCmd{JSON: true}, question: open, typed: "1\n", wantErr: restricted.ErrUnchosen},
-		"the flag":              {cmd: inviteCmd{Complaints: "main"}, question: open, want: restricted.MainMachine},
-		"nothing to choose":     {typed: "1\n"},
+		"an answer":            {question: open, typed: "3\n", want: restricted.NewMachine},
+		"one that isn't there": {question: withMain, typed: "3\n2\n", want: restricted.BothMachines},
+		"a script's yes":       {question: open, typed: "có\n", wantErr: restricted.ErrUnchosen},
+		"JSON without the flag": {
+			cmd: inviteCmd{JSON: true}, question: open, typed: "1\n", wantErr: restricted.ErrUnchosen,
+		},
+		"the flag":          {cmd: inviteCmd{Complaints: "main"}, question: open, want: restricted.MainMachine},
+		"nothing to choose": {typed: "1\n"},
 	} {
 		var sent restricted.Choice
 		do := func(_ context.Context, _ string, request any, _ func(json.RawMessage) error, result any) error {

@@ -29,7 +29,7 @@ const ChoiceJob = "invite-complaints"
 
 // ComplaintsQuestion is what an administrator is asked before she adds a machine.
 type ComplaintsQuestion struct {
-	MustChoose bool       `json:"must_choose,omitempty" doc:"The office's machine for complaints has to be chosen first."`
+	MustChoose bool       `json:"must_choose,omitempty" doc:"The machine for complaints has to be chosen first."`
 	MainNeeded *node.Text `json:"main_needed,omitempty" doc:"Why the new machine can't be the only marked one."`
 }
 

@@ -130,7 +130,9 @@ func TestOtherOfficesAddMachinesWithoutChoosing(t *testing.T) {
 		"several machines": {func(w *world, _ *machine, _ *datadir.Config) { w.laptop("earlier") }, true},
 		"unprotected":      {func(_ *world, _ *machine, c *datadir.Config) { c.Protected = false }, true},
 		"practice":         {func(_ *world, _ *machine, c *datadir.Config) { c.Practice = true }, false},
-		"no complaints":    {func(_ *world, m *machine, _ *datadir.Config) { m.cfg.LoadedPack = &schema.Pack{} }, false},
+		"no complaints": {func(_ *world, m *machine, _ *datadir.Config) {
+			m.cfg.LoadedPack = &schema.Pack{}
+		}, false},
 	} {
 		t.Run(name, func(t *testing.T) {
 			w, main := newOffice(t)

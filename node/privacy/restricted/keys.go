@@ -292,7 +292,7 @@ func (v *Vault) strandedKeys(o *office, readers []identity.Claims) (keys []*ecdh
 func (v *Vault) Active() bool { return v.active.Load() }
 
 var errNoKey = node.Errorf(node.Invalid,
-	"Chưa lưu được hồ sơ hạn chế người xem: máy này không biết máy nào của văn phòng giữ được khóa. Hãy ghi ở máy khác.",
+	"Chưa lưu được hồ sơ hạn chế người xem: máy này không biết máy nào giữ được khóa. Hãy ghi ở máy khác.",
 	"a restricted record can't be saved, since this machine knows of none that could keep its key; use another machine")
 
 // Encrypt implements [engine.Cipher].

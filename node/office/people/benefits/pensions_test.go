@@ -185,7 +185,8 @@ func TestOnlyThePaperOfAPreparedRequestHasPovertyAndBenefits(t *testing.T) {
 		caller := route.Caller{Need: func(context.Context, schema.Right) error { return refusal }}
 		return testkit.Must(m.UnsignedAnswers(t.Context(), caller, dossier))
 	}
-	if got := paper(nil); dossiers.Class.Get(got) != "hộ nghèo" || !strings.Contains(dossiers.Benefits.Get(got), "300") {
+	got := paper(nil)
+	if dossiers.Class.Get(got) != "hộ nghèo" || !strings.Contains(dossiers.Benefits.Get(got), "300") {
 		t.Errorf("her paper has %v", got)
 	}
 	if got := paper(node.Errorf(node.Forbidden, "không", "no")); got != nil {

@@ -11729,7 +11729,7 @@ export interface components {
 			exposed: number;
 			/** @description Why the new machine can't be the only marked one. */
 			main_needed?: components["schemas"]["Text"];
-			/** @description The office's machine for complaints has to be chosen first. */
+			/** @description The machine for complaints has to be chosen first. */
 			must_choose?: boolean;
 			/** @description This one; at a province, those that need help. */
 			offices: components["schemas"]["MarkingOffice"][];
