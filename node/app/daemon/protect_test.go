@@ -180,7 +180,7 @@ func TestAnEarlierReleasesOfficeIsProtectedOnlyOnceEveryOfficerHasAWayIn(t *test
 
 	admin, stop := start()
 	admin.want(201, "POST", "office/officers", object{"name": clerk, "roles": []string{"mot-cua"}})
-	admin.wantText("protection/conditions", clerk, `"by_slip":true`)
+	admin.wantText("protection/conditions", clerk, `"by_slip":false`) // No slip unlocks an office's only machine.
 	if status, text := admin.send("POST", "protection", change); status != 409 || !strings.Contains(text, clerk) {
 		t.Fatalf("the page gets %d: %s", status, text)
 	}
@@ -190,7 +190,8 @@ func TestAnEarlierReleasesOfficeIsProtectedOnlyOnceEveryOfficerHasAWayIn(t *test
 	}
 
 	admin, stop = start()
-	slips := admin.want(200, "POST", "office/slips", object{"officers": []string{"vu-thi-lan"}})
+	her := signInAs(t, d, "vu-thi-lan")
+	her.want(204, "PUT", "session/password", object{"password": otherPassword})
 	admin.wantText("protection/conditions", `"officers":[]`)
 	stop()
 	testkit.Check(t, check())
@@ -203,8 +204,7 @@ func TestAnEarlierReleasesOfficeIsProtectedOnlyOnceEveryOfficerHasAWayIn(t *test
 	opts.Secrets = []keyring.Secret{protect.Sheet}
 	d = testkit.Must(daemon.New(dir, opts))
 	runUntilStopped(t, d)
-	bySlip := object{"officer": "vu-thi-lan", "password": pluck(slips, "slips.0.code")}
-	if step := newTab(t, d.URL()).signIn(bySlip); step != "password" {
-		t.Errorf("her slip leads to the step %v", step)
+	if step := newTab(t, d.URL()).signIn(object{"officer": "vu-thi-lan", "password": otherPassword}); step != nil {
+		t.Errorf("her password leads to the step %v", step)
 	}
 }

@@ -182,6 +182,8 @@ func TestASlipCountsOnlyWhereItLetsAnOfficerWork(t *testing.T) {
 	want("an administrator at a marked main machine", main, hoa, false)
 	o.lost[a.cfg.Self.Claims.Device], o.lost[b.cfg.Self.Claims.Device] = true, true
 	want("a clerk at the only machine, which is marked", main, lan, false)
+	clear(o.marked)
+	want("a clerk at the only machine, which a slip can't unlock", main, lan, false)
 }
 
 func TestAdministratorGetsASlipForANewPCOnlyIfSheHasNoWayIn(t *testing.T) {

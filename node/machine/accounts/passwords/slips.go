@@ -78,14 +78,13 @@ func (s *Service) NewSlips(ctx context.Context, by auth.Officer, handles []strin
 }
 
 // SlipOnceProtected reports whether a slip will let an officer work once this machine is protected, and whether she has
-// one or a shared password. Few are meant to sign in on a marked machine, so there it counts if it works on another.
+// one or a shared password. A slip unlocks only ordinary PCs, so the office needs one. It is of no use to an
+// administrator at the main machine.
 func (s *Service) SlipOnceProtected(o auth.Officer) (works, has bool) {
 	own := s.cfg.Self.Claims
-	takes := func(machine identity.Claims) bool { return s.takesShared(s.kindOf(machine), o) }
-	works = takes(own)
-	if s.kindOf(own) == kindMarked && !(own.Role == identity.RoleBox && isAdministrator(s.cfg.LoadedPack, o)) {
-		works = slices.ContainsFunc(s.machines(), takes)
-	}
+	isOrdinary := func(machine identity.Claims) bool { return s.kindOf(machine) == kindOrdinary }
+	works = slices.ContainsFunc(append(s.machines(), own), isOrdinary) &&
+		!(own.Role == identity.RoleBox && isAdministrator(s.cfg.LoadedPack, o))
 	return works, len(s.usable(o.ID, s.cfg.Auth().Officers())) > 0
 }
 

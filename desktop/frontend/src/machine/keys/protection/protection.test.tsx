@@ -124,7 +124,7 @@ it('converts the machine, and then warns of the old backups', async () => {
     ),
     { api },
   )
-  await screen.findByText('Máy chưa được bảo vệ', { selector: 'small' })
+  await screen.findByText('Chưa được bảo vệ', { selector: 'small' })
   await userEvent.click(await screen.findByRole('button', { name: 'Bật bảo vệ' }))
   await userEvent.click(await screen.findByRole('button', { name: 'Tôi đã in hoặc chép xong' }))
   await userEvent.keyboard('000014006697')
@@ -134,7 +134,7 @@ it('converts the machine, and then warns of the old backups', async () => {
     password: 'mùa lúa chín',
     sheet: { code: '000014-006697', typed: '000014006697' },
   })
-  expect(screen.queryByText('Máy chưa được bảo vệ')).toBeNull()
+  expect(screen.queryByText('Chưa được bảo vệ')).toBeNull()
 })
 
 const unprotected = () => Promise.resolve({ protected: false, demo: false })
@@ -160,7 +160,7 @@ it('leads an administrator to protection once in each session', async () => {
   await drawOffer('first')
   await userEvent.click(await screen.findByRole('button', { name: 'Để sau' }))
   await drawOffer('first')
-  await screen.findByText('Máy chưa được bảo vệ')
+  await screen.findByText('Chưa được bảo vệ')
   expect(screen.queryByRole('dialog')).toBeNull()
 
   await drawOffer('second')

@@ -26,7 +26,7 @@ export default {
   },
   replace: { bySheet: { open: 'Is the main machine broken or lost?' } },
   protect: {
-    unprotected: 'This machine isn’t protected',
+    unprotected: 'Not protected',
     demoHow: 'This is the demo. For real work, install the program as the manual describes, and start with new data.',
     what: 'Once it is protected, the machine needs an officer’s password after each start. You need a printer or a pen for the recovery sheet. Protection can’t be switched off again.',
     needless: 'Made-up data need no protection',

@@ -24,7 +24,7 @@ export const protectionFirstTexts = defineTexts({
         LinhVuc: 'Các lĩnh vực phụ trách',
       },
     },
-    unprotected: 'Máy chưa được bảo vệ',
+    unprotected: 'Chưa được bảo vệ',
     protect: 'Bật bảo vệ',
     working: 'Đang làm, xin chờ…',
     tellAdministrator: 'Hãy báo người quản trị.',
