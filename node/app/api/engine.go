@@ -15,7 +15,7 @@ type Engine interface {
 	visible.Source
 	saving.Engine
 	workspace.Engine
-	workflow.Engine
+	workflow.Whole
 	nodeStatus
 	// CreatedBy finds the record of an idempotency key.
 	CreatedBy(engine.Request) (id *crdt.RecordID, same bool, err error)

@@ -3,10 +3,8 @@ package restricted
 import (
 	"bytes"
 	"context"
-	"crypto/sha256"
 	"encoding/binary"
 	"errors"
-	"fmt"
 	"io"
 
 	"filippo.io/age"
@@ -116,8 +114,9 @@ func (v *Vault) readHead(stored io.Reader) (head fileHead, err error) {
 
 // copyFiles stores encrypted copies of the readable ones among a record's attachments, and returns their items by
 // those of the originals. It leaves out what hasn't arrived yet, and what would be too large once it is encrypted.
-func (v *Vault) copyFiles(ctx context.Context, items []string) (map[string]string, error) {
-	copies := map[string]string{}
+// The copies are sound even if it reports that another one has failed.
+func (v *Vault) copyFiles(ctx context.Context, items []string) (copies map[string]string, failed error) {
+	copies = map[string]string{}
 	for _, item := range items {
 		file, err := schema.ParseFile(item)
 		if err != nil || file.Type == schema.EncryptedType || file.Size > attach.MaxBytes-fileOverhead {
@@ -126,15 +125,13 @@ func (v *Vault) copyFiles(ctx context.Context, items []string) (map[string]strin
 		encrypted, err := v.copyFile(ctx, file)
 		switch code := node.CodeOf(err); {
 		case err == nil:
-			// Two marked machines may each make a copy. This name lets the page show one of them.
-			origin := sha256.Sum256([]byte(item))
-			encrypted.Name += fmt.Sprintf(" %x", origin[:6])
+			encrypted.Name = schema.CopyName(item)
 			copies[item] = encrypted.Item()
 		case code != node.NotFound && code != node.Damaged && code != node.TooLarge:
-			return nil, err
+			failed = errors.Join(failed, err)
 		}
 	}
-	return copies, nil
+	return copies, failed
 }
 
 func (v *Vault) copyFile(ctx context.Context, file schema.File) (schema.File, error) {

@@ -60,7 +60,7 @@ func (v *Vault) Findings(context.Context) (all []findings.Finding, err error) {
 				VI: "Giữ hạn chế và thu hồi việc để giao cho người khác",
 				EN: "Keep it restricted, and take it back for somebody else",
 			}
-		} else if !gap.Unstored || slices.ContainsFunc(gap.Disputed, inConflict) {
+		} else if gap.Deleted || !gap.Unstored || slices.ContainsFunc(gap.Disputed, inConflict) {
 			continue
 		}
 		all = append(all, findings.Finding{

@@ -13,6 +13,8 @@ import (
 	"github.com/vungxa/vungxa/node/feature/findings"
 	"github.com/vungxa/vungxa/node/feature/part"
 	"github.com/vungxa/vungxa/node/privacy/erasures"
+	"github.com/vungxa/vungxa/node/records/constraints/closedbooks"
+	"github.com/vungxa/vungxa/node/records/constraints/naturalkey"
 	"github.com/vungxa/vungxa/node/records/engine"
 	"github.com/vungxa/vungxa/node/records/schema"
 )
@@ -38,7 +40,7 @@ type sweep struct {
 // Part returns the routes, and the loops that follow the lists, share the keys and encrypt what is still readable.
 func (v *Vault) Part() part.Part {
 	access := []string{officeCollection, provinceCollection}
-	watched := []string{officeCollection, provinceCollection}
+	watched := []string{officeCollection, provinceCollection, closedbooks.Collection, naturalkey.Decisions}
 	for _, c := range v.registers() {
 		watched = append(watched, c.ID)
 	}
@@ -92,6 +94,7 @@ func (v *Vault) Sweep(ctx context.Context) (err error) {
 }
 
 // restrictLinked stores the restrictions that records have only by the safe reading, so that they are encrypted next.
+// Those are the relatives of restricted records, including the deleted ones.
 func (v *Vault) restrictLinked(ctx context.Context) error {
 	gaps, err := v.cfg.Unfiltered.RestrictionGaps()
 	if node.CodeOf(err) == node.Unavailable {
@@ -111,10 +114,17 @@ func (v *Vault) sweepRegister(ctx context.Context, c *schema.Collection) error {
 	for _, record := range exposed {
 		target, err := v.copyRecord(ctx, c, record)
 		failed = errors.Join(failed, err)
-		if err == nil && len(target.Fields) > 0 && !v.sweep.ordered[nameOf(target)] {
-			targets = append(targets, target)
-		}
+		targets = append(targets, target)
 	}
+	reasons, err := v.copyReasons(ctx, c)
+	return errors.Join(failed, err, v.order(ctx, targets), v.order(ctx, reasons))
+}
+
+// order orders those of some targets erased that name a field, and weren't ordered before.
+func (v *Vault) order(ctx context.Context, targets []erasures.Target) (failed error) {
+	targets = slices.DeleteFunc(targets, func(t erasures.Target) bool {
+		return len(t.Fields) == 0 || v.sweep.ordered[nameOf(t)]
+	})
 	for some := range slices.Chunk(targets, targetsPerOrder) {
 		request := erasures.Request{Officer: engine.CopyAuthor, Reason: sweepReason, Targets: some}
 		saved, err := v.cfg.Erasures().Order(ctx, request)
@@ -136,9 +146,31 @@ func (v *Vault) copyRecord(
 	if record.Locked {
 		return target, nil // Its key is still on the way.
 	}
-	files, err := v.copyFiles(ctx, record.Files)
-	if err == nil {
-		target.Fields, target.Through, err = v.cfg.Unfiltered.EncryptExposed(ctx, c, record.ID, files)
+	files, uncopied := v.copyFiles(ctx, record.Files)
+	target.Fields, target.Through, err = v.cfg.Unfiltered.EncryptExposed(ctx, c, record.ID, files)
+	return target, errors.Join(err, uncopied)
+}
+
+// copyReasons copies the leaders' reasons for unlocking encrypted records into those, and returns what can be erased.
+func (v *Vault) copyReasons(ctx context.Context, c *schema.Collection) (targets []erasures.Target, failed error) {
+	books, failed := v.cfg.Unfiltered.Books()
+	for key, book := range books {
+		for _, event := range book.Events {
+			if key.Register != c.ID || event.Action != closedbooks.Unlock || event.Reason == "" {
+				continue
+			}
+			entry, err := v.cfg.Unfiltered.GetHeld(c, event.Entry)
+			copied := false
+			if err == nil && len(entry.Encrypted) > 0 {
+				copied, err = v.cfg.Unfiltered.EncryptReason(ctx, c, event)
+			}
+			if err == nil && copied {
+				reason := []string{erasures.BookReason}
+				targets = append(targets, erasures.Target{Collection: closedbooks.Collection, Record: event.ID, Fields: reason})
+			} else if node.CodeOf(err) != node.NotFound { // The entry may still be on its way.
+				failed = errors.Join(failed, err)
+			}
+		}
 	}
-	return target, err
+	return targets, failed
 }

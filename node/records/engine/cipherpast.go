@@ -4,12 +4,14 @@ import (
 	"context"
 	"crypto/sha256"
 	"encoding/base64"
+	"errors"
 	"fmt"
 	"slices"
 	"sync"
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/crdt/wire"
+	"github.com/vungxa/vungxa/node/records/constraints/closedbooks"
 	"github.com/vungxa/vungxa/node/records/schema"
 	"github.com/vungxa/vungxa/node/records/viewmodel"
 	"github.com/vungxa/vungxa/node/records/views/subset"
@@ -78,7 +80,8 @@ func (x *reader) exposed(c *schema.Collection) (all []written) {
 	return all
 }
 
-// Exposed is a restricted record of which this machine holds readable text or files, now or in its history.
+// Exposed is a restricted record of which this machine holds readable text or files, now or in its history, or that
+// still has the copy of a file which an officer has taken off.
 type Exposed struct {
 	ID     crdt.RecordID
 	Locked bool     // it also has encrypted text that this machine can't read
@@ -109,7 +112,7 @@ func (e *Engine) ExposedIn(c *schema.Collection) (all []Exposed, err error) {
 		look := func(r *crdt.Record) error {
 			x := e.reader(tx, r, e.authorities())
 			v := View{Values: map[string]any{}}
-			if x.readDeleted(&v, c); c.IsSecret(v.Values) && len(x.exposed(c)) > 0 {
+			if x.readDeleted(&v, c); c.IsSecret(v.Values) && len(x.exposed(c))+len(x.returnedFiles(c)) > 0 {
 				found := Exposed{ID: r.Ref.ID(), Locked: x.reveal(c, v.Values)}
 				if f, ok := c.Kept(schema.KeeperFiles); ok {
 					found.Files, _ = v.Values[f.Name].([]string)
@@ -157,16 +160,12 @@ func (e *Engine) EncryptExposed(
 	e.write.Lock()
 	defer e.write.Unlock()
 	k := copier{engine: e, cipher: e.activeCipher(), collection: c, id: id}
-	var deletedBy *Deletion
 	var values [][]crdt.Write // by field
 	copies := false
 	err = k.read(func(x *reader) {
 		v := View{Values: map[string]any{}}
 		x.readDeleted(&v, c)
 		copies = k.cipher != nil && c.IsSecret(v.Values) && !x.reveal(c, v.Values)
-		if is, _ := x.existence(); is == crdt.Deleted {
-			deletedBy = new(viewmodel.DeletionOf(x.record))
-		}
 		for _, f := range c.Fields {
 			values = append(values, x.toCopy(c, f))
 		}
@@ -174,16 +173,54 @@ func (e *Engine) EncryptExposed(
 	if err != nil || !copies {
 		return nil, "", err
 	}
-	err = firstError(
-		k.flag, func() error { return k.copyValues(values) }, func() error { return k.replaceFiles(files) }, k.copyPast,
-	)
-	if deletedBy != nil { // The copies would count as edits after the deletion.
-		err = firstError(func() error { return k.deleteAgain(deletedBy.Officer) }, func() error { return err })
-	}
+	err = k.stayingDeleted(func() error {
+		return firstError(
+			k.flag, func() error { return k.copyValues(values) }, func() error { return k.replaceFiles(files) },
+			k.takeOffRemoved, k.copyPast, k.spareUncopied,
+		)
+	})
 	if err != nil {
 		return nil, "", err
 	}
-	return k.erasable()
+	var covered []crdt.Pos
+	if err = k.read(func(x *reader) { fields, covered = x.erasable(c) }); err != nil || len(fields) == 0 {
+		return nil, "", err
+	}
+	positions, err := wire.EncodePositions(covered)
+	return fields, base64.RawURLEncoding.EncodeToString(positions), err
+}
+
+// EncryptReason saves a leader's reason for unlocking a restricted record into the record's encrypted history, and
+// reports whether it can be read back from there. [Engine.EncryptedReason] does that.
+func (e *Engine) EncryptReason(ctx context.Context, c *schema.Collection, event closedbooks.Event) (bool, error) {
+	if err := e.prepareCipher(ctx, Change{Collection: c.ID}); err != nil {
+		return false, err
+	}
+	e.write.Lock()
+	defer e.write.Unlock()
+	k, lacks := copier{engine: e, cipher: e.activeCipher(), collection: c, id: event.Entry}, false
+	err := k.read(func(x *reader) {
+		_, copied := e.pastOf(x.record)[string(event.ID[:])]
+		lacks = !copied && k.cipher != nil && x.keepsPast()
+	})
+	if err == nil && lacks {
+		reason := []pastOp{{Origin: event.ID[:], Elem: []byte{}, Value: []byte(event.Reason)}}
+		err = k.stayingDeleted(func() error { return k.savePast(reason) })
+	}
+	if err != nil {
+		return false, err
+	}
+	copied, err := e.EncryptedReason(c, event)
+	return copied == event.Reason, err
+}
+
+// EncryptedReason returns the reason that [Engine.EncryptReason] has saved for an event, or "" if this machine can't
+// read one. It checks nobody's rights.
+func (e *Engine) EncryptedReason(c *schema.Collection, event closedbooks.Event) (reason string, err error) {
+	err = copier{engine: e, collection: c, id: event.Entry}.read(func(x *reader) {
+		reason = string(e.pastOf(x.record)[string(event.ID[:])].Value)
+	})
+	return reason, err
 }
 
 func (k copier) read(f func(*reader)) error {
@@ -292,31 +329,6 @@ func (k copier) copyValues(byField [][]crdt.Write) error {
 	return nil
 }
 
-func (k copier) replaceFiles(copies map[string]string) error {
-	f, ok := k.collection.Kept(schema.KeeperFiles)
-	if !ok || len(copies) == 0 {
-		return nil
-	}
-	return k.save(CopyAuthor, func(w *writer, t *touched) error {
-		for _, item := range w.engine.reader(w.tx, t.record, w.now).set(f) {
-			if copies[item] == "" {
-				continue
-			}
-			readable, err := f.EncodeElem(item)
-			if err != nil {
-				return err
-			}
-			encrypted, err := f.EncodeElem(copies[item])
-			if err != nil {
-				return err
-			}
-			w.add(t.record.Put(f.ID, readable, false, nil))
-			w.add(t.record.Put(f.ID, encrypted, true, nil))
-		}
-		return nil
-	})
-}
-
 // keepsPast reports whether the record's encrypted history (FieldPast) can be written, as it can until it is erased for
 // good.
 func (x *reader) keepsPast() bool {
@@ -345,64 +357,92 @@ func (k copier) copyPast() error {
 		}
 	})
 	for i := 0; err == nil && i < len(batches); i++ {
-		err = k.save(CopyAuthor, func(w *writer, t *touched) error {
-			plain, err := wire.Marshal(batches[i])
-			if err != nil {
-				return err
-			}
-			value, err := encrypt(k.cipher, k.collection.ID, FieldPast, nil, plain)
-			w.add(t.record.Assign(FieldPast, value, []crdt.Pos{}))
-			return err
-		})
+		err = k.savePast(batches[i])
 	}
 	return err
 }
 
-func (k copier) deleteAgain(officer string) error {
-	return k.save(officer, func(w *writer, t *touched) error {
+func (k copier) savePast(ops []pastOp) error {
+	return k.save(CopyAuthor, func(w *writer, t *touched) error {
+		plain, err := wire.Marshal(ops)
+		if err != nil {
+			return err
+		}
+		value, err := encrypt(k.cipher, k.collection.ID, FieldPast, nil, plain)
+		w.add(t.record.Assign(FieldPast, value, []crdt.Pos{}))
+		return err
+	})
+}
+
+// stayingDeleted calls write, and then deletes a deleted record again, since the saves would count as edits after its
+// deletion.
+func (k copier) stayingDeleted(write func() error) error {
+	var deletion *Deletion
+	err := k.read(func(x *reader) {
+		if is, _ := x.existence(); is == crdt.Deleted {
+			deletion = new(viewmodel.DeletionOf(x.record))
+		}
+	})
+	if err != nil {
+		return err
+	}
+	if deletion == nil {
+		return write()
+	}
+	failed := write()
+	return errors.Join(failed, k.save(deletion.Officer, func(w *writer, t *touched) error {
 		if t.before.Existence == crdt.EditedAfter {
 			w.add(t.record.Delete(nil))
 		}
 		return nil
-	})
+	}))
 }
 
-// erasable returns the fields whose exposed operations are all in FieldPast and no longer shown, and the version
-// that covers those operations.
-func (k copier) erasable() (fields []string, through string, err error) {
-	var covered crdt.Cell
-	err = k.read(func(x *reader) {
-		past, exposed := k.engine.pastOf(x.record), x.exposed(k.collection)
-		needed := func(w written) bool {
-			_, copied := past[string(originOfDot(w.entry.Dot(w.index)))]
-			return !copied && x.keepsPast() || x.shows(k.collection, w)
-		}
-		for _, f := range k.collection.Fields {
-			ops := slices.DeleteFunc(slices.Clone(exposed), func(w written) bool { return w.op().Field != f.ID })
-			if len(ops) == 0 || slices.ContainsFunc(ops, needed) {
-				continue
-			}
+// erasable returns the fields whose exposed operations are in FieldPast and no longer shown, and the positions that
+// cover those operations. A readable file doesn't keep its field from that, as long as it lies beyond them.
+func (x *reader) erasable(c *schema.Collection) (fields []string, covered []crdt.Pos) {
+	byField, covered := x.dispensable(c)
+	for _, f := range c.Fields {
+		if byField[f.ID] && (f.Type != schema.Files || len(x.readableWithin(f, covered)) == 0) {
 			fields = append(fields, f.Name)
-			for _, w := range ops {
-				covered.Writes = append(covered.Writes, crdt.Write{Dot: w.entry.Dot(w.index)})
-			}
 		}
-	})
-	if err != nil || len(fields) == 0 {
-		return nil, "", err
 	}
-	positions, err := wire.EncodePositions(covered.Known())
-	return fields, base64.RawURLEncoding.EncodeToString(positions), err
+	return fields, covered
 }
 
-// shows reports whether the record still shows an operation's value, or still has its attachment.
+// dispensable returns the fields that have exposed operations to erase, and no others except those that attach a
+// present file.
+func (x *reader) dispensable(c *schema.Collection) (byField map[uint32]bool, covered []crdt.Pos) {
+	past, exposed := x.engine.pastOf(x.record), x.exposed(c)
+	needed := func(w written) bool {
+		_, copied := past[string(originOfDot(w.entry.Dot(w.index)))]
+		return !copied && x.keepsPast() || x.shows(c, w)
+	}
+	var all crdt.Cell
+	byField = map[uint32]bool{}
+	for _, f := range c.Fields {
+		ops := slices.DeleteFunc(slices.Clone(exposed), func(w written) bool {
+			return w.op().Field != f.ID || f.Type == schema.Files && x.shows(c, w)
+		})
+		if byField[f.ID] = len(ops) > 0 && !slices.ContainsFunc(ops, needed); !byField[f.ID] {
+			continue
+		}
+		for _, w := range ops {
+			all.Writes = append(all.Writes, crdt.Write{Dot: w.entry.Dot(w.index)})
+		}
+	}
+	return byField, all.Known()
+}
+
+// shows reports whether the record still shows an operation's value, or has an attachment by that operation.
 func (x *reader) shows(c *schema.Collection, w written) bool {
 	f, _ := c.FieldByID(w.op().Field)
+	dot := w.entry.Dot(w.index)
 	if f.IsSet() {
 		item, _ := f.DecodeElem(w.op().Elem)
-		return slices.Contains(x.set(f), item)
+		stands := func(standing crdt.Write) bool { return standing.Dot == dot }
+		return slices.Contains(x.set(f), item) && slices.ContainsFunc(x.record.Sets[f.ID][string(w.op().Elem)].Writes, stands)
 	}
-	dot := w.entry.Dot(w.index)
 	return slices.ContainsFunc(x.byPolicy(f).Siblings, func(s crdt.Sibling) bool { return s.Dot == dot })
 }
 

@@ -140,6 +140,7 @@ type Engine struct {
 	rebuild   rebuild
 	gaps      gapCache
 	exposures exposureCache
+	ties      tieCache
 	books     bookCache
 }
 

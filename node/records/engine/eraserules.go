@@ -302,6 +302,7 @@ func (e *Engine) held(tx *store.Tx, c *schema.Collection, id crdt.RecordID) (Hel
 
 func (e *Engine) readHeld(tx *store.Tx, c *schema.Collection, r *crdt.Record) (Held, error) {
 	x := e.reader(tx, r, e.authorities())
+	x.collection = c // A province's pack doesn't list its safe copies.
 	read := x.reading(c)
 	if !read.Shown() {
 		x.readDeleted(&View{Values: read.Values}, c)

@@ -123,6 +123,7 @@ func (e *Engine) publish(b *batch) {
 			v.Publish(b.changes, b.position)
 		}
 		e.Derived().Publish(b.changes)
+		e.ties.position.Store(b.position)
 	}
 	if e.rebuild.failed() != nil {
 		e.rebuild.start(e) // there is room again, perhaps

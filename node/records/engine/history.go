@@ -320,7 +320,7 @@ func (h *history) saved(entry *crdt.Entry) (Saved, error) {
 	out.Overruled = h.timeline.Lost[out.At]
 	for i := range entry.Ops {
 		op := &entry.Ops[i]
-		if !h.ours(op) || isCopy(op) || op.Field == ledger.FieldResaved {
+		if !h.ours(op) || isCopy(op) || op.Field == ledger.FieldResaved || op.Field == fieldCounted {
 			continue
 		}
 		w := written{entry, i}

@@ -77,12 +77,15 @@ func (x *reader) reading(c *schema.Collection) reading {
 		readField(&v, x, f)
 	}
 	x.readAnswers(c, v.Values)
+	x.readCounted(v.Values)
 	x.keepRestricted(c, v.Values)
 	slices.Sort(v.Conflicts)
 	if x.hidesEnd(&v) {
 		delete(v.Values, c.KPI.Resolved)
 	}
-	v.Flags = c.Flags(v.Values)
+	v.Flags = slices.DeleteFunc(c.Flags(v.Values), func(flag schema.Flag) bool { // An erased value isn't missing.
+		return slices.ContainsFunc(flag.Fields, func(name string) bool { return slices.Contains(v.Erased, name) })
+	})
 	x.readDisputes(&v)
 	v.Paid = x.paid(&v)
 	return v
@@ -105,6 +108,8 @@ func readField(v *reading, x *reader, f *schema.Field) {
 	said := x.cell(f)
 	if value, err := f.Decode(said.Shown()); err == nil && value != nil {
 		v.Values[f.Name] = value
+	} else if len(said.Siblings) > 0 && said.Siblings[0].Erased() {
+		v.Erased = append(v.Erased, f.Name)
 	}
 	if said.Review {
 		v.Conflicts = append(v.Conflicts, f.Name)

@@ -7,15 +7,17 @@ import (
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/records/constraints/naturalkey"
 	"github.com/vungxa/vungxa/node/records/schema"
 	"github.com/vungxa/vungxa/sync/identity"
 )
 
 // This file has the safe reading of restrictions. A record is restricted, and kept from an officer, if any of its
-// concurrent values says so, or if the record that it came from is. That is applied when a record is handed out. Views
-// get only the record's own values, since their rows must not depend on other records or on keys.
+// concurrent values says so, or if the record that it came from or its confirmed duplicate is. So it holds for a
+// record's whole family. That is applied when a record is handed out. Views get only the record's own values, since
+// their rows must not depend on other records or on keys.
 
-// maxOrigins limits how many links are followed from one record. An import can make a cycle of them.
+// maxOrigins limits how many links are followed from one record.
 const maxOrigins = 32
 
 // restriction is what the merged records say about who may see one of them.
@@ -80,10 +82,11 @@ func (x *reader) restriction(c *schema.Collection) restriction {
 	if c.Secret == nil {
 		return restriction{}
 	}
-	return x.restrictionWithin(c, new(maxOrigins))
+	return x.restrictionWithin(c, nil, new(maxOrigins))
 }
 
-func (x *reader) restrictionWithin(c *schema.Collection, linksLeft *int) (r restriction) {
+// restrictionWithin doesn't go back to the records on the path by which it has come.
+func (x *reader) restrictionWithin(c *schema.Collection, path []crdt.RecordID, linksLeft *int) (r restriction) {
 	disputed, shown := x.restrictingFields(c)
 	r.secret, r.unsure = shown || len(disputed) > 0, x.lacksEntries()
 	if f, ok := c.Field(c.Secret.About); ok {
@@ -95,25 +98,44 @@ func (x *reader) restrictionWithin(c *schema.Collection, linksLeft *int) (r rest
 			}
 		}
 	}
-	for _, f := range c.Fields {
-		if f.Link != nil && len(x.record.Cells[f.ID].Writes) > 0 {
-			x.inherit(c, &r, x.originsRestriction(f, linksLeft))
+	path = append(slices.Clip(path), x.record.Ref.ID())
+	for _, origin := range x.origins(c) {
+		if !slices.Contains(path, origin.ID) {
+			x.inherit(c, &r, x.originsRestriction(origin, path, linksLeft))
 		}
 	}
 	r.lacksFlag = r.secret && !shown
 	return r
 }
 
-// originsRestriction returns the restriction of the record that a link leads to, also if that was deleted.
-func (x *reader) originsRestriction(link *schema.Field, linksLeft *int) restriction {
-	c, known := x.engine.cfg.Pack.Collection(link.Link.To)
-	text, _ := x.valueOf(link, crdt.Write{Value: x.cell(link).Shown()}).(string)
-	id, notAnID := crdt.ParseRecordID(text)
-	if !known || c.Secret == nil || notAnID != nil || *linksLeft == 0 {
+// origins returns the records in whose [Engine.Family] this one is by a single step.
+func (x *reader) origins(c *schema.Collection) (all []RecordRef) {
+	for _, f := range c.Fields {
+		if f.Link == nil || len(x.record.Cells[f.ID].Writes) == 0 {
+			continue
+		}
+		if id, err := crdt.ParseRecordID(x.text(c, f.Name)); err == nil {
+			all = append(all, RecordRef{Collection: f.Link.To, ID: id})
+		}
+	}
+	duplicates, err := x.engine.tiesFrom(x.tx, tieSource{naturalkey.Decisions, c.ID}, x.record.Ref.ID())
+	x.err = cmp.Or(x.err, err)
+	for _, t := range duplicates {
+		if t.scope == x.record.Scope {
+			all = append(all, t.to)
+		}
+	}
+	return all
+}
+
+// originsRestriction returns the restriction of another record, also if that was deleted.
+func (x *reader) originsRestriction(at RecordRef, path []crdt.RecordID, linksLeft *int) restriction {
+	c, known := x.engine.cfg.Pack.Collection(at.Collection)
+	if !known || c.Secret == nil || *linksLeft == 0 {
 		return restriction{}
 	}
 	*linksLeft--
-	record, err := x.tx.Record(c.ID, id)
+	record, err := x.tx.Record(c.ID, at.ID)
 	if node.CodeOf(err) == node.Damaged {
 		return restriction{unsure: true}
 	}
@@ -121,7 +143,7 @@ func (x *reader) originsRestriction(link *schema.Field, linksLeft *int) restrict
 		return restriction{}
 	}
 	origin := x.engine.reader(x.tx, record, x.under)
-	r := origin.restrictionWithin(c, linksLeft)
+	r := origin.restrictionWithin(c, path, linksLeft)
 	x.err = cmp.Or(x.err, origin.err)
 	return r
 }

@@ -11,6 +11,7 @@ import (
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/base/text/fold"
+	"github.com/vungxa/vungxa/node/records/constraints/naturalkey"
 	"github.com/vungxa/vungxa/node/records/schema"
 	"github.com/vungxa/vungxa/node/records/views/search"
 	"github.com/vungxa/vungxa/node/storage/store"
@@ -28,6 +29,8 @@ type RestrictionGap struct {
 	Disputed []*schema.Field
 	// HeldByAccused is set if the record is assigned to the officer whom it is about.
 	HeldByAccused bool
+	// Deleted is set for a deleted record, about which nobody needs to be asked.
+	Deleted bool
 }
 
 // gapCache has the gaps as of some revisions. It is filled when it is first needed, and never by a save.
@@ -42,7 +45,7 @@ type gapCache struct {
 }
 
 // RestrictionGaps returns all gaps, sorted by id. The first call reads the restricted and deleted records of the
-// registers that can have gaps. Later ones read only what has changed, and what came from that.
+// registers that can have gaps. Later ones read only what has changed, and its family.
 func (e *Engine) RestrictionGaps() ([]RestrictionGap, error) {
 	cache := &e.gaps
 	cache.Lock()
@@ -61,15 +64,23 @@ func (e *Engine) RestrictionGaps() ([]RestrictionGap, error) {
 			changed = append(changed, search.Hit{Collection: c.ID, ID: id})
 		}
 	}
+	decided, now, known := e.ChangedSince(naturalkey.Decisions, cache.revisions[naturalkey.Decisions])
+	revisions[naturalkey.Decisions], complete = now, complete && known
 	err := e.cfg.Store.View(func(tx *store.Tx) (err error) {
 		if !complete {
 			cache.revisions, cache.gaps = nil, map[search.Hit]RestrictionGap{}
 			cache.access = map[search.Hit]map[string]any{}
-			if changed, err = e.search.MaybeRestricted(tx, registers); err != nil {
-				return err
-			}
+			changed, err = e.search.MaybeRestricted(tx, registers)
+		} else {
+			changed, err = e.withPairs(tx, changed, decided)
 		}
-		changed, err = e.search.WithDerived(tx, changed)
+		if err != nil {
+			return err
+		}
+		family, err := e.family(tx, Restrictable, changed)
+		for _, relative := range family {
+			changed = append(changed, relative.RecordRef)
+		}
 		for i := 0; err == nil && i < len(changed); i++ {
 			err = e.noteGap(tx, changed[i])
 		}
@@ -82,6 +93,26 @@ func (e *Engine) RestrictionGaps() ([]RestrictionGap, error) {
 	return slices.SortedFunc(maps.Values(cache.gaps), func(a, b RestrictionGap) int {
 		return bytes.Compare(a.ID[:], b.ID[:])
 	}), nil
+}
+
+// withPairs adds the records that some decisions on duplicates are about, if they can be restricted.
+func (e *Engine) withPairs(tx *store.Tx, all []search.Hit, decided []crdt.RecordID) ([]search.Hit, error) {
+	decisions, _ := e.cfg.Pack.Collection(naturalkey.Decisions) // A pack without them has no changes of them.
+	for i := range decided {
+		err := eachOf(tx, decisions, decided[i:i+1], func(r *crdt.Record) error {
+			x := e.reader(tx, r, e.authorities())
+			for _, at := range x.pair(decisions) {
+				if c, known := e.cfg.Pack.Collection(at.Collection); known && Restrictable(c) {
+					all = append(all, at)
+				}
+			}
+			return x.err
+		})
+		if unlessDamaged(err) != nil {
+			return nil, err
+		}
+	}
+	return all, nil
 }
 
 // noteGap brings the cache up to date for one record. The caller holds its lock.
@@ -98,10 +129,17 @@ func (e *Engine) noteGap(tx *store.Tx, at search.Hit) error {
 	c, _ := e.cfg.Pack.Collection(at.Collection)
 	x := e.reader(tx, record, e.authorities())
 	r := x.restriction(c)
-	if is, _ := x.existence(); is != crdt.Present || !r.secret {
+	is, _ := x.existence()
+	if is == crdt.Unknown || !r.secret {
 		return x.err
 	}
-	gap := RestrictionGap{Collection: c, ID: at.ID, Unstored: x.canStore(c, r)}
+	gap := RestrictionGap{Collection: c, ID: at.ID, Unstored: x.canStore(c, r), Deleted: is != crdt.Present}
+	if gap.Deleted {
+		if gap.Unstored {
+			e.gaps.gaps[at] = gap
+		}
+		return x.err
+	}
 	if f, ok := c.Field(c.AssignedField); ok && r.name != "" && r.name != schema.AnyOfficer {
 		gap.HeldByAccused = fold.Text(x.officerIn(f, x.cell(f).Shown())) == fold.Text(r.name)
 	}
@@ -162,10 +200,16 @@ func (e *Engine) StoreRestriction(ctx context.Context, officer string, c *schema
 	}
 	e.write.Lock()
 	defer e.write.Unlock()
-	return copier{engine: e, collection: c, id: id}.save(officer, func(w *writer, t *touched) (err error) {
+	k := copier{engine: e, collection: c, id: id}
+	return k.stayingDeleted(func() error { return k.storeRestriction(officer) })
+}
+
+func (k copier) storeRestriction(officer string) error {
+	e, c := k.engine, k.collection
+	return k.save(officer, func(w *writer, t *touched) (err error) {
 		x := e.reader(w.tx, t.record, w.now)
 		r := x.restriction(c)
-		if !t.before.Shown() || !x.canStore(c, r) {
+		if t.before.Existence == crdt.Unknown || !x.canStore(c, r) {
 			return x.err
 		}
 		flag, _ := c.Field(c.Secret.Flag)
@@ -191,15 +235,15 @@ func (e *Engine) StoreRestriction(ctx context.Context, officer string, c *schema
 	})
 }
 
-// openDerived calls f with the records that came from one, unless their own values restrict them.
+// openDerived calls f with the records in the family of one, unless their own values restrict them.
 func (e *Engine) openDerived(
 	tx *store.Tx, collection string, id crdt.RecordID, f func(*schema.Collection, crdt.RecordID) error,
 ) error {
-	all, err := e.search.WithDerived(tx, []search.Hit{{Collection: collection, ID: id}})
+	all, err := e.family(tx, Restrictable, []RecordRef{{Collection: collection, ID: id}})
 	if err != nil {
 		return err
 	}
-	for _, at := range all[1:] {
+	for _, at := range all {
 		record, err := tx.Record(at.Collection, at.ID)
 		var own reading
 		if err == nil && record != nil {

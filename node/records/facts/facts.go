@@ -9,6 +9,7 @@ package facts
 import (
 	"cmp"
 	"math"
+	"slices"
 	"time"
 
 	"github.com/vungxa/vungxa/node/records/facts/steps"
@@ -205,6 +206,14 @@ func Steps(c *schema.Collection, values map[string]any) []steps.Step {
 	if !ok {
 		return nil
 	}
-	lines, _ := values[f.Name].([]string)
-	return steps.Standing(lines, nil)
+	return steps.Standing(stepLines(f, values), nil)
+}
+
+// stepLines returns the lines of a record's steps, or else what an erasure has kept of them.
+func stepLines(f *schema.Field, values map[string]any) []string {
+	lines, written := values[f.Name].([]string)
+	if kept, has := values[schema.StillCounted].([]string); has && !written {
+		return steps.Join(slices.Clone(kept))
+	}
+	return lines
 }

@@ -228,8 +228,7 @@ func extensionField(c *schema.Collection) string {
 // dropLaterSteps removes from an ended round the steps of later months.
 func dropLaterSteps(c *schema.Collection, round map[string]any) {
 	if f, ok := c.Kept(schema.KeeperSteps); ok {
-		lines, _ := round[f.Name].([]string)
-		round[f.Name] = slices.DeleteFunc(slices.Clone(lines), func(line string) bool {
+		round[f.Name] = slices.DeleteFunc(slices.Clone(stepLines(f, round)), func(line string) bool {
 			step, _ := steps.ParseLine(line)
 			return !step.Back && KeepsEnding(c, round, step.AtMS)
 		})

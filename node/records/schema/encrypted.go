@@ -2,6 +2,8 @@ package schema
 
 import (
 	"bytes"
+	"crypto/sha256"
+	"fmt"
 	"maps"
 	"slices"
 )
@@ -11,6 +13,13 @@ const (
 	EncryptedType = "application/vnd.vungxa.encrypted"
 	EncryptedName = "Tệp mã hóa"
 )
+
+// CopyName returns the name of the encrypted copies of a readable attachment. Two marked machines may each make one,
+// and the name shows that they are the same file.
+func CopyName(item string) string {
+	origin := sha256.Sum256([]byte(item))
+	return fmt.Sprintf("%s %x", EncryptedName, origin[:6])
+}
 
 // EncryptedMark is the first element of the CBOR array that holds an encrypted value.
 const EncryptedMark = "vxr1"

@@ -23,6 +23,8 @@ type Standing struct {
 	Values              map[string]any
 	Flagged, Conflicted bool
 	Unanswered          bool // It was finished here without a required answer.
+
+	Erased []string // the fields whose shown value was erased
 }
 
 func newCounted(c *Collection) *Counted {
@@ -151,6 +153,14 @@ func (c *Counted) reader(name string) (formula.Name, func(Standing) formula.Valu
 		return n, func(s Standing) formula.Value {
 			if s.Values[f.Name] == nil {
 				return formulaValue(s.Values[erased.Name])
+			}
+			return formulaValue(s.Values[f.Name])
+		}
+	}
+	if f.Type == Text || f.Type == Multiline { // an erased text was still given
+		return n, func(s Standing) formula.Value {
+			if slices.Contains(s.Erased, f.Name) {
+				return formula.Value{State: formula.Known, Erased: true}
 			}
 			return formulaValue(s.Values[f.Name])
 		}

@@ -37,6 +37,9 @@ func Merging(c *schema.Collection) any {
 	return form
 }
 
+// ErasedForm is like form, for only those parts that depend on how a record with erased values counts.
+const ErasedForm = 1
+
 // datesForm is like form, for only those parts that depend on how dates are read and on what counts as open.
 const datesForm = 4
 

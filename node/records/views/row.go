@@ -9,7 +9,9 @@ import (
 // Row returns what the record gives to a pack's figures, with a part for each round of work and for each day on which
 // money moved. Of a deleted record only the money counts. delayedBy is as in [facts.Row].
 func (r *Record) Row(counted *schema.Counted, delayedBy func(*schema.Collection, map[string]any) string) *tally.Row {
-	standing := schema.Standing{Values: r.Values, Flagged: len(r.Flags) > 0, Conflicted: len(r.Conflicts) > 0}
+	standing := schema.Standing{
+		Values: r.Values, Flagged: len(r.Flags) > 0, Conflicted: len(r.Conflicts) > 0, Erased: r.Erased,
+	}
 	row := facts.Row(counted, string(r.Scope), standing, delayedBy)
 	if !r.Shown() {
 		row.Kind = schema.OverPayments

@@ -52,6 +52,7 @@ type Record struct {
 	DeletedMS   int64          // the time in its deletion's stamp, which orders deletions and dates nothing
 	Values      map[string]any // by field name; missing values are not there
 	Conflicts   []string       // fields in which a person has to settle something
+	Erased      []string       // fields whose shown value was erased
 	Provisional []string       // fields that show a step which isn't confirmed
 	Disputed    bool           // it is restricted only by a concurrent value that isn't shown
 	Flags       []schema.Flag  // warnings from the pack's checks

@@ -71,6 +71,7 @@ type reading struct {
 	cash    *cash.Service
 	entries []entry
 	caller  route.Caller
+	whole   *engine.Engine
 }
 
 // read returns a book without its rows.
@@ -83,7 +84,7 @@ func (s *Service) read(ctx context.Context, caller route.Caller, key closedbooks
 	if err != nil {
 		return nil, err
 	}
-	r := &reading{form: s.layoutOf(c, key.Year), cash: s.Cash, entries: found.entries, caller: caller}
+	r := &reading{form: s.layoutOf(c, key.Year), cash: s.Cash, entries: found.entries, caller: caller, whole: s.Unfiltered}
 	r.YearBook = YearBook{
 		Title: formOf(c).Title.VI, Year: key.Year,
 		Over: key.Year < s.now().Year(), Leads: s.checkLeader(ctx, caller) == nil,
@@ -131,6 +132,10 @@ func (r *reading) addEvents(ctx context.Context, b closedbooks.Book) error {
 			}
 			if v == nil || len(v.Erased) > 0 { // A reason may repeat what the entry said.
 				shown.Reason = ""
+			} else if e.Action == closedbooks.Unlock && e.Reason == "" { // The entry may have been restricted once.
+				if shown.Reason, err = r.whole.EncryptedReason(r.form.Register, e); err != nil {
+					return err
+				}
 			}
 		}
 		r.Events = append(r.Events, shown)

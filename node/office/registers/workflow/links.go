@@ -3,7 +3,6 @@ package workflow
 import (
 	"cmp"
 	"context"
-	"maps"
 	"slices"
 	"time"
 
@@ -162,29 +161,28 @@ func fieldOfWork(c, from *schema.Collection, origin map[string]any) map[string]a
 	return map[string]any{w.Field: origin[from.Working().Field], w.Procedure: origin[from.ProcedureField()]}
 }
 
-// hideBelow returns the changes that make everything secret that came from a secret record.
-func (o *Office) hideBelow(ctx context.Context, c *schema.Collection, id crdt.RecordID, values map[string]any, seen map[crdt.RecordID]bool) (all []engine.Change, err error) {
-	seen[id] = true
-	for _, link := range o.Desk.Pack().LinksTo(c.ID) {
-		children, err := o.Children(ctx, link, id)
-		if err != nil {
+// hideFamily returns the changes that make a secret record's relatives as secret. The deleted ones take no change here:
+// they are read as restricted, and a marked machine stores that.
+func (o *Office) hideFamily(
+	ctx context.Context, c *schema.Collection, id crdt.RecordID, values map[string]any,
+) (all []engine.Change, err error) {
+	family, err := o.Whole.Family(engine.Restrictable, engine.RecordRef{Collection: c.ID, ID: id})
+	if err != nil {
+		return nil, err
+	}
+	for _, relative := range family {
+		v, err := o.Whole.Get(ctx, relative.Collection, relative.ID)
+		if code := node.CodeOf(err); code == node.NotFound || code == node.Damaged || err == nil && v.Edited {
+			continue
+		} else if err != nil {
 			return nil, err
 		}
-		secret := secrecy(link.Collection, c, values)
-		for _, child := range children {
-			if seen[child.ID] || child.Damaged {
-				continue
-			}
-			below, err := o.hideBelow(ctx, link.Collection, child.ID, secret, seen)
-			if err != nil {
-				return nil, err
-			}
-			said, holder := maps.Clone(secret), link.Collection.AssignedField
-			if same(fields.Text(link.Collection.Secret.About).Get(secret), fields.Text(holder).Get(child.Values)) {
-				said[holder] = nil // or its reminders would go to the one officer who can't see it
-			}
-			all = append(append(all, below...), engine.Change{Collection: child.Collection, Record: &child.ID, Values: said})
+		register := o.collection(v)
+		said, holder := secrecy(register, c, values), register.AssignedField
+		if same(fields.Text(register.Secret.About).Get(said), fields.Text(holder).Get(v.Values)) {
+			said[holder] = nil // or its reminders would go to the one officer who can't see it
 		}
+		all = append(all, engine.Change{Collection: v.Collection, Record: &v.ID, Values: said})
 	}
 	return all, nil
 }

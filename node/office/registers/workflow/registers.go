@@ -25,10 +25,16 @@ type Engine interface {
 	Get(ctx context.Context, collection string, id crdt.RecordID) (*engine.View, error)
 }
 
+// Whole is an Engine that leaves out nothing.
+type Whole interface {
+	Engine
+	Family(wanted func(*schema.Collection) bool, records ...engine.RecordRef) ([]engine.Relative, error)
+}
+
 // Office applies the workflow rules for one request of one officer.
 type Office struct {
 	Engine   Engine
-	Whole    Engine // leaves out nothing; used only to pass secrecy on, and to read versions
+	Whole    Whole // used only to pass secrecy on, and to read versions
 	Desk     *reception.Desk
 	Officers []auth.Officer // all who work here today
 	Me       auth.Officer

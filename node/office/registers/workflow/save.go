@@ -312,8 +312,7 @@ func (s *saving) hide(ctx context.Context) error {
 	if s.id == nil || !s.c.IsSecret(after) || s.c.IsSecret(s.before) && !s.changes(s.c.Secret.About) {
 		return nil
 	}
-	whole := Office{Engine: s.Whole, Desk: s.Desk}
-	below, err := whole.hideBelow(ctx, s.c, *s.id, after, map[crdt.RecordID]bool{})
+	below, err := s.hideFamily(ctx, s.c, *s.id, after)
 	s.others = append(s.others, below...)
 	return err
 }

@@ -87,6 +87,16 @@ func Parse(lines []string) (all []Step) {
 	return all
 }
 
+// WithoutNotes returns the lines of some steps without their notes, which are all that can name a citizen.
+func WithoutNotes(lines []string) (plain []string) {
+	for _, step := range Parse(lines) {
+		step.Note = ""
+		line, _ := json.Marshal(step) // Plain data always encodes.
+		plain = append(plain, string(line))
+	}
+	return plain
+}
+
 // Standing returns the steps that were taken and not taken back, oldest first. Another machine's step may have the
 // same number as one that was taken back. A caller who knows which of them still stand passes stands, and others nil.
 func Standing(lines []string, stands func(Step) bool) (all []Step) {

@@ -62,7 +62,7 @@ func (f *Figures) counting(c *schema.Collection) (all []any) {
 		}
 	}
 	all = append(all, counted.Dimensions, c.StatusField, c.Working().First, views.Merging(c))
-	all = append(all, c.FilingFields(), f.keepsNames())
+	all = append(all, c.FilingFields(), f.keepsNames(), views.ErasedForm)
 	all = append(all, facts.UnansweredForm(c)...)
 	if f.splits() && c.Secret != nil { // This decides which records count for no hamlet.
 		all = append(all, c.Secret.About)

@@ -1,8 +1,6 @@
 package search
 
 import (
-	"slices"
-
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node/records/schema"
 	"github.com/vungxa/vungxa/node/storage/store"
@@ -33,29 +31,13 @@ func (s *search) maybeRestricted() []band {
 	return []band{secret, s.exact(indexDisputed), s.band(indexDeleted), s.band(byte(Edited))}
 }
 
-// WithDerived returns some records, followed by all that came from them by one link or several. Each is listed once.
-func (x *Index) WithDerived(tx *store.Tx, records []Hit) (all []Hit, err error) {
-	listed, links := map[Hit]bool{}, map[string][]schema.Backlink{}
-	for queue := slices.Clone(records); len(queue) > 0; queue = queue[1:] {
-		at := queue[0]
-		if listed[at] {
-			continue
-		}
-		listed[at], all = true, append(all, at)
-		if _, known := links[at.Collection]; !known {
-			links[at.Collection] = x.cfg.Pack.LinksTo(at.Collection)
-		}
-		for _, link := range links[at.Collection] {
-			s, err := x.search(tx, link.Collection)
-			if err == nil {
-				queue, err = s.appendHits(queue, s.equalRows(link.Field, at.ID.String()))
-			}
-			if err != nil {
-				return nil, err
-			}
-		}
+// Linking returns the records that aren't deleted, and name another one in a link.
+func (x *Index) Linking(tx *store.Tx, link schema.Backlink, to crdt.RecordID) ([]Hit, error) {
+	s, err := x.search(tx, link.Collection)
+	if err != nil {
+		return nil, err
 	}
-	return all, nil
+	return s.appendHits(nil, s.equalRows(link.Field, to.String()))
 }
 
 func (s *search) appendHits(hits []Hit, rows band) ([]Hit, error) {

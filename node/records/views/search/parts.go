@@ -173,6 +173,9 @@ func (p *parts) collection(pack *schema.Pack, c *schema.Collection, byScope bool
 		add(c.Secret, indexDisputed)
 	}
 	flags := []any{c.Checks, views.Fields(c, checked(c)...)}
+	if len(c.Checks) > 0 && len(c.PersonalFields()) > 0 {
+		flags = append(flags, views.ErasedForm)
+	}
 	if slices.ContainsFunc(checked(c), c.IsDeadline) {
 		flags = append(flags, views.Dates(c))
 	}

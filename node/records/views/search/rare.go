@@ -32,6 +32,7 @@ func rareFigures(p *schema.Pack) map[string][]*schema.Figure {
 // rareForm is everything that decides which rows some rare figures of a collection have.
 func rareForm(c *schema.Collection, figures []*schema.Figure) []any {
 	form := []any{views.Dates(c), c.Checks, c.StatusField, c.AssignedField, c.Work, c.Clock, c.Copies, c.Fee}
+	form = append(form, views.ErasedForm)
 	for _, f := range c.Fields {
 		form = append(form, views.FieldForm(f))
 	}

@@ -106,6 +106,8 @@ func (s *search) inSubset(of subset.Subset) ([]crdt.RecordID, error) {
 		}
 	case subset.Restricted:
 		return s.inAny(append(s.maybeRestricted(), s.band(byte(Hidden)))...)
+	case subset.Deleted:
+		return s.inAny(s.band(indexDeleted), s.band(byte(Edited)))
 	case subset.Amended:
 		return s.inAny(s.moments(indexAmended, of.FromMS, of.ToMS))
 	case subset.WrittenBeyond:

@@ -42,6 +42,8 @@ type (
 	Active struct{ FromMS int64 }
 	// Restricted has the records that their own values restrict, including deleted and hidden ones.
 	Restricted struct{}
+	// Deleted has the deleted records, including those that were edited meanwhile.
+	Deleted struct{}
 	// Amended has the records with more than a plain payment, of which some entry counts or was saved between two
 	// moments. It includes deleted ones.
 	Amended struct{ FromMS, ToMS int64 }
@@ -70,6 +72,7 @@ func (Containing) isSubset()    {}
 func (OnePerValue) isSubset()   {}
 func (Active) isSubset()        {}
 func (Restricted) isSubset()    {}
+func (Deleted) isSubset()       {}
 func (Amended) isSubset()       {}
 func (WrittenBeyond) isSubset() {}
 func (Claiming) isSubset()      {}
