@@ -18,7 +18,7 @@ import (
 func (o *office) on(n *testkit.Node) *office {
 	cfg := o.cfg
 	cfg.Unfiltered, cfg.Erasures = n.Engine, erasures.New(erasures.Config{
-		Env: part.Env{Unfiltered: n.Engine, Now: o.Now}, LoadedPack: cfg.Pack(), Device: n.ID,
+		Env: part.Env{Unfiltered: n.Engine, Now: o.Now, Pack: cfg.Pack}, LoadedPack: cfg.Pack(), Device: n.ID,
 		Machines: func(crdt.Scope) []erasures.Machine { return nil },
 	})
 	other := &office{Service: New(cfg), World: o.World, t: o.t, box: n}

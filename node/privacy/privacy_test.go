@@ -58,7 +58,8 @@ func newSerialOffice(t *testing.T) *office {
 		},
 		OfficeScope: "c/00001",
 		Erasures: erasures.New(erasures.Config{
-			Env: part.Env{Unfiltered: o.box.Engine, Now: o.Now}, LoadedPack: pack, Device: o.box.ID,
+			Env:        part.Env{Unfiltered: o.box.Engine, Now: o.Now, Pack: func() *schema.Pack { return o.cfg.Pack() }},
+			LoadedPack: pack, Device: o.box.ID,
 			Machines: func(crdt.Scope) []erasures.Machine { return []erasures.Machine{{Device: o.box.ID}} },
 		}),
 		Notify:         func(_ context.Context, n notices.Notice) error { o.told = append(o.told, n); return nil },

@@ -33,7 +33,8 @@ func provincePack() *schema.Pack {
 
 func (o *office) eraserOf(n *testkit.Node, pack *schema.Pack) *erasures.Service {
 	return erasures.New(erasures.Config{
-		Env: part.Env{Unfiltered: n.Engine, Now: o.Now}, LoadedPack: pack, Device: n.ID,
+		Env:        part.Env{Unfiltered: n.Engine, Now: o.Now, Pack: func() *schema.Pack { return pack }},
+		LoadedPack: pack, Device: n.ID,
 		Machines: func(crdt.Scope) []erasures.Machine { return []erasures.Machine{{Device: n.ID}} },
 	})
 }

@@ -4,7 +4,6 @@ import (
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/office/scores/formula"
 	"github.com/vungxa/vungxa/node/records/engine"
-	"github.com/vungxa/vungxa/node/records/facts/undo"
 	"github.com/vungxa/vungxa/node/records/schema"
 )
 
@@ -34,7 +33,7 @@ func clericalWork(s staff, c *schema.Collection, v *engine.View) (piece, bool) {
 	switch {
 	case !ok:
 	case kind == c.ID+issuing:
-		for _, step := range undo.Standing(c, v) {
+		for _, step := range standingSteps(c, v) {
 			if m, ok := c.Move(step.Move); ok && (m.To == c.Numbering.Waits || m.To == c.Numbering.Then) {
 				clerk, at = s.idOf(step.Officer), endedAt(c, v)
 			}

@@ -188,11 +188,11 @@ func (o *Office) changesOfHolder(
 	ctx context.Context, s staff, c *schema.Collection, v *engine.View,
 ) (changes []change, err error) {
 	writes := decidingWrites(v, c.AssignedField)
-	assignments := slices.DeleteFunc(undo.Standing(c, v), func(step steps.Step) bool { return step.To == "" })
+	assignments := slices.DeleteFunc(standingSteps(c, v), func(step steps.Step) bool { return step.To == "" })
 	if len(writes) == 0 || len(assignments) == 0 && len(writes[0].Replaced) == 0 && writes[0].AtMS <= v.CreatedMS {
 		return nil, nil
 	}
-	standing := undo.Standing(c, v)
+	standing := standingSteps(c, v)
 	// A change whose time can't be true takes effect with the record's next save, and until then not at all.
 	earliest, now := min(v.CreatedMS, receivedAt(c, v))-dayMS, o.nowMS()
 	nextSave := now + 1
@@ -255,6 +255,7 @@ func (o *Office) savesOf(ctx context.Context, c *schema.Collection, v *engine.Vi
 			return nil, err
 		}
 		if saves, cursor = append(saves, history.Saves...), history.Next; cursor == "" {
+			restoreSteps(c, v, saves)
 			return saves, nil
 		}
 	}

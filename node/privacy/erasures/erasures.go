@@ -3,8 +3,8 @@
 // An order is a record that names other records and some of their fields. Like every save it is signed by its machine,
 // and travels by any carrier, with or without a province. Each node then takes three steps:
 //
-//  1. It erases the values from its records, logs and indexes, at once. The engine keeps the order as a rule, and
-//     strips the entries that arrive later.
+//  1. It stores what figures and reports need of the values, and erases those from its records, logs and indexes, at
+//     once. The engine keeps the order as a rule, and strips the entries that arrive later.
 //  2. It purges what lies beside them: attachments, older versions in the store's files, and Raft's log and snapshot.
 //     That rewrites the store, so orders that follow each other closely share one purge. A large province purges
 //     once a night.
@@ -126,6 +126,15 @@ type Request struct {
 // Order orders the targets erased on every machine, and erases them from this one's records before it returns. Many
 // targets take several orders. The caller has checked that the request is allowed.
 func (s *Service) Order(ctx context.Context, r Request) (orders []crdt.RecordID, err error) {
+	var permanent []engine.RecordRef
+	for _, t := range r.Targets {
+		if t.Through == "" {
+			permanent = append(permanent, engine.RecordRef{Collection: t.Collection, ID: t.Record})
+		}
+	}
+	if err := s.keepCounts(ctx, permanent); err != nil {
+		return nil, err
+	}
 	if orders, err = s.save(ctx, r); err != nil {
 		return orders, err
 	}

@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/vungxa/vungxa/crdt"
+	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/base/loop"
 	"github.com/vungxa/vungxa/node/feature/part"
 	"github.com/vungxa/vungxa/node/records/engine"
@@ -47,7 +48,10 @@ func (s *Service) Apply(ctx context.Context) error {
 	if added {
 		orders, failed = s.Orders()
 	}
-	failed = errors.Join(failed, err)
+	unkept := s.keepCountsOf(ctx, orders)
+	if failed = errors.Join(failed, err, unkept); node.CodeOf(unkept) == node.Unavailable {
+		return failed // The names are needed once more, when the index is built.
+	}
 	for _, order := range orders {
 		if _, done := s.erased[order.ID]; done {
 			continue

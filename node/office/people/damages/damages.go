@@ -5,7 +5,8 @@
 // separate namesakes again without a loss.
 //
 // Two picked entries are one household if the same one was picked. A typed entry joins another if their names agree,
-// and neither hamlet nor year of birth differs. One that fits several namesakes counts as a further household.
+// and neither hamlet nor year of birth differs. One that fits several namesakes counts as a further household. Only an
+// erasure, which takes the names, stores the result.
 package damages
 
 import (
@@ -49,6 +50,7 @@ type Entry struct {
 
 	rivals     map[string][]any // the values that machines gave a field while they were apart
 	unassigned bool             // it may belong to another disaster instead
+	tied       bool             // it was typed, and an erasure has stored its household
 }
 
 // valuesOf returns all that the entry says in a field.
@@ -107,7 +109,7 @@ func combine(pack *schema.Pack, entries []Entry) (all []*Household) {
 			byID[id] = h
 		}
 		h.add(e)
-		if id == "" && len(h.Entries) > 1 && (place == "") != (h.Hamlet == "") {
+		if !e.isPicked() && len(h.Entries) > 1 && (place == "") != (h.Hamlet == "") {
 			h.markDiffering(hamlet.Name()) // It may be a namesake from another hamlet.
 		}
 		h.Hamlet = cmp.Or(h.Hamlet, place)
@@ -115,11 +117,13 @@ func combine(pack *schema.Pack, entries []Entry) (all []*Household) {
 	return all
 }
 
+func (e Entry) isPicked() bool { return listed.Has(e.Values) && !e.tied }
+
 // certainty ranks how well an entry identifies its household.
 func (e Entry) certainty() (rank int) {
 	v := e.Values
 	accented := names.HasAccents(head.Get(v))
-	for _, holds := range []bool{listed.Has(v), !separate.Get(v), hamlet.Has(v), born.Has(v), accented} {
+	for _, holds := range []bool{e.isPicked(), e.tied, !separate.Get(v), hamlet.Has(v), born.Has(v), accented} {
 		rank *= 2
 		if holds {
 			rank++

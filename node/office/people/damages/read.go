@@ -118,6 +118,9 @@ func (l List) Find(pack *schema.Pack, values map[string]any) *Household {
 
 func entryOf(view *engine.View) Entry {
 	e := Entry{ID: view.ID, Values: maps.Clone(view.Values), Deleted: view.Edited, rivals: map[string][]any{}}
+	if picks := view.Cells[listed.Name()].Siblings; len(picks) > 0 {
+		e.tied = picks[0].Officer == engine.CopyAuthor
+	}
 	for _, field := range view.Conflicts {
 		for _, sibling := range view.Cells[field].Siblings {
 			e.rivals[field] = append(e.rivals[field], sibling.Value)

@@ -8,11 +8,14 @@ import (
 	"time"
 	"unique"
 
+	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/base/loop"
+	"github.com/vungxa/vungxa/node/office/people/duplicates"
 	"github.com/vungxa/vungxa/node/office/people/households"
 	"github.com/vungxa/vungxa/node/records/engine"
 	"github.com/vungxa/vungxa/node/records/fields"
+	"github.com/vungxa/vungxa/node/records/schema"
 )
 
 const (
@@ -48,14 +51,52 @@ func (c *census) find(id households.ID) (at int, found bool) {
 	})
 }
 
-func (c *census) add(p households.Resident) {
-	if p.Name != "" {
-		at, _ := c.find(p.ID)
-		c.people = slices.Insert(c.people, at, counted{
-			id: p.ID, household: p.Household, hamlet: unique.Make(p.Hamlet),
-			present: p.Status == households.Present, listed: p.Copy != households.ID{},
-		})
+// add takes in a resident. One who was erased counts only if [StillCounted] has said so.
+func (c *census) add(id households.ID, _ int64, values map[string]any) error {
+	p, kept := households.ResidentOf(id, values), fields.List(schema.StillCounted).Get(values)
+	if p.Name == "" && len(kept) == 0 {
+		return nil
 	}
+	for _, line := range kept {
+		if home, err := crdt.ParseRecordID(line); err == nil && p.Name == "" {
+			p.Household = home
+		}
+	}
+	at, _ := c.find(p.ID)
+	c.people = slices.Insert(c.people, at, counted{
+		id: p.ID, household: p.Household, hamlet: unique.Make(p.Hamlet),
+		present: p.Status == households.Present, listed: p.Copy != households.ID{},
+	})
+	return nil
+}
+
+// onePerson is what is kept of an erased resident whose household counts by its other members.
+const onePerson = "person"
+
+// StillCounted returns a line for each of some residents who is about to be erased, and has to count afterwards. It
+// names her household only if no other member is left by whom that would count.
+func StillCounted(
+	from households.Reader, merges *duplicates.Groups, erasing map[households.ID]bool,
+) (map[households.ID]string, error) {
+	var erased []households.Resident
+	inhabited := map[households.ID]bool{}
+	keepsName := func(m duplicates.Person) bool { return m.IsResident() && !m.Deleted && !erasing[m.ID] }
+	err := households.EachResident(from, func(p households.Resident) {
+		switch {
+		case p.Status != households.Present || merges.Whereabouts(p.ID) != p.ID:
+		case !erasing[p.ID]:
+			inhabited[p.Household] = true
+		case !slices.ContainsFunc(merges.Members(duplicates.Resident(p.ID)), keepsName): // That row will count.
+			erased = append(erased, p)
+		}
+	})
+	lines := map[households.ID]string{}
+	for _, p := range erased {
+		if lines[p.ID] = onePerson; !inhabited[p.Household] && p.Household != (households.ID{}) {
+			lines[p.ID] = p.Household.String()
+		}
+	}
+	return lines, err
 }
 
 // update reads the residents that have changed. After an error, the next call reads them all.
@@ -69,16 +110,17 @@ func (c *census) update(ctx context.Context, e *engine.Engine) (err error) {
 	c.revision = now
 	if c.people == nil || !known {
 		c.people = []counted{}
-		return households.EachResident(e, c.add)
+		return e.EachRecord(households.Residents, c.add)
 	}
 	for _, id := range changed {
 		if at, found := c.find(id); found {
 			c.people = slices.Delete(c.people, at, at+1)
 		}
-		switch v, err := e.Get(ctx, households.Residents, id); {
-		case err == nil && !v.Edited:
-			c.add(households.ResidentOf(id, v.Values))
-		case err != nil && node.CodeOf(err) != node.NotFound:
+		v, err := e.Get(ctx, households.Residents, id)
+		if err == nil && !v.Edited {
+			err = c.add(id, 0, v.Values)
+		}
+		if err != nil && node.CodeOf(err) != node.NotFound {
 			return err
 		}
 	}

@@ -1,0 +1,91 @@
+package damages
+
+import (
+	"bytes"
+	"context"
+	"maps"
+	"slices"
+
+	"github.com/vungxa/vungxa/crdt"
+	"github.com/vungxa/vungxa/node/records/engine"
+	"github.com/vungxa/vungxa/node/records/schema"
+)
+
+// This file keeps a list's households as they are when an erasure takes the names that tell them apart.
+//
+// The entries are tied by the field that names a picked household, so that earlier releases count them alike.
+
+// Ties returns the changes after which the list has the same households when some entries are erased. Two machines that
+// do so for one order write the same.
+func (l List) Ties(pack *schema.Pack, erasing map[crdt.RecordID]bool) (changes []engine.Change) {
+	ties := map[crdt.RecordID]string{}
+	for count := -1; count != len(changes); { // Tying one household can change whom a namesake's entry fits.
+		count = len(changes)
+		after := l.regrouped(pack, erasing, ties)
+		for _, h := range l.Households {
+			first := after[h.Entries[0].ID]
+			hasLeft := func(e Entry) bool { return after[e.ID] != first }
+			if len(first.Entries) == len(h.Entries) && !slices.ContainsFunc(h.Entries, hasLeft) {
+				continue
+			}
+			for _, e := range h.Entries {
+				if !listed.Has(e.Values) && ties[e.ID] == "" && !e.Deleted { // A deleted one takes no change.
+					ties[e.ID] = h.tie(erasing)
+					values := map[string]any{listed.Name(): ties[e.ID]}
+					changes = append(changes, engine.Change{Collection: Collection, Record: &e.ID, Values: values})
+				}
+			}
+		}
+	}
+	return changes
+}
+
+// regrouped returns each entry's household as it would be after an erasure, with some ties.
+func (l List) regrouped(
+	pack *schema.Pack, erasing map[crdt.RecordID]bool, ties map[crdt.RecordID]string,
+) map[crdt.RecordID]*Household {
+	c, _ := pack.Collection(Collection) // The list was read by it.
+	var entries []Entry
+	for _, h := range l.Households {
+		for _, e := range h.Entries {
+			if e.Values = maps.Clone(e.Values); ties[e.ID] != "" {
+				e.Values[listed.Name()], e.tied = ties[e.ID], true
+			}
+			if erasing[e.ID] {
+				for _, f := range c.PersonalFields() {
+					delete(e.Values, f.Name)
+				}
+			}
+			entries = append(entries, e)
+		}
+	}
+	byEntry := map[crdt.RecordID]*Household{}
+	for _, h := range combine(pack, entries) {
+		for _, e := range h.Entries {
+			byEntry[e.ID] = h
+		}
+	}
+	return byEntry
+}
+
+// tie returns the household that was picked, or else the ID of one of the entries. An erased one is preferred, because
+// every machine with the order knows of it.
+func (h *Household) tie(erasing map[crdt.RecordID]bool) string {
+	if listed.Has(h.Values) {
+		return listed.Get(h.Values)
+	}
+	candidates := slices.DeleteFunc(slices.Clone(h.Entries), func(e Entry) bool { return !erasing[e.ID] })
+	if len(candidates) == 0 {
+		candidates = h.Entries
+	}
+	return slices.MinFunc(candidates, func(a, b Entry) int { return bytes.Compare(a.ID[:], b.ID[:]) }).ID.String()
+}
+
+// Around returns the list of a disaster that would have begun on an entry's day.
+func Around(ctx context.Context, from Records, pack *schema.Pack, entry crdt.RecordID) (List, error) {
+	view, err := from.Get(ctx, Collection, entry)
+	if err != nil {
+		return List{}, err
+	}
+	return Read(ctx, from, pack, view.Scope, []Disaster{{FirstDay: day.Get(view.Values), Wanted: true}})
+}
