@@ -2,8 +2,10 @@ package privacy
 
 import (
 	"errors"
+	"maps"
 	"slices"
 
+	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/base/text/names"
 	"github.com/vungxa/vungxa/node/privacy/erasures"
@@ -41,14 +43,18 @@ func (s *Service) bookReasons() (open []record, err error) {
 			open = append(open, r)
 		}
 	})
-	isHidden := func(ref string) bool {
-		entry, failed := s.get(ref)
+	isHidden := func(r record) bool {
+		event := r.bookEvent()
+		if event.Action != closedbooks.Unlock {
+			return false
+		}
+		entry, failed := s.get(event.Register + "/" + event.Entry.String())
 		if node.CodeOf(failed) != node.NotFound {
 			err = errors.Join(err, failed)
 		}
 		return failed != nil || entry.restricted()
 	}
-	open = slices.DeleteFunc(open, func(r record) bool { return slices.ContainsFunc(s.origins(r), isHidden) })
+	open = slices.DeleteFunc(open, isHidden)
 	return open, err
 }
 
@@ -79,4 +85,67 @@ func (r record) namedIn(reasons []record) (naming []record) {
 		}
 	}
 	return naming
+}
+
+// readPrefix begins the items of a stored request that say "RECORD EVENT": the reason for a reopening was compared with
+// the record's people before they were erased. Like keptPrefix, it makes no reference.
+const readPrefix = "read "
+
+func readItem(r record, reopening crdt.RecordID) string {
+	return readPrefix + r.ID.String() + " " + reopening.String()
+}
+
+// isInReopened reports whether an event has reopened the book of a record that names people.
+func (r record) isInReopened(event closedbooks.Event) bool {
+	return event.Action == closedbooks.Reopen && event.Register == r.c.ID && r.c.Book != nil && len(r.c.People()) > 0 &&
+		event.Year == closedbooks.YearOf(r.c, r.Values)
+}
+
+// comparedReasons returns the items that say which reasons for reopening a plan has compared with its records.
+func comparedReasons(plan ErasurePlan) (items []string) {
+	for _, reason := range plan.reasons {
+		for _, r := range plan.records {
+			if r.isInReopened(reason.bookEvent()) && !r.restricted() && !r.erased() {
+				items = append(items, readItem(r, reason.ID))
+			}
+		}
+	}
+	return items
+}
+
+// uncomparedReasons returns the reasons for reopening an erased record's book that may name her. Those are the ones
+// that its order hasn't compared, unless their machine had obeyed the order before. The caller holds s.cache.mu.
+func (s *Service) uncomparedReasons() (missed []missedRecord, err error) {
+	var reopenings []record
+	stamps := map[crdt.RecordID]crdt.Stamp{}
+	err = s.cfg.Unfiltered.EachPlaced(closedbooks.Collection, func(placed engine.Placed) error {
+		if event, ok := closedbooks.Parse(placed.ID, placed.Values); ok && event.Action == closedbooks.Reopen {
+			reason, err := s.readable([]string{closedbooks.Collection + "/" + placed.ID.String()})
+			reopenings, stamps[placed.ID] = append(reopenings, reason...), placed.Stamp
+			return err
+		}
+		return nil
+	})
+	reopenings = slices.DeleteFunc(reopenings, func(r record) bool { return r.bookEvent().Reason == "" })
+	if err != nil || len(reopenings) == 0 {
+		return nil, err
+	}
+	items, itemsErr := s.requestItems()
+	confirmed, confirmedErr := s.cfg.Erasures.Confirmations()
+	erased, erasedErr := s.readable(slices.Sorted(maps.Keys(s.cache.erasedBy)))
+	for _, reason := range reopenings {
+		saves, _ := engine.ParseVersion(reason.Version) // Without them, more is asked about.
+		i := slices.IndexFunc(erased, func(r record) bool {
+			knewOrder := func(save crdt.Pos) bool {
+				obeyed := confirmed[[2]string{s.cache.erasedBy[r.ref()].String(), save.Log.Device.String()}]
+				return obeyed != 0 && obeyed < stamps[reason.ID]
+			}
+			return r.isInReopened(reason.bookEvent()) && !items[readItem(r, reason.ID)] &&
+				!slices.ContainsFunc(saves, knewOrder)
+		})
+		if i >= 0 {
+			missed = append(missed, missedRecord{record: reason, order: s.cache.erasedBy[erased[i].ref()], of: erased[i].at()})
+		}
+	}
+	return missed, errors.Join(itemsErr, confirmedErr, erasedErr)
 }

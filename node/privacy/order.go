@@ -33,7 +33,9 @@ type ErasurePlan struct {
 	Refused []RefusedRecord `json:"refused" nullable:"false" doc:"Chosen records and possible copies that stay."`
 	Mark    string          `json:"mark" doc:"The order must repeat it. It changes when one of the records does."`
 
-	records []record // of Records
+	records []record          // of Records
+	targets []erasures.Target // of records
+	reasons []record          // of all books; they were compared with the names in records
 }
 
 // PlannedRecord is what would be erased of one record.
@@ -44,6 +46,8 @@ type PlannedRecord struct {
 	Open    bool        `json:"open" doc:"The office hasn't finished it."`
 	Derived bool        `json:"derived" doc:"It was created from a chosen record, and may quote it."`
 }
+
+func (p PlannedRecord) isEmpty() bool { return len(p.Fields) == 0 && p.Files == 0 }
 
 // RefusedRecord is a record that can't be erased, or that only may be a copy of a chosen one.
 type RefusedRecord struct {
@@ -76,8 +80,8 @@ func (r record) refusal() *node.Text {
 	return nil
 }
 
-// Plan returns what an order for some records would erase. It includes the records that were created from them, and
-// the leaders' reasons in books that are about them. A possible copy is pointed out, and stays.
+// Plan returns what an order for some records would erase. It includes their families, also if a record itself is
+// erased already. A possible copy is pointed out, and stays.
 func (s *Service) Plan(ctx context.Context, refs []string) (plan ErasurePlan, err error) {
 	if err := s.atOffice(); err != nil {
 		return plan, err
@@ -93,12 +97,7 @@ func (s *Service) Plan(ctx context.Context, refs []string) (plan ErasurePlan, er
 		}
 		queue = append(queue, r)
 	}
-	derived, err := s.derivedRecords(ctx)
-	if err != nil {
-		return plan, err
-	}
-	reasons, err := s.bookReasons()
-	if err != nil {
+	if plan.reasons, err = s.bookReasons(); err != nil {
 		return plan, err
 	}
 	plan.Records, plan.Refused = []PlannedRecord{}, []RefusedRecord{}
@@ -109,23 +108,22 @@ func (s *Service) Plan(ctx context.Context, refs []string) (plan ErasurePlan, er
 			continue
 		}
 		seen[r.ref()] = true
-		if reason := r.refusal(); reason != nil {
-			plan.Refused = append(plan.Refused, RefusedRecord{s.summary(r), *reason})
-			continue
+		reason := r.refusal()
+		if reason == nil {
+			reason, err = s.addToPlan(ctx, &plan, r, i >= len(refs))
 		}
-		planned, err := s.planRecord(r)
+		var relatives []record
+		if err == nil && (reason == nil || reason == &erasedAlready) {
+			relatives, err = s.erasedWith(r, plan.reasons)
+		}
 		if err != nil {
 			return plan, err
 		}
-		if r.erased() && len(planned.Fields) == 0 && planned.Files == 0 { // Not even its history has anything left.
-			plan.Refused = append(plan.Refused, RefusedRecord{planned.RecordSummary, erasedAlready})
-			continue
+		if queue = append(queue, relatives...); reason != nil {
+			plan.Refused = append(plan.Refused, RefusedRecord{s.summary(r), *reason})
+		} else {
+			fmt.Fprintln(mark, r.ref(), r.Version)
 		}
-		planned.Derived = i >= len(refs)
-		plan.Records, plan.records = append(plan.Records, planned), append(plan.records, r)
-		queue = append(queue, derived[r.ref()]...)
-		queue = append(queue, r.namedIn(reasons)...)
-		fmt.Fprintln(mark, r.ref(), r.Version)
 	}
 	copies, err := s.possibleCopies(ctx, plan.records)
 	if err != nil {
@@ -139,6 +137,39 @@ func (s *Service) Plan(ctx context.Context, refs []string) (plan ErasurePlan, er
 	}
 	plan.Mark = hex.EncodeToString(mark.Sum(nil)[:16])
 	return plan, nil
+}
+
+// addToPlan adds a record to a plan, or returns why not: not even its history has anything left.
+func (s *Service) addToPlan(ctx context.Context, plan *ErasurePlan, r record, derived bool) (*node.Text, error) {
+	planned, targets, err := s.planTargets(ctx, r)
+	if err != nil {
+		return nil, err
+	}
+	if (r.erased() || r.c.Privacy.Reusable) && planned.isEmpty() {
+		return &erasedAlready, nil
+	}
+	planned.Derived = derived
+	plan.Records, plan.records = append(plan.Records, planned), append(plan.records, r)
+	plan.targets = append(plan.targets, targets...)
+	return nil, nil
+}
+
+func (s *Service) planTargets(ctx context.Context, r record) (PlannedRecord, []erasures.Target, error) {
+	if !r.former {
+		planned, err := s.planRecord(r)
+		targets := []erasures.Target{r.target()}
+		if r.isHamletForm() {
+			targets = append(targets, s.futureRecord(r)...)
+		}
+		return planned, targets, err
+	}
+	planned := PlannedRecord{RecordSummary: s.summary(r), Fields: []node.Text{}}
+	targets, err := s.formerTargets(ctx, r)
+	for _, t := range targets {
+		f, _ := r.c.Field(t.Fields[0])
+		planned.Fields = append(planned.Fields, f.Label)
+	}
+	return planned, targets, err
 }
 
 func (s *Service) planRecord(r record) (PlannedRecord, error) {
@@ -189,17 +220,16 @@ func (s *Service) Order(
 	if err := s.announce(ctx, by, reason, plan); err != nil {
 		return done, err
 	}
-	request := erasures.Request{Officer: by.ID, By: by.Name, Reason: reason}
+	request := erasures.Request{Officer: by.ID, By: by.Name, Reason: reason, Targets: plan.targets}
 	for _, r := range plan.records {
 		if r.isStatement() {
 			if err := scores.ReplaceStatement(ctx, s.cfg.Unfiltered, by.Name, r.ID); err != nil {
 				return done, err
 			}
 		}
-		request.Targets = append(request.Targets, r.target())
-		if r.isHamletForm() {
-			request.Targets = append(request.Targets, s.futureRecord(r)...)
-		}
+	}
+	if err := s.saveItems(ctx, by, comparedReasons(plan)); err != nil {
+		return done, err
 	}
 	orders, err := s.cfg.Erasures.Order(ctx, request)
 	if slices.ContainsFunc(plan.records, record.lacksPortalCode) {

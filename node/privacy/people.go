@@ -88,6 +88,7 @@ func surerFirst(a, b hit) int {
 // that nobody can find out by a search whether someone has complained.
 func (s *Service) recordsOf(ctx context.Context, p person) (hits []hit, err error) {
 	namesPeople := func(c *schema.Collection) bool { return len(c.People()) > 0 }
+	var reusable []record
 	err = s.each(ctx, s.cfg.OfficeScope, namesPeople, func(r record) {
 		var places []hit
 		for i, fields := range r.c.People() {
@@ -101,8 +102,15 @@ func (s *Service) recordsOf(ctx context.Context, p person) (hits []hit, err erro
 		}
 		if len(places) > 0 && !r.restricted() {
 			hits = append(hits, slices.MinFunc(places, surerFirst))
+		} else if r.c.Privacy.Reusable && !r.restricted() {
+			reusable = append(reusable, r)
 		}
 	})
+	for i := 0; i < len(reusable) && err == nil; i++ {
+		var former []hit
+		former, err = s.asFormerHead(reusable[i], p)
+		hits = append(hits, former...)
+	}
 	slices.SortStableFunc(hits, surerFirst)
 	return hits, err
 }

@@ -72,10 +72,18 @@ type record struct {
 
 	statement []string // the words of work that was added to a score sheet
 	locked    bool     // they are encrypted, and this machine can't read them
+
+	former  bool // it stands only for the people whom it has named before
+	givenUp bool // it is deleted, and a duplicate was finished in its place
 }
 
 // ref names the record in requests, as "COLLECTION/ID".
-func (r record) ref() string { return r.c.ID + "/" + r.ID.String() }
+func (r record) ref() string {
+	if r.former {
+		return refOf(r.at()) + formerSuffix
+	}
+	return refOf(r.at())
+}
 
 func (r record) text(field string) string {
 	return fields.Text(field).Get(r.Values)
@@ -90,7 +98,7 @@ func (r record) isEncrypted(f *schema.Field) bool {
 // unfinished reports whether the record's work isn't done. Deleting it doesn't finish it, since that can be undone.
 func (r record) unfinished() bool {
 	_, resolved, _ := r.c.Fact(r.Values)
-	return r.c.KPI != nil && !r.c.Closed(r.Values) && (resolved == nil || r.text(r.c.StatusField) != "")
+	return r.c.KPI != nil && !r.givenUp && !r.c.Closed(r.Values) && (resolved == nil || r.text(r.c.StatusField) != "")
 }
 
 // erased reports whether an order has erased the record's personal fields for good. It covers those that were personal
@@ -113,11 +121,12 @@ var errNoRecord = node.Errorf(node.NotFound, "Không có hồ sơ này trên má
 	"there is no such record on this machine")
 
 func (s *Service) get(ref string) (record, error) {
+	ref, isFormer := strings.CutSuffix(ref, formerSuffix)
 	collection, name, _ := strings.Cut(ref, "/")
 	c, known := s.cfg.Pack().Collection(collection)
 	id, err := crdt.ParseRecordID(name)
 	kept := []string{scores.StepsCollection, closedbooks.Collection, hamletforms.Collection}
-	if !known || err != nil || !c.Erasable() && !slices.Contains(kept, c.ID) {
+	if !known || err != nil || isFormer && !c.Privacy.Reusable || !c.Erasable() && !slices.Contains(kept, c.ID) {
 		return record{}, errNoRecord
 	}
 	held, err := s.cfg.Unfiltered.GetHeld(c, id)
@@ -129,8 +138,12 @@ func (s *Service) get(ref string) (record, error) {
 		return r, errNoRecord
 	case r.isStatement():
 		return s.readStatement(r)
+	case isFormer:
+		return r.asFormer(), nil
+	case c.Privacy.Keep == schema.KeepWhileOpen:
+		r.givenUp, err = s.isGivenUp(r)
 	}
-	return r, nil
+	return r, err
 }
 
 // each calls f with the records of a scope, including deleted ones, in the chosen registers that have personal data.
@@ -176,7 +189,9 @@ func (s *Service) summary(r record) RecordSummary {
 	} else if !r.Deleted {
 		summary.AtMS = r.MadeMS
 	}
-	if r.Deleted {
+	if r.former {
+		summary.Status = formerLabel
+	} else if r.Deleted {
 		summary.Status = node.Text{VI: "Đã xóa khỏi danh sách", EN: "Deleted from the list"}
 	} else if status, ok := r.c.Field(r.c.StatusField); ok {
 		summary.Status = s.codeLabel(status, r.text(status.Name))

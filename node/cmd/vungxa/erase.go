@@ -120,7 +120,7 @@ func (c *console) erasureOverview(o privacy.ErasureOverview) {
 		c.say("Lệnh %s, %s, %s, %d hồ sơ: %s", "Order %s, %s, %s, records: %d: %s",
 			order.Number, c.when(order.AtMS), c.who(order.By), order.Records, order.Reason)
 		for _, r := range order.Missed {
-			c.say("  Lập từ hồ sơ đã xóa, và chưa được xóa: %s", "  Made from an erased record, and not erased: %s",
+			c.say("  Liên quan đến hồ sơ đã xóa, và chưa được xóa: %s", "  Related to an erased record, and not erased: %s",
 				c.recordLine(r))
 		}
 		for _, m := range order.Waiting {

@@ -51,7 +51,7 @@ export default {
     noOrders: 'No erasure has been ordered.',
     count: 'Records',
     waiting: 'Machines that haven’t confirmed',
-    missed: 'Incomplete. These were made from the erased records: {{records}}',
+    missed: 'Incomplete. These related records are left: {{records}}',
     allObeyed: 'Every machine has erased',
     lostMachine: '{{name}} (lost; no order reaches it)',
     otherProgram: '{{name}} (version {{program}})',

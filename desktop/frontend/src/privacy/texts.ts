@@ -29,7 +29,7 @@ export const privacyTexts = defineTexts({
     noOrders: 'Chưa có lệnh xóa nào.',
     count: 'Số hồ sơ',
     waiting: 'Máy chưa xác nhận',
-    missed: 'Chưa xóa hết. Còn các mục lập từ hồ sơ đã xóa: {{records}}',
+    missed: 'Chưa xóa hết. Còn các mục liên quan: {{records}}',
     allObeyed: 'Mọi máy đã xóa',
     lostMachine: '{{name}} (đã mất, không nhận được lệnh)',
     otherProgram: '{{name}} (phiên bản {{program}})',
