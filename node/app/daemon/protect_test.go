@@ -125,7 +125,7 @@ func TestAProvinceFoundedWithASheetOpensOnlyWithItsAdministratorsPassword(t *tes
 	}
 }
 
-func TestAProtectedMachineDoesNotReturnToAProgramFromBeforeItsConversion(t *testing.T) {
+func TestAProtectedMachineReturnsOnlyToAProgramThatCanOpenIt(t *testing.T) {
 	t.Parallel()
 	dir := filepath.Join(t.TempDir(), "office")
 	_, err := daemon.Found(t.Context(), dir, officeRequest(), options())

@@ -168,7 +168,8 @@ func CheckConditions(ctx context.Context, dir string, opts Options, officer stri
 	}
 	c := d.candidate()
 	c.HasKey = c.HasKey || getsKey
-	c.Officers = slices.DeleteFunc(c.Officers, func(o auth.Officer) bool { return o.ID == who.ID }) // She gets a password.
+	// The administrator gets a password as she protects it.
+	c.Officers = slices.DeleteFunc(c.Officers, func(o auth.Officer) bool { return o.ID == who.ID })
 	return c.Conditions().Err()
 }
 

@@ -75,7 +75,8 @@ func (c ProtectionConditions) Err() error {
 	if names := c.names(true); names != "" {
 		steps = append(steps, node.Textf(
 			"Chưa có mật khẩu hay phiếu đăng nhập: %s. Hãy in phiếu trên trang của máy chính.",
-			"These have neither a password nor a sign-in slip: %s. Print their slips on the main machine's page.", names))
+			"These have neither a password nor a sign-in slip: %s. Print their slips on the main machine's page.",
+			names))
 	}
 	if names := c.names(false); names != "" {
 		steps = append(steps, node.Textf(
