@@ -17,8 +17,8 @@ const MachineFormat = 1
 // program that can't protect a machine then refuses to join over the network.
 const ProtectedFormat = 2
 
-// PracticeFlag is added to the format in the [Office] message of a practice office. A program from before 1.4.0 then
-// refuses to join.
+// PracticeFlag is added to the format in the [Office] message of a practice office, and in the [MachineRequest] of a
+// machine that joins no other. A program from before 1.4.0 refuses both.
 const PracticeFlag = 16
 
 // MachineRequest asks an office to certify a machine: its name and its public keys, signed with
@@ -52,8 +52,15 @@ func newRequest(k identity.Keys, name string, format uint64) (MachineRequest, er
 
 // signed returns the encoding of the request without its proofs, which the machine signs with its seal and peer keys.
 func (r *MachineRequest) signed() ([]byte, error) {
-	return wire.Marshal([]any{"vungxa machine request", r.Format, r.Name, r.Seal, r.Peer, r.Noise, r.HPKE})
+	purpose := "vungxa machine request"
+	if r.IsPractice() { // An older office ignores the format, but then finds the proofs wrong.
+		purpose = "vungxa practice machine request"
+	}
+	return wire.Marshal([]any{purpose, r.Format, r.Name, r.Seal, r.Peer, r.Noise, r.HPKE})
 }
+
+// IsPractice reports whether the machine joins only a practice office.
+func (r *MachineRequest) IsPractice() bool { return r.Format&PracticeFlag != 0 }
 
 // Claims verifies the request's signatures, and returns certificate claims with the machine's name and keys.
 func (r *MachineRequest) Claims() (c identity.Claims, err error) {

@@ -22,6 +22,11 @@ func NewSharedRequest(k identity.Keys, name string) (MachineRequest, error) {
 	return newRequest(k, name, SharedFormat)
 }
 
+// NewPracticeRequest is like [NewSharedRequest], for a machine that joins only a practice office.
+func NewPracticeRequest(k identity.Keys, name string) (MachineRequest, error) {
+	return newRequest(k, name, SharedFormat|PracticeFlag)
+}
+
 // Access is what protects a new machine in an office that has one recovery sheet and shared passwords.
 type Access struct {
 	_           struct{} `cbor:",toarray"`

@@ -128,6 +128,16 @@ func convert(ctx context.Context, dir string, opts Options, c protection.Convers
 	return errors.Join(protection.Convert(ctx, d.careNode(), c), d.Close())
 }
 
+// SettleProtection finishes or undoes the interrupted conversion of a stopped node, and reports whether it is protected.
+func SettleProtection(dir string, opts Options) (isProtected bool, err error) {
+	opts.protects = true
+	d := unopened(dir, opts)
+	if _, err := d.open(d.lock, d.openKeys, d.readSelf); err != nil {
+		return false, err
+	}
+	return d.self.Config.Protected, d.Close()
+}
+
 // ProtectRequest says what will open a node once it is protected.
 type ProtectRequest struct {
 	// Sheet is the code on the recovery sheet. It may be empty on a PC whose office has a sheet.

@@ -58,6 +58,11 @@ func (k changing) open(ctx context.Context, c *console) (*keyring.Ring, *asker, 
 // openAdmitted opens the key file for a change. On a protected node that takes an administrator, because any officer's
 // password opens the file, and a slot that she added would stay after she has left.
 func (k changing) openAdmitted(ctx context.Context, c *console, secrets ...keyring.Secret) (*keyring.Ring, error) {
+	if config, err := datadir.ReadConfig(k.Dir); err == nil { // Opening the key file says what else is wrong.
+		if err := datadir.CheckProgram(config.IsPractice()); err != nil {
+			return nil, err
+		}
+	}
 	ring, err := keyring.Open(k.Dir, rand.Reader, secrets...)
 	if node.CodeOf(err) == node.NotFound && !datadir.IsThere(k.Dir, datadir.DirStore) {
 		return nil, node.Errorf(node.NotFound,

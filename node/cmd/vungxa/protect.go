@@ -14,6 +14,7 @@ import (
 	"github.com/vungxa/vungxa/node/machine/keys/boxkey"
 	"github.com/vungxa/vungxa/node/machine/keys/protection"
 	"github.com/vungxa/vungxa/node/machine/keys/recoverysheet"
+	"github.com/vungxa/vungxa/node/machine/recovery"
 	"github.com/vungxa/vungxa/node/storage/datadir"
 	"github.com/vungxa/vungxa/node/storage/keyring"
 	"github.com/vungxa/vungxa/sync/identity"
@@ -54,7 +55,23 @@ func (p protectCmd) Run(ctx context.Context, c *console) error {
 	} else if err != nil {
 		return err
 	}
-	box, err := p.store(p.Dir) // first, so that a missing TPM or drive stops nothing halfway
+	ask := newAsker(c, p.PasswordStdin)
+	ask.silent = slots.Has(keyring.Beside) && !slots.Rotating
+	opts, err := p.asked(ask, p.Dir, nil)
+	if err != nil {
+		return err
+	}
+	if protection.MayBeLocked(p.Dir) && !config.Protected { // An earlier attempt was interrupted.
+		if isDone, err := daemon.SettleProtection(p.Dir, opts); err != nil {
+			return err
+		} else if isDone {
+			c.warn("Lần trước đã làm xong, nên tờ khôi phục của lần đó vẫn dùng.",
+				"The earlier attempt has succeeded, so its recovery sheet is the valid one.")
+			p.again, p.Server = true, p.forSystemd() // A server's key was never shown.
+			return p.Run(ctx, c)
+		}
+	}
+	box, err := p.store(p.Dir) // before any change, so that a missing TPM or drive stops nothing halfway
 	if err != nil {
 		return err
 	}
@@ -62,11 +79,8 @@ func (p protectCmd) Run(ctx context.Context, c *console) error {
 	if err != nil {
 		return err
 	}
-	ask := newAsker(c, p.PasswordStdin)
-	ask.silent = slots.Has(keyring.Beside) && !slots.Rotating
-	opts, err := p.asked(ask, p.Dir, nil)
-	if err != nil {
-		return err
+	if p.KeyDrive != "" && backupsTo != "" && recovery.Inside(p.KeyDrive, backupsTo) {
+		return boxkey.ErrBackupDrive
 	}
 	if err := daemon.CheckConditions(ctx, p.Dir, opts, p.Officer, box != nil || p.forSystemd()); err != nil {
 		return err // before a sheet is printed
@@ -138,6 +152,10 @@ func (p protectCmd) complete(ctx context.Context, c *console, config *datadir.Co
 		c.say("Máy này đã được bảo vệ.", "This machine is protected.")
 		c.explainCredential(key)
 		c.explainBoxKey(box)
+		if key != "" && slots.Has(keyring.Environment) {
+			c.say("Khóa cũ của systemd không dùng được nữa, nên hãy thay nó trước lần khởi động tới.",
+				"The former key for systemd no longer works, so replace it before the next start.")
+		}
 	}
 	if p.Shared && config.Commune != nil && !slots.Has(keyring.OfficeSheet) {
 		c.warn("Văn phòng chưa dùng chung tờ khôi phục. Để dùng chung, hãy chạy vungxa sheet new trên máy chính.",

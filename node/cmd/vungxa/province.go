@@ -165,8 +165,7 @@ func (n serverNew) askSecrets(q questions, r *founding.ProvinceRequest, protects
 	if r.Passphrase, err = ask.newPassphrase(); err != nil {
 		return err
 	}
-	_, err = invitations.PassphraseSecret(r.Passphrase)
-	return err
+	return r.CheckPassphrase()
 }
 
 // provinceOf finds the province that a code or a name means.

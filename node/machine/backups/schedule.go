@@ -18,13 +18,13 @@ import (
 	"github.com/vungxa/vungxa/node/feature/part"
 	"github.com/vungxa/vungxa/node/machine/keys/boxkey"
 	"github.com/vungxa/vungxa/node/machine/recovery"
+	"github.com/vungxa/vungxa/node/storage/backup"
 	"github.com/vungxa/vungxa/node/storage/store"
 )
 
 const (
-	scheduleName = "schedule" // of the local item
-	// dailyFolder is made on each destination. Backups by hand lie outside it, so rotation never removes one of those.
-	dailyFolder     = "vungxa-daily"
+	scheduleName    = "schedule" // of the local item
+	dailyFolder     = backup.DailyFolder
 	defaultKeep     = 30
 	maxDestinations = 5
 )

@@ -1,5 +1,5 @@
-# Whether the province requires this office's machines to be protected. Each office has at most one record, which
-# package node/machine/keys/protection writes and reads.
+# Whether the province required this office's machines to be protected, as releases before 1.4.0 stored it. Nothing
+# writes or reads it now, because every real machine is led to protection.
 
 collections:
   - id: protection_policy

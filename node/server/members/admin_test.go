@@ -43,6 +43,21 @@ func invite(t *testing.T, a *Admin) [4]byte {
 	return code.ID
 }
 
+func TestServerWhoseProgramCantBeOfTheMembersKindIsRefusedBeforeAnyChange(t *testing.T) {
+	for practice, request := range map[bool]joinRequest{true: {}, false: {KnowsPractice: true, OnlyPractice: true}} {
+		a := newAdmin(t)
+		a.cluster.self.Config.Practice = practice
+		id := invite(t, a)
+		request.Address = "127.0.0.1:3"
+		request.Machine = testkit.Must(join.NewMachineRequest(testkit.Must(identity.NewKeys(rand.Reader)), "Máy mới"))
+		var answer joinAnswer
+		message := testkit.Must(a.Invitation(id).Answer(t.Context(), testkit.Must(json.Marshal(request))))
+		if testkit.Check(t, json.Unmarshal(message, &answer)); answer.Refused == nil || a.Invitation(id) == nil {
+			t.Errorf("practice %t: it was admitted, or has used the invitation up", practice)
+		}
+	}
+}
+
 func TestInvitationIsReplacedByTheNextAndExpiresAfterAnHour(t *testing.T) {
 	a := newAdmin(t)
 	first, second := invite(t, a), invite(t, a)

@@ -4,6 +4,7 @@ import (
 	"context"
 	"crypto/ed25519"
 	"encoding/json"
+	"errors"
 	"fmt"
 	"io"
 	"net"
@@ -100,6 +101,10 @@ func (i *Invitation) Secret() []byte { return i.code.Secret }
 type joinRequest struct {
 	Machine join.MachineRequest `json:"machine"`
 	Address string              `json:"address"`
+	// KnowsPractice is false for a program from before 1.4.0, which would drop that mark from its configuration.
+	KnowsPractice bool `json:"knows_practice,omitempty"`
+	// OnlyPractice is set by a program that may not write real data.
+	OnlyPractice bool `json:"only_practice,omitempty"`
 }
 
 type joinAnswer struct {
@@ -136,12 +141,24 @@ func (a *Admin) reason(err error) node.Text {
 	return node.Reason(err)
 }
 
+// checkKind refuses a server whose program can't become a node of the members' kind.
+func (r joinRequest) checkKind(isPractice bool) error {
+	switch {
+	case isPractice && !r.KnowsPractice:
+		return node.Errorf(node.Conflict, "Đây là máy chủ tập huấn, nên máy mới cần bản 1.4.0 trở lên.",
+			"these are practice servers, so the new one needs release 1.4.0 or later")
+	case !isPractice && r.OnlyPractice:
+		return datadir.ErrUnpatched
+	}
+	return nil
+}
+
 // admit certifies a server, and commits a roster in which it is joining.
 func (a *Admin) admit(ctx context.Context, key ed25519.PrivateKey, request joinRequest) (*joinAnswer, error) {
 	c := a.cluster
 	claims, err := request.Machine.Claims()
 	if err == nil {
-		err = checkAddress(request.Address)
+		err = errors.Join(checkAddress(request.Address), request.checkKind(c.self.Config.IsPractice()))
 	}
 	if err != nil {
 		return nil, err

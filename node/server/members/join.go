@@ -60,7 +60,10 @@ func Join(ctx context.Context, dir string, member NewMember, rand io.Reader) err
 			return err
 		}
 		host := cmp.Or(member.Address, ports.OwnHost(syncAddress))
-		request := joinRequest{Address: net.JoinHostPort(host, fmt.Sprint(ports.Number(syncAddress)))}
+		request := joinRequest{
+			Address:       net.JoinHostPort(host, fmt.Sprint(ports.Number(syncAddress))),
+			KnowsPractice: true, OnlyPractice: datadir.CheckProgram(false) != nil,
+		}
 		if request.Machine, err = join.NewMachineRequest(keys, member.Machine); err != nil {
 			return err
 		}

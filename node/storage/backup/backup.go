@@ -47,6 +47,10 @@ import (
 // Format is the version of the backup format.
 const Format = 1
 
+// DailyFolder is made on each destination of daily backups. Backups by hand lie outside it, so rotation never removes
+// one of those.
+const DailyFolder = "vungxa-daily"
+
 // Names of the files in a directory of backups.
 const (
 	fileKey     = "set.key"

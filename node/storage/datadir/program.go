@@ -19,9 +19,12 @@ func CheckProgram(practice bool) error {
 	if practice || !unpatched.Load() {
 		return nil
 	}
-	return node.Errorf(node.Forbidden,
-		"Bản chương trình này thiếu các bản vá giữ cho hồ sơ không bị mất, nên chỉ ghi được máy tập huấn (--practice) "+
-			"và bản dùng thử. Với dữ liệu thật, hãy cài gói chính thức, hoặc chạy `make install` trong mã nguồn.",
-		"this program lacks the patches that keep records from getting lost, so it writes only practice nodes "+
-			"(--practice) and the demo; for real data, install a package, or run `make install` in the source code")
+	return ErrUnpatched
 }
+
+// ErrUnpatched is the refusal of [CheckProgram].
+var ErrUnpatched = node.Errorf(node.Forbidden,
+	"Bản chương trình này thiếu các bản vá giữ cho hồ sơ không bị mất, nên chỉ ghi được máy tập huấn (--practice) "+
+		"và bản dùng thử. Với dữ liệu thật, hãy cài gói chính thức, hoặc chạy `make install` trong mã nguồn.",
+	"this program lacks the patches that keep records from getting lost, so it writes only practice nodes "+
+		"(--practice) and the demo; for real data, install a package, or run `make install` in the source code")

@@ -31,6 +31,7 @@ var excuses = map[string]string{
 		revoke-token update-now protect confirm-office-sheet machine-recovery-code recover sign-out sign-in
 		session-activity verify-second-factor begin-second-factor finish-second-factor unlock count-on set-clock`,
 	"It founds or joins an office, which one machine does, or it is the sync itself.": `
+		choose-complaints-machine
 		uninvite-machine invite-machine add-machine invite-by-stick agree-words stop-joining join-province enter-province
 		join-by-stick refound-office found keep-setup-draft enter-office show-code enter-by-stick join-words setup-letter
 		setup-password-check found-province safe-document swap-stick refound-by-sheet unlock-to-refound`,

@@ -111,6 +111,9 @@ func TestNodeThatAScriptFoundsDoesNothingUntilItIsProtected(t *testing.T) {
 				return given(t, input, append(append(strings.Fields(command), more...), "--dir", dir)...)
 			}
 			in("1234567890\n"+passphrase+"\n", c.found, "--password-stdin").says(t, 1, "too easy to guess")
+			if name != "office" {
+				in(hoasPassword+"\n1234567890\n", c.found, "--password-stdin").says(t, 1, "too easy to guess")
+			}
 			in(hoasPassword+"\n"+passphrase+"\n", c.found, "--password-stdin").says(t, 0, c.next+dir)
 			for _, command := range []string{"run --listen 127.0.0.1:0", c.invite, "join " + letter, "dump", "signin"} {
 				in("", command).says(t, 1, c.next+dir)
@@ -128,6 +131,24 @@ func TestNodeThatAScriptFoundsDoesNothingUntilItIsProtected(t *testing.T) {
 			in(secrets.Code+"\n", "verify --password-stdin").says(t, 0, "")
 		})
 	}
+}
+
+// The power is cut after the data key has changed, and before node.json says so.
+func TestInterruptedProtectingGoesOnWithItsFirstSheet(t *testing.T) {
+	t.Parallel()
+	dir := filepath.Join(t.TempDir(), "server")
+	told(t, hoasPassword+"\n"+passphrase+"\n", "province", "new", "--dir", dir, "--province", "04", "--admin", "Hoa",
+		"--password-stdin", "--listen", "127.0.0.1:0")
+	founded := testkit.Must(datadir.ReadConfig(dir))
+	first := protectByCommand(t, dir, hoasPassword)
+	testkit.Check(t, founded.Write(dir))
+
+	var second serverSecrets
+	again := given(t, first.Code+"\n", "protect", "--dir", dir, "--password-stdin", "--json")
+	if testkit.Check(t, again.tell(&second)); second.Code != "" {
+		t.Error("it has shown a second sheet")
+	}
+	startWithCredential(t, dir, second.Key)
 }
 
 func TestPracticeAndRealNodesDoNotJoinEachOther(t *testing.T) {

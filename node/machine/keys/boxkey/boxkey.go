@@ -29,6 +29,7 @@ import (
 	"github.com/vungxa/vungxa/internal/drivefs"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/machine/usbdrive"
+	"github.com/vungxa/vungxa/node/storage/backup"
 	"github.com/vungxa/vungxa/node/storage/keyring"
 )
 
@@ -155,6 +156,21 @@ func (b Box) CheckBackupPlace(place string) error {
 	}
 }
 
+// ErrBackupDrive refuses to put a box's key on a drive that takes backups.
+var ErrBackupDrive = node.Errorf(node.Invalid,
+	"USB đó dùng để sao lưu, nên nếu giữ cả khóa thì ai nhặt được sẽ đọc được bản sao lưu. Hãy chọn một USB khác.",
+	"that drive takes backups, so whoever found it could read them if it held the key too; choose another drive")
+
+// hasDailyBackups reports whether a drive's root, or a folder in it, is a destination of daily backups.
+func hasDailyBackups(drive string) bool {
+	place := drivefs.Place(drive)
+	entries, _ := place.ReadDir(drive) // Writing the key reports a drive that can't be used.
+	return slices.ContainsFunc(entries, func(e fs.DirEntry) bool {
+		_, err := place.Stat(filepath.Join(drive, e.Name(), backup.DailyFolder))
+		return err == nil || e.Name() == backup.DailyFolder
+	})
+}
+
 // Await waits until the box's key is at hand, as when its drive is plugged in. It returns nil if ctx ends first, or if
 // the node has no such key.
 func (b Box) Await(ctx context.Context) []keyring.Secret {
@@ -249,6 +265,9 @@ func (b Box) WriteToDrive(drive string) (Key, error) {
 		return Key{b.Dir, secret, labelDrive}, nil
 	} else if errors.Is(err, drivefs.ErrStalled) { // It may have the key, which must not be replaced.
 		return Key{}, usbdrive.Explain(err)
+	}
+	if hasDailyBackups(drive) {
+		return Key{}, ErrBackupDrive
 	}
 	text, err := keyring.NewKeyText(b.Rand)
 	if err == nil {

@@ -78,6 +78,18 @@ func TestDriveOpensTheBoxUntilAnotherReplacesIt(t *testing.T) {
 	}
 }
 
+func TestKeyIsNotWrittenBesideDailyBackups(t *testing.T) {
+	for _, folder := range []string{"vungxa-daily", "sao lưu/vungxa-daily"} {
+		b, _ := newBox(t)
+		drive := t.TempDir()
+		b.Drives = drives(drive)
+		testkit.Check(t, os.MkdirAll(filepath.Join(drive, folder), 0o700))
+		if _, err := b.WriteToDrive(drive); err != ErrBackupDrive || len(testkit.Must(os.ReadDir(drive))) != 1 {
+			t.Errorf("with %s on the drive: %v", folder, err)
+		}
+	}
+}
+
 func TestKeyGoesOnlyWhereTheBoxCanFindIt(t *testing.T) {
 	b, _ := newBox(t)
 	if _, err := b.WriteToDrive(t.TempDir()); node.CodeOf(err) != node.Invalid {

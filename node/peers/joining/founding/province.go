@@ -12,7 +12,9 @@ import (
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/base/places"
+	"github.com/vungxa/vungxa/node/base/places/level"
 	"github.com/vungxa/vungxa/node/base/system/ports"
+	"github.com/vungxa/vungxa/node/feature/auth"
 	"github.com/vungxa/vungxa/node/feature/downlink"
 	"github.com/vungxa/vungxa/node/machine/accounts/readers"
 	"github.com/vungxa/vungxa/node/peers/addresses"
@@ -52,6 +54,19 @@ type ProvinceRequest struct {
 	Credential *keyring.Secret     // the key that systemd hands to a protected server
 }
 
+// CheckPassphrase refuses a passphrase that can't seal the key, or that is easy to guess unless it is for practice. The
+// sealed key is in every copy of the server's directory, and recovers all of its offices' machines.
+func (r ProvinceRequest) CheckPassphrase() error {
+	if _, err := invitations.PassphraseSecret(r.Passphrase); err != nil {
+		return err
+	}
+	if r.Practice || auth.RefuseCommon(r.Passphrase, append(auth.PlaceNames(r.Province), r.Officer)...) == nil {
+		return nil
+	}
+	return level.Errorf(node.Invalid, "Câu mật khẩu của khóa {tỉnh} quá dễ đoán. Hãy chọn một câu riêng.",
+		"the passphrase of the {province}'s key is too easy to guess; choose a phrase of your own")
+}
+
 func errNoProvince(code string) error {
 	return node.Errorf(node.Invalid, "Không có tỉnh nào mang mã %q. Hãy chọn trong danh sách tỉnh của cả nước.",
 		"no province has the code %q; choose one of the national list", code)
@@ -69,7 +84,7 @@ func Province(ctx context.Context, cfg Config, r ProvinceRequest) (officer strin
 		ownScope, machine = "n", cmp.Or(r.Machine, defaultCentreMachine)
 	}
 	admin, err := firstOfficer(r.Officer)
-	if err := errors.Join(err, CheckMachineName(machine)); err != nil {
+	if err := errors.Join(err, CheckMachineName(machine), r.CheckPassphrase()); err != nil {
 		return "", err
 	}
 	sync, join, err := ports.ProvinceAddresses(r.Listen)

@@ -84,6 +84,9 @@ func (v *Inviter) answerRequest(
 	if err != nil {
 		return none, err
 	}
+	if request.IsPractice() && !v.cfg.Self.Config.IsPractice() { // Over the network, such a machine hangs up.
+		return none, errRealOffice
+	}
 	answer, slip, err := v.admit(ctx, officer, claims, v.describeOffice(request.Format))
 	if err != nil {
 		return none, err

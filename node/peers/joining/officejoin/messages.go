@@ -19,8 +19,8 @@ var ErrNeedsSheet = node.Errorf(node.Conflict,
 	"the new machine needs a recovery sheet of its own in order to be protected")
 
 var errRealOffice = node.Errorf(node.Forbidden,
-	"Đó là văn phòng thật, nên máy tập huấn không vào được. Để thêm một máy thật, hãy bỏ --practice.",
-	"that is a real office, so a practice machine can't join it; to add a real machine, leave --practice out")
+	"Máy tập huấn không vào được văn phòng thật. Để thêm một máy thật, hãy chạy máy đó không có --practice.",
+	"a practice machine can't join a real office; to add a real machine, start it without --practice")
 
 var errWordsDiffer = node.Errorf(node.Forbidden,
 	"Bốn từ không giống nhau: có thể có máy lạ chen vào giữa. Mã này đã bị hủy. Hãy lấy mã mới và thử lại; "+

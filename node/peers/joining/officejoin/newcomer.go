@@ -154,7 +154,7 @@ func (a attempt) run(ctx context.Context) (*join.MachineAnswer, error) {
 
 func (a attempt) converse(ctx context.Context, conn *join.Conn) (*join.MachineAnswer, error) {
 	n := a.newcomer
-	request, err := join.NewSharedRequest(n.keys, a.machine)
+	request, err := n.request(a.machine)
 	if err != nil {
 		return nil, err
 	}
@@ -185,6 +185,13 @@ func (a attempt) converse(ctx context.Context, conn *join.Conn) (*join.MachineAn
 		n.cfg.Log.Debug("the office's machine wasn't told that this one has joined", "error", err)
 	}
 	return &answer, nil
+}
+
+func (n *Newcomer) request(machine string) (join.MachineRequest, error) {
+	if n.cfg.Practice {
+		return join.NewPracticeRequest(n.keys, machine)
+	}
+	return join.NewSharedRequest(n.keys, machine)
 }
 
 // checkWelcome checks the inviter's first message, before any words are shown.

@@ -58,7 +58,7 @@ func (n *Newcomer) ByStick(_ context.Context, path, machine string) (code string
 	if err != nil || joined {
 		return "", joined, err
 	}
-	request, err := join.NewSharedRequest(n.keys, n.sent.Machine)
+	request, err := n.request(n.sent.Machine)
 	if err != nil {
 		return "", false, err
 	}

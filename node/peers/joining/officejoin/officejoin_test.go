@@ -460,7 +460,14 @@ func TestPracticeMachineJoinsOnlyAPracticeOffice(t *testing.T) {
 	if _, err := trainee.Join(t.Context(), invite(t, v), nil); !errors.Is(err, errRealOffice) {
 		t.Errorf("at a real office: %v", err)
 	}
-	if v.Uninvite(); len(store.certificates) != 0 {
+	v.Uninvite()
+	drive := t.TempDir()
+	code, _, err := trainee.ByStick(t.Context(), drive, "Máy hai")
+	testkit.Check(t, err)
+	if _, err := v.InviteByStick(t.Context(), officer, StickInvite{Path: drive, Code: code}); !errors.Is(err, errRealOffice) {
+		t.Errorf("by USB drive: %v", err)
+	}
+	if len(store.certificates) != 0 {
 		t.Error("the real office has certified it")
 	}
 
