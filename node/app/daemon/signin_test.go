@@ -426,7 +426,9 @@ func TestAProvincesViewerGetsFiguresAndNoCitizen(t *testing.T) {
 	admin, viewer := newTab(t, province.URL()), newTab(t, province.URL())
 	admin.signIn(object{"code": consoleCode(t, province)})
 	for collection, id := range records {
-		admin.wantText("collections/"+collection+"/records/"+id, id)
+		if c, _ := province.Pack().Collection(collection); !c.Confidential { // A province shows those to nobody.
+			admin.wantText("collections/"+collection+"/records/"+id, id)
+		}
 	}
 	admin.wantText("collections/dossiers/records/"+records["dossiers"], marker)
 	viewer.signIn(object{"code": admin.addOfficer("Trưởng phòng", "tinh-xem")})

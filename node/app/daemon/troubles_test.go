@@ -62,6 +62,7 @@ func newTroubledFleet(t *testing.T) *troubledFleet {
 		Province: "04", Officer: "Lò Thị Mẫu", Password: "mật khẩu quản trị", Passphrase: passphrase,
 		HTTP: "127.0.0.1:0", Listen: ownAddress(), Practice: true,
 	}, f.options()))
+	testkit.MakeUnprotected(t, dir)
 	opts := f.options()
 	opts.Roadmap = shippedRoadmap(t)
 	f.province = runningWith(t, dir, opts)
@@ -74,6 +75,7 @@ func (f *troubledFleet) office() *fleetMachine {
 	m, order := &fleetMachine{commune: f.communes[0].Code, dir: filepath.Join(f.TempDir(), "box")}, officeRequest()
 	f.communes, order.Commune = f.communes[1:], m.commune
 	testkit.Must(daemon.Found(f.Context(), m.dir, order, f.options()))
+	testkit.MakeUnprotected(f, m.dir)
 	config := testkit.Must(datadir.ReadConfig(m.dir))
 	config.Sync = nobodyThere(f.T) // Otherwise the first invitation reopens the node.
 	testkit.Check(f, config.Write(m.dir))
