@@ -48,7 +48,7 @@ export function ChooseMachine({ marking, onDone, onCancel }: Props) {
       submitLabel={t('restricted.goOn')}
       onCancel={onCancel}
     >
-      <Radio.Group label={t('restricted.which')} value={choice} onChange={(one) => setChoice(one as Choice)}>
+      <Radio.Group label={t('restricted.which')} value={choice} onChange={setChoice}>
         {choices.map((one, i) => (
           <Radio
             key={one}
