@@ -79,7 +79,7 @@ func matches(args []term) (term, error) {
 	pattern, err := regexp.Compile("^(?:" + *args[1].literal + ")$")
 	return condition(func(s []Value) bool {
 		v := args[0].eval(s)
-		return v.State == Known && (v.Erased || pattern.MatchString(v.Text))
+		return v.State == Known && !v.Malformed && (v.Erased || pattern.MatchString(v.Text))
 	}), err
 }
 

@@ -17,9 +17,10 @@ func (s State) String() string { return [...]string{"unknown", "known", "not_app
 // Value is a field of a record, a figure, or the result of a formula. The zero Value is unknown.
 type Value struct {
 	State State
-	// Erased marks a text that was given and is gone. It matches every pattern, so that it counts as no fault.
-	Erased bool
-	N      float64 // a number, a moment in Unix milliseconds, or 1 and 0 for true and false
+	// Erased marks a text that was given and is gone. It matches every pattern, or none if it was Malformed.
+	Erased, Malformed bool
+
+	N float64 // a number, a moment in Unix milliseconds, or 1 and 0 for true and false
 	// Low and High bound what N may really be. They are infinite where nothing bounds it.
 	Low, High float64
 	Text      string

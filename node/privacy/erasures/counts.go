@@ -40,7 +40,7 @@ func (s *Service) keepCounts(ctx context.Context, records []engine.RecordRef) (f
 			if ids := erasing[c.ID]; ids != nil {
 				ids[at.ID] = true
 			}
-			err = s.keepSteps(ctx, c, held)
+			err = s.keepOwn(ctx, c, at.ID)
 		}
 		if code := node.CodeOf(err); code != node.NotFound && code != node.Damaged { // Such a record counts nowhere.
 			failed = errors.Join(failed, err)
@@ -50,13 +50,19 @@ func (s *Service) keepCounts(ctx context.Context, records []engine.RecordRef) (f
 		s.keepResidents(ctx, erasing[households.Residents]), s.keepHouseholds(ctx, erasing[damages.Collection]))
 }
 
-// keepSteps keeps who held a record when, who finished it, and how long it waited.
-func (s *Service) keepSteps(ctx context.Context, c *schema.Collection, held engine.Held) error {
-	f, has := c.Kept(schema.KeeperSteps)
-	if !has || held.Values[f.Name] == nil {
-		return nil
+// keepOwn keeps a record's faults, who held it when, who finished it, and how long it waited. Only a marked machine
+// reads encrypted steps, and so keeps them.
+func (s *Service) keepOwn(ctx context.Context, c *schema.Collection, id crdt.RecordID) error {
+	v, err := s.cfg.Unfiltered.Get(ctx, c.ID, id)
+	if err != nil {
+		return err
 	}
-	return s.cfg.Unfiltered.KeepCounted(ctx, c, held.ID, steps.WithoutNotes(fields.List(f.Name).Get(held.Values)))
+	err = s.cfg.Unfiltered.KeepFaults(ctx, c, v)
+	f, has := c.Kept(schema.KeeperSteps)
+	if err != nil || !has || v.Values[f.Name] == nil {
+		return err
+	}
+	return s.cfg.Unfiltered.KeepCounted(ctx, c, id, f.Name, steps.WithoutNotes(fields.List(f.Name).Get(v.Values)))
 }
 
 // keepResidents keeps the hamlets' numbers of people and households.
@@ -72,7 +78,7 @@ func (s *Service) keepResidents(ctx context.Context, erasing map[crdt.RecordID]b
 	c, _ := s.cfg.LoadedPack.Collection(households.Residents)
 	for id, line := range lines {
 		if err == nil {
-			err = s.cfg.Unfiltered.KeepCounted(ctx, c, id, []string{line})
+			err = s.cfg.Unfiltered.KeepCounted(ctx, c, id, households.FieldHousehold, []string{line})
 		}
 	}
 	return err

@@ -7,9 +7,11 @@ import (
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/privacy/erasures"
 	"github.com/vungxa/vungxa/node/records/constraints/closedbooks"
 	"github.com/vungxa/vungxa/node/records/constraints/naturalkey"
 	"github.com/vungxa/vungxa/node/records/engine"
+	"github.com/vungxa/vungxa/node/records/facts"
 	"github.com/vungxa/vungxa/node/records/schema"
 	"github.com/vungxa/vungxa/node/testkit"
 )
@@ -181,4 +183,45 @@ func TestAFileThatCannotBeCopiedKeepsNoOtherReadable(t *testing.T) {
 	}
 	_, err := pc.readFile(a.get(id).Values["TepDinhKem"].([]string)[0])
 	refused(t, "reading a copy on the PC", err, node.Invalid)
+}
+
+func TestRestrictingDoesNotReachAnotherCitizensRestoredRecord(t *testing.T) {
+	_, a := newWorld(t)
+	hers := a.create("petitions", values{"NguoiGui": "Lò Thị Mai", "NoiDung": "Đường hỏng"})
+	other := a.create("petitions", values{"NguoiGui": "Vi Văn Inh", "NoiDung": "Mất điện"})
+	a.removeAsDuplicate("petitions", hers, other)
+	a.saveAs("", engine.Change{Collection: "petitions", Record: &other, Restore: true})
+	a.edit(hers, values{"VeCanBo": "minh"})
+	a.runLoops()
+	if got := a.get(other).Values; got["HanChe"] == true || got["VeCanBo"] != nil {
+		t.Errorf("the other petition has %v", got)
+	}
+}
+
+func TestErasingKeepsEncryptedStepsForMarkedMachinesOnly(t *testing.T) {
+	for _, orderer := range []string{"marked", "unmarked"} {
+		t.Run(orderer, func(t *testing.T) {
+			w, a, b, pc := twoMarked(t)
+			c, _ := w.pack.Collection("petitions")
+			f, _ := c.Kept(schema.KeeperSteps)
+			id := w.openPetition(a, b, pc)
+			a.edit(id, values{"HanChe": true})
+			a.edit(id, values{f.Name: []string{`{"n":1,"at":5,"by":"` + marker + `","to":"lan","note":"Okapi"}`}})
+			w.meet(a, b, pc)
+			target := erasures.Target{Collection: c.ID, Record: id}
+			for _, f := range c.PersonalFields() {
+				target.Fields = append(target.Fields, f.Name)
+			}
+			request := erasures.Request{Officer: "hoa", Targets: []erasures.Target{target}}
+			testkit.Must(map[string]*machine{"marked": a, "unmarked": pc}[orderer].eraser.Order(t.Context(), request))
+			w.meet(a, b, pc)
+			got := facts.Steps(c, b.get(id).Values)
+			if len(got) != 1 || got[0].To != "lan" || got[0].Note != "" {
+				t.Errorf("a marked machine has the steps %+v, want the handover without its note", got)
+			}
+			if got := facts.Steps(c, pc.get(id).Values); len(got) > 0 || pc.holdsMarker() {
+				t.Errorf("the PC has the steps %+v, and readable text: %v", got, pc.holdsMarker())
+			}
+		})
+	}
 }

@@ -154,6 +154,7 @@ func (x *reader) reveal(c *schema.Collection, values map[string]any) (locked boo
 	}
 	maps.Copy(values, revealed)
 	x.decrypts = true
+	x.readCounted(values)
 	return false
 }
 

@@ -35,7 +35,8 @@ type Relative struct {
 // Family returns the relatives of some records in the wanted collections, deleted or not, the nearest first:
 //
 //   - what was made from one, such as its tasks and replies, unless it outlives its people as a household does;
-//   - the records that an officer has confirmed to be the same thing, whichever of them she kept;
+//   - the records that an officer has confirmed to be the same thing, whichever of them she kept, while that
+//     decision holds;
 //   - the leaders' reasons for unlocking it in a closed book;
 //   - the hamlets' forms that were entered as it;
 //   - and the relatives of all these.
@@ -109,7 +110,11 @@ func (e *Engine) nextOfKin(
 			return nil, err
 		}
 		for _, t := range ties {
-			all = append(all, t.to)
+			if holds, err := e.holds(tx, t); err != nil {
+				return nil, err
+			} else if holds {
+				all = append(all, t.to)
+			}
 		}
 	}
 	return all, nil
@@ -120,6 +125,8 @@ type tie struct {
 	from  crdt.RecordID
 	to    RecordRef
 	scope crdt.Scope // of the record that states it
+
+	decision crdt.RecordID // that states it, if it is between duplicates
 }
 
 // tieSource names the records that state some ties. Decisions on duplicates are read for one register at a time.
@@ -221,13 +228,13 @@ func (e *Engine) tiesIn(tx *store.Tx, c *schema.Collection, r *crdt.Record) (tie
 	x, self := e.reader(tx, r, e.authorities()), RecordRef{Collection: c.ID, ID: r.Ref.ID()}
 	add := func(from string, to RecordRef) {
 		if id, err := crdt.ParseRecordID(from); err == nil {
-			ties = append(ties, tie{id, to, r.Scope})
+			ties = append(ties, tie{from: id, to: to, scope: r.Scope})
 		}
 	}
 	switch is, _ := x.existence(); {
 	case c.ID == naturalkey.Decisions:
 		if pair := x.duplicates(c); pair != nil && is == crdt.Present {
-			ties = []tie{{pair[0].ID, pair[1], r.Scope}, {pair[1].ID, pair[0], r.Scope}}
+			ties = []tie{{pair[0].ID, pair[1], r.Scope, self.ID}, {pair[1].ID, pair[0], r.Scope, self.ID}}
 		}
 	case c.ID == closedbooks.Collection:
 		if event, ok := closedbooks.Parse(self.ID, x.reading(c).Values); ok && event.Action == closedbooks.Unlock {

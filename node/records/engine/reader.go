@@ -120,7 +120,11 @@ func (x *reader) leaveOut(entry *crdt.Entry) (err error) {
 
 // existence reads whether the record exists, and the writes made after its deletion.
 func (x *reader) existence() (crdt.Existence, []crdt.Write) {
-	return x.Existence(x.record, x.prior)
+	is, after := x.Existence(x.record, x.prior)
+	if after = slices.DeleteFunc(after, x.keepsCount); is == crdt.EditedAfter && len(after) == 0 {
+		return crdt.Deleted, nil
+	}
+	return is, after
 }
 
 // cell reads a single-valued field as it is shown: by its policy, unless the safe reading says otherwise.

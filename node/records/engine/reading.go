@@ -86,6 +86,7 @@ func (x *reader) reading(c *schema.Collection) reading {
 	v.Flags = slices.DeleteFunc(c.Flags(v.Values), func(flag schema.Flag) bool { // An erased value isn't missing.
 		return slices.ContainsFunc(flag.Fields, func(name string) bool { return slices.Contains(v.Erased, name) })
 	})
+	v.Flags = append(v.Flags, keptFlags(&v)...)
 	x.readDisputes(&v)
 	v.Paid = x.paid(&v)
 	return v

@@ -121,7 +121,8 @@ func (x *reader) origins(c *schema.Collection) (all []RecordRef) {
 	duplicates, err := x.engine.tiesFrom(x.tx, tieSource{naturalkey.Decisions, c.ID}, x.record.Ref.ID())
 	x.err = cmp.Or(x.err, err)
 	for _, t := range duplicates {
-		if t.scope == x.record.Scope {
+		holds, err := x.engine.holds(x.tx, t)
+		if x.err = cmp.Or(x.err, err); holds && t.scope == x.record.Scope {
 			all = append(all, t.to)
 		}
 	}

@@ -95,8 +95,18 @@ func (e *Engine) RestrictionGaps() ([]RestrictionGap, error) {
 	}), nil
 }
 
-// withPairs adds the records that some decisions on duplicates are about, if they can be restricted.
+// withPairs adds the records that some decisions on duplicates are about, if they can be restricted. It also adds the
+// duplicates of the given records, whose change may have taken a decision back.
 func (e *Engine) withPairs(tx *store.Tx, all []search.Hit, decided []crdt.RecordID) ([]search.Hit, error) {
+	for _, at := range all {
+		ties, err := e.tiesFrom(tx, tieSource{naturalkey.Decisions, at.Collection}, at.ID)
+		if err != nil {
+			return nil, err
+		}
+		for _, t := range ties {
+			all = append(all, t.to)
+		}
+	}
 	decisions, _ := e.cfg.Pack.Collection(naturalkey.Decisions) // A pack without them has no changes of them.
 	for i := range decided {
 		err := eachOf(tx, decisions, decided[i:i+1], func(r *crdt.Record) error {

@@ -3,6 +3,7 @@ package schema
 import (
 	"cmp"
 	"fmt"
+	"maps"
 	"slices"
 
 	"github.com/vungxa/vungxa/kpi/formula"
@@ -52,6 +53,32 @@ func (c *Counted) Row(scope string, s Standing) *tally.Row {
 		row.Keys[i], _ = groupable[field].(string)
 	}
 	return row
+}
+
+// malformed begins a line of [StillCounted] that names a field whose erased text didn't match a figure's pattern.
+const malformed = "malformed "
+
+// Malformed returns the lines of [StillCounted] by which a record's faulty personal texts count once they are erased.
+func (p *Pack) Malformed(c *Collection, values map[string]any) (lines []string) {
+	counted := p.Counted[c.ID]
+	for _, f := range c.PersonalFields() {
+		if _, isText := values[f.Name].(string); !isText || counted == nil {
+			continue
+		}
+		faulty, erased := maps.Clone(values), []string{f.Name}
+		faulty[StillCounted] = []string{malformed + f.Name}
+		now := counted.Row("", Standing{Values: values})
+		asSound := counted.Row("", Standing{Values: values, Erased: erased})
+		asFaulty := counted.Row("", Standing{Values: faulty, Erased: erased})
+		if slices.ContainsFunc(p.Figures, func(figure *Figure) bool {
+			holds := func(row *tally.Row) bool { return figure.Measure.Where(row.Values).Holds() }
+			return figure.Counted == counted && figure.Measure.Where != nil &&
+				holds(now) != holds(asSound) && holds(now) == holds(asFaulty)
+		}) {
+			lines = append(lines, malformed+f.Name)
+		}
+	}
+	return lines
 }
 
 // FieldFor finds a field by its name or by its role, such as "received" or "status".
@@ -160,7 +187,9 @@ func (c *Counted) reader(name string) (formula.Name, func(Standing) formula.Valu
 	if f.Type == Text || f.Type == Multiline { // an erased text was still given
 		return n, func(s Standing) formula.Value {
 			if slices.Contains(s.Erased, f.Name) {
-				return formula.Value{State: formula.Known, Erased: true}
+				kept, _ := s.Values[StillCounted].([]string)
+				isFaulty := slices.Contains(kept, malformed+f.Name)
+				return formula.Value{State: formula.Known, Erased: true, Malformed: isFaulty}
 			}
 			return formulaValue(s.Values[f.Name])
 		}

@@ -41,7 +41,7 @@ const (
 const KeeperErasures = "erasures"
 
 // StillCounted is no field. Among the values of a record as it is read, it lists what an erasure has kept so that no
-// number changes: the lines of its steps without their notes, or that a resident counts.
+// number changes: the lines of its steps without their notes, the faults of its values, or that a resident counts.
 const StillCounted = "_counted"
 
 // KeeperReading is the KeptBy value of the fields that hold the words of a record's files, and say which were read.
