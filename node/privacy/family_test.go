@@ -371,8 +371,9 @@ func TestAReasonForReopeningThatNobodyHasComparedReopensAnErasure(t *testing.T) 
 		check(t, o.erase("theo đơn", hers))
 		o.wantMissed(0)
 		o.meet(pc)
-		o.wantMissed(1, late)
+		o.wantMissed(1) // The button that erases the rest leaves it out until somebody has read it.
 		if o.answer(choice); choice == 0 {
+			o.wantMissed(0, late)
 			check(t, o.erase("theo đơn", late))
 		}
 		check(t, o.cfg.Erasures.Purge(t.Context()))
@@ -429,4 +430,153 @@ func TestADuplicateHamletWithoutAHeadLeavesNoOrderIncomplete(t *testing.T) {
 	o.removeAsDuplicate(kept, o.add("hamlets", map[string]any{"Ten": "Ban Moi 2"}))
 	check(t, o.erase("theo đơn", kept))
 	o.wantMissed(0)
+}
+
+func (o *office) restore(ref string) {
+	r := o.record(ref)
+	o.box.Write(engine.Change{Collection: r.c.ID, Record: &r.ID, Restore: true})
+}
+
+func (o *office) wantPlanned(chosen string, others ...string) {
+	o.t.Helper()
+	var got []string
+	for _, r := range testkit.Must(o.Plan(o.t.Context(), []string{chosen})).Records {
+		got = append(got, r.Ref)
+	}
+	if want := append([]string{chosen}, others...); !slices.Equal(got, want) {
+		o.t.Errorf("the plan has %v, want %v", got, want)
+	}
+}
+
+func TestRestoringAnotherCitizensRecordTakesTheDecisionBack(t *testing.T) {
+	o := newOffice(t)
+	hers, other := o.dossier(name), o.dossier(staying)
+	o.removeAsDuplicate(hers, other)
+	o.wantPlanned(hers, other)
+	o.restore(other)
+	o.wantPlanned(hers)
+	o.wantPlanned(other)
+	o.remove(other) // An ordinary deletion confirms nothing.
+	o.wantPlanned(hers)
+	o.wantPlanned(other)
+	check(t, o.erase("theo đơn", hers))
+	o.wantMissed(0)
+}
+
+func TestADecisionThatIsMadeAgainHoldsAfterARestore(t *testing.T) {
+	o := newOffice(t)
+	hers, misspelt := o.dossier(name), o.dossier(marker)
+	o.removeAsDuplicate(hers, misspelt)
+	o.restore(misspelt)
+	kept, removed := o.record(hers), o.record(misspelt)
+	testkit.Must(o.box.Save(t.Context(), engine.Save{
+		Officer: "Hoa", Class: crdt.ClassRecords, Keeper: naturalkey.Keeper, Changes: []engine.Change{{
+			Collection: naturalkey.Decisions, Key: naturalkey.PairKey(kept.ID, removed.ID), Anew: true,
+			Values: map[string]any{naturalkey.FieldDecision: kept.ID.String()},
+		}, {Collection: removed.c.ID, Record: &removed.ID, Delete: true}},
+	}))
+	o.wantPlanned(hers, misspelt)
+}
+
+func TestARestoredDuplicateStaysInTheFamilyWhileItNamesHer(t *testing.T) {
+	o := newOffice(t)
+	hers, twice := o.dossier(name), o.dossier(name)
+	o.removeAsDuplicate(hers, twice)
+	o.restore(twice)
+	o.wantPlanned(hers, twice)
+}
+
+func TestErasingADuplicateHamletLeavesTheKeptOnesOtherHead(t *testing.T) {
+	o := newOffice(t)
+	kept := o.add("hamlets", map[string]any{"Ten": "Bản Mới", "TruongThon": staying})
+	removed := o.add("hamlets", map[string]any{"Ten": "Ban Moi 2", "TruongThon": name})
+	o.removeAsDuplicate(kept, removed)
+	o.wantPlanned(removed)
+	o.box.Edit("hamlets", o.record(kept).ID, map[string]any{"TruongThon": name})
+	o.wantPlanned(removed, kept)
+	o.box.Edit("hamlets", o.record(kept).ID, map[string]any{"TruongThon": staying})
+	check(t, o.erase("theo đơn", removed))
+	o.wantMissed(0)
+}
+
+// twoRows saves a resident twice, and returns a function that merges the rows on a machine.
+func (o *office) twoRows() (first, second string, merge func(on *office)) {
+	o.cfg.Merges = duplicates.New(o.box.Engine, o.cfg.Pack)
+	first, a := o.copied(households.Residents, households.Resident{Name: "Vi Thị " + marker})
+	second, b := o.copied(households.Residents, households.Resident{Name: "Vi Thi " + marker})
+	return first, second, func(on *office) {
+		merges := duplicates.New(on.box.Engine, on.cfg.Pack)
+		check(o.t, merges.Merge(o.t.Context(), admin, duplicates.Resident(a), duplicates.Resident(b)))
+	}
+}
+
+func TestAnEarlierOrderIsIncompleteWhileAMergedRowIsLeft(t *testing.T) {
+	o := newOffice(t)
+	first, second, merge := o.twoRows()
+	merge(o)
+	o.eraseAlone(first)
+	o.wantMissed(1, second)
+	check(t, o.erase("theo đơn", first))
+	o.wantMissed(0)
+	o.wantNowhere(marker)
+}
+
+func TestAMergeThatArrivesAfterTheOrderReopensIt(t *testing.T) {
+	o := newOffice(t)
+	first, second, merge := o.twoRows()
+	pc := o.on(o.Laptop("00001"))
+	merge(pc)
+	check(t, o.erase("theo đơn", first))
+	o.wantMissed(0)
+	o.meet(pc)
+	o.wantMissed(1, second)
+}
+
+func TestAMergeInDoubtIsNoFamilyOnceTheNumberIsErased(t *testing.T) {
+	o := newOffice(t)
+	first, second, merge := o.twoRows()
+	merge(o)
+	for ref, number := range map[string]string{first: "004151000001", second: "004151000002"} {
+		o.box.Edit(households.Residents, o.record(ref).ID, map[string]any{"SoDinhDanh": number})
+	}
+	o.wantPlanned(first)
+	check(t, o.erase("theo đơn", first))
+	o.wantMissed(0)
+}
+
+func TestWhatAnErasureKeepsPutsNoDeletionInDoubt(t *testing.T) {
+	o := newOffice(t)
+	values := map[string]any{"ChuHo": name, "Ngay": "2026-07-20", "Chet": int64(1)}
+	first, second := o.add(damages.Collection, values), o.add(damages.Collection, values)
+	tasks, _ := o.cfg.Pack().Collection("tasks")
+	task := o.add(tasks.ID, withRequired(o.cfg.Pack(), tasks, finishedWork(tasks, marker)))
+	pc := o.on(o.Laptop("00001"))
+	pc.remove(second)
+	pc.remove(task)
+	check(t, o.erase("theo đơn", first, task))
+	o.meet(pc)
+	o.meet(pc)
+	for _, machine := range []*office{o, pc} {
+		for _, r := range []record{o.record(second), o.record(task)} {
+			if testkit.Must(machine.box.DeletedRecord(t.Context(), r.c.ID, r.ID)).Edited {
+				t.Errorf("the deleted one of %s counts as edited", r.c.ID)
+			}
+		}
+	}
+}
+
+func TestErasingAFaultyValueChangesNoFigure(t *testing.T) {
+	o := newOffice(t)
+	hers := o.dossier(name, "SoDienThoai", "12", "MaDoiTuong", "123")
+	flags := func() int { return len(testkit.Must(o.box.Get(t.Context(), "dossiers", o.record(hers).ID)).Flags) }
+	before, flagged := o.numbers(o.desk()), flags()
+	check(t, o.erase("theo đơn", hers))
+	if flagged == 0 || flags() != flagged {
+		t.Errorf("it had %d warnings, and has %d", flagged, flags())
+	}
+	for name, after := range o.numbers(o.desk()) {
+		if after != before[name] {
+			t.Errorf("%s was %s, and is %s", name, before[name], after)
+		}
+	}
 }

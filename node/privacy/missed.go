@@ -13,6 +13,7 @@ import (
 	"github.com/vungxa/vungxa/node/base/memo"
 	"github.com/vungxa/vungxa/node/feature/findings"
 	"github.com/vungxa/vungxa/node/feature/route"
+	"github.com/vungxa/vungxa/node/office/people/duplicates"
 	"github.com/vungxa/vungxa/node/office/people/hamletforms"
 	"github.com/vungxa/vungxa/node/privacy/erasures"
 	"github.com/vungxa/vungxa/node/records/constraints/closedbooks"
@@ -36,6 +37,11 @@ type missedRecord struct {
 	requested bool             // an administrator has been asked to erase it
 	// copyOf is set if the record only may be a copy of an erased one. It may be another citizen's.
 	copyOf *erasedDossier
+}
+
+// isGuess reports whether only a person who reads the record can tell that it names the erased citizen.
+func (m missedRecord) isGuess() bool {
+	return m.copyOf != nil || m.bookEvent().Action == closedbooks.Reopen
 }
 
 // missedCache follows the missed records, so that an ordinary save doesn't have its whole register read.
@@ -142,7 +148,7 @@ func (s *Service) readRelatives() error {
 		id, _ := crdt.ParseRecordID(name) // It was written from one.
 		erased, families[ref] = append(erased, engine.RecordRef{Collection: collection, ID: id}), true
 	}
-	family, err := s.cfg.Unfiltered.Family(everyRegister, erased...)
+	family, err := s.family(erased...)
 	var relatives []missedRecord
 	for i := 0; i < len(family) && err == nil; i++ {
 		ref, of := refOf(family[i].RecordRef), family[i].Of
@@ -176,7 +182,7 @@ func (s *Service) ifLeft(ref string) (*record, error) {
 // revisions. An ordinary save is none: its record neither is a member nor links to one.
 func (s *Service) familiesChanged() (changed bool, revisions map[string]uint64, err error) {
 	changed, revisions = s.cache.families == nil, map[string]uint64{}
-	ties := []string{naturalkey.Decisions, closedbooks.Collection, hamletforms.Collection}
+	ties := []string{naturalkey.Decisions, closedbooks.Collection, hamletforms.Collection, duplicates.Collection}
 	for _, c := range s.cfg.Pack().Collections {
 		if !c.Erasable() && !slices.Contains(ties, c.ID) {
 			continue

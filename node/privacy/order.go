@@ -228,7 +228,11 @@ func (s *Service) Order(
 			}
 		}
 	}
-	if err := s.saveItems(ctx, by, comparedReasons(plan)); err != nil {
+	apart, err := s.heldApart(plan)
+	if err != nil {
+		return done, err
+	}
+	if err := s.saveItems(ctx, by, append(comparedReasons(plan), apart...)); err != nil {
 		return done, err
 	}
 	orders, err := s.cfg.Erasures.Order(ctx, request)

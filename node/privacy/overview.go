@@ -66,7 +66,7 @@ func (s *Service) Overview(ctx context.Context) (o ErasureOverview, err error) {
 	}
 	byOrder := map[crdt.RecordID][]RecordSummary{}
 	for _, m := range missed {
-		if m.copyOf == nil || m.requested { // One button erases all that are listed, so a guess waits for an officer.
+		if !m.isGuess() || m.requested { // One button erases all that are listed, so a guess waits for an officer.
 			byOrder[m.order] = append(byOrder[m.order], s.summary(m.record))
 		}
 	}

@@ -20,6 +20,7 @@ package duplicates
 import (
 	"cmp"
 	"fmt"
+	"maps"
 	"slices"
 	"strconv"
 	"strings"
@@ -207,7 +208,14 @@ func (x *Index) read() error {
 			}
 		}
 	}
+	nameless := maps.Clone(people)
+	for ref := range x.named {
+		if ref.IsResident() {
+			nameless[ref] = Person{Ref: ref}
+		}
+	}
 	x.groups = resolve(decisions, people)
+	x.groups.nameless = resolve(decisions, nameless)
 	return nil
 }
 

@@ -21,6 +21,7 @@ type Groups struct {
 	members   map[party][]Person
 	byName    map[string][][]Person
 	inForce   graph
+	nameless  *Groups // as if every resident had lost her details
 }
 
 // Doubt is the reason for a question.
@@ -77,6 +78,15 @@ func (g *Groups) Members(ref Ref) []Person {
 		return g.members[p.party()]
 	}
 	return nil
+}
+
+// MembersOnceErased is like Members for a resident who is erased, or is about to be. It includes erased rows, and those
+// that only a differing identity number holds apart, which nobody can see afterwards.
+func (g *Groups) MembersOnceErased(ref Ref) []Person {
+	if g.nameless == nil {
+		return nil
+	}
+	return g.nameless.Members(ref)
 }
 
 // MembersOf is like Members, and also recognises an applicant by a record that no decision names.

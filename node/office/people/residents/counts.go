@@ -51,16 +51,19 @@ func (c *census) find(id households.ID) (at int, found bool) {
 	})
 }
 
-// add takes in a resident. One who was erased counts only if [StillCounted] has said so.
+// add takes in a resident. One who was erased counts only if [StillCounted] has said so, and until a
+// newer list marks her as unlisted.
 func (c *census) add(id households.ID, _ int64, values map[string]any) error {
-	p, kept := households.ResidentOf(id, values), fields.List(schema.StillCounted).Get(values)
-	if p.Name == "" && len(kept) == 0 {
-		return nil
-	}
-	for _, line := range kept {
-		if home, err := crdt.ParseRecordID(line); err == nil && p.Name == "" {
+	p := households.ResidentOf(id, values)
+	counts := p.Name != ""
+	for _, line := range fields.List(schema.StillCounted).Get(values) {
+		home, err := crdt.ParseRecordID(line)
+		if counts = counts || err == nil || line == onePerson; err == nil && p.Name == "" {
 			p.Household = home
 		}
+	}
+	if !counts {
+		return nil
 	}
 	at, _ := c.find(p.ID)
 	c.people = slices.Insert(c.people, at, counted{

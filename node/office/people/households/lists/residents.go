@@ -36,6 +36,7 @@ func (p *planner) planResidents() error {
 		}
 	}
 	p.planUnlisted()
+	p.planErased()
 	return nil
 }
 
@@ -166,6 +167,23 @@ func (p *planner) planUnlisted() {
 		p.write(s, households.Update(s.value, after))
 		if p.merged.Whereabouts(s.id) == s.id { // A merged person has one line.
 			p.report(outcomeGone, line, nil)
+		}
+	}
+}
+
+// planErased marks the erased residents of the hamlets that a new list speaks for, so that they leave the hamlets'
+// numbers. No list can find them again, and one who is taken in anew would count twice.
+func (p *planner) planErased() {
+	if p.earlier != nil && p.earlier.ImportedMS != 0 {
+		return
+	}
+	for _, s := range p.residents.erased {
+		after := s.value.(households.Resident)
+		isOwn := after.Copy == p.copyID() // An import that goes on has brought her itself.
+		counts := !s.deleted && after.Status == households.Present
+		if counts && !s.matched && !isOwn && p.includes(p.covers, s.hamlet, "") {
+			after.Status, after.Since = households.Unlisted, p.date
+			p.write(s, households.Update(s.value, after))
 		}
 	}
 }

@@ -172,6 +172,30 @@ func TestListBringsBackNobodyWhoWasErased(t *testing.T) {
 	testkit.Equal(t, "residents", len(o.residents()), 5)
 }
 
+func TestAnErasedResidentIsPresentUntilANewerListCoversHerHamlet(t *testing.T) {
+	t.Parallel()
+	o := withFirstList(t)
+	id := o.resident("Vi Thị Lả").ID
+	order := testkit.Must(o.ErasureOf(t.Context(), "1", households.Residents, id, "HoTen", "NamSinh", "Ho", "QuanHe"))
+	testkit.Check(t, o.Erase(order))
+	elsewhere := list("2026-12-02", "Họ và tên|Quan hệ|Năm sinh|Thôn\nLý A Páo|Chủ hộ|1950|Nà Ca")
+	for _, step := range []struct {
+		name   string
+		upload ListUpload
+		want   households.Status
+	}{
+		{"the same list", list("2026-12-01", first), households.Present},
+		{"another hamlet's", elsewhere, households.Present},
+		{"a newer list", later("1966||Nà Ca\n", "1966||Nà Ca\nGiàng A Dế|Con|1990||Nà Ca\n"), households.Unlisted},
+	} {
+		o.take(step.upload)
+		v := testkit.Must(o.Node.Get(t.Context(), households.Residents, id))
+		if got := households.ResidentOf(id, v.Values).Status; got != step.want {
+			t.Errorf("after %s she is %s, want %s", step.name, got, step.want)
+		}
+	}
+}
+
 func TestMergedPersonIsListedIfEitherRecordIs(t *testing.T) {
 	t.Parallel()
 	o := newOffice(t)
