@@ -14,7 +14,7 @@ func (d *Daemon) newWatch() *monitor.Service {
 		Env: d.env(), Device: d.self.Claims.Device, Directory: d.self.Directory, Heartbeats: d.health,
 		Store: d.cluster.SharingEngine(), Connected: d.cluster.Connected, AtCentre: d.isCentre(),
 		Attendance: d.attendance.From, DaysOff: d.daysOff, RevokedAtMS: d.checkpoints.RevokedAtMS,
-		RoleNames: roleNames, MajorityLost: d.cluster.MajorityLost,
+		RoleNames: roleNames, MajorityLost: d.cluster.MajorityLost, Practice: d.self.Config.IsPractice(),
 		Communes: func() ([]invitations.Standing, error) { return d.desk.List() },
 		ClusterFacts: func(facts *monitor.Facts) error {
 			silent, err := d.uplink.Outage()

@@ -111,11 +111,23 @@ func (a *Attention) addAdvice(ctx context.Context, l lists) (err error) {
 		if unused {
 			lacks = append(lacks, trouble.Unused)
 		}
+		if a.lacksFirstBackup(o) { // It is advice from the first heartbeat on, and becomes a need a week later.
+			item := officestatus.NewItem(trouble.NoBackup, a.Level, "", "", 0)
+			item.Topic, item.Gravity = officestatus.TopicOffice, string(trouble.Advisory)
+			o.Attention = append(o.Attention, item)
+		}
 		for _, code := range trouble.Causes(lacks) {
 			o.Attention = append(o.Attention, officestatus.NewItem(code, a.Level, "", "", 0))
 		}
 	}
 	return nil
+}
+
+// lacksFirstBackup reports whether a real office has never made a backup, and none of its needs says so yet.
+func (a *Attention) lacksFirstBackup(o *officestatus.Office) bool {
+	isTold := func(need officestatus.OfficeNeed) bool { return need.Kind == string(trouble.NoBackup) }
+	return !a.Practice && a.Level == level.Province && o.BackupWarning == officestatus.BackupNone &&
+		!slices.ContainsFunc(o.Needs, isTold)
 }
 
 // isUnused reports whether an office is known to have received and resolved nothing in the working days before its

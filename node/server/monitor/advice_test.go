@@ -111,6 +111,17 @@ func TestAnOfficeIsUnusedOnlyAfterTenWorkingDaysThatAreKnownToBeEmpty(t *testing
 	p.want("after the next entry")
 }
 
+func TestARealOfficeWithoutABackupIsNamedFromItsFirstHeartbeat(t *testing.T) {
+	p := newAdvised(t)
+	p.callOn("2027-03-01")
+	p.office.BackupWarning, p.machine.Last.Readiness = officestatus.BackupNone, fleet.Unready
+	p.want("on its first day", "no-backup", "unready")
+	p.office.Needs = []officestatus.OfficeNeed{{Kind: "no-backup"}}
+	p.want("once that has become a need", "unready")
+	p.office.Needs, p.Practice = nil, true
+	p.want("at a practice province", "unready")
+}
+
 func TestOnlyAnOfficesOwnWorkShowsThatItIsInUse(t *testing.T) {
 	p := newAdvised(t)
 	p.phaseSince = "2027-01-04"

@@ -25,6 +25,8 @@ import (
 type Attention struct {
 	part.Env
 	Level level.Level
+	// Practice is set at a practice province, whose offices need no backup.
+	Practice bool
 	// Store keeps the marks of what has been seen alike on all members.
 	Store Store
 	// ExpectingEntries is the method of roadmap.Province. It may be nil.

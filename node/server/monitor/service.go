@@ -32,6 +32,7 @@ type ServiceConfig struct {
 	part.Env
 	Device     crdt.Device // this server
 	AtCentre   bool
+	Practice   bool
 	Directory  *identity.Directory
 	Heartbeats *heartbeat.Keeper
 	// Store keeps the administrators' notes alike on all members.
@@ -70,7 +71,7 @@ type Service struct {
 func NewService(cfg ServiceConfig) *Service {
 	s := &Service{cfg: cfg, attention: &Attention{
 		Env: cfg.Env, Level: level.Province, Store: cfg.Store, ExpectingEntries: cfg.ExpectingEntries,
-		Dangers: cfg.Dangers,
+		Dangers: cfg.Dangers, Practice: cfg.Practice,
 	}}
 	if cfg.AtCentre {
 		s.attention.Level = level.Centre
