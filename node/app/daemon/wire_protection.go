@@ -220,7 +220,9 @@ func (d *Daemon) confirmAdministrator(ctx context.Context, handle, password stri
 	}
 	// On a store that was protected before, a clerk who has edited node.json must not get to choose that password.
 	if _, has := d.signIn.Auth.PasswordStamps()[who.ID]; has || d.signIn.Protected() {
-		err = d.signIn.Auth.Confirm(ctx, &auth.Session{Officer: who}, password)
+		if err = d.signIn.Auth.Confirm(ctx, &auth.Session{Officer: who}, password); err == nil {
+			err = d.signIn.Auth.CheckUnlocks(password, who)
+		}
 	} else {
 		err = d.setFirstPassword(ctx, who.ID, password)
 	}

@@ -20,7 +20,9 @@ func explain(c *console, err error) string {
 	if errors.As(err, &e) {
 		s = c.text(e.Message)
 		for _, f := range e.Fields {
-			s += fmt.Sprintf("\n  %s: %s", f.Field, c.text(f.Message))
+			if f.Message != e.Message {
+				s += fmt.Sprintf("\n  %s: %s", f.Field, c.text(f.Message))
+			}
 		}
 	} else {
 		s = c.text(node.Reason(err))

@@ -1,6 +1,7 @@
 package main
 
 import (
+	"cmp"
 	"context"
 	"crypto/rand"
 	"encoding/hex"
@@ -43,6 +44,8 @@ type keysFlags struct {
 type changing struct {
 	keysFlags
 	unlock
+
+	command string // as the guard knows it; empty for "keys"
 }
 
 func (k changing) open(ctx context.Context, c *console) (*keyring.Ring, *asker, error) {
@@ -74,7 +77,7 @@ func (k changing) openAdmitted(ctx context.Context, c *console, secrets ...keyri
 	}
 	opts := options(c, nil)
 	opts.Secrets = append(slices.Clone(secrets), ring.Secret())
-	if err := c.admitOnly(ctx, k.Dir, opts, "keys"); err != nil {
+	if err := c.admitOnly(ctx, k.Dir, opts, cmp.Or(k.command, "keys")); err != nil {
 		return nil, err
 	}
 	return keyring.Open(k.Dir, rand.Reader, opts.Secrets...) // The node may have changed the file meanwhile.

@@ -11,6 +11,7 @@ import (
 
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/app/daemon"
+	"github.com/vungxa/vungxa/node/machine/accounts/cmdguard"
 	"github.com/vungxa/vungxa/node/machine/keys/boxkey"
 	"github.com/vungxa/vungxa/node/machine/keys/protection"
 	"github.com/vungxa/vungxa/node/machine/keys/recoverysheet"
@@ -136,7 +137,7 @@ func (p protectCmd) complete(ctx context.Context, c *console, config *datadir.Co
 	var box *boxkey.Key
 	var secret keyring.Secret
 	if wantsKey || p.TPM || p.KeyDrive != "" || p.Backup != "" {
-		ring, _, err := changing{keysFlags{Dir: p.Dir}, p.unlock}.open(ctx, c)
+		ring, _, err := changing{keysFlags{Dir: p.Dir}, p.unlock, cmdguard.Protect}.open(ctx, c)
 		if err != nil {
 			return err
 		}

@@ -137,6 +137,8 @@ func (n serverNew) found(ctx context.Context, c *console, p places.Province) err
 		"Print the key for the safe: vungxa {province} key print --dir %s --to FILE.html", osfile.Quote(n.Dir))
 	c.say("Mời các {xã}:               vungxa {province} invite --dir %s --all --to THƯ.html",
 		"Invite the {communes}:       vungxa {province} invite --dir %s --all --to LETTERS.html", osfile.Quote(n.Dir))
+	c.say("Tự tiếp nhận các {xã}:      vungxa {province} admission on --dir %s",
+		"Admit them without a person: vungxa {province} admission on --dir %s", osfile.Quote(n.Dir))
 	recommendName(c)
 	c.say("Địa chỉ https:// cần một reverse proxy như nginx; khi đó tường lửa chỉ cần mở tcp/443.",
 		"An https:// address needs a reverse proxy such as nginx. The firewall then needs only tcp/443.")

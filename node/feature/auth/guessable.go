@@ -70,6 +70,17 @@ func (a *Auth) refuseCommon(password string, o Officer) error {
 	return RefuseCommon(password, append(PlaceNames(a.Place), o.Name, o.ID)...)
 }
 
+// CheckUnlocks refuses an officer's present password as the key to a real node's disk, if it is easy to guess. It may be
+// from before this node refused such ones.
+func (a *Auth) CheckUnlocks(password string, o Officer) error {
+	if !a.RealData || a.refuseCommon(password, o) == nil {
+		return nil
+	}
+	return fieldError("password",
+		"Mật khẩu của bạn quá dễ đoán, nên không bảo vệ được dữ liệu. Hãy đổi mật khẩu trên trang của máy này trước.",
+		"Your password is too easy to guess, so it wouldn't protect the data. Change it on this machine's page first.")
+}
+
 // countPieces returns the least number of predictable pieces (see minPieces) in a password, given the known words.
 func countPieces(text []rune, words []string) int {
 	least := make([]int, len(text)+1) // for each prefix

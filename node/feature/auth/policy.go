@@ -172,15 +172,18 @@ func (a *Auth) Identify(ctx context.Context, among []string, password, secondFac
 		"that is not the password of any administrator on this machine")
 }
 
+// ErrNoSecondFactor says that an administrator's password is right, but that she has yet to set her second factor up.
+var ErrNoSecondFactor = node.Errorf(node.Forbidden,
+	"Hãy đăng nhập trang của máy này và thiết lập xác thực hai bước trước.",
+	"sign in on this machine's page and set up the second factor first")
+
 func (a *Auth) completeIdentification(c account, secondFactor string) error {
 	a.mu.Lock()
 	defer a.mu.Unlock()
 	delete(a.pace, mark{byConsole, ""})
 	switch {
 	case c.Factor == nil && a.needsSecondFactor(c):
-		return node.Errorf(node.Forbidden,
-			"Hãy đăng nhập trang của máy này và thiết lập xác thực hai bước trước.",
-			"sign in on this machine's page and set up the second factor first")
+		return ErrNoSecondFactor
 	case c.Factor == nil:
 		return nil
 	case secondFactor == "":

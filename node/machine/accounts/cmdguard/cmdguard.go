@@ -43,6 +43,10 @@ const Job = "authenticate"
 // release keys can have it start a program of her own, and that program is handed the data key.
 const TrustReleases = "update-trust"
 
+// Protect is the command that follows founding, and so comes before a server's administrator has a second factor. Until
+// she has one, her password admits it, as it would let her choose that factor on the page.
+const Protect = "protect"
+
 // grantIdle is how long a grant lasts after its last use. An invitation waits up to ten minutes between two jobs.
 const grantIdle = 15 * time.Minute
 
@@ -237,6 +241,9 @@ func (g *Guard) identify(ctx context.Context, command string, c Credentials) (Op
 		return recoverySheet, nil
 	}
 	officer, err := g.cfg.Auth().Identify(ctx, g.administrators(), c.Password, c.SecondFactor)
+	if command == Protect && errors.Is(err, auth.ErrNoSecondFactor) {
+		err = nil
+	}
 	return Operator{ID: officer.ID, Name: officer.Name}, err
 }
 

@@ -247,6 +247,9 @@ func (s *Service) protect(ctx context.Context, caller route.Caller, in *struct{ 
 	if err == nil {
 		err = s.confirm(ctx, caller, in.Body.Password, "bật bảo vệ")
 	}
+	if err == nil {
+		err = s.cfg.Auth().CheckUnlocks(in.Body.Password, caller.Officer)
+	}
 	if err != nil {
 		return begun, err
 	}
