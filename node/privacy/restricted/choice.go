@@ -85,8 +85,8 @@ func (v *Vault) question() (q ComplaintsQuestion, err error) {
 		q.MainNeeded = &node.Text{VI: "Máy chính đã được đánh dấu rồi.", EN: "The main machine is marked already."}
 	case exposed > 0:
 		q.MainNeeded = &node.Text{
-			VI: "Máy chính phải mã hóa các hồ sơ hạn chế đang có trước khi chép sang máy khác.",
-			EN: "The main machine has to encrypt its restricted records before they are copied.",
+			VI: "Máy chính đã có hồ sơ hạn chế, nên nó cần khóa để mã hóa chúng.",
+			EN: "The main machine already has restricted records, so it needs the key to encrypt them.",
 		}
 	case !slices.ContainsFunc(v.readers(o), isServer):
 		q.MainNeeded = &node.Text{

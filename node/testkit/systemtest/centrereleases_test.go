@@ -41,10 +41,7 @@ func mixedCountry(t *testing.T, earlier string) (centre, province *place) {
 		return p
 	}
 	centre, province = found("centre"), found("province", "--province", "04")
-	office := &place{name: "office", dir: filepath.Join(dir, "office")}
-	told(t, hoasPassword+"\n", "new", "--dir", office.dir, "--commune", "01290", "--officer", "Hoa", "--password-stdin")
-	testkit.MakeUnprotected(t, office.dir)
-	office.begun(t)
+	office := foundedUnprotected(t, dir, "office", "01290")
 	told(t, "", "join", province.invited(t, "01290"), "--yes", "--dir", office.dir)
 	office.petition(t, "PA-1", "resolved", "2026-03-05", false)
 	province.has(t, office.dossier(t, "Hoàng Văn Kín"))

@@ -3,14 +3,18 @@
 package systemtest
 
 import (
+	"crypto/rand"
 	"errors"
+	"net/http"
 	"os"
 	"path/filepath"
 	"regexp"
 	"strings"
 	"testing"
 
+	"github.com/vungxa/vungxa/node/app/daemon"
 	"github.com/vungxa/vungxa/node/storage/datadir"
+	"github.com/vungxa/vungxa/node/storage/keyring"
 	"github.com/vungxa/vungxa/node/testkit"
 )
 
@@ -131,6 +135,29 @@ func TestNodeThatAScriptFoundsDoesNothingUntilItIsProtected(t *testing.T) {
 			in(secrets.Code+"\n", "verify --password-stdin").says(t, 0, "")
 		})
 	}
+}
+
+func TestOlderMachineIsNotProtectedByAGuessablePassword(t *testing.T) {
+	t.Parallel()
+	const guessable = "1234567890"
+	office := &place{name: "office", dir: filepath.Join(t.TempDir(), "office")}
+	told(t, guessable+"\n", "new", "--practice", "--dir", office.dir, "--commune", "01290", "--officer", "Nông Thị Hoa",
+		"--password-stdin")
+	testkit.MakeUnprotected(t, office.dir)
+	code := testkit.Must(keyring.NewSheet(rand.Reader))
+	request := daemon.ProtectRequest{Sheet: testkit.Must(keyring.SheetSecret(code)), Password: guessable}
+	err := daemon.Protect(t.Context(), office.dir, daemon.Options{Rand: rand.Reader}, request, func() {})
+	if err == nil || !strings.Contains(err.Error(), "too easy to guess") {
+		t.Errorf("by the command: %v", err)
+	}
+
+	office.begun(t)
+	g := &guarded{t: t, dir: office.dir, page: office.page}
+	g.signIn(guessable)
+	wantStatus(t, http.StatusUnprocessableEntity,
+		g.page.ask("POST", "protection", values{"password": guessable, "sheet": g.printSheet()}, nil))
+	testkit.Check(t, g.page.ask("PUT", "session/password", values{"password": hoasPassword, "current": guessable}, nil))
+	testkit.Check(t, g.page.ask("POST", "protection", values{"password": hoasPassword, "sheet": g.printSheet()}, nil))
 }
 
 // The power is cut after the data key has changed, and before node.json says so.

@@ -18,8 +18,7 @@ import (
 func TestAStoppedProtectedOfficeJoinsByDrive(t *testing.T) {
 	t.Parallel()
 	province, drive := &place{name: "province", dir: filepath.Join(t.TempDir(), "province")}, t.TempDir()
-	told(t, "mật khẩu quản trị\n"+passphrase+"\n", "province", "new", "--practice", "--dir", province.dir,
-		"--province", "04", "--admin", "Lò Thị Mẫu", "--password-stdin", "--listen", ownAddress())
+	foundUnprotectedProvince(t, province.dir, "04", ownAddress())
 	province.begun(t)
 	office := foundProtected(t)
 	office.process.stop(t, syscall.SIGTERM)

@@ -38,6 +38,16 @@ func foundUnprotectedProvince(t *testing.T, dir, code, listen string) {
 	testkit.MakeUnprotected(t, dir)
 }
 
+// foundedUnprotected is like founded, for a real office as a release before 1.4.0 founded it.
+func foundedUnprotected(t *testing.T, dir, name, commune string) *place {
+	t.Helper()
+	p := &place{name: name, dir: filepath.Join(dir, name)}
+	told(t, hoasPassword+"\n", "new", "--dir", p.dir, "--commune", commune, "--officer", "Nông Thị Hoa", "--password-stdin")
+	testkit.MakeUnprotected(t, p.dir)
+	p.begun(t)
+	return p
+}
+
 // founded is an office that was founded alone, and runs.
 func founded(t *testing.T, dir, name, commune string) *place {
 	t.Helper()

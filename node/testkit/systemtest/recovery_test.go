@@ -109,8 +109,8 @@ func TestThePaperResetsAForgottenPassphrase(t *testing.T) {
 				t.Cleanup(p.kill)
 				return p
 			}
-			run("mật khẩu quản trị\n"+passphrase, append([]string{"new", "--admin", "Lò Thị Mẫu", "--listen", "127.0.0.1:0"},
-				flags...)...).says(t, 0, "")
+			found := []string{"new", "--practice", "--admin", "Lò Thị Mẫu", "--listen", "127.0.0.1:0"}
+			run("mật khẩu quản trị\n"+passphrase, append(found, flags...)...).says(t, 0, "")
 			run(passphrase, "key", "print", "--to", page).says(t, 0, "")
 			html, err := os.ReadFile(page)
 			testkit.Check(t, err)

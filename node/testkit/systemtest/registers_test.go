@@ -127,11 +127,11 @@ func TestARegisterReachesThreeCommunesAndIsAddedUp(t *testing.T) {
 	t.Parallel()
 	dir := t.TempDir()
 	province := &place{name: "province", dir: filepath.Join(dir, "province")}
-	told(t, "mật khẩu quản trị\n"+passphrase+"\n", "province", "new", "--practice", "--dir", province.dir,
-		"--province", "04", "--admin", "Lò Thị Mẫu", "--password-stdin", "--listen", ownAddress())
+	foundUnprotectedProvince(t, province.dir, "04", ownAddress())
 	province.begun(t)
 	told(t, passphrase+"\n", "province", "certify", "--dir", province.dir, "--password-stdin")
-	far, near, protected := founded(t, dir, "far", "01273"), founded(t, dir, "near", "01294"), foundProtected(t)
+	far, near := foundedUnprotected(t, dir, "far", "01273"), foundedUnprotected(t, dir, "near", "01294")
+	protected := foundProtected(t)
 	told(t, "", "join", province.invited(t, "01273"), "--yes", "--dir", far.dir)
 	told(t, "", "join", province.invited(t, "01294"), "--yes", "--dir", near.dir)
 	told(t, hoasPassword+"\n", "join", province.invited(t, "01290"), "--yes", "--dir", protected.dir, "--password-stdin")

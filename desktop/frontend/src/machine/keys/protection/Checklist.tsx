@@ -5,6 +5,7 @@ import type { Schema } from '../../../base/api/types'
 import { Link, paths } from '../../../base/ui/router'
 import { useWords } from '../../../base/i18n'
 import { Page } from '../../../base/ui/Page'
+import { useIsPractice } from '../../../base/ui/PracticeMark'
 import { ProblemNote } from '../../../base/ui/ProblemNote'
 import { Reading } from '../../../base/ui/Reading'
 import { FillDialog, type FillableList } from '../../../feature/fields/FillList'
@@ -18,6 +19,7 @@ type Item = { id: string; done: boolean; title: string; detail?: string; step: s
 export function Checklist({ schema }: { schema: Schema }) {
   const { t, label } = useWords(protectionFirstTexts)
   const { data, error } = useChecklist()
+  const heading = t(useIsPractice() ? 'protect.checklist.practiceTitle' : 'protect.checklist.title')
   const [filling, setFilling] = useState<FillableList | null>(null)
   const entries = useFirstEntries(schema).map(({ id, done }) => ({
     id,
@@ -37,7 +39,7 @@ export function Checklist({ schema }: { schema: Schema }) {
   const advised = [...items.filter(({ optional }) => optional === true), ...entries].filter(({ done }) => !done)
   const counts = { done: required.filter(({ done }) => done).length, all: required.length }
   return (
-    <Page title={t('protect.checklist.title')} lead={counts.all > 0 && t('protect.checklist.count', counts)}>
+    <Page title={heading} lead={counts.all > 0 && t('protect.checklist.count', counts)}>
       <Items items={required} />
       {advised.length > 0 && (
         <div className={css.advised}>

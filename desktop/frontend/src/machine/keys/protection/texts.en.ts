@@ -70,6 +70,7 @@ export default {
     },
     checklist: {
       title: 'Ready for real data',
+      practiceTitle: 'First steps',
       count: '{{done}} of {{all}} done',
       done: 'Done',
       open: 'Open',

@@ -12,6 +12,7 @@ export const protectionFirstTexts = defineTexts({
   protect: {
     checklist: {
       title: 'Sẵn sàng cho dữ liệu thật',
+      practiceTitle: 'Những việc đầu tiên',
       count: 'Đã xong {{done}} trên {{all}} việc',
       done: 'Đã xong',
       open: 'Chưa xong',
