@@ -32,7 +32,7 @@ export async function startBody(binary, body) {
     return JSON.parse(await firstLine(child, said))
   }
   try {
-    const flags = ['--organisation', body, '--password-stdin']
+    const flags = ['--practice', '--organisation', body, '--password-stdin']
     const ofServer = ['--province', '04', '--admin', 'Lò Thị Mẫu', '--listen', '127.0.0.1:0']
     await command('server', password + passphrase, 'province', 'new', ...ofServer, ...flags)
     await command('server', passphrase, 'province', 'admission', 'on')

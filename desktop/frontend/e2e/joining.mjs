@@ -16,7 +16,7 @@ export async function found(binary, browser, commune) {
   const office = join(dir, 'office')
   const founding = spawn(
     binary,
-    ['new', '--dir', office, '--commune', commune, '--officer', 'Nông Thị Mẫu', '--password-stdin'],
+    ['new', '--practice', '--dir', office, '--commune', commune, '--officer', 'Nông Thị Mẫu', '--password-stdin'],
     { stdio: ['pipe', 'ignore', 'inherit'] },
   )
   founding.stdin.end('một mật khẩu dài\n')

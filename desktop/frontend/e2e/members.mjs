@@ -86,11 +86,11 @@ async function recover(name) {
 }
 
 try {
-  await open(await found('one', 'province', 'new', '--province', '12', '--machine', 'Sở KHCN'))
+  await open(await found('one', 'province', 'new', '--practice', '--province', '12', '--machine', 'Sở KHCN'))
   await add('two', 'Văn phòng UBND')
   await sees('two members are told to go on', 'hai máy không an toàn hơn một')
   const third = await add('three', 'Trung tâm dữ liệu')
-  const centre = await found('centre', 'centre', 'new')
+  const centre = await found('centre', 'centre', 'new', '--practice')
   withKey('centre', 'certify', '--dir', at('centre'))
   vungxa('', 'centre', 'invite', '12', '--dir', at('centre'), '--to', at('letter.html'))
   vungxa(

@@ -63,6 +63,7 @@ func (p typist) output(err error) string {
 func (p typist) foundProvince() string {
 	p.types("a long password 1\na long passphrase 2\n")
 	server := serverNew{Dir: p.dir, Admin: "Trần Văn Thử", PasswordStdin: true}
+	server.Practice = true
 	return p.output(provinceNew{Province: "Tuyên Quang", serverNew: server}.Run(p.t.Context(), p.console))
 }
 

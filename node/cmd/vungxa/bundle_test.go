@@ -116,6 +116,7 @@ func TestImportOfAnAnswerNamesJoin(t *testing.T) {
 	p := newTypist(t)
 	p.types("a long password 1\n")
 	office := newCmd{Dir: p.dir, Commune: "01290", Officer: "Lò Thị Mẫu", PasswordStdin: true}
+	office.Practice = true
 	p.output(office.Run(t.Context(), p.console))
 	command := bundleImportCmd{From: t.TempDir(), carrying: carrying{Dir: p.dir}}
 	if err := command.Run(t.Context(), p.console); !errors.Is(err, errNothingOnDrive) {

@@ -14,6 +14,7 @@ func TestCentreSpeaksOfProvincesAndLeavesWhatWasTypedAlone(t *testing.T) {
 	p.level = level.Centre
 	p.types("a long password 1\na long passphrase 2\n")
 	server := serverNew{Dir: p.dir, Admin: "Trần Văn Thử", PasswordStdin: true}
+	server.Practice = true
 	founded := p.output(centreNew{server}.Run(t.Context(), p.console))
 	if !strings.Contains(founded, "Invite the provinces:") || !strings.Contains(founded, "vungxa centre invite") {
 		t.Errorf("after founding:\n%s", founded)

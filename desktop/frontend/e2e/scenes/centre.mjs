@@ -142,6 +142,7 @@ export const scenes = [
       const founding = [
         'centre',
         'new',
+        '--practice',
         '--dir',
         dir,
         '--admin',

@@ -63,7 +63,7 @@ export const scenes = [
     'the page asks for the date, and a wrong answer is put right',
     async ({ box }) => {
       const dir = await mkdtemp(join(tmpdir(), 'vungxa-clock-'))
-      vungxa('new', '--dir', dir, '--commune', '03405', '--officer', 'Nông Thị Mẫu', '--password-stdin')
+      vungxa('new', '--practice', '--dir', dir, '--commune', '03405', '--officer', 'Nông Thị Mẫu', '--password-stdin')
       const lastRun = new Date(Date.now() - 40 * 86_400_000)
       await writeFile(join(dir, 'clock.json'), JSON.stringify({ time: lastRun, system: lastRun }))
       const child = spawn(process.env.VUNGXA, ['run', '--dir', dir, '--listen', '127.0.0.1:0', '--json'], {
