@@ -1,11 +1,12 @@
 // Everything that the program tells on any page, such as a node that doesn't answer, or a question of the province.
 import { useMemo, useState, type ReactNode } from 'react'
 import { usePathname } from 'wouter/use-browser-location'
-import { useNode } from '../base/api/queries'
+import { useAtProvince, useNode } from '../base/api/queries'
 import { readHome } from '../base/api/session'
 import { FromProvince } from '../server/requests/FromProvince'
 import { PendingRegisters } from '../office/registers/definitions/PendingRegisters'
 import { useWords } from '../base/i18n'
+import { lazyComponent } from '../base/loading'
 import { DuplicateNumbers } from '../office/documents/numbering/Notes'
 import { DatesAlert } from '../office/registers/redating/DatesAlert'
 import { RunningDisasters } from '../office/reports/Disasters'
@@ -19,7 +20,6 @@ import { ClockQuestion } from '../machine/timekeeper/Clock'
 import { RollbackNotice } from '../machine/recovery/rollback/Rollback'
 import { UnheardAlert } from '../machine/heartbeat/lastseen/Attendance'
 import { CollisionAlert } from '../machine/accounts/staff/Collisions'
-import { ReaderAlert } from '../machine/accounts/readers/ReaderAlert'
 import { UnmarkedAlert } from '../privacy/restricted/UnmarkedAlert'
 import { ReviewAlert } from '../machine/accounts/staff/Reviews'
 import { Alert, AlertBoard, usePostedAlerts, type NoticeBoard } from '../base/ui/alerts'
@@ -31,6 +31,10 @@ import css from './shell.module.css'
 import { readVisit } from './tour/visit'
 import { TroubleAlerts } from './TroubleAlerts'
 import { appTexts } from './texts'
+
+const ReaderAlert = lazyComponent(() => import('../machine/accounts/readers/ReaderAlert'), 'ReaderAlert', {
+  quiet: true,
+})
 
 /** Returns what goes above the page, and what the queue needs for the notices. */
 export function useAlerts(live: boolean): { above: ReactNode; notices: NoticeBoard } {
@@ -80,7 +84,7 @@ export function useAlerts(live: boolean): { above: ReactNode; notices: NoticeBoa
       <ProtectionOffer />
       <OfOffice />
       <UnmarkedAlert />
-      <ReaderAlert />
+      <OfProvince />
       <FromProvince />
       <PendingRegisters />
     </AlertBoard>
@@ -91,6 +95,11 @@ export function useAlerts(live: boolean): { above: ReactNode; notices: NoticeBoa
 /** A server's first page says itself that machines are missing. */
 function OfOffice() {
   return useHasToday() === true && <UnheardAlert />
+}
+
+/** An office's first page doesn't load this. */
+function OfProvince() {
+  return useAtProvince() && <ReaderAlert />
 }
 
 function OfThisMachine({ live }: { live: boolean }) {

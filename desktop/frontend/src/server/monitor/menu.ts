@@ -2,8 +2,7 @@ import { useWords } from '../../base/i18n'
 import type { MenuRow, MenuContext } from '../../base/ui/menu'
 import { paths } from '../../base/ui/router'
 import { useWaitingAsks } from '../requests/queries'
-import { needsHand } from './search'
-import { useOffices } from './useOffices'
+import { needsHand, useOffices } from './useOffices'
 import { watchFirstTexts } from './texts.first'
 
 export function useMenuRows({ at, hasOffices, counted }: MenuContext): MenuRow[] {

@@ -4,6 +4,7 @@
 //   trễ · phiên bản<1.2 · chưa gửi>3 ngày · khu vực III · không mới · bảo lạc
 import type { Office } from '../../base/api/types'
 import { folded } from '../../base/format/fold'
+import { needsHand } from './useOffices'
 
 type Test = (office: Office, now: number) => boolean
 
@@ -76,10 +77,6 @@ const compares: Record<string, (order: number) => boolean> = {
   '=': (order) => order === 0,
   '<=': (order) => order <= 0,
   '>=': (order) => order >= 0,
-}
-
-export function needsHand({ attention }: Office): boolean {
-  return attention?.some(({ gravity }) => gravity !== 'advisory') === true
 }
 
 /** A bound ends after its number or unit, so a space is enough before the next words. */

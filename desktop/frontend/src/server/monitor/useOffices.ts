@@ -9,6 +9,10 @@ import { watchCalls } from './calls'
 /** How the offices are changes by the minute at most. */
 const lookMs = 20_000
 
+export function needsHand({ attention }: Office): boolean {
+  return attention?.some(({ gravity }) => gravity !== 'advisory') === true
+}
+
 export function useOffices(enabled = true) {
   const api = useApi(watchCalls)
   return useQuery({ queryKey: ['offices'], queryFn: api.offices, refetchInterval: lookMs, enabled })

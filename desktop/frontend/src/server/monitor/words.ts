@@ -4,7 +4,7 @@ import { shortName } from '../../feature/network/shortName'
 import { capital, dotted } from '../../base/format/text'
 import { dayMs, officeDay, showDay, showSince } from '../../base/format/time'
 import { currentLanguage, pick, type Translate } from '../../base/i18n'
-import { needsHand } from './search'
+import { needsHand } from './useOffices'
 import type { AttentionItem, Expected, OfficeNeed, ProvinceOffices, Silence } from './calls'
 import type { watchTexts } from './texts'
 

@@ -57,6 +57,7 @@ it('founds a province with one printed document, and asks for no passphrase', as
     province: '04',
     officer: { name: values.name, password: values.password },
     sheet: { code: '123456', typed: '123 456' },
+    backups: '',
   })
 })
 
