@@ -36,6 +36,8 @@ type troubledFleet struct {
 	province *daemon.Daemon
 	communes []places.Commune
 	machines []*fleetMachine
+
+	unprotected bool // its nodes are real ones of an earlier release, and not for practice
 }
 
 type fleetMachine struct {
@@ -54,15 +56,19 @@ func (f *troubledFleet) options() daemon.Options {
 }
 
 // newTroubledFleet begins on a Monday morning, in a month without a holiday.
-func newTroubledFleet(t *testing.T) *troubledFleet {
-	f, dir := &troubledFleet{T: t}, filepath.Join(t.TempDir(), "province")
+func newTroubledFleet(t *testing.T) *troubledFleet { return foundFleet(t, false) }
+
+func foundFleet(t *testing.T, unprotected bool) *troubledFleet {
+	f, dir := &troubledFleet{T: t, unprotected: unprotected}, filepath.Join(t.TempDir(), "province")
 	f.offset.Store(int64(time.Until(time.Date(2027, 3, 1, 9, 0, 0, 0, deadline.Vietnam))))
 	_, f.communes, _ = places.Members("04")
 	testkit.Must(daemon.FoundProvince(t.Context(), dir, founding.ProvinceRequest{
 		Province: "04", Officer: "Lò Thị Mẫu", Password: "mật khẩu quản trị", Passphrase: passphrase,
 		HTTP: "127.0.0.1:0", Listen: ownAddress(), Practice: true,
 	}, f.options()))
-	testkit.MakeUnprotected(t, dir)
+	if unprotected {
+		testkit.MakeUnprotected(t, dir)
+	}
 	opts := f.options()
 	opts.Roadmap = shippedRoadmap(t)
 	f.province = runningWith(t, dir, opts)
@@ -75,7 +81,9 @@ func (f *troubledFleet) office() *fleetMachine {
 	m, order := &fleetMachine{commune: f.communes[0].Code, dir: filepath.Join(f.TempDir(), "box")}, officeRequest()
 	f.communes, order.Commune = f.communes[1:], m.commune
 	testkit.Must(daemon.Found(f.Context(), m.dir, order, f.options()))
-	testkit.MakeUnprotected(f, m.dir)
+	if f.unprotected {
+		testkit.MakeUnprotected(f, m.dir)
+	}
 	config := testkit.Must(datadir.ReadConfig(m.dir))
 	config.Sync = nobodyThere(f.T) // Otherwise the first invitation reopens the node.
 	testkit.Check(f, config.Write(m.dir))
@@ -289,7 +297,7 @@ func TestTheProvinceNamesEachTroubleAndLeavesHealthyCommunesAlone(t *testing.T) 
 
 func TestAnOfficeThatGoesBackToPaperGetsAdviceAndStaysWell(t *testing.T) {
 	t.Parallel()
-	f := newTroubledFleet(t)
+	f := foundFleet(t, true)
 	paper, installing := f.backedUpOffice(), f.backedUpOffice()
 	signIn(t, f.province).ask("POST", road, object{"do": "set", "communes": []string{paper.commune}, "phase": 2})
 	f.pass(15)
