@@ -45,7 +45,7 @@ func TestFoundingAtATerminalGoesOnToProtecting(t *testing.T) {
 		box.run(next)
 	}
 
-	printedKey := regexp.MustCompile(`shown only once:\s+(\S+)`)
+	printedKey := regexp.MustCompile(`shown only once:\s+(\S+ \S+)`)
 	for _, command := range []string{"province new --province 04 --listen 127.0.0.1:0", "centre new --listen 127.0.0.1:0"} {
 		server := newManualReader(t)
 		server.backups = "not now"
@@ -58,12 +58,12 @@ func TestFoundingAtATerminalGoesOnToProtecting(t *testing.T) {
 		if said := server.run("vungxa protect --dir server"); printedKey.MatchString(said) {
 			t.Errorf("%s: protect has replaced the key unasked:\n%s", command, said)
 		}
-		server.run("VUNGXA_KEY=" + first[1] + " vungxa verify --dir server")
+		server.run("VUNGXA_KEY='" + first[1] + "' vungxa verify --dir server")
 		second := printedKey.FindStringSubmatch(server.run("vungxa protect --server --dir server"))
 		if second == nil || second[1] == first[1] {
 			t.Fatalf("%s: protect --server has made the key %q", command, second)
 		}
-		server.run("VUNGXA_KEY=" + second[1] + " vungxa verify --dir server")
+		server.run("VUNGXA_KEY='" + second[1] + "' vungxa verify --dir server")
 	}
 }
 
