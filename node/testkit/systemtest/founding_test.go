@@ -5,12 +5,14 @@ package systemtest
 import (
 	"crypto/rand"
 	"errors"
+	"log/slog"
 	"net/http"
 	"os"
 	"path/filepath"
 	"regexp"
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/vungxa/vungxa/node/app/daemon"
 	"github.com/vungxa/vungxa/node/storage/datadir"
@@ -146,7 +148,8 @@ func TestOlderMachineIsNotProtectedByAGuessablePassword(t *testing.T) {
 	testkit.MakeUnprotected(t, office.dir)
 	code := testkit.Must(keyring.NewSheet(rand.Reader))
 	request := daemon.ProtectRequest{Sheet: testkit.Must(keyring.SheetSecret(code)), Password: guessable}
-	err := daemon.Protect(t.Context(), office.dir, daemon.Options{Rand: rand.Reader}, request, func() {})
+	opts := daemon.Options{Now: time.Now, Rand: rand.Reader, Log: slog.New(slog.DiscardHandler)}
+	err := daemon.Protect(t.Context(), office.dir, opts, request, func() {})
 	if err == nil || !strings.Contains(err.Error(), "too easy to guess") {
 		t.Errorf("by the command: %v", err)
 	}
