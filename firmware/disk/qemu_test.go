@@ -118,6 +118,7 @@ func sealsItsKey(t *testing.T) {
 	m.answer("Đã nhận USB1", "")
 	m.answer("Gõ số của USB", "1")
 	m.expect("Đã sao lưu vào USB1")
+	m.answer("Gõ một số:", "1") // The box is the machine for complaints.
 	m.expect(joinCode)
 	m.kill()
 	wantLocked(t, box, copyOffice(t, box))

@@ -56,6 +56,7 @@ func protectsThroughRestarts(t *testing.T) {
 	b.lines <- ""
 	b.answer(`1  USB2\nType its number`, "1")
 	b.expect("Backed up to USB2")
+	b.answer(`(?s)Which machine will read complaints.*Type a number:`, "1")
 	b.answer(`code: +\S{4}-\S{4}`, "x")
 	b.expect("The box is protected")
 	equal(t, "sets of backups", len(glob(backups+"/*/*/set.key")), 1)
@@ -84,7 +85,7 @@ func postponesTheBackup(t *testing.T) {
 	b.typeSheetBack()
 	b.answer("Type its number", "not now")
 	b.expect("The box has no backup")
-	b.answer(`code: +\S{4}-\S{4}`, "x")
+	b.answer(`(?s)Which machine will read complaints.*Type a number:`, "x")
 	b.expect("The box is protected")
 }
 
