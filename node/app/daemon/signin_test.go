@@ -426,7 +426,7 @@ func TestAProvincesViewerGetsFiguresAndNoCitizen(t *testing.T) {
 	admin, viewer := newTab(t, province.URL()), newTab(t, province.URL())
 	admin.signIn(object{"code": consoleCode(t, province)})
 	for collection, id := range records {
-		if c, _ := province.Pack().Collection(collection); !c.Confidential { // A province shows those to nobody.
+		if c, _ := office.Pack().Collection(collection); !c.Confidential { // A province shows those to nobody.
 			admin.wantText("collections/"+collection+"/records/"+id, id)
 		}
 	}
