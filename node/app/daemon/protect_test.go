@@ -165,6 +165,7 @@ func TestAnEarlierReleasesOfficeIsProtectedOnlyOnceEveryOfficerHasAWayIn(t *test
 	t.Parallel()
 	const clerk = "Vừ Thị Lan"
 	dir, request := filepath.Join(t.TempDir(), "office"), officeRequest()
+	request.Password = "con suối chảy qua bản" // A guessable one would be another reason to refuse.
 	testkit.Must(daemon.Found(t.Context(), dir, request, foundingOptions()))
 	testkit.MakeUnprotected(t, dir)
 	check := func() error { return daemon.CheckConditions(t.Context(), dir, foundingOptions(), "", false) }
