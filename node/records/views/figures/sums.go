@@ -70,7 +70,7 @@ func CountIDs(p *schema.Pack) (ids []string) {
 }
 
 // countingRules must be raised when the program counts otherwise although no formula has changed.
-const countingRules = 5
+const countingRules = 6
 
 // Definitions returns a short digest of what is counted, and how. Sums with different digests may not be comparable.
 func Definitions(p *schema.Pack) string {
