@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/vungxa/vungxa/crdt"
+	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/feature/route"
 	"github.com/vungxa/vungxa/node/office/registers/workflow"
 	"github.com/vungxa/vungxa/node/records/engine"
@@ -111,10 +112,16 @@ func (s *server) addTakeBack(ctx context.Context, c *schema.Collection, v *engin
 	}
 	// The officer may just have passed a restricted record on, and is still answered with it.
 	history, err := s.Unfiltered.History(ctx, c.ID, v.ID, "", savesSearched)
-	if last := undo.Last(c, v, history.Saves); last != nil && s.registers(ctx).MayTakeBack(last.Step.Officer) {
-		out.TakeBack = &lastStep{last.ID, s.takenStepOf(c, last.Step)}
+	last := undo.Last(c, v, history.Saves)
+	if err != nil || last == nil {
+		return err
 	}
-	return err
+	if err = s.registers(ctx).CheckTakeBack(v, last); err == nil {
+		out.TakeBack = &lastStep{last.ID, s.takenStepOf(c, last.Step)}
+	} else if node.CodeOf(err) != node.Forbidden {
+		return err
+	}
+	return nil
 }
 
 type takeBackInput struct {

@@ -3,6 +3,7 @@ package imports
 import (
 	"cmp"
 	"maps"
+	"time"
 
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/records/engine"
@@ -30,6 +31,10 @@ func (j Job) Allow(officer *schema.Viewer) func(stored, after map[string]any) er
 			return refuse("tệp không lùi được ngày hẹn lần đầu; hãy để như cũ, và nhờ lãnh đạo sửa trên trang của hồ sơ",
 				"a file can't put off the first due date; leave it as it was, and ask a leader to correct it on its page")
 		}
+		if reopensWait(c, stored, after) {
+			return refuse("tệp không xóa hay đưa về sớm hơn được ngày đã đủ giấy tờ; hãy để như cũ, và sửa trên trang của hồ sơ",
+				"a file can't empty or advance the day on which the papers came; leave it as it was, and correct it on its page")
+		}
 		if c.ConsecutiveNumber(stored) != "" && c.ConsecutiveNumber(stored) != c.ConsecutiveNumber(after) {
 			return refuse("số của văn bản đã có thì không sửa bằng tệp được", "a file can't change a document's number")
 		}
@@ -47,6 +52,16 @@ func putsOffFirstDue(c *schema.Collection, stored, after map[string]any) bool {
 	was := cmp.Or(c.Moment(first, stored), c.Moment(c.KPI.Due, stored))
 	next := cmp.Or(c.Moment(first, after), c.Moment(c.KPI.Due, after))
 	return was != nil && (next == nil || *next > *was)
+}
+
+// reopensWait reports whether a row takes away a part of a wait for papers that has been added to the term. That time
+// could then be added again. A file may lack the seconds.
+func reopensWait(c *schema.Collection, stored, after map[string]any) bool {
+	if c.KPI == nil {
+		return false
+	}
+	was, next := c.Moment(c.KPI.Complete, stored), c.Moment(c.KPI.Complete, after)
+	return was != nil && (next == nil || *next+time.Minute.Milliseconds() <= *was)
 }
 
 // NameAuthor makes an officer the author of the records that some rows add to a restricted register, unless a row names

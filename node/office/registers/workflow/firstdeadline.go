@@ -46,7 +46,10 @@ func (s *saving) guardFirst(ctx context.Context) error {
 	if !s.judgesDeadline() || s.Relays {
 		return nil
 	}
-	field, err := s.putsOffFirst()
+	field, err := s.overstatesWait(ctx)
+	if err == nil && field == "" {
+		field, err = s.putsOffFirst()
+	}
 	if err != nil || field == "" {
 		return err
 	}
@@ -135,8 +138,8 @@ func (s *saving) keepFirstAfterWait(ctx context.Context) error {
 }
 
 // anybodyMayPutOff reports whether the save's later first deadline needs no leader. That is so on the day of receipt,
-// for an impossible date, for a choice in a conflict, when she undoes her own change of today, and when a term has been
-// computed again for work that isn't late or that she has entered today.
+// for an impossible date, for a choice in a conflict, when she undoes her own change of today, when she corrects the
+// receipt of what she has entered today, and when work that isn't late gets another term from its earliest receipt.
 func (s *saving) anybodyMayPutOff(ctx context.Context) (bool, error) {
 	was, next := storedFirst(s.c, s.before), storedFirst(s.c, s.after())
 	received, err := s.earliestReceipt(ctx)
@@ -152,10 +155,11 @@ func (s *saving) anybodyMayPutOff(ctx context.Context) (bool, error) {
 	case s.choosesDeadline(next) || s.undoesOwnChange(next):
 		return true, nil
 	case s.timed() && !s.givesDeadline:
-		if s.wasLate() {
-			return s.correctsOwnEntry(ctx)
+		if own, err := s.correctsOwnEntry(ctx); own || err != nil || s.wasLate() {
+			return own, err
 		}
-		return true, nil
+		byTerm, err := Deadline(s.Desk, s.c, withValue(s.after(), s.c.KPI.Received, *received))
+		return !isLater(next, &byTerm), err
 	case s.wasLate() || s.timed() || !s.correctsProcedure():
 		return false, nil
 	}
@@ -190,19 +194,35 @@ func (s *saving) lastPossibleFirst(receivedMS int64) *int64 {
 // earliestReceipt returns the earliest receipt that the record has ever had, or nil if it never had one.
 // Moving or emptying the receipt therefore neither brings its day back nor makes a missed deadline impossible.
 func (s *saving) earliestReceipt(ctx context.Context) (*int64, error) {
-	earliest, _, _ := s.c.Fact(s.before)
-	if s.History == nil {
-		return earliest, nil
+	receipts, err := s.datesEver(ctx, s.c.KPI.Received)
+	if len(receipts) == 0 {
+		return nil, err
 	}
-	history, err := s.History(ctx, s.c.ID, *s.id, "", engine.MaxPage)
-	for _, save := range history.Saves {
-		name := s.c.KPI.Received
-		was := s.c.Moment(name, map[string]any{name: replaced(save, name)})
-		if was != nil && (earliest == nil || *was < *earliest) {
-			earliest = was
+	return new(slices.Min(receipts)), err
+}
+
+// datesEver returns the times that some fields hold or have held, apart from those whose step was taken back.
+func (s *saving) datesEver(ctx context.Context, names ...string) (all []int64, err error) {
+	var history engine.History
+	if s.History != nil {
+		if history, err = s.History(ctx, s.c.ID, *s.id, "", engine.MaxPage); err != nil {
+			return nil, err
 		}
 	}
-	return earliest, err
+	for _, name := range names {
+		values := []any{s.before[name]}
+		for _, save := range history.Saves {
+			if step, _ := undo.OfSave(s.c, save); !step.Back {
+				values = append(values, replaced(save, name))
+			}
+		}
+		for _, value := range values {
+			if ms := s.c.Moment(name, map[string]any{name: value}); ms != nil {
+				all = append(all, *ms)
+			}
+		}
+	}
+	return all, nil
 }
 
 // choosesDeadline reports whether two machines have set different due dates, and one of them is no earlier than next.
