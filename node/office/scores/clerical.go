@@ -4,6 +4,7 @@ import (
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/office/scores/formula"
 	"github.com/vungxa/vungxa/node/records/engine"
+	"github.com/vungxa/vungxa/node/records/facts"
 	"github.com/vungxa/vungxa/node/records/schema"
 )
 
@@ -33,7 +34,7 @@ func clericalWork(s staff, c *schema.Collection, v *engine.View) (piece, bool) {
 	switch {
 	case !ok:
 	case kind == c.ID+issuing:
-		for _, step := range standingSteps(c, v) {
+		for _, step := range facts.Steps(c, v.Values) {
 			if m, ok := c.Move(step.Move); ok && (m.To == c.Numbering.Waits || m.To == c.Numbering.Then) {
 				clerk, at = s.idOf(step.Officer), endedAt(c, v)
 			}

@@ -1,18 +1,15 @@
 package scores
 
 import (
-	"slices"
 	"testing"
 
-	counter "github.com/vungxa/vungxa/node/office/dossiers/reception"
-	"github.com/vungxa/vungxa/node/office/registers/workflow"
 	"github.com/vungxa/vungxa/node/records/engine"
 	"github.com/vungxa/vungxa/node/records/facts"
 	"github.com/vungxa/vungxa/node/records/facts/steps"
 	"github.com/vungxa/vungxa/node/testkit"
 )
 
-func TestAHolderInTheFormScoresAlikeWithItsStepAndWithout(t *testing.T) {
+func TestNamingAHolderInTheFormMovesOnlyWhatTheManualSays(t *testing.T) {
 	for name, c := range map[string]struct {
 		by       string
 		finished bool
@@ -22,24 +19,15 @@ func TestAHolderInTheFormScoresAlikeWithItsStepAndWithout(t *testing.T) {
 		"finished work":          {"head", true, "100", "94.17"},
 		"her own, finished late": {"lan", true, "95.63", "-"},
 	} {
-		for _, release := range []string{"1.2.0", "this release"} {
-			m, id := withOpenTask(t, 8)
-			if c.finished {
-				m.finish(id)
-			}
-			m.goTo(10)
-			change := engine.Change{Collection: "tasks", Record: &id, Values: values{"NguoiLam": "son"}}
-			if release != "1.2.0" {
-				desk := &counter.Desk{Engine: m.node, Pack: m.Pack, Now: m.Now}
-				office := workflow.Office{Desk: desk, Me: m.as(c.by).Officer}
-				v := testkit.Must(m.node.Get(t.Context(), "tasks", id))
-				testkit.Check(t, office.LogEdit(t.Context(), v, change.Values))
-			}
-			m.save(c.by, change)
-			lan, son := show(m.sheet("lan").Score.Total), show(m.sheet("son").Score.Total)
-			if lan != c.lan || son != c.son {
-				t.Errorf("%s with %s: the scores are %s and %s, want %s and %s", name, release, lan, son, c.lan, c.son)
-			}
+		m, id := withOpenTask(t, 8)
+		if c.finished {
+			m.finish(id)
+		}
+		m.goTo(10)
+		m.edit(c.by, "tasks", id, values{"NguoiLam": "son"})
+		lan, son := show(m.sheet("lan").Score.Total), show(m.sheet("son").Score.Total)
+		if lan != c.lan || son != c.son {
+			t.Errorf("%s: the scores are %s and %s, want %s and %s", name, lan, son, c.lan, c.son)
 		}
 	}
 }
@@ -49,10 +37,7 @@ func TestAConfirmedSheetKeepsItsScoreAfterACorrectingStep(t *testing.T) {
 	m.finish(id)
 	m.goTo(33)
 	m.settle(december, "lan")
-	change := values{"NguoiLam": "son"}
-	office := workflow.Office{Desk: &counter.Desk{Engine: m.node, Pack: m.Pack, Now: m.Now}, Me: m.as("head").Officer}
-	testkit.Check(t, office.LogEdit(t.Context(), testkit.Must(m.node.Get(t.Context(), "tasks", id)), change))
-	m.save("head", engine.Change{Collection: "tasks", Record: &id, Values: change})
+	m.edit("head", "tasks", id, values{"NguoiLam": "son"})
 	m.wantTotal("her month", "lan", 95.63)
 	if len(m.sheet("lan").Later) == 0 {
 		t.Error("the sheet doesn't say what has changed since")
@@ -69,7 +54,7 @@ func TestAnOfficerCannotMoveUnassignedWorkThatSheFinishedLate(t *testing.T) {
 		m.goTo(7)
 		m.step("hoa", "dossiers", id, values{"TrangThaiHoSo": "9", "NgayKetThucXuLy": day(7)}, steps.Step{Move: "finish"})
 		m.goTo(9)
-		m.save(by, engine.Change{Collection: "dossiers", Record: &id, Values: values{"GiaoCho": "son"}})
+		m.edit(by, "dossiers", id, values{"GiaoCho": "son"})
 		for _, officer := range []string{"hoa", "son"} {
 			if lines := m.sheet(officer).Lines; (len(lines) == 1) != (officer == want) {
 				t.Errorf("after %s has named son, %s has the lines %s", by, officer, describe(lines))
@@ -88,7 +73,7 @@ func TestUnassignedLateWorkStaysWithItsFinisherWhenHerColleaguePassesItOn(t *tes
 	m.step("hoa", "dossiers", id, values{"TrangThaiHoSo": "9", "NgayKetThucXuLy": day(7)}, steps.Step{Move: "finish"})
 	for i, edit := range []struct{ by, to string }{{"hoa", "son"}, {"son", "head"}} {
 		m.goTo(9 + i)
-		m.save(edit.by, engine.Change{Collection: "dossiers", Record: &id, Values: values{"GiaoCho": edit.to}})
+		m.edit(edit.by, "dossiers", id, values{"GiaoCho": edit.to})
 	}
 	for _, officer := range []string{"hoa", "son", "head"} {
 		if lines := m.sheet(officer).Lines; (len(lines) == 1) != (officer == "hoa") {
@@ -111,7 +96,7 @@ func TestAListsOfficerKeepsAnOverdueMonthWhenSheNamesAColleagueAfterFinishing(t 
 	m.step("hoa", "dossiers", added.Record, finished, steps.Step{Move: "finish"})
 	before := m.sheet("hoa").Lines
 	m.goTo(38)
-	m.save("hoa", engine.Change{Collection: "dossiers", Record: &added.Record, Values: values{"GiaoCho": "son"}})
+	m.edit("hoa", "dossiers", added.Record, values{"GiaoCho": "son"})
 	if after := m.sheet("hoa").Lines; len(before) != 1 || describe(after) != describe(before) {
 		t.Errorf("her sheet for December had %s, and now has %s", describe(before), describe(after))
 	}
@@ -124,22 +109,12 @@ func TestLateWorkStaysWithTheFiguresOfficerWhenItsSecondHolderPassesItOn(t *test
 		id := m.task("lan", "DC.05", 1, 5, 0)
 		m.goTo(7)
 		m.finish(id)
-		ended := m.nowMS()
-		get := func() *engine.View { return testkit.Must(m.node.Get(t.Context(), "tasks", id)) }
 		for i, edit := range []struct{ by, to string }{{first, "son"}, {"son", "hoa"}} {
 			m.goTo(9 + i)
-			change, desk := values{"NguoiLam": edit.to}, &counter.Desk{Engine: m.node, Pack: m.Pack, Now: m.Now}
-			office := workflow.Office{Desk: desk, Me: m.as(edit.by).Officer}
-			testkit.Check(t, office.LogEdit(t.Context(), get(), change))
-			m.save(edit.by, engine.Change{Collection: "tasks", Record: &id, Values: change})
+			m.edit(edit.by, "tasks", id, values{"NguoiLam": edit.to})
 		}
 		c, _ := m.Pack().Collection("tasks")
-		earlier, inFigures := facts.Holders(c, get().Values)
-		for _, holding := range slices.Backward(earlier) {
-			if holding.UntilMS > ended {
-				inFigures = holding.Officer
-			}
-		}
+		inFigures := facts.Holder(c, testkit.Must(m.node.Get(t.Context(), "tasks", id)).Values)
 		if inFigures != want {
 			t.Errorf("after %s has named son, the figures count it for %s, want %s", first, inFigures, want)
 		}

@@ -14,6 +14,8 @@ import (
 	"github.com/vungxa/vungxa/node/feature/roster"
 	"github.com/vungxa/vungxa/node/feature/route"
 	"github.com/vungxa/vungxa/node/feature/visible/visibletest"
+	counter "github.com/vungxa/vungxa/node/office/dossiers/reception"
+	"github.com/vungxa/vungxa/node/office/registers/workflow"
 	"github.com/vungxa/vungxa/node/privacy/restricted"
 	"github.com/vungxa/vungxa/node/records/engine"
 	"github.com/vungxa/vungxa/node/records/facts/steps"
@@ -148,12 +150,28 @@ func (m *machine) task(officer, product string, given, due, done int, more ...va
 func (m *machine) step(by, collection string, id crdt.RecordID, change values, step steps.Step) {
 	c, _ := m.Pack().Collection(collection)
 	step.AtMS, step.Officer = m.nowMS(), m.as(by).Officer.Name
-	testkit.Check(m.t, undo.Append(c, testkit.Must(m.node.Get(m.t.Context(), collection, id)), change, step))
+	v := testkit.Must(m.node.Get(m.t.Context(), collection, id))
+	if held, isHeld := v.Values[c.AssignedField].(string); isHeld && step.To != "" {
+		step.From = held
+	} else if !isHeld && step.To == "" && change[c.AssignedField] == by {
+		step.Taker = by
+	}
+	testkit.Check(m.t, undo.Append(c, v, change, step))
+	m.save(by, engine.Change{Collection: collection, Record: &id, Values: change})
+}
+
+// edit saves a change as the form does, with the step that the workflow adds to it.
+func (m *machine) edit(by, collection string, id crdt.RecordID, change values) {
+	office := workflow.Office{Desk: &counter.Desk{Engine: m.node, Pack: m.Pack, Now: m.Now}, Me: m.as(by).Officer}
+	for _, officer := range m.people {
+		office.Officers = append(office.Officers, m.as(officer.ID).Officer)
+	}
+	testkit.Check(m.t, office.LogEdit(m.t.Context(), testkit.Must(m.node.Get(m.t.Context(), collection, id)), change))
 	m.save(by, engine.Change{Collection: collection, Record: &id, Values: change})
 }
 
 func (m *machine) finish(id crdt.RecordID) {
-	m.node.Edit("tasks", id, values{"NgayXong": m.nowMS(), "TrangThai": "done"})
+	m.edit("chair", "tasks", id, values{"NgayXong": m.nowMS(), "TrangThai": "done"})
 }
 
 func path(period, officer string) *SheetPath { return &SheetPath{PeriodPath{period}, officer} }

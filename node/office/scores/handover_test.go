@@ -6,7 +6,6 @@ import (
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node"
-	"github.com/vungxa/vungxa/node/records/engine"
 	"github.com/vungxa/vungxa/node/records/facts/steps"
 	"github.com/vungxa/vungxa/node/records/facts/undo"
 	"github.com/vungxa/vungxa/node/testkit"
@@ -67,7 +66,7 @@ func TestOnlyHerHeadExcusesADelayBeforeAHandover(t *testing.T) {
 
 func TestHerOwnHandoverIsShownAndHerHeadCanRefuseIt(t *testing.T) {
 	m, id := withOpenTask(t, 3)
-	m.save("lan", engine.Change{Collection: "tasks", Record: &id, Values: values{"NguoiLam": "hoa"}})
+	m.edit("lan", "tasks", id, values{"NguoiLam": "hoa"})
 	m.handOver("head", id, "hoa", "lan", "")
 	m.goTo(4)
 	m.handOver("lan", id, "lan", "son", steps.Away)
@@ -92,7 +91,7 @@ func TestAHandoverForLeavingCountsOnlyIfSheLeaves(t *testing.T) {
 
 func TestAnOfficerAnswersForHerWorkUntilSheLeft(t *testing.T) {
 	m, id := withOpenTask(t, 35)
-	m.node.Edit("tasks", id, values{"NguoiLam": "son"})
+	m.edit("head", "tasks", id, values{"NguoiLam": "son"})
 	for left, want := range map[string]float64{"2026-12-04": 100, "2026-12-20": 47.5, "2027-01-01": 47.5} {
 		m.people[2].Left = left
 		m.wantTotal("leaving on "+left, "lan", want)
@@ -170,7 +169,7 @@ func TestADocumentThatIsHandedOverWithItsTaskCountsOnce(t *testing.T) {
 	task := m.task("lan", "DC.05", 1, 5, 0, values{"TuVanBan": document.String()})
 	m.goTo(8)
 	m.handOver("head", task, "lan", "son", steps.Away)
-	m.node.Edit("documents", document, values{"NguoiLam": "son"})
+	m.edit("head", "documents", document, values{"NguoiLam": "son"})
 	testkit.Equal(t, "her assigned weight", m.sheet("lan").Score.Assigned, 12)
 }
 

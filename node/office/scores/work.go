@@ -30,8 +30,8 @@ type piece struct {
 	record   *engine.View
 	kinds    []string // the kinds of work that it is, the narrowest first
 	label    node.Text
-	tasks    []piece  // those that were made from it, in any month
-	changes  []change // of its holder
+	tasks    []piece // those that were made from it, in any month
+	tenures  []facts.Tenure
 
 	isReopened  bool  // it has ended in an earlier month
 	nextRoundMS int64 // when it was reopened in a later month, or 0
@@ -42,15 +42,8 @@ func keyOf(kind string, id crdt.RecordID) string {
 }
 
 // endField returns the field by which a register's finished records are found, or nil if they aren't officers' work.
-// An outgoing document has no deadline, and is finished on the day of its number.
 func endField(c *schema.Collection) *schema.Field {
-	var name string
-	if c.KPI != nil {
-		name = c.KPI.Resolved
-	} else if c.Numbering != nil {
-		name = c.Numbering.Date
-	}
-	if f, ok := c.Field(name); ok && f.Filter && c.AssignedField != "" && c.KeptBy == "" && !c.Confidential {
+	if f, ok := c.Field(facts.EndField(c)); ok && f.Filter && c.AssignedField != "" && c.KeptBy == "" && !c.Confidential {
 		return f
 	}
 	return nil
@@ -78,10 +71,7 @@ func (o *Office) pieces(ctx context.Context, s staff, month formula.Month) (all 
 			} else if err != nil {
 				return nil, err
 			}
-			p, err := o.pieceOf(ctx, s, c, v, month)
-			if err != nil {
-				return nil, err
-			}
+			p := pieceOf(s, c, v, month)
 			if p.tasks, err = o.tasksFrom(ctx, s, c, v.ID, month); err != nil {
 				return nil, err
 			}
@@ -117,11 +107,7 @@ func (o *Office) tasksFrom(
 		} else if err != nil {
 			return nil, err
 		}
-		task, err := o.pieceOf(ctx, s, c, v, month)
-		if err != nil {
-			return nil, err
-		}
-		made = append(made, task)
+		made = append(made, pieceOf(s, c, v, month))
 	}
 	return made, err
 }
@@ -180,15 +166,6 @@ func endedAt(c *schema.Collection, v *engine.View) int64 {
 	return 0
 }
 
-// endedBy returns the latest time at which a record's work may have ended: for a date, the end of that day.
-func endedBy(c *schema.Collection, v *engine.View) int64 {
-	at := endedAt(c, v)
-	if at != 0 && endField(c).Type == schema.Date {
-		return at + dayMS - 1
-	}
-	return at
-}
-
 // receivedAt returns since when a record's work is known to have been here. Without a day of receipt, that is when it
 // was entered, or ended if earlier, and nobody answers for a deadline before that.
 func receivedAt(c *schema.Collection, v *engine.View) int64 {
@@ -205,14 +182,12 @@ func orZero(ms *int64) int64 {
 }
 
 // pieceOf returns a record's work as it stood in a month. Of reopened work that is the round of that month.
-func (o *Office) pieceOf(
-	ctx context.Context, s staff, c *schema.Collection, whole *engine.View, month formula.Month,
-) (p piece, err error) {
+func pieceOf(s staff, c *schema.Collection, whole *engine.View, month formula.Month) (p piece) {
 	v := new(*whole)
 	v.Values = facts.RoundAt(c, whole.Values, month.To)
 	p = piece{key: keyOf(c.ID, v.ID), register: c, record: v, kinds: []string{c.ID}, label: c.Label}
 	if c.Clock != nil {
-		for i, code := range o.Pack().Successors.Procedures.Chain(fields.Text(c.Clock.Procedure).Get(v.Values)) {
+		for i, code := range s.pack.Successors.Procedures.Chain(fields.Text(c.Clock.Procedure).Get(v.Values)) {
 			p.kinds = slices.Insert(p.kinds, i, c.ID+"/"+code)
 		}
 	}
@@ -228,10 +203,9 @@ func (o *Office) pieceOf(
 		p.Dropped, p.Ended, p.FirstDue, p.Due = true, receivedAt(c, v), 0, 0
 	}
 	p.Unplanned = c.ID == tasks.Name() && tasks.Unplanned.Get(v.Values)
-	p.changes, err = o.changesOfHolder(ctx, s, c, whole)
-	p.keepChangesOfRound(whole, month)
+	p.readTenures(s, whole, month)
 	p.Holders = holdersOf(s, p, month)
-	return p, err
+	return p
 }
 
 // subjectFields says what the work is about in the registers whose title is a citizen's name.
@@ -336,4 +310,20 @@ func (p piece) setBy(s staff, officer string) (labels []node.Text) {
 		}
 	}
 	return labels
+}
+
+// decidingWrites returns the current writes of a field that is no list. One that only repeats a value, as finishing
+// work does with its holder, has the author and the time of the write that it repeats.
+func decidingWrites(v *engine.View, field string) []engine.Sibling {
+	writes := slices.Clone(v.Cells[field].Siblings)
+	for i, w := range writes {
+		if len(w.Replaced) == 0 {
+			continue
+		}
+		last := slices.MaxFunc(w.Replaced, func(a, b engine.Replaced) int { return cmp.Compare(a.AtMS, b.AtMS) })
+		if last.Value == w.Value {
+			writes[i] = engine.Sibling{Value: w.Value, Officer: last.Officer, AtMS: last.AtMS}
+		}
+	}
+	return writes
 }

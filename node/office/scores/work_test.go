@@ -89,7 +89,7 @@ func TestChangesOfHolderFollowArticle18(t *testing.T) {
 			m.step("chair", "tasks", id, values{"NguoiLam": "son"}, step)
 		}
 	}
-	inForm := func(m *machine, id crdt.RecordID) { m.node.Edit("tasks", id, values{"NguoiLam": "son"}) }
+	inForm := func(m *machine, id crdt.RecordID) { m.edit("head", "tasks", id, values{"NguoiLam": "son"}) }
 	takenBack := func(m *machine, id crdt.RecordID) {
 		assign("")(m, id)
 		m.goTo(11)
@@ -121,7 +121,7 @@ func TestCorrectingTheHolderOfFinishedWorkMovesItWhole(t *testing.T) {
 	m.goTo(4)
 	id := m.task("lan", "DC.05", 1, 5, 4)
 	m.goTo(9)
-	m.node.Edit("tasks", id, values{"NguoiLam": "son"})
+	m.edit("head", "tasks", id, values{"NguoiLam": "son"})
 	testkit.Equal(t, "lines", describe(m.sheet("lan").Lines)+"|"+describe(m.sheet("son").Lines), "|[DC.05 12 finished]")
 }
 
@@ -130,11 +130,11 @@ func TestAnOfficerCannotMoveHerLateFinishedWorkToAColleague(t *testing.T) {
 	m.goTo(7)
 	id := m.task("lan", "DC.05", 1, 5, 7)
 	m.goTo(9)
-	m.save("lan", engine.Change{Collection: "tasks", Record: &id, Values: values{"NguoiLam": "son"}})
+	m.edit("lan", "tasks", id, values{"NguoiLam": "son"})
 	m.wantResult("she keeps it", "lan", 64.17)
 	m.wantResult("her colleague", "son", "-")
 	m.goTo(10)
-	m.save("head", engine.Change{Collection: "tasks", Record: &id, Values: values{"NguoiLam": "hoa"}})
+	m.edit("head", "tasks", id, values{"NguoiLam": "hoa"})
 	m.wantResult("whom her head names", "hoa", 64.17)
 }
 
@@ -242,7 +242,7 @@ func TestCorrectingAnAssignmentCountsFromWhenItWasEntered(t *testing.T) {
 	m.goTo(4)
 	id := m.task("lan", "DC.05", 1, 20, 0)
 	m.world.Advance(time.Minute)
-	m.node.Edit("tasks", id, values{"NguoiLam": "son"})
+	m.edit("head", "tasks", id, values{"NguoiLam": "son"})
 	testkit.Equal(t, "the wrong holder", describe(m.sheet("lan").Lines), "[DC.05 12 handed_over]")
 }
 

@@ -8,7 +8,6 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/vungxa/vungxa/kpi/tally"
 	"github.com/vungxa/vungxa/node/records/schema"
 )
 
@@ -47,8 +46,8 @@ func Listings(c *schema.Collection, values map[string]any) (all []Listing) {
 	return all
 }
 
-// ListedAt returns the officer whom the lists name for a moment, or "". The first one counts from the start.
-func ListedAt(listings []Listing, ms int64) (officer string) {
+// listedAt returns the officer whom the lists name for a moment, or "". The first one counts from the start.
+func listedAt(listings []Listing, ms int64) (officer string) {
 	for i, l := range listings {
 		if i == 0 || l.SinceMS <= ms {
 			officer = l.Officer
@@ -58,22 +57,26 @@ func ListedAt(listings []Listing, ms int64) (officer string) {
 }
 
 // withListed gives the times in which nobody here held a record to the officers whom the lists name.
-func withListed(earlier []tally.Holding, present string, listings []Listing) ([]tally.Holding, string) {
+func withListed(own []Tenure, listings []Listing) (all []Tenure) {
 	if len(listings) == 0 {
-		return earlier, present
+		return own
 	}
-	var all []tally.Holding
-	fromMS := int64(math.MinInt64)
-	for _, h := range append(earlier, tally.Holding{Officer: present, UntilMS: math.MaxInt64}) {
-		if h.Officer == "" {
-			for _, l := range listings[1:] {
-				if fromMS < l.SinceMS && l.SinceMS < h.UntilMS {
-					all = append(all, tally.Holding{Officer: ListedAt(listings, l.SinceMS-1), UntilMS: l.SinceMS})
-				}
-			}
-			h.Officer = ListedAt(listings, h.UntilMS-1)
+	for i, t := range own {
+		if t.Officer != "" {
+			all = append(all, t)
+			continue
 		}
-		all, fromMS = append(all, h), h.UntilMS
+		untilMS := int64(math.MaxInt64)
+		if i+1 < len(own) {
+			untilMS = own[i+1].SinceMS
+		}
+		t.Officer, t.Basis = listedAt(listings, t.SinceMS), Listed
+		all = append(all, t)
+		for _, l := range listings[1:] {
+			if t.SinceMS < l.SinceMS && l.SinceMS < untilMS {
+				all = append(all, Tenure{Officer: l.Officer, SinceMS: l.SinceMS, Basis: Listed})
+			}
+		}
 	}
-	return all[:len(all)-1], all[len(all)-1].Officer
+	return all
 }

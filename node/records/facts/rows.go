@@ -24,13 +24,17 @@ func Row(
 	})
 }
 
-// AddHolders makes a record's row and its parts count for its [Holders].
+// AddHolders makes a record's row and its parts count for its [Tenures].
 func AddHolders(row *tally.Row, counted *schema.Counted, values map[string]any) {
 	officer := slices.Index(tally.Dimensions[:], "officer")
 	if field := counted.Dimensions[officer]; field == "" || field != counted.Collection.AssignedField {
 		return
 	}
-	row.Earlier, row.Keys[officer] = Holders(counted.Collection, values)
+	all := Tenures(counted.Collection, values)
+	for i, next := range all[1:] {
+		row.Earlier = append(row.Earlier, tally.Holding{Officer: all[i].Officer, UntilMS: next.SinceMS})
+	}
+	row.Keys[officer] = all[len(all)-1].Officer
 	for _, part := range row.Parts {
 		// In a book of certification the holder is whoever took the money, and each payment has its own.
 		if part.Kind != schema.OverPayments || counted.Collection.Fee.Officer != counted.Collection.AssignedField {

@@ -48,6 +48,7 @@ type Tag string
 const (
 	TagSecret     Tag = "s"
 	tagHolder     Tag = "h"
+	tagWorker     Tag = "w" // she holds it without being assigned it, which opens nothing to her
 	tagNamed      Tag = "n"
 	tagAbout      Tag = "a"
 	tagDepartment Tag = "d"
@@ -93,15 +94,19 @@ type Viewer struct {
 	SharedNames []string
 }
 
-// Held returns the tags of the records that are assigned to the viewer.
-func (v *Viewer) Held() []Tag { return tagHolder.of(v.Names) }
+// WorkerTags returns the tags that put a record on the work lists of a holder whom it isn't assigned to.
+func WorkerTags(holder string) []Tag { return tagWorker.of(holder) }
+
+// Held returns the tags of the records that the viewer holds.
+func (v *Viewer) Held() []Tag { return append(tagHolder.of(v.Names), tagWorker.of(v.Names)...) }
 
 // Named returns the tags of the records that the viewer is assigned, has assigned or helps with.
-func (v *Viewer) Named() []Tag { return append(v.Held(), tagNamed.of(v.Names)...) }
+func (v *Viewer) Named() []Tag { return append(tagHolder.of(v.Names), tagNamed.of(v.Names)...) }
 
-// Concerned returns the tags of the records that name the viewer (see Named) or belong to the departments or hamlets.
+// Concerned returns the tags of the records that the viewer holds, that name her (see Named), or that belong to the
+// departments or hamlets.
 func (v *Viewer) Concerned(departments, hamlets []string) []Tag {
-	return slices.Concat(v.Named(), tagDepartment.of(departments), tagHamlet.of(hamlets))
+	return slices.Concat(v.Named(), tagWorker.of(v.Names), tagDepartment.of(departments), tagHamlet.of(hamlets))
 }
 
 // Barred returns the tags of complaints about the viewer, or with NoSecrets that of all secret records.

@@ -39,15 +39,14 @@ func (m *machine) confirmOfficers() {
 }
 
 // holderAt returns for whom the figures count a dossier at a moment.
-func (m *machine) holderAt(values map[string]any, at time.Time) string {
+func (m *machine) holderAt(values map[string]any, at time.Time) (holder string) {
 	c, _ := m.Desk.Pack().Collection("dossiers")
-	earlier, present := facts.Holders(c, values)
-	for _, h := range earlier {
-		if at.UnixMilli() < h.UntilMS {
-			return h.Officer
+	for _, t := range facts.Tenures(c, values) {
+		if t.SinceMS <= at.UnixMilli() {
+			holder = t.Officer
 		}
 	}
-	return present
+	return holder
 }
 
 func (m *machine) holder() string { return m.holderAt(m.only().Values, m.Desk.Now()) }

@@ -8,6 +8,7 @@ import (
 	"github.com/vungxa/vungxa/node/feature/auth"
 	"github.com/vungxa/vungxa/node/office/dossiers/reception"
 	"github.com/vungxa/vungxa/node/records/engine"
+	"github.com/vungxa/vungxa/node/records/facts"
 	"github.com/vungxa/vungxa/node/records/facts/steps"
 	"github.com/vungxa/vungxa/node/records/facts/undo"
 	"github.com/vungxa/vungxa/node/records/fields"
@@ -56,9 +57,8 @@ func FormerOfficers(p *schema.Pack, c *schema.Collection) (names []string) {
 
 // HolderLeft reports whether a record is open work of one of the [FormerOfficers]. It then counts as unassigned.
 func HolderLeft(p *schema.Pack, c *schema.Collection, values map[string]any) bool {
-	holder := fields.Text(c.AssignedField).Get(values)
-	isHolder := func(name string) bool { return same(holder, name) }
-	return slices.ContainsFunc(FormerOfficers(p, c), isHolder) && IsOpenWork(c, values)
+	isHolder := func(name string) bool { return same(facts.Holder(c, values), name) }
+	return IsOpenWork(c, values) && slices.ContainsFunc(FormerOfficers(p, c), isHolder)
 }
 
 // Assign returns the values that give an open record to a colleague, including the line in its steps.
@@ -124,7 +124,7 @@ func (o *Office) noteHandover(step *steps.Step, c *schema.Collection, before map
 	}
 }
 
-// holderID returns the sign-in name of a record's holder if she is known, or else what the record says.
+// holderID returns the sign-in name of a record's assigned officer if she is known, or else what the record says.
 func (o *Office) holderID(c *schema.Collection, values map[string]any) string {
 	holder := fields.Text(c.AssignedField).Get(values)
 	if holder == "" {

@@ -3,7 +3,6 @@ package workflow
 import (
 	"cmp"
 	"context"
-	"math"
 	"slices"
 
 	"github.com/vungxa/vungxa/node/records/engine"
@@ -32,7 +31,8 @@ func (s *saving) logEdit(context.Context) error {
 		step = steps.Step{AtMS: s.Desk.Now().UnixMilli(), Officer: s.Me.Name, Move: s.impliedMove(), Edit: true}
 	}
 	changesHolder := s.noteHolder(&step)
-	if changesDeadline := s.noteFirstDeadline(&step); !changesHolder && !changesDeadline {
+	if changesDeadline := s.noteFirstDeadline(&step); !changesHolder && !changesDeadline &&
+		!s.endsAfterFutureHandover() {
 		return nil
 	}
 	return undo.Append(s.c, s.view, s.said, step)
@@ -85,8 +85,10 @@ func (s *saving) noteHolder(step *steps.Step) bool {
 	switch ended := facts.Stored(s.c, after).Ended; {
 	case s.c.Done(s.before) && s.c.Done(after):
 		// She can't rid herself of a delay by naming a colleague afterwards.
-		if !s.wasMine(from) || to == s.Me.ID || !s.wasLate() {
+		if from != s.Me.ID && !s.wasMine() || to == s.Me.ID || !s.wasLate() {
 			step.Move = cmp.Or(step.Move, steps.CorrectHolder)
+		} else if ended != nil { // Nor can she with a clock that is behind.
+			step.AtMS = max(step.AtMS, *ended+1)
 		}
 	case ended != nil && step.Edit: // The work that the save ends is the new holder's.
 		step.AtMS = min(step.AtMS, *ended)
@@ -95,14 +97,17 @@ func (s *saving) noteHolder(step *steps.Step) bool {
 	return true
 }
 
-// wasMine reports whether finished work with this holder counted for the saving officer. Without a holder, it does if
-// she finished it.
-func (s *saving) wasMine(holder string) bool {
-	if holder == "" && s.c.KPI != nil {
-		finisher, _ := facts.Finisher(s.c, s.before, s.c.KPI.Resolved, math.MaxInt64)
-		holder = s.holderID(s.c, map[string]any{s.c.AssignedField: finisher})
-	}
-	return holder == s.Me.ID
+// wasMine reports whether finished work counted for the saving officer.
+func (s *saving) wasMine() bool {
+	return s.holderID(s.c, map[string]any{s.c.AssignedField: facts.Holder(s.c, s.before)}) == s.Me.ID
+}
+
+// endsAfterFutureHandover reports whether the save ends work whose last change of holder is dated in the future. Only
+// a step can then tell that the change came first.
+func (s *saving) endsAfterFutureHandover() bool {
+	taken, now := facts.Steps(s.c, s.before), s.Desk.Now().UnixMilli()
+	isFuture := func(step steps.Step) bool { return step.AtMS > now && (step.To != "" || step.From != "") }
+	return !s.byMove && !s.c.Done(s.before) && s.c.Done(s.after()) && slices.ContainsFunc(taken, isFuture)
 }
 
 // noteFirstDeadline adds a change of the first deadline to a step that isn't a move's, and reports whether it did.

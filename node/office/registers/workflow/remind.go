@@ -129,7 +129,7 @@ func (t terms) reminders(c *schema.Collection, v *engine.View, now int64, holder
 	}
 	atCounter := c.Clock != nil && v.Values[c.Work.Department] == nil // a dossier needs no holder there
 	switch accept := after(*received, term.accept); {
-	case holderLeft, c.AssignedField != "" && v.Values[c.AssignedField] == nil && !atCounter:
+	case holderLeft, c.AssignedField != "" && facts.Holder(c, v.Values) == "" && !atCounter:
 		escalate(Nobody, accept)
 	case term.accept > 0 && status == c.Starts && now > accept:
 		escalate(Unaccepted, accept)
@@ -184,7 +184,7 @@ func (s staff) deliver(c *schema.Collection, r Reminder, colleagues []staff) (Re
 // is no such officer either, as in an imported list, the leaders hear at once that it is late or unassigned.
 func (s staff) told(c *schema.Collection, r Reminder) bool {
 	values := r.View.Values
-	holder, department := fields.Text(c.AssignedField).Get(values), fields.Text(c.Work.Department).Get(values)
+	holder, department := facts.Holder(c, values), fields.Text(c.Work.Department).Get(values)
 	by := fields.Text(c.Work.By).Get(values)
 	turn, awaited := assignee.Awaited(c, values)
 	switch {

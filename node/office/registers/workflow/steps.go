@@ -76,7 +76,7 @@ type turn struct {
 
 func (o *Office) turn(c *schema.Collection, values map[string]any, steps []reception.Step) (t turn, err error) {
 	t.Office = o
-	holder, assigned := o.officer(fields.Text(c.AssignedField).Get(values))
+	holder, assigned := o.officer(facts.Holder(c, values))
 	assigned = assigned && !HolderLeft(o.Desk.Pack(), c, values)
 	helpers := fields.List(c.Working().With).Get(values)
 	t.assigned, t.holds = assigned, holder.ID == o.Me.ID || slices.Contains(helpers, o.Me.ID)

@@ -122,7 +122,8 @@ func (w *Workspace) TaskWords(c *schema.Collection, v *engine.View) Task {
 		Collection: c.ID, ID: v.ID.String(), Version: v.Version, Code: c.ShownCode(v.Values),
 		About: Beginning(w.About(v)),
 	}
-	t.Holder, t.Department, t.Secret = w.NameIn(c, c.AssignedField, v.Values), w.NameIn(c, c.Working().Department, v.Values), c.IsSecret(v.Values)
+	t.Holder = w.NameIn(c, c.AssignedField, map[string]any{c.AssignedField: facts.Holder(c, v.Values)})
+	t.Department, t.Secret = w.NameIn(c, c.Working().Department, v.Values), c.IsSecret(v.Values)
 	if workflow.HolderLeft(w.Pack(), c, v.Values) {
 		t.Holder, t.HolderLeft = "", t.Holder
 	}

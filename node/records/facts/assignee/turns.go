@@ -80,7 +80,7 @@ func approver(c *schema.Collection, submit *schema.Move, values map[string]any) 
 	switch {
 	case giver == "" || submit.Requests != "" || slices.ContainsFunc(c.Moves, needsLeader):
 		return Leaders
-	case giver == values[c.AssignedField]:
+	case giver == facts.Holder(c, values):
 		return ""
 	}
 	return giver

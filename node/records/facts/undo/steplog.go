@@ -19,6 +19,7 @@ import (
 
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/records/engine"
+	"github.com/vungxa/vungxa/node/records/facts"
 	"github.com/vungxa/vungxa/node/records/facts/steps"
 	"github.com/vungxa/vungxa/node/records/fields"
 	"github.com/vungxa/vungxa/node/records/schema"
@@ -87,6 +88,9 @@ func Append(c *schema.Collection, v *engine.View, change map[string]any, step st
 	if step.N = 1; len(all) > 0 {
 		last, _ := steps.ParseLine(all[len(all)-1])
 		step.N = last.N + 1
+	}
+	if early := v.CreatedMS - step.AtMS; step.From != "" && early > 0 && early < facts.SlackMS {
+		step.AtMS = v.CreatedMS // The clock is behind, and the earlier holder would be rid of her delay.
 	}
 	if note := []rune(step.Note); len(note) > MaxNote {
 		step.Note = string(note[:MaxNote-1]) + "…"

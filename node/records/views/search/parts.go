@@ -132,8 +132,11 @@ func (p *parts) collection(pack *schema.Pack, c *schema.Collection, byScope bool
 	}
 	var searched, all []schema.Field
 	for _, f := range c.Fields {
-		form := views.FieldForm(f)
-		all = append(all, form)
+		var form any = views.FieldForm(f)
+		all = append(all, views.FieldForm(f))
+		if f.Name == c.AssignedField {
+			form = []any{form, holderForm(c)}
+		}
 		if sortTells(f) {
 			add(form, indexSort, fieldBytes(f))
 		} else if f.Sortable {
@@ -148,12 +151,8 @@ func (p *parts) collection(pack *schema.Pack, c *schema.Collection, byScope bool
 			add([]any{form, packing}, indexEqual, fieldBytes(f))
 		}
 		if f.Search {
-			searched = append(searched, form)
+			searched = append(searched, views.FieldForm(f))
 		}
-	}
-	if f := listedField(c); f != nil {
-		listings, _ := c.Kept(facts.KeeperListings)
-		add([]any{views.FieldForm(f), packing, views.FieldForm(listings)}, indexEqual, fieldBytes(f))
 	}
 	add([]any{searched, packing, fold.Version, wordsVersion}, indexToken)
 	add([]any{searched, packing, fold.Version, wordsVersion, packedDigits}, indexDigits)
@@ -168,7 +167,7 @@ func (p *parts) collection(pack *schema.Pack, c *schema.Collection, byScope bool
 	add(nil, byte(Edited))
 	add(nil, byte(Hidden))
 	add(nil, indexDeleted)
-	add([]any{c.AssignedField, c.Work, c.Secret, fold.Version}, indexTag)
+	add([]any{holderForm(c), c.Work, c.Secret, fold.Version}, indexTag)
 	if c.Secret != nil {
 		add(c.Secret, indexDisputed)
 	}
@@ -199,13 +198,26 @@ func (p *parts) collection(pack *schema.Pack, c *schema.Collection, byScope bool
 		for _, heap := range []Heap{HeapWaits, HeapOfficial} {
 			add([]any{c.KPI, c.Pausing(), c.OfficialField, c.AssignedField, all}, byte(heap))
 		}
-		add([]any{views.Dates(c), c.AssignedField, all, fold.Version}, byte(HeapAssigned))
+		add([]any{views.Dates(c), holderForm(c), all, fold.Version}, byte(HeapAssigned))
 		add([]any{views.Dates(c), all}, byte(HeapFirstDue))
 		if urgent := c.Working().Urgent; urgent != "" {
 			add([]any{views.Dates(c), all, views.Fields(c, urgent)}, byte(HeapUrgent))
 		}
 	}
 	return errs
+}
+
+// holderForm returns what [facts.Holder] depends on in a register.
+func holderForm(c *schema.Collection) any {
+	if c.AssignedField == "" {
+		return ""
+	}
+	_, listed := c.Kept(facts.KeeperListings)
+	form := []any{c.AssignedField, facts.EndField(c), views.Dates(c), listed}
+	for _, m := range c.Moves {
+		form = append(form, m.ID, m.From, m.Takes, facts.Finishes(m, facts.EndField(c)))
+	}
+	return form
 }
 
 func checked(c *schema.Collection) (names []string) {

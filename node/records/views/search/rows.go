@@ -4,7 +4,6 @@ import (
 	"bytes"
 	"crypto/sha256"
 	"encoding/binary"
-	"math"
 	"slices"
 
 	"github.com/vungxa/vungxa/crdt"
@@ -86,17 +85,20 @@ func (x *Index) rowsOf(r *views.Record) (rows [][]byte) {
 // addShown calls add with each index row of a visible record: its sort keys, filter values, words, tags and so on.
 func (x *Index) addShown(r *views.Record, add func(kind byte, parts ...[]byte)) {
 	c := r.Collection
+	holder := facts.Holder(c, r.Values)
 	for _, f := range c.Fields {
+		value := r.Values[f.Name]
+		if f.Name == c.AssignedField && holder != "" && value != holder {
+			value = holder
+			for _, tag := range schema.WorkerTags(holder) {
+				add(indexTag, tagKey(tag))
+			}
+		}
 		if f.Sortable {
-			add(indexSort, fieldBytes(f), x.sortKey(c, f, r.Values[f.Name]))
+			add(indexSort, fieldBytes(f), x.sortKey(c, f, value))
 		}
 		if f.Filter && !sortTells(f) {
-			add(indexEqual, fieldBytes(f), equalKey(f, r.Values[f.Name]))
-		}
-	}
-	if f := listedField(c); f != nil && r.Values[f.Name] == nil {
-		if officer := facts.ListedAt(facts.Listings(c, r.Values), math.MaxInt64); officer != "" {
-			add(indexEqual, fieldBytes(f), equalKey(f, officer))
+			add(indexEqual, fieldBytes(f), equalKey(f, value))
 		}
 	}
 	for _, word := range c.Tokens(r.Values) {
@@ -123,21 +125,8 @@ func (x *Index) addShown(r *views.Record, add func(kind byte, parts ...[]byte)) 
 		if state.Open() {
 			add(indexOpen, dueKey(state.RunningDue()))
 		}
-		addWork(r, state, add)
+		addWork(r, state, holder, add)
 	}
-}
-
-// listedField returns the holder's field, if it is a filter and imported lists may name an officer in its place. Such a
-// record is found under that officer, and also as unassigned.
-func listedField(c *schema.Collection) *schema.Field {
-	if c.OfficialField == "" {
-		return nil
-	}
-	f, ok := c.Field(c.AssignedField)
-	if _, listed := c.Kept(facts.KeeperListings); !ok || !listed || !f.Filter || sortTells(f) {
-		return nil
-	}
-	return f
 }
 
 // maxKeyPart bounds what one value gives to an index key.

@@ -154,7 +154,7 @@ func (s *search) first(
 func nameKey(name string) []byte { return append(wordKey(fold.Text(name)), 0) }
 
 // addWork adds a record's index rows for the work queues, except for HeapDue, whose rows lists use as well.
-func addWork(r *views.Record, state facts.State, add func(kind byte, parts ...[]byte)) {
+func addWork(r *views.Record, state facts.State, holder string, add func(kind byte, parts ...[]byte)) {
 	c := r.Collection
 	last := int64(1<<63 - 2) // what has no moment lies behind all that have one
 	moment := func(field string) []byte { return momentBytes(*cmp.Or(c.Moment(field, r.Values), &last)) }
@@ -173,7 +173,7 @@ func addWork(r *views.Record, state facts.State, add func(kind byte, parts ...[]
 	if state.Phase == facts.Waiting {
 		add(byte(HeapWaits), moment(c.KPI.Waits))
 	}
-	if name, _ := r.Values[c.AssignedField].(string); name != "" {
-		add(byte(HeapAssigned), nameKey(name), moment(c.KPI.Due))
+	if holder != "" {
+		add(byte(HeapAssigned), nameKey(holder), moment(c.KPI.Due))
 	}
 }
