@@ -144,6 +144,8 @@ func (l *Layout) value(v *engine.View, f *schema.Field) any {
 	case f.Name == c.AssignedField && c.Numbering != nil && stored != nil:
 		return l.receiverOf(f, v)
 	case l.Importable:
+	case f.Name == c.AssignedField && facts.Holder(c, v.Values) != "":
+		return facts.Holder(c, v.Values)
 	case slices.Contains(v.Erased, f.Name):
 		return l.Say(erased)
 	case f.Link != nil:

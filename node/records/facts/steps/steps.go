@@ -19,6 +19,7 @@ const (
 
 // The Move of a step that no move of a pack makes.
 const (
+	Assign          = "assign"         // A register may also have such a move.
 	CorrectHolder   = "correct-holder" // says who did work that has ended
 	CorrectDeadline = "correct-deadline"
 )
@@ -85,6 +86,16 @@ func Parse(lines []string) (all []Step) {
 		}
 	}
 	return all
+}
+
+// Appended returns some lines with that of a further step, which it numbers.
+func Appended(lines []string, step Step) []string {
+	if step.N = 1; len(lines) > 0 {
+		last, _ := ParseLine(lines[len(lines)-1])
+		step.N = last.N + 1
+	}
+	line, _ := json.Marshal(step) // Plain data always encodes.
+	return append(slices.Clip(lines), string(line))
 }
 
 // WithoutNotes returns the lines of some steps without their notes, which are all that can name a citizen.

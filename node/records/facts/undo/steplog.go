@@ -12,8 +12,6 @@ package undo
 
 import (
 	"cmp"
-	"encoding/json"
-	"fmt"
 	"maps"
 	"slices"
 
@@ -29,7 +27,7 @@ import (
 const MaxNote = 500
 
 // Assign is the Move of a step that only gave the record to an officer. A register needn't have such a move.
-const Assign = "assign"
+const Assign = steps.Assign
 
 // Label returns the name of a step's move, or of what was done without one.
 func Label(c *schema.Collection, s steps.Step) node.Text {
@@ -84,22 +82,13 @@ func Append(c *schema.Collection, v *engine.View, change map[string]any, step st
 	if !ok || f.Type != schema.List {
 		return nil
 	}
-	all := lines(f, v)
-	if step.N = 1; len(all) > 0 {
-		last, _ := steps.ParseLine(all[len(all)-1])
-		step.N = last.N + 1
-	}
 	if early := v.CreatedMS - step.AtMS; step.From != "" && early > 0 && early < facts.SlackMS {
 		step.AtMS = v.CreatedMS // The clock is behind, and the earlier holder would be rid of her delay.
 	}
 	if note := []rune(step.Note); len(note) > MaxNote {
 		step.Note = string(note[:MaxNote-1]) + "…"
 	}
-	line, err := json.Marshal(step)
-	if err != nil {
-		return fmt.Errorf("encode a step: %w", err)
-	}
-	all = append(all, string(line))
+	all := steps.Appended(lines(f, v), step)
 	change[f.Name] = all[max(0, len(all)-schema.MaxItems):]
 	return nil
 }
