@@ -33,7 +33,8 @@ func TestAnExportCannotOpenAWaitThatHasEnded(t *testing.T) {
 	for _, typed := range []string{"", "22/10/2026 09:00"} {
 		b := staffed(t).signIn("chairman")
 		const came = "2026-10-28T02:00:00Z"
-		r := b.dossier("2026-12-01T10:00:00Z", fieldValues{"NgayYeuCauBoSung": "2026-10-21T02:00:00Z", "NgayDuGiayTo": came})
+		waited := fieldValues{"NgayYeuCauBoSung": "2026-10-21T02:00:00Z", "NgayDuGiayTo": came}
+		r := b.dossier("2026-12-01T10:00:00Z", waited)
 		x := exportOf(t, b)
 		x.take(x.open().set(1, "Đủ giấy tờ ngày", typed).saved(), onPage, "0 new, 0 changed, 0 held, 1 rejected")
 		x.has(r, "NgayDuGiayTo", came)

@@ -32,8 +32,8 @@ func (j Job) Allow(officer *schema.Viewer) func(stored, after map[string]any) er
 				"a file can't put off the first due date; leave it as it was, and ask a leader to correct it on its page")
 		}
 		if reopensWait(c, stored, after) {
-			return refuse("tệp không xóa hay đưa về sớm hơn được ngày đã đủ giấy tờ; hãy để như cũ, và sửa trên trang của hồ sơ",
-				"a file can't empty or advance the day on which the papers came; leave it as it was, and correct it on its page")
+			return refuse("tệp không xóa hay ghi sớm hơn được ngày đã đủ giấy tờ; hãy sửa trên trang của hồ sơ",
+				"a file can't empty the day on which the papers came, or make it earlier; correct it on its page")
 		}
 		if c.ConsecutiveNumber(stored) != "" && c.ConsecutiveNumber(stored) != c.ConsecutiveNumber(after) {
 			return refuse("số của văn bản đã có thì không sửa bằng tệp được", "a file can't change a document's number")

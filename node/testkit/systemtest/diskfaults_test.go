@@ -11,6 +11,7 @@ import (
 	"maps"
 	"math/rand/v2"
 	"os"
+	"os/exec"
 	"path/filepath"
 	"regexp"
 	"slices"
@@ -215,9 +216,8 @@ func TestDiskFaultsAreNoticedInAProgramWithoutThePatch(t *testing.T) {
 	dir := t.TempDir()
 	told(t, passphrase+"\n", "update", "key", "--key", filepath.Join(dir, "key"), "--password-stdin")
 	for program, refusal := range map[string]string{unpatched: "lacks the patches", patched: ""} {
-		office := &place{dir: filepath.Join(t.TempDir(), "office"), program: program}
-		founding := testkit.Must(office.begin("new", "--lang", "en", "--dir", office.dir, "--commune", "01290",
-			"--officer", "Hoa"))
+		founding := testkit.Must(start(exec.Command(program, "new", "--lang", "en", "--commune", "01290",
+			"--dir", filepath.Join(t.TempDir(), "office"), "--officer", "Hoa", "--password-stdin"), hoasPassword+"\n"))
 		sign := testkit.Must(beginWith(passphrase+"\n", "update", "sign", "--lang", "en", "--password-stdin",
 			"--key", filepath.Join(dir, "key"), "--version", "9.0.0", "--out", t.TempDir(), "linux/amd64="+program))
 		for _, p := range []*process{founding, sign} {

@@ -23,7 +23,7 @@ func (o *Office) CheckTakeBack(v *engine.View, last *undo.Reversal) error {
 	}
 	return node.Errorf(node.Forbidden,
 		"Thời hạn đã chạy tiếp, nên chỉ lãnh đạo mới thu hồi được. Nếu vẫn thiếu giấy tờ, hãy yêu cầu bổ sung lần nữa.",
-		"the term has run on since, so only a leader can take this back; if papers are still missing, ask for them again")
+		"the term has run on since, so only a leader can take this back; if papers are missing, ask for them again")
 }
 
 // TakeBack returns the change that takes back a record's last step. saves is the record's history, newest first, and id
