@@ -69,7 +69,7 @@ export const settled = (page) =>
     }
   })
 
-/** Says whether the page or a table scrolls sideways, and which controls are cut off. */
+/** Says whether the page or a table scrolls sideways, and which controls and holders are cut off. */
 const fitFaults = (page) =>
   page.evaluate(() => {
     const style = (element) => globalThis.getComputedStyle(element)
@@ -97,7 +97,11 @@ const fitFaults = (page) =>
         if (['auto', 'scroll'].includes(style(frame).overflowX) && tooWide(frame)) return true
       return false
     }
+    const cutHolders = [...document.querySelectorAll('[data-holder]')].filter(
+      (holder) => holder.getBoundingClientRect().right > holder.closest('td').getBoundingClientRect().right + 1,
+    )
     return [
+      ...(cutHolders.length > 0 ? [`${cutHolders.length} holders are cut off`] : []),
       ...[...document.querySelectorAll('table')]
         .filter(scrolls)
         .map(({ ariaLabel }) => `"${ariaLabel}" scrolls sideways`),

@@ -106,7 +106,7 @@ func (o *Office) turn(c *schema.Collection, values map[string]any, steps []recep
 // exists reports whether the office has the person that a move needs: a specialist to assign to, or a leader to ask.
 func (t turn) exists(m *schema.Move) bool {
 	if m.Assigns {
-		return t.specialist.ID != "" && t.specialist.ID != t.Me.ID
+		return !t.assigned && t.specialist.ID != "" && t.specialist.ID != t.Me.ID
 	}
 	return m.Requests == "" || t.hasOtherLeader()
 }

@@ -1,6 +1,7 @@
 // A record of any register, with its fields by the pack's sections.
 import { useState } from 'react'
 import { petitions, SavedSorting } from '../../office/dossiers/suggest/Sorting'
+import { shownValue } from '../../feature/record/shownValue'
 import type { Field } from '../../base/api/types'
 import { Link } from '../../base/ui/router'
 import { WordingButton } from '../../office/dossiers/reception/copies/WordingDialog'
@@ -69,7 +70,7 @@ export function RecordView(props: RecordProps) {
   }))
   const shown = (field: Field) =>
     (whole && field.retired !== true) ||
-    !isEmpty(record.values[field.name]) ||
+    !isEmpty(shownValue(schema, record, field)) ||
     isConflicted(record, field.name) ||
     record.flags.some((flag) => flag.fields.includes(field.name))
   const sections = all.map((section) => {

@@ -3,6 +3,7 @@ import { Button } from '@mantine/core'
 import { useQueries, useQuery } from '@tanstack/react-query'
 import { useState } from 'react'
 import { useApi, useReadOnly } from '../../base/api/queries'
+import { shownValue } from '../record/shownValue'
 import type { CollectionProps, Move, Rec, Search } from '../../base/api/types'
 import { Link, navigate, paths } from '../../base/ui/router'
 import { valueText } from '../fields/FieldValue'
@@ -141,7 +142,7 @@ function Card({ schema, collection, record }: CollectionProps & { record: Rec })
   const outstanding = useOutstanding(record.task)
   const { title, subtitle } = useRecordTitle({ collection, record })
   const holder =
-    record.secret !== true && assigned && valueText(schema, assigned, record.values[assigned.name], language, t)
+    record.secret !== true && assigned && valueText(schema, assigned, shownValue(schema, record, assigned), language, t)
   return (
     <>
       <p>{dotted(title, subtitle)}</p>

@@ -129,9 +129,7 @@ function useRecordWords({ schema, collection }: CollectionProps) {
       return shownCode(collection, record) ?? (collection.official === undefined ? null : t('record.noNumber'))
     // Any other field of a restricted record may name somebody.
     if (hidesWords(record) && !isDate(field) && field.name !== collection.status) return null
-    // A province has no list of its communes' officers, so the task brings the name.
-    if (field.name === collection.assigned && record.commune !== undefined && record.task?.holder !== undefined)
-      return record.task.holder
+    if (field.name === collection.assigned && record.task?.holder !== undefined) return record.task.holder
     const value = valueText(schema, field, valueOrYear(record, field), language, t)
     return value ?? (field.name === collection.status && collection.due !== undefined ? t('list.unknown') : null)
   }
@@ -306,6 +304,7 @@ function useWork(pack: CollectionProps, records: Rec[]) {
       collection,
       record,
       steps: hasStep ? nextSteps(task) : [],
+      hasHolderColumn: hasHolder,
       notes: [
         words.merged(record),
         hasHolder && task.extended === true && t('list.extended'),

@@ -10,6 +10,7 @@ import { FieldValue } from '../fields/FieldValue'
 import { sentFacts } from '../list/sentFields'
 import { withUnit } from '../../office/rules/describe'
 import { rulesFirstTexts } from '../../office/rules/texts.first'
+import { shownValue } from './shownValue'
 import { ruledValues } from './stored'
 import css from './view.module.css'
 import { recordTexts } from './texts'
@@ -19,7 +20,7 @@ type FactProps = { schema: Schema; field: Field; record: Rec; flags: Rec['flags'
 export function Fact({ schema, field, record, flags }: FactProps): ReactNode {
   const { t, label } = useWords(recordTexts, rulesFirstTexts)
   const dayKind = isDayKind({ id: record.collection }, field)
-  const value = withNames(record, record.values[field.name], listOf(schema, field)?.records === 'officers')
+  const value = withNames(record, shownValue(schema, record, field), listOf(schema, field)?.records === 'officers')
   const ruled = ruledValues(schema, record, field)
   if (ruled !== undefined)
     return ruled.fields.map((one) => (

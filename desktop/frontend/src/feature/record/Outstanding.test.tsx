@@ -125,6 +125,30 @@ it('names a document by its sender, and its holder after the subject', async () 
   expect(name.closest('tr')?.textContent).toContain('Vi Văn Đức')
 })
 
+it('names the holder of open work beside any note or warning, and not twice', async () => {
+  const holder = 'Vi Văn Đức'
+  const tasks = [
+    taskWith({ id: 'plain', holder }),
+    taskWith({ id: 'noted', holder, subject: 'Bé An' }),
+    taskWith({ id: 'warned', holder, missing: ['Giấy báo tử'] }),
+    taskWith({ id: 'restricted', holder, secret: true }),
+  ]
+  const leaderRows = tasks.flatMap((task) => asked(task))
+  await draw(
+    <>
+      <Tasks {...list} tasks={tasks} />
+      <Rows title="Số liệu" empty="" rows={leaderRows} />
+      <Rows brief title="Quá hạn" empty="" rows={leaderRows} />
+    </>,
+  )
+  await waitFor(() => expect(document.querySelectorAll('[data-task]')).toHaveLength(12))
+  for (const row of document.querySelectorAll<HTMLElement>('[data-task]')) {
+    const isRestricted = row.dataset.task === 'restricted'
+    expect(row.querySelector('[data-holder]')?.textContent).toBe(isRestricted ? undefined : holder)
+    expect(row.textContent.split(holder)).toHaveLength(isRestricted ? 1 : 2)
+  }
+})
+
 it('names whom a row is about, and tells namesakes apart', async () => {
   const tasks = [
     { subject: 'Lò Văn Inh', hamlet: 'Bản Cũ' },

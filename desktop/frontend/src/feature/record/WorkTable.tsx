@@ -7,9 +7,10 @@ import { useWords } from '../../base/i18n'
 import { Chip } from '../../base/ui/Chip'
 import { Icon, iconOfRegister, type IconName } from '../../base/ui/icons'
 import { paths } from '../../base/ui/router'
+import { useSessionControl } from '../../base/ui/session'
 import { Table, type Column } from '../../base/ui/Table'
 import { todayTexts } from '../../office/dossiers/reception/today/texts'
-import { holderText } from './holder'
+import { holderText, isHeldOpen } from './holder'
 import { namingOf, tellApart } from './naming'
 import { rowSteps, sendingBack, useOutstanding } from './Outstanding'
 import { recordTexts } from './texts'
@@ -31,6 +32,8 @@ export type Work = {
   notes: Words
   /** A note that the list is read for, so that the subject gives way to it. */
   mainNote?: string | false | undefined
+  /** The list names the holder in a column of its own. */
+  hasHolderColumn?: boolean
   /** What is told only to the pointer and to screen readers, as the further notes are. */
   hints?: Words
   /** What is amiss, apart from what the node calls outstanding. It takes the note's place. */
@@ -96,15 +99,21 @@ export function WorkTable({ schema, arrange, ofOne = false, rowProps, ...table }
   // A list with headings has a column for the numbers.
   const tasks = (table.rows ?? []).map(({ task }) => (arrange === undefined ? task : { ...task, code: '' }))
   const distinctions = tellApart(ofOne ? [] : tasks)
+  const me = useSessionControl()?.session.officer.name
+  const isHers = tasks.every((task) => task.due?.done === true || holderText(task, t) === me)
   const what = (row: Work) => {
+    const { task } = row
+    const held = (isHeldOpen(task) && !isHers && row.hasHolderColumn !== true && holderText(task, t)) || ''
+    const holder = arrange === undefined && held === nameOf(row) ? '' : held
     const { name, role, applicant } = namingOf(row.task, t)
     const distinction = distinctions.get(row.task.id) ?? ''
     const first = ofOne ? applicant && name : role ? t('naming.onlyApplicant') : applicant
     const notes = [...new Set([first, ...row.notes])].filter(
-      (note) => !distinction.split(' · ').includes(note || '') && (arrange !== undefined || note !== nameOf(row)),
+      (note) =>
+        ![holder, ...distinction.split(' · ')].includes(note || '') && (arrange !== undefined || note !== nameOf(row)),
     )
-    if (row.mainNote) return <Subject row={row} distinction={row.mainNote} notes={[distinction, ...notes]} />
-    return <Subject row={row} distinction={distinction} notes={notes} />
+    if (row.mainNote) return <Subject {...{ row, holder }} distinction={row.mainNote} notes={[distinction, ...notes]} />
+    return <Subject {...{ row, holder, distinction, notes }} />
   }
   const columns: WorkColumns = {
     who: { id: 'who', header: t('today.table.who'), cell: who },
@@ -145,9 +154,9 @@ export function RowName({ icon, children }: { icon?: IconName | undefined; child
   )
 }
 
-type SubjectProps = { row: Work; distinction: string; notes: Words }
+type SubjectProps = { row: Work; holder: string; distinction: string; notes: Words }
 
-function Subject({ row: { task, warnings = [], hints = [], mark, reason }, distinction, notes }: SubjectProps) {
+function Subject({ row: { task, warnings = [], hints = [], mark, reason }, ...words }: SubjectProps) {
   const { t } = useWords(todayTexts, recordTexts)
   const outstanding = useOutstanding(task)
   return (
@@ -155,7 +164,7 @@ function Subject({ row: { task, warnings = [], hints = [], mark, reason }, disti
       <SubjectLine
         about={namingOf(task, t).about}
         urgent={task.urgent === true && task.due?.done !== true}
-        {...{ distinction, outstanding, warnings, mark, notes, hints }}
+        {...{ ...words, outstanding, warnings, mark, hints }}
       />
       {task.secret !== true && reason}
     </>
@@ -166,6 +175,8 @@ type LineProps = Partial<Pick<Work, 'warnings' | 'mark' | 'notes' | 'hints'>> & 
   about: string
   urgent?: boolean
   distinction?: string
+  /** It is never cut off: the subject gives way to it. */
+  holder?: string
   outstanding?: string
 }
 
@@ -178,6 +189,7 @@ export function SubjectLine(props: LineProps) {
     about,
     urgent = false,
     distinction = '',
+    holder = '',
     outstanding = '',
     warnings = [],
     mark,
@@ -189,9 +201,14 @@ export function SubjectLine(props: LineProps) {
   // Beside a warning, even what tells namesakes apart is shown only if it has room.
   const kept = amiss === '' ? distinction : ''
   const note = (amiss === '' ? kept === '' && notes.find(Boolean) : distinction) || ''
-  const unseen = dotted(...new Set([...notes, ...hints].filter((words) => words !== note && words !== kept)))
+  const unseen = dotted(...new Set([...notes, ...hints].filter((words) => ![note, kept, holder].includes(words || ''))))
+  const held = holder !== '' && (
+    <span className={css.holder} data-holder>
+      {holder}
+    </span>
+  )
   return (
-    <span className={css.subject} title={dotted(about, kept, note, amiss, unseen)}>
+    <span className={css.subject} title={dotted(about, kept, note, holder, amiss, unseen)}>
       <span className={css.line}>
         {urgent && <Chip tone="urgent">{t('ai.urgent')}</Chip>}{' '}
         {about !== '' && <span className={css.about}>{about}</span>}{' '}
@@ -206,8 +223,9 @@ export function SubjectLine(props: LineProps) {
             <span>{note}</span>
           </span>
         )}{' '}
-        {unseen !== '' && <span className="visually-hidden">{unseen}</span>}
+        {unseen !== '' && <span className="visually-hidden">{unseen}</span>} {amiss !== '' && held}
       </span>{' '}
+      {amiss === '' && held}
       {amiss !== '' && (
         <span className={css.warning} data-outstanding={outstanding !== '' || undefined}>
           <Icon name="warning" /> {amiss}

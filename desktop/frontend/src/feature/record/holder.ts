@@ -20,3 +20,6 @@ export function holderText(
   if (approver.since_ms === undefined) return t('batch.waitsFor', { name })
   return t('batch.waitsForSince', { name, day: showDay(approver.since_ms) })
 }
+
+/** Whether a row names its holder. A restricted record doesn't, and one of an officer who has left has a warning. */
+export const isHeldOpen = ({ due, secret, holder_left: left }: Task) => !due?.done && !secret && left === undefined

@@ -3,7 +3,7 @@ import { useSchema } from '../../base/api/queries'
 import { dotted } from '../../base/format/text'
 import { officeDay, showDate } from '../../base/format/time'
 import { useWords } from '../../base/i18n'
-import { holderText } from '../../feature/record/holder'
+import { holderText, isHeldOpen } from '../../feature/record/holder'
 import { recordTexts } from '../../feature/record/texts'
 import { workOf, WorkTable } from '../../feature/record/WorkTable'
 import type { LeaderRow } from './calls'
@@ -20,15 +20,17 @@ export function Rows({ title, rows, empty, ownKeys = false, brief = false }: Pro
     const holder = holderText(task, t)
     const reason = dotted(commune, ...why.map(label))
     const goesByHolder = collection.person === null && task.sender === undefined
-    const handler = !(brief && goesByHolder) && (holder ?? (task.due?.done === false && t('figures.nobody')))
+    const nobody = !(brief && goesByHolder) && holder === undefined && task.due?.done === false && t('figures.nobody')
+    // The table itself names who holds open work.
+    const handler = !(brief && goesByHolder) && !isHeldOpen(task) && holder
     const day = date !== null && showDate(officeDay(date))
     return {
       key: task.id + (why[0]?.en ?? ''),
       steps,
       reason: (!brief || Boolean(commune)) && <small>{dotted(!brief && day, reason)}</small>,
       // Its own list shows an extended record as on time, so a brief row says why it is late here.
-      mainNote: brief && !commune && dotted(!goesByHolder && holder, why.length > 0 && t('figures.extended')),
-      notes: [dotted(task.secret && commune, handler, brief && day)],
+      mainNote: brief && !commune && dotted(handler, nobody, why.length > 0 && t('figures.extended')),
+      notes: [dotted(task.secret && commune, ...(brief && !commune ? [] : [handler, nobody]), brief && day)],
       // A brief row's deadline is the first one, and its reason says so where that was extended.
       hints: [brief && reason, task.department, task.code],
     }

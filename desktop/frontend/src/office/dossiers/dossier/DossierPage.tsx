@@ -1,6 +1,7 @@
 // What a dossier adds to the page of any record: its stages, answers, papers, fee and slips.
 import { useState } from 'react'
 import type { Field, Move, Rec } from '../../../base/api/types'
+import { shownValue } from '../../../feature/record/shownValue'
 import { useWords } from '../../../base/i18n'
 import { lazyComponent } from '../../../base/loading'
 import { findField, isConflicted, isEmpty, layout } from '../../../base/schema/fields'
@@ -153,7 +154,7 @@ function Details({ sections, ...props }: RecordProps & { sections: ReturnType<ty
   const onCards = [...papers, collection.answers?.lines, ...Object.values(collection.fee ?? {})]
   const filled = collection.fields
     .filter((field) => field.answer !== true && !isAdded(field))
-    .filter((field) => amiss(field) || (!isEmpty(record.values[field.name]) && !onCards.includes(field.name)))
+    .filter((field) => amiss(field) || (!isEmpty(shownValue(schema, record, field)) && !onCards.includes(field.name)))
   const inOrder = (names: string[]) => names.flatMap((name) => filled.filter((field) => field.name === name))
   // The heading and the stages tell the number and the status. The procedure stands where it can be corrected.
   const inSight = readOnly ? ofDossier : [fields.what, ...ofDossier]

@@ -1,5 +1,6 @@
 // The line of a dossier's stages. Its last stage is a button too, by which a small office skips those between.
 import type { Move } from '../../../base/api/types'
+import { shownValue } from '../../../feature/record/shownValue'
 import { valueText } from '../../../feature/fields/FieldValue'
 import { useWords } from '../../../base/i18n'
 import { StageBar } from '../../../feature/record/StageBar'
@@ -51,7 +52,7 @@ function useStages({ schema, collection, record }: DossierProps): Stage[] {
   const deadline = useDeadline()
   const shown = (name: string) => {
     const field = findField(collection, name)
-    return field === undefined ? null : valueText(schema, field, record.values[name], language, t)
+    return field === undefined ? null : valueText(schema, field, shownValue(schema, record, field), language, t)
   }
   const at = (field: string, words?: 'since' | 'complete' | 'before') => {
     const ms = momentOf(record, field)
