@@ -94,8 +94,16 @@ type Viewer struct {
 	SharedNames []string
 }
 
-// WorkerTags returns the tags that put a record on the work lists of a holder whom it isn't assigned to.
-func WorkerTags(holder string) []Tag { return tagWorker.of(holder) }
+// TagsWithHolder is like Tags, but puts the record on the work lists of its holder in place of its assigned officer's.
+// It is open to the same officers.
+func (c *Collection) TagsWithHolder(values map[string]any, holder string) []Tag {
+	tags, assigned := c.Tags(values), values[c.AssignedField]
+	if holder == "" || assigned == holder {
+		return tags
+	}
+	tags = slices.DeleteFunc(tags, func(tag Tag) bool { return tag[:1] == tagHolder })
+	return slices.Concat(tags, tagNamed.of(assigned), tagWorker.of(holder))
+}
 
 // Held returns the tags of the records that the viewer holds.
 func (v *Viewer) Held() []Tag { return append(tagHolder.of(v.Names), tagWorker.of(v.Names)...) }

@@ -132,11 +132,8 @@ func (p *parts) collection(pack *schema.Pack, c *schema.Collection, byScope bool
 	}
 	var searched, all []schema.Field
 	for _, f := range c.Fields {
-		var form any = views.FieldForm(f)
-		all = append(all, views.FieldForm(f))
-		if f.Name == c.AssignedField {
-			form = []any{form, holderForm(c)}
-		}
+		form := views.FieldForm(f)
+		all = append(all, form)
 		if sortTells(f) {
 			add(form, indexSort, fieldBytes(f))
 		} else if f.Sortable {
@@ -147,11 +144,13 @@ func (p *parts) collection(pack *schema.Pack, c *schema.Collection, byScope bool
 			p.fuller[name] = p.digests[name]
 			add([]any{p.fuller[name], packing, emptyPacking}, indexSort, fieldBytes(f))
 		}
-		if f.Filter && !sortTells(f) {
+		if f.Filter && f.Name == c.AssignedField && derivesHolder(c) {
+			add([]any{form, packing, holderForm(c)}, indexEqual, fieldBytes(f))
+		} else if f.Filter && !sortTells(f) {
 			add([]any{form, packing}, indexEqual, fieldBytes(f))
 		}
 		if f.Search {
-			searched = append(searched, views.FieldForm(f))
+			searched = append(searched, form)
 		}
 	}
 	add([]any{searched, packing, fold.Version, wordsVersion}, indexToken)
@@ -207,10 +206,17 @@ func (p *parts) collection(pack *schema.Pack, c *schema.Collection, byScope bool
 	return errs
 }
 
+// derivesHolder reports whether a record's holder can be somebody else than its assigned officer.
+func derivesHolder(c *schema.Collection) bool {
+	_, hasSteps := c.Kept(schema.KeeperSteps)
+	_, listed := c.Kept(facts.KeeperListings)
+	return c.AssignedField != "" && (hasSteps || listed)
+}
+
 // holderForm returns what [facts.Holder] depends on in a register.
 func holderForm(c *schema.Collection) any {
-	if c.AssignedField == "" {
-		return ""
+	if !derivesHolder(c) {
+		return c.AssignedField
 	}
 	_, listed := c.Kept(facts.KeeperListings)
 	form := []any{c.AssignedField, facts.EndField(c), views.Dates(c), listed}

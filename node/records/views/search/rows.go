@@ -88,14 +88,11 @@ func (x *Index) addShown(r *views.Record, add func(kind byte, parts ...[]byte)) 
 	holder := facts.Holder(c, r.Values)
 	for _, f := range c.Fields {
 		value := r.Values[f.Name]
-		if f.Name == c.AssignedField && holder != "" && value != holder {
-			value = holder
-			for _, tag := range schema.WorkerTags(holder) {
-				add(indexTag, tagKey(tag))
-			}
-		}
 		if f.Sortable {
 			add(indexSort, fieldBytes(f), x.sortKey(c, f, value))
+		}
+		if f.Name == c.AssignedField && holder != "" {
+			value = holder
 		}
 		if f.Filter && !sortTells(f) {
 			add(indexEqual, fieldBytes(f), equalKey(f, value))
@@ -107,7 +104,7 @@ func (x *Index) addShown(r *views.Record, add func(kind byte, parts ...[]byte)) 
 			add(indexDigits, []byte(word[:min(len(word), packedDigits)]), []byte{0})
 		}
 	}
-	for _, tag := range c.Tags(r.Values) {
+	for _, tag := range c.TagsWithHolder(r.Values, holder) {
 		add(indexTag, tagKey(tag))
 	}
 	if r.Disputed {
