@@ -125,3 +125,22 @@ func TestLateWorkStaysWithTheFiguresOfficerWhenItsSecondHolderPassesItOn(t *test
 		}
 	}
 }
+
+func TestAListsOfficerKeepsHerDelayWhenTheWorkIsAssignedHere(t *testing.T) {
+	m := newScoringOffice(t)
+	m.choose(map[string]string{"dossiers": "DC.01"})
+	m.goTo(2)
+	rows := []engine.Row{{Key: "1", Values: values{
+		"MaTTHC": "1.001193", "ChuHoSo": "Thử", "NgayTiepNhan": day(2), "NgayHenTra": day(4), "TrangThaiHoSo": "4",
+		"CanBoTheoDanhSach": []string{facts.Listing{SinceMS: day(2), Written: "x", Officer: "son"}.String()},
+	}}}
+	added := testkit.Must(m.node.Upsert(t.Context(), "Lan", "dossiers", rows, false))[0]
+	testkit.Check(t, added.Err)
+	m.goTo(10)
+	m.edit("son", "dossiers", added.Record, values{"GiaoCho": "lan"})
+	for officer, want := range map[string]int{"son": 1, "lan": 0} {
+		if lines := m.sheet(officer).Lines; len(lines) != 1 || lines[0].Delays != want {
+			t.Errorf("%s has %s, want the dossier with %d delays", officer, describe(lines), want)
+		}
+	}
+}
