@@ -1,5 +1,5 @@
 // Text as it is searched: without accents and in small letters.
-import type { ComboboxItem, OptionsFilter } from '@mantine/core'
+import type { ComboboxParsedItem, OptionsFilter } from '@mantine/core'
 
 export const folded = (text: string) =>
   text.normalize('NFD').replace(/\p{M}/gu, '').replace(/[đðɖ]/gi, 'd').toLowerCase()
@@ -17,10 +17,39 @@ export function hasTyped(label: string, typed: string): boolean {
   return /^\D+$/.test(key) && label.split(' ').some((_, i, words) => nameKey(words.slice(i).join('')).startsWith(key))
 }
 
+/** Returns each word's letters, and its accents in any order, since Thúy is also written Thuý. */
+const spelledWords = (text: string) =>
+  (
+    text
+      .normalize('NFD')
+      .toLowerCase()
+      .match(/[\p{L}\p{M}\p{N}]+/gu) ?? []
+  ).map((word) => ({ letters: folded(word), accents: Array.from(word.match(/[\p{M}đ]/gu) ?? []) }))
+
+/** Puts first what has the typed words with the same accents, then with more accents, and last with other ones. */
+export function accentsFirst<Item>(items: Item[], typed: string, textOf: (item: Item) => string): Item[] {
+  const wanted = spelledWords(typed)
+  if (wanted.length === 0) return items
+  const scored = items.map((item) => {
+    const words = spelledWords(textOf(item))
+    const fits = wanted.map(({ letters, accents }) =>
+      words
+        .filter((word) => word.letters.startsWith(letters) && accents.every((mark) => word.accents.includes(mark)))
+        .map((word) => (word.letters !== letters ? 1 : word.accents.length > accents.length ? 2 : 3)),
+    )
+    return { item, score: fits.reduce((sum, ofWord) => sum + Math.max(0, ...ofWord), 0) }
+  })
+  return scored.sort((a, b) => b.score - a.score).map(({ item }) => item)
+}
+
 /** Choices of a list by any part of their label, as every search finds them. */
 export const byFolded: OptionsFilter = ({ options, search }) => {
-  const fits = (option: ComboboxItem) => hasTyped(option.label, search)
-  return options
-    .map((option) => ('group' in option ? { ...option, items: option.items.filter(fits) } : option))
-    .filter((option) => ('group' in option ? option.items.length > 0 : fits(option)))
+  const found = <Option extends ComboboxParsedItem>(all: Option[]) => {
+    const labelOf = (option: ComboboxParsedItem) => ('group' in option ? '' : option.label)
+    const fitting = all.filter((option) =>
+      'group' in option ? option.items.length > 0 : hasTyped(labelOf(option), search),
+    )
+    return accentsFirst(fitting, search, labelOf)
+  }
+  return found(options.map((option) => ('group' in option ? { ...option, items: found(option.items) } : option)))
 }

@@ -5,6 +5,7 @@ import { useQuery } from '@tanstack/react-query'
 import { useState } from 'react'
 import { useApi, useSearchPage } from '../../base/api/queries'
 import type { Collection, Field, Rec } from '../../base/api/types'
+import { accentsFirst } from '../../base/format/fold'
 import { dotted } from '../../base/format/text'
 import { showDate } from '../../base/format/time'
 import { useWords } from '../../base/i18n'
@@ -44,7 +45,7 @@ export function OriginInput({ field, form }: { field: Field; form: FormState }) 
       searchable
       openOnFocus={false}
       data={[...names].map(([value, name]) => ({ value, label: name }))}
-      filter={({ options }) => options}
+      filter={({ options }) => accentsFirst(options, text, (option) => ('label' in option ? option.label : ''))}
       onSearchChange={setTyped}
       value={id || null}
       onChange={(value) => form.type(field.name, value ?? '')}

@@ -4,7 +4,7 @@ import { useMutation } from '@tanstack/react-query'
 import { useState } from 'react'
 import { useApi } from '../../base/api/queries'
 import { useKeptDraft } from '../../base/drafts/useKeptDraft'
-import { folded } from '../../base/format/fold'
+import { byFolded } from '../../base/format/fold'
 import { readDay } from '../../base/format/time'
 import { useWords } from '../../base/i18n'
 import { useFigureWords } from '../overview/words'
@@ -84,13 +84,12 @@ function Fields({ mergers: { kind, units }, typed, set, tried, hasDay }: FieldsP
   const options = units
     .filter(({ successor }) => successor === undefined)
     .map(({ code, name }) => ({ value: code, label: name }))
-  const matching = (search: string) => options.filter(({ label }) => folded(label).includes(folded(search.trim())))
+  const others = options.filter(({ value }) => ![typed.into, ...typed.merged].includes(value))
   const search = { searchable: true, selectFirstOptionOnChange: true, openOnFocus: false, data: options }
   return (
     <>
       <Select
         {...search}
-        filter={(input) => matching(input.search)}
         label={t(`mergers.${kind}.into`)}
         description={t(`mergers.${kind}.intoHint`)}
         nothingFoundMessage={t('picker.nothing')}
@@ -101,7 +100,7 @@ function Fields({ mergers: { kind, units }, typed, set, tried, hasDay }: FieldsP
       />
       <MultiSelect
         {...search}
-        filter={(input) => matching(input.search).filter(({ value }) => ![typed.into, ...typed.merged].includes(value))}
+        filter={(input) => byFolded({ ...input, options: others })}
         label={t(`mergers.${kind}.merged`)}
         description={t(`mergers.${kind}.mergedHint`)}
         value={typed.merged}

@@ -2,7 +2,7 @@
 import { Select, TextInput, type ComboboxItem, type SelectProps } from '@mantine/core'
 import { useState } from 'react'
 import { useSchema } from '../../../base/api/queries'
-import { folded } from '../../../base/format/fold'
+import { accentsFirst, folded } from '../../../base/format/fold'
 import { useWords } from '../../../base/i18n'
 import { useNow } from '../../../base/api/useNow'
 import { DateField } from '../../../base/ui/DateField'
@@ -124,7 +124,8 @@ const letters = (text: string) => folded(text).replace(/[^a-z]/g, '')
 /** Finds "Ê-đê" by "ede". An item that is spelled just so comes first. */
 function beginningWith(items: ComboboxItem[], search: string): ComboboxItem[] {
   const isExact = (item: ComboboxItem) => Number(letters(item.label) === letters(search))
-  return items.filter((item) => letters(item.label).startsWith(letters(search))).sort((a, b) => isExact(b) - isExact(a))
+  const found = items.filter((item) => letters(item.label).startsWith(letters(search)))
+  return accentsFirst(found, search, ({ label }) => label).sort((a, b) => isExact(b) - isExact(a))
 }
 
 type ChoiceProps = SelectProps & { items: ComboboxItem[]; code: string; choose: (code: string) => void }

@@ -1,5 +1,6 @@
 // What reception's fields for the name and the telephone find: earlier visitors first, and then residents.
 import { useApi, useNode } from '../../../base/api/queries'
+import { accentsFirst } from '../../../base/format/fold'
 import { showDate } from '../../../base/format/time'
 import { dotted } from '../../../base/format/text'
 import { asApplicant, describe } from '../../people/residents/residents'
@@ -31,7 +32,7 @@ export function usePeopleFinder() {
       ({ name, number }) => !visitors.some((known) => number !== '' && known.number === number && known.name === name),
     )
     const named = visitors.filter((known) => identifies(text, known))
-    return [
+    const all: Found[] = [
       ...[...new Set([...named, ...visitors])].map((known) => ({
         ...known,
         sure: named.length === 1 && named[0] === known,
@@ -43,6 +44,7 @@ export function usePeopleFinder() {
         resident: resident.id,
       })),
     ]
+    return named.length > 0 ? all : accentsFirst(all, text, ({ name }) => name)
   }
   return {
     find,

@@ -1,6 +1,7 @@
 // Gives a list's row that matches nobody to a resident, or to her household.
 import { useState } from 'react'
 import { useApi } from '../../../base/api/queries'
+import { accentsFirst } from '../../../base/format/fold'
 import { useWords } from '../../../base/i18n'
 import { Finder } from '../../../base/ui/Finder'
 import { FormDialog } from '../../../base/ui/Form'
@@ -47,7 +48,9 @@ export function GiveRowDialog({ finding, onClose }: { finding: Finding; onClose:
           setChosen(null)
         }}
         scope="residents, living or not"
-        find={async (words, signal) => (await api.findResidents(words, signal, true)).residents}
+        find={async (words, signal) =>
+          accentsFirst((await api.findResidents(words, signal, true)).residents, words, ({ name }) => name)
+        }
         keyOf={({ id }) => id}
         show={(resident) => (
           <>

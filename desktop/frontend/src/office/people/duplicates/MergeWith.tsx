@@ -5,6 +5,7 @@ import type { Person, Rec } from '../../../base/api/types'
 import { showDate } from '../../../base/format/time'
 import { dotted } from '../../../base/format/text'
 import { useSeesResidents } from '../households/rights'
+import { accentsFirst } from '../../../base/format/fold'
 import { useWords } from '../../../base/i18n'
 import { Dialog } from '../../../base/ui/Dialog'
 import { Finder } from '../../../base/ui/Finder'
@@ -40,7 +41,8 @@ export function MergeWith({ of, onClose }: { of: string; onClose: () => void }) 
       seesResidents ? api.search('residents', { text: words, limit: 30 }, signal) : { items: [] },
     ])
     const all = [...visitors.map(ofVisitor), ...residents.items.map((r) => ofResident(r, t('duplicates.listed')))]
-    return all.filter(({ ref }, i) => ref !== of && all.findIndex((found) => found.ref === ref) === i)
+    const others = all.filter(({ ref }, i) => ref !== of && all.findIndex((found) => found.ref === ref) === i)
+    return accentsFirst(others, words, ({ name }) => name)
   }
   if (other !== null) return <CompareDialog a={of} b={other} onClose={onClose} />
   return (

@@ -4,6 +4,7 @@ import { TextInput } from '@mantine/core'
 import { useState } from 'react'
 import { PasswordInput } from '../../../base/ui/literal'
 import type { Api } from '../../../base/api/client'
+import { accentsFirst } from '../../../base/format/fold'
 import { useWords } from '../../../base/i18n'
 import { countCharacters } from '../../../base/schema/fields'
 import { Finder } from '../../../base/ui/Finder'
@@ -152,7 +153,10 @@ function CommuneField({ api, secret, error }: { api: Api; secret: string; error:
         setText(typed)
         setCode('')
       }}
-      find={(typed, signal) => api.with(setupCalls).communes(secret, typed, signal)}
+      find={async (typed, signal) => {
+        const found = await api.with(setupCalls).communes(secret, typed, signal)
+        return accentsFirst(found, typed, ({ name, province }) => `${name} ${province}`)
+      }}
       scope="communes"
       keyOf={({ code }) => code}
       show={({ name, province }) => (

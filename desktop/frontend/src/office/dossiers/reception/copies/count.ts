@@ -1,5 +1,5 @@
 // What is reckoned with certified copies: fees, sums, numbers, and which paper is meant.
-import { folded } from '../../../../base/format/fold'
+import { accentsFirst, folded } from '../../../../base/format/fold'
 import type { CodeList, Collection, Rec, Value } from '../../../../base/api/types'
 import { showCount } from '../../../../base/format/number'
 import { pick, type Language } from '../../../../base/i18n'
@@ -68,7 +68,8 @@ export function findPapers(
     ),
   )
   const first = ({ name }: { name: string }) => (folded(name).startsWith(words.join(' ')) ? 0 : 1)
-  return fits.sort((a, b) => first(a) - first(b)).slice(0, shown)
+  fits.sort((a, b) => first(a) - first(b))
+  return (typed.toLowerCase() === folded(typed) ? fits : accentsFirst(fits, typed, ({ name }) => name)).slice(0, shown)
 }
 
 export const onlyDigits = (typed: string, most: number) => typed.replace(/\D/g, '').slice(0, most)
