@@ -75,6 +75,9 @@ func (s Saver) Save(ctx context.Context, c *schema.Collection, change engine.Cha
 	if err := s.checkClockHours(ctx, c, change); err != nil {
 		return nil, err
 	}
+	if err := s.checkHappened(ctx, c, change); err != nil {
+		return nil, err
+	}
 	if change.Record == nil {
 		change.Values = s.Office.Desk.Start(c, change.Values)
 	}
