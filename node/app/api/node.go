@@ -19,6 +19,7 @@ import (
 	"github.com/vungxa/vungxa/node/peers/fallback"
 	"github.com/vungxa/vungxa/node/peers/online"
 	"github.com/vungxa/vungxa/node/records/engine"
+	"github.com/vungxa/vungxa/node/records/facts"
 	"github.com/vungxa/vungxa/node/records/fields"
 	"github.com/vungxa/vungxa/node/records/schema"
 )
@@ -260,6 +261,8 @@ type collection struct {
 	Copies     optional[copiesFields] `json:"copies" doc:"Fields of certified copies, which have a page of their own; null: these are none."`
 	Moves      list[move]             `json:"moves" doc:"Steps that an officer is offered. Which are possible now, a record says."`
 
+	DerivedStatuses list[derivedStatus] `json:"derived_statuses,omitempty" doc:"What its rows may show in place of the stored status."`
+
 	CodePrefix string       `json:"code_prefix,omitempty" doc:"Shown before a yearly number, to tell its register."`
 	Asks       list[string] `json:"asks,omitempty" doc:"What a new record's form shows first. The rest is folded."`
 
@@ -286,6 +289,11 @@ type collection struct {
 	Secret   bool                 `json:"secret,omitempty" doc:"It can have restricted records."`
 	Single   bool                 `json:"single,omitempty" doc:"It has one record: creating another changes that."`
 	Defaults list[map[string]any] `json:"defaults,omitempty" doc:"What holds while it has no record. The office is to set its own."`
+}
+
+type derivedStatus struct {
+	Code  string `json:"code" doc:"For the status of a search. If the status field has this code too, only the label is new."`
+	Label label  `json:"label" doc:"Its name for people."`
 }
 
 type frozenRules struct {
@@ -432,6 +440,9 @@ func collectionOf(p *schema.Pack, c *schema.Collection) collection {
 		Secret:   c.Secret != nil,
 		Assigned: c.AssignedField, FirstDue: c.Working().First, Urgent: c.Working().Urgent,
 		Printed: printedRegisterOf(c),
+	}
+	for _, status := range facts.DerivedStatuses(c) {
+		out.DerivedStatuses = append(out.DerivedStatuses, derivedStatus{status.Code, labelOf(status.Label)})
 	}
 	out.Official = c.OfficialField
 	out.Assignable = workflow.IsWork(c)

@@ -242,8 +242,8 @@ func TestMarksAreHiddenAndProposedForNoField(t *testing.T) {
 	f, err := excelize.OpenReader(strings.NewReader(x.xlsx))
 	x.o.must(err)
 	defer f.Close()
-	visible, err := f.GetColVisible(f.GetSheetName(0), "C")
-	want := []string{"Chủ hồ sơ", imports.RecordColumn, rowversion.Heading}
+	visible, err := f.GetColVisible(f.GetSheetName(0), "D")
+	want := []string{"Chủ hồ sơ", imports.RecordColumn, "Để tra cứu: Về ai", rowversion.Heading}
 	if got := x.open()[0]; visible || err != nil || !slices.Equal(got, want) {
 		t.Errorf("headings %q, the last visible: %v, %v", got, visible, err)
 	}

@@ -226,7 +226,7 @@ func (s *server) search(ctx context.Context, _ route.Caller, in *searchInput) (p
 
 func (s *server) queryOf(c *schema.Collection, b route.SearchBody) (engine.Query, error) {
 	q := engine.Query{
-		Collection: c.ID, Text: b.Text, Flagged: b.Flagged, Conflicted: b.Conflicted,
+		Collection: c.ID, Text: b.Text, Status: b.Status, Flagged: b.Flagged, Conflicted: b.Conflicted,
 		Open: b.Open, Overdue: b.Overdue, Cursor: b.Cursor, Limit: b.Limit,
 	}
 	if q.Limit == 0 {

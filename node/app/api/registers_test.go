@@ -69,7 +69,8 @@ func (e entered) has(t *testing.T, want fieldValues) {
 }
 
 func TestTermsFollowTheKindAndTheDayOfReceipt(t *testing.T) {
-	b := staffed(t).signIn("chairman")
+	o := staffed(t)
+	b := o.signIn("chairman")
 	b.put("terms", fieldValues{"TuNgay": "2026-12-01", "So": "petitions", "LinhVuc": "security", "GioXong": 1, "CanCu": "QĐ 1"})
 	b.put("terms", fieldValues{"TuNgay": "2026-11-01", "So": "letters", "LinhVuc": "khieu nai", "GioXong": 3, "CanCu": "QĐ 2"})
 	p := b.put("petitions", fieldValues{"NoiDung": "x"})
@@ -79,12 +80,14 @@ func TestTermsFollowTheKindAndTheDayOfReceipt(t *testing.T) {
 	late := b.put("petitions", fieldValues{"NoiDung": "x", "LinhVuc": "security", "NgayTiepNhan": "2026-11-02T02:00:00Z"})
 	b.edit(late, fieldValues{"LinhVuc": nil}).is(200)
 	b.fresh(late).has(t, fieldValues{"HanDau": "2026-11-04T03:00:00Z"})
-	b.put("petitions", fieldValues{"NoiDung": "x", "LinhVuc": "security", "NgayTiepNhan": "2026-12-01T02:00:00Z"}).has(t, fieldValues{"HanGiaiQuyet": "2026-12-01T03:00:00Z"})
 	b.put("letters", fieldValues{"NoiDung": "x", "Loai": "complaint"}).has(t, fieldValues{"So": "1-1/2026", "Han": "2026-11-30T07:00:00Z"})
 	b.put("letters", fieldValues{"NoiDung": "x", "Loai": "request"}).has(t, fieldValues{"So": "2-1/2026", "Han": nil})
 	b.put("terms", fieldValues{"TuNgay": "2026-11-01", "GioXong": 2, "CanCu": "QĐ 3"})
 	b.put("tasks", fieldValues{"NoiDung": "x"}).has(t, fieldValues{"Han": "2026-11-30T04:00:00Z"})
 	b.ask("POST", "/api/v0/collections/terms/records", fieldValues{"values": fieldValues{"TuNgay": "2026-11-01", "GioXong": -1, "CanCu": "x"}}).problem(node.Invalid)
+	o.pass(24 * time.Hour)
+	b = o.signIn("chairman")
+	b.put("petitions", fieldValues{"NoiDung": "x", "LinhVuc": "security", "NgayTiepNhan": "2026-12-01T02:00:00Z"}).has(t, fieldValues{"HanGiaiQuyet": "2026-12-01T03:00:00Z"})
 }
 
 func TestAConclusionBecomesATaskAndIsCounted(t *testing.T) {

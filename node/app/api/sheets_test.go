@@ -131,14 +131,15 @@ func TestAListGoesOutAsItStands(t *testing.T) {
 	file, want := "Mã hồ sơ,Thủ tục,Họ tên,Trạng thái\nx,Đăng ký khai sinh,Lê Khác,2\n", ""
 	for i := range engine.MaxPage + 1 {
 		file += fmt.Sprintf("h%03d,Đăng ký khai sinh,Lê Thử,4\n", i)
-		want = fmt.Sprintf("Đang xử lý,h%03d,1.001193\r\n", i) + want
+		want = fmt.Sprintf("Đang xử lý,h%03d,1.001193,Đang xử lý\r\n", i) + want
 	}
 	b.imported("dossiers", file)
 	if r := b.imported("dossiers", "Mã hồ sơ,Họ tên\nH007,Lê Sửa\n"); r.Changed != 1 || r.Groups[0].Kind != "changes" {
 		t.Errorf("a number in capitals: %+v", r)
 	}
 	search := fieldValues{"filters": []route.Filter{{Field: "TrangThaiHoSo", Op: "eq", Value: "4"}}, "sort": fieldValues{"field": "MaHoSo", "desc": true}}
-	if got := b.exported("dossiers", "csv", search, "TrangThaiHoSo", "MaHoSo", "MaTTHC"); got != "\ufeffTrạng thái,Mã hồ sơ,Mã thủ tục\r\n"+want {
+	const headings = "\ufeffTrạng thái,Mã hồ sơ,Mã thủ tục,Để tra cứu: Trạng thái hiện tại\r\n"
+	if got := b.exported("dossiers", "csv", search, "TrangThaiHoSo", "MaHoSo", "MaTTHC"); got != headings+want {
 		t.Errorf("got\n%.300s", got)
 	}
 }

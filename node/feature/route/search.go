@@ -4,6 +4,7 @@ package route
 type SearchBody struct {
 	Text       string   `json:"text,omitempty" maxLength:"500" doc:"Words to find, with or without accents. The last may be incomplete."`
 	Filters    []Filter `json:"filters,omitempty" maxItems:"32" nullable:"false" doc:"Conditions that all have to hold."`
+	Status     string   `json:"status,omitempty" maxLength:"80" doc:"Only records that show this status: a code of the status field, one of the register's derived_statuses, or _none. A filter on that field finds what is stored instead."`
 	IDs        []string `json:"ids,omitempty" maxItems:"200" nullable:"false" doc:"Only these records."`
 	Flagged    bool     `json:"flagged,omitempty" doc:"Only records that fail a check."`
 	Conflicted bool     `json:"conflicted,omitempty" doc:"Only records in which a person has to settle something."`

@@ -78,7 +78,7 @@ func (l List) addedColumns(layout *printed.Layout, fields []*schema.Field, n *Wr
 	if l.Archived && numbered {
 		add(rowversion.Reference(node.Text{VI: "ID", EN: "ID"}), 36, id)
 	}
-	return added
+	return append(added, l.derivedColumns(fields)...)
 }
 
 // mark builds a row's hidden cell, by which a later import can tell what was edited. record has the values that the row

@@ -6,6 +6,7 @@ package exports
 import (
 	"context"
 	"io"
+	"time"
 
 	"github.com/vungxa/vungxa/node/base/formats/sheet"
 	"github.com/vungxa/vungxa/node/office/registers/printed"
@@ -28,7 +29,8 @@ type List struct {
 	Format     sheet.Format
 	English    bool
 	SkipSecret bool
-	Office     string // its name, for the letterhead of a printed register
+	Now        time.Time // by which deadlines are described; the zero time leaves that column out
+	Office     string    // its name, for the letterhead of a printed register
 	// CommuneOf names a record's commune, for a province's list. Nil leaves that column out. It follows the other
 	// columns, so that programs which read them by position keep working.
 	CommuneOf func(*engine.View) string

@@ -29,7 +29,7 @@ func (o Order) List(pack *schema.Pack, now time.Time) (List, error) {
 		return List{}, node.Errorf(node.NotFound, "Không có sổ %q.", "there is no register %q", o.Query.Collection)
 	}
 	l := List{Pack: pack, Collection: c, Query: o.Query, Columns: o.fields(c), Format: o.Format, English: o.English, SkipSecret: !o.Restricted}
-	l.printed = strings.Join(o.Columns, ",") == "printed"
+	l.Now, l.printed = now, strings.Join(o.Columns, ",") == "printed"
 	if o.Query.SortField != "" {
 		f, err := imports.Field(c, o.Query.SortField)
 		if err != nil {

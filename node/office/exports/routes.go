@@ -64,7 +64,7 @@ func (h Handlers) exportList(
 	}
 	l := List{
 		Pack: h.Pack(), Collection: c, Columns: in.Body.Columns, Format: in.Body.Format,
-		English: in.Body.English, SkipSecret: !in.Body.Restricted, Readable: h.Records,
+		English: in.Body.English, SkipSecret: !in.Body.Restricted, Readable: h.Records, Now: h.Now(),
 	}
 	if h.Communes == nil {
 		office, err := h.Desk().Office()

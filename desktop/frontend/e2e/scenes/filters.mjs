@@ -50,6 +50,17 @@ async function filterByKeys({ box }) {
   await accessible(page, 'the views of a list')
   await keys('', 'ArrowDown', 'Enter')
   await page.locator('section[data-column]').first().waitFor()
+
+  await page.goto(`${base}/c/dossiers`)
+  await page.locator('tbody tr').first().waitFor()
+  await keys('fcho giay', 'Enter')
+  await page.reload()
+  await page.locator('tbody tr').first().waitFor()
+  await settled(page)
+  assert.deepEqual(await chips(), ['Trạng thái Chờ giấy tờ'])
+  assert.equal(page.url(), `${base}/c/dossiers`)
+  const statuses = await page.locator('tbody [data-column="_handling"]').allTextContents()
+  assert.deepEqual([...new Set(statuses)], ['Chờ giấy tờ'])
   assert.deepEqual(desk.faults, [])
   await page.context().close()
 }

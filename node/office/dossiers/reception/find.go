@@ -10,6 +10,7 @@ import (
 	"github.com/vungxa/vungxa/node/base/text/fold"
 	"github.com/vungxa/vungxa/node/base/text/names"
 	"github.com/vungxa/vungxa/node/records/engine"
+	"github.com/vungxa/vungxa/node/records/facts"
 	"github.com/vungxa/vungxa/node/records/fields"
 	"github.com/vungxa/vungxa/node/records/schema"
 )
@@ -94,7 +95,12 @@ func (d *Desk) searchByName(
 			}
 		}
 	}
-	sortByTypedName(page.Items, words, func(v *engine.View) string { return fields.Text(field).Get(v.Values) })
+	sortByTypedName(page.Items, words, func(v *engine.View) string {
+		if subject, _ := facts.Subject(d.Pack(), c, v.Values); subject != "" && names.Same(subject, typed) {
+			return subject
+		}
+		return fields.Text(field).Get(v.Values)
+	})
 	return page, nil
 }
 

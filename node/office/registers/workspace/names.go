@@ -10,6 +10,7 @@ import (
 	"github.com/vungxa/vungxa/node/office/overview"
 	"github.com/vungxa/vungxa/node/office/registers/workflow"
 	"github.com/vungxa/vungxa/node/records/engine"
+	"github.com/vungxa/vungxa/node/records/facts"
 	"github.com/vungxa/vungxa/node/records/fields"
 	"github.com/vungxa/vungxa/node/records/schema"
 )
@@ -30,7 +31,7 @@ func (w *Workspace) CaptionOf(c *schema.Collection, values map[string]any) strin
 	if c.IsSecret(values) {
 		return cmp.Or(c.ShownCode(values), c.Label.VI)
 	}
-	subject, _ := w.subjectOf(c, values)
+	subject, _ := facts.Subject(w.Pack(), c, values)
 	return cmp.Or(subject, w.TitleOf(c, values))
 }
 

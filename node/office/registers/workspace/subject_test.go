@@ -27,10 +27,10 @@ func TestTaskNamesADossiersSubject(t *testing.T) {
 	}{
 		{"the dead", death, "TenNguoiMat", "Quàng Văn Pâng", "Quàng Văn Pâng", false},
 		{"the child, under the portal's code", birth + ".000.00.00.H14", "TenTre", "Quàng An", "Quàng An", false},
-		{"no name yet", birth, "TenMe", "Lò Thị Mai", "", true},
-		{"an unknown dead", death, "TenNguoiMat", "không rõ", "", true},
+		{"no name yet", birth, "TenMe", "Lò Thị Mai", applicant, true},
+		{"an unknown dead", death, "TenNguoiMat", "không rõ", applicant, true},
 		{"his own land", land, "SoThua", "12", applicant, false},
-		{"an answer that another procedure has left", "9.999999", "TenTre", "Quàng An", "", false},
+		{"an answer that another procedure has left", "9.999999", "TenTre", "Quàng An", applicant, false},
 	} {
 		values := map[string]any{"MaTTHC": test.procedure, "ChuHoSo": applicant, test.field: test.answer}
 		task := w.TaskWords(c, &engine.View{Collection: c.ID, Values: values})

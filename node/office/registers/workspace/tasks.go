@@ -20,7 +20,7 @@ type Task struct {
 	Who        string                            `json:"who" doc:"Its person, such as a dossier's applicant; empty: unknown."`
 	Code       string                            `json:"code" doc:"The record's number, if it has one."`
 	About      string                            `json:"about" doc:"What was asked for, or how it begins."`
-	Status     jsontype.Optional[jsontype.Label] `json:"status" doc:"The record's status, or null."`
+	Status     jsontype.Optional[jsontype.Label] `json:"status" doc:"The status that it shows, which may be a derived one, or null."`
 	Missing    jsontype.List[string]             `json:"missing" doc:"Papers that the citizen still has to bring."`
 	Holder     string                            `json:"holder,omitempty" doc:"The name of who holds it."`
 	HolderLeft string                            `json:"holder_left,omitempty" doc:"Instead of holder: the name of an officer who has left it open."`
@@ -135,8 +135,7 @@ func (w *Workspace) TaskWords(c *schema.Collection, v *engine.View) Task {
 		t.Who, t.Phone = said(c.Person.Name), said(c.Person.Phone)
 	}
 	if c.Answers != nil {
-		subject, isAsked := w.subjectOf(c, v.Values)
-		t.Subject, t.Unnamed = subject, isAsked && subject == ""
+		t.Subject, t.Unnamed = facts.Subject(w.Pack(), c, v.Values)
 		t.Short = w.shortName(said(c.Clock.Procedure), w.About(v))
 	}
 	if c.ID == incoming.Name() && !t.Secret {
@@ -146,14 +145,8 @@ func (w *Workspace) TaskWords(c *schema.Collection, v *engine.View) Task {
 	if !t.Secret && w.Communes == nil {
 		t.Hamlet = w.NameIn(c, c.Working().Hamlet, v.Values)
 	}
-	if f, ok := c.Field(c.StatusField); ok {
-		if item, ok := w.Pack().CodeLists[f.List].Item(said(f.Name)); ok {
-			words := jsontype.Label(item.Label)
-			t.Status.Value = &words
-		}
-	}
-	if pending := c.Pending(v.Values); len(pending) > 0 {
-		t.Status.Value = new(jsontype.Label(pending[0].Label))
+	if status, ok := facts.StatusOf(w.Pack(), c, v.Values); ok {
+		t.Status.Value = new(jsontype.Label(status.Label))
 	}
 	t.NoteOutstanding(c, v, nil)
 	if m := w.Desk().Mark(c, v.Values); m != nil {

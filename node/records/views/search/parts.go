@@ -190,6 +190,13 @@ func (p *parts) collection(pack *schema.Pack, c *schema.Collection, byScope bool
 	if names := claims.Fields(c); names != nil && !byScope {
 		add([]any{claims.Version, names, views.Fields(c, names...), views.Merging(c), views.Dates(c)}, indexClaim)
 	}
+	if derived := facts.DerivedStatuses(c); derived != nil {
+		form := []any{views.Dates(c), c.StatusField, c.Working().Approval}
+		for _, status := range derived {
+			form = append(form, status.Code)
+		}
+		add(form, indexStatus)
+	}
 	if c.KPI != nil {
 		add(views.Dates(c), indexRounds)
 		add(views.Dates(c), indexOpen)

@@ -107,6 +107,9 @@ func (x *Index) addShown(r *views.Record, add func(kind byte, parts ...[]byte)) 
 	for _, tag := range c.TagsWithHolder(r.Values, holder) {
 		add(indexTag, tagKey(tag))
 	}
+	if status, ok := facts.DerivedStatus(c, r.Values); ok {
+		add(indexStatus, []byte(status.Code), []byte{0})
+	}
 	if r.Disputed {
 		add(indexDisputed)
 	}

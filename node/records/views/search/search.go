@@ -23,6 +23,7 @@ type Query struct {
 	Collection string
 	Text       string // all words must match, the last as a prefix; ignores diacritics and how names are split
 	Filters    []Filter
+	Status     string          // unless empty, only records that show this status, which may be a derived one
 	IDs        []crdt.RecordID // unless empty, only these records
 	Scope      crdt.Scope      // unless empty, only this commune's records
 	MoreScopes []crdt.Scope    // and those of these, which were merged into it
@@ -299,6 +300,9 @@ func (s *search) bands() (within band, all []band, err error) {
 		if err := s.filter(f, ranges, &all); err != nil {
 			return within, nil, err
 		}
+	}
+	if err := s.addStatus(&all); err != nil {
+		return within, nil, err
 	}
 	for f, r := range ranges {
 		if f != s.by {

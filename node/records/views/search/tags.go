@@ -115,8 +115,12 @@ func (s *search) setsFor() (sets [][]crdt.RecordID, without []crdt.RecordID, err
 		}
 		sets = append(sets, ids)
 	}
+	otherStatus, err := s.showingOtherStatus()
+	if err != nil {
+		return nil, nil, err
+	}
 	unseen, err := s.unseen(s.q.Viewer)
-	return sets, sorted(slices.Concat(without, unseen)), err
+	return sets, sorted(slices.Concat(without, otherStatus, unseen)), err
 }
 
 // wanted returns a test for whether a record of a work queue has the query's tags and may be seen by its viewer.

@@ -8376,6 +8376,8 @@ export interface components {
 			defaults?: {
 				[key: string]: unknown;
 			}[];
+			/** @description What its rows may show in place of the stored status. */
+			derived_statuses?: components["schemas"]["DerivedStatus"][];
 			/** @description The field with its deadline. */
 			due?: string;
 			/** @description The fields of a record's fee. */
@@ -8816,6 +8818,12 @@ export interface components {
 			channel: "mail" | "webhook";
 			/** @description Empty if it was accepted. */
 			error: string;
+		};
+		DerivedStatus: {
+			/** @description For the status of a search. If the status field has this code too, only the label is new. */
+			code: string;
+			/** @description Its name for people. */
+			label: components["schemas"]["Label"];
 		};
 		Diagnosis: {
 			/**
@@ -16519,6 +16527,8 @@ export interface components {
 			progress?: boolean;
 			/** @description The order. Without it, the register's own order applies. */
 			sort?: components["schemas"]["Sort"];
+			/** @description Only records that show this status: a code of the status field, one of the register's derived_statuses, or _none. A filter on that field finds what is stored instead. */
+			status?: string;
 			/** @description Give each record as a task too, with its next step. */
 			tasks?: boolean;
 			/** @description Words to find, with or without accents. The last may be incomplete. */
@@ -17587,7 +17597,7 @@ export interface components {
 			sender?: string;
 			/** @description The everyday name of a dossier's procedure. */
 			short?: string;
-			/** @description The record's status, or null. */
+			/** @description The status that it shows, which may be a derived one, or null. */
 			status: components["schemas"]["Label"] | null;
 			/** @description Whom a dossier is about: a child, the dead, or the applicant. */
 			subject?: string;

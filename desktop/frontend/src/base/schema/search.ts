@@ -105,7 +105,10 @@ export function activeFields(state: ListState): string[] {
 }
 
 export function toSearch(collection: Collection, state: ListState): Search {
-  const filters = collection.fields.flatMap((field) => toFilters(field, state.conditions[field.name]))
+  // The status is asked for as rows show it, which isn't always as it is stored.
+  const { [collection.status ?? '']: ofStatus, ...conditions } = state.conditions
+  const status = ofStatus?.empty === true ? '_none' : ofStatus?.eq
+  const filters = collection.fields.flatMap((field) => toFilters(field, conditions[field.name]))
   const cursor = state.cursors.at(-1)
   const tab = tabOf(collection, state)
   const due = tab === 'all' ? undefined : findField(collection, collection.due ?? '')
@@ -116,6 +119,7 @@ export function toSearch(collection: Collection, state: ListState): Search {
     limit: pageSize,
     ...(state.text.trim() === '' ? {} : { text: state.text.trim() }),
     ...(filters.length === 0 ? {} : { filters }),
+    ...(status ? { status } : {}),
     ...(state.only === undefined ? {} : { ids: state.only }),
     ...(due === undefined ? {} : { open: true }),
     ...(whose === null ? {} : { whose }),

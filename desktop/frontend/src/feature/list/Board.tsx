@@ -11,13 +11,14 @@ import { useWords } from '../../base/i18n'
 import { useTakeStep } from '../record/NextSteps'
 import { rowSteps, useOutstanding } from '../record/Outstanding'
 import { useRecordTitle } from '../record/RecordFrame'
-import { findField, listOf, shownCode } from '../../base/schema/fields'
+import { findField, shownCode } from '../../base/schema/fields'
 import { toSearch, type ListState } from '../../base/schema/search'
 import { Chip, ProgressChip } from '../../base/ui/Chip'
 import { ProblemNote } from '../../base/ui/ProblemNote'
 import css from './list.module.css'
 import { dotted } from '../../base/format/text'
 import { fieldsTexts } from '../fields/texts'
+import { statusesOf } from './statuses'
 import { listTexts } from './texts'
 
 const cardsInColumn = 20
@@ -33,9 +34,8 @@ export function Board({ schema, collection, state, set, total, onOpen }: Props) 
   const { t, label } = useWords(listTexts)
   const api = useApi()
   const status = collection.status ?? ''
-  const field = findField(collection, status)
-  const statuses = (field && listOf(schema, field)?.items) ?? []
   const whole = toSearch(collection, state)
+  const statuses = statusesOf(schema, collection).filter(({ code }) => code === (whole.status ?? code))
   const columns = useQueries({
     queries: statuses.map(({ code }) => {
       const search: Search = {
@@ -43,7 +43,7 @@ export function Board({ schema, collection, state, set, total, onOpen }: Props) 
         limit: cardsInColumn,
         progress: true,
         tasks: true,
-        filters: [...(whole.filters ?? []), { field: status, op: 'eq', value: code }],
+        status: code,
       }
       return {
         queryKey: ['records', collection.id, 'search', search],
@@ -62,6 +62,8 @@ export function Board({ schema, collection, state, set, total, onOpen }: Props) 
       <div className={css.board}>
         {statuses.map(({ code, label: name }, i) => {
           const { data, error } = columns[i] ?? {}
+          // No card can be dropped on a status that is only derived.
+          if (code.startsWith('_') && !data?.total) return null
           return (
             <section key={code} className={css.column} data-column={code} data-count={data?.total} {...drag.onto(code)}>
               <h2>

@@ -1,6 +1,6 @@
-import { screen, waitFor, within } from '@testing-library/react'
+import { cleanup, screen, waitFor, within } from '@testing-library/react'
 import userEvent from '@testing-library/user-event'
-import { describe, expect, it } from 'vitest'
+import { describe, expect, it, onTestFinished, vi } from 'vitest'
 import type { Collection, Rec, Search } from '../../base/api/types'
 import { boat, boats, field, nodeState, schema } from '../../testkit/pack'
 import { draw, fakeApi } from '../../testkit/render'
@@ -99,6 +99,51 @@ describe('the filter of a list', () => {
     await userEvent.keyboard('{Enter}')
     await waitFor(() => expect(last()?.filters).toEqual([{ field: 'MaViec', op: 'eq', value: '1.2' }]))
     expect(chips()).toEqual(['TenViec (vi) Tách thửa đất'])
+  })
+
+  it('marks the name with the typed accents for Enter', async () => {
+    await drawList([boat({ Chu: 'Ma Thị Thủy' }), boat({ Chu: 'Ma Thị Thúy' })])
+    await openPicker('Ma Thị Thúy')
+    await waitFor(() => expect(options()).toEqual(['Chu (vi) Ma Thị Thúy', 'Chu (vi) Ma Thị Thủy']))
+  })
+
+  it('asks for a status as the rows show it', async () => {
+    const fields = collection.fields.map((one) => (one.name === collection.status ? { ...one, filter: true } : one))
+    const derived = [
+      { code: '_Ky', label: { vi: 'Chờ ký', en: 'To sign' } },
+      { code: 'do', label: { vi: 'Chờ giấy tờ', en: 'Waits' } },
+    ]
+    const last = await drawList([], { ...collection, fields, derived_statuses: derived })
+    for (const [keys, status, chip] of [
+      ['cho ky{Enter}', '_Ky', 'Chờ ký'],
+      ['chờ giấy{Enter}', 'do', 'Chờ giấy tờ'],
+      ['tinhtrang{Enter}{ArrowUp}{Enter}', '_none', '(để trống)'],
+    ]) {
+      await openPicker(keys)
+      await waitFor(() => expect(last()?.status).toBe(status))
+      expect(last()).not.toHaveProperty('filters')
+      expect(chips()).toEqual([`TinhTrang (vi) ${chip}`])
+    }
+  })
+
+  it('keeps its filters over a reload for the same officer, and stores no name', async () => {
+    await drawList()
+    await openPicker('quy 4 nam 2025{Enter}')
+    await openPicker('chu{Enter}Ai đó{Enter}')
+    await userEvent.type(screen.getByRole('searchbox'), 'Ai kia')
+    expect(Object.values(sessionStorage).join() + location.href).not.toContain('Ai')
+    const reloaded = vi.spyOn(performance, 'getEntriesByType').mockReturnValue([{ type: 'reload' } as never])
+    onTestFinished(() => {
+      reloaded.mockRestore()
+      sessionStorage.clear()
+    })
+    cleanup()
+    await drawList()
+    expect(chips()).toEqual(['NgayDen (vi) quý 4/2025'])
+    cleanup()
+    sessionStorage.setItem('vungxa.lastOfficer', 'another')
+    await drawList()
+    expect(chips()).toEqual([])
   })
 
   it('takes any text for a field that has no closed list', async () => {

@@ -4,7 +4,7 @@ import { useDebouncedValue } from '@mantine/hooks'
 import { useEffect, useId, useRef, useState, type KeyboardEvent } from 'react'
 import { useSearchPage } from '../../base/api/queries'
 import type { CollectionProps, Rec } from '../../base/api/types'
-import { folded, hasTyped } from '../../base/format/fold'
+import { accentsFirst, folded, hasTyped } from '../../base/format/fold'
 import { useWords } from '../../base/i18n'
 import { pageSize } from '../../base/schema/search'
 import { Icon } from '../../base/ui/icons'
@@ -71,14 +71,16 @@ export function FilterPicker({ collection, filters, first, records, pick }: Prop
   )
 }
 
-/** Keeps what has the typed text at the beginning of a word, and else what has it anywhere. An exact match is first. */
-function matching<Item extends { text: string; code?: string }>(items: Item[], typed: string): Item[] {
+/** Keeps what has the typed text at the beginning of a word, and else what has it anywhere. The closest is first. */
+function matching<Item extends Omit<Choice, 'change'>>(items: Item[], typed: string): Item[] {
   if (typed === '') return items
   const wanted = folded(typed)
   const isExact = ({ text, code = '' }: Item) => folded(text) === wanted || folded(code) === wanted
-  const atWord = items.filter((item) => isExact(item) || ` ${folded(item.text)}`.includes(` ${wanted}`))
-  if (atWord.length === 0) return items.filter(({ text }) => hasTyped(text, typed))
-  return atWord.toSorted((a, b) => Number(isExact(b)) - Number(isExact(a)))
+  const wordsOf = ({ text, alias = '' }: Item) => ` ${text} ${alias}`
+  const atWord = items.filter((item) => isExact(item) || folded(wordsOf(item)).includes(` ${wanted}`))
+  const found = atWord.length > 0 ? atWord : items.filter(({ text }) => hasTyped(text, typed))
+  const exactFirst = found.toSorted((a, b) => Number(isExact(b)) - Number(isExact(a)))
+  return accentsFirst(exactFirst, typed, (item) => (isExact(item) ? `${item.text} ${item.code ?? ''}` : wordsOf(item)))
 }
 
 function offersOf(filters: ListFilter[], typed: string, records: Rec[]): Option[] {

@@ -39,7 +39,7 @@ import { DeletedTable } from './DeletedTable'
 import { FilterBar } from './FilterBar'
 import css from './list.module.css'
 import { ListMenu } from './ListMenu'
-import { useListMemory, useListState } from './memory'
+import { useListMemory } from './memory'
 import { Pager } from './Pager'
 import { RecordTable } from './RecordTable'
 import { SearchBox } from './SearchBox'
@@ -48,6 +48,7 @@ import { SelectionBar } from '../../office/registers/batch/SelectionBar'
 import { BookButton } from '../../office/registers/books/BookLock'
 import { receives } from '../../office/dossiers/reception/state'
 import { listTexts } from './texts'
+import { useListState } from './useListState'
 
 export function ListPage({ schema, collection }: CollectionProps) {
   const { t, label } = useWords(listTexts, benefitsFirstTexts)

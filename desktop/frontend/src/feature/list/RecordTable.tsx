@@ -21,7 +21,7 @@ import { receives } from '../../office/dossiers/reception/state'
 import { useMergedRecords } from '../../office/people/duplicates/queries'
 import { duplicatesFirstTexts } from '../../office/people/duplicates/texts.first'
 import { povertyReviews } from '../../office/people/households/registers'
-import { codeText, valueOrYear, valueText } from '../fields/FieldValue'
+import { valueOrYear, valueText } from '../fields/FieldValue'
 import { fieldsTexts } from '../fields/texts'
 import { sentRecords } from '../network/level'
 import { shortName } from '../network/shortName'
@@ -51,8 +51,6 @@ type Props = CollectionProps & {
   footer: ReactNode
 }
 
-/** The status of a dossier that is being worked on. */
-const processing = '4'
 const screenful = 12
 const selectPx = 40
 const stepPx = 160
@@ -307,7 +305,6 @@ function useWork(pack: CollectionProps, records: Rec[]) {
       hasHolderColumn: hasHolder,
       notes: [
         words.merged(record),
-        hasHolder && task.extended === true && t('list.extended'),
         hasHolder ? task.status && label(task.status) : !isOrphaned && holderText(task, t),
         ...(isDossier ? [] : facts.map((field) => brief(record, field))),
       ],
@@ -333,16 +330,12 @@ function useWork(pack: CollectionProps, records: Rec[]) {
     cell: ({ record }) => record && <RecordNumber code={words.text(record, field) ?? ''} />,
     ...sorting(field.name),
   })
-  // An extension says more than the usual status, but less than any other one, such as a signature that is awaited.
-  const usualStatus = fieldsOf(pack, [status]).map((field) => codeText(listOf(pack.schema, field), processing, 'vi'))
-  const stateOf = ({ extended, status: state }: Task) =>
-    state && (extended === true && usualStatus.includes(state.vi) ? t('list.extended') : label(state))
   const handling: Column<Work> = {
     id: '_handling',
     header: hasHolder ? t('list.holder') : (heading(status) ?? ''),
     width: hasHolder ? `clamp(${senders.length > 0 ? 136 : 172}px, 14cqw, 200px)` : 'clamp(116px, 13cqw, 200px)',
     cell: ({ task, record }) => {
-      if (!hasHolder) return cellText(stateOf(task), css.quiet)
+      if (!hasHolder) return cellText(task.status && label(task.status), css.quiet)
       // Nobody can hold a document that is still on its way, or that the clerk hasn't registered.
       const isUnregistered = collection.id === incoming && !task.holder && !task.due && !record?.values.SoDen
       return isUnregistered ? cellText(t('list.unregistered'), css.quiet) : <Holder task={task} />

@@ -12,12 +12,13 @@ import { fieldsTexts } from '../fields/texts'
 import { useAtCentre } from '../network/level'
 import { useSuccessors } from '../network/useJoined'
 import { periodText, rangeText, readPeriod, usualPeriods } from './periods'
+import { statusesOf } from './statuses'
 import { listTexts } from './texts'
 
 export type Change = Partial<ListState>
 
-/** One value of a filter. Its `code` finds it too. */
-export type Choice = { text: string; code?: string; change: Change }
+/** One value of a filter. Its `code` and its `alias` find it too. */
+export type Choice = { text: string; code?: string; alias?: string; change: Change }
 
 export type ListFilter = {
   id: string
@@ -130,14 +131,21 @@ function useFieldFilter({ schema, collection }: CollectionProps, state: ListStat
         },
       })
     }
-    const textOf = (code: string) => valueText(schema, field, kind === 'bool' ? code === 'true' : code, language, t)
+    const statuses = field.name === collection.status ? statusesOf(schema, collection) : []
+    const storedText = (code: string) => valueText(schema, field, kind === 'bool' ? code === 'true' : code, language, t)
+    const textOf = (code: string) => {
+      const status = statuses.find((known) => known.code === code)
+      return status === undefined ? storedText(code) : label(status.label)
+    }
     const choice = (code: string, text = textOf(code) ?? code): Choice => ({
       text,
       ...(kind !== 'bool' && { code }),
+      ...(statuses.length > 0 && !code.startsWith('_') && { alias: storedText(code) ?? '' }),
       change: to({ eq: code, name: text === textOf(code) ? undefined : text }),
     })
     // Items that have ended are offered too, since old records still have them.
-    const codes = kind === 'bool' ? ['true', 'false'] : (listOf(schema, field)?.items.map(({ code }) => code) ?? [])
+    const items = statuses.length > 0 ? statuses : (listOf(schema, field)?.items ?? [])
+    const codes = kind === 'bool' ? ['true', 'false'] : items.map(({ code }) => code)
     const unlisted = (records: Rec[]) => {
       const found = new Map<string, Choice>()
       // Any value of a restricted record may name somebody.

@@ -1,8 +1,8 @@
-// How each list was left: conditions, page and the row that was opened. In memory only, so
-// that coming back from a record finds the list as it was and the next officer finds nothing.
+// How each list was left: conditions, page and the row that was opened. In memory, so that coming back from a
+// record finds the list as it was and the next officer finds nothing. useListState.ts has what outlasts a reload.
 import { createContext, useCallback, useContext, useMemo, useRef, useState, type ReactNode } from 'react'
-import type { Collection, Whose } from '../../base/api/types'
-import { firstState, type ListState } from '../../base/schema/search'
+import type { Whose } from '../../base/api/types'
+import type { ListState } from '../../base/schema/search'
 import type { BatchResult } from '../../office/registers/batch/useBatch'
 
 export type WhoseWork = Whose | 'all'
@@ -55,27 +55,4 @@ export function useListMemory(): Memory {
   const memory = useContext(MemoryContext)
   if (memory === null) throw new Error('useListMemory outside of ListMemory')
   return memory
-}
-
-/**
- * The list's state, and a setter. Any change but of the page goes back to the first page. The selection survives a
- * search, so that rows can be gathered name by name. Other conditions clear it.
- */
-export function useListState(collection: Collection) {
-  const { lists, remember } = useListMemory()
-  const state = lists[collection.id] ?? firstState()
-  const set = (change: Partial<ListState>) =>
-    remember(collection.id, {
-      ...state,
-      cursors: [],
-      selected: 'cursors' in change || 'sort' in change || 'text' in change ? state.selected : [],
-      understood: 'cursors' in change ? state.understood : undefined,
-      ...change,
-    })
-  return {
-    state,
-    set,
-    select: (selected: string[]) => remember(collection.id, { ...state, selected }),
-    reset: () => remember(collection.id, { ...firstState(), sort: state.sort, view: state.view }),
-  }
 }

@@ -25,20 +25,35 @@ export function usualPeriods(nowMs: number) {
   ] as const
 }
 
-/** Reads a day, a month ("12/2026", "tháng 12") or a year. A month without a year is the latest that has begun. */
+const romanQuarters = ['i', 'ii', 'iii', 'iv']
+
+/** The whole months from a first one on, or null if there is no such month. */
+function months(year: number, first: number, count: number): Condition | null {
+  const [from, last] = [first, first + count - 1].map((month) => parseDate(`1/${month}/${year}`))
+  return from && last ? between(from, lastDayOf(last.slice(0, 7))) : null
+}
+
+/**
+ * Reads a day, a month ("12/2026", "tháng 12 năm 2026"), a quarter ("quý 4", "Quý IV/2026") or a year. A month or a
+ * quarter without a year is the latest that has begun.
+ */
 export function readPeriod(typed: string, nowMs: number): Condition | null {
-  const text = folded(typed).trim()
-  const year = /^(?:(?:nam|year) )?([12]\d{3})$/.exec(text)?.[1]
-  if (year !== undefined) return wholeYear(Number(year))
-  const [, month, ofYear] =
-    /^(?:(?:thang|month) )?(\d\d?)[/.-]([12]\d{3})$/.exec(text) ?? /^(?:thang|month) (\d\d?)$/.exec(text) ?? []
-  if (month === undefined) {
-    const day = readDay(typed, nowMs)
-    return day === null ? null : between(day, day)
-  }
   const [thisYear = 0, thisMonth = 0] = officeDay(nowMs).split('-').map(Number)
-  const first = parseDate(`1/${month}/${ofYear ?? (Number(month) > thisMonth ? thisYear - 1 : thisYear)}`)
-  return first === null ? null : wholeMonth(first.slice(0, 7))
+  const text = folded(typed)
+    .replace(/\s+/g, ' ')
+    .trim()
+    .replace(/nam nay$/, `nam ${thisYear}`)
+    .replace(/nam (ngoai|truoc)$/, `nam ${thisYear - 1}`)
+  const [, part = text, year] = /^(.*?)(?:^|[ ,/.-]+)(?:(?:nam|year) )?([12]\d{3})$/.exec(text) ?? []
+  if (part === '' && year !== undefined) return wholeYear(Number(year))
+  const latest = (first: number, count: number) =>
+    months(Number(year ?? (first > thisMonth ? thisYear - 1 : thisYear)), first, count)
+  const quarter = /^(?:quy|quarter|q) ?([1-4]|i{1,3}|iv)$/.exec(part)?.[1]
+  if (quarter !== undefined) return latest(3 * (Number(quarter) || romanQuarters.indexOf(quarter) + 1) - 2, 3)
+  const [, word, month] = /^(thang ?|month |t)?(\d\d?)$/.exec(part) ?? []
+  if (month !== undefined && (word ?? year) !== undefined) return latest(Number(month), 1)
+  const day = readDay(text.replace(/^ngay (?=\d)/, '').replace(/(?<=\d) (thang|nam) /g, '/'), nowMs)
+  return day === null ? null : between(day, day)
 }
 
 export function periodText({ from = '', to = '' }: Condition, t: Translate<typeof listTexts>): string {
@@ -47,6 +62,9 @@ export function periodText({ from = '', to = '' }: Condition, t: Translate<typeo
     const [month, year] = [first.slice(0, 7), first.slice(0, 4)]
     if (first === `${year}-01-01` && last === `${year}-12-31`) return t('filter.year', { year })
     if (first === `${month}-01` && last === lastDayOf(month)) return t('filter.month', { month: showMonth(month) })
+    const quarter = Math.ceil(Number(first.slice(5, 7)) / 3)
+    const whole = months(Number(year), 3 * quarter - 2, 3)
+    if (whole?.from === showDate(first) && whole.to === showDate(last)) return t('filter.quarter', { quarter, year })
   }
   return rangeText(showDate(first ?? ''), showDate(last ?? ''), t)
 }

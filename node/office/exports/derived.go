@@ -1,0 +1,54 @@
+package exports
+
+import (
+	"slices"
+	"time"
+
+	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/base/formats/sheet"
+	"github.com/vungxa/vungxa/node/office/dossiers/reception"
+	"github.com/vungxa/vungxa/node/records/constraints/rowversion"
+	"github.com/vungxa/vungxa/node/records/engine"
+	"github.com/vungxa/vungxa/node/records/facts"
+	"github.com/vungxa/vungxa/node/records/schema"
+)
+
+// derivedColumns returns what a list shows in place of some of the exported fields. The fields' own columns keep what is
+// stored, since an import reads them back. A printed register has only its official columns.
+func (l List) derivedColumns(fields []*schema.Field) (added []addedColumn) {
+	c := l.Collection
+	add := func(inPlaceOf string, heading node.Text, text func(values map[string]any) node.Text) {
+		if l.isPrinted() || !slices.ContainsFunc(fields, func(f *schema.Field) bool { return f.Name == inPlaceOf }) {
+			return
+		}
+		column := sheet.Column{Heading: l.say(rowversion.Reference(heading)), Width: 28}
+		added = append(added, addedColumn{column, func(v *engine.View) any {
+			if said := l.say(text(v.Values)); said != "" {
+				return said
+			}
+			return nil
+		}})
+	}
+	if c.Answers != nil {
+		add(c.Person.Name, node.Text{VI: "Về ai", EN: "About whom"}, func(values map[string]any) node.Text {
+			name, _ := facts.Subject(l.Pack, c, values)
+			return node.Text{VI: name}
+		})
+	}
+	if facts.DerivedStatuses(c) != nil {
+		add(c.StatusField, node.Text{VI: "Trạng thái hiện tại", EN: "Present status"}, func(values map[string]any) node.Text {
+			status, _ := facts.StatusOf(l.Pack, c, values)
+			return status.Label
+		})
+	}
+	if c.KPI != nil && !l.Now.IsZero() {
+		desk := reception.Desk{Pack: func() *schema.Pack { return l.Pack }, Now: func() time.Time { return l.Now }}
+		add(c.KPI.Due, node.Text{VI: "Hạn lúc xuất tệp", EN: "Deadline when exported"}, func(values map[string]any) node.Text {
+			if mark := desk.Mark(c, values); mark != nil {
+				return mark.Says
+			}
+			return node.Text{}
+		})
+	}
+	return added
+}
