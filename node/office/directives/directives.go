@@ -179,13 +179,9 @@ func listedBatch(values map[string]any) string {
 // own reports whether this node's level issued a directive: the province at a province, or the commune at an office.
 func (b *Book) own(d *Directive) bool { return (b.SaveIn != nil) == (d.Collection == OfProvince) }
 
-// List returns the newest directives with their effects. A province lists only its own, and an office begins with those
-// that it has been reminded of.
+// List returns the newest directives with their effects. A province lists only its own.
 func (b *Book) List(ctx context.Context, limit int) (list []Directive, err error) {
 	all, err := b.all()
-	if err == nil && limit > 0 {
-		all, err = b.remindedFirst(ctx, all)
-	}
 	for _, d := range all {
 		if len(list) < limit && (b.SaveIn == nil || b.own(d)) {
 			if err := cmp.Or(b.follow(ctx, d, all), b.addUnconfirmed(d)); err != nil {

@@ -43,20 +43,38 @@ func (c Copy) hasUnansweredReminder() bool {
 	return c.Remindable && c.RemindedMS != 0 && (c.AcknowledgedMS == nil || *c.AcknowledgedMS < c.RemindedMS)
 }
 
-// remindedFirst moves the directives whose reminder an office hasn't answered to the front, where a short list has them.
-func (b *Book) remindedFirst(ctx context.Context, all []*Directive) ([]*Directive, error) {
-	var reminded, others []*Directive
+// AwaitedDirective is a directive of the province that an office has to answer.
+type AwaitedDirective struct {
+	ID       string `json:"id"`
+	Text     string `json:"text"`
+	Reminded bool   `json:"reminded" doc:"The province has reminded the office. Otherwise it awaits a first confirmation."`
+}
+
+// AwaitedDirectives is what an office owes its province.
+type AwaitedDirectives struct {
+	Directives []AwaitedDirective `json:"directives" nullable:"false" doc:"The newest first."`
+	Received   int                `json:"received" doc:"How many directives the province has sent, answered or not."`
+}
+
+// Awaited returns all of the province's directives that an office hasn't acknowledged, or whose reminder it hasn't
+// answered. It computes no figures, because every officer's first page asks.
+func (b *Book) Awaited(ctx context.Context) (AwaitedDirectives, error) {
+	out := AwaitedDirectives{Directives: []AwaitedDirective{}}
+	all, err := b.all()
 	for _, d := range all {
-		if b.SaveIn == nil && d.Copies[0].RemindedMS != 0 {
-			if err := b.addProgress(ctx, d); err != nil {
-				return nil, err
-			}
+		if d.Collection != OfProvince {
+			continue
 		}
-		if d.Reminded {
-			reminded = append(reminded, d)
-		} else {
-			others = append(others, d)
+		out.Received++
+		if c := d.Copies[0]; c.AcknowledgedMS != nil && *c.AcknowledgedMS >= c.RemindedMS {
+			continue
+		}
+		if err := b.addProgress(ctx, d); err != nil {
+			return out, err
+		}
+		if d.Copies[0].Remindable {
+			out.Directives = append(out.Directives, AwaitedDirective{d.ID, d.Text, d.Reminded})
 		}
 	}
-	return append(reminded, others...), nil
+	return out, err
 }

@@ -87,22 +87,42 @@ func TestRemindReachesOneCommuneOrAllThatHaveNotAcknowledged(t *testing.T) {
 	d.wantReminded("00002", "00003")
 }
 
-func TestOfficeListsARemindedDirectiveFirstUntilItAcknowledges(t *testing.T) {
+func (d directed) wantAwaited(when string, want ...directives.AwaitedDirective) {
+	d.t.Helper()
+	got := testkit.Must(officeBook(d.t, d.office).Awaited(d.t.Context()))
+	if !slices.Equal(got.Directives, want) || got.Received != 1 {
+		d.t.Errorf("%s: got %+v, want %+v of 1", when, got, want)
+	}
+}
+
+func TestDirectiveIsAwaitedUntilItIsAcknowledgedAndAgainAfterAReminder(t *testing.T) {
 	d := newDirected(t)
 	d.Advance(48 * time.Hour)
-	newer := testkit.Must(officeBook(t, d.office).Issue(t.Context(), draftFor(nil)))
-	first := func() string { return testkit.Must(officeBook(t, d.office).List(t.Context(), 1))[0].ID }
+	testkit.Must(officeBook(t, d.office).Issue(t.Context(), draftFor(nil))) // Nobody awaits the office's own.
+	arrived := directives.AwaitedDirective{ID: d.id, Text: draftFor(nil).Text}
+	reminded := arrived
+	reminded.Reminded = true
+	d.wantAwaited("on arrival", arrived)
 	testkit.Check(t, d.remind())
 	d.sync()
-	d.wantShown("after the sync", true)
-	if got := first(); got != d.id {
-		t.Errorf("the list begins with %s, want the reminded %s", got, d.id)
-	}
+	d.wantAwaited("after a reminder", reminded)
 	d.acknowledge()
-	d.wantShown("after acknowledging", false)
-	if got := first(); got != newer {
-		t.Errorf("the list begins with %s, want the newest %s", got, newer)
-	}
+	d.wantAwaited("after acknowledging")
+
+	task := d.office.Create("tasks", map[string]any{"NoiDung": "Rà soát", "TuChiDaoTinh": d.id, "TrangThai": "doing"})
+	d.sync()
+	testkit.Check(t, d.remind("00001"))
+	d.sync()
+	d.wantAwaited("after a reminder of its open task", reminded)
+	d.office.Edit("tasks", task, map[string]any{"TrangThai": "done", "NgayXong": d.Now().UnixMilli()})
+	d.wantAwaited("with the task done")
+}
+
+func TestWithdrawnDirectiveIsNotAwaited(t *testing.T) {
+	d := newDirected(t)
+	testkit.Check(t, bookAt(t, d.province, "Lan").Withdraw(t.Context(), d.atProvince()))
+	d.sync()
+	d.wantAwaited("after the withdrawal")
 }
 
 func TestReminderThatCrossesAnAcknowledgementIsNotShown(t *testing.T) {

@@ -148,7 +148,7 @@ function useRows(route: Route): MenuRow[] {
     .filter(({ id, shown }) => shown && (!atCentre || ofCentre.includes(id)))
     .filter(({ id }) => id !== 'demo' || readVisit() === null) // The tour's first page has the links.
     .sort((a, b) => rank(a) - rank(b))
-    .map((row) => ({ ...row, later: road?.later.includes(row.id) === true }))
+    .map((row) => ({ later: road?.later.includes(row.id) === true, ...row }))
 }
 
 /** One entry for both registers of documents. It comes with that of the incoming ones. */

@@ -11,6 +11,7 @@ import type { setupCalls } from '../peers/joining/setup/calls'
 import type { accessLogCalls } from '../machine/audit/accesslog/calls'
 import type { attendanceCalls } from '../machine/heartbeat/lastseen/calls'
 import type { auditLogCalls } from '../machine/audit/auditlog/calls'
+import type { awaitedCalls } from '../office/directives/awaited'
 import type { backupsCalls } from '../machine/backups/calls'
 import type { lostFilesCalls } from '../machine/recovery/lostfiles/calls'
 import type { machinesCalls } from '../machine/machines/calls'
@@ -83,6 +84,7 @@ export type FakeApi = Api &
   ReturnType<typeof asksCalls> &
   ReturnType<typeof attendanceCalls> &
   ReturnType<typeof auditLogCalls> &
+  ReturnType<typeof awaitedCalls> &
   ReturnType<typeof backupsCalls> &
   ReturnType<typeof batchCalls> &
   ReturnType<typeof benefitsCalls> &

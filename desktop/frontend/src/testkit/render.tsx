@@ -117,6 +117,7 @@ const usualAnswers = (): Partial<FakeApi> => ({
   cash: () => Promise.resolve({ total: 0, damaged: 0, payments: [], takings: [] }),
   recordCash: () => Promise.resolve({ version: 'v1', held: 0, refunded: 0, entries: [] }),
   leaderRows: () => Promise.resolve({ rows: [], more: false }),
+  awaitedDirectives: () => Promise.resolve({ directives: [], received: 0 }),
   booksDue: () => Promise.resolve({ year: 2025, open: 0 }),
   scoresWaiting: () => Promise.resolve({ periods: [] }),
   procedures: () => Promise.resolve([]),

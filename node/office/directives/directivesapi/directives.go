@@ -45,7 +45,15 @@ func (h Handlers) Routes() []route.Route {
 			"Remind communes of a province's directive.").
 			With(route.Policy{On: route.Province}), withBook(h, remindDirective)),
 	)
-	return append(routes, h.observerRoutes()...)
+	awaited := route.Group(route.TagReports, route.Office,
+		route.New(route.Get("/awaited-directives", schema.Write, "awaited-directives",
+			"The province's directives that the office has to answer."), withBook(h, listAwaited)),
+	)
+	return slices.Concat(routes, awaited, h.observerRoutes())
+}
+
+func listAwaited(ctx context.Context, book *directives.Book, _ *struct{}) (directives.AwaitedDirectives, error) {
+	return book.Awaited(ctx)
 }
 
 func withBook[I, O any](

@@ -112,6 +112,26 @@ export interface paths {
 		patch?: never;
 		trace?: never;
 	};
+	"/api/v0/awaited-directives": {
+		parameters: {
+			query?: never;
+			header?: never;
+			path?: never;
+			cookie?: never;
+		};
+		/**
+		 * The province's directives that the office has to answer.
+		 * @description Needs the right write.
+		 */
+		get: operations["awaited-directives"];
+		put?: never;
+		post?: never;
+		delete?: never;
+		options?: never;
+		head?: never;
+		patch?: never;
+		trace?: never;
+	};
 	"/api/v0/batches": {
 		parameters: {
 			query?: never;
@@ -8907,6 +8927,21 @@ export interface components {
 			figure: string;
 			/** Format: double */
 			target: number;
+		};
+		DirectivesAwaitedDirective: {
+			id: string;
+			/** @description The province has reminded the office. Otherwise it awaits a first confirmation. */
+			reminded: boolean;
+			text: string;
+		};
+		DirectivesAwaitedDirectives: {
+			/** @description The newest first. */
+			directives: components["schemas"]["DirectivesAwaitedDirective"][];
+			/**
+			 * Format: int64
+			 * @description How many directives the province has sent, answered or not.
+			 */
+			received: number;
 		};
 		DirectivesComparison: {
 			after: components["schemas"]["OverviewAmount"];
@@ -18441,6 +18476,35 @@ export interface operations {
 				};
 				content: {
 					"application/json": components["schemas"]["BatchRows"];
+				};
+			};
+			/** @description A problem */
+			default: {
+				headers: {
+					[name: string]: unknown;
+				};
+				content: {
+					"application/problem+json": components["schemas"]["Problem"];
+				};
+			};
+		};
+	};
+	"awaited-directives": {
+		parameters: {
+			query?: never;
+			header?: never;
+			path?: never;
+			cookie?: never;
+		};
+		requestBody?: never;
+		responses: {
+			/** @description OK */
+			200: {
+				headers: {
+					[name: string]: unknown;
+				};
+				content: {
+					"application/json": components["schemas"]["DirectivesAwaitedDirectives"];
 				};
 			};
 			/** @description A problem */

@@ -10,8 +10,8 @@ import { useAtCentre } from '../../feature/network/level'
 import { showPeriod } from '../overview/periods'
 import { Panel, Sheet } from '../overview/Sheet'
 import { useFigureWords } from '../overview/words'
-import type { Errand } from '../dossiers/reception/today/queue'
 import { todayTexts } from '../dossiers/reception/today/texts'
+import { useAwaitedDirectives } from './awaited'
 import { IssueButton } from './IssueDialog'
 import { BeforeAndAfter, Outcome } from './Outcome'
 import type { Directive } from './calls'
@@ -40,25 +40,12 @@ export function DirectivesPage() {
 
 const latest = 3
 
-/** The directives whose reminder is unanswered, as rows of a leader's queue. The node lists those first. */
-export function useRemindedDirectives(): Errand[] {
-  const { t } = useFigureWords(directivesTexts)
-  const all = useDirectives(latest).data?.directives ?? []
-  return all
-    .filter(({ reminded }) => reminded)
-    .map(({ collection, id, text }) => ({
-      to: paths.record(collection, id),
-      name: t('directives.reminded'),
-      text: shortened(text, longestBrief),
-      icon: 'flag',
-    }))
-}
-
-/** It leaves out those that the province has reminded her of, if they are `queued` in her own work. */
+/** It leaves out those that await her answer, if they are `queued` in her own work. */
 export function LatestDirectives({ queued = false }: { queued?: boolean }) {
   const { t } = useFigureWords(directivesTexts)
   const all = useDirectives(latest).data?.directives ?? []
-  const isShown = ({ reminded }: Directive) => !(queued && reminded)
+  const awaited = useAwaitedDirectives().data?.directives ?? []
+  const isShown = ({ id }: Directive) => !(queued && awaited.some((one) => one.id === id))
   if (all.length > 0 && !all.some(isShown)) return null
   return (
     <Panel

@@ -6,7 +6,7 @@ import { useWords } from '../../base/i18n'
 import { Beside } from '../../base/ui/Beside'
 import { Link } from '../../base/ui/router'
 import { Unserved } from '../people/benefits/Unserved'
-import { LatestDirectives, useRemindedDirectives } from '../directives/DirectivesPage'
+import { LatestDirectives } from '../directives/DirectivesPage'
 import { AskBar } from '../dossiers/reception/today/FindBar'
 import { todayTexts } from '../dossiers/reception/today/texts'
 import { Work, type QueueProps } from '../dossiers/reception/today/TodayPage'
@@ -39,7 +39,6 @@ export function MorningPage(queue: QueueProps) {
   const { data } = board
   const cards = data?.cards.filter((card) => isMain(card, data.cards)) ?? []
   const [queued, setQueued] = useState<string[]>([])
-  const reminded = useRemindedDirectives()
   // Her own queue stays off the wall and the paper, so there the other lists leave nothing to it.
   const offDesk = useOffDesk()
   const reach = data && (
@@ -70,7 +69,7 @@ export function MorningPage(queue: QueueProps) {
       <Beside aside={aside}>
         {data && <Awaited query={board} />}
         <div className={css.own}>
-          <Work {...queue} heap={null} onListed={setQueued} reminded={reminded} />
+          <Work {...queue} heap={null} onListed={setQueued} />
         </div>
         {offDesk && <Urgent />}
         <div className={css.belowOwn}>

@@ -315,7 +315,7 @@ it('leads from a record to its form', async () => {
 })
 
 function Errands() {
-  return useQueue(true).errands.map(({ to, name, text }) => <p key={to}>{`${name}: ${text}`}</p>)
+  return useQueue(true).errands.hamletForms.map(({ to, name, text }) => <p key={to}>{`${name}: ${text}`}</p>)
 }
 
 it("says in today's queue how many forms wait", async () => {

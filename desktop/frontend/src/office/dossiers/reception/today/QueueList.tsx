@@ -1,12 +1,12 @@
 // A person's one queue: her work on records, joined with everything else that waits for her.
 import { useLayoutEffect, type ComponentProps, type ReactNode } from 'react'
 import { useRights } from '../../../../base/api/queries'
-import type { Task } from '../../../../base/api/types'
+import type { Schema, Task } from '../../../../base/api/types'
 import { ProblemNote } from '../../../../base/ui/ProblemNote'
 import { Reading } from '../../../../base/ui/Reading'
 import { useWaitingDocuments } from '../../../documents/outgoing/waiting'
 import { useLeaderRows } from '../../../overview/queries'
-import { distinct, useQueue, type Errand } from './queue'
+import { distinct, useQueue } from './queue'
 import { ErrandRow, useMessageRows, useReminderRows } from './QueueRows'
 import { Tasks } from './Tasks'
 import { Unfinished, useUnfinished } from './Unfinished'
@@ -23,20 +23,31 @@ type Props = Omit<ComponentProps<typeof Tasks>, 'children'> & {
   approvalsFirst: boolean
   short?: boolean
   onListed?: ((ids: string[]) => void) | undefined
-  /** The directives of which the province has reminded a leader. Her page has read them already. */
-  reminded?: Errand[] | undefined
   /** Draws the footer, given the records that were read, whether more approvals wait, and how many are shown. */
   footer: (read: Task[], more: boolean, shown: number) => ReactNode
 }
 
-export function QueueList(props: Props) {
-  const { tasks: work, nowMs, limit, unfolded, approvalsFirst, short, onListed, footer, reminded = [], ...list } = props
+/** Every kind of row besides her work on records. Each follows from her rights, and none from her menu or the phase. */
+export function useRowSources(schema: Schema, limit: number, unfolded: boolean) {
   const { approvals, errands, error } = useQueue(true, limit)
-  const documents = useWaitingDocuments(list.schema)
-  const messages = useMessageRows(list.schema, unfolded)
-  const reminders = useReminderRows()
-  const drafts = useUnfinished()
-  const urgent = useLeaderRows('urgent', 200, useRights().leads)
+  return {
+    errands: { ...errands, documents: useWaitingDocuments(schema) },
+    others: {
+      approvals,
+      urgent: useLeaderRows('urgent', 200, useRights().leads),
+      messages: useMessageRows(schema, unfolded),
+      reminders: useReminderRows(),
+      drafts: useUnfinished(),
+    },
+    error,
+  }
+}
+
+export function QueueList(props: Props) {
+  const { tasks: work, nowMs, limit, unfolded, approvalsFirst, short, onListed, footer, ...list } = props
+  const { errands, others, error } = useRowSources(list.schema, limit, unfolded)
+  const { approvals, urgent, messages, reminders, drafts } = others
+  const { directives, ...placed } = errands
   const toAssign = urgent.data?.rows.filter(({ steps }) => steps.length > 0) ?? []
   const asked = [...(approvals.data?.rows ?? []), ...toAssign]
   // A leader also sees the urgent work that others hold. Its next step is theirs.
@@ -58,12 +69,15 @@ export function QueueList(props: Props) {
   const unfinished = { at: 0, key: 'drafts', content: <Unfinished drafts={drafts} /> }
   const inserts = [
     ...(drafts.length > 0 ? [unfinished] : []),
-    ...reminded.map((one) => ({ at: 0, key: one.to, content: <ErrandRow {...one} /> })),
-    ...[...errands, ...documents].sort(order).map((one) => ({
-      at: one.due_ms === undefined ? at : placeAfter((task) => order(task, one) <= 0),
-      key: one.to + one.text,
-      content: <ErrandRow {...one} />,
-    })),
+    ...directives.map((one) => ({ at: 0, key: one.to, content: <ErrandRow {...one} /> })),
+    ...Object.values(placed)
+      .flat()
+      .sort(order)
+      .map((one) => ({
+        at: one.due_ms === undefined ? at : placeAfter((task) => order(task, one) <= 0),
+        key: one.to + one.text,
+        content: <ErrandRow {...one} />,
+      })),
     ...reminders.map((row) => ({ ...row, at })),
     ...messages.map((row) => ({ ...row, at: unfolded ? 0 : at })),
   ]

@@ -26,7 +26,7 @@ import { FirstSteps } from './FirstSteps'
 import { todayPaths } from './paths'
 import { ProvinceRegisters } from './ProvinceRegisters'
 import { firstRows, useToday } from './queries'
-import { distinct, type Errand } from './queue'
+import { distinct } from './queue'
 import { QueueList } from './QueueList'
 import { Tasks } from './Tasks'
 import { todayTexts } from './texts'
@@ -84,10 +84,10 @@ export function TodayPage(props: Props) {
 }
 
 /** With `onListed`, the work shares its page with a leader's figures. It begins short, and reports its records. */
-type WorkProps = Props & { onListed?: (ids: string[]) => void; reminded?: Errand[] }
+type WorkProps = Props & { onListed?: (ids: string[]) => void }
 
 export function Work(props: WorkProps) {
-  const { schema, heap: inAddress, unfolded = false, approvalsFirst = false, onListed, reminded } = props
+  const { schema, heap: inAddress, unfolded = false, approvalsFirst = false, onListed } = props
   const { t } = useWords(todayTexts)
   const node = useNode().data
   const mayReceive = useMayReceive()
@@ -155,7 +155,7 @@ export function Work(props: WorkProps) {
       </>
     )
   }
-  const queue = { ...list, limit, unfolded, approvalsFirst, short, onListed, reminded, footer }
+  const queue = { ...list, limit, unfolded, approvalsFirst, short, onListed, footer }
   return (
     <div className={css.work}>
       <TabBar

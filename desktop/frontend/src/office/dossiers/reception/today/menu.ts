@@ -1,13 +1,14 @@
 import { useWords } from '../../../../base/i18n'
 import type { MenuRow, MenuContext } from '../../../../base/ui/menu'
 import { paths } from '../../../../base/ui/router'
+import { firstRows } from './queries'
 import { useQueue } from './queue'
 import { todayPaths } from './paths'
 import { todayTexts } from './texts'
 
 export function useMenuRows({ at, registers, hasToday, counted }: MenuContext): MenuRow[] {
   const { t } = useWords(todayTexts)
-  const { count } = useQueue(hasToday, 1)
+  const { count } = useQueue(hasToday, at('home') ? firstRows : 1) // The first page has read that many.
   return [
     {
       id: 'today',

@@ -101,13 +101,16 @@ const listed = () =>
   )
 const focusedTask = () => document.activeElement?.closest('[data-task]')?.getAttribute('data-task')
 
-it('begins a leader’s queue with a directive of which the province has reminded her', async () => {
-  const directive = (text: string, reminded: boolean) =>
-    ({ id: text, text, reminded, issued: '2026-11-05', deadline: '2026-12-05', copies: [], effects: [] }) as never
-  const directives = [directive('Thăm hộ nghèo', true), directive('Họp thôn', false)]
-  const api = office({ mine: [task('own', 0)] }, { directives: () => Promise.resolve({ directives, may_issue: true }) })
-  await draw(morning, { api })
-  await waitFor(() => expect(listed()).toEqual(['Thăm hộ nghèo', 'Chủ own']))
+it.each([today, morning])('begins the queue with the directives that the province waits for', async (page) => {
+  const directives = [
+    { id: 'a', text: 'Thăm hộ nghèo', reminded: true },
+    { id: 'b', text: 'Họp thôn', reminded: false },
+  ]
+  const awaitedDirectives = () => Promise.resolve({ directives, received: 2 })
+  await draw(page, { api: office({ mine: [task('own', 0)] }, { awaitedDirectives }) })
+  await waitFor(() => expect(listed()).toEqual(['Thăm hộ nghèo', 'Họp thôn', 'Chủ own']))
+  expect(screen.getByRole('link', { name: /^Tỉnh đã nhắc/ }).getAttribute('href')).toBe('/c/province_directives/r/a')
+  screen.getByRole('link', { name: /^Chỉ đạo của tỉnh Họp thôn/ })
 })
 
 it('joins all that waits for a leader in one list, with all overdue work together at the top', async () => {

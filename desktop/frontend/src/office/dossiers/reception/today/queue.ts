@@ -4,6 +4,9 @@ import type { IconName } from '../../../../base/ui/icons'
 import type { Task } from '../../../../base/api/types'
 import { useWords } from '../../../../base/i18n'
 import { useNoticeBoard } from '../../../../base/ui/alerts'
+import { shortened } from '../../../../base/format/text'
+import { paths } from '../../../../base/ui/router'
+import { ofProvince, useAwaitedDirectives } from '../../../directives/awaited'
 import { useBooksDue } from '../../../registers/books/queries'
 import { booksPaths } from '../../../registers/books/paths'
 import { hamletFormsPaths } from '../../../people/hamletforms/paths'
@@ -29,6 +32,8 @@ export type Errand = {
   due_ms?: number
 }
 
+type ErrandKind = 'directives' | 'reports' | 'sheets' | 'changedSheets' | 'hamletForms' | 'yearEnd'
+
 /** The decisions and notices, which a server and an officer who reads no records have too. */
 export function useMessages() {
   const { data, error } = useInboxCounts(useRights().may('write'))
@@ -46,10 +51,19 @@ export function useQueue(enabled: boolean, limit = firstRows) {
   const messages = useMessages()
   const reports = useReports(writes && inProvince)
   const books = useBooksDue(writes)
+  const awaited = useAwaitedDirectives()
   const forms = useHamletCounts()?.waiting ?? 0
   const review = (sheets: Omit<Errand, 'name'>) => ({ ...sheets, name: t('queue.scores'), action: t('queue.review') })
-  const errands: Errand[] = [
-    ...(writes && inProvince ? (reports.data ?? []) : [])
+  const { year, open = 0 } = books.data ?? {}
+  const errands: Record<ErrandKind, Errand[]> = {
+    directives: (awaited.data?.directives ?? []).map(({ id, text, reminded }) => ({
+      to: paths.record(ofProvince, id),
+      name: t(reminded ? 'queue.reminded' : 'queue.directive'),
+      text: shortened(text, 90),
+      action: t('queue.openDirective'),
+      icon: 'flag',
+    })),
+    reports: (writes && inProvince ? (reports.data ?? []) : [])
       .filter(({ missing }) => missing > 0)
       .map(({ id, title, due_ms: due }) => ({
         to: reportsPaths.report(id),
@@ -57,24 +71,26 @@ export function useQueue(enabled: boolean, limit = firstRows) {
         text: title,
         ...(due > 0 && { due_ms: due }),
         action: t('queue.sendReport'),
-        icon: 'table' as const,
+        icon: 'table',
       })),
-    ...[...useWaitingSheets(), ...useChangedSheets()].map(review),
-  ]
+    sheets: useWaitingSheets().map(review),
+    changedSheets: useChangedSheets().map(review),
+    hamletForms: [],
+    yearEnd: [],
+  }
   if (writes && forms > 0) {
     const words = { name: t('hamletForms.title'), text: t('hamletForms.waiting', { n: forms }) }
-    errands.push({ to: hamletFormsPaths.forms, ...words, action: t('queue.review'), icon: 'inbox' })
+    errands.hamletForms.push({ to: hamletFormsPaths.forms, ...words, action: t('queue.review'), icon: 'inbox' })
   }
-  if (books.data !== undefined && books.data.open > 0) {
-    const { year, open } = books.data
+  if (year !== undefined && open > 0) {
     const words = { name: t('queue.yearEnd', { year }), text: t('queue.openBooks', { n: open }) }
-    errands.push({ to: booksPaths.yearEnd(year), ...words, action: t('queue.closeBooks'), icon: 'book' })
+    errands.yearEnd.push({ to: booksPaths.yearEnd(year), ...words, action: t('queue.closeBooks'), icon: 'book' })
   }
   return {
     approvals,
-    errands: [...errands, ...useWaitingSheets('with_heads').map(review)],
-    count: (approvals.data?.total ?? 0) + errands.length + messages.count,
-    error: approvals.error ?? messages.error ?? reports.error ?? books.error,
+    errands: { ...errands, headsSheets: useWaitingSheets('with_heads').map(review) },
+    count: (approvals.data?.total ?? 0) + Object.values(errands).flat().length + messages.count,
+    error: approvals.error ?? messages.error ?? reports.error ?? books.error ?? awaited.error,
   }
 }
 
