@@ -82,7 +82,7 @@ func (s *server) exist(ctx context.Context, in *versionInput, change engine.Chan
 	}
 	change.Collection, change.Record, change.Seen = c.ID, &id, in.Body.Version
 	if change.Delete {
-		if err := s.saver(ctx).CheckDeletion(ctx, c, id); err != nil {
+		if err := s.saver(ctx).CheckDeletion(c, id); err != nil {
 			return recordAnswer{}, err
 		}
 	}

@@ -203,9 +203,11 @@ func TestRecordingTheComputedFeeIsOrdinaryWorkAndChangingItIsNot(t *testing.T) {
 	edit(b, 403, fieldValues{"NgayThuPhi": nil})
 	edit(b, 200, fieldValues{"SoBienLai": "17", "SoDienThoai": "0912345678"})
 
-	file := strings.Replace(lan.exported("dossiers", "csv", fieldValues{"text": "K-1"}), "10000", "1", 1)
-	b.imported("dossiers", file)
+	exported := lan.exported("dossiers", "csv", fieldValues{"text": "K-1"})
+	raised := strings.Replace(exported, "10000", "12000", 1)
+	b.imported("dossiers", raised)
+	lan.imported("dossiers", strings.Replace(exported, "10000", "1", 1)) // No right lets an import lower a payment.
 	b.fresh(dossier).has(t, fieldValues{"Phi": 10000.0})
-	lan.imported("dossiers", file)
-	b.fresh(dossier).has(t, fieldValues{"Phi": 1.0})
+	lan.imported("dossiers", raised)
+	b.fresh(dossier).has(t, fieldValues{"Phi": 12000.0})
 }

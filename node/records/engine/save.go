@@ -331,6 +331,10 @@ func (w *writer) change(c Change) (crdt.RecordID, error) {
 	if !c.keepsAnswers {
 		completeAnswers(collection, t, values)
 	}
+	c.Values = values
+	if err := w.guardPayment(collection, t, c, seen); err != nil {
+		return id, err
+	}
 	premises := addPremises(collection, t, values)
 	if err := w.leaveErased(collection, t, values); err != nil {
 		return id, err

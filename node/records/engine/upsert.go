@@ -199,6 +199,11 @@ func (w *writer) applyRow(
 	if err := c.RefuseSigned(t.before.Values, change.Values); err != nil {
 		return Outcome{Record: o.Record, Err: err}, nil
 	}
+	if err := w.checkImportedPayment(c, t, change.Values); node.CodeOf(err) == node.Invalid {
+		return Outcome{Record: o.Record, Err: err}, nil
+	} else if err != nil {
+		return o, err
+	}
 	disputed, err := w.hidesEnd(t)
 	if err != nil {
 		return o, err

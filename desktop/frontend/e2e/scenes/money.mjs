@@ -9,6 +9,7 @@ async function openDossier(box, more) {
   const values = { MaTTHC: '2.000635', Phi: 8000, ...more }
   const { id } = await as.post(box, 'collections/dossiers/records', { values })
   await box.page.goto(`${box.base}/c/dossiers/r/${id}`)
+  return id
 }
 
 async function refundAtWithdrawal({ box }) {
@@ -49,7 +50,38 @@ async function payAtHandOverAndCorrectTheDate({ box }) {
   await page.getByText(/Đính chính ngày kết thúc xử lý từ .*: Theo bản giấy/).waitFor()
 }
 
+async function meetAColleaguesPayment({ box }) {
+  const { page } = box
+  const id = await openDossier(box, { ChuHoSo: 'Lò Thị Miễn' })
+  await page.getByRole('button', { name: 'Thu phí' }).click()
+  const dialog = page.getByRole('dialog')
+  const url = `${box.base}/api/v0/collections/dossiers/records/${id}`
+  const headers = await as.sessionHeaders(box)
+  const { version } = await (await page.request.get(url, { headers })).json()
+  const values = { NgayThuPhi: daysAgo(0), NguoiThuPhi: 'Vàng A Thu' }
+  assert.ok((await page.request.patch(url, { headers, data: { version, values } })).ok())
+  await dialog.getByText(/Vàng A Thu đã thu 8\.000/).waitFor()
+  await dialog.getByLabel('Tôi đã nhận 8.000').check()
+  await accessible(page, 'a second payment')
+  await dialog.getByRole('button', { name: 'Lưu' }).click()
+  await dialog.waitFor({ state: 'detached' })
+
+  await page.getByRole('button', { name: 'Điều chỉnh phí' }).click()
+  await dialog.locator('[name="fee-exemption"]').fill('Nhà bị lũ cuốn')
+  await dialog.getByText(/Vàng A Thu đã thu 8\.000/).waitFor()
+  await dialog.getByLabel('Hoàn lại 8.000').check()
+  await dialog.getByRole('button', { name: 'Lưu' }).click()
+  await dialog.waitFor({ state: 'detached' })
+  await page.locator('[data-held="0"]').waitFor()
+  const { entries } = await (await page.request.get(`${url}/cash`, { headers })).json()
+  assert.deepEqual(
+    entries.map(({ amount, officer }) => [amount, officer === 'Vàng A Thu']),
+    [8000, 8000, -8000, -8000].map((amount, i) => [amount, i === 0]),
+  )
+}
+
 export const scenes = [
   ['withdrawing a paid dossier refunds its fee in the cash of today', refundAtWithdrawal],
   ['the hand-over takes an unpaid fee, and moving the ending asks for a reason', payAtHandOverAndCorrectTheDate],
+  ['a second payment and an exemption name the first payment, and offer the refund', meetAColleaguesPayment],
 ]

@@ -15,6 +15,7 @@ import (
 	"github.com/vungxa/vungxa/node/office/dossiers/slips"
 	"github.com/vungxa/vungxa/node/office/rules"
 	"github.com/vungxa/vungxa/node/records/engine"
+	"github.com/vungxa/vungxa/node/records/facts/feebook"
 	"github.com/vungxa/vungxa/node/records/fields"
 	"github.com/vungxa/vungxa/node/records/schema"
 )
@@ -137,11 +138,7 @@ func Money(v int64) string {
 	if v == 0 {
 		return "không thu"
 	}
-	digits := strconv.FormatInt(v, 10)
-	for i := len(digits) - 3; i > 0; i -= 3 {
-		digits = digits[:i] + "." + digits[i:]
-	}
-	return digits + " đồng"
+	return feebook.Digits(v).VI + " đồng"
 }
 
 // Office returns the office's letterhead values: name, above (its parent body), place, address, phone, signer and

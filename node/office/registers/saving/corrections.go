@@ -14,6 +14,7 @@ import (
 	"github.com/vungxa/vungxa/node/records/constraints/closedbooks"
 	"github.com/vungxa/vungxa/node/records/constraints/corrections"
 	"github.com/vungxa/vungxa/node/records/engine"
+	"github.com/vungxa/vungxa/node/records/facts/feebook"
 	"github.com/vungxa/vungxa/node/records/facts/undo"
 	"github.com/vungxa/vungxa/node/records/fields"
 	"github.com/vungxa/vungxa/node/records/schema"
@@ -22,9 +23,9 @@ import (
 // ErrNoReason is wrapped by the error that refuses a correction or a refund without [Saver.Reason].
 var ErrNoReason = corrections.ErrNoReason
 
-// checkCorrection requires a reason for a change to a recorded date or to a past day's cash, and a leader if it reaches
-// into a closed year. It also asks why a certification's count changes without its fee. A program reports what was
-// decided elsewhere, and needs none of this.
+// checkCorrection requires a reason for a change to a recorded date or to a past day's or a colleague's cash, and a
+// leader if it reaches into a closed year. It also asks why a certification's count changes without its fee. A program
+// reports what was decided elsewhere, and needs none of this.
 func (s Saver) checkCorrection(ctx context.Context, c *schema.Collection, change engine.Change) error {
 	isWritten := func(name string) bool { _, written := change.Values[name]; return written }
 	watched := slices.Concat(corrections.Dates(c), corrections.PaymentFields(c), corrections.CountFields(c))
@@ -54,7 +55,7 @@ func (s Saver) checkCorrection(ctx context.Context, c *schema.Collection, change
 	if err != nil {
 		return err
 	}
-	days, err := s.changedCash(c, v, after)
+	days, question, err := s.changedCash(c, v, after)
 	keepsFee := recountsWithoutFee(c, v, after)
 	if err != nil || len(dates)+len(days) == 0 && !keepsFee {
 		return err
@@ -66,7 +67,7 @@ func (s Saver) checkCorrection(ctx context.Context, c *schema.Collection, change
 	case keepsFee:
 		return s.addReason(c, change.Values, askReasonForCount)
 	case len(days) > 0:
-		return s.addReason(c, change.Values, askReasonForCash)
+		return s.addReason(c, change.Values, question)
 	}
 	return s.addReason(c, change.Values, askReasonForDate)
 }
@@ -85,10 +86,8 @@ var (
 		EN: "You are moving the date of a recorded signature or ending. Give a reason; the history keeps both dates.",
 	}
 	askReasonForCash = node.Text{
-		VI: "Bạn đang sửa tiền thu của một ngày khác. Nếu đã ghi nhầm, hãy ghi lý do. " +
-			"Nếu trả lại tiền cho người dân, hãy dùng nút “Hoàn tiền”.",
-		EN: "You are changing another day's cash. If it was recorded wrongly, give a reason. " +
-			"If the citizen gets money back, use “Refund” instead.",
+		VI: "Nếu khoản đó bị ghi nhầm, hãy ghi lý do sửa. Nếu trả lại tiền cho người dân, hãy dùng nút “Hoàn tiền”.",
+		EN: "If that was recorded wrongly, give a reason. If the citizen gets money back, use “Refund” instead.",
 	}
 	askReasonForCount = node.Text{
 		VI: "Phí không tự đổi theo số bản và số trang. Nếu phí cũng bị ghi nhầm, hãy quay lại và sửa cả phí. " +
@@ -141,41 +140,44 @@ func lastTime(saves []engine.Saved, name string) int64 {
 	return 0
 }
 
-// changedCash returns the times, other than today's, at which a save changes a recorded payment. A first payment
-// corrects nothing, but only a leader adds one to a closed year.
-func (s Saver) changedCash(c *schema.Collection, v *engine.View, after map[string]any) (times []int64, err error) {
+// changedCash returns the times at which a save changes a recorded payment, and the question for its reason. The
+// officer's own cash of today is hers to correct. A first payment corrects nothing, but only a leader adds one to a
+// closed year.
+func (s Saver) changedCash(
+	c *schema.Collection, v *engine.View, after map[string]any,
+) (times []int64, question node.Text, err error) {
 	differs := func(name string) bool { return v.Values[name] != after[name] }
 	if !slices.ContainsFunc(corrections.PaymentFields(c), differs) {
-		return nil, nil
+		return nil, question, nil
 	}
 	if v.Values[c.Fee.Paid] == nil {
 		if first := c.Moment(c.Fee.Paid, after); first != nil {
 			err = s.checkClosedYears(c, v, *first)
 		}
-		return nil, err
+		return nil, question, err
 	}
 	book, _, err := s.Unfiltered.FeeBook(c, v.ID)
 	if err != nil {
-		return nil, err
+		return nil, question, err
 	}
 	fall := fields.Number(c.Fee.Amount).Get(v.Values)
 	if after[c.Fee.Paid] != nil {
 		fall -= fields.Number(c.Fee.Amount).Get(after)
 	}
 	if book.Held() < book.Paid && fall > 0 || book.Held() > book.Paid && fall != 0 {
-		return nil, node.Errorf(node.Conflict,
+		return nil, question, node.Errorf(node.Conflict,
 			"Tiền hoàn hoặc thu thêm đã được tính rồi, nên hãy giữ nguyên số tiền thu lúc đầu. "+
 				"Nếu số đó bị ghi nhầm, hãy hủy khoản hoàn hoặc thu thêm trước.",
 			"the refund or further payment already counts, so leave the first payment as it was taken; "+
 				"if that was recorded wrongly, cancel the later entry first")
 	}
-	day := func(t time.Time) string { return t.In(c.Zone()).Format(time.DateOnly) }
+	fromColleague := !s.isOwnCash(book) && feebook.TakesOut(c, v.Values, after)
 	for _, values := range []map[string]any{v.Values, after} {
-		if ms := c.Moment(c.Fee.Paid, values); ms != nil && day(time.UnixMilli(*ms)) != day(s.Office.Desk.Now()) {
+		if ms := c.Moment(c.Fee.Paid, values); ms != nil && (fromColleague || !s.isToday(c, *ms)) {
 			times = append(times, *ms)
 		}
 	}
-	return times, nil
+	return times, book.Explain(c, askReasonForCash), nil
 }
 
 // checkClosedDates applies [Saver.checkClosedYears] to each recorded date that written values replace or clear. The

@@ -4,11 +4,9 @@ import (
 	"context"
 	"maps"
 	"slices"
-	"strings"
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node"
-	"github.com/vungxa/vungxa/node/office/dossiers/reception"
 	"github.com/vungxa/vungxa/node/records/engine"
 	"github.com/vungxa/vungxa/node/records/facts/conflicts"
 	"github.com/vungxa/vungxa/node/records/facts/feebook"
@@ -63,7 +61,7 @@ func (s Saver) checkBooking(c *schema.Collection, v *engine.View, book feebook.B
 		}
 		if b.Amount == 0 || b.Amount > most || b.Amount < -most {
 			return &node.Error{Code: node.Invalid, Message: node.Textf("Số tiền phải lớn hơn 0 và không quá %s đ.",
-				"the amount must be more than 0 and at most %s đ", digits(max(0, most)))}
+				"the amount must be more than 0 and at most %s đ", feebook.Digits(max(0, most)))}
 		}
 		return nil
 	}
@@ -109,13 +107,6 @@ func withRefund(text node.Text, amount int64) node.Text {
 		return text
 	}
 	return node.Textf("%s. Nếu chọn, hãy hoàn lại %s đ cho người dân; máy ghi khoản hoàn này vào hôm nay.",
-		"%s. If you choose this, return %s đ to the citizen; it is booked as a refund of today.", text, digits(amount))
-}
-
-func digits(amount int64) node.Text {
-	if amount == 0 {
-		return node.Text{VI: "0", EN: "0"}
-	}
-	vi := strings.TrimSuffix(reception.Money(amount), " đồng")
-	return node.Text{VI: vi, EN: strings.ReplaceAll(vi, ".", ",")}
+		"%s. If you choose this, return %s đ to the citizen; it is booked as a refund of today.", text,
+		feebook.Digits(amount))
 }

@@ -357,7 +357,7 @@ func TestAChoiceAboutRefundsNeedsTheRightToChangeFees(t *testing.T) {
 
 func TestDeletingAPaidRecordNeedsTheRightToChangeFees(t *testing.T) {
 	a, _ := yearsEnd(t)
-	check := func(s Saver) error { return s.CheckDeletion(t.Context(), a.c, a.id) }
+	check := func(s Saver) error { return s.CheckDeletion(a.c, a.id) }
 	testkit.Check(t, check(a.withoutFeeRight()))
 	a.pay(clerk)
 	expectError(t, check(a.withoutFeeRight()), errNoFee)

@@ -11,8 +11,8 @@
 //     the holder or the first deadline gets its step, and putting that deadline off needs a leader and a reason.
 //  6. Where the officer has corrected a suggestion, the model's answer is noted.
 //  7. A change to a fee needs its right.
-//  8. A change to a recorded date or to a past day's cash needs a reason, and in a closed year a leader. A
-//     certification whose count changes without its fee needs a reason too.
+//  8. A change to a recorded date or to a past day's or a colleague's cash needs a reason, and in a closed year a
+//     leader. A certification whose count changes without its fee needs a reason too.
 //  9. All changes are stored as one entry.
 //
 // An import reports what has happened elsewhere, so of these steps it shares only the [FeeGuard] and the check
@@ -43,6 +43,7 @@ import (
 type Engine interface {
 	Books() (closedbooks.Books, error)
 	FeeBook(*schema.Collection, crdt.RecordID) (book feebook.Book, amended bool, err error)
+	CheckPayment(*schema.Collection, engine.Change) error
 	History(ctx context.Context, collection string, id crdt.RecordID, cursor string, n int) (engine.History, error)
 }
 
@@ -160,6 +161,9 @@ func (s Saver) complete(ctx context.Context, c *schema.Collection, change engine
 		return nil, err
 	}
 	if err := s.Fees.CheckChanges(ctx, changes); err != nil {
+		return nil, err
+	}
+	if err := s.checkPayment(ctx, c, changes[0]); err != nil {
 		return nil, err
 	}
 	if err := s.checkCorrection(ctx, c, changes[0]); err != nil {

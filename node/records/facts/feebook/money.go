@@ -4,7 +4,11 @@ import (
 	"cmp"
 	"maps"
 	"slices"
+	"strconv"
+	"strings"
+	"time"
 
+	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/records/schema"
 )
 
@@ -77,4 +81,46 @@ func PlainMoney(c *schema.Collection, values map[string]any) Money {
 		return Money{{at, officer, amount}}
 	}
 	return nil
+}
+
+// Explain says who took or refunded how much on which day, followed by what the officer can do.
+func (b Book) Explain(c *schema.Collection, advice node.Text) node.Text {
+	var vi, en string
+	for _, day := range b.Money(c) {
+		verb := node.Text{VI: "đã thu", EN: "took"}
+		if day.Amount < 0 {
+			verb = node.Text{VI: "đã hoàn", EN: "refunded"}
+		}
+		who := node.Text{VI: cmp.Or(day.Officer, "Cơ quan"), EN: cmp.Or(day.Officer, "The office")}
+		text := node.Textf("%s %s %s đ ngày %s. ", "%s %s %s đ on %s. ", who, verb,
+			Digits(max(day.Amount, -day.Amount)), time.UnixMilli(day.AtMS).In(c.Zone()).Format("02/01/2006"))
+		vi, en = vi+text.VI, en+text.EN
+	}
+	return node.Text{
+		VI: cmp.Or(vi, "Mục này có khoản thu đã ghi. ") + advice.VI, EN: cmp.Or(en, "A payment is recorded. ") + advice.EN,
+	}
+}
+
+// Digits writes an amount that isn't negative with separators of thousands.
+func Digits(amount int64) node.Text {
+	vi := strconv.FormatInt(amount, 10)
+	for i := len(vi) - 3; i > 0; i -= 3 {
+		vi = vi[:i] + "." + vi[i:]
+	}
+	return node.Text{VI: vi, EN: strings.ReplaceAll(vi, ".", ",")}
+}
+
+// Refusal returns an error with the text of [Book.Explain].
+func (b Book) Refusal(c *schema.Collection, code node.Code, advice node.Text) error {
+	return &node.Error{Code: code, Message: b.Explain(c, advice)}
+}
+
+// TakesOut reports whether a record's new values take any of its payment out of the cash that has it.
+func TakesOut(c *schema.Collection, before, after map[string]any) bool {
+	was, is := PlainMoney(c, before), PlainMoney(c, after)
+	if was == nil || is == nil {
+		return was != nil
+	}
+	changesHands := was[0].Officer != "" && is[0].Officer != was[0].Officer
+	return is[0].Amount < was[0].Amount || changesHands || !sameDay(c, was[0].AtMS, is[0].AtMS)
 }

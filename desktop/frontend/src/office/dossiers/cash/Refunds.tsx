@@ -110,6 +110,8 @@ function RefundDialog({ action, most, version, entry, record, close }: Request &
       onSubmit={() => (fits && typed.reason.trim() !== '' ? book.mutate() : setTried(true))}
     >
       <p>{entry ? t('refund.cancelLead', { amount: money(most), day: showDay(entry.paid_ms) }) : t('refund.today')}</p>
+      {/* Only the refund that a choice between two payments has booked lacks a reason. */}
+      {entry?.kind === 'refund' && !entry.reason && <p>{t('fee.cancelsPayment')}</p>}
       {entry === undefined && (
         <TextInput
           data-autofocus={action === 'more' || undefined} // Only this one proposes no amount.

@@ -1,5 +1,6 @@
-import { screen, waitFor, within } from '@testing-library/react'
+import { act, screen, waitFor, within } from '@testing-library/react'
 import userEvent from '@testing-library/user-event'
+import { useQuery, useQueryClient, type QueryClient } from '@tanstack/react-query'
 import { expect, it, vi } from 'vitest'
 import { Problem } from '../../../base/api/problem'
 import type { Collection, Values } from '../../../base/api/types'
@@ -13,7 +14,7 @@ import { DossierFee } from '../reception/DossierFee'
 import type { FeeFields } from '../reception/payment'
 import type { FakeApi } from '../../../testkit/calls'
 
-const fee = { amount: 'Phi', paid: 'Luc', officer: 'Thu', receipt: 'BienLai', exemption: '' } as FeeFields
+const fee = { amount: 'Phi', paid: 'Luc', officer: 'Thu', receipt: 'BienLai', exemption: 'Mien' } as FeeFields
 const collection: Collection = { ...boats, fee }
 const paid = { Phi: 8000, Luc: '2026-11-20T03:00:00Z', Thu: 'Hoa' }
 const payment: Entry = {
@@ -158,4 +159,94 @@ it('shows refunds and corrections in the day’s cash', async () => {
   await screen.findByText(/Đã thu 8.000.*hoàn tiền .3.000.*đính chính .1.000/)
   screen.getByText(/Lan ghi lúc .* không có lý do/)
   expect(within(screen.getByRole('table', { name: /những ngày khác/ })).getByText(/Gõ nhầm/)).toBeTruthy()
+})
+
+/** An unpaid dossier, whose fee Hoa takes while Lò Thị Hòa has a dialog open. */
+async function openBesideColleague() {
+  const moves = [
+    { id: 'hand-over', label: { vi: 'Bước', en: 'Step' }, asks: [], offers: ['Ten'], values: {}, slip: '', next: true },
+  ]
+  let record = { ...boat({ Phi: 8000 }), moves }
+  let entries: Entry[] = []
+  let client: QueryClient | undefined
+  const read = () => Promise.resolve(record)
+  const calls = {
+    change: vi.fn<FakeApi['change']>(read),
+    move: vi.fn<FakeApi['move']>(read),
+    refund: vi.fn<FakeApi['refund']>((_, __, { version }) => Promise.resolve({ ...record, version: `${version}+` })),
+  }
+  const recordCash = () =>
+    Promise.resolve({ version: record.version, held: 8000 * entries.length, refunded: 0, entries })
+  function Live() {
+    client = useQueryClient()
+    const shown = useQuery({ queryKey: ['shown'], queryFn: read, initialData: record }).data
+    return (
+      <>
+        <DossierFee section={{ label: null, fields: [] }} collection={collection} record={shown} readOnly={false} />
+        <NextSteps schema={schema} collection={collection} record={shown} />
+      </>
+    )
+  }
+  await draw(<Live />, { api: fakeApi({ ...calls, record: read, recordCash, node }) })
+  const colleaguePays = async () => {
+    record = { ...boat(paid, { version: 'v2' }), moves }
+    entries = [payment]
+    await act(() => client?.invalidateQueries())
+  }
+  return { ...calls, colleaguePays }
+}
+
+const secondPayment = [
+  { version: 'v2', amount: -8000, reason: 'Thu hai lần' },
+  { version: 'v2+', amount: 8000, reason: 'Thu hai lần' },
+]
+
+it('says who has taken the fee meanwhile, and books the second payment with its refund', async () => {
+  const api = await openBesideColleague()
+  await press('Thu phí')
+  await api.colleaguePays()
+  await screen.findByText(/Hoa đã thu 8.000/)
+  expect(screen.getByRole<HTMLButtonElement>('button', { name: 'Lưu' }).disabled).toBe(true)
+  await userEvent.click(screen.getByLabelText(/Tôi đã nhận 8.000/))
+  await press('Lưu')
+  await waitFor(() => expect(screen.queryByRole('dialog')).toBeNull())
+  expect(api.refund.mock.calls.map(([, , body]) => body)).toEqual(secondPayment)
+  expect(api.change).not.toHaveBeenCalled()
+})
+
+it('says the same at a hand-over whose fee she has ticked', async () => {
+  const api = await openBesideColleague()
+  await press('Bước')
+  await userEvent.click(await screen.findByLabelText(/Thu 8.000/))
+  await api.colleaguePays()
+  await screen.findByText(/Hoa đã thu 8.000/)
+  await userEvent.click(screen.getByLabelText(/Tôi đã nhận 8.000/))
+  await confirmStep()
+  await waitFor(() => expect(api.move).toHaveBeenCalledOnce())
+  expect(api.refund.mock.calls.map(([, , body]) => body)).toEqual(secondPayment)
+  expect(api.change).not.toHaveBeenCalled()
+})
+
+it.each([true, false])('exempts a paid dossier only with its refund (paid before it opened: %s)', async (before) => {
+  const api = await openBesideColleague()
+  if (before) await api.colleaguePays()
+  await press(before ? 'Điều chỉnh phí' : 'Thu phí')
+  await userEvent.type(screen.getByLabelText('Lý do miễn phí', { selector: 'input' }), 'Hộ nghèo')
+  if (!before) await api.colleaguePays()
+  await screen.findByText(/Hoa đã thu 8.000/)
+  expect(screen.getByRole<HTMLButtonElement>('button', { name: 'Lưu' }).disabled).toBe(true)
+  await userEvent.click(screen.getByLabelText(/Hoàn lại 8.000/))
+  await press('Lưu')
+  await waitFor(() => expect(api.change).toHaveBeenCalledOnce())
+  expect(api.refund.mock.calls).toEqual([
+    ['boats', 'b1', { version: 'v2', amount: 8000, reason: 'Miễn phí · Hộ nghèo' }],
+  ])
+  expect(api.change.mock.lastCall?.[2]).toEqual({ version: 'v2+', values: { Mien: 'Hộ nghèo' } })
+})
+
+it('does not ask an exempt citizen for her refunded fee at the hand-over', async () => {
+  await open({ ...paid, Mien: 'Hộ nghèo' }, [payment, { ...refund, amount: -8000 }], 'hand-over')
+  await screen.findByText(/Thu thừa/)
+  await press('Bước')
+  expect(within(await screen.findByRole('dialog')).queryByRole('checkbox')).toBeNull()
 })

@@ -9,6 +9,7 @@ import { useNow } from '../../../base/api/useNow'
 import { useWords } from '../../../base/i18n'
 import { Note } from '../../../base/ui/Note'
 import { useMoney } from '../reception/copies/money'
+import { useRefundOffer } from '../cash/useRefundOffer'
 import { useRecordCash } from '../cash/cashEntries'
 import { feeValues, noFee, unpaidFee } from '../reception/payment'
 import { moves } from './dossier'
@@ -38,7 +39,7 @@ export function useStepMoney(collection: Collection, { id }: Pick<Rec, 'id'>, mo
   }).data
   const cash = useRecordCash(collection, id, gives || takes)
   const { held = 0, refunded = 0, version = '' } = cash.data ?? {}
-  const again = held === 0 ? refunded : 0 // A refund of only a part was an overcharge.
+  const again = held === 0 && !record?.values[fee?.exemption ?? ''] ? refunded : 0 // A partial refund was an overcharge.
   const due = takes && record !== undefined ? again || unpaidFee(collection, record) : gives ? held : 0
   // The tick holds only for the amount that she saw.
   const [agreed, setAgreed] = useState<number | null>(null)
@@ -55,6 +56,13 @@ export function useStepMoney(collection: Collection, { id }: Pick<Rec, 'id'>, mo
     onSuccess: accept,
   })
   const ticked = agreed === due && !book.isSuccess
+  // A colleague has taken the fee since she ticked it.
+  const isSecond = takes && due === 0 && held > 0 && !book.isPending && !book.isSuccess
+  const second = useRefundOffer(collection, id, cash.data, {
+    amount: isSecond ? (agreed ?? 0) : 0,
+    reason: t('fee.twice'),
+    second: true,
+  })
   const amount = money(due)
   const offer = withheld ? (
     <Note tone="wait">{t('refund.withheld', { amount })}</Note>
@@ -82,10 +90,17 @@ export function useStepMoney(collection: Collection, { id }: Pick<Rec, 'id'>, mo
   )
   const booked = t(takes ? 'dossier.story.paidAmount' : 'refund.given', { amount: bare(book.variables) })
   return {
-    inputs: book.isSuccess ? <Note tone="plain">{t('record.done', { action: booked })}</Note> : due > 0 && offer,
-    busy: book.isPending || ((gives || takes) && cash.isLoading),
-    error: book.error,
+    inputs: book.isSuccess ? (
+      <Note tone="plain">{t('record.done', { action: booked })}</Note>
+    ) : due > 0 ? (
+      offer
+    ) : (
+      second.inputs
+    ),
+    busy: book.isPending || second.book.isPending || ((gives || takes) && cash.isLoading),
+    error: second.book.error ?? book.error,
     /** Books the money if the officer has ticked it, and then takes the step. */
-    before: (step: () => void) => (ticked ? book.mutate(due, { onSuccess: step }) : step()),
+    before: (step: () => void) =>
+      ticked ? book.mutate(due, { onSuccess: step }) : second.ticked ? second.refund(step) : step(),
   }
 }

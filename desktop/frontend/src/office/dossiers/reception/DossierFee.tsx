@@ -1,8 +1,9 @@
 // A saved dossier's fee: how much it is, and whether it was paid. We record the electronic receipt's number, and print
 // no receipt of our own.
+import { useMutation } from '@tanstack/react-query'
 import { useState, type ReactNode } from 'react'
-import { useSaveValues, useSignedIn, useWithheld } from '../../../base/api/queries'
-import type { Collection, Rec } from '../../../base/api/types'
+import { useAcceptRecord, useChange, useSignedIn, useWithheld } from '../../../base/api/queries'
+import type { Collection, Rec, Values } from '../../../base/api/types'
 import { useNotice } from '../../../base/ui/notices'
 import { useMoney } from './copies/money'
 import { showDateTime } from '../../../base/format/time'
@@ -15,8 +16,10 @@ import { FormDialog } from '../../../base/ui/Form'
 import { EditableFacts } from '../../../feature/record/Editing'
 import type { Section } from '../../../feature/record/shownFields'
 import { FeeInputs } from './FeeInputs'
-import { feeValues, lacksAmount, type FeeDraft, type FeeFields } from './payment'
+import { amountOf, feeValues, lacksAmount, type FeeDraft, type FeeFields } from './payment'
 import css from '../../../feature/record/view.module.css'
+import { useRecordCash } from '../cash/cashEntries'
+import { useRefundOffer } from '../cash/useRefundOffer'
 import { Refunds } from '../cash/Refunds'
 import { usePreview } from './usePreview'
 import type { Preview } from './calls'
@@ -46,6 +49,7 @@ export function DossierFee({
   const text = (name: string) => String(record.values[name] ?? '')
   const amount = text(fields.amount) === '' ? null : Number(text(fields.amount))
   const paid = text(fields.paid) !== ''
+  const isFree = amount === 0 || (text(fields.exemption) !== '' && record.paid === 0)
   const quoted = preview?.fee ?? null
   const toPay = !paid && (amount ?? quoted ?? 0) > 0
   const button = !readOnly && (!fixed || toPay || amount === null) && (
@@ -60,7 +64,7 @@ export function DossierFee({
         <dt>{t('fee.title')}</dt>
         <dd>
           <p>
-            <b>{amount === null ? t('fee.notRecorded') : amount === 0 ? t('fee.free') : money(amount)}</b>
+            <b>{amount === null ? t('fee.notRecorded') : isFree ? t('fee.free') : money(amount)}</b>
             {[
               text(fields.exemption),
               paid ? t('fee.paidAt', { at: showDateTime(text(fields.paid)) }) : amount && t('fee.unpaid'),
@@ -101,16 +105,17 @@ type DialogProps = Omit<Props, 'readOnly'> & {
   close: () => void
 }
 
-function FeeDialog({ collection, record: current, fields, preview, paying, close }: DialogProps) {
+function FeeDialog({ collection, record: current, fields, preview, paying: isDue, close }: DialogProps) {
   const { t } = useWords(receptionTexts)
   const notice = useNotice()
   const now = useNow()
   const officer = useSignedIn()?.officer.name
-  const [record] = useState(current)
+  // A colleague's payment must not change what she is typing.
+  const [{ record, paying }] = useState({ record: current, paying: isDue })
   const { title, subtitle } = useRecordTitle({ collection, record })
   const text = (name: string) => String(record.values[name] ?? '')
   const stored: FeeDraft = {
-    amount: text(fields.exemption) === '' ? text(fields.amount) : '',
+    amount: text(fields.exemption) === '' || text(fields.paid) !== '' ? text(fields.amount) : '',
     exemption: text(fields.exemption),
     paid: paying || text(fields.paid) !== '',
     receipt: text(fields.receipt),
@@ -129,13 +134,36 @@ function FeeDialog({ collection, record: current, fields, preview, paying, close
     const changes = Object.entries(typed).filter(([part, value]) => value !== stored[part as keyof FeeDraft])
     setTyping({ edits: Object.fromEntries(changes), version })
   }
-  const save = useSaveValues({ ...record, version }, () => {
+  const finish = () => {
     kept.saved()
     notice(t('record.saved'))
     close()
+  }
+  const change = useChange()
+  const accept = useAcceptRecord()
+  const save = useMutation({
+    mutationFn: (body: { version: string; values: Values }) => change(record.collection, record.id, body),
+    onSuccess: (saved) => {
+      accept(saved)
+      finish()
+    },
   })
   const quoted = preview?.fee ?? null
+  const cash = useRecordCash(collection, record.id, true, current.version).data
+  const isPaid = Boolean(current.values[fields.paid])
+  const exemption = draft.exemption.trim()
+  const second = isPaid && text(fields.paid) === '' && draft.paid && exemption === ''
+  const exempts = exemption !== '' && !current.values[fields.exemption]
+  const offer = useRefundOffer(collection, record.id, cash, {
+    amount: (second ? amountOf(draft, quoted) : exempts ? cash?.held : 0) ?? 0,
+    reason: second ? t('fee.twice') : dotted(t('fee.free'), exemption),
+    second,
+  })
+  // An exemption leaves a payment on its day. Its refund is a save of its own, made first.
+  const exempt = (seen: Rec) => save.mutate({ version: seen.version, values: { [fields.exemption]: exemption } })
   const submit = () => {
+    if (offer.open) return offer.refund(second ? finish : exempt)
+    if (isPaid && exemption !== '') return exempt(current)
     // A correction leaves the payment with its day and its officer.
     const taken = {
       at: text(fields.paid) || new Date(now ?? 0).toISOString(),
@@ -147,7 +175,7 @@ function FeeDialog({ collection, record: current, fields, preview, paying, close
     const changed = Object.entries(values).filter(
       ([name, value]) => value !== (record.values[name] ?? null) || (pays && name === fields.amount),
     )
-    if (changed.length > 0) return save.mutate(Object.fromEntries(changed))
+    if (changed.length > 0) return save.mutate({ version, values: Object.fromEntries(changed) })
     kept.saved()
     close()
   }
@@ -155,9 +183,9 @@ function FeeDialog({ collection, record: current, fields, preview, paying, close
     <FormDialog
       title={dotted(t('fee.title'), title)}
       onClose={close}
-      mutation={save}
+      mutation={offer.book.isPending || offer.book.isError ? offer.book : save}
       draft={kept}
-      disabled={now === null || officer === undefined || lacksAmount(draft, quoted)}
+      disabled={now === null || officer === undefined || lacksAmount(draft, quoted) || offer.open !== offer.ticked}
       onSubmit={submit}
     >
       {subtitle !== '' && <p>{subtitle}</p>}
@@ -168,6 +196,7 @@ function FeeDialog({ collection, record: current, fields, preview, paying, close
         preview={preview}
         recorded={text(fields.amount) !== ''}
       />
+      {offer.inputs}
     </FormDialog>
   )
 }

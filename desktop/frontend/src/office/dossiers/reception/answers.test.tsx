@@ -329,12 +329,6 @@ it('keeps the reason for an exemption as a draft, and saves it on the version th
   expect(change.mock.calls[0]?.[2]).toMatchObject({ version: 'first', values: { Phi: 0, Mien: 'Nhà bị lũ cuốn' } })
 })
 
-it('takes a payment back when the citizen turns out to be exempt', async () => {
-  const save = await editFee({ Phi: 8000, Luc: '2026-11-22T03:00:00Z', Thu: 'Sơn' }, 'Điều chỉnh phí')
-  await userEvent.type(screen.getByLabelText('Lý do miễn phí', { selector: 'input' }), 'Hộ nghèo')
-  expect(await save()).toEqual({ Phi: 0, Mien: 'Hộ nghèo', Luc: null, Thu: null })
-})
-
 it('asks for a straight photo when no QR code was read', async () => {
   const api = fakeApi({
     readPaper: () => Promise.resolve([]),
