@@ -132,7 +132,10 @@ it('tries the kinds of rows, the roles and the phases that the program has', asy
   expect(phases.flatMap((phase) => listIn(phase, 'pages'))).toContain('directives')
 })
 
-const cases = sessions
+/** Sets of roles that give the same session are one case, because the page never looks at the roles' names. */
+const distinct = new Map(sessions.toReversed().map((one) => [[one.rights.toSorted(), one.leads, one.desk].join(), one]))
+
+const cases = [...distinct.values()]
   .filter((session) => Object.values(kinds).some(({ mayAct }) => mayAct(session)))
   .flatMap((session) => phases.map((_, i) => [session.roles.join(' + '), i + 1, session] as const))
 
