@@ -13,12 +13,15 @@ import (
 	"github.com/vungxa/vungxa/node/records/schema"
 )
 
-// derivedColumns returns what a list shows in place of some of the exported fields. The fields' own columns keep what is
-// stored, since an import reads them back. A printed register has only its official columns.
+// derivedColumns returns what a list shows in place of some of the exported fields. The fields' own columns keep what
+// is stored, since an import reads them back. A printed register and an archive get none.
 func (l List) derivedColumns(fields []*schema.Field) (added []addedColumn) {
+	if l.isPrinted() || l.Archived {
+		return nil
+	}
 	c := l.Collection
 	add := func(inPlaceOf string, heading node.Text, text func(values map[string]any) node.Text) {
-		if l.isPrinted() || !slices.ContainsFunc(fields, func(f *schema.Field) bool { return f.Name == inPlaceOf }) {
+		if !slices.ContainsFunc(fields, func(f *schema.Field) bool { return f.Name == inPlaceOf }) {
 			return
 		}
 		column := sheet.Column{Heading: l.say(rowversion.Reference(heading)), Width: 28}
@@ -43,7 +46,8 @@ func (l List) derivedColumns(fields []*schema.Field) (added []addedColumn) {
 	}
 	if c.KPI != nil && !l.Now.IsZero() {
 		desk := reception.Desk{Pack: func() *schema.Pack { return l.Pack }, Now: func() time.Time { return l.Now }}
-		add(c.KPI.Due, node.Text{VI: "Hạn lúc xuất tệp", EN: "Deadline when exported"}, func(values map[string]any) node.Text {
+		heading := node.Text{VI: "Hạn lúc xuất tệp", EN: "Deadline when exported"}
+		add(c.KPI.Due, heading, func(values map[string]any) node.Text {
 			if mark := desk.Mark(c, values); mark != nil {
 				return mark.Says
 			}
