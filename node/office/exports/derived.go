@@ -1,12 +1,14 @@
 package exports
 
 import (
+	"cmp"
 	"slices"
 	"time"
 
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/base/formats/sheet"
 	"github.com/vungxa/vungxa/node/office/dossiers/reception"
+	"github.com/vungxa/vungxa/node/office/registers/workflow"
 	"github.com/vungxa/vungxa/node/records/constraints/rowversion"
 	"github.com/vungxa/vungxa/node/records/engine"
 	"github.com/vungxa/vungxa/node/records/facts"
@@ -52,6 +54,20 @@ func (l List) derivedColumns(fields []*schema.Field) (added []addedColumn) {
 				return mark.Says
 			}
 			return node.Text{}
+		})
+	}
+	if workflow.IsWork(c) && c.KPI != nil {
+		f, _ := c.Field(c.AssignedField)
+		add(f.Name, node.Text{VI: "Ai giữ", EN: "Held by"}, func(values map[string]any) node.Text {
+			if c.IsSecret(values) { // Its row in a list names nobody either.
+				return node.Text{}
+			}
+			holder := facts.Holder(c, values)
+			if officers := l.Pack.CodeLists[f.List]; officers != nil {
+				item, _ := officers.Item(holder)
+				holder = cmp.Or(item.Label.VI, holder)
+			}
+			return node.Text{VI: holder}
 		})
 	}
 	return added

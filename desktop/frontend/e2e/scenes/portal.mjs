@@ -2,6 +2,7 @@
 import assert from 'node:assert/strict'
 import { join } from 'node:path'
 import { accessible } from '../accessible.mjs'
+import { laptop, layoutFaults } from '../layout.mjs'
 import * as as from '../officer.mjs'
 
 const yesterday = new Date(Date.now() - 86_400_000)
@@ -144,6 +145,22 @@ async function oneClickAWeek({ box }) {
   assert.equal(mother.TrangThaiHoSo, '9')
 }
 
+async function nameTheListsOfficer({ box }) {
+  const { page, base } = box
+  const officer = await firstOfficer(box)
+  const [{ id }] = await search(box, 'Triệu Mùi Lai')
+  const usual = page.viewportSize()
+  await page.setViewportSize(laptop)
+  await page.goto(`${base}/c/dossiers`)
+  await page.locator(`[data-task="${id}"]`).getByText(officer).waitFor()
+  assert.deepEqual(await layoutFaults(page), [])
+  await picture(page, 'portal-holder')
+  await page.setViewportSize(usual)
+  await page.goto(`${base}/c/dossiers/r/${id}`)
+  await page.locator('[data-field="GiaoCho"]').getByText(officer).waitFor()
+  await picture(page, 'portal-holder-page')
+}
+
 async function lackDossiersAndEnd({ box }) {
   const { page, base } = box
   const today = new Date().toLocaleDateString('en-GB', { timeZone: 'Asia/Ho_Chi_Minh' })
@@ -197,6 +214,7 @@ export const scenes = [
   ['the figures say how far the last list reaches', dateTheFigures],
   ['the clerk explains a status wrongly, and puts it right', correctAStatus],
   ['a familiar list takes a drop and one click', oneClickAWeek],
+  ["a dossier's row and page name the list's officer", nameTheListsOfficer],
   ["a file without the portal's codes is refused with its cause", refuseOtherFiles],
   ['a refused code leads to the dossier that has it', followARefusedCode],
   ["a week's receipts alone advance no reach, and a source can be ended", lackDossiersAndEnd],
