@@ -90,6 +90,7 @@ function Fields({ mergers: { kind, units }, typed, set, tried, hasDay }: FieldsP
     <>
       <Select
         {...search}
+        filter={byFolded}
         label={t(`mergers.${kind}.into`)}
         description={t(`mergers.${kind}.intoHint`)}
         nothingFoundMessage={t('picker.nothing')}
