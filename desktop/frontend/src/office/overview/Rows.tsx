@@ -23,14 +23,15 @@ export function Rows({ title, rows, empty, ownKeys = false, brief = false }: Pro
     const nobody = !(brief && goesByHolder) && holder === undefined && task.due?.done === false && t('figures.nobody')
     // The table itself names who holds open work.
     const handler = !(brief && goesByHolder) && !isHeldOpen(task) && holder
+    const isBrief = brief && !commune
     const day = date !== null && showDate(officeDay(date))
     return {
       key: task.id + (why[0]?.en ?? ''),
       steps,
       reason: (!brief || Boolean(commune)) && <small>{dotted(!brief && day, reason)}</small>,
       // Its own list shows an extended record as on time, so a brief row says why it is late here.
-      mainNote: brief && !commune && dotted(handler, nobody, why.length > 0 && t('figures.extended')),
-      notes: [dotted(task.secret && commune, ...(brief && !commune ? [] : [handler, nobody]), brief && day)],
+      mainNote: isBrief ? dotted(handler, nobody, why.length > 0 && t('figures.extended')) : nobody,
+      notes: [dotted(task.secret && commune, !isBrief && handler, brief && day)],
       // A brief row's deadline is the first one, and its reason says so where that was extended.
       hints: [brief && reason, task.department, task.code],
     }
