@@ -31,16 +31,26 @@ func (p *place) runs(t *testing.T, input string, args ...string) *process {
 	return started
 }
 
+// foundUnprotected founds a real node as the releases before 1.4.0 do, so that it can meet the nodes of those.
+func (p *place) foundUnprotected(t *testing.T, input string, args ...string) {
+	t.Helper()
+	if p.program != "" {
+		p.runs(t, input, args...).says(t, 0, "")
+		return
+	}
+	p.runs(t, input, append(args, "--practice")...).says(t, 0, "")
+	testkit.MakeUnprotected(t, p.dir)
+}
+
 // serverOf founds and runs the server of an organisation in Cao Bằng, which admits invited offices by itself.
 func serverOf(t *testing.T, organisation, program string) *place {
 	t.Helper()
 	p := &place{name: "the server", dir: filepath.Join(t.TempDir(), "server"), program: program}
-	args := []string{"province", "new", "--practice", "--province", "cao bang", "--admin", "Lò Thị Mẫu",
-		"--password-stdin"}
+	args := []string{"province", "new", "--province", "cao bang", "--admin", "Lò Thị Mẫu", "--password-stdin"}
 	if organisation != "" {
 		args = append(args, "--organisation", organisation)
 	}
-	p.runs(t, "mật khẩu quản trị\n"+passphrase+"\n", append(args, "--listen", ownAddress())...).says(t, 0, "")
+	p.foundUnprotected(t, "mật khẩu quản trị\n"+passphrase+"\n", append(args, "--listen", ownAddress())...)
 	p.runs(t, passphrase+"\n", "province", "admission", "on").says(t, 0, "")
 	p.begun(t)
 	return p
@@ -50,9 +60,8 @@ func serverOf(t *testing.T, organisation, program string) *place {
 func officeOf(t *testing.T, organisation, commune, program string) *place {
 	t.Helper()
 	p := &place{name: commune, dir: filepath.Join(t.TempDir(), "office"), program: program}
-	p.runs(t, "một mật khẩu\n", "new", "--practice",
-		"--commune", commune, "--organisation", organisation, "--officer", "Nông Thị Hoa",
-		"--password-stdin").says(t, 0, "")
+	p.foundUnprotected(t, "một mật khẩu\n", "new", "--commune", commune, "--organisation", organisation,
+		"--officer", "Nông Thị Hoa", "--password-stdin")
 	p.begun(t)
 	return p
 }
