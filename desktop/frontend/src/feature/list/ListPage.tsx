@@ -33,9 +33,8 @@ import { Note } from '../../base/ui/Note'
 import { Loaded, Page } from '../../base/ui/Page'
 import { Reading } from '../../base/ui/Reading'
 import { focusRow, useRowKeys } from '../../base/ui/Table'
-import { Board } from './Board'
+import { lazyComponent } from '../../base/loading'
 import { useCounts, type Counts } from './counts'
-import { DeletedTable } from './DeletedTable'
 import { FilterBar } from './FilterBar'
 import css from './list.module.css'
 import { ListMenu } from './ListMenu'
@@ -49,6 +48,9 @@ import { BookButton } from '../../office/registers/books/BookLock'
 import { receives } from '../../office/dossiers/reception/state'
 import { listTexts } from './texts'
 import { useListState } from './useListState'
+
+const Board = lazyComponent(() => import('./Board'), 'Board')
+const DeletedTable = lazyComponent(() => import('./DeletedTable'), 'DeletedTable')
 
 export function ListPage({ schema, collection }: CollectionProps) {
   const { t, label } = useWords(listTexts, benefitsFirstTexts)
