@@ -19,18 +19,19 @@ type function struct {
 }
 
 var functions = map[string]function{
-	"has":       {"has(field)", []Type{""}, false, has},
-	"in":        {`in(field, "a", "b", ...)`, []Type{"", ""}, true, in},
-	"matches":   {`matches(text, "pattern")`, []Type{Text, Text}, false, matches},
-	"first":     {"first(a, b) with values of one type", []Type{"", ""}, false, fallBack(Unknown)},
-	"otherwise": {"otherwise(number, number)", []Type{Number, Number}, false, fallBack(NotApplicable)},
-	"plus_days": {"plus_days(date, number)", []Type{Moment, Number}, false, pair(Moment, plusDays)},
-	"minutes":   {"minutes(date, date)", []Type{Moment, Moment}, false, pair(Number, minutes)},
-	"share":     {"share(part, whole)", []Type{Number, Number}, false, pair(Number, share)},
-	"min":       {"min(number, number)", []Type{Number, Number}, false, pair(Number, least)},
-	"max":       {"max(number, number)", []Type{Number, Number}, false, pair(Number, most)},
-	"total":     {"total(number, ...)", []Type{Number}, true, applicable(func(sum, _ Value) Value { return sum })},
-	"mean":      {"mean(number, ...)", []Type{Number}, true, applicable(divide)},
+	"has":        {"has(field)", []Type{""}, false, has},
+	"in":         {`in(field, "a", "b", ...)`, []Type{"", ""}, true, in},
+	"matches":    {`matches(text, "pattern")`, []Type{Text, Text}, false, matches},
+	"first":      {"first(a, b) with values of one type", []Type{"", ""}, false, fallBack(Unknown)},
+	"otherwise":  {"otherwise(number, number)", []Type{Number, Number}, false, fallBack(NotApplicable)},
+	"unknown_if": {"unknown_if(number)", []Type{Number}, false, unknownIf},
+	"plus_days":  {"plus_days(date, number)", []Type{Moment, Number}, false, pair(Moment, plusDays)},
+	"minutes":    {"minutes(date, date)", []Type{Moment, Moment}, false, pair(Number, minutes)},
+	"share":      {"share(part, whole)", []Type{Number, Number}, false, pair(Number, share)},
+	"min":        {"min(number, number)", []Type{Number, Number}, false, pair(Number, least)},
+	"max":        {"max(number, number)", []Type{Number, Number}, false, pair(Number, most)},
+	"total":      {"total(number, ...)", []Type{Number}, true, applicable(func(sum, _ Value) Value { return sum })},
+	"mean":       {"mean(number, ...)", []Type{Number}, true, applicable(divide)},
 }
 
 func call(name string, args []term) (term, error) {
@@ -58,6 +59,16 @@ func minutes(from, to Value) Value  { return Exactly(math.Trunc((to.N - from.N) 
 
 func has(args []term) (term, error) {
 	return condition(func(s []Value) bool { return args[0].eval(s).State == Known }), nil
+}
+
+// unknownIf is for a share without cases: it is unknown if some records were left out of it.
+func unknownIf(args []term) (term, error) {
+	return term{kind: Number, eval: func(s []Value) Value {
+		if v := args[0].eval(s); v.State == Unknown || v.N > 0 {
+			return Value{}
+		}
+		return inapplicable(true)
+	}}, nil
 }
 
 func in(args []term) (t term, err error) {

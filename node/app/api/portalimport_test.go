@@ -50,7 +50,7 @@ H01.23-261123-0002;2.000635;Lò Thị Mai;;23/11/2026 08:20;Đang xử lý;;8000
 		sum := answers[0].is(200).json[count].(float64) + answers[1].is(200).json[count].(float64)
 		testkit.Equal(t, count+" by a double click", sum, want)
 	}
-	latest := time.Date(2026, 11, 23, 1, 40, 0, 0, time.UTC)
+	latest := time.Date(2026, 11, 22, 1, 40, 0, 0, time.UTC) // The list has only the morning of the 23rd.
 	testkit.Equal(t, "the figures' list", reach("dossiers.on_time"), float64(latest.UnixMilli()))
 	testkit.Equal(t, "that of petitions", reach("petitions.on_time"), nil)
 	testkit.Equal(t, "to enter on the portal", items(b.ask("GET", "/api/v0/today?heap=official", nil), "tasks"), "[]")

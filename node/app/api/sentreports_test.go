@@ -2,11 +2,14 @@ package api
 
 import (
 	"context"
+	"fmt"
 	"slices"
 	"testing"
 	"time"
 
 	"github.com/vungxa/vungxa/crdt"
+	"github.com/vungxa/vungxa/node/office/dossiers/portal/portallists"
+	"github.com/vungxa/vungxa/node/office/overview"
 	"github.com/vungxa/vungxa/node/office/reports"
 	"github.com/vungxa/vungxa/node/office/reports/stock"
 	"github.com/vungxa/vungxa/node/testkit"
@@ -71,6 +74,28 @@ func TestSentReportNamesTheCellThatALaterPortalListChanges(t *testing.T) {
 	wantNoLongerOverdue(t, b, report, func() { importList("02/12/2026 08:00") })
 }
 
+func TestDecision766DoesNotScoreWhatAListCannotTell(t *testing.T) {
+	o := newOffice(t)
+	b := o.signIn("lan")
+	list := []byte("Mã hồ sơ;Mã TTHC;Người nộp;Ngày tiếp nhận;Tình trạng;Ngày kết thúc;Hình thức nộp\n" +
+		"H01.23-261120-0001;1.001193;Người Mẫu;20/11/2026 08:00;Đã giải quyết;20/11/2026 10:00;Trực tuyến\n" +
+		"H01.23-261120-0002;1.001193;Người Thử;20/11/2026 08:10;Đang xử lý;;\n" +
+		"H01.23-261120-0003;1.001193;Người Khác;20/11/2026 08:20;Đang xử lý;;\n")
+	b.ask("POST", "/api/v0/portal/import", fieldValues{"content": list, "apply": true}).is(200)
+	o.engine.Figures().Wait()
+	for id, want := range map[string]string{"online": "6", "results": "unknown", "scanned": "unknown"} {
+		var figure overview.Explanation
+		b.ask("GET", "/api/v0/figures/qd766."+id, nil).is(200).read(&figure)
+		got := figure.Card.Now.State
+		if n := figure.Card.Now.Value; n != nil {
+			got = fmt.Sprint(*n)
+		}
+		if got != want {
+			t.Errorf("%s is %s, want %s", id, got, want)
+		}
+	}
+}
+
 func TestAReportWaitsForAListUntilItsSourceIsEnded(t *testing.T) {
 	b, report := askedForOverdue(t)
 	b.after(7 * 24 * time.Hour)
@@ -80,7 +105,10 @@ func TestAReportWaitsForAListUntilItsSourceIsEnded(t *testing.T) {
 	b.ask("POST", "/api/v0/portal/import", request).is(200)
 	var page reports.ReportPage
 	b.ask("GET", report, nil).is(200).read(&page)
-	want := []reports.ReportShortSource{{Name: "Một cửa tỉnh", Until: "2026-11-25"}}
+	want := []portallists.ShortSource{
+		portallists.ShortSource{Name: "Một cửa tỉnh", From: "2026-11-20"}.Described(),
+		portallists.ShortSource{Name: "Một cửa tỉnh", Until: "2026-11-24"}.Described(),
+	}
 	if !slices.Equal(page.ShortSources, want) {
 		t.Errorf("the report's short sources are %v, want %v", page.ShortSources, want)
 	}

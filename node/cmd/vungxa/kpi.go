@@ -170,6 +170,9 @@ func (c *console) frame(f overview.Frame) {
 	if day := f.Reach.RecordsBegin; day != "" {
 		c.say("Chưa có số liệu của thời gian trước %s.", "Nothing is known of the time before %s.", day)
 	}
+	for _, s := range f.Reach.ShortSources {
+		c.say("%[1]s", "%[2]s", s.Says.VI, s.Says.EN)
+	}
 	for _, m := range f.Reach.Missing {
 		heard, unsent := "?", "?"
 		if m.HeardMS != nil {

@@ -77,7 +77,14 @@ func (d *Directive) communes() (codes []string) {
 func (b *Book) follow(ctx context.Context, d *Directive, all []*Directive) error {
 	after := d.after(b.Clock.Today())
 	q := b.Within(figures.Query{Range: after, By: d.By, Keys: d.keys}, d.communes())
-	d.Before, d.After, d.Early, d.Reach = overview.PeriodOf(d.before()), overview.PeriodOf(after), after.To >= b.Clock.Today(), b.Reach(q)
+	d.Before, d.After, d.Early = overview.PeriodOf(d.before()), overview.PeriodOf(after), after.To >= b.Clock.Today()
+	var ids []string
+	for _, aim := range d.aims {
+		ids = append(ids, aim.Figure)
+	}
+	both := q
+	both.Range.From = d.before().From
+	d.Reach = b.ReachOf(both, ids...)
 	slices.SortFunc(d.Copies, func(x, y Copy) int { return cmp.Compare(x.Commune, y.Commune) })
 	if err := b.addProgress(ctx, d); err != nil {
 		return err

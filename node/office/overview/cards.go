@@ -54,7 +54,7 @@ type Frame struct {
 const trend = 7
 
 func (d *Desk) frame(ctx context.Context, q figures.Query, ids ...string) (Frame, error) {
-	f := Frame{Period: PeriodOf(q.Range), Before: PeriodOf(d.before(q.Range)), Reach: d.Reach(q)}
+	f := Frame{Period: PeriodOf(q.Range), Before: PeriodOf(d.before(q.Range)), Reach: d.ReachOf(q, ids...)}
 	for n := 1 - trend; n <= 0; n++ {
 		f.Periods = append(f.Periods, PeriodOf(d.earlierPeriod(q.Range, -n)))
 	}
@@ -71,8 +71,8 @@ func (d *Desk) frame(ctx context.Context, q figures.Query, ids ...string) (Frame
 			f.Reach.NoChannel = parts[0].Count
 		}
 	}
-	if f.Reach.PortalListMS, err = d.portalListMS(q, ids); err != nil || d.Undecided == nil {
-		return f, err
+	if d.Undecided == nil {
+		return f, nil
 	}
 	records, err := d.Undecided(ctx)
 	if err != nil {

@@ -8,6 +8,7 @@ import (
 
 	"github.com/vungxa/vungxa/kpi/change"
 	"github.com/vungxa/vungxa/kpi/tally"
+	"github.com/vungxa/vungxa/node/office/dossiers/portal/portallists"
 	"github.com/vungxa/vungxa/node/records/schema"
 	"github.com/vungxa/vungxa/node/records/views/figures"
 )
@@ -20,6 +21,8 @@ type Findings struct {
 	Judged     int       `json:"judged" doc:"How many figures were compared with their past, counting each commune's."`
 	Unjudged   int       `json:"unjudged" doc:"How many had too few cases or too short a history."`
 	Incomplete int       `json:"incomplete" doc:"Communes, or at the centre provinces, that were left out for incomplete data."`
+
+	ShortSources []portallists.ShortSource `json:"short_sources,omitempty" doc:"Their lists miss a part of the period."`
 }
 
 // Finding is a figure that lies far outside its usual range.
@@ -51,7 +54,9 @@ func (d *Desk) Findings(ctx context.Context) (Findings, error) {
 	q.Range = wider(q.Range)
 	quarter := d.history(q, pastPeriods)
 	var all []Finding
+	var ids []string
 	for _, f := range d.watched() {
+		ids = append(ids, f.ID)
 		some, err := d.candidates(ctx, f, month, quarter)
 		if err != nil {
 			return out, err
@@ -59,6 +64,7 @@ func (d *Desk) Findings(ctx context.Context) (Findings, error) {
 		all = append(all, some...)
 		out.Incomplete = max(out.Incomplete, len(month.apart(f)))
 	}
+	out.ShortSources = d.ReachOf(month.q, ids...).ShortSources
 	for _, c := range all {
 		if c.usual.Low != nil {
 			out.Judged++

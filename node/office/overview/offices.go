@@ -74,7 +74,7 @@ func (d *Desk) OfficesWithin(ctx context.Context, all figures.Query, ids []strin
 				values[i] = keyed.value(f, code, q.Unsent)
 			}
 		}
-		office := Office{Code: code, Name: SuccessorName(d.Pack, code), Reach: d.Reach(q)}
+		office := Office{Code: code, Name: SuccessorName(d.Pack, code), Reach: d.ReachOf(q, ids...)}
 		for i, c := range criteria {
 			incomplete := office.Reach.incomplete() || stale[code] && hasStock(c.figure)
 			standing := c.judge(values[i], countCases(c.denominators, needed, values), incomplete)

@@ -7,12 +7,14 @@ import (
 	"context"
 	"slices"
 	"strings"
+	"time"
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/kpi/formula"
 	"github.com/vungxa/vungxa/kpi/tally"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/base/places/level"
+	"github.com/vungxa/vungxa/node/office/dossiers/portal/portallists"
 	"github.com/vungxa/vungxa/node/packs/procedures"
 	"github.com/vungxa/vungxa/node/records/engine"
 	"github.com/vungxa/vungxa/node/records/fields"
@@ -38,6 +40,7 @@ type Desk struct {
 
 	source   Records
 	machines []Machine
+	lists    portallists.Reach
 	targets  []target
 	unread   uint64
 	known    *procedures.List // made on first use
@@ -54,6 +57,9 @@ func Open(records Records, pack *schema.Pack, machines []Machine) (d *Desk, err 
 		return nil, err
 	}
 	d.unread = state.Unread
+	if d.lists, err = portallists.ReadReach(records, pack, time.UnixMilli(d.Clock.NowMS)); err != nil {
+		return nil, err
+	}
 	return d, d.readTargets(records)
 }
 

@@ -8,7 +8,9 @@ import (
 
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/feature/roster"
+	"github.com/vungxa/vungxa/node/office/dossiers/portal/portallists"
 	"github.com/vungxa/vungxa/node/records/engine"
+	"github.com/vungxa/vungxa/node/records/schema"
 	"github.com/vungxa/vungxa/node/records/views/figures"
 	"github.com/vungxa/vungxa/sync/fleet"
 )
@@ -47,10 +49,25 @@ type Reach struct {
 	NoChannel    int    `json:"no_channel,omitempty" doc:"Dossiers without a channel, which the share online leaves out."`
 	RecordsBegin string `json:"records_begin,omitempty" doc:"The period is unknown before this day of the first record."`
 
-	PortalListMS int64 `json:"portal_list_ms,omitempty" doc:"The latest event in the portal's last imported list."`
+	PortalListMS int64 `json:"portal_list_ms,omitempty" doc:"A moment of the last day that all lists reach."`
+
+	ShortSources []portallists.ShortSource `json:"short_sources,omitempty" doc:"Their lists miss a part of the period."`
 }
 
-// Reach returns what a query's figures cover. A missing save may correct any period.
+// ReachOf is like [Desk.Reach], and adds how far the lists reach if one of some figures counts dossiers.
+func (d *Desk) ReachOf(q figures.Query, ids ...string) Reach {
+	var asked []*schema.Figure
+	for _, id := range ids {
+		if f, known := d.Pack.Figure(id); known {
+			asked = append(asked, f)
+		}
+	}
+	r, lists, period := d.Reach(q), d.lists.OfFigures(q.Scopes, asked...), PeriodOf(q.Range)
+	r.PortalListMS, r.ShortSources = lists.UntilMS(), lists.Short(period.From, period.To)
+	return r
+}
+
+// Reach returns which machines a query's figures cover. A missing save may correct any period.
 func (d *Desk) Reach(q figures.Query) Reach {
 	machines := d.machinesOf(q)
 	r := Reach{AsOfMS: d.Clock.AsOf(q.Range), Machines: len(machines), Missing: []Machine{}, Unread: d.unread, Cover: d.coverOf(q, machines)}

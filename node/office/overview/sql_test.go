@@ -109,8 +109,12 @@ func sqlFigures() map[string]string {
 	f["quality.clean"] = passing(f["all.bad_phone"]+"+"+f["dossiers.bad_number"], "there")
 	f["quality.score"] = fmt.Sprintf("(%s + %s + %s + coalesce(%[4]s, 0)) / (3 + (%[4]s notnull))", f["quality.right"], f["quality.complete"], f["quality.clean"], f["quality.live"])
 	f["qd766.satisfied"] = "coalesce(0.06 * " + f["petitions.satisfaction"] + ", 6)"
-	f["qd766.online"] = "min(6, 0.12 * " + share("dossiers", "came", "v->>'KenhThucHien' = '2' and v->>'MaKetQua' notnull") + " * " + f["qd766.synced"] + " / 6)"
+	online := share("dossiers", "came and v->>'KenhThucHien' notnull",
+		"v->>'KenhThucHien' = '2' and v->>'MaKetQua' notnull")
+	f["qd766.online"] = "min(6, 0.12 * " + online + " * " + f["qd766.synced"] + " / 6)"
 	f["qd766.transparency"], f["qd766.progress"], f["qd766.measured"] = f["qd766.synced"], f["qd766.on_time"], "0"
+	noChannelKnown := n("dossiers", "came") + " > 0 and " + n("dossiers", "came and v->>'KenhThucHien' notnull") + " = 0"
+	f["qd766.measured"] += " + iif(" + noChannelKnown + ", null, 0)"
 	for _, id := range []string{"synced", "on_time", "online", "results", "scanned", "petitions", "satisfied"} {
 		f["qd766.measured"] += " + coalesce(" + f["qd766."+id] + ", 0)"
 	}

@@ -26,11 +26,7 @@ func (p *ReportPage) shortfalls() (lines []string) {
 		lines = append(lines, fmt.Sprintf("Số liệu còn thiếu %d dòng chưa nhập được từ danh sách của Cổng.", p.LeftOut))
 	}
 	for _, s := range p.ShortSources {
-		if day, err := time.Parse(time.DateOnly, s.Until); err == nil {
-			lines = append(lines, fmt.Sprintf("Số liệu từ %s mới có đến ngày %s.", s.Name, day.Format(form.DayLayout)))
-		} else {
-			lines = append(lines, fmt.Sprintf("Số liệu từ %s chưa đầy đủ.", s.Name))
-		}
+		lines = append(lines, s.Says.VI)
 	}
 	var short []string
 	for _, c := range p.Communes {
@@ -39,7 +35,7 @@ func (p *ReportPage) shortfalls() (lines []string) {
 		}
 	}
 	if short != nil {
-		lines = append(lines, "Chưa nhập danh sách hồ sơ đến hết kỳ: "+strings.Join(short, ", ")+".")
+		lines = append(lines, "Chưa nhập danh sách hồ sơ cho đủ kỳ: "+strings.Join(short, ", ")+".")
 	}
 	return lines
 }

@@ -6,7 +6,6 @@ import (
 	"time"
 
 	"github.com/vungxa/vungxa/node/office/dossiers/portal/portallists"
-	"github.com/vungxa/vungxa/node/office/reports"
 	"github.com/vungxa/vungxa/node/office/reports/stock"
 	"github.com/vungxa/vungxa/node/testkit"
 )
@@ -38,7 +37,7 @@ func TestAReportNamesTheSourcesThatEndBeforeItsPeriod(t *testing.T) {
 	save := func(s portallists.System) {
 		testkit.Check(t, portallists.SaveSystem(t.Context(), w.a.node, "Lan", s))
 	}
-	want := func(when string, got []reports.ReportShortSource, want ...reports.ReportShortSource) {
+	want := func(when string, got []portallists.ShortSource, want ...portallists.ShortSource) {
 		t.Helper()
 		if !slices.Equal(got, want) {
 			t.Errorf("%s, the short sources are %v, want %v", when, got, want)
@@ -48,25 +47,38 @@ func TestAReportNamesTheSourcesThatEndBeforeItsPeriod(t *testing.T) {
 	want("without lists", w.page(w.a).ShortSources)
 
 	testkit.Check(t, portallists.Note(t.Context(), w.a.node, "Lan", "box", day(12, 26)))
-	portal := reports.ReportShortSource{Name: portallists.PortalName, Until: "2027-12-26"}
+	portal := portallists.ShortSource{Name: portallists.PortalName, Until: "2027-12-26", Recent: true}.Described()
 	want("after an import by release 1.2.0", w.page(w.a).ShortSources, portal)
 
 	save(portallists.System{ID: "a", Name: "Nội vụ"})
 	save(portallists.System{ID: "b", Name: "Đất đai", UntilMS: day(12, 31)})
 	save(portallists.System{ID: "c", Name: "Cũ", UntilMS: day(1, 5), Ended: true})
-	incomplete := reports.ReportShortSource{Name: "Nội vụ"}
+	incomplete := portallists.ShortSource{Name: "Nội vụ"}.Described()
 	want("with more sources", w.page(w.a).ShortSources, portal, incomplete)
 
 	w.play("a, meet")
+	portal.Recent = false
 	save(portallists.System{ID: portallists.Former, Name: portallists.PortalName, UntilMS: day(12, 31)})
 	save(portallists.System{ID: "a", Name: "Nội vụ", Ended: true})
 	want("as it was sent", w.page(w.a).ShortSources, portal, incomplete)
 	want("at the province", w.page(w.hub).ShortByCommune[communeCode], portal, incomplete)
 	wantFootnote(t, w.page(w.a), "mới có đến ngày 26/12/2027")
-	wantFootnote(t, w.page(w.hub), "Chưa nhập danh sách hồ sơ đến hết kỳ")
+	wantFootnote(t, w.page(w.hub), "Chưa nhập danh sách hồ sơ cho đủ kỳ")
 
 	w.play("a, meet")
 	want("after sending it again", w.page(w.hub).ShortByCommune[communeCode])
+}
+
+func TestASentReportSaysThatItsBeginningIsMissing(t *testing.T) {
+	w := newApart(t)
+	w.ask(must(stock.Monthly(2026, 12)), false)
+	first := time.Date(2027, 12, 14, 3, 0, 0, 0, time.UTC)
+	s := portallists.System{ID: "a", Name: "Nội vụ", FromMS: first.UnixMilli()}
+	s.UntilMS = first.AddDate(0, 1, 0).UnixMilli()
+	testkit.Check(t, portallists.SaveSystem(t.Context(), w.a.node, "Lan", s))
+	w.play("a, meet")
+	wantFootnote(t, w.page(w.a), "Số liệu từ Nội vụ chỉ có từ ngày 14/12/2027")
+	wantFootnote(t, w.page(w.hub), "Chưa nhập danh sách hồ sơ cho đủ kỳ")
 }
 
 func TestAReachInTheFutureDoesNotSilenceAReportWhosePeriodHasEnded(t *testing.T) {

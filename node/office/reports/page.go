@@ -7,6 +7,7 @@ import (
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/feature/downlink"
 	"github.com/vungxa/vungxa/node/feature/roster"
+	"github.com/vungxa/vungxa/node/office/dossiers/portal/portallists"
 	"github.com/vungxa/vungxa/node/office/reports/form"
 )
 
@@ -33,9 +34,9 @@ type ReportPage struct {
 	Undecided int64 `json:"undecided,omitempty" doc:"Counted records that wait for a decision, or did at the sending."`
 	LeftOut   int64 `json:"left_out,omitempty" doc:"Rows of the portal's lists that its counts lack."`
 
-	ShortSources []ReportShortSource `json:"short_sources,omitempty" doc:"Their lists end before the period does."`
+	ShortSources []portallists.ShortSource `json:"short_sources,omitempty" doc:"Their lists miss a part of the period."`
 
-	ShortByCommune map[string][]ReportShortSource `json:"short_by_commune,omitempty" doc:"Beside the total."`
+	ShortByCommune map[string][]portallists.ShortSource `json:"short_by_commune,omitempty" doc:"Beside the total."`
 
 	NoChannel    int64  `json:"no_channel,omitempty" doc:"Dossiers without a channel, which no cell by channel counts."`
 	RecordsBegin string `json:"records_begin,omitempty" doc:"In a draft: the registers know nothing before this day."`

@@ -9,6 +9,7 @@ import (
 
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/feature/downlink"
+	"github.com/vungxa/vungxa/node/office/dossiers/portal/portallists"
 	"github.com/vungxa/vungxa/node/office/reports/form"
 )
 
@@ -57,7 +58,7 @@ func (d *Desk) totalPage(ctx context.Context, r *report) (*ReportPage, error) {
 	}
 	page := newPage(d.summary(r), book, nil)
 	page.Communes, page.Sums = communes, r.sums(f)
-	page.ShortByCommune = map[string][]ReportShortSource{}
+	page.ShortByCommune = map[string][]portallists.ShortSource{}
 	page.setDifferences(differences)
 	page.setUnknownOfTotal(reader, lacking)
 	err = page.setRanges(func(end int) (*form.Book, error) {

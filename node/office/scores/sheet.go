@@ -13,6 +13,7 @@ import (
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/feature/roster"
 	"github.com/vungxa/vungxa/node/feature/route"
+	"github.com/vungxa/vungxa/node/office/dossiers/portal/portallists"
 	"github.com/vungxa/vungxa/node/office/scores/formula"
 	"github.com/vungxa/vungxa/node/records/facts"
 )
@@ -67,6 +68,8 @@ type ScoreSheet struct {
 	Later     []ScoreLine      `json:"later" nullable:"false" doc:"Lines that differ from the confirmed, as of now."`
 	Events    []ScoreEvent     `json:"events" nullable:"false"`
 	Unheard   []ScoreMachine   `json:"unheard" nullable:"false" doc:"Machines whose records may be missing."`
+
+	ShortSources []portallists.ShortSource `json:"short_sources,omitempty" doc:"Their lists miss a part of the period."`
 }
 
 var errNoSheet = node.Errorf(node.Forbidden, "Chỉ công chức, cấp trên của người đó và lãnh đạo xem được phiếu này.",
@@ -124,6 +127,9 @@ func (o *Office) sheetOf(ctx context.Context, caller route.Caller, r *reading, o
 	}
 	for _, c := range roster.Unheard(colleagues, time.UnixMilli(r.span.To), o.Now()) {
 		sheet.Unheard = append(sheet.Unheard, ScoreMachine(c))
+	}
+	if sheet.ShortSources, err = o.shortSources(r); err != nil {
+		return sheet, err
 	}
 	st, shown := r.state(officer.ID), r.shown(officer.ID)
 	if sheet.Locked {

@@ -8,6 +8,7 @@ import (
 
 	"github.com/vungxa/vungxa/kpi/tally"
 	"github.com/vungxa/vungxa/node/feature/route"
+	"github.com/vungxa/vungxa/node/office/dossiers/portal/portallists"
 	"github.com/vungxa/vungxa/node/office/scores/formula"
 	"github.com/vungxa/vungxa/node/records/views/figures"
 )
@@ -46,6 +47,16 @@ type ScoreTable struct {
 	Catalogue string     `json:"catalogue" doc:"Its basis; empty if the period has none."`
 
 	RecordsBegin string `json:"records_begin,omitempty" doc:"The registers know nothing before this day."`
+
+	ShortSources []portallists.ShortSource `json:"short_sources,omitempty" doc:"Their lists miss a part of the period."`
+}
+
+// shortSources returns the sources whose lists fall short of a month or a year.
+func (o *Office) shortSources(r *reading) ([]portallists.ShortSource, error) {
+	zone := r.pack.Zone()
+	last := r.period.span(zone).To
+	reach, err := portallists.ReadReach(o.Unfiltered, r.pack, o.Now())
+	return reach.ShortOnceFixed(dayOf(r.span.From, zone), dayOf(last, zone)), err
 }
 
 // Table returns a row for each such officer, even if she has done nothing. It needs no catalogue.
@@ -61,6 +72,9 @@ func (o *Office) Table(ctx context.Context, caller route.Caller, path *PeriodPat
 			table.Rows = append(table.Rows, r.row(officer))
 			o.logRead(ctx, r, officer.ID)
 		}
+	}
+	if table.ShortSources, err = o.shortSources(r); err != nil {
+		return table, err
 	}
 	day := func(ms int64) tally.Day { return tally.DayOf(time.UnixMilli(ms).In(r.pack.Zone())) }
 	days := tally.Range{From: day(r.span.From), To: day(r.span.To)}

@@ -7,7 +7,7 @@
 # imports it into the collection code_items when it has the text.
 pack:
   id: commune
-  version: 41
+  version: 42
   label: {vi: Văn phòng xã, en: Commune office}
   # Vietnam has kept UTC+7 without summer time since 1975-06-13 (IANA time zone
   # database, Asia/Ho_Chi_Minh). Days, months and due dates are judged in it.

@@ -64,7 +64,7 @@ collections:
     sections:
       - {label: {vi: Đơn vị, en: Agency}, fields: [DonVi, CuaXa]}
 
-  # The official systems whose lists the office imports. Of two days that machines note apart, the later one counts.
+  # The official systems whose lists the office imports. Of two reaches noted apart, the wider one counts.
   - id: portal_systems
     label: {vi: Nguồn danh sách, en: Sources of lists}
     place: settings
@@ -79,8 +79,9 @@ collections:
       - {id: 4, name: DaNgung, label: {vi: Không dùng nữa, en: No longer used}, type: bool, policy: min}
       - {id: 5, name: Kenh, label: {vi: Kênh nộp thường dùng, en: Usual channel}, type: code, list: KenhThucHien,
          policy: lww}
+      - {id: 6, name: TuLuc, label: {vi: Có số liệu từ, en: Reaches from}, type: datetime, policy: min}
     sections:
-      - {label: {vi: Nguồn, en: Source}, fields: [Ma, Ten, DenLuc, DaNgung, Kenh]}
+      - {label: {vi: Nguồn, en: Source}, fields: [Ma, Ten, TuLuc, DenLuc, DaNgung, Kenh]}
 
   # How the lists with one row of headings are read. A record's key is a digest of those headings.
   - id: portal_layouts

@@ -164,13 +164,17 @@ async function nameTheListsOfficer({ box }) {
 async function lackDossiersAndEnd({ box }) {
   const { page, base } = box
   const today = new Date().toLocaleDateString('en-GB', { timeZone: 'Asia/Ho_Chi_Minh' })
+  const source = page.getByRole('row').filter({ hasText: 'Hệ thống H14.73' })
+  const reach = async () => {
+    await page.goto(`${base}/portal/list`)
+    return source.getByText(/Đã có số liệu từ .+ đến /).textContent()
+  }
+  const before = await reach()
   await drop(box, `Ngày xuất: ${today}\n${weekly(await firstOfficer(box), [4, 'Lý Mùi Viện'])}`)
   await page.getByText(`Danh sách thiếu 2 hồ sơ chưa xong, nhận từ ${day.slice(0, 5)}.`).waitFor()
   await press(page, 'Thêm 1 hồ sơ')
   await page.getByText('Đã thêm 1 và cập nhật 0 hồ sơ.').waitFor()
-  await page.goto(`${base}/portal/list`)
-  const source = page.getByRole('row').filter({ hasText: 'Hệ thống H14.73' })
-  await source.getByText(`Đã có số liệu đến ${day}`).waitFor()
+  assert.equal((await reach()).split(' · ')[0], before.split(' · ')[0])
   await accessible(page, 'the sources of lists')
   // Other scenes' reports shouldn't wait for this source.
   await press(source, 'Không dùng nữa')

@@ -74,6 +74,9 @@ func (p *comparing) matchCodes(ctx context.Context) (open []imports.Row, _ error
 	return open, nil
 }
 
+// Named returns whom one of the list's rows is about, as far as it could be read.
+func (p *Plan) Named(row int) Missing { return p.list.missing(p.list.row(row)) }
+
 func (p *comparing) missing(row imports.Row) Missing {
 	return Missing{row.Number, row.Key, fields.Text(p.c.Person.Name).Get(row.Values), p.asked(row.Values)}
 }

@@ -103,10 +103,10 @@ func TestAMonthOfWeeklyListsAgreesWithATallyAndAsksNothingTwice(t *testing.T) {
 		since, until int
 		reach        string
 	}{
-		{box, 1, 9, "2026-10-09"},
-		{box, 10, 16, "2026-10-09"}, // It has only that week's receipts.
-		{laptop, 1, 23, "2026-10-23"},
-		{box, 0, 30, "2026-10-30"}, // It begins where the page says.
+		{box, 1, 9, "2026-10-08"},
+		{box, 10, 16, "2026-10-08"}, // It has only that week's receipts.
+		{laptop, 1, 23, "2026-10-22"},
+		{box, 0, 30, "2026-10-29"}, // It begins where the page says.
 		{box, 0, 32, "2026-11-01"},
 	} {
 		sync()

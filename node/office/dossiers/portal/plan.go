@@ -130,8 +130,10 @@ type Plan struct {
 	forgetsListings bool // the layout's column of officers is no longer read, and no other source has one
 
 	systems       []portallists.System
-	exportedMS    int64
-	movesDossiers bool // she has given the list to another system than was proposed
+	exportedMS    int64 // or the title's last day, if that is earlier
+	reachMS       int64 // a moment of the last day that the list has whole
+	fromMS        int64 // where the system's reach begins with this list, or 0 if that stays
+	movesDossiers bool  // she has given the list to another system than was proposed
 }
 
 // Plan reads a list and writes nothing. ours has the officer's answers on whether a Source is the commune's.

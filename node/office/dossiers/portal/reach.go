@@ -81,9 +81,10 @@ func (p *Plan) findReach() (err error) {
 			delete(agencies, agencyOf(d.code))
 		}
 	}
+	lastDay := p.list.day(p.exportedMS)
 	for _, d := range p.held.coded {
 		isOurs := strings.TrimPrefix(d.system, gone) == p.System.ID || d.system == "" && agencies[agencyOf(d.code)]
-		if day := p.list.day(p.list.dayInCode(d.code)); isOurs && d.open && !listed[d.code] && day < p.Exported {
+		if day := p.list.day(p.list.dayInCode(d.code)); isOurs && d.open && !listed[d.code] && day < lastDay {
 			wasGone := strings.HasPrefix(d.system, gone) && !slices.Contains(p.by.Forget, d.code)
 			isGone := wasGone || !d.hidden && slices.Contains(p.by.Gone, d.code)
 			p.Lacking = append(p.Lacking, Lacking{d.id, d.code, day, d.hidden, isGone, d.system})
@@ -165,38 +166,69 @@ func (p *Plan) likeliestSystem(listed, agencies map[string]bool) string {
 	return ""
 }
 
-// statedDay finds, in folded text, the day on which a list says that it ends or was exported.
-var statedDay = lazyregexp.New(`\b(?:den|ngay xuat|xuat ngay|ngay in)\b[^0-9]{0,12}(\d\d?)[/.-](\d\d?)[/.-](\d{4})`)
+// These find, in folded text, the last day that a list was asked for, and when it says that it was exported.
+var (
+	statedEnd    = lazyregexp.New(`\bden\b` + statedDay)
+	statedExport = lazyregexp.New(`\b(?:ngay xuat|xuat ngay|ngay in)\b` + statedDay + `(?:\D{1,6}(\d\d?)[:h](\d\d))?`)
+)
 
-// chooseDay takes the day of the export that the officer has given, or else the earliest that the title states, or else
-// that of the latest event. No day lies after today, or after the last day in a code if the clock is behind that.
+const statedDay = `[^0-9]{0,12}(\d\d?)[/.-](\d\d?)[/.-](\d{4})`
+
+// stated returns the moment that a pattern finds in the list's title, or 0.
+func (p *Plan) stated(pattern *lazyregexp.Regexp) int64 {
+	m := pattern.FindStringSubmatch(fold.Text(p.Preview.Title))
+	if m == nil {
+		return 0
+	}
+	clock := "0:00"
+	if len(m) > 4 && m[4] != "" {
+		clock = m[4] + ":" + m[5]
+	}
+	at, err := time.ParseInLocation("2/1/2006 15:04", strings.Join(m[1:4], "/")+" "+clock, p.by.Desk.Pack().Zone())
+	if err != nil {
+		return 0
+	}
+	return at.UnixMilli()
+}
+
+// chooseDay takes the day of the export that the officer has given, or else the one that the title states, or else that
+// of the latest event. No day lies after today, or after the last day in a code if the clock is behind that.
+//
+// The list reaches to the day before, unless the office had closed by then. A title's last day only limits that, since
+// a list can be asked for up to a day that is still to come.
 func (p *Plan) chooseDay(own []imports.Row) error {
-	zone, lastMS := p.by.Desk.Pack().Zone(), p.by.Desk.Now().UnixMilli()
-	var codeMS int64
+	lastMS := p.by.Desk.Now().UnixMilli()
+	var codeMS, madeMS int64
 	for _, row := range own {
-		p.exportedMS, codeMS = max(p.exportedMS, p.list.latestEvent(row)), max(codeMS, p.list.dayInCode(row.Key))
+		madeMS, codeMS = max(madeMS, p.list.latestEvent(row)), max(codeMS, p.list.dayInCode(row.Key))
 	}
-	if p.exportedMS == 0 {
-		p.exportedMS, lastMS = codeMS, max(lastMS, codeMS)
+	if madeMS == 0 {
+		madeMS, lastMS = codeMS, max(lastMS, codeMS)
 	}
-	var day time.Time
-	for _, m := range statedDay.FindAllStringSubmatch(fold.Text(p.Preview.Title), -1) {
-		stated, err := time.ParseInLocation("2/1/2006", strings.Join(m[1:], "/"), zone)
-		if err == nil && stated.UnixMilli() <= lastMS && (day.IsZero() || stated.Before(day)) {
-			day = stated
-		}
+	saidMS := p.stated(statedExport)
+	if saidMS > lastMS {
+		saidMS = 0
 	}
-	if p.by.Exported != "" {
-		var err error
-		if day, err = pastDay(p.by.Exported, time.UnixMilli(max(lastMS, codeMS)).In(zone)); err != nil {
+	if p.by.Exported != "" && p.by.Exported != p.list.day(saidMS) {
+		day, err := pastDay(p.by.Exported, p.list.at(max(lastMS, codeMS)))
+		if err != nil {
 			return err
 		}
+		saidMS = day.UnixMilli()
 	}
-	if !day.IsZero() && day.Format(time.DateOnly) != p.list.day(p.exportedMS) {
-		p.exportedMS = day.UnixMilli()
+	if saidMS > 0 && (saidMS > madeMS || p.list.day(saidMS) != p.list.day(madeMS)) {
+		madeMS = saidMS
 	}
-	if p.exportedMS > 0 {
-		p.Exported = p.list.day(p.exportedMS)
+	calendar, err := p.by.Desk.Calendar()
+	if err != nil || madeMS == 0 {
+		return err
+	}
+	p.Exported, p.exportedMS, p.reachMS = p.list.day(madeMS), madeMS, madeMS
+	if made := p.list.at(madeMS); calendar.IsOpen(made) && made.Before(calendar.Closing(made)) {
+		p.reachMS = made.AddDate(0, 0, -1).UnixMilli()
+	}
+	if endMS := p.stated(statedEnd); endMS > 0 && p.list.day(endMS) < p.Exported {
+		p.exportedMS, p.reachMS = endMS, endMS
 	}
 	return nil
 }
@@ -229,7 +261,7 @@ func (p *Plan) noteLacking(notes dossierNotes) {
 	}
 }
 
-// rememberReach stores the list's system. Only a list that lacks no open dossier and skips no day advances its reach.
+// rememberReach stores the list's system. Only a list that lacks no open dossier and skips no day widens its reach.
 // Any list takes back a reach that lies in the future. If this clock is the wrong one, reports merely warn until the
 // next list.
 func (p *Plan) rememberReach(ctx context.Context) error {
@@ -240,8 +272,11 @@ func (p *Plan) rememberReach(ctx context.Context) error {
 		s.UntilMS = 0
 	}
 	isComplete := p.Gap == Days{} && !slices.ContainsFunc(p.Lacking, func(d Lacking) bool { return !d.Gone })
-	if isComplete && p.exportedMS > s.UntilMS {
-		s.UntilMS, s.Ended = p.exportedMS, false
+	if isComplete && p.fromMS > 0 {
+		s.FromMS = p.fromMS
+	}
+	if isComplete && p.reachMS > s.UntilMS {
+		s.UntilMS, s.Ended = p.reachMS, false
 	}
 	return portallists.SaveSystem(ctx, p.by.Store, p.by.Officer, s)
 }

@@ -36,9 +36,9 @@ func TestTheDayOfAnExportIsProposedFromTheFile(t *testing.T) {
 	m, _, _ := newMachines(t)
 	for title, day := range map[string]string{
 		"DANH SÁCH HỒ SƠ":                        "2026-11-24",
-		"Từ ngày 01/11/2026 đến ngày 27/11/2026": "2026-11-27",
+		"Từ ngày 01/11/2026 đến ngày 27/11/2026": "2026-11-24", // The file may be older than that day.
 		"Ngày xuất: 28/11/2026":                  "2026-11-28",
-		"Từ ngày 01/11/2026 đến ngày 31/12/2026": "2026-11-24", // That day is still to come.
+		"Ngày xuất: 31/12/2026":                  "2026-11-24", // That day is still to come.
 	} {
 		want(t, title, m.read(title+",,,,,,,,\n"+columns+finished+"\n").Exported, day)
 	}
@@ -49,13 +49,72 @@ func TestTheDayOfAnExportIsProposedFromTheFile(t *testing.T) {
 	}
 }
 
+func TestAListReachesOnlyTheDaysThatItHasWhole(t *testing.T) {
+	for name, c := range map[string]struct{ title, exported, want string }{
+		"its last event is at 08:00":  {"DANH SÁCH", "", "2026-11-24"},
+		"asked for up to that day":    {"Đến ngày 25/11/2026", "", "2026-11-24"},
+		"asked for up to a later day": {"Đến ngày 27/11/2026", "", "2026-11-24"},
+		"exported at 10:00":           {"Ngày xuất: 26/11/2026 10:00", "", "2026-11-25"},
+		"exported after closing":      {"Ngày xuất: 26/11/2026 18:05", "2026-11-26", "2026-11-26"},
+		"exported on a day off":       {"Ngày xuất: 29/11/2026", "", "2026-11-29"},
+		"exported after its last day": {"Đến ngày 25/11/2026", "2026-11-30", "2026-11-25"},
+		"events after its last day":   {"Đến ngày 23/11/2026", "", "2026-11-23"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			m, _, _ := newMachines(t)
+			m.Exported = c.exported
+			m.click(m.read(c.title + ",,,,,,,,\n" + columns + returned + "\n"))
+			want(t, "the reach", m.portalReach(), c.want)
+		})
+	}
+}
+
+func TestAReachBeginsWithTheEarliestListThatJoinsIt(t *testing.T) {
+	box, laptop, sync := newMachines(t)
+	box.click(box.preview(nil, mai))
+	want(t, "the first list's beginning", box.systems()[0].From, "2026-11-26")
+	sync()
+	laptop.click(laptop.read("Từ ngày 23/11/2026 đến ngày 23/11/2026,,,,,,,,\n" + columns + finished + "\n"))
+	want(t, "after a list that leaves a gap", laptop.systems()[0].From, "2026-11-26")
+	laptop.click(laptop.preview(nil, finished, mai))
+	sync()
+	want(t, "after one from a Monday", box.systems()[0].From, "2026-11-21")
+
+	corrected := box.systems()[0]
+	corrected.From = "2026-01-01"
+	testkit.Check(t, box.ChangeSystem(t.Context(), corrected))
+	box.click(box.preview(nil, finished, mai))
+	want(t, "after her correction and another list", box.systems()[0].From, "2026-01-01")
+}
+
+func TestAReachOfRelease130BeginsWithItsDossiers(t *testing.T) {
+	m, _, _ := newMachines(t)
+	m.click(m.preview(nil, finished, mai))
+	stored := testkit.Must(portallists.Systems(m.Node))[0]
+	stored.FromMS = 0
+	testkit.Check(t, portallists.SaveSystem(t.Context(), m.Node, "Lan", stored))
+	m.click(m.preview(nil, mai))
+	want(t, "the beginning", m.systems()[0].From, "2026-11-21")
+}
+
+func TestARefusedRowIsNamed(t *testing.T) {
+	m, _, _ := newMachines(t)
+	c, _ := m.Desk.Pack().Collection("dossiers")
+	testkit.Must(m.CloseBook(t.Context(), c, 2026))
+	p := m.preview(nil, mai)
+	if _, _, err := p.Apply(t.Context(), nil, nil); err != nil || len(p.Faults) != 1 {
+		t.Fatalf("got %v and the faults %v, want one refused row", err, p.Faults)
+	}
+	want(t, "its applicant", p.Named(p.Faults[0].Row).Who, "Lò Thị Mai")
+}
+
 func TestAWrongClockMovesNoReach(t *testing.T) {
 	for _, years := range []int{-17, 3} {
 		t.Run(fmt.Sprint(years, " years"), func(t *testing.T) {
 			m, _, _ := newMachines(t)
 			m.Desk.Now = func() time.Time { return testkit.Start.AddDate(years, 0, 0) }
 			m.click(m.preview(nil, working, mai))
-			want(t, "the reach", m.portalReach(), "2026-11-26")
+			want(t, "the reach", m.portalReach(), "2026-11-25")
 		})
 	}
 }
@@ -67,7 +126,7 @@ func TestTheNextListCorrectsAReachInTheFuture(t *testing.T) {
 	m.click(m.preview(nil, working))
 	m.Desk.Now = now
 	m.click(m.preview(nil, working, mai))
-	want(t, "the reach", m.portalReach(), "2026-11-26")
+	want(t, "the reach", m.portalReach(), "2026-11-25")
 }
 
 func TestAnIncompleteListTakesBackAReachInTheFuture(t *testing.T) {
@@ -95,14 +154,14 @@ func TestAListThatLacksAnOpenDossierAdvancesNoReachUnlessThatIsGone(t *testing.T
 		t.Fatalf("the list lacks %+v, want the first dossier", p.Lacking)
 	}
 	want(t, "dossiers", len(box.All("dossiers")), 2)
-	want(t, "the reach", box.portalReach(), "2026-11-23")
+	want(t, "the reach", box.portalReach(), "2026-11-22")
 	want(t, "an older list lacks", box.preview(nil, working).Lacking, nil)
 
 	box.Gone, box.NoReceipts = []string{code}, true
 	box.click(box.preview(nil, mai))
 	sync()
-	want(t, "the reach once it is gone", laptop.portalReach(), "2026-11-26")
-	want(t, "the day to export from", laptop.systems()[0].ExportFrom, "2026-11-26")
+	want(t, "the reach once it is gone", laptop.portalReach(), "2026-11-25")
+	want(t, "the day to export from", laptop.systems()[0].ExportFrom, "2026-11-25")
 	want(t, "it is still gone", laptop.preview(nil, mai).Lacking[0].Gone, true)
 
 	laptop.Forget = []string{code}
@@ -129,7 +188,7 @@ func TestMachinesThatAreApartKeepOneReachForEachSystem(t *testing.T) {
 	laptop.click(p)
 	sync()
 	want(t, "the reaches", box.reaches(),
-		map[string]string{portallists.PortalName: "2026-11-26", "Nội vụ": "2026-11-24"})
+		map[string]string{portallists.PortalName: "2026-11-25", "Nội vụ": "2026-11-24"})
 	want(t, "the next list's system", box.read(ministry).System.Name, "Nội vụ")
 	want(t, "the portal's next list lacks", box.preview(nil, working, mai).Lacking, nil)
 	wider := box.read("Ghi chú," + columns + "," + working + "\n")
@@ -152,7 +211,7 @@ func TestAnImportOnAnotherMachineKeepsASystemsNewName(t *testing.T) {
 	testkit.Check(t, box.ChangeSystem(t.Context(), renamed))
 	laptop.click(laptop.preview(nil, working, mai))
 	sync()
-	want(t, "the reaches", box.reaches(), map[string]string{"Một cửa": "2026-11-26"})
+	want(t, "the reaches", box.reaches(), map[string]string{"Một cửa": "2026-11-25"})
 }
 
 func TestTwoSystemsMayHaveOneLayout(t *testing.T) {
@@ -188,7 +247,7 @@ func TestWhatRelease120ImportedBelongsToThePortal(t *testing.T) {
 	want(t, "a week's receipts lack", len(p.Lacking), 1)
 	box.click(box.preview(map[string]bool{"H04.1": true}, working, mai))
 	want(t, "systems", len(box.systems()), 2)
-	want(t, "the portal's reach after a whole list", box.portalReach(), "2026-11-26")
+	want(t, "the portal's reach after a whole list", box.portalReach(), "2026-11-25")
 
 	old.importAsRelease120("H04.1-261125-0007", testkit.Start.AddDate(0, 0, 2))
 	sync()
@@ -203,16 +262,16 @@ func TestAListThatSkipsDaysAdvancesNoReachUnlessTheyHadNoReceipts(t *testing.T) 
 		gapFrom, reach      string
 	}{
 		"a later first row":   {"2026-11-24", "", monday, false, "2026-11-25", "2026-11-24"},
-		"her answer":          {"2026-11-24", "", monday, true, "", "2026-11-30"},
-		"only a weekend":      {"2026-11-27", "", monday, false, "", "2026-11-30"},
-		"the following day":   {"2026-11-25", "", mai, false, "", "2026-11-26"},
-		"an earlier title":    {"2026-11-24", "Từ ngày 24/11/2026", monday, false, "", "2026-11-30"},
+		"her answer":          {"2026-11-24", "", monday, true, "", "2026-11-29"},
+		"only a weekend":      {"2026-11-27", "", monday, false, "", "2026-11-29"},
+		"the following day":   {"2026-11-25", "", mai, false, "", "2026-11-25"},
+		"an earlier title":    {"2026-11-24", "Từ ngày 24/11/2026", monday, false, "", "2026-11-29"},
 		"a title's later day": {"2026-11-27", "Từ ngày 30/11/2026", monday, false, "2026-11-28", "2026-11-27"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			m, _, _ := newMachines(t)
-			m.Exported = c.reached
-			m.click(m.preview(nil, finished))
+			evening := testkit.Must(time.Parse(time.DateOnly, c.reached)).Format("Ngày xuất: 02/01/2006") + " 18:00"
+			m.click(m.read(evening + ",,,,,,,,\n" + columns + finished + "\n"))
 			m.NoReceipts = c.noReceipts
 			p := m.read("DANH SÁCH " + c.title + ",,,,,,,,\n" + columns + c.row + "\n")
 			m.click(p)
@@ -277,5 +336,5 @@ func TestTheDayToExportFromReachesBackToARowThatIsLeftOut(t *testing.T) {
 	want(t, "rows left out", m.leftOut("2026-11"), 1)
 	want(t, "the day to export from", m.systems()[0].ExportFrom, "2026-11-23")
 	m.click(m.preview(nil, finished, mai))
-	want(t, "the day once the row is in", m.systems()[0].ExportFrom, "2026-11-26")
+	want(t, "the day once the row is in", m.systems()[0].ExportFrom, "2026-11-25")
 }

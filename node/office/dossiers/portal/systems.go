@@ -17,6 +17,7 @@ import (
 // System is an official system from which the office gets lists. Days are written as 2026-12-31.
 type System struct {
 	ID, Name string
+	From     string // the first day that its lists reach, or "" if that wasn't noted
 	Until    string // the last day that its lists reach, or "" if none of them was complete
 	Ended    bool   // it is no longer used, so no report waits for it
 	// ExportFrom is the day of receipt from which the next list has to begin. Only [Importer.Systems] sets it.
@@ -54,6 +55,9 @@ func (im Importer) Systems(ctx context.Context) ([]System, error) {
 	var all []System
 	for _, s := range stored {
 		one := System{ID: s.ID, Name: s.Name, Ended: s.Ended, Channel: s.Channel, NoChannel: noChannel[s.ID]}
+		if s.FromMS > 0 {
+			one.From = list.day(s.FromMS)
+		}
 		if s.UntilMS > 0 {
 			one.Until = list.day(s.UntilMS)
 		}
@@ -82,7 +86,7 @@ func (im Importer) firstLeftOut(list *comparing) (firstMS int64, _ error) {
 // earliest returns the earlier of two moments, of which 0 is none.
 func earliest(a, b int64) int64 { return min(cmp.Or(a, b), cmp.Or(b, a)) }
 
-// ChangeSystem renames a system, ends or resumes it, or corrects its reach. An empty Until leaves that as it is.
+// ChangeSystem renames a system, ends or resumes it, or corrects its reach. An empty day stays as it is.
 func (im Importer) ChangeSystem(ctx context.Context, to System) error {
 	stored, err := portallists.Systems(im.Store)
 	if err != nil {
@@ -101,12 +105,14 @@ func (im Importer) ChangeSystem(ctx context.Context, to System) error {
 		return node.Errorf(node.Invalid, "Hãy đặt cho nguồn này một tên riêng.", "give this source a name of its own")
 	}
 	zone := im.Desk.Pack().Zone()
-	if to.Until != "" && to.Until != time.UnixMilli(s.UntilMS).In(zone).Format(time.DateOnly) {
-		day, err := pastDay(to.Until, im.Desk.Now().In(zone))
-		if err != nil {
-			return err
+	for ms, typed := range map[*int64]string{&s.FromMS: to.From, &s.UntilMS: to.Until} {
+		if typed != "" && typed != time.UnixMilli(*ms).In(zone).Format(time.DateOnly) {
+			day, err := pastDay(typed, im.Desk.Now().In(zone))
+			if err != nil {
+				return err
+			}
+			*ms = day.UnixMilli()
 		}
-		s.UntilMS = day.UnixMilli()
 	}
 	s.Ended = to.Ended
 	return portallists.SaveSystem(ctx, im.Store, im.Officer, s)

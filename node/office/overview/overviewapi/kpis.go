@@ -4,12 +4,15 @@ import (
 	"context"
 
 	"github.com/vungxa/vungxa/kpi"
+	"github.com/vungxa/vungxa/kpi/tally"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/base/jsontype"
 	"github.com/vungxa/vungxa/node/feature/roster"
 	"github.com/vungxa/vungxa/node/feature/route"
+	"github.com/vungxa/vungxa/node/office/dossiers/portal/portallists"
 	"github.com/vungxa/vungxa/node/office/registers/workspace"
 	"github.com/vungxa/vungxa/node/records/engine"
+	"github.com/vungxa/vungxa/node/records/fields"
 	"github.com/vungxa/vungxa/node/records/schema"
 )
 
@@ -18,6 +21,7 @@ type KPIHandlers struct {
 	*workspace.Workspace
 	// Unfiltered has the figures, which count all records.
 	Unfiltered interface {
+		fields.Records
 		KPIs(kpi.Month) (engine.KPIs, error)
 	}
 	// Coverage lists the machines whose saves the figures may include.
@@ -38,6 +42,8 @@ type KpisAnswer struct {
 	Months   jsontype.List[string] `json:"months" doc:"Months that can be asked for, newest first."`
 	Sets     jsontype.List[kpiSet] `json:"sets" doc:"The figures of each register."`
 	Coverage roster.Coverage       `json:"coverage" doc:"Which machines' saves are in the figures."`
+
+	ShortSources []portallists.ShortSource `json:"short_sources,omitempty" doc:"Their lists miss a part of the period."`
 }
 
 type kpiSet struct {
@@ -108,6 +114,15 @@ func (h KPIHandlers) kpis(ctx context.Context, _ route.Caller, in *kpisInput) (K
 	if out.Months, err = h.months(ctx, now.Month); err != nil {
 		return KpisAnswer{}, err
 	}
+	reach, err := portallists.ReadReach(h.Unfiltered, h.Pack(), h.Now())
+	if err != nil {
+		return KpisAnswer{}, err
+	}
+	days, err := tally.ParseRange(out.Month)
+	if err != nil {
+		return KpisAnswer{}, err
+	}
+	out.ShortSources = reach.Short(days.From.String(), days.To.String())
 	out.Coverage, err = h.Coverage()
 	if h.SeesOnlyFigures(ctx) {
 		out.Coverage.Devices = nil

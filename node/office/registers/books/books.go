@@ -55,10 +55,11 @@ type BookMachine struct {
 
 // BookDecision is a leader's request.
 type BookDecision struct {
-	Action closedbooks.Action `json:"action" enum:"close,reopen,unlock"`
+	Action closedbooks.Action `json:"action" enum:"close,reopen,unlock,accept"`
 	Total  int                `json:"total,omitempty" doc:"To close: the number of entries that she has seen."`
 	Entry  string             `json:"entry,omitempty" maxLength:"64" doc:"To unlock: the record's id."`
 	Reason string             `json:"reason,omitempty" doc:"Needed to reopen and to unlock."`
+	Seen   string             `json:"seen,omitempty" maxLength:"32" doc:"To accept or reopen: the book's changes_seen."`
 }
 
 var (
@@ -87,7 +88,7 @@ func (s *Service) book(key closedbooks.Key) (*schema.Collection, closedbooks.Boo
 	return c, b, err
 }
 
-// decide closes or reopens a book, or unlocks one of its entries.
+// decide closes or reopens a book, unlocks one of its entries, or accepts all its changes.
 func (s *Service) decide(ctx context.Context, caller route.Caller, key closedbooks.Key, d BookDecision) error {
 	if d.Action == closedbooks.Close {
 		return s.closeAll(ctx, caller, key.Year, map[string]int{key.Register: d.Total})
@@ -98,6 +99,10 @@ func (s *Service) decide(ctx context.Context, caller route.Caller, key closedboo
 	if err := cmp.Or(s.checkLeader(ctx, caller), err); err != nil {
 		return err
 	}
+	if d.Action == closedbooks.Accept {
+		_, err := s.acceptAll(ctx, caller, c, b, d.Seen)
+		return err
+	}
 	if !b.Closed() {
 		return errNotClosed
 	}
@@ -106,6 +111,11 @@ func (s *Service) decide(ctx context.Context, caller route.Caller, key closedboo
 		return err
 	}
 	if d.Action == closedbooks.Reopen {
+		if d.Seen != "" {
+			if b, err = s.acceptAll(ctx, caller, c, b, d.Seen); err != nil {
+				return err
+			}
+		}
 		return s.reopen(ctx, caller, c, b, event)
 	}
 	if event.Entry, err = route.RecordID(d.Entry); err != nil {

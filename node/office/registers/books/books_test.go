@@ -111,6 +111,34 @@ func TestReopeningWaitsForChangesToBeConfirmed(t *testing.T) {
 	}
 }
 
+func TestChangesAreConfirmedTogetherAsTheLeaderSawThem(t *testing.T) {
+	for _, action := range []closedbooks.Action{closedbooks.Accept, closedbooks.Reopen} {
+		box, laptop := newOffice(t)
+		laptop.forgetBooks()
+		entries := []crdt.RecordID{box.certify(), box.certify(), box.certify()}
+		box.closeBook("copies")
+		var seen []string
+		for _, entry := range entries {
+			box.sync(laptop)
+			laptop.Edit("copies", entry, values{"SoBan": int64(5)})
+			box.sync(laptop)
+			seen = append(seen, box.page("copies").ChangesSeen)
+		}
+		decision := BookDecision{Action: action, Reason: "Ghi sót", Seen: seen[1]}
+		testkit.Refused(t, "an unseen change", box.decide("copies", decision), node.Conflict)
+		decision.Seen = seen[2]
+		testkit.Refused(t, "a clerk",
+			box.service.decide(t.Context(), box.as("mot-cua"), bookOf("copies"), decision), node.Forbidden)
+		testkit.Check(t, box.decide("copies", decision))
+		box.expectWaiting("copies")
+		book := box.page("copies")
+		accepted := slices.DeleteFunc(book.Events, func(e BookEvent) bool { return e.Action != closedbooks.Accept })
+		if isOpen := book.Closings == nil; len(accepted) != 3 || isOpen != (action == closedbooks.Reopen) {
+			t.Errorf("%s: %d changes are noted, and the closings are %v", action, len(accepted), book.Closings)
+		}
+	}
+}
+
 func TestFieldFilledLaterIsWatchedFromThenOn(t *testing.T) {
 	for _, signer := range []any{"Sơn", nil} {
 		box, laptop := newOffice(t)

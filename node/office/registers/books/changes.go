@@ -135,8 +135,8 @@ func (s *Service) refuseUnconfirmed(c *schema.Collection, key closedbooks.Key) e
 	waits := func(ch change) bool { return ch.Key == key && (ch.Removed || len(ch.Fields) > 0) }
 	if slices.ContainsFunc(changes, waits) {
 		return node.Errorf(node.Conflict,
-			"Sổ còn mục bị sửa hoặc xóa sau khi khóa. Hãy xác nhận các mục đó ở trang Hôm nay trước.",
-			"entries were changed or deleted after the closing; confirm them on Today first")
+			"Sổ còn mục bị sửa hoặc xóa sau khi khóa. Hãy xác nhận các mục đó ở trang Sổ theo năm trước.",
+			"entries were changed or deleted after the closing; confirm them under Book by year first")
 	}
 	return err
 }
@@ -233,9 +233,68 @@ func (s *Service) accept(ctx context.Context, caller route.Caller, ch change) er
 	if err != nil {
 		return err
 	}
-	event := closedbooks.Event{Action: closedbooks.Accept, Entry: ch.id, Seen: ch.known}
-	if ch.Added || ch.Removed || len(ch.Fields) > 0 {
+	return s.save(ctx, caller, b, ch.acceptance())
+}
+
+func (ch change) differs() bool { return ch.Added || ch.Removed || len(ch.Fields) > 0 }
+
+func (ch change) acceptance() closedbooks.Event {
+	event := closedbooks.Event{Key: ch.Key, Action: closedbooks.Accept, Entry: ch.id, Seen: ch.known}
+	if ch.differs() {
 		event.Reason = fmt.Sprintf("Mục %.280s", ch.text().VI)
 	}
-	return s.save(ctx, caller, b, event)
+	return event
+}
+
+// confirmable returns the changed entries of a book that the caller may see, and a digest of their versions.
+func (s *Service) confirmable(
+	ctx context.Context, caller route.Caller, c *schema.Collection, key closedbooks.Key,
+) (shown []change, digest string, _ error) {
+	changes, err := s.changes(c)
+	if err != nil {
+		return nil, "", err
+	}
+	var versions []byte
+	for _, ch := range changes {
+		if ch.Key != key || !ch.differs() {
+			continue
+		}
+		v, err := lastView(ctx, caller.Records, c, ch.id)
+		if err != nil && !isHidden(err) {
+			return nil, "", err
+		}
+		if err == nil && !c.IsSecret(v.Values) { // The book doesn't name a restricted entry.
+			shown, versions = append(shown, ch), fmt.Append(versions, ch.id, ch.known)
+			digest = fmt.Sprintf("%.8x", sha256.Sum256(versions))
+		}
+	}
+	return shown, digest, nil
+}
+
+// acceptAll accepts the changes that a leader has seen in a book, and returns the book. The caller holds s.deciding.
+func (s *Service) acceptAll(
+	ctx context.Context, caller route.Caller, c *schema.Collection, b closedbooks.Book, seen string,
+) (closedbooks.Book, error) {
+	changes, digest, err := s.confirmable(ctx, caller, c, b.Key)
+	if err != nil {
+		return b, err
+	}
+	if digest != seen {
+		return b, node.Errorf(node.Conflict, "Sổ vừa có thay đổi khác. Hãy xem lại rồi xác nhận.",
+			"the book has just changed again; look at it, and then confirm")
+	}
+	var events []closedbooks.Event
+	for _, ch := range changes {
+		event := ch.acceptance()
+		event.Seq = b.NextSeq()
+		events = append(events, event)
+	}
+	const eventsPerSave = 50
+	for batch := range slices.Chunk(events, eventsPerSave) {
+		if err := s.saveAll(ctx, caller, batch...); err != nil {
+			return b, err
+		}
+	}
+	_, b, err = s.book(b.Key)
+	return b, err
 }

@@ -2,6 +2,7 @@ package books
 
 import (
 	"context"
+	"fmt"
 	"maps"
 	"slices"
 
@@ -9,6 +10,7 @@ import (
 	"github.com/vungxa/vungxa/node/feature/access"
 	"github.com/vungxa/vungxa/node/feature/route"
 	"github.com/vungxa/vungxa/node/office/dossiers/cash"
+	"github.com/vungxa/vungxa/node/office/dossiers/portal/portallists"
 	"github.com/vungxa/vungxa/node/office/registers/printed"
 	"github.com/vungxa/vungxa/node/records/constraints/closedbooks"
 	"github.com/vungxa/vungxa/node/records/engine"
@@ -36,6 +38,10 @@ type YearBook struct {
 	Next       int           `json:"next,omitempty" doc:"The offset of the next page."`
 
 	Uncollected int `json:"uncollected,omitempty" doc:"Ended, with a result that awaits the citizen."`
+
+	ChangesSeen string `json:"changes_seen,omitempty" doc:"Names the changes that she can confirm together."`
+
+	ShortSources []portallists.ShortSource `json:"short_sources,omitempty" doc:"Their lists miss a part of the period."`
 }
 
 // BookEvent is a leader's decision. One about a restricted entry has no number and no reason.
@@ -96,6 +102,14 @@ func (s *Service) read(ctx context.Context, caller route.Caller, key closedbooks
 	}
 	r.Restricted = r.Total - len(r.listed())
 	if r.Machines, err = s.machines(key.Year); err != nil {
+		return nil, err
+	}
+	reach, err := portallists.ReadReach(s.Unfiltered, s.Pack(), s.now())
+	if err != nil {
+		return nil, err
+	}
+	r.ShortSources = reach.Of(nil, c).Short(fmt.Sprintf("%04d-01-01", key.Year), fmt.Sprintf("%04d-12-31", key.Year))
+	if _, r.ChangesSeen, err = s.confirmable(ctx, caller, c, key); err != nil {
 		return nil, err
 	}
 	if err := r.addEvents(ctx, b); err != nil {

@@ -43,6 +43,8 @@ type BookSummary struct {
 
 	Uncollected int `json:"uncollected,omitempty" doc:"Ended, with a result that awaits the citizen."`
 	LeftOut     int `json:"left_out,omitempty" doc:"Rows of the portal's lists that it lacks."`
+
+	ShortSources []portallists.ShortSource `json:"short_sources,omitempty" doc:"Their lists miss a part of the period."`
 }
 
 // BookEntry names an entry of a book.
@@ -107,6 +109,7 @@ func (s *Service) summary(ctx context.Context, caller route.Caller, key closedbo
 	book := BookSummary{
 		Register: key.Register, Title: r.Title, Closed: len(r.Closings) > 0,
 		Total: r.Total, Unfinished: r.Unfinished, Uncollected: r.Uncollected, Unsigned: len(unsigned),
+		ShortSources: r.ShortSources,
 	}
 	for _, e := range unsigned[:min(len(unsigned), namedUnsigned)] {
 		v, err := r.quotable(ctx, e.id)

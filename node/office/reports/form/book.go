@@ -30,6 +30,7 @@ type Book struct {
 	printed  map[Ref]bool   // in a total: the template's own numbers, which are no sums
 	links    map[Ref]string // in a total: the sums over the sheet of all communes, whose results are known
 	ranges   []Range        // numbers that aren't settled
+	empty    map[Ref]bool   // sums of nothing but empty cells, which count as 0 and are shown empty
 	isTotal  bool
 	err      error // the first failure; writing goes on without effect
 
@@ -59,6 +60,7 @@ func (f *Form) bookWithoutFile(v Values, summedUp ...*Table) *Book {
 		form: f, values: v, extra: f.extra(v), summedUp: summedUp,
 		formulas: map[Ref]string{}, shown: map[Ref]any{}, gaps: map[Ref]gap{}, totalRow: map[Ref]bool{},
 		left: map[Ref]bool{}, broken: map[Ref]bool{}, links: map[Ref]string{}, parsed: map[string]*expression{},
+		empty: map[Ref]bool{},
 	}
 	for _, s := range f.sheets {
 		for _, c := range s.cells {
@@ -366,6 +368,7 @@ func (b *Book) compute() {
 		b.shown[r] = result
 	}
 	c.spreadGaps(formulas)
+	c.findEmptySums(formulas)
 }
 
 // Computed reports whether every formula has been computed. Otherwise some are left to the spreadsheet.

@@ -117,6 +117,8 @@ func (b *Book) Text(r Ref) string {
 		text = b.form.cell(r).display(n)
 	}
 	switch {
+	case b.isEmptySum(r):
+		return ""
 	case b.isPrinted(r):
 		return text + printedMark
 	case !b.isMarked(r) || b.left[r]:

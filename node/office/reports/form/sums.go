@@ -154,7 +154,7 @@ func addNumbers(in *Input, communes []Part, known gap) string {
 			sum = sum.plus(result{n, max(gapIf(!isNumber), p.gaps[in.Ref])})
 		}
 	}
-	if sum.value == nil && in.Preset != "" {
+	if sum.value == nil && (in.Preset != "" || sum.gap == complete) {
 		return ""
 	}
 	return sum.encode()

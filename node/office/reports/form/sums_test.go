@@ -29,7 +29,7 @@ func TestSumsByShapeOfTable(t *testing.T) {
 		{"hamlets stay", "!TT|Thôn|Số hộ\n|1||\n|2||", "B2=Nà Một|C2=5", "", "B1=Thôn;|C2="},
 		{
 			"only a formula's rate is known", "!Loại|Số hộ|Số hộ nghèo|Tỷ lệ (%)\n|Kinh|||=C2/B2*100\n|Tày|||{0.0}",
-			"B2=10|C2=1|D3=7", "B2=20;0|C2=2;0", "B2=40|D2=10;",
+			"B2=10|C2=1|D3=7", "B2=20|C2=2", "B2=40|D2=10;",
 		},
 	} {
 		t.Run(c.name, func(t *testing.T) {

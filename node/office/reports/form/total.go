@@ -60,13 +60,14 @@ func (f *Form) total(kind totalKind, day time.Time, a *adder, missing []string) 
 	}
 	fixed := slices.DeleteFunc(f.Inputs(nil), func(in *Input) bool { return in.Table != nil && in.Table.Shape != Fixed })
 	withheld := func(in *Input) bool { return a.ofSums && in.Withheld() != "" }
+	empty := map[Ref]bool{}
 	for _, in := range fixed {
 		if withheld(in) {
 			v[in.Ref] = in.Preset
 			continue
 		}
 		if v[in.Ref] = combine(in, parts); in.Kind == Number && len(parts) > 0 {
-			v[in.Ref] = cmp.Or(v[in.Ref], "0")
+			v[in.Ref], empty[in.Ref] = cmp.Or(v[in.Ref], "0"), v[in.Ref] == ""
 		}
 		gaps[in.Ref] = gapIf((in.Kind == Number || in.Kind == Rate) && slices.ContainsFunc(parts, func(p Part) bool {
 			return in.pending(p.Values[in.Ref]) || p.gaps[in.Ref] != complete
@@ -79,7 +80,7 @@ func (f *Form) total(kind totalKind, day time.Time, a *adder, missing []string) 
 	a.markBlanks(gaps)
 	a.markConstants(b)
 	maps.Copy(b.gaps, gaps)
-	b.isTotal = true
+	b.isTotal, b.empty = true, empty
 	if a.ofSums {
 		b.markWithheld()
 	}

@@ -50,6 +50,7 @@ func (b *Book) Bytes() ([]byte, error) {
 	if !b.isTotal {
 		b.formatTexts()
 	}
+	b.formatEmptySums()
 	b.formatUndivided()
 	b.formatRanges()
 	b.formatConstants()

@@ -11,6 +11,7 @@ import (
 
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/base/deadline"
+	"github.com/vungxa/vungxa/node/office/dossiers/portal/portallists"
 	"github.com/vungxa/vungxa/node/office/dossiers/reception"
 	"github.com/vungxa/vungxa/node/packs/procedures"
 )
@@ -52,6 +53,8 @@ type FiguresPoster struct {
 	Months []string       `json:"months" nullable:"false"`
 	Rows   []PostedFigure `json:"rows" nullable:"false"`
 	Notes  []string       `json:"notes" nullable:"false"`
+
+	ShortSources []portallists.ShortSource `json:"short_sources,omitempty" doc:"Their lists miss a part of the months."`
 }
 
 // PostedFigure has a text for each month of its poster.
@@ -69,6 +72,9 @@ func (p *Posters) Figures(ctx context.Context, choice FigureChoice) (poster Figu
 	if len(t.months) > maxPostedMonths {
 		return poster, node.Errorf(node.Invalid, "Một tờ niêm yết chỉ vừa %d tháng. Hãy chọn ít tháng hơn.",
 			"a sheet has room for only %d months; choose fewer", maxPostedMonths)
+	}
+	if poster.ShortSources, err = p.shortSources(t); err != nil {
+		return poster, err
 	}
 	poster.Notes = t.explanation()
 	for _, month := range t.months {

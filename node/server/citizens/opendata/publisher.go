@@ -12,6 +12,7 @@ import (
 	"github.com/vungxa/vungxa/node/base/places"
 	"github.com/vungxa/vungxa/node/feature/audit"
 	"github.com/vungxa/vungxa/node/feature/downlink"
+	"github.com/vungxa/vungxa/node/office/dossiers/portal/portallists"
 )
 
 // updateWithinMonths is how soon published data must be updated (Nghị định 47/2020/NĐ-CP, articles 17 to 21).
@@ -75,6 +76,8 @@ type PublicationPreview struct {
 	Bytes    int                 `json:"bytes" doc:"The size of the ZIP file."`
 	Files    []string            `json:"files" nullable:"false"`
 	Coverage PublicationCoverage `json:"coverage"`
+
+	ShortSources []portallists.ShortSource `json:"short_sources,omitempty" doc:"Their lists miss a part of the months."`
 }
 
 func (p *Publisher) build(ctx context.Context, choice PublicationChoice) (*table, []byte, error) {
@@ -101,6 +104,9 @@ func (p *Publisher) Preview(ctx context.Context, choice PublicationChoice) (Publ
 		return PublicationPreview{}, err
 	}
 	preview := PublicationPreview{Digest: downlink.Digest(content), Bytes: len(content), Coverage: t.coverage()}
+	if preview.ShortSources, err = p.cfg.shortSources(t); err != nil {
+		return PublicationPreview{}, err
+	}
 	for _, f := range files.File {
 		preview.Files = append(preview.Files, f.Name)
 	}

@@ -9,6 +9,7 @@ import (
 	"github.com/vungxa/vungxa/node/base/places"
 	"github.com/vungxa/vungxa/node/base/places/succession"
 	"github.com/vungxa/vungxa/node/feature/downlink"
+	"github.com/vungxa/vungxa/node/office/dossiers/portal/portallists"
 	"github.com/vungxa/vungxa/node/office/overview"
 	"github.com/vungxa/vungxa/node/records/schema"
 	"github.com/vungxa/vungxa/node/records/views/figures"
@@ -16,7 +17,7 @@ import (
 
 // Source is where the figures come from. It gives access to sums only, and to no record.
 type Source struct {
-	Engine   interface{ Figures() *figures.Figures }
+	Engine   overview.Records
 	Pack     func() *schema.Pack
 	Communes []places.Commune // whether or not they have joined
 	Machines func() ([]overview.Machine, error)
@@ -52,6 +53,13 @@ func (s Source) table(ctx context.Context, choice FigureChoice) (*table, error) 
 		return exact, err
 	}
 	return tabulate(pack, chosen, communesOf(pack, s.Communes, machines), count)
+}
+
+// shortSources returns the sources whose lists fall short of a table's months.
+func (s Source) shortSources(t *table) ([]portallists.ShortSource, error) {
+	reach, err := portallists.ReadReach(s.Engine, s.Pack(), s.Now())
+	first, last := tally.DayOf(t.months[0]), tally.DayOf(t.months[len(t.months)-1]).Month().To
+	return reach.OfFigures(nil, t.figures...).ShortOnceFixed(first.String(), last.String()), err
 }
 
 // communesOf returns today's communes, in the order of the list.

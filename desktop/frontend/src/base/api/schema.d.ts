@@ -7882,11 +7882,13 @@ export interface components {
 		};
 		BookDecision: {
 			/** @enum {string} */
-			action: "close" | "reopen" | "unlock";
+			action: "close" | "reopen" | "unlock" | "accept";
 			/** @description To unlock: the record's id. */
 			entry?: string;
 			/** @description Needed to reopen and to unlock. */
 			reason?: string;
+			/** @description To accept or reopen: the book's changes_seen. */
+			seen?: string;
 			/**
 			 * Format: int64
 			 * @description To close: the number of entries that she has seen.
@@ -7946,6 +7948,8 @@ export interface components {
 			 */
 			left_out?: number;
 			register: string;
+			/** @description Their lists miss a part of the period. */
+			short_sources?: components["schemas"]["ShortSource"][] | null;
 			title: string;
 			/** Format: int64 */
 			total: number;
@@ -9750,6 +9754,8 @@ export interface components {
 			months: string[];
 			notes: string[];
 			rows: components["schemas"]["PostedFigure"][];
+			/** @description Their lists miss a part of the months. */
+			short_sources?: components["schemas"]["ShortSource"][] | null;
 		};
 		FileLayout: {
 			/** @description Differences and doubts that a person has to accept. */
@@ -10896,6 +10902,8 @@ export interface components {
 			position: number;
 			/** @description The figures of each register. */
 			sets: components["schemas"]["KpiSet"][];
+			/** @description Their lists miss a part of the period. */
+			short_sources?: components["schemas"]["ShortSource"][] | null;
 			/**
 			 * @description computing: the records are being read, and no figure is known yet.
 			 * @enum {string}
@@ -11350,10 +11358,13 @@ export interface components {
 		ListFault: {
 			/** @description The row only waits for the meaning of its status. */
 			awaits_word?: boolean;
+			code?: string;
 			column: string;
 			reason: components["schemas"]["Label"];
 			/** Format: int64 */
 			row: number;
+			/** @description The row's applicant, if it could be read. */
+			who?: string;
 		};
 		ListFileColumn: {
 			heading: string;
@@ -12833,6 +12844,8 @@ export interface components {
 			more: number;
 			/** @description This month or, in its first ten days, the last 30 days. */
 			period: components["schemas"]["OverviewPeriod"];
+			/** @description Their lists miss a part of the period. */
+			short_sources?: components["schemas"]["ShortSource"][] | null;
 			/**
 			 * Format: int64
 			 * @description How many had too few cases or too short a history.
@@ -12974,11 +12987,13 @@ export interface components {
 			no_channel?: number;
 			/**
 			 * Format: int64
-			 * @description The latest event in the portal's last imported list.
+			 * @description A moment of the last day that all lists reach.
 			 */
 			portal_list_ms?: number;
 			/** @description The period is unknown before this day of the first record. */
 			records_begin?: string;
+			/** @description Their lists miss a part of the period. */
+			short_sources?: components["schemas"]["ShortSource"][] | null;
 			/**
 			 * Format: int64
 			 * @description Counted records that wait for a decision; in a set or one figure.
@@ -13634,6 +13649,8 @@ export interface components {
 			ended: boolean;
 			/** @description The day of receipt from which the next list has to begin. */
 			export_from?: string;
+			/** @description The first day that its lists reach, if that was noted. */
+			from?: string;
 			id: string;
 			name: string;
 			/**
@@ -14315,6 +14332,8 @@ export interface components {
 			/** @description Names the bytes, for reading and for publishing them. */
 			digest: string;
 			files: string[];
+			/** @description Their lists miss a part of the months. */
+			short_sources?: components["schemas"]["ShortSource"][] | null;
 		};
 		PublishRequest: {
 			choice: components["schemas"]["PublicationChoice"];
@@ -14375,6 +14394,8 @@ export interface components {
 			 * @enum {string}
 			 */
 			refusal?: "future" | "outside" | "judgement" | "others" | "summed" | "commune" | "rights";
+			/** @description Their lists miss a part of the period. */
+			short_sources?: components["schemas"]["ShortSource"][] | null;
 			/** @description Its reason says how it was understood. */
 			suggested: components["schemas"]["Sureness"];
 			/** @description It is the only reading, and uses every word. */
@@ -15472,10 +15493,10 @@ export interface components {
 			sendings?: components["schemas"]["ReportSending"][] | null;
 			/** @description Beside the total. */
 			short_by_commune?: {
-				[key: string]: components["schemas"]["ReportShortSource"][] | null;
+				[key: string]: components["schemas"]["ShortSource"][] | null;
 			};
-			/** @description Their lists end before the period does. */
-			short_sources?: components["schemas"]["ReportShortSource"][] | null;
+			/** @description Their lists miss a part of the period. */
+			short_sources?: components["schemas"]["ShortSource"][] | null;
 			/** @description Beside the total: what can be switched off. */
 			sums?: components["schemas"]["ReportSum"][] | null;
 			/** @description In a preview. */
@@ -15545,11 +15566,6 @@ export interface components {
 			final: boolean;
 			/** @enum {string} */
 			tick: "here" | "office" | "province" | "covered";
-		};
-		ReportShortSource: {
-			name: string;
-			/** @description The last day that they reach. Empty: none of them was complete. */
-			until: string;
 		};
 		ReportSum: {
 			/** @enum {string} */
@@ -16491,6 +16507,8 @@ export interface components {
 			score?: components["schemas"]["Score"];
 			/** @enum {string} */
 			scored_as: "none" | "officer" | "head" | "head_outside";
+			/** @description Their lists miss a part of the period. */
+			short_sources?: components["schemas"]["ShortSource"][] | null;
 			/** @enum {string} */
 			status: "open" | "submitted" | "confirmed";
 			/** @description Machines whose records may be missing. */
@@ -16513,6 +16531,8 @@ export interface components {
 			/** @description The registers know nothing before this day. */
 			records_begin?: string;
 			rows: components["schemas"]["ScoreRow"][];
+			/** @description Their lists miss a part of the period. */
+			short_sources?: components["schemas"]["ShortSource"][] | null;
 		};
 		ScoreWorkbook: {
 			content: string;
@@ -16882,6 +16902,20 @@ export interface components {
 		SheetUnlock: {
 			/** @description The code on the office's recovery sheet. */
 			office_sheet: string;
+		};
+		ShortSource: {
+			/** @description Its commune's name, where several communes have lists. */
+			commune?: string;
+			/** @description The first day that its lists reach, if the beginning is missing. */
+			from?: string;
+			/** @description The source's name. */
+			name: string;
+			/** @description The period is running, and the list is at most a week old. */
+			recent?: boolean;
+			/** @description The same in a sentence. */
+			says: components["schemas"]["Text"];
+			/** @description The last day, if the end is missing. Empty, without from: none was complete. */
+			until: string;
 		};
 		ShowCodeInputBody: {
 			/** @description Of the main machine, or empty to search for it. */
@@ -17509,6 +17543,8 @@ export interface components {
 			/** @description Its usual one. Empty: none. Absent: it stays. */
 			channel?: string;
 			ended?: boolean;
+			/** @description As 2026-01-01. Absent: it stays. */
+			from?: string;
 			name: string;
 			/** @description As 2026-12-31. Absent: it stays. */
 			until?: string;
@@ -17757,6 +17793,8 @@ export interface components {
 			as_of_ms: number;
 			/** @description Those that the pack's registers have. */
 			heaps: components["schemas"]["Heap"][];
+			/** @description Their lists are over a week old. */
+			short_sources?: components["schemas"]["ShortSource"][] | null;
 			/** @description The most urgent first. */
 			tasks: components["schemas"]["Task"][];
 			/**
@@ -18218,6 +18256,8 @@ export interface components {
 		YearBook: {
 			/** @description What waits for a leader. */
 			changes?: components["schemas"]["BookChange"][];
+			/** @description Names the changes that she can confirm together. */
+			changes_seen?: string;
 			/** @description Those in force; absent: it is open. */
 			closings?: components["schemas"]["BookEvent"][];
 			events?: components["schemas"]["BookEvent"][];
@@ -18241,6 +18281,8 @@ export interface components {
 			restricted: number;
 			/** @description Those of one page that she may see. */
 			rows?: components["schemas"]["BookRow"][];
+			/** @description Their lists miss a part of the period. */
+			short_sources?: components["schemas"]["ShortSource"][] | null;
 			title: string;
 			/** Format: int64 */
 			total: number;

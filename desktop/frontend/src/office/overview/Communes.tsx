@@ -60,6 +60,7 @@ export function Communes({ ask, aside, ...compared }: Compared & { ask: Ask; asi
     return [
       lacking || outdated ? missing(commune) : '',
       gap?.reason === 'never' ? t('figures.unheard') : outdated ? t('figures.ranking.needsData') : '',
+      ...(commune.reach.short_sources ?? []).map(({ says }) => label(says)),
     ]
   }
   const missesTarget = (row: Ranked) => {

@@ -2,8 +2,9 @@
 import type { ReactNode } from 'react'
 import { sentences, useChangeWords } from './changeWords'
 import { useCountryCover } from './Cover'
-import { showDate, showDay, showMoment } from '../../base/format/time'
+import { showDate, showMoment } from '../../base/format/time'
 import type { Translate } from '../../base/i18n'
+import { ShortMark } from '../dossiers/portal/ShortLists'
 import { Gaps } from './Coverage'
 import { useRollbackDoubt } from '../../machine/recovery/rollback/useRollback'
 import css from './kpi.module.css'
@@ -98,8 +99,7 @@ export function ReachLine(props: Props) {
   )
   const caveats = [
     ...lacks,
-    reach.portal_list_ms !== undefined &&
-      t(coverage ? 'figures.reach.portalLists' : 'figures.reach.portalList', { day: showDay(reach.portal_list_ms) }),
+    ...(reach.short_sources ?? []).map(({ says }) => label(says)),
     undecided > 0 && t('figures.reach.undecided', { n: undecided }),
     mergers.length > 0 && sentences(...mergers.map(label), t('mergers.regrouped')),
   ]
@@ -112,6 +112,7 @@ export function ReachLine(props: Props) {
   return (
     <div className={css.reach} data-coverage={complete ? 'complete' : 'incomplete'}>
       <span title={country?.line ?? line}>{country?.short ?? short}</span>
+      <ShortMark sources={reach.short_sources} />
       <Method marked={caveats.some(Boolean) || cards.some(hasCaveat)}>
         {cards.filter(({ id }) => id === chosen).map(topicOf)}
         <Topic title={t('figures.topics.reach')} value={country?.short} open={!country || chosen === undefined}>

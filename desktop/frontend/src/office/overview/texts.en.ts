@@ -257,8 +257,6 @@ export default {
       unsent: 'saves declared unsent: {{n}}',
       bounds: 'Any ranges allow only for the declared saves ({{n}}).',
       since: 'What was saved there since can’t be known.',
-      portalList: 'The last list from the portal reaches only to {{day}}.',
-      portalLists: 'In some commune, the last list from the portal reaches only to {{day}}.',
       recordsBegin: 'Nothing is known of the time before {{day}}.',
       undecided: 'Records in these figures that await a decision after syncing: {{n}}.',
       unread: 'Damaged records, in no figure: {{n}}.',

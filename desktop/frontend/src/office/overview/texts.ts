@@ -248,8 +248,6 @@ export const overviewTexts = defineTexts({
       unsent: 'báo còn {{n}} lượt lưu chưa gửi',
       bounds: 'Các khoảng ước tính chỉ xét {{n}} lượt lưu đã báo.',
       since: 'Việc nhập sau lần liên lạc cuối chưa được tính.',
-      portalList: 'Danh sách gần nhất nhập từ Cổng chỉ có số liệu đến {{day}}.',
-      portalLists: 'Có xã mà danh sách gần nhất nhập từ Cổng chỉ có số liệu đến {{day}}.',
       recordsBegin: 'Chưa có số liệu của thời gian trước ngày {{day}}.',
       undecided: 'Số liệu này có {{n}} mục đang chờ quyết định sau khi đồng bộ.',
       unread: '{{n}} hồ sơ bị hỏng nên không được tính.',

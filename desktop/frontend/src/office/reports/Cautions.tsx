@@ -8,7 +8,7 @@ import { overviewTexts } from '../overview/texts'
 import { Differences } from './Differences'
 import { LaterCounts } from './LaterCounts'
 import css from './reports.module.css'
-import { ShortSources } from './ShortSources'
+import { ShortMark, ShortNote } from '../dossiers/portal/ShortLists'
 import type { ReportPage } from './calls'
 import { reportsTexts } from './texts'
 
@@ -32,7 +32,7 @@ export function Cautions({ page, writes, children }: { page: ReportPage; writes:
         {communes !== '' && <p className={css.caution}>{t('reports.mergedIn', { communes })}</p>}
         {!page.report.disaster && <Differences page={page} />}
         <LaterCounts page={page} />
-        <ShortSources page={page} />
+        {page.editing ? <ShortMark sources={page.short_sources} /> : <ShortNote sent sources={page.short_sources} />}
         {page.left_out !== undefined && (
           <p className={css.caution}>
             {t(page.editing ? 'reports.leftOut' : 'reports.sentLeftOut', { n: page.left_out })}

@@ -163,12 +163,13 @@ it('offers the import while a source ends before the period does, and still lets
     report: { id: 'r', title: 'Tháng 3', asked_ms: 1, due_ms: 0 },
     blocks: [] as ReportPage['blocks'],
     editing: true,
-    short_sources: [{ name: 'Nội vụ', until: '2027-03-26' }],
+    short_sources: [{ name: 'Nội vụ', until: '2027-03-26', says: { vi: 'Nội vụ mới có đến 26/03/2027.', en: '' } }],
   } as ReportPage
   await draw(<OneReport id="r" />, { api: fakeApi({ report: () => Promise.resolve(page) }) })
-  expect((await screen.findByRole('link', { name: 'Nhập danh sách' })).getAttribute('href')).toBe('/portal/list')
+  await screen.findByRole('button', { name: 'Mới có số liệu đến 26/03/2027' })
   await userEvent.click(screen.getByRole('button', { name: reportsTexts.vi.reports.send }))
-  expect((await screen.findByRole('dialog')).textContent).toContain('danh sách từ Nội vụ mới có đến 26/03/2027')
+  expect((await screen.findByRole('dialog')).textContent).toContain('Nội vụ mới có đến 26/03/2027')
+  expect((await screen.findByRole('link', { name: 'Nhập danh sách' })).getAttribute('href')).toBe('/portal/list')
   expect(screen.getByRole('button', { name: reportsTexts.vi.reports.sendNow }).hasAttribute('disabled')).toBe(false)
 })
 

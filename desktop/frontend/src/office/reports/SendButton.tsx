@@ -11,7 +11,7 @@ import { Note } from '../../base/ui/Note'
 import { Differences } from './Differences'
 import { answeredInWords, cellsOf, tally, useHasProvince, useReportChange } from './queries'
 import { type ReportPage, reportsCalls } from './calls'
-import { ShortSources } from './ShortSources'
+import { ShortNote } from '../dossiers/portal/ShortLists'
 import { reportsTexts } from './texts'
 
 export function SendButton({ id, page, saving }: { id: string; page: ReportPage; saving: boolean }) {
@@ -44,9 +44,9 @@ export function SendButton({ id, page, saving }: { id: string; page: ReportPage;
         cancelLabel={t('reports.back')}
         onSubmit={() => send.mutate(() => api.sendReport(id, page.version ?? '', final))}
       >
+        <ShortNote sources={page.short_sources} />
         {disaster ? <OpenRanges page={page} /> : <Differences page={page} />}
         <WrongCell page={page} />
-        <ShortSources page={page} />
         <Warnings page={page} />
         {inWords.length > 0 && <Note tone="wait">{t('reports.inWords', { n: inWords.length, name: inWords[0] })}</Note>}
         {last > 0 && !disaster && <Note tone="wait">{t('reports.stillLast', { n: last })}</Note>}

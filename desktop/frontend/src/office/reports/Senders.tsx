@@ -13,7 +13,6 @@ import { relayTexts } from '../../server/centre/relay/texts'
 import { stateOf } from '../../server/centre/relay/words'
 import { answerAddress } from './address'
 import css from './reports.module.css'
-import { reachOf } from './ShortSources'
 import type { ReportCommune, ReportPage } from './calls'
 import { reportsTexts } from './texts'
 
@@ -33,7 +32,7 @@ export function Senders({ id, page }: { id: string; page: ReportPage }) {
   const unreached = (c: ReportCommune) => !atCentre && c.missing && !c.arrived && c.sent_ms === 0 && !reminded(c)
   const troublesOf = (c: ReportCommune): Trouble[] => {
     const doubts = [
-      ...(page.short_by_commune?.[c.code] ?? []).map((source) => capital(reachOf(source, t))),
+      ...(page.short_by_commune?.[c.code] ?? []).map(({ says }) => label(says)),
       ...(c.outdated ? [t('reports.senders.outdated')] : []),
       ...(c.merged ? [t('reports.senders.merged')] : []),
     ].map((text): Trouble => ({ text, tone: 'wait' }))

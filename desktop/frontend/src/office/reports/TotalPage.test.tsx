@@ -77,7 +77,12 @@ it('lists who needs attention beside the total, the gravest first, and opens an 
     commune('Dao', { missing: true, arrived: false }),
     commune('Em', { sent_ms: 1, outdated: true }),
   ]
-  const total = pageWith({ communes, short_by_commune: { Ba: [{ name: 'Cổng', until: '2026-12-11' }] } })
+  const total = pageWith({
+    communes,
+    short_by_commune: {
+      Ba: [{ name: 'Cổng', until: '2026-12-11', says: { vi: 'Danh sách từ Cổng mới có đến 11/12/2026', en: '' } }],
+    },
+  })
   const read = vi.fn<FakeApi['report']>((_, which) => Promise.resolve(which.commune ? pageWith({}) : total))
   await show(total, { report: read })
   expect(textsOf('[data-senders] tbody th')).toEqual(['Dao', 'Cao', 'Ba', 'Em'])

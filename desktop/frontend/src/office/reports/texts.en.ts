@@ -144,11 +144,6 @@ export default {
     unknownPart: 'Unknown: {{n}}',
     unknownUntold: 'Communes whose unknown part may be missing, since it came through an older release: {{n}}.',
     leftOut: 'Rows of the portal’s list that these figures lack: {{n}}. Import the list again to see why.',
-    shortSources: 'These figures don’t cover the whole period: {{sources}}.',
-    sentShortSources: 'When they were sent, these figures didn’t cover the whole period: {{sources}}.',
-    sourceUntil: 'the lists from {{name}} reach only to {{day}}',
-    sourceIncomplete: 'the lists from {{name}} lack dossiers',
-    importList: 'Import a list',
     sentLeftOut: 'Rows of the portal’s list that these figures lacked when they were sent: {{n}}.',
     undecided: 'Records in these figures that awaited a decision when they were sent: {{n}}.',
     mergedIn:

@@ -10,6 +10,7 @@ import { Page } from '../../base/ui/Page'
 import { Link, navigate } from '../../base/ui/router'
 import { Table, type Column } from '../../base/ui/Table'
 import { dotted } from '../../base/format/text'
+import { ShortMark } from '../dossiers/portal/ShortLists'
 import { CountsPage } from './CountsPage'
 import { isYear, periodName, PeriodSelect, scoredMonths, usePoints } from './periods'
 import { SetupPage } from './SetupPage'
@@ -41,6 +42,7 @@ function Officers({ period }: { period: string }) {
   if (only !== undefined && others.length === 0 && !manages) return <SheetPage period={period} officer={only.officer} />
   const actions = (
     <>
+      <ShortMark sources={table.data?.short_sources} />
       <PeriodSelect period={period} onChange={(next) => navigate(scoresPaths.scores(next))} />
       {manages && (
         <Button variant="default" onClick={() => navigate(scoresPaths.scores('setup'))}>

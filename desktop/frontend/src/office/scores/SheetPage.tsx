@@ -13,6 +13,7 @@ import { Link, navigate } from '../../base/ui/router'
 import { Table, type Column } from '../../base/ui/Table'
 import { Method, Topic } from '../overview/Method'
 import { saveWordFile } from '../documents/templates/files'
+import { ShortMark } from '../dossiers/portal/ShortLists'
 import { filterOf, lineName, Lines, ownHandovers, Work, type Step } from './Lines'
 import { isYear, monthOf, periodName, PeriodSelect, scoredMonths, usePoints } from './periods'
 import css from './scores.module.css'
@@ -68,6 +69,7 @@ export function SheetPage({ period, officer, show }: Props) {
     >
       <Group gap="sm">
         <PeriodSelect period={period} onChange={(next) => navigate(scoresPaths.scores(next, officer))} />
+        <ShortMark sources={query.data?.short_sources} />
         <small>{t('scores.evidence')}</small>
         {query.data?.score !== undefined && <Choices sheet={query.data} />}
       </Group>

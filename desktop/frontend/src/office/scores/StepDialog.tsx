@@ -9,6 +9,7 @@ import { useWords } from '../../base/i18n'
 import { readQuantity } from '../../base/schema/numbers'
 import { FormDialog } from '../../base/ui/Form'
 import { Note } from '../../base/ui/Note'
+import { ShortNote } from '../dossiers/portal/ShortLists'
 import { ownHandovers, type Step } from './Lines'
 import { isYear, monthOf, periodName, usePoints, useThisMonth } from './periods'
 import { PreviewedTotal } from './PreviewedTotal'
@@ -106,6 +107,7 @@ export function StepDialog({ period, sheet, step, onClose }: Props) {
       }}
       submitLabel={kind === 'object' ? t('scores.sendObjection') : stepLabel}
     >
+      {request.assessment !== undefined && <ShortNote sources={sheet.short_sources} />}
       {request.assessment !== undefined && (
         <PreviewedTotal {...{ period, sheet, valid }} assessment={request.assessment} />
       )}

@@ -161,6 +161,10 @@ func (h Handlers) describe(ctx context.Context, plan *portal.Plan, out portalImp
 		}
 	}
 	out.List, out.Older, out.Remarks = h.answerOf(plan.Comparison), plan.Older, faultsOf(plan.Remarks)
+	for i, fault := range out.List.Faults {
+		row := missingRow(plan.Named(fault.Row))
+		out.List.Faults[i].Who, out.List.Faults[i].Code = row.Who, row.Code
+	}
 	out.Deleted, out.Repeated, out.Rejected, out.Followed = plan.Deleted, plan.Repeated, plan.Rejected, plan.Followed
 	out.Doubtful, out.Preview, out.Fields = firstRows(plan.Doubtful), importsapi.PreviewOf(plan.Preview), plan.Fields
 	for _, s := range plan.Sources {

@@ -88,6 +88,9 @@ type listFault struct {
 	Reason jsontype.Label `json:"reason"`
 
 	AwaitsWord bool `json:"awaits_word,omitempty" doc:"The row only waits for the meaning of its status."`
+
+	Who  string `json:"who,omitempty" doc:"The row's applicant, if it could be read."`
+	Code string `json:"code,omitempty"`
 }
 
 func (h Handlers) answerOf(found *portal.Comparison) comparisonAnswer {
@@ -111,7 +114,9 @@ func firstRows(rows []portal.Missing) (first jsontype.List[missingRow]) {
 
 func faultsOf(findings []imports.RowError) (all jsontype.List[listFault]) {
 	for _, f := range findings {
-		all = append(all, listFault{f.Row, f.Column, jsontype.Label(f.Reason), portal.AwaitsWord(f)})
+		all = append(all, listFault{
+			Row: f.Row, Column: f.Column, Reason: jsontype.Label(f.Reason), AwaitsWord: portal.AwaitsWord(f),
+		})
 	}
 	return all
 }

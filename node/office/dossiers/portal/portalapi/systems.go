@@ -23,6 +23,7 @@ func (h Handlers) systemRoutes() []route.Route {
 type portalSystem struct {
 	ID         string `json:"id"`
 	Name       string `json:"name"`
+	From       string `json:"from,omitempty" doc:"The first day that its lists reach, if that was noted."`
 	Until      string `json:"until" doc:"The last day that its lists reach. Empty: none of them was complete."`
 	Ended      bool   `json:"ended" doc:"It is no longer used, so no report waits for it."`
 	ExportFrom string `json:"export_from,omitempty" doc:"The day of receipt from which the next list has to begin."`
@@ -39,6 +40,7 @@ type systemInput struct {
 	ID   string `path:"id" maxLength:"64"`
 	Body struct {
 		Name  string `json:"name" maxLength:"60"`
+		From  string `json:"from,omitempty" maxLength:"10" doc:"As 2026-01-01. Absent: it stays."`
 		Until string `json:"until,omitempty" maxLength:"10" doc:"As 2026-12-31. Absent: it stays."`
 		Ended bool   `json:"ended,omitempty"`
 
@@ -86,7 +88,7 @@ func (h Handlers) listSystems(ctx context.Context, caller route.Caller, _ *struc
 func (h Handlers) changeSystem(ctx context.Context, caller route.Caller, in *systemInput) (portalSystems, error) {
 	h.importing.Lock()
 	defer h.importing.Unlock()
-	to := portal.System{ID: in.ID, Name: in.Body.Name, Until: in.Body.Until, Ended: in.Body.Ended}
+	to := portal.System{ID: in.ID, Name: in.Body.Name, From: in.Body.From, Until: in.Body.Until, Ended: in.Body.Ended}
 	if err := h.importer(ctx, caller).ChangeSystem(ctx, to); err != nil {
 		return portalSystems{}, err
 	}

@@ -1,5 +1,5 @@
 // Package portallists records the official systems whose lists an office imports, how far those lists reach, and what
-// they left out. Package portal writes this, and figures and reports show it.
+// they left out. Package portal writes this, and whatever counts dossiers asks [Reach].
 package portallists
 
 import (

@@ -17,6 +17,7 @@ var systems = fields.Declare[struct {
 	fields.Collection
 	ID      fields.Text   `field:"Ma"`
 	Title   fields.Text   `field:"Ten"`
+	FromMS  fields.Number `field:"TuLuc"`
 	UntilMS fields.Number `field:"DenLuc"`
 	Ended   fields.Flag   `field:"DaNgung"`
 	Channel fields.Text   `field:"Kenh"`
@@ -31,7 +32,8 @@ const PortalName = "Cổng dịch vụ công"
 // System is an official system from which an office gets lists. The page calls it a source.
 type System struct {
 	ID, Name string
-	UntilMS  int64 // a moment of the last day that its lists reach, or 0 if none of them was complete
+	FromMS   int64 // a moment of the first day that its lists reach, or 0 if that wasn't noted
+	UntilMS  int64 // a moment of the last whole day that they reach, or 0 if none of them was complete
 	Ended    bool  // it is no longer used, so no report waits for it
 
 	Channel string // the code of its usual one, or ""; only SaveChannel stores it
@@ -47,7 +49,8 @@ func SystemsByScope(records fields.Records) (map[crdt.Scope][]System, error) {
 	for _, r := range stored {
 		v := r.Values
 		all[r.Scope] = append(all[r.Scope], System{
-			systems.ID.Get(v), systems.Title.Get(v), systems.UntilMS.Get(v), systems.Ended.Get(v), systems.Channel.Get(v),
+			systems.ID.Get(v), systems.Title.Get(v), systems.FromMS.Get(v), systems.UntilMS.Get(v),
+			systems.Ended.Get(v), systems.Channel.Get(v),
 		})
 	}
 	latest, err := Latest(records)
@@ -63,8 +66,12 @@ func SystemsByScope(records fields.Records) (map[crdt.Scope][]System, error) {
 func Systems(office fields.Records) ([]System, error) {
 	byScope, err := SystemsByScope(office)
 	all := slices.Concat(slices.Collect(maps.Values(byScope))...)
-	slices.SortFunc(all, func(a, b System) int { return cmp.Or(cmp.Compare(a.Name, b.Name), cmp.Compare(a.ID, b.ID)) })
+	slices.SortFunc(all, compareSystems)
 	return all, err
+}
+
+func compareSystems(a, b System) int {
+	return cmp.Or(cmp.Compare(a.Name, b.Name), cmp.Compare(a.ID, b.ID))
 }
 
 // ParseName cleans a name that an officer has typed for a system.
@@ -105,8 +112,8 @@ func SaveSystem(ctx context.Context, office Store, officer string, s System) err
 		return err
 	}
 	put := func(s System) engine.Change {
-		return systems.Put(s.ID, systems.ID.Set(s.ID), systems.Title.Set(s.Name), systems.UntilMS.Set(s.UntilMS),
-			systems.Ended.Set(s.Ended))
+		return systems.Put(s.ID, systems.ID.Set(s.ID), systems.Title.Set(s.Name), systems.FromMS.Set(s.FromMS),
+			systems.UntilMS.Set(s.UntilMS), systems.Ended.Set(s.Ended))
 	}
 	changes := []engine.Change{put(s)}
 	if len(known) == 1 && known[0].ID == Former && s.ID != Former {

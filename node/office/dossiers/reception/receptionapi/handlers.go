@@ -11,13 +11,15 @@ import (
 	"github.com/vungxa/vungxa/node/office/overview"
 	"github.com/vungxa/vungxa/node/office/registers/workspace"
 	"github.com/vungxa/vungxa/node/records/engine"
+	"github.com/vungxa/vungxa/node/records/fields"
 )
 
 // Handlers has what the routes of the counter need.
 type Handlers struct {
 	*workspace.Workspace
-	// Unfiltered numbers certified copies, among all that there are.
+	// Unfiltered numbers certified copies, among all that there are, and has the reach of the lists.
 	Unfiltered interface {
+		fields.Records
 		NextNumber(collection string) (string, error)
 		CountOn(collection string, next uint32) error
 	}

@@ -10,6 +10,7 @@ import (
 	"github.com/vungxa/vungxa/node/feature/route"
 	"github.com/vungxa/vungxa/node/ml"
 	"github.com/vungxa/vungxa/node/ml/questions"
+	"github.com/vungxa/vungxa/node/office/dossiers/portal/portallists"
 	"github.com/vungxa/vungxa/node/office/dossiers/suggestapi"
 	"github.com/vungxa/vungxa/node/office/overview"
 	"github.com/vungxa/vungxa/node/office/registers/workflow"
@@ -45,6 +46,8 @@ type Reading struct {
 
 	Unused  []string                  `json:"unused,omitempty" doc:"The question's phrases that it doesn't account for."`
 	Filters []questions.ReadingFilter `json:"filters,omitempty" doc:"Of a leader's first reading: what she can change."`
+
+	ShortSources []portallists.ShortSource `json:"short_sources,omitempty" doc:"Their lists miss a part of the period."`
 }
 
 type questionInput struct{ Body leaderQuestion }
@@ -129,11 +132,38 @@ func (h Handlers) readings(
 				r.refuseAsUnrecorded()
 			}
 		}
+		if r.Total != nil {
+			if r.ShortSources, err = h.shortSources(q, office); err != nil {
+				return nil, err
+			}
+		}
 		if q.Text == "" || total == nil || *total > 0 {
 			all = append(all, r)
 		}
 	}
 	return all, nil
+}
+
+// shortSources returns the sources whose lists fall short of what a reading counts.
+func (h Handlers) shortSources(q questions.Reading, office questions.Office) ([]portallists.ShortSource, error) {
+	var scopes []string
+	if q.Commune != "" {
+		for _, code := range h.Pack().Successors.Communes.Members(q.Commune) {
+			scopes = append(scopes, "c/"+code)
+		}
+	}
+	reach, err := portallists.ReadReach(h.Unfiltered, h.Pack(), office.Now)
+	days := office.Usual
+	if c, isList := h.Pack().Collection(q.Collection); isList {
+		today := tally.DayOf(office.Now.In(h.Pack().Zone()))
+		reach, days = reach.Of(scopes, c), tally.Range{From: today, To: today}
+	} else if f, found := h.Pack().Figure(q.Figure); found {
+		reach = reach.OfFigures(scopes, f)
+	}
+	if q.Period != nil {
+		days = *q.Period
+	}
+	return reach.Short(days.From.String(), days.To.String()), err
 }
 
 // refuseAsUnrecorded replaces a count of zero, which would claim that nothing happened then.

@@ -3,9 +3,11 @@ package receptionapi
 import (
 	"cmp"
 	"context"
+	"time"
 
 	"github.com/vungxa/vungxa/node/base/jsontype"
 	"github.com/vungxa/vungxa/node/feature/route"
+	"github.com/vungxa/vungxa/node/office/dossiers/portal/portallists"
 	"github.com/vungxa/vungxa/node/office/dossiers/reception"
 	"github.com/vungxa/vungxa/node/office/dossiers/submit"
 	"github.com/vungxa/vungxa/node/office/registers/workflow"
@@ -33,6 +35,8 @@ type todayAnswer struct {
 	Heaps  jsontype.List[heap]           `json:"heaps" doc:"Those that the pack's registers have."`
 	Tasks  jsontype.List[workspace.Task] `json:"tasks" doc:"The most urgent first."`
 	Total  int                           `json:"total" doc:"Of the list that tasks begin."`
+
+	ShortSources []portallists.ShortSource `json:"short_sources,omitempty" doc:"Their lists are over a week old."`
 }
 
 type heap struct {
@@ -55,6 +59,12 @@ func (h Handlers) today(ctx context.Context, caller route.Caller, in *todayInput
 	for _, f := range figures {
 		out.Heaps = append(out.Heaps, heap(f))
 	}
+	reach, err := portallists.ReadReach(h.Unfiltered, h.Pack(), h.Now())
+	if err != nil {
+		return todayAnswer{}, err
+	}
+	today := h.Now().In(h.Pack().Zone()).Format(time.DateOnly)
+	out.ShortSources = reach.Short(today, today)
 	page, err := h.work(ctx, officer, in)
 	if err != nil {
 		return todayAnswer{}, err

@@ -40,7 +40,13 @@ export function Systems({ schema, lackingChannels = false }: { schema: Schema; l
   const rows = listed.map((system) => {
     const channel = channels.find(({ code }) => code === system.channel)
     const { id, name, until, ended, export_from: from } = system
-    const reach = until === '' ? t('portal.noReach') : t('portal.reaches', { day: showDate(until) })
+    const reach =
+      until === ''
+        ? t('portal.noReach')
+        : t(system.from ? 'portal.reachesFrom' : 'portal.reaches', {
+            from: showDate(system.from ?? until),
+            day: showDate(until),
+          })
     return {
       key: id,
       who: name,
@@ -58,7 +64,7 @@ export function Systems({ schema, lackingChannels = false }: { schema: Schema; l
         !lackingChannels && { label: t('portal.edit'), run: () => edit(system) },
         !lackingChannels && {
           label: t(ended ? 'portal.resume' : 'portal.end'),
-          run: () => change.mutate({ ...system, until: '', ended: !ended }),
+          run: () => change.mutate({ ...system, from: '', until: '', ended: !ended }),
         },
       ],
     }
@@ -74,7 +80,7 @@ export function Systems({ schema, lackingChannels = false }: { schema: Schema; l
           submitLabel={t('portal.done')}
           mutation={change}
           onClose={() => edit(undefined)}
-          onSubmit={() => change.mutate({ ...editing, until: '', usual })}
+          onSubmit={() => change.mutate({ ...editing, from: '', until: '', usual })}
         >
           <Radio.Group
             label={t('portal.usualChannel')}
@@ -97,9 +103,10 @@ export function Systems({ schema, lackingChannels = false }: { schema: Schema; l
           dayLabel={t('portal.reach')}
           name={editing.name}
           day={editing.until}
+          from={editing.from ?? ''}
           mutation={change}
           onClose={() => edit(undefined)}
-          onSubmit={(name, until) => change.mutate({ ...editing, name, until })}
+          onSubmit={(name, until, from) => change.mutate({ ...editing, name, from, until })}
         />
       )}
     </>
@@ -110,26 +117,38 @@ type DialogProps = Pick<ComponentProps<typeof FormDialog>, 'title' | 'onClose' |
   name: string
   day: string
   dayLabel: string
+  /** With it, a first day is asked for too. */
+  from?: string
   /** Offers the names of the known systems. */
   offersOthers?: boolean
-  onSubmit: (name: string, day: string) => void
+  onSubmit: (name: string, day: string, from: string) => void
 }
 
 /** Asks for a system's name and a day, which may stay empty. */
-export function SystemDialog({ name: firstName, day, dayLabel, offersOthers, onSubmit, ...dialog }: DialogProps) {
+export function SystemDialog({ name: firstName, day, dayLabel, from, offersOthers, onSubmit, ...dialog }: DialogProps) {
   const { t } = useWords(portalTexts)
   const now = useNow() ?? 0
   const others = useSystems().data?.systems.map(({ name }) => name)
   const [name, setName] = useState(firstName)
   const [typed, setTyped] = useState(day && showDate(day))
   const [tried, setTried] = useState(false)
-  const read = typed.trim() === '' ? '' : readDay(typed, now)
+  const [typedFrom, setTypedFrom] = useState(from ? showDate(from) : '')
+  const dayOf = (text: string) => (text.trim() === '' ? '' : readDay(text, now))
+  const [read, first] = [dayOf(typed), dayOf(typedFrom)]
   const submit = () => {
     setTried(true)
-    if (read !== null && name.trim() !== '') onSubmit(name.trim(), read)
+    if (read !== null && first !== null && name.trim() !== '') onSubmit(name.trim(), read, first)
   }
   return (
     <FormDialog {...dialog} submitLabel={t('portal.done')} onSubmit={submit}>
+      {from !== undefined && (
+        <DateField
+          label={t('portal.from')}
+          typed={typedFrom}
+          onType={setTypedFrom}
+          error={tried && first === null && t('portal.noDay')}
+        />
+      )}
       <DateField
         label={dayLabel}
         data-autofocus

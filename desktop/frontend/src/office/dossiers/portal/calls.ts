@@ -35,11 +35,11 @@ export type ListRequest = Answers & {
 export const portalCalls = ({ client, run }: Transport) => ({
   importPortalList: (body: ListRequest) => run<PortalImport>(client.POST('/api/v0/portal/import', { body })),
   portalSystems: () => run(client.GET('/api/v0/portal/systems')),
-  changePortalSystem: ({ id, name, until, ended }: PortalSystem, channel?: string) =>
+  changePortalSystem: ({ id, name, from, until, ended }: PortalSystem, channel?: string) =>
     run(
       client.PUT('/api/v0/portal/systems/{id}', {
         params: { path: { id } },
-        body: { name, until, ended, ...(channel !== undefined && { channel }) },
+        body: { name, until, ended, ...(from && { from }), ...(channel !== undefined && { channel }) },
       }),
     ),
 })

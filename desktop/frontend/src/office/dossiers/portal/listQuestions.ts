@@ -133,9 +133,10 @@ function useRowQuestions(view: ListView): Question[] {
       hint: code,
       answers: [{ label: t('portal.addIt'), run: () => steps.decide(separate(steps.decisions, row)) }, skip(row)],
     })),
-    ...[...new Set(faults.map(({ row }) => row))].map((row) => ({
+    ...[...new Map(faults.map((fault) => [fault.row, fault])).values()].map(({ row, who, code }) => ({
       key: `fault ${row}`,
-      who: rowName(row),
+      who: who ?? rowName(row),
+      hint: dotted(who !== undefined && rowName(row), code),
       says: faults.flatMap((one) => (one.row === row ? capital(dotted(one.column, label(one.reason))) : [])).join('. '),
       answers: [skip(row)],
     })),

@@ -22,6 +22,7 @@ import { benefitsPaths } from '../../people/benefits/paths'
 import { roadmapPaths } from '../../../server/roadmap/paths'
 import { watchPaths } from '../../../server/monitor/paths'
 import { listTexts } from '../../../feature/list/texts'
+import { Chip } from '../../../base/ui/Chip'
 import { suggestTexts } from './texts'
 
 export const readingKey = ({ suggested }: QuestionReading) => `reading ${suggested.why.vi}`
@@ -112,7 +113,8 @@ export function Readings({ readings, first }: { readings: QuestionReading[]; fir
           data-first={readingKey(reading) === first || undefined}
         >
           <span className={css.words}>
-            <b>{label(reading.suggested.why)}</b> <SuggestionMark score={reading.suggested.score} />
+            <b>{label(reading.suggested.why)}</b> <SuggestionMark score={reading.suggested.score} />{' '}
+            {reading.short_sources?.[0] && <Chip tone="wait">{label(reading.short_sources[0].says)}</Chip>}
           </span>
           <span className={css.due}>
             {reading.total !== undefined

@@ -1,9 +1,9 @@
 // One year of a register, in the columns of its book, with its closing and what has happened since.
-import { Button, NativeSelect } from '@mantine/core'
+import { Button, Group, NativeSelect } from '@mantine/core'
 import { useElementSize } from '@mantine/hooks'
 import { useMutation, useQuery } from '@tanstack/react-query'
 import { useEffect, useState } from 'react'
-import { useApi, useNode, useSchema, useWithheld } from '../../../base/api/queries'
+import { useApi, useNode, useSchema, useWithheld, useWrite } from '../../../base/api/queries'
 import { useNow } from '../../../base/api/useNow'
 import { officeDay, showDay } from '../../../base/format/time'
 import { useWords } from '../../../base/i18n'
@@ -21,6 +21,7 @@ import { fittingColumns } from './columns'
 import { ReasonDialog } from './Dialogs'
 import { type YearBook, booksCalls } from './calls'
 import { inboxPaths } from '../inbox/paths'
+import { ShortMark } from '../../dossiers/portal/ShortLists'
 import { booksPaths } from './paths'
 import { booksTexts } from './texts'
 import { useHasBooks } from './useBookLock'
@@ -65,6 +66,7 @@ function Book({ register, year }: { register: string; year: number }) {
   })
   const actions = book && (
     <>
+      <ShortMark sources={book.short_sources} />
       <NativeSelect
         aria-label={t('books.year')}
         data={book.years.map(String)}
@@ -136,7 +138,9 @@ function Book({ register, year }: { register: string; year: number }) {
           </>
         )}
       </Loaded>
-      {reopening && <ReasonDialog register={register} year={year} close={() => setReopening(false)} />}
+      {reopening && (
+        <ReasonDialog register={register} year={year} seen={book?.changes_seen} close={() => setReopening(false)} />
+      )}
     </Page>
   )
 }
@@ -192,8 +196,12 @@ function Entries({ register, year, book }: { register: string; year: number; boo
 
 function Closing({ register, book }: { register: string; book: YearBook }) {
   const { t, label } = useWords(booksTexts)
+  const api = useApi(booksCalls)
+  const accept = useWrite([], (seen: string) => api.decideBook(register, book.year, { action: 'accept', seen }))
+  const seen = book.changes_seen
   return (
     <>
+      {accept.isError && <ProblemNote error={accept.error} />}
       {book.closings && (
         <Note tone="plain" title={t('books.closed', { year: book.year })}>
           {book.closings.map(({ leader, at_ms, total, unheard }, i) => (
@@ -216,7 +224,21 @@ function Closing({ register, book }: { register: string; book: YearBook }) {
               {label(text)}.
             </p>
           ))}
-          {book.leads && <Link to={inboxPaths.inbox}>{t('books.toInbox')}</Link>}
+          {book.leads && (
+            <Group gap="sm">
+              {seen !== undefined && (
+                <Button
+                  variant="default"
+                  size="compact-sm"
+                  loading={accept.isPending}
+                  onClick={() => accept.mutate(seen)}
+                >
+                  {t('books.acceptAll')}
+                </Button>
+              )}
+              <Link to={inboxPaths.inbox}>{t('books.toInbox')}</Link>
+            </Group>
+          )}
         </Note>
       )}
     </>

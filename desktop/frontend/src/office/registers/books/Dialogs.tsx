@@ -9,8 +9,8 @@ import { booksFirstTexts } from './texts.first'
 
 type Props = { register: string; year: number; close: () => void }
 
-/** Unlocks an entry, or without one reopens the whole book. */
-export function ReasonDialog({ entry = '', ...props }: Props & { entry?: string }) {
+/** Unlocks an entry, or without one reopens the whole book, and with `seen` confirms its changes first. */
+export function ReasonDialog({ entry = '', seen, ...props }: Props & { entry?: string; seen?: string | undefined }) {
   const { t } = useWords(booksFirstTexts)
   const api = useApi(booksCalls)
   const send = (decision: BookDecision) => api.decideBook(props.register, props.year, decision)
@@ -23,9 +23,10 @@ export function ReasonDialog({ entry = '', ...props }: Props & { entry?: string 
       onClose={props.close}
       mutation={decide}
       submitLabel={t(`books.action.${action}`)}
-      onSubmit={() => decide.mutate({ action, entry, reason })}
+      onSubmit={() => decide.mutate({ action, entry, reason, ...(seen && { seen }) })}
     >
       <p>{t(`books.${action}Hint`)}</p>
+      {seen && <p>{t('books.confirmsToo')}</p>}
       <TextInput
         label={t('books.reason')}
         description={t('books.reasonHint')}

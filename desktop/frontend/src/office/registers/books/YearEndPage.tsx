@@ -16,6 +16,7 @@ import { Page } from '../../../base/ui/Page'
 import { Reading } from '../../../base/ui/Reading'
 import { Link, paths } from '../../../base/ui/router'
 import { Table, type Column } from '../../../base/ui/Table'
+import { ShortNote } from '../../dossiers/portal/ShortLists'
 import { booksCalls, type YearEnd } from './calls'
 import { booksPaths } from './paths'
 import { booksTexts } from './texts'
@@ -61,7 +62,8 @@ function Books({ year, books, machines, leads, over }: YearEnd & { year: number 
   const chosen = open.filter(({ register }) => choices[register] ?? (only === null || only === register))
   const unsigned = chosen.filter((book) => book.unsigned > 0)
   const leftOut = chosen.reduce((sum, book) => sum + (book.left_out ?? 0), 0)
-  const warns = leftOut > 0 || unsigned.length > 0 || machines.some(({ unheard }) => unheard)
+  const short = chosen.flatMap((book) => book.short_sources ?? [])
+  const warns = short.length > 0 || leftOut > 0 || unsigned.length > 0 || machines.some(({ unheard }) => unheard)
   const mayClose = leads && over
   const close = useWrite([], (totals: Record<string, number>) => api.closeBooks(year, totals), {
     onSuccess: () => {
@@ -107,6 +109,7 @@ function Books({ year, books, machines, leads, over }: YearEnd & { year: number 
         href={({ register }) => booksPaths.book(register, year)}
         empty={t('books.noBooks', { year })}
       />
+      <ShortNote sources={short} />
       {leftOut > 0 && <Note tone="wait">{t('books.leftOut', { n: leftOut })}</Note>}
       {unsigned.length > 0 && <Unsigned books={unsigned} />}
       {open.length > 0 && !mayClose && <p>{t(over ? 'books.open' : 'books.running')}</p>}

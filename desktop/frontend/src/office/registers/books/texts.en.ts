@@ -51,10 +51,12 @@ export default {
     unlockHint: 'This entry can then be changed, deleted or restored, until a leader locks it again.',
     reopenHint:
       'The whole book can then be added to and changed, until it is closed again. To correct one entry, unlock it on its own page.',
+    confirmsToo: 'This also confirms the changes that wait.',
     reason: 'Reason',
     reasonHint: 'It is kept for good and printed with the book. Don’t name or describe a citizen.',
     waiting: 'Waiting for a leader',
     anEntry: 'An entry',
+    acceptAll: 'Confirm all',
     toInbox: 'Review and confirm',
     events: 'Closings and corrections',
     when: 'When',

@@ -11,6 +11,7 @@ export const booksFirstTexts = defineTexts({
     unlockHint: 'Mục này sẽ sửa, xóa hoặc khôi phục được, cho đến khi lãnh đạo khóa lại.',
     reopenHint:
       'Cả sổ sẽ ghi thêm và sửa được, cho đến khi khóa lại. Nếu chỉ sửa một mục, hãy mở khóa ở trang của mục đó.',
+    confirmsToo: 'Các thay đổi đang chờ cũng được xác nhận.',
     reason: 'Lý do',
     reasonHint: 'Lý do được lưu mãi và in cùng sổ. Đừng ghi tên hay thông tin của công dân.',
     action: { reopen: 'Mở lại sổ', unlock: 'Mở khóa mục' },

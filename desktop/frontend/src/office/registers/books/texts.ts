@@ -43,6 +43,7 @@ export const booksTexts = defineTexts({
     wereUnheard: 'Máy chưa đồng bộ khi đó: {{names}}.',
     waiting: 'Chờ lãnh đạo xác nhận',
     anEntry: 'Một mục',
+    acceptAll: 'Xác nhận tất cả',
     toInbox: 'Xem và xác nhận',
     events: 'Các lần khóa, mở và xác nhận',
     when: 'Lúc',

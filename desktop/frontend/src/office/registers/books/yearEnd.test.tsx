@@ -99,3 +99,12 @@ it.each(['khóa sổ', 'khoá sổ', 'khoa so'])('is found by %j', async (typed)
   await userEvent.click(await screen.findByText('Khóa sổ cuối năm'))
   expect(location.pathname).toBe('/year-end')
 })
+
+it('says first that the lists end before the year does, and offers their import', async () => {
+  const short = { name: 'Cổng', until: '2025-12-25', says: { vi: 'Cổng mới có đến 25/12/2025.', en: '' } }
+  const { closeBooks } = await open({ books: [{ ...book('a', 3), short_sources: [short] }] })
+  screen.getByText(short.says.vi)
+  expect((await screen.findByRole('link', { name: 'Nhập danh sách' })).getAttribute('href')).toBe('/portal/list')
+  await submit()
+  expect(closeBooks).not.toHaveBeenCalled()
+})

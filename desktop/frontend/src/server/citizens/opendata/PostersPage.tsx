@@ -12,6 +12,7 @@ import { Card, Loaded, Page } from '../../../base/ui/Page'
 import { OnPaper } from '../../../base/ui/Paper'
 import { ProblemNote } from '../../../base/ui/ProblemNote'
 import { Link, paths } from '../../../base/ui/router'
+import { ShortNote } from '../../../office/dossiers/portal/ShortLists'
 import { emptyChoice, FigureFields } from './FigureFields'
 import css from './opendata.module.css'
 import { FiguresSheet, ProceduresSheet } from './PosterSheets'
@@ -150,6 +151,7 @@ function Figures({ data: { offer, day }, shown }: Props) {
           <FigureFields offer={offer} choice={choice} checked onChange={(to) => setChoice({ ...choice, ...to })} />
         </div>
       </Card>
+      {asks && <ShortNote sources={poster.data?.short_sources} />}
       {asks && (
         <Loaded query={poster}>
           {(figures) => (

@@ -9,6 +9,7 @@ import { useWords } from '../../../base/i18n'
 import { FormDialog } from '../../../base/ui/Form'
 import { Loaded } from '../../../base/ui/Page'
 import { useRollbackDoubt } from '../../../machine/recovery/rollback/useRollback'
+import { ShortNote } from '../../../office/dossiers/portal/ShortLists'
 import css from './opendata.module.css'
 import { openDataKey, useDownload } from './queries'
 import { type PublicationChoice, type PublicationPreview, openDataCalls } from './calls'
@@ -48,6 +49,7 @@ export function Preview({ preview, choice, onAgain, onClose }: Props) {
         </Button>
       }
     >
+      <ShortNote sources={preview.short_sources} />
       <p>
         {unsure ? <b>{t('rollback.openData')}</b> : t('openData.coverage', counts)}{' '}
         {t('openData.size', { files: files.length, size: Math.ceil(preview.bytes / 1000) })}

@@ -16,7 +16,8 @@ import { OnPaper, Sheet } from '../../../../base/ui/Paper'
 import css from './today.module.css'
 import { holderText } from '../../../../feature/record/holder'
 import { AwayButton } from '../../../registers/batch/Handover'
-import { useReminders, groupsOf } from './queries'
+import { ShortMark } from '../../portal/ShortLists'
+import { useReminders, useToday, groupsOf } from './queries'
 import type { Reminder, Reminders } from './calls'
 import { listTexts } from '../../../../feature/list/texts'
 import { recordTexts } from '../../../../feature/record/texts'
@@ -35,6 +36,7 @@ export function RemindersPage({ schema }: { schema: Schema }) {
   const [everyone, setEveryone] = useState(false)
   const reminders = useReminders(everyone, 1000)
   const { data } = reminders
+  const today = useToday(null, 1, null)
   const whose = everyone ? t('whose.all') : officer.name
   const listed = ({ items, total, partial }: Reminders) => ({
     items: items.map(({ record, reason }) => ({ ...record, remark: t(`remind.${reason}`) })),
@@ -42,6 +44,7 @@ export function RemindersPage({ schema }: { schema: Schema }) {
   })
   const actions = (
     <>
+      <ShortMark sources={today.data?.short_sources} />
       <Tabs
         name={t('whose.label')}
         options={[false, true]}

@@ -6,6 +6,7 @@ import { useApi, useNode, useRights } from '../../../../base/api/queries'
 import { useSeat } from '../../../../base/api/seat'
 import type { Heap, Schema, Task, Today } from '../../../../base/api/types'
 import { useWords } from '../../../../base/i18n'
+import { lazyComponent } from '../../../../base/loading'
 import { Loaded, Page } from '../../../../base/ui/Page'
 import { navigate, paths } from '../../../../base/ui/router'
 import { useShortcuts } from '../../../../base/ui/shortcuts'
@@ -31,6 +32,8 @@ import { QueueList } from './QueueList'
 import { Tasks } from './Tasks'
 import { todayTexts } from './texts'
 import css from './today.module.css'
+
+const ShortMark = lazyComponent(() => import('../../portal/ShortLists'), 'ShortMark', { quiet: true })
 
 export type QueueProps = { schema: Schema; unfolded?: boolean; approvalsFirst?: boolean }
 
@@ -161,6 +164,7 @@ export function Work(props: WorkProps) {
       <TabBar
         end={
           <>
+            {!shares && today.data?.short_sources && <ShortMark sources={today.data.short_sources} />}
             <span ref={setBesideTabs} className={css.controls} />
             <WhoseChoice whose={whose} choose={chooseWhose} />
           </>
