@@ -29,14 +29,16 @@ func TestALaterDueDateInAnExportKeepsTheFirstDeadline(t *testing.T) {
 	}
 }
 
-func TestAnExportCannotOpenAWaitThatHasEnded(t *testing.T) {
-	for _, typed := range []string{"", "22/10/2026 09:00"} {
+func TestAnExportCannotDateAWaitBack(t *testing.T) {
+	for _, cell := range [][2]string{
+		{"Đủ giấy tờ ngày", ""}, {"Đủ giấy tờ ngày", "22/10/2026 09:00"}, {"Yêu cầu bổ sung ngày", "20/10/2026 10:00"},
+	} {
 		b := staffed(t).signIn("chairman")
 		const came = "2026-10-28T02:00:00Z"
 		waited := fieldValues{"NgayYeuCauBoSung": "2026-10-21T02:00:00Z", "NgayDuGiayTo": came}
 		r := b.dossier("2026-12-01T10:00:00Z", waited)
 		x := exportOf(t, b)
-		x.take(x.open().set(1, "Đủ giấy tờ ngày", typed).saved(), onPage, "0 new, 0 changed, 0 held, 1 rejected")
+		x.take(x.open().set(1, cell[0], cell[1]).saved(), onPage, "0 new, 0 changed, 0 held, 1 rejected")
 		x.has(r, "NgayDuGiayTo", came)
 	}
 }

@@ -10,6 +10,7 @@ import (
 
 	"github.com/danielgtaylor/huma/v2"
 
+	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/feature/auth"
 	"github.com/vungxa/vungxa/node/feature/part"
@@ -55,8 +56,30 @@ func TestAnEditedExportMovesNoDelayToAColleague(t *testing.T) {
 	o.signIn("worker").press(work, "finish", nil).is(200)
 	o.pass(time.Hour)
 	x := exportOf(t, o.signIn("worker"))
-	x.take(x.open().set(1, "Giao cho", headsName).saved(), onPage, "0 new, 1 changed, 0 held, 0 rejected")
+	x.take(x.open().set(1, "Giao cho", headsName).saved(), onPage, "0 new, 0 changed, 0 held, 1 rejected")
 	o.wantWorkerEverywhere(c, work, false)
+
+	x = exportOf(t, o.signIn("chairman"))
+	x.take(x.open().set(1, "Giao cho", headsName).saved(), onPage, "0 new, 1 changed, 0 held, 0 rejected")
+	if got := o.tenuresOf(c, work); len(got) != 1 || got[0].Officer != "head" {
+		t.Errorf("after the chairman's correction it was held by %+v", got)
+	}
+}
+
+func TestAnEditedExportLeavesAListsOfficerHerTime(t *testing.T) {
+	o := officeWithNames(t)
+	c, _ := o.pack.Collection("dossiers")
+	work := o.signIn("chairman").listedWork(c)
+	x := exportOf(t, o.signIn("worker"))
+	x.take(x.open().set(1, "Giao cho", headsName).saved(), onPage, "0 new, 1 changed, 0 held, 0 rejected")
+	if got := o.tenuresOf(c, work); len(got) != 2 || got[0].Officer != "worker" || got[1].Officer != "head" {
+		t.Errorf("it was held by %+v", got)
+	}
+}
+
+func (o *office) tenuresOf(c *schema.Collection, work entered) []facts.Tenure {
+	v := testkit.Must(o.engine.Get(o.t.Context(), c.ID, testkit.Must(crdt.ParseRecordID(work.ID))))
+	return facts.Tenures(c, v.Values)
 }
 
 // officeWithNames is staffed, with the officers in the pack's list as a running node has them.

@@ -3,10 +3,13 @@ package imports
 import (
 	"cmp"
 	"maps"
+	"slices"
 	"time"
 
 	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/base/text/fold"
 	"github.com/vungxa/vungxa/node/records/engine"
+	"github.com/vungxa/vungxa/node/records/facts"
 	"github.com/vungxa/vungxa/node/records/schema"
 )
 
@@ -31,9 +34,13 @@ func (j Job) Allow(officer *schema.Viewer) func(stored, after map[string]any) er
 			return refuse("tệp không lùi được ngày hẹn lần đầu; hãy để như cũ, và nhờ lãnh đạo sửa trên trang của hồ sơ",
 				"a file can't put off the first due date; leave it as it was, and ask a leader to correct it on its page")
 		}
-		if reopensWait(c, stored, after) {
-			return refuse("tệp không xóa hay ghi sớm hơn được ngày đã đủ giấy tờ; hãy sửa trên trang của hồ sơ",
-				"a file can't empty the day on which the papers came, or make it earlier; correct it on its page")
+		if backdatesWait(c, stored, after) {
+			return refuse("tệp không xóa hay ghi sớm hơn được các ngày chờ giấy tờ; hãy sửa trên trang của hồ sơ",
+				"a file can't empty the dates of a wait for papers, or make them earlier; correct them on its page")
+		}
+		if passesOnDelay(c, officer, stored, after) {
+			return refuse("việc này bạn đã làm xong trễ, nên người khác mới sửa được người giữ; hãy để như cũ",
+				"you finished this work late, so only somebody else can correct its holder; leave it as it was")
 		}
 		if c.ConsecutiveNumber(stored) != "" && c.ConsecutiveNumber(stored) != c.ConsecutiveNumber(after) {
 			return refuse("số của văn bản đã có thì không sửa bằng tệp được", "a file can't change a document's number")
@@ -54,14 +61,25 @@ func putsOffFirstDue(c *schema.Collection, stored, after map[string]any) bool {
 	return was != nil && (next == nil || *next > *was)
 }
 
-// reopensWait reports whether a row takes away a part of a wait for papers that has been added to the term. That time
-// could then be added again. A file may lack the seconds.
-func reopensWait(c *schema.Collection, stored, after map[string]any) bool {
-	if c.KPI == nil {
+// backdatesWait reports whether a row empties a date of a wait for papers, or makes it earlier. Time from before the
+// wait could then be added to the term, or the same time twice. A file may lack the seconds.
+func backdatesWait(c *schema.Collection, stored, after map[string]any) bool {
+	return c.KPI != nil && slices.ContainsFunc([]string{c.KPI.Waits, c.KPI.Complete}, func(name string) bool {
+		was, next := c.Moment(name, stored), c.Moment(name, after)
+		return was != nil && (next == nil || *next+time.Minute.Milliseconds() <= *was)
+	})
+}
+
+// passesOnDelay reports whether a row names somebody else for work that the importing officer has finished late.
+func passesOnDelay(c *schema.Collection, officer *schema.Viewer, stored, after map[string]any) bool {
+	if officer == nil || stored[c.AssignedField] == after[c.AssignedField] || !facts.Stored(c, stored).Late {
 		return false
 	}
-	was, next := c.Moment(c.KPI.Complete, stored), c.Moment(c.KPI.Complete, after)
-	return was != nil && (next == nil || *next+time.Minute.Milliseconds() <= *was)
+	isHer := func(name string) bool {
+		return slices.ContainsFunc(officer.Names, func(own string) bool { return fold.Text(own) == fold.Text(name) })
+	}
+	next, _ := after[c.AssignedField].(string)
+	return isHer(facts.Holder(c, stored)) && !isHer(next)
 }
 
 // NameAuthor makes an officer the author of the records that some rows add to a restricted register, unless a row names

@@ -10,7 +10,6 @@ import (
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/crdt/wire"
 	"github.com/vungxa/vungxa/node"
-	"github.com/vungxa/vungxa/node/records/facts/steps"
 	"github.com/vungxa/vungxa/node/records/schema"
 	"github.com/vungxa/vungxa/node/records/views/search"
 	"github.com/vungxa/vungxa/node/storage/store"
@@ -220,7 +219,9 @@ func (w *writer) applyRow(
 	if !creating && !row.CorrectsDeadline {
 		change.Values = w.withFirstDeadline(c, t.before.Values, change.Values)
 	}
-	change.Values = w.withHolderStep(c, t.before.Values, change.Values)
+	if change.Values, err = w.withHolderStep(c, t, change.Values); err != nil {
+		return Outcome{Record: o.Record, Err: err}, nil
+	}
 	before := len(w.entry.Ops)
 	change.keepsAnswers = row.Reinterprets
 	if _, err := w.change(change); err != nil {
@@ -236,27 +237,6 @@ func (w *writer) applyRow(
 		w.assign(t, sourceField, source, nil)
 	}
 	return o, nil
-}
-
-// withHolderStep adds its step to an imported row that takes work from an officer, as the form does. Without it her
-// past months and her delays would count for the next one.
-func (w *writer) withHolderStep(c *schema.Collection, stored, given map[string]any) map[string]any {
-	from, _ := stored[c.AssignedField].(string)
-	next, isGiven := given[c.AssignedField]
-	if from == "" || !isGiven || next == from {
-		return given
-	}
-	f, hasSteps := c.Kept(schema.KeeperSteps)
-	if !hasSteps || given[f.Name] != nil {
-		return given
-	}
-	step := steps.Step{AtMS: w.engine.nowMS(), Move: steps.Assign, Officer: w.entry.Officer, From: from, Edit: true}
-	step.To, _ = next.(string)
-	lines, _ := stored[f.Name].([]string)
-	lines = steps.Appended(lines, step)
-	values := maps.Clone(given)
-	values[f.Name] = lines[max(0, len(lines)-schema.MaxItems):]
-	return values
 }
 
 func (w *writer) hasWritten(t *touched) bool {

@@ -311,6 +311,23 @@ func TestHandoverCoversEveryRegisterKeepsStatusesAndSaysWhy(t *testing.T) {
 	testkit.Equal(t, "her work again", testkit.Must(o.as(pao).OpenWork(t.Context(), "hoa")), open)
 }
 
+func TestHandoverOfWorkThatAListNamesSaysWhy(t *testing.T) {
+	o := newOffice(t)
+	row := o.add("dossiers", nil)
+	v := o.view(row)
+	testkit.Must(o.Save(t.Context(), engine.Save{
+		Officer: pao.Name, Class: crdt.ClassRecords, Keeper: "listed_holders", Changes: []engine.Change{{
+			Collection: v.Collection, Record: &v.ID, Seen: v.Version, Values: values{"CanBoTheoDanhSach": []string{"1 a hoa"}},
+		}},
+	}))
+	request := assign(son, testkit.Must(o.as(pao).OpenWork(t.Context(), "hoa"))...)
+	request.Handover = steps.Away
+	refusals(t, o.run(pao, request), "")
+	if step := o.steps(row)[0]; step.Handover != steps.Away || step.To != son.Name {
+		t.Errorf("the step is %+v", step)
+	}
+}
+
 func TestTakingOverFromAnOfficerWhoLeftIsAlwaysAHandover(t *testing.T) {
 	o := newOffice(t)
 	assigned, taken := o.add("tasks", values{"NguoiLam": "mai"}), o.add("dossiers", values{"GiaoCho": "Hà Thị Mai"})

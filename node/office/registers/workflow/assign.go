@@ -113,12 +113,13 @@ func (o *Office) checkAssignee(c *schema.Collection, v *engine.View, to auth.Off
 // noteHandover records in a step from whom it takes a record over, and why. Taking over from an officer who has left,
 // or who may no longer open it, is always a handover.
 func (o *Office) noteHandover(step *steps.Step, c *schema.Collection, before map[string]any, why steps.Handover) {
-	if step.From = o.holderID(c, before); step.From == "" {
+	holder := o.holderID(c, map[string]any{c.AssignedField: facts.Holder(c, before)})
+	if step.From = o.holderID(c, before); step.From == "" && holder == "" { // A list's officer isn't assigned.
 		return
 	}
 	if step.Handover = why; HolderLeft(o.Desk.Pack(), c, before) {
 		step.Handover = steps.Left
-		if _, present := o.officer(step.From); present {
+		if _, present := o.officer(holder); present {
 			step.Handover = steps.Away
 		}
 	}
