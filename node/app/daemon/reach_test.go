@@ -86,7 +86,7 @@ func TestEveryRouteThatCountsDossiersSaysWhenTheListsFallShort(t *testing.T) {
 			before := numbers(control[r])
 			follows := slices.Equal(numbers(whole[r]), before) && !slices.Equal(numbers(short), before)
 			// These dossiers are nobody's, so they change no officer's month.
-			isOfficers := n == o.office && strings.Contains(r.route, "{period}")
+			isOfficers := n == o.office && strings.HasPrefix(r.route, "GET scores/{period}")
 			if !follows && !isOfficers || countsNoPeriod[r.route] != "" {
 				continue
 			}
