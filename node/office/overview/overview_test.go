@@ -123,6 +123,9 @@ func (o *office) happen() {
 				change.Values[f.Name] = o.value(f)
 			}
 		}
+		if change.Record != nil { // The engine refuses to exempt a fee that was paid.
+			delete(change.Values, "LyDoMienPhi")
+		}
 	}
 	ids, err := o.Save(o.t.Context(), engine.Save{Officer: "thu", Class: crdt.ClassRecords, Changes: []engine.Change{change}})
 	o.must(err)
