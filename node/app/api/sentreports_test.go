@@ -82,18 +82,31 @@ func TestDecision766DoesNotScoreWhatAListCannotTell(t *testing.T) {
 		"H01.23-261120-0002;1.001193;Người Thử;20/11/2026 08:10;Đang xử lý;;\n" +
 		"H01.23-261120-0003;1.001193;Người Khác;20/11/2026 08:20;Đang xử lý;;\n")
 	b.ask("POST", "/api/v0/portal/import", fieldValues{"content": list, "apply": true}).is(200)
-	o.engine.Figures().Wait()
-	for id, want := range map[string]string{"online": "6", "results": "unknown", "scanned": "unknown"} {
-		var figure overview.Explanation
-		b.ask("GET", "/api/v0/figures/qd766."+id, nil).is(200).read(&figure)
-		got := figure.Card.Now.State
-		if n := figure.Card.Now.Value; n != nil {
-			got = fmt.Sprint(*n)
-		}
-		if got != want {
-			t.Errorf("%s is %s, want %s", id, got, want)
+	wantFigures := func(wants map[string]string) {
+		t.Helper()
+		o.engine.Figures().Wait()
+		for id, want := range wants {
+			var figure overview.Explanation
+			b.ask("GET", "/api/v0/figures/"+id, nil).is(200).read(&figure)
+			got := figure.Card.Now.State
+			if n := figure.Card.Now.Value; n != nil {
+				got = fmt.Sprint(*n)
+			}
+			if got != want {
+				t.Errorf("%s is %s, want %s", id, got, want)
+			}
 		}
 	}
+	wantFigures(map[string]string{
+		"qd766.online": "6", "qd766.results": "unknown", "qd766.scanned": "unknown", "dossiers.scanned_share": "unknown",
+	})
+
+	// What a listed dossier has doesn't count for one that was received here.
+	var found struct{ Items []entered }
+	b.ask("POST", "/api/v0/collections/dossiers/search", fieldValues{"text": "Người Mẫu"}).is(200).read(&found)
+	b.edit(found.Items[0], fieldValues{"MaKetQua": "KQ-1"}).is(200)
+	b.dossier("2026-12-01T10:00:00Z", fieldValues{"NgayTiepNhan": "2026-11-20T09:00:00+07:00"})
+	wantFigures(map[string]string{"qd766.results": "0", "qd766.scanned": "0"})
 }
 
 func TestAReportWaitsForAListUntilItsSourceIsEnded(t *testing.T) {

@@ -4,20 +4,28 @@
 figures:
   - {id: unsynced, of: [dossiers], label: {vi: chưa có mã trên Cổng, en: without the portal's code}, at: received, where: "!has(MaTrenCong)", mend: [MaTrenCong]}
   - {id: scanned, of: [dossiers], label: {vi: có tệp đính kèm, en: with a file}, at: received, where: has(TepDinhKem)}
-  - {id: scanned_share, of: [dossiers], label: {vi: tỷ lệ số hóa, en: share digitised}, unit: percent, better: high,
-     value: "share(scanned, received)", rows: scanned,
-     note: {vi: Coi là đã số hóa khi có tệp đính kèm., en: A dossier with a file counts as digitised.}}
   - {id: with_result, of: [dossiers], label: {vi: có mã kết quả, en: with a result code}, at: resolved, where: has(MaKetQua) && !dropped}
   - {id: online_result, of: [dossiers], label: {vi: trực tuyến và có mã kết quả, en: online and with a result code}, at: received, where: KenhThucHien == "2" && has(MaKetQua)}
   # The portal's lists tell neither a result code nor whether the papers were scanned.
   - {id: listed, of: [dossiers], label: {vi: nhận theo danh sách của Cổng, en: received by the portal's list}, at: received,
      where: 'matches(MaHoSo, "(.*/)?([0-9.]+)?[A-Z][0-9][0-9.]+-[0-9]{6,8}-[0-9]{4,7}")'}
+  - {id: listed_scanned, of: [dossiers], at: received,
+     label: {vi: "theo danh sách của Cổng, có tệp đính kèm", en: "from the portal's list, with a file"},
+     where: 'has(TepDinhKem) && matches(MaHoSo, "(.*/)?([0-9.]+)?[A-Z][0-9][0-9.]+-[0-9]{6,8}-[0-9]{4,7}")'}
+  - {id: listed_result, of: [dossiers], at: resolved,
+     label: {vi: "theo danh sách của Cổng, có mã kết quả", en: "from the portal's list, with a result code"},
+     where: 'has(MaKetQua) && !dropped && matches(MaHoSo, "(.*/)?([0-9.]+)?[A-Z][0-9][0-9.]+-[0-9]{6,8}-[0-9]{4,7}")'}
   - {id: listed_ended, of: [dossiers], label: {vi: "theo danh sách của Cổng, đã kết thúc", en: "from the portal's list, ended"},
      at: resolved, where: 'matches(MaHoSo, "(.*/)?([0-9.]+)?[A-Z][0-9][0-9.]+-[0-9]{6,8}-[0-9]{4,7}")'}
   - {id: listed_open, of: [dossiers], label: {vi: "theo danh sách của Cổng, chưa xong", en: "from the portal's list, open"},
      until: resolved, where: 'ever_open && matches(MaHoSo, "(.*/)?([0-9.]+)?[A-Z][0-9][0-9.]+-[0-9]{6,8}-[0-9]{4,7}")'}
   - {id: listed_online, of: [dossiers], label: {vi: "trực tuyến theo danh sách của Cổng, chưa rõ mã kết quả", en: "online by the portal's list, result code unknown"},
      at: received, where: 'KenhThucHien == "2" && !has(MaKetQua) && matches(MaHoSo, "(.*/)?([0-9.]+)?[A-Z][0-9][0-9.]+-[0-9]{6,8}-[0-9]{4,7}")'}
+  - {id: scanned_share, of: [dossiers], label: {vi: tỷ lệ số hóa, en: share digitised}, unit: percent, better: high,
+     value: "otherwise(share(scanned - first(listed_scanned, 0), received - first(listed, 0)), unknown_if(received))",
+     rows: scanned,
+     note: {vi: Coi là đã số hóa khi có tệp đính kèm. Không tính hồ sơ lấy từ danh sách của Cổng.,
+       en: A dossier with a file counts as digitised. Those from the portal's list are left out.}}
   - {id: handled, of: [dossiers], label: {vi: đã kết thúc hoặc đang giải quyết, en: ended or still open}, value: resolved + withdrawn + refused + stopped + open}
   - {id: kept_share, of: [dossiers, petitions], label: {vi: "tỷ lệ không trễ, kể cả việc chưa xong", en: "share not late, including open work"}, value: "100 - share(behind, in_time + late + open)", rows: behind, unit: percent}
 
@@ -52,11 +60,11 @@ figures:
   - {id: qd766.payment, label: {vi: Cộng nhóm thanh toán trực tuyến, en: Online payment in total}, unit: points, max: 10, value: "total(qd766.paid, qd766.payable, qd766.payments)"}
 
   - {id: qd766.results, label: {vi: Hồ sơ có kết quả điện tử, en: Dossiers with an electronic result}, unit: points, max: 6, better: high,
-     value: "min(6, 6 * otherwise(share(dossiers.with_result, max(0, dossiers.handled - first(dossiers.listed_ended + dossiers.listed_open, 0))), unknown_if(dossiers.handled)) / 100)", rows: dossiers.with_result,
+     value: "min(6, 6 * otherwise(share(dossiers.with_result - first(dossiers.listed_result, 0), max(0, dossiers.handled - first(dossiers.listed_ended + dossiers.listed_open, 0))), unknown_if(dossiers.handled)) / 100)", rows: dossiers.with_result,
      note: {vi: "Coi là có khi hồ sơ ghi mã kết quả. Tính trên mọi hồ sơ nhận tại xã, kể cả chưa xong, theo điểm Cổng đã chấm cho một tỉnh trong tháng 8/2026.",
        en: "A result code counts as an electronic result. The share is of all dossiers received here, open ones too, as in the portal's points for one province in August 2026."}}
   - {id: qd766.scanned, label: {vi: Hồ sơ được số hóa, en: Dossiers digitised}, unit: points, max: 4, better: high,
-     value: "min(4, 4 * otherwise(share(dossiers.scanned, dossiers.received - first(dossiers.listed, 0)), unknown_if(dossiers.received)) / 100)", rows: dossiers.scanned,
+     value: 4 * dossiers.scanned_share / 100, rows: dossiers.scanned,
      note: {vi: "Coi là đã số hóa khi có tệp đính kèm; danh sách của Cổng không cho biết điều này. Điểm tăng đều theo tỷ lệ, không có ngưỡng 80 %, theo điểm Cổng đã chấm cho một tỉnh trong tháng 8/2026.",
        en: "A dossier with a file counts as digitised; the portal's list doesn't tell. There is no threshold at 80%, as in the portal's points for one province in August 2026."}}
   - {id: qd766.copies, label: {vi: Chứng thực bản sao điện tử, en: Electronic certified copies}, unit: points, max: 2, value: unknown}
