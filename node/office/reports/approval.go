@@ -305,7 +305,8 @@ func (t *Totals) approved(
 	if total.unknown == "" && len(now.Unknown) == 0 { // An earlier release has approved it, and left out nothing.
 		total.unknown = now.total.unknown
 	}
-	out.Coverage, out.Outdated = total.coverage, total != now.total || approvals.Basis.Get(last.Values) != now.basis
+	out.Coverage = total.coverage
+	out.Outdated = total.withoutZeros() != now.total.withoutZeros() || approvals.Basis.Get(last.Values) != now.basis
 	return out, nil
 }
 

@@ -246,6 +246,15 @@ func TestALongNumberCountsOnlyAsItWasConfirmed(t *testing.T) {
 	testkit.Equal(t, "another number in that cell is confirmed", p.preview().LongNumbers[0].Confirmed, false)
 }
 
+func TestATotalOfRelease130WithZerosForEmptyCellsIsStillCurrent(t *testing.T) {
+	stored := provinceTotal{sums: "B2=20;0|C2=0;5"}.withoutZeros()
+	for sums, same := range map[string]bool{"B2=20|C3=5": true, "B2=20;1|C3=5": false} {
+		if got := (provinceTotal{sums: sums}).withoutZeros() == stored; got != same {
+			t.Errorf("%s says the same: %t", sums, got)
+		}
+	}
+}
+
 func TestAnApprovalCountsOnceWhoeverRepeatsIt(t *testing.T) {
 	p := newCountry(t).join("04", "00001")
 	p.answer(0, "C4=3")

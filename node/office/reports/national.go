@@ -89,6 +89,18 @@ type provinceTotal struct {
 	unknown  string    // an encoded unknownPart, or "" if the form can have none
 }
 
+// withoutZeros returns a total for comparing. Up to release 1.3.0, a sum of empty cells was stored as 0. Sums that can't
+// be read stay as they are, and so equal no others.
+func (t provinceTotal) withoutZeros() provinceTotal {
+	for _, encoded := range []*string{&t.sums, &t.ends[0], &t.ends[1]} {
+		if values, err := form.Decode(*encoded); err == nil {
+			maps.DeleteFunc(values, func(_ form.Ref, value string) bool { return value == "0" })
+			*encoded = values.Encode()
+		}
+	}
+	return t
+}
+
 func (c totalFields) read(values map[string]any) provinceTotal {
 	return provinceTotal{
 		sums: joined(c.Cells.Get(values)), coverage: ReportCoverage{c.Answered.Get(values), c.Asked.Get(values)},
