@@ -104,3 +104,14 @@ func TestAQuestionCountsAnUnlistedProcedureUnderItsWrittenSector(t *testing.T) {
 		}
 	}
 }
+
+func TestAQuestionCountsTheStatusThatItsListShows(t *testing.T) {
+	b := staffed(t).signIn("chairman")
+	b.dossier("2026-12-01T10:00:00Z")
+	b.dossier("2026-12-01T10:00:00Z", fieldValues{"NgayYeuCauBoSung": "2026-10-21T02:00:00Z"}) // Its status wasn't set.
+	var got receptionapi.InterpretationAnswer
+	b.ask("POST", "/api/v0/questions", fieldValues{"q": "hồ sơ chờ dân bổ sung"}).is(200).read(&got)
+	if r := got.Readings[0]; r.Total == nil || *r.Total != 1 {
+		t.Errorf("the reading is %+v, want the one dossier that shows as waiting", r)
+	}
+}

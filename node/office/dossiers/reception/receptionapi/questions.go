@@ -2,6 +2,7 @@ package receptionapi
 
 import (
 	"context"
+	"fmt"
 	"slices"
 
 	"github.com/vungxa/vungxa/kpi/tally"
@@ -178,6 +179,10 @@ func (h Handlers) countOf(ctx context.Context, r questions.Reading) (_ *int, err
 	c, _ := h.Pack().Collection(r.Collection)
 	q := engine.Query{Collection: c.ID, Text: r.Text, Open: r.Open, Overdue: r.Overdue, Limit: 1}
 	for field, value := range r.Equal {
+		if field == c.StatusField { // Her list will have the records that show this status.
+			q.Status = fmt.Sprint(value)
+			continue
+		}
 		asked := engine.Filter{Field: field, Op: engine.Equal, Value: value}
 		q.Filters = append(q.Filters, h.Desk().WithFormerCodes(c, asked))
 	}
