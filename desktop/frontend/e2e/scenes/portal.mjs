@@ -73,9 +73,10 @@ async function stayDeleted({ box }) {
 }
 
 async function dateTheFigures({ box }) {
-  await box.page.goto(`${box.base}/figures/dossiers.received`)
-  await box.page.locator('[data-caveats]').first().click()
-  await box.page.getByText(`chỉ có số liệu đến ${day}`).filter({ visible: true }).waitFor()
+  const daysAgo = (n) => new Date(Date.now() - n * 86_400_000).toISOString().slice(0, 10)
+  await box.page.goto(`${box.base}/figures/dossiers.received?period=${daysAgo(20)}..${daysAgo(0)}`)
+  await box.page.locator('[data-short-lists]').first().click()
+  await box.page.getByText(`chỉ có từ ngày ${day}`).filter({ visible: true }).waitFor()
 }
 
 async function correctAStatus({ box }) {
@@ -215,7 +216,7 @@ async function followARefusedCode({ box }) {
 export const scenes = [
   ["one click links an offline reception and adds the commune's missing dossier", importList],
   ['the next list does not bring a deleted dossier back', stayDeleted],
-  ['the figures say how far the last list reaches', dateTheFigures],
+  ['the figures say when the first list begins', dateTheFigures],
   ['the clerk explains a status wrongly, and puts it right', correctAStatus],
   ['a familiar list takes a drop and one click', oneClickAWeek],
   ["a dossier's row and page name the list's officer", nameTheListsOfficer],

@@ -17,11 +17,12 @@ import type { Finding, Question } from './calls'
 import { overviewPaths } from './paths'
 
 function useFindings() {
-  const { t } = useChangeWords()
+  const { t, label } = useChangeWords()
   const province = useAtProvince()
   const { data, isError } = useFigures(['findings'], (api) => api.figureFindings(), useRights().may('figures'))
   const { incomplete = 0, judged = 0, unjudged = 0, more = 0 } = data ?? {}
   const lacks = [
+    ...(data?.short_sources ?? []).map(({ says }) => label(says)),
     incomplete > 0 &&
       (province ? t('figures.changes.leftOut', { n: incomplete }) : t('figures.changes.usual.incomplete')),
     (judged === 0 || unjudged > 0) && t('figures.changes.unjudged'),
