@@ -144,3 +144,24 @@ func TestAListsOfficerKeepsHerDelayWhenTheWorkIsAssignedHere(t *testing.T) {
 		}
 	}
 }
+
+func TestANewerListMovesWorkButNoDelayThatItsOfficerHad(t *testing.T) {
+	for due, want := range map[int]map[string][]int{4: {"son": {1}, "lan": {0}}, 20: {"son": nil, "lan": {0}}} {
+		m := newScoringOffice(t)
+		m.choose(map[string]string{"dossiers": "DC.01"})
+		m.goTo(10)
+		rows := []engine.Row{{Key: "1", Values: values{
+			"MaTTHC": "1.001193", "ChuHoSo": "Thử", "NgayTiepNhan": day(2), "NgayHenTra": day(due), "TrangThaiHoSo": "4",
+			"CanBoTheoDanhSach": []string{
+				facts.Listing{SinceMS: day(2), Written: "x", Officer: "son"}.String(),
+				facts.Listing{SinceMS: day(9), Written: "y", Officer: "lan"}.String(),
+			},
+		}}}
+		testkit.Check(t, testkit.Must(m.node.Upsert(t.Context(), "Lan", "dossiers", rows, false))[0].Err)
+		for officer, delays := range want {
+			if lines := m.sheet(officer).Lines; len(lines) != len(delays) || delays != nil && lines[0].Delays != delays[0] {
+				t.Errorf("due on day %d, %s has %s, want lines with the delays %v", due, officer, describe(lines), delays)
+			}
+		}
+	}
+}

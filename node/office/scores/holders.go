@@ -25,12 +25,16 @@ func (p *piece) readTenures(s staff, whole *engine.View, month formula.Month) {
 	}
 	for _, t := range facts.Tenures(c, whole.Values) {
 		t.Officer, t.By = s.idOf(t.Officer), s.idOf(t.By)
+		followsDelay := t.Basis == facts.Listed && p.FirstDue != 0 && p.FirstDue < t.SinceMS &&
+			(p.Ended == 0 || t.SinceMS <= p.Ended)
 		switch last := len(p.tenures) - 1; {
 		case p.isLater(t.SinceMS), t.Basis != facts.Assigned && t.SinceMS > month.To:
 		case stored.Reopened != nil && t.SinceMS < *stored.Reopened:
 			p.tenures = []facts.Tenure{t}
-		case last >= 0 && t.Basis != facts.Assigned && p.tenures[last].Basis != facts.Assigned:
-			// A list doesn't tell on which day the work changed hands, so the last officer answers for all of it.
+		case last >= 0 && t.Basis != facts.Assigned && p.tenures[last].Basis != facts.Assigned &&
+			(!followsDelay || p.tenures[last].Officer == ""):
+			// A list doesn't tell on which day the work changed hands, so its last officer answers for all of it, but
+			// for a deadline that was missed while the lists named another.
 			p.tenures[last].Officer, p.tenures[last].Basis = t.Officer, t.Basis
 		default:
 			p.tenures = append(p.tenures, t)
