@@ -6,9 +6,9 @@ import { accessible } from '../accessible.mjs'
 import * as as from '../officer.mjs'
 
 const year = Number(as.dayFromNow(0).slice(-4)) - 1
-const attest = (office, name) =>
+const attest = (office, name, Phi = 10000) =>
   as.post(office, 'collections/signatures/records', {
-    values: { NguoiYeuCau: name, GiayTo: 'Sơ yếu lý lịch', Phi: 10000, NgayChungThuc: `${year}-12-30T09:00:00+07:00` },
+    values: { NguoiYeuCau: name, GiayTo: 'Sơ yếu lý lịch', Phi, NgayChungThuc: `${year}-12-30T09:00:00+07:00` },
   })
 
 export const scenes = [
@@ -28,7 +28,7 @@ export const scenes = [
         if (PICTURES) await page.screenshot({ path: join(PICTURES, `${name}.png`) })
       }
       await as.signInByLink(chairman)
-      const twice = await attest(box, 'Lý Thị Thử')
+      const twice = await attest(box, 'Lý Thị Thử', 0) // An entry with a payment couldn't be deleted.
       await as.setLines(laptop, 'cut')
       const late = await attest(laptop, 'Vàng A Mẫu')
 

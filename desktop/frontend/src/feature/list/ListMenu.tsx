@@ -30,6 +30,8 @@ export function ListMenu({ schema, collection, state }: CollectionProps & { stat
   const [makingWord, setMakingWord] = useState(false)
   const printed =
     state.view === 'register' ? collection.printed?.columns.flatMap(({ field }) => field || []) : undefined
+  // Rows name their holder without a column for her.
+  const shown = [...new Set(collection.columns.concat(collection.assigned ?? []))]
   const offer = (name: string, columns: string[]): Offer => ({
     name,
     make: (format, watch, restricted) =>
@@ -63,7 +65,7 @@ export function ListMenu({ schema, collection, state }: CollectionProps & { stat
       )}
       <ExportMenu
         title={label(collection.label)}
-        offers={[offer(t('sheets.shown'), printed ?? collection.columns), offer(t('sheets.all'), [])]}
+        offers={[offer(t('sheets.shown'), printed ?? shown), offer(t('sheets.all'), [])]}
         scope={ofSelection ?? (isNarrowed(state) ? t('sheets.onlyFound') : ofTab)}
         hasRestricted={collection.secret}
         onPrint={print}

@@ -7,6 +7,7 @@ import { Beside } from '../../base/ui/Beside'
 import { Link } from '../../base/ui/router'
 import { Unserved } from '../people/benefits/Unserved'
 import { LatestDirectives } from '../directives/DirectivesPage'
+import { ShortMark } from '../dossiers/portal/ShortLists'
 import { AskBar } from '../dossiers/reception/today/FindBar'
 import { todayTexts } from '../dossiers/reception/today/texts'
 import { Work, type QueueProps } from '../dossiers/reception/today/TodayPage'
@@ -42,7 +43,7 @@ export function MorningPage(queue: QueueProps) {
   // Her own queue stays off the wall and the paper, so there the other lists leave nothing to it.
   const offDesk = useOffDesk()
   const reach = data && (
-    <ReachLine shortNames reach={data.reach} cards={cards} compared={data}>
+    <ReachLine apart shortNames reach={data.reach} cards={cards} compared={data}>
       <p className={css.onPaper}>{dotted(...cards.map((card) => label(card.label)))}</p>
       {question === recent && <FindingsMethod />}
     </ReachLine>
@@ -67,6 +68,11 @@ export function MorningPage(queue: QueueProps) {
         </div>
       )}
       <Beside aside={aside}>
+        {data?.reach.short_sources && (
+          <div className={css.remark}>
+            <ShortMark sources={data.reach.short_sources} />
+          </div>
+        )}
         {data && <Awaited query={board} />}
         <div className={css.own}>
           <Work {...queue} heap={null} onListed={setQueued} />

@@ -61,6 +61,8 @@ type Props = {
   explained?: Explanation
   directed?: boolean
   shortNames?: boolean
+  /** The line stands far from the numbers, so the page shows the mark for short lists itself. */
+  apart?: boolean
   compared?: { period: Period; before: Period }
   /** Further `Topic`s. */
   children?: ReactNode
@@ -112,7 +114,7 @@ export function ReachLine(props: Props) {
   return (
     <div className={css.reach} data-coverage={complete ? 'complete' : 'incomplete'}>
       <span title={country?.line ?? line}>{country?.short ?? short}</span>
-      <ShortMark sources={reach.short_sources} />
+      {props.apart !== true && <ShortMark sources={reach.short_sources} />}
       <Method marked={caveats.some(Boolean) || cards.some(hasCaveat)}>
         {cards.filter(({ id }) => id === chosen).map(topicOf)}
         <Topic title={t('figures.topics.reach')} value={country?.short} open={!country || chosen === undefined}>
