@@ -87,6 +87,9 @@ func readFormula(f *schema.Figure, e ast.Expr) (ratio, bool) {
 			return combine(a, e.Op, b)
 		}
 	case *ast.CallExpr:
+		if nameIn(e.Fun) == "first" { // Its second value only stands in for a count that an older release doesn't send.
+			return readFormula(f, e.Args[0])
+		}
 		if nameIn(e.Fun) == "share" {
 			part, okPart := readFormula(f, e.Args[0])
 			whole, okWhole := readFormula(f, e.Args[1])
