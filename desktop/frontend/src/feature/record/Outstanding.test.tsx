@@ -39,8 +39,8 @@ const list = { schema, title: 'Việc', empty: '' }
 async function show(page: ReactElement, task: Task) {
   const items = [boat({}, { task, secret: task.secret === true })]
   const api = fakeApi({
-    search: (_, { filters = [], tasks }) => {
-      const found = filters.some(({ value }) => value === 'do' || value === 'roi') || !tasks ? [] : items
+    search: (_, { status, tasks }) => {
+      const found = status === 'do' || status === 'roi' || !tasks ? [] : items
       return Promise.resolve({ items: found, total: found.length, next: null, as_of_ms: nodeState.now_ms })
     },
     record: () => Promise.resolve(boat({}, { moves: [sign] })),
