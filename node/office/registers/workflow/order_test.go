@@ -392,3 +392,15 @@ func TestAStepOutlastsTheSameOneThatWasTakenBackElsewhere(t *testing.T) {
 	r.has(values{"TrangThaiHoSo": "9", "NgayTra": nil})
 	r.stepsAre("finish")
 }
+
+func TestStoppedWorkStaysWithWhoeverStartedItWhileAnotherSubmittedIt(t *testing.T) {
+	as := func(officer auth.Officer, then action) action {
+		return func(r *record, _ auth.Officer) { then(r, officer) }
+	}
+	start := func(t *testing.T) *record { return newDossier(t, clerk, specialist, chairman, deputy) }
+	stops := as(clerk, both(process, step("stop", values{"LyDo": "Trùng hồ sơ"})))
+	inBothOrders(t, "stopped", start, stops, as(specialist, submit), func(r *record) {
+		r.asks(false)
+		r.has(values{"GiaoCho": clerk.ID, "TrangThaiHoSo": "8"})
+	})
+}

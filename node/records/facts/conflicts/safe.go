@@ -53,6 +53,9 @@ func (r Record) Read(f *schema.Field, read crdt.Reading) crdt.Reading {
 	case f.Name == c.AssignedField && len(c.Moves) > 0:
 		// While the work is open, two officers each believe that it is hers.
 		read.Review = read.Review || slices.ContainsFunc(r.statuses(), r.leavesOpen)
+		if !read.Review {
+			read = prefer(read, func(w crdt.Write) bool { return r.tookFirst(w, r.Current(f)) })
+		}
 		return prefer(prefer(read, savesOf(r.workOnTakenBack(r.Current(f))).made), r.completes)
 	}
 	return read

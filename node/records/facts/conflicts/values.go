@@ -105,6 +105,17 @@ func (r Record) givesWay(name string, w crdt.Write, writes []crdt.Write) bool {
 	return true
 }
 
+// tookFirst reports whether a write of the holder belongs to a step that took the work, and that one machine would have
+// accepted only before the step of a concurrent write. That step would then have found the work taken.
+func (r Record) tookFirst(w crdt.Write, writes []crdt.Write) bool {
+	name, first := r.Collection.AssignedField, r.eventOf(w)
+	return r.yields(name, first) && slices.ContainsFunc(writes, func(other crdt.Write) bool {
+		next := r.eventOf(other)
+		return r.yields(name, next) &&
+			slices.Contains(next.move.From, first.move.To) && !slices.Contains(first.move.From, next.move.To)
+	})
+}
+
 // repeatsHolder reports whether a write of the holder belongs to a change of status in the form, and only names again
 // the officer who had the work.
 func (r Record) repeatsHolder(w crdt.Write) bool { return len(r.repeatedHolders(w)) > 0 }
