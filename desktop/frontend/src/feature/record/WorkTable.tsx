@@ -175,7 +175,7 @@ type LineProps = Partial<Pick<Work, 'warnings' | 'mark' | 'notes' | 'hints'>> & 
   about: string
   urgent?: boolean
   distinction?: string
-  /** It is never cut off: the subject gives way to it. */
+  /** The subject gives way to it. */
   holder?: string
   outstanding?: string
 }
