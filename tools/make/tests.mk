@@ -3,7 +3,7 @@
 LINT_STEPS := format ui-check vet api tidy platforms compat staticcheck deadcode
 # In these lists the first step is the longest, and the others run beside it.
 TEST_STEPS := unit ui-test smoke
-SLOW_STEPS := scenes system story outside
+SLOW_STEPS := scenes system tour story outside
 NIGHTLY_STEPS := system unit campaigns race $(if $(filter x86_64,$(shell uname -m)),32-bit)
 .PHONY: fresh ui-install ui-build test-tools coverage races pages
 .PHONY: $(LINT_STEPS) $(TEST_STEPS) $(SLOW_STEPS) $(NIGHTLY_STEPS)
@@ -138,6 +138,9 @@ smoke: build bin/testsum ## in a real browser, receive a dossier, edit it apart,
 
 story: build bin/testsum ## run the long end-to-end test in a real browser
 	$(call step,story,$(SCRIPTS)/story.sh)
+
+tour: build bin/testsum ## in a real browser, check each kind of page once, and take the visitor's tour
+	$(call step,tour,$(SCRIPTS)/story.sh tour tour.mjs)
 
 pages: build bin/testsum ## check every page and dialog on a small laptop's screen, and write bin/gallery.html
 	$(call step,pages,$(SCRIPTS)/story.sh pages all-pages.mjs)

@@ -16,7 +16,7 @@ export async function runTest(steps) {
   console.log('new demo')
   for (const [name, run] of steps) {
     try {
-      await run()
+      await run({})
       console.log('ok - ' + name)
     } catch {
       console.log('not ok - ' + name)

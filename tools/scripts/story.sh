@@ -9,5 +9,6 @@ if ! chromium=$(tools/scripts/chromium.sh 2> >(tee bin/test/chromium.log >&2)); 
   tools/scripts/step.sh --skip "$step" "$(tail -n 1 bin/test/chromium.log)"
   exit 0
 fi
-VUNGXA=$PWD/bin/vungxa CHROMIUM=$chromium timeout 3000 node "desktop/frontend/e2e/${2:-story.mjs}" |
+VUNGXA=$PWD/bin/vungxa CHROMIUM=$chromium tools/scripts/in-memory.sh \
+  timeout 3000 node "desktop/frontend/e2e/${2:-story.mjs}" |
   bin/testsum -from tap -o "bin/test/$step"

@@ -9,7 +9,7 @@ import { launch } from './browser.mjs'
 import { startDemo } from './demo.mjs'
 import * as as from './officer.mjs'
 
-const binary = process.env.VUNGXA
+export const binary = process.env.VUNGXA
 if (!binary) {
   console.error('VUNGXA must name the vungxa binary, for example VUNGXA=bin/vungxa')
   process.exit(2)

@@ -3,8 +3,8 @@
 //   VUNGXA=bin/vungxa node e2e/scenes.mjs
 //
 // A scene is a file in scenes/ that exports its steps as `scenes`. It needs nothing but the first sign-in, and leaves
-// all links up, so the scenes share one demo. One that fails may leave the demo and the browser in any state. The
-// later scenes then get new ones, in a new process.
+// all links up, so the scenes share one demo. Only the offices that its steps take have an open page. One that fails may
+// leave the demo and the browser in any state. The later scenes then get new ones, in a new process.
 import { fork } from 'node:child_process'
 import { once } from 'node:events'
 import { readdir } from 'node:fs/promises'

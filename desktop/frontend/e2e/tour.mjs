@@ -1,11 +1,13 @@
 // A visitor who has only the link of `make run` takes the tour, in each language, and types what it tells her to.
-// The test of every page needs the same demo. It runs first, and changes no record.
+// The test of every page needs the same demo. It runs first, and changes no record. `make tour` runs both.
 import { deepEqual, equal, ok } from 'node:assert/strict'
 import { join } from 'node:path'
-import { accessible } from '../accessible.mjs'
-import { shareClock } from '../clock.mjs'
-import { startDemo } from '../demo.mjs'
-import { checkPages } from '../pages.mjs'
+import { accessible } from './accessible.mjs'
+import { launch } from './browser.mjs'
+import { shareClock } from './clock.mjs'
+import { startDemo } from './demo.mjs'
+import { checkPages } from './pages.mjs'
+import { binary } from './runner.mjs'
 
 const words = {
   en: {
@@ -258,19 +260,20 @@ async function visit(browser, link, locale, play) {
   }
 }
 
-async function visitDemo({ box }) {
-  const browser = box.page.context().browser()
-  const { tour, stop } = await startDemo(process.env.VUNGXA, ['--tour'])
-  try {
-    await checkPages(browser, tour)
-    await visit(browser, tour, 'en-GB', (page) => takeTour(page, 'en'))
-    await visit(browser, tour, 'vi-VN', (page) => takeTour(page, 'vi'))
-    await visit(browser, tour, 'vi-VN', tryRoles)
-    await visit(browser, tour, 'en-GB', followSave)
-    await visit(browser, tour.slice(0, -1), 'fr-FR', (page) => page.getByText('open the whole link').waitFor())
-  } finally {
-    await stop()
-  }
+const { tour, stop } = await startDemo(binary, ['--tour'])
+let browser
+try {
+  browser = await launch()
+  console.log('1..2')
+  await checkPages(browser, tour)
+  console.log('ok 1 - each kind of page fits a laptop')
+  await visit(browser, tour, 'en-GB', (page) => takeTour(page, 'en'))
+  await visit(browser, tour, 'vi-VN', (page) => takeTour(page, 'vi'))
+  await visit(browser, tour, 'vi-VN', tryRoles)
+  await visit(browser, tour, 'en-GB', followSave)
+  await visit(browser, tour.slice(0, -1), 'fr-FR', (page) => page.getByText('open the whole link').waitFor())
+  console.log('ok 2 - a visitor takes the tour and tries each role')
+} finally {
+  await browser?.close()
+  await stop()
 }
-
-export const scenes = [['each kind of page fits a laptop, and a visitor takes the tour and tries each role', visitDemo]]
