@@ -3,6 +3,9 @@
 // [Parse] takes the usual ways of writing a day, such as 31/12/2026, 31-12-26 and 2026-12-31, with or without a time.
 // It leaves the order of day and month and the century to a caller who sees the whole column. [Read] is for a lone
 // date, whose day comes first.
+//
+// Words that can't change the day are read with it: a weekday, a part of the day, and any word that leads to the time,
+// as in "Thứ Hai, 16/11/2026 lúc 15:30". Other words might, such as "trước" or "âm lịch", so such a text is no date.
 package dates
 
 import (
@@ -10,10 +13,10 @@ import (
 	"strconv"
 	"strings"
 	"time"
-
-	"golang.org/x/text/unicode/norm"
+	"unicode"
 
 	"github.com/vungxa/vungxa/internal/lazyregexp"
+	"github.com/vungxa/vungxa/node/base/text/fold"
 )
 
 // Written is a date parsed from a cell, before its column resolves the order of day and month, and the century.
@@ -23,29 +26,44 @@ type Written struct {
 	Zone             *time.Location // nil unless the text has an offset
 	Swappable        bool           // day and month are numbers in the order of the text
 	ShortYear        bool
+
+	weekday int // from 1 for Sunday, as Vietnamese counts; 0 unless the text names one
 }
 
+// These match folded text.
 var (
-	clockTime = lazyregexp.New(`(?:^|[\st,])(\d{1,2})\s?(?::|h|giờ|g)\s?(\d{1,2})?(?::(\d\d)(?:[.,](\d{1,9}))?)?\s*(?:phút)?\s*(am|pm|sa|ch)?\s*(z|utc|[+-]\d\d(?::?\d\d)?$)?`)
-	dateWords = []string{"ngày", "tháng", "thg", "năm"}
+	clockTime = lazyregexp.New(`(?:[a-z]+:? |^|[ t,(-])(\d{1,2}) ?(?::|h|gio|g) ?(\d{1,2})?` +
+		`(?::(\d\d)(?:[.,](\d{1,9}))?)? ?(?:phut|ph?\b|['’′]|h\b)? ?(am|pm|sa|ch)? ?` +
+		`(z|[+-]\d\d(?::?\d\d)?$|\(?(?:utc|gmt)(?: ?[+-]\d\d?(?::?\d\d)?)?)?`)
+	partOfDay = lazyregexp.New(`\b(?:buoi )?(sang|trua|chieu|toi|dem|ch|pm)\b`)
+	// wholeHour finds an hour that a date follows, whose first number would otherwise pass for the minutes.
+	wholeHour = lazyregexp.New(`(\d ?(?:h|gio|g)) (\d+(?:[/.-]\w+[/.-]| thang))`)
+	// dayOfWeek has a group for each day, from Sunday on.
+	dayOfWeek = lazyregexp.New(`\b(?:(chu nhat|cn|sun(?:day)?)|(thu (?:hai|2)|t2|mon(?:day)?)|` +
+		`(thu (?:ba|3)|t3|tue(?:sday)?)|(thu (?:tu|4)|t4|wed(?:nesday)?)|(thu (?:nam|5)|t5|thursday|thu,)|` +
+		`(thu (?:sau|6)|t6|fri(?:day)?)|(thu (?:bay|7)|t7|sat(?:urday)?))(?:$|[ ,:)-])`)
+	dateWords = []string{"ngay", "thang", "thg", "nam", "vao"}
 )
 
 // Read returns a lone date's wall-clock time as if it were UTC. The day precedes the month. It refuses a short year
 // and an offset, which need a context.
 func Read(text string) (time.Time, bool) {
 	w, ok := Parse(text)
-	if t, exists := w.Wall(); ok && exists && !w.ShortYear && w.Zone == nil {
+	if t, exists := w.Wall(); ok && exists && !w.ShortYear && w.Zone == nil && w.FitsWeekday() {
 		return t, true
 	}
 	return time.Time{}, false
 }
 
 // Parse parses a text that is only a date, in any common format, with or without a time.
-func Parse(text string) (w Written, ok bool) {
+func Parse(text string) (Written, bool) { return ParseUnder("", text) }
+
+// ParseUnder is [Parse] for a cell that may repeat words of its column's heading, as in "Nhận ngày 16/11/2026".
+func ParseUnder(heading, text string) (w Written, ok bool) {
 	if w, ok = readUsualDate(text); ok {
 		return w, true
 	}
-	return readAnyDate(text)
+	return readAnyDate(heading, text)
 }
 
 // readUsualDate is a shortcut for 31/12/2026 and 31/12/2026 8:30, which fill most long files.
@@ -60,16 +78,32 @@ func readUsualDate(text string) (w Written, ok bool) {
 	return w, err == nil
 }
 
-func readAnyDate(text string) (w Written, ok bool) {
-	text = strings.ToLower(norm.NFKC.String(text))
-	if clock := clockTime.FindStringSubmatch(text); clock != nil {
-		if !w.readClock(clock) {
-			return w, false
-		}
-		text = strings.Replace(text, clock[0], " ", 1)
+func readAnyDate(heading, text string) (w Written, ok bool) {
+	if !strings.ContainsFunc(text, unicode.IsDigit) {
+		return w, false
 	}
-	parts := strings.FieldsFunc(text, func(r rune) bool { return strings.ContainsRune("/.-–, \n", r) })
-	numbers := slices.DeleteFunc(slices.Clone(parts), func(p string) bool { return slices.Contains(dateWords, p) })
+	text = fold.Text(text)
+	cut := func(pattern *lazyregexp.Regexp) (groups []string) {
+		if m := pattern.FindStringSubmatch(text); m != nil {
+			text, groups = strings.Join(strings.Fields(strings.Replace(text, m[0], " ", 1)), " "), m[1:]
+		}
+		return groups
+	}
+	var part string
+	if strings.ContainsFunc(text, unicode.IsLetter) {
+		if days := cut(dayOfWeek); days != nil {
+			w.weekday = 1 + slices.IndexFunc(days, func(day string) bool { return day != "" })
+		}
+		part = strings.Join(cut(partOfDay), "")
+		text = wholeHour.ReplaceAllString(text, "$1, $2")
+	}
+	if clock := cut(clockTime); clock != nil && !w.readClock(clock, part) {
+		return w, false
+	}
+	parts := strings.FieldsFunc(text, func(r rune) bool { return strings.ContainsRune("/.-–—,;:() ", r) })
+	numbers := slices.DeleteFunc(slices.Clone(parts), func(p string) bool {
+		return !isDigits(p) && (slices.Contains(dateWords, p) || slices.Contains(fold.Words(heading), p))
+	})
 	ok = len(numbers) == 3 && w.readDay(numbers[0], numbers[1], numbers[2])
 	w.Swappable = w.Swappable && len(parts) == 3
 	return w, ok
@@ -82,14 +116,27 @@ func Of(t time.Time) Written {
 	return Written{Day: day, Month: int(month), Year: year, Clock: t.Sub(midnight)}
 }
 
-func (w *Written) readClock(m []string) bool {
-	hour, minute, second, half := number(m[1]), number(m[2]), number(m[3]), m[5]
+// readClock reads the groups of clockTime, at a part of the day that may be empty.
+func (w *Written) readClock(m []string, part string) bool {
+	hour, minute, second, half := number(m[0]), number(m[1]), number(m[2]), m[4]
+	switch {
+	case part == "dem" && hour == 12: // This midnight may begin the day or end it.
+		return false
+	case part == "trua" && hour > 3, part == "dem" && hour < 6:
+	case part == "sang":
+		half = "am"
+	case part != "":
+		half = "pm"
+	}
 	if afternoon := half == "pm" || half == "ch"; half != "" && hour <= 12 && (hour == 12) != afternoon {
 		hour = (hour + 12) % 24
 	}
-	w.Clock = time.Duration(((hour*60+minute)*60+second)*1000+number((m[4] + "000")[:3])) * time.Millisecond
-	if offset := m[6]; offset != "" {
-		hhmm := number((strings.Replace(offset, ":", "", 1) + "0000")[:5]) // 0 for Z and UTC
+	w.Clock = time.Duration(((hour*60+minute)*60+second)*1000+number((m[3] + "000")[:3])) * time.Millisecond
+	if m[5] != "" {
+		hhmm := number(strings.Replace(strings.TrimLeft(m[5], "(zutcgm "), ":", "", 1)) // 0 for Z and UTC
+		if -100 < hhmm && hhmm < 100 && !strings.Contains(m[5], ":") {
+			hhmm *= 100
+		}
 		w.Zone = time.FixedZone("", hhmm/100*3600+hhmm%100*60)
 	}
 	return hour < 24 && minute < 60 && second < 60
@@ -126,6 +173,18 @@ func MonthNamed(word string) int {
 func (w Written) Wall() (time.Time, bool) {
 	t := time.Date(w.Year, time.Month(w.Month), w.Day, 0, 0, 0, 0, time.UTC)
 	return t.Add(w.Clock), t.Day() == w.Day && int(t.Month()) == w.Month
+}
+
+// Swapped returns the date with its day and month exchanged.
+func (w Written) Swapped() Written {
+	w.Day, w.Month = w.Month, w.Day
+	return w
+}
+
+// FitsWeekday reports whether the date falls on the weekday that its text names, if that names one.
+func (w Written) FitsWeekday() bool {
+	t, _ := w.Wall() // A short year counts as one of this century, since the calendar repeats every 400 years.
+	return w.weekday == 0 || w.weekday == 1+int(t.Weekday())
 }
 
 func number(digits string) int { n, _ := strconv.Atoi(digits); return n }
