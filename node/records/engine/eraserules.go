@@ -255,7 +255,10 @@ type Held struct {
 	Encrypted []*schema.Field
 	// ByHand are the fields that were last written, or emptied, by anything but a bulk save such as an import.
 	ByHand []string
-	Paid   feebook.Money // as in a View
+
+	// These are as in a View.
+	Conflicts []string
+	Paid      feebook.Money
 }
 
 // EachHeld calls f with every record of a collection in a scope, or in all scopes if that is empty. It includes the
@@ -312,6 +315,7 @@ func (e *Engine) readHeld(tx *store.Tx, c *schema.Collection, r *crdt.Record) (H
 	return Held{
 		ID: r.Ref.ID(), Scope: r.Scope, MadeMS: madeMS(r), Version: seen, Values: read.Values, Deleted: !read.Shown(),
 		Erased: e.closedFields(c, r), Encrypted: encryptedFields(c, r), ByHand: fieldsByHand(c, r), Paid: read.Paid,
+		Conflicts: read.Conflicts,
 	}, errors.Join(err, x.err)
 }
 

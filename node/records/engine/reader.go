@@ -121,6 +121,7 @@ func (x *reader) leaveOut(entry *crdt.Entry) (err error) {
 // existence reads whether the record exists, and the writes made after its deletion.
 func (x *reader) existence() (crdt.Existence, []crdt.Write) {
 	is, after := x.Existence(x.record, x.prior)
+	after = slices.DeleteFunc(after, x.followsMeaning)
 	if after = slices.DeleteFunc(after, x.keepsCount); is == crdt.EditedAfter && len(after) == 0 {
 		return crdt.Deleted, nil
 	}
@@ -130,7 +131,7 @@ func (x *reader) existence() (crdt.Existence, []crdt.Write) {
 // cell reads a single-valued field as it is shown: by its policy, unless the safe reading says otherwise.
 func (x *reader) cell(f *schema.Field) (read crdt.Reading) {
 	if read = x.byPolicy(f); x.collection != nil && (read.Conflict || x.collection.Frozen != nil) {
-		return x.unlessEditIsUndone(f, read, x.merged().Read(f, read))
+		return x.preferTypedProcedure(f, x.unlessEditIsUndone(f, read, x.merged().Read(f, read)))
 	}
 	return read
 }

@@ -19,15 +19,40 @@ type Listing struct {
 	SinceMS int64
 	Written string // a digest of her name as the list writes it
 	Officer string // her sign-in name, or "" while nobody has said who that is
+	Column  string // which column of which layout has named her; releases up to 1.3.0 don't note it
+	// Void means that the name is nobody's here, or that its column is no longer read. The listing is kept only in case
+	// that answer changes. No release counts it, since those up to 1.3.0 can't read its entry.
+	Void bool
 }
+
+const voidMark = "~"
 
 // String returns a listing as it is stored.
 func (l Listing) String() string {
-	return strings.TrimSpace(fmt.Sprintf("%d %s %s", l.SinceMS, l.Written, l.Officer))
+	written := strings.TrimSuffix(l.Written+"/"+l.Column, "/")
+	entry := strings.TrimSpace(fmt.Sprintf("%d %s %s", l.SinceMS, written, l.Officer))
+	if l.Void {
+		return voidMark + entry
+	}
+	return entry
 }
 
-// Listings returns whom the lists have named for a record, oldest first. It leaves out an entry that it can't read.
-func Listings(c *schema.Collection, values map[string]any) (all []Listing) {
+// ParseListings reads stored entries, oldest first. It leaves out those that it can't read.
+func ParseListings(entries []string) (all []Listing) {
+	for _, entry := range entries {
+		entry, isVoid := strings.CutPrefix(entry, voidMark)
+		parts := strings.SplitN(entry+" ", " ", 3)
+		if since, err := strconv.ParseInt(parts[0], 10, 64); err == nil && len(parts) == 3 {
+			written, column, _ := strings.Cut(parts[1], "/")
+			all = append(all, Listing{since, written, strings.TrimSpace(parts[2]), column, isVoid})
+		}
+	}
+	slices.SortStableFunc(all, func(a, b Listing) int { return cmp.Compare(a.SinceMS, b.SinceMS) })
+	return all
+}
+
+// Listings returns whom the lists have named for a record, oldest first and without the void ones.
+func Listings(c *schema.Collection, values map[string]any) []Listing {
 	if c.OfficialField == "" {
 		return nil
 	}
@@ -36,14 +61,7 @@ func Listings(c *schema.Collection, values map[string]any) (all []Listing) {
 		return nil
 	}
 	entries, _ := values[f.Name].([]string)
-	for _, entry := range entries {
-		parts := strings.SplitN(entry+" ", " ", 3)
-		if since, err := strconv.ParseInt(parts[0], 10, 64); err == nil && len(parts) == 3 {
-			all = append(all, Listing{since, parts[1], strings.TrimSpace(parts[2])})
-		}
-	}
-	slices.SortStableFunc(all, func(a, b Listing) int { return cmp.Compare(a.SinceMS, b.SinceMS) })
-	return all
+	return slices.DeleteFunc(ParseListings(entries), func(l Listing) bool { return l.Void })
 }
 
 // listedAt returns the officer whom the lists name for a moment, or "". The first one counts from the start.

@@ -42,6 +42,8 @@ func (r Record) Read(f *schema.Field, read crdt.Reading) crdt.Reading {
 	case f.Name == facts.ChannelField: // What an officer or a list says beats the source's usual channel.
 		usual := savesOf(r.past(facts.UsualChannelField))
 		return prefer(read, func(w crdt.Write) bool { return !usual.made(w) })
+	case f.KeptBy == facts.KeeperListings:
+		return prefer(read, func(w crdt.Write) bool { return !r.hasFormerNames(f.Name, w) })
 	case c.Numbering != nil && f.Name == c.Numbering.Number:
 		return prefer(read, isFilled)
 	case slices.Contains(r.fieldsOfNumber(), f.Name):
@@ -59,6 +61,19 @@ func (r Record) Read(f *schema.Field, read crdt.Reading) crdt.Reading {
 		return prefer(prefer(read, savesOf(r.workOnTakenBack(r.Current(f))).made), r.completes)
 	}
 	return read
+}
+
+// hasFormerNames reports whether a write of the listings has the names that another machine's list has replaced. It
+// then only says what those names mean, which can be said again about the new ones.
+func (r Record) hasFormerNames(name string, w crdt.Write) bool {
+	isAlike := func(other crdt.Write) bool {
+		return slices.EqualFunc(facts.ParseListings(r.list(name, w)), facts.ParseListings(r.list(name, other)),
+			func(a, b facts.Listing) bool { return a.SinceMS == b.SinceMS && a.Written == b.Written })
+	}
+	return slices.ContainsFunc(r.current(name), func(head crdt.Write) bool {
+		wasReplaced := func(old crdt.Write) bool { return follows(head, old) && isAlike(old) }
+		return !isAlike(head) && slices.ContainsFunc(r.past(name), wasReplaced)
+	})
 }
 
 // statuses returns the record's current statuses. It has several only if a person has to choose, or if they are alike.
