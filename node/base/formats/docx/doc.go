@@ -1,4 +1,5 @@
-// Package docx fills in Word files (Office Open XML, ECMA-376). It knows nothing of records or registers.
+// Package docx fills in Word files (Office Open XML, ECMA-376), and reads their tables with [ReadBlocks]. It knows
+// nothing of records or registers.
 //
 // A template is an ordinary .docx file in whose text a clerk has typed placeholders, such as {{Name}}. They may stand
 // in the body, in tables, in headers and footers, in text boxes and in watermarks. [Open] checks a file and finds them,

@@ -19,6 +19,18 @@ const (
 	maxFieldDepth   = 20  // of fields within fields, as in Word
 )
 
+// The limits of a document whose tables are read. A row or a paragraph may have maxNodes.
+const (
+	maxBody   = 48 << 20 // bytes of XML; that is some thousands of rows
+	maxPieces = 500_000  // rows, cells, paragraphs and runs
+	maxGrid   = 1000     // lines of a table's grid that one cell spans
+)
+
+var errLongBody = invalid(
+	"tệp Word quá dài (tối đa %d MB sau khi giải nén, %d nghìn ô và đoạn chữ); hãy chép bảng sang Excel",
+	"the Word file is too long (at most %d MB unpacked, and %d thousand cells and pieces of text); copy its table "+
+		"into Excel", maxBody>>20, maxPieces/1000)
+
 // limits are those that differ for a template that an earlier release has accepted.
 type limits struct {
 	nodes, tags, placeholders int

@@ -36,6 +36,11 @@ func listsOf(root *element) (all lists) {
 	return all
 }
 
+// linkedBy returns the look of the style that a look refers to, or else that look itself, which may be nil.
+func (l lists) linkedBy(look *element) *element {
+	return cmp.Or(l.byStyle[look.child("w:numStyleLink").get("w:val")], look)
+}
+
 // restartLists moves the numbered paragraphs of a copy to lists that look the same, and count from the beginning.
 func (w *writer) restartLists(body *element) {
 	renewed, begun := map[string]string{}, map[*element]bool{}
@@ -84,7 +89,7 @@ func (w *writer) restartList(old *element, begun map[*element]bool) string {
 	list.set("w:numId", strconv.Itoa(w.lists.last))
 	look := w.lists.looks[old.child("w:abstractNumId").get("w:val")]
 	if look != nil {
-		look = cmp.Or(w.lists.byStyle[w.share(look).child("w:numStyleLink").get("w:val")], look)
+		look = w.lists.linkedBy(w.share(look))
 	}
 	if look != nil && !begun[look] {
 		begun[look] = true

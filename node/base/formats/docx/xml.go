@@ -36,11 +36,19 @@ func newElement(name string, attrs ...string) *element {
 
 // parse reads a part, and returns its root. It adds the part's nodes to a count.
 func (l limits) parse(content []byte, nodes *int) (*element, error) {
-	if bytes.Count(content, []byte("=")) > l.nodes { // The decoder reads all attributes of an element at once.
-		return nil, errNodes
+	return l.stream(content, nodes, nil)
+}
+
+// stream is like parse. Unless take is nil, it gets each element that has ended, after those around it. An element
+// that it takes is left out of the count, and out of the tree with all that its parent holds so far.
+func (l limits) stream(content []byte, nodes *int, take func(path []*element) bool) (*element, error) {
+	for tag := range bytes.SplitSeq(content, []byte("<")) {
+		if bytes.Count(tag, []byte("=")) > l.nodes { // The decoder reads all attributes of an element at once.
+			return nil, errNodes
+		}
 	}
 	decoder := xml.NewDecoder(bytes.NewReader(content))
-	open := []*element{{}}
+	open, before := []*element{{}}, []int{0} // with the count at the start of each
 	for *nodes <= l.nodes {
 		token, err := decoder.RawToken()
 		if errors.Is(err, io.EOF) && len(open) == 1 && len(open[0].children) == 1 {
@@ -52,6 +60,7 @@ func (l limits) parse(content []byte, nodes *int) (*element, error) {
 		parent := open[len(open)-1]
 		switch token := token.(type) {
 		case xml.StartElement:
+			before = append(before, *nodes)
 			*nodes += 1 + len(token.Attr)
 			e := &element{name: qualified(token.Name), attrs: make([]attribute, 0, len(token.Attr))}
 			for _, attr := range token.Attr {
@@ -66,7 +75,11 @@ func (l limits) parse(content []byte, nodes *int) (*element, error) {
 				return nil, upload.ErrDamaged
 			}
 			parent.dropIndentation()
-			open = open[:len(open)-1]
+			last := len(open) - 1
+			if take != nil && take(open[1:]) {
+				open[last-1].children, *nodes = nil, before[last]
+			}
+			open, before = open[:last], before[:last]
 		case xml.CharData:
 			if *nodes++; len(open) > 1 {
 				parent.add(&element{text: string(token)})

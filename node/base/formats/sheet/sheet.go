@@ -1,11 +1,11 @@
 // Package sheet reads and writes tables in the formats that offices use: workbooks (.xlsx, and .xls for reading),
-// delimited text in Vietnam's encodings, and the HTML pages and Excel's XML of 2003 that some systems export with the
-// extension .xls. A file's format is detected from its content, never from its name. The package knows nothing about
-// records.
+// delimited text in Vietnam's encodings, the tables of Word files (.docx, for reading), and the HTML pages and Excel's
+// XML of 2003 that some systems export with the extension .xls. A file's format is detected from its content, never
+// from its name. The package knows nothing about records.
 //
-// Rows are streamed when reading and writing, so memory use doesn't grow with their number; only an .xls file is held
-// in memory. Excelize lays out new workbooks, but the rows bypass it, because it holds a large sheet in memory or in
-// unencrypted temporary files, and its row reader reports neither fonts nor formulas.
+// Rows are streamed when reading and writing, so memory use doesn't grow with their number; only .xls and Word files
+// are held in memory. Excelize lays out new workbooks, but the rows bypass it, because it holds a large sheet in memory
+// or in unencrypted temporary files, and its row reader reports neither fonts nor formulas.
 package sheet
 
 import (
@@ -105,7 +105,7 @@ func (b *Book) Close() error {
 
 // Sheet is one table of a file.
 type Sheet struct {
-	Name  string // empty unless it is a workbook's
+	Name  string // empty unless it is a workbook's, or one of several lists in a Word file
 	scan  scanner
 	memo  *memo          // shared by a file's sheets
 	fonts []oldfont.Font // by column, for cells whose spelling doesn't tell; nil until known
@@ -157,7 +157,7 @@ var notTables = map[string]error{
 	// The first record of Excel 2, 3 and 4, and of later records without their container.
 	"\x09\x00\x04\x00": errTooOld, "\x09\x02\x06\x00": errTooOld, "\x09\x04\x06\x00": errTooOld, "\x09\x08": errTooOld,
 
-	"MIME-Ver": errWebWorkbook, "Mime-Ver": errWebWorkbook,
+	"MIME-Ver": errWebWorkbook, "Mime-Ver": errWebWorkbook, `{\rtf`: errOldWord,
 
 	"%PDF":     refuse("đây là tệp PDF; hãy xuất danh sách ra Excel", "this is a PDF; export the list to Excel"),
 	"\x1f\x8b": errCompressed, "Rar!": errCompressed, "7z\xbc\xaf": errCompressed,

@@ -19,7 +19,7 @@ import (
 var errBroken = refuse("không mở được bảng tính này: tệp hỏng hoặc bị cắt ngang khi chép; hãy lưu hoặc chép lại",
 	"the Excel workbook can't be opened: it is damaged or was cut off; save or copy it again")
 
-// workbook is an .xlsx file.
+// workbook is an .xlsx file, or a .docx file whose tables are read as sheets.
 type workbook struct {
 	hidden []string // the names of hidden sheets
 	catalog
@@ -130,8 +130,10 @@ func (w *workbook) mainPart() string {
 }
 
 var errNoWorkbook = refuse(
-	"đây không phải bảng tính .xlsx (có thể là .ods, .xlsb, Word hoặc tệp nén); hãy mở ra và lưu danh sách thành .xlsx",
-	"this isn't an .xlsx workbook (perhaps .ods, .xlsb, Word or a zip archive); open it and save the list as .xlsx")
+	"không đọc được kiểu tệp này (có thể là .ods, .odt, .xlsb hoặc tệp nén); hãy mở ra rồi lưu bảng tính thành .xlsx, "+
+		"văn bản thành .docx",
+	"this isn't an .xlsx workbook or a Word file (perhaps .ods, .odt, .xlsb or a zip archive); open it, and save a "+
+		"workbook as .xlsx or a text as .docx")
 
 func (w *workbook) unmarshal(name string, v any) error {
 	return w.part(name).read(func(r io.Reader) error { return w.description.decode(r, v) })
@@ -142,6 +144,8 @@ func (w *workbook) sheets() ([]*Sheet, error) {
 	main := w.mainPart()
 	if w.folder = path.Dir(main); w.find(main) == nil || path.Ext(main) == ".bin" {
 		return nil, errNoWorkbook
+	} else if w.folder == "/word" {
+		return w.wordSheets(main)
 	}
 	var index struct {
 		XMLName    xml.Name

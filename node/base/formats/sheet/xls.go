@@ -15,15 +15,15 @@ import (
 
 var (
 	errPassword = refuse(
-		"bảng tính có mật khẩu; hãy mở bằng Excel, bỏ mật khẩu (cả ở Review, Protect Workbook) rồi lưu lại",
-		"the workbook has a password; open it in Excel, remove the password (also under Review, Protect Workbook) "+
+		"tệp có mật khẩu; hãy mở ra, bỏ mật khẩu (trong Excel, cả ở Review, Protect Workbook) rồi lưu lại",
+		"the file has a password; open it, remove the password (in Excel also under Review, Protect Workbook) "+
 			"and save it again")
 	errTooOld = refuse(
 		"không đọc được kiểu .xls quá cũ này; hãy mở bằng Excel, bấm F12 (Save As) và chọn “Excel Workbook (*.xlsx)”",
 		"this kind of .xls file is too old to be read; open it in Excel, press F12 (Save As) and choose "+
 			"“Excel Workbook (*.xlsx)”")
-	errOtherDocument = refuse("đây không phải bảng tính (có thể là tệp Word .doc); hãy chép danh sách sang Excel",
-		"this isn't a workbook (perhaps a Word .doc file); copy the list into Excel")
+	errOtherDocument = refuse("đây không phải bảng tính hay tệp Word; hãy chép danh sách sang Excel",
+		"this isn't a workbook or a Word file; copy the list into Excel")
 )
 
 // The supported versions of the .xls format.
@@ -122,6 +122,9 @@ func workbookStream(content []byte) ([]byte, error) {
 	}
 	if streams["encryptedpackage"] != nil {
 		return nil, errPassword
+	}
+	if streams["worddocument"] != nil {
+		return nil, errOldWord
 	}
 	return nil, errOtherDocument
 }

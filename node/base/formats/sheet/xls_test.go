@@ -123,7 +123,8 @@ func TestOldFilesThatCannotBeReadAreRefusedWithTheReason(t *testing.T) {
 	}{
 		"an encrypted .xls":  {testbook.Old{Globals: biff(recordFilePass, 1)}.Bytes(), "has a password"},
 		"an encrypted .xlsx": {testbook.Compound("EncryptedPackage", nil), "has a password"},
-		"a Word file":        {testbook.Compound("WordDocument", nil), "isn't a workbook"},
+		"a Word file":        {testbook.Compound("WordDocument", nil), "Word Document (*.docx)"},
+		"a presentation":     {testbook.Compound("Pictures", nil), "isn't a workbook"},
 		"Excel 4":            {biff(0x0409, 0, 16, 0), "too old"},
 		"another code page":  {testbook.Old{Excel95: true, Globals: biff(recordCodePage, 932)}.Bytes(), "too old"},
 		"a file cut off":     {whole[:len(whole)-100], "cut off"},
