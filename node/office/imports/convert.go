@@ -244,6 +244,9 @@ func (v *converter) rewritten(c *cell, why cause, differs bool, value any) *RowE
 // readUnits takes the unit of numbers, and the order of dates, from what the header says about a column.
 func (v *converter) readUnits() {
 	for _, c := range v.cells {
+		if c.dates != nil {
+			c.dates.heading = c.name
+		}
 		switch {
 		case len(c.from) == 0:
 		case c.field.Type.IsNumber():

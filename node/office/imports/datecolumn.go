@@ -25,15 +25,34 @@ const (
 // dateColumn holds what is known of a column's date format: what the mapping states, and what its cells show.
 type dateColumn struct {
 	format, layout string // of the mapping; may be empty
+	heading        string
 
-	dayFirst, monthFirst, either int // texts that can only be read one way, or both ways
-	late                         int // a workbook's own dates after the 12th
-	shortYears                   int
+	votes            // of the texts that can only be read one way
+	codes      votes // of the texts that lie near the day in their row's code only if they are read one way
+	either     int   // texts that can be read both ways
+	late       int   // a workbook's own dates that can't have been swapped: after the 12th, or near their code's day
+	swapped    int   // a workbook's own dates that lie near their code's day only with day and month exchanged
+	shortYears int
+}
+
+// votes count the dates that show each order of day and month.
+type votes struct{ dayFirst, monthFirst int }
+
+func (v votes) any() bool { return v != votes{} }
+
+// winner returns the order that more dates show, and whether the others are few enough to be typing mistakes.
+func (v votes) winner() (o Order, sure bool) {
+	if v.monthFirst > v.dayFirst {
+		return MonthFirst, v.monthFirst > 10*v.dayFirst
+	}
+	return DayFirst, 10*v.monthFirst <= v.dayFirst
 }
 
 // readDate parses a cell's date, which may also be a bare number: 20261231, or a workbook's count of days.
-func readDate(text string) (dates.Written, bool) {
-	if w, ok := dates.Parse(text); ok {
+func readDate(text string) (dates.Written, bool) { return readDateUnder("", text) }
+
+func readDateUnder(heading, text string) (dates.Written, bool) {
+	if w, ok := dates.ParseUnder(heading, text); ok {
 		return w, true
 	}
 	if t, err := time.Parse("20060102", text); err == nil {
@@ -55,15 +74,51 @@ func (d *dateColumn) observe(c sheet.Cell) {
 	case c.Kind == sheet.Date && w.Day > 12:
 		d.late++
 	case !w.Swappable, min(w.Day, w.Month) > 12, max(w.Day, w.Month) > 31:
-	case w.Day > 12:
+	case w.Day > 12, w.Month <= 12 && w.FitsWeekday() && !w.Swapped().FitsWeekday():
 		d.dayFirst++
-	case w.Month > 12:
+	case w.Month > 12, !w.FitsWeekday() && w.Swapped().FitsWeekday():
 		d.monthFirst++
 	default:
 		d.either++
 	}
 	if w.ShortYear {
 		d.shortYears++
+	}
+}
+
+// DayInCode returns the day in a dossier's official code, at midnight in a zone. ok is false for any other text.
+func DayInCode(code string, zone *time.Location) (day time.Time, ok bool) {
+	parts := strings.Split(schema.TypedOfficialCode(code), "-")
+	if len(parts) < 2 {
+		return day, false
+	}
+	day, err := time.ParseInLocation("060102", parts[1][len(parts[1])-6:], zone)
+	return day, err == nil
+}
+
+// observeReceipt notes which reading of a day of receipt lies within a week of the day in its row's code. The two
+// readings are at least 27 days apart.
+func (d *dateColumn) observeReceipt(c sheet.Cell, codeDay time.Time) {
+	w, ok := d.read(c)
+	if !ok || max(w.Day, w.Month) > 12 || w.Day == w.Month {
+		return
+	}
+	if w.ShortYear {
+		w.Year += 2000
+	}
+	isNear := func(w dates.Written) bool {
+		wall, _ := w.Wall()
+		return wall.Sub(codeDay).Abs() < 8*24*time.Hour
+	}
+	switch straight, turned := isNear(w), isNear(w.Swapped()); {
+	case straight && c.Kind == sheet.Date:
+		d.late++
+	case turned && c.Kind == sheet.Date:
+		d.swapped++
+	case straight && w.Swappable:
+		d.codes.dayFirst++
+	case turned && w.Swappable:
+		d.codes.monthFirst++
 	}
 }
 
@@ -77,10 +132,9 @@ func (d *dateColumn) order(chosen Order) (o Order, sure bool) {
 		return MonthFirst, d.dayFirst <= d.monthFirst
 	case strings.HasPrefix(d.format, "d"):
 		return DayFirst, d.monthFirst <= d.dayFirst
-	case d.monthFirst > d.dayFirst:
-		return MonthFirst, d.monthFirst > max(1, 10*d.dayFirst)
 	}
-	return DayFirst, 10*d.monthFirst <= d.dayFirst
+	o, sure = d.winner()
+	return o, sure && d.votes != votes{monthFirst: 1}
 }
 
 var (
@@ -116,7 +170,12 @@ func (v *converter) observeDates(row sheet.Row) {
 		}
 		c.dates.observe(from)
 		if !v.basic && c.dates.layout == "" {
+			v.allDates.heading = c.dates.heading
 			v.allDates.observe(from)
+			if day, ok := v.codeDayFor(c, row); ok {
+				c.dates.observeReceipt(from, day)
+				v.allDates.observeReceipt(from, day)
+			}
 		}
 	}
 	if v.former != nil {
@@ -130,24 +189,100 @@ func (v *converter) observeDates(row sheet.Row) {
 	}
 }
 
-// orderOf returns a column's order of day and month, judged by the whole file: any date that can only be read one way
-// shows the order of all. Where the file has both orders, the column's own dates count first.
+// codeDayFor returns the day in a row's official code, if c is the day of receipt.
+func (v *converter) codeDayFor(c *cell, row sheet.Row) (day time.Time, ok bool) {
+	if kpi := v.Collection.KPI; kpi == nil || c.field.Name != kpi.Received {
+		return day, false
+	}
+	for _, code := range []*cell{v.key, v.cellOf(v.Collection.CodeField), v.cellOf(v.Collection.OfficialField)} {
+		if code != nil && !ok {
+			day, ok = DayInCode(v.gather(code, row).Text, time.UTC)
+		}
+	}
+	return day, ok
+}
+
+// orderOf returns the order of day and month in which a column is read: the chosen one, or else the one that the file
+// shows, or else the usual one.
 func (v *converter) orderOf(d *dateColumn) (o Order, sure bool) {
+	if v.basic || v.Choices.Dates != "" {
+		return d.order(v.Choices.Dates)
+	}
+	if o, sure = v.shownOrder(d); o == "" {
+		return cmp.Or(v.UsualDates, DayFirst), true
+	}
+	return o, sure
+}
+
+// shownOrder returns the order that the whole file shows for a column, or "". Any date that can only be read one way
+// shows the order of all, and so do the days in the codes. Where the file has both orders, the column's own dates count
+// first. It isn't sure if dates and codes disagree.
+func (v *converter) shownOrder(d *dateColumn) (o Order, sure bool) {
 	all := v.allDates
 	for _, c := range v.cells { // a heading's word counts for its neighbours as two dates do
 		if c.dates != nil && c.dates.layout == "" && c.dates.format == usualFormats[MonthFirst] {
 			all.monthFirst += 2
 		}
 	}
-	switch {
-	case v.basic || v.Choices.Dates != "" || d.format != "":
-	case all.monthFirst > 0 && all.dayFirst == 0:
-		return MonthFirst, true
-	case d.monthFirst+d.dayFirst == 0:
-		return all.order("")
+	codes := all.codes
+	if d.format != "" || d.any() {
+		codes = d.codes
 	}
-	return d.order(v.Choices.Dates)
+	switch {
+	case d.format != "":
+		o, sure = d.order("")
+	case all.monthFirst > 0 && all.dayFirst == 0:
+		o, sure = MonthFirst, true
+	case d.any():
+		o, sure = d.order("")
+	case all.any():
+		o, sure = all.order("")
+	}
+	byCodes, codesAgree := codes.winner()
+	switch {
+	case !codes.any():
+		return o, sure
+	case o == "":
+		return byCodes, codesAgree
+	}
+	return o, sure && codesAgree && byCodes == o
 }
+
+// DateOrder says how the days and months of a file were told apart.
+type DateOrder struct {
+	Shown Order // what the file's own dates and codes agree on, or ""
+	// InDoubt reports whether a person should choose the order: some dates can be read both ways, and the file
+	// disagrees with itself or with Job.UsualDates.
+	InDoubt bool
+}
+
+func (v *converter) dateOrder() (found DateOrder) {
+	isMixed := false
+	for _, c := range v.cells {
+		if c.dates != nil && (c.dates.any() || c.dates.either > 0) {
+			order, sure := v.shownOrder(c.dates)
+			isUnclear := order != "" && (!sure || order != cmp.Or(v.UsualDates, order))
+			found.InDoubt = found.InDoubt || isUnclear && c.dates.either > 0 && v.Choices.Dates == ""
+			found.Shown = cmp.Or(found.Shown, order)
+			isMixed = isMixed || order != "" && (!sure || order != found.Shown)
+		}
+	}
+	if isMixed {
+		found.Shown = ""
+	}
+	return found
+}
+
+var (
+	againstFile = cause{Doubtful, "against-file",
+		"đã đọc theo thứ tự ngày tháng bạn chọn, nhưng các ngày hoặc mã hồ sơ trong tệp cho thấy thứ tự ngược lại",
+		"read in the order of day and month that you chose, although the file's dates or codes show the other"}
+	swappedBack = cause{Doubtful, "swapped-back",
+		"ngày trong mã hồ sơ cho thấy Excel đã đảo ngày và tháng; máy đã đảo lại",
+		"the days in the dossiers' codes show that Excel has swapped day and month; they were swapped back"}
+	otherWeekday = cause{Doubtful, "other-weekday", "thứ ghi trong ô không khớp với ngày; hãy xem lại ngày này",
+		"this date doesn't fall on the weekday that the cell names; check it"}
+)
 
 var restsOnOneDate = cause{Doubtful, "month-first",
 	"đã đọc tháng trước ngày, vì một ngày khác trong tệp viết như vậy; nếu sai, hãy chọn thứ tự (trên trang, hoặc " +
@@ -157,11 +292,11 @@ var restsOnOneDate = cause{Doubtful, "month-first",
 
 // maySwap reports whether Excel seems to have swapped day and month in the column: set to the other order, it converts
 // only the dates that it can read that way, and leaves the rest as text.
-func (d *dateColumn) maySwap() bool { return d.dayFirst+d.monthFirst > 0 && d.late+d.either == 0 }
+func (d *dateColumn) maySwap() bool { return d.any() && d.late+d.either == 0 || d.swapped > 0 }
 
 // read parses a date cell. It prefers the mapping's format where only that can decide, as in ddMMyyyy or yyyy-dd-MM.
 func (d *dateColumn) read(c sheet.Cell) (dates.Written, bool) {
-	w, ok := readDate(c.Text)
+	w, ok := readDateUnder(d.heading, c.Text)
 	shortYear := strings.Contains(d.format, "yy") && !strings.Contains(d.format, "yyyy")
 	if ok && shortYear && strings.HasPrefix(d.format, "yy") && w.Swappable && w.ShortYear {
 		w.Day, w.Year, w.Swappable = w.Year, w.Day, false
@@ -207,8 +342,10 @@ func (v *converter) dated(c *cell, from sheet.Cell, atEnd bool) (any, *RowError)
 		return nil, cutValue.found()
 	case w.Swappable && !sure && max(w.Day, w.Month) <= 12 && w.Day != w.Month:
 		return nil, eitherWay.found()
-	case w.Swappable && order == MonthFirst:
-		w.Day, w.Month = w.Month, w.Day
+	}
+	wasSwapped := from.Kind == sheet.Date && w.Day <= 12 && v.allDates.swapped > 10*v.allDates.late
+	if wasSwapped || w.Swappable && order == MonthFirst {
+		w = w.Swapped()
 	}
 	finding := v.judgeYear(c.field, &w)
 	wall, exists := w.Wall()
@@ -218,12 +355,8 @@ func (v *converter) dated(c *cell, from sheet.Cell, atEnd bool) (any, *RowError)
 	if lacksYear {
 		finding = cmp.Or(finding, yearOfTitle.found())
 	}
-	if from.Kind == sheet.Date && (d.maySwap() || v.allDates.maySwap()) && w.Day != w.Month {
-		finding = cmp.Or(finding, maybeSwapped.found())
-	}
-	if w.Swappable && order == MonthFirst && w.Day <= 12 && w.Day != w.Month && v.allDates.monthFirst == 1 &&
-		d.format == "" && v.Choices.Dates == "" {
-		finding = cmp.Or(finding, restsOnOneDate.found())
+	if why := v.doubtAboutOrder(d, from, w, wasSwapped); why != nil {
+		finding = cmp.Or(finding, why.found())
 	}
 	if c.field.Type == schema.Date {
 		return v.dayOf(wall, w.Zone), finding
@@ -236,6 +369,28 @@ func (v *converter) dated(c *cell, from sheet.Cell, atEnd bool) (any, *RowError)
 		finding = cmp.Or(finding, why.found())
 	}
 	return t.UnixMilli(), finding
+}
+
+// doubtAboutOrder returns why a person should check the day and month that were read from a cell, or nil.
+func (v *converter) doubtAboutOrder(d *dateColumn, from sheet.Cell, w dates.Written, wasSwapped bool) *cause {
+	all := &v.allDates
+	switch {
+	case !w.FitsWeekday():
+		return &otherWeekday
+	case w.Day == w.Month:
+	case wasSwapped:
+		return &swappedBack
+	case from.Kind == sheet.Date && w.Day <= 12 && (d.maySwap() || all.maySwap()):
+		return &maybeSwapped
+	case !w.Swappable || w.Day > 12 || v.basic:
+	case v.Choices.Dates != "":
+		if shown, sure := v.shownOrder(d); sure && shown != v.Choices.Dates && d.format == "" {
+			return &againstFile
+		}
+	case all.votes == votes{monthFirst: 1} && !all.codes.any() && d.format == "" && v.UsualDates != MonthFirst:
+		return &restsOnOneDate
+	}
+	return nil
 }
 
 const fullDate = `(\d\d?[/.-]\d\d?[/.-]20\d\d)`

@@ -43,6 +43,8 @@ type Report struct {
 	Unended bool
 	Notes   []node.Text // about the file as a whole
 
+	Dates DateOrder `json:"-"`
+
 	// Taken has the first rows that were created, changed and found unchanged, for showing what an import does.
 	Taken []TakenRow `json:"-"`
 

@@ -21,6 +21,8 @@ type Job struct {
 	Now        time.Time                   // in the office's zone, which is the file's unless a mapping says another
 	Choices    Choices
 	Remembered []Word // from earlier imports; a choice takes their place
+	// UsualDates is the order of day and month in earlier files of this kind. It counts only if the file shows none.
+	UsualDates Order
 
 	Mapping *Mapping // nil: columns are proposed
 	// Sparse means that a row may lack any value but its key. Without a mapping, a word that has no meaning yet then

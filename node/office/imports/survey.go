@@ -85,7 +85,7 @@ func (v *converter) survey(ctx context.Context, report *Report) (rows int, sum u
 		return nil
 	})
 	v.tintIsRare = tinted == 1 || 3*tinted <= rows
-	report.Notes = append(report.Notes, v.dateNotes()...)
+	report.Notes, report.Dates = append(report.Notes, v.dateNotes()...), v.dateOrder()
 	return rows, sum, err
 }
 

@@ -106,7 +106,7 @@ func (k Known) Recall(job *imports.Job) error {
 		}
 	}
 	maps.Copy(columns, job.Choices.Columns)
-	job.Choices.Columns, job.Choices.Dates = columns, cmp.Or(job.Choices.Dates, l.Dates)
+	job.Choices.Columns, job.UsualDates = columns, l.Dates
 	return nil
 }
 
