@@ -4,8 +4,6 @@ import (
 	"cmp"
 	"maps"
 	"slices"
-	"strings"
-	"time"
 
 	"github.com/vungxa/vungxa/node/office/dossiers/portal/portallists"
 	"github.com/vungxa/vungxa/node/office/imports"
@@ -79,10 +77,8 @@ func (p *comparing) latestEvent(row imports.Row) (latestMS int64) {
 
 // dayInCode returns the beginning of the day in an official code, or 0.
 func (p *comparing) dayInCode(code string) int64 {
-	if parts := strings.Split(schema.TypedOfficialCode(code), "-"); len(parts) > 1 {
-		if day, err := time.ParseInLocation("060102", parts[1][len(parts[1])-6:], p.desk.Pack().Zone()); err == nil {
-			return day.UnixMilli()
-		}
+	if day, ok := imports.DayInCode(code, p.desk.Pack().Zone()); ok {
+		return day.UnixMilli()
 	}
 	return 0
 }
@@ -102,6 +98,9 @@ func (p *Plan) proposeReplacements(isNewest bool) {
 			case p.predatesReopening(rows[line.Row], line.Record):
 				*take = *take && !slices.Contains([]string{c.StatusField, c.KPI.Resolved, "NgayTra"}, change.Field)
 			case *take || !line.IsCertain() || slices.Contains(p.byHand[line.Record.ID], change.Field):
+			case p.list.correctsDate(rows[line.Row], stored, change):
+				*take = true
+			case change.Field == c.KPI.Received:
 			case change.Field == c.KPI.Due && p.followsLists(line.Record):
 				// Of two lists with the same events, the one with the later deadline is taken for the newer.
 				due, _ := change.Theirs.(int64)

@@ -4,6 +4,7 @@ import (
 	"context"
 	"crypto/sha256"
 	"fmt"
+	"maps"
 	"slices"
 	"strings"
 
@@ -40,12 +41,19 @@ func differenceKey(line Line, change Change) string {
 	return digest(line.Code, change.Field, change.Theirs, line.Record.Values[change.Field])
 }
 
-// personKey is the answer that a row is its dossier's, although it seems to be about somebody else.
-func (p *comparing) personKey(row imports.Row, v *engine.View) string {
+// doubtKeys returns the answers that it takes for a row to be that of a dossier with some values: one if it seems to be
+// about somebody else, and one if it is for another procedure.
+func (p *comparing) doubtKeys(row imports.Row, v *engine.View, values map[string]any) (keys []string) {
 	theirs := func(field string) string { return plain(fields.Text(field).Get(row.Values)) }
-	ours := func(field string) string { return plain(fields.Text(field).Get(v.Values)) }
-	name, number := p.c.Person.Name, p.c.Person.Number
-	return digest(row.Key, theirs(name), theirs(number), theirs(procedureName), ours(name), ours(number))
+	ours := func(field string) string { return plain(fields.Text(field).Get(values)) }
+	if name, number := p.c.Person.Name, p.c.Person.Number; p.namesAnother(row, v, values) {
+		keys = append(keys,
+			digest(row.Key, theirs(name), theirs(number), theirs(procedureName), ours(name), ours(number)))
+	}
+	if other := p.otherProcedure(row, values); other != nil {
+		keys = append(keys, digest(row.Key, other[0].Theirs, ours(p.c.Clock.Procedure)))
+	}
+	return keys
 }
 
 // holdKept moves the differences that have an answer from the lines to p.Kept.
@@ -80,19 +88,20 @@ func (p *Plan) newKeys(line Line, choice Choice) (keys []string) {
 	if choice.Version != line.Record.Version {
 		return nil
 	}
-	if line.Doubt == OtherPerson || line.By == ByMinute {
-		keys = append(keys, p.list.personKey(p.list.row(line.Row), line.Record))
-	}
-	person := p.list.c.Person
+	person, after := p.list.c.Person, maps.Clone(line.Record.Values)
 	for _, change := range line.Changes {
 		key := differenceKey(line, change)
 		switch isOfPerson := change.Field == person.Name || change.Field == person.Number; {
 		case slices.Contains(choice.Fields, change.Field):
+			after[change.Field] = change.Theirs
 		case change.Take || !line.IsCertain() && (isOfPerson || slices.Contains(line.Safe, change.Field)):
 			keys = append(keys, key+refusal)
 		default:
 			keys = append(keys, key)
 		}
+	}
+	if !line.IsCertain() {
+		keys = append(keys, p.list.doubtKeys(p.list.row(line.Row), line.Record, after)...)
 	}
 	return keys
 }
@@ -174,14 +183,13 @@ func (p *Plan) holdSkipped() error {
 	return nil
 }
 
-// isRecognisable reports whether a row's key finds it in a later list. Without a code, it takes a time of day to tell
-// one person's row from another's.
+// isRecognisable reports whether a row's key finds it in a later list. Without a code, it takes a receipt and a person
+// to tell one row from another.
 func (p *Plan) isRecognisable(row imports.Row, key string) bool {
 	if !strings.HasPrefix(key, portallists.NoCode) {
 		return key != ""
 	}
-	receipt := p.list.receipt(row)
-	return receipt != "" && !strings.HasSuffix(receipt, " 00:00")
+	return p.list.receipt(row) != "" && p.list.keys(row.Values) != nil
 }
 
 // SkippedRow is a row that an officer has said isn't to be imported.

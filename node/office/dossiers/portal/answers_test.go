@@ -217,14 +217,43 @@ func TestASkippedRowOfADossierReturnsWhenThatEnds(t *testing.T) {
 	want(t, "left out once it has ended", m.leftOut("2026-11"), 1)
 }
 
-func TestARowWithNeitherCodeNorTimeOfDayIsSkippedOnlyOnce(t *testing.T) {
+func TestSkippingARowWithoutACodeSkipsNoOtherPersons(t *testing.T) {
+	for name, clock := range map[string]string{"with a time of day": " 09:00", "without one": ""} {
+		t.Run(name, func(t *testing.T) {
+			m, _, _ := newMachines(t)
+			his := strings.NewReplacer(code, "", " 09:00", clock).Replace(working)
+			hers := strings.Replace(his, "Nông Văn Mẫu", "Bàn Thị Oanh", 1)
+			m.Skip = []int{2}
+			m.click(m.preview(nil, his, mai))
+			want(t, "left out after she skipped it", m.leftOut("2026-11"), 0)
+			m.click(m.preview(nil, hers, mai))
+			want(t, "left out after another person's row", m.leftOut("2026-11"), 1)
+			p := m.preview(nil, hers, his, mai)
+			if len(p.Skipped) != 1 || p.Skipped[0].Who != "Nông Văn Mẫu" {
+				t.Errorf("with both rows, the skipped ones are %+v, want his", p.Skipped)
+			}
+		})
+	}
+}
+
+func TestARowWithoutACodeIsSettledOnlyByItself(t *testing.T) {
 	m, _, _ := newMachines(t)
-	row := strings.NewReplacer(code, "", " 09:00", "").Replace(working)
-	m.Skip = []int{2}
-	m.click(m.preview(nil, row, mai))
-	want(t, "left out after she skipped it", m.leftOut("2026-11"), 0)
-	m.click(m.preview(nil, strings.Replace(row, "Nông Văn Mẫu", "Bàn Thị Oanh", 1), mai))
-	want(t, "left out after another person's row", m.leftOut("2026-11"), 1)
+	m.click(m.preview(nil, strings.TrimPrefix(working, code), mai))
+	m.click(m.preview(nil, strings.NewReplacer("-0001", "-0002", "Nông Văn Mẫu", "Bàn Thị Oanh").Replace(working)))
+	want(t, "left out after another person's row of its minute", m.leftOut("2026-11"), 1)
+	m.click(m.preview(nil, strings.NewReplacer("-0001", "-0003", "khai sinh", "kết hôn").Replace(working)))
+	want(t, "left out after his row for another procedure", m.leftOut("2026-11"), 1)
+	m.click(m.preview(nil, working))
+	want(t, "left out once it has its code", m.leftOut("2026-11"), 0)
+}
+
+func TestARowThatRelease130LeftOutIsSettledByItsMinute(t *testing.T) {
+	m, _, _ := newMachines(t)
+	row := portallists.Row{Code: "?2026-11-23 09:00/1", From: "2026-11-23", Until: "2026-11-23"}
+	testkit.Check(t, portallists.NoteRows(t.Context(), m.Node, "Lan", portallists.List{Rows: []portallists.Row{row}}))
+	want(t, "left out at first", m.leftOut("2026-11"), 1)
+	m.click(m.preview(nil, working))
+	want(t, "left out after its list", m.leftOut("2026-11"), 0)
 }
 
 func TestTheRowOfAHiddenOpenDossierCanBeSkipped(t *testing.T) {

@@ -1,6 +1,7 @@
 package portal
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 
@@ -138,6 +139,8 @@ func (p *Plan) preview() (err error) {
 			node.Textf("Các cột không được đọc: %s.", "Columns that aren't read: %s.", strings.Join(unread, "; ")))
 	}
 	_, p.Familiar = p.layouts.ByID[layouts.ID(p.Preview)]
-	p.Preview.Layout, p.Dates = p.list.report.Layout, p.list.job.Choices.Dates
+	job, report := p.list.job, p.list.report
+	p.Preview.Layout, p.AsksDates = report.Layout, report.Dates.InDoubt
+	p.Dates = cmp.Or(job.Choices.Dates, report.Dates.Shown, job.UsualDates)
 	return nil
 }

@@ -34,6 +34,7 @@ type comparing struct {
 	// These are nil in a mere comparison.
 	followsLists func(*engine.View) bool
 	byHand       map[crdt.RecordID][]string
+	meanings     map[string]meaning
 	forget       []string        // see Importer.Forget
 	forgotten    []crdt.RecordID // the dossiers whose answers that takes back
 }
@@ -63,8 +64,9 @@ func (p *comparing) matchCodes(ctx context.Context) (open []imports.Row, _ error
 			if keptField.Has(v.Values) && slices.Contains(p.forget, row.Key) {
 				p.forgotten = append(p.forgotten, v.ID)
 			}
-			if p.namesAnother(row, v) && !slices.Contains(p.answersOf(row.Key, v), p.personKey(row, v)) {
-				p.add(row, v, ByCode, OtherPerson, nil)
+			isOpen := func(key string) bool { return !slices.Contains(p.answersOf(row.Key, v), key) }
+			if slices.ContainsFunc(p.doubtKeys(row, v, v.Values), isOpen) {
+				p.add(row, v, ByCode, OtherPerson, p.otherProcedure(row, v.Values))
 				continue
 			}
 			p.shared = append(p.shared, match{row: row, v: v})
@@ -83,7 +85,7 @@ func (p *comparing) missing(row imports.Row) Missing {
 
 // add adds a matched row and dossier to the result, unless they agree. first is listed before their other differences.
 func (p *comparing) add(row imports.Row, v *engine.View, by By, doubt Doubt, first []Change) {
-	changes := append(first, p.differences(row.Values, v.Values)...)
+	changes := slices.Concat(first, p.otherReceipt(row.Values, v), p.differences(row.Values, v.Values))
 	if p.followsLists != nil && row.Values[p.c.KPI.Due] != nil && p.followsLists(v) {
 		changes = append(changes, p.deadlineCorrections(row.Values, v.Values)...)
 	}

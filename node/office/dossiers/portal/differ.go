@@ -6,6 +6,9 @@ import (
 	"time"
 
 	"github.com/vungxa/vungxa/node/base/text/fold"
+	"github.com/vungxa/vungxa/node/office/imports"
+	"github.com/vungxa/vungxa/node/records/constraints/naturalkey"
+	"github.com/vungxa/vungxa/node/records/engine"
 	"github.com/vungxa/vungxa/node/records/fields"
 	"github.com/vungxa/vungxa/node/records/schema"
 )
@@ -26,8 +29,37 @@ func (p *comparing) differences(theirs, ours map[string]any) (all []Change) {
 	return all
 }
 
+// otherReceipt returns a row's receipt if it is on another day than the dossier's. The official system may learn of a
+// dossier some days after an officer has received it, which is no difference.
+func (p *comparing) otherReceipt(theirs map[string]any, v *engine.View) []Change {
+	there, here := p.received(theirs), p.received(v.Values)
+	isListed := naturalkey.DossierOf(p.c, v.Values).FromList && !slices.Contains(p.byHand[v.ID], p.c.KPI.Received)
+	if day := p.sameDay(theirs, v.Values); there == nil || here == nil || day == yes || day == perhaps && !isListed {
+		return nil
+	}
+	return []Change{{Field: p.c.KPI.Received, Theirs: *there}}
+}
+
+// correctsDate reports whether a change mends what an earlier list got wrong: the row's receipt lies nearer to the day
+// in its code than the dossier's, and the change is that receipt or a date that had its day and month swapped.
+func (p *comparing) correctsDate(row imports.Row, ours map[string]any, change Change) bool {
+	there, here, codeMS := p.received(row.Values), p.received(ours), p.dayInCode(row.Key)
+	if there == nil || here == nil || codeMS == 0 || p.day(*there) == p.day(*here) {
+		return false
+	}
+	isNearer := p.at(*there).Sub(p.at(codeMS)).Abs() < p.at(*here).Sub(p.at(codeMS)).Abs()
+	return isNearer && (change.Field == p.c.KPI.Received || p.isSwapped(change, ours))
+}
+
+// isSwapped reports whether a change only exchanges a date's day and month.
+func (p *comparing) isSwapped(change Change, ours map[string]any) bool {
+	theirs, isMoment := change.Theirs.(int64)
+	stored, _ := ours[change.Field].(int64)
+	return isMoment && p.day(theirs) != p.day(stored) && p.at(theirs).Format("2006-02-01") == p.day(stored)
+}
+
 // passedOver reports whether a field is expected to differ in the official system: its own number, its wording of the
-// procedure and sector, and its time of receipt for a dossier that was received earlier.
+// procedure and sector, and its time of receipt, whose day otherReceipt compares.
 func (p *comparing) passedOver(f *schema.Field, ours map[string]any) bool {
 	named := f.Name == p.c.KeyField || f.Name == p.c.CodeField || p.c.Clock != nil && (f.Name == p.c.Clock.Procedure || f.LabelOf == p.c.Clock.Procedure)
 	needsSector := ours[sectorField] == nil && ours[p.c.Clock.Procedure] == unlisted

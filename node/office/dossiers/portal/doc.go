@@ -2,7 +2,7 @@
 // a list exported from that system and matches each row to a dossier. [Compare] only reports the differences, while an
 // [Importer] also saves them and adds the commune's missing dossiers. DESIGN.md has the rules.
 //
-// A row matches the dossier that has its code, and is doubted if it names another person. If no dossier has the code,
+// A row matches the dossier that has its code, and is doubted if it names another person or procedure. Otherwise
 // the candidates are those that have no code yet and are for the same person (by identity number or by name) and the
 // same procedure. They must have been received on the same day or shortly before, since the official system learns of a
 // dossier only when somebody enters it. Such a match is only a proposal. Because people share names, it counts as
@@ -59,7 +59,7 @@ const (
 	NameOnly Doubt = "name"    // the row or the dossier has no citizen's number
 	Several  Doubt = "several" // the row or the dossier has another match
 
-	OtherPerson Doubt = "person" // they have the same code, but name different people
+	OtherPerson Doubt = "person" // they have the same code, but name different people or procedures
 )
 
 // IsCertain reports whether the row is its dossier's without an officer saying so.

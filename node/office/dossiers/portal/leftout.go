@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"reflect"
 	"slices"
+	"strings"
 
 	"github.com/vungxa/vungxa/node/office/dossiers/portal/portallists"
 	"github.com/vungxa/vungxa/node/office/imports"
@@ -33,15 +34,20 @@ func (p *Plan) noteLeftOut(ctx context.Context, added []imports.Row, changed map
 // accountFor says what became of the list's rows, given what leftOut returns. keys are their codes, by number.
 func (p *Plan) accountFor(isLeft, here map[int]bool) (list portallists.List, keys map[int]string) {
 	kpi, codeless, keys := p.list.c.KPI, map[string]int{}, map[int]string{}
-	list = portallists.List{IsOlder: p.mayBeOlder, Receipts: map[string]bool{}}
+	received := map[string][]imports.Row{} // by minute, and by day: an earlier list may have had no times of day
+	list = portallists.List{IsOlder: p.mayBeOlder}
+	list.Has = func(when, tag string) bool {
+		return slices.ContainsFunc(received[when], func(row imports.Row) bool { return p.list.hasTag(row, tag) })
+	}
 	list.IsForeign = func(code string) bool { return p.foreignAgencies[agencyOf(code)] }
 	var firstMS, lastMS int64
 	for _, row := range p.list.all {
 		receivedMS := fields.Number(kpi.Received).Get(row.Values)
 		if ms := cmp.Or(p.list.dayInCode(row.Key), receivedMS); ms != 0 && !p.isForeign(row) {
 			firstMS, lastMS = min(cmp.Or(firstMS, ms), ms), max(lastMS, ms, p.list.latestEvent(row))
-			list.Receipts[p.list.receipt(row)] = true
-			list.Receipts[p.list.day(receivedMS)+" 00:00"] = true // An earlier list may have had no times of day.
+			for _, when := range []string{p.list.receipt(row), p.list.day(receivedMS) + " 00:00"} {
+				received[when] = append(received[when], row)
+			}
 		}
 	}
 	list.From, list.Until = p.list.day(firstMS), p.list.day(lastMS)
@@ -66,9 +72,9 @@ func (p *Plan) accountFor(isLeft, here map[int]bool) (list portallists.List, key
 		case isRepeat && (p.isForeign(row) || reflect.DeepEqual(owners[row.Key].Values, row.Values)):
 			continue
 		case isRepeat || p.list.dayInCode(row.Key) == 0:
-			when := cmp.Or(p.list.receipt(row), r.From)
-			codeless[when]++
-			r.Code, r.HasDossier = fmt.Sprintf("%s%s/%d", portallists.NoCode, when, codeless[when]), false
+			key := portallists.NoCode + cmp.Or(p.list.receipt(row), r.From) + "/" + p.list.tagOf(row, "npt")
+			codeless[key]++
+			r.Code, r.HasDossier = fmt.Sprintf("%s/%d", key, codeless[key]), false
 			r.IsSettled = r.IsSettled && !isRepeat || isUnticked || fromMS == 0
 		case isUnticked && !known && p.mayBeUnavailable(row):
 			r.IsSettled = true
@@ -80,6 +86,26 @@ func (p *Plan) accountFor(isLeft, here map[int]bool) (list portallists.List, key
 		}
 	}
 	return list, keys
+}
+
+// tagOf tells a row without a code from the others of its minute. It has a letter for each of the wanted cells that the
+// row fills (n: number, p: person, t: procedure), and 12 bits of their digest. No erasure reaches a tag, so it is short
+// enough to fit a great many names.
+func (p *comparing) tagOf(row imports.Row, wanted string) string {
+	var letters, cells string
+	for i, field := range []string{p.c.Person.Number, p.c.Person.Name, procedureName} {
+		letter, cell := "npt"[i:i+1], plain(fields.Text(field).Get(row.Values))
+		if cell != "" && strings.Contains(wanted, letter) {
+			letters, cells = letters+letter, cells+cell+"\n"
+		}
+	}
+	return letters + digest(cells)[:3]
+}
+
+// hasTag reports whether a row may be the one that got a tag, with its empty cells filled in since. The rows that
+// releases up to 1.3.0 have noted have no tag, and may be any.
+func (p *comparing) hasTag(row imports.Row, tag string) bool {
+	return tag == "" || p.tagOf(row, tag) == tag
 }
 
 // receipt returns the minute at which a row was received, or "".

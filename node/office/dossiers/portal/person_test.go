@@ -56,10 +56,12 @@ func TestOnlyAnotherPersonUnderTheSameCodeIsDoubted(t *testing.T) {
 	for person, isDoubted := range map[string]bool{
 		"NONG VAN MAU,": false, "Nông Văn Mậu,": false, "Nôngvăn Mẫu,": false, "Nông Văn Mẫuu,": false,
 		"Nông Văn Muẫ,": false, "Nùng Văn Mẫu,": false, "Nông Mẫu,": false, ",": false,
-		"Nông Văn Mẫu (ủy quyền),": false, "Lò Thị Mai,4090000001": false, "Nông Văn Mẫu,004090000002": false,
+		"Nông Văn Mẫu (ủy quyền),": false, "Lò Thị Mai,4090000001": false, "Nông Văn Mẫu,085123456": false,
+		"Nông Văn Mẫu,000000000000": false, "Nông Văn Mẫu,C1234567": false,
 
 		"Lò Thị Mai,": true, "Nông Văn Đúng,": true, "Nông Thị Mẫu,": true, "Hoàng Văn Mẫu,": true,
-		"Nông Văn Mậu Tài,": true, "Nùng Văn Mẫu,004090000002": true,
+		"Nông Văn Mậu Tài,": true, "Nùng Văn Mẫu,004090000002": true, "Nông Văn Mẫu,004090000002": true,
+		"Nông Văn Mẫu,4090000002": true, ",004090000002": true,
 	} {
 		lines := o.compare(strings.Join([]string{code, person, "Đăng ký khai sinh,23/11/2026,Đang xử lý"}, ",")).Lines
 		if len(lines) != 1 || (lines[0].Doubt != "") != isDoubted || isProposed(lines[0]) == isDoubted {
@@ -84,4 +86,57 @@ func TestADoubtedRowWithoutItsDayOfEndingIsPointedOut(t *testing.T) {
 	if len(p.Remarks) != 1 {
 		t.Errorf("the remarks are %+v, want one about the day of ending", p.Remarks)
 	}
+}
+
+func TestANamesakesRowIsAskedAboutOnce(t *testing.T) {
+	for name, c := range map[string]struct{ cells, takes string }{
+		"another number":              {cells: "004090000002,Đăng ký khai sinh"},
+		"another procedure":           {cells: ",Đăng ký kết hôn"},
+		"his number, for another one": {cells: "004090000001,Đăng ký kết hôn"},
+		"a procedure of longer name":  {cells: ",Đăng ký khai sinh có yếu tố nước ngoài"},
+		"both":                        {cells: "004090000002,Đăng ký kết hôn"},
+		"both, taking the number":     {cells: "004090000002,Đăng ký kết hôn", takes: "MaDoiTuong"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			box, laptop, sync := newMachines(t)
+			box.receive(map[string]any{"MaTrenCong": code})
+			list := func(status string) string {
+				return headings + code + ",Nông Văn Mẫu," + c.cells + ",23/11/2026," + status + "\n"
+			}
+			box.click(box.read(list("Đã trả")))
+			want(t, "the status without an answer", box.column("TrangThaiHoSo"), []string{"2"})
+			p := box.read(list("Đang xử lý"))
+			want(t, "the doubt", p.Lines[0].Doubt, portal.OtherPerson)
+			choice := sameDossier(p.Lines[0])
+			choice.Fields = append(choice.Fields, c.takes)
+			box.click(p, choice)
+			sync()
+			laptop.click(laptop.read(list("Đã trả")))
+			want(t, "the status after her answer", laptop.column("TrangThaiHoSo"), []string{"10"})
+			want(t, "the procedure", laptop.column("MaTTHC"), []string{"1.001193"})
+		})
+	}
+}
+
+func TestAnUnknownWordingOfAProcedureIsNoDoubt(t *testing.T) {
+	o := newOffice(t)
+	o.receive(map[string]any{"MaTrenCong": code})
+	want(t, "the lines", proposed(o.compare(code+",Nông Văn Mẫu,,Làm giấy cho cháu,23/11/2026,Đang xử lý")),
+		[]string{"code//true"})
+}
+
+func TestAnEqualNumberAloneJoinsNobody(t *testing.T) {
+	m, _, _ := newMachines(t)
+	m.receive(nil)
+	m.click(m.read(headings + code + ",Lò Thị Mai,004090000001,Đăng ký kết hôn,23/11/2026,Đã trả\n"))
+	m.apply(m.read(headings+"H04.1-261123-0002,Vi Thị Lan,004090000001,Đăng ký khai sinh,23/11/2026,Đã trả\n"), nil)
+	want(t, "the applicants", m.column("ChuHoSo"), []string{"Lò Thị Mai", "Nông Văn Mẫu"})
+	want(t, "their codes", m.column("MaTrenCong"), []string{"<nil>", code})
+}
+
+func TestAnOldCardsNumberHidesNoReception(t *testing.T) {
+	o := newOffice(t)
+	o.receive(nil)
+	want(t, "the lines", proposed(o.compare(code+",Nông Văn Mẫu,085123456,Đăng ký khai sinh,23/11/2026,Đang xử lý")),
+		[]string{"name/name/false"})
 }

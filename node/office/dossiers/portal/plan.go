@@ -79,10 +79,12 @@ type Plan struct {
 	// Names are the written names that the catalogue lacks, in this list and in those before it.
 	Names []Name
 
-	Familiar bool          // a list with these headings has been imported
-	Dates    imports.Order // as it was chosen for the layout, or ""
-	Guessed  []string      // the letters of the columns whose fields a person should confirm
-	Kept     []Line        // the differences that an officer has left as they are
+	Dates     imports.Order // as it was chosen, or else as this list or an earlier one of its layout shows it, or ""
+	AsksDates bool          // the list's dates and codes disagree about that, with each other or with the earlier list
+
+	Familiar bool     // a list with these headings has been imported
+	Guessed  []string // the letters of the columns whose fields a person should confirm
+	Kept     []Line   // the differences that an officer has left as they are
 	Skipped  []SkippedRow
 	Agreeing []Missing // the rows that Same counts
 
@@ -162,7 +164,7 @@ func (im Importer) Plan(ctx context.Context, content []byte, ours map[string]boo
 	if p.held, err = p.readDossiers(); err != nil {
 		return nil, err
 	}
-	list.followsLists, list.byHand, list.forget = p.followsLists, p.byHand, im.Forget
+	list.followsLists, list.byHand, list.meanings, list.forget = p.followsLists, p.byHand, p.meanings, im.Forget
 	open, err := list.matchCodes(ctx)
 	if err != nil {
 		return nil, err

@@ -7,6 +7,7 @@ import (
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node/office/imports"
+	"github.com/vungxa/vungxa/node/office/people/households"
 	"github.com/vungxa/vungxa/node/records/constraints/naturalkey"
 	"github.com/vungxa/vungxa/node/records/engine"
 	"github.com/vungxa/vungxa/node/records/fields"
@@ -104,7 +105,11 @@ func (p *comparing) soleOfMinute(row imports.Row, minutes map[string][]*engine.V
 // keys returns the keys by which a person is looked up: their identity number and their name.
 func (p *comparing) keys(values map[string]any) (keys []string) {
 	for _, field := range []string{p.c.Person.Number, p.c.Person.Name} {
-		if text := fields.Text(field).Get(values); plain(text) != "" {
+		text := fields.Text(field).Get(values)
+		if field == p.c.Person.Number {
+			text = households.WithoutFiller(text)
+		}
+		if plain(text) != "" {
 			keys = append(keys, field+" "+plain(text))
 		}
 	}
@@ -115,13 +120,12 @@ func (p *comparing) keys(values map[string]any) (keys []string) {
 // plausible time of receipt.
 func (p *comparing) mayMean(row imports.Row, v *engine.View) (match, bool) {
 	m := match{row: row, v: v, by: ByName}
-	theirs := fields.Text(p.c.Person.Number).Get(row.Values)
-	ours := fields.Text(p.c.Person.Number).Get(v.Values)
-	if theirs != "" && ours != "" {
+	number, _ := p.sameNumber(row.Values, v.Values)
+	if number == yes {
 		m.by = ByNumber
-		if plain(theirs) != plain(ours) {
-			return m, false // two people of one name
-		}
+	}
+	if number == no { // two people of one name
+		return m, false
 	}
 	procedure, day := p.agreeOnProcedure(row, v), p.sameDay(row.Values, v.Values)
 	if procedure == no || day == no {

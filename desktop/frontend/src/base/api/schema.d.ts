@@ -11402,6 +11402,8 @@ export interface components {
 		ListMemory: {
 			/** @description The first of the rows that change nothing. */
 			agreeing: components["schemas"]["MissingRow"][];
+			/** @description The order of day and month is in doubt; reading.dates answers. */
+			asks_dates?: boolean;
 			/** @description The first agreeing rows that only give an officer. */
 			credited: components["schemas"]["MissingRow"][];
 			/**
@@ -11409,7 +11411,7 @@ export interface components {
 			 * @description How many those are.
 			 */
 			credited_rows: number;
-			/** @description The chosen order of day and month, if any. */
+			/** @description The order of day and month, as chosen or as lists show it. */
 			dates: string;
 			/** @description A list with these headings has been imported. */
 			familiar: boolean;

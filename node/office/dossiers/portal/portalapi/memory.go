@@ -8,8 +8,10 @@ import (
 // listMemory is what the office remembers that bears on a list.
 type listMemory struct {
 	Familiar bool                  `json:"familiar" doc:"A list with these headings has been imported."`
-	Dates    string                `json:"dates" doc:"The chosen order of day and month, if any."`
+	Dates    string                `json:"dates" doc:"The order of day and month, as chosen or as lists show it."`
 	Guessed  jsontype.List[string] `json:"guessed" doc:"The letters of the columns whose fields should be confirmed."`
+
+	AsksDates bool `json:"asks_dates,omitempty" doc:"The order of day and month is in doubt; reading.dates answers."`
 
 	Agreeing jsontype.List[missingRow] `json:"agreeing" doc:"The first of the rows that change nothing."`
 	Kept     jsontype.List[listLine]   `json:"kept" doc:"The first differences that an officer has left as they are."`
@@ -38,6 +40,7 @@ type officerName struct {
 func (h Handlers) memoryOf(plan *portal.Plan) listMemory {
 	out := listMemory{
 		Familiar: plan.Familiar, Dates: string(plan.Dates), Guessed: plan.Guessed, OfficerColumn: plan.OfficerColumn,
+		AsksDates: plan.AsksDates,
 	}
 	isCredited := map[int]bool{}
 	for _, m := range plan.Credited {

@@ -24,8 +24,9 @@ var leftOut = fields.Declare[struct {
 	Skipped    fields.Text `field:"BoQua"` // a digest of the question that an officer has answered by skipping the row
 }]("portal_left_out", Keeper)
 
-// NoCode begins the Code of a row that has none of its own. Its time of receipt follows, then a slash and a serial. The
-// next list with that receipt replaces such a row. If only a day follows, any list that covers the day does.
+// NoCode begins the Code of a row that has none of its own. Its time of receipt follows, then a tag and a serial, each
+// after a slash. The next list with that receipt and tag replaces such a row. If only a day follows, any list that
+// covers the day does.
 const NoCode = "?"
 
 // Row is what became of a row of a list. Days are written as 2026-12-31.
@@ -41,7 +42,8 @@ type List struct {
 	From, Until string
 	IsOlder     bool // than another that was imported
 	Rows        []Row
-	Receipts    map[string]bool // of all its rows, as they are written after NoCode
+	// Has, unless it is nil, reports whether a row has a receipt and a tag, as they are written after NoCode.
+	Has func(when, tag string) bool
 	// IsForeign, unless it is nil, reports whether a code's agency is known not to be the commune.
 	IsForeign func(code string) bool
 }
@@ -92,8 +94,10 @@ func NoteRows(ctx context.Context, office Store, officer string, list List) erro
 	}
 	after := map[string]Row{}
 	for code, r := range before {
-		when, _, _ := strings.Cut(strings.TrimPrefix(code, NoCode), "/")
-		isCovered := list.Receipts[when] || when == r.From && list.From <= when && when <= list.Until
+		when, rest, _ := strings.Cut(strings.TrimPrefix(code, NoCode), "/")
+		tag := rest[:max(0, strings.Index(rest, "/"))]
+		isCovered := list.Has != nil && list.Has(when, tag) ||
+			when == r.From && list.From <= when && when <= list.Until
 		if r.IsSettled = isCovered || !r.HasDossier && list.IsForeign != nil && list.IsForeign(code); r.IsSettled {
 			after[code] = r
 		}

@@ -199,7 +199,7 @@ function ListColumns({ view: { schema, collection, plan, steps } }: { view: List
         schema={schema}
         collection={{ ...collection, fields }}
         preview={{ ...preview, lacking: [], columns: preview.columns.map((column) => ({ ...column, bare: false })) }}
-        choices={{ dates: plan.memory.dates, ...reading }}
+        choices={reading}
         choose={(choices) => steps.answer({ reading: choices })}
         disabled={disabled}
       />

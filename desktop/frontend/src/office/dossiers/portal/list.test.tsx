@@ -236,3 +236,19 @@ it('says why a row under another name may be a dossier without a code', async ()
   await user.click(await button('So sánh'))
   await screen.findByText(/có thể người nhà nộp thay/)
 })
+
+it('asks about the order of day and month, and sends no remembered order as her choice', async () => {
+  const { user, importPortalList } = await drop(({ reading }) => ({
+    ...plan,
+    memory: { ...plan.memory, familiar: false, dates: 'mdy', asks_dates: reading?.dates === undefined },
+  }))
+  expect(screen.getByLabelText<HTMLSelectElement>('05/11/2026 là').value).toBe('')
+  await user.click(await button(/Ngày 5 tháng 11/))
+  await waitFor(() => expect(screen.queryByText('Trong tệp này, 05/11/2026 là ngày nào?')).toBeNull())
+  expect(importPortalList.mock.lastCall?.[0].reading?.dates).toBe('dmy')
+})
+
+it('names no other person when only the number or the procedure differs', async () => {
+  await drop(() => ({ ...plan, list: { ...told, lines: [line(1, 'a', { by: 'code', doubt: 'person' })] } }))
+  await screen.findByText('Danh sách ghi số định danh hoặc thủ tục khác')
+})

@@ -87,7 +87,18 @@ function useFileQuestions(view: ListView): Question[] {
     ],
   }
   const choose = (next: typeof reading) => steps.answer({ reading: next })
+  const order: Question = {
+    key: 'dates',
+    who: t('portal.dateOrder'),
+    says: t('portal.whichOrder'),
+    hint: t('portal.orderDiffers'),
+    answers: (['dmy', 'mdy'] as const).map((dates) => ({
+      label: capital(t(`sheets.${dates}`)),
+      run: () => choose({ ...reading, dates }),
+    })),
+  }
   return [
+    ...(memory.asks_dates === true ? [order] : []),
     ...(reach.further_system && steps.answers.system === undefined ? [system] : []),
     ...(sources.length > 0 ? [agencies] : []),
     ...columns,
@@ -111,14 +122,15 @@ function useRowQuestions(view: ListView): Question[] {
         gone: (answers.gone ?? []).filter((other) => other !== key),
       }),
   })
+  const disagreement = (line: ListLine) => {
+    const other = theirs(line, collection.person?.name)
+    return other === undefined ? t('portal.otherDetails') : t('portal.otherName', { name: other })
+  }
   const match = (line: ListLine): Question => ({
     key: `line ${line.row}`,
     who: line.who,
     ...(line.by === 'code'
-      ? {
-          says: t('portal.otherName', { name: theirs(line, collection.person?.name) ?? line.who }),
-          hint: t('portal.sameCode', { code: line.code }),
-        }
+      ? { says: disagreement(line), hint: t('portal.sameCode', { code: line.code }) }
       : { says: t('portal.isIt', { number: line.number }), hint: t(`portal.by.${line.by}`) }),
     answers: [{ label: t('portal.compare'), run: () => ask({ about: 'row', row: line.row }) }],
   })
