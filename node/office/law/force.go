@@ -8,6 +8,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/office/law/statute"
 	"github.com/vungxa/vungxa/node/records/schema"
 	"github.com/vungxa/vungxa/node/storage/attach"
@@ -18,7 +19,15 @@ import (
 // "NUMBER|KIND|ARTICLES|FROM". So 1.2.0 shows an amendment wherever it can't be exact, and its corrections hold.
 const repealKind, amendKind = "repeals", "amends"
 
-func detailsOf(effects []statute.Effect) (details []string) {
+// endDetail begins the detail that confirms a text's own end, and the last day follows it. It names no other text, so
+// it is no effect.
+const endDetail = "|ended||"
+
+func detailsOf(effects []statute.Effect, f LawFacts) (details []string) {
+	room := schema.MaxItems
+	if f.isEndConfirmed() {
+		details, room = []string{endDetail + f.LastDay}, room-1
+	}
 	count := map[string]int{}
 	for _, e := range effects {
 		count[statute.NumberKey(e.Number)]++
@@ -29,7 +38,7 @@ func detailsOf(effects []statute.Effect) (details []string) {
 			kind = repealKind
 		}
 		// A plain replacement is here only for its place in the order, which a full list does without.
-		if len(effects) <= schema.MaxItems || !e.Replaces() || count[statute.NumberKey(e.Number)] > 1 {
+		if len(effects) <= room || !e.Replaces() || count[statute.NumberKey(e.Number)] > 1 {
 			details = append(details, strings.Join([]string{e.Number, kind, e.Articles, e.From}, "|"))
 		}
 	}
@@ -135,12 +144,6 @@ func relate(texts []LawText, today string) {
 		}
 	}
 	for _, t := range texts {
-		key := statute.NumberKey(t.Number)
-		for _, version := range versions[key] {
-			if t.LastDay != "" && t.reaches(*version, t.Number) {
-				version.Ends = min(cmp.Or(version.LastDay, t.LastDay), t.LastDay)
-			}
-		}
 		for _, e := range t.Effects {
 			link := LawLink{ID: t.ID, Name: cmp.Or(t.Number, t.Title), InForce: cmp.Or(e.From, t.InForce),
 				Articles: e.Articles, Repeals: e.Repeals}
@@ -166,8 +169,12 @@ func relate(texts []LawText, today string) {
 	byDay := func(a, b LawLink) int { return cmp.Or(cmp.Compare(a.InForce, b.InForce), cmp.Compare(a.ID, b.ID)) }
 	for i := range texts {
 		t := &texts[i]
-		t.Ends = cmp.Or(t.Ends, t.LastDay)
-		t.Expired = t.Ends != "" && t.Ends < today
+		t.endWith(*t, today)
+		for _, version := range versions[statute.NumberKey(t.Number)] {
+			if t.reaches(*version, t.Number) {
+				version.endWith(*t, today)
+			}
+		}
 		slices.SortStableFunc(t.ReplacedBy, byDay)
 		slices.SortStableFunc(t.AmendedBy, byDay)
 	}
@@ -179,6 +186,40 @@ func (t *LawText) link(l LawLink) {
 	} else {
 		t.AmendedBy = append(t.AmendedBy, l)
 	}
+}
+
+// endWith applies the last day of a law, which is the text itself or the one that it consolidates. Any amendment may
+// have moved that day, so it leaves the end in doubt as an exception does.
+func (t *LawText) endWith(law LawText, today string) {
+	if law.LastDay == "" {
+		return
+	}
+	t.Ends = min(cmp.Or(t.Ends, law.LastDay), law.LastDay)
+	isPlain := law.endsPlainly && !slices.ContainsFunc(law.AmendedBy, func(l LawLink) bool { return !l.Repeals })
+	t.Expired = t.Expired || law.LastDay < today && (isPlain || law.isEndConfirmed())
+	t.MayHaveEnded = t.Ends < today && !t.hasEnded()
+}
+
+func (f LawFacts) isEndConfirmed() bool { return f.LastDay != "" && f.EndedAfter == f.LastDay }
+
+// readEnd notes whether a text's own words let it outlast its last day. They are read from its articles and never
+// stored, so it doesn't matter which release accepted the day. An end that can't be read here isn't plain.
+func (s *Service) readEnd(t *LawText) error {
+	s.ending.Lock()
+	defer s.ending.Unlock()
+	words, known := s.exceptions[t.file.Hash]
+	if !known {
+		parts, err := s.load(t.file)
+		if errors.Is(err, errFormat) || node.CodeOf(err) == node.Unavailable {
+			return nil
+		} else if err != nil {
+			return err
+		}
+		words = strings.Clone(statute.EndExceptions(parts)) // The whole text must not stay in memory.
+		s.exceptions[t.file.Hash] = words
+	}
+	t.EndExceptions, t.endsPlainly = words, words == ""
+	return nil
 }
 
 func (t LawText) hasEnded() bool { return t.Replaced || t.Expired }

@@ -129,7 +129,7 @@ func (s *Service) check(f LawFacts, wasReviewed bool) ([]fields.Value, error) {
 	values := []fields.Value{r.Number.Set(f.Number), r.Title.Set(f.Title), r.InForce.Set(f.InForce),
 		r.Replaces.Set(replaces), r.Amends.Set(amends)}
 	if reviews || !wasReviewed {
-		values = append(values, r.Details.Set(detailsOf(effects)), r.LastDay.Set(f.LastDay),
+		values = append(values, r.Details.Set(detailsOf(effects, f)), r.LastDay.Set(f.LastDay),
 			r.Consolidates.Set(f.Consolidates), r.Reviewed.Set(reviews))
 	}
 	return r.Parse(s.Pack(), values...)

@@ -10,6 +10,7 @@
 //
 // Texts name each other by number, so they can be added in any order. What is replaced or amended is worked out at each
 // reading, from the machine's own day, so a wrong clock leaves nothing behind. force.go has the effects by article.
+// A text whose end has exceptions, or that was amended, stays in the search until an administrator confirms its end.
 //
 // # Cost
 //
@@ -58,6 +59,9 @@ type Service struct {
 	proposing sync.Mutex // guards proposed
 	proposed  map[proposalKey]statute.Proposal
 
+	ending     sync.Mutex             // guards exceptions
+	exceptions map[attach.Hash]string // to the end of each text whose last day has passed
+
 	searching sync.Mutex // guards what follows
 	index     *index     // nil while nobody asks
 	used      bool       // since the last look at whether it is idle
@@ -67,7 +71,7 @@ type Service struct {
 // New returns the library of a node.
 func New(env part.Env, files Files, province *Province) *Service {
 	return &Service{Env: env, Files: files, Province: province, built: loop.NewSignal(),
-		proposed: map[proposalKey]statute.Proposal{}}
+		proposed: map[proposalKey]statute.Proposal{}, exceptions: map[attach.Hash]string{}}
 }
 
 // Part declares the loop that frees the index.

@@ -53,6 +53,7 @@ type LawFacts struct {
 
 	LastDay         string `json:"last_day,omitempty" maxLength:"10" doc:"The last on which it applies."`
 	LastDaySentence string `json:"last_day_sentence,omitempty" maxLength:"8000" doc:"The words behind a proposal."`
+	EndedAfter      string `json:"ended_after,omitempty" maxLength:"10" doc:"That day again, once its end is confirmed."`
 	Consolidates    string `json:"consolidates,omitempty" maxLength:"200" doc:"The number of its law."`
 }
 
@@ -66,15 +67,19 @@ type LawText struct {
 	Future     bool      `json:"future,omitempty" doc:"It isn't in force yet."`
 	Replaced   bool      `json:"replaced,omitempty" doc:"A text that replaces it is in force."`
 	Ends       string    `json:"ends,omitempty" doc:"Its last day, or that of the law that it consolidates."`
-	Expired    bool      `json:"expired,omitempty" doc:"That day has passed."`
+	Expired    bool      `json:"expired,omitempty" doc:"That day has passed, and its end is certain."`
 	ReplacedBy []LawLink `json:"replaced_by,omitempty"`
 	AmendedBy  []LawLink `json:"amended_by,omitempty" doc:"All other effects on it, also those on single articles."`
 
-	file       schema.File
-	bytes      int64
-	savedMS    int64
-	ofProvince bool
-	reviewed   bool // Somebody has confirmed its effects by article.
+	MayHaveEnded  bool   `json:"may_have_ended,omitempty" doc:"That day has passed, but it may still apply."`
+	EndExceptions string `json:"end_exceptions,omitempty" doc:"Its own words by which it may outlast a day that has passed."`
+
+	endsPlainly bool // Its last day has passed, and its articles are known to make no exception.
+	file        schema.File
+	bytes       int64
+	savedMS     int64
+	ofProvince  bool
+	reviewed    bool // Somebody has confirmed its effects by article.
 }
 
 // LawLink names a text that replaces or amends another.
@@ -156,13 +161,17 @@ func (s *Service) collect(all *[]LawText, r records) func(crdt.RecordID, int64, 
 			return nil
 		}
 		file, err := schema.ParseFile(files[0]) // The store decodes only what can be parsed.
+		endedAfter := r.LastDay.Get(values)
+		if !slices.Contains(r.Details.Get(values), endDetail+endedAfter) {
+			endedAfter = ""
+		}
 		*all = append(*all, LawText{
 			ID: r.ID.Get(values), Own: r.Name() == s.own().Name(), ofProvince: r.Name() == ofProvince.Name(),
 			LawFacts: LawFacts{
 				Number: r.Number.Get(values), Title: r.Title.Get(values), InForce: r.InForce.Get(values),
 				Replaces: r.Replaces.Get(values), Amends: r.Amends.Get(values),
 				Effects: effectsOf(r.Replaces.Get(values), r.Amends.Get(values), r.Details.Get(values)),
-				LastDay: r.LastDay.Get(values), Consolidates: r.Consolidates.Get(values),
+				LastDay: r.LastDay.Get(values), EndedAfter: endedAfter, Consolidates: r.Consolidates.Get(values),
 			},
 			reviewed: r.Reviewed.Get(values),
 			file:     file, bytes: r.Bytes.Get(values), savedMS: r.SavedMS.Get(values),
@@ -190,6 +199,11 @@ func (s *Service) Library() (LawLibrary, error) {
 			return library, err
 		}
 		t.Missing, t.Future = !here || s.Files.IsDamaged(t.file.Hash), t.InForce > today
+		if t.LastDay != "" && t.LastDay < today && !t.Missing {
+			if err := s.readEnd(&t); err != nil {
+				return library, err
+			}
+		}
 		seen[key], library.Texts = t, append(library.Texts, t)
 		if t.ofProvince {
 			library.UpdatedMS = max(library.UpdatedMS, t.savedMS)

@@ -78,7 +78,7 @@ func (s *Service) readFile(_ context.Context, _ route.Caller, in *struct{ Body L
 	}
 	replaces, amends := statute.Summarise(d.Effects)
 	facts, err := s.confirmed(LawFacts{
-		d.Number, d.Title, d.InForce, replaces, amends, d.Effects, d.LastDay, d.LastDaySentence, d.Consolidates,
+		d.Number, d.Title, d.InForce, replaces, amends, d.Effects, d.LastDay, d.LastDaySentence, "", d.Consolidates,
 	})
 	return LawDraft{facts, unsaved(d.Effects, facts.Effects), d.Gaps, d.Articles}, err
 }

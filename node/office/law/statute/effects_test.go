@@ -176,3 +176,52 @@ func TestArticleListsAreReadAsTheyAreTyped(t *testing.T) {
 		}
 	}
 }
+
+func TestEffectsAreProposedForOtherVerbsAndForListsOnOneLine(t *testing.T) {
+	names := strings.NewReplacer("@A", "Nghị định số 1/2020/NĐ-CP", "@B", "Nghị định số 2/2020/NĐ-CP",
+		"@", "Nghị định này")
+	// An effect is written as its text's first digit and its articles, after a minus if it repeals.
+	for _, c := range [][2]string{
+		{"Hủy bỏ @A.", "-1[]"},
+		{"Huỷ bỏ toàn bộ @A và @B.", "-1[] -2[]"},
+		{"Hủy bỏ một phần @A.", "1[]"},
+		{"Nay hủy bỏ Điều 5 @A.", "-1[5]"},
+		{"@ có hiệu lực từ ngày ký và hủy bỏ @A.", "-1[]"},
+		{"@A bị hủy bỏ.", "-1[]"},
+		{"1. Hủy bỏ các văn bản sau:\na) @A;\nb) @B.", "-1[] -2[]"},
+		{"Chấm dứt hiệu lực thi hành của @A.", "-1[]"},
+		{"Chấm dứt hiệu lực đối với @A kể từ ngày 01/01/2040.", "-1[]2040-01-01"},
+		{"Chấm dứt hiệu lực @A đối với hộ nghèo.", "1[]"},
+		{"Kể từ ngày 01/01/2040, chấm dứt hiệu lực của @A.", "-1[]2040-01-01"},
+		{"@A chấm dứt hiệu lực kể từ ngày @ có hiệu lực.", "-1[]"},
+		{"@A hết hiệu lực, trừ Điều 5 có hiệu lực đến khi bị hủy bỏ.", "1[]"},
+		{"Ngưng hiệu lực thi hành @A đến hết ngày 31/12/2040.", "1[]"},
+		{"Tạm ngưng hiệu lực thi hành đối với khoản 8 Điều 8 và Điều 9 của @A.", "1[8, 9]"},
+		{"Ngưng hiệu lực thi hành từ ngày 24 tháng 4 năm 2040 đối với Điều 4 @A.", "1[4]2040-04-24"},
+		{"Điều 5 @A ngưng hiệu lực cho đến khi có văn bản mới.", "1[5]"},
+		{"1. Ngưng hiệu lực các văn bản sau:\na) @A;\nb) @B.", "1[] 2[]"},
+		{"Kéo dài thời hạn áp dụng @A và @B đến hết ngày 31/12/2040.", "1[] 2[]"},
+		{"Kéo dài hiệu lực thi hành của @A.", "1[]"},
+		{"Cho phép kéo dài thời gian thực hiện @A đến hết năm 2040.", "1[]"},
+		{"@A được kéo dài thời gian áp dụng đến hết ngày 31/12/2040.", "1[]"},
+		{"Thời hạn áp dụng của @A được kéo dài đến hết ngày 31/12/2040.", "1[]"},
+		{"@ thay thế các văn bản sau: @A; @B.", "-1[] -2[]"},
+		{"@ thay thế các Nghị định sau đây: a) @A về diều; b) Điều 5 @B.", "-1[] -2[5]"},
+		{"Các văn bản sau hết hiệu lực từ ngày 01/01/2040: @A, @B.", "-1[]2040-01-01 -2[]2040-01-01"},
+		{"Bãi bỏ một số điều của các văn bản sau: @A; @B.", "1[] 2[]"},
+		{"@ thay thế các văn bản sau: @A; @B, trừ Điều 5.", "1[] 2[]"},
+		{"Hủy bỏ đăng ký thả diều theo Điều 5 @A.", ""},
+		{"Kéo dài thời hạn giải quyết theo Điều 5 @A.", ""},
+		{"Thời hạn tại Điều 5 @A được kéo dài thêm 5 ngày.", ""},
+		{"@A không bị hủy bỏ.", ""},
+		{"Hồ sơ gồm các giấy tờ sau: tờ khai theo @A.", ""},
+	} {
+		var got []string
+		for _, e := range read(t, decreeHead+"Điều 1. Hiệu lực\n"+names.Replace(c[0])).Effects {
+			got = append(got, map[bool]string{true: "-"}[e.Repeals]+e.Number[:1]+"["+e.Articles+"]"+e.From)
+		}
+		if strings.Join(got, " ") != c[1] {
+			t.Errorf("%s: got %q, want %q", c[0], got, c[1])
+		}
+	}
+}

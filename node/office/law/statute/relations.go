@@ -60,8 +60,6 @@ var (
 	passive     = lazyregexp.New(`^((?:Điều|Khoản|Điểm|Các|Tên) .*?) (?:được|bị) (?:(bãi bỏ)|sửa đổi|bổ sung|thay)`)
 	lawByName   = lazyregexp.New(`((?:Bộ luật|Luật|Pháp lệnh) [^\d:]+?)(?: như sau)?:?$`)
 
-	ownEnd = lazyregexp.New(`^(?:` + kinds + `) này (?:có hiệu lực[^;,]{0,90}? và )?(?:hết hiệu lực(?: thi hành)? ` +
-		`(?:kể )?(từ|vào|sau)|(?:có hiệu lực|được (?:áp dụng|thực hiện))[^;,]{0,90}? đến(?: hết)?) ` + dateForm)
 	enactment = lazyregexp.New(`(?m)^(?:Quốc hội|Chính phủ|Bộ trưởng|Thủ tướng|[ỦU][yỷ] ban).{0,80}? ban hành (.*)`)
 	// consolidation matches the sentence with which a consolidated text begins.
 	consolidation = lazyregexp.New(`(?m)^(?:` + kinds + `) [^\d\n]*(` + numberForm + `)(.*)được sửa đổi.{0,40} bởi ?:?$`)
@@ -131,7 +129,7 @@ func Propose(own Draft) Proposal {
 // speaksOfForce spares most of a text the patterns, which are slow.
 func speaksOfForce(words string) bool {
 	return slices.ContainsFunc([]string{"ửa đổi", "ổ sung", "ãi bỏ", "Bỏ ", "Thay ", " thay ", "hiệu lực", " này được ",
-		"tiếp tục", "vẫn "}, func(sign string) bool { return strings.Contains(words, sign) })
+		"tiếp tục", "vẫn ", "ủy bỏ", "uỷ bỏ", "éo dài"}, func(sign string) bool { return strings.Contains(words, sign) })
 }
 
 // read notes the effects of an article. Its instructions mean the subject, unless it names another text for them.
@@ -176,7 +174,10 @@ func (r *relations) read(a Article, subject string) {
 				continue
 			}
 			partial := !r.readDay(sentence, "") || reserved
-			if r.readEnd(sentence); !namedKind.MatchString(sentence) && r.instruct(targets[rank], sentence, rank, partial) {
+			r.readEnd(sentence)
+			lead, listed := cutList(sentence)
+			sentence = withUsualVerb(lead)
+			if listed == "" && !namedKind.MatchString(sentence) && r.instruct(targets[rank], sentence, rank, partial) {
 				continue
 			}
 			names := ""
@@ -187,7 +188,11 @@ func (r *relations) read(a Article, subject string) {
 			} else if m := expires.FindStringSubmatch(sentence); m != nil && !notEnding.MatchString(m[1]) {
 				names, partial = m[1], partial || !endsOutright.MatchString(m[2])
 			} else {
-				r.limitIfKept(sentence)
+				r.limitIfKept(lead)
+				continue
+			}
+			if listed != "" {
+				r.add(listed, partial || limitsList(names))
 				continue
 			}
 			opens := strings.HasSuffix(sentence, ":")
@@ -226,20 +231,6 @@ func (r *relations) readDay(sentence, otherwise string) bool {
 		}
 	}
 	return len(days) < 2
-}
-
-// readEnd notes the last day that a sentence gives to its own text.
-func (r *relations) readEnd(sentence string) {
-	m := ownEnd.FindStringSubmatch(sentence)
-	if m == nil || dateOf(m[1:]).IsZero() || forSome.MatchString(m[0]) ||
-		strings.HasPrefix(sentence[len(m[0]):], " đối với ") {
-		return
-	}
-	day := dateOf(m[1:])
-	if m[1] == "từ" || m[1] == "vào" {
-		day = day.AddDate(0, 0, -1)
-	}
-	r.LastDay, r.LastDaySentence = day.Format(time.DateOnly), clip(r.sentence)
 }
 
 // withNumber adds its number to a law's name at the end of some words, if the preamble has it.

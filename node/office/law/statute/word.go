@@ -89,12 +89,12 @@ type wordReader struct {
 	path    []string // the open elements
 	skipped int      // the depth of the element whose content is left out, or 0
 	open    []*openParagraph
-	carried []byte           // the text of paragraphs whose mark was deleted, which joins the next one
-	rows    []row            // the open ones
-	above   []map[int]string // for each open table, the latest cell of each column
-	inBody  bool             // An article has begun.
-	fields  []bool           // for each open field, whether its code is still running
-	inCodes int              // how many of those are true
+	carried []byte   // the text of paragraphs whose mark was deleted, which joins the next one
+	rows    []row    // the open ones
+	tables  []*table // the open ones
+	inBody  bool     // An article has begun.
+	fields  []bool   // for each open field, whether its code is still running
+	inCodes int      // how many of those are true
 	run     look
 }
 
@@ -227,7 +227,9 @@ func (r *wordReader) start(e xml.StartElement) {
 	case name == "p":
 		r.open, r.carried = append(r.open, &openParagraph{text: r.carried}), nil
 	case name == "tbl":
-		r.above = append(r.above, map[int]string{})
+		r.tables = append(r.tables, &table{above: map[int]string{}, start: len(r.paragraphs)})
+	case len(r.tables) > 0 && (r.within("tblBorders", name) || r.within("tcBorders", name)):
+		r.tables[len(r.tables)-1].noteBorder(name, value)
 	case name == "tr":
 		r.rows = append(r.rows, row{})
 	case name == "pStyle":
@@ -355,7 +357,7 @@ func (r *wordReader) end(name string) {
 	case "r":
 		r.run = look{}
 	case "tbl":
-		r.above = r.above[:len(r.above)-1]
+		r.endTable()
 	case "p":
 		p := r.open[len(r.open)-1]
 		r.open = r.open[:len(r.open)-1]
@@ -399,10 +401,12 @@ func (r *wordReader) endParagraph(p *openParagraph) {
 // cell, or only frames a stretch of the text, keeps its paragraphs.
 func (r *wordReader) endRow(cells []cell) {
 	const mostInRow = 60
-	if len(cells) == 0 || len(r.above) == 0 {
+	if len(cells) == 0 || len(r.tables) == 0 {
 		return
 	}
-	above, first := r.above[len(r.above)-1], cells[0].start
+	in := r.tables[len(r.tables)-1]
+	in.rows++
+	above, first := in.above, cells[0].start
 	isFrame := len(cells) < 2 || len(r.paragraphs)-first > mostInRow
 	var texts []string
 	for i, c := range cells {
@@ -420,6 +424,7 @@ func (r *wordReader) endRow(cells []cell) {
 			r.size += len(above[c.column])
 		} else {
 			above[c.column] = strings.Join(lines, " ")
+			in.noteCell(above[c.column])
 		}
 		if isFrame {
 			continue

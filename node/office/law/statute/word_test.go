@@ -179,3 +179,32 @@ func TestWordKeepsTheMeaningOrPointsToTheOriginal(t *testing.T) {
 		}
 	}
 }
+
+func TestAFractionDrawnAsATablePointsToTheOriginal(t *testing.T) {
+	const line, grid = `<w:tcBorders><w:bottom w:val="single"/></w:tcBorders>`,
+		`<w:tblPr><w:tblBorders><w:left w:val="single"/><w:insideH w:val="single"/></w:tblBorders></w:tblPr>`
+	cell := func(format, text string) string {
+		return `<w:tc><w:tcPr>` + format + `</w:tcPr>` + docxtest.Paragraph(text) + `</w:tc>`
+	}
+	row := func(cells ...string) string { return `<w:tr>` + strings.Join(cells, "") + `</w:tr>` }
+	above, below := cell("", "Số hộ nghèo"), cell("", "Tổng số hộ")
+	for name, c := range map[string]struct {
+		rows   string
+		marked bool
+	}{
+		"beside a merged sign": {row(cell(`<w:vMerge w:val="restart"/>`, "Tỷ lệ ="), above) +
+			row(cell(`<w:vMerge/>`, ""), below), true},
+		"in one cell": {row(cell("", "Tỷ lệ"), cell("", "="),
+			`<w:tc>`+docxtest.Paragraph("Số hộ nghèo")+docxtest.Paragraph("Tổng số hộ")+`</w:tc>`), true},
+		"with a border as its bar": {row(cell(line, "Số hộ nghèo"), cell("", "x 100")) + row(below, cell("", "")), true},
+		"with a bar of dashes":     {row(above) + row(cell("", "-------")) + row(below), true},
+		"a table without lines":    {row(above, cell("", "5")) + row(below, cell("", "9")), false},
+		"a table with a grid":      {grid + row(cell(line, "Số hộ nghèo"), cell("", "5")) + row(below, cell("", "9")), false},
+		"a comparison":             {row(above, cell("", ">= 5")) + row(below, cell("", "3 = 1 + 2")), false},
+	} {
+		text := readParts(t, docxtest.Parts(docxtest.Paragraph("Điều 1. Phạm vi")+`<w:tbl>`+c.rows+`</w:tbl>`))[0].Text
+		if strings.Contains(text, "[xem bản gốc]") != c.marked || !strings.Contains(text, "Tổng số hộ") {
+			t.Errorf("%s is read as %q", name, text)
+		}
+	}
+}
