@@ -105,6 +105,23 @@ func (x *Index) Merge(ctx context.Context, by auth.Officer, kept, other Ref) err
 	})
 }
 
+// MergeResidents merges many pairs about which nothing was decided, and keeps the first of each. It checks nothing,
+// because a merge that contradicts anything is suspended and asked about. If it fails, some pairs may be merged.
+func (x *Index) MergeResidents(ctx context.Context, by auth.Officer, pairs [][2]crdt.RecordID) error {
+	x.deciding.Lock()
+	defer x.deciding.Unlock()
+	for some := range slices.Chunk(pairs, crdt.MaxRecords) {
+		var decisions []Decision
+		for _, ids := range some {
+			decisions = append(decisions, replacing(Same, Resident(ids[0]), Resident(ids[1])))
+		}
+		if err := x.save(ctx, by, decisions); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
 // keepFirst turns the merges of one group so that they all lead away from the pair's first record.
 func (p pair) keepFirst() (decisions []Decision) {
 	for _, l := range p.g.decisions {
@@ -187,6 +204,10 @@ func (x *Index) decide(ctx context.Context, by auth.Officer, plan func(*Groups) 
 	if err != nil || len(decisions) == 0 {
 		return err
 	}
+	return x.save(ctx, by, decisions)
+}
+
+func (x *Index) save(ctx context.Context, by auth.Officer, decisions []Decision) error {
 	save := engine.Save{Officer: by.ID, Class: crdt.ClassRecords, Keeper: keeper}
 	for _, d := range decisions {
 		values := map[string]any{fieldVerdict: string(d.Verdict), fieldKept: d.Kept.String(), fieldOther: d.Other.String()}
@@ -198,6 +219,6 @@ func (x *Index) decide(ctx context.Context, by auth.Officer, plan func(*Groups) 
 		}
 		save.Changes = append(save.Changes, engine.Change{Collection: Collection, Values: values})
 	}
-	_, err = x.engine.Save(ctx, save)
+	_, err := x.engine.Save(ctx, save)
 	return err
 }

@@ -144,11 +144,14 @@ type Index struct {
 	mu        sync.Mutex // guards the fields below
 	groups    *Groups
 	named     map[Ref]bool      // by the decisions behind groups, including records that haven't arrived
+	unchanged map[Ref]Person    // those of them that needn't be read again; merged lists can name thousands
 	revisions map[string]uint64 // of the collections that groups was read from
 }
 
 // New returns an Index, which reads nothing until it is asked.
-func New(e *engine.Engine, pack func() *schema.Pack) *Index { return &Index{engine: e, pack: pack} }
+func New(e *engine.Engine, pack func() *schema.Pack) *Index {
+	return &Index{engine: e, pack: pack, revisions: map[string]uint64{}}
+}
 
 // Groups returns which records are one person now. It is cheap, and returns the same pointer until a decision or a
 // record that one names has changed, so the pointer can be part of a cache's key. A nil Index knows of no merges.
@@ -158,7 +161,7 @@ func (x *Index) Groups() (*Groups, error) {
 	}
 	x.mu.Lock()
 	defer x.mu.Unlock()
-	if x.groups != nil && x.isCurrent() {
+	if !x.forgetChanged() && x.groups != nil {
 		return x.groups, nil
 	}
 	x.groups = nil
@@ -170,20 +173,23 @@ func (x *Index) Groups() (*Groups, error) {
 
 var noGroups Groups
 
-func (x *Index) isCurrent() bool {
+// forgetChanged drops the people whose records have changed, and reports whether the groups are out of date.
+func (x *Index) forgetChanged() (isStale bool) {
 	for collection, since := range x.revisions {
 		changed, now, known := x.engine.ChangedSince(collection, since)
-		matters := func(id crdt.RecordID) bool { return collection == Collection || x.named[Ref{collection, id}] }
-		if !known || slices.ContainsFunc(changed, matters) {
-			return false
+		if x.revisions[collection] = now; !known {
+			isStale, x.unchanged = true, nil
 		}
-		x.revisions[collection] = now
+		for _, id := range changed {
+			isStale = isStale || collection == Collection || x.named[Ref{collection, id}]
+			delete(x.unchanged, Ref{collection, id})
+		}
 	}
-	return true
+	return isStale
 }
 
 func (x *Index) read() error {
-	x.revisions = map[string]uint64{Collection: x.engine.Revision(Collection)}
+	x.revisions[Collection] = x.engine.Revision(Collection)
 	x.named = map[Ref]bool{}
 	decisions, err := x.standingDecisions()
 	if err != nil {
@@ -199,6 +205,10 @@ func (x *Index) read() error {
 			if _, watched := x.revisions[ref.Collection]; !watched {
 				x.revisions[ref.Collection] = x.engine.Revision(ref.Collection)
 			}
+			if p, known := x.unchanged[ref]; known {
+				people[ref] = p
+				continue
+			}
 			// A record that is missing or unreadable leaves its decisions without effect until it is back.
 			switch p, err := x.person(ref); {
 			case err == nil:
@@ -208,6 +218,7 @@ func (x *Index) read() error {
 			}
 		}
 	}
+	x.unchanged = maps.Clone(people)
 	nameless := maps.Clone(people)
 	for ref := range x.named {
 		if ref.IsResident() {

@@ -124,6 +124,19 @@ func (g *Groups) Decisions() (all []Decision) {
 	return all
 }
 
+// Verdicts returns what was decided about any two people, by their kept records in either order. It is Different only
+// if no merge contradicts that.
+func (g *Groups) Verdicts() map[[2]Ref]Verdict {
+	verdicts := map[[2]Ref]Verdict{}
+	for _, l := range g.decisions {
+		a, b := g.Kept(l.Kept), g.Kept(l.Other)
+		if verdict, known := verdicts[[2]Ref{a, b}]; !known || verdict != Same && l.Verdict != Withdrawn {
+			verdicts[[2]Ref{a, b}], verdicts[[2]Ref{b, a}] = l.Verdict, l.Verdict
+		}
+	}
+	return verdicts
+}
+
 // resolve works out the groups. Its result doesn't depend on the order of the decisions.
 func resolve(decisions []Decision, people map[Ref]Person) *Groups {
 	g := &Groups{people: people, members: map[party][]Person{}, byName: map[string][][]Person{}}

@@ -1,11 +1,23 @@
 package lists
 
 import (
+	"context"
+	"errors"
+	"fmt"
+	"reflect"
+	"slices"
+	"strings"
 	"testing"
 	"time"
 
+	"github.com/vungxa/vungxa/node/feature/auth"
+	"github.com/vungxa/vungxa/node/feature/findings"
+	"github.com/vungxa/vungxa/node/feature/route"
+	"github.com/vungxa/vungxa/node/office/people/benefits"
+	"github.com/vungxa/vungxa/node/office/people/duplicates"
 	"github.com/vungxa/vungxa/node/office/people/households"
 	"github.com/vungxa/vungxa/node/records/engine"
+	"github.com/vungxa/vungxa/node/records/schema"
 	"github.com/vungxa/vungxa/node/testkit"
 )
 
@@ -32,4 +44,168 @@ func TestCorrectionsSurviveTheSameImportOnOtherMachines(t *testing.T) {
 		testkit.Equal(t, "saves of a further import", o.look(list("2026-12-01", first)).Saves, 0)
 		testkit.Check(t, o.Verify(t.Context(), func(f engine.Finding) { t.Errorf("inconsistent store: %+v", f) }))
 	}
+}
+
+// The police and the hamlets' heads list the same people in their own ways. Each has somebody whom the other lacks.
+const (
+	ofPolice = first + "Giàng A Páo|Con|2001||Nà Ca\n"
+	ofHeads  = heading + `Giàng A Sử|Chủ hộ|1964||Nà Ca
+Sung Thi Cho|Vợ|1966||Nà Ca
+Lò Văn Inh|Chủ hộ|1950||Đông
+Vi Thị Lả|Vợ|1952||Đông
+Lò Thị Ón|Con|1990|099190000001|Đông
+Lò Văn Bé|Cháu|2026||Đông
+`
+)
+
+// importApart returns two machines that have each imported a list, and then synced. The second list is the newer one.
+func importApart(t *testing.T, older, newer string) (a, b *office, sync func()) {
+	t.Parallel()
+	world := testkit.NewWorld(t)
+	a, b = officeOn(t, world.Box("00001")), officeOn(t, world.Laptop("00001"))
+	a.take(list("2026-12-01", older))
+	b.take(list("2026-12-10", newer))
+	sync = func() { world.Sync(a.Node, b.Node) }
+	sync()
+	return a, b, sync
+}
+
+func (o *office) questions() []findings.Finding {
+	return testkit.Must(findings.All(o.t.Context(), o.Part().Findings))
+}
+
+// wantQuestions compares the kinds of the inbox's questions.
+func (o *office) wantQuestions(want ...string) []findings.Finding {
+	o.t.Helper()
+	all, kinds := o.questions(), []string(nil)
+	for _, f := range all {
+		kinds = append(kinds, f.Kind)
+	}
+	if !slices.Equal(kinds, want) {
+		o.t.Fatalf("the inbox asks %q, want %q: %+v", kinds, want, all)
+	}
+	return all
+}
+
+func (o *office) answer(f findings.Finding, choice string) error {
+	caller := route.Caller{
+		Officer: auth.Officer{ID: "an", Name: "An"}, Need: func(context.Context, schema.Right) error { return nil },
+	}
+	return findings.Settle(o.t.Context(), caller, o.questions(), f.ID(), choice)
+}
+
+type tally struct{ households, people, proposed int }
+
+// wantTally compares what the page of households shows.
+func (o *office) wantTally(want tally) {
+	o.t.Helper()
+	found := testkit.Must(benefits.New(benefits.Config{Env: o.Env, Duplicates: o.Duplicates}).Findings(o.t.Context()))
+	if got := (tally{found.Households, found.People, len(found.Findings)}); got != want {
+		o.t.Errorf("got %+v, want %+v", got, want)
+	}
+}
+
+func TestListsThatWereImportedApartAreOneQuestion(t *testing.T) {
+	a, b, sync := importApart(t, ofPolice, ofHeads)
+	a.wantTally(tally{4, 12, 4}) // Inh is 76, and Lả will be 75 next month.
+	asked := a.wantQuestions("lists_apart")[0]
+	if other := b.wantQuestions("lists_apart")[0]; other.ID() != asked.ID() {
+		t.Errorf("the machines ask %q and %q", asked.Question.EN, other.Question.EN)
+	}
+	testkit.Check(t, errors.Join(a.answer(asked, "same"), b.answer(asked, "same")))
+	sync()
+	for _, o := range []*office{a, b} {
+		o.wantQuestions()
+		o.wantTally(tally{2, 7, 2})
+		if waiting, groups := testkit.Must(o.Waiting(10)), testkit.Must(o.Duplicates.Groups()); groups.Questions != nil ||
+			!reflect.DeepEqual(waiting, engine.Waiting{}) {
+			t.Errorf("equal answers leave %+v and %+v", waiting, groups.Questions)
+		}
+	}
+
+	a.expect(a.take(list("2026-12-10", ofHeads)), "gone Giàng A Páo")
+
+	// Later lists mean the households that were kept, even if they resemble the other list more.
+	a.take(list("2026-12-20", ofPolice+"Giàng Thị Mỷ|Cháu|2026||Nà Ca\n"))
+	a.expect(a.take(list("2026-12-20", "Chủ hộ|Năm sinh|Thôn|Phân loại\nLò Văn Inh|1950|Đông|Hộ nghèo")), "new Lò Văn Inh")
+	a.wantQuestions()
+	a.wantTally(tally{2, 7, 2})
+}
+
+func TestAMergedHouseholdKeepsItsPovertyClass(t *testing.T) {
+	a, _, _ := importApart(t, ofPolice, ofHeads)
+	poor := households.Review{Household: a.resident("Sùng Thị Chở").Household, Year: 2026, Class: households.Poor}
+	a.Write(households.Create("", poor))
+	testkit.Check(t, a.answer(a.questions()[0], "same"))
+	testkit.Check(t, households.EachReview(a.Node, func(r households.Review) {
+		if r.Household != a.resident("Sung Thi Cho").Household {
+			t.Error("the review stays with the household that nobody lives in")
+		}
+	}))
+}
+
+func TestADifferenceBetweenListsIsAskedAboutByItself(t *testing.T) {
+	const on = "Lò Thị Ón|Con|25/03/1990|099190000001|Đông"
+	for name, c := range map[string]struct {
+		row   string
+		merge error
+	}{
+		"another number":           {"Lò Thị Ón|Con|25/03/1990|099190000002|Đông", duplicates.ErrNumbers},
+		"another name, one number": {"Lò Thị Én|Con|1990|099190000001|Đông", nil},
+		"another name, no number":  {"Lò Ón|Con|1990||Đông", nil},
+		"another birth":            {"Lò Thị Ón|Con|1991||Đông", nil},
+		"another day, one number":  {"Lò Thị Ón|Con|26/03/1990|099190000001|Đông", nil},
+		"another hamlet":           {"Lò Thị Ón|Chủ hộ|25/03/1990||Nà Ca", nil},
+		"another household":        {"Lò Thị Ón|Chủ hộ|1990||Đông", nil},
+	} {
+		t.Run(name, func(t *testing.T) {
+			a, _, _ := importApart(t, first, strings.Replace(first, on, c.row, 1))
+			testkit.Check(t, a.answer(a.wantQuestions("lists_apart", "resident_twice")[0], "same"))
+			asked := a.wantQuestions("resident_twice")[0]
+			if err := a.answer(asked, "same"); !errors.Is(err, c.merge) {
+				t.Errorf("merging gives %v, want %v", err, c.merge)
+			} else if err != nil {
+				testkit.Check(t, a.answer(asked, "different"))
+			}
+			a.wantQuestions()
+		})
+	}
+}
+
+func TestNamesakesOfListsApartAreMergedWithinTheirHouseholds(t *testing.T) {
+	const namesakes = heading + inDong + "Lò Văn Inh|Chủ hộ|1950||Đông\nHà Thị Sen|Vợ|1960||Đông\n"
+	a, _, _ := importApart(t, namesakes, namesakes+inNaCa)
+	testkit.Check(t, a.answer(a.wantQuestions("lists_apart")[0], "same"))
+	a.wantQuestions()
+	a.wantTally(tally{3, 7, 3})
+}
+
+func TestListsOfOtherPeopleOrInTurnRaiseNoQuestion(t *testing.T) {
+	a, b, sync := importApart(t, heading+inDong, heading+inNaCa+"Lò Văn Inh|Con|1950||Nà Ca")
+	a.wantQuestions()
+	b.take(list("2026-12-20", ofHeads))
+	sync()
+	a.wantQuestions()
+}
+
+func TestOppositeAnswersAboutAResidentAreAskedAgain(t *testing.T) {
+	a, b, sync := importApart(t, heading+inDong, heading+"Lò Văn Inh|Chủ hộ|1950||Đông")
+	asked := a.wantQuestions("resident_twice")[0]
+	testkit.Check(t, errors.Join(a.answer(asked, "same"), b.answer(asked, "different")))
+	sync()
+	testkit.Check(t, b.answer(b.wantQuestions("resident_twice")[0], "same"))
+	sync()
+	a.wantQuestions()
+	a.wantTally(tally{1, 3, 2})
+}
+
+func TestOneAnswerMergesMorePeopleThanOneSaveHolds(t *testing.T) {
+	rows := heading
+	for year := 1960; year < 2000; year++ {
+		rows += fmt.Sprintf("Lò Văn Inh|Chủ hộ|%d||Đông\n", year)
+	}
+	a, _, _ := importApart(t, rows, rows+inNaCa)
+	testkit.Check(t, a.answer(a.wantQuestions("lists_apart")[0], "same"))
+	a.wantQuestions()
+	a.wantTally(tally{41, 42, 0})
 }

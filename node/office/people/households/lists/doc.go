@@ -17,6 +17,8 @@
 //   - A name alone matches nobody. It takes the identity number, or the name with a birth and a household.
 //   - A new record's key is the list's digest and the row's position. Two machines that import one list therefore
 //     create the same records, and no key says anything about a person.
+//   - Different lists that two machines import apart create their own records. The inbox then asks about everybody who
+//     may count twice (apart.go).
 //   - Nobody is deleted, and nobody is recorded as dead unless the officer confirms it. Whoever a list lacks is marked
 //     as no longer listed, and only in the hamlets that the list has.
 //   - What an officer wrote stays, unless she takes the list's value for that row. Imports are bulk saves, which is

@@ -37,10 +37,15 @@ func evidence(a, b *person) int {
 	case a.key != b.key, !sameYear, households.NumbersDiffer(a.number, b.number), differ(a.sex, b.sex),
 		differ(a.hamletToday, b.hamletToday), a.born.IsDay() && b.born.IsDay() && a.born != b.born:
 		return 0
-	case a.born == b.born && a.born.IsDay() && !strings.HasSuffix(string(a.born), "-01-01"): // That stands for a year.
+	case a.born == b.born && hasDay(a.born):
 		return byDate
 	}
 	return byYear
+}
+
+// hasDay reports whether a birthday is known. The first of January stands for a year.
+func hasDay(born households.Born) bool {
+	return born.IsDay() && !strings.HasSuffix(string(born), "-01-01")
 }
 
 // candidates finds records by identity number, and by name and year.
@@ -146,6 +151,9 @@ func (p *planner) votes(f *family, index candidates) (all []*vote) {
 			at := slices.IndexFunc(all, func(v *vote) bool { return v.household == home })
 			if at < 0 {
 				at, all = len(all), append(all, &vote{household: home})
+				if home.isMerged { // The household in which its people count goes first.
+					all[at].score = -byKey * MaxRows
+				}
 			}
 			v, strength := all[at], evidence(&r.person, &s.person)
 			if v.heads = v.heads || r == f.head && s.isHead; s == r.match {

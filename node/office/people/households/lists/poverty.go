@@ -138,7 +138,8 @@ func (p *planner) findHousehold(f *family, index candidates) (*record, *node.Tex
 	}
 	if f.code != "" {
 		for _, home := range p.households.live {
-			if home.code == f.code && home.key == f.head.key && !differ(home.hamletToday, f.head.hamletToday) {
+			if home.code == f.code && home.key == f.head.key && !home.isMerged &&
+				!differ(home.hamletToday, f.head.hamletToday) {
 				claims = append(claims, claim{f.head, home, byKey * MaxRows})
 			}
 		}

@@ -165,7 +165,7 @@ func (p *planner) planUnlisted() {
 		after := s.value.(households.Resident)
 		after.Status, after.Since = households.Unlisted, p.date
 		p.write(s, households.Update(s.value, after))
-		if p.merged.Whereabouts(s.id) == s.id { // A merged person has one line.
+		if !s.isMerged { // A merged person has one line.
 			p.report(outcomeGone, line, nil)
 		}
 	}

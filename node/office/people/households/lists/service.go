@@ -12,6 +12,8 @@ import (
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/base/loop"
+	"github.com/vungxa/vungxa/node/base/memo"
+	"github.com/vungxa/vungxa/node/feature/findings"
 	"github.com/vungxa/vungxa/node/feature/part"
 	"github.com/vungxa/vungxa/node/feature/route"
 	"github.com/vungxa/vungxa/node/office/people/duplicates"
@@ -32,12 +34,16 @@ type Service struct {
 	step       int        // replaces stepSize in tests
 	busy       sync.Mutex // lets one list at a time be in memory, and be compared with the registers
 	unfinished *remainder // guarded by busy
+
+	asking         sync.Mutex // guards the fields below, which serve the inbox
+	listsOfSeveral memo.Cache[uint64, map[households.ID]households.Copy]
+	asked          memo.Cache[askedVersion, []findings.Finding]
 }
 
 // Part returns what the feature adds to an office's node.
 func (s *Service) Part() part.Part {
 	release := loop.Loop{Name: "lists.release", Every: 15 * time.Minute, Run: s.releaseIfIdle}
-	return part.Part{Name: "household lists", Loops: []loop.Loop{release}}
+	return part.Part{Name: "household lists", Loops: []loop.Loop{release}, Findings: []findings.Rule{s.importedApart}}
 }
 
 // Routes returns the routes.

@@ -21,6 +21,7 @@ type record struct {
 
 	household households.ID // of a resident or a review
 	isHead    bool
+	isMerged  bool      // another record counts for this resident, or for each member of this household
 	code      string    // of a household
 	members   []*record // of a household
 }
@@ -118,7 +119,9 @@ func (p *planner) loadHouseholds() (err error) {
 		return err
 	}
 	for _, s := range p.residents.live {
+		s.isMerged = p.merged.Whereabouts(s.id) != s.id
 		if home := p.households.byID[s.household]; home != nil {
+			home.isMerged = s.isMerged && (home.isMerged || home.members == nil)
 			home.members = append(home.members, s)
 		}
 	}
