@@ -72,7 +72,7 @@ type LawText struct {
 	AmendedBy  []LawLink `json:"amended_by,omitempty" doc:"All other effects on it, also those on single articles."`
 
 	MayHaveEnded  bool   `json:"may_have_ended,omitempty" doc:"That day has passed, but it may still apply."`
-	EndExceptions string `json:"end_exceptions,omitempty" doc:"Its own words by which it may outlast a day that has passed."`
+	EndExceptions string `json:"end_exceptions,omitempty" doc:"Its words by which it may outlast that day."`
 
 	endsPlainly bool // Its last day has passed, and its articles are known to make no exception.
 	file        schema.File

@@ -1,5 +1,5 @@
 // Adding texts to the library: each dropped file in turn, with what the node proposes for it.
-import { Button, NativeSelect, Textarea, TextInput } from '@mantine/core'
+import { Button, Checkbox, NativeSelect, Textarea, TextInput } from '@mantine/core'
 import { useQuery } from '@tanstack/react-query'
 import { useId, useState } from 'react'
 import { base64Of } from '../../base/api/base64'
@@ -96,6 +96,7 @@ export function FactsForm({ id, draft, proposed, before, texts, onSaved, onCance
   const [title, setTitle] = useState(proposed.title)
   const [typedDay, setTypedDay] = useState(proposed.in_force && showDate(proposed.in_force))
   const [typedEnd, setTypedEnd] = useState(proposed.last_day === undefined ? '' : showDate(proposed.last_day))
+  const [endedAfter, setEndedAfter] = useState(proposed.ended_after ?? '')
   const [consolidates, setConsolidates] = useState(proposed.consolidates ?? '')
   const [rows, setRows] = useState(() => (proposed.effects ?? []).map(rowOf))
   const [starts, setStarts] = useState<Record<number, string>>({})
@@ -103,6 +104,10 @@ export function FactsForm({ id, draft, proposed, before, texts, onSaved, onCance
   const dayOf = (typed: string) => (now === null ? parseDate(typed) : readDay(typed, now))
   const isBadDay = (typed: string) => typed.trim() !== '' && dayOf(typed) === null
   const day = dayOf(typedDay)
+  const lastDay = dayOf(typedEnd) ?? ''
+  // Only an end that is in doubt is confirmed, and a confirmation holds only for its day.
+  const stored = texts.find((text) => text.id === id)
+  const asksEnd = stored?.last_day === lastDay && (stored.may_have_ended === true || stored.ended_after === lastDay)
   const facts = { number: number.trim(), title: title.replaceAll(/\s+/g, ' ').trim(), in_force: day ?? '' }
   const outline = draft && closeGaps(draft, starts)
   const save = useWrite(
@@ -120,7 +125,7 @@ export function FactsForm({ id, draft, proposed, before, texts, onSaved, onCance
     folded(text.number || text.title) + (/\/\d{4}/.test(text.number) ? '' : text.in_force.slice(0, 4))
   const namesake = draft && texts.find((text) => text.own === true && keyOf(text) === keyOf(facts))
   const [wasSaved] = useState(namesake !== undefined)
-  const entered = JSON.stringify([number, title, typedDay, typedEnd, consolidates, rows, starts])
+  const entered = JSON.stringify([number, title, typedDay, typedEnd, endedAfter, consolidates, rows, starts])
   const leave = useGuarded(entered)
   const [sent, setSent] = useState(entered)
   const send = (confirmed: Facts) => {
@@ -134,7 +139,7 @@ export function FactsForm({ id, draft, proposed, before, texts, onSaved, onCance
     const effects = rows
       .filter((row) => (row.number + row.articles).trim() !== '')
       .map((row) => ({ number: row.number, repeals: row.repeals, articles: row.articles, from: dayOf(row.from) ?? '' }))
-    send({ ...facts, effects, last_day: dayOf(typedEnd) ?? '', consolidates: consolidates.trim() })
+    send({ ...facts, effects, last_day: lastDay, ended_after: endedAfter, consolidates: consolidates.trim() })
   }
   const keep = before && (
     <Button
@@ -201,7 +206,14 @@ export function FactsForm({ id, draft, proposed, before, texts, onSaved, onCance
           />
         )}
       </FieldGrid>
-      <Sentence words={proposed.last_day_sentence} />
+      <Sentence words={proposed.last_day_sentence ?? stored?.end_exceptions} />
+      {asksEnd && (
+        <Checkbox
+          label={t('library.confirmEnd')}
+          checked={endedAfter === lastDay}
+          onChange={(event) => setEndedAfter(event.currentTarget.checked ? lastDay : '')}
+        />
+      )}
       <Effects
         rows={rows}
         unsaved={draft?.unsaved ?? []}

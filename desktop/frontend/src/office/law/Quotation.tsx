@@ -37,6 +37,7 @@ export function citationOf(text: LawText, { number, heading, shown, within, chan
     repeal && `điều này bị bãi bỏ ${since(repeal)}`,
     replacement && `văn bản hết hiệu lực ${since(replacement)}`,
     text.expired === true && `văn bản hết hiệu lực sau ngày ${showDate(text.ends ?? '')}`,
+    text.may_have_ended === true && `văn bản có thể đã hết hiệu lực sau ngày ${showDate(text.ends ?? '')}`,
   ].filter(Boolean)
   return [...place, sourceOf(text, within), ends.length > 0 && `(${ends.join('; ')})`].filter(Boolean).join(' ')
 }
@@ -79,6 +80,7 @@ export function Marks({ text, article, links = true }: MarksProps) {
     <span className={css.marks}>
       {text?.future === true && <Chip tone="bad">{t('library.future')}</Chip>}
       {text?.expired === true && <Chip tone="bad">{t('library.expired')}</Chip>}
+      {text?.may_have_ended === true && <Chip tone="wait">{t('library.mayHaveEnded')}</Chip>}
       {chip(t(replaced ? 'library.replaced' : 'library.replacedLater'), text?.replaced_by ?? [], replaced)}
       {chip(t(repealed ? 'library.repealed' : 'library.repealedLater'), changes(true), repealed)}
       {chip(t('library.articleAmended'), changes(false))}

@@ -14,6 +14,7 @@ import type { Schemas } from '../../base/api/calls'
 import { readsRegisters } from '../../base/api/changes'
 import { FactsForm } from './Adding'
 import { lawCalls, lawKey, type LawText } from './calls'
+import { Sentence } from './Effects'
 import { FactsDialog } from './FactsDialog'
 import css from './law.module.css'
 import { lawPaths } from './paths'
@@ -61,6 +62,12 @@ export function TextPage({ id, part }: { id: string; part: string | undefined })
             {part !== undefined && <b lang="vi">{dotted(shown.number, shown.title)}</b>}
             <Marks text={shown} /> {shown.missing === true && <Chip tone="plain">{t('library.missing')}</Chip>}
           </div>
+          {shown.may_have_ended === true && (
+            <div>
+              <Note tone="wait">{t('library.whyUnsure')}</Note>
+              <Sentence words={shown.end_exceptions} />
+            </div>
+          )}
           {parts.map((one, i) => (
             <Part key={i} text={shown} part={one} isAsked={String(i) === part} />
           ))}

@@ -211,6 +211,26 @@ it('cites an article with what has ended it', () => {
   expect(cite({ ends: '2025-12-31', expired: true })).toBe(`${cited} (văn bản hết hiệu lực sau ngày 31/12/2025)`)
 })
 
+it('marks a text that may have ended, and lets the administrator confirm that day', async () => {
+  const [day, words] = ['2025-12-31', 'Quy chế này hết hiệu lực, trừ các trường hợp sau:']
+  const unsure = { ...text, own: true, last_day: day, ends: day, may_have_ended: true, end_exceptions: words }
+  expect(citationOf(unsure, { number: '2' })).toContain('(văn bản có thể đã hết hiệu lực sau ngày 31/12/2025)')
+  const saveLaw = vi.fn<Calls['saveLaw']>(() => Promise.resolve({ id: 'a' }))
+  const api = fakeApi<typeof lawCalls>({
+    saveLaw,
+    lawText: () => Promise.resolve({ text: unsure, parts: [] }),
+    lawLibrary: () => Promise.resolve({ texts: [unsure] }),
+    lawProposals: () => Promise.resolve({ texts: [] }),
+  })
+  await draw(<TextPage id="a" part={undefined} />, { api })
+  await screen.findByText('Có thể đã hết hiệu lực')
+  screen.getByText(words)
+  await userEvent.click(screen.getByRole('button', { name: 'Sửa thông tin' }))
+  await userEvent.click(await screen.findByRole('checkbox', { name: /Tôi đã kiểm tra/ }))
+  await userEvent.click(screen.getByRole('button', { name: 'Lưu' }))
+  await waitFor(() => expect(saveLaw.mock.lastCall?.[0]).toMatchObject({ id: 'a', last_day: day, ended_after: day }))
+})
+
 it('says what a withdrawal would bring back into force', async () => {
   const api = fakeApi<typeof lawCalls>({
     lawText: () => Promise.resolve({ text: { ...text, id: 'b', own: true }, parts: [] }),

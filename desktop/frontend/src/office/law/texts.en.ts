@@ -14,6 +14,11 @@ export default {
     consolidating: 'consolidates {{number}}',
     future: 'Not in force yet',
     expired: 'Expired',
+    mayHaveEnded: 'May have ended',
+    whyUnsure:
+      'Its last day has passed, but there may be exceptions or an extension. ' +
+      'It stays in the search until the administrator who keeps it confirms its end under Edit the details.',
+    confirmEnd: 'I have checked that it ended after this day',
     amended: 'The text was amended:',
     replaced: 'Replaced by:',
     replacedLater: 'To be replaced by:',

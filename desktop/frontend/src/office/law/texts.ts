@@ -9,6 +9,11 @@ export const lawTexts = defineTexts({
     consolidating: 'hợp nhất văn bản số {{number}}',
     future: 'Chưa có hiệu lực',
     expired: 'Đã hết hiệu lực',
+    mayHaveEnded: 'Có thể đã hết hiệu lực',
+    whyUnsure:
+      'Ngày cuối cùng của văn bản đã qua, nhưng có thể có ngoại lệ hoặc văn bản đã được kéo dài. ' +
+      'Văn bản vẫn tra cứu được cho đến khi người quản trị đã thêm nó xác nhận ở Sửa thông tin.',
+    confirmEnd: 'Tôi đã kiểm tra: văn bản đã hết hiệu lực sau ngày này',
     amended: 'Văn bản có sửa đổi:',
     replaced: 'Đã bị thay thế:',
     replacedLater: 'Sẽ bị thay thế:',
