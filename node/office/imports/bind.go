@@ -179,7 +179,7 @@ func isOfficialCode(text string) bool { return schema.TypedOfficialCode(text) !=
 
 // lostHeadings returns the error for a file whose headings have lost letters to a wrong encoding.
 func (t *table) lostHeadings() error {
-	i := slices.IndexFunc(t.headings, func(h string) bool { return lostInWord.MatchString(h) || garbled.MatchString(h) })
+	i := slices.IndexFunc(t.headings, HasLostLetters)
 	if i < 0 {
 		return nil
 	}

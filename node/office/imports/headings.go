@@ -131,7 +131,7 @@ func couldBeHeadings(row sheet.Row) bool {
 // the header; one further up must also head some column alone.
 func headsGroups(row, below sheet.Row, next bool) bool {
 	texts := row.Filled()
-	if row.Number != below.Number-1 || len(texts) < 2 || !couldBeHeadings(row) ||
+	if row.Number != below.Number-1 || len(texts) < 2 || !couldBeHeadings(row) || isSubtitle(row, below) ||
 		slices.ContainsFunc(texts, func(text string) bool { return letterhead.MatchString(fold.Text(text)) }) {
 		return false
 	}
@@ -141,6 +141,35 @@ func headsGroups(row, below sheet.Row, next bool) bool {
 		}
 	}
 	return next
+}
+
+// isSubtitle reports whether a row is one line about the whole table with stray cells beside it. The line begins with
+// the headings below it, and no other cell is a group of several of them.
+func isSubtitle(row, below sheet.Row) bool {
+	var cells, headed []int
+	for i := range max(len(row.Cells), len(below.Cells)) {
+		if below.At(i).Repeated {
+			return false
+		} else if below.At(i).Text != "" {
+			headed = append(headed, i)
+		}
+		if row.At(i).Text != "" {
+			cells = append(cells, i)
+		}
+	}
+	if len(headed) < 2 {
+		return false
+	}
+	first, last, line := headed[0], headed[len(headed)-1], row.At(cells[0])
+	hasSerial := isSerial(below.At(first).Text)
+	if hasSerial && cells[0] <= first { // No group has the serials, unless all columns are in groups.
+		isGroup := func(i int) bool { return i < last && (row.At(i).Across > 0 || line.Across == 0) }
+		return strings.Contains(line.Text, ":") || !slices.ContainsFunc(cells[1:], isGroup)
+	} else if hasSerial {
+		headed = headed[1:]
+	}
+	isApart := cells[1] > last+1 && cells[0] >= first // An empty column lies between the table and the stray cells.
+	return isApart || cells[1] > last && len(headed) > 2 && cells[0] == headed[0]
 }
 
 // continuesHeader reports whether a row divides the headings above it. In a workbook, cells are merged into it. In a

@@ -179,7 +179,7 @@ func (v *converter) eachOfList(ctx context.Context, f func(listrows.Row) error) 
 
 // HasLostLetters reports whether a text shows that it went through the wrong encoding.
 func HasLostLetters(text string) bool {
-	return garbled.MatchString(text) || lostInWord.MatchString(text)
+	return garbled.MatchString(text) || lostInWord.MatchString(webAddress.ReplaceAllString(text, ""))
 }
 
 // Days parses a list's dates, which lie in the past. Observe must see all of them first, to learn whether the list

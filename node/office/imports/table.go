@@ -127,7 +127,8 @@ func (t *table) settle(claims []claim) {
 
 // asHeading normalises a cell's text as a heading, so that it can be compared and safely printed on a terminal.
 func asHeading(text string) string {
-	return clean(strings.Join(strings.FieldsFunc(fmt.Sprintf("%.300s", text), unicode.IsControl), " "))
+	text = strings.Map(plainWidth, fmt.Sprintf("%.300s", text))
+	return clean(strings.Join(strings.FieldsFunc(text, unicode.IsControl), " "))
 }
 
 // findTable returns the table of the sheet with the most known headings, unless a person has chosen a sheet. basic
@@ -210,21 +211,24 @@ func (l lexicon) tableIn(head []sheet.Row, choice listrows.SheetChoice, basic bo
 	return t
 }
 
-// recurs reports whether the first row has a number, and a value that most other rows have too.
+// recurs reports whether the first row has a number and a value that most other rows have too, or a web address above
+// others.
 func recurs(rows []sheet.Row) bool {
 	for i, first := range rows[0].Cells {
-		same := 0
+		same, isLink := 0, isWebAddress(first.Text)
 		for _, row := range rows[1:] {
-			if c := row.At(i); c.Text != "" && c.Text == first.Text && !c.Repeated {
+			if c := row.At(i); c.Text != "" && c.Text == first.Text && !c.Repeated || isLink && isWebAddress(c.Text) {
 				same++
 			}
 		}
-		if 2*same > len(rows) && !couldBeHeadings(rows[0]) {
+		if 2*same > len(rows) && !couldBeHeadings(rows[0]) || isLink && same > 0 {
 			return true
 		}
 	}
 	return false
 }
+
+func isWebAddress(text string) bool { return text != "" && webAddress.FindString(text) == text }
 
 var dataLike = lazyregexp.New(`^\d[\d/. :-]{5,}$`)
 
