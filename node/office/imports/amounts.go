@@ -93,7 +93,8 @@ func (c *cell) number(from sheet.Cell) (sheet.Cell, *cause) {
 
 func (c *cell) inFieldsUnit(from sheet.Cell) (sheet.Cell, *cause) {
 	n, unit, err := numbers.InCell(from.Text, from.Kind == sheet.Number, numbers.Unknown)
-	if c.isMoney && from.Shown != "" { // A format may add the unit, as 0" nghìn" and 0".000" do.
+	// A format may add the unit, as 0" nghìn", 0".000" and 0% do.
+	if c.isMoney && from.Shown != "" || c.unit.Base != "" && strings.HasSuffix(from.Shown, "%") {
 		notation := numbers.Whole
 		if strings.Contains(from.Text, ".") {
 			notation = numbers.English

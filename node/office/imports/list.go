@@ -11,6 +11,7 @@ import (
 	"github.com/vungxa/vungxa/node/base/formats/listrows"
 	"github.com/vungxa/vungxa/node/base/formats/sheet"
 	"github.com/vungxa/vungxa/node/base/text/fold"
+	"github.com/vungxa/vungxa/node/base/text/units"
 	"github.com/vungxa/vungxa/node/records/schema"
 )
 
@@ -35,6 +36,8 @@ type ListColumn struct {
 	Joined   bool // it stands under the same merged heading as the column before it
 	Cells    []sheet.Cell
 	Totals   []sheet.Cell // what it has in the rows of totals, and in the headings of sections
+	// Units are those that the table states for it, or else for all its columns. Counts may have none of them.
+	Units []units.Unit
 	// Label is set for a column that only the layout implies, such as the groups' headings. So are Choices, if all of
 	// its possible values are known.
 	Label   string
@@ -92,6 +95,13 @@ func (j Job) ReadList(ctx context.Context, maxRows int) (*List, error) {
 	v.stackHeadings(names)
 	list.Title, list.Sheet = v.table.title(), v.table.sheet.Name
 	list.Columns = v.table.listColumns()
+	stated := v.table.statedUnits()
+	if slices.ContainsFunc(v.table.headings, isUnitHeading) { // Each row has its own.
+		stated = nil
+	}
+	for i := range list.Columns {
+		list.Columns[i].Units = v.table.unitsOf(i, stated)
+	}
 	if err := v.fill(ctx, list, maxRows); err != nil || chosen.Sheets == nil {
 		return list, err
 	}

@@ -72,6 +72,21 @@ func (t *table) statedUnits() (all []units.Unit) {
 	return all
 }
 
+// unitsOf returns the unit in or below a column's headings, or else those that are stated for the whole table.
+func (t *table) unitsOf(column int, stated []units.Unit) []units.Unit {
+	said := t.wordsAbout(column)
+	if own := units.In(strings.Join(said, ", ")); own.Base != "" {
+		return []units.Unit{own}
+	} else if units.Own(said...) != "" {
+		return nil
+	}
+	return stated
+}
+
+func isUnitHeading(heading string) bool {
+	return plainName(heading) == "donvitinh" || plainName(heading) == "dvt"
+}
+
 // scaleOf returns how many đồng one unit in a column of amounts is. The statement nearest to the numbers decides.
 func (t *table) scaleOf(column int) float64 {
 	for _, heading := range slices.Backward(t.wordsAbout(column)) {

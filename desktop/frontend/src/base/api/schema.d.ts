@@ -13981,10 +13981,12 @@ export interface components {
 		ProposalSource: {
 			/** @description Its different values, if they are few. */
 			choices?: components["schemas"]["RegisterChoice"][];
-			/** @description It is empty, and is personal unless it becomes a number. */
+			/** @description It is personal unless it becomes a number. */
 			countable?: boolean;
 			/** Format: int64 */
 			field: number;
+			/** @description Why a person has to confirm its type and unit. */
+			question?: components["schemas"]["Text"];
 			/** @description One of its values. It may be personal data. */
 			sample: string;
 			/** @description The label of its sum, which she may tick while it is a number. */

@@ -9,6 +9,7 @@ import (
 	"unicode/utf8"
 
 	"github.com/vungxa/vungxa/internal/lazyregexp"
+	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/base/formats/sheet"
 	"github.com/vungxa/vungxa/node/base/text/fold"
 	"github.com/vungxa/vungxa/node/base/text/names"
@@ -27,6 +28,9 @@ type column struct {
 	cells   []sheet.Cell
 	totals  []sheet.Cell
 	options []string // the headings of ticked columns, which are the choices
+
+	stated   []units.Unit // outside its heading, of which one may be its own
+	question node.Text    // what a person has to confirm about its kind or its unit
 }
 
 var (
@@ -60,7 +64,10 @@ func columnsOf(list *imports.List) (columns []column, dropped []string) {
 			dropped = append(dropped, heading)
 		default:
 			var joined column
-			if joined, n = join(rest); len(first.Headings) > 1 && joined.isAboutMoney() && joined.isShareOf(columns) {
+			joined, n = join(rest)
+			inherits := len(first.Headings) > 1 && joined.isAboutMoney() ||
+				joined.stated != nil && joined.unit == "" && joined.own == ""
+			if inherits && joined.isShareOf(columns) {
 				joined.unit = units.Percent
 			}
 			columns = append(columns, joined)
@@ -147,7 +154,7 @@ func join(all []imports.ListColumn) (column, int) {
 		}
 	}
 	alone := newColumn(first.Headings, first.Cells)
-	alone.totals = first.Totals
+	alone.totals, alone.stated = first.Totals, first.Units
 	return alone, 1
 }
 

@@ -73,9 +73,10 @@ var headed = []struct {
 var (
 	birthWords   = lazyregexp.New(`\b(?:ngay|nam) sinh\b|^sinh (?:ngay|nam)\b`)
 	dateWords    = lazyregexp.New(`^(?:ngay|han|thoi han|thoi diem)\b`)
-	decimalWords = lazyregexp.New(`\b(?:dien tich|san luong|khoi luong|trong luong|khoang cach|chieu dai|ty le)\b`)
-	countWords   = lazyregexp.New(`^(?:so|tong so|tuoi)\b`)
-	moneyWords   = lazyregexp.New(`\b(?:so tien|thanh tien|tien (?:ho tro|an|luong)|kinh phi|don gia|gia tri|` +
+	decimalWords = lazyregexp.New(`\b(?:(dien tich)|(san luong|khoi luong|trong luong)|(khoang cach|chieu dai)|` +
+		`ty le)\b`)
+	countWords = lazyregexp.New(`^(?:so|tong so|tuoi)\b`)
+	moneyWords = lazyregexp.New(`\b(?:so tien|thanh tien|tien (?:ho tro|an|luong)|kinh phi|don gia|gia tri|` +
 		`muc (?:ho tro|huong|tro cap)|le phi|thu nhap|so thue|tien thue|(?:phai|da) (?:nop|thu)|con no)\b|^phi$`)
 )
 
@@ -84,6 +85,7 @@ var (
 	identityNumber = lazyregexp.New(`^0\d{11}$`)
 	longCode       = lazyregexp.New(`^0\d{3,}$`)
 	yearNumber     = lazyregexp.New(`^(?:19|20)\d\d$`)
+	dayNumber      = lazyregexp.New(`^[1-5]\d{4}$`) // as Excel counts days
 	hamletName     = lazyregexp.New(`(?i)^(?:thôn|bản|xóm|ấp|buôn|khóm|tổ dân phố|tdp)(?: [\pL\pM\d'’]+){1,3}$`)
 )
 
@@ -117,7 +119,7 @@ func isNumber(c sheet.Cell) bool {
 
 func hasFraction(c sheet.Cell) bool {
 	n, unit, ok := numberIn(c)
-	return ok && unit == "" && (n != math.Trunc(n) || strings.HasSuffix(c.Shown, "%"))
+	return ok && (unit == "" || units.IsKnown(unit)) && (n != math.Trunc(n) || strings.HasSuffix(c.Shown, "%"))
 }
 
 func isPercentage(c sheet.Cell) bool {
@@ -136,7 +138,7 @@ func hasCurrency(c sheet.Cell) bool {
 	return ok && unit != "k" && !strings.Contains(unit, "/") && units.OfAmount(unit) != 0
 }
 
-// kindOf judges a column. It may find the column's unit in its cells.
+// kindOf judges a column. It may find the column's unit in its cells or above the table, and leave a question.
 func (c *column) kindOf() kind {
 	if c.options != nil {
 		return kindChoice
@@ -153,10 +155,13 @@ func (c *column) kindOf() kind {
 	}
 	switch {
 	case len(cells) == 0:
-		return c.kindOfEmpty()
+		return c.takeStatedUnit(c.kindOfEmpty())
 	case birthWords.MatchString(c.words) && most(cells, imports.IsDate):
 		return kindBirth
 	case nearlyAll(cells, imports.IsDate), dateWords.MatchString(c.words) && most(cells, imports.IsDate):
+		return kindDate
+	case strings.HasPrefix(c.words, "ngay ") && c.unit == "" && nearlyAll(cells, matching(dayNumber)):
+		c.question = askAboutDays
 		return kindDate
 	case nearlyAll(cells, matching(identityNumber)):
 		return kindIdentity
@@ -166,13 +171,16 @@ func (c *column) kindOf() kind {
 		return kindYesNo
 	case c.holdsStates(cells):
 		return kindStatus
-	case slices.ContainsFunc(cells, matching(longCode)), c.holdsIdentifiers(cells):
+	case slices.ContainsFunc(cells, matching(longCode)):
+		return kindText
+	case c.holdsIdentifiers(cells):
+		c.question = askAboutDigits
 		return kindText
 	case c.holdsNames(cells):
 		return kindName
 	}
 	if number, ok := c.kindOfNumbers(cells); ok {
-		return number
+		return c.takeStatedUnit(number)
 	}
 	if k := kindOfTexts(cells); k != kindChoice || !c.mayBeNames(cells) {
 		return k
@@ -223,32 +231,29 @@ func (c *column) kindOfNumbers(cells []sheet.Cell) (kind, bool) {
 	if nearlyAll(cells, isPercentage) {
 		c.unit = units.Percent
 	}
-	isAmount := func(cell sheet.Cell) bool { return isNumber(cell) || hasCurrency(cell) }
-	isMoney := c.isAboutMoney() || c.unit == "" && slices.ContainsFunc(cells, hasCurrency)
-	if isMoney && most(cells, isAmount) {
+	isAmount := func(cell sheet.Cell) bool { return isNumber(cell) || unitIn(cell) != "" }
+	if c.isAboutMoney() && most(cells, func(cell sheet.Cell) bool { return isNumber(cell) || hasCurrency(cell) }) {
 		return kindMoney, true
 	}
-	unit, bare := c.unit, slices.Clone(cells)
-	for i, cell := range cells {
-		_, own, _ := numberIn(cell)
-		if strings.HasSuffix(cell.Shown, "%") {
-			unit = "%"
-		} else if own != "" && (unit == own || unit == "" && units.IsKnown(own)) {
-			unit, bare[i].Text = own, strings.TrimSuffix(strings.ToLower(cell.Text), own)
-		}
-	}
+	unit, agree := unitOfMost(cells)
 	isNamed := c.unit != "" || c.own != "" || decimalWords.MatchString(c.words) || c.counted() != ""
-	if !nearlyAll(bare, isNumber) && !(isNamed && most(bare, isNumber)) {
+	if !nearlyAll(cells, isAmount) && !((isNamed || unit == units.Dong) && most(cells, isAmount)) {
 		return 0, false
 	}
-	c.unit = unit
-	switch {
-	case unit == "" && slices.ContainsFunc(bare, hasFraction) && slices.ContainsFunc(bare, isBillions):
+	if c.unit != "" || c.own != "" && unit != c.own {
+		unit = c.unit
+	} else if !agree {
+		c.question = askAboutCells
+	}
+	isBeyondDecimals := slices.ContainsFunc(cells, hasFraction) && slices.ContainsFunc(cells, isBillions)
+	if unit == units.Dong || unit == "" && isBeyondDecimals && most(cells, isLarge) {
 		return kindMoney, true
+	}
+	switch c.unit = unit; {
 	case units.IsMeasure(cmp.Or(unit, c.own)), decimalWords.MatchString(c.words) && !units.IsCount(c.own),
-		slices.ContainsFunc(bare, hasFraction):
+		slices.ContainsFunc(cells, hasFraction):
 		return kindDecimal, true
-	case nearlyAll(bare, matching(yearNumber)) && unit == "" && !countWords.MatchString(c.words):
+	case nearlyAll(cells, matching(yearNumber)) && unit == "" && !countWords.MatchString(c.words):
 		return kindYear, true
 	}
 	return kindInteger, true

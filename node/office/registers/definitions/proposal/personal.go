@@ -118,7 +118,7 @@ func (c column) mayBeNames(cells []sheet.Cell) bool {
 		!c.isOfThings() && (most(cells, isCapitalised) || most(cells, isShouted))
 }
 
-// holdsIdentifiers reports whether a column of numbers identifies, rather than counts. Amounts are shorter, or round.
+// holdsIdentifiers reports whether a column of numbers seems to identify. Most amounts are shorter, or round.
 func (c column) holdsIdentifiers(cells []sheet.Cell) bool {
 	isIdentifier := func(cell sheet.Cell) bool {
 		return onlyDigits.MatchString(cell.Text) && !strings.HasSuffix(cell.Text, "000")
@@ -146,7 +146,7 @@ func (c column) isPersonal(k kind) bool {
 
 // couldBeCounted reports whether numbers under a column's heading would be amounts that aren't personal.
 func (c column) couldBeCounted() bool {
-	c.cells = []sheet.Cell{{Kind: sheet.Number, Text: "2"}}
+	c.cells, c.stated = []sheet.Cell{{Kind: sheet.Number, Text: "2"}}, nil
 	k := c.kindOf()
 	return k >= kindInteger && !c.isPersonal(k)
 }

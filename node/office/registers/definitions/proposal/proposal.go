@@ -2,10 +2,11 @@
 // on that list's rows.
 //
 // [Config.Propose] has package imports find the table, so it sees the same header and rows as an office's import will.
-// It joins the columns that hold one value (columns.go), judges each by its heading and cells (kinds.go), marks what
-// may be personal (personal.go), folds the spellings of choices (choices.go), loosens what would refuse rows (fit.go),
-// suggests what to count (counts.go), and mends what would be invalid (valid.go). The file's headings and spellings
-// stay in the definition, so the same file imports without any mapping, even after a label was changed.
+// It joins the columns that hold one value (columns.go), judges each by its heading and cells (kinds.go), finds its
+// unit (units.go), marks what may be personal (personal.go), folds the spellings of choices (choices.go), loosens what
+// would refuse rows (fit.go), suggests what to count (counts.go), and mends what would be invalid (valid.go). The
+// file's headings and spellings stay in the definition, so the same file imports without any mapping, even after a
+// label was changed.
 //
 // [Try] runs a real import into memory, and computes the definition's figures from the result.
 //
@@ -58,8 +59,10 @@ type Source struct {
 	// Choices lets a person make a choice of a column that was proposed as a text.
 	Choices []definitions.Choice `json:"choices,omitempty" nullable:"false" doc:"Its different values, if they are few."`
 
-	Countable bool   `json:"countable,omitempty" doc:"It is empty, and is personal unless it becomes a number."`
+	Countable bool   `json:"countable,omitempty" doc:"It is personal unless it becomes a number."`
 	Sum       string `json:"sum,omitempty" doc:"The label of its sum, which she may tick while it is a number."`
+
+	Question *node.Text `json:"question,omitempty" doc:"Why a person has to confirm its type and unit."`
 }
 
 var typeOfKind = map[kind]definitions.Type{
@@ -167,7 +170,11 @@ func (p *Proposal) add(c column, k kind) {
 	if len(cells) > 0 {
 		source.Sample = sampleOf(cells[0])
 	}
-	source.Countable = len(cells) == 0 && k == kindText && f.Personal && c.couldBeCounted()
+	if c.question != (node.Text{}) {
+		source.Question = &c.question
+	}
+	mayBeNumbers := len(cells) == 0 || c.question == askAboutDigits
+	source.Countable = mayBeNumbers && k == kindText && f.Personal && c.couldBeCounted()
 	if (source.Countable || k >= kindInteger) && !isPercent(f) {
 		source.Sum = shorten(sumLabel(f), definitions.MaxLabel)
 	}

@@ -30,7 +30,7 @@ import { definitionsPaths } from '../paths'
 import { definitionsFirstTexts } from '../texts.first'
 import { editorTexts } from './texts'
 
-const accepted = '.xlsx,.xls,.csv,.txt,.yaml,.yml'
+const accepted = '.xlsx,.xls,.docx,.doc,.csv,.txt,.yaml,.yml'
 const isUnsaved = ({ unsaved }: Work) => unsaved
 
 function useDetail(catalog: Catalog | undefined, id: string | undefined) {
@@ -280,7 +280,7 @@ function Editor({ catalog, detail, start, work, definition, set, kept, file, tak
         choose={chooseSheets}
         acceptance={acceptance}
       />
-      {guessed.length > 0 && <Note tone="wait">{t('editor.emptyColumns', { n: guessed.length })}</Note>}
+      {guessed.length > 0 && <Note tone="wait">{t('editor.guessedColumns', { n: guessed.length })}</Note>}
       <div key={file.dropped?.read} className={css.cards}>
         <FieldsCard
           {...editing}

@@ -26,13 +26,19 @@ type Props = Editing & { builtIn: BuiltInRegister | undefined; guessed: number[]
 
 export function FieldsCard({ builtIn, guessed, confirm, ...editing }: Props) {
   const apart = useApart()
-  const { t } = useWords(editorTexts)
+  const { t, label } = useWords(editorTexts)
   const { definition, sent, change, verdict, dropped } = editing
   const [opened, setOpened] = useState<number>()
   const [added, setAdded] = useState<number>()
   const set = (field: DefinedField) => change({ ...definition, fields: put(definition.fields, field) })
   const problemsOf = ({ id }: DefinedField) => verdict.problems.filter(({ field }) => field === id)
   const named = (field: DefinedField, what: string) => `${field.label || t('editor.newField')}: ${what}`
+  const sourceOf = ({ id }: DefinedField) => dropped?.proposal.sources.find((source) => source.field === id)
+  const doubtAbout = (field: DefinedField) => {
+    const source = sourceOf(field)
+    if (source?.question) return dotted(source.sample, field.unit, label(source.question))
+    return source ? t('editor.emptyColumn') : field.unit // A draft that was kept has nothing of its list.
+  }
   const types = (['plain', 'person', 'work'] as const).map((group) => ({
     group: t(`editor.group.${group}`),
     items: typeGroups[group]
@@ -87,7 +93,7 @@ export function FieldsCard({ builtIn, guessed, confirm, ...editing }: Props) {
               confirm(field.id)
             }}
           >
-            {t('editor.emptyColumn')} <b>{t('editor.keepType')}</b>
+            {doubtAbout(field)} <b>{t('editor.keepType')}</b>
           </button>
         ) : (
           <Summary {...editing} field={field} open={() => setOpened(field.id)} />
@@ -104,8 +110,7 @@ export function FieldsCard({ builtIn, guessed, confirm, ...editing }: Props) {
           value={field.type}
           disabled={byId(sent?.fields, field.id) !== undefined}
           onChange={(event) => {
-            const found = dropped?.proposal.sources.find((source) => source.field === field.id)
-            change(retypeColumn(definition, field, event.currentTarget.value as FieldType, found))
+            change(retypeColumn(definition, field, event.currentTarget.value as FieldType, sourceOf(field)))
             confirm(field.id)
           }}
         />

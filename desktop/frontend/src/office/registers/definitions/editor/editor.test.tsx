@@ -138,6 +138,28 @@ it('neither saves nor sends until each empty column has a confirmed type', async
   expect(blocked()).toEqual([false, false])
 })
 
+it('asks whether long numbers are codes, and lets amounts be counted', async () => {
+  const fields: DefinedField[] = [{ id: 1, label: 'Số dư', type: 'text', personal: true }]
+  const question = { vi: 'Mã số hay số tiền?', en: 'A code, or an amount?' }
+  const sources = [{ field: 1, sample: '271846315', countable: true, question }]
+  const read = { sources, rows: 1, skipped: 0, dropped: [], sheet: '', sheets: [] }
+  const api = fakeApi({
+    ...fakeDrafts().calls,
+    definitions: () => Promise.resolve({ registers: [], built_in: [], waves: false }),
+    proposeDefinition: () => Promise.resolve({ ...read, definition: { ...houses, fields, counts: [] } }),
+    checkDefinition: (definition) => Promise.resolve({ definition, problems: [], preview: null }),
+  })
+  const { container } = await draw(<EditorPage />, { api })
+  await screen.findByRole('button', { name: 'Chọn tệp' })
+  await userEvent.upload(container.querySelector('input[type=file]') as HTMLElement, new File(['PK'], 'a.docx'))
+  await screen.findByText(/271846315.*Mã số hay số tiền/)
+  const blocked = () => screen.getByText('Lưu nháp').closest('button')?.disabled
+  expect(blocked()).toBe(true)
+  await userEvent.selectOptions(screen.getByRole('combobox', { name: /^Số dư:/ }), 'money')
+  expect(blocked()).toBe(false)
+  expect(screen.getByRole<HTMLInputElement>('checkbox', { name: 'Số dư: Cá nhân' }).checked).toBe(false)
+})
+
 it('asks before it sends to the first communes, since that is for good', async () => {
   const send = vi.fn()
   const joined = [{ code: '00721', name: 'Xã Đồng Văn' }] as Awaited<ReturnType<FakeApi['joinedCommunes']>>

@@ -66,7 +66,7 @@ export function retype(definition: Definition, field: DefinedField, type: FieldT
   return { ...definition, fields }
 }
 
-/** An empty column is personal only while it may hold words. What was counted of it goes with its type. */
+/** A countable column is personal only while it may hold words or codes. What was counted of it goes with its type. */
 export function retypeColumn(definition: Definition, field: DefinedField, type: FieldType, source?: ProposalSource) {
   // The cells that were no numbers or days may name somebody.
   const mayName = source !== undefined && (isNumber(field.type) || field.type === 'date') && isText(type)

@@ -7,7 +7,7 @@ export default {
     lead: 'The province makes it once, and every commune has it.',
     drop: 'Drop the Excel list that the department uses here',
     dropHint:
-      "Each column becomes a field. The rows are only used to guess and to try the counts, and aren't stored. It takes .xlsx, .xls, .csv, or a register that was written out as .yaml.",
+      "Each column becomes a field. The rows are only used to guess and to try the counts, and aren't stored. It takes .xlsx, .xls, .docx, .csv, or a register that was written out as .yaml.",
     chooseFile: 'Choose a file',
     otherFile: 'Choose another file',
     tooLarge: 'The file is larger than 4 MB. Use a part of the list as the model.',
@@ -32,8 +32,8 @@ export default {
     skippedRows_other: '{{count}} totals or subheadings skipped',
     leftOut: 'These parts of the file were left out',
     rename: 'Rename',
-    emptyColumns:
-      'Empty columns with a guessed type: {{n}}. Choose or confirm each before saving. Once sent, a type can’t change.',
+    guessedColumns:
+      'Columns with a guessed type or unit: {{n}}. Correct or confirm each before saving. Once sent, neither can change.',
     emptyColumn: 'Empty column.',
     keepType: 'Keep this type',
     save: 'Save the draft',

@@ -7,7 +7,7 @@ export const editorTexts = defineTexts({
     lead: 'Tỉnh tạo một lần, mọi xã đều có sổ.',
     drop: 'Thả vào đây danh sách Excel mà sở, ngành đang dùng',
     dropHint:
-      'Mỗi cột thành một ô. Các dòng trong tệp chỉ dùng để đoán và tính thử, không được lưu. Nhận .xlsx, .xls, .csv, hoặc sổ đã xuất ra .yaml.',
+      'Mỗi cột thành một ô. Các dòng trong tệp chỉ dùng để đoán và tính thử, không được lưu. Nhận .xlsx, .xls, .docx, .csv, hoặc sổ đã xuất ra .yaml.',
     chooseFile: 'Chọn tệp',
     otherFile: 'Chọn tệp khác',
     tooLarge: 'Tệp lớn hơn 4 MB. Hãy dùng một phần của danh sách làm mẫu.',
@@ -28,8 +28,8 @@ export const editorTexts = defineTexts({
     skippedRows_other: 'bỏ {{count}} dòng tổng, đề mục hoặc chữ ký',
     leftOut: 'Những phần này của tệp không được lấy',
     rename: 'Đổi tên',
-    emptyColumns:
-      'Còn {{n}} cột trống mà máy chỉ đoán kiểu. Hãy xác nhận kiểu trước khi lưu, vì gửi rồi thì không đổi được.',
+    guessedColumns:
+      'Còn {{n}} cột mà máy chỉ đoán kiểu hoặc đơn vị. Hãy sửa hoặc xác nhận trước khi lưu, vì gửi rồi thì không đổi được.',
     emptyColumn: 'Cột trống.',
     keepType: 'Giữ kiểu này',
     save: 'Lưu nháp',

@@ -18,7 +18,7 @@ export type Work = {
   /** Of the province's draft that this one was made from; "" if there is none. */
   revision: string
   unsaved: boolean
-  /** The fields from empty columns whose type she hasn't confirmed yet. */
+  /** The fields whose guessed type or unit she hasn't confirmed yet. */
   guessed?: number[] | undefined
 }
 
@@ -57,8 +57,8 @@ export function useFile(take: (definition: Definition, revision?: string, guesse
       if (latest.current !== list) return // She has chosen again meanwhile.
       setDropped((last) => ({ list: { ...list, sheet: proposal.sheet }, proposal, read: (last?.read ?? 0) + 1 }))
       setLeftOut([])
-      const empty = proposal.sources.filter(({ sample }) => sample === '').map(({ field }) => field)
-      take(proposal.definition, undefined, empty.length > 0 ? empty : undefined)
+      const guessed = proposal.sources.filter((one) => one.sample === '' || one.question).map(({ field }) => field)
+      take(proposal.definition, undefined, guessed.length > 0 ? guessed : undefined)
     },
   })
   /** Chooses other rows for the trial, and keeps the fields that she has edited. */
