@@ -23,7 +23,7 @@ type cli struct {
 	Firewall   firewallCmd   `cmd:"" group:"office" help:"On Windows, as an administrator: let the office's other machines call this one." vi:"Trên Windows, với quyền quản trị: cho các máy khác của văn phòng gọi vào máy này."`
 	BoxMenu    boxMenuCmd    `cmd:"" group:"office" name:"box-menu" hidden:"" help:"Check a password for the menu of the box's image." vi:"Kiểm tra mật khẩu cho bảng chọn của hộp."`
 
-	Import importCmd  `cmd:"" group:"data" help:"Import an Excel or CSV file into a register." vi:"Nhập một tệp Excel hoặc CSV vào một sổ."`
+	Import importCmd  `cmd:"" group:"data" help:"Import an Excel, Word or CSV file into a register." vi:"Nhập một tệp Excel, Word hoặc CSV vào một sổ."`
 	Export exportsCmd `cmd:"" group:"data" help:"Write a list as an Excel or CSV file, or keep a database in step." vi:"Xuất một danh sách ra tệp Excel hoặc CSV, hoặc giữ một cơ sở dữ liệu luôn khớp."`
 	KPI    kpiCmd     `cmd:"" group:"data" name:"kpi" help:"Figures: list them, work them out, explain one, check definitions." vi:"Chỉ số: liệt kê, tính, giải thích, kiểm định nghĩa."`
 	Token  tokenCmd   `cmd:"" group:"data" help:"Tokens by which other programs use the HTTP interface." vi:"Mã truy cập để chương trình khác dùng giao diện HTTP."`

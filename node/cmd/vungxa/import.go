@@ -38,7 +38,7 @@ type importCmd struct {
 	Overwrite  bool              `help:"Also apply rows of an export whose records have changed in the same cells since." vi:"Vẫn ghi cả những dòng của tệp đã xuất mà hồ sơ cũng đã được sửa ở cùng ô."`
 	Packs      []string          `type:"existingdir" help:"Directories of further registers (YAML), beside the program's own." vi:"Các thư mục chứa sổ bổ sung (YAML)."`
 	unlock
-	File string `arg:"" type:"path" help:"The file: .xlsx, .xls, CSV or Unicode text." vi:"Tệp .xlsx, .xls, CSV hoặc Unicode Text."`
+	File string `arg:"" type:"path" help:"The file: .xlsx, .xls, .docx, CSV or Unicode text." vi:"Tệp .xlsx, .xls, .docx, CSV hoặc Unicode Text."`
 }
 
 // Run takes a file in and prints what became of its rows.

@@ -106,11 +106,13 @@ func TestTablesInWordAreReadAsSheets(t *testing.T) {
 			table("<w:p>" + wordRun(`<w:rFonts w:ascii="VNI-Times"/>`, "<w:t>Vie</w:t>") +
 				wordRun(`<w:rFonts w:ascii="VNI-Times"/><w:b/>`, "<w:t>ät</w:t>") + "</w:p>|<w:p>" +
 				wordRun("", `<w:sym w:font="Wingdings" w:char="F0A8"/>`) + "</w:p>|<w:p>" +
-				wordRun("", `<w:sym w:font="Wingdings" w:char="F0FC"/>`) + "</w:p>|<w:p>" + wordRun("", "<w:t>50</w:t>") +
-				wordRun(`<w:vertAlign w:val="superscript"/>`, "<w:t>1</w:t>") + "</w:p>"),
+				wordRun("", `<w:sym w:font="Wingdings" w:char="F0FC"/>`) + "</w:p>|<w:p>" +
+				wordRun("", "<w:t>50</w:t>") + wordRun(`<w:vertAlign w:val="superscript"/>`, "<w:t>1</w:t>") + "</w:p>"),
 			"Việt||x|50^1",
 		},
-		"a list within a frame": {table(line("DANH SÁCH") + table(heads, first)), "DANH SÁCH / " + heads + " / " + first},
+		"a list within a frame": {
+			table(line("DANH SÁCH") + table(heads, first)), "DANH SÁCH / " + heads + " / " + first,
+		},
 	} {
 		if got := sheetsOfWord(t, docxtest.Parts(c.body)); got != c.want {
 			t.Errorf("%s:\n got %s\nwant %s", name, got, c.want)
@@ -137,7 +139,8 @@ func TestSerialsThatWordGeneratesAreRead(t *testing.T) {
 func TestAWordFileWithoutAReadableListIsRefusedWithAdvice(t *testing.T) {
 	checkRefusal(t, "no table", docxtest.File(t, "1. Ma Văn Một"), "Convert Text to Table")
 	checkRefusal(t, "rich text", []byte(`{\rtf1\ansi`), "Word Document (*.docx)")
-	checkRefusal(t, "too many paragraphs", docxtest.Zip(t, docxtest.Parts(strings.Repeat("<w:p/>", 500_001))), "too long")
+	endless := docxtest.Parts(strings.Repeat("<w:p/>", 500_001))
+	checkRefusal(t, "too many paragraphs", docxtest.Zip(t, endless), "too long")
 }
 
 // BenchmarkWordList reads 2,000 rows of ten cells that are formatted as Word does it.

@@ -1,4 +1,4 @@
-// The button that chooses a workbook or a CSV file.
+// The button that chooses a list: a workbook, a Word file or a CSV file.
 import { Button, FileButton } from '@mantine/core'
 import { useRef } from 'react'
 import { useWords } from '../../base/i18n'
@@ -22,7 +22,7 @@ export function FileChooser({ pick, first, disabled }: Props) {
     <FileButton
       onChange={take}
       resetRef={reset}
-      accept=".xlsx,.xlsm,.xls,.csv,.tsv,.txt,.htm,.html"
+      accept=".xlsx,.xlsm,.xls,.docx,.doc,.csv,.tsv,.txt,.htm,.html"
       inputProps={{ 'aria-label': t('sheets.choose') }}
     >
       {(props) => (

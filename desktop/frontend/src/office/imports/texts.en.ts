@@ -72,7 +72,7 @@ export default {
     title: '{{list}}: import from Excel',
     drop: 'Drop a file here',
     kinds:
-      'Excel (.xlsx, .xls), CSV or Unicode text, with its titles, totals and old fonts. You see it first; nothing is saved yet.',
+      'Excel (.xlsx, .xls), a table in Word (.docx), CSV or Unicode text, with its titles, totals and old fonts. You see it first; nothing is saved yet.',
     choose: 'Choose a file',
     another: 'Choose another file',
     template: 'Get an empty template',

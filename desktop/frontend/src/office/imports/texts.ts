@@ -72,7 +72,7 @@ export const importsTexts = defineTexts({
     title: '{{list}}: nhập từ Excel',
     drop: 'Kéo tệp vào đây',
     kinds:
-      'Excel (.xlsx, .xls), CSV hoặc Unicode Text. Không cần bỏ tiêu đề, dòng tổng hay đổi phông chữ cũ. Bạn được xem trước khi lưu.',
+      'Excel (.xlsx, .xls), bảng trong Word (.docx), CSV hoặc Unicode Text. Không cần bỏ tiêu đề, dòng tổng hay đổi phông chữ cũ. Bạn được xem trước khi lưu.',
     choose: 'Chọn tệp',
     another: 'Chọn tệp khác',
     template: 'Tải mẫu trống',

@@ -49,7 +49,7 @@ export function SitesPage() {
       <div className={css.left}>
         <p>{t('watch.tableHow')}</p>
         <div className={css.row}>
-          <FileButton resetRef={forget} onChange={chosen} accept=".xlsx,.xls,.csv,.txt">
+          <FileButton resetRef={forget} onChange={chosen} accept=".xlsx,.xls,.docx,.doc,.csv,.txt">
             {(props) => (
               <Button {...props} loading={take.isPending}>
                 {t('watch.import')}

@@ -5,7 +5,7 @@ export default {
     title: 'Import a list',
     lead: 'You will see who is new, changed or gone before anything is saved.',
     kindsHint:
-      'A list of households and residents, of poor and near-poor households, or of payments. An .xlsx, .xls or .csv file as it is, of the whole commune or of one hamlet.',
+      'A list of households and residents, of poor and near-poor households, or of payments. An .xlsx, .xls, .docx or .csv file as it is, of the whole commune or of one hamlet.',
     tooLarge: 'The file is larger than {{n}} MB. Import a few hamlets at a time.',
     kind: 'Kind of list',
     kinds: { residents: 'Households and residents', poverty: 'Poor and near-poor households', payments: 'Payments' },

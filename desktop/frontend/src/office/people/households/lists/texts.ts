@@ -5,7 +5,7 @@ export const householdListsTexts = defineTexts({
     title: 'Nhập danh sách',
     lead: 'Trước khi lưu, bạn được xem ai mới, ai có thay đổi và ai không còn trong danh sách.',
     kindsHint:
-      'Danh sách hộ và nhân khẩu, danh sách hộ nghèo, cận nghèo, hoặc danh sách chi trả. Tệp .xlsx, .xls hoặc .csv, để nguyên như đang có; cả xã hay một thôn đều được.',
+      'Danh sách hộ và nhân khẩu, danh sách hộ nghèo, cận nghèo, hoặc danh sách chi trả. Tệp .xlsx, .xls, .docx hoặc .csv, để nguyên như đang có; cả xã hay một thôn đều được.',
     tooLarge: 'Tệp lớn hơn {{n}} MB. Hãy nhập vài thôn một lần.',
     kind: 'Loại danh sách',
     kinds: { residents: 'Hộ và nhân khẩu', poverty: 'Hộ nghèo, cận nghèo', payments: 'Chi trả' },
