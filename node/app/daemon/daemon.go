@@ -163,6 +163,8 @@ type Daemon struct {
 
 	identityCache doctor.IdentityCache
 
+	importingList sync.Mutex // keeps an import of the portal's list and a pass of its meanings apart
+
 	// Identity and storage.
 	self        *datadir.Self
 	ring        *keyring.Ring

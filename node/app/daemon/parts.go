@@ -140,6 +140,7 @@ func (d *Daemon) partList() part.List {
 		// Daily work.
 		part.Wired(office, d.digitPart),
 		part.Wired(office, d.newNumbering),
+		part.Wired(office, d.newMeanings).If(d.packHas(submit.Collection)),
 		part.Wired(office|province, d.newMergers),
 		part.Wired(office|province, d.newDispatch),
 		part.Wired(office, d.newHamletForms).If(d.packHas(hamletforms.Collection)),

@@ -7,6 +7,7 @@ import (
 	"github.com/vungxa/vungxa/node/feature/findings"
 	"github.com/vungxa/vungxa/node/feature/route"
 	"github.com/vungxa/vungxa/node/office/directives/directivesapi"
+	"github.com/vungxa/vungxa/node/office/dossiers/portal"
 	"github.com/vungxa/vungxa/node/office/dossiers/portal/portalapi"
 	"github.com/vungxa/vungxa/node/office/dossiers/reception/receptionapi"
 	"github.com/vungxa/vungxa/node/office/dossiers/slips/slipcode"
@@ -60,10 +61,15 @@ func (d *Daemon) newSubmissionRoutes() portalapi.SubmissionHandlers {
 
 func (d *Daemon) newPortalRoutes() portalapi.Handlers {
 	h := portalapi.Handlers{Workspace: d.workspace, Unfiltered: d.engine, Machine: d.self.Claims.Device.String()}
+	h.Importing = &d.importingList
 	if commune := d.self.Config.Commune; commune != nil {
 		h.Commune = commune.Code
 	}
 	return h
+}
+
+func (d *Daemon) newMeanings() *portal.Meanings {
+	return &portal.Meanings{Env: d.env(), Importing: &d.importingList}
 }
 
 func (d *Daemon) newInboxRoutes() inboxapi.Handlers {

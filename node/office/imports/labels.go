@@ -74,6 +74,14 @@ func procedureCalled(all *procedures.List, name string, spell func(string) strin
 	return item
 }
 
+// IsProcedureName reports whether an import would take a written name for a procedure's.
+func IsProcedureName(name string, p *procedures.Procedure) bool {
+	isSame := func(own string) bool {
+		return own != "" && (fold.Text(own) == fold.Text(name) || writtenOut(own) == writtenOut(name))
+	}
+	return isSame(p.Name) || isSame(p.Short)
+}
+
 // procedureAbbreviations writes out the abbreviations in procedures' names, beside those that package tokenize knows,
 // such as ĐK. Some mean other things elsewhere. That does no harm, because the whole name has to match.
 var procedureAbbreviations = map[string]string{

@@ -15,7 +15,7 @@ import (
 )
 
 // keptField has a dossier's answers: a digest of each difference that an officer has left as it is. A name could be
-// guessed from its digest, so they lie in the dossier, where an erasure removes them.
+// guessed from its digest, so they lie in the dossier, where an erasure removes them. See also codeFromRow.
 const keptField = fields.List("KhacDanhSach")
 
 // mostKept is how many answers a dossier keeps. The oldest give way.
@@ -202,10 +202,13 @@ type SkippedRow struct {
 // whose officer has changed.
 func (p *Plan) rememberRows(ctx context.Context, choices []Choice) (credited []string, _ error) {
 	notes := dossierNotes{}
-	p.noteRenamedOfficers(notes)
 	p.noteLacking(notes)
 	for _, id := range p.list.forgotten {
-		notes.set(id, keptField.Set(nil))
+		h, err := p.by.Store.GetHeld(p.list.c, id)
+		if err != nil {
+			return nil, err
+		}
+		notes.set(id, keptField.Set(withOrigin(h.Values, nil)))
 	}
 	for _, m := range p.list.shared {
 		p.noteListed(notes, m.row, m.v)
@@ -217,7 +220,8 @@ func (p *Plan) rememberRows(ctx context.Context, choices []Choice) (credited []s
 		}
 		if keys := p.newKeys(line, choice); keys != nil && line.Record.Erased == nil {
 			keys = slices.Concat(p.list.answersOf(line.Code, line.Record), keys)
-			notes.set(line.Record.ID, keptField.Set(keys[max(0, len(keys)-mostKept):]))
+			keys = withOrigin(line.Record.Values, keys[max(0, len(keys)-mostKept):])
+			notes.set(line.Record.ID, keptField.Set(keys))
 		}
 		if p.confirmed[line.Row] = true; !line.IsCertain() {
 			p.noteListed(notes, p.list.row(line.Row), line.Record)

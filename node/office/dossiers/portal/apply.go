@@ -36,6 +36,10 @@ func (p *Plan) Apply(ctx context.Context, choices []Choice, separate []int) (add
 	if err := p.wrongFile(); err != nil {
 		return 0, 0, err
 	}
+	// This comes first, so that another machine doesn't get the dossiers before the meanings, and set them back.
+	if err := p.rememberNames(ctx); err != nil {
+		return 0, 0, err
+	}
 	wanted := map[int]bool{}
 	for _, row := range separate {
 		wanted[row] = p.unknown[row]
@@ -54,22 +58,21 @@ func (p *Plan) Apply(ctx context.Context, choices []Choice, separate []int) (add
 	if rows, err = p.create(ctx, rows, false); err != nil {
 		return len(rows), updated, err
 	}
-	// This precedes rememberWords, after which a repeated import wouldn't know the former meanings.
-	others, err := p.applyMeanings(ctx, rows)
-	if err == nil {
-		var credited []string
-		credited, err = p.rememberRows(ctx, choices)
-		others = slices.Compact(slices.Sorted(slices.Values(append(others, credited...))))
-	}
-	others = slices.DeleteFunc(others, func(id string) bool { return changed[id] > 0 })
-	updated, p.Followed = updated+len(others), p.countUnannounced(others)
+	others, err := p.rememberRows(ctx, choices)
 	if err == nil {
 		err = p.remember(ctx, rows, changed)
 	}
 	if err == nil {
-		err = p.by.applyUsualChannels(ctx)
+		p.systems, err = portallists.Systems(p.by.Store)
 	}
-	return len(rows), updated, err
+	if err == nil {
+		var followed []string
+		followed, err = p.follow(ctx, nil)
+		others = slices.Compact(slices.Sorted(slices.Values(append(others, followed...))))
+	}
+	others = slices.DeleteFunc(others, func(id string) bool { return changed[id] > 0 || !p.wasHeld[id] })
+	p.Followed = p.countUnannounced(slices.Clone(others))
+	return len(rows), updated + len(others), err
 }
 
 // countUnannounced counts the dossiers that the preview didn't show as merely getting another officer.
@@ -226,9 +229,11 @@ func (p *Plan) chosen(line Line, choices []Choice) (values map[string]any, byHan
 func (p *Plan) create(ctx context.Context, rows []imports.Row, dry bool) ([]imports.Row, error) {
 	var fit []imports.Row
 	for _, row := range rows {
-		row.Values, row.Defaults = p.newValues(row), nil
-		entries, _ := p.listingsAfter(row, nil)
-		maps.Copy(row.Values, fields.Values(systemField.Set(p.System.ID), listingsField.Set(entries)))
+		values := p.newValues(row)
+		origin := p.originOfCode(row, p.list.c.FilingOf(values).Code)
+		row.Values, row.Defaults = values, nil
+		maps.Copy(values, fields.Values(
+			systemField.Set(p.System.ID), listingsField.Set(p.listingsAfter(row, nil)), keptField.Set(origin)))
 		switch {
 		case row.Values[p.list.c.Clock.Procedure] == nil:
 			p.reject(row.Number, noProcedure)

@@ -2,7 +2,6 @@ package portal
 
 import (
 	"cmp"
-	"context"
 	"maps"
 	"slices"
 	"strings"
@@ -12,6 +11,8 @@ import (
 	"github.com/vungxa/vungxa/node/packs/procedures"
 	"github.com/vungxa/vungxa/node/records/constraints/naturalkey"
 	"github.com/vungxa/vungxa/node/records/engine"
+	"github.com/vungxa/vungxa/node/records/fields"
+	"github.com/vungxa/vungxa/node/records/schema"
 )
 
 const (
@@ -24,6 +25,7 @@ const (
 type Name struct {
 	Text        string
 	New, Stored int  // how many of the list's new rows have it, and how many dossiers that earlier lists made
+	Closed      int  // how many further dossiers have it, and stay as they are because their year is closed
 	Answered    bool // an officer has said what it means
 	// Code is that meaning. It is empty if the name is none of the catalogue's procedures.
 	Code string
@@ -31,34 +33,35 @@ type Name struct {
 	Proposals []procedures.Found
 }
 
-// meaning is what officers have said about a written name.
-type meaning struct {
-	words    []imports.Word // as they are stored; two machines may each have stored one
-	code     string
-	answered bool // false if the stored words disagree, until she answers again
+// These entries of a dossier's keptField say where the code comes from with which it was created. A code that the
+// catalogue has under the dossier's name needs none, and releases up to 1.3.0 write none.
+const (
+	codeFromRow  = "=row"
+	codeFromName = "=name " // precedes the code, which other dossiers of that name have
+)
+
+// originOfCode returns such an entry for a row that becomes a dossier with a code.
+func (p *Plan) originOfCode(row imports.Row, code string) []string {
+	switch field := p.dossiers.Clock.Procedure; {
+	case code == unlisted:
+	case row.Values[field] != nil:
+		return []string{codeFromRow}
+	case row.Defaults[field] == nil:
+		return []string{codeFromName + code}
+	}
+	return nil
 }
 
-// follower is a dossier that a list made, and whose procedure follows the meaning of its written name.
-type follower struct{ key, name, code string }
-
-// remembered returns the stored meanings of a field's words, by the key of each word.
-func (p *comparing) remembered(field string, keyOf func(string) string) map[string]meaning {
-	all := map[string]meaning{}
-	for _, w := range p.job.Remembered {
-		if w.Collection == p.c.ID && w.Field == field {
-			m := all[keyOf(w.Text)]
-			m.answered = m.words == nil || m.answered && m.code == w.Meaning
-			m.words, m.code = append(m.words, w), w.Meaning
-			all[keyOf(w.Text)] = m
-		}
-	}
-	return all
+// withOrigin returns a dossier's new answers together with such an entry.
+func withOrigin(values map[string]any, answers []string) []string {
+	isOrigin := func(entry string) bool { return strings.HasPrefix(entry, "=") }
+	origin := slices.DeleteFunc(slices.Clone(keptField.Get(values)), func(entry string) bool { return !isOrigin(entry) })
+	return append(origin, slices.DeleteFunc(answers, isOrigin)...)
 }
 
 // readMeanings reads the remembered meanings, and lets the officer's answers overrule them. A meaning in turn
 // overrules the procedure that the reader has found for the name in the catalogue.
 func (p *Plan) readMeanings() error {
-	p.meanings = p.list.remembered(procedureName, plain)
 	for _, text := range slices.Sorted(maps.Keys(p.by.Procedures)) {
 		code, m := p.by.Procedures[text], p.meanings[plain(text)]
 		if known, err := p.by.Desk.Procedure(code); err != nil {
@@ -79,42 +82,110 @@ func (p *Plan) readMeanings() error {
 	return nil
 }
 
-// noteFollower notes a dossier whose code is unlisted, or came from a meaning. A code that an officer typed stays.
+// procedureOf returns a dossier's procedure, unless its row, an officer or a signature has settled that. While two
+// machines' answers disagree, the name is none of the catalogue's.
+func (g *glossary) procedureOf(h engine.Held) (follower, bool) {
+	c, field := g.dossiers, g.dossiers.Clock.Procedure
+	filing, kept := c.FilingOf(h.Values), keptField.Get(h.Values)
+	if filing.Name == "" || h.Deleted || slices.Contains(h.ByHand, field) || c.SignedFingerprint(h.Values) != "" ||
+		slices.Contains(kept, codeFromRow) || !naturalkey.DossierOf(c, h.Values).FromList {
+		return follower{}, false
+	}
+	f := g.newFollower(h, field, filing.Name)
+	f.mayBeOwn = filing.Code != unlisted && !slices.Contains(kept, codeFromName+filing.Code)
+	m, isExplained := g.meanings[plain(filing.Name)]
+	if code := cmp.Or(m.code, unlisted); isExplained && (code != filing.Code || slices.Contains(h.Conflicts, field)) {
+		f.due = map[string]any{field: code}
+	}
+	return f, true
+}
+
+func (g *glossary) procedure(code string) (known *procedures.Procedure, err error) {
+	known, isCached := g.catalogue[code]
+	if !isCached {
+		known, err = g.importer.Desk.Procedure(code)
+		g.catalogue[code] = known
+	}
+	return known, err
+}
+
+// hasOwnProcedure reports whether a dossier's code is neither its name's in the catalogue, nor an earlier meaning.
+func (g *glossary) hasOwnProcedure(f follower) (bool, error) {
+	code, _ := f.was.(string)
+	known, err := g.procedure(code)
+	if err != nil {
+		return false, err
+	}
+	filing := schema.Filing{Code: code, Name: f.of}
+	if _, isCached := g.isCatalogued[filing]; !isCached {
+		g.isCatalogued[filing] = known != nil && imports.IsProcedureName(f.of, known)
+	}
+	if g.isCatalogued[filing] {
+		return false, nil
+	}
+	isMeant, err := g.importer.Store.IsReinterpreted(g.dossiers, f.id, f.field)
+	return !isMeant, err
+}
+
+// withKnownProcedures leaves out the followers of a meaning that this machine's catalogue lacks. It may be mistyped in
+// the settings, or known to a newer release, whose writes mustn't be undone.
+func (g *glossary) withKnownProcedures(due []follower) (all []follower, _ error) {
+	for _, f := range due {
+		code := fields.Text(f.field).Get(f.due)
+		if known, err := g.procedure(code); err != nil {
+			return nil, err
+		} else if known != nil || code == unlisted {
+			all = append(all, f)
+		}
+	}
+	return all, nil
+}
+
+// noteFollower notes a dossier whose procedure may follow its name, and that name if it is to be listed.
 func (p *Plan) noteFollower(h engine.Held) {
-	c := p.list.c
-	filing := c.FilingOf(h.Values)
-	cameFrom := func(w imports.Word) bool { return w.Meaning == filing.Code }
-	if filing.Name != "" && !h.Deleted && !slices.Contains(h.ByHand, c.Clock.Procedure) &&
-		(filing.Code == unlisted || slices.ContainsFunc(p.meanings[plain(filing.Name)].words, cameFrom)) &&
-		naturalkey.DossierOf(c, h.Values).FromList && p.by.Sees(h.Values) {
-		p.followers = append(p.followers, follower{h.ID.String(), filing.Name, filing.Code})
+	if f, ok := p.procedureOf(h); ok {
+		if p.followers = append(p.followers, f); p.by.Sees(h.Values) {
+			p.noteName(f.of, f.was == unlisted)
+		}
 	}
 }
 
-// listNames fills p.Names: first those without an answer, and then the most frequent.
+// noteName notes a name that has a meaning, or for which a dossier has no code.
+func (p *Plan) noteName(text string, isUnlisted bool) {
+	key := plain(text)
+	if m, isExplained := p.meanings[key]; p.names[key] == nil && text != "" && (isUnlisted || isExplained) {
+		p.names[key] = &Name{Text: text, Answered: m.answered, Code: m.code}
+	}
+}
+
+// listNames fills p.Names: first those without an answer, and then the most frequent. Each counts all dossiers that an
+// answer would reach, including those that were recognised by their name, and those that the officer may not see.
 func (p *Plan) listNames() error {
-	byWords := map[string]*Name{}
-	named := func(text string) *Name {
-		key := plain(text)
-		if m := p.meanings[key]; byWords[key] == nil {
-			if byWords[key] = (&Name{Text: text, Answered: m.answered}); m.answered {
-				byWords[key].Code = m.code
-			}
-		}
-		return byWords[key]
-	}
+	added := map[string]int{}
 	for _, row := range p.list.rows {
-		if p.unknown[row.Number] && !p.refused[row.Number] && !p.isForeign(row) {
-			if filing := p.list.c.FilingOf(p.newValues(row)); filing.Code == unlisted && filing.Name != "" {
-				named(filing.Name).New++
-			}
+		filing := p.list.c.FilingOf(p.newValues(row))
+		isByName := filing.Code == unlisted || row.Values[p.list.c.Clock.Procedure] == nil
+		if p.unknown[row.Number] && !p.refused[row.Number] && !p.isForeign(row) && isByName {
+			p.noteName(filing.Name, filing.Code == unlisted)
+			added[plain(filing.Name)]++
 		}
 	}
-	for _, f := range p.followers {
-		named(f.name).Stored++
+	isUnasked := func(f follower) bool { return p.names[plain(f.of)] == nil }
+	followers, err := p.confirm(slices.DeleteFunc(p.followers, isUnasked))
+	if err != nil {
+		return err
 	}
-	for _, n := range byWords {
-		p.Names = append(p.Names, *n)
+	for _, f := range followers {
+		if n := p.names[plain(f.of)]; f.isClosed {
+			n.Closed++
+		} else {
+			n.Stored++
+		}
+	}
+	for key, n := range p.names {
+		if n.New = added[key]; n.New+n.Stored+n.Closed > 0 {
+			p.Names = append(p.Names, *n)
+		}
 	}
 	rank := map[bool]int{true: 1}
 	slices.SortFunc(p.Names, func(a, b Name) int {
@@ -152,60 +223,11 @@ func (p *Plan) proposals(catalogue *procedures.List, n Name) (all []procedures.F
 	return all, err
 }
 
-// applyMeanings gives the followers and the dossiers just created the code that their name means, and returns the IDs
-// of the followers that changed. It writes nothing else, so no deadline or fee is computed. A dossier whose procedure
-// can't change, such as a signed one, keeps its code.
-func (p *Plan) applyMeanings(ctx context.Context, created []imports.Row) (changed []string, _ error) {
-	field, all := p.list.c.Clock.Procedure, slices.Clone(p.followers)
-	for _, row := range created {
-		if filing := p.list.c.FilingOf(row.Values); filing.Code == unlisted {
-			all = append(all, follower{row.Key, filing.Name, unlisted})
-		}
-	}
-	var rows []engine.Row
-	for _, f := range all {
-		m := p.meanings[plain(f.name)]
-		// After a disagreement, a dossier may hold the other code beside the one that it shows.
-		differs := func(w imports.Word) bool { return w.Meaning != m.code }
-		if code := cmp.Or(m.code, unlisted); m.answered && (code != f.code || slices.ContainsFunc(m.words, differs)) {
-			unchanged := func(stored, _ map[string]any) error {
-				if stored[field] != f.code {
-					return &node.Error{Code: node.Conflict, Message: changedMeanwhile}
-				}
-				return nil
-			}
-			rows = append(rows, engine.Row{
-				Key: f.key, Values: map[string]any{field: code}, Allow: unchanged, Overwrite: true, Reinterprets: true,
-			})
-		}
-	}
-	for batch := range slices.Chunk(rows, rowsPerSave) {
-		outcomes, err := p.by.Store.Upsert(ctx, p.by.Officer, p.list.c.ID, batch, false)
-		if err != nil {
-			return changed, err
-		}
-		for i, o := range outcomes {
-			if o.Changed && batch[i].Key == o.Record.String() {
-				changed = append(changed, batch[i].Key)
-			}
-		}
-	}
-	return changed, nil
-}
-
-// answeredNames returns the words that remember the officer's answers, under every spelling that is stored already.
+// answeredNames returns the words that remember the officer's answers.
 func (p *Plan) answeredNames() (words []imports.Word) {
-	for _, n := range p.Names {
-		m := p.meanings[plain(n.Text)]
-		if m.answered && m.words == nil {
-			m.words = []imports.Word{{Collection: p.list.c.ID, Field: procedureName, Text: n.Text, Meaning: unlisted}}
-		}
-		for _, w := range m.words {
-			isListed := func(other imports.Word) bool { return strings.EqualFold(other.Text, w.Text) }
-			if m.answered && w.Meaning != m.code && !slices.ContainsFunc(words, isListed) {
-				w.Meaning = m.code
-				words = append(words, w)
-			}
+	for _, key := range slices.Sorted(maps.Keys(p.meanings)) {
+		if m, n := p.meanings[key], p.names[key]; m.answered && (n != nil || m.words != nil) {
+			words = append(words, p.wordsFor(procedureName, cmp.Or(n, &Name{}).Text, m)...)
 		}
 	}
 	return words

@@ -27,8 +27,9 @@ func (p *Plan) noteListed(notes dossierNotes, row imports.Row, v *engine.View) {
 	if hasUsualChannel(v.Values) && row.Values[channelField] == v.Values[channelField] { // It is the dossier's own now.
 		notes.set(v.ID, usualField.Set(""))
 	}
-	if entries, changed := p.listingsAfter(row, v.Values); changed {
-		notes.set(v.ID, listingsField.Set(entries))
+	if before, after := listingsField.Get(v.Values), p.listingsAfter(row, v.Values); !slices.Equal(before, after) {
+		notes.set(v.ID, listingsField.Set(after))
+		p.recredited[v.ID.String()] = namesOthers(before, after)
 	}
 }
 
@@ -46,7 +47,7 @@ func (p *Plan) saveNotes(ctx context.Context, notes dossierNotes) (credited []st
 			return credited, err
 		}
 		for i, o := range outcomes {
-			if _, names := rows[i].Values[listingsField.Name()]; names && o.Changed {
+			if p.recredited[ids[i]] && o.Changed {
 				credited = append(credited, ids[i])
 			}
 			if o.Err != nil && len(p.Remarks) < imports.MaxListed {

@@ -68,7 +68,6 @@ func writtenKey(name string) string {
 
 // readOfficers reads whom the written names mean, and lets the officer's answers overrule that.
 func (p *Plan) readOfficers() error {
-	p.officers = p.list.remembered(officerField, writtenKey)
 	for _, text := range slices.Sorted(maps.Keys(p.by.Officers)) {
 		id, m := p.by.Officers[text], p.officers[writtenKey(text)]
 		if id != "" && !slices.ContainsFunc(p.list.officers(), func(o schema.Item) bool { return o.Code == id }) {
@@ -78,17 +77,16 @@ func (p *Plan) readOfficers() error {
 		m.code, m.answered = id, true
 		p.officers[writtenKey(text)] = m
 	}
-	before, isOnlySource := p.layouts.ByID[layouts.ID(p.Preview)], true
-	for _, l := range p.layouts.ByID { // A listing doesn't say which source has named its officer.
-		if l.System != before.System && slices.Contains(slices.Collect(maps.Values(l.Columns)), officerField) {
-			isOnlySource = false
-		}
+	id, letter := layouts.ID(p.Preview), ""
+	if i := columnOf(p.Preview.Columns, officerField); i >= 0 {
+		letter = p.Preview.Columns[i].Letter
 	}
+	if before := p.readsOfficers[id]; before != "" && before != letter {
+		p.givenUp = columnKey(id, before)
+	}
+	p.readsOfficers[id], p.officersKey = letter, columnKey(id, letter)
 	for _, c := range p.Preview.Columns {
-		if isOnlySource && before.Columns[c.Letter] == officerField && c.Field != officerField {
-			p.forgetsListings = true
-		}
-		if p.OfficerColumn == "" && columnOf(p.Preview.Columns, officerField) < 0 && p.list.mayNameOfficers(c) {
+		if p.OfficerColumn == "" && letter == "" && p.list.mayNameOfficers(c) {
 			p.OfficerColumn = c.Letter
 		}
 	}
@@ -105,10 +103,8 @@ func (p *Plan) listOfficers() {
 		}
 		key := writtenKey(text)
 		if _, seen := places[key]; !seen {
-			name := OfficerName{Text: text, Answered: p.officers[key].answered, Proposed: p.list.officerNamed(text)}
-			if name.Answered {
-				name.Officer = p.officers[key].code
-			}
+			m := p.officers[key]
+			name := OfficerName{Text: text, Answered: m.answered, Officer: m.code, Proposed: p.list.officerNamed(text)}
 			places[key], p.Officers = len(p.Officers), append(p.Officers, name)
 		}
 		p.Officers[places[key]].Rows++
@@ -116,7 +112,7 @@ func (p *Plan) listOfficers() {
 	slices.SortStableFunc(p.Officers, func(a, b OfficerName) int { return b.Rows - a.Rows })
 	p.Officers = p.Officers[:min(len(p.Officers), maxOfficerNames)]
 	for _, m := range p.list.shared {
-		_, changed := p.listingsAfter(m.row, m.v.Values)
+		changed := namesOthers(listingsField.Get(m.v.Values), p.listingsAfter(m.row, m.v.Values))
 		if text := p.list.holders[m.row.Number]; changed && (text == "" || p.officers[writtenKey(text)].answered) {
 			p.Credited = append(p.Credited, p.list.missing(m.row))
 		}
@@ -125,83 +121,117 @@ func (p *Plan) listOfficers() {
 
 // answeredOfficers returns the words that remember the officer's answers.
 func (p *Plan) answeredOfficers() (words []imports.Word) {
-	for _, n := range p.Officers {
-		m := p.officers[writtenKey(n.Text)]
-		differs := func(w imports.Word) bool { return w.Meaning != m.code }
-		if m.answered && (m.words == nil || slices.ContainsFunc(m.words, differs)) {
-			words = append(words,
-				imports.Word{Collection: p.list.c.ID, Field: officerField, Text: n.Text, Meaning: m.code})
+	for _, text := range slices.Sorted(maps.Keys(p.by.Officers)) {
+		m := p.officers[writtenKey(text)]
+		isListed := func(n OfficerName) bool { return writtenKey(n.Text) == writtenKey(text) }
+		if m.words != nil || slices.ContainsFunc(p.Officers, isListed) {
+			words = append(words, p.wordsFor(officerField, text, m)...)
 		}
 	}
 	return words
 }
 
-// currentListings returns a dossier's listings with the officers whom their names mean now.
-func (p *Plan) currentListings(values map[string]any) (all []facts.Listing) {
-	for _, l := range facts.Listings(p.list.c, values) {
-		m := p.officers[l.Written]
-		if m.answered {
+// columnKey identifies a layout's column in a listing.
+func columnKey(layout, letter string) string { return layout + ":" + letter }
+
+// isRead reports whether the column that a listing is from still names the officers. A listing of a release up to 1.3.0
+// doesn't say which that is, so any column will do.
+func (g *glossary) isRead(l facts.Listing) bool {
+	layout, letter, _ := strings.Cut(l.Column, ":")
+	if current, isKnown := g.readsOfficers[layout]; isKnown || l.Column != "" {
+		return !isKnown || current == letter
+	}
+	for _, letter := range g.readsOfficers {
+		if letter != "" {
+			return true
+		}
+	}
+	return len(g.readsOfficers) == 0
+}
+
+// currentListings returns a dossier's listings with what their names mean now. Giving up a column also covers those
+// of its system's other layouts, and those that name no column in the system's dossiers.
+func (g *glossary) currentListings(values map[string]any) []facts.Listing {
+	all := facts.ParseListings(listingsField.Get(values))
+	givenUp, _, _ := strings.Cut(g.givenUp, ":")
+	for i, l := range all {
+		layout, _, _ := strings.Cut(l.Column, ":")
+		system := g.layouts.ByID[layout].System
+		if l.Column == "" {
+			system = g.systemOf(values)
+		}
+		if givenUp != "" && layout != givenUp && system == g.layouts.ByID[givenUp].System {
+			l.Column = g.givenUp
+		}
+		m, isExplained := g.officers[l.Written]
+		if isExplained {
 			l.Officer = m.code
 		}
-		if l.Officer != "" || !m.answered {
-			all = append(all, l)
-		}
+		l.Void = !g.isRead(l) || m.answered && m.code == ""
+		all[i] = l
 	}
 	return all
 }
 
-// listingsAfter returns a dossier's listings once a row is imported. The first officer has it from its receipt, and a
-// later one from the row's ending, or else from the list's day. Finished work stays with whoever was named first, since
-// a system may go on to name the clerk who hands the result over. A later name that nobody has explained holds its
-// place until somebody does.
-func (p *Plan) listingsAfter(row imports.Row, stored map[string]any) (entries []string, changed bool) {
-	c, all := p.list.c, p.currentListings(stored)
-	if p.forgetsListings {
-		all = nil
+// listingsOf returns a dossier's listings, if they aren't in step.
+func (g *glossary) listingsOf(h engine.Held) (follower, bool) {
+	all := g.currentListings(h.Values)
+	if h.Deleted || slices.Equal(all, facts.ParseListings(listingsField.Get(h.Values))) {
+		return follower{}, false
 	}
-	text := p.list.holders[row.Number]
-	if m := p.officers[writtenKey(text)]; m.answered && m.code != "" || !m.answered && text != "" && len(all) > 0 {
-		next := facts.Listing{Written: writtenKey(text)}
-		if m.answered {
-			next.Officer = m.code
-		}
-		endedMS := fields.Number(c.KPI.Resolved).Get(row.Values)
-		switch last := len(all) - 1; {
-		case last < 0:
-			next.SinceMS = cmp.Or(fields.Number(c.KPI.Received).Get(row.Values), p.list.dayInCode(row.Key))
-			all = append(all, next)
-		case all[last].Written == next.Written || m.answered && all[last].Officer == m.code:
-		case c.Closed(stored) || p.mayBeOlder && endedMS == 0:
-		case endedMS != 0:
-			// Whoever finished it replaces those who were named after that, by a list's day.
-			isLater := func(l facts.Listing) bool { return l.SinceMS >= endedMS }
-			next.SinceMS = endedMS
-			all = append(slices.DeleteFunc(all, isLater), next)
-		case p.exportedMS > all[last].SinceMS:
-			next.SinceMS = p.exportedMS
-			all = append(all, next)
-		}
-	}
-	for _, l := range all[max(0, len(all)-maxListings):] {
+	f := g.newFollower(h, listingsField.Name(), "")
+	f.due = map[string]any{f.field: entriesOf(all)}
+	return f, true
+}
+
+func entriesOf(listings []facts.Listing) (entries []string) {
+	for _, l := range listings[max(0, len(listings)-maxListings):] {
 		entries = append(entries, l.String())
 	}
-	return entries, !slices.Equal(entries, listingsField.Get(stored))
+	return entries
 }
 
-// noteRelisted notes a dossier that has a listing whose name now means somebody else.
-func (p *Plan) noteRelisted(h engine.Held) {
-	if !h.Deleted && !slices.Equal(p.currentListings(h.Values), facts.Listings(p.list.c, h.Values)) &&
-		p.by.Sees(h.Values) {
-		p.relisted = append(p.relisted, h)
-	}
-}
-
-func (p *Plan) noteRenamedOfficers(notes dossierNotes) {
-	for _, h := range p.relisted {
-		var entries []string
-		for _, l := range p.currentListings(h.Values) {
-			entries = append(entries, l.String())
+// namesOthers reports whether two values of listingsField differ in whom a dossier counts for.
+func namesOthers(before, after []string) bool {
+	counted := func(entries []string) (all []facts.Listing) {
+		for _, l := range facts.ParseListings(entries) {
+			if !l.Void && (l.Officer != "" || all != nil) {
+				all = append(all, facts.Listing{SinceMS: l.SinceMS, Officer: l.Officer})
+			}
 		}
-		notes.set(h.ID, listingsField.Set(entries))
+		return all
 	}
+	return !slices.Equal(counted(before), counted(after))
+}
+
+// listingsAfter returns a dossier's listings once a row is imported. The first officer has it from its receipt, and a
+// later one from the row's ending, or else from the list's day. Finished work stays with whoever was named first, since
+// a system may go on to name the clerk who hands the result over. A name is noted whatever it means, so that any later
+// answer reaches the dossier.
+func (p *Plan) listingsAfter(row imports.Row, stored map[string]any) []string {
+	c, all, text := p.list.c, p.currentListings(stored), p.list.holders[row.Number]
+	if text == "" {
+		return entriesOf(all)
+	}
+	all = slices.DeleteFunc(all, func(l facts.Listing) bool { return !p.isRead(l) })
+	m := p.officers[writtenKey(text)]
+	next := facts.Listing{Written: writtenKey(text), Officer: m.code, Column: p.officersKey}
+	next.Void = m.answered && m.code == ""
+	endedMS := fields.Number(c.KPI.Resolved).Get(row.Values)
+	switch last := len(all) - 1; {
+	case last < 0:
+		next.SinceMS = cmp.Or(fields.Number(c.KPI.Received).Get(row.Values), p.list.dayInCode(row.Key))
+		all = append(all, next)
+	case all[last].Written == next.Written || m.code != "" && all[last].Officer == m.code:
+	case c.Closed(stored) || p.mayBeOlder && endedMS == 0:
+	case endedMS != 0:
+		// Whoever finished it replaces those who were named after that, by a list's day.
+		isLater := func(l facts.Listing) bool { return l.SinceMS >= endedMS }
+		next.SinceMS = endedMS
+		all = append(slices.DeleteFunc(all, isLater), next)
+	case p.exportedMS > all[last].SinceMS:
+		next.SinceMS = p.exportedMS
+		all = append(all, next)
+	}
+	return entriesOf(all)
 }

@@ -13,6 +13,7 @@ import (
 	"github.com/vungxa/vungxa/node/office/dossiers/reception"
 	"github.com/vungxa/vungxa/node/office/imports"
 	"github.com/vungxa/vungxa/node/office/imports/layouts"
+	"github.com/vungxa/vungxa/node/records/constraints/closedbooks"
 	"github.com/vungxa/vungxa/node/records/constraints/naturalkey"
 	"github.com/vungxa/vungxa/node/records/engine"
 	"github.com/vungxa/vungxa/node/records/fields"
@@ -26,6 +27,11 @@ const importerName = ":portal"
 type Store interface {
 	portallists.Records
 	EachHeld(*schema.Collection, crdt.Scope, func(engine.Held)) error
+	EachHeldContext(context.Context, *schema.Collection, crdt.Scope, func(engine.Held)) error
+	GetHeld(*schema.Collection, crdt.RecordID) (engine.Held, error)
+	IsReinterpreted(c *schema.Collection, id crdt.RecordID, field string) (bool, error)
+	Books() (closedbooks.Books, error)
+	EachBookEntry(*schema.Collection, func(closedbooks.Entry), ...crdt.RecordID) error
 	Upsert(ctx context.Context, officer, collection string, rows []engine.Row, dry bool) ([]engine.Outcome, error)
 	Save(context.Context, engine.Save) ([]crdt.RecordID, error)
 }
@@ -119,19 +125,18 @@ type Plan struct {
 
 	foreignAgencies map[string]bool // by the first part of a code
 
-	meanings  map[string]meaning // by a written name's plain words
-	followers []follower
+	*glossary                  // with her answers
+	followers []follower       // the dossiers whose procedure may follow its name
+	names     map[string]*Name // by their plain words
+	wasHeld   map[string]bool  // the IDs of the dossiers that were here before the import
 
-	layouts   layouts.Known
 	skipped   map[int]bool      // by a row's number
 	skips     map[string]string // what changes of portallists.Skipped
 	confirmed map[int]bool      // the rows that she has said are their dossiers'
 
-	officers        map[string]meaning // by writtenKey
-	relisted        []engine.Held
-	forgetsListings bool // the layout's column of officers is no longer read, and no other source has one
+	officersKey string          // the columnKey of the list's officers
+	recredited  map[string]bool // by ID: whether a row gives its dossier another officer
 
-	systems       []portallists.System
 	exportedMS    int64 // or the title's last day, if that is earlier
 	reachMS       int64 // a moment of the last day that the list has whole
 	fromMS        int64 // where the system's reach begins with this list, or 0 if that stays
@@ -153,7 +158,11 @@ func (im Importer) Plan(ctx context.Context, content []byte, ours map[string]boo
 		Remarks: list.report.Remarks, Notes: list.report.Notes, by: im, list: list,
 		byHand: map[crdt.RecordID][]string{}, procedures: map[string]string{}, unknown: map[int]bool{},
 		refused: map[int]bool{}, hidden: map[string]bool{}, Fields: slices.Clone(listFields),
-		layouts: known, skipped: map[int]bool{}, skips: map[string]string{}, confirmed: map[int]bool{},
+		names: map[string]*Name{}, wasHeld: map[string]bool{}, recredited: map[string]bool{},
+		skipped: map[int]bool{}, skips: map[string]string{}, confirmed: map[int]bool{},
+	}
+	if p.glossary, err = im.readGlossary(); err != nil {
+		return nil, err
 	}
 	if err := p.preview(); err != nil {
 		return nil, err
@@ -264,9 +273,8 @@ func (p *Plan) readDossiers() (dossiers, error) {
 	c, all := p.list.c, dossiers{exists: map[string]bool{}, unavailable: map[string][]*engine.View{}}
 	all.open = map[string]bool{}
 	err := p.by.Store.EachHeld(c, "", func(h engine.Held) {
-		p.byHand[h.ID] = h.ByHand
+		p.byHand[h.ID], p.wasHeld[h.ID.String()] = h.ByHand, true
 		p.noteFollower(h)
-		p.noteRelisted(h)
 		if d := codedOf(c, h.ID, h.Values); d.code != "" && !h.Deleted {
 			d.hidden = d.open && !p.by.Sees(h.Values)
 			all.coded, all.open[d.code] = append(all.coded, d), all.open[d.code] || d.open
@@ -339,7 +347,7 @@ func (p *Plan) procedureKeys(values map[string]any) []string {
 
 const unlisted = schema.UnlistedProcedure
 
-// newValues returns the dossier that a row describes. A name that has a meaning gets its code in applyMeanings.
+// newValues returns the dossier that a row describes. A name that has a meaning gets its code in follow.
 func (p *Plan) newValues(row imports.Row) map[string]any {
 	c, values := p.list.c, map[string]any{}
 	if name := plain(p.list.asked(row.Values)); name != "" {

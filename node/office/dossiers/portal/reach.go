@@ -63,10 +63,7 @@ func (p *Plan) ownRows() []imports.Row {
 }
 
 // findReach settles the list's system and day, and finds the open dossiers and the days that it lacks.
-func (p *Plan) findReach() (err error) {
-	if p.systems, err = portallists.Systems(p.by.Store); err != nil {
-		return err
-	}
+func (p *Plan) findReach() error {
 	listed, agencies := map[string]bool{}, map[string]bool{}
 	own := p.ownRows()
 	for _, row := range own {
@@ -244,9 +241,12 @@ func pastDay(text string, now time.Time) (time.Time, error) {
 }
 
 // takesSystem reports whether an open dossier becomes that of the list's system. One that two systems list stays the
-// first one's, unless the officer has moved the list.
+// first one's, unless the officer has moved the list. A finished one is taken only if nothing else tells its system.
 func (p *Plan) takesSystem(row imports.Row, v *engine.View) bool {
 	before, isKnown := p.system(systemField.Get(v.Values))
+	if !systemField.Has(v.Values) && p.OtherSystems > 0 && naturalkey.DossierOf(p.list.c, v.Values).FromList {
+		return true
+	}
 	isOpen := !p.list.c.Closed(v.Values) && !p.list.c.Closed(row.Values)
 	return isOpen && systemField.Get(v.Values) != p.System.ID && (!isKnown || before.Ended || p.movesDossiers)
 }

@@ -8,10 +8,7 @@ import (
 
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/office/dossiers/portal/portallists"
-	"github.com/vungxa/vungxa/node/office/dossiers/submit"
-	"github.com/vungxa/vungxa/node/records/constraints/naturalkey"
 	"github.com/vungxa/vungxa/node/records/engine"
-	"github.com/vungxa/vungxa/node/records/facts"
 )
 
 // System is an official system from which the office gets lists. Days are written as 2026-12-31.
@@ -23,28 +20,33 @@ type System struct {
 	// ExportFrom is the day of receipt from which the next list has to begin. Only [Importer.Systems] sets it.
 	ExportFrom string
 
-	Channel   string // the code of its usual one, or ""
-	NoChannel int    // how many of its dossiers lack one; only [Importer.Systems] sets it
+	Channel string // the code of its usual one, or ""
+	// Only [Importer.Systems] counts its dossiers: those that lack a channel, those that another usual one would
+	// change, and those that it would change if their year weren't closed.
+	NoChannel, Following, Closed int
 }
 
 // Systems returns the office's systems.
 func (im Importer) Systems(ctx context.Context) ([]System, error) {
-	stored, err := portallists.Systems(im.Store)
-	c, ok := im.Desk.Pack().Collection(submit.Collection)
-	if err != nil || len(stored) == 0 || !ok || !naturalkey.HasLists(c) {
+	g, err := im.readGlossary()
+	if err != nil || g == nil || len(g.systems) == 0 {
 		return nil, err
 	}
+	c, stored := g.dossiers, g.systems
 	list, oldest := &comparing{desk: im.Desk, c: c}, map[string]int64{}
-	noChannel := map[string]int{}
+	var followers []follower
 	err = im.Store.EachHeld(c, "", func(h engine.Held) { // The list also has to cover those that she may not see.
 		if d := codedOf(c, h.ID, h.Values); d.open && !h.Deleted {
 			oldest[d.system] = earliest(oldest[d.system], list.dayInCode(d.code))
 		}
-		if facts.Lacks(c, h.Values, facts.Channel) {
-			noChannel[followedSystem(c, h, stored)]++
+		if f, ok := g.channelOf(h); ok {
+			followers = append(followers, f)
 		}
 	})
 	if err = cmp.Or(err, ctx.Err()); err != nil {
+		return nil, err
+	}
+	if followers, err = g.confirm(followers); err != nil {
 		return nil, err
 	}
 	leftOutMS, err := im.firstLeftOut(list)
@@ -54,7 +56,8 @@ func (im Importer) Systems(ctx context.Context) ([]System, error) {
 	oldest[""] = earliest(oldest[""], leftOutMS)
 	var all []System
 	for _, s := range stored {
-		one := System{ID: s.ID, Name: s.Name, Ended: s.Ended, Channel: s.Channel, NoChannel: noChannel[s.ID]}
+		one := System{ID: s.ID, Name: s.Name, Ended: s.Ended, Channel: s.Channel}
+		one.count(followers)
 		if s.FromMS > 0 {
 			one.From = list.day(s.FromMS)
 		}
@@ -68,6 +71,22 @@ func (im Importer) Systems(ctx context.Context) ([]System, error) {
 		all = append(all, one)
 	}
 	return all, nil
+}
+
+func (s *System) count(followers []follower) {
+	for _, f := range followers {
+		switch {
+		case f.of != s.ID:
+			continue
+		case f.isClosed:
+			s.Closed++
+		default:
+			s.Following++
+		}
+		if f.was == nil {
+			s.NoChannel++
+		}
+	}
 }
 
 // firstLeftOut returns the day on which the earliest row that is still left out was received, or 0.

@@ -3,6 +3,7 @@ package portal
 import (
 	"context"
 	"slices"
+	"strings"
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node/base/text/fold"
@@ -30,13 +31,13 @@ func (s wordStore) Save(ctx context.Context, save engine.Save) ([]crdt.RecordID,
 	return s.store.Save(ctx, save)
 }
 
-func (p *comparing) memory(store Store) imports.Memory {
-	return imports.Memory{Engine: wordStore{p.desk.Engine, store}, Pack: p.desk.Pack()}
+func (im Importer) memory() imports.Memory {
+	return imports.Memory{Engine: wordStore{im.Desk.Engine, im.Store}, Pack: im.Desk.Pack()}
 }
 
 // recallWords gives the reader the words of all imports, preceded by those of wordsCollection.
 func (p *comparing) recallWords() (err error) {
-	if p.job.Remembered, err = p.memory(nil).Words(); err != nil {
+	if p.job.Remembered, err = (Importer{Desk: p.desk}).memory().Words(); err != nil {
 		return err
 	}
 	return p.desk.Engine.EachRecord(wordsCollection, func(id crdt.RecordID, _ int64, values map[string]any) error {
@@ -59,7 +60,7 @@ func (p *comparing) asStored(text string) string {
 	return text
 }
 
-// rememberWords keeps the officer's answers, and corrects the words of wordsCollection that they overrule.
+// rememberWords keeps her answers about statuses, and corrects the words of wordsCollection that they overrule.
 func (p *Plan) rememberWords(ctx context.Context) error {
 	for _, w := range p.list.stored {
 		i := slices.IndexFunc(p.Words, func(read Word) bool { return p.list.asStored(read.Text) == w.text })
@@ -73,8 +74,19 @@ func (p *Plan) rememberWords(ctx context.Context) error {
 			return err
 		}
 	}
-	learned := slices.Concat(p.list.report.Learned, p.answeredNames(), p.answeredOfficers())
-	return p.list.memory(p.by.Store).Remember(ctx, p.by.Officer, learned)
+	return p.by.memory().Remember(ctx, p.by.Officer, p.list.report.Learned)
+}
+
+// rememberNames keeps her answers about procedures and officers.
+func (p *Plan) rememberNames(ctx context.Context) error {
+	var words []imports.Word
+	for _, w := range append(p.answeredNames(), p.answeredOfficers()...) {
+		isSame := func(o imports.Word) bool { return o.Field == w.Field && strings.EqualFold(o.Text, w.Text) }
+		if !slices.ContainsFunc(words, isSame) {
+			words = append(words, w)
+		}
+	}
+	return p.by.memory().Remember(ctx, p.by.Officer, words)
 }
 
 // lacksStatus reports whether a row has a word for its status that nobody has explained.

@@ -13647,10 +13647,20 @@ export interface components {
 		PortalSystem: {
 			/** @description The code of its usual channel, for rows that name none. */
 			channel?: string;
+			/**
+			 * Format: int64
+			 * @description How many others stay as they are, because their year is closed.
+			 */
+			closed?: number;
 			/** @description It is no longer used, so no report waits for it. */
 			ended: boolean;
 			/** @description The day of receipt from which the next list has to begin. */
 			export_from?: string;
+			/**
+			 * Format: int64
+			 * @description How many of its dossiers another usual channel would change.
+			 */
+			following?: number;
 			/** @description The first day that its lists reach, if that was noted. */
 			from?: string;
 			id: string;
@@ -18214,6 +18224,11 @@ export interface components {
 			secret?: number;
 		};
 		WrittenName: {
+			/**
+			 * Format: int64
+			 * @description Others that stay as they are, because their year is closed.
+			 */
+			closed?: number;
 			/** @description Its remembered meaning. Empty: it is none of the catalogue's. */
 			code?: string;
 			/**

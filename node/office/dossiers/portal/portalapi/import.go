@@ -90,6 +90,7 @@ type writtenName struct {
 	Text   string  `json:"text"`
 	New    int     `json:"new" doc:"The list's new rows that have it."`
 	Stored int     `json:"stored" doc:"The dossiers of earlier lists that have it, and follow its meaning."`
+	Closed int     `json:"closed,omitempty" doc:"Others that stay as they are, because their year is closed."`
 	Code   *string `json:"code,omitempty" doc:"Its remembered meaning. Empty: it is none of the catalogue's."`
 
 	Proposals jsontype.List[proposedProcedure] `json:"proposals" doc:"The likeliest first, or the remembered one."`
@@ -109,8 +110,8 @@ type portalSource struct {
 }
 
 func (h Handlers) importList(ctx context.Context, caller route.Caller, in *portalListInput) (portalImport, error) {
-	h.importing.Lock()
-	defer h.importing.Unlock()
+	h.Importing.Lock()
+	defer h.Importing.Unlock()
 	im, r := h.importer(ctx, caller), in.Body.Reading
 	im.Choices = imports.Choices{Sheets: r.Sheets, Dates: imports.Order(r.Dates), Columns: r.Columns, Words: r.Words}
 	im.Procedures, im.Officers = in.Body.Procedures, in.Body.Officers
@@ -171,7 +172,7 @@ func (h Handlers) describe(ctx context.Context, plan *portal.Plan, out portalImp
 		out.Sources = append(out.Sources, portalSource{s.Name, s.Rows, s.Ours, s.Answered})
 	}
 	for _, n := range plan.Names {
-		name := writtenName{Text: n.Text, New: n.New, Stored: n.Stored}
+		name := writtenName{Text: n.Text, New: n.New, Stored: n.Stored, Closed: n.Closed}
 		if n.Answered {
 			name.Code = &n.Code
 		}

@@ -3,6 +3,7 @@
 package portalapi
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"sync"
@@ -24,12 +25,13 @@ type Handlers struct {
 	Machine    string // this machine's ID
 	Commune    string // its commune's code
 
-	importing *sync.Mutex // lets a repeated request see what the first has saved
+	// Importing lets a repeated request see what the first has saved. It is shared with [portal.Meanings], if that runs.
+	Importing *sync.Mutex
 }
 
 // Routes returns the routes of the portal's list.
 func (h Handlers) Routes() []route.Route {
-	h.importing = new(sync.Mutex)
+	h.Importing = cmp.Or(h.Importing, new(sync.Mutex))
 	return h.importRoutes()
 }
 

@@ -30,6 +30,8 @@ type portalSystem struct {
 
 	Channel   string `json:"channel,omitempty" doc:"The code of its usual channel, for rows that name none."`
 	NoChannel int    `json:"no_channel,omitempty" doc:"How many of its dossiers have no channel."`
+	Following int    `json:"following,omitempty" doc:"How many of its dossiers another usual channel would change."`
+	Closed    int    `json:"closed,omitempty" doc:"How many others stay as they are, because their year is closed."`
 }
 
 type portalSystems struct {
@@ -86,8 +88,8 @@ func (h Handlers) listSystems(ctx context.Context, caller route.Caller, _ *struc
 }
 
 func (h Handlers) changeSystem(ctx context.Context, caller route.Caller, in *systemInput) (portalSystems, error) {
-	h.importing.Lock()
-	defer h.importing.Unlock()
+	h.Importing.Lock()
+	defer h.Importing.Unlock()
 	to := portal.System{ID: in.ID, Name: in.Body.Name, From: in.Body.From, Until: in.Body.Until, Ended: in.Body.Ended}
 	if err := h.importer(ctx, caller).ChangeSystem(ctx, to); err != nil {
 		return portalSystems{}, err

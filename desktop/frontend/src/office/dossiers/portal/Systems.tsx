@@ -84,7 +84,12 @@ export function Systems({ schema, lackingChannels = false }: { schema: Schema; l
         >
           <Radio.Group
             label={t('portal.usualChannel')}
-            description={t('portal.usualChannelHint')}
+            description={
+              <>
+                {t('portal.usualChannelHint', { n: editing.following ?? 0 })}{' '}
+                {editing.closed !== undefined && t('portal.closedStay', { n: editing.closed })}
+              </>
+            }
             value={usual}
             onChange={setUsual}
           >

@@ -155,8 +155,9 @@ it('sends only the meanings that she has chosen, from the proposals or by search
   const { user, saves } = await drop(() => ({
     ...plan,
     list: { ...told, total: 0, lines: [] },
-    names: ['ĐK thuyền', 'Đóng mới', 'Việc khác'].map((text) => ({ text, new: 1, stored: 2, proposals })),
+    names: ['ĐK thuyền', 'Đóng mới', 'Việc khác'].map((text) => ({ text, new: 1, stored: 2, closed: 7, proposals })),
   }))
+  expect(screen.getByRole('row', { name: /^ĐK thuyền/ }).textContent).toMatch(/3 hồ sơ.*7 hồ sơ thuộc năm đã khóa sổ/)
   for (const [name, answer] of [
     [/^ĐK thuyền/, '1.000001 · Đăng ký thuyền'],
     [/^Đóng mới/, 'Tìm thủ tục khác…'],

@@ -211,7 +211,7 @@ const longName = 44
 function useNameQuestions({ plan, steps, ask }: ListView): Question[] {
   const { t } = useWords(portalTexts)
   const { decisions } = steps
-  return plan.names.map(({ text, proposals, stored, ...name }) => {
+  return plan.names.map(({ text, proposals, stored, closed, ...name }) => {
     const mean = (code: string) => () =>
       steps.decide({ ...decisions, meanings: { ...decisions.meanings, [text]: code } })
     const offered = proposals.map(({ code, name: said }) => ({ code, label: `${code} · ${procedureText(said)}` }))
@@ -223,7 +223,11 @@ function useNameQuestions({ plan, steps, ask }: ListView): Question[] {
       // A name that only earlier lists have doubts no row of this one, so it waits among the answers.
       answered: meant !== undefined || name.new === 0,
       says: meant === undefined ? t('portal.whichProcedure') : `${meaning}.`,
-      hint: dotted(t('portal.named', { count: name.new + stored }), text.length > longName && text),
+      hint: dotted(
+        t('portal.named', { count: name.new + stored }),
+        closed !== undefined && t('portal.closedStay', { n: closed }),
+        text.length > longName && text,
+      ),
       others: [
         ...offered.map(({ code, label }) => ({ label, run: mean(code) })),
         { label: t('portal.searchName'), run: () => ask({ about: 'procedure', text }) },

@@ -39,7 +39,9 @@ export default {
     systems: 'Sources of lists',
     noChannel: 'Dossiers without a channel: {{n}}',
     usualChannel: 'Usual channel',
-    usualChannelHint: 'For all dossiers of this source whose list names no channel, including those already imported.',
+    usualChannelHint:
+      'For this source’s dossiers whose list names no channel: {{n}} already imported, and all later ones.',
+    closedStay: '{{n}} {{n, plural(one: dossier; other: dossiers)}} of a closed year won’t change.',
     noUsualChannel: 'Unknown',
     exportFrom: 'Export the dossiers received since {{day}}.',
     reach: 'Reaches to',

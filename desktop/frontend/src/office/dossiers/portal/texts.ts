@@ -35,7 +35,9 @@ export const portalTexts = defineTexts({
     noReach: 'Chưa có danh sách nào đầy đủ',
     noChannel: 'Chưa rõ kênh nộp: {{n}} hồ sơ',
     usualChannel: 'Kênh nộp thường dùng',
-    usualChannelHint: 'Ghi cho mọi hồ sơ của nguồn này mà danh sách không ghi kênh, kể cả hồ sơ đã nhập.',
+    usualChannelHint:
+      'Ghi cho hồ sơ của nguồn này mà danh sách không ghi kênh: {{n}} hồ sơ đã nhập, và các hồ sơ nhập sau.',
+    closedStay: '{{n}} hồ sơ thuộc năm đã khóa sổ vẫn giữ nguyên.',
     noUsualChannel: 'Chưa rõ',
     edit: 'Sửa',
     end: 'Không dùng nữa',
