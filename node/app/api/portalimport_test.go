@@ -183,7 +183,7 @@ func TestTheFiguresCountAListsDossiersForItsOfficerAndNotForWhoImportedThem(t *t
 		cfg.Pack = func() *schema.Pack { return &pack }
 	})
 	b := o.signIn("lan")
-	b.received(fieldValues{"ChuHoSo": "Lò Thị Mai", "MaTrenCong": "H01.23-261123-0001"})
+	b.received(fieldValues{"MaTTHC": "1.001193", "ChuHoSo": "Lò Thị Mai", "MaTrenCong": "H01.23-261123-0001"})
 	b.after(24 * time.Hour)
 	const row = "H01.23-261123-000%d;1.001193;Lò Thị Mai;23/11/2026 08:10;Đã giải quyết;23/11/2026 15:00;Sơn\n"
 	list := "Mã hồ sơ;Mã TTHC;Người nộp;Ngày tiếp nhận;Tình trạng;Ngày kết thúc;Cán bộ xử lý hiện tại\n" +
