@@ -10962,6 +10962,8 @@ export interface components {
 			consolidates?: string;
 			/** @description These beat replaces and amends. */
 			effects?: components["schemas"]["Effect"][] | null;
+			/** @description That day again, once its end is confirmed. */
+			ended_after?: string;
 			/** @description The numbers of the articles that are missing. */
 			gaps?: string[] | null;
 			/** @description Its first day, such as 2016-01-01. */
@@ -11060,6 +11062,8 @@ export interface components {
 			consolidates?: string;
 			/** @description These beat replaces and amends. */
 			effects?: components["schemas"]["Effect"][] | null;
+			/** @description That day again, once its end is confirmed. */
+			ended_after?: string;
 			id: string;
 			/** @description Its first day, such as 2016-01-01. */
 			in_force: string;
@@ -11097,6 +11101,8 @@ export interface components {
 			consolidates?: string;
 			/** @description These beat replaces and amends. */
 			effects?: components["schemas"]["Effect"][] | null;
+			/** @description That day again, once its end is confirmed. */
+			ended_after?: string;
 			/** @description Of the text to correct. A new one replaces its namesake. */
 			id?: string;
 			/** @description Its first day, such as 2016-01-01. */
@@ -11123,9 +11129,13 @@ export interface components {
 			consolidates?: string;
 			/** @description These beat replaces and amends. */
 			effects?: components["schemas"]["Effect"][] | null;
+			/** @description Its words by which it may outlast that day. */
+			end_exceptions?: string;
+			/** @description That day again, once its end is confirmed. */
+			ended_after?: string;
 			/** @description Its last day, or that of the law that it consolidates. */
 			ends?: string;
-			/** @description That day has passed. */
+			/** @description That day has passed, and its end is certain. */
 			expired?: boolean;
 			/** @description It isn't in force yet. */
 			future?: boolean;
@@ -11136,6 +11146,8 @@ export interface components {
 			last_day?: string;
 			/** @description The words behind a proposal. */
 			last_day_sentence?: string;
+			/** @description That day has passed, but it may still apply. */
+			may_have_ended?: boolean;
 			/** @description Its articles haven't reached this machine yet. */
 			missing?: boolean;
 			/** @description Such as 60/2014/QH13. It may be empty. */
