@@ -10,6 +10,7 @@ import (
 
 	"github.com/vungxa/vungxa/node/machine/maintenance"
 	"github.com/vungxa/vungxa/node/office/reports/stock"
+	"github.com/vungxa/vungxa/node/records/engine"
 	"github.com/vungxa/vungxa/node/testkit"
 )
 
@@ -97,6 +98,17 @@ func TestEveryReaderShowsTheFactsThatDossiersLack(t *testing.T) {
 		t.Errorf("online at the centre, by the usual channel: got %s, want 4", share.text("card.now.value"))
 	}
 	checkSent()
+
+	// The laptop stores a row as if it hadn't heard of the usual channel, and no list follows.
+	const code = "H01.23-270302-0005"
+	row := engine.Row{Key: code, Values: object{"MaHoSo": code}, Defaults: object{
+		"MaTTHC": "1.001193", "ChuHoSo": "Vi Văn Sáu", "TrangThaiHoSo": "4", "NgayTiepNhan": o.now().UnixMilli(),
+	}}
+	outcomes := testkit.Must(o.office[1].Engine().Upsert(t.Context(), o.clerk, "dossiers", []engine.Row{row}, false))
+	testkit.Check(t, outcomes[0].Err)
+	await(t, "the usual channel of the laptop's dossier at the province", func() bool {
+		return o.province.do(admin, "GET", "figures/dossiers.online", nil).number("card.now.value") == 5
+	})
 }
 
 func (o *office) officerAt(m *machine) string {
