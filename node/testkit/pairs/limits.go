@@ -24,7 +24,7 @@ var limits = []limit{
 		"One machine accepts a household's second review of a year, because its officer can see the first."},
 	{`benefits/.*pension-prepare`, `needless: twice`, "Each machine prepares a dossier of its own, and one has to go."},
 	{`officers/.*`, `needless: name-collision`, "Machines that are apart can't avoid each other's sign-in names."},
-	{`lists//.*import-longer.*`, `needless: one person.*`,
+	{`lists//.*import-longer.*`, `needless: (lists_apart|resident_twice), .*`,
 		"Different first lists give each resident two records, which an officer has to merge."},
 	{`imports/.*import-changed.*`, `needless: edited`, "An import's change counts as an edit of a deleted record."},
 
@@ -47,8 +47,6 @@ var limits = []limit{
 	{`dossiers//status-9,hand-over/status-9`, `dropped: record.TrangThaiHoSo record.flags`,
 		"A dossier that both machines finished in its form, and one of them handed over, stays handed over."},
 	{`scores/.*submit,reopen/submit`, `dropped: sheet1.status`, "Reopening a sheet also ends an unseen submission."},
-	{`lists//import-longer.*/import-and-correct`, `dropped: residents.*|unasked: .*`,
-		"Different first lists give each resident two records, and a corrected one may not be found as a duplicate."},
 	{`imports//.*import-changed.*`, `dropped: .*exists`,
 		"A row that differs from the one that was imported and deleted elsewhere creates the record again."},
 	{`.*(restrict.*detach|detach.*restrict).*`, `dropped: record.files`,

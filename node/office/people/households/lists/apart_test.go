@@ -209,3 +209,10 @@ func TestOneAnswerMergesMorePeopleThanOneSaveHolds(t *testing.T) {
 	a.wantQuestions()
 	a.wantTally(tally{41, 42, 0})
 }
+
+func TestAHeadWhoseBirthWasCorrectedIsStillAskedAbout(t *testing.T) {
+	a, _, _ := importApart(t, heading+"Lò Văn Inh|Chủ hộ|1950||Đông", heading+"Lò Văn Inh|Chủ hộ|1951||Đông")
+	older := a.wantQuestions("resident_twice")[0].Records[1]
+	a.Edit(households.Residents, older.ID, map[string]any{"NamSinh": int64(1940)})
+	a.wantQuestions("resident_twice")
+}

@@ -83,16 +83,22 @@ func (f *doubleFinder) alike() (all []double) {
 			seen[[2]*record{d.kept, d.other}], all = true, append(all, d)
 		}
 	}
-	index := indexOf(f.residents.live)
+	index, heads := indexOf(f.residents.live), map[[2]string][]*record{}
 	for _, a := range f.residents.live {
 		for _, key := range a.searchKeys() {
 			for _, b := range index[key][:min(len(index[key]), maxNamesakes)] {
-				sameBirth := a.key == b.key && a.born == b.born
-				if evidence(&a.person, &b.person) > 0 ||
-					sameBirth && (hasDay(a.born) || a.isHead && b.isHead && a.hamletToday == b.hamletToday) {
+				if evidence(&a.person, &b.person) > 0 || a.key == b.key && a.born == b.born && hasDay(a.born) {
 					add(a, b)
 				}
 			}
+		}
+		if namesakes := [2]string{a.key, a.hamletToday}; a.isHead && len(heads[namesakes]) < maxNamesakes {
+			for _, b := range heads[namesakes] {
+				if resemblesAtHome(a, b) {
+					add(a, b)
+				}
+			}
+			heads[namesakes] = append(heads[namesakes], a)
 		}
 	}
 	for _, d := range all {
@@ -124,7 +130,8 @@ func (f *doubleFinder) alike() (all []double) {
 }
 
 func resemblesAtHome(a, b *record) bool {
-	return a.key == b.key && (a.born == b.born || scoreAtHome(&row{person: a.person}, b) > 0) ||
+	fits := func(a, b *record) bool { return scoreAtHome(&row{person: a.person}, b) > 0 }
+	return a.key == b.key && (fits(a, b) || fits(b, a)) ||
 		a.born != "" && a.born.Year() == b.born.Year() && !differ(a.sex, b.sex) &&
 			!households.NumbersDiffer(a.number, b.number)
 }
