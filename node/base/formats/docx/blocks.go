@@ -69,7 +69,7 @@ type blockReader struct {
 	blocks  []Block
 	inTable bool  // the last block takes further rows
 	lines   []int // where the lines of its grid are
-	pieces  int   // the cells, paragraphs and runs so far
+	pieces  int   // the cells, paragraphs, runs and lines so far
 }
 
 // take reads a child of the body or of one of its tables, so that no more than a row is in memory as XML.
@@ -171,9 +171,16 @@ func (r *blockReader) appendRuns(runs []Run, e *element, around style) []Run {
 	if e.name == "w:r" && isSet(format.child("w:vanish")) {
 		return runs
 	}
+	look := Run{
+		Font: cmp.Or(fontOf(format), r.styles.byID[format.child("w:rStyle").get("w:val")].font, around.font,
+			r.styles.defaultFont),
+		Colour: format.child("w:color").get("w:val"),
+		Struck: isSet(format.child("w:strike")) || isSet(format.child("w:dstrike")),
+	}
+	isRaised := format.child("w:vertAlign").get("w:val") == "superscript"
 	for _, child := range e.children {
 		if e.name == "w:r" {
-			runs = r.appendShown(runs, child, format, around)
+			runs = r.appendShown(runs, child, look, isRaised)
 		}
 		runs = r.appendRuns(runs, child, around)
 	}
@@ -200,14 +207,9 @@ var boxes = map[string][2]string{
 
 var endsWithDigit = lazyregexp.New(`\d$`)
 
-// appendShown adds what a child of a run with some format shows.
-func (r *blockReader) appendShown(runs []Run, e, format *element, around style) []Run {
-	run := Run{
-		Font:   cmp.Or(fontOf(format), r.styles.byID[format.child("w:rStyle").get("w:val")].font, around.font),
-		Colour: format.child("w:color").get("w:val"),
-		Struck: isSet(format.child("w:strike")) || isSet(format.child("w:dstrike")),
-	}
-	switch run.Font = cmp.Or(run.Font, r.styles.defaultFont); e.name {
+// appendShown adds what a child of a run shows. run has the format, and no text yet.
+func (r *blockReader) appendShown(runs []Run, e *element, run Run, isRaised bool) []Run {
+	switch e.name {
 	case "w:t":
 		run.Text = e.content()
 	case "w:tab", "w:ptab":
@@ -239,27 +241,37 @@ func (r *blockReader) appendShown(runs []Run, e, format *element, around style) 
 	if run.Text == "" {
 		return runs
 	}
-	isRaised := format.child("w:vertAlign").get("w:val") == "superscript"
 	if isRaised && len(runs) > 0 && endsWithDigit.MatchString(runs[len(runs)-1].Text) {
 		run.Text = "^" + run.Text // The mark of a note is no further digit.
 	}
-	r.pieces++
+	r.pieces += 1 + strings.Count(strings.TrimSuffix(run.Text, "\n"), "\n") // Each line may become a row.
 	return append(runs, run)
 }
 
-const listLevels = 9
+const (
+	listLevels    = 9
+	stepsPerPiece = 200 // A list's definitions are searched for each of its paragraphs.
+)
 
 // nextLabel counts a paragraph in its numbered list, and returns the number that Word shows before it, or "".
 func (r *blockReader) nextLabel(paragraph *element, s style) string {
+	if r.pieces > maxPieces {
+		return ""
+	}
 	own := paragraph.child("w:pPr").child("w:numPr")
 	id := cmp.Or(own.child("w:numId").get("w:val"), s.list)
 	at := min(wholeNumber(cmp.Or(own.child("w:ilvl").get("w:val"), s.level), 0), listLevels-1)
 	list := r.lists.byID[id]
-	look := r.lists.linkedBy(r.lists.looks[list.child("w:abstractNumId").get("w:val")])
-	if list == nil || look == nil {
+	named := r.lists.looks[list.child("w:abstractNumId").get("w:val")]
+	look, search := r.lists.linkedBy(named), budget{steps: (len(s.list) + len(s.level)) / bytesPerStep}
+	for _, definition := range []*element{list, named, look} {
+		if definition != nil {
+			search.share(definition)
+		}
+	}
+	if r.pieces += search.steps / stepsPerPiece; list == nil || look == nil {
 		return ""
 	}
-	r.pieces += (len(list.children) + len(look.children)) / 20 // Searching them takes time, and Word writes fewer.
 	if r.counts[id] == nil {
 		r.counts[id] = new([listLevels]int)
 	}

@@ -22,7 +22,7 @@ const (
 // The limits of a document whose tables are read. A row or a paragraph may have maxNodes.
 const (
 	maxBody   = 48 << 20 // bytes of XML; that is some thousands of rows
-	maxPieces = 500_000  // rows, cells, paragraphs and runs
+	maxPieces = 500_000  // rows, cells, paragraphs, runs and lines
 	maxGrid   = 1000     // lines of a table's grid that one cell spans
 )
 

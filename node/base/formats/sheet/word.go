@@ -1,6 +1,7 @@
 package sheet
 
 import (
+	"cmp"
 	"slices"
 	"strconv"
 	"strings"
@@ -164,14 +165,28 @@ func (t wordTable) continues(first wordTable) bool {
 		return false
 	}
 	filled, same := 0, 0
-	for i, c := range t.rows[0] {
-		if c.Text != "" {
-			if filled++; i < len(first.rows[0]) && c.Text == first.rows[0][i].Text {
-				same++
+	for r, row := range t.rows[:min(len(t.rows), len(first.rows))] {
+		if r > 0 && !slices.ContainsFunc(row, func(c placedCell) bool { return c.Repeated }) {
+			break // Lower headings have cells that are merged into them.
+		}
+		for i, c := range row {
+			if c.Text != "" && !c.Repeated {
+				if filled++; i < len(first.rows[r]) && isSameHeading(c.Text, first.rows[r][i].Text) {
+					same++
+				}
 			}
 		}
 	}
-	return same > 1 || 2*filled <= t.columns || slices.ContainsFunc(t.rows[0], beginsWithDigit)
+	if top := t.rows[0][0]; same > 1 && !beginsWithDigit(top) && isSameHeading(top.Text, first.rows[0][0].Text) {
+		return same == filled
+	}
+	return 2*filled <= t.columns || slices.ContainsFunc(t.rows[0], beginsWithDigit)
+}
+
+// isSameHeading disregards case and spaces, in which headings that were typed again may differ.
+func isSameHeading(a, b string) bool {
+	bare := func(text string) string { return strings.Join(strings.Fields(text[:min(len(text), 1000)]), "") }
+	return strings.EqualFold(bare(a), bare(b))
 }
 
 // appendLines adds each line of a table's cells as a paragraph.
@@ -194,14 +209,16 @@ func scanWord(list []wordTable, work *meter) scanner {
 		for _, t := range list {
 			for _, cells := range t.rows {
 				number++
-				row := Row{Number: number, Cells: make([]Cell, columns)}
+				row, text := Row{Number: number, Cells: make([]Cell, columns)}, 0
 				for _, c := range cells {
 					if t.columns == 0 {
 						c.Across = uint16(max(columns-1, 2)) // Even in a narrow list, it is no entry.
 					}
-					row.Cells[c.column] = c.Cell
+					if row.Cells[c.column] = c.Cell; !c.Repeated {
+						text += max(len(c.Text), len(c.Was))
+					}
 				}
-				if err := work.spendRow(row); err != nil {
+				if err := cmp.Or(work.spend(text), work.spendRow(row)); err != nil {
 					return err
 				}
 				if err := emit(row); err != nil {

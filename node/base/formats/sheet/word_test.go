@@ -2,8 +2,10 @@ package sheet
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/vungxa/vungxa/node/base/formats/docx/docxtest"
 	"github.com/vungxa/vungxa/node/testkit"
@@ -80,6 +82,23 @@ func TestTablesInWordAreReadAsSheets(t *testing.T) {
 			table(heads, first) + line("Đất") + table("Thửa|Chủ|Diện tích", "12|Lò Văn Thử|0,5"),
 			"# Bảng 1 / " + heads + " / " + first + " / # Bảng 2 / Đất / Thửa|Chủ|Diện tích / 12|Lò Văn Thử|0,5",
 		},
+		"two lists that differ in their last heading": {
+			table(heads, first) + line("") + table("STT|Họ và tên|Diện tích", second),
+			"# Bảng 1 / " + heads + " / " + first + " / # Bảng 2 / STT|Họ và tên|Diện tích / " + second,
+		},
+		"two lists that differ in a year": {
+			table("STT|Tên|2025", first) + line("") + table("STT|Tên|2026", second),
+			"# Bảng 1 / STT|Tên|2025 / " + first + " / # Bảng 2 / STT|Tên|2026 / " + second,
+		},
+		"two lists that differ in a lower heading": {
+			table(wordCell(down, "Tên")+"|Vụ xuân", wordCell(goesOn, "")+"|Lúa", "An|1") + line("") +
+				table(wordCell(down, "Tên")+"|Vụ xuân", wordCell(goesOn, "")+"|Ngô", "Ba|2"),
+			"# Bảng 1 / Tên|Vụ xuân / Tên repeated|Lúa / An|1 / # Bảng 2 / Tên|Vụ xuân / Tên repeated|Ngô / Ba|2",
+		},
+		"headings that were typed again": {
+			table(heads, first) + line("") + table("STT|Họ và  Tên|Số tiền", second),
+			heads + " / " + first + " / STT|Họ và  Tên|Số tiền / " + second,
+		},
 		"merged cells": {
 			table(wordCell(down, "Thôn")+"|"+span(2, "Số khẩu"), wordCell(goesOn, "")+"|Nam|Nữ",
 				wordCell(down, "Nà Một")+"|1|2", wordCell(goesOn, "")+"|3|4", span(2, "Cộng")+"|6"),
@@ -141,6 +160,52 @@ func TestAWordFileWithoutAReadableListIsRefusedWithAdvice(t *testing.T) {
 	checkRefusal(t, "rich text", []byte(`{\rtf1\ansi`), "Word Document (*.docx)")
 	endless := docxtest.Parts(strings.Repeat("<w:p/>", 500_001))
 	checkRefusal(t, "too many paragraphs", docxtest.Zip(t, endless), "too long")
+}
+
+func TestTheTextAndLinesOfAWordFileCountTowardsItsLimits(t *testing.T) {
+	list, repeat := wordTableXML("STT|Tên", "1|An"), strings.Repeat
+	for name, c := range map[string]struct{ body, refusal string }{
+		"lines in one text": {docxtest.Paragraph(repeat("a\n", 600_000)) + list, "too long"},
+		"a long cell":       {wordTableXML("STT|Tên", "1|"+repeat("a", 2<<20)), "content is too large"},
+		"long paragraphs":   {list + repeat(docxtest.Paragraph(repeat("a", 100_000)), 20), "content is too large"},
+		"many usual rows":   {wordTableXML(slices.Repeat([]string{"1|" + repeat("a", 1000)}, 2000)...), ""},
+	} {
+		_, err := readWithinLimits(t, docxtest.Zip(t, docxtest.Parts(c.body)))
+		if (err == nil) != (c.refusal == "") || !strings.Contains(fmt.Sprint(err), c.refusal) {
+			t.Errorf("%s: got %v, want %q", name, err, c.refusal)
+		}
+	}
+}
+
+func TestSearchingANumberedListCountsTowardsTheLimits(t *testing.T) {
+	const item = `<w:p><w:pPr><w:numPr><w:numId w:val="4"/></w:numPr></w:pPr></w:p>`
+	for name, level := range map[string]string{
+		"attributes": "<w:lvl " + strings.Repeat(`a="" `, 50_000) + `w:ilvl="0"/>`,
+		"elements":   `<w:lvl w:ilvl="0">` + strings.Repeat("<a/>", 50_000) + "</w:lvl>",
+	} {
+		parts := docxtest.Parts(wordTableXML("1|" + strings.Repeat(item, 3000)))
+		parts["word/numbering.xml"] = `<w:numbering><w:abstractNum w:abstractNumId="0">` + level +
+			`</w:abstractNum><w:num w:numId="4"><w:abstractNumId w:val="0"/></w:num></w:numbering>`
+		checkRefusal(t, name, docxtest.Zip(t, parts), "too long")
+	}
+}
+
+// The two files have the same elements, so they take about as long on any machine.
+func TestARunsFormatIsReadOnceForAllItsChildren(t *testing.T) {
+	many := strings.Repeat("<a/>", 10_000)
+	timeOf := func(runs string) time.Duration {
+		file, least := docxtest.Zip(t, docxtest.Parts(wordTableXML("1|<w:p>"+runs+"</w:p>"))), time.Hour
+		for range 3 {
+			start := time.Now()
+			testkit.Must(Open(Bytes(file), Hint{}))
+			least = min(least, time.Since(start))
+		}
+		return least
+	}
+	apart, together := timeOf(wordRun(many, "")+wordRun("", many)), timeOf(wordRun(many, many))
+	if together > 25*apart {
+		t.Errorf("one run takes %v, and two take %v", together, apart)
+	}
 }
 
 // BenchmarkWordList reads 2,000 rows of ten cells that are formatted as Word does it.
