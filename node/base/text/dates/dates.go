@@ -79,7 +79,8 @@ func readUsualDate(text string) (w Written, ok bool) {
 }
 
 func readAnyDate(heading, text string) (w Written, ok bool) {
-	if !strings.ContainsFunc(text, unicode.IsDigit) {
+	// Once it is folded, "tới" (until) would pass for "tối" (evening).
+	if !strings.ContainsFunc(text, unicode.IsDigit) || strings.Contains(strings.ToLower(text), "tới") {
 		return w, false
 	}
 	text = fold.Text(text)
@@ -105,7 +106,7 @@ func readAnyDate(heading, text string) (w Written, ok bool) {
 		return !isDigits(p) && (slices.Contains(dateWords, p) || slices.Contains(fold.Words(heading), p))
 	})
 	ok = len(numbers) == 3 && w.readDay(numbers[0], numbers[1], numbers[2])
-	w.Swappable = w.Swappable && len(parts) == 3
+	w.Swappable = w.Swappable && !slices.Contains(parts, "thang") && !slices.Contains(parts, "thg")
 	return w, ok
 }
 
@@ -120,7 +121,7 @@ func Of(t time.Time) Written {
 func (w *Written) readClock(m []string, part string) bool {
 	hour, minute, second, half := number(m[0]), number(m[1]), number(m[2]), m[4]
 	switch {
-	case part == "dem" && hour == 12: // This midnight may begin the day or end it.
+	case (part == "dem" || part == "toi") && hour == 12: // This midnight may begin the day or end it.
 		return false
 	case part == "trua" && hour > 3, part == "dem" && hour < 6:
 	case part == "sang":

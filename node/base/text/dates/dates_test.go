@@ -56,6 +56,7 @@ func TestWordsThatCannotChangeTheDayAreRead(t *testing.T) {
 			"trước 16/11/2026", "sau ngày 16/11/2026", "16/11/2026 âm lịch", "16/11/2026 (ÂL) 15h", "Họp ngày 16/11/2026",
 			"Chưa trả, hẹn 15h 16/11/2026", "16/11/2026 đến 20/11/2026", "Thứ Ba, 16/11/2026", "12h đêm 16/11/2026",
 			"16/11/2026 từ 8h đến 11h", "16/11/2026 lần 2", "16/11/2026 8h âm lịch", "12/3/26 Lê Lợi",
+			"12 giờ tối 16/11/2026", "16/11/2026 tới 9:00",
 		},
 	} {
 		for _, text := range texts {
@@ -70,6 +71,17 @@ func TestACellMayRepeatWordsOfItsHeading(t *testing.T) {
 	for text, want := range map[string]bool{"Nhận ngày 16/11/2026": true, "Hẹn ngày 16/11/2026": false} {
 		if w, ok := ParseUnder("Ngày tiếp nhận (16)", text); ok != want || ok && (w.Day != 16 || w.Month != 11) {
 			t.Errorf("%q is read as %+v, %v; want %v", text, w, ok, want)
+		}
+	}
+}
+
+func TestOnlyTheWordForMonthFixesTheOrder(t *testing.T) {
+	for text, want := range map[string]bool{
+		"11/02/2026 vào lúc 15:30": true, "15:30 ngày 11/02/2026": true, "Nhận 11/02/2026": true,
+		"11 tháng 2 năm 2026": false, "11 thg 2, 2026": false,
+	} {
+		if w, ok := ParseUnder("Ngày nhận", text); !ok || w.Swappable != want {
+			t.Errorf("%q is read as %+v, %v; want it swappable: %v", text, w, ok, want)
 		}
 	}
 }
