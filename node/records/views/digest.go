@@ -27,7 +27,7 @@ func DigestOf(p *schema.Pack, of any) (Digest, error) {
 // Merging returns, for DigestOf, what decides how a collection's concurrent writes are read and which are disputed. A
 // change rebuilds the index and the figures, while the index's other parts keep answering.
 func Merging(c *schema.Collection) any {
-	const version = 4
+	const version = 5
 	form := []any{version, c.Checks, c.Fee, c.Frozen, c.Signed}
 	for _, m := range c.Moves {
 		unlabelled := *m
