@@ -96,8 +96,13 @@ func DayInCode(code string, zone *time.Location) (day time.Time, ok bool) {
 	return day, err == nil
 }
 
-// observeReceipt notes which reading of a day of receipt lies within a week of the day in its row's code. The two
-// readings are at least 27 days apart.
+// IsNearCodeDay reports whether a receipt lies within a week of the day in its code.
+func IsNearCodeDay(receipt, codeDay time.Time) bool {
+	return receipt.Sub(codeDay).Abs() < 8*24*time.Hour
+}
+
+// observeReceipt notes which reading of a day of receipt lies near the day in its row's code. The two readings are at
+// least 27 days apart.
 func (d *dateColumn) observeReceipt(c sheet.Cell, codeDay time.Time) {
 	w, ok := d.read(c)
 	if !ok || max(w.Day, w.Month) > 12 || w.Day == w.Month {
@@ -108,7 +113,7 @@ func (d *dateColumn) observeReceipt(c sheet.Cell, codeDay time.Time) {
 	}
 	isNear := func(w dates.Written) bool {
 		wall, _ := w.Wall()
-		return wall.Sub(codeDay).Abs() < 8*24*time.Hour
+		return IsNearCodeDay(wall, codeDay)
 	}
 	switch straight, turned := isNear(w), isNear(w.Swapped()); {
 	case straight && c.Kind == sheet.Date:

@@ -131,6 +131,7 @@ func TestAnotherDayOfReceiptIsOnlyOfferedUnlessTheCodeBearsItOut(t *testing.T) {
 		"entered on the portal later": {typed(-2), "23/11", false, false},
 		"mistyped here":               {typed(3), "23/11", true, false},
 		"mistyped in an earlier list": {listed("13/11"), "23/11", true, true},
+		"corrected since this list":   {listed("25/11"), "23/11", true, false},
 		"mistyped in this list":       {listed("23/11"), "24/11", true, false},
 	} {
 		t.Run(name, func(t *testing.T) {

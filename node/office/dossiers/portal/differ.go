@@ -40,15 +40,15 @@ func (p *comparing) otherReceipt(theirs map[string]any, v *engine.View) []Change
 	return []Change{{Field: p.c.KPI.Received, Theirs: *there}}
 }
 
-// correctsDate reports whether a change mends what an earlier list got wrong: the row's receipt lies nearer to the day
-// in its code than the dossier's, and the change is that receipt or a date that had its day and month swapped.
+// correctsDate reports whether a change mends what an earlier list got wrong: the row's receipt lies near the day in its
+// code and the dossier's doesn't, and the change is that receipt or a date that had its day and month swapped.
 func (p *comparing) correctsDate(row imports.Row, ours map[string]any, change Change) bool {
 	there, here, codeMS := p.received(row.Values), p.received(ours), p.dayInCode(row.Key)
-	if there == nil || here == nil || codeMS == 0 || p.day(*there) == p.day(*here) {
+	if there == nil || here == nil || codeMS == 0 {
 		return false
 	}
-	isNearer := p.at(*there).Sub(p.at(codeMS)).Abs() < p.at(*here).Sub(p.at(codeMS)).Abs()
-	return isNearer && (change.Field == p.c.KPI.Received || p.isSwapped(change, ours))
+	isNear := func(ms int64) bool { return imports.IsNearCodeDay(p.at(ms), p.at(codeMS)) }
+	return isNear(*there) && !isNear(*here) && (change.Field == p.c.KPI.Received || p.isSwapped(change, ours))
 }
 
 // isSwapped reports whether a change only exchanges a date's day and month.

@@ -89,8 +89,8 @@ func (p *Plan) accountFor(isLeft, here map[int]bool) (list portallists.List, key
 }
 
 // tagOf tells a row without a code from the others of its minute. It has a letter for each of the wanted cells that the
-// row fills (n: number, p: person, t: procedure), and 12 bits of their digest. No erasure reaches a tag, so it is short
-// enough to fit a great many names.
+// row fills (n: number, p: person, t: procedure), and 12 bits of their digest. No erasure reaches a tag, so it is too
+// short to name anybody. It can still confirm a guess.
 func (p *comparing) tagOf(row imports.Row, wanted string) string {
 	var letters, cells string
 	for i, field := range []string{p.c.Person.Number, p.c.Person.Name, procedureName} {

@@ -32,9 +32,8 @@ type glossary struct {
 	officers map[string]meaning // by writtenKey
 	systems  []portallists.System
 	layouts  layouts.Known
-	// readsOfficers says by a layout's ID which of its columns names the officers, or "" if none does.
-	readsOfficers map[string]string
-	givenUp       string // the column of officers that this import stops reading; see columnKey
+	columns  map[string]map[string]string // what was chosen for each layout's columns, by its ID and their letters
+	givenUp  string                       // the column of officers that this import stops reading; see columnKey
 
 	catalogue    map[string]*procedures.Procedure // those that were looked up
 	isCatalogued map[schema.Filing]bool           // whether it has a code under a name
@@ -54,7 +53,7 @@ func (im Importer) readGlossary() (g *glossary, err error) {
 		return nil, nil
 	}
 	g = &glossary{
-		importer: im, dossiers: c, readsOfficers: map[string]string{},
+		importer: im, dossiers: c, columns: map[string]map[string]string{},
 		catalogue: map[string]*procedures.Procedure{}, isCatalogued: map[schema.Filing]bool{},
 	}
 	words, err := im.memory().Words()
@@ -70,13 +69,7 @@ func (im Importer) readGlossary() (g *glossary, err error) {
 	}
 	g.layouts, err = layouts.Read(im.Store, importerName)
 	for id, l := range g.layouts.ByID {
-		g.readsOfficers[id] = ""
-		for _, letter := range slices.Sorted(maps.Keys(l.Columns)) {
-			if l.Columns[letter] == officerField {
-				g.readsOfficers[id] = letter
-				break
-			}
-		}
+		g.columns[id] = l.Columns
 	}
 	return g, err
 }

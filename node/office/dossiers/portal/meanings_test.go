@@ -336,6 +336,33 @@ func TestGivingUpAColumnClearsAllOfficersOfItsSourceAndNoOthers(t *testing.T) {
 	want(t, "the holders once it is read again", laptop.holders(), []string{"lan", "lan", "lan", "son"})
 }
 
+func TestAMachineThatLeftTheColumnOfOfficersUnansweredClearsNobody(t *testing.T) {
+	box, laptop, exchange := newStaffedMachines(t)
+	settle := settler(t, box, laptop, exchange)
+	list := func(m *machine, serial int) *portal.Plan {
+		return m.read("Cán bộ,Ghi chú," + columns + "Hà Thị Lan,," + copyRow(serial) + "\n")
+	}
+	box.confirmOfficers()
+	box.click(list(box, 1))
+	laptop.Clock.Shift(time.Hour)
+	laptop.Choices.Columns = map[string]string{"B": ""}
+	laptop.click(list(laptop, 2))
+	settle()
+	want(t, "the holders", box.holders(), []string{"", "lan"})
+	box.click(list(box, 3))
+	want(t, "the holder after another list", slices.Contains(box.holders(), "lan"), true)
+}
+
+func TestAFirstNameThatIsNobodysLeavesAFinishedDossierToTheNext(t *testing.T) {
+	m, _, _ := newStaffedMachines(t)
+	m.confirmOfficers()
+	m.Officers = map[string]string{"Bộ phận một cửa": ""}
+	m.click(m.naming("Bộ phận một cửa", returned))
+	m.Officers = staff
+	m.click(m.naming("Bế Văn Sơn", returned))
+	want(t, "the holder", m.holder(), "son")
+}
+
 func TestGivingUpAColumnClearsTheOfficersThatRelease130Noted(t *testing.T) {
 	m, _, _ := newStaffedMachines(t)
 	m.confirmOfficers()

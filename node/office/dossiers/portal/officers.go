@@ -77,14 +77,16 @@ func (p *Plan) readOfficers() error {
 		m.code, m.answered = id, true
 		p.officers[writtenKey(text)] = m
 	}
-	id, letter := layouts.ID(p.Preview), ""
+	id, letter, columns := layouts.ID(p.Preview), "", p.layouts.After(p.Preview, p.list.job.Choices).Columns
 	if i := columnOf(p.Preview.Columns, officerField); i >= 0 {
 		letter = p.Preview.Columns[i].Letter
 	}
-	if before := p.readsOfficers[id]; before != "" && before != letter {
-		p.givenUp = columnKey(id, before)
+	for before, field := range p.columns[id] {
+		if field == officerField && columns[before] != officerField {
+			p.givenUp = columnKey(id, before)
+		}
 	}
-	p.readsOfficers[id], p.officersKey = letter, columnKey(id, letter)
+	p.columns[id], p.officersKey = columns, columnKey(id, letter)
 	for _, c := range p.Preview.Columns {
 		if p.OfficerColumn == "" && letter == "" && p.list.mayNameOfficers(c) {
 			p.OfficerColumn = c.Letter
@@ -134,19 +136,12 @@ func (p *Plan) answeredOfficers() (words []imports.Word) {
 // columnKey identifies a layout's column in a listing.
 func columnKey(layout, letter string) string { return layout + ":" + letter }
 
-// isRead reports whether the column that a listing is from still names the officers. A listing of a release up to 1.3.0
-// doesn't say which that is, so any column will do.
+// isRead reports whether the column that a listing is from still names the officers. Only an answer ends that, and not
+// a layout in which another machine has left the question open.
 func (g *glossary) isRead(l facts.Listing) bool {
 	layout, letter, _ := strings.Cut(l.Column, ":")
-	if current, isKnown := g.readsOfficers[layout]; isKnown || l.Column != "" {
-		return !isKnown || current == letter
-	}
-	for _, letter := range g.readsOfficers {
-		if letter != "" {
-			return true
-		}
-	}
-	return len(g.readsOfficers) == 0
+	field, isAnswered := g.columns[layout][letter]
+	return !isAnswered || field == officerField
 }
 
 // currentListings returns a dossier's listings with what their names mean now. Giving up a column also covers those
@@ -217,6 +212,9 @@ func (p *Plan) listingsAfter(row imports.Row, stored map[string]any) []string {
 	m := p.officers[writtenKey(text)]
 	next := facts.Listing{Written: writtenKey(text), Officer: m.code, Column: p.officersKey}
 	next.Void = m.answered && m.code == ""
+	if c.Closed(stored) && !next.Void && !slices.ContainsFunc(all, func(l facts.Listing) bool { return !l.Void }) {
+		all = nil // Only names that are nobody's came before hers.
+	}
 	endedMS := fields.Number(c.KPI.Resolved).Get(row.Values)
 	switch last := len(all) - 1; {
 	case last < 0:
