@@ -250,7 +250,7 @@ func (r *blockReader) appendShown(runs []Run, e *element, run Run, isRaised bool
 
 const (
 	listLevels    = 9
-	stepsPerPiece = 200 // A list's definitions are searched for each of its paragraphs.
+	stepsPerPiece = 50 // A list's definitions are searched for each of its paragraphs.
 )
 
 // nextLabel counts a paragraph in its numbered list, and returns the number that Word shows before it, or "".
