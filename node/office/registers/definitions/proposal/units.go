@@ -6,6 +6,7 @@ import (
 
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/base/formats/sheet"
+	"github.com/vungxa/vungxa/node/base/text/names"
 	"github.com/vungxa/vungxa/node/base/text/numbers"
 	"github.com/vungxa/vungxa/node/base/text/units"
 	"github.com/vungxa/vungxa/node/records/fields"
@@ -79,16 +80,26 @@ func (c *column) takeStatedUnit(k kind) kind {
 		return k
 	}
 	unit := fitting[0]
-	isDong := unit.Base == units.Dong && unit.Size == 1
-	if len(fitting) > 1 || measured == nil && !isDong {
-		c.question = node.Textf("Có tính bằng “%s” như ghi trên bảng không?", "Is it in “%s”, as the table says?",
-			nameOf(unit))
-	}
-	mayCount := countWords.MatchString(c.words) && c.words != "tong so" || units.Counted("số "+c.label) != ""
+	levels := strings.Split(c.label, ": ")
+	lowest := levels[len(levels)-1]
+	words := names.Folded(lowest)
+	// "Diện tích lúa" is an area, but "Cơ cấu diện tích" only speaks of one.
+	isBorneOut := measured != nil && strings.HasPrefix(strings.TrimPrefix(words, "tong "), measured[0])
+	mayCount := (countWords.MatchString(words) || strings.HasSuffix(words, " so")) && words != "tong so" ||
+		units.Counted("số "+lowest) != ""
 	switch {
-	case mayCount && k == kindInteger && !isDong:
+	case isBorneOut && len(fitting) == 1:
+	case !isBorneOut && mayCount && !slices.ContainsFunc(cells, hasFraction):
+		c.question = askWithoutUnit(unit)
+		return kindInteger
+	case !isBorneOut && decimalWords.MatchString(words):
+		c.question = askWithoutUnit(unit)
 		return k
-	case unit.Base == units.Dong:
+	default:
+		c.question = node.Textf("Đề xuất tính bằng “%s” như ghi trên bảng. Nếu không phải, hãy sửa kiểu hoặc đơn vị.",
+			"Proposed in “%s”, as the table says. If it isn't, change its type or unit.", nameOf(unit))
+	}
+	if unit.Base == units.Dong {
 		return kindMoney
 	}
 	c.unit = nameOf(unit)
@@ -99,6 +110,16 @@ func (c *column) takeStatedUnit(k kind) kind {
 		return kindDecimal
 	}
 	return k
+}
+
+// askWithoutUnit returns the question about a column that doesn't get the unit above the table.
+func askWithoutUnit(u units.Unit) node.Text {
+	vi, en := "hãy xác nhận kiểu rồi ghi đơn vị đó", "confirm its type and then enter that unit"
+	if u.Base == units.Dong {
+		vi, en = "hãy chọn kiểu “Số tiền”", "choose the type “Money”"
+	}
+	return node.Textf("Đề xuất không có đơn vị. Nếu tính bằng “%s” như ghi trên bảng, "+vi+".",
+		"Proposed without a unit. If it is in “%s”, as the table says, "+en+".", nameOf(u))
 }
 
 // nameOf returns how a unit is written, or "" if it has no usual name.

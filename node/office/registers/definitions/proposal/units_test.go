@@ -46,7 +46,10 @@ func TestAUnitAboveTheTableIsProposedOnlyForAmounts(t *testing.T) {
 		{"tạ/ha", "Vụ xuân", "51,5|60|48", "decimal tạ/ha?"},
 		{"con", "Trâu", "1|2|3", "integer con?"},
 		{"triệu đồng", "Kế hoạch", "120|80,5|3", "money?"},
-		{"đồng", "Số dư", "120.000|85.500|0", "money"},
+		{"đồng", "Kế hoạch", "120.000|85.500|0", "money?"},
+		{"ha", "Tổng diện tích đất", "1|2|3", "decimal ha"},
+		{"ha", "Lúa: diện tích", "1|2|3", "decimal ha"},
+		{"ha", "Diện tích: lúa", "1|2|3", "decimal ha?"},
 
 		{"ha", "Diện tích (m2)", "100|200|300", "decimal m2"},
 		{"ha", "Diện tích （m2）", "100|200|300", "decimal m2"},
@@ -59,6 +62,10 @@ func TestAUnitAboveTheTableIsProposedOnlyForAmounts(t *testing.T) {
 		{"ha", "Số trâu", "4|2|3", "integer?"},
 		{"triệu đồng", "Hộ nghèo", "4|2|3", "integer?"},
 		{"đồng", "Trâu", "4|2|3", "integer"},
+		{"đồng", "Số lượng", "1.500|3.000|2.000", "integer?"},
+		{"đồng", "Dân số", "1.500|3.000|2.000", "integer?"},
+		{"ha", "Cơ cấu diện tích", "50,5|29,5|20", "decimal?"},
+		{"ha", "Diện tích: số thửa", "4|2|3", "integer?"},
 		{"ha", "Tuổi", "40|52|33", "integer"},
 		{"ha", "Năm trồng", "2019|2020|2021", "integer " + schema.UnitYear},
 		{"ha", "Năm trồng", "98|2020|15", "integer"},
@@ -73,10 +80,36 @@ func TestAUnitAboveTheTableIsProposedOnlyForAmounts(t *testing.T) {
 	for list, want := range map[string]string{
 		"ĐVT: ha;;;\nTên;Kế hoạch;Thực hiện;So sánh\nLúa;200;50;25\nNgô;40;30;75\n": "decimal %",
 		"ĐVT: ha;;\nSTT;Họ và tên;Gạo\n;;(kg)\n1;Lò Văn An;15\n2;Lò Văn Ba;30\n":    "decimal kg?",
+		"ĐVT: ha;;\nTên;Diện tích;\n;Tổng;Số thửa\nLúa;1,5;3\nNgô;2;4\n":            "integer?",
 		"ĐVT: ha;;\nTên;Đơn vị tính;Kế hoạch\nLúa;ha;15\nTrâu;con;30\n":             "integer",
 	} {
 		if got := judged(t, []byte(list)); got != want {
 			t.Errorf("%q: got %q, want %q", list, got, want)
+		}
+	}
+}
+
+func TestAQuestionAboutAUnitSaysWhatIsProposedAndEitherAnswerWorks(t *testing.T) {
+	t.Parallel()
+	for heading, says := range map[string]string{
+		"Số dư":    "Proposed without a unit. If it is in “triệu đồng”, as the table says, choose the type “Money”.",
+		"Kế hoạch": "Proposed in “triệu đồng”, as the table says. If it isn't, change its type or unit.",
+	} {
+		list := List{Content: append([]byte("Đơn vị tính: triệu đồng;;\n"), householdsWith(heading, "120", "80")...)}
+		cfg := province(t, smallPacks)
+		p := testkit.Must(cfg.Propose(t.Context(), list))
+		if got := p.Sources[1].Question; got == nil || got.EN != says {
+			t.Errorf("%s: the question is %v", heading, got)
+		}
+		sums := map[definitions.Type]string{definitions.Integer: "200", definitions.Money: "200000000"}
+		for answer, want := range sums {
+			p.Definition.Fields[1].Type = answer
+			p.Definition.Counts = []definitions.Count{{ID: 1, Label: "Tổng", Kind: definitions.CountSum, Field: 2}}
+			d, _, pack, err := cfg.Check(p.Definition)
+			testkit.Check(t, err)
+			if got := results(testkit.Must(Try(t.Context(), d, pack, cfg.jobOf(list))))[0]; got != want {
+				t.Errorf("%s as %s: the sum is %s, want %s", heading, answer, got, want)
+			}
 		}
 	}
 }
@@ -140,6 +173,20 @@ func TestNineDigitsAloneAreAQuestion(t *testing.T) {
 	}
 }
 
+func TestALoneCellAboveAListWithoutHeadingsIsAskedAboutAndCanBeTaken(t *testing.T) {
+	t.Parallel()
+	cfg := province(t, smallPacks)
+	list := List{Content: workbook("links-without-headings"), Sheets: listrows.Choices{}}
+	p := testkit.Must(cfg.Propose(t.Context(), list))
+	if asked := fmt.Sprint(p.Layout.Questions); p.Rows != 6 || !strings.Contains(asked, "row 1 is left out") {
+		t.Errorf("%d rows are taken, and the questions are %s", p.Rows, asked)
+	}
+	list.Sheets = listrows.Choices{{Name: p.Sheet, TakeRows: []int{1}}}
+	if got := testkit.Must(cfg.Propose(t.Context(), list)).Rows; got != 7 {
+		t.Errorf("%d rows are taken after she has ticked it, want 7", got)
+	}
+}
+
 func labelsOf(d definitions.Definition) (labels []string) {
 	for _, f := range d.Fields {
 		labels = append(labels, f.Label)
@@ -169,15 +216,12 @@ func TestAWebAddressIsNeitherGarbledNorAHeadingOfOthers(t *testing.T) {
 	t.Parallel()
 	for name, c := range map[string]struct {
 		content []byte
-		leave   []int // In a list without headings, she unticks the title.
 		rows    int
 	}{
-		"without headings":   {workbook("links-without-headings"), []int{1}, 6},
-		"among the headings": {householdsWith("https://example.org/mau.html?ma=1", "", ""), nil, 2},
+		"without headings":   {workbook("links-without-headings"), 6},
+		"among the headings": {householdsWith("https://example.org/mau.html?ma=1", "", ""), 2},
 	} {
 		cfg, list := province(t, smallPacks), List{Content: c.content, Sheets: listrows.Choices{}}
-		sheetName := testkit.Must(cfg.Propose(t.Context(), list)).Sheet
-		list.Sheets = listrows.Choices{{Name: sheetName, LeaveRows: c.leave}}
 		d, _, pack, err := cfg.Check(testkit.Must(cfg.Propose(t.Context(), list)).Definition)
 		testkit.Check(t, err)
 		if got := testkit.Must(Try(t.Context(), d, pack, cfg.jobOf(list))).Rows; got != c.rows {
