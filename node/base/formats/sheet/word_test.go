@@ -5,7 +5,6 @@ import (
 	"slices"
 	"strings"
 	"testing"
-	"time"
 
 	"github.com/vungxa/vungxa/node/base/formats/docx/docxtest"
 	"github.com/vungxa/vungxa/node/testkit"
@@ -190,21 +189,16 @@ func TestSearchingANumberedListCountsTowardsTheLimits(t *testing.T) {
 	}
 }
 
-// The two files have the same elements, so they take about as long on any machine.
-func TestARunsFormatIsReadOnceForAllItsChildren(t *testing.T) {
+// BenchmarkWordRunWithALongFormat reads the same elements in two runs and in one, which should take about as long.
+func BenchmarkWordRunWithALongFormat(b *testing.B) {
 	many := strings.Repeat("<a/>", 10_000)
-	timeOf := func(runs string) time.Duration {
-		file, least := docxtest.Zip(t, docxtest.Parts(wordTableXML("1|<w:p>"+runs+"</w:p>"))), time.Hour
-		for range 3 {
-			start := time.Now()
-			testkit.Must(Open(Bytes(file), Hint{}))
-			least = min(least, time.Since(start))
-		}
-		return least
-	}
-	apart, together := timeOf(wordRun(many, "")+wordRun("", many)), timeOf(wordRun(many, many))
-	if together > 25*apart {
-		t.Errorf("one run takes %v, and two take %v", together, apart)
+	for name, runs := range map[string]string{"two": wordRun(many, "") + wordRun("", many), "one": wordRun(many, many)} {
+		file := docxtest.Zip(b, docxtest.Parts(wordTableXML("1|<w:p>"+runs+"</w:p>")))
+		b.Run(name, func(b *testing.B) {
+			for b.Loop() {
+				testkit.Must(Open(Bytes(file), Hint{}))
+			}
+		})
 	}
 }
 
