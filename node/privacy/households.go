@@ -86,10 +86,14 @@ func (s *Service) povertyClasses(r record) (facts []DisclosedFact, err error) {
 	if r.c.ID != households.Residents || home == (households.ID{}) || !known {
 		return nil, nil
 	}
+	groups, err := s.cfg.Merges.Groups()
+	if err != nil {
+		return nil, err
+	}
 	class, _ := reviews.Field("PhanLoai")
 	byYear := map[int]households.Class{}
-	err = households.EachReview(s.cfg.Unfiltered, func(review households.Review) {
-		if review.Household == home {
+	err = households.EachReview(groups.AtHome(s.cfg.Unfiltered), func(review households.Review) {
+		if review.Household == groups.Home(home) {
 			byYear[review.Year] = review.Class
 		}
 	})

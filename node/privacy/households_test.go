@@ -7,6 +7,7 @@ import (
 
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/feature/part"
+	"github.com/vungxa/vungxa/node/office/people/duplicates"
 	"github.com/vungxa/vungxa/node/office/people/households"
 	"github.com/vungxa/vungxa/node/privacy/erasures"
 	"github.com/vungxa/vungxa/node/records/engine"
@@ -219,5 +220,17 @@ func TestHoldingsNameTheHouseholdOfEachRowOfAResident(t *testing.T) {
 		if !strings.HasSuffix(details[ref], want) {
 			t.Errorf("a row is shown as %q, want it to end in %q", details[ref], want)
 		}
+	}
+}
+
+func TestAResidentsFileHasTheClassOfAHouseholdThatWasMergedIntoHers(t *testing.T) {
+	o := newOffice(t)
+	o.cfg.Merges = duplicates.New(o.box.Engine, o.cfg.Pack)
+	_, _, old, other := o.head(number)
+	_, resident, _, kept := o.head(number)
+	o.copied(households.Reviews, households.Review{Household: old, Year: 2026, Class: households.Poor})
+	check(t, o.cfg.Merges.Merge(t.Context(), admin, duplicates.Resident(kept), duplicates.Resident(other)))
+	if facts := testkit.Must(o.povertyClasses(testkit.Must(o.get(resident)))); len(facts) != 1 {
+		t.Errorf("got %+v, want one class", facts)
 	}
 }

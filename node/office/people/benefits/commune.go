@@ -153,7 +153,7 @@ type commune struct {
 func readCommune(
 	from households.Reader, pack *schema.Pack, merges *duplicates.Groups, now time.Time,
 ) (c *commune, err error) {
-	c = &commune{reviews: map[households.ID]households.Review{}}
+	c, from = &commune{reviews: map[households.ID]households.Review{}}, merges.AtHome(from)
 	if c.outlook, err = pension.Read(from, pack, now); err != nil {
 		return nil, err
 	}

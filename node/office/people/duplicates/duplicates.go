@@ -10,7 +10,7 @@
 // officer.
 //
 // To count residents once, and where they live, take only the records that are their own [Groups.Whereabouts]. To add
-// up what belongs to a person, key it by [Groups.Kept]:
+// up what belongs to a household, key it by [Groups.Home], and for a person by [Groups.Kept]:
 //
 //	groups, err := index.Groups()
 //	…
@@ -103,7 +103,10 @@ type Person struct {
 	Born                         string // "1996-12-23", the year alone, or empty
 	Deleted                      bool
 
-	status households.Status // of a resident
+	// These are a resident's.
+	status    households.Status
+	household households.ID
+	isHead    bool
 }
 
 // Covers reports whether the people of a register can be merged: residents, and those who come to the office.
@@ -124,7 +127,8 @@ func PersonIn(c *schema.Collection, id crdt.RecordID, values map[string]any) (Pe
 		Phone: text(person.Phone), Address: text(person.Address), Born: text(person.Born),
 	}
 	if p.IsResident() {
-		p.status = households.Status(cmp.Or(text(households.FieldStatus), string(households.Present)))
+		r := households.ResidentOf(id, values)
+		p.status, p.household, p.isHead = r.Status, r.Household, r.Relation == households.RelationHead
 	}
 	if born, ok := c.Field(person.Born); ok && p.Born == "" {
 		if year, known := fields.Number(born.Year).Lookup(values); known {
@@ -181,8 +185,9 @@ func (x *Index) forgetChanged() (isStale bool) {
 			isStale, x.unchanged = true, nil
 		}
 		for _, id := range changed {
-			isStale = isStale || collection == Collection || x.named[Ref{collection, id}]
-			delete(x.unchanged, Ref{collection, id})
+			ref := Ref{collection, id}
+			isStale = isStale || collection == Collection || x.named[ref] || x.changesHomes(ref)
+			delete(x.unchanged, ref)
 		}
 	}
 	return isStale
@@ -225,8 +230,11 @@ func (x *Index) read() error {
 			nameless[ref] = Person{Ref: ref}
 		}
 	}
-	x.groups = resolve(decisions, people)
-	x.groups.nameless = resolve(decisions, nameless)
+	groups := resolve(decisions, people)
+	if err := groups.joinHouseholds(x.engine); err != nil {
+		return err
+	}
+	x.groups, groups.nameless = groups, resolve(decisions, nameless)
 	return nil
 }
 

@@ -22,6 +22,10 @@ type Groups struct {
 	byName    map[string][][]Person
 	inForce   graph
 	nameless  *Groups // as if every resident had lost her details
+
+	homes    map[households.ID]households.ID   // of the merged households
+	mayEmpty map[households.ID][]households.ID // those that merge only once nobody is left, and what their members head
+	stayers  map[households.ID]bool            // the residents who are left in those
 }
 
 // Doubt is the reason for a question.

@@ -84,7 +84,7 @@ func StillCounted(
 	var erased []households.Resident
 	inhabited := map[households.ID]bool{}
 	keepsName := func(m duplicates.Person) bool { return m.IsResident() && !m.Deleted && !erasing[m.ID] }
-	err := households.EachResident(from, func(p households.Resident) {
+	err := households.EachResident(merges.AtHome(from), func(p households.Resident) {
 		switch {
 		case p.Status != households.Present || merges.Whereabouts(p.ID) != p.ID:
 		case !erasing[p.ID]:
@@ -166,7 +166,8 @@ func (s *Service) Count(ctx context.Context) error {
 		}
 		people[hamlet]++
 		// A household whose members disagree counts in the same hamlet every time.
-		hamletOf[p.household] = max(hamletOf[p.household], hamlet)
+		home := merges.Home(p.household)
+		hamletOf[home] = max(hamletOf[home], hamlet)
 	}
 	delete(hamletOf, households.ID{})
 	for _, hamlet := range hamletOf {

@@ -104,7 +104,9 @@ func (r reader) search(words string, limit int, fits func(households.Resident) b
 // resident returns one without a name if there is none.
 func (r reader) resident(id households.ID) (households.Resident, error) {
 	values, err := r.values(households.Residents, id)
-	return households.ResidentOf(id, values), err
+	p := households.ResidentOf(id, values)
+	p.Household = r.merges.Home(p.Household)
+	return p, err
 }
 
 // person returns a resident by the record that was kept of her, with the status and the home that count.

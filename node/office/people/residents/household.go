@@ -52,6 +52,7 @@ func (s *Service) Household(
 		}
 		home = person.Household
 	}
+	home = r.merges.Home(home)
 	values, err := r.values(households.Households, home)
 	household := households.HouseholdOf(home, values)
 	if person.Name != "" {
@@ -104,8 +105,20 @@ func (r reader) residentOf(record *engine.View, number string) (households.Resid
 	return holders[0], err
 }
 
+// inHousehold returns the records of a household, and of those that were merged into it.
+func (r reader) inHousehold(collection string, home households.ID) (all []*engine.View, err error) {
+	for _, id := range r.merges.Households(home) {
+		found, err := r.where(collection, households.FieldHousehold, id)
+		if err != nil {
+			return nil, err
+		}
+		all = append(all, found...)
+	}
+	return all, nil
+}
+
 func (r reader) members(home households.Household, withEthnicity bool) ([]ResidentCard, error) {
-	found, err := r.where(households.Residents, households.FieldHousehold, home.ID)
+	found, err := r.inHousehold(households.Residents, home.ID)
 	cards := []ResidentCard{}
 	for _, v := range found {
 		if p := households.ResidentOf(v.ID, v.Values); p.Name != "" && r.merges.Whereabouts(p.ID) == p.ID {
@@ -130,7 +143,7 @@ func (r reader) members(home households.Household, withEthnicity bool) ([]Reside
 }
 
 func (r reader) reviews(home households.ID) ([]HouseholdReview, error) {
-	found, err := r.where(households.Reviews, households.FieldHousehold, home)
+	found, err := r.inHousehold(households.Reviews, home)
 	slices.SortStableFunc(found, func(a, b *engine.View) int { return cmp.Compare(b.CreatedMS, a.CreatedMS) })
 	all, seen := []HouseholdReview{}, map[int]bool{}
 	for _, v := range found {

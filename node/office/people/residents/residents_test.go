@@ -354,3 +354,24 @@ func TestBirthsAndDeathsUnderNewCodesAreProposedOnceTheRuleArrives(t *testing.T)
 	check(t, o.decide(died, Accepted, o.pao))
 	equal(t, "his status", o.resident(o.pao).Status, households.Died)
 }
+
+func TestAMergedHouseholdShowsTheMembersAndReviewsOfBoth(t *testing.T) {
+	o := newOffice(t)
+	o.add(households.Review{Household: o.home, Year: 2026, Class: households.Poor})
+	home := o.add(households.Household{Head: pao, Hamlet: "Nà Mẫu"})
+	kept := o.add(households.Resident{
+		Name: pao, Born: "1952", Household: home, Relation: households.RelationHead, Hamlet: "Nà Mẫu",
+	})
+	hamlet := o.Create(hamlets, values{"Ten": "Nà Mẫu"})
+	check(t, o.cfg.Merges.Merge(t.Context(), nhung, duplicates.Resident(kept), duplicates.Resident(o.pao)))
+	for _, id := range []households.ID{home, o.home} {
+		view := testkit.Must(o.Household(t.Context(), o.all(), households.Households, id.String(), HouseholdSearch{}))
+		if view.ID != home.String() || len(view.Members) != 2 || len(view.Reviews) != 1 {
+			t.Errorf("got %+v, want the kept household with two members and a review", view)
+		}
+	}
+	check(t, o.Count(t.Context()))
+	if got := testkit.Must(o.Get(t.Context(), hamlets, hamlet)).Values[fieldHouseholds]; got != int64(1) {
+		t.Errorf("the hamlet has %v households, want 1", got)
+	}
+}

@@ -63,7 +63,13 @@ func (s *Service) listsOfSeveralMachines(ctx context.Context) (map[households.ID
 		if err != nil {
 			return nil, err
 		}
-		devices[v.Origin.Device] = true
+		writers, err := engine.ParseVersion(v.Version) // Machines that import one list create the same record.
+		if err != nil {
+			return nil, err
+		}
+		for _, at := range writers {
+			devices[at.Log.Device] = true
+		}
 	}
 	if len(devices) < 2 {
 		return nil, err
@@ -124,9 +130,6 @@ func (s *Service) askAboutLists(lists [2]households.Copy, pairs [][2]households.
 				"Count each of them once, as in “%s” of %s. Any of them can be separated later.",
 				newer.Source, households.ShowDay(newer.Date)),
 			Apply: func(ctx context.Context, caller route.Caller) error {
-				if err := s.joinHouseholds(ctx, caller.Officer.Name, pairs); err != nil {
-					return err
-				}
 				return s.Duplicates.MergeResidents(ctx, caller.Officer, pairs)
 			},
 		}},
@@ -157,10 +160,7 @@ func (s *Service) askAboutResident(p *planner, d double) findings.Finding {
 			return needsResidents(ctx, caller)
 		},
 		Apply: func(ctx context.Context, caller route.Caller) error {
-			if err := s.Duplicates.Merge(ctx, caller.Officer, kept, other); err != nil {
-				return err
-			}
-			return s.joinHouseholds(ctx, caller.Officer.Name, [][2]households.ID{{kept.ID, other.ID}})
+			return s.Duplicates.Merge(ctx, caller.Officer, kept, other)
 		},
 	}, {
 		ID: "different", Text: node.Textf("Là hai người khác nhau", "Two different people"), Check: needsResidents,
@@ -182,39 +182,4 @@ func (p *planner) describeResident(s *record) node.Text {
 		text = node.Textf("%s, đã mất", "%s, who has died", text)
 	}
 	return text
-}
-
-// joinHouseholds makes one household of two whose heads are merged. The kept head's gets the reviews of the other, and
-// those of its members who still count. They are saved as an import saves, so that a later list may move them.
-func (s *Service) joinHouseholds(ctx context.Context, officer string, pairs [][2]households.ID) error {
-	p, err := s.comparer()
-	if err == nil {
-		err = p.loadHouseholds()
-	}
-	if err != nil {
-		return err
-	}
-	into := map[households.ID]households.ID{}
-	for _, pair := range pairs {
-		kept, other := p.residents.byID[pair[0]], p.residents.byID[pair[1]]
-		if other.isMerged = true; kept.isHead && other.isHead && kept.household != other.household &&
-			p.liveHousehold(kept.household) != nil && kept.resident().Status == other.resident().Status {
-			into[other.household] = kept.household
-		}
-	}
-	delete(into, households.ID{})
-	reviews, err := p.load(households.Reviews)
-	var changes []engine.Change
-	for _, in := range []*register{p.residents, reviews} {
-		for _, r := range in.live {
-			if home, moves := into[r.household]; moves && !r.isMerged {
-				values := map[string]any{households.FieldHousehold: home.String()}
-				changes = append(changes, engine.Change{Collection: in.collection, Record: &r.id, Values: values})
-			}
-		}
-	}
-	if err == nil {
-		_, err = households.Save(ctx, bulk{s.Unfiltered}, p.pack, officer, changes...)
-	}
-	return err
 }

@@ -132,16 +132,96 @@ func TestListsThatWereImportedApartAreOneQuestion(t *testing.T) {
 	a.wantTally(tally{2, 7, 2})
 }
 
-func TestAMergedHouseholdKeepsItsPovertyClass(t *testing.T) {
-	a, _, _ := importApart(t, ofPolice, ofHeads)
-	poor := households.Review{Household: a.resident("Sùng Thị Chở").Household, Year: 2026, Class: households.Poor}
-	a.Write(households.Create("", poor))
-	testkit.Check(t, a.answer(a.questions()[0], "same"))
-	testkit.Check(t, households.EachReview(a.Node, func(r households.Review) {
-		if r.Household != a.resident("Sung Thi Cho").Household {
-			t.Error("the review stays with the household that nobody lives in")
+func TestAListThatBothMachinesImportedAfterDifferentOnesIsAskedAbout(t *testing.T) {
+	for _, boxIsFirst := range []bool{true, false} {
+		world := testkit.NewWorld(t)
+		a, b := officeOn(t, world.Box("00001")), officeOn(t, world.Laptop("00001"))
+		a.take(list("2026-12-01", first))
+		order := []*office{a, b}
+		if !boxIsFirst {
+			slices.Reverse(order)
 		}
-	}))
+		for _, o := range order {
+			world.Advance(time.Hour)
+			o.take(list("2026-12-10", strings.Replace(first, "|Con|", "|Cháu|", 1)))
+		}
+		world.Sync(a.Node, b.Node)
+		for range 2 {
+			if asked := a.questions(); len(asked) > 0 {
+				testkit.Check(t, a.answer(asked[0], "same"))
+			}
+		}
+		a.wantQuestions()
+		a.wantTally(tally{2, 5, 2})
+	}
+}
+
+// Both are over 70 and under 75, so they are proposed only while their household is poor.
+const (
+	underHusband = heading + "Lò Văn Inh|Chủ hộ|02/03/1954||Đông\nVi Thị Lả|Vợ|04/05/1955||Đông\n"
+	underWife    = heading + "Vi Thị Lả|Chủ hộ|04/05/1955||Đông\nLò Văn Inh|Chồng|02/03/1954||Đông\n"
+	poorHusband  = "Chủ hộ|Ngày sinh|Thôn|Phân loại\nLò Văn Inh|02/03/1954|Đông|Hộ nghèo"
+)
+
+func TestAMergedHouseholdKeepsItsPovertyClass(t *testing.T) {
+	inInbox := func(o *office) { testkit.Check(o.t, o.answer(o.questions()[0], "same")) }
+	byHand := func(o *office) { // as Compare and merge does
+		for _, name := range []string{"Lò Văn Inh", "Vi Thị Lả"} {
+			both := slices.DeleteFunc(o.residents(), func(r households.Resident) bool { return r.Name != name })
+			if both[0].Copy != testkit.Must(households.NewestCopy(o.Node, households.ResidentList)).ID {
+				slices.Reverse(both)
+			}
+			testkit.Check(o.t, o.Duplicates.Merge(o.t.Context(), auth.Officer{ID: "an"},
+				duplicates.Resident(both[0].ID), duplicates.Resident(both[1].ID)))
+		}
+	}
+	const child = "Lò Văn Bé|Cháu|2020||Đông\n"
+	for name, c := range map[string]struct {
+		newer string
+		merge func(*office)
+		want  tally
+	}{
+		"one head":     {underHusband + child, inInbox, tally{1, 3, 2}},
+		"another head": {underWife, inInbox, tally{1, 2, 2}},
+		"by hand":      {underWife, byHand, tally{1, 2, 2}},
+		"in another's household": {heading + "Lò Văn Sơn|Chủ hộ|1980||Đông\n" +
+			"Lò Văn Inh|Bố|02/03/1954||Đông\nVi Thị Lả|Mẹ|04/05/1955||Đông", inInbox, tally{1, 3, 0}},
+	} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			world := testkit.NewWorld(t)
+			a, b := officeOn(t, world.Box("00001")), officeOn(t, world.Laptop("00001"))
+			a.take(list("2026-12-01", underHusband))
+			poor := households.Review{Household: a.resident("Vi Thị Lả").Household, Year: 2026, Class: households.Poor}
+			b.take(list("2026-12-10", c.newer))
+			world.Sync(a.Node, b.Node)
+			c.merge(b)
+			a.Write(households.Create("", poor))
+			world.Sync(a.Node, b.Node) // The class was recorded on a machine that didn't know of the merge.
+			a.wantTally(c.want)
+			b.wantTally(c.want)
+			if c.want.proposed > 0 {
+				b.expect(b.look(list("2026-12-20", poorHusband)))
+				for _, d := range testkit.Must(b.Duplicates.Groups()).Decisions() {
+					testkit.Check(t, b.Duplicates.Undo(t.Context(), auth.Officer{ID: "an"}, d.ID))
+				}
+				b.wantTally(tally{2, c.want.people + 2, 2}) // Only the old household is poor.
+			}
+		})
+	}
+}
+
+func TestAWidowKeepsHerClassOnceNobodyIsLeftInTheOldHousehold(t *testing.T) {
+	world := testkit.NewWorld(t)
+	a, b := officeOn(t, world.Box("00001")), officeOn(t, world.Laptop("00001"))
+	a.take(list("2026-12-01", underHusband))
+	a.take(list("2026-12-02", poorHusband))
+	b.take(list("2026-12-10", heading+"Vi Thị Lả|Chủ hộ|04/05/1955||Đông"))
+	world.Sync(a.Node, b.Node)
+	testkit.Check(t, a.answer(a.questions()[0], "same"))
+	a.wantTally(tally{2, 2, 1}) // She may have moved out.
+	a.Edit(households.Residents, a.resident("Lò Văn Inh").ID, map[string]any{households.FieldStatus: "died"})
+	a.wantTally(tally{1, 1, 1})
 }
 
 func TestADifferenceBetweenListsIsAskedAboutByItself(t *testing.T) {

@@ -70,7 +70,7 @@ func (f *doubleFinder) personOf(s *record) duplicates.Ref {
 	return f.merged.Kept(duplicates.Resident(s.id))
 }
 
-// alike returns the records of different lists that resemble each other. It includes those that are merged already,
+// alike returns the records that resemble each other. It includes those that are merged already,
 // since they still show which households are one.
 func (f *doubleFinder) alike() (all []double) {
 	type homes [2]*record
@@ -144,17 +144,18 @@ func (d double) agrees() bool {
 		d.kept.resident().Status == d.other.resident().Status
 }
 
-// pair returns two records as a double, if they are of different lists and one would count beside the other, or
-// in spite of her death.
+// pair returns two records as a double, if one would count beside the other, or in spite of her death. They may name
+// one list, which has changed a record on one machine and added one on another.
 func (f *doubleFinder) pair(a, b *record) (double, bool) {
 	x, y := a.resident(), b.resident()
 	counts := func(here, other households.Resident) bool {
 		return here.Status == households.Present && (other.Status == here.Status || other.Status == households.Died)
 	}
-	if x.Copy == y.Copy || !counts(x, y) && !counts(y, x) {
+	if x.Copy == y.Copy && (x.Copy == households.ID{} || x.Household == y.Household) || !counts(x, y) && !counts(y, x) {
 		return double{}, false
 	}
-	if cmp.Or(cmp.Compare(f.copies[x.Copy].Date, f.copies[y.Copy].Date), bytes.Compare(x.Copy[:], y.Copy[:])) < 0 {
+	if cmp.Or(cmp.Compare(f.copies[x.Copy].Date, f.copies[y.Copy].Date), bytes.Compare(x.Copy[:], y.Copy[:]),
+		cmp.Compare(a.madeMS, b.madeMS), bytes.Compare(a.id[:], b.id[:])) < 0 {
 		a, b = b, a
 	}
 	return double{kept: a, other: b}, true

@@ -67,6 +67,9 @@ func (p *planner) load(collection string) (*register, error) {
 	err := p.engine.EachHeld(c, p.scope, func(held engine.Held) {
 		s := recordOf(collection, held)
 		s.key, s.hamletToday = names.Key(s.name), p.successor(s.hamlet)
+		if p.merged.Whereabouts(s.id) == s.id { // A record that was merged away still shows which households are one.
+			s.household = p.merged.Home(s.household)
+		}
 		switch in.byID[s.id] = s; {
 		case s.isErased():
 			in.erased = append(in.erased, s)

@@ -1,0 +1,105 @@
+package duplicates
+
+import (
+	"maps"
+	"slices"
+
+	"github.com/vungxa/vungxa/crdt"
+	"github.com/vungxa/vungxa/node/office/people/households"
+	"github.com/vungxa/vungxa/node/records/fields"
+)
+
+// This file works out which households are one, because their people were merged. Like a merge, that rewrites nothing,
+// so it also holds for what another machine records in the old household meanwhile.
+
+// Home returns the household in which the members and the reviews of a household count. That is the household itself
+// unless it was merged.
+func (g *Groups) Home(household households.ID) households.ID {
+	if home, merged := g.homes[household]; merged {
+		return home
+	}
+	return household
+}
+
+// Households returns a household and those that were merged into it.
+func (g *Groups) Households(home households.ID) []households.ID {
+	all := []households.ID{home}
+	for old, into := range g.homes {
+		if into == home {
+			all = append(all, old)
+		}
+	}
+	slices.SortFunc(all[1:], compareIDs)
+	return all
+}
+
+// AtHome returns a reader in which every record names its [Groups.Home].
+func (g *Groups) AtHome(from households.Reader) households.Reader { return atHome{from, g} }
+
+type atHome struct {
+	from households.Reader
+	g    *Groups
+}
+
+func (r atHome) EachRecord(collection string, f func(households.ID, int64, map[string]any) error) error {
+	return r.from.EachRecord(collection, func(id households.ID, madeMS int64, values map[string]any) error {
+		old, _ := crdt.ParseRecordID(fields.Text(households.FieldHousehold).Get(values)) // It may name none.
+		if home, merged := r.g.homes[old]; merged {
+			values = maps.Clone(values)
+			values[households.FieldHousehold] = home.String()
+		}
+		return f(id, madeMS, values)
+	})
+}
+
+// joinHouseholds merges a household into another that one of its members heads, if its own head counts there too or
+// nobody is left in it. So those who move in with another family, or set up their own, take no poverty class along.
+func (g *Groups) joinHouseholds(from households.Reader) error {
+	g.homes, g.mayEmpty = map[households.ID]households.ID{}, map[households.ID][]households.ID{}
+	headGoesTo := map[households.ID]households.ID{}
+	for _, members := range g.merged {
+		for _, m := range members {
+			if m.status != households.Present || m.Deleted || m.household == (households.ID{}) {
+				continue
+			}
+			now := g.people[Resident(g.Whereabouts(m.ID))]
+			if now.household == m.household || now.household == (households.ID{}) {
+				continue
+			}
+			if m.isHead {
+				headGoesTo[m.household] = now.household
+			}
+			if now.isHead && !slices.Contains(g.mayEmpty[m.household], now.household) {
+				g.mayEmpty[m.household] = append(g.mayEmpty[m.household], now.household)
+			}
+		}
+	}
+	for old, homes := range g.mayEmpty {
+		if slices.Contains(homes, headGoesTo[old]) {
+			homes = []households.ID{headGoesTo[old]}
+			delete(g.mayEmpty, old)
+		}
+		if len(homes) == 1 {
+			g.homes[old] = homes[0]
+		}
+	}
+	if len(g.mayEmpty) == 0 {
+		return nil
+	}
+	g.stayers = map[households.ID]bool{}
+	return households.EachResident(from, func(r households.Resident) {
+		if g.mayEmpty[r.Household] != nil && r.Status == households.Present && g.Whereabouts(r.ID) == r.ID {
+			g.stayers[r.ID] = true
+			delete(g.homes, r.Household)
+		}
+	})
+}
+
+// changesHomes reports whether a changed record may have left a household empty, or moved into an empty one.
+func (x *Index) changesHomes(ref Ref) bool {
+	if !ref.IsResident() || x.groups == nil || len(x.groups.mayEmpty) == 0 {
+		return false
+	}
+	p, err := x.person(ref)
+	return err != nil || x.groups.stayers[ref.ID] || x.groups.mayEmpty[p.household] != nil
+}
