@@ -228,6 +228,8 @@ func TestSkippingARowWithoutACodeSkipsNoOtherPersons(t *testing.T) {
 			want(t, "left out after she skipped it", m.leftOut("2026-11"), 0)
 			m.click(m.preview(nil, hers, mai))
 			want(t, "left out after another person's row", m.leftOut("2026-11"), 1)
+			namesake := strings.Replace(his, "Mẫu", "Mậu", 1)
+			want(t, "skipped rows of a name with another accent", len(m.preview(nil, namesake, mai).Skipped), 0)
 			p := m.preview(nil, hers, his, mai)
 			if len(p.Skipped) != 1 || p.Skipped[0].Who != "Nông Văn Mẫu" {
 				t.Errorf("with both rows, the skipped ones are %+v, want his", p.Skipped)

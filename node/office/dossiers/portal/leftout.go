@@ -94,7 +94,11 @@ func (p *Plan) accountFor(isLeft, here map[int]bool) (list portallists.List, key
 func (p *comparing) tagOf(row imports.Row, wanted string) string {
 	var letters, cells string
 	for i, field := range []string{p.c.Person.Number, p.c.Person.Name, procedureName} {
-		letter, cell := "npt"[i:i+1], plain(fields.Text(field).Get(row.Values))
+		text := fields.Text(field).Get(row.Values)
+		letter, cell := "npt"[i:i+1], plain(text)
+		if cell != "" && field == p.c.Person.Name {
+			cell = writtenKey(text)
+		}
 		if cell != "" && strings.Contains(wanted, letter) {
 			letters, cells = letters+letter, cells+cell+"\n"
 		}

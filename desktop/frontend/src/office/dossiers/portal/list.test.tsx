@@ -241,12 +241,12 @@ it('says why a row under another name may be a dossier without a code', async ()
 it('asks about the order of day and month, and sends no remembered order as her choice', async () => {
   const { user, importPortalList } = await drop(({ reading }) => ({
     ...plan,
-    memory: { ...plan.memory, familiar: false, dates: 'mdy', asks_dates: reading?.dates === undefined },
+    memory: { ...plan.memory, familiar: false, dates: 'mdy', asks_dates: reading.dates === undefined },
   }))
   expect(screen.getByLabelText<HTMLSelectElement>('05/11/2026 là').value).toBe('')
   await user.click(await button(/Ngày 5 tháng 11/))
   await waitFor(() => expect(screen.queryByText('Trong tệp này, 05/11/2026 là ngày nào?')).toBeNull())
-  expect(importPortalList.mock.lastCall?.[0].reading?.dates).toBe('dmy')
+  expect(importPortalList.mock.lastCall?.[0].reading.dates).toBe('dmy')
 })
 
 it('names no other person when only the number or the procedure differs', async () => {
