@@ -22,7 +22,8 @@ var (
 	// sinceStart matches the text's first day as the start of another period, whose end isn't the text's.
 	sinceStart = lazyregexp.New(`(?:ngày|khi) (?i:` + kinds + `) này có hiệu lực`)
 	// goesOn matches a paragraph after the end that may let something outlast it.
-	goesOn = lazyregexp.New(`^\(?(?i:(ngoại )?trừ|riêng) |kéo dài|tiếp tục|vẫn |(hiệu lực|áp dụng|thực hiện) (cho )?đến `)
+	goesOn = lazyregexp.New(`^\(?(?i:(ngoại )?trừ|riêng) |kéo dài|tiếp tục|vẫn |(hiệu lực|áp dụng|thực hiện) (cho )?đến |` +
+		`không áp dụng|(?i:khoản) \d+ Điều này`)
 	// ownPartStays matches, in any article, a part of the text that outlasts the rest.
 	ownPartStays = lazyregexp.New(`(?:` + kinds + `) này (?:được )?(?:tiếp tục|vẫn|kéo dài)`)
 )
