@@ -63,7 +63,7 @@ func isLarge(c sheet.Cell) bool {
 func (c *column) takeStatedUnit(k kind) kind {
 	asInteger := schema.Field{Type: schema.Integer, Label: node.Text{VI: c.label}}
 	if k != kindInteger && k != kindDecimal || c.unit != "" || c.own != "" || fields.IsYear(&asInteger) ||
-		units.IsKnown(c.label) || strings.HasPrefix(c.words, "tuoi") {
+		units.IsKnown(c.label) || strings.HasPrefix(c.words, "tuoi") || strings.HasPrefix(c.words, "thoi ") {
 		return k
 	}
 	cells, measured := c.filled(), decimalWords.FindStringSubmatch(c.words)

@@ -66,6 +66,7 @@ func TestAUnitAboveTheTableIsProposedOnlyForAmounts(t *testing.T) {
 		{"đồng", "Dân số", "1.500|3.000|2.000", "integer?"},
 		{"ha", "Cơ cấu diện tích", "50,5|29,5|20", "decimal?"},
 		{"ha", "Diện tích: số thửa", "4|2|3", "integer?"},
+		{"triệu đồng", "Thời hạn vay", "36|24|60", "integer"},
 		{"ha", "Tuổi", "40|52|33", "integer"},
 		{"ha", "Năm trồng", "2019|2020|2021", "integer " + schema.UnitYear},
 		{"ha", "Năm trồng", "98|2020|15", "integer"},
