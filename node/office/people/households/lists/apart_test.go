@@ -132,6 +132,12 @@ func TestListsThatWereImportedApartAreOneQuestion(t *testing.T) {
 	a.wantTally(tally{2, 7, 2})
 }
 
+func TestAHeadWhomTheListsPutInDifferentHamletsIsAskedAbout(t *testing.T) {
+	a, _, _ := importApart(t, heading+"Vi Thị Bảy|Chủ hộ|1942||Đông\n", heading+"Vi Thị Bảy|Chủ hộ|1942||Nà Ca\n")
+	testkit.Check(t, a.answer(a.wantQuestions("resident_twice")[0], "same"))
+	a.wantTally(tally{1, 1, 1})
+}
+
 func TestAListThatBothMachinesImportedAfterDifferentOnesIsAskedAbout(t *testing.T) {
 	for _, boxIsFirst := range []bool{true, false} {
 		world := testkit.NewWorld(t)

@@ -92,7 +92,11 @@ func (f *doubleFinder) alike() (all []double) {
 				}
 			}
 		}
-		if namesakes := [2]string{a.key, a.hamletToday}; a.isHead && len(heads[namesakes]) < maxNamesakes {
+		// Heads of one name are compared within a hamlet, and across hamlets if they were born in one year.
+		for _, namesakes := range [][2]string{{a.key, a.hamletToday}, {a.key, "born " + a.born.Year()}} {
+			if !a.isHead || namesakes[1] == "born " || len(heads[namesakes]) == maxNamesakes {
+				continue
+			}
 			for _, b := range heads[namesakes] {
 				if resemblesAtHome(a, b) {
 					add(a, b)
