@@ -118,6 +118,24 @@ func TestWhatWentOutComesInUnchanged(t *testing.T) {
 	}
 }
 
+func TestTheLastFilesOrderOfDayAndMonthOnlyBreaksATie(t *testing.T) {
+	b := newOffice(t, func(cfg *options) { cfg.Scopes = []crdt.Scope{"c/03646"} }).signIn("lan")
+	path := "/api/v0/collections/petitions/import?choices=" + url.QueryEscape(`{"sheets": []}`)
+	for _, days := range [][]string{{"10/26", "10/27"}, {"11/2"}, {"13/11", "14/11"}, {"10/11"}} {
+		file := "Ngày tiếp nhận,Nội dung\n"
+		for _, day := range days {
+			file += fmt.Sprintf("%s/2026,Đèn hỏng %[1]s\n", day)
+		}
+		b.ask("POST", path, strings.NewReader(file)).pieces(nil)
+	}
+	got := b.exported("petitions", "csv", fieldValues{}, "NoiDung", "NgayTiepNhan")
+	for _, want := range []string{"hỏng 11/2,2026-11-02", "hỏng 13/11,2026-11-13", "hỏng 10/11,2026-11-10"} {
+		if !strings.Contains(got, want) {
+			t.Errorf("%q is missing from\n%s", want, got)
+		}
+	}
+}
+
 func (o *office) allValues(collection string) (all string) {
 	o.must(o.engine.EachRecord(collection, func(_ crdt.RecordID, _ int64, values map[string]any) error {
 		all += fmt.Sprint(values)

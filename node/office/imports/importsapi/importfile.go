@@ -121,8 +121,8 @@ func (h Handlers) recallLayout(job *imports.Job) error {
 	return known.Recall(job)
 }
 
-// rememberLayout keeps the columns of a file that has headings, and has been imported.
-func (h Handlers) rememberLayout(ctx context.Context, officer string, job imports.Job) error {
+// rememberLayout keeps the columns of a file that has headings and has been imported, and the order that its dates show.
+func (h Handlers) rememberLayout(ctx context.Context, officer string, job imports.Job, shown imports.Order) error {
 	if !h.keepsLayouts(job) {
 		return nil
 	}
@@ -134,7 +134,10 @@ func (h Handlers) rememberLayout(ctx context.Context, officer string, job import
 	if err != nil {
 		return err
 	}
-	if l := known.After(file, job.Choices); file.Header > 0 && (len(l.Columns) > 0 || l.Header > 0) {
+	l := known.After(file, job.Choices)
+	l.Dates = cmp.Or(job.Choices.Dates, shown, job.UsualDates)
+	hasOwnOrder := l.Dates == imports.MonthFirst || job.UsualDates != ""
+	if file.Header > 0 && (len(l.Columns) > 0 || l.Header > 0 || hasOwnOrder) {
 		return known.Remember(ctx, h.Layouts, officer, file, l)
 	}
 	return nil
@@ -301,7 +304,7 @@ func (h Handlers) importFile(ctx context.Context, caller route.Caller, in *uploa
 			err = h.importMemory().Remember(ctx, sink.Officer, report.Learned)
 		}
 		if err == nil && !in.Dry && report.Created+report.Changed+report.Unchanged > 0 {
-			err = h.rememberLayout(ctx, sink.Officer, job)
+			err = h.rememberLayout(ctx, sink.Officer, job, report.Dates.Shown)
 		}
 		if err != nil {
 			return nil, err

@@ -37,9 +37,8 @@ type Layout struct {
 	Columns map[string]string // fields by letter; "" leaves a column unread
 	Sheet   int               // its position from 1, or 0 unless she has chosen it
 	Header  int               // likewise
-	// Only an official system's lists have these.
-	System string
-	Dates  imports.Order
+	Dates   imports.Order     // of day and month; it only breaks a tie
+	System  string            // Only an official system's lists have one.
 }
 
 // Known are the layouts of one importer.
