@@ -55,7 +55,9 @@ func (p *comparing) correctsDate(row imports.Row, ours map[string]any, change Ch
 func (p *comparing) isSwapped(change Change, ours map[string]any) bool {
 	theirs, isMoment := change.Theirs.(int64)
 	stored, _ := ours[change.Field].(int64)
-	return isMoment && p.day(theirs) != p.day(stored) && p.at(theirs).Format("2006-02-01") == p.day(stored)
+	there, here := p.at(theirs), p.at(stored)
+	return isMoment && there.Year() == here.Year() && there.Day() != here.Day() &&
+		there.Day() == int(here.Month()) && here.Day() == int(there.Month())
 }
 
 // passedOver reports whether a field is expected to differ in the official system: its own number, its wording of the
