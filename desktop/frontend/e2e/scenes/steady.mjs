@@ -24,8 +24,8 @@ async function close({ page, faults }) {
 
 async function columnsStay({ box }) {
   // Who has to act on these takes more words than the column holds. The second also has a warning.
-  for (const MaTTHC of ['1.000894', '1.000656']) {
-    const values = { MaTTHC, ChuHoSo: 'Lù Văn Đợi', TrangThaiHoSo: '4' }
+  for (const about of [{ MaTTHC: '1.000894' }, { MaTTHC: '1.000656', TenNguoiMat: 'Lù A Đợi' }]) {
+    const values = { ...about, ChuHoSo: 'Lù Văn Đợi', TrangThaiHoSo: '4', NgayTiepNhan: new Date().toISOString() }
     const { id, version } = await as.post(box, 'collections/dossiers/records', { values })
     await as.post(box, `collections/dossiers/records/${id}/moves/submit`, { version, values: {} })
   }
