@@ -57,6 +57,8 @@ async function columnsStay({ box }) {
   }
   const heights = await page.locator('main tbody tr').evaluateAll((rows) => rows.map((row) => row.offsetHeight))
   assert.ok(Math.max(...heights) - Math.min(...heights) <= 1, `rows are ${[...new Set(heights)]} px high`)
+  const about = page.locator('main tbody tr', { hasText: 'Lù A Đợi' }).getByText('Khai tử', { exact: true })
+  assert.ok((await about.boundingBox()).width > 30, 'waiting and a warning leave the procedure no room')
   await close(desk)
 }
 

@@ -164,6 +164,7 @@ function Subject({ row: { task, warnings = [], hints = [], mark, reason }, ...wo
       <SubjectLine
         about={namingOf(task, t).about}
         urgent={task.urgent === true && task.due?.done !== true}
+        isAwaited={task.approver !== undefined}
         {...{ ...words, outstanding, warnings, mark, hints }}
       />
       {task.secret !== true && reason}
@@ -177,6 +178,8 @@ type LineProps = Partial<Pick<Work, 'warnings' | 'mark' | 'notes' | 'hints'>> & 
   distinction?: string
   /** The subject gives way to it. */
   holder?: string
+  /** The holder is a sentence about an approver, which gives way to the subject beside a warning. */
+  isAwaited?: boolean
   outstanding?: string
 }
 
@@ -203,7 +206,7 @@ export function SubjectLine(props: LineProps) {
   const note = (amiss === '' ? kept === '' && notes.find(Boolean) : distinction) || ''
   const unseen = dotted(...new Set([...notes, ...hints].filter((words) => ![note, kept, holder].includes(words || ''))))
   const held = holder !== '' && (
-    <span className={css.holder} data-holder>
+    <span className={css.holder} data-holder data-awaited={props.isAwaited === true || undefined}>
       {holder}
     </span>
   )
