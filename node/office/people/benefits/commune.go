@@ -153,7 +153,7 @@ type commune struct {
 func readCommune(
 	from households.Reader, pack *schema.Pack, merges *duplicates.Groups, now time.Time,
 ) (c *commune, err error) {
-	c, from = &commune{reviews: map[households.ID]households.Review{}}, merges.AtHome(from)
+	c = &commune{reviews: map[households.ID]households.Review{}}
 	if c.outlook, err = pension.Read(from, pack, now); err != nil {
 		return nil, err
 	}
@@ -162,6 +162,7 @@ func readCommune(
 		Today: now.Format(time.DateOnly), Amount: rule.Amount, NextMonth: addMonths(now.Format(monthLayout), 1),
 		PaymentsDue: fmt.Sprintf("%s-%02d", now.Format(monthLayout), rule.ListDay),
 	}
+	from = merges.AtHome(from) // The rules are read before, since this reader has no index.
 	if err := c.readPeople(from, pack, merges); err != nil || len(c.people) == 0 {
 		return c, err
 	}
