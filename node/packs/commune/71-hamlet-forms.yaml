@@ -43,6 +43,8 @@ collections:
       - {id: 11, name: BiThuong, label: {vi: Người bị thương, en: Injured}, type: integer}
       # Each item is "SHA256 SIZE".
       - {id: 12, name: AnhSeGui, label: {vi: Ảnh sẽ gửi, en: Announced photos}, type: list, max: 100}
+      # The ID of the record of the form that this one replaces.
+      - {id: 13, name: Sua, label: {vi: Sửa cho phiếu, en: Corrects}, type: text, max: 64}
       - {id: 20, name: XaNhan, label: {vi: Xã đã nhận, en: Held by the office}, type: integer, policy: max, from: office}
       - {id: 21, name: BanGhi, label: {vi: Đã vào sổ thành, en: Entered as}, type: text, max: 64, from: office}
       - {id: 22, name: TraLai, label: {vi: Lý do trả lại, en: Reason for the return}, type: text, max: 16, from: office}
@@ -52,5 +54,5 @@ collections:
       - {id: 60, name: TepDinhKem, label: {vi: Ảnh, en: Photos}, type: files, kind: set, kept_by: files}
     sections:
       - label: {vi: Phiếu, en: Form}
-        fields: [Thon, Mau, MaQR, VeAi, TraLoi, GhiLuc, NhanLuc, NguyHiem, Chet, MatTich, BiThuong, AnhSeGui, XaNhan,
-                 BanGhi, TraLai, DaBaoCao, KhongThuongVong]
+        fields: [Thon, Mau, MaQR, VeAi, TraLoi, GhiLuc, NhanLuc, NguyHiem, Chet, MatTich, BiThuong, AnhSeGui, Sua,
+                 XaNhan, BanGhi, TraLai, DaBaoCao, KhongThuongVong]

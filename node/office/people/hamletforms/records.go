@@ -37,6 +37,7 @@ var forms = fields.Declare[struct {
 	Missing   fields.Number `field:"MatTich"`
 	Injured   fields.Number `field:"BiThuong"`
 	Announced fields.List   `field:"AnhSeGui"` // "SHA256 SIZE" for each photo
+	Corrects  fields.Text   `field:"Sua"`      // the ID of the record of the form that this one replaces
 
 	// The office writes these.
 	Held     fields.Number `field:"XaNhan"`
