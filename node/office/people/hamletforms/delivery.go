@@ -97,10 +97,18 @@ func (in *Intake) HamletName(from Sender) (string, error) {
 }
 
 // Accept saves a form, unless the commune has one with its ID.
+//
+// A correction keeps its reference whatever this machine knows of the old form, which may arrive later. Whoever reads
+// the reference checks that both forms are of one hamlet and one kind.
 func (in *Intake) Accept(ctx context.Context, from Sender, id string, sent Submission) error {
 	values, err := sent.values(in.Pack())
 	if err != nil {
 		return err
+	}
+	if sent.Corrects == id {
+		return ErrInvalid
+	} else if sent.Corrects != "" {
+		values = append(values, forms.Corrects.Set(forms.IDOf(from.Scope, sent.Corrects).String()))
 	}
 	ctx, cancel := context.WithTimeout(ctx, saveTime)
 	defer cancel()
@@ -145,6 +153,10 @@ type Progress struct {
 	Reason string  // of a return, in Vietnamese
 	Held   bool    // the office has the form and all its photos, or has erased them
 	Wanted []Photo // those that this machine lacks
+
+	Erased  bool // the office has erased it, or restricted its record
+	Missed  bool // it was erased before the office had all its photos, and takes no more
+	Foreign bool // it is another hamlet's, so this slip can't correct it
 }
 
 // Progress returns the state of a form. Its random ID is the proof of having written it, so a new slip can ask too.
@@ -153,8 +165,17 @@ func (in *Intake) Progress(from Sender, id string) (Progress, error) {
 	if form == nil || err != nil {
 		return Progress{State: "unknown"}, err
 	}
-	level := forms.Held.Get(form.Values)
-	p := Progress{State: stateOf(form.Values), Held: level >= holdsAll || len(form.Erased) > 0}
+	level, erased := forms.Held.Get(form.Values), len(form.Erased) > 0
+	p := Progress{State: stateOf(form.Values), Held: level >= holdsAll || erased}
+	p.Erased, p.Missed = erased, erased && level < holdsAll
+	if code := forms.Hamlet.Get(form.Values); code != from.Hamlet { // They may have been merged.
+		its, failed := in.names.of(in.Env, place{from.Scope, code})
+		own, err := in.HamletName(from)
+		if err = errors.Join(failed, err); err != nil {
+			return p, err
+		}
+		p.Foreign = its != own
+	}
 	switch {
 	case p.State == stateReturned:
 		p.Reason = reasons[forms.Returned.Get(form.Values)].VI

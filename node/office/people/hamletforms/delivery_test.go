@@ -221,7 +221,7 @@ func TestErasedFormDoesNotComeBackFromItsPhone(t *testing.T) {
 	wantErased := func(when string, in *Intake) {
 		t.Helper()
 		n.call(n.box, n.laptop)
-		wantProgress(t, when, in, Progress{State: "office", Held: true})
+		wantProgress(t, when, in, Progress{State: "office", Held: true, Erased: true, Missed: true})
 		testkit.Check(t, in.Accept(t.Context(), headOfNaPong, phoneID, missingPerson(photo)))
 		if err := in.AddPhoto(t.Context(), headOfNaPong, phoneID, photo); !errors.Is(err, ErrInvalid) {
 			t.Errorf("%s: its photo gets %v", when, err)
@@ -239,6 +239,70 @@ func TestErasedFormDoesNotComeBackFromItsPhone(t *testing.T) {
 	in := n.server.intake()
 	sendAll(t, in, photo)
 	wantErased("after a restored province has taken it again", in)
+}
+
+func TestFormThatIsErasedWithAllItsPhotosHasMissedNone(t *testing.T) {
+	n, photo := newNetwork(t), jpegOfWidth(1)
+	in := n.server.intake()
+	sendAll(t, in, photo)
+	n.call(n.box)
+	n.acknowledge(n.box, photo)
+	testkit.Must(n.box.eraser.Order(t.Context(), erasures.Request{
+		Targets: []erasures.Target{{Collection: Collection, Record: sentFormID, Fields: PersonalFields()}},
+	}))
+	n.call(n.box)
+	wantProgress(t, "erased", in, Progress{State: "office", Held: true, Erased: true})
+}
+
+func TestZeroCasualtiesAreAnAnswerAndSilenceIsNone(t *testing.T) {
+	n, sent := newNetwork(t), missingPerson()
+	sent.Answers = append(sent.Answers, answer{"Chet", "Người chết", "0"})
+	testkit.Check(t, n.server.intake().Accept(t.Context(), headOfNaPong, phoneID, sent))
+	n.call(n.box)
+	v := n.box.form(sentFormID)
+	if !forms.Dead.Has(v) || forms.Dead.Get(v) != 0 || forms.Missing.Get(v) != 1 || forms.Injured.Has(v) {
+		t.Errorf("the office has %v", v)
+	}
+}
+
+func TestCorrectionNamesAFormThatHasNotArrivedYet(t *testing.T) {
+	const newID = "00000000000000000000000000000def"
+	n, correction := newNetwork(t), missingPerson()
+	in := n.server.intake()
+	correction.Corrects = phoneID
+	testkit.Check(t, in.Accept(t.Context(), headOfNaPong, newID, correction))
+	if err := in.Accept(t.Context(), headOfNaPong, phoneID, correction); !errors.Is(err, ErrInvalid) {
+		t.Errorf("a form that corrects itself gets %v", err)
+	}
+	sendAll(t, in)
+	n.call(n.box)
+	old, named := n.box.form(sentFormID), forms.Corrects.Get(n.box.form(forms.IDOf(officeScope, newID)))
+	if named != sentFormID.String() || forms.Corrects.Has(old) {
+		t.Errorf("the correction names %q, and the old form is %v", named, old)
+	}
+}
+
+func TestFormIsForeignToAnotherHamletUntilTheyAreMerged(t *testing.T) {
+	n := newNetwork(t)
+	in := n.server.intake()
+	sendAll(t, in)
+	neighbour := Sender{Scope: officeScope, Key: "other", Hamlet: "Bản Mới"}
+	if !testkit.Must(in.Progress(neighbour, phoneID)).Foreign {
+		t.Error("another hamlet may correct the form")
+	}
+	testkit.Must(n.box.node.Save(t.Context(), engine.Save{
+		Officer: "lan", Keeper: "mergers", Class: crdt.ClassRecords, Changes: []engine.Change{{
+			Collection: "hamlet_changes", Values: values{"TuNgay": "2027-01-01", "SapNhap": []string{naPong}, "Vao": "Bản Mới"},
+		}},
+	}))
+	n.call(n.box)
+	in = n.server.intake()
+	in.Pack = func() *schema.Pack {
+		return testkit.Must(mergers.AddTo(testkit.Pack(t), n.server.node, "2030-01-01", true))
+	}
+	if testkit.Must(in.Progress(neighbour, phoneID)).Foreign {
+		t.Error("the hamlet that it was merged into may not correct the form")
+	}
 }
 
 func TestMachineWithoutTheFeaturePassesFormsOnAndClaimsNothing(t *testing.T) {

@@ -22,7 +22,7 @@ const (
 )
 
 // longestAnswer is in characters. It keeps a form well within what the province accepts.
-const longestAnswer = 1000
+const longestAnswer = 4000
 
 // mostHectares is more than a household farms, and less than most fields measure in square metres.
 const mostHectares = 99
@@ -109,7 +109,7 @@ func FormOf(pack *schema.Pack, id string) (Form, bool) {
 func dangerForm(*schema.Pack, *schema.Collection) Form {
 	return Form{Title: "Báo nguy hiểm", Hint: "Sạt lở, lũ, cháy, mất đường…", NameField: DangerKind, Fields: []Field{
 		{Name: DangerKind, Label: "Có chuyện gì?", Type: "choice", Required: true, Choices: dangerKinds},
-		{Name: DangerText, Label: "Ở đâu, thế nào?", Type: "text", Max: 300},
+		{Name: DangerText, Label: "Ở đâu, thế nào?", Type: "text", Max: longestAnswer - 100}, // A petition has a lead.,
 	}}
 }
 
@@ -129,8 +129,14 @@ func damageForm(pack *schema.Pack, c *schema.Collection) Form {
 			form.Fields = append(form.Fields, field)
 		}
 	}
-	ask("", 99, "ChuHo", "Chet", "MatTich", "BiThuong")
-	form.Fields = append(form.Fields, Field{Name: HouseText, Label: "Nhà bị thế nào?", Type: "text", Max: 200})
+	ask("", 0, "ChuHo")
+	form.Fields = append(form.Fields, Field{Name: "Ngay", Label: "Ngày xảy ra", Type: "date", Required: true})
+	ask("", 99, "Chet", "MatTich", "BiThuong")
+	house := Field{Name: HouseText, Label: "Nhà bị thế nào?", Type: "text"}
+	if note, ok := c.Field("GhiChu"); ok {
+		house.Max = min(note.Max, longestAnswer) - len([]rune("Nhà: ")) // It is entered there, after these letters.
+	}
+	form.Fields = append(form.Fields, house)
 	ask("Lúa, hoa màu, vật nuôi", 999_999, "Lua", "HoaMau", "Ao", "GiaSuc", "GiaCam")
 	ask("Sơ tán, số khẩu, ghi chú", 0, "SoTan")
 	ask("Sơ tán, số khẩu, ghi chú", 99, "SoKhau", "SoDienThoai", "GhiChu")

@@ -56,19 +56,22 @@ func fieldNames(form Form) (names []string) {
 func TestDamageFormAsksOnlyWhatAHamletKnows(t *testing.T) {
 	form, _ := FormOf(testkit.Pack(t), DamageForm)
 	want := []string{
-		"ChuHo", "Chet", "MatTich", "BiThuong", "MoTaNha", "Lua", "HoaMau", "Ao", "GiaSuc", "GiaCam",
+		"ChuHo", "Ngay", "Chet", "MatTich", "BiThuong", "MoTaNha", "Lua", "HoaMau", "Ao", "GiaSuc", "GiaCam",
 		"SoTan", "SoKhau", "SoDienThoai", "GhiChu",
 	}
 	if got := fieldNames(form); !slices.Equal(got, want) {
 		t.Fatalf("the fields are %v, want %v", got, want)
 	}
+	if day := (Field{Name: "Ngay", Label: "Ngày xảy ra", Type: "date", Required: true}); !reflect.DeepEqual(form.Fields[1], day) {
+		t.Errorf("the day is asked as %+v", form.Fields[1])
+	}
 	missing := Field{
 		Name: "MatTich", Label: "Người mất tích", Type: "count", Unit: "người", Max: 99, Casualty: "người mất tích",
 	}
-	if !reflect.DeepEqual(form.Fields[2], missing) {
-		t.Errorf("the missing are asked as %+v, want %+v", form.Fields[2], missing)
+	if !reflect.DeepEqual(form.Fields[3], missing) {
+		t.Errorf("the missing are asked as %+v, want %+v", form.Fields[3], missing)
 	}
-	if paddy := form.Fields[5]; paddy.Unit != "ha" || paddy.Max != 99 {
+	if paddy := form.Fields[6]; paddy.Unit != "ha" || paddy.Max != 99 {
 		t.Errorf("paddy is asked as %+v, want at most 99 ha", paddy)
 	}
 }
@@ -98,7 +101,7 @@ func TestRegisterFormLeavesOutTheOfficesFields(t *testing.T) {
 			{Name: "tinh_gia", Label: "Giá", Type: "count", Unit: "đồng"},
 			{Name: "tinh_ngay", Label: "Ngày tiêm", Type: "date"},
 			{Name: "tinh_chuong", Label: "Có chuồng", Type: "flag"},
-			{Name: "tinh_ghi", Label: "Ghi chú", Type: "long", Max: 1000},
+			{Name: "tinh_ghi", Label: "Ghi chú", Type: "long", Max: 4000},
 			{Name: "tinh_tiem.tinh_trau", Label: "Trâu", Type: "flag", Group: "Đã tiêm"},
 			{Name: "tinh_tiem.tinh_de", Label: "Dê", Type: "flag", Group: "Đã tiêm"},
 		},

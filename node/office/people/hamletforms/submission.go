@@ -32,6 +32,9 @@ type Submission struct {
 		SHA256 string `json:"sha256"`
 		Size   int    `json:"size"`
 	} `json:"photos"`
+	// Corrects is the phone's ID of the form that this one replaces. It travels in the address, because a member of
+	// 1.3.0 would ignore it in the body.
+	Corrects string `json:"-"`
 }
 
 var (
@@ -74,6 +77,7 @@ func (s Submission) values(pack *schema.Pack) ([]fields.Value, error) {
 }
 
 // alarms returns what the province's own pages may show of a form: a fixed code or numbers, and never a phone's text.
+// A count of 0 is an answer, and one that wasn't given stays absent.
 func alarms(form string, given map[string]string) (values []fields.Value) {
 	switch form {
 	case DangerForm:
@@ -84,7 +88,7 @@ func alarms(form string, given map[string]string) (values []fields.Value) {
 		values = append(values, forms.Danger.Set(kind))
 	case DamageForm:
 		for _, field := range []fields.Number{forms.Dead, forms.Missing, forms.Injured} {
-			if count, err := strconv.ParseInt(given[field.Name()], 10, 64); err == nil && count > 0 {
+			if count, err := strconv.ParseInt(given[field.Name()], 10, 64); err == nil && count >= 0 {
 				values = append(values, field.Set(min(count, mostCasualties)))
 			}
 		}

@@ -47,6 +47,10 @@ type status struct {
 	Reason string   `json:"reason,omitempty"`
 	Held   bool     `json:"held"`
 	Wanted []wanted `json:"wanted"`
+
+	Erased  bool `json:"erased,omitempty"`
+	Missed  bool `json:"missed,omitempty"`
+	Foreign bool `json:"foreign,omitempty"`
 }
 
 type wanted struct {
@@ -64,7 +68,7 @@ func (s *server) statusOf(from hamletforms.Sender, id string) (status, error) {
 		return status{}, hamletforms.ErrInvalid
 	}
 	p, err := s.Intake.Progress(from, id)
-	now := status{id, p.State, p.Reason, p.Held, []wanted{}}
+	now := status{id, p.State, p.Reason, p.Held, []wanted{}, p.Erased, p.Missed, p.Foreign}
 	for _, photo := range p.Wanted {
 		now.Wanted = append(now.Wanted, wanted{photo.Hash.String(), s.partial.length(partialKey{from.Key, photo.Hash})})
 	}
@@ -75,6 +79,9 @@ func (s *server) putForm(w http.ResponseWriter, r *http.Request, from hamletform
 	var sent hamletforms.Submission
 	if err := readJSON(w, r, &sent); err != nil {
 		return err
+	}
+	if sent.Corrects = r.PathValue("old"); sent.Corrects != "" && !formID.MatchString(sent.Corrects) {
+		return hamletforms.ErrInvalid
 	}
 	id := r.PathValue("id")
 	now, err := s.statusOf(from, id)

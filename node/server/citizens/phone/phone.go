@@ -62,6 +62,7 @@ func Mount(site Site) citizens.Mount {
 	routes.HandleFunc("GET /", s.servePage)
 	routes.Handle("GET /slip", s.api(s.texts, s.describeSlip))
 	routes.Handle("PUT /forms/{id}", s.api(s.texts, s.putForm))
+	routes.Handle("PUT /forms/{id}/corrects/{old}", s.api(s.texts, s.putForm))
 	routes.Handle("POST /status", s.api(s.texts, s.listStatus))
 	routes.Handle("PUT /forms/{id}/photos/{hash}", s.api(s.pieces, s.putPiece))
 	return citizens.Mount{Path: slipcode.PhonePath, Handler: routes, Writes: true}

@@ -134,6 +134,19 @@ func TestSlipAddsFormsOnlyForItsOwnHamlet(t *testing.T) {
 	}
 }
 
+func TestCorrectionNamesItsFormInTheAddress(t *testing.T) {
+	p := newProvince(t)
+	p.want("the form", p.send(1, damage()), accepted)
+	old := p.hub.All(hamletforms.Collection)[0].ID
+	p.want("a malformed ID", p.ask(goodSlip, "PUT", "forms/"+idOf(2)+"/corrects/1", damage()), invalid)
+	p.want("its correction", p.ask(goodSlip, "PUT", "forms/"+idOf(2)+"/corrects/"+idOf(1), damage()), accepted)
+	for _, form := range p.hub.All(hamletforms.Collection) {
+		if named := form.Values["Sua"]; (named == old.String()) == (form.ID == old) {
+			t.Errorf("the form %v corrects %v", form.ID, named)
+		}
+	}
+}
+
 func TestWithdrawnSlipIsRefusedAndANewOneGoesOn(t *testing.T) {
 	p, photo := newProvince(t), picture(1, 64, 64)
 	p.want("the form", p.send(1, damage(photo)), accepted)
@@ -164,7 +177,7 @@ func TestBadRequestsAreRefusedAndStoreNothing(t *testing.T) {
 		maps.Copy(form, object{name: value})
 		return form
 	}
-	one, long := object{"name": "A", "value": "a"}, object{"name": "A", "value": strings.Repeat("a", 1001)}
+	one, long := object{"name": "A", "value": "a"}, object{"name": "A", "value": strings.Repeat("a", 4001)}
 	var escaped []string // Each of these takes six bytes in the record.
 	for i := range 14 {
 		escaped = append(escaped, fmt.Sprintf(`{"name":"A%d","value":"%s"}`, i, strings.Repeat("<", 1000)))
