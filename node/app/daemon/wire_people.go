@@ -7,6 +7,7 @@ import (
 	"github.com/vungxa/vungxa/node/office/people/benefits"
 	"github.com/vungxa/vungxa/node/office/people/duplicates"
 	"github.com/vungxa/vungxa/node/office/people/duplicates/review"
+	"github.com/vungxa/vungxa/node/office/people/households"
 	"github.com/vungxa/vungxa/node/office/people/households/lists"
 	"github.com/vungxa/vungxa/node/office/people/residents"
 	"github.com/vungxa/vungxa/node/records/engine"
@@ -45,6 +46,14 @@ func (d *Daemon) newBenefits() *benefits.Service {
 	}
 	d.pensions = benefits.New(cfg)
 	return d.pensions
+}
+
+// roll returns who lives where today. It is empty on a node that keeps no households.
+func (d *Daemon) roll() (*households.Roll, error) {
+	if d.pensions == nil {
+		return &households.Roll{}, nil
+	}
+	return d.pensions.Roll()
 }
 
 func (d *Daemon) unsignedAnswers(ctx context.Context, caller route.Caller, v *engine.View) (map[string]any, error) {

@@ -54,6 +54,20 @@ func (e *Engine) Search(_ context.Context, q Query) (Page, error) {
 	return e.page(now, q.Viewer, func(tx *store.Tx) (search.Found, error) { return e.search.Find(tx, q, now) })
 }
 
+// Matches returns the IDs on all pages of a query, in its order. It reads only the index.
+func (e *Engine) Matches(q Query) (ids []crdt.RecordID, err error) {
+	q.Cursor, q.Whole = "", true
+	now := e.nowMS()
+	err = e.cfg.Store.View(func(tx *store.Tx) error {
+		found, err := e.search.Find(tx, q, now)
+		for _, hit := range found.Hits {
+			ids = append(ids, hit.ID)
+		}
+		return err
+	})
+	return ids, err
+}
+
 // Conflicted returns the records of a collection that have a conflict, in no order. It reads only the search index, and
 // fails with node.Unavailable while that is being built.
 func (e *Engine) Conflicted(c *schema.Collection) (ids []crdt.RecordID, err error) {

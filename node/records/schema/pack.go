@@ -334,6 +334,16 @@ func (c *Collection) Field(name string) (*Field, bool) {
 	return f, ok
 }
 
+// WithFields returns a copy of the collection that has other fields. It is for showing values that aren't stored.
+func (c *Collection) WithFields(fields []*Field) *Collection {
+	shown := *c
+	shown.Fields, shown.byName = fields, map[string]*Field{}
+	for _, f := range fields {
+		shown.byName[f.Name] = f
+	}
+	return &shown
+}
+
 // FieldByID finds a field by the number under which logs and stores know it.
 func (c *Collection) FieldByID(id uint32) (*Field, bool) {
 	f, ok := c.byID[id]

@@ -11,7 +11,7 @@
 // The files follow the work: commune.go reads the registers, match.go ties rows to people, pensions.go and payments.go
 // make the findings, reasons.go words them, requests.go and decide.go act on them, and counts.go adds them up. The rows
 // that match nobody are in unmatched.go. What machines decided while apart is asked in the inbox, by apart.go and
-// prepared.go.
+// prepared.go. Lists, reports and hand-outs get the same people, classes and payments from roll.go.
 package benefits
 
 import (
@@ -62,11 +62,18 @@ type Service struct {
 	mu       sync.Mutex
 	survey   memo.Cache[version, *survey]
 	requests requestCache
+
+	rolling sync.Mutex // guards the roll and its mirror, which stay empty until somebody asks
+	roll    memo.Cache[version, *households.Roll]
+	mirror  mirror
 }
 
 // New returns a Service, which reads nothing until it is asked.
 func New(cfg Config) *Service {
-	return &Service{cfg: cfg, decided: loop.NewSignal(), prepared: requestCache{onlyPrepared: true}}
+	return &Service{
+		cfg: cfg, decided: loop.NewSignal(), prepared: requestCache{onlyPrepared: true},
+		mirror: mirror{cfg.Unfiltered, map[string]*mirrored{}},
+	}
 }
 
 // Part returns what the feature adds to an office's node.
@@ -212,17 +219,21 @@ var surveyed = []string{
 	pension.Collection, rules.Collection,
 }
 
-// currentSurvey reads the registers only if they have changed. The caller holds s.mu.
-func (s *Service) currentSurvey() (*survey, error) {
+func (s *Service) version() (version, time.Time, error) {
 	pack := s.cfg.Pack()
 	now := s.cfg.Now().In(pack.Zone())
 	merges, err := s.cfg.Duplicates.Groups()
+	return version{now.Format(time.DateOnly), memo.Revision(s.cfg.Unfiltered, surveyed...), merges, pack}, now, err
+}
+
+// currentSurvey reads the registers only if they have changed. The caller holds s.mu.
+func (s *Service) currentSurvey() (*survey, error) {
+	current, now, err := s.version()
 	if err != nil {
 		return nil, err
 	}
-	current := version{now.Format(time.DateOnly), memo.Revision(s.cfg.Unfiltered, surveyed...), merges, pack}
 	return s.survey.Get(current, func() (*survey, error) {
-		c, err := readCommune(s.cfg.Unfiltered, pack, merges, now)
+		c, err := readCommune(s.cfg.Unfiltered, s.cfg.Unfiltered, current.pack, current.merges, now)
 		if err != nil {
 			return nil, err
 		}

@@ -138,7 +138,7 @@ type row struct {
 	candidates []*person
 }
 
-// commune is the registers in memory. It lives only while a survey is made.
+// commune is the registers in memory. It lives only while a survey or a roll is made.
 type commune struct {
 	summary Findings
 	outlook pension.Outlook
@@ -146,15 +146,16 @@ type commune struct {
 	rows    []*row
 	owned   map[*person][]*row                  // the rows that are each person's for certain
 	reviews map[households.ID]households.Review // by household, the one that counts
-	heads   map[households.ID]string            // the households' heads
-	listed  []households.Review                 // the rows of poverty lists for which no household was found
+	notPoor map[households.ID]bool              // the households that a review in force has found so
+	homes   map[households.ID]households.Household
+	listed  []households.Review // the rows of poverty lists for which no household was found
 }
 
 func readCommune(
-	from households.Reader, pack *schema.Pack, merges *duplicates.Groups, now time.Time,
+	settings, from households.Reader, pack *schema.Pack, merges *duplicates.Groups, now time.Time,
 ) (c *commune, err error) {
-	c = &commune{reviews: map[households.ID]households.Review{}}
-	if c.outlook, err = pension.Read(from, pack, now); err != nil {
+	c = &commune{reviews: map[households.ID]households.Review{}, notPoor: map[households.ID]bool{}}
+	if c.outlook, err = pension.Read(settings, pack, now); err != nil {
 		return nil, err
 	}
 	rule := c.outlook.Today()
@@ -162,15 +163,19 @@ func readCommune(
 		Today: now.Format(time.DateOnly), Amount: rule.Amount, NextMonth: addMonths(now.Format(monthLayout), 1),
 		PaymentsDue: fmt.Sprintf("%s-%02d", now.Format(monthLayout), rule.ListDay),
 	}
-	from = merges.AtHome(from) // The rules are read before, since this reader has no index.
-	if err := c.readPeople(from, pack, merges); err != nil || len(c.people) == 0 {
-		return c, err
+	from = merges.AtHome(from)
+	if err := c.readPeople(from, pack, merges); err != nil {
+		return nil, err
 	}
-	if err := c.readHeads(from); err != nil {
+	if err := c.readHomes(from); err != nil {
 		return nil, err
 	}
 	if err := c.readReviews(from, pack, rule.LatestRound(now)); err != nil {
 		return nil, err
+	}
+	if len(c.people) == 0 { // Then no row can be matched, and nothing is asked about.
+		c.listed = nil
+		return c, nil
 	}
 	if err := c.readRows(from, pack); err != nil {
 		return nil, err
@@ -205,11 +210,11 @@ func (c *commune) readPeople(from households.Reader, pack *schema.Pack, merges *
 	return err
 }
 
-func (c *commune) readHeads(from households.Reader) error {
-	c.heads = map[households.ID]string{}
-	err := households.EachHousehold(from, func(h households.Household) { c.heads[h.ID] = h.Head })
+func (c *commune) readHomes(from households.Reader) error {
+	c.homes = map[households.ID]households.Household{}
+	err := households.EachHousehold(from, func(h households.Household) { c.homes[h.ID] = h })
 	for _, p := range c.people {
-		p.head = c.heads[p.Household]
+		p.head = c.homes[p.Household].Head
 	}
 	return err
 }
@@ -228,6 +233,7 @@ func (c *commune) readReviews(from households.Reader, pack *schema.Pack, latest 
 	})
 	for home, r := range c.reviews {
 		if r.Class == households.NotPoor || r.Year < c.summary.Round-1 {
+			c.notPoor[home] = r.Year >= c.summary.Round-1
 			delete(c.reviews, home)
 		}
 	}

@@ -36,6 +36,17 @@ func (c *commune) matchRows() {
 	}
 }
 
+// possibleRows returns the rows that may be each person's.
+func (c *commune) possibleRows() map[*person][]*row {
+	possible := map[*person][]*row{}
+	for _, r := range c.rows {
+		for _, p := range r.candidates {
+			possible[p] = append(possible[p], r)
+		}
+	}
+	return possible
+}
+
 // match takes an identity number as proof only together with the name, because numbers get mistyped.
 func (r *row) match(sameNumber, sameName []*person) {
 	for _, p := range sameNumber {

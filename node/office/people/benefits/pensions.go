@@ -26,12 +26,7 @@ type entitled struct {
 // each of the others who is old enough.
 func (c *commune) entitled() (all []entitled, served map[households.ID]households.ID) {
 	served = map[households.ID]households.ID{}
-	possible := map[*person][]*row{}
-	for _, r := range c.rows {
-		for _, p := range r.candidates {
-			possible[p] = append(possible[p], r)
-		}
-	}
+	possible := c.possibleRows()
 	for _, p := range c.people {
 		review := c.reviews[p.Household]
 		e := entitled{person: p, today: c.summary.Today, class: review.Class, round: review.Year}

@@ -25,7 +25,7 @@ func (c *commune) unmatched() (all []rowFinding) {
 		}
 	}
 	for _, r := range c.listed {
-		if _, placed := c.heads[r.Household]; !placed && r.Year >= c.summary.Round {
+		if c.isUnplaced(r) && r.Year >= c.summary.Round {
 			reason := say("Có trong danh sách hộ nghèo, nhưng chưa rõ là hộ nào",
 				"Is on the poverty list, without a household")
 			all = append(all, reviewFinding(UnmatchedReview, r, reason))
@@ -34,11 +34,16 @@ func (c *commune) unmatched() (all []rowFinding) {
 	return all
 }
 
+func (c *commune) isUnplaced(r households.Review) bool {
+	_, placed := c.homes[r.Household]
+	return !placed
+}
+
 // givenReviews returns the current poverty lists' rows that an officer has given to a household.
 func (c *commune) givenReviews() (all []rowFinding) {
 	for _, r := range c.listed {
-		if head, placed := c.heads[r.Household]; placed && r.Year >= c.summary.Round {
-			reason := say("Đã xác nhận dòng này là của hộ %s", "Confirmed as the row of the household of %s", head)
+		if home, placed := c.homes[r.Household]; placed && r.Year >= c.summary.Round {
+			reason := say("Đã xác nhận dòng này là của hộ %s", "Confirmed as the row of the household of %s", home.Head)
 			all = append(all, reviewFinding(Answered, r, reason))
 		}
 	}

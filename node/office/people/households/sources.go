@@ -3,6 +3,7 @@ package households
 import (
 	"cmp"
 	"slices"
+	"strconv"
 	"strings"
 
 	"github.com/vungxa/vungxa/node/records/fields"
@@ -25,6 +26,7 @@ type Source struct {
 type coveringList struct {
 	Copy
 	hamlets, groups []string
+	classes         []string // of a poverty list; see [ClassGroup]
 }
 
 // SourceOf describes the lists of a kind that newer ones haven't wholly replaced. Given a hamlet's code, it describes
@@ -72,6 +74,8 @@ func coveringLists(from Reader, pack *schema.Pack, kind CopyKind) (lists []cover
 		}
 		if groups := fields.List(FieldCoveredGroups).Get(values); kind == PaymentList && len(groups) > 0 {
 			list.groups = groups
+		} else if kind == PovertyList {
+			list.classes = groups
 		}
 		lists = append(lists, list)
 	})
@@ -82,11 +86,66 @@ func coveringLists(from Reader, pack *schema.Pack, kind CopyKind) (lists []cover
 		// A list that says nothing about whom it lacks only adds to the earlier ones, if there are any.
 		if list := &lists[i]; len(list.hamlets) > 0 || i == len(lists)-1 {
 			if list.hamlets = slices.DeleteFunc(list.hamlets, isNoHamlet); len(list.hamlets) == 0 {
-				list.hamlets = allHamlets(pack)
+				list.hamlets, list.classes = allHamlets(pack), nil // Its rows may all be of one hamlet.
 			}
 		}
 	}
 	return lists, err
+}
+
+// Coverage says which hamlets the imported lists speak for, and for which kinds of payment or classes there.
+type Coverage struct {
+	pack  *schema.Pack
+	parts map[coveredPart]bool
+}
+
+type coveredPart struct {
+	kind   CopyKind
+	hamlet string
+	group  string // empty for all
+}
+
+// ClassGroup names one class of one round among the groups that a poverty list covers.
+func ClassGroup(year int, class Class) string { return strconv.Itoa(year) + "/" + string(class) }
+
+// ReadCoverage returns what the finished imports cover.
+func ReadCoverage(from Reader, pack *schema.Pack) (Coverage, error) {
+	c := Coverage{pack, map[coveredPart]bool{}}
+	for _, kind := range []CopyKind{ResidentList, PovertyList, PaymentList} {
+		lists, err := coveringLists(from, pack, kind)
+		if err != nil {
+			return c, err
+		}
+		for _, list := range lists {
+			if kind == PovertyList {
+				list.groups = list.classes
+			}
+			for _, hamlet := range list.hamlets {
+				for _, group := range list.groups {
+					c.Add(kind, hamlet, group)
+				}
+			}
+		}
+	}
+	return c, nil
+}
+
+// Add notes that a list covers a group in a hamlet.
+func (c Coverage) Add(kind CopyKind, hamlet, group string) {
+	c.parts[coveredPart{kind, hamlet, group}] = true
+}
+
+// Has reports whether lists cover a group in a hamlet: as part of its successor, or in all that were merged into it.
+func (c Coverage) Has(kind CopyKind, hamlet, group string) bool {
+	lacks := func(hamlet string) bool {
+		return !c.parts[coveredPart{kind, hamlet, group}] && !c.parts[coveredPart{kind, hamlet, ""}]
+	}
+	hamlets := c.pack.Successors.Hamlets
+	if !lacks(hamlet) || !lacks(hamlets.Successor(hamlet)) {
+		return true
+	}
+	merged := hamlets.Members(hamlet)[1:]
+	return len(merged) > 0 && !slices.ContainsFunc(merged, lacks)
 }
 
 // NoHamlet stands among the hamlets that a list covers for its rows that name none.

@@ -41,6 +41,8 @@ type Query struct {
 	// Quick looks for a phrase in files only among the MaxPage newest records that have its words, and leaves out
 	// the older ones. It is for a search of all collections at every keystroke.
 	Quick bool
+	// Whole makes one page of all matches, whatever Limit says.
+	Whole bool
 }
 
 // Op is a Filter's comparison operator.
@@ -102,6 +104,11 @@ func (x *Index) Find(tx *store.Tx, q Query, nowMS int64) (found Found, err error
 	s, err := x.search(tx, c)
 	if err != nil {
 		return found, err
+	}
+	if q.Whole {
+		if q.Limit, err = count(tx, c.ID); err != nil {
+			return found, err
+		}
 	}
 	q.Text = c.WithoutCodePrefix(q.Text)
 	s.q, s.by, s.now = q, sortBy, nowMS

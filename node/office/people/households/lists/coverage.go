@@ -2,7 +2,6 @@ package lists
 
 import (
 	"cmp"
-	"fmt"
 	"maps"
 	"slices"
 	"strings"
@@ -26,7 +25,7 @@ type storedCopy struct {
 
 func (p *planner) groupName(group string) string {
 	if p.kind == households.PovertyList {
-		return fmt.Sprint(p.preview.Year, "/", group)
+		return households.ClassGroup(p.preview.Year, households.Class(group))
 	}
 	return cmp.Or(group, answerNone)
 }
