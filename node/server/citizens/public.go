@@ -57,6 +57,7 @@ func NewHandler(mounts []Mount, proxies []netip.Prefix) http.Handler {
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		setHeaders(w.Header())
 		r = withClient(r, proxies)
+		handOver(r, client{network: ClientOf(r)})
 		// A browser sends the cookies of the officers' page here too, if both have the same host name.
 		r.Header.Del("Cookie")
 		r.Header.Del("Authorization")

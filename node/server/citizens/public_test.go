@@ -91,8 +91,38 @@ func TestWhoeverHoldsTheMostConnectionsLosesThem(t *testing.T) {
 		}
 		all.track(&hoarded[i], http.StateClosed)
 	}
-	if citizen.closed || open != 3 || all.count != 1 || len(all.byClient) != 1 {
-		t.Errorf("the citizen's was closed: %t; the other kept %d; %d are left", citizen.closed, open, all.count)
+	if citizen.closed || open != 3 || len(all.clients) != 1 || len(all.byClient) != 1 {
+		t.Errorf("the citizen's was closed: %t; the other kept %d; %d are left", citizen.closed, open, len(all.clients))
+	}
+}
+
+func TestStalledRequestsBehindAProxyCutOffNoOtherHamlet(t *testing.T) {
+	for name, flood := range map[string]func(i int) (address, slip string){
+		"a stranger at the phone's address": func(int) (string, string) { return "192.0.2.1", "" },
+		"another slip at that address":      func(int) (string, string) { return "192.0.2.1", "stolen" },
+		"strangers at many addresses":       func(i int) (string, string) { return fmt.Sprintf("10.0.%d.%d", i/256, i%256), "" },
+	} {
+		all := newConnections(maxConnections)
+		site := NewHandler([]Mount{{Path: "/", Handler: http.HandlerFunc(func(_ http.ResponseWriter, r *http.Request) {
+			if slip := r.Header.Get("X-Slip"); slip != "" {
+				Vouch(r, slip)
+			}
+		})}}, nil)
+		call := func(address, slip string) *fakeConn {
+			conn := &fakeConn{from: "127.0.0.1"}
+			all.track(conn, http.StateNew)
+			r := httptest.NewRequestWithContext(all.context(t.Context(), conn), "GET", "/", nil)
+			r.RemoteAddr, r.Header = "127.0.0.1:9", http.Header{"X-Forwarded-For": {address}, "X-Slip": {slip}}
+			site.ServeHTTP(httptest.NewRecorder(), r)
+			return conn
+		}
+		text, photo := call("192.0.2.1", "honest"), call("192.0.2.1", "honest")
+		for i := range 1200 {
+			call(flood(i))
+		}
+		if text.closed || photo.closed || len(all.clients) != maxConnections {
+			t.Errorf("%s: the phone's are closed: %t, %t; %d are open", name, text.closed, photo.closed, len(all.clients))
+		}
 	}
 }
 

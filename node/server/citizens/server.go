@@ -75,8 +75,9 @@ func (s *Server) serve(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
+	open := newConnections(maxConnections)
 	server := &http.Server{
-		Handler: NewHandler(s.Mounts(), proxies), ConnState: newConnections(maxConnections).track,
+		Handler: NewHandler(s.Mounts(), proxies), ConnState: open.track, ConnContext: open.context,
 		ReadTimeout: readTimeout, WriteTimeout: writeTimeout, IdleTimeout: idleTimeout, MaxHeaderBytes: maxHeaderBytes,
 		BaseContext: func(net.Listener) context.Context { return ctx },
 		ErrorLog:    slog.NewLogLogger(s.Log.Handler(), slog.LevelWarn),

@@ -75,6 +75,7 @@ func (s *server) api(limit *limiter[string], answer call) http.Handler {
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		from, err := s.admit(r, limit)
 		if err == nil {
+			citizens.Vouch(r, from.Key)
 			err = answer(w, r, from)
 		}
 		if err != nil {
