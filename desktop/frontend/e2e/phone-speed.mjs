@@ -27,6 +27,7 @@ async function measure({ box, link, slip, startPhone }) {
 
   await tap(page, 'Thiệt hại do thiên tai')
   await page.getByLabel('Chủ hộ').fill('Vàng Mí Sính')
+  await tap(page, 'Hôm nay')
   await page.getByLabel('Nhà bị thế nào?').fill('Tốc hết mái, đất tràn vào bếp')
   await addPhoto(page, photo)
   const text = page.waitForResponse(/forms\/\w+$/)

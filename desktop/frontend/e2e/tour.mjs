@@ -86,6 +86,7 @@ const stops = {
     await phone.getByRole('button', { name: 'Tiếp tục' }).click()
     await phone.getByRole('button', { name: 'Thiệt hại do thiên tai' }).click()
     await phone.getByLabel('Chủ hộ').fill(text)
+    await phone.getByLabel('Ngày xảy ra').fill(new Date().toLocaleDateString('sv', { timeZone: 'Asia/Ho_Chi_Minh' }))
     await phone.getByRole('button', { name: 'Lưu phiếu' }).click()
     await page.locator('main').getByText(text).first().waitFor()
     await phone.close()

@@ -51,6 +51,7 @@ async function writeOffline({ box, link, slip, startPhone }) {
   link.isUp = false
   await tap(page, 'Thiệt hại do thiên tai')
   await page.getByLabel('Chủ hộ').fill('Giàng A <b>Pháo')
+  await tap(page, 'Hôm nay')
   await page.getByText('Lúa, hoa màu, vật nuôi').tap()
   await page.locator('[name="Lua"]').fill('0,3')
   await sees(page, 'Lưu phiếu', 'crops')
@@ -58,7 +59,8 @@ async function writeOffline({ box, link, slip, startPhone }) {
   await sees(page, '1 phiếu chưa gửi')
   await tap(page, 'Thiệt hại do thiên tai')
   await page.getByLabel('Chủ hộ').fill('Vàng Mí Sính')
-  await tap(page, 'Thêm: Người mất tích')
+  ok(await page.getByLabel('Ngày xảy ra').inputValue(), "the last household's day")
+  for (const step of ['Bớt: Người chết', 'Thêm: Người mất tích', 'Bớt: Người bị thương']) await tap(page, step)
   await addPhoto(page, await photographHouse(box.page))
   await tap(page, 'Quay lại')
   await sees(page, 'Đang ghi dở', 'draft')
@@ -115,7 +117,7 @@ async function sendAndEnter({ box, link }, page) {
   await as.until(
     'what the phone keeps',
     () => storedText(page),
-    (text) => !/Tốc hết mái|sha256/.test(text),
+    (text) => !text.includes('"bytes"'),
   )
   await tap(page, 'Quay lại')
   await sees(page, 'Gọi xã')
@@ -153,12 +155,30 @@ async function changeSlip({ box, slip }, page) {
   await page.getByText('Hãy gọi ngay cho xã').waitFor({ state: 'detached' })
 }
 
+async function findMissingPerson(page) {
+  await tap(page, 'Phiếu đã ghi')
+  await tap(page, 'Vàng Mí Sính')
+  await sees(page, 'Xã đã có 1 ảnh', 'returned')
+  await tap(page, 'Sửa và gửi lại')
+  await tap(page, 'Thêm: Người chết')
+  await tap(page, 'Bớt: Người mất tích')
+  const sent = page.waitForResponse(/forms\/\w+\/corrects\/\w+$/)
+  await tap(page, 'Lưu phiếu')
+  const { answers } = (await sent).request().postDataJSON()
+  deepEqual(
+    answers.slice(2).map(({ value }) => value),
+    ['1', '0', '0', 'Tốc hết mái'],
+  )
+  await sees(page, 'Phiếu đã tới xã')
+}
+
 const play = ({ box }) =>
   withPhone(box.page.context().browser(), async (setting) => {
     await scanElsewhere(setting)
     const page = await writeOffline(setting)
     await sendAndEnter(setting, page)
     await changeSlip(setting, page)
+    await findMissingPerson(page)
   })
 
 export const scenes = [["a phone's forms outlast a restart and a breaking link, and reach the office once", play]]

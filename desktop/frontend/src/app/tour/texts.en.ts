@@ -87,7 +87,7 @@ export default {
         type: 'thao a do',
       },
       hamlet: {
-        text: 'Open the phone, choose “Thiệt hại do thiên tai” (storm damage), type a name and press “Lưu phiếu” (save). The form arrives here for you to enter.',
+        text: 'Open the phone, choose “Thiệt hại do thiên tai” (storm damage), give a name and a day, and press “Lưu phiếu” (save). The form arrives here for you to enter.',
         type: 'Sung A De',
       },
       morning: {

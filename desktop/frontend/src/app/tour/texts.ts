@@ -84,7 +84,7 @@ export const tourTexts = defineTexts({
         type: 'thao a do',
       },
       hamlet: {
-        text: 'Mở điện thoại, chọn Thiệt hại do thiên tai, ghi tên chủ hộ rồi lưu. Phiếu sẽ hiện ở đây để bạn vào sổ.',
+        text: 'Mở điện thoại, chọn Thiệt hại do thiên tai, ghi chủ hộ và ngày rồi lưu. Phiếu sẽ hiện ở đây để bạn vào sổ.',
         type: 'Sùng A Dế',
       },
       morning: {

@@ -1,14 +1,17 @@
 // The page of a hamlet's phone: its first visit, its screens, and when it sends.
 //
 // It has no framework and no bundler, and keeps to JavaScript of 2018, which Chrome 66 and Safari 12 understand.
+import { daysBy, emptied, hourMs, isOldNews, isOver } from './days.js'
 import { button, h, handler, header, icon, note, reportFailure } from './dom.js'
 import { editor } from './editor.js'
+import { isNews, listRow, sentForm } from './forms.js'
+import { thumbnail } from './photos.js'
 import { alarmOf, isOnItsWay, Sender } from './sender.js'
-import { Draft, hex, Store } from './store.js'
+import { Draft, hex, isCorrectable, Store } from './store.js'
 
 /** @import { Child } from './dom.js' */
-/** @import { Form, Slip } from './store.js' */
-/** @typedef {{screen?: 'editor' | 'alarm' | 'list', id?: string, form?: string}} Place An entry of the history. */
+/** @import { Clocks, Form, Slip } from './store.js' */
+/** @typedef {{screen?: 'editor' | 'alarm' | 'list' | 'sent', id?: string, form?: string}} Place An entry of the history. */
 
 const store = new Store(indexedDB)
 const sender = new Sender(store, (path, request) => fetch(path, request), Date.now)
@@ -22,6 +25,10 @@ const isIcon = matchMedia('(display-mode: standalone)').matches || Reflect.get(n
 const isInChat = /Zalo|FBAN|FBAV|FB_IAB|Messenger|Instagram|Viber|TikTok|musical_ly|; wv\)(?!.*Browser)/i.test(agent)
 
 let opensOffline = false
+/** Whether the browser has promised to keep the storage. */
+let isLasting = false
+/** The day of the last household's damage, and when he saved it. */
+let sitting = { day: '', atMs: 0 }
 /** @type {(Event & {prompt: () => Promise<unknown>}) | undefined} */
 let installOffer
 /** Counts the calls of draw, so that only the last one shows its screen. */
@@ -98,7 +105,7 @@ function iconScreen(slip) {
   const close = () => store.run((t) => t.set({ welcomed: true })).then(draw)
   const offer = installOffer
   const how = isApple
-    ? 'Bấm nút Chia sẻ, chọn “Thêm vào MH chính”, rồi mở biểu tượng đó ngay khi còn mạng. Từ đó chỉ ghi phiếu trong biểu tượng.'
+    ? 'Bấm nút Chia sẻ, chọn “Thêm vào MH chính”, rồi mở biểu tượng đó ngay khi còn mạng. Từ đó chỉ ghi phiếu trong biểu tượng. Phiếu đã ghi ở đây vẫn phải gửi từ đây.'
     : 'Bấm dấu ⋮ ở góc trên, rồi chọn “Thêm vào màn hình chính”.'
   return [
     middle(
@@ -147,7 +154,7 @@ function waitingScreen(isScanned) {
 /** @param {Slip} old @param {Slip} scanned @param {Form[]} forms */
 function foreignScreen(old, scanned, forms) {
   const settle = (/** @type {Slip | undefined} */ slip) => () => sender.settleScan(slip).then(send).then(draw)
-  const count = forms.filter(({ content }) => content).length
+  const count = forms.filter(({ heldAt }) => !heldAt).length
   const question = `Máy còn ${count} phiếu của ${old.hamlet}. Nếu đổi, phiếu chưa gửi sẽ thành phiếu của ${scanned.hamlet}.`
   return [
     middle(h('h1', {}, `Mã QR này của ${scanned.hamlet}`), h('small', {}, scanned.office), h('p', {}, question)),
@@ -183,17 +190,44 @@ function sendingNotes(forms) {
   ]
 }
 
-/** @param {Slip} slip @param {Form[]} forms */
-function homeScreen(slip, forms) {
-  const saved = forms.filter(({ state }) => state !== 'draft')
-  const alarms = Array.from(new Set(forms.map(alarmOf).filter(Boolean))).join('; ')
-  const returned = forms.filter(({ state }) => state === 'returned').length
+const offerIcon = () => store.run((t) => t.set({ welcomed: false })).then(draw)
+
+/** Notes that he has seen some outcomes. Their week begins when the province next tells the time. @param {Form[]} forms */
+async function see(forms) {
+  const ids = forms.filter(({ seen }) => !seen).map(({ id }) => id)
+  if (ids.length === 0) return
+  await store.run((t) => t.see(ids))
+  void send()
+  await draw()
+}
+
+/** @param {Form[]} forms @param {string} title @param {string} text */
+const newsNote = (forms, title, text) =>
+  forms.length > 0 &&
+  note(
+    title,
+    h(
+      'div',
+      {},
+      text,
+      button('Đã biết', () => see(forms)),
+    ),
+  )
+
+/** @param {Slip} slip @param {Form[]} forms @param {Form[]} saved Those that the list shows. */
+function homeScreen(slip, forms, saved) {
+  const alarms = Array.from(new Set(saved.map(alarmOf).filter(Boolean))).join('; ')
+  const returned = saved.filter((form) => isNews(form) && !form.stranded)
+  const stranded = saved.filter((form) => isNews(form) && form.stranded)
+  const keepAdvice = isIcon ? 'Hãy gửi sớm, và đừng để máy hết chỗ.' : button('Thêm biểu tượng để giữ phiếu', offerIcon)
   const kindOf = (/** @type {string} */ id) => (id === 'danger' || id === 'damage' ? id : 'register')
   return [
     h('header', {}, mark(), h('div', {}, h('h1', {}, slip.hamlet), h('small', {}, `Gửi về ${slip.office}`))),
     alarms && note('Hãy gọi ngay cho xã.', `Xã chưa nhận được: ${alarms}.`, 'bad'),
     ...sendingNotes(forms),
-    returned > 0 && note(`Xã trả lại ${returned} phiếu.`, 'Hãy mở “Phiếu đã ghi” để xem lý do.'),
+    !isLasting && forms.some(({ heldAt }) => !heldAt) && note('Máy có thể tự xóa phiếu đang chờ.', keepAdvice),
+    newsNote(returned, `Xã trả lại ${returned.length} phiếu.`, 'Hãy mở “Phiếu đã ghi” để xem lý do.'),
+    newsNote(stranded, `${stranded.length} phiếu có ảnh không gửi được nữa.`, 'Ảnh còn trong “Phiếu đã ghi” một tuần.'),
     !opensOffline && note('Chưa mở được khi mất mạng.', 'Hãy để trang mở thêm một lúc ở nơi có mạng.'),
     ...forms.map(
       ({ id, state, name }) =>
@@ -201,8 +235,7 @@ function homeScreen(slip, forms) {
     ),
     ...slip.forms.map(({ id, title, hint }) => row(kindOf(id), title, hint, () => go({ screen: 'editor', form: id }))),
     row('list', 'Phiếu đã ghi', '', () => go({ screen: 'list' }), `${saved.length} ›`),
-    !isIcon &&
-      row('phone', 'Thêm vào màn hình chính', '', () => store.run((t) => t.set({ welcomed: false })).then(draw)),
+    !isIcon && row('phone', 'Thêm vào màn hình chính', '', offerIcon),
     pasteButton(),
     h('p', {}, h('small', {}, 'Khiếu nại, tố cáo cán bộ: hãy đến gặp trực tiếp, đừng ghi ở đây.')),
     h('footer', {}, alarms ? callLink(slip, 'Gọi ngay', 'go urgent') : callLink(slip, 'Gọi xã:')),
@@ -235,85 +268,115 @@ function alarmScreen(slip, form, kind) {
   ]
 }
 
-/** @param {Form} form */
-function listRow({ id, name, state, reason, left, refused, content, title }) {
-  const kind = content ? content.definition.title : title
-  const text = {
-    draft: '',
-    phone: refused ? 'Tỉnh không nhận phiếu này' : kind,
-    province: 'Đã lên tỉnh, xã chưa nhận',
-    office: 'Xã đã nhận',
-    entered: 'Xã đã vào sổ',
-    returned: `${kind ? `${kind} · ` : ''}Xã trả lại: ${reason || ''}`,
-  }[state]
-  const photos = (sender.wanted.get(id) || []).length > 0 && ' · còn ảnh chưa gửi'
-  const className = state === 'entered' ? 'good' : state === 'returned' || refused ? 'bad' : ''
-  const about = h('span', {}, state === 'phone' ? h('b', {}, name) : name, h('small', { className }, text, photos))
-  const chip = state === 'phone' && h('em', {}, 'Chưa gửi')
-  if (left) return h('div', { className: 'row' }, about, chip)
-  return h(
-    'button',
-    { className: 'row', value: id, onclick: handler(() => go({ screen: 'editor', id })) },
-    about,
-    chip,
-    '›',
-  )
+/** Returns the saved forms that he sees, the newest first. A correction stands for its form. @param {Form[]} forms @param {number} nowMs */
+function listed(forms, nowMs) {
+  const corrected = new Set(forms.map(({ corrects }) => corrects))
+  const isCurrent = (/** @type {Form} */ form) =>
+    !isOver(form, nowMs) || ((form.state === 'returned' || form.takenBack) && !isOldNews(form, nowMs))
+  return forms
+    .filter((form) => form.state !== 'draft' && (form.stranded || !corrected.has(form.id)) && isCurrent(form))
+    .reverse()
 }
 
-/** @param {Form[]} forms */
-function listScreen(forms) {
-  const saved = forms.filter(({ state }) => state !== 'draft').reverse()
+/** @param {Form[]} forms @param {Form[]} saved */
+function listScreen(forms, saved) {
+  const rowOf = (/** @type {Form} */ form) =>
+    listRow(form, (sender.wanted.get(form.id) || []).length > 0, () =>
+      go({ screen: form.left ? 'sent' : 'editor', id: form.id }),
+    )
+  const rule = 'Phiếu đã tới xã hiện ở đây nhiều nhất 30 ngày, hoặc một tuần sau khi xem kết quả.'
   return [
     header('Phiếu đã ghi'),
     ...sendingNotes(forms),
-    ...[...saved.filter(isOnItsWay), ...saved.filter((form) => !isOnItsWay(form))].map(listRow),
-    h('p', {}, h('small', {}, saved.length > 0 ? 'Phiếu đã tới xã chỉ hiện ở đây một tuần.' : 'Chưa có phiếu nào.')),
+    ...[...saved.filter(isOnItsWay), ...saved.filter((form) => !isOnItsWay(form))].map(rowOf),
+    h('p', {}, h('small', {}, saved.length > 0 ? rule : 'Chưa có phiếu nào.')),
     h('footer', {}, button('Gửi ngay', send)),
   ]
 }
 
-/** @param {Slip} slip @param {Place} at */
-async function openEditor(slip, at) {
+/** @param {Slip} slip @param {Form} form */
+async function sentScreen(slip, form) {
+  const { id } = form
+  const pictures = form.stranded ? await store.run((t) => t.pictures(id)) : []
+  const drop = async () => {
+    if (!confirm('Xóa ảnh khỏi máy? Xã chưa có ảnh này.')) return
+    await store.run((t) => t.setPictures(id, []))
+    await sender.change(id, { stranded: false }).then(draw)
+  }
+  const correct = button(form.content ? 'Sửa và gửi lại' : 'Ghi lại', () => go({ screen: 'editor', id }, true), 'go')
+  return [
+    ...sentForm(form),
+    form.stranded &&
+      note(
+        'Xã không nhận ảnh của phiếu này qua mạng nữa.',
+        'Hãy hỏi xã có cần xem không. Ảnh sẽ tự xóa trong một tuần.',
+      ),
+    ...pictures.map((picture) => h('p', { className: 'photo' }, thumbnail(picture))),
+    h(
+      'footer',
+      {},
+      form.stranded && button('Xóa ảnh', drop),
+      isCorrectable(form, slip.forms) ? correct : callLink(slip, 'Gọi xã:'),
+    ),
+  ]
+}
+
+/** @param {Slip} slip @param {Place} at @param {Clocks | undefined} clocks */
+async function openEditor(slip, at, clocks) {
   editing = at
   const definition = slip.forms.find(({ id }) => id === at.form)
-  const draft = at.id ? await Draft.open(store, newId, at.id) : definition && new Draft(store, newId, definition)
+  const draft = at.id
+    ? await Draft.open(store, newId, at.id, slip.forms)
+    : definition && new Draft(store, newId, definition)
   if (editing !== at) return
   if (!draft) return go({}, true)
-  // A phone may close the page while its camera is open. The history then leads back to this draft.
-  const kept = () => editing === at && history.replaceState({ screen: 'editor', id: draft.id }, '')
+  const { typed, corrects, replaces } = draft.content
+  if (at.form === 'damage' && Math.abs(Date.now() - sitting.atMs) < 3 * hourMs) typed.Ngay = sitting.day
+  // A phone may close the page while its camera is open. The history then leads back to this draft. WebKit throws
+  // after 100 changes of the history in 30 seconds, so only a new ID is noted.
+  const kept = () =>
+    editing === at && place().id !== draft.id && history.replaceState({ screen: 'editor', id: draft.id }, '')
   const saved = (/** @type {string} */ alarm) => {
     // The second half of a double tap would land on the next screen's button.
     document.body.classList.add('settling')
     setTimeout(() => document.body.classList.remove('settling'), 500)
+    if (typed.Ngay && !corrects && !replaces) sitting = { day: typed.Ngay, atMs: Date.now() }
     askToPersist()
     void send()
     if (editing !== at) return draw()
     return alarm ? go({ screen: 'alarm', id: draft.id, form: draft.content.definition.id }, true) : history.back()
   }
-  show(editor(draft, { kept, saved }, Date.now), true)
+  show(editor(draft, { kept, saved }, Date.now, daysBy(clocks && clocks.province, sender.timeBy(clocks))), true)
 }
 
 /** @returns {Promise<void>} */
 async function draw() {
   const drawing = ++drawings
-  const [forms, { slip, scanned, welcomed }] = await store.run((t) => Promise.all([t.forms(), t.settings()]))
+  const [stored, { slip, scanned, welcomed, clocks }] = await store.run((t) => Promise.all([t.forms(), t.settings()]))
   if (editing || drawing !== drawings) return
   const at = place()
+  // Without a signal, answers whose time seems to be over are only hidden, since the phone's clock may be wrong.
+  const nowMs = sender.timeBy(clocks) || (clocks ? clocks.province : 0)
+  const forms = stored.map((form) => (isOver(form, nowMs) ? emptied(form) : form))
   if (!slip) return show(waitingScreen(Boolean(scanned)))
   // What an iPhone adds to its home screen is this address, and the icon begins with an empty storage.
-  if (isApple && !isIcon) history.replaceState(at, '', `#${scanned || slip.key}`)
-  if (at.screen === 'editor') return openEditor(slip, at)
-  if (at.screen === 'alarm')
-    return show(
-      alarmScreen(
-        slip,
-        forms.find(({ id }) => id === at.id),
-        at.form || '',
-      ),
-    )
+  const hash = `#${scanned || slip.key}`
+  if (isApple && !isIcon && location.hash !== hash) history.replaceState(at, '', hash)
+  if (at.screen === 'editor') return openEditor(slip, at, clocks)
+  const chosen = forms.find(({ id }) => id === at.id)
+  if (at.screen === 'alarm') return show(alarmScreen(slip, chosen, at.form || ''))
+  if (at.screen === 'sent' && chosen) {
+    const parts = await sentScreen(slip, chosen)
+    if (drawing !== drawings) return
+    show(parts)
+    return see(document.hidden ? [] : [chosen].filter(isNews))
+  }
   if (sender.foreign) return show(foreignScreen(slip, sender.foreign, forms))
   if (!welcomed && !isIcon) return show(iconScreen(slip))
-  show(at.screen === 'list' ? listScreen(forms) : homeScreen(slip, forms))
+  const saved = listed(forms, nowMs)
+  if (at.screen !== 'list') return show(homeScreen(slip, forms, saved))
+  show(listScreen(forms, saved))
+  if (!document.hidden) await see(saved.filter((form) => !isNews(form) && (form.state === 'entered' || form.takenBack)))
 }
 
 let [timer, isSending, isAskedAgain] = [0, false, false]
@@ -341,9 +404,14 @@ function keepPage() {
   })
 }
 
-/** A browser that refuses still keeps the forms, unless the disk fills up. */
+/** Browsers mostly refuse this in a tab, and grant it to an icon. */
 function askToPersist() {
-  if ('storage' in navigator && 'persist' in navigator.storage) navigator.storage.persist().catch(() => undefined)
+  if (!('storage' in navigator && 'persist' in navigator.storage)) return
+  const learn = (/** @type {boolean} */ isGranted) => {
+    isLasting = isGranted
+    handler(draw)()
+  }
+  navigator.storage.persist().then(learn, () => learn(false))
 }
 
 /** @param {string | undefined} key */
@@ -373,6 +441,7 @@ async function start() {
     'hashchange',
     handler(() => takeSlip(keyIn(location.href))),
   )
+  addEventListener('appinstalled', askToPersist)
   addEventListener('online', handler(send))
   document.addEventListener(
     'visibilitychange',

@@ -1,83 +1,23 @@
 // The screen on which he writes one form. Every change is stored at once.
+import { choicesOf, readAnswers, readValue } from './answers.js'
 import { button, h, handler, header, warn, withAttribute } from './dom.js'
-import { hex } from './store.js'
+import { photoPart } from './photos.js'
 
-/** @import { Answer, Content, Draft, Field, Picture } from './store.js' */
+/** @import { Problem } from './answers.js' */
+/** @import { daysBy } from './days.js' */
+/** @import { Draft, Field } from './store.js' */
 
-/** The province takes a little more than these. */
-const [mostPhotos, mostPhotoBytes, mostAnswerBytes] = [3, 120000, 14000]
-
-/**
- * Returns a field's value as it travels, or what he has to correct.
- * @param {Field} field
- * @param {string} typed
- * @returns {{value: string, problem?: undefined} | {problem: string}}
- */
-export function readValue({ type, required, max, unit }, typed) {
-  const text = typed.trim()
-  if (text === '') return required && type !== 'flag' ? { problem: 'Hãy điền mục này.' } : { value: '' }
-  if (type !== 'count' && type !== 'number') return { value: text }
-  // Dots part the thousands in Vietnamese, but many keypads have only a dot for decimals.
-  if (type === 'number' && /^[1-9]\d{0,2}\.\d{3}$/.test(text))
-    return { problem: `Hãy viết ${text.replace('.', '')} hoặc ${text.replace('.', ',')}.` }
-  const value = (/^[1-9]\d{0,2}(\.\d{3})+(,\d+)?$/.test(text) ? text.replace(/\./g, '') : text).replace(',', '.')
-  if (type === 'count' && !/^\d{1,15}$/.test(value)) return { problem: 'Hãy ghi một số nguyên, ví dụ 2.' }
-  if (!/^\d{1,15}(\.\d{1,6})?$/.test(value)) return { problem: 'Hãy chỉ ghi số, ví dụ 0,5.' }
-  if (!max || Number(value) <= max) return { value: String(Number(value)) }
-  return { problem: unit === 'ha' ? 'Hãy ghi theo ha: 3.600 m² là 0,36 ha.' : `Nhiều nhất là ${max}.` }
-}
-
-/** Returns the answers that are given, the problems by field, and why he must telephone. @param {Content} content */
-export function readAnswers({ definition, typed }) {
-  /** @type {Answer[]} */
-  const answers = []
-  /** @type {Map<string, string>} */
-  const problems = new Map()
-  const alarms = definition.id === 'danger' ? ['báo nguy hiểm'] : []
-  for (const field of definition.fields) {
-    const read = readValue(field, typed[field.name] || '')
-    if (read.problem !== undefined) problems.set(field.name, read.problem)
-    else if (read.value !== '') {
-      answers.push({ name: field.name, label: field.label, value: read.value })
-      if (field.casualty && Number(read.value) > 0) alarms.push(`${read.value} ${field.casualty}`)
-    }
-  }
-  return { answers, problems, alarm: alarms.join(', ') }
-}
-
-/**
- * Draws a photo again as a small JPEG. Only its pixels are copied, and so not its location.
- * @param {Blob} file
- * @returns {Promise<Picture>}
- */
-async function shrink(file) {
-  const image = h('img', { src: URL.createObjectURL(file) })
-  await new Promise((onload, onerror) => Object.assign(image, { onload, onerror }))
-  URL.revokeObjectURL(image.src)
-  for (let side = 1024; side > 200; side *= 0.8) {
-    const scale = Math.min(1, side / Math.max(image.width, image.height))
-    const canvas = h('canvas', { width: Math.ceil(image.width * scale), height: Math.ceil(image.height * scale) })
-    const pen = canvas.getContext('2d')
-    if (!pen) break
-    pen.fillStyle = 'white'
-    pen.fillRect(0, 0, canvas.width, canvas.height)
-    pen.imageSmoothingQuality = 'high'
-    pen.drawImage(image, 0, 0, canvas.width, canvas.height)
-    /** @type {Blob | null} */
-    const jpeg = await new Promise((resolve) => canvas.toBlob(resolve, 'image/jpeg', 0.6))
-    if (!jpeg || jpeg.size > mostPhotoBytes) continue
-    const bytes = await new Response(jpeg).arrayBuffer()
-    return { sha256: hex(new Uint8Array(await crypto.subtle.digest('SHA-256', bytes))), bytes }
-  }
-  throw new Error("the photo can't be drawn")
-}
+/** The province takes a little more. */
+const mostAnswerBytes = 14000
 
 /** @param {Field} field @param {string} value @param {(value: string) => void} set */
-function control({ name, label, type, unit, max, choices = [] }, value, set) {
+function control(field, value, set) {
+  const [{ name, label, type, unit, max = 0 }, choices] = [field, choicesOf(field)]
   const title = unit && !label.toLowerCase().split(' ').includes(unit) ? `${label} (${unit})` : label
   const row = (/** @type {string} */ text, /** @type {HTMLElement} */ input) =>
     h('label', { className: 'row' }, h('span', {}, text), input)
-  if (type === 'flag') {
+  // A name with a dot is one of several that he may tick.
+  if (type === 'flag' && name.includes('.')) {
     const box = h('input', { type: 'checkbox', name, checked: value === 'true' })
     box.onchange = () => set(box.checked ? 'true' : '')
     return row(title, box)
@@ -90,15 +30,11 @@ function control({ name, label, type, unit, max, choices = [] }, value, set) {
   }
   const options = [{ code: '', label: '' }, ...choices].map(({ code, label }) => h('option', { value: code }, label))
   const input =
-    type === 'choice'
+    type === 'choice' || type === 'flag'
       ? h('select', {}, ...options)
-      : type === 'long'
-        ? h('textarea', { rows: 3, maxLength: max || 2000 })
-        : h('input', {
-            type: type === 'date' ? 'date' : 'text',
-            maxLength: (type === 'text' && max) || 200,
-            autocomplete: 'off',
-          })
+      : type === 'long' || (type === 'text' && max > 200)
+        ? h('textarea', { rows: type === 'long' ? 3 : 2 })
+        : h('input', { type: type === 'date' ? 'date' : 'text', autocomplete: 'off' })
   Object.assign(input, { name, id: `field-${name}`, value })
   input.oninput = () => set(input.value)
   if (type === 'count' || type === 'number') input.inputMode = type === 'count' ? 'numeric' : 'decimal'
@@ -107,7 +43,6 @@ function control({ name, label, type, unit, max, choices = [] }, value, set) {
     const press = () => set((input.value = String(Math.max(0, (Number(input.value.replace(/\./g, '')) || 0) + by))))
     return withAttribute(button(sign, press), 'aria-label', `${by > 0 ? 'Thêm' : 'Bớt'}: ${label}`)
   }
-  withAttribute(input, 'placeholder', '0')
   return h(
     'div',
     { className: 'row count' },
@@ -118,51 +53,38 @@ function control({ name, label, type, unit, max, choices = [] }, value, set) {
   )
 }
 
-/** @param {Draft} draft @param {() => Promise<unknown>} keep */
-function photoPart(draft, keep) {
-  const element = h('div')
-  /** @type {{element: HTMLElement, adding: Promise<unknown>}} */
-  const part = { element, adding: Promise.resolve() }
-  const add = async (/** @type {File} */ file) => {
-    element.prepend(h('p', {}, 'Đang thu nhỏ ảnh…'))
-    const picture = await shrink(file).catch(() => warn('Không đọc được ảnh này. Hãy chụp lại.'))
-    const isNew = picture && !draft.pictures.some(({ sha256 }) => sha256 === picture.sha256)
-    await set(isNew ? [...draft.pictures, picture].slice(0, mostPhotos) : draft.pictures)
+/** One question, with what is wrong in it. @param {Field} field @param {Record<string, string>} typed @param {() => void} changed */
+function question(field, typed, changed) {
+  const fault = h('p', { className: 'bad' })
+  const set = (/** @type {string} */ value) => {
+    typed[field.name] = value
+    const read = value.trim() && (field.type === 'text' || field.type === 'long') && readValue(field, value)
+    say(read && 'problem' in read ? read : undefined)
+    changed()
   }
-  const set = (/** @type {Picture[]} */ pictures) => {
-    draft.pictures = pictures
-    draw()
-    return keep()
-  }
-  const thumbnail = (/** @type {Picture} */ picture) => {
-    const src = URL.createObjectURL(new Blob([picture.bytes], { type: 'image/jpeg' }))
-    const image = h('img', { src, alt: 'Ảnh đã chụp', onload: () => URL.revokeObjectURL(src) })
-    const remove = button('Bỏ ảnh', () => set(draft.pictures.filter((other) => other !== picture)))
-    return h('div', { className: 'row' }, h('span', {}, image), remove)
-  }
-  function draw() {
-    const input = h('input', { type: 'file', accept: 'image/*', className: 'unseen' })
-    input.onchange = handler(() => {
-      const added = Promise.all(Array.from(input.files || [], add))
-      part.adding = added.catch(() => undefined) // The handler says it, and saving stores the photo again.
-      return added
+  const asked = control(field, typed[field.name] || '', set)
+  const element = h('div', {}, asked, fault)
+  /** A button that fills in an answer. @param {string} text @param {string} value */
+  const offer = (text, value) =>
+    button(text, () => {
+      Object.assign(asked.querySelector('[name]') || {}, { value })
+      set(value)
     })
-    const count = draft.pictures.length
-    const take = h('label', { className: 'row' }, h('span', { className: 'link' }, 'Chụp ảnh'), input)
-    if (count > 0) take.append(h('small', {}, `${count} ảnh`))
-    element.textContent = ''
-    element.append(...(count < mostPhotos ? [take] : []), ...draft.pictures.map(thumbnail))
+  const say = (/** @type {Problem | undefined} */ wrong) => {
+    fault.textContent = wrong ? wrong.problem : ''
+    const offers = ((wrong && wrong.offers) || []).map((value) => offer(`${value} ${field.unit || ''}`.trim(), value))
+    if (offers.length > 0) fault.append(h('span', { className: 'offers' }, ...offers))
   }
-  draw()
-  return part
+  return { field, element, offer, say }
 }
 
 /**
  * @param {Draft} draft
  * @param {{kept: () => void, saved: (alarm: string) => unknown}} on
  * @param {() => number} now
+ * @param {ReturnType<typeof daysBy>} days
  */
-export function editor(draft, on, now) {
+export function editor(draft, on, now, days) {
   const { definition, typed } = draft.content
   let isClosing = false
   const keep = async () => {
@@ -170,15 +92,12 @@ export function editor(draft, on, now) {
     await draft.write()
     on.kept()
   }
-  const parts = definition.fields.map((field) => {
-    const problem = h('p', { className: 'bad' })
-    const set = (/** @type {string} */ value) => {
-      typed[field.name] = value
-      problem.textContent = ''
-      handler(keep)()
-    }
-    return { field, problem, element: h('div', {}, control(field, typed[field.name] || '', set), problem) }
-  })
+  const parts = definition.fields.map((field) => question(field, typed, handler(keep)))
+  const when = parts.find(({ field }) => field.name === 'Ngay')
+  if (when) {
+    Object.assign(when.element.querySelector('input') || {}, { min: days.min, max: days.max })
+    when.element.append(h('p', { className: 'offers' }, ...days.offers.map(({ text, day }) => when.offer(text, day))))
+  }
   const folded = Array.from(new Set(parts.map(({ field }) => field.group || '').filter(Boolean)), (group) => {
     const own = parts.filter(({ field }) => field.group === group)
     const open = own.some(({ field }) => typed[field.name])
@@ -201,7 +120,9 @@ export function editor(draft, on, now) {
   }
   const save = once(async () => {
     const { answers, problems, alarm } = readAnswers(draft.content)
-    for (const { field, problem } of parts) problem.textContent = problems.get(field.name) || ''
+    if (typed.Ngay && (typed.Ngay < days.min || typed.Ngay > days.max))
+      problems.set('Ngay', { problem: 'Hãy xem lại năm.' })
+    for (const { field, say } of parts) say(problems.get(field.name))
     const wrong = parts.find(({ field }) => problems.has(field.name))
     if (wrong) {
       for (const group of folded) if (group.contains(wrong.element)) group.open = true
@@ -214,13 +135,16 @@ export function editor(draft, on, now) {
       warn(answers.length === 0 ? 'Phiếu còn trống.' : 'Phiếu dài quá. Hãy viết ngắn lại.')
       return false
     }
-    const { late } = await draft.write({ answers, alarm, written_ms: now() })
-    warn(late ? 'Phiếu cũ đã gửi đi trước khi sửa xong. Xã sẽ nhận cả hai phiếu: hãy báo cho xã biết.' : '')
+    await draft.write({ answers, alarm, written_ms: now() })
+    warn()
     await on.saved(alarm)
     return true
   })
   const discard = once(async () => {
-    if (!confirm('Xóa phiếu này? Xã sẽ không nhận được.')) return false
+    if (
+      !confirm(draft.content.corrects ? 'Bỏ phần sửa? Xã vẫn giữ phiếu cũ.' : 'Xóa phiếu này? Xã sẽ không nhận được.')
+    )
+      return false
     warn((await draft.discard()) ? '' : 'Phiếu vừa gửi đi nên không xóa được nữa. Hãy gọi cho xã.')
     history.back()
     return true
@@ -230,7 +154,7 @@ export function editor(draft, on, now) {
     ...parts.filter(({ field }) => !field.group).map(({ element }) => element),
     photos.element,
     ...folded,
-    button('Xóa phiếu', discard, 'quiet bad'),
+    button(draft.content.corrects ? 'Bỏ phần sửa' : 'Xóa phiếu', discard, 'quiet bad'),
     h('footer', {}, button('Lưu phiếu', save, 'go')),
   ]
 }

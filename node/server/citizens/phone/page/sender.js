@@ -1,12 +1,13 @@
 // Sends the forms, and learns their states. All progress is kept, so a link that lasts for one request is enough.
+import { emptied, hourMs, isOver, yearMs } from './days.js'
 
-/** @import { Form, Slip, Store } from './store.js' */
+/** @import { Clocks, Form, Slip, Store } from './store.js' */
 /**
  * @typedef {{sha256: string, offset: number}} Wanted
- * @typedef {{id: string, state: Form['state'] | 'unknown', reason?: string, held: boolean, wanted?: Wanted[]}} Status
+ * @typedef {{id: string, state: Form['state'] | 'unknown', reason?: string, held: boolean, wanted?: Wanted[],
+ *   erased?: boolean, missed?: boolean, foreign?: boolean}} Status
  */
 
-const weekMs = 7 * 24 * 60 * 60 * 1000
 /** A request and its answer stay within about a second at 40 kbit/s. */
 const [idsPerRequest, smallestPiece, largestPiece] = [25, 2000, 16000]
 
@@ -24,7 +25,8 @@ class Refusal extends Error {
 
 /** Returns the refusal if it concerns only what was sent, and throws the error if it would stop anything else too. */
 function ownRefusal(/** @type {unknown} */ error) {
-  if (error instanceof Refusal && [400, 403, 409, 413, 500, 507].includes(error.status)) return error
+  // A member of 1.3.0 answers a correction with 405.
+  if (error instanceof Refusal && [400, 403, 405, 409, 413, 500, 507].includes(error.status)) return error
   throw error
 }
 
@@ -51,6 +53,8 @@ export class Sender {
     /** @type {Slip | undefined} A slip of another hamlet, which waits for his consent. */
     this.foreign = undefined
     this.photosWait = false
+    /** Whether the province has told the time since the page was opened. */
+    this.hasTime = false
     this.piece = 2 * smallestPiece
     this.failures = 0
     this.idlePasses = 0
@@ -60,7 +64,7 @@ export class Sender {
     this.wanted = new Map()
     /** @type {Set<string>} Forms that the province has just said it doesn't know. */
     this.unknown = new Set()
-    /** @type {Set<string>} Entered forms that it has asked about. An office rarely undoes that, so it asks only once. */
+    /** @type {Set<string>} Entered forms that it has asked about. An office rarely undoes that, so they rest. */
     this.entered = new Set()
   }
 
@@ -70,7 +74,6 @@ export class Sender {
    */
   async run(progressed) {
     try {
-      await this.forgetOld()
       while (await this.step()) {
         this.failures = 0
         this.trouble = ''
@@ -87,9 +90,20 @@ export class Sender {
     }
   }
 
+  /**
+   * Returns the province's time now, unless the phone's clock can't be trusted to tell how much has passed. A clock that
+   * was wrong may have begun again since the page was last open.
+   * @param {Clocks | undefined} clocks
+   */
+  timeBy(clocks) {
+    if (!clocks || !(this.hasTime || Math.abs(clocks.phone - clocks.province) < hourMs)) return undefined
+    const passed = this.now() - clocks.phone
+    return passed > -hourMs && passed < yearMs ? clocks.province + passed : undefined
+  }
+
   /** Makes the most urgent request, and returns false if there is none. It looks again each time, for new forms. */
   async step() {
-    const [all, { slip, scanned }] = await this.store.run((t) => Promise.all([t.forms(), t.settings()]))
+    const [all, { slip, scanned, askedTo = 0 }] = await this.store.run((t) => Promise.all([t.forms(), t.settings()]))
     if (scanned && !this.done.has(scanned)) return this.checkScanned(scanned)
     if (!slip) return false
     const saved = all.filter(({ state }) => state !== 'draft')
@@ -98,14 +112,28 @@ export class Sender {
     // Asking first shows that the link is up, so a form stays open to correction while there is no signal.
     const [first] = unsent
     if (first) return this.unknown.has(first.id) ? this.sendText(slip, first.id) : this.askStates(slip, unsent)
-    const unasked = forms.filter(({ id, content }) => (content || !this.entered.has(id)) && !this.done.has(id))
+    const unasked = forms.filter(
+      ({ id, name, heldAt }) => (!heldAt || (name && !this.entered.has(id))) && !this.done.has(id),
+    )
     if (unasked.length > 0) return this.askStates(slip, unasked)
     if (!this.done.has('slip')) return this.renew(slip)
     for (const { id } of forms) {
       const [photo] = this.wanted.get(id) || []
       if (photo) return this.sendPiece(slip, id, photo)
     }
-    return false
+    const resting = saved.filter(({ id }) => !this.done.has(id)).reverse()
+    if (this.done.has('resting') || (resting.length === 0 && this.done.has('time'))) return false
+    // Old forms take turns, so a return arrives however late, and a pass costs the same however many there are.
+    const turns = [
+      ...resting.filter(({ order }) => order < askedTo),
+      ...resting.filter(({ order }) => order >= askedTo),
+    ]
+    const asked = turns.slice(0, this.failures > 0 ? idsPerRequest : 4 * idsPerRequest)
+    await this.askStates(slip, asked, asked.length)
+    const last = asked.pop()
+    if (last) await this.store.run((t) => t.set({ askedTo: last.order }))
+    this.done.add('resting')
+    return true
   }
 
   /**
@@ -126,7 +154,11 @@ export class Sender {
       /** @type {unknown} */
       const body = await (response.ok ? response.json() : response.json().catch(() => ({})))
       if (response.ok || response.status === 304) return { body: /** @type {T} */ (body), response }
-      throw new Refusal(response, /** @type {object} */ (body))
+      const refusal = new Refusal(response, /** @type {object} */ (body))
+      // A lost phone's slip is withdrawn, and its answers must still go.
+      const toldMs = Date.parse(response.headers.get('Date') || '')
+      if (refusal.code && toldMs) await this.forgetOld(toldMs)
+      throw refusal
     } finally {
       clearTimeout(timer)
     }
@@ -160,7 +192,7 @@ export class Sender {
       const [forms, { slip: old }] = await this.store.run((t) => Promise.all([t.forms(), t.settings()]))
       const isForeign = slip && old && (slip.commune !== old.commune || slip.hamlet_code !== old.hamlet_code)
       this.scanTrouble = ''
-      this.foreign = isForeign && forms.some(({ content }) => content) ? slip : undefined
+      this.foreign = isForeign && forms.some(({ heldAt }) => !heldAt) ? slip : undefined
       if (!this.foreign) await this.settleScan(slip)
     } catch (error) {
       if (!(error instanceof Refusal) || !['unknown_slip', 'withdrawn'].includes(error.code)) throw error
@@ -180,11 +212,13 @@ export class Sender {
   }
 
   /** @param {Slip} slip @param {Form[]} forms */
-  async askStates({ key }, forms) {
-    const ids = forms.slice(0, idsPerRequest).map(({ id }) => id)
+  async askStates({ key }, forms, most = idsPerRequest) {
+    const ids = forms.slice(0, most).map(({ id }) => id)
     /** @type {{body: {now_ms: number, forms: Status[]}}} */
     const { body } = await this.call(key, 'status', { method: 'POST', body: JSON.stringify({ ids }) })
     await this.note(body.forms, body.now_ms)
+    await this.forgetOld(body.now_ms)
+    this.done.add('time')
     for (const id of ids) if (!this.unknown.has(id)) this.done.add(id)
     return true
   }
@@ -193,12 +227,14 @@ export class Sender {
   async sendText({ key }, id) {
     const form = await this.change(id, { left: true })
     try {
-      if (!form || !form.content) return true
+      if (!form || !form.content || !form.content.body) return true
+      const path = form.corrects ? `forms/${id}/corrects/${form.corrects}` : `forms/${id}`
       /** @type {{body: Status}} */
-      const { body } = await this.call(key, `forms/${id}`, { method: 'PUT', body: JSON.stringify(form.content.body) })
+      const { body } = await this.call(key, path, { method: 'PUT', body: JSON.stringify(form.content.body) })
       await this.note([{ ...body, held: false }], 0) // Only a status has the time that `held` needs.
     } catch (error) {
-      const isFinal = [400, 413].includes(ownRefusal(error).status) && form && form.state === 'phone'
+      // An earlier attempt may have arrived all the same.
+      const isFinal = [400, 413].includes(ownRefusal(error).status) && form && !form.left
       await this.change(id, { refused: true, left: !isFinal })
     } finally {
       this.unknown.delete(id)
@@ -219,12 +255,12 @@ export class Sender {
   /** @param {Status[]} statuses @param {number} provinceMs */
   note(statuses, provinceMs) {
     return this.store.run(async (t) => {
-      for (const { id, state, reason = '', held, wanted } of statuses) {
+      for (const { id, state, reason = '', held, wanted, erased, missed, foreign = false } of statuses) {
         const form = await t.form(id)
         if (!form) continue
-        const before = JSON.stringify(form)
-        this.wanted.set(id, (form.content && wanted) || [])
-        if (state === 'unknown' && form.content) this.unknown.add(id)
+        const [before, was] = [JSON.stringify(form), { ...form }]
+        this.wanted.set(id, (!form.heldAt && !held && wanted) || [])
+        if (state === 'unknown' && !form.heldAt) this.unknown.add(id)
         else this.unknown.delete(id)
         // A province that was restored from a backup knows less, but the office still has what it had.
         if (state === 'unknown' || state === 'province') {
@@ -232,15 +268,22 @@ export class Sender {
         } else Object.assign(form, { state, reason })
         if (state === 'entered') this.entered.add(id)
         else this.entered.delete(id)
-        if (state !== 'unknown') Object.assign(form, { left: true, refused: false })
-        if (held && form.content) {
-          form.title = form.content.definition.title
-          delete form.content
-          form.heldAt = { province: provinceMs, phone: this.now() }
-          t.setPictures(id, [])
+        if (state !== 'unknown') Object.assign(form, { left: true, refused: false, foreign })
+        if (form.state !== was.state) form.takenBack = was.state === 'returned' && form.state === 'office'
+        if (held && !form.heldAt && form.content) {
+          const { id: kind, title } = form.content.definition
+          const stranded = Boolean(missed) && form.content.photos.length > 0
+          Object.assign(form, { kind, title, stranded, heldAt: { province: provinceMs, phone: this.now() } })
+          delete form.content.body
+          if (!stranded) t.setPictures(id, [])
         }
-        if (form.heldAt && provinceMs - form.heldAt.province > weekMs) t.remove(id)
-        else if (JSON.stringify(form) !== before) {
+        if (held && erased) {
+          Object.assign(form, { erased, name: '' })
+          delete form.content
+        }
+        const isNews = form.state !== was.state || form.reason !== was.reason || (form.stranded && !was.stranded)
+        if (isNews) Object.assign(form, { seen: false, seenAt: undefined })
+        if (JSON.stringify(form) !== before) {
           this.idlePasses = 0
           t.put(form)
         }
@@ -248,18 +291,21 @@ export class Sender {
     })
   }
 
-  /** Forgets delivered forms after a week, also without a signal. A clock that was set back begins the week again. */
-  forgetOld() {
-    return this.store.run(async (t) => {
-      const phone = this.now()
-      for (const form of await t.forms()) {
-        if (!form.heldAt) continue
-        // A clock that was behind the province's, and no longer is, may have been corrected.
-        const since = Math.max(form.heldAt.phone, phone >= form.heldAt.province ? form.heldAt.province : 0)
-        if (phone - since > weekMs) t.remove(form.id)
-        else if (phone < form.heldAt.phone) t.put({ ...form, heldAt: { ...form.heldAt, phone } })
+  /** Forgets the answers whose time is over. Only the province's clock deletes anything. @param {number} provinceMs */
+  async forgetOld(provinceMs) {
+    await this.store.run(async (t) => {
+      await t.set({ clocks: { province: provinceMs, phone: this.now() } })
+      const all = await t.forms()
+      const corrected = new Set(all.map(({ heldAt, corrects }) => heldAt && corrects))
+      for (const form of all) {
+        if (form.seen && !form.seenAt) t.put(Object.assign(form, { seenAt: provinceMs }))
+        const isNeedless = form.heldAt && !form.stranded && corrected.has(form.id)
+        if (!(form.name || form.stranded) || !(isNeedless || isOver(form, provinceMs))) continue
+        t.put(emptied(form))
+        t.setPictures(form.id, [])
       }
     })
+    this.hasTime = true
   }
 
   /** Pieces shrink while the link breaks, and grow while it holds. @param {Slip} slip @param {string} id @param {Wanted} photo */

@@ -21,31 +21,45 @@
  * @typedef {{name: string, label: string, value: string}} Answer
  * @typedef {{form: string, name: string, written_ms: number, answers: Answer[], photos: Photo[]}} Body
  *
- * @typedef {object} Content What is forgotten once the office holds the form.
+ * @typedef {object} Content What is forgotten some time after the office holds the form.
  * @property {Definition} definition As it was when he began, so that a later change of it loses nothing.
  * @property {Record<string, string>} typed
  * @property {Photo[]} photos
- * @property {Body} [body] What is sent. A draft has none.
+ * @property {Body} [body] What is sent. A draft has none, and nor has a form that the office holds.
  * @property {string} [alarm] Why he must telephone, such as "1 người mất tích".
- * @property {string} [replaces] The ID of the form that this draft corrects.
+ * @property {string} [replaces] The ID of the form that this draft takes the place of, unless that leaves first.
+ * @property {string | undefined} [corrects] The ID of the form that it corrects, which has left.
+ * @property {number} [earlier] How many photos it inherits from that one.
  *
  * @typedef {object} Form
  * @property {string} id
  * @property {number} order Counts up. The phone's clock orders nothing.
  * @property {number} revision Counts a draft's writes, to notice those of another tab.
- * @property {string} name
+ * @property {string} name Empty once the answers have gone.
  * @property {'draft' | 'phone' | 'province' | 'office' | 'entered' | 'returned'} state
  * @property {Content} [content]
- * @property {string} [title] Of its definition, once the content is forgotten.
+ * @property {string} [title] Of its definition, once the office holds it.
+ * @property {string} [kind] The ID of that definition. The page of 1.3.0 kept only the title.
+ * @property {string | undefined} [corrects] As in its content, once it is saved.
  * @property {boolean} [left] It may have reached the province, so it can no longer be changed.
  * @property {boolean} [refused] The province has answered that it can't take it.
  * @property {string} [reason] Why the office has returned it.
- * @property {{province: number, phone: number}} [heldAt] When the office held it, by both clocks.
+ * @property {boolean} [takenBack] The office has taken its return back.
+ * @property {boolean} [erased] The office has erased it, or restricted its record.
+ * @property {boolean} [stranded] It was erased before its photos arrived, so only this phone has them.
+ * @property {boolean} [foreign] It is of another hamlet than the present slip.
+ * @property {Clocks} [heldAt] When the office held it.
+ * @property {boolean} [seen] He has seen its present outcome.
+ * @property {number | undefined} [seenAt] The first time that the province has told since then.
+ *
+ * @typedef {{province: number, phone: number}} Clocks One moment by both clocks.
  *
  * @typedef {object} Settings
  * @property {Slip} [slip]
  * @property {string | undefined} [scanned] The key of a slip that hasn't replaced the present one yet.
  * @property {boolean} [welcomed] He has been shown how to get the icon.
+ * @property {Clocks} [clocks] When the province has last told the time.
+ * @property {number} [askedTo] The order of the old form that was asked about last.
  */
 
 /**
@@ -118,6 +132,11 @@ class Transaction {
     return true
   }
 
+  /** Notes that he has seen the outcome of some forms. @param {string[]} ids */
+  async see(ids) {
+    for (const form of await this.forms()) if (ids.includes(form.id)) this.put({ ...form, seen: true })
+  }
+
   async settings() {
     /** @type {Settings | undefined} */
     const stored = await resultOf(this.settingStore.get(0))
@@ -168,6 +187,21 @@ export class Store {
 /** @param {Uint8Array} bytes */
 export const hex = (bytes) => Array.from(bytes, (byte) => byte.toString(16).padStart(2, '0')).join('')
 
+/** Returns today's definition of a form, if the slip offers it. @param {Form} form @param {Definition[]} offered */
+const definitionOf = ({ content, kind = content && content.definition.id, title }, offered) =>
+  offered.find((one) => (kind ? one.id === kind : one.title === title))
+
+/** Reports whether he can write a form again. @param {Form} form @param {Definition[]} offered */
+export const isCorrectable = (form, offered) =>
+  !form.erased && !form.foreign && Boolean(form.content || definitionOf(form, offered))
+
+/** Adds the questions that a form has gained since he began. @param {Definition} old @param {Definition} today */
+function withNewFields(old, today) {
+  const fields = old.fields.slice()
+  today.fields.forEach((field, i) => fields.some(({ name }) => name === field.name) || fields.splice(i, 0, field))
+  return { ...old, fields }
+}
+
 /** One tab's copy of a form that is being written. */
 export class Draft {
   /**
@@ -194,18 +228,41 @@ export class Draft {
    * @param {Store} store
    * @param {() => string} newId
    * @param {string} chosen
+   * @param {Definition[]} offered
    */
-  static open(store, newId, chosen) {
+  static open(store, newId, chosen, offered) {
     return store.run(async (t) => {
       const all = await t.forms()
-      const correction = all.find(({ state, content }) => state === 'draft' && content && content.replaces === chosen)
-      const form = correction || all.find(({ id }) => id === chosen)
-      if (!form || !form.content || form.left) return undefined
-      const { id } = form
-      const { definition, typed, photos } = form.content
-      const draft = Object.assign(new Draft(store, newId, definition), { pictures: await t.pictures(id) })
-      if (form.state === 'draft') return Object.assign(draft, { id, revision: form.revision, content: form.content })
-      return Object.assign(draft, { content: { definition, typed, photos, replaces: id } })
+      const begun = all.find(
+        ({ state, content }) => state === 'draft' && content && (content.replaces || content.corrects) === chosen,
+      )
+      const form = begun || all.find(({ id }) => id === chosen)
+      if (!form || !isCorrectable(form, offered)) return undefined
+      const [{ id, content }, today] = [form, definitionOf(form, offered)]
+      const definition = content ? withNewFields(content.definition, today || content.definition) : today
+      if (!definition) return undefined
+      const draft = new Draft(store, newId, definition)
+      if (!form.left) draft.pictures = await t.pictures(id)
+      if (form.state === 'draft')
+        return Object.assign(draft, { id, revision: form.revision, content: { ...content, definition } })
+      const { typed, photos, earlier = 0 } = content || draft.content
+      if (!form.left)
+        return Object.assign(draft, {
+          content: { definition, typed, photos, earlier, replaces: id, corrects: form.corrects },
+        })
+      // A correction may not be silent about casualties that the old form had, or may have had.
+      const hadCounts = !content || definition.fields.some(({ name, casualty }) => casualty && typed[name])
+      const fields = definition.fields.map((field) =>
+        field.casualty && hadCounts ? { ...field, required: true } : field,
+      )
+      draft.content = {
+        definition: { ...definition, fields },
+        typed,
+        photos: [],
+        corrects: id,
+        earlier: earlier + photos.length,
+      }
+      return draft
     })
   }
 
@@ -219,15 +276,13 @@ export class Draft {
   }
 
   /**
-   * Stores the draft as it is now. With `finished`, it becomes a form that waits to be sent. The result is `late` if it
-   * corrects a form that has left meanwhile, so that the office gets both.
+   * Stores the draft as it is now. With `finished`, it becomes a form that waits to be sent.
    * @param {{answers: Answer[], written_ms: number, alarm: string}} [finished]
    */
   write(finished) {
     const written = this.writing.then(async () => {
-      const { form, late } = await this.store.run((t) => this.writeIn(t, finished))
+      const form = await this.store.run((t) => this.writeIn(t, finished))
       Object.assign(this, { id: form.id, revision: form.revision })
-      return { late }
     })
     this.writing = written.catch(() => undefined) // The caller gets the error, and the next write is still tried.
     return written
@@ -245,7 +300,7 @@ export class Draft {
     const has = (/** @type {'typed' | 'photos'} */ part) =>
       stored && stored.content && JSON.stringify(stored.content[part]) === JSON.stringify(content[part])
     const isSaved = stored && stored.state !== 'draft'
-    if (isSaved && has('typed') && has('photos')) return { form: stored, late: false }
+    if (isSaved && has('typed') && has('photos')) return stored
     // If another tab has changed or saved it, both versions are kept.
     const id = isSaved || (stored && stored.revision !== this.revision) ? this.newId() : this.id
     const order = Math.max(0, ...all.map((form) => form.order)) + 1
@@ -254,14 +309,19 @@ export class Draft {
     if (id !== this.id || !has('photos')) t.setPictures(id, this.pictures)
     if (finished) {
       const { answers, written_ms, alarm } = finished
+      let { corrects } = content
+      if (content.replaces && !(await t.takeBack(content.replaces))) corrects = content.replaces
+      // Another tab may have corrected the same form, and two corrections must not stand side by side.
+      for (const other of all)
+        if (corrects && other.corrects === corrects && (await t.form(other.id))) corrects = other.id
       const body = { form: content.definition.id, name: form.name, written_ms, answers, photos }
-      Object.assign(form, { state: 'phone', content: { ...content, body, alarm } })
+      Object.assign(form, { state: 'phone', corrects, content: { ...content, body, alarm } })
     }
     t.put(form)
-    return { form, late: Boolean(finished && content.replaces && !(await t.takeBack(content.replaces))) }
+    return form
   }
 
-  /** Deletes the draft, and the form that it corrects. Returns false if that has left meanwhile. */
+  /** Deletes the draft, and the form that it replaces. Returns false if that has left meanwhile. */
   async discard() {
     await this.writing
     return this.store.run(async (t) => {

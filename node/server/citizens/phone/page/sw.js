@@ -3,7 +3,21 @@
 const worker = /** @type {ServiceWorkerGlobalScope} */ (/** @type {unknown} */ (self))
 // The server puts a hash of all the files here, so a new release is a new worker.
 const cacheName = 'thon-__VERSION__'
-const files = ['./', 'app.css', 'app.js', 'dom.js', 'editor.js', 'sender.js', 'store.js', 'manifest.json', 'icon.png']
+const files = [
+  './',
+  'answers.js',
+  'app.css',
+  'app.js',
+  'days.js',
+  'dom.js',
+  'editor.js',
+  'forms.js',
+  'photos.js',
+  'sender.js',
+  'store.js',
+  'manifest.json',
+  'icon.png',
+]
 const addresses = files.map((file) => new URL(file, worker.location.href).href)
 
 /** Fetches what is still missing, so an installation that a broken link has ended goes on where it stopped. */

@@ -2,7 +2,7 @@
 // in node/server/citizens/phone/page. e2e/scenes/hamlet.mjs plays it against the real province.
 import { IDBFactory, IDBKeyRange } from 'fake-indexeddb'
 import { vi } from 'vitest'
-import { readAnswers } from '../../../../../../node/server/citizens/phone/page/editor.js'
+import { readAnswers } from '../../../../../../node/server/citizens/phone/page/answers.js'
 import { Sender, type Status } from '../../../../../../node/server/citizens/phone/page/sender.js'
 import { Draft, Store, type Body, type Definition } from '../../../../../../node/server/citizens/phone/page/store.js'
 
@@ -20,7 +20,19 @@ export const damage: Definition = {
   ],
 }
 
-type Received = { body: Body; state: Status['state']; held: boolean; photos: Record<string, number[]> }
+/** The damage form with its day and all three counts. */
+export const fullDamage: Definition = {
+  ...damage,
+  fields: [
+    { name: 'ChuHo', label: 'Chủ hộ', type: 'text', required: true },
+    { name: 'Ngay', label: 'Ngày xảy ra', type: 'date', required: true },
+    { name: 'Chet', label: 'Người chết', type: 'count', casualty: 'người chết' },
+    { name: 'MatTich', label: 'Người mất tích', type: 'count', casualty: 'người mất tích' },
+    { name: 'BiThuong', label: 'Người bị thương', type: 'count', casualty: 'người bị thương' },
+  ],
+}
+
+type Received = Omit<Status, 'id'> & { body: Body; corrects: string | undefined; photos: Record<string, number[]> }
 
 const answer = (status: number, body: unknown, headers = {}) => new Response(JSON.stringify(body), { status, headers })
 
@@ -48,22 +60,23 @@ export class Province {
     this.link = (path) => (path.includes(part) ? answer(status, { error }, headers) : undefined)
   }
 
-  settle(state: Status['state'], held: boolean) {
-    for (const form of this.forms.values()) Object.assign(form, { state, held })
+  settle(state: Status['state'], held: boolean, more: Partial<Status> = {}) {
+    for (const form of this.forms.values()) Object.assign(form, { state, held }, more)
   }
 
   private serve(path: string, { headers, body }: RequestInit) {
     const hamlet = this.slips[new Headers(headers).get('X-Slip') ?? '']
     if (hamlet === undefined) return answer(401, { error: 'unknown_slip' })
     if (hamlet === 'withdrawn') return answer(410, { error: 'withdrawn' })
-    const [kind = '', id = '', , sha256, offset] = path.split(/\/|\?offset=/)
+    const [kind = '', id = '', part, last, offset] = path.split(/\/|\?offset=/)
     if (kind !== 'forms') this.log.push(kind)
     if (kind === 'slip') return answer(200, { commune: '1', hamlet_code: hamlet, hamlet, forms: this.definitions })
-    if (sha256 !== undefined) return this.takePiece(id, sha256, Number(offset), body as ArrayBuffer)
+    if (part === 'photos') return this.takePiece(id, last ?? '', Number(offset), body as ArrayBuffer)
     const sent = JSON.parse(body as string) as Body & { ids: string[] }
     if (kind === 'status') return answer(200, { now_ms: this.nowMs, forms: sent.ids.map((id) => this.status(id)) })
     this.log.push(`text ${sent.name}`)
-    if (!this.forms.has(id)) this.forms.set(id, { body: sent, state: 'province', held: false, photos: {} })
+    if (!this.forms.has(id))
+      this.forms.set(id, { body: sent, corrects: last, state: 'province', held: false, photos: {} })
     return answer(200, this.status(id))
   }
 
@@ -83,7 +96,8 @@ export class Province {
     const wanted = form.body.photos
       .map(({ sha256, size }) => ({ sha256, size, offset: form.photos[sha256]?.length ?? 0 }))
       .filter(({ size, offset }) => offset < size)
-    return { id, state: form.state, held: form.held, wanted, reason: form.state === 'returned' ? 'trùng phiếu' : '' }
+    const { body: _body, photos: _photos, corrects: _corrects, ...status } = form
+    return { ...status, id, wanted, reason: form.state === 'returned' ? 'trùng phiếu' : '' }
   }
 }
 
@@ -118,7 +132,7 @@ export async function openPhone() {
       return draft
     },
     reopen: async (id: string) => {
-      const draft = await Draft.open(store, newId, id)
+      const draft = await Draft.open(store, newId, id, province.definitions)
       if (draft === undefined) throw new Error(`form ${id} can't be opened`)
       return draft
     },

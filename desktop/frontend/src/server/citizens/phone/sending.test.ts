@@ -80,8 +80,8 @@ it("doesn't blame the link for a full disk", async () => {
   expect(sender.trouble).toBe('full')
 })
 
-it('keeps a form and its photo until the office holds both, and then only its name, kind and state', async () => {
-  const { save, send, province, forms, store, clock } = await openPhone()
+it('keeps a form and its photo until the office holds both, and then only its answers', async () => {
+  const { save, send, province, forms, store } = await openPhone()
   const id = await save({ ChuHo: 'An', MatTich: '2' }, [photo(100)])
   await send()
   expect((await forms()).map(alarmOf)).toEqual(['2 người mất tích'])
@@ -91,25 +91,13 @@ it('keeps a form and its photo until the office holds both, and then only its na
   expect(await store.run((t) => t.pictures(id))).toHaveLength(1)
   province.settle('returned', true)
   await send()
-  const heldAt = { province: province.nowMs, phone: clock.ms }
-  expect(await forms()).toEqual([
-    {
-      id,
-      order: 1,
-      revision: 1,
-      name: 'An',
-      title: damage.title,
-      state: 'returned',
-      reason: 'trùng phiếu',
-      left: true,
-      refused: false,
-      heldAt,
-    },
+  expect(await forms()).toMatchObject([
+    { state: 'returned', reason: 'trùng phiếu', content: { typed: { MatTich: '2' } } },
   ])
   expect(await store.run((t) => t.pictures(id))).toEqual([])
   province.settle('office', true) // The return is taken back.
   await send()
-  expect(await forms()).toMatchObject([{ state: 'office', reason: '' }])
+  expect(await forms()).toMatchObject([{ state: 'office', reason: '', takenBack: true }])
 })
 
 it('sends again what a restored province no longer knows, and keeps what the office has said', async () => {
@@ -139,42 +127,6 @@ it('keeps undelivered forms in their order, whatever the clocks say', async () =
     await send()
   }
   expect(await states()).toEqual(['An: province', 'Bình: province', 'Cúc: province'])
-})
-
-it.each(['province', 'phone', 'phone set back'])(
-  'forgets a delivered form after a week by the clock: %s',
-  async (by) => {
-    const { save, send, province, states, clock } = await openPhone()
-    await save({ ChuHo: 'An' })
-    await send()
-    province.settle('office', true)
-    await send()
-    if (by !== 'province') province.link = () => 'request lost'
-    if (by === 'phone set back') clock.ms = Date.UTC(2009, 0)
-    const after = async (days: number) => {
-      if (by === 'province') province.nowMs += days * dayMs
-      else clock.ms += days * dayMs
-      await send()
-      return states()
-    }
-    expect([await after(0), await after(6), await after(2)]).toEqual([['An: office'], ['An: office'], []])
-  },
-)
-
-it('keeps a delivered form for its week when a clock that said 2009 is corrected', async () => {
-  const { save, send, province, states, clock } = await openPhone()
-  clock.ms = Date.UTC(2009, 0)
-  await save({ ChuHo: 'An' })
-  await send()
-  province.settle('returned', true)
-  await send()
-  province.link = () => 'request lost'
-  const on = async (day: number) => {
-    clock.ms = province.nowMs + day * dayMs
-    await send()
-    return states()
-  }
-  expect([await on(1), await on(8)]).toEqual([['An: returned'], []])
 })
 
 it('learns of the return of an entered form when the page is opened again', async () => {
