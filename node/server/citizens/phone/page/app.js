@@ -11,7 +11,7 @@ import { Draft, hex, isCorrectable, Store } from './store.js'
 
 /** @import { Child } from './dom.js' */
 /** @import { Clocks, Form, Slip } from './store.js' */
-/** @typedef {{screen?: 'editor' | 'alarm' | 'list' | 'sent', id?: string, form?: string}} Place An entry of the history. */
+/** @typedef {{screen?: 'editor' | 'alarm' | 'list' | 'sent', id?: string, form?: string}} Place In the history. */
 
 const store = new Store(indexedDB)
 const sender = new Sender(store, (path, request) => fetch(path, request), Date.now)
@@ -105,7 +105,8 @@ function iconScreen(slip) {
   const close = () => store.run((t) => t.set({ welcomed: true })).then(draw)
   const offer = installOffer
   const how = isApple
-    ? 'Bấm nút Chia sẻ, chọn “Thêm vào MH chính”, rồi mở biểu tượng đó ngay khi còn mạng. Từ đó chỉ ghi phiếu trong biểu tượng. Phiếu đã ghi ở đây vẫn phải gửi từ đây.'
+    ? 'Bấm nút Chia sẻ, chọn “Thêm vào MH chính”, rồi mở biểu tượng đó ngay khi còn mạng. ' +
+      'Từ đó chỉ ghi phiếu trong biểu tượng. Phiếu đã ghi ở đây vẫn phải gửi từ đây.'
     : 'Bấm dấu ⋮ ở góc trên, rồi chọn “Thêm vào màn hình chính”.'
   return [
     middle(
@@ -192,7 +193,10 @@ function sendingNotes(forms) {
 
 const offerIcon = () => store.run((t) => t.set({ welcomed: false })).then(draw)
 
-/** Notes that he has seen some outcomes. Their week begins when the province next tells the time. @param {Form[]} forms */
+/**
+ * Notes that he has seen some outcomes. Their week begins when the province next tells the time.
+ * @param {Form[]} forms
+ */
 async function see(forms) {
   const ids = forms.filter(({ seen }) => !seen).map(({ id }) => id)
   if (ids.length === 0) return
@@ -268,7 +272,11 @@ function alarmScreen(slip, form, kind) {
   ]
 }
 
-/** Returns the saved forms that he sees, the newest first. A correction stands for its form. @param {Form[]} forms @param {number} nowMs */
+/**
+ * Returns the saved forms that he sees, the newest first. A correction stands for its form.
+ * @param {Form[]} forms
+ * @param {number} nowMs
+ */
 function listed(forms, nowMs) {
   const corrected = new Set(forms.map(({ corrects }) => corrects))
   const isCurrent = (/** @type {Form} */ form) =>

@@ -53,7 +53,12 @@ function control(field, value, set) {
   )
 }
 
-/** One question, with what is wrong in it. @param {Field} field @param {Record<string, string>} typed @param {() => void} changed */
+/**
+ * One question, with what is wrong in it.
+ * @param {Field} field
+ * @param {Record<string, string>} typed
+ * @param {() => void} changed
+ */
 function question(field, typed, changed) {
   const fault = h('p', { className: 'bad' })
   const set = (/** @type {string} */ value) => {

@@ -83,7 +83,11 @@ export function photoPart(draft, keep) {
     const remove = button('Bỏ ảnh', () => set(draft.pictures.filter((other) => other !== picture)))
     return h('div', { className: 'row' }, h('span', {}, thumbnail(picture)), remove)
   }
-  /** Since Android 14, one input offers either the camera or the gallery. @param {string} text @param {boolean} isCamera */
+  /**
+   * Since Android 14, one input offers either the camera or the gallery.
+   * @param {string} text
+   * @param {boolean} isCamera
+   */
   function source(text, isCamera) {
     const input = h('input', { type: 'file', accept: 'image/*', className: 'unseen' })
     if (isCamera) withAttribute(input, 'capture', 'environment')

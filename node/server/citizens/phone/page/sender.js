@@ -91,8 +91,8 @@ export class Sender {
   }
 
   /**
-   * Returns the province's time now, unless the phone's clock can't be trusted to tell how much has passed. A clock that
-   * was wrong may have begun again since the page was last open.
+   * Returns the province's time now, unless the phone's clock can't be trusted to tell how much has passed. A clock
+   * that was wrong may have begun again since the page was last open.
    * @param {Clocks | undefined} clocks
    */
   timeBy(clocks) {

@@ -151,3 +151,17 @@ it("tells the time only by a clock that the province's doesn't contradict", asyn
   await send()
   expect(await times()).toEqual([province.nowMs, undefined]) // Such a clock begins again at each start.
 })
+
+it('opens a draft of 1.3.0, and sends its waiting form as it was saved', async () => {
+  const { store, province, send, reopen } = await openPhone()
+  const content = { definition: damage, typed: { ChuHo: 'An', MatTich: '1' }, photos: [] }
+  const answers = [{ name: 'MatTich', label: 'Người mất tích', value: '1' }]
+  const body = { form: 'damage', name: 'An', written_ms: 0, answers, photos: [] }
+  await store.run((t) => {
+    t.put({ id: 'draft', order: 1, revision: 3, name: 'An', state: 'draft', content })
+    t.put({ id: 'saved', order: 2, revision: 4, name: 'An', state: 'phone', content: { ...content, body, alarm: '' } })
+  })
+  province.definitions = [fullDamage]
+  await send()
+  expect([(await reopen('draft')).content.typed, province.forms.get('saved')?.body]).toEqual([content.typed, body])
+})
